@@ -79,8 +79,7 @@ struct listening {
     struct fc_transport *t;
     const char *endpoint; /* as it was configured */
     struct fc_endpoint_parts parts;
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
 };
 
 static enum fc_err refuse(const struct listening *at, int error, const char *address)
@@ -88,16 +87,15 @@ static enum fc_err refuse(const struct listening *at, int error, const char *add
     int len = (int)at->parts.port.len;
     const char *port = (const char *)at->parts.port.data;
     if (error == EADDRNOTAVAIL)
-        snprintf(at->fault, at->fault_bytes,
-                 "%s: %s is not an address of this machine: listen on tcp://0.0.0.0:%.*s and "
-                 "announce the public address",
-                 at->endpoint, address, len, port);
-    else if (error == EADDRINUSE)
-        snprintf(at->fault, at->fault_bytes, "%s: address already in use by another program",
-                 at->endpoint);
-    else
-        snprintf(at->fault, at->fault_bytes, "%s: %s", at->endpoint, strerror(error));
-    return FC_E_IO;
+        return fc_error_set(
+            at->fault, FC_E_IO,
+            "%s: %s is not an address of this machine: listen on tcp://0.0.0.0:%.*s and "
+            "announce the public address",
+            at->endpoint, address, len, port);
+    if (error == EADDRINUSE)
+        return fc_error_set(at->fault, FC_E_IO, "%s: address already in use by another program",
+                            at->endpoint);
+    return fc_error_set(at->fault, FC_E_IO, "%s: %s", at->endpoint, strerror(error));
 }
 
 static enum fc_err bind_at(struct fc_transport *t, const char *endpoint, bool ipv6)
@@ -131,11 +129,11 @@ static enum fc_err listen_by_name(struct listening *at)
     uint32_t before = at->t->endpoint_count;
     memcpy(host, at->parts.host.data, at->parts.host.len);
     if (!find_addresses(at->t, host, &addresses)) {
-        snprintf(at->fault, at->fault_bytes,
-                 "%s: cannot resolve this name to an address: use an IP address, or "
-                 "tcp://0.0.0.0:%.*s for all interfaces",
-                 at->endpoint, (int)at->parts.port.len, (const char *)at->parts.port.data);
-        return FC_E_IO;
+        return fc_error_set(at->fault, FC_E_IO,
+                            "%s: cannot resolve this name to an address: use an IP address, or "
+                            "tcp://0.0.0.0:%.*s for all interfaces",
+                            at->endpoint, (int)at->parts.port.len,
+                            (const char *)at->parts.port.data);
     }
     for (uint32_t i = 0; i < addresses.count; i++) {
         const struct fc_address *address = &addresses.list[i];
@@ -156,9 +154,9 @@ static enum fc_err listen_at(struct listening *at)
     char host[FC_HOST_BYTES_MAX + 1] = "";
     if (!fc_endpoint_bindable(fc_span_str(at->endpoint)) ||
         !fc_endpoint_split(fc_span_str(at->endpoint), &at->parts)) {
-        snprintf(at->fault, at->fault_bytes,
-                 "%s is not a valid endpoint; the form is tcp://host:7400", at->endpoint);
-        return FC_E_ARG;
+        return fc_error_set(at->fault, FC_E_ARG,
+                            "%s is not a valid endpoint; the form is tcp://host:7400",
+                            at->endpoint);
     }
     if (fc_endpoint_by_name(&at->parts))
         return listen_by_name(at);
@@ -179,8 +177,8 @@ static bool open_listeners(struct fc_transport *t)
 }
 
 static enum fc_err transport_listen(struct fc_transport *t,
-                                    const struct fc_transport_config *config, char *fault,
-                                    size_t fault_bytes)
+                                    const struct fc_transport_config *config,
+                                    struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
     if (config->bind_count == 0)
@@ -191,8 +189,7 @@ static enum fc_err transport_listen(struct fc_transport *t,
     if (!open_listeners(t))
         return FC_E_IO;
     for (uint32_t i = 0; i < config->bind_count && err == FC_OK; i++) {
-        struct listening at = {
-            .t = t, .endpoint = config->bind[i], .fault = fault, .fault_bytes = fault_bytes};
+        struct listening at = {.t = t, .endpoint = config->bind[i], .fault = fault};
         err = listen_at(&at);
     }
     if (err != FC_OK)
@@ -203,7 +200,7 @@ static enum fc_err transport_listen(struct fc_transport *t,
 }
 
 enum fc_err fc_transport_create(const struct fc_transport_config *config,
-                                struct fc_transport **transport, char *fault, size_t fault_bytes)
+                                struct fc_transport **transport, struct fc_error *fault)
 {
     enum { TIMES_MAX_MS = 3600 * 1000 };
     if (!config->admits || config->handshake_ms > TIMES_MAX_MS || config->links_max > 65536)
@@ -212,11 +209,10 @@ enum fc_err fc_transport_create(const struct fc_transport_config *config,
     if (!made)
         return FC_E_NOMEM;
     made->wake_fd = made->timer_fd = -1;
-    if (fault_bytes > 0)
-        fault[0] = 0;
+    fc_error_clear(fault);
     enum fc_err err = prepare(made, config);
     if (err == FC_OK)
-        err = transport_listen(made, config, fault, fault_bytes);
+        err = transport_listen(made, config, fault);
     if (err == FC_OK)
         *transport = made;
     else

@@ -28,8 +28,8 @@ struct fc_transport;
 /* FC_E_IO when an endpoint cannot be bound, FC_E_ARG when it is no endpoint; `fault`, if there is
  * room, then says which and why. FC_E_NOMEM. A name may take twice the time for a handshake. */
 FC_MUST_USE enum fc_err fc_transport_create(const struct fc_transport_config *config,
-                                            struct fc_transport **transport, char *fault,
-                                            size_t fault_bytes);
+                                            struct fc_transport **transport,
+                                            struct fc_error *fault);
 void fc_transport_destroy(struct fc_transport *transport); /* NULL is fine; does not linger */
 
 /* An address really bound (a wildcard port filled in); NULL past the last. */

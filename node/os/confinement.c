@@ -60,12 +60,12 @@ bool fc_confinement_spend(uint64_t requests, uint64_t bytes)
            fc_clock_mono_us() <= deadline_us;
 }
 
-void fc_confinement_explain(char *fault, size_t fault_bytes)
+enum fc_err fc_confinement_explain(struct fc_error *fault)
 {
-    (void)snprintf(fault, fault_bytes,
-                   "a source added in the browser is limited to %" PRIu64 " MiB, %" PRIu64
-                   " requests and %" PRIu64 " minutes: ask the operator to add this one",
-                   active->bytes_max >> 20, active->requests_max, active->duration_ms / 60000);
+    return fc_error_set(fault, FC_E_BOUND,
+                        "a source added in the browser is limited to %" PRIu64 " MiB, %" PRIu64
+                        " requests and %" PRIu64 " minutes: ask the operator to add this one",
+                        active->bytes_max >> 20, active->requests_max, active->duration_ms / 60000);
 }
 
 bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struct fc_span host)

@@ -21,8 +21,8 @@ bool fc_confinement_is_set(void);
 bool fc_confinement_allows(const struct sockaddr *address);
 /* Counts requests and bytes received. False: a limit is exceeded. True without a confinement. */
 bool fc_confinement_spend(uint64_t requests, uint64_t bytes);
-/* Writes a sentence with the limits. */
-void fc_confinement_explain(char *fault, size_t fault_bytes);
+/* Returns FC_E_BOUND, with a sentence that names the limits. */
+enum fc_err fc_confinement_explain(struct fc_error *fault);
 
 /* Whether a URL's host is an address that would be refused, or "localhost". Resolves no name. */
 bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struct fc_span host);

@@ -178,8 +178,7 @@ void fc_fetch_destroy(struct fc_fetch *fetch)
 }
 
 /* What became of an answer that did not come whole. */
-static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *fault,
-                           size_t fault_bytes)
+static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, struct fc_error *fault)
 {
     const char *why = fetch->error[0] ? fetch->error : curl_easy_strerror(result);
     char handshake[CURL_ERROR_SIZE + 32];
@@ -187,55 +186,52 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
         snprintf(handshake, sizeof handshake, "the TLS handshake failed (%s)", why);
         why = handshake;
     }
-    if (!fc_confinement_spend(0, 0)) {
-        fc_confinement_explain(fault, fault_bytes);
-        return FC_E_BOUND;
-    }
+    if (!fc_confinement_spend(0, 0))
+        return fc_confinement_explain(fault);
     if (fetch->too_large) {
-        snprintf(fault, fault_bytes, "the response is larger than %" PRIu64 " bytes", fetch->most);
-        return FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "the response is larger than %" PRIu64 " bytes",
+                            fetch->most);
     }
     if (fetch->unwritten) {
-        snprintf(fault, fault_bytes, "cannot write the response to disk: %s",
-                 strerror(fetch->unwritten));
-        return fc_file_error(fetch->unwritten);
+        return fc_error_set(fault, fc_file_error(fetch->unwritten),
+                            "cannot write the response to disk: %s", strerror(fetch->unwritten));
     }
     if (fetch->refused)
         return FC_E_DENIED;
     if (fetch->trickled) {
-        snprintf(fault, fault_bytes,
-                 "the response is too slow: less than %d bytes a second for %" PRIu64
-                 " seconds, so it was abandoned after %" PRIu64 " bytes",
-                 TRICKLE_BYTES, fetch->stall_ms / 1000, fetch->taken);
-        return FC_E_AGAIN;
+        return fc_error_set(fault, FC_E_AGAIN,
+                            "the response is too slow: less than %d bytes a second for %" PRIu64
+                            " seconds, so it was abandoned after %" PRIu64 " bytes",
+                            TRICKLE_BYTES, fetch->stall_ms / 1000, fetch->taken);
     }
     if (fetch->taken > 0) {
-        snprintf(fault, fault_bytes, "the response was cut off after %" PRIu64 " bytes: %s",
-                 fetch->taken, why);
-        return FC_E_IO;
+        return fc_error_set(fault, FC_E_IO, "the response was cut off after %" PRIu64 " bytes: %s",
+                            fetch->taken, why);
     }
-    snprintf(fault, fault_bytes, "%s", why);
-    return result == CURLE_URL_MALFORMAT || result == CURLE_UNSUPPORTED_PROTOCOL ? FC_E_ARG
-                                                                                 : FC_E_IO;
+    return fc_error_set(
+        fault,
+        result == CURLE_URL_MALFORMAT || result == CURLE_UNSUPPORTED_PROTOCOL ? FC_E_ARG : FC_E_IO,
+        "%s", why);
 }
 
 /* The library's own messages may quote the proxy's URL with its password. */
-static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long code, char *fault,
-                             size_t fault_bytes)
+static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long code,
+                             struct fc_error *fault)
 {
     long tunnel = 0;
     curl_easy_getinfo(fetch->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel);
     if (code == 407 || tunnel == 407) {
-        snprintf(fault, fault_bytes,
-                 "the outbound proxy requires a valid user name and password in its URL");
+        fc_error_set(fault, FC_E_IO,
+                     "the outbound proxy requires a valid user name and password in its URL");
     } else if (tunnel >= 300) {
-        snprintf(fault, fault_bytes, "the outbound proxy did not connect to the host (status %ld)",
-                 tunnel);
+        fc_error_set(fault, FC_E_IO, "the outbound proxy did not connect to the host (status %ld)",
+                     tunnel);
     } else if (result == CURLE_COULDNT_RESOLVE_PROXY || result == CURLE_COULDNT_CONNECT ||
                result == CURLE_NOT_BUILT_IN) {
-        snprintf(fault, fault_bytes,
-                 "cannot connect to the outbound proxy: check outbound_proxy in fedcat.yaml, or "
-                 "http_proxy and https_proxy");
+        fc_error_set(
+            fault, FC_E_IO,
+            "cannot connect to the outbound proxy: check outbound_proxy in fedcat.yaml, or "
+            "http_proxy and https_proxy");
     } else {
         return false;
     }
@@ -243,8 +239,8 @@ static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long
 }
 
 /* One request and its response, without following a redirect. */
-static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
-                            size_t fault_bytes)
+static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status,
+                            struct fc_error *fault)
 {
     long code = 0;
     fetch->taken = 0;
@@ -257,10 +253,10 @@ static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *s
     curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
     if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY)
         return FC_E_NOMEM;
-    if (fetch->proxied && has_proxy_failed(fetch, result, code, fault, fault_bytes))
+    if (fetch->proxied && has_proxy_failed(fetch, result, code, fault))
         return FC_E_IO;
     *status = code > 0 ? (unsigned)code : 0;
-    return result == CURLE_OK ? FC_OK : explain(fetch, result, fault, fault_bytes);
+    return result == CURLE_OK ? FC_OK : explain(fetch, result, fault);
 }
 
 /* Redirects are followed here, not by the library: each target needs its own proxy and check. */
@@ -315,16 +311,15 @@ static bool may_ask_proxy(struct fc_fetch *fetch, const char *host)
 
 /* Chooses the proxy for a URL. With `guarded`, a direct connection is checked when its socket is
  * opened, and a proxied one here. */
-static enum fc_err route(struct fc_fetch *fetch, const char *url, bool guarded, char *fault,
-                         size_t fault_bytes)
+static enum fc_err route(struct fc_fetch *fetch, const char *url, bool guarded,
+                         struct fc_error *fault)
 {
     struct origin to = {NULL, NULL, NULL};
     enum fc_err err = FC_OK;
     if (!origin_read(url, &to) ||
         (strcmp(to.scheme, "http") != 0 && strcmp(to.scheme, "https") != 0)) {
-        snprintf(fault, fault_bytes, "not a valid http or https URL");
         origin_finish(&to);
-        return FC_E_ARG;
+        return fc_error_set(fault, FC_E_ARG, "not a valid http or https URL");
     }
     const char *proxy = fc_outbound_proxy_for(to.scheme, to.host, to.port);
     fetch->proxied = proxy != NULL;
@@ -341,62 +336,53 @@ static enum fc_err route(struct fc_fetch *fetch, const char *url, bool guarded, 
 
 /* Sets `*next` to the allocated target of the last response's redirect; NULL if it was none. */
 static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops, const char *url,
-                                 char **next, char *fault, size_t fault_bytes)
+                                 char **next, struct fc_error *fault)
 {
     const char *target = NULL;
     if (fetch->no_redirects || curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) ||
         !target) {
         return FC_OK;
     }
-    if (hops == REDIRECTS_MAX) {
-        snprintf(fault, fault_bytes, "more than %d redirects", REDIRECTS_MAX);
-        return FC_E_IO;
-    }
-    if (strncasecmp(url, "https:", 6) == 0 && strncasecmp(target, "https:", 6) != 0) {
-        snprintf(fault, fault_bytes, "redirected from https to another scheme");
-        return FC_E_ARG;
-    }
-    if (strncasecmp(target, "http:", 5) != 0 && strncasecmp(target, "https:", 6) != 0) {
-        snprintf(fault, fault_bytes, "redirected to a URL that is not http or https");
-        return FC_E_ARG;
-    }
+    if (hops == REDIRECTS_MAX)
+        return fc_error_set(fault, FC_E_IO, "more than %d redirects", REDIRECTS_MAX);
+    if (strncasecmp(url, "https:", 6) == 0 && strncasecmp(target, "https:", 6) != 0)
+        return fc_error_set(fault, FC_E_ARG, "redirected from https to another scheme");
+    if (strncasecmp(target, "http:", 5) != 0 && strncasecmp(target, "https:", 6) != 0)
+        return fc_error_set(fault, FC_E_ARG, "redirected to a URL that is not http or https");
     *next = strdup(target);
     return *next ? FC_OK : FC_E_NOMEM;
 }
 
 /* Requests `url`, which is `first` or the target of one of its redirects. */
 static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *url, unsigned *status,
-                       char *fault, size_t fault_bytes)
+                       struct fc_error *fault)
 {
     bool elsewhere = url != first && !is_same_server(first, url);
     bool guarded =
         fetch->public_only || (fetch->public_redirects && elsewhere) || fc_confinement_is_set();
     *status = 0;
-    fault[0] = 0;
-    if (!fc_confinement_spend(1, 0)) {
-        fc_confinement_explain(fault, fault_bytes);
-        return FC_E_BOUND;
-    }
-    enum fc_err err = route(fetch, url, guarded, fault, fault_bytes);
+    fc_error_clear(fault);
+    if (!fc_confinement_spend(1, 0))
+        return fc_confinement_explain(fault);
+    enum fc_err err = route(fetch, url, guarded, fault);
     if (err == FC_OK && curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER,
                                          elsewhere ? fetch->sent_elsewhere : fetch->sent)) {
         err = FC_E_NOMEM;
     }
     if (err == FC_OK)
-        err = transfer(fetch, url, status, fault, fault_bytes);
-    if (err == FC_E_DENIED && !fault[0] && url == first) {
-        snprintf(fault, fault_bytes, "the host is on this machine or in a private network");
-    } else if (err == FC_E_DENIED && !fault[0]) {
-        snprintf(fault, fault_bytes,
-                 "redirected to %.80s, which is on this machine or in a private network", url);
-    }
-    return err;
+        err = transfer(fetch, url, status, fault);
+    if (err != FC_E_DENIED || !fault || fault->text[0])
+        return err;
+    if (url == first)
+        return fc_error_set(fault, err, "the host is on this machine or in a private network");
+    return fc_error_set(
+        fault, err, "redirected to %.80s, which is on this machine or in a private network", url);
 }
 
 /* -- requests ---------------------------------------------------------------------------------- */
 
-static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *status, char *fault,
-                           size_t fault_bytes)
+static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *status,
+                           struct fc_error *fault)
 {
     char *target = NULL, age[FC_CLOCK_TEXT_BYTES];
     uint64_t until_ms = fc_clock_mono_us() / 1000 + fetch->timeout_ms;
@@ -409,28 +395,27 @@ static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *
         long left_ms = until_ms > now_ms ? (long)(until_ms - now_ms) : 1;
         err = curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)
                   ? FC_E_NOMEM
-                  : hop(fetch, first, url, status, fault, fault_bytes);
+                  : hop(fetch, first, url, status, fault);
         if (err == FC_OK)
-            err = take_redirect(fetch, hops, url, &next, fault, fault_bytes);
+            err = take_redirect(fetch, hops, url, &next, fault);
         free(target);
         target = next;
     }
     if (err == FC_E_IO && fetch->stall_ms && fetch->timeout_ms &&
         fc_clock_mono_us() / 1000 + 1 >= until_ms) {
-        snprintf(fault, fault_bytes, "the response did not end within %s",
-                 fc_clock_age(fetch->timeout_ms, age));
-        return FC_E_AGAIN;
+        return fc_error_set(fault, FC_E_AGAIN, "the response did not end within %s",
+                            fc_clock_age(fetch->timeout_ms, age));
     }
     return err;
 }
 
 enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
-                         unsigned *status, char *fault, size_t fault_bytes)
+                         unsigned *status, struct fc_error *fault)
 {
     fetch->out = out;
     fetch->file = NULL;
     fetch->most = fetch->bytes_max;
-    return perform(fetch, url, status, fault, fault_bytes);
+    return perform(fetch, url, status, fault);
 }
 
 /* Back to a request without a body. */
@@ -449,18 +434,18 @@ static bool set_body(const struct fc_fetch *fetch, struct fc_span body)
 }
 
 enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
-                          struct fc_span body, struct fc_buf *out, unsigned *status, char *fault,
-                          size_t fault_bytes)
+                          struct fc_span body, struct fc_buf *out, unsigned *status,
+                          struct fc_error *fault)
 {
     char line[256];
     snprintf(line, sizeof line, "Content-Type: %s", type);
     struct curl_slist headers = {.data = line, .next = fetch->headers};
     enum fc_err err = FC_E_NOMEM;
     *status = 0;
-    fault[0] = 0;
+    fc_error_clear(fault);
     fetch->sent = fetch->sent_elsewhere = &headers;
     if (set_body(fetch, body))
-        err = fc_fetch_get(fetch, url, out, status, fault, fault_bytes);
+        err = fc_fetch_get(fetch, url, out, status, fault);
     return make_plain(fetch) ? err : FC_E_NOMEM;
 }
 
@@ -581,14 +566,14 @@ static bool put_headers(struct curl_slist **headers, const struct fc_fetch_reque
 
 enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
                          struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
-                         char *fault, size_t fault_bytes)
+                         struct fc_error *fault)
 {
     struct curl_slist *credential = NULL;
     struct curl_slist *headers = curl_slist_append(NULL, fetch->headers->data);
     enum fc_err err = FC_E_NOMEM;
     *head = (struct fc_fetch_head){.retry_ms = 0};
     *status = 0;
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (headers && put_headers(&headers, request) &&
         put_header(&credential, "Authorization", request->authorization) &&
         !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
@@ -599,7 +584,7 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
         fetch->out = request->file ? NULL : out;
         fetch->file = request->file;
         fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
-        err = perform(fetch, request->url, status, fault, fault_bytes);
+        err = perform(fetch, request->url, status, fault);
         if (*status > 0)
             read_head(fetch->curl, head);
         err = make_plain(fetch) ? err : FC_E_NOMEM;

@@ -6,7 +6,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -101,7 +100,7 @@ static enum fc_err collect(pid_t pid, int input, uint64_t until_ms, size_t len_m
 }
 
 static enum fc_err supervise(pid_t pid, int input, uint64_t timeout_ms, size_t bytes_max,
-                             struct fc_buf *out, char *fault, size_t fault_bytes)
+                             struct fc_buf *out, struct fc_error *fault)
 {
     int status = 0;
     enum fc_err err =
@@ -111,21 +110,20 @@ static enum fc_err supervise(pid_t pid, int input, uint64_t timeout_ms, size_t b
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
         continue;
     if (err == FC_E_AGAIN)
-        (void)snprintf(fault, fault_bytes, "did not finish within %" PRIu64 " s",
-                       timeout_ms / 1000);
+        fc_error_set(fault, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
     else if (err == FC_E_BOUND)
-        (void)snprintf(fault, fault_bytes, "printed more than %zu bytes", bytes_max);
+        fc_error_set(fault, err, "printed more than %zu bytes", bytes_max);
     else if (err != FC_OK)
-        (void)snprintf(fault, fault_bytes, "failed: %s", fc_err_text(err));
+        fc_error_set(fault, err, "failed: %s", fc_err_text(err));
     else if (WIFSIGNALED(status))
-        (void)snprintf(fault, fault_bytes, "was ended by signal %d", WTERMSIG(status));
+        err = fc_error_set(fault, FC_E_IO, "was ended by signal %d", WTERMSIG(status));
     else if (status != 0)
-        (void)snprintf(fault, fault_bytes, "exited with status %d", WEXITSTATUS(status));
-    return err == FC_OK && status != 0 ? FC_E_IO : err;
+        err = fc_error_set(fault, FC_E_IO, "exited with status %d", WEXITSTATUS(status));
+    return err;
 }
 
 static enum fc_err run_words(char *const *words, uint64_t timeout_ms, size_t bytes_max,
-                             struct fc_buf *out, char *fault, size_t fault_bytes)
+                             struct fc_buf *out, struct fc_error *fault)
 {
     int ends[2];
     pid_t pid = 0;
@@ -135,24 +133,25 @@ static enum fc_err run_words(char *const *words, uint64_t timeout_ms, size_t byt
         error = start(words, ends[1], &pid);
         close(ends[1]);
         if (error == 0)
-            err = supervise(pid, ends[0], timeout_ms, bytes_max, out, fault, fault_bytes);
+            err = supervise(pid, ends[0], timeout_ms, bytes_max, out, fault);
         close(ends[0]);
     }
     if (error != 0)
-        (void)snprintf(fault, fault_bytes, "cannot be started: %s", strerror(error));
+        fc_error_set(fault, err, "cannot be started: %s", strerror(error));
     return err;
 }
 
 enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
-                           struct fc_buf *out, char *fault, size_t fault_bytes)
+                           struct fc_buf *out, struct fc_error *fault)
 {
     char *text = strdup(line);
     char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
     enum fc_err err = !text || !words ? FC_E_NOMEM : split(text, words) ? FC_OK : FC_E_ARG;
-    (void)snprintf(fault, fault_bytes, "%s",
-                   err == FC_E_ARG ? "is empty or has an unclosed quotation mark" : "");
-    if (err == FC_OK)
-        err = run_words(words, timeout_ms, bytes_max, out, fault, fault_bytes);
+    fc_error_clear(fault);
+    if (err == FC_E_ARG)
+        fc_error_set(fault, err, "is empty or has an unclosed quotation mark");
+    else if (err == FC_OK)
+        err = run_words(words, timeout_ms, bytes_max, out, fault);
     free((void *)words);
     free(text);
     return err;

@@ -13,6 +13,6 @@
  * out; FC_E_BOUND: too much output; FC_E_IO: it failed. Each comes with a message in `fault` that
  * quotes neither the line nor the output. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
-                                       struct fc_buf *out, char *fault, size_t fault_bytes);
+                                       struct fc_buf *out, struct fc_error *fault);
 
 #endif

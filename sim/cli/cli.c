@@ -78,7 +78,7 @@ void fc_cli_choice_finish(struct fc_cli_choice *choice)
 }
 
 static enum fc_err set_short(struct fc_scenario *scenario, const char *key, const char *value,
-                             struct fc_scenario_error *error)
+                             struct fc_error *error)
 {
     char text[FC_SCENARIO_TEXT_MAX];
     if (!value)
@@ -89,7 +89,7 @@ static enum fc_err set_short(struct fc_scenario *scenario, const char *key, cons
 
 int fc_cli_open(const struct fc_cli_choice *choice, struct fc_scenario *scenario)
 {
-    struct fc_scenario_error error = {{0}};
+    struct fc_error error = {0};
     bool is_check = strcmp(choice->name, "check") == 0;
     enum fc_err err = is_check ? fc_check_scenario(choice->seed, scenario, &error)
                                : fc_scenario_open(choice->name, scenario, &error);

@@ -65,7 +65,7 @@ static const char doc[] =
 static int print_scenario(const char *seed)
 {
     struct fc_scenario scenario;
-    struct fc_scenario_error error;
+    struct fc_error error;
     struct fc_buf text = {0};
     if (fc_check_scenario(seed, &scenario, &error) != FC_OK) {
         fprintf(stderr, "fedcat-sim: %s\n", error.text);
@@ -96,12 +96,11 @@ static int work(void *ctx, uint32_t job, FILE *out)
     const struct input *options = ctx;
     char seed[32], command[128];
     struct fc_scenario scenario;
-    struct fc_scenario_error wrong;
-    struct fc_run_error error;
+    struct fc_error error;
     struct fc_buf json = {0};
     struct fc_scratch scratch;
     snprintf(seed, sizeof seed, "%" PRIu64, options->first + job);
-    if (fc_check_scenario(seed, &scenario, &wrong) != FC_OK)
+    if (fc_check_scenario(seed, &scenario, &error) != FC_OK)
         return FC_EXIT_FAILED;
     snprintf(command, sizeof command, "fedcat-sim run check --seed %s%s", seed,
              choose_store(options, &scenario));

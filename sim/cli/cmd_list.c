@@ -40,7 +40,7 @@ static int show(const char *name)
 
 static int show_module(const char *name)
 {
-    struct fc_scenario_error error;
+    struct fc_error error;
     struct fc_buf text = {0};
     enum fc_err err = fc_module_describe(name, &text, &error);
     if (err == FC_OK)
@@ -56,7 +56,7 @@ static int list_all(void)
     struct fc_scenario_file file;
     for (uint32_t i = 0; fc_scenario_shipped(i, &file); i++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         if (fc_scenario_parse(file.name, file.text, &scenario, &error) != FC_OK) {
             fprintf(stderr, "fedcat-sim: %s\n", error.text);
             return FC_EXIT_FAILED;

@@ -61,7 +61,7 @@ static bool is_fine(const struct input *options)
 
 static int play(struct input *options, const struct fc_scenario *scenario)
 {
-    struct fc_run_error error;
+    struct fc_error error;
     struct fc_summary *summary = calloc(1, sizeof *summary);
     struct fc_scratch scratch = {0};
     double end_s = options->until_s > 0 ? options->until_s : (double)scenario->run_us / 1e6;

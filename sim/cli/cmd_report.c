@@ -64,7 +64,7 @@ static bool write_csv(const struct input *input)
 
 int fc_cmd_report(int argc, char **argv)
 {
-    struct fc_report_error error;
+    struct fc_error error;
     struct input input = {0};
     struct fc_options syntax = {"DIR|SUMMARIES...", doc, table, .input = &input};
     if (fc_options_read(&syntax, argc, argv) != 0)

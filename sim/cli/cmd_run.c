@@ -53,7 +53,7 @@ static bool can_write(const struct input *options)
 static int play(const struct input *options, const struct fc_scenario *scenario)
 {
     struct fc_cli_meter meter;
-    struct fc_run_error error;
+    struct fc_error error;
     struct fc_summary_set sets[FC_SUMMARY_SETS_MAX];
     struct fc_buf command = {0}, json = {0};
     struct fc_summary *summary = calloc(1, sizeof *summary);

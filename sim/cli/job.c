@@ -9,7 +9,7 @@
 
 bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job)
 {
-    struct fc_run_error error = {"out of memory"};
+    struct fc_error error = {.text = "out of memory"};
     struct fc_scratch lmdb;
     *job = (struct fc_job){.status = FC_EXIT_FAILED};
     if (want_files && !config.out_dir) {

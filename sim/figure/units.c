@@ -76,9 +76,8 @@ static bool read_kind(size_t at, const char *const *texts, uint32_t count, doubl
     double largest = 0;
     bool binary = kinds[at].kind == FC_QUANTITY_SIZE;
     for (uint32_t i = 0; i < count; i++) {
-        struct fc_quantity_fault fault;
         uint64_t value;
-        if (fc_quantity_parse(kinds[at].kind, texts[i], &value, &fault) != FC_OK)
+        if (fc_quantity_parse(kinds[at].kind, texts[i], &value, NULL) != FC_OK)
             return false;
         out[i] = kinds[at].kind == FC_QUANTITY_OFFSET ? (double)(int64_t)value : (double)value;
         largest = fmax(largest, fabs(out[i]));

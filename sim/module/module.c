@@ -2,7 +2,6 @@
 
 #include <dlfcn.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,16 +11,6 @@
 FC_MODULE_TABLE(DECLARE)
 #define ADDRESS(name, text) &fc_protocol_##name,
 static const struct fedcat_protocol *const shipped[] = {FC_MODULE_TABLE(ADDRESS)};
-
-static enum fc_err __attribute__((format(printf, 2, 3))) fail(struct fc_module_error *error,
-                                                              const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    vsnprintf(error->text, sizeof error->text, format, args);
-    va_end(args);
-    return FC_E_FORMAT;
-}
 
 bool fc_module_name_is_valid(const char *name)
 {
@@ -74,12 +63,12 @@ static bool is_allowed(const char *path)
                             strncmp(real, confined_to, len) == 0 && real[len] == '/');
 }
 
-const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_error *error)
+const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error)
 {
     if (!is_allowed(path)) {
-        fail(error, "%.150s %s", path,
-             confined_to[0] ? "is not a file of the archive"
-                            : "is native code, which needs --run-modules");
+        fc_error_set(error, FC_E_FORMAT, "%.150s %s", path,
+                     confined_to[0] ? "is not a file of the archive"
+                                    : "is native code, which needs --run-modules");
         return NULL;
     }
     /* dlopen searches the system's directories for a name without a slash. */
@@ -87,68 +76,76 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_
     snprintf(explicit, sizeof explicit, "%s%s", strchr(path, '/') ? "" : "./", path);
     void *handle = dlopen(explicit, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (!handle) {
-        fail(error, "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
+        fc_error_set(error, FC_E_FORMAT,
+                     "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
         return NULL;
     }
     const struct fedcat_protocol *protocol = dlsym(handle, "fedcat_module");
     dlclose(handle);
     if (!protocol)
-        fail(error,
-             "%.150s has no symbol fedcat_module; define 'const struct fedcat_protocol "
-             "fedcat_module', without static",
-             path);
+        fc_error_set(error, FC_E_FORMAT,
+                     "%.150s has no symbol fedcat_module; define 'const struct fedcat_protocol "
+                     "fedcat_module', without static",
+                     path);
     else if (protocol->abi != FEDCAT_MODULE_ABI)
-        fail(error,
-             "%.120s has ABI version %u, but this program needs %u; set .abi = FEDCAT_MODULE_ABI "
-             "and compile it with this version's fedcat_module.h",
-             path, protocol->abi, FEDCAT_MODULE_ABI);
+        fc_error_set(
+            error, FC_E_FORMAT,
+            "%.120s has ABI version %u, but this program needs %u; set .abi = FEDCAT_MODULE_ABI "
+            "and compile it with this version's fedcat_module.h",
+            path, protocol->abi, FEDCAT_MODULE_ABI);
     return protocol && protocol->abi == FEDCAT_MODULE_ABI ? protocol : NULL;
 }
 
 /* Checks the last of `count` names. */
 static enum fc_err check_name(const char *what, const char *const *names, uint32_t count,
-                              struct fc_module_error *error)
+                              struct fc_error *error)
 {
     const char *name = names[count - 1];
     if (!fc_module_name_is_valid(name))
-        return fail(error, "the name of %s %u must be 1 to %d letters, digits, '_' or '-'", what,
-                    count - 1, FC_MODULE_NAME_BYTES - 1);
+        return fc_error_set(error, FC_E_FORMAT,
+                            "the name of %s %u must be 1 to %d letters, digits, '_' or '-'", what,
+                            count - 1, FC_MODULE_NAME_BYTES - 1);
     for (uint32_t i = 0; i + 1 < count; i++)
         if (strcmp(names[i], name) == 0)
-            return fail(error, "it declares the %s '%s' twice", what, name);
+            return fc_error_set(error, FC_E_FORMAT, "it declares the %s '%s' twice", what, name);
     return FC_OK;
 }
 
-static enum fc_err count_params(struct fc_module *module, struct fc_module_error *error)
+static enum fc_err count_params(struct fc_module *module, struct fc_error *error)
 {
     const char *names[FC_MODULE_PARAMS_MAX];
     for (const struct fedcat_param *param = module->protocol->params; param && param->name;
          param++) {
         if (module->param_count == FC_MODULE_PARAMS_MAX)
-            return fail(error, "it declares more than %d parameters; end the list with {0}",
-                        FC_MODULE_PARAMS_MAX);
+            return fc_error_set(error, FC_E_FORMAT,
+                                "it declares more than %d parameters; end the list with {0}",
+                                FC_MODULE_PARAMS_MAX);
         names[module->param_count++] = param->name;
         if (check_name("parameter", names, module->param_count, error) != FC_OK)
             return FC_E_FORMAT;
         if (strcmp(param->name, "file") == 0)
-            return fail(error, "the parameter name 'file' is reserved; rename it");
+            return fc_error_set(error, FC_E_FORMAT,
+                                "the parameter name 'file' is reserved; rename it");
         if ((unsigned)param->unit > FEDCAT_BANDWIDTH || !param->preset)
-            return fail(error, "the parameter '%s' needs a unit and a default", param->name);
+            return fc_error_set(error, FC_E_FORMAT, "the parameter '%s' needs a unit and a default",
+                                param->name);
     }
     return FC_OK;
 }
 
 enum fc_err fc_module_init(struct fc_module *module, const char *name,
-                           const struct fedcat_protocol *protocol, struct fc_module_error *error)
+                           const struct fedcat_protocol *protocol, struct fc_error *error)
 {
     *module = (struct fc_module){.protocol = protocol};
     snprintf(module->name, sizeof module->name, "%s", name);
     if (!protocol->name || !protocol->on_message)
-        return fail(error, "its fedcat_module has no %s", protocol->name ? "on_message" : "name");
+        return fc_error_set(error, FC_E_FORMAT, "its fedcat_module has no %s",
+                            protocol->name ? "on_message" : "name");
     while (protocol->counters && protocol->counters[module->counter_count]) {
         if (module->counter_count++ == FC_MODULE_COUNTERS_MAX)
-            return fail(error, "it declares more than %d counters; end the list with NULL",
-                        FC_MODULE_COUNTERS_MAX);
+            return fc_error_set(error, FC_E_FORMAT,
+                                "it declares more than %d counters; end the list with NULL",
+                                FC_MODULE_COUNTERS_MAX);
         if (check_name("counter", protocol->counters, module->counter_count, error) != FC_OK)
             return FC_E_FORMAT;
     }

@@ -23,10 +23,6 @@ struct fc_module {
     uint64_t param[FC_MODULE_PARAMS_MAX];
     uint32_t param_count, counter_count;
 };
-struct fc_module_error {
-    char text[280];
-};
-
 /* Letters, digits, '_' and '-', and short enough. */
 bool fc_module_name_is_valid(const char *name);
 /* Whether a text is a path (it has a '/' or ends in .so) rather than a module's name. */
@@ -36,13 +32,13 @@ bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES]);
 /* NULL: no shipped module has this name. */
 const struct fedcat_protocol *fc_module_shipped(const char *name);
 /* Loads a shared object, which stays loaded until the process ends. NULL: see `error`. */
-const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_error *error);
+const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error);
 /* Restricts fc_module_open in this process to files below `folder`, a real path that is borrowed.
  * "" allows none, and NULL all. */
 void fc_module_confine(const char *folder);
 /* Validates the declarations and counts them; leaves all parameters 0. FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_module_init(struct fc_module *module, const char *name,
                                        const struct fedcat_protocol *protocol,
-                                       struct fc_module_error *error);
+                                       struct fc_error *error);
 
 #endif

@@ -131,7 +131,7 @@ static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenar
 {
     const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
     const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
-    struct fc_scenario_error error;
+    struct fc_error error;
     /* As in the sweep, a number of nodes from the command line outlasts a varied topology.file. */
     scenario->federation.nodes_set = scenario->federation.nodes != 0 &&
                                      fc_json_get(fc_json_get(row->json, "set"), "federation.nodes");
@@ -156,7 +156,7 @@ static bool pack_scenario(struct fc_archive *archive, const char *name, struct f
                           const struct fc_run_row *row, struct fc_packed_inputs *packed)
 {
     struct packer packer = {archive, row, packed};
-    struct fc_scenario_error error = {"out of memory"};
+    struct fc_error error = {.text = "out of memory"};
     struct fc_scenario_source source = {row->path, false, &error};
     struct fc_scenario scenario;
     struct fc_yaml_node root;

@@ -141,7 +141,7 @@ static bool check_input(void *ctx, struct fc_input *input)
 bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t row,
                           struct fc_scenario *out)
 {
-    struct fc_scenario_error error = {"out of memory"};
+    struct fc_error error = {.text = "out of memory"};
     struct fc_unpacked_results borrowed = *unpacked;
     char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
     *out = (struct fc_scenario){0};

@@ -1,7 +1,6 @@
 #include "sim/report/report.h"
 
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,17 +25,6 @@ static const struct part parts[] = {
     {"latency.csv", 3, false},   {"nodes.csv", 21, true},  {"links.csv", 5, true},
     {"faults.csv", 7, false},    {"states.csv", 3, false}, {"spread.csv", 7, true},
 };
-
-__attribute__((format(printf, 3, 4))) static enum fc_err fail(enum fc_err err,
-                                                              struct fc_report_error *error,
-                                                              const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(error->text, sizeof error->text, format, arguments);
-    va_end(arguments);
-    return err;
-}
 
 /* -- text for the page ------------------------------------------------------------------------ */
 
@@ -138,7 +126,7 @@ static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
 
 /* Earlier versions wrote fewer columns, and later ones may write more. */
 static enum fc_err check_header(const char *path, const char *line, const struct part *part,
-                                struct fc_report_error *error)
+                                struct fc_error *error)
 {
     const char *columns = fc_results_columns(part->name);
     size_t len = strcspn(columns, ",");
@@ -146,8 +134,8 @@ static enum fc_err check_header(const char *path, const char *line, const struct
         len += 1 + strcspn(columns + len + 1, ",");
     if (strncmp(line, columns, len) == 0 && (line[len] == '\n' || line[len] == ','))
         return FC_OK;
-    return fail(
-        FC_E_FORMAT, error,
+    return fc_error_set(
+        error, FC_E_FORMAT,
         "%s: the columns differ from those that fedcat-sim writes (docs/simulating-results.md)",
         path);
 }
@@ -164,18 +152,18 @@ static uint32_t fields_of(const char *line)
 }
 
 static enum fc_err check_row(const char *path, const char *line, size_t len, uint64_t number,
-                             uint32_t fields, struct fc_report_error *error)
+                             uint32_t fields, struct fc_error *error)
 {
     if (line[len - 1] == '\n' && fields_of(line) == fields)
         return FC_OK;
-    return fail(FC_E_FORMAT, error,
-                "%s:%llu: the row is truncated, or its columns differ from the first row's", path,
-                (unsigned long long)number + 1);
+    return fc_error_set(error, FC_E_FORMAT,
+                        "%s:%llu: the row is truncated, or its columns differ from the first row's",
+                        path, (unsigned long long)number + 1);
 }
 
 /* The header and every `step`th row. */
 static enum fc_err add_lines(FILE *file, const char *path, const struct part *part, uint64_t step,
-                             struct fc_buf *out, struct fc_report_error *error)
+                             struct fc_buf *out, struct fc_error *error)
 {
     char *line = NULL;
     size_t cap = 0;
@@ -194,21 +182,21 @@ static enum fc_err add_lines(FILE *file, const char *path, const struct part *pa
     }
     free(line);
     if (err == FC_OK && ferror(file))
-        err = fail(FC_E_IO, error, "%s: %s", path, strerror(errno));
+        err = fc_error_set(error, FC_E_IO, "%s: %s", path, strerror(errno));
     return err;
 }
 
 static enum fc_err add_part(const char *dir, const struct part *part, struct fc_buf *out,
-                            struct fc_report_error *error)
+                            struct fc_error *error)
 {
     char *path;
     struct stat about;
     if (asprintf(&path, "%s/%s", dir, part->name) < 0)
-        return fail(FC_E_NOMEM, error, "out of memory");
+        return fc_error_set(error, FC_E_NOMEM, "out of memory");
     FILE *file = fopen(path, "re");
     enum fc_err err = FC_OK;
     if (!file || fstat(fileno(file), &about) != 0) {
-        err = fail(FC_E_IO, error, "%s: %s", path, strerror(errno));
+        err = fc_error_set(error, FC_E_IO, "%s: %s", path, strerror(errno));
         goto out;
     }
     uint64_t step = (uint64_t)about.st_size / PART_BYTES_MAX + 1;
@@ -227,27 +215,28 @@ out:
     return err;
 }
 
-static enum fc_err read_lines(const char *path, struct fc_buf *out, struct fc_report_error *error)
+static enum fc_err read_lines(const char *path, struct fc_buf *out, struct fc_error *error)
 {
     FILE *file = fopen(path, "re");
     if (!file)
-        return fail(errno == ENOENT ? FC_E_MISSING : FC_E_IO, error, "%s: %s", path,
-                    strerror(errno));
+        return fc_error_set(error, errno == ENOENT ? FC_E_MISSING : FC_E_IO, "%s: %s", path,
+                            strerror(errno));
     enum fc_err err = FC_OK;
     size_t got = 1;
     while (err == FC_OK && got > 0) {
         uint8_t *room = fc_buf_extend(out, 1 << 16);
         if (!room) {
-            err = fail(FC_E_NOMEM, error, "out of memory");
+            err = fc_error_set(error, FC_E_NOMEM, "out of memory");
             break;
         }
         got = fread(room, 1, 1 << 16, file);
         out->len -= (1 << 16) - got;
         if (out->len > LINES_BYTES_MAX)
-            err = fail(FC_E_BOUND, error, "%s: larger than %d MiB", path, LINES_BYTES_MAX >> 20);
+            err = fc_error_set(error, FC_E_BOUND, "%s: larger than %d MiB", path,
+                               LINES_BYTES_MAX >> 20);
     }
     if (err == FC_OK && ferror(file))
-        err = fail(FC_E_IO, error, "%s: %s", path, strerror(errno));
+        err = fc_error_set(error, FC_E_IO, "%s: %s", path, strerror(errno));
     (void)fclose(file);
     return err;
 }
@@ -266,24 +255,24 @@ static void find_scenario(struct fc_span lines, struct fc_buf *scenario)
 }
 
 static enum fc_err add_summaries(const char *path, bool is_dir, struct fc_join *join,
-                                 struct fc_buf *scenario, struct fc_report_error *error)
+                                 struct fc_buf *scenario, struct fc_error *error)
 {
     struct fc_buf text = {0};
     char *inside = NULL;
     uint32_t line = 0;
     if (is_dir && asprintf(&inside, "%s/summary.json", path) < 0)
-        return fail(FC_E_NOMEM, error, "out of memory");
+        return fc_error_set(error, FC_E_NOMEM, "out of memory");
     const char *from = is_dir ? inside : path;
     enum fc_err err = read_lines(from, &text, error);
     if (err == FC_E_MISSING && is_dir)
-        (void)fail(err, error,
-                   "%s: summary.json is missing; `fedcat-sim run ... --output %s` writes it", path,
-                   path);
+        (void)fc_error_set(
+            error, err, "%s: summary.json is missing; `fedcat-sim run ... --output %s` writes it",
+            path, path);
     if (err == FC_OK) {
         err = fc_join_add(join, fc_buf_span(&text), &line);
         if (err != FC_OK)
-            (void)fail(err, error, "%s:%u: not a run summary: %s", from, (unsigned)line,
-                       fc_err_text(err));
+            (void)fc_error_set(error, err, "%s:%u: not a run summary: %s", from, (unsigned)line,
+                               fc_err_text(err));
         find_scenario(fc_buf_span(&text), scenario);
     }
     free(inside);
@@ -321,7 +310,7 @@ static void add_joined(struct fc_join *join, struct fc_buf *out)
 }
 
 static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_buf *out,
-                            struct fc_report_error *error)
+                            struct fc_error *error)
 {
     struct fc_join join = {0};
     struct fc_buf scenario = {0};
@@ -334,7 +323,7 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
         err = add_summaries(paths[i], is_dir, &join, &scenario, error);
     }
     if (err == FC_OK && join.run_count == 0)
-        err = fail(FC_E_MISSING, error, "%s: contains no runs", paths[0]);
+        err = fc_error_set(error, FC_E_MISSING, "%s: contains no runs", paths[0]);
     if (err == FC_OK) {
         fc_buf_text(out, "{\"version\":");
         add_string(out, FEDCAT_VERSION);
@@ -356,7 +345,7 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
         fc_buf_text(out, "}}");
     }
     if (err == FC_OK && fc_buf_check(out) != FC_OK)
-        err = fail(FC_E_NOMEM, error, "out of memory");
+        err = fc_error_set(error, FC_E_NOMEM, "out of memory");
     fc_join_finish(&join);
     fc_buf_finish(&scenario);
     return err;
@@ -403,7 +392,7 @@ static bool put_page(FILE *file, struct fc_span data)
 }
 
 enum fc_err fc_report_write(const char *const *paths, uint32_t count, const char *out,
-                            struct fc_report_error *error)
+                            struct fc_error *error)
 {
     struct fc_buf data = {0};
     bool standard = strcmp(out, "-") == 0;
@@ -414,8 +403,8 @@ enum fc_err fc_report_write(const char *const *paths, uint32_t count, const char
         if (file && (standard ? fflush(file) : fclose(file)) != 0)
             done = false;
         if (!done)
-            err =
-                fail(errno == ENOSPC ? FC_E_FULL : FC_E_IO, error, "%s: %s", out, strerror(errno));
+            err = fc_error_set(error, errno == ENOSPC ? FC_E_FULL : FC_E_IO, "%s: %s", out,
+                               strerror(errno));
     }
     fc_buf_finish(&data);
     return err;

@@ -173,19 +173,15 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, FILE *out)
     fprintf(out, "run: {for: 30 s, settle: 5 min, probe: yes}\n");
 }
 
-enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out,
-                              struct fc_scenario_error *error)
+enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out, struct fc_error *error)
 {
     uint64_t seed = 1;
-    struct fc_quantity_fault fault;
     uint8_t bytes[32] = {'c', 'h', 'e', 'c', 'k'};
     struct fc_rng rng;
     char *yaml = NULL;
     size_t len = 0;
-    if (text && fc_quantity_parse(FC_QUANTITY_COUNT, text, &seed, &fault) != FC_OK) {
-        snprintf(error->text, sizeof error->text, "seed: %s", fault.text);
-        return FC_E_FORMAT;
-    }
+    if (text && fc_quantity_parse(FC_QUANTITY_COUNT, text, &seed, error) != FC_OK)
+        return fc_error_set(error, FC_E_FORMAT, "seed: %s", error->text);
     fc_put_be64(bytes + 8, seed);
     fc_rng_init(&rng, bytes);
     FILE *file = open_memstream(&yaml, &len);

@@ -7,6 +7,6 @@
 
 /* `seed` as digits; NULL: 1. */
 FC_MUST_USE enum fc_err fc_check_scenario(const char *seed, struct fc_scenario *out,
-                                          struct fc_scenario_error *error);
+                                          struct fc_error *error);
 
 #endif

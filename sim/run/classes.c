@@ -1,6 +1,5 @@
 #include "sim/run/classes.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -87,7 +86,7 @@ static bool assign(struct fc_classes *classes, const struct fc_scenario *scenari
 }
 
 enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario *scenario,
-                            uint32_t total, struct fc_run_error *error)
+                            uint32_t total, struct fc_error *error)
 {
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
     bool fits = fc_scenario_class_sizes(scenario, sizes);
@@ -107,11 +106,11 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
         classes->list[i] = (struct fc_class){fc_scenario_class(scenario, i), sizes[i]};
     if (fits && (classes->nodes == 0 || assign(classes, scenario)))
         return FC_OK;
-    snprintf(error->text, sizeof error->text, "%s: classes %s", scenario->name,
-             fits ? "leave no place for node 0, which must be honest and accept connections "
-                    "because the other nodes join through it"
-                  : "have more nodes than the federation");
-    return FC_E_ARG;
+    return fc_error_set(
+        error, FC_E_ARG, "%s: classes %s", scenario->name,
+        fits ? "leave no place for node 0, which must be honest and accept connections "
+               "because the other nodes join through it"
+             : "have more nodes than the federation");
 }
 
 void fc_classes_finish(struct fc_classes *classes)

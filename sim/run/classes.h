@@ -27,7 +27,7 @@ struct fc_classes {
  * The scenario must outlive the result. FC_E_NOMEM; FC_E_ARG, with a message. */
 FC_MUST_USE enum fc_err fc_classes_init(struct fc_classes *classes,
                                         const struct fc_scenario *scenario, uint32_t total,
-                                        struct fc_run_error *error);
+                                        struct fc_error *error);
 void fc_classes_finish(struct fc_classes *classes); /* all zero is fine */
 
 /* FC_CLASS_NONE: no class has this name. */

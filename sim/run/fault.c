@@ -36,9 +36,8 @@ static enum fc_err refuse(struct fc_run *run, const struct fc_fault_spec *spec, 
     char line[16] = "";
     if (spec->line != 0) /* a fault from --set has none */
         snprintf(line, sizeof line, ":%u", spec->line);
-    snprintf(run->error->text, sizeof run->error->text, "%s%s: %s %s", run->scenario->name, line,
-             fc_fault_name(spec->kind), why);
-    return FC_E_ARG;
+    return fc_error_set(run->error, FC_E_ARG, "%s%s: %s %s", run->scenario->name, line,
+                        fc_fault_name(spec->kind), why);
 }
 
 enum fc_err fc_fault_begin_all(struct fc_run *run)

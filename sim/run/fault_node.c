@@ -94,11 +94,8 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
     char *line = NULL;
     size_t line_cap = 0;
     uint32_t number = 0, cap = 0;
-    if (!file) {
-        snprintf(run->error->text, sizeof run->error->text, "%s: %s", fault->spec.path,
-                 strerror(errno));
-        return FC_E_MISSING;
-    }
+    if (!file)
+        return fc_error_set(run->error, FC_E_MISSING, "%s: %s", fault->spec.path, strerror(errno));
     enum fc_err err = FC_OK;
     while (err == FC_OK && getline(&line, &line_cap, file) >= 0) {
         struct fc_churn_row row;
@@ -108,11 +105,11 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
             continue;
         if (!read_row(line, run->fleet.nodes, &row) || fault->row_count == TRACE_ROWS_MAX ||
             (fault->row_count != 0 && row.at_us < fault->rows[fault->row_count - 1].at_us)) {
-            snprintf(run->error->text, sizeof run->error->text,
-                     "%s:%u: expected `seconds node up` or `seconds node down`, with ascending "
-                     "seconds and node numbers below %u",
-                     fault->spec.path, number, run->fleet.nodes);
-            err = FC_E_FORMAT;
+            err = fc_error_set(
+                run->error, FC_E_FORMAT,
+                "%s:%u: expected `seconds node up` or `seconds node down`, with ascending "
+                "seconds and node numbers below %u",
+                fault->spec.path, number, run->fleet.nodes);
             break;
         }
         if (!fc_list_room(fault->rows, fault->row_count, cap)) {
@@ -121,11 +118,8 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
         }
         fault->rows[fault->row_count++] = row;
     }
-    if (err == FC_OK && ferror(file)) { /* a directory, for example */
-        snprintf(run->error->text, sizeof run->error->text, "%s: %s", fault->spec.path,
-                 strerror(errno));
-        err = FC_E_MISSING;
-    }
+    if (err == FC_OK && ferror(file)) /* a directory, for example */
+        err = fc_error_set(run->error, FC_E_MISSING, "%s: %s", fault->spec.path, strerror(errno));
     free(line);
     fclose(file);
     return err;

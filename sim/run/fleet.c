@@ -224,21 +224,20 @@ static void set_contacts(struct fc_fleet *fleet)
 /* The links of `view: static`: the topology's edges join the first nodes of their sites, and every
  * other node is linked to the first node of its site. */
 
-static enum fc_err refuse(const struct fc_fleet *fleet, uint32_t empty_site,
-                          struct fc_run_error *error)
+static enum fc_err refuse(const struct fc_fleet *fleet, uint32_t empty_site, struct fc_error *error)
 {
     const struct fc_topology *topology = fleet->topology;
     if (fleet->nodes < topology->node_count)
-        snprintf(error->text, sizeof error->text,
-                 "federation.view static: federation.nodes must equal the topology's %u nodes, not "
-                 "%u, or exceed them; '%s' has no node",
-                 topology->node_count, fleet->nodes, topology->sites[empty_site].name);
-    else
-        snprintf(error->text, sizeof error->text,
-                 "federation.view static needs a node at every site, but '%s' has none; place the "
-                 "nodes by site",
-                 topology->sites[empty_site].name);
-    return FC_E_ARG;
+        return fc_error_set(
+            error, FC_E_ARG,
+            "federation.view static: federation.nodes must equal the topology's %u nodes, not "
+            "%u, or exceed them; '%s' has no node",
+            topology->node_count, fleet->nodes, topology->sites[empty_site].name);
+    return fc_error_set(
+        error, FC_E_ARG,
+        "federation.view static needs a node at every site, but '%s' has none; place the "
+        "nodes by site",
+        topology->sites[empty_site].name);
 }
 
 static void add_link(struct fc_fleet *fleet, uint32_t a, uint32_t b)
@@ -247,7 +246,7 @@ static void add_link(struct fc_fleet *fleet, uint32_t a, uint32_t b)
     fleet->static_links[fleet->static_link_count++][1] = b;
 }
 
-static enum fc_err fleet_find_static_links(struct fc_fleet *fleet, struct fc_run_error *error)
+static enum fc_err fleet_find_static_links(struct fc_fleet *fleet, struct fc_error *error)
 {
     const struct fc_topology *topology = fleet->topology;
     uint32_t *first = malloc(topology->node_count * sizeof *first);
@@ -339,7 +338,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
 }
 
 enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_fleet *fleet,
-                            struct fc_run_error *error)
+                            struct fc_error *error)
 {
     const struct fc_federation_spec *spec = &config->scenario->federation;
     *fleet = (struct fc_fleet){.config = *config,
@@ -347,10 +346,9 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
                                .nodes = spec->nodes,
                                .feeds = spec->feeds ? spec->feeds : spec->nodes};
     if (fleet->feeds > fleet->nodes && spec->start == FC_START_JOIN) {
-        snprintf(
-            error->text, sizeof error->text,
+        return fc_error_set(
+            error, FC_E_ARG,
             "federation.feeds: having more feeds than nodes requires federation.start: seeded");
-        return FC_E_ARG;
     }
     enum fc_err err = has_static_view(fleet) ? fleet_find_static_links(fleet, error) : FC_OK;
     if (err == FC_OK)
@@ -360,8 +358,7 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
     for (uint32_t i = 0; err == FC_OK && i < fleet->nodes; i++)
         fc_fleet_apply_class(fleet, i);
     if (err != FC_OK && error->text[0] == 0)
-        snprintf(error->text, sizeof error->text, "cannot create %u nodes: %s", fleet->nodes,
-                 fc_err_text(err));
+        fc_error_set(error, err, "cannot create %u nodes: %s", fleet->nodes, fc_err_text(err));
     return err;
 }
 

@@ -59,7 +59,7 @@ struct fc_publication {
 
 /* All nodes made and down, members where the scenario seeds them. FC_E_ARG with a line. */
 FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
-                                        struct fc_fleet *fleet, struct fc_run_error *error);
+                                        struct fc_fleet *fleet, struct fc_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);

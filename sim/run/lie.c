@@ -25,10 +25,9 @@ static enum fc_err refuse(struct fc_run *run, const struct fc_dishonest_spec *sp
     char line[16] = "";
     if (spec->line != 0)
         snprintf(line, sizeof line, ":%u", spec->line);
-    snprintf(run->error->text, sizeof run->error->text, "%s%s: dishonest.%u (%s) %s",
-             run->scenario->name, line, (unsigned)(spec - run->scenario->dishonest),
-             fc_dishonesty_name(spec->kind), why);
-    return FC_E_ARG;
+    return fc_error_set(run->error, FC_E_ARG, "%s%s: dishonest.%u (%s) %s", run->scenario->name,
+                        line, (unsigned)(spec - run->scenario->dishonest),
+                        fc_dishonesty_name(spec->kind), why);
 }
 
 /* From nodes that `may` and that no group has yet. */

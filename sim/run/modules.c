@@ -71,10 +71,8 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
         struct fc_scenario_clash clash;
         if (!is_used(scenario, name))
             continue;
-        if (fc_scenario_module(scenario, name, &module, &clash) != FC_OK) {
-            snprintf(run->error->text, sizeof run->error->text, "%s %s", clash.key, clash.text);
-            return FC_E_ARG;
-        }
+        if (fc_scenario_module(scenario, name, &module, &clash) != FC_OK)
+            return fc_error_set(run->error, FC_E_ARG, "%s %s", clash.key, clash.text);
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }
     warn_of_stale(run);

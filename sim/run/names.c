@@ -96,10 +96,10 @@ enum fc_err fc_names_select(struct fc_run *run)
     run->traced_node = find(run, run->config.node);
     if (run->traced_node != FC_RESULTS_NONE)
         return FC_OK;
-    snprintf(run->error->text, sizeof run->error->text,
-             "--node: there is no '%.100s' in %s; give a name from nodes.csv, such as '%s', or a "
-             "number from 0 to %u",
-             run->config.node, run->scenario->name, fc_results_name(run->results, 0),
-             run->fleet.nodes - 1);
-    return FC_E_ARG;
+    return fc_error_set(
+        run->error, FC_E_ARG,
+        "--node: there is no '%.100s' in %s; give a name from nodes.csv, such as '%s', or a "
+        "number from 0 to %u",
+        run->config.node, run->scenario->name, fc_results_name(run->results, 0),
+        run->fleet.nodes - 1);
 }

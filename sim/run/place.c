@@ -50,9 +50,9 @@ static enum fc_err open_group(struct fc_run *run, uint32_t group, struct fc_plac
     enum fc_err err =
         fc_placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
     if (err != FC_OK)
-        snprintf(run->error->text, sizeof run->error->text, "%s: %s%s %s", scenario->name,
-                 group == FC_CLASS_NONE ? "placement" : "class ",
-                 group == FC_CLASS_NONE ? "" : scenario->classes[group].name, fault.text);
+        fc_error_set(run->error, err, "%s: %s%s %s", scenario->name,
+                     group == FC_CLASS_NONE ? "placement" : "class ",
+                     group == FC_CLASS_NONE ? "" : scenario->classes[group].name, fault.text);
     return err;
 }
 
@@ -120,7 +120,6 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
 enum fc_err fc_run_count_nodes(struct fc_run *run)
 {
     struct fc_scenario *scenario = &run->own;
-    struct fc_scenario_error wrong;
     uint32_t *nodes = &scenario->federation.nodes, each = scenario->placement.place.each, sum = 0;
     run->sites.topology = &run->topology;
     enum fc_err err = scenario->placement.largest_part ? keep_to_largest_part(run) : FC_OK;
@@ -135,13 +134,10 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
     scenario->placement.place.each = 0;
     scenario->topology.nodes = *nodes;
     if (*nodes > FC_SCENARIO_NODES_MAX)
-        snprintf(wrong.text, sizeof wrong.text,
-                 "%s: the placement exceeds the limit of %d nodes; lower 'each'", scenario->name,
-                 FC_SCENARIO_NODES_MAX);
-    else if (fc_scenario_check(scenario, &wrong) == FC_OK)
-        return FC_OK;
-    snprintf(run->error->text, sizeof run->error->text, "%s", wrong.text);
-    return FC_E_ARG;
+        return fc_error_set(run->error, FC_E_ARG,
+                            "%s: the placement exceeds the limit of %d nodes; lower 'each'",
+                            scenario->name, FC_SCENARIO_NODES_MAX);
+    return fc_scenario_check(scenario, run->error) == FC_OK ? FC_OK : FC_E_ARG;
 }
 
 /* -- placing ---------------------------------------------------------------------------------- */
@@ -177,12 +173,12 @@ static enum fc_err check_connected(struct fc_run *run)
     for (uint32_t i = 1; i < run->scenario->federation.nodes; i++) {
         if (fc_underlay_connected(run->underlay, 0, i))
             continue;
-        snprintf(run->error->text, sizeof run->error->text,
-                 "%s: the topology is not connected: there is no path between the nodes at '%s' "
-                 "and '%s'; add an edge, set placement.largest_part=yes, or choose "
-                 "placement.sites or placement.countries within one part",
-                 run->scenario->name, sites[run->site_of[0]].name, sites[run->site_of[i]].name);
-        return FC_E_ARG;
+        return fc_error_set(
+            run->error, FC_E_ARG,
+            "%s: the topology is not connected: there is no path between the nodes at '%s' "
+            "and '%s'; add an edge, set placement.largest_part=yes, or choose "
+            "placement.sites or placement.countries within one part",
+            run->scenario->name, sites[run->site_of[0]].name, sites[run->site_of[i]].name);
     }
     return FC_OK;
 }

@@ -64,7 +64,7 @@ struct fc_run {
     struct fc_run_config config;
     const struct fc_scenario *scenario; /* `own` */
     struct fc_scenario own;             /* with as many nodes as a topology's file has */
-    struct fc_run_error *error;
+    struct fc_error *error;
     struct fc_warnings warnings; /* add with fc_warn(); they end up in the summary */
     struct fc_topology topology;
     struct fc_sites sites;

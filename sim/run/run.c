@@ -233,8 +233,7 @@ static enum fc_err make_topology(struct fc_run *run)
                                            scenario->seed, &run->topology, &fault)
                           : fc_topology_generate(&spec, scenario->seed, &run->topology, &fault);
     if (err != FC_OK)
-        snprintf(run->error->text, sizeof run->error->text, "%s",
-                 fault.text[0] ? fault.text : fc_err_text(err));
+        fc_error_set(run->error, err, "%s", fault.text[0] ? fault.text : fc_err_text(err));
     warn_of_notes(run);
     if (err == FC_OK && !scenario->topology_file)
         fc_names_number_sites(&run->topology);
@@ -287,9 +286,9 @@ static enum fc_err make_results(struct fc_run *run)
         config.seeded = scenario->federation.nodes;
     enum fc_err err = fc_results_create(&config, &run->results);
     if (err != FC_OK)
-        snprintf(run->error->text, sizeof run->error->text, "%s: %s",
-                 run->config.events_path ? run->config.events_path : "results",
-                 err == FC_E_IO ? strerror(errno) : fc_err_text(err));
+        fc_error_set(run->error, err, "%s: %s",
+                     run->config.events_path ? run->config.events_path : "results",
+                     err == FC_E_IO ? strerror(errno) : fc_err_text(err));
     else if (fc_results_wants_events(run->results))
         run->events = run->results;
     return err;
@@ -531,7 +530,7 @@ static void finish(struct fc_run *run)
 }
 
 enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summary,
-                   struct fc_run_error *error)
+                   struct fc_error *error)
 {
     struct fc_run run = {.config = *config, .error = error};
     struct fc_results_cost start = {0};
@@ -555,7 +554,7 @@ enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summar
         err = fc_run_conclude(&run, &start, summary);
     }
     if (err != FC_OK && error->text[0] == 0)
-        snprintf(error->text, sizeof error->text, "%s", fc_err_text(err));
+        fc_error_set(error, err, "%s", fc_err_text(err));
     finish(&run);
     return err;
 }

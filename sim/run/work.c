@@ -28,13 +28,13 @@ static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
     }
     if (found->count > 0)
         return FC_OK;
-    snprintf(run->error->text, sizeof run->error->text,
-             "%s: workload.%u has no publisher: none of the %u feeds is at a node %s%s; %s",
-             run->scenario->name, index, run->fleet.feeds,
-             work->class_name[0] ? "of class " : "whose class publishes", work->class_name,
-             run->fleet.feeds < run->fleet.nodes ? "raise federation.feeds"
-                                                 : "set publishes: yes for a class");
-    return FC_E_ARG;
+    return fc_error_set(
+        run->error, FC_E_ARG,
+        "%s: workload.%u has no publisher: none of the %u feeds is at a node %s%s; %s",
+        run->scenario->name, index, run->fleet.feeds,
+        work->class_name[0] ? "of class " : "whose class publishes", work->class_name,
+        run->fleet.feeds < run->fleet.nodes ? "raise federation.feeds"
+                                            : "set publishes: yes for a class");
 }
 
 enum fc_err fc_work_begin(struct fc_run *run)

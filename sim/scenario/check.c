@@ -371,7 +371,7 @@ enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
                                     const struct fc_yaml_node *list,
                                     const struct fc_scenario *scenario)
 {
-    struct fc_scenario_error inner = {{0}};
+    struct fc_error inner = {0};
     struct fc_scenario copy;
     if (scenario->small_count == 0)
         return FC_OK;
@@ -387,7 +387,7 @@ enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
     return err;
 }
 
-enum fc_err fc_scenario_check(const struct fc_scenario *scenario, struct fc_scenario_error *error)
+enum fc_err fc_scenario_check(const struct fc_scenario *scenario, struct fc_error *error)
 {
     const struct fc_scenario_source source = {scenario->name, false, error};
     struct fc_scenario_clash found;

@@ -49,16 +49,16 @@ static enum fc_err fail_word(const struct fc_field *field, struct fc_field_fault
 enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_err err,
                              const struct fc_yaml_node *at, const char *format, ...)
 {
-    char *out = source->error->text;
-    size_t room = sizeof source->error->text;
-    int used = at && source->lines
-                   ? snprintf(out, room, "%.200s:%u:%u: ", source->name, at->line, at->column)
-                   : snprintf(out, room, "%.200s: ", source->name);
+    struct fc_error *error = source->error;
     va_list args;
     va_start(args, format);
-    vsnprintf(out + used, room - (size_t)used, format, args);
+    fc_error_vset(error, err, format, args);
     va_end(args);
-    return err;
+    if (at && source->lines) {
+        return fc_error_set(error, err, "%.200s:%u:%u: %s", source->name, at->line, at->column,
+                            error->text);
+    }
+    return fc_error_set(error, err, "%.200s: %s", source->name, error->text);
 }
 
 enum fc_err fc_scenario_fail_field(const struct fc_scenario_source *source, enum fc_err err,
@@ -112,7 +112,7 @@ static enum fc_err read_quantity(const struct fc_field *field, enum fc_quantity_
                                  const struct fc_yaml_node *node, uint64_t *value,
                                  struct fc_field_fault *fault)
 {
-    struct fc_quantity_fault what;
+    struct fc_error what;
     enum fc_err err = need_scalar(field, node, fault);
     if (err != FC_OK)
         return err;

@@ -107,7 +107,7 @@ void fc_pick_free_names(struct fc_pick *pick);
 struct fc_scenario_source {
     const char *name;
     bool lines; /* say line and column */
-    struct fc_scenario_error *error;
+    struct fc_error *error;
 };
 /* "name:line:column: text", without the numbers when `at` is NULL. Returns err. */
 enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_err err,

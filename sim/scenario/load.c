@@ -105,7 +105,7 @@ static enum fc_err parse(const struct fc_scenario_source *source, const char *na
 }
 
 enum fc_err fc_scenario_parse(const char *name, struct fc_span text, struct fc_scenario *out,
-                              struct fc_scenario_error *error)
+                              struct fc_error *error)
 {
     const struct fc_scenario_source source = {name, true, error};
     return parse(&source, name, text, NULL, out);
@@ -128,8 +128,7 @@ static enum fc_err read_file(const struct fc_scenario_source *source, const char
     return failed ? fc_scenario_fail(source, FC_E_IO, NULL, "cannot be read") : FC_OK;
 }
 
-enum fc_err fc_scenario_load(const char *path, struct fc_scenario *out,
-                             struct fc_scenario_error *error)
+enum fc_err fc_scenario_load(const char *path, struct fc_scenario *out, struct fc_error *error)
 {
     const struct fc_scenario_source source = {path, true, error};
     struct fc_buf text = {0};

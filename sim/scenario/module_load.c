@@ -223,7 +223,7 @@ enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *n
                                struct fc_module *out, struct fc_scenario_clash *clash)
 {
     char path[FC_MODULE_PATH_BYTES];
-    struct fc_module_error error;
+    struct fc_error error;
     if (fc_module_spread(name))
         return refuse(scenario, name, NULL, clash,
                       "uses '%s' as a module's name, but that is a built-in protocol without "
@@ -321,8 +321,7 @@ static void describe(const struct fc_module *module, struct fc_buf *out)
     }
 }
 
-enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
-                               struct fc_scenario_error *error)
+enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc_error *error)
 {
     const struct fc_scenario_source source = {"--module", false, error};
     struct fc_scenario scenario = {.modules = {.count = 1, .directory = "./"}};

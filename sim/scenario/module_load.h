@@ -23,7 +23,7 @@ void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf
 /* Appends the description, parameters and counters of the module with this name or path, for a
  * terminal. A name is searched as for a scenario in the current directory. FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
-                                           struct fc_scenario_error *error);
+                                           struct fc_error *error);
 
 struct fc_module_files {
     char name[FC_MODULE_NAME_BYTES];

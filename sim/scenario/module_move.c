@@ -6,7 +6,7 @@ enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *na
 {
     struct fc_module module = {0};
     struct fc_scenario_clash clash;
-    struct fc_scenario_error error;
+    struct fc_error error;
     struct fc_buf assignment = {0};
     enum fc_err err = fc_scenario_module(scenario, name, &module, &clash);
     fc_buf_text(&assignment, "modules.");

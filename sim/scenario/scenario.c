@@ -74,7 +74,7 @@ enum fc_err fc_scenario_read_text(const struct fc_scenario_source *source, const
 
 enum fc_err fc_scenario_copy(const struct fc_scenario *scenario, struct fc_scenario *out)
 {
-    struct fc_scenario_error error;
+    struct fc_error error;
     const struct fc_scenario_source source = {scenario->name, false, &error};
     struct fc_buf text = {0};
     struct fc_yaml_node root = {0};

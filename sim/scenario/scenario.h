@@ -5,7 +5,8 @@
  * Times carry units (250 us, 20 ms, 10 s, 5 min, 1 h, 2 d), sizes too (512, 4 KB, 1 MiB), shares
  * are percent or parts (20 %, 0.2), rates are events per time (10/s, 1/min, 20 %/h of the nodes).
  * sim/scenario/fields.h has the tables that all of this follows: reading, checking, writing, --set
- * and the reference of the keys. */
+ * and the reference of the keys.
+ * An error is one line: "path:line:column: what is wrong; what to do". */
 #ifndef FC_SIM_SCENARIO_H
 #define FC_SIM_SCENARIO_H
 
@@ -231,24 +232,19 @@ struct fc_scenario {
     uint32_t small_count;
 };
 
-/* One line for people: "path:line:column: what is wrong; what to do". */
-struct fc_scenario_error {
-    char text[512];
-};
-
 /* A scenario of defaults alone: no workload, no faults. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scenario_init(struct fc_scenario *scenario, const char *name);
 /* Reads and checks a whole file; paths in it are taken from its directory. FC_E_FORMAT, FC_E_BOUND,
  * FC_E_NOMEM, FC_E_IO, FC_E_MISSING; `out` is all zero then and needs no finish. */
 FC_MUST_USE enum fc_err fc_scenario_load(const char *path, struct fc_scenario *out,
-                                         struct fc_scenario_error *error);
+                                         struct fc_error *error);
 /* A text in place of a file. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM; `out` as above. */
 FC_MUST_USE enum fc_err fc_scenario_parse(const char *name, struct fc_span text,
-                                          struct fc_scenario *out, struct fc_scenario_error *error);
+                                          struct fc_scenario *out, struct fc_error *error);
 /* A file where the name has a '/' or ends in .yaml, else a shipped scenario. As fc_scenario_load.
  */
 FC_MUST_USE enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out,
-                                         struct fc_scenario_error *error);
+                                         struct fc_error *error);
 /* FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scenario_copy(const struct fc_scenario *scenario,
                                          struct fc_scenario *out);
@@ -258,17 +254,16 @@ void fc_scenario_finish(struct fc_scenario *scenario); /* all zero is fine */
  * there are: added), `faults=[]`; the value is written as in a file. Not the checks across fields:
  * they come when all is set. On error the scenario is as before. */
 FC_MUST_USE enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment,
-                                        struct fc_scenario_error *error);
+                                        struct fc_error *error);
 /* The scenario's own assignments for a quick look, `small:`. */
-FC_MUST_USE enum fc_err fc_scenario_set_small(struct fc_scenario *scenario,
-                                              struct fc_scenario_error *error);
+FC_MUST_USE enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_error *error);
 /* The next value of a list like "3,5,7" or "[0, 1],[2]"; commas within brackets or quotes do not
  * part. False at its end. `value` is within the list, blanks around it left out. */
 bool fc_scenario_next_value(const char **list, struct fc_span *value);
 
 /* Checks across fields; load, parse and open have done it, set has not. FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_scenario_check(const struct fc_scenario *scenario,
-                                          struct fc_scenario_error *error);
+                                          struct fc_error *error);
 /* Every value, defaults included, as a file that parses to the same scenario (but for `name` and
  * lines): for replay and report. */
 void fc_scenario_write(const struct fc_scenario *scenario, struct fc_buf *out);

@@ -257,7 +257,7 @@ static bool sets_nodes(const struct path *path, const struct fc_yaml_node *value
 }
 
 enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment,
-                            struct fc_scenario_error *error)
+                            struct fc_error *error)
 {
     char shown[120];
     fc_yaml_show(assignment, shown, sizeof shown);
@@ -289,13 +289,12 @@ enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment
     return err;
 }
 
-enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_scenario_error *error)
+enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_error *error)
 {
     struct fc_scenario copy;
     enum fc_err err = fc_scenario_copy(scenario, &copy);
     if (err != FC_OK) {
-        snprintf(error->text, sizeof error->text, "%s: out of memory", scenario->name);
-        return err;
+        return fc_error_set(error, err, "%s: out of memory", scenario->name);
     }
     for (uint32_t i = 0; err == FC_OK && i < scenario->small_count; i++)
         err = fc_scenario_set(&copy, scenario->small[i], error);

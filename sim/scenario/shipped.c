@@ -43,8 +43,7 @@ static const char *shipped_at(const void *ctx, uint32_t index)
     return index < sizeof shipped / sizeof shipped[0] ? shipped[index].name : NULL;
 }
 
-enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out,
-                             struct fc_scenario_error *error)
+enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out, struct fc_error *error)
 {
     struct fc_scenario_file file;
     size_t len = strlen(name);

@@ -9,7 +9,7 @@
 
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path)
 {
-    struct fc_scenario_error error = {"out of memory"};
+    struct fc_error error = {.text = "out of memory"};
     struct fc_buf text = {0};
     fc_buf_text(&text, "modules.");
     fc_buf_text(&text, name);

@@ -31,7 +31,7 @@ void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep
 bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *out)
 {
-    struct fc_scenario_error error = {{0}};
+    struct fc_error error = {0};
     enum fc_err err = fc_scenario_copy(&sweep->base, out);
     for (uint32_t i = 0; i < run->set_count && err == FC_OK; i++)
         err = fc_scenario_set(out, run->sets[i], &error);

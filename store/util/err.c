@@ -1,5 +1,10 @@
 #include "store/util/err.h"
 
+#include "store/util/text.h"
+
+#include <stdio.h>
+#include <string.h>
+
 struct row {
     enum fc_err code;
     const char *name;
@@ -30,4 +35,38 @@ const char *fc_err_name(enum fc_err err)
 {
     const struct row *row = find(err);
     return row ? row->name : "UNKNOWN_ERROR";
+}
+
+static void copy_text(const char *text, char *out, size_t size)
+{
+    size_t len = fc_utf8_fit(fc_span_str(text), size - 1);
+    memcpy(out, text, len);
+    out[len] = '\0';
+}
+
+enum fc_err fc_error_vset(struct fc_error *error, enum fc_err err, const char *format, va_list args)
+{
+    char text[sizeof error->text + 1]; /* the extra byte shows whether a character is split */
+    if (!error) {
+        return err;
+    }
+    if (vsnprintf(text, sizeof text, format, args) < 0) {
+        text[0] = '\0';
+    }
+    copy_text(text, error->text, sizeof error->text);
+    return err;
+}
+
+enum fc_err fc_error_set(struct fc_error *error, enum fc_err err, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    err = fc_error_vset(error, err, format, args);
+    va_end(args);
+    return err;
+}
+
+void fc_error_copy_text(const struct fc_error *error, char *out, size_t size)
+{
+    copy_text(error->text, out, size);
 }

@@ -1,7 +1,11 @@
 /* Every outcome a fedcat function can report, with the words a person reads.
- * 0 is success; errors are negative. One table, so that code and text cannot drift apart. */
+ * 0 is success; errors are negative. One table, so that code and text cannot drift apart.
+ * struct fc_error carries the details of one error. */
 #ifndef FC_STORE_UTIL_ERR_H
 #define FC_STORE_UTIL_ERR_H
+
+#include <stdarg.h>
+#include <stddef.h>
 
 #define FC_ERR_TABLE(X)                                                                            \
     X(NOMEM, 1, "out of memory")                                                                   \
@@ -54,5 +58,31 @@ enum fc_err {
 const char *fc_err_text(enum fc_err err);
 /* The code's name ("QUORUM"), for logs and JSON. */
 const char *fc_err_name(enum fc_err err);
+
+#define FC_ERROR_TEXT_BYTES 1024 /* with the NUL; enough for a path, a problem and a remedy */
+
+/* The details of an error, for a person. It is large: keep it out of recursive functions, and on a
+ * hot path use fc_error_clear rather than an initialiser. */
+struct fc_error {
+    unsigned line, column;          /* from 1; 0: unknown */
+    char text[FC_ERROR_TEXT_BYTES]; /* what is wrong and what to do; "": no details */
+};
+
+/* Sets the text, unless `error` is NULL, and returns `err`. The position is kept. An argument may
+ * be the previous text. A text that is too long is cut between characters. */
+enum fc_err fc_error_set(struct fc_error *error, enum fc_err err, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+enum fc_err fc_error_vset(struct fc_error *error, enum fc_err err, const char *format, va_list args)
+    __attribute__((format(printf, 3, 0)));
+/* Copies the text to a field with a limit of its own, cut between characters. `size` > 0. */
+void fc_error_copy_text(const struct fc_error *error, char *out, size_t size);
+
+static inline void fc_error_clear(struct fc_error *error) /* accepts NULL */
+{
+    if (error) {
+        error->line = error->column = 0;
+        error->text[0] = '\0';
+    }
+}
 
 #endif

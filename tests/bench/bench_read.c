@@ -81,7 +81,7 @@ static void put_json(FILE *out, int i)
 static struct fc_rdf *read_text(enum fc_rdf_syntax syntax, struct fc_span text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     struct fc_rdf_diagnostics odds = {0};
     bench_check(fc_rdf_create(&rdf), "a graph");
     enum fc_err err = fc_rdf_read(rdf, syntax, text, NULL, &odds, &fault);
@@ -196,7 +196,7 @@ static void credential_times(double *whole, double *order)
     const struct fc_graph_options options = {FC_CANON_SHA256, true, FC_CANON_WORK};
     struct fc_arena arena = {0};
     const struct fc_json_view *view;
-    struct fc_json_fault fault;
+    struct fc_error fault;
     struct fc_buf out = {0}, gap = {0};
     bench_check(fc_json_view_read(&arena, fc_span_str(credential), NULL, &view, &fault), "JSON");
     double start = bench_cpu_s();

@@ -8,11 +8,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_bootfile boot;
-    char fault[100];
+    struct fc_error fault;
     if (fc_crypto_init() != FC_OK) {
         abort();
     }
-    if (fc_bootfile_parse(fc_span(data, size), &boot, fault, sizeof fault) == FC_OK) {
+    if (fc_bootfile_parse(fc_span(data, size), &boot, &fault) == FC_OK) {
         if (boot.node_count > FC_BOOTFILE_NODES_MAX) {
             abort();
         }

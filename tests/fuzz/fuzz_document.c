@@ -52,7 +52,7 @@ static void check_shown(struct fc_span bytes)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_document document, again;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_document_read(fc_span(data, size), &document, &fault);
     if (err == FC_OK) {
         check(&document);

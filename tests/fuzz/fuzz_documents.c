@@ -10,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_buf hold = {0}, again = {0};
     struct fc_span document, same;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_documents_single(fc_span(data, size), &hold, &document, &fault);
     require(err == FC_OK || err == FC_E_JSON);
     require((fault.text[0] != '\0') == (err != FC_OK));

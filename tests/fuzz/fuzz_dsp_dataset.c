@@ -8,9 +8,9 @@ static void read_event(struct fc_span bytes)
 {
     struct fc_json_value *value = NULL;
     struct fc_ces_event event;
-    char fault[200];
+    struct fc_error fault;
     if (fc_json_parse(bytes, &value, NULL) == FC_OK) {
-        (void)!fc_ces_event_read(value, &event, fault, sizeof fault);
+        (void)!fc_ces_event_read(value, &event, &fault);
         fc_ces_event_finish(&event);
     }
     fc_json_free(value);

@@ -14,9 +14,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_dsp_offer offer;
     struct fc_hash participant = {{1}};
     enum fc_dsp_outcome outcome;
-    char fault[300];
-    enum fc_err err = fc_dsp_message_read(fc_span(data, size), &query, fault, sizeof fault);
-    if ((err == FC_OK) != (fault[0] == 0) && err != FC_E_NOMEM) {
+    struct fc_error fault;
+    enum fc_err err = fc_dsp_message_read(fc_span(data, size), &query, &fault);
+    if ((err == FC_OK) != (fault.text[0] == 0) && err != FC_E_NOMEM) {
         abort();
     }
     if (err == FC_OK && fc_dsp_offer_read(fc_span_str("https://x.example/1"), &participant,

@@ -11,7 +11,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct fc_catalogue_file file = {"fuzz", "https://geo.example/", fc_span(data, size)};
     struct fc_catalogue catalogue = {0};
     struct fc_csw_response response = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     if (fc_rdf_create(&catalogue.rdf) != FC_OK)
         abort();
     (void)fc_iso_converter.is(file.bytes);

@@ -9,7 +9,7 @@
 static void convert(const struct fc_converter *converter, struct fc_span bytes)
 {
     struct fc_catalogue catalogue = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     const struct fc_catalogue_file file = {"fuzz.json", NULL, bytes};
     (void)converter->is(bytes);
     enum fc_err err = converter->convert(&catalogue, &file, &fault);
@@ -25,13 +25,13 @@ static void check_link(void *ctx, const char *address)
 
 static void harvest(const struct fc_harvester *kind, const char *url, struct fc_span bytes)
 {
-    char fault[200] = "";
+    struct fc_error fault = {0};
     struct fc_catalogue catalogue = {0};
     const struct fc_source_page page = {
         .url = url, .from = url, .type = "", .next = "", .body = bytes};
     (void)kind->is(&page);
-    enum fc_err err = kind->read(&catalogue, &page, fault, sizeof fault);
-    assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault[0]));
+    enum fc_err err = kind->read(&catalogue, &page, &fault);
+    assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault.text[0]));
     if (err == FC_OK)
         kind->next(&catalogue, &page, &(struct fc_source_leads){.add = check_link});
     fc_catalogue_finish(&catalogue);

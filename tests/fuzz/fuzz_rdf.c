@@ -23,7 +23,7 @@ static struct fc_rdf *read_with(enum fc_rdf_syntax syntax, struct fc_span bytes,
                                 struct fc_rdf_diagnostics *odds)
 {
     struct fc_rdf *rdf = NULL;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     require(fc_rdf_create(&rdf) == FC_OK);
     enum fc_err err = fc_rdf_read(rdf, syntax, bytes, base, odds, &fault);
     if (err == FC_OK) {

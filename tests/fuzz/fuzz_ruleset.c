@@ -28,7 +28,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct fc_span input = fc_span(data, size);
     struct fc_ruleset_files files;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_ruleset *rules;
     struct fc_buf again = {0};
     const bool decoded = fc_ruleset_decode(input, &files) == FC_OK;

@@ -10,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void reads_back(const struct fc_scenario *scenario)
 {
     struct fc_scenario again;
-    struct fc_scenario_error error;
+    struct fc_error error;
     struct fc_buf text = {0}, second = {0};
     fc_scenario_write(scenario, &text);
     require(fc_scenario_parse("again", fc_buf_span(&text), &again, &error) == FC_OK);
@@ -23,7 +23,7 @@ static void reads_back(const struct fc_scenario *scenario)
 
 static void assign(struct fc_scenario *scenario, struct fc_span data)
 {
-    struct fc_scenario_error error;
+    struct fc_error error;
     struct fc_buf before = {0}, after = {0};
     char *text = (char *)fc_span_dup(data);
     fc_scenario_write(scenario, &before);
@@ -42,7 +42,7 @@ static void assign(struct fc_scenario *scenario, struct fc_span data)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_scenario scenario;
-    struct fc_scenario_error error = {""};
+    struct fc_error error = {0};
     const uint8_t *line = size ? memchr(data, '\n', size) : NULL;
     struct fc_span first = fc_span(data, line ? (size_t)(line - data) : size);
     enum fc_err err = fc_scenario_parse("file", fc_span(data, size), &scenario, &error);

@@ -12,7 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static struct fc_rdf *read_graph(struct fc_span text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_rdf_diagnostics diagnostics = {0};
     if (fc_rdf_create(&rdf) != FC_OK)
         abort();

@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct fc_span input = fc_span(data, size);
     struct fc_jwks keys = {0};
     struct fc_arena arena = {0};
-    struct fc_json_fault fault;
+    struct fc_error fault;
     struct fc_hash cookie;
     const struct fc_json_view *claims = NULL;
     char *text = (char *)fc_span_dup(input);

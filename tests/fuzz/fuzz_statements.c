@@ -62,7 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_arena arena = {0};
     struct fc_statements first;
     struct fc_statements second;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     struct fc_statements_options options = {.strict = true};
     enum fc_err err = fc_statements_read(fc_span(data, size), &options, &arena, &first, &fault);
     require(err == FC_OK || ((err == FC_E_JSON || err == FC_E_BOUND) && fault.text[0] != '\0'));

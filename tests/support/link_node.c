@@ -47,7 +47,7 @@ void link_node_start_with(struct link_node *node, const char *bind,
     config.bind_count = bind != NULL;
     config.ctx = node;
     config.admits = link_node_admits;
-    assert_int_equal(fc_transport_create(&config, &node->transport, NULL, 0), FC_OK);
+    assert_int_equal(fc_transport_create(&config, &node->transport, NULL), FC_OK);
 }
 
 void link_node_start(struct link_node *node, const char *bind)

@@ -60,7 +60,7 @@ static const struct {
 static bool comes_back(size_t form, const struct fc_rdf *rdf, struct fc_span canonical)
 {
     struct fc_rdf *back;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     struct fc_buf again = {0};
     char *text = NULL;
     size_t len = 0;

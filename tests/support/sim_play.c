@@ -10,8 +10,8 @@
 struct fc_summary sim_play(const char *yaml)
 {
     struct fc_scenario scenario;
-    struct fc_scenario_error wrong;
-    struct fc_run_error error;
+    struct fc_error wrong;
+    struct fc_error error;
     struct fc_summary summary;
     if (fc_scenario_parse("test", fc_span_str(yaml), &scenario, &wrong) != FC_OK)
         fail_msg("%s", wrong.text);

@@ -21,7 +21,7 @@ static struct fc_rdf *read_json_ld(struct fc_span document)
     static const struct fc_rdf_from from = {0};
     struct fc_rdf *rdf = create();
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, document, &from, &odds, &fault);
     fc_rdf_diagnostics_finish(&odds);
     if (err == FC_OK && fc_rdf_join_graphs(rdf) == FC_OK) {

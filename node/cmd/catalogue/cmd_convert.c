@@ -86,7 +86,7 @@ struct work {
     struct fc_buf begun;           /* the prefix that was read to detect the format */
     struct fc_catalogue catalogue; /* of a file that is not plain RDF; `odds` borrows its names */
     struct fc_rdf_diagnostics odds;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     bool any;       /* statements were written */
     bool unwritten; /* the error occurred while writing */
 };
@@ -109,7 +109,7 @@ static enum fc_err write_turtle(FILE *out, const struct fc_rdf *rdf, bool graphs
 static enum fc_err write_canonical(struct work *work, const struct fc_rdf *rdf, size_t statements)
 {
     struct fc_buf out = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     uint64_t steps = work->input->max_steps;
     if (steps == 0)
         steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
@@ -293,7 +293,7 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     const char *path = !work->out        ? "a temporary file"
                        : work->unwritten ? "standard output"
                                          : work->input->path;
-    const struct fc_rdf_fault *fault = &work->fault;
+    const struct fc_error *fault = &work->fault;
     bool refused = work->input->strict && fc_rdf_diagnostics_any(&work->odds);
     fc_rdf_diagnostics_print(&work->odds, refused || !work->cli->quiet);
     if (work->unwritten || (err != FC_OK && !fault->text[0] && !refused))

@@ -139,7 +139,7 @@ static enum fc_err document(void *ctx, const char *place, struct fc_span content
 {
     struct work *work = ctx;
     struct fc_buf hold = {0};
-    struct fc_document_fault fault;
+    struct fc_error fault;
     struct fc_span bytes;
     enum fc_err err = open_batch(work);
     if (err == FC_OK) {
@@ -192,22 +192,23 @@ static enum fc_exit partly(const struct work *work)
 /* Until there is nothing more (once), or for ever. */
 static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
 {
-    char fault[300];
+    struct fc_error fault;
     unsigned failures = 0;
     for (;;) {
         size_t events = 0;
         uint64_t before = work->events, skipped = work->skipped;
-        enum fc_err err = fc_follow_step(follow, &events, fault, sizeof fault);
+        enum fc_err err = fc_follow_step(follow, &events, &fault);
         close_batch(work);
         work->events += events;
         work->skipped = err == FC_OK ? work->skipped : skipped; /* they come again */
         if (err == FC_E_STALE) {
-            fc_cli_warn(work->cli, "%s: %s", work->input->url, fault);
+            fc_cli_warn(work->cli, "%s: %s", work->input->url, fault.text);
             failures++;
         } else if (err != FC_OK) {
-            bool input = fault[0] && err != FC_E_AGAIN; /* else it may be right another time */
+            bool input = fault.text[0] && err != FC_E_AGAIN; /* else it may be right another time */
             enum fc_exit status = input ? fc_cli_exit(err) : FC_EXIT_FAILED;
-            fc_cli_warn(work->cli, "%s: %s", work->input->url, fault[0] ? fault : fc_err_text(err));
+            fc_cli_warn(work->cli, "%s: %s", work->input->url,
+                        fault.text[0] ? fault.text : fc_err_text(err));
             if (work->input->once) {
                 return report(work, status);
             }
@@ -230,18 +231,18 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
 static enum fc_exit open_credential(struct fc_cli *cli, const char *path,
                                     struct fc_crawl_credential **credential)
 {
-    char fault[400] = "";
+    struct fc_error fault = {0};
     struct fc_source *source = calloc(1, sizeof *source);
     enum fc_err err = !source                                    ? FC_E_NOMEM
                       : strlen(path) < sizeof source->token_file ? FC_OK
                                                                  : FC_E_BOUND;
     if (err == FC_OK) {
         memcpy(source->token_file, path, strlen(path) + 1);
-        err = fc_credential_create(source, credential, fault, sizeof fault);
+        err = fc_credential_create(source, credential, &fault);
     }
     free(source);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s", fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s", fault.text[0] ? fault.text : fc_err_text(err));
     }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
 }

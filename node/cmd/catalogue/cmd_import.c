@@ -127,7 +127,7 @@ static void check(struct argp_state *state)
 
 /* Reading the files. */
 
-static enum fc_exit fail_at(struct fc_cli *cli, const char *path, const struct fc_rdf_fault *fault)
+static enum fc_exit fail_at(struct fc_cli *cli, const char *path, const struct fc_error *fault)
 {
     if (fault->line && fault->column)
         fc_cli_warn(cli, "%s:%u:%u: %s", path, fault->line, fault->column, fault->text);
@@ -141,7 +141,7 @@ static enum fc_exit fail_at(struct fc_cli *cli, const char *path, const struct f
 static enum fc_exit parse_bytes(struct work *work, const struct input *input, const char *path,
                                 struct fc_span bytes)
 {
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_cli *cli = work->cli;
     const struct fc_catalogue_file file = {path, input->base, bytes};
     enum fc_err err = fc_catalogue_file_add(&work->catalogue, &file, &input->file_format, &fault);

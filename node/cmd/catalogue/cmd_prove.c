@@ -126,7 +126,7 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
 {
     struct fc_bootfile boot = {0};
     struct fc_buf bytes = {0};
-    char fault[200] = "";
+    struct fc_error fault = {0};
     enum fc_err err = FC_OK;
     if (input->federation && fc_cli_hash(input->federation, federation) == FC_OK) {
         return FC_OK;
@@ -134,7 +134,7 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
     if (input->federation) {
         err = fc_file_read(input->federation, FC_BOOTFILE_BYTES_MAX, &bytes);
         if (err == FC_OK) {
-            err = fc_bootfile_parse(fc_buf_span(&bytes), &boot, fault, sizeof fault);
+            err = fc_bootfile_parse(fc_buf_span(&bytes), &boot, &fault);
         }
     } else {
         err = fc_bootfile_load(&cli->home, &boot);
@@ -145,7 +145,7 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
             cli, "specify the federation to trust with --federation: its id or a bootstrap file");
         cli->status = FC_EXIT_USAGE;
     } else if (err != FC_OK) {
-        fc_cli_fail(cli, err, "%s%s%s", input->federation, fault[0] ? ": " : "", fault);
+        fc_cli_fail(cli, err, "%s%s%s", input->federation, fault.text[0] ? ": " : "", fault.text);
     }
     fc_bootfile_finish(&boot);
     fc_buf_finish(&bytes);

@@ -118,11 +118,11 @@ static bool is_relative(const char *command)
 static enum fc_exit token_options_open(struct fc_cli *cli, const struct fc_source *source,
                                        struct fc_crawl_credential **credential)
 {
-    char fault[FC_SOURCE_TEXT_BYTES] = "";
-    enum fc_err err = fc_credential_create(source, credential, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_credential_create(source, credential, &fault);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s", fault[0] ? fault : fc_err_text(err));
+    fc_cli_warn(cli, "%s", fault.text[0] ? fault.text : fc_err_text(err));
     return fc_cli_exit(err);
 }
 
@@ -434,7 +434,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     enum fc_err err = fc_discover_catalogue(&find);
     fc_credential_destroy(find.credential);
     if (err != FC_OK)
-        return fc_source_refuse(cli, source.url, err, find.fault);
+        return fc_source_refuse(cli, source.url, err, find.fault.text);
     if (strlen(find.found) >= sizeof source.catalogue)
         return refuse_too_long(cli, find.found);
     status = refuse_known(cli, find.found);

@@ -278,7 +278,7 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
 {
     const char *path = input->arguments[1];
     struct fc_ruleset *rules = NULL;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, data);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "%s: a section has at most %d MiB", path,
@@ -385,7 +385,7 @@ static enum fc_exit ruleset_list(struct fc_cli *cli, struct fc_client *client, c
 {
     struct fc_ledger *ledger = NULL;
     struct fc_ruleset_status status = {.err = FC_E_MISSING,
-                                       .fault = {"the federation has no rule set"}};
+                                       .fault = {.text = "the federation has no rule set"}};
     enum fc_exit result = fc_governance_from(cli, client, &ledger);
     if (result == FC_EXIT_OK && fc_ruleset_ruling(ledger, &status.ruling))
         status.err = fc_client_ruleset(client, &status.ruling.hash, &status.rules, &status.fault);

@@ -14,8 +14,7 @@ struct added { /* owns what the file's spans point to */
     char name[FC_RULESET_NAME_BYTES_MAX + 1];
 };
 
-static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err,
-                           const struct fc_ruleset_fault *fault)
+static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_error *fault)
 {
     fc_cli_warn(cli, "%s; nothing was proposed", fault->text);
     return err == FC_E_AGAIN ? FC_EXIT_BUSY : err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
@@ -26,7 +25,7 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
 {
     struct fc_record_file file = {0};
     struct fc_takedown takedown;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_record_file_read(path, &file);
     if (err != FC_OK)
@@ -115,7 +114,7 @@ static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_rulese
 static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *edit, int index,
                              struct added *added, struct fc_ruleset_files *files)
 {
-    struct fc_ruleset_fault fault = {"out of memory"};
+    struct fc_error fault = {.text = "out of memory"};
     struct fc_ruleset_file file = {.role = edit->role,
                                    .url = fc_span_str(edit->url ? edit->url : "")};
     const char *path = split_url(edit->paths[index], &file.url);
@@ -172,7 +171,7 @@ static enum fc_exit keep_files(struct fc_cli *cli, const struct fc_ruleset *base
 static enum fc_exit compile(struct fc_cli *cli, const struct fc_ruleset_files *files,
                             struct fc_ruleset_draft *draft)
 {
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_ruleset_encode(files, &draft->data);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "a rule set has at most %d MiB", FC_SECTION_BYTES_MAX >> 20);
@@ -207,7 +206,7 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
                                    struct fc_client *client, const struct fc_ruleset_edit *edit)
 {
     struct fc_ruleset *amended = NULL;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     *draft = (struct fc_ruleset_draft){0};
     enum fc_err err = fc_client_ruleset(client, NULL, &draft->in_force, &fault);
     if (err != FC_OK && err != FC_E_MISSING && !edit->fresh && !edit->amend) {

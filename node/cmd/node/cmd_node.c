@@ -53,12 +53,13 @@ static void check(struct argp_state *state)
 static enum fc_exit key_path(struct fc_cli *cli, const char *as, char **path)
 {
     struct fc_config *config = NULL;
-    char fault[300];
+    struct fc_error fault;
     if (as)
         return fc_cli_key_path(cli, "feed", as, path);
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                    fault.text[0] ? fault.text : fc_err_text(err));
         return fc_cli_exit(err);
     }
     enum fc_exit status = fc_cli_key_path(cli, "feed", config->operator_name, path);

@@ -30,15 +30,15 @@ static void check(struct argp_state *state)
         argp_error(state, "unknown log format \"%s\": expected text or json", input->format);
 }
 
-static enum fc_err check_thesauri(struct fc_cli *cli, const struct fc_config *config, char *fault,
-                                  size_t fault_bytes)
+static enum fc_err check_thesauri(struct fc_cli *cli, const struct fc_config *config,
+                                  struct fc_error *fault)
 {
     struct fc_thesaurus_files files;
     enum fc_err err = fc_thesaurus_files_list(&files, &cli->home, config);
     if (err == FC_OK)
         err = fc_thesaurus_files_load(&files);
     if (err != FC_OK)
-        (void)snprintf(fault, fault_bytes, "%s", files.error);
+        *fault = files.error;
     else if (files.warning[0])
         fc_cli_warn(cli, "%s", files.warning);
     if (files.summary[0])
@@ -52,7 +52,7 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
 {
     const struct fc_config_http *http = &config->http;
     const char *const pems[] = {http->tls_certificate, http->tls_key};
-    char fault[1024] = "";
+    struct fc_error fault = {0};
     struct fc_buf policy = {0};
     enum fc_err err = FC_OK;
     if (!fc_home_exists(&cli->home)) {
@@ -62,24 +62,25 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
     }
     for (size_t i = 0; i < 2 && err == FC_OK && http->tls_certificate[0]; i++) {
         char *pem = NULL;
-        err = fc_http_pem_read(pems[i], &pem, fault, sizeof fault);
+        err = fc_http_pem_read(pems[i], &pem, &fault);
         free(pem);
     }
     if (err == FC_OK && http->dsp_default_policy[0])
-        err = fc_dsp_policy_load(http->dsp_default_policy, &policy, fault, sizeof fault);
+        err = fc_dsp_policy_load(http->dsp_default_policy, &policy, &fault);
     fc_buf_finish(&policy);
     struct fc_logo logo = {0};
     if (err == FC_OK)
-        err = fc_logo_load(&cli->home, http->site.logo, &logo, fault, sizeof fault);
+        err = fc_logo_load(&cli->home, http->site.logo, &logo, &fault);
     fc_buf_finish(&logo.bytes);
     struct fc_roots *roots = NULL;
     if (err == FC_OK)
-        err = fc_roots_load(config->credential_roots, &roots, fault, sizeof fault);
+        err = fc_roots_load(config->credential_roots, &roots, &fault);
     fc_roots_destroy(roots);
     if (err == FC_OK)
-        err = check_thesauri(cli, config, fault, sizeof fault);
+        err = check_thesauri(cli, config, &fault);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                    fault.text[0] ? fault.text : fc_err_text(err));
         return fc_cli_exit(err);
     }
     fc_cli_note(cli,
@@ -93,15 +94,16 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     struct fc_config *config = NULL;
-    char fault[300];
+    struct fc_error fault;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
     if (input.check)
         fc_home_choose(&cli->home, FC_HOME_NODE);
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                    fault.text[0] ? fault.text : fc_err_text(err));
         return fc_cli_exit(err);
     }
     fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);

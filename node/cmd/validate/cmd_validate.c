@@ -371,7 +371,7 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
 {
     struct fc_cli *cli = report->cli;
     struct fc_client *client = NULL;
-    struct fc_ruleset_fault fault = {""};
+    struct fc_error fault = {0};
     struct fc_validate_outcome outcome = {0};
     if (fc_client_open(cli, &client) != FC_OK) {
         fc_cli_warn(cli, "to validate without a node, specify --shapes FILE");

@@ -44,7 +44,7 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
     struct fc_arena arena = {0};
     struct fc_buf text = {0};
     struct fc_envelope envelope = {0};
-    struct fc_document_fault fault = {0};
+    struct fc_error fault = {0};
     if (unit->bytes.len > FC_CONTENT_BYTES_MAX) /* too large for an entry, so it is a catalogue */
         return add_json(data, base, unit->bytes, unit->line, false);
     enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &fault);
@@ -73,7 +73,7 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 {
     data->catalogue.contexts = reading->contexts;
     data->catalogue.lines = &data->lines;
-    data->fault = (struct fc_rdf_fault){0};
+    fc_error_clear(&data->fault);
     data->file = keep_name(data, unit->file, 0);
     data->name = data->name ? data->name : keep_name(data, unit->file, unit->line);
     enum fc_err err = data->catalogue.rdf ? FC_OK : fc_rdf_create(&data->catalogue.rdf);
@@ -99,7 +99,7 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
                            struct fc_validate_outcome *outcome)
 {
-    const struct fc_rdf_fault *fault = &data->fault;
+    const struct fc_error *fault = &data->fault;
     char place[32] = "";
     if (fault->line > 0 && fault->column > 0)
         fc_rdf_format(place, sizeof place, ":%u:%u", fault->line, fault->column);
@@ -208,11 +208,10 @@ void fc_validate_credentials(const struct fc_validate_unit *unit,
 {
     struct fc_arena arena = {0};
     struct fc_envelope envelope;
-    struct fc_document_fault fault = {0};
     struct credential_check check = {.unit = unit, .outcome = outcome};
     if (unit->line == 0)
         return;
-    if (fc_envelope_open(unit->bytes, false, &arena, &envelope, &fault) == FC_OK &&
+    if (fc_envelope_open(unit->bytes, false, &arena, &envelope, NULL) == FC_OK &&
         envelope.texts.first)
         check.id = fc_member_id(envelope.texts.first->json);
     fc_validate_fail(outcome, fc_data_model_check(unit->bytes, add_problem, &check));

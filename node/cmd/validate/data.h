@@ -9,9 +9,9 @@
 struct fc_validate_data { /* all zero is empty; it must not move once it is used */
     struct fc_catalogue catalogue;
     struct fc_rdf_lines lines;
-    const char *name;          /* for messages: the first unit's file, perhaps with its line */
-    const char *file;          /* of the last unit */
-    struct fc_rdf_fault fault; /* why the last unit could not be read */
+    const char *name;      /* for messages: the first unit's file, perhaps with its line */
+    const char *file;      /* of the last unit */
+    struct fc_error fault; /* why the last unit could not be read */
 };
 struct fc_validate_reading {
     struct fc_file_format format;

@@ -52,12 +52,12 @@ static struct fc_thesaurus *load_thesaurus(void *ctx)
     const struct fc_cli *cli = ctx;
     struct fc_thesaurus_files files = {0};
     struct fc_config *config = NULL;
-    enum fc_err err = fc_config_load(&cli->home, &config, files.error, sizeof files.error);
+    enum fc_err err = fc_config_load(&cli->home, &config, &files.error);
     err = err == FC_OK ? fc_thesaurus_files_list(&files, &cli->home, config) : err;
     err = err == FC_OK ? fc_thesaurus_files_load_cached(&files, &cli->home) : err;
     if (err != FC_OK) {
         fc_cli_warn(cli, "searching without thesauri: %s/fedcat.yaml: %s", cli->home.path,
-                    files.error[0] ? files.error : fc_err_text(err));
+                    files.error.text[0] ? files.error.text : fc_err_text(err));
     }
     struct fc_thesaurus *thesaurus = files.thesaurus;
     files.thesaurus = NULL;
@@ -143,8 +143,7 @@ static enum fc_exit explain(struct fc_cli *cli, enum fc_err err)
 static enum fc_err read_contexts(const struct fc_cli *cli)
 {
     struct fc_config *config = NULL;
-    char fault[300];
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, NULL);
     if (err == FC_OK)
         err = fc_contexts_snapshot_take(config->contexts);
     fc_config_free(config);

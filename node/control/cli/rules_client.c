@@ -120,7 +120,7 @@ static enum fc_err hash_in_force(struct fc_client *client, struct fc_hash *hash)
 }
 
 enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
-                              struct fc_ruleset **out, struct fc_ruleset_fault *fault)
+                              struct fc_ruleset **out, struct fc_error *fault)
 {
     struct fc_hash current;
     struct fc_buf data = {0};
@@ -133,11 +133,11 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
     if (err == FC_OK)
         err = fc_ruleset_create(fc_buf_span(&data), out, fault);
     else
-        (void)snprintf(fault->text, sizeof fault->text, "%s",
-                       err == FC_E_MISSING ? "the federation has no rule set"
-                       : err == FC_E_AGAIN
-                           ? "the rule set has not reached this node yet; try again later"
-                           : fc_client_explain(client, err));
+        fc_error_set(fault, err, "%s",
+                     err == FC_E_MISSING ? "the federation has no rule set"
+                     : err == FC_E_AGAIN
+                         ? "the rule set has not reached this node yet; try again later"
+                         : fc_client_explain(client, err));
     fc_buf_finish(&data);
     return err;
 }

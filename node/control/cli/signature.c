@@ -59,10 +59,10 @@ struct fc_roots *fc_signature_roots(struct fc_cli *cli)
 {
     struct fc_config *config = NULL;
     struct fc_roots *roots = NULL;
-    char fault[400] = "";
-    if (fc_config_load(&cli->home, &config, fault, sizeof fault) == FC_OK &&
-        fc_roots_load(config->credential_roots, &roots, fault, sizeof fault) != FC_OK)
-        fc_cli_warn(cli, "%s", fault);
+    struct fc_error fault = {0};
+    if (fc_config_load(&cli->home, &config, &fault) == FC_OK &&
+        fc_roots_load(config->credential_roots, &roots, &fault) != FC_OK)
+        fc_cli_warn(cli, "%s", fault.text);
     fc_config_free(config);
     return roots;
 }

@@ -246,7 +246,7 @@ static enum fc_err write_group(struct fc_group_rewrite *rewrite,
                                const struct fc_restricted_id *id)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(id->text)};
-    struct fc_restricted_fault fault = {""};
+    struct fc_error fault = {0};
     struct fc_restricted_seed seed;
     struct fc_buf document = {0};
     enum fc_err err = fc_rewrite_need_key(rewrite);

@@ -61,7 +61,7 @@ static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct target *t
                         const struct fc_restricted_offer *offer, const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
-    struct fc_restricted_fault fault = {""};
+    struct fc_error fault = {0};
     struct fc_restricted_seed seed;
     struct fc_buf document = {0};
     enum fc_err err = fc_entropy_fill(seed.b, sizeof seed.b);

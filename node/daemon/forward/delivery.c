@@ -51,10 +51,11 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
 {
     struct fc_buf body = {0};
     struct fc_json_value *answer = NULL;
+    struct fc_error fault = {0};
     unsigned status = 0;
     enum fc_err err = fc_fetch_post(fetch, request->url, "application/vnd.fedcat.record",
-                                    fc_buf_span(&request->body), &body, &status, delivery->failure,
-                                    sizeof delivery->failure);
+                                    fc_buf_span(&request->body), &body, &status, &fault);
+    fc_error_copy_text(&fault, delivery->failure, sizeof delivery->failure);
     if (err == FC_OK) {
         bool json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
         request->result = judge(delivery, request, status, json ? answer : NULL);
@@ -68,11 +69,9 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
 static void send_notice(struct fc_delivery *delivery, struct fc_fetch *fetch)
 {
     struct fc_buf body = {0};
-    char fault[FC_PENDING_ERROR_BYTES];
     unsigned status = 0;
     enum fc_err err = fc_fetch_post(fetch, delivery->requests[0].url, "application/json",
-                                    fc_buf_span(&delivery->requests[0].body), &body, &status, fault,
-                                    sizeof fault);
+                                    fc_buf_span(&delivery->requests[0].body), &body, &status, NULL);
     fc_buf_finish(&body);
     if (status / 100 == 2)
         for (uint32_t i = 0; i < delivery->count; i++)

@@ -91,10 +91,8 @@ static void ask(struct fc_follower *follower, struct fc_fetch *fetch, const char
 {
     struct fc_buf body = {0};
     struct fc_json_value *answer = NULL;
-    char fault[256];
     unsigned status = 0;
-    if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, fault,
-                      sizeof fault) == FC_OK &&
+    if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, NULL) == FC_OK &&
         status == 200 && fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK)
         fc_progress_keep(follower->service->home, follower->ledger, answer, fc_clock_wall_ms());
     fc_json_free(answer);

@@ -127,8 +127,8 @@ extern const struct fc_http_group *const fc_http_groups[];
 
 /* What a configuration says of HTTP, in the place of `before` (NULL: there is none). */
 FC_MUST_USE enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
-                                      struct fc_http *before, struct fc_front *front, char *fault,
-                                      size_t fault_bytes);
+                                      struct fc_http *before, struct fc_front *front,
+                                      struct fc_error *fault);
 void fc_front_close(struct fc_front *front);
 /* As others dial this node: what the configuration says, else what is bound and is no wildcard. */
 void fc_daemon_announce(struct fc_daemon *d);

@@ -14,12 +14,11 @@
 enum { GRACE_MS = 2000, LEAVE_MS = 5000 };
 
 static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_config *config,
-                                struct fc_interop **interop, char *fault, size_t fault_bytes)
+                                struct fc_interop **interop, struct fc_error *fault)
 {
     const char *policy_path = config->http.dsp_default_policy;
     struct fc_buf policy = {0};
-    enum fc_err err =
-        policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault, fault_bytes) : FC_OK;
+    enum fc_err err = policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault) : FC_OK;
     struct fc_interop_setup setup = {.node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
                                      .contexts = config->contexts};
@@ -30,15 +29,14 @@ static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_confi
 }
 
 enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
-                          struct fc_http *before, struct fc_front *front, char *fault,
-                          size_t fault_bytes)
+                          struct fc_http *before, struct fc_front *front, struct fc_error *fault)
 {
     *front = (struct fc_front){0};
     if (!config->http.listen[0])
         return FC_OK;
-    enum fc_err err = open_interop(d, config, &front->interop, fault, fault_bytes);
+    enum fc_err err = open_interop(d, config, &front->interop, fault);
     if (err == FC_OK)
-        err = fc_roots_load(config->credential_roots, &front->roots, fault, fault_bytes);
+        err = fc_roots_load(config->credential_roots, &front->roots, fault);
     err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
     const struct fc_http_setup setup = {.config = &config->http,
                                         .home = &d->cli->home,
@@ -54,7 +52,7 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                                         .privacy = &d->privacy.shared,
                                         .before = before};
     if (err == FC_OK)
-        err = fc_http_create(&setup, &front->http, fault, fault_bytes);
+        err = fc_http_create(&setup, &front->http, fault);
     if (err != FC_OK)
         fc_front_close(front);
     return err;
@@ -164,21 +162,21 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
 
 /* The thesauri change first, so that the new front end caches no response made without them. */
 static enum fc_err open_next(struct fc_daemon *d, const struct fc_config *config,
-                             struct fc_front *next, char *fault, size_t fault_bytes)
+                             struct fc_front *next, struct fc_error *fault)
 {
-    enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, fault, fault_bytes);
+    enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, fault);
     if (err == FC_OK) {
-        err = fc_front_open(d, config, d->front.http, next, fault, fault_bytes);
+        err = fc_front_open(d, config, d->front.http, next, fault);
         fc_thesaurus_loader_end(&d->thesauri, err == FC_OK, &d->log);
     }
     return err;
 }
 
-static enum fc_err begin_reload(struct fc_daemon *d, char *fault, size_t fault_bytes)
+static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *fault)
 {
     d->reread = false;
     fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
-    enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, fault, fault_bytes);
+    enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, fault);
     if (err == FC_OK)
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->next_config);
     return err;
@@ -187,14 +185,14 @@ static enum fc_err begin_reload(struct fc_daemon *d, char *fault, size_t fault_b
 void fc_daemon_reread(struct fc_daemon *d)
 {
     struct fc_front next = {0};
-    char fault[1024] = "";
-    enum fc_err err = d->next_config ? FC_OK : begin_reload(d, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = d->next_config ? FC_OK : begin_reload(d, &fault);
     if (fc_thesaurus_loader_busy(&d->thesauri))
         return;
     struct fc_config *config = d->next_config;
     d->next_config = NULL;
     if (err == FC_OK)
-        err = open_next(d, config, &next, fault, sizeof fault);
+        err = open_next(d, config, &next, &fault);
     if (err == FC_OK) {
         next.config = config;
         take_over(d, &next);
@@ -204,7 +202,7 @@ void fc_daemon_reread(struct fc_daemon *d)
     } else {
         fc_config_free(config);
         fc_log_say(&d->log, FC_LOG_ERROR, "fedcat.yaml: %s; keeping the previous configuration",
-                   fault[0] ? fault : fc_err_text(err));
+                   fault.text[0] ? fault.text : fc_err_text(err));
     }
     fc_notify("READY=1");
 }

@@ -124,17 +124,17 @@ static enum fc_err open_replica(struct fc_daemon *d)
 
 static enum fc_err open_thesauri(struct fc_daemon *d)
 {
-    char fault[1024] = "";
+    struct fc_error fault = {0};
     enum fc_err err = fc_thesaurus_loader_init(&d->thesauri, d->replica);
     if (err == FC_OK) {
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->config);
-        err = fc_thesaurus_loader_apply(&d->thesauri, fault, sizeof fault);
+        err = fc_thesaurus_loader_apply(&d->thesauri, &fault);
     }
     if (err == FC_OK) {
         fc_thesaurus_loader_end(&d->thesauri, true, &d->log);
     } else {
         fc_cli_warn(d->cli, "%s/fedcat.yaml: %s", d->cli->home.path,
-                    fault[0] ? fault : fc_err_text(err));
+                    fault.text[0] ? fault.text : fc_err_text(err));
         d->cli->status = fc_cli_exit(err);
     }
     return err;
@@ -145,7 +145,7 @@ static enum fc_err open_transport(struct fc_daemon *d)
     struct fc_keyfile key = {0};
     char *path = NULL;
     enum fc_exit status;
-    char fault[512];
+    struct fc_error fault;
     enum fc_err err = fc_home_key_path(&d->cli->home, "node", "", &path);
     if (err == FC_OK) {
         err = fc_passphrase_open_key(d->cli, path, &key, &status);
@@ -163,11 +163,11 @@ static enum fc_err open_transport(struct fc_daemon *d)
         .links_max = d->links_max,
     };
     d->service.node_key = key.public_key;
-    err = fc_transport_create(&config, &d->transport, fault, sizeof fault);
+    err = fc_transport_create(&config, &d->transport, &fault);
     fc_wipe(&config.secret, sizeof config.secret);
     fc_keyfile_wipe(&key);
-    if (err != FC_OK && fault[0]) {
-        fc_cli_warn(d->cli, "listen: %s", fault);
+    if (err != FC_OK && fault.text[0]) {
+        fc_cli_warn(d->cli, "listen: %s", fault.text);
         d->cli->status = fc_cli_exit(err);
     } else if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "transport");
@@ -273,10 +273,10 @@ static enum fc_err open_clients(struct fc_daemon *d)
 
 static enum fc_err open_http(struct fc_daemon *d)
 {
-    char fault[1024] = "";
-    enum fc_err err = fc_front_open(d, d->config, NULL, &d->front, fault, sizeof fault);
-    if (err != FC_OK && fault[0]) {
-        fc_cli_warn(d->cli, "http: %s", fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_front_open(d, d->config, NULL, &d->front, &fault);
+    if (err != FC_OK && fault.text[0]) {
+        fc_cli_warn(d->cli, "http: %s", fault.text);
         d->cli->status = fc_cli_exit(err);
     } else if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "http");

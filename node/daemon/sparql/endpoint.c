@@ -33,8 +33,9 @@ static enum fc_err read_secret(struct fc_sparql_endpoint *endpoint, const struct
         fc_buf_put(out, text);
         fc_buf_append(out, "", 1);
     } else {
-        snprintf(endpoint->fault, sizeof endpoint->fault, "cannot use %.200s: %s", name,
-                 err == FC_OK ? "it must contain one line of UTF-8 text" : fc_file_err_text(err));
+        fc_error_set(&endpoint->fault, FC_E_IO, "cannot use %.200s: %s", name,
+                     err == FC_OK ? "it must contain one line of UTF-8 text"
+                                  : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     free(path);
@@ -93,9 +94,10 @@ static enum fc_err explain(struct fc_sparql_endpoint *endpoint, unsigned status)
         reason = "check the credentials under sparql in fedcat.yaml, and their right to write";
     else if (status / 100 == 3 || status == 404 || status == 405 || status == 415)
         reason = "check the URLs under sparql in fedcat.yaml";
-    snprintf(endpoint->fault, sizeof endpoint->fault, "the store answered with status %u%s%s",
-             status, reason[0] ? ": " : "", reason);
-    return status == 400 || status == 413 || status == 422 || status == 500 ? FC_E_FORMAT : FC_E_IO;
+    bool refused = status == 400 || status == 413 || status == 422 || status == 500;
+    return fc_error_set(&endpoint->fault, refused ? FC_E_FORMAT : FC_E_IO,
+                        "the store answered with status %u%s%s", status, reason[0] ? ": " : "",
+                        reason);
 }
 
 /* `optional`: 404 means that the graph does not exist, which is no error. */
@@ -109,7 +111,7 @@ static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
     request.authorization = (const char *)endpoint->authorization.data;
     fc_buf_clear(&endpoint->response);
     enum fc_err err = fc_fetch_ask(endpoint->fetch, &request, &endpoint->response, &head, &status,
-                                   endpoint->fault, sizeof endpoint->fault);
+                                   &endpoint->fault);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_IO;
     if (optional && status == 404) {

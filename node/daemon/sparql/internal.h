@@ -18,7 +18,7 @@ struct fc_sparql_endpoint {
     const struct fc_config_sparql *config; /* borrowed */
     struct fc_fetch *fetch;                /* NULL: closed */
     struct fc_buf authorization, url, body, response;
-    char fault[FC_SPARQL_TEXT_BYTES]; /* why the last call failed */
+    struct fc_error fault; /* why the last call failed */
 };
 
 /* Reads the credentials; sends nothing. Close it even if this fails. FC_E_IO, FC_E_NOMEM. */

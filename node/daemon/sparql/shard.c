@@ -132,7 +132,7 @@ static enum fc_err send_alone(struct fc_sparql_shard_job *job, struct batch *bat
         note_written(job, batch, i);
     if (err != FC_E_FORMAT || batch->graphs[i].triples.len == 0)
         return err;
-    memcpy(reason, job->endpoint->fault, sizeof reason);
+    fc_error_copy_text(&job->endpoint->fault, reason, sizeof reason);
     err = fc_sparql_write(job->endpoint, &drop, 1);
     if (err == FC_OK)
         job->refused(job->ctx, drop.name, (const char *)batch->rendered[i].key.data, reason);

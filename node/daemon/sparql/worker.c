@@ -250,10 +250,10 @@ static enum fc_err check_position(struct worker *w)
         err = has_position(w, &has);
     if (err != FC_OK || has)
         return err;
-    snprintf(w->endpoint.fault, sizeof w->endpoint.fault,
-             "the store does not return what was written to it; check the URLs under sparql in "
-             "fedcat.yaml");
-    return FC_E_IO;
+    return fc_error_set(
+        &w->endpoint.fault, FC_E_IO,
+        "the store does not return what was written to it; check the URLs under sparql in "
+        "fedcat.yaml");
 }
 
 /* One shard. */
@@ -390,7 +390,7 @@ static enum fc_err work_slice(struct worker *w, bool *more)
     const struct fc_sparql_setup *setup = w->setup;
     const uint64_t until_ms = now_ms() + SLICE_MS;
     w->checked = w->changed = false;
-    w->endpoint.fault[0] = 0;
+    fc_error_clear(&w->endpoint.fault);
     enum fc_err err = w->reader ? FC_OK : fc_reader_open(setup->readers, &w->reader);
     if (err == FC_OK)
         err = find_changes(w);
@@ -416,8 +416,9 @@ static void note_failure(struct worker *w, enum fc_err err)
 {
     char *error = w->status.error;
     const bool first = !error[0];
-    snprintf(error, sizeof w->status.error, "%s",
-             w->endpoint.fault[0] ? w->endpoint.fault : fc_err_text(err));
+    if (!w->endpoint.fault.text[0])
+        fc_error_set(&w->endpoint.fault, err, "%s", fc_err_text(err));
+    fc_error_copy_text(&w->endpoint.fault, error, sizeof w->status.error);
     if (first)
         fc_log_say(w->setup->log, FC_LOG_WARNING, "sparql: %s; will retry", error);
     w->status.failures++;

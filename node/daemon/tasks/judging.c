@@ -36,7 +36,7 @@ struct fc_judging {
     /* The thread's while `busy`: */
     struct fc_assessor assessor;
     struct fc_verdict_batch batch;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     enum fc_err err;
     uint64_t until_us;
 };

@@ -1,7 +1,5 @@
 #include "node/daemon/tasks/thesaurus_loader.h"
 
-#include <stdio.h>
-
 enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader, struct fc_replica *replica)
 {
     *loader = (struct fc_thesaurus_loader){0};
@@ -46,12 +44,11 @@ static void swap(struct fc_thesaurus_loader *loader)
     loader->next.thesaurus = fc_thesaurus_slot_swap(loader->slot, loader->next.thesaurus);
 }
 
-enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, char *fault,
-                                      size_t fault_bytes)
+enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, struct fc_error *fault)
 {
     fc_call_wait(&loader->loading);
     if (loader->err != FC_OK) {
-        (void)snprintf(fault, fault_bytes, "%s", loader->next.error);
+        fc_error_set(fault, loader->err, "%s", loader->next.error.text);
         fc_thesaurus_files_finish(&loader->next);
     } else if (has_changed(loader)) {
         swap(loader);

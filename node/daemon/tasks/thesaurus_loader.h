@@ -26,8 +26,8 @@ void fc_thesaurus_loader_start(struct fc_thesaurus_loader *loader, const struct 
 bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader);
 /* Waits for the files and puts them in use. On an error, which `fault` describes, the previous
  * thesaurus stays. After FC_OK, call fc_thesaurus_loader_end. */
-FC_MUST_USE enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, char *fault,
-                                                  size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader,
+                                                  struct fc_error *fault);
 /* Keeps the new thesaurus and logs it, or returns to the previous one. */
 void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
                              const struct fc_log *log);

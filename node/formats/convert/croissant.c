@@ -12,7 +12,7 @@ static bool is(struct fc_span text)
 
 /* Names such as "train.csv" get a base of their own, so that two datasets share no node. */
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     enum { HASH_BYTES = 16 };
     char hex[(2 * HASH_BYTES) + 1], base[80];

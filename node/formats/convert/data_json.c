@@ -171,7 +171,7 @@ static bool has_context(const struct fc_catalogue *catalogue, struct fc_span tex
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     struct converting all = {.map = {.catalogue = catalogue, .base = file->base}};
     struct fc_span datasets = fc_json_skim_member(file->bytes, "dataset"), record;

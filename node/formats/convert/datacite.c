@@ -252,7 +252,7 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 }
 
 enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
-                            struct fc_rdf_fault *fault)
+                            struct fc_error *fault)
 {
     struct reading reading = {catalogue, key, 0};
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
@@ -276,7 +276,7 @@ static bool is(struct fc_span text)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     return fc_datacite_add(catalogue, NULL, file->bytes, fault);
 }

@@ -8,7 +8,7 @@
 /* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.
  * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key,
-                                        struct fc_span bytes, struct fc_rdf_fault *fault);
+                                        struct fc_span bytes, struct fc_error *fault);
 
 /* For files with one or more records; the key of each is the URL of its DOI or other identifier. */
 extern const struct fc_converter fc_datacite_converter;

@@ -302,7 +302,7 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     return fc_json_sequence_convert(catalogue, file, add_value, fault);
 }

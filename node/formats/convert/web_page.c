@@ -89,7 +89,7 @@ static void repair(struct fc_span script, struct fc_buf *out)
 
 /* An invalid script must not leave statements behind, so it is tried on its own first. */
 static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                              struct fc_span script, struct fc_rdf_fault *fault)
+                              struct fc_span script, struct fc_error *fault)
 {
     struct fc_catalogue trial = {.contexts = catalogue->contexts};
     struct fc_buf json = {0};
@@ -125,10 +125,10 @@ static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, co
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     struct fc_span rest = file->bytes, script;
-    struct fc_rdf_fault found;
+    struct fc_error found;
     size_t first, good = 0;
     char place[48];
     (void)fc_rdf_all(catalogue->rdf, &first);

@@ -46,7 +46,7 @@ static enum fc_err read_graph(struct fc_rdf *rdf, const struct fc_dcat_entry *en
 {
     const struct fc_rdf_from from = {.contexts = contexts};
     struct fc_rdf_diagnostics odds = {0}; /* an invalid value loses only that value */
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, entry->content, &from, &odds, &fault);
     if (err == FC_OK)
         err = fc_rdf_join_graphs(rdf);

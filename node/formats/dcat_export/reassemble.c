@@ -36,7 +36,7 @@ static enum fc_err read_part(struct fc_rdf *rdf, struct fc_span document)
 {
     const struct fc_rdf_from from = {0}; /* a part embeds its context */
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, document, &from, &odds, &fault);
     fc_rdf_diagnostics_finish(&odds);
     return err == FC_E_NOMEM ? err : FC_OK;

@@ -260,7 +260,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
                                  bool *read)
 {
     struct fc_rdf_diagnostics odds = {0}; /* an invalid value loses only that value */
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault;
     struct fc_arena arena = {0};
     struct reading r = {.parser = {.end = document.data + document.len, .arena = &arena}};
     size_t head;
@@ -268,6 +268,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
     if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &head) ||
         !fc_utf8_valid(document))
         return FC_OK;
+    fc_error_clear(&fault);
     r.parser.at = document.data + head;
     r.reader = (struct fc_rdf_reader){
         .rdf = rdf, .fault = &fault, .odds = &odds, .graph = FC_RDF_NONE, .line_of = no_line};

@@ -9,7 +9,7 @@
 
 enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
-                             struct fc_rdf_fault *fault)
+                             struct fc_error *fault)
 {
     const struct fc_rdf_from from = {base, &catalogue->contexts, catalogue->lines};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);

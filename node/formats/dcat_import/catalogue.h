@@ -29,7 +29,7 @@ struct fc_catalogue {            /* all zero is empty */
  */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
-                                         const char *base, struct fc_rdf_fault *fault);
+                                         const char *base, struct fc_error *fault);
 /* Call after the last page: prepares the graph for node/ingest/import/import.h. FC_E_BOUND,
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);

@@ -22,7 +22,7 @@ struct fc_converter {
     /* Adds statements to `catalogue->rdf`, which exists. A bad record is skipped and reported in
      * `catalogue->odds`. FC_E_FORMAT and FC_E_BOUND with the fault; FC_E_NOMEM. */
     enum fc_err (*convert)(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault);
+                           struct fc_error *fault);
 };
 
 #endif

@@ -1,5 +1,4 @@
 /* Default policy: the operator's policy for documents that have none. */
-#include <stdio.h>
 #include <string.h>
 
 #include "node/formats/dsp/policy.h"
@@ -8,8 +7,7 @@
 enum { FILE_BYTES_MAX = 64 * 1024 };
 
 /* Reads the file as the only policy of a dummy entry. `compact` is its JSON on one line. */
-static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, char *fault,
-                                size_t fault_bytes)
+static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, struct fc_error *fault)
 {
     const struct fc_statements_options options = {.strict = false};
     const struct fc_dsp_own own = {.shared = true, .seed = compact};
@@ -28,11 +26,11 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, char
         err = FC_OK; /* reported below */
     }
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
-        snprintf(fault, fault_bytes,
-                 "not a valid ODRL offer (%s): it needs a permission or prohibition with an "
-                 "action, no target, and constraints with leftOperand, operator and rightOperand",
-                 policies.why ? policies.why : "exactly one policy is required");
-        err = FC_E_FORMAT;
+        err = fc_error_set(
+            fault, FC_E_FORMAT,
+            "not a valid ODRL offer (%s): it needs a permission or prohibition with an "
+            "action, no target, and constraints with leftOperand, operator and rightOperand",
+            policies.why ? policies.why : "exactly one policy is required");
     }
     if (err == FC_OK) {
         fc_buf_append(out, policies.offers.data, policies.offers.len);
@@ -43,36 +41,32 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, char
     return err;
 }
 
-enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, char *fault,
-                                  size_t fault_bytes)
+enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struct fc_error *fault)
 {
     struct fc_json_value *value = NULL;
-    struct fc_json_fault at = {0};
+    struct fc_error at = {0};
     struct fc_buf compact = {0};
     enum fc_err err = fc_json_parse(file, &value, &at);
-    if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "line %u, column %u: %s", at.line, at.column, at.text);
-        return err;
-    }
+    if (err != FC_OK)
+        return fc_error_set(fault, err, "line %u, column %u: %s", at.line, at.column, at.text);
     err = fc_json_dump(fc_json_count(value) == 1 ? fc_json_at(value, 0) : value, &compact);
     if (err == FC_OK)
-        err = read_default(fc_buf_span(&compact), out, fault, fault_bytes);
+        err = read_default(fc_buf_span(&compact), out, fault);
     fc_json_free(value);
     fc_buf_finish(&compact);
     return err;
 }
 
-enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault,
-                               size_t fault_bytes)
+enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_error *fault)
 {
     struct fc_buf file = {0};
-    char why[256] = "";
+    struct fc_error why = {0};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
     if (err == FC_OK)
-        err = fc_dsp_policy_default(fc_buf_span(&file), out, why, sizeof why);
+        err = fc_dsp_policy_default(fc_buf_span(&file), out, &why);
     if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "dsp_default_policy: %s: %s", path,
-                 why[0] ? why : fc_file_err_text(err));
+        fc_error_set(fault, err, "dsp_default_policy: %s: %s", path,
+                     why.text[0] ? why.text : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     return err;

@@ -63,11 +63,11 @@ FC_MUST_USE enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says,
 
 /* An operator's own policy out of a file, as an array with one offer, which begins with its
  * identifier. FC_E_FORMAT, FC_E_JSON with `fault`; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, char *fault,
-                                              size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out,
+                                              struct fc_error *fault);
 /* The same of a file by its path; also FC_E_MISSING and FC_E_IO. */
-FC_MUST_USE enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault,
-                                           size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out,
+                                           struct fc_error *fault);
 /* The same as the offers of one dataset: it has another identifier in each. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span policy,
                                                     struct fc_span key);

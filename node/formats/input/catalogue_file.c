@@ -56,10 +56,10 @@ bool fc_catalogue_file_is_converted(struct fc_span bytes)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_converter *converter,
-                           const struct fc_catalogue_file *file, struct fc_rdf_fault *fault)
+                           const struct fc_catalogue_file *file, struct fc_error *fault)
 {
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    *fault = (struct fc_rdf_fault){0};
+    fc_error_clear(fault);
     catalogue->odds.file = file->name;
     catalogue->converted = true;
     if (err != FC_OK)
@@ -73,8 +73,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
 }
 
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                            struct fc_span text, enum fc_rdf_syntax syntax,
-                            struct fc_rdf_fault *fault)
+                            struct fc_span text, enum fc_rdf_syntax syntax, struct fc_error *fault)
 {
     if (fc_cause_not_rdf(text, fault))
         return FC_E_FORMAT;
@@ -85,7 +84,7 @@ static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_cata
 }
 
 static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                             const struct fc_file_format *format, struct fc_rdf_fault *fault)
+                             const struct fc_file_format *format, struct fc_error *fault)
 {
     struct fc_buf held = {0};
     struct fc_catalogue_file decoded = *file;
@@ -105,14 +104,14 @@ struct unpacking {
     struct fc_catalogue *catalogue;
     const struct fc_catalogue_file *packed;
     struct fc_file_format format;
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
     uint64_t read;
-    struct fc_rdf_fault first; /* why a member was not read */
+    struct fc_error first; /* why a member was not read */
     bool first_is_error;
 };
 
-static void note_unread(struct unpacking *unpacking, const char *name,
-                        const struct fc_rdf_fault *fault, bool is_error)
+static void note_unread(struct unpacking *unpacking, const char *name, const struct fc_error *fault,
+                        bool is_error)
 {
     struct fc_rdf_diagnostics *odds = &unpacking->catalogue->odds;
     size_t outer = strlen(unpacking->packed->name);
@@ -123,8 +122,8 @@ static void note_unread(struct unpacking *unpacking, const char *name,
         fc_rdf_format(line, sizeof line, "line %u: ", fault->line);
     fc_rdf_format(why, sizeof why, "%s%s", line, fault->text[0] ? fault->text : "unknown format");
     if (!unpacking->first.text[0] || (is_error && !unpacking->first_is_error)) {
-        fc_rdf_format(unpacking->first.text, sizeof unpacking->first.text,
-                      "none of its files is a readable catalogue. %.40s: %s", own, why);
+        fc_error_set(&unpacking->first, FC_E_FORMAT,
+                     "none of its files is a readable catalogue. %.40s: %s", own, why);
         unpacking->first_is_error = is_error;
     }
     odds->file = unpacking->packed->name;
@@ -148,7 +147,7 @@ static bool member_is_hidden(const char *name)
  * record. A README, a picture or a data file is neither. */
 static bool member_is_catalogue(const char *name, struct fc_span text)
 {
-    struct fc_rdf_fault unused;
+    struct fc_error unused;
     const char *slash = strrchr(name, '/'), *suffix = strrchr(slash ? slash : name, '.');
     enum fc_rdf_syntax by_name = fc_rdf_guess(name, fc_span("", 0));
     if (!suffix)
@@ -163,7 +162,7 @@ static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catal
                               bool *fine)
 {
     struct fc_catalogue alone = {.contexts = unpacking->catalogue->contexts};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_buf held = {0};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &held, &text);
@@ -206,7 +205,7 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
 
 enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                   const struct fc_catalogue_file *file,
-                                  const struct fc_file_format *format, struct fc_rdf_fault *fault)
+                                  const struct fc_file_format *format, struct fc_error *fault)
 {
     if (fc_workbook_is(file->bytes))
         return convert(catalogue, &fc_sheet_converter, file, fault);

@@ -29,6 +29,6 @@ bool fc_catalogue_file_is_converted(struct fc_span bytes);
 FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                               const struct fc_catalogue_file *file,
                                               const struct fc_file_format *format,
-                                              struct fc_rdf_fault *fault);
+                                              struct fc_error *fault);
 
 #endif

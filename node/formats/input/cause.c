@@ -83,7 +83,7 @@ static const char *quote(struct fc_span text, bool markup, char out[QUOTE_BYTES]
     return out;
 }
 
-static bool say_error_response(struct fc_span text, bool markup, struct fc_rdf_fault *fault)
+static bool say_error_response(struct fc_span text, bool markup, struct fc_error *fault)
 {
     char words[QUOTE_BYTES];
     fc_rdf_say(fault, 0, 0,
@@ -126,7 +126,7 @@ static bool is_json_error(struct fc_span text)
     return false;
 }
 
-static bool is_other_xml(struct fc_span head, struct fc_rdf_fault *fault)
+static bool is_other_xml(struct fc_span head, struct fc_error *fault)
 {
     char words[QUOTE_BYTES];
     struct fc_span root = root_of(head);
@@ -155,7 +155,7 @@ static bool is_other_xml(struct fc_span head, struct fc_rdf_fault *fault)
 }
 
 /* JSON-LD has keywords or IRIs as keys. An empty list is a valid page. */
-static bool is_other_json(struct fc_span text, struct fc_rdf_fault *fault)
+static bool is_other_json(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") ||
@@ -171,9 +171,9 @@ static bool is_other_json(struct fc_span text, struct fc_rdf_fault *fault)
     return true;
 }
 
-bool fc_cause_not_rdf(struct fc_span text, struct fc_rdf_fault *fault)
+bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault)
 {
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     for (size_t i = 0; i < sizeof signatures / sizeof signatures[0]; i++)
         if (fc_span_begins(text, signatures[i].start))
             fc_rdf_say(&found, 0, 0, "%s", signatures[i].text);
@@ -200,7 +200,7 @@ static size_t count_of(struct fc_span line, char separator)
     return count;
 }
 
-bool fc_cause_unparsed(struct fc_span text, struct fc_rdf_fault *fault)
+bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
     struct fc_span line = until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
@@ -209,13 +209,13 @@ bool fc_cause_unparsed(struct fc_span text, struct fc_rdf_fault *fault)
         return false;
     for (const char *separator = ",;\t|"; *separator; separator++) {
         if (count_of(line, *separator) > 0 && count_of(rest, *separator) > 0) {
-            *fault = (struct fc_rdf_fault){0};
+            fc_error_clear(fault);
             fc_rdf_say(fault, 0, 0, "it is a table (CSV), not a catalogue: " MAKE_DCAT);
             return true;
         }
     }
     char words[QUOTE_BYTES];
-    *fault = (struct fc_rdf_fault){0};
+    fc_error_clear(fault);
     fc_rdf_say(fault, 0, 0,
                "it is plain text (\"%s\"), not a catalogue: if that is an error message, download "
                "the file again",

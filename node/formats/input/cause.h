@@ -6,9 +6,9 @@
 
 /* Whether a decoded file that no converter recognises is certainly not RDF either: a web page, an
  * error response, a binary file, other XML or JSON. If so, the fault is replaced. */
-bool fc_cause_not_rdf(struct fc_span text, struct fc_rdf_fault *fault);
+bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault);
 /* The same for a file that could not be parsed: a table, or a plain-text error message. */
-bool fc_cause_unparsed(struct fc_span text, struct fc_rdf_fault *fault);
+bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault);
 /* Whether it is a web page or an error response. */
 bool fc_cause_is_failed_download(struct fc_span text);
 /* Says what a closed catalogue without entries has instead; returns `out`. */

@@ -144,8 +144,8 @@ static void write_subject_type(struct fc_json *json, struct fc_span content)
 static void write_integrity(struct fc_json *json, struct fc_span content)
 {
     struct fc_buf canonical = {0};
-    char integrity[80] = "sha256-", fault[200];
-    bool has_form = fc_jcs_write(content, &canonical, fault, sizeof fault) == FC_OK;
+    char integrity[80] = "sha256-";
+    bool has_form = fc_jcs_write(content, &canonical, NULL) == FC_OK;
     struct fc_hash sha = fc_sha256(has_form ? fc_buf_span(&canonical) : content);
     fc_hex(sha.b, 32, integrity + 7);
     fc_json_text(json, "gx:integrity", integrity);
@@ -207,12 +207,6 @@ void fc_ces_event_write(struct fc_json *json, const struct fc_ces_arrival *arriv
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static enum fc_err fault_at(char *fault, size_t fault_bytes, const char *text)
-{
-    snprintf(fault, fault_bytes, "%s", text);
-    return FC_E_FORMAT;
-}
-
 /* v1: a hash among the subjects makes them pointers. */
 static bool read_pointers(const struct fc_json_value *data, struct fc_ces_event *out)
 {
@@ -228,7 +222,7 @@ static bool read_pointers(const struct fc_json_value *data, struct fc_ces_event 
 }
 
 static enum fc_err read_data(const struct fc_json_value *value, struct fc_ces_event *out,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     const struct fc_json_value *data = fc_json_get(value, "data");
     const char *coded = fc_json_get_text(value, "data_base64");
@@ -238,8 +232,9 @@ static enum fc_err read_data(const struct fc_json_value *value, struct fc_ces_ev
     }
     if (coded) {
         enum fc_err err = fc_base64_decode(fc_span_str(coded), &out->content);
-        return err == FC_E_FORMAT ? fault_at(fault, fault_bytes, "data_base64 is not valid Base64")
-                                  : err;
+        return err == FC_E_FORMAT
+                   ? fc_error_set(fault, FC_E_FORMAT, "data_base64 is not valid Base64")
+                   : err;
     }
     if (fc_json_as_text(data)) {
         const char *text = fc_json_as_text(data);
@@ -247,38 +242,38 @@ static enum fc_err read_data(const struct fc_json_value *value, struct fc_ces_ev
         return fc_buf_check(&out->content);
     }
     if (fc_json_kind(data) != FC_JSON_OBJECT) {
-        return fault_at(fault, fault_bytes, "the event has neither data nor data_base64");
+        return fc_error_set(fault, FC_E_FORMAT, "the event has neither data nor data_base64");
     }
     if (!read_pointers(data, out)) {
         return fc_json_dump(data, &out->content);
     }
     return out->pointer_count <= FC_CES_POINTERS_MAX
                ? FC_OK
-               : fault_at(fault, fault_bytes, "the event references too many credentials");
+               : fc_error_set(fault, FC_E_FORMAT, "the event references too many credentials");
 }
 
 enum fc_err fc_ces_event_read(const struct fc_json_value *value, struct fc_ces_event *out,
-                              char *fault, size_t fault_bytes)
+                              struct fc_error *fault)
 {
     *out = (struct fc_ces_event){.id = fc_json_get_text(value, "id"),
                                  .type = fc_json_get_text(value, "type"),
                                  .source = fc_json_get_text(value, "source"),
                                  .subject = fc_json_get_text(value, "subject")};
     const char *version = fc_json_get_text(value, "specversion");
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (fc_json_kind(value) != FC_JSON_OBJECT || !version || strcmp(version, "1.0") != 0) {
-        return fault_at(fault, fault_bytes, "not a CloudEvent with specversion 1.0");
+        return fc_error_set(fault, FC_E_FORMAT, "not a CloudEvent with specversion 1.0");
     }
     if (!out->type || !out->type[0] || !out->source || !out->source[0]) {
-        return fault_at(fault, fault_bytes, "a CloudEvent must have a type and a source");
+        return fc_error_set(fault, FC_E_FORMAT, "a CloudEvent must have a type and a source");
     }
-    enum fc_err err = read_data(value, out, fault, fault_bytes);
+    enum fc_err err = read_data(value, out, fault);
     if (err == FC_OK && out->content.len == 0 && out->pointer_count == 0) {
-        err = fault_at(fault, fault_bytes, "the document in the event is empty");
+        err = fc_error_set(fault, FC_E_FORMAT, "the document in the event is empty");
     }
     if (err == FC_OK && out->content.len > FC_CONTENT_BYTES_MAX) {
-        err = fault_at(fault, fault_bytes,
-                       "the document is larger than the limit for an entry (1 MiB)");
+        err = fc_error_set(fault, FC_E_FORMAT,
+                           "the document is larger than the limit for an entry (1 MiB)");
     }
     return err;
 }
@@ -297,7 +292,7 @@ static bool read_hash(const char *integrity, struct fc_hash *out)
 }
 
 enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
-                                struct fc_ces_pointer *out, char *fault, size_t fault_bytes)
+                                struct fc_ces_pointer *out, struct fc_error *fault)
 {
     bool many = fc_json_kind(event->pointers) == FC_JSON_ARRAY;
     const struct fc_json_value *one = many ? fc_json_at(event->pointers, index) : event->pointers;
@@ -305,30 +300,31 @@ enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
     const char *id = fc_json_get_text(one, "id"), *name = fc_json_as_text(form);
     *out = (struct fc_ces_pointer){.iri = id && fc_iri_ok(id) ? id : NULL,
                                    .canonical = name && strcmp(name, jcs) == 0};
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (!out->iri) {
-        return fault_at(fault, fault_bytes,
-                        "references a credential whose id is missing or not an IRI");
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "references a credential whose id is missing or not an IRI");
     }
     if (!read_hash(fc_json_get_text(one, "gx:integrity"), &out->sha256)) {
-        return fault_at(fault, fault_bytes,
-                        "gx:integrity is not \"sha256-\" followed by 64 hexadecimal digits, so the "
-                        "credential cannot be checked");
+        return fc_error_set(
+            fault, FC_E_FORMAT,
+            "gx:integrity is not \"sha256-\" followed by 64 hexadecimal digits, so the "
+            "credential cannot be checked");
     }
     if (form && !out->canonical) {
-        return fault_at(fault, fault_bytes, "gx:integrityNormalization must be RFC8785:JCS");
+        return fc_error_set(fault, FC_E_FORMAT, "gx:integrityNormalization must be RFC8785:JCS");
     }
     return FC_OK;
 }
 
 enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer, struct fc_span content,
-                                 char *fault, size_t fault_bytes)
+                                 struct fc_error *fault)
 {
     struct fc_buf canonical = {0};
     enum fc_err err = FC_OK;
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (pointer->canonical) {
-        err = fc_jcs_write(content, &canonical, fault, fault_bytes);
+        err = fc_jcs_write(content, &canonical, fault);
         content = fc_buf_span(&canonical);
     }
     if (err == FC_OK) {
@@ -336,7 +332,7 @@ enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer, struct fc
         err = fc_hash_eq(&sha, &pointer->sha256) ? FC_OK : FC_E_SIGNATURE;
     }
     if (err == FC_E_SIGNATURE) {
-        snprintf(fault, fault_bytes, "the downloaded credential does not match gx:integrity");
+        fc_error_set(fault, err, "the downloaded credential does not match gx:integrity");
     }
     fc_buf_finish(&canonical);
     return err;

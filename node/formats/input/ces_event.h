@@ -49,8 +49,7 @@ struct fc_ces_event {
 };
 /* FC_E_FORMAT with a sentence in `fault`; FC_E_NOMEM. Finish it either way. */
 FC_MUST_USE enum fc_err fc_ces_event_read(const struct fc_json_value *value,
-                                          struct fc_ces_event *out, char *fault,
-                                          size_t fault_bytes);
+                                          struct fc_ces_event *out, struct fc_error *fault);
 void fc_ces_event_finish(struct fc_ces_event *event);
 
 /* v1: where a credential is, and how to know it. */
@@ -63,12 +62,10 @@ struct fc_ces_pointer {
 /* FC_E_FORMAT with a sentence in `fault`: it names no credential, or no hash that can be checked
  * here. `iri` is filled in where there is one. */
 FC_MUST_USE enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
-                                            struct fc_ces_pointer *out, char *fault,
-                                            size_t fault_bytes);
+                                            struct fc_ces_pointer *out, struct fc_error *fault);
 /* Whether the bytes are what it stands for: FC_E_SIGNATURE when not, FC_E_FORMAT when they have no
  * canonical form, with a sentence; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer,
-                                             struct fc_span content, char *fault,
-                                             size_t fault_bytes);
+                                             struct fc_span content, struct fc_error *fault);
 
 #endif

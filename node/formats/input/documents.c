@@ -333,7 +333,7 @@ enum fc_err fc_documents_read(const struct fc_documents *documents, const char *
 
 struct single {
     struct fc_span document;
-    struct fc_document_fault *fault;
+    struct fc_error *fault;
     size_t count;
 };
 
@@ -350,21 +350,21 @@ static enum fc_err take_single(void *ctx, unsigned line, unsigned column, struct
 
 static void take_fault(void *ctx, unsigned line, unsigned column, const char *text)
 {
-    struct fc_document_fault *fault = ((struct single *)ctx)->fault;
+    struct fc_error *fault = ((struct single *)ctx)->fault;
     if (fault->text[0] == '\0') {
         fault->line = line;
         fault->column = column;
-        snprintf(fault->text, sizeof fault->text, "%s", text);
+        fc_error_set(fault, FC_E_JSON, "%s", text);
     }
 }
 
 enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold, struct fc_span *document,
-                                struct fc_document_fault *fault)
+                                struct fc_error *fault)
 {
     struct single single = {.fault = fault};
     const struct fc_split split = {.ctx = &single, .each = take_single, .fault = take_fault};
     struct fc_span text;
-    *fault = (struct fc_document_fault){0};
+    fc_error_clear(fault);
     *document = (struct fc_span){0};
     enum fc_err err = fc_decode(bytes, hold, &text);
     if (err == FC_OK)
@@ -372,10 +372,11 @@ enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold, struc
     if (err != FC_OK)
         return err;
     if (fault->text[0] == '\0' && single.count != 1) {
-        snprintf(fault->text, sizeof fault->text,
-                 "the input contains %zu documents: send each separately, or use fedcat publish, "
-                 "which accepts several",
-                 single.count);
+        fc_error_set(
+            fault, FC_E_JSON,
+            "the input contains %zu documents: send each separately, or use fedcat publish, "
+            "which accepts several",
+            single.count);
     }
     *document = single.document;
     return fault->text[0] == '\0' ? FC_OK : FC_E_JSON;

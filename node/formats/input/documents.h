@@ -24,7 +24,6 @@ FC_MUST_USE enum fc_err fc_documents_read(const struct fc_documents *documents, 
 /* The one document that a request or an event holds; `hold` may have its bytes. FC_E_JSON, with the
  * fault: there are several, or none; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold,
-                                            struct fc_span *document,
-                                            struct fc_document_fault *fault);
+                                            struct fc_span *document, struct fc_error *fault);
 
 #endif

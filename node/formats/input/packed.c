@@ -16,7 +16,7 @@
 struct unpacking {
     enum fc_err (*each)(void *ctx, const struct fc_unpacked *file);
     void *ctx;
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
     uint64_t bytes, bytes_max, files;
 };
 struct filling {
@@ -191,7 +191,7 @@ static enum fc_err unpack(struct unpacking *unpacking, const struct fc_unpacked 
 
 enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
                            enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
-                           void *ctx, struct fc_rdf_fault *fault)
+                           void *ctx, struct fc_error *fault)
 {
     struct unpacking unpacking = {.each = each,
                                   .ctx = ctx,
@@ -199,6 +199,6 @@ enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
                                   .bytes_max = FC_UNPACKED_BYTES_MAX +
                                                (uint64_t)FC_UNPACKED_FACTOR_MAX * bytes.len};
     const struct fc_unpacked file = {name, bytes, false};
-    *fault = (struct fc_rdf_fault){0};
+    fc_error_clear(fault);
     return unpack(&unpacking, &file, 0);
 }

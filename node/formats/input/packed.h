@@ -26,6 +26,6 @@ bool fc_packed_is(struct fc_span bytes);
 FC_MUST_USE enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
                                        enum fc_err (*each)(void *ctx,
                                                            const struct fc_unpacked *file),
-                                       void *ctx, struct fc_rdf_fault *fault);
+                                       void *ctx, struct fc_error *fault);
 
 #endif

@@ -224,13 +224,12 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
  * is false. FC_E_BOUND: too many references to follow; FC_E_NOMEM, or the error from `each`. */
 static enum fc_err split_graph(struct fc_span array, void *ctx, fc_split_each *each, bool *taken)
 {
-    struct fc_strict_fault fault;
     struct fc_arena arena = {0};
     const struct fc_json_view *root = NULL;
     *taken = false;
     if (array.len > FC_CONTENT_BYTES_MAX)
         return FC_OK;
-    enum fc_err err = fc_json_view_load(&arena, array, true, &root, &fault);
+    enum fc_err err = fc_json_view_load(&arena, array, true, &root, NULL);
     if (err != FC_OK || fc_json_view_count(root) == 0) { /* the caller splits the array instead */
         fc_arena_finish(&arena);
         return err == FC_E_NOMEM ? err : FC_OK;

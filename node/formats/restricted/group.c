@@ -192,30 +192,30 @@ static size_t count_members(const struct sealing *sealing)
 }
 
 static enum fc_err check_group(const struct fc_restricted_group *group, size_t members,
-                               struct fc_restricted_fault *fault)
+                               struct fc_error *fault)
 {
     if (members > FC_RESTRICTED_MEMBERS_MAX)
-        return fc_plaintext_refuse(
-            fault, FC_E_BOUND, "the group has %zu members, including its provider; the limit is %d",
-            members, FC_RESTRICTED_MEMBERS_MAX);
+        return fc_error_set(fault, FC_E_BOUND,
+                            "the group has %zu members, including its provider; the limit is %d",
+                            members, FC_RESTRICTED_MEMBERS_MAX);
     if (group->key_count > FC_RESTRICTED_KEYS_MAX)
-        return fc_plaintext_refuse(
+        return fc_error_set(
             fault, FC_E_BOUND,
             "the group has %zu keys in use; the limit is %d: publish its older offers again",
             group->key_count, FC_RESTRICTED_KEYS_MAX);
     if (group->key_count == 0)
-        return fc_plaintext_refuse(fault, FC_E_ARG, "the group has no key");
+        return fc_error_set(fault, FC_E_ARG, "the group has no key");
     if (!fc_text_valid(fc_span(group->name, strnlen(group->name, sizeof group->name)), 1,
                        FC_RESTRICTED_NAME_BYTES_MAX))
-        return fc_plaintext_refuse(
+        return fc_error_set(
             fault, FC_E_ARG,
             "a group's name must be 1 to %d bytes of UTF-8 without control characters",
             FC_RESTRICTED_NAME_BYTES_MAX);
     for (size_t i = 0; i < group->member_count; i++) {
         const struct fc_key *key = &group->members[i].reading_key;
         if (!fc_key_is_zero(key) && !fc_jwa_point_valid(key))
-            return fc_plaintext_refuse(
-                fault, FC_E_ARG, "the reading key of member %zu is not a valid X25519 key", i + 1);
+            return fc_error_set(fault, FC_E_ARG,
+                                "the reading key of member %zu is not a valid X25519 key", i + 1);
     }
     return FC_OK;
 }
@@ -247,12 +247,12 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
                                      const struct fc_restricted_place *place,
                                      const struct fc_box_key *provider,
                                      const struct fc_restricted_seed *seed, struct fc_buf *out,
-                                     struct fc_restricted_fault *fault)
+                                     struct fc_error *fault)
 {
     struct sealing sealing = {group, place, provider, seed, fc_box_key_public(provider), 0};
     struct fc_buf plain = {0};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_GROUP)
-        return fc_plaintext_refuse(fault, FC_E_ARG, "the entry's key is not a group's");
+        return fc_error_set(fault, FC_E_ARG, "the entry's key is not a group's");
     size_t members = count_members(&sealing);
     enum fc_err err = check_group(group, members, fault);
     if (err != FC_OK)
@@ -294,8 +294,7 @@ static enum fc_err open_group(struct fc_span document, const struct fc_restricte
 enum fc_err fc_restricted_group_open(struct fc_span document,
                                      const struct fc_restricted_place *place,
                                      const struct fc_box_key *reader,
-                                     struct fc_restricted_group *group,
-                                     struct fc_restricted_fault *fault)
+                                     struct fc_restricted_group *group, struct fc_error *fault)
 {
     return fc_plaintext_explain(fault, open_group(document, place, reader, false, group));
 }
@@ -303,8 +302,7 @@ enum fc_err fc_restricted_group_open(struct fc_span document,
 enum fc_err fc_restricted_group_recover(struct fc_span document,
                                         const struct fc_restricted_place *place,
                                         const struct fc_box_key *provider,
-                                        struct fc_restricted_group *group,
-                                        struct fc_restricted_fault *fault)
+                                        struct fc_restricted_group *group, struct fc_error *fault)
 {
     return fc_plaintext_explain(fault, open_group(document, place, provider, true, group));
 }

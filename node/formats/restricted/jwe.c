@@ -194,8 +194,7 @@ static bool read_text(const struct fc_json_view *object, const char *name, struc
 static enum fc_err read_object(struct fc_arena *arena, struct fc_span text, uint32_t members,
                                const struct fc_json_view **object)
 {
-    struct fc_json_fault fault;
-    enum fc_err err = fc_json_view_read(arena, text, NULL, object, &fault);
+    enum fc_err err = fc_json_view_read(arena, text, NULL, object, NULL);
     if (err == FC_E_NOMEM)
         return err;
     return err == FC_OK && has_members(*object, members) ? FC_OK : FC_E_FORMAT;

@@ -35,28 +35,27 @@ static struct fc_sip128 kid_of(const struct fc_group_key *key,
     return kid;
 }
 
-static enum fc_err check_offer(const struct fc_restricted_offer *offer,
-                               struct fc_restricted_fault *fault)
+static enum fc_err check_offer(const struct fc_restricted_offer *offer, struct fc_error *fault)
 {
     if (offer->document.len > FC_RESTRICTED_DOCUMENT_BYTES_MAX)
-        return fc_plaintext_refuse(
+        return fc_error_set(
             fault, FC_E_BOUND,
             "the document has %zu bytes; the limit for a restricted offer is %d KiB",
             offer->document.len, FC_RESTRICTED_DOCUMENT_BYTES_MAX / 1024);
     if (!fc_text_valid(offer->key, 1, FC_KEY_BYTES_MAX))
-        return fc_plaintext_refuse(
-            fault, FC_E_ARG, "a key must be 1 to %d bytes of UTF-8 without control characters",
-            FC_KEY_BYTES_MAX);
+        return fc_error_set(fault, FC_E_ARG,
+                            "a key must be 1 to %d bytes of UTF-8 without control characters",
+                            FC_KEY_BYTES_MAX);
     if (fc_restricted_is(offer->key))
-        return fc_plaintext_refuse(fault, FC_E_ARG,
-                                   "the key is reserved for encrypted entries and reading keys");
+        return fc_error_set(fault, FC_E_ARG,
+                            "the key is reserved for encrypted entries and reading keys");
     if (!fc_text_valid(offer->media_type, 1, FC_MEDIA_TYPE_BYTES_MAX))
-        return fc_plaintext_refuse(
+        return fc_error_set(
             fault, FC_E_ARG,
             "a media type must be 1 to %d bytes of UTF-8 without control characters",
             FC_MEDIA_TYPE_BYTES_MAX);
     if (!fc_status_name(offer->status))
-        return fc_plaintext_refuse(fault, FC_E_ARG, "the offer has no valid status");
+        return fc_error_set(fault, FC_E_ARG, "the offer has no valid status");
     return FC_OK;
 }
 
@@ -89,11 +88,11 @@ enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
                                      const struct fc_restricted_place *place,
                                      const struct fc_group_key *key,
                                      const struct fc_restricted_seed *seed, struct fc_buf *out,
-                                     struct fc_restricted_fault *fault)
+                                     struct fc_error *fault)
 {
     struct fc_buf plain = {0};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_OFFER)
-        return fc_plaintext_refuse(fault, FC_E_ARG, "the entry's key is not a restricted offer's");
+        return fc_error_set(fault, FC_E_ARG, "the entry's key is not a restricted offer's");
     enum fc_err err = check_offer(offer, fault);
     if (err != FC_OK)
         return err;
@@ -142,8 +141,7 @@ enum fc_err fc_restricted_offer_find_key(struct fc_span document,
 enum fc_err fc_restricted_offer_open(struct fc_span document,
                                      const struct fc_restricted_place *place,
                                      const struct fc_group_key *keys, size_t key_count,
-                                     struct fc_restricted_opened *opened,
-                                     struct fc_restricted_fault *fault)
+                                     struct fc_restricted_opened *opened, struct fc_error *fault)
 {
     struct fc_jwe jwe;
     *opened = (struct fc_restricted_opened){0};

@@ -1,8 +1,6 @@
 #include "node/formats/restricted/plaintext.h"
 
 #include <assert.h>
-#include <stdarg.h>
-#include <stdio.h>
 
 #include "store/util/limits.h"
 
@@ -69,19 +67,7 @@ enum fc_err fc_plaintext_leave(const struct fc_unpack *in)
     return padding == 0 ? FC_OK : FC_E_FORMAT;
 }
 
-enum fc_err fc_plaintext_refuse(struct fc_restricted_fault *fault, enum fc_err err,
-                                const char *format, ...)
-{
-    if (fault) {
-        va_list args;
-        va_start(args, format);
-        (void)vsnprintf(fault->text, sizeof fault->text, format, args);
-        va_end(args);
-    }
-    return err;
-}
-
-enum fc_err fc_plaintext_explain(struct fc_restricted_fault *fault, enum fc_err err)
+enum fc_err fc_plaintext_explain(struct fc_error *fault, enum fc_err err)
 {
     const char *text = err == FC_OK ? "" : fc_err_text(err);
     if (err == FC_E_DENIED)
@@ -90,5 +76,5 @@ enum fc_err fc_plaintext_explain(struct fc_restricted_fault *fault, enum fc_err 
         text = "the encrypted entry is malformed, or in a format that this release does not read";
     else if (err == FC_E_SIGNATURE)
         text = "the encrypted entry is damaged, or was copied from another participant or entry";
-    return fc_plaintext_refuse(fault, err, "%s", text);
+    return fc_error_set(fault, err, "%s", text);
 }

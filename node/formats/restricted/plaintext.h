@@ -25,9 +25,7 @@ void fc_plaintext_enter(struct fc_unpack *in, struct fc_span plain,
 /* FC_OK if there was no fault and only zeros follow; FC_E_SIGNATURE, FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_plaintext_leave(const struct fc_unpack *in);
 
-/* Both set the fault's text and return `err`. */
-__attribute__((format(printf, 3, 4))) enum fc_err fc_plaintext_refuse(
-    struct fc_restricted_fault *fault, enum fc_err err, const char *format, ...);
-enum fc_err fc_plaintext_explain(struct fc_restricted_fault *fault, enum fc_err err);
+/* Sets the fault's text and returns `err`. */
+enum fc_err fc_plaintext_explain(struct fc_error *fault, enum fc_err err);
 
 #endif

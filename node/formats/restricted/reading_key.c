@@ -20,20 +20,18 @@ static bool read_key(const struct fc_json_view *jwk, struct fc_key *key)
 }
 
 enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
-                                       struct fc_restricted_fault *fault)
+                                       struct fc_error *fault)
 {
     struct fc_arena arena = {0};
-    struct fc_json_fault json_fault;
     const struct fc_json_view *jwk = NULL;
-    enum fc_err err = document.len > 0
-                          ? fc_json_view_read(&arena, document, NULL, &jwk, &json_fault)
-                          : FC_E_FORMAT;
+    enum fc_err err =
+        document.len > 0 ? fc_json_view_read(&arena, document, NULL, &jwk, NULL) : FC_E_FORMAT;
     bool valid = err == FC_OK && read_key(jwk, key);
     fc_arena_finish(&arena);
     if (!valid)
         *key = (struct fc_key){0};
     if (valid || err == FC_E_NOMEM)
         return fc_plaintext_explain(fault, err);
-    return fc_plaintext_refuse(fault, FC_E_FORMAT,
-                               "the reading key is not a valid X25519 public key in JWK form");
+    return fc_error_set(fault, FC_E_FORMAT,
+                        "the reading key is not a valid X25519 public key in JWK form");
 }

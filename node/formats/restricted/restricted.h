@@ -6,7 +6,8 @@
  *   FC_E_DENIED     it is not encrypted to the given keys (the normal case for a non-reader)
  *   FC_E_FORMAT     it is malformed
  *   FC_E_SIGNATURE  it is damaged, or was copied from another participant or entry
- *   FC_E_NOMEM      the only error that may not recur for the same input */
+ *   FC_E_NOMEM      the only error that may not recur for the same input
+ * Error texts contain nothing that was decrypted, and `fault` may be NULL everywhere. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 #define FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 
@@ -36,11 +37,6 @@ struct fc_group_key {
 struct fc_restricted_place {
     struct fc_hash participant;
     struct fc_span key;
-};
-
-/* The cause of an error, for users. It contains no decrypted text. May be NULL everywhere. */
-struct fc_restricted_fault {
-    char text[160];
 };
 
 /* The key of an encrypted entry, NUL-terminated. */

@@ -5,8 +5,8 @@
 
 struct converting {
     struct fc_catalogue *catalogue;
-    struct fc_rdf_fault *fault;
-    struct fc_rdf_fault last_error;
+    struct fc_error *fault;
+    struct fc_error last_error;
 };
 
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
@@ -26,7 +26,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct converting *converting = ctx;
     char place[FC_SHEET_PLACE_BYTES];
-    converting->last_error = (struct fc_rdf_fault){0};
+    fc_error_clear(&converting->last_error);
     fc_rdf_say(&converting->last_error, problem->row, 0, "%s", problem->message);
     if (fc_sheet_place(problem, place)[0] && !problem->note)
         (void)fc_rdf_diagnostics_add(&converting->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
@@ -34,7 +34,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     struct converting converting = {.catalogue = catalogue, .fault = fault};
     const struct fc_sheet_sink sink = {

@@ -143,7 +143,7 @@ static enum fc_err reset(struct fc_rdf **rdf)
 static bool read_losslessly(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     size_t count, named;
     enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
                                            &(struct fc_rdf_from){0}, &odds, &fault);

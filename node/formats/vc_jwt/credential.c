@@ -438,7 +438,7 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
 {
     struct checking c = {.resolver = resolver, .now_ms = now_ms, .out = out, .text = bytes};
     struct fc_arena arena = {0};
-    struct fc_strict_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_jwt jwt;
     if (resolver)
         c.within = *resolver;

@@ -511,13 +511,12 @@ enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *repo
 {
     struct checker c = {.report = report, .ctx = ctx, .text = bytes};
     struct fc_arena arena = {0};
-    struct fc_strict_fault fault;
     struct fc_jwt jwt;
     if (fc_jwt_split(bytes, &jwt)) {
         visit_token(&c, NULL, bytes);
         return c.err;
     }
-    enum fc_err err = fc_json_view_load(&arena, bytes, false, &c.root, &fault);
+    enum fc_err err = fc_json_view_load(&arena, bytes, false, &c.root, NULL);
     if (err == FC_OK)
         visit(&c, c.root);
     fc_arena_finish(&arena);

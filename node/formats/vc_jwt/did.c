@@ -160,12 +160,11 @@ static enum fc_err read_did_jwk(const char *text, struct fc_did_key *out)
     struct fc_buf json = {0};
     struct fc_arena arena = {0};
     const struct fc_json_view *jwk = NULL;
-    struct fc_strict_fault fault;
     if (strlen(text) > JWK_BYTES_MAX)
         return FC_E_BOUND;
     enum fc_err err = fc_base64url_decode(fc_span_str(text), &json);
     if (err == FC_OK)
-        err = fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, &fault);
+        err = fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, NULL);
     if (err == FC_OK)
         err = fc_did_jwk_key(jwk, out);
     fc_arena_finish(&arena);
@@ -297,10 +296,9 @@ enum fc_err fc_did_document_key(struct fc_span bytes, const char *did, const cha
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *document = NULL;
-    struct fc_strict_fault fault;
     const struct fc_json_view *method = NULL;
     *out = (struct fc_did_key){0};
-    enum fc_err err = fc_json_view_load(&arena, bytes, true, &document, &fault);
+    enum fc_err err = fc_json_view_load(&arena, bytes, true, &document, NULL);
     if (err == FC_OK && (!fc_member_id(document) || strcmp(fc_member_id(document), did) != 0))
         err = FC_E_JSON;
     if (err == FC_OK)

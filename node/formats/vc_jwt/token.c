@@ -14,10 +14,9 @@
 static enum fc_err load_part(struct fc_arena *arena, struct fc_span part, struct fc_buf *bytes,
                              const struct fc_json_view **json)
 {
-    struct fc_strict_fault fault;
     enum fc_err err = fc_base64url_decode(part, bytes);
     if (err == FC_OK)
-        err = fc_json_view_load(arena, fc_buf_span(bytes), true, json, &fault);
+        err = fc_json_view_load(arena, fc_buf_span(bytes), true, json, NULL);
     return err == FC_OK && !fc_json_view_is_object(*json) ? FC_E_JSON : err;
 }
 

@@ -77,12 +77,11 @@ struct reading {
 
 static enum fc_err open_list(struct fc_span document, struct reading *reading)
 {
-    struct fc_strict_fault fault;
     struct fc_jwt jwt;
     *reading = (struct reading){.statement = NULL};
     bool bare = fc_jwt_split(document, &jwt);
     enum fc_err err =
-        bare ? FC_OK : fc_json_view_load(&reading->arena, document, true, &reading->root, &fault);
+        bare ? FC_OK : fc_json_view_load(&reading->arena, document, true, &reading->root, NULL);
     const char *id = fc_member_id(reading->root);
     struct fc_span token = bare ? document : id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
     if (err == FC_OK && token.len > 0)

@@ -64,7 +64,7 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
                         : err;
 }
 
-static enum fc_err read(struct reading *r, struct fc_span text, struct fc_rdf_fault *limit)
+static enum fc_err read(struct reading *r, struct fc_span text, struct fc_error *limit)
 {
     const struct fc_ld_options options = {
         .ctx = r, .load = load, .odd = r->whole ? refuse_odd : NULL};
@@ -88,7 +88,7 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
     struct reading r = {
         .gap = gap, .approximation = options->approximation, .whole = options->whole};
     struct fc_buf text = {0};
-    struct fc_rdf_fault unused = {0}, *limit = options->limit ? options->limit : &unused;
+    struct fc_error unused = {0}, *limit = options->limit ? options->limit : &unused;
     size_t before = out->len;
     fc_json_view_write(document, &text);
     enum fc_err err = fc_buf_check(&text);

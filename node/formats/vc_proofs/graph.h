@@ -10,8 +10,8 @@ struct fc_graph_options {
     /* Reject a document with a part that its contexts do not define: that part yields no
      * statements, so it could be changed or added without invalidating the signature. */
     bool whole;
-    uint64_t work_max;          /* passed to fc_canon_explained */
-    struct fc_rdf_fault *limit; /* with FC_E_BOUND, which limit was reached; may be NULL */
+    uint64_t work_max;      /* passed to fc_canon_explained */
+    struct fc_error *limit; /* with FC_E_BOUND, which limit was reached; may be NULL */
     /* If empty, receives the URL of the first context that is only approximated; may be NULL. */
     struct fc_buf *approximation;
 };

@@ -17,7 +17,7 @@ struct fc_proofs { /* a parsed document */
     struct fc_buf hashes[2];     /* cached document hashes: SHA-256, SHA-384; empty until needed */
     struct fc_buf gap;           /* the context or part that prevents verification */
     struct fc_buf approximation; /* the first approximated context that was used */
-    struct fc_rdf_fault limit;   /* with FC_E_BOUND: which one was reached */
+    struct fc_error limit;       /* with FC_E_BOUND: which one was reached */
     struct fc_credential_asked asked;
     const struct fc_credential_resolver *resolver;
 };

@@ -245,7 +245,6 @@ static bool check_header(const struct fc_json_view *header, struct detached *jws
 static enum fc_err split(struct fc_span text, struct fc_arena *arena, struct detached *jws,
                          const struct fc_json_view **header)
 {
-    struct fc_strict_fault fault;
     struct fc_buf json = {0};
     const uint8_t *dots = text.len ? memmem(text.data, text.len, "..", 2) : NULL;
     if (!dots)
@@ -256,7 +255,7 @@ static enum fc_err split(struct fc_span text, struct fc_arena *arena, struct det
     if (err == FC_OK)
         err = fc_base64url_decode(jws->header, &json);
     if (err == FC_OK)
-        err = fc_json_view_load(arena, fc_buf_span(&json), true, header, &fault);
+        err = fc_json_view_load(arena, fc_buf_span(&json), true, header, NULL);
     fc_buf_finish(&json);
     return err == FC_E_NOMEM ? err : err == FC_OK ? FC_OK : FC_E_FORMAT;
 }
@@ -442,11 +441,10 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
                             struct fc_credential *out)
 {
     struct fc_proofs of = {.arena = {.bound = MEMORY_MAX}, .resolver = resolver};
-    struct fc_json_fault fault;
     *out = (struct fc_credential){0};
     if (asked)
         of.asked = *asked;
-    enum fc_err err = fc_json_view_read(&of.arena, document, NULL, &of.document, &fault);
+    enum fc_err err = fc_json_view_read(&of.arena, document, NULL, &of.document, NULL);
     if (err == FC_E_BOUND && !of.arena.full)
         fc_rdf_say(&of.limit, 0, 0, "it is nested deeper than the limit of %d levels",
                    FC_JSON_VIEW_DEPTH_MAX);

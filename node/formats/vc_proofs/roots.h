@@ -8,7 +8,7 @@
 /* If `path` is "", *roots is NULL. FC_E_MISSING, FC_E_IO: the folder or a file cannot be read;
  * FC_E_FORMAT: a file has no certificate, or the folder is empty; FC_E_NOMEM. `fault` receives the
  * message. */
-FC_MUST_USE enum fc_err fc_roots_load(const char *path, struct fc_roots **roots, char *fault,
-                                      size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_roots_load(const char *path, struct fc_roots **roots,
+                                      struct fc_error *fault);
 
 #endif

@@ -147,8 +147,7 @@ static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *pro
 
 static enum fc_err canonical(const struct fc_json_view *value, struct fc_buf *out)
 {
-    char fault[128];
-    return fc_jcs_write_view(value, out, fault, sizeof fault);
+    return fc_jcs_write_view(value, out, NULL);
 }
 
 static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *out)

@@ -33,10 +33,9 @@ static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
 enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set)
 {
     struct fc_arena arena = {0};
-    struct fc_strict_fault fault;
     const struct fc_json_view *root = NULL;
     set->count = 0;
-    enum fc_err err = fc_json_view_load(&arena, text, true, &root, &fault);
+    enum fc_err err = fc_json_view_load(&arena, text, true, &root, NULL);
     const struct fc_json_view *keys = err == FC_OK ? fc_json_view_get(root, "keys") : NULL;
     const struct fc_json_view *jwk = keys && keys->kind == FC_JSON_ARRAY ? keys->first : NULL;
     for (; jwk && err == FC_OK; jwk = jwk->next)
@@ -70,9 +69,8 @@ static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
 
 static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_json_view **out)
 {
-    struct fc_json_fault fault;
     enum fc_err err =
-        fc_json_view_read(&jws->arena, fc_buf_span(&jws->parts[part]), NULL, out, &fault);
+        fc_json_view_read(&jws->arena, fc_buf_span(&jws->parts[part]), NULL, out, NULL);
     return err == FC_OK && (*out)->kind != FC_JSON_OBJECT ? FC_E_FORMAT : err;
 }
 

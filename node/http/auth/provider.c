@@ -60,8 +60,7 @@ static enum fc_err read_secret(const char *path, struct fc_buf *secret)
 }
 
 enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_home *home,
-                           const struct fc_log *log, struct fc_oidc **out, char *fault,
-                           size_t fault_bytes)
+                           const struct fc_log *log, struct fc_oidc **out, struct fc_error *fault)
 {
     const char *file = config->client_secret_file;
     struct fc_oidc *oidc = *out = calloc(1, sizeof *oidc);
@@ -76,9 +75,9 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
     char *path = file[0] == '/' ? strdup(file) : fc_home_path(home, file);
     enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
     if (err != FC_OK) {
-        (void)snprintf(fault, fault_bytes, "client_secret_file: %s: %s", path ? path : file,
-                       err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
-                                          : fc_file_err_text(err));
+        fc_error_set(fault, err, "client_secret_file: %s: %s", path ? path : file,
+                     err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
+                                        : fc_file_err_text(err));
         fc_oidc_destroy(oidc);
         *out = NULL;
     }
@@ -129,26 +128,25 @@ static enum fc_err ask(struct fc_oidc *oidc, const struct fc_fetch_request *requ
                                          .stop = &oidc->stop};
     struct fc_fetch *fetch = NULL;
     struct fc_fetch_head head;
-    struct fc_json_fault syntax;
-    char why[FC_CALLER_TEXT_BYTES] = "out of memory";
+    struct fc_error why = {.text = "out of memory"};
     unsigned status = 0;
     enum fc_err err = fc_fetch_create(&setup, &fetch);
     if (err == FC_OK)
-        err = fc_fetch_ask(fetch, request, &response->body, &head, &status, why, sizeof why);
+        err = fc_fetch_ask(fetch, request, &response->body, &head, &status, &why);
     fc_fetch_destroy(fetch);
     if (err != FC_OK) {
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %s", request->url, why);
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %.255s", request->url, why.text);
         return FC_E_IO;
     }
     bool is_json =
         response->body.len > 0 && fc_json_view_read(&response->arena, fc_buf_span(&response->body),
-                                                    NULL, &response->json, &syntax) == FC_OK;
+                                                    NULL, &response->json, NULL) == FC_OK;
     if (is_json && status == 200)
         return FC_OK;
-    fc_caller_set_text(why,
+    fc_caller_set_text(why.text,
                        is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
     (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: status %u, %.100s", request->url, status,
-                   why);
+                   why.text);
     return FC_E_IO;
 }
 

@@ -14,7 +14,7 @@ struct fc_oidc;
  * error of fc_file_read with a message in `fault`. */
 FC_MUST_USE enum fc_err fc_oidc_create(const struct fc_config_oidc *config,
                                        const struct fc_home *home, const struct fc_log *log,
-                                       struct fc_oidc **oidc, char *fault, size_t fault_bytes);
+                                       struct fc_oidc **oidc, struct fc_error *fault);
 void fc_oidc_stop(struct fc_oidc *oidc);    /* aborts requests; NULL is fine */
 void fc_oidc_destroy(struct fc_oidc *oidc); /* NULL is fine */
 

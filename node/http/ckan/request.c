@@ -112,7 +112,7 @@ static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
 static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span text,
                               const struct fc_json_view **value)
 {
-    struct fc_json_fault fault = {0};
+    struct fc_error fault = {0};
     enum fc_err err = fc_json_view_read(&request->texts, text, NULL, value, &fault);
     return err == FC_OK || err == FC_E_NOMEM
                ? err

@@ -429,12 +429,11 @@ static enum fc_err find_filter(struct fc_http_call *call, struct fc_span named,
                                struct fc_dsp_query *query, struct fc_buf *filter)
 {
     struct fc_hash hash;
-    char fault[300];
     memcpy(hash.b, named.data, sizeof hash.b);
     enum fc_err err = fc_interop_filter(fc_http_interop(call), &hash, filter);
     if (err != FC_E_MISSING)
         return err;
-    if (fc_dsp_message_read(fc_http_body(call), query, fault, sizeof fault) == FC_OK &&
+    if (fc_dsp_message_read(fc_http_body(call), query, NULL) == FC_OK &&
         fc_hash_eq(&query->hash, &hash)) {
         fc_buf_append(filter, query->filter.data, query->filter.len);
         err = fc_buf_check(filter);
@@ -444,8 +443,7 @@ static enum fc_err find_filter(struct fc_http_call *call, struct fc_span named,
 }
 
 /* The query of a token stands for the body's. False: refused. */
-static bool take_token(struct fc_http_call *call, struct fc_span text, struct asking *asking,
-                       char *fault, size_t fault_bytes)
+static bool take_token(struct fc_http_call *call, struct fc_span text, struct asking *asking)
 {
     struct fc_dsp_token token;
     struct fc_buf hold = {0}, found = {0};
@@ -458,7 +456,7 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
     if (err == FC_OK && token.filter.len > 0)
         err = fc_json_parse(token.filter, &filter, NULL);
     if (err == FC_OK) {
-        err = fc_dsp_query_read(filter, &asking->scan.query, fault, fault_bytes);
+        err = fc_dsp_query_read(filter, &asking->scan.query, NULL);
         asking->offset = token.offset;
         asking->scan.skip = token.skip;
         asking->scan.limit = token.limit;
@@ -487,11 +485,11 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
 static bool take_body(struct fc_http_call *call, struct asking *asking)
 {
     struct fc_dsp_scan *scan = &asking->scan;
-    char fault[300];
-    enum fc_err err = fc_dsp_message_read(fc_http_body(call), &scan->query, fault, sizeof fault);
+    struct fc_error fault;
+    enum fc_err err = fc_dsp_message_read(fc_http_body(call), &scan->query, &fault);
     if (err != FC_OK) {
         fc_dsp_refuse(call, err == FC_E_NOMEM ? 500 : 400, "FILTER", "%s.",
-                      err == FC_E_NOMEM ? fc_err_text(err) : fault);
+                      err == FC_E_NOMEM ? fc_err_text(err) : fault.text);
         return false;
     }
     scan->limit = scan->query.limit;
@@ -521,7 +519,6 @@ static bool is_json(const char *media_type)
 static void post_request(struct fc_http_call *call)
 {
     struct fc_span token;
-    char fault[300];
     struct asking *asking = calloc(1, sizeof *asking);
     if (!asking) {
         fc_dsp_refuse_err(call, FC_E_NOMEM);
@@ -537,9 +534,8 @@ static void post_request(struct fc_http_call *call)
         fc_dsp_refuse(call, 415, "CONTENT_TYPE", "The Content-Type must be application/json.");
         return;
     }
-    bool good = fc_http_query(call, "continuationToken", &token)
-                    ? take_token(call, token, asking, fault, sizeof fault)
-                    : take_body(call, asking);
+    bool good = fc_http_query(call, "continuationToken", &token) ? take_token(call, token, asking)
+                                                                 : take_body(call, asking);
     if (good && asking->scan.hands_over && asking->scan.skip > NEAR_SKIP)
         hand_over(call);
     else if (good)

@@ -1,7 +1,5 @@
 #include "node/http/dsp/query.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -15,21 +13,9 @@
 
 struct reading {
     struct fc_dsp_query *out;
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
     size_t rights; /* values of all criteria so far */
 };
-
-static enum fc_err refuse(struct reading *r, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-static enum fc_err refuse(struct reading *r, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    vsnprintf(r->fault, r->fault_bytes, format, args);
-    va_end(args);
-    return FC_E_FORMAT;
-}
 
 /* -- words ------------------------------------------------------------------------------------- */
 
@@ -80,12 +66,15 @@ static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criteri
     enum fc_json_kind kind = fc_json_kind(value);
     if (kind == FC_JSON_NONE || kind == FC_JSON_NULL || kind == FC_JSON_ARRAY ||
         kind == FC_JSON_OBJECT) {
-        return refuse(r, "operandRight accepts only strings, numbers and booleans");
+        return fc_error_set(r->fault, FC_E_FORMAT,
+                            "operandRight accepts only strings, numbers and booleans");
     }
     if (criterion->right_count == FC_DSP_RIGHT_MAX)
-        return refuse(r, "operandRight must have at most %d values", FC_DSP_RIGHT_MAX);
+        return fc_error_set(r->fault, FC_E_FORMAT, "operandRight must have at most %d values",
+                            FC_DSP_RIGHT_MAX);
     if (r->rights++ == FC_DSP_RIGHTS_MAX)
-        return refuse(r, "the criteria must have at most %d values in total", FC_DSP_RIGHTS_MAX);
+        return fc_error_set(r->fault, FC_E_FORMAT,
+                            "the criteria must have at most %d values in total", FC_DSP_RIGHTS_MAX);
     enum fc_err err = FC_OK;
     const char *kept = fc_json_as_text(value);
     if (!kept) {
@@ -109,12 +98,14 @@ static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criter
     bool many = criterion->op == FC_DSP_IN || criterion->op == FC_DSP_NOT_IN;
     right = list ? list : right;
     if (!right)
-        return refuse(r, "a criterion must have operandLeft, operator and operandRight");
+        return fc_error_set(r->fault, FC_E_FORMAT,
+                            "a criterion must have operandLeft, operator and operandRight");
     if (!many) {
         enum fc_err err = add_right(r, criterion, right);
         bool pattern = criterion->op == FC_DSP_LIKE || criterion->op == FC_DSP_ILIKE;
         if (err == FC_OK && pattern && strlen(criterion->rights[0]) > FC_DSP_PATTERN_BYTES_MAX)
-            err = refuse(r, "a pattern must be at most %d bytes long", FC_DSP_PATTERN_BYTES_MAX);
+            err = fc_error_set(r->fault, FC_E_FORMAT, "a pattern must be at most %d bytes long",
+                               FC_DSP_PATTERN_BYTES_MAX);
         return err;
     }
     enum fc_err err = FC_OK;
@@ -129,14 +120,15 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
     const struct fc_json_value *value;
     void *cursor = NULL;
     if (fc_json_kind(object) != FC_JSON_OBJECT)
-        return refuse(r, "%s must be an object", what);
+        return fc_error_set(r->fault, FC_E_FORMAT, "%s must be an object", what);
     for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
         const char *local = key[0] == '@' ? key : fc_iri_local(key);
         bool found = false;
         for (size_t i = 0; known[i] && !found; i++)
             found = strcmp(known[i], local) == 0;
         if (!found)
-            return refuse(r, "%s has an unsupported member \"%.80s\"", what, key);
+            return fc_error_set(r->fault, FC_E_FORMAT, "%s has an unsupported member \"%.80s\"",
+                                what, key);
     }
     return FC_OK;
 }
@@ -145,7 +137,7 @@ static enum fc_err check_type(struct reading *r, const struct fc_json_value *obj
                               const char *type)
 {
     if (fc_json_get(object, "@type") && !fc_dsp_has_type(object, type))
-        return refuse(r, "@type must be %s", type);
+        return fc_error_set(r->fault, FC_E_FORMAT, "@type must be %s", type);
     return FC_OK;
 }
 
@@ -158,7 +150,7 @@ static enum fc_err read_left(struct reading *r, struct fc_dsp_criterion *criteri
     fc_buf_append(&way, "", 1);
     enum fc_err err = fc_buf_check(&way);
     if (err == FC_OK && fault) {
-        err = refuse(r, "operandLeft \"%.80s\" %s", left, fault);
+        err = fc_error_set(r->fault, FC_E_FORMAT, "operandLeft \"%.80s\" %s", left, fault);
     } else if (err == FC_OK && said) {
         criterion->way = keep(r->out, (const char *)way.data);
         err = criterion->way ? FC_OK : FC_E_NOMEM;
@@ -177,13 +169,15 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
     if (err != FC_OK)
         return err;
     if (query->count == FC_DSP_CRITERIA_MAX)
-        return refuse(r, "filterExpression must have at most %d criteria", FC_DSP_CRITERIA_MAX);
+        return fc_error_set(r->fault, FC_E_FORMAT, "filterExpression must have at most %d criteria",
+                            FC_DSP_CRITERIA_MAX);
     struct fc_dsp_criterion *criterion = &query->criteria[query->count++];
     *criterion = (struct fc_dsp_criterion){.op = FC_DSP_EQUAL};
     const char *left = fc_json_as_text(plain(fc_dsp_member(object, "operandLeft")));
     const char *text = fc_json_as_text(plain(fc_dsp_member(object, "operator")));
     if (!left || !text)
-        return refuse(r, "a criterion must have operandLeft, operator and operandRight");
+        return fc_error_set(r->fault, FC_E_FORMAT,
+                            "a criterion must have operandLeft, operator and operandRight");
     err = read_left(r, criterion, left);
     if (err != FC_OK)
         return err;
@@ -193,7 +187,7 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
         criterion->op = operators[i].op;
     }
     if (!found)
-        return refuse(r, "operator \"%.40s\" is not supported", text);
+        return fc_error_set(r->fault, FC_E_FORMAT, "operator \"%.40s\" is not supported", text);
     return read_right(r, criterion, fc_dsp_member(object, "operandRight"));
 }
 
@@ -206,8 +200,8 @@ static enum fc_err read_number(struct reading *r, const struct fc_json_value *sp
         return FC_OK;
     int64_t number = kind == FC_JSON_INT ? fc_json_as_int(value) : -1;
     if (number < 0 || (uint64_t)number < min || (uint64_t)number > max) {
-        return refuse(r, "%s must be an integer from %llu to %llu", name, (unsigned long long)min,
-                      (unsigned long long)max);
+        return fc_error_set(r->fault, FC_E_FORMAT, "%s must be an integer from %llu to %llu", name,
+                            (unsigned long long)min, (unsigned long long)max);
     }
     *out = (uint64_t)number;
     return FC_OK;
@@ -224,8 +218,8 @@ static enum fc_err read_order(struct reading *r, const struct fc_json_value *spe
         const char *text = fc_json_as_text(value);
         bool order = i == 1 && text && strcmp(text, "ASC") != 0 && strcmp(text, "DESC") != 0;
         if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && (!text || !text[0] || order)) {
-            return refuse(r, "%s must be %s", names[i],
-                          i == 0 ? "a property's name" : "ASC or DESC");
+            return fc_error_set(r->fault, FC_E_FORMAT, "%s must be %s", names[i],
+                                i == 0 ? "a property's name" : "ASC or DESC");
         }
     }
     return FC_OK;
@@ -271,25 +265,25 @@ static struct fc_hash hash_of(const struct fc_dsp_query *query)
 }
 
 enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_query *out,
-                              char *fault, size_t fault_bytes)
+                              struct fc_error *fault)
 {
-    struct reading r = {out, fault, fault_bytes};
+    struct reading r = {out, fault};
     *out = (struct fc_dsp_query){.limit = FC_DSP_PAGE_DEFAULT};
     enum fc_json_kind kind = fc_json_kind(filter);
     enum fc_err err = FC_OK;
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && kind != FC_JSON_ARRAY &&
         kind != FC_JSON_OBJECT) {
-        return refuse(&r, "filter must be a QuerySpec, alone or in an array");
+        return fc_error_set(fault, FC_E_FORMAT, "filter must be a QuerySpec, alone or in an array");
     }
     if (fc_dsp_item_count(filter) > 1)
-        return refuse(&r, "filter must contain only one QuerySpec");
+        return fc_error_set(fault, FC_E_FORMAT, "filter must contain only one QuerySpec");
     const struct fc_json_value *spec = fc_dsp_item(filter, 0);
     if (spec && kind != FC_JSON_NULL) {
         err = fc_json_dump(spec, &out->filter);
         if (err == FC_OK && out->filter.len > FC_DSP_FILTER_BYTES_MAX) {
-            err = refuse(&r, "filter has %zu bytes; the limit is %d", out->filter.len,
-                         FC_DSP_FILTER_BYTES_MAX);
+            err = fc_error_set(fault, FC_E_FORMAT, "filter has %zu bytes; the limit is %d",
+                               out->filter.len, FC_DSP_FILTER_BYTES_MAX);
         }
         if (err == FC_OK)
             err = read_spec(&r, spec);
@@ -311,26 +305,25 @@ static bool has_context(const struct fc_json_value *message)
     return false;
 }
 
-enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out, char *fault,
-                                size_t fault_bytes)
+enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out,
+                                struct fc_error *fault)
 {
     struct fc_json_value *message = NULL;
-    struct fc_json_fault at = {0};
-    struct reading r = {out, fault, fault_bytes};
+    struct fc_error at = {0};
     *out = (struct fc_dsp_query){.limit = FC_DSP_PAGE_DEFAULT};
     enum fc_err err = fc_json_parse(body, &message, &at);
     if (err != FC_OK) {
-        (void)refuse(&r, "the body is not valid JSON: line %u, column %u: %s", at.line, at.column,
-                     at.text);
-        return err;
+        return fc_error_set(fault, err, "the body is not valid JSON: line %u, column %u: %s",
+                            at.line, at.column, at.text);
     }
     const char *type = fc_json_get_text(message, "@type");
     if (!type || strcmp(fc_iri_local(type), "CatalogRequestMessage") != 0)
-        err = refuse(&r, "the body's @type must be CatalogRequestMessage");
+        err = fc_error_set(fault, FC_E_FORMAT, "the body's @type must be CatalogRequestMessage");
     else if (!has_context(message))
-        err = refuse(&r, "@context must include https://w3id.org/dspace/2025/1/context.jsonld");
+        err = fc_error_set(fault, FC_E_FORMAT,
+                           "@context must include https://w3id.org/dspace/2025/1/context.jsonld");
     else
-        err = fc_dsp_query_read(fc_dsp_member(message, "filter"), out, fault, fault_bytes);
+        err = fc_dsp_query_read(fc_dsp_member(message, "filter"), out, fault);
     fc_json_free(message);
     return err;
 }

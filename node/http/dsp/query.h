@@ -82,11 +82,10 @@ struct fc_dsp_query {
 /* `filter` is the member of the message, or NULL. FC_E_FORMAT with a sentence in `fault`;
  * FC_E_NOMEM. Finish it either way. */
 FC_MUST_USE enum fc_err fc_dsp_query_read(const struct fc_json_value *filter,
-                                          struct fc_dsp_query *out, char *fault,
-                                          size_t fault_bytes);
+                                          struct fc_dsp_query *out, struct fc_error *fault);
 /* The same of a whole CatalogRequestMessage, whose shape is checked. FC_E_JSON. */
 FC_MUST_USE enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out,
-                                            char *fault, size_t fault_bytes);
+                                            struct fc_error *fault);
 void fc_dsp_query_finish(struct fc_dsp_query *query);
 
 /* node/http/dsp/match.c */

@@ -334,7 +334,6 @@ static void copy_progress(struct fc_dsp_scan *to, const struct fc_dsp_scan *from
 enum fc_err fc_dsp_scan_fork(const struct fc_dsp_scan *scan, struct fc_dsp_scan *fork)
 {
     struct fc_json_value *filter = NULL;
-    char fault[300];
     *fork = (struct fc_dsp_scan){.default_policy = scan->default_policy,
                                  .limit = scan->limit,
                                  .skip = scan->skip,
@@ -345,7 +344,7 @@ enum fc_err fc_dsp_scan_fork(const struct fc_dsp_scan *scan, struct fc_dsp_scan 
     copy_progress(fork, scan);
     const struct fc_span text = fc_buf_span(&scan->query.filter);
     enum fc_err err = text.len > 0 ? fc_json_parse(text, &filter, NULL) : FC_OK;
-    err = err == FC_OK ? fc_dsp_query_read(filter, &fork->query, fault, sizeof fault) : err;
+    err = err == FC_OK ? fc_dsp_query_read(filter, &fork->query, NULL) : err;
     fc_json_free(filter);
     return err;
 }

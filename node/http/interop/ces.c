@@ -487,7 +487,7 @@ static void publish(struct fc_http_call *call, struct fc_replica *replica, struc
                     const struct fc_ces_event *event)
 {
     struct fc_document document = {.key = NULL};
-    struct fc_document_fault fault;
+    struct fc_error fault;
     struct fc_buf hold = {0};
     struct fc_span content;
     enum fc_err err = fc_documents_single(fc_buf_span(&event->content), &hold, &content, &fault);
@@ -540,11 +540,11 @@ static bool authorize(struct fc_http_call *call, struct fc_replica *replica,
 static void post(struct fc_http_call *call)
 {
     struct fc_json_value *value = NULL;
-    struct fc_json_fault at = {0};
+    struct fc_error at = {0};
     struct fc_ces_event event = {.id = NULL};
     struct posting *posting = calloc(1, sizeof *posting);
     struct fc_replica *replica = fc_http_replica(call);
-    char fault[200];
+    struct fc_error fault;
     if (!posting || !replica) {
         free(posting);
         if (replica) {
@@ -565,8 +565,8 @@ static void post(struct fc_http_call *call)
                      at.text);
     } else if (fc_json_get(value, "for")) {
         fc_http_fail(call, 400, "EVENT", "\"for\" belongs in the URL, not in the event.");
-    } else if (fc_ces_event_read(value, &event, fault, sizeof fault) != FC_OK) {
-        fc_http_fail(call, 400, "EVENT", "%s.", fault[0] ? fault : "out of memory");
+    } else if (fc_ces_event_read(value, &event, &fault) != FC_OK) {
+        fc_http_fail(call, 400, "EVENT", "%s.", fault.text[0] ? fault.text : "out of memory");
     } else if (event.content.len == 0) {
         refuse(
             call, 400, "POINTER",

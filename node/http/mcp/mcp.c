@@ -246,7 +246,7 @@ static void post_mcp(struct fc_http_call *call)
 {
     char text[256];
     struct fc_json_value *body = NULL;
-    struct fc_json_fault fault = {0};
+    struct fc_error fault = {0};
     fc_http_set(call, "Cache-Control", "no-store");
     if (!admit(call))
         return;
@@ -254,7 +254,7 @@ static void post_mcp(struct fc_http_call *call)
     if (err == FC_E_NOMEM) {
         fc_http_fail_err(call, err, "the request cannot be read");
     } else if (err != FC_OK) {
-        (void)snprintf(text, sizeof text, "The body is not valid JSON: line %u, column %u: %s.",
+        (void)snprintf(text, sizeof text, "The body is not valid JSON: line %u, column %u: %.159s.",
                        fault.line, fault.column, fault.text);
         refuse(call, RPC_PARSE, text);
     } else if (!version_fits(call, body)) {

@@ -102,7 +102,7 @@ static const struct {
 enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in)
 {
     struct fc_buf turtle = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     *built_in = (struct fc_built_in_shapes){NULL, NULL};
     fc_buf_text(&turtle, prefixes);
     for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++) {

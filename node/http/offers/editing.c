@@ -177,12 +177,11 @@ static enum fc_err outline_write(struct fc_span document, const struct fc_contex
 {
     const struct fc_ld_lossless mode = {.context = ignore_context, .unknown = ignore_unknown};
     struct fc_arena arena = {0};
-    struct fc_strict_fault fault;
     const struct fc_json_view *root = NULL;
     struct fc_ld *ld = NULL;
     struct fc_ld_items items;
     struct outline outline = {.json = fc_json_create(), .bytes = document.len};
-    enum fc_err err = fc_json_view_load(&arena, document, false, &root, &fault);
+    enum fc_err err = fc_json_view_load(&arena, document, false, &root, NULL);
     if (err == FC_OK)
         err = fc_processor_create(contexts, &ld);
     if (err == FC_OK) {

@@ -136,8 +136,7 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
 static bool is_refused_host(const struct fc_home *home, const char *url)
 {
     struct fc_config *config = NULL;
-    char fault[200];
-    if (fc_config_load(home, &config, fault, sizeof fault) != FC_OK)
+    if (fc_config_load(home, &config, NULL) != FC_OK)
         return false;
     const struct fc_config_sign_in *sign_in = &config->http.sign_in;
     const struct fc_confinement confinement = {.networks = sign_in->source_networks,

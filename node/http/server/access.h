@@ -28,7 +28,7 @@ struct fc_identity {
 /* identify.c */
 /* Creates the session table, and the identity provider's client if one is configured. */
 struct fc_http;
-FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, char *fault, size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault);
 /* Reads the request's credentials, once. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
 /* Makes the holder of a token the call's caller, and returns the token's hash in `basis`. */

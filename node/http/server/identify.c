@@ -32,13 +32,13 @@ static struct fc_hash hash_settings(const struct fc_config_oidc *oidc)
     return fc_hasher_end(&hasher);
 }
 
-enum fc_err fc_http_access_start(struct fc_http *http, char *fault, size_t fault_bytes)
+enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault)
 {
     const struct fc_http_setup *setup = &http->setup;
     const struct fc_config_sign_in *config = &setup->config->sign_in;
     http->oidc_settings = hash_settings(&config->oidc);
     enum fc_err err = config->oidc.issuer ? fc_oidc_create(&config->oidc, setup->home, setup->log,
-                                                           &http->oidc, fault, fault_bytes)
+                                                           &http->oidc, fault)
                                           : FC_OK;
     if (err != FC_OK)
         return err;

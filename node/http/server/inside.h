@@ -176,9 +176,9 @@ void fc_http_free_body(struct fc_http_call *call);
 void fc_http_release(struct fc_http_call *call);
 
 /* node/http/server/link.c: the library's side */
-FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault,
-                                           size_t fault_bytes); /* has `fd` from here on */
-void fc_http_link_yield(struct fc_http *http);                  /* takes no more connections */
+FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd,
+                                           struct fc_error *fault); /* has `fd` from here on */
+void fc_http_link_yield(struct fc_http *http);                      /* takes no more connections */
 /* No call sleeps, or ever will again. */
 void fc_http_link_end(struct fc_http *http);
 void fc_http_link_wake(void *sleeper); /* a call */

@@ -618,21 +618,21 @@ static enum fc_err start_servers(struct fc_http *http)
     return err == FC_OK ? fc_http_loops_start(http->loops, http->listening) : err;
 }
 
-enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault, size_t fault_bytes)
+enum fc_err fc_http_link_start(struct fc_http *http, int fd, struct fc_error *fault)
 {
     const struct fc_config_http *config = http->setup.config;
     http->heads_in_place = heads_in_place();
     http->listening = fd;
     enum fc_err err = start_servers(http);
     if (err == FC_E_IO && http->certificate) {
-        (void)snprintf(fault, fault_bytes,
-                       "tls_certificate and tls_key must be a certificate and its private key in "
-                       "PEM format: %s, %s",
-                       config->tls_certificate, config->tls_key);
-        return FC_E_ARG;
+        return fc_error_set(
+            fault, FC_E_ARG,
+            "tls_certificate and tls_key must be a certificate and its private key in "
+            "PEM format: %s, %s",
+            config->tls_certificate, config->tls_key);
     }
     if (err != FC_OK)
-        (void)snprintf(fault, fault_bytes, "cannot start the HTTP server");
+        fc_error_set(fault, err, "cannot start the HTTP server");
     return err;
 }
 

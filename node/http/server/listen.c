@@ -43,17 +43,16 @@ static int bind_one(const struct addrinfo *at)
     return fd;
 }
 
-static enum fc_err listen_at(const char *address, int *out, char *fault, size_t fault_bytes)
+static enum fc_err listen_at(const char *address, int *out, struct fc_error *fault)
 {
     char host[256], port[8];
     struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE}, *list = NULL;
     *out = -1;
     if (split_address(address, host, port) != FC_OK ||
         getaddrinfo(host[0] ? host : NULL, port, &hints, &list) != 0) {
-        snprintf(fault, fault_bytes,
-                 "invalid listen address \"%s\": expected an address such as 127.0.0.1:7480",
-                 address);
-        return FC_E_ARG;
+        return fc_error_set(
+            fault, FC_E_ARG,
+            "invalid listen address \"%s\": expected an address such as 127.0.0.1:7480", address);
     }
     int error = EADDRNOTAVAIL;
     for (const struct addrinfo *at = list; at && *out < 0; at = at->ai_next) {
@@ -64,17 +63,16 @@ static enum fc_err listen_at(const char *address, int *out, char *fault, size_t 
     if (*out >= 0) {
         return FC_OK;
     }
-    snprintf(fault, fault_bytes, "%s: %s", address, strerror(error));
-    return error == EADDRINUSE ? FC_E_LOCKED : FC_E_ARG;
+    return fc_error_set(fault, error == EADDRINUSE ? FC_E_LOCKED : FC_E_ARG, "%s: %s", address,
+                        strerror(error));
 }
 
-enum fc_err fc_http_listen(const struct fc_config_http *config, int *fd, char *fault,
-                           size_t fault_bytes)
+enum fc_err fc_http_listen(const struct fc_config_http *config, int *fd, struct fc_error *fault)
 {
-    enum fc_err err = listen_at(config->listen, fd, fault, fault_bytes);
+    enum fc_err err = listen_at(config->listen, fd, fault);
     if (err == FC_E_LOCKED && !config->listen_given) {
         /* Several nodes on one machine: only the first has the usual port. */
-        err = listen_at("127.0.0.1:0", fd, fault, fault_bytes);
+        err = listen_at("127.0.0.1:0", fd, fault);
     }
     return err;
 }
@@ -102,7 +100,7 @@ void fc_http_listen_url(int fd, bool tls, char *out, size_t out_bytes)
              six ? "]" : "", port);
 }
 
-enum fc_err fc_http_pem_read(const char *path, char **out, char *fault, size_t fault_bytes)
+enum fc_err fc_http_pem_read(const char *path, char **out, struct fc_error *fault)
 {
     struct fc_buf text = {0};
     enum fc_err err = fc_file_read(path, PEM_BYTES_MAX, &text);
@@ -111,7 +109,7 @@ enum fc_err fc_http_pem_read(const char *path, char **out, char *fault, size_t f
         err = fc_buf_check(&text);
     }
     if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "%s: %s", path, fc_file_err_text(err));
+        fc_error_set(fault, err, "%s: %s", path, fc_file_err_text(err));
         fc_buf_finish(&text);
         return err;
     }

@@ -7,7 +7,7 @@
 bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     *rules = NULL;
     if (!replica)
         return false;

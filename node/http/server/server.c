@@ -62,16 +62,15 @@ static void beat(void *ctx, uint64_t now_us)
 
 /* -- listening --------------------------------------------------------------------------------- */
 
-static enum fc_err read_pems(struct fc_http *http, char *fault, size_t fault_bytes)
+static enum fc_err read_pems(struct fc_http *http, struct fc_error *fault)
 {
     const struct fc_config_http *config = http->setup.config;
     if (!config->tls_certificate[0])
         return FC_OK;
-    enum fc_err err =
-        fc_http_pem_read(config->tls_certificate, &http->certificate, fault, fault_bytes);
+    enum fc_err err = fc_http_pem_read(config->tls_certificate, &http->certificate, fault);
     if (err == FC_OK)
         http->stats.tls_end_ms = fc_tls_expiry_ms(http->certificate);
-    return err == FC_OK ? fc_http_pem_read(config->tls_key, &http->key, fault, fault_bytes) : err;
+    return err == FC_OK ? fc_http_pem_read(config->tls_key, &http->key, fault) : err;
 }
 
 /* The port is the machine's own, or speaks TLS: else the operator is told. */
@@ -87,12 +86,11 @@ static void warn_if_open(const struct fc_http *http, int fd)
 }
 
 /* Where it was, both have the same socket for a moment: nobody who waits at it is turned away. */
-static enum fc_err open_socket(const struct fc_http_setup *setup, int *fd, char *fault,
-                               size_t fault_bytes)
+static enum fc_err open_socket(const struct fc_http_setup *setup, int *fd, struct fc_error *fault)
 {
     const struct fc_http *before = setup->before;
     if (!before || strcmp(before->setup.config->listen, setup->config->listen) != 0)
-        return fc_http_listen(setup->config, fd, fault, fault_bytes);
+        return fc_http_listen(setup->config, fd, fault);
     *fd = fcntl(before->listening, F_DUPFD_CLOEXEC, 0);
     return *fd < 0 ? FC_E_IO : FC_OK;
 }
@@ -112,30 +110,30 @@ static enum fc_err make_parts(struct fc_http *http)
     return err == FC_OK ? fc_http_waiters_create(&waiters, &http->waiters) : err;
 }
 
-enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **out, char *fault,
-                           size_t fault_bytes)
+enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **out,
+                           struct fc_error *fault)
 {
     struct fc_http *http = calloc(1, sizeof *http);
     int fd = -1;
     *out = NULL;
-    fault[0] = 0;
+    fc_error_clear(fault);
     if (!http)
         return FC_E_NOMEM;
     http->setup = *setup;
     http->listening = -1;
-    enum fc_err err = read_pems(http, fault, fault_bytes);
+    enum fc_err err = read_pems(http, fault);
     if (err == FC_OK)
-        err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault, fault_bytes);
+        err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault);
     if (err == FC_OK)
-        err = fc_http_access_start(http, fault, fault_bytes);
+        err = fc_http_access_start(http, fault);
     if (err == FC_OK)
         err = make_parts(http);
     if (err == FC_OK)
-        err = open_socket(setup, &fd, fault, fault_bytes);
+        err = open_socket(setup, &fd, fault);
     if (err == FC_OK) {
         fc_http_listen_url(fd, http->certificate != NULL, http->url, sizeof http->url);
         warn_if_open(http, fd);
-        err = fc_http_link_start(http, fd, fault, fault_bytes);
+        err = fc_http_link_start(http, fd, fault);
     }
     if (err != FC_OK) {
         fc_http_destroy(http);

@@ -37,7 +37,7 @@ struct fc_http_setup {
  * the certificate and key are none; FC_E_MISSING, FC_E_IO: of their files; FC_E_NOMEM. `fault` says
  * more. */
 FC_MUST_USE enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **http,
-                                       char *fault, size_t fault_bytes);
+                                       struct fc_error *fault);
 /* "http://127.0.0.1:7480" */
 const char *fc_http_url(const struct fc_http *http);
 

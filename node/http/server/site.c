@@ -1,6 +1,5 @@
 #include "node/http/server/site.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,27 +17,26 @@ static const char *image_type(struct fc_span bytes)
     return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
 }
 
-static enum fc_err read_logo(const char *path, struct fc_logo *out, char *fault, size_t fault_bytes)
+static enum fc_err read_logo(const char *path, struct fc_logo *out, struct fc_error *fault)
 {
     enum fc_err err = fc_file_read(path, FC_LOGO_BYTES_MAX, &out->bytes);
-    if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "logo: %s: %s", path, fc_file_err_text(err));
-        return err;
-    }
+    if (err != FC_OK)
+        return fc_error_set(fault, err, "logo: %s: %s", path, fc_file_err_text(err));
     out->media_type = image_type(fc_buf_span(&out->bytes));
     if (!out->media_type)
-        snprintf(fault, fault_bytes, "logo: %s: not a PNG, JPEG, WebP or SVG image", path);
-    return out->media_type ? FC_OK : FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT, "logo: %s: not a PNG, JPEG, WebP or SVG image",
+                            path);
+    return FC_OK;
 }
 
 enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc_logo *out,
-                         char *fault, size_t fault_bytes)
+                         struct fc_error *fault)
 {
     *out = (struct fc_logo){0};
     if (!path || !path[0])
         return FC_OK;
     char *whole = path[0] == '/' ? strdup(path) : fc_home_path(home, path);
-    enum fc_err err = whole ? read_logo(whole, out, fault, fault_bytes) : FC_E_NOMEM;
+    enum fc_err err = whole ? read_logo(whole, out, fault) : FC_E_NOMEM;
     free(whole);
     return err;
 }

@@ -15,7 +15,7 @@ struct fc_logo {
 /* Reads http.logo; an empty path gives no logo, and a relative one starts at the home. Finish
  * `bytes` afterwards. FC_E_FORMAT or an error of fc_file_read, with a message in `fault`. */
 FC_MUST_USE enum fc_err fc_logo_load(const struct fc_home *home, const char *path,
-                                     struct fc_logo *out, char *fault, size_t fault_bytes);
+                                     struct fc_logo *out, struct fc_error *fault);
 
 /* Both live as long as the server. */
 const struct fc_logo *fc_site_logo(const struct fc_http_call *call);

@@ -347,7 +347,7 @@ enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out
                                         "sort",   "limit",   "offset", "snippets", "together",
                                         "cursor", NULL};
     struct reading r = {.out = out, .fault = fault};
-    struct fc_json_fault at;
+    struct fc_error at;
     struct fc_json_value *body = NULL;
     const struct fc_json_value *part;
     memset(out, 0, sizeof *out);

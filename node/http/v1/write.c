@@ -184,7 +184,7 @@ static bool media_type_of(struct fc_http_call *call, const struct fc_document *d
 }
 
 static void refuse_document(struct fc_http_call *call, enum fc_err err,
-                            const struct fc_document_fault *fault)
+                            const struct fc_error *fault)
 {
     const char *text = fault->text[0] ? fault->text : fc_err_text(err);
     if (fault->line > 0) {
@@ -211,7 +211,7 @@ static bool is_no_form(struct fc_http_call *call)
 static void put_document(struct fc_http_call *call, const struct target *target, struct fc_span key)
 {
     struct fc_document document = {0};
-    struct fc_document_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_buf hold = {0};
     struct fc_span bytes;
     if (!is_no_form(call)) {

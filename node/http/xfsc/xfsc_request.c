@@ -83,7 +83,7 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
 {
     const char *type = fc_http_header(call, "Content-Type");
     struct fc_span body = fc_http_body(call);
-    struct fc_document_fault fault;
+    struct fc_error fault;
     char place[48] = "";
     static const char field[] = "; name=\"for\"\r\n";
     if (fc_is_form(type) && body.len > 0 && memmem(body.data, body.len, field, sizeof field - 1)) {

@@ -103,7 +103,7 @@ static void compose(void *kept)
 {
     struct composite *composite = kept;
     const struct fc_ruleset_files *files = fc_ruleset_files(composite->rules);
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_rdf *graph = NULL;
     enum fc_err err = fc_rdf_create(&graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)

@@ -34,8 +34,7 @@ struct walk {
     size_t documents;           /* number of listed documents among the pages */
     uint64_t took_ms;           /* duration of the last response */
     unsigned status;            /* of the last response */
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
 };
 
 /* -- one page ---------------------------------------------------------------------------------- */
@@ -84,7 +83,7 @@ static enum fc_err take_new(struct walk *walk, struct fc_crawl_page *page,
     const struct fc_source_page seen = {page->url, fc_crawl_page_base(page), head->type, head->next,
                                         fc_spill_text_span(&body)};
     if (err == FC_OK)
-        err = setup->look(setup->ctx, head, seen.body, page, walk->fault, walk->fault_bytes);
+        err = setup->look(setup->ctx, head, seen.body, page, walk->fault);
     page->final = head->final ||
                   (err == FC_OK && setup->kind->is_finished && setup->kind->is_finished(&seen));
     fc_spill_text_finish(&body);
@@ -111,7 +110,7 @@ static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
         snprintf(answer->known.etag, sizeof answer->known.etag, "%s", before->etag);
         snprintf(answer->known.modified, sizeof answer->known.modified, "%s", before->modified);
     }
-    enum fc_err err = fc_answer_get(answer, walk->fault, walk->fault_bytes);
+    enum fc_err err = fc_answer_get(answer, walk->fault);
     walk->took_ms = answer->took_ms;
     walk->status = answer->status;
     walk->visit->retry_ms = answer->head.retry_ms;
@@ -141,9 +140,8 @@ static enum fc_err add(struct walk *walk, const char *url)
         return FC_OK;
     bool listed = is_listed(walk->setup->kind, url);
     if ((listed ? walk->documents : visit->count - walk->documents) >= FC_CRAWL_PAGES_MAX) {
-        snprintf(walk->fault, walk->fault_bytes, "it has more than %d %s", FC_CRAWL_PAGES_MAX,
-                 listed ? "listed documents" : "pages");
-        return FC_E_BOUND;
+        return fc_error_set(walk->fault, FC_E_BOUND, "it has more than %d %s", FC_CRAWL_PAGES_MAX,
+                            listed ? "listed documents" : "pages");
     }
     walk->documents += listed;
     visit->keeps = visit->keeps || listed;
@@ -231,11 +229,13 @@ static enum fc_err take_failed(struct walk *walk, size_t index)
     struct fc_crawl_page *failed = &walk->visit->pages[index];
     enum fc_err err = leave_as_it_was(walk, failed);
     failed->etag[0] = failed->modified[0] = 0;
+    char problem[FC_SOURCE_TEXT_BYTES];
+    fc_error_copy_text(walk->fault, problem, sizeof problem);
     free(failed->problem);
-    failed->problem = strdup(walk->fault);
+    failed->problem = strdup(problem);
     if (!failed->problem)
         return FC_E_NOMEM;
-    walk->fault[0] = 0;
+    fc_error_clear(walk->fault);
     const struct fc_crawl_page page = *failed;
     return err == FC_OK ? add_links(walk, &page) : err;
 }
@@ -268,7 +268,7 @@ static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err er
     visit->pages[index].lost = true;
     if (!visit->missing[0] && lack == FC_SOURCE_LACKS_PART)
         snprintf(visit->missing, sizeof visit->missing, "%.160s: %.120s", visit->pages[index].url,
-                 walk->fault);
+                 walk->fault->text);
     return FC_OK;
 }
 
@@ -353,16 +353,16 @@ static void leave(void *url)
     (void)url; /* owned by the pages */
 }
 
-enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit, char *fault,
-                         size_t fault_bytes)
+enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit,
+                         struct fc_error *fault)
 {
-    struct walk walk = {.setup = setup, .visit = visit, .fault = fault, .fault_bytes = fault_bytes};
+    struct walk walk = {.setup = setup, .visit = visit, .fault = fault};
     const struct fc_fetch_setup fetching = {.timeout_ms = TIMEOUT_MS,
                                             .stall_ms = STALL_MS,
                                             .bytes_max = FC_CRAWL_PAGE_BYTES_MAX,
                                             .accept = fc_crawl_accepted,
                                             .public_only = !setup->any_address};
-    fault[0] = 0;
+    fc_error_clear(fault);
     *visit = (struct fc_crawl){.folder = setup->folder, .keeps = setup->kind->keeps_pages};
     enum fc_err err = fc_page_files_create(setup->folder);
     if (err == FC_OK)

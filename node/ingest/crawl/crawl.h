@@ -63,14 +63,14 @@ struct fc_crawl_setup {
     /* Examines a body and calls fc_links_add for each following page. FC_E_FORMAT: it is not a
      * catalogue page, and `fault` describes it. */
     enum fc_err (*look)(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
-                        struct fc_crawl_page *page, char *fault, size_t fault_bytes);
+                        struct fc_crawl_page *page, struct fc_error *fault);
     void (*progress)(void *ctx, uint64_t pages, uint64_t bytes);
 };
 /* FC_E_AGAIN: temporarily unavailable, and the next run resumes here; FC_E_DENIED, FC_E_MISSING:
  * unavailable; FC_E_STALE (node/state/sources/harvester.h); FC_E_BOUND, FC_E_FORMAT, FC_E_FULL.
  * Each comes with a message in `fault`. File errors. */
 FC_MUST_USE enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit,
-                                     char *fault, size_t fault_bytes);
+                                     struct fc_error *fault);
 /* Reads a page's body; `body` must be empty. */
 FC_MUST_USE enum fc_err fc_crawl_body(const struct fc_crawl *visit,
                                       const struct fc_crawl_page *page, struct fc_spill_text *body);

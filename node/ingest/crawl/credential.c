@@ -110,7 +110,7 @@ static void put_basic(const struct fc_token_service *service, struct fc_buf *hea
 
 /* `*answer` is NULL if the response is not JSON. */
 static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned *status,
-                        struct fc_json_value **answer, char *fault, size_t fault_bytes)
+                        struct fc_json_value **answer, struct fc_error *fault)
 {
     const struct fc_token_supply *supply = service->supply;
     struct fc_buf form = {0}, header = {0}, body = {0};
@@ -130,8 +130,7 @@ static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned
                                              .body = fc_buf_span(&form)};
     enum fc_err err = FC_E_NOMEM;
     if (!form.failed && !header.failed)
-        err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, fault,
-                           fault_bytes);
+        err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, fault);
     if (err != FC_OK || fc_json_parse(fc_buf_span(&body), answer, NULL) != FC_OK)
         *answer = NULL;
     discard(&form);
@@ -143,58 +142,59 @@ static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned
 /* Every OAuth server must accept a Basic header, but DCP services and clients registered for
  * client_secret_post accept only the form. */
 static enum fc_err request_token(struct fc_token_service *service, unsigned *status,
-                                 struct fc_json_value **answer, char *fault, size_t fault_bytes)
+                                 struct fc_json_value **answer, struct fc_error *fault)
 {
-    enum fc_err err = post(service, service->in_form, status, answer, fault, fault_bytes);
+    enum fc_err err = post(service, service->in_form, status, answer, fault);
     const char *code = fc_json_get_text(*answer, "error");
     bool authenticated = code && strcmp(code, "invalid_scope") == 0;
     if (err == FC_OK && !service->settled && !authenticated && (*status == 400 || *status == 401)) {
         fc_json_free(*answer);
-        err = post(service, true, status, answer, fault, fault_bytes);
+        err = post(service, true, status, answer, fault);
         service->in_form = err == FC_OK && *status == 200;
     }
     service->settled = service->settled || (err == FC_OK && *status == 200);
     return err;
 }
 
-static enum fc_err explain(unsigned status, const struct fc_json_value *answer, char *fault,
-                           size_t fault_bytes)
+static enum fc_err explain(unsigned status, const struct fc_json_value *answer,
+                           struct fc_error *fault)
 {
     const char *code = fc_json_get_text(answer, "error");
     bool temporary = fc_fetch_status_is_temporary(status);
-    (void)snprintf(fault, fault_bytes, "the token service responded with status %u%s", status,
-                   temporary           ? ": it is temporarily unavailable"
-                   : status / 100 == 3 ? ": redirects are not followed, so give --token-url the "
-                                         "final URL"
-                   : status == 200     ? ", but without a bearer token: check --token-url"
-                                       : ": check --token-url and the client's settings");
+    enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
+    fc_error_set(fault, err, "the token service responded with status %u%s", status,
+                 temporary           ? ": it is temporarily unavailable"
+                 : status / 100 == 3 ? ": redirects are not followed, so give --token-url the "
+                                       "final URL"
+                 : status == 200     ? ", but without a bearer token: check --token-url"
+                                     : ": check --token-url and the client's settings");
     for (size_t i = 0; code && !temporary && i < sizeof errors / sizeof errors[0]; i++)
         if (strcmp(code, errors[i].code) == 0)
-            (void)snprintf(fault, fault_bytes, "the token service refused (%s): %s", errors[i].code,
-                           errors[i].remedy);
-    return temporary ? FC_E_IO : FC_E_DENIED;
+            fc_error_set(fault, err, "the token service refused (%s): %s", errors[i].code,
+                         errors[i].remedy);
+    return err;
 }
 
 /* Appends a new bearer token. FC_E_IO: the service is temporarily unavailable; FC_E_DENIED: it gave
  * no token. `fault` quotes nothing from the response but a standard error code, because harvest
  * reports are public. FC_E_NOMEM. */
 static enum fc_err token_service_get(struct fc_token_service *service, struct fc_buf *token,
-                                     char *fault, size_t fault_bytes)
+                                     struct fc_error *fault)
 {
     struct fc_json_value *answer = NULL;
     unsigned status = 0;
-    char why[200] = "";
-    enum fc_err err = request_token(service, &status, &answer, why, sizeof why);
+    struct fc_error why = {0};
+    enum fc_err err = request_token(service, &status, &answer, &why);
     const char *text = fc_json_get_text(answer, "access_token");
     const char *type = fc_json_get_text(answer, "token_type");
     if (err == FC_OK && status == 200 && text && (!type || strcasecmp(type, "bearer") == 0)) {
         fc_buf_text(token, text);
         err = fc_buf_check(token);
     } else if (err == FC_OK) {
-        err = explain(status, answer, fault, fault_bytes);
+        err = explain(status, answer, fault);
     } else if (err != FC_E_NOMEM) {
-        (void)snprintf(fault, fault_bytes, "the request to the token service failed: %s", why);
-        err = err == FC_E_IO ? err : FC_E_DENIED;
+        err = fc_error_set(fault, err == FC_E_IO ? err : FC_E_DENIED,
+                           "the request to the token service failed: %s", why.text);
     }
     fc_json_free(answer);
     return err;
@@ -218,7 +218,7 @@ static bool trim_to_line(struct fc_buf *text)
 }
 
 enum fc_err fc_credential_read_secret(const char *what, const char *path, struct fc_buf *text,
-                                      char *fault, size_t fault_bytes)
+                                      struct fc_error *fault)
 {
     enum fc_err err = fc_file_read(path, CREDENTIAL_BYTES_MAX, text);
     if (err == FC_OK && text->len >= 3 && memcmp(text->data, "\xef\xbb\xbf", 3) == 0) {
@@ -228,15 +228,14 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
     if (err == FC_OK && !trim_to_line(text))
         err = FC_E_FORMAT;
     if (err != FC_OK)
-        snprintf(fault, fault_bytes, "%s %s: %s", what, path,
-                 err == FC_E_FORMAT ? "it must contain a single line, saved as UTF-8"
-                                    : fc_file_err_text(err));
+        fc_error_set(fault, err, "%s %s: %s", what, path,
+                     err == FC_E_FORMAT ? "it must contain a single line, saved as UTF-8"
+                                        : fc_file_err_text(err));
     return err;
 }
 
 enum fc_err fc_credential_create(const struct fc_source *source,
-                                 struct fc_crawl_credential **credential, char *fault,
-                                 size_t fault_bytes)
+                                 struct fc_crawl_credential **credential, struct fc_error *fault)
 {
     *credential = NULL;
     if (!fc_source_has_credential(source))
@@ -248,12 +247,11 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     made->supply = source->token;
     if (made->supply.url[0]) {
         err = fc_credential_read_secret("client secret file", made->supply.client_secret_file,
-                                        &made->secret, fault, fault_bytes);
+                                        &made->secret, fault);
         if (err == FC_OK)
             err = token_service_create(&made->supply, fc_buf_span(&made->secret), &made->service);
     } else if (source->token_file[0]) {
-        err = fc_credential_read_secret("token file", source->token_file, &made->secret, fault,
-                                        fault_bytes);
+        err = fc_credential_read_secret("token file", source->token_file, &made->secret, fault);
     } else {
         fc_buf_text(&made->secret, source->login);
         err = fc_buf_check(&made->secret);
@@ -275,31 +273,31 @@ void fc_credential_destroy(struct fc_crawl_credential *credential)
 }
 
 static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_buf *token,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
-    char why[160];
+    struct fc_error why;
     if (credential->service)
-        return token_service_get(credential->service, token, fault, fault_bytes);
+        return token_service_get(credential->service, token, fault);
     if (!credential->supply.command[0]) {
         fc_buf_put(token, fc_buf_span(&credential->secret));
         return fc_buf_check(token);
     }
-    enum fc_err err = fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX,
-                                     token, why, sizeof why);
+    enum fc_err err =
+        fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX, token, &why);
     if (err != FC_OK && err != FC_E_NOMEM)
-        snprintf(fault, fault_bytes, "the token command %s; try it as the node's user", why);
+        fc_error_set(fault, err, "the token command %s; try it as the node's user", why.text);
     return err;
 }
 
 static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_buf *header,
-                              char *fault, size_t fault_bytes)
+                              struct fc_error *fault)
 {
     struct fc_buf token = {0};
-    enum fc_err err = get_token(credential, &token, fault, fault_bytes);
+    enum fc_err err = get_token(credential, &token, fault);
     if (err == FC_OK && !trim_to_line(&token)) {
-        snprintf(fault, fault_bytes, "the token %s did not return a token on a single line",
-                 credential->service ? "service" : "command");
-        err = FC_E_FORMAT;
+        err =
+            fc_error_set(fault, FC_E_FORMAT, "the token %s did not return a token on a single line",
+                         credential->service ? "service" : "command");
     }
     if (err == FC_OK) {
         if (credential->service || (!memchr(token.data, ' ', token.len) && token.data[0] != '{'))
@@ -315,7 +313,7 @@ static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_
 enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const char *source_url,
                                 struct fc_fetch *fetch, const struct fc_fetch_request *request,
                                 struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
-                                char *fault, size_t fault_bytes)
+                                struct fc_error *fault)
 {
     struct fc_fetch_request authorized = *request;
     struct fc_buf header = {0};
@@ -323,10 +321,10 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     *head = (struct fc_fetch_head){.retry_ms = 0};
     *status = 0;
     if (credential && fc_links_same_host(request->url, source_url))
-        err = get_header(credential, &header, fault, fault_bytes);
+        err = get_header(credential, &header, fault);
     authorized.authorization = (const char *)header.data;
     if (err == FC_OK)
-        err = fc_fetch_ask(fetch, &authorized, out, head, status, fault, fault_bytes);
+        err = fc_fetch_ask(fetch, &authorized, out, head, status, fault);
     discard(&header);
     return err;
 }

@@ -12,8 +12,8 @@ struct fc_crawl_credential;
  * credential. FC_E_FORMAT: the file is not a single line; FC_E_MISSING, FC_E_IO, FC_E_BOUND, each
  * with a message in `fault`; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
-                                             struct fc_crawl_credential **credential, char *fault,
-                                             size_t fault_bytes);
+                                             struct fc_crawl_credential **credential,
+                                             struct fc_error *fault);
 void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is fine */
 
 /* fc_fetch_ask, with the credential (NULL: none) if the request goes to the host of `source_url`. A
@@ -24,13 +24,12 @@ FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credenti
                                             const char *source_url, struct fc_fetch *fetch,
                                             const struct fc_fetch_request *request,
                                             struct fc_buf *out, struct fc_fetch_head *head,
-                                            unsigned *status, char *fault, size_t fault_bytes);
+                                            unsigned *status, struct fc_error *fault);
 /* The message for a server that demands a credential. `used` is the one that was sent, or NULL. */
 const char *fc_credential_wanted(const struct fc_crawl_credential *used);
 
 /* Reads a file of one line into the empty `text`. `fault` calls the file `what`. */
 FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,
-                                                  struct fc_buf *text, char *fault,
-                                                  size_t fault_bytes);
+                                                  struct fc_buf *text, struct fc_error *fault);
 
 #endif

@@ -27,7 +27,7 @@ static bool may_pass(enum fc_err err, unsigned status)
 }
 
 /* Maps an unsuccessful status to an error and a message. */
-static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fault_bytes)
+static enum fc_err judge(const struct fc_answer *answer, struct fc_error *fault)
 {
     unsigned status = answer->status;
     const struct fc_crawl_credential *credential = answer->setup->credential;
@@ -35,26 +35,26 @@ static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fau
                       : status == 404 || status == 410 ? "nothing was found at this URL"
                       : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
                                                        : "the server refused the request";
-    snprintf(fault, fault_bytes, "%s (status %u)", why, status);
+    enum fc_err err = may_pass(FC_OK, status)          ? FC_E_AGAIN
+                      : status == 404 || status == 410 ? FC_E_MISSING
+                                                       : FC_E_DENIED;
     /* A refused token does not show that a guessed page is absent. */
     const struct fc_harvester *kind = answer->setup->kind;
     if (status == 401 && credential && kind->without &&
         kind->without(answer->url) == FC_SOURCE_LACKS_NONE)
-        return FC_E_AGAIN;
-    return may_pass(FC_OK, status)          ? FC_E_AGAIN
-           : status == 404 || status == 410 ? FC_E_MISSING
-                                            : FC_E_DENIED;
+        err = FC_E_AGAIN;
+    return fc_error_set(fault, err, "%s (status %u)", why, status);
 }
 
 /* Reports a response that does not fit in the free disk space. */
-static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, char *fault,
-                                size_t fault_bytes)
+static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room,
+                                struct fc_error *fault)
 {
-    snprintf(fault, fault_bytes,
-             "the response is larger than %" PRIu64
-             " MB, half of the free space on the disk that holds %s: free up space there",
-             room / 1000000, answer->setup->folder);
-    return FC_E_FULL;
+    return fc_error_set(
+        fault, FC_E_FULL,
+        "the response is larger than %" PRIu64
+        " MB, half of the free space on the disk that holds %s: free up space there",
+        room / 1000000, answer->setup->folder);
 }
 
 static bool may_name_error(const struct fc_answer *answer)
@@ -79,8 +79,8 @@ static void accept_error(struct fc_answer *answer)
 }
 
 /* Makes one attempt, writing the response to disk as it arrives. */
-static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted, char *fault,
-                       size_t fault_bytes)
+static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted,
+                       struct fc_error *fault)
 {
     const char *folder = answer->setup->folder;
     struct fc_fetch_request request = *wanted;
@@ -88,27 +88,25 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     uint64_t room = fc_page_file_room(folder);
     uint64_t most = answer->setup->kind->ask ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
     enum fc_err err = fc_page_file_open(folder, answer->file, &draft);
-    if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "%s: %s", folder, fc_err_text(err));
-        return err;
-    }
+    if (err != FC_OK)
+        return fc_error_set(fault, err, "%s: %s", folder, fc_err_text(err));
     request.file = draft.stream;
     request.bytes_max = room < most ? room : most;
     err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,
-                              &request, NULL, &answer->head, &answer->status, fault, fault_bytes);
+                              &request, NULL, &answer->head, &answer->status, fault);
     bool whole = err == FC_OK && (answer->status == 200 || may_name_error(answer));
     enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
     if (whole && closed == FC_OK && answer->status != 200)
         accept_error(answer);
     if (err == FC_E_BOUND && room < most)
-        err = explain_room(answer, room, fault, fault_bytes);
+        err = explain_room(answer, room, fault);
     if (closed != FC_OK)
-        snprintf(fault, fault_bytes, "cannot save the response in %s: %s", folder,
-                 fc_err_text(closed));
+        fc_error_set(fault, closed, "cannot save the response in %s: %s", folder,
+                     fc_err_text(closed));
     return err == FC_OK ? closed : err;
 }
 
-enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_bytes)
+enum fc_err fc_answer_get(struct fc_answer *answer, struct fc_error *fault)
 {
     const struct fc_crawl_setup *setup = answer->setup;
     struct fc_buf message = {0};
@@ -122,7 +120,7 @@ enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_by
                                                                                             : TRIES;
     for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
         uint64_t before_us = fc_clock_mono_us();
-        err = try(answer, &request, fault, fault_bytes);
+        err = try(answer, &request, fault);
         answer->took_ms = (fc_clock_mono_us() - before_us) / 1000;
         uint64_t retry_ms = answer->head.retry_ms;
         if ((err != FC_OK && err != FC_E_IO) || !may_pass(err, answer->status) ||
@@ -133,6 +131,6 @@ enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_by
     fc_buf_finish(&message);
     bool held = answer->known.etag[0] || answer->known.modified[0];
     if (err == FC_OK && answer->status != 200 && !(answer->status == 304 && held))
-        return judge(answer, fault, fault_bytes);
+        return judge(answer, fault);
     return err == FC_E_IO ? FC_E_AGAIN : err;
 }

@@ -17,7 +17,7 @@ struct fc_answer {
     uint64_t took_ms; /* duration of the last attempt */
 };
 /* Errors and `fault` as for fc_crawl_run; also FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *answer, struct fc_error *fault);
 void fc_answer_rest(uint64_t ms);
 
 #endif

@@ -104,12 +104,12 @@ static bool do_changes_suffice(const struct fc_coverage *coverage,
 
 /* Leaves `coverage->changes` false if a complete harvest must follow. */
 static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
-                                    struct fc_download *download, char *fault, size_t fault_bytes)
+                                    struct fc_download *download, struct fc_error *fault)
 {
     const struct fc_download unused = *download;
     coverage->changes = true;
     download->url = coverage->url;
-    enum fc_err err = fc_download_run(download, fault, fault_bytes);
+    enum fc_err err = fc_download_run(download, fault);
     download->url = unused.url;
     if (err == FC_OK && download->visit.unchanged)
         return FC_OK;
@@ -137,17 +137,16 @@ static bool awaits_confirmation(const struct fc_harvest_state *state)
 }
 
 enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
-                                 struct fc_download *download, bool allowed, char *fault,
-                                 size_t fault_bytes)
+                                 struct fc_download *download, bool allowed, struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
     *coverage = (struct fc_coverage){.changes = false};
     if (allowed && are_changes_due(coverage, state, download))
-        err = download_changes(coverage, state, download, fault, fault_bytes);
+        err = download_changes(coverage, state, download, fault);
     if (err != FC_OK || coverage->changes)
         return err;
     download->reread = awaits_confirmation(state);
-    err = fc_download_run(download, fault, fault_bytes);
+    err = fc_download_run(download, fault);
     if (err != FC_OK || download->visit.unchanged)
         return err;
     state->rereads = download->was_reread ? state->rereads + 1 : 0;

@@ -26,7 +26,7 @@ struct fc_coverage {
 FC_MUST_USE enum fc_err fc_coverage_download(struct fc_coverage *coverage,
                                              struct fc_harvest_state *state,
                                              struct fc_download *download, bool allowed,
-                                             char *fault, size_t fault_bytes);
+                                             struct fc_error *fault);
 /* Notes in the harvest state where the next harvest starts, after one that began at `started_ms`.
  */
 void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,

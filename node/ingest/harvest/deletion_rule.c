@@ -165,15 +165,13 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     const struct fc_fetch_request request = {.url = address};
     struct fc_fetch_head head = {.final = false};
     struct fc_buf body = {0};
-    char fault[200];
     unsigned status = 0;
     probes->live = false;
     if (probes->busy)
         return 0;
     fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
     uint64_t before_us = fc_clock_mono_us();
-    enum fc_err err =
-        fc_fetch_ask(probes->fetch, &request, &body, &head, &status, fault, sizeof fault);
+    enum fc_err err = fc_fetch_ask(probes->fetch, &request, &body, &head, &status, NULL);
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
     const struct fc_harvester *kind = probes->download->kind;

@@ -117,7 +117,7 @@ static void keep_first(void *ctx, const char *address)
 static enum fc_err knock(struct looking *looking, const struct fc_source_page *page)
 {
     struct fc_find *find = looking->find;
-    char first[FC_FETCH_URL_BYTES] = "", fault[200];
+    char first[FC_FETCH_URL_BYTES] = "";
     const struct fc_source_leads leads = {first, keep_first};
     struct fc_buf body = {0}, answer = {0};
     struct fc_fetch_head *head = calloc(1, sizeof *head);
@@ -130,7 +130,7 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
         .url = first, .type = "application/json", .body = fc_buf_span(&body)};
     if (err == FC_OK && body.len > 0)
         err = fc_credential_fetch(find->credential, looking->asked, looking->fetch, &request,
-                                  &answer, head, &status, fault, sizeof fault);
+                                  &answer, head, &status, NULL);
     looking->closed = status == 401 || status == 403;
     fc_buf_finish(&body);
     fc_buf_finish(&answer);
@@ -147,9 +147,9 @@ static enum fc_err look(struct looking *looking, const char *url)
     if (looking->closed)
         return FC_E_DENIED;
     looking->body.len = 0;
-    enum fc_err err = fc_credential_fetch(find->credential, looking->asked, looking->fetch,
-                                          &request, &looking->body, looking->head, &status,
-                                          find->fault, sizeof find->fault);
+    enum fc_err err =
+        fc_credential_fetch(find->credential, looking->asked, looking->fetch, &request,
+                            &looking->body, looking->head, &status, &find->fault);
     const struct fc_fetch_head *head = looking->head;
     const struct fc_source_page page = {url, head->url, head->type, head->next,
                                         fc_buf_span(&looking->body)};
@@ -163,8 +163,9 @@ static enum fc_err look(struct looking *looking, const char *url)
     bool oai = (status == 400 || status == 422) && fc_harvester_of(&page) == &fc_oai_harvester;
     if (status != 200 && !oai) {
         looking->locked = looking->locked || status == 401;
-        snprintf(find->fault, sizeof find->fault, "the server responded with status %u", status);
-        return status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING;
+        return fc_error_set(&find->fault,
+                            status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING,
+                            "the server responded with status %u", status);
     }
     find->kind = fc_harvester_of(&page);
     if (fc_media_is_html("", page.body)) { /* the last choice: it may show only a few datasets */
@@ -503,27 +504,30 @@ static bool look_at_link(struct looking *looking, const struct fc_front_page *fr
 static void explain_missing(struct looking *looking, const struct fc_front_page *front,
                             const char *page, unsigned status)
 {
-    char *fault = looking->find->fault, shown[FC_SOURCE_URL_BYTES_MAX + 1];
-    size_t bytes = sizeof looking->find->fault;
+    struct fc_error *fault = &looking->find->fault;
+    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
     if (status != 200)
-        snprintf(fault, bytes,
-                 "no catalogue was found there (status %u): check the URL for typing errors",
-                 status);
+        fc_error_set(fault, FC_E_MISSING,
+                     "no catalogue was found there (status %u): check the URL for typing errors",
+                     status);
     else if (front->strayed)
-        snprintf(fault, bytes,
-                 "no catalogue was found there: it redirects to %.200s. Check the URL for typing "
-                 "errors, or specify that one if you mean it",
-                 fc_source_url(page, shown));
+        fc_error_set(
+            fault, FC_E_MISSING,
+            "no catalogue was found there: it redirects to %.200s. Check the URL for typing "
+            "errors, or specify that one if you mean it",
+            fc_source_url(page, shown));
     else if (looking->wider[0])
-        snprintf(fault, bytes,
-                 "no catalogue was found for this page. It links to %.200s, which may cover the "
-                 "whole portal: specify that URL if you want all of it",
-                 looking->wider);
+        fc_error_set(
+            fault, FC_E_MISSING,
+            "no catalogue was found for this page. It links to %.200s, which may cover the "
+            "whole portal: specify that URL if you want all of it",
+            looking->wider);
     else
-        snprintf(fault, bytes,
-                 "no catalogue was found there: specify the URL of the DCAT file itself (portals "
-                 "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s",
-                 front->root ? "" : ", or the portal's front page if you want all of its datasets");
+        fc_error_set(
+            fault, FC_E_MISSING,
+            "no catalogue was found there: specify the URL of the DCAT file itself (portals "
+            "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s",
+            front->root ? "" : ", or the portal's front page if you want all of its datasets");
 }
 
 /* Tries the link in the page, then the conventional paths below the URL. */
@@ -557,13 +561,14 @@ static enum fc_err look_everywhere(struct looking *looking)
     if (err == FC_E_MISSING)
         err = look_around(looking);
     if (looking->closed || (err == FC_E_MISSING && looking->locked)) {
-        snprintf(find->fault, sizeof find->fault, "%s", fc_credential_wanted(find->credential));
-        return FC_E_DENIED;
+        return fc_error_set(&find->fault, FC_E_DENIED, "%s",
+                            fc_credential_wanted(find->credential));
     }
-    if (err != FC_OK && !strstr(find->url, "://") && strstr(find->fault, "TLS handshake failed")) {
-        size_t len = strlen(find->fault);
-        snprintf(find->fault + len, sizeof find->fault - len,
-                 ". If the server has no HTTPS, put http:// before the address");
+    if (err != FC_OK && !strstr(find->url, "://") &&
+        strstr(find->fault.text, "TLS handshake failed")) {
+        fc_error_set(&find->fault, err,
+                     "%s. If the server has no HTTPS, put http:// before the address",
+                     find->fault.text);
     }
     return err;
 }
@@ -579,16 +584,15 @@ enum fc_err fc_discover_catalogue(struct fc_find *find)
     const char *url = find->url;
     int len = snprintf(find->found, sizeof find->found, "%s%s",
                        strstr(url, "://") ? "" : "https://", url);
-    find->fault[0] = 0;
+    fc_error_clear(&find->fault);
     if (len > FC_SOURCE_URL_BYTES_MAX) {
-        snprintf(find->fault, sizeof find->fault, "the URL is longer than the limit of %d bytes",
-                 FC_SOURCE_URL_BYTES_MAX);
-        return FC_E_ARG;
+        return fc_error_set(&find->fault, FC_E_ARG, "the URL is longer than the limit of %d bytes",
+                            FC_SOURCE_URL_BYTES_MAX);
     }
     if (len < 0 || (size_t)len >= sizeof find->found || strchr(url, ' ')) {
-        snprintf(find->fault, sizeof find->fault,
-                 "not a valid URL: expected one such as https://data.example/catalog.ttl");
-        return FC_E_ARG;
+        return fc_error_set(
+            &find->fault, FC_E_ARG,
+            "not a valid URL: expected one such as https://data.example/catalog.ttl");
     }
     looking.asked = strdup(find->found);
     looking.head = calloc(1, sizeof *looking.head);

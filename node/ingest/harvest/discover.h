@@ -15,7 +15,7 @@ struct fc_find {
     /* Results. */
     char found[FC_FETCH_URL_BYTES];
     const struct fc_harvester *kind;
-    char fault[400];
+    struct fc_error fault;
 };
 /* FC_E_MISSING: no catalogue was found; FC_E_ARG: invalid URL; FC_E_AGAIN, FC_E_DENIED: the server
  * failed or refused; each with a message in `fault`. FC_E_NOMEM. */

@@ -154,7 +154,7 @@ static void lead_on(void *ctx, const char *address)
 
 /* The first page is usually the only one, and large, so it is parsed only once. */
 static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
-                        struct fc_crawl_page *page, char *fault, size_t fault_bytes)
+                        struct fc_crawl_page *page, struct fc_error *fault)
 {
     struct fc_download *gather = ((struct work *)ctx)->gather;
     bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
@@ -164,7 +164,7 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     const struct fc_source_leads leads = {&leading, lead_on};
     const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), head->type,
                                           head->next, body};
-    enum fc_err err = gather->kind->read(to, &answer, fault, fault_bytes);
+    enum fc_err err = gather->kind->read(to, &answer, fault);
     if (err == FC_OK)
         gather->kind->next(to, &answer, &leads);
     if (err == FC_OK)
@@ -238,7 +238,7 @@ static enum fc_err redirected_pages_join(const struct fc_crawl *visit, struct fc
     return FC_OK;
 }
 
-static enum fc_err put_together(struct fc_download *gather, char *fault, size_t fault_bytes)
+static enum fc_err put_together(struct fc_download *gather, struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < gather->visit.count && err == FC_OK; i++) {
@@ -254,7 +254,7 @@ static enum fc_err put_together(struct fc_download *gather, char *fault, size_t 
         const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",
                                               fc_spill_text_span(&body)};
         if (err == FC_OK)
-            err = gather->kind->read(&gather->catalogue, &answer, fault, fault_bytes);
+            err = gather->kind->read(&gather->catalogue, &answer, fault);
         fc_spill_text_finish(&body);
     }
     fc_source_contexts_report(&gather->fetched, &gather->catalogue.odds);
@@ -277,8 +277,8 @@ enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err)
 
 /* Unchanged pages are downloaded again, unless their bodies are stored. Taking "not modified" as a
  * repeat of the last harvest would also repeat the effect of a truncated response. */
-static enum fc_err reread(struct fc_download *gather, struct fc_crawl_setup setup, char *fault,
-                          size_t fault_bytes)
+static enum fc_err reread(struct fc_download *gather, struct fc_crawl_setup setup,
+                          struct fc_error *fault)
 {
     gather->was_reread = true;
     gather->visit.unchanged = false;
@@ -286,10 +286,10 @@ static enum fc_err reread(struct fc_download *gather, struct fc_crawl_setup setu
         return FC_OK;
     fc_crawl_finish(&gather->visit);
     setup.anew = true;
-    return fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
+    return fc_crawl_run(&setup, &gather->visit, fault);
 }
 
-enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t fault_bytes)
+enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault)
 {
     struct work work = {.gather = gather};
     const struct fc_crawl_setup setup = {.kind = gather->kind,
@@ -306,14 +306,14 @@ enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t faul
     gather->catalogue.contexts = (struct fc_contexts){
         .folder = gather->contexts, .entry = fc_source_contexts_get, .ctx = &gather->fetched};
     fc_report_begin(gather->reporter, "pages:");
-    enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
+    enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault);
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
-        err = reread(gather, setup, fault, fault_bytes);
+        err = reread(gather, setup, fault);
     fc_report_end(gather->reporter);
     novelty_finish(&work.novelty);
     if (err != FC_OK || gather->visit.unchanged)
         return err;
-    err = put_together(gather, fault, fault_bytes);
+    err = put_together(gather, fault);
     return err == FC_E_FORMAT ? fc_download_reject(gather, err) : err;
 }
 

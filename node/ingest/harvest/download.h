@@ -26,8 +26,7 @@ struct fc_download {
     bool first_read;               /* it already has the first page */
 };
 /* Errors and `fault` as for fc_crawl_run. */
-FC_MUST_USE enum fc_err fc_download_run(struct fc_download *gather, char *fault,
-                                        size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault);
 /* Call when the download succeeded but has nothing usable: it is then fetched again next time, in
  * case it was fixed. Returns `err`, or an error of its own. */
 FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err);

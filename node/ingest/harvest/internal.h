@@ -36,7 +36,7 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
  * fc_discover_catalogue, with `fault`, and of fc_source_write. */
 FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
                                                     struct fc_source *source, bool dry_run,
-                                                    char *fault, size_t fault_bytes);
+                                                    struct fc_error *fault);
 
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 

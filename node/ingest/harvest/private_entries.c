@@ -131,7 +131,7 @@ static void folder_guard_finish(struct fc_folder_guard *guard)
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                     struct fc_crawl_credential *credential,
                                     struct fc_private_crawl *crawl, struct fc_private_entries *out,
-                                    char *fault, size_t fault_bytes)
+                                    struct fc_error *fault)
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
@@ -147,9 +147,8 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
                                  .contexts = anonymous->contexts};
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
-        (void)snprintf(fault, fault_bytes, "cannot create %s: set TMPDIR to a writable folder",
-                       folder);
-        return err;
+        return fc_error_set(fault, err, "cannot create %s: set TMPDIR to a writable folder",
+                            folder);
     }
     err = folder_guard_start(&guard, folder);
     if (err == FC_OK && shown)
@@ -160,8 +159,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.versions);
     if (err == FC_OK)
-        err =
-            fc_coverage_download(&crawl->coverage, &crawl->state, full, false, fault, fault_bytes);
+        err = fc_coverage_download(&crawl->coverage, &crawl->state, full, false, fault);
     if (err == FC_OK && !full->visit.unchanged)
         err = each_entry(full, &comparison, compare);
     fc_download_folder_remove(folder);

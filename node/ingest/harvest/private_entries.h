@@ -27,8 +27,8 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 struct fc_crawl_credential *credential,
                                                 struct fc_private_crawl *crawl,
-                                                struct fc_private_entries *out, char *fault,
-                                                size_t fault_bytes);
+                                                struct fc_private_entries *out,
+                                                struct fc_error *fault);
 void fc_private_entries_finish(struct fc_private_entries *held_back);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a

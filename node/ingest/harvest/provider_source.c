@@ -10,14 +10,13 @@
 void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
                                const struct fc_source *source)
 {
-    char fault[200];
     *harvest = (struct fc_provider_harvest){
         .confinement = {.bytes_max = FC_PROVIDER_HARVEST_BYTES_MAX,
                         .requests_max = FC_PROVIDER_HARVEST_REQUESTS_MAX,
                         .duration_ms = FC_PROVIDER_HARVEST_MS_MAX}};
     if (!source->provider_added)
         return;
-    if (fc_config_load(home, &harvest->config, fault, sizeof fault) == FC_OK) {
+    if (fc_config_load(home, &harvest->config, NULL) == FC_OK) {
         harvest->confinement.networks = harvest->config->http.sign_in.source_networks;
         harvest->confinement.network_count = harvest->config->http.sign_in.source_networks_count;
     }
@@ -31,21 +30,18 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest)
 }
 
 enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_source *source,
-                                        bool dry_run, char *fault, size_t fault_bytes)
+                                        bool dry_run, struct fc_error *fault)
 {
     struct fc_find find = {.url = source->url};
     struct fc_source stored;
     if (!source->provider_added || source->kind[0])
         return FC_OK;
     enum fc_err err = fc_discover_catalogue(&find);
-    if (err != FC_OK) {
-        (void)snprintf(fault, fault_bytes, "%s", find.fault);
-        return err;
-    }
+    if (err != FC_OK)
+        return fc_error_set(fault, err, "%s", find.fault.text);
     if (strlen(find.found) >= sizeof source->catalogue) {
-        (void)snprintf(fault, fault_bytes, "the catalogue's URL is longer than %d bytes",
-                       FC_SOURCE_URL_BYTES_MAX);
-        return FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "the catalogue's URL is longer than %d bytes",
+                            FC_SOURCE_URL_BYTES_MAX);
     }
     (void)fc_source_url(find.found, source->catalogue);
     (void)snprintf(source->kind, sizeof source->kind, "%s", find.kind->name);

@@ -1,7 +1,6 @@
 #include "node/ingest/harvest/restricted_pass.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/formats/dcat_import/origins.h"
@@ -200,41 +199,39 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
 
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
-                                char fault[FC_SOURCE_TEXT_BYTES])
+                                struct fc_error *fault)
 {
     if (!pass->crawl.download.first_read && err != FC_E_FORMAT)
         return;
-    fc_report_note(reporter, "%s: %s", pass->source->name, fault);
-    (void)snprintf(fault, FC_SOURCE_TEXT_BYTES,
-                   "its restricted records cannot be read; fedcat source run %s shows why",
-                   pass->source->name);
+    fc_report_note(reporter, "%s: %s", pass->source->name, fault->text);
+    fc_error_set(fault, err,
+                 "its restricted records cannot be read; fedcat source run %s shows why",
+                 pass->source->name);
 }
 
-bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass,
-                                char out[FC_SOURCE_TEXT_BYTES])
+bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out)
 {
     const char *name = pass->source->name;
     if (pass->unusable)
-        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
-                       "its restricted records are withheld, because its group cannot be used; "
-                       "fedcat source run %s shows why",
-                       name);
+        fc_error_set(out, FC_OK,
+                     "its restricted records are withheld, because its group cannot be used; "
+                     "fedcat source run %s shows why",
+                     name);
     else if (pass->crawl.coverage.partial)
-        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
-                       "some restricted records could not be read, so none were deleted; fedcat "
-                       "source run %s shows why",
-                       name);
+        fc_error_set(out, FC_OK,
+                     "some restricted records could not be read, so none were deleted; fedcat "
+                     "source run %s shows why",
+                     name);
     else if (pass->deletion.too_many)
-        (void)snprintf(
-            out, FC_SOURCE_TEXT_BYTES,
-            "%zu restricted entries are no longer in the source, too many to delete "
-            "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
-            pass->deletion.kept.count, name);
+        fc_error_set(out, FC_OK,
+                     "%zu restricted entries are no longer in the source, too many to delete "
+                     "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
+                     pass->deletion.kept.count, name);
     else if (pass->counts.failed + pass->values > 0)
-        (void)snprintf(out, FC_SOURCE_TEXT_BYTES,
-                       "%" PRIu64 " restricted entries or values were skipped or repaired; fedcat "
-                       "source run %s names them",
-                       pass->counts.failed + pass->values, name);
+        fc_error_set(out, FC_OK,
+                     "%" PRIu64 " restricted entries or values were skipped or repaired; fedcat "
+                     "source run %s names them",
+                     pass->counts.failed + pass->values, name);
     else
         return false;
     return true;

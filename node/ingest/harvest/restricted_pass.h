@@ -48,9 +48,8 @@ FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
 /* Replaces the message of a failed crawl if it may quote a record, and reports the original. */
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
-                                char fault[FC_SOURCE_TEXT_BYTES]);
+                                struct fc_error *fault);
 /* Writes what the operator may need to fix, without naming a record. False: nothing. */
-bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass,
-                                char out[FC_SOURCE_TEXT_BYTES]);
+bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out);
 
 #endif

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -47,22 +46,13 @@ struct work {
     struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
     struct fc_restricted_pass restricted;
-    bool nothing_public; /* only the credential sees entries */
-    bool complete;       /* what the anonymous crawl lacks is certainly not public */
-    uint64_t withdrawn;  /* entries that were published and are now held back */
-    uint64_t unowned;    /* entries that seem to be from before its key list was lost */
-    char uncompared[FC_SOURCE_TEXT_BYTES]; /* why the crawl with the credential failed */
-    char fault[FC_SOURCE_TEXT_BYTES];
+    bool nothing_public;        /* only the credential sees entries */
+    bool complete;              /* what the anonymous crawl lacks is certainly not public */
+    uint64_t withdrawn;         /* entries that were published and are now held back */
+    uint64_t unowned;           /* entries that seem to be from before its key list was lost */
+    struct fc_error uncompared; /* why the crawl with the credential failed */
+    struct fc_error fault;
 };
-
-static void say(struct work *work, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static void say(struct work *work, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    vsnprintf(work->fault, sizeof work->fault, format, args);
-    va_end(args);
-}
 
 static bool is_part(const struct work *work)
 {
@@ -202,7 +192,7 @@ static enum fc_err bring_in(struct work *work)
     const char *as = work->source->as[0] ? work->source->as : NULL;
     if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
         fc_dcat_count(work->gather.catalogue.rdf) == 0) {
-        fc_cause_no_entries(&work->gather.catalogue, work->fault, sizeof work->fault);
+        fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
         return FC_E_FORMAT;
     }
     enum fc_err err = work->order->connect(work->order->ctx, as, &work->publisher);
@@ -228,8 +218,8 @@ static enum fc_err bring_in(struct work *work)
         err = harvest(work);
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        say(work, "the node rejected the changes: %s",
-            fc_client_explain(work->publisher.client, err));
+        fc_error_set(&work->fault, err, "the node rejected the changes: %s",
+                     fc_client_explain(work->publisher.client, err));
     return err;
 }
 
@@ -259,7 +249,8 @@ static enum fc_err harvest_restricted(struct work *work)
     if (err != FC_OK) {
         fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));
-        say(work, "its restricted records could not be published: %s", fc_err_text(err));
+        fc_error_set(&work->fault, err, "its restricted records could not be published: %s",
+                     fc_err_text(err));
     }
     return err;
 }
@@ -300,7 +291,8 @@ static void explain_unowned(struct work *work)
 {
     const struct fc_source *source = work->source;
     bool as = source->as[0] != 0;
-    say(work,
+    fc_error_set(
+        &work->fault, FC_OK,
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Check the "
         "list, then delete them: xargs -rd '\\n' fedcat delete%s%s%s < %s/sources/%s/unowned",
@@ -313,34 +305,40 @@ static void explain(struct work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
     if (work->restricted.unusable)
-        (void)fc_restricted_pass_problem(&work->restricted, work->fault);
+        (void)fc_restricted_pass_problem(&work->restricted, &work->fault);
     else if (work->nothing_public && (!work->restricted.crawled || work->mine.count > 0))
-        say(work, "it lists no entries without the token or password, so nothing is published%s%s",
+        fc_error_set(
+            &work->fault, FC_OK,
+            "it lists no entries without the token or password, so nothing is published%s%s",
             work->restricted.crawled ? " to everyone" : "",
             work->mine.count > 0
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
     else if (work->gather.visit.missing[0])
-        say(work, "a page is missing, so nothing was deleted: %s", work->gather.visit.missing);
+        fc_error_set(&work->fault, FC_OK, "a page is missing, so nothing was deleted: %s",
+                     work->gather.visit.missing);
     else if (work->gather.catalogue.pages.part)
-        say(work, "pages are missing, so nothing was deleted");
+        fc_error_set(&work->fault, FC_OK, "pages are missing, so nothing was deleted");
     else if (counts->kept > 0)
-        say(work,
+        fc_error_set(
+            &work->fault, FC_OK,
             "%" PRIu64
             " entries are no longer in the source, too many to delete automatically, so they were "
             "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
     else if (work->coverage.doubt[0] && !work->coverage.partial &&
              (counts->missing > 0 || work->gather.catalogue.inventory.has_total))
-        say(work, "the harvest may have skipped records: %s", work->coverage.doubt);
+        fc_error_set(&work->fault, FC_OK, "the harvest may have skipped records: %s",
+                     work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
-    else if (work->uncompared[0])
-        say(work,
+    else if (work->uncompared.text[0])
+        fc_error_set(
+            &work->fault, FC_OK,
             "its public entries are published, but it is unknown which entries are held back: %s",
-            work->uncompared);
-    else if (!fc_restricted_pass_problem(&work->restricted, work->fault))
-        work->fault[0] = 0;
+            work->uncompared.text);
+    else if (!fc_restricted_pass_problem(&work->restricted, &work->fault))
+        fc_error_clear(&work->fault);
 }
 
 static void conclude(struct work *work, enum fc_err err)
@@ -350,19 +348,19 @@ static void conclude(struct work *work, enum fc_err err)
     source->ended_ms = fc_clock_wall_ms();
     if (err == FC_OK && !work->gather.visit.unchanged) {
         explain(work);
-        source->end = whole && !work->fault[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
+        source->end = whole && !work->fault.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
     } else if (err == FC_OK) {
         source->end = source->end == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
     } else {
         source->end = FC_SOURCE_FAILED;
-        if (!work->fault[0])
-            say(work, "%s", fc_err_text(err));
+        if (!work->fault.text[0])
+            fc_error_set(&work->fault, err, "%s", fc_err_text(err));
     }
     source->failures = err == FC_OK ? 0 : source->failures + 1;
     if (err == FC_OK)
         source->good_ms = source->ended_ms;
     if (err != FC_OK || !work->gather.visit.unchanged) /* else the last report still applies */
-        snprintf(source->text, sizeof source->text, "%s", work->fault);
+        fc_error_copy_text(&work->fault, source->text, sizeof source->text);
     source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
 }
 
@@ -435,20 +433,19 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
     if (!refused && (crawled != FC_OK || gather->visit.unchanged))
         return crawled;
-    char fault[FC_SOURCE_TEXT_BYTES] = "";
-    enum fc_err err =
-        fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
-                                &work->held_back, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_private_entries_find(gather, !refused, work->credential,
+                                              &work->restricted.crawl, &work->held_back, &fault);
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
-        fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, fault);
+        fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, &fault);
     else
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
     if (err != FC_OK) {
         fc_private_entries_finish(&work->held_back);
-        snprintf(refused ? work->fault : work->uncompared, FC_SOURCE_TEXT_BYTES, "%s",
-                 fault[0] ? fault : fc_err_text(err));
+        fc_error_set(refused ? &work->fault : &work->uncompared, err, "%s",
+                     fault.text[0] ? fault.text : fc_err_text(err));
         return refused ? err : FC_OK;
     }
     work->nothing_public =
@@ -462,11 +459,10 @@ static enum fc_err crawl(struct work *work)
 {
     const struct fc_source *source = work->source;
     bool filtered = source->access == FC_SOURCE_FILTERED;
-    enum fc_err err =
-        fc_credential_create(source, &work->credential, work->fault, sizeof work->fault);
+    enum fc_err err = fc_credential_create(source, &work->credential, &work->fault);
     if (err == FC_OK)
         err = fc_provider_source_discover(work->home, work->source, work->order->dry_run,
-                                          work->fault, sizeof work->fault);
+                                          &work->fault);
     if (err == FC_OK)
         err = fc_source_upgrade_kind(work->home, work->source, work->credential,
                                      work->order->dry_run);
@@ -484,9 +480,9 @@ static enum fc_err crawl(struct work *work)
         work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
-                               !filtered && work->mine.count > 0, work->fault, sizeof work->fault);
+                               !filtered && work->mine.count > 0, &work->fault);
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
-        say(work, "cannot remove the cached pages from its folder");
+        fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
     return filtered ? compare(work, err) : err;
 }
 
@@ -522,8 +518,9 @@ static enum fc_err harvest_public(struct work *work)
 {
     const struct fc_home *home = work->home;
     if (!work->gather.kind) {
-        say(work, "this version does not support sources of kind \"%s\"", work->source->kind);
-        return FC_E_VERSION;
+        return fc_error_set(&work->fault, FC_E_VERSION,
+                            "this version does not support sources of kind \"%s\"",
+                            work->source->kind);
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
@@ -551,7 +548,8 @@ static enum fc_err harvest_public(struct work *work)
     if (err == FC_OK)
         err = write_state(work);
     /* After these, the next harvest must not count as unchanged. */
-    if (err == FC_OK && (work->uncompared[0] || fc_source_contexts_failed(&work->gather.fetched)))
+    if (err == FC_OK &&
+        (work->uncompared.text[0] || fc_source_contexts_failed(&work->gather.fetched)))
         err = fc_crawl_drop(&work->gather.visit);
     else if (err == FC_OK && work->gather.kind->keeps_pages &&
              work->gather.catalogue.inventory.complete_only) /* its history has gaps */
@@ -707,7 +705,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     count_held(work, err);
     if (saved == FC_OK && !dry_run)
         saved = fc_source_write_state(work->home, source);
-    *result = (struct fc_harvest_result){.problem = work->fault,
+    *result = (struct fc_harvest_result){.problem = work->fault.text,
                                          .unchanged = work->gather.visit.unchanged,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,

@@ -41,24 +41,23 @@ static void download(const struct fc_source_contexts *contexts, const char *url,
                                          .public_only = !contexts->any_address};
     struct fc_fetch *fetch = NULL;
     struct fc_buf body = {0}, context = {0};
-    char encoded[FC_FETCH_URL_BYTES], fault[200] = "";
+    char encoded[FC_FETCH_URL_BYTES];
+    struct fc_error fault = {0};
     unsigned status = 0;
     enum fc_err err = fc_fetch_resolve("http://localhost/", url, encoded)
                           ? fc_fetch_create(&setup, &fetch)
                           : FC_E_ARG;
     if (err == FC_OK)
-        err = fc_fetch_get(fetch, encoded, &body, &status, fault, sizeof fault);
-    if (err == FC_OK && status != 200) {
-        fc_rdf_format(fault, sizeof fault, "the server responded with status %u", status);
-        err = FC_E_MISSING;
-    }
+        err = fc_fetch_get(fetch, encoded, &body, &status, &fault);
+    if (err == FC_OK && status != 200)
+        err = fc_error_set(&fault, FC_E_MISSING, "the server responded with status %u", status);
     if (err == FC_OK && (err = extract(fc_buf_span(&body), &context)) == FC_E_FORMAT)
-        fc_rdf_format(fault, sizeof fault, "the response is not a JSON-LD context");
+        fc_error_set(&fault, err, "the response is not a JSON-LD context");
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
     if (err != FC_OK) {
         fc_rdf_format(problem, size, "this context cannot be downloaded: %s",
-                      fault[0] ? fault : fc_err_text(err));
+                      fault.text[0] ? fault.text : fc_err_text(err));
     }
     fc_fetch_destroy(fetch);
     fc_buf_finish(&body);

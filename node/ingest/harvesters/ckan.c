@@ -135,8 +135,8 @@ static bool is_foreign(struct fc_json_map *map, const struct request *request,
 }
 
 static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
-                                const struct request *request, struct fc_span packages, char *fault,
-                                size_t fault_bytes)
+                                const struct request *request, struct fc_span packages,
+                                struct fc_error *fault)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
@@ -149,11 +149,11 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
         const char *modified = fc_json_map_text(&map, package, "metadata_modified");
         uint64_t modified_ms;
         if (package && is_foreign(&map, request, package)) {
-            (void)snprintf(fault, fault_bytes,
-                           "the portal ignores the filter %.100s and lists other organisations' "
-                           "datasets: specify its front page if you want all of them",
-                           request->filter);
-            map.err = FC_E_FORMAT;
+            map.err =
+                fc_error_set(fault, FC_E_FORMAT,
+                             "the portal ignores the filter %.100s and lists other organisations' "
+                             "datasets: specify its front page if you want all of them",
+                             request->filter);
         } else if (package) {
             fc_ckan_package_add(&map, fc_ckan_site(url), package);
         }
@@ -164,28 +164,27 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     struct request request;
     struct listing listing = {.count = 0};
     request_read(page->url, &request);
     if (!fc_json_skim_is_whole(page->body) ||
         !(request.role == START ? is(page) : listing_read(page->body, &request, &listing))) {
-        (void)snprintf(fault, fault_bytes, "it is not a complete result of CKAN's package_search");
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "it is not a complete result of CKAN's package_search");
     }
     if (request.role == LIST && listing.count == 0 && listing.matches > request.offset) {
-        (void)snprintf(fault, fault_bytes, "the portal counts %" PRIu64 " datasets but lists none",
-                       listing.matches - request.offset);
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "the portal counts %" PRIu64 " datasets but lists none",
+                            listing.matches - request.offset);
     }
     if (request.role == SIZE)
         fc_inventory_size(&catalogue->inventory, listing.matches);
     else if (request.role == LIST && !request.after[0]) /* later pages count only the rest */
         fc_inventory_total(&catalogue->inventory, listing.matches);
     return add_packages(catalogue, page->url, &request,
-                        request.role == LIST ? listing.packages : fc_span(NULL, 0), fault,
-                        fault_bytes);
+                        request.role == LIST ? listing.packages : fc_span(NULL, 0), fault);
 }
 
 /* Turns a request for a list into the one that follows; false if there is none. */

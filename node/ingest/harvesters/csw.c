@@ -92,13 +92,13 @@ static void take_counts(struct fc_inventory *inventory, const struct fc_csw_requ
 
 /* The RDF parser looks inside the envelope itself. */
 static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                            char *fault, size_t fault_bytes)
+                            struct fc_error *fault)
 {
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     enum fc_err err =
         fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body, page->from, &found);
     if (err != FC_OK)
-        fc_rdf_format(fault, fault_bytes, "line %u: %s", found.line, found.text);
+        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
     return err;
 }
 
@@ -240,7 +240,7 @@ static struct fc_csw_move csw_move_after(const char *url, const struct fc_csw_re
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     const struct fc_csw_request request = fc_csw_request_of(page->url);
     struct fc_csw_response response = {0};
@@ -252,14 +252,11 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return err;
     const struct fc_csw_move move = csw_move_after(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
-    if (response.kind == FC_CSW_IS_OTHER || move.outcome == FC_CSW_GIVE_UP) {
-        fc_rdf_format(fault, fault_bytes, "%s", problem);
-        return FC_E_FORMAT;
-    }
+    if (response.kind == FC_CSW_IS_OTHER || move.outcome == FC_CSW_GIVE_UP)
+        return fc_error_set(fault, FC_E_FORMAT, "%s", problem);
     if (move.outcome == FC_CSW_GO_ON && !fc_csw_request_url(page->url, &move.next, text)) {
-        fc_rdf_format(fault, fault_bytes,
-                      "the URL is too long for a request: shorten its constraint");
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "the URL is too long for a request: shorten its constraint");
     }
     if (move.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
@@ -268,9 +265,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
     take_counts(&catalogue->inventory, &request, &response);
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
-    return dcat && response.count > 0 && !response.problem[0]
-               ? add_dcat(catalogue, page, fault, fault_bytes)
-               : FC_OK;
+    return dcat && response.count > 0 && !response.problem[0] ? add_dcat(catalogue, page, fault)
+                                                              : FC_OK;
 }
 
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,

@@ -97,7 +97,7 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
     struct reading reading = {.response = response};
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = on_record};
     struct fc_rdf_diagnostics ignored = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     response->kind = fc_csw_response_kind(bytes);
     if (response->kind == FC_CSW_IS_OTHER) {
         fc_rdf_format(response->problem, sizeof response->problem, "it is not a CSW response");

@@ -206,8 +206,7 @@ static void lead_to_request(const struct fc_source_page *page, const struct fc_j
     }
 }
 
-static enum fc_err check_versions(const struct fc_source_page *page, char *fault,
-                                  size_t fault_bytes)
+static enum fc_err check_versions(const struct fc_source_page *page, struct fc_error *fault)
 {
     struct fc_json_value *answer = NULL;
     const char *path;
@@ -215,10 +214,10 @@ static enum fc_err check_versions(const struct fc_source_page *page, char *fault
     if (err == FC_OK && !choose(versions_in(answer), &path))
         err = FC_E_FORMAT;
     if (err == FC_E_FORMAT || err == FC_E_JSON) {
-        snprintf(fault, fault_bytes,
-                 "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 or 0.8, "
-                 "over HTTPS)");
-        err = FC_E_FORMAT;
+        err = fc_error_set(
+            fault, FC_E_FORMAT,
+            "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 or 0.8, "
+            "over HTTPS)");
     }
     fc_json_free(answer);
     return err;
@@ -344,18 +343,17 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
 /* -- the harvester ----------------------------------------------------------------------------- */
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     char connector[FC_FETCH_URL_BYTES];
     static const char request[] = "/catalog/request";
     if (!place_of(page->url).version)
-        return check_versions(page, fault, fault_bytes);
+        return check_versions(page, fault);
     size_t len = strcspn(page->url, "?#");
     len -= len > sizeof request ? sizeof request - 1 : 0;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);
     connector[fc_offered_connector(connector)] = 0;
-    enum fc_err err =
-        fc_offered_read(catalogue, page->url, connector, page->body, fault, fault_bytes);
+    enum fc_err err = fc_offered_read(catalogue, page->url, connector, page->body, fault);
     if (err == FC_OK)
         report_unfollowed(catalogue, page);
     return err;

@@ -59,16 +59,15 @@ static bool is(const struct fc_source_page *page)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     bool html = fc_media_is_html(page->type, page->body);
     enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
     if (!syntax && !fc_catalogue_file_is_converted(page->body)) {
-        snprintf(fault, fault_bytes, "%s",
-                 html ? "it is a web page, not a catalogue"
-                      : "it is not in a supported catalogue format");
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT, "%s",
+                            html ? "it is a web page, not a catalogue"
+                                 : "it is not in a supported catalogue format");
     }
     const struct fc_catalogue_file file = {page->url, page->from, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
@@ -82,9 +81,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                                                              : "it describes nothing");
     }
     if (err != FC_OK && found.line)
-        snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
+        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
     else if (err != FC_OK && found.text[0])
-        snprintf(fault, fault_bytes, "%s", found.text);
+        fc_error_set(fault, err, "%s", found.text);
     return err;
 }
 

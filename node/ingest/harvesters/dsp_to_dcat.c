@@ -1,6 +1,5 @@
 #include "node/ingest/harvesters/dsp_to_dcat.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -318,7 +317,7 @@ static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
 
 /* Expands the response as JSON-LD. */
 static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
-                          struct fc_json_value **value, char *fault, size_t fault_bytes)
+                          struct fc_json_value **value, struct fc_error *fault)
 {
     const struct fc_ld_options options = {.ctx = catalogue, .load = load, .odd = tell};
     const struct fc_ld_items *items;
@@ -330,7 +329,7 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
     if (err == FC_E_FORMAT || err == FC_E_BOUND)
-        snprintf(fault, fault_bytes, "%s", fc_ld_fault(ld)->text);
+        fc_error_set(fault, err, "%s", fc_ld_fault(ld)->text);
     if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), value, NULL);
     fc_ld_destroy(ld);
@@ -339,10 +338,10 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
 }
 
 static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct fc_span datasets,
-                       char *fault, size_t fault_bytes)
+                       struct fc_error *fault)
 {
     static const char before[] = "{\"@graph\":[", after[] = "]}";
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     struct fc_buf text = {0};
     fc_buf_append(&text, before, sizeof before - 1);
     fc_buf_append(&text, datasets.data, datasets.len);
@@ -351,23 +350,23 @@ static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct 
     if (err == FC_OK)
         err = fc_catalogue_add(catalogue, name, FC_RDF_JSON_LD, fc_buf_span(&text), NULL, &found);
     if (err != FC_OK && found.text[0])
-        snprintf(fault, fault_bytes, "%s", found.text);
+        fc_error_set(fault, err, "%s", found.text);
     fc_buf_finish(&text);
     return err;
 }
 
 enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, const char *connector,
-                            struct fc_span answer, char *fault, size_t fault_bytes)
+                            struct fc_span answer, struct fc_error *fault)
 {
     struct fc_json_value *value = NULL;
     struct reading r = {.catalogue = catalogue};
     r.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
     if (r.err == FC_OK)
-        r.err = expand(catalogue, answer, &value, fault, fault_bytes);
+        r.err = expand(catalogue, answer, &value, fault);
     if (r.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
-        snprintf(fault, fault_bytes, "the response is not a Dataspace Protocol catalogue");
-        r.err = FC_E_FORMAT;
+        r.err =
+            fc_error_set(fault, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
     }
     if (r.err == FC_OK) {
         const struct part part = {NULL, value, fc_dsp_member(value, "participantId"),
@@ -375,7 +374,7 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
         read_catalogue(&r, &part);
     }
     if (r.err == FC_OK)
-        r.err = add(catalogue, name, fc_buf_span(&r.datasets), fault, fault_bytes);
+        r.err = add(catalogue, name, fc_buf_span(&r.datasets), fault);
     fc_buf_finish(&r.datasets);
     fc_json_free(value);
     return r.err;

@@ -11,8 +11,8 @@
  * for fc_catalogue_add. FC_E_FORMAT, with a message in `fault`: it is not a catalogue; errors of
  * fc_catalogue_add. */
 FC_MUST_USE enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name,
-                                        const char *connector, struct fc_span answer, char *fault,
-                                        size_t fault_bytes);
+                                        const char *connector, struct fc_span answer,
+                                        struct fc_error *fault);
 /* The endpoint of a service, expanded or as written; NULL if it has none. */
 const char *fc_offered_endpoint(const struct fc_json_value *service);
 /* The length of a connector's URL without the trailing protocol version. */

@@ -38,21 +38,19 @@ void fc_event_list_url(const char *url, unsigned size, const char *type, const c
     fc_buf_append(out, "", 1);
 }
 
-enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list, char *fault,
-                                size_t fault_bytes)
+enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
+                                struct fc_error *fault)
 {
-    struct fc_json_fault at = {0};
+    struct fc_error at = {0};
     *list = (struct fc_event_list){.count = 0};
     enum fc_err err = fc_json_parse(body, &list->events, &at);
     if (err == FC_E_JSON) {
-        (void)snprintf(fault, fault_bytes, "the response is not valid JSON: line %u, column %u: %s",
-                       at.line, at.column, at.text);
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "the response is not valid JSON: line %u, column %u: %s", at.line,
+                            at.column, at.text);
     }
-    if (err == FC_OK && fc_json_kind(list->events) != FC_JSON_ARRAY) {
-        (void)snprintf(fault, fault_bytes, "the response is not a list of credentials events");
-        return FC_E_FORMAT;
-    }
+    if (err == FC_OK && fc_json_kind(list->events) != FC_JSON_ARRAY)
+        return fc_error_set(fault, FC_E_FORMAT, "the response is not a list of credentials events");
     list->count = fc_json_count(list->events);
     if (list->count > 0) {
         const char *id = fc_json_get_text(fc_json_at(list->events, list->count - 1), "id");
@@ -69,11 +67,11 @@ static enum fc_err visit_pointers(const struct fc_ces_event *event,
         return FC_OK;
     for (size_t i = 0; i < event->pointer_count && err == FC_OK; i++) {
         struct fc_ces_pointer pointer;
-        char why[300];
-        if (fc_ces_pointer_read(event, i, &pointer, why, sizeof why) == FC_OK)
+        struct fc_error why;
+        if (fc_ces_pointer_read(event, i, &pointer, &why) == FC_OK)
             err = visitor->pointer ? visitor->pointer(visitor->ctx, event->id, &pointer) : FC_OK;
         else if (visitor->invalid)
-            visitor->invalid(visitor->ctx, event->id, pointer.iri, why);
+            visitor->invalid(visitor->ctx, event->id, pointer.iri, why.text);
     }
     return err;
 }
@@ -81,11 +79,11 @@ static enum fc_err visit_pointers(const struct fc_ces_event *event,
 static enum fc_err visit(const struct fc_json_value *value, const struct fc_event_visitor *visitor)
 {
     struct fc_ces_event event;
-    char why[200];
-    enum fc_err err = fc_ces_event_read(value, &event, why, sizeof why);
+    struct fc_error why;
+    enum fc_err err = fc_ces_event_read(value, &event, &why);
     if (err == FC_E_FORMAT) {
         if (visitor->invalid)
-            visitor->invalid(visitor->ctx, event.id, NULL, why);
+            visitor->invalid(visitor->ctx, event.id, NULL, why.text);
         err = FC_OK;
     } else if (err == FC_OK && event.content.len == 0) {
         err = visit_pointers(&event, visitor);

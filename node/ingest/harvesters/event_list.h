@@ -17,7 +17,7 @@ struct fc_event_list {
 };
 /* FC_E_FORMAT with a message in `fault`; FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
-                                            char *fault, size_t fault_bytes);
+                                            struct fc_error *fault);
 
 /* Any function may be NULL. `id` is the event's, or NULL. An error ends the walk. */
 struct fc_event_visitor {

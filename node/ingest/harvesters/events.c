@@ -93,11 +93,10 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     struct fc_source_leads target = *leads;
     const struct fc_event_visitor visitor = {.ctx = &target, .pointer = lead_to_credential};
     struct fc_event_list list;
-    char fault[200];
     (void)catalogue;
     if (is_pointed_at(page->url))
         return;
-    if (fc_event_list_parse(page->body, &list, fault, sizeof fault) == FC_OK &&
+    if (fc_event_list_parse(page->body, &list, NULL) == FC_OK &&
         fc_event_list_walk(&list, &visitor) == FC_OK && list.last)
         lead_behind(page->url, list.last, leads);
     fc_json_free(list.events);
@@ -134,12 +133,12 @@ static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                               char *fault, size_t fault_bytes)
+                               struct fc_error *fault)
 {
     const struct fc_event_visitor visitor = {
         .ctx = catalogue, .document = add_document, .invalid = report_invalid};
     struct fc_event_list list;
-    enum fc_err err = fc_event_list_parse(page->body, &list, fault, fault_bytes);
+    enum fc_err err = fc_event_list_parse(page->body, &list, fault);
     if (err == FC_OK)
         err = fc_event_list_walk(&list, &visitor);
     fc_json_free(list.events);
@@ -149,7 +148,7 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
 /* Reads a referenced credential. If it was announced again, its hash has changed, so matching any
  * one of the announced hashes is enough. */
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     struct fc_ces_pointer pointer;
     size_t address;
@@ -158,8 +157,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (err != FC_OK)
         return err;
     if (!read_mark(page->url, &pointer, &address))
-        return read_events(catalogue, page, fault, fault_bytes);
-    err = fc_ces_pointer_check(&pointer, page->body, fault, fault_bytes);
+        return read_events(catalogue, page, fault);
+    err = fc_ces_pointer_check(&pointer, page->body, fault);
     return err == FC_OK        ? fc_signed_add(catalogue, page->url, page->body)
            : err == FC_E_NOMEM ? err
                                : FC_E_FORMAT;

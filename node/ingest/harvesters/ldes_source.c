@@ -1,6 +1,5 @@
 #include "node/ingest/harvesters/ldes_source.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "node/formats/dcat_ap/ldes_names.h"
@@ -35,20 +34,18 @@ static bool is(const struct fc_source_page *page)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
-    if (!syntax) {
-        snprintf(fault, fault_bytes, "the response is not a page of an event stream");
-        return FC_E_FORMAT;
-    }
+    if (!syntax)
+        return fc_error_set(fault, FC_E_FORMAT, "the response is not a page of an event stream");
     enum fc_err err =
         fc_catalogue_add(catalogue, page->url, syntax, page->body, page->from, &found);
     if (err != FC_OK && found.line)
-        snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
+        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
     else if (err != FC_OK && found.text[0])
-        snprintf(fault, fault_bytes, "%s", found.text);
+        fc_error_set(fault, err, "%s", found.text);
     return err;
 }
 

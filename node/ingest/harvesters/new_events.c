@@ -12,8 +12,7 @@ struct fc_follow {
     struct fc_follow_setup setup;
     struct fc_follow_position position;
     struct fc_fetch *pages, *documents;
-    char *fault; /* of the current step */
-    size_t fault_bytes;
+    struct fc_error *fault; /* of the current step */
 };
 
 static enum fc_err create_fetches(struct fc_follow *follow)
@@ -119,23 +118,22 @@ static bool wants_pointers(void *ctx, const char *id)
 
 /* FC_E_AGAIN: it is temporarily unavailable. After other errors, a retry would not help. */
 static enum fc_err download(struct fc_follow *follow, const struct fc_ces_pointer *pointer,
-                            struct fc_buf *content, char *why, size_t why_bytes)
+                            struct fc_buf *content, struct fc_error *why)
 {
     unsigned status = 0;
-    enum fc_err err =
-        fc_fetch_get(follow->documents, pointer->iri, content, &status, why, why_bytes);
+    enum fc_err err = fc_fetch_get(follow->documents, pointer->iri, content, &status, why);
     if (err == FC_E_DENIED) {
-        (void)snprintf(
-            why, why_bytes,
+        fc_error_set(
+            why, err,
             "its URL points to this machine or a private network, which requires --any-address");
         fc_follow_position_lacks(&follow->position, FC_FOLLOW_ANY_ADDRESS);
     }
     if (err != FC_OK)
         return err == FC_E_IO ? FC_E_AGAIN : err;
     if (status == 200)
-        return fc_ces_pointer_check(pointer, fc_buf_span(content), why, why_bytes);
-    (void)snprintf(why, why_bytes, "the server responded with status %u", status);
-    return fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_MISSING;
+        return fc_ces_pointer_check(pointer, fc_buf_span(content), why);
+    return fc_error_set(why, fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_MISSING,
+                        "the server responded with status %u", status);
 }
 
 /* An unavailable document ends the page, which is read again until the retry period is over. */
@@ -152,12 +150,11 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const 
             return err;
     }
     if (now_ms - position->waiting_ms < follow->setup.patience_ms) {
-        (void)snprintf(follow->fault, follow->fault_bytes,
-                       "%.160s is temporarily unavailable: %.100s", iri, why);
-        return FC_E_AGAIN;
+        return fc_error_set(follow->fault, FC_E_AGAIN, "%.160s is temporarily unavailable: %.100s",
+                            iri, why);
     }
     (void)snprintf(text, sizeof text,
-                   "%s; skipped because the retry period for this page has ended", why);
+                   "%.299s; skipped because the retry period for this page has ended", why);
     skip(follow, id, iri, text);
     return FC_OK;
 }
@@ -165,22 +162,21 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const 
 static enum fc_err take_pointer(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
 {
     struct fc_buf content = {0};
-    char why[300];
-    enum fc_err err = download(ctx, pointer, &content, why, sizeof why);
+    struct fc_error why;
+    enum fc_err err = download(ctx, pointer, &content, &why);
     if (err == FC_OK) {
         err = take_document(ctx, id, fc_buf_span(&content));
     } else if (err == FC_E_AGAIN) {
-        err = wait_or_skip(ctx, id, pointer->iri, why);
+        err = wait_or_skip(ctx, id, pointer->iri, why.text);
     } else if (err != FC_E_NOMEM) {
-        skip(ctx, id, pointer->iri, why);
+        skip(ctx, id, pointer->iri, why.text);
         err = FC_OK;
     }
     fc_buf_finish(&content);
     return err;
 }
 
-static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, char *fault,
-                            size_t fault_bytes)
+static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struct fc_error *fault)
 {
     struct fc_buf url = {0};
     char *last = follow->position.last;
@@ -191,23 +187,22 @@ static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, char 
     enum fc_err err = fc_buf_check(&url);
     if (err == FC_OK)
         err = fc_credential_fetch(follow->setup.credential, follow->setup.url, follow->pages,
-                                  &request, body, &head, &status, fault, fault_bytes);
+                                  &request, body, &head, &status, fault);
     fc_buf_finish(&url);
-    size_t len = strlen(fault);
     if (err == FC_E_DENIED)
-        (void)snprintf(fault + len, fault_bytes - len, ": use --any-address if this is intended");
+        return fc_error_set(fault, err, "%s: use --any-address if this is intended", fault->text);
     if (err != FC_OK || status == 200)
         return err;
     if ((status == 400 || status == 404 || status == 410) && last[0]) {
-        (void)snprintf(fault, fault_bytes,
-                       "status %u: the service no longer knows the last event; restarting from its "
-                       "first event",
-                       status);
         last[0] = 0;
-        return FC_E_STALE;
+        return fc_error_set(
+            fault, FC_E_STALE,
+            "status %u: the service no longer knows the last event; restarting from its "
+            "first event",
+            status);
     }
-    (void)snprintf(fault, fault_bytes, "the service responded with status %u", status);
-    return fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_DENIED;
+    return fc_error_set(fault, fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_DENIED,
+                        "the service responded with status %u", status);
 }
 
 static enum fc_err take_page(struct fc_follow *follow, const struct fc_event_list *list,
@@ -217,9 +212,8 @@ static enum fc_err take_page(struct fc_follow *follow, const struct fc_event_lis
     const struct fc_event_visitor visitor = {follow, take_document, wants_pointers, take_pointer,
                                              skip};
     if (!list->last || strlen(list->last) > FC_FOLLOW_ID_BYTES_MAX) {
-        (void)snprintf(follow->fault, follow->fault_bytes,
-                       "the response is not a list of CloudEvents with ids");
-        return FC_E_FORMAT;
+        return fc_error_set(follow->fault, FC_E_FORMAT,
+                            "the response is not a list of CloudEvents with ids");
     }
     if (strcmp(list->last, position->last) == 0)
         return FC_OK; /* some services repeat the last event */
@@ -234,18 +228,16 @@ static enum fc_err take_page(struct fc_follow *follow, const struct fc_event_lis
     return fc_follow_position_save(position);
 }
 
-enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, char *fault,
-                           size_t fault_bytes)
+enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_error *fault)
 {
     struct fc_buf body = {0};
     struct fc_event_list list = {.count = 0};
     *events = 0;
-    fault[0] = 0;
+    fc_error_clear(fault);
     follow->fault = fault;
-    follow->fault_bytes = fault_bytes;
-    enum fc_err err = get_page(follow, &body, fault, fault_bytes);
+    enum fc_err err = get_page(follow, &body, fault);
     if (err == FC_OK)
-        err = fc_event_list_parse(fc_buf_span(&body), &list, fault, fault_bytes);
+        err = fc_event_list_parse(fc_buf_span(&body), &list, fault);
     if (err == FC_OK && list.count > 0)
         err = take_page(follow, &list, events);
     fc_json_free(list.events);

@@ -41,8 +41,8 @@ void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
  * service no longer knows the last event, so the next page is its first; FC_E_AGAIN: the service or
  * a document is temporarily unavailable; FC_E_DENIED, FC_E_IO, FC_E_BOUND, FC_E_FORMAT; each with a
  * message in `fault`. Errors of the setup's functions. */
-FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, char *fault,
-                                       size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
+                                       struct fc_error *fault);
 /* The wait after consecutive failures: it doubles from 1 s to 5 min. */
 uint64_t fc_follow_backoff_ms(unsigned failures);
 /* fc_event_list_url for a URL that may be the service's. Exposed for tests. */

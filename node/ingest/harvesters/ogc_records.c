@@ -113,7 +113,7 @@ static void read_totals(struct fc_inventory *inventory, const struct fc_source_p
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
@@ -122,8 +122,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     bool items = fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"));
     if (!fc_json_skim_is_whole(page->body) ||
         (!items && (items_of(page->url).len > 0 || !lists_records(page->body)))) {
-        (void)snprintf(fault, fault_bytes, "it is not a complete response of OGC API - Records");
-        return FC_E_FORMAT;
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "it is not a complete response of OGC API - Records");
     }
     catalogue->odds.file = "record"; /* a page's URL would not help to find it */
     if (items)

@@ -10,7 +10,7 @@
 enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)
 {
     struct fc_document document = {0};
-    struct fc_document_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_buf hold = {0};
     struct fc_span one;
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);

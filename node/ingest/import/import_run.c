@@ -62,7 +62,7 @@ struct reading {
     struct fc_dcat_source source;
     bool done;
     struct fc_document about; /* its metadata, once parsed */
-    struct fc_document_fault fault;
+    char *problem;            /* why it cannot be read */
     enum fc_err err;
 };
 
@@ -70,6 +70,7 @@ static void forget(void *made)
 {
     struct reading *reading = made;
     fc_document_finish(&reading->about);
+    free(reading->problem);
     free(reading);
 }
 
@@ -91,7 +92,10 @@ static void read_document(const struct fc_harvesting *run, struct reading *readi
     reading->done = true;
     if (!reading->source.plain || run->total <= CHECKED_ENTRIES ||
         fc_key_hash(fc_span_str(iri)).b[0] % SAMPLE_ONE_IN == 0) {
-        reading->err = fc_document_read(document, &reading->about, &reading->fault);
+        struct fc_error fault;
+        reading->err = fc_document_read(document, &reading->about, &fault);
+        if (reading->err != FC_OK && !(reading->problem = strdup(fault.text)))
+            reading->err = FC_E_NOMEM;
         return;
     }
     reading->about.key = keep(&reading->about, iri);
@@ -123,7 +127,7 @@ static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *comp
     if (reading->err == FC_E_NOMEM)
         return reading->err;
     if (reading->err != FC_OK) {
-        tell(run, iri, reading->fault.text);
+        tell(run, iri, reading->problem);
         return FC_OK;
     }
     if (strcmp(reading->about.key, iri) != 0) {

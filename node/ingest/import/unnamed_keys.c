@@ -58,7 +58,7 @@ static enum fc_err note_entry(void *ctx, const struct fc_message_entry *entry)
 enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err code,
                              struct fc_span content, fc_rdf_id *entry)
 {
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     bool done = code == FC_E_MISSING || code == FC_E_WITHHELD;
     enum fc_err err = done || code == FC_OK ? fc_rdf_empty(document) : code;
     if (err == FC_OK && !done)

@@ -288,7 +288,7 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
 }
 
 static void document_fault(struct fc_batch *batch, const char *place, enum fc_err err,
-                           const struct fc_document_fault *fault)
+                           const struct fc_error *fault)
 {
     char *where = fc_error_position(place, fault);
     fc_batch_fault(batch, where ? where : place, fault->text[0] ? fault->text : fc_err_text(err));
@@ -365,7 +365,7 @@ enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc
                             const struct fc_restricted_offer *as)
 {
     struct fc_document document = {0};
-    struct fc_document_fault fault = {0};
+    struct fc_error fault;
     enum fc_err err = shows_warnings(batch)
                           ? fc_document_check(&batch->names, bytes, &document, &fault)
                           : fc_document_identify(bytes, &document, &fault);
@@ -402,7 +402,7 @@ static unsigned cut_number(char *place)
     return (unsigned)strtoul(colon + 1, NULL, 10);
 }
 
-char *fc_error_position(const char *place, const struct fc_document_fault *fault)
+char *fc_error_position(const char *place, const struct fc_error *fault)
 {
     char *file = strdup(place), *where = NULL;
     if (!file || fault->line == 0)

@@ -65,6 +65,6 @@ void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text)
 
 /* A document may start in the middle of its file. `place` and the result are "FILE", "FILE:LINE" or
  * "FILE:LINE:COLUMN". Free the result. NULL: out of memory. */
-char *fc_error_position(const char *place, const struct fc_document_fault *fault);
+char *fc_error_position(const char *place, const struct fc_error *fault);
 
 #endif

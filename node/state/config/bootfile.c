@@ -62,25 +62,19 @@ enum fc_err fc_bootfile_add_seed(struct fc_bootfile *file, const char *text)
     return FC_OK;
 }
 
-static enum fc_err fail(enum fc_err err, const char *text, char *fault, size_t fault_bytes)
-{
-    snprintf(fault, fault_bytes, "%s", text);
-    return err;
-}
-
 /* The charter must be of version 1 and hash to the federation id. */
 static enum fc_err take_charter(struct fc_span bytes, struct fc_bootfile *out, bool id_known,
-                                char *fault, size_t fault_bytes)
+                                struct fc_error *fault)
 {
     struct fc_record record;
     struct fc_charter charter;
     if (fc_record_parse(bytes, &record) != FC_OK || record.type != FC_RECORD_CHARTER ||
         fc_charter_parse(&record, &charter) != FC_OK || charter.version != 1) {
-        return fail(FC_E_FORMAT, "contains no charter of version 1", fault, fault_bytes);
+        return fc_error_set(fault, FC_E_FORMAT, "contains no charter of version 1");
     }
     if (id_known && !fc_hash_eq(&out->federation, &record.hash)) {
-        return fail(FC_E_FEDERATION, "the charter's hash does not match the federation id", fault,
-                    fault_bytes);
+        return fc_error_set(fault, FC_E_FEDERATION,
+                            "the charter's hash does not match the federation id");
     }
     out->federation = record.hash;
     fc_buf_append(&out->charter, bytes.data, bytes.len);
@@ -88,7 +82,7 @@ static enum fc_err take_charter(struct fc_span bytes, struct fc_bootfile *out, b
 }
 
 static enum fc_err take_nodes(const struct fc_json_value *nodes, struct fc_bootfile *out,
-                              char *fault, size_t fault_bytes)
+                              struct fc_error *fault)
 {
     for (size_t i = 0; i < fc_json_count(nodes); i++) {
         const struct fc_json_value *node = fc_json_at(nodes, i);
@@ -96,19 +90,19 @@ static enum fc_err take_nodes(const struct fc_json_value *nodes, struct fc_bootf
         struct fc_key key;
         if (!endpoint || !fc_config_endpoint_fits(endpoint) ||
             fc_json_get_hex32(node, "key", key.b) != FC_OK) {
-            return fail(FC_E_FORMAT, "a node needs an endpoint (tcp://host:port) and a key", fault,
-                        fault_bytes);
+            return fc_error_set(fault, FC_E_FORMAT,
+                                "a node needs an endpoint (tcp://host:port) and a key");
         }
         enum fc_err err = fc_bootfile_add(out, &key, fc_span_str(endpoint));
         if (err != FC_OK) {
-            return fail(err, "too many nodes: the limit is 64", fault, fault_bytes);
+            return fc_error_set(fault, err, "too many nodes: the limit is 64");
         }
     }
     return FC_OK;
 }
 
 static enum fc_err read_seeds(const struct fc_json_value *seeds, struct fc_bootfile *out,
-                              char *fault, size_t fault_bytes)
+                              struct fc_error *fault)
 {
     enum fc_err err = !seeds || fc_json_kind(seeds) == FC_JSON_ARRAY ? FC_OK : FC_E_FORMAT;
     for (size_t i = 0; err == FC_OK && i < fc_json_count(seeds); i++) {
@@ -116,15 +110,16 @@ static enum fc_err read_seeds(const struct fc_json_value *seeds, struct fc_bootf
         err = text ? fc_bootfile_add_seed(out, text) : FC_E_FORMAT;
     }
     if (err != FC_OK) {
-        snprintf(fault, fault_bytes,
-                 "\"seeds\" must be a list of at most %d DNS seeds, such as [\"dns:seed.example\"]",
-                 FC_BOOTFILE_SEEDS_MAX);
+        fc_error_set(
+            fault, err,
+            "\"seeds\" must be a list of at most %d DNS seeds, such as [\"dns:seed.example\"]",
+            FC_BOOTFILE_SEEDS_MAX);
     }
     return err;
 }
 
-static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out, char *fault,
-                                    size_t fault_bytes)
+static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out,
+                                    struct fc_error *fault)
 {
     struct fc_buf bytes = {0};
     size_t len = strlen(hex) / 2;
@@ -134,60 +129,57 @@ static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out, ch
         err = FC_E_FORMAT;
     }
     if (err == FC_OK) {
-        err = take_charter(fc_buf_span(&bytes), out, true, fault, fault_bytes);
+        err = take_charter(fc_buf_span(&bytes), out, true, fault);
     } else {
-        snprintf(fault, fault_bytes, "the charter is not a hexadecimal string");
+        fc_error_set(fault, err, "the charter is not a hexadecimal string");
     }
     fc_buf_finish(&bytes);
     return err;
 }
 
-static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile *out, char *fault,
-                             size_t fault_bytes)
+static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile *out,
+                             struct fc_error *fault)
 {
     uint64_t format = 0;
     if (fc_json_get_uint(top, "fedcat", &format) != FC_OK) {
-        return fail(FC_E_FORMAT, "not a bootstrap file: \"fedcat\": 1 is missing", fault,
-                    fault_bytes);
+        return fc_error_set(fault, FC_E_FORMAT, "not a bootstrap file: \"fedcat\": 1 is missing");
     }
     if (format != 1) {
-        return fail(FC_E_VERSION, "written in a newer format; upgrade fedcat", fault, fault_bytes);
+        return fc_error_set(fault, FC_E_VERSION, "written in a newer format; upgrade fedcat");
     }
     if (fc_json_get_hex32(top, "federation", out->federation.b) != FC_OK) {
-        return fail(FC_E_FORMAT, "\"federation\" must be 64 hexadecimal digits", fault,
-                    fault_bytes);
+        return fc_error_set(fault, FC_E_FORMAT, "\"federation\" must be 64 hexadecimal digits");
     }
-    enum fc_err err = take_nodes(fc_json_get(top, "nodes"), out, fault, fault_bytes);
+    enum fc_err err = take_nodes(fc_json_get(top, "nodes"), out, fault);
     if (err == FC_OK) {
-        err = read_seeds(fc_json_get(top, "seeds"), out, fault, fault_bytes);
+        err = read_seeds(fc_json_get(top, "seeds"), out, fault);
     }
     const char *charter = fc_json_get_text(top, "charter");
     if (err == FC_OK && charter && *charter) {
-        err = take_charter_hex(charter, out, fault, fault_bytes);
+        err = take_charter_hex(charter, out, fault);
     }
     return err;
 }
 
-enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, char *fault,
-                              size_t fault_bytes)
+enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, struct fc_error *fault)
 {
     *out = (struct fc_bootfile){0};
-    fault[0] = 0;
+    fc_error_clear(fault);
     enum fc_err err;
     if (bytes.len > FC_BOOTFILE_BYTES_MAX) {
-        return fail(FC_E_BOUND, "too large for a bootstrap file: the limit is 1 MiB", fault,
-                    fault_bytes);
+        return fc_error_set(fault, FC_E_BOUND,
+                            "too large for a bootstrap file: the limit is 1 MiB");
     }
     if (bytes.len > 0 && bytes.data[0] == 0x93) { /* a record: an array of three */
-        err = take_charter(bytes, out, false, fault, fault_bytes);
+        err = take_charter(bytes, out, false, fault);
     } else {
         struct fc_json_value *top = NULL;
-        struct fc_json_fault where = {0};
+        struct fc_error where = {0};
         err = fc_json_parse(bytes, &top, &where);
         if (err == FC_OK) {
-            err = take_json(top, out, fault, fault_bytes);
+            err = take_json(top, out, fault);
         } else {
-            snprintf(fault, fault_bytes, "line %u: %s", where.line, where.text);
+            fc_error_set(fault, err, "line %u: %s", where.line, where.text);
         }
         fc_json_free(top);
     }
@@ -290,11 +282,10 @@ enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
 enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out)
 {
     struct fc_buf bytes = {0};
-    char fault[200];
     *out = (struct fc_bootfile){0};
     enum fc_err err = fc_home_read(home, "bootstrap.json", FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK) {
-        err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
+        err = fc_bootfile_parse(fc_buf_span(&bytes), out, NULL);
     }
     fc_buf_finish(&bytes);
     return err;

@@ -39,7 +39,7 @@ void fc_bootfile_finish(struct fc_bootfile *file);
 /* From the JSON above, or from a charter's record of version 1 as it is. `fault` says what is
  * wrong. FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_FEDERATION the charter is of another, NOMEM. */
 FC_MUST_USE enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out,
-                                          char *fault, size_t fault_bytes);
+                                          struct fc_error *fault);
 /* From "tcp://host:port#<node key>@<federation id>". FC_E_FORMAT, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bootfile *out);
 /* Writes the file's JSON. */

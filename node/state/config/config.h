@@ -92,11 +92,11 @@ struct fc_config {
 /* All from their defaults. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_default(struct fc_config **config);
 /* Reads and checks the file's text. On FC_E_FORMAT `fault` says what and where ("line 3: ..."). */
-FC_MUST_USE enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char *fault,
-                                        size_t fault_bytes);
+FC_MUST_USE enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config,
+                                        struct fc_error *fault);
 /* From a node's home; the defaults when there is no file. As above, and FC_E_IO. */
 FC_MUST_USE enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
-                                       char *fault, size_t fault_bytes);
+                                       struct fc_error *fault);
 void fc_config_free(struct fc_config *config); /* NULL is fine */
 /* The text of a new file with these values, commented. */
 FC_MUST_USE enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out);

@@ -145,20 +145,18 @@ _Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
 struct reader {
     struct fc_config *config;
     size_t lines[FIELDS]; /* 0: not given */
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
 };
 
 __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *reader, size_t line,
                                                               const char *format, ...)
 {
     va_list arguments;
-    size_t used = (size_t)snprintf(reader->fault, reader->fault_bytes, "line %zu: ", line);
+    struct fc_error problem;
     va_start(arguments, format);
-    if (used < reader->fault_bytes)
-        (void)vsnprintf(reader->fault + used, reader->fault_bytes - used, format, arguments);
+    fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
-    return FC_E_FORMAT;
+    return fc_error_set(reader->fault, FC_E_FORMAT, "line %zu: %s", line, problem.text);
 }
 
 /* A node's text, for a message. */
@@ -291,7 +289,7 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
     if (field->kind == SECTION)
         return read_section(reader, node, field->name);
     if (field->kind == SIGN_IN)
-        return fc_config_sign_in_read(node, at, reader->fault, reader->fault_bytes);
+        return fc_config_sign_in_read(node, at, reader->fault);
     if (field->kind == LIST)
         return read_list(reader, node, field, at, count);
     enum fc_err err = field->kind == TEXT ? check_text(reader, node, field, field->min, field->max)
@@ -417,13 +415,12 @@ static enum fc_err check_sparql(struct reader *reader)
     return FC_OK;
 }
 
-enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char *fault,
-                            size_t fault_bytes)
+enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, struct fc_error *fault)
 {
-    struct reader reader = {.fault = fault, .fault_bytes = fault_bytes};
+    struct reader reader = {.fault = fault};
     struct fc_yaml_node root;
     struct fc_yaml_fault syntax;
-    fault[0] = 0;
+    fc_error_clear(fault);
     *config = NULL;
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
     if (err != FC_OK)
@@ -442,17 +439,17 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char
     return err;
 }
 
-enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config, char *fault,
-                           size_t fault_bytes)
+enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
+                           struct fc_error *fault)
 {
     struct fc_buf text = {0};
     *config = NULL;
-    fault[0] = 0;
+    fc_error_clear(fault);
     enum fc_err err = fc_home_read(home, "fedcat.yaml", FILE_BYTES_MAX, &text);
     if (err == FC_E_MISSING)
         err = fc_config_default(config);
     else if (err == FC_OK)
-        err = fc_config_parse(fc_buf_span(&text), config, fault, fault_bytes);
+        err = fc_config_parse(fc_buf_span(&text), config, fault);
     fc_buf_finish(&text);
     return err;
 }

@@ -14,8 +14,7 @@
 enum { SIGN_IN_VALUE_BYTES_MAX = 255, SESSION_SECONDS_MAX = 30 * 24 * 3600 };
 
 struct reader {
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
     enum fc_err err; /* the first; later steps do nothing */
 };
 
@@ -24,14 +23,13 @@ __attribute__((format(printf, 3, 4))) static void fail(struct reader *reader,
                                                        const char *format, ...)
 {
     va_list arguments;
+    struct fc_error problem;
     if (reader->err != FC_OK)
         return;
-    reader->err = FC_E_FORMAT;
-    size_t used = (size_t)snprintf(reader->fault, reader->fault_bytes, "line %u: ", node->line);
     va_start(arguments, format);
-    if (used < reader->fault_bytes)
-        (void)vsnprintf(reader->fault + used, reader->fault_bytes - used, format, arguments);
+    fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
+    reader->err = fc_error_set(reader->fault, FC_E_FORMAT, "line %u: %s", node->line, problem.text);
 }
 
 static bool is_listed(const char *list, const char *key)
@@ -210,9 +208,9 @@ static void read_networks(struct reader *reader, const struct fc_yaml_node *list
 }
 
 enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node, struct fc_config_sign_in *out,
-                                   char *fault, size_t fault_bytes)
+                                   struct fc_error *fault)
 {
-    struct reader reader = {.fault = fault, .fault_bytes = fault_bytes};
+    struct reader reader = {.fault = fault};
     const struct fc_yaml_node *oidc = fc_yaml_find(node, "oidc");
     check_keys(&reader, node, "http.sign_in",
                "offers, apply, review, read, session_idle, session_lifetime, allow_plain_http, "

@@ -40,8 +40,8 @@ struct fc_yaml_node;
 /* Reads the section into `out`, which is all zero before. Finish it also after an error.
  * FC_E_FORMAT with the line and the remedy in `fault`; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node,
-                                               struct fc_config_sign_in *out, char *fault,
-                                               size_t fault_bytes);
+                                               struct fc_config_sign_in *out,
+                                               struct fc_error *fault);
 void fc_config_sign_in_finish(struct fc_config_sign_in *config);
 
 /* Whether secrets may be sent to this URL: it is https, or http on this machine. */

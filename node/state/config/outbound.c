@@ -6,8 +6,7 @@
 void fc_config_apply_outbound(const struct fc_home *home)
 {
     struct fc_config *config = NULL;
-    char fault[200];
-    if (home->path && fc_config_load(home, &config, fault, sizeof fault) == FC_OK)
+    if (home->path && fc_config_load(home, &config, NULL) == FC_OK)
         fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
     fc_config_free(config);
 }

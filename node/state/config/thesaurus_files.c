@@ -28,13 +28,11 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct fc_thesauru
                                                               enum fc_err err, const char *path,
                                                               const char *format, ...)
 {
-    char problem[512];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(problem, sizeof problem, format, arguments);
+    fc_error_vset(&files->error, err, format, arguments);
     va_end(arguments);
-    fc_rdf_format(files->error, sizeof files->error, "thesauri: %s: %s", path, problem);
-    return err;
+    return fc_error_set(&files->error, err, "thesauri: %s: %s", path, files->error.text);
 }
 
 static enum fc_err fail_with_errno(struct fc_thesaurus_files *files, const char *path)
@@ -107,8 +105,8 @@ static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 
 static enum fc_err with_message(struct fc_thesaurus_files *files, enum fc_err err)
 {
-    if (err != FC_OK && !files->error[0])
-        fc_rdf_format(files->error, sizeof files->error, "thesauri: %s", fc_err_text(err));
+    if (err != FC_OK && !files->error.text[0])
+        fc_error_set(&files->error, err, "thesauri: %s", fc_err_text(err));
     return err;
 }
 
@@ -151,7 +149,7 @@ static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, str
                          struct fc_rdf *rdf)
 {
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     enum fc_rdf_syntax syntax = syntax_of(path, text);
     if (fc_ascii_begins(text, "PK\3\4")) {
         return fail(files, FC_E_FORMAT, path,

@@ -12,7 +12,7 @@ struct fc_thesaurus_files { /* all zero is empty */
     struct fc_thesaurus *thesaurus; /* NULL: not loaded, or there are no files */
     char summary[400];              /* what was loaded and what was skipped */
     char warning[1024];             /* the first value that could not be read as written; or "" */
-    char error[1024];               /* after a failure: the file, the place and the remedy */
+    struct fc_error error;          /* after a failure: the file, the place and the remedy */
 };
 void fc_thesaurus_files_finish(struct fc_thesaurus_files *files);
 

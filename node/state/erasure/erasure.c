@@ -46,8 +46,7 @@ enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure
 uint64_t fc_erasure_within_ms(const struct fc_home *home)
 {
     struct fc_config *config = NULL;
-    char fault[300];
-    bool loaded = fc_config_load(home, &config, fault, sizeof fault) == FC_OK;
+    bool loaded = fc_config_load(home, &config, NULL) == FC_OK;
     uint64_t seconds = loaded ? config->erase_within_seconds : FC_CONFIG_ERASE_WITHIN_SECONDS;
     fc_config_free(config);
     return seconds * 1000;

@@ -11,10 +11,9 @@ static const char sponsor_file[] = "forwarding/applied-at";
 
 bool fc_outbox_forwards(const struct fc_home *home)
 {
-    char text[FC_OUTBOX_URL_BYTES];
     struct fc_config *config = NULL;
-    bool has = fc_config_load(home, &config, text, sizeof text) == FC_OK &&
-               config->governance.forward_to_count > 0;
+    bool has =
+        fc_config_load(home, &config, NULL) == FC_OK && config->governance.forward_to_count > 0;
     fc_config_free(config);
     return has;
 }

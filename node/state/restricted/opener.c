@@ -123,7 +123,7 @@ static enum fc_err read_document(struct fc_opener *opener, struct item *item)
 
 /* Turns the result of opening into the link's state. */
 static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum fc_err result,
-                               const struct fc_restricted_fault *fault)
+                               const struct fc_error *fault)
 {
     if (result == FC_E_NOMEM)
         return result;
@@ -177,7 +177,7 @@ static enum fc_err update_group(struct fc_opener *opener, struct item *item)
     if (was_tried(item))
         return FC_OK;
     struct fc_restricted_group group = {0};
-    struct fc_restricted_fault fault = {""};
+    struct fc_error fault = {0};
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
     enum fc_err err = read_document(opener, item);
     if (err == FC_OK) {
@@ -239,7 +239,7 @@ static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
 static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
                               struct fc_restricted_opened *opened)
 {
-    struct fc_restricted_fault fault = {""};
+    struct fc_error fault = {0};
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
     enum fc_err err = opener->keys_loaded || !item->exists ? FC_OK : load_keys(opener);
     size_t key_count = opener->keys.len / sizeof(struct fc_group_key);

@@ -33,10 +33,8 @@ static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key
 static enum fc_err keep_own(const struct fc_home *home, struct fc_feed_sources *sources)
 {
     struct fc_config *config = NULL;
-    char fault[200];
     size_t kept = 0;
-    enum fc_err err =
-        sources->count > 0 ? fc_config_load(home, &config, fault, sizeof fault) : FC_OK;
+    enum fc_err err = sources->count > 0 ? fc_config_load(home, &config, NULL) : FC_OK;
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         const char *as = sources->list[i].as;
         if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0)

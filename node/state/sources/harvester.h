@@ -47,7 +47,7 @@ struct fc_harvester {
      * `fault`; FC_E_STALE if the harvest cannot resume from the saved state and must fetch
      * everything again; those of fc_catalogue_add. */
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                        char *fault, size_t fault_bytes);
+                        struct fc_error *fault);
     /* Reports the next pages. `catalogue` contains only this page's statements. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);

@@ -75,8 +75,7 @@ enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_so
                                   const struct fc_ledger *ledger, struct fc_hash *id)
 {
     struct fc_config *config = NULL;
-    char fault[256];
-    enum fc_err err = source->as[0] ? FC_OK : fc_config_load(home, &config, fault, sizeof fault);
+    enum fc_err err = source->as[0] ? FC_OK : fc_config_load(home, &config, NULL);
     if (err == FC_OK)
         err = find(home, config ? config->operator_name : source->as, ledger, id);
     fc_config_free(config);

@@ -24,8 +24,7 @@ void fc_assessor_leave(struct fc_assessor *assessor)
         fc_reader_end(assessor->reader);
 }
 
-enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait,
-                             struct fc_ruleset_fault *fault)
+enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_error *fault)
 {
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules = NULL;

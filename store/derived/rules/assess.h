@@ -25,7 +25,7 @@ void fc_assessor_leave(struct fc_assessor *assessor);
 
 /* Makes a judge for the rules in force, unless it has one. See fc_ruleset_in_force. */
 FC_MUST_USE enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait,
-                                         struct fc_ruleset_fault *fault);
+                                         struct fc_error *fault);
 
 struct fc_assessment { /* valid until the assessor's next */
     enum fc_verdict verdict;

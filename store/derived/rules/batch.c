@@ -132,8 +132,7 @@ static enum fc_err judge_one(struct fc_verdict_batch *batch, struct fc_assessor 
 }
 
 enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
-                                   bool (*enough)(void *ctx), void *ctx,
-                                   struct fc_ruleset_fault *fault)
+                                   bool (*enough)(void *ctx), void *ctx, struct fc_error *fault)
 {
     batch->count = 0;
     batch->more = batch->outdated = false;

@@ -31,7 +31,7 @@ void fc_verdict_batch_finish(struct fc_verdict_batch *batch);
 FC_MUST_USE enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch,
                                                struct fc_assessor *assessor,
                                                bool (*enough)(void *ctx), void *ctx,
-                                               struct fc_ruleset_fault *fault);
+                                               struct fc_error *fault);
 /* Stores the results that still hold, in a transaction of its own; none may be open. Sets
  * batch->more if some were dropped. Store errors. */
 FC_MUST_USE enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch,

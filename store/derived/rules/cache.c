@@ -1,7 +1,6 @@
 #include "store/derived/rules/cache.h"
 
 #include <pthread.h>
-#include <stdio.h>
 
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/pieces.h"
@@ -14,7 +13,7 @@ static struct result {
     struct fc_hash hash; /* zero: nothing is kept */
     enum fc_err err;
     struct fc_ruleset *rules;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
 } kept;
 
 bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out)
@@ -46,8 +45,7 @@ static void load(struct fc_replica *replica, struct result *result)
     if (result->err == FC_OK)
         result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->fault);
     else
-        (void)snprintf(result->fault.text, sizeof result->fault.text, "%s",
-                       fc_err_text(result->err));
+        fc_error_set(&result->fault, result->err, "%s", fc_err_text(result->err));
     fc_buf_finish(&data);
 }
 
@@ -67,7 +65,7 @@ static void load_and_keep(struct fc_replica *replica, struct result *result)
 }
 
 enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc_ruleset **out,
-                                struct fc_ruleset_fault *fault)
+                                struct fc_error *fault)
 {
     struct fc_ruleset_ruling ruling;
     *out = NULL;

@@ -22,8 +22,7 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
  *   FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND   this release cannot load it; `fault` (or NULL) says why
  *   FC_E_NOMEM and errors of the store */
 FC_MUST_USE enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait,
-                                            struct fc_ruleset **out,
-                                            struct fc_ruleset_fault *fault);
+                                            struct fc_ruleset **out, struct fc_error *fault);
 /* Drops what the process keeps. */
 void fc_ruleset_cache_clear(void);
 

@@ -98,7 +98,7 @@ static enum fc_err read_statements(struct hearing *h, struct fc_span content,
                                    struct fc_statements *statements)
 {
     struct fc_judge *judge = h->judge;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     char place[64] = "";
     fc_arena_clear(&judge->scratch);
     enum fc_err err =

@@ -5,7 +5,7 @@
 #include "store/util/sorted.h"
 
 static enum fc_err merge(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
-                         unsigned kind, struct fc_rdf **graph, struct fc_ruleset_fault *fault)
+                         unsigned kind, struct fc_rdf **graph, struct fc_error *fault)
 {
     enum fc_err err = fc_rdf_create(graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
@@ -45,7 +45,7 @@ static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
 
 enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                     const struct fc_ruleset_files *files, unsigned kind,
-                                    struct fc_ruleset_fault *fault)
+                                    struct fc_error *fault)
 {
     *profile = (struct fc_ruleset_profile){0};
     enum fc_err err = merge(files, FC_RULESET_SHAPES, kind, &profile->graph, fault);

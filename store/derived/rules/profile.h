@@ -18,7 +18,7 @@ struct fc_ruleset_profile {
 /* Finish it after a failure too. Errors as for fc_ruleset_create. */
 FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                                 const struct fc_ruleset_files *files, unsigned kind,
-                                                struct fc_ruleset_fault *fault);
+                                                struct fc_error *fault);
 void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile);
 
 /* Whether a result is due only to statements that would be in another entry or another document:

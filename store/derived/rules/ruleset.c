@@ -34,7 +34,7 @@ struct iris {
 };
 struct loader {
     struct fc_ruleset *rules;
-    struct fc_ruleset_fault *fault;
+    struct fc_error *fault;
     struct iris imports, ontologies;
     bool no_memory;
 };
@@ -207,8 +207,7 @@ static enum fc_err compile(struct loader *loader, unsigned kind)
     return fc_shape_mistakes(profile->graph, warn_of_mistake, loader);
 }
 
-static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data,
-                          struct fc_ruleset_fault *fault)
+static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data, struct fc_error *fault)
 {
     struct fc_buf manifest = {0};
     fc_buf_put(&rules->data, data);
@@ -218,10 +217,10 @@ static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data,
     if (err == FC_OK)
         err = fc_ruleset_decode(fc_buf_span(&rules->data), &rules->files);
     if (err != FC_OK) {
-        (void)snprintf(fault->text, sizeof fault->text, "%s",
-                       err == FC_E_VERSION ? "it was written by a later release: upgrade fedcat"
-                                           : "the data is not in the format of a rule set");
-        return err;
+        return fc_error_set(fault, err, "%s",
+                            err == FC_E_VERSION
+                                ? "it was written by a later release: upgrade fedcat"
+                                : "the data is not in the format of a rule set");
     }
     rules->counts = calloc((size_t)rules->files.count + 1, sizeof *rules->counts);
     return rules->counts ? FC_OK : FC_E_NOMEM;
@@ -246,8 +245,7 @@ static enum fc_err load(struct loader *loader)
     return loader->no_memory ? FC_E_NOMEM : err;
 }
 
-enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
-                              struct fc_ruleset_fault *fault)
+enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, struct fc_error *fault)
 {
     struct loader loader = {.rules = calloc(1, sizeof *loader.rules), .fault = fault};
     enum fc_err err = FC_E_NOMEM;
@@ -259,7 +257,7 @@ enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
     if (err == FC_OK)
         err = load(&loader);
     if (err == FC_E_NOMEM || (err != FC_OK && !fault->text[0]))
-        (void)snprintf(fault->text, sizeof fault->text, "%s", fc_err_text(err));
+        fc_error_set(fault, err, "%s", fc_err_text(err));
     if (err != FC_OK)
         fc_ruleset_release(loader.rules);
     *out = err == FC_OK ? loader.rules : NULL;

@@ -8,14 +8,10 @@
 
 struct fc_ruleset;
 
-struct fc_ruleset_fault {
-    char text[512]; /* the file, the place and the problem */
-};
-
 /* Compiles the section's data, which is copied. FC_E_VERSION, FC_E_FORMAT and FC_E_BOUND with the
  * fault; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
-                                          struct fc_ruleset_fault *fault);
+                                          struct fc_error *fault);
 struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
 void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine */
 

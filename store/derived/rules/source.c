@@ -27,23 +27,22 @@ static enum fc_rdf_syntax syntax_of(struct fc_span media_type)
     return 0;
 }
 
-enum fc_err fc_ruleset_source_fail(const struct fc_ruleset_file *file,
-                                   struct fc_ruleset_fault *fault, const char *format, ...)
+enum fc_err fc_ruleset_source_fail(const struct fc_ruleset_file *file, struct fc_error *fault,
+                                   const char *format, ...)
 {
     va_list arguments;
-    int len = snprintf(fault->text, sizeof fault->text, "%.*s: ", (int)file->name.len,
-                       (const char *)file->name.data);
     va_start(arguments, format);
-    (void)vsnprintf(fault->text + len, sizeof fault->text - (size_t)len, format, arguments);
+    fc_error_vset(fault, FC_E_FORMAT, format, arguments);
     va_end(arguments);
-    return FC_E_FORMAT;
+    return fc_error_set(fault, FC_E_FORMAT, "%.*s: %s", (int)file->name.len,
+                        (const char *)file->name.data, fault->text);
 }
 
 static enum fc_err parse(const struct fc_ruleset_file *file, struct fc_rdf *graph,
-                         struct fc_rdf_diagnostics *diagnostics, struct fc_ruleset_fault *fault)
+                         struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     char base[FC_RULESET_URL_BYTES_MAX + 1];
-    struct fc_rdf_fault problem;
+    struct fc_error problem;
     const struct fc_span location = file->url.len ? file->url : file->name;
     const enum fc_rdf_syntax syntax = syntax_of(file->media_type);
     if (!syntax)
@@ -64,8 +63,7 @@ static enum fc_err parse(const struct fc_ruleset_file *file, struct fc_rdf *grap
 }
 
 enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc_rdf *graph,
-                                   struct fc_rdf_diagnostics *diagnostics,
-                                   struct fc_ruleset_fault *fault)
+                                   struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     struct fc_rdf_diagnostics ignored = {0};
     diagnostics = diagnostics ? diagnostics : &ignored;
@@ -82,10 +80,10 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
 
 /* `*alone`: the object has no other member. */
 static enum fc_err read_context(const struct fc_ruleset_file *file, bool *alone,
-                                struct fc_ruleset_fault *fault)
+                                struct fc_error *fault)
 {
     struct fc_arena arena = {0};
-    struct fc_json_fault problem = {0};
+    struct fc_error problem = {0};
     const struct fc_json_view *top = NULL;
     enum fc_err err = fc_json_view_read(&arena, file->content, NULL, &top, &problem);
     if (err != FC_OK && err != FC_E_NOMEM)
@@ -98,7 +96,7 @@ static enum fc_err read_context(const struct fc_ruleset_file *file, bool *alone,
 }
 
 enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
-                                            struct fc_ruleset_fault *fault)
+                                            struct fc_error *fault)
 {
     bool alone;
     if (!fc_rdf_iri_ok(file->url))
@@ -150,8 +148,7 @@ static bool has_named_subject(const struct fc_rdf *graph)
     return false;
 }
 
-enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file,
-                                          struct fc_ruleset_fault *fault)
+enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file, struct fc_error *fault)
 {
     struct fc_rdf *graph = NULL;
     bool alone = false;

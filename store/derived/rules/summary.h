@@ -12,7 +12,7 @@ struct fc_ruleset_status {
     enum fc_err err; /* as from fc_ruleset_in_force */
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
 };
 /* Writes the object of GET /v1/rules. `href` precedes a file's name in its link; NULL: no links. */
 void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status *status,

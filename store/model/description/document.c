@@ -1,7 +1,6 @@
 /* Reads a document: its statements, their description and the summary of that. */
 #include "store/model/description/document.h"
 
-#include <stdio.h>
 #include <strings.h>
 
 #include "store/model/description/describer.h"
@@ -19,21 +18,19 @@ struct request {
     enum { WHOLE, INDEXED, IDENTITY } summary; /* the part of it that is needed */
 };
 
-static enum fc_err check_key(const struct fc_statements *found, struct fc_document_fault *fault)
+static enum fc_err check_key(const struct fc_statements *found, struct fc_error *fault)
 {
     const char *key = found->key;
     if (!key) {
         bool credential = strncmp(found->media_type, "application/v", strlen("application/v")) == 0;
-        snprintf(fault->text, sizeof fault->text,
-                 "no identifier: give %s, that is an IRI such as https://... or did:...",
-                 credential ? "the credential an \"id\", or its subject an \"id\""
-                            : "the document an \"@id\", or a \"url\" or \"identifier\"");
-        return FC_E_SUBJECT;
+        return fc_error_set(fault, FC_E_SUBJECT,
+                            "no identifier: give %s, that is an IRI such as https://... or did:...",
+                            credential ? "the credential an \"id\", or its subject an \"id\""
+                                       : "the document an \"@id\", or a \"url\" or \"identifier\"");
     }
     if (strlen(key) > FC_KEY_BYTES_MAX) {
-        snprintf(fault->text, sizeof fault->text, "the identifier has %zu bytes; the limit is %d",
-                 strlen(key), FC_KEY_BYTES_MAX);
-        return FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "the identifier has %zu bytes; the limit is %d",
+                            strlen(key), FC_KEY_BYTES_MAX);
     }
     return FC_OK;
 }
@@ -150,7 +147,7 @@ static void search_texts(const struct fc_description *about,
 }
 
 static enum fc_err describe(const struct request *request, struct fc_document *out,
-                            struct fc_document_fault *fault)
+                            struct fc_error *fault)
 {
     struct fc_describer d = {.arena = &out->arena,
                              .cache = request->cache,
@@ -170,22 +167,18 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
         fc_summary_fill_rest(&d, out);
     if (!d.failed && request->facts)
         fc_summary_facts(&d, out, request->stored);
-    if (d.failed) {
-        snprintf(fault->text, sizeof fault->text, "out of memory");
-        return fc_arena_fault(&out->arena);
-    }
+    if (d.failed)
+        return fc_error_set(fault, fc_arena_fault(&out->arena), "out of memory");
     if (request->each)
         search_texts(&out->about, request->each, request->ctx);
     return FC_OK;
 }
 
 static enum fc_err read_document(const struct request *request, struct fc_span bytes,
-                                 struct fc_document *out, struct fc_document_fault *fault)
+                                 struct fc_document *out, struct fc_error *fault)
 {
     struct fc_statements_options options = {.strict = !request->stored};
-    struct fc_document_fault ignored;
-    fault = fault ? fault : &ignored;
-    *fault = (struct fc_document_fault){0};
+    fc_error_clear(fault);
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, fault);
     if (err == FC_OK && !request->stored)
@@ -197,28 +190,25 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
     return err;
 }
 
-enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
-                             struct fc_document_fault *fault)
+enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, struct fc_error *fault)
 {
     return read_document(&(struct request){0}, bytes, out, fault);
 }
 
 enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
-                                 struct fc_document_fault *fault)
+                                 struct fc_error *fault)
 {
     struct fc_envelope envelope;
     struct fc_statements found = {0};
-    struct fc_document_fault ignored;
-    fault = fault ? fault : &ignored;
-    *fault = (struct fc_document_fault){0};
+    fc_error_clear(fault);
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
     if (err == FC_OK)
         err = fc_envelope_identify(&envelope, &out->arena, &found);
     if (err == FC_OK)
         err = check_key(&found, fault);
-    if (err == FC_E_NOMEM)
-        *fault = (struct fc_document_fault){.text = "out of memory"};
+    if (err == FC_E_NOMEM && fault)
+        *fault = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK) {
         fc_document_finish(out);
         return err;
@@ -232,7 +222,7 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
 }
 
 enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
-                                 struct fc_document_fault *fault)
+                                 struct fc_error *fault)
 {
     return read_document(&(struct request){.facts = true}, bytes, out, fault);
 }
@@ -269,7 +259,7 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
 }
 
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
-                              struct fc_document *out, struct fc_document_fault *fault)
+                              struct fc_document *out, struct fc_error *fault)
 {
     return read_document(&(struct request){.cache = cache, .summary = IDENTITY}, bytes, out, fault);
 }

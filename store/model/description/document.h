@@ -54,14 +54,14 @@ struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where 
 
 /* FC_E_JSON, FC_E_SUBJECT, FC_E_BOUND, FC_E_NOMEM; `fault`, if not NULL, says more. */
 FC_MUST_USE enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
-                                         struct fc_document_fault *fault);
+                                         struct fc_error *fault);
 /* The same, but it sets only `key`, `id_bytes`, `media_type` and `proof`. They follow from the JSON
  * as written, so no context is processed and nothing is described. */
 FC_MUST_USE enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
-                                             struct fc_document_fault *fault);
+                                             struct fc_error *fault);
 /* As fc_document_read, with its facts. */
 FC_MUST_USE enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
-                                             struct fc_document_fault *fault);
+                                             struct fc_error *fault);
 /* What the index reads: the same of content that is held, which was published elsewhere and may be
  * anything. Duplicate names and a missing key do not matter. `each`, if not NULL, gets the text of
  * all subjects in all languages, FC_DOCUMENT_TEXT_BYTES_MAX of it at most. FC_E_JSON: there is no
@@ -101,7 +101,7 @@ FC_MUST_USE enum fc_err fc_document_show_cached(
 /* As fc_document_read, but of the summary it sets only what fc_document_identify does. For a caller
  * that wants the warnings of many documents. */
 FC_MUST_USE enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
-                                          struct fc_document *out, struct fc_document_fault *fault);
+                                          struct fc_document *out, struct fc_error *fault);
 void fc_document_finish(struct fc_document *document);
 
 /* Whether entries of this kind have a provider. */

@@ -1,7 +1,6 @@
 #include "store/model/document/envelope.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,7 +20,7 @@ enum {
 struct opener {
     struct fc_envelope *envelope;
     struct fc_arena *arena;
-    struct fc_document_fault *fault;
+    struct fc_error *fault;
     bool strict;
     size_t parts;
     enum fc_err err; /* the first failure */
@@ -34,9 +33,8 @@ __attribute__((format(printf, 3, 4))) static void fail(struct opener *o, enum fc
         return;
     va_list args;
     va_start(args, format);
-    (void)vsnprintf(o->fault->text, sizeof o->fault->text, format, args);
+    o->err = fc_error_vset(o->fault, err, format, args);
     va_end(args);
-    o->err = err;
 }
 
 static void add(struct opener *o, struct fc_envelope_parts *parts, const struct fc_json_view *json,
@@ -57,10 +55,10 @@ static void add(struct opener *o, struct fc_envelope_parts *parts, const struct 
 static const struct fc_json_view *load(struct opener *o, struct fc_span text, const char *where)
 {
     const struct fc_json_view *root = NULL;
-    struct fc_strict_fault fault;
+    struct fc_error fault;
     enum fc_err err = fc_json_view_load(o->arena, text, o->strict, &root, &fault);
     o->parts++;
-    if (err != FC_OK && !where) {
+    if (err != FC_OK && !where && o->fault) {
         o->fault->line = fault.line;
         o->fault->column = fault.column;
     }
@@ -275,7 +273,7 @@ static void take_root(struct opener *o, const struct fc_json_view *root)
 }
 
 enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_arena *arena,
-                             struct fc_envelope *envelope, struct fc_document_fault *fault)
+                             struct fc_envelope *envelope, struct fc_error *fault)
 {
     struct opener o = {.envelope = envelope, .arena = arena, .fault = fault, .strict = strict};
     struct fc_jwt jwt;

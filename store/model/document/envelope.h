@@ -30,10 +30,10 @@ struct fc_envelope {
     bool bare_jwt, jwt, enveloped, selective;
 };
 
-/* The result lives in the arena. Errors as for fc_statements_read; `fault` must be all zero. */
+/* The result lives in the arena. Errors as for fc_statements_read; `fault` is cleared or NULL. */
 FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
                                          struct fc_arena *arena, struct fc_envelope *envelope,
-                                         struct fc_document_fault *fault);
+                                         struct fc_error *fault);
 
 /* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,

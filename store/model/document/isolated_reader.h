@@ -15,10 +15,9 @@ struct fc_isolated_reader { /* for one thread at a time */
 void fc_isolated_reader_finish(struct fc_isolated_reader *reader);
 
 /* As fc_statements_read for a stored entry, but a document whose contexts exceed the limits is
- * FC_E_BOUND. `fault` is not NULL. */
+ * FC_E_BOUND.  */
 FC_MUST_USE enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader,
                                                 struct fc_span document, struct fc_arena *arena,
-                                                struct fc_statements *out,
-                                                struct fc_document_fault *fault);
+                                                struct fc_statements *out, struct fc_error *fault);
 
 #endif

@@ -22,11 +22,10 @@ struct disclosures {
 /* Each must be an array by itself: concatenated, they could form different ones. */
 static enum fc_err append_claim(struct fc_span part, struct fc_buf *all)
 {
-    struct fc_strict_fault fault;
     size_t before = all->len;
     enum fc_err err = fc_base64url_decode(part, all);
     if (err == FC_OK)
-        err = fc_strict_check(fc_span(all->data + before, all->len - before), &fault);
+        err = fc_strict_check(fc_span(all->data + before, all->len - before), NULL);
     fc_buf_append(all, ",", 1);
     return err == FC_E_JSON || err == FC_E_FORMAT ? FC_E_DENIED : err;
 }
@@ -115,13 +114,12 @@ enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view
 {
     struct disclosures all = {.arena = arena};
     const struct fc_json_view *claims = NULL;
-    struct fc_strict_fault fault;
     const char *hash = fc_json_view_text(fc_json_view_get(payload, "_sd_alg"));
     enum fc_err err = gather(&all, text);
     if (err == FC_OK && all.count > 0) {
         err = hash && strcmp(hash, "sha-256") != 0
                   ? FC_E_UNKNOWN
-                  : fc_json_view_load(arena, fc_buf_span(&all.bytes), false, &claims, &fault);
+                  : fc_json_view_load(arena, fc_buf_span(&all.bytes), false, &claims, NULL);
     }
     if (err == FC_OK && claims) {
         const struct fc_json_view *claim = claims->first;

@@ -1,6 +1,5 @@
 #include "store/model/document/statements.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "store/model/document/isolated_reader.h"
@@ -239,25 +238,21 @@ static enum fc_err build_statements(const struct reading *r, const struct fc_con
 
 enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
                                struct fc_arena *arena, struct fc_statements *out,
-                               struct fc_document_fault *fault)
+                               struct fc_error *fault)
 {
-    struct fc_document_fault unused;
     struct reading r = {.bytes = document.len, .arena = arena, .out = out};
-    fault = fault ? fault : &unused;
-    *fault = (struct fc_document_fault){0};
+    fc_error_clear(fault);
     enum fc_err err =
         fc_envelope_open(document, options && options->strict, arena, &r.envelope, fault);
     if (err == FC_OK) {
         err = build_statements(&r, options ? options->contexts : NULL);
-        if (err == FC_E_BOUND) {
-            (void)snprintf(fault->text, sizeof fault->text,
-                           "the document expands to too much data: split it");
-        }
+        if (err == FC_E_BOUND)
+            fc_error_set(fault, err, "the document expands to too much data: split it");
     }
     if (err == FC_OK)
         err = fc_envelope_identify(&r.envelope, arena, out);
-    if (err == FC_E_NOMEM)
-        *fault = (struct fc_document_fault){.text = "out of memory"};
+    if (err == FC_E_NOMEM && fault)
+        *fault = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK)
         *out = (struct fc_statements){.proof = "none"};
     return err;
@@ -292,10 +287,10 @@ void fc_isolated_reader_finish(struct fc_isolated_reader *reader)
 
 enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc_span document,
                                     struct fc_arena *arena, struct fc_statements *out,
-                                    struct fc_document_fault *fault)
+                                    struct fc_error *fault)
 {
     struct reading r = {.bytes = document.len, .arena = arena, .out = out};
-    *fault = (struct fc_document_fault){0};
+    fc_error_clear(fault);
     enum fc_err err = fc_envelope_open(document, false, arena, &r.envelope, fault);
     if (err != FC_OK)
         return err;

@@ -83,11 +83,6 @@ struct fc_statements {
     const struct fc_stmt_tables *tables; /* for the lookups below */
 };
 
-struct fc_document_fault { /* why a document cannot be read, for a one-line message */
-    unsigned line, column; /* 0: unknown */
-    char text[160];        /* the problem and the remedy */
-};
-
 struct fc_statements_options {          /* all zero: for an entry that is already stored */
     bool strict;                        /* for a new document: reject duplicate names and U+0000 */
     const struct fc_contexts *contexts; /* besides the built-in ones; may be NULL */
@@ -99,7 +94,7 @@ struct fc_statements_options {          /* all zero: for an entry that is alread
 FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
                                            const struct fc_statements_options *options,
                                            struct fc_arena *arena, struct fc_statements *out,
-                                           struct fc_document_fault *fault);
+                                           struct fc_error *fault);
 
 /* The node with this id, if the document states anything about it; else NULL. For references that
  * are written as strings. Compact IRIs are not expanded. */

@@ -75,9 +75,8 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
 static enum fc_err check_is_context(struct fc_span text)
 {
     struct fc_arena arena = {0};
-    struct fc_json_fault fault;
     const struct fc_json_view *top = NULL;
-    enum fc_err err = fc_json_view_read(&arena, text, NULL, &top, &fault);
+    enum fc_err err = fc_json_view_read(&arena, text, NULL, &top, NULL);
     const bool usable = err == FC_OK && fc_json_view_get(top, "@context");
     fc_arena_finish(&arena);
     return usable || err == FC_E_NOMEM ? err : FC_E_CORRUPT;

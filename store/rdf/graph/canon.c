@@ -138,7 +138,7 @@ static enum fc_err list_labels(const struct fc_canon_state *c, uint32_t **labels
     return *labels ? FC_OK : FC_E_NOMEM;
 }
 
-static void explain(const struct fc_canon_state *c, struct fc_rdf_fault *fault)
+static void explain(const struct fc_canon_state *c, struct fc_error *fault)
 {
     if (c->too_deep)
         fc_rdf_say(fault, 0, 0,
@@ -153,7 +153,7 @@ static void explain(const struct fc_canon_state *c, struct fc_rdf_fault *fault)
 }
 
 enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
-                               struct fc_buf *out, uint32_t **labels, struct fc_rdf_fault *fault)
+                               struct fc_buf *out, uint32_t **labels, struct fc_error *fault)
 {
     size_t count, named_count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);

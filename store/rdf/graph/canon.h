@@ -20,6 +20,6 @@ enum {
  * UINT32_MAX; free() it. FC_E_BOUND, and `fault` names the limit that was reached; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash,
                                            uint64_t work_max, struct fc_buf *out, uint32_t **labels,
-                                           struct fc_rdf_fault *fault);
+                                           struct fc_error *fault);
 
 #endif

@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
-void fc_rdf_say(struct fc_rdf_fault *fault, unsigned line, unsigned column, const char *format, ...)
+void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
 {
     va_list args;
     if (fault->text[0])
         return;
     va_start(args, format);
-    vsnprintf(fault->text, sizeof fault->text, format, args);
+    fc_error_vset(fault, FC_E_FORMAT, format, args);
     va_end(args);
     size_t len = strlen(fault->text);
     while (len > 0 && strchr(" \r\n", fault->text[len - 1]))

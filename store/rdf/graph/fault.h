@@ -2,14 +2,12 @@
 #ifndef FC_STORE_RDF_GRAPH_FAULT_H
 #define FC_STORE_RDF_GRAPH_FAULT_H
 
+#include "store/util/err.h"
+
 #include <stddef.h>
 
-struct fc_rdf_fault {
-    unsigned line, column; /* 0: not known */
-    char text[200];        /* what is wrong and what to do */
-};
 /* Sets the error text unless one is already set. */
-void fc_rdf_say(struct fc_rdf_fault *fault, unsigned line, unsigned column, const char *format, ...)
+void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Like snprintf, where truncation is intended. */
 void fc_rdf_format(char *out, size_t size, const char *format, ...)

@@ -489,7 +489,7 @@ enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
                                 struct fc_ld_context **result, const struct fc_json_view **read)
 {
     const struct fc_json_view *wrapped;
-    struct fc_json_fault fault;
+    struct fc_error fault;
     enum fc_err err = derive(ld, ld->nothing, result);
     if (err != FC_OK)
         return err;

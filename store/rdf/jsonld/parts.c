@@ -135,11 +135,10 @@ static enum fc_err enter(struct fc_ld *ld, struct fc_ld_context **context)
 /* Reads a node and advances `*at` past it. */
 static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct fc_json_view **node)
 {
-    struct fc_json_fault fault;
     const uint8_t *end = ld->text.data + ld->text.len, *start = *at;
     size_t used;
     enum fc_err err =
-        fc_json_view_next(&ld->arena, fc_span(start, (size_t)(end - start)), &used, node, &fault);
+        fc_json_view_next(&ld->arena, fc_span(start, (size_t)(end - start)), &used, node, NULL);
     *at = start + used;
     if (err == FC_OK)
         return FC_OK;

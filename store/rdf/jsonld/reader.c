@@ -60,7 +60,7 @@ void fc_ld_start(struct fc_ld *ld, struct fc_span text)
 enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
                        const struct fc_json_view **view)
 {
-    struct fc_json_fault said;
+    struct fc_error said;
     unsigned line, column;
     enum fc_err err = fc_json_view_read(&ld->arena, text, used, view, &said);
     if (err == FC_OK)
@@ -70,7 +70,7 @@ enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
     column -= column > 0;
     ld->fault.line = said.line + line;
     ld->fault.column = said.line > 1 ? said.column : said.column + column;
-    memcpy(ld->fault.text, said.text, sizeof said.text);
+    fc_error_copy_text(&said, ld->fault.text, sizeof ld->fault.text);
     return said.text[0] ? FC_E_FORMAT : fc_ld_no_memory(ld);
 }
 

@@ -8,7 +8,6 @@ static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span
                         struct fc_ld_document **document)
 {
     const struct fc_json_view *top;
-    struct fc_json_fault fault;
     struct fc_ld_document *made = fc_arena_take(&ld->shared, sizeof *made + address.len + text.len);
     if (!made)
         return fc_arena_fault(&ld->shared);
@@ -19,7 +18,7 @@ static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span
     *made = (struct fc_ld_document){
         .next = ld->loaded, .address = fc_span(copy, address.len), .missing = missing};
     text.data = copy + address.len;
-    enum fc_err err = missing ? FC_OK : fc_json_view_read(&ld->shared, text, NULL, &top, &fault);
+    enum fc_err err = missing ? FC_OK : fc_json_view_read(&ld->shared, text, NULL, &top, NULL);
     if (err != FC_OK && err != FC_E_JSON)
         return err;
     made->context = err == FC_OK && !missing ? fc_json_view_get(top, "@context") : NULL;

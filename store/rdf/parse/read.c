@@ -94,7 +94,7 @@ static enum fc_err read_syntax(struct fc_rdf_reader *reader, enum fc_rdf_syntax 
 }
 
 /* Whether it is a text that can be read at all. */
-static enum fc_err check_text(struct fc_span bytes, struct fc_rdf_fault *fault)
+static enum fc_err check_text(struct fc_span bytes, struct fc_error *fault)
 {
     if (fc_utf8_valid(bytes))
         return FC_OK;
@@ -127,7 +127,7 @@ static enum fc_err decode(enum fc_rdf_syntax syntax, bool written, struct decode
 
 enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc_span bytes,
                              const struct fc_rdf_from *from, struct fc_rdf_diagnostics *odds,
-                             struct fc_rdf_fault *fault)
+                             struct fc_error *fault)
 {
     struct fc_rdf_reader reader = {.rdf = rdf,
                                    .fault = fault,
@@ -139,7 +139,7 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
     struct decoded hold = {.utf16 = {0}};
     enum fc_err err = decode(syntax, odds != NULL, &hold, &bytes);
     reader.base = reader.document_base;
-    *fault = (struct fc_rdf_fault){0};
+    fc_error_clear(fault);
     if (err == FC_OK)
         err = check_text(bytes, fault);
     if (fc_ascii_begins(bytes, "\xef\xbb\xbf"))
@@ -161,8 +161,7 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
 }
 
 enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc_span bytes,
-                        const char *base, struct fc_rdf_diagnostics *odds,
-                        struct fc_rdf_fault *fault)
+                        const char *base, struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     const struct fc_rdf_from from = {.base = base};
     return fc_rdf_read_from(rdf, syntax, bytes, &from, odds, fault);
@@ -170,7 +169,7 @@ enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc
 
 /* What a forgiving reading takes without a word, as it is plain what it means. */
 static enum fc_err check_grammar(enum fc_rdf_syntax syntax, struct fc_span bytes,
-                                 const struct fc_rdf_from *from, struct fc_rdf_fault *fault)
+                                 const struct fc_rdf_from *from, struct fc_error *fault)
 {
     const struct fc_rdf_from again = {.base = from->base, .contexts = from->contexts};
     struct fc_rdf *rdf;
@@ -183,7 +182,7 @@ static enum fc_err check_grammar(enum fc_rdf_syntax syntax, struct fc_span bytes
 
 enum fc_err fc_rdf_read_strictly(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                  struct fc_span bytes, const struct fc_rdf_from *from,
-                                 struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                                 struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     enum fc_err err = fc_rdf_read_from(rdf, syntax, bytes, from, odds, fault);
     if (err != FC_OK)

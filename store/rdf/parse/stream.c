@@ -48,7 +48,7 @@ static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_
 }
 
 static enum fc_err take_piece(const struct fc_rdf_stream *stream, struct fc_span piece,
-                              struct fc_rdf_fault *fault)
+                              struct fc_error *fault)
 {
     struct fc_rdf *rdf;
     const struct fc_rdf_from from = {.base = stream->base};
@@ -85,7 +85,7 @@ static enum fc_err fill(const struct fc_rdf_stream *stream, struct fc_buf *text,
 }
 
 enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *text,
-                               struct fc_rdf_fault *fault)
+                               struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
     stream->odds->lines_alone = true;

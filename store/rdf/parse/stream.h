@@ -25,6 +25,6 @@ bool fc_rdf_is_lines(struct fc_span text);
 /* `begun` holds the bytes already read from `in`. FC_E_BOUND with the fault: a line of many MiB;
  * FC_E_IO (see errno), FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *begun,
-                                           struct fc_rdf_fault *fault);
+                                           struct fc_error *fault);
 
 #endif

@@ -23,7 +23,7 @@ enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnost
             odd->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
         return FC_OK;
     }
-    char said[sizeof reader->fault->text];
+    char said[200];
     fc_rdf_diagnostic_say(kind, text, instead, said, sizeof said);
     fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", said);
     return FC_E_FORMAT;

@@ -10,7 +10,7 @@
 
 struct fc_rdf_reader {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
     struct fc_rdf_diagnostics *odds; /* NULL: strict, every warning is an error */
     const struct fc_contexts *contexts;
     struct fc_span document_base; /* the document's URL; empty: unknown */

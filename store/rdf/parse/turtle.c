@@ -271,7 +271,7 @@ static void leave_line(struct fc_turtle *r, const uint8_t *start)
         fc_span_str(r->reader->fault->text));
     if (odd)
         odd->line = odds->lines_before + fc_turtle_line(&r->text, start);
-    *r->reader->fault = (struct fc_rdf_fault){0};
+    fc_error_clear(r->reader->fault);
     r->reader->graph = FC_RDF_NONE;
     r->braced = false;
     r->depth = 0;

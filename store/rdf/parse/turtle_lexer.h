@@ -10,7 +10,7 @@ struct fc_turtle_text {
     const uint8_t *begin, *at, *end;
     const uint8_t *word; /* start of the last token */
     bool strict;
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
     const uint8_t *counted; /* lines up to here */
     unsigned line;
 };

@@ -59,7 +59,7 @@ static size_t read_block(void *ctx, void *tools, void *job)
     const struct fc_turtle_parallel *ahead = ctx;
     struct block *block = job;
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_rdf_reader reader = ahead->reader;
     struct fc_turtle r;
     size_t named = 0;

@@ -305,7 +305,7 @@ static void give_text(void *ctx, const char *data, int len)
 }
 
 enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                               struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                               struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     struct fc_rdf_reader reader = {.fault = fault, .odds = odds};
     struct reading r = {.reader = &reader, .events = events, .bytes = bytes};

@@ -17,7 +17,6 @@ struct fc_xml_events {
 /* Recoverable problems are repaired and reported in `odds`. FC_E_FORMAT with the fault: the XML is
  * malformed or truncated, or fc_rdf_xml_prolog refuses it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                                           struct fc_rdf_diagnostics *odds,
-                                           struct fc_rdf_fault *fault);
+                                           struct fc_rdf_diagnostics *odds, struct fc_error *fault);
 
 #endif

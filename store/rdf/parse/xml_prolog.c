@@ -8,7 +8,7 @@
 struct scan {
     struct fc_span bytes;
     size_t at;
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
 };
 
 /* At the line of `at`; the sentence is `before`, `what`, `after`. */
@@ -184,7 +184,7 @@ static enum fc_err read_declaration(struct scan *scan)
 }
 
 enum fc_err fc_rdf_xml_prolog(struct fc_span bytes, struct fc_span *external,
-                              struct fc_rdf_fault *fault)
+                              struct fc_error *fault)
 {
     struct scan scan = {.bytes = bytes, .fault = fault};
     enum fc_err err = FC_OK;

@@ -180,7 +180,7 @@ enum fc_err fc_number_share(const char *text, uint64_t *out, bool *percent)
 }
 
 enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text, uint64_t *value,
-                              struct fc_quantity_fault *fault)
+                              struct fc_error *fault)
 {
     char shown[48];
     enum fc_err err = scan(kind, FC_QUANTITY_SPACED, text, value);
@@ -188,13 +188,11 @@ enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text, uint
         return FC_OK;
     fc_yaml_show(text, shown, sizeof shown);
     if (err == FC_E_ARG)
-        snprintf(fault->text, sizeof fault->text, "'%s' is not a whole multiple of %s", shown,
-                 forms[kind].counted);
-    else
-        snprintf(fault->text, sizeof fault->text, "'%s' is %s%s", shown,
-                 err == FC_E_BOUND ? "too large" : "not ",
-                 err == FC_E_BOUND ? "" : forms[kind].text);
-    return err == FC_E_FORMAT ? err : FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "'%s' is not a whole multiple of %s", shown,
+                            forms[kind].counted);
+    return fc_error_set(fault, err == FC_E_FORMAT ? err : FC_E_BOUND, "'%s' is %s%s", shown,
+                        err == FC_E_BOUND ? "too large" : "not ",
+                        err == FC_E_BOUND ? "" : forms[kind].text);
 }
 
 /* value / 10^decimals without trailing zeros. */

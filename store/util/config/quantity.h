@@ -38,11 +38,8 @@ FC_MUST_USE enum fc_err fc_number_read(const char *text, uint64_t max, uint64_t 
 FC_MUST_USE enum fc_err fc_number_share(const char *text, uint64_t *out, bool *percent);
 
 /* Reads FC_QUANTITY_SPACED without a limit; on failure `fault` has a message for the user. */
-struct fc_quantity_fault {
-    char text[200];
-};
 FC_MUST_USE enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text,
-                                          uint64_t *value, struct fc_quantity_fault *fault);
+                                          uint64_t *value, struct fc_error *fault);
 
 /* Formats a value in the largest unit that divides it. */
 enum { FC_QUANTITY_TEXT_MAX = 48 };

@@ -24,8 +24,7 @@ static bool is_exact(struct fc_span digits)
 
 struct writer {
     struct fc_buf *out;
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
 };
 
 static enum fc_err write_value(struct writer *writer, const struct fc_json_view *value);
@@ -33,12 +32,6 @@ static enum fc_err write_value(struct writer *writer, const struct fc_json_view 
 static void put(struct writer *writer, const char *text)
 {
     fc_buf_append(writer->out, text, strlen(text));
-}
-
-static enum fc_err refuse(struct writer *writer, const char *text)
-{
-    snprintf(writer->fault, writer->fault_bytes, "%s", text);
-    return FC_E_FORMAT;
 }
 
 /* By UTF-16 code units (RFC 8785, 3.2.3). UTF-8 has the order of code points, which differs for
@@ -61,7 +54,8 @@ static int compare_names(const void *a, const void *b)
 static enum fc_err write_text(struct writer *writer, struct fc_span text)
 {
     if (text.len > 0 && memchr(text.data, 0, text.len))
-        return refuse(writer, "a string contains a null character (\\u0000): remove it");
+        return fc_error_set(writer->fault, FC_E_FORMAT,
+                            "a string contains a null character (\\u0000): remove it");
     fc_json_quote(text, writer->out);
     return FC_OK;
 }
@@ -113,9 +107,10 @@ static enum fc_err write_number(struct writer *writer, const struct fc_json_view
     char text[FC_JCS_NUMBER_BYTES];
     double real = fc_json_view_real(value);
     if (value->kind == FC_JSON_INT && !is_exact(value->text))
-        return refuse(writer, "an integer cannot be represented exactly as a double");
+        return fc_error_set(writer->fault, FC_E_FORMAT,
+                            "an integer cannot be represented exactly as a double");
     if (!isfinite(real))
-        return refuse(writer, "a number is too large for a double");
+        return fc_error_set(writer->fault, FC_E_FORMAT, "a number is too large for a double");
     put(writer, fc_jcs_number(real, text));
     return FC_OK;
 }
@@ -143,12 +138,12 @@ static enum fc_err write_value(struct writer *writer, const struct fc_json_view 
     return FC_OK;
 }
 
-enum fc_err fc_jcs_write_view(const struct fc_json_view *value, struct fc_buf *out, char *fault,
-                              size_t fault_bytes)
+enum fc_err fc_jcs_write_view(const struct fc_json_view *value, struct fc_buf *out,
+                              struct fc_error *fault)
 {
-    struct writer writer = {.out = out, .fault = fault, .fault_bytes = fault_bytes};
+    struct writer writer = {.out = out, .fault = fault};
     size_t before = out->len;
-    fault[0] = 0;
+    fc_error_clear(fault);
     enum fc_err err = write_value(&writer, value);
     if (err == FC_OK)
         return fc_buf_check(out);
@@ -157,25 +152,23 @@ enum fc_err fc_jcs_write_view(const struct fc_json_view *value, struct fc_buf *o
     return err;
 }
 
-enum fc_err fc_jcs_write(struct fc_span bytes, struct fc_buf *out, char *fault, size_t fault_bytes)
+enum fc_err fc_jcs_write(struct fc_span bytes, struct fc_buf *out, struct fc_error *fault)
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *value;
-    struct fc_json_fault at = {.line = 0};
+    struct fc_error at = {0};
     struct fc_buf hold = {0};
-    fault[0] = 0;
+    fc_error_clear(fault);
     enum fc_err err = fc_decode(bytes, &hold, &bytes);
     if (err == FC_OK)
         err = fc_json_view_read(&arena, bytes, NULL, &value, &at);
     if (err == FC_OK) {
-        err = fc_jcs_write_view(value, out, fault, fault_bytes);
+        err = fc_jcs_write_view(value, out, fault);
     } else if (err == FC_E_BOUND) {
-        snprintf(fault, fault_bytes, "nested too deeply to canonicalize");
-        err = FC_E_FORMAT;
+        err = fc_error_set(fault, FC_E_FORMAT, "nested too deeply to canonicalize");
     } else if (err == FC_E_JSON) {
-        snprintf(fault, fault_bytes, "cannot canonicalize invalid JSON: line %u: %s", at.line,
-                 at.text);
-        err = FC_E_FORMAT;
+        err = fc_error_set(fault, FC_E_FORMAT, "cannot canonicalize invalid JSON: line %u: %s",
+                           at.line, at.text);
     }
     fc_arena_finish(&arena);
     fc_buf_finish(&hold);

@@ -63,7 +63,7 @@ static enum fc_err load(struct fc_span bytes, enum fc_json_duplicates duplicates
 }
 
 enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
-                          struct fc_json_fault *fault)
+                          struct fc_error *fault)
 {
     struct fc_buf hold = {0};
     *value = NULL;
@@ -76,11 +76,7 @@ enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
         err = FC_E_JSON;
     }
     if (err == FC_E_JSON && fault) { /* read once more, for what there is to say */
-        struct fc_strict_fault said;
-        err = fc_strict_check(bytes, &said) == FC_E_NOMEM ? FC_E_NOMEM : err;
-        fault->line = said.line;
-        fault->column = said.column;
-        snprintf(fault->text, sizeof fault->text, "%s", said.text);
+        err = fc_strict_check(bytes, fault) == FC_E_NOMEM ? FC_E_NOMEM : err;
     }
     fc_buf_finish(&hold);
     return err;

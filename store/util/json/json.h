@@ -52,15 +52,11 @@ FC_MUST_USE enum fc_err fc_json_write(struct fc_json *json, struct fc_buf *out);
 
 /* -- reading ---------------------------------------------------------------------------------- */
 
-struct fc_json_fault {
-    unsigned line, column;
-    char text[160];
-};
 struct fc_json_value; /* opaque; children belong to the value that was parsed */
 /* Of text as programs save it (store/util/decode.h). FC_E_JSON with `fault` filled in, if not
  * NULL; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
-                                      struct fc_json_fault *fault);
+                                      struct fc_error *fault);
 void fc_json_free(struct fc_json_value *value); /* NULL is fine */
 /* NULL when `value` is no object or has no such member. */
 const struct fc_json_value *fc_json_get(const struct fc_json_value *value, const char *key);

@@ -9,15 +9,17 @@
 #include "store/util/json/numbers.h"
 
 /* What people meet, in their words; the rest as the library says it. */
-static void say(const json_error_t *error, char *out, size_t size)
+static void say(const json_error_t *error, struct fc_error *fault)
 {
     enum json_error_code code = json_error_code(error);
     const char *byte = strstr(error->text, "0x"), *text = error->text;
+    fault->line = error->line > 0 ? (unsigned)error->line : 0;
+    fault->column = error->column > 0 ? (unsigned)error->column : 0;
     if (code == json_error_invalid_utf8) {
-        snprintf(out, size,
-                 "not UTF-8 (byte %.4s): save it as UTF-8, or convert it, as with iconv -f "
-                 "WINDOWS-1252 -t UTF-8",
-                 byte ? byte : "?");
+        fc_error_set(fault, FC_E_JSON,
+                     "not UTF-8 (byte %.4s): save it as UTF-8, or convert it, as with iconv -f "
+                     "WINDOWS-1252 -t UTF-8",
+                     byte ? byte : "?");
         return;
     }
     if (code == json_error_null_character || code == json_error_null_byte_in_key)
@@ -25,7 +27,7 @@ static void say(const json_error_t *error, char *out, size_t size)
     else if (strcmp(text, "string or '}' expected near '}'") == 0 ||
              strcmp(text, "unexpected token near ']'") == 0)
         text = "trailing comma before this bracket";
-    snprintf(out, size, "%.*s", (int)size - 1, text);
+    fc_error_set(fault, FC_E_JSON, "%s", text);
 }
 
 /* Once more with a 1 and blanks in the place of large numbers, so that all else stays where it is.
@@ -47,10 +49,10 @@ static json_t *load_without_large(struct fc_span text, json_error_t *error)
     return loaded;
 }
 
-enum fc_err fc_strict_check(struct fc_span text, struct fc_strict_fault *fault)
+enum fc_err fc_strict_check(struct fc_span text, struct fc_error *fault)
 {
     json_error_t error;
-    *fault = (struct fc_strict_fault){0};
+    fc_error_clear(fault);
     size_t len;
     enum fc_err err = fc_json_regular_len(text, 0, &len);
     if (err != FC_OK || len > 0) /* jansson only sees what may be wrong, and describes it */
@@ -62,8 +64,7 @@ enum fc_err fc_strict_check(struct fc_span text, struct fc_strict_fault *fault)
         json_decref(loaded);
         return FC_OK;
     }
-    fault->line = error.line > 0 ? (unsigned)error.line : 0;
-    fault->column = error.column > 0 ? (unsigned)error.column : 0;
-    say(&error, fault->text, sizeof fault->text);
+    if (fault)
+        say(&error, fault);
     return json_error_code(&error) == json_error_out_of_memory ? FC_E_NOMEM : FC_E_JSON;
 }

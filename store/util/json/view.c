@@ -26,29 +26,26 @@ void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, 
 
 /* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
 static void describe(const struct fc_json_parser *parser, struct fc_span text,
-                     struct fc_json_fault *fault)
+                     struct fc_error *fault)
 {
-    struct fc_strict_fault strict = {0};
-    if (parser->err == FC_E_JSON && fc_strict_check(text, &strict) == FC_E_JSON) {
-        *fault = (struct fc_json_fault){.line = strict.line, .column = strict.column};
-        snprintf(fault->text, sizeof fault->text, "%s", strict.text);
-    } else if (parser->err == FC_E_JSON || (parser->err == FC_E_BOUND && !parser->arena->full)) {
+    if (!fault || (parser->err == FC_E_JSON && fc_strict_check(text, fault) == FC_E_JSON))
+        return;
+    if (parser->err == FC_E_JSON || (parser->err == FC_E_BOUND && !parser->arena->full)) {
         fc_json_view_place(text, parser->at, &fault->line, &fault->column);
-        snprintf(fault->text, sizeof fault->text, "%s",
-                 parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
-                                          : "nested too deeply: the limit is 128 levels");
+        fc_error_set(fault, parser->err, "%s",
+                     parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
+                                              : "nested too deeply: the limit is 128 levels");
     }
 }
 
 /* `utf8`: the encoding was already checked. `whole`: nothing may follow the value. */
 static enum fc_err read_top(struct fc_arena *arena, struct fc_span text, bool utf8, bool whole,
-                            size_t *used, const struct fc_json_view **value,
-                            struct fc_json_fault *fault)
+                            size_t *used, const struct fc_json_view **value, struct fc_error *fault)
 {
     if (text.len == 0)
         text = fc_span_str("");
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
-    *fault = (struct fc_json_fault){0};
+    fc_error_clear(fault);
     *value = NULL;
     if ((!utf8 && !fc_utf8_valid(text)) ||
         ((*value = fc_json_view_build(&parser)) && fc_json_parser_peek(&parser) && whole))
@@ -59,14 +56,14 @@ static enum fc_err read_top(struct fc_arena *arena, struct fc_span text, bool ut
 }
 
 enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
-                              const struct fc_json_view **value, struct fc_json_fault *fault)
+                              const struct fc_json_view **value, struct fc_error *fault)
 {
     size_t end;
     return read_top(arena, text, false, !used, used ? used : &end, value, fault);
 }
 
 enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
-                              const struct fc_json_view **value, struct fc_json_fault *fault)
+                              const struct fc_json_view **value, struct fc_error *fault)
 {
     return read_top(arena, text, true, false, used, value, fault);
 }
@@ -155,7 +152,7 @@ static enum fc_err build(struct fc_arena *arena, struct fc_span text,
 
 /* The size is estimated first, from brackets and commas alone, because describing a syntax error
  * takes some hundred bytes for each value. */
-static enum fc_err check_strictly(struct fc_span text, struct fc_strict_fault *fault)
+static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
 {
     size_t values = 1;
     size_t depth = 0;
@@ -170,32 +167,27 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_strict_fault *f
         deepest = depth > deepest ? depth : deepest;
     }
     if (deepest > FC_JSON_LOAD_DEPTH_MAX) {
-        (void)snprintf(fault->text, sizeof fault->text,
-                       "JSON nested %zu deep: the limit is %d levels", deepest,
-                       FC_JSON_LOAD_DEPTH_MAX);
-        return FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "JSON nested %zu deep: the limit is %d levels",
+                            deepest, FC_JSON_LOAD_DEPTH_MAX);
     }
     if (values > FC_JSON_LOAD_VALUES_MAX) {
-        (void)snprintf(fault->text, sizeof fault->text, "JSON with %zu values: the limit is %d",
-                       values, FC_JSON_LOAD_VALUES_MAX);
-        return FC_E_BOUND;
+        return fc_error_set(fault, FC_E_BOUND, "JSON with %zu values: the limit is %d", values,
+                            FC_JSON_LOAD_VALUES_MAX);
     }
     return fc_strict_check(text, fault);
 }
 
 enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
-                              const struct fc_json_view **value, struct fc_strict_fault *fault)
+                              const struct fc_json_view **value, struct fc_error *fault)
 {
     bool doubtful = false;
-    *fault = (struct fc_strict_fault){0};
+    fc_error_clear(fault);
     enum fc_err err = build(arena, text, value, &doubtful);
     enum fc_err refused = strict && doubtful ? check_strictly(text, fault) : FC_OK;
-    if (refused != FC_OK) {
+    if (refused != FC_OK)
         err = refused;
-    } else if (err == FC_E_JSON) {
-        (void)snprintf(fault->text, sizeof fault->text,
-                       "not JSON, or neither an object nor an array");
-    }
+    else if (err == FC_E_JSON)
+        fc_error_set(fault, err, "not JSON, or neither an object nor an array");
     if (err != FC_OK)
         *value = NULL;
     return err;

@@ -33,14 +33,14 @@ struct fc_json_view {
 /* Parses the object or array at the start of the text; the view lives as long as the text and the
  * arena. `*used`: where it ends, including trailing white space; NULL: nothing may follow it.
  * FC_E_JSON with the fault; FC_E_BOUND with the fault, or without one if the arena is full;
- * FC_E_NOMEM. */
+ * FC_E_NOMEM. `fault` may be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
-                                          struct fc_json_fault *fault);
+                                          struct fc_error *fault);
 /* The same for a value in a text that was already validated as UTF-8. */
 FC_MUST_USE enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
-                                          struct fc_json_fault *fault);
+                                          struct fc_error *fault);
 /* Appends the value on one line, numbers as they are written. */
 void fc_json_view_write(const struct fc_json_view *value, struct fc_buf *out);
 /* The 1-based line and column of a position in a text; 0: it is outside the text. */

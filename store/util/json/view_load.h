@@ -13,10 +13,10 @@ enum {
 
 /* Without `strict`, the first of two members with one name is kept and a string ends at U+0000;
  * with it, both are errors. The result lives in the arena. FC_E_JSON or FC_E_BOUND, with the fault;
- * FC_E_NOMEM. */
+ * FC_E_NOMEM. `fault` may be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
                                           const struct fc_json_view **value,
-                                          struct fc_strict_fault *fault);
+                                          struct fc_error *fault);
 
 /* The functions below accept NULL. */
 

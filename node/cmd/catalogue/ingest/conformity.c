@@ -18,7 +18,7 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
                                 struct fc_client *client, bool strict)
 {
     struct fc_ruleset *rules = NULL;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     *check = (struct fc_conformity){.cli = cli, .strict = strict};
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;

@@ -28,11 +28,10 @@ static void note_one(struct fc_named_contexts *contexts, const struct fc_json_vi
 void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document)
 {
     const struct fc_json_view *top, *context = NULL;
-    struct fc_json_fault fault;
     struct fc_arena arena = {0};
     if (fc_span_begins(document, fc_span_str("{\"@context\":{")))
         return; /* an inline context, as in every imported document */
-    if (fc_json_view_read(&arena, document, NULL, &top, &fault) == FC_OK)
+    if (fc_json_view_read(&arena, document, NULL, &top, NULL) == FC_OK)
         context = fc_json_view_get(top, "@context");
     if (context && context->kind == FC_JSON_ARRAY)
         for (const struct fc_json_view *one = context->first; one; one = one->next)

@@ -56,9 +56,9 @@ static enum fc_err config_error(struct fc_cli *cli, enum fc_err err, const char 
 
 static enum fc_err load_config(struct fc_cli *cli, struct fc_config **config)
 {
-    char fault[200];
-    enum fc_err err = fc_config_load(&cli->home, config, fault, sizeof fault);
-    return err == FC_OK ? FC_OK : config_error(cli, err, fault);
+    struct fc_error fault;
+    enum fc_err err = fc_config_load(&cli->home, config, &fault);
+    return err == FC_OK ? FC_OK : config_error(cli, err, fault.text);
 }
 
 enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)

@@ -115,11 +115,11 @@ static enum fc_exit print_check(struct checking *checking, const struct fc_downl
     return whole ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
-static enum fc_err look_into(struct checking *checking, struct fc_download *gather, char *fault,
-                             size_t fault_bytes)
+static enum fc_err look_into(struct checking *checking, struct fc_download *gather,
+                             struct fc_error *fault)
 {
     const struct fc_dcat_split split = {checking, count_entry, keep_fault};
-    enum fc_err err = fc_download_run(gather, fault, fault_bytes);
+    enum fc_err err = fc_download_run(gather, fault);
     if (err == FC_OK && gather->kind->documents)
         return fc_newest_each(gather->catalogue.rdf, checking, count_entry);
     if (err == FC_OK)
@@ -145,7 +145,7 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
                                  .anew = true,
                                  .reporter = &reporter};
     if (err != FC_OK)
-        return fc_source_refuse(cli, url, err, find.fault);
+        return fc_source_refuse(cli, url, err, find.fault.text);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
     const struct fc_crawl_setup source = {
@@ -153,9 +153,9 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
     fc_oai_sets_fetch(&source, &checking.sets);
     if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
         print_sets(&checking.sets);
-    err = look_into(&checking, &gather, find.fault, sizeof find.fault);
+    err = look_into(&checking, &gather, &find.fault);
     enum fc_exit status = err == FC_OK ? print_check(&checking, &gather)
-                                       : fc_source_refuse(cli, find.found, err, find.fault);
+                                       : fc_source_refuse(cli, find.found, err, find.fault.text);
     fc_download_folder_remove(folder);
     fc_download_finish(&gather);
     fc_faults_finish(&checking.faults);

@@ -229,10 +229,10 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
     struct fc_config *config = NULL;
     struct fc_ledger *ledger = NULL;
     struct fc_node self;
-    char fault[300] = "";
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
     enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
     struct plan plan = {
         .cli = cli, .announcement = announcement, .ledger = ledger, .config = config};

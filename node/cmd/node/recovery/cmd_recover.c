@@ -316,13 +316,13 @@ static enum fc_exit handover_run(struct fc_cli *cli, const struct fc_handover *h
     struct situation now = {0};
     struct fc_config *config = NULL;
     struct fc_buf records = {0};
-    char fault[300] = "";
+    struct fc_error fault = {0};
     enum fc_exit status = assess(cli, handover, &now);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
     fc_buf_put(&records, handover->record);
     status = announce(cli, handover, config, &now, &records);
     if (status == FC_EXIT_OK && now.own && !now.member)

@@ -254,14 +254,14 @@ static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *c
 static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_buf *text)
 {
     struct fc_config *config = NULL;
-    char fault[300] = "";
+    struct fc_error fault = {0};
     enum fc_err err = fc_buf_check(text);
     if (err == FC_OK)
-        err = fc_config_parse(fc_buf_span(text), &config, fault, sizeof fault);
+        err = fc_config_parse(fc_buf_span(text), &config, &fault);
     fc_config_free(config);
-    if (fault[0]) {
+    if (fault.text[0]) {
         fc_cli_warn(cli, "%s: cannot set the address (%s); edit listen and announce yourself", path,
-                    fault);
+                    fault.text);
         return FC_EXIT_USAGE;
     }
     if (err == FC_OK)

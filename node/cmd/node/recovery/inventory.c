@@ -165,11 +165,10 @@ enum fc_err fc_inventory_restore(const struct fc_home *home, const char *backup)
 struct fc_json_value *fc_inventory_load(const struct fc_home *home)
 {
     struct fc_json_value *inventory = NULL;
-    struct fc_json_fault fault;
     struct fc_buf text = {0};
     char *path = fc_home_path(home, in_home);
     if (!path || fc_file_read(path, INVENTORY_BYTES, &text) != FC_OK ||
-        fc_json_parse(fc_buf_span(&text), &inventory, &fault) != FC_OK)
+        fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
         inventory = NULL;
     fc_buf_finish(&text);
     free(path);

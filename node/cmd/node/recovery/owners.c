@@ -246,10 +246,10 @@ enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
 {
     const struct naming naming = {.home = &cli->home, .ledger = ledger, .owners = owners};
     struct fc_config *config = NULL;
-    char fault[300] = "";
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
     for (size_t i = 0; i < owners->count; i++)
         if (fc_hash_eq(&owners->list[i].id, operator_id))
             offer(&naming, &owners->list[i], config->operator_name, true);

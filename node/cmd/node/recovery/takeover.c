@@ -221,14 +221,14 @@ static enum fc_exit finish_feeds(struct session *session)
     struct fc_cli *cli = session->cli;
     const struct fc_owners *owners = session->takeover->owners;
     struct fc_config *config = NULL;
-    char fault[300] = "";
+    struct fc_error fault = {0};
     fc_ledger_destroy(session->ledger);
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
     status = fc_owners_import_reading_keys(cli, owners);
     for (size_t i = 0; i < owners->count; i++) {
         const struct fc_owner *owner = &owners->list[i];

@@ -189,10 +189,11 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
     struct fc_bootfile boot = {0};
     struct fc_config *config = NULL;
     struct fc_unpack in;
-    char fault[300];
-    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    struct fc_error fault;
+    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                    fault.text[0] ? fault.text : fc_err_text(err));
         return fc_cli_exit(err);
     }
     err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);

@@ -220,12 +220,10 @@ static enum fc_exit renewal_begin(struct fc_renewal *renewal, struct fc_cli *cli
 {
     struct fc_config *config = NULL;
     struct fc_participant owner;
-    char fault[200];
     *renewal =
         (struct fc_renewal){.federation = *federation, .name_given = operator->name != NULL };
     /* An invalid configuration is reported when the application is signed. */
-    if (!fc_home_exists(&cli->home) ||
-        fc_config_load(&cli->home, &config, fault, sizeof fault) != FC_OK)
+    if (!fc_home_exists(&cli->home) || fc_config_load(&cli->home, &config, NULL) != FC_OK)
         return FC_EXIT_OK;
     fc_governance_try(cli, NULL, &renewal->ledger);
     renewal->key_away = !fc_identity_has_key(&cli->home, "recovery", config->operator_name);

@@ -53,19 +53,20 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
 {
     struct fc_buf bytes = {0};
     struct fc_seed_address name;
-    char fault[200] = "";
+    struct fc_error fault = {0};
     enum fc_err err = fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
+        err = fc_bootfile_parse(fc_buf_span(&bytes), out, &fault);
     else if (err == FC_E_MISSING && looks_like_host(path))
-        snprintf(fault, sizeof fault,
-                 "no such file; for a member's page, put http:// or https:// before the address");
+        fc_error_set(
+            &fault, err,
+            "no such file; for a member's page, put http:// or https:// before the address");
     else if (err == FC_E_MISSING && fc_seed_address_parse(path, &name))
-        snprintf(fault, sizeof fault, "no such file; a URL starts with https://, a seed with dns:");
+        fc_error_set(&fault, err, "no such file; a URL starts with https://, a seed with dns:");
     fc_buf_finish(&bytes);
-    if (!fault[0])
+    if (!fault.text[0])
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
-    fc_cli_warn(cli, "%s: %s", path, fault);
+    fc_cli_warn(cli, "%s: %s", path, fault.text);
     return fc_cli_exit(err);
 }
 

@@ -72,13 +72,11 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
 static bool had_keys(const struct fc_home *home, const char *name)
 {
     struct fc_config *config = NULL;
-    char fault[200];
     if (!fc_home_has(home, "fedcat.yaml"))
         return false;
     if (fc_identity_has_key(home, "feed", name) || fc_identity_has_key(home, "recovery", name))
         return true;
-    bool same = fc_home_exists(home) &&
-                fc_config_load(home, &config, fault, sizeof fault) == FC_OK &&
+    bool same = fc_home_exists(home) && fc_config_load(home, &config, NULL) == FC_OK &&
                 strcmp(config->operator_name, name) == 0;
     fc_config_free(config);
     return same;

@@ -81,11 +81,12 @@ static void listen_for(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTE
 
 static enum fc_exit load_config(struct fc_cli *cli, struct fc_config **config)
 {
-    char fault[200] = "";
-    enum fc_err err = fc_config_load(&cli->home, config, fault, sizeof fault);
+    struct fc_error fault = {0};
+    enum fc_err err = fc_config_load(&cli->home, config, &fault);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                fault.text[0] ? fault.text : fc_err_text(err));
     return fc_cli_exit(err);
 }
 

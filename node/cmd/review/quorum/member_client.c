@@ -1,6 +1,5 @@
 #include "node/cmd/review/quorum/member_client.h"
 
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -73,8 +72,7 @@ static enum fc_exit refuse(const struct fc_member_client *member, const char *pa
                            const struct fc_buf *body)
 {
     struct fc_json_value *problem = NULL;
-    struct fc_json_fault fault;
-    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, &fault);
+    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, NULL);
     const char *detail = err == FC_OK ? fc_json_get_text(problem, "detail") : NULL;
     if (detail)
         fc_cli_warn(member->cli, "%s: %.300s", member->base, detail);
@@ -91,7 +89,8 @@ static enum fc_exit refuse(const struct fc_member_client *member, const char *pa
 static enum fc_exit ask(struct fc_member_client *member, const char *path,
                         const struct fc_span *body, struct fc_buf *out)
 {
-    char *url = NULL, fault[200] = "";
+    char *url = NULL;
+    struct fc_error fault = {0};
     unsigned status = 0;
     if (asprintf(&url, "%s%s", member->base, path) < 0)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
@@ -102,11 +101,11 @@ static enum fc_exit ask(struct fc_member_client *member, const char *path,
         .type = body ? "application/octet-stream" : NULL,
         .body = body ? *body : fc_span(NULL, 0),
     };
-    enum fc_err err =
-        fc_fetch_ask(member->fetch, &request, out, &head, &status, fault, sizeof fault);
+    enum fc_err err = fc_fetch_ask(member->fetch, &request, out, &head, &status, &fault);
     free(url);
     if (err != FC_OK) {
-        fc_cli_warn(member->cli, "%s: %s%s", member->base, fault[0] ? fault : fc_err_text(err),
+        fc_cli_warn(member->cli, "%s: %s%s", member->base,
+                    fault.text[0] ? fault.text : fc_err_text(err),
                     err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
         return fc_cli_exit(err);
     }
@@ -117,10 +116,9 @@ static enum fc_exit ask_json(struct fc_member_client *member, const char *path,
                              struct fc_json_value **value)
 {
     struct fc_buf body = {0};
-    struct fc_json_fault fault;
     *value = NULL;
     enum fc_exit status = ask(member, path, NULL, &body);
-    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, &fault) != FC_OK) {
+    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, NULL) != FC_OK) {
         fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
         status = FC_EXIT_USAGE;
     }
@@ -132,7 +130,8 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
 {
     struct fc_json_value *charter = NULL;
     struct fc_buf record = {0};
-    char path[96] = "/v1/records/", fault[200] = "";
+    char path[96] = "/v1/records/";
+    struct fc_error fault = {0};
     *out = (struct fc_bootfile){0};
     enum fc_exit status = ask_json(member, "/v1/charter", &charter);
     if (status == FC_EXIT_OK &&
@@ -146,10 +145,10 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     if (status == FC_EXIT_OK)
         status = ask(member, path, NULL, &record);
     if (status == FC_EXIT_OK) {
-        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, fault, sizeof fault);
+        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &fault);
         if (err != FC_OK || !fc_hash_eq(&said, &out->federation)) {
             fc_cli_warn(member->cli, "%s: invalid first charter: %s", member->base,
-                        fault[0] ? fault : "it belongs to another federation");
+                        fault.text[0] ? fault.text : "it belongs to another federation");
             status = FC_EXIT_REFUSED;
         }
     }
@@ -221,19 +220,18 @@ static enum fc_exit take_record(struct fc_member_client *member, const struct fc
 static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
 {
     struct fc_buf token = {0};
-    char fault[400];
+    struct fc_error fault;
     if (!fc_url_is_secure(member->base)) {
         fc_cli_warn(member->cli, "%s: a token is sent only over HTTPS", member->base);
         return FC_EXIT_USAGE;
     }
-    enum fc_err err =
-        fc_credential_read_secret("token file", token_file, &token, fault, sizeof fault);
+    enum fc_err err = fc_credential_read_secret("token file", token_file, &token, &fault);
     if (err == FC_OK) {
         fc_buf_append(&member->authorization, "Bearer ", strlen("Bearer "));
         fc_buf_append(&member->authorization, token.data, token.len);
         fc_buf_append(&member->authorization, "", 1);
     } else {
-        fc_cli_warn(member->cli, "%s", fault);
+        fc_cli_warn(member->cli, "%s", fault.text);
     }
     fc_buf_finish(&token);
     if (member->authorization.failed)

@@ -8,7 +8,7 @@
 
 struct proposal {
     enum fc_err err;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_ruleset *before, *after;
     bool before_unknown; /* a rule set is in force, but this node cannot load it */
 };
@@ -25,10 +25,10 @@ bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
 
 static void load(struct fc_client *client, const struct fc_hash *hash, struct proposal *proposal)
 {
-    struct fc_ruleset_fault ignored;
+    struct fc_error ignored;
     *proposal = (struct proposal){
         .err = FC_E_AGAIN,
-        .fault = {"the rule set is not available without a node; run fedcat show on one"}};
+        .fault = {.text = "the rule set is not available without a node; run fedcat show on one"}};
     if (!client)
         return;
     proposal->err = fc_client_ruleset(client, hash, &proposal->after, &proposal->fault);
@@ -104,7 +104,7 @@ bool fc_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
                           const struct fc_hash *hash)
 {
     struct fc_ruleset *rules = NULL;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     if (!client) {
         fc_cli_warn(cli, "the rule set cannot be checked without a node");
         return true;

@@ -153,7 +153,7 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
 {
     struct reading reading = {.catalogue = catalogue, .origin = {.key = key}};
     struct fc_xml_records records = {.ctx = &reading, .each = add_record};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &fault);
     if (err == FC_E_FORMAT) {
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
@@ -184,7 +184,7 @@ static bool is_iso(struct fc_span text)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     struct reading reading = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};

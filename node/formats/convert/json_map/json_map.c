@@ -150,10 +150,9 @@ static const struct fc_json_view *decoded(struct fc_json_map *map, const struct 
 {
     const char *text = fc_json_view_text(value);
     const struct fc_json_view *inner = NULL;
-    struct fc_strict_fault fault;
     if (!text || (text[0] != '[' && text[0] != '{'))
         return value;
-    enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, &fault);
+    enum fc_err err = fc_json_view_load(&map->arena, value->text, false, &inner, NULL);
     if (err == FC_E_NOMEM)
         map->err = err;
     return err == FC_OK ? inner : value;

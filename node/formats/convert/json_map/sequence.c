@@ -49,7 +49,7 @@ enum fc_err fc_json_sequence_convert(
     struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
     void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
                 struct fc_json_sequence *sequence, struct fc_span value),
-    struct fc_rdf_fault *fault)
+    struct fc_error *fault)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {0};
@@ -66,19 +66,18 @@ enum fc_err fc_json_sequence_convert(
             add(&map, file, &sequence, fc_span(rest.data, len));
             if (sequence.broken && map.err == FC_OK) {
                 fc_json_view_place(all, sequence.broken, &fault->line, &fault->column);
-                (void)snprintf(fault->text, sizeof fault->text,
-                               "the list of records is malformed here: save the file again");
-                map.err = FC_E_FORMAT;
+                map.err =
+                    fc_error_set(fault, FC_E_FORMAT,
+                                 "the list of records is malformed here: save the file again");
             }
         } else if (lines && at + rest.len < all.len) { /* a cut-off file has no final line end */
             len = rest.len;
             (void)fc_json_sequence_load(&sequence, &map, rest);
         } else {
             fc_json_view_place(all, rest.data, &fault->line, &fault->column);
-            (void)snprintf(
-                fault->text, sizeof fault->text,
+            map.err = fc_error_set(
+                fault, FC_E_FORMAT,
                 "the JSON that starts here is cut off or malformed: save the file again");
-            map.err = FC_E_FORMAT;
         }
     }
     return fc_json_map_finish(&map);

@@ -16,7 +16,7 @@ FC_MUST_USE enum fc_err fc_json_sequence_convert(
     struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
     void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
                 struct fc_json_sequence *sequence, struct fc_span value),
-    struct fc_rdf_fault *fault);
+    struct fc_error *fault);
 /* Like fc_json_map_load; an invalid record is reported by its number. */
 const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequence,
                                                  struct fc_json_map *map, struct fc_span text);

@@ -61,7 +61,7 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
                                             const char *place)
 {
     const struct fc_json_view *record = NULL;
-    struct fc_strict_fault fault = {0};
+    struct fc_error fault;
     fc_arena_clear(&map->arena);
     map->record = fc_json_map_format(map, "%s", place);
     if (!is_ready(map))

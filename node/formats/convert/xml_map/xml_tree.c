@@ -148,7 +148,7 @@ static enum fc_err on_text(void *ctx, struct fc_span piece)
 }
 
 enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
-                                struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                                struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     struct reading r = {.records = records, .odds = odds, .arena = {.bound = TREE_BYTES}};
     const struct fc_xml_events events = {&r, on_start, on_end, on_text};

@@ -24,7 +24,7 @@ struct fc_xml_records {
 /* Errors: those of fc_xml_events_read and of `each`. */
 FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
                                             struct fc_rdf_diagnostics *odds,
-                                            struct fc_rdf_fault *fault);
+                                            struct fc_error *fault);
 
 /* Paths are constants in a small subset of XPath, with steps separated by "/":
  *   a|b     children with either name      @a       an attribute

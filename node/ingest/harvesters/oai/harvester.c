@@ -44,9 +44,8 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
                  const struct fc_source_leads *leads)
 {
     struct fc_oai_step step;
-    char fault[FC_OAI_TEXT_BYTES];
     (void)catalogue;
-    if (fc_oai_step(page, &step, fault, sizeof fault) != FC_OK)
+    if (fc_oai_step(page, &step, NULL) != FC_OK)
         return;
     if (step.sets[0])
         leads->add(leads->ctx, step.sets);
@@ -57,9 +56,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
 static bool is_finished(const struct fc_source_page *page)
 {
     struct fc_oai_step step;
-    char fault[FC_OAI_TEXT_BYTES];
-    return strstr(page->url, "#history") &&
-           fc_oai_step(page, &step, fault, sizeof fault) == FC_OK && step.final;
+    return strstr(page->url, "#history") && fc_oai_step(page, &step, NULL) == FC_OK && step.final;
 }
 
 struct reading {
@@ -270,14 +267,14 @@ static enum fc_err keep(void *ctx, const struct fc_oai_record *record)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             char *fault, size_t fault_bytes)
+                             struct fc_error *fault)
 {
     struct fc_oai_step step;
     struct reading reading = {catalogue, &step.request, 0};
     struct fc_oai_response answer = {.ctx = &reading, .record = keep};
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    err = err == FC_OK ? fc_oai_step(page, &step, fault, fault_bytes) : err;
+    err = err == FC_OK ? fc_oai_step(page, &step, fault) : err;
     if (err != FC_OK)
         return err;
     catalogue->odds.file = page->url;
@@ -309,7 +306,7 @@ static bool is_gone(const struct fc_source_page *page)
     bool deleted = false;
     struct fc_oai_response answer = {.ctx = &deleted, .record = note_deleted};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     bool valid = is(page) && fc_oai_response_read(page->body, &answer, &odds, &fault) == FC_OK;
     fc_rdf_diagnostics_finish(&odds);
     return valid && (deleted || strcmp(answer.error, "idDoesNotExist") == 0);
@@ -320,7 +317,7 @@ static bool is_live(const struct fc_source_page *page)
     bool deleted = true;
     struct fc_oai_response answer = {.ctx = &deleted, .record = note_deleted};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     bool valid = is(page) && fc_oai_response_read(page->body, &answer, &odds, &fault) == FC_OK;
     fc_rdf_diagnostics_finish(&odds);
     return valid && !deleted && strcmp(answer.verb, "GetRecord") == 0;

@@ -16,8 +16,7 @@ struct planning {
     struct fc_oai_request next;
     struct fc_catalogue sample; /* records, while the format is on trial */
     uint64_t live;
-    char *fault;
-    size_t fault_bytes;
+    struct fc_error *fault;
 };
 
 static bool has_error(const struct fc_oai_step *step, const char *code)
@@ -27,8 +26,7 @@ static bool has_error(const struct fc_oai_step *step, const char *code)
 
 static enum fc_err refuse(struct planning *p, const char *why)
 {
-    fc_rdf_format(p->fault, p->fault_bytes, "%s", why);
-    return FC_E_FORMAT;
+    return fc_error_set(p->fault, FC_E_FORMAT, "%s", why);
 }
 
 static enum fc_err report_error(struct planning *p)
@@ -37,11 +35,11 @@ static enum fc_err report_error(struct planning *p)
     const struct fc_oai_request *request = &p->step->request;
     bool stale = has_error(p->step, "badResumptionToken");
     bool set = !stale && p->step->set[0] && fc_oai_request_is(request, "ListRecords");
-    fc_rdf_format(p->fault, p->fault_bytes, "the repository reports %s%s%s%s%s%s", answer->error,
-                  set ? " for the set " : "", set ? p->step->set : "",
-                  answer->reason[0] ? ": " : "", answer->reason,
-                  stale ? "; the next harvest restarts from the beginning" : "");
-    return stale ? FC_E_STALE : FC_E_FORMAT;
+    return fc_error_set(p->fault, stale ? FC_E_STALE : FC_E_FORMAT,
+                        "the repository reports %s%s%s%s%s%s", answer->error,
+                        set ? " for the set " : "", set ? p->step->set : "",
+                        answer->reason[0] ? ": " : "", answer->reason,
+                        stale ? "; the next harvest restarts from the beginning" : "");
 }
 
 static enum fc_err ask(struct planning *p, const char *verb, const char *token)
@@ -132,10 +130,9 @@ static enum fc_err follow_sets(struct planning *p)
         step->set_unlisted = true;
         return FC_OK;
     }
-    fc_rdf_format(p->fault, p->fault_bytes,
-                  "the repository has no set \"%s\": fedcat source check lists its sets",
-                  step->set);
-    return FC_E_FORMAT;
+    return fc_error_set(p->fault, FC_E_FORMAT,
+                        "the repository has no set \"%s\": fedcat source check lists its sets",
+                        step->set);
 }
 
 /* -- records ----------------------------------------------------------------------------------- */
@@ -258,18 +255,18 @@ static void decode_set(struct fc_oai_step *step)
     fc_buf_finish(&decoded);
 }
 
-enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step, char *fault,
-                        size_t fault_bytes)
+enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
+                        struct fc_error *fault)
 {
-    struct planning p = {.step = step, .fault = fault, .fault_bytes = fault_bytes};
+    struct planning p = {.step = step, .fault = fault};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault found = {0};
+    struct fc_error found = {0};
     memset(step, 0, sizeof *step);
     if (!fc_oai_is_answer(page->body)) {
-        fc_rdf_format(fault, fault_bytes,
-                      "the server sent %s instead of an OAI-PMH response: is it under maintenance?",
-                      strstr(page->type, "html") ? "a web page" : "something else");
-        return FC_E_FORMAT;
+        return fc_error_set(
+            fault, FC_E_FORMAT,
+            "the server sent %s instead of an OAI-PMH response: is it under maintenance?",
+            strstr(page->type, "html") ? "a web page" : "something else");
     }
     fc_oai_request_read(page->url, &step->request);
     decode_set(step);
@@ -279,8 +276,8 @@ enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *s
     step->answer.record = step->request.spares[0] ? take_sample : NULL;
     enum fc_err err = fc_oai_response_read(page->body, &step->answer, &odds, &found);
     if (err == FC_E_FORMAT) {
-        fc_rdf_format(fault, fault_bytes, "not a valid OAI-PMH response: line %u: %s", found.line,
-                      found.text);
+        fc_error_set(fault, err, "not a valid OAI-PMH response: line %u: %s", found.line,
+                     found.text);
     }
     err = err == FC_OK ? plan(&p) : err;
     step->answer.ctx = NULL;

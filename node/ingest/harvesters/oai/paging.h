@@ -21,6 +21,6 @@ struct fc_oai_step { /* a response, and what follows from it */
 };
 /* FC_E_FORMAT, and FC_E_STALE for an expired token, with a message in `fault`; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
-                                    char *fault, size_t fault_bytes);
+                                    struct fc_error *fault);
 
 #endif

@@ -63,7 +63,7 @@ static void list_entries(struct fc_inventory *inventory, const char *key, const 
 
 /* Parses the record separately first, so that an invalid one cannot corrupt the shared graph. */
 static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata,
-                           struct fc_rdf_fault *fault)
+                           struct fc_error *fault)
 {
     struct fc_catalogue alone = {.contexts = catalogue->contexts};
     enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, fault);
@@ -271,7 +271,7 @@ static enum fc_err text(void *ctx, struct fc_span piece)
 }
 
 static enum fc_err add_dublin_core(struct fc_catalogue *catalogue, const char *key,
-                                   struct fc_span metadata, struct fc_rdf_fault *fault)
+                                   struct fc_span metadata, struct fc_error *fault)
 {
     struct reading r = {.rdf = catalogue->rdf};
     const struct fc_xml_events events = {&r, start, end, text};
@@ -287,7 +287,7 @@ static enum fc_err add_dublin_core(struct fc_catalogue *catalogue, const char *k
 /* -- any format -------------------------------------------------------------------------------- */
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const char *key, const char *url,
-                           struct fc_span metadata, struct fc_rdf_fault *fault)
+                           struct fc_span metadata, struct fc_error *fault)
 {
     enum fc_oai_format format = format_of(metadata);
     enum fc_err err;
@@ -313,7 +313,7 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
                               struct fc_span metadata)
 {
     fc_rdf_id id;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);

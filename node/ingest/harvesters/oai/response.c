@@ -20,7 +20,7 @@ struct reading {
     struct declaration *declared;
     size_t declared_count, declared_cap;
     struct fc_buf text; /* of the current element */
-    struct fc_rdf_fault *fault;
+    struct fc_error *fault;
     uint64_t delivered; /* records that an earlier attempt passed on */
     char prefix[FC_OAI_TEXT_BYTES], space[FC_OAI_TEXT_BYTES]; /* the current format */
     char spec[FC_OAI_TOKEN_BYTES], name[FC_OAI_TOKEN_BYTES];  /* the current set */
@@ -302,7 +302,7 @@ bool fc_oai_is_answer(struct fc_span bytes)
 }
 
 static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *answer,
-                         struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                         struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     struct reading r = {.answer = answer, .fault = fault, .delivered = answer->records};
     const struct fc_xml_events events = {&r, start, end, text};
@@ -387,7 +387,7 @@ static enum fc_err skip_text(void *ctx, struct fc_span text)
     return skip_start(ctx, NULL, NULL, text);
 }
 
-static bool is_well_formed(struct fc_span element, struct fc_rdf_fault *fault)
+static bool is_well_formed(struct fc_span element, struct fc_error *fault)
 {
     const struct fc_xml_events events = {NULL, skip_start, skip_end, skip_text};
     struct fc_rdf_diagnostics odds = {0};
@@ -413,7 +413,7 @@ static void put_without_declarations(struct fc_buf *out, const uint8_t *at, cons
 
 static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     size_t start = out->len;
     put_without_declarations(out, at, end);
     if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault))
@@ -459,7 +459,7 @@ static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *
 {
     struct fc_buf salvaged = {0};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     enum fc_err err = oai_salvage(bytes, &salvaged);
     if (err == FC_OK)
         err = parse(fc_buf_span(&salvaged), answer, &odds, &fault);
@@ -469,7 +469,7 @@ static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *
 }
 
 enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *answer,
-                                 struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                                 struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     struct fc_spill_text converted = {0};
     enum fc_err err = bytes.len > 0 ? fc_xml_text_from_latin(bytes, &converted) : FC_OK;

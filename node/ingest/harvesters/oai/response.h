@@ -45,6 +45,6 @@ bool fc_oai_is_answer(struct fc_span bytes);
  * the error from a callback. */
 FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *answer,
                                              struct fc_rdf_diagnostics *odds,
-                                             struct fc_rdf_fault *fault);
+                                             struct fc_error *fault);
 
 #endif

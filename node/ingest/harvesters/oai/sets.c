@@ -46,11 +46,11 @@ static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fet
     struct fc_fetch_head head;
     struct fc_buf body = {0};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     unsigned status = 0;
     bool ok = fc_oai_request_url(&base, "ListSets", answer->token, url) &&
               fc_credential_fetch(source->credential, source->url, fetch, &request, &body, &head,
-                                  &status, fault.text, sizeof fault.text) == FC_OK;
+                                  &status, NULL) == FC_OK;
     *answer = (struct fc_oai_response){.ctx = sets, .set = add_set};
     ok = ok && status == 200 &&
          fc_oai_response_read(fc_buf_span(&body), answer, &odds, &fault) == FC_OK;

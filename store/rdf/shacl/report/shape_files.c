@@ -57,7 +57,7 @@ static enum fc_err add_iri(struct loader *l, struct iris *list, struct fc_rdf_te
 }
 
 static enum fc_err parse(struct loader *l, const struct fc_shape_file *file, struct fc_rdf *rdf,
-                         struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
+                         struct fc_rdf_diagnostics *odds, struct fc_error *fault)
 {
     const struct fc_rdf_from from = {.base = file->base, .contexts = l->contexts};
     struct fc_buf held = {0};
@@ -120,7 +120,7 @@ static enum fc_err make_outline(struct loader *l, size_t index)
 {
     struct fc_rdf *rdf = NULL;
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     if (l->outlines[index].made)
         return FC_OK;
     l->outlines[index].made = true;

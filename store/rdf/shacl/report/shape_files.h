@@ -35,7 +35,7 @@ struct fc_shape_files {        /* all zero is empty */
     size_t missing_count;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     const char *failed;             /* the name of the file that could not be read */
-    struct fc_rdf_fault fault;      /* and why */
+    struct fc_error fault;          /* and why */
     struct fc_arena texts;
 };
 

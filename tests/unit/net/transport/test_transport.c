@@ -262,47 +262,47 @@ static void endpoints_are_checked(void **state)
 }
 
 static enum fc_err try_bind(struct link_node *node, const char *first, const char *second,
-                            char fault[200])
+                            struct fc_error *fault)
 {
     const char *bind[] = {first, second};
     struct fc_transport_config config = {
         .secret = node->secret, .bind = bind, .bind_count = 2, .ctx = node};
     config.admits = link_node_admits;
-    return fc_transport_create(&config, &node->transport, fault, 200);
+    return fc_transport_create(&config, &node->transport, fault);
 }
 
 static void binds_say_which_failed(void **state)
 {
     struct link_node a, b;
-    char fault[200];
+    struct fc_error fault;
     (void)state;
     link_node_name(&a, 1);
     link_node_name(&b, 2);
-    assert_int_equal(try_bind(&a, "tcp://127.0.0.1:*", "tcp://127.0.0.1:*", fault), FC_OK);
-    assert_string_equal(fault, "");
+    assert_int_equal(try_bind(&a, "tcp://127.0.0.1:*", "tcp://127.0.0.1:*", &fault), FC_OK);
+    assert_string_equal(fault.text, "");
     assert_non_null(fc_transport_endpoint(a.transport, 1));
     assert_string_not_equal(fc_transport_endpoint(a.transport, 0),
                             fc_transport_endpoint(a.transport, 1));
     assert_null(fc_transport_endpoint(a.transport, 2));
     const char *taken = fc_transport_endpoint(a.transport, 1);
-    assert_int_equal(try_bind(&b, "tcp://127.0.0.1:*", taken, fault), FC_E_IO);
-    assert_non_null(strstr(fault, taken));
-    assert_non_null(strstr(fault, "address already in use"));
-    assert_int_equal(try_bind(&b, "ipc:///x", "tcp://127.0.0.1:*", fault), FC_E_ARG);
-    assert_non_null(strstr(fault, "ipc:///x is not a valid endpoint"));
+    assert_int_equal(try_bind(&b, "tcp://127.0.0.1:*", taken, &fault), FC_E_IO);
+    assert_non_null(strstr(fault.text, taken));
+    assert_non_null(strstr(fault.text, "address already in use"));
+    assert_int_equal(try_bind(&b, "ipc:///x", "tcp://127.0.0.1:*", &fault), FC_E_ARG);
+    assert_non_null(strstr(fault.text, "ipc:///x is not a valid endpoint"));
     link_node_stop(&a);
 }
 
 static void an_ipv6_endpoint_works(void **state)
 {
     struct link_pair pair;
-    char fault[200];
+    struct fc_error fault;
     (void)state;
     link_node_name(&pair.a, 1);
     link_node_name(&pair.b, 2);
     link_node_admit(&pair.a, &pair.b);
     link_node_admit(&pair.b, &pair.a);
-    if (try_bind(&pair.a, "tcp://[::1]:*", "tcp://127.0.0.1:*", fault) != FC_OK) {
+    if (try_bind(&pair.a, "tcp://[::1]:*", "tcp://127.0.0.1:*", &fault) != FC_OK) {
         skip_because("this machine has no IPv6");
     }
     assert_int_equal(strncmp(link_node_address(&pair.a), "tcp://[::1]:", 12), 0);

@@ -32,7 +32,7 @@ static size_t find(void *ctx, const char *host, struct fc_address *list, size_t 
     return count;
 }
 
-static enum fc_err listen_at(struct link_node *node, const char *endpoint, char fault[300])
+static enum fc_err listen_at(struct link_node *node, const char *endpoint, struct fc_error *fault)
 {
     const uint32_t handshake_ms = strstr(endpoint, "slow") ? 300 : LINK_NODE_WAIT_MS;
     struct fc_transport_config config = {.secret = node->secret,
@@ -42,20 +42,20 @@ static enum fc_err listen_at(struct link_node *node, const char *endpoint, char 
                                          .admits = link_node_admits,
                                          .handshake_ms = handshake_ms,
                                          .lookup = {NULL, find}};
-    return fc_transport_create(&config, &node->transport, fault, 300);
+    return fc_transport_create(&config, &node->transport, fault);
 }
 
 /* All of them at one port, whichever that is. */
 static void every_address_is_reached(void **state)
 {
     struct link_node a, b;
-    char fault[300];
+    struct fc_error fault;
     (void)state;
     link_node_name(&a, 1);
     link_node_name(&b, 2);
     link_node_admit(&a, &b);
     link_node_admit(&b, &a);
-    assert_int_equal(listen_at(&a, "tcp://here:*", fault), FC_OK);
+    assert_int_equal(listen_at(&a, "tcp://here:*", &fault), FC_OK);
     assert_non_null(fc_transport_endpoint(a.transport, 1));
     assert_null(fc_transport_endpoint(a.transport, 2));
     assert_string_equal(strrchr(fc_transport_endpoint(a.transport, 0), ':'),
@@ -80,10 +80,10 @@ static void what_is_this_machines_will_do(void **state)
     (void)state;
     for (size_t i = 0; i < 2; i++) {
         struct link_node node;
-        char fault[300];
+        struct fc_error fault;
         bool found = false;
         link_node_name(&node, 1);
-        assert_int_equal(listen_at(&node, endpoints[i], fault), FC_OK);
+        assert_int_equal(listen_at(&node, endpoints[i], &fault), FC_OK);
         for (uint32_t j = 0; fc_transport_endpoint(node.transport, j); j++)
             found = found ||
                     strncmp(fc_transport_endpoint(node.transport, j), "tcp://127.0.0.1:", 16) == 0;
@@ -107,10 +107,11 @@ static void what_cannot_be_is_told(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct link_node node;
-        char fault[300];
+        struct fc_error fault;
         link_node_name(&node, 1);
-        if (listen_at(&node, cases[i].endpoint, fault) != FC_E_IO || !strstr(fault, cases[i].says))
-            fail_msg("\"%s\" does not say \"%s\"", fault, cases[i].says);
+        if (listen_at(&node, cases[i].endpoint, &fault) != FC_E_IO ||
+            !strstr(fault.text, cases[i].says))
+            fail_msg("\"%s\" does not say \"%s\"", fault.text, cases[i].says);
     }
 }
 

@@ -20,7 +20,7 @@ static inline const struct converted *converted(const char *text)
 {
     static struct converted result;
     struct fc_catalogue catalogue = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     char *copy = strdup(text);
     assert_non_null(copy);
     for (char *at = copy; (at = strchr(at, '\''));)

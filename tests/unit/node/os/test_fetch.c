@@ -161,15 +161,16 @@ static void each_answer_has_its_code(void **state)
     };
     struct fc_fetch *fetch = fetcher(5000, false);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        char url[80], fault[200];
+        char url[80];
+        struct fc_error fault;
         unsigned status;
         struct fc_buf out = {0};
         fc_buf_append(&out, "before", 6);
         snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, rows[i].path);
-        enum fc_err err = fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault);
+        enum fc_err err = fc_fetch_get(fetch, url, &out, &status, &fault);
         if (err != rows[i].err || status != rows[i].status)
-            fail_msg("%s: %d, status %u, %s", rows[i].path, err, status, fault);
-        assert_int_equal(fault[0] == 0, err == FC_OK);
+            fail_msg("%s: %d, status %u, %s", rows[i].path, err, status, fault.text);
+        assert_int_equal(fault.text[0] == 0, err == FC_OK);
         assert_memory_equal(out.data, "before", 6);
         if (err == FC_OK)
             assert_int_equal(out.len, 6 + rows[i].len);
@@ -185,17 +186,18 @@ static void what_is_handed_in_goes_with_its_type(void **state)
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_buf out = {0};
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/redirect/1", server->port);
-    assert_int_equal(fc_fetch_post(fetch, url, "text/x-test", fc_span_str("handed in"), &out,
-                                   &status, fault, sizeof fault),
-                     FC_OK);
+    assert_int_equal(
+        fc_fetch_post(fetch, url, "text/x-test", fc_span_str("handed in"), &out, &status, &fault),
+        FC_OK);
     assert_int_equal(status, 404);
     assert_memory_equal(server->request, "POST /redirect/0 ", 17);
     assert_non_null(strstr(server->request, "\r\nContent-Type: text/x-test\r\n"));
     assert_non_null(strstr(server->request, "\r\n\r\nhanded in"));
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_OK);
     assert_memory_equal(server->request, "GET /redirect/0 ", 16);
     assert_null(strstr(server->request, "text/x-test"));
     fc_buf_finish(&out);
@@ -209,25 +211,24 @@ static void a_credential_stays_with_its_host(void **state)
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head;
     struct fc_buf out = {0};
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     const struct fc_fetch_request request = {.url = url,
                                              .authorization = "Bearer secret",
                                              .type = "text/x-test",
                                              .body = fc_span_str("asked")};
     snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
-    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, fault, sizeof fault),
-                     FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, &fault), FC_OK);
     assert_memory_equal(server->request, "POST /head ", 11);
     assert_non_null(strstr(server->request, "\r\nAuthorization: Bearer secret\r\n"));
     assert_non_null(strstr(server->request, "\r\n\r\nasked"));
     assert_string_equal(head.type, "text/turtle");
     snprintf(url, sizeof url, "http://127.0.0.1:%u/away", server->port);
-    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, fault, sizeof fault),
-                     FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, &fault), FC_OK);
     assert_non_null(strstr(server->request, "\r\nHost: localhost:"));
     assert_null(strstr(server->request, "secret"));
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_OK);
     assert_null(strstr(server->request, "secret"));
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
@@ -240,12 +241,13 @@ static void heads_say_more(void **state)
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head, known = {.etag = "\"a\"", .modified = "yesterday"};
     struct fc_buf out = {0};
-    char url[80], next[100], fault[200];
+    char url[80], next[100];
+    struct fc_error fault;
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
     snprintf(next, sizeof next, "%s?page=2", url);
     assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = NULL},
-                                  &out, &head, &status, fault, sizeof fault),
+                                  &out, &head, &status, &fault),
                      FC_OK);
     assert_string_equal(head.url, url);
     assert_string_equal(head.next, next);
@@ -255,15 +257,15 @@ static void heads_say_more(void **state)
     assert_int_equal(head.retry_ms, 120000);
     assert_null(strstr(server->request, "\r\nIf-"));
     assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = &known},
-                                  &out, &head, &status, fault, sizeof fault),
+                                  &out, &head, &status, &fault),
                      FC_OK);
     assert_non_null(strstr(server->request, "\r\nIf-None-Match: \"a\"\r\n"));
     known.etag[0] = 0;
     assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = &known},
-                                  &out, &head, &status, fault, sizeof fault),
+                                  &out, &head, &status, &fault),
                      FC_OK);
     assert_non_null(strstr(server->request, "\r\nIf-Modified-Since: yesterday\r\n"));
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_OK);
     assert_null(strstr(server->request, "\r\nIf-"));
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
@@ -275,7 +277,8 @@ static void an_answer_goes_into_a_file(void **state)
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_fetch_head head;
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     FILE *file = tmpfile(), *full = fopen("/dev/full", "we");
     struct fc_fetch_request request = {.url = url, .file = file};
@@ -283,17 +286,14 @@ static void an_answer_goes_into_a_file(void **state)
     assert_non_null(full);
     assert_int_equal(setvbuf(full, NULL, _IONBF, 0), 0);
     snprintf(url, sizeof url, "http://127.0.0.1:%u/size/900", server->port);
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
-                     FC_OK);
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_OK);
     assert_int_equal(ftell(file), 900);
     request.bytes_max = 899;
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
-                     FC_E_BOUND);
-    assert_string_equal(fault, "the response is larger than 899 bytes");
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_E_BOUND);
+    assert_string_equal(fault.text, "the response is larger than 899 bytes");
     request = (struct fc_fetch_request){.url = url, .file = full};
-    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
-                     FC_E_FULL);
-    assert_string_equal(fault, "cannot write the response to disk: No space left on device");
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, &fault), FC_E_FULL);
+    assert_string_equal(fault.text, "cannot write the response to disk: No space left on device");
     (void)fclose(file);
     (void)fclose(full);
     fc_fetch_destroy(fetch);
@@ -306,11 +306,10 @@ static void what_is_no_address_is_not_asked(void **state)
     struct fc_fetch *fetch = fetcher(5000, false);
     struct fc_buf out = {0};
     for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++) {
-        char fault[200];
+        struct fc_error fault;
         unsigned status;
-        assert_int_equal(fc_fetch_get(fetch, urls[i], &out, &status, fault, sizeof fault),
-                         FC_E_ARG);
-        assert_true(fault[0] != 0);
+        assert_int_equal(fc_fetch_get(fetch, urls[i], &out, &status, &fault), FC_E_ARG);
+        assert_true(fault.text[0] != 0);
     }
     assert_int_equal(out.len, 0);
     fc_fetch_destroy(fetch);
@@ -323,10 +322,11 @@ static void private_addresses_are_denied(void **state)
     struct server *server = *state;
     struct fc_fetch *fetch = fetcher(5000, true);
     struct fc_buf out = {0};
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/size/1", server->port);
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_DENIED);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_E_DENIED);
     assert_int_equal(atomic_load(&server->asked), 0);
     fc_fetch_destroy(fetch);
 }
@@ -337,12 +337,13 @@ static void a_trickle_is_abandoned(void **state)
     const struct fc_fetch_setup wanted = {.stall_ms = 200, .bytes_max = BYTES_MAX, .accept = "*/*"};
     struct fc_fetch *fetch;
     struct fc_buf out = {0};
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     assert_int_equal(fc_fetch_create(&wanted, &fetch), FC_OK);
     snprintf(url, sizeof url, "http://127.0.0.1:%u/trickle", server->port);
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_AGAIN);
-    assert_non_null(strstr(fault, "too slow"));
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_E_AGAIN);
+    assert_non_null(strstr(fault.text, "too slow"));
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
 }
@@ -358,10 +359,11 @@ static void waiting_has_an_end(void **state)
     assert_int_equal(getsockname(silent, (struct sockaddr *)&at, &len), 0);
     struct fc_fetch *fetch = fetcher(50, false);
     struct fc_buf out = {0};
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/", ntohs(at.sin_port));
-    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_IO);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_E_IO);
     assert_int_equal(status, 0);
     fc_fetch_destroy(fetch);
     close(silent);
@@ -371,15 +373,16 @@ static void waiting_has_an_end(void **state)
 static enum fc_err get_confined(const struct server *server, struct fc_confinement limits,
                                 const char *path)
 {
-    char url[80], fault[200];
+    char url[80];
+    struct fc_error fault;
     unsigned status;
     struct fc_buf out = {0};
     struct fc_fetch *fetch = fetcher(60000, false);
     snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, path);
     fc_confinement_set(&limits);
-    enum fc_err err = fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault);
+    enum fc_err err = fc_fetch_get(fetch, url, &out, &status, &fault);
     fc_confinement_set(NULL);
-    assert_true(err != FC_E_BOUND || strstr(fault, "added in the browser is limited"));
+    assert_true(err != FC_E_BOUND || strstr(fault.text, "added in the browser is limited"));
     fc_fetch_destroy(fetch);
     fc_buf_finish(&out);
     return err;

@@ -17,9 +17,9 @@ static void words_reach_the_program_unexpanded(void **state)
     static const char line[] = " printf  [%s] $HOME;ls 'a \"b' c\"d e\"f '' `id` * ";
     static const char words[] = "[$HOME;ls][a \"b][cd ef][][`id`][*]";
     struct fc_buf out = {0};
-    char fault[100];
+    struct fc_error fault;
     (void)state;
-    assert_int_equal(fc_program_run(line, LONG_MS, BYTES, &out, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_program_run(line, LONG_MS, BYTES, &out, &fault), FC_OK);
     assert_true(fc_span_eq(fc_buf_span(&out), fc_span_str(words)));
     fc_buf_finish(&out);
 }
@@ -43,11 +43,10 @@ static void failures_are_named(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
-        char fault[100];
-        assert_int_equal(
-            fc_program_run(cases[i].line, cases[i].timeout_ms, BYTES, &out, fault, sizeof fault),
-            cases[i].err);
-        assert_non_null(strstr(fault, cases[i].fault));
+        struct fc_error fault;
+        assert_int_equal(fc_program_run(cases[i].line, cases[i].timeout_ms, BYTES, &out, &fault),
+                         cases[i].err);
+        assert_non_null(strstr(fault.text, cases[i].fault));
         fc_buf_finish(&out);
     }
 }

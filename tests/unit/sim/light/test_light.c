@@ -294,7 +294,7 @@ static void the_example_reaches_what_chance_allows(void **state)
     (void)state;
     uint64_t delivered[4] = {0};
     struct fc_module module;
-    struct fc_module_error error;
+    struct fc_error error;
     struct fc_module_host host;
     assert_int_equal(fc_module_init(&module, "example", fc_module_shipped("example"), &error),
                      FC_OK);

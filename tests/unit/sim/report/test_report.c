@@ -47,7 +47,7 @@ static void a_page_stands_alone(void **state)
     char *page = tempdir_path(dir, "page.html");
     const char *paths[] = {run};
     struct fc_summary summary;
-    struct fc_report_error error;
+    struct fc_error error;
     (void)state;
     sample_run(30, 7, &summary, run);
     assert_int_equal(fc_report_write(paths, 1, page, &error), FC_OK);
@@ -75,7 +75,7 @@ static void runs_are_taken_together(void **state)
     char *run = tempdir_path(dir, "run"), *page = tempdir_path(dir, "page.html");
     const char *paths[] = {lines, run};
     struct fc_summary summary;
-    struct fc_report_error error;
+    struct fc_error error;
     struct fc_buf text = {0};
     (void)state;
     sample_run(20, 1, &summary, run);
@@ -111,7 +111,7 @@ static void large_tables_are_thinned(void **state)
     char *states = tempdir_path(run, "states.csv");
     const char *paths[] = {run};
     struct fc_summary summary;
-    struct fc_report_error error;
+    struct fc_error error;
     (void)state;
     sample_run(10, 7, &summary, run);
     FILE *file = fopen(links, "w");
@@ -146,7 +146,7 @@ static void faults_are_said_in_a_line(void **state)
     char *deltas = tempdir_path(run, "deltas.csv");
     const char *empty[] = {dir}, *wrong[] = {lines}, *foreign[] = {run}, *none[] = {"no/such/file"};
     struct fc_summary summary;
-    struct fc_report_error error;
+    struct fc_error error;
     (void)state;
     assert_int_equal(fc_report_write(empty, 1, page, &error), FC_E_MISSING);
     assert_non_null(strstr(error.text, "summary.json is missing; `fedcat-sim run"));

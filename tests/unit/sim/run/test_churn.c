@@ -104,7 +104,7 @@ static void contradictory_keys_are_refused(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         char yaml[128];
         snprintf(yaml, sizeof yaml, "faults: [{what: churn, %s}]", cases[i][0]);
         assert_int_equal(fc_scenario_parse("t", fc_span_str(yaml), &scenario, &error), FC_E_FORMAT);

@@ -12,12 +12,12 @@
 
 static void parse(const char *yaml, struct fc_scenario *scenario)
 {
-    struct fc_scenario_error wrong;
+    struct fc_error wrong;
     if (fc_scenario_parse("test", fc_span_str(yaml), scenario, &wrong) != FC_OK)
         fail_msg("%s", wrong.text);
 }
 
-static enum fc_err try_run(const char *yaml, struct fc_summary *summary, struct fc_run_error *error)
+static enum fc_err try_run(const char *yaml, struct fc_summary *summary, struct fc_error *error)
 {
     struct fc_scenario scenario;
     parse(yaml, &scenario);
@@ -28,7 +28,7 @@ static enum fc_err try_run(const char *yaml, struct fc_summary *summary, struct 
 
 static void play(const char *yaml, struct fc_summary *summary)
 {
-    struct fc_run_error error;
+    struct fc_error error;
     if (try_run(yaml, summary, &error) != FC_OK)
         fail_msg("%s", error.text);
     assert_string_equal(summary->failure, "");
@@ -41,7 +41,7 @@ static void nodes_are_assigned_by_size_and_role(void **state)
     (void)state;
     struct fc_scenario scenario;
     struct fc_classes classes;
-    struct fc_run_error error;
+    struct fc_error error;
     uint32_t sizes[5] = {0};
     uint64_t low = UINT64_MAX, high = 0;
     parse("federation: {nodes: 100, feeds: 8}\n"
@@ -99,7 +99,7 @@ static void mistakes_are_named(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error wrong = {{0}};
+        struct fc_error wrong = {0};
         assert_int_not_equal(fc_scenario_parse("test", fc_span_str(cases[i][0]), &scenario, &wrong),
                              FC_OK);
         if (!strstr(wrong.text, cases[i][1]))
@@ -111,7 +111,7 @@ static void a_run_needs_a_contact_and_a_publisher(void **state)
 {
     (void)state;
     struct fc_summary summary;
-    struct fc_run_error error;
+    struct fc_error error;
     assert_int_equal(
         try_run("classes: [{name: a, dials_only: yes}]\nworkload: [{rate: 1/s}]", &summary, &error),
         FC_E_ARG);

@@ -20,8 +20,8 @@ static void __attribute__((format(printf, 1, 2))) play(const char *format, ...)
 {
     char yaml[1024];
     struct fc_scenario scenario;
-    struct fc_scenario_error wrong;
-    struct fc_run_error error;
+    struct fc_error wrong;
+    struct fc_error error;
     va_list args;
     va_start(args, format);
     vsnprintf(yaml, sizeof yaml, format, args);
@@ -239,7 +239,7 @@ static void settings_that_cannot_work_are_refused(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         assert_int_equal(fc_scenario_parse("t", fc_span_str(cases[i][0]), &scenario, &error),
                          FC_E_FORMAT);
         if (!strstr(error.text, cases[i][1]))

@@ -16,8 +16,8 @@
 static struct fc_summary play(const char *yaml, uint64_t until_us)
 {
     struct fc_scenario scenario;
-    struct fc_scenario_error wrong;
-    struct fc_run_error error;
+    struct fc_error wrong;
+    struct fc_error error;
     struct fc_summary summary;
     enum fc_err err = fc_scenario_parse("test", fc_span_str(yaml), &scenario, &wrong);
     if (err != FC_OK)
@@ -430,7 +430,7 @@ static void random_federations_can_be_read(void **state)
     (void)state;
     for (unsigned seed = 0; seed < 500; seed++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         char text[16];
         snprintf(text, sizeof text, "%u", seed);
         if (fc_check_scenario(text, &scenario, &error) != FC_OK)
@@ -446,7 +446,7 @@ static void random_federations_have_hubs_and_dishonest_lists(void **state)
     unsigned hubs = 0, crowded = 0, dying = 0, lists = 0;
     for (unsigned seed = 0; seed < 500; seed++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         char text[16];
         snprintf(text, sizeof text, "%u", seed);
         assert_int_equal(fc_check_scenario(text, &scenario, &error), FC_OK);

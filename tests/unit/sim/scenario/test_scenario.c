@@ -16,7 +16,7 @@
 
 static void parse_fine(const char *text, struct fc_scenario *out)
 {
-    struct fc_scenario_error error = {""};
+    struct fc_error error = {0};
     if (fc_scenario_parse("t", fc_span_str(text), out, &error) != FC_OK)
         fail_msg("%s", error.text);
 }
@@ -362,7 +362,7 @@ static void wrong_files_are_told(void **state)
     unsigned silent = 0;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error = {""};
+        struct fc_error error = {0};
         enum fc_err err = fc_scenario_parse("t", fc_span_str(cases[i].text), &scenario, &error);
         if (!strstr(error.text, cases[i].says)) {
             print_error("%s: \"%s\" does not say \"%s\"\n", cases[i].text, error.text,
@@ -380,7 +380,7 @@ static void lists_have_a_bound(void **state)
 {
     (void)state;
     struct fc_scenario scenario;
-    struct fc_scenario_error error = {""};
+    struct fc_error error = {0};
     struct fc_buf text = {0};
     fc_buf_append(&text, "faults:\n", 8);
     for (int i = 0; i < FC_SCENARIO_LIST_MAX; i++)
@@ -417,7 +417,7 @@ static void files_are_found_and_anchor_their_paths(void **state)
 {
     (void)state;
     struct fc_scenario scenario;
-    struct fc_scenario_error error = {""};
+    struct fc_error error = {0};
     char *dir = tempdir_create(), *path = tempdir_path(dir, "my.test.yaml");
     char *missing = tempdir_path(dir, "none.yaml"), want[1200];
     FILE *file = fopen(path, "w");

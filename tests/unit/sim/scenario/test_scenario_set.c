@@ -20,7 +20,7 @@ static void begin(struct fc_scenario *scenario)
 
 static void set(struct fc_scenario *scenario, const char *assignment)
 {
-    struct fc_scenario_error error = {""};
+    struct fc_error error = {0};
     if (fc_scenario_set(scenario, assignment, &error) != FC_OK)
         fail_msg("%s", error.text);
 }
@@ -73,7 +73,7 @@ static void one_value_at_a_time(void **state)
     set(&s, "links={loss: 2 %, jitter: 1 ms}");
     assert_int_equal(s.links.loss_ppm, 20000);
     assert_int_equal(s.links.bandwidth_bps, 100000000);
-    struct fc_scenario_error error;
+    struct fc_error error;
     assert_int_equal(fc_scenario_set_small(&s, &error), FC_OK);
     assert_int_equal(s.federation.nodes, 5);
     assert_int_equal(s.run_us, 1000000);
@@ -164,7 +164,7 @@ static void what_cannot_be_set_changes_nothing(void **state)
     set(&s, "faults=[{what: crash, nodes: [1, 2]}]");
     fc_scenario_write(&s, &before);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_scenario_error error = {""};
+        struct fc_error error = {0};
         const char *assignment = cases[i].assignment;
         if (strncmp(assignment, "workload.1=", 11) == 0)
             assignment = "workload.2={rate: 1/s}";
@@ -185,7 +185,7 @@ static void a_file_takes_the_place_of_a_kind(void **state)
 {
     (void)state;
     struct fc_scenario s;
-    struct fc_scenario_error error;
+    struct fc_error error;
     begin(&s);
     set(&s, "topology.file=x.graphml");
     assert_int_equal(s.federation.nodes, 0);
@@ -211,7 +211,7 @@ static void a_file_takes_the_place_of_a_kind(void **state)
 static bool takes(struct fc_scenario *s, const struct fc_section *section, unsigned word,
                   const struct fc_field *field, const char *value)
 {
-    struct fc_scenario_error error;
+    struct fc_error error;
     char text[400], needs[200] = "";
     if (section == &fc_sections[FC_SECTION_FAULTS])
         faults_needs((enum fc_fault_kind)word, needs);
@@ -331,7 +331,7 @@ static void bounds_are_what_the_protocol_needs(void **state)
         {"run.for=367 d", false},
     };
     struct fc_scenario s;
-    struct fc_scenario_error error;
+    struct fc_error error;
     begin(&s);
     set(&s, "workload=[{rate: 1/s}]");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)

@@ -445,7 +445,7 @@ static void any_scenario_reads_back(void **state)
     unsigned faults = 0, workloads = 0, liars = 0;
     for (int i = 0; i < 3000; i++) {
         struct fc_scenario a, b;
-        struct fc_scenario_error error;
+        struct fc_error error;
         random_scenario(&rng, &a);
         fc_buf_clear(&text);
         fc_scenario_write(&a, &text);
@@ -478,7 +478,7 @@ static void shipped_scenarios_are_complete(void **state)
     uint32_t count = 0;
     for (; fc_scenario_shipped(count, &file); count++) {
         struct fc_scenario scenario, again;
-        struct fc_scenario_error error = {""};
+        struct fc_error error = {0};
         struct fc_buf text = {0};
         if (fc_scenario_open(file.name, &scenario, &error) != FC_OK)
             fail_msg("%s", error.text);
@@ -536,7 +536,7 @@ static void the_page_shows_what_works(void **state)
     assert_non_null(file);
     while (fgets(line, sizeof line, file)) {
         struct fc_scenario scenario;
-        struct fc_scenario_error error;
+        struct fc_error error;
         if (within && strcmp(line, "```\n") == 0) {
             if (fc_scenario_parse("example", fc_buf_span(&example), &scenario, &error) != FC_OK)
                 fail_msg("%s", error.text);

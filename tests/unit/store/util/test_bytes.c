@@ -44,9 +44,9 @@ static void a_charter_of_one_digit_is_a_fault_of_the_file(void **state)
         "{\"fedcat\": 1, \"federation\": "
         "\"1b0fb05094b0ba4d39fd8eb66e70bea2047ddd4c47b3f4d4a751ae0fda27b5fc\", \"charter\": \"0\"}";
     struct fc_bootfile boot;
-    char fault[100];
-    assert_int_equal(fc_bootfile_parse(fc_span_str(text), &boot, fault, sizeof fault), FC_E_FORMAT);
-    assert_string_equal(fault, "the charter is not a hexadecimal string");
+    struct fc_error fault;
+    assert_int_equal(fc_bootfile_parse(fc_span_str(text), &boot, &fault), FC_E_FORMAT);
+    assert_string_equal(fault.text, "the charter is not a hexadecimal string");
 }
 
 static bool is(struct fc_span text, const char *expected)

@@ -179,10 +179,11 @@ static void test_heartbeats_follow_subscriptions(void **state)
 static bool parses(const char *endpoint, bool curve)
 {
     struct fc_config *config;
-    char text[128], fault[256];
+    char text[128];
+    struct fc_error fault;
     snprintf(text, sizeof text, "notify: {listen: '%s', curve: %s}", endpoint,
              curve ? "true" : "false");
-    const enum fc_err err = fc_config_parse(fc_span_str(text), &config, fault, sizeof fault);
+    const enum fc_err err = fc_config_parse(fc_span_str(text), &config, &fault);
     fc_config_free(config);
     return err == FC_OK;
 }

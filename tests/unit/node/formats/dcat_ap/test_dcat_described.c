@@ -95,7 +95,7 @@ static struct fc_rdf *read_turtle(const char *text)
 {
     char all[1024];
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     snprintf(all, sizeof all, "@prefix p: <urn:> . @prefix dct: <%s> . %s", FC_DCT, text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(all), NULL, NULL, &fault) != FC_OK)

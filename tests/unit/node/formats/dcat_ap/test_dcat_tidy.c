@@ -21,7 +21,7 @@ static struct fc_rdf *read_turtle(const char *text)
 {
     char all[2048];
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     snprintf(all, sizeof all, "@prefix dcat: <%s> . @prefix dct: <%s> . <https://s/> %s .", FC_DCAT,
              FC_DCT, text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);

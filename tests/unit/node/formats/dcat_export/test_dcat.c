@@ -43,7 +43,7 @@ static struct fc_dcat_entry entry_of(const char *key, const char *content)
 static struct fc_rdf *read_back(enum fc_dcat_syntax syntax, char *text, size_t len)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf,
                     syntax == FC_DCAT_TURTLE    ? FC_RDF_TURTLE
@@ -303,7 +303,7 @@ static void values_are_made_to_fit(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[1024], property[FC_RDF_NAME_BYTES];
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         struct fc_dcat_conformed done = {0};
         snprintf(text, sizeof text,
                  "@prefix dcat: <" FC_DCAT "> . @prefix dct: <" FC_DCT "> . <https://s/> a %s ; "
@@ -408,7 +408,7 @@ static void other_properties_stand_in(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[1024];
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         struct fc_dcat_conformed done = {0};
         snprintf(text, sizeof text,
                  "@prefix dcat: <" FC_DCAT "> . @prefix dct: <" FC_DCT "> . @prefix rdfs: "

@@ -24,7 +24,7 @@
 static struct fc_rdf *read_turtle(const char *text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", text, fault.line, fault.text);

@@ -24,7 +24,7 @@ static struct fc_rdf *read(const char *text)
 {
     char turtle[4096], names[2][FC_DCAT_ORIGIN_BYTES];
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     fc_rdf_format(turtle, sizeof turtle, P "@prefix u: <%s> . @prefix o: <%s> . %s",
                   fc_dcat_origin(&us, names[0]), fc_dcat_origin(&others, names[1]), text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);

@@ -30,7 +30,7 @@ static struct fc_rdf *make(unsigned count, unsigned changed, int flags)
     size_t len;
     FILE *out = open_memstream(&text, &len);
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_non_null(out);
     fprintf(out,
             "@prefix c: <%s> . @prefix d: <%s> . <" KEY "> a c:Dataset ; d:title 'Gauges' ;"
@@ -269,7 +269,7 @@ static void one_that_is_too_large_is_left_out(void **state)
         struct given given = {.count = 0};
         const struct fc_dcat_split how = {&given, count_given, count_fault};
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         memset(large, 'x', FC_CONTENT_BYTES_MAX - 8);
         large[FC_CONTENT_BYTES_MAX - 8] = '\0';
         assert_true(asprintf(&text,

@@ -75,7 +75,7 @@ static void parts_of_a_catalogue_are_entries(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_catalogue catalogue = {.rdf = NULL};
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         struct given given = {.wanted = cases[i].wanted};
         const struct fc_dcat_split split = {&given, keep, no_fault};
         char text[1000] = PREFIXES;

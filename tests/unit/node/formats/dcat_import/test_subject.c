@@ -46,7 +46,7 @@ static bool reads_so(const struct fc_rdf *rdf, fc_rdf_id entry)
 static bool is_subject(const char *iri, const char *rest, bool *reads)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     char text[2048];
     fc_rdf_format(text, sizeof text, P "<%s> %s", iri, rest);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);

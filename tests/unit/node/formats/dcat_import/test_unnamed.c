@@ -41,7 +41,7 @@ static void note(void *ctx, const char *name, const char *text)
 static struct given split(const char *text)
 {
     struct fc_catalogue catalogue = {.rdf = NULL};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct given given = {.keys = ""};
     const struct fc_dcat_split split = {&given, keep, note};
     assert_int_equal(

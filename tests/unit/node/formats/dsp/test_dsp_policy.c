@@ -298,8 +298,8 @@ static void test_a_default_for_each(void **state)
 {
     (void)state;
     struct fc_buf policy = {0}, text = {0};
-    char fault[300];
-    assert_ok(fc_dsp_policy_default(fc_span_str(RULE("")), &policy, fault, sizeof fault));
+    struct fc_error fault;
+    assert_ok(fc_dsp_policy_default(fc_span_str(RULE("")), &policy, &fault));
     for (int i = 0; i < 3; i++) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);

@@ -30,7 +30,7 @@ static char *dataset_of(const char *document)
     offer.reason = reason;
     assert_int_equal(fc_dsp_dataset_write(&offer, fc_span_str(""), false, &out, &outcome), FC_OK);
     if (outcome == FC_DSP_DATASET)
-        assert_int_equal(fc_jcs_write(fc_buf_span(&out), &canonical, reason, sizeof reason), FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&out), &canonical, NULL), FC_OK);
     else
         fc_buf_append(&canonical, reason, strlen(reason));
     fc_dsp_offer_finish(&offer);

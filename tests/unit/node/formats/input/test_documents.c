@@ -151,7 +151,7 @@ static void test_a_thicket(void **state)
     }
     fc_buf_append(&text, "]", 1);
     struct fc_span document;
-    struct fc_document_fault said;
+    struct fc_error said;
     struct fc_buf hold = {0};
     assert_int_equal(fc_documents_single(fc_buf_span(&text), &hold, &document, &said), FC_E_JSON);
     assert_non_null(strstr(said.text, "too often"));
@@ -246,7 +246,7 @@ static void test_what_no_encoding_has(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_json_fault said = {0};
+        struct fc_error said = {0};
         struct fc_json_value *value;
         assert_int_equal(fc_json_parse(fc_span(cases[i].bytes, cases[i].len), &value, &said),
                          FC_E_JSON);
@@ -275,7 +275,7 @@ static void test_single(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf hold = {0};
         struct fc_span document;
-        struct fc_document_fault said;
+        struct fc_error said;
         enum fc_err err = fc_documents_single(fc_span_str(cases[i].text), &hold, &document, &said);
         assert_int_equal(err, cases[i].fault ? FC_E_JSON : FC_OK);
         if (cases[i].fault)

@@ -50,13 +50,13 @@ static inline void example_init(struct example *e)
 }
 
 static inline enum fc_err example_seal_group(const struct example *e, struct fc_buf *out,
-                                             struct fc_restricted_fault *fault)
+                                             struct fc_error *fault)
 {
     return fc_restricted_group_seal(&e->group, &e->group_place, &e->provider, &e->seed, out, fault);
 }
 
 static inline enum fc_err example_seal_offer(const struct example *e, struct fc_buf *out,
-                                             struct fc_restricted_fault *fault)
+                                             struct fc_error *fault)
 {
     return fc_restricted_offer_seal(&e->offer, &e->offer_place, &e->keys[0], &e->seed, out, fault);
 }

@@ -134,7 +134,7 @@ static void rfc_8037_appendix_a_6(void **state)
                       "\"x\":\"3p7bfXt9wbTTW2HC7OQ1Nz-DQ8hbeGdNrfx-FG-IK08\"}";
     struct fc_arena arena = {0};
     struct fc_buf epk = {0};
-    struct fc_json_fault fault;
+    struct fc_error fault;
     const struct fc_json_view *jwk;
     struct fc_key key;
     struct fc_box_key ephemeral;

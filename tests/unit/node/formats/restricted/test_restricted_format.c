@@ -13,7 +13,7 @@
 
 static struct example e;
 static struct fc_buf group_text, offer_text, out;
-static struct fc_restricted_fault fault;
+static struct fc_error fault;
 
 static int set_up(void **state)
 {

@@ -244,20 +244,17 @@ static void test_an_operators_policy(void **state)
 {
     (void)state;
     struct fc_buf out = {0};
-    char fault[300];
+    struct fc_error fault;
     assert_ok(fc_dsp_policy_default(
-        fc_span_str("{\"@type\":\"Offer\",\"permission\":{\"action\":\"use\"}}"), &out, fault,
-        sizeof fault));
+        fc_span_str("{\"@type\":\"Offer\",\"permission\":{\"action\":\"use\"}}"), &out, &fault));
     assert_int_equal(out.data[0], '[');
     fc_buf_clear(&out);
-    assert_int_equal(
-        fc_dsp_policy_default(fc_span_str("{\"@type\":\"Offer\"}"), &out, fault, sizeof fault),
-        FC_E_FORMAT);
-    assert_non_null(strstr(fault, "not a valid ODRL offer"));
-    assert_int_equal(fc_dsp_policy_default(fc_span_str("{"), &out, fault, sizeof fault), FC_E_JSON);
-    assert_int_equal(fc_dsp_policy_load("/nowhere/policy.json", &out, fault, sizeof fault),
-                     FC_E_MISSING);
-    assert_non_null(strstr(fault, "/nowhere/policy.json"));
+    assert_int_equal(fc_dsp_policy_default(fc_span_str("{\"@type\":\"Offer\"}"), &out, &fault),
+                     FC_E_FORMAT);
+    assert_non_null(strstr(fault.text, "not a valid ODRL offer"));
+    assert_int_equal(fc_dsp_policy_default(fc_span_str("{"), &out, &fault), FC_E_JSON);
+    assert_int_equal(fc_dsp_policy_load("/nowhere/policy.json", &out, &fault), FC_E_MISSING);
+    assert_non_null(strstr(fault.text, "/nowhere/policy.json"));
     assert_int_equal(out.len, 0);
     fc_buf_finish(&out);
 }
@@ -268,14 +265,14 @@ static enum fc_err read_filter(const char *filter, struct fc_dsp_query *query)
 {
     struct fc_json_value *value;
     struct fc_buf message = {0};
-    char fault[300];
+    struct fc_error fault;
     fc_buf_append(&message, "{\"filter\":", 10);
     fc_buf_append(&message, filter, strlen(filter));
     fc_buf_append(&message, "}", 1);
     assert_ok(fc_json_parse(fc_buf_span(&message), &value, NULL));
     fc_buf_finish(&message);
-    enum fc_err err = fc_dsp_query_read(fc_json_get(value, "filter"), query, fault, sizeof fault);
-    assert_true((err == FC_OK) == (fault[0] == 0));
+    enum fc_err err = fc_dsp_query_read(fc_json_get(value, "filter"), query, &fault);
+    assert_true((err == FC_OK) == (fault.text[0] == 0));
     fc_json_free(value);
     return err;
 }

@@ -239,10 +239,10 @@ static void publish_samples(struct fixture *f, const char *folder, unsigned dept
 static void read_query(const char *filter, struct fc_dsp_query *query)
 {
     struct fc_json_value *value = NULL;
-    char fault[300];
+    struct fc_error fault;
     assert_ok(fc_json_parse(fc_span_str(filter), &value, NULL));
-    if (fc_dsp_query_read(value, query, fault, sizeof fault) != FC_OK)
-        fail_msg("%s: %s", filter, fault);
+    if (fc_dsp_query_read(value, query, &fault) != FC_OK)
+        fail_msg("%s: %s", filter, fault.text);
     fc_json_free(value);
 }
 

@@ -92,11 +92,11 @@ static void test_events_both_ways(void **state)
 {
     (void)state;
     struct fc_ces_event event;
-    char fault[200];
+    struct fc_error fault;
     struct fc_ces_arrival one = arrival();
     struct fc_json_value *value = written(&one, FC_CES_V2);
     assert_string_equal(fc_json_get_text(value, "time"), "2026-01-01T00:00:00Z");
-    assert_ok(fc_ces_event_read(value, &event, fault, sizeof fault));
+    assert_ok(fc_ces_event_read(value, &event, &fault));
     assert_true(fc_span_eq(fc_buf_span(&event.content), one.content));
     assert_string_equal(event.subject, "https://x.example/1");
     assert_int_equal(event.pointer_count, 0);
@@ -111,7 +111,7 @@ static void is_pointed_at(const char *content, const char *type, const char *ver
     struct fc_ces_arrival one = arrival();
     struct fc_ces_event event;
     struct fc_ces_pointer pointer;
-    char fault[200];
+    struct fc_error fault;
     one.content = fc_span_str(content);
     struct fc_json_value *value = written(&one, FC_CES_V1);
     const struct fc_json_value *subject =
@@ -122,16 +122,15 @@ static void is_pointed_at(const char *content, const char *type, const char *ver
         const char *text = fc_json_get_text(subject, names[i]);
         assert_true(texts[i] ? text && strcmp(text, texts[i]) == 0 : !text);
     }
-    assert_ok(fc_ces_event_read(value, &event, fault, sizeof fault));
+    assert_ok(fc_ces_event_read(value, &event, &fault));
     assert_int_equal(event.content.len, 0);
     assert_int_equal(event.pointer_count, 1);
-    assert_ok(fc_ces_pointer_read(&event, 0, &pointer, fault, sizeof fault));
+    assert_ok(fc_ces_pointer_read(&event, 0, &pointer, &fault));
     assert_string_equal(pointer.iri, "https://x.example/1");
-    assert_ok(fc_ces_pointer_check(&pointer, one.content, fault, sizeof fault));
-    assert_int_equal(
-        fc_ces_pointer_check(&pointer, fc_span_str("{\"id\":\"urn:x\"}"), fault, sizeof fault),
-        FC_E_SIGNATURE);
-    assert_true(fault[0] != 0);
+    assert_ok(fc_ces_pointer_check(&pointer, one.content, &fault));
+    assert_int_equal(fc_ces_pointer_check(&pointer, fc_span_str("{\"id\":\"urn:x\"}"), &fault),
+                     FC_E_SIGNATURE);
+    assert_true(fault.text[0] != 0);
     fc_ces_event_finish(&event);
     fc_json_free(value);
 }
@@ -152,7 +151,7 @@ static void test_pointers_written(void **state)
 }
 
 static enum fc_err pointer_of(const char *subjects, size_t index, struct fc_ces_pointer *out,
-                              char fault[200])
+                              struct fc_error *fault)
 {
     struct fc_ces_event event;
     struct fc_json_value *value;
@@ -163,10 +162,10 @@ static enum fc_err pointer_of(const char *subjects, size_t index, struct fc_ces_
     fc_buf_append(&text, subjects, strlen(subjects));
     fc_buf_append(&text, "}}", 2);
     assert_ok(fc_json_parse(fc_buf_span(&text), &value, NULL));
-    enum fc_err err = fc_ces_event_read(value, &event, fault, 200);
+    enum fc_err err = fc_ces_event_read(value, &event, fault);
     if (err == FC_OK) {
         assert_true(index < event.pointer_count);
-        err = fc_ces_pointer_read(&event, index, out, fault, 200);
+        err = fc_ces_pointer_read(&event, index, out, fault);
     }
     out->iri = NULL; /* the value's own */
     fc_ces_event_finish(&event);
@@ -181,7 +180,8 @@ static void test_pointers_read(void **state)
     static const char written[] = "{\"b\":1.0,\"a\":\"x\"}", same[] = "{ \"a\":\"x\", \"b\":1 }";
     struct fc_ces_pointer pointer;
     struct fc_hash sha = fc_sha256(fc_span_str("{\"a\":\"x\",\"b\":1}"));
-    char fault[200], digits[65], subjects[1000];
+    struct fc_error fault;
+    char digits[65], subjects[1000];
     fc_hex(sha.b, 32, digits);
     snprintf(subjects, sizeof subjects,
              "[{\"id\":\"https://x.example/1\",\"gx:integrity\":\"sha256-%s\","
@@ -189,17 +189,14 @@ static void test_pointers_read(void **state)
              "{\"id\":\"https://x.example/2\",\"gx:integrity\":\"sha256-%s\"},"
              "{\"id\":\"https://x.example/3\"}]",
              digits, digits);
-    assert_ok(pointer_of(subjects, 0, &pointer, fault));
-    assert_ok(fc_ces_pointer_check(&pointer, fc_span_str(written), fault, sizeof fault));
-    assert_ok(fc_ces_pointer_check(&pointer, fc_span_str(same), fault, sizeof fault));
-    assert_int_equal(fc_ces_pointer_check(&pointer, fc_span_str("{"), fault, sizeof fault),
-                     FC_E_FORMAT);
-    assert_ok(pointer_of(subjects, 1, &pointer, fault)); /* of its bytes */
-    assert_int_equal(fc_ces_pointer_check(&pointer, fc_span_str(written), fault, sizeof fault),
-                     FC_E_SIGNATURE);
-    assert_ok(
-        fc_ces_pointer_check(&pointer, fc_span_str("{\"a\":\"x\",\"b\":1}"), fault, sizeof fault));
-    assert_int_equal(pointer_of(subjects, 2, &pointer, fault), FC_E_FORMAT);
+    assert_ok(pointer_of(subjects, 0, &pointer, &fault));
+    assert_ok(fc_ces_pointer_check(&pointer, fc_span_str(written), &fault));
+    assert_ok(fc_ces_pointer_check(&pointer, fc_span_str(same), &fault));
+    assert_int_equal(fc_ces_pointer_check(&pointer, fc_span_str("{"), &fault), FC_E_FORMAT);
+    assert_ok(pointer_of(subjects, 1, &pointer, &fault)); /* of its bytes */
+    assert_int_equal(fc_ces_pointer_check(&pointer, fc_span_str(written), &fault), FC_E_SIGNATURE);
+    assert_ok(fc_ces_pointer_check(&pointer, fc_span_str("{\"a\":\"x\",\"b\":1}"), &fault));
+    assert_int_equal(pointer_of(subjects, 2, &pointer, &fault), FC_E_FORMAT);
     static const struct {
         const char *id, *before;
         int digits;
@@ -221,8 +218,8 @@ static void test_pointers_read(void **state)
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         snprintf(subjects, sizeof subjects, "{\"id\":\"%s\",\"gx:integrity\":%s%.*s%s}", bad[i].id,
                  bad[i].before, bad[i].digits, digits, bad[i].after);
-        assert_int_equal(pointer_of(subjects, 0, &pointer, fault), FC_E_FORMAT);
-        assert_true(fault[0] != 0);
+        assert_int_equal(pointer_of(subjects, 0, &pointer, &fault), FC_E_FORMAT);
+        assert_true(fault.text[0] != 0);
     }
 }
 
@@ -231,7 +228,8 @@ static void test_pointers_counted(void **state)
     (void)state;
     struct fc_ces_pointer pointer;
     struct fc_hash sha = fc_sha256(fc_span_str("{}"));
-    char fault[200], digits[65], one[200];
+    struct fc_error fault;
+    char digits[65], one[200];
     fc_hex(sha.b, 32, digits);
     int len =
         snprintf(one, sizeof one, ",{\"id\":\"urn:x:1\",\"gx:integrity\":\"sha256-%s\"}", digits);
@@ -242,7 +240,7 @@ static void test_pointers_counted(void **state)
             fc_buf_append(&list, i == 0 ? one + 1 : one, (size_t)(i == 0 ? len - 1 : len));
         }
         fc_buf_append(&list, "]", 2);
-        assert_int_equal(pointer_of((const char *)list.data, count - 1, &pointer, fault),
+        assert_int_equal(pointer_of((const char *)list.data, count - 1, &pointer, &fault),
                          count > FC_CES_POINTERS_MAX ? FC_E_FORMAT : FC_OK);
         fc_buf_finish(&list);
     }
@@ -256,9 +254,9 @@ static void test_a_jwt_needs_no_coding(void **state)
                                "\"data_base64\":\"eyJh.eyJi.c-_\"}";
     struct fc_json_value *value;
     struct fc_ces_event event;
-    char fault[200];
+    struct fc_error fault;
     assert_ok(fc_json_parse(fc_span_str(text), &value, NULL));
-    assert_ok(fc_ces_event_read(value, &event, fault, sizeof fault));
+    assert_ok(fc_ces_event_read(value, &event, &fault));
     assert_true(fc_span_eq(fc_buf_span(&event.content), fc_span_str("eyJh.eyJi.c-_")));
     fc_ces_event_finish(&event);
     fc_json_free(value);
@@ -280,10 +278,10 @@ static void test_events_refused(void **state)
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct fc_json_value *value;
         struct fc_ces_event event;
-        char fault[200];
+        struct fc_error fault;
         assert_ok(fc_json_parse(fc_span_str(bad[i]), &value, NULL));
-        assert_int_equal(fc_ces_event_read(value, &event, fault, sizeof fault), FC_E_FORMAT);
-        assert_true(fault[0] != 0);
+        assert_int_equal(fc_ces_event_read(value, &event, &fault), FC_E_FORMAT);
+        assert_true(fault.text[0] != 0);
         fc_ces_event_finish(&event);
         fc_json_free(value);
     }

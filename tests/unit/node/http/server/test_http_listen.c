@@ -17,13 +17,13 @@
 #include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
 
-static enum fc_err listen_on(const char *address, bool given, int *fd, char fault[200])
+static enum fc_err listen_on(const char *address, bool given, int *fd, struct fc_error *fault)
 {
     char *text = strdup(address);
     struct fc_config_http config = {.listen = text, .listen_given = given};
     assert_non_null(text);
-    fault[0] = 0;
-    enum fc_err err = fc_http_listen(&config, fd, fault, 200);
+    fc_error_clear(fault);
+    enum fc_err err = fc_http_listen(&config, fd, fault);
     free(text);
     return err;
 }
@@ -31,11 +31,12 @@ static enum fc_err listen_on(const char *address, bool given, int *fd, char faul
 static void addresses_are_listened_on(void **state)
 {
     static const char *const good[] = {"127.0.0.1:0", "localhost:0", ":0"};
-    char fault[200], url[128];
+    char url[128];
+    struct fc_error fault;
     int fd;
     (void)state;
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        assert_int_equal(listen_on(good[i], true, &fd, fault), FC_OK);
+        assert_int_equal(listen_on(good[i], true, &fd, &fault), FC_OK);
         assert_true(fd >= 0);
         fc_http_listen_url(fd, i == 1, url, sizeof url);
         assert_int_equal(strncmp(url, i == 1 ? "https://" : "http://", i == 1 ? 8 : 7), 0);
@@ -54,27 +55,28 @@ static void other_texts_are_refused(void **state)
                                       "300.1.1.1:7480",
                                       "127.0.0.1:port",
                                       "203.0.113.1:7480" /* of nobody: TEST-NET-3 */};
-    char fault[200];
+    struct fc_error fault;
     int fd;
     (void)state;
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        if (listen_on(bad[i], true, &fd, fault) != FC_E_ARG)
+        if (listen_on(bad[i], true, &fd, &fault) != FC_E_ARG)
             fail_msg("\"%s\" is listened on", bad[i]);
-        assert_true(fault[0] != 0 && fd == -1);
+        assert_true(fault.text[0] != 0 && fd == -1);
     }
 }
 
 /* Several nodes on one machine: only the first has the usual port. */
 static void a_taken_port_is_left_to_its_owner(void **state)
 {
-    char fault[200], url[128];
+    char url[128];
+    struct fc_error fault;
     int first, second;
     (void)state;
-    assert_int_equal(listen_on("127.0.0.1:0", true, &first, fault), FC_OK);
+    assert_int_equal(listen_on("127.0.0.1:0", true, &first, &fault), FC_OK);
     fc_http_listen_url(first, false, url, sizeof url);
-    assert_int_equal(listen_on(url + strlen("http://"), true, &second, fault), FC_E_LOCKED);
-    assert_non_null(strstr(fault, url + strlen("http://")));
-    assert_int_equal(listen_on(url + strlen("http://"), false, &second, fault), FC_OK);
+    assert_int_equal(listen_on(url + strlen("http://"), true, &second, &fault), FC_E_LOCKED);
+    assert_non_null(strstr(fault.text, url + strlen("http://")));
+    assert_int_equal(listen_on(url + strlen("http://"), false, &second, &fault), FC_OK);
     close(second);
     close(first);
 }
@@ -86,7 +88,7 @@ static void a_crowd_may_knock_at_once(void **state)
     struct pollfd clients[CROWD];
     struct sockaddr_storage address;
     socklen_t len = sizeof address;
-    char fault[200];
+    struct fc_error fault;
     int fd, crowd = CROWD;
     (void)state;
     FILE *bound = fopen("/proc/sys/net/core/somaxconn", "re");
@@ -94,7 +96,7 @@ static void a_crowd_may_knock_at_once(void **state)
         crowd = crowd < CROWD ? crowd : CROWD;
     if (bound)
         fclose(bound);
-    assert_int_equal(listen_on("127.0.0.1:0", true, &fd, fault), FC_OK);
+    assert_int_equal(listen_on("127.0.0.1:0", true, &fd, &fault), FC_OK);
     assert_int_equal(getsockname(fd, (struct sockaddr *)&address, &len), 0);
     for (int i = 0; i < crowd; i++) {
         int client = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -113,17 +115,17 @@ static void files_of_tls_are_bounded(void **state)
 {
     enum { BYTES_MAX = 1024 * 1024 };
     char *directory = tempdir_create(), *text = malloc(BYTES_MAX + 1), *read = NULL;
-    char path[512], fault[200];
+    char path[512];
+    struct fc_error fault;
     (void)state;
     assert_non_null(text);
     memset(text, 'p', BYTES_MAX + 1);
     snprintf(path, sizeof path, "%s/key.pem", directory);
-    assert_int_equal(fc_http_pem_read(path, &read, fault, sizeof fault), FC_E_MISSING);
-    assert_non_null(strstr(fault, path));
+    assert_int_equal(fc_http_pem_read(path, &read, &fault), FC_E_MISSING);
+    assert_non_null(strstr(fault.text, path));
     for (size_t extra = 0; extra < 2; extra++) {
         assert_int_equal(fc_file_write(path, fc_span(text, BYTES_MAX + extra), 0600, false), FC_OK);
-        assert_int_equal(fc_http_pem_read(path, &read, fault, sizeof fault),
-                         extra ? FC_E_BOUND : FC_OK);
+        assert_int_equal(fc_http_pem_read(path, &read, &fault), extra ? FC_E_BOUND : FC_OK);
         if (!extra) {
             assert_int_equal(strlen(read), BYTES_MAX);
             free(read);

@@ -168,7 +168,7 @@ struct world {
 
 static void serve_with(struct world *world, uint64_t ask_us)
 {
-    char fault[200] = "";
+    struct fc_error fault = {0};
     const struct fc_http_setup setup = {.config = &world->config->http,
                                         .log = &world->log,
                                         .readers = world->readers,
@@ -176,7 +176,7 @@ static void serve_with(struct world *world, uint64_t ask_us)
                                         .groups = groups,
                                         .ask_us = ask_us};
     fc_http_destroy(world->http);
-    ok(fc_http_create(&setup, &world->http, fault, sizeof fault));
+    ok(fc_http_create(&setup, &world->http, &fault));
     world->port = (uint16_t)atoi(strrchr(fc_http_url(world->http), ':') + 1);
 }
 
@@ -542,10 +542,11 @@ static void a_replaced_server_sends_its_clients_on(void **state)
                                        .snapshots = world->snapshots,
                                        .groups = groups,
                                        .before = world->http};
-    char text[ANSWER_BYTES], fault[200];
+    char text[ANSWER_BYTES];
+    struct fc_error fault;
     int fd = send_request(world, request);
     assert_true(recv(fd, text, sizeof text, 0) > 0);
-    ok(fc_http_create(&next, &world->http, fault, sizeof fault));
+    ok(fc_http_create(&next, &world->http, &fault));
     assert_int_equal(send(fd, request, strlen(request), 0), strlen(request));
     assert_int_equal(read_answer(fd, text), 200);
     assert_non_null(strstr(text, "Connection: close\r\n"));

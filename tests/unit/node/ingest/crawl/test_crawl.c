@@ -82,10 +82,10 @@ static void stop(struct server *server)
 }
 
 static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
-                        struct fc_crawl_page *page, char *fault, size_t fault_bytes)
+                        struct fc_crawl_page *page, struct fc_error *fault)
 {
     const char *next = page->url[strlen(page->url) - 1] == '1' ? "/2" : "/3";
-    (void)ctx, (void)body, (void)fault, (void)fault_bytes;
+    (void)ctx, (void)body, (void)fault;
     return fc_links_add(page, head->url, next);
 }
 
@@ -98,7 +98,8 @@ static void show(void *ctx, uint64_t pages, uint64_t bytes)
 static void visit(struct server *server, const struct fc_harvester *kind, const char *folder,
                   const char *asked, const char *bodies)
 {
-    char url[80], fault[300], all[100] = "";
+    char url[80], all[100] = "";
+    struct fc_error fault;
     struct fc_crawl made;
     const struct fc_crawl_setup setup = {.kind = kind,
                                          .url = url,
@@ -108,7 +109,7 @@ static void visit(struct server *server, const struct fc_harvester *kind, const 
                                          .progress = show};
     snprintf(url, sizeof url, "http://127.0.0.1:%u/1", server->port);
     server->asked[0] = 0;
-    assert_int_equal(fc_crawl_run(&setup, &made, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_crawl_run(&setup, &made, &fault), FC_OK);
     for (size_t i = 0; i < made.count && !made.unchanged; i++) {
         struct fc_spill_text body = {0};
         if (made.pages[i].lost)

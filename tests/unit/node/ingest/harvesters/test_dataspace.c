@@ -169,14 +169,12 @@ static void an_answer_is_read(void **state)
         "\"@type\":\"Offer\",\"permission\":[{\"action\":\"use\"}]}],\"distribution\":[{\"@type\":"
         "\"Distribution\",\"format\":\"HttpData-PULL\",\"accessService\":\"urn:uuid:2\"}]}]}";
     struct fc_catalogue catalogue = {.rdf = NULL};
-    char fault[200] = "";
+    struct fc_error fault = {0};
     size_t before, after;
     (void)state;
-    assert_int_equal(
-        fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
     fc_rdf_all(catalogue.rdf, &before);
-    assert_int_equal(
-        fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
     fc_rdf_all(catalogue.rdf, &after);
     assert_int_equal(before, after); /* the same once more adds nothing */
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
@@ -192,9 +190,9 @@ static void an_answer_is_read(void **state)
     fc_catalogue_finish(&catalogue);
     assert_int_equal(fc_offered_read(&catalogue, "x", ROOT,
                                      fc_span_str("{\"@type\":\"CatalogError\",\"code\":\"1\"}"),
-                                     fault, sizeof fault),
+                                     &fault),
                      FC_E_FORMAT);
-    assert_string_equal(fault, "the response is not a Dataspace Protocol catalogue");
+    assert_string_equal(fault.text, "the response is not a Dataspace Protocol catalogue");
     fc_catalogue_finish(&catalogue);
 }
 
@@ -213,10 +211,9 @@ static void an_old_answer_is_read(void **state)
         "\"dcat:Distribution\",\"dct:format\":{\"@id\":\"HttpData\"},\"dcat:accessService\":\"7\"}}"
         "}";
     struct fc_catalogue catalogue = {.rdf = NULL};
-    char fault[200] = "";
+    struct fc_error fault = {0};
     (void)state;
-    assert_int_equal(
-        fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     const struct fc_rdf *rdf = catalogue.rdf;
     static const char *const ways[][3] = {

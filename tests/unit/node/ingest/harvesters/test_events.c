@@ -96,7 +96,7 @@ static void what_came_last_counts(void **state)
 {
     struct fc_catalogue catalogue = {.rdf = NULL};
     struct fc_buf all = {0};
-    char fault[200];
+    struct fc_error fault;
     const struct fc_source_page pages[] = {
         page_of(SERVICE,
                 "[" EVENT("1", "\"data\":" OFFER("b")) "," EVENT("2", "\"data\":" OFFER("a")) "]"),
@@ -104,8 +104,7 @@ static void what_came_last_counts(void **state)
     };
     (void)state;
     for (size_t i = 0; i < 2; i++)
-        assert_int_equal(fc_events_harvester.read(&catalogue, &pages[i], fault, sizeof fault),
-                         FC_OK);
+        assert_int_equal(fc_events_harvester.read(&catalogue, &pages[i], &fault), FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_int_equal(fc_newest_each(catalogue.rdf, &all, take), FC_OK);
     fc_buf_append(&all, "", 1);
@@ -119,11 +118,11 @@ static void what_came_last_counts(void **state)
 static void what_was_not_announced_is_no_page(void **state)
 {
     struct fc_catalogue catalogue = {.rdf = NULL};
-    char fault[200] = "";
+    struct fc_error fault = {0};
     const struct fc_source_page page = page_of("https://p.example/1#sha256:" ZEROS, OFFER("a"));
     (void)state;
-    assert_int_equal(fc_events_harvester.read(&catalogue, &page, fault, sizeof fault), FC_E_FORMAT);
-    assert_string_equal(fault, "the downloaded credential does not match gx:integrity");
+    assert_int_equal(fc_events_harvester.read(&catalogue, &page, &fault), FC_E_FORMAT);
+    assert_string_equal(fault.text, "the downloaded credential does not match gx:integrity");
     fc_catalogue_finish(&catalogue);
 }
 

@@ -25,7 +25,7 @@
 static void comes_to(const char *const pages[], const char *expected)
 {
     struct fc_rdf *stream = NULL, *state = NULL, *wanted = NULL;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     char *texts[2] = {NULL, NULL}, text[4096];
     size_t lens[2];
     assert_int_equal(fc_rdf_create(&stream), FC_OK);

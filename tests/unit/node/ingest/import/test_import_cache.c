@@ -162,7 +162,7 @@ static void anothers_and_damaged_ones_are_empty(void **state)
 static struct fc_hash fingerprint(const char *text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     assert_int_equal(fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault), FC_OK);
     struct fc_hash hash = fc_rdf_fingerprint(rdf);

@@ -12,7 +12,7 @@
 
 static void expect(const char *place, unsigned line, unsigned column, const char *expected)
 {
-    const struct fc_document_fault fault = {.line = line, .column = column};
+    const struct fc_error fault = {.line = line, .column = column};
     char *found = fc_error_position(place, &fault);
     assert_string_equal(found, expected);
     free(found);

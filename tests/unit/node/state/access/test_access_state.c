@@ -94,13 +94,13 @@ static void mistakes_in_the_settings_are_explained(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[300], fault[400];
+        char text[300];
+        struct fc_error fault;
         struct fc_config *config;
         (void)snprintf(text, sizeof text, "http:\n  sign_in: {%s}\n", cases[i][0]);
-        assert_int_equal(fc_config_parse(fc_span_str(text), &config, fault, sizeof fault),
-                         FC_E_FORMAT);
-        if (!strstr(fault, cases[i][1]))
-            fail_msg("%s: %s", cases[i][0], fault);
+        assert_int_equal(fc_config_parse(fc_span_str(text), &config, &fault), FC_E_FORMAT);
+        if (!strstr(fault.text, cases[i][1]))
+            fail_msg("%s: %s", cases[i][0], fault.text);
     }
 }
 

@@ -17,9 +17,9 @@
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 
-static enum fc_err parse(const char *text, struct fc_config **config, char fault[200])
+static enum fc_err parse(const char *text, struct fc_config **config, struct fc_error *fault)
 {
-    return fc_config_parse(fc_span_str(text), config, fault, 200);
+    return fc_config_parse(fc_span_str(text), config, fault);
 }
 
 static void defaults_and_a_round_trip(void **state)
@@ -27,20 +27,20 @@ static void defaults_and_a_round_trip(void **state)
     (void)state;
     struct fc_config *config = NULL, *again = NULL;
     struct fc_buf text = {0}, second = {0};
-    char fault[200];
-    assert_int_equal(parse("# nothing\n\n", &config, fault), FC_OK);
+    struct fc_error fault;
+    assert_int_equal(parse("# nothing\n\n", &config, &fault), FC_OK);
     assert_int_equal(config->listen_count, 0);
     assert_string_equal(config->operator_name, "operator");
     assert_int_equal(config->checkpoint_seconds, 600);
     assert_int_equal(config->log.level, FC_LOG_INFO);
     fc_config_free(config);
-    assert_int_equal(parse("\xef\xbb\xbf# nothing\n", &config, fault), FC_OK);
+    assert_int_equal(parse("\xef\xbb\xbf# nothing\n", &config, &fault), FC_OK);
     assert_int_equal(config->listen_count, 0);
     fc_config_free(config);
-    assert_int_equal(parse("log:\n  format: json\n", &config, fault), FC_OK);
+    assert_int_equal(parse("log:\n  format: json\n", &config, &fault), FC_OK);
     assert_int_equal(config->log.level, FC_LOG_INFO); /* one field leaves the others as they are */
     fc_config_free(config);
-    assert_int_equal(parse("listen: &here [tcp://a:1]\nannounce: *here\n", &config, fault), FC_OK);
+    assert_int_equal(parse("listen: &here [tcp://a:1]\nannounce: *here\n", &config, &fault), FC_OK);
     assert_string_equal(config->announce[0], "tcp://a:1");
     fc_config_free(config);
     assert_int_equal(parse("listen: ['tcp://0.0.0.0:7400', 'tcp://[::1]:7400']\n"
@@ -50,7 +50,7 @@ static void defaults_and_a_round_trip(void **state)
                            "log:\n  format: json\n  level: debug\n"
                            "checkpoint_seconds: 0\npeers_max: 12\n"
                            "credential_roots: /etc/fedcat/roots\n",
-                           &config, fault),
+                           &config, &fault),
                      FC_OK);
     assert_int_equal(config->listen_count, 2);
     assert_string_equal(config->announce[0], "tcp://node.example:7400");
@@ -58,7 +58,7 @@ static void defaults_and_a_round_trip(void **state)
     assert_int_equal(config->checkpoint_seconds, 0);
     assert_int_equal(config->peers_max, 12);
     assert_int_equal(fc_config_write(config, &text), FC_OK);
-    assert_int_equal(fc_config_parse(fc_buf_span(&text), &again, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_config_parse(fc_buf_span(&text), &again, &fault), FC_OK);
     assert_string_equal(again->credential_roots, "/etc/fedcat/roots");
     assert_string_equal(again->region, "l'été");
     assert_string_equal(again->operator_name, "alice");
@@ -117,11 +117,11 @@ static void faults_name_their_line(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_config *config = NULL;
-        char fault[200];
-        assert_int_equal(parse(cases[i].text, &config, fault), FC_E_FORMAT);
+        struct fc_error fault;
+        assert_int_equal(parse(cases[i].text, &config, &fault), FC_E_FORMAT);
         assert_null(config);
-        if (!strstr(fault, cases[i].says)) {
-            fail_msg("%s: \"%s\" does not say \"%s\"", cases[i].text, fault, cases[i].says);
+        if (!strstr(fault.text, cases[i].says)) {
+            fail_msg("%s: \"%s\" does not say \"%s\"", cases[i].text, fault.text, cases[i].says);
         }
     }
 }
@@ -158,11 +158,10 @@ static void faults_of_writing(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_config *config = NULL;
-        char fault[300];
-        assert_int_equal(fc_config_parse(fc_span_str(cases[i].text), &config, fault, sizeof fault),
-                         FC_E_FORMAT);
-        if (strncmp(fault, cases[i].says, strlen(cases[i].says)) != 0) {
-            fail_msg("%s: \"%s\" does not say \"%s\"", cases[i].text, fault, cases[i].says);
+        struct fc_error fault;
+        assert_int_equal(fc_config_parse(fc_span_str(cases[i].text), &config, &fault), FC_E_FORMAT);
+        if (strncmp(fault.text, cases[i].says, strlen(cases[i].says)) != 0) {
+            fail_msg("%s: \"%s\" does not say \"%s\"", cases[i].text, fault.text, cases[i].says);
         }
     }
 }
@@ -217,17 +216,18 @@ static void numbers_are_read_whole(void **state)
         const char *typed = cases[i / 2].typed, *key = time ? "request_seconds" : "connections_max";
         long wanted = time ? cases[i / 2].seconds : cases[i / 2].connections, got = REFUSED;
         struct fc_config *config = NULL;
-        char text[120], fault[200], place[60];
+        char text[120], place[60];
+        struct fc_error fault;
         snprintf(text, sizeof text, "# a node\nhttp:\n  %s: %s\n", key, typed);
         snprintf(place, sizeof place, "line 3: http.%s", key);
-        if (parse(text, &config, fault) == FC_OK) {
+        if (parse(text, &config, &fault) == FC_OK) {
             got = time ? config->http.request_seconds : config->http.connections_max;
-        } else if (strncmp(fault, place, strlen(place)) != 0) {
-            fail_msg("%s: %s: \"%s\" names another place", key, typed, fault);
+        } else if (strncmp(fault.text, place, strlen(place)) != 0) {
+            fail_msg("%s: %s: \"%s\" names another place", key, typed, fault.text);
         }
         fc_config_free(config);
         if (got != wanted) {
-            fail_msg("%s: %s is read as %ld, not %ld (%s)", key, typed, got, wanted, fault);
+            fail_msg("%s: %s is read as %ld, not %ld (%s)", key, typed, got, wanted, fault.text);
         }
     }
 }
@@ -239,9 +239,10 @@ static void text_stays_text(void **state)
     static const char *const words[] = {"NO", "on", "True", "010", "1,024", "12:30", "1e3"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         struct fc_config *config = NULL;
-        char text[60], fault[200];
+        char text[60];
+        struct fc_error fault;
         snprintf(text, sizeof text, "region: %s\nlog:\n#  level: debug\n", words[i]);
-        assert_int_equal(parse(text, &config, fault), FC_OK);
+        assert_int_equal(parse(text, &config, &fault), FC_OK);
         assert_string_equal(config->region, words[i]);
         fc_config_free(config);
     }
@@ -256,14 +257,14 @@ static void a_home_is_made_and_found(void **state)
     char *key = NULL, **names = NULL;
     size_t count = 0;
     struct fc_config *config = NULL;
-    char fault[200];
+    struct fc_error fault;
     assert_int_equal(fc_home_init(&home, path), FC_OK);
     assert_int_equal(fc_home_create(&home), FC_OK);
     assert_int_equal(fc_home_create(&home), FC_OK); /* again */
     assert_int_equal(stat(path, &about), 0);
     assert_int_equal(about.st_mode & 0777, 0700);
     assert_false(fc_home_exists(&home));
-    assert_int_equal(fc_config_load(&home, &config, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_config_load(&home, &config, &fault), FC_OK);
     fc_config_free(config);
     static const char *const bad[] = {"", ".", "../x", "a/b", ".hidden", "-x", "a b", "ü"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
@@ -324,13 +325,14 @@ static void a_bootstrap_file_is_checked(void **state)
     (void)state;
     struct fc_test_federation fed, other;
     struct fc_bootfile boot, back;
-    char fault[200], *text = NULL, *dir = tempdir_create();
+    char *text = NULL, *dir = tempdir_create();
+    struct fc_error fault;
     size_t len = 0;
     struct fc_home home;
     fc_test_federation_init(&fed, "boot", 3);
     fc_test_federation_init(&other, "another", 3);
     /* a bare charter gives the id */
-    assert_int_equal(fc_bootfile_parse(fc_buf_span(&fed.charter_record), &boot, fault, 200), FC_OK);
+    assert_int_equal(fc_bootfile_parse(fc_buf_span(&fed.charter_record), &boot, &fault), FC_OK);
     assert_true(fc_hash_eq(&boot.federation, &fed.id));
     struct fc_key key = {{1, 2}};
     assert_int_equal(fc_bootfile_add(&boot, &key, fc_span_str("tcp://a.example:1")), FC_OK);
@@ -339,7 +341,7 @@ static void a_bootstrap_file_is_checked(void **state)
     FILE *memory = open_memstream(&text, &len);
     assert_int_equal(fc_bootfile_print(&boot, memory), FC_OK);
     fclose(memory);
-    assert_int_equal(fc_bootfile_parse(fc_span(text, len), &back, fault, 200), FC_OK);
+    assert_int_equal(fc_bootfile_parse(fc_span(text, len), &back, &fault), FC_OK);
     assert_true(fc_hash_eq(&back.federation, &fed.id));
     assert_int_equal(back.node_count, 1);
     assert_string_equal(back.nodes[0].endpoint, "tcp://a.example:1");
@@ -351,7 +353,7 @@ static void a_bootstrap_file_is_checked(void **state)
     assert_non_null(at);
     at[0] = at[0] == '0' ? '1' : '0';
     fc_bootfile_finish(&back);
-    assert_int_equal(fc_bootfile_parse(fc_span(text, len), &back, fault, 200), FC_E_FEDERATION);
+    assert_int_equal(fc_bootfile_parse(fc_span(text, len), &back, &fault), FC_E_FEDERATION);
     free(text);
 
     /* kept in the home; joining again adds nodes */
@@ -383,7 +385,8 @@ static void a_bootstrap_file_has_bounds(void **state)
     (void)state;
     struct fc_bootfile boot = {0};
     struct fc_key key = {{1}};
-    char fault[200], endpoint[64];
+    char endpoint[64];
+    struct fc_error fault;
     static const char *const bad[] = {"",
                                       "[]",
                                       "{}",
@@ -392,8 +395,8 @@ static void a_bootstrap_file_has_bounds(void **state)
                                       "{\"fedcat\": 1, \"federation\": \"\"}",
                                       "{\"fedcat\": 1, \"fedcat\": 1}"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_int_not_equal(fc_bootfile_parse(fc_span_str(bad[i]), &boot, fault, 200), FC_OK);
-        assert_true(strlen(fault) > 0);
+        assert_int_not_equal(fc_bootfile_parse(fc_span_str(bad[i]), &boot, &fault), FC_OK);
+        assert_true(strlen(fault.text) > 0);
     }
     for (unsigned i = 0; i < FC_BOOTFILE_NODES_MAX; i++) {
         snprintf(endpoint, sizeof endpoint, "tcp://h:%u", i);
@@ -402,9 +405,8 @@ static void a_bootstrap_file_has_bounds(void **state)
     assert_int_equal(fc_bootfile_add(&boot, &key, fc_span_str("tcp://one:2")), FC_E_BOUND);
     fc_bootfile_finish(&boot);
     char *large = calloc(1, FC_BOOTFILE_BYTES_MAX + 1);
-    assert_int_equal(
-        fc_bootfile_parse(fc_span(large, FC_BOOTFILE_BYTES_MAX + 1), &boot, fault, 200),
-        FC_E_BOUND);
+    assert_int_equal(fc_bootfile_parse(fc_span(large, FC_BOOTFILE_BYTES_MAX + 1), &boot, &fault),
+                     FC_E_BOUND);
     free(large);
 }
 
@@ -414,8 +416,8 @@ static void the_http_section(void **state)
     (void)state;
     struct fc_config *config = NULL, *again = NULL;
     struct fc_buf text = {0};
-    char fault[200];
-    assert_int_equal(parse("# nothing", &config, fault), FC_OK);
+    struct fc_error fault;
+    assert_int_equal(parse("# nothing", &config, &fault), FC_OK);
     assert_string_equal(config->http.listen, "127.0.0.1:7480");
     assert_false(config->http.listen_given);
     assert_int_equal(config->http.cors_count, 1);
@@ -429,12 +431,12 @@ static void the_http_section(void **state)
               "  tls_certificate: /c\n  tls_key: /k\n  request_seconds: 3600\n"
               "  dsp_default_policy: /p\n  public_url: https://data.example/all/\n"
               "  catalogue_url: http://[::1]:80\n  proxies: [192.0.2.7, '10.0.0.0/8']\n",
-              &config, fault),
+              &config, &fault),
         FC_OK);
     assert_string_equal(config->http.listen, "");
     assert_int_equal(config->http.cors_count, 1);
     assert_int_equal(fc_config_write(config, &text), FC_OK);
-    assert_int_equal(fc_config_parse(fc_buf_span(&text), &again, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_config_parse(fc_buf_span(&text), &again, &fault), FC_OK);
     assert_true(again->http.listen_given);
     assert_string_equal(again->http.tls_key, "/k");
     assert_string_equal(again->http.dsp_default_policy, "/p");
@@ -463,9 +465,9 @@ static void the_http_section(void **state)
                                       "http:\n  public_url: https://a.example/../b\n",
                                       "http:\n  catalogue_url: https://a.example//\n"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_int_equal(parse(bad[i], &config, fault), FC_E_FORMAT);
+        assert_int_equal(parse(bad[i], &config, &fault), FC_E_FORMAT);
         assert_null(config);
-        assert_true(strlen(fault) > 10);
+        assert_true(strlen(fault.text) > 10);
     }
 }
 

@@ -105,22 +105,21 @@ static void the_configuration_lists_peers_and_seeds(void **state)
     };
     struct fc_config *config = NULL;
     struct fc_bootfile lists;
-    char fault[300];
+    struct fc_error fault;
     (void)state;
-    assert_int_equal(fc_config_parse(fc_span_str(good), &config, fault, sizeof fault), FC_OK);
+    assert_int_equal(fc_config_parse(fc_span_str(good), &config, &fault), FC_OK);
     assert_int_equal(fc_bootfile_from_config(config, &lists), FC_OK);
     assert_int_equal(lists.node_count, 2);
     assert_int_equal(lists.seed_count, 1);
     fc_bootfile_finish(&lists);
     fc_config_free(config);
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_int_equal(fc_config_parse(fc_span_str(bad[i][0]), &config, fault, sizeof fault),
-                         FC_E_FORMAT);
-        assert_non_null(strstr(fault, bad[i][1]));
+        assert_int_equal(fc_config_parse(fc_span_str(bad[i][0]), &config, &fault), FC_E_FORMAT);
+        assert_non_null(strstr(fault.text, bad[i][1]));
     }
     assert_int_equal(fc_bootfile_parse(fc_span_str("{\"fedcat\": 1, \"federation\": \"" ID
                                                    "\", \"seeds\": \"a.test\"}"),
-                                       &lists, fault, sizeof fault),
+                                       &lists, &fault),
                      FC_E_FORMAT);
 }
 

@@ -40,7 +40,7 @@ static struct fc_ruleset_files vector_files(const json_t *vector)
 }
 
 /* Finishes the files. Returns NULL, with the fault, if they do not load. */
-static struct fc_ruleset *compile(struct fc_ruleset_files files, struct fc_ruleset_fault *fault)
+static struct fc_ruleset *compile(struct fc_ruleset_files files, struct fc_error *fault)
 {
     struct fc_buf data = {0};
     struct fc_ruleset *rules;
@@ -54,7 +54,7 @@ static struct fc_ruleset *compile(struct fc_ruleset_files files, struct fc_rules
 
 static struct fc_judge *vector_judge(const json_t *vector)
 {
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_judge *judge;
     struct fc_ruleset *rules = compile(vector_files(vector), &fault);
     assert_non_null(rules);
@@ -74,7 +74,7 @@ static void assert_hex(struct fc_span bytes, struct fc_span expected)
 static void the_encoding_is_frozen(void **state)
 {
     struct fc_ruleset_files files = vector_files(*state), decoded;
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_buf data = {0};
     assert_int_equal(fc_ruleset_encode(&files, &data), FC_OK);
     assert_hex(fc_buf_span(&data), text_of(*state, "data"));
@@ -161,7 +161,7 @@ static void a_broken_file_is_named(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_ruleset_files files = vector_files(*state);
-        struct fc_ruleset_fault fault;
+        struct fc_error fault;
         files.items[rows[i].file].content = fc_span_str(rows[i].content);
         assert_null(compile(files, &fault));
         if (!strstr(fault.text, rows[i].fault))
@@ -172,7 +172,7 @@ static void a_broken_file_is_named(void **state)
 static void a_change_is_put_in_words(void **state)
 {
     struct fc_ruleset_files files = vector_files(*state);
-    struct fc_ruleset_fault fault;
+    struct fc_error fault;
     struct fc_buf text = {0};
     struct fc_ruleset *before = compile(vector_files(*state), &fault);
     files.items[0].name = fc_span_str("all.ttl");

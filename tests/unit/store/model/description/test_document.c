@@ -34,8 +34,7 @@ static void unload(struct fc_span span)
     free((void *)(uintptr_t)span.data);
 }
 
-static enum fc_err read_text(const char *text, struct fc_document *out,
-                             struct fc_document_fault *fault)
+static enum fc_err read_text(const char *text, struct fc_document *out, struct fc_error *fault)
 {
     return fc_document_read(fc_span_str(text), out, fault);
 }
@@ -327,7 +326,7 @@ static void documents_of_others_say_what_they_are(void **state)
     (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         struct fc_document document;
-        struct fc_document_fault fault;
+        struct fc_error fault;
         snprintf(path, sizeof path, "%s", data_path("%s", samples[i].path));
         struct fc_span bytes = load(path);
         if (fc_document_read(bytes, &document, &fault) != FC_OK)
@@ -372,7 +371,7 @@ static int check_own(const char *path, const struct stat *info, int type, struct
                      struct shelf *shelf)
 {
     struct fc_document document;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     (void)info;
     (void)where;
     if (type != FTW_F || (!strstr(path, ".json") && !strstr(path, ".jwt")))
@@ -425,7 +424,7 @@ static void documents_of_our_own_say_enough(void **state)
 static void a_public_fault_has_a_place(void **state)
 {
     struct fc_document document;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     (void)state;
     struct fc_span bytes = load(data_path("gaia-x/bad/missing-quote.jsonld"));
     assert_int_equal(fc_document_read(bytes, &document, &fault), FC_E_JSON);
@@ -438,7 +437,7 @@ static void a_public_fault_has_a_place(void **state)
 static void a_fault_has_a_place(void **state)
 {
     struct fc_document document;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     (void)state;
     static const struct {
         const char *text;
@@ -498,7 +497,7 @@ static struct fc_span nested(size_t depth)
 static void bounds_are_kept(void **state)
 {
     struct fc_document document;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     (void)state;
     for (size_t depth = 64; depth <= 65; depth++) {
         struct fc_span text = nested(depth);
@@ -596,7 +595,7 @@ static void vocabularies_and_shapes_mean_the_same(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         struct fc_document document;
-        struct fc_document_fault fault;
+        struct fc_error fault;
         if (read_text(ways[i], &document, &fault) != FC_OK)
             fail_msg("way %zu: %s", i, fault.text);
         check_field(ways[i], "key", document.key, "https://a.example/s");
@@ -654,7 +653,7 @@ static void which_key_a_document_has(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_document document;
-        struct fc_document_fault fault;
+        struct fc_error fault;
         if (read_text(cases[i].text, &document, &fault) != FC_OK)
             fail_msg("%s: %s", cases[i].text, fault.text);
         check_field(cases[i].text, "key", document.key, cases[i].key);

@@ -149,7 +149,7 @@ static void append_cell(struct table *table, const struct fc_document *document,
 static void append_sample(struct table *table, const char *path, struct fc_span bytes)
 {
     struct fc_document document;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     struct fc_hasher hasher;
     char digits[9];
     enum fc_err err = fc_document_read(bytes, &document, &fault);

@@ -305,7 +305,7 @@ static void write_randomly(const struct triple *triples, uint64_t seed, struct f
 static void convert(struct fc_buf *text, enum fc_rdf_syntax from)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     struct fc_rdf_turtle *turtle = NULL;
     char *written;
     size_t len;

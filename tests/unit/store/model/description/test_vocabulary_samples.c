@@ -19,7 +19,7 @@
 static const struct fc_description *describe(void **state, const char *text)
 {
     struct fc_document *document = *state;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     char *json = strdup(text);
     assert_non_null(json);
     for (char *at = json; (at = strchr(at, '\'')) != NULL;)
@@ -295,7 +295,7 @@ static void a_document_without_an_id_gets_a_key(void **state)
          "urn:uuid:00000000-1111-2222-3333-444444444444", "its UUID"},
     };
     struct fc_document *document = *state;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         const struct fc_description *about = describe(state, rows[i][0]);
         assert_string_equal(document->key, rows[i][1]);

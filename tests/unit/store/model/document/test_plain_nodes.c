@@ -190,7 +190,7 @@ static void both_ways_give_the_same_nodes(void **state)
     uint64_t rng = 1;
     for (unsigned round = 0; round < ROUNDS; round++) {
         const struct fc_json_view *json;
-        struct fc_strict_fault fault;
+        struct fc_error fault;
         fc_buf_clear(&text);
         fc_arena_clear(&arena);
         put_value(&rng, &text, 0);

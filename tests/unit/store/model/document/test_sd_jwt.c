@@ -25,7 +25,7 @@ static enum fc_err fold(struct folded *folded, const char *before, const char *a
                         const char *claim)
 {
     struct fc_buf text = {0}, hash = {0};
-    struct fc_strict_fault fault;
+    struct fc_error fault;
     fc_base64url_encode(fc_span_str(claim), &text);
     struct fc_hash digest = fc_sha256(fc_buf_span(&text));
     fc_base64url_encode(fc_span(digest.b, sizeof digest.b), &hash);

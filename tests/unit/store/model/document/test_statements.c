@@ -91,7 +91,7 @@ static void put_statements(struct fc_buf *out, const struct fc_statements *state
 struct result {
     struct fc_arena arena;
     struct fc_statements statements;
-    struct fc_document_fault fault;
+    struct fc_error fault;
 };
 
 static enum fc_err read_json(struct result *result, const char *json, bool strict)

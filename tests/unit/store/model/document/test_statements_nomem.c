@@ -36,7 +36,7 @@ static void *read_twice(void *ctx)
     const struct fc_statements_options options = {.strict = true};
     struct fc_arena arena = {0};
     struct fc_statements statements;
-    struct fc_document_fault fault;
+    struct fc_error fault;
     nomem_fail(attempt->nth);
     enum fc_err err = fc_statements_read(attempt->document, &options, &arena, &statements, &fault);
     attempt->failed = nomem_stop();

@@ -122,13 +122,12 @@ static void test_the_same_as_published(void **state)
     };
     for (size_t i = 0; i < 2; i++) {
         struct fc_buf published = {0}, ours = {0}, texts[2] = {{0}, {0}};
-        char fault[200];
+        struct fc_error fault;
         const char *path = data_path("dsp-2025-1/context/%s", pairs[i][1]);
         assert_int_equal(fc_file_read(path, 1 << 20, &published), FC_OK);
         assert_int_equal(fc_context_published(fc_span_str(pairs[i][0]), true, &ours), FC_OK);
-        assert_int_equal(fc_jcs_write(fc_buf_span(&published), &texts[0], fault, sizeof fault),
-                         FC_OK);
-        assert_int_equal(fc_jcs_write(fc_buf_span(&ours), &texts[1], fault, sizeof fault), FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&published), &texts[0], &fault), FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&ours), &texts[1], &fault), FC_OK);
         fc_buf_append(&texts[0], "", 1);
         fc_buf_append(&texts[1], "", 1);
         assert_string_equal((char *)texts[0].data, (char *)texts[1].data);

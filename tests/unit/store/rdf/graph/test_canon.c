@@ -20,7 +20,7 @@ enum { TEXT_MAX = 4 * 1024 * 1024 };
 static struct fc_rdf *read_nquads(struct fc_span text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_NQUADS, text, NULL, NULL, &fault) != FC_OK)
         fail_msg("%u: %s", fault.line, fault.text);

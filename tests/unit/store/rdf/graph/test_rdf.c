@@ -18,7 +18,7 @@
 static struct fc_rdf *read_as(enum fc_rdf_syntax syntax, const char *text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, syntax, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", text, fault.line, fault.text);
@@ -192,7 +192,7 @@ static void faults_say_what_and_where(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
         enum fc_err err =
             fc_rdf_read(rdf, cases[i].syntax, fc_span_str(cases[i].text), NULL, NULL, &fault);
@@ -216,7 +216,7 @@ static void entities_of_xml(void **state)
         "<!ENTITY a5 '&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;&a4;'>]>" X
         "<d:X rdf:about='https://a/'><d:title>&a5;</d:title></d:X></rdf:RDF>";
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     (void)state;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     assert_int_not_equal(fc_rdf_read(rdf, FC_RDF_XML, fc_span_str(bomb), NULL, NULL, &fault),
@@ -270,7 +270,7 @@ static void prologs_of_xml(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
         enum fc_err err =
             fc_rdf_read(rdf, FC_RDF_XML, fc_span_str(cases[i].text), NULL, NULL, &fault);
@@ -654,7 +654,7 @@ static void prefixes_have_a_bound(void **state)
         char *text = NULL;
         size_t len = 0;
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         FILE *file = open_memstream(&text, &len);
         fputs(cases[i].head, file);
         for (unsigned k = 0; k < LONG; k++)

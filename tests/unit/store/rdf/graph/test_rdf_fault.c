@@ -9,7 +9,7 @@
 
 static void the_first_fault_is_told(void **state)
 {
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     (void)state;
     fc_rdf_say(&fault, 3, 7, "no %s here\r\n", "statement");
     fc_rdf_say(&fault, 4, 1, "what follows from it");

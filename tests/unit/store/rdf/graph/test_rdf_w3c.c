@@ -29,7 +29,7 @@ struct suite {
 };
 
 static enum fc_err read_file(const char *folder, const char *name, enum fc_rdf_syntax syntax,
-                             const char *base, struct fc_rdf **rdf, struct fc_rdf_fault *fault)
+                             const char *base, struct fc_rdf **rdf, struct fc_error *fault)
 {
     char path[1024];
     struct fc_buf bytes = {0};
@@ -65,7 +65,7 @@ static const char *fail_of(const struct suite *suite, const struct fc_rdf *manif
     const char *action =
         (const char *)fc_rdf_term(manifest, fc_rdf_object(manifest, test, MF "action")).text.data;
     struct fc_rdf *is, *wanted;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     const char *failure = NULL;
     enum fc_err err =
         read_file(suite->folder, action + strlen(base), suite->syntax, action, &is, &fault);
@@ -90,7 +90,7 @@ static const char *fail_of(const struct suite *suite, const struct fc_rdf *manif
 static void run_suite(const struct suite *suite)
 {
     struct fc_rdf *manifest;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     size_t count;
     unsigned tests = 0, failed = 0;
     char base[256], said[256];

@@ -33,7 +33,7 @@ static struct fc_rdf *read_as(enum fc_rdf_syntax syntax, struct fc_span text, co
                               struct fc_rdf_diagnostics *odds)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, syntax, text, base, odds, &fault) != FC_OK)
         fail_msg("%.*s\n%u: %s", (int)text.len, (const char *)text.data, fault.line, fault.text);
@@ -411,7 +411,7 @@ static void nesting_has_a_bound(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf text = {0};
         struct fc_rdf_diagnostics odds = {0};
-        struct fc_rdf_fault fault;
+        struct fc_error fault;
         struct fc_rdf *rdf;
         fc_buf_append(&text, cases[i].head, strlen(cases[i].head));
         for (int k = 0; k < 300000; k++)
@@ -448,7 +448,7 @@ static void letters_of_western_europe(void **state)
     static const char xml[] =
         "<?xml version='1.0' encoding='ISO-8859-1'?>" X "<d:title>B\xe4ume \x80</d:title>" X_END;
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     (void)state;
     struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
     check_says(xml, rdf, T "d:title 'B\xc3\xa4ume \xe2\x82\xac' .");

@@ -129,7 +129,7 @@ static char *canonical(const char *given)
     char *turtle = NULL, *text = NULL, *quads = set_of(given);
     size_t len = 0;
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     FILE *out = open_memstream(&turtle, &len);
     for (const char *line = quads; *line; line = strchr(line, '\n') + 1) {
         const char *at = line;
@@ -299,7 +299,7 @@ static bool comes_in(struct suite *suite, const struct fc_json_value *test)
     const char *mode = text_of(option, "processingMode", text_of(option, "specVersion", ""));
     char base[512], said[SAID_BYTES], *quads = NULL;
     struct fc_buf text = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_rdf *rdf;
     size_t len;
     if (strcmp(mode, "json-ld-1.0") == 0 || fc_json_get(option, "expandContext") ||
@@ -332,7 +332,7 @@ static void own_context(struct fc_span text, struct fc_buf *context)
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *document, *own;
-    struct fc_json_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_json_view_read(&arena, text, NULL, &document, &fault), FC_OK);
     own = fc_json_view_get(document, "@context");
     fc_buf_append(context, "{\"@context\":", 12);

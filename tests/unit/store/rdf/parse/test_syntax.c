@@ -21,7 +21,7 @@
 static void says_value(enum fc_rdf_syntax syntax, const char *text, const char *wanted)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, syntax, fc_span_str(text), "https://b.example/dir/file", NULL, &fault) !=
         FC_OK) {
@@ -120,7 +120,7 @@ static void mistakes_are_told_with_their_place(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_rdf *rdf;
-        struct fc_rdf_fault fault = {0};
+        struct fc_error fault = {0};
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
         enum fc_err err =
             fc_rdf_read(rdf, rows[i].syntax, fc_span_str(rows[i].text), "https://b/", NULL, &fault);

@@ -45,7 +45,7 @@ static enum fc_err there_and_back(size_t at, struct fc_buf *out)
 {
     struct fc_rdf *rdf = NULL;
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     struct fc_json *json = NULL;
     uint32_t *labels = NULL;
     enum fc_err err = fc_rdf_create(&rdf);

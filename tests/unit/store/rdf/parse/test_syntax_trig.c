@@ -16,7 +16,7 @@
 static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     struct fc_rdf_diagnostics odds = {0};
     struct fc_buf out = {0};
     char said[256];

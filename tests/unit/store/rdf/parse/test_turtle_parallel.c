@@ -61,7 +61,7 @@ static struct fc_rdf *read_text(struct fc_span text, struct fc_rdf_diagnostics *
 {
     const struct fc_rdf_from from = {.lines = lines};
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read_from(rdf, FC_RDF_TURTLE, text, &from, odds, &fault) != FC_OK)
         fail_msg("%u: %s", fault.line, fault.text);
@@ -114,7 +114,7 @@ static void tells_its_line(void **state)
     static const char odd[] = "<http://e/odd> d:a <http://e/a b> .\n";
     struct fc_buf text = make_text(odd);
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     const uint8_t *at = memmem(text.data, text.len, odd, strlen(odd));
     unsigned line = 1;
     (void)state;

@@ -27,7 +27,7 @@ static inline const char *component_parameter(enum fc_shacl_component component)
 __attribute__((unused)) static struct fc_rdf *read_turtle(struct fc_span text, const char *base)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TURTLE, text, base, NULL, &fault) != FC_OK)
         fail_msg("%s:%u: %s", base, fault.line, fault.text);

@@ -17,7 +17,7 @@
 static struct fc_rdf *read_trig(const char *text)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     char whole[2048];
     fc_rdf_format(whole, sizeof whole, P "%s", text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);

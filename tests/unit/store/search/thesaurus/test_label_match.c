@@ -41,7 +41,7 @@ static struct fc_stemmer *stemmer;
 static int set_up(void **state)
 {
     struct fc_rdf *rdf;
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     (void)state;
     assert_int_equal(fc_stemmer_create(&stemmer), FC_OK);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);

@@ -69,7 +69,7 @@ static void values_in_every_unit(void **state)
         {FC_QUANTITY_BANDWIDTH, "1 bit/s", 1},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_quantity_fault fault = {""};
+        struct fc_error fault = {0};
         uint64_t value = 77;
         if (fc_quantity_parse(cases[i].kind, cases[i].text, &value, &fault) != FC_OK)
             fail_msg("%s: %s", cases[i].text, fault.text);
@@ -123,7 +123,7 @@ static void what_is_none_is_told(void **state)
         {FC_QUANTITY_COUNT, "\xc2\x9b[31m\xc3\xb6", FC_E_FORMAT, "'?[31m\xc3\xb6' is not"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_quantity_fault fault = {""};
+        struct fc_error fault = {0};
         uint64_t value;
         assert_int_equal(fc_quantity_parse(cases[i].kind, cases[i].text, &value, &fault),
                          cases[i].err);
@@ -174,7 +174,7 @@ static void what_is_written_reads_back(void **state)
         enum fc_quantity_kind kind = (enum fc_quantity_kind)(i % FC_QUANTITY_KINDS);
         uint64_t value = test_rng(&rng) >> test_rng_below(&rng, 64), again;
         char text[FC_QUANTITY_TEXT_MAX];
-        struct fc_quantity_fault fault;
+        struct fc_error fault;
         if (i % 3 == 0)
             value -= value % 1000000;
         fc_quantity_write(kind, value, text);

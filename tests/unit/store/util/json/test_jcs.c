@@ -99,8 +99,8 @@ static void test_many_numbers(void **state)
 static void is_written(const char *json, const char *expected)
 {
     struct fc_buf out = {0};
-    char fault[200];
-    assert_int_equal(fc_jcs_write(fc_span_str(json), &out, fault, sizeof fault), FC_OK);
+    struct fc_error fault;
+    assert_int_equal(fc_jcs_write(fc_span_str(json), &out, &fault), FC_OK);
     fc_buf_append(&out, "", 1);
     assert_string_equal((const char *)out.data, expected);
     fc_buf_finish(&out);
@@ -148,10 +148,10 @@ static void test_integers(void **state)
 static void is_refused(const char *json)
 {
     struct fc_buf out = {0};
-    char fault[200];
+    struct fc_error fault;
     fc_buf_append(&out, "kept", 4);
-    assert_int_equal(fc_jcs_write(fc_span_str(json), &out, fault, sizeof fault), FC_E_FORMAT);
-    assert_true(fault[0] != 0);
+    assert_int_equal(fc_jcs_write(fc_span_str(json), &out, &fault), FC_E_FORMAT);
+    assert_true(fault.text[0] != 0);
     assert_true(fc_span_eq(fc_buf_span(&out), fc_span_str("kept")));
     fc_buf_finish(&out);
 }

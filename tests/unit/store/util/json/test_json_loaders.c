@@ -24,8 +24,8 @@ static char letter(enum fc_err err)
 static void expect(struct fc_span text, const char *wanted)
 {
     struct fc_arena arena = {0};
-    struct fc_json_fault fault;
-    struct fc_strict_fault strict;
+    struct fc_error fault;
+    struct fc_error strict;
     struct fc_json_value *parsed, *loaded;
     const struct fc_json_view *view;
     char found[6] = "";

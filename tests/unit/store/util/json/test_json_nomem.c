@@ -16,8 +16,8 @@ static const char text[] = "{\"b\":[1,2.5,\"x\\ny\"],\"a\":{\"id\":\"u:1\",\"typ
 
 static enum fc_err canonical(struct fc_buf *out)
 {
-    char fault[100];
-    return fc_jcs_write(fc_span_str(text), out, fault, sizeof fault);
+    struct fc_error fault;
+    return fc_jcs_write(fc_span_str(text), out, &fault);
 }
 
 static enum fc_err built(struct fc_buf *out)

@@ -53,7 +53,7 @@ static void mistakes_are_named_where_they_are(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_json_value *value;
-        struct fc_json_fault fault = {0};
+        struct fc_error fault = {0};
         struct fc_span text = fc_span_str(rows[i].text);
         assert_int_equal(fc_json_parse(text, &value, &fault), FC_E_JSON);
         assert_null(value);

@@ -18,11 +18,11 @@ static void reads_as(const char *text, const char *canonical)
     struct fc_arena arena = {0};
     struct fc_buf out = {0};
     const struct fc_json_view *value;
-    struct fc_json_fault fault;
-    char why[200];
+    struct fc_error fault;
+    struct fc_error why;
     if (fc_json_view_read(&arena, fc_span_str(text), NULL, &value, &fault) != FC_OK)
         fail_msg("%s\n%u:%u: %s", text, fault.line, fault.column, fault.text);
-    assert_int_equal(fc_jcs_write_view(value, &out, why, sizeof why), FC_OK);
+    assert_int_equal(fc_jcs_write_view(value, &out, &why), FC_OK);
     if (!fc_span_eq(fc_buf_span(&out), fc_span_str(canonical)))
         fail_msg("%s\nis %.*s", text, (int)out.len, (const char *)out.data);
     fc_buf_finish(&out);
@@ -74,7 +74,7 @@ static void what_is_none_is_told_with_its_place(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fc_arena arena = {0};
         const struct fc_json_view *value;
-        struct fc_json_fault fault;
+        struct fc_error fault;
         enum fc_err err =
             fc_json_view_read(&arena, fc_span_str(rows[i].text), NULL, &value, &fault);
         if (err != FC_E_JSON || !fault.text[0] || (rows[i].line && fault.line != rows[i].line))
@@ -104,7 +104,7 @@ static void names_stand_once(void **state)
             struct fc_arena arena = {0};
             struct fc_buf text = {0};
             const struct fc_json_view *value;
-            struct fc_json_fault fault;
+            struct fc_error fault;
             char one[32];
             int name = 0, middle = 0;
             fc_buf_append(&text, "{", 1);
@@ -129,7 +129,7 @@ static void several_in_one_text(void **state)
     static const char text[] = "{\"a\":\n\"b\"} \n [7]";
     struct fc_arena arena = {0};
     const struct fc_json_view *value;
-    struct fc_json_fault fault;
+    struct fc_error fault;
     size_t used;
     unsigned line, column;
     (void)state;

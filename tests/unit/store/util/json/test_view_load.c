@@ -42,8 +42,8 @@ static bool same(const struct fc_json_view *root, const struct fc_json_view *loa
 static bool compare(const char *bytes, size_t len)
 {
     const struct fc_span text = fc_span(bytes, len);
-    struct fc_strict_fault fault;
-    struct fc_json_fault view_fault;
+    struct fc_error fault;
+    struct fc_error view_fault;
     struct fc_arena arena = {0};
     const struct fc_json_view *view, *loaded;
     bool accepted = fc_json_view_load(&arena, text, true, &loaded, &fault) == FC_OK;
@@ -71,7 +71,7 @@ static void lenient_loading_accepts_more(void **state)
         {"{\"a\":\"\xc3\"}", NULL},
         {"{\"a\":\"x\"}\xff", NULL},
     };
-    struct fc_strict_fault fault;
+    struct fc_error fault;
     struct fc_arena arena = {0};
     const struct fc_json_view *root;
     (void)state;
@@ -95,7 +95,7 @@ static void duplicates_are_found_in_objects_of_any_size(void **state)
         len += (size_t)sprintf(text + len, "\"k%u\":1,", count);
         assert_true(compare(text, len + (size_t)sprintf(text + len, "\"last\":1}")));
         assert_false(compare(text, len + (size_t)sprintf(text + len, "\"k%u\":2}", count / 2)));
-        struct fc_strict_fault fault;
+        struct fc_error fault;
         struct fc_arena arena = {0};
         const struct fc_json_view *root;
         uint32_t members = 0;
@@ -188,7 +188,7 @@ static void members_are_found_by_either_name(void **state)
     } cases[] = {{"a", 3, 3},     {"x:a", 1, 1},   {"@a", 2, 2},    {"b", 4, 0},
                  {"z/b", 5, 5},   {"c", 0, 0},     {"@c", 6, 6},    {"", 7, 7},
                  {"title", 8, 8}, {"tithe", 9, 9}, {"titan", 0, 0}, {"x:", 10, 10}};
-    struct fc_strict_fault fault;
+    struct fc_error fault;
     struct fc_arena arena = {0};
     const struct fc_json_view *root;
     (void)state;

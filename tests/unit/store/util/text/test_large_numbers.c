@@ -19,7 +19,7 @@ static void they_may_be_published(void **state)
         "{\"a\":1e400,\"b\":-1e+400,\"c\":1e-400}",
         "{\"a\\\"\":\"1e400\",\"b\":[123456789012345678901234567890, 1E999]}",
     };
-    struct fc_strict_fault fault;
+    struct fc_error fault;
     (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         if (fc_strict_check(fc_span_str(texts[i]), &fault) != FC_OK)
@@ -34,7 +34,7 @@ static void other_faults_stay(void **state)
         {"[18446744073709551615,\n 1e400, x]", "[1234567890,\n 12345, x]"},
         {"[1e400,]", "[12345,]"},
     };
-    struct fc_strict_fault fault, wanted;
+    struct fc_error fault, wanted;
     (void)state;
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
         assert_int_equal(fc_strict_check(fc_span_str(pairs[i][0]), &fault), FC_E_JSON);

@@ -27,7 +27,7 @@ static struct fc_catalogue convert(struct fc_span bytes)
 {
     struct fc_catalogue catalogue = {0};
     const struct fc_catalogue_file file = {"test", NULL, bytes};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     assert_true(fc_iso_converter.is(bytes));
     assert_int_equal(fc_rdf_create(&catalogue.rdf), FC_OK);
     assert_int_equal(fc_iso_converter.convert(&catalogue, &file, &fault), FC_OK);

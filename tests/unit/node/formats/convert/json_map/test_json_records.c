@@ -30,7 +30,7 @@ static struct result convert(const struct fc_converter *converter, const char *j
 {
     struct result result = {0};
     struct fc_catalogue catalogue = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     size_t len;
     char *text = strdup(json);
     for (char *at = text; (at = strchr(at, '\''));)

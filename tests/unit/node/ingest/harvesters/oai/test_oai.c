@@ -44,7 +44,7 @@ static void records_stand_alone(void **state)
     char all[2000] = "";
     struct fc_oai_response answer = {.ctx = all, .record = append};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault;
+    struct fc_error fault;
     (void)state;
     assert_true(fc_oai_is_answer(fc_span_str(text)));
     assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
@@ -74,7 +74,7 @@ static void a_bad_record_costs_only_itself(void **state)
         char all[2000] = "";
         struct fc_oai_response answer = {.ctx = all, .record = append};
         struct fc_rdf_diagnostics odds = {0};
-        struct fc_rdf_fault fault = {0};
+        struct fc_error fault = {0};
         assert_int_equal(fc_oai_response_read(fc_span_str(text + skip), &answer, &odds, &fault),
                          FC_OK);
         assert_string_equal(
@@ -95,7 +95,7 @@ static void an_iso_record_names_itself(void **state)
     char all[2000] = "";
     struct fc_oai_response answer = {.ctx = all, .record = append};
     struct fc_rdf_diagnostics odds = {0};
-    struct fc_rdf_fault fault = {0};
+    struct fc_error fault = {0};
     (void)state;
     assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
     assert_string_equal(all, "f|" ISO "\nh|" ISO "\n");
