@@ -68,19 +68,6 @@ enum fc_err fc_rdf_borrow(struct fc_rdf *part, const struct fc_rdf *whole,
     return err == FC_OK ? fc_rdf_add_ids(part, s, p, o) : err;
 }
 
-/* Where a term will be looked for some steps later comes from memory meanwhile. */
-enum fc_err fc_rdf_adopt(struct fc_rdf *whole, const struct fc_rdf *part, fc_rdf_id id,
-                         fc_rdf_id *own)
-{
-    enum { STEPS = 8 };
-    if (id + STEPS < part->terms.count) {
-        size_t at = part->terms.list[id + STEPS]->hash & (whole->terms.slot_cap - 1);
-        __builtin_prefetch(&whole->terms.marks[at], 1);
-        __builtin_prefetch(&whole->terms.slots[at], 1);
-    }
-    return fc_rdf_terms_adopt(&whole->terms, part->terms.list[id], own);
-}
-
 /* Terms. */
 
 int fc_rdf_term_cmp(const struct fc_rdf_term *a, const struct fc_rdf_term *b)
@@ -96,11 +83,6 @@ int fc_rdf_term_cmp(const struct fc_rdf_term *a, const struct fc_rdf_term *b)
 void fc_rdf_bound_text(struct fc_rdf *rdf, uint64_t bytes)
 {
     rdf->terms.text_left = bytes;
-}
-
-uint64_t fc_rdf_text_left(const struct fc_rdf *rdf)
-{
-    return rdf->terms.text_left;
 }
 
 void fc_rdf_expect(struct fc_rdf *rdf, size_t text_bytes)

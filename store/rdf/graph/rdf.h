@@ -43,10 +43,6 @@ FC_MUST_USE enum fc_err fc_rdf_create_part(const struct fc_rdf *whole, struct fc
  * which they come. Others may be added as to any graph. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_borrow(struct fc_rdf *part, const struct fc_rdf *whole,
                                       const struct fc_rdf_triple *triple);
-/* The way back, for what was read apart: a term that the part has of its own, copied without being
- * looked at again. FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_adopt(struct fc_rdf *whole, const struct fc_rdf *part, fc_rdf_id id,
-                                     fc_rdf_id *own);
 /* For the next part, or for another text. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_empty(struct fc_rdf *part);
 
@@ -69,7 +65,6 @@ FC_MUST_USE enum fc_err fc_rdf_intern_iri(struct fc_rdf *rdf, const char *iri, f
 /* How many bytes of text the graph takes from here on, those of terms it has counted again;
  * UINT64_MAX: any number. */
 void fc_rdf_bound_text(struct fc_rdf *rdf, uint64_t bytes);
-uint64_t fc_rdf_text_left(const struct fc_rdf *rdf);
 /* Makes room for what a text of so many bytes mostly says, so that little has to move while it is
  * read. */
 void fc_rdf_expect(struct fc_rdf *rdf, size_t text_bytes);

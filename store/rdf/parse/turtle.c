@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
-#include "store/rdf/parse/turtle_parallel.h"
+#include "store/rdf/parse/turtle_term.h"
 
 enum { DEPTH_MAX = 256 };
 
@@ -277,35 +277,20 @@ static void leave_line(struct fc_turtle *r, const uint8_t *start)
     r->depth = 0;
 }
 
-/* Parses the next statement, or adopts a block that was parsed ahead; read-ahead starts at the
- * first statement. */
-static enum fc_err read_or_take(struct fc_turtle *r, struct fc_turtle_parallel **ahead)
-{
-    bool taken = false;
-    enum fc_err err = FC_OK;
-    if (!r->any && !*ahead && *r->text.at == '<')
-        err = fc_turtle_parallel_create(r, read_next, ahead);
-    if (err == FC_OK && *ahead)
-        err = fc_turtle_parallel_take(*ahead, r, &taken);
-    return err == FC_OK && !taken ? read_next(r) : err;
-}
-
 enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax syntax,
                                struct fc_span bytes)
 {
     struct fc_turtle r;
-    struct fc_turtle_parallel *ahead = NULL;
     enum fc_err err = fc_turtle_create(&r, reader, syntax, bytes);
     bool alone = reader->odds && reader->odds->lines_alone;
     while (err == FC_OK && fc_turtle_next(&r.text)) {
         const uint8_t *start = r.text.at;
-        err = read_or_take(&r, &ahead);
+        err = read_next(&r);
         if (err == FC_E_FORMAT && alone) {
             leave_line(&r, start);
             err = FC_OK;
         }
     }
-    fc_turtle_parallel_destroy(ahead);
     fc_turtle_finish(&r);
     return err;
 }

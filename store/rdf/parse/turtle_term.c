@@ -337,26 +337,3 @@ void fc_turtle_finish(struct fc_turtle *r)
     fc_buf_finish(&r->string);
     fc_buf_finish(&r->full);
 }
-
-enum fc_err fc_turtle_inherit(struct fc_turtle *r, const struct fc_turtle *from)
-{
-    struct fc_span base = from->reader->base;
-    if (base.len > 0)
-        fc_buf_append(&r->base, base.data, base.len);
-    r->reader->base = fc_buf_span(&r->base);
-    r->prefixes = calloc(from->prefix_count + 1, sizeof *r->prefixes);
-    if (!r->prefixes || r->base.failed)
-        return FC_E_NOMEM;
-    for (; r->prefix_count < from->prefix_count; r->prefix_count++) {
-        const struct fc_turtle_prefix *prefix = &from->prefixes[r->prefix_count];
-        struct fc_turtle_prefix *own = &r->prefixes[r->prefix_count];
-        own->name = strdup(prefix->name);
-        fc_buf_append(&own->ns, prefix->ns.data, prefix->ns.len);
-        if (!own->name || own->ns.failed) {
-            free(own->name);
-            fc_buf_finish(&own->ns);
-            return FC_E_NOMEM;
-        }
-    }
-    return FC_OK;
-}

@@ -33,8 +33,6 @@ struct fc_turtle {
 FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes);
 void fc_turtle_finish(struct fc_turtle *r);
-/* Copies another parser's prefixes and base to one that has just started. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_turtle_inherit(struct fc_turtle *r, const struct fc_turtle *from);
 
 /* FC_E_FORMAT where abbreviations are not allowed: in N-Triples and N-Quads. */
 FC_MUST_USE enum fc_err fc_turtle_only(struct fc_turtle *r);
