@@ -12,7 +12,7 @@
 #include "store/kv/lmdb/gate.h"
 #include "store/kv/lmdb/lmdb.h"
 
-enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
+enum { FORMAT = 1, READERS_MAX = 1024 };
 enum {
     PASS_STEPS = 256,
     PASS_CHANGES = 1024

@@ -7,7 +7,6 @@
 #include "store/kv/journal/records.h"
 #include "store/kv/lmdb/internal.h"
 #include "store/kv/lmdb/prefetch.h"
-#include "store/kv/lmdb/writeback.h"
 
 enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
 {
@@ -148,18 +147,6 @@ static enum fc_err try_deferring(struct lmdb_txn *txn)
     return FC_OK;
 }
 
-static int commit_synced(const struct lmdb_txn *txn)
-{
-    struct fc_lmdb_writeback writeback = {0};
-    int fd;
-    if (txn->changes >= LARGE_COMMIT_CHANGES && !(txn->lmdb->flags & MDB_NOSYNC) &&
-        mdb_env_get_fd(txn->lmdb->env, &fd) == 0)
-        fc_lmdb_writeback_begin(&writeback, fd);
-    int rc = mdb_txn_commit(txn->txn);
-    fc_lmdb_writeback_end(&writeback);
-    return rc;
-}
-
 static int commit_journaled(const struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
@@ -172,7 +159,7 @@ static int commit_journaled(const struct lmdb_txn *txn)
     rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
     assert(!rc);
     lmdb->direct_left -= noted && lmdb->direct_left > 0;
-    rc = noted ? mdb_txn_commit(txn->txn) : commit_synced(txn);
+    rc = noted ? mdb_txn_commit(txn->txn) : mdb_txn_commit(txn->txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
 }
@@ -190,7 +177,7 @@ enum fc_err fc_lmdb_commit(struct fc_txn *base)
     }
     fc_lmdb_close_cursors(txn);
     bool noticed = txn->write && (changes->len > 0 || changes->failed);
-    int rc = noticed ? commit_journaled(txn) : commit_synced(txn);
+    int rc = noticed ? commit_journaled(txn) : mdb_txn_commit(txn->txn);
     if (rc)
         err = fail(txn, rc);
     forget(txn);
