@@ -51,7 +51,7 @@ bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_trip
 {
     const char *name =
         fc_rdf_is(rdf, triple->p, FC_RDF_TYPE) ? fc_schema_org_name(rdf, triple->o) : NULL;
-    return name && fc_vocabulary_class(&(struct fc_stmt_name){text_of(rdf, triple->o), name, 0}) ==
+    return name && fc_vocabulary_class(&(struct fc_stmt_name){text_of(rdf, triple->o), name}) ==
                        FC_CLASS_DATASET;
 }
 
@@ -348,7 +348,7 @@ static void read_statements(struct converting *c)
         struct fc_property_meaning meaning = {.property = FC_PROP_OTHER};
         if (name) {
             meaning =
-                fc_vocabulary_property(&(struct fc_stmt_name){text_of(c->rdf, all[i].p), name, 0});
+                fc_vocabulary_property(&(struct fc_stmt_name){text_of(c->rdf, all[i].p), name});
         }
         c->all[i] = (struct statement){all[i], meaning.rank, (uint8_t)meaning.property, false};
         c->marks[all[i].s] |= fc_schema_org_is_dataset(c->rdf, &all[i]) ? CANDIDATE : 0;

@@ -39,8 +39,8 @@ static struct fc_desc_cache_slot *find_name(struct fc_desc_cache *cache, unsigne
                      fc_span_str(name->iri ? name->iri : name->local), known);
 }
 
-static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
-                                                   const struct fc_stmt_name *name)
+struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
+                                                  const struct fc_stmt_name *name)
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
@@ -49,49 +49,13 @@ static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
     return slot ? slot->property : fc_vocabulary_property(name);
 }
 
-static enum fc_term_class class_by_text(struct fc_desc_cache *cache,
-                                        const struct fc_stmt_name *name)
+enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
     if (slot && !known)
         slot->class = fc_vocabulary_class(name);
     return slot ? slot->class : fc_vocabulary_class(name);
-}
-
-/* Unless `*known`, the caller sets the result. */
-static inline struct fc_desc_cache_serial *find_serial(struct fc_desc_cache *cache, bool is_class,
-                                                       const struct fc_stmt_name *name, bool *known)
-{
-    enum { SLOTS = sizeof cache->serials / sizeof cache->serials[0] };
-    struct fc_desc_cache_serial *slot = &cache->serials[name->serial % SLOTS];
-    const uint64_t key = (2 * name->serial) + is_class;
-    *known = slot->key == key;
-    slot->key = key;
-    return slot;
-}
-
-struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
-                                                  const struct fc_stmt_name *name)
-{
-    if (!cache || name->serial == 0)
-        return property_by_text(cache, name);
-    bool known;
-    struct fc_desc_cache_serial *slot = find_serial(cache, false, name, &known);
-    if (!known)
-        slot->property = property_by_text(cache, name);
-    return slot->property;
-}
-
-enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
-{
-    if (!cache || name->serial == 0)
-        return class_by_text(cache, name);
-    bool known;
-    struct fc_desc_cache_serial *slot = find_serial(cache, true, name, &known);
-    if (!known)
-        slot->class = class_by_text(cache, name);
-    return slot->class;
 }
 
 const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,

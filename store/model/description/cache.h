@@ -19,13 +19,6 @@ struct fc_desc_cache { /* all zero is empty */
         uint8_t kind, len; /* kind 0: the slot is free */
         char text[FC_DESC_CACHE_TEXT_BYTES];
     } slots[FC_DESC_CACHE_SLOTS];
-    struct fc_desc_cache_serial { /* the quicker way for names that have a serial number */
-        uint64_t key;
-        union {
-            struct fc_property_meaning property;
-            enum fc_term_class class;
-        };
-    } serials[2 * FC_DESC_CACHE_SLOTS];
 };
 
 /* As fc_vocabulary_property, fc_vocabulary_class and fc_code_find. */

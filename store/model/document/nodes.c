@@ -4,10 +4,8 @@
 
 #include <string.h>
 
-#include "store/model/document/processor.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/jsonld/plain.h"
 
 enum { FEW = 32 }; /* up to this many properties or types of a node are searched linearly */
 
@@ -110,33 +108,19 @@ static struct fc_stmt_name split_name(const char *text, size_t len)
     return (struct fc_stmt_name){iri ? text : NULL, fc_iri_local(text)};
 }
 
-/* `memo` may be NULL. */
-static inline struct fc_stmt_name name_of(const char *text, size_t len, struct fc_ld_memo *memo)
-{
-    if (!memo)
-        return split_name(text, len);
-    if (memo->serial == 0) {
-        const struct fc_stmt_name name = split_name(text, len);
-        *memo = (struct fc_ld_memo){fc_processor_next_serial(), (uint32_t)(name.local - text),
-                                    name.iri != NULL};
-    }
-    return (struct fc_stmt_name){memo->is_iri ? text : NULL, text + memo->local_at, memo->serial};
-}
-
 static bool same_name(struct fc_stmt_name a, struct fc_stmt_name b)
 {
     return a.iri && b.iri ? strcmp(a.iri, b.iri) == 0
                           : a.iri == b.iri && strcmp(a.local, b.local) == 0;
 }
 
-static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, struct fc_span iri,
-                     struct fc_ld_memo *memo)
+static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, struct fc_span iri)
 {
     struct fc_stmt_node *node = &draft->node;
     const char *text = fc_stmt_copy(b, iri);
     if (!text)
         return;
-    const struct fc_stmt_name name = name_of(text, iri.len, memo);
+    const struct fc_stmt_name name = split_name(text, iri.len);
     for (uint32_t i = 0; i < node->type_count && i < FEW; i++)
         if (same_name(node->types[i], name))
             return;
@@ -157,8 +141,7 @@ static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, str
 
 /* `fresh`: the node is known not to have the property. */
 static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
-                                    const struct fc_ld_property *from, struct fc_ld_memo *memo,
-                                    bool fresh)
+                                    const struct fc_ld_property *from, bool fresh)
 {
     const struct fc_stmt_property *known = fresh ? NULL : draft->node.properties;
     for (uint32_t i = 0; known && i < FEW; i++, known = known->next) {
@@ -175,7 +158,7 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
     const char *text = copy_text(b, from->iri);
     if (!property || !text)
         return NULL;
-    *property = (struct property){.is.name = name_of(text, from->iri.len, memo),
+    *property = (struct property){.is.name = split_name(text, from->iri.len),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
     *(draft->last ? &draft->last->next : &draft->node.properties) = &property->is;
@@ -187,10 +170,9 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
 }
 
 static void add_values(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
-                       const struct fc_ld_property *from, struct fc_ld_memo *memo,
-                       struct values values, bool fresh)
+                       const struct fc_ld_property *from, struct values values, bool fresh)
 {
-    struct property *property = values.first ? property_of(b, draft, from, memo, fresh) : NULL;
+    struct property *property = values.first ? property_of(b, draft, from, fresh) : NULL;
     if (property) {
         *(property->last ? &property->last->next : &property->is.values) = values.first;
         property->last = values.last;
@@ -297,10 +279,10 @@ static bool add_as_types(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
         return false;
     for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
         if (item->kind == FC_LD_NODE) {
-            add_type(b, draft, item->id, NULL);
+            add_type(b, draft, item->id);
             (void)add_node(b, item);
         } else if (item->kind == FC_LD_VALUE && item->value->kind == FC_JSON_TEXT) {
-            add_type(b, draft, item->value->text, NULL);
+            add_type(b, draft, item->value->text);
         }
     }
     return true;
@@ -314,7 +296,7 @@ static void add_reverse(struct fc_stmt_builder *b, const struct fc_stmt_draft *o
         struct values values = {0};
         if (subject) {
             add_reference(b, &values, object);
-            add_values(b, subject, property, NULL, values, false);
+            add_values(b, subject, property, values, false);
             fc_stmt_append(b, &b->top_nodes, subject); /* nothing else need lead to it */
         }
     }
@@ -357,14 +339,14 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc
     if (!draft)
         return NULL;
     for (const struct fc_ld_name *type = item->types; type; type = type->next)
-        add_type(b, draft, type->iri, NULL);
+        add_type(b, draft, type->iri);
     uint32_t own = 0; /* properties from this item, which all differ */
     for (const struct fc_ld_property *p = item->properties.first; p; p = p->next) {
         struct values values = {0};
         if (p->iri.data && !add_as_types(b, draft, p))
             add_items(b, &values, &p->items);
         const uint32_t before = draft->property_count;
-        add_values(b, draft, p, NULL, values, before == own);
+        add_values(b, draft, p, values, before == own);
         own += draft->property_count - before;
     }
     for (const struct fc_ld_property *p = item->reverse ? item->reverse->first : NULL; p;
@@ -374,88 +356,4 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc
     fc_stmt_add_text(b, &item->graph);
     fc_stmt_add_text(b, &item->included);
     return b->err == FC_OK ? draft : NULL;
-}
-
-/* -- the same for ordinary objects, straight from the JSON --------------------------------------
- */
-
-static struct fc_stmt_draft *add_plain(struct fc_stmt_builder *b, struct fc_ld *ld,
-                                       const uint8_t *at, const struct fc_ld_plain *node);
-
-static bool succeeds(struct fc_stmt_builder *b, enum fc_err err)
-{
-    b->err = b->err == FC_OK ? err : b->err;
-    return b->err == FC_OK;
-}
-
-static void add_json(struct fc_stmt_builder *b, struct fc_ld *ld, struct values *values,
-                     const struct fc_ld_member *member, const struct fc_json_view *json)
-{
-    struct fc_ld_item literal;
-    struct fc_ld_plain node;
-    if (json->kind == FC_JSON_ARRAY) {
-        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next)
-            add_json(b, ld, values, member, v);
-    } else if (fc_ld_plain_literal(member, json, &literal)) {
-        add_literal(b, values, &literal);
-    } else if (succeeds(b, fc_ld_plain_open(ld, member, json, &node))) {
-        if (node.kind == FC_LD_PLAIN_NODE)
-            add_reference(b, values, add_plain(b, ld, json->at, &node));
-        else
-            add_items(b, values, &node.items);
-    }
-}
-
-static struct fc_stmt_draft *add_plain(struct fc_stmt_builder *b, struct fc_ld *ld,
-                                       const uint8_t *at, const struct fc_ld_plain *node)
-{
-    struct fc_stmt_draft *draft = node_at(b, at, node->id, node->has_id);
-    for (uint32_t i = 0; draft && i < node->type_count; i++)
-        add_type(b, draft, node->types[i], node->type_memos[i]);
-    uint32_t own = 0;
-    for (uint32_t i = 0; draft && i < node->member_count && b->err == FC_OK; i++) {
-        const struct fc_ld_member *member = &node->members[i];
-        struct fc_ld_property p = {.iri = member->iri, .hash = member->hash};
-        struct values values = {0};
-        if (!member->whole && !fc_span_eq(p.iri, fc_span_str(FC_RDF_TYPE))) {
-            add_json(b, ld, &values, member, member->json);
-        } else if (succeeds(b, fc_ld_plain_expand(ld, member, &p.items)) &&
-                   !add_as_types(b, draft, &p)) {
-            add_items(b, &values, &p.items);
-        }
-        const uint32_t before = draft->property_count;
-        add_values(b, draft, &p, member->memo, values, before == own);
-        own += draft->property_count - before;
-    }
-    return b->err == FC_OK ? draft : NULL;
-}
-
-static void add_top(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_ld_member *top,
-                    const struct fc_json_view *json)
-{
-    struct fc_ld_plain node;
-    if (json->kind == FC_JSON_ARRAY) {
-        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next)
-            add_top(b, ld, top, v);
-        return;
-    }
-    if (!succeeds(b, fc_ld_plain_open(ld, top, json, &node)))
-        return;
-    if (node.kind == FC_LD_PLAIN_OTHER) {
-        fc_stmt_add_text(b, &node.items);
-    } else if (node.kind == FC_LD_PLAIN_GRAPH) {
-        add_top(b, ld, &(struct fc_ld_member){.context = node.context}, node.graph);
-    } else {
-        const uint32_t position = b->top_nodes.count;
-        fc_stmt_append(b, &b->top_nodes, NULL);
-        const struct fc_stmt_draft *draft = add_plain(b, ld, json->at, &node);
-        if (draft)
-            b->top_nodes.items[position] = draft;
-    }
-}
-
-void fc_stmt_add_json(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_json_view *json)
-{
-    const struct fc_ld_member top = fc_ld_plain_top(ld);
-    add_top(b, ld, &top, json);
 }

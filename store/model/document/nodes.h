@@ -75,8 +75,6 @@ struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *b, struct fc_stmt_table
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id, bool global);
 /* Adds the top-level items of an expanded JSON text. */
 void fc_stmt_add_text(struct fc_stmt_builder *b, const struct fc_ld_items *items);
-/* The same as expanding a JSON text and adding that, but faster. */
-void fc_stmt_add_json(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_json_view *json);
 /* The key in `parts` for an object at this position. */
 static inline struct fc_span fc_stmt_position(const uint8_t *const *at)
 {

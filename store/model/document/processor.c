@@ -1,7 +1,6 @@
 #include "store/model/document/processor.h"
 
 #include <pthread.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 
 #include "store/rdf/contexts/snapshot.h"
@@ -15,7 +14,6 @@ struct kept {
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
 static bool has_key; /* without one, nothing is cached */
-static atomic_uint_least64_t serials;
 
 static void destroy(void *kept)
 {
@@ -94,9 +92,4 @@ void fc_processor_give_back(struct fc_ld *ld)
         kept->ld = ld;
     else
         fc_ld_destroy(ld);
-}
-
-uint64_t fc_processor_next_serial(void)
-{
-    return ++serials;
 }

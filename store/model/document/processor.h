@@ -13,7 +13,4 @@ FC_MUST_USE enum fc_err fc_processor_create(const struct fc_contexts *contexts, 
 FC_MUST_USE enum fc_err fc_processor_take(struct fc_ld **ld);
 void fc_processor_give_back(struct fc_ld *ld);
 
-/* A number for a name that a processor caches. No other name in any processor gets it. */
-uint64_t fc_processor_next_serial(void);
-
 #endif

@@ -182,7 +182,9 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
          text = text->next) {
         b.text++;
         b.wrapper = is_wrapper(&r->envelope, text);
-        fc_stmt_add_json(&b, ld, text->json);
+        struct fc_ld_items items;
+        b.err = fc_ld_lossless_expand(ld, text->json, &items);
+        fc_stmt_add_text(&b, &items);
         if (b.text == 1 && b.top_nodes.count == 1)
             out->root = b.top_nodes.items[0];
     }

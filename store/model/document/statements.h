@@ -16,7 +16,6 @@
 struct fc_stmt_name {  /* of a property or a class */
     const char *iri;   /* NULL: no context defines it, or its prefix */
     const char *local; /* the end of the IRI, or the name as written without its prefix */
-    uint64_t serial;   /* for caches: names with the same one, unless it is 0, are equal */
 };
 
 enum fc_stmt_kind {

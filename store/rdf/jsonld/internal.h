@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/jsonld.h"
-#include "store/rdf/jsonld/plain.h"
 #include "store/util/hash_table.h"
 
 /* -- spelling.c -------------------------------------------------------------------------------- */
@@ -188,9 +187,8 @@ struct fc_ld_word { /* a string that was looked up or defined in a context */
     bool property;                    /* it is the name of a property */
     enum fc_ld_keyword likely;        /* of an undefined "id" or "type" */
     uint32_t iri_hash;
-    uint32_t note;          /* for the consumer of statements with this property */
-    struct fc_ld_iri iri;   /* its expansion as a property */
-    struct fc_ld_memo memo; /* about `iri` */
+    uint32_t note;        /* for the consumer of statements with this property */
+    struct fc_ld_iri iri; /* its expansion as a property */
 };
 struct fc_ld_made { /* cached result of applying another context to this one */
     struct fc_ld_made *next;

@@ -49,10 +49,6 @@ FC_MUST_USE enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *acti
                                     struct fc_ld_context **result);
 /* Applies the contexts of an object. */
 FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place);
-/* Its two steps: all but the contexts of the object's types, and then those. */
-FC_MUST_USE enum fc_err fc_ld_object_enter_untyped(struct fc_ld_object *o,
-                                                   const struct fc_ld_place *place);
-FC_MUST_USE enum fc_err fc_ld_object_apply_types(struct fc_ld_object *o);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 

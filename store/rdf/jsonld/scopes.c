@@ -91,7 +91,7 @@ static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list
     return err;
 }
 
-enum fc_err fc_ld_object_apply_types(struct fc_ld_object *o)
+static enum fc_err apply_types(struct fc_ld_object *o)
 {
     struct scoped one, *list = &one;
     size_t count = 0;
@@ -108,7 +108,7 @@ enum fc_err fc_ld_object_apply_types(struct fc_ld_object *o)
     return err;
 }
 
-enum fc_err fc_ld_object_enter_untyped(struct fc_ld_object *o, const struct fc_ld_place *place)
+enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place)
 {
     const struct fc_json_view *embedded = fc_json_view_get(o->element, "@context");
     struct fc_ld_context **context = &o->context;
@@ -126,11 +126,5 @@ enum fc_err fc_ld_object_enter_untyped(struct fc_ld_object *o, const struct fc_l
     else if (err == FC_OK && embedded)
         err = fc_ld_context_apply(o->ld, *context, embedded, o->ld->options.base, 0, context);
     o->type_context = *context;
-    return err;
-}
-
-enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place)
-{
-    enum fc_err err = fc_ld_object_enter_untyped(o, place);
-    return err == FC_OK ? fc_ld_object_apply_types(o) : err;
+    return err == FC_OK ? apply_types(o) : err;
 }
