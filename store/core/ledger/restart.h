@@ -27,4 +27,11 @@ FC_MUST_USE enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, f
 FC_MUST_USE enum fc_err fc_certificate_restart(const struct fc_ledger *ledger, fc_version spent,
                                                struct fc_certificate *certificate);
 
+/* Replaced feed keys: keys that a participant used before a recovery. */
+
+/* The standing certificate of the participant that once had this feed key and now has another.
+ * NULL if the key is still in use or was never a participant's. Borrowed until the next add. */
+const struct fc_certificate *fc_ledger_replaced_key(const struct fc_ledger *ledger,
+                                                    const struct fc_key *key);
+
 #endif

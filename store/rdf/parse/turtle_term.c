@@ -104,7 +104,6 @@ enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot)
 {
     struct fc_span name = {0}, local, iri;
     enum fc_err err = fc_turtle_only(r);
-    r->directives++;
     uint8_t next = fc_turtle_next(&r->text);
     if (err == FC_OK && prefix) {
         err = fc_turtle_name(&r->text, &r->string, &name, &local);

@@ -25,9 +25,8 @@ struct fc_turtle {
     fc_rdf_id type, first, rest, nil; /* RDF terms that have abbreviations */
     uint32_t nameless;
     unsigned depth;
-    unsigned directives; /* read so far */
-    bool any;            /* statements since the prefixes */
-    bool braced;         /* inside the { } of a graph */
+    bool any;    /* statements since the prefixes */
+    bool braced; /* inside the { } of a graph */
 };
 /* Starts a text; `reader` determines how strict parsing is. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
