@@ -249,44 +249,6 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
     }
 }
 
-/* Bootstrap peers that are not known to be members. Being listed entitles a peer to nothing: this
- * node reads from it for a while, since what it holds may show that it is a member, and serves it
- * nothing until then. See docs/protocol.md, "Bootstrap peers". */
-
-static void promote(struct fc_core *core, struct fc_session *session)
-{
-    session->unproven = false;
-    fc_session_wake(session);
-    fc_cursor_note_synced(core, session);
-    fc_greet_member(core, session);
-    if (session->state == FC_SESSION_OPEN)
-        fc_dispatch_postponed(core, session);
-}
-
-static bool may_stay(struct fc_core *core, const struct fc_session *session)
-{
-    if (session->state != FC_SESSION_OPEN)
-        return fc_listed_find(core, &session->key) != NULL;
-    return session->unproven && fc_greet_may_prove(core, session);
-}
-
-/* After the ledger or the bootstrap list has changed: closes the sessions of peers that are no
- * longer admitted, and starts to serve those that have become members. */
-static void proof_review(struct fc_core *core)
-{
-    fc_listed_review(core);
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        struct fc_session *session = core->sessions[i];
-        if (session->state == FC_SESSION_CLOSED)
-            continue;
-        bool member = fc_greet_is_member(core, &session->key);
-        if (member && session->unproven)
-            promote(core, session);
-        else if (!member && !may_stay(core, session))
-            fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member any more");
-    }
-}
-
 /* New records may admit, shut out, or make acceptable what was waiting. */
 static void on_membership(struct fc_core *core)
 {
@@ -299,7 +261,7 @@ static void on_membership(struct fc_core *core)
         fc_state_forget(core);       /* a feed of an earlier state may have been removed since */
         core->want_due = true;       /* a takedown may have ended */
     }
-    proof_review(core);
+    fc_proof_review(core);
     fc_peer_membership(core);
     core->view_ops->on_membership(core->view, core->now_us);
     core->catchup_due = true;

@@ -22,4 +22,10 @@ void fc_named_hubs_destroy(struct fc_core *core);
 /* Ignores a key that is no member's node. */
 void fc_refusals_add(struct fc_core *core, const struct fc_key *key);
 
+/* -- unproven.c -------------------------------------------------------------------------------- */
+
+/* After the ledger or the bootstrap list has changed: closes the sessions of peers that are no
+ * longer admitted, and starts to serve those that have become members. */
+void fc_proof_review(struct fc_core *core);
+
 #endif

@@ -1,5 +1,5 @@
 /* Links to a member stay open after it is removed. */
-#include "net/core/core.c"
+#include "net/core/internal.h"
 
 void __wrap_fc_proof_review(struct fc_core *core);
 

@@ -159,7 +159,7 @@ static int commit_journaled(const struct lmdb_txn *txn)
     rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
     assert(!rc);
     lmdb->direct_left -= noted && lmdb->direct_left > 0;
-    rc = noted ? mdb_txn_commit(txn->txn) : mdb_txn_commit(txn->txn);
+    rc = mdb_txn_commit(txn->txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
 }

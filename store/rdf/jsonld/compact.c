@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "store/rdf/jsonld/compact.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/sorted.h"
 
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 struct fc_ld_entries { /* a context's entries by keyword, with those from @import as defaults */
     const struct fc_json_view *is[FC_LD_KEYWORDS];

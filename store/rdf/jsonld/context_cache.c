@@ -1,7 +1,7 @@
 /* Context processing in lossless mode. Every context lives in the shared arena and remembers the
  * results of applying others to it: scoped contexts by address, a document's by their text. */
-#include "store/rdf/jsonld/internal.h"
 #include "store/rdf/jsonld/lossless.h"
+#include "store/rdf/jsonld/reader.h"
 
 struct fc_ld_cached {
     struct fc_ld_cached *next;

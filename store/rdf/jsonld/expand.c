@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/object.h"
+#include "store/rdf/jsonld/reader.h"
 
 static enum fc_err expand_members(struct fc_ld_object *o, const struct fc_ld_place *place,
                                   const struct fc_json_view *element);

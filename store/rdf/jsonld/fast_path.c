@@ -2,6 +2,7 @@
  * nodes (most are). Unusual values in them, and all other objects, are expanded normally. Both
  * paths give the same statements in the same order. */
 #include "store/rdf/jsonld/object.h"
+#include "store/rdf/jsonld/reader.h"
 
 enum { MEMBERS_MAX = 64 }; /* of a plain node */
 

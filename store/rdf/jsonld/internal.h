@@ -119,16 +119,12 @@ void fc_ld_start(struct fc_ld *ld, struct fc_span text);
  * document. */
 FC_MUST_USE enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
                                    const struct fc_json_view **view);
-void fc_ld_say_bound(struct fc_ld *ld); /* reports that it expands beyond the limit */
 /* Allocates zeroed memory from `into`. NULL: fc_ld_no_memory gives the reason. */
 static inline void *fc_ld_new(struct fc_ld *ld, size_t size)
 {
     void *taken = fc_arena_take(ld->into, size);
     return taken ? memset(taken, 0, size) : NULL;
 }
-FC_MUST_USE enum fc_err fc_ld_no_memory(struct fc_ld *ld);
-/* FC_E_BOUND, with the fault, once the steps are used up. */
-FC_MUST_USE enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps);
 FC_MUST_USE enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b,
                                    struct fc_span *out);
 /* Reports a warning; FC_OK: continue without the value. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/ascii.h"
 
 /* Shorter terms first, then lexicographic order. */

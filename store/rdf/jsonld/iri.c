@@ -4,7 +4,7 @@
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 /* What an undefined prefix conventionally stands for; NULL: nothing. In an id, "org:" and "time:"
  * are more likely the publisher's own scheme. */

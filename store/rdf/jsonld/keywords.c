@@ -1,5 +1,6 @@
 /* Expansion of keywords whose values contain no nodes. */
 #include "store/rdf/jsonld/object.h"
+#include "store/rdf/jsonld/reader.h"
 
 static enum fc_err take_id(struct fc_ld_object *o, const struct fc_json_view *member)
 {

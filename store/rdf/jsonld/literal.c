@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "store/rdf/graph/names.h"
-#include "store/rdf/jsonld/internal.h"
 #include "store/rdf/jsonld/number.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/json/jcs.h"
 
 enum { NUMBER_BYTES = FC_LD_NUMBER_BYTES };

@@ -1,6 +1,8 @@
 /* The result of expanding an object: a node, a value, a list, or nothing. */
 #include "store/rdf/jsonld/object.h"
 
+#include "store/rdf/jsonld/reader.h"
+
 enum fc_err fc_ld_object_odd(const struct fc_ld_object *o, enum fc_ld_code code,
                              const struct fc_json_view *at, const char *text)
 {

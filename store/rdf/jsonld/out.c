@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/append.h"
 #include "store/util/json/inside.h"
 

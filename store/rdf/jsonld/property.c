@@ -1,7 +1,7 @@
 /* Builders for expanded items and their properties. */
 #include <string.h>
 
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 void fc_ld_append(struct fc_ld_items *items, struct fc_ld_item *item)
 {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/os/spill.h"
 #include "store/util/text.h"
 
@@ -141,21 +141,4 @@ const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct
     *one = *value;
     one->next = NULL;
     return one;
-}
-
-enum fc_err fc_ld_no_memory(struct fc_ld *ld)
-{
-    if (ld->into->full)
-        fc_ld_say_bound(ld);
-    return fc_arena_fault(ld->into);
-}
-
-enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
-{
-    if (steps > ld->steps) {
-        fc_ld_say_bound(ld);
-        return FC_E_BOUND;
-    }
-    ld->steps -= steps;
-    return FC_OK;
 }

@@ -1,7 +1,7 @@
 /* Remote context cache: each context is loaded once and kept in parsed form. */
 #include <string.h>
 
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 /* Caches it, followed by its text. */
 static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span text, bool missing,

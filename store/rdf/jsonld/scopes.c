@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "store/rdf/jsonld/object.h"
+#include "store/rdf/jsonld/reader.h"
 
 enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
                              struct fc_ld_context *context, struct fc_ld_place *to)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
+#include "store/rdf/jsonld/reader.h"
 
 #define BIT(name) FC_LD_BIT(FC_LD_AT_##name)
 

@@ -1,6 +1,6 @@
 /* The common hash table in a reader's arena, so that it counts against the memory limit and needs
  * no cleanup. */
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 enum { SLOTS_FIRST = 8 };
 

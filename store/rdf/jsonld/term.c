@@ -1,7 +1,7 @@
 /* Create Term Definition (API, 4.2). */
 #include <string.h>
 
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 /* The members of a definition, by keyword. */
 struct fc_ld_parts {

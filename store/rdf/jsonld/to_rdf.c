@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/names.h"
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 static enum fc_err hand_node(const struct fc_ld_handing *h, struct fc_ld_item *node);
 static enum fc_err hand_value(const struct fc_ld_handing *h, const struct fc_ld_part *s,

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value)
 {

@@ -2,7 +2,7 @@
  * contexts. */
 #include <string.h>
 
-#include "store/rdf/jsonld/internal.h"
+#include "store/rdf/jsonld/reader.h"
 
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer)
 {

@@ -1,4 +1,5 @@
 /* `fedcat setup`: founds a federation and its first node. It can be repeated to resume. */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -182,8 +183,11 @@ static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_d
         return FC_EXIT_OK;
     }
     draft_finish(out);
-    if (err != FC_E_ARG)
-        return fc_governance_unread(cli, err, path);
+    if (err != FC_E_ARG) {
+        enum fc_exit status = fc_governance_unread(cli, err, path);
+        assert(status != FC_EXIT_OK);
+        return status;
+    }
     fc_cli_warn(cli,
                 "%s: not a file written by fedcat setup: expected a first charter and its "
                 "operator's certificate",
