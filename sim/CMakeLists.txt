@@ -29,7 +29,7 @@ list(REMOVE_ITEM sources ${world_sources})
 add_library(fc_world STATIC ${world_sources})
 target_link_libraries(fc_world PUBLIC fc_core fc_verify PRIVATE fc_lmdb m)
 add_library(fc_sim STATIC ${sources})
-# Fused multiply-add would make traces differ between processors: see network/sample.h.
+# Fused multiply-add would make traces differ between processors: see network/distributions.h.
 target_compile_options(fc_world PRIVATE -ffp-contract=off)
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
 target_link_libraries(fc_sim PUBLIC fc_world fc_store fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb

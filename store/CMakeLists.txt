@@ -29,7 +29,7 @@ target_link_libraries(fc_json PUBLIC fc_util PRIVATE PkgConfig::JANSSON PkgConfi
 
 add_folders(fc_rdf rdf)
 set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
-set_source_files_properties(rdf/contexts/published.c PROPERTIES OBJECT_DEPENDS ${contexts}
+set_source_files_properties(rdf/contexts/built_in.c PROPERTIES OBJECT_DEPENDS ${contexts}
                             COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
 target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO
                       PkgConfig::ICU m)
@@ -90,7 +90,7 @@ set_source_files_properties(index/thesaurus/concepts.c PROPERTIES OBJECT_DEPENDS
 
 # So are the code lists.
 file(GLOB code_lists CONFIGURE_DEPENDS model/codes/lists/*.txt)
-add_executable(fc-codes model/codes/compile.c model/codes/key.c util/text/iso639.c util/text/words.c util/text/name_list.c
+add_executable(fc-codes model/codes/compile.c model/codes/lookup_key.c util/text/iso639.c util/text/words.c util/text/name_list.c
                util/text/value_name.c)
 target_link_libraries(fc-codes PRIVATE fc_util PkgConfig::UTF8PROC)
 add_dependencies(fc-concepts fc-codes) # or parallel make would write their shared tables twice

@@ -1,7 +1,7 @@
 /* The bootstrap list as the core's driver sees it: see net/core/core.h. */
 #include "net/core/core.h"
 
-#include "net/session/listed.h"
+#include "net/session/bootstrap_peers.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
 

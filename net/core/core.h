@@ -80,7 +80,7 @@ size_t fc_core_witness_count(const struct fc_core *core);
 void fc_core_witness_at(const struct fc_core *core, size_t index, struct fc_core_witness *out);
 
 enum fc_clock_view { FC_CLOCK_GOOD, FC_CLOCK_AHEAD, FC_CLOCK_BEHIND };
-struct fc_core_clock { /* what others' signatures say of it: net/core/clock.h */
+struct fc_core_clock { /* what others' signatures say of it: net/core/clock_skew.h */
     enum fc_clock_view view;
     /* While it seems to be ahead: */
     uint64_t since_us,

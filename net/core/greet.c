@@ -1,14 +1,14 @@
 #include "net/core/greet.h"
 
 #include "net/core/core.h"
+#include "net/core/hub_failure_detector.h"
 #include "net/core/internal.h"
-#include "net/core/probe.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
-#include "net/session/listed.h"
+#include "net/session/bootstrap_peers.h"
 #include "net/session/peer.h"
 #include "net/session/pending.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 
 bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key)
 {

@@ -3,8 +3,8 @@
  * nothing until then. See docs/protocol.md, "Bootstrap peers". */
 #include "net/core/greet.h"
 #include "net/core/internal.h"
+#include "net/session/bootstrap_peers.h"
 #include "net/session/cursor.h"
-#include "net/session/listed.h"
 #include "net/session/table.h"
 
 static void promote(struct fc_core *core, struct fc_session *session)

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "net/exchange/accept.h"
-#include "net/exchange/retry.h"
+#include "net/exchange/retry_pending.h"
 #include "net/session/peer.h"
 
 static bool is_loading(const struct fc_core *core, const struct fc_hash *participant)

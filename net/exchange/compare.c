@@ -6,7 +6,7 @@
 #include "net/exchange/accept.h"
 #include "net/session/cursor.h"
 #include "net/session/holding.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 
 /* One comparison under way: symbols come until the difference is out, or, where that would cost
  * more, all items; then what is lacking here is fetched. */

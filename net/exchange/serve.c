@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "net/session/peer.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 
 struct page {
     struct fc_buf rows;

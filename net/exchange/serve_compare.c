@@ -5,7 +5,7 @@
 
 #include "net/exchange/compare.h"
 #include "net/session/holding.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 #include "store/util/sorted.h"
 
 /* About 1.35 symbols per differing item, 1.75 if there are few, plus a margin for an estimate that

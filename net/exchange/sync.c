@@ -7,7 +7,7 @@
 #include "net/exchange/compare.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 #include "net/session/table.h"
 
 /* Whether this node is, or was of late, in the state that the peer's hello showed. */

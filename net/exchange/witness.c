@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 #include "store/util/list.h"
 
 static struct fc_doubt *find(struct fc_core *core, const struct fc_key *node_key)

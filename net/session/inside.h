@@ -3,10 +3,10 @@
 #ifndef FC_NET_SESSION_INSIDE_H
 #define FC_NET_SESSION_INSIDE_H
 
-#include "net/session/agenda.h"
 #include "net/session/audit.h"
 #include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
+#include "net/session/deadline_index.h"
 #include "net/session/effects.h"
 #include "net/session/history.h"
 #include "net/wire/rng.h"
@@ -26,7 +26,7 @@ struct fc_want_request; /* net/exchange/want.c */
 
 struct fc_core {
     struct fc_core_config config;
-    struct fc_listed *listed;       /* config.bootstrap_count of them: net/session/listed.h */
+    struct fc_listed *listed; /* config.bootstrap_count of them: net/session/bootstrap_peers.h */
     struct fc_bootstrap *bootstrap; /* the same peers, for the view */
     struct fc_rng rng;
     const struct fc_view_ops *view_ops;
@@ -80,7 +80,7 @@ struct fc_core {
         uint64_t agreed, agreed_ms;
         uint64_t due_ms; /* the earliest; 0: none waits */
     } witness;
-    struct fc_clock_watch { /* net/core/clock.c */
+    struct fc_clock_watch { /* net/core/clock_skew.c */
         uint64_t since_us;  /* when a doubt began; 0: there is none */
         uint64_t newest_ms; /* what others had signed by then */
         bool believed;

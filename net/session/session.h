@@ -117,7 +117,7 @@ struct fc_session {
     uint32_t pings_lost;
     bool ping_under_way;
     uint64_t round_trip_us;
-    uint64_t probe_at_us; /* net/core/probe.h */
+    uint64_t probe_at_us; /* net/core/hub_failure_detector.h */
     uint32_t probe_waits;
 
     uint32_t loads_lost; /* in a row, for want of an answer */

@@ -6,8 +6,8 @@
 #define FC_NET_TRANSPORT_PRIV_H
 
 #include "net/transport/conns.h"
+#include "net/transport/dns_resolver.h"
 #include "net/transport/meter.h"
-#include "net/transport/names.h"
 #include "net/transport/socket.h"
 #include "net/transport/transport.h"
 

@@ -19,8 +19,8 @@
  *   heartbeat is due or one of the peer's is among what was read ahead, the library aborts the
  *   process: "Assertion failed: !_io_error", its issue 4364. So that queue has no bound in
  * messages, and no heartbeats are sent, for the core pings. What waits unread is bounded in bytes
- * instead (net/transport/intake.c): above 16 MiB the core lets pushes go, which the cursor finds;
- * above 64 MiB, or 256 MiB of all, a link ends.
+ * instead (net/transport/receive_backlog.c): above 16 MiB the core lets pushes go, which the cursor
+ * finds; above 64 MiB, or 256 MiB of all, a link ends.
  * - The limit on message size holds for a frame, and the frames of a message that never ends are
  *   kept without any bound: one frame a message, others are dropped, and count as unread.
  * - A link holds 8 MiB that wait to be sent: the high-water mark alone would grant 64 messages of

@@ -6,7 +6,7 @@
 #ifndef FC_NET_TRANSPORT_H
 #define FC_NET_TRANSPORT_H
 
-#include "net/transport/names.h"
+#include "net/transport/dns_resolver.h"
 #include "net/wire/event.h"
 #include "store/util/limits.h"
 

@@ -2,13 +2,13 @@
 #ifndef FC_NET_VIEW_REGISTRY_PRIV_H
 #define FC_NET_VIEW_REGISTRY_PRIV_H
 
-#include "net/view/hubs.h"
+#include "net/view/bootstrap_sync.h"
+#include "net/view/hub_clients.h"
+#include "net/view/hub_selection.h"
 #include "net/view/message.h"
 #include "net/view/pick.h"
 #include "net/view/redraw.h"
 #include "net/view/registry.h"
-#include "net/view/served.h"
-#include "net/view/visits.h"
 
 #define NEVER UINT64_MAX
 enum {
@@ -67,7 +67,7 @@ struct fc_view {
     uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
 };
 
-/* The functions of places.c. */
+/* The functions of neighbour_table.c. */
 
 /* NULL: no link or dial. The pointer is valid until the next call to the host. */
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);

@@ -12,7 +12,7 @@
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
-#include "node/os/confinement.h"
+#include "node/os/outbound_limits.h"
 #include "node/os/outbound_proxy.h"
 #include "store/util/os/file.h"
 

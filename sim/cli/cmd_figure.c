@@ -5,7 +5,7 @@
 #include "sim/cli/figure_options.h"
 #include "sim/figure/samples.h"
 #include "sim/report/labels.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 
 struct input {

@@ -3,7 +3,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/pack/pack.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 
 struct input {
     char **paths;

@@ -4,7 +4,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/report/report.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/os/file.h"
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

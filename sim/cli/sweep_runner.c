@@ -5,9 +5,9 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/job.h"
-#include "sim/sweep/eta.h"
-#include "sim/sweep/fail.h"
-#include "sim/sweep/means.h"
+#include "sim/sweep/errors.h"
+#include "sim/sweep/means_table.h"
+#include "sim/sweep/progress.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
 

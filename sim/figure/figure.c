@@ -10,7 +10,7 @@
 #include "sim/report/labels.h"
 #include "sim/results/csv.h"
 #include "sim/scenario/text.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 

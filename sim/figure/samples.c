@@ -4,7 +4,7 @@
 
 #include "sim/figure/units.h"
 #include "sim/results/summary.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
 #include "store/util/list.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/rows.h"
+#include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
 

@@ -7,11 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/import/rows.h"
+#include "sim/import/delimited_text.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
-#include "store/util/decode.h"
 #include "store/util/pack.h"
+#include "store/util/text_encoding.h"
 
 enum { CHUNK = 1 << 16 };
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/rows.h"
+#include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 
 struct shape {

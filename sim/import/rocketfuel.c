@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/rows.h"
+#include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 
 static bool is_router(const struct fc_rows *row)

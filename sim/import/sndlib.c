@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/rows.h"
+#include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 
 static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/network/distributions.h"
 #include "sim/network/priv.h"
-#include "sim/network/sample.h"
 
 enum { PPM = 1000000 };
 

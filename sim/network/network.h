@@ -19,7 +19,7 @@
 #ifndef FC_SIM_NETWORK_H
 #define FC_SIM_NETWORK_H
 
-#include "sim/network/sample.h"
+#include "sim/network/distributions.h"
 #include "store/util/bytes.h"
 
 enum {

@@ -135,7 +135,7 @@ void fc_network_on_link(struct fc_network *network, const struct fc_happening *a
 /* The end of a message's way: it is delivered to its node, or else dropped. */
 void fc_network_hand_over(struct fc_network *network, struct fc_happening message, bool delivered);
 
-/* sim/network/line.c */
+/* sim/network/bandwidth.c */
 /* Queues a message on the uplink and on the link; returns when its last bit leaves towards `end`.
  */
 uint64_t fc_network_departure_us(struct fc_network *network, uint32_t link, int end,

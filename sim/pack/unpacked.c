@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "sim/pack/archive.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"
 #include "store/util/list.h"

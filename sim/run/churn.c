@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-#include "sim/network/sample.h"
+#include "sim/network/distributions.h"
 #include "sim/run/priv.h"
 #include "store/util/list.h"
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/network/sample.h"
+#include "sim/network/distributions.h"
 #include "sim/scenario/classes.h"
 
 /* Each purpose has random numbers of its own, so that changing one leaves the others as they are.

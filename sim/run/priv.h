@@ -155,7 +155,7 @@ void fc_fault_end_outages(struct fc_run *run);
 /* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
 
-/* sim/run/life.c */
+/* sim/run/node_lifecycle.c */
 /* Unless a fault keeps it down; later, when it cannot be let in yet. */
 void fc_run_start(struct fc_run *run, uint32_t node);
 /* Several faults may keep a node down; it is back when the last lets go. */
@@ -275,7 +275,7 @@ void fc_promise_broken(struct fc_run *run, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void fc_promise_finish(struct fc_run *run);
 
-/* sim/run/limits.c: warnings about limits that were reached */
+/* sim/run/limit_warnings.c: warnings about limits that were reached */
 /* The nodes' `limit` callback; `ctx` is the run. */
 void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
@@ -289,7 +289,7 @@ void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
 /* After the nodes have been destroyed. All zero is fine. */
 void fc_run_modules_finish(struct fc_run_modules *modules);
 
-/* sim/run/names.c: nodes have the names of nodes.csv in all output */
+/* sim/run/node_names.c: nodes have the names of nodes.csv in all output */
 /* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */
 void fc_names_number_sites(struct fc_topology *topology);
 /* Looks up config.node, once the nodes have their names. FC_E_ARG, with a line. */

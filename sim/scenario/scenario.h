@@ -11,7 +11,7 @@
 #define FC_SIM_SCENARIO_H
 
 #include "sim/import/import.h"
-#include "sim/network/sample.h"
+#include "sim/network/distributions.h"
 #include "sim/scenario/faults.h"
 #include "sim/scenario/module_spec.h"
 #include "sim/topology/topology.h"

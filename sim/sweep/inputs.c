@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/scenario/module_load.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "store/util/crypto.h"
 #include "store/util/os/file.h"
 

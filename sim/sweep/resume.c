@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "sim/results/build.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
 #include "store/util/list.h"

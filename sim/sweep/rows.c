@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <sys/stat.h>
 
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

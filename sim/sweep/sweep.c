@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/results/csv.h"
-#include "sim/sweep/fail.h"
+#include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"

@@ -1,4 +1,4 @@
-/* State of the underlay, shared by underlay.c, pairs.c and traffic.c. */
+/* State of the underlay, shared by underlay.c, route_cache.c and traffic.c. */
 #ifndef FC_SIM_UNDERLAY_INTERNAL_H
 #define FC_SIM_UNDERLAY_INTERNAL_H
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/world/priv.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/core/replica/checkpoint.h"
 #include "store/util/list.h"
 #include "store/util/merkle.h"

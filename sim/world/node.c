@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/core/contacts.h"
+#include "net/core/bootstrap_contacts.h"
 #include "sim/world/priv.h"
 #include "store/kv/core/mem.h"
 #include "store/kv/lmdb/lmdb.h"

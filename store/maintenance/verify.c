@@ -4,8 +4,8 @@
 
 #include "store/core/replica/observer.h"
 #include "store/core/replica/priv.h"
-#include "store/maintenance/parts.h"
 #include "store/maintenance/priv.h"
+#include "store/maintenance/repair_steps.h"
 
 /* -- records ----------------------------------------------------------------------------------- */
 

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/offers.h"

@@ -1,5 +1,5 @@
 /* A dial-only node is content with one hub. */
-#include "net/view/hubs.h"
+#include "net/view/hub_selection.h"
 
 uint32_t __wrap_fc_hubs_wanted(const struct fc_view *view);
 

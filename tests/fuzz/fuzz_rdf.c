@@ -6,7 +6,7 @@
 
 #include "node/formats/dcat_ap/conform.h"
 #include "node/formats/dcat_import/listed.h"
-#include "node/formats/dcat_import/pages.h"
+#include "node/formats/dcat_import/pagination.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/dcat_import/subject.h"
 #include "store/core/record/part.h"

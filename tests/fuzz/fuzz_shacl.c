@@ -4,7 +4,7 @@
 
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "store/rdf/shacl/validator.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/sheet.h"
-#include "node/formats/table/package.h"
+#include "node/formats/table/zip_package.h"
 #include "store/util/crypto.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -4,7 +4,7 @@
 
 #include "node/http/auth/claims.h"
 #include "node/http/auth/jws.h"
-#include "node/http/server/browser.h"
+#include "node/http/server/cookies.h"
 
 static void read_claims(const struct fc_json_view *claims)
 {

@@ -4,7 +4,7 @@
 #define FC_TESTS_SUPPORT_REPLICA_H
 
 #include "store/core/replica/replica.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "tests/support/keys.h"
 #include "tests/support/kv_fault.h"
 

@@ -3,7 +3,7 @@
 #define FC_TESTS_SUPPORT_SEARCH_WORLD_H
 
 #include "store/core/replica/priv.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "tests/support/replica_case.h"
 
 struct world {

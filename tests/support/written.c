@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_export/written.h"
+#include "node/formats/dcat_export/fast_path.h"
 #include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"

@@ -4,7 +4,7 @@
 
 #include "store/util/bytes.h"
 
-/* Whether node/formats/dcat_export/written.h reads a document; NULL in `fault` when it says what
+/* Whether node/formats/dcat_export/fast_path.h reads a document; NULL in `fault` when it says what
  * JSON-LD says and keeps its other promises, else what is wrong. */
 bool fc_test_written(struct fc_span key, struct fc_span document, const char **fault);
 

@@ -2,7 +2,7 @@
  *   print_context URL */
 #include <stdio.h>
 
-#include "store/rdf/contexts/published.h"
+#include "store/rdf/contexts/built_in.h"
 
 int main(int argc, char **argv)
 {

@@ -2,17 +2,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org_documents.h"
+#include "node/formats/input/archive.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/formats/input/cause.h"
-#include "node/formats/input/packed.h"
+#include "node/formats/input/diagnostics.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/nquads.h"
-#include "store/rdf/parse/stream.h"
+#include "store/rdf/parse/nquads_stream.h"
 #include "store/rdf/write/write.h"
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"

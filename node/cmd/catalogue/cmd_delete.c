@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client_restricted.h"
 #include "node/control/render/record_text.h"

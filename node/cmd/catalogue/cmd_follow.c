@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/input/documents.h"
 #include "node/ingest/crawl/fetch_retry.h"
-#include "node/ingest/harvesters/new_events.h"
+#include "node/ingest/harvesters/follow.h"
 #include "node/ingest/publish/batch.h"
 #include "node/state/config/outbound.h"
 

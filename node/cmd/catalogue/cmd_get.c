@@ -2,7 +2,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/cli/signature.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"

@@ -4,7 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
 #include "node/state/config/bootfile.h"

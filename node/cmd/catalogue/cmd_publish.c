@@ -1,16 +1,16 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/ingest/conformity.h"
-#include "node/cmd/catalogue/ingest/named_contexts.h"
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/catalogue/ingest/rules_check.h"
+#include "node/cmd/catalogue/ingest/unknown_contexts.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/faults.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
 #include "node/ingest/publish/batch.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 

@@ -5,13 +5,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/source_report.h"
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/state/config/outbound.h"
-#include "node/state/sources/missing.h"
+#include "node/state/sources/missing_entries.h"
 #include "store/util/ascii.h"
 #include "store/util/config/option_once.h"
 #include "store/util/config/quantity.h"

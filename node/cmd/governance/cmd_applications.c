@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"

@@ -4,7 +4,7 @@
 #include "node/cmd/review/quorum/application.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/state/config/public_address.h"
 #include "store/util/os/file.h"
 

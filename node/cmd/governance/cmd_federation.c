@@ -1,6 +1,6 @@
 #include <string.h>
 
-#include "node/cmd/review/quorum/founding.h"
+#include "node/cmd/review/quorum/founding_charter.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 

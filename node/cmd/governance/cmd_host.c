@@ -5,8 +5,8 @@
 
 #include "node/cmd/review/quorum/application.h"
 #include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/hosted.h"
-#include "node/control/cli/output.h"
+#include "node/cmd/review/quorum/hosted_csv.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/formats/sheet/headings.h"
 #include "store/util/os/file.h"

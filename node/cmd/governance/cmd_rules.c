@@ -5,18 +5,18 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_trial.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
-#include "node/control/restricted/checks.h"
+#include "node/control/restricted/group_check_cache.h"
 #include "node/os/terminal.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
-#include "store/derived/rules/summary.h"
+#include "store/derived/rules/ruleset_summary.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 

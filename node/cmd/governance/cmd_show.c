@@ -2,7 +2,7 @@
 
 #include "node/cmd/review/quorum/entry_preview.h"
 #include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/summary.h"
+#include "node/cmd/review/quorum/record_summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "store/util/os/file.h"

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 
+#include "node/cmd/review/quorum/record_summary.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
-#include "node/cmd/review/quorum/summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"

@@ -5,9 +5,9 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/ruleset_proposal.h"
 #include "store/core/rules/section.h"
-#include "store/derived/rules/source.h"
-#include "store/util/decode.h"
+#include "store/derived/rules/ruleset_file.h"
 #include "store/util/os/file.h"
+#include "store/util/text_encoding.h"
 
 struct added { /* owns what the file's spans point to */
     struct fc_buf bytes, decoded;

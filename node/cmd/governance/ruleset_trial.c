@@ -5,8 +5,8 @@
 #include "node/cmd/review/quorum/ruleset_proposal.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
-#include "store/derived/rules/judge.h"
-#include "store/derived/rules/summary.h"
+#include "store/derived/rules/ruleset_summary.h"
+#include "store/derived/rules/validate_document.h"
 #include "store/util/hash_map.h"
 #include "store/util/list.h"
 

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/groups/key_transfer.h"
+#include "node/cmd/catalogue/groups/key_export.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/passphrase.h"
 

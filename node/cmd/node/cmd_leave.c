@@ -6,17 +6,17 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/node/descriptor.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/identity.h"
 #include "node/control/cli/cli.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/cli/prompt.h"
 #include "node/state/sources/source.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/ledger.h"
-#include "store/core/ledger/restart.h"
 #include "store/core/proof/proof.h"
 #include "store/core/rules/section.h"
 #include "store/util/os/file.h"

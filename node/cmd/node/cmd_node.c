@@ -11,7 +11,7 @@
 #include "node/state/config/config.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/util/text.h"
 
 struct input {

@@ -5,7 +5,7 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/cmd/review/quorum/records_age.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "store/util/os/file.h"
 
 struct input {

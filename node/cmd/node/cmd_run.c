@@ -4,9 +4,9 @@
 #include "node/control/cli/cli.h"
 #include "node/daemon/loop/daemon.h"
 #include "node/formats/dsp/policy.h"
-#include "node/formats/vc_proofs/roots.h"
+#include "node/formats/vc_proofs/trusted_roots.h"
+#include "node/http/server/branding.h"
 #include "node/http/server/listen.h"
-#include "node/http/server/site.h"
 #include "node/os/outbound_proxy.h"
 #include "node/state/config/thesaurus_files.h"
 

@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/groups/gap_report.h"
 #include "node/cmd/catalogue/groups/group_report.h"
+#include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/governance/block_list.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/node/status_bootstrap.h"
@@ -16,7 +16,7 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/erasure/erasure.h"
-#include "node/state/home/expiry.h"
+#include "node/state/home/certificate_expiry.h"
 #include "node/state/home/home.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"

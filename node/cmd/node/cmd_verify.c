@@ -10,7 +10,7 @@
 #include "node/os/terminal.h"
 #include "node/state/home/author.h"
 #include "store/kv/lmdb/recovery.h"
-#include "store/maintenance/parts.h"
+#include "store/maintenance/repair_steps.h"
 
 enum { LISTED_MAX = 1000 };
 

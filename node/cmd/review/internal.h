@@ -3,7 +3,7 @@
 #define FC_NODE_CMD_REVIEW_INTERNAL_H
 
 #include "node/cmd/review/quorum/own_keys.h"
-#include "node/cmd/review/quorum/review.h"
+#include "node/cmd/review/quorum/review_queue.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 
 /* -- review_charters.c ------------------------------------------------------------------------- */

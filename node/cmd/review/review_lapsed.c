@@ -8,7 +8,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
-#include "node/state/home/lapsed.h"
+#include "node/state/home/lapsed_decisions.h"
 #include "store/core/proof/proof.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"

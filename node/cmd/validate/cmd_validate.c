@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/validate/internal.h"
 #include "node/cmd/validate/report.h"
 #include "node/control/cli/rules_client.h"
-#include "node/formats/input/packed.h"
+#include "node/formats/input/archive.h"
 #include "node/formats/input/shape_paths.h"
 #include "store/derived/rules/ruleset.h"
 #include "store/model/document/text.h"

@@ -4,14 +4,14 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "node/formats/input/document_boundaries.h"
 #include "node/formats/input/documents.h"
-#include "node/formats/input/elements.h"
 #include "node/formats/input/split.h"
 #include "store/rdf/parse/read.h"
 #include "store/util/ascii.h"
-#include "store/util/decode.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/spill.h"
+#include "store/util/text_encoding.h"
 
 enum { FOLDER_LEVELS = 32 };
 

@@ -4,7 +4,7 @@
 
 #include "node/cmd/validate/data.h"
 #include "node/cmd/validate/outcome.h"
-#include "store/derived/rules/judge.h"
+#include "store/derived/rules/validate_document.h"
 
 /* -- report_turtle.c --------------------------------------------------------------------------- */
 

@@ -4,7 +4,7 @@
 #include <stdarg.h>
 
 #include "store/rdf/graph/diagnostics.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/util/list.h"
 
 void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err)

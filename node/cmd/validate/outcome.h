@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CMD_VALIDATE_OUTCOME_H
 #define FC_NODE_CMD_VALIDATE_OUTCOME_H
 
-#include "store/rdf/parse/lines.h"
+#include "store/rdf/parse/source_locations.h"
 #include "store/rdf/shacl/report/violation.h"
 
 struct fc_validate_entry { /* each may be NULL */

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "node/cmd/validate/internal.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"

@@ -7,13 +7,13 @@
 #include "node/cmd/validate/data.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/cause.h"
+#include "node/formats/input/diagnostics.h"
 #include "store/core/record/part.h"
 #include "store/model/document/statements.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
-#include "store/util/decode.h"
 #include "store/util/list.h"
+#include "store/util/text_encoding.h"
 
 struct part {
     char *key;

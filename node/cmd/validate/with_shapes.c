@@ -6,7 +6,7 @@
 #include "node/formats/dcat_import/kinds.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "store/rdf/shacl/report/phrases.h"
 #include "store/util/os/spill.h"
 #include "store/util/thread_pool.h"

@@ -1,6 +1,6 @@
 #include "node/control/cli/cli.h"
 #include "node/os/terminal.h"
-#include "node/state/home/protected.h"
+#include "node/state/home/overwrite_guard.h"
 #include "store/util/os/file.h"
 
 #include <errno.h>

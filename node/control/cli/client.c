@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/journal_error.h"
-#include "node/control/restricted/checks.h"
+#include "node/control/restricted/group_check_cache.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/os/terminal.h"
@@ -14,10 +14,10 @@
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/restricted/views.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "store/search/thesaurus/slot.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"

@@ -6,7 +6,7 @@
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "node/formats/vc_proofs/roots.h"
+#include "node/formats/vc_proofs/trusted_roots.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"

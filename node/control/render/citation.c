@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/control/render/files.h"
+#include "node/control/render/dataset_files.h"
 #include "store/util/append.h"
 #include "store/util/limits.h"
 

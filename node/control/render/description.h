@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 #define FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 
-#include "node/control/render/files.h"
+#include "node/control/render/dataset_files.h"
 #include "store/util/json/json.h"
 
 /* All of these return the errors of fc_files_list. */

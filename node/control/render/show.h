@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "node/control/render/files.h"
+#include "node/control/render/dataset_files.h"
 #include "node/control/rpc/message.h"
 #include "store/util/json/json.h"
 

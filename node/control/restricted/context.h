@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_RESTRICTED_CONTEXT_H
 #define FC_NODE_CONTROL_RESTRICTED_CONTEXT_H
 
-#include "node/control/restricted/checks.h"
+#include "node/control/restricted/group_check_cache.h"
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 

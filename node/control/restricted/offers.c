@@ -1,5 +1,5 @@
 /* Rewrites operations on real keys into operations on public and encrypted entries. */
-#include "node/control/restricted/checks.h"
+#include "node/control/restricted/group_check_cache.h"
 #include "node/control/restricted/rewrite.h"
 #include "node/state/home/marks.h"
 #include "store/core/record/part.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/control/restricted/roster.h"
+#include "node/control/restricted/eligible_readers.h"
 #include "store/util/list.h"
 #include "store/util/pack.h"
 

@@ -2,9 +2,9 @@
 #ifndef FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 #define FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 
-#include "node/control/restricted/encrypt.h"
+#include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
-#include "node/control/restricted/roster.h"
+#include "node/control/restricted/write_decision.h"
 
 enum {
     FC_PROVIDER_GROUPS_MAX =
@@ -41,7 +41,7 @@ FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct 
                                        const char *media_type, struct fc_buf *document);
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
-/* Groups (drafts.c). */
+/* Groups (group_updates.c). */
 /* Makes sure that the owner has a published reading key in the home, generating one if needed. */
 FC_MUST_USE enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite);
 /* Publishes the reading key in `owner.key` with this delta. */
@@ -66,7 +66,7 @@ FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rew
                                                     const struct fc_restricted_group *group,
                                                     bool *has_offers);
 
-/* Carries out an action other than FC_GROUP_PUBLISH (actions.c). */
+/* Carries out an action other than FC_GROUP_PUBLISH (group_actions.c). */
 FC_MUST_USE enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite);
 /* Rewrites the request's operations (offers.c). */
 FC_MUST_USE enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite);

@@ -1,6 +1,6 @@
 /* Handlers of the verbs that read a participant's own groups and restricted offers. */
+#include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
-#include "node/control/restricted/roster.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/own_offer.h"
 #include "node/control/rpc/write_request.h"

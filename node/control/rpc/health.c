@@ -1,9 +1,9 @@
 #include "node/control/rpc/health.h"
 
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/snapshot.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/state/home/key_problems.h"
-#include "node/state/home/lapsed.h"
+#include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
 

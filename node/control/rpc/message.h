@@ -4,8 +4,8 @@
 #define FC_NODE_CONTROL_RPC_MESSAGE_H
 
 #include "net/core/core.h"
+#include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/health.h"
-#include "node/control/rpc/held_back.h"
 #include "store/core/replica/replica.h"
 #include "store/util/pack.h"
 

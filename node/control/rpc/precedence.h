@@ -1,7 +1,7 @@
 /* Precedence among participants that publish the same id: first those whose certificate has the
  * id's domain, then the one admitted first; revoked participants last. It depends on certificates
  * alone, so nobody can move ahead by publishing. Exports use the same rule
- * (node/formats/dcat_ap/members.h). */
+ * (node/formats/dcat_ap/precedence.h). */
 #ifndef FC_NODE_CONTROL_RPC_PRECEDENCE_H
 #define FC_NODE_CONTROL_RPC_PRECEDENCE_H
 

@@ -56,7 +56,7 @@ enum {
     X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
     X(PIN, pin, 21, true)                       /* [charter hash] -> [] */                         \
     X(VERIFY, verify, 22, true)                 /* [repair], or [1, part, participant or zero] of  \
-                                                   store/maintenance/parts.h -> [[[text, participant,   \
+                                                   store/maintenance/repair_steps.h -> [[[text, participant,   \
                                                    H(key), repaired]...], n] */                    \
     X(BACKUP, backup, 23, false)                /* [absolute path] -> [] */                        \
     X(SEARCH, search, 24, false)                /* [query, limit, facets, cursor] -> [total, at    \
@@ -141,7 +141,7 @@ struct fc_service {
     struct fc_hash operator_id;     /* zero before it is admitted */
     struct fc_core *core;           /* NULL: the node does not run */
     struct fc_transport *transport; /* NULL: the node does not run */
-    /* Instead of both where others than the loop answer (node/control/rpc/snapshot.h). */
+    /* Instead of both where others than the loop answer (node/control/rpc/status_snapshot.h). */
     const struct fc_snapshot *snapshot;
     const char *const *announced; /* this node's endpoints as others dial them */
     uint32_t announced_count;

@@ -1,7 +1,7 @@
 /* What a node holds of the federation, and where others find it. */
 #include <string.h>
 
-#include "net/core/contacts.h"
+#include "net/core/bootstrap_contacts.h"
 #include "node/control/rpc/call.h"
 
 enum fc_err fc_service_digest(struct fc_call *call)

@@ -1,7 +1,7 @@
 /* Status requests: the state of the node and of its peers. */
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/expiring.h"
-#include "node/control/rpc/snapshot.h"
+#include "node/control/rpc/expiring_certificates.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/state/home/revocation.h"
 #include "store/index/postings/rebuild.h"
 

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/restricted/encrypt.h"
+#include "node/control/restricted/write_decision.h"
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/held_back.h"
+#include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
-#include "node/state/home/expiry.h"
+#include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/outbox.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"

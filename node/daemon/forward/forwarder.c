@@ -7,7 +7,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/daemon/forward/destination.h"
-#include "node/daemon/forward/follower.h"
+#include "node/daemon/forward/progress_poller.h"
 #include "node/os/clock.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"

@@ -6,7 +6,7 @@
 
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
-#include "node/control/rpc/snapshot.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/daemon/forward/forwarder.h"
 #include "node/daemon/loop/background_job.h"
 #include "node/daemon/loop/clients.h"
@@ -16,17 +16,17 @@
 #include "node/daemon/tasks/alerts.h"
 #include "node/daemon/tasks/bootstrap_report.h"
 #include "node/daemon/tasks/changelog_writer.h"
+#include "node/daemon/tasks/clock_watch.h"
 #include "node/daemon/tasks/erasure_schedule.h"
 #include "node/daemon/tasks/first_sync.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
-#include "node/daemon/tasks/judging.h"
 #include "node/daemon/tasks/privacy_watch.h"
 #include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
-#include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/upkeep.h"
+#include "node/daemon/tasks/validation.h"
 #include "node/daemon/tasks/view_scrubbing.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
@@ -167,13 +167,13 @@ FC_MUST_USE enum fc_err fc_early_send_settle(struct fc_daemon *d);
 /* At startup: detects whether the node crashed between an early send and its commit. */
 void fc_early_send_look_back(struct fc_daemon *d);
 
-/* -- notify.c ---------------------------------------------------------------------------------- */
+/* -- systemd.c --------------------------------------------------------------------------------- */
 
 void fc_notify(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The watchdog timeout; 0: none. */
 uint64_t fc_notify_watchdog_us(void);
 
-/* -- steps.c ----------------------------------------------------------------------------------- */
+/* -- core_driver.c ----------------------------------------------------------------------------- */
 
 /* Steps the core at the current time. A replica transaction must be open. Errors: the store's. */
 FC_MUST_USE enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event);

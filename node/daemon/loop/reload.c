@@ -6,7 +6,7 @@
 
 #include "node/daemon/loop/inside.h"
 #include "node/formats/dsp/policy.h"
-#include "node/formats/vc_proofs/roots.h"
+#include "node/formats/vc_proofs/trusted_roots.h"
 #include "node/http/interop/scanner.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"

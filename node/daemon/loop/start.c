@@ -20,10 +20,10 @@
 #include "node/os/socket.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/rules.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "store/util/limits.h"
 #include "store/util/os/entropy.h"
 

@@ -2,7 +2,7 @@
 #include "node/control/render/show.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 
 enum {

@@ -8,9 +8,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/util/decode.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
+#include "store/util/text_encoding.h"
 
 enum { CERTIFICATE_BYTES = 64 * 1024 };
 

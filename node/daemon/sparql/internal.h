@@ -12,7 +12,7 @@
 #include "node/state/sparql/status.h"
 #include "store/core/replica/reader.h"
 
-/* -- endpoint.c -------------------------------------------------------------------------------- */
+/* -- client.c ---------------------------------------------------------------------------------- */
 
 struct fc_sparql_endpoint {
     const struct fc_config_sparql *config; /* borrowed */

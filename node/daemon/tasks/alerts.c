@@ -6,7 +6,7 @@
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
 #include "node/state/home/key_problems.h"
-#include "node/state/home/lapsed.h"
+#include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/revocation.h"
 #include "store/util/os/file.h"
 #include "store/util/sorted.h"

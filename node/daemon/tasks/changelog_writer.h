@@ -4,7 +4,7 @@
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
 #include "node/http/interop/interop.h"
-#include "store/derived/changelog/follow.h"
+#include "store/derived/changelog/writer.h"
 
 struct fc_changelog_writer {
     struct fc_replica *replica;

@@ -6,7 +6,7 @@
 #include "net/core/survey.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 
 enum {
     CHECK_US = 100 * 1000,

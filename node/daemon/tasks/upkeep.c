@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/expiring.h"
+#include "node/control/rpc/expiring_certificates.h"
 #include "node/control/rpc/message.h"
-#include "node/daemon/tasks/timekeeping.h"
+#include "node/daemon/tasks/clock_watch.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
-#include "node/state/home/expiry.h"
+#include "node/state/home/certificate_expiry.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/record/node_tag.h"
 #include "store/core/replica/checkpoint.h"

@@ -3,9 +3,9 @@
 #ifndef FC_NODE_DAEMON_TASKS_UPKEEP_H
 #define FC_NODE_DAEMON_TASKS_UPKEEP_H
 
-#include "node/daemon/tasks/group_keeper.h"
+#include "node/daemon/tasks/group_refresh.h"
 #include "node/daemon/tasks/heartbeat.h"
-#include "node/daemon/tasks/rules_carrier.h"
+#include "node/daemon/tasks/rules_republish.h"
 #include "node/state/config/config.h"
 #include "node/state/config/log.h"
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/state/restricted/pool.h"
+#include "node/state/restricted/view_pool.h"
 #include "store/derived/views/derived.h"
 
 enum { WAIT_US = 20 * 1000 };

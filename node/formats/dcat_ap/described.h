@@ -5,7 +5,7 @@
 #ifndef FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
 #define FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
 
-#include "node/formats/dcat_ap/members.h"
+#include "node/formats/dcat_ap/precedence.h"
 #include "store/rdf/graph/rdf.h"
 
 typedef enum fc_err fc_dcat_other_entry(void *ctx, const struct fc_hash *participant,

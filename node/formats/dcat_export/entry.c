@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_export/mapping.h"
 #include "node/formats/dcat_export/reassemble.h"
-#include "node/formats/dcat_export/written.h"
 #include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"

@@ -3,7 +3,7 @@
 #define FC_NODE_FORMATS_DCAT_EXPORT_ENTRY_H
 
 #include "node/formats/dcat_export/export.h"
-#include "node/formats/dcat_export/say.h"
+#include "node/formats/dcat_export/statements.h"
 
 /* Adds the entry's own statements if it is DCAT, else those that its description maps to.
  * `contexts`: NULL: those in the program. The graph is not sorted.

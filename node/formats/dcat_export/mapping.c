@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "node/formats/dcat_export/say.h"
+#include "node/formats/dcat_export/statements.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"

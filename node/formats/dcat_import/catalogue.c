@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
+#include "node/formats/dcat_import/generated_iris.h"
 #include "node/formats/dcat_import/listed.h"
-#include "node/formats/dcat_import/unnamed.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
 

@@ -2,13 +2,13 @@
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 
+#include "node/formats/dcat_import/generated_iris.h"
 #include "node/formats/dcat_import/inventory.h"
-#include "node/formats/dcat_import/pages.h"
-#include "node/formats/dcat_import/unnamed.h"
+#include "node/formats/dcat_import/pagination.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/diagnostics.h"
-#include "store/rdf/parse/lines.h"
 #include "store/rdf/parse/read.h"
+#include "store/rdf/parse/source_locations.h"
 #include "store/util/arena.h"
 
 struct fc_catalogue {            /* all zero is empty */

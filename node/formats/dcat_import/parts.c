@@ -5,8 +5,8 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
-#include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"

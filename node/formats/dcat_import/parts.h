@@ -12,8 +12,8 @@
 #define FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 
 #include "node/formats/dcat_export/reassemble.h"
-#include "node/formats/dcat_import/cut.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/formats/dcat_import/subgraph.h"
 
 /* The size above which a document is split. */
 static inline size_t fc_dcat_split_bytes(const struct fc_dcat_split *split)

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/formats/dcat_export/written.h"
+#include "node/formats/dcat_export/fast_path.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/limits.h"
 

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/dsp/form.h"
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/compaction.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/writing.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"

@@ -35,7 +35,8 @@ struct fc_dsp_offer {
     struct fc_span key; /* the entry's; borrowed */
     struct fc_hash participant;
     struct fc_document document;
-    const char *id; /* what the dataset is called; NULL: as its key (node/formats/dsp/upstream.h) */
+    const char
+        *id; /* what the dataset is called; NULL: as its key (node/formats/dsp/upstream_ids.h) */
     /* set by who wants them, after reading */
     const struct fc_dsp_entries *entries;
     struct fc_dsp_services *services; /* gets those that the dataset names */

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/dsp/form.h"
+#include "node/formats/dsp/compaction.h"
 #include "node/formats/dsp/writing.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"

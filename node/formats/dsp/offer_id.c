@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/policy.h"
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "store/util/json/base64.h"
 
 enum { DIGITS = 32, UUID_BYTES = 36 };

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/dsp/form.h"
+#include "node/formats/dsp/compaction.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
 

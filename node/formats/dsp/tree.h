@@ -17,7 +17,7 @@ struct fc_dsp_value {
     const char *type, *language; /* NULL: none */
     /* Nodes: an IRI or another string; NULL if it has no identifier outside the document. */
     const char *id;
-    const char *uid;            /* likewise, from odrl:uid (node/formats/dsp/upstream.h) */
+    const char *uid;            /* likewise, from odrl:uid (node/formats/dsp/upstream_ids.h) */
     struct fc_dsp_value *types; /* nodes */
     struct fc_dsp_property *properties;
     const struct fc_stmt_node *source; /* NULL for a reference */

@@ -1,4 +1,5 @@
-/* Dataset writer state, shared by dataset.c, distribution.c and rest.c, which both of them use. */
+/* Dataset writer state, shared by dataset.c, distribution.c and other_properties.c, which both of
+ * them use. */
 #ifndef FC_NODE_FORMATS_DSP_WRITING_H
 #define FC_NODE_FORMATS_DSP_WRITING_H
 

@@ -9,13 +9,13 @@
 #include "node/formats/convert/iso/record.h"
 #include "node/formats/convert/ogc_record.h"
 #include "node/formats/convert/schema_org_documents.h"
-#include "node/formats/input/cause.h"
-#include "node/formats/input/packed.h"
+#include "node/formats/input/archive.h"
+#include "node/formats/input/diagnostics.h"
 #include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
 #include "store/util/ascii.h"
 #include "store/util/bytes.h"
-#include "store/util/decode.h"
+#include "store/util/text_encoding.h"
 
 bool fc_file_format_named(const char *name, struct fc_file_format *format)
 {

@@ -9,10 +9,10 @@
 #include "node/formats/input/split.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/workbook.h"
-#include "store/util/decode.h"
 #include "store/util/limits.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
+#include "store/util/text_encoding.h"
 
 static bool ends_with(const char *name, const char *const *endings, size_t count)
 {

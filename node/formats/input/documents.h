@@ -1,6 +1,6 @@
 /* The documents a person names: files, directories (sorted, recursively), standard input ("-"), and
  * NDJSON, one document a line. A file may hold several (node/formats/input/split.h), and is read as
- * programs save it (store/util/decode.h). */
+ * programs save it (store/util/text_encoding.h). */
 #ifndef FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 #define FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/input/elements.h"
-#include "store/model/document/members.h"
+#include "node/formats/input/document_boundaries.h"
+#include "store/model/document/json_members.h"
 #include "store/model/document/text.h"
 #include "store/util/bytes.h"
 #include "store/util/limits.h"

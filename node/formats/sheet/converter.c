@@ -1,7 +1,7 @@
 #include "node/formats/sheet/converter.h"
 
 #include "node/formats/sheet/sheet.h"
-#include "store/rdf/parse/lines.h"
+#include "store/rdf/parse/source_locations.h"
 
 struct converting {
     struct fc_catalogue *catalogue;

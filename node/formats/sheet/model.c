@@ -1,7 +1,7 @@
 #include "node/formats/sheet/model.h"
 
 #include "node/formats/dcat_export/entry.h"
-#include "node/formats/dcat_export/written.h"
+#include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/sheet/sheet.h"
 #include "store/model/document/text.h"

@@ -1,14 +1,14 @@
 /* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
- * into offers (keys.c), checking their tokens (token.c), and applying their cells to entries
- * (offer.c, files.c, patch.c, values.c).
+ * into offers (keys.c), checking their tokens (row_token.c), and applying their cells to entries
+ * (offer.c, distributions.c, patch.c, values.c).
  */
 #ifndef FC_NODE_FORMATS_SHEET_READING_H
 #define FC_NODE_FORMATS_SHEET_READING_H
 
+#include "node/formats/sheet/cell_text.h"
 #include "node/formats/sheet/headings.h"
 #include "node/formats/sheet/local.h"
 #include "node/formats/sheet/sheet.h"
-#include "node/formats/sheet/shown.h"
 #include "node/formats/table/workbook.h"
 
 enum {

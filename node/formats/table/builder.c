@@ -3,7 +3,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "store/util/os/resident.h"
+#include "store/util/os/memory_budget.h"
 
 void fc_table_builder_finish(struct fc_workbook_builder *builder)
 {

@@ -1,8 +1,8 @@
 /* ODS reader (OpenDocument 1.3, part 3, section 9). */
 #include <stdlib.h>
 
-#include "node/formats/table/package.h"
 #include "node/formats/table/readers.h"
+#include "node/formats/table/zip_package.h"
 
 struct reading {
     struct fc_workbook_builder *builder;

@@ -3,8 +3,8 @@
 
 #include <strings.h>
 
-#include "node/formats/table/package.h"
 #include "node/formats/table/readers.h"
+#include "node/formats/table/zip_package.h"
 #include "store/util/json/json.h"
 
 static bool is_zip(struct fc_span bytes)

@@ -1,6 +1,6 @@
 #include "node/formats/table/writer.h"
 
-#include "node/formats/table/package.h"
+#include "node/formats/table/zip_package.h"
 
 #define XML       "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define SCHEMAS   "http://schemas.openxmlformats.org/"

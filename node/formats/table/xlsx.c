@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "node/formats/table/package.h"
 #include "node/formats/table/readers.h"
+#include "node/formats/table/zip_package.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"

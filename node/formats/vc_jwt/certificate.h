@@ -6,7 +6,7 @@
 
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/jose.h"
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 
 FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/token.h"
-#include "store/rdf/contexts/published.h"
+#include "store/rdf/contexts/built_in.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/util/append.h"
 #include "store/util/date.h"

@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/certificate.h"
 #include "node/formats/vc_jwt/jose.h"
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "store/util/bytes.h"
 
 enum fc_did_use {

@@ -4,7 +4,7 @@
 #define FC_NODE_FORMATS_VC_JWT_TOKEN_H
 
 #include "node/formats/vc_jwt/credential.h"
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "store/model/document/text.h"
 
 struct fc_vc_token {

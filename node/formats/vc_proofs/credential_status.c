@@ -8,12 +8,12 @@
 #include "node/formats/vc_jwt/token.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/os/gzip.h"
+#include "store/model/description/credential_status.h"
 #include "store/model/description/document.h"
-#include "store/model/description/status.h"
 #include "store/model/document/text.h"
 #include "store/util/json/base64.h"
 
-/* -- status entries, as store/model/description/status.c writes them
+/* -- status entries, as store/model/description/credential_status.c writes them
  * ------------------------------------
  */
 

@@ -2,9 +2,9 @@
 #ifndef FC_NODE_FORMATS_VC_PROOFS_INTERNAL_H
 #define FC_NODE_FORMATS_VC_PROOFS_INTERNAL_H
 
-#include "node/formats/vc_jwt/signer.h"
+#include "node/formats/vc_jwt/key_lookup.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/util/json/view.h"
 
 struct fc_proofs { /* a parsed document */
@@ -22,7 +22,8 @@ struct fc_proofs { /* a parsed document */
     const struct fc_credential_resolver *resolver;
 };
 
-/* -- suite.c: what a proof signs --------------------------------------------------------------- */
+/* -- cryptosuites.c: what a proof signs
+ * --------------------------------------------------------------- */
 
 enum fc_suite_kind { FC_SUITE_EDDSA, FC_SUITE_ECDSA, FC_SUITE_JWS };
 struct fc_suite {

@@ -1,8 +1,8 @@
 /* Routes for applying to be hosted by this node, and for following an application. */
 #include <string.h>
 
-#include "node/http/server/browser.h"
-#include "node/state/access/hosting.h"
+#include "node/http/server/cookies.h"
+#include "node/state/access/hosting_applications.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
 #include "store/util/os/entropy.h"

@@ -5,7 +5,7 @@
 
 #include "node/http/auth/provider.h"
 #include "node/http/server/access.h"
-#include "node/http/server/browser.h"
+#include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
 #include "store/util/os/entropy.h"
 

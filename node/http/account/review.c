@@ -7,8 +7,8 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
-#include "node/http/account/guesses.h"
-#include "node/http/server/browser.h"
+#include "node/http/account/passphrase_limit.h"
+#include "node/http/server/cookies.h"
 #include "node/os/clock.h"
 #include "node/os/spawn_self.h"
 #include "node/state/home/keyfile.h"

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/http/server/access.h"
-#include "node/http/server/browser.h"
+#include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/state/home/keyfile.h"

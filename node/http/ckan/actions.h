@@ -14,7 +14,7 @@ enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
 void fc_ckan_long_list(void *kept);
 
-/* values.c */
+/* facets.c */
 enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request);
 enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_group_list(struct fc_ckan_request *request);

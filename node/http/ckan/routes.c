@@ -3,7 +3,7 @@
 
 #include "node/http/ckan/actions.h"
 #include "node/http/ckan/filter.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 
 enum { BODY_BYTES = 64 * 1024 };
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "store/index/postings/index.h"
 #include "store/model/document/text.h"
 #include "store/util/sorted.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/dsp/fault.h"
+#include "node/http/dsp/errors.h"
 #include "node/http/dsp/scan.h"
 #include "node/http/interop/interop.h"
 #include "node/http/interop/scanner.h"
@@ -144,7 +144,7 @@ static void destroy_indexing(struct fc_scanner_task *task)
     free(task);
 }
 
-/* Brings the index of policy ids up to date (node/http/dsp/sharing.h). */
+/* Brings the index of policy ids up to date (node/http/dsp/shared_policy_ids.h). */
 static enum fc_err dsp_indexing_start(struct fc_scanner *scanner, struct fc_name_index *index,
                                       struct fc_scanner_task **task)
 {

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/dsp/policy_names.h"
+#include "node/http/dsp/policy_id_scan.h"
 #include "node/http/dsp/query.h"
 #include "store/model/document/text.h"
 

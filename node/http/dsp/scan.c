@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "node/http/dsp/entry_dataset.h"
 #include "node/os/clock.h"
 

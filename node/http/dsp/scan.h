@@ -5,8 +5,8 @@
 
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/candidates.h"
-#include "node/http/dsp/sharing.h"
-#include "node/http/dsp/tally.h"
+#include "node/http/dsp/filter_cache.h"
+#include "node/http/dsp/shared_policy_ids.h"
 #include "store/core/replica/replica.h"
 
 struct fc_dsp_scan {

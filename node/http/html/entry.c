@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "node/control/render/citation.h"
-#include "node/control/render/files.h"
+#include "node/control/render/dataset_files.h"
 #include "node/control/render/show.h"
-#include "node/http/dsp/negotiation.h"
+#include "node/http/dsp/negotiation_details.h"
 #include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/layout.h"
@@ -12,7 +12,7 @@
 #include "node/http/html/schema_org.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "node/http/server/views.h"
 #include "store/core/record/restricted.h"
 #include "store/search/run/query.h"

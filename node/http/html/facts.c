@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/http/html/values.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "node/http/i18n/price.h"
 #include "store/util/url.h"
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "node/http/i18n/files.h"
+#include "node/http/server/branding.h"
 #include "node/http/server/privacy.h"
-#include "node/http/server/site.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 

@@ -5,7 +5,7 @@
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "store/model/description/document.h"
 #include "store/util/append.h"
 

@@ -4,7 +4,7 @@
 
 #include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "store/util/append.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */

@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/control/render/files.h"
+#include "node/control/render/dataset_files.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "node/http/server/readable.h"
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "node/http/v1/search_filters.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data

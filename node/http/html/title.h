@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_HTML_TITLE_H
 #define FC_NODE_HTTP_HTML_TITLE_H
 
-#include "node/http/i18n/words.h"
+#include "node/http/i18n/messages.h"
 
 /* Returns "acme.example" for both "https://acme.example/participant" and "did:web:acme.example";
  * any other string is returned whole. */

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/control/render/files.h"
-#include "node/http/i18n/names.h"
+#include "node/control/render/dataset_files.h"
+#include "node/http/i18n/locale.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_I18N_MARKUP_H
 #define FC_NODE_HTTP_I18N_MARKUP_H
 
-#include "node/http/i18n/words.h"
+#include "node/http/i18n/messages.h"
 
 /* Appends the markup `format`, with "%s" and "%.*s" escaped for both content and quoted attributes;
  * no other directives are supported. "{search.title}" inserts that message, escaped, or the key

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 
 /* UN/CEFACT unit codes and their common aliases, as in the page's facts_text.js. */
 static const struct {

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_I18N_VIOLATION_H
 #define FC_NODE_HTTP_I18N_VIOLATION_H
 
-#include "node/http/i18n/words.h"
+#include "node/http/i18n/messages.h"
 #include "store/util/json/json.h"
 
 struct fc_violation_words { /* plain text */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/os/clock.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/search/read/key_order.h"
 #include "store/search/run/identifiers.h"
 #include "store/search/run/query.h"

@@ -9,7 +9,7 @@
 #include "node/control/rpc/feed_times.h"
 #include "node/formats/dcat_export/export.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/http/interop/dcat_others.h"
+#include "node/http/interop/dcat_lookup.h"
 #include "node/http/interop/dcat_selection.h"
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"

@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "node/http/interop/dcat_others.h"
+#include "node/http/interop/dcat_lookup.h"
 #include "store/derived/changelog/log.h"
-#include "store/derived/changelog/selection.h"
+#include "store/derived/changelog/query.h"
 #include "store/derived/changelog/tail.h"
 #include "store/search/run/query.h"
 

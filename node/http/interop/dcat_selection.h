@@ -8,7 +8,7 @@
 #define FC_NODE_HTTP_INTEROP_DCAT_SELECTION_H
 
 #include "store/core/replica/replica.h"
-#include "store/search/parse/question.h"
+#include "store/search/parse/query_types.h"
 
 struct fc_dcat_selection {
     bool by_time;

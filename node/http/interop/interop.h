@@ -24,7 +24,7 @@ const char *fc_interop_contexts(const struct fc_interop *interop);
 /* Who runs this node; false before it is admitted. */
 bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
                          struct fc_participant *out);
-/* Entries by the policies that they name (node/http/dsp/sharing.h). */
+/* Entries by the policies that they name (node/http/dsp/shared_policy_ids.h). */
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
 
 /* How many entries a DCAT catalogue had when its first page was last asked for, so that not every

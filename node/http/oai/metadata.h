@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_OAI_METADATA_H
 
 #include "node/formats/dcat_export/export.h"
-#include "node/http/interop/dcat_others.h"
+#include "node/http/interop/dcat_lookup.h"
 
 #define FC_PMH_DC_NAMESPACE "http://www.openarchives.org/OAI/2.0/oai_dc/"
 #define FC_PMH_DC_SCHEMA    "http://www.openarchives.org/OAI/2.0/oai_dc.xsd"

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_OAI_RECORD_H
 
 #include "node/control/rpc/feed_times.h"
-#include "node/http/interop/dcat_others.h"
+#include "node/http/interop/dcat_lookup.h"
 #include "node/http/oai/request.h"
 #include "store/derived/changelog/log.h"
 

@@ -8,9 +8,9 @@
 #include "node/http/interop/interop.h"
 #include "node/http/oai/metadata.h"
 #include "node/http/oai/record.h"
-#include "node/http/server/site.h"
+#include "node/http/server/branding.h"
 #include "node/os/clock.h"
-#include "store/derived/changelog/selection.h"
+#include "store/derived/changelog/query.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
 

@@ -9,7 +9,7 @@
 #include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/core/record/part.h"
-#include "store/model/document/processor.h"
+#include "store/model/document/jsonld_processor.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/util/json/json.h"
 #include "store/util/json/view_load.h"

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_OFFERS_INTERNAL_H
 #define FC_NODE_HTTP_OFFERS_INTERNAL_H
 
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "store/rdf/shacl/shapes.h"
 #include "store/util/json/json.h"
 
@@ -19,7 +19,7 @@ void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 /* The class of the built-in form for a kind of entry; NULL: there is none. */
 const char *fc_built_in_class(const char *kind);
 
-/* -- choices.c --------------------------------------------------------------------------------- */
+/* -- form_choices.c ---------------------------------------------------------------------------- */
 
 struct fc_choice_source {
     const struct fc_shacl_shapes *shapes; /* of the rules; may be NULL */

@@ -7,7 +7,7 @@
 #include "node/http/v1/own_offers.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/core/replica/replica.h"
-#include "store/derived/rules/judge.h"
+#include "store/derived/rules/validate_document.h"
 #include "store/util/arena.h"
 
 enum {

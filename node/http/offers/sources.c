@@ -9,7 +9,7 @@
 #include "node/control/rpc/verdicts.h"
 #include "node/http/offers/offers.h"
 #include "node/http/v1/own_offers.h"
-#include "node/os/confinement.h"
+#include "node/os/outbound_limits.h"
 #include "node/state/config/config.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/util/ascii.h"

@@ -2,7 +2,7 @@
 #include "node/http/server/access.h"
 
 #include "node/http/auth/provider.h"
-#include "node/http/server/browser.h"
+#include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/os/clock.h"

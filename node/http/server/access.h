@@ -25,7 +25,7 @@ struct fc_identity {
     enum fc_err err;    /* of FAILED */
 };
 
-/* identify.c */
+/* authenticate.c */
 /* Creates the session table, and the identity provider's client if one is configured. */
 struct fc_http;
 FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault);

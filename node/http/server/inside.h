@@ -4,19 +4,19 @@
 #define FC_NODE_HTTP_SERVER_INSIDE_H
 
 #include "node/http/limits/address.h"
+#include "node/http/limits/daemon_queue.h"
 #include "node/http/limits/memory.h"
-#include "node/http/limits/queue.h"
 #include "node/http/limits/rate.h"
 #include "node/http/limits/response_cache.h"
 #include "node/http/limits/waiters.h"
 #include "node/http/limits/watch.h"
 #include "node/http/server/access.h"
+#include "node/http/server/branding.h"
 #include "node/http/server/http.h"
-#include "node/http/server/loops.h"
 #include "node/http/server/server.h"
-#include "node/http/server/site.h"
 #include "node/http/server/text.h"
 #include "node/http/server/tools.h"
+#include "node/http/server/worker_threads.h"
 #include "node/http/server/write.h"
 #include "node/os/call_queue.h"
 #include "node/state/home/token.h"
@@ -151,7 +151,7 @@ struct fc_http_call {
     bool stream_unfinished; /* a download that has not reached its end */
 };
 
-/* node/http/server/connection.c: what the library knows of a call's connection */
+/* node/http/server/connection_info.c: what the library knows of a call's connection */
 bool fc_http_connection_address(void *link, struct fc_http_address *out);
 /* Of several headers of that name the last; NULL: there is none. */
 const char *fc_http_connection_last(const struct fc_http_call *call, const char *name);
@@ -175,7 +175,7 @@ void fc_http_free_body(struct fc_http_call *call);
 /* Frees the request's body and releases all reservations. */
 void fc_http_release(struct fc_http_call *call);
 
-/* node/http/server/link.c: the library's side */
+/* node/http/server/microhttpd.c: the library's side */
 FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd,
                                            struct fc_error *fault); /* has `fd` from here on */
 void fc_http_link_yield(struct fc_http *http);                      /* takes no more connections */

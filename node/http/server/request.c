@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/control/rpc/snapshot.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 #include "store/util/ascii.h"

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_SERVER_RULES_H
 
 #include "node/http/server/http.h"
-#include "store/derived/rules/judge.h"
+#include "store/derived/rules/validate_document.h"
 
 /* Gives a reference to release, or NULL if the federation has no rule set. False: it has not
  * arrived or cannot be loaded, and the call has been answered 503. */

@@ -4,7 +4,7 @@
 
 #include "node/http/v1/v1.h"
 #include "node/state/home/applications.h"
-#include "node/state/pending/drafts.h"
+#include "node/state/pending/charter_drafts.h"
 #include "node/state/pending/intake.h"
 
 static void refuse(struct fc_http_call *call, enum fc_err err)

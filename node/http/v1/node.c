@@ -15,8 +15,8 @@
 #include "node/state/home/key_problems.h"
 #include "node/state/pending/summary.h"
 #include "node/state/sparql/status.h"
-#include "store/index/postings/indexes.h"
-#include "store/search/read/counts.h"
+#include "store/index/postings/observer.h"
+#include "store/search/read/entry_counts.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 

@@ -6,7 +6,7 @@
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
-#include "store/search/read/counts.h"
+#include "store/search/read/entry_counts.h"
 
 /* NULL if the index cannot tell at the moment. */
 static struct fc_search_counts *counts_of(struct fc_replica *replica)

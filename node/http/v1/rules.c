@@ -2,9 +2,9 @@
 #include <stdlib.h>
 
 #include "node/http/server/rules.h"
-#include "store/derived/rules/summary.h"
+#include "store/derived/rules/ruleset_summary.h"
 #include "store/util/append.h"
-#include "store/util/decode.h"
+#include "store/util/text_encoding.h"
 
 static void get_rules(struct fc_http_call *call)
 {

@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "store/search/parse/days.h"
+#include "store/search/parse/dates.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/append.h"
 #include "store/util/text.h"

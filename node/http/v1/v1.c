@@ -9,7 +9,7 @@
 #include "node/control/rpc/feed_times.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/withheld.h"
-#include "node/http/dsp/negotiation.h"
+#include "node/http/dsp/negotiation_details.h"
 #include "node/os/clock.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"

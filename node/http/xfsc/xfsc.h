@@ -83,7 +83,7 @@ fc_http_handler fc_xfsc_versions, fc_xfsc_provenance;        /* node/http/xfsc/x
 fc_http_handler fc_xfsc_revoke_version;                      /* the same */
 fc_http_handler fc_xfsc_add, fc_xfsc_update, fc_xfsc_delete; /* node/http/xfsc/xfsc_write.c */
 fc_http_handler fc_xfsc_delete_by_id, fc_xfsc_revoke, fc_xfsc_join; /* the same */
-fc_http_handler fc_xfsc_members, fc_xfsc_member;               /* node/http/xfsc/xfsc_members.c */
+fc_http_handler fc_xfsc_members, fc_xfsc_member; /* node/http/xfsc/xfsc_participants.c */
 fc_http_handler fc_xfsc_member_renew, fc_xfsc_member_withdraw; /* the same */
 fc_http_handler fc_xfsc_users;                                 /* the same */
 fc_http_handler fc_xfsc_verify;                                /* node/http/xfsc/xfsc_verify.c */

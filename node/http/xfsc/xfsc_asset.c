@@ -7,7 +7,7 @@
 #include "node/http/xfsc/xfsc.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/util/list.h"
 
 enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 30 s */

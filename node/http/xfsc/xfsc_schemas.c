@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "node/http/server/rules.h"
-#include "store/derived/rules/source.h"
+#include "store/derived/rules/ruleset_file.h"
 #include "store/rdf/write/write.h"
 
 /* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */

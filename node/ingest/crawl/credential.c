@@ -7,8 +7,8 @@
 
 #include "node/ingest/crawl/links.h"
 #include "node/os/fetch.h"
-#include "node/os/program.h"
-#include "node/state/sources/login.h"
+#include "node/os/run_program.h"
+#include "node/state/sources/url_credentials.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 #include "store/util/json/base64.h"

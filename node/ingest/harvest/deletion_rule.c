@@ -10,7 +10,7 @@
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/state.h"
 #include "node/ingest/import/deletions.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/util/list.h"

@@ -5,8 +5,8 @@
  *   - the source reports its deletion;
  *   - its own address answers 404 or 410 (node/ingest/harvest/deletion_rule.c);
  *   - it is absent from two complete harvests that match the announced total, if there is one
- *     (node/ingest/harvest/coverage.h). A withdrawal and an insertion during one harvest can hide a
- *     record without changing the total. The next harvest then lacks the withdrawn one, so if a
+ *     (node/ingest/harvest/completeness.h). A withdrawal and an insertion during one harvest can
+ * hide a record without changing the total. The next harvest then lacks the withdrawn one, so if a
  *     paged source has just lost other entries, a third absence is required.
  *
  * Absence does not count while the record's own address serves it, or while it may be a record that
@@ -17,9 +17,9 @@
 #ifndef FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 #define FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 
-#include "node/ingest/harvest/coverage.h"
+#include "node/ingest/harvest/completeness.h"
 #include "node/ingest/import/import.h"
-#include "node/state/sources/missing.h"
+#include "node/state/sources/missing_entries.h"
 
 struct fc_deletion_rule {
     const struct fc_harvest *harvest; /* has run; deleted keys are removed from its `now` */

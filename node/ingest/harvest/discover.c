@@ -10,7 +10,7 @@
 
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/crawl/media.h"
+#include "node/ingest/crawl/media_type.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/portal_addresses.h"
 #include "node/os/fetch.h"

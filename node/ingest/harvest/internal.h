@@ -4,7 +4,7 @@
 
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/import/import.h"
-#include "node/os/confinement.h"
+#include "node/os/outbound_limits.h"
 #include "node/state/sources/source.h"
 
 /* -- kind_upgrade.c ---------------------------------------------------------------------------- */

@@ -1,5 +1,6 @@
 /* Harvests of sources that a provider added in the browser. The provider chooses the URL, so these
- * are confined (node/os/confinement.h), and the search for the catalogue is part of the harvest. */
+ * are confined (node/os/outbound_limits.h), and the search for the catalogue is part of the
+ * harvest. */
 #include "node/ingest/harvest/internal.h"
 
 #include <stdio.h>

@@ -6,10 +6,10 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvesters/offer_ids.h"
-#include "node/ingest/harvesters/signed.h"
+#include "node/ingest/harvesters/signed_documents.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
 
 enum { NAMES_REPORTED = 20 };

@@ -11,21 +11,21 @@
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/cause.h"
+#include "node/formats/input/diagnostics.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvest/restricted_pass.h"
-#include "node/ingest/harvesters/signed.h"
+#include "node/ingest/harvesters/signed_documents.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
-#include "node/state/sources/reading.h"
-#include "store/util/os/resident.h"
+#include "node/state/sources/harvest_lock.h"
+#include "store/util/os/memory_budget.h"
 
 enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */

@@ -6,7 +6,7 @@
 
 #include "node/os/fetch.h"
 #include "store/rdf/contexts/contexts.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/os/file.h"

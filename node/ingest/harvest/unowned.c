@@ -12,7 +12,7 @@
 
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/deletions.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/state/sources/source.h"
 #include "store/core/record/part.h"
 #include "store/util/append.h"

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "node/formats/convert/json_map/skim.h"
-#include "node/formats/dcat_import/pages.h"
+#include "node/formats/dcat_import/pagination.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/ingest/crawl/media.h"
+#include "node/ingest/crawl/media_type.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/listed_documents.h"
 #include "node/state/sources/harvester.h"

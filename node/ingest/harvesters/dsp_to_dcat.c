@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "node/formats/dsp/message.h"
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
 
-static const char uid[] = FC_ODRL "uid"; /* node/formats/dsp/upstream.h */
+static const char uid[] = FC_ODRL "uid"; /* node/formats/dsp/upstream_ids.h */
 static const char participant_id[] = "https://w3id.org/dspace/2025/1/participantId";
 
 /* A catalogue and its enclosing catalogues. */

@@ -1,5 +1,5 @@
 /* Conversion of a connector's catalogue response to DCAT statements. Ids are kept as described in
- * node/formats/dsp/upstream.h. The provider is added to every dataset, since each becomes a
+ * node/formats/dsp/upstream_ids.h. The provider is added to every dataset, since each becomes a
  * separate entry. */
 #ifndef FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
 #define FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H

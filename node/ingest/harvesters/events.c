@@ -15,7 +15,7 @@
 
 #include "node/ingest/harvesters/event_list.h"
 #include "node/ingest/harvesters/harvesters.h"
-#include "node/ingest/harvesters/signed.h"
+#include "node/ingest/harvesters/signed_documents.h"
 #include "store/model/document/text.h"
 
 enum { PAGE = 200 }; /* events per request */

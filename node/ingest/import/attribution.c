@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/unnamed_keys.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"

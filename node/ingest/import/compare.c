@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 
 enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* per batch */
 

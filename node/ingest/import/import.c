@@ -7,7 +7,7 @@
 #include "node/ingest/import/attribution.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_run.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"
 
 /* What is gone. */

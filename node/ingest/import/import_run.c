@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/subject.h"
 #include "node/formats/restricted/restricted.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"
 
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)

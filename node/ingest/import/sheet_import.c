@@ -5,8 +5,8 @@
 
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/batch.h"
-#include "node/ingest/publish/held.h"
-#include "store/util/os/resident.h"
+#include "node/ingest/publish/existing_entries.h"
+#include "store/util/os/memory_budget.h"
 
 enum { RESIDENT_BYTES = 48 * 1024 * 1024 };
 

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_export/written.h"
-#include "node/formats/dcat_import/traits.h"
+#include "node/formats/dcat_export/fast_path.h"
+#include "node/formats/dcat_import/record_linkage.h"
 #include "node/ingest/import/import_run.h"
-#include "node/ingest/publish/held.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
 

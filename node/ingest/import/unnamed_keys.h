@@ -6,9 +6,9 @@
 #include "node/ingest/import/import.h"
 
 /* Call once, before fc_harvest_run. Each entry with a generated IRI that matches one of this
- * catalogue's entries in the feed (node/formats/dcat_import/traits.h) is renamed to that entry's
- * key. `whole`: the catalogue has all entries that still exist. The feed is the only state. Errors
- * of the node; FC_E_NOMEM, FC_E_BOUND. */
+ * catalogue's entries in the feed (node/formats/dcat_import/record_linkage.h) is renamed to that
+ * entry's key. `whole`: the catalogue has all entries that still exist. The feed is the only state.
+ * Errors of the node; FC_E_NOMEM, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest,
                                              struct fc_catalogue *catalogue, bool whole);
 /* The key of a restricted offer outside the audience that a dataset without an IRI seems to be an

@@ -1,7 +1,7 @@
 /* A command's hand on one feed: which key signs, and how its operations reach the node. A key that
  * lies open in the node's home is used by the node itself, in one transaction; any other is used
  * here: the node prepares, this process signs under the key's counter, the node takes it in.
- * Opening one may need a passphrase, so it is in node/cmd/catalogue/ingest/setup.h. */
+ * Opening one may need a passphrase, so it is in node/cmd/catalogue/ingest/publisher_setup.h. */
 #ifndef FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 #define FC_NODE_INGEST_PUBLISH_PUBLISHER_H
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/util/list.h"
-#include "store/util/os/resident.h"
+#include "store/util/os/memory_budget.h"
 #include "store/util/os/spill.h"
 
 /* The first block is small and in memory; later ones are file-backed (store/util/os/spill.h). */

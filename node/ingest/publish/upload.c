@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/os/clock.h"
-#include "store/util/os/resident.h"
+#include "store/util/os/memory_budget.h"
 
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "node/state/config/config_form.h"
+#include "node/state/config/config_validators.h"
 
 enum { FC_NOTIFY_LISTEN_BYTES = 256, FC_NOTIFY_HEARTBEAT_SECONDS = 5 /* the default */ };
 

@@ -6,8 +6,8 @@
 
 #include "node/os/outbound_proxy.h"
 #include "node/state/config/bootfile.h"
-#include "node/state/config/config_form.h"
 #include "node/state/config/config_priv.h"
+#include "node/state/config/config_validators.h"
 #include "store/util/config/quantity.h"
 #include "store/util/config/yaml.h"
 #include "store/util/os/file.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/state/pending/hash_folder.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/util/json/json.h"
 
 enum { TEXT_BYTES = 96 };

@@ -1,8 +1,8 @@
 /* Snapshots of private views, for any thread. */
-#include "node/state/restricted/pool.h"
 #include "node/state/restricted/update.h"
+#include "node/state/restricted/view_pool.h"
 #include "store/derived/views/derived.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 
 static bool is_held(const struct fc_private_snapshot *snapshot, const struct fc_private_view *view)
 {

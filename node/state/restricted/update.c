@@ -1,8 +1,8 @@
 #include "node/state/restricted/update.h"
 
 #include "node/os/clock.h"
+#include "node/state/restricted/decrypt.h"
 #include "node/state/restricted/links.h"
-#include "node/state/restricted/opener.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_STATE_RESTRICTED_UPDATE_H
 #define FC_NODE_STATE_RESTRICTED_UPDATE_H
 
-#include "node/state/restricted/pool.h"
+#include "node/state/restricted/view_pool.h"
 
 /* Whether this error from a view's store means that the view must be built again. */
 bool fc_view_is_damage(enum fc_err err);

@@ -68,8 +68,8 @@ struct fc_harvester {
     bool reads_errors;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
-    /* The source has documents to publish unchanged (node/ingest/harvesters/signed.h), not
-     * statements. */
+    /* The source has documents to publish unchanged (node/ingest/harvesters/signed_documents.h),
+     * not statements. */
     bool documents;
     /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.
      * URLs from `next` then keep their fragment, which is not sent but distinguishes pages that

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "node/state/home/state_file.h"
-#include "node/state/sources/reading.h"
+#include "node/state/sources/harvest_lock.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/url.h"

@@ -10,7 +10,7 @@
 
 #include "node/formats/restricted/restricted.h"
 #include "node/state/home/home.h"
-#include "node/state/sources/login.h"
+#include "node/state/sources/url_credentials.h"
 #include "store/util/json/json.h"
 
 enum {

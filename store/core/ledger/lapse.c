@@ -1,6 +1,6 @@
 #include "store/core/ledger/lapse.h"
 
-#include "store/core/ledger/effect.h"
+#include "store/core/ledger/preview.h"
 #include "store/core/ledger/priv.h"
 #include "store/util/list.h"
 

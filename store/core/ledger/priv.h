@@ -138,7 +138,7 @@ void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change);
 struct slot *fc_slot_create(struct fact *fact);
 void fc_slot_destroy(struct slot *slot); /* NULL is fine */
 
-/* store/core/ledger/register.c */
+/* store/core/ledger/lookup_tables.c */
 struct roll *fc_roll_create(const struct fc_hash *federation, struct fc_verifier verifier);
 void fc_roll_release(struct roll *roll); /* NULL is fine */
 enum fc_err fc_slots_add(struct slots *slots, struct slot *slot);
@@ -162,7 +162,7 @@ void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
 /* What governors signed, and what rests on it: counts, or not. */
 void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts);
 
-/* store/core/ledger/signed.c */
+/* store/core/ledger/signatures.c */
 bool fc_ledger_verify(const struct roll *roll, const struct fc_record *record,
                       const struct fc_key *key);
 /* Signatures by governors of a charter, verified; how many. */
@@ -171,7 +171,7 @@ uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *r
 enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_record *record,
                                      const struct fc_charter *charter);
 
-/* store/core/ledger/carry.c */
+/* store/core/ledger/carry_lists.c */
 enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot,
                                 struct slot **displaced);
 /* Gives a charter its list, or a list to the charters that commit to it. */

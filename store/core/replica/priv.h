@@ -5,8 +5,8 @@
 #include "store/core/memo/internal.h"
 #include "store/core/proof/item.h"
 #include "store/core/replica/observer.h"
-#include "store/core/replica/removals.h"
 #include "store/core/replica/replica.h"
+#include "store/core/replica/scrub_mark.h"
 #include "store/kv/core/scan.h"
 #include "store/kv/core/undo.h"
 

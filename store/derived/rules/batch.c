@@ -1,6 +1,6 @@
 #include "store/derived/rules/batch.h"
 
-#include "store/derived/rules/sets.h"
+#include "store/derived/rules/verdict_sets.h"
 #include "store/util/list.h"
 
 enum {

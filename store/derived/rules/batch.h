@@ -4,7 +4,7 @@
 #ifndef FC_STORE_DERIVED_RULES_BATCH_H
 #define FC_STORE_DERIVED_RULES_BATCH_H
 
-#include "store/derived/rules/assess.h"
+#include "store/derived/rules/validate_entry.h"
 
 enum { FC_VERDICT_BATCH_ENTRIES = 2048 };
 

@@ -1,6 +1,6 @@
 #include "store/derived/rules/profile.h"
 
-#include "store/derived/rules/source.h"
+#include "store/derived/rules/ruleset_file.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "store/core/record/restricted.h"
-#include "store/derived/rules/assess.h"
 #include "store/derived/rules/cache.h"
-#include "store/derived/rules/sets.h"
+#include "store/derived/rules/validate_entry.h"
+#include "store/derived/rules/verdict_sets.h"
 
 static enum fc_err end_json(struct fc_json *json, enum fc_err err, struct fc_buf *out)
 {

@@ -6,8 +6,8 @@
 
 #include "store/core/rules/section.h"
 #include "store/derived/rules/profile.h"
-#include "store/derived/rules/source.h"
-#include "store/rdf/contexts/published.h"
+#include "store/derived/rules/ruleset_file.h"
+#include "store/rdf/contexts/built_in.h"
 #include "store/rdf/shacl/report/shape_mistakes.h"
 #include "store/util/append.h"
 

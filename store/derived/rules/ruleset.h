@@ -3,7 +3,7 @@
 #ifndef FC_STORE_DERIVED_RULES_RULESET_H
 #define FC_STORE_DERIVED_RULES_RULESET_H
 
-#include "store/derived/rules/format.h"
+#include "store/derived/rules/ruleset_encoding.h"
 #include "store/util/crypto.h"
 
 struct fc_ruleset;

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/derived/rules/sets.h"
+#include "store/derived/rules/verdict_sets.h"
 #include "store/util/ascii.h"
 
 const char *fc_verdict_name(enum fc_verdict verdict)

@@ -12,7 +12,7 @@
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/index/thesaurus/concepts.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 

@@ -67,11 +67,11 @@ FC_MUST_USE enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct f
 /* [w] Call within the transaction, before anything else reads or writes documents. */
 FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index);
 
-/* -- fill.c ------------------------------------------------------------------------------------ */
+/* -- rebuild_batches.c ------------------------------------------------------------------------- */
 
 /* Index rebuild in batches, one transaction each: clear the old rows, register the existing feeds
  * and full syncs, then index their entries. The index is not queried until it is complete; a second
- * one may be (store/index/postings/indexes.h). */
+ * one may be (store/index/postings/observer.h). */
 
 /* The limits of one batch. */
 struct fc_fill_step {

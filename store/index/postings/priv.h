@@ -94,7 +94,7 @@ struct fc_index {
     /* While it is filling: */
     uint32_t filled_below;       /* generations below are through: where to look on */
     uint32_t held_from, held_to; /* documents whose words are still to be written; of one chunk */
-    void *filler;                /* what has them (store/index/postings/fill.c), or NULL */
+    void *filler; /* what has them (store/index/postings/rebuild_batches.c), or NULL */
     void (*filler_destroy)(void *filler);
     bool filler_ahead; /* of what is committed */
     struct fc_preanalysis

@@ -1,12 +1,13 @@
-/* The search index made again from the entries, a part at a time (store/index/postings/fill.c). */
+/* The search index made again from the entries, a part at a time
+ * (store/index/postings/rebuild_batches.c). */
 #include "store/index/postings/rebuild.h"
 
 #include <assert.h>
 
 #include "store/core/replica/load_priv.h"
 #include "store/core/replica/priv.h"
-#include "store/index/postings/indexes.h"
 #include "store/index/postings/internal.h"
+#include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"
 
 enum {

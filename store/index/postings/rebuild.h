@@ -2,7 +2,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_REBUILD_H
 #define FC_STORE_INDEX_POSTINGS_REBUILD_H
 
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 
 /* What follows has transactions of its own: none may be open. FC_E_ARG without an index; store
  * errors, after which it may be called again. */

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "store/kv/journal/journal.h"
-#include "store/kv/lmdb/advice.h"
 #include "store/kv/lmdb/deferred.h"
 #include "store/kv/lmdb/gate.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/kv/lmdb/madvise.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024 };
 enum {

@@ -23,7 +23,7 @@ struct fc_kv_lmdb_config {
     bool defers;
     uint32_t direct_commits;
     uint64_t
-        large_bytes; /* from here on it may not fit memory (store/kv/lmdb/advice.h); 0: 2 GiB */
+        large_bytes; /* from here on it may not fit memory (store/kv/lmdb/madvise.h); 0: 2 GiB */
     /* NULL, or where to report a damaged journal, and whether to repair it */
     struct fc_lmdb_damage *damage;
 };

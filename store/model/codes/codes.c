@@ -9,7 +9,7 @@
 
 #include FC_CODES_TABLE /* rows, slots, keys and lists_hash */
 
-enum { RULES_VERSION = 1 }; /* increase it when this file or key.c changes a result */
+enum { RULES_VERSION = 1 }; /* increase it when this file or lookup_key.c changes a result */
 
 enum element { CC = 1, BY = 2, NC = 4, ND = 8, SA = 16 };
 

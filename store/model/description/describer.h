@@ -141,7 +141,7 @@ void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
 bool fc_desc_names_context(const struct fc_statements *statements, const char *part);
 enum fc_desc_flag fc_desc_flag(const char *text);
 
-/* values.c. `list` is an enum fc_code_list, or FC_DESC_NO_CODES. */
+/* coded_values.c. `list` is an enum fc_code_list, or FC_DESC_NO_CODES. */
 enum { FC_DESC_NO_CODES = -1 };
 bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out);

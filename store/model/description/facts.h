@@ -52,7 +52,8 @@ enum fc_document_field {
     FC_FIELD_ENDPOINT,
     FC_FIELD_LICENSE,
     FC_FIELD_THEMES,
-    FC_FIELD_STATUS, /* where its credentials may be revoked: store/model/description/status.c */
+    FC_FIELD_STATUS,     /* where its credentials may be revoked:
+                            store/model/description/credential_status.c */
     FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
     FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
 #define FC_FACT_FIELD(id, ...) FC_FACT_##id,

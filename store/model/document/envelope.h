@@ -4,7 +4,7 @@
 #ifndef FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
 #define FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
 
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "store/model/document/statements.h"
 
 enum {

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "store/util/crypto.h"
 #include "store/util/json/base64.h"
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "store/model/document/isolated_reader.h"
+#include "store/model/document/jsonld_processor.h"
 #include "store/model/document/nodes.h"
-#include "store/model/document/processor.h"
 #include "store/util/ascii.h"
 
 enum { NAMED, UNKNOWN }; /* scopes in the table of URLs */

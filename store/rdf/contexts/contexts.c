@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/rdf/contexts/published.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/built_in.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "store/util/json/view.h"
 
 /* The part of a URL that names a file: without scheme, fragment and trailing slash. Empty if it is

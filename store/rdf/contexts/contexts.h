@@ -1,6 +1,7 @@
 /* JSON-LD context loader. Looks for a context among the built-in ones, then in the operator's
- * folder (store/rdf/contexts/snapshot.h comes first), then among the entries of the document's
- * publisher. Built-in contexts cannot be overridden for reading, and nothing is fetched. */
+ * folder (store/rdf/contexts/operator_folder.h comes first), then among the entries of the
+ * document's publisher. Built-in contexts cannot be overridden for reading, and nothing is fetched.
+ */
 #ifndef FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 #define FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_GRAPH_CANON_H
 #define FC_STORE_RDF_GRAPH_CANON_H
 
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
 
 enum fc_canon_hash { FC_CANON_SHA256, FC_CANON_SHA384 };

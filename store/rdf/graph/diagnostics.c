@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 
 enum { TEXT_BYTES = 160 }; /* of a reported value */
 

@@ -1,4 +1,4 @@
-/* Graph internals, shared by store/rdf/graph/rdf.c (insertion) and store/rdf/graph/order.c (sorting
+/* Graph internals, shared by store/rdf/graph/rdf.c (insertion) and store/rdf/graph/sort.c (sorting
  * and lookup). */
 #ifndef FC_STORE_RDF_GRAPH_INTERNAL_H
 #define FC_STORE_RDF_GRAPH_INTERNAL_H

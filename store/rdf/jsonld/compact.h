@@ -1,10 +1,11 @@
-/* Compaction internals, shared by inverse.c, shorten.c and compact.c; out.c builds the output. */
+/* Compaction internals, shared by inverse.c, compact_iri.c and compact.c; compact_output.c builds
+ * the output. */
 #ifndef FC_STORE_RDF_JSONLD_COMPACT_H
 #define FC_STORE_RDF_JSONLD_COMPACT_H
 
 #include "store/rdf/jsonld/internal.h"
 
-/* -- out.c ------------------------------------------------------------------------------------- */
+/* -- compact_output.c -------------------------------------------------------------------------- */
 
 /* A JSON value under construction. */
 enum fc_ld_out_kind { FC_LD_OUT_TEXT, FC_LD_OUT_VIEW, FC_LD_OUT_ARRAY, FC_LD_OUT_OBJECT };
@@ -64,7 +65,7 @@ const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,
 void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
                         char key[FC_LD_KEY_BYTES]);
 
-/* -- shorten.c --------------------------------------------------------------------------------- */
+/* -- compact_iri.c ----------------------------------------------------------------------------- */
 
 enum { FC_LD_FOR_REVERSE = 2 }; /* in addition to FC_LD_AS_WORD */
 /* IRI Compaction (API, 6.2): the best form of an IRI or keyword for a value, which may be NULL. */

@@ -9,7 +9,7 @@
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/util/hash_table.h"
 
-/* -- spelling.c -------------------------------------------------------------------------------- */
+/* -- lexical.c --------------------------------------------------------------------------------- */
 
 #define FC_LD_KEYWORD_TABLE(X)                                                                     \
     X(BASE, "@base")                                                                               \
@@ -138,7 +138,7 @@ struct fc_span fc_ld_named(const struct fc_json_view *value);
 /* A value as a list: the items of an array, or `*one`, set to the single value. */
 const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct fc_json_view *one);
 
-/* -- table.c ----------------------------------------------------------------------------------- */
+/* -- hash_table.c ------------------------------------------------------------------------------ */
 
 struct fc_ld_table { /* all zero is empty */
     struct fc_hash_table
@@ -155,7 +155,7 @@ static inline uint32_t fc_ld_table_skipped(const struct fc_hash_probe *probe)
     return probe->table->cap > 0 ? probe->at - probe->hash - 1 : 0;
 }
 
-/* -- words.c ----------------------------------------------------------------------------------- */
+/* -- term_table.c ------------------------------------------------------------------------------ */
 
 struct fc_ld_iri { /* neither: undefined */
     enum fc_ld_keyword keyword;
@@ -244,7 +244,7 @@ FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *
 FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
                                       const uint8_t *at, struct fc_span *out);
 
-/* -- term.c ------------------------------------------------------------------------------------ */
+/* -- term_definition.c ------------------------------------------------------------------------- */
 
 struct fc_ld_local { /* a context being processed */
     struct fc_ld_context *context;

@@ -1,5 +1,5 @@
-/* IRI expansion (API, 5.2). During context processing, term.c first defines the terms that a value
- * depends on; the rest is the same. */
+/* IRI expansion (API, 5.2). During context processing, term_definition.c first defines the terms
+ * that a value depends on; the rest is the same. */
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"

@@ -6,7 +6,7 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
-#include "store/rdf/parse/take.h"
+#include "store/rdf/parse/term_builder.h"
 #include "store/util/hash_table.h"
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"

@@ -4,11 +4,11 @@
 #include <strings.h>
 
 #include "store/rdf/graph/diagnostics.h"
-#include "store/rdf/parse/take.h"
-#include "store/rdf/parse/xml_text.h"
+#include "store/rdf/parse/term_builder.h"
+#include "store/rdf/parse/xml_repair.h"
 #include "store/util/ascii.h"
-#include "store/util/decode.h"
 #include "store/util/pack.h"
+#include "store/util/text_encoding.h"
 
 static const struct {
     const char *name;

@@ -2,12 +2,12 @@
 #ifndef FC_STORE_RDF_PARSE_READ_H
 #define FC_STORE_RDF_PARSE_READ_H
 
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
 
 struct fc_contexts;        /* store/rdf/contexts/contexts.h */
 struct fc_rdf_diagnostics; /* store/rdf/graph/diagnostics.h */
-struct fc_rdf_lines;       /* store/rdf/parse/lines.h */
+struct fc_rdf_lines;       /* store/rdf/parse/source_locations.h */
 
 enum fc_rdf_syntax {
     FC_RDF_TURTLE = 1,

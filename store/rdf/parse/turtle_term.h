@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_PARSE_TURTLE_TERM_H
 #define FC_STORE_RDF_PARSE_TURTLE_TERM_H
 
-#include "store/rdf/parse/take.h"
+#include "store/rdf/parse/term_builder.h"
 #include "store/rdf/parse/turtle_lexer.h"
 
 struct fc_turtle_prefix;

@@ -6,7 +6,7 @@
 
 #include "store/rdf/parse/xml_events.h"
 #include "store/rdf/parse/xml_internal.h"
-#include "store/rdf/parse/xml_text.h"
+#include "store/rdf/parse/xml_repair.h"
 
 #if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9 /* 2.9 deprecates these three */
 #define XML_GetCurrentLineNumber64 XML_GetCurrentLineNumber

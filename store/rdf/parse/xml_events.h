@@ -3,7 +3,7 @@
 #define FC_STORE_RDF_PARSE_XML_EVENTS_H
 
 #include "store/rdf/graph/diagnostics.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 
 /* A return that is not FC_OK stops and is returned. */
 struct fc_xml_events {

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_PARSE_XML_INTERNAL_H
 #define FC_STORE_RDF_PARSE_XML_INTERNAL_H
 
-#include "store/rdf/parse/take.h"
+#include "store/rdf/parse/term_builder.h"
 #include "store/util/bytes.h"
 
 /* -- xml_names.c ------------------------------------------------------------------------------- */

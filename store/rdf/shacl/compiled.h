@@ -2,7 +2,7 @@
 #ifndef FC_STORE_RDF_SHACL_COMPILED_H
 #define FC_STORE_RDF_SHACL_COMPILED_H
 
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "store/rdf/shacl/graph.h"
 #include "store/rdf/shacl/literal/regex.h"
 #include "store/rdf/shacl/literal/xsd.h"

@@ -1,6 +1,6 @@
 /* Compiled SHACL shapes (https://www.w3.org/TR/shacl/). They are immutable and may be shared by
  * threads. Every pointer and term here is valid as long as the shapes are. An absent term has kind
- * 0. To validate data, see validator.h; to generate forms, see fields.h. */
+ * 0. To validate data, see validator.h; to generate forms, see form_fields.h. */
 #ifndef FC_STORE_RDF_SHACL_SHAPES_H
 #define FC_STORE_RDF_SHACL_SHAPES_H
 

@@ -2,7 +2,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_FIELDS_H
 #define FC_STORE_SEARCH_PARSE_FIELDS_H
 
-#include "store/search/parse/question.h"
+#include "store/search/parse/query_types.h"
 
 bool fc_query_is_text(enum fc_query_field field);
 bool fc_query_is_day(enum fc_query_field field);

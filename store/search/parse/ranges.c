@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
-#include "store/search/parse/days.h"
+#include "store/search/parse/dates.h"
 #include "store/util/ascii.h"
 
 struct ends { /* an empty one is open */

@@ -1,7 +1,7 @@
 /* Reading the documents of hits, through the hit cache. */
 #include <string.h>
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 #include "store/util/simd.h"
 #include "store/util/text.h"
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "store/model/description/document.h"
+#include "store/search/read/joint_search.h"
 #include "store/search/read/names.h"
-#include "store/search/read/parts.h"
 #include "store/util/url.h"
 
 enum { SOURCES_MAX = 8 }; /* examined for each document */

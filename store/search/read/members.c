@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 #include "store/util/sorted.h"
 
 struct fc_members {

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 
 enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {

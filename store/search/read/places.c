@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"
 #include "store/util/sorted.h"

@@ -6,7 +6,7 @@
 #include "store/derived/rules/verdict.h"
 #include "store/model/description/description.h"
 #include "store/model/description/document.h"
-#include "store/search/parse/question.h"
+#include "store/search/parse/query_types.h"
 
 struct fc_query_mark { /* what matched, in a text of the hit */
     uint16_t at, len;
@@ -103,7 +103,7 @@ struct fc_query_also { /* an expansion of a query word that had matches */
 struct fc_query_result {
     uint64_t total;   /* entries that match, exact unless `at_most` */
     bool at_most;     /* a phrase was too frequent to check in every text that has its words */
-    uint64_t loose;   /* loose matches that were left out (store/search/run/loose.c) */
+    uint64_t loose;   /* loose matches that were left out (store/search/run/loose_matches.c) */
     uint64_t entries; /* searchable entries */
     uint64_t
         truncated;     /* of those, with more words than are indexed; 0 for a query without words */

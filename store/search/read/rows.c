@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/index/postings/tails.h"
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 #include "store/search/read/unmerged.h"
 
 enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,

@@ -3,10 +3,10 @@
 #define FC_STORE_SEARCH_READ_SEARCH_RUN_H
 
 #include "store/core/replica/priv.h"
-#include "store/derived/rules/sets.h"
+#include "store/derived/rules/verdict_sets.h"
 #include "store/index/postings/priv.h"
 #include "store/search/parse/expansion.h"
-#include "store/search/parse/firsts.h"
+#include "store/search/parse/first_letters.h"
 #include "store/search/read/entry_cache.h"
 #include "store/search/read/hit_cache.h"
 #include "store/search/read/postings_cache.h"
@@ -33,7 +33,7 @@ struct fc_query_memory {
     struct fc_name_orders *orders;
     struct fc_name_walks *walks;
     struct fc_unmerged_items *unmerged;
-    /* As in store/search/read/by_name.h; smaller in tests. */
+    /* As in store/search/read/sort_by_name.h; smaller in tests. */
     uint32_t names_read_max, names_kept_max, names_walked_max;
     struct fc_spoken *spoken;
     struct fc_copies *copies;
@@ -92,7 +92,7 @@ struct fc_phrase {
     bool negated;
 };
 struct fc_search_run {
-    /* See store/search/read/parts.h. */
+    /* See store/search/read/joint_search.h. */
     struct fc_search_run *joint; /* the run that this one is a part of; or itself */
     struct fc_search_run *parts[1 + FC_QUERY_VIEWS_MAX]; /* the public one first; or only itself */
     uint32_t part_count;

@@ -3,7 +3,7 @@
 #define FC_STORE_SEARCH_RUN_PRIV_H
 
 #include "store/search/parse/fields.h"
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 #include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
 #include "store/search/thesaurus/match.h"
@@ -138,12 +138,12 @@ const char *fc_country_part(const char *code, size_t index);
 FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
                                             struct fc_span value, struct fc_docs *docs);
 
-/* -- loose.c ----------------------------------------------------------------------------------- */
+/* -- loose_matches.c --------------------------------------------------------------------------- */
 
 /* Call it when all clauses have been applied. An entry that has a typed word always stays. */
 FC_MUST_USE enum fc_err fc_run_drop_loose(struct fc_search_run *run);
 
-/* -- partial.c --------------------------------------------------------------------------------- */
+/* -- word_coverage.c --------------------------------------------------------------------------- */
 
 /* Sets `levels[n]`, for n up to the number of units, to those of `docs` that have at least n words.
  * A phrase counts once; general words and related concepts do not count. Finish `levels`

@@ -4,7 +4,7 @@
 #define FC_STORE_SEARCH_RUN_QUERY_H
 
 #include "store/core/replica/replica.h"
-#include "store/search/parse/question.h"
+#include "store/search/parse/query_types.h"
 #include "store/search/read/matches.h"
 #include "store/search/read/result.h"
 

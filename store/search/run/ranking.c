@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/search/read/by_name.h"
+#include "store/search/read/sort_by_name.h"
 #include "store/search/run/priv.h"
 #include "store/search/views/joint_page.h"
 

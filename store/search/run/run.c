@@ -4,19 +4,19 @@
 
 #include "store/core/record/restricted.h"
 #include "store/derived/views/derived.h"
-#include "store/index/postings/indexes.h"
-#include "store/search/read/by_name.h"
+#include "store/index/postings/observer.h"
+#include "store/search/read/facet_display_names.h"
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"
 #include "store/search/read/places.h"
 #include "store/search/read/search_run.h"
-#include "store/search/read/spellings.h"
+#include "store/search/read/sort_by_name.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/subset.h"
 #include "store/search/thesaurus/slot.h"
-#include "store/search/views/copies.h"
+#include "store/search/views/duplicate_offers.h"
 #include "store/util/reserve.h"
 
 static enum fc_err add_pending(struct fc_search_run *run, uint32_t doc, struct fc_span row)

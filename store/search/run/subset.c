@@ -1,8 +1,8 @@
 #include "store/search/run/subset.h"
 
 #include "store/index/analyser/filter_values.h"
+#include "store/search/read/facet_tally.h"
 #include "store/search/read/search_run.h"
-#include "store/search/read/tally.h"
 
 struct term {
     uint8_t tag;

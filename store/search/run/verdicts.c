@@ -2,7 +2,7 @@
  */
 #include "store/search/run/priv.h"
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 
 /* Restricted offers are not judged. */
 static enum fc_verdict view_verdict(const struct fc_search_run *run)

@@ -1,6 +1,6 @@
 #include "store/search/views/arrival.h"
 
-#include "store/search/read/parts.h"
+#include "store/search/read/joint_search.h"
 
 /* A mark's key has the view's next document number, so it covers the documents below that. */
 enum { MARK_KEY_BYTES = 5, MARK_BYTES = 12 };

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/search/read/joint_search.h"
 #include "store/search/read/names.h"
-#include "store/search/read/parts.h"
 #include "store/search/views/arrival.h"
 
 struct candidate {

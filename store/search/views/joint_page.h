@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
 #define FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
 
-#include "store/search/read/by_name.h"
+#include "store/search/read/sort_by_name.h"
 
 struct fc_page_start { /* a page starts after this position */
     bool given;

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/util/decode.h"
 #include "store/util/json/inside.h"
+#include "store/util/text_encoding.h"
 
 /* Below 2^53 every integer is a double, and above it those that are. */
 static bool is_exact(struct fc_span digits)

@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/util/decode.h"
 #include "store/util/json/inside.h"
 #include "store/util/json/numbers.h"
 #include "store/util/json/strict.h"
 #include "store/util/sorted.h"
+#include "store/util/text_encoding.h"
 
 enum { NESTING_MAX = 2048 };
 

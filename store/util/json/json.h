@@ -53,8 +53,8 @@ FC_MUST_USE enum fc_err fc_json_write(struct fc_json *json, struct fc_buf *out);
 /* -- reading ---------------------------------------------------------------------------------- */
 
 struct fc_json_value; /* opaque; children belong to the value that was parsed */
-/* Of text as programs save it (store/util/decode.h). FC_E_JSON with `fault` filled in, if not
- * NULL; FC_E_NOMEM. */
+/* Of text as programs save it (store/util/text_encoding.h). FC_E_JSON with `fault` filled in, if
+ * not NULL; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
                                       struct fc_error *fault);
 void fc_json_free(struct fc_json_value *value); /* NULL is fine */

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "store/util/os/file.h"
-#include "store/util/os/resident.h"
+#include "store/util/os/memory_budget.h"
 
 /* Returns -1 on failure. */
 static int make_file(void)

@@ -5,13 +5,13 @@
 #include <sys/stat.h>
 
 #include "node/cmd/catalogue/export/export_dcat.h"
-#include "node/cmd/catalogue/export/export_line.h"
+#include "node/cmd/catalogue/export/export_pipeline.h"
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/groups/provider.h"
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/own_offer.h"
 #include "store/util/os/file.h"

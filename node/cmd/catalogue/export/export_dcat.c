@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/catalogue/export/export_line.h"
-#include "node/cmd/catalogue/ingest/named_contexts.h"
+#include "node/cmd/catalogue/export/export_pipeline.h"
+#include "node/cmd/catalogue/ingest/unknown_contexts.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/feed_times.h"

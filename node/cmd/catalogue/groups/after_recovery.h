@@ -4,7 +4,7 @@
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 
 /* Call it before the new key can sign. Stops restricted publishing if versions may be lost: if the
  * peers were not `heard`, or the old key has signed more than this node holds. `keys` is from

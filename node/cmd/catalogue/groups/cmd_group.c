@@ -1,8 +1,8 @@
 /* `group`: a provider's groups, whose members can read its restricted offers. */
 #include <stdlib.h>
 
-#include "node/cmd/catalogue/groups/gap_report.h"
 #include "node/cmd/catalogue/groups/group_report.h"
+#include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/formats/restricted/restricted.h"
 #include "node/state/home/marks.h"

@@ -1,7 +1,7 @@
 /* `reading-key`: the keys that open restricted offers. */
 #include <stdlib.h>
 
-#include "node/cmd/catalogue/groups/key_transfer.h"
+#include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"

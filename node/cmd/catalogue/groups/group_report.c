@@ -5,8 +5,8 @@
 
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/client_restricted.h"
-#include "node/control/restricted/roster.h"
-#include "node/control/rpc/group_upkeep.h"
+#include "node/control/restricted/eligible_readers.h"
+#include "node/control/rpc/stale_groups.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 
 /* Like fc_publisher_open, but needs no passphrase, and no feed key if --as names a participant.
  * Prints what is wrong. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/control/render/record_text.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 
 enum {
     TOLD_EACH = 8, /* entries named per reason */

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "node/cmd/catalogue/ingest/import_report.h"
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/render/record_text.h"
 
 enum {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/import_report.h"
-#include "node/cmd/catalogue/ingest/setup.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
@@ -15,7 +15,7 @@
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvesters/oai/sets.h"
 #include "node/state/home/restored.h"
-#include "node/state/sources/missing.h"
+#include "node/state/sources/missing_entries.h"
 #include "store/core/record/part.h"
 
 enum { NAMED_MAX = 10 };

@@ -9,14 +9,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/restored.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/maintenance/scrub.h"
 #include "store/util/os/directory.h"

@@ -2,14 +2,14 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
-#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/key_report.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"
 #include "node/state/home/node_operator.h"

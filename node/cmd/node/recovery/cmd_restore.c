@@ -8,7 +8,7 @@
 #include "node/cmd/node/recovery/cmd_backup.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/takeover.h"
-#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/node/setup/operator_details.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"

@@ -8,7 +8,7 @@
 
 #include "node/cmd/node/setup/new_node.h"
 #include "node/state/home/counter.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/util/os/file.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/protocol.md, 11.5.3 */

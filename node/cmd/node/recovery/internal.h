@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 #define FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 
-#include "node/cmd/node/recovery/owners.h"
+#include "node/cmd/node/recovery/recovery_keys.h"
 #include "node/cmd/node/setup/join_addresses.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -12,7 +12,7 @@
 #include "store/core/ledger/cut_off.h"
 #include "store/util/crypto.h"
 
-/* -- announce.c -------------------------------------------------------------------------------- */
+/* -- replacement_node.c ------------------------------------------------------------------------ */
 
 struct fc_announcement {
     struct fc_key node_key;
@@ -49,7 +49,7 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
  * nothing if it has been renamed already. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation);
 
-/* -- inventory.c ------------------------------------------------------------------------------- */
+/* -- backup_inventory.c ------------------------------------------------------------------------ */
 
 /* Prints its errors. */
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
@@ -76,7 +76,7 @@ struct fc_kept_nodes {
 enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
                                 const struct fc_kept_nodes *kept, struct fc_buf *records);
 
-/* -- members.c --------------------------------------------------------------------------------- */
+/* -- via_members.c ----------------------------------------------------------------------------- */
 
 struct fc_recovery_members {
     struct fc_join_request join;
@@ -92,7 +92,7 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members);
 bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records);
 void fc_members_close(struct fc_recovery_members *members);
 
-/* -- progress.c -------------------------------------------------------------------------------- */
+/* -- restore_progress.c ------------------------------------------------------------------------ */
 
 /* Identifies a backup by the contents of its database. FC_E_MISSING and other file errors. */
 FC_MUST_USE enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id);

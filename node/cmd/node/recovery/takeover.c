@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
-#include "node/cmd/catalogue/groups/gap_report.h"
+#include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/catch_up.h"
 #include "node/cmd/node/recovery/internal.h"

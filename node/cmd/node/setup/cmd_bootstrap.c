@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "node/control/cli/client.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/state/config/config.h"
 #include "node/state/config/seed_record.h"
 #include "store/util/os/file.h"

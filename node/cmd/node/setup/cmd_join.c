@@ -4,10 +4,10 @@
 
 #include "node/cmd/node/setup/join_addresses.h"
 #include "node/cmd/node/setup/next_steps.h"
-#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/node/setup/operator_details.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/identity.h"
-#include "node/cmd/review/quorum/summary.h"
+#include "node/cmd/review/quorum/record_summary.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"

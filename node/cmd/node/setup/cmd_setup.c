@@ -4,17 +4,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/node/setup/enter.h"
+#include "node/cmd/node/setup/bind_federation.h"
 #include "node/cmd/node/setup/next_steps.h"
-#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/node/setup/operator_details.h"
 #include "node/cmd/review/quorum/admission.h"
-#include "node/cmd/review/quorum/founding.h"
+#include "node/cmd/review/quorum/founding_charter.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/signature_count.h"
 #include "node/cmd/review/quorum/signing.h"
-#include "node/cmd/review/quorum/tally.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/output.h"
+#include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/home/cosigned.h"
 #include "store/util/os/file.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/node/setup/enter.h"
+#include "node/cmd/node/setup/bind_federation.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/config/seed_record.h"

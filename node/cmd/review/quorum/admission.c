@@ -5,9 +5,9 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/os/clock.h"
 #include "node/state/config/public_address.h"
-#include "node/state/home/expiry.h"
+#include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/receipt.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 
 static uint64_t pick(uint64_t given, uint64_t otherwise)
 {

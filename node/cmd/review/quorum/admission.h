@@ -10,7 +10,7 @@ enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
 /* The terms to grant. FC_ADMISSION_AS_BEFORE: as in the previous certificate, else the charter. */
 struct fc_admission {
     uint64_t entries, bytes, ops, nodes, days;
-    fc_version spent; /* restart the feed after this version (store/core/ledger/restart.h); 0:
+    fc_version spent; /* restart the feed after this version (store/core/ledger/feed_restart.h); 0:
                          continue it */
 };
 #define FC_ADMISSION_DEFAULT                                                                       \

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/tally.h"
+#include "node/cmd/review/quorum/signature_count.h"
 #include "store/util/merkle.h"
 #include "store/util/os/file.h"
 #include "store/util/pack.h"

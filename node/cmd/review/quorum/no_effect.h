@@ -3,7 +3,7 @@
 #define FC_NODE_CMD_REVIEW_QUORUM_NO_EFFECT_H
 
 #include "node/control/cli/cli.h"
-#include "store/core/ledger/effect.h"
+#include "store/core/ledger/preview.h"
 
 /* Explains why a record that is not submitted yet can have no effect, if that is so. Returns true
  * if what it asks for is then not the case. */

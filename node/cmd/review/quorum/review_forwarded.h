@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_REVIEW_QUORUM_REVIEW_FORWARDED_H
 #define FC_NODE_CMD_REVIEW_QUORUM_REVIEW_FORWARDED_H
 
-#include "node/cmd/review/quorum/review.h"
+#include "node/cmd/review/quorum/review_queue.h"
 
 /* Adds the charter drafts received over HTTP, merging their copies. */
 enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/record_summary.h"
 #include "node/cmd/review/quorum/signed_decisions.h"
-#include "node/cmd/review/quorum/summary.h"
 #include "store/core/ledger/lapse.h"
 #include "store/util/pack.h"
 

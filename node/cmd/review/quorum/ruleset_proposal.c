@@ -4,7 +4,7 @@
 
 #include "node/os/terminal.h"
 #include "store/core/record/rule.h"
-#include "store/derived/rules/summary.h"
+#include "store/derived/rules/ruleset_summary.h"
 
 struct proposal {
     enum fc_err err;

@@ -2,12 +2,12 @@
 
 #include <stdlib.h>
 
-#include "node/cmd/review/quorum/tally.h"
+#include "node/cmd/review/quorum/signature_count.h"
 #include "node/os/clock.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/pending/work.h"
-#include "store/core/ledger/effect.h"
 #include "store/core/ledger/lapse.h"
+#include "store/core/ledger/preview.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 

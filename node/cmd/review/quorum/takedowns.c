@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "node/control/cli/rules_client.h"
-#include "store/core/ledger/effect.h"
+#include "store/core/ledger/preview.h"
 #include "store/core/ledger/rules.h"
 
 enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,

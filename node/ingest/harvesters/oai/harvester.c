@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvesters/oai/paging.h"
 #include "node/ingest/harvesters/oai/record.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/rdf/parse/xml_events.h"
-#include "store/rdf/parse/xml_text.h"
+#include "store/rdf/parse/xml_repair.h"
 #include "store/util/bytes.h"
 #include "store/util/list.h"
 

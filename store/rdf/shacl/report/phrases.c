@@ -1,7 +1,7 @@
 #include "store/rdf/shacl/report/phrases.h"
 
-#include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/util/append.h"
 #include "store/util/text.h"
 

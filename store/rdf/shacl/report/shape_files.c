@@ -3,8 +3,8 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/shacl/shapes.h"
 #include "store/util/ascii.h"
-#include "store/util/decode.h"
 #include "store/util/list.h"
+#include "store/util/text_encoding.h"
 
 #define OWL "http://www.w3.org/2002/07/owl#"
 

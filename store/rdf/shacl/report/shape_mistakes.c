@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/rdf/shacl/shapes.h"
 #include "store/util/ascii.h"
 

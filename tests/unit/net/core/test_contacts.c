@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "net/core/contacts.h"
+#include "net/core/bootstrap_contacts.h"
 #include "tests/support/ledger.h"
 #include "tests/support/world.h"
 

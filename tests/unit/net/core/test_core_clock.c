@@ -6,9 +6,9 @@
 
 #include <cmocka.h>
 
-#include "net/core/clock.h"
+#include "net/core/clock_skew.h"
 #include "sim/world/priv.h"
-#include "store/core/ledger/restart.h"
+#include "store/core/ledger/feed_restart.h"
 #include "tests/support/inside.h"
 #include "tests/support/world.h"
 

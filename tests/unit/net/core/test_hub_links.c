@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "net/core/probe.h"
+#include "net/core/hub_failure_detector.h"
 #include "net/session/table.h"
 #include "tests/support/peers_case.h"
 

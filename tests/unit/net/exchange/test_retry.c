@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "net/exchange/retry.h"
+#include "net/exchange/retry_pending.h"
 #include "net/session/cursor.h"
 #include "net/session/pending.h"
 #include "tests/support/peers_case.h"

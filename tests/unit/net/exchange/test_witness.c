@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "net/exchange/witness.h"
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 #include "tests/support/peers_case.h"
 
 enum { SECOND_MS = 1000, MINUTE_MS = 60 * SECOND_MS };

@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "net/session/agenda.h"
+#include "net/session/deadline_index.h"
 #include "net/wire/rng.h"
 #include "store/util/crypto.h"
 

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "net/session/state.h"
+#include "net/session/state_digest.h"
 #include "tests/support/peers_case.h"
 
 static int begin(void **state)

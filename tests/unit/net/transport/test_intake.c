@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "net/transport/intake.h"
+#include "net/transport/receive_backlog.h"
 
 enum { KIB = 1024 };
 

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "net/transport/names.h"
+#include "net/transport/dns_resolver.h"
 
 /* A resolver whose answers are the test's. Names that begin with "slow" are answered when it says
  * so. */

@@ -16,9 +16,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "node/os/confinement.h"
 #include "node/os/fetch.h"
 #include "node/os/gzip.h"
+#include "node/os/outbound_limits.h"
 
 enum { BYTES_MAX = 1000 };
 

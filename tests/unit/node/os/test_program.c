@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "node/os/program.h"
+#include "node/os/run_program.h"
 
 enum { LONG_MS = 60 * 1000, BYTES = 100 };
 

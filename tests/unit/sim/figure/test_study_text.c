@@ -9,8 +9,8 @@
 
 #include "sim/figure/plot.h"
 #include "sim/figure/units.h"
-#include "sim/sweep/eta.h"
-#include "sim/sweep/means.h"
+#include "sim/sweep/means_table.h"
+#include "sim/sweep/progress.h"
 
 static void assert_cell(uint32_t runs, double mean, double half, const char *expected)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "store/kv/core/mem.h"
-#include "store/maintenance/parts.h"
+#include "store/maintenance/repair_steps.h"
 
 /* -- damage and healing ---------------------------------------------------------------------------
  */

@@ -20,7 +20,7 @@
 
 #include "store/core/replica/priv.h"
 #include "store/core/replica/reader.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/rebuild.h"
 #include "store/kv/lmdb/lmdb.h"

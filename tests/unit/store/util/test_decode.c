@@ -11,7 +11,7 @@
 #include <zlib.h>
 
 #include "node/os/gzip.h"
-#include "store/util/decode.h"
+#include "store/util/text_encoding.h"
 
 #define BYTES(text) {text, sizeof(text) - 1}
 

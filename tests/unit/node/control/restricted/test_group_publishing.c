@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
-#include "node/control/restricted/roster.h"
 #include "node/control/rpc/own_offer.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"

@@ -7,7 +7,7 @@
 #include "node/daemon/notify/stream.h"
 #include "node/http/v1/cursor.h"
 #include "node/state/config/config.h"
-#include "store/derived/changelog/follow.h"
+#include "store/derived/changelog/writer.h"
 #include "store/util/json/json.h"
 
 static const uint64_t day_us = 24ull * 3600 * 1000000;

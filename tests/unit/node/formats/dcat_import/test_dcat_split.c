@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "node/formats/dcat_import/listed.h"
-#include "node/formats/dcat_import/pages.h"
+#include "node/formats/dcat_import/pagination.h"
 #include "node/formats/dcat_import/split.h"
 #include "store/model/description/document.h"
 #include "store/rdf/graph/names.h"

@@ -10,7 +10,7 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 #include "store/rdf/parse/read.h"
 
 #define P                                                                                          \

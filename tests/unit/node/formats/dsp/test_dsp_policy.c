@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/dsp/compaction.h"
 #include "node/formats/dsp/dataset.h"
-#include "node/formats/dsp/form.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "tests/support/data.h"
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/dataset.h"
-#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/upstream_ids.h"
 
 #define KEY   "https://p.example/dsp#my%20asset"
 #define OFFER "MQ==:bXkgYXNzZXQ=:M2ZmZDRh"

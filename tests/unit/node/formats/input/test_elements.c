@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "node/formats/input/elements.h"
+#include "node/formats/input/document_boundaries.h"
 
 static void expect(struct fc_elements *elements, const char *wanted)
 {

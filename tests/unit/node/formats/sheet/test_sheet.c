@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #include "node/formats/sheet/reading.h"
-#include "node/formats/table/package.h"
+#include "node/formats/table/zip_package.h"
 #include "store/util/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */

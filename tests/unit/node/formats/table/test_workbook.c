@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/table/package.h"
 #include "node/formats/table/workbook.h"
+#include "node/formats/table/zip_package.h"
 
 #define BYTES(text) fc_span(text, sizeof(text) - 1)
 

@@ -14,8 +14,8 @@
 
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
+#include "store/model/description/credential_status.h"
 #include "store/model/description/document.h"
-#include "store/model/description/status.h"
 
 #define NOW_MS 1790000000000u /* 2026-09-21 */
 

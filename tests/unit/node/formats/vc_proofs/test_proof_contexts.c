@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 
 #include "node/formats/vc_proofs/proofs.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "tests/support/tempdir.h"
 
 #define SIGNED_TERMS "{\"@vocab\": \"https://provider.example/terms#\"}"

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/dsp/policy_names.h"
+#include "node/http/dsp/policy_id_scan.h"
 
 struct found {
     uint64_t forms[16];

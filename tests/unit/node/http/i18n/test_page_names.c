@@ -10,7 +10,7 @@
 
 #include "node/http/html/facts.h"
 #include "node/http/html/values.h"
-#include "node/http/i18n/names.h"
+#include "node/http/i18n/locale.h"
 #include "node/http/i18n/price.h"
 
 static const struct fc_words *in(const char *language)

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "node/http/xfsc/xfsc_map.h"
-#include "node/ingest/harvesters/new_events.h"
+#include "node/ingest/harvesters/follow.h"
 #include "store/util/json/base64.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)

@@ -18,9 +18,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "node/control/rpc/snapshot.h"
+#include "node/control/rpc/status_snapshot.h"
 #include "node/http/limits/address.h"
-#include "node/http/limits/queue.h"
+#include "node/http/limits/daemon_queue.h"
 #include "node/http/limits/rate.h"
 #include "node/http/server/http.h"
 #include "node/http/server/server.h"

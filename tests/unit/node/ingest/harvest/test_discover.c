@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "node/ingest/crawl/links.h"
-#include "node/ingest/crawl/media.h"
+#include "node/ingest/crawl/media_type.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvesters/harvesters.h"

@@ -8,9 +8,9 @@
 
 #include <stdlib.h>
 
-#include "node/http/account/guesses.h"
+#include "node/http/account/passphrase_limit.h"
 #include "node/os/clock.h"
-#include "node/state/access/hosting.h"
+#include "node/state/access/hosting_applications.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
 

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/derived/changelog/follow.h"
 #include "store/derived/changelog/internal.h"
-#include "store/derived/changelog/selection.h"
+#include "store/derived/changelog/query.h"
+#include "store/derived/changelog/writer.h"
 
 enum { LINES_MAX = 1024 };
 static const uint64_t start_us = 1700000000ull * 1000000;

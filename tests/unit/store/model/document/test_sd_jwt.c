@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "store/model/document/sd_jwt.h"
 #include "store/util/crypto.h"
 #include "store/util/json/base64.h"

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "store/rdf/contexts/contexts.h"
-#include "store/rdf/contexts/snapshot.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "tests/support/tempdir.h"
 
 static char folder[256];

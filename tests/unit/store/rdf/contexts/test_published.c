@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/rdf/contexts/published.h"
+#include "store/rdf/contexts/built_in.h"
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/util/append.h"
 #include "store/util/json/jcs.h"

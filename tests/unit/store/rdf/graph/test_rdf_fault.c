@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/parse_error.h"
 
 static void the_first_fault_is_told(void **state)
 {

@@ -1,7 +1,7 @@
 /* Constraints, targets, paths, notices and form fields, on small graphs. */
 #include <stdio.h>
 
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "tests/unit/store/rdf/shacl/shacl_case.h"
 
 static void expect(const char *shapes, const char *data, const char *results)

@@ -1,5 +1,5 @@
 /* Any allocation may fail while shapes are compiled and used. */
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "tests/support/nomem.h"
 #include "tests/unit/store/rdf/shacl/shacl_case.h"
 

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "store/rdf/graph/nquads.h"
-#include "store/rdf/shacl/fields.h"
+#include "store/rdf/shacl/form_fields.h"
 #include "store/util/os/file.h"
 #include "tests/support/data.h"
 #include "tests/unit/store/rdf/shacl/shacl_case.h"

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "store/index/postings/priv.h"
-#include "store/search/parse/days.h"
+#include "store/search/parse/dates.h"
 
 static int32_t day(const char *text)
 {

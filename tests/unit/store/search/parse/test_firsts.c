@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "store/search/parse/firsts.h"
+#include "store/search/parse/first_letters.h"
 
 /* The start of the next word with one of the letters; SIZE_MAX: none. */
 static size_t next_word(const struct fc_firsts *firsts, bool skip, struct fc_word_reader *reader)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/core/replica/priv.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/search/run/query.h"
 #include "store/util/append.h"
 #include "store/util/text/words.h"

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "store/core/replica/priv.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"
-#include "store/search/read/by_name.h"
+#include "store/search/read/sort_by_name.h"
 #include "store/search/run/query.h"
 #include "store/util/text/words.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "store/core/replica/reader.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/search/read/search_run.h"
 #include "store/search/run/query.h"

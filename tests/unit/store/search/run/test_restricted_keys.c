@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "store/search/read/counts.h"
+#include "store/search/read/entry_counts.h"
 #include "store/search/run/query.h"
 
 #define OFFER   "urn:fedcat:restricted:AAAAAAAAAAAAAAAAAAAA-_"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "store/derived/views/derived.h"
-#include "store/index/postings/indexes.h"
+#include "store/index/postings/observer.h"
 #include "store/kv/core/mem.h"
 #include "store/search/read/search_run.h"
 #include "store/search/run/query.h"

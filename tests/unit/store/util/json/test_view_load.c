@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/model/document/members.h"
+#include "store/model/document/json_members.h"
 #include "tests/support/rng.h"
 
 static const char document[] =

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
-#include "node/cmd/node/setup/operator.h"
+#include "node/cmd/node/setup/operator_details.h"
 #include "store/util/os/file.h"
 #include "tests/support/command.h"
 #include "tests/support/tempdir.h"

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
-#include "node/state/home/expiry.h"
+#include "node/state/home/certificate_expiry.h"
 #include "tests/support/command.h"
 
 #define DAY_MS ((uint64_t)24 * 3600 * 1000)

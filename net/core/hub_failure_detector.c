@@ -1,0 +1,46 @@
+#include "net/core/hub_failure_detector.h"
+
+#include "net/core/ping.h"
+#include "net/session/peer.h"
+
+bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key)
+{
+    struct fc_node node;
+    return fc_ledger_node(fc_replica_ledger(core->config.replica), key, &node) == FC_OK &&
+           node.endpoint_count == 0;
+}
+
+void fc_probe_heard(struct fc_core *core, struct fc_session *session)
+{
+    bool watched = core->dials_only && !session->inbound;
+    session->probe_at_us = watched ? core->now_us + FC_PROBE_QUIET_US : FC_NEVER;
+    session->probe_waits = 0;
+}
+
+/* A slow line or an overloaded hub looks like a dead one. Each recent timeout doubles the next, so
+ * that such a link is not closed again and again. */
+static uint32_t recent_timeouts(const struct fc_core *core, const struct fc_peer *peer)
+{
+    return core->now_us - peer->timed_out_us < FC_PROBE_MEMORY_US ? peer->timeouts : 0;
+}
+
+/* Waits are counted, not added up: after a pause of this node itself, it reads what has arrived
+ * before it gives up. */
+void fc_probe_run(struct fc_core *core, struct fc_session *session)
+{
+    if (session->state != FC_SESSION_OPEN || core->now_us < session->probe_at_us)
+        return;
+    uint32_t timeouts = recent_timeouts(core, session->peer);
+    if (session->probe_waits == FC_PROBE_WAITS) {
+        session->peer->timeouts = timeouts < FC_PROBE_DOUBLINGS ? timeouts + 1 : timeouts;
+        session->peer->timed_out_us = core->now_us;
+        fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to a ping");
+        return;
+    }
+    /* A full link takes no ping: wait long enough for the hub's regular one. */
+    uint32_t doublings = session->blocked ? FC_PROBE_DOUBLINGS : timeouts;
+    session->probe_at_us =
+        core->now_us + ((uint64_t)FC_PROBE_WAIT_US << doublings) + session->round_trip_us;
+    if (session->probe_waits++ == 0 && !session->blocked)
+        fc_ping_probe(core, session);
+}

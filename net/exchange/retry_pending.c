@@ -1,0 +1,82 @@
+#include "net/exchange/retry_pending.h"
+
+#include "net/exchange/accept.h"
+#include "net/session/cursor.h"
+
+bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
+{
+    const struct fc_pending_source from = {.session = session};
+    struct fc_pending taken = fc_pending_take(session, at);
+    bool open = fc_accept_record(core, &from, taken.index, taken.bytes);
+    fc_pending_finish(&taken);
+    return open;
+}
+
+/* True if one of this session's pending records no longer waits for another record. */
+static bool retry_session(struct fc_core *core, struct fc_session *session)
+{
+    bool progress = false;
+    /* Backwards: items that must keep waiting are put back behind the loop's position. */
+    for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
+        if (i >= session->pending_count || session->pending[i].wait != FC_WAIT_RECORD)
+            continue;
+        struct fc_hash hash = session->pending[i].hash;
+        if (!fc_retry_one(core, session, i))
+            return progress;
+        bool back = false;
+        for (uint32_t j = 0; j < session->pending_count && !back; j++)
+            back = session->pending[j].wait == FC_WAIT_RECORD &&
+                   fc_hash_eq(&session->pending[j].hash, &hash);
+        progress = progress || !back;
+    }
+    if (progress && session->state == FC_SESSION_OPEN)
+        fc_cursor_note_synced(core, session);
+    return progress;
+}
+
+void fc_retry_unknown(struct fc_core *core)
+{
+    bool progress = true;
+    while (progress && core->err == FC_OK) {
+        progress = false;
+        for (uint32_t i = 0; i < core->session_count && core->err == FC_OK; i++)
+            if (core->sessions[i]->state != FC_SESSION_CLOSED)
+                progress = retry_session(core, core->sessions[i]) || progress;
+    }
+}
+
+/* An announced record never arrived: request it from the peer's arrival log. */
+static void overdue(struct fc_session *session, uint32_t at)
+{
+    struct fc_pending taken = fc_pending_take(session, at);
+    fc_pending_finish(&taken);
+    fc_cursor_back(session, taken.index);
+}
+
+static void run_session(struct fc_core *core, struct fc_session *session)
+{
+    for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
+        if (session->state == FC_SESSION_CLOSED)
+            return;
+        if (i >= session->pending_count)
+            continue;
+        const struct fc_pending *pending = &session->pending[i];
+        if (pending->wait != FC_WAIT_TIME && pending->wait != FC_WAIT_NEWS)
+            continue;
+        if (pending->due_us > core->now_us)
+            core->pending_at_us = fc_earlier(core->pending_at_us, pending->due_us);
+        else if (pending->wait == FC_WAIT_NEWS)
+            overdue(session, i);
+        else
+            fc_retry_one(core, session, i);
+    }
+}
+
+void fc_retry_due(struct fc_core *core)
+{
+    if (core->now_us < core->pending_at_us)
+        return;
+    core->pending_at_us = FC_NEVER;
+    for (uint32_t i = 0; i < core->session_count && core->err == FC_OK; i++)
+        run_session(core, core->sessions[i]);
+}

@@ -1,0 +1,13 @@
+/* Retries pending records. */
+#ifndef FC_NET_EXCHANGE_RETRY_PENDING_H
+#define FC_NET_EXCHANGE_RETRY_PENDING_H
+
+#include "net/session/session.h"
+
+/* Retries the pending record at this position; it is put back if it must still wait. False: the
+ * peer lost its link. */
+bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at);
+void fc_retry_unknown(struct fc_core *core); /* those that referred to a missing record */
+void fc_retry_due(struct fc_core *core);
+
+#endif

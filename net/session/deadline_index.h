@@ -1,0 +1,30 @@
+/* Priority index over the session table, so that a step visits only the sessions that need it: a
+ * segment tree with one leaf per session. Sessions are found in table order, which keeps runs
+ * independent of how many are skipped. All zero is an empty agenda. */
+#ifndef FC_NET_SESSION_DEADLINE_INDEX_H
+#define FC_NET_SESSION_DEADLINE_INDEX_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct fc_agenda_entry {
+    uint64_t deadline_us; /* UINT64_MAX: none */
+    bool busy;            /* due at every step, whatever its deadline */
+};
+struct fc_agenda {
+    struct fc_agenda_entry *tree; /* the root is at 1, the leaves start at `places` */
+    uint32_t places;              /* a power of two, or 0 */
+};
+#define FC_AGENDA_UNUSED ((struct fc_agenda_entry){.deadline_us = UINT64_MAX})
+
+/* Makes room for places below `count`. False: out of memory, and nothing has changed. */
+bool fc_agenda_reserve(struct fc_agenda *agenda, uint32_t count);
+void fc_agenda_finish(struct fc_agenda *agenda);
+
+struct fc_agenda_entry fc_agenda_get(const struct fc_agenda *agenda, uint32_t place);
+void fc_agenda_set(struct fc_agenda *agenda, uint32_t place, struct fc_agenda_entry entry);
+/* The first place at or after `from` that is busy or past its deadline; UINT32_MAX if none is. */
+uint32_t fc_agenda_next(const struct fc_agenda *agenda, uint32_t from, uint64_t now_us);
+uint64_t fc_agenda_deadline_us(const struct fc_agenda *agenda); /* the earliest */
+
+#endif

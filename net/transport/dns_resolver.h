@@ -1,0 +1,65 @@
+/* Asynchronous DNS resolver with a cache. Lookups run on their own threads, so an unresponsive name
+ * server delays only the callers that need that name. Results are cached for a minute, and for as
+ * long as later lookups fail. */
+#ifndef FC_NET_TRANSPORT_DNS_RESOLVER_H
+#define FC_NET_TRANSPORT_DNS_RESOLVER_H
+
+#include "net/transport/endpoint.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Blocking host name lookup, through the system resolver or a test's replacement. */
+
+#define FC_LOOKUP_UNANSWERED SIZE_MAX
+
+struct fc_address {
+    char text[46]; /* numeric, without brackets */
+    bool ipv6;
+};
+struct fc_lookup {
+    void *ctx;
+    /* Writes at most `max` addresses in order of preference (RFC 6724) and returns their number; 0:
+     * there are none; FC_LOOKUP_UNANSWERED: no name server answered. May block indefinitely, and is
+     * called from several threads at once. */
+    size_t (*find)(void *ctx, const char *host, struct fc_address *list, size_t max);
+};
+extern const struct fc_lookup fc_lookup_system;
+/* The addresses of a network interface such as "eth0" that need no scope id; 0: there are none, or
+ * no such interface. */
+size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max);
+
+enum {
+    FC_ADDRESSES_MAX = 5, /* per name: more are not tried */
+    FC_LOOKUPS_MAX = 16,  /* at a time; others wait */
+    FC_NAMES_KEPT = 1024,
+    FC_NAMES_FRESH_MS = 60 * 1000,
+    FC_NAMES_PATIENCE_MS = 4 * 1000,    /* a slower answer counts as none */
+    FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name counts for this long after its last use */
+};
+
+struct fc_addresses { /* in the order in which to try them: RFC 8305, section 4 */
+    struct fc_address list[FC_ADDRESSES_MAX];
+    uint32_t count;
+};
+
+struct fc_names;
+/* `wake_fd`, an eventfd, is written when a look-up has ended; borrowed. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd,
+                                        struct fc_names **names);
+/* Does not block: lookups in progress end on their own. NULL is fine. */
+void fc_names_destroy(struct fc_names *names);
+
+/* FC_OK; FC_E_AGAIN: a lookup is in progress, and `addresses` has any earlier result; FC_E_MISSING:
+ * the name has no address, or too many lookups are in progress. Numeric addresses are returned
+ * directly. `now_ms` is from any monotonic clock. */
+FC_MUST_USE enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
+                                     struct fc_addresses *addresses);
+/* Call periodically while lookups may be in progress. */
+void fc_names_tick(struct fc_names *names, uint64_t now_ms);
+/* The number of names in use that no name server answers for. `host`, if not NULL, receives the
+ * first of them. */
+uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX + 1]);
+
+#endif

@@ -1,0 +1,37 @@
+/* Visits to the bootstrap peers, against eclipse attacks. A node cannot tell which of its bootstrap
+ * peers is honest, so it syncs with every one: at its start, again until that has succeeded, and
+ * then less and less often. A visit only opens a link; it makes no neighbour. See docs/protocol.md,
+ * "Bootstrap peers". */
+#ifndef FC_NET_VIEW_BOOTSTRAP_SYNC_H
+#define FC_NET_VIEW_BOOTSTRAP_SYNC_H
+
+#include "net/view/view.h"
+
+struct fc_visit;
+struct fc_visits {
+    const struct fc_view_host *host;
+    /* Whether the view has a use for the link or the dial; if so, the view drops it in the end. */
+    bool (*in_use)(void *ctx, const struct fc_key *key);
+    void *ctx;
+    struct fc_visit *list;
+    uint32_t count;
+    bool relist;
+    uint64_t due_us;
+};
+
+/* `host` is borrowed. */
+void fc_visits_init(struct fc_visits *visits, const struct fc_view_host *host,
+                    bool (*in_use)(void *ctx, const struct fc_key *key), void *ctx);
+void fc_visits_finish(struct fc_visits *visits);
+void fc_visits_relist(struct fc_visits *visits); /* the host's bootstrap list has changed */
+
+/* The view reports every link that opens, and every link or dial that ends. */
+void fc_visits_opened(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us);
+void fc_visits_closed(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us);
+/* Whether a visit is under way, so that the link is not idle. */
+bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key);
+bool fc_visits_under_way(const struct fc_visits *visits); /* with any peer */
+/* Due at `due_us`; does nothing before. */
+void fc_visits_tick(struct fc_visits *visits, uint64_t now_us);
+
+#endif

@@ -1,0 +1,271 @@
+#include "net/view/hub_selection.h"
+
+#include "net/view/output.h"
+#include "net/view/registry_priv.h"
+#include "store/util/splitmix.h"
+
+enum {
+    RANKED = 512,                     /* hubs compared in one search; a random sample of more */
+    LINKS = 2 * FC_VIEW_NAMED_MAX,    /* links compared at once */
+    AUDIT_SPACING_US = 2 * SECOND_US, /* between audits at one hub, on average */
+    NEAR_GAIN_US = 1000,              /* a smaller gain in round trip is noise */
+};
+
+/* Compared field by field; lower is better. */
+struct rank {
+    bool missed; /* did not respond the last time */
+    bool shared; /* another link leads to the same operator */
+    uint64_t operator_score, node_score;
+};
+struct link {
+    struct fc_registry_place *place;
+    struct fc_hash participant;
+    struct rank rank;
+};
+struct links {
+    struct link list[LINKS];
+    uint32_t count;
+};
+
+static bool is_better(const struct rank *a, const struct rank *b)
+{
+    if (a->missed != b->missed)
+        return b->missed;
+    if (a->shared != b->shared)
+        return b->shared;
+    if (!a->shared && a->operator_score != b->operator_score)
+        return a->operator_score < b->operator_score;
+    return a->node_score < b->node_score;
+}
+
+static uint64_t score(uint64_t secret, const uint8_t id[32])
+{
+    for (size_t at = 0; at < 32; at += 8)
+        secret = fc_splitmix_scramble(secret ^ fc_get_be64(id + at));
+    return secret;
+}
+
+/* The operator is ranked first, so that running many hubs gives it no more weight. */
+static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node)
+{
+    if (view->hubs.secret == 0)
+        view->hubs.secret = 1 + view->host.random(view->host.ctx, INT64_MAX);
+    return (struct rank){.operator_score = score(view->hubs.secret, node->participant.b),
+                         .node_score = score(view->hubs.secret, node->key.b)};
+}
+
+static bool is_ranked(const struct fc_registry_place *place)
+{
+    return place->state == ACTIVE && place->ours && !place->named && !place->near;
+}
+
+/* Whether a link with the same operator takes precedence over a hub with this score. */
+static bool is_shared(const struct links *links, const struct fc_hash *participant,
+                      uint64_t node_score)
+{
+    for (uint32_t i = 0; i < links->count; i++) {
+        const struct link *link = &links->list[i];
+        if (fc_hash_eq(&link->participant, participant) &&
+            (!is_ranked(link->place) || link->rank.node_score < node_score)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Collects the active links and, if `pending`, those being set up. */
+static void gather(struct fc_view *view, bool pending, struct links *links)
+{
+    links->count = 0;
+    for (uint32_t i = 0; i < view->count && links->count < LINKS; i++) {
+        struct fc_registry_place *place = &view->places[i];
+        bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
+        if (place->state != ACTIVE && !(pending && sought))
+            continue;
+        struct link *link = &links->list[links->count++];
+        struct fc_view_node node;
+        *link = (struct link){.place = place, .rank = {.shared = true, .node_score = UINT64_MAX}};
+        if (view->host.find_node(view->host.ctx, &place->key, &node)) {
+            link->participant = node.participant;
+            link->rank = rank_of(view, &node);
+        }
+    }
+}
+
+static const struct link *worst_of(struct links *links)
+{
+    const struct link *worst = NULL;
+    for (uint32_t i = 0; i < links->count; i++) {
+        struct link *link = &links->list[i];
+        if (!is_ranked(link->place))
+            continue;
+        link->rank.shared |= is_shared(links, &link->participant, link->rank.node_score);
+        if (!worst || is_better(&worst->rank, &link->rank))
+            worst = link;
+    }
+    return worst;
+}
+
+static bool may_ask(void *ctx, const struct fc_key *key)
+{
+    struct fc_view *view = ctx;
+    return fc_registry_may_seek(view, key) && !fc_view_noted(&view->hubs.full, key, view->now_us);
+}
+
+/* Finds the best hub that may be asked, above `bar` if there is one. Hubs that were missed come
+ * last and in random order, so that dead ones do not hold up the others. `*exists` is whether there
+ * is any hub above the bar without an active link. */
+static bool search(struct fc_view *view, const struct links *links, const struct rank *bar,
+                   struct fc_key *out, bool *exists)
+{
+    const struct fc_view_host *host = &view->host;
+    struct fc_view_walk walk = fc_view_walk_begin(host, host->random(host->ctx, INT64_MAX));
+    struct fc_view_node node;
+    struct rank best = {0};
+    bool found = false;
+    *exists = false;
+    for (uint32_t i = 0; i < RANKED && fc_view_walk_next(&walk, &node); i++) {
+        struct rank rank = rank_of(view, &node);
+        rank.shared = is_shared(links, &node.participant, bar ? rank.node_score : UINT64_MAX);
+        if ((bar && !is_better(&rank, bar)) || (found && !is_better(&rank, &best)))
+            continue;
+        const struct fc_registry_place *place = fc_registry_find(view, &node.key);
+        *exists |= !place || place->state != ACTIVE;
+        if (!may_ask(view, &node.key))
+            continue;
+        if (fc_view_noted(&view->missed, &node.key, view->now_us))
+            rank = (struct rank){.missed = true, .node_score = host->random(host->ctx, INT64_MAX)};
+        if (!found || is_better(&rank, &best)) {
+            found = true;
+            best = rank;
+            *out = node.key;
+        }
+    }
+    return found;
+}
+
+static uint32_t count_in(const struct fc_view *view, enum fc_registry_state state)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < view->count; i++)
+        count += view->places[i].state == state;
+    return count;
+}
+
+uint32_t fc_hubs_wanted(const struct fc_view *view)
+{
+    uint32_t wanted =
+        view->host.active_max < FC_REGISTRY_HUBS ? view->host.active_max : FC_REGISTRY_HUBS;
+    for (uint32_t i = 0; i < view->count && wanted > 1; i++)
+        wanted -= view->places[i].state == ACTIVE && view->places[i].named;
+    return wanted;
+}
+
+enum fc_view_priority fc_hubs_priority(const struct fc_view *view)
+{
+    uint32_t links = count_in(view, ACTIVE) + count_in(view, ASKED);
+    if (links == 0)
+        return FC_VIEW_HIGH;
+    return links == 1 ? FC_VIEW_SWAP : FC_VIEW_LOW;
+}
+
+static void report_if_full(struct fc_view *view)
+{
+    uint32_t links = count_in(view, ACTIVE), full = 0;
+    for (uint32_t i = 0; i < view->hubs.full.count; i++)
+        full += view->hubs.full.list[i].until_us > view->now_us;
+    if (links < 2 && full > 0 && count_in(view, ASKED) == 0) {
+        fc_view_report(&view->host, &view->hubs.report_us, FC_REGISTRY_NO_ROOM, links,
+                       view->now_us);
+    }
+}
+
+bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
+{
+    struct links links;
+    bool exists;
+    gather(view, true, &links);
+    view->hubs.settled_count = 0;
+    bool found = search(view, &links, NULL, out, &exists);
+    /* A bootstrap peer is a better try than a hub that did not respond. */
+    struct fc_key bootstrap;
+    if ((!found || fc_view_noted(&view->missed, out, view->now_us)) &&
+        fc_view_pick_bootstrap(&view->host, may_ask, view, &bootstrap) &&
+        (!found || !fc_view_noted(&view->missed, &bootstrap, view->now_us))) {
+        *out = bootstrap;
+        found = true;
+    }
+    if (!found || fc_view_noted(&view->missed, out, view->now_us))
+        report_if_full(view);
+    return found;
+}
+
+bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out)
+{
+    struct links links;
+    size_t nodes = view->host.node_count(view->host.ctx);
+    if (view->hubs.settled_count == nodes)
+        return false;
+    gather(view, false, &links);
+    const struct link *worst = worst_of(&links);
+    bool exists = false;
+    bool found = worst && search(view, &links, &worst->rank, out, &exists);
+    view->hubs.settled_count = exists ? 0 : nodes;
+    return found;
+}
+
+struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
+{
+    struct links links;
+    uint32_t chosen = 0, wanted = fc_hubs_wanted(view);
+    for (uint32_t i = 0; i < view->count; i++) {
+        struct fc_registry_place *place = &view->places[i];
+        place->near &= wanted == FC_REGISTRY_HUBS; /* two links are always left to chance */
+        chosen += place->state == ACTIVE && place->ours && !place->named;
+    }
+    if (chosen <= wanted)
+        return NULL;
+    gather(view, false, &links);
+    const struct link *worst = worst_of(&links);
+    view->hubs.settled_count = 0;
+    return worst ? worst->place : NULL;
+}
+
+bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
+{
+    const struct fc_view_host *host = &view->host;
+    uint64_t own_us = host->round_trip_us(host->ctx, key);
+    if (own_us == 0 || fc_hubs_wanted(view) < FC_REGISTRY_HUBS ||
+        fc_view_noted(&view->hubs.full, key, view->now_us)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < view->count; i++) {
+        if (view->places[i].state != ACTIVE)
+            continue;
+        uint64_t other_us = host->round_trip_us(host->ctx, &view->places[i].key);
+        if (own_us >= other_us / 4 * 3 || own_us + NEAR_GAIN_US > other_us)
+            return false;
+    }
+    return true;
+}
+
+bool fc_hubs_may_audit(const struct fc_view *view)
+{
+    const struct fc_view_host *host = &view->host;
+    uint64_t nodes = host->node_count(host->ctx), hubs = fc_view_count_reachable(host);
+    uint64_t interval_us = hubs > 0 ? (nodes - hubs) * AUDIT_SPACING_US / hubs : 0;
+    return interval_us <= AUDIT_US || host->random(host->ctx, interval_us) < AUDIT_US;
+}
+
+void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key)
+{
+    static const uint64_t wait_s[] = {15, 60, 300}; /* by the number of links */
+    uint32_t links = count_in(view, ACTIVE);
+    fc_view_note(&view->hubs.full, key, view->now_us + (wait_s[links < 2 ? links : 2] * SECOND_US));
+}
+
+void fc_hubs_on_lost(struct fc_view *view)
+{
+    if (count_in(view, ACTIVE) < 2) /* the priority has risen, so full hubs may make room */
+        fc_view_notes_finish(&view->hubs.full);
+}

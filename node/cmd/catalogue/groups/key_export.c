@@ -1,0 +1,262 @@
+#include "node/cmd/catalogue/groups/key_export.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "node/cmd/catalogue/groups/after_recovery.h"
+#include "node/cmd/catalogue/groups/provider.h"
+#include "node/state/home/marks.h"
+#include "node/state/restricted/reading_keys.h"
+#include "store/util/append.h"
+#include "store/util/os/directory.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+
+#define HEADING "participant "
+enum { ID_DIGITS = 64, LINE_BYTES = sizeof HEADING - 1 + ID_DIGITS + 1, EXPORT_BYTES = 4096 };
+
+static bool has_text(const char *path, struct fc_span text)
+{
+    struct fc_buf there = {0};
+    bool has =
+        fc_file_read(path, EXPORT_BYTES, &there) == FC_OK && fc_span_eq(fc_buf_span(&there), text);
+    fc_keyfile_wipe_buf(&there);
+    return has;
+}
+
+/* Never overwrites a file. `reader` is the participant of a reading key, and otherwise NULL. */
+static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struct fc_hash *reader,
+                               const char *to)
+{
+    struct fc_keyfile key;
+    struct fc_buf text = {0};
+    char id[ID_DIGITS + 1];
+    if (reader) {
+        fc_hex(reader->b, sizeof reader->b, id);
+        fc_buf_text(&text, HEADING);
+        fc_buf_text(&text, id);
+        fc_buf_text(&text, "\n");
+    }
+    enum fc_err err = from && to ? fc_keyfile_read(from, &key) : FC_E_NOMEM;
+    err = err == FC_OK ? fc_file_read(from, EXPORT_BYTES, &text) : err;
+    const char *place = err == FC_OK ? to : from;
+    if (err == FC_OK)
+        err = fc_file_write(to, fc_buf_span(&text), 0600, true);
+    if (err == FC_E_KNOWN && has_text(to, fc_buf_span(&text)))
+        err = FC_OK;
+    fc_keyfile_wipe_buf(&text);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", place ? place : "a key");
+    if (fc_mark_set(&cli->home, FC_MARK_EXPORTED, key.public_key.b) != FC_OK)
+        fc_cli_warn(cli, "cannot write to %s/marks, so status will still call the key unsaved",
+                    cli->home.path);
+    return FC_EXIT_OK;
+}
+
+enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
+                                   const struct fc_hash *participant, const char *file)
+{
+    struct fc_key key;
+    enum fc_err err = fc_provider_reading_key(client, participant, &key);
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli,
+                    "the participant has no reading key: make one with fedcat reading-key new");
+        return FC_EXIT_MISSING;
+    }
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "the participant's current reading key");
+    char *path = fc_reading_key_path(&cli->home, participant, &key);
+    enum fc_exit status = export_key(cli, path, participant, file);
+    free(path);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli,
+                    "%s: whoever has this file can read all restricted offers for this "
+                    "participant and see its groups, but cannot sign",
+                    file);
+    return status;
+}
+
+/* Whether it is a key to export. Other names that begin so are temporary or retired files. */
+static bool is_exported(const char *name, struct fc_hash *reader, bool *is_reading)
+{
+    char id[ID_DIGITS + 1] = "";
+    const char *dot = strrchr(name, '.');
+    *is_reading = sscanf(name, "reading-%64[0-9a-f]", id) == 1 && fc_cli_hash(id, reader) == FC_OK;
+    return dot && strcmp(dot, ".key") == 0 &&
+           (*is_reading || fc_span_begins(fc_span_str(name), fc_span_str("recovery-")) ||
+            fc_span_begins(fc_span_str(name), fc_span_str("governor-")));
+}
+
+enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
+{
+    struct fc_directory keys = {0};
+    char *path = fc_home_path(&cli->home, "keys");
+    size_t saved = 0, failed = 0;
+    enum fc_err err = path ? fc_directory_list_if_any(path, "*", &keys) : FC_E_NOMEM;
+    free(path);
+    err = err == FC_OK && keys.count == 0 ? FC_E_MISSING : err;
+    enum fc_exit status =
+        err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
+    if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
+        status = fc_cli_fail(cli, fc_file_error(errno), "cannot create the folder %s", folder);
+    for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {
+        struct fc_hash reader;
+        bool is_reading;
+        if (!is_exported(keys.entries[i].name, &reader, &is_reading))
+            continue;
+        char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
+        ++*(export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK ? &saved
+                                                                                 : &failed);
+        free(to);
+    }
+    fc_directory_finish(&keys);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli,
+                    "%s: saved %zu key%s. Keep the folder off this machine and secret, and give it "
+                    "to fedcat restore --recovery",
+                    folder, saved, saved == 1 ? "" : "s");
+    return failed == 0 ? status : saved > 0 ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
+}
+
+/* The format is ASCII, so this undoes a byte order mark, UTF-16, CRLF and trailing blanks. */
+static void normalise(struct fc_buf *text)
+{
+    size_t len = 0;
+    for (size_t i = 0; i < text->len; i++) {
+        uint8_t byte = text->data[i];
+        while (byte == '\n' && len > 0 && isspace(text->data[len - 1]))
+            len--;
+        if (byte != 0 && byte < 0x80)
+            text->data[len++] = byte;
+    }
+    while (len > 0 && isspace(text->data[len - 1]))
+        len--;
+    text->len = len;
+    fc_buf_append(text, "\n", 1);
+}
+
+/* `*key_file` is the text of the key file. */
+static bool parse(struct fc_span text, struct fc_hash *participant, struct fc_key *public_key,
+                  struct fc_span *key_file)
+{
+    struct fc_keyfile key;
+    char id[ID_DIGITS + 1] = "";
+    if (text.len <= LINE_BYTES || !fc_span_begins(text, fc_span_str(HEADING)) ||
+        text.data[LINE_BYTES - 1] != '\n') {
+        return false;
+    }
+    memcpy(id, text.data + sizeof HEADING - 1, ID_DIGITS);
+    *key_file = fc_span(text.data + LINE_BYTES, text.len - LINE_BYTES);
+    bool is_valid = fc_keyfile_parse(*key_file, true, fc_span(NULL, 0), &key) == FC_OK &&
+                    key.kind == FC_KEY_READING && fc_cli_hash(id, participant) == FC_OK;
+    *public_key = key.public_key;
+    fc_keyfile_wipe(&key);
+    return is_valid;
+}
+
+struct exported {
+    struct fc_buf text; /* wipe it */
+    struct fc_hash participant;
+    struct fc_key public_key;
+    struct fc_span key_file;
+};
+
+/* FC_E_FORMAT, and errors of reading files. */
+static enum fc_err read_export(const char *file, struct exported *out)
+{
+    *out = (struct exported){0};
+    enum fc_err err = fc_file_read(file, EXPORT_BYTES, &out->text);
+    normalise(&out->text);
+    if (err != FC_OK)
+        return err == FC_E_BOUND ? FC_E_FORMAT : err;
+    return parse(fc_buf_span(&out->text), &out->participant, &out->public_key, &out->key_file)
+               ? FC_OK
+               : FC_E_FORMAT;
+}
+
+bool fc_reading_key_identify(const char *file, struct fc_hash *participant)
+{
+    struct exported key;
+    bool is_export = read_export(file, &key) == FC_OK;
+    *participant = key.participant;
+    fc_keyfile_wipe_buf(&key.text);
+    return is_export;
+}
+
+/* Leaves only the participant and the public key in `key`. */
+static enum fc_exit install(struct fc_cli *cli, const char *file, struct exported *key)
+{
+    char id[ID_DIGITS + 1], *path = NULL;
+    enum fc_err err = read_export(file, key);
+    if (err == FC_OK) {
+        path = fc_reading_key_path(&cli->home, &key->participant, &key->public_key);
+        err = path ? fc_file_write(path, key->key_file, 0600, false) : FC_E_NOMEM;
+        err = err == FC_OK ? fc_mark_set(&cli->home, FC_MARK_EXPORTED, key->public_key.b) : err;
+        fc_home_give_back(&cli->home); /* the node has to read it now */
+    }
+    fc_keyfile_wipe_buf(&key->text);
+    fc_hex(key->participant.b, sizeof key->participant.b, id);
+    enum fc_exit status = err == FC_E_FORMAT ? FC_EXIT_USAGE : FC_EXIT_OK;
+    if (err == FC_E_FORMAT)
+        fc_cli_warn(cli, "%s: expected a file that fedcat reading-key export has written", file);
+    else if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "%s", path ? path : file);
+    else
+        fc_cli_note(cli, "imported the reading key of participant %.12s", id);
+    free(path);
+    return status;
+}
+
+enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
+{
+    struct exported key;
+    return install(cli, file, &key);
+}
+
+/* A participant may have several keys, so all are installed before any is used. */
+static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, const char *folder)
+{
+    struct fc_directory files;
+    enum fc_err err = fc_directory_list_if_any(folder, "*", &files);
+    size_t count = files.count, found = 0;
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", folder);
+    for (size_t i = 0; i < 2 * count; i++) {
+        struct fc_hash participant;
+        const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
+        const char *name = entry->name, *file = entry->path;
+        enum fc_exit one = FC_EXIT_OK;
+        if (fc_reading_key_identify(file, &participant)) {
+            found++;
+            one = i < count ? fc_reading_key_install(cli, file)
+                            : fc_groups_resume(cli, client, &participant, NULL);
+        } else if (i < count && fc_span_begins(fc_span_str(name), fc_span_str("reading-"))) {
+            one = fc_reading_key_install(cli, file); /* says why not */
+        }
+        status = one == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
+    }
+    fc_directory_finish(&files);
+    if (status != FC_EXIT_OK || found > 0)
+        return status;
+    fc_cli_warn(cli, "%s: no exported reading key in this folder", folder);
+    return FC_EXIT_MISSING;
+}
+
+enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client, const char *path)
+{
+    struct exported key;
+    struct fc_key published;
+    struct stat about;
+    if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
+        return import_folder(cli, client, path);
+    enum fc_exit status = install(cli, path, &key);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_mark_find(&cli->home, FC_MARK_STOLEN, key.participant.b) != FC_OK &&
+        (fc_provider_reading_key(client, &key.participant, &published) != FC_OK ||
+         !fc_key_eq(&published, &key.public_key)))
+        fc_cli_warn(cli, "this is not the key that the participant has published, as far as this "
+                         "node knows, so it may open nothing");
+    return fc_groups_resume(cli, client, &key.participant, NULL);
+}

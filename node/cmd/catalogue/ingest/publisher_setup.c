@@ -1,0 +1,393 @@
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/passphrase.h"
+#include "node/control/render/show.h"
+#include "node/formats/restricted/restricted.h"
+#include "node/os/clock.h"
+#include "node/state/config/config.h"
+#include "node/state/home/certificate_expiry.h"
+#include "node/state/home/keyfile.h"
+#include "store/rdf/graph/diagnostics.h"
+
+static void print_event(void *ctx, const struct fc_report_event *event)
+{
+    static struct fc_progress line; /* standard error has only one; no `cli`: no task */
+    const struct fc_cli *cli = ctx;
+    switch (event->kind) {
+    case FC_REPORT_WARNING:
+        fc_cli_warn(cli, "%s", event->text);
+        break;
+    case FC_REPORT_NOTE:
+        fc_cli_note(cli, "%s", event->text);
+        break;
+    case FC_REPORT_DIAGNOSTICS:
+        fc_rdf_diagnostics_print(event->diagnostics, true);
+        break;
+    case FC_REPORT_BEGIN:
+        fc_progress_start(&line, cli, event->text);
+        break;
+    case FC_REPORT_STEP:
+        if (line.cli)
+            fc_progress_show(&line, event->done, event->total);
+        break;
+    case FC_REPORT_END:
+        fc_progress_end(&line);
+        line.cli = NULL;
+        break;
+    }
+}
+
+struct fc_reporter fc_cli_reporter(struct fc_cli *cli)
+{
+    return (struct fc_reporter){cli, print_event, .wants_notes = !cli->quiet && !cli->json};
+}
+
+static enum fc_err config_error(struct fc_cli *cli, enum fc_err err, const char *fault)
+{
+    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+    cli->status = fc_cli_exit(err);
+    return err;
+}
+
+static enum fc_err load_config(struct fc_cli *cli, struct fc_config **config)
+{
+    struct fc_error fault;
+    enum fc_err err = fc_config_load(&cli->home, config, &fault);
+    return err == FC_OK ? FC_OK : config_error(cli, err, fault.text);
+}
+
+enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)
+{
+    struct fc_config *config = NULL;
+    enum fc_err err = load_config(cli, &config);
+    *folder = err == FC_OK ? strdup(config->contexts) : NULL;
+    fc_config_free(config);
+    return err == FC_OK && !*folder ? config_error(cli, FC_E_NOMEM, "") : err;
+}
+
+/* -- publisher --------------------------------------------------------------------------------- */
+
+enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_options *options,
+                                  char **path)
+{
+    struct fc_config *config = NULL;
+    *path = NULL;
+    if (options->key_file) {
+        *path = strdup(options->key_file);
+        if (!*path)
+            fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+        return *path ? FC_OK : FC_E_NOMEM;
+    }
+    enum fc_err err = options->as ? FC_OK : load_config(cli, &config);
+    if (err != FC_OK)
+        return err;
+    const char *name = options->as ? options->as : config->operator_name;
+    enum fc_exit status = fc_cli_key_path(cli, "feed", name, path);
+    fc_config_free(config);
+    return status == FC_EXIT_OK ? FC_OK : FC_E_ARG;
+}
+
+static bool is_key(const struct fc_home *home, const char *name)
+{
+    char *path = NULL;
+    bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
+    free(path);
+    return is;
+}
+
+/* The file in keys/ with the feed key of a participant's certificate. */
+static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, char **path)
+{
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_home_keys(&cli->home, "feed", &names, &count);
+    for (size_t i = 0; i < count && err == FC_OK && !*path; i++) {
+        struct fc_keyfile key;
+        err = fc_home_key_path(&cli->home, "feed", names[i], path);
+        if (err == FC_OK &&
+            (fc_keyfile_read(*path, &key) != FC_OK || !fc_key_eq(&key.public_key, feed_key))) {
+            free(*path);
+            *path = NULL;
+        }
+    }
+    fc_home_names_free(names, count);
+    return err == FC_OK && !*path ? FC_E_MISSING : err;
+}
+
+struct hosted_search {
+    const char *name;
+    struct fc_hash id;
+    unsigned found;
+    bool legal; /* it is also a participant's legal name, which takes precedence */
+};
+
+static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
+{
+    struct hosted_search *search = ctx;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    char url[FC_TEXT_BYTES_MAX + 1], name[FC_HOME_NAME_BYTES_MAX + 1];
+    if (fc_record_parse(participant->certificate, &record) != FC_OK ||
+        fc_certificate_parse(&record, &certificate) != FC_OK)
+        return FC_OK;
+    snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
+    fc_hosted_key(url, name);
+    search->legal = search->legal || fc_span_eq(certificate.name, fc_span_str(search->name));
+    if (strcmp(name, search->name) == 0) {
+        search->id = participant->id;
+        search->found++;
+    }
+    return FC_OK;
+}
+
+/* Also by the name that `fedcat host` gives its key, which may be on another node. */
+static enum fc_err find_named(struct fc_cli *cli, struct fc_client *client, const char *name,
+                              struct fc_hash *id)
+{
+    struct hosted_search search = {.name = name};
+    if (fc_client_participants(client, match_hosted, &search) != FC_OK || search.found != 1 ||
+        search.legal)
+        return fc_client_find_participant(cli, client, name, id);
+    *id = search.id;
+    return FC_OK;
+}
+
+/* Whoever names a participant, as `fedcat participants` lists them, means its key. */
+static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *client,
+                                      const char *name, char **path)
+{
+    struct fc_hash id;
+    struct fc_message_participant participant;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    enum fc_err err = find_named(cli, client, name, &id);
+    if (err != FC_OK)
+        return err;
+    err = fc_client_participant(client, &id, &participant);
+    if (err == FC_OK)
+        err = fc_record_parse(participant.certificate, &record);
+    if (err == FC_OK)
+        err = fc_certificate_parse(&record, &certificate);
+    if (err == FC_OK)
+        err = find_key(cli, &certificate.feed_key, path);
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli,
+                    "the feed key of \"%s\" was not found on this node (see fedcat key list); to "
+                    "publish from here, run fedcat takeover --recovery KEY",
+                    name);
+        cli->status = FC_EXIT_MISSING;
+    } else if (err != FC_OK) {
+        fc_client_fail(cli, client, err, name);
+    }
+    return err;
+}
+
+struct former_key {
+    struct fc_key key;
+    struct fc_hash participant; /* zero: no certificate has named it */
+};
+
+static enum fc_err note_holder(void *ctx, uint64_t index, const struct fc_record *record)
+{
+    struct former_key *former = ctx;
+    struct fc_certificate certificate;
+    (void)index;
+    if (record->type == FC_RECORD_CERTIFICATE &&
+        fc_certificate_parse(record, &certificate) == FC_OK &&
+        fc_key_eq(&certificate.feed_key, &former->key))
+        former->participant = certificate.participant;
+    return FC_OK;
+}
+
+/* Says so and returns true if a recovery has replaced the key. */
+static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher *publisher)
+{
+    struct former_key former = {.key = publisher->feed_key};
+    struct fc_message_participant now;
+    struct fc_record record;
+    struct fc_certificate standing;
+    if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
+        fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
+        fc_record_parse(now.certificate, &record) != FC_OK ||
+        fc_certificate_parse(&record, &standing) != FC_OK || standing.incarnation == 1 ||
+        fc_key_eq(&standing.feed_key, &former.key))
+        return false;
+    fc_cli_warn(cli,
+                "this feed key of %.*s was replaced with the recovery key and no longer signs: "
+                "publish on the node that took over, or run fedcat takeover here",
+                (int)standing.name.len, (const char *)standing.name.data);
+    return true;
+}
+
+static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *publisher)
+{
+    struct fc_message_participant participant;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
+    if (err == FC_E_MISSING && explain_replaced(cli, publisher)) {
+        cli->status = FC_EXIT_REFUSED;
+        return err;
+    }
+    if (err == FC_E_MISSING) {
+        char hex[65];
+        fc_hex(publisher->feed_key.b, 32, hex);
+        fc_cli_warn(cli,
+                    "no participant's certificate names the feed key %.16s...: it is not admitted "
+                    "(fedcat apply), was replaced (fedcat recover), or this node has not received "
+                    "the certificate yet",
+                    hex);
+        cli->status = FC_EXIT_REFUSED;
+        return err;
+    }
+    if (err == FC_OK)
+        err = fc_record_parse(participant.certificate, &record);
+    if (err == FC_OK)
+        err = fc_certificate_parse(&record, &certificate);
+    if (err != FC_OK) {
+        fc_client_fail(cli, publisher->client, err, "participant");
+        return err;
+    }
+    uint64_t now_ms = fc_clock_wall_ms();
+    if (fc_expiry_soon(certificate.not_after_ms, now_ms)) {
+        char text[FC_EXPIRY_TEXT_BYTES];
+        fc_cli_warn(cli, "the certificate of %.*s %s: governors can renew it with fedcat review",
+                    (int)certificate.name.len, (const char *)certificate.name.data,
+                    fc_expiry_text(certificate.not_after_ms, now_ms, text));
+    }
+    publisher->participant = participant.id;
+    publisher->held_bytes = participant.feed.bytes;
+    snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
+             (const char *)certificate.name.data);
+    publisher->ops_max = certificate.quota_ops && certificate.quota_ops < FC_OPS_MAX
+                             ? certificate.quota_ops
+                             : FC_OPS_MAX;
+    return FC_OK;
+}
+
+static enum fc_err open_own(struct fc_cli *cli, struct fc_publisher *publisher, const char *path)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_passphrase_open_key(cli, path, &publisher->key.key, &status);
+    if (err != FC_OK) {
+        cli->status = status;
+        return err;
+    }
+    err = fc_counter_open(path, &publisher->feed_key, &publisher->key.counter);
+    if (err == FC_E_COUNTER) {
+        fc_cli_warn(cli,
+                    "%s: its signing counter is missing, so it might sign the same version twice; "
+                    "replace a key that has lost its counter with fedcat recover",
+                    path);
+        cli->status = FC_EXIT_REFUSED;
+    } else if (err != FC_OK) {
+        fc_cli_fail(cli, err, "%s", path);
+    }
+    return err;
+}
+
+static void read_status(struct fc_publisher *publisher)
+{
+    struct fc_message_status status;
+    if (fc_client_status(publisher->client, &status) == FC_OK) {
+        publisher->refused =
+            status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&status);
+        publisher->arrivals = status.arrivals;
+    }
+}
+
+enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_publisher_options *options, struct fc_publisher *out)
+{
+    struct fc_keyfile about;
+    char *path = NULL;
+    *out = (struct fc_publisher){
+        .home = &cli->home, .client = client, .reporter = fc_cli_reporter(cli)};
+    bool by_participant = !options->key_file && options->as && !is_key(&cli->home, options->as);
+    enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
+                                     : fc_publisher_key_path(cli, options, &path);
+    if (err == FC_OK) {
+        err = fc_keyfile_read(path, &about);
+        if (err == FC_OK && about.kind != FC_KEY_FEED) {
+            err = FC_E_ARG;
+            fc_cli_warn(cli, "%s: a %s key cannot sign entries; use a feed key", path,
+                        fc_key_kind_name(about.kind));
+            cli->status = FC_EXIT_USAGE;
+        } else if (err != FC_OK) {
+            fc_cli_fail(cli, err, "%s", path);
+        }
+    }
+    if (err == FC_OK) {
+        out->feed_key = about.public_key;
+        err = find_participant(cli, out);
+    }
+    if (err == FC_OK) {
+        read_status(out);
+        out->own = options->key_file || about.sealed;
+        err = out->own ? open_own(cli, out, path) : FC_OK;
+    }
+    free(path);
+    if (err != FC_OK)
+        fc_publisher_close(out);
+    return err;
+}
+
+enum fc_err fc_publisher_connect(struct fc_cli *cli, const struct fc_publisher_options *options,
+                                 struct fc_publisher *out)
+{
+    struct fc_client *client = NULL;
+    enum fc_err err = fc_client_open(cli, &client);
+    if (err == FC_OK)
+        err = fc_publisher_open(cli, client, options, out);
+    if (err != FC_OK) {
+        fc_client_close(client);
+        out->client = NULL;
+    }
+    return err;
+}
+
+/* -- audience ---------------------------------------------------------------------------------- */
+
+void fc_audience_check_options(struct argp_state *state, const struct fc_audience *audience)
+{
+    if (audience->group && audience->is_public)
+        argp_error(state, "--for and --public are mutually exclusive");
+    if (audience->group &&
+        (!audience->group[0] || strlen(audience->group) > FC_RESTRICTED_NAME_BYTES_MAX))
+        argp_error(state, "--for needs the name of a group; see fedcat group list");
+}
+
+enum fc_exit fc_audience_apply(struct fc_cli *cli, struct fc_publisher *publisher,
+                               const struct fc_audience *audience)
+{
+    enum fc_err err = fc_audience_choose(publisher, audience);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "--for %s: %s; nothing was published", audience->group,
+                fc_publisher_explain(publisher, err));
+    return fc_cli_exit(err);
+}
+
+void fc_audience_print_limits(const struct fc_cli *cli, const char *group)
+{
+    fc_cli_note(cli,
+                "only the group \"%s\" can read restricted offers. Everyone still sees that they "
+                "exist, their rough size, and when they change",
+                group);
+    fc_cli_note(cli, "a member that is removed keeps what it could read, and a stolen reading key "
+                     "opens everything that was ever encrypted to it");
+}
+
+enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key)
+{
+    fc_cli_warn(cli,
+                "%s is a restricted offer, so nothing was imported: add --for GROUP, or --public "
+                "to publish all of this input to everyone",
+                key);
+    return FC_EXIT_REFUSED;
+}

@@ -1,0 +1,189 @@
+#include "node/cmd/catalogue/ingest/rules_check.h"
+
+#include <inttypes.h>
+
+#include "node/control/cli/rules_client.h"
+#include "node/formats/dcat_import/split.h"
+#include "store/core/record/part.h"
+#include "store/util/append.h"
+#include "store/util/hash_map.h"
+
+enum {
+    SAMPLE = 10000, /* documents that are checked only for the sake of a warning */
+    VIOLATIONS_SHOWN = 20,
+    ENTRIES_SHOWN = 50,
+};
+
+enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
+                                struct fc_client *client, bool strict)
+{
+    struct fc_ruleset *rules = NULL;
+    struct fc_error fault;
+    *check = (struct fc_conformity){.cli = cli, .strict = strict};
+    if (!strict && (cli->quiet || cli->json))
+        return FC_EXIT_OK;
+    enum fc_err err = fc_client_ruleset(client, NULL, &rules, &fault);
+    if (err != FC_OK && err != FC_E_MISSING && strict) {
+        fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", fault.text);
+        return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
+    }
+    err = rules ? fc_judge_create(rules, &check->judge) : FC_OK;
+    fc_ruleset_release(rules);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot load the rule set");
+}
+
+void fc_conformity_finish(struct fc_conformity *check)
+{
+    fc_judge_destroy(check->judge);
+    fc_buf_finish(&check->problems);
+}
+
+static void put_violation(struct fc_buf *out, const struct fc_violation *violation)
+{
+    fc_buf_text(out, "\n    ");
+    fc_buf_text(out, violation->focus_class ? violation->focus_class : "");
+    fc_buf_text(out, violation->focus_class && violation->focus ? " " : "");
+    fc_buf_text(out, violation->focus ? violation->focus : "");
+    fc_buf_text(out, violation->focus_class || violation->focus ? ": " : "");
+    fc_buf_text(out, violation->problem);
+    fc_buf_text(out, ". ");
+    fc_buf_text(out, violation->fix);
+}
+
+static enum fc_err describe(const struct fc_judgement *judgement, struct fc_buf *out)
+{
+    char more[64];
+    uint32_t shown = 0;
+    fc_buf_clear(out);
+    fc_buf_text(out, judgement->outcome == FC_JUDGED_UNCHECKED
+                         ? "cannot be checked against the federation's rules: "
+                         : "does not conform to the federation's rules:");
+    fc_buf_text(out, judgement->detail);
+    for (; shown < judgement->violations && shown < VIOLATIONS_SHOWN; shown++)
+        put_violation(out, &judgement->results[shown]);
+    if (shown < judgement->violations) {
+        (void)snprintf(more, sizeof more, "\n    and %" PRIu32 " more; fedcat validate lists all",
+                       judgement->violations - shown);
+        fc_buf_text(out, more);
+    }
+    for (size_t i = 0; i < out->len; i++) /* it quotes the document */
+        if ((out->data[i] < ' ' && out->data[i] != '\n') || out->data[i] == 0x7f)
+            out->data[i] = '?';
+    fc_buf_append(out, "", 1);
+    return fc_buf_check(out);
+}
+
+enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
+                                const struct fc_judge_input *input, bool *refused)
+{
+    struct fc_judgement judgement;
+    *refused = false;
+    if (!check->judge || (++check->seen > SAMPLE && !check->strict))
+        return FC_OK;
+    enum fc_err err = fc_judge_document(check->judge, input, &judgement);
+    if (err != FC_OK || !fc_judgement_fails(&judgement) ||
+        strcmp(judgement.reason, "unreadable") == 0)
+        return err;
+    if (check->failed++ == 0)
+        (void)snprintf(check->first, sizeof check->first, "%.400s: %.600s", place,
+                       judgement.violations > 0 ? judgement.results[0].problem : judgement.detail);
+    *refused = check->strict;
+    return check->strict ? describe(&judgement, &check->problems) : FC_OK;
+}
+
+void fc_conformity_warn(const struct fc_conformity *check)
+{
+    const uint64_t checked = check->seen < SAMPLE ? check->seen : SAMPLE;
+    if (check->strict || check->failed == 0)
+        return;
+    fc_cli_note(check->cli,
+                "%" PRIu64 " of %s%" PRIu64 " document%s %s not conform to the federation's rules "
+                "(%s). --strict refuses them and shows every violation",
+                check->failed, checked < check->seen ? "the first " : "", checked,
+                checked == 1 ? "" : "s", check->failed == 1 ? "does" : "do", check->first);
+}
+
+/* -- the entries of a catalogue ---------------------------------------------------------------- */
+
+struct checking {
+    struct fc_conformity check;
+    struct fc_hash_map places; /* of the next entry's parts, by H(key) */
+    struct fc_buf parts;
+};
+struct place {
+    size_t start, len;
+};
+
+static enum fc_err keep_part(struct checking *checking, struct fc_span key, struct fc_span document)
+{
+    const struct fc_hash hash = fc_key_hash(key);
+    const struct place place = {checking->parts.len, document.len};
+    fc_buf_append(&checking->parts, document.data, document.len);
+    if (checking->parts.failed)
+        return FC_E_NOMEM;
+    return fc_hash_map_add(&checking->places, fc_span(hash.b, sizeof hash.b), &place, sizeof place);
+}
+
+static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
+{
+    const struct checking *checking = ctx;
+    const struct fc_hash hash = fc_key_hash(key);
+    const struct place *place = fc_hash_map_get(&checking->places, fc_span(hash.b, sizeof hash.b));
+    if (!place)
+        return FC_E_MISSING;
+    fc_buf_append(content, checking->parts.data + place->start, place->len);
+    return fc_buf_check(content);
+}
+
+static enum fc_err check_entry(void *ctx, const char *iri, struct fc_span document)
+{
+    struct checking *checking = ctx;
+    struct fc_conformity *check = &checking->check;
+    const struct fc_judge_input input = {document, fc_span_str(iri), read_part, checking};
+    bool refused;
+    if (fc_part_is(input.key))
+        return keep_part(checking, input.key, document);
+    enum fc_err err = fc_conformity_check(check, iri, &input, &refused);
+    if (err == FC_OK && refused && check->failed <= ENTRIES_SHOWN)
+        fc_cli_warn(check->cli, "%s: %s", iri, (const char *)check->problems.data);
+    fc_hash_map_finish(&checking->places);
+    fc_buf_clear(&checking->parts);
+    const bool has_sample = !check->strict && check->seen > SAMPLE;
+    return err == FC_OK && has_sample ? FC_E_CLOSED : err;
+}
+
+/* The import itself reports entries that cannot become documents. */
+static void ignore_fault(void *ctx, const char *name, const char *text)
+{
+    (void)ctx;
+    (void)name;
+    (void)text;
+}
+
+enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
+                                        const struct fc_rdf *catalogue, bool strict)
+{
+    struct checking checking = {0};
+    const struct fc_dcat_split split = {
+        .ctx = &checking, .each = check_entry, .fault = ignore_fault};
+    const struct fc_conformity *check = &checking.check;
+    enum fc_exit status = fc_conformity_init(&checking.check, cli, client, strict);
+    enum fc_err err = check->judge ? fc_dcat_split(catalogue, &split) : FC_OK;
+    if (err != FC_OK && err != FC_E_CLOSED) {
+        status = fc_cli_fail(cli, err, "cannot check the entries against the rules");
+    } else if (strict && check->failed > 0) {
+        fc_cli_warn(cli,
+                    "%" PRIu64 " of %" PRIu64 " %s %s not conform%s; nothing was imported. Fix the "
+                    "input or omit --strict",
+                    check->failed, check->seen, fc_cli_entries(check->seen),
+                    check->failed == 1 ? "does" : "do",
+                    check->failed > ENTRIES_SHOWN ? " (fedcat validate lists them all)" : "");
+        status = FC_EXIT_REFUSED;
+    } else {
+        fc_conformity_warn(check);
+    }
+    fc_conformity_finish(&checking.check);
+    fc_hash_map_finish(&checking.places);
+    fc_buf_finish(&checking.parts);
+    return status;
+}

@@ -1,0 +1,50 @@
+/* Owners: the participants whose recovery keys the operator has supplied. All these functions print
+ * their errors. */
+#ifndef FC_NODE_CMD_NODE_RECOVERY_RECOVERY_KEYS_H
+#define FC_NODE_CMD_NODE_RECOVERY_RECOVERY_KEYS_H
+
+#include "node/control/cli/cli.h"
+#include "node/state/home/keyfile.h"
+#include "store/core/ledger/ledger.h"
+
+enum { FC_OWNERS_OPTIONS = 64 }; /* how often --recovery may be given; a folder holds any number */
+
+struct fc_owner {
+    struct fc_keyfile recovery; /* open */
+    char *path;
+    struct fc_hash id;
+    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
+};
+struct fc_owners {
+    struct fc_owner *list;
+    size_t count, cap, left_out;
+    char **reading; /* exported reading keys that lie beside the recovery keys */
+    size_t reading_count;
+};
+
+/* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
+enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
+                            struct fc_owners *owners);
+/* Finds each key's participant. Those that a recovery cannot help are left out if the ledger
+ * `is_final`, and otherwise get a zero id. Fails if it can help none. */
+enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
+                                struct fc_owners *owners);
+/* Chooses the names of their new feed keys, keeping those of the old node where they are known.
+ * `operator_id` runs this node; `inventory` may be NULL. */
+enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const struct fc_hash *operator_id,
+                            const struct fc_json_value *inventory, struct fc_owners *owners);
+/* NULL if the participant is not one of them. */
+static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owners,
+                                                    const struct fc_hash *id)
+{
+    for (size_t i = 0; i < owners->count; i++)
+        if (fc_hash_eq(&owners->list[i].id, id))
+            return &owners->list[i];
+    return NULL;
+}
+/* Imports those of the reading keys that are the owners'. */
+enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners);
+void fc_owners_finish(struct fc_owners *owners);
+
+#endif

@@ -1,0 +1,107 @@
+#include "node/cmd/node/setup/bind_federation.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/control/cli/client.h"
+#include "node/control/cli/journal_error.h"
+#include "store/core/replica/replica.h"
+#include "store/index/postings/observer.h"
+#include "store/kv/lmdb/lmdb.h"
+#include "store/util/os/entropy.h"
+
+static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charter)
+{
+    enum fc_err err = fc_replica_begin(replica);
+    if (err != FC_OK)
+        return err;
+    err = fc_replica_add_record(replica, charter);
+    if (err == FC_OK)
+        return fc_replica_commit(replica);
+    fc_replica_abort(replica);
+    return err == FC_E_KNOWN || err == FC_E_STALE ? FC_OK : err;
+}
+
+static enum fc_exit refuse_other_federation(const struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "%s: this node already belongs to another federation; use a different --home",
+                cli->home.path);
+    return FC_EXIT_REFUSED;
+}
+
+/* Opens the store, or creates it for this federation, and adds the charter. */
+static enum fc_exit make_store(struct fc_cli *cli, const char *source,
+                               const struct fc_bootfile *boot)
+{
+    char *path = fc_home_path(&cli->home, "store");
+    struct fc_lmdb_damage damage = {.repair = false};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .create = true, .damage = &damage};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
+                                       .federation = boot->federation,
+                                       .create = true,
+                                       .observer = &fc_search_index};
+    struct fc_replica *replica = NULL;
+    enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_kv_lmdb_open(&kv_config, &config.kv);
+    if (err == FC_OK)
+        err = fc_replica_open(&config, &replica);
+    if (err == FC_OK && boot->charter.len > 0)
+        err = add_charter(replica, fc_buf_span(&boot->charter));
+    fc_replica_close(replica);
+    free(path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    if (fc_journal_error_print(cli, err, &damage))
+        return cli->status;
+    if (err == FC_E_FEDERATION)
+        return refuse_other_federation(cli);
+    if (err == FC_E_QUORUM) {
+        fc_cli_warn(cli,
+                    "%s: not enough valid signatures from governors: have more of them sign it "
+                    "with fedcat charter sign",
+                    source);
+        return FC_EXIT_REFUSED;
+    }
+    return fc_cli_fail(cli, err, "%s/store", cli->home.path);
+}
+
+static enum fc_exit save(struct fc_cli *cli, struct fc_bootfile *boot)
+{
+    enum fc_err err = fc_bootfile_save(&cli->home, boot);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
+}
+
+enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
+{
+    enum fc_exit status = make_store(cli, source, boot);
+    return status == FC_EXIT_OK ? save(cli, boot) : status;
+}
+
+/* The node rereads bootstrap.json by itself, unless it is of a release without bootstrap reports.
+ */
+static enum fc_exit update(struct fc_cli *cli, struct fc_client *client, struct fc_bootfile *boot)
+{
+    struct fc_unpack in;
+    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "cannot ask the running node");
+    fc_unpack_array(&in, 3, 3);
+    struct fc_hash federation = fc_message_get_hash(&in);
+    if (!fc_hash_eq(&federation, &boot->federation))
+        return refuse_other_federation(cli);
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT)
+        fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
+    return save(cli, boot);
+}
+
+enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
+{
+    struct fc_client *client = NULL;
+    if (!fc_client_node_runs(cli))
+        return fc_enter(cli, source, boot);
+    enum fc_exit status =
+        fc_client_open(cli, &client) == FC_OK ? update(cli, client, boot) : cli->status;
+    fc_client_close(client);
+    return status;
+}

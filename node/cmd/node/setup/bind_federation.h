@@ -1,0 +1,14 @@
+/* Entering a federation: binds a node's store to it permanently. */
+#ifndef FC_NODE_CMD_NODE_SETUP_BIND_FEDERATION_H
+#define FC_NODE_CMD_NODE_SETUP_BIND_FEDERATION_H
+
+#include "node/control/cli/cli.h"
+#include "node/state/config/bootfile.h"
+
+/* Opens or creates the store, adds the charter and saves the nodes to dial. Prints an error, naming
+ * `source`, if the store belongs to another federation or the charter lacks signatures. */
+enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);
+/* The same, but a running node of this federation only gets the new nodes and seeds. */
+enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);
+
+#endif

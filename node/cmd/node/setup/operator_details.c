@@ -1,0 +1,173 @@
+#include "node/cmd/node/setup/operator_details.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/review/quorum/application.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/state/config/config.h"
+#include "node/state/config/public_address.h"
+
+static const char port[] = ":7400";
+
+bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES])
+{
+    bool whole = strncmp(address, "tcp://", 6) == 0;
+    const char *host = whole ? address + 6 : address;
+    const char *last = strrchr(host, ':'), *bracket = strrchr(host, ']');
+    bool has_port = last && (!bracket || last > bracket);
+    int len = snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://%s%s", host, has_port ? "" : port);
+    return len > 0 && len < FC_OPERATOR_ENDPOINT_BYTES && strcspn(host, " /") == strlen(host) &&
+           (host[0] == '[' || strchr(host, ':') == last) && fc_config_endpoint_fits(out) &&
+           fc_endpoint_is_public(fc_span_str(out));
+}
+
+static enum fc_exit check_country(struct fc_cli *cli, const char *what, const char *text)
+{
+    (void)what;
+    return fc_governance_country(cli, text);
+}
+
+static enum fc_exit check_address(struct fc_cli *cli, const char *what, const char *text)
+{
+    char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
+    if (fc_address_is_none(text) || fc_operator_endpoint(text, endpoint))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "%s: invalid address \"%.80s\"; example: node.example.org or "
+                "node.example.org:7400, or none",
+                what, text);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
+{
+    if (!text || (fc_config_endpoint_fits(text) && !fc_endpoint_is_placeholder(fc_span_str(text))))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://0.0.0.0:7400", text);
+    return FC_EXIT_USAGE;
+}
+
+void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable)
+{
+    static const struct fc_question name = {"--name", "Legal name of your company or authority",
+                                            NULL, fc_governance_text};
+    static const struct fc_question country = {
+        "--country", "Its two-letter country code, such as DE", NULL, check_country};
+    static const struct fc_question url = {"--url", "Its website or DID", NULL, fc_governance_text};
+    struct fc_question address = {
+        "--address",
+        reachable ? "Public address of this node, such as node.example.org"
+                  : "Public address of this node (Enter: none, outgoing connections only)",
+        reachable && !operator->listen ? NULL : "", check_address};
+    if (operator->listen && fc_address_is_none(operator->listen))
+        operator->listen = NULL;
+    if (ask->status == FC_EXIT_OK)
+        ask->status = check_listen(ask->cli, operator->listen);
+    fc_ask_text(ask, &name, &operator->name);
+    fc_ask_text(ask, &country, &operator->country);
+    fc_ask_text(ask, &url, &operator->url);
+    if (operator->address || !fc_home_has(&ask->cli->home, "fedcat.yaml"))
+        fc_ask_text(ask, &address, &operator->address);
+}
+
+/* Listens on all interfaces, at the announced port. */
+static void listen_for(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
+{
+    snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://0.0.0.0%s", strrchr(announced, ':'));
+}
+
+static enum fc_exit load_config(struct fc_cli *cli, struct fc_config **config)
+{
+    struct fc_error fault = {0};
+    enum fc_err err = fc_config_load(&cli->home, config, &fault);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                fault.text[0] ? fault.text : fc_err_text(err));
+    return fc_cli_exit(err);
+}
+
+enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator)
+{
+    char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", listening[FC_OPERATOR_ENDPOINT_BYTES] = "";
+    const char *announce = announced, *listen = listening;
+    struct fc_new_node_keys keys;
+    struct fc_config *config = NULL;
+    enum fc_exit status = load_config(cli, &config);
+    if (status != FC_EXIT_OK)
+        return status;
+    bool reached = operator->address && fc_operator_endpoint(operator->address, announced);
+    const char *configured = config->announce_count > 0 ? config->announce[0] : "";
+    if (operator->address && fc_home_has(&cli->home, "fedcat.yaml") &&
+        strcmp(configured, reached ? announced : "") != 0)
+        fc_cli_warn(
+            cli, "--address is ignored because the node exists: change announce in %s/fedcat.yaml",
+            cli->home.path);
+    if (reached)
+        listen_for(announced, listening);
+    if (operator->listen)
+        listen = operator->listen;
+    const struct fc_new_node plan = {
+        .listen = &listen,
+        .listen_count = listen[0] != 0,
+        .announce = &announce,
+        .announce_count = reached,
+        .region = operator->region,
+        .operator_name = config->operator_name,
+        .recovery_elsewhere = operator->recovery != NULL,
+        .sealed = operator->sealed,
+    };
+    bool quiet = cli->quiet;
+    cli->quiet = true; /* an existing configuration is expected */
+    status = fc_new_node_make(cli, &plan, &keys);
+    cli->quiet = quiet;
+    fc_config_free(config);
+    return status;
+}
+
+static enum fc_exit read_node_key(struct fc_cli *cli, struct fc_key *key)
+{
+    struct fc_keyfile file;
+    char *path = NULL;
+    enum fc_err err = fc_home_key_path(&cli->home, "node", "", &path);
+    if (err == FC_OK)
+        err = fc_keyfile_read(path, &file);
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    *key = file.public_key;
+    free(path);
+    return status;
+}
+
+enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
+                               const struct fc_hash * federation, struct fc_buf *record,
+                               struct fc_hash *participant)
+{
+    struct fc_config *config = NULL;
+    enum fc_exit status = load_config(cli, &config);
+    if (status != FC_EXIT_OK)
+        return status;
+    struct fc_ledger *ledger = NULL;
+    fc_governance_try(cli, NULL, &ledger);
+    struct fc_applicant applicant = {
+        .name = operator->name,
+        .country = operator->country,
+        .url = operator->url,
+        .endpoints = (const char *const *)config->announce,
+        .endpoint_count =
+            config->announce_count < FC_ENDPOINTS_MAX ? config->announce_count : FC_ENDPOINTS_MAX,
+        .federation = *federation,
+        .feed = config->operator_name,
+        .recovery = operator->recovery ? operator->recovery : config->operator_name,
+        .ledger = ledger, };
+    status = read_node_key(cli, &applicant.node_key);
+    if (status == FC_EXIT_OK)
+        status = fc_applicant_check(cli, &applicant);
+    if (status == FC_EXIT_OK)
+        status = fc_application_make(cli, &applicant, record, participant);
+    fc_ledger_destroy(ledger);
+    fc_config_free(config);
+    return status;
+}

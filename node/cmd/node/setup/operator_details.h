@@ -1,0 +1,50 @@
+/* Operator details for `setup` and `join`: who runs the node, and its public address. */
+#ifndef FC_NODE_CMD_NODE_SETUP_OPERATOR_DETAILS_H
+#define FC_NODE_CMD_NODE_SETUP_OPERATOR_DETAILS_H
+
+#include "node/cmd/node/setup/new_node.h"
+#include "node/control/cli/prompt.h"
+
+/* To use FC_OPERATOR_OPTIONS, a command's `struct input` must have this as its member `operator`.
+ */
+struct fc_operator {
+    const char *name, *country, *url, *address, *listen, *region;
+    const char *recovery; /* key file; NULL: the one in keys/ */
+    bool sealed;
+};
+#define FC_OPERATOR_OPTIONS                                                                        \
+    {"name", 'n', "LEGAL NAME", "The legal name of the company or authority that runs the node",   \
+     FC_TEXT(operator.name)},                                                                      \
+        {"country", 0, "CC", "The operator's country code, two capital letters",                   \
+         FC_TEXT(operator.country)},                                                               \
+        {"url", 0, "DID|URL", "The operator's website URL or DID", FC_TEXT(operator.url)},         \
+        {"address", 0, "HOST[:PORT]",                                                              \
+         "Public address of the node (default port: 7400), or none for outgoing connections only", \
+         FC_TEXT(operator.address)},                                                               \
+        {"listen", 0, "ENDPOINT",                                                                  \
+         "Listen on this endpoint if it differs from the public one, such as tcp://0.0.0.0:7400",  \
+         FC_TEXT(operator.listen)},                                                                \
+        {"region", 0, "TEXT", "The node's location, such as DE or eu-central",                     \
+         FC_TEXT(operator.region)},                                                                \
+        {"recovery", 0, "FILE", "The recovery key, if it is not in keys/",                         \
+         FC_TEXT(operator.recovery)},                                                              \
+    {                                                                                              \
+        "seal", 's', NULL, "Protect the recovery key and any new governor key with a passphrase",  \
+            FC_FLAG(operator.sealed)                                                               \
+    }
+
+/* Prompts for missing values. `reachable`: the node needs a public address. */
+void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable);
+/* Creates the node in its home; existing files are kept. */
+enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator);
+/* Appends the operator's application, with the endpoints that the configuration announces. If the
+ * node knows the operator as a member, it is a renewal. */
+struct fc_hash;
+enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
+                               const struct fc_hash * federation, struct fc_buf *record,
+                               struct fc_hash *participant);
+/* Turns HOST, HOST:PORT or tcp://HOST:PORT into the last form. Returns false for anything else. */
+enum { FC_OPERATOR_ENDPOINT_BYTES = FC_TEXT_BYTES_MAX + 1 };
+bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES]);
+
+#endif

@@ -1,0 +1,155 @@
+#include "node/cmd/review/quorum/record_summary.h"
+
+#include <stdlib.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/render/record_text.h"
+#include "node/os/terminal.h"
+#include "store/core/record/rule.h"
+#include "store/core/rules/privacy.h"
+#include "store/util/date.h"
+
+enum { KEY_DIGITS = 16 };
+
+static void put(FILE *out, struct fc_span text)
+{
+    fc_terminal_put(out, text, FC_TEXT_BYTES_MAX, false);
+}
+
+static void put_key(FILE *out, const char *what, const struct fc_key *key)
+{
+    fprintf(out, "%s %.*s", what, KEY_DIGITS, fc_hex_of(key));
+}
+
+/* Prints the applicant's identity and the keys to compare. */
+static void put_applicant(FILE *out, const struct fc_certificate *certificate)
+{
+    put(out, certificate->name);
+    fputs(" (", out);
+    put(out, certificate->country);
+    fputs("), ", out);
+    put(out, certificate->url);
+    put_key(out, "\n    keys  feed", &certificate->feed_key);
+    put_key(out, ", recovery", &certificate->recovery_key);
+    for (uint32_t i = 0; i < certificate->endpoint_count; i++) {
+        fputs(i == 0 ? "\n    node  " : ", ", out);
+        put(out, certificate->endpoints[i]);
+    }
+    fputc('\n', out);
+}
+
+static void put_charter(FILE *out, const struct fc_charter *charter)
+{
+    fprintf(out, "charter %llu of ", (unsigned long long)charter->version);
+    put(out, charter->name);
+    fprintf(out,
+            "\n    %u of %u governors must sign the next charter, %u to admit:", charter->quorum,
+            charter->governor_count, charter->admit);
+    for (uint32_t i = 0; i < charter->governor_count; i++) {
+        fputs(i == 0 ? " " : ", ", out);
+        put(out, charter->governors[i].name);
+    }
+    fputc('\n', out);
+}
+
+static void put_participant(FILE *out, const struct fc_ledger *ledger, const struct fc_hash *id)
+{
+    struct fc_participant known;
+    if (ledger && fc_ledger_participant(ledger, id, &known) == FC_OK)
+        put(out, known.certificate->certificate.name);
+    else
+        fprintf(out, "participant %.*s", KEY_DIGITS, fc_hex_of(id));
+}
+
+static void put_reason(FILE *out, struct fc_span reason)
+{
+    fputs("\n    reason: ", out);
+    put(out, reason.len ? reason : fc_span_str("none given"));
+    fputc('\n', out);
+}
+
+/* Anyone can resubmit the old application of a participant that was revoked. */
+static void put_certificate(FILE *out, const struct fc_certificate *certificate,
+                            const struct fc_ledger *ledger)
+{
+    struct fc_participant known;
+    char until[FC_DATE_TEXT_BYTES];
+    bool lifts = ledger &&
+                 fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK &&
+                 known.revocation && known.revocation->revocation.g < certificate->g;
+    fprintf(out, "%s until %.10s: ",
+            lifts                ? "readmit"
+            : certificate->g > 1 ? "renew"
+                                 : "admit",
+            fc_date_text(certificate->not_after_ms, until));
+    put_applicant(out, certificate);
+    if (!lifts)
+        return;
+    fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);
+    put_reason(out, known.revocation->revocation.reason);
+}
+
+static void put_revocation(FILE *out, const struct fc_revocation *revocation,
+                           const struct fc_ledger *ledger)
+{
+    char version[FC_VERSION_TEXT_BYTES];
+    bool remove = revocation->mode == FC_REVOKE_REMOVE;
+    fputs(remove ? "remove all entries of " : "freeze the entries of ", out);
+    put_participant(out, ledger, &revocation->participant);
+    if (remove)
+        fputs(", and end its membership", out);
+    else
+        fprintf(out, " at version %s, drop later versions, and shut out its nodes",
+                fc_version_text(revocation->last_valid, version));
+    put_reason(out, revocation->reason);
+}
+
+static void put_takedown(FILE *out, const struct fc_takedown *takedown,
+                         const struct fc_ledger *ledger)
+{
+    struct fc_rule rule;
+    bool on;
+    fc_rule_read(takedown->reason, &rule);
+    if (fc_privacy_rule_is(takedown, &on)) {
+        fputs(on ? "make the federation private: reading needs a sign-in"
+                 : "make the federation public: anyone can read the catalogue",
+              out);
+        put_reason(out, rule.reason);
+        return;
+    }
+    if (rule.kind == FC_RULE_SECTION || rule.kind == FC_RULE_UNKNOWN) {
+        fputs("change the federation's rules: ", out);
+        put(out, takedown->reason);
+        fputc('\n', out);
+        return;
+    }
+    fputs(rule.kind == FC_RULE_LIFT ? "lift the block on one entry of "
+          : rule.kind == FC_RULE_BLOCK
+              ? "take down the content, and block the key, of one entry of "
+              : "take down the content of one entry of ",
+          out);
+    put_participant(out, ledger, &takedown->participant);
+    put_reason(out, rule.reason);
+}
+
+void fc_summary_print(const struct fc_record *record, const struct fc_ledger *ledger, FILE *out)
+{
+    union fc_record_any *body = calloc(1, sizeof *body);
+    if (!body || fc_record_read_body(record, body) != FC_OK) {
+        fprintf(out, "a damaged %s\n", fc_record_type_name(record->type));
+    } else if (record->type == FC_RECORD_APPLICATION) {
+        fputs("admit ", out);
+        put_applicant(out, &body->application.wanted);
+    } else if (record->type == FC_RECORD_CERTIFICATE) {
+        put_certificate(out, &body->certificate, ledger);
+    } else if (record->type == FC_RECORD_CHARTER) {
+        put_charter(out, &body->charter);
+    } else if (record->type == FC_RECORD_REVOCATION) {
+        put_revocation(out, &body->revocation, ledger);
+    } else if (record->type == FC_RECORD_TAKEDOWN) {
+        put_takedown(out, &body->takedown, ledger);
+    } else {
+        fprintf(out, "%s\n", fc_record_type_name(record->type));
+    }
+    free(body);
+}

@@ -1,0 +1,70 @@
+/* Review queue of a governor: applications, records that lack signatures, expiring certificates. */
+#ifndef FC_NODE_CMD_REVIEW_QUORUM_REVIEW_QUEUE_H
+#define FC_NODE_CMD_REVIEW_QUORUM_REVIEW_QUEUE_H
+
+#include "node/cmd/review/quorum/signature_count.h"
+#include "node/control/cli/cli.h"
+
+struct fc_review_item {
+    bool certifies; /* it is a certificate for `participant` */
+    struct fc_hash participant;
+    struct fc_hash id;            /* of what it was made from; changes with the first signature */
+    struct fc_hash stable_id;     /* the one that is shown; either selects it in --only */
+    const char *what;             /* "application", "signature", "renewal" or "lapsed" */
+    struct fc_buf before, record; /* accompanying records; the record to sign */
+    struct fc_record parsed;      /* `record`, parsed */
+    struct fc_signature_tally tally;
+    bool signed_here; /* by the selected keys */
+    bool handed_in;   /* received over HTTP and stored only in applications/ */
+    bool saved; /* it was read from the output file, and stays there even without a signature */
+    bool declined_here; /* by one of the selected keys */
+    bool chosen;
+    struct fc_buf duplicates; /* lines that name others with its name, URL or key */
+    struct fc_buf conflicts;  /* the same as a JSON array */
+    bool named;               /* from a file on the command line */
+    bool came_complete;       /* one copy had all its signatures */
+    bool readmits;            /* it lifts a revocation */
+    struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
+    bool unverified;      /* no current governor signed `lapsed` */
+};
+struct fc_review {
+    struct fc_review_item *items;
+    size_t count;
+    bool skipped;    /* "all" left some out */
+    bool naming;     /* the files being read are from the command line */
+    bool named_void; /* one of their records cannot take effect */
+};
+void fc_review_finish(struct fc_review *review);
+/* Frees one item; the later ones move up. */
+void fc_review_remove(struct fc_review *review, size_t index);
+
+/* The next three functions add to `review`. They report and skip invalid items. */
+
+/* Items received over HTTP: applications without a certificate, and partly signed records. */
+enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    struct fc_review *review);
+/* Applications and records from a file. Skips records that the ledger has and merges copies.
+ * Returns FC_EXIT_MISSING silently if the file does not exist. */
+enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
+                            struct fc_review *review);
+/* Renewals of certificates that expire soon (fc_expiry_soon), unless the review has one already. */
+enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review);
+/* Ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
+enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               struct fc_review *review);
+
+/* Sets each stable_id. Items that would share one, such as certificates with different terms for
+ * one applicant, keep their `id` instead. */
+void fc_review_assign_ids(struct fc_review *review);
+/* Whether one of the item's ids starts with these four or more digits. */
+bool fc_review_has_id(const struct fc_review_item *item, const char *prefix);
+
+/* A readmission that nobody chose here is not submitted, even if its copies add up to enough
+ * signatures: they may date from before the revocation. */
+bool fc_review_is_on_hold(const struct fc_review_item *item);
+/* Recounts the signatures and marks the items that these keys have signed. */
+void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
+                     const struct fc_key *keys, uint32_t key_count);
+
+#endif

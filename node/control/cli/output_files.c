@@ -1,0 +1,97 @@
+#include "node/control/cli/output_files.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/os/terminal.h"
+#include "node/state/home/overwrite_guard.h"
+#include "node/state/home/record_file.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
+
+static bool has_signatures_of(const struct fc_record *copy, const struct fc_record *old)
+{
+    for (uint32_t i = 0; i < old->signature_count; i++) {
+        struct fc_signature one;
+        fc_record_signature(old, i, &one);
+        if (!fc_record_signed_by(copy, &one.signer) && fc_record_signed_by(old, &one.signer))
+            return false;
+    }
+    return true;
+}
+
+/* The search starts at the same place, because a file that was signed keeps its order. */
+static bool is_lost(const struct fc_record *old, size_t place, const struct fc_ledger *ledger,
+                    const struct fc_record_file *next)
+{
+    if (old->type == FC_RECORD_APPLICATION) /* a new application is meant to replace the old */
+        return !fc_record_file_last(next, FC_RECORD_APPLICATION);
+    if ((old->type != FC_RECORD_CHARTER && !fc_record_is_governed(old->type)) ||
+        old->signature_count == 0 || (ledger && fc_ledger_find(ledger, &old->hash)))
+        return false;
+    for (size_t i = 0; i < next->count; i++) {
+        const struct fc_record *copy = &next->records[(place + i) % next->count];
+        if (fc_hash_eq(&copy->hash, &old->hash) && has_signatures_of(copy, old))
+            return false;
+    }
+    return true;
+}
+
+static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct fc_span bytes)
+{
+    char *copy = NULL;
+    struct fc_hash hash = fc_sha256(bytes);
+    if (asprintf(&copy, "%s.%.8s.bak", path, fc_hex_of(&hash)) < 0)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_file_write(copy, bytes, 0644, false);
+    if (err == FC_OK)
+        fc_cli_warn(cli, "%s had other signed records, which may not be submitted yet: kept as %s",
+                    path, copy);
+    free(copy);
+    return err;
+}
+
+enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                           const char *path, struct fc_span next)
+{
+    struct fc_record_file old, file = {0};
+    enum fc_err err = fc_path_is_regular(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    fc_buf_put(&file.bytes, next);
+    if (fc_buf_check(&file.bytes) != FC_OK || fc_record_file_split(&file) != FC_OK)
+        file.count = 0;
+    bool lost = false;
+    for (size_t i = 0; i < old.count && !lost; i++)
+        lost = is_lost(&old.records[i], i, ledger, &file);
+    if (lost)
+        err = save_copy(cli, path, fc_buf_span(&old.bytes));
+    fc_record_file_finish(&old);
+    fc_record_file_finish(&file);
+    return err;
+}
+
+enum fc_err fc_output_open(const char *path, struct fc_file_draft *draft)
+{
+    enum fc_err err = fc_file_draft_open(path, draft);
+    if (err == FC_OK)
+        draft->stream = fc_terminal_filter(draft->stream);
+    return err;
+}
+
+enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const char *path, struct fc_span bytes, unsigned mode)
+{
+    struct fc_file_draft draft;
+    enum fc_err err = fc_output_keep(cli, ledger, path, bytes);
+    if (err == FC_OK)
+        err = fc_output_open(path, &draft);
+    if (err != FC_OK)
+        return err;
+    if (!isatty(draft.fd))
+        err = fc_file_write_all(draft.fd, bytes); /* unlike fwrite, this reports a full disk */
+    else if (bytes.len > 0)
+        (void)fwrite(bytes.data, 1, bytes.len, draft.stream); /* closing reports errors */
+    enum fc_err closed = fc_file_draft_close(&draft, mode, err == FC_OK);
+    return err == FC_OK ? closed : err;
+}

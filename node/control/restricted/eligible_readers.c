@@ -1,0 +1,195 @@
+#include "node/control/restricted/eligible_readers.h"
+
+#include <stdlib.h>
+
+#include "node/control/restricted/audience.h"
+#include "node/formats/restricted/reading_key.h"
+#include "store/util/sorted.h"
+
+struct fc_roster_row {
+    struct fc_hash participant; /* first, for by_id */
+    enum fc_reader_state state;
+    bool is_loaded;
+    struct fc_key key;
+};
+
+const char *fc_reader_state_name(enum fc_reader_state state)
+{
+    static const char *const names[] = {"reads",     "no-reading-key", "revoked", "expired",
+                                        "contested", "not-a-member",   "pending"};
+    return names[state];
+}
+
+static enum fc_reader_state standing(const struct fc_participant *member, uint64_t now_ms)
+{
+    if (member->revocation)
+        return FC_READER_REVOKED;
+    if (member->contested || member->recovery_frozen)
+        return FC_READER_CONTESTED;
+    return now_ms > member->certificate->certificate.not_after_ms ? FC_READER_EXPIRED
+                                                                  : FC_READER_READS;
+}
+
+enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_hash *participant,
+                                    struct fc_key *key)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
+    struct fc_buf bytes = {0};
+    struct fc_entry entry;
+    *key = (struct fc_key){0};
+    enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &bytes, &entry);
+    if (err == FC_OK) {
+        fc_buf_clear(&bytes);
+        err = fc_replica_content(replica, participant, &key_hash, &bytes);
+        err = err == FC_E_MISSING ? FC_E_AGAIN : err;
+    }
+    if (err == FC_OK)
+        err = fc_reading_key_entry_parse(fc_buf_span(&bytes), key, NULL);
+    fc_buf_finish(&bytes);
+    return err;
+}
+
+struct fingerprint {
+    struct fc_hasher hasher;
+    const struct fc_ledger *ledger;
+    uint64_t now_ms;
+};
+
+static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
+                                  const struct fc_entry *entry)
+{
+    struct fingerprint *print = ctx;
+    struct fc_participant member;
+    if (fc_ledger_participant(print->ledger, participant, &member) == FC_OK &&
+        standing(&member, print->now_ms) == FC_READER_READS && entry->state == FC_CONTENT_PRESENT) {
+        fc_hasher_add(&print->hasher, fc_span(participant->b, sizeof participant->b));
+        fc_hasher_add(&print->hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms, struct fc_hash *out)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
+    struct fingerprint print = {.ledger = fc_replica_ledger(replica), .now_ms = now_ms};
+    fc_hasher_init(&print.hasher, "fedcat.roster.1");
+    enum fc_err err = fc_replica_holders(replica, &key_hash, hash_key_entry, &print);
+    *out = fc_hasher_end(&print.hasher);
+    return err;
+}
+
+void fc_roster_finish(struct fc_roster *roster)
+{
+    free(roster->rows);
+    roster->rows = NULL;
+    roster->count = 0;
+}
+
+static enum fc_err list_rows(struct fc_roster *roster)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(roster->replica);
+    if (roster->rows)
+        return FC_OK;
+    size_t count = fc_ledger_participant_count(ledger);
+    roster->rows = calloc(count + 1, sizeof *roster->rows);
+    if (!roster->rows)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        roster->rows[i].participant = member.id;
+        roster->rows[i].state = standing(&member, roster->now_ms);
+    }
+    roster->count = count;
+    return FC_OK;
+}
+
+static enum fc_err load_row(const struct fc_roster *roster, struct fc_roster_row *row)
+{
+    if (row->is_loaded || row->state != FC_READER_READS)
+        return FC_OK;
+    enum fc_err err = fc_roster_published_key(roster->replica, &row->participant, &row->key);
+    if (err == FC_E_NOMEM || err == FC_E_IO)
+        return err;
+    row->is_loaded = true;
+    row->state = err == FC_OK ? FC_READER_READS : FC_READER_NO_KEY;
+    return FC_OK;
+}
+
+enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *participant,
+                           enum fc_reader_state *state, struct fc_key *key)
+{
+    *state = FC_READER_UNKNOWN;
+    *key = (struct fc_key){0};
+    enum fc_err err = list_rows(roster);
+    struct fc_roster_row *row = err == FC_OK ? bsearch(participant, roster->rows, roster->count,
+                                                       sizeof *row, fc_compare_hashes)
+                                             : NULL;
+    if (row && (err = load_row(roster, row)) == FC_OK) {
+        *state = row->state;
+        *key = row->key;
+    }
+    return err;
+}
+
+struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
+                                              const struct fc_hash *participant)
+{
+    return group->member_count == 0 ? NULL
+                                    : bsearch(participant, group->members, group->member_count,
+                                              sizeof *group->members, fc_compare_hashes);
+}
+
+void fc_roster_sort(struct fc_restricted_group *group)
+{
+    if (group->member_count > 1)
+        qsort(group->members, group->member_count, sizeof *group->members, fc_compare_hashes);
+}
+
+/* The built-in group lists only those who can read. */
+static enum fc_err list_readers(struct fc_roster *roster, const struct fc_hash *provider,
+                                struct fc_restricted_group *group, bool *grew)
+{
+    enum fc_err err = list_rows(roster);
+    struct fc_restricted_member *members = calloc(roster->count + 1, sizeof *members);
+    size_t count = 0;
+    err = err == FC_OK && !members ? FC_E_NOMEM : err;
+    for (size_t i = 0; i < roster->count && err == FC_OK; i++) {
+        struct fc_roster_row *row = &roster->rows[i];
+        err = load_row(roster, row);
+        if (row->state == FC_READER_READS && !fc_hash_eq(&row->participant, provider)) {
+            *grew = *grew || !fc_roster_member(group, &row->participant);
+            members[count++] = (struct fc_restricted_member){row->participant, row->key};
+        }
+    }
+    if (err != FC_OK) {
+        free(members);
+        return err;
+    }
+    free(group->members);
+    group->members = members;
+    group->member_count = count;
+    return FC_OK;
+}
+
+enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
+                             struct fc_restricted_group *group, enum fc_roster_change *change)
+{
+    bool grew = false, shrank = false;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < group->member_count && err == FC_OK; i++) {
+        struct fc_restricted_member *member = &group->members[i];
+        enum fc_reader_state state;
+        struct fc_key key;
+        err = fc_roster_find(roster, &member->participant, &state, &key);
+        if (!fc_key_eq(&key, &member->reading_key)) {
+            grew = true;
+            shrank = shrank || !fc_key_is_zero(&member->reading_key);
+            member->reading_key = key;
+        }
+    }
+    if (err == FC_OK && strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0)
+        err = list_readers(roster, provider, group, &grew);
+    *change = shrank ? FC_ROSTER_SHRANK : grew ? FC_ROSTER_GREW : FC_ROSTER_SAME;
+    return err;
+}

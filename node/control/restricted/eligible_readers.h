@@ -1,0 +1,57 @@
+/* Who can be a reader now, and with which reading key, according to the ledger and the feeds. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
+#define FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
+
+#include "node/formats/restricted/group.h"
+#include "store/core/replica/replica.h"
+
+/* The numbers are part of the response to GROUP. */
+enum fc_reader_state {
+    FC_READER_READS = 0,
+    FC_READER_NO_KEY = 1,
+    FC_READER_REVOKED = 2,
+    FC_READER_EXPIRED = 3,
+    FC_READER_CONTESTED = 4,
+    FC_READER_UNKNOWN = 5, /* it has no certificate */
+    FC_READER_PENDING = 6, /* it could read, but the group's entry does not include it yet */
+};
+const char *fc_reader_state_name(enum fc_reader_state state);
+
+/* A participant's published reading key. FC_E_MISSING: it has none; FC_E_AGAIN: the document has
+ * not arrived; FC_E_FORMAT, FC_E_WITHHELD and errors of the store. */
+FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                struct fc_key *key);
+/* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
+FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms,
+                                              struct fc_hash *out);
+
+/* Reads each participant's key at most once. Set the first two members; the rest starts as zero.
+ * Valid while the replica does not change. */
+struct fc_roster {
+    struct fc_replica *replica;
+    uint64_t now_ms;
+    struct fc_roster_row *rows;
+    size_t count;
+};
+void fc_roster_finish(struct fc_roster *roster);
+/* `key` is zero unless the state is FC_READER_READS. Errors of the store. */
+FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *participant,
+                                       enum fc_reader_state *state, struct fc_key *key);
+
+enum fc_roster_change {
+    FC_ROSTER_SAME,
+    FC_ROSTER_GREW,   /* there are new readers */
+    FC_ROSTER_SHRANK, /* a reading key lost its access, so the group needs a new key */
+};
+/* Brings the reading keys of a group's members up to date; for the built-in group, the members too.
+ */
+FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
+                                         struct fc_restricted_group *group,
+                                         enum fc_roster_change *change);
+/* The member with this id, or NULL. Members are sorted by id. */
+struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
+                                              const struct fc_hash *participant);
+void fc_roster_sort(struct fc_restricted_group *group);
+
+#endif

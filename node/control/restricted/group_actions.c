@@ -1,0 +1,214 @@
+/* Requests that create, change and delete groups, or publish a reading key. */
+#include <stdlib.h>
+
+#include "node/control/restricted/group_check_cache.h"
+#include "node/control/restricted/rewrite.h"
+
+static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group_draft *draft)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    struct fc_restricted_group *group = &draft->group;
+    size_t before = group->member_count, count = before;
+    struct fc_restricted_member *members =
+        realloc(group->members, (before + audience->member_count + 1) * sizeof *members);
+    if (!members)
+        return FC_E_NOMEM;
+    group->members = members;
+    for (uint32_t i = 0; i < audience->member_count; i++) {
+        const struct fc_hash *id = &audience->members[i];
+        if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_member(group, id))
+            members[count++] = (struct fc_restricted_member){.participant = *id};
+    }
+    group->member_count = count;
+    fc_roster_sort(group);
+    group->member_count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (i == 0 || !fc_hash_eq(&members[i].participant, &members[i - 1].participant))
+            members[group->member_count++] = members[i];
+    if (group->member_count >= FC_RESTRICTED_MEMBERS_MAX) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_BOUND,
+                                   "the group would have %zu members, and the limit is 4,096 "
+                                   "including its provider",
+                                   group->member_count + 1);
+    }
+    draft->is_changed = draft->is_changed || group->member_count > before;
+    enum fc_roster_change change;
+    return fc_roster_update(&rewrite->roster, &rewrite->owner.participant, group, &change);
+}
+
+static enum fc_err check_known(struct fc_group_rewrite *rewrite)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    for (uint32_t i = 0; i < audience->member_count; i++) {
+        struct fc_participant member;
+        char id[2 * sizeof member.id.b + 1];
+        if (fc_ledger_participant(fc_replica_ledger(rewrite->roster.replica), &audience->members[i],
+                                  &member) != FC_OK) {
+            fc_hex(audience->members[i].b, sizeof member.id.b, id);
+            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "there is no participant %s", id);
+        }
+    }
+    return FC_OK;
+}
+
+static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *name)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
+    struct fc_entry entry;
+    size_t len = strlen(name);
+    bool is_printable = true;
+    for (size_t i = 0; i < len; i++)
+        is_printable = is_printable && (unsigned char)name[i] >= ' ' && name[i] != '\x7f';
+    if (len == 0 || len > FC_RESTRICTED_NAME_BYTES_MAX || !is_printable || strchr(" .-", name[0]) ||
+        name[len - 1] == ' ') {
+        return fc_group_owner_fail(
+            owner, FC_E_ARG,
+            "a group's name has 1 to 128 bytes, no control characters, and "
+            "does not start with a dot, a hyphen or a space, or end with a space");
+    }
+    if (strcmp(name, "public") == 0)
+        return fc_group_owner_fail(owner, FC_E_ARG, "a group cannot be named \"public\"");
+    enum fc_err err =
+        owner->has_index ? fc_group_owner_entry(owner, &key_hash, &entry) : FC_E_MISSING;
+    if (err == FC_OK) {
+        return fc_group_owner_fail(owner, FC_E_ARG,
+                                   "the group \"%s\" exists already: use fedcat group add", name);
+    }
+    return err == FC_E_MISSING ? fc_restricted_check_allowed(&owner->context) : err;
+}
+
+static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *name, bool is_new)
+{
+    struct fc_group_draft *draft = NULL;
+    enum fc_err err = is_new ? check_new_name(rewrite, name) : FC_OK;
+    if (err == FC_OK) {
+        err = is_new ? fc_rewrite_new_group(rewrite, name, &draft)
+                     : fc_rewrite_use_group(rewrite, name, &draft);
+    }
+    if (err == FC_OK)
+        err = add_members(rewrite, draft);
+    return err == FC_OK ? check_known(rewrite) : err;
+}
+
+static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *name)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    struct fc_group_draft *draft = NULL;
+    enum fc_err err = fc_rewrite_use_group(rewrite, name, &draft);
+    for (uint32_t i = 0; i < audience->member_count && err == FC_OK; i++) {
+        struct fc_restricted_group *group = &draft->group;
+        struct fc_restricted_member *member = fc_roster_member(group, &audience->members[i]);
+        char id[2 * sizeof member->participant.b + 1];
+        if (fc_hash_eq(&audience->members[i], &rewrite->owner.participant)) {
+            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
+                                       "a provider is always a member of its own groups");
+        }
+        if (!member) {
+            fc_hex(audience->members[i].b, sizeof member->participant.b, id);
+            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
+                                       "participant %.16s is not in the group \"%s\"", id, name);
+        }
+        group->member_count--;
+        memmove(member, member + 1,
+                (group->member_count - (size_t)(member - group->members)) * sizeof *member);
+        err = fc_rewrite_rotate(draft);
+    }
+    return err;
+}
+
+static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *name)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_restricted_group group, *index = &owner->index;
+    bool is_stale, has_offers = false;
+    enum fc_err err = fc_group_owner_load_named(owner, name, &group, &is_stale);
+    if (err == FC_OK) {
+        err = fc_rewrite_group_has_offers(rewrite, &group, &has_offers);
+    } else if (err == FC_E_DENIED) { /* it cannot be opened, and so is of no use */
+        owner->context.text[0] = '\0';
+        err = FC_OK;
+    }
+    fc_restricted_group_finish(&group);
+    if (err != FC_OK)
+        return err;
+    if (has_offers) {
+        return fc_group_owner_fail(owner, FC_E_DENIED,
+                                   "the group still has offers: delete them, or publish them for "
+                                   "another group; fedcat group show lists them");
+    }
+    struct fc_restricted_id id = fc_restricted_group_id(&index->naming_secret, fc_span_str(name));
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(id.text));
+    struct fc_restricted_member *row = fc_roster_member(index, &key_hash);
+    if (row) {
+        *row = index->members[--index->member_count];
+        fc_roster_sort(index);
+        rewrite->index_is_changed = true;
+    }
+    return fc_rewrite_delete(rewrite, fc_span_str(id.text));
+}
+
+static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_key *wanted = &rewrite->request->audience.reading_key;
+    if (owner->has_key && fc_key_eq(&owner->key.public_key, wanted))
+        return FC_OK;
+    enum fc_err err =
+        fc_reading_key_load(owner->context.home, &owner->participant, wanted, &owner->key);
+    if (err != FC_OK) {
+        return fc_group_owner_fail(owner, FC_E_DENIED, "the node cannot load the reading key: %s",
+                                   fc_err_text(err));
+    }
+    owner->index_is_stale = owner->has_index;
+    return fc_rewrite_publish_key(rewrite);
+}
+
+static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct fc_group_rewrite *rewrite = ctx;
+    enum fc_restricted_kind kind = fc_restricted_kind(entry->key);
+    struct fc_restricted_id index = fc_group_index_id();
+    if ((kind != FC_RESTRICTED_OFFER && kind != FC_RESTRICTED_GROUP) ||
+        fc_span_eq(entry->key, fc_span_str(index.text))) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_rewrite_delete(rewrite, entry->key);
+    return err == FC_OK && rewrite->out->op_count >= rewrite->ops_max ? FC_E_CLOSED : err;
+}
+
+/* The index goes last: while it is there, no restricted offer is published in the clear. */
+static enum fc_err discard(struct fc_group_rewrite *rewrite)
+{
+    struct fc_restricted_id index = fc_group_index_id();
+    enum fc_err err = fc_replica_entries_all(rewrite->roster.replica, &rewrite->owner.participant,
+                                             NULL, discard_entry, rewrite);
+    if (err == FC_OK && rewrite->owner.has_index)
+        err = fc_rewrite_delete(rewrite, fc_span_str(index.text));
+    return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    const char *name = audience->group ? audience->group : "";
+    if (rewrite->request->author->op_count > 0)
+        return FC_E_ARG;
+    if (audience->action == FC_GROUP_DISCARD)
+        return discard(rewrite);
+    enum fc_err err = fc_group_owner_require(&rewrite->owner);
+    if (err != FC_OK || audience->action == FC_GROUP_REFRESH)
+        return err;
+    if (audience->action == FC_GROUP_READING_KEY)
+        return publish_reading_key(rewrite);
+    if (audience->action == FC_GROUP_DELETE)
+        return delete_group(rewrite, name);
+    if (strcmp(name, FC_GROUP_OF_MEMBERS) == 0) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
+                                   "\"members\" is built in, and always holds all current members "
+                                   "of the federation");
+    }
+    return audience->action == FC_GROUP_REMOVE
+               ? remove_members(rewrite, name)
+               : create_or_add(rewrite, name, audience->action == FC_GROUP_NEW);
+}

@@ -1,0 +1,43 @@
+/* Remembers whose groups were found up to date, so that a publish need not open all of them. A
+ * group that a delta encrypts for is always checked, whatever is remembered here. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
+#define FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
+
+#include "store/core/replica/replica.h"
+
+struct fc_group_check {
+    struct fc_hash participant;
+    struct fc_hash roster; /* fc_roster_fingerprint at the time */
+    fc_version version;    /* of the participant's feed */
+};
+struct fc_group_checks { /* all zero is empty */
+    struct fc_group_check *list;
+    size_t count;
+};
+void fc_group_checks_finish(struct fc_group_checks *checks);
+
+/* The check of a feed without a group index: as it is now, it has no restricted offers. */
+struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
+                                                  const struct fc_hash *participant);
+
+/* `checks` may be NULL in both. */
+bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check);
+/* Replaces the participant's earlier check. Without memory it does nothing. */
+void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);
+
+/* The section of the governors' rules that forbids restricted offers. Its two values are told apart
+ * by their manifests' hashes, so the ledger alone decides. It binds what a node signs or prepares,
+ * and never makes it refuse another's delta. */
+
+#define FC_RESTRICTED_SECTION "restricted"
+
+/* The section's data. */
+static inline const char *fc_restricted_rule_data(bool forbids)
+{
+    return forbids ? "forbid\n" : "allow\n";
+}
+struct fc_group_context;
+/* FC_E_DENIED, with a text in `context`, if the rules in force forbid them. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
+
+#endif

@@ -1,0 +1,190 @@
+#include "node/control/restricted/write_decision.h"
+
+#include <stdlib.h>
+
+#include "node/control/restricted/rewrite.h"
+
+void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
+{
+    for (size_t i = 0; i < batch->owned_count; i++)
+        free(batch->owned[i]);
+    free(batch->owned);
+    free(batch->ops);
+    free(batch->contents);
+    *batch = (struct fc_encrypted_batch){0};
+}
+
+void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
+                                const struct fc_hash *participant)
+{
+    if (!fc_key_is_zero(&batch->made_key))
+        (void)!fc_reading_key_remove(home, participant, &batch->made_key);
+}
+
+/* Only the node writes encrypted entries and reading keys. */
+static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const struct fc_op *op)
+{
+    static const char *const protections[] = {
+        [FC_RESTRICTED_GROUP] =
+            "holds the keys of a group's restricted offers: change it with fedcat group",
+        [FC_RESTRICTED_READING_KEY] =
+            "is the participant's reading key: change it with fedcat reading-key"};
+    const struct fc_publish_request *request = rewrite->request;
+    const enum fc_restricted_kind kind = fc_restricted_kind(op->key);
+    const bool deletes = op->kind == FC_OP_DELETE;
+    const bool creates =
+        op->kind == FC_OP_PUT && request->audience.otherwise != FC_AUDIENCE_UNCHANGED;
+    if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING))
+        return FC_OK;
+    if (protections[kind] && !creates) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_PROTECTED, "the entry %.*s %s",
+                                   (int)op->key.len, (const char *)op->key.data, protections[kind]);
+    }
+    if (!deletes) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
+                                   "the key %.*s is reserved for restricted offers, groups and "
+                                   "reading keys",
+                                   (int)op->key.len, (const char *)op->key.data);
+    }
+    return request->asker >= FC_ASKER_OWNER
+               ? FC_OK
+               : fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                                     "deleting a restricted offer needs the right to read");
+}
+
+static enum fc_err check_request(struct fc_group_rewrite *rewrite)
+{
+    const struct fc_publish_request *request = rewrite->request;
+    const struct fc_audience *audience = &request->audience;
+    if (request->asker <
+        (audience->action == FC_GROUP_PUBLISH ? FC_ASKER_PUBLISHER : FC_ASKER_OWNER)) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                                   "you may not publish for this participant");
+    }
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < request->author->op_count && err == FC_OK; i++) {
+        const struct fc_op *op = &request->author->ops[i];
+        rewrite->puts = rewrite->puts || op->kind == FC_OP_PUT;
+        rewrite->forces =
+            rewrite->forces || (request->asker == FC_ASKER_FORCING && fc_restricted_is(op->key));
+        err = check_reserved(rewrite, op);
+    }
+    if (err == FC_OK && rewrite->puts && !fc_audience_is_set(audience) &&
+        audience->otherwise == FC_AUDIENCE_NOT_STATED) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "the request names no audience");
+    }
+    return err;
+}
+
+static enum fc_err stop_at_offer(void *ctx, const struct fc_entry *entry)
+{
+    (void)ctx;
+    return fc_restricted_kind(entry->key) == FC_RESTRICTED_OFFER ? FC_E_KNOWN : FC_OK;
+}
+
+/* Without the index nothing tells which keys a feed's restricted offers have, and a new index would
+ * hide that. Finding out takes a pass over the feed, so the result is remembered. */
+static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    const struct fc_audience *audience = &rewrite->request->audience;
+    struct fc_encrypted_batch *out = rewrite->out;
+    out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
+    out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
+    if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public)))
+        return FC_OK;
+    enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
+                                             stop_at_offer, NULL);
+    out->is_checked = err == FC_OK;
+    owner->locked = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
+    return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
+}
+
+static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *participant)
+{
+    struct fc_participant owner;
+    uint32_t quota = fc_ledger_participant(fc_replica_ledger(replica), participant, &owner) == FC_OK
+                         ? owner.certificate->certificate.quota_ops
+                         : 0;
+    return quota > 0 && quota < FC_OPS_MAX ? quota : FC_OPS_MAX;
+}
+
+static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    enum fc_group_action action = audience->action;
+    bool only_checks =
+        action == FC_GROUP_PUBLISH && audience->group && rewrite->request->author->op_count == 0;
+    enum fc_err err =
+        action == FC_GROUP_PUBLISH ? fc_rewrite_offers(rewrite) : fc_rewrite_action(rewrite);
+    if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD)
+        return err;
+    /* A change of one group writes that group alone. */
+    bool changes_one = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
+    if (!rewrite->forces && !changes_one)
+        err = fc_rewrite_refresh(rewrite);
+    if (err == FC_OK)
+        err = fc_rewrite_write_groups(rewrite);
+    if (err == FC_OK && rewrite->out->op_count > rewrite->ops_max) {
+        err = fc_group_owner_fail(&rewrite->owner, FC_E_BOUND,
+                                  "the change takes %u operations, and the participant's limit is "
+                                  "%u per delta",
+                                  rewrite->out->op_count, rewrite->ops_max);
+    }
+    return err;
+}
+
+enum fc_err fc_write_decide(const struct fc_group_context *context,
+                            const struct fc_publish_request *request,
+                            struct fc_encrypted_batch *out)
+{
+    const struct fc_hash *participant = &request->author->participant;
+    struct fc_group_rewrite rewrite = {
+        .request = request,
+        .out = out,
+        .roster = {.replica = context->replica, .now_ms = context->now_ms},
+        .ops_max = ops_max_of(context->replica, participant),
+    };
+    *out = (struct fc_encrypted_batch){0};
+    enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
+    if (err == FC_OK)
+        err = check_request(&rewrite);
+    if (err == FC_OK && !rewrite.owner.has_index)
+        err = lock_if_index_is_lost(&rewrite);
+    out->is_rewritten = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
+                        fc_audience_is_set(&request->audience) ||
+                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
+    if (err == FC_OK && out->is_rewritten)
+        err = rewrite_request(&rewrite);
+    while (rewrite.drafts) {
+        struct fc_group_draft *draft = rewrite.drafts;
+        rewrite.drafts = draft->next;
+        fc_restricted_group_finish(&draft->group);
+        free(draft);
+    }
+    fc_roster_finish(&rewrite.roster);
+    fc_group_owner_finish(&rewrite.owner);
+    return err;
+}
+
+enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
+                               const struct fc_hash *participant, const struct fc_hash *key_hash,
+                               struct fc_entry *out)
+{
+    struct fc_group_owner owner;
+    struct fc_restricted_opened opened = {0};
+    const char *group;
+    enum fc_err err = fc_group_owner_open(context, participant, &owner);
+    if (err == FC_OK && (!owner.has_index || owner.locked != FC_OK))
+        err = FC_E_MISSING;
+    if (err == FC_OK) {
+        struct fc_restricted_id id = fc_group_owner_offer_id(&owner, key_hash);
+        struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
+        err = fc_group_owner_entry(&owner, &stored, out);
+        if (err == FC_OK && fc_group_owner_open_offer(&owner, &stored, &opened, &group) == FC_OK)
+            out->status = opened.offer.status;
+    }
+    fc_restricted_opened_finish(&opened);
+    fc_group_owner_finish(&owner);
+    return err;
+}

@@ -1,0 +1,158 @@
+/* Handlers for BLOCKS and COVERED: blocked keys, and the entries that a takedown covers. */
+#include <stdlib.h>
+
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/expiring_certificates.h"
+#include "node/control/rpc/withheld.h"
+#include "store/core/ledger/rules.h"
+
+struct listing {
+    struct fc_replica *replica;
+    struct fc_page page; /* without a call, blocked entries are only counted */
+    uint64_t skip, entries;
+    struct fc_span name;
+};
+
+static void put_block(struct listing *listing, const struct fc_ruling *ruling, struct fc_span key)
+{
+    struct fc_buf *out = &listing->page.items;
+    fc_pack_array(out, 8);
+    fc_message_put_hash(out, &ruling->held->takedown.participant);
+    fc_message_put_hash(out, &ruling->held->takedown.key);
+    fc_message_put_hash(out, &ruling->held->record.hash);
+    fc_pack_str(out, listing->name);
+    fc_pack_str(out, key);
+    fc_pack_str(out, ruling->rule.reason);
+    fc_pack_uint(out, ruling->rule.serial);
+    fc_pack_uint(out, ruling->rule.kind == FC_RULE_LIFT);
+    listing->page.count++;
+}
+
+static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
+{
+    struct listing *listing = ctx;
+    const struct fc_takedown *takedown = &ruling->held->takedown;
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    enum fc_err err =
+        fc_replica_entry(listing->replica, &takedown->participant, &takedown->key, &hold, &entry);
+    bool held = err == FC_OK, blocked = ruling->rule.kind == FC_RULE_BLOCK;
+    bool listed =
+        blocked || (ruling->rule.kind == FC_RULE_LIFT && held && entry.state != FC_CONTENT_PRESENT);
+    err = err == FC_E_MISSING ? FC_OK : err;
+    listing->entries += blocked && held;
+    if (err == FC_OK && listed && listing->page.call) {
+        if (listing->skip > 0)
+            listing->skip--;
+        else if (fc_page_room(&listing->page))
+            put_block(listing, ruling, held ? entry.key : fc_span_str(""));
+        else
+            err = FC_E_AGAIN;
+    }
+    fc_buf_finish(&hold);
+    return err;
+}
+
+/* `only`: one participant, or NULL. `home`: only participants whose feed key is there, or NULL. */
+static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *only,
+                               const struct fc_home *home)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(listing->replica);
+    struct fc_key *keys = NULL;
+    size_t key_count = 0;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        if ((only && !fc_hash_eq(only, &one.id)) || !fc_ledger_has_rules(ledger, &one.id))
+            continue;
+        if (home && !keys) /* read the files only when needed */
+            keys = fc_service_feed_keys(home, &key_count);
+        bool wanted = !home;
+        for (size_t j = 0; j < key_count && !wanted; j++)
+            wanted = fc_key_eq(&keys[j], &one.certificate->certificate.feed_key);
+        listing->name = one.certificate->certificate.name;
+        if (wanted)
+            err = fc_ledger_rulings(ledger, &one.id, list_block, listing);
+    }
+    free(keys);
+    return err;
+}
+
+static const struct fc_hash *get_hash_or_nil(struct fc_unpack *in, struct fc_hash *hash)
+{
+    if (fc_unpack_nil(in))
+        return NULL;
+    *hash = fc_message_get_hash(in);
+    return hash;
+}
+
+enum fc_err fc_service_blocks(struct fc_call *call)
+{
+    struct listing listing = {.replica = call->replica, .page = {.call = call, .max = UINT16_MAX}};
+    struct fc_hash participant;
+    const struct fc_hash *only = get_hash_or_nil(&call->in, &participant);
+    bool hosted = fc_unpack_uint(&call->in, 1) == 1;
+    listing.skip = fc_unpack_uint(&call->in, UINT64_MAX);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && (!hosted || call->service->home))
+        err = list_blocks(&listing, only, hosted ? call->service->home : NULL);
+    return fc_page_end(&listing.page, err);
+}
+
+uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home)
+{
+    struct listing listing = {.replica = replica};
+    return home && list_blocks(&listing, NULL, home) == FC_OK ? listing.entries : 0;
+}
+
+struct covering {
+    struct fc_page page;
+    struct fc_hash participant;
+    const struct fc_hash *whole; /* whose parts are wanted; NULL: all blocked entries */
+};
+
+static enum fc_err put_entry(struct covering *covering, const struct fc_entry *entry)
+{
+    struct fc_message_entry item = {.participant = covering->participant, .entry = *entry};
+    if (!fc_page_room(&covering->page))
+        return FC_E_AGAIN;
+    fc_message_put_entry(&covering->page.items, &item);
+    covering->page.count++;
+    return FC_OK;
+}
+
+static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
+{
+    struct covering *covering = ctx;
+    const struct fc_ledger *ledger = fc_replica_ledger(covering->page.call->replica);
+    struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
+    bool covered =
+        covering->whole
+            ? fc_hash_eq(&subject, covering->whole) && !fc_hash_eq(&subject, &entry->key_hash)
+            : fc_ledger_block(ledger, &covering->participant, entry->key, &entry->key_hash) != NULL;
+    return covered ? put_entry(covering, entry) : FC_OK;
+}
+
+enum fc_err fc_service_covered(struct fc_call *call)
+{
+    struct covering covering = {.page = {.call = call, .max = UINT16_MAX}};
+    struct fc_hash key_hash, last;
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    covering.participant = fc_message_get_hash(&call->in);
+    covering.whole = get_hash_or_nil(&call->in, &key_hash);
+    bool scan = fc_unpack_uint(&call->in, 1) == 1;
+    const struct fc_hash *after = get_hash_or_nil(&call->in, &last);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && (scan || !covering.whole)) {
+        err = fc_replica_entries_all(call->replica, &covering.participant, after, put_if_covered,
+                                     &covering);
+    } else if (err == FC_OK) {
+        err = fc_replica_entry(call->replica, &covering.participant, &key_hash, &hold, &entry);
+        if (err == FC_OK)
+            err = put_entry(&covering, &entry);
+    }
+    fc_buf_finish(&hold);
+    return fc_page_end(&covering.page, err == FC_E_MISSING ? FC_OK : err);
+}

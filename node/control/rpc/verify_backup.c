@@ -1,0 +1,93 @@
+/* Whole-store requests: verification, repair and backup. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/control/rpc/call.h"
+#include "store/maintenance/repair_steps.h"
+
+static void say(struct fc_call *call, const char *text)
+{
+    snprintf(call->text, sizeof call->text, "%s", text);
+}
+
+struct damages {
+    struct fc_call *call;
+    struct fc_buf found;
+    uint32_t listed;
+    uint64_t count;
+};
+
+static void add_damage(void *ctx, const struct fc_damage *damage)
+{
+    enum { LISTED_MAX = 1000 };
+    struct damages *damages = ctx;
+    damages->count++;
+    if (damages->listed == LISTED_MAX)
+        return;
+    damages->listed++;
+    fc_pack_array(&damages->found, 4);
+    fc_pack_str(&damages->found, fc_span_str(damage->text));
+    fc_message_put_hash(&damages->found, &damage->participant);
+    fc_message_put_hash(&damages->found, &damage->key_hash);
+    fc_pack_uint(&damages->found, damage->repaired);
+}
+
+static void tell_progress(void *ctx, const struct fc_verify_progress *at)
+{
+    struct damages *damages = ctx;
+    const struct fc_service *service = damages->call->service;
+    if (service->progress)
+        service->progress(service->progress_ctx, at->done, at->total);
+}
+
+enum fc_err fc_service_verify(struct fc_call *call)
+{
+    bool repair = fc_unpack_uint(&call->in, 1) == 1;
+    struct damages damages = {.call = call};
+    enum fc_verify_part part = FC_VERIFY_ALL;
+    struct fc_hash participant = {{0}};
+    if (repair && call->arguments > 1) {
+        part = (enum fc_verify_part)fc_unpack_uint(&call->in, FC_VERIFY_PARTS - 1);
+        participant = fc_message_get_hash(&call->in);
+    }
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && part != FC_VERIFY_ALL)
+        err = fc_replica_repair(call->replica, part, &participant, add_damage, &damages);
+    else if (err == FC_OK)
+        err = fc_replica_verify(call->replica, repair, add_damage, tell_progress, &damages);
+    if (err == FC_OK) {
+        call->service->changed = call->service->changed || (repair && damages.count > 0);
+        fc_pack_array(&call->body, 2);
+        fc_pack_array(&call->body, damages.listed);
+        fc_buf_append(&call->body, damages.found.data, damages.found.len);
+        fc_pack_uint(&call->body, damages.count);
+        err = fc_buf_check(&damages.found);
+    }
+    fc_buf_finish(&damages.found);
+    return err;
+}
+
+enum fc_err fc_service_backup(struct fc_call *call)
+{
+    struct fc_span path = fc_unpack_str(&call->in, 4096);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && (path.len == 0 || path.data[0] != '/')) {
+        say(call, "the backup path must be absolute");
+        err = FC_E_ARG;
+    }
+    char *text = err == FC_OK ? (char *)fc_span_dup(path) : NULL;
+    if (err == FC_OK)
+        err = text ? fc_kv_backup(fc_replica_kv(call->replica), text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_pack_array(&call->body, 0);
+    free(text);
+    return err;
+}
+
+/* A running node makes backups on background threads (node/daemon/loop/background_job.h); this is
+ * reached when they are all busy. */
+enum fc_err fc_service_copy(struct fc_call *call)
+{
+    say(call, "other backups of the store are in progress");
+    return call->service->core ? FC_E_AGAIN : FC_E_ARG;
+}

@@ -1,0 +1,26 @@
+/* Clock monitoring: suspends signing while this node's clock is in doubt (net/core/clock_skew.h),
+ * and logs that and any feeds that other nodes hold back. */
+#ifndef FC_NODE_DAEMON_TASKS_CLOCK_WATCH_H
+#define FC_NODE_DAEMON_TASKS_CLOCK_WATCH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+struct fc_timekeeping {
+    struct fc_service *service; /* this module updates its clock state */
+    const struct fc_log *log;
+    uint64_t checkpoint_ms; /* this node's checkpoint interval, assumed for peers too */
+    uint64_t next_us, held_next_us, held_until_ms;
+};
+/* Call once a second, or after setting `next_us` to 0. */
+void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us);
+
+enum { FC_TIMEKEEPING_TEXT_BYTES = 256 };
+/* Whether heads may be signed now: FC_OK; FC_E_AGAIN: shortly; FC_E_FUTURE. `text` is the reason.
+ */
+FC_MUST_USE enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now_us,
+                                              char text[FC_TIMEKEEPING_TEXT_BYTES]);
+/* Checkpoints resolve the doubt after a whole federation was idle, so they are allowed sooner. */
+bool fc_timekeeping_may_witness(const struct fc_service *service, uint64_t now_us);
+
+#endif

@@ -1,0 +1,192 @@
+#include "node/daemon/tasks/group_refresh.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/control/restricted/eligible_readers.h"
+#include "node/control/restricted/owner.h"
+#include "node/control/rpc/message.h"
+#include "node/control/rpc/write_request.h"
+#include "node/state/access/grant.h"
+
+enum {
+    QUIET_MS = 5 * 1000, /* certificates expire, and documents come, without an arrival */
+    RETRY_MS = 60 * 1000,
+    DELTAS_PER_RUN = 16,
+};
+
+void fc_group_keeper_finish(struct fc_group_keeper *keeper)
+{
+    fc_group_checks_finish(&keeper->checks);
+    fc_group_checks_finish(&keeper->refused);
+}
+
+/* Returns an error of the store; `*code` is the request's own result. */
+static enum fc_err send_request(const struct fc_group_keeper *keeper,
+                                const struct fc_hash *participant,
+                                const struct fc_audience *audience, uint64_t now_ms,
+                                enum fc_err *code)
+{
+    const struct fc_write write = {
+        .asker = FC_ASKER_OWNER, .participant = *participant, .audience = *audience};
+    return fc_write_run(keeper->service, &write, now_ms, code);
+}
+
+static fc_version version_of(struct fc_replica *replica, const struct fc_hash *participant)
+{
+    struct fc_feed feed;
+    return fc_replica_feed_kept(replica, participant, &feed) == FC_OK ? feed.version : 0;
+}
+
+static bool holds_reading_key(const struct fc_service *service, const struct fc_hash *participant)
+{
+    struct fc_key key;
+    char *path = fc_roster_published_key(service->replica, participant, &key) == FC_OK
+                     ? fc_reading_key_path(service->home, participant, &key)
+                     : NULL;
+    bool holds = path && access(path, F_OK) == 0;
+    free(path);
+    return holds;
+}
+
+static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group_check *check,
+                                 uint64_t now_ms, unsigned *deltas)
+{
+    static const struct fc_audience refresh = {.action = FC_GROUP_REFRESH};
+    struct fc_replica *replica = keeper->service->replica;
+    const struct fc_group_check attempt = {check->participant, check->roster, 0};
+    check->version = version_of(replica, &check->participant);
+    if (fc_group_checks_has(&keeper->checks, check) ||
+        fc_group_checks_has(&keeper->refused, &attempt) ||
+        !holds_reading_key(keeper->service, &check->participant)) {
+        return FC_OK;
+    }
+    enum fc_err code = FC_OK,
+                err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
+    char id[2 * sizeof check->participant.b + 1];
+    fc_hex(check->participant.b, sizeof check->participant.b, id);
+    if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
+        ++*deltas;
+        fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s", id);
+    } else if (err == FC_OK && code != FC_OK && code != FC_E_AGAIN) {
+        bool is_expected = code == FC_E_NO_KEY || code == FC_E_PASSPHRASE;
+        fc_group_checks_add(&keeper->refused, &attempt);
+        fc_log_say(keeper->log, is_expected ? FC_LOG_DEBUG : FC_LOG_WARNING,
+                   "cannot update the groups of participant %.12s: %s", id, fc_err_text(code));
+    }
+    return err;
+}
+
+static bool needs_reading_key(const struct fc_service *service, const struct fc_hash *participant,
+                              uint64_t now_ms)
+{
+    struct fc_participant member;
+    struct fc_reading_keys held;
+    struct fc_author_key feed_key;
+    struct fc_key key;
+    if (fc_roster_published_key(service->replica, participant, &key) != FC_E_MISSING ||
+        fc_ledger_participant(fc_replica_ledger(service->replica), participant, &member) != FC_OK ||
+        member.revocation || member.contested ||
+        member.certificate->certificate.not_after_ms < now_ms ||
+        fc_reading_keys_load(service->home, participant, &held) != FC_OK) {
+        return false;
+    }
+    bool had_one = held.count + held.unusable > 0; /* and withdrew it, as `leave` does */
+    fc_reading_keys_finish(&held);
+    if (had_one ||
+        fc_author_key_find(service->home, service->key_places,
+                           &member.certificate->certificate.feed_key, NULL, &feed_key) != FC_OK) {
+        return false;
+    }
+    fc_author_key_finish(&feed_key);
+    return true;
+}
+
+static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
+                                    const struct fc_hash *participant, uint64_t now_ms)
+{
+    const struct fc_home *home = keeper->service->home;
+    struct fc_audience audience = {.action = FC_GROUP_READING_KEY};
+    enum fc_err code = fc_reading_key_create(home, participant, &audience.reading_key);
+    bool is_saved = code == FC_OK;
+    enum fc_err err =
+        is_saved ? send_request(keeper, participant, &audience, now_ms, &code) : FC_OK;
+    char id[2 * sizeof participant->b + 1];
+    fc_hex(participant->b, sizeof participant->b, id);
+    if (err == FC_OK && code == FC_OK) {
+        fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s", id);
+    } else if (err == FC_OK) {
+        if (is_saved)
+            (void)!fc_reading_key_remove(home, participant, &audience.reading_key);
+        fc_log_say(keeper->log, FC_LOG_DEBUG, "no reading key for participant %.12s: %s", id,
+                   fc_err_text(code));
+    }
+    return err;
+}
+
+static enum fc_err equip_readers(const struct fc_group_keeper *keeper, uint64_t now_ms)
+{
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    enum fc_err err = FC_OK;
+    if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK)
+        return FC_OK;
+    for (size_t i = 0, made = 0; i < count && made < DELTAS_PER_RUN && err == FC_OK; i++) {
+        if (grants[i].role == FC_GRANT_READER &&
+            needs_reading_key(keeper->service, &grants[i].participant, now_ms)) {
+            err = make_reading_key(keeper, &grants[i].participant, now_ms);
+            made++;
+        }
+    }
+    free(grants);
+    return err;
+}
+
+static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
+                                const struct fc_entry *entry)
+{
+    (void)entry;
+    fc_buf_append(ctx, participant, sizeof *participant);
+    return fc_buf_check(ctx);
+}
+
+/* Also true when the clock was set back. */
+static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
+{
+    return now_ms - since_ms >= wait_ms;
+}
+
+enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms)
+{
+    struct fc_replica *replica = keeper->service->replica;
+    uint64_t arrival = fc_replica_arrival_mark(replica).index;
+    if (arrival == keeper->arrival &&
+        (!keeper->has_providers || !has_passed(keeper->looked_ms, QUIET_MS, now_ms))) {
+        return FC_OK;
+    }
+    keeper->arrival = arrival;
+    keeper->looked_ms = now_ms;
+    if (has_passed(keeper->cleared_ms, RETRY_MS, now_ms)) {
+        fc_group_checks_finish(&keeper->refused);
+        keeper->cleared_ms = now_ms;
+    }
+    struct fc_buf providers = {0};
+    struct fc_group_check check = {0};
+    enum fc_err err = fc_group_indexes(replica, add_provider, &providers);
+    keeper->has_providers = providers.len > 0;
+    if (err == FC_OK && keeper->has_providers && has_passed(keeper->granted_ms, QUIET_MS, now_ms)) {
+        keeper->granted_ms = now_ms;
+        err = equip_readers(keeper, now_ms);
+    }
+    if (err == FC_OK && keeper->has_providers)
+        err = fc_roster_fingerprint(replica, now_ms, &check.roster);
+    /* A delta is an arrival, so the next run continues where this one stops. */
+    unsigned deltas = 0;
+    for (size_t at = 0; at < providers.len && deltas < DELTAS_PER_RUN && err == FC_OK;
+         at += sizeof check.participant) {
+        memcpy(&check.participant, providers.data + at, sizeof check.participant);
+        err = keep_provider(keeper, &check, now_ms, &deltas);
+    }
+    fc_buf_finish(&providers);
+    return err;
+}

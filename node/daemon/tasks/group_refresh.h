@@ -1,0 +1,24 @@
+/* Keeps the groups of the providers that this node signs for up to date, without waiting for their
+ * next publish. Once any feed has groups, it also makes reading keys for the participants whose
+ * users were granted the right to read here. */
+#ifndef FC_NODE_DAEMON_TASKS_GROUP_REFRESH_H
+#define FC_NODE_DAEMON_TASKS_GROUP_REFRESH_H
+
+#include "node/control/restricted/group_check_cache.h"
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+/* Set the first two members; the rest starts as zero. */
+struct fc_group_keeper {
+    struct fc_service *service;
+    const struct fc_log *log;
+    struct fc_group_checks checks;  /* the service's */
+    struct fc_group_checks refused; /* attempts that failed; cleared now and then */
+    uint64_t arrival, looked_ms, cleared_ms, granted_ms;
+    bool has_providers; /* some feed had groups at the last look */
+};
+void fc_group_keeper_finish(struct fc_group_keeper *keeper);
+/* Call it about once a second. Errors of the store. */
+FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms);
+
+#endif

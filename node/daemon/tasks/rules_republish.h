@@ -1,0 +1,24 @@
+/* Keeps the sections of the rules available: copies their pieces from the feeds, and publishes
+ * those that no feed carries any more in the operator's feed. Each run checks a few pieces. */
+#ifndef FC_NODE_DAEMON_TASKS_RULES_REPUBLISH_H
+#define FC_NODE_DAEMON_TASKS_RULES_REPUBLISH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+struct fc_rules_carrier {
+    size_t next;         /* place in the list of pieces in force */
+    uint32_t waited;     /* runs in which that piece had no carrier */
+    bool carrying;       /* this node published a piece in this round, and need not wait again */
+    bool unsettled;      /* this round found something to do */
+    uint64_t round_mark; /* arrival index at the start of this round */
+    uint64_t idle_mark;  /* the same of the last round that found nothing to do */
+    bool warned;
+};
+
+/* Call about once a second. `may_publish`: the node has caught up. Errors: the store's. */
+FC_MUST_USE enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier,
+                                             struct fc_service *service, const struct fc_log *log,
+                                             bool may_publish, uint64_t now_ms);
+
+#endif

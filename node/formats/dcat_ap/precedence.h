@@ -1,0 +1,30 @@
+/* Participant list, built from certificates. It decides precedence when several participants
+ * describe one IRI: the owner of the IRI according to the certificates comes first, then the
+ * participant admitted earliest. Published content cannot change this order. */
+#ifndef FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
+#define FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
+
+#include "store/core/record/record.h"
+
+struct fc_dcat_member {
+    struct fc_hash id;
+    char *name, *url;  /* url: a URL, a DID or "" */
+    uint64_t since_ms; /* start of its certificate's validity */
+};
+struct fc_dcat_members { /* all zero: none */
+    struct fc_dcat_member *list;
+    size_t count;
+    bool sorted;
+};
+void fc_dcat_members_finish(struct fc_dcat_members *members);
+FC_MUST_USE enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
+                                            const struct fc_certificate *certificate);
+
+/* The participant whose certificate has exactly this URL or DID, or NULL. */
+const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *members,
+                                                   const char *iri);
+/* Whether `a`'s description of an IRI takes precedence over `b`'s. */
+bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,
+                            const struct fc_hash *a, const struct fc_hash *b);
+
+#endif

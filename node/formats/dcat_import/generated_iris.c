@@ -1,0 +1,219 @@
+#include "node/formats/dcat_import/generated_iris.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/split.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/crypto.h"
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
+
+enum { DEPTH = 4, ALIKE_MAX = 1000 };
+
+struct pending { /* a node that needs a name */
+    fc_rdf_id node;
+    bool usable;
+    struct fc_hash hash;
+};
+struct naming {
+    struct fc_rdf *rdf;
+    fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
+    fc_rdf_id *catalogues; /* the catalogue that lists it, or FC_RDF_NONE */
+    uint8_t *owned;        /* it belongs to another node */
+    struct pending *pending;
+    size_t pending_count;
+    uint32_t count;
+};
+
+/* -- identifying a node ------------------------------------------------------------------------ */
+
+static void add_term(struct fc_hasher *hasher, const struct fc_rdf_term *term)
+{
+    const struct fc_span parts[] = {term->text, term->datatype, term->language};
+    uint8_t kind = (uint8_t)term->kind;
+    fc_hasher_add(hasher, fc_span(&kind, 1));
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        uint64_t len = parts[i].len;
+        fc_hasher_add(hasher, fc_span(&len, sizeof len));
+        fc_hasher_add(hasher, parts[i]);
+    }
+}
+
+/* Order-independent hash of all of a node's statements. */
+static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned depth)
+{
+    struct fc_hash sum = {{0}};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_of(rdf, node, &count);
+    for (size_t i = 0; i < count && all; i++) {
+        struct fc_rdf_term property = fc_rdf_term(rdf, all[i].p);
+        struct fc_rdf_term value = fc_rdf_term(rdf, all[i].o);
+        struct fc_hasher hasher;
+        fc_hasher_init(&hasher, "fedcat.unnamed.1");
+        add_term(&hasher, &property);
+        if (value.kind != FC_RDF_BLANK) {
+            add_term(&hasher, &value);
+        } else if (depth < DEPTH) {
+            struct fc_hash below = hash_of(rdf, all[i].o, depth + 1);
+            fc_hasher_add(&hasher, fc_span(below.b, sizeof below.b));
+        }
+        struct fc_hash one = fc_hasher_end(&hasher);
+        for (size_t k = 0; k < sizeof sum.b; k++)
+            sum.b[k] ^= one.b[k];
+    }
+    return sum;
+}
+
+struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node)
+{
+    return hash_of(rdf, node, 0);
+}
+
+/* Hashes the value of a property, scoped to the node's catalogue. */
+static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *property,
+                       struct fc_hash *hash)
+{
+    const struct fc_rdf *rdf = naming->rdf;
+    fc_rdf_id value = fc_rdf_object(rdf, node, property), by = naming->catalogues[node];
+    struct fc_hasher hasher;
+    if (value == FC_RDF_NONE || fc_rdf_term(rdf, value).text.len == 0)
+        return false;
+    struct fc_rdf_term term = fc_rdf_term(rdf, value);
+    struct fc_rdf_term catalogue = by == FC_RDF_NONE || fc_rdf_kind(rdf, by) != FC_RDF_IRI
+                                       ? (struct fc_rdf_term){0}
+                                       : fc_rdf_term(rdf, by);
+    fc_hasher_init(&hasher, "fedcat.unnamed.1");
+    fc_hasher_add(&hasher, fc_span(property, strlen(property) + 1));
+    add_term(&hasher, &term);
+    add_term(&hasher, &catalogue);
+    *hash = fc_hasher_end(&hasher);
+    return true;
+}
+
+/* -- names ------------------------------------------------------------------------------------- */
+
+void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BYTES])
+{
+    memcpy(out, FC_DCAT_UNNAMED, sizeof FC_DCAT_UNNAMED);
+    fc_hex(hash->b, 16, out + strlen(FC_DCAT_UNNAMED));
+}
+
+/* False: the name is already in use. */
+static bool take_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
+                      enum fc_err *err)
+{
+    char name[FC_DCAT_UNNAMED_BYTES];
+    fc_dcat_unnamed_iri(hash, name);
+    if (fc_rdf_find_iri(naming->rdf, name) != FC_RDF_NONE)
+        return false;
+    *err = fc_rdf_intern_iri(naming->rdf, name, &naming->names[node]);
+    naming->count++;
+    return true;
+}
+
+static int by_hash(const void *a, const void *b)
+{
+    const struct pending *x = a, *y = b;
+    int order = fc_hash_cmp(&x->hash, &y->hash);
+    return order ? order : (x->node > y->node) - (x->node < y->node);
+}
+
+static bool is_shared(const struct naming *naming, size_t at)
+{
+    const struct pending *all = naming->pending;
+    return (at > 0 && fc_hash_eq(&all[at - 1].hash, &all[at].hash)) ||
+           (at + 1 < naming->pending_count && fc_hash_eq(&all[at + 1].hash, &all[at].hash));
+}
+
+/* Names the remaining nodes that have a value of this property to themselves. */
+static enum fc_err name_by(struct naming *naming, const char *property)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < naming->pending_count; i++) {
+        struct pending *one = &naming->pending[i];
+        one->usable = naming->names[one->node] == FC_RDF_NONE &&
+                      hash_value(naming, one->node, property, &one->hash);
+        if (!one->usable)
+            one->hash = (struct fc_hash){{0}};
+    }
+    qsort(naming->pending, naming->pending_count, sizeof *naming->pending, by_hash);
+    for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++)
+        if (naming->pending[i].usable && !is_shared(naming, i))
+            (void)take_name(naming, naming->pending[i].node, &naming->pending[i].hash, &err);
+    return err;
+}
+
+static enum fc_err name_all(struct naming *naming)
+{
+    enum fc_err err = name_by(naming, FC_DCT "identifier");
+    if (err == FC_OK)
+        err = name_by(naming, FC_DCAT "landingPage");
+    for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++) {
+        fc_rdf_id node = naming->pending[i].node;
+        if (naming->names[node] != FC_RDF_NONE)
+            continue;
+        struct fc_hash hash = fc_dcat_content_hash(naming->rdf, node);
+        for (unsigned k = 0; k < ALIKE_MAX && !take_name(naming, node, &hash, &err); k++)
+            hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
+    }
+    return err;
+}
+
+static enum fc_err add_pending(struct naming *naming, fc_rdf_id node)
+{
+    if (!fc_list_room_of(naming->pending, naming->pending_count))
+        return FC_E_NOMEM;
+    naming->pending[naming->pending_count++] = (struct pending){.node = node};
+    return FC_OK;
+}
+
+static void look_around(struct naming *naming)
+{
+    size_t count;
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(naming->rdf);
+    const struct fc_rdf_triple *all = fc_rdf_all(naming->rdf, &count);
+    for (size_t i = 0; i < count; i++)
+        if (fc_dcat_lists(&lists, &all[i]))
+            naming->catalogues[all[i].o] = all[i].s;
+        else
+            naming->owned[all[i].o] = 1;
+}
+
+enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
+{
+    uint32_t terms = fc_rdf_term_count(rdf);
+    size_t bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
+    struct naming naming = {.rdf = rdf,
+                            .names = fc_spill_alloc(bytes),
+                            .catalogues = fc_spill_alloc(bytes),
+                            .owned = fc_spill_alloc((size_t)terms + 1)};
+    enum fc_err err = naming.names && naming.catalogues && naming.owned ? FC_OK : FC_E_NOMEM;
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (uint32_t i = 0; i < terms && err == FC_OK; i++)
+        naming.names[i] = naming.catalogues[i] = FC_RDF_NONE;
+    if (err == FC_OK)
+        look_around(&naming);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        fc_rdf_id node = all[i].s;
+        bool alone = naming.catalogues[node] != FC_RDF_NONE || !naming.owned[node];
+        if ((i == 0 || node != all[i - 1].s) && alone && fc_rdf_kind(rdf, node) == FC_RDF_BLANK &&
+            fc_dcat_is_entry(rdf, node))
+            err = add_pending(&naming, node);
+    }
+    if (err == FC_OK && naming.pending_count > 0)
+        err = name_all(&naming);
+    *generated = (struct fc_dcat_generated){terms, naming.count};
+    if (err == FC_OK && naming.count > 0) {
+        fc_rdf_rename(rdf, naming.names);
+        fc_rdf_sort(rdf);
+    }
+    free(naming.pending);
+    fc_spill_free(naming.names, bytes);
+    fc_spill_free(naming.catalogues, bytes);
+    fc_spill_free(naming.owned, (size_t)terms + 1);
+    return err;
+}

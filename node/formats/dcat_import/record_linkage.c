@@ -1,0 +1,188 @@
+#include "node/formats/dcat_import/record_linkage.h"
+
+#include <stdlib.h>
+
+#include "node/formats/dcat_import/generated_iris.h"
+#include "store/rdf/graph/names.h"
+
+static uint64_t hash_of(struct fc_span text, uint64_t seed)
+{
+    uint8_t first[sizeof seed];
+    fc_put_be64(first, seed);
+    return fc_get_be64(fc_hash2("fedcat.traits.1", fc_span(first, sizeof first), text).b) | 1;
+}
+
+/* An order-independent hash of a set of values; of a blank node, its name counts. */
+static void add_value(const struct fc_rdf *rdf, fc_rdf_id value, uint64_t *sum)
+{
+    if (fc_rdf_kind(rdf, value) == FC_RDF_BLANK)
+        value = fc_rdf_object(rdf, value, FC_FOAF "name");
+    if (value == FC_RDF_NONE || fc_rdf_kind(rdf, value) == FC_RDF_BLANK)
+        return;
+    struct fc_span text = fc_rdf_term(rdf, value).text;
+    *sum += text.len > 0 ? hash_of(text, 0) : 0;
+}
+
+static void add_files(const struct fc_rdf *rdf, fc_rdf_id node, uint64_t *traits)
+{
+    size_t count;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, node, &count);
+    for (size_t i = 0; i < count; i++) {
+        uint64_t file = 0;
+        if (fc_rdf_is(rdf, of[i].p, FC_DCAT "downloadURL") ||
+            fc_rdf_is(rdf, of[i].p, FC_DCAT "accessURL") ||
+            fc_rdf_is(rdf, of[i].p, FC_DCAT "endpointURL"))
+            add_value(rdf, of[i].o, &file);
+        traits[FC_TRAIT_FILES] += file;
+        if (file && (!traits[FC_TRAIT_FIRST_FILE] || file < traits[FC_TRAIT_FIRST_FILE]))
+            traits[FC_TRAIT_FIRST_FILE] = file;
+        if (file > traits[FC_TRAIT_LAST_FILE])
+            traits[FC_TRAIT_LAST_FILE] = file;
+    }
+}
+
+struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entry)
+{
+    static const char *const properties[FC_TRAITS] = {[FC_TRAIT_IDENTIFIER] = FC_DCT "identifier",
+                                                      [FC_TRAIT_TITLE] = FC_DCT "title",
+                                                      [FC_TRAIT_DESCRIPTION] = FC_DCT "description",
+                                                      [FC_TRAIT_PUBLISHER] = FC_DCT "publisher",
+                                                      [FC_TRAIT_PAGE] = FC_DCAT "landingPage"};
+    struct fc_dcat_traits traits = {.partner = FC_TRAITS_UNPAIRED};
+    size_t count;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, entry, &count);
+    traits.of[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text, 0);
+    traits.of[FC_TRAIT_CONTENT] = fc_get_be64(fc_dcat_content_hash(rdf, entry).b) | 1;
+    add_files(rdf, entry, traits.of);
+    for (size_t i = 0; i < count; i++) {
+        if (fc_rdf_is(rdf, of[i].p, FC_DCAT "distribution"))
+            add_files(rdf, of[i].o, traits.of);
+        for (size_t trait = 0; trait < FC_TRAITS; trait++)
+            if (properties[trait] && fc_rdf_is(rdf, of[i].p, properties[trait]))
+                add_value(rdf, of[i].o, &traits.of[trait]);
+    }
+    return traits;
+}
+
+#define HAS(trait) (1u << FC_TRAIT_##trait)
+enum evidence {
+    IDENTICAL, /* any two will do */
+    STRONG,    /* no other unpaired entry may have these traits */
+    FAIR,      /* no other entry may have them, and the identifiers must not differ */
+    WEAK,      /* likewise for the publishers, and the catalogue must be whole */
+};
+/* The best evidence first. */
+static const struct rule {
+    unsigned traits;
+    enum evidence evidence;
+} rules[] = {
+    {HAS(KEY) | HAS(CONTENT), IDENTICAL},
+    {HAS(CONTENT), IDENTICAL},
+    {HAS(KEY) | HAS(TITLE) | HAS(FILES), STRONG},
+    {HAS(KEY) | HAS(IDENTIFIER) | HAS(TITLE), STRONG},
+    {HAS(IDENTIFIER) | HAS(TITLE) | HAS(FILES), STRONG},
+    {HAS(IDENTIFIER) | HAS(TITLE) | HAS(PUBLISHER), STRONG},
+    {HAS(IDENTIFIER) | HAS(FILES), STRONG},
+    {HAS(TITLE) | HAS(FILES) | HAS(DESCRIPTION), STRONG},
+    {HAS(TITLE) | HAS(FILES), STRONG},
+    {HAS(TITLE) | HAS(PAGE), FAIR},
+    {HAS(TITLE) | HAS(FIRST_FILE), FAIR},
+    {HAS(TITLE) | HAS(LAST_FILE), FAIR},
+    {HAS(DESCRIPTION) | HAS(FILES), FAIR},
+    {HAS(IDENTIFIER) | HAS(TITLE), WEAK},
+    {HAS(KEY), STRONG},
+    {HAS(FILES), WEAK},
+    {HAS(TITLE) | HAS(DESCRIPTION), WEAK},
+    {HAS(TITLE) | HAS(PUBLISHER), WEAK},
+    {HAS(TITLE), WEAK},
+    {HAS(PAGE), WEAK},
+    {HAS(FIRST_FILE), WEAK},
+    {HAS(LAST_FILE), WEAK},
+};
+
+struct candidate {
+    uint64_t signature;
+    size_t index;
+};
+struct side {
+    struct fc_dcat_traits_list entries;
+    struct candidate *candidates;
+    size_t count;
+};
+
+static int by_signature(const void *a, const void *b)
+{
+    const struct candidate *x = a, *y = b;
+    if (x->signature != y->signature)
+        return x->signature < y->signature ? -1 : 1;
+    return (x->index > y->index) - (x->index < y->index);
+}
+
+/* Lists the entries that have all of the rule's traits. */
+static void list_candidates(struct side *side, const struct rule *rule)
+{
+    side->count = 0;
+    for (size_t i = 0; i < side->entries.count; i++) {
+        const struct fc_dcat_traits *entry = &side->entries.list[i];
+        bool has = entry->partner == FC_TRAITS_UNPAIRED || rule->evidence >= FAIR;
+        uint64_t signature = 0;
+        for (unsigned trait = 0; trait < FC_TRAITS; trait++) {
+            if (rule->traits & (1u << trait)) {
+                has = has && entry->of[trait] != 0;
+                signature = signature * 0x9e3779b97f4a7c15u + entry->of[trait];
+            }
+        }
+        if (has)
+            side->candidates[side->count++] = (struct candidate){signature, i};
+    }
+    qsort(side->candidates, side->count, sizeof *side->candidates, by_signature);
+}
+
+static bool is_unique(const struct side *side, size_t at)
+{
+    uint64_t signature = side->candidates[at].signature;
+    return (at == 0 || side->candidates[at - 1].signature != signature) &&
+           (at + 1 == side->count || side->candidates[at + 1].signature != signature);
+}
+
+static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
+                     enum fc_dcat_trait trait)
+{
+    uint64_t one = a->of[trait], other = b->of[trait];
+    return one != 0 && other != 0 && one != other;
+}
+
+static void apply(const struct rule *rule, struct side *before, struct side *now)
+{
+    list_candidates(before, rule);
+    list_candidates(now, rule);
+    for (size_t i = 0, k = 0; i < before->count && k < now->count;) {
+        struct candidate old = before->candidates[i], young = now->candidates[k];
+        struct fc_dcat_traits *a = &before->entries.list[old.index];
+        struct fc_dcat_traits *b = &now->entries.list[young.index];
+        if (old.signature == young.signature && a->partner == FC_TRAITS_UNPAIRED &&
+            b->partner == FC_TRAITS_UNPAIRED &&
+            (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k))) &&
+            (rule->evidence < FAIR || !conflict(a, b, FC_TRAIT_IDENTIFIER)) &&
+            (rule->evidence < WEAK || !conflict(a, b, FC_TRAIT_PUBLISHER))) {
+            a->partner = young.index;
+            b->partner = old.index;
+        }
+        i += old.signature <= young.signature;
+        k += young.signature <= old.signature;
+    }
+}
+
+enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before, struct fc_dcat_traits_list now,
+                                bool whole)
+{
+    struct side sides[] = {{before, calloc(before.count + 1, sizeof(struct candidate)), 0},
+                           {now, calloc(now.count + 1, sizeof(struct candidate)), 0}};
+    enum fc_err err = sides[0].candidates && sides[1].candidates ? FC_OK : FC_E_NOMEM;
+    for (size_t i = 0; i < sizeof rules / sizeof rules[0] && err == FC_OK; i++)
+        if (whole || rules[i].evidence != WEAK)
+            apply(&rules[i], &sides[0], &sides[1]);
+    free(sides[0].candidates);
+    free(sides[1].candidates);
+    return err;
+}

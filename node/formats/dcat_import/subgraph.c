@@ -1,0 +1,191 @@
+#include "node/formats/dcat_import/subgraph.h"
+
+#include <stdlib.h>
+
+#include "store/core/record/part.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
+#include "store/util/list.h"
+
+enum {
+    STEPS_MAX = 2,        /* depth for nodes with an IRI */
+    NODES_MAX = 65536,    /* per document */
+    STATEMENT_BYTES = 24, /* overhead beyond its strings */
+};
+enum {
+    WORK_BASE = 8 * 1024 * 1024,
+    WORK_EACH = 256,      /* extra budget per statement in the graph */
+    WORK_TEXT_BYTES = 64, /* string bytes that count as one statement */
+};
+
+enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
+                             const uint8_t *kinds, const struct fc_dcat_backlinks *backlinks)
+{
+    size_t bits = fc_rdf_term_count(from) / 8 + 1, statements;
+    *cut = (struct fc_dcat_cut){.from = from,
+                                .kinds = kinds,
+                                .backlinks = backlinks,
+                                .topic_of = fc_rdf_find_iri(from, FC_FOAF "isPrimaryTopicOf"),
+                                .seen = calloc(bits, 1),
+                                .held = calloc(bits, 1)};
+    fc_dcat_names_find(from, &cut->names);
+    fc_rdf_all(from, &statements);
+    cut->work_max = WORK_BASE + (uint64_t)WORK_EACH * statements;
+    return cut->seen && cut->held ? FC_OK : FC_E_NOMEM;
+}
+
+void fc_dcat_cut_finish(struct fc_dcat_cut *cut)
+{
+    free(cut->queue);
+    free(cut->seen);
+    free(cut->held);
+}
+
+/* Nodes at which extraction stops: an entry with an IRI gets its own document, and a catalogue that
+ * lists entries is not part of any of them. */
+static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
+{
+    enum { NAMED = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
+    bool blank = fc_rdf_kind(cut->from, id) == FC_RDF_BLANK;
+    return cut->kinds[id] & (blank ? FC_DCAT_IS_FRAME : NAMED);
+}
+
+static bool is_seen(const struct fc_dcat_cut *cut, fc_rdf_id node)
+{
+    return cut->seen[node / 8] & (1u << (node % 8));
+}
+
+static enum fc_err visit(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned steps)
+{
+    if (is_seen(cut, node))
+        return FC_OK;
+    if (cut->count == NODES_MAX)
+        return FC_E_BOUND;
+    if (!fc_list_room(cut->queue, cut->count, cut->cap))
+        return FC_E_NOMEM;
+    cut->seen[node / 8] |= (uint8_t)(1u << (node % 8));
+    fc_dcat_cut_hold(cut, node);
+    cut->queue[cut->count++] = (struct fc_dcat_step){node, steps};
+    return FC_OK;
+}
+
+static enum fc_err follow(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
+                          unsigned steps, bool ends)
+{
+    if (!(cut->kinds[triple->o] & FC_DCAT_IS_DESCRIBED) || triple->p == cut->names.type ||
+        is_border(cut, triple->o))
+        return FC_OK;
+    if (fc_rdf_kind(cut->from, triple->o) == FC_RDF_BLANK)
+        return visit(cut, triple->o, steps);
+    return ends || steps == STEPS_MAX ? FC_OK : visit(cut, triple->o, steps + 1);
+}
+
+/* A catalogue record belongs to the catalogue, not to the entry. */
+static bool is_record_link(const struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple)
+{
+    return triple->p == cut->topic_of &&
+           fc_rdf_object(cut->from, triple->o, FC_FOAF "primaryTopic") == triple->s;
+}
+
+static enum fc_err copy(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple, unsigned steps,
+                        bool ends)
+{
+    struct fc_rdf_term o = fc_rdf_term(cut->from, triple->o);
+    cut->work++;
+    if (is_record_link(cut, triple) ||
+        (o.kind == FC_RDF_BLANK && (cut->kinds[triple->o] & FC_DCAT_IS_FRAME)) ||
+        (o.kind == FC_RDF_IRI && fc_part_is(o.text))) /* parts are regenerated */
+        return FC_OK;
+    cut->bytes += o.text.len + STATEMENT_BYTES;
+    enum fc_err err = cut->to ? fc_rdf_borrow(cut->to, cut->from, triple) : FC_OK;
+    return err == FC_OK ? follow(cut, triple, steps, ends) : err;
+}
+
+/* Copies those that point to this document's entry or distributions. */
+static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backlink_run run,
+                                  unsigned steps)
+{
+    enum fc_err err = FC_OK;
+    bool few = run.count <= cut->count;
+    for (size_t i = 0, count = few ? run.count : cut->count; i < count && err == FC_OK; i++) {
+        fc_rdf_id node = few ? run.first[i].o : cut->queue[i].node;
+        const struct fc_rdf_triple *link =
+            is_seen(cut, node) ? fc_dcat_backlink_to(cut->backlinks, cut->from, run, node) : NULL;
+        if (link)
+            err = copy(cut, link, steps, true);
+    }
+    cut->work++;
+    return err;
+}
+
+static enum fc_err go_on(struct fc_dcat_cut *cut)
+{
+    enum fc_err err = FC_OK;
+    for (; cut->done < cut->count && err == FC_OK; cut->done++) {
+        size_t count;
+        struct fc_dcat_step step = cut->queue[cut->done];
+        const struct fc_rdf_triple *of = fc_rdf_of(cut->from, step.node, &count);
+        bool ends = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT; /* it links to all others */
+        cut->bytes += fc_rdf_term(cut->from, step.node).text.len;
+        for (size_t i = 0; i < count && err == FC_OK;) {
+            const struct fc_dcat_backlink_run run = {&of[i],
+                                                     fc_dcat_backlinks_at(cut->backlinks, &of[i])};
+            err = run.count > 0 ? copy_backlinks(cut, run, step.steps)
+                                : copy(cut, &of[i], step.steps, ends);
+            i += run.count > 0 ? run.count : 1;
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node)
+{
+    enum fc_err err = visit(cut, node, 0);
+    return err == FC_OK ? go_on(cut) : err;
+}
+
+enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple)
+{
+    enum fc_err err = copy(cut, triple, 0, false);
+    return err == FC_OK ? go_on(cut) : err;
+}
+
+void fc_dcat_cut_next(struct fc_dcat_cut *cut)
+{
+    for (size_t i = 0; i < cut->count; i++)
+        cut->seen[cut->queue[i].node / 8] = 0;
+    cut->count = cut->done = 0;
+    cut->bytes = 0;
+}
+
+enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const char *iri,
+                              char **text, size_t *len)
+{
+    *text = NULL;
+    *len = 0;
+    fc_rdf_sort(rdf);
+    struct fc_buf out = {0};
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = json ? FC_OK : FC_E_NOMEM;
+    fc_json_object(json, NULL);
+    fc_rdf_json_context(json);
+    fc_json_array(json, "@graph");
+    if (err == FC_OK)
+        err = fc_rdf_json_nodes(json, rdf, fc_rdf_find_iri(rdf, iri), "b", &cut->work);
+    fc_json_end(json);
+    fc_json_end(json);
+    if (err == FC_OK)
+        err = fc_json_write(json, &out);
+    fc_json_destroy(json);
+    fc_buf_append(&out, "\n", 2); /* plus an uncounted NUL */
+    if (err == FC_OK)
+        err = fc_buf_check(&out);
+    if (err != FC_OK) {
+        fc_buf_finish(&out);
+        return err;
+    }
+    *text = (char *)out.data;
+    *len = out.len - 1;
+    cut->work += *len / WORK_TEXT_BYTES;
+    return FC_OK;
+}

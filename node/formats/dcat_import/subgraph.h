@@ -1,0 +1,59 @@
+/* Subgraph extraction: builds one document from a catalogue's graph. It contains the given
+ * statements plus the descriptions of the blank nodes they reach and of nodes with an IRI within
+ * two steps, except other entries, catalogues and catalogue records, and the back links to other
+ * entries. */
+#ifndef FC_NODE_FORMATS_DCAT_IMPORT_SUBGRAPH_H
+#define FC_NODE_FORMATS_DCAT_IMPORT_SUBGRAPH_H
+
+#include "node/formats/dcat_import/backlinks.h"
+#include "node/formats/dcat_import/kinds.h"
+
+struct fc_dcat_step {
+    fc_rdf_id node;
+    unsigned steps; /* depth, for nodes with an IRI */
+};
+struct fc_dcat_cut {
+    const struct fc_rdf *from;
+    struct fc_rdf *to;    /* receives the statements; NULL: only measure them */
+    const uint8_t *kinds; /* per term */
+    const struct fc_dcat_backlinks *backlinks;
+    struct fc_dcat_names names;
+    fc_rdf_id topic_of;
+    struct fc_dcat_step *queue;
+    size_t count, cap, done;
+    uint8_t *seen; /* bitmap of the terms in this document */
+    uint8_t *held; /* likewise for all documents so far */
+    uint64_t work, work_max;
+    uint64_t bytes; /* estimated size of this document */
+};
+/* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
+ * limited, because a large node is copied into every entry that refers to it, which could take
+ * quadratic time. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
+                                         const uint8_t *kinds,
+                                         const struct fc_dcat_backlinks *backlinks);
+void fc_dcat_cut_finish(struct fc_dcat_cut *cut);
+static inline bool fc_dcat_cut_spent(const struct fc_dcat_cut *cut)
+{
+    return cut->work >= cut->work_max;
+}
+
+static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
+{
+    cut->held[node / 8] |= (uint8_t)(1u << (node % 8));
+}
+
+/* Adds a node, or one of its statements. FC_E_BOUND: too many nodes for one document; FC_E_NOMEM.
+ */
+FC_MUST_USE enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
+FC_MUST_USE enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut,
+                                              const struct fc_rdf_triple *triple);
+/* Starts the next document; the caller owns `to`. */
+void fc_dcat_cut_next(struct fc_dcat_cut *cut);
+
+/* Serialises a graph deterministically, with `iri` first; sorts the graph. free() the result.
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf,
+                                          const char *iri, char **text, size_t *len);
+
+#endif

@@ -1,0 +1,201 @@
+#include "node/formats/dsp/compaction.h"
+
+#include <string.h>
+
+#include "node/formats/dsp/vocabulary.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+
+/* -- terms ------------------------------------------------------------------------------------- */
+
+/* Terms of https://w3id.org/dspace/2025/1/odrl-profile.jsonld, each surrounded by spaces. */
+static const char odrl_words[] =
+    " Action Agreement Assertion Asset Constraint Duty LeftOperand Offer Operator Permission Policy"
+    " Prohibition RightOperand Rule Set action and andSequence assignee assigner constraint duty eq"
+    " gt gteq hasPart hasPolicy isA isAllOf isAnyOf isNoneOf isPartOf leftOperand lt lteq neq"
+    " obligation operator or permission profile prohibit prohibition rightOperand target use xone ";
+/* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset, and the
+ * prefixes known to it and to connectors, which always expand one of these before a colon. */
+static const char other_words[] =
+    " ACCEPTED AGREED COMPLETED Catalog CatalogError CatalogRequestMessage CatalogService"
+    " ContractAgreementMessage ContractAgreementVerificationMessage ContractNegotiation"
+    " ContractNegotiationError ContractNegotiationEventMessage "
+    "ContractNegotiationTerminationMessage"
+    " ContractOfferMessage ContractRequestMessage DataAddress DataService Dataset"
+    " DatasetRequestMessage Distribution EndpointProperty FINALIZED OFFERED REQUESTED STARTED"
+    " SUSPENDED TERMINATED TransferCompletionMessage TransferError TransferProcess"
+    " TransferRequestMessage TransferStartMessage TransferSuspensionMessage"
+    " TransferTerminationMessage VERIFIED VersionsError accessService distribution format ";
+static const char prefixes[] = " cx-policy dcat dct dspace edc odrl tx tx-auth xsd ";
+
+const char *fc_dsp_form_word(const char *iri)
+{
+    size_t len = sizeof FC_ODRL - 1;
+    return strncmp(iri, FC_ODRL, len) == 0 &&
+                   fc_dsp_vocabulary_lists(odrl_words, iri + len, strlen(iri + len))
+               ? iri + len
+               : iri;
+}
+
+const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
+{
+    static const struct {
+        const char *prefix, *ns;
+    } short_names[] = {{"dct:", FC_DCT}, {"dcat:", FC_DCAT}};
+    for (size_t i = 0; i < sizeof short_names / sizeof short_names[0]; i++) {
+        size_t len = strlen(short_names[i].ns);
+        if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/')
+            return fc_dsp_scratch_join(scratch, short_names[i].prefix, iri + len);
+    }
+    return iri;
+}
+
+bool fc_dsp_form_id_ok(const char *id)
+{
+    return id[0] && id[0] != '@' && strncmp(id, "_:", 2) != 0 &&
+           !fc_dsp_vocabulary_lists(prefixes, id, strcspn(id, ":"));
+}
+
+bool fc_dsp_form_is_taken(const char *text)
+{
+    return !fc_dsp_form_id_ok(text) || (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) ||
+           fc_dsp_vocabulary_lists(odrl_words, text, strlen(text)) ||
+           fc_dsp_vocabulary_lists(other_words, text, strlen(text));
+}
+
+/* -- errors ------------------------------------------------------------------------------------ */
+
+/* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
+static bool is_datatype(const char *type)
+{
+    if (!fc_iri_ok(type) || !fc_dsp_vocabulary_is_iri(type) || strpbrk(type, "[]"))
+        return false;
+    for (const char *c = type; (c = strchr(c, '%')); c++)
+        if (strspn(c + 1, "0123456789abcdefABCDEF") < 2)
+            return false;
+    const char *mark = strchr(type, '#');
+    return !mark || !strchr(mark + 1, '#');
+}
+
+static bool is_language(const char *tag)
+{
+    size_t len = strspn(tag, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-");
+    return len > 0 && len <= 35 && tag[len] == 0;
+}
+
+static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
+
+static const char *fault_of_all(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *values)
+{
+    const char *fault = NULL;
+    for (; values && !fault; values = values->next)
+        fault = fault_of(scratch, values);
+    return fault;
+}
+
+static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
+{
+    if (value->unknown)
+        return value->unknown;
+    if (value->type && value->type[0] != '@' && !is_datatype(value->type)) {
+        return FC_DSP_SAY(scratch, "a value has the type \"", value->type,
+                          "\", which is not an IRI");
+    }
+    if (value->language && !is_language(value->language))
+        return "a literal has an invalid language tag";
+    if (value->id && !fc_dsp_form_id_ok(value->id)) {
+        return FC_DSP_SAY(scratch, "\"", value->id,
+                          "\" begins with a prefix that the document does not define");
+    }
+    const char *fault = fault_of_all(scratch, value->items);
+    for (const struct fc_dsp_property *p = value->properties; p && !fault; p = p->next) {
+        fault = !p->name || !fc_iri_ok(p->name) || !fc_dsp_vocabulary_is_iri(p->name)
+                    ? FC_DSP_SAY(scratch, "\"", p->name ? p->name : p->local,
+                                 "\" is not a valid property IRI")
+                    : fault_of_all(scratch, p->values);
+    }
+    return fault;
+}
+
+const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
+{
+    enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
+    return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
+               ? "it is nested too deeply to be written (the limit is 16 levels)"
+               : fault_of(scratch, value);
+}
+
+/* -- writing ----------------------------------------------------------------------------------- */
+
+static void write_literal(struct fc_json *json, const struct fc_dsp_value *value)
+{
+    if (value->text)
+        fc_json_text(json, "@value", value->text);
+    else
+        fc_json_made(json, "@value", fc_span_str(value->raw));
+    if (value->type)
+        fc_json_text(json, "@type", value->type);
+    else if (value->language)
+        fc_json_text(json, "@language", value->language);
+}
+
+static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
+{
+    bool typed = false;
+    if (node->id)
+        fc_json_text(json, "@id", node->id);
+    for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
+        if (type->id && fc_dsp_vocabulary_is_iri(type->id)) {
+            if (!typed) {
+                fc_json_array(json, "@type");
+                typed = true;
+            }
+            fc_json_text(json, NULL, type->id);
+        }
+    }
+    if (typed)
+        fc_json_end(json);
+    for (const struct fc_dsp_property *p = node->properties; p; p = p->next)
+        fc_dsp_form_write(json, p->name, p->values, false);
+}
+
+void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
+{
+    fc_json_object(json, key);
+    switch (value->kind) {
+    case FC_DSP_LITERAL:
+        write_literal(json, value);
+        break;
+    case FC_DSP_NODE:
+        write_node(json, value);
+        break;
+    case FC_DSP_LIST:
+        fc_dsp_form_write(json, "@list", value->items, true);
+        break;
+    }
+    fc_json_end(json);
+}
+
+static void write_one(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
+{
+    bool bare = value->kind == FC_DSP_LITERAL && !value->type && !value->language;
+    if (bare && value->text)
+        fc_json_text(json, key, value->text);
+    else if (bare)
+        fc_json_made(json, key, fc_span_str(value->raw));
+    else
+        fc_dsp_form_object(json, key, value);
+}
+
+void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
+                       bool many)
+{
+    if (fc_dsp_only(values) && !many) {
+        write_one(json, key, values);
+        return;
+    }
+    fc_json_array(json, key);
+    for (; values; values = values->next)
+        write_one(json, NULL, values);
+    fc_json_end(json);
+}

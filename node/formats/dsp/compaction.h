@@ -1,0 +1,29 @@
+/* JSON-LD compaction for the context of the Dataspace Protocol 2025-1. Statements are written so
+ * that they expand back unchanged: with the context's term where it has the same meaning, else with
+ * the full IRI. Nothing is written that would make a connector reject the whole page. */
+#ifndef FC_NODE_FORMATS_DSP_COMPACTION_H
+#define FC_NODE_FORMATS_DSP_COMPACTION_H
+
+#include "node/formats/dsp/frame.h"
+#include "store/util/json/json.h"
+
+/* The protocol's term for an ODRL IRI; any other IRI is returned unchanged. */
+const char *fc_dsp_form_word(const char *iri);
+/* The name of a dataset property: prefixed for DCAT and Dublin Core, else the full IRI. */
+const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri);
+/* Whether a string used as a term would be read as one of the protocol's terms or as a prefixed
+ * name. */
+bool fc_dsp_form_is_taken(const char *text);
+/* Whether a string is a valid identifier that expands to itself. */
+bool fc_dsp_form_id_ok(const char *id);
+
+/* The reason why a value cannot be written, or NULL. */
+const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
+/* Writes values that passed that check. `key` is a full IRI or a term without type coercion.
+ * `many`: as an array, even if there is only one. */
+void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
+                       bool many);
+/* Writes one value as an object, so that type coercion of `key` does not affect it. */
+void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value);
+
+#endif

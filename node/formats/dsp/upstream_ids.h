@@ -1,0 +1,26 @@
+/* Upstream ids: datasets harvested from other connectors (node/ingest/harvesters/dataspace.c) keep
+ * their original ids, so that a user who finds one here can negotiate for it there.
+ *
+ * An entry's key is an IRI, but a connector's id can be any string: an EDC asset may be "my-asset",
+ * and its offer "MQ==:MQ==:M2ZmZDRh...". So in such an entry
+ * - the key is the dataset's id if that is an IRI, else the connector's URL with the id as its
+ *   fragment, which is unique: https://provider.example/api/dsp#my-asset;
+ * - an id that differs from the IRI is stored as odrl:uid, ODRL's identifier for assets and
+ *   policies. Offers and services are always stored this way, without an IRI, so it is harmless
+ *   if a connector gives two of them the same id.
+ * When the entry is read as a protocol dataset (node/formats/dsp/frame.h), odrl:uid becomes the
+ * @id, which restores the connector's original. Searches find the entry by such an id, because it
+ * ends the key and the words of keys are indexed. */
+#ifndef FC_NODE_FORMATS_DSP_UPSTREAM_IDS_H
+#define FC_NODE_FORMATS_DSP_UPSTREAM_IDS_H
+
+#include "store/model/document/statements.h"
+
+/* Whether an id is globally unique and can be used as a key unchanged. */
+bool fc_dsp_upstream_is_key(const char *id);
+/* Appends an id, encoded as a URL fragment. */
+void fc_dsp_upstream_part(const char *id, struct fc_buf *out);
+/* The id of the entry at its connector, borrowed from `subject`; NULL if that is the key. */
+const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key);
+
+#endif

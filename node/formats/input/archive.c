@@ -1,0 +1,204 @@
+/* libarchive reads zip and tar. gzip goes through zlib, because libarchive does not verify its
+ * checksum. A zip file is read by its central directory, so that a truncated one is an error. */
+#include "node/formats/input/archive.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/os/gzip.h"
+#include "store/util/ascii.h"
+#include "store/util/os/spill.h"
+#include "store/util/pack.h"
+
+struct unpacking {
+    enum fc_err (*each)(void *ctx, const struct fc_unpacked *file);
+    void *ctx;
+    struct fc_error *fault;
+    uint64_t bytes, bytes_max, files;
+};
+struct filling {
+    struct unpacking *unpacking;
+    struct fc_spill_text text;
+};
+
+static bool is_gzip(struct fc_span bytes)
+{
+    return fc_span_has_at(bytes, 0, "\x1f\x8b");
+}
+
+/* Office documents are zip files too, which their first member shows. */
+static bool is_zip(struct fc_span bytes)
+{
+    enum { FIRST_NAME = 30 };
+    return (fc_span_has_at(bytes, 0, "PK\x03\x04") || fc_span_has_at(bytes, 0, "PK\x05\x06")) &&
+           !fc_span_has_at(bytes, FIRST_NAME, "[Content_Types].xml") &&
+           !fc_span_has_at(bytes, FIRST_NAME, "mimetypeapplication/vnd.oasis");
+}
+
+static bool is_tar(struct fc_span bytes)
+{
+    enum { MAGIC = 257 };
+    return bytes.len > MAGIC && fc_span_has_at(bytes, MAGIC, "ustar") &&
+           memchr(bytes.data, 0, MAGIC) && !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
+}
+
+bool fc_packed_is(struct fc_span bytes)
+{
+    return is_gzip(bytes) || is_zip(bytes) || is_tar(bytes);
+}
+
+static enum fc_err fill(void *ctx, struct fc_span bytes)
+{
+    struct filling *filling = ctx;
+    struct unpacking *unpacking = filling->unpacking;
+    unpacking->bytes += bytes.len;
+    if (unpacking->bytes <= unpacking->bytes_max)
+        return fc_spill_text_add(&filling->text, bytes);
+    fc_rdf_say(unpacking->fault, 0, 0,
+               "it unpacks to more than the limit of %d MiB plus %d times its size: if that is "
+               "intended, unpack it and import the result",
+               FC_UNPACKED_BYTES_MAX >> 20, FC_UNPACKED_FACTOR_MAX);
+    return FC_E_BOUND;
+}
+
+static enum fc_err unpack(struct unpacking *unpacking, const struct fc_unpacked *file,
+                          unsigned depth);
+
+static enum fc_err read_gzip(struct unpacking *unpacking, const struct fc_unpacked *file,
+                             unsigned depth)
+{
+    struct filling filling = {unpacking, {0}};
+    size_t len = strlen(file->name);
+    bool suffix = len > 3 && fc_ascii_eq(fc_span(file->name + len - 3, 3), ".gz");
+    char *name = strndup(file->name, suffix ? len - 3 : len);
+    enum fc_err err = name ? fc_gzip_stream(file->bytes, fill, &filling) : FC_E_NOMEM;
+    if (err == FC_E_FORMAT)
+        fc_rdf_say(unpacking->fault, 0, 0,
+                   "the gzip data is damaged or incomplete: download the file again");
+    const struct fc_unpacked plain = {name, fc_spill_text_span(&filling.text), file->member};
+    if (err == FC_OK)
+        err = unpack(unpacking, &plain, depth + 1);
+    fc_spill_text_finish(&filling.text);
+    free(name);
+    return err;
+}
+
+static enum fc_err fail(struct unpacking *unpacking, struct archive *archive)
+{
+    const char *reason = archive_error_string(archive);
+    /* The second call crashes if no format was recognised. */
+    if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
+        fc_rdf_say(unpacking->fault, 0, 0,
+                   "the archive is encrypted: unpack it with its password and import the result");
+    else
+        fc_rdf_say(unpacking->fault, 0, 0,
+                   "the archive is damaged or incomplete (%.*s): download it again, or unpack it "
+                   "and import the result",
+                   reason ? (int)strcspn(reason, "\n") : 7, reason ? reason : "no data");
+    return FC_E_FORMAT;
+}
+
+/* The name goes into messages and reports, whatever its encoding. NULL: out of memory. */
+static char *member_name(const char *archive, struct archive_entry *entry)
+{
+    const char *path = archive_entry_pathname(entry);
+    char *name;
+    path = path ? path : archive_entry_pathname_utf8(entry);
+    if (asprintf(&name, "%s/%.200s", archive, path ? path : "?") < 0)
+        return NULL;
+    char *own = name + strlen(archive);
+    bool valid = fc_utf8_valid(fc_span_str(own));
+    for (; *own; own++)
+        if ((uint8_t)*own < ' ' || (!valid && (uint8_t)*own > '~'))
+            *own = '?';
+    return name;
+}
+
+static enum fc_err read_member(struct unpacking *unpacking, struct archive *archive,
+                               const char *name, unsigned depth)
+{
+    struct filling filling = {unpacking, {0}};
+    uint8_t block[16 * 1024];
+    la_ssize_t got = 0;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && (got = archive_read_data(archive, block, sizeof block)) > 0)
+        err = fill(&filling, fc_span(block, (size_t)got));
+    const struct fc_unpacked member = {name, fc_spill_text_span(&filling.text), true};
+    if (err == FC_OK)
+        err = got < 0 ? fail(unpacking, archive) : unpack(unpacking, &member, depth + 1);
+    fc_spill_text_finish(&filling.text);
+    return err;
+}
+
+static enum fc_err read_members(struct unpacking *unpacking, struct archive *archive,
+                                const char *archive_name, unsigned depth)
+{
+    enum fc_err err = FC_OK;
+    while (err == FC_OK) {
+        struct archive_entry *entry;
+        int status = archive_read_next_header(archive, &entry);
+        if (status == ARCHIVE_EOF)
+            break;
+        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) /* a warning is about the name */
+            return fail(unpacking, archive);
+        if (++unpacking->files > FC_UNPACKED_FILES_MAX) {
+            fc_rdf_say(unpacking->fault, 0, 0, "it has more than the limit of %d files: split it",
+                       FC_UNPACKED_FILES_MAX);
+            return FC_E_BOUND;
+        }
+        if (archive_entry_filetype(entry) != AE_IFREG || archive_entry_hardlink(entry))
+            continue;
+        char *name = member_name(archive_name, entry);
+        err = name ? read_member(unpacking, archive, name, depth) : FC_E_NOMEM;
+        free(name);
+    }
+    return err;
+}
+
+static enum fc_err read_archive(struct unpacking *unpacking, const struct fc_unpacked *file,
+                                unsigned depth)
+{
+    struct archive *archive = archive_read_new();
+    if (!archive)
+        return FC_E_NOMEM;
+    int status = is_zip(file->bytes) ? archive_read_support_format_zip_seekable(archive)
+                                     : archive_read_support_format_tar(archive);
+    if (status == ARCHIVE_OK)
+        status = archive_read_open_memory(archive, file->bytes.data, file->bytes.len);
+    enum fc_err err = status == ARCHIVE_OK ? read_members(unpacking, archive, file->name, depth)
+                                           : fail(unpacking, archive);
+    archive_read_free(archive);
+    return err;
+}
+
+static enum fc_err unpack(struct unpacking *unpacking, const struct fc_unpacked *file,
+                          unsigned depth)
+{
+    if (!fc_packed_is(file->bytes))
+        return unpacking->each(unpacking->ctx, file);
+    if (depth == FC_UNPACKED_DEPTH_MAX) {
+        fc_rdf_say(unpacking->fault, 0, 0,
+                   "it has archives inside archives, beyond the limit of %d levels: unpack it and "
+                   "import the result",
+                   FC_UNPACKED_DEPTH_MAX);
+        return FC_E_BOUND;
+    }
+    return (is_gzip(file->bytes) ? read_gzip : read_archive)(unpacking, file, depth);
+}
+
+enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
+                           enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
+                           void *ctx, struct fc_error *fault)
+{
+    struct unpacking unpacking = {.each = each,
+                                  .ctx = ctx,
+                                  .fault = fault,
+                                  .bytes_max = FC_UNPACKED_BYTES_MAX +
+                                               (uint64_t)FC_UNPACKED_FACTOR_MAX * bytes.len};
+    const struct fc_unpacked file = {name, bytes, false};
+    fc_error_clear(fault);
+    return unpack(&unpacking, &file, 0);
+}

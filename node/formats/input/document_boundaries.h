@@ -1,0 +1,26 @@
+/* Finds the boundaries of the documents in a file without parsing them, so that a syntax error in
+ * one document does not affect the others. */
+#ifndef FC_NODE_FORMATS_INPUT_DOCUMENT_BOUNDARIES_H
+#define FC_NODE_FORMATS_INPUT_DOCUMENT_BOUNDARIES_H
+
+#include "store/util/bytes.h"
+
+/* Skips white space and the byte order marks between concatenated files. */
+size_t fc_elements_skip_blanks(struct fc_span text, size_t pos);
+/* Removes trailing white space. */
+struct fc_span fc_elements_trim(struct fc_span text);
+/* Skips the object or array that begins at `pos`. A missing inner bracket is implied when an outer
+ * one closes. */
+size_t fc_elements_value_end(struct fc_span text, size_t pos);
+
+/* Iterator over the raw elements of an array, even a malformed one. */
+struct fc_elements {
+    struct fc_span text;
+    size_t pos;
+    bool ended; /* its closing bracket was found */
+};
+struct fc_elements fc_elements_of(struct fc_span array);
+/* False at the end. An extra comma yields an empty element. */
+bool fc_elements_next(struct fc_elements *elements, struct fc_span *element);
+
+#endif

@@ -1,0 +1,281 @@
+#include "node/formats/sheet/cell_text.h"
+
+#include <strings.h>
+
+#include "node/formats/table/workbook.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/text.h"
+#include "store/util/text/theme.h"
+#include "store/util/url.h"
+
+struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
+                                              const char *predicate)
+{
+    while ((from = fc_sheet_find(from, predicate)) && !from->node)
+        from = from->next;
+    return from;
+}
+
+struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
+                                               const struct fc_sheet_property *property)
+{
+    return fc_sheet_find_link(node->first, fc_sheet_predicate(node, property));
+}
+
+enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject)
+{
+    enum fc_sheet_kind kind = FC_SHEET_SERVICE;
+    for (struct fc_sheet_statement *each = subject->first;
+         (each = fc_sheet_find_link(each, FC_RDF_TYPE)); each = each->next) {
+        const char *name = each->node->iri ? fc_iri_local(each->node->iri) : "";
+        if (strcmp(name, "Dataset") == 0 || strcmp(name, "DatasetSeries") == 0)
+            return FC_SHEET_DATASET;
+        if (strcmp(name, "DataService") == 0 || strcmp(name, "WebAPI") == 0)
+            kind = FC_SHEET_API;
+    }
+    return kind;
+}
+
+struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
+{
+    static const struct fc_sheet_property label = {FC_FOAF "name",
+                                                   " name prefLabel label title legalName fn "};
+    struct fc_sheet_statement *found = fc_sheet_find(node->first, fc_sheet_predicate(node, &label));
+    return found && !found->node ? found : NULL;
+}
+
+static const char *keep(struct fc_sheet_model *model, struct fc_buf *text)
+{
+    const char *kept = fc_sheet_copy(model, fc_buf_span(text));
+    if (text->failed)
+        model->err = FC_E_NOMEM;
+    fc_buf_finish(text);
+    return kept;
+}
+
+static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
+{
+    struct fc_buf normal = {0};
+    fc_cell_normalise(text, &normal);
+    return keep(model, &normal);
+}
+
+/* The name that a code list has for an IRI or a text; NULL. */
+static const char *listed_name(const struct fc_sheet_field *field, const char *text)
+{
+    struct fc_span span = fc_span_str(text);
+    if (field->type == FC_VALUE_CODE) {
+        const struct fc_code *code = fc_code_find(field->codes, span);
+        return code ? code->name : NULL;
+    }
+    if (field->type == FC_VALUE_THEME && fc_span_begins(span, fc_span_str(FC_SHEET_THEMES))) {
+        const char *code = fc_theme_find(fc_span_str(text + strlen(FC_SHEET_THEMES)));
+        return code ? fc_theme_english(fc_span_str(code)) : NULL;
+    }
+    if (field->type == FC_VALUE_PLACE && fc_span_begins(span, fc_span_str(FC_SHEET_COUNTRIES)))
+        return fc_country_find(fc_span_str(text + strlen(FC_SHEET_COUNTRIES)));
+    return NULL;
+}
+
+const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_field_id id,
+                                 const struct fc_sheet_statement *value)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const char *text = !value->node ? value->text : value->node->iri ? value->node->iri : "";
+    const char *name = listed_name(field, text);
+    const struct fc_sheet_statement *label =
+        !name && value->node && field->type >= FC_VALUE_AGENT ? fc_sheet_label(value->node) : NULL;
+    if (label && label->text[0]) {
+        text = label->text;
+        name = listed_name(field, text);
+    }
+    if (field->type == FC_VALUE_EMAIL && fc_ascii_begins(fc_span_str(text), "mailto:"))
+        text += strlen("mailto:");
+    return name ? name : normalised(model, fc_span_str(text));
+}
+
+bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_statement *value,
+                          const char *language)
+{
+    return fc_sheet_fields[field].type != FC_VALUE_TEXT ||
+           strcasecmp(value->language, language) == 0;
+}
+
+struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    struct fc_sheet_items items = {text, ";|\n", field->type == FC_VALUE_URL};
+    bool has_commas = field->type == FC_VALUE_AGENT || listed_name(field, text) ||
+                      (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
+                      (field->type == FC_VALUE_PLACE && fc_country_named(fc_span_str(text)));
+    if (!field->list)
+        items.separators = NULL;
+    else if (items.urls)
+        items.separators = ";|\n, ";
+    else if (!has_commas && !strpbrk(text, items.separators))
+        items.separators = ",";
+    return items;
+}
+
+/* URLs may contain all separators, so there the next item must look like a URL. */
+static bool separates(const struct fc_sheet_items *items, const char *at)
+{
+    if (!strchr(items->separators, *at))
+        return false;
+    if (!items->urls || *at == '\n' || (*at == ';' && (at[1] == ' ' || !at[1])))
+        return true;
+    at += 1 + (at[1] == ' ');
+    return fc_url_is_web(fc_span_str(at)) || strncasecmp(at, "www.", 4) == 0;
+}
+
+/* NULL if the quotation does not span the whole item. */
+static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_items *items)
+{
+    struct fc_buf text = {0};
+    const char *at = items->at + 1;
+    for (; *at && (*at != '"' || at[1] == '"'); at += 1 + (*at == '"'))
+        fc_buf_append(&text, at, 1);
+    if (!*at || (at[1] && !strchr(items->separators, at[1]))) {
+        fc_buf_finish(&text);
+        return NULL;
+    }
+    items->at = at + 1 + (at[1] != '\0');
+    const char *item = normalised(model, fc_buf_span(&text));
+    (void)keep(model, &text);
+    return item;
+}
+
+const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_items *items)
+{
+    const char *item = NULL;
+    if (!items->separators) {
+        item = items->at;
+        items->at = "";
+        return item[0] ? item : NULL;
+    }
+    while (*items->at && !(item && item[0])) {
+        const char *start = items->at += strspn(items->at, " ");
+        item = *start == '"' ? next_quoted(model, items) : NULL;
+        if (item)
+            continue;
+        while (*items->at && !separates(items, items->at))
+            items->at++;
+        item = normalised(model, fc_span(start, (size_t)(items->at - start)));
+        items->at += *items->at != '\0';
+    }
+    return item && item[0] ? item : NULL;
+}
+
+static void append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                        const char *item, struct fc_buf *text)
+{
+    struct fc_sheet_items alone = fc_sheet_items(field, item);
+    const char *first = fc_sheet_next_item(model, &alone);
+    bool quoted = !first || strcmp(first, item) != 0 || (alone.separators && item[0] == '"');
+    fc_buf_append(text, "; ", text->len > 0 ? 2 : 0);
+    fc_buf_append(text, "\"", quoted);
+    for (; *item; item++) {
+        fc_buf_append(text, item, 1);
+        if (quoted && *item == '"')
+            fc_buf_append(text, item, 1);
+    }
+    fc_buf_append(text, "\"", quoted);
+}
+
+const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_node *node,
+                           enum fc_sheet_field_id id, const char *language)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    struct fc_buf text = {0};
+    if (!node)
+        return "";
+    const char *predicate = fc_sheet_predicate(node, &field->property);
+    for (struct fc_sheet_statement *each = node->first;
+         (field->list || text.len == 0) && (each = fc_sheet_find(each, predicate));
+         each = each->next) {
+        const char *item =
+            fc_sheet_in_language(id, each, language) ? fc_sheet_shown_value(model, id, each) : "";
+        if (item[0])
+            append_item(model, id, item, &text);
+    }
+    if (text.len > FC_SHEET_SHOWN_BYTES) {
+        text.len = fc_utf8_fit(fc_buf_span(&text), FC_SHEET_SHOWN_BYTES);
+        fc_buf_append(&text, FC_SHEET_CUT_MARK, strlen(FC_SHEET_CUT_MARK));
+    }
+    return keep(model, &text);
+}
+
+struct showing {
+    struct fc_sheet_model *model;
+    const struct fc_sheet_text **end;
+    size_t row, filled;
+};
+
+static void show_text(struct showing *showing, enum fc_sheet_field_id field, const char *language,
+                      const char *text)
+{
+    struct fc_sheet_text *cell =
+        text[0] || language[0] ? fc_sheet_alloc(showing->model, sizeof *cell) : NULL;
+    if (!cell)
+        return;
+    *cell = (struct fc_sheet_text){NULL, field, language, text, showing->row};
+    *showing->end = cell;
+    showing->end = &cell->next;
+    showing->filled += text[0] != '\0';
+}
+
+static void show_field(struct showing *showing, const struct fc_sheet_node *node,
+                       enum fc_sheet_field_id id)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const struct fc_sheet_statement *link =
+        field->via ? fc_sheet_first_link(node, field->via) : NULL;
+    if (field->via && !link)
+        return;
+    show_text(showing, id, "", fc_sheet_shown(showing->model, link ? link->node : node, id, ""));
+    if (field->type != FC_VALUE_TEXT)
+        return;
+    const char *predicate = fc_sheet_predicate(node, &field->property);
+    struct fc_sheet_statement *all = fc_sheet_find(node->first, predicate);
+    for (struct fc_sheet_statement *each = all; each; each = fc_sheet_find(each->next, predicate)) {
+        struct fc_sheet_statement *first = all;
+        while (strcasecmp(first->language, each->language) != 0)
+            first = fc_sheet_find(first->next, predicate);
+        if (first == each && each->language[0])
+            show_text(showing, id, each->language,
+                      fc_sheet_shown(showing->model, node, id, each->language));
+    }
+}
+
+const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
+{
+    static const char *const kinds[] = {"Dataset", "API", "Service"};
+    const struct fc_sheet_text *all = NULL;
+    struct showing showing = {model, &all, 0, 0};
+    const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
+    struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
+    show_text(&showing, FC_COL_TYPE, "", kinds[kind]);
+    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
+        if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field))
+            show_field(&showing, model->subject, field);
+    if (kind != FC_SHEET_DATASET && !file)
+        show_field(&showing, model->subject, FC_COL_FORMAT);
+    const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+    for (; file; file = fc_sheet_find_link(file->next, file->predicate)) {
+        const size_t before = showing.filled;
+        for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
+            if (fc_sheet_is_file_field(field))
+                show_field(&showing, file->node, field);
+        if (showing.filled == before)
+            continue;
+        const char *own = fc_sheet_shown(model, file->node, FC_COL_LICENCE, "");
+        show_text(&showing, FC_COL_LICENCE, "", own[0] ? own : licence);
+        showing.row++;
+    }
+    if (showing.row == 0)
+        show_text(&showing, FC_COL_LICENCE, "", licence);
+    return all;
+}

@@ -1,0 +1,105 @@
+#include "node/formats/vc_jwt/key_lookup.h"
+
+#include <string.h>
+
+#include "node/formats/vc_jwt/verdict.h"
+
+static void explain(struct fc_credential *one, enum fc_err err, const struct fc_signer *signer)
+{
+    enum fc_credential_state no = FC_CREDENTIAL_NOT_VERIFIABLE;
+    if (err == FC_E_MISSING && signer->key_id)
+        fc_verdict(one, no, FC_CREDENTIAL_KEY_MISSING, signer->key_id, NULL);
+    else if (err == FC_E_MISSING)
+        fc_verdict(one, no, FC_CREDENTIAL_KEY_UNNAMED, NULL, NULL);
+    else if (err == FC_E_DENIED)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did, NULL);
+    else if (err == FC_E_REVOKED)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_DISCLOSED, NULL, NULL);
+    else if (err == FC_E_BOUND)
+        fc_verdict(one, no, FC_CREDENTIAL_KEY_SIZE, NULL, NULL);
+    else if (err == FC_E_JSON)
+        fc_verdict(one, no, FC_CREDENTIAL_DID_INVALID, signer->did, NULL);
+    else
+        fc_verdict(one, no, FC_CREDENTIAL_KEY_KIND, NULL, NULL);
+}
+
+static enum fc_err find_document(const struct fc_credential_resolver *resolver, const char *did,
+                                 struct fc_buf *document, struct fc_credential *one, bool *found)
+{
+    enum fc_err err = FC_E_MISSING;
+    if (resolver)
+        err = resolver->document(resolver->ctx, did, document, &one->source);
+    *found = err == FC_OK;
+    if (err != FC_E_MISSING && err != FC_E_CONTESTED)
+        return err;
+    fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE,
+               err == FC_E_MISSING ? FC_CREDENTIAL_DID_MISSING : FC_CREDENTIAL_DID_DISPUTED, did,
+               NULL);
+    return FC_OK;
+}
+
+void fc_signer_certificates(const struct fc_credential_resolver *resolver,
+                            const struct fc_certificates *certificates,
+                            const struct fc_did_key *key, struct fc_credential *one)
+{
+    fc_certificates_judge(certificates, key->key, resolver ? resolver->roots : NULL,
+                          resolver ? resolver->now_ms : 0, &one->chain);
+}
+
+enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
+                          const struct fc_signer *signer, struct fc_credential *one,
+                          struct fc_did_key *key)
+{
+    struct fc_buf document = {0};
+    bool found = false;
+    enum fc_err err;
+    *key = (struct fc_did_key){0};
+    if (fc_did_is_self_contained(signer->did)) {
+        err = fc_did_self_key(signer->did, signer->key_id, key);
+        one->source.vouched = true;
+    } else {
+        err = find_document(resolver, signer->did, &document, one, &found);
+        if (!found) {
+            fc_buf_finish(&document);
+            return err;
+        }
+        err = fc_did_document_key(fc_buf_span(&document), signer->did, signer->key_id, signer->use,
+                                  key);
+    }
+    fc_buf_finish(&document);
+    if (err == FC_E_NOMEM)
+        return err;
+    if (err != FC_OK)
+        explain(one, err, signer);
+    else
+        fc_signer_certificates(resolver, &key->certificates, key, one);
+    return FC_OK;
+}
+
+/* Whether the key may be used with the algorithm; "EdDSA" and "Ed25519" are equivalent. */
+static bool is_for(const struct fc_did_key *key, enum fc_jose_alg alg)
+{
+    return !key->algorithm[0] || fc_jose_alg(key->algorithm) == alg;
+}
+
+enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
+                            struct fc_span signed_bytes, struct fc_span signature,
+                            struct fc_credential *one)
+{
+    one->key = fc_jose_key_hash(key->key);
+    if (!is_for(key, alg)) {
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ALGORITHM_OTHER, one->algorithm,
+                   key->algorithm);
+        return FC_OK;
+    }
+    enum fc_err err = fc_jose_verify(key->key, alg, signed_bytes, signature);
+    if (err == FC_E_NOMEM)
+        return err;
+    if (err == FC_OK)
+        fc_verdict(one, FC_CREDENTIAL_VERIFIED, FC_CREDENTIAL_NO_CODE, NULL, NULL);
+    else if (err == FC_E_DENIED)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ALGORITHM_MISFIT, one->algorithm, NULL);
+    else
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_BYTES_DIFFER, NULL, NULL);
+    return FC_OK;
+}

@@ -1,0 +1,30 @@
+/* Signing key look-up and signature check. Tokens and all kinds of proofs share this code, so that
+ * trust in a key is decided in one place. */
+#ifndef FC_NODE_FORMATS_VC_JWT_KEY_LOOKUP_H
+#define FC_NODE_FORMATS_VC_JWT_KEY_LOOKUP_H
+
+#include "node/formats/vc_jwt/credential.h"
+#include "node/formats/vc_jwt/did.h"
+
+struct fc_signer { /* borrowed */
+    const char *did;
+    const char *key_id; /* NULL: not specified */
+    enum fc_did_use use;
+};
+/* FC_OK with the key and its source, or with no key and a verdict that gives the reason.
+ * FC_E_NOMEM, resolver errors. */
+FC_MUST_USE enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
+                                      const struct fc_signer *signer, struct fc_credential *one,
+                                      struct fc_did_key *key);
+/* Sets one->chain from the certificates attached to the signature, which override those attached to
+ * the key. */
+void fc_signer_certificates(const struct fc_credential_resolver *resolver,
+                            const struct fc_certificates *certificates,
+                            const struct fc_did_key *key, struct fc_credential *one);
+/* Sets the verdict on a signature over these bytes; one->algorithm names the algorithm. FC_E_NOMEM.
+ */
+FC_MUST_USE enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
+                                        struct fc_span signed_bytes, struct fc_span signature,
+                                        struct fc_credential *one);
+
+#endif

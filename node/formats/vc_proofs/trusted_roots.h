@@ -1,0 +1,14 @@
+/* Trusted root certificates: loads all PEM or DER files in a folder that the operator configures.
+ */
+#ifndef FC_NODE_FORMATS_VC_PROOFS_TRUSTED_ROOTS_H
+#define FC_NODE_FORMATS_VC_PROOFS_TRUSTED_ROOTS_H
+
+#include "node/formats/vc_jwt/certificate.h"
+
+/* If `path` is "", *roots is NULL. FC_E_MISSING, FC_E_IO: the folder or a file cannot be read;
+ * FC_E_FORMAT: a file has no certificate, or the folder is empty; FC_E_NOMEM. `fault` receives the
+ * message. */
+FC_MUST_USE enum fc_err fc_roots_load(const char *path, struct fc_roots **roots,
+                                      struct fc_error *fault);
+
+#endif

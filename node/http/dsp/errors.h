@@ -1,0 +1,18 @@
+/* Error responses of the Dataspace Protocol 2025-1 (CatalogError and related types), with the
+ * protocol's context, a machine-readable code and a human-readable reason. */
+#ifndef FC_NODE_HTTP_DSP_ERRORS_H
+#define FC_NODE_HTTP_DSP_ERRORS_H
+
+#include "node/http/server/http.h"
+
+void fc_dsp_refuse(struct fc_http_call *call, unsigned status, const char *code, const char *format,
+                   ...) __attribute__((format(printf, 4, 5)));
+void fc_dsp_refuse_err(struct fc_http_call *call, enum fc_err err);
+/* Formats the server's own errors under the protocol's path (fc_http_group). */
+void fc_dsp_fault(struct fc_json *json, const char *detail);
+
+/* Handlers that refuse operations which only a provider's connector supports. */
+void fc_dsp_no_negotiation(struct fc_http_call *call);
+void fc_dsp_no_transfer(struct fc_http_call *call);
+
+#endif

@@ -1,0 +1,268 @@
+#include "node/http/dsp/filter_cache.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/derived/views/source.h"
+#include "store/util/cache.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
+
+enum {
+    BUCKET_ENTRIES = 4, /* on average, at most, when a tally is started */
+    GROWTH = 4,         /* of a feed, after which its tally is started again */
+    BITS = 24,          /* of a key hash, at most */
+};
+
+struct bucket {
+    uint8_t datasets, no_policy, foreign;
+    unsigned no_endpoint : 5;
+    unsigned counted : 1;
+    unsigned refers : 1;   /* one of its entries depends on another */
+    unsigned referred : 1; /* an entry depends on one of its keys */
+};
+enum { BUCKET_COUNT = 31 }; /* the highest that every field holds */
+
+struct fc_dsp_tally {
+    struct fc_hash participant;
+    struct fc_feed_stamp stamp;
+    unsigned bits;
+    struct bucket *buckets; /* NULL: not started */
+    struct fc_cache_claim claim;
+};
+struct filter {
+    struct fc_hash hash;
+    uint64_t turn;              /* of its last use; 0: the place is free */
+    struct fc_dsp_tally *feeds; /* in order of participant */
+    size_t count, cap;
+};
+struct fc_dsp_tallies {
+    struct filter filters[FC_DSP_TALLIES_KEPT], *selected;
+    uint64_t turn;
+    struct fc_buf takedowns;
+};
+
+/* -- buckets ----------------------------------------------------------------------------------- */
+
+uint32_t fc_dsp_tally_size(const struct fc_dsp_tally *tally)
+{
+    return (uint32_t)1 << tally->bits;
+}
+
+uint32_t fc_dsp_tally_bucket(const struct fc_dsp_tally *tally, const struct fc_hash *key_hash)
+{
+    return (uint32_t)((uint64_t)fc_get_be32(key_hash->b) >> (32 - tally->bits));
+}
+
+struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t bucket)
+{
+    struct fc_hash key_hash;
+    memset(key_hash.b, 0xff, sizeof key_hash.b);
+    fc_put_be32(key_hash.b, (uint32_t)((((uint64_t)bucket + 1) << (32 - tally->bits)) - 1));
+    return key_hash;
+}
+
+uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket, uint64_t datasets,
+                           uint64_t counts[FC_DSP_OUTCOMES])
+{
+    uint64_t passed = 0, no_policy = 0, foreign = 0, no_endpoint = 0;
+    for (uint32_t size = fc_dsp_tally_size(tally); bucket < size; bucket++) {
+        const struct bucket one = tally->buckets[bucket];
+        if (!one.counted || passed + one.datasets >= datasets)
+            break;
+        passed += one.datasets;
+        no_policy += one.no_policy;
+        foreign += one.foreign;
+        no_endpoint += one.no_endpoint;
+    }
+    counts[FC_DSP_DATASET] += passed;
+    counts[FC_DSP_NO_POLICY] += no_policy;
+    counts[FC_DSP_FOREIGN] += foreign;
+    counts[FC_DSP_NO_ENDPOINT] += no_endpoint;
+    return bucket;
+}
+
+bool fc_dsp_tally_has(const struct fc_dsp_tally *tally, uint32_t bucket)
+{
+    return tally->buckets[bucket].counted;
+}
+
+void fc_dsp_tally_set(struct fc_dsp_tally *tally, uint32_t bucket,
+                      const uint64_t counts[FC_DSP_OUTCOMES])
+{
+    struct bucket *one = &tally->buckets[bucket];
+    one->datasets = (uint8_t)counts[FC_DSP_DATASET];
+    one->no_policy = (uint8_t)counts[FC_DSP_NO_POLICY];
+    one->foreign = (uint8_t)counts[FC_DSP_FOREIGN];
+    one->no_endpoint = counts[FC_DSP_NO_ENDPOINT] & BUCKET_COUNT;
+    one->counted = (counts[FC_DSP_DATASET] | counts[FC_DSP_NO_POLICY] | counts[FC_DSP_FOREIGN] |
+                    counts[FC_DSP_NO_ENDPOINT]) <= BUCKET_COUNT;
+}
+
+void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
+                        const struct fc_hash *to)
+{
+    tally->buckets[fc_dsp_tally_bucket(tally, from)].refers = 1;
+    tally->buckets[fc_dsp_tally_bucket(tally, to)].referred = 1;
+}
+
+/* -- following a feed -------------------------------------------------------------------------- */
+
+static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
+{
+    free(tally->buckets);
+    tally->bits = 0;
+    while (tally->bits < BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
+        tally->bits++;
+    tally->buckets = calloc(fc_dsp_tally_size(tally), sizeof *tally->buckets);
+    fc_cache_claim_set(&tally->claim,
+                       tally->buckets ? fc_dsp_tally_size(tally) * sizeof *tally->buckets : 0);
+    return tally->buckets ? FC_OK : FC_E_NOMEM;
+}
+
+static void reset_referring(struct fc_dsp_tally *tally)
+{
+    for (uint32_t i = 0; i < fc_dsp_tally_size(tally); i++) {
+        struct bucket *one = &tally->buckets[i];
+        one->counted = one->counted && !one->refers;
+        one->refers = one->referred = 0;
+    }
+}
+
+static bool any_key(struct fc_span key)
+{
+    (void)key;
+    return true;
+}
+
+/* Resets the buckets of changed or deleted entries. FC_E_BOUND: they are too many to be worth it.
+ */
+static enum fc_err reset_changed(struct fc_dsp_tally *tally, struct fc_replica *replica,
+                                 bool deleted, bool *referred)
+{
+    const struct fc_change_scan scan = {tally->participant, tally->stamp.version,
+                                        deleted ? NULL : any_key};
+    struct fc_change_cursor at = {0};
+    uint64_t rows = 0;
+    while (rows <= fc_dsp_tally_size(tally)) {
+        enum fc_err err = fc_change_scan_next(replica, &scan, &at, &rows);
+        if (err != FC_OK && err != FC_E_AGAIN)
+            return err == FC_E_MISSING ? FC_OK : err;
+        struct bucket *one = &tally->buckets[fc_dsp_tally_bucket(tally, &at.key_hash)];
+        one->counted = 0;
+        *referred = *referred || one->referred;
+    }
+    return FC_E_BOUND;
+}
+
+/* A content can go missing without a new version: when a takedown is lifted, or damage is found. */
+static enum fc_err reset_missing(void *ctx, const struct fc_hash *key_hash)
+{
+    struct fc_dsp_tally *tally = ctx;
+    tally->buckets[fc_dsp_tally_bucket(tally, key_hash)].counted = 0;
+    return FC_OK;
+}
+
+/* Buckets with a missing content are never counted, but other entries may refer to one.
+ * FC_E_BOUND: the tally must be started again. */
+static enum fc_err follow(struct fc_dsp_tally *tally, struct fc_replica *replica,
+                          const struct fc_feed_stamp *now)
+{
+    const struct fc_feed_stamp *before = &tally->stamp;
+    bool referred = before->missing > 0 || now->missing > 0;
+    if (!fc_feed_stamp_continues(before, now) || before->visible_to != now->visible_to ||
+        !fc_hash_eq(&before->takedowns, &now->takedowns) ||
+        now->missing > fc_dsp_tally_size(tally)) {
+        return FC_E_BOUND;
+    }
+    enum fc_err err = reset_changed(tally, replica, false, &referred);
+    err = err == FC_OK ? reset_changed(tally, replica, true, &referred) : err;
+    if (err == FC_OK && now->missing > 0)
+        err = fc_derived_source_missing(replica, (uint32_t)now->generation, reset_missing, tally);
+    if (referred)
+        reset_referring(tally);
+    return err;
+}
+
+/* -- filters ----------------------------------------------------------------------------------- */
+
+static void clear_filter(struct filter *filter)
+{
+    for (size_t i = 0; i < filter->count; i++) {
+        free(filter->feeds[i].buckets);
+        fc_cache_claim_set(&filter->feeds[i].claim, 0);
+    }
+    free(filter->feeds);
+    *filter = (struct filter){0};
+}
+
+struct fc_dsp_tallies *fc_dsp_tallies_create(void)
+{
+    return calloc(1, sizeof(struct fc_dsp_tallies));
+}
+
+void fc_dsp_tallies_destroy(struct fc_dsp_tallies *tallies)
+{
+    if (tallies) {
+        for (size_t i = 0; i < FC_DSP_TALLIES_KEPT; i++)
+            clear_filter(&tallies->filters[i]);
+        fc_buf_finish(&tallies->takedowns);
+        free(tallies);
+    }
+}
+
+enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies, struct fc_replica *replica,
+                               const struct fc_hash *filter)
+{
+    struct filter *place = tallies->filters;
+    for (size_t i = 0; i < FC_DSP_TALLIES_KEPT; i++) {
+        struct filter *one = &tallies->filters[i];
+        if (fc_hash_eq(&one->hash, filter)) {
+            place = one;
+            break;
+        }
+        place = one->turn < place->turn ? one : place;
+    }
+    if (!fc_hash_eq(&place->hash, filter)) {
+        clear_filter(place);
+        place->hash = *filter;
+    }
+    place->turn = ++tallies->turn;
+    tallies->selected = place;
+    fc_buf_finish(&tallies->takedowns);
+    return fc_feed_stamp_takedowns(replica, &tallies->takedowns);
+}
+
+/* NULL: no memory. */
+static struct fc_dsp_tally *find_feed(struct filter *filter, const struct fc_hash *participant)
+{
+    size_t at = fc_lower_bound(i, filter->count,
+                               fc_hash_cmp(&filter->feeds[i].participant, participant) < 0);
+    if (at < filter->count && fc_hash_eq(&filter->feeds[at].participant, participant))
+        return &filter->feeds[at];
+    if (!fc_list_room(filter->feeds, filter->count, filter->cap))
+        return NULL;
+    struct fc_dsp_tally *tally = &filter->feeds[at];
+    memmove(tally + 1, tally, (filter->count++ - at) * sizeof *tally);
+    *tally = (struct fc_dsp_tally){.participant = *participant};
+    return tally;
+}
+
+enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replica *replica,
+                                const struct fc_feed *feed, struct fc_dsp_tally **out)
+{
+    struct fc_feed_stamp now;
+    struct fc_dsp_tally *tally = *out = find_feed(tallies->selected, &feed->participant);
+    enum fc_err err = tally ? fc_feed_stamp_read(replica, fc_buf_span(&tallies->takedowns),
+                                                 &feed->participant, &now)
+                            : FC_E_NOMEM;
+    if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now)))
+        return err;
+    tally->claim.budget = fc_replica_budget(replica);
+    bool fits = tally->buckets &&
+                feed->entries <= (uint64_t)GROWTH * BUCKET_ENTRIES * fc_dsp_tally_size(tally);
+    err = fits ? follow(tally, replica, &now) : FC_E_BOUND;
+    err = err == FC_E_BOUND ? start_tally(tally, feed->entries) : err;
+    tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){0};
+    return err;
+}

@@ -1,0 +1,146 @@
+#include "node/http/dsp/negotiation_details.h"
+
+#include <string.h>
+
+#include "node/formats/dsp/message.h"
+#include "node/formats/dsp/upstream_ids.h"
+#include "node/http/dsp/scan.h"
+#include "node/http/server/http.h"
+#include "node/os/clock.h"
+
+/* A value's string, or the id that it references. */
+static const char *text_of(const struct fc_json_value *value)
+{
+    value = fc_dsp_item(value, 0);
+    const char *text = fc_json_as_text(value);
+    text = text ? text : fc_json_get_text(value, "@id");
+    return text ? text : fc_json_get_text(value, "@value");
+}
+
+/* -- participant id ---------------------------------------------------------------------------- */
+
+/* The identifier of the entry's publisher. */
+static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    bool known = fc_ledger_participant(fc_replica_ledger(replica), id, &participant) == FC_OK;
+    struct fc_span url = known ? participant.certificate->certificate.url : fc_span(NULL, 0);
+    return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
+}
+
+static const char *stated_participant(const struct fc_document *document)
+{
+    return fc_stmt_text(fc_stmt_values_named(document->about.node, "participantId"));
+}
+
+/* The participant id that the document gives for connectors, else its provider's. DIDs are
+ * preferred, because connectors identify each other by them. */
+static struct fc_span participant_of(const struct fc_json_value *dataset,
+                                     const struct fc_document *document, struct fc_span publisher)
+{
+    const struct fc_json_value *offer = fc_dsp_item(fc_json_get(dataset, "hasPolicy"), 0);
+    const char *said = stated_participant(document);
+    const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
+                           document->issuer};
+    for (size_t i = 0; i < 3 && !said; i++)
+        said = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
+    for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++)
+        said = names[i];
+    return said ? fc_span_str(said) : publisher;
+}
+
+/* -- asset id ---------------------------------------------------------------------------------- */
+
+/* The id that its connector uses. A credential's id differs from its subject's. */
+static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
+{
+    const char *id = fc_json_get_text(dataset, "@id");
+    return document->key && document->subject && id && strcmp(id, document->key) == 0
+               ? document->subject
+               : id;
+}
+
+/* -- connector URL ----------------------------------------------------------------------------- */
+
+static const char *first_endpoint(const struct fc_json_value *dataset)
+{
+    const struct fc_json_value *list = fc_json_get(dataset, "distribution");
+    const char *endpoint = NULL;
+    for (size_t i = 0; i < fc_json_count(list) && !endpoint; i++) {
+        endpoint =
+            fc_json_get_text(fc_json_get(fc_json_at(list, i), "accessService"), "endpointURL");
+    }
+    return endpoint;
+}
+
+/* Whether the dataset came from a connector: only connectors name participants this way or use
+ * offer ids that are not IRIs. */
+static bool is_connectors(const struct fc_json_value *dataset, const struct fc_document *document)
+{
+    const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
+    bool is = stated_participant(document) != NULL;
+    for (size_t i = 0; i < 2; i++)
+        is = is || (offers[i] && !fc_dsp_upstream_is_key(offers[i]));
+    return is;
+}
+
+/* A service's endpoint counts as a connector only if the document marks it as one. */
+static const char *connector_of(const struct fc_json_value *dataset,
+                                const struct fc_document *document)
+{
+    const char *endpoint = first_endpoint(dataset), *said = document->about.connector;
+    return !endpoint ? NULL : said ? said : is_connectors(dataset, document) ? endpoint : NULL;
+}
+
+/* -- output ------------------------------------------------------------------------------------ */
+
+static enum fc_err write(const struct fc_json_value *dataset, const struct fc_document *document,
+                         struct fc_span publisher, struct fc_buf *out)
+{
+    const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
+    const char *connector = connector_of(dataset, document);
+    const struct fc_span participant = participant_of(dataset, document, publisher);
+    if (!connector)
+        return FC_OK;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "connector", connector);
+    if (participant.len > 0)
+        fc_json_span(json, "participant_id", participant);
+    else
+        fc_json_null(json, "participant_id");
+    fc_json_text(json, "asset_id", asset_of(dataset, document));
+    fc_json_array(json, "offer_ids");
+    for (size_t i = 0; i < fc_json_count(offers); i++)
+        fc_json_text(json, NULL, fc_json_get_text(fc_json_at(offers, i), "@id"));
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    return err;
+}
+
+enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_readable *readable,
+                               struct fc_replica *from, const struct fc_hash *participant,
+                               const struct fc_entry *entry, struct fc_buf *out)
+{
+    struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
+                                     .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
+    struct fc_buf content = {0}, text = {0};
+    struct fc_json_value *dataset = NULL;
+    struct fc_document document = {.key = NULL};
+    fc_dsp_sharing_use(&sharing, readable);
+    enum fc_err err = fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &text);
+    fc_dsp_sharing_finish(&sharing);
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
+    if (err == FC_OK)
+        err = fc_document_describe(fc_buf_span(&content), &document, NULL);
+    if (err == FC_OK)
+        err = write(dataset, &document, publisher_of(readable->replica, participant), out);
+    fc_document_finish(&document);
+    fc_json_free(dataset);
+    fc_buf_finish(&content);
+    fc_buf_finish(&text);
+    return err == FC_E_MISSING ? FC_OK : err;
+}

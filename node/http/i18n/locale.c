@@ -1,0 +1,156 @@
+#include "node/http/i18n/locale.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/i18n/files.h"
+#include "store/util/date.h"
+
+/* Read once for the whole process, and never freed. */
+enum { LANGUAGES_MAX = 64 };
+static struct {
+    char language[4];
+    struct fc_lazy_json names;
+} all[LANGUAGES_MAX];
+static size_t count;
+static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+/* "names/de.json" */
+static void add_file(void *ctx, const char *name, struct fc_span bytes)
+{
+    static const char folder[] = "names/";
+    const char *tag = name + sizeof folder - 1;
+    (void)ctx;
+    if (strncmp(name, folder, sizeof folder - 1) == 0 && strcspn(tag, ".") == 2 &&
+        count < LANGUAGES_MAX) {
+        all[count].names.bytes = bytes;
+        memcpy(all[count++].language, tag, 2);
+    }
+}
+
+static void read_all(void)
+{
+    fc_page_files(add_file, NULL);
+}
+
+static const struct fc_json_value *names_in(const struct fc_words *words)
+{
+    pthread_once(&once, read_all);
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(all[i].language, fc_words_language(words)) == 0)
+            return fc_lazy_json_get(&all[i].names);
+    return NULL;
+}
+
+static struct fc_span name_of(const struct fc_words *words, const char *kind, struct fc_span code)
+{
+    char key[4] = "";
+    if (code.len != 2)
+        return code;
+    memcpy(key, code.data, 2);
+    const char *name = fc_json_get_text(fc_json_get(names_in(words), kind), key);
+    return name ? fc_span_str(name) : code;
+}
+
+struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code)
+{
+    return name_of(words, "countries", code);
+}
+
+struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code)
+{
+    return name_of(words, "languages", code);
+}
+
+const char *fc_name_and(const struct fc_words *words)
+{
+    const char *text = fc_json_get_text(names_in(words), "and");
+    return text ? text : ", ";
+}
+
+/* -- dates ------------------------------------------------------------------------------------- */
+
+void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out)
+{
+    struct fc_date date;
+    const struct fc_json_value *names = names_in(words);
+    const char *form = fc_json_get_text(names, "date");
+    if (!form || (time.len > 10 && time.data[10] != 'T') ||
+        !fc_date_parse(time, FC_DATE_PREFIX, &date)) {
+        fc_buf_append(out, time.data, time.len);
+        return;
+    }
+    const char *name = fc_json_as_text(fc_json_at(fc_json_get(names, "months"), date.month - 1));
+    while (*form) { /* "{day}. {month} {year}" */
+        char part[16];
+        size_t plain = strcspn(form, "{");
+        fc_buf_append(out, form, plain);
+        form += plain;
+        if (*form == '\0')
+            break;
+        snprintf(part, sizeof part, "%u", form[1] == 'd' ? date.day : date.year);
+        const char *text = form[1] == 'm' && name ? name : part;
+        fc_buf_append(out, text, strlen(text));
+        form += strcspn(form, "}") + 1;
+    }
+}
+
+/* -- amounts ----------------------------------------------------------------------------------- */
+
+/* "0.0120" is 0.012, but 2.4 is 2.40. */
+static void write_amount(double amount, char out[48])
+{
+    bool whole = amount == (double)(uint64_t)amount;
+    int len = snprintf(out, 48, "%.*f", whole ? 0 : amount < 1 ? 4 : 2, amount);
+    const char *point = strchr(out, '.');
+    while (point && out + len - point > 3 && out[len - 1] == '0')
+        out[--len] = '\0';
+}
+
+static void put_amount(const struct fc_json_value *money, double amount, struct fc_buf *out)
+{
+    char text[48];
+    uint64_t from = 0;
+    write_amount(amount, text);
+    const char *group = fc_json_get_text(money, "group"),
+               *decimal = fc_json_get_text(money, "decimal");
+    size_t digits = strcspn(text, ".");
+    bool parted = fc_json_get_uint(money, "from", &from) == FC_OK && digits >= from && group;
+    for (const char *at = text; *at; at++) {
+        size_t left = digits - (size_t)(at - text);
+        if (*at == '.' && decimal) {
+            fc_buf_append(out, decimal, strlen(decimal));
+            continue;
+        }
+        if (parted && at > text && at < text + digits && left % 3 == 0)
+            fc_buf_append(out, group, strlen(group));
+        fc_buf_append(out, at, 1);
+    }
+}
+
+void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
+                 struct fc_buf *out)
+{
+    const struct fc_json_value *money = fc_json_get(names_in(words), "money");
+    const char *form = currency ? fc_json_get_text(money, "form") : NULL;
+    bool euro = currency && strcmp(currency, "EUR") == 0;
+    const char *sign = euro ? fc_json_get_text(money, "euro") : currency;
+    if (!form || !sign) {
+        put_amount(money, amount, out);
+        return;
+    }
+    while (*form) { /* "{amount} {currency}" */
+        size_t plain = strcspn(form, "{");
+        fc_buf_append(out, form, plain);
+        form += plain;
+        if (*form == '{' && form[1] == 'a') {
+            put_amount(money, amount, out);
+        } else if (*form == '{') {
+            fc_buf_append(out, sign, strlen(sign));
+            const char *gap = !euro && strncmp(form, "{currency}{", 11) == 0 ? "\u00a0" : "";
+            fc_buf_append(out, gap, strlen(gap)); /* "€20", but "CHF 20" */
+        }
+        form += strcspn(form, "}") + (*form != '\0');
+    }
+}

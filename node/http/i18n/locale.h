@@ -1,0 +1,22 @@
+/* Locale data: country and language names, and date and currency formats (node/web/names). */
+#ifndef FC_NODE_HTTP_I18N_LOCALE_H
+#define FC_NODE_HTTP_I18N_LOCALE_H
+
+#include "node/http/i18n/messages.h"
+
+/* "Deutschland" for "DE", "Französisch" for "fr"; an unknown code is returned unchanged. The result
+ * is static or points into `code`. */
+struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code);
+struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code);
+/* Appends a timestamp such as "2026-11-03T10:00:00Z" as "3. November 2026"; anything else is
+ * appended unchanged. */
+void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out);
+/* Appends an amount below 10^15: 2.4 EUR as "2,40 €". Small amounts, such as prices per hour or
+ * gigabyte, keep all their digits. Currencies other than the euro are shown by code; NULL: no
+ * currency. */
+void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
+                 struct fc_buf *out);
+/* The conjunction before the last item of a list: " und ". */
+const char *fc_name_and(const struct fc_words *words);
+
+#endif

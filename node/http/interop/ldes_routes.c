@@ -1,0 +1,339 @@
+/* HTTP routes of the event stream: the root links to volumes, volumes link to parts, and parts
+ * contain the members. Finished pages can be cached for ever; growing pages have an ETag. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/http/interop/dcat_lookup.h"
+#include "node/http/interop/interop.h"
+#include "node/http/interop/ldes_stream.h"
+#include "node/http/server/http.h"
+#include "node/os/clock.h"
+#include "store/rdf/write/write.h"
+
+enum form { TRIG, JSON_LD };
+static const char *const endings[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
+static const char *const media_types[] = {
+    [TRIG] = "application/trig", [JSON_LD] = "application/ld+json"};
+
+struct page {
+    struct fc_http_call *call;
+    struct fc_replica *replica;
+    enum form form;
+    enum fc_activity_level level; /* 0: the root */
+    struct fc_activity_range range;
+    char base[FC_HTTP_BASE_BYTES], self[FC_LDES_ADDRESS_BYTES];
+    struct fc_ldes_stream stream;
+    struct fc_contexts contexts;
+    struct fc_buf tag, content;
+    uint64_t after_us; /* the last member processed */
+    uint64_t until_us;
+};
+
+static void page_destroy(void *kept)
+{
+    struct page *page = kept;
+    fc_rdf_destroy(page->stream.rdf);
+    fc_buf_finish(&page->tag);
+    fc_buf_finish(&page->content);
+    free(page);
+}
+
+/* -- writing ----------------------------------------------------------------------------------- */
+
+static enum fc_err write_trig(const struct fc_rdf *rdf, FILE *out)
+{
+    struct fc_rdf_turtle *trig = NULL;
+    enum fc_err err = fc_rdf_trig_create(out, &trig);
+    if (err == FC_OK)
+        err = fc_rdf_turtle_add(trig, rdf);
+    if (err == FC_OK)
+        err = fc_rdf_turtle_end(trig);
+    fc_rdf_turtle_destroy(trig);
+    return err;
+}
+
+static void reply(struct page *page)
+{
+    struct fc_buf body = {0};
+    char *text = NULL;
+    size_t len = 0;
+    FILE *out = open_memstream(&text, &len);
+    enum fc_err err = out ? FC_OK : FC_E_NOMEM;
+    fc_rdf_sort(page->stream.rdf);
+    if (err == FC_OK)
+        err = (page->form == TRIG ? write_trig : fc_rdf_json_print)(page->stream.rdf, out);
+    if (out && fclose(out) != 0)
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_buf_append(&body, text, len);
+    free(text);
+    if (err == FC_OK)
+        fc_http_reply(page->call, 200, media_types[page->form], &body);
+    else
+        fc_http_fail_err(page->call, err, "the stream cannot be written");
+}
+
+/* -- a part's members -------------------------------------------------------------------------- */
+
+static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
+{
+    struct page *page = ctx;
+    struct fc_dcat_entry entry = {.key = activity->key,
+                                  .key_hash = activity->key_hash,
+                                  .participant = activity->participant,
+                                  .version = activity->version};
+    struct fc_buf hold = {0};
+    struct fc_entry held;
+    if (activity->time_us <= page->after_us)
+        return FC_OK;
+    if (fc_clock_mono_us() >= page->until_us)
+        return FC_E_AGAIN;
+    page->after_us = activity->time_us;
+    enum fc_err err = FC_OK;
+    if (activity->kind != FC_ACTIVITY_DELETE) {
+        err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash, &hold,
+                               &held);
+        /* The entry has changed again, and a later member will report it: members are immutable. */
+        if (err == FC_OK && held.version != activity->version)
+            err = FC_E_MISSING;
+        fc_buf_clear(&page->content);
+        if (err == FC_OK)
+            err = fc_replica_content(page->replica, &activity->participant, &activity->key_hash,
+                                     &page->content);
+        entry.content = fc_buf_span(&page->content);
+    }
+    fc_buf_finish(&hold);
+    page->contexts.publisher = activity->participant;
+    if (err == FC_OK)
+        err = fc_ldes_say_member(&page->stream, activity, &entry);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
+}
+
+/* Writes members in batches, yielding to other requests in between. */
+static void go_on(struct fc_http_call *call)
+{
+    struct page *page = fc_http_kept(call);
+    page->replica = fc_http_replica(call);
+    if (!page->replica)
+        return;
+    page->contexts = (struct fc_contexts){
+        fc_interop_contexts(fc_http_interop(call)), fc_dcat_http_context, page->replica, {{0}}};
+    page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    enum fc_err err = fc_activities(page->replica, &page->range, say_member, page);
+    if (err == FC_E_AGAIN && !fc_http_stopping(call))
+        fc_http_pause(call, go_on);
+    else if (err == FC_OK)
+        reply(page);
+    else
+        fc_http_fail_err(call, err, "the stream cannot be read");
+}
+
+/* -- index pages ------------------------------------------------------------------------------- */
+
+static enum fc_err say_range(void *ctx, const struct fc_activity_range *range)
+{
+    struct page *page = ctx;
+    return fc_ldes_say_relation(
+        &page->stream, page->self,
+        page->level == FC_ACTIVITY_VOLUME ? FC_ACTIVITY_PART : FC_ACTIVITY_VOLUME, range);
+}
+
+static enum fc_err say_ranges(struct page *page)
+{
+    uint64_t seconds;
+    if (page->level == FC_ACTIVITY_VOLUME)
+        return fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, say_range, page);
+    enum fc_err err =
+        fc_activity_deletions_kept(page->replica, fc_http_now_ms(page->call) * 1000, &seconds);
+    if (err == FC_OK)
+        err = fc_ldes_say_retention(&page->stream, seconds);
+    return err == FC_OK
+               ? fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, say_range, page)
+               : err;
+}
+
+/* -- ETags ------------------------------------------------------------------------------------- */
+
+static enum fc_err tag_activity(void *ctx, const struct fc_activity *activity)
+{
+    struct page *page = ctx;
+    fc_buf_append(&page->tag, &activity->time_us, sizeof activity->time_us);
+    return fc_buf_check(&page->tag);
+}
+
+static enum fc_err tag_range(void *ctx, const struct fc_activity_range *range)
+{
+    struct page *page = ctx;
+    fc_buf_append(&page->tag, &range->from_ms, sizeof range->from_ms);
+    fc_buf_append(&page->tag, &range->to_ms, sizeof range->to_ms);
+    return fc_buf_check(&page->tag);
+}
+
+/* Computes the ETag from all of the page's inputs. True: a response has been sent, either 304 or an
+ * error. */
+static bool is_held(struct page *page)
+{
+    char digits[65];
+    enum fc_err err;
+    fc_buf_append(&page->tag, page->self, strlen(page->self));
+    fc_buf_append(&page->tag, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
+    if (page->level == FC_ACTIVITY_PART)
+        err = fc_activities(page->replica, &page->range, tag_activity, page);
+    else if (page->level == FC_ACTIVITY_VOLUME)
+        err = fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, tag_range, page);
+    else
+        err = fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, tag_range, page);
+    if (err == FC_OK)
+        err = fc_buf_check(&page->tag);
+    if (err != FC_OK) {
+        fc_http_fail_err(page->call, err, "the stream cannot be read");
+        return true;
+    }
+    struct fc_hash hash = fc_hash("fedcat.ldes.1", fc_buf_span(&page->tag));
+    fc_hex(hash.b, 16, digits);
+    fc_http_etag(page->call, digits);
+    return fc_http_spared(page->call);
+}
+
+/* -- routes ------------------------------------------------------------------------------------ */
+
+static struct page *page_create(struct fc_http_call *call, enum form form)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct page *page = replica ? calloc(1, sizeof *page) : NULL;
+    enum fc_err err = page ? fc_rdf_create(&page->stream.rdf) : FC_E_NOMEM;
+    if (page)
+        fc_http_keep(call, page, page_destroy);
+    if (err != FC_OK) {
+        if (replica)
+            fc_http_fail_err(call, err, NULL);
+        return NULL;
+    }
+    page->call = call;
+    page->replica = replica;
+    page->form = form;
+    page->stream.base = fc_http_base(call, page->base);
+    page->stream.ending = endings[form];
+    page->stream.contexts = &page->contexts;
+    page->stream.federation = fc_replica_federation(replica);
+    return page;
+}
+
+static void give(struct page *page)
+{
+    bool disputed, grows = !page->level || page->range.to_ms == UINT64_MAX;
+    const struct fc_held *charter = fc_ledger_charter(fc_replica_ledger(page->replica), &disputed);
+    fc_http_set(page->call, "Cache-Control",
+                grows ? "public, no-cache" : "public, max-age=31536000, immutable");
+    if (is_held(page))
+        return;
+    enum fc_err err =
+        fc_ldes_say_stream(&page->stream, charter ? charter->charter.name : (struct fc_span){0});
+    if (err == FC_OK && page->level != FC_ACTIVITY_PART)
+        err = say_ranges(page);
+    if (err != FC_OK)
+        fc_http_fail_err(page->call, err, "the stream cannot be read");
+    else if (page->level == FC_ACTIVITY_PART)
+        go_on(page->call);
+    else
+        reply(page);
+}
+
+static void give_root(struct fc_http_call *call, enum form form)
+{
+    struct page *page = page_create(call, form);
+    if (page) {
+        fc_ldes_root_address(&page->stream, page->self);
+        give(page);
+    }
+}
+
+static void get_trig(struct fc_http_call *call)
+{
+    give_root(call, TRIG);
+}
+
+static void get_json_ld(struct fc_http_call *call)
+{
+    give_root(call, JSON_LD);
+}
+
+/* "1766553600000.trig" */
+static bool read_name(struct fc_span name, uint64_t *from_ms, enum form *form)
+{
+    char text[32] = "", again[32];
+    if (name.len >= sizeof text)
+        return false;
+    memcpy(text, name.data, name.len);
+    *from_ms = strtoull(text, NULL, 10);
+    for (unsigned i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+        snprintf(again, sizeof again, "%" PRIu64 ".%s", *from_ms, endings[i]);
+        *form = (enum form)i;
+        if (strcmp(text, again) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void give_range(struct fc_http_call *call, enum fc_activity_level level)
+{
+    uint64_t from_ms = 0;
+    enum form form;
+    if (!read_name(fc_http_param(call, "name"), &from_ms, &form)) {
+        fc_http_fail(call, 404, "MISSING",
+                     "The stream has no such page. Start at /ldes and follow its relations.");
+        return;
+    }
+    struct page *page = page_create(call, form);
+    if (!page)
+        return;
+    enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
+    /* A page whose members have all expired is served empty, because earlier readers know its URL.
+     */
+    if (err == FC_E_MISSING && from_ms < page->range.from_ms && page->range.from_ms != UINT64_MAX) {
+        page->range = (struct fc_activity_range){from_ms, from_ms};
+        err = FC_OK;
+    }
+    page->level = level;
+    fc_ldes_range_address(&page->stream, level, from_ms, page->self);
+    if (err == FC_OK)
+        give(page);
+    else if (err == FC_E_MISSING)
+        fc_http_fail(call, 404, "MISSING",
+                     "The stream has no such page. Start at /ldes and follow its relations.");
+    else
+        fc_http_fail_err(call, err, "the stream cannot be read");
+}
+
+static void get_volume(struct fc_http_call *call)
+{
+    give_range(call, FC_ACTIVITY_VOLUME);
+}
+
+static void get_part(struct fc_http_call *call)
+{
+    give_range(call, FC_ACTIVITY_PART);
+}
+
+/* Redirects to the requested format: JSON-LD if the client accepts it and does not list TriG first.
+ */
+static void get_either(struct fc_http_call *call)
+{
+    const char *accept = fc_http_header(call, "Accept");
+    const char *json = accept ? strstr(accept, "json") : NULL;
+    const char *trig = accept ? strstr(accept, "trig") : NULL;
+    fc_http_set(call, "Location",
+                json && (!trig || json < trig) ? "/ldes/feed.jsonld" : "/ldes/feed.trig");
+    fc_http_set(call, "Vary", "Accept");
+    fc_http_reply_empty(call, 303);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/ldes", get_either, 0, 0},
+    {FC_HTTP_GET, "/ldes/feed.trig", get_trig, 0, 0},
+    {FC_HTTP_GET, "/ldes/feed.jsonld", get_json_ld, 0, 0},
+    {FC_HTTP_GET, "/ldes/volumes/{name}", get_volume, 0, 0},
+    {FC_HTTP_GET, "/ldes/parts/{name}", get_part, 0, 0},
+};
+const struct fc_http_group fc_ldes_group = {"ldes", routes, sizeof routes / sizeof routes[0]};

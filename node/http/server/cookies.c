@@ -1,0 +1,105 @@
+#include "node/http/server/cookies.h"
+
+#include <stdio.h>
+#include <strings.h>
+
+#include "node/http/server/inside.h"
+
+enum { NAME_BYTES = 48, LOGIN_SECONDS = 30 * 60 };
+
+bool fc_cookie_parse(const char *header, const char *name, struct fc_hash *value)
+{
+    char digits[65] = "";
+    size_t name_len = strlen(name), found = 0;
+    for (const char *at = header; at && *at;) {
+        at += strspn(at, "; \t");
+        size_t len = strcspn(at, ";");
+        if (len > name_len && strncmp(at, name, name_len) == 0 && at[name_len] == '=') {
+            found++;
+            if (len == name_len + 1 + 64)
+                memcpy(digits, at + name_len + 1, 64);
+        }
+        at += len;
+    }
+    return found == 1 && digits[0] && fc_unhex(digits, value->b, sizeof value->b) == FC_OK;
+}
+
+/* Browsers share cookies between the ports of a host, so the name depends on the whole base URL.
+ * Returns whether that is https. */
+static bool name_cookie(const struct fc_http_call *call, enum fc_cookie cookie,
+                        char name[NAME_BYTES])
+{
+    char base[FC_HTTP_BASE_BYTES], tag[13];
+    bool https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
+    const char *prefix = fc_http_root(call)[0] ? "__Secure-" : "__Host-";
+    fc_hex(fc_hash("fedcat.cookie.1", fc_span_str(base)).b, 6, tag);
+    (void)snprintf(name, NAME_BYTES, "%sfedcat-%s-%s", https ? prefix : "",
+                   cookie == FC_COOKIE_SESSION ? "session" : "login", tag);
+    return https;
+}
+
+bool fc_cookie_get(const struct fc_http_call *call, enum fc_cookie cookie, struct fc_hash *value)
+{
+    char name[NAME_BYTES];
+    (void)name_cookie(call, cookie, name);
+    return fc_cookie_parse(fc_http_header(call, "Cookie"), name, value);
+}
+
+/* The login cookie must come back with the identity provider's redirect, hence Lax. */
+void fc_cookie_set(struct fc_http_call *call, enum fc_cookie cookie, const struct fc_hash *value)
+{
+    char name[NAME_BYTES], digits[65] = "", age[32] = "", header[256 + FC_HTTP_ROOT_BYTES];
+    bool https = name_cookie(call, cookie, name);
+    if (value)
+        fc_hex(value->b, sizeof value->b, digits);
+    if (!value || cookie == FC_COOKIE_LOGIN)
+        (void)snprintf(age, sizeof age, "; Max-Age=%d", value ? LOGIN_SECONDS : 0);
+    (void)snprintf(header, sizeof header, "%s=%s; Path=%s/; HttpOnly; SameSite=%s%s%s", name,
+                   digits, fc_http_root(call), cookie == FC_COOKIE_SESSION ? "Strict" : "Lax",
+                   https ? "; Secure" : "", age);
+    fc_http_set(call, "Set-Cookie", header);
+}
+
+/* Sec-Fetch-Site, which no page can set, also holds behind a proxy that rewrites the host. */
+bool fc_http_is_same_origin(const struct fc_http_call *call)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    const char *origin = fc_http_header(call, "Origin");
+    const char *site = fc_http_header(call, "Sec-Fetch-Site");
+    if (!origin || site)
+        return origin && strcmp(site, "same-origin") == 0;
+    size_t len = strlen(fc_http_base(call, base)) - strlen(fc_http_root(call));
+    return strlen(origin) == len && strncasecmp(origin, base, len) == 0;
+}
+
+/* A local base URL proves nothing if a proxy says that the client is elsewhere. */
+bool fc_http_is_secure(const struct fc_http_call *call)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    struct fc_http_address address;
+    struct fc_span client;
+    if (call->server->setup.config->sign_in.allow_plain_http ||
+        strncmp(fc_http_base(call, base), "https:", 6) == 0)
+        return true;
+    if (fc_http_forwarded(call, "X-Forwarded-For", "for", &client))
+        return fc_http_address_forwarded(client, &address) && address.loopback;
+    return fc_url_is_secure(base);
+}
+
+bool fc_http_is_confidential(const struct fc_http_call *call)
+{
+    char base[FC_HTTP_BASE_BYTES];
+    struct fc_http_address address;
+    struct fc_span scheme, client;
+    bool named = fc_http_forwarded(call, "X-Forwarded-Proto", "proto", &scheme);
+    bool proxied = fc_http_forwarded(call, "X-Forwarded-For", "for", &client);
+    bool local = fc_http_connection_address(call->link, &address) && address.loopback;
+    bool public_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
+    if (named ? fc_span_eq(scheme, fc_span_str("https"))
+              : call->server->certificate || (public_https && (local || proxied)))
+        return true;
+    if (proxied)
+        return fc_http_address_forwarded(client, &address) && address.loopback;
+    return local && !named && fc_url_is_secure(base) && !fc_http_header(call, "X-Forwarded-For") &&
+           !fc_http_header(call, "Forwarded");
+}

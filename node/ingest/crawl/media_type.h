@@ -1,0 +1,14 @@
+/* Syntax detection for HTTP responses, from the media type and the first bytes. */
+#ifndef FC_NODE_INGEST_CRAWL_MEDIA_TYPE_H
+#define FC_NODE_INGEST_CRAWL_MEDIA_TYPE_H
+
+#include "store/rdf/parse/read.h"
+
+/* The syntax that a media type implies; 0 if it is unknown or ambiguous. */
+enum fc_rdf_syntax fc_media_type(const char *type);
+/* `type` is lower case without parameters. 0: neither the type, the URL nor the content identifies
+ * the syntax. */
+enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body);
+bool fc_media_is_html(const char *type, struct fc_span body);
+
+#endif

@@ -1,0 +1,170 @@
+#include "node/ingest/harvest/completeness.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/os/clock.h"
+#include "store/rdf/graph/names.h"
+
+enum { REREADS = 3 }; /* after that, unchanged pages would only give the same result again */
+
+/* Hydra does not say what its total counts. Most portals count datasets, some everything that the
+ * catalogue lists, and fedcat its catalogue records. A dataset on two pages counts once. Returns
+ * the total if one of these matches it, else the number of datasets. */
+static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
+{
+    size_t count;
+    uint64_t datasets = 0, listed = 0, records = 0;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
+    fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
+    fc_rdf_id dataset = fc_rdf_find_iri(rdf, FC_DCAT "Dataset");
+    fc_rdf_id topic = fc_rdf_find_iri(rdf, FC_FOAF "primaryTopic");
+    bool several = false; /* catalogues list entries, so one may be counted twice */
+    fc_rdf_id lister = FC_RDF_NONE;
+    for (size_t i = 0; i < count; i++) {
+        datasets += all[i].p == type && all[i].o == dataset;
+        records += all[i].p == topic && fc_rdf_kind(rdf, all[i].s) == FC_RDF_IRI;
+        if (fc_dcat_lists(&lists, &all[i])) {
+            several = several || (lister != FC_RDF_NONE && lister != all[i].s);
+            lister = all[i].s;
+            listed++;
+        }
+    }
+    return (listed == total && !several) || records == total ? total : datasets;
+}
+
+/* Whether a page that was only guessed has failed, which need not mean that the list has ended. */
+static bool lost_a_guess(const struct fc_download *download)
+{
+    for (size_t i = 0; i < download->visit.count && download->kind->without; i++)
+        if (download->visit.pages[i].lost &&
+            download->kind->without(download->visit.pages[i].url) == FC_SOURCE_LACKS_NONE)
+            return true;
+    return false;
+}
+
+static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *state,
+                   struct fc_download *download)
+{
+    struct fc_catalogue *catalogue = &download->catalogue;
+    const struct fc_inventory *inventory = &catalogue->inventory;
+    char *doubt = coverage->doubt;
+    const size_t size = sizeof coverage->doubt;
+    fc_harvest_state_prepare(&catalogue->inventory);
+    uint64_t total = inventory->has_total ? inventory->total_max : catalogue->pages.total;
+    uint64_t got = fc_harvest_state_count_listed(inventory);
+    if (got == 0 && total > 0)
+        got = count_in_graph(catalogue->rdf, total);
+    coverage->has_total = inventory->has_total || total > 0;
+    coverage->partial =
+        download->visit.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
+    doubt[0] = 0;
+    if (coverage->partial)
+        (void)snprintf(doubt, size, "a part of the source could not be read");
+    else if (inventory->total_min != inventory->total_max)
+        (void)snprintf(doubt, size,
+                       "the source's total varied between %" PRIu64 " and %" PRIu64
+                       " while it was read",
+                       inventory->total_min, total);
+    else if (got < total)
+        (void)snprintf(doubt, size,
+                       "the source announced %" PRIu64 " records but delivered %" PRIu64, total,
+                       got);
+    else if (inventory->broke_off && !coverage->has_total)
+        (void)snprintf(doubt, size, "the source sent an error in place of its next page");
+    else if (lost_a_guess(download))
+        (void)snprintf(doubt, size, "the source refused the page after a full one");
+    else if (state->had_total && !coverage->has_total && !coverage->changes)
+        (void)snprintf(doubt, size, "the source no longer announces its total");
+}
+
+static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *state,
+                            const struct fc_download *download)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    return download->kind->changes && !download->anew && state->absences.count == 0 &&
+           state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
+           now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
+           download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
+                                   coverage->url);
+}
+
+/* Whether the changes account for every record that may have been withdrawn. */
+static bool do_changes_suffice(const struct fc_coverage *coverage,
+                               const struct fc_harvest_state *state,
+                               const struct fc_inventory *inventory)
+{
+    if (inventory->has_size)
+        return !coverage->partial &&
+               inventory->size == fc_harvest_state_count_known(state, inventory);
+    return inventory->reports_deletions;
+}
+
+/* Leaves `coverage->changes` false if a complete harvest must follow. */
+static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
+                                    struct fc_download *download, struct fc_error *fault)
+{
+    const struct fc_download unused = *download;
+    coverage->changes = true;
+    download->url = coverage->url;
+    enum fc_err err = fc_download_run(download, fault);
+    download->url = unused.url;
+    if (err == FC_OK && download->visit.unchanged)
+        return FC_OK;
+    if (err == FC_OK) {
+        assess(coverage, state, download);
+        if (do_changes_suffice(coverage, state, &download->catalogue.inventory))
+            return FC_OK;
+    } else if (err != FC_E_FORMAT && err != FC_E_DENIED && err != FC_E_MISSING) {
+        return err; /* otherwise the server may not support the request */
+    }
+    err = fc_crawl_drop(&download->visit);
+    fc_download_finish(download);
+    *download = unused;
+    coverage->changes = false;
+    state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
+    return err == FC_OK ? fc_harvest_state_write(download->folder, state) : err;
+}
+
+static bool awaits_confirmation(const struct fc_harvest_state *state)
+{
+    for (size_t i = 0; i < state->absences.count; i++)
+        if (!state->absences.list[i].proven)
+            return state->rereads < REREADS;
+    return false;
+}
+
+enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
+                                 struct fc_download *download, bool allowed, struct fc_error *fault)
+{
+    enum fc_err err = FC_OK;
+    *coverage = (struct fc_coverage){.changes = false};
+    if (allowed && are_changes_due(coverage, state, download))
+        err = download_changes(coverage, state, download, fault);
+    if (err != FC_OK || coverage->changes)
+        return err;
+    download->reread = awaits_confirmation(state);
+    err = fc_download_run(download, fault);
+    if (err != FC_OK || download->visit.unchanged)
+        return err;
+    state->rereads = download->was_reread ? state->rereads + 1 : 0;
+    assess(coverage, state, download);
+    return FC_OK;
+}
+
+void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,
+                         const struct fc_inventory *inventory, uint64_t started_ms)
+{
+    if (!coverage->changes) {
+        state->had_total = coverage->has_total || (state->had_total && coverage->partial);
+        state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
+        state->since_ms = 0;
+        state->server_clock = inventory->time_ms > 0;
+    }
+    uint64_t time_ms =
+        state->server_clock && inventory->time_ms < started_ms ? inventory->time_ms : started_ms;
+    if (!coverage->doubt[0] && time_ms > state->since_ms)
+        state->since_ms = time_ms;
+}

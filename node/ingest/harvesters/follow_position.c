@@ -1,0 +1,115 @@
+#include "node/ingest/harvesters/follow_position.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "store/util/crypto.h"
+#include "store/util/json/json.h"
+#include "store/util/os/file.h"
+
+enum { STATE_BYTES_MAX = 8192 };
+
+static enum fc_err find_path(struct fc_follow_position *position, const struct fc_home *home)
+{
+    struct fc_hasher hasher;
+    char digits[33];
+    char *folder = fc_home_path(home, "follow");
+    const char *type = position->type ? position->type : "";
+    fc_hasher_init(&hasher, "fedcat.follow.1");
+    fc_hasher_add(&hasher, fc_span(position->url, strlen(position->url) + 1));
+    fc_hasher_add(&hasher, fc_span(type, strlen(type) + 1));
+    fc_hasher_add(&hasher, fc_span(position->participant->b, 32));
+    struct fc_hash hash = fc_hasher_end(&hasher);
+    fc_hex(hash.b, 16, digits);
+    enum fc_err err = folder ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
+        err = fc_file_error(errno);
+    if (err == FC_OK && asprintf(&position->path, "%s/%s.json", folder, digits) < 0) {
+        position->path = NULL;
+        err = FC_E_NOMEM;
+    }
+    free(folder);
+    return err;
+}
+
+static bool get_id(const struct fc_json_value *value, const char *key,
+                   char out[FC_FOLLOW_ID_BYTES_MAX + 1])
+{
+    const char *id = fc_json_get_text(value, key);
+    if (!id || strlen(id) > FC_FOLLOW_ID_BYTES_MAX)
+        return false;
+    memcpy(out, id, strlen(id) + 1);
+    return true;
+}
+
+static enum fc_err read_fields(struct fc_follow_position *position,
+                               const struct fc_json_value *value, unsigned options)
+{
+    uint64_t lacking = 0;
+    if (!get_id(value, "lastReceivedID", position->last))
+        return FC_E_FORMAT;
+    if (fc_json_get_uint(value, "waitingSince", &position->waiting_ms) != FC_OK)
+        position->waiting_ms = 0;
+    if (!get_id(value, "leftOutAfter", position->left) ||
+        fc_json_get_uint(value, "lacking", &lacking) != FC_OK)
+        return FC_OK;
+    if (lacking & options) { /* options that are still lacking are found again on the way */
+        memcpy(position->last, position->left, sizeof position->last);
+        position->waiting_ms = 0;
+    } else {
+        position->lacking = (unsigned)lacking;
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_follow_position_load(struct fc_follow_position *position, const struct fc_home *home,
+                                    unsigned options)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *value = NULL;
+    enum fc_err err = find_path(position, home);
+    if (err != FC_OK)
+        return err;
+    err = fc_file_read(position->path, STATE_BYTES_MAX, &text);
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), &value, NULL);
+    if (err == FC_OK)
+        err = read_fields(position, value, options);
+    fc_json_free(value);
+    fc_buf_finish(&text);
+    return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
+}
+
+enum fc_err fc_follow_position_save(const struct fc_follow_position *position)
+{
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "url", position->url);
+    fc_json_text(json, "type", position->type);
+    fc_json_hash(json, "participant", position->participant);
+    fc_json_text(json, "lastReceivedID", position->last);
+    if (position->waiting_ms > 0)
+        fc_json_uint(json, "waitingSince", position->waiting_ms);
+    if (position->lacking) {
+        fc_json_text(json, "leftOutAfter", position->left);
+        fc_json_uint(json, "lacking", position->lacking);
+    }
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &text);
+    if (err == FC_OK)
+        err = fc_file_write(position->path, fc_buf_span(&text), 0600, false);
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}
+
+void fc_follow_position_lacks(struct fc_follow_position *position, unsigned option)
+{
+    if (!position->lacking)
+        memcpy(position->left, position->last, sizeof position->left);
+    position->lacking |= option;
+}

@@ -1,0 +1,30 @@
+/* The position of `fedcat follow` in a list of credentials events, saved in follow/ in the node's
+ * home: one file for each service, event type and feed. It holds event ids, but no documents. */
+#ifndef FC_NODE_INGEST_HARVESTERS_FOLLOW_POSITION_H
+#define FC_NODE_INGEST_HARVESTERS_FOLLOW_POSITION_H
+
+#include "node/state/home/home.h"
+
+enum { FC_FOLLOW_ID_BYTES_MAX = 512 };                      /* of an event */
+enum { FC_FOLLOW_POINTERS = 1, FC_FOLLOW_ANY_ADDRESS = 2 }; /* options, as saved in the file */
+
+struct fc_follow_position {
+    /* What is followed; set by the caller. */
+    const char *url, *type; /* NULL: events of any type */
+    const struct fc_hash *participant;
+
+    char *path;
+    char last[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
+    uint64_t waiting_ms; /* since when the next page has waited for a document; 0: it has not */
+    unsigned lacking;    /* options without which events were skipped, after the event `left` */
+    char left[FC_FOLLOW_ID_BYTES_MAX + 1];
+};
+/* Loads the position, and rewinds it to the events that were skipped for lack of one of the
+ * `options`. FC_E_FORMAT: the file is damaged; file errors. Free `path` in any case. */
+FC_MUST_USE enum fc_err fc_follow_position_load(struct fc_follow_position *position,
+                                                const struct fc_home *home, unsigned options);
+FC_MUST_USE enum fc_err fc_follow_position_save(const struct fc_follow_position *position);
+/* Records that an event of the next page is skipped for lack of an option. */
+void fc_follow_position_lacks(struct fc_follow_position *position, unsigned option);
+
+#endif

@@ -1,0 +1,98 @@
+#include "node/ingest/publish/existing_entries.h"
+
+#include "node/control/cli/client_restricted.h"
+
+struct listing {
+    const char *group;
+    bool outside; /* list the offers that are not in the group */
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry);
+    void *ctx;
+    bool answered;
+};
+
+struct fetching {
+    const char *group; /* NULL: any */
+    struct fc_buf *out;
+};
+
+static bool is_in(const struct fc_own_offer *offer, const char *group)
+{
+    return group && fc_span_eq(offer->group, fc_span_str(group));
+}
+
+static enum fc_err list_offer(void *ctx, const struct fc_own_offer *offer)
+{
+    struct listing *listing = ctx;
+    listing->answered = true;
+    return is_in(offer, listing->group) != listing->outside
+               ? listing->each(listing->ctx, &offer->entry)
+               : FC_OK;
+}
+
+enum fc_err fc_held_entries(const struct fc_publisher *publisher,
+                            enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                            void *ctx)
+{
+    struct listing listing = {.group = publisher->audience.group, .each = each, .ctx = ctx};
+    const struct fc_hash *participant = &publisher->participant;
+    return listing.group
+               ? fc_client_own_offers(publisher->client, participant, list_offer, &listing)
+               : fc_client_entries(publisher->client, participant, each, ctx);
+}
+
+enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
+                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                               void *ctx)
+{
+    struct listing listing = {
+        .group = publisher->audience.group, .outside = true, .each = each, .ctx = ctx};
+    enum fc_err err =
+        fc_client_own_offers(publisher->client, &publisher->participant, list_offer, &listing);
+    return !listing.answered && (err == FC_E_DENIED || err == FC_E_MISSING) ? FC_OK : err;
+}
+
+static enum fc_err copy_document(void *ctx, const struct fc_own_offer *offer)
+{
+    const struct fetching *fetching = ctx;
+    if (fetching->group && !is_in(offer, fetching->group))
+        return FC_E_MISSING;
+    fc_buf_append(fetching->out, offer->document.data, offer->document.len);
+    return fc_buf_check(fetching->out);
+}
+
+enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct fc_hash *key_hash,
+                            struct fc_buf *out)
+{
+    struct fetching fetching = {publisher->audience.group, out};
+    const struct fc_hash *participant = &publisher->participant;
+    return fetching.group ? fc_client_own_offer(publisher->client, participant, key_hash,
+                                                copy_document, &fetching)
+                          : fc_client_content(publisher->client, participant, key_hash, out);
+}
+
+enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
+                                     const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    struct fetching fetching = {NULL, out};
+    const struct fc_hash *participant = &publisher->participant;
+    enum fc_err err = fc_client_content(publisher->client, participant, key_hash, out);
+    return err == FC_E_MISSING ? fc_client_own_offer(publisher->client, participant, key_hash,
+                                                     copy_document, &fetching)
+                               : err;
+}
+
+enum fc_err fc_held_contents(const struct fc_publisher *publisher,
+                             const struct fc_client_wanted *wanted)
+{
+    if (!publisher->audience.group)
+        return fc_client_contents(publisher->client, wanted);
+    struct fc_buf content = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < wanted->count && err == FC_OK; i++) {
+        fc_buf_clear(&content);
+        const enum fc_err code = fc_held_content(publisher, &wanted->key_hashes[i], &content);
+        err = wanted->each(wanted->ctx, i, code, fc_buf_span(&content));
+    }
+    fc_buf_finish(&content);
+    return err;
+}

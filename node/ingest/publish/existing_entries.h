@@ -1,0 +1,28 @@
+/* The entries that a publisher already holds for its audience, by their real keys: those of its
+ * group if it has one, otherwise the public ones. Imports compare and delete only within these.
+ * Errors are those of the fc_client functions with the same names. */
+#ifndef FC_NODE_INGEST_PUBLISH_EXISTING_ENTRIES_H
+#define FC_NODE_INGEST_PUBLISH_EXISTING_ENTRIES_H
+
+#include "node/ingest/publish/publisher.h"
+
+FC_MUST_USE enum fc_err fc_held_entries(const struct fc_publisher *publisher,
+                                        enum fc_err (*each)(void *ctx,
+                                                            const struct fc_message_entry *entry),
+                                        void *ctx);
+FC_MUST_USE enum fc_err fc_held_content(const struct fc_publisher *publisher,
+                                        const struct fc_hash *key_hash, struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
+                                         const struct fc_client_wanted *wanted);
+
+/* The publisher's restricted offers that are not for its audience. A node that cannot open them
+ * lists none. */
+FC_MUST_USE enum fc_err fc_held_for_others(
+    const struct fc_publisher *publisher,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* The document under a real key, whether it is public or in any group. */
+FC_MUST_USE enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
+                                                 const struct fc_hash *key_hash,
+                                                 struct fc_buf *out);
+
+#endif

@@ -1,0 +1,30 @@
+/* Limits on all HTTP requests of this process, for work whose URLs come from someone other than the
+ * operator. While they apply, node/os/fetch.h connects only to public addresses and to the listed
+ * networks, whatever its setup says. */
+#ifndef FC_NODE_OS_OUTBOUND_LIMITS_H
+#define FC_NODE_OS_OUTBOUND_LIMITS_H
+
+#include <sys/socket.h>
+
+#include "store/util/bytes.h"
+
+struct fc_confinement {
+    char *const *networks; /* private ones that are allowed, in CIDR notation */
+    size_t network_count;
+    uint64_t bytes_max, requests_max, duration_ms;
+};
+/* Starts the limits, or ends them with NULL. `confinement` is borrowed until then. No request may
+ * be under way. */
+void fc_confinement_set(const struct fc_confinement *confinement);
+bool fc_confinement_is_set(void);
+/* Whether the address is in one of the networks of the confinement that is set. */
+bool fc_confinement_allows(const struct sockaddr *address);
+/* Counts requests and bytes received. False: a limit is exceeded. True without a confinement. */
+bool fc_confinement_spend(uint64_t requests, uint64_t bytes);
+/* Returns FC_E_BOUND, with a sentence that names the limits. */
+enum fc_err fc_confinement_explain(struct fc_error *fault);
+
+/* Whether a URL's host is an address that would be refused, or "localhost". Resolves no name. */
+bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struct fc_span host);
+
+#endif

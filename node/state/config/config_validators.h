@@ -1,0 +1,17 @@
+/* Validators for the string values of fedcat.yaml. */
+#ifndef FC_NODE_STATE_CONFIG_CONFIG_VALIDATORS_H
+#define FC_NODE_STATE_CONFIG_CONFIG_VALIDATORS_H
+
+#include <stdbool.h>
+
+struct fc_config_form {
+    bool (*fits)(const char *text);
+    const char *noun, *like; /* for a message: "an endpoint", "tcp://host:7400" */
+};
+extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
+    fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,
+    fc_config_form_peer, fc_config_form_seed, fc_config_form_region, fc_config_form_hub,
+    fc_config_form_thesaurus, fc_config_form_link, fc_config_form_email,
+    fc_config_form_graph_prefix, fc_config_form_key;
+
+#endif

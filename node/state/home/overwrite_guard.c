@@ -1,0 +1,81 @@
+#include "node/state/home/overwrite_guard.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+bool fc_path_is_regular(const char *path)
+{
+    struct stat about;
+    return strcmp(path, "-") != 0 && stat(path, &about) == 0 && S_ISREG(about.st_mode);
+}
+
+static const char *protected_by_content(const char *path)
+{
+    char start[128] = "";
+    int fd = fc_path_is_regular(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0)
+        return fc_path_is_regular(path) ? "unreadable, so it may be a key" : NULL;
+    ssize_t got = read(fd, start, sizeof start - 1);
+    close(fd);
+    const char *text = start + (strncmp(start, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
+    if (got > 0 && (strncmp(text, "fedcat-key ", 11) == 0 ||
+                    (strncmp(text, "-----BEGIN ", 11) == 0 && strstr(text, "PRIVATE KEY-----"))))
+        return "a key";
+    return strncmp(text, "fedcat-token ", 13) == 0 || strncmp(text, "fedcat_", 7) == 0 ? "a token"
+                                                                                       : NULL;
+}
+
+/* Whether a directory above the file is a home's store, or one that was set aside. */
+static bool is_in_store(const char *path)
+{
+    bool inside = false;
+    for (const char *at = strstr(path, "/store"); at && !inside; at = strstr(at + 1, "/store")) {
+        char *config = NULL;
+        if ((at[6] != '/' && at[6] != '.') || !strchr(at + 1, '/') ||
+            asprintf(&config, "%.*s/fedcat.yaml", (int)(at - path), path) < 0)
+            continue;
+        inside = access(config, F_OK) == 0;
+        free(config);
+    }
+    return inside;
+}
+
+static bool is_either(const char *text, const char *one, const char *other)
+{
+    return text && (strcmp(text, one) == 0 || strcmp(text, other) == 0);
+}
+
+static const char *protected_by_name(const char *path)
+{
+    const char *dot = strrchr(path, '.'), *slash = strrchr(path, '/');
+    if (is_either(dot, ".count0", ".count1"))
+        return "a key's signing counter";
+    if (is_either(dot, ".charters", ".decisions")) {
+        char *key = strndup(path, (size_t)(dot - path));
+        bool beside_key = key && protected_by_content(key);
+        free(key);
+        if (beside_key)
+            return "the list of what a key has signed";
+    }
+    if (is_either(dot, ".mdb", ".mdb-lock") || is_in_store(path))
+        return "a file of a node's store";
+    return strcmp(slash ? slash + 1 : path, "fedcat.yaml") == 0 ? "a node's configuration" : NULL;
+}
+
+const char *fc_protected_file(const char *path, const char *passphrase_file)
+{
+    char *real = realpath(path, NULL);
+    char *passphrase = passphrase_file ? realpath(passphrase_file, NULL) : NULL;
+    const char *what = protected_by_content(path);
+    if (!what)
+        what = protected_by_name(real ? real : path);
+    if (!what && real && passphrase && fc_path_is_regular(real) && strcmp(real, passphrase) == 0)
+        what = "the passphrase file";
+    free(real);
+    free(passphrase);
+    return what;
+}

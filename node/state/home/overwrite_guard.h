@@ -1,0 +1,13 @@
+/* Files that a command's output must never replace. */
+#ifndef FC_NODE_STATE_HOME_OVERWRITE_GUARD_H
+#define FC_NODE_STATE_HOME_OVERWRITE_GUARD_H
+
+#include <stdbool.h>
+
+/* Says what `path` leads to, such as "a key", if that is a key, a file that belongs to one, a
+ * token, or a node's store or configuration; otherwise NULL. `passphrase_file` may be NULL. */
+const char *fc_protected_file(const char *path, const char *passphrase_file);
+/* False for "-", pipes and devices, which must not be read to find out what they hold. */
+bool fc_path_is_regular(const char *path);
+
+#endif

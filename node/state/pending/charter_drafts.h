@@ -1,0 +1,24 @@
+/* Charter drafts received over HTTP: a successor that lacks signatures, after its carry list.
+ * Copies with different signatures are stored side by side and never merged here, because
+ * completing a charter is a governor's decision, which `review` checks. */
+#ifndef FC_NODE_STATE_PENDING_CHARTER_DRAFTS_H
+#define FC_NODE_STATE_PENDING_CHARTER_DRAFTS_H
+
+#include "node/state/home/home.h"
+#include "store/core/ledger/ledger.h"
+
+enum {
+    FC_CHARTER_DRAFTS_MAX = 128,
+    FC_CHARTER_DRAFT_BYTES_MAX = FC_CARRY_BYTES_MAX + FC_RECORD_BYTES_MAX,
+};
+
+/* Whether the record is a charter that would follow the one in force. */
+bool fc_drafts_is_open(const struct fc_ledger *ledger, const struct fc_record *record);
+/* Stores a copy that a current governor has signed, and sets `hash` to the charter's. Errors:
+ * FC_E_KNOWN if it adds no signature, or is `forwarded` and was dropped here; FC_E_STALE if it does
+ * not follow the current charter; FC_E_AGAIN if FC_CHARTER_DRAFTS_MAX copies are stored;
+ * FC_E_FORMAT, FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *ledger,
+                                       struct fc_span bytes, bool forwarded, struct fc_hash *hash);
+
+#endif

@@ -1,0 +1,383 @@
+#include "node/state/restricted/decrypt.h"
+
+#include <string.h>
+
+#include "node/formats/restricted/group.h"
+#include "node/formats/restricted/offer.h"
+#include "node/state/restricted/links.h"
+#include "store/derived/views/derived.h"
+#include "store/derived/views/source.h"
+
+enum { DAMAGED_LOGGED = 10 }; /* per view; status counts them all */
+
+enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out)
+{
+    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, NULL, NULL);
+    struct fc_buf row = {0};
+    struct fc_unpack in;
+    enum fc_err err = fc_note_get(view, &key, &row);
+    fc_unpack_init(&in, fc_buf_span(&row));
+    fc_unpack_array(&in, 2, 2);
+    out->damaged = fc_unpack_uint(&in, UINT64_MAX);
+    out->waiting = fc_unpack_uint(&in, UINT64_MAX);
+    if (err == FC_OK && fc_unpack_end(&in) != FC_OK)
+        err = FC_E_CORRUPT;
+    fc_buf_finish(&row);
+    return err;
+}
+
+enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened_totals *totals)
+{
+    const struct fc_note_key key = fc_note_key(FC_OPENED_TOTALS, NULL, NULL);
+    struct fc_buf row = {0};
+    fc_pack_array(&row, 2);
+    fc_pack_uint(&row, totals->damaged);
+    fc_pack_uint(&row, totals->waiting);
+    enum fc_err err = fc_note_put(view, &key, &row);
+    fc_buf_finish(&row);
+    return err;
+}
+
+static void forget_keys(struct fc_opener *opener)
+{
+    if (opener->keys.data)
+        fc_wipe(opener->keys.data, opener->keys.len);
+    fc_buf_clear(&opener->keys);
+    opener->keys_loaded = false;
+}
+
+void fc_opener_finish(struct fc_opener *opener)
+{
+    forget_keys(opener);
+    fc_buf_finish(&opener->keys);
+    fc_buf_finish(&opener->document);
+}
+
+void fc_opener_select(struct fc_opener *opener, const struct fc_hash *participant)
+{
+    forget_keys(opener);
+    opener->participant = *participant;
+    opener->gained_keys = false;
+}
+
+/* -- one encrypted entry ----------------------------------------------------------------------- */
+
+struct item {
+    struct fc_hash key_hash;
+    struct fc_note_key key; /* of its link */
+    struct fc_entry outer;
+    bool exists; /* `outer` is set */
+    struct fc_opened_link old, link;
+    struct fc_buf outer_hold, link_hold;
+};
+
+static void item_finish(struct item *item)
+{
+    fc_buf_finish(&item->outer_hold);
+    fc_buf_finish(&item->link_hold);
+}
+
+static enum fc_err get_link(struct fc_opener *opener, enum fc_opened_note kind, struct item *item)
+{
+    item->key = fc_note_key((char)kind, &opener->participant, &item->key_hash);
+    return fc_opened_link_get(opener->view, &item->key, &item->link_hold, &item->old);
+}
+
+static enum fc_err item_load(struct fc_opener *opener, struct item *item)
+{
+    enum fc_err err = fc_derived_source_entry(opener->source, &opener->participant, &item->key_hash,
+                                              &item->outer_hold, &item->outer);
+    item->exists = err == FC_OK;
+    if (item->exists) {
+        bool group = fc_restricted_kind(item->outer.key) == FC_RESTRICTED_GROUP;
+        item->link.version = item->outer.version;
+        item->link.commitment = item->outer.commitment;
+        return get_link(opener, group ? FC_OPENED_GROUP : FC_OPENED_OFFER, item);
+    }
+    if (err == FC_E_MISSING)
+        err = get_link(opener, FC_OPENED_OFFER, item);
+    if (err == FC_OK && item->old.state == FC_OPENED_NONE)
+        err = get_link(opener, FC_OPENED_GROUP, item);
+    return err;
+}
+
+static bool has_same_content(const struct item *item)
+{
+    return item->exists && item->old.state != FC_OPENED_NONE &&
+           fc_hash_eq(&item->old.commitment, &item->outer.commitment);
+}
+
+/* Reads the encrypted document. Without one, it sets the link's state and returns FC_E_MISSING. */
+static enum fc_err read_document(struct fc_opener *opener, struct item *item)
+{
+    if (!item->exists)
+        return FC_E_MISSING;
+    fc_buf_clear(&opener->document);
+    enum fc_err err = fc_replica_content(opener->source, &opener->participant, &item->key_hash,
+                                         &opener->document);
+    if (err != FC_E_MISSING && err != FC_E_WITHHELD && err != FC_E_CORRUPT)
+        return err;
+    item->link.state = err == FC_E_WITHHELD ? FC_OPENED_WITHHELD : FC_OPENED_PENDING;
+    return FC_E_MISSING;
+}
+
+/* Turns the result of opening into the link's state. */
+static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum fc_err result,
+                               const struct fc_error *fault)
+{
+    if (result == FC_E_NOMEM)
+        return result;
+    if (result == FC_OK || result == FC_E_DENIED) {
+        item->link.state = result == FC_OK ? FC_OPENED_READ : FC_OPENED_LOCKED;
+        return FC_OK;
+    }
+    item->link.state = FC_OPENED_DAMAGED;
+    if (opener->log && opener->totals.damaged < DAMAGED_LOGGED)
+        fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
+                   (int)item->outer.key.len, (const char *)item->outer.key.data,
+                   fc_hex_of(&opener->participant),
+                   fault->text[0] ? fault->text : fc_err_text(result));
+    return FC_OK;
+}
+
+static enum fc_err store_link(struct fc_opener *opener, const struct item *item)
+{
+    static const struct fc_buf empty;
+    const struct fc_note_key key =
+        fc_note_key(FC_OPENED_WAITING, &opener->participant, &item->key_hash);
+    bool waited = item->old.state == FC_OPENED_PENDING;
+    bool waits = item->link.state == FC_OPENED_PENDING;
+    enum fc_err err = fc_opened_link_put(opener->view, &item->key, &item->link);
+    if (err == FC_OK && waits != waited)
+        err = waits ? fc_note_put(opener->view, &key, &empty) : fc_note_delete(opener->view, &key);
+    opener->totals.waiting += (uint64_t)waits - waited;
+    opener->totals.damaged += item->link.state == FC_OPENED_DAMAGED;
+    opener->totals.damaged -= item->old.state == FC_OPENED_DAMAGED;
+    opener->changed = true;
+    return err;
+}
+
+static bool is_unchanged(const struct item *item)
+{
+    return item->link.state == item->old.state && item->link.version == item->old.version &&
+           fc_hash_eq(&item->link.commitment, &item->old.commitment);
+}
+
+/* Whether the result of the last attempt to open the entry still holds. */
+static bool was_tried(const struct item *item)
+{
+    return has_same_content(item) && item->outer.state == FC_CONTENT_PRESENT &&
+           item->old.state >= FC_OPENED_LOCKED;
+}
+
+/* -- groups ------------------------------------------------------------------------------------ */
+
+static enum fc_err update_group(struct fc_opener *opener, struct item *item)
+{
+    if (was_tried(item))
+        return FC_OK;
+    struct fc_restricted_group group = {0};
+    struct fc_error fault = {0};
+    const struct fc_restricted_place place = {opener->participant, item->outer.key};
+    enum fc_err err = read_document(opener, item);
+    if (err == FC_OK) {
+        err = fc_restricted_group_open(fc_buf_span(&opener->document), &place, opener->secret,
+                                       &group, &fault);
+        err = note_result(opener, item, err, &fault);
+    }
+    err = err == FC_E_MISSING ? FC_OK : err;
+    item->link.group_keys = fc_span(group.keys, group.key_count * sizeof *group.keys);
+    if (group.key_count > 0 && !fc_span_eq(item->link.group_keys, item->old.group_keys))
+        opener->gained_keys = true;
+    if (err == FC_OK && !is_unchanged(item)) {
+        forget_keys(opener);
+        err = store_link(opener, item);
+    }
+    fc_restricted_group_finish(&group);
+    return err;
+}
+
+static enum fc_err load_keys(struct fc_opener *opener)
+{
+    struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &opener->participant, NULL);
+    const size_t shared = key.len;
+    struct fc_buf hold = {0};
+    struct fc_opened_link link;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && opener->keys.len / sizeof(struct fc_group_key) < FC_OPENER_KEYS_MAX) {
+        err = fc_note_next(opener->view, shared, &key);
+        if (err == FC_OK)
+            err = fc_opened_link_get(opener->view, &key, &hold, &link);
+        if (err == FC_OK)
+            fc_buf_append(&opener->keys, link.group_keys.data, link.group_keys.len);
+    }
+    fc_buf_finish(&hold);
+    if (err == FC_OK && opener->log)
+        fc_log_say(opener->log, FC_LOG_WARNING,
+                   "a provider has more than %d group keys: some of its offers stay unreadable",
+                   FC_OPENER_KEYS_MAX);
+    opener->keys_loaded = true;
+    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(&opener->keys) : err;
+}
+
+/* -- offers ------------------------------------------------------------------------------------ */
+
+/* Blocks and local takedowns that name the real key hold too. */
+static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
+                                struct fc_span real_key)
+{
+    const struct fc_entry entry = {.key = real_key, .key_hash = fc_key_hash(real_key)};
+    bool withheld = false;
+    enum fc_err err =
+        fc_derived_source_withholds(opener->source, &opener->participant, &entry, &withheld);
+    item->link.real_key_hash = withheld ? (struct fc_hash){{0}} : entry.key_hash;
+    item->link.state = withheld ? FC_OPENED_WITHHELD : FC_OPENED_READ;
+    return err;
+}
+
+/* Sets the link, and `opened` if the offer was read. */
+static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
+                              struct fc_restricted_opened *opened)
+{
+    struct fc_error fault = {0};
+    const struct fc_restricted_place place = {opener->participant, item->outer.key};
+    enum fc_err err = opener->keys_loaded || !item->exists ? FC_OK : load_keys(opener);
+    size_t key_count = opener->keys.len / sizeof(struct fc_group_key);
+    if (err == FC_OK && key_count == 0 && item->exists && item->outer.state == FC_CONTENT_PRESENT)
+        return note_result(opener, item, FC_E_DENIED, &fault);
+    if (err == FC_OK)
+        err = read_document(opener, item);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = fc_restricted_offer_open(fc_buf_span(&opener->document), &place,
+                                   (const void *)opener->keys.data, key_count, opened, &fault);
+    err = note_result(opener, item, err, &fault);
+    if (err == FC_OK && item->link.state == FC_OPENED_READ)
+        err = apply_blocks(opener, item, opened->offer.key);
+    return err;
+}
+
+/* Takes an offer from the view itself, since its group may no longer open. FC_E_MISSING: another
+ * entry has the first claim to its key. */
+static enum fc_err recall_offer(struct fc_opener *opener, struct item *item,
+                                struct fc_restricted_opened *opened, struct fc_buf *hold)
+{
+    const struct fc_hash *participant = &opener->participant;
+    struct fc_hash real;
+    struct fc_entry entry;
+    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
+    if (err == FC_OK)
+        err = fc_derived_source_entry(opener->view, participant, &real, hold, &entry);
+    if (err == FC_OK)
+        err = apply_blocks(opener, item, entry.key);
+    if (err != FC_OK || is_unchanged(item))
+        return err;
+    err = fc_replica_content(opener->view, participant, &real, &opened->plain);
+    opened->offer = (struct fc_restricted_offer){entry.key, entry.media_type, entry.status,
+                                                 fc_buf_span(&opened->plain)};
+    return err;
+}
+
+static enum fc_err show_offer(struct fc_opener *opener, const struct item *item,
+                              const struct fc_restricted_offer *offer)
+{
+    struct fc_entry entry = {.key = offer->key,
+                             .media_type = offer->media_type,
+                             .status = offer->status,
+                             .version = item->outer.version};
+    memcpy(entry.salt, item->outer.salt, sizeof entry.salt);
+    return fc_derived_put(opener->view, &opener->participant, &entry, offer->document);
+}
+
+/* Replaces the entry's claim and its text. Sets `*orphan` to the real key that it showed and no
+ * longer does, else to zero. */
+static enum fc_err store_offer(struct fc_opener *opener, const struct item *item,
+                               const struct fc_restricted_offer *offer, struct fc_hash *orphan)
+{
+    static const struct fc_buf empty;
+    const struct fc_hash *participant = &opener->participant;
+    struct fc_note_key key = fc_opened_claim_key(participant, &item->old, &item->key_hash);
+    struct fc_hash real;
+    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
+    *orphan = err == FC_OK ? real : (struct fc_hash){{0}};
+    if (err == FC_OK || err == FC_E_MISSING)
+        err = item->old.state == FC_OPENED_READ ? fc_note_delete(opener->view, &key) : FC_OK;
+    if (err == FC_OK)
+        err = store_link(opener, item);
+    if (err != FC_OK || item->link.state != FC_OPENED_READ)
+        return err;
+    key = fc_opened_claim_key(participant, &item->link, &item->key_hash);
+    err = fc_note_put(opener->view, &key, &empty);
+    if (err == FC_OK)
+        err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (fc_hash_eq(&real, orphan))
+        *orphan = (struct fc_hash){{0}};
+    return show_offer(opener, item, offer);
+}
+
+/* Shows the entry that has the next claim to a real key. Its text was not kept, so it is opened
+ * again; if that fails it loses its claim. FC_E_MISSING: none is left. */
+static enum fc_err promote_claim(struct fc_opener *opener, const struct fc_hash *real, bool *shown)
+{
+    struct item item = {0};
+    struct fc_restricted_opened opened = {0};
+    struct fc_hash orphan = {{0}};
+    enum fc_err err =
+        fc_opened_first_claim(opener->view, &opener->participant, real, &item.key_hash);
+    if (err == FC_OK)
+        err = item_load(opener, &item);
+    if (err == FC_OK && item.old.state != FC_OPENED_READ)
+        err = FC_E_CORRUPT;
+    if (err == FC_OK && has_same_content(&item))
+        err = open_offer(opener, &item, &opened); /* else its own update is still to come */
+    if (err == FC_OK)
+        err = store_offer(opener, &item, &opened.offer, &orphan);
+    *shown = fc_hash_is_zero(&orphan);
+    fc_restricted_opened_finish(&opened);
+    item_finish(&item);
+    return err;
+}
+
+static enum fc_err replace_orphan(struct fc_opener *opener, const struct fc_hash *real)
+{
+    bool shown = false;
+    enum fc_err err = fc_derived_delete(opener->view, &opener->participant, real);
+    while (err == FC_OK && !shown)
+        err = promote_claim(opener, real, &shown);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err update_offer(struct fc_opener *opener, struct item *item, bool retry)
+{
+    bool tried = was_tried(item), read = tried && item->old.state == FC_OPENED_READ;
+    if (tried && !read && !(retry && item->old.state == FC_OPENED_LOCKED))
+        return FC_OK;
+    struct fc_restricted_opened opened = {0};
+    struct fc_buf hold = {0};
+    struct fc_hash orphan = {{0}};
+    enum fc_err err = read ? recall_offer(opener, item, &opened, &hold) : FC_E_MISSING;
+    if (err == FC_E_MISSING)
+        err = open_offer(opener, item, &opened);
+    if (err == FC_OK && !is_unchanged(item))
+        err = store_offer(opener, item, &opened.offer, &orphan);
+    fc_restricted_opened_finish(&opened);
+    fc_buf_finish(&hold);
+    return err == FC_OK && !fc_hash_is_zero(&orphan) ? replace_orphan(opener, &orphan) : err;
+}
+
+enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *outer_key_hash,
+                             bool retry)
+{
+    struct item item = {.key_hash = *outer_key_hash};
+    enum fc_err err = item_load(opener, &item);
+    enum fc_restricted_kind kind =
+        item.exists ? fc_restricted_kind(item.outer.key) : FC_RESTRICTED_NONE;
+    bool encrypted = kind == FC_RESTRICTED_OFFER || kind == FC_RESTRICTED_GROUP;
+    if (err == FC_OK && (encrypted || item.old.state != FC_OPENED_NONE))
+        err = item.key.b[0] == FC_OPENED_GROUP ? update_group(opener, &item)
+                                               : update_offer(opener, &item, retry);
+    item_finish(&item);
+    return err;
+}

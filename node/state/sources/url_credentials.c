@@ -1,0 +1,98 @@
+#include "node/state/sources/url_credentials.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/util/json/base64.h"
+#include "store/util/url.h"
+
+struct fc_span fc_login_in(const char *url)
+{
+    return fc_url_split_typed(url).user;
+}
+
+void fc_login_remove(char *url)
+{
+    struct fc_span login = fc_login_in(url);
+    if (login.data) {
+        char *start = url + ((const char *)login.data - url);
+        memmove(start, start + login.len + 1, strlen(start + login.len + 1) + 1);
+    }
+}
+
+/* "user:password", percent-decoded, with the colon even if there is no password (RFC 7617). */
+static void decode(struct fc_span login, struct fc_buf *out)
+{
+    for (size_t i = 0; i < login.len; i++) {
+        uint8_t byte = login.data[i];
+        if (byte == '%' && i + 2 < login.len && isxdigit(login.data[i + 1]) &&
+            isxdigit(login.data[i + 2])) {
+            const char digits[] = {(char)login.data[i + 1], (char)login.data[i + 2], '\0'};
+            byte = (uint8_t)strtoul(digits, NULL, 16);
+            i += 2;
+        }
+        fc_buf_append(out, &byte, 1);
+    }
+    if (!memchr(login.data, ':', login.len))
+        fc_buf_append(out, ":", 1);
+}
+
+enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
+{
+    struct fc_span login = fc_login_in(url);
+    struct fc_buf plain = {0}, encoded = {0};
+    if (!login.data)
+        return FC_OK;
+    decode(login, &plain);
+    fc_base64_encode(fc_buf_span(&plain), &encoded);
+    enum fc_err err = plain.failed || encoded.failed ? FC_E_NOMEM : FC_OK;
+    if (err == FC_OK && snprintf(header, FC_LOGIN_BYTES, "Basic %.*s", (int)encoded.len,
+                                 (const char *)encoded.data) >= FC_LOGIN_BYTES)
+        err = FC_E_BOUND;
+    fc_buf_finish(&plain);
+    fc_buf_finish(&encoded);
+    fc_login_remove(url);
+    return err;
+}
+
+/* -- token supply ------------------------------------------------------------------------------ */
+
+bool fc_token_supply_is_set(const struct fc_token_supply *supply)
+{
+    return supply->command[0] || supply->url[0];
+}
+
+static void put(struct fc_json *json, const char *key, const char *text)
+{
+    if (text[0])
+        fc_json_text(json, key, text);
+}
+
+void fc_token_supply_write(struct fc_json *json, const struct fc_token_supply *supply)
+{
+    if (!fc_token_supply_is_set(supply))
+        return;
+    fc_json_object(json, "token");
+#define PUT(name, bytes_max) put(json, #name, supply->name);
+    FC_TOKEN_SUPPLY_TABLE(PUT)
+#undef PUT
+    fc_json_end(json);
+}
+
+static void get(const struct fc_json_value *value, const char *key, char *out, size_t size)
+{
+    const char *text = fc_json_get_text(value, key);
+    out[0] = 0;
+    if (text && strlen(text) < size)
+        memcpy(out, text, strlen(text) + 1);
+}
+
+void fc_token_supply_read(const struct fc_json_value *source, struct fc_token_supply *supply)
+{
+    const struct fc_json_value *value = fc_json_get(source, "token");
+#define GET(name, bytes_max) get(value, #name, supply->name, sizeof supply->name);
+    FC_TOKEN_SUPPLY_TABLE(GET)
+#undef GET
+}

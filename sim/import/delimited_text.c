@@ -1,0 +1,195 @@
+#include "sim/import/delimited_text.h"
+
+#include "sim/import/builder.h"
+#include "store/util/ascii.h"
+#include "store/util/list.h"
+
+void fc_rows_finish(struct fc_rows *table)
+{
+    free(table->fields);
+    fc_buf_finish(&table->unquoted);
+}
+
+static bool is_blank(uint8_t c)
+{
+    return c == ' ' || c == '\t';
+}
+
+/* The length of the separator at the start of `text`, or 0. */
+static size_t separator_at(const struct fc_rows *table, struct fc_span text)
+{
+    const char *separator = table->separator;
+    if (text.len == 0)
+        return 0;
+    if (separator[0] == ' ' && !separator[1])
+        return is_blank(text.data[0]);
+    if (text.data[0] != (uint8_t)separator[0])
+        return 0;
+    return fc_span_begins(text, fc_span_str(separator)) ? strlen(separator) : 0;
+}
+
+/* The length of the quoted field at the start of `text`, with its quotes; 0: it is not quoted. */
+static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
+{
+    for (size_t at = 1; at < text.len && text.data[0] == '"'; at++) {
+        if (text.data[at] != '"')
+            continue;
+        if (at + 1 < text.len && text.data[at + 1] == '"') {
+            at++;
+            continue;
+        }
+        struct fc_span rest = fc_span_from(text, at + 1);
+        return rest.len == 0 || is_blank(rest.data[0]) || separator_at(table, rest) ? at + 1 : 0;
+    }
+    return 0;
+}
+
+/* The buffer has space for the whole line, so earlier fields do not move. */
+static struct fc_span unquote(struct fc_rows *table, struct fc_span quoted)
+{
+    size_t start = table->unquoted.len;
+    for (size_t at = 1; at + 1 < quoted.len; at += quoted.data[at] == '"' ? 2 : 1)
+        table->unquoted.data[table->unquoted.len++] = quoted.data[at];
+    return fc_span(table->unquoted.data + start, table->unquoted.len - start);
+}
+
+/* Removes one field from the start of `line`, up to the separator. */
+static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
+{
+    size_t quoted = quoted_len(table, *line), len = quoted;
+    if (table->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
+        len = line->len; /* NetworkX's dictionary of attributes */
+    while (len < line->len && !separator_at(table, fc_span_from(*line, len)))
+        len++;
+    struct fc_span field = fc_span(line->data, len);
+    *line = fc_span_from(*line, len);
+    if (quoted > 0)
+        return fc_ascii_trim(unquote(table, fc_span(field.data, quoted)));
+    const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : NULL;
+    if (comment) {
+        field.len = (size_t)(comment - field.data);
+        line->len = 0;
+    }
+    return fc_ascii_trim(field);
+}
+
+static bool split(struct fc_rows *table, struct fc_span line)
+{
+    bool blanks = strcmp(table->separator, " ") == 0, content = false;
+    table->count = 0;
+    fc_buf_clear(&table->unquoted);
+    table->failed = !fc_buf_extend(&table->unquoted, line.len);
+    table->unquoted.len = 0;
+    while (!table->failed) {
+        while (line.len > 0 && is_blank(line.data[0]) && (blanks || !separator_at(table, line)))
+            line = fc_span_from(line, 1);
+        if (line.len == 0 ? blanks : line.data[0] == '#' && !fc_ascii_begins(line, "#N/A"))
+            break;
+        table->failed = !fc_list_room(table->fields, table->count, table->cap);
+        if (table->failed)
+            break;
+        struct fc_span field = take_field(table, &line);
+        table->fields[table->count++] = field;
+        content |= field.len > 0;
+        if (line.len == 0)
+            break;
+        line = fc_span_from(line, separator_at(table, line));
+    }
+    return content && !table->failed;
+}
+
+/* Lines end in LF, CRLF or CR. */
+static struct fc_span take_line(struct fc_span *rest)
+{
+    size_t len = 0;
+    while (len < rest->len && rest->data[len] != '\n' && rest->data[len] != '\r')
+        len++;
+    struct fc_span line = fc_span(rest->data, len);
+    *rest = fc_span_from(*rest, len);
+    *rest = fc_span_from(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : rest->len > 0);
+    return line;
+}
+
+bool fc_rows_next(struct fc_rows *table)
+{
+    while (table->rest.len > 0 && !table->failed) {
+        table->raw = take_line(&table->rest);
+        table->line++;
+        struct fc_span trimmed = fc_ascii_trim(table->raw);
+        if (trimmed.len == 0 || (table->line == 1 && fc_ascii_begins(trimmed, "sep=")))
+            continue; /* the second is a hint for spreadsheets */
+        if (trimmed.data[0] == '#' || trimmed.data[0] == '%')
+            table->comment = fc_span_from(trimmed, 1);
+        else if (split(table, table->raw))
+            return true;
+    }
+    return false;
+}
+
+struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64])
+{
+    struct fc_span field = table->fields[column];
+    if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
+        return field;
+    memcpy(hold, field.data, field.len);
+    hold[(const uint8_t *)memchr(field.data, ',', field.len) - field.data] = '.';
+    return fc_span(hold, field.len);
+}
+
+/* -- detecting the separator ------------------------------------------------------------------ */
+
+/* Whether the row, split at blanks, reads "a b 12" or "a b {...}" even though it may contain the
+ * separator, as in "Lyon,France Bonn,Germany 12". */
+static bool is_plain_edge(const struct fc_rows *words, const char *separator)
+{
+    double number;
+    size_t len = strlen(separator);
+    if (words->count < 3 || (!fc_ascii_begins(words->fields[2], "{") &&
+                             (words->count > 3 || !fc_parse_number(words->fields[2], &number))))
+        return false;
+    for (size_t i = 0; i < 2; i++) {
+        struct fc_span word = words->fields[i];
+        if (word.len >= len && (fc_ascii_begins(word, separator) ||
+                                fc_ascii_begins(fc_span_from(word, word.len - len), separator)))
+            return false;
+    }
+    return true;
+}
+
+/* Whether the separator splits all rows but those with a single word, which declare a node. A rare
+ * separator must be in every row, and no row may have blanks: "host:1 host:2" is an edge. */
+static bool separates(struct fc_span text, const char *separator, bool rare)
+{
+    struct fc_rows words = {text, " "}, fields = {text, separator};
+    unsigned split_rows = 0, plain_rows = 0, other_rows = 0, blank_rows = 0;
+    for (int row = 0; row < FC_SAMPLE_ROWS && fc_rows_next(&fields);) {
+        while (words.line < fields.line && fc_rows_next(&words))
+            continue;
+        bool is_split = fields.count > 2 || (fields.count == 2 && fields.fields[1].len > 0);
+        if (!is_split && words.count == 1 && !rare)
+            continue;
+        row++;
+        split_rows += is_split;
+        other_rows += !is_split;
+        blank_rows += words.count > 1;
+        plain_rows += is_split && is_plain_edge(&words, separator);
+    }
+    fc_rows_finish(&words);
+    fc_rows_finish(&fields);
+    if (rare && (other_rows > 0 || blank_rows > 0))
+        return false;
+    return split_rows > other_rows && plain_rows < split_rows;
+}
+
+const char *fc_rows_separator(struct fc_span text)
+{
+    static const char *const usual[] = {"|", "\t", ";", ",", "<->", "->", " -- "};
+    static const char *const rare[] = {"::", ":", "--", "=", ">", "/", "~", "^", "&", "!", "-"};
+    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
+        if (fc_span_contains(text, usual[i]) && separates(text, usual[i], false))
+            return usual[i];
+    for (size_t i = 0; i < sizeof rare / sizeof rare[0]; i++)
+        if (separates(text, rare[i], true))
+            return rare[i];
+    return " ";
+}

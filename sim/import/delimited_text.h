@@ -1,0 +1,31 @@
+/* Reads delimited text row by row. Fields may be in double quotes. Lines that start with # or %
+ * are comments, and so is the rest of a line from a field that starts with #. */
+#ifndef FC_SIM_IMPORT_DELIMITED_TEXT_H
+#define FC_SIM_IMPORT_DELIMITED_TEXT_H
+
+#include "store/util/bytes.h"
+
+/* Detection looks at so many rows. */
+enum { FC_SAMPLE_ROWS = 200 };
+
+/* Initialise `rest` and `separator`; everything else starts as zero. */
+struct fc_rows {
+    struct fc_span rest;
+    const char *separator;  /* " ": any run of spaces and tabs */
+    unsigned line;          /* of the current row, from 1 */
+    struct fc_span raw;     /* that line */
+    struct fc_span comment; /* the last comment line before it, without the # */
+    struct fc_span *fields; /* trimmed and unquoted; valid until the next row */
+    size_t count, cap;
+    struct fc_buf unquoted;
+    bool failed; /* out of memory */
+};
+void fc_rows_finish(struct fc_rows *table);
+/* Moves to the next row with content. False at the end, or when out of memory. */
+bool fc_rows_next(struct fc_rows *table);
+/* The separator that the text uses; a static string. */
+const char *fc_rows_separator(struct fc_span text);
+/* With the separator ";", "1,5" is 1.5: returns the field with a point, in `hold` if needed. */
+struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64]);
+
+#endif

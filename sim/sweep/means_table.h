@@ -1,0 +1,22 @@
+/* The table that a sweep prints: for each setting, the main measures as means over the seeds with
+ * their 95 % confidence intervals. It also collects the warnings of all runs. */
+#ifndef FC_SIM_SWEEP_MEANS_TABLE_H
+#define FC_SIM_SWEEP_MEANS_TABLE_H
+
+#include "sim/report/join.h"
+
+struct fc_means;
+struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds); /* NULL: out of memory */
+void fc_means_destroy(struct fc_means *table);
+/* Adds run `number`, counted from 1. False: out of memory. */
+bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary);
+void fc_means_print(const struct fc_means *table, FILE *out);
+/* Each kind of warning once, with the number of runs that had it. */
+void fc_means_print_warnings(const struct fc_means *table, FILE *out);
+
+/* "183 +-277", "99.960 +-0.012": never with an exponent, and with as many decimals as show two
+ * digits of the interval. */
+enum { FC_MEANS_CELL_SIZE = 64 };
+void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE]);
+
+#endif

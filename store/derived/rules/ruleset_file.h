@@ -1,0 +1,37 @@
+/* Parses one file of a rule set. */
+#ifndef FC_STORE_DERIVED_RULES_RULESET_FILE_H
+#define FC_STORE_DERIVED_RULES_RULESET_FILE_H
+
+#include "store/derived/rules/ruleset.h"
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/read.h"
+
+const char *fc_ruleset_media_type(enum fc_rdf_syntax syntax);
+
+/* Adds the statements of shapes or of a vocabulary to the default graph. JSON-LD may refer only to
+ * built-in contexts. `diagnostics` may be NULL. FC_E_FORMAT and FC_E_BOUND with the fault;
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file,
+                                               struct fc_rdf *graph,
+                                               struct fc_rdf_diagnostics *diagnostics,
+                                               struct fc_error *fault);
+/* Checks that a context has a URL and is a JSON object with "@context". Errors as above. */
+FC_MUST_USE enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
+                                                        struct fc_error *fault);
+/* Of a sorted graph. */
+struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph);
+
+/* Sets the role from the content: a context, a graph with shapes, or else a vocabulary. Errors as
+ * above. */
+FC_MUST_USE enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file,
+                                                      struct fc_error *fault);
+
+/* Whether two URLs name the same document. The scheme (http or https), the fragment and a trailing
+ * slash are ignored. */
+bool fc_ruleset_same_url(struct fc_span a, struct fc_span b);
+
+/* Sets the fault to "NAME: ..." and returns FC_E_FORMAT. */
+enum fc_err fc_ruleset_source_fail(const struct fc_ruleset_file *file, struct fc_error *fault,
+                                   const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+#endif

@@ -1,0 +1,244 @@
+#include "store/derived/rules/ruleset_summary.h"
+
+#include <inttypes.h>
+
+#include "store/util/append.h"
+
+enum { WARNINGS_SHOWN = 10 };
+
+const char *fc_ruleset_state_name(enum fc_err err)
+{
+    return err == FC_OK          ? "in_force"
+           : err == FC_E_MISSING ? "none"
+           : err == FC_E_AGAIN   ? "arriving"
+                                 : "unusable";
+}
+
+static void kinds_json(struct fc_json *json, const char *key, unsigned kinds)
+{
+    fc_json_array(json, key);
+    for (unsigned kind = 0; kind < FC_RULESET_KINDS; kind++)
+        if (kinds >> kind & 1)
+            fc_json_text(json, NULL, fc_ruleset_kind_name(kind));
+    fc_json_end(json);
+}
+
+static void warnings_json(struct fc_json *json, const struct fc_ruleset *rules)
+{
+    fc_json_array(json, "warnings");
+    for (uint32_t i = 0; rules && fc_ruleset_warning(rules, i); i++)
+        fc_json_text(json, NULL, fc_ruleset_warning(rules, i));
+    fc_json_end(json);
+}
+
+static void file_members(struct fc_json *json, const struct fc_ruleset *rules, uint32_t index)
+{
+    const struct fc_ruleset_file *file = &fc_ruleset_files(rules)->items[index];
+    const struct fc_ruleset_counts counts = fc_ruleset_counts(rules, index);
+    fc_json_span(json, "name", file->name);
+    fc_json_text(json, "role", fc_ruleset_role_name(file->role));
+    fc_json_span(json, "media_type", file->media_type);
+    if (file->url.len > 0)
+        fc_json_span(json, "url", file->url);
+    else
+        fc_json_null(json, "url");
+    kinds_json(json, "kinds", file->kinds);
+    fc_json_uint(json, "bytes", file->content.len);
+    fc_json_uint(json, "statements", counts.statements);
+    fc_json_uint(json, "node_shapes", counts.node_shapes);
+    fc_json_uint(json, "property_shapes", counts.property_shapes);
+}
+
+static void files_json(struct fc_json *json, const struct fc_ruleset *rules, const char *href)
+{
+    struct fc_buf link = {0};
+    fc_json_array(json, "files");
+    for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++) {
+        fc_json_object(json, NULL);
+        file_members(json, rules, i);
+        if (href) {
+            fc_buf_clear(&link);
+            fc_buf_text(&link, href);
+            fc_buf_put(&link, fc_ruleset_files(rules)->items[i].name);
+            fc_json_span(json, "href", fc_buf_span(&link));
+        }
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_buf_finish(&link);
+}
+
+void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status *status,
+                            const char *href)
+{
+    const bool unusable = strcmp(fc_ruleset_state_name(status->err), "unusable") == 0;
+    fc_json_object(json, NULL);
+    fc_json_text(json, "state", fc_ruleset_state_name(status->err));
+    if (status->err == FC_E_MISSING) {
+        fc_json_null(json, "hash");
+        fc_json_null(json, "record");
+        fc_json_null(json, "serial");
+        fc_json_null(json, "reason");
+    } else {
+        fc_json_hash(json, "hash", &status->ruling.hash);
+        fc_json_hash(json, "record", &status->ruling.record);
+        fc_json_uint(json, "serial", status->ruling.serial);
+        fc_json_span(json, "reason", status->ruling.reason);
+    }
+    fc_json_text(json, "problem", unusable ? status->fault.text : NULL);
+    kinds_json(json, "kinds", status->rules ? fc_ruleset_kinds(status->rules) : 0);
+    warnings_json(json, status->rules);
+    files_json(json, status->rules, href);
+    fc_json_end(json);
+}
+
+static void put_count(struct fc_buf *out, uint64_t count, const char *noun)
+{
+    fc_buf_format(out, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
+}
+
+static void put_kinds(struct fc_buf *out, unsigned kinds)
+{
+    const char *separator = "";
+    if (kinds == FC_RULESET_EVERY_KIND) {
+        fc_buf_text(out, "every kind");
+        return;
+    }
+    for (unsigned kind = 0; kind < FC_RULESET_KINDS; kind++) {
+        if (kinds >> kind & 1) {
+            fc_buf_text(out, separator);
+            fc_buf_text(out, fc_ruleset_kind_name(kind));
+            separator = ", ";
+        }
+    }
+}
+
+void fc_ruleset_file_text(const struct fc_ruleset *rules, uint32_t index, struct fc_buf *out)
+{
+    const struct fc_ruleset_file *file = &fc_ruleset_files(rules)->items[index];
+    const struct fc_ruleset_counts counts = fc_ruleset_counts(rules, index);
+    fc_buf_text(out, fc_ruleset_role_name(file->role));
+    if (file->role != FC_RULESET_CONTEXT) {
+        fc_buf_text(out, " for ");
+        put_kinds(out, file->kinds);
+    }
+    if (file->url.len > 0) {
+        fc_buf_text(out, file->role == FC_RULESET_CONTEXT ? " " : "; ");
+        fc_buf_put(out, file->url);
+    }
+    fc_buf_text(out, "; ");
+    if (file->role == FC_RULESET_SHAPES) {
+        put_count(out, counts.node_shapes, "node shape");
+        fc_buf_text(out, ", ");
+        put_count(out, counts.property_shapes, "property shape");
+        fc_buf_text(out, "; ");
+    } else if (file->role == FC_RULESET_VOCABULARY) {
+        put_count(out, counts.statements, "statement");
+        fc_buf_text(out, "; ");
+    }
+    put_count(out, file->content.len, "byte");
+}
+
+/* Walks the names of two rule sets together. */
+struct difference {
+    const struct fc_ruleset *rules[2]; /* before and after */
+    uint32_t next[2], unchanged;
+    /* The current name: */
+    const struct fc_ruleset_file *files[2]; /* one may be NULL */
+    uint32_t index[2];
+};
+
+static bool same_file(const struct fc_ruleset_file *a, const struct fc_ruleset_file *b)
+{
+    return a && b && a->role == b->role && a->kinds == b->kinds && fc_span_eq(a->url, b->url) &&
+           fc_span_eq(a->media_type, b->media_type) && fc_span_eq(a->content, b->content);
+}
+
+static bool next_difference(struct difference *d)
+{
+    for (;; d->unchanged++) {
+        for (int side = 0; side < 2; side++) {
+            const struct fc_ruleset_files *files =
+                d->rules[side] ? fc_ruleset_files(d->rules[side]) : NULL;
+            d->index[side] = d->next[side];
+            d->files[side] =
+                files && d->next[side] < files->count ? &files->items[d->next[side]] : NULL;
+        }
+        const int order =
+            d->files[0] && d->files[1] ? fc_span_cmp(d->files[0]->name, d->files[1]->name) : 0;
+        if (order != 0)
+            d->files[order < 0] = NULL;
+        d->next[0] += d->files[0] != NULL;
+        d->next[1] += d->files[1] != NULL;
+        if (!same_file(d->files[0], d->files[1]))
+            return d->files[0] || d->files[1];
+    }
+}
+
+static const char *change_name(const struct difference *d)
+{
+    return !d->files[0] ? "added" : d->files[1] ? "replaced" : "removed";
+}
+
+static uint32_t shape_count(const struct difference *d, int side)
+{
+    if (!d->files[side])
+        return 0;
+    const struct fc_ruleset_counts counts = fc_ruleset_counts(d->rules[side], d->index[side]);
+    return counts.node_shapes + counts.property_shapes;
+}
+
+void fc_ruleset_change_json(struct fc_json *json, const struct fc_ruleset *before,
+                            const struct fc_ruleset *after)
+{
+    struct difference d = {.rules = {before, after}};
+    fc_json_array(json, "files");
+    while (next_difference(&d)) {
+        const int side = d.files[1] != NULL;
+        fc_json_object(json, NULL);
+        fc_json_text(json, "change", change_name(&d));
+        file_members(json, d.rules[side], d.index[side]);
+        kinds_json(json, "kinds_before", d.files[0] ? d.files[0]->kinds : 0);
+        fc_json_uint(json, "shapes", shape_count(&d, 1));
+        fc_json_uint(json, "shapes_before", shape_count(&d, 0));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_uint(json, "unchanged", d.unchanged);
+    warnings_json(json, after);
+}
+
+void fc_ruleset_change_text(const struct fc_ruleset *before, const struct fc_ruleset *after,
+                            struct fc_buf *out)
+{
+    struct difference d = {.rules = {before, after}};
+    uint32_t warnings = 0, changes = 0;
+    for (; next_difference(&d); changes++) {
+        const int side = d.files[1] != NULL;
+        fc_buf_text(out, !d.files[0] ? "adds " : d.files[1] ? "replaces " : "removes ");
+        fc_buf_put(out, fc_ruleset_files(d.rules[side])->items[d.index[side]].name);
+        fc_buf_text(out, ": ");
+        fc_ruleset_file_text(d.rules[side], d.index[side], out);
+        if (d.files[0] && d.files[1]) {
+            fc_buf_text(out, "\n    until now: ");
+            fc_ruleset_file_text(before, d.index[0], out);
+        }
+        fc_buf_text(out, "\n");
+    }
+    if (d.unchanged > 0 || changes == 0) {
+        fc_buf_text(out, "keeps ");
+        put_count(out, d.unchanged, "file");
+        fc_buf_text(out, " unchanged\n");
+    }
+    for (; fc_ruleset_warning(after, warnings); warnings++) {
+        if (warnings < WARNINGS_SHOWN) {
+            fc_buf_text(out, "warning: ");
+            fc_buf_text(out, fc_ruleset_warning(after, warnings));
+            fc_buf_text(out, "\n");
+        }
+    }
+    if (warnings > WARNINGS_SHOWN) {
+        put_count(out, warnings - WARNINGS_SHOWN, "more warning");
+        fc_buf_text(out, "; --json lists them\n");
+    }
+}

@@ -1,0 +1,143 @@
+#include "store/derived/rules/validate_entry.h"
+
+#include <string.h>
+
+#include "store/derived/rules/cache.h"
+
+void fc_assessor_finish(struct fc_assessor *assessor)
+{
+    fc_judge_destroy(assessor->judge);
+    assessor->judge = NULL;
+    fc_buf_finish(&assessor->content);
+    fc_buf_finish(&assessor->row);
+}
+
+enum fc_err fc_assessor_enter(struct fc_assessor *assessor, struct fc_replica **replica)
+{
+    *replica = assessor->replica;
+    return assessor->reader ? fc_reader_begin(assessor->reader, replica) : FC_OK;
+}
+
+void fc_assessor_leave(struct fc_assessor *assessor)
+{
+    if (assessor->reader)
+        fc_reader_end(assessor->reader);
+}
+
+enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_error *fault)
+{
+    struct fc_ruleset_ruling ruling;
+    struct fc_ruleset *rules = NULL;
+    struct fc_replica *replica;
+    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    if (err != FC_OK)
+        return err;
+    if (!assessor->judge || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
+        !fc_hash_eq(&ruling.hash, &assessor->rules)) {
+        fc_judge_destroy(assessor->judge);
+        assessor->judge = NULL;
+        err = fc_ruleset_in_force(replica, wait, &rules, fault);
+    }
+    fc_assessor_leave(assessor);
+    if (err == FC_OK && rules) {
+        assessor->rules = fc_ruleset_hash(rules);
+        err = fc_judge_create(rules, &assessor->judge);
+    }
+    fc_ruleset_release(rules);
+    return err;
+}
+
+struct parts {
+    struct fc_assessor *assessor;
+    const struct fc_hash *participant;
+    bool asked;
+};
+
+static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
+{
+    struct parts *parts = ctx;
+    struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_replica *replica;
+    parts->asked = true;
+    enum fc_err err = fc_assessor_enter(parts->assessor, &replica);
+    if (err != FC_OK)
+        return err;
+    err = fc_replica_content(replica, parts->participant, &key_hash, content);
+    fc_assessor_leave(parts->assessor);
+    return err == FC_E_CORRUPT ? FC_E_MISSING : err;
+}
+
+/* A damaged content counts as missing, so that it does not hold up the other entries. */
+static enum fc_err read_entry(struct fc_assessor *assessor, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash, struct fc_entry *entry)
+{
+    struct fc_replica *replica;
+    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    if (err != FC_OK)
+        return err;
+    fc_buf_clear(&assessor->row);
+    fc_buf_clear(&assessor->content);
+    err = fc_replica_entry(replica, participant, key_hash, &assessor->row, entry);
+    if (err == FC_OK && entry->state == FC_CONTENT_PRESENT)
+        err = fc_replica_content(replica, participant, key_hash, &assessor->content);
+    fc_assessor_leave(assessor);
+    if (err != FC_E_CORRUPT && err != FC_E_WITHHELD)
+        return err;
+    entry->state = err == FC_E_WITHHELD ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;
+    return FC_OK;
+}
+
+static enum fc_verdict verdict_of(enum fc_judged outcome)
+{
+    switch (outcome) {
+    case FC_JUDGED_CONFORMS:
+        return FC_VERDICT_YES;
+    case FC_JUDGED_VIOLATES:
+        return FC_VERDICT_NO;
+    case FC_JUDGED_NO_RULE:
+        return FC_VERDICT_NO_RULE;
+    case FC_JUDGED_UNCHECKED:
+        break;
+    }
+    return FC_VERDICT_UNCHECKED;
+}
+
+enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
+                      const struct fc_hash *key_hash, struct fc_assessment *out)
+{
+    struct parts parts = {assessor, participant, false};
+    struct fc_entry entry;
+    *out = (struct fc_assessment){.verdict = FC_VERDICT_PENDING};
+    enum fc_err err = read_entry(assessor, participant, key_hash, &entry);
+    if (err != FC_OK || entry.state == FC_CONTENT_MISSING)
+        return err;
+    if (entry.state == FC_CONTENT_REFUSED) {
+        out->verdict = FC_VERDICT_UNCHECKED;
+        return FC_OK;
+    }
+    const struct fc_judge_input input = {fc_buf_span(&assessor->content), entry.key, read_part,
+                                         &parts};
+    err = fc_judge_document(assessor->judge, &input, &out->judgement);
+    if (err != FC_OK)
+        return err;
+    out->judged = true;
+    out->has_parts = parts.asked;
+    out->verdict = verdict_of(out->judgement.outcome);
+    return FC_OK;
+}
+
+struct fc_violation_id fc_violation_id(const struct fc_violation *violation)
+{
+    const char *const texts[] = {violation->code, violation->focus_class, violation->path,
+                                 violation->expected};
+    struct fc_violation_id id;
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.broken.1");
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const char *text = texts[i] ? texts[i] : "";
+        fc_hasher_add(&hasher, fc_span(text, strlen(text) + 1));
+    }
+    memcpy(id.b, fc_hasher_end(&hasher).b, sizeof id.b);
+    id.b[0] = (uint8_t)violation->severity;
+    return id;
+}

@@ -1,0 +1,47 @@
+/* Judging a stored entry, with its parts. */
+#ifndef FC_STORE_DERIVED_RULES_VALIDATE_ENTRY_H
+#define FC_STORE_DERIVED_RULES_VALIDATE_ENTRY_H
+
+#include "store/core/replica/reader.h"
+#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/verdict.h"
+#include "store/index/postings/verdict_rows.h"
+
+/* Set one of the first two members and zero the rest. With a reader, each read takes a short
+ * snapshot of its own, so that the store's writer never waits for a judgement. */
+struct fc_assessor {
+    struct fc_replica *replica;
+    struct fc_reader *reader;
+    struct fc_judge *judge;
+    struct fc_hash rules; /* of the judge */
+    struct fc_buf content, row;
+};
+void fc_assessor_finish(struct fc_assessor *assessor);
+
+/* The replica to read, until fc_assessor_leave. Errors of fc_reader_begin. */
+FC_MUST_USE enum fc_err fc_assessor_enter(struct fc_assessor *assessor,
+                                          struct fc_replica **replica);
+void fc_assessor_leave(struct fc_assessor *assessor);
+
+/* Makes a judge for the rules in force, unless it has one. See fc_ruleset_in_force. */
+FC_MUST_USE enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait,
+                                         struct fc_error *fault);
+
+struct fc_assessment { /* valid until the assessor's next */
+    enum fc_verdict verdict;
+    bool judged;    /* there is a judgement: the content is here */
+    bool has_parts; /* it depends on other entries of the feed */
+    struct fc_judgement judgement;
+};
+/* FC_E_MISSING: there is no such entry. FC_E_NOMEM, store errors. */
+FC_MUST_USE enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
+                                  const struct fc_hash *key_hash, struct fc_assessment *out);
+
+/* Identifies the rule that a violation breaks, the same for all entries. Its first byte is 0 for
+ * the severity sh:Violation. */
+struct fc_violation_id {
+    uint8_t b[FC_VIOLATION_ID_BYTES];
+};
+struct fc_violation_id fc_violation_id(const struct fc_violation *violation);
+
+#endif

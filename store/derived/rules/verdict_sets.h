@@ -1,0 +1,48 @@
+/* Verdicts as sets of the index's documents, as of one transaction. */
+#ifndef FC_STORE_DERIVED_RULES_VERDICT_SETS_H
+#define FC_STORE_DERIVED_RULES_VERDICT_SETS_H
+
+#include "store/core/replica/priv.h"
+#include "store/derived/rules/verdict.h"
+#include "store/index/postings/priv.h"
+#include "store/index/postings/verdict_rows.h"
+
+_Static_assert((int)FC_VERDICT_SETS == (int)FC_VERDICT_PENDING, "every verdict has a set");
+
+struct fc_verdict_sets { /* must not be moved */
+    struct fc_replica *replica;
+    bool has_rules;
+    struct fc_hash rules;
+    struct fc_hash stamp; /* that current rows have */
+    struct fc_txn *txn;   /* as the index sees it; NULL: there are no rules, or no usable index */
+    bool current;         /* the stored rows have that stamp; otherwise all is pending */
+    struct fc_replica_read read;
+    struct fc_kv_prefix_view side;
+};
+/* Reads nothing from the store if there are no rules. End it also after an error. */
+FC_MUST_USE enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets,
+                                              struct fc_replica *replica);
+/* The same in a transaction that the caller has, as the index sees it. It needs no end. */
+FC_MUST_USE enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets,
+                                               struct fc_replica *replica, struct fc_txn *txn);
+void fc_verdict_sets_end(struct fc_verdict_sets *sets);
+
+/* The stamp alone, from memory. False: there are no rules, or no usable index. */
+bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
+
+FC_MUST_USE enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
+                                           enum fc_verdict *out);
+/* Adds the documents that searches find, of one generation or (0) of all. */
+FC_MUST_USE enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets,
+                                                uint32_t generation, struct fc_docs *docs);
+/* Keeps those of `docs` that have this verdict. */
+FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,
+                                             enum fc_verdict verdict, struct fc_docs *docs);
+/* Keeps those that are to be judged: the pending ones, except those that wait for their content. */
+FC_MUST_USE enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets,
+                                                 struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets,
+                                              const struct fc_docs *docs,
+                                              uint64_t counts[FC_VERDICTS]);
+
+#endif

@@ -1,0 +1,312 @@
+#include "store/index/postings/observer.h"
+
+#include <assert.h>
+
+#include "store/core/replica/load_priv.h"
+#include "store/index/postings/checksum.h"
+#include "store/index/postings/priv.h"
+
+static void drop_second(struct fc_replica *replica)
+{
+    fc_index_destroy(replica->second);
+    replica->second = NULL;
+}
+
+static enum fc_err open_index(struct fc_replica *replica)
+{
+    return fc_index_create(&replica->index);
+}
+
+static void close_indexes(struct fc_replica *replica)
+{
+    fc_index_destroy(replica->index);
+    fc_index_destroy(replica->second);
+}
+
+static enum fc_err load(struct fc_replica *replica, struct fc_txn *txn)
+{
+    enum fc_err err = fc_index_open(replica->index, txn, replica->state.index);
+    if (replica->at_commit) /* a reader needs only the active one */
+        return err;
+    if (err == FC_OK)
+        err = fc_index_open_second(NULL, replica->index, txn);
+    if (err == FC_E_MISSING) {
+        drop_second(replica);
+        return FC_OK;
+    }
+    if (err == FC_OK && !replica->second)
+        err = fc_index_create(&replica->second);
+    if (err == FC_OK)
+        err = fc_index_open_second(replica->second, replica->index, txn);
+    replica->index->changed = err != FC_OK; /* to be read again before anything is written */
+    return err;
+}
+
+static void enter(struct fc_replica *replica)
+{
+    fc_index_enter(replica->index, replica->txn);
+    fc_index_enter(replica->second, replica->txn);
+}
+
+static bool has_changes(const struct fc_replica *replica)
+{
+    return fc_index_changed(replica->index) || fc_index_changed(replica->second);
+}
+
+static enum fc_err committing(struct fc_replica *replica)
+{
+    enum fc_err err = fc_replica_index_merge(replica, false);
+    if (err != FC_OK)
+        return err;
+    fc_index_reach(replica->index, replica->state.index);
+    fc_index_reach(replica->second, replica->state.index);
+    /* The store may hold an index of another version, which falls behind with this commit. */
+    if (replica->index->stale && (replica->index->changed || replica->local_changed))
+        err = fc_observer_invalidate(replica->txn);
+    if (err == FC_OK && replica->index->changed)
+        err = fc_index_write(replica->index);
+    return err == FC_OK && fc_index_changed(replica->second) ? fc_index_write(replica->second)
+                                                             : err;
+}
+
+static void ended(struct fc_replica *replica, bool committed)
+{
+    enter(replica);
+    if (!committed)
+        return;
+    fc_index_committed(replica->index);
+    fc_index_committed(replica->second);
+}
+
+/* -- rebuilding -------------------------------------------------------------------------------- */
+
+enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
+{
+    assert(!replica->index->stale && !replica->index->filling);
+    enum fc_err err = replica->second ? FC_OK : fc_index_create(&replica->second);
+    if (err != FC_OK)
+        return err;
+    struct fc_index *next = replica->second;
+    next->other_side = !replica->index->other_side;
+    next->role = FC_INDEX_NEXT;
+    fc_index_enter(next, replica->txn);
+    return fc_index_reset(next, 0, false);
+}
+
+void fc_indexes_change_places(struct fc_replica *replica)
+{
+    struct fc_index *retired = replica->index;
+    replica->index = replica->second;
+    replica->index->role = FC_INDEX_ASKED;
+    replica->second = retired;
+    retired->role = FC_INDEX_RETIRED;
+    retired->stale = retired->changed = replica->index->changed = true;
+}
+
+enum fc_err fc_indexes_end_second(struct fc_replica *replica)
+{
+    drop_second(replica);
+    replica->index->changed = true; /* so its own row is written again */
+    return fc_observer_invalidate(replica->txn);
+}
+
+enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
+{
+    struct fc_hash draw = fc_replica_draw(replica, "fedcat.index.1");
+    enum fc_err err = fc_indexes_end_second(replica);
+    replica->index->other_side = false;
+    fc_index_enter(replica->index, replica->txn);
+    return err == FC_OK ? fc_index_reset(replica->index, fc_get_be64(draw.b), complete) : err;
+}
+
+static enum fc_err initialise(struct fc_replica *replica)
+{
+    enter(replica);
+    return fc_indexes_reset(replica, true);
+}
+
+/* -- updates to both indexes ------------------------------------------------------------------- */
+
+static enum fc_err put(struct fc_replica *replica, uint32_t generation, const struct fc_entry *old,
+                       const struct fc_entry *entry, struct fc_observed_content content)
+{
+    enum fc_err err = fc_index_put(replica->index, generation, old, entry, content);
+    return err == FC_OK ? fc_index_put(replica->second, generation, old, entry, content) : err;
+}
+
+static enum fc_err remove_entry(struct fc_replica *replica, uint32_t generation,
+                                const struct fc_entry *old)
+{
+    enum fc_err err = fc_index_remove(replica->index, generation, old);
+    return err == FC_OK ? fc_index_remove(replica->second, generation, old) : err;
+}
+
+static enum fc_err created(struct fc_replica *replica, uint32_t generation,
+                           const struct fc_hash *participant)
+{
+    enum fc_err err = fc_index_generation_new(replica->index, generation, participant);
+    return err == FC_OK ? fc_index_generation_new(replica->second, generation, participant) : err;
+}
+
+static enum fc_err kept(struct fc_replica *replica, uint32_t generation)
+{
+    enum fc_err err = fc_index_generation_keep(replica->index, generation, replica->ledger);
+    return err == FC_OK ? fc_index_generation_keep(replica->second, generation, replica->ledger)
+                        : err;
+}
+
+static enum fc_err dropped(struct fc_replica *replica, uint32_t generation)
+{
+    enum fc_err err = fc_index_generation_drop(replica->index, generation);
+    return err == FC_OK ? fc_index_generation_drop(replica->second, generation) : err;
+}
+
+static enum fc_err purging(struct fc_replica *replica, uint32_t generation, uint32_t *left)
+{
+    enum fc_err err = fc_index_generation_tidy(replica->index, generation, left);
+    return err == FC_OK ? fc_index_generation_tidy(replica->second, generation, left) : err;
+}
+
+static enum fc_err standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
+{
+    enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, aside);
+    return err == FC_OK ? fc_index_settle(replica->second, generation, replica->ledger, aside)
+                        : err;
+}
+
+/* A second index defers its purging until it is complete. */
+static enum fc_err idle(struct fc_replica *replica, uint32_t rows_max, bool *more)
+{
+    enum fc_err err = fc_index_tidy(replica->index, rows_max, more);
+    return err == FC_OK ? fc_index_merge(replica->second, true) : err;
+}
+
+static enum fc_err batch_begin(struct fc_replica *replica, uint32_t generation, size_t count)
+{
+    return fc_index_changes_begin(replica->index, generation, count);
+}
+
+static enum fc_err batch_end(struct fc_replica *replica, bool keep)
+{
+    const enum fc_err err = keep ? fc_index_changes_write(replica->index) : FC_OK;
+    fc_index_changes_forget(replica->index);
+    return err;
+}
+
+/* -- full syncs -------------------------------------------------------------------------------- */
+
+static enum fc_err staged(struct fc_replica *replica, uint32_t generation,
+                          const struct fc_entry *entry, struct fc_span plain)
+{
+    return fc_index_look_ahead(replica->index, generation, entry, plain);
+}
+
+static void sync_paused(struct fc_replica *replica, uint32_t generation)
+{
+    fc_index_forget_ahead(replica->index, generation);
+}
+
+/* The next load's generation; 0: there is none. */
+static uint32_t next_staged(void *ctx)
+{
+    struct fc_load **at = ctx, *load = *at;
+    while (load && (!load->staged || load->lost))
+        load = load->next;
+    *at = load ? load->next : NULL;
+    return load ? load->row.feed.generation : 0;
+}
+
+static enum fc_err sync_received(struct fc_replica *replica)
+{
+    struct fc_index *const both[] = {replica->index, replica->second};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
+        struct fc_load *at = replica->loads;
+        err = fc_index_generation_through(both[i], next_staged, &at);
+    }
+    return err;
+}
+
+enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all)
+{
+    struct fc_index *const both[] = {replica->index, replica->second};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
+        struct fc_load *at = replica->loads;
+        err = fc_index_merge(both[i], all);
+        if (err == FC_OK)
+            err = fc_index_follow(both[i], next_staged, &at);
+    }
+    return err;
+}
+
+static enum fc_err check(struct fc_replica *replica)
+{
+    struct fc_index_sums actual, expected;
+    if (fc_replica_index_state(replica) != FC_INDEX_READY)
+        return FC_OK;
+    enum fc_err err = fc_index_sum_expected(replica, &expected);
+    if (err == FC_OK)
+        err = fc_index_sum_actual(replica, &actual);
+    return err == FC_OK && memcmp(&actual, &expected, sizeof actual) != 0 ? FC_E_CORRUPT : err;
+}
+
+static enum fc_err discard(struct fc_replica *replica)
+{
+    return fc_indexes_reset(replica, false);
+}
+
+const struct fc_replica_observer fc_search_index = {
+    .open = open_index,
+    .close = close_indexes,
+    .load = load,
+    .initialise = initialise,
+    .begun = enter,
+    .committing = committing,
+    .ended = ended,
+    .has_changes = has_changes,
+    .put = put,
+    .remove = remove_entry,
+    .batch_begin = batch_begin,
+    .batch_end = batch_end,
+    .created = created,
+    .kept = kept,
+    .dropped = dropped,
+    .purging = purging,
+    .standing_changed = standing_changed,
+    .staged = staged,
+    .sync_paused = sync_paused,
+    .sync_received = sync_received,
+    .idle = idle,
+    .check = check,
+    .discard = discard,
+};
+
+/* -- state --------------------------------------------------------------------------------------
+ */
+
+enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
+{
+    if (!replica->index)
+        return FC_INDEX_NONE;
+    return replica->index->stale     ? FC_INDEX_STALE
+           : replica->index->filling ? FC_INDEX_FILLING
+                                     : FC_INDEX_READY;
+}
+
+uint32_t fc_replica_index_waiting(const struct fc_replica *replica)
+{
+    return replica->index ? replica->index->pending : 0;
+}
+
+enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica)
+{
+    if (!replica->second)
+        return FC_RENEWAL_NONE;
+    return replica->second->role == FC_INDEX_NEXT ? FC_RENEWAL_FILLING : FC_RENEWAL_CLEARING;
+}
+
+uint32_t fc_replica_unmerged(const struct fc_replica *replica)
+{
+    return fc_index_idle(replica->index) ? 0 : replica->index->pending;
+}

@@ -1,0 +1,46 @@
+#include "store/kv/lmdb/madvise.h"
+
+#include <sys/mman.h>
+
+void fc_lmdb_advice_init(struct fc_lmdb_advice *advice)
+{
+    *advice = (struct fc_lmdb_advice){.map = NULL};
+    (void)pthread_mutex_init(&advice->mutex, NULL); /* cannot fail */
+}
+
+void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)
+{
+    pthread_mutex_destroy(&advice->mutex);
+}
+
+/* If the advice is ignored, only time is lost. */
+static void tell(const struct fc_lmdb_advice *advice)
+{
+    if (advice->map)
+        (void)madvise(advice->map, advice->bytes, advice->passes > 0 ? MADV_NORMAL : MADV_RANDOM);
+}
+
+void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
+{
+    pthread_mutex_lock(&advice->mutex);
+    advice->map = map;
+    advice->bytes = bytes;
+    tell(advice);
+    pthread_mutex_unlock(&advice->mutex);
+}
+
+void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice)
+{
+    pthread_mutex_lock(&advice->mutex);
+    void *map = advice->map;
+    pthread_mutex_unlock(&advice->mutex);
+    return map;
+}
+
+void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins)
+{
+    pthread_mutex_lock(&advice->mutex);
+    if (begins ? advice->passes++ == 0 : --advice->passes == 0)
+        tell(advice);
+    pthread_mutex_unlock(&advice->mutex);
+}

@@ -1,0 +1,64 @@
+/* Credential status entries, which locate an issuer's revocation list: W3C "Bitstring Status List
+ * 1.0", section 2.1, and its draft "StatusList2021". Each entry becomes a fact such as "revocation
+ * 94567 https://a.example/status/3 did:web:a.example": purpose, index, list and issuer. */
+#include "store/model/description/credential_status.h"
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+
+/* Only one-bit statuses are supported. A wider one gets no index, so that it cannot be misread. */
+static const char *index_of(struct fc_describer *d, const struct fc_desc_node *entry)
+{
+    enum { DIGITS = 31 };
+    const char *index = fc_desc_first(d, entry, FC_PROP_STATUS_INDEX);
+    const char *size = fc_desc_first(d, entry, FC_PROP_STATUS_SIZE);
+    bool known = index && index[strspn(index, "0123456789")] == '\0' && strlen(index) <= DIGITS;
+    return known && (!size || strcmp(size, "1") == 0) ? index : "-";
+}
+
+/* False: the entry cannot be kept whole. */
+static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
+                      const struct fc_desc_node *entry, const char *issuer)
+{
+    if (!entry || !(fc_stmt_has_type_named(entry->source, "BitstringStatusListEntry") ||
+                    fc_stmt_has_type_named(entry->source, "StatusList2021Entry"))) {
+        return true;
+    }
+    /* Entries that share an id are one node, and their statements cannot be told apart. */
+    for (const enum fc_property *p = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
+                                              FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
+         *p; p++) {
+        if (fc_desc_all(d, entry, *p).count > 1)
+            return false;
+    }
+    const char *purpose = fc_desc_first(d, entry, FC_PROP_STATUS_PURPOSE);
+    const char *list = fc_desc_first(d, entry, FC_PROP_STATUS_LIST);
+    if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0) ||
+        !list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer)) {
+        return true;
+    }
+    const char *text = fc_desc_printf(d, "%s %s %s %s", purpose, index_of(d, entry), list, issuer);
+    bool fits = text && strlen(text) < FC_SUMMARY_FIELD_BYTES_MAX;
+    fc_desc_add_string(d, texts, fits ? text : NULL);
+    return fits;
+}
+
+struct fc_desc_strings fc_summary_statuses(struct fc_describer *d)
+{
+    struct fc_desc_list texts = {0};
+    bool complete = true;
+    for (uint32_t i = 0; i < d->statements->credential_count; i++) {
+        const struct fc_desc_node *credential = &d->nodes[d->statements->credentials[i]->number];
+        if (!fc_desc_has(credential, FC_PROP_STATUS))
+            continue;
+        struct fc_desc_objects entries = fc_desc_all(d, credential, FC_PROP_STATUS);
+        const char *issuer = fc_desc_first(d, credential, FC_PROP_ISSUER);
+        for (uint32_t k = 0; k < entries.count; k++) {
+            bool fits = i < FC_DOCUMENT_SUBJECTS_MAX && texts.count < FC_STATUS_ENTRIES_MAX;
+            complete = fits && add_entry(d, &texts, entries.items[k].node, issuer) && complete;
+        }
+        complete =
+            complete && d->budget > 0 && fc_desc_all(d, credential, FC_PROP_ISSUER).count <= 1;
+    }
+    fc_desc_add_string(d, &texts, complete ? NULL : FC_STATUS_INCOMPLETE);
+    return (struct fc_desc_strings){(const char *const *)texts.items, texts.count};
+}

@@ -1,0 +1,76 @@
+#include "store/model/document/json_members.h"
+
+#include <string.h>
+
+#include "store/model/document/text.h"
+
+const struct fc_json_view *fc_member_named(const struct fc_json_view *object, const char *name)
+{
+    const size_t len = strlen(name);
+    const struct fc_json_view *found = NULL;
+    for (const struct fc_json_view *m = fc_json_view_is_object(object) ? object->first : NULL; m;
+         m = m->next) {
+        const char *key = (const char *)m->name.data;
+        /* The letter is tested first, because a branch on the length is often mispredicted. */
+        const size_t start = (m->name.len > len ? m->name.len : len) - len;
+        if (key[start] != name[0] || m->name.len < len || memcmp(key + start, name, len) != 0)
+            continue;
+        if (m->name.len == len)
+            return m;
+        if (!found && key[0] != '@' && fc_iri_local(key) == key + start)
+            found = m;
+    }
+    return found;
+}
+
+/* The member named by a keyword, else by the same without "@". */
+static const struct fc_json_view *keyword_member(const struct fc_json_view *object,
+                                                 const char *keyword)
+{
+    const struct fc_json_view *member = fc_json_view_get(object, keyword);
+    return member ? member : fc_json_view_get(object, keyword + 1);
+}
+
+const char *fc_member_id(const struct fc_json_view *object)
+{
+    return fc_json_view_text(keyword_member(object, "@id"));
+}
+
+const struct fc_json_view *fc_member_types(const struct fc_json_view *object)
+{
+    return keyword_member(object, "@type");
+}
+
+bool fc_member_has_type(const struct fc_json_view *object, const char *local)
+{
+    const struct fc_json_view *types = fc_member_types(object);
+    for (const struct fc_json_view *v = fc_json_view_first(types); v;
+         v = fc_json_view_after(types, v)) {
+        const char *type = fc_json_view_text(v);
+        if (type && strcmp(fc_iri_local(type), local) == 0)
+            return true;
+    }
+    return false;
+}
+
+enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *object,
+                          const char *name, const struct fc_json_view *value)
+{
+    if (!value || !fc_json_view_is_object(object) || fc_member_named(object, name))
+        return FC_OK;
+    struct fc_json_view *member = fc_arena_take(arena, sizeof *member);
+    if (!member)
+        return FC_E_NOMEM;
+    *member = *value;
+    member->next = NULL;
+    member->name = fc_span_str(name);
+    member->hash = fc_json_view_hash(member->name);
+    struct fc_json_view *owned = (struct fc_json_view *)(uintptr_t)object;
+    const struct fc_json_view **link = &owned->first;
+    while (*link)
+        link = &((struct fc_json_view *)(uintptr_t)*link)->next;
+    *link = member;
+    owned->count++;
+    owned->source_len = 0; /* it no longer equals its text */
+    return FC_OK;
+}

@@ -1,0 +1,16 @@
+/* The JSON-LD processor that each thread keeps for reading entries, so that a context is compiled
+ * once and not for every entry. It is freed when the thread ends. */
+#ifndef FC_STORE_MODEL_DOCUMENT_JSONLD_PROCESSOR_H
+#define FC_STORE_MODEL_DOCUMENT_JSONLD_PROCESSOR_H
+
+#include "store/rdf/contexts/contexts.h"
+#include "store/rdf/jsonld/lossless.h"
+
+/* A new processor that also knows `contexts`, which may be NULL and must outlive it. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld);
+
+/* Takes the thread's processor, or a new one. Give it back or destroy it. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_processor_take(struct fc_ld **ld);
+void fc_processor_give_back(struct fc_ld *ld);
+
+#endif

@@ -1,0 +1,25 @@
+/* The operator's folder of contexts as it was when the program started. Descriptions are made with
+ * this copy, so that the index and all answers agree even if the folder changes. It is the same for
+ * the whole process. All functions are thread-safe. */
+#ifndef FC_STORE_RDF_CONTEXTS_OPERATOR_FOLDER_H
+#define FC_STORE_RDF_CONTEXTS_OPERATOR_FOLDER_H
+
+#include "store/util/bytes.h"
+
+enum {
+    FC_CONTEXT_FILES_MAX = 10000, /* files and folders */
+    FC_CONTEXT_FOLDER_BYTES_MAX = 64 * 1024 * 1024,
+};
+
+/* Reads the folder; call it before opening an index. NULL, "" and a missing folder give no
+ * contexts, and unreadable files are skipped. After FC_E_BOUND or FC_E_NOMEM there are none. */
+FC_MUST_USE enum fc_err fc_contexts_snapshot_take(const char *folder);
+/* A hash of the files' names and contents; 0 if there are none. */
+uint32_t fc_contexts_snapshot_fingerprint(void);
+bool fc_contexts_snapshot_is_of(const char *folder);
+/* Appends the file at a path within the folder. FC_E_MISSING, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out);
+/* Appends a file from disk as UTF-8 without a byte order mark. Errors as for fc_file_read. */
+FC_MUST_USE enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out);
+
+#endif

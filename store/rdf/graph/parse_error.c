@@ -1,0 +1,28 @@
+#include "store/rdf/graph/parse_error.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
+{
+    va_list args;
+    if (fault->text[0])
+        return;
+    va_start(args, format);
+    fc_error_vset(fault, FC_E_FORMAT, format, args);
+    va_end(args);
+    size_t len = strlen(fault->text);
+    while (len > 0 && strchr(" \r\n", fault->text[len - 1]))
+        fault->text[--len] = '\0';
+    fault->line = line;
+    fault->column = column;
+}
+
+void fc_rdf_format(char *out, size_t size, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(out, size, format, args);
+    va_end(args);
+}

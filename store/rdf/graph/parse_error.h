@@ -1,0 +1,16 @@
+/* Error reports of the RDF parsers. */
+#ifndef FC_STORE_RDF_GRAPH_PARSE_ERROR_H
+#define FC_STORE_RDF_GRAPH_PARSE_ERROR_H
+
+#include "store/util/err.h"
+
+#include <stddef.h>
+
+/* Sets the error text unless one is already set. */
+void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+/* Like snprintf, where truncation is intended. */
+void fc_rdf_format(char *out, size_t size, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+#endif

@@ -1,0 +1,30 @@
+/* Streaming N-Triples and N-Quads parser: reads input of any length in chunks of bounded size. */
+#ifndef FC_STORE_RDF_PARSE_NQUADS_STREAM_H
+#define FC_STORE_RDF_PARSE_NQUADS_STREAM_H
+
+#include <stdio.h>
+
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/read.h"
+
+enum { FC_RDF_PIECE_BYTES = 1024 * 1024 };
+
+struct fc_rdf_stream {
+    FILE *in;
+    enum fc_rdf_syntax syntax;
+    const char *base;                /* as for fc_rdf_read */
+    struct fc_rdf_diagnostics *odds; /* an invalid line is skipped and reported here */
+    bool strict;                     /* an invalid line is fatal, as in fc_rdf_read_strictly */
+    void *ctx;
+    /* Receives each chunk as a graph; any result but FC_OK stops the parser. */
+    enum fc_err (*take)(void *ctx, struct fc_rdf *rdf);
+};
+
+/* Whether the text so far is line-based: no line declares a prefix. */
+bool fc_rdf_is_lines(struct fc_span text);
+/* `begun` holds the bytes already read from `in`. FC_E_BOUND with the fault: a line of many MiB;
+ * FC_E_IO (see errno), FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *begun,
+                                           struct fc_error *fault);
+
+#endif

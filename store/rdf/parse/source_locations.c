@@ -1,0 +1,168 @@
+#include "store/rdf/parse/source_locations.h"
+
+#include "store/util/list.h"
+#include "store/util/os/spill.h"
+
+void fc_rdf_lines_finish(struct fc_rdf_lines *lines)
+{
+    fc_spill_free(lines->items, lines->cap * sizeof *lines->items);
+    fc_spill_free(lines->order, (2 * lines->order_count + 1) * sizeof *lines->order);
+    free(lines->sources);
+    *lines = (struct fc_rdf_lines){0};
+}
+
+void fc_rdf_lines_begin(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, const char *name)
+{
+    if (!lines)
+        return;
+    (void)fc_rdf_all(rdf, &lines->marked);
+    lines->row = 0;
+    if (fc_list_room_of(lines->sources, lines->source_count))
+        lines->sources[lines->source_count++] = (struct fc_rdf_source){name, lines->count, false};
+    else
+        lines->failed = true;
+}
+
+void fc_rdf_lines_add(struct fc_rdf_lines *lines, struct fc_rdf_triple triple, uint32_t line)
+{
+    if (!lines || triple.s == FC_RDF_NONE)
+        return;
+    if (fc_spill_room(lines->items, lines->count, lines->cap))
+        lines->items[lines->count++] = (struct fc_rdf_line){triple, line};
+    else
+        lines->failed = true;
+}
+
+void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uint32_t row)
+{
+    size_t count;
+    if (!lines)
+        return;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (size_t i = lines->marked; i < count; i++)
+        fc_rdf_lines_add(lines, all[i], lines->row);
+    lines->marked = count;
+    lines->row = row;
+    if (row > 0 && lines->source_count > 0)
+        lines->sources[lines->source_count - 1].rows = true;
+}
+
+static int compare_triples(const struct fc_rdf_triple *a, const struct fc_rdf_triple *b)
+{
+    if (a->s != b->s)
+        return a->s < b->s ? -1 : 1;
+    if (a->p != b->p)
+        return a->p < b->p ? -1 : 1;
+    return (a->o > b->o) - (a->o < b->o);
+}
+
+/* By statement; then known lines first, in the order of recording. */
+static int by_statement(const void *a, const void *b, void *ctx)
+{
+    const struct fc_rdf_line *items = ctx;
+    const size_t i = *(const size_t *)a, j = *(const size_t *)b;
+    int order = compare_triples(&items[i].triple, &items[j].triple);
+    if (order == 0)
+        order = (items[i].line == 0) - (items[j].line == 0);
+    return order ? order : (i > j) - (i < j);
+}
+
+static bool is_chosen(const uint8_t *subjects, fc_rdf_id s)
+{
+    return !subjects || ((subjects[s / 8] >> (s % 8)) & 1);
+}
+
+/* Finds the first item of each chosen subject. */
+static void add_starts(struct fc_rdf_lines *lines)
+{
+    for (size_t i = 0, end; i < lines->order_count; i = end) {
+        const fc_rdf_id s = lines->items[lines->order[i]].triple.s;
+        size_t first = lines->order[i];
+        for (end = i; end < lines->order_count; end++) {
+            const size_t at = lines->order[end];
+            const bool known = lines->items[at].line > 0, had = lines->items[first].line > 0;
+            if (lines->items[at].triple.s != s)
+                break;
+            if (known > had || (known == had && at < first))
+                first = at;
+        }
+        lines->starts[lines->start_count++] = first;
+    }
+}
+
+enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const uint8_t *subjects)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < lines->count; i++)
+        count += is_chosen(subjects, lines->items[i].triple.s);
+    fc_spill_free(lines->order, (2 * lines->order_count + 1) * sizeof *lines->order);
+    lines->order = fc_spill_alloc((2 * count + 1) * sizeof *lines->order);
+    lines->order_count = lines->start_count = 0;
+    if (!lines->order)
+        return FC_E_NOMEM;
+    lines->starts = lines->order + count;
+    for (size_t i = 0; i < lines->count; i++)
+        if (is_chosen(subjects, lines->items[i].triple.s))
+            lines->order[lines->order_count++] = i;
+    qsort_r(lines->order, count, sizeof *lines->order, by_statement, lines->items);
+    add_starts(lines);
+    return lines->failed ? FC_E_NOMEM : FC_OK;
+}
+
+/* The position of the first item in a sorted list that is not before the statement. */
+static size_t lower_bound(const struct fc_rdf_lines *lines, const size_t *list, size_t count,
+                          struct fc_rdf_triple triple)
+{
+    size_t low = 0, high = count;
+    while (low < high) {
+        const size_t mid = low + (high - low) / 2;
+        if (compare_triples(&lines->items[list[mid]].triple, &triple) < 0)
+            low = mid + 1;
+        else
+            high = mid;
+    }
+    return low;
+}
+
+/* SIZE_MAX: the subject lacks the property. */
+static size_t find_value(const struct fc_rdf_lines *lines, struct fc_rdf_triple triple)
+{
+    const size_t *order = lines->order, count = lines->order_count;
+    size_t at = lower_bound(lines, order, count, triple), last = SIZE_MAX;
+    if (at < count && compare_triples(&lines->items[order[at]].triple, &triple) == 0)
+        return order[at];
+    if (triple.o != FC_RDF_NONE)
+        return SIZE_MAX;
+    for (; at > 0; at--) {
+        const struct fc_rdf_line *item = &lines->items[order[at - 1]];
+        if (item->triple.s != triple.s || item->triple.p != triple.p)
+            break;
+        if (item->line > 0 && (last == SIZE_MAX || order[at - 1] > last))
+            last = order[at - 1];
+    }
+    return last;
+}
+
+struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
+                                         struct fc_rdf_triple triple)
+{
+    size_t item = triple.p == FC_RDF_NONE ? SIZE_MAX : find_value(lines, triple);
+    if (item == SIZE_MAX) {
+        const struct fc_rdf_triple subject = {.s = triple.s};
+        const size_t at = lower_bound(lines, lines->starts, lines->start_count, subject);
+        if (at == lines->start_count || lines->items[lines->starts[at]].triple.s != triple.s)
+            return (struct fc_rdf_location){0};
+        item = lines->starts[at];
+    }
+    size_t low = 0, high = lines->source_count; /* finds the first source after the item */
+    while (low < high) {
+        const size_t mid = low + (high - low) / 2;
+        if (lines->sources[mid].first <= item)
+            low = mid + 1;
+        else
+            high = mid;
+    }
+    const struct fc_rdf_source *source = low > 0 ? &lines->sources[low - 1] : NULL;
+    return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,
+                                    source && source->rows};
+}

@@ -1,0 +1,357 @@
+#include "store/rdf/parse/term_builder.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+#include "store/util/pack.h"
+
+/* Label prefix of blank nodes that replace a node whose IRI is unknown; labels in a document never
+ * have it. */
+#define NAMELESS "?"
+
+enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
+                              struct fc_span text, struct fc_span instead)
+{
+    if (reader->odds) {
+        struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(reader->odds, kind, text, instead);
+        if (odd)
+            odd->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
+        return FC_OK;
+    }
+    char said[200];
+    fc_rdf_diagnostic_say(kind, text, instead, said, sizeof said);
+    fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", said);
+    return FC_E_FORMAT;
+}
+
+static struct fc_span none(void)
+{
+    return fc_span("", 0);
+}
+
+static void say_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *term)
+{
+    unsigned line = reader->line_of(reader->ctx, term->text);
+    if (term->text.len > FC_RDF_TERM_BYTES_MAX || term->datatype.len > FC_RDF_TERM_BYTES_MAX ||
+        term->language.len > FC_RDF_TERM_BYTES_MAX)
+        fc_rdf_say(reader->fault, line, 0, "a value or IRI is longer than the limit of %d bytes",
+                   FC_RDF_TERM_BYTES_MAX);
+    else
+        fc_rdf_say(reader->fault, line, 0,
+                   "its prefixes and prefixed names expand to too much text: the limit is %d MiB "
+                   "plus %d times the file's size",
+                   FC_RDF_EXPANDED_BYTES_MAX >> 20, FC_RDF_EXPANSION_MAX);
+}
+
+static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term *term,
+                          fc_rdf_id *id)
+{
+    enum fc_err err = fc_rdf_intern(reader->rdf, term, id);
+    if (err == FC_E_BOUND)
+        say_limit(reader, term);
+    return err;
+}
+
+/* IRIs. */
+
+/* Fast path: whether an absolute IRI needs no repair, as most do not. */
+static bool is_plain(struct fc_span text)
+{
+    const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : NULL;
+    size_t at = colon ? (size_t)(colon - text.data) + 1 : 0;
+    if (at == 0 || text.len - at < 3 || memcmp(text.data + at, "//", 2) != 0 ||
+        !fc_iri_is_absolute(text))
+        return false;
+    return fc_bytes_of(FC_BYTE_PLAIN, text) == text.len;
+}
+
+/* A prefixed name such as "dct:title" where an IRI is expected. No registered scheme has the name
+ * of a well-known prefix, so it is expanded. */
+static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
+{
+    struct fc_span text = fc_buf_span(iri);
+    const uint8_t *colon = memchr(text.data, ':', text.len);
+    size_t len = colon ? (size_t)(colon - text.data) : 0;
+    const char *ns = colon ? fc_rdf_namespace((const char *)text.data, len) : NULL;
+    struct fc_span local = fc_span(text.data + len + 1, text.len - len - 1);
+    struct fc_buf full = {0};
+    if (!reader->odds || !ns || (local.len >= 2 && memcmp(local.data, "//", 2) == 0))
+        return FC_OK;
+    fc_buf_append(&full, ns, strlen(ns));
+    fc_buf_append(&full, local.data, local.len);
+    enum fc_err err = fc_buf_check(&full);
+    if (err == FC_OK)
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(&full));
+    fc_buf_finish(iri);
+    *iri = full;
+    return err;
+}
+
+enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
+{
+    struct fc_buf mended = {0};
+    if (reader->odds && fc_iri_typed(text, iri)) {
+        enum fc_err typed = fc_buf_check(iri);
+        return typed == FC_OK
+                   ? fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri))
+                   : typed;
+    }
+    if (reader->odds)
+        fc_iri_mend(text, &mended);
+    else if (text.len > 0)
+        fc_buf_append(&mended, text.data, text.len);
+    enum fc_err err = fc_buf_check(&mended);
+    struct fc_span is = fc_buf_span(&mended);
+    if (err == FC_OK && (fc_iri_is_absolute(is) || reader->base.len > 0))
+        fc_iri_resolve(reader->base, is, iri);
+    if (err == FC_OK && iri->len > 0 && !fc_span_eq(is, text))
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_IRI, text, fc_buf_span(iri));
+    fc_buf_finish(&mended);
+    if (err == FC_OK && iri->len > 0)
+        err = spell_out(reader, iri);
+    return err == FC_OK ? fc_buf_check(iri) : err;
+}
+
+bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
+{
+    const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
+    if (fc_rdf_recall(reader->rdf, iri, id)) /* it is valid, then */
+        return true;
+    return is_plain(iri) && fc_rdf_intern(reader->rdf, &term, id) == FC_OK;
+}
+
+/* *relative: it is relative and there is no base. */
+static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, fc_rdf_id *id,
+                            bool *relative)
+{
+    struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = text};
+    struct fc_buf iri = {0};
+    *relative = false;
+    if (fc_rdf_take_plain(reader, text, id))
+        return FC_OK;
+    *id = FC_RDF_NONE;
+    if (is_plain(text)) /* then something is wrong */
+        return intern(reader, &term, id);
+    enum fc_err err = fc_rdf_make_iri(reader, text, &iri);
+    term.text = fc_buf_span(&iri);
+    if (err == FC_OK && iri.len == 0) {
+        *relative = true;
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_RELATIVE, text, none());
+    } else if (err == FC_OK) {
+        err = intern(reader, &term, id);
+        if (err == FC_E_FORMAT)
+            err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+                                    fc_span_str("is not a valid IRI"));
+    }
+    fc_buf_finish(&iri);
+    return err;
+}
+
+enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
+{
+    bool relative;
+    enum fc_err err = take_iri(reader, iri, id, &relative);
+    return err == FC_OK && relative ? fc_rdf_take_nameless(reader, iri, id) : err;
+}
+
+/* "CSV" is a file type, not a relative reference to a file. */
+static bool is_word(struct fc_span text)
+{
+    return text.len > 0 && fc_span_is_made_of(text, FC_ASCII_ALNUM "-_+");
+}
+
+static bool wants_type(const struct fc_rdf_reader *reader, fc_rdf_id property)
+{
+    static const char *const names[] = {FC_DCT "format", FC_DCAT "mediaType",
+                                        FC_DCAT "compressFormat", FC_DCAT "packageFormat"};
+    for (size_t i = 0; property != FC_RDF_NONE && i < sizeof names / sizeof names[0]; i++)
+        if (fc_span_eq(fc_rdf_term(reader->rdf, property).text, fc_span_str(names[i])))
+            return true;
+    return false;
+}
+
+enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property, struct fc_span iri,
+                               fc_rdf_id *id)
+{
+    if (fc_rdf_take_plain(reader, iri, id))
+        return FC_OK;
+    *id = FC_RDF_NONE;
+    if (!reader->odds || !is_word(iri) || !wants_type(reader, property))
+        return fc_rdf_take_node(reader, iri, id);
+    enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, none());
+    return err == FC_OK ? fc_rdf_take_literal(reader, iri, none(), none(), id) : err;
+}
+
+enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
+{
+    bool relative;
+    return take_iri(reader, iri, id, &relative);
+}
+
+/* Other terms. */
+
+enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
+{
+    struct fc_buf marked = {0};
+    fc_buf_append(&marked, NAMELESS, strlen(NAMELESS));
+    if (label.len > 0)
+        fc_buf_append(&marked, label.data, label.len);
+    enum fc_err err = fc_buf_check(&marked);
+    if (err == FC_OK)
+        err = fc_rdf_take_blank(reader, fc_buf_span(&marked), id);
+    reader->nameless = true;
+    fc_buf_finish(&marked);
+    return err;
+}
+
+enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
+{
+    struct fc_rdf_term term = {.kind = FC_RDF_BLANK, .text = label};
+    struct fc_buf full = {0};
+    if (reader->document > 0) {
+        char number[16];
+        fc_rdf_format(number, sizeof number, "%u/", reader->document);
+        fc_buf_append(&full, number, strlen(number));
+        fc_buf_append(&full, label.data, label.len);
+        term.text = fc_buf_span(&full);
+    }
+    enum fc_err err = fc_buf_check(&full);
+    if (err == FC_OK)
+        err = intern(reader, &term, id);
+    fc_buf_finish(&full);
+    return err;
+}
+
+/* Repairs a language tag; the most common mistake is "de_DE". */
+static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span given,
+                                 struct fc_buf *language)
+{
+    for (size_t i = 0; i < given.len; i++)
+        fc_buf_append(language, given.data[i] == '_' ? "-" : (const char *)&given.data[i], 1);
+    if (language->failed)
+        return FC_E_NOMEM;
+    if (!fc_rdf_language_ok(fc_buf_span(language))) {
+        fc_buf_clear(language);
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given,
+                                 fc_span_str("the literal is kept without it"));
+    }
+    char instead[96];
+    fc_rdf_format(instead, sizeof instead, "read as \"%.*s\"", (int)language->len,
+                  (const char *)language->data);
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given, fc_span_str(instead));
+}
+
+static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span given,
+                                 struct fc_buf *datatype)
+{
+    enum fc_err err = fc_rdf_make_iri(reader, given, datatype);
+    if (err != FC_OK || (datatype->len > 0 && fc_rdf_iri_ok(fc_buf_span(datatype))))
+        return err;
+    fc_buf_clear(datatype);
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, none());
+}
+
+/* An invalid date is kept as it is: any repair would be a guess. Searches read all of
+ * ISO 8601, whichever of the two datatypes it has. */
+static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_term *literal)
+{
+    static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
+    struct fc_date parsed;
+    bool is_time = fc_span_eq(literal->datatype, fc_span(time, sizeof time - 1));
+    if ((!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1))) ||
+        fc_date_parse(literal->text, FC_DATE_XSD, &parsed) ||
+        fc_date_parse(literal->text, FC_DATE_ISO8601, &parsed))
+        return FC_OK;
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
+                             fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));
+}
+
+enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
+                                struct fc_span datatype, struct fc_span language, fc_rdf_id *id)
+{
+    struct fc_rdf_term term = {FC_RDF_LITERAL, text, datatype, language};
+    struct fc_buf extra = {0};
+    enum fc_err err = FC_OK;
+    *id = FC_RDF_NONE;
+    if (text.len > FC_RDF_TERM_BYTES_MAX && reader->odds)
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+                                 fc_span_str("is longer than 1 MiB: skipped"));
+    if (language.len > 0 && !fc_rdf_language_ok(language)) {
+        err = mend_language(reader, language, &extra);
+        term.language = fc_buf_span(&extra);
+    } else if (language.len == 0 && datatype.len > 0 && !is_plain(datatype)) {
+        err = mend_datatype(reader, datatype, &extra);
+        term.datatype = fc_buf_span(&extra);
+    }
+    if (err == FC_OK && reader->odds && term.datatype.len > 0)
+        err = check_date(reader, &term);
+    if (err == FC_OK)
+        err = intern(reader, &term, id);
+    if (err == FC_E_FORMAT && !reader->fault->text[0]) {
+        bool zero = text.len > 0 && memchr(text.data, 0, text.len);
+        err = fc_rdf_diagnostic(
+            reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+            fc_span_str(zero ? "contains a zero byte: skipped" : "is not valid text: skipped"));
+    }
+    fc_buf_finish(&extra);
+    return err;
+}
+
+enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf_id p, fc_rdf_id o)
+{
+    if (s == FC_RDF_NONE || p == FC_RDF_NONE || o == FC_RDF_NONE)
+        return FC_OK;
+    enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
+    if (reader->lines && err == FC_OK)
+        fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o},
+                         reader->line ? reader->line : reader->line_of(reader->ctx, none()));
+    if (err != FC_E_FORMAT)
+        return err;
+    return fc_rdf_diagnostic(
+        reader, FC_RDF_DIAGNOSTIC_PLACE, fc_rdf_term(reader->rdf, p).text,
+        fc_span_str("a statement has a literal where a node is required: skipped"));
+}
+
+/* Finishing. */
+
+struct dangling {
+    const struct fc_rdf *rdf;
+    uint8_t *subjects; /* a bit for each term */
+};
+static bool leads_somewhere(void *ctx, const struct fc_rdf_triple *triple)
+{
+    const struct dangling *dangling = ctx;
+    struct fc_rdf_term o = fc_rdf_term(dangling->rdf, triple->o);
+    const char *label = (const char *)o.text.data;
+    size_t digits = strspn(label, "0123456789");
+    if (digits > 0 && label[digits] == '/') /* the document's number */
+        label += digits + 1;
+    if (o.kind != FC_RDF_BLANK || strncmp(label, NAMELESS, strlen(NAMELESS)) != 0)
+        return true;
+    return dangling->subjects[triple->o / 8] & (1u << (triple->o % 8));
+}
+
+enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader)
+{
+    size_t count, named_count;
+    const struct fc_rdf_triple *all = fc_rdf_all(reader->rdf, &count);
+    const struct fc_rdf_quad *named = fc_rdf_named(reader->rdf, &named_count);
+    struct dangling dangling = {.rdf = reader->rdf};
+    if (!reader->nameless)
+        return FC_OK;
+    dangling.subjects = calloc(fc_rdf_term_count(reader->rdf) / 8 + 1, 1);
+    if (!dangling.subjects)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++)
+        dangling.subjects[all[i].s / 8] |= (uint8_t)(1u << (all[i].s % 8));
+    for (size_t i = 0; i < named_count; i++)
+        dangling.subjects[named[i].triple.s / 8] |= (uint8_t)(1u << (named[i].triple.s % 8));
+    fc_rdf_filter(reader->rdf, leads_somewhere, &dangling);
+    free(dangling.subjects);
+    return FC_OK;
+}

@@ -1,0 +1,227 @@
+#include "store/rdf/parse/xml_repair.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/rdf/graph/characters.h"
+
+struct mending {
+    struct fc_rdf_reader *reader;
+    struct fc_span text;
+    size_t at;    /* the current position */
+    size_t taken; /* bytes copied to `out`, once copying has begun */
+    struct fc_spill_text *out;
+    bool declares; /* the document declares entities */
+    size_t counted;
+    unsigned line;
+};
+
+static unsigned line_of(void *ctx, struct fc_span text)
+{
+    struct mending *m = ctx;
+    (void)text;
+    for (; m->counted < m->at; m->counted++)
+        m->line += m->text.data[m->counted] == '\n';
+    return m->line;
+}
+
+static struct fc_span rest_of(const struct mending *m)
+{
+    return fc_span(m->text.data + m->at, m->text.len - m->at);
+}
+
+/* Skips a construct that starts here, if any; its content is literal. */
+static bool skip(struct mending *m, const char *start, const char *end)
+{
+    struct fc_span rest = rest_of(m);
+    if (!fc_span_begins(rest, fc_span_str(start)))
+        return false;
+    const uint8_t *found = memmem(rest.data, rest.len, end, strlen(end));
+    m->at = found ? (size_t)(found - m->text.data) + strlen(end) : m->text.len;
+    return true;
+}
+
+/* Skips the DOCTYPE; entity declarations in [ ] are checked elsewhere. */
+static bool skip_type(struct mending *m)
+{
+    struct fc_span rest = rest_of(m);
+    if (!fc_span_begins(rest, fc_span_str("<!DOCTYPE")))
+        return false;
+    const uint8_t *end = memchr(rest.data, '>', rest.len);
+    const uint8_t *own = memchr(rest.data, '[', rest.len);
+    m->declares = own && (!end || own < end);
+    return skip(m, "<!DOCTYPE", m->declares ? "]" : ">");
+}
+
+/* HTML entity names in code point order from U+00A0. */
+static const char latin[] =
+    " nbsp iexcl cent pound curren yen brvbar sect uml copy ordf laquo not shy reg macr deg plusmn "
+    "sup2 sup3 acute micro para middot cedil sup1 ordm raquo frac14 frac12 frac34 iquest Agrave "
+    "Aacute Acirc Atilde Auml Aring AElig Ccedil Egrave Eacute Ecirc Euml Igrave Iacute Icirc Iuml "
+    "ETH Ntilde Ograve Oacute Ocirc Otilde Ouml times Oslash Ugrave Uacute Ucirc Uuml Yacute THORN "
+    "szlig agrave aacute acirc atilde auml aring aelig ccedil egrave eacute ecirc euml igrave "
+    "iacute icirc iuml eth ntilde ograve oacute ocirc otilde ouml divide oslash ugrave uacute "
+    "ucirc "
+    "uuml yacute thorn yuml ";
+
+/* The character's number; 0: no such name. */
+static unsigned named_character(struct fc_span name)
+{
+    static const struct {
+        const char *name;
+        unsigned code;
+    } others[] = {{"ndash", 0x2013}, {"mdash", 0x2014},  {"lsquo", 0x2018}, {"rsquo", 0x2019},
+                  {"sbquo", 0x201a}, {"ldquo", 0x201c},  {"rdquo", 0x201d}, {"bdquo", 0x201e},
+                  {"bull", 0x2022},  {"hellip", 0x2026}, {"euro", 0x20ac},  {"trade", 0x2122}};
+    char wanted[16];
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (fc_span_eq(name, fc_span_str(others[i].name)))
+            return others[i].code;
+    if (name.len + 3 > sizeof wanted)
+        return 0;
+    fc_rdf_format(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
+    const char *found = strstr(latin, wanted);
+    unsigned code = 0xa0;
+    for (const char *c = latin; found && c < found; c++)
+        code += *c == ' ';
+    return found ? code : 0;
+}
+
+static enum fc_err replace(struct mending *m, size_t len, const char *with, struct fc_span told,
+                           const char *what)
+{
+    struct fc_span before = fc_span(m->text.data + m->taken, m->at - m->taken);
+    enum fc_err err = fc_spill_text_add(m->out, before);
+    if (err == FC_OK)
+        err = fc_spill_text_add(m->out, fc_span_str(with));
+    if (err == FC_OK)
+        err = fc_rdf_diagnostic(m->reader, FC_RDF_DIAGNOSTIC_TEXT, told, fc_span_str(what));
+    m->at += len;
+    m->taken = m->at;
+    return err;
+}
+
+static const char forbidden[] = "is a character that XML does not allow: read as a space";
+
+/* Whether a character reference, "#26" or "#x1a", names a character of XML 1.0 (section 2.2). */
+static bool is_allowed_reference(struct fc_span name)
+{
+    char digits[32], *end;
+    bool hex = name.len > 1 && name.data[1] == 'x';
+    fc_rdf_format(digits, sizeof digits, "%.*s", (int)name.len - 1 - hex,
+                  (const char *)name.data + 1 + hex);
+    unsigned long code = strtoul(digits, &end, hex ? 16 : 10);
+    if (*end || end == digits)
+        return true; /* not a number: the parser reports it */
+    return code == '\t' || code == '\n' || code == '\r' || (code >= ' ' && code < 0xd800) ||
+           (code >= 0xe000 && code < 0xfffe) || (code >= 0x10000 && code <= 0x10ffff);
+}
+
+/* An "&" either starts a reference or is a literal ampersand. */
+static enum fc_err look_at_reference(struct mending *m)
+{
+    static const char *const xml[] = {"amp", "lt", "gt", "quot", "apos"};
+    struct fc_span rest = rest_of(m);
+    size_t len = 1;
+    bool number = rest.len > 1 && rest.data[1] == '#';
+    while (len < rest.len && len < 32 && rest.data[len] > ' ' && rest.data[len] < 0x80 &&
+           !strchr("&;<>\"'=/", rest.data[len]))
+        len++;
+    struct fc_span name = fc_span(rest.data + 1, len - 1), whole = fc_span(rest.data, len + 1);
+    bool ends = name.len > 0 && len < rest.len && rest.data[len] == ';';
+    for (size_t i = 0; i < sizeof xml / sizeof xml[0]; i++)
+        if (ends && fc_span_eq(name, fc_span_str(xml[i])))
+            return (void)m->at++, FC_OK;
+    unsigned code = ends ? named_character(name) : 0;
+    if (ends && number && !is_allowed_reference(name))
+        return replace(m, whole.len, " ", whole, forbidden);
+    if (ends && (number || m->declares)) {
+        m->at++;
+        return FC_OK;
+    }
+    if (code > 0) {
+        char reference[16];
+        fc_rdf_format(reference, sizeof reference, "&#%u;", code);
+        return replace(m, whole.len, reference, whole,
+                       "is not an XML entity: read as the HTML entity");
+    }
+    return replace(m, 1, "&amp;", fc_span(rest.data, len + ends),
+                   "starts with an unescaped \"&\": read as &amp;");
+}
+
+enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
+                             struct fc_spill_text *out)
+{
+    struct mending m = {.reader = reader, .text = text, .out = out, .line = 1};
+    enum fc_err err = FC_OK;
+    reader->ctx = &m;
+    reader->line_of = line_of;
+    while (m.at < text.len && err == FC_OK) {
+        uint8_t c = text.data[m.at];
+        if (c == '&')
+            err = look_at_reference(&m);
+        else if (c < ' ' && c != '\t' && c != '\n' && c != '\r')
+            err = replace(&m, 1, " ", fc_span(text.data + m.at, 1), forbidden);
+        else if (c == 0xef && text.len - m.at > 2 && text.data[m.at + 1] == 0xbf &&
+                 (text.data[m.at + 2] & 0xfe) == 0xbe) /* U+FFFE, U+FFFF */
+            err = replace(&m, 3, " ", fc_span(text.data + m.at, 3), forbidden);
+        else if (c != '<' || !(skip(&m, "<!--", "-->") || skip(&m, "<![CDATA[", "]]>") ||
+                               skip(&m, "<?", "?>") || skip_type(&m)))
+            m.at++;
+    }
+    if (err == FC_OK && m.taken > 0)
+        err = fc_spill_text_add(out, fc_span(text.data + m.taken, text.len - m.taken));
+    return err;
+}
+
+/* The span from "encoding" to the closing quote, if the declaration names one of these encodings.
+ */
+static struct fc_span find_latin(struct fc_span text)
+{
+    static const char *const names[] = {"iso-8859-1", "iso8859-1", "latin1", "windows-1252",
+                                        "cp1252"};
+    const uint8_t *end = memmem(text.data, text.len < 256 ? text.len : 256, "?>", 2);
+    size_t len = end ? (size_t)(end - text.data) : 0;
+    const uint8_t *at = memmem(text.data, len, "encoding", 8), *value = at;
+    while (value && value < end && *value != '"' && *value != '\'')
+        value++;
+    for (size_t i = 0; value && value < end && i < sizeof names / sizeof names[0]; i++) {
+        size_t name = strlen(names[i]);
+        if ((size_t)(end - value) >= name + 2 && value[name + 1] == *value &&
+            strncasecmp((const char *)value + 1, names[i], name) == 0)
+            return fc_span(at, (size_t)(value - at) + name + 2);
+    }
+    return fc_span(NULL, 0);
+}
+
+enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
+{
+    /* Use Windows-1252 letters for the C1 controls, which are never intended. */
+    static const uint16_t windows[32] = {
+        0x20ac, 0xfffd, 0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
+        0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
+        0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0xfffd, 0x17e,  0x178};
+    enum { PIECE_BYTES = 64 * 1024 };
+    struct fc_span says = find_latin(text);
+    struct fc_buf piece = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < text.len && says.len > 0 && err == FC_OK; i++) {
+        const uint8_t *at = text.data + i;
+        uint32_t code = *at;
+        if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0)
+            says = find_latin(fc_span(at, text.len - i)); /* a concatenated file starts */
+        if (at >= says.data && at < says.data + says.len)
+            code = ' ';
+        if (code >= 0x80 && code < 0xa0)
+            code = windows[code - 0x80];
+        fc_rdf_put_code(&piece, code);
+        if (piece.len < PIECE_BYTES && i + 1 < text.len)
+            continue;
+        err = fc_buf_check(&piece);
+        if (err == FC_OK)
+            err = fc_spill_text_add(out, fc_buf_span(&piece));
+        fc_buf_clear(&piece);
+    }
+    fc_buf_finish(&piece);
+    return err;
+}

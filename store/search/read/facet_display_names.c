@@ -1,0 +1,143 @@
+#include "store/search/read/facet_display_names.h"
+
+#include <string.h>
+
+#include "store/index/analyser/filter_values.h"
+#include "store/model/document/text.h"
+
+enum {
+    DOCUMENTS = 8, /* sampled, newest first */
+    COMMITS = 1000,
+    NAME_BYTES = 200, /* longer values are shown in folded form */
+};
+
+struct spelling {
+    uint64_t number; /* of the commit that was sampled */
+    size_t len;
+    char name[];
+};
+const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024, .sets = 2048};
+
+/* -- what documents say ------------------------------------------------------------------------ */
+
+struct votes {
+    char names[DOCUMENTS][NAME_BYTES];
+    uint32_t count;
+};
+
+/* Adds the document's text that folds to `value`. */
+static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
+                     struct votes *votes)
+{
+    char counted[FC_INDEX_VALUE_BYTES];
+    for (uint32_t i = 0; i < count; i++) {
+        const char *text = fc_iri_ok(texts[i]) ? fc_iri_local(texts[i]) : texts[i];
+        size_t len = fc_index_facet_value(facet, fc_span_str(text), counted);
+        size_t size = strlen(text) + 1;
+        if (size > NAME_BYTES || !fc_span_eq(fc_span(counted, len), value))
+            continue;
+        memcpy(votes->names[votes->count++], text, size);
+        return;
+    }
+}
+
+static void add_provider_vote(struct fc_span value, const struct fc_document *document,
+                              struct votes *votes)
+{
+    const char *name = document->provider_name;
+    if (name && name[0] && strlen(name) < NAME_BYTES && document->provider &&
+        fc_span_eq(fc_span_str(document->provider), value))
+        memcpy(votes->names[votes->count++], name, strlen(name) + 1);
+}
+
+static enum fc_err ask_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
+                                struct fc_span value, struct votes *votes)
+{
+    struct fc_buf plain = {0};
+    struct fc_document document = {0};
+    enum fc_err err = fc_run_content(run, doc, &plain);
+    bool read = err == FC_OK && plain.len > 0 &&
+                fc_document_index(fc_buf_span(&plain), &document, NULL, NULL) == FC_OK;
+    if (read && facet == FC_FACET_PROVIDER)
+        add_provider_vote(value, &document, votes);
+    else if (read)
+        add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
+                 facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
+    fc_document_finish(&document);
+    fc_buf_finish(&plain);
+    return err;
+}
+
+/* The most frequent spelling; on a tie, that of the newest document. NULL: there is none. */
+static const char *commonest(const struct votes *votes)
+{
+    uint32_t best = 0, most = 0;
+    for (uint32_t i = 0; i < votes->count; i++) {
+        uint32_t same = 0;
+        for (uint32_t k = i; k < votes->count; k++)
+            same += strcmp(votes->names[i], votes->names[k]) == 0;
+        best = same > most ? i : best;
+        most = same > most ? same : most;
+    }
+    return votes->count > 0 ? votes->names[best] : NULL;
+}
+
+static enum fc_err ask(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
+                       struct votes *votes)
+{
+    uint32_t list[DOCUMENTS];
+    struct fc_docs *docs = fc_docs_create();
+    char shortened[FC_INDEX_VALUE_BYTES];
+    bool provider = facet == FC_FACET_PROVIDER;
+    if (!docs)
+        return FC_E_NOMEM;
+    struct fc_filter_item named =
+        fc_filter_item(FC_FILTER_NAMED_PROVIDER, fc_facet_shorten(value, shortened));
+    enum fc_err err = provider
+                          ? fc_run_item(run, FC_TAG_FILTER, fc_span(named.bytes, named.len), docs)
+                          : fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+    fc_docs_and(docs, run->seen);
+    /* A provider is named by its oldest document, so that later ones cannot rename it. */
+    size_t count =
+        provider ? fc_docs_up(docs, 0, list, 1) : fc_docs_down(docs, UINT32_MAX, list, DOCUMENTS);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = ask_document(run, list[i], facet, value, votes);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+/* -- and is kept ------------------------------------------------------------------------------- */
+
+static void keep(struct fc_search_run *run, struct fc_span key, struct fc_span name)
+{
+    struct spelling *kept = fc_cache_add(&run->memory->spellings, key, sizeof *kept + name.len, 0);
+    if (kept) {
+        *kept = (struct spelling){run->number, name.len};
+        memcpy(kept->name, name.data, name.len);
+    }
+}
+
+enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
+                           struct fc_span *name)
+{
+    uint8_t bytes[1 + FC_INDEX_PROVIDER_BYTES];
+    *name = value;
+    if (value.len == 0 || value.len > FC_INDEX_PROVIDER_BYTES)
+        return FC_OK;
+    bytes[0] = (uint8_t)facet;
+    memcpy(bytes + 1, value.data, value.len);
+    struct fc_span key = fc_span(bytes, 1 + value.len);
+    const struct spelling *kept = fc_cache_find(&run->memory->spellings, key);
+    if (kept && run->number - kept->number < COMMITS) {
+        *name = fc_run_keep(run, fc_span(kept->name, kept->len));
+        return run->err;
+    }
+    struct votes votes = {.count = 0};
+    enum fc_err err = ask(run, facet, value, &votes);
+    const char *written = commonest(&votes);
+    if (err == FC_OK && written)
+        *name = fc_run_keep(run, fc_span_str(written));
+    if (err == FC_OK && run->err == FC_OK && run->number > 0)
+        keep(run, key, *name);
+    return err == FC_OK ? run->err : err;
+}

@@ -1,0 +1,98 @@
+#include "store/search/read/joint_search.h"
+
+/* Adds the numbers of `docs` in the view's range at `from` to `out`, in the range at `to`. */
+static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
+                         struct fc_docs *out)
+{
+    enum { FEW = 512, CHUNKS = FC_PART_VIEW_DOCS >> FC_DOCS_CHUNK_BITS };
+    const uint32_t first = from >> FC_DOCS_CHUNK_BITS;
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = fc_docs_chunk(docs, first); chunk < first + CHUNKS && err == FC_OK;
+         chunk = fc_docs_chunk(docs, chunk + 1)) {
+        size_t count = (size_t)fc_docs_count_chunk(docs, chunk);
+        if (count > FEW) {
+            struct fc_docs_bits bits;
+            fc_docs_open(docs, chunk, &bits);
+            err = fc_docs_take(out, chunk - first + (to >> FC_DOCS_CHUNK_BITS), &bits);
+            continue;
+        }
+        uint32_t list[FEW];
+        count = fc_docs_up(docs, chunk << FC_DOCS_CHUNK_BITS, list, count);
+        for (size_t i = 0; i < count; i++)
+            list[i] = list[i] - from + to;
+        fc_docs_add_many(out, list, count);
+    }
+    return err;
+}
+
+enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *own,
+                         struct fc_docs **joint)
+{
+    if (!own)
+        return FC_OK;
+    if (!*joint && part->view == 0) {
+        *joint = fc_docs_copy(own);
+        return *joint ? FC_OK : FC_E_NOMEM;
+    }
+    if (!*joint && !(*joint = fc_docs_create()))
+        return FC_E_NOMEM;
+    if (part->copies) {
+        struct fc_docs *rest = fc_docs_copy(own);
+        if (!rest)
+            return FC_E_NOMEM;
+        fc_docs_minus(rest, part->copies);
+        enum fc_err err = shift(rest, 0, fc_part_joint_doc(part, 0), *joint);
+        fc_docs_destroy(rest);
+        return err;
+    }
+    if (part->view > 0)
+        return shift(own, 0, fc_part_joint_doc(part, 0), *joint);
+    fc_docs_or(*joint, own);
+    return FC_OK;
+}
+
+enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **own,
+                             struct fc_docs **joint, size_t count)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        err = err == FC_OK ? fc_part_lift(part, own[i], &joint[i]) : err;
+        fc_docs_destroy(own[i]);
+        own[i] = NULL;
+    }
+    return err;
+}
+
+enum fc_err fc_part_share_found(struct fc_search_run *part)
+{
+    const struct fc_docs *found = part->joint->found;
+    if (part == part->joint)
+        return FC_OK;
+    fc_docs_destroy(part->found);
+    part->found = part->view == 0 ? fc_docs_and_of(found, part->seen) : fc_docs_create();
+    if (!part->found)
+        return FC_E_NOMEM;
+    return part->view == 0 ? FC_OK : shift(found, fc_part_joint_doc(part, 0), 0, part->found);
+}
+
+enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
+                          struct fc_docs *docs)
+{
+    enum fc_err err = find(run->parts[0], ctx, docs);
+    for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
+        struct fc_docs *own = fc_docs_create();
+        err = own ? find(run->parts[i], ctx, own) : FC_E_NOMEM;
+        if (err == FC_OK)
+            err = fc_part_lift(run->parts[i], own, &docs);
+        fc_docs_destroy(own);
+    }
+    return err;
+}
+
+bool fc_run_has_pending(const struct fc_search_run *run)
+{
+    for (uint32_t i = 0; i < run->part_count; i++)
+        if (run->parts[i]->pending_count > 0)
+            return true;
+    return false;
+}

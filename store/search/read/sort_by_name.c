@@ -1,0 +1,95 @@
+#include "store/search/read/sort_by_name.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/search/read/joint_search.h"
+#include "store/search/read/name_order.h"
+#include "store/util/text.h"
+
+enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
+                               struct fc_name_cursor *cursor)
+{
+    struct fc_span name;
+    uint32_t own = doc;
+    run = fc_run_locate(run, &own);
+    enum fc_err err = fc_run_written_name(run, own, &name);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    *cursor = (struct fc_name_cursor){.given = true, .doc = doc};
+    cursor->len = fc_utf8_fit(name, sizeof cursor->name);
+    if (cursor->len > 0)
+        memcpy(cursor->name, name.data, cursor->len);
+    return FC_OK;
+}
+
+enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
+                               const struct fc_name_cursor *cursor, struct fc_span *name)
+{
+    *name = cursor->whole;
+    enum fc_err err = cursor->has_whole ? FC_OK : fc_run_written_name(run, doc, name);
+    if (err == FC_E_MISSING)
+        *name = fc_span(cursor->name, cursor->len);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* The number of documents before the paging cursor, which in ascending order include its own. */
+static enum fc_err find_place(struct fc_search_run *run, const struct fc_collation *collation,
+                              const struct fc_name_cursor *cursor, const uint32_t *docs,
+                              size_t count, size_t *before)
+{
+    struct fc_span name;
+    uint32_t bound = cursor->doc + (run->query->sort == FC_QUERY_NAME_UP);
+    enum fc_err err = fc_run_cursor_name(run, cursor->doc, cursor, &name);
+    return err == FC_OK ? fc_run_place_by_name(run, collation, docs, count, name, bound, before)
+                        : err;
+}
+
+static uint32_t take(const struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                     const uint32_t *docs, size_t count, size_t before, uint32_t wanted,
+                     struct fc_ranked *list)
+{
+    uint32_t taken = 0;
+    if (run->query->sort == FC_QUERY_NAME_DOWN) {
+        for (size_t i = cursor->given ? before : count; i-- > 0 && taken < wanted;)
+            if (fc_docs_has(run->found, docs[i]))
+                list[taken++] = (struct fc_ranked){0, docs[i]};
+        return taken;
+    }
+    for (size_t i = cursor->given ? before : 0; i < count && taken < wanted; i++)
+        if (fc_docs_has(run->found, docs[i]))
+            list[taken++] = (struct fc_ranked){0, docs[i]};
+    return taken;
+}
+
+bool fc_run_sorts_folded(const struct fc_search_run *run)
+{
+    const struct fc_query_memory *memory = fc_run_public(run)->memory;
+    return fc_docs_count(run->joint->found) > memory->names_read_max &&
+           fc_docs_count(run->joint->seen) > memory->names_kept_max;
+}
+
+enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                           uint32_t wanted, struct fc_ranked *list, uint32_t *count)
+{
+    bool few = fc_docs_count(run->found) <= run->memory->names_read_max;
+    if (fc_run_sorts_folded(run))
+        return fc_run_by_folded_name(run, cursor, wanted, list, count);
+    struct fc_collation *collation;
+    uint32_t *read = NULL;
+    const uint32_t *docs = NULL;
+    size_t total = 0, before = 0;
+    enum fc_err err = fc_collation_create(run->query->language, &collation);
+    if (err == FC_OK && few) {
+        err = fc_run_sort_names(run, collation, run->found, &read, &total);
+        docs = read;
+    } else if (err == FC_OK) {
+        err = fc_run_name_order(run, collation, &docs, &total);
+    }
+    if (err == FC_OK && cursor->given)
+        err = find_place(run, collation, cursor, docs, total, &before);
+    *count = err == FC_OK ? take(run, cursor, docs, total, before, wanted, list) : 0;
+    free(read);
+    fc_collation_destroy(collation);
+    return err;
+}

@@ -1,0 +1,44 @@
+/* Sorting and paging by name, in the collation of the reader's language. Small results are sorted
+ * directly; large ones use a cached order of all documents (store/search/read/name_order.h). A
+ * catalogue too large for that is sorted in index order: by first letters, without accents. */
+#ifndef FC_STORE_SEARCH_READ_SORT_BY_NAME_H
+#define FC_STORE_SEARCH_READ_SORT_BY_NAME_H
+
+#include "store/search/read/search_run.h"
+
+enum {
+    FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */
+    FC_NAMES_WALKED = 65536,  /* rows in index order, before a search reads its matches instead */
+    FC_CURSOR_NAME_BYTES = 54,
+};
+
+struct fc_name_cursor { /* a page starts after this position */
+    bool given;
+    uint32_t doc;
+    size_t len; /* its name as written, possibly truncated: the document may be deleted */
+    uint8_t name[FC_CURSOR_NAME_BYTES];
+    bool has_whole;       /* the name was looked up, and `doc` only places it among equal names */
+    struct fc_span whole; /* borrowed */
+};
+
+struct fc_name_walks;                                    /* the cached index order */
+void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
+
+/* Whether the search is sorted in index order; the same for all its parts. */
+bool fc_run_sorts_folded(const struct fc_search_run *run);
+/* The name of the cursor's document `doc`, borrowed; if that was deleted, the one in the cursor. */
+FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
+                                           const struct fc_name_cursor *cursor,
+                                           struct fc_span *name);
+/* Up to `wanted` documents after the paging cursor. */
+FC_MUST_USE enum fc_err fc_run_by_name(struct fc_search_run *run,
+                                       const struct fc_name_cursor *cursor, uint32_t wanted,
+                                       struct fc_ranked *list, uint32_t *count);
+FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_search_run *run,
+                                              const struct fc_name_cursor *cursor, uint32_t wanted,
+                                              struct fc_ranked *list, uint32_t *count);
+/* The cursor after a document. */
+FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
+                                           struct fc_name_cursor *cursor);
+
+#endif

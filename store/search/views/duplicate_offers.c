@@ -1,0 +1,190 @@
+#include "store/search/views/duplicate_offers.h"
+
+#include <stdlib.h>
+
+#include "store/search/read/joint_search.h"
+#include "store/util/list.h"
+
+enum { OWN, OTHER, SIDES };
+
+struct side {
+    uint64_t epoch, number; /* of its index, and of the commit that was compared */
+    struct fc_docs *seen;   /* in that commit */
+};
+struct pair {
+    uint32_t docs[SIDES];
+};
+/* What a view has in common with another, which is known by the random epoch of its index. */
+struct overlap {
+    struct side sides[SIDES];
+    struct pair *pairs;
+    size_t count, cap;
+    struct fc_docs *docs; /* the own documents of the pairs */
+};
+struct fc_copies {
+    uint32_t next; /* the slot to reuse */
+    struct overlap overlaps[FC_QUERY_VIEWS_MAX];
+};
+
+static void overlap_finish(struct overlap *overlap)
+{
+    fc_docs_destroy(overlap->sides[OWN].seen);
+    fc_docs_destroy(overlap->sides[OTHER].seen);
+    fc_docs_destroy(overlap->docs);
+    free(overlap->pairs);
+    *overlap = (struct overlap){0};
+    overlap->pairs = NULL; /* clang-tidy does not see that this is cleared */
+}
+
+void fc_copies_destroy(struct fc_copies *copies)
+{
+    for (size_t i = 0; copies && i < FC_QUERY_VIEWS_MAX; i++)
+        overlap_finish(&copies->overlaps[i]);
+    free(copies);
+}
+
+static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
+{
+    for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
+        if (copies->overlaps[i].sides[OTHER].epoch == epoch)
+            return &copies->overlaps[i];
+    struct overlap *oldest = &copies->overlaps[copies->next++ % FC_QUERY_VIEWS_MAX];
+    overlap_finish(oldest);
+    return oldest;
+}
+
+/* The document of `to` with the same participant and key. FC_E_MISSING. */
+static enum fc_err find_copy(struct fc_search_run *from, uint32_t doc, struct fc_search_run *to,
+                             uint32_t *copy)
+{
+    struct fc_index_doc place;
+    struct fc_index_generation of;
+    struct fc_replica_row row;
+    enum fc_err err = fc_run_doc(from, doc, &place);
+    if (err == FC_OK)
+        err = fc_index_generation_get(from->txn, place.generation, &of);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    err = fc_replica_row_get(to->replica, &of.participant, &row);
+    if (err == FC_OK)
+        err = fc_index_doc_find(to->txn, row.feed.generation, &place.key_hash, copy);
+    return err == FC_OK && !fc_docs_has(to->seen, *copy) ? FC_E_MISSING : err;
+}
+
+static enum fc_err add_pair(struct overlap *overlap, struct fc_search_run *const parts[SIDES],
+                            unsigned side, uint32_t doc)
+{
+    struct pair pair;
+    unsigned opposite = side == OWN ? OTHER : OWN;
+    pair.docs[side] = doc;
+    enum fc_err err = find_copy(parts[side], doc, parts[opposite], &pair.docs[opposite]);
+    if (err != FC_OK || fc_docs_has(overlap->docs, pair.docs[OWN]))
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (!fc_list_room(overlap->pairs, overlap->count, overlap->cap))
+        return FC_E_NOMEM;
+    overlap->pairs[overlap->count++] = pair;
+    fc_docs_add(overlap->docs, pair.docs[OWN]);
+    return FC_OK;
+}
+
+/* Looks up the documents that one side has gained. */
+static enum fc_err add_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES],
+                             unsigned side)
+{
+    enum { BATCH = 256 };
+    uint32_t list[BATCH], from = 0;
+    struct fc_docs *fresh = fc_docs_copy(parts[side]->seen);
+    enum fc_err err = fresh ? FC_OK : FC_E_NOMEM;
+    if (fresh && overlap->sides[side].seen)
+        fc_docs_minus(fresh, overlap->sides[side].seen);
+    for (size_t count; err == FC_OK && (count = fc_docs_up(fresh, from, list, BATCH)) > 0;) {
+        for (size_t i = 0; i < count && err == FC_OK; i++)
+            err = add_pair(overlap, parts, side, list[i]);
+        from = list[count - 1] + 1;
+    }
+    fc_docs_destroy(fresh);
+    return err;
+}
+
+static void drop_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < overlap->count; i++) {
+        struct pair pair = overlap->pairs[i];
+        if (fc_docs_has(parts[OWN]->seen, pair.docs[OWN]) &&
+            fc_docs_has(parts[OTHER]->seen, pair.docs[OTHER])) {
+            overlap->pairs[kept++] = pair;
+        } else {
+            fc_docs_remove(overlap->docs, pair.docs[OWN]);
+        }
+    }
+    overlap->count = kept;
+}
+
+/* Document numbers are reassigned with a new index and after an aborted transaction. */
+static bool has_same_numbers(const struct side *side, const struct fc_search_run *part)
+{
+    return side->number > 0 && part->number > 0 && side->epoch == part->index->epoch;
+}
+
+static enum fc_err update(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
+{
+    enum fc_err err = FC_OK;
+    if (!has_same_numbers(&overlap->sides[OWN], parts[OWN]) ||
+        !has_same_numbers(&overlap->sides[OTHER], parts[OTHER])) {
+        overlap_finish(overlap);
+        overlap->docs = fc_docs_create();
+        bool fewer = fc_docs_count(parts[OWN]->seen) <= fc_docs_count(parts[OTHER]->seen);
+        err = overlap->docs ? add_pairs(overlap, parts, fewer ? OWN : OTHER) : FC_E_NOMEM;
+    } else if (overlap->sides[OWN].number != parts[OWN]->number ||
+               overlap->sides[OTHER].number != parts[OTHER]->number) {
+        drop_pairs(overlap, parts);
+        err = add_pairs(overlap, parts, OWN);
+        err = err == FC_OK ? add_pairs(overlap, parts, OTHER) : err;
+    } else {
+        return FC_OK;
+    }
+    for (unsigned i = 0; i < SIDES && err == FC_OK; i++) {
+        fc_docs_destroy(overlap->sides[i].seen);
+        overlap->sides[i] =
+            (struct side){parts[i]->index->epoch, parts[i]->number, fc_docs_copy(parts[i]->seen)};
+        err = overlap->sides[i].seen ? FC_OK : FC_E_NOMEM;
+    }
+    return err;
+}
+
+static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *other)
+{
+    struct fc_search_run *const parts[SIDES] = {part, other};
+    struct fc_copies **copies = &part->memory->copies;
+    if (!*copies && !(*copies = calloc(1, sizeof **copies)))
+        return FC_E_NOMEM;
+    struct overlap *overlap = overlap_with(*copies, other->index->epoch);
+    enum fc_err err = update(overlap, parts);
+    if (err != FC_OK) {
+        overlap_finish(overlap);
+        return err;
+    }
+    if (overlap->count == 0)
+        return FC_OK;
+    if (!part->copies && !(part->copies = fc_docs_create()))
+        return FC_E_NOMEM;
+    fc_docs_or(part->copies, overlap->docs);
+    return FC_OK;
+}
+
+enum fc_err fc_run_join_seen(struct fc_search_run *run)
+{
+    run->seen = fc_docs_create();
+    enum fc_err err = run->seen ? FC_OK : FC_E_NOMEM;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        struct fc_search_run *part = run->parts[i];
+        for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++)
+            err = add_copies(part, run->parts[earlier]);
+        if (err == FC_OK)
+            err = fc_part_lift(part, part->seen, &part->shown);
+        if (err == FC_OK)
+            fc_docs_or(run->seen, part->shown);
+    }
+    return err;
+}

@@ -1,0 +1,146 @@
+#include "store/util/os/memory_budget.h"
+
+#include <fcntl.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "store/util/list.h"
+#include "store/util/thread.h"
+
+enum {
+    PAUSE_NS = 2 * 1000 * 1000,
+    STEPS_PER_CHECK = 16,
+    /* Pages of files, code included, may always take this much plus a share of the mappings.
+     * Otherwise a job whose hash tables alone exceed the budget would take a page fault for each
+     * lookup. */
+    FLOOR_BYTES = 32 * 1024 * 1024,
+    FLOOR_ONE_IN = 32,
+};
+
+struct mapping {
+    void *start;
+    size_t bytes;
+};
+
+/* The mutex is held while pages are released, so that no address is reused meanwhile. */
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the variables below */
+static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
+static struct mapping *mappings;
+static size_t count, cap, mapped_bytes;
+static atomic_size_t budget; /* 0: none */
+static int statm = -1;
+static struct fc_thread watcher;
+
+void fc_resident_add(void *mapping, size_t bytes)
+{
+    pthread_mutex_lock(&mutex);
+    if (fc_list_room(mappings, count, cap)) { /* else its pages just stay */
+        mappings[count++] = (struct mapping){mapping, bytes};
+        mapped_bytes += bytes;
+        pthread_cond_signal(&changed);
+    }
+    pthread_mutex_unlock(&mutex);
+}
+
+void fc_resident_remove(const void *mapping)
+{
+    pthread_mutex_lock(&mutex);
+    for (size_t i = 0; i < count; i++) {
+        if (mappings[i].start == mapping) {
+            mapped_bytes -= mappings[i].bytes;
+            mappings[i] = mappings[--count];
+            break;
+        }
+    }
+    pthread_mutex_unlock(&mutex);
+}
+
+/* The resident size, and the part of it that is backed by files, in bytes. */
+static bool measure(size_t *resident, size_t *shared)
+{
+    char text[128], *at = text;
+    ssize_t len = pread(statm, text, sizeof text - 1, 0);
+    if (len <= 0)
+        return false;
+    text[len] = 0;
+    const size_t page = (size_t)sysconf(_SC_PAGESIZE);
+    (void)strtoul(at, &at, 10); /* the virtual size */
+    *resident = strtoul(at, &at, 10) * page;
+    *shared = strtoul(at, &at, 10) * page;
+    return true;
+}
+
+/* The caller holds the mutex. */
+static void enforce(void)
+{
+    size_t resident, shared;
+    if (budget == 0 || count == 0 || !measure(&resident, &shared))
+        return;
+    if (resident <= budget || shared <= FLOOR_BYTES + mapped_bytes / FLOOR_ONE_IN)
+        return;
+    for (size_t i = 0; i < count; i++)
+        (void)madvise(mappings[i].start, mappings[i].bytes, MADV_DONTNEED);
+}
+
+static void *watch(void *unused)
+{
+    const struct timespec pause = {.tv_nsec = PAUSE_NS};
+    pthread_mutex_lock(&mutex);
+    while (budget > 0) {
+        if (count == 0) {
+            pthread_cond_wait(&changed, &mutex);
+            continue;
+        }
+        enforce();
+        pthread_mutex_unlock(&mutex);
+        (void)nanosleep(&pause, NULL);
+        pthread_mutex_lock(&mutex);
+    }
+    pthread_mutex_unlock(&mutex);
+    return unused;
+}
+
+bool fc_resident_is_tight(void)
+{
+    pthread_mutex_lock(&mutex);
+    bool tight = budget > 0 && count > 0;
+    pthread_mutex_unlock(&mutex);
+    return tight;
+}
+
+void fc_resident_step(void)
+{
+    static _Thread_local unsigned steps;
+    if (budget == 0 || ++steps % STEPS_PER_CHECK != 0)
+        return;
+    pthread_mutex_lock(&mutex);
+    enforce();
+    pthread_mutex_unlock(&mutex);
+}
+
+void fc_resident_budget_start(size_t bytes)
+{
+    pthread_mutex_lock(&mutex);
+    statm = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    if (bytes > 0 && statm >= 0 &&
+        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watch, NULL))
+        budget = bytes;
+    pthread_mutex_unlock(&mutex);
+}
+
+void fc_resident_budget_stop(void)
+{
+    pthread_mutex_lock(&mutex);
+    bool running = atomic_exchange(&budget, 0) > 0;
+    pthread_cond_signal(&changed);
+    pthread_mutex_unlock(&mutex);
+    if (running)
+        fc_thread_join(&watcher);
+    if (statm >= 0)
+        close(statm);
+    statm = -1;
+}
