@@ -26,7 +26,6 @@ enum {
     FC_RESULTS_FAULTS_MAX = 1024,
     FC_RESULTS_INTERVALS_MAX = 20000,
     FC_RESULTS_LINKS_MAX = 1 << 22, /* pairs of nodes whose payloads are counted */
-    FC_RESULTS_KEPT_MAX = 24,       /* deltas whose whole way is written down */
 };
 
 #define FC_RESULTS_NOWHERE INT32_MIN /* degrees of a node without a place */
