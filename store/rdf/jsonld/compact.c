@@ -8,6 +8,13 @@
 #include "store/rdf/jsonld/reader.h"
 #include "store/util/sorted.h"
 
+/* The active property. */
+struct fc_ld_compact_under {
+    struct fc_span name; /* data NULL: none */
+    const struct fc_ld_term *term;
+    bool whole; /* @graph, @list: always an array */
+};
+
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct fc_ld_compact_under *under, struct fc_ld_item *item,
                                 struct fc_ld_out **out);
@@ -86,9 +93,9 @@ static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *contex
 {
     struct fc_ld_out *value = fc_ld_out_new(ld, FC_LD_OUT_VIEW), *object;
     struct fc_span alias, type;
-    enum fc_err err = value ? FC_OK : fc_ld_no_memory(ld);
-    if (err != FC_OK)
-        return err;
+    enum fc_err err = FC_OK;
+    if (!value)
+        return fc_ld_no_memory(ld);
     value->view = item->value;
     *out = value;
     if (is_plain(context, under, item))

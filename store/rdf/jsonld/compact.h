@@ -79,13 +79,4 @@ bool fc_ld_is_graph(const struct fc_ld_item *item);
 /* A node reference: only an id. */
 bool fc_ld_is_reference(const struct fc_ld_item *item);
 
-/* -- brief.c ----------------------------------------------------------------------------------- */
-
-/* The active property. */
-struct fc_ld_compact_under {
-    struct fc_span name; /* data NULL: none */
-    const struct fc_ld_term *term;
-    bool whole; /* @graph, @list: always an array */
-};
-
 #endif

@@ -6,12 +6,9 @@
 
 void fc_ld_say_bound(struct fc_ld *ld); /* reports that it expands beyond the limit */
 
-FC_MUST_USE static inline enum fc_err fc_ld_no_memory(struct fc_ld *ld)
-{
-    if (ld->into->full)
-        fc_ld_say_bound(ld);
-    return fc_arena_fault(ld->into);
-}
+/* The error after a failed allocation. A macro, so that the static analyser sees at any depth of
+ * calls that it is never FC_OK. */
+#define fc_ld_no_memory(ld) ((ld)->into->full ? (fc_ld_say_bound(ld), FC_E_BOUND) : FC_E_NOMEM)
 
 /* FC_E_BOUND, with the fault, once the steps are used up. */
 FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
