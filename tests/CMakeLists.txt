@@ -91,6 +91,7 @@ foreach(script ${scripts})
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()
+set_tests_properties(e2e_test_federation_life PROPERTIES COST 200)
 
 add_subdirectory(runbooks)
 
@@ -163,14 +164,14 @@ fc_add_script(api_typed clients/api/typed)
 fc_add_script(found found/run)
 fc_add_script(rdf_dcat clients/rdf/run COST 60)
 fc_add_script(rdf_rounds clients/rdf/rounds)
-fc_add_script(page_node page/run-web COST 300 TIMEOUT 1800)
+fc_add_script(page_node page/run-web COST 600 TIMEOUT 1800 LABELS all)
 file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)
 list(FILTER account_tests EXCLUDE REGEX "_fixture[.]mjs$")
 foreach(file ${account_tests})
     string(REGEX REPLACE ".*/account_(.*)[.]mjs$" "\\1" name ${file})
     fc_add_script(page_account_${name} page/run-account COST 40 ARGUMENTS ${name})
 endforeach()
-fc_add_script(follow follow/run COST 100 NEEDS fedcat-manuals
+fc_add_script(follow follow/run COST 100 LABELS all NEEDS fedcat-manuals
               ARGUMENTS ${PROJECT_BINARY_DIR}/node/packaging/fedcat-verify.tgz)
 add_executable(make_sample page/make_sample.c)
 target_link_libraries(make_sample PRIVATE fc_test_support)

@@ -60,3 +60,4 @@ add_mixed_test(release_${latest}_takeover RELEASES ${latest} COMMAND ${here}/../
 add_mixed_test(release_three_versions RELEASES ${before_groups} COMMAND ${here}/together new)
 add_mixed_test(release_federation_life RELEASES ${before_groups} ${latest}
                COMMAND ${here}/../e2e/sync/test_federation_life.sh)
+set_tests_properties(release_federation_life PROPERTIES COST 200)

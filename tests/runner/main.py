@@ -11,11 +11,14 @@ import argparse
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
 from results import Results
-from suite import Suite, Tests, exactly, heading, stage_times
+from suite import Suite, Tests, exactly, stage, stage_times
 
 
 class Build(NamedTuple):
@@ -42,7 +45,8 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("names", metavar="NAME", nargs="*",
                         help="only the tests that have this name or, if none has, contain it")
     parser.add_argument("--all", action="store_true",
-                        help="also sanitizers, lint, packages, booted machines, earlier releases")
+                        help="also the long browser tests, sanitizers, lint, packages, booted "
+                        "machines and earlier releases")
     parser.add_argument("--nightly", action="store_true",
                         help="--all with each script in both builds and against each release, more "
                         "simulator seeds, a million entries, and Debian 13")
@@ -80,7 +84,8 @@ def install(*sections: str) -> None:
 def build(folder: str, *arguments: str) -> None:
     log = Path(f"{folder}.log")
     with log.open("w") as file:
-        done = subprocess.run(["node/build", folder, *arguments], stdout=file, stderr=file)
+        # With a low priority, because another suite may be running.
+        done = subprocess.run(["nice", "node/build", folder, *arguments], stdout=file, stderr=file)
     if done.returncode != 0:
         raise StepFailed(f"building {folder} (see {log})", log.read_text(errors="replace"))
 
@@ -124,53 +129,78 @@ def needed(tests: Tests, kind: str) -> list[str]:
     return sorted(label.split(":")[1] for label in labels if label.startswith(f"{kind}:"))
 
 
-def prepare(suite: Suite, tests: Tests) -> None:
-    """Installs and builds what these tests and their fixtures need."""
-    tests = suite.tests(*exactly(tests))
-    heading("installing packages")
-    install(*needed(tests, "packages"))
-    heading(f"building in {suite.folder}")
-    build(suite.folder, "build.ninja", *needed(tests, "target"))
-
-
 def add_jitter(suite: Suite, pause_ms: int) -> None:
     build(suite.folder, "build.ninja", "jitter")
     suite.environment["LD_PRELOAD"] = str(Path(suite.folder, "tests/libjitter.so").resolve())
     suite.environment["FEDCAT_JITTER"] = str(pause_ms)
 
 
-def run_suite(options: argparse.Namespace, kind: Build, data: str, results: Results) -> None:
-    suite = Suite(kind.folder, data, results)
-    for report in [] if options.list else Path(suite.folder).glob("results-*.xml"):
-        report.unlink()
-    # The default suite goes first and alone, so that it cannot rely on a package or a target that
-    # only --all installs or builds.
-    apart = options.all and not (kind.sanitizer or options.names or options.list)
-    done: Tests = {}
-    for everything in (False, True) if apart else (options.all,):
-        bench = everything or any(name.startswith(("bench", "lint")) for name in options.names)
-        if not options.list:
-            heading(f"configuring {kind.folder}")
-        configure(kind, bench and not kind.sanitizer)
-        selected = select(suite.tests(), options, everything)
-        tests = {name: labels for name, labels in selected.items() if name not in done}
-        if options.list:
-            print("\n".join(tests))
-            return
-        if not tests:
-            continue
-        prepare(suite, tests)
-        stage = "all" if everything else "default"
-        if kind.sanitizer:
-            suite.run(stage, exactly(tests), data, kind.suffix)
-        else:
-            if options.jitter > 0:
-                add_jitter(suite, options.jitter)
-            suite.run_without_data(stage, tests)
-        done |= tests
-    if not done:
+def choose(options: argparse.Namespace, kind: Build, suite: Suite, everything: bool) -> Tests:
+    """Configures the build folder, and returns the tests that the options ask for."""
+    bench = everything or any(name.startswith(("bench", "lint")) for name in options.names)
+    configure(kind, bench and not kind.sanitizer)
+    return select(suite.tests(), options, everything)
+
+
+def prepare(options: argparse.Namespace, kind: Build, suite: Suite, everything: bool,
+            done: Tests) -> Tests:
+    """Installs and builds what the chosen tests and their fixtures need, and returns those that
+    are not done yet."""
+    with stage(f"configuring {suite.folder}"):
+        chosen = choose(options, kind, suite, everything)
+    if not chosen:
         sys.exit("tests/run: the options leave no test to run")
-    suite.run_postponed()
+    for report in [] if done else Path(suite.folder).glob("results-*.xml"):
+        report.unlink()
+    tests = {name: labels for name, labels in chosen.items() if name not in done}
+    with_fixtures = suite.tests(*exactly(tests))
+    with stage("installing packages"):
+        install(*needed(with_fixtures, "packages"))
+    with stage(f"building in {suite.folder}"):
+        build(suite.folder, "build.ninja", *needed(with_fixtures, "target"))
+    if options.jitter > 0 and not kind.sanitizer:
+        add_jitter(suite, options.jitter)
+    return tests
+
+
+@contextmanager
+def counting_failed_steps(results: Results) -> Iterator[None]:
+    try:
+        yield
+    except StepFailed as failure:
+        results.failed.append((failure.args[0], failure.args[1]))
+
+
+def run_build(options: argparse.Namespace, kind: Build, suite: Suite) -> None:
+    """Runs the chosen tests of one build."""
+    with counting_failed_steps(suite.results):
+        tests = prepare(options, kind, suite, options.all, {})
+        part = "all" if options.all else "default"
+        if kind.sanitizer:
+            suite.run(part, exactly(tests), suite.data, kind.suffix)
+        else:
+            suite.run_without_data(part, tests)
+            suite.run_postponed()
+
+
+def run_everything(options: argparse.Namespace, data: str, results: Results) -> None:
+    """The default suite goes first and alone, so that it cannot rely on a package or a target that
+    only --all installs or builds. The other tests without sanitizers mostly wait, so they run
+    while the sanitizers' builds use the processors."""
+    plain = Suite(PLAIN.folder, data, results)
+    with ThreadPoolExecutor(max_workers=1) as background:
+        waiting = []
+        with counting_failed_steps(results):
+            default = prepare(options, PLAIN, plain, False, {})
+            plain.run_without_data("default", default)
+            others = prepare(options, PLAIN, plain, True, default)
+            plain.jobs_per_core = 2
+            waiting = [background.submit(plain.run_without_data, "all", others),
+                       background.submit(plain.run_postponed)]
+        for kind in ADDRESSES, THREADS:
+            run_build(options, kind, Suite(kind.folder, data, results, jobs_per_core=2))
+        for future in waiting:
+            future.result()
 
 
 def main() -> int:
@@ -178,20 +208,23 @@ def main() -> int:
     data = find_data()
     os.environ["PATH"] = f"{Path('build-tools').resolve()}:{os.environ['PATH']}"
     os.environ.pop("CMOCKA_MESSAGE_OUTPUT", None)  # results.py reads the default format
-    every = options.all and not (options.names or options.list or options.build)
-    if every and not options.nightly:
-        options.without.append("sanitized")
+    if not options.nightly:  # the default of 256 MB makes the tests a quarter slower
+        os.environ.setdefault("ASAN_OPTIONS", "quarantine_size_mb=32")
     results = Results()
-    for kind in (PLAIN, ADDRESSES, THREADS) if every else (options.build or PLAIN,):
-        try:
-            run_suite(options, kind, data, results)
-        except StepFailed as failure:
-            results.failed.append((failure.args[0], failure.args[1]))
-    if results.failed or not options.list:
-        heading("done")
-        if not options.names:
-            print(stage_times(), results.slowest(), sep="\n")
-        print(results.summary())
+    kind = options.build or PLAIN
+    suite = Suite(kind.folder, data, results)
+    if options.list:
+        with counting_failed_steps(results):
+            print("\n".join(choose(options, kind, suite, options.all)))
+            return 0
+    elif options.all and not (options.names or options.build):
+        options.without += [] if options.nightly else ["sanitized"]
+        run_everything(options, data, results)
+    else:
+        run_build(options, kind, suite)
+    if not (options.names or options.list):
+        print(stage_times(), results.slowest(), sep="\n")
+    print(results.summary())
     return 1 if results.failed else 0
 
 

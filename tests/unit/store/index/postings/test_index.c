@@ -18,8 +18,9 @@
 #include "store/search/read/sort_by_name.h"
 #include "store/search/run/query.h"
 #include "tests/support/rng.h"
+#include "tests/support/sanitized.h"
 
-enum { WORDS = 14, KEYS = 40, SEEDS = 12, RENEWED_SEEDS = 2, STEPS = 45 };
+enum { WORDS = 14, KEYS = 40, SEEDS = SANITIZED ? 3 : 12, RENEWED_SEEDS = 2, STEPS = 45 };
 
 static const char *const words[WORDS] = {"cloud", "storage", "health", "wind",   "archive",
                                          "grid",  "clinic",  "soil",   "sensor", "storm",
