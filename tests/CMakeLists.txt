@@ -87,6 +87,9 @@ foreach(script ${scripts})
     elseif(NOT wants_data) # only the build without sanitizers also runs without the data
         set(labels ${sanitized_labels})
     endif()
+    if(short MATCHES "^(dsp_statements|edc_crawl|ldes|source_dataspace)$")
+        list(APPEND labels data)
+    endif()
     fc_add_script(e2e_${name} ${script} NEEDS age_index print_context skew LABELS ${labels}
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
@@ -101,10 +104,10 @@ if(FEDCAT_SANITIZE)
 endif()
 
 # The simulator runs the node's own code in random federations.
-fc_add_test(sim_check COMMAND fedcat-sim check --count 200 --quiet COST 100)
+fc_add_test(sim_check COMMAND fedcat-sim check --count 100 --quiet COST 100)
 fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet
             COST 40)
-fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 201 --count 800 --quiet
+fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 101 --count 900 --quiet
             LABELS nightly TIMEOUT 3600)
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600
             COMMAND fedcat-sim check --first 20050 --count 150 --store lmdb --quiet)
@@ -159,10 +162,10 @@ foreach(rule sync graft signature root frozen takedown taken_back aside links vi
 endforeach()
 
 # Other people's clients, parsers and browsers against a running node.
-fc_add_script(api_description clients/api/run)
+fc_add_script(api_description clients/api/run LABELS data)
 fc_add_script(api_typed clients/api/typed)
 fc_add_script(found found/run)
-fc_add_script(rdf_dcat clients/rdf/run COST 60)
+fc_add_script(rdf_dcat clients/rdf/run COST 60 LABELS data)
 fc_add_script(rdf_rounds clients/rdf/rounds)
 fc_add_script(page_node page/run-web COST 600 TIMEOUT 1800 LABELS all)
 file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)

@@ -6,7 +6,8 @@
 # is needed without being named. Exit status 77 means skipped.
 #
 # LABELS: `all` runs only with --all, `nightly` only with --nightly; `history` builds an earlier
-# release; `sanitized` is left to the build with sanitizers if that runs too.
+# release; `sanitized` is left to the build with sanitizers if that runs too; `data` takes too
+# long to run both with and without the public data.
 # Tests with a high COST start first.
 function(fc_add_test name)
     cmake_parse_arguments(PARSE_ARGV 1 test "" "TIMEOUT;COST" "COMMAND;LABELS;NEEDS;PACKAGES;ENVIRONMENT")

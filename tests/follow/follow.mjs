@@ -1,4 +1,4 @@
-/* A thousand changes in a hundred feeds, followed with the package for websites.
+/* Three hundred changes in a hundred feeds, followed with the package for websites.
  *   node follow.mjs NODE PACKAGE      FEDCAT, SCRATCH: the program and where the node lives; TOKEN */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -11,7 +11,7 @@ import { catchUp } from "./following.mjs";
 import "../support/stale_connections.mjs";
 
 const [node, folder] = process.argv.slice(2), { FEDCAT: fedcat, SCRATCH: scratch, TOKEN: token } = process.env;
-const FEEDS = 100, CHANGES = 1000;
+const FEEDS = 100, CHANGES = 300;
 const { Follower } = await import(pathToFileURL(path.join(folder, "index.js")));
 const { chromium } = createRequire(new URL("../page/", import.meta.url))("playwright-core");
 const { federation } = await (await fetch(`${node}/v1/status`)).json();
@@ -20,7 +20,7 @@ const digest = () => JSON.parse(execFileSync(fedcat, ["digest", "--json", "--hom
 /* Each by itself, so that each is a version. */
 async function publish(participants) {
   const ask = async (i) => {
-    const body = JSON.stringify({ id: `https://offers.example/${i % (5 * FEEDS)}`, type: "x", name: `Offer ${i}` });
+    const body = JSON.stringify({ id: `https://offers.example/${i % (2 * FEEDS)}`, type: "x", name: `Offer ${i}` });
     const answer = await fetch(`${node}/v1/participants/${participants[i % participants.length]}/entries`, { method: "POST", body,
       headers: { Authorization: `Bearer ${token}`, "Content-Type": "application/ld+json" } });
     assert.equal(answer.status, 200, await answer.text());

@@ -63,9 +63,12 @@ class Suite:
             for test in json.loads(text[text.index("{"):])["tests"]
         }
 
-    def run_without_data(self, part: str, names: Collection[str]) -> None:
+    def run_without_data(self, part: str, tests: Tests) -> None:
         """Runs tests as in a plain clone. Those that ask for the data wait for run_postponed."""
-        self.postponed += self.run(part, exactly(names), "", "")
+        later = [name for name, labels in tests.items() if self.data and "data" in labels]
+        self.postponed += later
+        if len(later) < len(tests):
+            self.postponed += self.run(part, exactly(tests.keys() - later), "", "")
 
     def run_postponed(self) -> None:
         if self.postponed:

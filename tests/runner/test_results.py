@@ -32,7 +32,7 @@ def count(script: str | None, with_data: bool) -> str:
             "set_tests_properties(one PROPERTIES SKIP_RETURN_CODE 77 LABELS any)\n")
         suite = Suite(name, f"{name}/data" if with_data else "", Results())
         with contextlib.redirect_stdout(io.StringIO()):
-            suite.run_without_data("default", ["one"])
+            suite.run_without_data("default", {"one": []})
             suite.run_postponed()
         return suite.results.summary().splitlines()[-1]
 
