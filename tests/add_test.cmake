@@ -8,6 +8,7 @@
 # LABELS: `all` runs only with --all, `nightly` only with --nightly; `history` builds an earlier
 # release; `sanitized` is left to the build with sanitizers if that runs too; `data` takes too
 # long to run both with and without the public data.
+# A test that needs a browser, an office suite or a server gets `all`.
 # Tests with a high COST start first.
 function(fc_add_test name)
     cmake_parse_arguments(PARSE_ARGV 1 test "" "TIMEOUT;COST" "COMMAND;LABELS;NEEDS;PACKAGES;ENVIRONMENT")
@@ -16,6 +17,9 @@ function(fc_add_test name)
         list(APPEND test_NEEDS ${program})
     else()
         list(APPEND test_PACKAGES script)
+    endif()
+    if(test_PACKAGES MATCHES "chromium|nginx|promtool|soffice|virtuoso")
+        list(APPEND test_LABELS all)
     endif()
     if(NOT test_TIMEOUT)
         set(test_TIMEOUT 900) # ends a test that hangs; no test should come near it
@@ -38,16 +42,13 @@ endfunction()
 # fc_add_script(NAME SCRIPT [ARGUMENTS argument...] [option of fc_add_test...])
 #
 # Registers a shell script that drives fedcat. Its line `require PROGRAM...` (tests/e2e/lib.sh)
-# names its sections of node/debian-packages. A script that requires a server runs only with --all.
+# names its sections of node/debian-packages.
 function(fc_add_script name script)
     cmake_parse_arguments(PARSE_ARGV 2 script "" "" "ARGUMENTS;LABELS;NEEDS;ENVIRONMENT;TIMEOUT;COST")
     cmake_path(ABSOLUTE_PATH script)
     file(STRINGS ${script} required REGEX "^require ")
     string(REGEX MATCHALL "[a-z_-]+" sections "${required}")
     list(REMOVE_ITEM sections require)
-    if(nginx IN_LIST sections OR promtool IN_LIST sections)
-        list(APPEND script_LABELS all)
-    endif()
     foreach(option TIMEOUT COST)
         if(script_${option})
             list(APPEND numbers ${option} ${script_${option}})

@@ -45,7 +45,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("names", metavar="NAME", nargs="*",
                         help="only the tests that have this name or, if none has, contain it")
     parser.add_argument("--all", action="store_true",
-                        help="also the long browser tests, sanitizers, lint, packages, booted "
+                        help="also browsers, other servers, sanitizers, lint, packages, booted "
                         "machines and earlier releases")
     parser.add_argument("--nightly", action="store_true",
                         help="--all with each script in both builds and against each release, more "
