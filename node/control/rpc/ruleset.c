@@ -1,5 +1,7 @@
-/* Handler for RULESET: which rule set is in force. */
+/* Handlers for RULESET, which names the rule set in force, and for PIECE and KEEP_PIECE, which
+ * carry the data of its sections. */
 #include "node/control/rpc/call.h"
+#include "store/core/rules/pieces.h"
 #include "store/derived/rules/cache.h"
 
 enum fc_err fc_service_ruleset(struct fc_call *call)
@@ -12,4 +14,30 @@ enum fc_err fc_service_ruleset(struct fc_call *call)
     fc_pack_array(&call->body, 1);
     fc_message_put_hash(&call->body, &ruling.hash);
     return FC_OK;
+}
+
+enum fc_err fc_service_piece(struct fc_call *call)
+{
+    struct fc_buf piece = {0};
+    struct fc_hash hash = fc_message_get_hash(&call->in);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_piece_find(call->replica, &hash, &piece);
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, 1);
+        fc_pack_bin(&call->body, fc_buf_span(&piece));
+    }
+    fc_buf_finish(&piece);
+    return err;
+}
+
+enum fc_err fc_service_keep_piece(struct fc_call *call)
+{
+    struct fc_span piece = fc_unpack_bin(&call->in, FC_SECTION_PIECE_BYTES);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = piece.len > 0 ? fc_piece_keep(call->replica, piece) : FC_E_ARG;
+    if (err == FC_OK)
+        fc_pack_array(&call->body, 0);
+    return err;
 }

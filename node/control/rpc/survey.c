@@ -1,4 +1,5 @@
-/* SURVEY: starts or continues a survey of other nodes (net/core/survey.h), and reports on it. */
+/* Handlers that ask other nodes. SURVEY starts or continues a survey (net/core/survey.h). COMPARE
+ * starts a full comparison with one peer, which STATUS reports as an audit. */
 #include "net/core/survey.h"
 #include "node/control/rpc/call.h"
 
@@ -26,5 +27,18 @@ enum fc_err fc_service_survey(struct fc_call *call)
         fc_pack_bin(&call->body, fc_span(certificate->recovery_key.b, sizeof(struct fc_key)));
         fc_pack_str(&call->body, certificate->name);
     }
+    return FC_OK;
+}
+
+enum fc_err fc_service_compare(struct fc_call *call)
+{
+    struct fc_key peer;
+    fc_unpack_fixed(&call->in, peer.b, sizeof peer.b);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
+    if (!call->service->core || !fc_core_audit_now(call->service->core, &peer))
+        return FC_E_MISSING;
+    fc_pack_array(&call->body, 0);
     return FC_OK;
 }
