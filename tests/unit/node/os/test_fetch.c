@@ -191,12 +191,12 @@ static void what_is_handed_in_goes_with_its_type(void **state)
     unsigned status;
     snprintf(url, sizeof url, "http://127.0.0.1:%u/redirect/1", server->port);
     assert_int_equal(
-        fc_fetch_post(fetch, url, "text/x-test", fc_span_str("handed in"), &out, &status, &fault),
+        fc_fetch_post(fetch, url, "text/x-test", fc_span_str("the body"), &out, &status, &fault),
         FC_OK);
     assert_int_equal(status, 404);
     assert_memory_equal(server->request, "POST /redirect/0 ", 17);
     assert_non_null(strstr(server->request, "\r\nContent-Type: text/x-test\r\n"));
-    assert_non_null(strstr(server->request, "\r\n\r\nhanded in"));
+    assert_non_null(strstr(server->request, "\r\n\r\nthe body"));
     assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_OK);
     assert_memory_equal(server->request, "GET /redirect/0 ", 16);
     assert_null(strstr(server->request, "text/x-test"));
