@@ -1,4 +1,4 @@
-/* The error message for a store that does not open because its journal is damaged. */
+/* The error messages for a store that does not open because it cannot be recovered from a crash. */
 #ifndef FC_NODE_CONTROL_CLI_JOURNAL_ERROR_H
 #define FC_NODE_CONTROL_CLI_JOURNAL_ERROR_H
 

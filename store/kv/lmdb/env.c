@@ -381,6 +381,7 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
         err = start_journal(lmdb);
     if (err)
         return err;
+    (void)mdb_reader_check(lmdb->env, NULL);
     MDB_envinfo info;
     int rc = mdb_env_info(lmdb->env, &info);
     assert(!rc);

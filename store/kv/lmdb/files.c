@@ -75,6 +75,20 @@ enum fc_err fc_lmdb_lock(const char *dir, int *fd)
     return err;
 }
 
+/* Every user of the environment holds a lock on the first byte of the library's lock file. */
+bool fc_lmdb_is_shared(const char *dir, int *pid)
+{
+    struct flock lock = {.l_type = F_WRLCK, .l_len = 1};
+    char *path = fc_path_join(dir, FC_LMDB_LOCKS);
+    int fd = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    bool shared = fd >= 0 && fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+    *pid = shared ? lock.l_pid : 0;
+    if (fd >= 0)
+        close(fd);
+    free(path);
+    return shared;
+}
+
 enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set)
 {
     char *path = fc_path_join(dir, name);

@@ -7,6 +7,7 @@
 
 /* What is in a store's directory. */
 #define FC_LMDB_DATA   "data.mdb"
+#define FC_LMDB_LOCKS  "data.mdb-lock" /* the library's table of readers */
 #define FC_LMDB_DRAFT  "data.mdb.new" /* becomes data.mdb when complete */
 #define FC_LMDB_OWNER  "owner.lock"
 #define FC_LMDB_REPAIR "repair.unfinished" /* exists while a damaged journal is being repaired */
@@ -18,6 +19,9 @@ FC_MUST_USE enum fc_err fc_lmdb_sync_dir(const char *dir);
 FC_MUST_USE enum fc_err fc_lmdb_make_dir(const char *path);
 /* FC_E_LOCKED when someone holds it. The lock ends with close(*fd). */
 FC_MUST_USE enum fc_err fc_lmdb_lock(const char *dir, int *fd);
+/* Whether another process has the environment open; this one must not. `*pid` is 0 if that process
+ * is in another container. */
+bool fc_lmdb_is_shared(const char *dir, int *pid);
 /* Creates an empty file in `dir`, or removes it, and syncs the directory. */
 FC_MUST_USE enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set);
 FC_MUST_USE enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set);

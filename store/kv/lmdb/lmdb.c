@@ -271,6 +271,8 @@ enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us)
     if (now_us < lmdb->tick_us)
         return FC_OK;
     lmdb->tick_us = now_us + TICK_US;
+    if (lmdb->env) /* a reader that was killed would keep its pages from being reused for ever */
+        (void)mdb_reader_check(lmdb->env, NULL);
     lmdb->direct_left +=
         lmdb->deferred.view.commit == 0 && lmdb->direct_left < lmdb->direct_commits;
     return fc_kv_lmdb_flush(kv);

@@ -27,7 +27,7 @@ struct fc_kv_lmdb_config {
     /* NULL, or where to report a damaged journal, and whether to repair it */
     struct fc_lmdb_damage *damage;
 };
-/* FC_E_LOCKED when another process owns the store; FC_E_VERSION when it was written in a format
+/* FC_E_LOCKED when another process owns the store or keeps it from recovering; FC_E_VERSION when it was written in a format
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
 
@@ -35,8 +35,8 @@ FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, 
  * this first; they fail if it did. Not while a writer is open. The errors of fc_kv_commit, which
  * lose nothing here. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv);
-/* Call about once a second, with a monotonic time. Every five seconds it flushes, or else allows
- * one more direct commit, up to `direct_commits`. */
+/* Call about once a second, with a monotonic time. Every five seconds it forgets the readers of
+ * dead processes, and flushes or else allows one more direct commit, up to `direct_commits`. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us);
 
 const char *fc_kv_lmdb_directory(const struct fc_kv *kv); /* of a store that was opened above */

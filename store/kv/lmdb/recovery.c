@@ -140,6 +140,11 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     if (err)
         return err;
     bool needed = needs_journal(recovery, newest.number);
+    /* A rollback would pull the pages from under another reader, and the library would go on from
+     * the commit number in the lock file, which it resets only when it is alone. */
+    damage->shared = needed && fc_lmdb_is_shared(dir, &damage->shared_pid);
+    if (damage->shared)
+        return FC_E_LOCKED;
     bool usable = needed && covers(left, newest.number) && left->count > 0;
     if (usable) /* an older program may have written over the base of an unmarked file */
         err = fc_lmdb_pages_check_head(recovery->fd, left->base.head, FC_LMDB_PAGES_HEAD);

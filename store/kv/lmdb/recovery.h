@@ -1,6 +1,6 @@
 /* Crash recovery: decides from the data file's mark and the journal which commit a store returns
  * to and which records are replayed, and repairs a store whose journal is damaged. The replay needs
- * the library, so it is in store/kv/lmdb/lmdb.c. Every step may be interrupted. */
+ * the library, so it is in store/kv/lmdb/env.c. Every step may be interrupted. */
 #ifndef FC_STORE_KV_LMDB_RECOVERY_H
 #define FC_STORE_KV_LMDB_RECOVERY_H
 
@@ -17,6 +17,8 @@ struct fc_lmdb_damage {
     void *ctx;
 
     /* Results. */
+    bool shared;    /* recovery has to wait (FC_E_LOCKED): another process has the data file open */
+    int shared_pid; /* that process, or 0 */
     bool found;
     bool resumed;  /* an earlier repair was interrupted; what that one dropped is not counted */
     bool counted;  /* else the journal's end is gone, and more commits may have been lost */
@@ -35,7 +37,7 @@ struct fc_lmdb_recovery {
     uint32_t redo; /* how many of its records the caller has to replay */
 };
 /* Returns the data file to the commit from which the replay starts. `damage` may be NULL. Finish
- * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
+ * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                                struct fc_lmdb_damage *damage);
 /* Before and after the library opens the file for the replay: it refuses a marked one. */

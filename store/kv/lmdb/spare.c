@@ -10,7 +10,6 @@
 #include "store/kv/lmdb/files.h"
 #include "store/util/os/path.h"
 
-#define LOCK_FILE  (FC_LMDB_DATA "-lock")
 #define SPARE_DATA FC_LMDB_SPARE "/" FC_LMDB_DATA
 
 static int open_directory(const char *dir)
@@ -25,7 +24,7 @@ static int remove_at(int dir, const char *name, int flags)
 
 enum fc_err fc_lmdb_spare_remove(const char *dir)
 {
-    static const char *const names[] = {FC_LMDB_DATA, FC_LMDB_DRAFT, LOCK_FILE, FC_LMDB_OWNER,
+    static const char *const names[] = {FC_LMDB_DATA, FC_LMDB_DRAFT, FC_LMDB_LOCKS, FC_LMDB_OWNER,
                                         "room.probe"};
     int parent = open_directory(dir);
     if (parent < 0)
@@ -94,9 +93,9 @@ enum fc_err fc_lmdb_spare_move(const char *dir)
         rc = inherit(parent, SPARE_DATA, 0, &old);
     /* While another process has the lock file open, it keeps the old file's commit number. */
     if (rc == 0)
-        rc = remove_at(parent, LOCK_FILE, 0);
+        rc = remove_at(parent, FC_LMDB_LOCKS, 0);
     if (rc == 0)
-        rc = inherit(parent, LOCK_FILE, O_CREAT, &old);
+        rc = inherit(parent, FC_LMDB_LOCKS, O_CREAT, &old);
     if (rc == 0)
         rc = rename_spare(dir);
     close(parent);
