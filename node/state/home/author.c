@@ -165,7 +165,7 @@ static bool is_ahead(const char *path, struct fc_replica *replica)
     struct fc_keyfile key;
     struct fc_counter *counter = NULL;
     if (fc_keyfile_read(path, &key) != FC_OK || key.sealed ||
-        fc_counter_open(path, &key.public_key, &counter) != FC_OK) {
+        fc_counter_open_to_read(path, &key.public_key, &counter) != FC_OK) {
         return false; /* nothing is signed with it here */
     }
     const struct fc_counter_state *last = fc_counter_state(counter);
@@ -201,7 +201,7 @@ static bool is_behind(const char *path, struct fc_replica *replica, struct fc_fe
     struct fc_participant owner;
     struct fc_hash hash;
     if (fc_keyfile_read(path, &key) != FC_OK ||
-        fc_counter_open(path, &key.public_key, &counter) != FC_OK) {
+        fc_counter_open_to_read(path, &key.public_key, &counter) != FC_OK) {
         return false;
     }
     const struct fc_counter_state *last = fc_counter_state(counter);

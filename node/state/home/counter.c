@@ -329,9 +329,31 @@ static enum fc_err learn_key(struct fc_counter *counter)
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
+/* In place and never shorter, so that the sync has only data to write. */
+static enum fc_err write_synced(struct fc_counter *counter, unsigned which, off_t offset,
+                                struct fc_span bytes)
+{
+    /* An earlier attempt may have created the second file and failed before it synced the name. */
+    bool fresh = counter->fd[which] < 0 || (which == 1 && counter->state.serial <= 1);
+    if (counter->fd[which] < 0) {
+        counter->fd[which] = open(counter->path[which], O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+        if (counter->fd[which] < 0)
+            return fc_file_error(errno);
+    }
+    if (lseek(counter->fd[which], offset, SEEK_SET) != offset)
+        return FC_E_IO;
+    enum fc_err err = fc_file_write_all(counter->fd[which], bytes);
+    if (err == FC_OK && fdatasync(counter->fd[which]) != 0)
+        err = fc_file_error(errno);
+    if (err == FC_OK && fresh)
+        err = fc_file_sync_directory(counter->path[which]);
+    return err;
+}
+
 /* `key` is NULL for an eraser, which takes the key from the files. */
 static enum fc_err open_counter(const char *key_path, const struct fc_key *key,
-                                const struct fc_hash *stored, struct fc_counter **out)
+                                const struct fc_hash *stored, bool only_reads,
+                                struct fc_counter **out)
 {
     *out = NULL;
     struct fc_counter *counter = calloc(1, sizeof *counter);
@@ -349,6 +371,10 @@ static enum fc_err open_counter(const char *key_path, const struct fc_key *key,
         err = learn_key(counter);
     if (err == FC_OK)
         err = load(counter, stored);
+    /* What was read may be in the page cache alone: its writer was killed, or its sync failed. A
+     * failed sync leaves the pages marked clean, so they have to be written again. */
+    if (err == FC_OK && !only_reads && counter->state.serial > 0 && counter->bytes.len > 0)
+        err = write_synced(counter, counter->current, 0, fc_buf_span(&counter->bytes));
     if (err != FC_OK) {
         fc_counter_close(counter);
         return err;
@@ -380,7 +406,13 @@ bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_c
 enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
                                   const struct fc_hash *stored, struct fc_counter **out)
 {
-    return open_counter(key_path, key, stored, out);
+    return open_counter(key_path, key, stored, false, out);
+}
+
+enum fc_err fc_counter_open_to_read(const char *key_path, const struct fc_key *key,
+                                    struct fc_counter **out)
+{
+    return open_counter(key_path, key, NULL, true, out);
 }
 
 void fc_counter_close(struct fc_counter *counter)
@@ -416,26 +448,6 @@ static enum fc_err check(const struct fc_counter *counter, const struct fc_head 
     bool follows =
         head->version == last->version + 1 && fc_hash_eq(&head->previous, &last->head_hash);
     return follows ? FC_OK : FC_E_COUNTER;
-}
-
-/* In place and never shorter, so that the sync has only data to write. */
-static enum fc_err write_synced(struct fc_counter *counter, unsigned which, off_t offset,
-                                struct fc_span bytes)
-{
-    bool fresh = counter->fd[which] < 0;
-    if (fresh) {
-        counter->fd[which] = open(counter->path[which], O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-        if (counter->fd[which] < 0)
-            return fc_file_error(errno);
-    }
-    if (lseek(counter->fd[which], offset, SEEK_SET) != offset)
-        return FC_E_IO;
-    enum fc_err err = fc_file_write_all(counter->fd[which], bytes);
-    if (err == FC_OK && fdatasync(counter->fd[which]) != 0)
-        err = fc_file_error(errno);
-    if (err == FC_OK && fresh)
-        err = fc_file_sync_directory(counter->path[which]);
-    return err;
 }
 
 enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_record,
@@ -498,8 +510,6 @@ static enum fc_err truncate_synced(int fd, size_t len)
                                                                             : fc_file_error(errno);
 }
 
-/* The current file is synced before the other is emptied: its writer may have been killed before
- * its own sync. */
 static enum fc_err erase_earlier(struct fc_counter *counter, bool *changed)
 {
     int current = counter->fd[counter->current], other = counter->fd[1 - counter->current];
@@ -546,7 +556,7 @@ static enum fc_err visit(const char *key_path, const struct fc_hash *stored,
 {
     struct fc_counter *counter = NULL;
     int directory = lock_directory(key_path, LOCK_EX);
-    enum fc_err err = open_counter(key_path, NULL, NULL, &counter);
+    enum fc_err err = open_counter(key_path, NULL, NULL, !result, &counter);
     if (err == FC_OK) {
         const struct fc_counter_state *state = &counter->state;
         *last = (struct fc_counter_state){.serial = state->serial,

@@ -24,7 +24,8 @@ struct fc_counter_state {
 
 /* A zero counter for a new key. FC_E_KNOWN when one is there. */
 FC_MUST_USE enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key);
-/* FC_E_COUNTER: none, or of another key, or neither file is whole. FC_E_LOCKED, FC_E_IO, NOMEM. */
+/* Makes sure that the state is on the disk, so its signed record may leave. FC_E_COUNTER: none, or
+ * of another key, or neither file is whole. FC_E_LOCKED, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_counter_open(const char *key_path, const struct fc_key *key,
                                         struct fc_counter **counter);
 /* The same for who knows the feed's head to be `stored`, or NULL. Where that is what was signed
@@ -32,6 +33,9 @@ FC_MUST_USE enum fc_err fc_counter_open(const char *key_path, const struct fc_ke
 FC_MUST_USE enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
                                               const struct fc_hash *stored,
                                               struct fc_counter **counter);
+/* Like fc_counter_open, but writes nothing: for reports, never for signing or sending. */
+FC_MUST_USE enum fc_err fc_counter_open_to_read(const char *key_path, const struct fc_key *key,
+                                                struct fc_counter **counter);
 /* What the counter claims to have signed last, without the delta. Takes no lock and verifies no
  * checksum: for reports, never for signing. False if the counter is missing or unreadable. */
 bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out);
@@ -39,7 +43,8 @@ void fc_counter_close(struct fc_counter *counter); /* NULL is fine */
 const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter);
 
 /* Checks, writes and syncs. On FC_OK the signed record may leave. FC_E_COUNTER, FC_E_FORMAT (the
- * record is no head by this key), FC_E_FULL, FC_E_IO, FC_E_NOMEM: it must not. */
+ * record is no head by this key), FC_E_FULL, FC_E_IO, FC_E_NOMEM: it must not, but after the last
+ * three the next open may find it signed. */
 FC_MUST_USE enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_record,
                                            struct fc_span ops, const struct fc_content *contents,
                                            uint32_t count);
