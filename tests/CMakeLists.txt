@@ -5,7 +5,7 @@ pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 file(GLOB support CONFIGURE_DEPENDS support/*.c)
 add_library(fc_test_helpers STATIC ${support})
 target_link_libraries(fc_test_helpers PUBLIC fc_world fc_transport fc_lmdb PkgConfig::CMOCKA
-                      PkgConfig::JANSSON PkgConfig::SODIUM fc_msgpack)
+                      PkgConfig::JANSSON PkgConfig::LMDB PkgConfig::SODIUM fc_msgpack)
 target_compile_definitions(fc_test_helpers PUBLIC FEDCAT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                            FEDCAT_BINARY_DIR="${PROJECT_BINARY_DIR}")
 add_library(fc_test_support INTERFACE)
@@ -72,7 +72,7 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 # sanitized program takes three times as long to start, so these, with their hundreds of commands or
 # their limits on memory, are among the others.
 set(unsanitized bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits import_large
-    ldes ldes_ring source_dataspace source_deletions source_events source_large)
+    ldes ldes_ring source_dataspace source_deletions source_events source_large strangers)
 if(FEDCAT_SANITIZE) # it preloads a library, which AddressSanitizer does not allow
     list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
 endif()

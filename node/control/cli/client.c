@@ -476,7 +476,10 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
     enum fc_err err = fc_lmdb_draft_open(path, &fd);
     if (err != FC_OK)
         return err;
-    err = fc_client_call(client, FC_VERB_COPY, NULL, &first);
+    struct fc_buf arguments = {0};
+    fc_pack_array(&arguments, 1);
+    fc_pack_uint(&arguments, 1); /* unflushed rows may follow the pages */
+    err = fc_client_call(client, FC_VERB_COPY, &arguments, &first);
     struct fc_span part = fc_span(first.data, first.len);
     while (err == FC_OK && part.len > 0) {
         err = fc_file_write_all(fd, part);
@@ -485,7 +488,7 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
         if (err == FC_OK)
             err = receive_part(client, &part);
     }
-    return fc_lmdb_draft_close(path, fd, err);
+    return fc_kv_lmdb_copy_end(path, fd, err);
 }
 
 enum fc_err fc_client_backup(struct fc_client *client, const char *path)
@@ -509,7 +512,8 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     /* The node knows the cause. The general text of FC_E_DENIED blames the certificate, that of
      * FC_E_STALE a version, and that of FC_E_WITHHELD adds nothing. */
     if (client && client->text[0] &&
-        (err == FC_E_DENIED || err == FC_E_STALE || err == FC_E_WITHHELD)) {
+        (err == FC_E_DENIED || err == FC_E_STALE || err == FC_E_WITHHELD ||
+         strstr(client->text, fc_err_text(err)))) {
         fprintf(stderr, "fedcat %s: %s: ", cli->command->name, what);
         fc_terminal_put_unwrapped(stderr, fc_span_str(client->text));
         fputc('\n', stderr);

@@ -159,19 +159,19 @@ static void reap(struct place *place)
     leave(place);
 }
 
-static bool read_verb(struct fc_span request, enum fc_verb *verb)
+static bool read_verb(struct fc_span request, enum fc_verb *verb, uint32_t *argument_count)
 {
     struct fc_span arguments;
     struct fc_unpack in;
     if (fc_service_parse(request, verb, &arguments) != FC_OK)
         return false;
     fc_unpack_init(&in, arguments);
-    fc_unpack_array(&in, 0, 1);
+    *argument_count = fc_unpack_array(&in, 0, 1);
     return *verb == FC_VERB_COPY || *verb == FC_VERB_BACKUP ||
            (*verb == FC_VERB_VERIFY && fc_unpack_uint(&in, 1) == 0 && fc_unpack_end(&in) == FC_OK);
 }
 
-static bool start(struct place *place, struct fc_span request, enum fc_verb verb)
+static enum fc_err start(struct place *place, struct fc_span request, enum fc_verb verb)
 {
     static const struct fc_call_kind kind = {"backup-verify", FC_THREAD_READER};
     place->verb = verb;
@@ -180,37 +180,45 @@ static bool start(struct place *place, struct fc_span request, enum fc_verb verb
     enum fc_err err = fc_buf_check(&place->request);
     if (err == FC_OK && verb == FC_VERB_VERIFY)
         err = fc_reader_open(place->aside->readers, &place->reader);
-    return err == FC_OK && fc_call_submit(&place->call) == FC_OK;
+    return err == FC_OK ? fc_call_submit(&place->call) : err;
 }
 
 /* A repair writes, so it runs on the event loop. */
 bool fc_background_job_is_for(struct fc_span request)
 {
     enum fc_verb verb;
-    return read_verb(request, &verb);
+    uint32_t argument_count;
+    return read_verb(request, &verb, &argument_count);
 }
 
 bool fc_background_job_take(struct fc_background_job *aside, struct fc_span request, int client)
 {
     struct place *found = NULL;
     enum fc_verb verb;
-    if (!read_verb(request, &verb))
+    uint32_t argument_count;
+    if (!read_verb(request, &verb, &argument_count))
         return false;
-    /* Also for a backup that the event loop makes instead. The backup reports a failure. */
-    (void)!fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
     for (size_t i = 0; i < PLACES; i++) {
         struct place *place = &aside->list[i];
         if (place->client >= 0 && fc_call_is_done(&place->call))
             reap(place);
         found = !found && place->client < 0 ? place : found;
     }
-    if (!found || (!fc_background_job_busy(aside) && make_room(aside) != FC_OK))
+    if (!found)
         return false;
+    enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
+    if (err == FC_OK && !fc_background_job_busy(aside))
+        err = make_room(aside);
+    else if (verb != FC_VERB_COPY || argument_count > 0) /* releases up to 0.3 take only pages */
+        err = FC_OK;
     found->client = client;
-    if (start(found, request, verb))
-        return true;
-    leave(found);
-    return false;
+    err = err == FC_OK ? start(found, request, verb) : err;
+    if (err != FC_OK) {
+        (void)respond(client, err, fc_span(NULL, 0));
+        close(client);
+        leave(found);
+    }
+    return true;
 }
 
 bool fc_background_job_busy(const struct fc_background_job *aside)

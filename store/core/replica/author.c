@@ -343,7 +343,9 @@ static void drop_blocked(struct work *work)
 static enum fc_err sign_head(struct work *work, struct fc_record *record)
 {
     const struct fc_author *author = work->author;
-    enum fc_err err = fc_head_body(&work->head, &work->body);
+    /* A signature cannot be taken back, so this is the last chance to refuse the change. */
+    enum fc_err err =
+        fc_kv_has_space(work->replica->kv) ? fc_head_body(&work->head, &work->body) : FC_E_FULL;
     if (err == FC_OK)
         err = author->sign(author->ctx, fc_buf_span(&work->body), fc_buf_span(&work->ops),
                            work->packed, work->packed_count, &work->record);

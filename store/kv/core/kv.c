@@ -155,6 +155,11 @@ enum fc_err fc_kv_reserve(struct fc_kv *kv, uint64_t bytes)
     return kv->ops->reserve(kv, bytes);
 }
 
+bool fc_kv_has_space(struct fc_kv *kv)
+{
+    return !kv->ops->has_space || kv->ops->has_space(kv);
+}
+
 enum fc_err fc_kv_backup(struct fc_kv *kv, const char *path)
 {
     return kv->ops->backup(kv, path);

@@ -110,6 +110,9 @@ FC_MUST_USE enum fc_err fc_kv_stat(struct fc_kv *kv, struct fc_kv_stat *stat);
 /* Makes room for a write transaction of about `bytes`, so that it does not end in FC_E_MAP_FULL.
  * No transaction may be open in this process. */
 FC_MUST_USE enum fc_err fc_kv_reserve(struct fc_kv *kv, uint64_t bytes);
+/* False if the disk is too full for the open write transaction. An estimate, for a caller that is
+ * about to do what it cannot undo: the commit may fail even so. */
+bool fc_kv_has_space(struct fc_kv *kv);
 /* A consistent compacted copy at `path` (a new file or directory), synced. FC_E_KNOWN when there is
  * something already; FC_E_CORRUPT, and no copy, when the store is damaged; FC_E_FULL, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_kv_backup(struct fc_kv *kv, const char *path);
@@ -158,6 +161,7 @@ struct fc_kv_ops {
                                struct fc_span *found, struct fc_span *value);
     enum fc_err (*stat)(struct fc_kv *kv, struct fc_kv_stat *stat);
     enum fc_err (*reserve)(struct fc_kv *kv, uint64_t bytes);
+    bool (*has_space)(struct fc_kv *kv); /* NULL: it has */
     enum fc_err (*backup)(struct fc_kv *kv, const char *path);
     enum fc_err (*copy)(struct fc_kv *kv, int fd); /* NULL: there is none */
     enum fc_err (*check)(struct fc_kv *kv);

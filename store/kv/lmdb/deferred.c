@@ -54,13 +54,13 @@ void fc_lmdb_deferred_commit(struct fc_lmdb_deferred *deferred, const int64_t ad
     pthread_mutex_unlock(&deferred->mutex);
 }
 
-void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred)
+void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commits)
 {
     struct fc_overlay_view view = deferred->view;
     pthread_mutex_lock(&deferred->mutex);
     if (view.commit > 0) {
-        deferred->in_file++;
-        deferred->offset += view.commit - 1;
+        deferred->in_file += commits;
+        deferred->offset += view.commit - commits;
     }
     deferred->view = (struct fc_overlay_view){.overlay = NULL};
     pthread_mutex_unlock(&deferred->mutex);

@@ -31,8 +31,8 @@ struct fc_overlay *fc_lmdb_deferred_begin(struct fc_lmdb_deferred *deferred, uin
 /* Shows what was written to the overlay, which added so many rows to each table. */
 void fc_lmdb_deferred_commit(struct fc_lmdb_deferred *deferred,
                              const int64_t added[FC_TABLE_COUNT]);
-/* Drops the overlay, whose commits have become one commit of the file. */
-void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred);
+/* Drops the overlay, whose commits have become so many commits of the file. */
+void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commits);
 /* For a new file, while there is no overlay. */
 void fc_lmdb_deferred_renumber(struct fc_lmdb_deferred *deferred, uint64_t offset);
 

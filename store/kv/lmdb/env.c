@@ -319,39 +319,100 @@ static int redo(const struct lmdb *lmdb, struct fc_span changes)
     return rc;
 }
 
-/* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
-static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
+/* Opens the environment of a file that has returned to its base. */
+static enum fc_err open_base(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
-    MDB_txn *base = NULL;
     enum fc_err err = fc_lmdb_recovery_unmark(recovery);
     if (!err)
         err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
     enum fc_err marked = fc_lmdb_recovery_mark(recovery);
-    if (err)
-        return err;
-    err = marked ? marked : enter(lmdb, false);
-    if (!err) /* the library takes no less than what is used */
-        err = fc_lmdb_translate(
-            mdb_env_set_mapsize(lmdb->env, fc_lmdb_used_bytes(lmdb) + redo_room_bytes));
+    err = err ? err : marked;
+    return err ? err : enter(lmdb, false);
+}
+
+static enum fc_err grow_for_redo(const struct lmdb *lmdb)
+{
+    return fc_lmdb_translate(
+        mdb_env_set_mapsize(lmdb->env, fc_lmdb_used_bytes(lmdb) + redo_room_bytes));
+}
+
+/* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
+static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
+{
+    MDB_txn *base = NULL;
+    enum fc_err err = open_base(lmdb, recovery);
+    if (!err)
+        err = grow_for_redo(lmdb);
     if (!err)
         err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
     for (uint32_t i = 0; i < recovery->redo && !err; i++)
         err = fc_lmdb_translate(redo(lmdb, fc_buf_span(&recovery->left.changes[i])));
     mdb_txn_abort(base);
-    mdb_env_close(lmdb->env);
-    lmdb->env = NULL;
+    fc_lmdb_close_env(lmdb);
     return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
 }
 
-/* Of a store that was not closed. */
+static enum fc_err redo_in_overlay(struct lmdb *lmdb, MDB_txn *base, struct fc_span changes)
+{
+    const struct fc_overlay_view next = {lmdb->deferred.view.overlay,
+                                         lmdb->deferred.view.commit + 1};
+    int64_t added[FC_TABLE_COUNT] = {0};
+    while (changes.len > 0) {
+        struct fc_journal_change change;
+        if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT)
+            return FC_E_CORRUPT;
+        struct fc_overlay_row row = fc_overlay_get(next, change.table, change.key);
+        MDB_val key = val(change.key), value;
+        bool existed =
+            row.node ? !row.deleted : !mdb_get(base, lmdb->tables[change.table], &key, &value);
+        added[change.table] += !change.deletes - existed;
+        row = (struct fc_overlay_row){change.key, change.value, .deleted = change.deletes};
+        if (fc_overlay_write(next.overlay, change.table, &row))
+            return FC_E_NOMEM;
+    }
+    fc_lmdb_deferred_commit(&lmdb->deferred, added);
+    return FC_OK;
+}
+
+/* Opens the base for reading, with the journal's commits in the overlay. The files stay as a crash
+ * leaves them, and the first write that finds free space reopens the store. */
+static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
+{
+    MDB_txn *base = NULL;
+    enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->left.base.head, true);
+    if (!err)
+        err = open_base(lmdb, recovery);
+    if (!err)
+        err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
+    if (err)
+        return err;
+    struct fc_overlay *overlay = fc_lmdb_deferred_begin(&lmdb->deferred, mdb_txn_id(base));
+    lmdb->unreplayed = true;
+    lmdb->flush_error = ENOSPC;
+    err = overlay ? FC_OK : FC_E_NOMEM;
+    for (uint32_t i = 0; i < recovery->redo && !err; i++)
+        err = redo_in_overlay(lmdb, base, fc_buf_span(&recovery->left.changes[i]));
+    fc_overlay_release(overlay);
+    mdb_txn_abort(base);
+    return err;
+}
+
+/* Of a store that was not closed, or could not flush when it was. */
 static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     struct fc_lmdb_recovery recovery;
+    /* The journal has whatever an overlay had. A batch is one commit there. */
+    fc_lmdb_deferred_flushed(&lmdb->deferred, lmdb->unreplayed ? lmdb->deferred.view.commit : 1);
+    lmdb->unreplayed = false;
+    lmdb->flush_error = 0;
     enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
-    if (!err && recovery.redo > 0)
+    bool replays = !err && recovery.redo > 0;
+    if (replays)
         err = redo_all(lmdb, &recovery);
     if (!err)
         err = fc_lmdb_recovery_end(&recovery);
+    else if (replays && err == FC_E_FULL && !(damage && damage->found))
+        err = open_unreplayed(lmdb, &recovery);
     fc_lmdb_recovery_finish(&recovery);
     return err;
 }
@@ -365,20 +426,24 @@ void fc_lmdb_close_env(struct lmdb *lmdb)
     lmdb->env = NULL;
 }
 
+static enum fc_err open_recovered(struct lmdb *lmdb)
+{
+    enum fc_err err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
+    if (!err)
+        err = open_env(lmdb, lmdb->data, 0);
+    if (!err)
+        err = enter(lmdb, false);
+    return !err && lmdb->journaled ? start_journal(lmdb) : err;
+}
+
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync_dir(lmdb->dir) : FC_OK;
     lmdb->dir_unsynced = err != FC_OK;
     if (!err)
         err = recover(lmdb, damage);
-    if (!err)
-        err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
-    if (!err)
-        err = open_env(lmdb, lmdb->data, 0);
-    if (!err)
-        err = enter(lmdb, false);
-    if (!err && lmdb->journaled)
-        err = start_journal(lmdb);
+    if (!err && !lmdb->unreplayed)
+        err = open_recovered(lmdb);
     if (err)
         return err;
     (void)mdb_reader_check(lmdb->env, NULL);
@@ -406,9 +471,6 @@ enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
     enum fc_err err = open_data(lmdb, NULL);
     if (err)
         fc_lmdb_close_env(lmdb);
-    else /* the journal was replayed */
-        fc_lmdb_deferred_flushed(&lmdb->deferred);
-    lmdb->flush_error = 0;
     lmdb->must_reopen = err != FC_OK;
     open_again(lmdb);
     return err;
@@ -486,23 +548,26 @@ int fc_lmdb_flush(struct lmdb *lmdb)
 {
     int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
     if (!rc && lmdb->deferred.view.overlay)
-        fc_lmdb_deferred_flushed(&lmdb->deferred);
+        fc_lmdb_deferred_flushed(&lmdb->deferred, 1);
     lmdb->flush_error = rc;
     return rc;
 }
 
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
 {
-    int rc = fc_lmdb_flush(lmdb);
-    if ((rc == MDB_PANIC || rc == MDB_MAP_FULL) && !lmdb->open)
-        return fc_lmdb_reopen(lmdb);
-    return fc_lmdb_write_error(lmdb, rc);
+    int rc = lmdb->unreplayed ? ENOSPC : fc_lmdb_flush(lmdb);
+    bool replays =
+        rc == MDB_PANIC || rc == MDB_MAP_FULL || (lmdb->unreplayed && !fc_lmdb_is_full(lmdb->dir));
+    if (!replays || lmdb->open)
+        return fc_lmdb_write_error(lmdb, rc);
+    enum fc_err err = fc_lmdb_reopen(lmdb);
+    return !err && lmdb->unreplayed ? FC_E_FULL : err;
 }
 
 bool fc_lmdb_can_defer(const struct lmdb *lmdb)
 {
     const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
-    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written &&
+    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written && !lmdb->unreplayed &&
            (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
            fc_lmdb_has_room(lmdb, FLUSH_ROOM_BYTES);
 }
@@ -527,6 +592,26 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
         err = errno == ENOENT && create ? create_data(lmdb) : fc_lmdb_errno(errno);
     lmdb->dir_unsynced = interrupted;
     return err ? err : open_data(lmdb, damage);
+}
+
+enum fc_err fc_lmdb_complete_copy(const char *file)
+{
+    struct lmdb copy = {.flags = MDB_NOSUBDIR | MDB_NOLOCK, .map_bytes = map_bytes_least};
+    struct fc_buf changes = {0};
+    int fd = -1;
+    enum fc_err err = open_env(&copy, file, MDB_NOSYNC);
+    if (!err)
+        err = fc_lmdb_translate(mdb_env_get_fd(copy.env, &fd));
+    if (!err)
+        err = fc_lmdb_cut_tail(fd, fc_lmdb_used_bytes(&copy), &changes);
+    if (!err && changes.len > 0) {
+        err = enter(&copy, false);
+        err = err ? err : grow_for_redo(&copy);
+        err = err ? err : fc_lmdb_translate(redo(&copy, fc_buf_span(&changes)));
+    }
+    fc_lmdb_close_env(&copy);
+    fc_buf_finish(&changes);
+    return err;
 }
 
 uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config)

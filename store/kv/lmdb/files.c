@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
 enum fc_err fc_lmdb_errno(int number)
@@ -158,6 +159,19 @@ enum fc_err fc_lmdb_draft_close(const char *path, int fd, enum fc_err err)
     return err;
 }
 
+enum fc_err fc_lmdb_cut_tail(int fd, uint64_t len, struct fc_buf *tail)
+{
+    off_t end = lseek(fd, 0, SEEK_END);
+    if (end <= (off_t)len)
+        return end < 0 ? FC_E_IO : FC_OK;
+    size_t bytes = (size_t)((uint64_t)end - len);
+    uint8_t *to = fc_buf_extend(tail, bytes);
+    if (!to)
+        return FC_E_NOMEM;
+    bool cut = pread(fd, to, bytes, (off_t)len) == (ssize_t)bytes && !ftruncate(fd, (off_t)len);
+    return cut ? FC_OK : FC_E_IO;
+}
+
 /* Whether the data file has come within a page of the largest file this process may write. */
 static bool is_at_limit(const char *dir)
 {
@@ -171,10 +185,10 @@ static bool is_at_limit(const char *dir)
     return at_limit;
 }
 
-static bool write_is_refused(int fd)
+static bool write_is_refused(int fd, uint64_t len)
 {
     static const uint8_t bytes[4096];
-    for (unsigned i = 0; i < 16; i++) {
+    for (uint64_t done = 0; done < len; done += sizeof bytes) {
         ssize_t wrote = write(fd, bytes, sizeof bytes);
         if (wrote < 0)
             return fc_lmdb_errno(errno) == FC_E_FULL;
@@ -185,13 +199,13 @@ static bool write_is_refused(int fd)
 }
 
 /* The only question that disks, quotas and file systems all answer is a write. */
-static bool probe_is_refused(const char *dir)
+static bool probe_is_refused(const char *dir, uint64_t len)
 {
     char *path = fc_path_join(dir, "room.probe");
     if (!path)
         return false;
     int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    bool refused = fd < 0 ? fc_lmdb_errno(errno) == FC_E_FULL : write_is_refused(fd);
+    bool refused = fd < 0 ? fc_lmdb_errno(errno) == FC_E_FULL : write_is_refused(fd, len);
     if (fd >= 0)
         close(fd);
     unlink(path);
@@ -201,5 +215,11 @@ static bool probe_is_refused(const char *dir)
 
 bool fc_lmdb_is_full(const char *dir)
 {
-    return is_at_limit(dir) || probe_is_refused(dir);
+    return is_at_limit(dir) || probe_is_refused(dir, 64u << 10);
+}
+
+/* Some file systems report no free space at all, and root may use more than is reported. */
+bool fc_lmdb_has_space(const char *dir, uint64_t bytes)
+{
+    return fc_file_free_bytes(dir) >= bytes || !probe_is_refused(dir, bytes);
 }

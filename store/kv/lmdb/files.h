@@ -8,7 +8,7 @@
 /* What is in a store's directory. */
 #define FC_LMDB_DATA   "data.mdb"
 #define FC_LMDB_LOCKS  "data.mdb-lock" /* the library's table of readers */
-#define FC_LMDB_DRAFT  "data.mdb.new" /* becomes data.mdb when complete */
+#define FC_LMDB_DRAFT  "data.mdb.new"  /* becomes data.mdb when complete */
 #define FC_LMDB_OWNER  "owner.lock"
 #define FC_LMDB_REPAIR "repair.unfinished" /* exists while a damaged journal is being repaired */
 
@@ -33,6 +33,10 @@ FC_MUST_USE enum fc_err fc_lmdb_draft_open(const char *path, int *fd);
 /* Publishes what was written, or takes all of it away when `err` says that it is not whole. Returns
  * `err`, or what went wrong here. */
 FC_MUST_USE enum fc_err fc_lmdb_draft_close(const char *path, int fd, enum fc_err err);
+/* Truncates a file to `len` bytes, and appends what followed to `tail`. */
+FC_MUST_USE enum fc_err fc_lmdb_cut_tail(int fd, uint64_t len, struct fc_buf *tail);
+/* Whether the disk takes so many more bytes. Quick, unless it is nearly full. */
+bool fc_lmdb_has_space(const char *dir, uint64_t bytes);
 /* Whether a write that came out short did so for want of room. */
 bool fc_lmdb_is_full(const char *dir);
 

@@ -68,7 +68,9 @@ struct lmdb {
     uint32_t direct_left, direct_commits;
     uint64_t tick_us;       /* when the next is due */
     atomic_int flush_error; /* of the last flush, while its commits are missing from the file */
-    bool dir_unsynced;      /* a power cut could undo the switch: nothing may be committed */
+    bool unreplayed; /* the overlay holds the journal of a crash: the disk has no room to replay it
+                      */
+    bool dir_unsynced; /* a power cut could undo the switch: nothing may be committed */
 };
 
 struct lmdb_txn {
@@ -79,6 +81,7 @@ struct lmdb_txn {
     enum fc_err failed;
     struct lmdb_cursor *cursors;
     uint64_t changes; /* how many writes there were, for cursors to notice */
+    uint64_t bytes;   /* of the rows that were written */
     atomic_bool cut;  /* a reader's: nothing more is to be read */
     uint64_t number;
     struct fc_overlay_view view;   /* deferred rows, which hide those of `txn`; mostly none */
@@ -153,6 +156,8 @@ int fc_lmdb_flush(struct lmdb *lmdb);
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb);
 bool fc_lmdb_can_defer(const struct lmdb *lmdb);
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
+/* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
+enum fc_err fc_lmdb_complete_copy(const char *file);
 uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
 
 /* -- cursor.c ---------------------------------------------------------------------------------- */

@@ -8,7 +8,9 @@
 #include "store/kv/lmdb/internal.h"
 #include "store/kv/lmdb/pages.h"
 #include "store/kv/lmdb/spare.h"
+#include "store/util/os/file.h"
 #include "store/util/os/path.h"
+
 static const uint64_t large_bytes_default = (uint64_t)2 << 30;
 
 /* readers on other threads */
@@ -142,32 +144,81 @@ static enum fc_err lmdb_check(struct fc_kv *kv)
     return err == FC_E_CORRUPT ? fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_ALL) : err;
 }
 
+static enum fc_err write_unflushed_rows(const struct lmdb_txn *at, enum fc_table table, int fd)
+{
+    struct fc_buf bytes = {0};
+    enum fc_err err = FC_OK;
+    struct fc_overlay_row row = fc_overlay_seek(at->view, table, fc_span("", 0));
+    for (; row.node && !err; row = fc_overlay_next(at->view, &row)) {
+        MDB_val key = val(row.key), value;
+        if (row.deleted && mdb_get(at->txn, at->lmdb->tables[table], &key, &value) == MDB_NOTFOUND)
+            continue;
+        fc_buf_clear(&bytes);
+        fc_journal_change_add(
+            &bytes, &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
+        err = bytes.failed ? FC_E_NOMEM : fc_file_write_all(fd, fc_buf_span(&bytes));
+    }
+    fc_buf_finish(&bytes);
+    return err;
+}
+
+/* Appends the rows that could not be flushed. The library copied a snapshot of its own, which they
+ * fit only if the file has had no commit since `at`. */
+static enum fc_err write_unflushed(const struct lmdb_txn *at, int fd)
+{
+    MDB_txn *now = NULL;
+    enum fc_err err = fc_lmdb_translate(mdb_txn_begin(at->lmdb->env, NULL, MDB_RDONLY, &now));
+    if (!err && mdb_txn_id(now) != mdb_txn_id(at->txn))
+        err = FC_E_AGAIN;
+    mdb_txn_abort(now);
+    for (enum fc_table table = 0; table < FC_TABLE_COUNT && !err; table++)
+        err = write_unflushed_rows(at, table, fd);
+    return err;
+}
+
 /* Damage is not copied: the library would follow it. */
 static enum fc_err lmdb_copy(struct fc_kv *kv, int fd)
 {
     struct lmdb *lmdb = (struct lmdb *)kv;
-    MDB_txn *held = NULL;
-    int unflushed = lmdb->flush_error;
-    if (unflushed)
-        return unflushed == ENOSPC ? FC_E_FULL : FC_E_IO;
+    struct lmdb_txn at = {.lmdb = lmdb};
     fc_lmdb_gate_enter(&lmdb->gate);
-    int rc =
-        lmdb->env && !lmdb->must_reopen ? mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &held) : EIO;
+    bool unflushed = lmdb->flush_error != 0;
+    int rc = lmdb->env && !lmdb->must_reopen ? take_snapshot(&at) : EIO;
     enum fc_err err = rc ? fc_lmdb_translate(rc) : lmdb_check(kv);
     fc_lmdb_advice_pass(&lmdb->advice, true);
     if (!err)
         err = fc_lmdb_translate(mdb_env_copyfd2(lmdb->env, fd, MDB_CP_COMPACT));
     fc_lmdb_advice_pass(&lmdb->advice, false);
-    mdb_txn_abort(held);
+    if (!err && unflushed && at.view.overlay)
+        err = write_unflushed(&at, fd);
+    fc_overlay_release(at.view.overlay);
+    mdb_txn_abort(at.txn);
     fc_lmdb_gate_leave(&lmdb->gate);
     return err;
+}
+
+enum fc_err fc_kv_lmdb_copy_end(const char *path, int fd, enum fc_err err)
+{
+    char *draft = fc_path_join(path, FC_LMDB_DRAFT);
+    if (!err)
+        err = draft ? fc_lmdb_complete_copy(draft) : FC_E_NOMEM;
+    free(draft);
+    return fc_lmdb_draft_close(path, fd, err);
 }
 
 static enum fc_err lmdb_backup(struct fc_kv *kv, const char *path)
 {
     int fd;
     enum fc_err err = fc_lmdb_draft_open(path, &fd);
-    return err ? err : fc_lmdb_draft_close(path, fd, lmdb_copy(kv, fd));
+    return err ? err : fc_kv_lmdb_copy_end(path, fd, lmdb_copy(kv, fd));
+}
+
+/* Twice the rows: pages are half empty after a split, and the signer keeps a copy. */
+static bool lmdb_has_space(struct fc_kv *kv)
+{
+    enum { BRANCH_PAGES_BYTES = 256 * 1024 };
+    const struct lmdb *lmdb = (const struct lmdb *)kv;
+    return fc_lmdb_has_space(lmdb->dir, 2 * lmdb->writer->bytes + BRANCH_PAGES_BYTES);
 }
 
 static void lmdb_close(struct fc_kv *kv)
@@ -207,6 +258,7 @@ static const struct fc_kv_ops lmdb_ops = {
     .seek_before = fc_lmdb_seek_before,
     .stat = lmdb_stat,
     .reserve = lmdb_reserve,
+    .has_space = lmdb_has_space,
     .backup = lmdb_backup,
     .copy = lmdb_copy,
     .check = lmdb_check,
@@ -260,7 +312,8 @@ enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv)
         return FC_OK;
     assert(!lmdb->writer);
     enum fc_err err = fc_lmdb_prepare(lmdb, false);
-    lmdb->flush_error = err ? EIO : 0;
+    if (err)
+        lmdb->flush_error = EIO;
     return err ? err : fc_lmdb_flush_or_replay(lmdb);
 }
 

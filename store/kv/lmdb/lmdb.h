@@ -27,14 +27,20 @@ struct fc_kv_lmdb_config {
     /* NULL, or where to report a damaged journal, and whether to repair it */
     struct fc_lmdb_damage *damage;
 };
-/* FC_E_LOCKED when another process owns the store or keeps it from recovering; FC_E_VERSION when it was written in a format
- * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */
+/* FC_E_LOCKED when another process owns the store or keeps it from recovering; FC_E_VERSION when it
+ * was written in a format this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM.
+ * A store that has no room to replay its journal opens all the same, and refuses writes until there
+ * is. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
 
-/* Writes deferred commits to the data file. fc_kv_copy and fc_kv_backup see only that file, so call
- * this first; they fail if it did. Not while a writer is open. The errors of fc_kv_commit, which
- * lose nothing here. */
+/* Writes deferred commits to the data file. Not while a writer is open. The errors of fc_kv_commit,
+ * which lose nothing here.
+ *
+ * Call this before fc_kv_copy and fc_kv_backup, which copy the file. If it fails they append the
+ * deferred rows, and end with FC_E_AGAIN if a later flush overtakes them. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv);
+/* Makes a store of what fc_kv_copy wrote to a draft (store/kv/lmdb/files.h), and closes that. */
+FC_MUST_USE enum fc_err fc_kv_lmdb_copy_end(const char *path, int fd, enum fc_err err);
 /* Call about once a second, with a monotonic time. Every five seconds it forgets the readers of
  * dead processes, and flushes or else allows one more direct commit, up to `direct_commits`. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us);

@@ -268,6 +268,7 @@ static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct f
     if (txn->failed)
         return txn->failed;
     count_change(txn);
+    txn->bytes += row.key.len + row.value.len;
     enum fc_err err =
         txn->defers ? write_overlay(txn, table, &row) : write_direct(txn, table, &row);
     if (err)

@@ -293,22 +293,27 @@ static void a_part_is_a_record_for_older_programs(void **state)
     fc_buf_finish(&file);
 }
 
-static void a_backup_has_all_or_fails(void **state)
+/* Later commits delete rows of earlier ones, which are in the file or only in memory. */
+static void a_backup_has_what_could_not_be_flushed(void **state)
 {
     (void)state;
+    enum { DIRECT = 10, ALL = 40 };
     struct fc_kv *kv;
     char *dir = tempdir_create(), *other = tempdir_create(), *path = tempdir_path(other, "store");
     iolog_start(dir);
-    OK(open_store(dir, 0, &kv));
-    OK(commit(kv, 1, 0));
+    OK(open_store(dir, DIRECT, &kv));
+    for (uint64_t number = 1; number <= ALL; number++)
+        OK(commit(kv, number, 0));
+    OK(fc_kv_lmdb_flush(kv)); /* ends the background syncs of the direct commits */
+    OK(fc_kv_reserve(kv, MAP_BYTES));
+    for (uint64_t number = ALL + 1; number <= (uint64_t)2 * ALL; number++)
+        OK(commit(kv, number, 0));
     iolog_fail(1, IOLOG_FAULT_FULL);
     assert_int_equal(fc_kv_lmdb_flush(kv), FC_E_FULL);
-    assert_int_equal(fc_kv_backup(kv, path), FC_E_FULL);
-    OK(fc_kv_lmdb_tick(kv, 0));
     OK(fc_kv_backup(kv, path));
     fc_kv_close(kv);
     iolog_destroy(iolog_stop());
-    assert_true(is_sound(other, 1, 1));
+    assert_true(is_sound(other, (uint64_t)2 * ALL, (uint64_t)2 * ALL));
     free(path);
     tempdir_destroy(dir);
     tempdir_destroy(other);
@@ -401,7 +406,7 @@ int main(void)
         cmocka_unit_test(error_everywhere),
         cmocka_unit_test(a_missing_part_is_damage),
         cmocka_unit_test(a_part_is_a_record_for_older_programs),
-        cmocka_unit_test(a_backup_has_all_or_fails),
+        cmocka_unit_test(a_backup_has_what_could_not_be_flushed),
         cmocka_unit_test(a_value_outlives_a_flush_in_its_transaction),
         cmocka_unit_test(readers_see_each_commit_at_once),
     };

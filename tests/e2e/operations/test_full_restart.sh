@@ -1,0 +1,75 @@
+#!/bin/bash
+# A disk that fills up while acknowledged changes are only in the journal: the node still starts,
+# answers and can be backed up, and what it refuses meanwhile is never published.
+. "$(dirname "$0")/../lib.sh"
+
+mkdir "$SCRATCH/solo"
+mount -t tmpfs -o size=80m,mode=0700 tmpfs "$SCRATCH/solo" 2>/dev/null ||
+    skip "only root can mount a small file system to fill"
+at_end() {
+    umount "$SCRATCH/solo"
+}
+fill() {
+    cat /dev/zero >>"$SCRATCH/solo/ballast" 2>/dev/null || true
+}
+found solo
+url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log")
+entries="$url/v1/participants/$(curl -s "$url/v1/status" | field operator)/entries"
+token=$(fc solo token new test --any 2>/dev/null)
+post() { # NAME [TEXT]: prints the status
+    curl -s -o "$SCRATCH/body" -w '%{http_code}' -H "Authorization: Bearer $token" \
+        --data-binary "{\"id\":\"urn:$1\",\"type\":\"x\",\"title\":\"$1\",\"text\":\"${2:-}\"}" "$entries"
+}
+count() {
+    fc "$1" status --json | field entries
+}
+backup_is_whole() { # NAME
+    fc solo backup "$SCRATCH/$1.backup" 2>/dev/null
+    fc "$1" restore "$SCRATCH/$1.backup" 2>/dev/null
+    [ "$(digest "$1")" = "$(digest solo)" ] || fail "the backup of the $1 node is not whole"
+    fc "$1" verify >/dev/null
+}
+
+# After 64 commits, further ones are deferred. The store's timer may flush them just before the disk
+# is full, and then it starts over with more.
+published=0
+for attempt in 1 2 3 4 5 failed; do
+    [ $attempt != failed ] || fail "no commit stayed in the journal"
+    rm -f "$SCRATCH/solo/ballast"
+    for _ in $(seq 80); do
+        published=$((published + 1))
+        text=""
+        [ $((published % 80)) -lt 70 ] || text=$(openssl rand -hex 20000)
+        [ "$(post "e$published" "$text")" = 200 ] || fail "$(cat "$SCRATCH/body")"
+    done
+    fill
+    backup_is_whole "running$attempt"
+    stop solo
+    [ ! -e "$SCRATCH/solo/store/journal" ] || break
+    rm "$SCRATCH/solo/ballast"
+    start solo
+done
+
+fill
+[ "$(count solo)" = $published ] || fail "a command finds $(count solo) of $published entries"
+backup_is_whole stopped
+start solo
+curl -sf "$url/v1/entries?key=urn:e$published" >/dev/null
+curl -sf "$url/v1/search?q=e$published" | jq -e '.hits | length > 0' >/dev/null
+[ "$(post refused)" = 507 ] || fail "$(cat "$SCRATCH/body")"
+grep -q "was not added" "$SCRATCH/body" || fail "$(cat "$SCRATCH/body")"
+backup_is_whole restarted
+
+rm "$SCRATCH/solo/ballast"
+[ "$(post accepted)" = 200 ] || fail "$(cat "$SCRATCH/body")"
+
+# The counter's files and the store's free pages have room, so only an early refusal is a true one.
+fc solo backup "$SCRATCH/flushed" 2>/dev/null
+fill
+[ "$(post refused)" = 507 ] || fail "$(cat "$SCRATCH/body")"
+grep -q "was not added" "$SCRATCH/body" || fail "$(cat "$SCRATCH/body")"
+rm "$SCRATCH/solo/ballast"
+[ "$(post last)" = 200 ] || fail "$(cat "$SCRATCH/body")"
+expect 4 fc solo get urn:refused 2>/dev/null
+[ "$(count solo)" = $((published + 2)) ] || fail "$(count solo) entries"
+fc solo verify >/dev/null
