@@ -6,7 +6,7 @@
 struct fc_kv_fault {
     struct fc_kv base;
     struct fc_kv *inner;
-    bool armed;
+    bool armed, once;
     uint64_t left;
     enum fc_err err;
 };
@@ -33,8 +33,10 @@ static enum fc_err spend(struct fc_kv_fault *fault)
 {
     if (!fault->armed)
         return FC_OK;
-    if (fault->left == 0)
+    if (fault->left == 0) {
+        fault->armed = !fault->once;
         return fault->err;
+    }
     fault->left--;
     return FC_OK;
 }
@@ -159,8 +161,20 @@ struct fc_kv *fc_kv_fault_create(struct fc_kv *inner, struct fc_kv_fault **out)
 void fc_kv_fault_arm(struct fc_kv_fault *fault, uint64_t writes, enum fc_err err)
 {
     fault->armed = true;
+    fault->once = false;
     fault->left = writes;
     fault->err = err;
+}
+
+void fc_kv_fault_arm_once(struct fc_kv_fault *fault, uint64_t writes, enum fc_err err)
+{
+    fc_kv_fault_arm(fault, writes, err);
+    fault->once = true;
+}
+
+bool fc_kv_fault_is_armed(const struct fc_kv_fault *fault)
+{
+    return fault->armed;
 }
 
 void fc_kv_fault_disarm(struct fc_kv_fault *fault)

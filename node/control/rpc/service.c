@@ -1,5 +1,6 @@
 #include "node/control/rpc/service.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "node/control/rpc/call.h"
@@ -125,6 +126,31 @@ static enum fc_err attempt(struct fc_service *service, struct fc_span request, u
     return err;
 }
 
+/* A signed delta is published sooner or later, since signing another would fork the feed. An
+ * earlier one counts too: the request may be a repetition of it. */
+static bool may_take_effect(struct fc_service *service, enum fc_verb verb)
+{
+    if (verb == FC_VERB_AUTHOR || verb == FC_VERB_AUTHOR_FOR) {
+        return service->signed_change.version > 0 ||
+               fc_author_is_ahead(service->home, service->replica);
+    }
+    return verb == FC_VERB_SUBMIT_DELTA || verb == FC_VERB_SUBMIT_RECORD;
+}
+
+void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_err err,
+                         size_t start, struct fc_buf *response)
+{
+    if (err != FC_OK) {
+        char text[TEXT_BYTES_MAX] = "";
+        if (may_take_effect(service, verb)) {
+            snprintf(text, sizeof text, FC_OUTCOME_UNKNOWN, fc_err_text(err));
+        }
+        response->len = start;
+        fc_service_response(err, text, fc_span(NULL, 0), response);
+    }
+    service->signed_change = (struct fc_signed_change){0};
+}
+
 enum fc_err fc_service_run(struct fc_service *service, struct fc_span request, uint64_t now_ms,
                            struct fc_buf *response)
 {
@@ -142,10 +168,7 @@ enum fc_err fc_service_run(struct fc_service *service, struct fc_span request, u
             break;
         }
     }
-    if (err != FC_OK) {
-        response->len = start;
-        fc_service_response(err, "", fc_span(NULL, 0), response);
-    }
+    fc_service_conclude(service, verb, err, start, response);
     return err;
 }
 

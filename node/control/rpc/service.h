@@ -67,10 +67,10 @@ enum {
                                                    running node only begins. [1] -> [a second is   \
                                                    filled, entries done, of how many]; of one that \
                                                    searches wait for, STATUS says that */          \
-    X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
+    X(COPY, copy, 26, false)                    /* [1] -> of a running node, the store as          \
                                                    fc_kv_copy writes it: no array but bytes, in    \
                                                    as many responses as it takes; the last has     \
-                                                   none */                                         \
+                                                   none. [] takes no unflushed rows */             \
     X(ASK, ask, 27, false)                      /* [query, limit, facets, cursor, whether all      \
                                                    words are demanded, whether what holds the same \
                                                    is one hit, language or "", [word not to be     \
@@ -132,6 +132,16 @@ enum fc_verb {
 /* "status"...; NULL for a number that is none. */
 const char *fc_verb_name(enum fc_verb verb);
 
+/* The text of a write that failed after it was signed. The argument is the cause. */
+#define FC_OUTCOME_UNKNOWN                                                                         \
+    "the outcome is unknown: a signed change could not be stored (%s) and may be published "       \
+    "later; it is safe to try again"
+
+struct fc_signed_change {
+    fc_version version;
+    uint32_t ops; /* as reported: without those that the node added */
+};
+
 struct fc_service {
     struct fc_replica *replica;           /* borrowed, as all of these */
     const struct fc_home *home;           /* whose unsealed feed keys AUTHOR may use */
@@ -151,6 +161,8 @@ struct fc_service {
     uint64_t new_nodes;         /* seen in the name of its operator or of a hosted participant */
     bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool changed;               /* set by a handler that took something in */
+    /* What the request at hand has signed, or zero: a second attempt must only store it. */
+    struct fc_signed_change signed_change;
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */
     void *progress_ctx;
     /* Describes the bootstrap peers and seeds; NULL unless the event loop answers. */
@@ -179,6 +191,10 @@ FC_MUST_USE enum fc_err fc_service_read(struct fc_span response, enum fc_err *co
  * the transaction was aborted. */
 FC_MUST_USE enum fc_err fc_service_run(struct fc_service *service, struct fc_span request,
                                        uint64_t now_ms, struct fc_buf *response);
+/* Ends a request that writes. After a store error, replaces the response from `start` on with one
+ * that says whether the change may still take effect. fc_service_run calls this itself. */
+void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_err err,
+                         size_t start, struct fc_buf *response);
 /* Answers a request that writes nothing over a reader's replica, on that reader's thread; or one
  * that writes, in the transaction that the caller has begun and will commit. */
 FC_MUST_USE enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,

@@ -327,7 +327,9 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
     batch->author.ops = batch->ops.ops;
     batch->author.op_count = batch->ops.count;
     struct fc_publish_request request = {&batch->author, batch->write.asker, batch->write.audience};
-    enum fc_err err = fc_write_decide(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
+    enum fc_err err = check_condition(call, batch);
+    if (err == FC_OK)
+        err = fc_write_decide(FC_CALL_GROUP_CONTEXT(call), &request, encrypted);
     if (err != FC_OK) {
         fc_encrypted_batch_abandon(encrypted, call->service->home, &batch->author.participant);
         return err;
@@ -371,9 +373,7 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
         fc_audience_get(&call->in, batch->group, &batch->write.audience);
     batch->author.contents = batch->contents;
     batch->author.heartbeat = batch->ops.count == 0 && !has_audience;
-    if (err == FC_OK)
-        err = fc_call_ready(call);
-    return err == FC_OK ? check_condition(call, batch) : err;
+    return err == FC_OK ? fc_call_ready(call) : err;
 }
 
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)
@@ -397,50 +397,69 @@ static enum fc_err find_key(struct fc_call *call, const struct fc_hash *particip
                                            held ? &feed.head_hash : NULL, key));
 }
 
-/* The last signed delta may be missing after a crash, and with it a change of a group. */
-static enum fc_err resume_and_complete(struct fc_call *call, struct batch *batch,
-                                       struct fc_author_key *key)
+/* The last signed delta may be missing after a crash or a failed write. It comes first, because
+ * conditions and groups depend on it. */
+static enum fc_err resume(struct fc_call *call, const struct batch *batch,
+                          const struct fc_author_key *key)
 {
+    uint64_t arrivals = fc_replica_arrival_mark(call->replica).index;
     enum fc_err err =
         fc_author_resume(call->replica, &batch->author.participant, key, call->now_ms);
-    return err == FC_OK ? complete_batch(call, batch) : err;
+    if (err == FC_OK && fc_replica_arrival_mark(call->replica).index != arrivals)
+        call->service->changed = true;
+    return err;
+}
+
+/* Signs and applies the batch. If it changes nothing, `*made` has the feed's version. */
+static enum fc_err sign_batch(struct fc_call *call, struct batch *batch, struct fc_author_key *key,
+                              struct fc_signed_change *made)
+{
+    const struct fc_hash *participant = &batch->author.participant;
+    const struct fc_counter_state *last = fc_counter_state(key->counter);
+    const uint64_t serial = last->serial;
+    uint32_t ops = 0;
+    enum fc_err err = complete_batch(call, batch);
+    if (err == FC_OK)
+        err = fc_author_sign(call->replica, &batch->author, key, &made->version, &ops);
+    made->ops = ops > batch->encrypted.extra_count ? ops - batch->encrypted.extra_count : 0;
+    if (last->serial != serial) {
+        call->service->signed_change = (struct fc_signed_change){last->version, made->ops};
+        if (err != FC_OK)
+            snprintf(call->text, sizeof call->text, FC_OUTCOME_UNKNOWN, fc_err_text(err));
+    } else if (err != FC_OK && ops == 0) { /* nothing reached the key */
+        fc_encrypted_batch_abandon(&batch->encrypted, call->service->home, participant);
+    }
+    if (err == FC_E_KNOWN) {
+        struct fc_feed feed;
+        err = fc_replica_feed_kept(call->replica, participant, &feed);
+        made->version = err == FC_OK ? feed.version : 0;
+        err = err == FC_E_MISSING ? FC_OK : err;
+    }
+    if (err == FC_OK && batch->encrypted.is_checked) {
+        batch->encrypted.check.version = made->version;
+        fc_group_checks_add(call->service->group_checks, &batch->encrypted.check);
+    }
+    return err;
 }
 
 static enum fc_err author(struct fc_call *call, bool has_audience)
 {
     struct batch batch;
     struct fc_author_key key = {0};
-    fc_version version = 0;
-    uint32_t ops = 0;
+    struct fc_signed_change made = call->service->signed_change;
     enum fc_err err = read_batch(call, has_audience, &batch);
     if (err == FC_OK)
         err = find_key(call, &batch.author.participant, &key);
     if (err == FC_OK)
-        err = resume_and_complete(call, &batch, &key);
-    if (err == FC_OK)
-        err = fc_author_sign(call->replica, &batch.author, &key, &version, &ops);
-    if (err != FC_OK && ops == 0) { /* nothing reached the key */
-        fc_encrypted_batch_abandon(&batch.encrypted, call->service->home,
-                                   &batch.author.participant);
-    }
-    if (err == FC_E_KNOWN) {
-        struct fc_feed feed;
-        ops = 0;
-        err = fc_replica_feed_kept(call->replica, &batch.author.participant, &feed);
-        version = err == FC_OK ? feed.version : 0;
-        err = err == FC_E_MISSING ? FC_OK : err;
-    }
-    if (err == FC_OK && batch.encrypted.is_checked) {
-        batch.encrypted.check.version = version;
-        fc_group_checks_add(call->service->group_checks, &batch.encrypted.check);
-    }
+        err = resume(call, &batch, &key);
+    if (err == FC_OK && made.version == 0)
+        err = sign_batch(call, &batch, &key, &made);
     if (err == FC_OK) {
         say_standing(call, &batch.author.participant);
         call->service->changed = true;
         fc_pack_array(&call->body, 2);
-        fc_pack_uint(&call->body, version);
-        fc_pack_uint(&call->body,
-                     ops > batch.encrypted.extra_count ? ops - batch.encrypted.extra_count : 0);
+        fc_pack_uint(&call->body, made.version);
+        fc_pack_uint(&call->body, made.ops);
     }
     fc_author_key_finish(&key);
     batch_finish(&batch);

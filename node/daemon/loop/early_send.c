@@ -67,17 +67,17 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
 {
     size_t start = response->len;
     enum fc_err err = attempt(d, request, response);
-    if (err == FC_OK)
-        return FC_OK;
-    fc_effects_clear(&d->effects);
-    d->lost = true; /* the core has seen uncommitted data */
-    response->len = start;
+    if (err != FC_OK) {
+        fc_effects_clear(&d->effects);
+        d->lost = true; /* the core has seen uncommitted data */
+        response->len = start;
+    }
     if (err == FC_E_MAP_FULL) { /* the map has grown: retry on the normal path */
         err = fc_early_send_settle(d);
-        return err == FC_OK ? fc_service_run(&d->service, request, fc_clock_wall_ms(), response)
-                            : err;
+        if (err == FC_OK)
+            return fc_service_run(&d->service, request, fc_clock_wall_ms(), response);
     }
-    fc_service_response(err, "", fc_span(NULL, 0), response);
+    fc_service_conclude(&d->service, FC_VERB_AUTHOR, err, start, response);
     return err;
 }
 

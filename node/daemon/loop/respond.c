@@ -49,7 +49,7 @@ static enum fc_err answer(struct fc_daemon *d, enum fc_verb verb, struct fc_span
         return fc_early_send_run(d, request, response);
     enum fc_err err = writes[verb] ? fc_early_send_settle(d) : FC_OK;
     if (err != FC_OK) {
-        fc_service_response(err, "", fc_span(NULL, 0), response);
+        fc_service_conclude(&d->service, verb, err, response->len, response);
         return err;
     }
     return fc_service_run(&d->service, request, fc_clock_wall_ms(), response);

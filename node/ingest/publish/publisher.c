@@ -57,6 +57,11 @@ void fc_publisher_close(struct fc_publisher *publisher)
             &publisher->reporter,
             "peers refuse this node, so these changes reach no other node; see fedcat status");
     }
+    if (publisher->unconfirmed) {
+        fc_report_warning(&publisher->reporter,
+                          "the outcome of the last change is unknown: it is signed, and may be "
+                          "published with this key's next change. It is safe to try again");
+    }
     if (publisher->sent_puts) /* a node that went away has been reported already */
         (void)!fc_client_blocks(publisher->client, &publisher->participant, false, warn_blocked,
                                 &publisher->reporter);
@@ -83,6 +88,7 @@ static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_re
         err = fc_client_call(publisher->client, FC_VERB_SUBMIT_DELTA, &arguments, NULL);
     }
     fc_buf_finish(&delta);
+    publisher->unconfirmed = err != FC_OK;
     return err;
 }
 
@@ -101,7 +107,8 @@ static enum fc_err resume(struct fc_publisher *publisher)
         return FC_OK; /* the counter refuses the next head until peers have sent this one */
     err = submit(publisher, last->head_record, last->ops, last->contents, last->content_count);
     /* Of an incarnation that is over: nothing is owed to it. */
-    return err == FC_E_STALE || err == FC_E_DENIED ? FC_OK : err;
+    publisher->unconfirmed = err != FC_OK && err != FC_E_STALE && err != FC_E_DENIED;
+    return publisher->unconfirmed ? err : FC_OK;
 }
 
 static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prepared,
@@ -122,8 +129,10 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
         err = fc_unpack_end(&in);
     if (err == FC_OK)
         err = fc_ops_init(&ops, delta_ops);
-    if (err == FC_OK)
+    if (err == FC_OK) {
         err = fc_author_sign_head(&publisher->key, head_body, delta_ops, contents, count, &record);
+        publisher->unconfirmed = err == FC_E_IO || err == FC_E_FULL;
+    }
     if (err == FC_OK) {
         *changed = ops.count > extra ? ops.count - extra : 0;
         publisher->not_active += fc_ops_count_inactive(delta_ops);

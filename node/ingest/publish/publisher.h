@@ -25,6 +25,7 @@ struct fc_publisher {
     uint64_t not_active;      /* entries that got another content and are still revoked, ended... */
     uint64_t arrivals;        /* the node's at the last look, plus the deltas sent since */
     bool sent_puts;           /* documents were sent in this run */
+    bool unconfirmed;         /* the own key has signed a delta that the node may not have */
     bool refused;             /* peers did not accept this node when it was opened */
     struct fc_audience audience; /* who may read what is sent; set it after opening */
     bool forces;                 /* may delete groups and the reading key */
