@@ -77,12 +77,11 @@ static void make_room(struct fc_conns *conns)
     fc_conns_shut(conns, neighbours > conns->pending_max / 4 ? neighbour : oldest);
 }
 
-void fc_conns_opened(struct fc_conns *conns, int fd)
+void fc_conns_opened(struct fc_conns *conns, int fd, uint32_t watched)
 {
     /* One that is closed again already has no far end; the event that says so is on its way. */
-    struct fc_conn conn = {.fd = fd, .far = fc_far_end_of(fd), .serial = ++conns->serial};
-    if (conns->intake)
-        conn.watched = fc_intake_watch(conns->intake, fd);
+    struct fc_conn conn = {
+        .fd = fd, .far = fc_far_end_of(fd), .serial = ++conns->serial, .watched = watched};
     if ((conns->intake && conn.watched == 0) ||
         !fc_list_room(conns->list, conns->count, conns->cap)) {
         fc_intake_leave(conns->intake, conn.watched);

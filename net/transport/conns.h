@@ -43,7 +43,7 @@ void fc_conns_finish(struct fc_conns *conns);
 /* A connection was accepted. Over the bound, the oldest pending one is ended: of the same address
  * if that holds a quarter of the room, else of all, so that a flood from one place throws itself
  * out first. */
-void fc_conns_opened(struct fc_conns *conns, int fd);
+void fc_conns_opened(struct fc_conns *conns, int fd, uint32_t watched);
 void fc_conns_lost(struct fc_conns *conns, int fd);
 /* The connection that delivers under a routing id; NULL. Valid until the next opened or sweep. */
 struct fc_conn *fc_conns_by_route(struct fc_conns *conns, const uint8_t route[FC_ROUTE_BYTES]);

@@ -46,8 +46,9 @@ struct fc_transport_link {
 };
 struct fc_transport {
     void *sockets;
-    void *router, *router_monitor, *zap;
-    int wake_fd, timer_fd;
+    void *router, *zap;
+    void *router_monitor; /* read through `intake` */
+    int monitor_fd, wake_fd, timer_fd;
     uint64_t now_ms; /* by the timer: goes on when that is read */
     struct fc_names *names;
     struct fc_key key;

@@ -13,12 +13,20 @@
 #include "store/util/list.h"
 #include "store/util/thread.h"
 
-enum { LOOK_MS = 100 };
+enum {
+    LOOK_MS = 100,
+    HANDSHAKE_LOOK_MS = 10,
+    /* A CURVE server sends 234 bytes, or 246 with a refusal, before it sends READY to a client
+     * whose key it has admitted. */
+    SENT_BEFORE_READY_BYTES = 256,
+    EVENTS_PER_LOOK = 2048,
+};
 
 struct watched {
     int fd; /* -1: free */
     struct fc_far_end far;
     uint64_t taken, unread; /* from the kernel's counters, as of the last check */
+    bool authenticated;
 };
 struct fc_intake {
     struct fc_intake_bounds bounds;
@@ -27,6 +35,11 @@ struct fc_intake {
     struct watched *list;
     uint32_t count, cap;
     uint32_t open;
+    bool hurries;  /* some connection is in its handshake */
+    void *monitor; /* or NULL */
+    int owner_wake_fd;
+    struct fc_intake_event *events; /* read from the monitor, oldest first */
+    size_t event_count, event_cap, waiting, waiting_max;
     int wake_fd; /* written to request another check, or to stop the thread */
     bool stopping;
 };
@@ -51,6 +64,85 @@ void fc_far_end_shut(int fd, const struct fc_far_end *far)
         shutdown(fd, SHUT_RDWR);
 }
 
+static void wake(int fd)
+{
+    (void)eventfd_write(fd, 1); /* a full counter is readable too */
+}
+
+/* -- connections and events; the lock is held -------------------------------------------------- */
+
+static uint32_t watch(struct fc_intake *intake, int fd)
+{
+    uint32_t at = 0;
+    while (at < intake->count && intake->list[at].fd >= 0)
+        at++;
+    if (at == intake->count && !fc_list_room(intake->list, intake->count, intake->cap))
+        return 0;
+    intake->count += at == intake->count;
+    intake->list[at] = (struct watched){.fd = fd, .far = fc_far_end_of(fd)};
+    intake->open++;
+    if (!intake->hurries)
+        wake(intake->wake_fd);
+    intake->hurries = true;
+    return at + 1;
+}
+
+static void leave(struct fc_intake *intake, uint32_t number)
+{
+    if (number == 0)
+        return;
+    intake->list[number - 1] = (struct watched){.fd = -1};
+    intake->open--;
+}
+
+static struct fc_intake_event read_event(struct fc_intake *intake)
+{
+    uint32_t fd = 0;
+    enum fc_monitor_event kind = fc_monitor_next(intake->monitor, &fd);
+    return (struct fc_intake_event){kind, (int)fd,
+                                    kind == FC_MONITOR_ACCEPTED ? watch(intake, (int)fd) : 0};
+}
+
+static struct fc_intake_event take_event(struct fc_intake *intake, size_t at)
+{
+    struct fc_intake_event event = intake->events[at];
+    memmove(&intake->events[at], &intake->events[at + 1],
+            (--intake->event_count - at) * sizeof event);
+    intake->waiting -= event.kind == FC_MONITOR_ACCEPTED;
+    return event;
+}
+
+/* The owner takes all events before it admits a key, so a connection that it has not heard of
+ * has delivered nothing and can be forgotten. The list has room for the event. */
+static void keep_event(struct fc_intake *intake, struct fc_intake_event event)
+{
+    for (size_t i = intake->event_count; event.kind == FC_MONITOR_ENDED && i-- > 0;) {
+        if (intake->events[i].fd == event.fd && intake->events[i].kind == FC_MONITOR_ACCEPTED) {
+            leave(intake, take_event(intake, i).number);
+            return;
+        }
+    }
+    intake->events[intake->event_count++] = event;
+    if (event.kind == FC_MONITOR_ACCEPTED && ++intake->waiting > intake->waiting_max &&
+        event.number > 0)
+        fc_far_end_shut(event.fd, &intake->list[event.number - 1].far);
+}
+
+static void keep_events(struct fc_intake *intake)
+{
+    unsigned count = 0;
+    for (; intake->monitor && count < EVENTS_PER_LOOK; count++) {
+        if (!fc_list_room(intake->events, intake->event_count, intake->event_cap))
+            break;
+        struct fc_intake_event event = read_event(intake);
+        if (event.kind == FC_MONITOR_NOTHING)
+            break;
+        keep_event(intake, event);
+    }
+    if (count > 0)
+        wake(intake->owner_wake_fd);
+}
+
 /* -- the thread -------------------------------------------------------------------------------- */
 
 /* False: the kernel does not provide this counter. */
@@ -65,6 +157,21 @@ static uint64_t received(int fd)
 {
     struct tcp_info info;
     return counts(fd, &info) ? info.tcpi_bytes_received : 0;
+}
+
+static void look_at_handshakes(struct fc_intake *intake)
+{
+    intake->hurries = false;
+    for (uint32_t i = 0; i < intake->count && intake->bounds.handshake > 0; i++) {
+        struct watched *one = &intake->list[i];
+        struct tcp_info info;
+        if (one->fd < 0 || one->authenticated || !counts(one->fd, &info))
+            continue;
+        one->authenticated = info.tcpi_bytes_acked > SENT_BEFORE_READY_BYTES;
+        if (!one->authenticated && info.tcpi_bytes_received > intake->bounds.handshake)
+            fc_far_end_shut(one->fd, &one->far);
+        intake->hurries = intake->hurries || !one->authenticated;
+    }
 }
 
 static void look(struct fc_intake *intake)
@@ -88,28 +195,27 @@ static void look(struct fc_intake *intake)
 static void *watch_main(void *arg)
 {
     struct fc_intake *intake = arg;
-    int wait_ms = -1;
+    int wait_ms = -1, since_look_ms = 0;
     bool stopping = false;
     while (!stopping) {
         struct pollfd polled = {.fd = intake->wake_fd, .events = POLLIN};
         uint64_t count;
         if (poll(&polled, 1, wait_ms) > 0 && read(intake->wake_fd, &count, sizeof count) < 0)
             continue;
+        since_look_ms += wait_ms < 0 ? LOOK_MS : wait_ms;
         pthread_mutex_lock(&intake->lock);
-        look(intake);
-        wait_ms = intake->open > 0 ? LOOK_MS : -1;
+        keep_events(intake);
+        look_at_handshakes(intake);
+        if (since_look_ms >= LOOK_MS) {
+            look(intake);
+            since_look_ms = 0;
+        }
+        wait_ms = intake->open > 0 || intake->monitor ? LOOK_MS : -1;
+        wait_ms = intake->hurries ? HANDSHAKE_LOOK_MS : wait_ms;
         stopping = intake->stopping;
         pthread_mutex_unlock(&intake->lock);
     }
     return NULL;
-}
-
-static void wake(const struct fc_intake *intake)
-{
-    const uint64_t one = 1;
-    ssize_t written =
-        write(intake->wake_fd, &one, sizeof one); /* counter full: the thread is already awake */
-    (void)written;
 }
 
 /* -- from the outside -------------------------------------------------------------------------- */
@@ -141,39 +247,48 @@ void fc_intake_destroy(struct fc_intake *intake)
     pthread_mutex_lock(&intake->lock);
     intake->stopping = true;
     pthread_mutex_unlock(&intake->lock);
-    wake(intake);
+    wake(intake->wake_fd);
     fc_thread_join(&intake->thread);
     pthread_mutex_destroy(&intake->lock);
     close(intake->wake_fd);
     free(intake->list);
+    free(intake->events);
     free(intake);
 }
 
-/* A free slot in the list; its end: out of memory. */
-static uint32_t place_free(struct fc_intake *intake)
+void fc_intake_listen(struct fc_intake *intake, void *monitor, int wake_fd, size_t waiting_max)
 {
-    uint32_t at = 0;
-    while (at < intake->count && intake->list[at].fd >= 0)
-        at++;
-    if (at == intake->count && fc_list_room(intake->list, intake->count, intake->cap))
-        intake->count++;
-    return at;
+    pthread_mutex_lock(&intake->lock);
+    intake->monitor = monitor;
+    intake->owner_wake_fd = wake_fd;
+    intake->waiting_max = waiting_max;
+    pthread_mutex_unlock(&intake->lock);
+    wake(intake->wake_fd);
+}
+
+struct fc_intake_event fc_intake_next(struct fc_intake *intake)
+{
+    pthread_mutex_lock(&intake->lock);
+    struct fc_intake_event event =
+        intake->event_count > 0 ? take_event(intake, 0) : read_event(intake);
+    pthread_mutex_unlock(&intake->lock);
+    return event;
+}
+
+bool fc_intake_has_events(struct fc_intake *intake)
+{
+    pthread_mutex_lock(&intake->lock);
+    bool has = intake->event_count > 0 || fc_transport_socket_readable(intake->monitor);
+    pthread_mutex_unlock(&intake->lock);
+    return has;
 }
 
 uint32_t fc_intake_watch(struct fc_intake *intake, int fd)
 {
     pthread_mutex_lock(&intake->lock);
-    uint32_t at = place_free(intake);
-    bool made = at < intake->count;
-    if (made) {
-        intake->list[at] = (struct watched){.fd = fd, .far = fc_far_end_of(fd)};
-        intake->open++;
-    }
-    bool first = made && intake->open == 1;
+    uint32_t number = watch(intake, fd);
     pthread_mutex_unlock(&intake->lock);
-    if (first)
-        wake(intake);
-    return made ? at + 1 : 0;
+    return number;
 }
 
 void fc_intake_leave(struct fc_intake *intake, uint32_t number)
@@ -181,8 +296,7 @@ void fc_intake_leave(struct fc_intake *intake, uint32_t number)
     if (number == 0)
         return;
     pthread_mutex_lock(&intake->lock);
-    intake->list[number - 1] = (struct watched){.fd = -1};
-    intake->open--;
+    leave(intake, number);
     pthread_mutex_unlock(&intake->lock);
 }
 

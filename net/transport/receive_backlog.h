@@ -1,14 +1,16 @@
 /* Receive backlog monitor: limits the unread bytes on each connection. ZeroMQ's own queue limit is
  * unusable (see net/transport/socket.c), and it buffers the frames of an unfinished message without
  * limit. A separate thread compares the kernel's byte counts with what was read, and closes
- * connections over the limit; the limit matters most while the reading thread is busy. */
+ * connections over the limit; the limit matters most while the reading thread is busy.
+ *
+ * ZeroMQ also lets a handshake command be as large as a message. So the same thread limits what a
+ * connection may send before it has authenticated, and learns of new connections by itself. */
 #ifndef FC_NET_TRANSPORT_RECEIVE_BACKLOG_H
 #define FC_NET_TRANSPORT_RECEIVE_BACKLOG_H
 
 #include <sys/socket.h>
 
-#include "store/util/bytes.h"
-#include "store/util/err.h"
+#include "net/transport/socket.h"
 
 /* A connection. ZeroMQ closes descriptors itself, so this one may have been reused. */
 struct fc_far_end {
@@ -22,11 +24,24 @@ void fc_far_end_shut(int fd, const struct fc_far_end *far);
 struct fc_intake_bounds {
     uint64_t crowded; /* above this, fc_intake_took returns true */
     uint64_t link, all;
+    uint64_t handshake; /* of a connection that has not authenticated; 0: as for a link */
 };
 struct fc_intake;
 FC_MUST_USE enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds,
                                          struct fc_intake **intake); /* FC_E_NOMEM, FC_E_IO */
 void fc_intake_destroy(struct fc_intake *intake);                    /* NULL is fine */
+
+/* Takes over reading the monitor of a ROUTER, until it is called with NULL. Events that the thread
+ * reads are announced on `wake_fd`. At most `waiting_max` connections wait for fc_intake_next. */
+void fc_intake_listen(struct fc_intake *intake, void *monitor, int wake_fd, size_t waiting_max);
+struct fc_intake_event {
+    enum fc_monitor_event kind;
+    int fd;
+    uint32_t number; /* of an accepted connection, which is monitored already */
+};
+/* The monitor's next event. A connection that has ended before it is reported may be left out. */
+struct fc_intake_event fc_intake_next(struct fc_intake *intake);
+bool fc_intake_has_events(struct fc_intake *intake);
 
 /* Starts monitoring an open connection and returns its number. 0: out of memory; the functions
  * below ignore 0. */

@@ -29,13 +29,12 @@ static void conn_lost(void *ctx, uint32_t id)
 
 static enum served serve_router_monitor(struct fc_transport *t)
 {
-    uint32_t fd = 0;
-    enum fc_monitor_event event = fc_monitor_next(t->router_monitor, &fd);
-    if (event == FC_MONITOR_ACCEPTED)
-        fc_conns_opened(&t->conns, (int)fd);
-    else if (event == FC_MONITOR_ENDED)
-        fc_conns_lost(&t->conns, (int)fd);
-    return event == FC_MONITOR_NOTHING ? SERVED_NOTHING : SERVED_SOMETHING;
+    struct fc_intake_event event = fc_intake_next(t->intake);
+    if (event.kind == FC_MONITOR_ACCEPTED)
+        fc_conns_opened(&t->conns, event.fd, event.number);
+    else if (event.kind == FC_MONITOR_ENDED)
+        fc_conns_lost(&t->conns, event.fd);
+    return event.kind == FC_MONITOR_NOTHING ? SERVED_NOTHING : SERVED_SOMETHING;
 }
 
 static enum served serve_zap(struct fc_transport *t)
@@ -289,7 +288,7 @@ bool fc_transport_pending(struct fc_transport *t)
 {
     fc_links_flush(t);
     if (t->event_count > 0 || t->first || fc_transport_socket_readable(t->zap) ||
-        fc_transport_socket_readable(t->router_monitor) || fc_transport_socket_readable(t->router))
+        fc_intake_has_events(t->intake) || fc_transport_socket_readable(t->router))
         return true;
     for (uint32_t i = 0; i < t->dials_end; i++)
         if (fc_transport_socket_readable(t->links[i].monitor) ||
@@ -313,7 +312,8 @@ uint32_t fc_transport_fds(const struct fc_transport *t, int *fds, uint32_t max)
     if (max > 1 && (t->stats.links > 0 || t->conns.pending > 0))
         fds[count++] = t->timer_fd;
     add_fd(t->zap, fds, max, &count);
-    add_fd(t->router_monitor, fds, max, &count);
+    if (t->router_monitor && count < max)
+        fds[count++] = t->monitor_fd;
     add_fd(t->router, fds, max, &count);
     for (uint32_t i = 0; i < t->dials_end; i++) {
         add_fd(t->links[i].monitor, fds, max, &count);

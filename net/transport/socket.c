@@ -13,8 +13,9 @@
  * - Nothing in ZeroMQ bounds connections that have not passed the handshake. At most 1,024 may
  *   stand (fewer where the limit on descriptors is low); beyond that the oldest goes, of the
  *   newcomer's own address if it holds a quarter of the room.
- * - The monitor's queue is bounded and ZeroMQ's thread waits for it, so while the daemon is busy,
- *   new connections wait in the kernel instead of in memory.
+ * - The limit on message size also holds for the commands of a handshake, so a stranger could make
+ *   it keep 4 MiB. net/transport/receive_backlog.c ends such a connection, and reads the monitor
+ *   so that it can while the daemon is busy.
  * - A full queue of unread messages stops a connection's input. When the peer is then lost, and a
  *   heartbeat is due or one of the peer's is among what was read ahead, the library aborts the
  *   process: "Assertion failed: !_io_error", its issue 4364. So that queue has no bound in

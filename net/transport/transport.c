@@ -13,6 +13,7 @@ enum {
     IO_THREADS = 2, /* one for what comes in, one for dials */
     QUEUE_DEFAULT = 64,
     HANDSHAKE_DEFAULT_MS = 5000,
+    HANDSHAKE_BYTES_MAX = 4 * 1024, /* a CURVE client needs under 600 */
     DESCRIPTORS_KEPT = 128, /* for everything but connections */
     SOCKETS_SPARE = 64,     /* beside those of links: listeners, and what ZeroMQ still closes */
 };
@@ -23,6 +24,7 @@ static const struct fc_intake_bounds intake_bounds = {
     .crowded = 4 * FC_FRAME_BYTES_MAX,
     .link = 16 * FC_FRAME_BYTES_MAX,
     .all = 64 * FC_FRAME_BYTES_MAX,
+    .handshake = HANDSHAKE_BYTES_MAX,
 };
 
 void fc_transport_get_stats(const struct fc_transport *t, struct fc_transport_stats *out)
@@ -196,7 +198,11 @@ static enum fc_err transport_listen(struct fc_transport *t,
         return err;
     /* After the binds: they also report to the monitor, and would block until it is read. */
     t->router_monitor = fc_monitor_open(t->sockets, t->router, FC_SOCKET_ROUTER, "inproc://router");
-    return t->router_monitor ? FC_OK : FC_E_IO;
+    if (!t->router_monitor)
+        return FC_E_IO;
+    t->monitor_fd = fc_transport_socket_fd(t->router_monitor);
+    fc_intake_listen(t->intake, t->router_monitor, t->wake_fd, t->conns.pending_max);
+    return FC_OK;
 }
 
 enum fc_err fc_transport_create(const struct fc_transport_config *config,
@@ -224,6 +230,8 @@ void fc_transport_destroy(struct fc_transport *t)
 {
     if (!t)
         return;
+    if (t->intake)
+        fc_intake_listen(t->intake, NULL, -1, 0);
     fc_names_destroy(t->names);      /* before the descriptor that it writes to */
     fc_sockets_shutdown(t->sockets); /* wakes a thread that waits for a monitor's reader */
     fc_transport_release(t);

@@ -187,7 +187,7 @@ void link_pair_start(struct link_pair *pair, struct fc_transport_config config)
     link_node_name(&pair->b, 2);
     link_node_admit(&pair->a, &pair->b);
     link_node_admit(&pair->b, &pair->a);
-    config.handshake_ms = 2000;
+    config.handshake_ms = config.handshake_ms ? config.handshake_ms : 2000;
     link_node_start_with(&pair->a, "tcp://127.0.0.1:*", config);
     link_node_start_with(&pair->b, NULL, config);
     link_pair_join(pair);

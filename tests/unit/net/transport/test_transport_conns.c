@@ -75,9 +75,9 @@ static void a_flood_throws_itself_out_first(void **state)
     struct scene scene;
     begin(&scene, 8);
     for (uint32_t i = 0; i < 4; i++)
-        fc_conns_opened(&scene.conns, scene.near[dial(&scene, (uint8_t)(1 + i))]);
+        fc_conns_opened(&scene.conns, scene.near[dial(&scene, (uint8_t)(1 + i))], 0);
     for (uint32_t i = 0; i < 20; i++)
-        fc_conns_opened(&scene.conns, scene.near[dial(&scene, 9)]);
+        fc_conns_opened(&scene.conns, scene.near[dial(&scene, 9)], 0);
     assert_int_equal(scene.conns.pending, 8);
     assert_int_equal(scene.conns.evicted, 16);
     for (uint32_t i = 0; i < scene.count; i++)
@@ -92,11 +92,11 @@ static void who_has_delivered_stays(void **state)
     const uint8_t route[FC_ROUTE_BYTES] = {0, 1, 2, 3, 4};
     begin(&scene, 2);
     int first = scene.near[dial(&scene, 1)];
-    fc_conns_opened(&scene.conns, first);
+    fc_conns_opened(&scene.conns, first, 0);
     assert_null(fc_conns_by_route(&scene.conns, route));
     fc_conns_name(&scene.conns, fc_conns_unnamed(&scene.conns, first), route);
     for (uint32_t i = 0; i < 6; i++)
-        fc_conns_opened(&scene.conns, scene.near[dial(&scene, 1)]);
+        fc_conns_opened(&scene.conns, scene.near[dial(&scene, 1)], 0);
     assert_false(is_ended(&scene, 0));
     assert_true(is_ended(&scene, 1));
     assert_int_equal(fc_conns_by_route(&scene.conns, route)->fd, first);
@@ -113,11 +113,11 @@ static void a_descriptor_is_used_again(void **state)
     begin(&scene, 8);
     uint32_t outsider = dial(&scene, 1), member = dial(&scene, 2);
     int fd = scene.near[outsider];
-    fc_conns_opened(&scene.conns, fd);
+    fc_conns_opened(&scene.conns, fd, 0);
     fc_conns_lost(&scene.conns, fd);
     assert_true(fc_conns_unnamed(&scene.conns, fd)->gone); /* what it delivered is still read */
     assert_int_equal(dup2(scene.near[member], fd), fd);
-    fc_conns_opened(&scene.conns, fd);
+    fc_conns_opened(&scene.conns, fd, 0);
     assert_false(fc_conns_unnamed(&scene.conns, fd)->gone);
     end(&scene);
 }
@@ -130,7 +130,7 @@ static void nobody_else_is_shut(void **state)
     begin(&scene, 8);
     uint32_t first = dial(&scene, 1), other = dial(&scene, 1);
     int fd = scene.near[first];
-    fc_conns_opened(&scene.conns, fd);
+    fc_conns_opened(&scene.conns, fd, 0);
     assert_int_equal(dup2(scene.near[other], fd), fd);
     fc_conns_shut(&scene.conns, fc_conns_unnamed(&scene.conns, fd));
     assert_false(is_ended(&scene, other));
@@ -157,7 +157,7 @@ static void links_go_with_their_connections(void **state)
     for (uint32_t i = 0; i < 3; i++) {
         int fd = scene.near[dial(&scene, 1)];
         const uint8_t route[FC_ROUTE_BYTES] = {(uint8_t)i};
-        fc_conns_opened(&scene.conns, fd);
+        fc_conns_opened(&scene.conns, fd, 0);
         struct fc_conn *conn = fc_conns_unnamed(&scene.conns, fd);
         fc_conns_name(&scene.conns, conn, route);
         conn->link = i == 2 ? 0 : 10 + i; /* the third has none */

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -448,8 +449,8 @@ static void a_message_without_end_is_cut_off(void **state)
     link_pair_stop(&pair);
 }
 
-/* While nobody asks the transport for events, ZeroMQ's thread comes to a halt at the monitor's
- * bound; that must not keep the owner from reading on, nor from ending it. */
+/* Connections come and go while nobody asks the transport for events; that must not keep the owner
+ * from reading on, nor from ending it. */
 static void an_owner_that_is_busy_is_not_locked_out(void **state)
 {
     (void)state;
@@ -481,10 +482,36 @@ static void an_owner_that_is_busy_is_not_locked_out(void **state)
     }
 }
 
+/* The owner takes no event meanwhile, as when its disk is full. ZeroMQ's own timeout is far off. */
+static void a_long_handshake_is_cut_off(void **state)
+{
+    (void)state;
+    enum { CONNECTIONS = 20, ANNOUNCED = 4 << 20, SENT = 8 * 1024 };
+    static uint8_t bytes[SENT] = {0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f, 3, 1, 'C', 'U', 'R', 'V', 'E'};
+    struct flood flood = {.to = {.sin_family = AF_INET}};
+    struct link_pair pair;
+    bytes[64] = 6; /* a long command */
+    fc_put_be64(bytes + 65, ANNOUNCED);
+    link_pair_start(&pair, (struct fc_transport_config){.handshake_ms = 10 * DEADLINE_MS});
+    flood.to.sin_port = htons((uint16_t)atoi(strrchr(link_node_address(&pair.a), ':') + 1));
+    flood.to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    for (int i = 0; i < CONNECTIONS; i++)
+        flood_connect(&flood, bytes, sizeof bytes);
+    for (int i = 0; i < CONNECTIONS; i++) {
+        struct pollfd closed = {.fd = flood.open[i], .events = POLLRDHUP};
+        assert_int_equal(poll(&closed, 1, LINK_NODE_WAIT_MS), 1);
+        close(closed.fd);
+    }
+    link_node_say(&pair.b, pair.of_b, "still here");
+    assert_non_null(link_node_await(&pair.a, &pair.b, FC_EVENT_MESSAGE));
+    link_pair_stop(&pair);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_message_without_end_is_cut_off),
+        cmocka_unit_test(a_long_handshake_is_cut_off),
         cmocka_unit_test(an_owner_that_is_busy_is_not_locked_out),
         cmocka_unit_test(outsiders_cost_little_and_members_get_through),
     };
