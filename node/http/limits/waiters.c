@@ -1,6 +1,7 @@
 #include "node/http/limits/waiters.h"
 
 #include <assert.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <time.h>
@@ -17,8 +18,9 @@ struct fc_http_waiters {
     struct fc_thread thread;
     struct fc_arrival_mark mark;
     struct fc_http_waiter *first;
-    unsigned count;
-    bool ended; /* no new waiters; the thread exits */
+    unsigned count, anonymous; /* of places taken */
+    uint64_t checked_us;       /* when the sockets were last checked */
+    bool ended;                /* no new waiters; the thread exits */
 };
 
 static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
@@ -28,7 +30,17 @@ static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *wait
     if (waiter->next)
         waiter->next->prev = waiter;
     waiters->first = waiter;
-    waiters->count++;
+    waiters->count += waiter->takes_place;
+    waiters->anonymous += waiter->takes_place && waiter->anonymous;
+}
+
+/* The waiter is due from now on. */
+static void free_place(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+{
+    waiters->count -= waiter->takes_place;
+    waiters->anonymous -= waiter->takes_place && waiter->anonymous;
+    waiter->takes_place = false;
+    waiter->until_us = 0;
 }
 
 static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
@@ -39,7 +51,55 @@ static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *wai
         waiters->first = waiter->next;
     if (waiter->next)
         waiter->next->prev = waiter->prev;
-    waiters->count--;
+    free_place(waiters, waiter);
+}
+
+static void notice_closed_sockets(struct fc_http_waiters *waiters, uint64_t now_us)
+{
+    struct pollfd sockets[FC_HTTP_WAITERS_MAX];
+    nfds_t count = 0;
+    if (now_us - waiters->checked_us < BEAT_US)
+        return;
+    waiters->checked_us = now_us;
+    for (const struct fc_http_waiter *at = waiters->first; at; at = at->next)
+        if (at->takes_place)
+            sockets[count++] = (struct pollfd){.fd = at->fd, .events = POLLRDHUP};
+    if (count == 0 || poll(sockets, count, 0) <= 0)
+        return;
+    count = 0;
+    for (struct fc_http_waiter *at = waiters->first; at; at = at->next)
+        if (at->takes_place && sockets[count++].revents)
+            free_place(waiters, at);
+}
+
+static unsigned places_of(const struct fc_http_waiters *waiters, uint64_t caller)
+{
+    unsigned count = 0;
+    for (const struct fc_http_waiter *at = waiters->first; at; at = at->next)
+        count += at->takes_place && at->caller == caller;
+    return count;
+}
+
+/* When all places are taken, the caller who has most gives one up, unless the newcomer would then
+ * have more. Anonymous callers also give up those that are reserved. */
+static bool make_place(struct fc_http_waiters *waiters, const struct fc_http_waiter *newcomer)
+{
+    const bool is_owed =
+        !newcomer->anonymous && waiters->anonymous > FC_HTTP_WAITERS_MAX - FC_HTTP_WAITERS_RESERVED;
+    unsigned most = is_owed ? 0 : places_of(waiters, newcomer->caller) + 1;
+    struct fc_http_waiter *loser = NULL;
+    for (struct fc_http_waiter *at = waiters->first; at && 2 * most < waiters->count;
+         at = at->next) {
+        bool counts = at->takes_place && (at->anonymous || !is_owed);
+        unsigned places = counts ? places_of(waiters, at->caller) : 0;
+        if (places > most) {
+            most = places;
+            loser = at;
+        }
+    }
+    if (loser)
+        free_place(waiters, loser);
+    return loser != NULL;
 }
 
 static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_waiter *waiter,
@@ -75,6 +135,7 @@ static uint64_t next_us(const struct fc_http_waiters *waiters, uint64_t now_us)
 static void wake_due(struct fc_http_waiters *waiters, uint64_t now_us)
 {
     pthread_mutex_lock(&waiters->mutex);
+    notice_closed_sockets(waiters, now_us);
     struct fc_http_waiter *due = take_due(waiters, now_us);
     pthread_mutex_unlock(&waiters->mutex);
     while (due) {
@@ -149,7 +210,8 @@ enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters, struct fc_http_
     pthread_mutex_lock(&waiters->mutex);
     if (waiters->ended) {
         err = FC_E_CLOSED;
-    } else if (waiters->count == FC_HTTP_WAITERS_MAX) {
+    } else if (waiter->takes_place && waiters->count == FC_HTTP_WAITERS_MAX &&
+               !make_place(waiters, waiter)) {
         err = FC_E_AGAIN;
     } else {
         link_in(waiters, waiter);

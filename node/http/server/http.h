@@ -178,7 +178,9 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
  * long is asked, as above. */
 void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then);
 /* Runs `then` when something arrived after `index` in the arrival log's epoch, when `wait_ms` have
- * passed, or when the server stops, whichever is first. Too many that wait: answered 503. */
+ * passed, or when the server stops, whichever is first. A wait of a second or more takes a place
+ * (node/http/limits/waiters.h), and is answered 503 if there is none. If the client has left, the
+ * call ends instead of waiting. */
 void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms,
                   fc_http_handler *then);
 /* How long a handler works at a time. Then it lets others have their turn, and `then` goes on in a
@@ -187,12 +189,14 @@ enum { FC_HTTP_SLICE_US = 25 * 1000 };
 void fc_http_pause(struct fc_http_call *call, fc_http_handler *then);
 /* Runs `work` on a job thread with what fc_http_keep holds, and afterwards `then` as a handler.
  * `work` may block, but must not use the call or the replica; the request's spans stay valid. If
- * too many jobs wait, neither runs and the call is answered 503. */
+ * too many jobs wait, or the client leaves before its turn, neither runs and the call is answered.
+ */
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then);
 /* The same for a request to the identity provider, whose delays must not hold up other jobs. */
 void fc_http_call_provider(struct fc_http_call *call, void (*work)(void *arg), void *arg,
                            fc_http_handler *then);
-enum { FC_HTTP_JOB_THREADS = 4, FC_HTTP_JOBS_MAX = 64 /* waiting */ }; /* for each of the two */
+/* Each for the identity provider, for signed-in callers and for anonymous ones. */
+enum { FC_HTTP_JOB_THREADS = 4, FC_HTTP_JOBS_MAX = 64 /* waiting */ };
 bool fc_http_stopping(const struct fc_http_call *call);
 /* Something of a handler's own that lives as long as the call; freed with `destroy`, if not NULL.
  */

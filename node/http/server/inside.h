@@ -79,6 +79,8 @@ struct fc_http_call {
     struct fc_http_loop *loop;
     struct fc_watch *watch;
     uint64_t now_ms;
+    int fd;               /* the connection's socket */
+    uint64_t complete_us; /* when the whole request had arrived */
 
     /* the request */
     bool started, complete, head;
@@ -119,6 +121,9 @@ struct fc_http_call {
     struct fc_http_queued *queued;
     struct fc_http_waiter waiter;
     struct fc_background_call job;
+    void (*work)(void *arg); /* of the job */
+    void *work_arg;
+    bool has_worked;
     struct fc_arrival_mark after;
     uint64_t wait_ms;
     void *kept;
@@ -153,6 +158,13 @@ struct fc_http_call {
 
 /* node/http/server/connection_info.c: what the library knows of a call's connection */
 bool fc_http_connection_address(void *link, struct fc_http_address *out);
+/* Call when the request line has arrived, to keep the library from parsing cookies. */
+void fc_http_connection_hide_cookies(void *link);
+/* Whether a header is the placeholder that does this. */
+bool fc_http_connection_is_placeholder(const char *name);
+/* Whether the client has closed the connection. One that only closes its sending side looks the
+ * same, so a request has a second before this is true. From any thread. */
+bool fc_http_connection_is_abandoned(const struct fc_http_call *call);
 /* Of several headers of that name the last; NULL: there is none. */
 const char *fc_http_connection_last(const struct fc_http_call *call, const char *name);
 
@@ -167,6 +179,8 @@ void fc_http_find_root(struct fc_http_call *call);
 FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
 /* Whether this address asks more often than it may; this request is counted. */
 bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address);
+/* Sets the claim's caller: the token, on any route, or the IP address if there is no valid one. */
+void fc_http_identify_client(struct fc_http_call *call);
 /* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
  * answered with 503. */
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes);

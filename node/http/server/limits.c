@@ -67,10 +67,10 @@ void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *sta
     fc_http_get_stats(call->server, stats);
 }
 
-/* A caller is identified by its token, on any route, or by its IP address if it has no valid one.
- */
-static void identify(struct fc_http_call *call)
+void fc_http_identify_client(struct fc_http_call *call)
 {
+    if (call->claim.account)
+        return;
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;
     struct fc_http_address address = {.six = false}, forwarded;
     const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
@@ -93,8 +93,7 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
     size_t size = bytes + (use == FC_MEMORY_REQUEST ? call->body.len : 0);
     if (size <= SMALL_BYTES_MAX)
         return true;
-    if (!call->claim.account)
-        identify(call);
+    fc_http_identify_client(call);
     size_t more = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
     enum fc_err err = fc_memory_reserve(call->server->memory, &call->claim, use, more, &limit);
     if (err == FC_OK)

@@ -9,7 +9,11 @@
  * - An answer cannot be queued while a body comes in, and its timeout is for silence only: a
  *   request that dribbles would hold its connection for ever. The waiters' thread shuts such
  *   sockets, after a 408.
- * - A sleeping connection does not notice that its client left; a stream says a word every 15 s.
+ * - A suspended connection does not notice that its client left, so the waiters' thread polls it.
+ * - A connection has one memory pool for the request's head, a record for each of its query
+ *   parameters, headers and cookies, a copy of the cookies, and the response's head. When that runs
+ *   out, it hangs or closes without a response, even after the handler has run. So it is kept from
+ *   parsing queries and cookies, and a request's limits leave room for the response.
  * - MHD_stop_daemon aborts the program while a connection sleeps. Before it, all are woken and
  *   nobody falls asleep any more: whoever refuses to wake a call says so on the connection's own
  *   thread.
@@ -23,6 +27,7 @@
  *   its next answer: such a 304 goes without chunks, and ends its connection.
  * - A Content-Length that is no number it refuses itself, in HTML, before any function of ours is
  *   called, and closes. */
+#include <gnutls/gnutls.h>
 #include <microhttpd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -37,7 +42,12 @@
 #include "node/os/clock.h"
 
 enum {
-    MEMORY_BYTES = 32 * 1024, /* of a connection: request line, headers, answer's headers */
+    POOL_BYTES = 64 * 1024,
+    HEAD_BYTES_MAX = 32 * 1024, /* the request line, headers and trailers */
+    HEAD_FIELDS_MAX = 200,
+    FIELD_RECORD_BYTES = 64,
+    DRAIN_BYTES = 32 * 1024, /* read of a refused body, beyond the route's limit */
+    LONG_WAIT_MS = 1000,
     URI_BYTES_MAX = 8 * 1024,
     READ_BYTES = 4 * 1024,
     ASK_US_DEFAULT = 20 * 1000 * 1000,
@@ -70,6 +80,66 @@ static size_t head_bytes_of(struct MHD_Connection *connection)
     const union MHD_ConnectionInfo *info =
         MHD_get_connection_info(connection, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
     return info ? info->header_size : 0;
+}
+
+/* What a request takes of the pool. */
+struct head_size {
+    size_t bytes, fields;
+};
+
+static enum MHD_Result count_field(void *cls, enum MHD_ValueKind kind, const char *name,
+                                   size_t name_len, const char *value, size_t value_len)
+{
+    struct head_size *size = cls;
+    (void)value;
+    size->fields += !fc_http_connection_is_placeholder(name);
+    size->bytes += kind == MHD_FOOTER_KIND ? name_len + value_len + sizeof ": \r\n" - 1 : 0;
+    return MHD_YES;
+}
+
+static struct head_size head_size_of(struct MHD_Connection *connection)
+{
+    struct head_size size = {.bytes = head_bytes_of(connection)};
+    MHD_get_connection_values_n(connection, MHD_HEADER_KIND | MHD_FOOTER_KIND, count_field, &size);
+    return size;
+}
+
+/* What is certain to be left for the response's head. The read buffer starts at half the pool,
+ * grows in steps, and may be full of the next requests. */
+static size_t pool_left(struct head_size size)
+{
+    size_t read = size.bytes + (size_t)2 * READ_BYTES;
+    size_t used =
+        (read > POOL_BYTES / 2 ? read : POOL_BYTES / 2) + size.fields * FIELD_RECORD_BYTES;
+    return used < POOL_BYTES ? POOL_BYTES - used : 0;
+}
+
+/* False: answered. */
+static bool head_fits(struct fc_http_call *call)
+{
+    struct head_size size = head_size_of(call->link);
+    if (size.bytes <= HEAD_BYTES_MAX && size.fields <= HEAD_FIELDS_MAX)
+        return true;
+    fc_http_fail(call, 431, "HEADERS",
+                 "The request line and headers must be at most %d bytes long, with at most %d "
+                 "headers. In a browser, delete this site's cookies.",
+                 HEAD_BYTES_MAX, HEAD_FIELDS_MAX);
+    return false;
+}
+
+/* A response may repeat the request's URL several times, in links to other pages. False: answered
+ * anew. */
+static bool response_head_fits(struct fc_http_call *call)
+{
+    enum { OTHER_HEADERS_BYTES = 2048 };
+    size_t bytes = OTHER_HEADERS_BYTES;
+    for (size_t i = 0; i < call->header_count; i++)
+        bytes += strlen(call->headers[i].value);
+    if (bytes < (size_t)2 * READ_BYTES || bytes <= pool_left(head_size_of(call->link)))
+        return true;
+    fc_http_fail(call, 414, "URI",
+                 "The links in the response would be too long. Shorten the query or the headers.");
+    return false;
 }
 
 static void connection_comes(struct fc_http *http, struct MHD_Connection *connection, void **slot)
@@ -146,7 +216,7 @@ static bool body_announced_too_large(const struct fc_http_call *call)
 static bool body_not_worth_reading(const struct fc_http_call *call)
 {
     const char *length = fc_http_header(call, "Content-Length");
-    return length && strtoull(length, NULL, 10) > call->body_bytes_max + MEMORY_BYTES;
+    return length && strtoull(length, NULL, 10) > call->body_bytes_max + DRAIN_BYTES;
 }
 
 static void too_large(struct fc_http_call *call)
@@ -221,10 +291,26 @@ static struct MHD_Response *of_unknown_length(void)
     return response;
 }
 
+/* For an error that replaces a finished response, whose headers no longer apply. */
+static void finish_replacement(struct fc_http_call *call)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < call->header_count; i++)
+        if (strcmp(call->headers[i].name, "Retry-After") == 0)
+            call->headers[kept++] = call->headers[i];
+        else
+            free(call->headers[i].value);
+    call->header_count = kept;
+    call->again.given = false;
+    fc_http_reply_finish(call);
+}
+
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
-    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len))
-        fc_http_reply_finish(call);
+    const bool reports_write = call->then && call->method != FC_HTTP_GET;
+    if (!reports_write && call->status != 503 &&
+        !(response_head_fits(call) && fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len)))
+        finish_replacement(call);
     struct fc_span still = call->still;
     size_t len = still.data ? still.len : call->answer.len;
     fc_http_add(&call->server->stats.bytes_out, call->status == 304 ? 0 : len);
@@ -245,6 +331,12 @@ static enum MHD_Result queue_reply(struct fc_http_call *call)
 
 /* -- sleeping ---------------------------------------------------------------------------------- */
 
+static void identify_client(struct fc_http_call *call)
+{
+    fc_http_identify_client(call);
+    fc_http_call_leave(call);
+}
+
 /* The library aborts the program when it is to end while a connection sleeps. So whoever refuses to
  * wake one says so here, on the connection's own thread, which then wakes it itself. */
 static enum fc_err sleep_until_news(struct fc_http_call *call)
@@ -253,7 +345,14 @@ static enum fc_err sleep_until_news(struct fc_http_call *call)
         .after = call->after,
         .until_us = fc_clock_mono_us() + call->wait_ms * 1000,
         .link = call,
+        .takes_place = call->wait_ms >= LONG_WAIT_MS,
+        .fd = call->fd,
     };
+    if (call->waiter.takes_place) {
+        identify_client(call);
+        call->waiter.anonymous = call->claim.anonymous;
+        call->waiter.caller = fc_get_be64(call->claim.caller.b);
+    }
     MHD_suspend_connection(call->link);
     enum fc_err err = fc_http_waiters_add(call->server->waiters, &call->waiter);
     if (err != FC_OK)
@@ -280,8 +379,29 @@ static void wake_after_job(struct fc_background_call *job)
     fc_http_link_wake((char *)job - offsetof(struct fc_http_call, job));
 }
 
+static void work_unless_abandoned(void *arg)
+{
+    struct fc_http_call *call = arg;
+    call->has_worked = !fc_http_connection_is_abandoned(call);
+    if (call->has_worked)
+        call->work(call->work_arg);
+}
+
 static void put_job(struct fc_http_call *call)
 {
+    static const struct fc_call_kind signed_in = {"http-job", FC_THREAD_BLOCKING,
+                                                  FC_HTTP_JOB_THREADS, FC_HTTP_JOBS_MAX};
+    static const struct fc_call_kind anonymous = {"http-job", FC_THREAD_BLOCKING,
+                                                  FC_HTTP_JOB_THREADS, FC_HTTP_JOBS_MAX};
+    if (!call->job.kind) {
+        identify_client(call);
+        call->job.kind = call->claim.anonymous ? &anonymous : &signed_in;
+    }
+    call->work = call->job.run;
+    call->work_arg = call->job.arg;
+    call->has_worked = false;
+    call->job.run = work_unless_abandoned;
+    call->job.arg = call;
     MHD_suspend_connection(call->link);
     call->job.then = wake_after_job;
     call->job.group = &call->server->jobs;
@@ -311,7 +431,7 @@ static ssize_t read_stream(void *cls, uint64_t pos, char *out, size_t max)
     }
     size_t left = call->chunk.len - call->chunk_sent;
     if (left == 0) {
-        if (!call->stream_waits) {
+        if (!call->stream_waits || fc_http_connection_is_abandoned(call)) {
             return call->stream_unfinished ? MHD_CONTENT_READER_END_WITH_ERROR
                                            : MHD_CONTENT_READER_END_OF_STREAM;
         }
@@ -343,8 +463,20 @@ static void too_many_wait(struct fc_http_call *call)
         "Too many requests are waiting for changes. Retry later, or poll without waiting.");
 }
 
+static void abandoned(struct fc_http_call *call)
+{
+    call->closes = true;
+    fc_http_fail(call, 408, "ABANDONED",
+                 "The request was cancelled because the client closed the connection. Keep it open "
+                 "in both directions until the response has arrived.");
+}
+
 static void job_not_started(struct fc_http_call *call)
 {
+    if (call->job.has_run) {
+        abandoned(call);
+        return;
+    }
     fc_http_set(call, "Retry-After", "5");
     fc_http_fail(call, 503, "AGAIN", "The node is busy or stopping; the request was not started.");
 }
@@ -362,7 +494,7 @@ static void run_next(struct fc_http_call *call)
         fc_http_call_run(call, call->next ? call->next : too_many_wait);
         break;
     case FC_HTTP_WORKING:
-        fc_http_call_run(call, call->job.has_run ? call->next : job_not_started);
+        fc_http_call_run(call, call->has_worked ? call->next : job_not_started);
         break;
     case FC_HTTP_REPLY:
         fc_http_reply_finish(call); /* decided before there was a handler */
@@ -376,6 +508,8 @@ static void run_next(struct fc_http_call *call)
 static enum MHD_Result advance(struct fc_http_call *call)
 {
     run_next(call);
+    if (call->outcome == FC_HTTP_WAITING && fc_http_connection_is_abandoned(call))
+        fc_http_call_run(call, abandoned);
     switch (call->outcome) {
     case FC_HTTP_QUESTION:
         put_question(call);
@@ -402,8 +536,9 @@ static enum MHD_Result look_at_field(void *cls, enum MHD_ValueKind kind, const c
                                      size_t name_len, const char *value, size_t value_len)
 {
     (void)kind;
-    return fc_http_framing_field(cls, fc_span(name, name_len), fc_span(value, value_len)) ? MHD_YES
-                                                                                          : MHD_NO;
+    bool is_fine = fc_http_connection_is_placeholder(name) ||
+                   fc_http_framing_field(cls, fc_span(name, name_len), fc_span(value, value_len));
+    return is_fine ? MHD_YES : MHD_NO;
 }
 
 /* Whether all who read this request find its end at the same place. False: answered. */
@@ -440,6 +575,7 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
     struct fc_http_address address;
     call->started = true;
     call->link = connection;
+    call->fd = socket_of(connection);
     call->loop = fc_http_loop_of(http->loops, connection);
     call->watch = watch_of(connection);
     if (!is_well_framed(call, method, version))
@@ -447,6 +583,8 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
     if (call->uri.len - 1 > URI_BYTES_MAX) { /* it ends with a NUL */
         fc_http_fail(call, 414, "URI", "The path and query must be at most %d bytes long.",
                      URI_BYTES_MAX);
+    } else if (!head_fits(call)) {
+        call->closes = true;
     } else if ((fc_http_connection_address(connection, &address) &&
                 fc_http_is_throttled(http, &address))) {
         fc_http_add(&http->stats.throttled, 1);
@@ -458,8 +596,9 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
     }
     if (call->outcome == FC_HTTP_NOTHING && body_announced_too_large(call))
         too_large(call);
-    return call->outcome == FC_HTTP_REPLY && body_not_worth_reading(call) ? answer_at_once(call)
-                                                                          : MHD_YES;
+    bool skips_body = call->outcome == FC_HTTP_REPLY &&
+                      (body_not_worth_reading(call) || pool_left(head_size_of(connection)) == 0);
+    return skips_body ? answer_at_once(call) : MHD_YES;
 }
 
 /* What an answer does without is read to its end all the same, within bounds: a client that is cut
@@ -470,7 +609,7 @@ static enum MHD_Result take(struct fc_http_call *call, const char *bytes, size_t
     *len = 0;
     if (call->outcome == FC_HTTP_REPLY) {
         call->chunk_sent += size;
-        return call->chunk_sent > call->body_bytes_max + MEMORY_BYTES ? MHD_NO : MHD_YES;
+        return call->chunk_sent > call->body_bytes_max + DRAIN_BYTES ? MHD_NO : MHD_YES;
     }
     if (size > call->body_bytes_max - held) {
         fc_http_release(call);
@@ -512,8 +651,11 @@ static enum MHD_Result on_request(void *cls, struct MHD_Connection *connection, 
     }
     if (!call->complete) {
         call->complete = true;
+        call->complete_us = fc_clock_mono_us();
         call->chunk_sent = 0;
         fc_watch_whole(call->server->watches, call->watch);
+        if (call->outcome == FC_HTTP_NOTHING && call->closes) /* chunks may end with trailers */
+            (void)head_fits(call);
     }
     return advance(call);
 }
@@ -524,9 +666,31 @@ static void *on_line(void *cls, const char *uri, struct MHD_Connection *connecti
     struct fc_http *http = cls;
     struct fc_http_call *call = fc_http_call_create(http, uri ? uri : "", fc_clock_wall_ms());
     fc_watch_line(http->watches, watch_of(connection), fc_clock_mono_us());
+    char *query = uri ? strchr(uri, '?') : NULL;
+    if (query) /* the library's buffer is writable, and it has yet to parse this */
+        query[1] = 0;
+    fc_http_connection_hide_cookies(connection);
     if (call)
         __atomic_fetch_add(&http->active, 1, __ATOMIC_ACQ_REL);
     return call;
+}
+
+/* The library only logs that its pool has no room for any response, just before it calls on_end. */
+static _Thread_local bool is_out_of_pool;
+
+/* A change that was made is reported as such, if only by its status. */
+static void answer_without_pool(struct MHD_Connection *connection, const struct fc_http_call *call)
+{
+    char text[80];
+    unsigned status = call && call->status && call->method > FC_HTTP_GET ? call->status : 431;
+    int len = snprintf(text, sizeof text,
+                       "HTTP/1.1 %u \r\nConnection: close\r\nContent-Length: 0\r\n\r\n", status);
+    const union MHD_ConnectionInfo *tls =
+        MHD_get_connection_info(connection, MHD_CONNECTION_INFO_GNUTLS_SESSION);
+    if (tls && tls->tls_session)
+        (void)gnutls_record_send(tls->tls_session, text, (size_t)len);
+    else
+        (void)send(socket_of(connection), text, (size_t)len, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
 static void on_end(void *cls, struct MHD_Connection *connection, void **slot,
@@ -535,6 +699,9 @@ static void on_end(void *cls, struct MHD_Connection *connection, void **slot,
     struct fc_http *http = cls;
     struct fc_http_call *call = *slot;
     (void)code;
+    if (is_out_of_pool)
+        answer_without_pool(connection, call);
+    is_out_of_pool = false;
     if (!call)
         return;
     fc_watch_answered(http->watches, watch_of(connection), fc_clock_mono_us());
@@ -565,6 +732,7 @@ static void on_library_log(void *cls, const char *format, va_list args)
     (void)vsnprintf(line, sizeof line, format, args);
 #pragma GCC diagnostic pop
     line[strcspn(line, "\n")] = 0;
+    is_out_of_pool = is_out_of_pool || strstr(line, "failed to create response header");
     fc_log_say(http->setup.log, FC_LOG_DEBUG, "http: %s", line);
 }
 
@@ -600,7 +768,7 @@ static struct MHD_Daemon *start_server(struct fc_http *http, uint32_t connection
         flags, 0, on_arrival, http, on_request, http, MHD_OPTION_EXTERNAL_LOGGER, on_library_log,
         http, MHD_OPTION_URI_LOG_CALLBACK, on_line, http, MHD_OPTION_NOTIFY_COMPLETED, on_end, http,
         MHD_OPTION_NOTIFY_CONNECTION, on_connection, http, MHD_OPTION_UNESCAPE_CALLBACK,
-        leave_escapes, NULL, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)MEMORY_BYTES,
+        leave_escapes, NULL, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)POOL_BYTES,
         MHD_OPTION_CONNECTION_MEMORY_INCREMENT, (size_t)READ_BYTES, MHD_OPTION_ARRAY, options,
         MHD_OPTION_END);
 }

@@ -262,9 +262,7 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
 
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
 {
-    static const struct fc_call_kind kind = {"http-job", FC_THREAD_BLOCKING, FC_HTTP_JOB_THREADS,
-                                             FC_HTTP_JOBS_MAX};
-    call->job = (struct fc_background_call){&kind, work, call->kept};
+    call->job = (struct fc_background_call){NULL, work, call->kept}; /* its kind is the caller's */
     call->next = then;
     call->outcome = FC_HTTP_WORKING;
 }

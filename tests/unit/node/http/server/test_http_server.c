@@ -140,7 +140,33 @@ static void spared(struct fc_http_call *call)
         woken(call);
 }
 
+static atomic_int jobs_asked, jobs_run;
+
+static void job(void *kept)
+{
+    (void)kept;
+    jobs_run++;
+    while (atomic_load(&held) > 0)
+        usleep(1000);
+}
+
+static void work(struct fc_http_call *call)
+{
+    jobs_asked++;
+    fc_http_work(call, job, woken);
+}
+
+/* A compressed response whose head is larger than any connection has room for. */
+static void links(struct fc_http_call *call)
+{
+    static char link[64 * 1024];
+    memset(link, 'x', sizeof link - 1);
+    fc_http_set(call, "Link", link);
+    dear(call);
+}
+
 static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/work", work, 0, 0},     {FC_HTTP_GET, "/links", links, 0, 0},
     {FC_HTTP_GET, "/ask", ask, 0, 0},       {FC_HTTP_GET, "/wait", wait_long, 0, 0},
     {FC_HTTP_GET, "/slice", slice, 0, 0},   {FC_HTTP_GET, "/stream", stream, 0, 0},
     {FC_HTTP_POST, "/body", woken, 100, 0}, {FC_HTTP_GET, "/look", look, 0, 0},
@@ -590,6 +616,59 @@ static void who_may_not_sleep_is_answered_at_once(void **state)
     }
 }
 
+static int half_closed(const struct world *world, const char *request)
+{
+    const struct timeval patience = {.tv_sec = PATIENCE_US / 2 / 1000000};
+    int fd = send_request(world, request);
+    assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience), 0);
+    assert_int_equal(shutdown(fd, SHUT_WR), 0);
+    return fd;
+}
+
+/* The library may close such a connection itself, without the response. */
+static void assert_cancelled(int fd)
+{
+    char text[ANSWER_BYTES] = "";
+    ssize_t got = recv(fd, text, sizeof text - 1, 0);
+    assert_true(got == 0 || (got > 0 && strstr(text, "HTTP/1.1 408") == text));
+    close(fd);
+}
+
+/* The server cannot tell these clients from ones that have left, and they show what it does. */
+static void work_for_a_client_that_left_is_cancelled(void **state)
+{
+    struct world *world = *state;
+    static const char asks_for_job[] = "GET /work HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    char text[ANSWER_BYTES];
+    int running[FC_HTTP_JOB_THREADS];
+    atomic_store(&held, 1);
+    for (int i = 0; i < FC_HTTP_JOB_THREADS; i++)
+        running[i] = send_request(world, asks_for_job);
+    while (jobs_run < FC_HTTP_JOB_THREADS)
+        usleep(1000);
+    int queued = half_closed(world, asks_for_job);
+    int sliced = half_closed(world, "GET /slice HTTP/1.1\r\nHost: x\r\n\r\n");
+    while (jobs_asked <= FC_HTTP_JOB_THREADS)
+        usleep(1000);
+    usleep(1100 * 1000); /* a request has a second before it counts as abandoned */
+    atomic_store(&held, 0);
+    assert_cancelled(sliced);
+    assert_cancelled(queued);
+    for (int i = 0; i < FC_HTTP_JOB_THREADS; i++)
+        assert_int_equal(read_answer(running[i], text), 200);
+    assert_int_equal(jobs_run, FC_HTTP_JOB_THREADS);
+}
+
+static void a_response_that_does_not_fit_becomes_an_error(void **state)
+{
+    char text[ANSWER_BYTES];
+    int fd = send_request(*state, "GET /links HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip\r\n"
+                                  "Connection: close\r\n\r\n");
+    assert_int_equal(read_answer(fd, text), 414);
+    assert_null(strstr(text, "Content-Encoding"));
+    assert_non_null(strstr(text, "\"code\":\"URI\""));
+}
+
 /* Clients that sleep here in every way there is; those that are answered ask again at once, on the
  * same connection, until it is closed. */
 enum { SLEEPERS = 24, HALF_SENT = 5, KINDS = 6 };
@@ -770,6 +849,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_answer_for_one_who_left_is_forgotten, setup, teardown),
         cmocka_unit_test_setup_teardown(who_may_not_sleep_is_answered_at_once, setup, teardown),
         cmocka_unit_test_setup_teardown(a_stop_finds_clients_asleep_in_every_way, setup, teardown),
+        cmocka_unit_test_setup_teardown(work_for_a_client_that_left_is_cancelled, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_response_that_does_not_fit_becomes_an_error, setup,
+                                        teardown),
         cmocka_unit_test(an_address_has_its_rate),
         cmocka_unit_test(a_share_comes_back_by_the_hour),
         cmocka_unit_test(an_address_is_read),
