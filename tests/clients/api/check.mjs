@@ -375,6 +375,7 @@ const parameters = new Parameters(description, ask, check, faults);
 for (const [path, method, id] of operations) {
   if (!asked[id]) faults.push(`${method} ${path}: nothing is asked of it`);
   else await parameters.invalid(path, method, accepted(id));
+  if (asked[id]) await parameters.oversized(path, method, accepted(id));
   for (const [what, status] of asked[id] ?? []) {
     try {
       const [answer, bytes] = await askUntil(method.toUpperCase(), path, what);

@@ -40,6 +40,18 @@ export class Parameters {
     }
   }
 
+  /** The errors that the server gives on any route. */
+  async oversized(path, method, request) {
+    const many = Object.fromEntries(Array.from({ length: 33 }, (_, i) => [`p${i}`, 1]));
+    for (const [query, status] of [[many, 400], [{ p: "a".repeat(8192) }, 414]]) {
+      const [answer, bytes] = await this.ask(method.toUpperCase(), path, { path: request.path, query });
+      if (answer.status !== status) this.faults.push(`${method} ${path}: ${answer.status} instead of ${status}`);
+      this.check(path, method, answer, bytes);
+    }
+    if (!this.description.paths[path][method].responses[431])
+      this.faults.push(`${method} ${path} 431: not in the description`);
+  }
+
   /** May change the catalogue. */
   async booleans(path, method, request) {
     for (const { name } of this.of(path, method).filter(isBoolean))
