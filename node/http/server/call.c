@@ -295,6 +295,10 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         }
     }
     bool known = find_route(call, groups, &allowed) || find_below(call, groups, &allowed);
+    if (!fc_http_check_rate(call)) {
+        call->route = NULL; /* so no body is read, and nothing is audited */
+        return;
+    }
     call->body_bytes_max = call->route ? call->route->body_bytes_max : 0;
     if (!known) {
         if (!redirect(call, groups))
@@ -338,6 +342,12 @@ void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler)
         fc_http_again_keep(call);
     }
     fc_http_call_leave(call);
+}
+
+void fc_http_call_check_reply(struct fc_http_call *call)
+{
+    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len))
+        fc_http_reply_finish(call);
 }
 
 /* What there is to say although it went well, for clients of any protocol. */

@@ -177,8 +177,8 @@ void fc_http_find_root(struct fc_http_call *call);
 
 /* node/http/server/limits.c */
 FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
-/* Whether this address asks more often than it may; this request is counted. */
-bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address);
+/* Counts the request against its client's rate limit. False: the call was answered with 429. */
+bool fc_http_check_rate(struct fc_http_call *call);
 /* Sets the claim's caller: the token, on any route, or the IP address if there is no valid one. */
 void fc_http_identify_client(struct fc_http_call *call);
 /* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
@@ -207,6 +207,8 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
 void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler);
 /* Runs what was to come after a question. */
 void fc_http_call_answered(struct fc_http_call *call);
+/* Reserves memory for a finished response, or replaces it with 503. */
+void fc_http_call_check_reply(struct fc_http_call *call);
 /* Gives back the view of the replica, and what works on it. */
 void fc_http_call_leave(struct fc_http_call *call);
 

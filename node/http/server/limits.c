@@ -29,11 +29,20 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     return err == FC_OK ? fc_http_rate_create(&share, &http->share) : err;
 }
 
-bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address)
+bool fc_http_check_rate(struct fc_http_call *call)
 {
-    return (!address->loopback || http->rate_loopback) &&
-           !fc_http_rate_take(http->rate, fc_http_address_network(address, RATE_SIX_BYTES),
-                              fc_clock_mono_us());
+    struct fc_http *http = call->server;
+    struct fc_http_address address;
+    if (!fc_http_connection_address(call->link, &address) ||
+        (address.loopback && !http->rate_loopback) ||
+        fc_http_rate_take(http->rate, fc_http_address_network(&address, RATE_SIX_BYTES),
+                          fc_clock_mono_us())) {
+        return true;
+    }
+    fc_http_add(&http->stats.throttled, 1);
+    fc_http_set(call, "Retry-After", "1");
+    fc_http_fail(call, 429, "RATE", "Rate limit exceeded: too many requests from this IP address.");
+    return false;
 }
 
 /* Behind a proxy, the client's IP address is the last value that the proxy added. */

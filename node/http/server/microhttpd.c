@@ -307,9 +307,7 @@ static void finish_replacement(struct fc_http_call *call)
 
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
-    const bool reports_write = call->then && call->method != FC_HTTP_GET;
-    if (!reports_write && call->status != 503 &&
-        !(response_head_fits(call) && fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len)))
+    if (!response_head_fits(call))
         finish_replacement(call);
     struct fc_span still = call->still;
     size_t len = still.data ? still.len : call->answer.len;
@@ -508,6 +506,8 @@ static void run_next(struct fc_http_call *call)
 static enum MHD_Result advance(struct fc_http_call *call)
 {
     run_next(call);
+    if (call->outcome == FC_HTTP_REPLY)
+        fc_http_call_check_reply(call);
     if (call->outcome == FC_HTTP_WAITING && fc_http_connection_is_abandoned(call))
         fc_http_call_run(call, abandoned);
     switch (call->outcome) {
@@ -572,7 +572,6 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
                              const char *method, const char *version)
 {
     struct fc_http *http = call->server;
-    struct fc_http_address address;
     call->started = true;
     call->link = connection;
     call->fd = socket_of(connection);
@@ -585,12 +584,6 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
                      URI_BYTES_MAX);
     } else if (!head_fits(call)) {
         call->closes = true;
-    } else if ((fc_http_connection_address(connection, &address) &&
-                fc_http_is_throttled(http, &address))) {
-        fc_http_add(&http->stats.throttled, 1);
-        fc_http_set(call, "Retry-After", "1");
-        fc_http_fail(call, 429, "RATE",
-                     "Rate limit exceeded: too many requests from this IP address.");
     } else {
         fc_http_call_route(call, http->setup.groups, method);
     }
