@@ -107,6 +107,17 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
     reply_error(call, status, "Authorization Error", NULL, detail);
 }
 
+/* CKAN's harvester ignores the status, and takes any JSON object without results for the last page.
+ * Its own requests must also fail if its token is revoked or a page is too large. A 400 stays JSON:
+ * it already fails the first harvest, which then finds no datasets. */
+static bool misreads(const struct fc_http_call *call, unsigned status)
+{
+    struct fc_span value;
+    return status == 429 || status >= 500 ||
+           (status != 400 && fc_http_query(call, "start", &value) &&
+            fc_http_query(call, "sort", &value) && fc_span_eq(value, fc_span_str("id asc")));
+}
+
 static void reply_failure(const struct fc_ckan_request *request, enum fc_err err)
 {
     static const struct {
@@ -220,4 +231,6 @@ const struct fc_http_group fc_ckan_group = {.name = "ckan",
                                             .below = "/api/",
                                             .fault = server_fault,
                                             .own_faults = true,
-                                            .refuse = refuse_access};
+                                            .refuse = refuse_access,
+                                            .harvested = true,
+                                            .misreads = misreads};

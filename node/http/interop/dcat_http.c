@@ -654,4 +654,14 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/dcat/catalog", get_either, 0, 0},
     {FC_HTTP_GET, "/dcat", get_either, 0, 0},
 };
-const struct fc_http_group fc_api_dcat = {"dcat", routes, sizeof routes / sizeof routes[0]};
+
+/* ckanext-dcat checks the status only of the HEAD before each GET. It would read a problem document
+ * as JSON-LD without datasets or a next page, and delete all that it has not seen yet. */
+static bool misreads(const struct fc_http_call *call, unsigned status)
+{
+    return (status == 429 || status >= 500) &&
+           fc_span_eq(fc_http_path(call), fc_span_str("/dcat/catalog.jsonld"));
+}
+
+const struct fc_http_group fc_api_dcat = {"dcat", routes, sizeof routes / sizeof routes[0],
+                                          .harvested = true, .misreads = misreads};

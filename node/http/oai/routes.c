@@ -339,4 +339,4 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/oai", serve, FORM_BYTES, FC_HTTP_READER | FC_HTTP_NO_CHANGE},
 };
 const struct fc_http_group fc_pmh_group = {
-    .name = "oai", .routes = routes, .count = sizeof routes / sizeof routes[0]};
+    .name = "oai", .routes = routes, .count = sizeof routes / sizeof routes[0], .harvested = true};

@@ -6,6 +6,8 @@
 
 #include "node/http/server/http.h"
 #include "node/http/server/inside.h"
+#include "node/os/clock.h"
+#include "node/state/access/privacy_state.h"
 #include "node/state/home/restored.h"
 #include "store/util/pack.h"
 #include "store/util/url.h"
@@ -282,6 +284,28 @@ static bool http_restore_gate(struct fc_http_call *call)
     return true;
 }
 
+/* Whether the catalogue is empty or partial only because this node is new. One that knows neither
+ * peers nor members refuses only clients that take an empty list for the last page. */
+static bool awaits_first_sync(struct fc_http_call *call)
+{
+    const struct fc_privacy_shared *shared = call->server->setup.privacy;
+    if (call->server->setup.config->privacy != FC_PRIVACY_BY_RULE)
+        return false; /* documented as the way to serve before the first sync */
+    return shared && (shared->waiting ||
+                      (call->group->misreads && fc_http_begin_reading(call) == FC_OK &&
+                       fc_ledger_participant_count(fc_replica_ledger(call->replica)) == 0));
+}
+
+static void check_first_sync(struct fc_http_call *call)
+{
+    if (call->outcome == FC_HTTP_NOTHING && call->group->harvested && awaits_first_sync(call)) {
+        fc_http_set(call, "Retry-After", "30");
+        fc_http_fail(call, 503, "AGAIN",
+                     "This node has not finished its first sync, so its catalogue is incomplete. "
+                     "Try again later, or use another node.");
+    }
+}
+
 void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
                         const char *method)
 {
@@ -318,6 +342,7 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         }
     } else if (!http_restore_gate(call)) {
         fc_http_check_access(call);
+        check_first_sync(call);
     }
     fc_http_call_leave(call); /* no snapshot is held while the body arrives */
 }
@@ -344,10 +369,31 @@ void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler)
     fc_http_call_leave(call);
 }
 
+/* Runs a delayed GET from the start, through the rate limit and the access check. */
+static void retry(struct fc_http_call *call)
+{
+    fc_http_release(call);
+    call->now_ms = fc_clock_wall_ms();
+    call->field_count = 0;
+    call->identity = (struct fc_identity){0};
+    call->awaits_keys = false;
+    fc_http_call_route(call, call->server->setup.groups, call->head ? "HEAD" : "GET");
+    if (call->outcome == FC_HTTP_NOTHING)
+        fc_http_enter(call);
+}
+
 void fc_http_call_check_reply(struct fc_http_call *call)
 {
-    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len))
+    const bool reports_write = call->then && call->method != FC_HTTP_GET; /* which has been made */
+    if (!reports_write && call->status != 503 &&
+        !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len))
         fc_http_reply_finish(call);
+    if (call->group && call->group->harvested && call->method == FC_HTTP_GET && !call->closes &&
+        !fc_http_stopping(call) &&
+        (call->status == 429 || (call->status == 503 && !awaits_first_sync(call)))) {
+        fc_http_delay(call, retry);
+    }
+    fc_http_call_leave(call);
 }
 
 /* What there is to say although it went well, for clients of any protocol. */

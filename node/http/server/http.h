@@ -74,6 +74,13 @@ struct fc_http_group {
     bool own_faults; /* they have of a problem no more than its code */
     /* Words a 401 or 403 of the access check in the group's protocol; NULL: a problem. */
     void (*refuse)(struct fc_http_call *call, unsigned status, const char *detail);
+    /* The clients are harvesters, which rarely retry, and delete what a list lacks. So a GET that
+     * is refused for a few seconds is delayed and run again, and a new node answers 503 until its
+     * first sync is complete. */
+    bool harvested;
+    /* Whether the client of a GET may take this error for an empty last page if it is JSON. It is
+     * then sent as plain text, unless Accept names JSON. NULL: never. */
+    bool (*misreads)(const struct fc_http_call *call, unsigned status);
 };
 
 /* -- the request: spans are valid until the reply ---------------------------------------------- */

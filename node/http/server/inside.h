@@ -22,7 +22,7 @@
 #include "node/state/home/token.h"
 #include "node/state/restricted/views.h"
 
-enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16 };
+enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16, FC_HTTP_DELAYED_MAX = 64 };
 
 struct fc_http {
     struct fc_http_setup setup;
@@ -38,6 +38,8 @@ struct fc_http {
     struct fc_hash oidc_settings;
     struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
     bool rate_loopback;                /* holds for clients of this machine as well */
+
+    uint64_t delayed[FC_HTTP_DELAYED_MAX]; /* the client of each delayed call, or 0; atomic */
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
     char *certificate, *key; /* PEM */
     struct fc_logo logo;
@@ -126,6 +128,8 @@ struct fc_http_call {
     bool has_worked;
     struct fc_arrival_mark after;
     uint64_t wait_ms;
+    uint64_t *delay_slot; /* in the server's `delayed`, while the call is delayed */
+    uint64_t delayed_s;   /* so far */
     void *kept;
     void (*kept_destroy)(void *kept);
 
@@ -179,6 +183,11 @@ void fc_http_find_root(struct fc_http_call *call);
 FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
 /* Counts the request against its client's rate limit. False: the call was answered with 429. */
 bool fc_http_check_rate(struct fc_http_call *call);
+/* Turns a refusal into a wait of its Retry-After, followed by `retry`, if the limits on delays
+ * allow that. `retry` must call fc_http_release. */
+void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry);
+/* Discards a response, with headers that would not describe the one that replaces it. */
+void fc_http_drop_response(struct fc_http_call *call);
 /* Sets the claim's caller: the token, on any route, or the IP address if there is no valid one. */
 void fc_http_identify_client(struct fc_http_call *call);
 /* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
@@ -207,7 +216,8 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
 void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler);
 /* Runs what was to come after a question. */
 void fc_http_call_answered(struct fc_http_call *call);
-/* Reserves memory for a finished response, or replaces it with 503. */
+/* Reserves memory for a finished response, and delays the call instead if it refuses a harvester.
+ */
 void fc_http_call_check_reply(struct fc_http_call *call);
 /* Gives back the view of the replica, and what works on it. */
 void fc_http_call_leave(struct fc_http_call *call);

@@ -1,4 +1,6 @@
 /* Per-client rate and memory limits, and their accounting. */
+#include <stdlib.h>
+
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 #include "store/util/os/entropy.h"
@@ -10,6 +12,8 @@ enum {
     SHARE_SIX_BYTES = 6,
     /* Smaller bodies are never refused; the limit on connections bounds their sum. */
     SMALL_BYTES_MAX = 16 * 1024,
+    DELAYED_PER_CLIENT_MAX = 8,
+    DELAY_SECONDS_MAX = 8,
 };
 
 enum fc_err fc_http_limits_start(struct fc_http *http)
@@ -39,7 +43,7 @@ bool fc_http_check_rate(struct fc_http_call *call)
                           fc_clock_mono_us())) {
         return true;
     }
-    fc_http_add(&http->stats.throttled, 1);
+    fc_http_add(&http->stats.throttled, call->delayed_s == 0);
     fc_http_set(call, "Retry-After", "1");
     fc_http_fail(call, 429, "RATE", "Rate limit exceeded: too many requests from this IP address.");
     return false;
@@ -76,24 +80,35 @@ void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *sta
     fc_http_get_stats(call->server, stats);
 }
 
-void fc_http_identify_client(struct fc_http_call *call)
+static struct fc_hash client_by_address(const struct fc_http_call *call)
 {
-    if (call->claim.account)
-        return;
-    struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;
     struct fc_http_address address = {.six = false}, forwarded;
-    const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
-    call->claim.anonymous = caller->method == FC_CALLER_ANONYMOUS;
-    if (!call->claim.anonymous) {
-        call->claim.caller = caller->id;
-        return;
-    }
+    struct fc_span client;
     if (fc_http_connection_address(call->link, &address) &&
         fc_http_forwarded(call, "X-Forwarded-For", "for", &client) &&
         fc_http_address_forwarded(client, &forwarded)) {
         address = forwarded;
     }
-    call->claim.caller = fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_SIX_BYTES));
+    return fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_SIX_BYTES));
+}
+
+void fc_http_identify_client(struct fc_http_call *call)
+{
+    if (call->claim.account)
+        return;
+    struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
+    const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
+    call->claim.anonymous = caller->method == FC_CALLER_ANONYMOUS;
+    call->claim.caller = call->claim.anonymous ? client_by_address(call) : caller->id;
+}
+
+void fc_http_drop_response(struct fc_http_call *call)
+{
+    while (call->header_count > 0)
+        free(call->headers[--call->header_count].value);
+    fc_buf_finish(&call->answer);
+    call->status = 0;
+    call->again.given = false;
 }
 
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
@@ -108,6 +123,7 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
     if (err == FC_OK)
         return true;
     fc_http_release(call);
+    fc_http_drop_response(call);
     fc_http_set(call, "Retry-After", "5");
     if (err == FC_E_BOUND) {
         fc_http_fail(call, 503, "MEMORY",
@@ -131,11 +147,50 @@ void fc_http_release(struct fc_http_call *call)
 {
     fc_http_free_body(call);
     fc_memory_release(call->server->memory, &call->claim);
+    if (call->delay_slot)
+        __atomic_store_n(call->delay_slot, 0, __ATOMIC_SEQ_CST);
+    call->delay_slot = NULL;
 }
 
 static uint64_t load(const uint64_t *value)
 {
-    return __atomic_load_n(value, __ATOMIC_RELAXED);
+    return __atomic_load_n(value, __ATOMIC_SEQ_CST);
+}
+
+/* Takes a slot before it counts the client's, so that two threads cannot exceed the limit. */
+static bool take_delay_slot(struct fc_http_call *call)
+{
+    uint64_t *slots = call->server->delayed, client = fc_get_be64(client_by_address(call).b) | 1;
+    unsigned held = 0;
+    for (size_t i = 0; i < FC_HTTP_DELAYED_MAX && !call->delay_slot; i++) {
+        if (__atomic_compare_exchange_n(&slots[i], &(uint64_t){0}, client, false, __ATOMIC_SEQ_CST,
+                                        __ATOMIC_SEQ_CST)) {
+            call->delay_slot = &slots[i];
+        }
+    }
+    for (size_t i = 0; i < FC_HTTP_DELAYED_MAX; i++)
+        held += load(&slots[i]) == client;
+    if (held > DELAYED_PER_CLIENT_MAX)
+        fc_http_release(call);
+    return call->delay_slot != NULL;
+}
+
+void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
+{
+    uint64_t wait_s = 1;
+    for (size_t i = 0; i < call->header_count; i++)
+        if (strcmp(call->headers[i].name, "Retry-After") == 0)
+            wait_s = strtoull(call->headers[i].value, NULL, 10);
+    if (call->delayed_s + wait_s > DELAY_SECONDS_MAX || fc_http_begin_reading(call) != FC_OK ||
+        !take_delay_slot(call)) {
+        return;
+    }
+    struct fc_arrival_mark never = fc_replica_arrival_mark(call->replica);
+    never.index = UINT64_MAX; /* a commit must not end the delay */
+    call->delayed_s += wait_s;
+    fc_http_drop_response(call);
+    fc_http_keep(call, NULL, NULL);
+    fc_http_wait(call, never, wait_s * 1000, retry);
 }
 
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)

@@ -127,19 +127,19 @@ static bool head_fits(struct fc_http_call *call)
     return false;
 }
 
-/* A response may repeat the request's URL several times, in links to other pages. False: answered
- * anew. */
-static bool response_head_fits(struct fc_http_call *call)
+/* A response may repeat the request's URL several times, in links to other pages. */
+static void refuse_long_links(struct fc_http_call *call)
 {
     enum { OTHER_HEADERS_BYTES = 2048 };
     size_t bytes = OTHER_HEADERS_BYTES;
     for (size_t i = 0; i < call->header_count; i++)
         bytes += strlen(call->headers[i].value);
     if (bytes < (size_t)2 * READ_BYTES || bytes <= pool_left(head_size_of(call->link)))
-        return true;
+        return;
+    fc_http_drop_response(call);
     fc_http_fail(call, 414, "URI",
                  "The links in the response would be too long. Shorten the query or the headers.");
-    return false;
+    fc_http_reply_finish(call);
 }
 
 static void connection_comes(struct fc_http *http, struct MHD_Connection *connection, void **slot)
@@ -291,24 +291,9 @@ static struct MHD_Response *of_unknown_length(void)
     return response;
 }
 
-/* For an error that replaces a finished response, whose headers no longer apply. */
-static void finish_replacement(struct fc_http_call *call)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < call->header_count; i++)
-        if (strcmp(call->headers[i].name, "Retry-After") == 0)
-            call->headers[kept++] = call->headers[i];
-        else
-            free(call->headers[i].value);
-    call->header_count = kept;
-    call->again.given = false;
-    fc_http_reply_finish(call);
-}
-
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
-    if (!response_head_fits(call))
-        finish_replacement(call);
+    refuse_long_links(call);
     struct fc_span still = call->still;
     size_t len = still.data ? still.len : call->answer.len;
     fc_http_add(&call->server->stats.bytes_out, call->status == 304 ? 0 : len);
@@ -343,7 +328,7 @@ static enum fc_err sleep_until_news(struct fc_http_call *call)
         .after = call->after,
         .until_us = fc_clock_mono_us() + call->wait_ms * 1000,
         .link = call,
-        .takes_place = call->wait_ms >= LONG_WAIT_MS,
+        .takes_place = call->wait_ms >= LONG_WAIT_MS && !call->delay_slot,
         .fd = call->fd,
     };
     if (call->waiter.takes_place) {

@@ -429,12 +429,34 @@ static void note_ignored(struct fc_http_call *call)
     fc_buf_finish(&note);
 }
 
+/* Puts a line before a JSON error, so that a client that ignores the status fails to parse it. */
+static void make_error_plain(struct fc_http_call *call)
+{
+    static const char plain[] = "text/plain; charset=utf-8";
+    const char *accept = fc_http_header(call, "Accept");
+    struct fc_buf text = {0};
+    if (call->status < 400 || call->method != FC_HTTP_GET || !call->group ||
+        !call->group->misreads || !call->group->misreads(call, call->status) ||
+        (accept && (strcasestr(accept, "/json") || strcasestr(accept, "problem+json")))) {
+        return;
+    }
+    fc_buf_format(&text, "Error %u: %s\n", call->status, text_of(call->status));
+    fc_buf_put(&text, call->still.data ? call->still : fc_buf_span(&call->answer));
+    if (text.failed) {
+        fc_http_reply_static(call, call->status, plain, fc_span_str(text_of(call->status)));
+    } else {
+        fc_http_reply(call, call->status, plain, &text);
+    }
+    fc_buf_finish(&text);
+}
+
 void fc_http_reply_finish(struct fc_http_call *call)
 {
     enum fc_coding coding = FC_CODING_NONE;
     char text[sizeof call->tag + 8] = "";
     bool reading = call->method == FC_HTTP_GET && call->status == 200;
     note_ignored(call);
+    make_error_plain(call);
     if (call->route && (call->route->flags & FC_HTTP_VIEWS)) {
         /* Also of a public answer, which no cache may give to a reader. */
         vary_by(call, "Authorization, Cookie");

@@ -262,7 +262,8 @@ static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
     fc_metric(out, "fedcat_http_waiting_requests", "gauge", "HTTP requests waiting for changes.",
               stats->waiting);
     fc_metric(out, "fedcat_http_throttled_requests_total", "counter",
-              "HTTP requests rejected by the rate limit per IP address.", stats->throttled);
+              "HTTP requests rejected or delayed by the rate limit per IP address.",
+              stats->throttled);
     fc_metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes sent in HTTP response bodies.",
               stats->bytes_out);
     time_metric(out, "fedcat_tls_certificate_end_timestamp_seconds",

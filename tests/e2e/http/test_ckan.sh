@@ -7,8 +7,38 @@ require node
 "$here/../tools/install_modules" "$here/../clients/ckan" || fail "the CKAN client cannot be installed"
 
 found solo other
-start other
-site=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
+site_of() { sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1; }
+site=$(site_of solo)
+
+# fails_harvest STATUS URL: the error is not JSON, which CKAN's harvesters take for the last page
+fails_harvest() {
+    [ "$(curl -s -o "$SCRATCH/error" -w '%{http_code}' "$2")" = "$1" ] || fail "not $1: $2"
+    grep -q "^Error $1" "$SCRATCH/error" || fail "$2: $(cat "$SCRATCH/error")"
+}
+harvest='api/3/action/package_search?rows=100&start=0&sort=id+asc'
+
+# A new node shows no empty catalogue, whether or not it knows a member.
+stop solo
+fc late init --listen "tcp://127.0.0.1:*" >/dev/null 2>&1
+fc late join "$SCRATCH/bootstrap.json" >/dev/null 2>&1
+sed -i 's/^http:.*/&\n  private: rule/' "$SCRATCH/other/fedcat.yaml"
+for node in late other; do
+    start $node
+    new=$(site_of $node)
+    fails_harvest 503 "$new/$harvest"
+    fails_harvest 503 "$new/dcat/catalog.jsonld"
+    [ "$(curl -s "$new/oai?verb=ListRecords&metadataPrefix=oai_dc" | jq .status)" = 503 ]
+    [ "$(curl -s -d '{}' "$new/api/action/package_search" | jq .success)" = false ]
+done
+stop late
+fc alone init --listen "tcp://127.0.0.1:*" >/dev/null 2>&1
+fc alone join "$SCRATCH/charter.fcr" >/dev/null 2>&1
+start alone
+fails_harvest 503 "$(site_of alone)/$harvest"
+stop alone
+start solo
+eventually 60 curl -fsS "$new/$harvest"
+
 client() { node "$here/../clients/ckan/client.mjs" "$site" "$@"; }
 has() { curl -fsS "$site/api/3/action/package_search?rows=0" | grep -q "\"count\":$1,"; }
 
@@ -49,3 +79,14 @@ for publisher in "Port Office" https://port.example/; do
         fail "packages of $publisher"
 done
 [ "$(action package_search fq=publisher:Port .result.count)" = 0 ] || fail "half a name is found"
+
+# A harvester that exceeds the rate limit is slowed down. One without access is told so.
+stop other
+sed -i 's/^  private: rule/  private: true/; s/rate_per_second: .*/rate_per_second: 3/' \
+    "$SCRATCH/other/fedcat.yaml"
+token=$(fc other token new harvester --role reader 2>/dev/null)
+start other
+curl -s -H "Authorization: Bearer $token" "$new/$harvest&_=[1-8]" >"$SCRATCH/pages"
+[ "$(jq '.result.results | length' "$SCRATCH/pages" | uniq -c | xargs)" = "8 100" ] ||
+    fail "a page was refused: $(jq -c .error "$SCRATCH/pages")"
+fails_harvest 401 "$new/$harvest"

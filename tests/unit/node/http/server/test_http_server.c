@@ -21,6 +21,7 @@
 #include "node/control/rpc/status_snapshot.h"
 #include "node/http/limits/address.h"
 #include "node/http/limits/daemon_queue.h"
+#include "node/http/limits/memory.h"
 #include "node/http/limits/rate.h"
 #include "node/http/server/http.h"
 #include "node/http/server/server.h"
@@ -174,7 +175,40 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/dear", dear, 0, 0},     {FC_HTTP_GET, "/spared", spared, 0, 0},
 };
 static const struct fc_http_group group = {"test", routes, sizeof routes / sizeof routes[0]};
-static const struct fc_http_group *const groups[] = {&group, NULL};
+
+static atomic_int refusals; /* left before /busy succeeds */
+
+/* Its query is the Retry-After. */
+static void busy(struct fc_http_call *call)
+{
+    if (refusals-- <= 0) {
+        woken(call);
+        return;
+    }
+    fc_http_set(call, "Retry-After", (const char *)fc_http_query_string(call).data);
+    fc_http_fail(call, 503, "AGAIN", "Busy.");
+}
+
+static void huge(struct fc_http_call *call)
+{
+    struct fc_buf body = {0};
+    (void)fc_buf_extend(&body, FC_MEMORY_BYTES_MAX + 1);
+    fc_http_set(call, "Link", "</next>; rel=\"next\"");
+    fc_http_reply(call, 200, "image/png", &body);
+}
+
+static bool misreads(const struct fc_http_call *call, unsigned status)
+{
+    (void)call;
+    return status == 503;
+}
+
+static const struct fc_http_route harvested_routes[] = {{FC_HTTP_GET, "/busy", busy, 0, 0},
+                                                        {FC_HTTP_POST, "/busy", busy, 0, 0},
+                                                        {FC_HTTP_POST, "/huge", huge, 0, 0}};
+static const struct fc_http_group harvested = {"harvested", harvested_routes, 3, .harvested = true,
+                                               .misreads = misreads};
+static const struct fc_http_group *const groups[] = {&group, &harvested, NULL};
 
 /* -- a server ---------------------------------------------------------------------------------- */
 
@@ -742,6 +776,79 @@ static void a_stop_finds_clients_asleep_in_every_way(void **state)
     }
 }
 
+/* -- harvesters -------------------------------------------------------------------------------- */
+
+static int send_as(const struct world *world, unsigned client, const char *target,
+                   const char *accept)
+{
+    char request[256];
+    snprintf(request, sizeof request,
+             "%s HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: 192.0.2.%u\r\nAccept: %s\r\n"
+             "Connection: close\r\n\r\n",
+             target, client, accept);
+    return send_request(world, request);
+}
+
+static void a_brief_refusal_is_waited_out(void **state)
+{
+    char text[ANSWER_BYTES];
+    refusals = 1;
+    assert_int_equal(read_answer(send_as(*state, 1, "GET /busy?1", "*/*"), text), 200);
+    assert_null(strstr(text, "Retry-After"));
+    refusals = 1;
+    assert_int_equal(read_answer(send_as(*state, 1, "POST /busy?1", "*/*"), text), 503);
+    assert_non_null(strstr(text, "\r\n\r\n{"));
+}
+
+static void a_long_refusal_is_json_only_on_request(void **state)
+{
+    char text[ANSWER_BYTES];
+    refusals = 1;
+    assert_int_equal(read_answer(send_as(*state, 1, "GET /busy?9", "*/*"), text), 503);
+    assert_non_null(strstr(text, "Retry-After: 9\r\n"));
+    assert_non_null(strstr(text, "Content-Type: text/plain"));
+    assert_non_null(strstr(text, "\r\n\r\nError 503: Service Unavailable\n{"));
+    refusals = 1;
+    assert_int_equal(read_answer(send_as(*state, 1, "GET /busy?9", "application/json"), text), 503);
+    assert_non_null(strstr(text, "\r\n\r\n{"));
+}
+
+/* A request is delayed at most once here, and would then succeed. */
+static void delays_are_limited_per_client_and_in_all(void **state)
+{
+    enum { EACH = 8, ALL = 64 };
+    struct world *world = *state;
+    struct fc_http_stats stats = {0};
+    char text[ANSWER_BYTES];
+    int fds[ALL];
+    fc_http_committed(world->http, fc_replica_arrival_mark(world->replica), NULL);
+    for (unsigned i = 0; i < ALL; i++) {
+        refusals = 1;
+        fds[i] = send_as(world, 1 + i / EACH, "GET /busy?8", "*/*");
+        for (int left = 5000; stats.waiting <= i; left--) {
+            assert_true(left > 0);
+            usleep(1000);
+            fc_http_get_stats(world->http, &stats);
+        }
+        if (i + 1 == EACH || i + 1 == ALL) {
+            refusals = 1;
+            int fd = send_as(world, i + 1 == EACH ? 1 : 99, "GET /busy?8", "*/*");
+            assert_int_equal(read_answer(fd, text), 503);
+        }
+    }
+    fc_http_stop(world->http, PATIENCE_US / 1000);
+    for (unsigned i = 0; i < ALL; i++)
+        assert_int_equal(read_answer(fds[i], text), 200);
+}
+
+static void a_refused_response_leaves_no_headers(void **state)
+{
+    char text[ANSWER_BYTES];
+    assert_int_equal(read_answer(send_as(*state, 1, "POST /huge", "*/*"), text), 503);
+    assert_non_null(strstr(text, "MEMORY"));
+    assert_null(strstr(text, "Link:"));
+}
+
 /* -- the rate ---------------------------------------------------------------------------------- */
 
 static unsigned taken(struct fc_http_rate *rate, uint32_t address, unsigned tries, uint64_t now_us)
@@ -852,6 +959,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(work_for_a_client_that_left_is_cancelled, setup, teardown),
         cmocka_unit_test_setup_teardown(a_response_that_does_not_fit_becomes_an_error, setup,
                                         teardown),
+        cmocka_unit_test_setup_teardown(a_brief_refusal_is_waited_out, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_long_refusal_is_json_only_on_request, setup, teardown),
+        cmocka_unit_test_setup_teardown(delays_are_limited_per_client_and_in_all, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_refused_response_leaves_no_headers, setup, teardown),
         cmocka_unit_test(an_address_has_its_rate),
         cmocka_unit_test(a_share_comes_back_by_the_hour),
         cmocka_unit_test(an_address_is_read),
