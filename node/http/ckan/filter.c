@@ -41,13 +41,11 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
     struct fc_query_result *result = NULL;
     struct fc_docs *found = NULL;
     enum fc_err err = fc_query_run_within(request->replica, query, docs, &found, &result);
-    if (err == FC_OK && result->at_most) {
-        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
-                             "Too many packages have the words of a phrase to check them all. "
-                             "Remove the quotation marks, or put a filter before the phrase.");
+    if (err == FC_OK) {
+        request->unchecked += result->at_most;
+        /* A negation may remove only what is certain to match. */
+        fc_docs_and(docs, result->at_most && request->negated ? NULL : found);
     }
-    if (err == FC_OK)
-        fc_docs_and(docs, found);
     fc_docs_destroy(found);
     fc_query_result_destroy(result);
     return err;
@@ -331,6 +329,7 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
 {
     struct fc_docs *matches = node->negated ? fc_docs_copy(docs) : docs;
     enum fc_err err = matches ? FC_OK : FC_E_NOMEM;
+    request->negated ^= node->negated;
     if (err == FC_OK && node->kind == FC_SOLR_AND) {
         for (const struct fc_solr_node *at = node->first; at && err == FC_OK; at = at->next)
             err = keep_node(request, at, matches);
@@ -338,6 +337,7 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
         err = node->kind == FC_SOLR_OR ? keep_any(request, node->first, matches)
                                        : keep_term(request, node, matches);
     }
+    request->negated ^= node->negated;
     if (node->negated) {
         fc_docs_minus(docs, matches);
         fc_docs_destroy(matches);

@@ -22,6 +22,8 @@ struct fc_ckan_request {
     struct fc_docs *packages; /* all of them, if the action needs the index */
     struct fc_json *json;     /* the open response; the action adds "result" */
     unsigned terms;           /* in the filters so far */
+    unsigned unchecked;       /* phrases so far whose word order could not be checked */
+    bool negated;             /* the filter being evaluated is inside an odd number of negations */
 
     struct fc_ckan_id *ids; /* a long package_list, which is finished on a job thread */
     size_t id_count, id_cap;

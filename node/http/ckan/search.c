@@ -9,6 +9,11 @@
 
 #define SEPARATORS ", \t"
 
+enum {
+    CHECKED_PACKAGES_MAX = 2000, /* as many as a search reads for a phrase */
+    RANKED_START_MAX = 100000,
+};
+
 struct page {
     uint64_t start, rows;
     unsigned fields;
@@ -16,8 +21,9 @@ struct page {
     enum { BY_KEY, BY_SCORE, BY_TITLE } source;
     struct fc_query words; /* q, unless it is in Solr's syntax */
     size_t count;
-    struct fc_query_document packages[FC_CKAN_ROWS_MAX];
+    struct fc_query_document packages[CHECKED_PACKAGES_MAX];
 };
+_Static_assert((int)FC_CKAN_ROWS_MAX <= (int)CHECKED_PACKAGES_MAX, "a page holds the most rows");
 
 static struct fc_span next_word(const char **at)
 {
@@ -93,7 +99,12 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
         return FC_OK;
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
         return fc_ckan_filter(request, "q", text, docs);
-    if (fc_query_parse(&page->words, fc_span_str(text), &fault) != FC_OK || fault.text[0])
+    enum fc_err err = fc_query_parse(&page->words, fc_span_str(text), &fault);
+    if (fault.note == FC_QUERY_NOTE_APART) { /* our syntax has no phrases next to OR */
+        fc_query_init(&page->words);
+        return fc_ckan_filter(request, "q", text, docs);
+    }
+    if (err != FC_OK || fault.text[0])
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", fault.text);
     return fc_ckan_filter_query(request, &page->words, docs);
 }
@@ -116,46 +127,41 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
     return err;
 }
 
+/* Narrows `docs` by all filters and by q. */
+static enum fc_err find(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
+{
+    request->terms = request->unchecked = 0;
+    fc_query_init(&page->words);
+    page->words.limit = 0;
+    page->words.loose = true; /* so that a filter never adds matches */
+    enum fc_err err = apply_filters(request, docs);
+    return err == FC_OK ? apply_q(request, page, docs) : err;
+}
+
 /* A page in an order that only the search index knows. */
 static enum fc_err search_page(struct fc_ckan_request *request, const struct fc_docs *docs,
                                struct page *page)
 {
     struct fc_query *query = &page->words;
-    struct fc_query_result *previous = NULL;
-    enum fc_err err = FC_OK;
-    size_t count = 0;
-    if (page->start > FC_QUERY_OFFSET_MAX) {
+    if (page->start > RANKED_START_MAX) {
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                               "start may be at most %d when sorting by score or title. Use "
                               "sort=id asc or sort=metadata_modified desc.",
-                              FC_QUERY_OFFSET_MAX);
+                              RANKED_START_MAX);
     }
     if (page->source == BY_TITLE) {
         fc_query_init(query);
         query->sort = page->order.descending ? FC_QUERY_NAME_DOWN : FC_QUERY_NAME_UP;
     }
-    query->snippets = false;
-    query->offset = (uint32_t)page->start;
-    do {
-        struct fc_query_result *result = NULL;
-        size_t left = page->count - count;
-        query->limit = left < FC_QUERY_LIMIT_MAX ? (uint32_t)left : FC_QUERY_LIMIT_MAX;
-        err = fc_query_run_within(request->replica, query, docs, NULL, &result);
-        fc_query_result_destroy(previous);
-        previous = result;
-        for (uint32_t i = 0; err == FC_OK && i < result->hit_count && !result->hits[i].partial;
-             i++) {
-            page->packages[count++] = (struct fc_query_document){
-                .participant = result->hits[i].participant, .key_hash = result->hits[i].key_hash};
-        }
-        if (err == FC_OK) {
-            query->cursor = result->next;
-            query->offset = 0;
-        }
-    } while (err == FC_OK && count < page->count && query->cursor.len > 0);
-    fc_query_result_destroy(previous);
-    page->count = count;
-    return err;
+    /* The query only ranks `docs`, so it must not read their texts or remove any of them. */
+    for (uint16_t i = 0; i < query->term_count; i++)
+        if (query->terms[i].match == FC_QUERY_PHRASE)
+            query->terms[i].match = FC_QUERY_EXACT;
+    for (uint16_t i = 0; i < query->clause_count; i++)
+        if (query->clauses[i].negated)
+            query->clauses[i].count = 0;
+    return fc_query_page_within(request->replica, query, docs, (uint32_t)page->start,
+                                page->packages, &page->count);
 }
 
 static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_docs *docs,
@@ -175,6 +181,33 @@ static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_
                                 page->packages);
     }
     fc_query_matches_close(&index.matches);
+    return err;
+}
+
+/* Checks the phrases in the packages that come first in the page's order, and keeps the others
+ * unchecked. That does not depend on `start`, so all pages are cut from one list. */
+static enum fc_err check_first(struct fc_ckan_request *request, const struct page *page,
+                               struct fc_docs *docs)
+{
+    struct page *first = malloc(sizeof *first);
+    struct fc_docs *checked = fc_docs_create();
+    enum fc_err err = first && checked ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK) {
+        *first = *page;
+        first->start = 0;
+        first->rows = CHECKED_PACKAGES_MAX / request->unchecked;
+        err = select_page(request, docs, first);
+    }
+    if (err == FC_OK) {
+        for (size_t i = 0; i < first->count; i++)
+            fc_docs_add(checked, first->packages[i].number);
+        fc_docs_minus(docs, checked);
+        err = find(request, first, checked);
+        request->unchecked += fc_docs_count(docs) > 0;
+        fc_docs_or(docs, checked);
+    }
+    fc_docs_destroy(checked);
+    free(first);
     return err;
 }
 
@@ -206,9 +239,6 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     struct fc_docs *docs = request->packages;
     const char *sort = fc_ckan_text(request, "sort", 0);
     page->rows = 10;
-    fc_query_init(&page->words);
-    page->words.limit = 0;
-    page->words.loose = true; /* so that a filter never adds matches */
     if (!fc_ckan_number(request, "rows", INT64_MAX, &page->rows) ||
         !fc_ckan_number(request, "start", UINT32_MAX, &page->start)) {
         return FC_E_ARG;
@@ -216,12 +246,14 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
     fc_json_object(request->json, "result");
     enum fc_err err = read_fields(request, page);
-    err = err == FC_OK ? apply_filters(request, docs) : err;
-    err = err == FC_OK ? apply_q(request, page, docs) : err;
+    err = err == FC_OK ? find(request, page, docs) : err;
     err = err == FC_OK ? read_sort(request, page) : err;
+    err = err == FC_OK && request->unchecked ? check_first(request, page, docs) : err;
     err = err == FC_OK ? fc_ckan_facets(request, docs) : err;
     err = err == FC_OK ? select_page(request, docs, page) : err;
     fc_json_uint(request->json, "count", fc_docs_count(docs));
+    if (request->unchecked)
+        fc_json_bool(request->json, "at_most", true);
     fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
     fc_json_array(request->json, "results");
     err = err == FC_OK ? write_packages(request, NULL, page) : err;

@@ -573,8 +573,9 @@ enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *quer
     return fc_query_run_with(replica, NULL, 0, query, result);
 }
 
-enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_query *query,
-                                  struct fc_query_matches *matches)
+static enum fc_err open_matches(struct fc_replica *replica, const struct fc_query *query,
+                                const struct fc_docs *within, const struct fc_thesaurus *thesaurus,
+                                struct fc_query_matches *matches)
 {
     *matches = (struct fc_query_matches){0};
     enum fc_err err = check(query);
@@ -586,11 +587,12 @@ enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_qu
         fc_query_result_destroy(result);
         return FC_E_NOMEM;
     }
+    run->thesaurus = thesaurus;
     err = begin_reading(run);
     if (err == FC_OK)
         err = fc_run_verdicts_open(run);
     if (err == FC_OK)
-        err = find(run, NULL);
+        err = find(run, within);
     err = err == FC_OK ? run->err : err;
     if (err != FC_OK) {
         fc_query_matches_close(matches);
@@ -599,6 +601,37 @@ enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_qu
     matches->count = fc_docs_count(run->found);
     matches->epoch = run->epoch;
     return FC_OK;
+}
+
+enum fc_err fc_query_matches_open(struct fc_replica *replica, const struct fc_query *query,
+                                  struct fc_query_matches *matches)
+{
+    return open_matches(replica, query, NULL, NULL, matches);
+}
+
+enum fc_err fc_query_page_within(struct fc_replica *replica, const struct fc_query *query,
+                                 const struct fc_docs *within, uint32_t start,
+                                 struct fc_query_document *page, size_t *count)
+{
+    const struct fc_thesaurus *thesaurus =
+        has_typed_words(query) ? fc_thesaurus_slot_acquire(replica->thesaurus) : NULL;
+    struct fc_query paged = *query;
+    struct fc_query_matches matches;
+    struct fc_ranked *ranked = NULL;
+    struct fc_buf next = {0};
+    uint32_t with_partial;
+    enum fc_err err = open_matches(replica, &paged, within, thesaurus, &matches);
+    paged.offset = start;
+    paged.limit = (uint32_t)*count;
+    err = err == FC_OK ? fc_run_page(matches.run, &ranked, &with_partial, &next) : err;
+    *count = err == FC_OK ? matches.run->whole : 0;
+    for (size_t i = 0; i < *count && err == FC_OK; i++)
+        err = fc_query_matches_from(&matches, ranked[i].doc, &page[i]);
+    free(ranked);
+    fc_buf_finish(&next);
+    fc_query_matches_close(&matches);
+    fc_thesaurus_slot_release(replica->thesaurus, thesaurus);
+    return err;
 }
 
 void fc_query_matches_close(struct fc_query_matches *matches)

@@ -13,6 +13,13 @@ FC_MUST_USE enum fc_err fc_query_run_within(struct fc_replica *replica,
                                             const struct fc_docs *within, struct fc_docs **found,
                                             struct fc_query_result **result);
 
+/* Writes the matches among `within` from rank `start` on, in the query's order, without the limits
+ * of a search. `*count` is the capacity of `page`, and becomes the number written. */
+FC_MUST_USE enum fc_err fc_query_page_within(struct fc_replica *replica,
+                                             const struct fc_query *query,
+                                             const struct fc_docs *within, uint32_t start,
+                                             struct fc_query_document *page, size_t *count);
+
 /* The rest returns the errors of a search. */
 
 /* Values are those of a facet with text values, or whole keywords as they are written. */

@@ -4,10 +4,11 @@
 
 found solo
 site=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
-datasets() { # FIRST LAST: every thousandth has a policy
+datasets() { # FIRST LAST: every thousandth has a policy, and every other one the phrase "air quality"
     seq "$1" "$2" | awk '{
         printf "{\"@context\":[\"http://www.w3.org/ns/odrl.jsonld\"],\"@id\":\"urn:set:%d\",", $1
         if ($1 % 1000 == 0) printf "\"hasPolicy\":{\"permission\":{\"action\":\"use\"}},"
+        printf "\"dct:description\":\"%s\",", $1 % 2 ? "Air quality" : "Quality of air"
         print "\"@type\":\"dcat:Dataset\",\"dcat:distribution\":{\"dcat:accessURL\":\"https://x.example/f\"}}"
     }'
 }
@@ -69,6 +70,33 @@ names() { curl -fsS "$site/api/3/action/package_list?$1" | jq -r '.result[]'; }
 for offset in {0..11}000; do names "limit=1000&offset=$offset"; done >"$SCRATCH/names"
 names '' | cmp - "$SCRATCH/names" || fail "the whole package_list"
 names 'limit=1500&offset=70' | cmp - <(sed -n 71,1570p "$SCRATCH/names") || fail "a long page"
+
+# CKAN: pages far into a ranked list, and phrases whose words are too common to check everywhere
+search() { # FILTER PARAMETER...
+    local parameter encoded=()
+    for parameter in "${@:2}"; do encoded+=(--data-urlencode "$parameter"); done
+    curl -fsSG "$site/api/3/action/package_search" "${encoded[@]}" | jq -r ".result | $1"
+}
+pages() { # PARAMETER...: the id and text of all results, sorted
+    for offset in {0..11}000; do
+        search '.results[] | .id + " " + .notes' "$@" fl=id,notes rows=1000 "start=$offset"
+    done | sort
+}
+for order in 'score desc' 'title_string asc'; do
+    pages q=air "sort=$order" | cut -d ' ' -f 1 | cmp - "$SCRATCH/names" || fail "by $order"
+done
+for query in 'q="air quality"' 'q=air -"quality of"' 'q="air quality" OR "clean air"' \
+    'fq=notes:"air quality"' 'fq=-notes:"quality of"' 'fq=-(air -notes:"air quality")'; do
+    [ "$(search '[.at_most, .results[].notes] | unique | join(",")' "$query" 'sort=id asc')" = \
+        "true,Air quality" ] || fail "the first page of $query"
+    [ "$(search '.count >= 6000' "$query" rows=0)" = true ] || fail "$query loses packages"
+done
+[ "$(search '[.results[].notes] | unique[]' 'q="air quality"')" = "Air quality" ] || fail "by score"
+pages 'q="air quality"' 'sort=id asc' >"$SCRATCH/phrase"
+[ "$(uniq -u "$SCRATCH/phrase" | grep -c 'Air quality')" = 6000 ] || fail "a phrase's pages"
+few="id:[* TO $(sed -n 50p "$SCRATCH/names")]"
+[ "$(search '[.at_most, .results[].notes] | unique | join(",")' "fq=\"air quality\" $few" rows=50)" = \
+    ",Air quality" ] || fail "a phrase with a narrow filter is not exact"
 
 # XFSC by issuer: a participant's whole feed, or the issuer that documents name now
 credential() { # NUMBER ISSUER
