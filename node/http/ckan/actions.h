@@ -10,18 +10,24 @@ enum { FC_CKAN_PAGE_BYTES_MAX = 64 * 1024 * 1024 }; /* of the documents of one p
 enum fc_err fc_ckan_package_search(struct fc_ckan_request *request);
 enum fc_err fc_ckan_package_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);
+/* FC_E_AGAIN: resource ids are being indexed; call again in a moment. */
+enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_group_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request);
 /* A long list is left in request->ids; fc_ckan_long_list then writes it. */
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
 void fc_ckan_long_list(void *kept);
 
 /* facets.c */
 enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request);
-enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_group_list(struct fc_ckan_request *request);
-enum fc_err fc_ckan_group_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request);
-enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
+/* Writes the organisation, group or tag that "id" names as members of an open object, and narrows
+ * request->packages to its own. */
+FC_MUST_USE enum fc_err fc_ckan_value_show(struct fc_ckan_request *request,
+                                           enum fc_ckan_facet facet);
 /* Adds "facets" and "search_facets" for the packages that a search found. */
 FC_MUST_USE enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs *docs);
 

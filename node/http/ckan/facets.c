@@ -199,11 +199,10 @@ enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs
     return err;
 }
 
-static void write_value(struct fc_ckan_request *request, const char *key,
-                        const struct fc_ckan_value *value)
+/* Writes the members of an open object. */
+static void write_value(struct fc_ckan_request *request, const struct fc_ckan_value *value)
 {
     struct fc_ckan_organization owner;
-    fc_json_object(request->json, key);
     if (value->facet == FC_CKAN_TAGS) {
         fc_ckan_tag_write(request->json, value->name);
     } else if (value->facet == FC_CKAN_GROUPS) {
@@ -218,7 +217,6 @@ static void write_value(struct fc_ckan_request *request, const char *key,
         fc_json_end(request->json);
     }
     fc_json_uint(request->json, "package_count", value->count);
-    fc_json_end(request->json);
 }
 
 static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *tally, bool *reversed)
@@ -268,10 +266,13 @@ static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet face
     fc_json_array(request->json, "result");
     for (size_t i = offset; err == FC_OK && i < kept && (limit == 0 || i - offset < limit); i++) {
         const struct fc_ckan_value *value = &tally.values[reversed ? kept - 1 - i : i];
-        if (whole)
-            write_value(request, NULL, value);
-        else
+        if (whole) {
+            fc_json_object(request->json, NULL);
+            write_value(request, value);
+            fc_json_end(request->json);
+        } else {
             fc_json_text(request->json, NULL, value->name);
+        }
     }
     fc_json_end(request->json);
     tally_finish(&tally);
@@ -293,26 +294,22 @@ enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request)
     return list(request, FC_CKAN_TAGS);
 }
 
-enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request)
+static enum fc_err show_organization(struct fc_ckan_request *request, const char *text)
 {
-    const char *text = fc_ckan_text(request, "id", 0);
     struct fc_ckan_organization owner;
     char id[2 * sizeof owner.participant + 1];
-    if (!text)
-        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
     if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner))
         return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
     fc_hex(owner.participant.b, sizeof owner.participant, id);
     enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                           fc_span_str(id), request->packages);
-    write_value(request, "result",
-                &(struct fc_ckan_value){.facet = FC_CKAN_ORGANIZATION,
-                                        .key = id,
-                                        .count = fc_docs_count(request->packages)});
+    write_value(request, &(struct fc_ckan_value){.facet = FC_CKAN_ORGANIZATION,
+                                                 .key = id,
+                                                 .count = fc_docs_count(request->packages)});
     return err;
 }
 
-static enum fc_err show(struct fc_ckan_request *request, enum fc_ckan_facet facet)
+enum fc_err fc_ckan_value_show(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *text = fc_ckan_text(request, "id", 0);
     const struct fc_ckan_value *found = NULL;
@@ -320,29 +317,23 @@ static enum fc_err show(struct fc_ckan_request *request, enum fc_ckan_facet face
     struct tally tally;
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+    if (facet == FC_CKAN_ORGANIZATION)
+        return show_organization(request, text);
     enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
     for (size_t i = 0; i < tally.count && !found; i++) {
         const char *name = tally.values[i].name;
         if (strcmp(text, name) == 0 ||
             strcmp(text, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id)) == 0) {
             found = &tally.values[i];
-            write_value(request, "result", found);
+            err = fc_subset_keep_value(request->replica, indexed[facet], fc_span_str(found->key),
+                                       false, request->packages);
+            write_value(request, found);
         }
     }
     if (err == FC_OK && !found)
         err = fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
     tally_finish(&tally);
     return err;
-}
-
-enum fc_err fc_ckan_group_show(struct fc_ckan_request *request)
-{
-    return show(request, FC_CKAN_GROUPS);
-}
-
-enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request)
-{
-    return show(request, FC_CKAN_TAGS);
 }
 
 enum fc_err fc_ckan_license_list(struct fc_ckan_request *request)

@@ -37,7 +37,7 @@ char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
     return out;
 }
 
-static bool read_id(const char *text, struct fc_ckan_id *id)
+bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
 {
     char again[FC_CKAN_ID_BYTES];
     *id = (struct fc_ckan_id){0, 0};
@@ -63,7 +63,7 @@ bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
 {
     struct fc_ckan_id id;
     uint8_t high[8];
-    bool good = read_id(text, &id);
+    bool good = fc_ckan_id_read(text, &id);
     fc_put_be64(high, id.high);
     memcpy(key->participant, high, sizeof key->participant);
     fc_put_be64(key->key_hash, id.high << 56 | id.low << 8 >> 8);
@@ -335,15 +335,21 @@ static void write_tags(struct writer *writer)
     fc_json_end(writer->json);
 }
 
-static void write_resource(struct writer *writer, uint32_t position)
+static struct fc_ckan_id resource_id(const char *package_id, uint32_t position)
+{
+    char name[FC_CKAN_ID_BYTES + 12];
+    (void)snprintf(name, sizeof name, "%s/%" PRIu32, package_id, position);
+    return fc_ckan_id(NULL, fc_span_str(name));
+}
+
+static void write_resource(struct writer *writer, const char *key, uint32_t position)
 {
     const struct fc_desc_distribution *file = &writer->about->distributions[position];
     const char *url = fc_desc_distribution_url(file), *language = writer->about->language;
     struct fc_json *json = writer->json;
-    char id[FC_CKAN_ID_BYTES], name[FC_CKAN_ID_BYTES + 12];
-    (void)snprintf(name, sizeof name, "%s/%" PRIu32, writer->id, position);
-    fc_json_object(json, NULL);
-    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id));
+    char id[FC_CKAN_ID_BYTES];
+    fc_json_object(json, key);
+    fc_json_text(json, "id", fc_ckan_id_text(resource_id(writer->id, position), id));
     fc_json_text(json, "package_id", writer->id);
     fc_json_uint(json, "position", position);
     fc_json_text(json, "state", "active");
@@ -489,7 +495,7 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
     fc_json_uint(json, "num_resources", writer->about->distribution_count);
     fc_json_array(json, "resources");
     for (uint32_t i = 0; i < writer->about->distribution_count; i++)
-        write_resource(writer, i);
+        write_resource(writer, NULL, i);
     fc_json_end(json);
     write_extras(writer, base);
 }
@@ -528,4 +534,48 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
     fc_buf_finish(&hold);
     fc_document_finish(&document);
     return writer.err;
+}
+
+enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
+                                   struct fc_replica *replica,
+                                   const struct fc_query_document *package, struct fc_ckan_id id)
+{
+    struct fc_document document;
+    struct fc_buf content = {0};
+    struct writer writer = {json, package, &document, .about = &document.about};
+    fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
+    enum fc_err err =
+        fc_replica_content(replica, &package->participant, &package->key_hash, &content);
+    err =
+        err == FC_OK ? fc_document_index(fc_buf_span(&content), &document, ignore_text, NULL) : err;
+    if (err == FC_OK) {
+        err = FC_E_MISSING;
+        for (uint32_t i = 0; i < document.about.distribution_count && err != FC_OK; i++) {
+            const struct fc_ckan_id own = resource_id(writer.id, i);
+            if (own.high == id.high && own.low == id.low) {
+                write_resource(&writer, key, i);
+                err = FC_OK;
+            }
+        }
+        fc_document_finish(&document);
+    }
+    fc_buf_finish(&content);
+    return err;
+}
+
+enum fc_err fc_ckan_resource_names(void *ctx, struct fc_name_index *index,
+                                   const struct fc_hash *participant, const struct fc_entry *entry,
+                                   struct fc_span content)
+{
+    const struct fc_query_document package = {0, *participant, entry->key_hash};
+    struct fc_document document;
+    char id[FC_CKAN_ID_BYTES];
+    enum fc_err err = fc_document_index(content, &document, ignore_text, ctx);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK; /* an unreadable entry is no package */
+    fc_ckan_id_text(fc_ckan_package_id(&package), id);
+    for (uint32_t i = 0; i < document.about.distribution_count && err == FC_OK; i++)
+        err = fc_name_index_add(index, resource_id(id, i).high, &entry->key_hash);
+    fc_document_finish(&document);
+    return err;
 }

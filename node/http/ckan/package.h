@@ -2,6 +2,7 @@
 #ifndef FC_NODE_HTTP_CKAN_PACKAGE_H
 #define FC_NODE_HTTP_CKAN_PACKAGE_H
 
+#include "node/http/interop/name_index.h"
 #include "store/model/description/document.h"
 #include "store/search/read/key_order.h"
 #include "store/util/json/json.h"
@@ -14,6 +15,7 @@ struct fc_ckan_id { /* a UUID; its text sorts like these numbers */
 /* The UUID of a name within a scope (NULL: none); the same on every node. */
 struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name);
 char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES]); /* returns `out` */
+bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id);           /* false: it is no UUID */
 /* A package's id holds the first bytes of its participant and key hash, so the index finds it. */
 struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package);
 bool fc_ckan_package_key(const char *id, struct fc_short_key *key); /* false: it is no such id */
@@ -53,5 +55,14 @@ FC_MUST_USE enum fc_err fc_ckan_package_write(struct fc_json *json, const char *
                                               struct fc_replica *replica, const char *base,
                                               const struct fc_query_document *package,
                                               unsigned fields, struct fc_buf *content);
+/* Writes a package's resource as an object. FC_E_MISSING: it has none with this id. */
+FC_MUST_USE enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
+                                               struct fc_replica *replica,
+                                               const struct fc_query_document *package,
+                                               struct fc_ckan_id id);
+/* An fc_names_of that names an entry by the `high` half of each of its resources' ids. */
+enum fc_err fc_ckan_resource_names(void *ctx, struct fc_name_index *index,
+                                   const struct fc_hash *participant, const struct fc_entry *entry,
+                                   struct fc_span content);
 
 #endif

@@ -78,9 +78,8 @@ static enum fc_err add(struct fc_ckan_request *request, const char *name, struct
         return FC_E_ARG;
     if (mark != '!' || !flag)
         return FC_OK;
-    return fc_ckan_refuse(
-        request, FC_CKAN_VALIDATION, name, "This node supports only the value false.%s",
-        strcmp(name, "include_datasets") == 0 ? " List them with package_search and fq." : "");
+    return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                          "This node supports only the value false.");
 }
 
 static enum fc_err add_json(struct fc_ckan_request *request, const char *name,

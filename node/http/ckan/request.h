@@ -31,6 +31,8 @@ struct fc_ckan_request {
     uint64_t epoch;
     uint64_t offset, limit;
 
+    struct fc_scanner_task *indexing; /* of resource ids, for resource_show */
+
     bool refused;
     enum fc_ckan_error error;
     const char *culprit; /* the parameter that is wrong */

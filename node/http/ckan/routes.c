@@ -3,9 +3,11 @@
 
 #include "node/http/ckan/actions.h"
 #include "node/http/ckan/filter.h"
+#include "node/http/interop/scanner.h"
+#include "node/os/clock.h"
 #include "store/index/postings/observer.h"
 
-enum { BODY_BYTES = 64 * 1024 };
+enum { BODY_BYTES = 64 * 1024, INDEXING_POLL_MS = 20, INDEXING_WAIT_MS = 20 * 1000 };
 
 static enum fc_err status_show(struct fc_ckan_request *request)
 {
@@ -39,7 +41,7 @@ static enum fc_err site_read(struct fc_ckan_request *request)
 #define DETAILS                                                                                    \
     " include_dataset_count? include_extras? include_users? include_groups? include_tags? "        \
     "include_followers? include_member_count? include_password_hash?"
-#define SHOW "id include_datasets!" DETAILS
+#define SHOW "id include_datasets" DETAILS
 #define LIST "all_fields sort q limit offset" DETAILS
 
 static const struct fc_ckan_action actions[] = {
@@ -49,6 +51,7 @@ static const struct fc_ckan_action actions[] = {
     {"package_show", fc_ckan_package_show, true,
      "id name_or_id use_default_schema? include_tracking! include_plugin_data? include_datasets? "
      "include_users? include_password_hash?"},
+    {"resource_show", fc_ckan_resource_show, true, "id include_tracking!"},
     {"package_list", fc_ckan_package_list, true, "limit offset" HIDDEN},
     {"current_package_list_with_resources", fc_ckan_recent_packages, true, "limit offset"},
     {"organization_list", fc_ckan_organization_list, true, LIST},
@@ -56,7 +59,7 @@ static const struct fc_ckan_action actions[] = {
     {"group_list", fc_ckan_group_list, true, LIST},
     {"group_show", fc_ckan_group_show, true, SHOW},
     {"tag_list", fc_ckan_tag_list, true, "query q all_fields limit offset"},
-    {"tag_show", fc_ckan_tag_show, true, "id include_datasets!"},
+    {"tag_show", fc_ckan_tag_show, true, "id include_datasets"},
     {"license_list", fc_ckan_license_list, false, ""},
     {"status_show", status_show, false, ""},
     {"site_read", site_read, false, ""},
@@ -144,6 +147,28 @@ static void reply_result(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
+static void proceed(struct fc_http_call *call);
+
+static void await_indexing(struct fc_http_call *call)
+{
+    const struct fc_ckan_request *request = fc_http_kept(call);
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return;
+    if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
+        proceed(call);
+    } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + INDEXING_WAIT_MS &&
+               !fc_http_stopping(call)) {
+        fc_http_wait(call, fc_replica_arrival_mark(replica), INDEXING_POLL_MS,
+                     request->indexing ? await_indexing : proceed);
+    } else {
+        fc_http_set(call, "Retry-After", "10");
+        fc_http_fail(
+            call, 503, "AGAIN",
+            "The ids of resources are still being indexed. Try again, or use package_show.");
+    }
+}
+
 static void proceed(struct fc_http_call *call)
 {
     struct fc_ckan_request *request = fc_http_kept(call);
@@ -164,6 +189,8 @@ static void proceed(struct fc_http_call *call)
     err = err == FC_OK ? request->action->run(request) : err;
     if (err == FC_E_AGAIN && request->ids)
         fc_http_pause(call, proceed);
+    else if (err == FC_E_AGAIN)
+        await_indexing(call);
     else if (err != FC_OK)
         reply_failure(request, err);
     else if (request->ids)
@@ -178,6 +205,7 @@ static void request_destroy(void *kept)
     fc_json_destroy(request->json);
     fc_arena_finish(&request->texts);
     fc_docs_destroy(request->packages);
+    fc_scanner_release(request->indexing);
     free(request->ids);
     free(request);
 }

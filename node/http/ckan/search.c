@@ -3,6 +3,8 @@
 
 #include "node/http/ckan/actions.h"
 #include "node/http/ckan/filter.h"
+#include "node/http/interop/interop.h"
+#include "node/http/interop/scanner.h"
 #include "node/os/clock.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
@@ -12,6 +14,7 @@
 enum {
     CHECKED_PACKAGES_MAX = 2000, /* as many as a search reads for a phrase */
     RANKED_START_MAX = 100000,
+    GROUP_PACKAGES_MAX = 10, /* with include_datasets, as in CKAN */
 };
 
 struct page {
@@ -278,18 +281,85 @@ static enum fc_err show(struct fc_ckan_request *request, struct page *page)
     return err == FC_OK ? write_packages(request, "result", page) : err;
 }
 
-static enum fc_err list_recent(struct fc_ckan_request *request, struct page *page)
+/* A resource's id is a hash, so the scanner builds an index of them when one is first asked for. */
+struct indexing {
+    struct fc_scanner_task task;
+    struct fc_name_index *index;
+};
+
+static enum fc_err index_resources(struct fc_scanner_task *task, struct fc_replica *replica,
+                                   struct fc_scanner_cache *cache, uint64_t until_us)
 {
-    page->rows = 10;
-    page->order = (struct fc_key_order){.by_time = true, .descending = true};
-    if (!fc_ckan_number(request, "limit", FC_CKAN_ROWS_MAX, &page->rows) ||
-        !fc_ckan_number(request, "offset", UINT32_MAX, &page->start)) {
-        return FC_E_ARG;
+    (void)cache;
+    return fc_name_index_update(((struct indexing *)task)->index, replica, until_us,
+                                fc_ckan_resource_names, NULL);
+}
+
+static void destroy_indexing(struct fc_scanner_task *task)
+{
+    free(task);
+}
+
+/* FC_E_MISSING: no entry has had this resource; FC_E_AGAIN: that is not known yet. */
+static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ckan_id id,
+                                   struct fc_named *entry)
+{
+    struct fc_name_index *index = fc_interop_resource_index(fc_http_interop(request->call));
+    enum fc_err err = request->indexing ? fc_scanner_result(request->indexing) : FC_OK;
+    if (err != FC_OK || fc_name_index_next(index, id.high, &(uint32_t){0}, entry))
+        return err;
+    if (request->indexing)
+        return FC_E_MISSING;
+    struct indexing *indexing = malloc(sizeof *indexing);
+    if (!indexing)
+        return FC_E_NOMEM;
+    *indexing = (struct indexing){{.step = index_resources, .destroy = destroy_indexing}, index};
+    err = fc_scanner_add(fc_http_scanner(request->call), &indexing->task);
+    request->indexing = err == FC_OK ? &indexing->task : NULL;
+    return err == FC_OK ? FC_E_AGAIN : err;
+}
+
+/* The index may be stale, so it only names the package to look for among the visible ones. */
+static enum fc_err show_resource(struct fc_ckan_request *request, struct page *page)
+{
+    const char *text = fc_ckan_text(request, "id", 0);
+    struct fc_query_document *package = page->packages;
+    char package_id[FC_CKAN_ID_BYTES];
+    struct fc_ckan_id id;
+    struct fc_named entry;
+    if (!text)
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+    enum fc_err err =
+        fc_ckan_id_read(text, &id) ? locate_resource(request, id, &entry) : FC_E_MISSING;
+    if (err == FC_OK) {
+        package->participant = entry.participant;
+        fc_put_be64(package->key_hash.b, entry.key);
+        fc_ckan_id_text(fc_ckan_package_id(package), package_id);
+        err = fc_ckan_filter_id(request, package_id, request->packages);
     }
+    page->rows = 1;
+    err = err == FC_OK ? select_page(request, request->packages, page) : err;
+    if (err == FC_OK && page->count > 0)
+        err = fc_ckan_resource_write(request->json, "result", request->replica, package, id);
+    return err == FC_E_MISSING || (err == FC_OK && page->count == 0)
+               ? fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found")
+               : err;
+}
+
+static enum fc_err write_recent(struct fc_ckan_request *request, const char *key, uint64_t start,
+                                uint64_t rows)
+{
+    struct page *page = calloc(1, sizeof *page);
+    if (!page)
+        return FC_E_NOMEM;
+    page->start = start;
+    page->rows = rows;
+    page->order = (struct fc_key_order){.by_time = true, .descending = true};
     enum fc_err err = select_page(request, request->packages, page);
-    fc_json_array(request->json, "result");
+    fc_json_array(request->json, key);
     err = err == FC_OK ? write_packages(request, NULL, page) : err;
     fc_json_end(request->json);
+    free(page);
     return err;
 }
 
@@ -329,7 +399,45 @@ enum fc_err fc_ckan_package_show(struct fc_ckan_request *request)
 
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request)
 {
-    return with_page(request, list_recent);
+    uint64_t start = 0, rows = 10;
+    if (!fc_ckan_number(request, "limit", FC_CKAN_ROWS_MAX, &rows) ||
+        !fc_ckan_number(request, "offset", UINT32_MAX, &start)) {
+        return FC_E_ARG;
+    }
+    return write_recent(request, "result", start, rows);
+}
+
+enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request)
+{
+    return with_page(request, show_resource);
+}
+
+static enum fc_err show_value(struct fc_ckan_request *request, enum fc_ckan_facet facet,
+                              uint64_t rows)
+{
+    bool with_packages = false;
+    if (!fc_ckan_flag(request, "include_datasets", &with_packages))
+        return FC_E_ARG;
+    fc_json_object(request->json, "result");
+    enum fc_err err = fc_ckan_value_show(request, facet);
+    err = err == FC_OK && with_packages ? write_recent(request, "packages", 0, rows) : err;
+    fc_json_end(request->json);
+    return err;
+}
+
+enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request)
+{
+    return show_value(request, FC_CKAN_ORGANIZATION, GROUP_PACKAGES_MAX);
+}
+
+enum fc_err fc_ckan_group_show(struct fc_ckan_request *request)
+{
+    return show_value(request, FC_CKAN_GROUPS, GROUP_PACKAGES_MAX);
+}
+
+enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request)
+{
+    return show_value(request, FC_CKAN_TAGS, FC_CKAN_ROWS_MAX);
 }
 
 /* One slice of a long list. FC_E_AGAIN: there are more. An entry that changes between slices gets

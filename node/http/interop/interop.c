@@ -8,7 +8,7 @@ struct fc_interop {
     struct fc_key node_key;
     struct fc_buf policy;
     char *contexts;
-    struct fc_name_index *policies;
+    struct fc_name_index *policies, *resources;
     pthread_mutex_t mutex; /* guards the members below */
     struct {
         struct fc_hash query;
@@ -39,6 +39,7 @@ enum fc_err fc_interop_create(const struct fc_interop_setup *setup, struct fc_in
     interop->node_key = setup->node_key;
     interop->contexts = strdup(setup->contexts ? setup->contexts : "");
     enum fc_err err = fc_name_index_create(&interop->policies);
+    err = err == FC_OK ? fc_name_index_create(&interop->resources) : err;
     fc_buf_append(&interop->policy, setup->default_policy.data, setup->default_policy.len);
     err = err == FC_OK ? fc_buf_check(&interop->policy) : err;
     err = err == FC_OK && !interop->contexts ? FC_E_NOMEM : err;
@@ -54,6 +55,7 @@ void fc_interop_destroy(struct fc_interop *interop)
 {
     if (interop) {
         fc_name_index_destroy(interop->policies);
+        fc_name_index_destroy(interop->resources);
         pthread_mutex_destroy(&interop->mutex);
         fc_buf_finish(&interop->policy);
         for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++)
@@ -84,6 +86,11 @@ bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledge
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop)
 {
     return interop->policies;
+}
+
+struct fc_name_index *fc_interop_resource_index(struct fc_interop *interop)
+{
+    return interop->resources;
 }
 
 void fc_interop_set_dcat_items(struct fc_interop *interop, uint64_t items)

@@ -26,6 +26,8 @@ bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledge
                          struct fc_participant *out);
 /* Entries by the policies that they name (node/http/dsp/shared_policy_ids.h). */
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
+/* Entries by the ids of their resources in CKAN's API. */
+struct fc_name_index *fc_interop_resource_index(struct fc_interop *interop);
 
 /* How many entries a DCAT catalogue had when its first page was last asked for, so that not every
  * page counts them; false: nobody has asked yet. */

@@ -49,7 +49,15 @@ async function packages() {
   assert.equal((await fetch(link.value)).status, 200);
   const owner = await call("organization_show", { id: shown.owner_org, include_datasets: false });
   assert.deepEqual([owner.title, owner.package_count], ["Operator of solo", SETS]);
-  assert.equal((await call("group_show", { id: shown.groups[0].id })).package_count, 1);
+  assert.equal(owner.packages, undefined);
+  const listed = await call("organization_show", { id: owner.name, include_datasets: true });
+  assert.equal(listed.package_count, SETS);
+  assert.deepEqual(listed.packages, (await search({ fq: `owner_org:${owner.id}` })).results);
+  assert.equal(listed.packages.length, 10);
+  const group = await call("group_show", { id: shown.groups[0].id, include_datasets: true });
+  assert.deepEqual([group.package_count, group.packages], [1, [shown]]);
+  assert.equal((await call("tag_show", { id: "odd", include_datasets: true })).packages.length, 505);
+  assert.deepEqual(await call("resource_show", { id: file.id }), file);
   assert.equal((await call("organization_list", { sort: "package_count" }))[0], owner.name);
   assert.deepEqual(await call("group_list"), [shown.groups[0].name]);
   assert.deepEqual(await call("tag_list", { query: "AIR" }), ["air", "air quality"]);
@@ -123,6 +131,9 @@ async function errors() {
     ["package_search?defType=edismax", 409, "Validation Error"],
     ["package_show", 409, "Validation Error"],
     ["package_show?id=nothing", 404, "Not Found Error"],
+    ["resource_show", 409, "Validation Error"],
+    ["resource_show?id=nothing", 404, "Not Found Error"],
+    ["resource_show?id=00000000-0000-4000-8000-000000000000", 404, "Not Found Error"],
     ["package_create", 400, "Bad Request"],
   ]) {
     const response = await fetch(`${site}/api/action/${path}`);

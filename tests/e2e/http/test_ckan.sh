@@ -80,6 +80,25 @@ for publisher in "Port Office" https://port.example/; do
 done
 [ "$(action package_search fq=publisher:Port .result.count)" = 0 ] || fail "half a name is found"
 
+# A resource is shown only while its package is public and has it.
+tides() { # FILES OPTION...
+    echo '{"@id":"urn:tides","@type":"dcat:Dataset","dct:title":"Tides","dcat:distribution":['"$1"']}' |
+        fc solo publish "${@:2}" - >/dev/null 2>&1
+}
+newest() { action "organization_show?id=$owner" include_datasets=true "$1"; }
+low='{"dcat:accessURL":"https://port.example/low"}'
+tides "$low,${low/low/high}"
+read -r first second < <(newest '[.result.packages[0].resources[].id] | join(" ")')
+[ "$(action resource_show "id=$second" .result.position)" = 1 ] || fail "a new resource"
+tides "$low"
+[ "$(action resource_show "id=$second" .error.__type)" = "Not Found Error" ] || fail "a removed one"
+[ "$(action resource_show "id=$first" .result.url)" = https://port.example/low ]
+fc solo reading-key new >/dev/null 2>&1
+fc solo group new partners >/dev/null 2>&1
+tides "$low" --for partners
+[ "$(action resource_show "id=$first" .error.__type)" = "Not Found Error" ] || fail "a restricted one"
+[ "$(newest '.result.packages[0].title')" = Ferries ] || fail "a restricted package is listed"
+
 # A harvester that exceeds the rate limit is slowed down. One without access is told so.
 stop other
 sed -i 's/^  private: rule/  private: true/; s/rate_per_second: .*/rate_per_second: 3/' \
