@@ -7,12 +7,14 @@
 #include "store/index/analyser/filter_values.h"
 #include "store/util/ascii.h"
 #include "store/util/reserve.h"
+#include "store/util/text/words.h"
 
 struct fc_ckan_value {
     enum fc_ckan_facet facet;
     const char *name, *title;
     const char *key; /* as the index has it; a participant's id in hexadecimal */
     uint64_t count;
+    const char *folded; /* the title; set only for a list that is filtered or sorted */
 };
 struct tally {
     const struct fc_ckan_request *request;
@@ -100,7 +102,7 @@ static int by_name(const void *a, const void *b)
 static int by_title(const void *a, const void *b)
 {
     const struct fc_ckan_value *left = a, *right = b;
-    int order = strcasecmp(left->title, right->title);
+    int order = strcmp(left->folded, right->folded);
     return order ? order : by_name(a, b);
 }
 
@@ -241,13 +243,35 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
     return FC_OK;
 }
 
+static const char *keep_folded(struct tally *tally, const char *text)
+{
+    char folded[1024];
+    return keep_text(tally, fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
+}
+
+/* Keeps the values whose name or title contains `part`, ignoring case and accents. */
+static enum fc_err keep_containing(struct tally *tally, const char *part)
+{
+    size_t kept = 0;
+    part = keep_folded(tally, part);
+    for (size_t i = 0; i < tally->count; i++) {
+        struct fc_ckan_value value = tally->values[i];
+        value.folded = keep_folded(tally, value.title);
+        if (!part || !value.folded)
+            return FC_E_NOMEM;
+        if (strstr(value.name, part) || strstr(value.folded, part))
+            tally->values[kept++] = value;
+    }
+    tally->count = kept;
+    return FC_OK;
+}
+
 static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *part = fc_ckan_text(request, "query", 0);
     uint64_t offset = 0, limit = 0;
     bool whole = false, reversed = false;
     struct tally tally;
-    size_t kept = 0;
     if (!fc_ckan_flag(request, "all_fields", &whole) ||
         !fc_ckan_number(request, "limit", INT64_MAX, &limit) ||
         !fc_ckan_number(request, "offset", UINT32_MAX, &offset)) {
@@ -255,13 +279,9 @@ static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet face
     }
     part = part ? part : fc_ckan_text(request, "q", 0);
     enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
-    for (size_t i = 0; i < tally.count; i++) {
-        if (!part || strcasestr(tally.values[i].name, part) ||
-            strcasestr(tally.values[i].title, part)) {
-            tally.values[kept++] = tally.values[i];
-        }
-    }
-    tally.count = kept;
+    if (err == FC_OK && (part || fc_ckan_text(request, "sort", 0)))
+        err = keep_containing(&tally, part ? part : "");
+    const size_t kept = tally.count;
     err = err == FC_OK ? sort_values(request, &tally, &reversed) : err;
     fc_json_array(request->json, "result");
     for (size_t i = offset; err == FC_OK && i < kept && (limit == 0 || i - offset < limit); i++) {

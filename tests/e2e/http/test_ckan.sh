@@ -67,7 +67,8 @@ grep -q '0 new, 0 changed, 503 unchanged, 0 deleted' "$SCRATCH/out" || fail "$(c
 
 # tag_show, and the filter by publisher
 echo '{"@context":{"dcat":"http://www.w3.org/ns/dcat#","dct":"http://purl.org/dc/terms/"},
-    "@id":"urn:ferries","@type":"dcat:Dataset","dct:title":"Ferries","dcat:keyword":"Sea lanes",
+    "@id":"urn:ferries","@type":"dcat:Dataset","dct:title":"Ferries",
+    "dcat:keyword":["Sea lanes","Überfahrt","Straße","λιμένας"],
     "dct:publisher":{"@id":"https://port.example/","http://xmlns.com/foaf/0.1/name":"Port Office"}}' |
     fc solo publish - >/dev/null
 action() { curl -sG "$site/api/3/action/$1" --data-urlencode "$2" | jq -r "$3"; }
@@ -79,6 +80,9 @@ for publisher in "Port Office" https://port.example/; do
         fail "packages of $publisher"
 done
 [ "$(action package_search fq=publisher:Port .result.count)" = 0 ] || fail "half a name is found"
+for pair in üBER:Überfahrt STRASSE:Straße ΛΙΜΈΝΑΣ:λιμένας; do
+    [ "$(action tag_list "query=${pair%:*}" '.result[]')" = "${pair#*:}" ] || fail "the case of $pair"
+done
 
 # A resource is shown only while its package is public and has it.
 tides() { # FILES OPTION...
