@@ -3,6 +3,7 @@
 
 #include "node/http/server/rules.h"
 #include "store/derived/rules/ruleset_summary.h"
+#include "store/model/document/envelope.h"
 #include "store/util/append.h"
 #include "store/util/text_encoding.h"
 
@@ -59,6 +60,7 @@ struct validation {
     struct fc_span body;
     struct fc_buf answer;
     enum fc_err err;
+    struct fc_error syntax; /* with FC_E_JSON */
 };
 
 static void destroy_validation(void *kept)
@@ -86,6 +88,20 @@ static enum fc_err write_answer(struct validation *job, const struct fc_judgemen
     return err;
 }
 
+/* FC_E_JSON: the text is neither JSON nor a JWT. Any other fault in it gets a verdict. */
+static enum fc_err check_syntax(struct fc_span text, struct fc_error *fault)
+{
+    struct fc_arena arena = {0};
+    struct fc_envelope envelope;
+    enum fc_err err = fc_envelope_open(text, false, &arena, &envelope, fault);
+    if (err == FC_E_JSON && !envelope.root) /* only strict reading tells the line and column */
+        err = fc_envelope_open(text, true, &arena, &envelope, fault);
+    else if (err != FC_E_NOMEM)
+        err = FC_OK;
+    fc_arena_finish(&arena);
+    return err == FC_E_BOUND ? FC_E_JSON : err;
+}
+
 /* Runs on a job thread. */
 static void validate(void *kept)
 {
@@ -95,6 +111,8 @@ static void validate(void *kept)
     struct fc_judge *judge = NULL;
     struct fc_buf decoded = {0};
     enum fc_err err = fc_decode(job->body, &decoded, &input.content);
+    if (err == FC_OK)
+        err = check_syntax(input.content, &job->syntax);
     if (err == FC_OK && job->rules)
         err = fc_judge_create(job->rules, &judge);
     if (judge)
@@ -107,10 +125,21 @@ static void validate(void *kept)
 static void reply_validated(struct fc_http_call *call)
 {
     struct validation *job = fc_http_kept(call);
-    if (job->err == FC_OK)
+    char place[64] = "";
+    if (job->syntax.line > 0) {
+        (void)snprintf(place, sizeof place, "line %u, column %u: ", job->syntax.line,
+                       job->syntax.column);
+    }
+    if (job->err == FC_OK) {
         fc_http_reply(call, 200, "application/json", &job->answer);
-    else
+    } else if (job->err == FC_E_JSON) {
+        fc_http_fail(call, 400, fc_err_name(job->err),
+                     "The body is neither JSON nor a JWT (%s%s). To check Turtle or RDF/XML, use "
+                     "fedcat validate.",
+                     place, job->syntax.text);
+    } else {
         fc_http_fail_err(call, job->err, "the document cannot be validated");
+    }
 }
 
 static void post_validate(struct fc_http_call *call)

@@ -283,7 +283,7 @@ const asked = {
   xfscParticipantUsers: [[{ path: { id: url } }, 200], [{ path: { id: "urn:x" } }, 404]],
   rules: [[{}, 200]],
   rulesFile: [[{ path: { name: "shapes.ttl" } }, 200], [{ path: { name: "other.ttl" } }, 404]],
-  validate: [[{ body: file("docs/beds.json") }, 200], [{ body: untitled }, 200], [{ body: "{" }, 200], [{}, 400],
+  validate: [[{ body: file("docs/beds.json") }, 200], [{ body: untitled }, 200], [{ body: "{" }, 400], [{}, 400],
     [{ body: tooMuch(1 << 20) }, 413]],
   xfscValidate: [[sent({}, JSON.stringify({ assetIds: [iri("beds")], validateAgainstAllSchemas: true }), {}), 200],
     [sent({}, JSON.stringify({ assetIds: [iri("beds")], schemaIds: ["other.ttl"] }), {}), 404], [sent({}, "{}", {}), 400]],

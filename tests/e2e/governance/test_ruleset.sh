@@ -52,6 +52,12 @@ eventually 60 same_digest one two old
 eventually 60 curl -fsS "$(page two)/v1/participants" # refused until the first sync
 ask 200 /v1/validate --data-binary @bad.json
 is '.rules == null and .verdict == "no_rule"'
+for body in '<urn:a> a <urn:b>.' '{"id":' a.b.c ' '; do
+    ask 400 /v1/validate --data-binary "$body"
+    is '.code == "JSON"'
+done
+ask 200 /v1/validate --data-binary e30.e30.AA
+ask 200 /v1/validate --data-binary '{"jwtCredential":"broken"}'
 
 # A draft that does not load is refused, and one that does can be tried.
 echo '<urn:a> <urn:b> {' >broken.ttl
@@ -122,6 +128,8 @@ ask 200 "$(jq -r '.files[1].href' out)"
 cmp out shapes.ttl
 ask 200 /v1/validate --data-binary @bad.json
 is '.verdict == "violates" and .results[0].code == "min_count" and .results[0].focus == "urn:bad"'
+ask 400 /v1/validate --data-binary @shapes.ttl
+is '.detail | test("line 1, column")'
 participant=$(fc two publish good.json --json | jq -r .participant)
 token=(-H "Authorization: Bearer $(fc two token new test --participant "$participant" 2>/dev/null)")
 entries=/v1/participants/$participant/entries
