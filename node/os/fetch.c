@@ -321,13 +321,13 @@ static enum fc_err route(struct fc_fetch *fetch, const char *url, bool guarded,
         origin_finish(&to);
         return fc_error_set(fault, FC_E_ARG, "not a valid http or https URL");
     }
-    const char *proxy = fc_outbound_proxy_for(to.scheme, to.host, to.port);
-    fetch->proxied = proxy != NULL;
-    if (proxy && guarded && !may_ask_proxy(fetch, to.host)) {
+    char proxy[FC_OUTBOUND_SETTING_BYTES + 1];
+    fetch->proxied = fc_outbound_proxy_for(to.scheme, to.host, to.port, proxy);
+    if (fetch->proxied && guarded && !may_ask_proxy(fetch, to.host)) {
         err = FC_E_DENIED;
-    } else if (curl_easy_setopt(fetch->curl, CURLOPT_PROXY, proxy ? proxy : "") ||
+    } else if (curl_easy_setopt(fetch->curl, CURLOPT_PROXY, proxy) ||
                curl_easy_setopt(fetch->curl, CURLOPT_OPENSOCKETFUNCTION,
-                                guarded && !proxy ? open_socket : NULL)) {
+                                guarded && !fetch->proxied ? open_socket : NULL)) {
         err = FC_E_NOMEM;
     }
     origin_finish(&to);

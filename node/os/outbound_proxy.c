@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <ctype.h>
 #include <netdb.h>
+#include <pthread.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,14 +14,17 @@
 
 enum { HOST_BYTES = 300 };
 
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the two settings */
 static char configured_proxy[FC_OUTBOUND_SETTING_BYTES + 1];
 static char configured_exceptions[FC_OUTBOUND_SETTING_BYTES + 1];
 
 void fc_outbound_proxy_set(const char *proxy, const char *no_proxy)
 {
+    pthread_mutex_lock(&mutex);
     (void)snprintf(configured_proxy, sizeof configured_proxy, "%s", proxy ? proxy : "");
     (void)snprintf(configured_exceptions, sizeof configured_exceptions, "%s",
                    no_proxy ? no_proxy : "");
+    pthread_mutex_unlock(&mutex);
 }
 
 /* Copies a host without its brackets, IPv6 zone and trailing dots. False: empty or too long. */
@@ -108,8 +112,10 @@ static const char *variable(const char *lower, const char *upper)
     return value && value[0] ? value : NULL;
 }
 
-const char *fc_outbound_proxy_for(const char *scheme, const char *host, const char *port)
+bool fc_outbound_proxy_for(const char *scheme, const char *host, const char *port,
+                           char out[FC_OUTBOUND_SETTING_BYTES + 1])
 {
+    pthread_mutex_lock(&mutex);
     const char *proxy = configured_proxy;
     if (!proxy[0])
         proxy = strcasecmp(scheme, "https") == 0 ? variable("https_proxy", "HTTPS_PROXY")
@@ -118,7 +124,10 @@ const char *fc_outbound_proxy_for(const char *scheme, const char *host, const ch
         proxy = variable("all_proxy", "ALL_PROXY");
     const char *exceptions =
         configured_exceptions[0] ? configured_exceptions : variable("no_proxy", "NO_PROXY");
-    return exceptions && fc_outbound_proxy_excepts(exceptions, host, port) ? NULL : proxy;
+    bool proxied = proxy && !(exceptions && fc_outbound_proxy_excepts(exceptions, host, port));
+    (void)snprintf(out, FC_OUTBOUND_SETTING_BYTES + 1, "%s", proxied ? proxy : "");
+    pthread_mutex_unlock(&mutex);
+    return proxied;
 }
 
 /* Names that mean something only inside a network (RFC 6761, 6762 and 8375), names without a

@@ -8,11 +8,13 @@
 enum { FC_OUTBOUND_SETTING_BYTES = 4096 };
 
 /* Sets this process's proxy and its exceptions; NULL or "" leaves a setting to the environment.
- * Call it before any thread makes a request. */
+ * It applies to the next request of every thread. */
 void fc_outbound_proxy_set(const char *proxy, const char *no_proxy);
-/* The proxy for a request, or NULL for a direct connection. Without a setting it is http_proxy or
- * https_proxy, or else all_proxy, unless no_proxy lists the host; upper-case names work too. */
-const char *fc_outbound_proxy_for(const char *scheme, const char *host, const char *port);
+/* Copies the proxy for a request; false and "": it goes directly. Without a setting it is
+ * http_proxy or https_proxy, or else all_proxy, unless no_proxy lists the host; upper-case names
+ * work too. */
+bool fc_outbound_proxy_for(const char *scheme, const char *host, const char *port,
+                           char out[FC_OUTBOUND_SETTING_BYTES + 1]);
 /* Whether a no_proxy list has the host. Items are separated by commas or spaces: "*", a domain with
  * its subdomains, an IP address or a network in CIDR notation; "host:port" matches one port. */
 bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port);

@@ -107,19 +107,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_cli_exit(err);
     }
     fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
-    if (input.format)
-        config->log.format =
-            (enum fc_log_format)fc_span_index(fc_span_str(input.format), fc_config_formats);
-    int level = input.level ? fc_span_index(fc_span_str(input.level), fc_config_levels)
-                            : (int)config->log.level;
-    if (level < 0) {
+    const struct fc_log_options log = {
+        input.format ? fc_span_index(fc_span_str(input.format), fc_config_formats) : -1,
+        input.level ? fc_span_index(fc_span_str(input.level), fc_config_levels) : -1};
+    if (input.level && log.level < 0) {
         fc_cli_warn(cli, "unknown log level \"%s\": expected error, warning, info or debug",
                     input.level);
         status = FC_EXIT_USAGE;
     } else {
-        config->log.level = (enum fc_log_level)level;
-        status = input.check ? look(cli, config)
-                             : fc_daemon_run(cli, config, input.format || input.level);
+        status = input.check ? look(cli, config) : fc_daemon_run(cli, config, log);
     }
     fc_config_free(config);
     return status;

@@ -5,8 +5,13 @@
 #include "node/control/cli/cli.h"
 #include "node/state/config/config.h"
 
+struct fc_log_options { /* they override the configuration; negative: not given */
+    int format, level;
+};
+
 /* Runs in the foreground until SIGTERM or SIGINT; SIGHUP has it read its configuration again. What
- * keeps it from starting is printed. `log_given`: how to log was said beside the configuration. */
-enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, bool log_given);
+ * keeps it from starting is printed. */
+enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config,
+                           struct fc_log_options log_options);
 
 #endif

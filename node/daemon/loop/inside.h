@@ -56,9 +56,10 @@ enum {
 struct fc_daemon {
     struct fc_cli *cli;
     const struct fc_config *config;
-    struct fc_config *next_config; /* a reload that waits for its thesauri; or NULL */
+    const struct fc_config *first_config; /* the one that the node started with */
+    struct fc_config *next_config;        /* a reload that waits for its thesauri; or NULL */
     struct fc_thesaurus_loader thesauri;
-    bool log_given;
+    struct fc_log_options log_options;
     struct fc_log log;
     struct fc_cache_budget budget;
     struct fc_replica *replica;
@@ -132,6 +133,8 @@ FC_MUST_USE enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_confi
 void fc_front_close(struct fc_front *front);
 /* As others dial this node: what the configuration says, else what is bound and is no wildcard. */
 void fc_daemon_announce(struct fc_daemon *d);
+/* The configuration's log settings, with the command line's options applied. */
+struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d);
 /* Takes a changed configuration in, as far as that can be done; the log says what came of it.
  * Call it again while `next_config` is set. */
 void fc_daemon_reread(struct fc_daemon *d);

@@ -10,6 +10,7 @@
 #include "node/http/interop/scanner.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
+#include "node/os/outbound_proxy.h"
 
 enum { GRACE_MS = 2000, LEAVE_MS = 5000 };
 
@@ -125,23 +126,32 @@ void fc_daemon_leave(struct fc_daemon *d)
     d->leaves_us = 0;
 }
 
-/* Settings that were used to create the sockets and the core. */
-static bool needs_restart(const struct fc_config *a, const struct fc_config *b)
+struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d)
 {
-    bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max ||
-                   a->dial_only_max != b->dial_only_max;
-    for (uint32_t i = 0; !differs && i < a->listen_count; i++)
-        differs = strcmp(a->listen[i], b->listen[i]) != 0;
-    return differs;
+    const struct fc_log_options *given = &d->log_options;
+    return (struct fc_config_log){
+        given->format < 0 ? d->config->log.format : (enum fc_log_format)given->format,
+        given->level < 0 ? d->config->log.level : (enum fc_log_level)given->level};
+}
+
+static void warn_of_unapplied(const struct fc_daemon *d, const struct fc_config *next)
+{
+    const char *key;
+    for (size_t at = 0; (key = fc_config_next_restart_key(d->first_config, next, &at));)
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "fedcat.yaml: changes to %s take effect after a restart", key);
+    if (d->log_options.format >= 0 && next->log.format != d->first_config->log.format)
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "fedcat.yaml: changes to log.format need a restart without --log-format");
+    if (d->log_options.level >= 0 && next->log.level != d->first_config->log.level)
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "fedcat.yaml: changes to log.level need a restart without --log-level");
 }
 
 static void take_over(struct fc_daemon *d, struct fc_front *next)
 {
-    if (needs_restart(d->config, next->config)) {
-        fc_log_say(&d->log, FC_LOG_WARNING,
-                   "fedcat.yaml: changes to dial_only_max, listen and peers_max take effect after "
-                   "a restart");
-    }
+    fc_outbound_proxy_set(next->config->outbound_proxy, next->config->no_proxy);
+    warn_of_unapplied(d, next->config);
     d->leaving = d->front;
     d->front = *next;
     d->config = d->upkeep.config = next->config;
@@ -153,8 +163,8 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
                                        d->config->hubs_count);
     if (err != FC_OK)
         fc_log_say(&d->log, FC_LOG_ERROR, "hubs: %s; keeping the previous list", fc_err_text(err));
-    if (!d->log_given)
-        fc_log_change(&d->log, &d->config->log);
+    const struct fc_config_log log = fc_daemon_log_config(d);
+    fc_log_change(&d->log, &log);
     d->leaves_us = d->leaving.http ? fc_clock_mono_us() + GRACE_MS * 1000 : 0;
     if (!d->leaving.http)
         fc_front_close(&d->leaving);

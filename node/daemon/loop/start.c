@@ -433,15 +433,18 @@ static void check_stemmer(struct fc_daemon *d)
     fc_stemmer_destroy(stemmer);
 }
 
-enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, bool log_given)
+enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config,
+                           struct fc_log_options log_options)
 {
     struct fc_daemon d = {.cli = cli,
                           .config = config,
-                          .log_given = log_given,
+                          .first_config = config,
+                          .log_options = log_options,
                           .budget.bytes_max = FC_CACHE_BUDGET_BYTES_MAX,
                           .signal_fd = -1};
     char key[65];
-    fc_log_init(&d.log, &config->log);
+    const struct fc_config_log log = fc_daemon_log_config(&d);
+    fc_log_init(&d.log, &log);
     setvbuf(stderr, NULL, _IOLBF, 0);
     enum fc_err err = start(&d);
     enum fc_exit status = cli->status;

@@ -89,10 +89,21 @@ static void warn_if_open(const struct fc_http *http, int fd)
 static enum fc_err open_socket(const struct fc_http_setup *setup, int *fd, struct fc_error *fault)
 {
     const struct fc_http *before = setup->before;
-    if (!before || strcmp(before->setup.config->listen, setup->config->listen) != 0)
+    if (!before)
         return fc_http_listen(setup->config, fd, fault);
-    *fd = fcntl(before->listening, F_DUPFD_CLOEXEC, 0);
-    return *fd < 0 ? FC_E_IO : FC_OK;
+    const struct fc_config_http *old = before->setup.config, *config = setup->config;
+    const char *port = strrchr(config->listen, ':');
+    bool has_port = port && strcmp(port, strrchr(before->url, ':')) == 0;
+    /* Without a setting, the server may have fallen back to another port than the one now named. */
+    if (strcmp(old->listen, config->listen) == 0 &&
+        (has_port || old->listen_given || !config->listen_given)) {
+        *fd = fcntl(before->listening, F_DUPFD_CLOEXEC, 0);
+        return *fd < 0 ? FC_E_IO : FC_OK;
+    }
+    enum fc_err err = fc_http_listen(config, fd, fault);
+    if (err == FC_E_LOCKED && has_port)
+        fc_error_set(fault, err, "changes to http.listen that keep the port need a restart");
+    return err;
 }
 
 static enum fc_err make_parts(struct fc_http *http)

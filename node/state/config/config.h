@@ -98,6 +98,10 @@ FC_MUST_USE enum fc_err fc_config_parse(struct fc_span text, struct fc_config **
 FC_MUST_USE enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
                                        struct fc_error *fault);
 void fc_config_free(struct fc_config *config); /* NULL is fine */
+/* Iterates over the keys that need a restart and differ from those that the node started with.
+ * Begin with `*position` 0. NULL: there are no more. */
+const char *fc_config_next_restart_key(const struct fc_config *started,
+                                       const struct fc_config *config, size_t *position);
 /* The text of a new file with these values, commented. */
 FC_MUST_USE enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out);
 /* "tcp://host:port"; where a node listens, either may be "*". */

@@ -27,8 +27,11 @@ enum {
 };
 
 enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST, SIGN_IN };
+/* When a change takes effect in a running node. A row that does not say is logged as RESTART. */
+enum effect { RESTART, RELOAD };
 struct field {
-    const char *name;    /* with its section: "http.listen" */
+    const char *name; /* with its section: "http.listen" */
+    enum effect effect;
     size_t offset;       /* in struct fc_config */
     size_t count_offset; /* of a LIST: the offset of its item count */
     const char *const *words;
@@ -47,91 +50,96 @@ static const char *const booleans[] = {"false", "true", NULL};
 #define AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)  AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
 static const struct field fields[] = {
-    [HTTP_LISTEN] = {"http.listen", AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
+    [HTTP_LISTEN] = {"http.listen", RELOAD, AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
                      .form = &fc_config_form_address},
-    [HTTP_CERTIFICATE] = {"http.tls_certificate", AS(TEXT, http.tls_certificate),
+    [HTTP_CERTIFICATE] = {"http.tls_certificate", RELOAD, AS(TEXT, http.tls_certificate),
                           .max = PATH_BYTES_MAX},
-    [HTTP_KEY] = {"http.tls_key", AS(TEXT, http.tls_key), .max = PATH_BYTES_MAX},
-    [OTHERS] = {"listen", LIST_IN(listen), .max = FC_ENDPOINTS_MAX, .form = &fc_config_form_listen},
-    {"announce", LIST_IN(announce), .max = FC_ENDPOINTS_MAX, .form = &fc_config_form_announce},
-    {"region", AS(TEXT, region), .max = 64, .form = &fc_config_form_region},
-    {"operator", AS(TEXT, operator_name), .min = 1, .max = FC_HOME_NAME_BYTES_MAX,
+    [HTTP_KEY] = {"http.tls_key", RELOAD, AS(TEXT, http.tls_key), .max = PATH_BYTES_MAX},
+    [OTHERS] = {"listen", RESTART, LIST_IN(listen), .max = FC_ENDPOINTS_MAX,
+                .form = &fc_config_form_listen},
+    {"announce", RELOAD, LIST_IN(announce), .max = FC_ENDPOINTS_MAX,
+     .form = &fc_config_form_announce},
+    {"region", RELOAD, AS(TEXT, region), .max = 64, .form = &fc_config_form_region},
+    {"operator", RELOAD, AS(TEXT, operator_name), .min = 1, .max = FC_HOME_NAME_BYTES_MAX,
      .form = &fc_config_form_key},
-    {"contexts", AS(TEXT, contexts), .max = PATH_BYTES_MAX},
-    {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
-    {"outbound_proxy", AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
-    {"no_proxy", AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
-    {"thesauri", LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
-    {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
-    {"erase_within", AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
-    {"peers_max", AS(COUNT, peers_max), .max = UINT32_MAX},
-    {"dial_only_max", AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
-    {"hubs", LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
+    {"contexts", RESTART, AS(TEXT, contexts), .max = PATH_BYTES_MAX},
+    {"credential_roots", RELOAD, AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
+    {"outbound_proxy", RELOAD, AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
+    {"no_proxy", RELOAD, AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
+    {"thesauri", RELOAD, LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
+    {"checkpoint_seconds", RELOAD, AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
+    {"erase_within", RELOAD, AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
+    {"peers_max", RESTART, AS(COUNT, peers_max), .max = UINT32_MAX},
+    {"dial_only_max", RESTART, AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
+    {"hubs", RELOAD, LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
     {"bootstrap", .kind = SECTION},
-    {"bootstrap.peers", LIST_IN(bootstrap.peers), .max = BOOTSTRAP_PEERS_MAX,
+    {"bootstrap.peers", RELOAD, LIST_IN(bootstrap.peers), .max = BOOTSTRAP_PEERS_MAX,
      .form = &fc_config_form_peer},
-    {"bootstrap.seeds", LIST_IN(bootstrap.seeds), .max = FC_BOOTFILE_SEEDS_MAX,
+    {"bootstrap.seeds", RELOAD, LIST_IN(bootstrap.seeds), .max = FC_BOOTFILE_SEEDS_MAX,
      .form = &fc_config_form_seed},
     {"governance", .kind = SECTION},
-    {"governance.forward_to", LIST_IN(governance.forward_to), .max = FC_FORWARD_TO_MAX,
+    {"governance.forward_to", RELOAD, LIST_IN(governance.forward_to), .max = FC_FORWARD_TO_MAX,
      .form = &fc_config_form_url},
-    {"governance.webhook", AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
+    {"governance.webhook", RELOAD, AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link, .secret = true},
     {"notify", .kind = SECTION},
-    {"notify.listen", AS(TEXT, notify.listen), .max = FC_NOTIFY_LISTEN_BYTES,
+    {"notify.listen", RELOAD, AS(TEXT, notify.listen), .max = FC_NOTIFY_LISTEN_BYTES,
      .form = &fc_config_form_notify},
-    {"notify.curve", FLAG(notify.curve)},
-    {"notify.allow_private", FLAG(notify.allow_private)},
-    {"notify.heartbeat_seconds", AS(SECONDS, notify.heartbeat_seconds), .min = 1, .max = 3600},
+    {"notify.curve", RELOAD, FLAG(notify.curve)},
+    {"notify.allow_private", RELOAD, FLAG(notify.allow_private)},
+    {"notify.heartbeat_seconds", RELOAD, AS(SECONDS, notify.heartbeat_seconds), .min = 1,
+     .max = 3600},
     {"sparql", .kind = SECTION},
-    {"sparql.update", AS(TEXT, sparql.update), .min = 1, .max = URL_BYTES_MAX,
+    {"sparql.update", RELOAD, AS(TEXT, sparql.update), .min = 1, .max = URL_BYTES_MAX,
      .form = &fc_config_form_url, .secret = true},
-    {"sparql.query", AS(TEXT, sparql.query), .min = 1, .max = URL_BYTES_MAX,
+    {"sparql.query", RELOAD, AS(TEXT, sparql.query), .min = 1, .max = URL_BYTES_MAX,
      .form = &fc_config_form_url, .secret = true},
-    {"sparql.graph_store", AS(TEXT, sparql.graph_store), .min = 1, .max = URL_BYTES_MAX,
+    {"sparql.graph_store", RELOAD, AS(TEXT, sparql.graph_store), .min = 1, .max = URL_BYTES_MAX,
      .form = &fc_config_form_url, .secret = true},
-    {"sparql.user", AS(TEXT, sparql.user), .min = 1, .max = ITEM_BYTES_MAX},
-    {"sparql.password_file", AS(TEXT, sparql.password_file), .min = 1, .max = PATH_BYTES_MAX},
-    {"sparql.token_file", AS(TEXT, sparql.token_file), .min = 1, .max = PATH_BYTES_MAX},
-    {"sparql.graph_prefix", AS(TEXT, sparql.graph_prefix), .min = 1,
+    {"sparql.user", RELOAD, AS(TEXT, sparql.user), .min = 1, .max = ITEM_BYTES_MAX},
+    {"sparql.password_file", RELOAD, AS(TEXT, sparql.password_file), .min = 1,
+     .max = PATH_BYTES_MAX},
+    {"sparql.token_file", RELOAD, AS(TEXT, sparql.token_file), .min = 1, .max = PATH_BYTES_MAX},
+    {"sparql.graph_prefix", RELOAD, AS(TEXT, sparql.graph_prefix), .min = 1,
      .max = FC_CONFIG_GRAPH_PREFIX_BYTES, .form = &fc_config_form_graph_prefix},
-    {"sparql.allow_private", FLAG(sparql.allow_private)},
+    {"sparql.allow_private", RELOAD, FLAG(sparql.allow_private)},
     {"log", .kind = SECTION},
-    {"log.format", AS(WORD, log.format), .words = fc_config_formats, .takes = "text or json"},
-    {"log.level", AS(WORD, log.level), .words = fc_config_levels,
+    {"log.format", RELOAD, AS(WORD, log.format), .words = fc_config_formats,
+     .takes = "text or json"},
+    {"log.level", RELOAD, AS(WORD, log.level), .words = fc_config_levels,
      .takes = "error, warning, info or debug"},
     {"http", .kind = SECTION},
-    {"http.public_url", AS(TEXT, http.public_url), .max = URL_BYTES_MAX,
+    {"http.public_url", RELOAD, AS(TEXT, http.public_url), .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
-    {"http.catalogue_url", AS(TEXT, http.catalogue_url), .max = URL_BYTES_MAX,
+    {"http.catalogue_url", RELOAD, AS(TEXT, http.catalogue_url), .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
-    {"http.logo", AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
-    {"http.admin_email", AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
+    {"http.logo", RELOAD, AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
+    {"http.admin_email", RELOAD, AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
      .form = &fc_config_form_email},
-    {"http.about_url", AS(TEXT, http.site.about_url), .max = PATH_BYTES_MAX,
+    {"http.about_url", RELOAD, AS(TEXT, http.site.about_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.imprint_url", AS(TEXT, http.site.imprint_url), .max = PATH_BYTES_MAX,
+    {"http.imprint_url", RELOAD, AS(TEXT, http.site.imprint_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.privacy_url", AS(TEXT, http.site.privacy_url), .max = PATH_BYTES_MAX,
+    {"http.privacy_url", RELOAD, AS(TEXT, http.site.privacy_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.accessibility_url", AS(TEXT, http.site.accessibility_url), .max = PATH_BYTES_MAX,
+    {"http.accessibility_url", RELOAD, AS(TEXT, http.site.accessibility_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.dsp_default_policy", AS(TEXT, http.dsp_default_policy), .max = PATH_BYTES_MAX},
-    {"http.private", AS(WORD, http.privacy), .words = fc_config_privacy_words,
+    {"http.dsp_default_policy", RELOAD, AS(TEXT, http.dsp_default_policy), .max = PATH_BYTES_MAX},
+    {"http.private", RELOAD, AS(WORD, http.privacy), .words = fc_config_privacy_words,
      .takes = "rule, true or false"},
-    {"http.sign_in", AS(SIGN_IN, http.sign_in)},
-    {"http.cors", LIST_IN(http.cors), .min = 1, .max = HTTP_CORS_MAX,
+    {"http.sign_in", RELOAD, AS(SIGN_IN, http.sign_in)},
+    {"http.cors", RELOAD, LIST_IN(http.cors), .min = 1, .max = HTTP_CORS_MAX,
      .form = &fc_config_form_origin},
-    {"http.proxies", LIST_IN(http.proxies), .max = HTTP_PROXIES_MAX,
+    {"http.proxies", RELOAD, LIST_IN(http.proxies), .max = HTTP_PROXIES_MAX,
      .form = &fc_config_form_network},
-    {"http.threads", AS(COUNT, http.threads), .max = HTTP_THREADS_MAX, .unset_at_0 = true},
-    {"http.connections_max", AS(COUNT, http.connections_max), .max = HTTP_CONNECTIONS_MAX,
+    {"http.threads", RELOAD, AS(COUNT, http.threads), .max = HTTP_THREADS_MAX, .unset_at_0 = true},
+    {"http.connections_max", RELOAD, AS(COUNT, http.connections_max), .max = HTTP_CONNECTIONS_MAX,
      .unset_at_0 = true},
-    {"http.connections_per_address_max", AS(COUNT, http.connections_per_address_max),
+    {"http.connections_per_address_max", RELOAD, AS(COUNT, http.connections_per_address_max),
      .max = UINT32_MAX},
-    {"http.request_seconds", AS(SECONDS, http.request_seconds), .max = HTTP_REQUEST_SECONDS_MAX,
-     .unset_at_0 = true},
-    {"http.rate_per_second", AS(COUNT, http.rate_per_second), .max = UINT32_MAX},
+    {"http.request_seconds", RELOAD, AS(SECONDS, http.request_seconds),
+     .max = HTTP_REQUEST_SECONDS_MAX, .unset_at_0 = true},
+    {"http.rate_per_second", RELOAD, AS(COUNT, http.rate_per_second), .max = UINT32_MAX},
 };
 enum { FIELDS = sizeof fields / sizeof fields[0] };
 
@@ -452,4 +460,35 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
         err = fc_config_parse(fc_buf_span(&text), config, fault);
     fc_buf_finish(&text);
     return err;
+}
+
+static bool is_same(const struct field *field, const uint8_t *a, const uint8_t *b)
+{
+    const void *x = a + field->offset, *y = b + field->offset;
+    if (field->kind != TEXT && field->kind != LIST)
+        return field->kind == SECTION || memcmp(x, y, sizeof(uint32_t)) == 0;
+    uint32_t count = 1, other = 1;
+    char *const *these = x, *const *those = y;
+    if (field->kind == LIST) {
+        memcpy(&count, a + field->count_offset, sizeof count);
+        memcpy(&other, b + field->count_offset, sizeof other);
+        these = *(char **const *)x;
+        those = *(char **const *)y;
+    }
+    bool same = count == other;
+    for (uint32_t i = 0; same && i < count; i++)
+        same = strcmp(these[i] ? these[i] : "", those[i] ? those[i] : "") == 0;
+    return same;
+}
+
+const char *fc_config_next_restart_key(const struct fc_config *started,
+                                       const struct fc_config *config, size_t *position)
+{
+    while (*position < FIELDS) {
+        const struct field *field = &fields[(*position)++];
+        if (field->effect == RESTART &&
+            !is_same(field, (const uint8_t *)started, (const uint8_t *)config))
+            return field->name;
+    }
+    return NULL;
 }

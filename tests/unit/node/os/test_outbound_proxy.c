@@ -37,8 +37,11 @@ static void the_configuration_overrides_the_environment(void **state)
 {
     (void)state;
     fc_outbound_proxy_set("http://proxy.test", "b.test");
-    assert_string_equal(fc_outbound_proxy_for("https", "a.test", "443"), "http://proxy.test");
-    assert_null(fc_outbound_proxy_for("http", "b.test", "80"));
+    char proxy[FC_OUTBOUND_SETTING_BYTES + 1];
+    assert_true(fc_outbound_proxy_for("https", "a.test", "443", proxy));
+    assert_string_equal(proxy, "http://proxy.test");
+    assert_false(fc_outbound_proxy_for("http", "b.test", "80", proxy));
+    assert_string_equal(proxy, "");
 }
 
 int main(void)
