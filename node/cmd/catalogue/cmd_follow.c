@@ -208,7 +208,7 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
             bool input = fault.text[0] && err != FC_E_AGAIN; /* else it may be right another time */
             enum fc_exit status = input ? fc_cli_exit(err) : FC_EXIT_FAILED;
             fc_cli_warn(work->cli, "%s: %s", work->input->url,
-                        fault.text[0] ? fault.text : fc_err_text(err));
+                        fault.text[0] ? fault.text : fc_cli_err_text(work->cli, err));
             if (work->input->once) {
                 return report(work, status);
             }

@@ -179,11 +179,6 @@ static enum fc_exit report(struct work *work, enum fc_err err)
                     work->of_other_groups);
         status = work->of_other_groups == work->read ? FC_EXIT_USAGE : status;
     }
-    if (err == FC_E_CLOSED) {
-        fc_cli_warn(cli,
-                    "the node stopped before it answered: some of the failed documents may have "
-                    "been published, and it is safe to publish them again");
-    }
     if (err != FC_OK)
         return fc_client_fail(cli, work->publisher.client, err, "stopped");
     fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,

@@ -187,6 +187,12 @@ static int run(const struct fc_command *const *commands, const struct fc_command
         argp_err_exit_status = FC_EXIT_USAGE;
         status = command->run(&cli, argc - words, argv + words);
     }
+    if (cli.cut_off_untold && status != FC_EXIT_OK) {
+        fc_cli_warn(&cli, "%s", cli.cut_off);
+    } else if (cli.cut_off_untold) { /* the work was done, so only the cause applies */
+        fc_cli_warn(&cli, "%.*s; the output may be incomplete", (int)strcspn(cli.cut_off, ";"),
+                    cli.cut_off);
+    }
     if (fflush(stdout) != 0 && status == FC_EXIT_OK) {
         fc_cli_warn(&cli, "cannot write the output: %s", strerror(errno));
         status = FC_EXIT_FAILED;
@@ -336,6 +342,14 @@ static const char *remedy(enum fc_err err)
     return err == FC_E_LOCKED ? "; another fedcat process has locked it" : "";
 }
 
+const char *fc_cli_err_text(struct fc_cli *cli, enum fc_err err)
+{
+    if (err != FC_E_CLOSED || !cli->cut_off[0])
+        return fc_file_err_text(err);
+    cli->cut_off_untold = false;
+    return cli->cut_off;
+}
+
 enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
 {
     int saved = errno;
@@ -346,7 +360,7 @@ enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format
     if (err == FC_E_IO && saved != 0) {
         fprintf(stderr, ": %s: %s\n", fc_err_text(err), strerror(saved));
     } else {
-        fprintf(stderr, ": %s%s\n", fc_file_err_text(err), remedy(err));
+        fprintf(stderr, ": %s%s\n", fc_cli_err_text(cli, err), remedy(err));
     }
     cli->status = fc_cli_exit(err);
     if (cli->status == FC_EXIT_OK) {

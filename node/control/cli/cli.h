@@ -35,6 +35,9 @@ struct fc_cli {
     const char *passphrase_file; /* option, else FEDCAT_PASSPHRASE_FILE, else NULL */
     struct fc_buf *passphrase;   /* one that was typed, for more keys; NULL: each is asked for */
     enum fc_exit status;         /* what fc_cli_fail last returned */
+    bool changes_sent;           /* the node or its store was asked to change something */
+    char cut_off[200];           /* "CAUSE; REMEDY" if the node went away, else empty */
+    bool cut_off_untold;         /* no message has included that yet */
 };
 
 struct fc_command {
@@ -75,6 +78,8 @@ void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
  * FC_E_IO. */
 enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* What an error means; for FC_E_CLOSED, how the command was cut off. */
+const char *fc_cli_err_text(struct fc_cli *cli, enum fc_err err);
 /* A word for people unless --quiet or --json; on standard error. */
 void fc_cli_note(const struct fc_cli *cli, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -28,11 +28,12 @@ enum {
     BUSY_TELL_MS = 1000, /* who waits longer hears why */
     PROBE_TIMEOUT_S = 10,
     LOCK_WAIT_MS = 10000,
-    LOCK_PAUSE_MS = 20
+    LOCK_PAUSE_MS = 20,
+    GONE_LOOKS = 25, /* for a node that has hung up to close its socket too */
 };
 
 struct fc_client {
-    const struct fc_cli *cli;
+    struct fc_cli *cli;
     int fd; /* -1: the store is open here */
     struct fc_replica *replica;
     struct fc_thesaurus_slot *thesaurus;
@@ -40,7 +41,7 @@ struct fc_client {
     struct fc_group_checks group_checks;
     struct fc_buf request, response;
     unsigned timeout_s; /* how long the daemon may stay silent; 0: for ever */
-    bool timed_out;
+    bool timed_out, cut_off;
     struct fc_hash reader; /* zero: only public entries are read */
     struct fc_private_views *views;
     char text[1025];
@@ -212,6 +213,7 @@ static enum fc_err open_client(struct fc_cli *cli, struct fc_lmdb_damage *damage
         fc_client_close(client);
         return err;
     }
+    cli->cut_off_untold = false; /* the command has carried on */
     *out = client;
     return FC_OK;
 }
@@ -283,7 +285,44 @@ struct fc_service *fc_client_service(struct fc_client *client)
 
 const char *fc_client_explain(const struct fc_client *client, enum fc_err err)
 {
-    return client->text[0] ? client->text : fc_err_text(err);
+    if (client->text[0])
+        return client->text;
+    return err == FC_E_CLOSED ? fc_cli_err_text(client->cli, err) : fc_err_text(err);
+}
+
+/* Passes on the result of using the socket, and records why if the node has hung up. A node that is
+ * shut down removes its socket first; one that dies leaves it behind. */
+static enum fc_err note_cut_off(struct fc_client *client, enum fc_err err)
+{
+    struct fc_cli *cli = client->cli;
+    if (err != FC_E_CLOSED || client->cut_off)
+        return err;
+    client->cut_off = cli->cut_off_untold = true;
+    bool runs = true;
+    for (int i = 0; runs && i < GONE_LOOKS; i++) {
+        usleep(LOCK_PAUSE_MS * 1000);
+        runs = fc_client_node_runs(cli);
+    }
+    const char *cause = runs ? "hung up (it has restarted, or is serving too many commands)"
+                        : fc_home_has(&cli->home, "fedcat.sock") ? "crashed or was killed"
+                                                                 : "was shut down";
+    snprintf(cli->cut_off, sizeof cli->cut_off, "the node %s before it answered; %s", cause,
+             cli->changes_sent ? "some or all of the changes may have been made, and it is safe "
+                                 "to run the command again"
+                               : "it has changed nothing, so run the command again");
+    return err;
+}
+
+static bool changes_store(enum fc_verb verb, struct fc_span arguments)
+{
+    static const bool writes[] = {
+#define WRITES(name, handler, number, it_does) [number] = (it_does),
+        FC_VERB_TABLE(WRITES)
+#undef WRITES
+    };
+    if (verb == FC_VERB_VERIFY) /* [0] asks for no repair */
+        return !fc_span_eq(arguments, fc_span("\x91\x00", 2));
+    return writes[verb] || verb == FC_VERB_REINDEX || verb == FC_VERB_SCRUB;
 }
 
 static enum fc_err ask(struct fc_client *client)
@@ -300,7 +339,7 @@ static enum fc_err ask(struct fc_client *client)
     if (err == FC_OK)
         err = fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
     client->timed_out = err == FC_E_AGAIN;
-    return err;
+    return note_cut_off(client, err);
 }
 
 /* People at a terminal; a program gets the answer alone. *told: it was said already. */
@@ -350,6 +389,8 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
     enum fc_err err, code = FC_OK;
     struct fc_span text = {0}, body = {0};
     bool told = false;
+    if (!client->cli->changes_sent && changes_store(verb, given))
+        client->cli->changes_sent = true;
     do {
         write_request(client, verb, given, &client->request);
         err = arguments && arguments->failed ? FC_E_NOMEM : fc_buf_check(&client->request);
@@ -429,7 +470,7 @@ static enum fc_err ask_some(struct fc_client *client, const struct fc_client_que
         if (err == FC_OK && fault == FC_OK)
             fault = take_answer(questions, i, response);
     }
-    return err == FC_OK ? fault : err;
+    return err == FC_OK ? fault : note_cut_off(client, err);
 }
 
 enum fc_err fc_client_ask(struct fc_client *client, const struct fc_client_questions *questions)
@@ -465,7 +506,7 @@ static enum fc_err receive_part(struct fc_client *client, struct fc_span *part)
         fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
     if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&client->response), &code, &text, part);
-    return err == FC_OK ? code : err;
+    return err == FC_OK ? code : note_cut_off(client, err);
 }
 
 static enum fc_err receive_copy(struct fc_client *client, const char *path)

@@ -72,6 +72,10 @@ void fc_clients_destroy(struct fc_clients *clients)
     if (!clients) {
         return;
     }
+    /* First, so that the commands that are cut off can tell a shutdown from a crash. */
+    if (clients->path) {
+        unlink(clients->path);
+    }
     for (size_t i = 0; i < FC_CLIENTS_MAX; i++) {
         if (clients->list[i].fd >= 0) {
             drop(&clients->list[i]);
@@ -79,9 +83,6 @@ void fc_clients_destroy(struct fc_clients *clients)
     }
     if (clients->fd >= 0) {
         close(clients->fd);
-    }
-    if (clients->path) {
-        unlink(clients->path);
     }
     free(clients->path);
     free(clients);

@@ -218,7 +218,8 @@ static enum fc_err bring_in(struct work *work)
         err = harvest(work);
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        fc_error_set(&work->fault, err, "the node rejected the changes: %s",
+        fc_error_set(&work->fault, err, "%s%s",
+                     err == FC_E_CLOSED ? "" : "the node rejected the changes: ",
                      fc_client_explain(work->publisher.client, err));
     return err;
 }
@@ -250,7 +251,8 @@ static enum fc_err harvest_restricted(struct work *work)
         fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));
         fc_error_set(&work->fault, err, "its restricted records could not be published: %s",
-                     fc_err_text(err));
+                     err == FC_E_CLOSED ? fc_client_explain(work->publisher.client, err)
+                                        : fc_err_text(err));
     }
     return err;
 }
@@ -354,7 +356,9 @@ static void conclude(struct work *work, enum fc_err err)
     } else {
         source->end = FC_SOURCE_FAILED;
         if (!work->fault.text[0])
-            fc_error_set(&work->fault, err, "%s", fc_err_text(err));
+            fc_error_set(&work->fault, err, "%s",
+                         err == FC_E_CLOSED ? "the node stopped during the harvest"
+                                            : fc_err_text(err));
     }
     source->failures = err == FC_OK ? 0 : source->failures + 1;
     if (err == FC_OK)

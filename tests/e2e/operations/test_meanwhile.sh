@@ -49,4 +49,5 @@ stop_cuts_check_off() {
     [ $status = 6 ]
 }
 eventually 120 stop_cuts_check_off
-grep -q . "$SCRATCH/cut" || fail "a check that was cut off says nothing"
+grep -q 'the node was shut down before it answered; it has changed nothing' "$SCRATCH/cut" ||
+    fail "a check that was cut off says: $(cat "$SCRATCH/cut")"

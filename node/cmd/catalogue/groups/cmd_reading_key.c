@@ -103,8 +103,12 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     enum fc_exit status = FC_EXIT_OK;
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    if (!input->replace &&
-        fc_provider_reading_key(client, &publisher.participant, &published) != FC_E_MISSING) {
+    enum fc_err err = input->replace
+                          ? FC_E_MISSING
+                          : fc_provider_reading_key(client, &publisher.participant, &published);
+    if (err == FC_E_CLOSED) {
+        status = fc_client_fail(cli, client, err, "reading key");
+    } else if (err != FC_E_MISSING) {
         fc_cli_warn(cli, "the participant has a reading key already: copy it here with export and "
                          "import, or use --replace if it was lost or stolen");
         status = FC_EXIT_USAGE;

@@ -107,7 +107,8 @@ static void erase_left(struct fc_erase_pass *pass, const char *path, const char 
 
 static void erase_failed(struct fc_erase_pass *pass, const char *path, enum fc_err err)
 {
-    erase_left(pass, path, err == FC_E_IO && errno ? strerror(errno) : fc_err_text(err));
+    erase_left(pass, path,
+               err == FC_E_IO && errno ? strerror(errno) : fc_cli_err_text(pass->cli, err));
 }
 
 static void erase_pass_finish(struct fc_erase_pass *pass)
@@ -278,8 +279,6 @@ static void erase_store(struct fc_erase_pass *pass)
     enum fc_err err = scrub(pass->client);
     if (err == FC_OK)
         erase_done(pass, "store", "erased deleted text in the database, index and journal");
-    else if (err == FC_E_CLOSED)
-        erase_left(pass, "store", "the node stopped during the pass; erase again");
     else
         erase_left(pass, "store", fc_client_explain(pass->client, err));
 }

@@ -111,10 +111,7 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
     enum fc_err err = store ? fc_client_backup(client, store) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK) {
-        status =
-            fc_client_fail(cli, client, err,
-                           err == FC_E_CLOSED ? "the node stopped before the backup was complete"
-                                              : "cannot back up the store");
+        status = fc_client_fail(cli, client, err, "cannot back up the store");
     } else {
         err = scrub_copy(cli, store);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
