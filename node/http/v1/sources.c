@@ -105,6 +105,11 @@ static uint64_t failures_of(const struct fc_source *source)
     return source->failures;
 }
 
+static uint64_t paused_of(const struct fc_source *source)
+{
+    return source->paused;
+}
+
 static uint64_t left_out_of(const struct fc_source *source)
 {
     return source->counts.failed + source->counts.values;
@@ -128,6 +133,7 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
                left_out_of);
     put_family(out, "fedcat_source_failures", "Consecutive failed harvests of a source.", list,
                count, failures_of);
+    put_family(out, "fedcat_source_paused", "1 while a source is paused.", list, count, paused_of);
     put_family(out, "fedcat_source_good_timestamp_seconds",
                "When a source was last harvested; 0 if never.", list, count, good_of);
     free(list);

@@ -159,6 +159,14 @@ groups:
           summary: "{{ $labels.instance }} cannot forward pending decisions, or call its webhook"
           description: "Governors may not learn of them: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatforwardingfailing
+      - alert: FedcatSourceFailing
+        expr: fedcat_source_failures >= 3 unless fedcat_source_paused == 1
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps failing to harvest the source {{ $labels.source }}"
+          description: "Its entries stay, but are not updated: fedcat source list"
+          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatsourcefailing
       - alert: FedcatDecisionsLapsed
         expr: fedcat_lapsed_decisions > 0
         for: 1h

@@ -16,8 +16,19 @@ jq '{groups: [{name: "dashboard", rules: [.panels[].targets[].expr] | to_entries
 promtool check rules "$SCRATCH/queries.yml" >"$SCRATCH/out" 2>&1 || fail "dashboard: $(cat "$SCRATCH/out")"
 
 found solo
+mkdir -p "$SCRATCH/site"
+echo '<urn:set> a <http://www.w3.org/ns/dcat#Dataset>; <http://purl.org/dc/terms/title> "Set" .' >"$SCRATCH/site/c.ttl"
+site=http://127.0.0.1:$(new_port)
+python3 -m http.server --bind 127.0.0.1 --directory "$SCRATCH/site" "${site##*:}" >/dev/null 2>&1 &
+# shellcheck disable=SC2034 # lib.sh ends these processes
+PID["site"]=$!
+eventually 60 curl --silent --fail "$site/c.ttl"
+for name in x y; do fc solo source add "$site/c.ttl?$name" --name $name --any-address --quiet >/dev/null; done
+fc solo source pause y >/dev/null
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 curl --silent --fail "$url/metrics" >"$SCRATCH/metrics" || fail "no metrics"
+grep -qx 'fedcat_source_paused{source="x"} 0' "$SCRATCH/metrics" || fail "an active source counts as paused"
+grep -qx 'fedcat_source_paused{source="y"} 1' "$SCRATCH/metrics" || fail "a paused source counts as active"
 promtool check metrics <"$SCRATCH/metrics" || fail "promtool rejects the metrics"
 grep -ohE '(fedcat|process)_[a-z_]+' "$shipped"/* | sort -u >"$SCRATCH/names"
 while read -r name; do
