@@ -60,10 +60,13 @@ spec:
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 2Gi}
-          # With TLS in fedcat.yaml, add `scheme: HTTPS`.
+          # With TLS in fedcat.yaml, add `scheme: HTTPS`. There is no liveness or startup probe: it
+          # would kill a pod that waits for `fedcat setup`, or recovers a large store.
           readinessProbe:
-            httpGet: {path: /healthz, port: http}
-            periodSeconds: 10
+            httpGet: {path: /readyz, port: http}
+            periodSeconds: 15 # at 10 or less, the probe's own 503s could raise FedcatErrors
+            timeoutSeconds: 5
+            failureThreshold: 8 # a ready node that catches up for a moment keeps its readers
           volumeMounts:
             - {name: home, mountPath: /var/lib/fedcat}
   volumeClaimTemplates:
@@ -89,6 +92,8 @@ metadata:
   name: fedcat-peers
 spec:
   type: LoadBalancer
+  # A node becomes ready by syncing with a peer, so peers must reach it before it is ready.
+  publishNotReadyAddresses: true
   selector: {app: fedcat}
   ports:
     - {name: peers, port: 7400, targetPort: peers}

@@ -7,6 +7,10 @@ cd "$SCRATCH" || exit
 
 # The probe's port is the one that the node listens on, at every address. Here it is on loopback.
 probed=$(sed -n 's/.*httpGet: {path: \(.*\), port: http}/\1/p' "$manifest")
+[ "$probed" = /readyz ] || fail "the probes request $probed"
+# Only the peers' Service leads to a pod that is not ready.
+open=$(awk '/^  name:/ { name = $2 } /^  publishNotReadyAddresses: true/ { print name }' "$manifest")
+[ "$open" = fedcat-peers ] || fail "the Services that include unready pods: $open"
 container_port=$(sed -n 's/.*{name: http, containerPort: \([0-9]*\)}/\1/p' "$manifest")
 port=$(new_port)
 sed -n '/^            - |$/,/^          [a-z]/s/^              //p' "$manifest" >start.sh
@@ -47,6 +51,28 @@ for round in first second; do
     fc pod key new governor $round --seal --passphrase-file pod/passphrase >/dev/null
     stop pod
 done
+
+# A restarted hub is not ready until its only peer, which it cannot dial, reaches it. A private node
+# answers the probe too.
+start_pod
+eventually 60 ready
+fc pod bootstrap --out bootstrap.json
+fc leaf init >/dev/null 2>&1
+fc leaf join bootstrap.json >/dev/null 2>&1
+fc leaf apply --name Leaf --country DE --url https://leaf.example --out leaf.app >/dev/null 2>&1
+fc pod admit leaf.app --key pod/keys/governor-operator.key --submit >/dev/null 2>&1
+start leaf
+has_leaf() { fc pod nodes --json | jq -se 'any(.name == "Leaf" and .release)'; }
+eventually 60 has_leaf
+stop leaf
+stop pod
+sed -i 's/^http:.*/&\n  private: true/' pod/fedcat.yaml
+start_pod
+unready() { [ "$(curl -s -w '%{http_code}' "http://127.0.0.1:$port$probed")" = $'never in sync\n503' ]; }
+eventually 60 unready
+start leaf
+eventually 60 ready
+stop pod
 
 chmod o+r pod/keys/node.key
 start_pod
