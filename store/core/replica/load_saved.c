@@ -91,6 +91,14 @@ enum fc_err fc_load_write_saved(struct fc_replica *replica)
     return err;
 }
 
+uint64_t fc_load_staged_entries(const struct fc_replica *replica, const struct fc_hash *participant)
+{
+    for (const struct fc_load *load = replica->loads; load; load = load->next)
+        if (!load->lost && fc_hash_eq(&load->row.feed.participant, participant))
+            return load->row.feed.entries;
+    return 0;
+}
+
 /* -- restoring --------------------------------------------------------------------------------- */
 
 static bool is_loading(const struct fc_replica *replica, const struct fc_hash *participant)

@@ -27,6 +27,10 @@ FC_MUST_USE enum fc_err fc_load_take_restored(struct fc_replica *replica,
 /* Aborts the restored loads that nobody has taken. */
 void fc_load_drop_restored(struct fc_replica *replica);
 
+/* How many entries an unfinished load of this feed has staged, whether it is running or paused. */
+uint64_t fc_load_staged_entries(const struct fc_replica *replica,
+                                const struct fc_hash *participant);
+
 /* For the replica: when it is opened, and before each commit. */
 FC_MUST_USE enum fc_err fc_load_restore_all(struct fc_replica *replica);
 FC_MUST_USE enum fc_err fc_load_write_saved(struct fc_replica *replica);
