@@ -106,4 +106,13 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out);
  * has the most. */
 uint64_t fc_core_entries_announced(const struct fc_core *core);
 
+/* Progress towards the catalogue that the connected peers have announced so far. */
+struct fc_core_transfer {
+    uint64_t feeds_complete, feeds_known;
+    uint64_t entries_received, entries_expected; /* including those of incomplete feeds */
+};
+/* Reads every pending head, so it is too slow for each turn of a loop. FC_E_NOMEM, store errors. */
+FC_MUST_USE enum fc_err fc_core_get_transfer(const struct fc_core *core,
+                                             struct fc_core_transfer *out);
+
 #endif

@@ -1,11 +1,14 @@
 #include "net/core/core.h"
 
+#include <stdlib.h>
+
 #include "net/exchange/catchup.h"
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 #include "net/session/table.h"
+#include "store/core/replica/load_saved.h"
 
 /* Peers with a link, then those being dialled. */
 static bool is_dialling(const struct fc_peer *peer)
@@ -111,28 +114,69 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         out->contents_wanted = 0;
 }
 
-static uint64_t entries_announced(const struct fc_session *session)
+static uint64_t entries_of(const struct fc_pending *pending)
 {
-    uint64_t entries = 0;
-    for (uint32_t i = 0; i < session->pending_count; i++) {
-        struct fc_record record;
-        struct fc_head head;
-        if (session->pending[i].wait == FC_WAIT_LOAD &&
-            fc_record_parse(session->pending[i].bytes, &record) == FC_OK &&
-            fc_head_parse(&record, &head) == FC_OK)
-            entries += head.entries < UINT32_MAX ? head.entries : UINT32_MAX;
-    }
-    return entries;
+    struct fc_record record;
+    struct fc_head head;
+    if (pending->wait != FC_WAIT_LOAD || fc_record_parse(pending->bytes, &record) != FC_OK ||
+        fc_head_parse(&record, &head) != FC_OK)
+        return 0;
+    return head.entries < UINT32_MAX ? head.entries : UINT32_MAX;
 }
 
 uint64_t fc_core_entries_announced(const struct fc_core *core)
 {
     uint64_t most = 0;
     for (uint32_t i = 0; i < core->session_count; i++) {
-        uint64_t entries = entries_announced(core->sessions[i]);
+        uint64_t entries = 0;
+        for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++)
+            entries += entries_of(&core->sessions[i]->pending[j]);
         most = entries > most ? entries : most;
     }
     return most;
+}
+
+static int by_feed_newest_first(const void *a, const void *b)
+{
+    const struct fc_pending *x = a, *y = b;
+    int order = fc_hash_cmp(&x->participant, &y->participant);
+    return order ? order : (x->version < y->version) - (x->version > y->version);
+}
+
+/* What is held of the feed is counted already. */
+static void add_incomplete(struct fc_replica *replica, const struct fc_pending *head,
+                           struct fc_core_transfer *out)
+{
+    struct fc_feed feed;
+    bool is_held = fc_replica_feed(replica, &head->participant, &feed) == FC_OK;
+    uint64_t held = is_held ? feed.entries : 0, expected = entries_of(head);
+    uint64_t received = fc_load_staged_entries(replica, &head->participant);
+    received = received < expected ? received : expected;
+    out->feeds_known += !is_held;
+    out->feeds_complete -= is_held && out->feeds_complete > 0;
+    out->entries_expected += expected > held ? expected - held : 0;
+    out->entries_received += received > held ? received - held : 0;
+}
+
+enum fc_err fc_core_get_transfer(const struct fc_core *core, struct fc_core_transfer *out)
+{
+    struct fc_digest held = {0};
+    struct fc_buf list = {0}; /* several peers announce the same feed */
+    for (uint32_t i = 0; i < core->session_count; i++)
+        for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++)
+            if (core->sessions[i]->pending[j].wait == FC_WAIT_LOAD)
+                fc_buf_append(&list, &core->sessions[i]->pending[j], sizeof(struct fc_pending));
+    enum fc_err err = list.failed ? FC_E_NOMEM : fc_replica_digest(core->config.replica, &held);
+    *out = (struct fc_core_transfer){held.feeds, held.feeds, held.entries, held.entries};
+    struct fc_pending *heads = (void *)list.data;
+    size_t count = err == FC_OK ? list.len / sizeof *heads : 0;
+    if (count > 0)
+        qsort(heads, count, sizeof *heads, by_feed_newest_first);
+    for (size_t i = 0; i < count; i++)
+        if (i == 0 || !fc_hash_eq(&heads[i].participant, &heads[i - 1].participant))
+            add_incomplete(core->config.replica, &heads[i], out);
+    fc_buf_finish(&list);
+    return err;
 }
 
 static bool is_said(const struct fc_doubt *doubt)

@@ -192,7 +192,46 @@ static void refusals_text(const struct fc_message_status *status)
                status->core.refusing);
 }
 
+/* All zero if the node is stopped or an older release. */
+static struct fc_core_transfer transfer_fetch(struct fc_client *client)
+{
+    struct fc_core_transfer transfer = {0};
+    struct fc_unpack in;
+    if (fc_client_call(client, FC_VERB_TRANSFER, NULL, &in) == FC_OK) {
+        fc_unpack_array(&in, 4, 4);
+        transfer.feeds_complete = fc_unpack_uint(&in, UINT64_MAX);
+        transfer.feeds_known = fc_unpack_uint(&in, UINT64_MAX);
+        transfer.entries_received = fc_unpack_uint(&in, UINT64_MAX);
+        transfer.entries_expected = fc_unpack_uint(&in, UINT64_MAX);
+    }
+    return transfer;
+}
+
+static void transfer_text(const struct fc_core_transfer *transfer)
+{
+    if (transfer->feeds_complete < transfer->feeds_known)
+        printf("transfer    %" PRIu64 " of %" PRIu64 " feeds complete, %" PRIu64 " of %" PRIu64
+               " entries received\n",
+               transfer->feeds_complete, transfer->feeds_known, transfer->entries_received,
+               transfer->entries_expected);
+}
+
+static void transfer_json(struct fc_json *json, const struct fc_core_transfer *transfer)
+{
+    if (transfer->feeds_complete == transfer->feeds_known) {
+        fc_json_null(json, "transfer");
+        return;
+    }
+    fc_json_object(json, "transfer");
+    fc_json_uint(json, "feeds_complete", transfer->feeds_complete);
+    fc_json_uint(json, "feeds_known", transfer->feeds_known);
+    fc_json_uint(json, "entries_received", transfer->entries_received);
+    fc_json_uint(json, "entries_expected", transfer->entries_expected);
+    fc_json_end(json);
+}
+
 static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
+                        const struct fc_core_transfer *transfer,
                         const struct fc_status_bootstrap *bootstrap)
 {
     char federation[65], operator_id[65], digest[65], text[FC_CLOCK_TEXT_BYTES];
@@ -217,6 +256,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     if (status->running && !fc_show_ready(status))
         printf("; not ready");
     printf("\n");
+    transfer_text(transfer);
     if (status->health.restored)
         puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
     refusals_text(status);
@@ -492,6 +532,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
 {
     struct fc_status_hubs hubs;
     status_hubs_fetch(client, &hubs);
+    const struct fc_core_transfer transfer = transfer_fetch(client);
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK)
@@ -506,6 +547,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_object(json, NULL);
         fc_show_status_members(json, &status);
         fc_json_uint(json, "peers_refusing", status.core.refusing);
+        transfer_json(json, &transfer);
         fc_status_bootstrap_json(json, bootstrap);
         status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
@@ -520,7 +562,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    status_text(cli, &status, bootstrap);
+    status_text(cli, &status, &transfer, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_privacy_print(&cli->home);
     status_hubs_print(&hubs);

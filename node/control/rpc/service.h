@@ -91,6 +91,8 @@ enum {
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name]...] */                                \
     X(METRICS, metrics, 42, false)              /* [] -> [rollbacks, new nodes, HEALTH] */         \
+    X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
+                                                   expected] */                                    \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \

@@ -220,6 +220,20 @@ enum fc_err fc_service_bootstrap_report(struct fc_call *call)
     return err;
 }
 
+enum fc_err fc_service_transfer(struct fc_call *call)
+{
+    struct fc_core_transfer transfer = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && call->service->core)
+        err = fc_core_get_transfer(call->service->core, &transfer);
+    fc_pack_array(&call->body, 4);
+    fc_pack_uint(&call->body, transfer.feeds_complete);
+    fc_pack_uint(&call->body, transfer.feeds_known);
+    fc_pack_uint(&call->body, transfer.entries_received);
+    fc_pack_uint(&call->body, transfer.entries_expected);
+    return err;
+}
+
 enum fc_err fc_service_hubs(struct fc_call *call)
 {
     struct fc_core *core = call->service->core;

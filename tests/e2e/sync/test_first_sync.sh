@@ -3,7 +3,7 @@
 # catalogue is indexed as it arrives, and so is a large feed that an established node gains.
 . "$(dirname "$0")/../lib.sh"
 
-found source early late
+found source early late stalled
 publish() { # FIRST LAST
     seq "$1" "$2" | awk '{ printf "{\"id\":\"urn:offer:%d\",\"name\":\"Storage %d\"}\n", $1, $1 }' |
         fc source publish --quiet --ndjson - >/dev/null
@@ -46,3 +46,24 @@ eventually 60 same_digest source late
 finds late 20300 || fail "replaced entries are still found"
 [ "$(fc late search zebra --json | jq .total)" = 400 ] || fail "the changes are not found"
 fc late verify >/dev/null || fail "after the changes, the index is not what the entries say"
+[ "$(fc late status --json | jq -c '[has("transfer"), .transfer]')" = '[true,null]' ] || fail "a transfer after the sync"
+stop late
+
+# `status` counts the entries of a feed that has only partly arrived.
+port=$(sed -n 's/.*takes connections at.*://p' "$SCRATCH/source.log")
+link=$(new_port)
+python3 "$(dirname "$0")/../stall.py" "$link" "$port" 500000 2>/dev/null &
+PID["link"]=$!
+sed -i "s|^announce:.*|announce: ['tcp://127.0.0.1:$link']|" "$SCRATCH/source/fedcat.yaml"
+kill -HUP "${PID[source]}"
+is_announced() { fc source bootstrap | grep -q ":$link"; }
+eventually 60 is_announced
+sed -i "s/127.0.0.1:$port/127.0.0.1:$link/" "$SCRATCH/stalled/bootstrap.json"
+sed -i 's/^listen:.*/listen: []/; /tcp:/d' "$SCRATCH/stalled/fedcat.yaml"
+start stalled
+shows_progress() {
+    fc stalled status --json | jq -e '.transfer | .feeds_complete < .feeds_known and
+        .entries_received > 200 and .entries_received < 20500 and .entries_expected == 20700' &&
+        fc stalled status | grep '^transfer  *[0-9] of [0-9] feeds complete, [0-9]* of 20700 entries received$'
+}
+eventually 60 shows_progress

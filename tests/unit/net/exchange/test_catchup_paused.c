@@ -332,9 +332,42 @@ static void restarts_do_not_keep_staged_rows_for_ever(void **state)
     assert_int_equal(rows(scene), 0);
 }
 
+static struct fc_core_transfer transfer(const struct scene *scene)
+{
+    struct fc_core_transfer now;
+    assert_int_equal(fc_core_get_transfer(fc_world_core(scene->world, BERLIN), &now), FC_OK);
+    return now;
+}
+
+static void assert_partly_received(const struct scene *scene)
+{
+    const struct fc_core_transfer now = transfer(scene);
+    assert_int_equal(now.feeds_complete + 1, now.feeds_known);
+    assert_int_equal(now.entries_received, rows(scene));
+    assert_int_equal(now.entries_expected, ENTRIES);
+}
+
+static void progress_counts_staged_entries_and_each_feed_once(void **state)
+{
+    struct scene *scene = begin(state, false, false);
+    assert_partly_received(scene);
+    fc_world_group(scene->world, ROME, 0);
+    restart(scene);
+    run_until(scene, 3 * ENTRIES / 4);
+    struct fc_core_status status;
+    fc_core_get_status(fc_world_core(scene->world, BERLIN), &status);
+    assert_int_equal(status.open, 2);
+    assert_partly_received(scene);
+    converge(scene);
+    assert_int_equal(transfer(scene).feeds_complete, transfer(scene).feeds_known);
+    assert_int_equal(transfer(scene).entries_received, ENTRIES);
+    assert_int_equal(transfer(scene).entries_expected, ENTRIES);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(progress_counts_staged_entries_and_each_feed_once, tear_down),
         cmocka_unit_test_teardown(it_goes_on_each_time, tear_down),
         cmocka_unit_test_teardown(another_peer_sends_the_rest, tear_down),
         cmocka_unit_test_teardown(what_changed_meanwhile_follows, tear_down),
