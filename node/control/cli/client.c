@@ -315,14 +315,9 @@ static enum fc_err note_cut_off(struct fc_client *client, enum fc_err err)
 
 static bool changes_store(enum fc_verb verb, struct fc_span arguments)
 {
-    static const bool writes[] = {
-#define WRITES(name, handler, number, it_does) [number] = (it_does),
-        FC_VERB_TABLE(WRITES)
-#undef WRITES
-    };
     if (verb == FC_VERB_VERIFY) /* [0] asks for no repair */
         return !fc_span_eq(arguments, fc_span("\x91\x00", 2));
-    return writes[verb] || verb == FC_VERB_REINDEX || verb == FC_VERB_SCRUB;
+    return fc_verb_writes(verb) || verb == FC_VERB_REINDEX || verb == FC_VERB_SCRUB;
 }
 
 static enum fc_err ask(struct fc_client *client)

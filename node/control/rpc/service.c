@@ -23,6 +23,11 @@ const char *fc_verb_name(enum fc_verb verb)
     return (size_t)verb < sizeof verbs / sizeof verbs[0] ? verbs[verb].name : NULL;
 }
 
+bool fc_verb_writes(enum fc_verb verb)
+{
+    return verbs[verb].writes;
+}
+
 void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out)
 {
     fc_pack_array(out, REQUEST_FIELDS);

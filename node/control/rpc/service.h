@@ -133,6 +133,7 @@ enum fc_verb {
 };
 /* "status"...; NULL for a number that is none. */
 const char *fc_verb_name(enum fc_verb verb);
+bool fc_verb_writes(enum fc_verb verb); /* of a verb that has a name */
 
 /* The text of a write that failed after it was signed. The argument is the cause. */
 #define FC_OUTCOME_UNKNOWN                                                                         \

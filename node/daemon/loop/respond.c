@@ -36,18 +36,12 @@ void fc_daemon_take_time(const struct fc_daemon *d, bool begins)
     }
 }
 
-static const bool writes[] = {
-#define WRITES(name, handler, number, it_does) [number] = it_does,
-    FC_VERB_TABLE(WRITES)
-#undef WRITES
-};
-
 static enum fc_err answer(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
                           struct fc_buf *response)
 {
     if (fc_early_send_is_for(d, verb, request))
         return fc_early_send_run(d, request, response);
-    enum fc_err err = writes[verb] ? fc_early_send_settle(d) : FC_OK;
+    enum fc_err err = fc_verb_writes(verb) ? fc_early_send_settle(d) : FC_OK;
     if (err != FC_OK) {
         fc_service_conclude(&d->service, verb, err, response->len, response);
         return err;
