@@ -456,7 +456,7 @@ static enum fc_err author(struct fc_call *call, bool has_audience)
         err = sign_batch(call, &batch, &key, &made);
     if (err == FC_OK) {
         say_standing(call, &batch.author.participant);
-        call->service->changed = true;
+        call->service->changed |= call->service->signed_change.version > 0;
         fc_pack_array(&call->body, 2);
         fc_pack_uint(&call->body, made.version);
         fc_pack_uint(&call->body, made.ops);

@@ -95,7 +95,9 @@ static void publishing_again_changes_nothing(void **state)
     assert_int_equal(ops, 1);
     assert_true(home->service.changed);
     struct fc_hash before = head_hash(home);
+    home->service.changed = false;
     assert_int_equal(put(home, "urn:a", "{\"a\":1}", &ops), FC_OK);
+    assert_false(home->service.changed); /* which would say that a full disk is writable again */
     assert_int_equal(ops, 0);
     struct fc_hash after = head_hash(home);
     assert_true(fc_hash_eq(&before, &after));
