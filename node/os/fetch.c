@@ -28,6 +28,7 @@ struct fc_fetch {
     bool proxied;                             /* the last request went to a proxy */
     char unresolved[256];                     /* the last host that only the proxy could resolve */
     struct curl_slist *sent, *sent_elsewhere; /* headers for the first server, and for others */
+    const char *type;                         /* the media type of the body; NULL: none is sent */
     uint64_t window_ms, window_taken; /* when the speed measurement began, and `taken` then */
     bool trickled;
     struct fc_buf *out;
@@ -364,13 +365,17 @@ static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *ur
     fc_error_clear(fault);
     if (!fc_confinement_spend(1, 0))
         return fc_confinement_explain(fault);
+    char line[256];
+    struct curl_slist typed = {line, elsewhere ? fetch->sent_elsewhere : fetch->sent};
+    snprintf(line, sizeof line, "Content-Type: %s", fetch->type ? fetch->type : "");
     enum fc_err err = route(fetch, url, guarded, fault);
-    if (err == FC_OK && curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER,
-                                         elsewhere ? fetch->sent_elsewhere : fetch->sent)) {
+    if (err == FC_OK &&
+        curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->type ? &typed : typed.next)) {
         err = FC_E_NOMEM;
     }
     if (err == FC_OK)
         err = transfer(fetch, url, status, fault);
+    (void)curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
     if (err != FC_E_DENIED || !fault || fault->text[0])
         return err;
     if (url == first)
@@ -380,6 +385,14 @@ static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *ur
 }
 
 /* -- requests ---------------------------------------------------------------------------------- */
+
+/* Makes the next request a GET without a body. */
+static bool drop_body(struct fc_fetch *fetch)
+{
+    fetch->type = NULL;
+    return !curl_easy_setopt(fetch->curl, CURLOPT_HTTPGET, 1L) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, NULL);
+}
 
 static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *status,
                            struct fc_error *fault)
@@ -398,9 +411,12 @@ static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *
                   : hop(fetch, first, url, status, fault);
         if (err == FC_OK)
             err = take_redirect(fetch, hops, url, &next, fault);
+        if (next && *status == 303 && !drop_body(fetch)) /* RFC 9110, 15.4.4 */
+            err = FC_E_NOMEM;
         free(target);
         target = next;
     }
+    free(target);
     if (err == FC_E_IO && fetch->stall_ms && fetch->timeout_ms &&
         fc_clock_mono_us() / 1000 + 1 >= until_ms) {
         return fc_error_set(fault, FC_E_AGAIN, "the response did not end within %s",
@@ -422,13 +438,12 @@ enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf 
 static bool make_plain(struct fc_fetch *fetch)
 {
     fetch->sent = fetch->sent_elsewhere = fetch->headers;
-    return !curl_easy_setopt(fetch->curl, CURLOPT_HTTPGET, 1L) &&
-           !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, NULL) &&
-           !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
+    return drop_body(fetch);
 }
 
-static bool set_body(const struct fc_fetch *fetch, struct fc_span body)
+static bool set_body(struct fc_fetch *fetch, const char *type, struct fc_span body)
 {
+    fetch->type = type;
     return !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body.len) &&
            !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDS, body.data);
 }
@@ -437,14 +452,10 @@ enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *t
                           struct fc_span body, struct fc_buf *out, unsigned *status,
                           struct fc_error *fault)
 {
-    char line[256];
-    snprintf(line, sizeof line, "Content-Type: %s", type);
-    struct curl_slist headers = {.data = line, .next = fetch->headers};
     enum fc_err err = FC_E_NOMEM;
     *status = 0;
     fc_error_clear(fault);
-    fetch->sent = fetch->sent_elsewhere = &headers;
-    if (set_body(fetch, body))
+    if (set_body(fetch, type, body))
         err = fc_fetch_get(fetch, url, out, status, fault);
     return make_plain(fetch) ? err : FC_E_NOMEM;
 }
@@ -560,8 +571,7 @@ static bool put_headers(struct curl_slist **headers, const struct fc_fetch_reque
     const struct fc_fetch_head *known = request->known;
     bool tagged = known && known->etag[0];
     return put_header(headers, "If-None-Match", tagged ? known->etag : NULL) &&
-           put_header(headers, "If-Modified-Since", known && !tagged ? known->modified : NULL) &&
-           put_header(headers, "Content-Type", request->type);
+           put_header(headers, "If-Modified-Since", known && !tagged ? known->modified : NULL);
 }
 
 enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
@@ -577,7 +587,7 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     if (headers && put_headers(&headers, request) &&
         put_header(&credential, "Authorization", request->authorization) &&
         !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
-        (!request->type || set_body(fetch, request->body))) {
+        (!request->type || set_body(fetch, request->type, request->body))) {
         struct curl_slist all = {.data = credential ? credential->data : NULL, .next = headers};
         fetch->sent = credential ? &all : headers;
         fetch->sent_elsewhere = headers;

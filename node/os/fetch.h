@@ -38,7 +38,8 @@ void fc_fetch_destroy(struct fc_fetch *fetch); /* NULL is fine */
  * FC_E_DENIED: an address that is not asked; `fault`, if given, is a sentence. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
                                      unsigned *status, struct fc_error *fault);
-/* The same with a body of a media type, which a redirect takes along. */
+/* The same with a body of a media type, which a redirect takes along. After a 303 the request
+ * is a GET without it. */
 FC_MUST_USE enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
                                       struct fc_span body, struct fc_buf *out, unsigned *status,
                                       struct fc_error *fault);

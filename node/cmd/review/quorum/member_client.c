@@ -109,6 +109,12 @@ static enum fc_exit ask(struct fc_member_client *member, const char *path,
                     err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
         return fc_cli_exit(err);
     }
+    if (body && status / 100 == 2 &&
+        strcmp(head.type, "text/html") == 0) { /* a proxy's login page */
+        fc_cli_warn(member->cli, "%s%s: not a fedcat node; check the URL and its proxy",
+                    member->base, path);
+        return FC_EXIT_USAGE;
+    }
     return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
 }
 

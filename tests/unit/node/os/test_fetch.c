@@ -65,6 +65,8 @@ static void answer(int fd, const char *path)
     } else if (strncmp(path, "/redirect/", 10) == 0) {
         snprintf(head, sizeof head, "302 Found\r\nLocation: /redirect/%lu", number - 1);
         say(fd, head, "", 0);
+    } else if (strncmp(path, "/other", 6) == 0) {
+        say(fd, "303 See Other\r\nLocation: /redirect/1", "", 0);
     } else if (strncmp(path, "/away", 5) == 0) { /* to this server by another name */
         const char *host = strstr(path, "Host: 127.0.0.1:");
         snprintf(head, sizeof head, "302 Found\r\nLocation: http://localhost:%lu/head",
@@ -200,6 +202,20 @@ static void what_is_handed_in_goes_with_its_type(void **state)
     assert_int_equal(fc_fetch_get(fetch, url, &out, &status, &fault), FC_OK);
     assert_memory_equal(server->request, "GET /redirect/0 ", 16);
     assert_null(strstr(server->request, "text/x-test"));
+
+    /* After a 303 the request is a plain GET, whatever it was and whichever redirects follow. */
+    struct fc_fetch_head head;
+    const struct fc_fetch_request put = {
+        .url = url, .method = "PUT", .type = "text/x-test", .body = fc_span_str("the body")};
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/other", server->port);
+    for (int post = 0; post < 2; post++) {
+        assert_int_equal(post ? fc_fetch_post(fetch, url, put.type, put.body, &out, &status, &fault)
+                              : fc_fetch_ask(fetch, &put, &out, &head, &status, &fault),
+                         FC_OK);
+        assert_memory_equal(server->request, "GET /redirect/0 ", 16);
+        assert_null(strstr(server->request, "Content-"));
+        assert_null(strstr(server->request, "the body"));
+    }
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
 }
