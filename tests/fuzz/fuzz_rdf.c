@@ -140,7 +140,7 @@ static uint64_t digest(const struct fc_rdf *rdf)
 }
 
 /* Turtle of ours reads back as the same statements. */
-static void there_and_back(const struct fc_rdf *rdf)
+static void there_and_back(struct fc_rdf *rdf)
 {
     struct fc_rdf_turtle *turtle = NULL;
     char *text = NULL;

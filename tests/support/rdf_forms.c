@@ -6,12 +6,13 @@
 
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "tests/support/rdf.h"
 
-static enum fc_err write_trig(FILE *out, const struct fc_rdf *rdf)
+static enum fc_err write_trig(FILE *out, struct fc_rdf *rdf)
 {
     struct fc_rdf_turtle *turtle;
     enum fc_err err = fc_rdf_trig_create(out, &turtle);
@@ -23,18 +24,18 @@ static enum fc_err write_trig(FILE *out, const struct fc_rdf *rdf)
     return err;
 }
 
-static enum fc_err write_json(FILE *out, const struct fc_rdf *rdf)
+static enum fc_err write_json(FILE *out, struct fc_rdf *rdf)
 {
     return fc_rdf_json_print(rdf, out);
 }
 
-static enum fc_err write_nquads(FILE *out, const struct fc_rdf *rdf)
+static enum fc_err write_nquads(FILE *out, struct fc_rdf *rdf)
 {
     return fc_nquads_print(rdf, true, out);
 }
 
 /* Of the default graph; of what it cannot say nothing is written. */
-static enum fc_err write_xml(FILE *out, const struct fc_rdf *rdf)
+static enum fc_err write_xml(FILE *out, struct fc_rdf *rdf)
 {
     struct fc_rdf_diagnostics odds = {0};
     size_t named;
@@ -49,7 +50,7 @@ static enum fc_err write_xml(FILE *out, const struct fc_rdf *rdf)
 static const struct {
     const char *name;
     enum fc_rdf_syntax syntax;
-    enum fc_err (*write)(FILE *out, const struct fc_rdf *rdf);
+    enum fc_err (*write)(FILE *out, struct fc_rdf *rdf);
 } forms[] = {
     {"N-Quads", FC_RDF_NQUADS, write_nquads},
     {"TriG", FC_RDF_TRIG, write_trig},
@@ -57,7 +58,7 @@ static const struct {
     {"RDF/XML", FC_RDF_XML, write_xml},
 };
 
-static bool comes_back(size_t form, const struct fc_rdf *rdf, struct fc_span canonical)
+static bool comes_back(size_t form, struct fc_rdf *rdf, struct fc_span canonical)
 {
     struct fc_rdf *back;
     struct fc_error fault;
@@ -86,11 +87,12 @@ static bool comes_back(size_t form, const struct fc_rdf *rdf, struct fc_span can
     return same;
 }
 
-const char *fc_test_rdf_forms(const struct fc_rdf *rdf)
+const char *fc_test_rdf_forms(struct fc_rdf *rdf)
 {
     struct fc_buf canonical = {0};
     const char *wrong = NULL;
-    enum fc_err err = fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &canonical, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    err = err == FC_OK ? fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &canonical, NULL) : err;
     for (size_t i = 0; err == FC_OK && i < sizeof forms / sizeof forms[0] && !wrong; i++)
         if (!comes_back(i, rdf, fc_buf_span(&canonical)))
             wrong = forms[i].name;

@@ -6,6 +6,6 @@
 
 /* The name of the first form that says something else then; NULL: none does, or the blank nodes are
  * too much alike to tell. */
-const char *fc_test_rdf_forms(const struct fc_rdf *rdf);
+const char *fc_test_rdf_forms(struct fc_rdf *rdf);
 
 #endif

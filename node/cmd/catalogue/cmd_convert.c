@@ -11,6 +11,7 @@
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/nquads_stream.h"
 #include "store/rdf/write/write.h"
@@ -93,7 +94,7 @@ struct work {
 
 /* Writing. */
 
-static enum fc_err write_turtle(FILE *out, const struct fc_rdf *rdf, bool graphs)
+static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool graphs)
 {
     struct fc_rdf_turtle *turtle = NULL;
     enum fc_err err =
@@ -145,6 +146,9 @@ static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
             return err;
     }
     fc_rdf_sort(rdf);
+    /* The writers would repair it silently. */
+    if (form != CANONICAL && fc_rdf_strict(rdf, &work->odds) != FC_OK)
+        return FC_E_NOMEM;
     switch (form) {
     case NTRIPLES:
     case NQUADS:

@@ -5,6 +5,7 @@
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
 #include "store/core/replica/taken_down.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/util/append.h"
@@ -166,9 +167,12 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct rendering *rendering = ctx;
-    struct fc_span subject = fc_rdf_term(rendering->rdf, triple->s).text;
-    return !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
-           !fc_span_begins(subject, fc_span_str(PARTICIPANT));
+    struct fc_buf hold = {0};
+    struct fc_span subject = fc_iri_strict(fc_rdf_term(rendering->rdf, triple->s).text, &hold);
+    bool allowed = !hold.failed && !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
+                   !fc_span_begins(subject, fc_span_str(PARTICIPANT));
+    fc_buf_finish(&hold);
+    return allowed;
 }
 
 static enum fc_err add_origin(const struct rendering *rendering, const struct fc_dcat_entry *entry)

@@ -474,8 +474,8 @@ void fc_sparql_work(void *arg)
     if (!w)
         return;
     w->setup = setup;
-    snprintf(w->prefix, sizeof w->prefix, "%s",
-             setup->config.graph_prefix ? setup->config.graph_prefix : "");
+    if (setup->config.graph_prefix)
+        (void)fc_config_sparql_prefix(setup->config.graph_prefix, w->prefix);
     while (!setup->stop) {
         bool more = false;
         if (now_ms() >= w->resume_ms)

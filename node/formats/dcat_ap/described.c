@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "store/rdf/graph/iri.h"
 #include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
 
@@ -45,7 +46,9 @@ void fc_dcat_described_destroy(struct fc_dcat_described *described)
 
 static struct name name_of(const char *list, struct fc_span iri)
 {
-    struct fc_hash hash = fc_hash2("fedcat.dcat.iri", fc_span_str(list), iri);
+    struct fc_buf hold = {0};
+    struct fc_hash hash = fc_hash2("fedcat.dcat.iri", fc_span_str(list), fc_iri_strict(iri, &hold));
+    fc_buf_finish(&hold);
     return (struct name){{fc_get_be64(hash.b), fc_get_be64(hash.b + 8)}};
 }
 
@@ -79,6 +82,30 @@ bool fc_dcat_described_has(const struct fc_dcat_described *described, const char
 
 /* -- who may describe a node ------------------------------------------------------------------- */
 
+/* "a[1]" and "a%5B1%5D" are exported as one node, so the holders of both keys compete for it. */
+static enum fc_err find_holder(const struct fc_dcat_others *known, const char *iri,
+                               struct fc_hash *best)
+{
+    struct fc_buf holds[2] = {{0}};
+    const struct fc_span strict = fc_iri_strict(fc_span_str(iri), &holds[0]);
+    const char *const keys[] = {iri, (const char *)strict.data,
+                                (const char *)fc_iri_original(strict, &holds[1]).data};
+    enum fc_err err = holds[0].failed || holds[1].failed ? FC_E_NOMEM : FC_E_MISSING;
+    for (size_t i = 0; i < 3 && known->holder && (err == FC_OK || err == FC_E_MISSING); i++) {
+        struct fc_hash holder;
+        const enum fc_err found =
+            i > 0 && keys[i] == iri ? FC_E_MISSING : known->holder(known->ctx, keys[i], &holder);
+        if (found == FC_OK &&
+            (err != FC_OK ||
+             (known->members && fc_dcat_members_before(known->members, iri, &holder, best))))
+            *best = holder;
+        err = found == FC_E_MISSING ? err : found;
+    }
+    fc_buf_finish(&holds[0]);
+    fc_buf_finish(&holds[1]);
+    return err;
+}
+
 /* Whether only another participant may describe the node. */
 static enum fc_err is_others(const struct fc_dcat_described *described, const char *iri,
                              const struct fc_hash *participant, bool *others)
@@ -86,9 +113,9 @@ static enum fc_err is_others(const struct fc_dcat_described *described, const ch
     const struct fc_dcat_others *known = described->others;
     const struct fc_dcat_member *member =
         known->members ? fc_dcat_members_named(known->members, iri) : NULL;
-    struct fc_hash holder;
+    struct fc_hash holder = {{0}};
     *others = false;
-    enum fc_err err = known->holder ? known->holder(known->ctx, iri, &holder) : FC_E_MISSING;
+    enum fc_err err = find_holder(known, iri, &holder);
     if (err == FC_OK)
         *others = !fc_hash_eq(&holder, participant);
     else if (err == FC_E_MISSING)

@@ -7,6 +7,7 @@
 #include "node/formats/dcat_export/agents.h"
 #include "node/formats/dcat_export/entry.h"
 #include "store/model/document/text.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 #include "store/util/date.h"
@@ -46,14 +47,19 @@ void fc_dcat_export_destroy(struct fc_dcat_export *dcat)
 /* Writing graphs. */
 
 /* Nodes as values of one array, each on a line of its own. */
-static enum fc_err write_nodes(const struct fc_rdf *rdf, fc_rdf_id first, uint32_t number,
+static enum fc_err write_nodes(struct fc_rdf *rdf, const char *first, uint32_t number,
                                struct fc_buf *text)
 {
     char label[32];
+    struct fc_buf hold = {0};
     struct fc_json *json = fc_json_create();
     snprintf(label, sizeof label, "g%" PRIu32 "b", number);
     fc_json_array(json, NULL);
-    enum fc_err err = json ? fc_rdf_json_nodes(json, rdf, first, label, NULL) : FC_E_NOMEM;
+    enum fc_err err = json ? fc_rdf_strict(rdf, NULL) : FC_E_NOMEM;
+    first = (const char *)fc_iri_strict(fc_span_str(first), &hold).data;
+    if (err == FC_OK)
+        err = fc_rdf_json_nodes(json, rdf, fc_rdf_find_iri(rdf, first), label, NULL);
+    fc_buf_finish(&hold);
     fc_json_end(json);
     if (err == FC_OK)
         err = fc_json_write(json, text);
@@ -68,8 +74,7 @@ static enum fc_err write_piece(const struct fc_dcat_export *dcat, struct fc_dcat
         return fc_rdf_xml_nodes(piece->rdf, piece->number, &piece->text);
     return dcat->syntax == FC_DCAT_TURTLE
                ? fc_rdf_turtle_write(piece->rdf, piece->number, &piece->text)
-               : write_nodes(piece->rdf, fc_rdf_find_iri(piece->rdf, first), piece->number,
-                             &piece->text);
+               : write_nodes(piece->rdf, first, piece->number, &piece->text);
 }
 
 /* Nodes go out without the brackets around them. */

@@ -4,7 +4,9 @@
 
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
 
 /* -- terms ------------------------------------------------------------------------------------- */
 
@@ -44,7 +46,7 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
     } short_names[] = {{"dct:", FC_DCT}, {"dcat:", FC_DCAT}};
     for (size_t i = 0; i < sizeof short_names / sizeof short_names[0]; i++) {
         size_t len = strlen(short_names[i].ns);
-        if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/')
+        if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/' && !strchr(iri + len, '#'))
             return fc_dsp_scratch_join(scratch, short_names[i].prefix, iri + len);
     }
     return iri;
@@ -68,13 +70,11 @@ bool fc_dsp_form_is_taken(const char *text)
 /* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
 static bool is_datatype(const char *type)
 {
-    if (!fc_iri_ok(type) || !fc_dsp_vocabulary_is_iri(type) || strpbrk(type, "[]"))
-        return false;
-    for (const char *c = type; (c = strchr(c, '%')); c++)
-        if (strspn(c + 1, "0123456789abcdefABCDEF") < 2)
-            return false;
-    const char *mark = strchr(type, '#');
-    return !mark || !strchr(mark + 1, '#');
+    struct fc_rdf_term literal = {.kind = FC_RDF_LITERAL, .datatype = fc_span_str(type)};
+    struct fc_buf hold = {0};
+    const bool repaired = fc_rdf_term_strict(&literal, &hold);
+    fc_buf_finish(&hold);
+    return !repaired && fc_iri_ok(type) && fc_dsp_vocabulary_is_iri(type) && !strchr(type, '[');
 }
 
 static bool is_language(const char *tag)
@@ -136,21 +136,21 @@ static void write_literal(struct fc_json *json, const struct fc_dsp_value *value
     if (value->type)
         fc_json_text(json, "@type", value->type);
     else if (value->language)
-        fc_json_text(json, "@language", value->language);
+        fc_rdf_json_language(json, value->language);
 }
 
 static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
 {
     bool typed = false;
     if (node->id)
-        fc_json_text(json, "@id", node->id);
+        fc_rdf_json_iri(json, "@id", node->id);
     for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
         if (type->id && fc_dsp_vocabulary_is_iri(type->id)) {
             if (!typed) {
                 fc_json_array(json, "@type");
                 typed = true;
             }
-            fc_json_text(json, NULL, type->id);
+            fc_rdf_json_iri(json, NULL, type->id);
         }
     }
     if (typed)
@@ -190,12 +190,15 @@ static void write_one(struct fc_json *json, const char *key, const struct fc_dsp
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool many)
 {
+    struct fc_buf hold = {0};
+    key = (const char *)fc_iri_strict(fc_span_str(key), &hold).data;
     if (fc_dsp_only(values) && !many) {
         write_one(json, key, values);
-        return;
+    } else {
+        fc_json_array(json, key);
+        for (; values; values = values->next)
+            write_one(json, NULL, values);
+        fc_json_end(json);
     }
-    fc_json_array(json, key);
-    for (; values; values = values->next)
-        write_one(json, NULL, values);
-    fc_json_end(json);
+    fc_buf_finish(&hold);
 }

@@ -8,6 +8,7 @@
 #include "node/formats/dsp/writing.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
 
 enum { REST_BYTES_MAX = 32 * 1024 }; /* of what a dataset carries beside the protocol's own */
 
@@ -69,7 +70,7 @@ static bool write_known(struct fc_dsp_writing *w, const struct known *known)
         fc_json_text(w->json, known->key, known->text);
     } else if (known->thing && fc_iri_ok(known->thing) && fc_dsp_form_id_ok(known->thing)) {
         fc_json_object(w->json, known->key);
-        fc_json_text(w->json, "@id", known->thing);
+        fc_rdf_json_iri(w->json, "@id", known->thing);
         fc_json_end(w->json);
     }
     return false;
@@ -202,7 +203,8 @@ static enum fc_dsp_outcome write_dataset(struct fc_dsp_writing *w, struct fc_spa
     fc_json_object(w->json, NULL);
     if (root)
         fc_dsp_context(w->json);
-    fc_json_text(w->json, "@id", w->key);
+    /* Negotiation needs a connector's own id exactly as it gave it. */
+    (w->offer->id ? fc_json_text : fc_rdf_json_iri)(w->json, "@id", w->key);
     fc_json_text(w->json, "@type", "Dataset");
     write_about(w);
     enum fc_dsp_outcome outcome = write_policies(w, default_policy);

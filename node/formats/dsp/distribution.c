@@ -9,6 +9,7 @@
 #include "node/formats/dsp/writing.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
 
 enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256, DESCRIBED_BYTES_MAX = 1024 * 1024 };
 
@@ -62,7 +63,7 @@ static bool write_format_name(struct fc_dsp_writing *w, const char *text)
 {
     bool fine = text && strlen(text) <= FORMAT_BYTES_MAX && !fc_dsp_form_is_taken(text);
     if (fine)
-        fc_json_text(w->json, "format", text);
+        fc_rdf_json_iri(w->json, "format", text);
     return fine;
 }
 
@@ -123,7 +124,7 @@ static void write_service(struct fc_dsp_writing *w, const struct fc_dsp_value *s
     bool text = about && about->text && !about->type && !about->language;
     id = service_id(w, id);
     struct fc_json *around = begin(w);
-    fc_json_text(w->json, "@id", id);
+    fc_rdf_json_iri(w->json, "@id", id);
     fc_json_text(w->json, "@type", "DataService");
     if (text)
         fc_json_text(w->json, "endpointDescription", about->text);
@@ -183,7 +184,7 @@ static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *dist
     }
     if (!said) {
         fc_json_object(w->json, "dcat:accessURL");
-        fc_json_text(w->json, "@id", file);
+        fc_rdf_json_iri(w->json, "@id", file);
         fc_json_end(w->json);
     }
 }
@@ -208,13 +209,13 @@ static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_val
     elsewhere[4] = is_word(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
     struct fc_json *around = begin(w);
     if (distribution->id && fc_dsp_form_id_ok(distribution->id))
-        fc_json_text(w->json, "@id", distribution->id);
+        fc_rdf_json_iri(w->json, "@id", distribution->id);
     fc_json_text(w->json, "@type", "Distribution");
     write_format(w, distribution, about, endpoint ? endpoint : file);
     if (endpoint)
         write_service(w, service, service->id ? service->id : endpoint, endpoint);
     else
-        fc_json_text(w->json, "accessService", service_id(w, service ? service->id : NULL));
+        fc_rdf_json_iri(w->json, "accessService", service_id(w, service ? service->id : NULL));
     if (file)
         write_file(w, distribution, file);
     write_policies(w, distribution);
@@ -246,7 +247,7 @@ static void write_address(struct fc_dsp_writing *w, const char *address)
     fc_json_text(w->json, "@type", "Distribution");
     write_format(w, w->node, NULL, address);
     if (is_files(w->node, address, 2)) {
-        fc_json_text(w->json, "accessService", service_id(w, NULL));
+        fc_rdf_json_iri(w->json, "accessService", service_id(w, NULL));
         write_file(w, &(struct fc_dsp_value){.kind = FC_DSP_NODE}, address);
     } else {
         write_service(w, NULL, NULL, address);

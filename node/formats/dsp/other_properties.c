@@ -7,6 +7,7 @@
 #include "node/formats/dsp/writing.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
 
 enum { LEFT_OUT_MAX = 16 }; /* omitted properties that are reported */
 
@@ -83,7 +84,7 @@ void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *nod
                 any = true;
             }
             fc_json_object(w->json, NULL);
-            fc_json_text(w->json, "@id", type->id);
+            fc_rdf_json_iri(w->json, "@id", type->id);
             fc_json_end(w->json);
         }
     }

@@ -6,6 +6,7 @@
 #include "node/formats/dsp/compaction.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
+#include "store/rdf/write/write.h"
 
 struct writing {
     struct fc_dsp_scratch *scratch;
@@ -59,7 +60,7 @@ static void write_term(struct writing *w, const struct fc_dsp_property *property
         refuse_word(w, "\"", text, "\" begins with a prefix that the document does not define");
     else if (word == text && fc_dsp_form_is_taken(text))
         refuse_word(w, "\"", text, "\" would be read as a different term in this protocol");
-    fc_json_text(w->json, fc_dsp_form_word(property->name), word);
+    fc_rdf_json_iri(w->json, fc_dsp_form_word(property->name), word);
 }
 
 /* Things by their identifiers: parties, profiles, what a rule is about. */
@@ -73,7 +74,7 @@ static void write_things(struct writing *w, const struct fc_dsp_property *proper
     }
     for (const struct fc_dsp_value *v = property->values; v; v = v->next) {
         if (fc_dsp_is_reference(v))
-            fc_json_text(w->json, key, v->id);
+            fc_rdf_json_iri(w->json, key, v->id);
         else
             fc_dsp_form_object(w->json, key, v);
         if (!fc_dsp_name(v) || (strcmp(property->local, "profile") == 0 && !fc_dsp_is_reference(v)))
@@ -106,7 +107,7 @@ static void write_types(struct writing *w, const struct fc_dsp_value *node)
         fc_json_array(w->json, "@type");
     for (const struct fc_dsp_value *type = node->types; type; type = type->next)
         if (type->id && fc_dsp_vocabulary_is_iri(type->id))
-            fc_json_text(w->json, count > 1 ? NULL : "@type", fc_dsp_form_word(type->id));
+            fc_rdf_json_iri(w->json, count > 1 ? NULL : "@type", fc_dsp_form_word(type->id));
     if (count > 1)
         fc_json_end(w->json);
 }
@@ -157,7 +158,7 @@ static void write_constraint(struct writing *w, const struct fc_dsp_value *const
     unsigned atomic = 0, joined = 0;
     fc_json_object(w->json, NULL);
     if (constraint->id)
-        fc_json_text(w->json, "@id", constraint->id);
+        fc_rdf_json_iri(w->json, "@id", constraint->id);
     write_types(w, constraint);
     for (const struct fc_dsp_property *p = constraint->properties; p && !w->fault; p = p->next) {
         const char *word = word_of(p);
@@ -240,7 +241,7 @@ static void write_rule(struct writing *w, const struct fc_dsp_value *node, enum 
     check_target(w, values_of(node, "target"));
     fc_json_object(w->json, NULL);
     if (node->id)
-        fc_json_text(w->json, "@id", node->id);
+        fc_rdf_json_iri(w->json, "@id", node->id);
     write_types(w, node);
     for (const struct fc_dsp_property *p = node->properties; p && !w->fault; p = p->next)
         write_part(w, p, rule);
@@ -345,14 +346,16 @@ static void write_id(struct writing *w, const struct fc_dsp_value *policy, struc
             refuse_word(w, "its uid \"", id,
                         "\" begins with a prefix that the document does not define");
         }
-        fc_json_text(w->json, "@id", id);
+        (policy->uid ? fc_json_text : fc_rdf_json_iri)(w->json, "@id", id);
         return;
     }
     const struct fc_hash digest = fc_dsp_digest(policy);
     struct fc_span seed = w->own->seed.len > 0 ? w->own->seed : fc_span(digest.b, sizeof digest.b);
     if (fc_dsp_offer_id(key, seed, w->own->shared ? NULL : id, &made) != FC_OK)
         w->scratch->failed = true;
-    fc_json_span(w->json, "@id", fc_buf_span(&made));
+    fc_buf_append(&made, "", 1);
+    w->scratch->failed = w->scratch->failed || made.failed;
+    fc_rdf_json_iri(w->json, "@id", made.failed ? NULL : (const char *)made.data);
     fc_buf_finish(&made);
 }
 

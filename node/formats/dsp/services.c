@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/rdf/write/write.h"
 #include "store/util/list.h"
 
 static bool is_listed(const struct fc_dsp_services *services, const struct fc_hash *hash)
@@ -27,7 +28,7 @@ static enum fc_err add(struct fc_dsp_services *services, const struct fc_dsp_ser
     services->seen[services->count++] = hash;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "@id", service->id);
+    fc_rdf_json_iri(json, "@id", service->id);
     fc_json_text(json, "@type", "DataService");
     fc_json_text(json, "endpointURL", service->endpoint);
     fc_json_end(json);

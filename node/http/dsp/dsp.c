@@ -12,6 +12,7 @@
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"
 #include "node/os/clock.h"
+#include "store/rdf/graph/iri.h"
 #include "store/util/date.h"
 
 enum {
@@ -266,7 +267,9 @@ static void write_identity(struct fc_json *json, struct fc_http_call *call,
     }
     struct fc_span did = self.certificate->certificate.url;
     if (did.len > 4 && memcmp(did.data, "did:", 4) == 0) {
-        fc_json_span(json, "participantId", did);
+        struct fc_buf hold = {0};
+        fc_json_span(json, "participantId", fc_iri_strict(did, &hold));
+        fc_buf_finish(&hold);
     } else {
         fc_hex(self.id.b, 32, own + strlen(own));
         fc_json_text(json, "participantId", own);

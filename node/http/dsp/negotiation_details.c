@@ -7,6 +7,7 @@
 #include "node/http/dsp/scan.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
+#include "store/rdf/graph/iri.h"
 
 /* A value's string, or the id that it references. */
 static const char *text_of(const struct fc_json_value *value)
@@ -55,9 +56,12 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
 static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
 {
     const char *id = fc_json_get_text(dataset, "@id");
-    return document->key && document->subject && id && strcmp(id, document->key) == 0
-               ? document->subject
-               : id;
+    struct fc_buf hold = {0};
+    const bool is_key =
+        document->key && document->subject && id &&
+        fc_span_eq(fc_span_str(id), fc_iri_strict(fc_span_str(document->key), &hold));
+    fc_buf_finish(&hold);
+    return is_key ? document->subject : id;
 }
 
 /* -- connector URL ----------------------------------------------------------------------------- */

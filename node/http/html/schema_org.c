@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/rdf/write/write.h"
 #include "store/util/append.h"
 #include "store/util/json/json.h"
 
@@ -21,7 +22,7 @@ static void put_text(struct fc_json *json, const char *name, const char *text)
 static void put_link(struct fc_json *json, const char *name, const char *text)
 {
     if (is_link(text))
-        fc_json_text(json, name, text);
+        fc_rdf_json_iri(json, name, text);
 }
 
 static const char *first_link(struct fc_desc_strings texts)
@@ -64,7 +65,7 @@ static void put_texts(struct fc_json *json, const char *name, struct fc_desc_tex
         }
         fc_json_object(json, NULL);
         fc_json_text(json, "@value", text->text);
-        fc_json_text(json, "@language", text->language);
+        fc_rdf_json_language(json, text->language);
         fc_json_end(json);
     }
     end_values(json, texts.count);
@@ -96,7 +97,7 @@ static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
         const char *url =
             is_link(license->iri) || !license->code ? license->iri : license->code->iri;
         if (is_link(url)) {
-            fc_json_text(json, as, url);
+            put_link(json, as, url);
             continue;
         }
         begin_thing(json, as, "CreativeWork");
@@ -256,7 +257,7 @@ static void put_service(struct fc_json *json, const struct fc_schema_org *linked
     put_places(json, "areaServed", about);
     if (endpoint) {
         begin_thing(json, "availableChannel", "ServiceChannel");
-        fc_json_text(json, "serviceUrl", endpoint);
+        put_link(json, "serviceUrl", endpoint);
         fc_json_end(json);
     }
 }
@@ -277,8 +278,8 @@ static void put_entry(struct fc_json *json, const struct fc_schema_org *linked, 
     fc_json_object(json, NULL);
     fc_json_text(json, "@context", "https://schema.org");
     fc_json_text(json, "@type", kinds[kind].type);
-    fc_json_text(json, "@id", linked->address);
-    fc_json_text(json, "url", linked->address);
+    fc_rdf_json_iri(json, "@id", linked->address);
+    fc_rdf_json_iri(json, "url", linked->address);
     fc_json_text(json, "identifier", linked->key);
     put_texts(json, "name", about->titles);
     put_texts(json, "alternateName", about->alternative_titles);

@@ -41,7 +41,7 @@ static void page_destroy(void *kept)
 
 /* -- writing ----------------------------------------------------------------------------------- */
 
-static enum fc_err write_trig(const struct fc_rdf *rdf, FILE *out)
+static enum fc_err write_trig(struct fc_rdf *rdf, FILE *out)
 {
     struct fc_rdf_turtle *trig = NULL;
     enum fc_err err = fc_rdf_trig_create(out, &trig);

@@ -9,7 +9,7 @@
 #include "node/http/server/http.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
-#include "store/rdf/graph/rdf.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/write/write.h"
 #include "store/util/date.h"
 #include "store/util/hash_map.h"
@@ -170,8 +170,9 @@ static void put(struct writer *w, const char *element, const char *text, const c
     if (!text || !text[0] || !fc_utf8_valid(fc_span_str(text)))
         return;
     fc_markup(out, NULL, "<dc:%s", element);
-    if (language && fc_rdf_language_ok(fc_span_str(language)))
-        fc_markup(out, NULL, " xml:lang=\"%s\"", language);
+    const size_t tag_len = language ? fc_language_strict(fc_span_str(language)).len : 0;
+    if (tag_len > 0)
+        fc_markup(out, NULL, " xml:lang=\"%.*s\"", (int)tag_len, language);
     fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
     if (!out->failed && !is_new(w, fc_span(out->data + start, out->len - start)))
         out->len = start;

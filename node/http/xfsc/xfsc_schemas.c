@@ -78,7 +78,7 @@ static void destroy_composite(void *kept)
     free(composite);
 }
 
-static enum fc_err write_turtle(const struct fc_rdf *graph, struct fc_buf *out)
+static enum fc_err write_turtle(struct fc_rdf *graph, struct fc_buf *out)
 {
     struct fc_rdf_turtle *writer = NULL;
     char *text = NULL;

@@ -9,6 +9,8 @@
 #include "store/core/replica/news.h"
 #include "store/core/replica/replica.h"
 #include "store/model/description/document.h"
+#include "store/rdf/graph/iri.h"
+#include "store/rdf/write/write.h"
 
 enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
 
@@ -320,15 +322,16 @@ static void write_statement(struct fc_json *json, const struct meant *meant, str
     fc_json_text(statement, "prov", "http://www.w3.org/ns/prov#");
     fc_json_end(statement);
     (void)snprintf(name, sizeof name, "%.*s:v%u", len, (const char *)id.data, number);
-    fc_json_text(statement, "@id", name);
+    fc_rdf_json_iri(statement, "@id", name);
     fc_json_object(statement, "prov:wasAttributedTo");
-    fc_json_span(statement, "@id", meant->asset.publisher);
+    fc_json_span(statement, "@id", fc_iri_strict(meant->asset.publisher, &text));
+    fc_buf_clear(&text);
     fc_json_end(statement);
     fc_json_time(statement, "prov:generatedAtTime", version->time_ms);
     if (number > 1) {
         (void)snprintf(name, sizeof name, "%.*s:v%u", len, (const char *)id.data, number - 1);
         fc_json_object(statement, "prov:wasRevisionOf");
-        fc_json_text(statement, "@id", name);
+        fc_rdf_json_iri(statement, "@id", name);
         fc_json_end(statement);
     }
     fc_json_end(statement);

@@ -1,8 +1,10 @@
 #include "node/state/config/config_sparql.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
-#include "store/rdf/graph/rdf.h"
+#include "store/rdf/graph/iri.h"
+#include "store/util/url.h"
 
 #define TEXTS(s)                                                                                   \
     {&(s)->update,        &(s)->query,      &(s)->graph_store, &(s)->user,                         \
@@ -22,9 +24,22 @@ const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
     return NULL;
 }
 
+bool fc_config_sparql_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
+{
+    struct fc_buf hold = {0};
+    const bool in_host = fc_url_split(fc_span_str(text)).authority.len > 0 && !*fc_url_path(text);
+    const int len =
+        snprintf(out, FC_CONFIG_GRAPH_PREFIX_BYTES + 1, "%s%s",
+                 (const char *)fc_iri_strict(fc_span_str(text), &hold).data, in_host ? "/" : "");
+    fc_buf_finish(&hold);
+    return len <= FC_CONFIG_GRAPH_PREFIX_BYTES;
+}
+
 bool fc_config_sparql_prefix_fits(const char *text)
 {
-    return fc_rdf_iri_ok(fc_span_str(text)) && strchr(":/", text[strlen(text) - 1]);
+    char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
+    return fc_rdf_iri_ok(fc_span_str(text)) && strchr(":/", text[strlen(text) - 1]) &&
+           fc_config_sparql_prefix(text, prefix);
 }
 
 bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)

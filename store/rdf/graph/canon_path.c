@@ -54,7 +54,7 @@ static struct fc_canon_digest hash_beside(struct fc_canon_state *c, uint32_t nod
     fc_buf_append(input, &position, 1);
     if (position != 'g') {
         struct fc_rdf_term property = fc_rdf_term(c->rdf, quad->triple.p);
-        fc_nquads_put(input, &property);
+        fc_nquads_put_verbatim(input, &property);
     }
     if (!put_name(c, node, input))
         fc_buf_text(input, c->nodes[node].said.hex);

@@ -98,7 +98,7 @@ static void put_term(struct fc_canon_state *c, fc_rdf_id id, uint32_t from)
     uint32_t node = c->node_of[id];
     struct fc_rdf_term term = fc_rdf_term(c->rdf, id);
     if (node == FC_CANON_NONE)
-        fc_nquads_put(&c->text, &term);
+        fc_nquads_put_verbatim(&c->text, &term);
     else if (from == FC_CANON_NONE)
         fc_canon_put_label(&c->text, "c14n", c->nodes[node].label);
     else

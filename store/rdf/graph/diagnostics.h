@@ -30,7 +30,8 @@
     X(UNREAD, "unread_file", true, "\"",                                                           \
       "\" in the archive cannot be read, so nothing is deleted: ", "")                             \
     X(SKIPPED, "skipped_file", false, "\"", "\" in the archive is not a catalogue: skipped", "")   \
-    X(PLACE, "place", true, "\"", "\": ", "")
+    X(PLACE, "place", true, "\"", "\": ", "")                                                      \
+    X(STRICT, "strict", false, "\"", "\" would be refused by strict parsers: written as \"", "\"")
 
 enum fc_rdf_diagnostic_kind {
 #define FC_RDF_DIAGNOSTIC_ENUM(name, ...) FC_RDF_DIAGNOSTIC_##name,

@@ -1,10 +1,18 @@
 #include "store/rdf/graph/iri.h"
 
+#include <arpa/inet.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/graph/internal.h"
+#include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
+#include "store/util/pack.h"
+#include "store/util/simd.h"
 #include "store/util/url.h"
 
 bool fc_iri_is_absolute(struct fc_span text)
@@ -94,22 +102,27 @@ static struct fc_span unwrap(struct fc_span text)
     return text;
 }
 
+/* The byte that the two hexadecimal digits at `at` stand for, or -1. */
+static int hex_at(struct fc_span text, size_t at)
+{
+    const int high = at + 1 < text.len ? fc_ascii_hex(text.data[at]) : -1;
+    const int low = high >= 0 ? fc_ascii_hex(text.data[at + 1]) : -1;
+    return low >= 0 ? high * 16 + low : -1;
+}
+
 void fc_iri_mend(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        bool percent = c == '%' && !(i + 2 < text.len && fc_ascii_hex(text.data[i + 1]) >= 0 &&
-                                     fc_ascii_hex(text.data[i + 2]) >= 0);
-        static const char digits[] = "0123456789ABCDEF";
+        bool percent = c == '%' && hex_at(text, i + 1) < 0;
         if (c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c) && !percent) {
             fc_buf_append(out, &c, 1);
             continue;
         }
         /* XML turns all white space in an attribute into spaces, so do the same in every syntax. */
         c = is_space(c) ? ' ' : c;
-        const char escaped[] = {'%', digits[c >> 4], digits[c & 15]};
-        fc_buf_append(out, escaped, sizeof escaped);
+        fc_percent_encode(fc_span(&c, 1), out);
     }
 }
 
@@ -141,4 +154,284 @@ bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
     fc_buf_append(out, scheme, strlen(scheme));
     fc_buf_append(out, text.data, text.len);
     return true;
+}
+
+/* -- strict output ----------------------------------------------------------------------------- */
+
+/* An IPv6 address, or one of a future version, in brackets. */
+static bool is_ip_literal(struct fc_span host)
+{
+    char text[INET6_ADDRSTRLEN] = "";
+    struct in6_addr address;
+    if (host.len < 3 || host.data[0] != '[' || host.data[host.len - 1] != ']')
+        return false;
+    host = fc_span(host.data + 1, host.len - 2);
+    if (fc_ascii_begins(host, "v")) {
+        size_t dot = 1;
+        while (dot < host.len && fc_ascii_hex(host.data[dot]) >= 0)
+            dot++;
+        return dot > 1 && dot + 1 < host.len && host.data[dot] == '.' &&
+               fc_span_is_made_of(host, FC_ASCII_ALNUM "-._~!$&'()*+,;=:");
+    }
+    memcpy(text, host.data, host.len < sizeof text ? host.len : 0);
+    return inet_pton(AF_INET6, text, &address) == 1;
+}
+
+/* Where the parts of an IRI are, as offsets. */
+struct layout {
+    size_t host, port; /* the host lies between them, after any user and "@" */
+    bool ip_literal;
+    size_t query, fragment;
+};
+
+static struct layout layout_of(struct fc_span iri)
+{
+    const struct fc_url url = fc_url_split(iri);
+    struct layout at = {.query = (size_t)(url.query.data - iri.data),
+                        .fragment = (size_t)(url.fragment.data - iri.data)};
+    if (url.authority.len == 0)
+        return at;
+    const size_t path = (size_t)(url.path.data - iri.data);
+    size_t digits = path;
+    while (fc_ascii_digit(iri.data[digits - 1]))
+        digits--;
+    at.host = (size_t)(url.host.data - iri.data);
+    at.port = iri.data[digits - 1] == ':' ? digits - 1 : path;
+    at.ip_literal = is_ip_literal(fc_span(url.host.data, at.port - at.host));
+    return at;
+}
+
+/* ucschar and iprivate of section 2.2, less the bidirectional formatting characters of 4.1. */
+static bool allows_code(uint32_t c, bool in_query)
+{
+    if (c == 0x200e || c == 0x200f || (c >= 0x202a && c <= 0x202e) || (c & 0xfffe) == 0xfffe)
+        return false;
+    if ((c >= 0xe000 && c <= 0xf8ff) || c >= 0xf0000)
+        return in_query;
+    return c >= 0xa0 && !(c >= 0xfdd0 && c <= 0xfdef) && !(c >= 0xfff0 && c <= 0xffff) &&
+           !(c >= 0xe0000 && c <= 0xe0fff);
+}
+
+/* Whether the ASCII character `c` may stand at offset `i`, with the rest of the IRI at `next`. */
+static bool allows_ascii(struct fc_span iri, const struct layout *at, uint8_t c, size_t i,
+                         size_t next)
+{
+    const bool in_host = i >= at->host && i < at->port;
+    switch (c) {
+    case '%':
+        return hex_at(iri, next) >= 0;
+    case '#':
+        return i <= at->fragment;
+    case '[':
+    case ']':
+        return in_host && at->ip_literal;
+    case ':':
+        return !in_host || at->ip_literal;
+    case '@':
+        return i + 1 >= at->host;
+    default:
+        return fc_byte_class[c] & FC_BYTE_IRI;
+    }
+}
+
+/* Fast path: most IRIs have no character whose place matters, except for one "#". */
+static bool is_simple(struct fc_span rest)
+{
+    for (size_t at = 0; at < rest.len && rest.len >= 16; at += 16) {
+        const uint8_t *from = rest.data + (at + 16 < rest.len ? at : rest.len - 16);
+        const fc_simd c = fc_simd_at(from);
+        const fc_simd special =
+            (fc_simd)((c >= 0x80) | (c == '[') | (c == ']') | (c == ':') | (c == '@'));
+        if (fc_simd_first(special) < 16 || !fc_bytes_plain(from))
+            return false;
+    }
+    return rest.len >= 16 && memchr(rest.data, '#', rest.len) == memrchr(rest.data, '#', rest.len);
+}
+
+/* Ends a copy that has the IRI up to `copied`; without one, returns the IRI itself. */
+static struct fc_span end_copy(struct fc_span iri, size_t copied, struct fc_buf *hold)
+{
+    if (copied == 0)
+        return iri;
+    fc_buf_put(hold, fc_span_from(iri, copied));
+    fc_buf_append(hold, "", 1);
+    return hold->failed ? iri : fc_span(hold->data, hold->len - 1);
+}
+
+struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *hold)
+{
+    size_t copied = 0, i = fc_url_scheme_len(iri);
+    fc_buf_clear(hold);
+    if (i == 0 || is_simple(fc_span_from(iri, i)))
+        return iri;
+    const struct layout at = layout_of(iri);
+    for (unsigned len; i < iri.len; i += len) {
+        const uint8_t c = iri.data[i];
+        len = c >= 0xf0 ? 4 : c >= 0xe0 ? 3 : c >= 0xc0 ? 2 : 1;
+        if (fc_byte_class[c] & FC_BYTE_NAME)
+            continue;
+        const bool wide =
+            c >= 0x80 && len <= iri.len - i && fc_utf8_valid(fc_span(iri.data + i, len));
+        len = wide ? len : 1;
+        const struct fc_span character = fc_span(iri.data + i, len);
+        if (wide ? allows_code(fc_rdf_code(character, &len), i > at.query && i < at.fragment)
+                 : c < 0x80 && allows_ascii(iri, &at, c, i, i + 1))
+            continue;
+        fc_buf_put(hold, fc_span(iri.data + copied, i - copied));
+        fc_percent_encode(character, hold);
+        copied = i + len;
+    }
+    return end_copy(iri, copied, hold);
+}
+
+struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *hold)
+{
+    size_t copied = 0;
+    fc_buf_clear(hold);
+    if (iri.len == 0 || !memchr(iri.data, '%', iri.len))
+        return iri;
+    const struct layout at = layout_of(iri);
+    for (size_t i = 0; i < iri.len; i++) {
+        const int code = iri.data[i] == '%' ? hex_at(iri, i + 1) : -1;
+        const uint8_t c = (uint8_t)code;
+        if (code <= 0 || !strchr("%#[]:@", c) || allows_ascii(iri, &at, c, i, i + 3))
+            continue;
+        fc_buf_put(hold, fc_span(iri.data + copied, i - copied));
+        fc_buf_append(hold, &c, 1);
+        copied = i + 3;
+    }
+    return end_copy(iri, copied, hold);
+}
+
+/* The kinds of subtag in their order (RFC 5646, section 2.1). A singleton needs another subtag. */
+enum subtag {
+    START,
+    LANGUAGE,
+    EXTLANG_LAST = LANGUAGE + 3,
+    SCRIPT,
+    REGION,
+    VARIANT,
+    EXTENSION,
+    PRIVATE,
+    SINGLETON,
+    PRIVATE_MARK,
+    MALFORMED
+};
+
+static enum subtag subtag_after(enum subtag last, struct fc_span text)
+{
+    size_t digits = 0;
+    for (size_t i = 0; i < text.len; i++)
+        digits += fc_ascii_digit(text.data[i]);
+    if (text.len == 0 || text.len > 8 || !fc_span_is_made_of(text, FC_ASCII_ALNUM))
+        return MALFORMED;
+    if (last == PRIVATE || last == PRIVATE_MARK)
+        return PRIVATE;
+    if (text.len == 1 && last != SINGLETON && fc_ascii_eq(text, "x"))
+        return PRIVATE_MARK;
+    if (text.len == 1)
+        return last == START || last == SINGLETON ? MALFORMED : SINGLETON;
+    if (last == SINGLETON || last == EXTENSION)
+        return EXTENSION;
+    if (last == START) /* only a short language takes extended subtags */
+        return digits > 0 ? MALFORMED : text.len < 4 ? LANGUAGE : EXTLANG_LAST;
+    if (text.len == 3 && digits == 0 && last < EXTLANG_LAST)
+        return last + 1;
+    if (text.len == 4 && digits == 0 && last < SCRIPT)
+        return SCRIPT;
+    if (last < REGION && (text.len == 2 ? digits == 0 : text.len == 3 && digits == 3))
+        return REGION;
+    return text.len > 4 || (text.len == 4 && fc_ascii_digit(text.data[0])) ? VARIANT : MALFORMED;
+}
+
+struct fc_span fc_language_strict(struct fc_span tag)
+{
+    static const char *const irregular[] = {
+        "en-GB-oed", "i-ami", "i-bnn",     "i-default", "i-enochian", "i-hak",
+        "i-klingon", "i-lux", "i-mingo",   "i-navajo",  "i-pwn",      "i-tao",
+        "i-tay",     "i-tsu", "sgn-BE-FR", "sgn-BE-NL", "sgn-CH-DE",  NULL};
+    enum subtag last = START;
+    size_t len = 0;
+    for (size_t at = 0, end; at < tag.len && last != MALFORMED; at = end + 1) {
+        for (end = at; end < tag.len && tag.data[end] != '-';)
+            end++;
+        last = subtag_after(last, fc_span(tag.data + at, end - at));
+        len = last < SINGLETON ? end : len;
+    }
+    return len == tag.len || fc_ascii_is_one_of(tag, irregular) ? tag : fc_span(tag.data, len);
+}
+
+bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *hold)
+{
+    static const char *const need_language[] = {FC_RDF_NS "langString", FC_RDF_NS "dirLangString",
+                                                NULL};
+    const size_t before = term->text.len + term->datatype.len + term->language.len;
+    if (term->kind == FC_RDF_IRI)
+        term->text = fc_iri_strict(term->text, hold);
+    else if (term->language.len > 0)
+        term->language = fc_language_strict(term->language);
+    else if (term->datatype.len > 0)
+        term->datatype = fc_span_is_one_of(term->datatype, need_language)
+                             ? fc_span("", 0)
+                             : fc_iri_strict(term->datatype, hold);
+    return term->text.len + term->datatype.len + term->language.len != before;
+}
+
+/* The part of a term that a repair changes. */
+static struct fc_span repairable(const struct fc_rdf_term *term)
+{
+    return term->kind == FC_RDF_IRI ? term->text
+           : term->language.len     ? term->language
+                                    : term->datatype;
+}
+
+static bool lacks_term(void *ctx, const struct fc_rdf_triple *triple)
+{
+    const fc_rdf_id id = *(const fc_rdf_id *)ctx;
+    return triple->s != id && triple->p != id && triple->o != id;
+}
+
+/* Unlike fc_rdf_rename, also renames predicates. `dropped`: the name for terms that are too long.
+ */
+static void rename_all(struct fc_rdf *rdf, const fc_rdf_id *names, fc_rdf_id dropped)
+{
+    fc_rdf_rename(rdf, names);
+    for (size_t i = 0; i < rdf->triple_count; i++)
+        rdf->triples[i].p = names[rdf->triples[i].p];
+    for (size_t i = 0; i < rdf->named_count; i++)
+        rdf->named[i].triple.p = names[rdf->named[i].triple.p];
+    fc_rdf_filter(rdf, lacks_term, &dropped);
+    fc_rdf_sort(rdf);
+}
+
+enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+{
+    const fc_rdf_id count = fc_rdf_term_count(rdf);
+    const struct fc_rdf_term too_long = fc_rdf_blank("too long");
+    fc_rdf_id *names = NULL, dropped = FC_RDF_NONE;
+    struct fc_buf hold = {0};
+    enum fc_err err = FC_OK;
+    for (fc_rdf_id id = 0; id < count && err == FC_OK; id++) {
+        struct fc_rdf_term term = fc_rdf_term(rdf, id);
+        const struct fc_span given = repairable(&term);
+        const bool changed = fc_rdf_term_strict(&term, &hold);
+        err = fc_buf_check(&hold);
+        if (!changed)
+            continue;
+        if (!names && (names = malloc(count * sizeof *names)))
+            for (fc_rdf_id i = 0; i < count; i++)
+                names[i] = i;
+        err = names ? fc_rdf_intern(rdf, &term, &names[id]) : FC_E_NOMEM;
+        if (err == FC_E_BOUND) {
+            err = fc_rdf_intern(rdf, &too_long, &dropped);
+            names[id] = dropped;
+        }
+        if (odds)
+            (void)fc_rdf_diagnostics_add(odds, FC_RDF_DIAGNOSTIC_STRICT, given, repairable(&term));
+    }
+    if (err == FC_OK && names)
+        rename_all(rdf, names, dropped);
+    free(names);
+    fc_buf_finish(&hold);
+    return err;
 }

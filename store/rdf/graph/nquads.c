@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/iri.h"
 
 static void put_text(struct fc_buf *out, struct fc_span text)
 {
@@ -32,7 +33,7 @@ static void put_iri(struct fc_buf *out, struct fc_span iri)
     fc_buf_append(out, ">", 1);
 }
 
-void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
+void fc_nquads_put_verbatim(struct fc_buf *out, const struct fc_rdf_term *term)
 {
     switch (term->kind) {
     case FC_RDF_IRI:
@@ -57,6 +58,16 @@ void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
     }
 }
 
+void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
+{
+    struct fc_rdf_term strict = *term;
+    struct fc_buf hold = {0};
+    (void)fc_rdf_term_strict(&strict, &hold);
+    fc_nquads_put_verbatim(out, &strict);
+    out->failed = out->failed || hold.failed;
+    fc_buf_finish(&hold);
+}
+
 /* Blank node labels with other characters, or with this prefix, are encoded as numbers. */
 #define CODED "x-"
 
@@ -74,7 +85,7 @@ static void put_any(struct fc_buf *out, const struct fc_rdf *rdf, fc_rdf_id id)
 {
     struct fc_rdf_term term = fc_rdf_term(rdf, id);
     if (term.kind != FC_RDF_BLANK || is_plain(term.text)) {
-        fc_nquads_put(out, &term);
+        fc_nquads_put_verbatim(out, &term);
     } else {
         fc_buf_append(out, "_:" CODED, 4);
         for (size_t i = 0; i < term.text.len; i++) {
@@ -101,13 +112,13 @@ static enum fc_err print(const struct fc_rdf *rdf, const struct fc_rdf_triple *t
     return err == FC_OK && fwrite(line->data, 1, line->len, out) != line->len ? FC_E_IO : err;
 }
 
-enum fc_err fc_nquads_print(const struct fc_rdf *rdf, bool graphs, FILE *out)
+enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool graphs, FILE *out)
 {
     size_t count, named_count;
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &named_count);
     struct fc_buf line = {0};
-    enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = print(rdf, &all[i], FC_RDF_NONE, &line, out);
     for (size_t i = 0; i < named_count && err == FC_OK; i++)

@@ -117,7 +117,7 @@ void fc_shacl_term_put(struct fc_buf *out, const struct fc_rdf_term *term)
     }
     if (term->kind == FC_RDF_LITERAL)
         shown.text.len = fc_utf8_fit(term->text, QUOTED_BYTES);
-    fc_nquads_put(out, &shown);
+    fc_nquads_put_verbatim(out, &shown);
     fc_buf_text(out, shown.text.len < term->text.len ? "..." : "");
 }
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/blank.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 #include "store/util/os/spill.h"
@@ -354,14 +355,16 @@ static enum fc_err put_graphs(struct writing *w)
     return err;
 }
 
-enum fc_err fc_rdf_json_print(const struct fc_rdf *rdf, FILE *out)
+enum fc_err fc_rdf_json_print(struct fc_rdf *rdf, FILE *out)
 {
     struct writing w = {
         .json = fc_json_create(), .rdf = rdf, .label = "b", .first = FC_RDF_NONE, .out = out};
     fc_json_object(w.json, NULL);
     fc_rdf_json_context(w.json);
     fc_json_array(w.json, "@graph");
-    enum fc_err err = fc_rdf_blank_names(rdf, &w.names, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    if (err == FC_OK)
+        err = fc_rdf_blank_names(rdf, &w.names, NULL);
     if (err == FC_OK)
         err = open_list(&w);
     if (err == FC_OK)
@@ -373,4 +376,18 @@ enum fc_err fc_rdf_json_print(const struct fc_rdf *rdf, FILE *out)
     free(w.names);
     fc_json_destroy(w.json);
     return err;
+}
+
+void fc_rdf_json_iri(struct fc_json *json, const char *key, const char *iri)
+{
+    struct fc_buf hold = {0};
+    fc_json_text(json, key, iri ? (const char *)fc_iri_strict(fc_span_str(iri), &hold).data : NULL);
+    fc_buf_finish(&hold);
+}
+
+void fc_rdf_json_language(struct fc_json *json, const char *tag)
+{
+    const struct fc_span strict = fc_language_strict(fc_span_str(tag));
+    if (strict.len > 0)
+        fc_json_span(json, "@language", strict);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/blank.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 #include "store/util/append.h"
@@ -289,12 +290,13 @@ static void put_graph(struct fc_rdf_turtle *turtle, const struct writing *w,
     fc_buf_text(w->out, "}\n");
 }
 
-enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf)
+enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     uint32_t *names = NULL;
-    enum fc_err err = fc_rdf_blank_names(rdf, &names, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    err = err == FC_OK ? fc_rdf_blank_names(rdf, &names, NULL) : err;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     if (err != FC_OK)
         return err;
     const struct writing w = {&turtle->text, rdf, names, turtle->graphs++};
@@ -309,12 +311,13 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf 
     return hand_on(turtle);
 }
 
-enum fc_err fc_rdf_turtle_write(const struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
+enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     uint32_t *names = NULL;
-    enum fc_err err = fc_rdf_blank_names(rdf, &names, NULL);
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
+    err = err == FC_OK ? fc_rdf_blank_names(rdf, &names, NULL) : err;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     const struct writing w = {text, rdf, names, number};
     if (err == FC_OK && count > 0) {
         put_statement(&w, all, false, false);
@@ -332,7 +335,7 @@ static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_
     fc_buf_put(last, term.kind == FC_RDF_BLANK ? fc_span_str("_:") : term.text);
 }
 
-enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf,
+enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf,
                                       struct fc_span text)
 {
     size_t count;

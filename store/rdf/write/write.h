@@ -1,4 +1,6 @@
-/* Statements written out: Turtle and TriG, JSON-LD with one fixed context of prefixes, RDF/XML. */
+/* Statements written out: Turtle and TriG, JSON-LD with one fixed context of prefixes, RDF/XML.
+ * Writers first repair the graph in place for strict parsers (fc_rdf_strict). The exception is
+ * fc_rdf_json_nodes, which also makes the documents that are stored. */
 #ifndef FC_STORE_RDF_WRITE_WRITE_H
 #define FC_STORE_RDF_WRITE_WRITE_H
 
@@ -15,13 +17,13 @@ FC_MUST_USE enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **t
 /* The same with graphs that have names. */
 FC_MUST_USE enum fc_err fc_rdf_trig_create(FILE *out, struct fc_rdf_turtle **turtle);
 /* Writes a sorted graph. FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf);
+FC_MUST_USE enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf);
 /* The same in two steps, the first of which any thread can do: the text of a graph without names
  * that comes after `number` others, and then that. FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_turtle_write(const struct fc_rdf *rdf, uint32_t number,
+FC_MUST_USE enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number,
                                             struct fc_buf *text);
-FC_MUST_USE enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle,
-                                                  const struct fc_rdf *rdf, struct fc_span text);
+FC_MUST_USE enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf,
+                                                  struct fc_span text);
 /* Ends the text; FC_E_IO when any of it could not be written. */
 FC_MUST_USE enum fc_err fc_rdf_turtle_end(struct fc_rdf_turtle *turtle);
 void fc_rdf_turtle_destroy(struct fc_rdf_turtle *turtle); /* NULL is fine */
@@ -37,14 +39,18 @@ FC_MUST_USE enum fc_err fc_rdf_json_nodes(struct fc_json *json, const struct fc_
                                           fc_rdf_id first, const char *label, uint64_t *work);
 /* A document of its own, with those of named graphs, each in an object {"@id": "...", "@graph":
  * [...]}; indented. However large it is, no more of it is held than a node. FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_json_print(const struct fc_rdf *rdf, FILE *out);
-/* How every text begins that is made of these two: {"@context":{...},"@graph":[ */
+FC_MUST_USE enum fc_err fc_rdf_json_print(struct fc_rdf *rdf, FILE *out);
+/* For JSON-LD that is not made from a graph: a string that readers take as an IRI, repaired. */
+void fc_rdf_json_iri(struct fc_json *json, const char *key, const char *iri);
+/* Likewise "@language"; nothing if no part of the tag is well-formed. */
+void fc_rdf_json_language(struct fc_json *json, const char *tag);
+/* How every text begins that has the context and nodes: {"@context":{...},"@graph":[ */
 FC_MUST_USE enum fc_err fc_rdf_json_head(struct fc_buf *out);
 /* Whether a text begins so, and where what is behind it begins. */
 bool fc_rdf_json_begins(struct fc_span text, size_t *len);
 
 /* RDF/XML of a sorted graph; what it cannot say is left out and told. FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf,
+FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf,
                                          struct fc_rdf_diagnostics *odds);
 /* RDF/XML in pieces: the declaration (unless it is part of another document), the start tag with
  * its namespaces, any number of graphs, and the end tag. The functions append; FC_E_NOMEM. */
@@ -53,7 +59,6 @@ FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf,
 FC_MUST_USE enum fc_err fc_rdf_xml_open(struct fc_buf *text);
 /* A sorted graph; `number` keeps its blank nodes apart from those of others. A character that XML
  * does not allow becomes U+FFFD, and a property that has no XML name becomes a comment. */
-FC_MUST_USE enum fc_err fc_rdf_xml_nodes(const struct fc_rdf *rdf, uint32_t number,
-                                         struct fc_buf *text);
+FC_MUST_USE enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text);
 
 #endif

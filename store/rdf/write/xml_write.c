@@ -5,6 +5,7 @@
 
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 #include "store/util/append.h"
@@ -134,7 +135,8 @@ static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
     struct fc_span ns = fc_span(iri.data, iri.len - local.len);
     struct fc_rdf_term object = fc_rdf_term(w->rdf, triple->o);
     const char *prefix = prefix_of(ns);
-    if (local.len == 0 || ns.len == 0 || is_grammar(iri)) {
+    if (local.len == 0 || ns.len == 0 || is_grammar(iri) ||
+        fc_span_eq(ns, fc_span_str("http://www.w3.org/2000/xmlns/"))) { /* reserved by XML */
         leave_out(w, iri, "this property cannot be written in RDF/XML: skipped");
         return;
     }
@@ -190,16 +192,17 @@ enum fc_err fc_rdf_xml_open(struct fc_buf *text)
     return fc_buf_check(text);
 }
 
-enum fc_err fc_rdf_xml_nodes(const struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
+enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
 {
     char label[16];
     snprintf(label, sizeof label, "g%ub", number);
     struct writing w = {.rdf = rdf, .piece = true, .label = label, .text = text};
     size_t count;
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     for (size_t at = 0; at < count;)
         at = put_subject(&w, all, count, at);
-    return fc_buf_check(text);
+    return err == FC_OK ? fc_buf_check(text) : err;
 }
 
 static enum fc_err flush(struct fc_buf *text, FILE *out)
@@ -211,14 +214,15 @@ static enum fc_err flush(struct fc_buf *text, FILE *out)
     return err;
 }
 
-enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
 {
     struct fc_buf text = {0};
     struct writing w = {.rdf = rdf, .odds = odds, .label = "b", .text = &text};
     size_t count;
+    enum fc_err err = fc_rdf_strict(rdf, NULL);
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     put(&w, FC_RDF_XML_DECLARATION);
-    enum fc_err err = fc_rdf_xml_open(&text);
+    err = err == FC_OK ? fc_rdf_xml_open(&text) : err;
     for (size_t at = 0; at < count && err == FC_OK;) {
         at = put_subject(&w, all, count, at);
         err = flush(&text, out);

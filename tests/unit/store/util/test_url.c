@@ -29,6 +29,8 @@ static void addresses_lie_in_domains(void **state)
         {"https://city.example/", "", false},
         {"", "https://city.example/", false},
         {"City", "City", false},
+        {"https://kiel.example/", "https://KIEL.example/", true},
+        {"https://kiel.example/", "https://\u212Aiel.example/", false}, /* the Kelvin sign */
         {"https://", "https://", false},
         {"https://[2001:db8::1]/", "https://[2001:db8::1]:8443/1", true},
         {"https://[2001:db8::1]/", "https://[2001:db8::2]/", false},

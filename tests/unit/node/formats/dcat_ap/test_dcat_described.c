@@ -67,14 +67,15 @@ static void whose_word_goes_first(void **state)
     fc_dcat_members_finish(&members);
 }
 
-/* One other entry, the city's. */
+/* The city's entries. */
 static const char set[] = "https://city.example/set";
 static const char office[] = "https://city.example/office";
 static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
 {
     (void)ctx;
     *participant = ids[CITY];
-    return strcmp(key, set) == 0 || strcmp(key, office) == 0 ? FC_OK : FC_E_MISSING;
+    const char *const keys[] = {set, office, "urn:a[1]", "urn:b%5B1%5D", NULL};
+    return fc_is_one_of(key, keys) ? FC_OK : FC_E_MISSING;
 }
 static enum fc_err find_entry(void *ctx, const struct fc_hash *participant, struct fc_span key,
                               struct fc_buf *content)
@@ -123,6 +124,10 @@ static void each_node_once_by_its_own(void **state)
         {CITY, "<urn:own> p:a 2 ; p:b [ p:c [ p:d 1 ] ] . [] p:e 1 .", 1},
         {RIVAL, "<urn:own> p:a 3 .", 1},
         {RIVAL, "<urn:reserved> p:a 3 .", 0},
+        /* Spellings that are exported as one node. */
+        {RIVAL, "<urn:a%5B1%5D> p:a 1 . <urn:a%5B1]> p:a 1 . <urn:b[1]> p:a 1 .", 0},
+        {CITY, "<urn:a[1]> p:a 1 . <urn:b%5B1%5D> p:a 1 . <urn:c%5B> p:a 1 .", 3},
+        {RIVAL, "<urn:c[> p:a 2 .", 0},
     };
     struct fc_dcat_members members = {0};
     struct fc_dcat_described *described;

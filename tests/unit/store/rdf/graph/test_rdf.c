@@ -391,7 +391,7 @@ static void an_iri_like_a_prefix_stays(void **state)
     fc_rdf_destroy(back);
 }
 
-static char *turtle_of(const struct fc_rdf *rdf)
+static char *turtle_of(struct fc_rdf *rdf)
 {
     struct fc_rdf_turtle *turtle;
     char *text = NULL;

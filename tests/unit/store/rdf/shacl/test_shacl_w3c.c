@@ -35,7 +35,7 @@ static struct fc_rdf *load(const char *path)
 static void put_term(struct fc_buf *out, struct fc_rdf_term term)
 {
     if (term.kind)
-        fc_nquads_put(out, &term);
+        fc_nquads_put_verbatim(out, &term);
     fc_buf_text(out, " ");
 }
 

@@ -27,8 +27,7 @@ static struct fc_rdf *read_trig(const char *text)
     return rdf;
 }
 
-static enum fc_err add_in_steps(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf,
-                                uint32_t number)
+static enum fc_err add_in_steps(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf, uint32_t number)
 {
     struct fc_buf text = {0};
     enum fc_err err = fc_rdf_turtle_write(rdf, number, &text);
