@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     if (err == FC_OK && fc_dsp_offer_read(fc_span_str("https://x.example/1"), &participant,
                                           fc_span_str(content), &offer, &outcome) == FC_OK) {
-        (void)fc_dsp_query_matches(&query, &offer);
+        (void)fc_dsp_query_matches(&query, &offer, &(uint64_t){0});
         if (fc_dsp_candidates_query(&query, &ask) && ask.clause_count > query.count) {
             abort();
         }

@@ -79,7 +79,7 @@ enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_has
     const struct fc_dsp_entries entries = {find_endpoint, find_content, shares_policy, &around};
     struct fc_dsp_offer offer;
     *outcome = FC_DSP_OTHER;
-    if (look->query && !fc_dsp_query_may_match_bytes(look->query, content))
+    if (look->query && !fc_dsp_query_may_match_bytes(look->query, content, look->filter_ns))
         return FC_OK;
     if (look->parsed)
         *look->parsed += content.len;
@@ -88,7 +88,7 @@ enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_has
     offer.services = look->services;
     offer.reason = look->reason;
     if (err == FC_OK && *outcome == FC_DSP_DATASET) {
-        if (look->query && !fc_dsp_query_matches(look->query, &offer))
+        if (look->query && !fc_dsp_query_matches(look->query, &offer, look->filter_ns))
             *outcome = FC_DSP_OTHER;
         else
             err = fc_dsp_dataset_write(&offer, look->default_policy, look->root, out, outcome);

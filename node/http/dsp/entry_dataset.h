@@ -23,7 +23,8 @@ struct fc_dsp_look {
     /* Told of each entry in the same feed that is looked up. May be NULL. */
     void (*refers)(void *ctx, const struct fc_entry *from, const struct fc_hash *to);
     void *refers_ctx;
-    uint64_t *parsed; /* counts the bytes of documents that were parsed, or NULL */
+    uint64_t *parsed;    /* counts the bytes of documents that were parsed, or NULL */
+    uint64_t *filter_ns; /* counts the cost of `query`, and is required with one */
 };
 
 /* Classifies an entry, and appends it to `out` if it is a matching dataset. `content` receives the

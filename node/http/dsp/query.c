@@ -7,6 +7,7 @@
 #include "node/formats/dsp/message.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
@@ -264,6 +265,25 @@ static struct fc_hash hash_of(const struct fc_dsp_query *query)
     return fc_hasher_end(&hasher);
 }
 
+/* Pages show IRIs repaired, so an IRI in a filter also stands for the one that was published. */
+static enum fc_err add_originals(struct fc_dsp_query *query, struct fc_dsp_criterion *criterion)
+{
+    struct fc_buf hold = {0};
+    const bool equality = criterion->op <= FC_DSP_NOT_IN || criterion->op == FC_DSP_CONTAINS;
+    for (size_t i = criterion->right_count; equality && i-- > 0 && !hold.failed;) {
+        const struct fc_span right = fc_span_str(criterion->rights[i]);
+        if (!fc_iri_is_absolute(right) || fc_iri_original(right, &hold).len == right.len ||
+            criterion->right_count == FC_DSP_RIGHT_MAX)
+            continue;
+        criterion->rights[criterion->right_count] = keep(query, (const char *)hold.data);
+        hold.failed = !criterion->rights[criterion->right_count];
+        criterion->right_count += !hold.failed;
+    }
+    const enum fc_err err = fc_buf_check(&hold);
+    fc_buf_finish(&hold);
+    return err;
+}
+
 enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_query *out,
                               struct fc_error *fault)
 {
@@ -290,6 +310,10 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
     }
     out->limit = out->limit > FC_DSP_PAGE_MAX ? FC_DSP_PAGE_MAX : out->limit;
     out->hash = hash_of(out);
+    for (size_t i = 0; i < out->count && err == FC_OK; i++) {
+        err = add_originals(out, &out->criteria[i]);
+        err = err == FC_OK ? fc_dsp_criterion_prepare(&out->criteria[i]) : err;
+    }
     return err;
 }
 
@@ -332,6 +356,11 @@ void fc_dsp_query_finish(struct fc_dsp_query *query)
 {
     for (size_t i = 0; i < query->owned_count; i++)
         free(query->owned[i]);
+    for (size_t i = 0; i < query->count; i++) {
+        free(query->criteria[i].like);
+        free(query->criteria[i].words);
+        free(query->criteria[i].numbers);
+    }
     free(query->owned);
     fc_buf_finish(&query->filter);
     query->owned = NULL;

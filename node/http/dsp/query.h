@@ -67,6 +67,10 @@ struct fc_dsp_criterion {
     enum fc_dsp_operator op;
     const char *rights[FC_DSP_RIGHT_MAX]; /* texts, as the query owns them */
     size_t right_count;
+    /* Set by fc_dsp_criterion_prepare, which also sorts `rights`; the query owns them. */
+    struct fc_dsp_like *like, *words; /* a pattern, and one of only its ASCII words */
+    double *numbers;                  /* the values that are numbers, sorted */
+    size_t number_count;
 };
 struct fc_dsp_query {
     uint64_t offset, limit;
@@ -89,10 +93,14 @@ FC_MUST_USE enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_q
 void fc_dsp_query_finish(struct fc_dsp_query *query);
 
 /* node/http/dsp/match.c */
-bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_offer *offer);
+FC_MUST_USE enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion); /* _NOMEM */
+/* `cost_ns` grows by an estimate of the work done, which is the same on every machine. */
+bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_offer *offer,
+                          uint64_t *cost_ns);
 /* Whether an offer in the feed of a participant may match. */
 bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_hash *participant);
 /* Whether one of these bytes may: quick, so that many are looked at before one is read. */
-bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content);
+bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content,
+                                  uint64_t *cost_ns);
 
 #endif

@@ -7,6 +7,7 @@
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/http/dsp/entry_dataset.h"
 #include "node/os/clock.h"
+#include "store/rdf/graph/iri.h"
 
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan)
 {
@@ -44,28 +45,19 @@ static void note_page(struct fc_dsp_scan *scan)
 /* The work for an entry's row, and how many bytes are read or parsed for one unit. */
 enum { ROW_WORK = 3, READ_BYTES = 110, PARSED_BYTES = 48, PARSE_WORK = 10 };
 
-/* Likewise for the values of a filter: those compared with a parsed document, and the bytes that
- * are searched for one. */
-enum { COMPARED_VALUES = 16, SEARCHED_BYTES = 4000 };
 /* A bucket is counted only if one slice reads all of it, so a slice waits for so many entries. */
 enum { BUCKET_OVERTIME = 64 };
 
-static uint64_t filter_work(const struct fc_dsp_query *query, size_t read, bool parsed)
+static uint64_t entry_work(size_t read, uint64_t parsed, uint64_t filter_ns)
 {
-    uint64_t values = 0, searched = 0;
-    for (size_t i = 0; i < query->count; i++) {
-        size_t count = query->criteria[i].right_count;
-        values += count;
-        searched += count <= FC_DSP_SOUGHT_VALUES ? count : 0;
-    }
-    return searched * read / SEARCHED_BYTES + (parsed ? values / COMPARED_VALUES : 0);
+    return ROW_WORK + read / READ_BYTES + (parsed ? PARSE_WORK + parsed / PARSED_BYTES : 0) +
+           filter_ns / 1000;
 }
 
 /* Counts the work for the entry at `scan->at`. FC_E_AGAIN: it is time to stop. */
-static enum fc_err spend(struct fc_dsp_scan *scan, size_t read, uint64_t parsed)
+static enum fc_err spend(struct fc_dsp_scan *scan, uint64_t work)
 {
-    scan->work += ROW_WORK + read / READ_BYTES + (parsed ? PARSE_WORK + parsed / PARSED_BYTES : 0) +
-                  filter_work(&scan->query, read, parsed > 0);
+    scan->work += work;
     scan->spent = scan->work_max > 0 && scan->work >= scan->work_max && !scan->located &&
                   (!scan->fills || scan->hands_over || scan->count == scan->limit);
     bool may_pause = !scan->bucket.tally || ++scan->bucket.entries > BUCKET_OVERTIME;
@@ -111,7 +103,7 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
     struct fc_buf *items = &scan->items;
     enum fc_dsp_outcome outcome;
     size_t start = items->len;
-    uint64_t parsed = 0;
+    uint64_t parsed = 0, filter_ns = 0;
     bool emits = scan->passed == scan->skip && scan->count < scan->limit;
     bool writes = emits && !scan->tallies;
     if (writes && scan->count > 0)
@@ -119,6 +111,7 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
     struct fc_dsp_look look = look_from(&scan->readable, from, &scan->sharing);
     look.query = &scan->query;
     look.parsed = &parsed;
+    look.filter_ns = &filter_ns;
     look.default_policy = scan->default_policy;
     look.services = writes ? &scan->services : NULL;
     look.shares = writes ? look.shares : NULL;
@@ -151,7 +144,7 @@ static enum fc_err step(struct fc_dsp_scan *scan, struct fc_replica *from,
         if (scan->as_of_ms == 0 || scan->feed->time_ms < scan->as_of_ms)
             scan->as_of_ms = scan->feed->time_ms;
     }
-    return spend(scan, scan->content.len, parsed);
+    return spend(scan, entry_work(scan->content.len, parsed, filter_ns));
 }
 
 /* The key that the query asks for and no other; NULL: it asks for more, or for an id that may be
@@ -239,7 +232,7 @@ static enum fc_err step_public(void *ctx, const struct fc_entry *entry)
     if (err != FC_OK || may_match)
         return err == FC_OK ? step(scan, scan->readable.replica, entry) : err;
     scan->at = (struct fc_interop_place){true, *participant, entry->key_hash};
-    return spend(scan, 0, 0);
+    return spend(scan, ROW_WORK);
 }
 
 /* Public and restricted offers form one sequence, so that a place fits both. */
@@ -434,6 +427,8 @@ enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, struct fc_replica 
     return err == FC_OK && outcome != FC_DSP_DATASET ? FC_E_MISSING : err;
 }
 
+enum { LOOKUP_WORK = 40 * 1000 };
+
 struct finding {
     struct fc_readable readable;
     struct fc_dsp_sharing *sharing;
@@ -446,6 +441,9 @@ struct finding {
     char reason[FC_DSP_REASON_BYTES]; /* why the protocol cannot hold it; empty: it can */
     bool withheld;
     struct fc_buf choices; /* the keys of those found, for a path, with commas between */
+    struct fc_buf ending;  /* of the keys that an import gives to the id of `query` */
+    uint64_t work[2];      /* spent on entries without and with that ending */
+    bool cut_short;
 };
 
 static void add_choice(struct finding *finding, struct fc_span key)
@@ -486,14 +484,26 @@ static enum fc_err look_in(void *ctx, struct fc_replica *from, const struct fc_h
 {
     struct finding *finding = ctx;
     enum fc_dsp_outcome outcome = FC_DSP_OTHER;
+    const struct fc_span key = entry->key, ending = fc_buf_span(&finding->ending);
+    uint64_t parsed = 0, filter_ns = 0;
+    /* Entries that only mention the id must not use up the work for those that are named by it. */
+    uint64_t *work = &finding->work[key.len >= ending.len &&
+                                    fc_span_eq(fc_span_from(key, key.len - ending.len), ending)];
+    if (finding->query && *work >= LOOKUP_WORK) {
+        finding->cut_short = true;
+        return FC_OK;
+    }
     struct fc_dsp_look look = look_from(&finding->readable, from, finding->sharing);
     look.query = finding->query;
+    look.parsed = &parsed;
+    look.filter_ns = &filter_ns;
     look.default_policy = finding->default_policy;
     look.root = true;
     look.reason = finding->reason;
     enum fc_err err =
         fc_dsp_look_at(&look, participant, entry, &finding->content, finding->out, &outcome);
     err = err == FC_OK ? finding->sharing->err : err;
+    *work += entry_work(finding->content.len, parsed, filter_ns);
     finding->outcome = outcome == FC_DSP_OTHER ? finding->outcome : outcome;
     note_lack(finding, participant, entry);
     if (err == FC_OK && outcome == FC_DSP_DATASET) {
@@ -520,11 +530,9 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
     struct fc_dsp_candidates found;
     size_t start = finding->out->len, end = start, datasets = 0;
     enum fc_err err = fc_dsp_candidates_find(&finding->readable, &query, &found);
-    if (err == FC_OK && found.too_many) {
-        snprintf(finding->lack, FC_WITHHELD_BYTES,
-                 "More than %d entries mention that id: request the dataset by its entry's key",
-                 FC_DSP_CANDIDATES_MAX);
-    }
+    fc_buf_append(&finding->ending, "#", 1);
+    fc_dsp_upstream_part(id, &finding->ending);
+    err = err == FC_OK ? fc_buf_check(&finding->ending) : err;
     if (found.count > 1)
         qsort(found.list, found.count, sizeof *found.list, by_key);
     finding->query = &query;
@@ -538,7 +546,12 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
         }
         finding->out->len = end;
     }
+    if (found.too_many || (finding->cut_short && !finding->lack[0])) {
+        snprintf(finding->lack, FC_WITHHELD_BYTES,
+                 "Too many entries mention that id: request the dataset by its entry's key");
+    }
     finding->query = NULL;
+    fc_buf_finish(&finding->ending);
     fc_dsp_candidates_finish(&found);
     return err == FC_OK && datasets == 1 ? FC_E_KNOWN : err;
 }
@@ -559,6 +572,11 @@ enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
     char *id = (char *)fc_span_dup(key);
     enum fc_err err =
         id ? fc_readable_holders(&finding.readable, &key_hash, look_in, &finding) : FC_E_NOMEM;
+    struct fc_buf hold = {0};
+    const struct fc_hash original = fc_key_hash(fc_iri_original(key, &hold));
+    if (err == FC_OK && hold.len > 0) /* pages show a key as a valid IRI */
+        err = fc_readable_holders(&finding.readable, &original, look_in, &finding);
+    fc_buf_finish(&hold);
     if (err == FC_OK && !fc_dsp_upstream_is_key(id))
         err = look_by_id(&finding, id);
     free(id);

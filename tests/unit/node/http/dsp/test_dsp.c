@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -277,13 +278,20 @@ static enum fc_err read_filter(const char *filter, struct fc_dsp_query *query)
     return err;
 }
 
+static uint64_t cost_ns; /* of the last match */
+
+static bool may_match(const struct fc_dsp_query *query, const char *content)
+{
+    return fc_dsp_query_may_match_bytes(query, fc_span_str(content), &(uint64_t){0});
+}
+
 static bool matches_in(const char *content, const char *left, const char *op, const char *right)
 {
     struct fc_dsp_query query;
     struct fc_dsp_offer offer;
     struct fc_hash participant = {{1}};
     enum fc_dsp_outcome outcome;
-    char filter[600];
+    char filter[800];
     snprintf(filter, sizeof filter,
              "[{\"@type\":\"QuerySpec\",\"filterExpression\":[{\"@type\":\"Criterion\","
              "\"operandLeft\":\"%s\",\"operator\":\"%s\",\"operandRight\":%s}]}]",
@@ -291,8 +299,9 @@ static bool matches_in(const char *content, const char *left, const char *op, co
     assert_ok(read_filter(filter, &query));
     assert_ok(fc_dsp_offer_read(fc_span_str("https://x.example/1"), &participant,
                                 fc_span_str(content), &offer, &outcome));
-    bool found = fc_dsp_query_matches(&query, &offer);
-    assert_true(!found || fc_dsp_query_may_match_bytes(&query, fc_span_str(content)));
+    cost_ns = 0;
+    bool found = fc_dsp_query_matches(&query, &offer, &cost_ns);
+    assert_true(!found || may_match(&query, content));
     fc_dsp_offer_finish(&offer);
     fc_dsp_query_finish(&query);
     return found;
@@ -454,12 +463,92 @@ static void test_patterns_skip_documents(void **state)
     assert_ok(read_filter("{\"filterExpression\":[{\"operandLeft\":\"name\",\"operator\":\"ilike\","
                           "\"operandRight\":\"%river_ 2%\"}]}",
                           &query));
-    assert_true(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"RIVERS 20\"}")));
-    assert_false(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"Rivers 3\"}")));
-    assert_true(
-        fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"<b>R</b>ivers 2\"}")));
-    assert_true(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"\\u0052ivers 2\"}")));
+    assert_true(may_match(&query, "{\"name\":\"RIVERS 20\"}"));
+    assert_false(may_match(&query, "{\"name\":\"Rivers 3\"}"));
+    assert_true(may_match(&query, "{\"name\":\"<b>R</b>ivers 2\"}"));
+    assert_true(may_match(&query, "{\"name\":\"\\u0052ivers 2\"}"));
     fc_dsp_query_finish(&query);
+}
+
+static bool is_like(const char *title, const char *op, const char *pattern)
+{
+    char content[800], right[300];
+    snprintf(content, sizeof content,
+             "{\"@id\":\"urn:a\",\"@type\":\"dcat:Dataset\",\"dct:title\":\"%s\"}", title);
+    snprintf(right, sizeof right, "\"%s\"", pattern);
+    return matches_in(content, "name", op, right);
+}
+
+static void test_ilike_folds_unicode(void **state)
+{
+    static const struct {
+        const char *title, *pattern;
+        bool like, ilike;
+    } rows[] = {
+        {"Österreich", "öSTERREICH", false, true},
+        {"Österreich", "%oster%", false, true},
+        {"Straße", "STRASSE", false, true},
+        {"STRASSE", "%straße", false, true},
+        {"Straße", "Stra_e", true, true},
+        {"Straße", "Stra__e", false, false},
+        {"Οδός", "ΟΔΟΣ", false, true},
+        {"İzmir", "izmir", false, true},
+        {"Москва 1", "%МОСКВА _", false, true},
+        {"Москва", "%МОСКВЕ%", false, false},
+        {"5 \u212A", "% k", false, true},
+        {"ab", "a\uFF05", false, false},
+        {"서울시", "_울_", true, true},
+        {"a b", "ab", false, false},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        if (is_like(rows[i].title, "like", rows[i].pattern) != rows[i].like ||
+            is_like(rows[i].title, "ilike", rows[i].pattern) != rows[i].ilike)
+            fail_msg("%s, %s", rows[i].title, rows[i].pattern);
+}
+
+/* Patterns are made from their text, and are long enough for several words of state. */
+static void test_patterns_agree_with_fnmatch(void **state)
+{
+    unsigned seed = 1, matched = 0;
+    (void)state;
+    for (int round = 0; round < 2000; round++) {
+        char text[257] = "", pattern[257] = "", glob[257] = "";
+        size_t len = 1 + (size_t)rand_r(&seed) % 256, at = 0;
+        for (size_t i = 0; i < len; i++) {
+            const int kind = rand_r(&seed) % (round % 2 ? 300 : 20);
+            text[i] = "ab"[rand_r(&seed) % 2];
+            pattern[at] = kind < 5 ? "%%__a"[kind] : text[i];
+            glob[at] = kind < 5 ? "**??a"[kind] : text[i];
+            at += kind != 5;
+        }
+        const bool expected = fnmatch(glob, text, 0) == 0;
+        if (is_like(text, "like", pattern) != expected)
+            fail_msg("%s, %s", text, pattern);
+        matched += expected;
+    }
+    assert_in_range(matched, 200, 1800);
+}
+
+/* A long text that many links lead to is compared once, and a pattern costs at most five steps a
+ * byte. */
+static void test_the_cost_of_a_match(void **state)
+{
+    enum { BYTES = 100000 };
+    char pattern[260] = "\"%";
+    struct fc_buf content = {0};
+    (void)state;
+    memcpy((char *)memset(pattern + 2, '_', 250) + 250, "#%\"", 4);
+    fc_buf_format(&content,
+                  "{\"@id\":\"urn:a\",\"@type\":\"dcat:Dataset\",\"urn:to\":[{\"@id\":\"urn:b\","
+                  "\"urn:text\":\"%0*d\"}",
+                  BYTES, 0);
+    for (int i = 0; i < 100; i++)
+        fc_buf_format(&content, ",{\"@id\":\"urn:b\"}");
+    fc_buf_append(&content, "]}", 3);
+    assert_false(matches_in((const char *)content.data, "'urn:to'.'urn:text'", "like", pattern));
+    assert_in_range(cost_ns, 5 * BYTES, 12 * BYTES);
+    fc_buf_finish(&content);
 }
 
 static void test_expanded_json_ld(void **state)
@@ -634,6 +723,9 @@ int main(void)
         cmocka_unit_test(test_operators),
         cmocka_unit_test(test_a_published_type),
         cmocka_unit_test(test_patterns_skip_documents),
+        cmocka_unit_test(test_ilike_folds_unicode),
+        cmocka_unit_test(test_patterns_agree_with_fnmatch),
+        cmocka_unit_test(test_the_cost_of_a_match),
         cmocka_unit_test(test_expanded_json_ld),
         cmocka_unit_test(test_refusals),
         cmocka_unit_test(test_bounds_of_queries),

@@ -578,6 +578,35 @@ static void too_many_are_looked_at_one_by_one(void **state)
     teardown(&f);
 }
 
+/* A long pattern counts as more work than a short one, but not as many times more. */
+static void patterns_count_as_work(void **state)
+{
+    static struct fixture f;
+    char key[32], content[4200], filter[512], any[251] = "";
+    uint64_t work[2];
+    (void)state;
+    setup(&f, 1);
+    for (int i = 0; i < 10; i++) {
+        snprintf(key, sizeof key, "urn:%d", i);
+        snprintf(content, sizeof content,
+                 "{\"@id\":\"%s\",\"@type\":\"dcat:Dataset\",\"dct:description\":\"%04000d\"}", key,
+                 0);
+        fc_test_publish_one(&f.node, &f.parties[0], key, content);
+    }
+    for (int i = 0; i < 2; i++) {
+        struct fc_dsp_scan scan;
+        memset(any, '_', i ? sizeof any - 1 : 1);
+        snprintf(filter, sizeof filter,
+                 "{\"filterExpression\":[" CRITERION("description", "ilike", "\"%%%s#%%\"") "]}",
+                 any);
+        run(&f, filter, &(struct fc_interop_place){.placed = false}, 10, 0, true, &scan);
+        work[i] = scan.work;
+        fc_dsp_scan_finish(&scan);
+    }
+    assert_in_range(work[1], work[0] + 200, 2 * work[0]);
+    teardown(&f);
+}
+
 /* Returns the work for the page at an offset, as a percentage of that without a tally. */
 static uint64_t jump(struct fixture *f, uint64_t offset, uint64_t count)
 {
@@ -700,6 +729,7 @@ int main(void)
         cmocka_unit_test(only_what_the_index_keeps_is_asked),
         cmocka_unit_test(long_values_are_left_out),
         cmocka_unit_test(too_many_are_looked_at_one_by_one),
+        cmocka_unit_test(patterns_count_as_work),
         cmocka_unit_test(without_an_index),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
