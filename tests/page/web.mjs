@@ -118,7 +118,7 @@ async function others() {
   const { page, open, close } = await reader({ locale: "fr" });
   await open("/participants");
   ok(await page.locator("tbody tr").count() === 3, "not three participants");
-  await page.locator("#filter").fill("pays-bas");
+  await page.locator("#filter").fill("PÀYS-bas");
   await page.locator("tbody tr").nth(1).waitFor({ state: "detached" });
   ok((await page.locator("tbody").textContent()).includes("Knooppunt"), "not found by its country");
   await sound(page, "participants");

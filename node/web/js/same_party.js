@@ -2,8 +2,11 @@
 
 /** @type {(text?: string | null) => string} */
 const nameKey = (text) => (text ?? "").normalize("NFKC").toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
-/** @type {(text?: string | null) => string} */
-const urlKey = (text) => (text ?? "").trim().toLowerCase().replace(/#.*$/, "").replace(/^(?:https?:\/\/|did:web:)(?:www\.)?/, "").replace(/\/+$/, "");
+/**
+ * Folds only ASCII: toLowerCase() alone would turn the Kelvin sign in a host name into "k".
+ * @type {(text?: string | null) => string}
+ */
+const urlKey = (text) => (text ?? "").trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase()).replace(/#.*$/, "").replace(/^(?:https?:\/\/|did:web:)(?:www\.)?/, "").replace(/\/+$/, "");
 
 /**
  * Compares with the URL or DID and the legal name in the participant's certificate.

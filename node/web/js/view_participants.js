@@ -15,6 +15,9 @@ const columns = () => [
   { title: t("participant.signed"), show: (it) => it.signed ? h("time", { datetime: it.signed, title: time(it.signed), class: "nowrap" }, ago(it.signed)) : t("never") },
 ];
 
+/* Ignores case and accents, as the node's search does. Upper case has one sigma, and SS for ß. */
+const folded = (/** @type {string} */ text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().toUpperCase();
+
 export async function open({ place, signal, go }) {
   const { items, more } = await all("/v1/participants", "participants", { signal });
   items.sort((a, b) => a.name.localeCompare(b.name));
@@ -22,8 +25,8 @@ export async function open({ place, signal, go }) {
   const field = h("input", { class: "field", type: "search", id: "filter", autocomplete: "off", value: new URLSearchParams(location.search).get("q") ?? "" });
   const count = h("p", { class: "muted", role: "status" });
   const show = () => {
-    const words = field.value.toLocaleLowerCase().split(/\s+/).filter(Boolean);
-    const found = items.filter((it) => words.every((word) => `${it.name} ${country(it.country)} ${it.country} ${it.state}`.toLocaleLowerCase().includes(word)));
+    const words = folded(field.value).split(/\s+/).filter(Boolean);
+    const found = items.filter((it) => words.every((word) => folded(`${it.name} ${country(it.country)} ${it.country} ${it.state}`).includes(word)));
     count.textContent = t("participants.count", { n: found.length }) + (more ? ` ${t("participants.more")}` : "");
     replace(list, found.length ? table(t("participants.title"), columns(), found.slice(0, SHOWN)) : empty("search", t("participants.none"), h("p", {}, t("participants.none_text"))),
       found.length > SHOWN && h("p", { class: "muted small" }, t("participants.cut", { n: SHOWN })));

@@ -44,7 +44,7 @@ static void messages_are_in_the_readers_language(void **state)
                  {"de", "fr", "de"},      {"xx", "fr", "fr"},
                  {"DE-at", NULL, "de"},   {"", "xx, de;q=0.2, fr-CH;q=0.8,en;q=0.5", "fr"},
                  {"", "de;q=0, *", "en"}, {"", "fr;q=,,;;", "en"},
-                 {"", "deu", "en"}};
+                 {"", "deu", "en"},       {"\uFF44e", "\uFF46r", "en"}};
     struct fc_buf out = {0};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

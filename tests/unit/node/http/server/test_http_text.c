@@ -170,6 +170,10 @@ static void accepts(void **state)
     assert_false(fc_accepts("application/json", "text/html"));
     assert_false(fc_accepts("text/html;q=0, */*", "text/html"));
     assert_false(fc_accepts("", "text/html"));
+    assert_true(fc_accepts("Text/MARKDOWN", "text/markdown"));
+    assert_false(fc_accepts("text/mar\u212Adown", "text/markdown")); /* the Kelvin sign */
+    assert_int_equal(fc_coding_choose("ZSTD"), fc_coding_choose("zstd"));
+    assert_int_equal(fc_coding_choose("z\u017Ftd"), fc_coding_choose("")); /* a long s */
     assert_int_equal(fc_accept_weight("text/html;q=0.4, */*;q=0.7", "text/html"), 400);
     assert_int_equal(fc_accept_weight("text/html;q=0.4, */*;q=0.7", "text/turtle"), 700);
     assert_int_equal(fc_accept_weight(NULL, "text/html"), 1000);
