@@ -31,6 +31,7 @@ struct finding {
     struct fc_query query;
     struct fc_query_matches matches;
     struct fc_buf row, content;
+    uint64_t read_bytes;
 };
 
 static enum fc_err open_index(struct finding *finding)
@@ -69,6 +70,9 @@ static bool has_identifier(const struct finding *finding, size_t which, struct f
 static enum fc_err check(struct finding *finding, size_t which, const struct fc_query_document *at)
 {
     struct fc_entry entry;
+    finding->read_bytes += finding->content.len;
+    if (finding->read_bytes >= FC_ASSETS_READ_BYTES_MAX)
+        return FC_E_BOUND;
     fc_buf_clear(&finding->row);
     fc_buf_clear(&finding->content);
     enum fc_err err =

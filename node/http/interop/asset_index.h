@@ -5,7 +5,10 @@
 
 #include "node/http/server/http.h"
 
-enum { FC_ASSETS_FOUND_MAX = 1000 }; /* per identifier */
+enum {
+    FC_ASSETS_FOUND_MAX = 1000,                  /* per identifier */
+    FC_ASSETS_READ_BYTES_MAX = 64 * 1024 * 1024, /* of documents, for a look-up or a list */
+};
 
 /* True: the search index is being rebuilt, the request is younger than `patience_ms`, and it goes
  * on with `again` in a moment. */
@@ -15,8 +18,8 @@ bool fc_asset_index_waits(struct fc_http_call *call, struct fc_replica *replica,
 /* Look-ups call back in (participant, H(key)) order for the visible entries that have the
  * identifier, in one participant's feed (NULL: in all feeds). A result other than FC_OK from `each`
  * stops the look-up and is returned. FC_E_BOUND: only the first FC_ASSETS_FOUND_MAX of an
- * identifier were reported; FC_E_MISSING: the search index is being rebuilt; store errors,
- * FC_E_NOMEM. */
+ * identifier were reported, or their documents were too large; FC_E_MISSING: the search index is
+ * being rebuilt; store errors, FC_E_NOMEM. */
 typedef enum fc_err fc_asset_found(void *ctx, const struct fc_hash *participant,
                                    const struct fc_entry *entry);
 /* Reports one hash after another. */

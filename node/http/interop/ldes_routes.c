@@ -9,7 +9,10 @@
 #include "node/http/interop/ldes_stream.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
+#include "store/core/record/part.h"
 #include "store/rdf/write/write.h"
+
+enum { PAGE_CONTENT_BYTES = 512 * 1024 }; /* then a part continues on another page */
 
 enum form { TRIG, JSON_LD };
 static const char *const endings[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
@@ -27,7 +30,7 @@ struct page {
     struct fc_contexts contexts;
     struct fc_buf tag, content;
     uint64_t after_us; /* the last member processed */
-    uint64_t until_us;
+    uint64_t until_us, content_bytes;
 };
 
 static void page_destroy(void *kept)
@@ -87,6 +90,11 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
     struct fc_entry held;
     if (activity->time_us <= page->after_us)
         return FC_OK;
+    if (page->content_bytes >= PAGE_CONTENT_BYTES) {
+        enum fc_err err =
+            fc_ldes_say_rest(&page->stream, page->self, page->range.from_ms, page->after_us);
+        return err == FC_OK ? FC_E_CLOSED : err;
+    }
     if (fc_clock_mono_us() >= page->until_us)
         return FC_E_AGAIN;
     page->after_us = activity->time_us;
@@ -102,6 +110,9 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
             err = fc_replica_content(page->replica, &activity->participant, &activity->key_hash,
                                      &page->content);
         entry.content = fc_buf_span(&page->content);
+        if (err == FC_OK) /* a dataset with parts fills a page */
+            page->content_bytes +=
+                fc_part_has(entry.key, entry.content) ? PAGE_CONTENT_BYTES : entry.content.len;
     }
     fc_buf_finish(&hold);
     page->contexts.publisher = activity->participant;
@@ -123,7 +134,7 @@ static void go_on(struct fc_http_call *call)
     enum fc_err err = fc_activities(page->replica, &page->range, say_member, page);
     if (err == FC_E_AGAIN && !fc_http_stopping(call))
         fc_http_pause(call, go_on);
-    else if (err == FC_OK)
+    else if (err == FC_OK || err == FC_E_CLOSED)
         reply(page);
     else
         fc_http_fail_err(call, err, "the stream cannot be read");
@@ -286,7 +297,8 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
         return;
     }
     struct page *page = page_create(call, form);
-    if (!page)
+    if (!page || (level == FC_ACTIVITY_PART &&
+                  !fc_http_query_uint(call, "after", INT64_MAX, &page->after_us)))
         return;
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
     /* A page whose members have all expired is served empty, because earlier readers know its URL.
@@ -296,7 +308,7 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
         err = FC_OK;
     }
     page->level = level;
-    fc_ldes_range_address(&page->stream, level, from_ms, page->self);
+    fc_ldes_range_address(&page->stream, level, from_ms, page->after_us, page->self);
     if (err == FC_OK)
         give(page);
     else if (err == FC_E_MISSING)

@@ -20,10 +20,13 @@ char *fc_ldes_root_address(const struct fc_ldes_stream *stream, char out[FC_LDES
 }
 
 char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activity_level level,
-                            uint64_t from_ms, char out[FC_LDES_ADDRESS_BYTES])
+                            uint64_t from_ms, uint64_t after_us, char out[FC_LDES_ADDRESS_BYTES])
 {
-    snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes/%s/%" PRIu64 ".%s", stream->base,
-             level == FC_ACTIVITY_VOLUME ? "volumes" : "parts", from_ms, stream->ending);
+    char query[32] = "";
+    if (after_us > 0)
+        snprintf(query, sizeof query, "?after=%" PRIu64, after_us);
+    snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes/%s/%" PRIu64 ".%s%s", stream->base,
+             level == FC_ACTIVITY_VOLUME ? "volumes" : "parts", from_ms, stream->ending, query);
     return out;
 }
 
@@ -123,12 +126,20 @@ enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page
                                  const struct fc_activity_range *range)
 {
     char node[FC_LDES_ADDRESS_BYTES];
-    fc_ldes_range_address(stream, level, range->from_ms, node);
+    fc_ldes_range_address(stream, level, range->from_ms, 0, node);
     enum fc_err err =
         say_bound(stream, page, FC_TREE "GreaterThanOrEqualToRelation", range->from_ms, node);
     if (err == FC_OK && range->to_ms != UINT64_MAX)
         err = say_bound(stream, page, FC_TREE "LessThanRelation", range->to_ms, node);
     return err;
+}
+
+enum fc_err fc_ldes_say_rest(struct fc_ldes_stream *stream, const char *page, uint64_t from_ms,
+                             uint64_t after_us)
+{
+    char node[FC_LDES_ADDRESS_BYTES];
+    fc_ldes_range_address(stream, FC_ACTIVITY_PART, from_ms, after_us, node);
+    return say_bound(stream, page, FC_TREE "GreaterThanOrEqualToRelation", after_us / 1000, node);
 }
 
 /* -- members ----------------------------------------------------------------------------------- */

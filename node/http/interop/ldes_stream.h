@@ -27,15 +27,18 @@ FC_MUST_USE enum fc_err fc_ldes_say_retention(struct fc_ldes_stream *stream, uin
 FC_MUST_USE enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page,
                                              enum fc_activity_level level,
                                              const struct fc_activity_range *range);
+/* Describes the link from `page` to the rest of its part: the members after `after_us`. */
+FC_MUST_USE enum fc_err fc_ldes_say_rest(struct fc_ldes_stream *stream, const char *page,
+                                         uint64_t from_ms, uint64_t after_us);
 /* Describes a member. `entry` is its content, and is ignored for a deletion. An entry whose class
  * such feeds do not support is omitted. */
 FC_MUST_USE enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream,
                                            const struct fc_activity *activity,
                                            const struct fc_dcat_entry *entry);
 
-/* The URLs of the root and of a range. Both return `out`. */
+/* The URLs of the root and of a range; `after_us` is 0 for its first page. Both return `out`. */
 char *fc_ldes_root_address(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES]);
 char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activity_level level,
-                            uint64_t from_ms, char out[FC_LDES_ADDRESS_BYTES]);
+                            uint64_t from_ms, uint64_t after_us, char out[FC_LDES_ADDRESS_BYTES]);
 
 #endif

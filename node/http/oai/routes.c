@@ -10,16 +10,18 @@
 #include "node/http/oai/record.h"
 #include "node/http/server/branding.h"
 #include "node/os/clock.h"
+#include "store/core/record/part.h"
 #include "store/derived/changelog/query.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
 
 enum {
     PAGE_RECORDS = 100,
-    PAGE_ITEMS = 500,          /* headers or sets */
-    PAGE_BYTES = 1024 * 1024,  /* a page ends with the record that passes this */
-    COUNTED_ITEMS = 20000,     /* the size of a longer list is estimated */
-    INDEX_WAIT_MS = 10 * 1000, /* then records go out without the agents not yet indexed */
+    PAGE_ITEMS = 500,                /* headers or sets */
+    PAGE_BYTES = 1024 * 1024,        /* a page ends with the record that passes this */
+    PAGE_CONTENT_BYTES = 512 * 1024, /* likewise, of the documents that were converted */
+    COUNTED_ITEMS = 20000,           /* the size of a longer list is estimated */
+    INDEX_WAIT_MS = 10 * 1000,       /* then records go out without the agents not yet indexed */
     FORM_BYTES = 16 * 1024,
 };
 
@@ -30,6 +32,7 @@ struct response {
     uint64_t date_ms;
     struct fc_buf body;             /* the content of the verb's element */
     uint64_t items;                 /* in it */
+    uint64_t content_bytes;         /* of their documents */
     bool more;                      /* the list has another page */
     struct fc_pmh_records *records; /* during a time slice */
     uint64_t slice_end_us;
@@ -142,7 +145,8 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
     struct response *r = ctx;
     bool headers = r->request.verb == FC_PMH_LIST_IDENTIFIERS;
     size_t start = r->body.len;
-    if (r->items >= (headers ? PAGE_ITEMS : PAGE_RECORDS) || start >= PAGE_BYTES) {
+    if (r->items >= (headers ? PAGE_ITEMS : PAGE_RECORDS) || start >= PAGE_BYTES ||
+        r->content_bytes >= PAGE_CONTENT_BYTES) {
         /* The next page must not be empty: check that this item can be listed. */
         enum fc_err err = fc_pmh_write_header(r->records, activity, &r->body);
         r->body.len = start;
@@ -153,6 +157,9 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
         headers ? fc_pmh_write_header(r->records, activity, &r->body) : put_record(r, activity);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
+    const struct fc_span content = fc_buf_span(&r->records->content);
+    if (err == FC_OK && content.len > 0) /* a dataset with parts fills a page */
+        r->content_bytes += fc_part_has(activity->key, content) ? PAGE_CONTENT_BYTES : content.len;
     r->items += err == FC_OK;
     r->request.list.after_us = activity->time_us;
     return fc_clock_mono_us() >= r->slice_end_us ? FC_E_AGAIN : FC_OK;

@@ -109,7 +109,7 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
     if (holders->count == HOLDERS_MAX)
         return FC_E_BOUND;
     enum fc_err err =
-        fc_xfsc_asset_load(holders->replica, participant, entry, &holders->hold, &asset);
+        fc_xfsc_asset_load(holders->replica, participant, entry, true, &holders->hold, &asset);
     if (err != FC_OK)
         return err;
     asset.asked = holders->id;

@@ -37,11 +37,11 @@ bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *
 bool fc_xfsc_is_identity(struct fc_span media_type);
 
 /* Fills in all but the entry; `hold` backs content and publisher. FC_E_NOMEM, store errors; a
- * content that is not here leaves `content` empty and says why. */
+ * content that is not here, or is not to be `read`, leaves `content` empty and says why. */
 FC_MUST_USE enum fc_err fc_xfsc_asset_load(struct fc_replica *replica,
                                            const struct fc_hash *participant,
-                                           const struct fc_entry *entry, struct fc_buf *hold,
-                                           struct fc_xfsc_asset *out);
+                                           const struct fc_entry *entry, bool read,
+                                           struct fc_buf *hold, struct fc_xfsc_asset *out);
 /* Entries whose own id that is, in all feeds, the one of `first` before the others (NULL:
  * nobody's), and those by precedence (node/control/rpc/precedence.h). */
 FC_MUST_USE enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,

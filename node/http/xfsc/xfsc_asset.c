@@ -14,7 +14,8 @@ enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 3
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-/* Turns FC_E_MISSING, FC_E_WITHHELD and FC_E_CORRUPT into a message; returns other errors. */
+/* Turns FC_E_MISSING, FC_E_WITHHELD, FC_E_CORRUPT and FC_E_BOUND into a message; returns other
+ * errors. */
 static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct fc_xfsc_asset *out)
 {
     if (err == FC_E_WITHHELD)
@@ -23,13 +24,16 @@ static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct 
         strcpy(out->lack, "The content has not reached this node yet.");
     else if (err == FC_E_CORRUPT)
         strcpy(out->lack, "The content is damaged on this node and is awaiting repair.");
+    else if (err == FC_E_BOUND)
+        strcpy(out->lack, "The page is too large, so the document was not read: id and issuer are "
+                          "the entry's key and publisher. Request fewer assets.");
     else
         return err;
     return FC_OK;
 }
 
 enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash *participant,
-                               const struct fc_entry *entry, struct fc_buf *hold,
+                               const struct fc_entry *entry, bool read, struct fc_buf *hold,
                                struct fc_xfsc_asset *out)
 {
     struct fc_participant about;
@@ -43,7 +47,8 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
         out->changed_ms = news.accepted_ms;
     fc_buf_clear(hold);
     fc_buf_append(hold, publisher.data, publisher.len);
-    enum fc_err err = fc_replica_content(replica, participant, &entry->key_hash, hold);
+    enum fc_err err =
+        read ? fc_replica_content(replica, participant, &entry->key_hash, hold) : FC_E_BOUND;
     out->publisher = fc_span(hold->data, publisher.len);
     if (err == FC_OK) {
         out->content = fc_span(hold->data + publisher.len, hold->len - publisher.len);

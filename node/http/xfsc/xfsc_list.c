@@ -42,6 +42,7 @@ struct listing {
     struct fc_buf hold;
     struct fc_span ids_left, id; /* the one that is looked for now */
     uint64_t total, bytes;
+    uint64_t read_bytes;  /* of all documents that were read, also for filters */
     bool counted;         /* how many match is known, so that the page is all that is looked for */
     uint64_t count, rows; /* rows: scanned so far */
     struct fc_hash question; /* identifies the list when the end of a page is remembered */
@@ -175,6 +176,11 @@ static bool row_matches(const struct listing *listing, const struct fc_hash *par
            is_within(&listing->changed, news.accepted_ms);
 }
 
+static bool is_spent(const struct listing *listing)
+{
+    return listing->read_bytes >= FC_ASSETS_READ_BYTES_MAX;
+}
+
 static enum fc_err add(struct listing *listing, const struct fc_hash *participant,
                        const struct fc_entry *entry)
 {
@@ -188,8 +194,9 @@ static enum fc_err add(struct listing *listing, const struct fc_hash *participan
         listing->total++;
         return FC_OK;
     }
-    enum fc_err err =
-        fc_xfsc_asset_load(listing->replica, participant, entry, &listing->hold, &asset);
+    enum fc_err err = fc_xfsc_asset_load(listing->replica, participant, entry,
+                                         checks || !is_spent(listing), &listing->hold, &asset);
+    listing->read_bytes += asset.content.len;
     if (err != FC_OK || (checks && !fc_xfsc_is_issued_by(&asset, listing->issuers)))
         return err;
     listing->total++;
@@ -230,8 +237,12 @@ static enum fc_err add_by_hash(void *ctx, const struct fc_hash *participant,
 static enum fc_err add_called(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
-    const struct listing *listing = ctx;
+    struct listing *listing = ctx;
     struct fc_span rest = listing->ids, value;
+    if (is_spent(listing))
+        return FC_E_BOUND;
+    if (listing->by_hash || !fc_span_eq(entry->key, listing->id)) /* read to find or check it */
+        listing->read_bytes += entry->size;
     while (!fc_span_eq(entry->key, listing->id) && fc_xfsc_next(&rest, &value))
         if (fc_span_eq(value, entry->key))
             return FC_OK;
@@ -426,7 +437,9 @@ static enum fc_err list_by_id(struct listing *listing)
     const struct fc_hash *first = listing->caller_known ? &listing->caller : NULL;
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_xfsc_next(&listing->ids_left, &listing->id)) {
-        err = fc_xfsc_called(listing->replica, listing->id, first, add_called, listing);
+        err = is_spent(listing)
+                  ? FC_E_BOUND
+                  : fc_xfsc_called(listing->replica, listing->id, first, add_called, listing);
         listing->truncated = listing->truncated || err == FC_E_BOUND;
         err = err == FC_E_BOUND ? FC_OK : err;
         if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us)
@@ -475,10 +488,10 @@ static void go_on(struct fc_http_call *call)
         fc_json_uint(listing->json, "totalCount",
                      listing->counted ? listing->count : listing->total);
         if (listing->truncated) {
-            char warning[120];
+            char warning[160];
             snprintf(warning, sizeof warning,
-                     "An id or hash matches more than %d assets: the rest are neither listed nor "
-                     "counted.",
+                     "An id or hash matches more than %d assets, or their documents are too large: "
+                     "the rest are neither listed nor counted.",
                      FC_ASSETS_FOUND_MAX);
             fc_xfsc_warnings(listing->json, warning, NULL);
         }

@@ -151,7 +151,7 @@ static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
 {
     struct meant *meant = ctx;
     enum fc_err err =
-        fc_xfsc_asset_load(meant->replica, participant, entry, &meant->hold, &meant->asset);
+        fc_xfsc_asset_load(meant->replica, participant, entry, true, &meant->hold, &meant->asset);
     if (err == FC_OK)
         err = xfsc_history(meant->replica, participant, entry, &meant->history);
     fc_buf_append(&meant->key, entry->key.data, entry->key.len);

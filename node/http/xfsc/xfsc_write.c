@@ -73,7 +73,8 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_span comment;
     struct fc_participant participant;
     struct fc_json *json = fc_json_create();
-    enum fc_err err = fc_xfsc_asset_load(replica, &writing->participant, entry, &hold, &asset);
+    enum fc_err err =
+        fc_xfsc_asset_load(replica, &writing->participant, entry, true, &hold, &asset);
     if (restricted.len > 0) {
         asset.content = restricted;
         strcpy(asset.lack, "The asset is restricted, so this interface does not list or serve it.");

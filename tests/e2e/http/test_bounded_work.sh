@@ -156,3 +156,12 @@ first=$(topics "$site/dcat/catalog.ttl?q=lengthy&limit=1000")
 [ "$first" -lt 30 ] || fail "the DCAT page did not end early"
 next=$(sed -n 's/^Link: <\([^>]*\)>; rel="next".*/\1/p' "$SCRATCH/headers")
 [ $((first + $(topics "$next"))) = 30 ] || fail "the DCAT page after a short one"
+
+# Budgets count the size of documents
+text=$(seq 80000 | tr "\n" " ")
+for n in {1..20}; do
+    printf '{"@id":"urn:huge:%d","@type":"dcat:Dataset","dct:title":"Huge","urn:text":"%s"}\n' "$n" "$text"
+done | fc solo publish --quiet --ndjson - &>/dev/null
+curl -fsS "$site/xfsc/assets?ids=$(printf 'urn:huge:1,%.0s' {1..100})&hashes=$(curl -fsS \
+    "$site/xfsc/assets?ids=urn:huge:1" | jq -r '.items[0].meta.assetHash')" |
+    jq -e '.totalCount < 100 and (.warnings[0] | test("too large"))' >/dev/null || fail "XFSC by id"

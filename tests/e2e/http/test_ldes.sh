@@ -99,3 +99,16 @@ eventually 60 told 250
 members "$site/ldes"
 [ "$(jq -r .kind "$SCRATCH/members" | sort | uniq -c | tr -s ' \n' ' ')" = " 248 Create 1 Delete 1 Update " ] ||
     fail "$(jq -r .kind "$SCRATCH/members" | sort | uniq -c)"
+
+# large documents spread a part over several pages, and end a page of OAI-PMH early
+since=$(date -u +%FT%TZ)
+for n in 1 2 3 4 5; do
+    printf '{"@id":"urn:large:%d","@type":"dcat:Dataset","dct:title":"Large","urn:text":"%s"}\n' \
+        "$n" "$(seq 50000 | tr '\n' ' ')"
+done | fc solo publish --quiet --ndjson - &>/dev/null
+has_large() { members "$site/ldes" && [ "$(grep -c urn:large "$SCRATCH/members")" = 5 ]; }
+eventually 60 has_large
+curl -fsS "$(pages "$(pages "$site/ldes/feed.trig" volumes)" parts | tail -n 1)" >"$SCRATCH/part"
+grep -q '\.trig?after=' "$SCRATCH/part" || fail "the part is one page"
+[ "$(curl -fsS "$site/oai?verb=ListRecords&metadataPrefix=oai_dc&from=$since" |
+    grep -c '<dc:identifier>urn:large')" = 2 ] || fail "the page of OAI-PMH did not end early"
