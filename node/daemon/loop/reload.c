@@ -14,7 +14,7 @@
 
 enum { GRACE_MS = 2000, LEAVE_MS = 5000 };
 
-static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_config *config,
+static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *config,
                                 struct fc_interop **interop, struct fc_error *fault)
 {
     const char *policy_path = config->http.dsp_default_policy;
@@ -22,7 +22,8 @@ static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_confi
     enum fc_err err = policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault) : FC_OK;
     struct fc_interop_setup setup = {.node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
-                                     .contexts = config->contexts};
+                                     .contexts = config->contexts,
+                                     .budget = &d->budget};
     if (err == FC_OK)
         err = fc_interop_create(&setup, interop);
     fc_buf_finish(&policy);

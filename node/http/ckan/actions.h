@@ -7,6 +7,7 @@
 enum { FC_CKAN_PAGE_BYTES_MAX = 64 * 1024 * 1024 }; /* of the documents of one page */
 
 /* search.c */
+/* FC_E_AGAIN: its phrases need another slice; call again. */
 enum fc_err fc_ckan_package_search(struct fc_ckan_request *request);
 enum fc_err fc_ckan_package_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);

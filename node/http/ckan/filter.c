@@ -24,7 +24,7 @@ enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs)
     query.limit = 0;
     enum fc_err err = add_choice(&query, FC_QUERY_KIND, kinds);
     err = err == FC_OK ? add_choice(&query, FC_QUERY_STATE, states) : err;
-    err = err == FC_OK ? fc_query_run_within(replica, &query, NULL, docs, &result) : err;
+    err = err == FC_OK ? fc_query_run_within(replica, &query, NULL, NULL, docs, &result) : err;
     fc_query_result_destroy(result);
     return err;
 }
@@ -40,12 +40,14 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
 {
     struct fc_query_result *result = NULL;
     struct fc_docs *found = NULL;
-    enum fc_err err = fc_query_run_within(request->replica, query, docs, &found, &result);
-    if (err == FC_OK) {
-        request->unchecked += result->at_most;
-        /* A negation may remove only what is certain to match. */
-        fc_docs_and(docs, result->at_most && request->negated ? NULL : found);
+    enum fc_err err =
+        fc_query_run_within(request->replica, query, docs, &request->slice, &found, &result);
+    if (err == FC_OK && result->at_most) { /* q was also tried as a whole title */
+        err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
+                             "Too many titles begin like q to compare them all. Put the words in "
+                             "fq, or quote a title as title:\"...\".");
     }
+    fc_docs_and(docs, found);
     fc_docs_destroy(found);
     fc_query_result_destroy(result);
     return err;
@@ -329,7 +331,6 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
 {
     struct fc_docs *matches = node->negated ? fc_docs_copy(docs) : docs;
     enum fc_err err = matches ? FC_OK : FC_E_NOMEM;
-    request->negated ^= node->negated;
     if (err == FC_OK && node->kind == FC_SOLR_AND) {
         for (const struct fc_solr_node *at = node->first; at && err == FC_OK; at = at->next)
             err = keep_node(request, at, matches);
@@ -337,7 +338,6 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
         err = node->kind == FC_SOLR_OR ? keep_any(request, node->first, matches)
                                        : keep_term(request, node, matches);
     }
-    request->negated ^= node->negated;
     if (node->negated) {
         fc_docs_minus(docs, matches);
         fc_docs_destroy(matches);

@@ -4,13 +4,12 @@
 #define FC_NODE_HTTP_CKAN_FILTER_H
 
 #include "node/http/ckan/request.h"
-#include "store/search/run/subset.h"
 
 /* The entries that are packages: public offers that are neither ended nor revoked. */
 FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs);
 
-/* These narrow `docs`: by a query in Solr's syntax, by one of ours, and by one of its terms. If
- * they count a phrase in request->unchecked, `docs` keeps all that may match. */
+/* These narrow `docs`: by a query in Solr's syntax, by one of ours, and by one of its terms.
+ * FC_E_AGAIN: phrases have used up request->slice. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
 FC_MUST_USE enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request,

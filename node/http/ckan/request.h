@@ -4,6 +4,7 @@
 
 #include "node/http/ckan/package.h"
 #include "node/http/server/http.h"
+#include "store/search/run/subset.h"
 
 enum { FC_CKAN_PARAMETERS_MAX = 128, FC_CKAN_ROWS_MAX = 1000 };
 
@@ -19,11 +20,10 @@ struct fc_ckan_request {
     struct fc_arena texts;
 
     struct fc_replica *replica;
-    struct fc_docs *packages; /* all of them, if the action needs the index */
-    struct fc_json *json;     /* the open response; the action adds "result" */
-    unsigned terms;           /* in the filters so far */
-    unsigned unchecked;       /* phrases so far whose word order could not be checked */
-    bool negated;             /* the filter being evaluated is inside an odd number of negations */
+    struct fc_docs *packages;     /* all of them, if the action needs the index */
+    struct fc_json *json;         /* the open response; the action adds "result" */
+    unsigned terms;               /* in the filters so far */
+    struct fc_phrase_slice slice; /* set by package_search */
 
     struct fc_ckan_id *ids; /* a long package_list, which is finished on a job thread */
     size_t id_count, id_cap;

@@ -7,7 +7,7 @@
 #include "node/os/clock.h"
 #include "store/index/postings/observer.h"
 
-enum { BODY_BYTES = 64 * 1024, INDEXING_POLL_MS = 20, INDEXING_WAIT_MS = 20 * 1000 };
+enum { BODY_BYTES = 64 * 1024, INDEXING_POLL_MS = 20, SLOW_ACTION_MS = 20 * 1000 };
 
 static enum fc_err status_show(struct fc_ckan_request *request)
 {
@@ -149,23 +149,28 @@ static void reply_result(struct fc_http_call *call)
 
 static void proceed(struct fc_http_call *call);
 
-static void await_indexing(struct fc_http_call *call)
+/* For an action that waits for the index of resources, or has more phrases to check. */
+static void continue_later(struct fc_http_call *call)
 {
     const struct fc_ckan_request *request = fc_http_kept(call);
+    bool phrases = request->slice.checks != NULL;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
     if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
         proceed(call);
-    } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + INDEXING_WAIT_MS &&
+    } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + SLOW_ACTION_MS &&
                !fc_http_stopping(call)) {
-        fc_http_wait(call, fc_replica_arrival_mark(replica), INDEXING_POLL_MS,
-                     request->indexing ? await_indexing : proceed);
+        fc_http_wait(call, fc_replica_arrival_mark(replica), phrases ? 1 : INDEXING_POLL_MS,
+                     request->indexing ? continue_later : proceed);
     } else {
         fc_http_set(call, "Retry-After", "10");
         fc_http_fail(
-            call, 503, "AGAIN",
-            "The ids of resources are still being indexed. Try again, or use package_show.");
+            call, 503, "AGAIN", "%s",
+            phrases
+                ? "Too many packages have the words of the phrases to check them in time. Try "
+                  "again, use fewer phrases, or put a filter before them in fq."
+                : "The ids of resources are still being indexed. Try again, or use package_show.");
     }
 }
 
@@ -190,7 +195,7 @@ static void proceed(struct fc_http_call *call)
     if (err == FC_E_AGAIN && request->ids)
         fc_http_pause(call, proceed);
     else if (err == FC_E_AGAIN)
-        await_indexing(call);
+        continue_later(call);
     else if (err != FC_OK)
         reply_failure(request, err);
     else if (request->ids)

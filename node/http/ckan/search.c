@@ -12,7 +12,7 @@
 #define SEPARATORS ", \t"
 
 enum {
-    CHECKED_PACKAGES_MAX = 2000, /* as many as a search reads for a phrase */
+    PHRASE_SLICE_BYTES = 512 * 1024, /* well within FC_HTTP_SLICE_US */
     RANKED_START_MAX = 100000,
     GROUP_PACKAGES_MAX = 10, /* with include_datasets, as in CKAN */
 };
@@ -24,9 +24,8 @@ struct page {
     enum { BY_KEY, BY_SCORE, BY_TITLE } source;
     struct fc_query words; /* q, unless it is in Solr's syntax */
     size_t count;
-    struct fc_query_document packages[CHECKED_PACKAGES_MAX];
+    struct fc_query_document packages[FC_CKAN_ROWS_MAX];
 };
-_Static_assert((int)FC_CKAN_ROWS_MAX <= (int)CHECKED_PACKAGES_MAX, "a page holds the most rows");
 
 static struct fc_span next_word(const char **at)
 {
@@ -130,17 +129,6 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
     return err;
 }
 
-/* Narrows `docs` by all filters and by q. */
-static enum fc_err find(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
-{
-    request->terms = request->unchecked = 0;
-    fc_query_init(&page->words);
-    page->words.limit = 0;
-    page->words.loose = true; /* so that a filter never adds matches */
-    enum fc_err err = apply_filters(request, docs);
-    return err == FC_OK ? apply_q(request, page, docs) : err;
-}
-
 /* A page in an order that only the search index knows. */
 static enum fc_err search_page(struct fc_ckan_request *request, const struct fc_docs *docs,
                                struct page *page)
@@ -187,33 +175,6 @@ static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_
     return err;
 }
 
-/* Checks the phrases in the packages that come first in the page's order, and keeps the others
- * unchecked. That does not depend on `start`, so all pages are cut from one list. */
-static enum fc_err check_first(struct fc_ckan_request *request, const struct page *page,
-                               struct fc_docs *docs)
-{
-    struct page *first = malloc(sizeof *first);
-    struct fc_docs *checked = fc_docs_create();
-    enum fc_err err = first && checked ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK) {
-        *first = *page;
-        first->start = 0;
-        first->rows = CHECKED_PACKAGES_MAX / request->unchecked;
-        err = select_page(request, docs, first);
-    }
-    if (err == FC_OK) {
-        for (size_t i = 0; i < first->count; i++)
-            fc_docs_add(checked, first->packages[i].number);
-        fc_docs_minus(docs, checked);
-        err = find(request, first, checked);
-        request->unchecked += fc_docs_count(docs) > 0;
-        fc_docs_or(docs, checked);
-    }
-    fc_docs_destroy(checked);
-    free(first);
-    return err;
-}
-
 /* Writes the page's packages under `key`: in an open array if it is NULL. */
 static enum fc_err write_packages(struct fc_ckan_request *request, const char *key,
                                   struct page *page)
@@ -242,6 +203,12 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     struct fc_docs *docs = request->packages;
     const char *sort = fc_ckan_text(request, "sort", 0);
     page->rows = 10;
+    fc_query_init(&page->words);
+    page->words.limit = 0;
+    page->words.loose = true; /* so that a filter never adds matches */
+    request->terms = 0;
+    request->slice = (struct fc_phrase_slice){
+        fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
     if (!fc_ckan_number(request, "rows", INT64_MAX, &page->rows) ||
         !fc_ckan_number(request, "start", UINT32_MAX, &page->start)) {
         return FC_E_ARG;
@@ -249,14 +216,12 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
     fc_json_object(request->json, "result");
     enum fc_err err = read_fields(request, page);
-    err = err == FC_OK ? find(request, page, docs) : err;
+    err = err == FC_OK ? apply_filters(request, docs) : err;
+    err = err == FC_OK ? apply_q(request, page, docs) : err;
     err = err == FC_OK ? read_sort(request, page) : err;
-    err = err == FC_OK && request->unchecked ? check_first(request, page, docs) : err;
     err = err == FC_OK ? fc_ckan_facets(request, docs) : err;
     err = err == FC_OK ? select_page(request, docs, page) : err;
     fc_json_uint(request->json, "count", fc_docs_count(docs));
-    if (request->unchecked)
-        fc_json_bool(request->json, "at_most", true);
     fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
     fc_json_array(request->json, "results");
     err = err == FC_OK ? write_packages(request, NULL, page) : err;

@@ -4,11 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/search/run/subset.h"
+
 struct fc_interop {
     struct fc_key node_key;
     struct fc_buf policy;
     char *contexts;
     struct fc_name_index *policies, *resources;
+    struct fc_phrase_checks phrases;
     pthread_mutex_t mutex; /* guards the members below */
     struct {
         struct fc_hash query;
@@ -37,6 +40,8 @@ enum fc_err fc_interop_create(const struct fc_interop_setup *setup, struct fc_in
         return FC_E_NOMEM;
     }
     interop->node_key = setup->node_key;
+    interop->phrases = (struct fc_phrase_checks){.mutex = PTHREAD_MUTEX_INITIALIZER};
+    fc_cache_init(&interop->phrases.cache, &fc_phrase_cache, setup->budget);
     interop->contexts = strdup(setup->contexts ? setup->contexts : "");
     enum fc_err err = fc_name_index_create(&interop->policies);
     err = err == FC_OK ? fc_name_index_create(&interop->resources) : err;
@@ -56,6 +61,7 @@ void fc_interop_destroy(struct fc_interop *interop)
     if (interop) {
         fc_name_index_destroy(interop->policies);
         fc_name_index_destroy(interop->resources);
+        fc_cache_finish(&interop->phrases.cache);
         pthread_mutex_destroy(&interop->mutex);
         fc_buf_finish(&interop->policy);
         for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++)
@@ -91,6 +97,11 @@ struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop)
 struct fc_name_index *fc_interop_resource_index(struct fc_interop *interop)
 {
     return interop->resources;
+}
+
+struct fc_phrase_checks *fc_interop_phrase_checks(struct fc_interop *interop)
+{
+    return &interop->phrases;
 }
 
 void fc_interop_set_dcat_items(struct fc_interop *interop, uint64_t items)

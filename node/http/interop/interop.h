@@ -9,8 +9,9 @@
 
 struct fc_interop_setup {
     struct fc_key node_key;
-    struct fc_span default_policy; /* of fc_dsp_policy_load, copied; empty: none */
-    const char *contexts;          /* the operator's folder, copied; NULL: none */
+    struct fc_span default_policy;  /* of fc_dsp_policy_load, copied; empty: none */
+    const char *contexts;           /* the operator's folder, copied; NULL: none */
+    struct fc_cache_budget *budget; /* borrowed; may be NULL */
 };
 struct fc_interop;
 FC_MUST_USE enum fc_err fc_interop_create(const struct fc_interop_setup *setup,
@@ -28,6 +29,8 @@ bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledge
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
 /* Entries by the ids of their resources in CKAN's API. */
 struct fc_name_index *fc_interop_resource_index(struct fc_interop *interop);
+/* For phrases in CKAN's searches (store/search/run/subset.h). */
+struct fc_phrase_checks *fc_interop_phrase_checks(struct fc_interop *interop);
 
 /* How many entries a DCAT catalogue had when its first page was last asked for, so that not every
  * page counts them; false: nobody has asked yet. */

@@ -18,6 +18,7 @@ struct asked {
 struct fc_places {
     uint64_t number;        /* of the commit; 0: of this run alone */
     uint64_t public_number; /* the same for the public replica */
+    uint64_t digest; /* a sum, because merging the index reorders the entries */
     struct fc_provider_place *list;
     uint32_t count, cap;
     uint32_t entries; /* of them, the others are certificates */
@@ -72,6 +73,7 @@ static enum fc_err add(struct fc_places *places, const struct fc_provider_place 
     if (!fc_list_room(places->list, places->count, places->cap))
         return FC_E_NOMEM;
     places->list[places->count++] = *place;
+    places->digest += fc_quick_hash(place->said + place->doc, fc_span(place->id, sizeof place->id));
     return FC_OK;
 }
 
@@ -147,6 +149,7 @@ static enum fc_err add_certificates(struct fc_search_run *run, struct fc_places 
         uint8_t term[FC_INDEX_EQUAL_BYTES];
         fc_ledger_participant_at(ledger, i, &who);
         const struct fc_certificate *certificate = &who.certificate->certificate;
+        places->digest += fc_quick_hash(i, certificate->name);
         if (certificate->url.len == 0 || who.revocation)
             continue;
         struct fc_provider_place place = {.certified = true, .generation = (uint32_t)i};
@@ -258,6 +261,14 @@ enum fc_err fc_run_has_places(struct fc_search_run *run, bool *any)
         err = get(run->parts[i], &places);
         *any = err == FC_OK && places->entries > 0;
     }
+    return err;
+}
+
+enum fc_err fc_run_places_digest(struct fc_search_run *run, uint64_t *digest)
+{
+    struct fc_places *places;
+    enum fc_err err = get(run, &places);
+    *digest = err == FC_OK ? places->digest : 0;
     return err;
 }
 

@@ -35,6 +35,8 @@ void fc_places_destroy(struct fc_places *places); /* NULL is fine */
 
 /* Whether entries say under which identifiers participants are known. */
 FC_MUST_USE enum fc_err fc_run_has_places(struct fc_search_run *run, bool *any);
+/* A hash that changes when the name of any document's provider may have changed. */
+FC_MUST_USE enum fc_err fc_run_places_digest(struct fc_search_run *run, uint64_t *digest);
 /* Whom a document of `generation` means, or anybody's with FC_PLACE_NOWHERE; NULL: not known here.
  * Makes the list of the commit at hand, if it is not there yet. */
 FC_MUST_USE enum fc_err fc_run_place(struct fc_search_run *run, struct fc_span provider,

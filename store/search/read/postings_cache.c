@@ -15,6 +15,7 @@ static void finish_value(void *postings)
 
 const struct fc_cache_kind fc_word_cache = {FC_WORD_CACHE_BYTES_MAX, 512, finish_value};
 const struct fc_cache_kind fc_concept_cache = {FC_CONCEPT_CACHE_BYTES_MAX, 2048, finish_value};
+const struct fc_cache_kind fc_phrase_cache = {FC_PHRASE_CACHE_BYTES_MAX, 2048, finish_value};
 
 static size_t bytes_of(struct fc_docs *const tiers[FC_TIERS])
 {

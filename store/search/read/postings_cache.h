@@ -9,14 +9,15 @@
 #include "store/util/cache.h"
 
 enum { FC_WORD_CACHE_BYTES_MAX = 4 * 1024 * 1024, FC_CONCEPT_CACHE_BYTES_MAX = 8 * 1024 * 1024 };
+enum { FC_PHRASE_CACHE_BYTES_MAX = 16 * 1024 * 1024 }; /* see store/search/run/subset.h */
 
-struct fc_cached_postings {          /* the value of both caches */
+struct fc_cached_postings {          /* the value of these caches */
     struct fc_docs *tiers[FC_TIERS]; /* NULL: no matches */
     struct fc_buf words; /* a concept's words that occur in documents, for the caller to report */
 };
 void fc_cached_postings_finish(struct fc_cached_postings *postings);
 
-extern const struct fc_cache_kind fc_word_cache, fc_concept_cache;
+extern const struct fc_cache_kind fc_word_cache, fc_concept_cache, fc_phrase_cache;
 
 /* Moves `postings` into the cache, and returns them there. NULL: out of memory, and they stay with
  * the caller. */

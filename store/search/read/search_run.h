@@ -138,6 +138,7 @@ struct fc_search_run {
     struct fc_tried_word tried[FC_TRIED_WORDS];
     struct fc_phrase phrases[FC_QUERY_TERMS_MAX];
     uint32_t phrase_count;
+    struct fc_phrase_slice *slice; /* see store/search/run/subset.h; may be NULL */
     struct fc_query_result *result;
     uint64_t number;   /* of the commit being searched; 0: it may change, or has no number */
     bool has_places;   /* memory->places is of this run */

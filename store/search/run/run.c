@@ -519,8 +519,8 @@ static enum fc_err add_parts(struct fc_search_run *run, struct fc_replica *const
 
 static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *const *views,
                              size_t view_count, const struct fc_query *query,
-                             const struct fc_docs *within, struct fc_docs **matches,
-                             struct fc_query_result **result)
+                             const struct fc_docs *within, struct fc_phrase_slice *slice,
+                             struct fc_docs **matches, struct fc_query_result **result)
 {
     *result = NULL;
     enum fc_err err = view_count > FC_QUERY_VIEWS_MAX ? FC_E_BOUND : check(query);
@@ -532,6 +532,7 @@ static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *cons
         fc_query_result_destroy(found);
         return FC_E_NOMEM;
     }
+    run->slice = slice;
     err = view_count > 0 ? add_parts(run, views, view_count) : begin_reading(run);
     if (err == FC_OK) {
         run->thesaurus =
@@ -557,14 +558,14 @@ enum fc_err fc_query_run_with(struct fc_replica *replica, struct fc_replica *con
                               size_t view_count, const struct fc_query *query,
                               struct fc_query_result **result)
 {
-    return run_query(replica, views, view_count, query, NULL, NULL, result);
+    return run_query(replica, views, view_count, query, NULL, NULL, NULL, result);
 }
 
 enum fc_err fc_query_run_within(struct fc_replica *replica, const struct fc_query *query,
-                                const struct fc_docs *within, struct fc_docs **found,
-                                struct fc_query_result **result)
+                                const struct fc_docs *within, struct fc_phrase_slice *slice,
+                                struct fc_docs **found, struct fc_query_result **result)
 {
-    return run_query(replica, NULL, 0, query, within, found, result);
+    return run_query(replica, NULL, 0, query, within, slice, found, result);
 }
 
 enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,

@@ -3,14 +3,30 @@
 #ifndef FC_STORE_SEARCH_RUN_SUBSET_H
 #define FC_STORE_SEARCH_RUN_SUBSET_H
 
-#include "store/index/postings/docs.h"
+#include <pthread.h>
+
+#include "store/search/read/postings_cache.h"
 #include "store/search/run/query.h"
 
+/* For each recent phrase, the documents that were read and those that have it. Searches of one
+ * replica share this across threads and commits. */
+struct fc_phrase_checks {
+    pthread_mutex_t mutex; /* guards `cache` */
+    struct fc_cache cache; /* of the kind fc_phrase_cache */
+};
+/* Lets searches check phrases in any number of documents, a limited amount at a time. */
+struct fc_phrase_slice {
+    struct fc_phrase_checks *checks;
+    int64_t bytes_left; /* to read, for all phrases together */
+};
+
 /* fc_query_run among the documents of `within` (NULL: all), with the same errors. `*found`, unless
- * NULL, gets all matches and is the caller's to destroy. */
+ * NULL, gets all matches and is the caller's to destroy. `slice` may be NULL. FC_E_AGAIN: it is
+ * used up; a search with a new one continues the work. */
 FC_MUST_USE enum fc_err fc_query_run_within(struct fc_replica *replica,
                                             const struct fc_query *query,
-                                            const struct fc_docs *within, struct fc_docs **found,
+                                            const struct fc_docs *within,
+                                            struct fc_phrase_slice *slice, struct fc_docs **found,
                                             struct fc_query_result **result);
 
 /* Writes the matches among `within` from rank `start` on, in the query's order, without the limits

@@ -71,7 +71,7 @@ for offset in {0..11}000; do names "limit=1000&offset=$offset"; done >"$SCRATCH/
 names '' | cmp - "$SCRATCH/names" || fail "the whole package_list"
 names 'limit=1500&offset=70' | cmp - <(sed -n 71,1570p "$SCRATCH/names") || fail "a long page"
 
-# CKAN: pages far into a ranked list, and phrases whose words are too common to check everywhere
+# CKAN: pages far into a ranked list, and phrases whose words are too common to check in one slice
 search() { # FILTER PARAMETER...
     local parameter encoded=()
     for parameter in "${@:2}"; do encoded+=(--data-urlencode "$parameter"); done
@@ -85,18 +85,17 @@ pages() { # PARAMETER...: the id and text of all results, sorted
 for order in 'score desc' 'title_string asc'; do
     pages q=air "sort=$order" | cut -d ' ' -f 1 | cmp - "$SCRATCH/names" || fail "by $order"
 done
-for query in 'q="air quality"' 'q=air -"quality of"' 'q="air quality" OR "clean air"' \
+pages q=air | grep 'Air quality$' >"$SCRATCH/phrase"
+last=$(tail -n 10 "$SCRATCH/phrase" | cut -d ' ' -f 1 | xargs)
+for query in 'q="air quality"' 'q=air -"quality of"' 'q="clean air" OR "air quality"' \
     'fq=notes:"air quality"' 'fq=-notes:"quality of"' 'fq=-(air -notes:"air quality")'; do
-    [ "$(search '[.at_most, .results[].notes] | unique | join(",")' "$query" 'sort=id asc')" = \
-        "true,Air quality" ] || fail "the first page of $query"
-    [ "$(search '.count >= 6000' "$query" rows=0)" = true ] || fail "$query loses packages"
+    got=$(search '.count, .facets.organization[], .results[].id' "$query" 'sort=id asc' \
+        start=5990 rows=20 facet.field=organization | xargs)
+    [ "$got" = "6000 6000 $last" ] || fail "the count, facet and last page of $query: $got"
 done
-[ "$(search '[.results[].notes] | unique[]' 'q="air quality"')" = "Air quality" ] || fail "by score"
-pages 'q="air quality"' 'sort=id asc' >"$SCRATCH/phrase"
-[ "$(uniq -u "$SCRATCH/phrase" | grep -c 'Air quality')" = 6000 ] || fail "a phrase's pages"
-few="id:[* TO $(sed -n 50p "$SCRATCH/names")]"
-[ "$(search '[.at_most, .results[].notes] | unique | join(",")' "fq=\"air quality\" $few" rows=50)" = \
-    ",Air quality" ] || fail "a phrase with a narrow filter is not exact"
+pages 'q="air quality"' | cmp - "$SCRATCH/phrase" || fail "a phrase's pages by score"
+[ "$(search .count 'q="air quality" OR "of air"')" = 12000 ] || fail "either of two phrases"
+[ "$(search .count 'q="air quality" -"quality air"')" = 6000 ] || fail "a negation without matches"
 
 # XFSC by issuer: a participant's whole feed, or the issuer that documents name now
 credential() { # NUMBER ISSUER

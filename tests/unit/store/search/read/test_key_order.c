@@ -150,7 +150,7 @@ static void walks_agree_with_sorting(void **state)
     for (unsigned i = 0; i < BATCHES; i++)
         publish(&world, i % 30 == 9 ? &other : &world.acme, i);
     fc_query_init(&query);
-    assert_ok(fc_query_run_within(world.node.replica, &query, NULL, &docs, &result));
+    assert_ok(fc_query_run_within(world.node.replica, &query, NULL, NULL, &docs, &result));
     assert_int_equal(fc_docs_count(docs), ALL);
     for (uint32_t doc = 0; doc < ALL; doc += 5)
         fc_docs_remove(docs, doc);

@@ -8,7 +8,7 @@
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/rebuild.h"
-#include "store/search/run/query.h"
+#include "store/search/run/subset.h"
 
 #define OFFER    "https://acme.example/offers/1"
 #define PROVIDER "https://cloud.example/.well-known/participantOVH.json"
@@ -419,6 +419,52 @@ static void test_snippets(void **state)
     stop(&world);
 }
 
+/* Searches with slices of one document each. */
+static void expect_sliced(struct world *world, struct fc_phrase_checks *checks, const char *text,
+                          unsigned total, unsigned slices)
+{
+    struct fc_query query;
+    struct fc_query_result *result;
+    fc_query_init(&query);
+    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    for (unsigned left = slices; left > 0; left--) {
+        struct fc_phrase_slice slice = {checks, 1};
+        assert_int_equal(
+            fc_query_run_within(world->node.replica, &query, NULL, &slice, NULL, &result),
+            left > 1 ? FC_E_AGAIN : FC_OK);
+    }
+    assert_int_equal(result->total, total);
+    fc_query_result_destroy(result);
+}
+
+static void test_phrases_in_slices(void **state)
+{
+    struct world world;
+    struct fc_phrase_checks checks = {PTHREAD_MUTEX_INITIALIZER, {.kind = &fc_phrase_cache}};
+    start(&world, *(enum fc_test_backend *)*state, true);
+    offer(&world, &world.acme, OFFER "a", PROVIDER);
+    offer(&world, &world.acme, OFFER "b", PROVIDER);
+    offer(&world, &world.acme, OFFER "c", PROVIDER);
+    expect_sliced(&world, &checks, "\"are managed\" -\"managed are\"", 3, 6); /* one budget */
+    expect_sliced(&world, &checks, "\"managed are\"", 0, 1);
+
+    /* After commits, only new and changed documents are read. */
+    offer(&world, &world.acme, OFFER "d", PROVIDER);
+    publish(&world, &world.acme, OFFER "a",
+            "{\"id\":\"" OFFER "a\",\"type\":\"gx:ServiceOffering\",\"gx:name\":\"Managed are we\"}");
+    withdraw(&world, &world.acme, OFFER "b");
+    expect_sliced(&world, &checks, "\"are managed\"", 2, 2);
+    expect_sliced(&world, &checks, "\"managed are\"", 1, 2);
+
+    /* The offers stay as they are, but their provider's name changes. */
+    describe(&world, &world.other, "Blue Harbour", NULL);
+    expect_sliced(&world, &checks, "clusters \"blue harbour\"", 2, 2);
+    describe(&world, &world.other, "Harbour Blue", NULL);
+    expect_sliced(&world, &checks, "clusters \"blue harbour\"", 0, 2);
+    fc_cache_finish(&checks.cache);
+    stop(&world);
+}
+
 #define ON(f, name, at)                                                                            \
     {                                                                                              \
 #f name, f, NULL, NULL, &fc_test_backends[at]                                              \
@@ -435,6 +481,7 @@ int main(void)
         ON(test_members, " (lmdb)", 1),
         ON(test_long_identifiers, " (memory)", 0),
         ON(test_snippets, " (memory)", 0),
+        ON(test_phrases_in_slices, " (memory)", 0),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
