@@ -259,6 +259,9 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     transfer_text(transfer);
     if (status->health.restored)
         puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+    else if (fc_restoring_keys(&cli->home))
+        puts("restore     not finished, so the node cannot publish: stop it and repeat the fedcat "
+             "restore command");
     refusals_text(status);
     clock_text(status);
     troubles_text(status);

@@ -26,6 +26,10 @@ bool fc_restored_accepted(const struct fc_home *home);
 /* Also true if memory runs out. Only a stopped node is marked, so a running one that sees false
  * need not ask again. */
 bool fc_restored_pending(const struct fc_home *home);
+/* Whether a restore that also recovers the keys was begun and not finished. */
+#define FC_RESTORING_FILE "restoring"
+#define FC_RESTORING_KEYS " guided"
+bool fc_restoring_keys(const struct fc_home *home);
 /* When the node was marked; UINT64_MAX if that cannot be read. */
 uint64_t fc_restored_time_ms(const struct fc_home *home);
 

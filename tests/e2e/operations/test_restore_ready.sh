@@ -54,3 +54,8 @@ fc one status --check
 eventually 60 curl -fsS "$(page one)/v1/search?q=offer"
 start three
 eventually 90 holds three erased
+
+# A restore of the keys that was interrupted is still reported once the node has caught up.
+printf '%064d guided\n' 0 >"$SCRATCH/one/restoring"
+fc one status >"$SCRATCH/status"
+grep -q "^restore .*not finished" "$SCRATCH/status" || fail "$(cat "$SCRATCH/status")"

@@ -13,7 +13,7 @@
 #include "store/util/os/path.h"
 
 enum { CHUNK_BYTES = 64 * 1024, LINE_BYTES = 80 };
-static const char file_name[] = "restoring";
+static const char file_name[] = FC_RESTORING_FILE;
 
 enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
 {
@@ -37,7 +37,7 @@ enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
 
 static struct fc_span format_line(const struct fc_hash *id, bool guided, char line[LINE_BYTES])
 {
-    (void)snprintf(line, LINE_BYTES, "%s%s\n", fc_hex_of(id), guided ? " guided" : "");
+    (void)snprintf(line, LINE_BYTES, "%s%s\n", fc_hex_of(id), guided ? FC_RESTORING_KEYS : "");
     return fc_span_str(line);
 }
 
