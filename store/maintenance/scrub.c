@@ -201,7 +201,7 @@ const char *fc_scrub_error_text(enum fc_err err)
 {
     if (err == FC_E_FULL)
         return "the disk has no room for a second copy of the store; free as much space as "
-               "store/data.mdb takes, and 128 MiB more";
+               "store/data.mdb takes, and up to 128 MiB more";
     if (err == FC_E_CORRUPT)
         return "the store is damaged; run fedcat verify";
     if (err == FC_E_ARG)
