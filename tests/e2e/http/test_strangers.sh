@@ -9,7 +9,7 @@ ulimit -Sn 2048
 
 check() { # TEST...
     SCRATCH=$SCRATCH NODE_URL=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1) \
-        python3 -B "$(dirname "$0")/../access/check_strangers.py" "$@"
+        python3 -B "$(dirname "$0")/../access/strangers.py" "$@"
 }
 check
 stop solo
