@@ -43,6 +43,7 @@ static enum fc_err catch_signals(struct fc_daemon *d)
     sigaddset(&set, SIGINT);
     sigaddset(&set, SIGHUP);
     signal(SIGPIPE, SIG_IGN);
+    signal(SIGXFSZ, SIG_IGN); /* a limit on file size then counts as a full disk */
     /* Before any thread starts: they inherit the mask. */
     if (sigprocmask(SIG_BLOCK, &set, NULL) != 0)
         return FC_E_IO;

@@ -3,13 +3,6 @@
 # between, and a disk that is full just then: in the end all hold the same, and the feed goes on.
 . "$(dirname "$0")/../lib.sh"
 
-mkdir "$SCRATCH/source"
-mount -t tmpfs -o size=12m,mode=0700 tmpfs "$SCRATCH/source" 2>/dev/null ||
-    skip "only root can mount a small file system to fill"
-at_end() {
-    umount "$SCRATCH/source"
-}
-
 # publish NAME: an entry that does not compress
 publish() {
     printf '{"id":"https://ahead.example/%s","type":"x","text":"%s"}' "$1" "$(head -c 20000 /dev/urandom |
@@ -50,21 +43,23 @@ publish third >/dev/null
 eventually 60 same_digest source peer
 has source ahead >/dev/null || fail "what peers had is lost"
 
-# A full disk: whoever publishes is told, again and again, and peers may have it nevertheless.
+# A full disk that the node cannot foresee, here a limit on the size of files: whoever publishes is
+# told that the outcome is unknown, again and again, and peers may have the change.
 fill_and_free() { # ROUND: sets `sent` if the peer got the first entry that was refused
     local refused=() i until
-    cat /dev/zero >"$SCRATCH/source/ballast" 2>/dev/null || true
+    prlimit --pid "${PID[source]}" --fsize="$(stat -c %s "$SCRATCH/source/store/data.mdb"):"
     for i in $(seq 1 40); do
         publish "full-$1-$i" >/dev/null || refused+=("full-$1-$i")
         [ ${#refused[@]} -lt 3 ] || break
     done
     [ ${#refused[@]} = 3 ] || fail "the disk is not full"
     grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+    is_unknown=$(grep -c "the outcome is unknown" "$SCRATCH/err" || true)
     until=$((SECONDS + 10))
     until [[ $sent || $SECONDS -ge $until ]]; do
         if has peer "${refused[0]}" &>/dev/null; then sent=yes; else sleep 0.1; fi
     done
-    rm "$SCRATCH/source/ballast"
+    prlimit --pid "${PID[source]}" --fsize=unlimited:
     eventually 60 publish "after-$1"
 }
 # A node that knows of a full disk sends nothing ahead, and its own upkeep may find out first.
@@ -73,6 +68,7 @@ for round in 1 2 3 4 5; do
     [ -n "$sent" ] || fill_and_free $round
 done
 [ -n "$sent" ] || fail "the peer has nothing that was refused"
+[ "$is_unknown" != 0 ] || fail "a change that peers have was reported as not made"
 publish fourth >/dev/null
 eventually 60 same_digest source peer
 has peer fourth >/dev/null || fail "the feed does not go on"
