@@ -37,7 +37,8 @@ struct fc_lmdb_recovery {
     uint32_t redo; /* how many of its records the caller has to replay */
 };
 /* Returns the data file to the commit from which the replay starts. `damage` may be NULL. Finish
- * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
+ * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO,
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                                struct fc_lmdb_damage *damage);
 /* Before and after the library opens the file for the replay: it refuses a marked one. */
