@@ -818,17 +818,17 @@ static void delays_are_limited_per_client_and_in_all(void **state)
 {
     enum { EACH = 8, ALL = 64 };
     struct world *world = *state;
-    struct fc_http_stats stats = {0};
     char text[ANSWER_BYTES];
     int fds[ALL];
+    world->config->http.threads = 1; /* so that a refusal is delayed before the next request runs */
+    serve_with(world, PATIENCE_US);
     fc_http_committed(world->http, fc_replica_arrival_mark(world->replica), NULL);
     for (unsigned i = 0; i < ALL; i++) {
         refusals = 1;
         fds[i] = send_as(world, 1 + i / EACH, "GET /busy?8", "*/*");
-        for (int left = 5000; stats.waiting <= i; left--) {
+        for (int left = 5000; refusals > 0; left--) {
             assert_true(left > 0);
             usleep(1000);
-            fc_http_get_stats(world->http, &stats);
         }
         if (i + 1 == EACH || i + 1 == ALL) {
             refusals = 1;
