@@ -1,6 +1,7 @@
 """Oversized requests and long polls, against the node of test_strangers.sh."""
 
 import json
+import selectors
 import socket
 import ssl
 import time
@@ -49,6 +50,18 @@ def await_waiting(count):
     while f"\nfedcat_http_waiting_requests {count}\n" not in request("GET", "/metrics")[1]:
         assert time.monotonic() < until, f"not {count} waiting requests"
         time.sleep(0.02)
+
+
+def first_statuses(links, count):
+    """The statuses of the first so many responses, or of fewer if no more come."""
+    statuses = []
+    with selectors.DefaultSelector() as selector:
+        for link in links:
+            selector.register(link, selectors.EVENT_READ)
+        while len(statuses) < count and (ready := selector.select(20)):
+            link = selector.unregister(ready[0][0].fileobj).fileobj
+            statuses.append(int(link.recv(12)[9:]))
+    return statuses
 
 
 class Heads(unittest.TestCase):
@@ -125,13 +138,13 @@ class Waiting(unittest.TestCase):
 
     def test_many_addresses_do_not_keep_out_a_token(self):
         """Up to the reserved places."""
+        strangers = []
         for number in range(PLACES):
-            self.poll(1, f"X-Forwarded-For: 198.18.{number // 256}.{number % 256}\r\n")
+            strangers += self.poll(1, f"X-Forwarded-For: 198.18.{number // 256}.{number % 256}\r\n")
         await_waiting(PLACES)
-        bearer = f"Authorization: Bearer {token_of()}\r\n"
-        links = self.poll(RESERVED + 1, bearer, "/v1/changes?after=now&wait=2")
-        statuses = sorted(int(link.recv(12)[9:]) for link in links)
-        self.assertEqual(statuses, [200] * RESERVED + [503])
+        members = self.poll(RESERVED + 1, f"Authorization: Bearer {token_of()}\r\n")
+        self.assertEqual(first_statuses(members, 1), [503])
+        self.assertEqual(first_statuses(strangers, RESERVED), [200] * RESERVED)
 
 
 if __name__ == "__main__":
