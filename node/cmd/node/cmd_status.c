@@ -230,6 +230,15 @@ static void transfer_json(struct fc_json *json, const struct fc_core_transfer *t
     fc_json_end(json);
 }
 
+static void restore_text(const struct fc_home *home, const struct fc_message_status *status)
+{
+    if (status->health.restored)
+        puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
+    else if (fc_restoring_keys(home))
+        puts("restore     not finished, so the node cannot publish: stop it and repeat the fedcat "
+             "restore command");
+}
+
 static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
                         const struct fc_core_transfer *transfer,
                         const struct fc_status_bootstrap *bootstrap)
@@ -257,11 +266,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
         printf("; not ready");
     printf("\n");
     transfer_text(transfer);
-    if (status->health.restored)
-        puts("restore     this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
-    else if (fc_restoring_keys(&cli->home))
-        puts("restore     not finished, so the node cannot publish: stop it and repeat the fedcat "
-             "restore command");
+    restore_text(&cli->home, status);
     refusals_text(status);
     clock_text(status);
     troubles_text(status);

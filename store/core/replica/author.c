@@ -343,7 +343,7 @@ static void drop_blocked(struct work *work)
 static enum fc_err sign_head(struct work *work, struct fc_record *record)
 {
     const struct fc_author *author = work->author;
-    /* A signature cannot be taken back, so this is the last chance to refuse the change. */
+    /* Signing is irreversible, so this is the last chance to refuse the change. */
     enum fc_err err =
         fc_kv_has_space(work->replica->kv) ? fc_head_body(&work->head, &work->body) : FC_E_FULL;
     if (err == FC_OK)
