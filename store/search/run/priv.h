@@ -83,8 +83,6 @@ FC_MUST_USE enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span wor
 /* Where a word is: FC_OK with no rows where it is nowhere. */
 FC_MUST_USE enum fc_err fc_run_word_places(struct fc_search_run *run, struct fc_span word,
                                            struct fc_word_places *places);
-/* Adds where another part has the word; `chunks` then serves for both. */
-void fc_word_places_join(struct fc_word_places *places, const struct fc_word_places *more);
 /* A word that may stand in a hit's text, to be marked there. */
 void fc_run_mark(struct fc_search_run *run, struct fc_span form, bool prefix);
 /* The places by falling weight (ranking.c): a word counts only in the best place that has it. */

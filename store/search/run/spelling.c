@@ -36,8 +36,22 @@ static bool may_be_meant(const struct respelling *r, struct fc_span word, uint32
            (word.data[0] == r->word.data[0] && (rows > 0 || languages & r->languages));
 }
 
+/* Whether a document that the caller can find has the word. The dictionary also has the words of
+ * hidden documents, and of deleted ones until they are purged. Moves the cursors. */
+static enum fc_err is_visible(struct fc_search_run *run, struct fc_span word, bool *visible)
+{
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err = docs ? FC_OK : FC_E_NOMEM;
+    for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK && !*visible; tier++) {
+        err = fc_run_item(run, tier, word, docs);
+        *visible = fc_docs_count_and(docs, run->seen) > 0;
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
 /* Scores frequent words and thesaurus words higher. */
-static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
+static enum fc_err weigh(struct respelling *r, struct fc_span word, uint32_t rows)
 {
     struct fc_known_word known = fc_known_word(word);
     uint32_t weight = 2 * rows + (known.languages ? 1000 : 0);
@@ -45,10 +59,15 @@ static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
         r->in_order && weight == r->best && fc_span_cmp(word, fc_span(r->out, r->len)) < 0;
     if (known.small || (weight <= r->best && !earlier) ||
         !may_be_meant(r, word, rows, known.languages))
-        return;
-    memcpy(r->out, word.data, word.len);
-    r->len = word.len;
-    r->best = weight;
+        return FC_OK;
+    bool visible = known.languages != 0;
+    enum fc_err err = is_visible(r->run, word, &visible);
+    if (visible) {
+        memcpy(r->out, word.data, word.len);
+        r->len = word.len;
+        r->best = weight;
+    }
+    return err;
 }
 
 /* A word that shares its first `same` bytes with the typed one. */
@@ -58,9 +77,7 @@ static enum fc_err try_word(struct respelling *r, struct fc_span word, size_t sa
     if (word.len < SHORTEST - 1 || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
     enum fc_err err = same <= r->begun ? fc_run_word_places(r->run, word, &places) : FC_OK;
-    if (err == FC_OK)
-        weigh(r, word, places.rows + fc_run_waits(r->run, word));
-    return err;
+    return err == FC_OK ? weigh(r, word, places.rows + fc_run_waits(r->run, word)) : err;
 }
 
 static size_t shared_bytes(struct fc_span a, struct fc_span b)
@@ -217,22 +234,6 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
     return key;
 }
 
-/* A word that one part has at `places`. That part's cursor stays where it is. */
-static enum fc_err weigh_known(struct respelling *r, const struct fc_search_run *part,
-                               struct fc_span word, struct fc_word_places places)
-{
-    for (uint32_t i = 0; i < r->run->part_count; i++) {
-        struct fc_word_places more = {0};
-        struct fc_search_run *other = r->run->parts[i];
-        enum fc_err err = other == part ? FC_OK : fc_run_word_places(other, word, &more);
-        if (err != FC_OK)
-            return err;
-        fc_word_places_join(&places, &more);
-    }
-    weigh(r, word, places.rows);
-    return FC_OK;
-}
-
 /* Finds indexed words two edits away, assuming that the first letter is right. Hopeless prefixes
  * are skipped: many words are numbers and hashes. */
 static enum fc_err try_dictionary(struct respelling *r, const struct fc_search_run *part)
@@ -246,14 +247,14 @@ static enum fc_err try_dictionary(struct respelling *r, const struct fc_search_r
         closeness.rows[0][j] = (uint8_t)j;
     enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
     while (err == FC_OK && fc_span_begins(key, fc_span(from.b, 2))) {
-        struct fc_word_places places;
         struct fc_span known = fc_span(key.data + 1, key.len - 1);
         size_t away;
-        bool close = is_close(&closeness, known, &away);
-        if (close)
-            err = fc_word_places_parse(row, &places);
-        if (close && err == FC_OK)
-            err = weigh_known(r, part, known, places);
+        if (is_close(&closeness, known, &away)) {
+            from = fc_index_key_word(known);
+            err = try_word(r, fc_span(from.b + 1, known.len), 0);
+            if (err == FC_OK)
+                err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
+        }
         steps = away > 0 ? steps + 1 : 0;
         if (err == FC_OK && steps > STEPS) {
             struct fc_index_key next = behind(known, away);

@@ -83,7 +83,7 @@ static enum fc_err places_in(struct fc_search_run *run, struct fc_span word,
 }
 
 /* One index would have had the rows that several parts have in the same tier only once. */
-void fc_word_places_join(struct fc_word_places *places, const struct fc_word_places *more)
+static void join_places(struct fc_word_places *places, const struct fc_word_places *more)
 {
     struct fc_word_places most = more->rows > places->rows ? *more : *places;
     places->tiers |= more->tiers;
@@ -100,7 +100,7 @@ enum fc_err fc_run_word_places(struct fc_search_run *run, struct fc_span word,
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_word_places more;
         err = places_in(run->parts[i], word, &more);
-        fc_word_places_join(places, &more);
+        join_places(places, &more);
     }
     return err;
 }

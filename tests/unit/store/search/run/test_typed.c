@@ -204,6 +204,32 @@ static void a_short_word_is_not_made_another_one(void **state)
 }
 
 /* Two letters may be wrong in a long word, and no digits: with others it is another name. */
+/* The word that replaced a misspelt one; empty if none did. */
+static void expect_spelling(struct world *world, const char *typed, const char *word)
+{
+    struct asking asking = {0};
+    char found[256];
+    ask(world, &asking, typed, found);
+    assert_int_equal(asking.result->also_count, word[0] != '\0');
+    assert_true(!word[0] || fc_span_eq(asking.result->also[0].word, fc_span_str(word)));
+    fc_query_result_destroy(asking.result);
+}
+
+/* The dictionary keeps a word until its last document is purged. */
+static void a_word_that_is_gone_is_not_suggested(void **state)
+{
+    struct world world;
+    start(&world, *(const enum fc_test_backend *)*state);
+    fc_test_publish_one(&world.node, &world.acme, "x:zoo", "{\"name\":\"Qxzzqvjxkw\"}");
+    fc_test_publish_one(&world.node, &world.acme, "x:merk", "{\"name\":\"Qxzzqvjxmm\"}");
+    world_merge(&world);
+    expect_spelling(&world, "Qxzzqvjxkb", "qxzzqvjxkw");
+    fc_test_publish_one(&world.node, &world.acme, "x:zoo", "{\"name\":\"Zoo\"}");
+    expect_spelling(&world, "Qxzzqvjxkb", "qxzzqvjxmm");
+    expect_spelling(&world, "Qxzzqbbxkw", "");
+    world_finish(&world);
+}
+
 static void a_long_word_may_have_two_mistakes(void **state)
 {
     struct world world;
@@ -307,6 +333,7 @@ int main(void)
         BOTH(small_words_and_one_too_many_empty_no_page),
         BOTH(what_nobody_has_is_looked_for_as_it_was_meant),
         BOTH(a_short_word_is_not_made_another_one),
+        BOTH(a_word_that_is_gone_is_not_suggested),
         BOTH(a_long_word_may_have_two_mistakes),
         BOTH(the_nearest_word_is_found_among_many),
         BOTH(what_is_published_next_is_found_as_well),
