@@ -9,14 +9,16 @@ static const struct fc_takedown *takedown_at(const struct party *party, size_t i
 }
 
 /* A dispute suspends a rule that no pin would keep. A lift is exempt, because the block that it
- * ended would delete documents, and so is the privacy rule. */
+ * ended would delete documents. The privacy rule needs every rival: retired governors can start a
+ * dispute, and must not open a federation by it. A suspended "on" still holds (rules/privacy.h). */
 static bool is_suspended(const struct roll *roll, const struct fc_held *held,
                          const struct fc_rule *rule)
 {
-    if (rule->kind == FC_RULE_LIFT || !fc_ledger_every_pin_ends(roll, &held->record.hash))
+    if (rule->kind == FC_RULE_LIFT || !fc_ledger_pin_may_end(roll, &held->record.hash))
         return false;
     const struct fc_hash privacy = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
-    return rule->kind != FC_RULE_SECTION || !fc_hash_eq(&held->takedown.key, &privacy);
+    return (rule->kind == FC_RULE_SECTION && fc_hash_eq(&held->takedown.key, &privacy)) ||
+           fc_ledger_every_pin_ends(roll, &held->record.hash);
 }
 
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record)

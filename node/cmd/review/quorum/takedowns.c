@@ -5,6 +5,7 @@
 #include "node/control/cli/rules_client.h"
 #include "store/core/ledger/preview.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/rules/privacy.h"
 
 enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,
                                struct fc_buf *out)
@@ -103,8 +104,10 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
         return FC_EXIT_OK;
     if (fc_ledger_is_suspended(ledger, &record->hash)) {
-        fc_cli_warn(cli, "the rule was stored but is suspended, because every rival charter omits "
-                         "it: once a charter is pinned, sign it again with fedcat review");
+        bool on;
+        if (!fc_privacy_rule_is(&takedown, &on) || !on)
+            fc_cli_warn(cli, "the rule was stored but is suspended, because a rival charter omits "
+                             "it: once a charter is pinned, sign it again with fedcat review");
         return FC_EXIT_OK;
     }
     if (fc_ledger_in_force(ledger, &record->hash))

@@ -3,6 +3,7 @@
 
 #include "store/core/ledger/frozen.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/rules/privacy.h"
 
 /* Adds a successor of the first charter that carries the certificate and, if given, `decision`. */
 static struct fc_hash add_rival(struct fc_test_case *test, const char *label,
@@ -155,22 +156,33 @@ static bool is_in_force(struct fc_test_case *test, const char *section)
     return fc_ledger_ruling(fc_replica_ledger(test->a.replica), &test->fed.id, &name).held != NULL;
 }
 
-static void test_omitted_sections_are_suspended_except_privacy(void **state)
+static void test_omitted_sections_are_suspended(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_buf rules[3] = {{0}};
+    struct fc_buf rules[2] = {{0}};
     struct fc_hash first;
-    sign_rule(test, &test->fed.id, "private", "[rule 1: section private]", &rules[0]);
-    sign_rule(test, &test->fed.id, "validation", "[rule 1: section validation]", &rules[1]);
-    sign_rule(test, &test->fed.id, "restricted", "[rule 1: section restricted]", &rules[2]);
+    sign_rule(test, &test->fed.id, "validation", "[rule 1: section validation]", &rules[0]);
+    sign_rule(test, &test->fed.id, "restricted", "[rule 1: section restricted]", &rules[1]);
     assert_ok(fc_test_add(&test->a, &rules[0]));
-    assert_ok(fc_test_add(&test->a, &rules[1]));
-    dispute(test, &rules[2], true, &first);
-    assert_true(is_in_force(test, "private"));
+    dispute(test, &rules[1], true, &first);
     assert_false(is_in_force(test, "validation"));
     assert_true(is_in_force(test, "restricted")); /* one rival carries it */
-    for (size_t i = 0; i < 3; i++)
+    for (size_t i = 0; i < 2; i++)
         fc_buf_finish(&rules[i]);
+}
+
+/* An "off" counts only while it is in force, and an "on" even when it is not. */
+static void test_a_privacy_rule_that_one_omits_cannot_open_the_federation(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_buf rule = {0};
+    struct fc_hash first;
+    sign_rule(test, &test->fed.id, "private", "[rule 1: section private]", &rule);
+    dispute(test, &rule, true, &first);
+    assert_false(is_in_force(test, "private"));
+    assert_true(fc_privacy_rule_is_on(
+        fc_privacy_rule(fc_replica_ledger(test->a.replica), &test->fed.id, 0)));
+    fc_buf_finish(&rule);
 }
 
 int main(void)
@@ -183,7 +195,8 @@ int main(void)
         FC_TEST_BOTH(test_a_takedown_that_one_carries_holds),
         FC_TEST_BOTH(test_a_block_that_both_omit),
         FC_TEST_BOTH(test_a_lift_that_both_omit_still_ends_a_block),
-        FC_TEST_BOTH(test_omitted_sections_are_suspended_except_privacy),
+        FC_TEST_BOTH(test_omitted_sections_are_suspended),
+        FC_TEST_BOTH(test_a_privacy_rule_that_one_omits_cannot_open_the_federation),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
