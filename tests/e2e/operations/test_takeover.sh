@@ -52,5 +52,13 @@ mv "$SCRATCH/main/keys/taken-over" "$SCRATCH/main"
 takeover=(fc main takeover --recovery "$SCRATCH/safe-main/recovery-operator.key")
 expect 1 "${takeover[@]}" --wait 200ms 2>"$SCRATCH/said"
 grep -q "nothing was taken over" "$SCRATCH/said"
+# If the node that the command has started ends, as it does when its port is taken, its log is shown.
+"$FEDCAT" "${takeover[@]:2}" --home "$SCRATCH/main" 2>"$SCRATCH/said" &
+command=$!
+eventually 60 grep -q "still waiting" "$SCRATCH/said"
+pkill -P $command
+expect 6 wait $command
+grep -q "running in $SCRATCH/main" "$SCRATCH/said"
+grep -q "catch-up.log" "$SCRATCH/said"
 "${takeover[@]}" --caught-up --json | jq -e '.peers == 0 and .participants[0].recovered'
 put main back

@@ -39,14 +39,17 @@ static pid_t spawn(const struct fc_cli *cli, int log)
     _exit(FC_EXIT_FAILED);
 }
 
-static enum fc_exit report_exit(const struct fc_cli *cli, const char *path)
+/* For a node that this command started, and that has ended. Its log has the reason. */
+static void report_exit(const struct fc_cli *cli, const char *what)
 {
     struct fc_buf text = {0};
-    if (fc_file_read(path, LOG_BYTES, &text) == FC_OK && text.len > 0)
+    char *path = fc_home_path(&cli->home, log_name);
+    if (path && fc_file_read(path, LOG_BYTES, &text) == FC_OK && text.len > 0)
         (void)fwrite(text.data, 1, text.len, stderr);
     fc_buf_finish(&text);
-    fc_cli_warn(cli, "the node does not start (see %s); fix that and run this command again", path);
-    return FC_EXIT_FAILED;
+    fc_cli_warn(cli, "the node %s (see %s); fix that and run this command again", what,
+                path ? path : log_name);
+    free(path);
 }
 
 enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
@@ -61,8 +64,10 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
     if (log >= 0)
         close(log);
     while (status == FC_EXIT_OK && !fc_client_node_runs(cli)) {
-        if (waitpid(child, NULL, WNOHANG) != 0)
-            status = report_exit(cli, path);
+        if (waitpid(child, NULL, WNOHANG) != 0) {
+            report_exit(cli, "does not start");
+            status = FC_EXIT_FAILED;
+        }
         usleep(POLL_US);
     }
     run->child = status == FC_EXIT_OK ? child : 0;
@@ -149,6 +154,10 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                                 err == FC_E_FORMAT ? "restart the node, and try again"
                                                    : "the node stopped while catching up");
     fc_client_close(client);
+    if (err != FC_OK && run->child > 0) { /* it opens its socket before its HTTP port */
+        fc_catch_up_stop(run);
+        report_exit(cli, "has stopped");
+    }
     return status;
 }
 
