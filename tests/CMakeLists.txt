@@ -182,6 +182,12 @@ target_link_libraries(make_sample PRIVATE fc_test_support)
 fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
 
+# Random operations and faults on real nodes. A seed waits more than it computes.
+fc_add_test(robustness COMMAND ${here}/robustness/run 1,2,4,5 --jobs 4 --shrink 0 NEEDS fedcat
+            COST 100)
+fc_add_test(robustness_more COMMAND ${here}/robustness/run 7-60 NEEDS fedcat LABELS nightly
+            TIMEOUT 3600 COST 500)
+
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)

@@ -61,3 +61,6 @@ add_mixed_test(release_three_versions RELEASES ${before_groups} COMMAND ${here}/
 add_mixed_test(release_federation_life RELEASES ${before_groups} ${latest}
                COMMAND ${here}/../e2e/sync/test_federation_life.sh)
 set_tests_properties(release_federation_life PROPERTIES COST 200)
+add_mixed_test(release_${latest}_robustness RELEASES ${latest} COMMAND ${here}/../robustness/mixed)
+add_mixed_test(release_1e6be05_robustness_fails RELEASES 1e6be05
+               COMMAND ${here}/../robustness/finds_faults)

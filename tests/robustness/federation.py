@@ -1,0 +1,374 @@
+"""A federation of real nodes, its model, and what its operators know and do."""
+
+import functools
+import hashlib
+import json
+import re
+import shutil
+import subprocess
+from typing import NamedTuple
+
+from machines import Machine, Violation, serve_portal
+from model import READING_KEY, Model, ReadingKey
+
+MARKER = re.compile("zq[b-x]{10}")
+PAGE_TOKEN = "portal.token"
+
+
+class Skip(Exception):
+    """The operation is not possible in this state."""
+
+
+class Program(NamedTuple):
+    name: str
+    path: str
+
+    @functools.cache
+    def knows(self, command, word):
+        """Whether the command's help has this word."""
+        return word in subprocess.run([self.path, command, "--help"], capture_output=True,
+                                      text=True).stdout
+
+
+class Step:
+    """A step's random choices. Removing other steps rarely changes them, which helps shrinking."""
+
+    def __init__(self, seed):
+        self.seed, self.draws = seed, 0
+
+    def shuffled(self, candidates):
+        self.draws += 1
+        return sorted(candidates, key=lambda it: hashlib.sha256(
+            f"{self.seed} {self.draws} {it}".encode()).digest())
+
+    def pick(self, candidates):
+        for chosen in self.shuffled(candidates):
+            return chosen
+        raise Skip
+
+    def one_in(self, number):
+        return self.pick(range(number)) == 0
+
+    def marker(self):
+        """Consonants, which no stemmer changes."""
+        self.draws += 1
+        digest = hashlib.sha256(f"{self.seed} {self.draws}".encode()).digest()
+        return "zq" + "".join("bcfghjkmpqvwx"[byte % 13] for byte in digest[:10])
+
+
+class Participant:
+    def __init__(self, name, key_name, signer):
+        self.name, self.key_name = name, key_name
+        self.host = f"{name.lower()}.example"
+        self.id = None
+        self.signer = signer  # the node that has its feed key; None if it signs offline
+        self.former_signers = []  # they have a key that was replaced
+        self.safe = f"safe/{name.lower()}"  # its saved recovery key and reading keys
+        self.recovery_key = f"{self.safe}/recovery-{key_name}.key"
+        self.saved_keys = set()
+        self.sheets = []  # its exports
+        self.portal = {}  # key: the Version that its portal serves
+        self.removed_members = set()  # (group, member) that a recovery may have brought back
+        self.left = False
+
+    def __repr__(self):
+        return self.name
+
+    def saved(self, reading_key):
+        return f"{self.safe}/reading-{reading_key.public[:8]}.key"
+
+
+class Node(Machine):
+    """A machine whose every answer is checked for text that its caller must not have."""
+
+    def __init__(self, federation, name, operator, program, hub=False):
+        super().__init__(federation.site, name, program, hub)
+        self.federation, self.operator = federation, operator
+        self.key = None
+        self.reading_keys = set()
+        self.tokens = {}  # (role, participant): token
+        self.callers = {}  # token: the participant that it reads for, or None
+        self.revoked_tokens = []
+        self.backups = []  # (folder, time)
+        self.pins = set()
+        self.dropped_at = None
+        self.restored_at = -2
+
+    def is_current(self):
+        """An earlier release has known faults, so it gets fewer operations and checks."""
+        return self.program is self.federation.program
+
+    def keys_of(self, participant):
+        return {key for key in self.reading_keys if key.participant == participant}
+
+    def run(self, *words, quiet=False):
+        answer = super().run(*words, quiet=quiet)
+        reader = words[words.index("--reader") + 1] if "--reader" in words else None
+        self.federation.witness(self, self.command_line(words), answer.text,
+                                self.keys_of(reader) if reader else
+                                self.reading_keys if "--as" in words else set(), not quiet,
+                                asked="".join(self.site.read("@" + it).decode() for it in words
+                                              if it == "offers.csv"))
+        return answer
+
+    def must(self, *words, quiet=False):
+        answer = self.run(*words, quiet=quiet)
+        if answer.status != 0:
+            raise Violation(f"6 {words[0]} failed", f"{self.command_line(words)}\n{answer.text}")
+        return answer
+
+    def request(self, method, path, body=None, token=None, quiet=False):
+        answer = super().request(method, path, body, token, quiet)
+        what = f"{method} {path} at {self}" + (f" with {token}" if token else "")
+        if token not in self.callers and self.federation.is_private(self) \
+                and MARKER.search(answer.text) and method == "GET" and "zq" not in path:
+            raise Violation("3 private node answered a stranger", what)
+        self.federation.witness(self, what, answer.text, self.keys_of(self.callers.get(token)),
+                                not quiet, asked=f"{path} {self.site.read(body)}")
+        return answer
+
+    def token(self, role, participant=None):
+        """The role is "guest" (reads public entries), "reader", "publisher" or "owner" (both)."""
+        if (role, participant) not in self.tokens:
+            if self.full or self.paused:
+                raise Skip
+            options = ["--participant", participant.id] if participant else []
+            options += {"publisher": [], "owner": ["--read"]}.get(role, ["--role", "reader"])
+            fuse, self.fuse = self.fuse, None
+            name = f"{role}-{len(self.site.transcript)}"
+            made = self.run("token", "new", name, *options, "--json")
+            self.fuse = fuse
+            if made.status != 0:  # the node does not know the participant yet
+                raise Skip
+            self.tokens[role, participant] = name, made.objects()[0]["token"]
+            self.callers[self.tokens[role, participant][1]] = \
+                participant.name if role in ("reader", "owner") else None
+        return self.tokens[role, participant][1]
+
+    def get(self, path):
+        """The parsed answer to a guest, or None."""
+        answer = self.request("GET", path, token=self.token("guest"), quiet=True)
+        return json.loads(answer.text) if answer.status == 200 else None
+
+    def status(self):
+        return next(iter(self.run("status", "--json", quiet=True).objects()), {})
+
+    def launch(self):
+        """The first start of a new home."""
+        self.configure()
+        self.tokens, self.callers, self.revoked_tokens = {}, {}, []
+        self.key = self.status()["node_key"]
+        self.token("guest")
+        self.start()
+
+
+class Federation:
+    def __init__(self, site, program, without):
+        self.site, self.program, self.model = site, program, Model()
+        self.without = without  # operations and checks to leave out
+        self.nodes, self.participants = [], {}
+        self.touched = set()  # the nodes that the current step has used
+        self.unchecked = []  # answers to the current step
+        self.unspread = set()  # nodes and participants with records that others may not have
+        self.stranded = set()  # participants whose key may have signed what no node has
+        self.governors, self.retired_governors = [], []
+        self.charter_version, self.backdated = 1, False
+        self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on
+        self.intruders = set()  # node keys that only a replaced feed key has added
+        self.dead = set()  # Model.dead() when the federation last settled
+        self.busy = set()  # the participants that write most
+        self.source_kinds = {}
+        self.fuse = None  # for the next writer's node
+        self.replaced_hubs = set()
+        self.settle_times, self.names = [], 0
+        self.portal_url = serve_portal(site, self.portal_page)
+        self.pages = {}  # (path, whether it needs the token): text
+        site.write(PAGE_TOKEN, "secret")
+
+    def portal_page(self, path, has_token):
+        if "lastReceivedID" in path:
+            return "[]"
+        path = path.partition("?")[0]
+        return has_token and self.pages.get((path, True)) or self.pages.get((path, False), "")
+
+    def serve(self, path, text, needs_token=False):
+        self.pages[path, needs_token] = text
+        self.site.note(f"# {self.portal_url}{path} now serves{' to a token' * needs_token}: "
+                       + " ".join(text.split()))
+
+    def new_name(self, pattern):
+        self.names += 1
+        return pattern.format(self.names)
+
+    def feed(self, participant):
+        return self.model.feeds[participant.name]
+
+    def new_marker(self, step, participant, key):
+        marker = step.marker()
+        self.model.births[marker] = self.model.time, participant.name, key
+        return marker
+
+    def expelled_at(self, node):
+        return node.dropped_at or self.model.feeds[node.operator].revoked_at
+
+    def members(self):
+        return [node for node in self.nodes if not self.expelled_at(node)]
+
+    def usable(self, nodes=None):
+        """The nodes on which an operator's commands should work."""
+        return [node for node in (self.members() if nodes is None else nodes)
+                if not node.paused and not node.full]
+
+    def providers(self):
+        """The participants that publish from a node."""
+        return [it for it in self.participants.values() if it.signer and not it.left]
+
+    def is_private(self, node):
+        return self.model.private and self.model.private_at < self.model.settled_at \
+            and node in self.members()
+
+    def witness(self, node, what, text, keys, later, asked=""):
+        """Checks an answer. That to a step waits until the model knows the step's outcome."""
+        if later:
+            self.touched.add(node)
+            self.unchecked.append((node, what, text, keys, False, asked))
+            return
+        for marker in set(MARKER.findall(text)) & self.model.births.keys():
+            born, owner, key = self.model.births[marker]
+            kind = self.model.forbids(marker, keys)
+            if self.expelled_at(node) and owner != node.operator and any(
+                    self.expelled_at(node) < time <= born for time in self.settle_times):
+                kind = "4 expelled node was served"
+            if kind and marker not in asked:
+                raise Violation(kind, f"{marker}, the title of {key}, is in: {what}")
+
+    def end_step(self):
+        self.model.grant()
+        while self.unchecked:
+            self.witness(*self.unchecked.pop())
+
+    def found(self, step, released):
+        """Two hubs, three dial-only providers, a hosted and an offline participant."""
+        north = self.north = Node(self, "north", "North", self.program, hub=True)
+        self.governors = [self.new_governor()]
+        self.id = north.must(
+            "setup", "--federation", "Test", *identity("North"), *north.address_options(),
+            "--governor-name", self.governors[0], "--key", self.governors[0], "--json"
+        ).objects()[0]["federation"]
+        self.nodes.append(north)
+        north.launch()
+        self.enrol(Participant("North", "operator", north), north)
+        south = self.join("South", self.program, hub=True)
+        self.join("Alpha", self.program)
+        self.join("Beta", self.program)
+        self.join("Gamma", released or self.program)
+        self.host("Hosted", step.pick([north, south]))
+        self.admit_offline("Far")
+
+    def new_governor(self):
+        name = self.new_name("governor{}.key")
+        self.north.must("key", "new", "governor", "-o", name)
+        return name
+
+    def governor_options(self):
+        return ["--key", self.governors[0]]
+
+    def enrol(self, participant, node):
+        """Notes a new participant, and saves its recovery key."""
+        listed = self.north.must("participants", "--json", quiet=True).objects()
+        participant.id = next(it["participant"] for it in listed if it["name"] == participant.name)
+        self.participants[participant.name] = participant
+        self.model.admit(participant.name)
+        if node:
+            self.site.shell("mkdir", "-p", participant.safe)
+            self.site.shell("mv", f"{node.home}/keys/recovery-{participant.key_name}.key",
+                            participant.safe)
+
+    def join(self, name, program, hub=False):
+        node = Node(self, name.lower(), name, program, hub)
+        node.must("join", self.north.url, "--federation", self.id, *identity(name),
+                  *node.address_options())
+        self.north.must("review", "--yes", *self.governor_options())
+        self.enrol(Participant(name, "operator", node), node)
+        self.nodes.append(node)
+        node.launch()
+        return node
+
+    def host(self, name, node):
+        participant = Participant(name, f"{name.lower()}.example", node)
+        self.site.write("hosted.csv", f"name,country,url\n{name},FR,https://{participant.host}\n")
+        node.must("host", "hosted.csv", "-o", f"{name}.fcr")
+        self.north.must("review", f"{name}.fcr", "--yes", *self.governor_options())
+        self.enrol(participant, node)
+
+    def admit_offline(self, name):
+        for kind in ("feed", "recovery"):
+            self.north.must("key", "new", kind, "-o", f"{name}-{kind}.key")
+        self.north.must("apply", *identity(name), "--feed", f"{name}-feed.key", "--recovery",
+                        f"{name}-recovery.key", "--node-key", "none", "-o", f"{name}.fcr")
+        self.north.must("review", f"{name}.fcr", "--yes", *self.governor_options())
+        self.enrol(Participant(name, None, None), None)
+
+    def bootstrap(self, node):
+        """Gives the node a current bootstrap file."""
+        member = next(it for it in self.members() if it is not node and not it.paused
+                      and it.restored_at < self.model.settled_at and (it.hub or it.process))
+        member.must("bootstrap", "-o", "bootstrap.json")
+        node.must("join", "bootstrap.json")
+
+    def new_standby(self, participant):
+        """A node that still has to be added."""
+        node = Node(self, self.new_name(f"{participant.name.lower()}{{}}"), participant.name,
+                    self.program)
+        node.must("init")
+        self.bootstrap(node)
+        node.key = node.status()["node_key"]
+        return node
+
+    def save_reading_key(self, participant, node, outcome="done"):
+        """Tells the model of the participant's newest reading key, and saves a copy."""
+        for it in node.must("reading-key", "list", "--json", quiet=True).objects():
+            key = ReadingKey(participant.name, it["key"])
+            if it["participant"] != participant.id or key in node.reading_keys:
+                continue
+            node.reading_keys.add(key)
+            if it["current"]:  # else a command that made it was cut off
+                node.must("reading-key", "export", participant.saved(key),
+                          "--as", participant.key_name)
+                participant.saved_keys.add(key)
+                self.feed(participant).change(READING_KEY, outcome, lambda _: key)
+            else:
+                self.feed(participant).history.append((self.model.time, READING_KEY, {key}))
+
+    def check_groups(self, participant, report):
+        """After a recovery, the operator corrects the groups that its report lists."""
+        for group, name in sorted(participant.removed_members):
+            if group in report:
+                participant.signer.run("group", "remove", group, name, "--as", participant.key_name)
+        participant.removed_members.clear()
+        if "group confirm" in report:
+            participant.signer.run("group", "confirm", "--as", participant.key_name)
+
+    def may_lose(self, participant, time):
+        """A recovery may undo the changes from `time` on, but not readmit a reader unnoticed."""
+        feed = self.feed(participant)
+        feed.roll_back(time, ("offer", "reading key"))
+        for cell in [it for it in feed.cells if it[0] == "group"]:
+            members = frozenset().union(*filter(None, feed.cells[cell]))
+            earlier = feed.since(time, cell)
+            participant.removed_members |= {
+                (cell[1], name) for it in earlier for name in it or () if name not in members}
+            feed.assign(cell, {it and it & members for it in earlier})
+
+    def copy(self, source, target):
+        self.site.note(f"cp {source} {target}")
+        shutil.copy(self.site.folder / source, self.site.folder / target)
+        return target
+
+
+def identity(name):
+    return ["--name", name, "--country", "FR", "--url", f"https://{name.lower()}.example"]
+
+
+def key_hash(key):
+    return hashlib.blake2b(key.encode(), digest_size=32, person=b"fedcat.key.1").hexdigest()

@@ -1,0 +1,295 @@
+"""Operations of the governors, who all work on the node `north`."""
+
+import contextlib
+import json
+
+from checks import settle
+from federation import Skip, identity, key_hash
+from model import PUBLIC, READING_KEY
+from writes import DCAT, DCT
+
+
+def governing(federation, step):
+    """Returns the governors' node, once it is fit to decide."""
+    north = federation.north
+    if federation.rivals or north not in federation.usable():
+        raise Skip
+    if north.restored_at >= federation.model.settled_at:
+        settle(federation, step)
+    federation.unspread.add(north)
+    return north
+
+
+def decide(federation, step, *words):
+    """Signs a record, and submits it in one of three ways."""
+    north, name = federation.north, federation.new_name("decision{}.fcr")
+    way = step.pick(["at once", "submit", "post"])
+    answer = north.run(*words, *federation.governor_options(), "-o", name,
+                       *(["--submit"] if way == "at once" else []))
+    if answer.outcome == "done" and way != "at once":
+        answer = north.request("POST", "/v1/records", "@" + name) \
+            if way == "post" and north.process else north.run("submit", name)
+    return answer.outcome
+
+
+def give_reading_keys(federation):
+    for participant in federation.providers():
+        if not participant.saved_keys:
+            participant.signer.must("reading-key", "new", "--as", participant.key_name)
+            federation.save_reading_key(participant, participant.signer)
+
+
+def admit(federation, step):
+    """A provider with a node of its own, or a hosted one."""
+    if not governing(federation, step).process or len(federation.participants) > 8:
+        raise Skip
+    name = federation.new_name("Newcomer{}")
+    if step.one_in(2):
+        federation.join(name, federation.program)
+    else:
+        federation.host(name, step.pick(it for it in federation.usable() if it.hub))
+    federation.busy.add(name)
+    settle(federation, step)
+    give_reading_keys(federation)
+    return "done"
+
+
+def expendable(federation):
+    """The participants without a hub."""
+    return [it for it in federation.participants.values() if not it.left
+            and not any(node.hub and node.operator == it.name for node in federation.nodes)]
+
+
+def revoke(federation, step):
+    governing(federation, step)
+    mode = step.pick(["freeze", "remove"])
+    participant = step.pick(it for it in expendable(federation) if it.signer
+                            and federation.feed(it).revoked not in (mode, "remove"))
+    federation.touched.add(participant)
+    outcome = decide(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
+    if outcome == "done":
+        federation.feed(participant).revoke(mode)
+    return outcome
+
+
+def readmit(federation, step):
+    north = governing(federation, step)
+    participant = step.pick(it for it in expendable(federation) if federation.feed(it).revoked
+                            and it.signer in federation.usable(federation.nodes))
+    node = participant.signer
+    federation.touched.add(participant)
+    node.must("apply", "--keys", participant.key_name, *identity(participant.name),
+              "--participant", participant.id, "--recovery", participant.recovery_key,
+              *(["--node-key", "none"] if node.operator != participant.name else []),
+              "-o", "application.fcr")
+    north.must("admit", "application.fcr", *federation.governor_options(), "--submit",
+               "-o", federation.new_name("decision{}.fcr"))
+    federation.feed(participant).readmit()
+    settle(federation, step)
+    return "done"
+
+
+def leave(federation, step):
+    north = governing(federation, step)
+    participant = step.pick(it for it in expendable(federation)
+                            if it.signer and not federation.feed(it).revoked)
+    settle(federation, step)
+    federation.touched.add(participant)
+    participant.signer.must("leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr")
+    north.must("review", "removal.fcr", "--yes", *federation.governor_options())
+    federation.unspread.add(north)
+    federation.feed(participant).revoke("remove")
+    participant.left = True
+    return "done"
+
+
+def settled_offer(federation, step, node):
+    """An offer that every node has in the same version: its provider, stored key and marker."""
+    model = federation.model
+    offers = {key: (it, next(iter(versions))) for it in federation.participants.values()
+              for key, versions in federation.feed(it).offers().items()
+              if len(federation.feed(it).since(model.settled_at, ("offer", key))) == 1
+              and versions != {None} and not federation.feed(it).revoked}
+    key = step.pick(offers)
+    participant, version = offers[key]
+    if node.restored_at >= model.settled_at or any(
+            until >= model.settled_at and cell in (("offer", key), READING_KEY)
+            for until, cell, _ in federation.feed(participant).history):
+        raise Skip
+    if version.audience != PUBLIC:
+        signer = participant.signer
+        if not signer.process or signer.paused:
+            raise Skip
+        path = f"/v1/participants/{participant.id}/entries/{key_hash(key)}/meta"
+        meta = signer.request("GET", path, token=signer.token("reader", participant), quiet=True)
+        if meta.status != 200:
+            raise Skip
+        key = json.loads(meta.text)["encrypted"]["key"]
+    federation.touched.add(participant)
+    return participant, key, version
+
+
+def take_down_version(federation, step):
+    participant, key, version = settled_offer(federation, step, governing(federation, step))
+    outcome = decide(federation, step, "takedown", participant.id, key, "--reason", "test",
+                     "--this-version")
+    if outcome == "done":
+        federation.model.withheld.add(version.marker)
+        if version.origin == "source":  # the next harvest signs it again
+            federation.model.rewritten(version.marker)
+    return outcome
+
+
+def take_down_locally(federation, step):
+    """It covers later versions too, until it is lifted."""
+    model, node = federation.model, step.pick(federation.usable())
+    for (name, key), nodes in sorted(model.hidden_at.items()):
+        if node in nodes:
+            node.must("takedown", federation.participants[name].id, key, "--local", "--lift")
+            nodes.remove(node)
+            return "done"
+    participant, key, version = settled_offer(federation, step, node)
+    outcome = node.run("takedown", participant.id, key, "--local", "--reason", "test").outcome
+    if outcome == "done":
+        nodes = model.hidden_at.setdefault(model.births[version.marker][1:], set())
+        nodes |= {node} if version.audience == PUBLIC else set()
+    return outcome
+
+
+def block(federation, step):
+    governing(federation, step)
+    offers = {key: it for it in federation.participants.values()
+              for key, versions in federation.feed(it).offers().items()
+              if any(version and version.audience == PUBLIC for version in versions)}
+    key = step.pick(offers)
+    federation.touched.add(offers[key])
+    outcome = decide(federation, step, "takedown", offers[key].id, key, "--reason", "test")
+    if outcome == "done":
+        federation.model.blocked.add((offers[key].name, key))
+    return outcome
+
+
+def lift_block(federation, step):
+    governing(federation, step)
+    name, key = step.pick(federation.model.blocked)
+    outcome = decide(federation, step, "takedown", federation.participants[name].id, key, "--lift")
+    if outcome == "done":
+        federation.model.lift_block(name, key)
+    return outcome
+
+
+def switch_privacy(federation, step):
+    governing(federation, step)
+    model = federation.model
+    outcome = decide(federation, step, "rules", "private", "off" if model.private else "on")
+    if outcome == "done":
+        model.private, model.private_at = not model.private, model.time
+    return outcome
+
+
+def change_rules(federation, step):
+    """Rules judge entries or refuse new ones, and must not change what is listed."""
+    governing(federation, step)
+    if step.one_in(2):
+        return decide(federation, step, "rules", "restricted", step.pick(["forbid", "allow"]))
+    shapes = federation.site.write("shapes.ttl", (
+        f"@prefix sh: <http://www.w3.org/ns/shacl#> .\n<urn:shape> a sh:NodeShape; sh:targetClass "
+        f"<{DCAT}Dataset>; sh:property [sh:path <{DCT}{step.marker()[2:]}>; sh:minCount 1] .\n"))
+    return decide(federation, step, "rules", "add", shapes)
+
+
+def draft(federation, *more):
+    """A complete charter that replaces the governor. Returns its file and the new governor."""
+    old, new = federation.governors[0], federation.new_governor()
+    name = federation.new_name("charter{}.fcr")
+    # A key remembers its drafts, so it signs a rival only as a copy.
+    copy = federation.copy(old, federation.new_name("copy{}.key"))
+    federation.north.must("charter", "rotate", "--add", f"{new},FR,{new}", "--drop", old,
+                          "--key", copy, "--key", new, "-o", name, *more)
+    return name, new
+
+
+def retire_governor(federation):
+    """The old governor keeps the key, and the records as they were."""
+    records = federation.new_name("records{}.fcr")
+    federation.north.must("records", "-o", records)
+    federation.retired_governors.append((federation.governors[0], records, federation.model.time))
+    federation.charter_version += 1
+
+
+def rotate(federation, step):
+    north = governing(federation, step)
+    name, governor = draft(federation)
+    retire_governor(federation)
+    north.must("submit", name)
+    federation.governors = [governor]
+    return "done"
+
+
+def rotate_late(federation, step):
+    """A decision is made after the draft, lapses, and is signed again."""
+    north = governing(federation, step)
+    if federation.backdated:  # the review would offer those decisions too
+        raise Skip
+    name, governor = draft(federation)
+    with contextlib.suppress(Skip):
+        decisions = revoke, block, lift_block, take_down_version, switch_privacy
+        decisions[step.pick(range(len(decisions)))](federation, step)
+    if step.one_in(2):
+        settle(federation, step)
+    retire_governor(federation)
+    north.must("submit", name)
+    federation.governors = [governor]
+    for item in north.must("review", "--json", "--key", governor).objects()[0]["items"]:
+        north.must("review", "--only", item["id"], "--key", governor)
+    federation.unspread.add(north)
+    settle(federation, step)
+    return "done"
+
+
+def dispute(federation, step):
+    """Two rival charters, submitted at two nodes."""
+    north = governing(federation, step)
+    if north in federation.unspread:
+        settle(federation, step)
+    retire_governor(federation)
+    drafts = [draft(federation, "--allow-rival") for _ in range(2)]
+    for node, (name, governor) in zip([north, step.pick(federation.usable())], drafts):
+        node.must("submit", name, "--allow-rival")
+        federation.unspread.add(node)
+        shown = node.must("show", name, "--json", quiet=True).objects()
+        federation.rivals[next(it["hash"] for it in shown if it["type"] == "charter")] = governor
+    return "done"
+
+
+def pin(federation, step):
+    """Each operator pins the charter as soon as its node reports the dispute."""
+    hashes = {governor: charter for charter, governor in federation.rivals.items()}
+    governor = step.pick(hashes)
+    settle(federation, step)
+    federation.pins.append(hashes[governor])
+    federation.governors = [governor]
+    federation.rivals = {}
+    settle(federation, step)
+    return "done"
+
+
+def sign_as_retired_governor(federation, step):
+    """A decision that is backdated to the old charter, and must change nothing."""
+    model = federation.model
+    key, records, _ = step.pick(it for it in federation.retired_governors
+                                if it[2] < model.settled_at)
+    # A restored node may not know of the rotation, and earlier releases suspend no rule.
+    if any(node.restored_at >= model.settled_at or (federation.rivals and not node.is_current())
+           for node in federation.nodes):
+        raise Skip
+    node = step.pick(federation.usable())
+    participant, entry, _ = settled_offer(federation, step, node)
+    words = step.pick([("takedown", participant.id, entry), ("rules", "private", "off"),
+                       ("revoke", participant.id, "--remove")][:2 if federation.rivals else 3])
+    name = federation.new_name("backdated{}.fcr")
+    answer = node.run(*words, "--reason", "test", "--records", records, "--key", key, "-o", name)
+    if answer.outcome == "done":
+        federation.backdated = True
+        node.run("submit", name)
+    return answer.outcome

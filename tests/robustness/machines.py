@@ -1,0 +1,325 @@
+"""Real daemons on loopback, the links between them, and a server for them to harvest."""
+
+import contextlib
+import http.client
+import json
+import os
+import shlex
+import signal
+import socket
+import subprocess
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import NamedTuple
+
+# Every run has its own block of loopback addresses, so the ports are the same everywhere.
+CLAIM_PORT, RELAY_PORT, GOSSIP_PORT, HTTP_PORT = 7390, 7391, 7392, 7393
+HANG_SECONDS = 150
+ENVIRONMENT = {name: value for name, value in os.environ.items()
+               if not name.lower().endswith("_proxy") and name != "FEDCAT_HOME"}
+
+
+class Violation(Exception):
+    """A broken invariant. Failures of the same `kind` count as the same one when shrinking."""
+
+    def __init__(self, kind, detail):
+        super().__init__(f"{kind}: {detail}")
+        self.kind = kind
+
+
+class Answer(NamedTuple):
+    """The result of a command or a request. `status` is None if there was no answer."""
+    status: int | None
+    text: str
+    outcome: str  # "done", "refused" or "unknown"
+
+    def objects(self):
+        """The JSON objects, each on a line or all in an array."""
+        return [it for line in self.text.splitlines() if line.startswith(("{", "["))
+                for it in json.loads(line if line[0] == "[" else f"[{line}]")]
+
+
+class Site:
+    """What the machines of one run share: a folder, addresses, links and the transcript."""
+
+    def __init__(self, folder, may_mount):
+        self.folder, self.may_mount = folder, may_mount
+        self.transcript, self.machines, self.links = ["umask 077"], [], {}
+        self.cleanup = contextlib.ExitStack()
+        for number in range(os.getpid(), os.getpid() + 1000):
+            self.block = f"127.{1 + number // 250 % 250}.{number % 250}"
+            with contextlib.suppress(OSError):
+                self.cleanup.enter_context(socket.create_server((f"{self.block}.1", CLAIM_PORT)))
+                break
+
+    def note(self, line):
+        self.transcript.append(line)
+
+    def script(self):
+        return "\n".join(self.transcript)
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+        (self.folder / name).chmod(0o600)
+        self.note(f"printf %s {shlex.quote(text)} >{name}")
+        return name
+
+    def read(self, body):
+        """As for curl, a body "@NAME" is that file."""
+        return (self.folder / body[1:]).read_bytes() if str(body).startswith("@") else body
+
+    def shell(self, *words):
+        self.note(shlex.join(words))
+        subprocess.run(words, cwd=self.folder, check=True)
+
+    def owner(self, port):
+        """The machine whose daemon dialled from this port."""
+        with open("/proc/net/tcp") as table:
+            sockets = {f"socket:[{row[9]}]" for row in map(str.split, table)
+                       if row[1].endswith(f":{port:04X}")}
+        for machine in self.machines:
+            with contextlib.suppress(OSError, AttributeError):  # it may stop at any moment
+                for entry in list(os.scandir(f"/proc/{machine.process.pid}/fd")):
+                    with contextlib.suppress(OSError):
+                        if os.readlink(entry) in sockets:
+                            return machine
+        return None
+
+
+class Relay:
+    """Carries a hub's incoming links. `Site.links` can make each "cut", "stalled" or "slow"."""
+
+    def __init__(self, site, hub):
+        self.site, self.hub = site, hub
+        self.server = socket.create_server((hub.address, RELAY_PORT))
+        site.cleanup.callback(self.server.close)
+        site.cleanup.callback(self.server.shutdown, socket.SHUT_RDWR)
+        threading.Thread(target=self.accept, daemon=True).start()
+
+    def accept(self):
+        with contextlib.suppress(OSError):
+            while True:
+                threading.Thread(target=self.carry, args=self.server.accept(), daemon=True).start()
+
+    def carry(self, near, peer):
+        dialler = []
+
+        def condition():
+            if not self.site.links:
+                return None
+            if not dialler:
+                dialler.append(self.site.owner(peer[1]))
+            return self.site.links.get(frozenset((self.hub, dialler[0])))
+
+        def pump(source, target):
+            target.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            with contextlib.suppress(OSError):
+                while (data := source.recv(65536)) and condition() != "cut":
+                    while condition() == "stalled":
+                        time.sleep(0.1)
+                    if condition() == "slow":
+                        time.sleep(0.3)
+                    target.sendall(data)
+            with contextlib.suppress(OSError):
+                target.shutdown(socket.SHUT_RDWR)
+
+        with near, contextlib.suppress(OSError), \
+                socket.create_connection((self.hub.address, GOSSIP_PORT)) as far:
+            back = threading.Thread(target=pump, args=(far, near), daemon=True)
+            back.start()
+            pump(near, far)
+            back.join()
+
+
+class Machine:
+    """A home on a disk of its own, and the daemon that runs in it."""
+
+    def __init__(self, site, name, program, hub):
+        self.site, self.name, self.program, self.hub = site, name, program, hub
+        site.machines.append(self)
+        self.address = f"{site.block}.{len(site.machines) + 1}"
+        self.url = f"http://{self.address}:{HTTP_PORT}"
+        self.home = f"{name}/home"
+        self.log = site.folder / f"{name}.log"
+        self.process, self.paused, self.full = None, False, False
+        self.fuse = None  # seconds after which the next change is cut off by kill -9
+        (site.folder / name).mkdir()
+        site.note(f"mkdir {name}")
+        if site.may_mount:
+            site.shell("mount", "-t", "tmpfs", "-o", "size=1g", "tmpfs", name)
+            site.cleanup.callback(subprocess.run, ["umount", "--lazy", site.folder / name])
+        site.cleanup.callback(self.kill)
+        if hub:
+            Relay(site, self)
+        self.endpoint = f"tcp://{self.address}:{RELAY_PORT}"
+        self.listen = f"tcp://{self.address}:{GOSSIP_PORT}"
+
+    def __repr__(self):
+        return self.name
+
+    def address_options(self):
+        return ["--address", self.endpoint.removeprefix("tcp://"), "--listen", self.listen] \
+            if self.hub else ["--address", "none"]
+
+    def configure(self, threads=1):
+        """Replaces the section `http` of fedcat.yaml."""
+        kept, skipping = [], False
+        for line in (self.site.folder / self.home / "fedcat.yaml").read_text().splitlines():
+            if line.strip() and not line.lstrip().startswith("#"):
+                skipping = line.startswith("http:") or (skipping and line.startswith(" "))
+                kept += [] if skipping else [line]
+        kept.append(f"http: {{listen: '{self.address}:{HTTP_PORT}', threads: {threads}, "
+                    "rate_per_second: 100000, sign_in: {offers: true, read: true}}\n")
+        self.site.write(f"{self.home}/fedcat.yaml", "\n".join(kept))
+
+    def command_line(self, words):
+        return f"{self.program.name} {shlex.join(words)} --home {self.home}"
+
+    def spawn(self, words, **streams):
+        return subprocess.Popen([self.program.path, *words, "--home", self.home], env=ENVIRONMENT,
+                                cwd=self.site.folder, stdin=subprocess.DEVNULL, **streams)
+
+    def start(self):
+        self.site.note(f"{self.command_line(['run'])} 2>>{self}.log & {self}=$!")
+        with open(self.log, "a") as log:
+            self.process = self.spawn(["run"], stdout=log, stderr=log)
+        deadline = time.monotonic() + HANG_SECONDS
+        while self.request("GET", "/healthz", quiet=True).status is None:
+            if time.monotonic() > deadline:
+                raise Violation("6 hang", f"{self} does not start")
+            time.sleep(0.03)
+
+    def signal(self, number):
+        self.site.note(f"kill -{number.name[3:]} ${self}")
+        self.process.send_signal(number)
+
+    def pause(self, paused):
+        self.signal(signal.SIGSTOP if paused else signal.SIGCONT)
+        self.paused = paused
+
+    def kill(self):
+        if self.process:
+            self.signal(signal.SIGKILL)
+            self.process.wait()
+            self.process, self.paused = None, False
+
+    def stop(self):
+        if self.process:
+            self.check_alive()
+            self.signal(signal.SIGTERM)
+            try:
+                status = self.process.wait(HANG_SECONDS)
+            except subprocess.TimeoutExpired:
+                raise Violation("6 hang", f"{self} does not stop") from None
+            if status < 0 or (status and not self.full):
+                raise Violation("6 crash", f"{self} stopped with status {status}")
+            self.process = None
+
+    def check_alive(self):
+        if self.process and self.process.poll() is not None:
+            raise Violation("6 crash", f"{self} ended with status {self.process.returncode}:\n"
+                            + self.log.read_text(errors="replace")[-600:])
+
+    def fill_disk(self, spare_bytes):
+        """Shrinks the disk to what is in use and `spare_bytes`; None gives it its size back."""
+        self.full = spare_bytes is not None
+        while True:
+            disk = os.statvfs(self.site.folder / self.name)
+            used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize
+            words = ["mount", "-o", f"remount,size={used + spare_bytes if self.full else '1g'}",
+                     self.name]
+            # This fails if the node has written more meanwhile.
+            if not subprocess.run(words, cwd=self.site.folder, capture_output=True).returncode:
+                return self.site.note(shlex.join(words))
+
+    @contextlib.contextmanager
+    def burning_fuse(self, command=None):
+        """Kills the daemon, or else the command, while the body runs. Yields whether it will."""
+        delay, self.fuse = self.fuse, None
+        victim = self.process or command
+        timer = threading.Timer(delay, victim.kill) if delay is not None else None
+        if timer:
+            self.site.note(f"# kill -9 {f'${self}' if self.process else 'the command'} after "
+                           f"{delay * 1000:.0f} ms")
+            timer.start()
+        yield timer is not None
+        if timer:
+            timer.join()
+            victim.wait()
+            self.process = None
+
+    def run(self, *words, quiet=False):
+        """Runs a command. The answer's text is its standard output, and then its errors."""
+        if not quiet:
+            self.site.note(self.command_line(words))
+        command = self.spawn(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        with contextlib.nullcontext() if quiet else self.burning_fuse(command) as killing:
+            try:
+                text = b"".join(command.communicate(timeout=HANG_SECONDS)).decode(errors="replace")
+            except subprocess.TimeoutExpired:
+                command.kill()
+                raise Violation("6 hang", self.command_line(words)) from None
+        status = command.returncode
+        killed = killing and status == -signal.SIGKILL
+        if status not in range(7) and not killed:
+            raise Violation("6 crash", f"status {status}: {self.command_line(words)}\n{text}")
+        unknown = killed or status in (3, 6) or "outcome is unknown" in text
+        return self.answer(status, text, status == 0, unknown, quiet)
+
+    def request(self, method, path, body=None, token=None, quiet=False):
+        headers = {"Authorization": f"Bearer {token}"} if token else {}
+        if isinstance(body, dict):
+            headers["Content-Type"] = "application/json"
+            body = json.dumps(body)
+        line = shlex.join(["curl", "-X", method, self.url + path,
+                           *(word for it in headers.items() for word in ("-H", ": ".join(it))),
+                           *(["--data-binary", body] if body else [])])
+        if not quiet:
+            self.site.note(line)
+        link = http.client.HTTPConnection(self.address, HTTP_PORT, timeout=HANG_SECONDS)
+        with contextlib.closing(link), contextlib.nullcontext() if quiet else self.burning_fuse():
+            try:
+                link.request(method, path, self.site.read(body), headers)
+                response = link.getresponse()
+                status, text = response.status, response.read().decode(errors="replace")
+            except TimeoutError:
+                raise Violation("6 hang", line) from None
+            except (OSError, http.client.HTTPException):
+                status, text = None, ""
+        self.check_alive()
+        if status == 500:
+            raise Violation("6 status 500", f"{line}\n{text}")
+        unknown = status in (None, 504) or "outcome is unknown" in text
+        return self.answer(status, text, status in range(200, 300), unknown, quiet)
+
+    def answer(self, status, text, done, unknown, quiet):
+        outcome = "done" if done else "unknown" if unknown else "refused"
+        if not done and not quiet:
+            self.site.note(f"#   {outcome} ({status}): {' '.join(text.split())[:400]}")
+        return Answer(status, text, outcome)
+
+
+def serve_portal(site, page):
+    """Serves `page(path, has_token)` as Turtle or JSON, and returns the URL."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def log_message(self, *_):
+            pass
+
+        def do_GET(self):
+            body = page(self.path, "Authorization" in self.headers).encode()
+            with contextlib.suppress(OSError):  # the harvester may be killed
+                self.send_response(200 if body else 404)
+                self.send_header("Content-Type",
+                                 "application/json" if body[:1] == b"[" else "text/turtle")
+                self.send_header("Content-Length", len(body))
+                self.end_headers()
+                self.wfile.write(body)
+
+    server = ThreadingHTTPServer((f"{site.block}.1", HTTP_PORT), Handler)
+    server.handle_error = lambda *_: None
+    threading.Thread(target=server.serve_forever, args=(0.2,), daemon=True).start()
+    site.cleanup.callback(server.server_close)
+    site.cleanup.callback(server.shutdown)
+    return f"http://{site.block}.1:{HTTP_PORT}"

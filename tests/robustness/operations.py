@@ -1,0 +1,121 @@
+"""The table of operations, and the faults. A new feature adds a row.
+
+An operation takes the federation and the step's random choices. It acts as the manual says, tells
+the model what it did, and returns "done", "refused" or "unknown". It may raise Skip before that.
+"""
+
+import governance
+import recovery
+import writes
+from checks import check_strangers, settle
+from federation import Skip
+
+
+def pick_node(federation, step, fits):
+    node = step.pick(it for it in federation.nodes if not it.paused and fits(it))
+    federation.touched.add(node)
+    return node
+
+
+def kill(federation, step):
+    pick_node(federation, step, lambda it: it.process).kill()
+
+
+def kill_in_flight(federation, step):
+    """The next write, key replacement, erasure, repair or reindex is cut off."""
+    federation.fuse = step.pick(range(1, 40)) / 2000
+
+
+def stop(federation, step):
+    pick_node(federation, step, lambda it: it.process).stop()
+
+
+def start(federation, step):
+    pick_node(federation, step, lambda it: not it.process).start()
+
+
+def pause(federation, step):
+    pick_node(federation, step, lambda it: it.process).pause(True)
+
+
+def damage_links(federation, step, conditions):
+    """Between a node and one hub, or all."""
+    node, condition = pick_node(federation, step, bool), step.pick(conditions)
+    hubs = step.shuffled(it for it in federation.members() if it.hub and it is not node)
+    for hub in hubs[:step.pick([1, 2, 2])]:
+        federation.site.note(f"# the link between {node} and {hub} is {condition}")
+        federation.site.links[frozenset((node, hub))] = condition
+
+
+def fill_disk(federation, step):
+    if not federation.site.may_mount:
+        raise Skip
+    node = pick_node(federation, step, lambda it: not it.full and it.is_current())
+    for participant in recovery.signed_at(federation, node):
+        node.token("owner", participant)
+    node.fill_disk(step.pick([0, 0, 8192, 65536, 1 << 20]))
+
+
+def read(federation, step):
+    check_strangers(federation, step, pick_node(federation, step, lambda it: it.process))
+
+
+# name: (weight, function)
+OPERATIONS = {
+    "publish": (10, writes.put(writes.publish, any_release=True)),
+    "post": (5, writes.put(writes.post, any_release=True)),
+    "put": (3, writes.put(writes.replace, edits=True)),
+    "xfsc-put": (3, writes.put(writes.xfsc_put, status="active")),
+    "post-event": (2, writes.put(writes.post_event)),
+    "follow": (1, writes.put(writes.follow, takes_audience=False)),
+    "delete": (7, writes.delete),
+    "set-status": (4, writes.set_status),
+    "import": (6, writes.import_catalogue),
+    "burst": (0.7, writes.burst),
+    "import-sheet": (3, writes.import_sheet),
+    "export-sheet": (3, writes.export_sheet),
+    "import-export": (4, writes.import_export),
+    "harvest": (4, writes.harvest),
+    "sign-offline": (2, writes.sign_offline),
+    "group": (7, writes.change_group),
+    "replace-reading-key": (2, writes.replace_reading_key),
+    "lend-reading-key": (3, writes.lend_reading_key),
+    "revoke-token": (1, writes.revoke_token),
+    "admit": (1, governance.admit),
+    "revoke": (1.5, governance.revoke),
+    "readmit": (2, governance.readmit),
+    "leave": (0.4, governance.leave),
+    "takedown": (2, governance.take_down_version),
+    "local-takedown": (1.5, governance.take_down_locally),
+    "block": (2, governance.block),
+    "lift-block": (2, governance.lift_block),
+    "private": (1.5, governance.switch_privacy),
+    "rules": (1.5, governance.change_rules),
+    "rotate": (1.5, governance.rotate),
+    "rotate-late": (1, governance.rotate_late),
+    "dispute": (1, governance.dispute),
+    "pin": (3, governance.pin),
+    "retired-governor": (3, governance.sign_as_retired_governor),
+    "backup": (2, recovery.back_up),
+    "restore-store": (2, recovery.restore_store),
+    "replace-machine": (2, recovery.replace_machine),
+    "takeover": (2, recovery.take_over),
+    "recover": (1.5, recovery.recover_key),
+    "add-node": (1.5, recovery.add_node),
+    "drop-node": (0.7, recovery.drop_node),
+    "erase": (2, recovery.erase),
+    "reindex": (1, recovery.reindex),
+    "repair": (0.7, recovery.repair),
+    "reload": (1, recovery.reload),
+    "upgrade": (1, recovery.upgrade),
+    "kill": (2, kill),
+    "kill-in-flight": (3, kill_in_flight),
+    "stop": (1, stop),
+    "start": (3, start),
+    "pause": (1.5, pause),
+    "cut-links": (3, lambda *both: damage_links(*both, ["cut", "stalled"])),
+    "slow-links": (1, lambda *both: damage_links(*both, ["slow"])),
+    "fill-disk": (2, fill_disk),
+    "read": (2, read),
+    "settle": (4, settle),
+}
