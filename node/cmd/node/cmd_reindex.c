@@ -29,11 +29,15 @@ static enum fc_err ask_renewal(struct fc_client *client, bool *more, struct fc_i
 static enum fc_err ask(struct fc_client *client, bool *more, struct fc_index_progress *at)
 {
     struct fc_message_status status;
-    enum fc_err err = fc_client_status(client, &status);
-    *more = err == FC_OK && !status.index_ready;
-    if (*more)
+    *more = false;
+    enum fc_err err = ask_renewal(client, more, at);
+    if (err == FC_OK)
+        err = fc_client_status(client, &status);
+    if (err == FC_OK && !status.index_ready) {
+        *more = true;
         *at = (struct fc_index_progress){status.indexed, status.digest.entries};
-    return err == FC_OK && !*more ? ask_renewal(client, more, at) : err;
+    }
+    return err;
 }
 
 /* A running node begins, and says how far it is when it is asked. */

@@ -249,10 +249,18 @@ static enum fc_err make_index(struct fc_call *call)
 
 static enum fc_err tell_renewal(struct fc_call *call)
 {
+    const struct fc_service *service = call->service;
+    const bool filling = fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING;
+    enum fc_err err = service->index_fault != FC_OK ? service->index_fault : service->store_fault;
+    if (err != FC_OK && (filling || fc_replica_index_state(call->replica) != FC_INDEX_READY)) {
+        (void)snprintf(call->text, sizeof call->text,
+                       "the node cannot write the index now; it will go on by itself when it can");
+        return err;
+    }
     struct fc_index_progress at;
-    enum fc_err err = fc_replica_renewal_progress(call->replica, &at);
+    err = fc_replica_renewal_progress(call->replica, &at);
     fc_pack_array(&call->body, 3);
-    fc_pack_uint(&call->body, fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING);
+    fc_pack_uint(&call->body, filling);
     fc_pack_uint(&call->body, at.done);
     fc_pack_uint(&call->body, at.total);
     return err;
@@ -270,6 +278,7 @@ enum fc_err fc_service_reindex(struct fc_call *call)
         return tell_renewal(call);
     if (fc_replica_writing(call->replica))
         return FC_E_AGAIN;
+    call->service->index_fault = FC_OK; /* it may be older than the remedy */
     err = make_index(call);
     if (err == FC_OK)
         err = fc_replica_digest(call->replica, &digest);

@@ -161,6 +161,7 @@ struct fc_service {
     uint64_t started_ms;        /* 0: does not run */
     struct fc_core_clock clock; /* as of late */
     enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
+    enum fc_err index_fault;    /* why the search index cannot be built; FC_OK: it can */
     uint64_t new_nodes;         /* seen in the name of its operator or of a hosted participant */
     bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool changed;               /* set by a handler that took something in */

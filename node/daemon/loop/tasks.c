@@ -201,9 +201,11 @@ static uint64_t index_due_us(const struct fc_daemon *d)
 
 static enum fc_err build_index(struct fc_daemon *d, uint64_t now_us)
 {
-    return d->first_sync.until_us
-               ? FC_OK
-               : fc_indexing_run(&d->indexing, now_us, fc_background_job_busy(d->aside));
+    d->service.index_fault =
+        d->first_sync.until_us
+            ? FC_OK
+            : fc_indexing_run(&d->indexing, now_us, fc_background_job_busy(d->aside));
+    return d->service.index_fault;
 }
 
 static uint64_t scrub_due_us(const struct fc_daemon *d)

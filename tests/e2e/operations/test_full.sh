@@ -48,3 +48,25 @@ fc solo get https://offers.example/second >/dev/null
 fc solo verify >/dev/null
 stop solo
 fc solo verify >/dev/null
+
+# There is room to begin a new search index, but not to finish it: reindex says so, and the node
+# finishes it later.
+mount -o remount,size=60m "$SCRATCH/solo"
+start solo
+python3 - >"$SCRATCH/words.ndjson" <<'END'
+import random
+random.seed(1)
+for i in range(300):
+    words = " ".join("".join(random.choices("bcdfgklmnprst", k=9)) for _ in range(300))
+    print('{"id":"https://words.example/%d","description":"%s"}' % (i, words))
+END
+fc solo publish "$SCRATCH/words.ndjson" >/dev/null
+fc solo erase >/dev/null # leaves no free pages
+mount -o "remount,size=$(($(df -k --output=used "$SCRATCH/solo" | tail -1) + 600))k" "$SCRATCH/solo"
+expect 1 timeout 60 "$FEDCAT" reindex --home "$SCRATCH/solo" 2>"$SCRATCH/err"
+grep -q "it will go on by itself.*no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+mount -o remount,size=60m "$SCRATCH/solo"
+stop solo
+start solo
+fc solo reindex >/dev/null
+fc solo verify >/dev/null
