@@ -20,11 +20,14 @@ const char *fc_reader_state_name(enum fc_reader_state state)
     return names[state];
 }
 
-static enum fc_reader_state standing(const struct fc_participant *member, uint64_t now_ms)
+static enum fc_reader_state standing(const struct fc_ledger *ledger,
+                                     const struct fc_participant *member, uint64_t now_ms)
 {
     if (member->revocation)
         return FC_READER_REVOKED;
-    if (member->contested || member->recovery_frozen)
+    /* Retired governors can start a dispute, and a pin does not undo what was read during it. */
+    if (member->contested || member->recovery_frozen ||
+        fc_ledger_pin_may_expel(ledger, &member->id))
         return FC_READER_CONTESTED;
     return now_ms > member->certificate->certificate.not_after_ms ? FC_READER_EXPIRED
                                                                   : FC_READER_READS;
@@ -61,7 +64,8 @@ static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
     struct fingerprint *print = ctx;
     struct fc_participant member;
     if (fc_ledger_participant(print->ledger, participant, &member) == FC_OK &&
-        standing(&member, print->now_ms) == FC_READER_READS && entry->state == FC_CONTENT_PRESENT) {
+        standing(print->ledger, &member, print->now_ms) == FC_READER_READS &&
+        entry->state == FC_CONTENT_PRESENT) {
         fc_hasher_add(&print->hasher, fc_span(participant->b, sizeof participant->b));
         fc_hasher_add(&print->hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
     }
@@ -98,7 +102,7 @@ static enum fc_err list_rows(struct fc_roster *roster)
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
         roster->rows[i].participant = member.id;
-        roster->rows[i].state = standing(&member, roster->now_ms);
+        roster->rows[i].state = standing(ledger, &member, roster->now_ms);
     }
     roster->count = count;
     return FC_OK;

@@ -120,3 +120,28 @@ bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *rec
     return roll->disputed &&
            omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
 }
+
+bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    const struct roll *roll = ledger->roll;
+    const struct party *party = roll->disputed ? fc_ledger_party(roll, participant) : NULL;
+    if (!party || !party->certificate)
+        return false;
+    for (size_t i = 0; i < party->revocations.count; i++) {
+        const struct fc_held *held = &party->revocations.list[i]->fact->held;
+        const struct slot *under = fc_ledger_held_charter(roll, &held->governed.charter);
+        if (under && under->chain_at == 0 &&
+            held->revocation.g >= party->certificate->fact->held.certificate.g)
+            return true;
+    }
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        const struct fc_held *held = &slot->fact->held;
+        /* An older certificate is not enough: it may be revoked. */
+        if (slot->counts && held->certificate.r == 0 &&
+            held->certificate.g == party->certificate->fact->held.certificate.g &&
+            !fc_ledger_pin_may_end(roll, &held->record.hash))
+            return false;
+    }
+    return true;
+}

@@ -97,6 +97,9 @@ size_t fc_ledger_participant_count(const struct fc_ledger *ledger);
 /* In ascending order of id, index < count. */
 void fc_ledger_participant_at(const struct fc_ledger *ledger, size_t index,
                               struct fc_participant *out);
+/* Whether governance is disputed, and a pin may leave the participant without a certificate, or
+ * revoked. */
+bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant);
 bool fc_ledger_contested(const struct fc_ledger *ledger, const struct fc_hash *participant,
                          uint16_t incarnation);
 
