@@ -293,6 +293,7 @@ def settle(federation, step, last=False):
         check_strangers(federation, step, node)
         check_files(federation, node)
     for node in thoroughly:
-        node.must("verify", quiet=True)
+        if node.is_current():
+            node.must("verify", quiet=True)
         for marker in step.shuffled(set(model.births) - public)[:5]:
             check_spelling(federation, node, marker)

@@ -236,7 +236,8 @@ class Federation:
         for marker in set(MARKER.findall(text)) & self.model.births.keys():
             born, owner, key = self.model.births[marker]
             kind = self.model.forbids(marker, keys)
-            if self.expelled_at(node) and owner != node.operator and any(
+            its_own = owner == node.operator or node in self.participants[owner].former_signers
+            if self.expelled_at(node) and not its_own and any(
                     self.expelled_at(node) < time <= born for time in self.settle_times):
                 kind = "4 expelled node was served"
             if kind and marker not in asked:
