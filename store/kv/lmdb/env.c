@@ -166,6 +166,11 @@ enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb)
 
 static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
 {
+    enum { LOCKS_BYTES = 4096 + 64 * READERS_MAX }; /* a header, and a cache line for each reader */
+    flags |= lmdb->flags;
+    enum fc_err err = flags & MDB_NOLOCK ? FC_OK : fc_lmdb_reserve_locks(lmdb->dir, LOCKS_BYTES);
+    if (err)
+        return err;
     int rc = mdb_env_create(&lmdb->env);
     if (!rc)
         rc = mdb_env_set_maxdbs(lmdb->env, FC_TABLE_COUNT);
@@ -174,7 +179,7 @@ static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
     if (!rc)
         rc = mdb_env_set_mapsize(lmdb->env, lmdb->map_bytes);
     if (!rc)
-        rc = mdb_env_open(lmdb->env, path, flags | lmdb->flags, 0600);
+        rc = mdb_env_open(lmdb->env, path, flags, 0600);
     if (!rc)
         return FC_OK;
     mdb_env_close(lmdb->env);

@@ -76,6 +76,22 @@ enum fc_err fc_lmdb_lock(const char *dir, int *fd)
     return err;
 }
 
+enum fc_err fc_lmdb_reserve_locks(const char *dir, size_t bytes)
+{
+    struct stat file;
+    char *path = fc_path_join(dir, FC_LMDB_LOCKS);
+    int fd = path ? open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
+    free(path);
+    if (fd < 0)
+        return FC_OK; /* the library will say why */
+    bool full = fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, (off_t)bytes) != 0 &&
+                (errno == ENOSPC || errno == EDQUOT);
+    /* A file that an earlier release has used has room for the first readers. */
+    full = full && fstat(fd, &file) == 0 && file.st_blocks == 0;
+    close(fd);
+    return full ? FC_E_FULL : FC_OK;
+}
+
 /* Every user of the environment holds a lock on the first byte of the library's lock file. */
 bool fc_lmdb_is_shared(const char *dir, int *pid)
 {

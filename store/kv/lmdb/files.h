@@ -19,6 +19,9 @@ FC_MUST_USE enum fc_err fc_lmdb_sync_dir(const char *dir);
 FC_MUST_USE enum fc_err fc_lmdb_make_dir(const char *path);
 /* FC_E_LOCKED when someone holds it. The lock ends with close(*fd). */
 FC_MUST_USE enum fc_err fc_lmdb_lock(const char *dir, int *fd);
+/* Allocates the blocks of the library's lock file, which it maps: on a full disk, its first write
+ * would raise SIGBUS. Not while this process has the environment open. FC_E_FULL. */
+FC_MUST_USE enum fc_err fc_lmdb_reserve_locks(const char *dir, size_t bytes);
 /* Whether another process has the environment open; this one must not. `*pid` is 0 if that process
  * is in another container. */
 bool fc_lmdb_is_shared(const char *dir, int *pid);

@@ -70,3 +70,12 @@ stop solo
 start solo
 fc solo reindex >/dev/null
 fc solo verify >/dev/null
+
+# LMDB maps its lock file, where a full disk would be a SIGBUS. Each new private view creates one.
+stop solo
+rm "$SCRATCH/solo/store/data.mdb-lock"
+cat /dev/zero >"$SCRATCH/solo/ballast" 2>/dev/null || true
+expect 1 fc solo list 2>"$SCRATCH/err"
+grep -q "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+rm "$SCRATCH/solo/ballast"
+fc solo verify >/dev/null
