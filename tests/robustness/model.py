@@ -99,7 +99,7 @@ class Model:
         self.births = {}  # marker: (time, participant, key)
         self.exposed = set()  # markers that were public once, or signed with a key that was void
         self.readers = defaultdict(set)  # marker: the reading keys that may ever open it
-        self.blocked = set()  # (participant, key)
+        self.blocked, self.lifted = set(), set()  # (participant, key)
         self.withheld = set()  # markers of versions that the governors took down
         self.hidden_at = {}  # (participant, key): the nodes that took it down for themselves
         self.doubtful = set()  # markers whose document any node may lack
@@ -122,8 +122,9 @@ class Model:
             self.doubtful.add(marker)
 
     def lift_block(self, participant, key):
-        self.blocked.discard((participant, key))
-        self.doubtful |= {it for it in self.births if self.births[it][1:] == (participant, key)}
+        """Until they know of it, nodes go on dropping the key's documents."""
+        self.blocked.remove((participant, key))
+        self.lifted.add((participant, key))
 
     def keys_of(self, participants, time):
         return {key for name in participants
@@ -156,7 +157,7 @@ class Model:
     def may_be_withheld(self, provider, key, version):
         """A node that hides a key does not pass its documents on, so any node may lack them."""
         return version.marker in self.withheld | self.doubtful \
-            or (provider, key) in self.blocked | self.hidden_at.keys()
+            or (provider, key) in self.blocked | self.lifted | self.hidden_at.keys()
 
     def shows(self, provider, key, version, node, keys):
         """Whether a settled node shows this version to a caller with these reading keys."""
@@ -208,5 +209,7 @@ class Model:
                     or self.shows(provider, key, it, None, set()) != YES}
                 if shown | feed.looming["offer", key] != versions:
                     feed.assign(("offer", key), shown | feed.looming["offer", key])
+        self.doubtful |= {it for it in self.births if self.births[it][1:] in self.lifted}
+        self.lifted.clear()
         self.time += 1
         self.settled_at = self.time
