@@ -9,6 +9,7 @@
 #include "node/ingest/crawl/fetch_retry.h"
 #include "node/ingest/harvesters/follow.h"
 #include "node/ingest/publish/batch.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "node/state/config/outbound.h"
 
 enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
@@ -110,16 +111,9 @@ static void close_batch(struct work *work)
 }
 
 /* A batch takes each key once; an entry that changed twice in a page is published twice. */
-static enum fc_err make_room(struct work *work, struct fc_span bytes)
+static enum fc_err make_room(struct work *work, struct fc_hash key_hash)
 {
-    struct fc_document document;
-    enum fc_err err = fc_document_identify(bytes, &document, NULL);
-    if (err != FC_OK) {
-        fc_document_finish(&document);
-        return err == FC_E_NOMEM ? err : FC_OK; /* the batch says what is wrong with it */
-    }
-    struct fc_hash key_hash = fc_key_hash(fc_span_str(document.key));
-    fc_document_finish(&document);
+    enum fc_err err = FC_OK;
     bool repeated = work->held_count == sizeof work->held / sizeof work->held[0];
     for (size_t i = 0; i < work->held_count; i++) {
         repeated = repeated || fc_hash_eq(&work->held[i], &key_hash);
@@ -133,6 +127,25 @@ static enum fc_err make_room(struct work *work, struct fc_span bytes)
     }
     work->held[work->held_count++] = key_hash;
     return err;
+}
+
+static enum fc_err add(struct work *work, const char *place, struct fc_span bytes)
+{
+    struct fc_document document;
+    enum fc_err err = fc_document_identify(bytes, &document, NULL);
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(err == FC_OK ? document.key : ""));
+    fc_document_finish(&document);
+    if (err == FC_OK && fc_held_is_restricted(&work->publisher, &key_hash)) {
+        /* The node would refuse the whole page, every time. */
+        skip(work, place, "skipped, because its key is that of a restricted offer");
+        return FC_OK;
+    }
+    if (err == FC_OK) {
+        err = make_room(work, key_hash);
+    } else if (err != FC_E_NOMEM) {
+        err = FC_OK; /* the batch says what is wrong with it */
+    }
+    return err == FC_OK ? fc_batch_add(work->batch, place, bytes) : err;
 }
 
 static enum fc_err document(void *ctx, const char *place, struct fc_span content)
@@ -149,8 +162,7 @@ static enum fc_err document(void *ctx, const char *place, struct fc_span content
         fc_batch_fault(work->batch, place, fault.text);
         err = FC_OK;
     } else if (err == FC_OK) {
-        err = make_room(work, bytes);
-        err = err == FC_OK ? fc_batch_add(work->batch, place, bytes) : err;
+        err = add(work, place, bytes);
     }
     fc_buf_finish(&hold);
     return err;

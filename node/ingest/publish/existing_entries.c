@@ -70,6 +70,15 @@ enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct f
                           : fc_client_content(publisher->client, participant, key_hash, out);
 }
 
+bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash)
+{
+    struct fc_buf document = {0};
+    enum fc_err err = fc_client_own_offer(publisher->client, &publisher->participant, key_hash,
+                                          copy_document, &(struct fetching){NULL, &document});
+    fc_buf_finish(&document);
+    return err == FC_OK;
+}
+
 enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                      const struct fc_hash *key_hash, struct fc_buf *out)
 {

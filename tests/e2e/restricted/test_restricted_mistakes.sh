@@ -18,6 +18,27 @@ refused 5 'secret.json.* nothing was published' fc one publish "$SCRATCH/docs"
 offer "$SCRATCH/open" open
 fc one publish -q "$SCRATCH/open" | grep ' 1 published' >/dev/null
 
+# An event about a restricted offer is skipped, and does not hold up those after it.
+offer "$SCRATCH/docs" followed
+jq -s 'to_entries | map({specversion: "1.0", id: "\(.key)", type: "x", source: "/", data: .value})' \
+    "$SCRATCH"/docs/{secret,followed}.json >"$SCRATCH/events.json"
+port=$(new_port)
+python3 - "$port" "$SCRATCH/events.json" <<'END' &
+import http.server, sys
+class Events(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b"[]" if "lastReceivedID" in self.path else open(sys.argv[2], "rb").read())
+http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), Events).serve_forever()
+END
+PID[events]=$!
+eventually 30 curl -sf -o /dev/null "http://127.0.0.1:$port/"
+expect 3 fc one follow "http://127.0.0.1:$port/v2/credentials-events" --once 2>"$SCRATCH/err"
+grep -q "its key is that of a restricted offer" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+fc one get https://offers.example/followed >/dev/null
+expect 4 fc one get https://offers.example/secret 2>/dev/null
+
 twice() { # OPTION COMMAND...
     expect 2 fc one "${@:2}" "$1" members "$1" other 2>"$SCRATCH/err"
     grep -q -- "$1 can be given only once" "$SCRATCH/err" || fail "$*: $(cat "$SCRATCH/err")"
