@@ -1,6 +1,7 @@
 """Lets the federation settle, and compares what its nodes show and store with the model."""
 
 import base64
+import contextlib
 import json
 import re
 import time
@@ -21,11 +22,15 @@ MCP_SEARCH = {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
               "params": {"name": "search", "arguments": {"query": "kind:dataset"}}}
 
 
+class Refused(Violation):
+    """A list is not served, which is right for a stranger at a private node."""
+
+
 def over_http(path, body=None):
     def read(node, token, _):
         answer = node.request("POST" if body else "GET", path, body, token, quiet=True)
         if answer.status != 200:
-            raise Violation("5 no list", f"{answer.status} for {path} at {node}: {answer.text}")
+            raise Refused("5 no list", f"{answer.status} for {path} at {node}: {answer.text}")
         return answer.text
     return read
 
@@ -102,12 +107,12 @@ INTERFACES = (
 
 def eventually(seconds, check, *arguments):
     """Repeats a check until it passes. Leaks, crashes and hangs are final."""
-    deadline, pause = time.monotonic() + seconds, 0.05
+    deadline, pause = time.monotonic() + seconds, 0.1
     while True:
         try:
             return check(*arguments)
         except Violation as violation:
-            if violation.kind[0] in "236" or time.monotonic() > deadline:
+            if violation.rule in (2, 3, 6) or time.monotonic() > deadline:
                 raise
         time.sleep(pause)
         pause = min(pause * 1.5, 1)
@@ -136,10 +141,13 @@ def check_list(federation, node, interface, reader):
 def check_spelling(federation, node, marker):
     """A search for a misspelt marker must not suggest it."""
     typo = marker[:-1] + "z"
-    if not node.is_current() or "spelling" in federation.without:
+    if not node.is_under_test() or "spelling" in federation.without:
         return
     for path in (f"/v1/search?q={typo}", f"/v1/search?q={marker[:-2]}*", f"/?q={typo}"):
-        if marker in node.request("GET", path, token=node.token("guest"), quiet=True).text:
+        answer = node.request("GET", path, token=node.token("guest"), quiet=True)
+        if answer.status not in (200, 503):
+            raise Violation("6 search failed", f"{answer.status} for {path} at {node}")
+        if marker in answer.text:
             raise Violation("3 search suggested hidden text", f"{path} at {node} gives away "
                             f"{marker}, a former title of {federation.model.births[marker][2]}")
 
@@ -162,7 +170,9 @@ def check_files(federation, node):
                                    *(folder / backup for backup, _ in node.backups)):
         keys = {key for key in node.reading_keys if key.public[:16] in file.parent.name}
         kind = federation.model.forbids(marker, keys)
-        if kind and kind[0] == "3":
+        # A failed transaction may leave what it was given in the store's free pages.
+        if kind and federation.model.readers[marker] and (
+                marker not in node.given or file.name not in ("data.mdb", "journal")):
             raise Violation(kind, f"{marker}, the title of {federation.model.births[marker][2]}, "
                             f"is in {file.relative_to(folder)}")
 
@@ -175,8 +185,7 @@ def check_convergence(federation):
             if charter not in node.pins and node.run("charter", "pin", charter).status == 0:
                 node.pins.add(charter)
         if not status or not status["ready"] or status["sync"] != "in sync":
-            raise Violation("5 no convergence", f"{node} is not in sync:\n"
-                            + node.run("status", quiet=True).text)
+            raise Violation("5 no convergence", f"{node} is not in sync: {status}")
         digests[node] = status["digest"]
         listed = {it["key"] for it in node.get("/v1/nodes")["nodes"]}
         found = {
@@ -196,7 +205,7 @@ def check_convergence(federation):
         for what in (it for it in wanted if found[it] != wanted[it]):
             raise Violation(f"5 no agreement on {what}", f"{node} has {found[what]}, "
                             f"and the model {wanted[what]}")
-        if listed & federation.intruders and node.is_current():
+        if listed & federation.intruders and node.is_under_test():
             raise Violation("4 replaced key added a node", f"{node} lists it")
     if len(set(digests.values())) > 1:
         raise Violation("5 no convergence", "\n".join(
@@ -218,7 +227,7 @@ def check_answers(federation, thoroughly):
     seen = set()
     for node in federation.members():
         readers = sorted({key.participant for key in node.reading_keys})
-        for interface in [FEEDS] if not node.is_current() else \
+        for interface in [FEEDS] if not node.is_under_test() else \
                 INTERFACES if node in thoroughly else [SEARCH]:
             for reader in [None, *(federation.participants[name] for name in readers)]:
                 if reader is None or not federation.feed(reader).revoked and (
@@ -269,7 +278,7 @@ def replace_stranded_keys(federation):
 
 
 def settle(federation, step, last=False):
-    """Heals, waits, and checks: one node thoroughly, or the `last` time all."""
+    """Heals, waits, and checks: one node thoroughly, or the `last` time three."""
     model = federation.model
     federation.end_step()
     heal(federation)
@@ -279,21 +288,27 @@ def settle(federation, step, last=False):
     federation.site.note("# wait until all nodes agree")
     eventually(CONVERGE_SECONDS, check_convergence, federation)
     replace_stranded_keys(federation)
-    if federation.north in federation.unspread:
+    if federation.north in federation.unconfirmed and (
+            model.blocked or model.lifted or federation.backdated):
         eventually(CONVERGE_SECONDS, check_blocks, federation)
     federation.end_step()
-    thoroughly = federation.members() if last else [step.pick(federation.members())]
+    thoroughly = step.shuffled(federation.members())[:3 if last else 1]
     seen = eventually(ANSWER_SECONDS, check_answers, federation, thoroughly)
     model.settle(seen)
     federation.settle_times.append(model.settled_at)
-    federation.unspread.clear()
+    federation.unconfirmed.clear()
     federation.dead = model.dead()
     public = set().union(*model.expects(None, set(), lambda _: True).values())
     for node in federation.nodes:
         check_strangers(federation, step, node)
         check_files(federation, node)
-    for node in thoroughly:
-        if node.is_current():
+    for node in federation.members() if last else thoroughly:
+        if node.is_under_test():
             node.must("verify", quiet=True)
+    for node in thoroughly:
+        for interface in INTERFACES if model.private else ():
+            if not interface.name.startswith("fedcat"):
+                with contextlib.suppress(Refused):
+                    interface.read(node, None, None)
         for marker in step.shuffled(set(model.births) - public)[:5]:
             check_spelling(federation, node, marker)

@@ -12,7 +12,7 @@ from machines import Machine, Violation, serve_portal
 from model import READING_KEY, Model, ReadingKey
 
 MARKER = re.compile("zq[b-x]{10}")
-PAGE_TOKEN = "portal.token"
+PORTAL_TOKEN = "portal.token"
 
 
 class Skip(Exception):
@@ -91,10 +91,11 @@ class Node(Machine):
         self.revoked_tokens = []
         self.backups = []  # (folder, time)
         self.pins = set()
+        self.given = set()  # markers that it was asked to publish in the clear
         self.dropped_at = None
         self.restored_at = -2
 
-    def is_current(self):
+    def is_under_test(self):
         """An earlier release has known faults, so it gets fewer operations and checks."""
         return self.program is self.federation.program
 
@@ -120,11 +121,12 @@ class Node(Machine):
     def request(self, method, path, body=None, token=None, quiet=False):
         answer = super().request(method, path, body, token, quiet)
         what = f"{method} {path} at {self}" + (f" with {token}" if token else "")
+        asked = f"{path} {self.site.read(body)}"
         if token not in self.callers and self.federation.is_private(self) \
-                and MARKER.search(answer.text) and method == "GET" and "zq" not in path:
+                and any(it not in asked for it in MARKER.findall(answer.text)):
             raise Violation("3 private node answered a stranger", what)
         self.federation.witness(self, what, answer.text, self.keys_of(self.callers.get(token)),
-                                not quiet, asked=f"{path} {self.site.read(body)}")
+                                not quiet, asked)
         return answer
 
     def token(self, role, participant=None):
@@ -134,10 +136,10 @@ class Node(Machine):
                 raise Skip
             options = ["--participant", participant.id] if participant else []
             options += {"publisher": [], "owner": ["--read"]}.get(role, ["--role", "reader"])
-            fuse, self.fuse = self.fuse, None
+            kill_after, self.kill_after = self.kill_after, None
             name = f"{role}-{len(self.site.transcript)}"
             made = self.run("token", "new", name, *options, "--json")
-            self.fuse = fuse
+            self.kill_after = kill_after
             if made.status != 0:  # the node does not know the participant yet
                 raise Skip
             self.tokens[role, participant] = name, made.objects()[0]["token"]
@@ -169,21 +171,21 @@ class Federation:
         self.nodes, self.participants = [], {}
         self.touched = set()  # the nodes that the current step has used
         self.unchecked = []  # answers to the current step
-        self.unspread = set()  # nodes and participants with records that others may not have
+        self.unconfirmed = set()  # nodes and participants with records that others may not have
         self.stranded = set()  # participants whose key may have signed what no node has
-        self.governors, self.retired_governors = [], []
+        self.governor, self.retired_governors = None, []
         self.charter_version, self.backdated = 1, False
         self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on
         self.intruders = set()  # node keys that only a replaced feed key has added
         self.dead = set()  # Model.dead() when the federation last settled
         self.busy = set()  # the participants that write most
         self.source_kinds = {}
-        self.fuse = None  # for the next writer's node
+        self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.settle_times, self.names = [], 0
         self.portal_url = serve_portal(site, self.portal_page)
         self.pages = {}  # (path, whether it needs the token): text
-        site.write(PAGE_TOKEN, "secret")
+        site.write(PORTAL_TOKEN, "secret")
 
     def portal_page(self, path, has_token):
         if "lastReceivedID" in path:
@@ -195,6 +197,10 @@ class Federation:
         self.pages[path, needs_token] = text
         self.site.note(f"# {self.portal_url}{path} now serves{' to a token' * needs_token}: "
                        + " ".join(text.split()))
+
+    def hand_over_kill(self, node, slower=1):
+        """If a kill is due, it cuts off this node's next command or request."""
+        node.kill_after, self.kill_after = self.kill_after and self.kill_after * slower, None
 
     def new_name(self, pattern):
         self.names += 1
@@ -213,6 +219,12 @@ class Federation:
 
     def members(self):
         return [node for node in self.nodes if not self.expelled_at(node)]
+
+    def was_cut_off(self, node, time):
+        """Whether all nodes knew by then that it is expelled. A restore may undo that."""
+        expelled = self.expelled_at(node)
+        return expelled and any(expelled < it <= time for it in self.settle_times) \
+            and all(it.restored_at <= expelled for it in self.nodes)
 
     def usable(self, nodes=None):
         """The nodes on which an operator's commands should work."""
@@ -237,8 +249,7 @@ class Federation:
             born, owner, key = self.model.births[marker]
             kind = self.model.forbids(marker, keys)
             its_own = owner == node.operator or node in self.participants[owner].former_signers
-            if self.expelled_at(node) and not its_own and any(
-                    self.expelled_at(node) < time <= born for time in self.settle_times):
+            if not its_own and self.was_cut_off(node, born):
                 kind = "4 expelled node was served"
             if kind and marker not in asked:
                 raise Violation(kind, f"{marker}, the title of {key}, is in: {what}")
@@ -251,10 +262,10 @@ class Federation:
     def found(self, step, released):
         """Two hubs, three dial-only providers, a hosted and an offline participant."""
         north = self.north = Node(self, "north", "North", self.program, hub=True)
-        self.governors = [self.new_governor()]
+        self.governor = self.new_governor()
         self.id = north.must(
             "setup", "--federation", "Test", *identity("North"), *north.address_options(),
-            "--governor-name", self.governors[0], "--key", self.governors[0], "--json"
+            "--governor-name", self.governor, "--key", self.governor, "--json"
         ).objects()[0]["federation"]
         self.nodes.append(north)
         north.launch()
@@ -272,7 +283,7 @@ class Federation:
         return name
 
     def governor_options(self):
-        return ["--key", self.governors[0]]
+        return ["--key", self.governor]
 
     def enrol(self, participant, node):
         """Notes a new participant, and saves its recovery key."""

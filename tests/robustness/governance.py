@@ -16,7 +16,7 @@ def governing(federation, step):
         raise Skip
     if north.restored_at >= federation.model.settled_at:
         settle(federation, step)
-    federation.unspread.add(north)
+    federation.unconfirmed.add(north)
     return north
 
 
@@ -97,7 +97,7 @@ def leave(federation, step):
     federation.touched.add(participant)
     participant.signer.must("leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr")
     north.must("review", "removal.fcr", "--yes", *federation.governor_options())
-    federation.unspread.add(north)
+    federation.unconfirmed.add(north)
     federation.feed(participant).revoke("remove")
     participant.left = True
     return "done"
@@ -200,7 +200,7 @@ def change_rules(federation, step):
 
 def draft(federation, *more):
     """A complete charter that replaces the governor. Returns its file and the new governor."""
-    old, new = federation.governors[0], federation.new_governor()
+    old, new = federation.governor, federation.new_governor()
     name = federation.new_name("charter{}.fcr")
     # A key remembers its drafts, so it signs a rival only as a copy.
     copy = federation.copy(old, federation.new_name("copy{}.key"))
@@ -213,7 +213,7 @@ def retire_governor(federation):
     """The old governor keeps the key, and the records as they were."""
     records = federation.new_name("records{}.fcr")
     federation.north.must("records", "-o", records)
-    federation.retired_governors.append((federation.governors[0], records, federation.model.time))
+    federation.retired_governors.append((federation.governor, records, federation.model.time))
     federation.charter_version += 1
 
 
@@ -222,7 +222,7 @@ def rotate(federation, step):
     name, governor = draft(federation)
     retire_governor(federation)
     north.must("submit", name)
-    federation.governors = [governor]
+    federation.governor = governor
     return "done"
 
 
@@ -239,10 +239,10 @@ def rotate_late(federation, step):
         settle(federation, step)
     retire_governor(federation)
     north.must("submit", name)
-    federation.governors = [governor]
+    federation.governor = governor
     for item in north.must("review", "--json", "--key", governor).objects()[0]["items"]:
         north.must("review", "--only", item["id"], "--key", governor)
-    federation.unspread.add(north)
+    federation.unconfirmed.add(north)
     settle(federation, step)
     return "done"
 
@@ -250,13 +250,13 @@ def rotate_late(federation, step):
 def dispute(federation, step):
     """Two rival charters, submitted at two nodes."""
     north = governing(federation, step)
-    if north in federation.unspread:
+    if north in federation.unconfirmed:
         settle(federation, step)
     retire_governor(federation)
     drafts = [draft(federation, "--allow-rival") for _ in range(2)]
     for node, (name, governor) in zip([north, step.pick(federation.usable())], drafts):
         node.must("submit", name, "--allow-rival")
-        federation.unspread.add(node)
+        federation.unconfirmed.add(node)
         shown = node.must("show", name, "--json", quiet=True).objects()
         federation.rivals[next(it["hash"] for it in shown if it["type"] == "charter")] = governor
     return "done"
@@ -268,7 +268,7 @@ def pin(federation, step):
     governor = step.pick(hashes)
     settle(federation, step)
     federation.pins.append(hashes[governor])
-    federation.governors = [governor]
+    federation.governor = governor
     federation.rivals = {}
     settle(federation, step)
     return "done"
@@ -280,7 +280,7 @@ def sign_as_retired_governor(federation, step):
     key, records, _ = step.pick(it for it in federation.retired_governors
                                 if it[2] < model.settled_at)
     # A restored node may not know of the rotation, and earlier releases suspend no rule.
-    if any(node.restored_at >= model.settled_at or (federation.rivals and not node.is_current())
+    if any(node.restored_at >= model.settled_at or (federation.rivals and not node.is_under_test())
            for node in federation.nodes):
         raise Skip
     node = step.pick(federation.usable())

@@ -21,11 +21,12 @@ ENVIRONMENT = {name: value for name, value in os.environ.items()
 
 
 class Violation(Exception):
-    """A broken invariant. Failures of the same `kind` count as the same one when shrinking."""
+    """A broken rule of docs/testing.md. Shrinking keeps the `kind`, such as "6 crash"."""
 
     def __init__(self, kind, detail):
-        super().__init__(f"{kind}: {detail}")
-        self.kind = kind
+        self.rule, name = int(kind[0]), kind[2:]
+        self.kind = f"{name} (rule {self.rule})"
+        super().__init__(f"FAILED: {self.kind}: {detail}")
 
 
 class Answer(NamedTuple):
@@ -46,6 +47,7 @@ class Site:
     def __init__(self, folder, may_mount):
         self.folder, self.may_mount = folder, may_mount
         self.transcript, self.machines, self.links = ["umask 077"], [], {}
+        self.killed_in_flight = set()
         self.cleanup = contextlib.ExitStack()
         for number in range(os.getpid(), os.getpid() + 1000):
             self.block = f"127.{1 + number // 250 % 250}.{number % 250}"
@@ -142,8 +144,8 @@ class Machine:
         self.url = f"http://{self.address}:{HTTP_PORT}"
         self.home = f"{name}/home"
         self.log = site.folder / f"{name}.log"
-        self.process, self.paused, self.full = None, False, False
-        self.fuse = None  # seconds after which the next change is cut off by kill -9
+        self.process, self.paused, self.full, self.was_full = None, False, False, False
+        self.kill_after = None  # seconds after which the next change is cut off by kill -9
         (site.folder / name).mkdir()
         site.note(f"mkdir {name}")
         if site.may_mount:
@@ -224,7 +226,8 @@ class Machine:
     def fill_disk(self, spare_bytes):
         """Shrinks the disk to what is in use and `spare_bytes`; None gives it its size back."""
         self.full = spare_bytes is not None
-        while True:
+        self.was_full = True
+        for _ in range(100):
             disk = os.statvfs(self.site.folder / self.name)
             used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize
             words = ["mount", "-o", f"remount,size={used + spare_bytes if self.full else '1g'}",
@@ -232,16 +235,18 @@ class Machine:
             # This fails if the node has written more meanwhile.
             if not subprocess.run(words, cwd=self.site.folder, capture_output=True).returncode:
                 return self.site.note(shlex.join(words))
+        raise OSError(f"cannot resize the disk of {self}")
 
     @contextlib.contextmanager
-    def burning_fuse(self, command=None):
+    def kill_timer(self, command=None):
         """Kills the daemon, or else the command, while the body runs. Yields whether it will."""
-        delay, self.fuse = self.fuse, None
+        delay, self.kill_after = self.kill_after, None
         victim = self.process or command
         timer = threading.Timer(delay, victim.kill) if delay is not None else None
         if timer:
             self.site.note(f"# kill -9 {f'${self}' if self.process else 'the command'} after "
                            f"{delay * 1000:.0f} ms")
+            self.site.killed_in_flight.add(self)
             timer.start()
         yield timer is not None
         if timer:
@@ -254,7 +259,7 @@ class Machine:
         if not quiet:
             self.site.note(self.command_line(words))
         command = self.spawn(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        with contextlib.nullcontext() if quiet else self.burning_fuse(command) as killing:
+        with contextlib.nullcontext() if quiet else self.kill_timer(command) as killing:
             try:
                 text = b"".join(command.communicate(timeout=HANG_SECONDS)).decode(errors="replace")
             except subprocess.TimeoutExpired:
@@ -264,6 +269,10 @@ class Machine:
         killed = killing and status == -signal.SIGKILL
         if status not in range(7) and not killed:
             raise Violation("6 crash", f"status {status}: {self.command_line(words)}\n{text}")
+        # These commands also have status 1 if others do not answer, or if they are refused.
+        if status == 1 and not (quiet or killing or self.was_full) \
+                and words[0] not in ("restore", "takeover", "source", "follow"):
+            raise Violation(f"6 {words[0]} failed", f"{self.command_line(words)}\n{text}")
         unknown = killed or status in (3, 6) or "outcome is unknown" in text
         return self.answer(status, text, status == 0, unknown, quiet)
 
@@ -278,7 +287,7 @@ class Machine:
         if not quiet:
             self.site.note(line)
         link = http.client.HTTPConnection(self.address, HTTP_PORT, timeout=HANG_SECONDS)
-        with contextlib.closing(link), contextlib.nullcontext() if quiet else self.burning_fuse():
+        with contextlib.closing(link), contextlib.nullcontext() if quiet else self.kill_timer():
             try:
                 link.request(method, path, self.site.read(body), headers)
                 response = link.getresponse()

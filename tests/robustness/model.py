@@ -33,7 +33,7 @@ class Feed:
     def __init__(self, model):
         self.model = model
         self.cells = defaultdict(lambda: {None})
-        self.looming = defaultdict(set)  # values that a cell may still take by itself
+        self.pending = defaultdict(set)  # values that a cell may still take by itself
         self.history = []  # (time, cell, the values that it may have had until then)
         self.revoked, self.revoked_at = None, None  # "freeze" or "remove"
 
@@ -67,10 +67,10 @@ class Feed:
                     self.assign(cell, self.cells[cell] | {None})
         elif outcome == "done":
             self.assign(cell, new)
-            self.looming.pop(cell, None)
+            self.pending.pop(cell, None)
         else:
             self.assign(cell, self.cells[cell] | new)
-            self.looming[cell] |= new
+            self.pending[cell] |= new
 
     def roll_back(self, time, kinds=("offer", "group", "reading key"), or_lose=False):
         """Changes from `time` on may be undone, or with `or_lose` leave nothing."""
@@ -207,8 +207,8 @@ class Model:
                 shown = {it for it in versions if it and it.marker in seen} or {
                     it for it in versions if not it or it.audience != PUBLIC
                     or self.shows(provider, key, it, None, set()) != YES}
-                if shown | feed.looming["offer", key] != versions:
-                    feed.assign(("offer", key), shown | feed.looming["offer", key])
+                if shown | feed.pending["offer", key] != versions:
+                    feed.assign(("offer", key), shown | feed.pending["offer", key])
         self.doubtful |= {it for it in self.births if self.births[it][1:] in self.lifted}
         self.lifted.clear()
         self.time += 1

@@ -23,7 +23,8 @@ def kill(federation, step):
 
 def kill_in_flight(federation, step):
     """The next write, key replacement, erasure, repair or reindex is cut off."""
-    federation.fuse = step.pick(range(1, 40)) / 2000
+    federation.kill_after = step.pick(range(1, 40)) / 2000
+    federation.touched = federation.site.killed_in_flight
 
 
 def stop(federation, step):
@@ -50,10 +51,15 @@ def damage_links(federation, step, conditions):
 def fill_disk(federation, step):
     if not federation.site.may_mount:
         raise Skip
-    node = pick_node(federation, step, lambda it: not it.full and it.is_current())
+    node = pick_node(federation, step, lambda it: not it.full and it.is_under_test())
     for participant in recovery.signed_at(federation, node):
         node.token("owner", participant)
     node.fill_disk(step.pick([0, 0, 8192, 65536, 1 << 20]))
+
+
+def let_settle(federation, step):
+    settle(federation, step)
+    federation.touched.update(federation.nodes)
 
 
 def read(federation, step):
@@ -62,12 +68,12 @@ def read(federation, step):
 
 # name: (weight, function)
 OPERATIONS = {
-    "publish": (10, writes.put(writes.publish, any_release=True)),
-    "post": (5, writes.put(writes.post, any_release=True)),
-    "put": (3, writes.put(writes.replace, edits=True)),
-    "xfsc-put": (3, writes.put(writes.xfsc_put, status="active")),
-    "post-event": (2, writes.put(writes.post_event)),
-    "follow": (1, writes.put(writes.follow, takes_audience=False)),
+    "publish": (10, writes.putting(writes.publish, any_release=True)),
+    "post": (5, writes.putting(writes.post, any_release=True)),
+    "put": (3, writes.putting(writes.replace, edits=True)),
+    "xfsc-put": (3, writes.putting(writes.xfsc_put, status="active")),
+    "post-event": (2, writes.putting(writes.post_event)),
+    "follow": (1, writes.putting(writes.follow, takes_audience=False)),
     "delete": (7, writes.delete),
     "set-status": (4, writes.set_status),
     "import": (6, writes.import_catalogue),
@@ -117,5 +123,5 @@ OPERATIONS = {
     "slow-links": (1, lambda *both: damage_links(*both, ["slow"])),
     "fill-disk": (2, fill_disk),
     "read": (2, read),
-    "settle": (4, settle),
+    "settle": (4, let_settle),
 }

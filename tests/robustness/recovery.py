@@ -39,7 +39,7 @@ def prepare_loss(federation, step, node, participants):
     """Settles if the node may have the only copy of a record, or if much is at risk already."""
     model = federation.model
     restored = [it for it in federation.nodes if it.restored_at >= model.settled_at]
-    if federation.unspread & {node, *participants} or len(restored) > 1 or any(
+    if federation.unconfirmed & {node, *participants} or len(restored) > 1 or any(
             it.signer in restored for it in federation.providers()):
         settle(federation, step)
     federation.touched.update(participants)
@@ -77,7 +77,7 @@ def recovery_options(node, participants):
 def run_recovery(federation, step, node, words):
     """Repeats a command that was cut off, or that stopped because too few nodes answered."""
     report = ""
-    node.fuse = step.pick(range(1, 40)) ** 2 / 1000 if step.one_in(3) else None
+    node.kill_after = step.pick(range(1, 40)) ** 2 / 1000 if step.one_in(3) else None
     for attempt in range(4):
         if attempt == 2:
             heal(federation, but=node)
@@ -95,7 +95,7 @@ def moved(federation, participant, node, report):
     participant.former_signers = [it for it in [*participant.former_signers, participant.signer]
                                   if it is not node]
     participant.signer = node
-    federation.unspread |= {participant, node}
+    federation.unconfirmed |= {participant, node}
     federation.stranded.discard(participant)
     for key in sorted(participant.saved_keys) if not node.program.knows("key", "export") else ():
         report += node.run("reading-key", "import", participant.saved(key)).text
@@ -116,7 +116,7 @@ def warned(report):
 def replace_machine(federation, step):
     """A new machine gets the saved keys, and mostly a backup. The old one is dead or stolen."""
     model = federation.model
-    old = step.pick(it for it in federation.usable() if it.backups and it.is_current())
+    old = step.pick(it for it in federation.usable() if it.backups and it.is_under_test())
     folder, backed_up_at = step.pick(old.backups)
     via = step.pick(it for it in federation.usable() if it is not old and it.process and it.hub)
     participants = sorted({federation.participants[old.operator], *signed_at(federation, old)},
@@ -171,7 +171,7 @@ def take_over(federation, step):
         if node is not it.signer and not federation.feed(it).revoked
         and (node.operator == it.name if it.key_name == "operator" else node.hub))
     prepare_loss(federation, step, None, [participant])
-    if node.restored_at >= federation.model.settled_at or node in federation.unspread:
+    if node.restored_at >= federation.model.settled_at or node in federation.unconfirmed:
         settle(federation, step)
     safe = has_left_its_node(federation, participant)
     report = run_recovery(federation, step, node, [
@@ -184,16 +184,16 @@ def take_over(federation, step):
 
 def recover_key(federation, step):
     participant = step.pick(it for it in federation.providers()
-                            if it.signer in federation.usable() and it.signer.is_current()
+                            if it.signer in federation.usable() and it.signer.is_under_test()
                             and not federation.feed(it).revoked)
     node = participant.signer
     prepare_loss(federation, step, None, [participant])
     if node.restored_at >= federation.model.settled_at:
         raise Skip
     words = "recover", participant.id, *stolen(step, node), "--recovery", participant.recovery_key
-    node.fuse, federation.fuse = federation.fuse and federation.fuse * 3, None
+    federation.hand_over_kill(node, slower=3)
     answer = node.run(*words)
-    if answer.outcome == "unknown":
+    if answer.outcome == "unknown":  # status 3 remains if no peer confirms the new key
         answer = node.run(*words)
     if answer.outcome == "refused":
         raise Violation("6 recover failed", answer.text)
@@ -207,7 +207,7 @@ def add_node(federation, step, participant=None):
         it for it in federation.providers()
         if it.key_name == "operator" and not federation.feed(it).revoked)
     signer = step.pick(federation.usable([participant.signer, *participant.former_signers]))
-    if len(federation.nodes) > 7 or participant in federation.unspread:
+    if len(federation.nodes) > 7 or participant in federation.unconfirmed:
         raise Skip
     node = federation.new_standby(participant)
     outcome = signer.run("node", "add", node.key).outcome
@@ -215,7 +215,7 @@ def add_node(federation, step, participant=None):
         federation.intruders.add(node.key)
     elif outcome == "done":
         federation.nodes.append(node)
-        federation.unspread |= {signer, node, participant}
+        federation.unconfirmed |= {signer, node, participant}
         node.launch()
     return outcome
 
@@ -226,18 +226,18 @@ def drop_node(federation, step):
                      if not it.hub and not signed_at(federation, it))
     participant = federation.participants[node.operator]
     signer = step.pick(federation.usable([participant.signer, *participant.former_signers]))
-    if participant in federation.unspread:
+    if participant in federation.unconfirmed:
         raise Skip
     outcome = signer.run("node", "drop", node.key).outcome
     if outcome == "done" and signer is participant.signer:
         node.dropped_at = federation.model.time
-        federation.unspread |= {signer, participant}
+        federation.unconfirmed |= {signer, participant}
     return outcome
 
 
 def interruptible(federation, step):
     node = step.pick(it for it in federation.members() if not it.paused)
-    node.fuse, federation.fuse = federation.fuse and federation.fuse * 10, None
+    federation.hand_over_kill(node, slower=10)
     return node
 
 
@@ -272,7 +272,7 @@ def reload(federation, step):
 
 def upgrade(federation, step):
     """After a clean stop, or a crash."""
-    node = step.pick(it for it in federation.usable() if not it.is_current())
+    node = step.pick(it for it in federation.usable() if not it.is_under_test())
     node.kill() if step.one_in(2) else node.stop()
     node.program = federation.program
     node.start()

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from checks import ALL, check_spelling, settle
-from federation import PAGE_TOKEN, Node, Participant, Skip, key_hash
+from federation import PORTAL_TOKEN, Node, Participant, Skip, key_hash
 from machines import Violation
 from model import MEMBERS, PUBLIC, READING_KEY, Version
 
@@ -71,10 +71,10 @@ class Writer(NamedTuple):
         node = participant.signer
         if may_be_replaced and participant.former_signers and step.one_in(3):
             node = step.pick(it for it in participant.former_signers if not it.paused)
-        if not node.is_current() and not any_release:
+        if not node.is_under_test() and not any_release:
             raise Skip
         federation.touched.add(participant)
-        node.fuse, federation.fuse = federation.fuse, None
+        federation.hand_over_kill(node)
         return cls(federation, participant, node)
 
     @property
@@ -110,6 +110,7 @@ class Writer(NamedTuple):
     def put(self, key, marker, audience, outcome, origin="publish", status=None):
         """Without an audience, a write must keep a restricted offer restricted."""
         before = self.feed.cells["offer", key]
+        self.node.given |= {marker} if audience == PUBLIC else set()
         self.change(("offer", key), outcome, lambda old: Version(
             marker, audience or (old.audience if old else PUBLIC),
             status or (old.status if old else "active"),
@@ -146,7 +147,7 @@ def query(audience):
     return "" if not audience else "public=true" if audience == PUBLIC else f"for={audience}"
 
 
-def put(route, any_release=False, edits=False, takes_audience=True, status=None):
+def putting(route, any_release=False, edits=False, takes_audience=True, status=None):
     """An operation that sends a new version of an offer, or its text to another audience."""
     def operation(federation, step):
         writer = Writer.pick(federation, step, any_release=any_release)
@@ -202,7 +203,7 @@ def follow(writer, step, key, marker, _):
     federation.serve(path, json.dumps([event(key, marker)]))
     answer = writer.run("follow", federation.portal_url + path, "--once", "--json")
     return answer._replace(outcome="refused") if '"published":0' in answer.text \
-        and answer.outcome == "done" else answer
+        and answer.status in (0, 3) else answer
 
 
 def existing_key(writer, step):
@@ -272,7 +273,7 @@ def burst(federation, step):
     participant, node = writer.participant, writer.node
     if node.full or not node.process or writer.feed.revoked:
         raise Skip
-    node.fuse, audience = None, step.pick([PUBLIC, MEMBERS])
+    node.kill_after, audience = None, step.pick([PUBLIC, MEMBERS])
     key = step.pick(keys_in(participant, "trees"))
     marker = federation.new_marker(step, participant, key)
     fillers = [f"https://{participant.host}/filler/{number}" for number in range(300)]
@@ -296,12 +297,12 @@ def send_sheet(writer, step, text, audience):
     if step.one_in(2):
         answer = writer.run("import", name, *options(audience), "--json")
     else:
-        fuse, writer.node.fuse = writer.node.fuse, None
+        kill_after, writer.node.kill_after = writer.node.kill_after, None
         answer = writer.request(copy.copy(step), "POST", "/v1/account/{feed}/sheet/preview",
                                 "@" + name, query(audience))
         if answer.outcome != "done":
             return "refused"
-        writer.node.fuse = fuse
+        writer.node.kill_after = kill_after
         answer = writer.request(step, "POST", "/v1/account/{feed}/sheet", "@" + name,
                                 f"{query(audience)}&plan={json.loads(answer.text).get('plan')}")
     if answer.outcome == "done" and '"published":0' in answer.text:
@@ -323,7 +324,7 @@ def export_sheet(federation, step):
     if not any(it and it.audience == PUBLIC
                for it in set().union(*federation.feed(participant).offers().values())):
         raise Skip
-    name, participant.signer.fuse = federation.new_name("export{}.csv"), None
+    name, participant.signer.kill_after = federation.new_name("export{}.csv"), None
     answer = participant.signer.run("export", "--participant", participant.id, "--out", name)
     if answer.outcome == "done":
         participant.sheets.append(name)
@@ -362,18 +363,18 @@ def harvest(federation, step):
             key: it.marker for key, it in participant.portal.items()
             if it and (secret or kind != "token" or it.audience == PUBLIC)}), secret)
     federation.end_step()
-    fuse, node.fuse = node.fuse, None
+    kill_after, node.kill_after = node.kill_after, None
     if participant.host not in node.run("source", "list", "--json", quiet=True).text:
         writer.run("source", "add", federation.portal_url + path, "--name", participant.host,
                    "--any-address", *{PUBLIC: [], MEMBERS: ["--for", MEMBERS],
-                                      "token": ["--token-file", PAGE_TOKEN]}[kind])
-    node.fuse = fuse
+                                      "token": ["--token-file", PORTAL_TOKEN]}[kind])
+    node.kill_after = kill_after
     outcome = node.run("source", "run", participant.host).outcome
     for key, version in participant.portal.items():
         if outcome == "done" and version:
             writer.change(("offer", key), "done", lambda _: version)
-        writer.feed.looming["offer", key] = {version} if outcome == "done" else \
-            writer.feed.looming["offer", key]
+        writer.feed.pending["offer", key] = {version} if outcome == "done" else \
+            writer.feed.pending["offer", key]
     writer.end()
     return outcome
 
@@ -392,7 +393,7 @@ def sign_offline(federation, step):
         else node.run("submit", "far.signed")
     federation.feed(far).change(("offer", key), answer.outcome,
                                 lambda _: marker and Version(marker, PUBLIC, "active", "publish"))
-    federation.unspread.add(node)
+    federation.unconfirmed.add(node)
     return answer.outcome
 
 
