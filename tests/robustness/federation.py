@@ -69,7 +69,7 @@ class Participant:
         self.sheets = []  # its exports
         self.portal = {}  # key: the Version that its portal serves
         self.removed_members = set()  # (group, member) that a recovery may have brought back
-        self.left = False
+        self.revoked_in_recovery, self.left = False, False
 
     def __repr__(self):
         return self.name

@@ -65,10 +65,15 @@ def revoke(federation, step):
     mode = step.pick(["freeze", "remove"])
     participant = step.pick(it for it in expendable(federation) if it.signer
                             and federation.feed(it).revoked not in (mode, "remove"))
+    far = federation.model.feeds["Far"]
+    if far.history and far.history[-1][0] >= federation.model.settled_at:
+        settle(federation, step)  # its node may have the only copy of an offline signer's change
+        federation.unconfirmed.add(federation.north)
     federation.touched.add(participant)
     outcome = decide(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
     if outcome == "done":
         federation.feed(participant).revoke(mode)
+        participant.revoked_in_recovery |= participant in federation.unconfirmed
     return outcome
 
 
@@ -85,6 +90,9 @@ def readmit(federation, step):
     north.must("admit", "application.fcr", *federation.governor_options(), "--submit",
                "-o", federation.new_name("decision{}.fcr"))
     federation.feed(participant).readmit()
+    if participant.revoked_in_recovery:  # a freeze may have undone all that its new key signed
+        participant.revoked_in_recovery = False
+        federation.stranded.add(participant)
     settle(federation, step)
     return "done"
 

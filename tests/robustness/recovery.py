@@ -226,7 +226,7 @@ def drop_node(federation, step):
                      if not it.hub and not signed_at(federation, it))
     participant = federation.participants[node.operator]
     signer = step.pick(federation.usable([participant.signer, *participant.former_signers]))
-    if participant in federation.unconfirmed:
+    if federation.unconfirmed & {participant, node}:
         raise Skip
     outcome = signer.run("node", "drop", node.key).outcome
     if outcome == "done" and signer is participant.signer:
