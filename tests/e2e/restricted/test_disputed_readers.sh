@@ -2,7 +2,7 @@
 # A charter dispute must not let a group gain a reader whom a pin may expel: reading cannot be undone.
 . "$(dirname "$0")/../lib.sh"
 
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 for name in old new rival; do fc solo key new governor -o $name.key >/dev/null; done
 cp old.key stolen.key
 fc solo setup --federation Test --name Solo --country FR --url https://solo.example \

@@ -32,7 +32,8 @@ class Events(http.server.BaseHTTPRequestHandler):
         self.wfile.write(b"[]" if "lastReceivedID" in self.path else open(sys.argv[2], "rb").read())
 http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), Events).serve_forever()
 END
-PID[events]=$!
+# shellcheck disable=SC2034 # lib.sh stops it
+PID["events"]=$!
 eventually 30 curl -sf -o /dev/null "http://127.0.0.1:$port/"
 expect 3 fc one follow "http://127.0.0.1:$port/v2/credentials-events" --once 2>"$SCRATCH/err"
 grep -q "its key is that of a restricted offer" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
