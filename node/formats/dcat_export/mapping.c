@@ -202,22 +202,12 @@ static void add_coverage(struct mapping *m)
 {
     static const struct range place = {FC_DCT "spatial", FC_DCT "Location", SKOS "prefLabel"};
     const struct fc_description *about = m->about;
-    const struct fc_bbox *box = about->bbox;
     struct blank blank;
     add_values(m, m->key, &place, about->places);
-    if (box) {
-        char wkt[400];
-#define RING "((%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g))"
-#define CORNERS(west, east)                                                                        \
-    west, box->south, east, box->south, east, box->north, west, box->north, west, box->south
-        if (box->west <= box->east) {
-            (void)snprintf(wkt, sizeof wkt, "POLYGON" RING, CORNERS(box->west, box->east));
-        } else {
-            (void)snprintf(wkt, sizeof wkt, "MULTIPOLYGON(" RING "," RING ")",
-                           CORNERS(box->west, 180.0), CORNERS(-180.0, box->east));
-        }
+    for (uint32_t i = 0; i < about->area_count; i++) {
+        const struct fc_bbox_wkt wkt = fc_bbox_wkt(&about->areas[i]);
         add_child(m, m->key, place.property, place.type, NULL, &blank);
-        add_literal(m, blank.label, FC_DCAT "bbox", wkt,
+        add_literal(m, blank.label, FC_DCAT "bbox", wkt.text,
                     "http://www.opengis.net/ont/geosparql#wktLiteral");
     }
     for (uint32_t i = 0; i < about->period_count; i++) {

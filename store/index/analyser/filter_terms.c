@@ -293,14 +293,28 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
         free(list);
 }
 
-static void add_bbox(struct fc_buf *terms, const struct fc_bbox *box)
+/* The columns hold the box around all areas. The few entries with several have a term for each. */
+static void add_areas(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    fc_terms_add_number(terms, FC_COLUMN_WEST, fc_column_of_degrees(box->west));
-    fc_terms_add_number(terms, FC_COLUMN_SOUTH, fc_column_of_degrees(box->south));
-    fc_terms_add_number(terms, FC_COLUMN_EAST,
-                        fc_column_of_degrees(box->east) +
-                            (box->west > box->east ? FC_COLUMN_TURN : 0));
-    fc_terms_add_number(terms, FC_COLUMN_NORTH, fc_column_of_degrees(box->north));
+    static const uint8_t several = FC_FILTER_AREA;
+    struct fc_buf *terms = &analyser->terms;
+    struct fc_column_box box = fc_column_of_box(about->bbox);
+    fc_terms_add_number(terms, FC_COLUMN_WEST, box.west);
+    fc_terms_add_number(terms, FC_COLUMN_SOUTH, box.south);
+    fc_terms_add_number(terms, FC_COLUMN_EAST, box.east);
+    fc_terms_add_number(terms, FC_COLUMN_NORTH, box.north);
+    if (about->area_count == 1)
+        return;
+    fc_terms_add_item(terms, FC_TAG_FILTER, &several, 1);
+    for (uint32_t i = 0; i < about->area_count; i++) {
+        uint8_t sides[16];
+        box = fc_column_of_box(&about->areas[i]);
+        fc_put_be32(sides, box.west);
+        fc_put_be32(sides + 4, box.south);
+        fc_put_be32(sides + 8, box.east);
+        fc_put_be32(sides + 12, box.north);
+        add_filter(analyser, FC_FILTER_AREA, fc_span(sides, sizeof sides));
+    }
 }
 
 /* False if the description gives no price as a number. What is free costs 0. */
@@ -326,16 +340,6 @@ static void terms_add_price(struct fc_buf *terms, const struct fc_description *a
     fc_terms_add_number(terms, FC_COLUMN_PRICE, fc_column_of_price(amount));
     if (amount > 0)
         fc_terms_add_item(terms, FC_TAG_FILTER, item.bytes, item.len);
-}
-
-/* Appends them to `terms`, which records a failed allocation. */
-static void range_terms_add(struct fc_buf *terms, const struct fc_description *about)
-{
-    add_dates(terms, about);
-    add_periods(terms, about);
-    if (about->bbox)
-        add_bbox(terms, about->bbox);
-    terms_add_price(terms, about);
 }
 
 static void add_price(struct fc_analyser *analyser, const struct fc_description *about)
@@ -381,5 +385,9 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_coded(analyser, FC_FACET_HVD, about->hvd_categories, about->language);
     add_places(analyser, about);
     add_price(analyser, about);
-    range_terms_add(&analyser->terms, about);
+    add_dates(&analyser->terms, about);
+    add_periods(&analyser->terms, about);
+    if (about->bbox)
+        add_areas(analyser, about);
+    terms_add_price(&analyser->terms, about);
 }

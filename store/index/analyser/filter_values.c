@@ -126,3 +126,11 @@ uint32_t fc_column_of_price(double amount)
     memcpy(&bits, &value, sizeof bits);
     return bits + 1;
 }
+
+struct fc_column_box fc_column_of_box(const struct fc_bbox *box)
+{
+    return (struct fc_column_box){fc_column_of_degrees(box->west), fc_column_of_degrees(box->south),
+                                  fc_column_of_degrees(box->east) +
+                                      (box->west > box->east ? FC_COLUMN_TURN : 0),
+                                  fc_column_of_degrees(box->north)};
+}

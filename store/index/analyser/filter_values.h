@@ -15,7 +15,13 @@ enum fc_filter_term {
     FC_FILTER_KEYWORD,           /* a whole keyword, as it is written */
     FC_FILTER_ISSUER,            /* the hash of a credential's issuer */
     FC_FILTER_GAIA_X,            /* no value: the document is in the Loire or Tagus format */
+    FC_FILTER_AREA, /* no value: it has several areas; else one's four sides, 32 bits each */
 };
+/* A box in the units of the columns for west, south, east and north. */
+struct fc_column_box {
+    uint32_t west, south, east, north;
+};
+struct fc_column_box fc_column_of_box(const struct fc_bbox *box);
 struct fc_filter_item {
     size_t len;
     uint8_t bytes[1 + FC_INDEX_VALUE_BYTES];

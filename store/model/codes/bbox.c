@@ -1,21 +1,70 @@
 /* Bounding boxes of geometries. The notations differ in little but their axis order, so one scanner
  * reads the numbers of all of them. */
 #include <math.h>
+#include <stdio.h>
 
 #include "store/model/codes/codes.h"
 #include "store/util/ascii.h"
 
 enum axes { LONGITUDE_FIRST, LATITUDE_FIRST, NOT_DEGREES };
 
+/* A box around other boxes, measured both with the antimeridian and with Greenwich as the edge. */
+struct hull {
+    size_t count;
+    struct fc_bbox plain;
+    double west, east;    /* from 0 to 360 */
+    bool at_antimeridian; /* a box touches or crosses it */
+};
+
+struct position {
+    double x, y;
+};
+
 struct scan {
     enum axes axes;
     unsigned dimensions; /* 0: a position ends at a comma or bracket, as in WKT */
     bool nested;         /* GeoJSON: a position ends at a bracket only */
-    size_t positions;
-    struct fc_bbox all;     /* around all positions */
-    struct fc_bbox corners; /* the first position and the last */
+    bool points;         /* each position is a part of its own */
+    bool corners;        /* two positions are a lower and an upper corner */
     bool invalid;
+
+    size_t positions; /* of the current part */
+    struct position first[3];
+    struct fc_bbox part;
+
+    struct hull hull; /* around the finished parts */
+    struct fc_bbox *out;
+    size_t capacity;
 };
+
+static void hull_add(struct hull *hull, struct fc_bbox box)
+{
+    const bool crosses = box.west > box.east;
+    const bool at_greenwich = crosses ? box.west < 0 || box.east > 0 : box.west < 0 && box.east > 0;
+    const double west = at_greenwich ? 0 : box.west + (box.west < 0 ? 360 : 0);
+    const double east = at_greenwich ? 360 : box.east + (box.west < 0 || crosses ? 360 : 0);
+    const struct fc_bbox plain = {crosses ? -180 : box.west, box.south, crosses ? 180 : box.east,
+                                  box.north};
+    if (hull->count++ == 0)
+        *hull = (struct hull){1, plain, west, east, false};
+    hull->plain =
+        (struct fc_bbox){fmin(plain.west, hull->plain.west), fmin(plain.south, hull->plain.south),
+                         fmax(plain.east, hull->plain.east), fmax(plain.north, hull->plain.north)};
+    hull->west = fmin(west, hull->west);
+    hull->east = fmax(east, hull->east);
+    hull->at_antimeridian |= plain.west <= -180 || plain.east >= 180;
+}
+
+static struct fc_bbox hull_box(const struct hull *hull)
+{
+    struct fc_bbox box = hull->plain;
+    if (hull->at_antimeridian && hull->west < 180 && hull->east > 180 &&
+        hull->east - hull->west < box.east - box.west) {
+        box.west = hull->west;
+        box.east = hull->east - 360;
+    }
+    return box;
+}
 
 static struct fc_span skip(struct fc_span text, size_t len)
 {
@@ -91,18 +140,58 @@ static bool read_number(struct fc_span *text, double *out)
     return digits > 0;
 }
 
+/* Whether the part is a box whose western side has the greater longitude. Two corners can say so. A
+ * polygon cannot, but converters write such a box as a ring that starts along the southern side. */
+static bool crosses_antimeridian(const struct scan *scan)
+{
+    const struct position *p = scan->first;
+    const struct fc_bbox *box = &scan->part;
+    if (scan->positions < 2 || p[0].x <= 0 || p[1].x >= 0 || p[0].y > box->south)
+        return false;
+    if (scan->positions == 2)
+        return scan->corners;
+    return scan->positions == 5 && box->east - box->west > 180 && box->east - box->west < 360 &&
+           p[0].x >= box->east && p[1].x <= box->west && p[1].y <= box->south &&
+           p[2].x <= box->west && p[2].y >= box->north;
+}
+
+static void end_part(struct scan *scan)
+{
+    struct fc_bbox box = scan->part;
+    if (scan->positions == 0)
+        return;
+    if (crosses_antimeridian(scan)) {
+        box.west = scan->part.east;
+        box.east = scan->part.west;
+    } else if (box.east - box.west >= 360) {
+        box.west = -180;
+        box.east = 180;
+    }
+    /* Climate and ocean data count longitudes from 0 to 360. A smaller excess is from rounding. */
+    box.west += box.west < -181 ? 360 : box.west > 181 ? -360 : 0;
+    box.east += box.east < -181 ? 360 : box.east > 181 ? -360 : 0;
+    box = (struct fc_bbox){fmin(fmax(box.west, -180), 180), fmin(fmax(box.south, -90), 90),
+                           fmin(fmax(box.east, -180), 180), fmin(fmax(box.north, -90), 90)};
+    if (scan->hull.count < scan->capacity)
+        scan->out[scan->hull.count] = box;
+    hull_add(&scan->hull, box);
+    scan->positions = 0;
+}
+
 static void add_position(struct scan *scan, double first, double second)
 {
-    double x = scan->axes == LATITUDE_FIRST ? second : first;
-    double y = scan->axes == LATITUDE_FIRST ? first : second;
-    struct fc_bbox *all = &scan->all;
-    scan->invalid |= !(fabs(x) <= 180 && fabs(y) <= 90);
-    if (scan->positions++ == 0)
-        scan->corners = *all = (struct fc_bbox){x, y, x, y};
-    scan->corners.east = x;
-    scan->corners.north = y;
-    *all = (struct fc_bbox){x < all->west ? x : all->west, y < all->south ? y : all->south,
-                            x > all->east ? x : all->east, y > all->north ? y : all->north};
+    const double x = scan->axes == LATITUDE_FIRST ? second : first;
+    const double y = scan->axes == LATITUDE_FIRST ? first : second;
+    const struct fc_bbox old = scan->positions > 0 ? scan->part : (struct fc_bbox){x, y, x, y};
+    scan->invalid |= !(fabs(x) <= 360 && fabs(y) <= 91);
+    scan->part = (struct fc_bbox){fmin(x, old.west), fmin(y, old.south), fmax(x, old.east),
+                                  fmax(y, old.north)};
+    if (scan->positions < 3)
+        scan->first[scan->positions] = (struct position){x, y};
+    const bool closes_ring =
+        ++scan->positions > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
+    if (closes_ring || scan->points)
+        end_part(scan);
 }
 
 /* Adds the positions of a text in which only `others` may occur besides numbers and separators. */
@@ -124,6 +213,8 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *ot
         }
         if (is_one_of(c, ends)) {
             scan->invalid = count == 1;
+            if (c == ')' || (c == ']' && count == 0))
+                end_part(scan);
             count = 0;
         } else if (!fc_ascii_space(c) && c != ',') {
             scan->invalid = !is_one_of(fc_ascii_letter(c) ? 'a' : c, others);
@@ -147,8 +238,8 @@ static enum axes axes_of(struct fc_span name)
     return contains(name, "epsg.xml#") ? LONGITUDE_FIRST : LATITUDE_FIRST; /* GML 2's form */
 }
 
-/* GeoSPARQL's wktLiteral and PostGIS's EWKT. Returns whether the positions are two corners. */
-static bool scan_wkt(struct scan *scan, struct fc_span text)
+/* GeoSPARQL's wktLiteral and PostGIS's EWKT. */
+static void scan_wkt(struct scan *scan, struct fc_span text)
 {
     static const char *const types[] = {"POINT", "LINESTRING",         "POLYGON", "MULTI",
                                         "BOX",   "GEOMETRYCOLLECTION", "ENVELOPE"};
@@ -163,11 +254,13 @@ static bool scan_wkt(struct scan *scan, struct fc_span text)
     text = skip_space(text);
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
         known = known || fc_ascii_begins(text, types[i]);
-    bool envelope = fc_ascii_begins(text, "ENVELOPE"), box = fc_ascii_begins(text, "BOX");
+    bool envelope = fc_ascii_begins(text, "ENVELOPE");
+    scan->corners = envelope || fc_ascii_begins(text, "BOX");
+    scan->points = fc_ascii_begins(text, "MULTIPOINT");
     scan->invalid |= !known || !seek(&text, "(");
     if (!envelope) {
         add_positions(scan, text, "a(");
-        return box;
+        return;
     }
     double sides[4] = {0}; /* west, east, north, south, as in CQL */
     for (size_t i = 0; i < 4 && !scan->invalid; i++) {
@@ -178,37 +271,40 @@ static bool scan_wkt(struct scan *scan, struct fc_span text)
     scan->axes = scan->axes == NOT_DEGREES ? NOT_DEGREES : LONGITUDE_FIRST;
     add_position(scan, sides[0], sides[3]);
     add_position(scan, sides[1], sides[2]);
-    return true;
 }
 
 /* RFC 7946. Its predecessor's "crs" member never changes the axis order. */
-static bool scan_geojson(struct scan *scan, struct fc_span text)
+static void scan_geojson(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
     if (seek(&rest, "\"crs\"") && seek(&rest, "EPSG") && axes_of(until(rest, "\"")) == NOT_DEGREES)
         scan->axes = NOT_DEGREES;
-    rest = text;
-    if (seek(&rest, "\"bbox\"") && seek(&rest, "[")) {
-        struct fc_span numbers = until(rest, "]");
-        size_t commas = 0;
-        for (rest = numbers; seek(&rest, ",");)
-            commas++;
-        scan->dimensions = commas == 5 ? 3 : 2;
-        add_positions(scan, numbers, "");
-        return true;
-    }
+    const struct scan empty = *scan;
     scan->nested = true;
+    scan->points =
+        contains(text, "MultiPoint") && !contains(text, "Polygon") && !contains(text, "LineString");
     for (rest = text; seek(&rest, "coordinates");) {
         if (seek(&rest, ":")) {
             struct fc_span numbers = until(rest, "\"'}");
             add_positions(scan, numbers, "[");
+            end_part(scan);
             rest = skip(rest, numbers.len);
         }
     }
-    return false;
+    rest = text;
+    if ((scan->invalid || scan->hull.count < 2) && seek(&rest, "\"bbox\"") && seek(&rest, "[")) {
+        struct fc_span numbers = until(rest, "]");
+        size_t commas = 0;
+        for (rest = numbers; seek(&rest, ",");)
+            commas++;
+        *scan = empty;
+        scan->corners = true;
+        scan->dimensions = commas == 5 ? 3 : 2;
+        add_positions(scan, numbers, "");
+    }
 }
 
-static bool scan_gml(struct scan *scan, struct fc_span text)
+static void scan_gml(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
     if (seek(&rest, "srsName=") && rest.len > 0)
@@ -216,6 +312,7 @@ static bool scan_gml(struct scan *scan, struct fc_span text)
     rest = text;
     bool heights = seek(&rest, "srsDimension=") && rest.len > 1 && rest.data[1] == '3';
     scan->dimensions = heights ? 3 : 2;
+    scan->corners = contains(text, "lowerCorner");
     for (rest = text; seek(&rest, "<");) {
         struct fc_span name = until(rest, " \t\r\n>");
         (void)seek(&name, ":");
@@ -224,35 +321,67 @@ static bool scan_gml(struct scan *scan, struct fc_span text)
         if (fc_ascii_begins(name, "pos") || fc_ascii_eq(name, "coordinates") ||
             fc_ascii_eq(name, "lowerCorner") || fc_ascii_eq(name, "upperCorner")) {
             add_positions(scan, until(rest, "<"), "");
+        } else if (fc_ascii_eq(name, "Point") || fc_ascii_eq(name, "LineString")) {
+            end_part(scan);
         }
     }
-    return contains(text, "lowerCorner");
+}
+
+static size_t scan_geometry(struct scan *scan, struct fc_span text)
+{
+    text = skip_space(text);
+    if (text.len == 0)
+        return 0;
+    if (text.data[0] == '{') {
+        scan_geojson(scan, text);
+    } else if (fc_ascii_letter(text.data[0]) || fc_ascii_begins(text, "<http") ||
+               fc_ascii_begins(text, "<urn:")) {
+        scan_wkt(scan, text);
+    } else if (text.data[0] == '<') {
+        scan_gml(scan, text);
+    } else { /* schema.org's box, line or polygon */
+        scan->axes = LATITUDE_FIRST;
+        scan->dimensions = 2;
+        scan->corners = true;
+        add_positions(scan, text, "");
+    }
+    end_part(scan);
+    return scan->invalid || scan->axes == NOT_DEGREES ? 0 : scan->hull.count;
 }
 
 bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out)
 {
     struct scan scan = {0};
-    bool corners;
-    text = skip_space(text);
-    if (text.len == 0)
+    if (scan_geometry(&scan, text) == 0)
         return false;
-    if (text.data[0] == '{') {
-        corners = scan_geojson(&scan, text);
-    } else if (fc_ascii_letter(text.data[0]) || fc_ascii_begins(text, "<http") ||
-               fc_ascii_begins(text, "<urn:")) {
-        corners = scan_wkt(&scan, text);
-    } else if (text.data[0] == '<') {
-        corners = scan_gml(&scan, text);
-    } else { /* schema.org's box, line or polygon */
-        scan = (struct scan){.axes = LATITUDE_FIRST, .dimensions = 2};
-        add_positions(&scan, text, "");
-        corners = true;
-    }
-    if (scan.invalid || scan.axes == NOT_DEGREES || scan.positions == 0)
-        return false;
-    /* Only a lower and an upper corner can say that a box crosses the antimeridian. */
-    corners = corners && scan.positions == 2 && scan.corners.south <= scan.corners.north &&
-              scan.corners.west > 0 && scan.corners.east < 0;
-    *out = corners ? scan.corners : scan.all;
+    *out = hull_box(&scan.hull);
     return true;
+}
+
+size_t fc_bbox_parts(struct fc_span text, struct fc_bbox *out, size_t capacity)
+{
+    return scan_geometry(&(struct scan){.out = out, .capacity = capacity}, text);
+}
+
+struct fc_bbox fc_bbox_around(const struct fc_bbox *boxes, size_t count)
+{
+    struct hull hull = {0};
+    for (size_t i = 0; i < count; i++)
+        hull_add(&hull, boxes[i]);
+    return count == 1 ? boxes[0] : hull_box(&hull);
+}
+
+struct fc_bbox_wkt fc_bbox_wkt(const struct fc_bbox *box)
+{
+    struct fc_bbox_wkt wkt;
+#define RING "((%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g))"
+#define CORNERS(west, east)                                                                        \
+    west, box->south, east, box->south, east, box->north, west, box->north, west, box->south
+    if (box->west <= box->east) {
+        (void)snprintf(wkt.text, sizeof wkt.text, "POLYGON" RING, CORNERS(box->west, box->east));
+    } else {
+        (void)snprintf(wkt.text, sizeof wkt.text, "MULTIPOLYGON(" RING "," RING ")",
+                       CORNERS(box->west, 180.0), CORNERS(-180.0, box->east));
+    }
+    return wkt;
 }

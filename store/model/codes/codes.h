@@ -37,5 +37,16 @@ struct fc_bbox { /* WGS 84 degrees; west > east: it crosses the antimeridian */
 /* The bounding box of a geometry in WKT, GeoJSON or GML, or of a schema.org box. False if the text
  * is none of these, or if its coordinates are not degrees. */
 bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out);
+/* The same for each of its polygons, lines and points. Returns their number, which may exceed the
+ * capacity; 0 where fc_bbox_parse is false. */
+size_t fc_bbox_parts(struct fc_span text, struct fc_bbox *out, size_t capacity);
+/* The box around one or more boxes. */
+struct fc_bbox fc_bbox_around(const struct fc_bbox *boxes, size_t count);
+
+/* A WKT polygon, or one on each side of the antimeridian. */
+struct fc_bbox_wkt {
+    char text[400];
+};
+struct fc_bbox_wkt fc_bbox_wkt(const struct fc_bbox *box);
 
 #endif

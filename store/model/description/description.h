@@ -107,8 +107,10 @@ struct fc_description {
     struct fc_desc_values languages, themes, legislation, hvd_categories, frequencies;
     struct fc_desc_values certifications, standards, audiences, data_protection;
 
-    struct fc_desc_values places;   /* that it covers; a country has its code as the first label */
-    const struct fc_bbox *bbox;     /* around all of its geometries */
+    struct fc_desc_values places; /* that it covers; a country has its code as the first label */
+    const struct fc_bbox *areas;  /* a box for each polygon, line or point that it covers */
+    uint32_t area_count;
+    const struct fc_bbox *bbox;     /* around all of them */
     struct fc_desc_strings hosting; /* where the data is stored: country codes or place names */
     const struct fc_desc_period *periods; /* the time that it covers */
     uint32_t period_count;

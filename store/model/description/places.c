@@ -1,51 +1,33 @@
-/* The places that an entry covers, their bounding box, and where its data is stored. */
+/* The places that an entry covers, their bounding boxes, and where its data is stored. */
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-struct extent {
-    struct fc_bbox box;
-    bool known;
-};
-
-static double smaller(double a, double b)
+/* Adds a box for each part of a geometry. False: the text is not a geometry. */
+static bool extend(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
 {
-    return a < b ? a : b;
+    struct fc_bbox one;
+    const size_t count = text ? fc_bbox_parts(fc_span_str(text), &one, 1) : 0;
+    struct fc_bbox *parts = count > 1 ? fc_desc_take(d, count * sizeof *parts) : &one;
+    if (count > 1 && parts)
+        (void)fc_bbox_parts(fc_span_str(text), parts, count);
+    for (size_t i = 0; parts && i < count; i++)
+        fc_desc_append(d, areas, &parts[i], sizeof *parts);
+    d->budget -= (int64_t)count;
+    return count > 0;
 }
 
-static double larger(double a, double b)
-{
-    return a > b ? a : b;
-}
-
-/* False: the text is not a geometry. */
-static bool extend(struct extent *extent, const char *text)
-{
-    struct fc_bbox box;
-    if (!text || !fc_bbox_parse(fc_span_str(text), &box))
-        return false;
-    if (extent->known) {
-        const struct fc_bbox *old = &extent->box;
-        bool one_crosses = (box.west > box.east) != (old->west > old->east);
-        box = (struct fc_bbox){
-            one_crosses ? -180 : smaller(box.west, old->west), smaller(box.south, old->south),
-            one_crosses ? 180 : larger(box.east, old->east), larger(box.north, old->north)};
-    }
-    *extent = (struct extent){box, true};
-    return true;
-}
-
-static bool extend_by_point(struct fc_describer *d, struct extent *extent, const char *longitude,
-                            const char *latitude)
+static bool extend_by_point(struct fc_describer *d, struct fc_desc_list *areas,
+                            const char *longitude, const char *latitude)
 {
     return longitude && latitude &&
-           extend(extent, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
+           extend(d, areas, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
 }
 
 /* DCAT-US, as ArcGIS writes it: "west,south,east,north". */
-static bool extend_by_corners(struct fc_describer *d, struct extent *extent, const char *text)
+static bool extend_by_corners(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
 {
     const char *parts[4];
     if (!text || text[strspn(text, "-.0123456789, ")] != '\0')
@@ -57,7 +39,8 @@ static bool extend_by_corners(struct fc_describer *d, struct extent *extent, con
             return false;
         text += len + 1;
     }
-    return extend(extent, fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
+    return extend(d, areas,
+                  fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
 }
 
 static bool is_number(const struct fc_desc_object *object)
@@ -66,27 +49,77 @@ static bool is_number(const struct fc_desc_object *object)
            object->text[strspn(object->text, "-+.0123456789eE")] == '\0';
 }
 
+/* GeoJSON's arrays arrive as one list of numbers, in which only a closed ring ends a part. */
+static bool extend_by_numbers(struct fc_describer *d, struct fc_desc_list *areas,
+                              struct fc_desc_objects numbers)
+{
+    struct fc_desc_list positions = {0};
+    for (uint32_t i = 0; numbers.count % 2 == 0 && i < numbers.count; i += 2) {
+        const struct fc_desc_object *x = &numbers.items[i];
+        if (x->position > 0)
+            fc_desc_add_string(d, &positions, fc_desc_printf(d, "%s %s", x[0].text, x[1].text));
+    }
+    const char *list =
+        fc_desc_join(d, (struct fc_desc_strings){positions.items, positions.count}, ",");
+    return list && extend(d, areas, fc_desc_printf(d, "BOX(%s)", list));
+}
+
+/* A place often has both a geometry of several parts and the box around them. */
+static bool is_box_around(const struct fc_desc_list *box, const struct fc_desc_list *parts)
+{
+    const double rounding = 0.1;
+    if (box->count != 1 || parts->count < 2)
+        return false;
+    const struct fc_bbox *outer = box->items, inner = fc_bbox_around(parts->items, parts->count);
+    return outer->south <= inner.south + rounding && outer->north >= inner.north - rounding &&
+           outer->west <= inner.west + rounding && outer->east >= inner.east - rounding;
+}
+
+static void add_areas(struct fc_describer *d, struct fc_desc_list *areas,
+                      const struct fc_desc_list *more)
+{
+    const struct fc_bbox *boxes = more->items;
+    for (uint32_t i = 0; i < more->count; i++)
+        fc_desc_append(d, areas, &boxes[i], sizeof *boxes);
+}
+
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static bool extend_by_node(struct fc_describer *d, struct extent *extent,
+static bool extend_by_node(struct fc_describer *d, struct fc_desc_list *areas,
                            const struct fc_desc_node *node, unsigned levels)
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_GEOMETRY);
-    bool found = extend_by_point(d, extent, fc_desc_first(d, node, FC_PROP_LONGITUDE),
-                                 fc_desc_first(d, node, FC_PROP_LATITUDE));
-    for (uint32_t i = 0; i < objects.count; i++) {
-        struct fc_desc_object *object = &objects.items[i];
-        object->taken = true;
-        if (object->node) {
-            found = (levels > 0 && extend_by_node(d, extent, object->node, levels - 1)) || found;
-        } else if (!is_number(object)) {
-            found = extend(extent, object->text) || found;
-        } else if (object->position > 0 && objects.count % 2 == 0 &&
-                   i % 2 == 1) { /* GeoJSON's arrays */
-            found = extend_by_point(d, extent, object[-1].text, object->text) || found;
+    struct fc_desc_list best = {0};
+    for (uint32_t i = 0, end; i < objects.count && d->budget > 0; i = end) {
+        struct fc_desc_list found = {0};
+        uint32_t numbers = 0;
+        for (end = i; end < objects.count && objects.items[end].rank == objects.items[i].rank;
+             end++) {
+            struct fc_desc_object *object = &objects.items[end];
+            object->taken = true;
+            if (is_number(object))
+                numbers++;
+            else if (!object->node)
+                extend(d, &found, object->text);
+            else if (levels > 0)
+                extend_by_node(d, &found, object->node, levels - 1);
         }
+        if (numbers == end - i)
+            extend_by_numbers(d, &found, (struct fc_desc_objects){objects.items + i, numbers});
+        if (is_box_around(&best, &found))
+            best.count = 0;
+        if (!is_box_around(&found, &best))
+            add_areas(d, &best, &found);
     }
+    add_areas(d, areas, &best);
+    const bool point = extend_by_point(d, areas, fc_desc_first(d, node, FC_PROP_LONGITUDE),
+                                       fc_desc_first(d, node, FC_PROP_LATITUDE));
     const char *centroid = fc_desc_first(d, node, FC_PROP_CENTROID);
-    return found || extend(extent, centroid);
+    return best.count > 0 || point || extend(d, areas, centroid);
+}
+
+static int compare_areas(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fc_bbox));
 }
 
 /* Puts the code of a country before its labels, and names a known city that has no label. */
@@ -124,17 +157,17 @@ static void describe_coverage(struct fc_describer *d)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PLACE);
     struct fc_desc_list places = {0};
-    struct extent extent = {0};
+    struct fc_desc_list areas = {0};
     for (uint32_t i = 0; i < objects.count && d->budget > 0; i++) {
         struct fc_desc_object *object = &objects.items[i];
         const struct fc_desc_node *node = fc_desc_node_of(d, object);
         struct fc_desc_value place;
         if (!node &&
-            (extend_by_corners(d, &extent, object->text) || extend(&extent, object->text))) {
+            (extend_by_corners(d, &areas, object->text) || extend(d, &areas, object->text))) {
             object->taken = true;
             continue;
         }
-        bool drawn = node && extend_by_node(d, &extent, node, 2);
+        bool drawn = node && extend_by_node(d, &areas, node, 2);
         if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
             continue;
         add_country(d, &place);
@@ -142,11 +175,14 @@ static void describe_coverage(struct fc_describer *d)
         if (place.labels.count > 0 || !drawn)
             fc_desc_append(d, &places, &place, sizeof place);
     }
-    if (!extent.known)
-        extend_by_node(d, &extent, d->main, 2);
-    struct fc_bbox *box = extent.known ? fc_desc_take(d, sizeof *box) : NULL;
+    if (areas.count == 0)
+        extend_by_node(d, &areas, d->main, 2);
+    fc_desc_unique(d, &areas, sizeof(struct fc_bbox), compare_areas);
+    struct fc_bbox *box = areas.count > 0 ? fc_desc_take(d, sizeof *box) : NULL;
     if (box)
-        *box = extent.box;
+        *box = fc_bbox_around(areas.items, areas.count);
+    d->about->areas = areas.items;
+    d->about->area_count = areas.count;
     d->about->bbox = box;
     d->about->places = fc_desc_values_of(d, &places);
 }

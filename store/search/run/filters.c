@@ -66,24 +66,17 @@ static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span te
     return err;
 }
 
-static bool gap_contains(struct fc_span gap, uint32_t low, uint32_t high)
+/* Adds the documents with a filter term of this kind whose value passes the test. */
+static enum fc_err tested_docs(struct fc_search_run *run, uint8_t kind,
+                               bool (*test)(struct fc_span value, const void *ctx), const void *ctx,
+                               struct fc_docs *docs)
 {
-    return gap.len == 9 && gap.data[0] == FC_FILTER_GAP && fc_get_be32(gap.data + 1) <= low &&
-           fc_get_be32(gap.data + 5) >= high;
-}
-
-/* Adds the documents that have low..high between two of their periods. */
-static enum fc_err gap_docs(struct fc_search_run *run, uint32_t low, uint32_t high,
-                            struct fc_docs *docs)
-{
-    static const uint8_t kind = FC_FILTER_GAP;
     enum fc_err err = FC_OK;
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
         struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
         struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
         while (fc_kv_scan_next(&scan))
-            if (gap_contains(fc_span(scan.key.data + from.len - 1, scan.key.len - from.len + 1),
-                             low, high))
+            if (test(fc_span(scan.key.data + from.len, scan.key.len - from.len), ctx))
                 scan.err = fc_docs_unpack(docs, chunk, scan.value);
         err = fc_kv_scan_end(&scan);
     }
@@ -91,10 +84,17 @@ static enum fc_err gap_docs(struct fc_search_run *run, uint32_t low, uint32_t hi
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;
         while (fc_terms_next(&items, &tag, &bytes))
-            if (tag == FC_TAG_FILTER && gap_contains(bytes, low, high))
+            if (tag == FC_TAG_FILTER && bytes.len > 0 && bytes.data[0] == kind &&
+                test(fc_span(bytes.data + 1, bytes.len - 1), ctx))
                 fc_docs_add(docs, run->pending[i].doc);
     }
     return err;
+}
+
+static bool gap_contains(struct fc_span gap, const void *ctx)
+{
+    const uint32_t *days = ctx;
+    return gap.len == 8 && fc_get_be32(gap.data) <= days[0] && fc_get_be32(gap.data + 4) >= days[1];
 }
 
 static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32_t high,
@@ -105,7 +105,7 @@ static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32
     if (err == FC_OK)
         err = fc_run_narrow(run, FC_COLUMN_END, low, UINT32_MAX, docs);
     if (err == FC_OK)
-        err = gap_docs(run, low, high, gaps);
+        err = tested_docs(run, FC_FILTER_GAP, gap_contains, (uint32_t[]){low, high}, gaps);
     fc_docs_minus(docs, gaps);
     fc_docs_destroy(gaps);
     return err;
@@ -151,30 +151,56 @@ static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_do
     return err;
 }
 
+static bool area_intersects(struct fc_span area, const void *ctx)
+{
+    const struct fc_column_box *box = ctx;
+    if (area.len != 16 || fc_get_be32(area.data + 4) > box->north ||
+        fc_get_be32(area.data + 12) < box->south)
+        return false;
+    for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN; turn += FC_COLUMN_TURN)
+        if (fc_get_be32(area.data) <= box->east + turn &&
+            fc_get_be32(area.data + 8) >= box->west + turn)
+            return true;
+    return false;
+}
+
+/* Removes the documents that have the box only between their areas. */
+static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_column_box *box,
+                                  struct fc_docs *docs)
+{
+    struct fc_docs *doubtful = fc_docs_create(), *covering = fc_docs_create();
+    enum fc_err err = doubtful && covering
+                          ? filter_docs(run, FC_FILTER_AREA, (struct fc_span){0}, doubtful)
+                          : FC_E_NOMEM;
+    fc_docs_and(doubtful, docs);
+    if (err == FC_OK && fc_docs_count(doubtful) > 0)
+        err = tested_docs(run, FC_FILTER_AREA, area_intersects, box, covering);
+    fc_docs_minus(doubtful, covering);
+    fc_docs_minus(docs, doubtful);
+    fc_docs_destroy(doubtful);
+    fc_docs_destroy(covering);
+    return err;
+}
+
 /* A box that crosses the antimeridian ends beyond 180 degrees, so the query is also tried a full
  * turn to either side. */
 static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span text,
                                      struct fc_docs *docs)
 {
-    struct fc_bbox box;
-    if (!fc_range_bbox(text, &box))
+    struct fc_bbox degrees;
+    if (!fc_range_bbox(text, &degrees))
         return FC_E_ARG;
-    int64_t west = fc_column_of_degrees(box.west);
-    int64_t east =
-        (int64_t)fc_column_of_degrees(box.east) + (box.west > box.east ? FC_COLUMN_TURN : 0);
+    const struct fc_column_box box = fc_column_of_box(&degrees);
     struct fc_docs *found = fc_docs_create();
-    enum fc_err err =
-        found ? fc_run_narrow(run, FC_COLUMN_SOUTH, 0, fc_column_of_degrees(box.north), docs)
-              : FC_E_NOMEM;
+    enum fc_err err = found ? fc_run_narrow(run, FC_COLUMN_SOUTH, 0, box.north, docs) : FC_E_NOMEM;
     if (err == FC_OK)
-        err =
-            fc_run_narrow(run, FC_COLUMN_NORTH, fc_column_of_degrees(box.south), UINT32_MAX, docs);
+        err = fc_run_narrow(run, FC_COLUMN_NORTH, box.south, UINT32_MAX, docs);
     for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN && err == FC_OK;
          turn += FC_COLUMN_TURN)
-        err = add_overlapping(run, docs, west + turn, east + turn, found);
+        err = add_overlapping(run, docs, box.west + turn, box.east + turn, found);
     fc_docs_and(docs, found);
     fc_docs_destroy(found);
-    return err;
+    return err == FC_OK ? keep_with_area(run, &box, docs) : err;
 }
 
 /* Amounts are never converted. A range without a currency is in euros, and also takes the prices

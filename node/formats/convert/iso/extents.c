@@ -22,14 +22,19 @@ void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
         .type = FC_DCT "Location", .parent = subject, .property = FC_DCT "spatial"};
     const char *w = degrees(map, sides[0], 360), *s = degrees(map, sides[1], 91);
     const char *e = degrees(map, sides[2], 360), *n = degrees(map, sides[3], 91);
-    if (w && s && e && n) {
+    struct fc_bbox box;
+    if (w && s && e && n &&
+        fc_bbox_parse(fc_span_str(fc_xml_format(map, "BOX(%s %s,%s %s)", w, s, e, n)), &box)) {
         fc_xml_add_typed(map, &place, FC_DCAT "bbox",
-                         fc_xml_format(map, "POLYGON((%s %s,%s %s,%s %s,%s %s,%s %s))", w, s, e, s,
-                                       e, n, w, n, w, s),
+                         box.west > box.east
+                             ? fc_xml_format(map, "%s", fc_bbox_wkt(&box).text)
+                             : fc_xml_format(map, "POLYGON((%s %s,%s %s,%s %s,%s %s,%s %s))", w, s,
+                                             e, s, e, n, w, n, w, s),
                          "http://www.opengis.net/ont/geosparql#wktLiteral");
     } else if (sides[0][0] || sides[1][0] || sides[2][0] || sides[3][0]) {
-        const char *box = fc_xml_format(map, "%s %s %s %s", sides[0], sides[1], sides[2], sides[3]);
-        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(box),
+        const char *given =
+            fc_xml_format(map, "%s %s %s %s", sides[0], sides[1], sides[2], sides[3]);
+        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(given),
                                      fc_span_str("is not a bounding box in degrees: skipped"));
     }
 }

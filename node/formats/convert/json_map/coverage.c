@@ -47,9 +47,7 @@ void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct f
                         fc_json_map_format(map, "POINT(%.10g %.10g)", w, s));
         return;
     }
-    fc_json_map_add(
-        map, location, FC_DCAT "bbox", FC_JSON_AS_GEOMETRY,
-        fc_json_map_format(map,
-                           "POLYGON((%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g))",
-                           w, s, e, s, e, n, w, n, w, s));
+    const struct fc_bbox_wkt wkt = fc_bbox_wkt(box);
+    fc_json_map_add(map, location, FC_DCAT "bbox", FC_JSON_AS_GEOMETRY,
+                    fc_json_map_format(map, "%s", wkt.text));
 }
