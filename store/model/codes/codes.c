@@ -6,10 +6,11 @@
 
 #include "store/model/codes/table.h"
 #include "store/util/ascii.h"
+#include "store/util/text/words.h"
 
 #include FC_CODES_TABLE /* rows, slots, keys and lists_hash */
 
-enum { RULES_VERSION = 1 }; /* increase it when this file or lookup_key.c changes a result */
+enum { RULES_VERSION = 2 }; /* increase it when this file or lookup_key.c changes a result */
 
 enum element { CC = 1, BY = 2, NC = 4, ND = 8, SA = 16 };
 
@@ -63,7 +64,7 @@ static const struct fc_code_row *next_phrase(enum fc_code_list list, const struc
     return row;
 }
 
-static bool narrows(const struct fc_code *code, const struct fc_code *broader)
+bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader)
 {
     return code->family && strcmp(code->family, broader->code) == 0;
 }
@@ -87,9 +88,9 @@ static bool add_phrase(struct reading *reading, const struct fc_code_row *row)
 {
     switch (row->role) {
     case FC_CODE_VALUE:
-        if (!reading->code || narrows(&row->code, reading->code))
+        if (!reading->code || fc_code_narrows(&row->code, reading->code))
             reading->code = &row->code;
-        return reading->code == &row->code || narrows(reading->code, &row->code);
+        return reading->code == &row->code || fc_code_narrows(reading->code, &row->code);
     case FC_CODE_VERSION:
         return agree(&reading->version, row->code.code);
     case FC_CODE_PORT:
@@ -209,6 +210,143 @@ const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
     if (code || !read_phrases(list, &key, &reading))
         return code;
     return list == FC_CODES_LICENSE ? license_of(&reading) : reading.code;
+}
+
+/* Licences in sentences. */
+
+enum {
+    WINDOW_BYTES = 200, /* of text that a name or phrase can span */
+    NEGATED_WORDS = 7,  /* after a negation */
+};
+
+static bool is_address(struct fc_span text)
+{
+    return fc_ascii_begins(text, "http:") || fc_ascii_begins(text, "https:") ||
+           fc_ascii_begins(text, "www.");
+}
+
+/* The start of a text, up to the end of its sentence or to a URL. */
+static struct fc_span window_of(struct fc_span text)
+{
+    size_t len = 1;
+    while (len < text.len && len < WINDOW_BYTES && text.data[len] != ';' &&
+           !(text.data[len - 1] == '.' && fc_ascii_space(text.data[len])) &&
+           !is_address(fc_span(text.data + len, text.len - len)))
+        len++;
+    return fc_span(text.data, len);
+}
+
+/* Reads the phrases at the start of the key for as long as they agree. `*end`: after the last one
+ * that has a meaning. */
+static const struct fc_code *read_name(const struct fc_code_key *key, size_t *end)
+{
+    struct reading reading = {0};
+    for (size_t pos = 0; pos < key->len;) {
+        const struct fc_code_row *row = next_phrase(FC_CODES_LICENSE, key, &pos);
+        struct reading more = reading;
+        if (!row || !add_phrase(&more, row) || (license_of(&reading) && !license_of(&more)))
+            break;
+        reading = more;
+        *end = row->role == FC_CODE_FILLER ? *end : pos;
+    }
+    return license_of(&reading);
+}
+
+static void mention(struct fc_license_mentions *found, const struct fc_code *code)
+{
+    enum { CAPACITY = sizeof found->codes / sizeof found->codes[0] };
+    for (unsigned i = 0; i < found->count; i++) {
+        if (fc_code_narrows(code, found->codes[i]))
+            found->codes[i] = code;
+        if (found->codes[i] == code || fc_code_narrows(found->codes[i], code))
+            return;
+    }
+    if (found->count < CAPACITY)
+        found->codes[found->count++] = code;
+    else if (!code->open)
+        found->codes[CAPACITY - 1] = code;
+}
+
+/* Moves the reader past the words that make up the first `len` bytes of the key from `start` on. */
+static void skip_words(struct fc_word_reader *reader, size_t start, size_t len)
+{
+    struct fc_code_key key;
+    struct fc_word word;
+    while (fc_code_key_make(fc_span(reader->text.data + start, reader->pos - start), &key) &&
+           key.len < len && fc_word_next(reader, &word))
+        continue;
+}
+
+/* Reads the URL, name or phrase at a word. Returns its licence or its row of license_words.txt. */
+static const struct fc_code *read_mention(struct fc_word_reader *reader, size_t start)
+{
+    struct fc_span rest = fc_span(reader->text.data + start, reader->text.len - start);
+    struct fc_code_key key;
+    size_t len = 0;
+    if (is_address(rest)) {
+        while (len < rest.len && rest.data[len] > ' ' && !strchr("\"'<>()[],;", rest.data[len]))
+            len++;
+        reader->pos = start + len - (rest.data[len - 1] == '.');
+        return fc_code_find(FC_CODES_LICENSE, fc_span(rest.data, reader->pos - start));
+    }
+    (void)fc_code_key_make(window_of(rest), &key);
+    const struct fc_code_row *row = next_phrase(FC_CODES_LICENSE_WORD, &key, &len);
+    const struct fc_code *code = row ? &row->code : NULL;
+    if (code && strcmp(code->code, "name") == 0)
+        code = read_name(&key, &len);
+    if (row)
+        skip_words(reader, start, len);
+    return code;
+}
+
+static bool is_row(const struct fc_code *code, const char *prefix)
+{
+    return code && strncmp(code->code, prefix, strlen(prefix)) == 0;
+}
+
+static bool has_pause(struct fc_span text, size_t from, size_t to)
+{
+    while (from < to && !strchr(".,;:()", text.data[from]))
+        from++;
+    return from < to;
+}
+
+/* "CC BY does not apply". */
+static bool is_negated_after(struct fc_word_reader reader)
+{
+    struct fc_word word;
+    for (size_t i = 0, end = reader.pos; i < 2 && fc_word_next(&reader, &word);
+         i++, end = word.end) {
+        if (has_pause(reader.text, end, word.at))
+            return false;
+        const struct fc_code *code = read_mention(&reader, word.at);
+        if (code)
+            return is_row(code, "negation");
+    }
+    return false;
+}
+
+void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found)
+{
+    const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, text);
+    if (code) {
+        mention(found, code);
+        return;
+    }
+    struct fc_word_reader reader = fc_word_reader(text);
+    unsigned negated = 0; /* words that the last negation still applies to */
+    struct fc_word word;
+    for (size_t end = 0; fc_word_next(&reader, &word); end = reader.pos) {
+        negated = negated == 0 || has_pause(text, end, word.at) ? 0 : negated - 1;
+        code = read_mention(&reader, word.at);
+        if (is_row(code, "negation"))
+            negated = NEGATED_WORDS + 1;
+        else if (is_row(code, "other-"))
+            found->restriction = find_exact(FC_CODES_LICENSE, fc_span_str(code->code));
+        else if (code && !is_row(code, "neutral") &&
+                 (!code->open || (negated == 0 && !is_negated_after(reader))))
+            mention(found, code);
+    }
 }
 
 const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position)

@@ -13,6 +13,7 @@ enum fc_code_list {
     FC_CODES_ACCESS,       /* the EU access right table: "PUBLIC", "RESTRICTED", "NON_PUBLIC" */
     FC_CODES_LEGISLATION,  /* EU acts by year and number: "2023/138" */
     FC_CODES_HVD_CATEGORY, /* high-value datasets: "geospatial", "mobility", ... */
+    FC_CODES_LICENSE_WORD, /* for fc_licenses_in */
 };
 
 struct fc_code { /* static */
@@ -26,6 +27,17 @@ struct fc_code { /* static */
 
 /* NULL: the text is not in the list. Thread-safe, and fast enough to call for every value. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
+/* The licences that terms of use name, by name or by URL. All zero is empty. */
+struct fc_license_mentions {
+    const struct fc_code *codes[8]; /* if there are more, a closed one replaces the last */
+    unsigned count;
+    /* Not NULL if the text also restricts the use in words: "all rights reserved". */
+    const struct fc_code *restriction;
+};
+/* Adds those of a text. An open licence that its sentence denies is left out. Thread-safe. */
+void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found);
+/* Whether `code` is a version of the family `broader`. */
+bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
 /* Iterates over the codes of a list that have an IRI. `*position` starts at 0; NULL ends it. */
 const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
 /* Changes whenever a result of fc_code_find may; part of the index version. */

@@ -79,8 +79,11 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
         const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
         value.labels = one_label(d, text, object->language);
     }
-    for (uint32_t i = 0; !value.code && i < value.labels.count; i++)
-        value.code = find_code(d, list, value.labels.items[i].text);
+    /* If a licence's IRI and name disagree, it is not taken for open. */
+    for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
+        const struct fc_code *code = find_code(d, list, value.labels.items[i].text);
+        value.code = code && (!value.code || !code->open) ? code : value.code;
+    }
     return value;
 }
 
@@ -184,13 +187,69 @@ static void add_preferred(struct fc_describer *d, struct fc_desc_list *values,
     }
 }
 
+/* Adds a licence, unless the list has it or one of its versions. */
+static void add_license(struct fc_describer *d, struct fc_desc_list *values,
+                        struct fc_desc_value value)
+{
+    struct fc_desc_value *items = values->items;
+    for (uint32_t i = 0; i < values->count && d->budget-- > 0; i++) {
+        const struct fc_code *known = items[i].code;
+        if (known && fc_code_narrows(value.code, known))
+            items[i] = value;
+        if (known && (items[i].code == value.code || fc_code_narrows(known, value.code)))
+            return;
+    }
+    fc_desc_append(d, values, &value, sizeof value);
+}
+
+/* Adds the licence that a value is, else those that its texts name. False: there are none. */
+static bool add_named(struct fc_describer *d, struct fc_desc_list *values,
+                      struct fc_desc_value value)
+{
+    struct fc_license_mentions found = {0};
+    for (uint32_t i = 0; i < value.labels.count && d->budget > 0; i++) {
+        const struct fc_span text = fc_span_str(value.labels.items[i].text);
+        d->budget -= (int64_t)text.len / 8;
+        if (!value.code || !find_code(d, FC_CODES_LICENSE, value.labels.items[i].text))
+            fc_licenses_in(text, &found);
+    }
+    d->restriction = found.restriction ? found.restriction : d->restriction;
+    if (value.code)
+        add_license(d, values, value);
+    for (unsigned i = 0; i < found.count; i++) {
+        /* The first keeps the text, which is searched. */
+        struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
+        named.code = found.codes[i];
+        named.iri = found.count == 1 ? named.iri : NULL;
+        add_license(d, values, named);
+    }
+    return value.code || found.count > 0;
+}
+
+/* Every licence that is named counts, so that a closed one cannot hide behind an open one. */
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node)
 {
+    struct fc_desc_objects stated = fc_desc_all(d, node, FC_PROP_LICENSE);
+    struct fc_desc_objects rights = fc_desc_all(d, node, FC_PROP_RIGHTS);
+    struct fc_desc_list preferred = {0};
     struct fc_desc_list values = {0};
-    add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_LICENSE), FC_CODES_LICENSE);
+    struct fc_desc_value value;
+    add_preferred(d, &preferred, stated, FC_CODES_LICENSE);
+    for (uint32_t i = 0; i < preferred.count; i++) {
+        value = ((const struct fc_desc_value *)preferred.items)[i];
+        if (!add_named(d, &values, value))
+            fc_desc_append(d, &values, &value, sizeof value);
+    }
+    for (uint32_t i = 0; stated.count > preferred.count && i < stated.count; i++)
+        if (fc_desc_value(d, &stated.items[i], FC_CODES_LICENSE, &value))
+            add_named(d, &values, value);
     /* Dublin Core's elements have no licence property, and many portals follow them. */
-    if (values.count == 0)
-        fc_desc_add_coded(d, &values, fc_desc_all(d, node, FC_PROP_RIGHTS), FC_CODES_LICENSE);
+    for (uint32_t i = 0; i < rights.count; i++) {
+        if (fc_desc_value(d, &rights.items[i], FC_CODES_LICENSE, &value)) {
+            value.iri = value.code ? value.iri : NULL;
+            add_named(d, &values, value);
+        }
+    }
     return fc_desc_values_of(d, &values);
 }
 

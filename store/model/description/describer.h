@@ -59,7 +59,8 @@ struct fc_describer {
      * an object spends budget, which is proportional to the document's size. */
     int64_t budget;
     uint32_t visit;
-    bool failed; /* out of memory */
+    const struct fc_code *restriction; /* that a statement of rights makes in words */
+    bool failed;                       /* out of memory */
 };
 
 /* lists.c. Everything is allocated in the document's arena. On failure these set `failed`. */
@@ -115,8 +116,8 @@ struct fc_desc_search {
 };
 bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
                     const struct fc_desc_search *search);
-/* Searches from the main subject, else from the resources beside it: before 2024, a Gaia-X offering
- * did not refer to its resources. */
+/* Searches from the main subject, else from the resources that its issuer states beside it: before
+ * 2024, a Gaia-X offering did not refer to its resources. */
 void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search);
 
 /* texts.c. The readers return NULL or nothing for what the document does not say. */
@@ -167,7 +168,10 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, const struct f
 const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node);
 
 /* The parts of the description, each in the file of its name. */
-void fc_describe_subject(struct fc_describer *d); /* chooses the main subject */
+/* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
+ * releases must agree on it, so corrections go into fc_describe_subject. */
+void fc_describe_kind(struct fc_describer *d);
+void fc_describe_subject(struct fc_describer *d); /* chooses the main subject and its issuer */
 void fc_describe_agents(struct fc_describer *d);
 void fc_describe_distributions(struct fc_describer *d);
 void fc_describe_places(struct fc_describer *d);

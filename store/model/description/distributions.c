@@ -292,6 +292,34 @@ static void describe_addresses(struct fc_describer *d)
     fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_connector, &dataspace, 3, false});
 }
 
+static bool add_closed(struct fc_describer *d, struct fc_desc_node *node, void *list)
+{
+    struct fc_desc_values licenses =
+        node == d->main ? (struct fc_desc_values){0} : fc_desc_licenses(d, node);
+    for (uint32_t i = 0; i < licenses.count; i++)
+        if (!licenses.items[i].code || !licenses.items[i].code->open)
+            fc_desc_append(d, list, &licenses.items[i], sizeof licenses.items[i]);
+    return false;
+}
+
+/* An entry whose licences are all open gets those of its parts that are not, or else the one that
+ * stands for a restriction in words. */
+static void qualify_open(struct fc_describer *d, struct fc_desc_list *licenses)
+{
+    const struct fc_desc_value *items = licenses->items;
+    const uint32_t count = licenses->count;
+    for (uint32_t i = 0; i < count; i++)
+        if (!items[i].code || !items[i].code->open)
+            return;
+    if (count > 0 && d->class != FC_CLASS_CATALOG) {
+        fc_desc_search(d, d->main,
+                       &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_OFFER), add_closed,
+                                                licenses, 2, true});
+    }
+    if (count > 0 && licenses->count == count && d->restriction)
+        fc_desc_append(d, licenses, &(struct fc_desc_value){.code = d->restriction}, sizeof *items);
+}
+
 void fc_describe_distributions(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
@@ -314,6 +342,7 @@ void fc_describe_distributions(struct fc_describer *d)
                                                  add_licenses, &licenses, 2, true})) {
         add_licenses(d, d->credential, &licenses);
     }
+    qualify_open(d, &licenses);
     about->licenses = fc_desc_values_of(d, &licenses);
     about->formats = fc_desc_values_of(d, &formats);
     describe_addresses(d);

@@ -6,46 +6,69 @@
 #define STATEMENTS                                                                                 \
     "resourceConstraints/*/otherConstraints|useLimitation,resourceConstraints/*/reference/*/title"
 
-static const char *license_named(struct fc_span text)
+/* The one licence that a distribution can have: a closed one if there is any, and no open one that
+ * the text restricts. The others remain in the statements of rights. */
+static const char *strictest(const struct fc_license_mentions *found)
 {
-    const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, text);
-    return code ? code->iri : NULL;
+    const char *open = NULL;
+    bool closed = found->restriction != NULL;
+    for (unsigned i = 0; i < found->count; i++) {
+        const struct fc_code *code = found->codes[i];
+        if (!code->open && code->iri)
+            return code->iri;
+        closed = closed || !code->open;
+        open = open ? open : code->iri;
+    }
+    return closed ? NULL : open;
 }
 
 const char *fc_iso_license_in(const char *text)
 {
-    const char *iri = license_named(fc_span_str(text));
-    for (const char *at = strstr(text, "http"); at && !iri;) {
-        size_t len = strcspn(at, " \t\r\n\"'<>),;");
-        iri = license_named(fc_span(at, len - (at[len - 1] == '.')));
-        at = strstr(at + len, "http");
-    }
-    return iri;
+    struct fc_license_mentions found = {0};
+    fc_licenses_in(fc_span_str(text), &found);
+    return strictest(&found);
 }
 
-/* A known licence, else the link of a condition for use. */
-static const char *find_license(struct fc_xml_map *map, const struct fc_xml_node *resource)
+/* The link of a condition for use that is no known licence. Beside one that is, it counts only if
+ * its text calls it a licence. */
+static const char *find_other_license(struct fc_xml_map *map, const struct fc_xml_node *resource,
+                                      bool beside)
 {
+    const struct fc_xml_node *const *at = fc_xml_select(
+        map, resource,
+        "resourceConstraints/*[./useConstraints][!./accessConstraints]/otherConstraints/Anchor,"
+        "resourceConstraints/*[./useConstraints]/otherConstraints|useLimitation/Anchor,"
+        "resourceConstraints/*/reference/*/onlineResource/*/linkage/*");
+    for (; *at; at++) {
+        struct fc_license_mentions found = {0};
+        const char *href = fc_xml_text(*at, "@href"), *text = (*at)->text;
+        const char *url = href[0] ? href : text;
+        fc_licenses_in(fc_span_str(href), &found);
+        fc_licenses_in(fc_span_str(text), &found);
+        if (found.count == 0 && fc_xml_is_url(url) && !strstr(url, "inspire.ec.europa.eu/") &&
+            (!beside || (href[0] && (strcasestr(text, "licen") || strcasestr(text, "lizenz")))))
+            return url;
+    }
+    return NULL;
+}
+
+static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *resource)
+{
+    struct fc_iso_record *record = map->ctx;
+    struct fc_license_mentions found = {0};
     const struct fc_xml_node *const *at = fc_xml_select(map, resource, "resourceConstraints/**");
     for (; *at; at++) {
-        const char *href = fc_xml_text(*at, "@href");
-        bool is_code = fc_xml_first(*at, "@codeListValue") && strstr((*at)->name, "Code");
-        const char *iri = href[0] ? license_named(fc_span_str(href)) : NULL;
-        if (!iri && (*at)->text[0] && !is_code)
-            iri = fc_iso_license_in((*at)->text);
-        if (iri)
-            return iri;
+        fc_licenses_in(fc_span_str(fc_xml_text(*at, "@href")), &found);
+        if (!fc_xml_first(*at, "@codeListValue") || !strstr((*at)->name, "Code"))
+            fc_licenses_in(fc_span_str((*at)->text), &found);
     }
-    at = fc_xml_select(
-        map, resource,
-        "resourceConstraints/*[./useConstraints][!./accessConstraints]/otherConstraints/Anchor/"
-        "@href,"
-        "resourceConstraints/*[./useConstraints]/otherConstraints|useLimitation/Anchor/@href,"
-        "resourceConstraints/*/reference/*/onlineResource/*/linkage/*");
-    for (; *at; at++)
-        if (fc_xml_is_url((*at)->text) && !strstr((*at)->text, "inspire.ec.europa.eu/"))
-            return (*at)->text;
-    return NULL;
+    const char *other = find_other_license(map, resource, found.count > 0);
+    record->license = other ? other : strictest(&found);
+    fc_xml_add_iri(map, subject, FC_DCT "license", other);
+    for (unsigned i = 0; i < found.count; i++)
+        if (record->license || !found.codes[i]->open)
+            fc_xml_add_iri(map, subject, FC_DCT "license", found.codes[i]->iri);
 }
 
 /* The strictest statement wins. */
@@ -76,10 +99,8 @@ static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node 
 void fc_iso_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_iso_record *record = map->ctx;
     (void)rule;
-    record->license = find_license(map, node);
-    fc_xml_add_iri(map, subject, FC_DCT "license", record->license);
+    add_licenses(map, subject, node);
     (void)fc_iso_add_code(map, subject, ACCESS, FC_CODES_ACCESS, find_access(map, node));
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, STATEMENTS); *at; at++) {
         struct fc_xml_subject statement = {

@@ -188,6 +188,55 @@ static void long_and_invalid_texts_have_no_code(void **state)
     for (int byte = 0; byte < 256; byte++) {
         memset(text, byte, sizeof text);
         assert_null(fc_code_find(FC_CODES_LICENSE, fc_span(text, sizeof text)));
+        struct fc_license_mentions found = {0};
+        fc_licenses_in(fc_span(text, sizeof text), &found);
+        assert_int_equal(found.count, 0);
+    }
+}
+
+/* Each row has a text and its licences; "!" marks a restriction in words. */
+static void licences_in_sentences(void **state)
+{
+    static const char *const rows[][2] = {
+        {"Licence ODbL 1.0 https://ville.example/licence/", "ODbL-1.0"},
+        {"Licence Ouverte v2.0 (sauf indication différente)", "etalab-2.0"},
+        {"Données sous Licence Ouverte / Open Licence (Etalab).", "etalab"},
+        {"Released under the Creative Commons Attribution 4.0 International Licence.", "CC-BY-4.0"},
+        {"Kann unter der Datenlizenz Deutschland – Namensnennung – Version 2.0 genutzt werden.",
+         "DL-DE-BY-2.0"},
+        {"Es gilt die Datenlizenz Deutschland Namensnennung nicht kommerziell", "DL-DE-BY-NC-1.0"},
+        {"{\"id\":\"dl-zero-de/2.0\",\"quelle\":\"Stadt\"}", "DL-DE-ZERO-2.0"},
+        {"Unless otherwise noted, CC BY (" CC "licenses/by/4.0/).", "CC-BY-4.0"},
+        {"Sofern nicht anders angegeben gilt CC BY-SA 4.0", "CC-BY-SA-4.0"},
+        {"Pas de restriction d'accès, licence ODbL", "ODbL-1.0"},
+        {"Use is under CC BY. 3 maps are included", "CC-BY"},
+        {"Contains data under the Open Government Licence v3.0", "OGL-UK-3.0"},
+        {"Roads: CC BY 4.0, photos: CC BY-NC-ND 4.0", "CC-BY-4.0 CC-BY-NC-ND-4.0"},
+        {"Under CC BY 4.0, CC BY-NC 4.0 or ODbL", "CC-BY-4.0 CC-BY-NC-4.0 ODbL-1.0"},
+        {"Lizenz ist Creative Commons Namensnennung - Nicht-kommerziell 4.0", "CC-BY-NC-4.0"},
+        {"CC0 applies, except to the images under CC BY-ND", "CC0-1.0 CC-BY-ND"},
+        {"CC BY 4.0 no commercial use", "CC-BY-4.0 !other-nc"},
+        {"Licence ODbL, usage non commercial", "ODbL-1.0 !other-nc"},
+        {"Samples are CC BY 4.0. Full data: all rights reserved.", "CC-BY-4.0 !other-closed"},
+        {"CC BY 4.0, for commercial and non-commercial purposes", "CC-BY-4.0"},
+        {"These data are not available under CC BY 4.0", ""},
+        {"Die Lizenz CC BY 4.0 gilt nicht", ""},
+        {"The metadata are licensed under CC0", ""},
+        {"Nutzung nur mit Lizenz. An open database in PostgreSQL; gestion du domaine public", ""},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct fc_license_mentions found = {0};
+        char codes[256] = "";
+        size_t len = 0;
+        fc_licenses_in(fc_span_str(rows[i][0]), &found);
+        for (unsigned k = 0; k < found.count; k++)
+            len += (size_t)snprintf(codes + len, sizeof codes - len, " %s", found.codes[k]->code);
+        if (found.restriction)
+            len +=
+                (size_t)snprintf(codes + len, sizeof codes - len, " !%s", found.restriction->code);
+        if (strcmp(codes + (len > 0), rows[i][1]) != 0)
+            fail_msg("%s:%s", rows[i][0], codes);
     }
 }
 
@@ -196,6 +245,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(creative_commons_licences),
         cmocka_unit_test(other_licences),
+        cmocka_unit_test(licences_in_sentences),
         cmocka_unit_test(formats),
         cmocka_unit_test(languages),
         cmocka_unit_test(other_lists),
