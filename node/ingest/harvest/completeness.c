@@ -5,7 +5,9 @@
 
 #include "node/formats/dcat_import/listed.h"
 #include "node/os/clock.h"
+#include "store/model/codes/codes.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/quick_hash.h"
 
 enum { REREADS = 3 }; /* after that, unchanged pages would only give the same result again */
 
@@ -80,12 +82,20 @@ static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *
         (void)snprintf(doubt, size, "the source no longer announces its total");
 }
 
+/* Converted values are signed into the entries, so after an upgrade the whole source is read once,
+ * even if it is unchanged. Any release may have corrected a mapping. */
+static uint64_t current_mapping(void)
+{
+    return fc_fnv(fc_codes_version(), fc_span_str(FEDCAT_VERSION));
+}
+
 static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *state,
                             const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return download->kind->changes && !download->anew && state->absences.count == 0 &&
-           state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
+    return download->kind->changes && !download->anew && state->mapping == current_mapping() &&
+           state->absences.count == 0 && state->since_ms > FC_COVERAGE_OVERLAP_MS &&
+           state->complete_ms <= now_ms &&
            now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
            download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
                                    coverage->url);
@@ -145,7 +155,7 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
         err = download_changes(coverage, state, download, fault);
     if (err != FC_OK || coverage->changes)
         return err;
-    download->reread = awaits_confirmation(state);
+    download->reread = awaits_confirmation(state) || state->mapping != current_mapping();
     err = fc_download_run(download, fault);
     if (err != FC_OK || download->visit.unchanged)
         return err;
@@ -161,6 +171,7 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
+        state->mapping = coverage->partial ? state->mapping : current_mapping();
         state->server_clock = inventory->time_ms > 0;
     }
     uint64_t time_ms =

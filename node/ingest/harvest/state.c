@@ -3,6 +3,7 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
+#include "store/util/pack.h"
 #include "store/util/sorted.h"
 
 /* The file has these numbers, big-endian, then the records, then the absences. */
@@ -18,22 +19,27 @@ enum field {
     HAD_TOTAL,
     FILTERED,
     UNIDENTIFIED,
+    MAPPING, /* format 1 ends before it */
     FIELDS
 };
-enum { THIS_FORMAT = 1, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
+enum { THIS_FORMAT = 2, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
 static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
 {
     uint64_t fields[FIELDS] = {0};
-    for (size_t i = 0; i < HEADER_BYTES && file.len >= HEADER_BYTES; i++)
-        fields[i / FIELD_BYTES] = fields[i / FIELD_BYTES] << 8 | file.data[i];
-    if (fields[FORMAT] != THIS_FORMAT || fields[RECORDS] > file.len || fields[ABSENCES] > file.len)
+    const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
+    const size_t header_bytes = format == 1 ? (size_t)MAPPING * FIELD_BYTES : HEADER_BYTES;
+    if (format < 1 || format > THIS_FORMAT || file.len < header_bytes)
+        return FC_OK;
+    for (size_t i = 0; i < header_bytes / FIELD_BYTES; i++)
+        fields[i] = fc_get_be64(file.data + (i * FIELD_BYTES));
+    if (fields[RECORDS] > file.len || fields[ABSENCES] > file.len)
         return FC_OK;
     size_t records = (size_t)fields[RECORDS], absences = (size_t)fields[ABSENCES];
     size_t record_bytes = records * sizeof(struct fc_inventory_record);
     size_t absence_bytes = absences * sizeof(struct fc_absence);
-    if (HEADER_BYTES + record_bytes + absence_bytes != file.len)
+    if (header_bytes + record_bytes + absence_bytes != file.len)
         return FC_OK;
     *state = (struct fc_harvest_state){.records = {malloc(record_bytes + 1), records, records},
                                        .absences = {malloc(absence_bytes + 1), absences, absences},
@@ -42,6 +48,7 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
                                        .entries = fields[ENTRIES],
                                        .rereads = fields[REREADS],
                                        .unidentified = fields[UNIDENTIFIED],
+                                       .mapping = fields[MAPPING],
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
                                        .filtered = fields[FILTERED] != 0};
@@ -49,8 +56,8 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
         fc_harvest_state_finish(state);
         return FC_E_NOMEM;
     }
-    memcpy(state->records.list, file.data + HEADER_BYTES, record_bytes);
-    memcpy(state->absences.list, file.data + HEADER_BYTES + record_bytes, absence_bytes);
+    memcpy(state->records.list, file.data + header_bytes, record_bytes);
+    memcpy(state->absences.list, file.data + header_bytes + record_bytes, absence_bytes);
     return FC_OK;
 }
 
@@ -91,7 +98,8 @@ enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
                                      [SERVER_CLOCK] = state->server_clock,
                                      [HAD_TOTAL] = state->had_total,
                                      [FILTERED] = state->filtered,
-                                     [UNIDENTIFIED] = state->unidentified};
+                                     [UNIDENTIFIED] = state->unidentified,
+                                     [MAPPING] = state->mapping};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < HEADER_BYTES; i++)

@@ -162,6 +162,22 @@ class Rule(unittest.TestCase):
         self.assertIn("1 new, 0 changed, 11 unchanged, 1 deleted", self.node.harvest().stdout)
         self.assertFalse(self.node.report()["changes_only"])
 
+    def test_read_anew_once_after_an_upgrade(self):
+        """An earlier release's state names no mapping."""
+        for kind in (Ckan, Hydra):
+            self.begin(kind)
+            ledger = self.node.home / "sources/it/ledger"
+            saved = ledger.read_bytes()
+            ledger.write_bytes((1).to_bytes(8, "big") + saved[8:88] + saved[96:])
+            for anew in (True, False):
+                self.portal.requests.clear()
+                self.assertEqual(self.node.harvest().returncode, 0)
+                if kind is Ckan:
+                    self.assertEqual(self.node.report()["changes_only"], not anew)
+                else:
+                    self.assertEqual(200 in dict(self.portal.requests), anew)
+            self.assertEqual(len(self.node.names()), 12)
+
     def test_changes_fall_back_to_everything(self):
         """After a day, with a damaged ledger, and if the server refuses the filter."""
         name = self.begin(Ckan)[0]
