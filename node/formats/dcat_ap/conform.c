@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/formats/dcat_ap/values.h"
 #include "store/rdf/graph/names.h"
@@ -63,11 +64,11 @@ static struct name name_of(const struct fc_rdf *rdf, fc_rdf_id id, size_t from, 
                          from,       to};
 }
 
-static bool is_called(const struct name *name, const struct fc_dcat_name *as)
+static bool is_called(const struct name *name, const struct fc_dcat_name *as, bool any_case)
 {
     return name->len == as->len && as->text[name->prefix_len] == ':' &&
-           memcmp(name->local, as->text + name->prefix_len + 1, as->len - name->prefix_len - 1) ==
-               0 &&
+           (any_case ? strncasecmp : strncmp)(name->local, as->text + name->prefix_len + 1,
+                                              as->len - name->prefix_len - 1) == 0 &&
            memcmp(name->prefix->prefix, as->text, name->prefix_len) == 0;
 }
 
@@ -97,18 +98,20 @@ static bool has_class(const struct conforming *c, const struct fc_dcat_name *typ
 {
     const struct name *classes = c->names + c->property_count;
     size_t i = 0;
-    while (i < c->class_count && !(classes[i].prefix && is_called(&classes[i], type)))
+    while (i < c->class_count && !(classes[i].prefix && is_called(&classes[i], type, false)))
         i++;
     return i < c->class_count;
 }
 
-/* The node's statements with a property: none if it has none. */
+/* The node's statements with a property: none if it has none. They may spell it in another case,
+ * as in dcat:accessUrl. */
 static struct name find_property(const struct conforming *c, const struct fc_dcat_name *property)
 {
+    struct name found = {.from = 0};
     for (size_t i = 0; i < c->property_count; i++)
-        if (is_called(&c->names[i], property))
-            return c->names[i];
-    return (struct name){.from = 0};
+        if (is_called(&c->names[i], property, found.to == 0))
+            found = c->names[i];
+    return found;
 }
 
 /* A pass over one node. */
@@ -152,6 +155,7 @@ static void replace(struct conforming *c, size_t index, const struct fc_rdf_trip
 static unsigned apply(struct conforming *c, const struct fc_dcat_rule *rule)
 {
     const struct name name = find_property(c, &rule->property);
+    const bool misspelt = name.to > 0 && !is_called(&name, &rule->property, false);
     unsigned fit = 0;
     for (size_t i = name.from; i < name.to && c->err == FC_OK; i++) {
         size_t count;
@@ -166,7 +170,15 @@ static unsigned apply(struct conforming *c, const struct fc_dcat_rule *rule)
             continue;
         }
         fit++;
-        if (verdict == FC_DCAT_REPLACED || (c->strict && verdict == FC_DCAT_SHORTENED))
+        if (misspelt) {
+            char full[FC_RDF_NAME_BYTES];
+            const struct fc_rdf_term property =
+                fc_rdf_iri(fc_rdf_full_name(rule->property.text, full, sizeof full));
+            instead = verdict == FC_DCAT_REPLACED ? instead : fc_rdf_term(c->rdf, triple.o);
+            c->err = fc_rdf_intern(c->rdf, &property, &triple.p);
+        }
+        if ((misspelt && c->err == FC_OK) || verdict == FC_DCAT_REPLACED ||
+            (c->strict && verdict == FC_DCAT_SHORTENED))
             replace(c, i, &triple, &instead);
     }
     return fit;
