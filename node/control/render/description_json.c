@@ -185,20 +185,26 @@ static void put_terms(const struct writer *to, const struct fc_description *abou
     put_strings(to, "hosting", about->hosting);
 }
 
-static void put_bbox(const struct writer *to, const struct fc_bbox *box)
+static void put_bbox(const struct writer *to, const char *key, const struct fc_bbox *box)
 {
     char text[128];
     if (!box)
         return;
     snprintf(text, sizeof text, "[%.9g,%.9g,%.9g,%.9g]", box->west, box->south, box->east,
              box->north);
-    fc_json_made(to->json, "bbox", fc_span_str(text));
+    fc_json_made(to->json, key, fc_span_str(text));
 }
 
 static void put_coverage(const struct writer *to, const struct fc_description *about)
 {
     put_values(to, "places", about->places);
-    put_bbox(to, about->bbox);
+    put_bbox(to, "bbox", about->bbox);
+    if (about->area_count > 1) {
+        fc_json_array(to->json, "areas");
+        for (uint32_t i = 0; i < about->area_count; i++)
+            put_bbox(to, NULL, &about->areas[i]);
+        fc_json_end(to->json);
+    }
     if (about->period_count > 0) {
         fc_json_array(to->json, "periods");
         for (uint32_t i = 0; i < about->period_count; i++) {
@@ -240,6 +246,7 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0)
         fc_json_span(json, "citation", fc_buf_span(&citation));
+    put_strings(&to, "other_issuers", about->other_issuers);
     put_strings(&to, "warnings", about->warnings);
     fc_json_end(json);
     if (err == FC_OK)

@@ -39,6 +39,16 @@ static void print_values(struct printer *to, const char *label, struct fc_desc_v
     }
 }
 
+static void print_lines(struct printer *to, const char *label, struct fc_desc_strings lines)
+{
+    to->label = label;
+    for (uint32_t i = 0; i < lines.count; i++) {
+        begin_line(to);
+        put(to, lines.items[i]);
+        fputc('\n', to->out);
+    }
+}
+
 /* Scripts read the "license" lines, so a licence's IRI stands alone there. */
 static void print_licenses(struct printer *to, struct fc_desc_values licenses)
 {
@@ -134,9 +144,13 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
     print_values(&to, "legislation", about->legislation);
     print_values(&to, "high_value", about->hvd_categories);
     print_periods(&to, about);
-    if (about->bbox)
-        fprintf(out, "%-14s%.9g,%.9g,%.9g,%.9g\n", "bbox", about->bbox->west, about->bbox->south,
-                about->bbox->east, about->bbox->north);
+    to.label = "bbox";
+    for (uint32_t i = 0; i < about->area_count; i++) {
+        const struct fc_bbox *box = &about->areas[i];
+        begin_line(&to);
+        fprintf(out, "%.9g,%.9g,%.9g,%.9g\n", box->west, box->south, box->east, box->north);
+    }
+    print_lines(&to, "other_issuers", about->other_issuers);
     if (about->contacts.count > 1)
         print_contacts(&to, about->contacts);
     to.label = "files";
@@ -148,12 +162,7 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
         fputc('\n', out);
     }
     fc_buf_finish(&citation);
-    to.label = "warnings";
-    for (uint32_t i = 0; i < about->warnings.count; i++) {
-        begin_line(&to);
-        put(&to, about->warnings.items[i]);
-        fputc('\n', out);
-    }
+    print_lines(&to, "warnings", about->warnings);
     return err;
 }
 

@@ -123,7 +123,7 @@ static enum fc_err find_kind(struct hearing *h, const struct fc_statements *stat
     fc_desc_map_nodes(&d);
     if (d.failed)
         return FC_E_NOMEM;
-    fc_describe_subject(&d);
+    fc_describe_kind(&d);
     const int kind = fc_ruleset_kind_index(fc_span_str(about.kind));
     h->kind = (unsigned)(kind >= 0 ? kind : fc_ruleset_kind_index(fc_span_str("other")));
     h->out->kind = fc_ruleset_kind_name(h->kind);

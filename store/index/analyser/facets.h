@@ -67,7 +67,7 @@
 #define FC_FILTER_TABLE(X)                                                                         \
     FC_FILTER_DATE_TABLE(X)                                                                        \
     X(BBOX, "bbox", "",                                                                            \
-      "`west,south,east,north` in degrees: the entry's bounding box intersects it")
+      "`west,south,east,north` in degrees: one of the entry's areas intersects it")
 
 /* For lists of names, and for sentences that continue after a comma. */
 #define FC_FACET_NAME(id, name, ...)       name,

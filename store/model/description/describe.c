@@ -107,13 +107,14 @@ static bool find_personal_data(struct fc_describer *d, struct fc_desc_node *node
     return flag != FC_DESC_UNKNOWN;
 }
 
-/* The subject's values, else those of its distributions. */
+/* The subject's values, else those of its distributions. An act that applies to a file always
+ * applies to the dataset. */
 static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_property property,
                                               int list)
 {
     struct fc_desc_list values = {0};
     fc_desc_add_values(d, &values, fc_desc_all(d, d->main, property), list);
-    bool own = values.count > 0;
+    bool own = values.count > 0 && property != FC_PROP_LEGISLATION;
     for (uint32_t i = 0; !own && i < d->about->distribution_count; i++) {
         const struct fc_stmt_node *node = d->about->distributions[i].node;
         if (node)

@@ -117,6 +117,9 @@ struct fc_description {
     const char *issued, *modified, *version;
     const char *valid_from, *valid_until; /* of its credential, else its own */
 
+    /* Issuers besides its own, whose credentials describe what it refers to. */
+    struct fc_desc_strings other_issuers;
+
     /* Of a participant. */
     const char *country, *street, *postcode, *locality;
     struct fc_desc_strings registration_numbers;

@@ -86,6 +86,17 @@ static void emit_values(struct sink *sink, enum fc_document_tier tier, struct fc
     }
 }
 
+/* Acts are cited by their addresses and by their numbers. */
+static void emit_acts(struct sink *sink, struct fc_desc_values values)
+{
+    for (uint32_t i = 0; i < values.count; i++) {
+        const struct fc_desc_value *value = &values.items[i];
+        emit(sink, FC_TIER_DETAIL, value->iri, NULL);
+        if (value->code && !(value->iri && strstr(value->iri, value->code->code)))
+            emit(sink, FC_TIER_DETAIL, value->code->code, NULL);
+    }
+}
+
 static void emit_agent(struct sink *sink, const struct fc_desc_agent *agent)
 {
     emit_texts(sink, FC_TIER_PROVIDER, agent->names);
@@ -114,6 +125,7 @@ static void emit_details(struct sink *sink, const struct fc_description *about)
     emit_strings(sink, FC_TIER_DETAIL, about->registration_numbers);
     for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
         emit_values(sink, FC_TIER_DETAIL, values[i]);
+    emit_acts(sink, about->legislation);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         emit(sink, FC_TIER_DETAIL, texts[i] && !fc_iri_ok(texts[i]) ? texts[i] : NULL, NULL);
     for (uint32_t i = 0; i < about->terms.count; i++) {

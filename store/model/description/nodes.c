@@ -249,6 +249,8 @@ void fc_desc_map_nodes(struct fc_describer *d)
         node->language_map = is_language_map(node->source);
         node->wrapped = wrapped_values(node->source);
     }
+    for (uint32_t i = 0; i < d->statements->subject_count; i++)
+        d->nodes[d->statements->subjects[i].node->number].subject = true;
     for (uint32_t i = 0; !d->failed && i < count; i++)
         if (d->nodes[i].source->properties)
             map_properties(d, &d->nodes[i]);
@@ -359,7 +361,9 @@ void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_searc
         return;
     for (uint32_t i = 0; i < d->statements->subject_count; i++) {
         struct fc_desc_node *node = &d->nodes[d->statements->subjects[i].node->number];
-        if (node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT)
+        const uint32_t issuer = fc_stmt_issuer_bit(d->statements->subjects[i].credential);
+        if ((node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT) &&
+            issuer == fc_stmt_issuer_bit(d->credential ? d->credential->source : NULL))
             search_from(d, node, search, 1);
     }
 }

@@ -46,13 +46,11 @@ static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node 
     return (2 * rank) + !(has_key(d, node) || has_key(d, credential));
 }
 
-void fc_describe_subject(struct fc_describer *d)
+void fc_describe_kind(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
     unsigned best = UINT32_MAX;
     d->class = FC_CLASS_UNKNOWN;
-    for (uint32_t i = 0; i < statements->subject_count; i++)
-        d->nodes[statements->subjects[i].node->number].subject = true;
     for (uint32_t i = 0; i < statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
         struct fc_desc_node *node = &d->nodes[subject->node->number];
@@ -72,7 +70,6 @@ void fc_describe_subject(struct fc_describer *d)
         fc_desc_has(d->main, FC_PROP_DISTRIBUTION) && d->main->source->type_count == 0) {
         d->class = FC_CLASS_DATA_PRODUCT;
     }
-    d->about->node = d->main ? d->main->source : NULL;
     d->about->kind = classes[d->class].kind;
     if (statements->did) {
         d->about->kind = "did";
@@ -80,6 +77,92 @@ void fc_describe_subject(struct fc_describer *d)
                (d->main ? d->credential != NULL : statements->credential_count > 0)) {
         d->about->kind = "credential";
     }
+}
+
+/* The entry of an offer also has what that refers to, such as its catalogue or a dataset that it
+ * serves. The offer that has the entry's key is the subject. */
+static void prefer_own_subject(struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
+    for (uint32_t i = 0; !d->credential && i < statements->subject_count; i++) {
+        struct fc_desc_node *node = &d->nodes[statements->subjects[i].node->number];
+        const char *kind = classes[node->class].kind;
+        if (has_key(d, node) && !statements->subjects[i].credential && !statements->did &&
+            fc_document_is_offer(fc_span_str(kind))) {
+            d->main = node;
+            d->class = node->class;
+            d->about->kind = kind;
+            return;
+        }
+    }
+}
+
+/* Higher is better: the credential that gives the subject a title, and then the holder's. */
+static unsigned claim_of(struct fc_describer *d, const struct fc_stmt_node *credential)
+{
+    const uint32_t bit = fc_stmt_issuer_bit(credential);
+    const char *holder = fc_stmt_text(fc_stmt_values_named(d->statements->presentation, "holder"));
+    const char *issuer = fc_stmt_text(fc_stmt_values_named(credential, "issuer"));
+    unsigned claim = 0;
+    for (const struct fc_stmt_property *p = d->main->source->properties; p; p = p->next) {
+        const enum fc_property meaning = fc_desc_cache_property(d->cache, &p->name).property;
+        const bool names = meaning == FC_PROP_TITLE || meaning == FC_PROP_LEGAL_NAME;
+        const bool offers = meaning == FC_PROP_PROVIDER;
+        for (const struct fc_stmt_value *v = p->values; v; v = v->next)
+            claim |= v->issuers & bit ? 1U | (offers ? 4U : 0) | (names ? 8U : 0) : 0;
+    }
+    return claim | (claim && holder && fc_desc_compare(holder, issuer) == 0 ? 2U : 0);
+}
+
+/* Several credentials may be about one node. Each node keeps what the subject's issuer states about
+ * it, if that is anything, and the issuers of the remaining statements are named. */
+static void keep_to_one_issuer(struct fc_describer *d)
+{
+    enum { CREDENTIALS_TRIED = 64 };
+    const struct fc_statements *statements = d->statements;
+    unsigned best = claim_of(d, d->credential->source);
+    for (uint32_t i = 0, tried = 0; i < statements->subject_count && tried < CREDENTIALS_TRIED;
+         i++) {
+        const struct fc_stmt_subject *subject = &statements->subjects[i];
+        const bool same = subject->node == d->main->source && subject->credential &&
+                          class_of(d->main, &d->nodes[subject->credential->number]) == d->class;
+        const unsigned claim = same ? claim_of(d, subject->credential) : 0;
+        tried += same;
+        if (claim > best) {
+            best = claim;
+            d->credential = &d->nodes[subject->credential->number];
+        }
+    }
+    const uint32_t own = fc_stmt_issuer_bit(d->credential->source);
+    const uint32_t main = d->main->source->number, credential = d->credential->source->number;
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < statements->node_count; i++) {
+        const uint32_t issuers = fc_stmt_issuers_of(statements->nodes[i]);
+        if (issuers & own)
+            fc_stmt_keep_issuer(statements->nodes[i], own);
+        else if (!fc_stmt_issuer_bit(statements->nodes[i]))
+            others |= issuers;
+    }
+    struct fc_desc_list names = {0};
+    for (uint32_t i = 0; i < statements->issuer_count; i++)
+        if (others >> i & 1 && statements->issuers[i][0])
+            fc_desc_add_string(d, &names, statements->issuers[i]);
+    d->about->other_issuers = fc_desc_strings_of(d, &names);
+    d->warnings.count = 0;
+    fc_desc_map_nodes(d);
+    d->main = d->failed ? NULL : &d->nodes[main];
+    d->credential = d->failed ? NULL : &d->nodes[credential];
+}
+
+void fc_describe_subject(struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
+    fc_describe_kind(d);
+    if (d->main)
+        prefer_own_subject(d);
+    if (d->credential && (statements->issuer_count > 1 || statements->presentation))
+        keep_to_one_issuer(d);
+    d->about->node = d->main ? d->main->source : NULL;
 }
 
 bool fc_document_is_offer(struct fc_span kind)

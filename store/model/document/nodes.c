@@ -185,7 +185,7 @@ static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *b, struct 
     struct fc_stmt_value *value = fc_stmt_take(b, sizeof *value);
     if (!value)
         return NULL;
-    *value = (struct fc_stmt_value){.kind = kind};
+    *value = (struct fc_stmt_value){.kind = kind, .issuers = b->issuer_bit};
     if (values->last)
         values->last->next = value;
     else
@@ -333,11 +333,77 @@ static struct fc_stmt_draft *node_at(struct fc_stmt_builder *b, const uint8_t *a
     return draft;
 }
 
+static const struct fc_ld_item *first_named(const struct fc_ld_item *item, const char *local)
+{
+    const size_t len = strlen(local);
+    for (const struct fc_ld_property *p = item->properties.first; p; p = p->next)
+        if (p->iri.len >= len && memcmp(p->iri.data + p->iri.len - len, local, len) == 0)
+            return p->items.first;
+    return NULL;
+}
+
+static uint32_t issuer_bit(struct fc_stmt_builder *b, const struct fc_ld_item *credential)
+{
+    const struct fc_ld_item *issuer = first_named(credential, "issuer");
+    struct fc_span id = issuer && issuer->kind == FC_LD_NODE ? issuer->id : fc_span_str("");
+    if (issuer && issuer->kind == FC_LD_VALUE && issuer->value->kind == FC_JSON_TEXT)
+        id = issuer->value->text;
+    uint32_t number = 0;
+    while (number < b->issuers.count && number < FC_STMT_ISSUERS - 1 &&
+           !fc_span_eq(id, fc_span_str(b->issuers.items[number])))
+        number++;
+    if (number == b->issuers.count) {
+        /* It is not charged to `copy_bytes`, which verdicts depend on. */
+        char *text = id.len > 0 ? fc_stmt_take(b, id.len + 1) : NULL;
+        if (text)
+            *(char *)mempcpy(text, id.data, id.len) = '\0';
+        fc_stmt_append(b, &b->issuers, text ? text : "");
+    }
+    return 1U << number;
+}
+
+uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential)
+{
+    return credential ? ((const struct fc_stmt_draft *)credential)->issuer_bit : 0;
+}
+
+uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node)
+{
+    uint32_t bits = 0;
+    for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
+        for (const struct fc_stmt_value *v = p->values; v; v = v->next)
+            bits |= v->issuers;
+    return bits;
+}
+
+void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit)
+{
+    const struct fc_stmt_property **link = &((struct fc_stmt_node *)(uintptr_t)node)->properties;
+    while (*link) {
+        struct fc_stmt_property *property = (struct fc_stmt_property *)(uintptr_t)*link;
+        for (const struct fc_stmt_value **at = &property->values; *at;)
+            if ((*at)->issuers & bit)
+                at = &((struct fc_stmt_value *)(uintptr_t)*at)->next;
+            else
+                *at = (*at)->next;
+        if (property->values)
+            link = &property->next;
+        else
+            *link = property->next;
+    }
+}
+
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc_ld_item *item)
 {
     struct fc_stmt_draft *draft = node_at(b, item->at, item->id, item->has_id);
+    const uint32_t outer_bit = b->issuer_bit;
     if (!draft)
         return NULL;
+    /* What a credential quotes from another is still its own issuer's word. */
+    if (outer_bit == 0 && first_named(item, "credentialSubject")) {
+        b->issuer_bit = issuer_bit(b, item);
+        draft->issuer_bit = draft->issuer_bit ? draft->issuer_bit : b->issuer_bit;
+    }
     for (const struct fc_ld_name *type = item->types; type; type = type->next)
         add_type(b, draft, type->iri);
     uint32_t own = 0; /* properties from this item, which all differ */
@@ -355,5 +421,6 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc
     }
     fc_stmt_add_text(b, &item->graph);
     fc_stmt_add_text(b, &item->included);
+    b->issuer_bit = outer_bit;
     return b->err == FC_OK ? draft : NULL;
 }

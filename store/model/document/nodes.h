@@ -39,6 +39,7 @@ struct fc_stmt_draft { /* a node under construction */
     struct fc_stmt_node node;
     struct fc_stmt_property *last;
     uint32_t property_count, type_cap;
+    uint32_t issuer_bit;      /* if it is a credential */
     bool subject, credential; /* it is already listed as one */
 };
 
@@ -50,11 +51,12 @@ struct fc_stmt_builder {
     uint64_t part_bits;         /* the union of fc_stmt_position_bit for those */
     struct fc_stmt_table urls;  /* those in the next two lists */
     struct fc_stmt_list context_urls, unknown_contexts;
-    struct fc_stmt_list nodes, top_nodes;
-    size_t copy_bytes; /* that may still be copied: a short term can stand for a long IRI */
-    uint32_t text;     /* the number of the JSON text being added, from 1 */
-    bool wrapper;      /* that text holds JWTs, so its nodes are not merged with theirs */
-    enum fc_err err;   /* the first failure; functions return NULL after one */
+    struct fc_stmt_list nodes, top_nodes, issuers;
+    uint32_t issuer_bit; /* of the credential being added */
+    size_t copy_bytes;   /* that may still be copied: a short term can stand for a long IRI */
+    uint32_t text;       /* the number of the JSON text being added, from 1 */
+    bool wrapper;        /* that text holds JWTs, so its nodes are not merged with theirs */
+    enum fc_err err;     /* the first failure; functions return NULL after one */
 };
 
 static inline void *fc_stmt_take(struct fc_stmt_builder *b, size_t size)

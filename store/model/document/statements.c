@@ -110,9 +110,9 @@ static bool are_equal(const struct fc_stmt_value *a, const struct fc_stmt_value 
            same_text(a->datatype, b->datatype);
 }
 
-/* Notes a value in the table; false: an equal one is there. */
-static bool is_new(struct fc_stmt_builder *b, struct fc_stmt_table *seen,
-                   const struct fc_stmt_value *value)
+/* Notes a value in the table, unless an equal one is there. Returns that one, else NULL. */
+static struct fc_stmt_value *seen_before(struct fc_stmt_builder *b, struct fc_stmt_table *seen,
+                                         struct fc_stmt_value *value)
 {
     struct fc_span key = {0};
     if (value->node) {
@@ -127,27 +127,34 @@ static bool is_new(struct fc_stmt_builder *b, struct fc_stmt_table *seen,
         key.data = (const uint8_t *)joined;
     }
     struct fc_stmt_slot *slot = key.data ? fc_stmt_put(b, seen, value->kind, key) : NULL;
-    if (!slot)
-        return true;
-    const bool fresh = !slot->value;
-    slot->value = b;
-    return fresh;
+    struct fc_stmt_value *equal = slot ? slot->value : NULL;
+    if (slot && !equal)
+        slot->value = value;
+    return equal;
+}
+
+static struct fc_stmt_value *writable(const struct fc_stmt_value *value)
+{
+    return (struct fc_stmt_value *)(uintptr_t)value;
 }
 
 static void merge(struct fc_stmt_builder *b, const struct fc_stmt_value *first)
 {
     struct fc_stmt_table seen = {0};
-    struct fc_stmt_value *last = (struct fc_stmt_value *)(uintptr_t)first;
+    struct fc_stmt_value *last = writable(first);
     for (size_t count = 1; last->next;) {
-        const struct fc_stmt_value *value = last->next;
+        struct fc_stmt_value *value = writable(last->next), *equal = NULL;
         const struct fc_stmt_value *other = first;
-        for (size_t i = 0; i < count && i < FEW && other; i++)
-            other = are_equal(other, value) ? NULL : other->next;
-        if (other && (count < FEW || is_new(b, &seen, value))) {
-            last = (struct fc_stmt_value *)(uintptr_t)value;
-            count++;
-        } else {
+        for (size_t i = 0; i < count && i < FEW && !equal; i++, other = other->next)
+            equal = are_equal(other, value) ? writable(other) : NULL;
+        if (!equal && count >= FEW)
+            equal = seen_before(b, &seen, value);
+        if (equal) {
+            equal->issuers |= value->issuers;
             last->next = value->next;
+        } else {
+            last = value;
+            count++;
         }
     }
 }
@@ -196,6 +203,8 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
     }
     out->nodes = (const struct fc_stmt_node *const *)b.nodes.items;
     out->node_count = b.nodes.count;
+    out->issuers = (const char *const *)b.issuers.items;
+    out->issuer_count = b.issuers.count;
     out->context_urls = (const char *const *)b.context_urls.items;
     out->context_url_count = b.context_urls.count;
     out->unknown_contexts = (const char *const *)b.unknown_contexts.items;

@@ -29,6 +29,7 @@ enum fc_stmt_kind {
 struct fc_stmt_value {
     const struct fc_stmt_value *next;
     enum fc_stmt_kind kind;
+    uint32_t issuers;                  /* a bit for each of `issuers` whose credentials state it */
     const char *text;                  /* of a literal; else NULL */
     const char *language;              /* NULL: untagged */
     const char *datatype;              /* an IRI; NULL: none */
@@ -56,12 +57,15 @@ struct fc_stmt_subject {
     const struct fc_stmt_node *credential; /* that states it; NULL outside credentials */
 };
 
+enum { FC_STMT_ISSUERS = 32 }; /* further ones share the last bit */
+
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;
     const struct fc_stmt_subject *subjects;
     /* The claims of a JWT (jti, iss, nbf, exp) are added to its credential where that has none. */
     const struct fc_stmt_node *const *credentials;
-    uint32_t node_count, subject_count, credential_count;
+    const char *const *issuers; /* of the credentials; "" stands for none */
+    uint32_t node_count, subject_count, credential_count, issuer_count;
     const struct fc_stmt_node *root;         /* the only top-level node; else NULL */
     const struct fc_stmt_node *presentation; /* the outermost one; may be NULL */
 
@@ -94,6 +98,13 @@ FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
                                            const struct fc_statements_options *options,
                                            struct fc_arena *arena, struct fc_statements *out,
                                            struct fc_error *fault);
+
+/* The bit of a credential's issuer in `issuers` of the values; 0 for NULL. */
+uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential);
+/* The issuers that state anything about a node, as such bits. */
+uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node);
+/* Removes what the other issuers, or nobody, state about a node. Its types stay. */
+void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit);
 
 /* The node with this id, if the document states anything about it; else NULL. For references that
  * are written as strings. Compact IRIs are not expanded. */

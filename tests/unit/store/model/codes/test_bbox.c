@@ -30,6 +30,14 @@ static const char *const rows[][2] = {
     {"-3.7 40.4 -3.7 40.4", "POINT(-3.7 40.4)"},
     {"177 -20 -178 -16", "-20 177 -16 -178"},
     {"177 -20 -178 -16", "{\"bbox\": [177, -20, -178, -16]}"},
+    {"172 -20 -170 -10", "POLYGON((172 -20,-170 -20,-170 -10,172 -10,172 -20))"},
+    {"172 -20 -170 -10", "MULTIPOLYGON(((172 -20,180 -20,180 -10,172 -20)),"
+                         "((-180 -20,-170 -20,-170 -10,-180 -20)))"},
+    {"172 -20 -170 -10", "BOX(172 -20,190 -10)"},
+    {"-170 -20 172 -10", "POLYGON((172 -20,172 -10,-170 -10,-170 -20,172 -20))"},
+    {"-180 -90 180 90", "POLYGON((180 -90,-180 -90,-180 90,180 90,180 -90))"},
+    {"-180 -90 180 90", "ENVELOPE(0, 360, 90, -90)"},
+    {"-180 -90 180 90", "BOX(-180.25 -90.25,180.25 90.25)"},
     {"none", "<" EPSG "25832> POINT(5 50)"},
     {"none", "{\"crs\":{\"properties\":{\"name\":\"EPSG:3857\"}},\"coordinates\":[5,50]}"},
     {"none", "POINT(500000 5700000)"},
@@ -56,6 +64,24 @@ static void geometries_have_a_bounding_box(void **state)
     }
 }
 
+static void each_part_has_its_own_box(void **state)
+{
+    static const char *const texts[] = {
+        "MULTIPOLYGON(((1 2,3 2,3 4,1 2)),((50 -20,51 -20,51 -19,50 -20)))",
+        "GEOMETRYCOLLECTION(LINESTRING(1 2,3 4),LINESTRING(50 -20,51 -19))",
+        "{\"bbox\":[1,-20,51,4],\"coordinates\":[[[1,2],[3,4]],[[50,-20],[51,-19]]]}",
+        "<MultiSurface><posList>1 2 3 2 3 4 1 2</posList>"
+        "<posList>50 -20 51 -20 51 -19 50 -20</posList></MultiSurface>"};
+    static const struct fc_bbox expected[] = {{1, 2, 3, 4}, {50, -20, 51, -19}};
+    struct fc_bbox parts[2];
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        assert_int_equal(fc_bbox_parts(fc_span_str(texts[i]), parts, 2), 2);
+        assert_memory_equal(parts, expected, sizeof parts);
+    }
+    assert_int_equal(fc_bbox_parts(fc_span_str("MULTIPOINT(1 2,3 4,5 6)"), parts, 2), 3);
+}
+
 static void truncated_geometries_give_degrees_or_nothing(void **state)
 {
     (void)state;
@@ -76,6 +102,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(geometries_have_a_bounding_box),
+        cmocka_unit_test(each_part_has_its_own_box),
         cmocka_unit_test(truncated_geometries_give_degrees_or_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

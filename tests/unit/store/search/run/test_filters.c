@@ -234,6 +234,29 @@ static void places(void **state)
                                        NULL});
 }
 
+static void an_entry_matches_only_in_its_areas(void **state)
+{
+    static char islands[32768];
+    struct world *world = *state;
+    size_t len = (size_t)snprintf(islands, sizeof islands, "\"dct:spatial\":\"MULTIPOINT(");
+    for (int i = 0; i < 1000; i++)
+        len +=
+            (size_t)snprintf(islands + len, sizeof islands - len, "%d %d,", i % 50 * 2, i / 50 * 2);
+    (void)snprintf(islands + len - 1, sizeof islands - len, ")\"");
+    put(world, "a",
+        "\"dct:spatial\":[" BOX("-5", "42", "8", "51") "," BOX("55", "-22", "56", "-20") "," BOX(
+            "177", "-15", "-176", "-13") "]");
+    put(world, "b", islands);
+    put(world, "c",
+        "\"dct:spatial\":{\"dcat:bbox\":\"BOX(-60 60,-10 70)\","
+        "\"http://www.w3.org/ns/locn#geometry\":\"MULTIPOINT(-60 60,-10 70)\"}");
+    check(world, (const char *const[]){"bbox:2,48,3,49", "a", "bbox:55,-21,60,-10", "a",
+                                       "bbox:-177,-14,-170,0", "a", "bbox:179,-14,-179,0", "a",
+                                       "bbox:10.5,20.5,11.5,21.5", "", "bbox:97,37,99,39", "b",
+                                       "bbox:-40,60,-30,70", "", "bbox:-11,69,0,71", "c",
+                                       "bbox:-180,-90,180,90", "abc", NULL});
+}
+
 static void prices(void **state)
 {
     struct world *world = *state;
@@ -334,6 +357,7 @@ int main(void)
         TEST(licences_and_formats),
         TEST(dates),
         TEST(places),
+        TEST(an_entry_matches_only_in_its_areas),
         TEST(prices),
         TEST(no_value_is_dropped),
         TEST(pages_by_date_have_each_entry_once),
