@@ -5,6 +5,7 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
+#include "store/model/codes/codes.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
@@ -377,6 +378,25 @@ static enum fc_err say_part(struct parting *parting, struct fc_rdf *part, const 
                : err;
 }
 
+/* The entry must not pass for open if a file in one of its parts is not. */
+static enum fc_err say_closed_license(struct parting *parting, const struct fc_rdf *part,
+                                      const char *key)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(part, &count);
+    for (size_t i = 0; i < count; i++) {
+        if (!fc_rdf_is(part, all[i].p, FC_DCT "license"))
+            continue;
+        const struct fc_rdf_term license = fc_rdf_term(part, all[i].o);
+        const struct fc_code *code =
+            license.kind == FC_RDF_BLANK ? NULL : fc_code_find(FC_CODES_LICENSE, license.text);
+        if (!code || !code->open)
+            return fc_dcat_say_text(parting->own, key, FC_DCT "license",
+                                    fc_span_str(code ? code->code : "see the files"), NULL, NULL);
+    }
+    return FC_OK;
+}
+
 static enum fc_err name_part(struct parting *parting, const struct fc_rdf *part, const char *key,
                              struct fc_span document)
 {
@@ -387,6 +407,8 @@ static enum fc_err name_part(struct parting *parting, const struct fc_rdf *part,
     if (err == FC_OK)
         err = fc_dcat_say_text(parting->own, key, FC_DCT "identifier", fc_span_str(digits), NULL,
                                NULL);
+    if (err == FC_OK)
+        err = say_closed_license(parting, part, key);
     return err == FC_OK ? dcat_words_gather(parting->words, part, parting->own, key) : err;
 }
 

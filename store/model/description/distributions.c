@@ -316,6 +316,12 @@ static void qualify_open(struct fc_describer *d, struct fc_desc_list *licenses)
                        &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_OFFER), add_closed,
                                                 licenses, 2, true});
     }
+    for (uint32_t i = 0; count > 0 && i < d->statements->node_count; i++) {
+        const char *id =
+            fc_desc_has(&d->nodes[i], FC_PROP_LICENSE) ? fc_desc_id(&d->nodes[i]) : NULL;
+        if (id && fc_part_is(fc_span_str(id)))
+            add_closed(d, &d->nodes[i], licenses);
+    }
     if (count > 0 && licenses->count == count && d->restriction)
         fc_desc_append(d, licenses, &(struct fc_desc_value){.code = d->restriction}, sizeof *items);
 }

@@ -19,6 +19,7 @@ write() { # LAST DISTRIBUTION, of which 77 is called TITLE
             print " dct:description \"Every quarter of an hour, in centimetres above the zero of the gauge, as",
                 "they were measured and not corrected, from the beginning of the series until today\"@en ;",
                 "dct:format <http://publications.europa.eu/resource/authority/file-type/CSV> ;",
+                "dct:license \"" (i == 77 ? "CC-BY-NC-4.0" : "CC0") "\" ;",
                 "dcat:accessURL <https://data.example/files/" i ".csv> ." } }'
 }
 import() { # WORDS FILE [OPTION...]: what the command says
@@ -41,6 +42,8 @@ entries >"$SCRATCH/before"
 [ "$(wc -l <"$SCRATCH/before")" -gt 4 ] || fail "no parts: $(cat "$SCRATCH/before")"
 import '0 new, 0 changed, 2 unchanged, 0 deleted, 0 failed' "$SCRATCH/all.ttl"
 entries | cmp -s - "$SCRATCH/before" || fail "the same catalogue was signed again"
+
+fc one search open:partly --json | grep -qF "$set" || fail "a closed licence is hidden in a part"
 
 # a distribution that changes changes its part, and the entry that names it
 import '0 new, 1 changed, 1 unchanged, 0 deleted, 0 failed' "$SCRATCH/changed.ttl"
