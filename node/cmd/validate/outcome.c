@@ -79,7 +79,8 @@ void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
     uint64_t more = 0;
     for (enum fc_rdf_diagnostic_kind kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
         /* An invalid date is kept as it is: judging it is up to the shapes. */
-        if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED)
+        if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED ||
+            kind == FC_RDF_DIAGNOSTIC_LEFT_OUT)
             continue;
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && odds->kept[kind][i].count > 0; i++)
             add_diagnostic(outcome, kind, &odds->kept[kind][i]);

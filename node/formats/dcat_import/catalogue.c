@@ -25,6 +25,12 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
     return err;
 }
 
+void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what)
+{
+    (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_LEFT_OUT, fc_span_str(what),
+                                 fc_span_str(""));
+}
+
 /* Sub-catalogues, such as the sections of a portal or the catalogues of its members. */
 
 struct finding {

@@ -30,6 +30,8 @@ struct fc_catalogue {            /* all zero is empty */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
                                          const char *base, struct fc_error *fault);
+/* Notes that a converter omits something on purpose, such as "a deleted record". */
+void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what);
 /* Call after the last page: prepares the graph for node/ingest/import/import.h. FC_E_BOUND,
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);

@@ -30,6 +30,7 @@
     X(UNREAD, "unread_file", true, "\"",                                                           \
       "\" in the archive cannot be read, so nothing is deleted: ", "")                             \
     X(SKIPPED, "skipped_file", false, "\"", "\" in the archive is not a catalogue: skipped", "")   \
+    X(LEFT_OUT, "left_out", false, "left out: ", "", "")                                           \
     X(PLACE, "place", true, "\"", "\": ", "")                                                      \
     X(STRICT, "strict", false, "\"", "\" would be refused by strict parsers: written as \"", "\"")
 
