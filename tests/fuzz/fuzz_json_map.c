@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "node/formats/convert/ckan_package.h"
+#include "node/formats/convert/data_json.h"
 #include "node/formats/convert/ogc_record.h"
 #include "node/ingest/harvesters/portals.h"
 
@@ -43,6 +44,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char url[FC_FETCH_URL_BYTES];
     const struct fc_span bytes = fc_span(data, size);
     convert(&fc_ckan_converter, bytes);
+    convert(&fc_data_json_converter, bytes);
     convert(&fc_ogc_records_converter, bytes);
     if (fc_ckan_harvester.changes("https://p.example/api/3/action/package_search", 0, url))
         harvest(&fc_ckan_harvester, url, bytes);

@@ -1,6 +1,6 @@
 /* Converter for data.json, the catalogue format of DCAT-US 1.1 (Project Open Data) that ArcGIS Hub,
- * Socrata and DKAN serve, and for the bare arrays of version 1.0. One record is parsed at a time.
- */
+ * Socrata and DKAN serve, for the bare arrays of version 1.0, and for the JSON of DCAT-US 3. One
+ * record is parsed at a time. */
 #ifndef FC_NODE_FORMATS_CONVERT_DATA_JSON_H
 #define FC_NODE_FORMATS_CONVERT_DATA_JSON_H
 

@@ -1,16 +1,15 @@
 #include "node/formats/convert/data_json_dataset.h"
 
-#include <stdlib.h>
-
 #include "node/formats/convert/json_map/coverage.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/text/html.h"
 
-#define POD      "https://project-open-data.cio.gov/v1.1/schema#"
-#define ONE      FC_JSON_RULE_ONE
-#define PLACE    "http://www.w3.org/2004/02/skos/core#prefLabel"
-#define GEOMETRY "http://www.w3.org/ns/locn#geometry"
+#define POD           "https://project-open-data.cio.gov/v1.1/schema#"
+#define ADMS          "http://www.w3.org/ns/adms#"
+#define ONE           FC_JSON_RULE_ONE
+#define PLACE         "http://www.w3.org/2004/02/skos/core#prefLabel"
+#define LOCN_GEOMETRY "http://www.w3.org/ns/locn#geometry"
 
 /* ArcGIS Hub leaves the template of a field that has no value, "{{description}}", and writes an
  * unknown extent as a pair of quotation marks. */
@@ -67,7 +66,7 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
                         const struct fc_json_view *value)
 {
     enum { NAME_BYTES = 100 };
-    const char *text = fc_json_map_text(map, value, "url|name|");
+    const char *text = fc_json_map_text(map, value, "url|@id|name|title|");
     text = text ? text : text_of(map, value);
     bool url = fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
     text = url ? text : without_html(map, text);
@@ -81,11 +80,12 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
 static void add_modified(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *value)
 {
+    const struct fc_data_json_record *record = map->ctx;
     const char *text = text_of(map, value), *last = strrchr(text, '/');
     last = last ? last + 1 : text;
     if (last[0] != 'P')
         fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text);
-    else if (!fc_json_map_find(map, map->ctx, "accrualPeriodicity"))
+    else if (!fc_json_map_find(map, record->fields, "accrualPeriodicity"))
         fc_json_map_add(map, subject, FC_DCT "accrualPeriodicity", FC_JSON_AS_FREQUENCY, last);
 }
 
@@ -98,32 +98,52 @@ static void add_frequency(struct fc_json_map *map, fc_rdf_id subject, const char
                     strncmp(text, "R/P", 3) == 0 ? text + 2 : text);
 }
 
+FC_JSON_SHAPE(period, FC_DCT "PeriodOfTime",
+              FC_JSON_RULE("startDate", FC_DCAT "startDate", DATE, ONE),
+              FC_JSON_RULE("endDate", FC_DCAT "endDate", DATE, ONE));
+
 static void add_temporal(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *value)
 {
-    (void)property;
-    fc_coverage_period(map, subject, text_of(map, value));
+    if (fc_json_view_is_object(value))
+        fc_json_map_nest(map, subject, property, &period, value);
+    else
+        fc_coverage_period(map, subject, text_of(map, value));
 }
 
-/* "west,south,east,north" or "longitude,latitude". */
-static bool read_box(const char *text, struct fc_bbox *box)
+/* Where 1.1 has a URL or a name, version 3 may have a document, a standard or a concept. */
+static void add_reference(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                          const struct fc_json_view *value)
 {
-    double numbers[4];
-    size_t count = 0;
-    for (char *end; count < 4 && *text; text = end + strspn(end, ", ")) {
-        numbers[count++] = strtod(text, &end);
-        if (end == text)
-            return false;
-    }
-    if (*text || (count != 2 && count != 4))
-        return false;
-    *box = (struct fc_bbox){numbers[0], numbers[1], numbers[count - 2], numbers[count - 1]};
-    if (box->south > box->north) {
-        box->south = box->north;
-        box->north = numbers[1];
-    }
-    return box->south >= -90 && box->north <= 90 && box->west >= -180 && box->west <= 180 &&
-           box->east >= -180 && box->east <= 180;
+    const char *text = fc_json_map_text(
+        map, value,
+        "accessURL|downloadURL|@id|title|prefLabel|"
+        "restrictionNote|restrictionStatus.prefLabel|restrictionStatus|cuiBannerMarking");
+    bool page =
+        strcmp(property, FC_DCAT "landingPage") == 0 || strcmp(property, FC_FOAF "page") == 0;
+    fc_json_map_add(map, subject, property, page ? FC_JSON_AS_IRI : FC_JSON_AS_RESOURCE,
+                    text ? text : text_of(map, value));
+}
+
+static void add_theme(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                      const struct fc_json_view *value)
+{
+    const char *text = fc_json_map_text(map, value, "prefLabel|@id");
+    fc_json_map_add(map, subject, property, FC_JSON_AS_THEME, text ? text : text_of(map, value));
+}
+
+static void add_record(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                       const struct fc_json_view *value)
+{
+    const struct fc_data_json_record *record = map->ctx;
+    record->refer(record->ctx, subject, property, value);
+}
+
+static void add_identifier(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                           const struct fc_json_view *value)
+{
+    fc_json_map_add(map, subject, property, FC_JSON_AS_PLAIN,
+                    fc_json_map_text(map, value, "@id|notation|"));
 }
 
 /* An object is written as GeoJSON, except for ArcGIS Hub's envelope of two corners. */
@@ -138,8 +158,6 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
     while (corners && !fc_ascii_eq(corners->name, "coordinates"))
         corners = corners->next;
     fc_json_view_write(corners ? corners : value, &json);
-    for (size_t i = 0; corners && i < json.len; i++)
-        json.data[i] = json.data[i] == '[' || json.data[i] == ']' ? ' ' : json.data[i];
     const char *text =
         json.failed ? "" : fc_json_map_format(map, "%.*s", (int)json.len, (const char *)json.data);
     map->err = json.failed ? FC_E_NOMEM : map->err;
@@ -147,24 +165,35 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
     return text;
 }
 
+FC_JSON_SHAPE(location, FC_DCT "Location", FC_JSON_RULE("prefLabel|altLabel", PLACE, TEXT, 0),
+              FC_JSON_RULE("geometry", LOCN_GEOMETRY, GEOMETRY, ONE),
+              FC_JSON_RULE("bbox", FC_DCAT "bbox", GEOMETRY, ONE),
+              FC_JSON_RULE("centroid", FC_DCAT "centroid", GEOMETRY, ONE));
+
 static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                         const struct fc_json_view *value)
 {
     struct fc_bbox box;
+    if (fc_json_view_is_object(value) && !fc_json_view_get(value, "type")) { /* version 3 */
+        const uint64_t before = map->statements;
+        fc_json_map_nest(map, subject, property, &location, value);
+        if (map->statements == before)
+            fc_json_map_add(
+                map, subject, property, FC_JSON_AS_RESOURCE,
+                fc_json_map_text(map, value, "@id|identifier.@id|identifier.notation|identifier"));
+        return;
+    }
     const char *text = spatial_text(map, value);
     if (!text[0] || fc_ascii_begins(fc_span_str(text), "http")) {
         fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
-        return;
+    } else if (!fc_coverage_sides(map, subject, property, text)) {
+        fc_rdf_id node = fc_json_map_node(map, NULL);
+        bool shaped = strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box);
+        fc_json_map_link(map, subject, property, node);
+        fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
+        fc_json_map_add(map, node, shaped ? LOCN_GEOMETRY : PLACE,
+                        shaped ? FC_JSON_AS_GEOMETRY : FC_JSON_AS_TEXT, text);
     }
-    fc_rdf_id location = fc_json_map_node(map, NULL);
-    fc_json_map_link(map, subject, property, location);
-    fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
-    if (read_box(text, &box))
-        fc_coverage_box(map, location, &box);
-    else if (strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box))
-        fc_json_map_add(map, location, GEOMETRY, FC_JSON_AS_GEOMETRY, text);
-    else
-        fc_json_map_add(map, location, PLACE, FC_JSON_AS_TEXT, text);
 }
 
 /* In version 1.0 a publisher is a string. */
@@ -176,33 +205,57 @@ static void add_name(struct fc_json_map *map, fc_rdf_id subject, const char *pro
 
 static const struct fc_json_shape publisher;
 static const struct fc_json_rule publisher_rules[] = {
-    FC_JSON_CUSTOM("name|", FC_FOAF "name", add_name, ONE),
+    FC_JSON_CUSTOM("name|prefLabel|", FC_FOAF "name", add_name, ONE),
     FC_JSON_NODE("subOrganizationOf", FC_ORG "subOrganizationOf", &publisher, ONE),
     FC_JSON_END,
 };
 static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules, NULL};
 
-/* Applied to the record: version 1.0 has the name in contactPoint, and the address beside it. */
-static const struct fc_json_rule contact_rules[] = {
-    FC_JSON_CUSTOM("contactPoint.fn|contactPoint|person", FC_VCARD "fn", add_name, ONE),
-    FC_JSON_RULE("contactPoint.hasEmail|mbox", FC_VCARD "hasEmail", MAILTO, 0),
-    FC_JSON_END,
-};
-static const struct fc_json_shape contact = {FC_VCARD "Kind", contact_rules, NULL};
+FC_JSON_SHAPE(contact, FC_VCARD "Kind",
+              FC_JSON_CUSTOM("fn|organization-name", FC_VCARD "fn", add_name, ONE),
+              FC_JSON_RULE("hasEmail", FC_VCARD "hasEmail", MAILTO, 0));
+FC_JSON_SHAPE(contacts, NULL, FC_JSON_NODE("contactPoint", FC_DCAT "contactPoint", &contact, 0));
+/* Version 1.0 has the name in contactPoint, and the address beside it. */
+FC_JSON_SHAPE(flat_contact, FC_VCARD "Kind",
+              FC_JSON_CUSTOM("contactPoint.fn|contactPoint|person", FC_VCARD "fn", add_name, ONE),
+              FC_JSON_RULE("mbox", FC_VCARD "hasEmail", MAILTO, 0));
+FC_JSON_SHAPE(other_id, ADMS "Identifier",
+              FC_JSON_CUSTOM("", "http://www.w3.org/2004/02/skos/core#notation", add_identifier,
+                             0));
 
-static const struct fc_json_rule distribution_rules[] = {
-    FC_JSON_RULE("accessURL|downloadURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
-    FC_JSON_RULE("downloadURL", FC_DCAT "downloadURL", IRI, 0),
-    FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
-    FC_JSON_CUSTOM("description", FC_DCT "description", add_prose, 0),
-    FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE),
-    FC_JSON_RULE("mediaType", FC_DCAT "mediaType", MEDIA_TYPE, ONE),
-    FC_JSON_RULE("conformsTo", FC_DCT "conformsTo", RESOURCE, 0),
-    FC_JSON_RULE("describedBy", FC_FOAF "page", IRI, 0),
-    FC_JSON_CUSTOM("license", FC_DCT "license", add_license, ONE),
-    FC_JSON_END,
-};
-static const struct fc_json_shape distribution = {FC_DCAT "Distribution", distribution_rules, NULL};
+#define ACCESS_URL "accessURL|downloadURL|accessService.endpointURL"
+FC_JSON_SHAPE(distribution, FC_DCAT "Distribution",
+              FC_JSON_RULE(ACCESS_URL, FC_DCAT "accessURL", IRI, 0),
+              FC_JSON_RULE("downloadURL", FC_DCAT "downloadURL", IRI, 0),
+              FC_JSON_CUSTOM("accessService", FC_DCAT "accessService", add_record, 0),
+              FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
+              FC_JSON_CUSTOM("description", FC_DCT "description", add_prose, 0),
+              FC_JSON_RULE("format.prefLabel|format", FC_DCT "format", FORMAT, ONE),
+              FC_JSON_RULE("mediaType", FC_DCAT "mediaType", MEDIA_TYPE, ONE),
+              FC_JSON_RULE("byteSize", FC_DCAT "byteSize", COUNT, ONE),
+              FC_JSON_RULE("issued", FC_DCT "issued", DATE, ONE),
+              FC_JSON_RULE("modified", FC_DCT "modified", DATE, ONE),
+              FC_JSON_RULE("language", FC_DCT "language", LANGUAGE, 0),
+              FC_JSON_CUSTOM("conformsTo", FC_DCT "conformsTo", add_reference, 0),
+              FC_JSON_CUSTOM("describedBy", FC_FOAF "page", add_reference, 0),
+              FC_JSON_CUSTOM("page", FC_FOAF "page", add_reference, 0),
+              FC_JSON_CUSTOM("license", FC_DCT "license", add_license, 0),
+              FC_JSON_RULE("accessRights", FC_DCT "accessRights", ACCESS, ONE),
+              FC_JSON_CUSTOM("rights", FC_DCT "rights", add_reference, 0),
+              FC_JSON_CUSTOM("accessRestriction", FC_DCT "rights", add_reference, 0),
+              FC_JSON_CUSTOM("useRestriction", FC_DCT "rights", add_reference, 0),
+              FC_JSON_CUSTOM("cuiRestriction", FC_DCT "rights", add_reference, 0));
+
+static void add_distribution(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                             const struct fc_json_view *value)
+{
+    /* In version 3, only a distribution can state the terms of a dataset that is not online. */
+    if (fc_json_map_find(map, value,
+                         ACCESS_URL "|license|accessRestriction|useRestriction|accessService"))
+        fc_json_map_nest(map, subject, property, &distribution, value);
+    else
+        fc_catalogue_leave_out(map->catalogue, "a distribution without a URL");
+}
 
 /* Version 1.0 has a single file, and an API, in the record itself. */
 static const struct fc_json_rule own_file_rules[] = {
@@ -225,37 +278,66 @@ static const struct fc_json_shape undistributed = {NULL, undistributed_rules, NU
 static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
     FC_JSON_CUSTOM("description", FC_DCT "description", add_prose, 0),
-    FC_JSON_RULE("identifier", FC_DCT "identifier", PLAIN, 0),
+    FC_JSON_RULE("titleMap", FC_DCT "title", TEXT, 0),
+    FC_JSON_RULE("descriptionMap", FC_DCT "description", TEXT, 0),
+    FC_JSON_CUSTOM("identifier", FC_DCT "identifier", add_identifier, 0),
+    FC_JSON_NODE("otherIdentifier", ADMS "identifier", &other_id, 0),
     FC_JSON_RULE("keyword", FC_DCAT "keyword", TEXT, FC_JSON_RULE_COMMAS),
-    FC_JSON_RULE("theme", FC_DCAT "theme", THEME, 0),
+    FC_JSON_CUSTOM("theme", FC_DCAT "theme", add_theme, 0),
+    FC_JSON_CUSTOM("subject", FC_DCAT "theme", add_theme, 0),
+    FC_JSON_RULE("version", FC_DCAT "version", PLAIN, ONE),
+    FC_JSON_RULE("versionNotes", ADMS "versionNotes", TEXT, 0),
+    FC_JSON_RULE("created", FC_DCT "created", DATE, ONE),
     FC_JSON_RULE("issued", FC_DCT "issued", DATE, ONE),
     FC_JSON_CUSTOM("modified", FC_DCT "modified", add_modified, ONE),
     FC_JSON_CUSTOM("accrualPeriodicity", FC_DCT "accrualPeriodicity", add_frequency, ONE),
     FC_JSON_RULE("language", FC_DCT "language", LANGUAGE, FC_JSON_RULE_COMMAS),
     FC_JSON_NODE("publisher", FC_DCT "publisher", &publisher, ONE),
-    FC_JSON_NODE("", FC_DCAT "contactPoint", &contact, 0),
-    FC_JSON_RULE("accessLevel", FC_DCT "accessRights", ACCESS, ONE),
-    FC_JSON_CUSTOM("license", FC_DCT "license", add_license, ONE),
-    FC_JSON_RULE("rights|accessLevelComment", FC_DCT "rights", RESOURCE, ONE),
+    FC_JSON_NODE("creator", FC_DCT "creator", &publisher, 0),
+    FC_JSON_NODE("contributor", FC_DCT "contributor", &publisher, 0),
+    FC_JSON_NODE("rightsHolder", FC_DCT "rightsHolder", &publisher, 0),
+    FC_JSON_RULE("accessLevel|accessRights", FC_DCT "accessRights", ACCESS, ONE),
+    FC_JSON_CUSTOM("license", FC_DCT "license", add_license, 0),
+    FC_JSON_CUSTOM("rights|accessLevelComment", FC_DCT "rights", add_reference, 0),
+    FC_JSON_RULE("provenance", FC_DCT "provenance", RESOURCE, 0),
     FC_JSON_CUSTOM("spatial", FC_DCT "spatial", add_spatial, 0),
     FC_JSON_CUSTOM("temporal", FC_DCT "temporal", add_temporal, 0),
-    FC_JSON_RULE("landingPage", FC_DCAT "landingPage", IRI, 0),
-    FC_JSON_RULE("describedBy|dataDictionary", FC_FOAF "page", IRI, 0),
+    FC_JSON_RULE("spatialResolutionInMeters", FC_DCAT "spatialResolutionInMeters", DECIMAL, ONE),
+    FC_JSON_RULE("temporalResolution", FC_DCAT "temporalResolution", DURATION, ONE),
+    FC_JSON_CUSTOM("landingPage|homepage", FC_DCAT "landingPage", add_reference, 0),
+    FC_JSON_CUSTOM("describedBy|dataDictionary", FC_FOAF "page", add_reference, 0),
+    FC_JSON_CUSTOM("page", FC_FOAF "page", add_reference, 0),
+    FC_JSON_RULE("relation", FC_DCT "relation", RESOURCE, 0),
+    FC_JSON_RULE("isReferencedBy", FC_DCT "isReferencedBy", RESOURCE, 0),
     FC_JSON_RULE("references", FC_DCT "references", RESOURCE, 0),
-    FC_JSON_RULE("conformsTo", FC_DCT "conformsTo", RESOURCE, 0),
+    FC_JSON_CUSTOM("conformsTo", FC_DCT "conformsTo", add_reference, 0),
     FC_JSON_RULE("bureauCode", POD "bureauCode", PLAIN, 0),
     FC_JSON_RULE("programCode", POD "programCode", PLAIN, 0),
-    FC_JSON_NODE("distribution", FC_DCAT "distribution", &distribution, 0),
+    FC_JSON_RULE("endpointURL", FC_DCAT "endpointURL", IRI, 0),
+    FC_JSON_RULE("endpointDescription", FC_DCAT "endpointDescription", RESOURCE, 0),
+    FC_JSON_CUSTOM("servesDataset", FC_DCAT "servesDataset", add_record, 0),
+    FC_JSON_CUSTOM("inSeries", FC_DCAT "inSeries", add_record, 0),
+    FC_JSON_CUSTOM("seriesMember", FC_DCAT "seriesMember", add_record, 0),
+    FC_JSON_CUSTOM("first", FC_DCAT "first", add_record, 0),
+    FC_JSON_CUSTOM("last", FC_DCAT "last", add_record, 0),
+    FC_JSON_CUSTOM("hasPart", FC_DCT "hasPart", add_record, 0),
+    FC_JSON_CUSTOM("distribution", FC_DCAT "distribution", add_distribution, 0),
     FC_JSON_NODE("webService", FC_DCAT "distribution", &api, 0),
     FC_JSON_END,
 };
-static const struct fc_json_shape dataset_shape = {FC_DCAT "Dataset", dataset_rules, NULL};
 
-void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id dataset,
-                           const struct fc_json_view *record)
+void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
+                           const struct fc_data_json_record *record)
 {
+    const struct fc_json_view *fields = record->fields;
     map->ctx = (void *)(uintptr_t)record;
-    fc_json_map_describe(map, dataset, &dataset_shape, record);
-    if (!fc_json_map_find(map, record, "distribution"))
-        fc_json_map_describe(map, dataset, &undistributed, record);
+    fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules, NULL},
+                         fields);
+    if (fc_json_map_find(map, fields, "contactPoint.hasEmail|contactPoint.organization-name"))
+        fc_json_map_describe(map, node, &contacts, fields);
+    else
+        fc_json_map_nest(map, node, FC_DCAT "contactPoint", &flat_contact, fields);
+    if (!fc_json_map_find(map, fields, "distribution"))
+        fc_json_map_describe(map, node, &undistributed, fields);
+    map->ctx = NULL;
 }

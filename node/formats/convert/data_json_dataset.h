@@ -6,7 +6,16 @@
 
 /* Turns strings that stand for a missing value into null, at any depth. */
 void fc_data_json_clear_placeholders(const struct fc_json_view *record);
-void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id dataset,
-                           const struct fc_json_view *record);
+
+struct fc_data_json_record {
+    const struct fc_json_view *fields;
+    const char *type; /* its class, a full IRI */
+    /* Adds a statement whose value is another record, or the identifier of one. */
+    void (*refer)(void *ctx, fc_rdf_id subject, const char *property,
+                  const struct fc_json_view *other);
+    void *ctx;
+};
+void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
+                           const struct fc_data_json_record *record);
 
 #endif

@@ -69,7 +69,8 @@ enum evidence {
     IDENTICAL, /* any two will do */
     STRONG,    /* no other unpaired entry may have these traits */
     FAIR,      /* no other entry may have them, and the identifiers must not differ */
-    WEAK,      /* likewise for the publishers, and the catalogue must be whole */
+    NAMED,     /* likewise for the files, and only the newer entry has an identifier */
+    WEAK,      /* as FAIR, also for the publishers, and the catalogue must be whole */
 };
 /* The best evidence first. */
 static const struct rule {
@@ -91,6 +92,7 @@ static const struct rule {
     {HAS(DESCRIPTION) | HAS(FILES), FAIR},
     {HAS(IDENTIFIER) | HAS(TITLE), WEAK},
     {HAS(KEY), STRONG},
+    {HAS(TITLE) | HAS(DESCRIPTION) | HAS(PUBLISHER), NAMED},
     {HAS(FILES), WEAK},
     {HAS(TITLE) | HAS(DESCRIPTION), WEAK},
     {HAS(TITLE) | HAS(PUBLISHER), WEAK},
@@ -152,6 +154,12 @@ static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits
     return one != 0 && other != 0 && one != other;
 }
 
+static bool gained_identifier(const struct fc_dcat_traits *old, const struct fc_dcat_traits *young)
+{
+    return !old->of[FC_TRAIT_IDENTIFIER] && young->of[FC_TRAIT_IDENTIFIER] &&
+           !conflict(old, young, FC_TRAIT_FILES);
+}
+
 static void apply(const struct rule *rule, struct side *before, struct side *now)
 {
     list_candidates(before, rule);
@@ -164,6 +172,7 @@ static void apply(const struct rule *rule, struct side *before, struct side *now
             b->partner == FC_TRAITS_UNPAIRED &&
             (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k))) &&
             (rule->evidence < FAIR || !conflict(a, b, FC_TRAIT_IDENTIFIER)) &&
+            (rule->evidence != NAMED || gained_identifier(a, b)) &&
             (rule->evidence < WEAK || !conflict(a, b, FC_TRAIT_PUBLISHER))) {
             a->partner = young.index;
             b->partner = old.index;

@@ -1,5 +1,8 @@
 #include "node/formats/convert/json_map/coverage.h"
 
+#include <math.h>
+#include <stdlib.h>
+
 #include "node/formats/dcat_ap/values.h"
 #include "store/rdf/graph/names.h"
 
@@ -50,4 +53,31 @@ void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct f
     const struct fc_bbox_wkt wkt = fc_bbox_wkt(box);
     fc_json_map_add(map, location, FC_DCAT "bbox", FC_JSON_AS_GEOMETRY,
                     fc_json_map_format(map, "%s", wkt.text));
+}
+
+bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *property,
+                       const char *text)
+{
+    static const char separators[] = ", []\t\r\n";
+    struct fc_bbox box;
+    double n[4];
+    size_t count = 0;
+    text += strspn(text, separators);
+    for (char *end; count < 4 && *text; text = end + strspn(end, separators)) {
+        n[count++] = strtod(text, &end);
+        if (end == text)
+            return false;
+    }
+    if (*text || (count != 2 && count != 4))
+        return false;
+    const size_t x = fabs(n[1]) > 91 || fabs(n[count - 1]) > 91; /* the latitude is first */
+    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", n[x], n[1 - x], n[count - 2 + x],
+                              n[count - 1 - x]);
+    if (!fc_bbox_parse(fc_span_str(text), &box))
+        return false;
+    fc_rdf_id location = fc_json_map_node(map, NULL);
+    fc_json_map_link(map, dataset, property, location);
+    fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
+    fc_coverage_box(map, location, &box);
+    return true;
 }
