@@ -1,6 +1,9 @@
 #include "node/formats/convert/ckan_package.h"
 
-#include "store/model/codes/codes.h"
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/formats/convert/json_map/coverage.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
@@ -39,6 +42,38 @@ static const struct fc_json_view *find_extra(const struct fc_json_view *object, 
     return NULL;
 }
 
+/* The ISO form of a date as DKAN writes it, "Mon, 02/11/2013 - 05:13". The order of day and month
+ * is a setting of the site, so the weekday decides. Any other text is returned as it is. */
+static const char *dkan_date(struct fc_json_map *map, const char *text)
+{
+    static const char *const weekdays[] = {/* from that of 1970-01-01 */
+                                           " Thu, jeu, Do, Jue, Gio, ", " Fri, ven, Fr, Vie, ",
+                                           " Sat, sam, Sa, Sáb, Sab, ", " Sun, dim, So, Dom, ",
+                                           " Mon, lun, Mo, ",           " Tue, mar, Di, ",
+                                           " Wed, mer, Mi, Mié, "};
+    char weekday[12], digits[3][5];
+    const char *from = text + (fc_ascii_begins(fc_span_str(text), "Date changed") ? 12 : 0);
+    if (sscanf(from, "%11s %2[0-9]/%2[0-9]/%4[0-9]", weekday, digits[0], digits[1], digits[2]) != 4)
+        return text;
+    const unsigned a = (unsigned)strtoul(digits[0], NULL, 10),
+                   b = (unsigned)strtoul(digits[1], NULL, 10);
+    const unsigned year = (unsigned)strtoul(digits[2], NULL, 10);
+    const char *found = text;
+    for (unsigned i = 0; i < (a == b ? 1U : 2U) && year >= 1970; i++) {
+        const unsigned month = i ? b : a, day = i ? a : b;
+        if (!fc_date_valid(year, month, day))
+            continue;
+        const int32_t days = fc_date_days((int32_t)year, (int32_t)month, (int32_t)day);
+        if (day <= 12 && a != b &&
+            !strcasestr(weekdays[days % 7], fc_json_map_format(map, " %s ", weekday)))
+            continue;
+        if (found != text)
+            return text; /* both fit */
+        found = fc_json_map_format(map, "%u-%02u-%02u", year, month, day);
+    }
+    return found;
+}
+
 /* CKAN writes its times in UTC, without a zone. */
 static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      const struct fc_json_view *value)
@@ -49,7 +84,18 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
         date.precision == FC_DATE_TIME && !date.zone) {
         text = fc_json_map_format(map, "%sZ", text);
     }
-    fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text);
+    fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text ? dkan_date(map, text) : NULL);
+}
+
+/* DKAN's sizes are rounded, "1.2 MB". */
+static void add_size(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                     const struct fc_json_view *value)
+{
+    const char *text = fc_json_map_text(map, value, ""), *unit = text ? strchr(text, ' ') : NULL;
+    if (unit && fc_ascii_digit((uint8_t)text[0]) && fc_ascii_letter((uint8_t)unit[1]))
+        fc_json_map_add(map, subject, FC_DCT "extent", FC_JSON_AS_RESOURCE, text);
+    else
+        fc_json_map_add(map, subject, property, FC_JSON_AS_COUNT, text);
 }
 
 /* The first of the identifier, URL and title that is a known licence; else the URL or a name. */
@@ -57,7 +103,8 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
                         const struct fc_json_view *value)
 {
     static const char *const paths[] = {"license_url", "license_id", "license_title", "license"};
-    const char *text = fc_json_map_text(map, value, "license_url|license_title|license_id|license");
+    const char *text =
+        fc_json_map_text(map, value, "license_url|license_title|license_id|license|licence_url");
     if (!text || strcmp(text, "License not specified") == 0 || strcmp(text, "notspecified") == 0)
         return;
     /* "cc-by" has no version and thus no IRI, but a name that the licence filter knows. */
@@ -105,7 +152,7 @@ static const struct fc_json_rule resource_rules[] = {
     FC_JSON_RULE("download_url", FC_DCAT "downloadURL", IRI, 0),
     FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE),
     FC_JSON_RULE("mimetype|media_type", FC_DCAT "mediaType", MEDIA_TYPE, ONE),
-    FC_JSON_RULE("size|byte_size", FC_DCAT "byteSize", COUNT, ONE),
+    FC_JSON_CUSTOM("size|byte_size", FC_DCAT "byteSize", add_size, ONE),
     FC_JSON_CUSTOM("issued|created", FC_DCT "issued", add_time, ONE),
     FC_JSON_CUSTOM("modified|last_modified", FC_DCT "modified", add_time, ONE),
     FC_JSON_CUSTOM("hash", SPDX "checksum", add_checksum, ONE),
@@ -176,10 +223,10 @@ FC_JSON_SHAPE(
     flat_period, FC_DCT "PeriodOfTime",
     FC_JSON_RULE("temporal_start|temporal_coverage_from|temporal_coverage-from|"
                  "temporal-extent-begin|time_period_coverage_start",
-                 FC_DCAT "startDate", DATE, ONE),
+                 FC_DCAT "startDate", DATE, ONE | ENCODED),
     FC_JSON_RULE("temporal_end|temporal_coverage_to|temporal_coverage-to|temporal-extent-end|"
                  "time_period_coverage_end",
-                 FC_DCAT "endDate", DATE, ONE));
+                 FC_DCAT "endDate", DATE, ONE | ENCODED));
 #define PREF_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
 FC_JSON_SHAPE(place, FC_DCT "Location", FC_JSON_RULE("text", PREF_LABEL, TEXT, 0),
               FC_JSON_RULE("geom", "http://www.w3.org/ns/locn#geometry", GEOMETRY, ONE),
@@ -205,6 +252,23 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     fc_json_map_nest(map, subject, property, shaped ? &geometry : &place_name, value);
 }
 
+/* The spatial extension's harvester writes the sides of a record's box, and usually a geometry. */
+static void add_sides(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                      const struct fc_json_view *package)
+{
+    static const char *const names[] = {"bbox-west-long", "bbox-south-lat", "bbox-east-long",
+                                        "bbox-north-lat"};
+    const char *sides = "", *side = "";
+    for (size_t i = 0; i < 4 && side; i++) {
+        side = fc_json_map_text(map, package, names[i]);
+        sides = side ? fc_json_map_format(map, "%s %s", sides, side) : "";
+    }
+    if (side && !fc_json_map_find(map, package, "spatial") &&
+        !fc_coverage_sides(map, subject, property, sides)) {
+        fc_json_map_report(map, "the bounding box is not in degrees: skipped");
+    }
+}
+
 /* CKAN's form calls "url" the source, so it often holds the name of an office. */
 static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                        const struct fc_json_view *value)
@@ -216,7 +280,15 @@ static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *p
         fc_json_map_add(map, subject, FC_DCT "source", FC_JSON_AS_RESOURCE, text);
 }
 
-/* DCAT-AP allows one publisher: a stated one wins over the package's organisation. */
+/* CKAN's own values are in lower case. */
+static bool is_dkan(const struct fc_json_view *package)
+{
+    return fc_json_view_is(fc_json_view_get(package, "state"), "Active") &&
+           fc_json_view_is(fc_json_view_get(package, "type"), "Dataset");
+}
+
+/* DCAT-AP allows one publisher: a stated one wins over the package's organisation. In DKAN, that
+ * is a group, and the maintainer is the site. */
 static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                           const struct fc_json_view *package)
 {
@@ -225,8 +297,10 @@ static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char
     if (map->statements == before)
         fc_json_map_nest(map, subject, property, &flat_publisher, package);
     if (map->statements == before) {
-        fc_json_map_nest(map, subject, property, &agent,
-                         fc_json_map_find(map, package, "organization"));
+        fc_json_map_nest(
+            map, subject, property, &agent,
+            fc_json_map_find(map, package,
+                             is_dkan(package) ? "organization|groups|maintainer" : "organization"));
     }
 }
 
@@ -251,6 +325,8 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_RULE("frequency|accrual_periodicity|update_frequency|frequency-of-update",
                  FC_DCT "accrualPeriodicity", FREQUENCY, ONE),
     FC_JSON_RULE("access_rights", FC_DCT "accessRights", ACCESS, ONE),
+    FC_JSON_RULE("licence", FC_DCT "rights", RESOURCE, ENCODED),
+    FC_JSON_RULE("rights|access_constraints", FC_DCT "rights", RESOURCE, ENCODED),
     FC_JSON_RULE("provenance|lineage", FC_DCT "provenance", RESOURCE, 0),
     FC_JSON_RULE("dcat_type", FC_DCT "type", RESOURCE, 0),
     FC_JSON_RULE("conforms_to", FC_DCT "conformsTo", RESOURCE, ENCODED),
@@ -275,18 +351,22 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_RULE("spatial_coverage.uri|spatial_uri", FC_DCT "spatial", RESOURCE, ENCODED),
     FC_JSON_NODE("spatial_text", FC_DCT "spatial", &place_name, 0),
     FC_JSON_CUSTOM("spatial", FC_DCT "spatial", add_spatial, 0),
+    FC_JSON_CUSTOM("", FC_DCT "spatial", add_sides, 0),
     FC_JSON_CUSTOM("resources", FC_DCAT "distribution", add_resource, 0),
     FC_JSON_END};
 static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules, NULL};
 
+/* DKAN lists only published datasets, and writes whether they are published into "private". */
 static bool is_public_dataset(const struct fc_json_view *package)
 {
+    if (is_dkan(package))
+        return true;
     const struct fc_json_view *private = fc_json_view_get(package, "private");
     const struct fc_json_view *state = fc_json_view_get(package, "state");
     const struct fc_json_view *type = fc_json_view_get(package, "type");
     return !(private && private->kind == FC_JSON_BOOL && private->truth) &&
            !(fc_json_view_text(private) && fc_ascii_eq(private->text, "true")) &&
-           (!fc_json_view_text(state) || fc_json_view_is(state, "active")) &&
+           (!fc_json_view_text(state) || fc_ascii_eq(state->text, "active")) &&
            !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
 }
 

@@ -118,7 +118,7 @@ static bool is(const struct fc_source_page *page)
     const struct fc_span result = fc_json_skim_member(page->body, "result");
     return fc_ckan_site(page->url).len > 0 &&
            (strstr(page->url, "/action/current_package_list_with_resources")
-                ? result.len > 0
+                ? result.len > 0 && !fc_ckan_is_dkan(page->body)
                 : strstr(page->url, "/action/package_search") &&
                       fc_json_skim_member(result, "count").len > 0);
 }
@@ -252,9 +252,10 @@ static bool is_live(const struct fc_source_page *page)
     const struct fc_span package = fc_json_skim_member(page->body, "result");
     fc_json_skim_text(fc_json_skim_member(package, "state"), state, sizeof state);
     fc_json_skim_text(fc_json_skim_member(package, "type"), type, sizeof type);
-    return strcmp(state, "active") == 0 && strcmp(type, "harvest") != 0 &&
-           strcmp(type, "showcase") != 0 &&
-           !fc_span_begins(fc_json_skim_member(package, "private"), fc_span_str("true"));
+    return fc_ckan_is_dkan(page->body) ||
+           (strcmp(state, "active") == 0 && strcmp(type, "harvest") != 0 &&
+            strcmp(type, "showcase") != 0 &&
+            !fc_span_begins(fc_json_skim_member(package, "private"), fc_span_str("true")));
 }
 
 static bool is_filtered(const char *url)

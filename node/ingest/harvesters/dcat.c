@@ -11,6 +11,7 @@
 #include "node/ingest/crawl/media_type.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/listed_documents.h"
+#include "node/ingest/harvesters/portal_addresses.h"
 #include "node/state/sources/harvester.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
@@ -27,6 +28,7 @@ static const char *const places[] = {
     "api/feed/dcat-ap/2.1.1.json",
     "dcat/catalog.ttl", /* fedcat */
     "data.json",        /* Socrata, DKAN */
+    FC_DKAN_PACKAGES,
     NULL};
 
 static bool mentions(struct fc_span text, const char *word)

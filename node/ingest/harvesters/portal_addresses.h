@@ -5,6 +5,9 @@
 
 #include "node/os/fetch.h"
 
+/* DKAN imitates CKAN's API, but has no package_search. This lists all of its datasets at once. */
+#define FC_DKAN_PACKAGES "api/3/action/current_package_list_with_resources"
+
 /* Writes the next URL to try; `*cursor` starts at 0. False: there are no more. `exists`: the page
  * answered with status 200. */
 bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
