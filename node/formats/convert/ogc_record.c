@@ -95,14 +95,21 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     }
 }
 
+FC_JSON_SHAPE(linked_licenses, NULL,
+              FC_JSON_RULE("links[rel=license].href", FC_DCT "license", LICENSE, 0));
+
 /* "other" and "various" refer to the record's licence links. */
-static const char *license_of(struct fc_json_map *map, const struct fc_json_view *record)
+static void add_licenses(struct fc_json_map *map, fc_rdf_id subject,
+                         const struct fc_json_view *record)
 {
     const char *name = fc_json_map_text(map, record, "properties.license");
     const char *link = fc_json_map_text(map, record, "links[rel=license].href");
     if (name && (strcmp(name, "other") == 0 || strcmp(name, "various") == 0))
         name = NULL;
-    return link && !(name && fc_code_find(FC_CODES_LICENSE, fc_span_str(name))) ? link : name;
+    if (link && !(name && fc_code_find(FC_CODES_LICENSE, fc_span_str(name))))
+        fc_json_map_describe(map, subject, &linked_licenses, record);
+    else
+        fc_json_map_add(map, subject, FC_DCT "license", FC_JSON_AS_LICENSE, name);
 }
 
 /* Links with any other relation, or none, lead to the data. NULL: only for navigation. */
@@ -118,6 +125,10 @@ static const char *const relations[][2] = {{"self", NULL},
                                            {"information", FC_FOAF "page"},
                                            {"describedby", FC_FOAF "page"},
                                            {"service-doc", FC_FOAF "page"},
+                                           {"help", FC_FOAF "page"},
+                                           {"copyright", FC_FOAF "page"},
+                                           {"terms-of-service", FC_FOAF "page"},
+                                           {"author", FC_DCT "relation"},
                                            {"via", FC_DCT "source"},
                                            {"related", FC_DCT "relation"},
                                            {"cite-as", FC_DCT "relation"},
@@ -125,7 +136,7 @@ static const char *const relations[][2] = {{"self", NULL},
                                            {"icon", FC_FOAF "depiction"}};
 
 struct record {
-    const char *license;
+    const struct fc_json_view *fields;
     bool service;
 };
 
@@ -154,7 +165,7 @@ static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const char *format = protocol ? protocol : fc_json_map_text(map, link, "type");
     const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
     fc_json_map_add(map, node, FC_DCT "format", FC_JSON_AS_FORMAT, code ? format : NULL);
-    fc_json_map_add(map, node, FC_DCT "license", FC_JSON_AS_LICENSE, record->license);
+    add_licenses(map, node, record->fields);
     fc_json_map_link(map, subject, property, node);
 }
 
@@ -234,7 +245,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     }
     const struct fc_json_shape shape = {class_of(fc_json_map_text(map, fields, "properties.type")),
                                         rules, NULL};
-    struct record record = {.license = license_of(map, fields),
+    struct record record = {.fields = fields,
                             .service = strcmp(shape.type, FC_DCAT "DataService") == 0};
     map->record = id;
     map->ctx = &record;
@@ -242,7 +253,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     map->language = fc_json_map_text(map, fields, "properties.language.code");
     fc_rdf_id node = fc_json_map_node(map, key);
     fc_json_map_describe(map, node, &shape, fields);
-    fc_json_map_add(map, node, FC_DCT "license", FC_JSON_AS_LICENSE, record.license);
+    add_licenses(map, node, fields);
     fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, original);
     fc_inventory_record(&map->catalogue->inventory, id, key);
     map->ctx = NULL;

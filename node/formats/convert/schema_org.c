@@ -209,9 +209,12 @@ static const struct fc_schema_row dataset_rows[] = {
     ALL(PAGE, FC_FOAF "page", IRI),
     NODE(PUBLISHER, FC_DCT "publisher", true, &agent),
     NODE(PROVIDER, FC_DCT "publisher", true, &agent),
+    /* Beside a publisher it is often only the platform, such as DataCite. */
+    NODE(PROVIDER, "http://data.europa.eu/930/resourceProvider", false, &agent),
     NODE(CREATOR, FC_DCT "creator", false, &agent),
     NODE(CONTACT, FC_DCAT "contactPoint", false, &contact),
     NODE(DISTRIBUTION, FC_DCAT "distribution", false, &schema_distribution),
+    NODE(DOWNLOAD_URL, FC_DCAT "distribution", false, &schema_distribution),
     ALL(LICENSE, FC_DCT "license", LICENSE),
     ALL(RIGHTS, FC_DCT "rights", RESOURCE),
     ONE(ACCESS_RIGHTS, FC_DCT "accessRights", ACCESS),
@@ -268,6 +271,8 @@ static void add_node(struct converting *c, fc_rdf_id subject, const struct fc_sc
         fc_json_map_link(map, subject, row->property, node);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, row->shape->type);
         fc_json_map_add(map, node, first->property, first->form, text);
+        if (row->meaning == FC_PROP_DOWNLOAD_URL && url)
+            fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI, text);
     } else {
         fc_json_map_link(map, subject, row->property, value);
         describe(c, value, row->shape);
@@ -323,6 +328,7 @@ static void describe(struct converting *c, fc_rdf_id node, const struct fc_schem
             bool wanted =
                 row->one ? at == first
                          : at->meaning == row->meaning && (!preferred || at->rank == first->rank);
+            wanted = wanted && !(row->meaning == FC_PROP_PROVIDER && at->converted);
             given = wanted && add_value(c, row, at) ? row->property : given;
         }
     }

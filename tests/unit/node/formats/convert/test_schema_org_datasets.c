@@ -23,10 +23,10 @@ static void test_dataset_is_mapped(void **state)
         "'spatialCoverage':{'@type':'Place','geo':{'@type':'GeoShape','box':'50 14 51 16'}},"
         "'distribution':{'contentUrl':'https://p.example/t.csv','encodingFormat':'text/csv'}"));
     ASSERT_HAS(result, "title Trees\n", "keyword elm\n", "keyword ash\n", "name Ann\n",
-               "provider Host\n", "issued 2020-01-01\n", "dateCreated 2019-01-01\n",
-               "startDate 2001\n", "identifier doi:10.1/x\n", "variableMeasured height\n",
-               "bbox POLYGON((14 50,16 50,", "accessURL https://p.example/t.csv\n",
-               "file-type/CSV\n");
+               "name Host\n", "\nresourceProvider ", "issued 2020-01-01\n",
+               "dateCreated 2019-01-01\n", "startDate 2001\n", "identifier doi:10.1/x\n",
+               "variableMeasured height\n", "bbox POLYGON((14 50,16 50,",
+               "accessURL https://p.example/t.csv\n", "file-type/CSV\n");
     assert_int_equal(result->entries, 1);
     assert_int_equal(result->reports, 0);
 }
