@@ -4,10 +4,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/formats/convert/datacite_values.h"
+#include "node/formats/convert/oai_dc.h"
 #include "node/formats/convert/xml_map/xml_map.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 
 #define ADMS "http://www.w3.org/ns/adms#"
@@ -103,28 +104,51 @@ static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* DataCite 3 writes "latitude longitude" once or twice; 4 has an element for each number. */
-static void add_geometry(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     char s[32], w[32], n[32], e[32];
-    const char *text = node->text[0]
-                           ? node->text
-                           : fc_xml_format(map, "%s %s %s %s",
-                                           fc_xml_text(node, "southBoundLatitude|pointLatitude"),
-                                           fc_xml_text(node, "westBoundLongitude|pointLongitude"),
-                                           fc_xml_text(node, "northBoundLatitude"),
-                                           fc_xml_text(node, "eastBoundLongitude"));
-    int count =
-        sscanf(text, " %31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]",
-               s, w, n, e);
-    if (count == 4) {
-        text = fc_xml_format(map, "POLYGON((%s %s,%s %s,%s %s,%s %s,%s %s))", w, s, e, s, e, n, w,
-                             n, w, s);
-        fc_xml_add_typed(map, subject, rule->property, text, WKT);
-    } else if (count == 2) {
-        text = fc_xml_format(map, "POINT(%s %s)", w, s);
-        fc_xml_add_typed(map, subject, FC_DCAT "centroid", text, WKT);
+    int count = sscanf(
+        node->text, " %31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]",
+        s, w, n, e);
+    (void)rule;
+    if (count == 2 || count == 4) {
+        fc_xml_add_box(map, subject,
+                       (const char *[]){w, s, count == 4 ? e : w, count == 4 ? n : s});
+        return;
     }
+    fc_xml_add_box(map, subject,
+                   (const char *[]){fc_xml_text(node, "westBoundLongitude|pointLongitude,."),
+                                    fc_xml_text(node, "southBoundLatitude|pointLatitude"),
+                                    fc_xml_text(node, "eastBoundLongitude|pointLongitude"),
+                                    fc_xml_text(node, "northBoundLatitude|pointLatitude")});
+}
+
+/* Each polygon is a location of its own. Its ring is closed if the record leaves it open. */
+static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_xml_subject place = {
+        .type = FC_DCT "Location", .parent = subject, .property = rule->property};
+    struct fc_buf ring = {0};
+    const char *first = NULL, *last = NULL;
+    for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "polygonPoint"); *at;
+         at++) {
+        last = fc_xml_format(map, "%s %s", fc_xml_text(*at, "pointLongitude"),
+                             fc_xml_text(*at, "pointLatitude"));
+        fc_buf_text(&ring, first ? "," : "POLYGON((");
+        fc_buf_text(&ring, last);
+        first = first ? first : last;
+    }
+    if (first)
+        fc_buf_text(&ring, strcmp(first, last) == 0 ? "))" : fc_xml_format(map, ",%s))", first));
+    fc_buf_append(&ring, "", 1);
+    if (ring.failed)
+        map->err = FC_E_NOMEM;
+    else
+        fc_xml_add_typed(map, &place, "http://www.w3.org/ns/locn#geometry", (const char *)ring.data,
+                         WKT);
+    fc_buf_finish(&ring);
 }
 
 /* Without files of its own, a record's formats are those behind its landing page. */
@@ -166,7 +190,7 @@ static const struct fc_xml_rule other_identifier[] = {
     FC_XML_RULE(".", SKOS "notation", FC_XML_PLAIN), FC_XML_END};
 static const struct fc_xml_rule location[] = {
     FC_XML_RULE("geoLocationPlace", SKOS "prefLabel", FC_XML_TEXT),
-    CALL("geoLocationBox|geoLocationPoint", FC_DCAT "bbox", add_geometry), FC_XML_END};
+    CALL("geoLocationBox|geoLocationPoint", NULL, add_box), FC_XML_END};
 static const struct fc_xml_rule attached_file[] = {
     FC_XML_RULE(".", FC_DCAT "accessURL", FC_XML_IRI),
     FC_XML_RULE(".", FC_DCAT "downloadURL", FC_XML_IRI),
@@ -176,8 +200,10 @@ static const struct fc_xml_rule resource[] = {
     FC_XML_RULE("identifier", FC_DCT "identifier", FC_XML_PLAIN),
     CALL("identifier", FC_DCAT "landingPage", add_link),
     NODE("alternateIdentifiers/*", ADMS "identifier", ADMS "Identifier", other_identifier),
-    FC_XML_RULE("titles/title[!titleType],titles/title[titleType=TranslatedTitle]", FC_DCT "title",
-                FC_XML_TEXT),
+    FC_XML_RULE(
+        ".", NULL, FC_XML_CALL, .call = fc_xml_titles,
+        .type = "titles/title[!titleType=AlternativeTitle|Subtitle|Other|TranslatedTitle],titles/"
+                "title[titleType=TranslatedTitle]"),
     FC_XML_RULE("titles/title", FC_DCT "title", FC_XML_TEXT, .once = true),
     FC_XML_RULE("titles/title[titleType=AlternativeTitle|Subtitle|Other]", FC_DCT "alternative",
                 FC_XML_TEXT),
@@ -203,6 +229,7 @@ static const struct fc_xml_rule resource[] = {
     FC_XML_RULE("version", FC_DCAT "version", FC_XML_PLAIN, .once = true),
     CALL("rightsList/rights,rights,licenseCondition", FC_DCT "rights", add_rights),
     NODE("geoLocations/geoLocation", FC_DCT "spatial", FC_DCT "Location", location),
+    CALL("geoLocations/**/geoLocationPolygon", FC_DCT "spatial", add_polygon),
     CALL("formats/format", FC_DCT "format", add_distribution),
     NODE("file", FC_DCAT "distribution", FC_DCAT "Distribution", attached_file),
     CALL(RELATED("relationType=IsCitedBy|IsReferencedBy"), FC_DCT "isReferencedBy", add_link),

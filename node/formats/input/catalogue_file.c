@@ -7,6 +7,7 @@
 #include "node/formats/convert/data_json.h"
 #include "node/formats/convert/datacite.h"
 #include "node/formats/convert/iso/record.h"
+#include "node/formats/convert/oai_dc.h"
 #include "node/formats/convert/ogc_record.h"
 #include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/archive.h"
@@ -229,7 +230,9 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
 /* The list of converters, more specific ones first. */
 
 const struct fc_converter *const fc_converters[] = {
-    &fc_web_page_converter,    &fc_croissant_converter, &fc_ckan_converter,
-    &fc_ogc_records_converter, &fc_datacite_converter,  &fc_iso_converter,
-    &fc_data_json_converter,   &fc_sheet_converter,     NULL,
+    &fc_web_page_converter, &fc_croissant_converter,
+    &fc_ckan_converter,     &fc_ogc_records_converter,
+    &fc_datacite_converter, &fc_iso_converter,
+    &fc_oai_dc_converter,   &fc_data_json_converter,
+    &fc_sheet_converter,    NULL,
 };

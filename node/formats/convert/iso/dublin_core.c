@@ -54,7 +54,7 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
-    FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT),
+    FC_ISO_CALL(".", NULL, fc_xml_titles, .type = "title"),
     FC_XML_RULE("alternative", FC_DCT "alternative", FC_XML_TEXT),
     FC_XML_RULE("abstract|description", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("identifier", FC_DCT "identifier", FC_XML_PLAIN),

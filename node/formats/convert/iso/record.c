@@ -59,22 +59,6 @@ static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_iri(map, &original, FC_DCT "source", origin->file);
 }
 
-/* Marks a key as described, with a blank node that no statement uses. */
-static bool is_repeated(struct fc_xml_map *map, const char *key)
-{
-    char label[24];
-    fc_rdf_id id;
-    map->err = fc_rdf_intern_iri(map->rdf, key, &id);
-    if (map->err != FC_OK)
-        return false;
-    fc_rdf_format(label, sizeof label, "iso/%u", id);
-    const struct fc_rdf_term mark = fc_rdf_blank(label);
-    if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE)
-        return true;
-    map->err = fc_rdf_intern(map->rdf, &mark, &id);
-    return false;
-}
-
 static void describe(struct fc_xml_map *map, const char *key, const char *id, bool dublin_core)
 {
     struct fc_iso_record *record = map->ctx;
@@ -110,7 +94,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
         problem = "skipped: the record has no identificationInfo";
     else if (key && !origin->key && (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key))))
         problem = "skipped: the record's identifier is too long or not valid";
-    else if (!key || !is_repeated(&map, key))
+    else if (!key || !fc_xml_is_repeated(&map, key))
         describe(&map, key, id, dublin_core);
     else if (!origin->service) /* pages of a service may overlap */
         problem = "skipped: an earlier record has the same identifier";
@@ -162,7 +146,7 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
-/* The first element that is a record or RDF decides. OAI-PMH has a harvester of its own. */
+/* The first element that is a record or RDF decides. */
 static bool is_iso(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };
@@ -177,7 +161,7 @@ static bool is_iso(struct fc_span text)
     while (fc_xml_next_name(&rest, name)) {
         if (fc_iso_is_record(name) || (csw && is_dublin_core(name)))
             return true;
-        if (strcmp(name, "RDF") == 0 || strcmp(name, "OAI-PMH") == 0 || strcmp(name, "html") == 0)
+        if (strcmp(name, "RDF") == 0 || strcmp(name, "html") == 0)
             break;
     }
     return false;

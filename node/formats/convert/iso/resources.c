@@ -26,20 +26,6 @@ static const char *service_format(const char *protocol)
     return NULL;
 }
 
-/* By the extension of the URL's path; NULL for web pages. */
-static const char *file_format(const char *url)
-{
-    const struct fc_span part = fc_url_split(fc_span_str(url)).path;
-    const char *path = (const char *)part.data;
-    const size_t len = part.len;
-    const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
-    if (!dot || memchr(dot, '/', (size_t)(path + len - dot)))
-        return NULL;
-    const struct fc_code *code =
-        fc_code_find(FC_CODES_FORMAT, fc_span(dot + 1, (size_t)(path + len - dot - 1)));
-    return code && !strstr(code->code, "HTML") ? code->code : NULL;
-}
-
 static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *name)
 {
     struct fc_xml_subject other = {
@@ -103,6 +89,42 @@ static bool is_link(const char *url)
                                   strncmp(url, "file:", 5) != 0 && fc_iri_ok(url));
 }
 
+/* The format of a file that the URL's path, the last value of its query or the link's name shows.
+ */
+static const char *file_of(struct fc_xml_map *map, const char *url, const char *name)
+{
+    const char *format = fc_xml_file_format(url), *value = strrchr(url, '=');
+    if (!format && value && !strstr(value, "://") && !strchr(url, '#'))
+        format = fc_xml_file_format(fc_xml_format(map, "/%s", value + 1));
+    if (!format && !strpbrk(name, " /"))
+        format = fc_xml_file_format(fc_xml_format(map, "/%s", name));
+    return format;
+}
+
+/* Editors offer "link" as the default protocol, so many downloads are marked as nothing more. */
+static bool is_download(const struct fc_iso_link *link, const char *file, const char *name)
+{
+    static const char documents[] = " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB TXT XML SCHEMA_XML "
+                                    "XSLT JPEG PNG GIF BMP SVG MPEG4 JS CSS ";
+    static const char *const words[] = {"download", "élécharge", "telecharge", "herunterladen",
+                                        "descarga", "scarica",   "pobierz",    "ladda ner",
+                                        "last ned", "ke stažení"};
+    if (strcasestr(link->protocol, "download") ||
+        is_word_of(" download order offlineAccess fileAccess ", link->function)) {
+        return true;
+    }
+    if (is_word_of(" browseGraphic completeMetadata ", link->function))
+        return false;
+    if (file && !is_word_of(documents, file))
+        return true;
+    if (is_word_of(" information search browsing ", link->function))
+        return false;
+    bool named = strcasestr(link->url, "/download/") || strcasestr(link->url, "/download?");
+    for (size_t i = 0; i < sizeof words / sizeof words[0] && !named; i++)
+        named = strcasestr(name, words[i]) != NULL;
+    return file ? !strcasestr(link->protocol, "WWW:LINK") : named;
+}
+
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link)
 {
@@ -117,20 +139,18 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
         }
         return;
     }
-    const char *service = service_format(link->protocol), *file = file_format(url);
+    const char *name = fc_iso_value(fc_iso_value(link->title)[0] ? link->title : link->description);
+    const char *service = service_format(link->protocol), *file = file_of(map, url, name);
     service = service ? service : service_format(fc_iso_parameter(map, url, "service"));
-    bool download =
-        strcasestr(link->protocol, "download") || strcasecmp(link->function, "download") == 0;
-    bool informs = is_word_of(" information search browsing browseGraphic completeMetadata ",
-                              link->function) ||
-                   strcasestr(link->protocol, "WWW:LINK");
+    const struct fc_span path = fc_url_split(fc_span_str(url)).path;
+    if (!service && !file && fc_span_contains(path, "/rest/services/") &&
+        fc_span_contains(path, "Server"))
+        service = "REST"; /* ArcGIS */
     if (record->is_service && service) {
         if (!fc_xml_has(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
         add_format(map, subject, service);
-    } else if (record->is_service ||
-               !(service || download || (file && !informs) ||
-                 is_word_of(" order offlineAccess fileAccess ", link->function))) {
+    } else if (record->is_service || !(service || is_download(link, file, name))) {
         add_page(map, subject, url, file);
     } else {
         struct fc_xml_subject node = {

@@ -3,10 +3,12 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "store/model/codes/codes.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
+#include "store/util/url.h"
 
 struct fc_xml_used { /* a property that a subject has */
     const char *property;
@@ -203,6 +205,74 @@ bool fc_xml_is_url(const char *text)
         if (fc_ascii_begins(fc_span_str(text), schemes[i]))
             return text[strlen(schemes[i])] != 0;
     return false;
+}
+
+const char *fc_xml_file_format(const char *url)
+{
+    const struct fc_span part = fc_url_split(fc_span_str(url)).path;
+    const char *path = (const char *)part.data;
+    const size_t len = part.len;
+    const char *dot = len > 0 ? memrchr(path, '.', len) : NULL;
+    if (!dot || memchr(dot, '/', (size_t)(path + len - dot)))
+        return NULL;
+    const struct fc_code *code =
+        fc_code_find(FC_CODES_FORMAT, fc_span(dot + 1, (size_t)(path + len - dot - 1)));
+    return code && !strstr(code->code, "HTML") ? code->code : NULL;
+}
+
+/* Marks a key as described, with a blank node that no statement uses. */
+bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key)
+{
+    char label[24];
+    fc_rdf_id id;
+    map->err = fc_rdf_intern_iri(map->rdf, key, &id);
+    if (map->err != FC_OK)
+        return false;
+    fc_rdf_format(label, sizeof label, "described/%u", id);
+    const struct fc_rdf_term mark = fc_rdf_blank(label);
+    if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE)
+        return true;
+    map->err = fc_rdf_intern(map->rdf, &mark, &id);
+    return false;
+}
+
+void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
+                    const char *const sides[4])
+{
+    static const char wkt[] = "http://www.opengis.net/ont/geosparql#wktLiteral";
+    struct fc_bbox box;
+    const char *text =
+        fc_xml_format(map, "BOX(%s %s,%s %s)", sides[0], sides[1], sides[2], sides[3]);
+    if (!sides[0][0] && !sides[1][0] && !sides[2][0] && !sides[3][0])
+        return;
+    if (!sides[0][0] || !sides[2][0] || !fc_bbox_parse(fc_span_str(text), &box)) {
+        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(text),
+                                     fc_span_str("is not a bounding box in degrees: skipped"));
+    } else if (strcmp(sides[0], sides[2]) == 0 && strcmp(sides[1], sides[3]) == 0) {
+        fc_xml_add_typed(map, location, FC_DCAT "centroid",
+                         fc_xml_format(map, "POINT(%s %s)", sides[0], sides[1]), wkt);
+    } else {
+        const struct fc_bbox_wkt polygon = fc_bbox_wkt(&box);
+        fc_xml_add_typed(map, location, FC_DCAT "bbox", polygon.text, wkt);
+    }
+}
+
+void fc_xml_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *seen[64]; /* the languages of the main title and its translations */
+    size_t count = 0;
+    for (const struct fc_xml_node *const *at = fc_xml_select(map, node, rule->type); *at; at++) {
+        const char *language = fc_xml_text(*at, "@lang");
+        bool is_main =
+            count == 0 || (language[0] && seen[0][0] && count < sizeof seen / sizeof *seen);
+        for (size_t i = 0; i < count && is_main; i++)
+            is_main = strcasecmp(seen[i], language) != 0;
+        if (is_main && (*at)->text[0])
+            seen[count++] = language;
+        fc_xml_add_text(map, subject, is_main ? FC_DCT "title" : FC_DCT "alternative", (*at)->text,
+                        language);
+    }
 }
 
 static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,

@@ -73,6 +73,16 @@ void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, cons
                     const char *iri);
 bool fc_xml_has(const struct fc_xml_subject *subject, const char *property);
 bool fc_xml_is_url(const char *text); /* http, https, ftp, ftps or sftp */
+/* Adds a box, or a point, to a location: west, south, east and north. Other texts are reported. */
+void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
+                    const char *const sides[4]);
+/* A call for the titles at the path `rule->type`. The first is the main one. A later one is its
+ * translation if it is the first in another language, and otherwise an alternative title. */
+fc_xml_call fc_xml_titles;
+/* Whether it was called before with this key and graph. */
+bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
+/* The code of a format, by the extension of a URL's path; NULL for web pages. */
+const char *fc_xml_file_format(const char *url);
 
 /* These results are valid until the map is finished, and are empty after an error. */
 const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)

@@ -4,13 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/convert/oai_dc.h"
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/formats/dsp/upstream_ids.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvesters/oai/paging.h"
 #include "node/ingest/harvesters/oai/record.h"
 #include "node/ingest/harvesters/oai/request.h"
-#include "store/model/document/text.h"
 #include "store/util/text.h"
 #include "store/util/url.h"
 
@@ -70,20 +69,6 @@ struct reading {
 
 enum { LIVE = 'l', LIVE_IN_PIECES = 'p', DELETED = 'd', UNUSABLE = 'u' };
 enum { COMPLETE_LIST = 'c', LIST_OF_CHANGES = 'n' };
-
-/* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
-static void put_key(struct fc_buf *key, const char *url, const char *id)
-{
-    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
-    if (own || fc_dsp_upstream_is_key(id)) {
-        fc_buf_append(key, id, strlen(id));
-    } else {
-        fc_buf_append(key, url, strcspn(url, "?#"));
-        fc_buf_append(key, "#", 1);
-        fc_dsp_upstream_part(id, key);
-    }
-    fc_buf_append(key, "", 1);
-}
 
 /* The GetRecord URL for an entry's key; false if the key does not show the record's identifier. */
 static bool oai_history_address(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
@@ -159,7 +144,7 @@ static enum fc_err oai_history_add(struct fc_catalogue *catalogue,
     struct fc_span token = fc_oai_parameter(request->url, "resumptionToken");
     fc_rdf_format(place, sizeof place, "record-%" PRIu64 "-of-page-%.*s", number, (int)token.len,
                   (const char *)token.data);
-    put_key(&key, request->url, record->id[0] ? record->id : place);
+    fc_oai_key(&key, request->url, record->id[0] ? record->id : place);
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
         err = put_version(catalogue->rdf, request, (const char *)key.data, record);

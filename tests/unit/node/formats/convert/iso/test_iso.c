@@ -145,10 +145,60 @@ static void a_real_series_in_iso_19115_3(void **state)
     fc_catalogue_finish(&c);
 }
 
+static void downloads_that_are_marked_as_links(void **state)
+{
+#define LINK TEXT("protocol", "WWW:LINK-1.0-http--link")
+    static const struct {
+        const char *url, *rest;
+        unsigned distributions, files;
+    } cases[] = {
+        {"roads.zip", LINK, 1, 1},
+        {"roads.gpkg", LINK CODE("function", "information"), 1, 1},
+        {"get?file=roads.csv", LINK, 1, 1},
+        {"get/17", LINK TEXT("name", "roads.xlsx"), 1, 1},
+        {"get/17", LINK TEXT("name", "Téléchargement direct"), 1, 0},
+        {"arcgis/rest/services/Roads/MapServer", LINK, 1, 0},
+        {"map#arcgis/rest/services/Roads/MapServer", LINK, 0, 0},
+        {"about", LINK TEXT("name", "About"), 0, 0},
+        {"manual.pdf", LINK TEXT("name", "Download the manual"), 0, 0},
+        {"help", LINK TEXT("name", "How to download") CODE("function", "information"), 0, 0},
+        {"preview.tif", CODE("function", "browseGraphic"), 0, 0},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char record[1000];
+        fc_rdf_format(record, sizeof record,
+                      RECORD(UUID, IN("identificationInfo", "") IN(
+                                       "distributionInfo",
+                                       IN("onLine", TEXT("linkage", "https://x.example/%s") "%s"))),
+                      cases[i].url, cases[i].rest);
+        struct fc_catalogue c = convert(fc_span_str(record));
+        if (count(&c, FC_DCAT "distribution", NULL) != cases[i].distributions ||
+            count(&c, FC_DCAT "downloadURL", NULL) != cases[i].files)
+            fail_msg("%s with %s", cases[i].url, cases[i].rest);
+        fc_catalogue_finish(&c);
+    }
+}
+
+static void the_first_title_of_a_csw_record_is_the_main_one(void **state)
+{
+    struct fc_catalogue c = convert(fc_span_str(
+        "<Record xmlns='http://www.opengis.net/cat/csw/2.0.2'><title>Soil</title><title>A "
+        "map</title></Record>"));
+    (void)state;
+    assert_int_equal(count(&c, FC_DCT "title", "Soil"), 1);
+    assert_int_equal(count(&c, FC_DCT "alternative", "A map"), 1);
+    fc_catalogue_finish(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_dataset), cmocka_unit_test(a_response_with_bad_records),
-        cmocka_unit_test(rdf_is_not_claimed), cmocka_unit_test(a_real_series_in_iso_19115_3)};
+        cmocka_unit_test(a_dataset),
+        cmocka_unit_test(downloads_that_are_marked_as_links),
+        cmocka_unit_test(the_first_title_of_a_csw_record_is_the_main_one),
+        cmocka_unit_test(a_response_with_bad_records),
+        cmocka_unit_test(rdf_is_not_claimed),
+        cmocka_unit_test(a_real_series_in_iso_19115_3)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/formats/input/catalogue_file.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/oai/record.h"
 #include "node/ingest/harvesters/oai/response.h"
@@ -254,6 +255,16 @@ static void dublin_core_values_get_their_properties(void **state)
         {DATE("2018") DATE("Issued: 2019"), FC_DCT "issued", "2019"},
         {"<dc:type>http://purl.org/coar/resource_type/c_ddb1</dc:type>", FC_RDF_TYPE,
          FC_DCAT "Dataset"},
+        {"<dc:title/><dc:title>Soil</dc:title><dc:title>A campaign</dc:title>",
+         FC_DCT "alternative", "A campaign"},
+        {"<dc:title xml:lang='de'>Boden</dc:title><dc:title xml:lang='en'>Soil</dc:title>",
+         FC_DCT "alternative", ""},
+        {"<dct:license>https://r.example/terms</dct:license>", FC_DCT "license",
+         "https://r.example/terms"},
+        {"<dc:identifier>https://r.example/1.csv</dc:identifier><dc:identifier>doi:10.1/a</"
+         "dc:identifier>",
+         FC_DCAT "landingPage", "https://doi.org/10.1/a"},
+        {"<dct:spatial>9.8,56.3</dct:spatial>", FC_DCT "coverage", ""},
         {"<dc:type>Jeu de données</dc:type>", FC_RDF_TYPE, FC_DCAT "Dataset"},
         {"<dc:type>info:eu-repo/semantics/article</dc:type>", FC_RDF_TYPE, FC_DCAT "Resource"},
     };
@@ -272,7 +283,10 @@ static void dublin_core_values_get_their_properties(void **state)
 static void datacite_values_get_their_properties(void **state)
 {
 #define PLACE(content) "<geoLocations><geoLocation>" content "</geoLocation></geoLocations>"
-#define BOX            "POLYGON((2 1,4 1,4 3,2 3,2 1))"
+#define CORNER(x, y)                                                                               \
+    "<polygonPoint><pointLongitude>" x "</pointLongitude><pointLatitude>" y                        \
+    "</pointLatitude></polygonPoint>"
+#define BOX "POLYGON((2 1,4 1,4 3,2 3,2 1))"
     static const char *const cases[][4] = {
         {"<identifier identifierType='DOI'>10.1/a</identifier>", FC_DCAT "landingPage",
          "https://doi.org/10.1/a"},
@@ -295,6 +309,15 @@ static void datacite_values_get_their_properties(void **state)
                "eastBoundLongitude><southBoundLatitude>1</"
                "southBoundLatitude><northBoundLatitude>3</northBoundLatitude></geoLocationBox>"),
          FC_DCT "spatial", BOX, FC_DCAT "bbox"},
+        {PLACE("<geoLocationBox>-20 177 -16 -178</geoLocationBox>"), FC_DCT "spatial",
+         "MULTIPOLYGON(((177 -20,180 -20,180 -16,177 -16,177 -20)),((-180 -20,-178 -20,-178 "
+         "-16,-180 -16,-180 -20)))",
+         FC_DCAT "bbox"},
+        {PLACE("<geoLocationPolygon>" CORNER("1", "2") CORNER("3", "2")
+                   CORNER("3", "4") "</geoLocationPolygon>"),
+         FC_DCT "spatial", "POLYGON((1 2,3 2,3 4,1 2))", "http://www.w3.org/ns/locn#geometry"},
+        {"<titles><title>Soil</title><title>A campaign</title></titles>", FC_DCT "alternative",
+         "A campaign"},
         {"<oaire:file>https://r.example/a.csv</oaire:file>", FC_DCAT "distribution",
          "https://r.example/a.csv", FC_DCAT "downloadURL"},
     };
@@ -317,6 +340,72 @@ static void datacite_values_get_their_properties(void **state)
     }
 }
 
+static struct fc_catalogue saved(const char *xml)
+{
+    struct fc_catalogue catalogue = {.rdf = NULL};
+    struct fc_error fault = {0};
+    const struct fc_catalogue_file file = {"saved.xml", NULL, fc_span_str(xml)};
+    assert_int_equal(fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault),
+                     FC_OK);
+    assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
+    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds), 0);
+    return catalogue;
+}
+
+#define OAI_DC(content)                                                                            \
+    "<oai_dc:dc xmlns:oai_dc='" SPACE                                                              \
+    "oai_dc/' xmlns:dc='http://purl.org/dc/elements/1.1/'>" content "</oai_dc:dc>"
+#define SAVED(id, content)                                                                         \
+    "<record><header><identifier>" id "</identifier></header><metadata>" content                   \
+    "</metadata></record>"
+
+static void a_saved_record_is_imported(void **state)
+{
+    struct fc_catalogue c = saved(OAI_DC(
+        "<dc:title>Soil</dc:title><dc:identifier>https://r.example/1/soil.csv</dc:identifier>"
+        "<dc:identifier>https://r.example/1</dc:identifier><dc:coverage>northlimit=3; eastlimit=4; "
+        "southlimit=1; westlimit=2</dc:coverage>"));
+    const fc_rdf_id entry = fc_rdf_find_iri(c.rdf, "https://r.example/1");
+    (void)state;
+    assert_string_equal(said(&c, "https://r.example/1", FC_DCT "title"), "Soil");
+    assert_true(fc_rdf_is(c.rdf,
+                          fc_rdf_object(c.rdf, fc_rdf_object(c.rdf, entry, FC_DCAT "distribution"),
+                                        FC_DCAT "downloadURL"),
+                          "https://r.example/1/soil.csv"));
+    const fc_rdf_id box =
+        fc_rdf_object(c.rdf, fc_rdf_object(c.rdf, entry, FC_DCT "spatial"), FC_DCAT "bbox");
+    assert_string_equal((const char *)fc_rdf_term(c.rdf, box).text.data, BOX);
+    fc_catalogue_finish(&c);
+}
+
+static void a_saved_response_has_the_keys_of_a_harvest(void **state)
+{
+    struct fc_catalogue c = saved(
+        "<OAI-PMH xmlns='" SPACE "'><request>https://r.example/oai</request><ListRecords>"
+        "<record><header status='deleted'><identifier>oai:r:0</identifier></header></record>" SAVED(
+            "oai:r:1", OAI_DC("<dc:title>Soil</dc:title>"))
+            SAVED("17", OAI_DC("<dc:title>Water</dc:title>")) "</ListRecords></OAI-PMH>");
+    (void)state;
+    assert_string_equal(said(&c, "oai:r:1", FC_DCT "title"), "Soil");
+    assert_string_equal(said(&c, "oai:r:1", FC_DCT "identifier"), "");
+    assert_string_equal(said(&c, "https://r.example/oai#17", FC_DCT "title"), "Water");
+    assert_int_equal(fc_rdf_find_iri(c.rdf, "oai:r:0"), FC_RDF_NONE);
+    assert_true(fc_rdf_diagnostics_any(&c.odds));
+    fc_catalogue_finish(&c);
+}
+
+static void a_saved_response_may_have_iso_records(void **state)
+{
+    struct fc_catalogue c = saved("<OAI-PMH xmlns='" SPACE "'><GetRecord>" SAVED(
+        "oai:r:1", "<MD_Metadata "
+                   "xmlns='http://www.isotc211.org/2005/gmd'><fileIdentifier><S>urn:x:1</"
+                   "S></fileIdentifier><identificationInfo><I/></identificationInfo></"
+                   "MD_Metadata>") "</GetRecord></OAI-PMH>");
+    (void)state;
+    assert_string_equal(said(&c, "urn:x:1", FC_RDF_TYPE), FC_DCAT "Dataset");
+    fc_catalogue_finish(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -325,6 +414,9 @@ int main(void)
         cmocka_unit_test(datacite_values_get_their_properties),
         cmocka_unit_test(an_iso_record_names_itself),
         cmocka_unit_test(lists_go_on),
+        cmocka_unit_test(a_saved_record_is_imported),
+        cmocka_unit_test(a_saved_response_has_the_keys_of_a_harvest),
+        cmocka_unit_test(a_saved_response_may_have_iso_records),
         cmocka_unit_test(a_record_is_read_by_its_form),
         cmocka_unit_test(dublin_core_values_get_their_properties),
     };

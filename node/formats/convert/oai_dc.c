@@ -1,0 +1,349 @@
+#include "node/formats/convert/oai_dc.h"
+
+#include "node/formats/convert/xml_map/xml_map.h"
+#include "node/formats/dsp/upstream_ids.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/text/value_name.h"
+
+bool fc_oai_is_dataset_type(const char *type)
+{
+    /* The identifiers are COAR's resource type "dataset" and its narrower types. */
+    static const char *const marks[] = {
+        "dataset",   "data set",  "research data", "researchdata", "forschungsdaten",
+        "c_ddb1",    "c_cb28",    "ACF7-8YT9",     "FXF3-D3G7",    "AM6W-6QAW",
+        "63NG-B465", "A8F1-NPV9", "2H0M-X761",     "H41Y-FW7B",    "DD58-GFSX",
+        "FF4C-28RK", "CQMR-7K63", "W2XT-7017",     "NHD0-W6SY"};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+        if (strcasestr(type, marks[i]))
+            return true;
+    const char *kind = fc_kind_named(fc_span_str(type));
+    return kind && strcmp(kind, "dataset") == 0;
+}
+
+/* The property for a dc:date with a qualifier, such as an embargo's end; `*date` moves past the
+ * qualifier. NULL for a date without one, and dct:date for any other text. */
+static const char *date_property(const char **date)
+{
+    static const char *const qualifiers[][2] = {
+        {"info:eu-repo/date/embargoEnd/", FC_DCT "available"},
+        {"info:eu-repo/date/publication/", FC_DCT "issued"},
+        {"Available:", FC_DCT "available"},
+        {"Created:", FC_DCT "created"},
+        {"Issued:", FC_DCT "issued"},
+        {"Updated:", FC_DCT "modified"},
+    };
+    for (size_t i = 0; i < sizeof qualifiers / sizeof qualifiers[0]; i++) {
+        if (fc_ascii_begins(fc_span_str(*date), qualifiers[i][0])) {
+            *date += strlen(qualifiers[i][0]);
+            *date += strspn(*date, " ");
+            return qualifiers[i][1];
+        }
+    }
+    return fc_ascii_digit((uint8_t)**date) ? NULL : FC_DCT "date";
+}
+
+bool fc_oai_is_license_url(const char *url)
+{
+    return fc_code_find(FC_CODES_LICENSE, fc_span_str(url)) || strcasestr(url, "licen") ||
+           strcasestr(url, "lizenz");
+}
+
+const struct fc_code *fc_oai_license_in(const char *text)
+{
+    const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, fc_span_str(text));
+    for (const char *at = text; !code && (at = strstr(at, "http"));) {
+        size_t len = strcspn(at, " \t\r\n\"'<>)");
+        code = fc_code_find(FC_CODES_LICENSE, fc_span(at, len));
+        at += len;
+    }
+    return code;
+}
+
+/* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
+void fc_oai_key(struct fc_buf *key, const char *url, const char *id)
+{
+    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
+    if (own || fc_dsp_upstream_is_key(id)) {
+        fc_buf_append(key, id, strlen(id));
+    } else {
+        fc_buf_append(key, url, strcspn(url, "?#"));
+        fc_buf_append(key, "#", 1);
+        fc_dsp_upstream_part(id, key);
+    }
+    fc_buf_append(key, "", 1);
+}
+
+/* -- the mapping ------------------------------------------------------------------------------- */
+
+/* Repositories list the dates of deposit, release and issue alike. The earliest is taken for the
+ * date of issue, and the others stay plain dates. */
+static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *earliest = "";
+    for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "**/date"); *at; at++) {
+        const char *text = (*at)->text, *property = date_property(&text);
+        if (!property && (!earliest[0] || strcmp(text, earliest) < 0)) {
+            fc_xml_add_text(map, subject, rule->property, earliest, NULL);
+            earliest = text;
+        } else if (property || strcmp(text, earliest) != 0) {
+            fc_xml_add_text(map, subject, property ? property : rule->property, text, NULL);
+        }
+    }
+    fc_xml_add_text(map, subject,
+                    fc_xml_has(subject, FC_DCT "issued") ? rule->property : FC_DCT "issued",
+                    earliest, NULL);
+}
+
+/* dc:rights holds licences, access rights and other statements alike. */
+static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    const char *text = node->text, *language = fc_xml_text(node, "@lang");
+    const struct fc_code *access = fc_code_find(FC_CODES_ACCESS, fc_span_str(text));
+    const struct fc_code *license = fc_oai_license_in(text);
+    const bool stated = strcmp(node->name, "license") == 0;
+    if (access) {
+        fc_xml_add_iri(map, subject, FC_DCT "accessRights", access->iri);
+    } else if (fc_xml_is_url(text) && fc_iri_ok(text)) {
+        fc_xml_add_iri(map, subject,
+                       stated || fc_oai_is_license_url(text) ? FC_DCT "license" : rule->property,
+                       text);
+    } else if (license && license->iri) {
+        fc_xml_add_text(map, subject, rule->property, text, language);
+        fc_xml_add_iri(map, subject, FC_DCT "license", license->iri);
+    } else {
+        fc_xml_add_text(map, subject, stated || license ? FC_DCT "license" : rule->property, text,
+                        language);
+    }
+}
+
+/* The URL of an identifier, which may be a DOI; else NULL. */
+static const char *url_of(struct fc_xml_map *map, const char *text)
+{
+    const char *doi = text + (fc_ascii_begins(fc_span_str(text), "doi:") ? strlen("doi:") : 0);
+    if (strncmp(doi, "10.", 3) == 0 && strchr(doi, '/'))
+        text = fc_xml_format(map, "https://doi.org/%s", doi);
+    return fc_xml_is_url(text) && fc_iri_ok(text) ? text : NULL;
+}
+
+/* The first identifier that is the URL of a page, or else a DOI; NULL if there is none. */
+static const char *page_of(struct fc_xml_map *map, const struct fc_xml_node *record)
+{
+    const char *doi = NULL;
+    for (const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/identifier"); *at;
+         at++) {
+        const char *url = url_of(map, (*at)->text);
+        if (url == (*at)->text && (!fc_xml_file_format(url) || strstr(url, "doi.org/")))
+            return url;
+        doi = doi || url == (*at)->text ? doi : url;
+    }
+    return doi;
+}
+
+/* EPrints and others list a record's files among its identifiers. */
+static void add_file(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_xml_subject file = {
+        .type = FC_DCAT "Distribution", .parent = subject, .property = rule->property};
+    const char *url = node->text;
+    const char *format =
+        fc_xml_is_url(url) && !strstr(url, "doi.org/") ? fc_xml_file_format(url) : NULL;
+    const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
+    if (code) {
+        fc_xml_add_iri(map, &file, FC_DCAT "accessURL", url);
+        fc_xml_add_iri(map, &file, FC_DCAT "downloadURL", url);
+        fc_xml_add_iri(map, &file, FC_DCT "format", code->iri);
+    }
+}
+
+/* The number after a word: "northlimit=54.1;" in a DCMI Box, or "North 54.1,". */
+static const char *side_of(struct fc_xml_map *map, const char *text, const char *word)
+{
+    const char *at = strcasestr(text, word);
+    at = at ? at + strlen(word) : "";
+    at += fc_ascii_begins(fc_span_str(at), "limit") ? strlen("limit") : 0;
+    at += strspn(at, " =:");
+    return fc_xml_format(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
+}
+
+/* dc:coverage is a place or a period, so only coordinates can be told. */
+static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    struct fc_xml_subject place = {
+        .type = FC_DCT "Location", .parent = subject, .property = FC_DCT "spatial"};
+    const char *west = side_of(map, node->text, "west"), *south = side_of(map, node->text, "south");
+    const char *east = side_of(map, node->text, "east"), *north = side_of(map, node->text, "north");
+    if (east[0] && north[0])
+        fc_xml_add_box(
+            map, &place,
+            (const char *[]){west[0] ? west : east, south[0] ? south : north, east, north});
+    else if (node->text[0] && strcmp(node->name, "spatial") == 0 &&
+             !node->text[strspn(node->text, "+-.,0123456789 ")])
+        fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
+    else
+        fc_xml_add_text(map, subject, rule->property, node->text, fc_xml_text(node, "@lang"));
+}
+
+#define CALL(path, property, function) FC_XML_RULE(path, property, FC_XML_CALL, .call = (function))
+/* Some servers wrap the elements in others, and many add terms of qualified Dublin Core. */
+static const struct fc_xml_rule rules[] = {
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_titles, .type = "**/title"),
+    FC_XML_RULE("**/alternative", FC_DCT "alternative", FC_XML_TEXT),
+    FC_XML_RULE("**/description|abstract", FC_DCT "description", FC_XML_TEXT),
+    FC_XML_RULE("**/subject", FC_DCAT "keyword", FC_XML_TEXT),
+    FC_XML_RULE("**/creator", FC_DCT "creator", FC_XML_AGENT),
+    FC_XML_RULE("**/publisher", FC_DCT "publisher", FC_XML_AGENT, .once = true),
+    FC_XML_RULE("**/contributor", FC_DCT "contributor", FC_XML_AGENT),
+    FC_XML_RULE("**/type", FC_DCT "type", FC_XML_TEXT),
+    FC_XML_RULE("**/format", FC_DCT "format", FC_XML_TEXT),
+    FC_XML_RULE("**/identifier", FC_DCT "identifier", FC_XML_TEXT),
+    FC_XML_RULE("**/source", FC_DCT "source", FC_XML_LINK),
+    FC_XML_RULE("**/language", FC_DCT "language", FC_XML_TEXT),
+    FC_XML_RULE("**/relation|references|isPartOf", FC_DCT "relation", FC_XML_LINK),
+    FC_XML_RULE("**/issued", FC_DCT "issued", FC_XML_DATE, .once = true),
+    FC_XML_RULE("**/created", FC_DCT "created", FC_XML_DATE, .once = true),
+    FC_XML_RULE("**/modified", FC_DCT "modified", FC_XML_DATE, .once = true),
+    CALL(".", FC_DCT "date", add_dates),
+    CALL("**/rights|license|accessRights", FC_DCT "rights", add_rights),
+    CALL("**/coverage|spatial", FC_DCT "coverage", add_coverage),
+    CALL("**/identifier", FC_DCAT "distribution", add_file),
+    FC_XML_END};
+
+static void describe(struct fc_xml_map *map, const char *key, const struct fc_xml_node *record)
+{
+    struct fc_xml_subject subject = {.iri = key};
+    const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/type");
+    while (*at && !fc_oai_is_dataset_type((*at)->text))
+        at++;
+    fc_xml_add_iri(map, &subject, FC_RDF_TYPE, *at ? FC_DCAT "Dataset" : FC_DCAT "Resource");
+    fc_xml_map(map, &subject, record, rules);
+    fc_xml_add_iri(map, &subject, FC_DCAT "landingPage", page_of(map, record));
+    /* DCAT-AP allows only one publisher. */
+    at = fc_xml_select(map, record, "**/publisher");
+    for (bool first = true; *at; first = first && !(*at)->text[0], at++) {
+        struct fc_xml_subject agent = {
+            .type = FC_FOAF "Agent", .parent = &subject, .property = FC_DCT "contributor"};
+        fc_xml_add_text(map, &agent, FC_FOAF "name", first ? "" : (*at)->text, NULL);
+    }
+}
+
+/* -- records ----------------------------------------------------------------------------------- */
+
+struct reading {
+    struct fc_catalogue *catalogue;
+    const char *key;       /* of the only record; NULL in a file */
+    char repository[1024]; /* its URL; "": unknown */
+};
+
+static bool is_container(const char *name)
+{
+    return strcmp(name, "dc") == 0 || strcmp(name, "qualifieddc") == 0;
+}
+
+static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
+{
+    (void)ctx, (void)attributes, (void)depth;
+    return is_container(name) || strcmp(name, "record") == 0 || strcmp(name, "request") == 0 ||
+           strcmp(name, "resumptionToken") == 0;
+}
+
+/* A saved record gets the key that a harvest would give it. Without a header, its page is the key.
+ */
+static void add_saved(struct fc_xml_map *map, struct reading *reading,
+                      const struct fc_xml_node *record)
+{
+    struct fc_buf key = {0};
+    const char *id = fc_xml_text(record, "header/identifier");
+    const struct fc_xml_node *content =
+        fc_xml_first(record, "header") ? fc_xml_first(record, "metadata") : record;
+    if (fc_xml_first(record, "header[status=deleted]")) {
+        fc_catalogue_leave_out(reading->catalogue, "a record that is marked as deleted");
+        return;
+    }
+    if (!fc_xml_text(content, "**/title|identifier|description")[0]) {
+        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str(id[0] ? id : "a record"),
+                                     fc_span_str("the record is skipped: it has no Dublin Core"));
+        reading->catalogue->inventory.unidentified++;
+        return;
+    }
+    fc_oai_key(&key, reading->repository, id);
+    const char *iri = id[0] && !key.failed ? (const char *)key.data : "";
+    iri = fc_iri_ok(iri) ? iri : page_of(map, content);
+    if (key.failed)
+        map->err = FC_E_NOMEM;
+    else if (iri && fc_xml_is_repeated(map, iri))
+        fc_catalogue_leave_out(reading->catalogue,
+                               "a record with the identifier of an earlier one");
+    else
+        describe(map, iri, content);
+    fc_buf_finish(&key);
+}
+
+static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
+{
+    struct reading *reading = ctx;
+    struct fc_xml_map map = {.rdf = reading->catalogue->rdf,
+                             .odds = &reading->catalogue->odds,
+                             .ctx = reading->catalogue};
+    if (reading->key) {
+        describe(&map, reading->key, record);
+    } else if (strcmp(record->name, "request") == 0) {
+        if (!reading->repository[0] && fc_xml_is_url(record->text))
+            fc_rdf_format(reading->repository, sizeof reading->repository, "%s", record->text);
+    } else if (strcmp(record->name, "resumptionToken") != 0) {
+        add_saved(&map, reading, record);
+    } else if (record->text[0]) {
+        fc_catalogue_leave_out(
+            reading->catalogue,
+            "the list's next page, unless you saved it too. fedcat source add reads all pages");
+    }
+    return fc_xml_map_finish(&map);
+}
+
+enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
+                          struct fc_error *fault)
+{
+    struct reading reading = {.catalogue = catalogue, .key = key};
+    struct fc_xml_records records = {.ctx = &reading, .each = add_record};
+    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
+    return err == FC_OK && records.skipped > 0 ? FC_E_FORMAT : err;
+}
+
+/* RDF, feeds and web pages have elements of Dublin Core too, but none of its containers. */
+static bool is(struct fc_span text)
+{
+    enum { HEAD_BYTES = 64 * 1024 };
+    char name[FC_XML_NAME_BYTES] = "";
+    struct fc_span rest = fc_span_head(text, HEAD_BYTES);
+    bool saved = false;
+    if (!fc_xml_begins(rest) ||
+        !(fc_span_contains(rest, "purl.org/dc/") || fc_span_contains(rest, "oai_dc")))
+        return false;
+    const bool oai = fc_span_contains(rest, "openarchives.org/OAI/2.0");
+    while (fc_xml_next_name(&rest, name) && !is_container(name)) {
+        if (strcmp(name, "RDF") == 0 || strcmp(name, "html") == 0)
+            return false;
+        saved = saved || (oai && strcmp(name, "record") == 0);
+    }
+    return saved || is_container(name);
+}
+
+static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                           struct fc_error *fault)
+{
+    struct reading reading = {.catalogue = catalogue};
+    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
+    fc_rdf_format(reading.repository, sizeof reading.repository, "%s",
+                  file->base ? file->base : "");
+    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    catalogue->inventory.unidentified += records.skipped;
+    return err;
+}
+
+const struct fc_converter fc_oai_dc_converter = {"oai_dc", is, convert};

@@ -1,0 +1,25 @@
+/* Conversion of Dublin Core records (oai_dc) to DCAT, by the conventions of OpenAIRE, COAR and
+ * DataCite. https://www.dublincore.org/specifications/dublin-core/dces/ */
+#ifndef FC_NODE_FORMATS_CONVERT_OAI_DC_H
+#define FC_NODE_FORMATS_CONVERT_OAI_DC_H
+
+#include "node/formats/dcat_import/converter.h"
+#include "store/model/codes/codes.h"
+
+/* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.
+ * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key,
+                                      struct fc_span bytes, struct fc_error *fault);
+/* For saved records, alone or in OAI-PMH responses. */
+extern const struct fc_converter fc_oai_dc_converter;
+
+/* Appends the key for a record's OAI identifier, and a NUL. `url` is that of its repository. */
+void fc_oai_key(struct fc_buf *key, const char *url, const char *id);
+
+/* Of dc:type. */
+bool fc_oai_is_dataset_type(const char *type);
+/* Of dc:rights. A text has a licence if it is its name or contains its URL; else NULL. */
+bool fc_oai_is_license_url(const char *url);
+const struct fc_code *fc_oai_license_in(const char *text);
+
+#endif
