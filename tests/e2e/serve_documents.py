@@ -21,11 +21,11 @@ class Handler(BaseHTTPRequestHandler):
         name = unquote(urlsplit(self.path).path).lstrip("/") or "index.html"
         path, forced = FOLDER / name, FOLDER / f"{name}.status"
         status, body = 404, b""
-        if forced.is_file():
-            status = int(forced.read_text())
-        elif path.is_file():
+        if path.is_file():
             here = f"http://{self.headers['Host']}".encode()
             status, body = 200, path.read_bytes().replace(b"@HERE@", here)
+        if forced.is_file():
+            status = int(forced.read_text())
         tag = f'"{hashlib.sha256(body).hexdigest()}"'
         if status == 200 and self.headers["If-None-Match"] == tag:
             status, body = 304, b""

@@ -20,6 +20,7 @@
 #include "store/util/config/quantity.h"
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
+#include "store/util/url.h"
 
 struct input {
     struct fc_publisher_options key;
@@ -48,8 +49,8 @@ struct work {
 
 static const struct fc_option options[] = {
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format, also iso19139, datacite, ogc-records, ckan, datajson, croissant, html or sheet "
-     "(default: detected from the file's name or content)",
+     "Input format, also iso19139, datacite, oai_dc, ogc-records, ckan, datajson, croissant, html "
+     "or sheet (default: detected from the file's name or content)",
      FC_TEXT(format)},
     {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet",
      FC_TEXT(base)},
@@ -167,6 +168,13 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
 static enum fc_exit fail_to_load(struct fc_cli *cli, const char *path, enum fc_err err)
 {
     struct stat status;
+    if (fc_url_is_web(fc_span_str(path))) {
+        fc_cli_warn(cli,
+                    "%s is a URL, and import reads only files: download it first, or use "
+                    "fedcat source add",
+                    path);
+        return fc_cli_exit(err);
+    }
     if (stat(path, &status) != 0 || !S_ISDIR(status.st_mode))
         return fc_cli_fail(cli, err, "%s", path);
     fc_cli_warn(cli, "%s is a folder: name its files, as in %s%s*.xml, or a zip or tar file of it",
@@ -187,7 +195,8 @@ static enum fc_exit keep_sheet(struct work *work, const struct input *input, con
 {
     if (!work->sheets) {
         work->sheets = calloc((size_t)input->path_count, sizeof *work->sheets);
-        work->sheet_texts = calloc((size_t)input->path_count, sizeof *work->sheet_texts);
+        work->sheet_texts =
+            work->sheets ? calloc((size_t)input->path_count, sizeof *work->sheet_texts) : NULL;
     }
     if (!work->sheets || !work->sheet_texts)
         return fc_cli_fail(work->cli, FC_E_NOMEM, "%s", path);

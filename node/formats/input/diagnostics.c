@@ -126,10 +126,31 @@ static bool is_json_error(struct fc_span text)
     return false;
 }
 
+const char *fc_cause_bot_check(struct fc_span text)
+{
+    /* Cloudflare, Anubis, Imperva, AWS, DataDome, F5, Akamai and DDoS-Guard. Their scripts are in
+     * ordinary pages too, so those prove nothing. */
+    static const char *const marks[] = {
+        "_cf_chl_opt",           "<title>Just a moment...", "<title>Attention Required!",
+        "anubis_challenge",      "Incapsula incident ID",   "window.gokuProps",
+        "captcha-delivery.com/", "<title>Request Rejected", "errors&#46;edgesuite&#46;net",
+        "<title>DDoS-Guard"};
+    const struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0] && fc_ascii_begins(head, "<"); i++)
+        if (fc_span_contains(head, marks[i]))
+            return "the server refused access with a bot-protection page: ask its operator to let "
+                   "this node through, or download the catalogue in a browser and import the file";
+    return NULL;
+}
+
 static bool is_other_xml(struct fc_span head, struct fc_error *fault)
 {
     char words[QUOTE_BYTES];
     struct fc_span root = root_of(head);
+    if (is_web_page(head) && fc_cause_bot_check(head)) {
+        fc_rdf_say(fault, 0, 0, "%s", fc_cause_bot_check(head));
+        return true;
+    }
     if (is_web_page(head)) {
         quote(until(after(head, "<title>"), "<"), false, words);
         fc_rdf_say(fault, 0, 0, "it is a web page%s%.60s%s, not a catalogue: " GET_DCAT,
@@ -138,8 +159,9 @@ static bool is_other_xml(struct fc_span head, struct fc_error *fault)
     }
     bool xml = fc_ascii_begins(head, "<?xml") ||
                (fc_span_contains(head, "</") && !fc_span_contains(head, "> ."));
-    if (!xml || root.len == 0 || fc_span_contains(head, "rdf-syntax-ns") ||
-        fc_span_contains(head, "rdf:") || fc_span_contains(head, "ns/dcat"))
+    bool rdf = fc_span_contains(head, "rdf-syntax-ns") || fc_span_contains(head, "rdf:") ||
+               fc_span_contains(head, "ns/dcat");
+    if (!xml || root.len == 0 || (rdf && !fc_ascii_eq(root, "OAI-PMH")))
         return false;
     if (is_xml_error(head))
         return say_error_response(head, true, fault);

@@ -329,8 +329,17 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     return err;
 }
 
-const char *fc_credential_wanted(const struct fc_crawl_credential *used)
+const char *fc_credential_refusal(const struct fc_crawl_credential *used, unsigned status)
 {
+    if (status == 451)
+        return "the server refused access for legal reasons, perhaps to this node's country: ask "
+               "its operator";
+    if (status != 401 && status != 403)
+        return NULL;
+    if (!used && status == 403)
+        return "the server refused access: it may block programs or this node's address, so ask "
+               "its operator. If it requires a token: put one in a file and add the source with "
+               "--token-file FILE";
     if (!used)
         return "the server requires a token: put one in a file and add the source with "
                "--token-file FILE, or use --token-url or --token-command";

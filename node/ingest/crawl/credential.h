@@ -25,8 +25,9 @@ FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credenti
                                             const struct fc_fetch_request *request,
                                             struct fc_buf *out, struct fc_fetch_head *head,
                                             unsigned *status, struct fc_error *fault);
-/* The message for a server that demands a credential. `used` is the one that was sent, or NULL. */
-const char *fc_credential_wanted(const struct fc_crawl_credential *used);
+/* The explanation for a status with which a server denies access; NULL for any other. `used` is the
+ * credential that was sent, or NULL. */
+const char *fc_credential_refusal(const struct fc_crawl_credential *used, unsigned status);
 
 /* Reads a file of one line into the empty `text`. `fault` calls the file `what`. */
 FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "node/formats/input/diagnostics.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/os/clock.h"
@@ -31,7 +32,9 @@ static enum fc_err judge(const struct fc_answer *answer, struct fc_error *fault)
 {
     unsigned status = answer->status;
     const struct fc_crawl_credential *credential = answer->setup->credential;
-    const char *why = status == 401 || status == 403   ? fc_credential_wanted(credential)
+    const char *refusal =
+        answer->bot_check ? answer->bot_check : fc_credential_refusal(credential, status);
+    const char *why = refusal                          ? refusal
                       : status == 404 || status == 410 ? "nothing was found at this URL"
                       : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
                                                        : "the server refused the request";
@@ -64,14 +67,15 @@ static bool may_name_error(const struct fc_answer *answer)
 }
 
 /* Lets an error in the harvester's own format count as a page, and discards any other. */
-static void accept_error(struct fc_answer *answer)
+static void read_error(struct fc_answer *answer)
 {
     const struct fc_fetch_head *head = &answer->head;
     struct fc_spill_text body = {0};
     bool saved = fc_page_file_read(answer->setup->folder, answer->file, &body) == FC_OK;
     const struct fc_source_page page = {answer->url, head->url, head->type, head->next,
                                         fc_spill_text_span(&body)};
-    if (saved && body.len > 0 && answer->setup->kind->is(&page))
+    answer->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
+    if (saved && body.len > 0 && may_name_error(answer) && answer->setup->kind->is(&page))
         answer->status = 200;
     else
         fc_page_file_remove(answer->setup->folder, answer->file);
@@ -94,10 +98,11 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     request.bytes_max = room < most ? room : most;
     err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,
                               &request, NULL, &answer->head, &answer->status, fault);
-    bool whole = err == FC_OK && (answer->status == 200 || may_name_error(answer));
+    bool whole = err == FC_OK && answer->status != 304;
+    answer->bot_check = NULL;
     enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
     if (whole && closed == FC_OK && answer->status != 200)
-        accept_error(answer);
+        read_error(answer);
     if (err == FC_E_BOUND && room < most)
         err = explain_room(answer, room, fault);
     if (closed != FC_OK)

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/formats/input/diagnostics.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/media_type.h"
@@ -102,6 +103,8 @@ struct looking {
     char wider[FC_FETCH_URL_BYTES];      /* a linked catalogue that covers more than the page */
     const struct fc_harvester *embedded; /* reads the data in the last web page; NULL: none */
     bool locked;                         /* a probed URL demanded a credential */
+    char refused[FC_FETCH_URL_BYTES];    /* the first URL to which access was denied */
+    const char *refusal;                 /* how the last response denied access; else NULL */
     bool closed;                         /* the catalogue demands one: stop searching */
 };
 
@@ -132,6 +135,8 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
         err = fc_credential_fetch(find->credential, looking->asked, looking->fetch, &request,
                                   &answer, head, &status, NULL);
     looking->closed = status == 401 || status == 403;
+    if (looking->closed)
+        looking->status = status;
     fc_buf_finish(&body);
     fc_buf_finish(&answer);
     free(head);
@@ -155,6 +160,11 @@ static enum fc_err look(struct looking *looking, const char *url)
                                         fc_buf_span(&looking->body)};
     looking->status = status;
     looking->silent = status == 0 ? looking->silent + 1 : 0;
+    looking->refusal = fc_cause_bot_check(page.body);
+    if (!looking->refusal)
+        looking->refusal = fc_credential_refusal(find->credential, status);
+    if (looking->refusal)
+        keep_first(looking->refused, url);
     if (err == FC_E_AGAIN && status == 200 && fc_harvester_of(&page))
         err = FC_OK; /* it is slow, but its beginning shows what it is */
     if (err != FC_OK && err != FC_E_BOUND)
@@ -204,7 +214,7 @@ static bool look_at_portal(struct looking *looking, bool exists)
 /* The portal's own DCAT needs no conversion, and its native API has more than its exports for
  * other catalogues. "" stands for the harvesters that are not listed, and a path overrides the
  * rank of its harvester. */
-static const char *const preference[] = {"dcat", "ckan",    "csw",    "data.json",
+static const char *const preference[] = {"dcat", "ckan",    "csw",    "data.json", FC_DKAN_PACKAGES,
                                          "",     "oai-pmh", "events", "dataspace"};
 enum { RANKS = sizeof preference / sizeof preference[0] };
 
@@ -522,6 +532,11 @@ static void explain_missing(struct looking *looking, const struct fc_front_page 
             "no catalogue was found for this page. It links to %.200s, which may cover the "
             "whole portal: specify that URL if you want all of it",
             looking->wider);
+    else if (looking->refused[0])
+        fc_error_set(fault, FC_E_MISSING,
+                     "no catalogue was found there, but the server refused access to %.200s: ask "
+                     "its operator, or specify the URL of the DCAT file itself",
+                     fc_source_url(looking->refused, shown));
     else
         fc_error_set(
             fault, FC_E_MISSING,
@@ -558,11 +573,17 @@ static enum fc_err look_everywhere(struct looking *looking)
 {
     struct fc_find *find = looking->find;
     enum fc_err err = look(looking, looking->asked);
-    if (err == FC_E_MISSING)
+    const char *refusal = looking->refusal;
+    unsigned status = looking->status;
+    if (err == FC_E_MISSING) /* a site that turns programs away may still let them use its API */
         err = look_around(looking);
     if (looking->closed || (err == FC_E_MISSING && looking->locked)) {
-        return fc_error_set(&find->fault, FC_E_DENIED, "%s",
-                            fc_credential_wanted(find->credential));
+        status = looking->closed ? looking->status : 401;
+        refusal = fc_credential_refusal(find->credential, status);
+    }
+    if (refusal && (err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_AGAIN)) {
+        return fc_error_set(&find->fault, fc_fetch_status_is_temporary(status) ? err : FC_E_DENIED,
+                            "%s (status %u)", refusal, status);
     }
     if (err != FC_OK && !strstr(find->url, "://") &&
         strstr(find->fault.text, "TLS handshake failed")) {

@@ -8,6 +8,7 @@
 
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_ap/ldes_names.h"
+#include "node/formats/input/diagnostics.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"
@@ -165,6 +166,8 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), head->type,
                                           head->next, body};
     enum fc_err err = gather->kind->read(to, &answer, fault);
+    if (err == FC_E_FORMAT && fc_cause_bot_check(body))
+        fc_error_set(fault, err, "%s", fc_cause_bot_check(body));
     if (err == FC_OK)
         gather->kind->next(to, &answer, &leads);
     if (err == FC_OK)

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Sources that list their datasets, fetch a context, or serve data.json or schema.org.
+# Sources that list their datasets, fetch a context, serve a converted format, or refuse access.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
 site=$SCRATCH/site
@@ -114,3 +114,47 @@ page paintings.html '"@type": "Dataset", "name": "Paintings",
     "distribution": {"@type": "DataDownload", "contentUrl": "@HERE@/paintings.csv"}'
 add museum museum.html '1 new'
 says paintings.csv fc solo get --about "$url/paintings.html"
+
+# DKAN has no package_search (GetDKAN/open_data_schema_map, open_data_schema_ckan.module).
+mkdir -p "$site/dkan/api/3/action"
+packages=dkan/api/3/action/current_package_list_with_resources
+echo '{"help": "Return a list", "success": true, "result": [[{"id": "w1", "name": "wells",
+    "title": "Wells", "state": "Active", "private": true, "type": "Dataset",
+    "metadata_modified": "2024-05-01"}]]}' >"$site/$packages"
+check() { says "$1" "$FEDCAT" source check "$url/$2" --any-address; } # WORDS PATH
+for path in dkan dkan/api/3 dkan/api/3/action/package_list; do
+    check '1 entr' "$path"
+done
+add dkan "$packages" '1 new'
+says Wells fc solo get --about "$url/dkan/dataset/w1"
+
+# A refusal is explained as one.
+for refusal in '401 requires a token' '403 refused access: it may block' '451 for legal reasons'; do
+    echo "${refusal%% *}" >"$site/$packages.status"
+    check "${refusal#* }" "$packages"
+    harvest dkan "${refusal#* }"
+done
+echo 403 >"$site/closed.ttl.status"
+says 'refused access.*(status 403)' fc solo source add "$url/closed.ttl" --any-address
+echo '<!DOCTYPE html><title>Just a moment...</title>' | tee "$site/$packages" >"$site/page.html"
+for status in 200 403; do
+    echo $status >"$site/$packages.status"
+    check bot-protection "$packages"
+    harvest dkan bot-protection
+done
+says Wells fc solo get --about "$url/dkan/dataset/w1"
+says bot-protection fc solo import "$site/page.html"
+says 'import reads only files' fc solo import "$url/closed.ttl"
+rm "$site/data.json"
+echo 403 >"$site/catalog.ttl.status"
+check "refused access to $url/catalog.ttl" ''
+
+# A nameless dataset keeps its key when it gains an identifier.
+berths() { # MEMBERS
+    echo "{\"dataset\": [{$1 \"title\": \"Berths\", \"description\": \"All\",
+        \"publisher\": \"Port\", \"accessLevel\": \"public\"}]}" >"$SCRATCH/data.json"
+}
+berths ''
+says '1 new' fc solo import "$SCRATCH/data.json"
+berths '"identifier": {"@id": "https://port.example/1"},'
+says '0 new, 1 changed' fc solo import "$SCRATCH/data.json"
