@@ -53,12 +53,11 @@ bool fc_oai_is_license_url(const char *url)
 const struct fc_code *fc_oai_license_in(const char *text)
 {
     const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, fc_span_str(text));
-    for (const char *at = text; !code && (at = strstr(at, "http"));) {
-        size_t len = strcspn(at, " \t\r\n\"'<>)");
-        code = fc_code_find(FC_CODES_LICENSE, fc_span(at, len));
-        at += len;
-    }
-    return code;
+    struct fc_license_mentions found = {0};
+    if (code)
+        return code;
+    fc_licenses_in(fc_span_str(text), &found);
+    return found.count == 1 && !found.restriction ? found.codes[0] : NULL;
 }
 
 /* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */

@@ -18,7 +18,7 @@ void fc_oai_key(struct fc_buf *key, const char *url, const char *id);
 
 /* Of dc:type. */
 bool fc_oai_is_dataset_type(const char *type);
-/* Of dc:rights. A text has a licence if it is its name or contains its URL; else NULL. */
+/* Of dc:rights. A text has a licence if it names just one and does not restrict it; else NULL. */
 bool fc_oai_is_license_url(const char *url);
 const struct fc_code *fc_oai_license_in(const char *text);
 

@@ -241,6 +241,8 @@ static void dublin_core_values_get_their_properties(void **state)
         {RIGHTS(BY "legalcode"), FC_DCT "license", BY "legalcode"},
         {RIGHTS("Attribution 4.0 International"), FC_DCT "license", BY},
         {RIGHTS("(c) The authors. See " BY "."), FC_DCT "license", BY},
+        {RIGHTS("Metadata: " BY " Data: https://creativecommons.org/licenses/by-nc/4.0/"),
+         FC_DCT "license", ""},
         {RIGHTS("cc-by"), FC_DCT "license", "cc-by"},
         {RIGHTS("https://r.example/licence.html"), FC_DCT "license",
          "https://r.example/licence.html"},
