@@ -70,7 +70,7 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
     text = text ? text : text_of(map, value);
     bool url = fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
     text = url ? text : without_html(map, text);
-    if (url || strlen(text) <= NAME_BYTES)
+    if ((url || strlen(text) <= NAME_BYTES) && !strstr(text, "cio.gov/unknown-license"))
         fc_json_map_add(map, subject, property, FC_JSON_AS_LICENSE, text);
     else
         fc_json_map_add(map, subject, FC_DCT "rights", FC_JSON_AS_RESOURCE, text);

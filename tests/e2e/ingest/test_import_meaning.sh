@@ -33,7 +33,10 @@ record fiji "$(terms 'Données sous Licence Ouverte v2.0 (sauf mention)')$(box 1
 record france "$(terms 'Licence ODbL')$(terms 'Or use CC BY 4.0')$(box -5 42 8 51)$(box 55 -22 56 -20)"
 record mixed "$(terms 'Roads are under CC BY 4.0.')$(terms 'Photos are under CC BY-NC.')"
 record limited "$(terms 'Open under CC BY 4.0')$(terms 'For non-commercial use only')"
-record denied "$(terms 'This is not licensed under CC BY 4.0')"
+record denied "$(terms 'This is not licensed under CC BY 4.0')<extent><E><geographicElement><P>
+    <polygon><Polygon srsName='urn:ogc:def:crs:EPSG::4258'><exterior><LinearRing>
+    <posList>60 20 60 22 62 22 60 20</posList></LinearRing></exterior></Polygon></polygon>
+    </P></geographicElement></E></extent>"
 record linked "$(terms 'The index is under CC0')<resourceConstraints><C><useConstraints/>
     <otherConstraints><Anchor href='https://maps.example/terms'>Map licence</Anchor>
     </otherConstraints></C></resourceConstraints>"
@@ -43,6 +46,7 @@ finds "limited linked mixed" open:partly
 finds france license:odbl
 finds fiji bbox:-179,-16,-178,-15
 finds france bbox:55,-21,60,-15
+finds denied bbox:21,61,21,61
 finds "" bbox:20,-16,30,10
 fc solo export --format dcat-turtle --quiet >export.ttl
 grep -q 'MULTIPOLYGON(((176 -21,180 -21,' export.ttl || fail "the export has no split box"
