@@ -55,10 +55,9 @@ done
 cp offers.csv de/own.csv
 python3 -c 'import csv, sys; csv.writer(sys.stdout).writerows(csv.reader(sys.stdin, delimiter=";"))' \
     <offers.csv >en/own.csv
-save en en-US 1033 44 >en.log 2>&1 &
-english=$!
+# One after the other: instances share a cache even if their profiles differ.
+save en en-US 1033 44 >en.log 2>&1
 save de de-DE 1031 59 >de.log 2>&1
-wait $english
 grep -q '^1,Bus stops,.*,1.1,' en/saved/own.csv || fail "not reformatted: $(cat en/saved/own.csv)"
 grep -q ';01.02.03;' de/saved/own.csv || fail "not German: $(cat de/saved/own.csv)"
 
