@@ -28,31 +28,112 @@ cloud computing:
   see: cloud provider, infrastructure as a service, hosting
 
 cloud provider:
-  bg: доставчик на облачни услуги, облачен доставчик, ?AWS, ?Azure, клауд доставчик
-  cs: poskytovatel cloudu, poskytovatel cloudových služeb, cloudová firma, ?AWS, ?Azure
-  da: cloududbyder, cloudleverandør, hyperscaler, ?AWS, ?Azure, cloudoperatør
-  de: Cloud-Anbieter, Cloudanbieter, Cloud-Provider, Hyperscaler, ?AWS, ?Azure
+  bg: доставчик на облачни услуги, облачен доставчик, клауд доставчик
+  cs: poskytovatel cloudu, poskytovatel cloudových služeb, cloudová firma
+  da: cloududbyder, cloudleverandør, cloudoperatør
+  de: Cloud-Anbieter, Cloudanbieter, Cloud-Provider
   el: πάροχος cloud, πάροχος υπηρεσιών νέφους, cloud provider
-  en: cloud provider, cloud service provider, CSP, cloud host, ?AWS, ?Azure, cloud company
-  es: proveedor de nube, proveedor cloud, ?AWS, ?Azure
+  en: cloud provider, cloud service provider, CSP, cloud host, cloud company
+  es: proveedor de nube, proveedor cloud
   et: pilveteenuse pakkuja, pilveteenuse osutaja
-  fi: pilvipalveluntarjoaja, pilvitoimittaja, pilvioperaattori, ?AWS, ?Azure, hyperscaler
-  fr: fournisseur cloud, fournisseur de services cloud, hébergeur cloud, ?OVH, ?AWS, ?Azure
+  fi: pilvipalveluntarjoaja, pilvitoimittaja, pilvioperaattori
+  fr: fournisseur cloud, fournisseur de services cloud, hébergeur cloud
   ga: soláthraí néalseirbhísí, soláthraí néil, cuideachta néil
-  hr: pružatelj usluga u oblaku, davatelj usluga u oblaku, cloud provider, ?AWS, ?Azure
-  hu: felhőszolgáltató, cloud szolgáltató, ?AWS, ?Azure, hyperscaler
-  it: fornitore cloud, provider cloud, ?AWS, ?Azure, ?Aruba
+  hr: pružatelj usluga u oblaku, davatelj usluga u oblaku, cloud provider
+  hu: felhőszolgáltató, cloud szolgáltató
+  it: fornitore cloud, provider cloud
   lt: debesijos paslaugų teikėjas, debesų paslaugų teikėjas, debesijos tiekėjas
   lv: mākoņpakalpojumu sniedzējs, mākoņa pakalpojumu sniedzējs, mākoņa piegādātājs
   mt: fornitur tas-servizzi tal-cloud, fornitur tal-cloud
-  nl: cloudprovider, cloudaanbieder, cloudleverancier, hyperscaler, ?AWS, ?Azure, cloudplatform
-  pl: dostawca chmury, dostawca usług chmurowych, operator chmury, firma chmurowa, ?AWS, ?Azure
-  pt: fornecedor de nuvem, prestador de serviços em nuvem, ?AWS, ?Azure, fornecedor cloud, provedor de nuvem
-  ro: furnizor de cloud, furnizor de servicii cloud, ?AWS, ?Azure
-  sk: poskytovateľ cloudu, poskytovateľ cloudových služieb, ?AWS, ?Azure, cloudová firma
-  sl: ponudnik storitev v oblaku, ponudnik oblaka, ?AWS, ?Azure, oblačni ponudnik
-  sv: molnleverantör, molntjänstleverantör, hyperscaler, ?AWS, ?Azure, molnoperatör
-  see: cloud computing, IT service provider
+  nl: cloudprovider, cloudaanbieder, cloudleverancier
+  pl: dostawca chmury, dostawca usług chmurowych, operator chmury, firma chmurowa
+  pt: fornecedor de nuvem, prestador de serviços em nuvem, fornecedor cloud, provedor de nuvem
+  ro: furnizor de cloud, furnizor de servicii cloud
+  sk: poskytovateľ cloudu, poskytovateľ cloudových služieb, cloudová firma
+  sl: ponudnik storitev v oblaku, ponudnik oblaka, oblačni ponudnik
+  sv: molnleverantör, molntjänstleverantör, molnoperatör
+  see: cloud computing, IT service provider, hyperscaler, AWS
+
+hyperscaler:
+  bg: hyperscaler
+  cs: hyperscaler
+  da: hyperscaler
+  de: hyperscaler
+  el: hyperscaler
+  en: hyperscaler
+  es: hyperscaler
+  et: hyperscaler
+  fi: hyperscaler
+  fr: hyperscaler
+  ga: hyperscaler
+  hr: hyperscaler
+  hu: hyperscaler
+  it: hyperscaler
+  lt: hyperscaler
+  lv: hyperscaler
+  mt: hyperscaler
+  nl: hyperscaler
+  pl: hyperscaler
+  pt: hyperscaler
+  ro: hyperscaler
+  sk: hyperscaler
+  sl: hyperscaler
+  sv: hyperscaler
+  see: cloud provider
+
+AWS:
+  bg: AWS, Amazon Web Services
+  cs: AWS, Amazon Web Services
+  da: AWS, Amazon Web Services
+  de: AWS, Amazon Web Services
+  el: AWS, Amazon Web Services
+  en: AWS, Amazon Web Services
+  es: AWS, Amazon Web Services
+  et: AWS, Amazon Web Services
+  fi: AWS, Amazon Web Services
+  fr: AWS, Amazon Web Services
+  ga: AWS, Amazon Web Services
+  hr: AWS, Amazon Web Services
+  hu: AWS, Amazon Web Services
+  it: AWS, Amazon Web Services
+  lt: AWS, Amazon Web Services
+  lv: AWS, Amazon Web Services
+  mt: AWS, Amazon Web Services
+  nl: AWS, Amazon Web Services
+  pl: AWS, Amazon Web Services
+  pt: AWS, Amazon Web Services
+  ro: AWS, Amazon Web Services
+  sk: AWS, Amazon Web Services
+  sl: AWS, Amazon Web Services
+  sv: AWS, Amazon Web Services
+  see: cloud provider
+
+Microsoft Azure:
+  bg: Microsoft Azure, ?Azure
+  cs: Microsoft Azure, ?Azure
+  da: Microsoft Azure, ?Azure
+  de: Microsoft Azure, ?Azure
+  el: Microsoft Azure, ?Azure
+  en: Microsoft Azure, ?Azure
+  es: Microsoft Azure, ?Azure
+  et: Microsoft Azure, ?Azure
+  fi: Microsoft Azure, ?Azure
+  fr: Microsoft Azure, ?Azure
+  ga: Microsoft Azure, ?Azure
+  hr: Microsoft Azure, ?Azure
+  hu: Microsoft Azure, ?Azure
+  it: Microsoft Azure, ?Azure
+  lt: Microsoft Azure, ?Azure
+  lv: Microsoft Azure, ?Azure
+  mt: Microsoft Azure, ?Azure
+  nl: Microsoft Azure, ?Azure
+  pl: Microsoft Azure, ?Azure
+  pt: Microsoft Azure, ?Azure
+  ro: Microsoft Azure, ?Azure
+  sk: Microsoft Azure, ?Azure
+  sl: Microsoft Azure, ?Azure
+  sv: Microsoft Azure, ?Azure
+  see: cloud provider
 
 public cloud:
   bg: публичен облак, public cloud
@@ -163,31 +244,58 @@ multicloud:
   see: hybrid cloud, cloud computing
 
 sovereign cloud:
-  bg: суверенен облак, държавен облак, европейски облак, български облак
-  cs: suverénní cloud, český cloud, národní cloud, evropský cloud
-  da: suveræn cloud, europæisk cloud, dansk cloud, statslig cloud, sovereign cloud
-  de: souveräne Cloud, europäische Cloud, deutsche Cloud, EU-Cloud, Sovereign Cloud, Bundescloud
+  bg: суверенен облак, европейски облак
+  cs: suverénní cloud, národní cloud, evropský cloud
+  da: suveræn cloud, europæisk cloud, sovereign cloud
+  de: souveräne Cloud, europäische Cloud, EU-Cloud, Sovereign Cloud
   el: κυρίαρχο νέφος, ευρωπαϊκό νέφος, κυρίαρχο cloud, ευρωπαϊκό cloud, εθνικό cloud
   en: sovereign cloud, European cloud, trusted cloud, EU cloud, sovereign hosting, national cloud
-  es: nube soberana, nube europea, cloud soberana, cloud europeo, nube española
-  et: suveräänne pilv, Euroopa pilv, riigipilv, Euroopa pilveteenus
-  fi: suvereeni pilvi, eurooppalainen pilvi, suomalainen pilvi, kotimainen pilvi, valtion pilvi
-  fr: cloud souverain, cloud de confiance, cloud européen, cloud français, hébergement souverain
-  ga: néal ceannasach, néal Eorpach, néal rialtais
-  hr: suvereni oblak, europski oblak, državni oblak, CDU, hrvatski oblak
-  hu: szuverén felhő, európai felhő, magyar felhőszolgáltatás, kormányzati felhő, állami felhő
-  it: cloud sovrano, cloud europeo, cloud italiano, cloud nazionale, PSN, Polo Strategico Nazionale
-  lt: suvereni debesija, Europos debesija, valstybės debesija, Europos debesis, Lietuviška debesija
-  lv: suverēnais mākonis, Eiropas mākonis, valsts mākonis
+  es: nube soberana, nube europea, cloud soberana, cloud europeo
+  et: suveräänne pilv, Euroopa pilv, Euroopa pilveteenus
+  fi: suvereeni pilvi, eurooppalainen pilvi
+  fr: cloud souverain, cloud de confiance, cloud européen, hébergement souverain
+  ga: néal ceannasach, néal Eorpach
+  hr: suvereni oblak, europski oblak
+  hu: szuverén felhő, európai felhő
+  it: cloud sovrano, cloud europeo, cloud nazionale
+  lt: suvereni debesija, Europos debesija, Europos debesis
+  lv: suverēnais mākonis, Eiropas mākonis
   mt: cloud sovran, cloud Ewropew
-  nl: soevereine cloud, Europese cloud, sovereign cloud, rijkscloud, overheidscloud
-  pl: suwerenna chmura, chmura europejska, polska chmura, chmura narodowa
-  pt: nuvem soberana, nuvem europeia, cloud soberana, cloud europeia, nuvem portuguesa
-  ro: cloud suveran, cloud european, cloud românesc, cloud guvernamental
-  sk: suverénny cloud, európsky cloud, slovenský cloud, vládny cloud
-  sl: suvereni oblak, evropski oblak, državni oblak, slovenski oblak
-  sv: suverän molntjänst, suveränt moln, europeiskt moln, svenskt moln, statligt moln, sovereign cloud
-  see: cloud computing, digital sovereignty
+  nl: soevereine cloud, Europese cloud, sovereign cloud
+  pl: suwerenna chmura, chmura europejska, chmura narodowa
+  pt: nuvem soberana, nuvem europeia, cloud soberana, cloud europeia
+  ro: cloud suveran, cloud european
+  sk: suverénny cloud, európsky cloud
+  sl: suvereni oblak, evropski oblak
+  sv: suverän molntjänst, suveränt moln, europeiskt moln, sovereign cloud
+  see: cloud computing, digital sovereignty, government cloud
+
+government cloud:
+  bg: държавен облак
+  cs: vládní cloud
+  da: statslig cloud
+  de: Bundescloud, Verwaltungscloud
+  el: κυβερνητικό νέφος
+  en: government cloud
+  es: nube gubernamental
+  et: riigipilv
+  fi: valtion pilvi
+  fr: cloud gouvernemental
+  ga: néal rialtais
+  hr: državni oblak
+  hu: kormányzati felhő, állami felhő
+  it: cloud della pubblica amministrazione
+  lt: valstybės debesija
+  lv: valsts mākonis
+  mt: cloud tal-gvern
+  nl: rijkscloud, overheidscloud
+  pl: chmura rządowa
+  pt: nuvem governamental
+  ro: cloud guvernamental
+  sk: vládny cloud
+  sl: državni oblak
+  sv: statligt moln
+  see: sovereign cloud, e-government
 
 digital sovereignty:
   bg: цифров суверенитет, дигитален суверенитет, дигитална независимост
@@ -199,7 +307,7 @@ digital sovereignty:
   es: soberanía digital, soberanía tecnológica, ?soberanía, independencia digital
   et: digisuveräänsus, digitaalne suveräänsus
   fi: digitaalinen suvereniteetti, digitaalinen itsemääräämisoikeus
-  fr: souveraineté numérique, souveraineté, souverain, dépendance aux GAFAM
+  fr: souveraineté numérique, ?souveraineté, ?souverain
   ga: ceannasacht dhigiteach
   hr: digitalni suverenitet, digitalna suverenost, digitalna neovisnost
   hu: digitális szuverenitás
@@ -222,11 +330,11 @@ vendor lock-in:
   da: leverandørafhængighed, vendor lock-in, lock-in, leverandørbinding, afhængighed af leverandør
   de: Anbieterabhängigkeit, Vendor-Lock-in, Herstellerbindung, Lock-in, ?Abhängigkeit
   el: εξάρτηση από προμηθευτή, εγκλωβισμός σε πάροχο, vendor lock-in, κλείδωμα σε προμηθευτή
-  en: vendor lock-in, lock-in, cloud switching, supplier dependency, vendor dependency
+  en: vendor lock-in, lock-in, supplier dependency, vendor dependency
   es: dependencia del proveedor, vendor lock-in, ?cautividad, cliente cautivo
   et: tarnijasõltuvus, müüjalukustus, vendor lock-in
   fi: toimittajaloukku, toimittajariippuvuus, lukkiutuminen, vendor lock-in, toimittajariippuvuuden, lukkiutumisen
-  fr: dépendance fournisseur, enfermement propriétaire, réversibilité, lock-in, verrouillage propriétaire, dépendance technologique
+  fr: dépendance fournisseur, enfermement propriétaire, lock-in, verrouillage propriétaire, dépendance technologique
   ga: glasáil isteach díoltóra, spleáchas ar sholáthraí
   hr: ovisnost o dobavljaču, vezanost uz dobavljača, vendor lock-in
   hu: szállítói függőség, beszállítói bezártság, vendor lock-in, beszállítófüggőség
@@ -241,60 +349,60 @@ vendor lock-in:
   sk: závislosť od dodávateľa, vendor lock-in
   sl: odvisnost od ponudnika, vezanost na ponudnika, vendor lock-in
   sv: leverantörsinlåsning, inlåsningseffekt, inlåsning, leverantörsberoende, lock-in
-  see: interoperability, digital sovereignty, cloud migration
+  see: interoperability, digital sovereignty, cloud migration, provider switching
 
 infrastructure as a service:
   bg: инфраструктура като услуга, IaaS
   cs: infrastruktura jako služba, IaaS
-  da: infrastruktur som tjeneste, IaaS, cloudserver, cloudinfrastruktur
-  de: Infrastructure as a Service, IaaS, Cloud-Infrastruktur, Cloud-Server, Infrastruktur mieten
+  da: infrastruktur som tjeneste, IaaS, cloudinfrastruktur
+  de: Infrastructure as a Service, IaaS, Cloud-Infrastruktur, Infrastruktur mieten
   el: υποδομή ως υπηρεσία, IaaS, υποδομές cloud
   en: infrastructure as a service, IaaS, cloud infrastructure
   es: infraestructura como servicio, IaaS
   et: taristu teenusena, IaaS
-  fi: infrastruktuuri palveluna, IaaS, pilvi-infrastruktuuri, pilvipalvelin, pilvipalvelimen
+  fi: infrastruktuuri palveluna, IaaS, pilvi-infrastruktuuri
   fr: infrastructure en tant que service, IaaS, infrastructure cloud, infrastructure à la demande
   ga: bonneagar mar sheirbhís, IaaS
   hr: infrastruktura kao usluga, IaaS
-  hu: infrastruktúra mint szolgáltatás, IaaS, felhőszerver, felhőinfrastruktúra, felhőinfrastruktúrai
+  hu: infrastruktúra mint szolgáltatás, IaaS, felhőinfrastruktúra, felhőinfrastruktúrai
   it: infrastruttura come servizio, IaaS
   lt: infrastruktūra kaip paslauga, IaaS
   lv: infrastruktūra kā pakalpojums, IaaS
   mt: infrastruttura bħala servizz, IaaS
-  nl: infrastructuur als dienst, IaaS, cloudserver, cloudinfrastructuur
+  nl: infrastructuur als dienst, IaaS, cloudinfrastructuur
   pl: infrastruktura jako usługa, IaaS, infrastruktura w chmurze
   pt: infraestrutura como serviço, IaaS
   ro: infrastructură ca serviciu, IaaS
   sk: infraštruktúra ako služba, IaaS
   sl: infrastruktura kot storitev, IaaS
-  sv: infrastruktur som tjänst, IaaS, molninfrastruktur, molnserver
+  sv: infrastruktur som tjänst, IaaS, molninfrastruktur
   see: cloud computing, virtual machine, server
 
 platform as a service:
   bg: платформа като услуга, PaaS
   cs: platforma jako služba, PaaS
-  da: platform som tjeneste, PaaS, udviklingsplatform
-  de: Platform as a Service, PaaS, Plattform als Dienst, Entwicklungsplattform
-  el: πλατφόρμα ως υπηρεσία, PaaS, πλατφόρμα cloud
+  da: platform som tjeneste, PaaS
+  de: Platform as a Service, PaaS, Plattform als Dienst
+  el: πλατφόρμα ως υπηρεσία, PaaS
   en: platform as a service, PaaS, application platform
   es: plataforma como servicio, PaaS
   et: platvorm teenusena, PaaS
-  fi: alusta palveluna, sovellusalusta, PaaS, kehitysalusta
-  fr: plateforme en tant que service, PaaS, plateforme à la demande, hébergement d'applications
+  fi: alusta palveluna, sovellusalusta, PaaS
+  fr: plateforme en tant que service, PaaS, plateforme à la demande
   ga: ardán mar sheirbhís, PaaS
   hr: platforma kao usluga, PaaS
-  hu: platform mint szolgáltatás, PaaS, fejlesztői platform
+  hu: platform mint szolgáltatás, PaaS
   it: piattaforma come servizio, PaaS
   lt: platforma kaip paslauga, PaaS
   lv: platforma kā pakalpojums, PaaS
   mt: pjattaforma bħala servizz, PaaS
-  nl: platform als dienst, PaaS, ontwikkelplatform
+  nl: platform als dienst, PaaS
   pl: platforma jako usługa, PaaS, platforma w chmurze
   pt: plataforma como serviço, PaaS
   ro: platformă ca serviciu, PaaS
   sk: platforma ako služba, PaaS
   sl: platforma kot storitev, PaaS
-  sv: plattform som tjänst, PaaS, utvecklingsplattform
+  sv: plattform som tjänst, PaaS
   see: cloud computing, serverless computing, container orchestration
 
 software as a service:
@@ -328,8 +436,8 @@ serverless computing:
   bg: безсървърни изчисления, функция като услуга, FaaS, serverless
   cs: serverless, bezserverové výpočty, FaaS
   da: serverless, serverløs databehandling, FaaS
-  de: Serverless, serverloses Computing, FaaS, Lambda, Cloud Functions
-  el: υπολογιστική χωρίς διακομιστή, serverless, FaaS, lambda
+  de: Serverless, serverloses Computing, FaaS
+  el: υπολογιστική χωρίς διακομιστή, serverless, FaaS
   en: serverless computing, serverless, functions as a service, FaaS
   es: computación sin servidor, serverless, FaaS
   et: serverivaba andmetöötlus, serverless, FaaS
@@ -357,10 +465,10 @@ server:
   da: server, servere
   de: Server, Serversystem
   el: διακομιστής, εξυπηρετητής, server, σέρβερ, servers
-  en: server, server hosting
+  en: server
   es: servidor, servidor de empresa
-  et: server, serveriteenus, serveriteenused
-  fi: palvelin, serveri, palvelimet, palvelintila
+  et: server
+  fi: palvelin, serveri, palvelimet
   fr: serveur, serveur informatique
   ga: freastalaí, server, freastalaithe
   hr: poslužitelj, server, serverski
@@ -372,146 +480,308 @@ server:
   nl: server
   pl: serwer
   pt: servidor, servidor empresarial
-  ro: server, servere, servere de închiriat
+  ro: server, servere
   sk: server, servery, serverový
   sl: strežnik, server, strežniški, serverji
-  sv: server, servrar, serverdrift, serverlösning
+  sv: server, servrar, serverlösning
   see: dedicated server, virtual machine, hosting
 
 dedicated server:
-  bg: нает сървър, самостоятелен сървър, физически сървър, dedicated server, сървър под наем, наем на сървър
-  cs: dedikovaný server, fyzický server, pronájem serveru, bare metal
-  da: dedikeret server, fysisk server, egen server, leje server, bare metal
-  de: dedizierter Server, Root-Server, Mietserver, Bare Metal, eigener Server, Server mieten, Dedicated Server
+  bg: нает сървър, самостоятелен сървър, физически сървър, dedicated server
+  cs: dedikovaný server, fyzický server, bare metal
+  da: dedikeret server, fysisk server, bare metal
+  de: dedizierter Server, Root-Server, Bare Metal, Dedicated Server
   el: αποκλειστικός διακομιστής, dedicated server, αποκλειστικός server
   en: dedicated server, bare metal, physical server, root server
   es: servidor dedicado, servidor físico, bare metal, baremetal
-  et: pühendatud server, füüsiline server, rendiserver, serverirent, dedicated server, serverirendi
-  fi: dedikoitu palvelin, fyysinen palvelin, oma palvelin, bare metal, vuokrapalvelin, vuokrapalvelimen
+  et: pühendatud server, füüsiline server, dedicated server
+  fi: dedikoitu palvelin, fyysinen palvelin, bare metal
   fr: serveur dédié, serveur physique, bare metal, baremetal
   ga: freastalaí tiomnaithe, freastalaí fisiciúil
-  hr: namjenski poslužitelj, fizički poslužitelj, dedicirani server, dedicated server, najam servera, bare metal
-  hu: dedikált szerver, fizikai szerver, saját szerver, szerverbérlés, bare metal
+  hr: namjenski poslužitelj, fizički poslužitelj, dedicirani server, dedicated server, bare metal
+  hu: dedikált szerver, fizikai szerver, bare metal
   it: server dedicato, server fisico, bare metal, baremetal
-  lt: dedikuotas serveris, fizinis serveris, dedikuoti serveriai, serverių nuoma
-  lv: dedicētais serveris, fiziskais serveris, serveru noma, dedicated serveris
+  lt: dedikuotas serveris, fizinis serveris, dedikuoti serveriai
+  lv: dedicētais serveris, fiziskais serveris, dedicated serveris
   mt: server iddedikat, server fiżiku
-  nl: dedicated server, fysieke server, bare metal, eigen server, server huren
+  nl: dedicated server, fysieke server, bare metal
   pl: serwer dedykowany, serwer fizyczny, dedyk, bare metal
   pt: servidor dedicado, servidor físico, bare metal, baremetal
   ro: server dedicat, server fizic, servere dedicate, bare metal
-  sk: dedikovaný server, fyzický server, prenájom servera, bare metal
-  sl: namenski strežnik, fizični strežnik, najem strežnika, bare metal, fizični server
-  sv: dedikerad server, fysisk server, egen server, hyra server, bare metal
+  sk: dedikovaný server, fyzický server, bare metal
+  sl: namenski strežnik, fizični strežnik, bare metal, fizični server
+  sv: dedikerad server, fysisk server, bare metal
   see: server, hosting, colocation
 
 virtual machine:
   bg: виртуална машина, виртуален сървър, VM, VPS, виртуални сървъри, виртуалка
   cs: virtuální stroj, virtuální server, VM, VPS, virtuálka, virtuály
-  da: virtuel maskine, virtuel server, VM, VPS, virtual machine
-  de: virtuelle Maschine, virtueller Server, VM, VPS, VMs, vServer, VServer mieten
+  da: virtuel maskine, virtuel server, VM, VPS, virtual machine, cloudserver
+  de: virtuelle Maschine, virtueller Server, VM, VPS, VMs, vServer, VServer mieten, Cloud-Server
   el: εικονική μηχανή, εικονικός διακομιστής, VM, VPS, VPS server, virtual machine
-  en: virtual machine, virtual server, VM, VPS, VMs, virtual private server
+  en: virtual machine, virtual server, VM, VPS, VMs, virtual private server, cloud server
   es: máquina virtual, servidor virtual, VM, VPS, servidor privado virtual
   et: virtuaalmasin, virtuaalserver, VM, VPS
-  fi: virtuaalikone, virtuaalipalvelin, VM, VPS, virtuaalipalvelimet, virtual machine
+  fi: virtuaalikone, virtuaalipalvelin, VM, VPS, virtuaalipalvelimet, virtual machine, pilvipalvelin, pilvipalvelimen
   fr: machine virtuelle, serveur virtuel, VM, VPS, serveur privé virtuel
   ga: meaisín fíorúil, freastalaí fíorúil, VM, VPS, meaisíní fíorúla
   hr: virtualni stroj, virtualni poslužitelj, VM, VPS, virtualka, virtualni server
-  hu: virtuális gép, virtuális szerver, VM, VPS, VPS-bérlés
+  hu: virtuális gép, virtuális szerver, VM, VPS, VPS-bérlés, felhőszerver
   it: macchina virtuale, server virtuale, VM, VPS, VM cloud, server privato virtuale
   lt: virtualioji mašina, virtualus serveris, VM, VPS, virtualūs serveriai
   lv: virtuālā mašīna, virtuālais serveris, VM, VPS, virtuālie serveri
   mt: magna virtwali, server virtwali, VM, VPS, virtual machine
-  nl: virtuele machine, virtuele server, VM, VPS, virtuele machines, virtual machine, vserver
+  nl: virtuele machine, virtuele server, VM, VPS, virtuele machines, virtual machine, vserver, cloudserver
   pl: maszyna wirtualna, serwer wirtualny, VM, VPS, wirtualka, wirtualne maszyny, serwer VPS
   pt: máquina virtual, servidor virtual, VM, VPS, máquinas virtuais, servidor privado virtual
   ro: mașină virtuală, server virtual, VM, VPS, servere virtuale, server VPS
   sk: virtuálny stroj, virtuálny server, VM, VPS, virtuálka
   sl: navidezni stroj, virtualni strežnik, VM, VPS, virtualka, virtualni stroj, navidezni strežnik
-  sv: virtuell maskin, virtuell server, VM, VPS, virtuella servrar, VPS-server
+  sv: virtuell maskin, virtuell server, VM, VPS, virtuella servrar, VPS-server, molnserver
   see: infrastructure as a service, server, virtualization
 
 virtualization:
-  bg: виртуализация, хипервайзор, VMware, Proxmox
-  cs: virtualizace, hypervizor, VMware, Proxmox, virtualizovat
-  da: virtualisering, hypervisor, VMware, virtualisere, Proxmox
-  de: Virtualisierung, Hypervisor, VMware, Proxmox, virtualisieren
-  el: εικονικοποίηση, hypervisor, virtualization, VMware
-  en: virtualization, virtualisation, hypervisor, VMware, Proxmox
-  es: virtualización, hipervisor, VMware, Proxmox, virtualizar
-  et: virtualiseerimine, hüperviisor, VMware, virtualiseerima, virtualiseerimise
-  fi: virtualisointi, hypervisor, VMware, virtualisoida, Proxmox, virtualisoinnin
-  fr: virtualisation, hyperviseur, VMware, Proxmox
-  ga: fíorúlú, hipearmhaoirseoir, fíorúlaithe, hipearmhaoirseoirí, hipearmhaoirseora
-  hr: virtualizacija, hipervizor, VMware, Proxmox
-  hu: virtualizáció, hipervizor, VMware, Proxmox, virtualizálás
-  it: virtualizzazione, hypervisor, VMware, Proxmox
-  lt: virtualizacija, hipervizorius, VMware, virtualizavimas
-  lv: virtualizācija, hipervizors, VMware, virtualizēšana
-  mt: virtwalizzazzjoni, hypervisor
-  nl: virtualisatie, hypervisor, VMware, virtualiseren, Proxmox
-  pl: wirtualizacja, hipernadzorca, hypervisor, wirtualizować, VMware, Proxmox
-  pt: virtualização, hipervisor, VMware, Proxmox, virtualizar
-  ro: virtualizare, hipervizor, VMware, Proxmox
-  sk: virtualizácia, hypervízor, VMware, Proxmox
-  sl: virtualizacija, hipervizor, VMware, Proxmox
-  sv: virtualisering, hypervisor, VMware, virtualisera, Proxmox
-  see: virtual machine, server
+  bg: виртуализация
+  cs: virtualizace, virtualizovat
+  da: virtualisering, virtualisere
+  de: Virtualisierung, virtualisieren
+  el: εικονικοποίηση, virtualization
+  en: virtualization, virtualisation
+  es: virtualización, virtualizar
+  et: virtualiseerimine, virtualiseerima, virtualiseerimise
+  fi: virtualisointi, virtualisoida, virtualisoinnin
+  fr: virtualisation
+  ga: fíorúlú, fíorúlaithe
+  hr: virtualizacija
+  hu: virtualizáció, virtualizálás
+  it: virtualizzazione
+  lt: virtualizacija, virtualizavimas
+  lv: virtualizācija, virtualizēšana
+  mt: virtwalizzazzjoni
+  nl: virtualisatie, virtualiseren
+  pl: wirtualizacja, wirtualizować
+  pt: virtualização, virtualizar
+  ro: virtualizare
+  sk: virtualizácia
+  sl: virtualizacija
+  sv: virtualisering, virtualisera
+  see: virtual machine, hypervisor, VMware, Proxmox
+
+hypervisor:
+  bg: хипервайзор
+  cs: hypervizor
+  da: hypervisor
+  de: Hypervisor
+  el: hypervisor
+  en: hypervisor
+  es: hipervisor
+  et: hüperviisor
+  fi: hypervisor
+  fr: hyperviseur
+  ga: hipearmhaoirseoir, hipearmhaoirseoirí, hipearmhaoirseora
+  hr: hipervizor
+  hu: hipervizor
+  it: hypervisor
+  lt: hipervizorius
+  lv: hipervizors
+  mt: hypervisor
+  nl: hypervisor
+  pl: hipernadzorca, hypervisor
+  pt: hipervisor
+  ro: hipervizor
+  sk: hypervízor
+  sl: hipervizor
+  sv: hypervisor
+  see: virtualization
+
+VMware:
+  bg: VMware
+  cs: VMware
+  da: VMware
+  de: VMware
+  el: VMware
+  en: VMware
+  es: VMware
+  et: VMware
+  fi: VMware
+  fr: VMware
+  ga: VMware
+  hr: VMware
+  hu: VMware
+  it: VMware
+  lt: VMware
+  lv: VMware
+  mt: VMware
+  nl: VMware
+  pl: VMware
+  pt: VMware
+  ro: VMware
+  sk: VMware
+  sl: VMware
+  sv: VMware
+  see: virtualization, hypervisor, virtual machine
+
+Proxmox:
+  bg: Proxmox
+  cs: Proxmox
+  da: Proxmox
+  de: Proxmox
+  el: Proxmox
+  en: Proxmox
+  es: Proxmox
+  et: Proxmox
+  fi: Proxmox
+  fr: Proxmox
+  ga: Proxmox
+  hr: Proxmox
+  hu: Proxmox
+  it: Proxmox
+  lt: Proxmox
+  lv: Proxmox
+  mt: Proxmox
+  nl: Proxmox
+  pl: Proxmox
+  pt: Proxmox
+  ro: Proxmox
+  sk: Proxmox
+  sl: Proxmox
+  sv: Proxmox
+  see: virtualization, hypervisor, virtual machine
 
 software container:
-  bg: софтуерен контейнер, Docker, контейнеризация, ?контейнер, Podman
-  cs: kontejnerizace, Docker, softwarový kontejner, ?kontejner, Podman
-  da: softwarecontainer, Docker, containerteknologi, ?container, Docker-container, Podman
-  de: Software-Container, Docker, Containerisierung, ?Container, Docker-Container, Podman
-  el: κοντέινερ λογισμικού, Docker, ?κοντέινερ, container, containers
-  en: software container, Docker, containerization, ?container, container hosting
-  es: contenedor de software, Docker, contenerización, ?contenedor, contenedores Docker
-  et: tarkvarakonteiner, Docker, konteineriseerimine, ?konteiner, container, konteineriseerimise
-  fi: ohjelmistokontti, Docker, konttiteknologia, ?kontti, Docker-kontti, Podman
-  fr: conteneur logiciel, Docker, conteneurisation, ?conteneur, conteneurs Docker, container
-  ga: coimeádán bogearraí, Docker, ?coimeádán, coimeádáin bogearraí, ?coimeádáin
-  hr: softverski kontejner, Docker, kontejnerizacija, ?kontejner, Podman
-  hu: szoftverkonténer, Docker, konténerizáció, ?konténer, Docker-konténer, Podman
-  it: container software, Docker, containerizzazione, ?container, containers, contenitori software
-  lt: programinis konteineris, Docker, konteinerizacija, ?konteineris, konteineriai, konteinerizavimas
-  lv: programmatūras konteiners, Docker, konteinerizācija, ?konteiners
-  mt: container tas-software, Docker, ?container
-  nl: softwarecontainer, Docker, containerisatie, ?container, Docker-container, Podman
-  pl: kontener aplikacji, Docker, konteneryzacja, ?kontener, Podman
-  pt: contentor de software, Docker, ?contentor, contêiner, containers
-  ro: container software, Docker, containerizare, ?container, containere
-  sk: kontajnerizácia, Docker, softvérový kontajner, ?kontajner, Podman
-  sl: programski vsebnik, Docker, kontejnerizacija, ?vsebnik, kontejner za aplikacije, Podman
-  sv: programvarucontainer, Docker, containerteknik, ?container, Docker-container, containrar, Podman
-  see: container orchestration, virtual machine
+  bg: софтуерен контейнер, контейнеризация, ?контейнер
+  cs: kontejnerizace, softwarový kontejner, ?kontejner
+  da: softwarecontainer, containerteknologi, ?container
+  de: Software-Container, Containerisierung, ?Container
+  el: κοντέινερ λογισμικού, ?κοντέινερ, container, containers
+  en: software container, containerization, ?container
+  es: contenedor de software, contenerización, ?contenedor
+  et: tarkvarakonteiner, konteineriseerimine, ?konteiner, container, konteineriseerimise
+  fi: ohjelmistokontti, konttiteknologia, ?kontti
+  fr: conteneur logiciel, conteneurisation, ?conteneur, container
+  ga: coimeádán bogearraí, ?coimeádán, coimeádáin bogearraí, ?coimeádáin
+  hr: softverski kontejner, kontejnerizacija, ?kontejner
+  hu: szoftverkonténer, konténerizáció, ?konténer
+  it: container software, containerizzazione, ?container, containers, contenitori software
+  lt: programinis konteineris, konteinerizacija, ?konteineris, konteineriai, konteinerizavimas
+  lv: programmatūras konteiners, konteinerizācija, ?konteiners
+  mt: container tas-software, ?container
+  nl: softwarecontainer, containerisatie, ?container
+  pl: kontener aplikacji, konteneryzacja, ?kontener
+  pt: contentor de software, ?contentor, contêiner, containers
+  ro: container software, containerizare, ?container, containere
+  sk: kontajnerizácia, softvérový kontajner, ?kontajner
+  sl: programski vsebnik, kontejnerizacija, ?vsebnik, kontejner za aplikacije
+  sv: programvarucontainer, containerteknik, ?container, containrar
+  see: container orchestration, virtual machine, Docker, Podman
+
+Docker:
+  bg: Docker
+  cs: Docker
+  da: Docker
+  de: Docker
+  el: Docker
+  en: Docker
+  es: Docker
+  et: Docker
+  fi: Docker
+  fr: Docker
+  ga: Docker
+  hr: Docker
+  hu: Docker
+  it: Docker
+  lt: Docker
+  lv: Docker
+  mt: Docker
+  nl: Docker
+  pl: Docker
+  pt: Docker
+  ro: Docker
+  sk: Docker
+  sl: Docker
+  sv: Docker
+  see: software container
+
+Podman:
+  bg: Podman
+  cs: Podman
+  da: Podman
+  de: Podman
+  el: Podman
+  en: Podman
+  es: Podman
+  et: Podman
+  fi: Podman
+  fr: Podman
+  ga: Podman
+  hr: Podman
+  hu: Podman
+  it: Podman
+  lt: Podman
+  lv: Podman
+  mt: Podman
+  nl: Podman
+  pl: Podman
+  pt: Podman
+  ro: Podman
+  sk: Podman
+  sl: Podman
+  sv: Podman
+  see: software container
 
 container orchestration:
-  bg: оркестрация на контейнери, Kubernetes, K8s
-  cs: orchestrace kontejnerů, Kubernetes, K8s
-  da: containerorkestrering, Kubernetes, K8s
-  de: Container-Orchestrierung, Kubernetes, K8s
-  el: ενορχήστρωση κοντέινερ, Kubernetes, K8s, ορχήστρωση κοντέινερ
-  en: container orchestration, Kubernetes, K8s, managed Kubernetes
-  es: orquestación de contenedores, Kubernetes, K8s, Kubernetes gestionado, clúster Kubernetes
-  et: konteinerite orkestreerimine, Kubernetes, K8s, konteinerite orkestreerimise
-  fi: konttien orkestrointi, Kubernetes, K8s
-  fr: orchestration de conteneurs, Kubernetes, K8s, Kubernetes managé, cluster Kubernetes
-  ga: ceolfhoireann coimeádán, Kubernetes, K8s
-  hr: orkestracija kontejnera, Kubernetes, K8s
-  hu: konténer-orkesztráció, Kubernetes, K8s
-  it: orchestrazione di container, Kubernetes, K8s, cluster Kubernetes, Kubernetes gestito
-  lt: konteinerių orkestravimas, Kubernetes, K8s
-  lv: konteineru orķestrēšana, Kubernetes, K8s
-  mt: orkestrazzjoni tal-containers, Kubernetes, K8s
-  nl: containerorkestratie, Kubernetes, K8s
-  pl: orkiestracja kontenerów, Kubernetes, K8s, klaster Kubernetes
-  pt: orquestração de contentores, Kubernetes, K8s, orquestração de contêineres, cluster Kubernetes
-  ro: orchestrarea containerelor, Kubernetes, K8s, cluster Kubernetes
-  sk: orchestrácia kontajnerov, Kubernetes, K8s
-  sl: orkestracija vsebnikov, Kubernetes, K8s
-  sv: containerorkestrering, Kubernetes, K8s
-  see: software container, platform as a service
+  bg: оркестрация на контейнери
+  cs: orchestrace kontejnerů
+  da: containerorkestrering
+  de: Container-Orchestrierung
+  el: ενορχήστρωση κοντέινερ, ορχήστρωση κοντέινερ
+  en: container orchestration
+  es: orquestación de contenedores
+  et: konteinerite orkestreerimine, konteinerite orkestreerimise
+  fi: konttien orkestrointi
+  fr: orchestration de conteneurs
+  ga: ceolfhoireann coimeádán
+  hr: orkestracija kontejnera
+  hu: konténer-orkesztráció
+  it: orchestrazione di container
+  lt: konteinerių orkestravimas
+  lv: konteineru orķestrēšana
+  mt: orkestrazzjoni tal-containers
+  nl: containerorkestratie
+  pl: orkiestracja kontenerów
+  pt: orquestração de contentores, orquestração de contêineres
+  ro: orchestrarea containerelor
+  sk: orchestrácia kontajnerov
+  sl: orkestracija vsebnikov
+  sv: containerorkestrering
+  see: Kubernetes, software container, platform as a service
+
+Kubernetes:
+  bg: Kubernetes, K8s
+  cs: Kubernetes, K8s
+  da: Kubernetes, K8s
+  de: Kubernetes, K8s
+  el: Kubernetes, K8s
+  en: Kubernetes, K8s, managed Kubernetes
+  es: Kubernetes, K8s, Kubernetes gestionado, clúster Kubernetes
+  et: Kubernetes, K8s
+  fi: Kubernetes, K8s
+  fr: Kubernetes, K8s, Kubernetes managé, cluster Kubernetes
+  ga: Kubernetes, K8s
+  hr: Kubernetes, K8s
+  hu: Kubernetes, K8s
+  it: Kubernetes, K8s, cluster Kubernetes, Kubernetes gestito
+  lt: Kubernetes, K8s
+  lv: Kubernetes, K8s
+  mt: Kubernetes, K8s
+  nl: Kubernetes, K8s
+  pl: Kubernetes, K8s, klaster Kubernetes
+  pt: Kubernetes, K8s, cluster Kubernetes
+  ro: Kubernetes, K8s, cluster Kubernetes
+  sk: Kubernetes, K8s
+  sl: Kubernetes, K8s
+  sv: Kubernetes, K8s
+  see: container orchestration, software container
 
 hosting:
   bg: хостинг, хоствам, hosting
@@ -520,50 +790,50 @@ hosting:
   de: Hosting, Hoster, gehostet
   el: φιλοξενία, hosting, φιλοξενία δεδομένων, χόστινγκ
   en: hosting, hosting provider, hosting company
-  es: alojamiento informático, hosting, alojamiento, hospedaje, alojamiento de servidores
-  et: serverimajutus, hosting, majutusteenus, veebiserveri majutus, majutusteenused
-  fi: hosting, palvelinhotelli, hostaus, ylläpitopalvelu, palvelintilan vuokraus, hostauksen
-  fr: hébergement informatique, hébergeur, infogérance d'hébergement, hébergement
-  ga: óstáil, óstáil sonraí, hosting, óstach, óstála
+  es: alojamiento informático, hosting, ?alojamiento, hospedaje, alojamiento de servidores
+  et: serverimajutus, hosting, majutusteenus, majutusteenused
+  fi: hosting, hostaus, palvelintilan vuokraus, hostauksen
+  fr: hébergement informatique, hébergeur, ?hébergement
+  ga: óstáil, óstáil sonraí, hosting, óstála
   hr: hosting, usluge hostinga, ?udomljavanje
   hu: hosting, tárhelyszolgáltató, hoszting, szerverhoszting
-  it: hosting, servizi di hosting, ospitare, hosting gestito
+  it: hosting, servizi di hosting, ospitare
   lt: priegloba, hostingas, talpinimas
   lv: hostings, mitināšana, izvietošana serverī
   mt: hosting, servizz ta' hosting
   nl: hosting, hostingprovider, hosten, gehost, hostingbedrijf, hostingbedrijven
-  pl: hosting, usługi hostingowe, host, hostować
+  pl: hosting, usługi hostingowe, hostować
   pt: hosting, alojamento informático, alojamento de servidores, hospedagem, ?hospedar
-  ro: găzduire, hosting, găzduire site, găzduire servere
+  ro: găzduire, hosting, găzduire servere
   sk: hosting, hostovanie
   sl: hosting, gostovanje v podatkovnem centru, ?gostovanje
-  sv: hosting, drift av servrar, hosta, serverhotell, driftpartner
+  sv: hosting, hosta
   see: web hosting, server, data centre
 
 web hosting:
-  bg: уеб хостинг, хостинг на сайт, хостинг за сайт, WordPress хостинг, хостинг план
-  cs: webhosting, hosting webu, hosting stránek, hosting WordPress
+  bg: уеб хостинг, хостинг на сайт, хостинг за сайт, хостинг план
+  cs: webhosting, hosting webu, hosting stránek
   da: webhotel, webhosting, webplads
   de: Webhosting, Webspace, Website hosten, Webhoster, Webspace mieten, Webpaket
   el: φιλοξενία ιστοσελίδων, web hosting, φιλοξενία site
-  en: web hosting, website hosting, webspace, webhosting, WordPress hosting, host a website
-  es: alojamiento web, hospedaje web, hosting web, hosting WordPress, alojar página web, hosting compartido
+  en: web hosting, website hosting, webspace, webhosting, host a website
+  es: alojamiento web, hospedaje web, hosting web, alojar página web
   et: veebimajutus, kodulehe majutus, veebihosting, hostimine, hostimise
   fi: webhotelli, verkkosivujen hosting, webhosting, kotisivutila, verkkosivutila
-  fr: hébergement web, hébergement de site, hébergeur web, hébergement WordPress, hébergement mutualisé
+  fr: hébergement web, hébergement de site, hébergeur web
   ga: óstáil gréasáin, óstáil suíomh gréasáin, óstáil suímh
-  hr: web hosting, udomljavanje web stranica, hosting stranica, webhosting, hosting WordPress
+  hr: web hosting, udomljavanje web stranica, hosting stranica, webhosting
   hu: webtárhely, tárhely, weboldal tárhely, webhoszting, tárhelybérlés
-  it: hosting web, spazio web, hosting WordPress, hosting sito, hosting condiviso
+  it: hosting web, spazio web, hosting sito
   lt: svetainių talpinimas, interneto svetainių priegloba, svetainės priegloba, svetainių hostingas
   lv: tīmekļa vietņu mitināšana, web hostings, mājaslapas hostings, mājas lapas hostings
   mt: web hosting, hosting tas-siti web, hosting tal-websajt, hosting ta' website
   nl: webhosting, webruimte, webhoster, website hosten, webruimte huren
-  pl: hosting stron, hosting www, serwer na stronę, hosting strony internetowej, hosting WordPress
-  pt: alojamento web, hospedagem de sites, alojamento de sites, hospedagem web, alojamento WordPress
-  ro: găzduire web, hosting web, găzduire WordPress, hosting site
-  sk: webhosting, hosting webu, hosting stránky, hosting WordPress
-  sl: spletno gostovanje, gostovanje spletnih strani, gostovanje strani, hosting WordPress, gostovanje domene, web hosting
+  pl: hosting stron, hosting www, serwer na stronę, hosting strony internetowej
+  pt: alojamento web, hospedagem de sites, alojamento de sites, hospedagem web
+  ro: găzduire web, hosting web, hosting site
+  sk: webhosting, hosting webu, hosting stránky
+  sl: spletno gostovanje, gostovanje spletnih strani, gostovanje strani, web hosting
   sv: webbhotell, webbhosting, webbhotellstjänst, webhotell, webbhost
   see: hosting, website, domain name
 
@@ -598,13 +868,13 @@ colocation:
   bg: колокация, колокиране на сървъри, колокейшън, наем на шкаф
   cs: kolokace, serverhousing, umístění serveru, pronájem racku
   da: colocation, serverhousing, rackplads, leje rack
-  de: Colocation, Serverhousing, Serverschrank, Server unterstellen, Housing, Rack mieten
+  de: Colocation, Serverhousing, Server unterstellen, Housing, Rack mieten
   el: συνεγκατάσταση, colocation, φιλοξενία εξοπλισμού
   en: colocation, server housing, rack space, co-location, colo
   es: colocation, coubicación, housing, alojamiento en rack, housing de servidores
   et: serveriruumi rent, kolokatsioon
   fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka
-  fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie, hébergement de serveurs
+  fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie
   ga: comhlonnú, comhshuíomh freastalaithe, comhlonnaithe
   hr: kolokacija, smještaj poslužitelja, smještaj servera, najam racka
   hu: szerverelhelyezés, kolokáció, rackbérlés, szerverhely
@@ -618,7 +888,7 @@ colocation:
   ro: colocare servere, colocation, colocare
   sk: kolokácia, serverhousing, umiestnenie servera
   sl: kolokacija, gostovanje strežnikov
-  sv: samlokalisering, colocation, serverhall, rackplats, hyra rack, serverplats
+  sv: samlokalisering, colocation, rackplats, hyra rack, serverplats
   see: data centre, dedicated server
 
 on premises:
@@ -631,7 +901,7 @@ on premises:
   es: instalación local, on premise, en casa del cliente, instalación propia, autoalojado
   et: kohapealne taristu, on-premise, oma taristu
   fi: paikallinen asennus, oma konesali, on-premises, omat palvelimet, omissa tiloissa, on-prem
-  fr: auto-hébergé, on premise
+  fr: auto-hébergé, on premise, sur site
   ga: ar an láthair, féinóstáilte
   hr: lokalna infrastruktura, on-premise, vlastiti server, server u firmi
   hu: helyben telepített, on-premise, on-prem, házon belüli
@@ -651,28 +921,28 @@ on premises:
 high-performance computing:
   bg: високопроизводителни изчисления, суперкомпютър, HPC, суперкомпютри
   cs: vysoce výkonné počítání, superpočítač, HPC
-  da: supercomputer, high performance computing, HPC, regnetid
-  de: Hochleistungsrechnen, Supercomputer, Höchstleistungsrechner, HPC, Großrechenanlage, Rechenzeit
+  da: supercomputer, high performance computing, HPC
+  de: Hochleistungsrechnen, Supercomputer, Höchstleistungsrechner, HPC, Großrechenanlage
   el: υπολογιστική υψηλών επιδόσεων, υπερυπολογιστής, HPC, υπερυπολογιστική, supercomputer
-  en: high-performance computing, supercomputer, supercomputing, HPC, number crunching
-  es: computación de alto rendimiento, supercomputador, superordenador, HPC, supercomputación, MareNostrum, cálculo intensivo
+  en: high-performance computing, supercomputer, supercomputing, HPC
+  es: computación de alto rendimiento, supercomputador, superordenador, HPC, supercomputación, cálculo intensivo
   et: kõrgjõudlusega andmetöötlus, superarvuti, HPC
-  fi: suurteholaskenta, supertietokone, HPC, CSC
+  fi: suurteholaskenta, supertietokone, HPC
   fr: calcul haute performance, supercalculateur, calcul intensif, HPC, superordinateur
-  ga: ríomhaireacht ardfheidhmíochta, sárríomhaire, HPC, sárríomhairí, ICHEC
-  hr: računalstvo visokih performansi, superračunalo, HPC, Supek
+  ga: ríomhaireacht ardfheidhmíochta, sárríomhaire, HPC, sárríomhairí
+  hr: računalstvo visokih performansi, superračunalo, HPC
   hu: nagy teljesítményű számítástechnika, szuperszámítógép, HPC
-  it: calcolo ad alte prestazioni, supercomputer, supercalcolo, HPC, supercomputing, Leonardo supercomputer
+  it: calcolo ad alte prestazioni, supercomputer, supercalcolo, HPC, supercomputing
   lt: didelio našumo kompiuterija, superkompiuteris, HPC, superkompiuteriai
   lv: augstas veiktspējas skaitļošana, superdators, HPC
   mt: computing ta' prestazzjoni għolja, superkompjuter, HPC, superkompjuters
-  nl: high-performance computing, supercomputer, HPC, supercomputing, rekentijd
+  nl: high-performance computing, supercomputer, HPC, supercomputing
   pl: obliczenia wielkiej skali, superkomputer, HPC, obliczenia dużej mocy
-  pt: computação de alto desempenho, supercomputador, HPC, supercomputação, Deucalion, computação avançada
+  pt: computação de alto desempenho, supercomputador, HPC, supercomputação, computação avançada
   ro: calcul de înaltă performanță, supercalculator, HPC, supercomputer, supercomputere
   sk: vysokovýkonné počítanie, superpočítač, HPC
-  sl: visokozmogljivo računalništvo, superračunalnik, HPC, Vega
-  sv: högpresterande datorsystem, superdator, HPC, superdatorer, beräkningsresurser
+  sl: visokozmogljivo računalništvo, superračunalnik, HPC
+  sv: högpresterande datorsystem, superdator, HPC, superdatorer
   see: computing power, graphics processor, quantum computing
 
 computing power:
@@ -684,7 +954,7 @@ computing power:
   en: computing power, compute, computing capacity
   es: potencia de cálculo, capacidad de cómputo, capacidad de cálculo, potencia informática
   et: arvutusvõimsus, arvutusressurss
-  fi: laskentateho, laskentakapasiteetti, laskenta, laskentaresurssit
+  fi: laskentateho, laskentakapasiteetti, laskentaresurssit
   fr: puissance de calcul, ressources de calcul, puissance informatique, capacité de calcul
   ga: cumhacht ríomhaireachta, acmhainn ríomhaireachta
   hr: računalna snaga, računalni resursi
@@ -693,22 +963,22 @@ computing power:
   lt: skaičiavimo galia, skaičiavimo ištekliai
   lv: skaitļošanas jauda, skaitļošanas resursi
   mt: qawwa tal-computing, kapaċità tal-computing
-  nl: rekenkracht, rekencapaciteit, rekenen, compute
+  nl: rekenkracht, rekencapaciteit, compute
   pl: moc obliczeniowa, zasoby obliczeniowe, wydajność obliczeniowa
   pt: poder de computação, capacidade de computação, capacidade de cálculo, potência de cálculo
   ro: putere de calcul, capacitate de calcul
   sk: výpočtový výkon, výpočtová kapacita, výkon počítača
   sl: računska moč, računske zmogljivosti
-  sv: beräkningskraft, beräkningskapacitet, datorkraft, beräkningar, datorresurser
+  sv: beräkningskraft, beräkningskapacitet, datorkraft, datorresurser
   see: high-performance computing, processor, server
 
 processor:
   bg: процесор, CPU
   cs: procesor, CPU
   da: processor, CPU
-  de: Prozessor, CPU, Rechenkern
+  de: Prozessor, CPU
   el: επεξεργαστής, CPU
-  en: processor, CPU, vCPU
+  en: processor, CPU
   es: procesador, CPU, microprocesador
   et: protsessor, CPU
   fi: suoritin, prosessori, CPU, suorittimen
@@ -730,38 +1000,92 @@ processor:
   see: graphics processor, server, computing power
 
 graphics processor:
-  bg: графичен процесор, видеокарта, GPU, видеокарти, GPU сървър
+  bg: графичен процесор, видеокарта, GPU, видеокарти
   cs: grafický procesor, grafická karta, GPU, grafika GPU
-  da: grafikprocessor, grafikkort, GPU, GPU-server, Nvidia
-  de: Grafikprozessor, Grafikkarte, GPU, GPUs, Nvidia, GPU-Server
-  el: επεξεργαστής γραφικών, κάρτα γραφικών, GPU, GPUs, Nvidia
-  en: graphics processor, graphics card, GPU, Nvidia, GPU server, GPU cloud
-  es: procesador gráfico, tarjeta gráfica, GPU, Nvidia, servidor GPU
-  et: graafikaprotsessor, graafikakaart, GPU, videokaart, graafikakaardid, Nvidia, videokaardi
-  fi: grafiikkasuoritin, näytönohjain, GPU, GPU-palvelin, Nvidia, näytönohjaimet, grafiikkasuorittimen
-  fr: processeur graphique, carte graphique, GPU, Nvidia, serveur GPU
+  da: grafikprocessor, grafikkort, GPU
+  de: Grafikprozessor, Grafikkarte, GPU, GPUs
+  el: επεξεργαστής γραφικών, κάρτα γραφικών, GPU, GPUs
+  en: graphics processor, graphics card, GPU
+  es: procesador gráfico, tarjeta gráfica, GPU
+  et: graafikaprotsessor, graafikakaart, GPU, videokaart, graafikakaardid, videokaardi
+  fi: grafiikkasuoritin, näytönohjain, GPU, näytönohjaimet, grafiikkasuorittimen
+  fr: processeur graphique, carte graphique, GPU
   ga: próiseálaí grafaice, cárta grafaice, GPU
-  hr: grafički procesor, grafička kartica, GPU, GPU server
-  hu: grafikus processzor, videokártya, GPU, GPU-szerver, Nvidia, grafikus kártya
-  it: processore grafico, scheda grafica, GPU, Nvidia, server GPU, scheda video
-  lt: grafikos procesorius, vaizdo plokštė, GPU, Nvidia
-  lv: grafiskais procesors, videokarte, GPU, Nvidia, grafiskā karte, videokaršu
+  hr: grafički procesor, grafička kartica, GPU
+  hu: grafikus processzor, videokártya, GPU, grafikus kártya
+  it: processore grafico, scheda grafica, GPU, scheda video
+  lt: grafikos procesorius, vaizdo plokštė, GPU
+  lv: grafiskais procesors, videokarte, GPU, grafiskā karte, videokaršu
   mt: proċessur tal-grafika, GPU, graphics card, kard tal-grafika
-  nl: grafische processor, grafische kaart, GPU, videokaart, Nvidia, GPU-server
-  pl: procesor graficzny, karta graficzna, GPU, GPU w chmurze, serwer GPU
-  pt: processador gráfico, placa gráfica, GPU, placa de vídeo, Nvidia, servidor GPU
-  ro: procesor grafic, placă video, GPU, placă grafică, Nvidia, server GPU
-  sk: grafický procesor, grafická karta, GPU, GPU server, grafika GPU
-  sl: grafični procesor, grafična kartica, GPU, strežnik GPU
-  sv: grafikprocessor, grafikkort, GPU, GPU-server, Nvidia, grafikkortet
-  see: high-performance computing, processor, artificial intelligence
+  nl: grafische processor, grafische kaart, GPU, videokaart
+  pl: procesor graficzny, karta graficzna, GPU
+  pt: processador gráfico, placa gráfica, GPU, placa de vídeo
+  ro: procesor grafic, placă video, GPU, placă grafică
+  sk: grafický procesor, grafická karta, GPU, grafika GPU
+  sl: grafični procesor, grafična kartica, GPU
+  sv: grafikprocessor, grafikkort, GPU, grafikkortet
+  see: GPU server, high-performance computing, processor, artificial intelligence
+
+GPU server:
+  bg: GPU сървър
+  cs: GPU server
+  da: GPU-server
+  de: GPU-Server
+  el: GPU server
+  en: GPU server, GPU cloud
+  es: servidor GPU
+  et: GPU server
+  fi: GPU-palvelin
+  fr: serveur GPU
+  ga: freastalaí GPU
+  hr: GPU server
+  hu: GPU-szerver
+  it: server GPU
+  lt: GPU serveris
+  lv: GPU serveris
+  mt: GPU server
+  nl: GPU-server
+  pl: serwer GPU, GPU w chmurze
+  pt: servidor GPU
+  ro: server GPU
+  sk: GPU server
+  sl: strežnik GPU
+  sv: GPU-server
+  see: graphics processor, server, high-performance computing
+
+Nvidia:
+  bg: Nvidia
+  cs: Nvidia
+  da: Nvidia
+  de: Nvidia
+  el: Nvidia
+  en: Nvidia
+  es: Nvidia
+  et: Nvidia
+  fi: Nvidia
+  fr: Nvidia
+  ga: Nvidia
+  hr: Nvidia
+  hu: Nvidia
+  it: Nvidia
+  lt: Nvidia
+  lv: Nvidia
+  mt: Nvidia
+  nl: Nvidia
+  pl: Nvidia
+  pt: Nvidia
+  ro: Nvidia
+  sk: Nvidia
+  sl: Nvidia
+  sv: Nvidia
+  see: graphics processor, GPU server
 
 quantum computing:
   bg: квантови изчисления, квантов компютър
   cs: kvantové počítání, kvantový počítač, kvantové počítače
-  da: kvantecomputer, kvanteteknologi
+  da: kvantecomputer
   de: Quantencomputing, Quantencomputer
-  el: κβαντική υπολογιστική, κβαντικός υπολογιστής, quantum
+  el: κβαντική υπολογιστική, κβαντικός υπολογιστής
   en: quantum computing, quantum computer
   es: computación cuántica, ordenador cuántico, computador cuántico
   et: kvantarvutus, kvantarvuti
@@ -784,43 +1108,70 @@ quantum computing:
   see: high-performance computing
 
 computer:
-  bg: компютър, лаптоп, компютри, PC, настолен компютър, компютърен, компютърни, работна станция
-  cs: počítač, notebook, laptop, PC, počítačový, pracovní stanice
-  da: computer, bærbar computer, PC, laptop, stationær computer
-  de: Computer, Rechner, Laptop, PC, Notebook, PCs
-  el: υπολογιστής, φορητός υπολογιστής, λάπτοπ, laptop, PC, κομπιούτερ, Η/Υ
-  en: computer, laptop, PC, workstation, computers, notebook computer, desktop computer
-  es: ordenador, portátil, computadora, PC, laptop, ordenador portátil
-  et: arvuti, sülearvuti, läpakas, laptop, raal, PC, raali
-  fi: tietokone, kannettava tietokone, läppäri, pöytäkone, PC, työasema
-  fr: ordinateur, ordinateur portable, PC, ordi, laptop
-  ga: ríomhaire, ríomhaire glúine, ríomhairí, laptop, PC
-  hr: računalo, prijenosno računalo, laptop, kompjuter, PC, radna stanica
-  hu: számítógép, laptop, PC, notebook, asztali gép, munkaállomás
-  it: computer, portatile, PC, notebook, laptop, pc portatile, ?calcolatore
-  lt: kompiuteris, nešiojamasis kompiuteris, kompiuteriai, laptopas, PC, kompas
-  lv: dators, klēpjdators, laptops, PC, kompis
-  mt: kompjuter, laptop, kompjuters, laptops, PC, computer
-  nl: computer, laptop, pc, notebook, werkstation
-  pl: komputer, laptop, pecet, PC, notebook, stacja robocza
-  pt: computador, portátil, PC, notebook, laptop, computador portátil, portáteis, estação de trabalho
-  ro: calculator, laptop, PC, laptopuri, computer, computere
-  sk: počítač, notebook, laptop, PC, počítačový
-  sl: računalnik, prenosnik, laptop, PC, računalniški, prenosni računalnik
-  sv: dator, bärbar dator, PC, datorer, laptop, stationär dator
-  see: computer hardware, operating system
+  bg: компютър, компютри, PC, компютърен, компютърни
+  cs: počítač, PC, počítačový
+  da: computer, PC
+  de: Computer, Rechner, PC, PCs
+  el: υπολογιστής, PC, κομπιούτερ, Η/Υ
+  en: computer, PC, computers
+  es: ordenador, computadora, PC
+  et: arvuti, raal, PC, raali
+  fi: tietokone, PC
+  fr: ordinateur, PC, ordi
+  ga: ríomhaire, ríomhairí, PC
+  hr: računalo, kompjuter, PC
+  hu: számítógép, PC
+  it: computer, PC, ?calcolatore
+  lt: kompiuteris, kompiuteriai, PC
+  lv: dators, PC, kompis
+  mt: kompjuter, kompjuters, PC, computer
+  nl: computer, pc
+  pl: komputer, pecet, PC
+  pt: computador, PC
+  ro: calculator, PC, computer, computere
+  sk: počítač, PC, počítačový
+  sl: računalnik, PC, računalniški
+  sv: dator, PC, datorer
+  see: computer hardware, operating system, laptop
+
+laptop:
+  bg: лаптоп
+  cs: laptop, notebook
+  da: laptop, bærbar computer
+  de: Laptop, Notebook
+  el: laptop, φορητός υπολογιστής, λάπτοπ
+  en: laptop, notebook computer
+  es: laptop, portátil, ordenador portátil
+  et: laptop, sülearvuti, läpakas
+  fi: kannettava tietokone, läppäri
+  fr: laptop, ordinateur portable
+  ga: laptop, ríomhaire glúine
+  hr: laptop, prijenosno računalo
+  hu: laptop, notebook
+  it: laptop, notebook, portatile, pc portatile
+  lt: laptopas, nešiojamasis kompiuteris
+  lv: laptops, klēpjdators
+  mt: laptop, laptops
+  nl: laptop, notebook
+  pl: laptop, notebook
+  pt: laptop, notebook, portátil, portáteis, computador portátil
+  ro: laptop, laptopuri
+  sk: laptop, notebook
+  sl: laptop, prenosnik, prenosni računalnik
+  sv: laptop, bärbar dator
+  see: computer
 
 computer hardware:
   bg: хардуер, компютърна техника, ?техника, hardware
-  cs: hardware, výpočetní technika, železo počítače, technika
+  cs: hardware, výpočetní technika, železo počítače
   da: hardware, it-udstyr, computerudstyr, it-hardware
-  de: Hardware, IT-Geräte, EDV-Ausstattung, EDV-Geräte, Endgeräte
-  el: υλικό υπολογιστών, εξοπλισμός πληροφορικής, hardware, υλικό πληροφορικής, ηλεκτρονικός εξοπλισμός
+  de: Hardware, IT-Geräte, EDV-Ausstattung, EDV-Geräte
+  el: υλικό υπολογιστών, εξοπλισμός πληροφορικής, hardware, υλικό πληροφορικής
   en: hardware, IT equipment, computer hardware, IT hardware, computer equipment
   es: hardware, equipos informáticos, material informático
   et: riistvara, arvutitehnika, arvutiseadmed, IT-seadmed
   fi: laitteisto, tietotekniikkalaitteet, IT-laitteet, hardware, tietokonelaitteet, IT-laite
-  fr: matériel informatique, équipement informatique, hardware, matériel info, parc informatique
+  fr: matériel informatique, équipement informatique, hardware, matériel info
   ga: crua-earraí, trealamh ríomhaireachta, trealamh TF, hardware
   hr: hardver, računalna oprema, hardware, oprema računala
   hu: hardver, informatikai eszköz, számítástechnikai eszköz
@@ -828,60 +1179,168 @@ computer hardware:
   lt: techninė įranga, kompiuterinė įranga, kompiuterių įranga, aparatinė įranga, kompiuterinė technika
   lv: aparatūra, datortehnika, datoru tehnika, IT aprīkojums, hardware
   mt: hardware, tagħmir tal-IT, ħardwer, tagħmir tal-kompjuter
-  nl: hardware, computerapparatuur, apparatuur, IT-apparatuur
+  nl: hardware, computerapparatuur, IT-apparatuur
   pl: sprzęt komputerowy, sprzęt IT, hardware, ?sprzęt
   pt: hardware, equipamento informático, material informático
   ro: hardware, echipamente IT, componente PC, echipamente de calcul
-  sk: hardvér, výpočtová technika, technika, hardware
+  sk: hardvér, výpočtová technika, hardware
   sl: strojna oprema, računalniška oprema, hardver, hardware
-  sv: hårdvara, it-utrustning, datorutrustning, it-hårdvara, datorer och skärmar
+  sv: hårdvara, it-utrustning, datorutrustning, it-hårdvara
   see: computer, server
 
 operating system:
-  bg: операционна система, Linux, Windows, ОС, Ubuntu
-  cs: operační systém, Linux, Windows, OS, Ubuntu
-  da: operativsystem, styresystem, Linux, Windows, macOS, Ubuntu
-  de: Betriebssystem, Linux, Windows, macOS, Ubuntu
-  el: λειτουργικό σύστημα, Linux, Windows, Ubuntu
-  en: operating system, Linux, Windows, OS, macOS, Ubuntu
-  es: sistema operativo, Linux, Windows, macOS, Ubuntu
-  et: operatsioonisüsteem, Linux, Windows, opsüsteem, Ubuntu
-  fi: käyttöjärjestelmä, Linux, Windows, macOS, Ubuntu
-  fr: système d'exploitation, Linux, Windows, macOS, Ubuntu
-  ga: córas oibriúcháin, Linux, Windows, córais oibriúcháin, Ubuntu
-  hr: operacijski sustav, Linux, Windows, OS, Ubuntu
-  hu: operációs rendszer, Linux, Windows, macOS, Ubuntu
-  it: sistema operativo, Linux, Windows, macOS, Ubuntu
-  lt: operacinė sistema, Linux, Windows, Ubuntu
-  lv: operētājsistēma, Linux, Windows, Ubuntu
-  mt: sistema operattiva, Linux, Windows, operating system, Ubuntu
-  nl: besturingssysteem, Linux, Windows, macOS, Ubuntu, OS
-  pl: system operacyjny, Linux, Windows, OS, Ubuntu
-  pt: sistema operativo, Linux, Windows, sistema operacional
-  ro: sistem de operare, Linux, Windows, sisteme de operare, macOS, Ubuntu
-  sk: operačný systém, Linux, Windows, OS, Ubuntu
-  sl: operacijski sistem, Linux, Windows, OS, Ubuntu
-  sv: operativsystem, Linux, Windows, macOS, Ubuntu
-  see: software, server
+  bg: операционна система, ОС
+  cs: operační systém, OS
+  da: operativsystem, styresystem
+  de: Betriebssystem
+  el: λειτουργικό σύστημα
+  en: operating system, OS
+  es: sistema operativo
+  et: operatsioonisüsteem, opsüsteem
+  fi: käyttöjärjestelmä
+  fr: système d'exploitation
+  ga: córas oibriúcháin, córais oibriúcháin
+  hr: operacijski sustav, OS
+  hu: operációs rendszer
+  it: sistema operativo
+  lt: operacinė sistema
+  lv: operētājsistēma
+  mt: sistema operattiva, operating system
+  nl: besturingssysteem, OS
+  pl: system operacyjny, OS
+  pt: sistema operativo, sistema operacional
+  ro: sistem de operare, sisteme de operare
+  sk: operačný systém, OS
+  sl: operacijski sistem, OS
+  sv: operativsystem
+  see: Linux, Microsoft Windows, software, server
+
+Linux:
+  bg: Linux
+  cs: Linux
+  da: Linux
+  de: Linux
+  el: Linux
+  en: Linux
+  es: Linux
+  et: Linux
+  fi: Linux
+  fr: Linux
+  ga: Linux
+  hr: Linux
+  hu: Linux
+  it: Linux
+  lt: Linux
+  lv: Linux
+  mt: Linux
+  nl: Linux
+  pl: Linux
+  pt: Linux
+  ro: Linux
+  sk: Linux
+  sl: Linux
+  sv: Linux
+  see: operating system, Ubuntu
+
+Microsoft Windows:
+  bg: Microsoft Windows, ?Windows
+  cs: Microsoft Windows, ?Windows
+  da: Microsoft Windows, ?Windows
+  de: Microsoft Windows, ?Windows
+  el: Microsoft Windows, ?Windows
+  en: Microsoft Windows, ?Windows
+  es: Microsoft Windows, ?Windows
+  et: Microsoft Windows, ?Windows
+  fi: Microsoft Windows, ?Windows
+  fr: Microsoft Windows, ?Windows
+  ga: Microsoft Windows, ?Windows
+  hr: Microsoft Windows, ?Windows
+  hu: Microsoft Windows, ?Windows
+  it: Microsoft Windows, ?Windows
+  lt: Microsoft Windows, ?Windows
+  lv: Microsoft Windows, ?Windows
+  mt: Microsoft Windows, ?Windows
+  nl: Microsoft Windows, ?Windows
+  pl: Microsoft Windows, ?Windows
+  pt: Microsoft Windows, ?Windows
+  ro: Microsoft Windows, ?Windows
+  sk: Microsoft Windows, ?Windows
+  sl: Microsoft Windows, ?Windows
+  sv: Microsoft Windows, ?Windows
+  see: operating system
+
+macOS:
+  bg: macOS
+  cs: macOS
+  da: macOS
+  de: macOS
+  el: macOS
+  en: macOS
+  es: macOS
+  et: macOS
+  fi: macOS
+  fr: macOS
+  ga: macOS
+  hr: macOS
+  hu: macOS
+  it: macOS
+  lt: macOS
+  lv: macOS
+  mt: macOS
+  nl: macOS
+  pl: macOS
+  pt: macOS
+  ro: macOS
+  sk: macOS
+  sl: macOS
+  sv: macOS
+  see: operating system
+
+Ubuntu:
+  bg: Ubuntu
+  cs: Ubuntu
+  da: Ubuntu
+  de: Ubuntu
+  el: Ubuntu
+  en: Ubuntu
+  es: Ubuntu
+  et: Ubuntu
+  fi: Ubuntu
+  fr: Ubuntu
+  ga: Ubuntu
+  hr: Ubuntu
+  hu: Ubuntu
+  it: Ubuntu
+  lt: Ubuntu
+  lv: Ubuntu
+  mt: Ubuntu
+  nl: Ubuntu
+  pl: Ubuntu
+  pt: Ubuntu
+  ro: Ubuntu
+  sk: Ubuntu
+  sl: Ubuntu
+  sv: Ubuntu
+  see: Linux, operating system
 
 software:
   bg: софтуер, програма за компютър, ?програма, софтуерен, software, програмен продукт, софтуерни
   cs: software, počítačový program, ?program, ?programy, softwarový, programové vybavení
   da: software, computerprogram, ?program, it-løsning
   de: Software, Computerprogramm, ?Programm, Softwarelösung, Softwareprogramm
-  el: λογισμικό, πρόγραμμα υπολογιστή, software, πρόγραμμα
+  el: λογισμικό, πρόγραμμα υπολογιστή, software, ?πρόγραμμα
   en: software, computer program, software product
   es: software, programa informático, programa de ordenador, soporte lógico, ?programa, ?programas
-  et: tarkvara, arvutiprogramm, programm, softvara
-  fi: ohjelmisto, tietokoneohjelma, ohjelma, softa
+  et: tarkvara, arvutiprogramm, ?programm, softvara
+  fi: ohjelmisto, tietokoneohjelma, ?ohjelma, softa
   fr: logiciel, programme informatique, ?programme, progiciel
   ga: bogearraí, ríomhchlár, ríomhchláir, software, clár ríomhaire, bogearra
   hr: softver, računalni program, ?program, software, programska podrška
   hu: szoftver, számítógépes program, ?program, számítógépprogram, ?programok, számítógépprogramok
   it: software, programma informatico, programma per computer, ?programma, ?programmi
   lt: programinė įranga, kompiuterio programa, programinė, softas, software
-  lv: programmatūra, datorprogramma, programma, software, softs
-  mt: software, programm tal-kompjuter, softwer, programm
+  lv: programmatūra, datorprogramma, ?programma, software, softs
+  mt: software, programm tal-kompjuter, softwer, ?programm
   nl: software, computerprogramma, programmatuur, ?programma, softwareoplossing
   pl: oprogramowanie, program komputerowy, ?program, soft, software
   pt: software, programa informático, programa de computador, ?programa, ?programas
@@ -892,62 +1351,143 @@ software:
   see: application, open source software, business software
 
 application:
-  bg: приложение, софтуерно приложение, приложения, апликация, уеб приложение
-  cs: aplikace, webová aplikace, appka, aplikace na web
-  da: applikation, webapplikation, webapp, ?værktøj, ?anvendelse
-  de: Webanwendung, Applikation, Softwareanwendung, ?Anwendung, Anwendungssoftware, ?Tool
-  el: εφαρμογή, διαδικτυακή εφαρμογή, app, web app
-  en: web application, web app, software application, ?application
-  es: aplicación informática, aplicación web, ?aplicación, ?aplicaciones, webapp
-  et: rakendus, veebirakendus, rakendused, veebirakendused
-  fi: sovellus, verkkosovellus, sovellukset, web-sovellus, ?työkalu, verkkosovelluksen, web-sovelluksen
-  fr: application, application web, applis web, appli web
-  ga: feidhmchlár, feidhmchlár gréasáin, feidhmchláir, app
-  hr: aplikacija, web aplikacija, app
-  hu: alkalmazás, webalkalmazás, applikáció, ?eszköz
-  it: applicazione, applicazione web, web app
-  lt: taikomoji programa, žiniatinklio programa, aplikacija, programos internete, app
-  lv: lietojumprogramma, tīmekļa lietotne, aplikācija, app
-  mt: ?applikazzjoni, applikazzjoni tal-web, application
-  nl: applicatie, webapplicatie, ?toepassing, applicaties, webapp, ?tool
-  pl: aplikacja, aplikacja internetowa, apka, aplikacja webowa, apek
-  pt: aplicação informática, aplicação web, ?aplicação, ?aplicações, aplicativo, web app
-  ro: aplicație, aplicație web, aplicații, aplicații web, aplicație informatică
-  sk: aplikácia, webová aplikácia, appka, aplikácií
-  sl: aplikacija, spletna aplikacija, app
-  sv: applikation, webbapplikation, ?tillämpning, webbapp, ?verktyg
-  see: software, mobile app
+  bg: приложение, софтуерно приложение, приложения, апликация
+  cs: aplikace, appka
+  da: applikation, ?anvendelse
+  de: Applikation, Softwareanwendung, ?Anwendung, Anwendungssoftware
+  el: εφαρμογή, app
+  en: software application, ?application
+  es: aplicación informática, ?aplicación, ?aplicaciones
+  et: rakendus, rakendused
+  fi: sovellus, sovellukset
+  fr: application
+  ga: feidhmchlár, feidhmchláir, app
+  hr: aplikacija, app
+  hu: alkalmazás, applikáció
+  it: applicazione
+  lt: taikomoji programa, aplikacija, app
+  lv: lietojumprogramma, aplikācija, app
+  mt: ?applikazzjoni, application
+  nl: applicatie, ?toepassing, applicaties
+  pl: aplikacja, apka, apek
+  pt: aplicação informática, ?aplicação, ?aplicações, aplicativo
+  ro: aplicație, aplicații, aplicație informatică
+  sk: aplikácia, appka, aplikácií
+  sl: aplikacija, app
+  sv: applikation, ?tillämpning
+  see: software, mobile app, web application
+
+web application:
+  bg: уеб приложение
+  cs: webová aplikace, aplikace na web
+  da: webapplikation, webapp
+  de: Webanwendung
+  el: διαδικτυακή εφαρμογή, web app
+  en: web application, web app
+  es: aplicación web, webapp
+  et: veebirakendus, veebirakendused
+  fi: verkkosovellus, web-sovellus, verkkosovelluksen, web-sovelluksen
+  fr: application web, applis web, appli web
+  ga: feidhmchlár gréasáin
+  hr: web aplikacija
+  hu: webalkalmazás
+  it: applicazione web, web app
+  lt: žiniatinklio programa, programos internete
+  lv: tīmekļa lietotne
+  mt: applikazzjoni tal-web
+  nl: webapplicatie, webapp
+  pl: aplikacja internetowa, aplikacja webowa
+  pt: aplicação web, web app
+  ro: aplicație web, aplicații web
+  sk: webová aplikácia
+  sl: spletna aplikacija
+  sv: webbapplikation, webbapp
+  see: application, website, software as a service
 
 mobile app:
-  bg: мобилно приложение, приложение за телефон, Android, iOS
-  cs: mobilní aplikace, aplikace do mobilu, Android, iOS, aplikace na telefon
-  da: app, mobilapp, Android, iPhone-app, mobilapplikation
-  de: App, mobile App, Handy-App, Apps, Handyapp, iPhone-App, Android
-  el: εφαρμογή για κινητά, mobile app, Android, iOS
-  en: mobile app, app, smartphone app, Android app, iPhone app, phone app
-  es: aplicación móvil, app, apps, app Android
-  et: mobiilirakendus, äpp, mobiiliäpp, nutirakendus, Android, iOS, mobiilirakendused
-  fi: mobiilisovellus, puhelinsovellus, älypuhelinsovellus, appi, mobiiliappi, Android, iPhone-sovellus
-  fr: application mobile, appli, applis, application smartphone, app, application Android
-  ga: aip, aip mhóibíleach, aipeanna, feidhmchlár móibíleach, Android, iOS
-  hr: mobilna aplikacija, aplikacija za mobitel, Android, iOS
-  hu: mobilalkalmazás, mobilapp, app, applikációk, telefonos alkalmazás, Android
-  it: app, applicazione mobile, applicazione per smartphone, app Android, app mobile
-  lt: mobilioji programėlė, programėlė, mobili aplikacija, Android, iOS
-  lv: mobilā lietotne, lietotne, mobilā aplikācija, Android, iOS
-  mt: app, applikazzjoni mobbli, apps, applikazzjoni tal-mowbajl, Android, iOS
-  nl: app, mobiele app, Android, iPhone-app, telefoonapp
-  pl: aplikacja mobilna, aplikacja na telefon, apka na telefon, Android, iOS
+  bg: мобилно приложение, приложение за телефон
+  cs: mobilní aplikace, aplikace do mobilu, aplikace na telefon
+  da: app, mobilapp, mobilapplikation
+  de: App, mobile App, Handy-App, Apps, Handyapp
+  el: εφαρμογή για κινητά, mobile app
+  en: mobile app, app, smartphone app, phone app
+  es: aplicación móvil, app, apps
+  et: mobiilirakendus, äpp, mobiiliäpp, nutirakendus, mobiilirakendused
+  fi: mobiilisovellus, puhelinsovellus, älypuhelinsovellus, appi, mobiiliappi
+  fr: application mobile, appli, applis, application smartphone, app
+  ga: aip, aip mhóibíleach, aipeanna, feidhmchlár móibíleach
+  hr: mobilna aplikacija, aplikacija za mobitel
+  hu: mobilalkalmazás, mobilapp, app, applikációk, telefonos alkalmazás
+  it: app, applicazione mobile, applicazione per smartphone, app mobile
+  lt: mobilioji programėlė, programėlė, mobili aplikacija
+  lv: mobilā lietotne, lietotne, mobilā aplikācija
+  mt: app, applikazzjoni mobbli, apps, applikazzjoni tal-mowbajl
+  nl: app, mobiele app, telefoonapp
+  pl: aplikacja mobilna, aplikacja na telefon, apka na telefon
   pt: aplicação móvel, app, apps, aplicativo móvel, aplicação de telemóvel, aplicações móveis
   ro: aplicație mobilă, aplicații mobile, aplicație de telefon, app, aplicații telefon
-  sk: mobilná aplikácia, aplikácia do mobilu, Android, iOS, aplikácia na telefón
-  sl: mobilna aplikacija, aplikacija za telefon, Android, iOS
-  sv: app, mobilapp, Android, iPhone-app, mobilapplikation
-  see: application, smartphone
+  sk: mobilná aplikácia, aplikácia do mobilu, aplikácia na telefón
+  sl: mobilna aplikacija, aplikacija za telefon
+  sv: app, mobilapp, mobilapplikation
+  see: application, smartphone, Android, iOS
+
+Android:
+  bg: Android
+  cs: Android
+  da: Android
+  de: Android
+  el: Android
+  en: Android
+  es: Android
+  et: Android
+  fi: Android
+  fr: Android
+  ga: Android
+  hr: Android
+  hu: Android
+  it: Android
+  lt: Android
+  lv: Android
+  mt: Android
+  nl: Android
+  pl: Android
+  pt: Android
+  ro: Android
+  sk: Android
+  sl: Android
+  sv: Android
+  see: mobile app
+
+iOS:
+  bg: iOS
+  cs: iOS
+  da: iOS
+  de: iOS
+  el: iOS
+  en: iOS
+  es: iOS
+  et: iOS
+  fi: iOS
+  fr: iOS
+  ga: iOS
+  hr: iOS
+  hu: iOS
+  it: iOS
+  lt: iOS
+  lv: iOS
+  mt: iOS
+  nl: iOS
+  pl: iOS
+  pt: iOS
+  ro: iOS
+  sk: iOS
+  sl: iOS
+  sv: iOS
+  see: mobile app
 
 website:
-  bg: уебсайт, интернет страница, сайт, уебстраница, уеб сайт, www, уеб страница
-  cs: webové stránky, web, internetové stránky, webovky, ?stránky, www, webová stránka
+  bg: уебсайт, интернет страница, сайт, уебстраница, уеб сайт, уеб страница
+  cs: webové stránky, web, internetové stránky, webovky, ?stránky, webová stránka
   da: hjemmeside, website, websted, webside, internetside
   de: Webseite, Website, Homepage, Internetauftritt, Internetseite, Webpräsenz, ?Seite
   el: ιστοσελίδα, ιστότοπος, ιστοσελίδες, site, σάιτ, ιστοχώρος
@@ -964,11 +1504,11 @@ website:
   lv: tīmekļa vietne, mājaslapa, mājas lapa, vietne, tīmekļvietne, interneta lapa, web lapa
   mt: sit web, paġna web, website, websajt, paġna tal-internet, siti elettroniċi
   nl: website, webpagina, webstek, site, webpagina's, homepage, internetpagina
-  pl: strona internetowa, witryna, strona www, strona, WWW, serwis internetowy
+  pl: strona internetowa, witryna, strona www, strona, serwis internetowy
   pt: sítio web, página web, site, ?sítio, website, página de internet
   ro: site web, pagină web, site, site-uri, site de internet, website, pagină de internet
-  sk: webová stránka, webové sídlo, internetová stránka, web, webovka, ?stránka, www
-  sl: spletna stran, spletišče, spletno mesto, splet, ?stran, www
+  sk: webová stránka, webové sídlo, internetová stránka, web, webovka, ?stránka
+  sl: spletna stran, spletišče, spletno mesto, splet, ?stran
   sv: webbplats, webbsida, hemsida, webbsajt, sajt, webbplatser
   see: web hosting, content management system, web design
 
@@ -980,7 +1520,7 @@ open source software:
   el: λογισμικό ανοικτού κώδικα, ελεύθερο λογισμικό, ανοικτός κώδικας, open source, ανοιχτός κώδικας, ΕΛΛΑΚ, ΕΛ/ΛΑΚ
   en: open source software, open source, free software, FOSS, opensource, libre software, FLOSS
   es: código abierto, software libre, software de fuentes abiertas, open source, opensource, software de código abierto, fuentes abiertas
-  et: avatud lähtekood, vaba tarkvara, avatud lähtekoodiga tarkvara, open source, vabavara, avatud kood
+  et: avatud lähtekood, vaba tarkvara, avatud lähtekoodiga tarkvara, open source, avatud kood
   fi: avoin lähdekoodi, vapaa ohjelmisto, open source, avoimen lähdekoodin ohjelmisto
   fr: logiciel libre, open source, code source ouvert, ?libre, opensource, logiciel open source
   ga: foinse oscailte, bogearraí foinse oscailte, saorbhogearraí, open source, bogearraí saora
@@ -1027,85 +1567,301 @@ source code:
   see: code repository, open source software, programming
 
 code repository:
-  bg: хранилище за код, Git, контрол на версиите, GitHub, GitLab
-  cs: repozitář kódu, Git, správa verzí, GitHub, GitLab, repozitář
-  da: koderepositorium, Git, versionsstyring, GitHub, GitLab, repo, versionskontrol
-  de: Code-Repository, Git, Versionsverwaltung, GitHub, GitLab, Versionskontrolle, Repo
-  el: αποθετήριο κώδικα, Git, έλεγχος εκδόσεων, GitHub, GitLab
-  en: code repository, Git, version control, GitHub, GitLab, git hosting
-  es: repositorio de código, Git, control de versiones, GitHub, GitLab, repositorio Git
-  et: koodihoidla, Git, versioonihaldus, GitHub, GitLab
-  fi: koodivarasto, Git, versionhallinta, GitHub, GitLab, repo
-  fr: dépôt de code, forge logicielle, Git, gestion de versions, GitHub, GitLab, dépôt Git
-  ga: stór cóid, Git, rialú leaganacha
-  hr: repozitorij koda, Git, upravljanje verzijama, GitHub, GitLab, repozitorij
-  hu: kódtár, Git, verziókezelés, GitHub, GitLab
-  it: repository di codice, Git, controllo di versione, GitHub, GitLab, repository Git
-  lt: kodo saugykla, Git, versijų valdymas, GitHub, GitLab
-  lv: koda repozitorijs, Git, versiju kontrole, GitHub, GitLab
-  mt: repożitorju tal-kodiċi, Git, GitHub, GitLab
-  nl: coderepository, Git, versiebeheer, GitHub, GitLab, versiecontrole, repo
-  pl: repozytorium kodu, Git, kontrola wersji, GitHub, GitLab, repozytorium, repozytoria
-  pt: repositório de código, Git, controlo de versões, GitHub, GitLab, controle de versão
-  ro: depozit de cod, Git, controlul versiunilor, GitHub, GitLab
-  sk: repozitár kódu, Git, správa verzií, GitHub, GitLab, repozitár
-  sl: repozitorij kode, Git, upravljanje različic, GitHub, GitLab, repozitorij
-  sv: kodförråd, Git, versionshantering, GitHub, GitLab, versionskontroll, repo
-  see: source code, software development
+  bg: хранилище за код
+  cs: repozitář kódu, ?repozitář
+  da: koderepositorium, repo
+  de: Code-Repository, Repo
+  el: αποθετήριο κώδικα
+  en: code repository, git hosting
+  es: repositorio de código, repositorio Git
+  et: koodihoidla
+  fi: koodivarasto, repo
+  fr: dépôt de code, forge logicielle, dépôt Git
+  ga: stór cóid
+  hr: repozitorij koda, ?repozitorij
+  hu: kódtár
+  it: repository di codice, repository Git
+  lt: kodo saugykla
+  lv: koda repozitorijs
+  mt: repożitorju tal-kodiċi
+  nl: coderepository, repo
+  pl: repozytorium kodu, ?repozytorium, ?repozytoria
+  pt: repositório de código
+  ro: depozit de cod
+  sk: repozitár kódu, ?repozitár
+  sl: repozitorij kode, ?repozitorij
+  sv: kodförråd, repo
+  see: version control, Git, GitLab, source code
+
+version control:
+  bg: контрол на версиите
+  cs: správa verzí
+  da: versionsstyring, versionskontrol
+  de: Versionsverwaltung, Versionskontrolle
+  el: έλεγχος εκδόσεων
+  en: version control
+  es: control de versiones
+  et: versioonihaldus
+  fi: versionhallinta
+  fr: gestion de versions
+  ga: rialú leaganacha
+  hr: upravljanje verzijama
+  hu: verziókezelés
+  it: controllo di versione
+  lt: versijų valdymas
+  lv: versiju kontrole
+  mt: kontroll tal-verżjonijiet
+  nl: versiebeheer, versiecontrole
+  pl: kontrola wersji
+  pt: controlo de versões, controle de versão
+  ro: controlul versiunilor
+  sk: správa verzií
+  sl: upravljanje različic
+  sv: versionshantering, versionskontroll
+  see: code repository, Git
+
+Git:
+  bg: Git
+  cs: Git
+  da: Git
+  de: Git
+  el: Git
+  en: Git
+  es: Git
+  et: Git
+  fi: Git
+  fr: Git
+  ga: Git
+  hr: Git
+  hu: Git
+  it: Git
+  lt: Git
+  lv: Git
+  mt: Git
+  nl: Git
+  pl: Git
+  pt: Git
+  ro: Git
+  sk: Git
+  sl: Git
+  sv: Git
+  see: code repository
+
+GitHub:
+  bg: GitHub
+  cs: GitHub
+  da: GitHub
+  de: GitHub
+  el: GitHub
+  en: GitHub
+  es: GitHub
+  et: GitHub
+  fi: GitHub
+  fr: GitHub
+  ga: GitHub
+  hr: GitHub
+  hu: GitHub
+  it: GitHub
+  lt: GitHub
+  lv: GitHub
+  mt: GitHub
+  nl: GitHub
+  pl: GitHub
+  pt: GitHub
+  ro: GitHub
+  sk: GitHub
+  sl: GitHub
+  sv: GitHub
+  see: code repository
+
+GitLab:
+  bg: GitLab
+  cs: GitLab
+  da: GitLab
+  de: GitLab
+  el: GitLab
+  en: GitLab
+  es: GitLab
+  et: GitLab
+  fi: GitLab
+  fr: GitLab
+  ga: GitLab
+  hr: GitLab
+  hu: GitLab
+  it: GitLab
+  lt: GitLab
+  lv: GitLab
+  mt: GitLab
+  nl: GitLab
+  pl: GitLab
+  pt: GitLab
+  ro: GitLab
+  sk: GitLab
+  sl: GitLab
+  sv: GitLab
+  see: code repository
 
 programming:
-  bg: програмиране, език за програмиране, програмирам, кодиране, Python, Java
-  cs: programování, programovací jazyk, programovat, kódování, Python, Java
-  da: programmering, programmeringssprog, kodning, Python, Java, programmere, ?kode
-  de: Programmierung, Programmieren, Programmiersprache, coden, Python, Java, Coding
-  el: προγραμματισμός, γλώσσα προγραμματισμού, Python, Java, κώδικας
-  en: programming, coding, programming language, ?Python, ?Java, learn to code
-  es: programación informática, lenguaje de programación, programación, ?Python, ?Java, programar
-  et: programmeerimine, programmeerimiskeel, programmeerima, kodeerimine, Python, Java, programmeerimise
-  fi: ohjelmointi, ohjelmointikieli, koodaus, ohjelmoida, koodata, Python, Java
-  fr: programmation informatique, langage de programmation, coder, ?Python, ?Java, programmation, programmer
-  ga: ríomhchlárú, teanga ríomhchlárúcháin, códú, cláir, ríomhchláraigh, Python, Java
-  hr: programiranje, programski jezik, programirati, kodiranje, Python, Java
-  hu: programozás, programozási nyelv, programozni, kódolás, Python, Java
-  it: programmazione informatica, linguaggio di programmazione, coding, ?Python, ?Java, programmare, programmazione
-  lt: programavimas, programavimo kalba, Python, kodavimas
-  lv: programmēšana, programmēšanas valoda, programmēt, Python, Java, kodēšana
-  mt: programmar, lingwa tal-ipprogrammar, coding, ipprogrammar, Python, Java
-  nl: programmeren, programmeertaal, coderen, Python, Java, coding
-  pl: programowanie, język programowania, programować, kodowanie, Python, Java
-  pt: programação informática, linguagem de programação, programação, ?Python, ?Java, programar, programações
-  ro: programare informatică, limbaj de programare, ?Python, ?Java, ?programare
-  sk: programovanie, programovací jazyk, programovať, kódovanie, Python, Java
-  sl: programiranje, programski jezik, programirati, kodiranje, Python, Java
-  sv: programmering, programmeringsspråk, kodning, koda, Python, Java, programmera
-  see: software development, source code
+  bg: програмиране, програмирам, кодиране
+  cs: programování, programovat, kódování
+  da: programmering, kodning, programmere
+  de: Programmierung, Programmieren, coden, Coding
+  el: προγραμματισμός
+  en: programming, coding
+  es: programación informática, programación, programar
+  et: programmeerimine, programmeerima, kodeerimine, programmeerimise
+  fi: ohjelmointi, koodaus, ohjelmoida, koodata
+  fr: programmation informatique, coder, programmation, programmer
+  ga: ríomhchlárú, códú, ríomhchláraigh
+  hr: programiranje, programirati, kodiranje
+  hu: programozás, programozni, kódolás
+  it: programmazione informatica, coding, programmare, programmazione
+  lt: programavimas, kodavimas
+  lv: programmēšana, programmēt, kodēšana
+  mt: programmar, coding, ipprogrammar
+  nl: programmeren, coderen, coding
+  pl: programowanie, programować, kodowanie
+  pt: programação informática, programação, programar, programações
+  ro: programare informatică, ?programare
+  sk: programovanie, programovať, kódovanie
+  sl: programiranje, programirati, kodiranje
+  sv: programmering, kodning, koda, programmera
+  see: software development, source code, programming language, Python
+
+programming language:
+  bg: език за програмиране
+  cs: programovací jazyk
+  da: programmeringssprog
+  de: Programmiersprache
+  el: γλώσσα προγραμματισμού
+  en: programming language
+  es: lenguaje de programación
+  et: programmeerimiskeel
+  fi: ohjelmointikieli
+  fr: langage de programmation
+  ga: teanga ríomhchlárúcháin
+  hr: programski jezik
+  hu: programozási nyelv
+  it: linguaggio di programmazione
+  lt: programavimo kalba
+  lv: programmēšanas valoda
+  mt: lingwa tal-ipprogrammar
+  nl: programmeertaal
+  pl: język programowania
+  pt: linguagem de programação
+  ro: limbaj de programare
+  sk: programovací jazyk
+  sl: programski jezik
+  sv: programmeringsspråk
+  see: programming
+
+Python:
+  bg: ?Python
+  cs: ?Python
+  da: ?Python
+  de: ?Python
+  el: ?Python
+  en: ?Python
+  es: ?Python
+  et: ?Python
+  fi: ?Python
+  fr: ?Python
+  ga: ?Python
+  hr: ?Python
+  hu: ?Python
+  it: ?Python
+  lt: ?Python
+  lv: ?Python
+  mt: ?Python
+  nl: ?Python
+  pl: ?Python
+  pt: ?Python
+  ro: ?Python
+  sk: ?Python
+  sl: ?Python
+  sv: ?Python
+  see: programming language, programming
+
+Java:
+  bg: ?Java
+  cs: ?Java
+  da: ?Java
+  de: ?Java
+  el: ?Java
+  en: ?Java
+  es: ?Java
+  et: ?Java
+  fi: ?Java
+  fr: ?Java
+  ga: ?Java
+  hr: ?Java
+  hu: ?Java
+  it: ?Java
+  lt: ?Java
+  lv: ?Java
+  mt: ?Java
+  nl: ?Java
+  pl: ?Java
+  pt: ?Java
+  ro: ?Java
+  sk: ?Java
+  sl: ?Java
+  sv: ?Java
+  see: programming language, programming
 
 software development:
-  bg: разработка на софтуер, софтуерна разработка, разработка на приложения, софтуер по поръчка
+  bg: разработка на софтуер, софтуерна разработка, разработка на приложения
   cs: vývoj softwaru, softwarový vývoj, programování aplikací, vývoj aplikací
-  da: softwareudvikling, systemudvikling, udvikle software, softwarehus, skræddersyet software
-  de: Softwareentwicklung, Software-Entwicklung, Anwendungsentwicklung, Software entwickeln, Individualsoftware, Software programmieren
+  da: softwareudvikling, systemudvikling, udvikle software
+  de: Softwareentwicklung, Software-Entwicklung, Anwendungsentwicklung, Software entwickeln, Software programmieren
   el: ανάπτυξη λογισμικού, ανάπτυξη εφαρμογών, software development, κατασκευή λογισμικού, κατασκευή εφαρμογών
-  en: software development, application development, custom software, bespoke software, develop software, software project
-  es: desarrollo de software, desarrollo de aplicaciones, desarrollo informático, software a medida, desarrollo a medida
-  et: tarkvaraarendus, tarkvara arendamine, arendus, programmi tegemine
-  fi: ohjelmistokehitys, sovelluskehitys, ohjelmistokehitysprojekti, ohjelmiston kehittäminen, räätälöity ohjelmisto, ohjelmistokehityksen, sovelluskehityksen
-  fr: développement logiciel, développement d'applications, développement informatique, développement sur mesure
+  en: software development, application development, develop software
+  es: desarrollo de software, desarrollo de aplicaciones, desarrollo informático
+  et: tarkvaraarendus, tarkvara arendamine, programmi tegemine
+  fi: ohjelmistokehitys, sovelluskehitys, ohjelmiston kehittäminen, ohjelmistokehityksen, sovelluskehityksen
+  fr: développement logiciel, développement d'applications, développement informatique
   ga: forbairt bogearraí, forbairt TF
-  hr: razvoj softvera, razvoj aplikacija, izrada aplikacija, izrada softvera, softver po mjeri
-  hu: szoftverfejlesztés, alkalmazásfejlesztés, szoftvert fejleszteni, egyedi szoftver, programfejlesztés
-  it: sviluppo software, sviluppo di applicazioni, sviluppo informatico, software su misura
+  hr: razvoj softvera, razvoj aplikacija, izrada aplikacija, izrada softvera
+  hu: szoftverfejlesztés, alkalmazásfejlesztés, szoftvert fejleszteni, programfejlesztés
+  it: sviluppo software, sviluppo di applicazioni, sviluppo informatico
   lt: programinės įrangos kūrimas, programų kūrimas, programinės įrangos vystymas, programavimo paslaugos, IT sprendimų kūrimas
   lv: programmatūras izstrāde, programmatūras izveide, programmu izstrāde, IT izstrāde, programmēšanas pakalpojumi, programmatūras izstrāžu, programmatūras izveižu
   mt: żvilupp ta' software, żvilupp ta' softwer, software development
-  nl: softwareontwikkeling, applicatieontwikkeling, software ontwikkelen, software laten maken, maatwerksoftware
-  pl: tworzenie oprogramowania, rozwój oprogramowania, pisanie programów, software house, programowanie aplikacji
-  pt: desenvolvimento de software, desenvolvimento de aplicações, desenvolvimento informático, software à medida, software sob medida
-  ro: dezvoltare software, dezvoltare de aplicații, software la comandă, dezvoltare de software
-  sk: vývoj softvéru, vývoj aplikácií, programovanie aplikácií, softvér na mieru
-  sl: razvoj programske opreme, razvoj aplikacij, izdelava programov, softver po meri
-  sv: programvaruutveckling, systemutveckling, mjukvaruutveckling, utveckla system, skräddarsydd programvara, mjukvaruutvecklare
-  see: programming, DevOps, software
+  nl: softwareontwikkeling, applicatieontwikkeling, software ontwikkelen
+  pl: tworzenie oprogramowania, rozwój oprogramowania, pisanie programów, programowanie aplikacji
+  pt: desenvolvimento de software, desenvolvimento de aplicações, desenvolvimento informático
+  ro: dezvoltare software, dezvoltare de aplicații, dezvoltare de software
+  sk: vývoj softvéru, vývoj aplikácií, programovanie aplikácií
+  sl: razvoj programske opreme, razvoj aplikacij, izdelava programov
+  sv: programvaruutveckling, systemutveckling, mjukvaruutveckling, utveckla system
+  see: programming, DevOps, software, custom software
+
+custom software:
+  bg: софтуер по поръчка
+  cs: software na míru
+  da: skræddersyet software
+  de: Individualsoftware
+  el: λογισμικό κατά παραγγελία
+  en: custom software, bespoke software
+  es: software a medida, desarrollo a medida
+  et: eritellimustarkvara
+  fi: räätälöity ohjelmisto
+  fr: développement sur mesure
+  ga: bogearraí saincheaptha
+  hr: softver po mjeri
+  hu: egyedi szoftver
+  it: software su misura
+  lt: individuali programinė įranga
+  lv: pasūtījuma programmatūra
+  mt: software personalizzat
+  nl: software laten maken, maatwerksoftware
+  pl: oprogramowanie na zamówienie
+  pt: software à medida, software sob medida
+  ro: software la comandă
+  sk: softvér na mieru
+  sl: softver po meri
+  sv: skräddarsydd programvara
+  see: software development
 
 software developer:
   bg: програмист, разработчик на софтуер, девелопър, разработчик, разработчици
@@ -1135,166 +1891,355 @@ software developer:
   see: software development, programming
 
 web design:
-  bg: уеб дизайн, изработка на уебсайт, изработка на сайт, направа на сайт, уеб дизайнер, нов сайт
-  cs: webdesign, tvorba webu, tvorba webových stránek, tvorba stránek, webdesigner, nový web
-  da: webdesign, webudvikling, webbureau, få lavet hjemmeside
-  de: Webdesign, Webentwicklung, Website erstellen, Webagentur
-  el: σχεδιασμός ιστοσελίδων, κατασκευή ιστοσελίδων, web design, δημιουργία ιστοσελίδων, κατασκευή site
-  en: web design, web development, website design, web agency, webmaster
-  es: diseño web, desarrollo web, hacer página web, crear página web, webmaster
-  et: veebidisain, veebiarendus, kodulehe disain, kodulehtede valmistamine, veebiarendaja
-  fi: verkkosuunnittelu, verkkokehitys, nettisivujen teko, kotisivujen teko, web-suunnittelija, digitoimisto, verkkokehityksen
-  fr: conception de sites web, développement web, webdesign, web design, webmaster, refonte de site, agence web
-  ga: dearadh gréasáin, forbairt gréasáin, dearadh suíomhanna gréasáin, dearthóir gréasáin, cruthú suímh
-  hr: web dizajn, izrada web stranica, web dizajner, nova web stranica
-  hu: webdesign, webfejlesztés, honlapkészítés, weboldalkészítés, honlap készítése, webdizájn, webfejlesztő
-  it: web design, sviluppo web, realizzazione siti web, siti web professionali, webmaster, web agency, creazione siti web
-  lt: svetainių kūrimas, tinklalapių dizainas, puslapių kūrimas, interneto puslapių kūrimas, web dizainas
-  lv: tīmekļa dizains, mājaslapu izstrāde, mājas lapu izstrāde, web dizains, mājas lapas izveide, mājaslapu izstrāžu
-  mt: disinn tal-web, żvilupp tal-web, disinn ta' websajt, web design, web developer, ħolqien ta' websajt
-  nl: webdesign, webontwikkeling, webdesigner, website laten maken, webbureau
-  pl: projektowanie stron, tworzenie stron internetowych, zrobienie strony, zaprojektować stronę, webdesign
-  pt: web design, desenvolvimento web, criar site, fazer um site, webdesigner, criação de sites, webmaster
-  ro: web design, dezvoltare web, creare site, creare site-uri, realizare site-uri, webdesigner, agenție web
-  sk: webdizajn, tvorba webových stránok, tvorba webu, webdizajnér, tvorba stránok
-  sl: spletno oblikovanje, izdelava spletnih strani, spletni oblikovalec, nova spletna stran
-  sv: webbdesign, webbutveckling, webbyrå, bygga hemsida
-  see: website, user interface
+  bg: уеб дизайн
+  cs: webdesign
+  da: webdesign
+  de: Webdesign
+  el: σχεδιασμός ιστοσελίδων, web design
+  en: web design, website design
+  es: diseño web
+  et: veebidisain, kodulehe disain
+  fi: verkkosuunnittelu
+  fr: conception de sites web, webdesign, web design, refonte de site
+  ga: dearadh gréasáin, dearadh suíomhanna gréasáin
+  hr: web dizajn
+  hu: webdesign, webdizájn
+  it: web design
+  lt: tinklalapių dizainas, web dizainas
+  lv: tīmekļa dizains, web dizains
+  mt: disinn tal-web, disinn ta' websajt, web design
+  nl: webdesign
+  pl: zaprojektować stronę, webdesign
+  pt: web design
+  ro: web design
+  sk: webdizajn
+  sl: spletno oblikovanje
+  sv: webbdesign
+  see: web development, website, user interface
+
+web development:
+  bg: изработка на уебсайт, изработка на сайт, направа на сайт, създаване на сайт
+  cs: tvorba webu, tvorba webových stránek, tvorba stránek
+  da: webudvikling, få lavet hjemmeside
+  de: Webentwicklung, Website erstellen, Homepage erstellen
+  el: κατασκευή ιστοσελίδων, δημιουργία ιστοσελίδων, κατασκευή site
+  en: web development, build a website, make a website
+  es: desarrollo web, hacer página web, crear página web, crear web, hacer una web
+  et: veebiarendus, kodulehtede valmistamine, kodulehe tegemine
+  fi: verkkokehitys, verkkokehityksen, nettisivujen teko, kotisivujen teko
+  fr: développement web, création de site internet, créer un site, création de sites
+  ga: forbairt gréasáin, cruthú suímh
+  hr: izrada web stranica
+  hu: webfejlesztés, honlapkészítés, weboldalkészítés, honlap készítése, honlapot készíteni
+  it: sviluppo web, realizzazione siti web, creazione siti web, crea sito web, costruire un sito
+  lt: svetainių kūrimas, puslapių kūrimas, interneto puslapių kūrimas
+  lv: mājaslapu izstrāde, mājas lapu izstrāde, mājas lapas izveide, mājaslapu izstrāžu, mājaslapas izveide, mājaslapas izveižu
+  mt: żvilupp tal-web, ħolqien ta' websajt
+  nl: webontwikkeling, website laten maken, website maken
+  pl: projektowanie stron, tworzenie stron internetowych, zrobienie strony
+  pt: desenvolvimento web, criar site, fazer um site, criação de sites
+  ro: dezvoltare web, creare site, creare site-uri, realizare site-uri, creare site web, creez site
+  sk: tvorba webových stránok, tvorba webu, tvorba stránok
+  sl: izdelava spletnih strani
+  sv: webbutveckling, bygga hemsida, skapa hemsida
+  see: web design, website builder
 
 application programming interface:
   bg: API, приложен програмен интерфейс, програмен интерфейс, API интерфейс
   cs: API, aplikační programové rozhraní, programové rozhraní, rozhraní API
-  da: API, programmeringsgrænseflade, API'er, REST-API, ?snitflade
-  de: API, Programmierschnittstelle, Schnittstelle, APIs, REST-API
-  el: API, διεπαφή προγραμματισμού εφαρμογών, διεπαφή προγραμματισμού, APIs, REST API
-  en: API, application programming interface, programming interface, REST API
-  es: API, interfaz de programación, APIs, API REST, interfaz de aplicaciones
+  da: API, programmeringsgrænseflade, API'er, ?snitflade
+  de: API, Programmierschnittstelle, ?Schnittstelle, APIs
+  el: API, διεπαφή προγραμματισμού εφαρμογών, διεπαφή προγραμματισμού, APIs
+  en: API, application programming interface, programming interface
+  es: API, interfaz de programación, APIs, interfaz de aplicaciones
   et: API, rakendusliides, programmiliides, rajapinnad, andmeliidestus
-  fi: API, ohjelmointirajapinta, rajapinta, REST-rajapinta, API-rajapinta
-  fr: API, interface de programmation, APIs, API REST, interface applicative
+  fi: API, ohjelmointirajapinta, rajapinta, API-rajapinta
+  fr: API, interface de programmation, APIs, interface applicative
   ga: API, comhéadan feidhmchláir, APIanna
-  hr: API, aplikacijsko programsko sučelje, programsko sučelje, API sučelje, REST API
-  hu: API, alkalmazásprogramozási felület, programozási felület, interfész, REST API, API-k
-  it: API, interfaccia di programmazione, interfacce API, API REST
+  hr: API, aplikacijsko programsko sučelje, programsko sučelje, API sučelje
+  hu: API, alkalmazásprogramozási felület, programozási felület, ?interfész, API-k
+  it: API, interfaccia di programmazione, interfacce API
   lt: API, taikomųjų programų sąsaja, programavimo sąsaja, programinė sąsaja
-  lv: API, lietojumprogrammas saskarne, programmsaskarne, saskarne
+  lv: API, lietojumprogrammas saskarne, programmsaskarne, ?saskarne
   mt: API, interfaċċa għall-ipprogrammar, APIs
-  nl: API, programmeerinterface, API's, koppeling, REST-API, interface
-  pl: API, interfejs programistyczny, interfejs API, API REST
-  pt: API, interface de programação, APIs, API REST
+  nl: API, programmeerinterface, API's, ?koppeling, ?interface
+  pl: API, interfejs programistyczny, interfejs API
+  pt: API, interface de programação, APIs
   ro: API, interfață de programare
   sk: API, aplikačné programové rozhranie, programové rozhranie, rozhranie API
-  sl: API, programski vmesnik, aplikacijski programski vmesnik, vmesnik API, REST API
-  sv: API, programmeringsgränssnitt, applikationsprogrammeringsgränssnitt, API:er, REST-API, gränssnitt
-  see: web service, system integration, API management
+  sl: API, programski vmesnik, aplikacijski programski vmesnik, vmesnik API
+  sv: API, programmeringsgränssnitt, applikationsprogrammeringsgränssnitt, API:er, ?gränssnitt
+  see: web service, system integration, API management, REST API
 
 web service:
-  bg: уеб услуга, REST
-  cs: webová služba, REST, webových služeb
-  da: webservice, webtjeneste, REST
-  de: Webservice, Webdienst, REST, RESTful
-  el: υπηρεσία ιστού, διαδικτυακή υπηρεσία, REST, web service
-  en: web service, REST
-  es: servicio web, REST
-  et: veebiteenus, REST, veebiteenused
-  fi: web-palvelu, verkkopalvelurajapinta, REST, web service
-  fr: service web, webservice, REST
-  ga: seirbhís gréasáin, REST
-  hr: web usluga, web servis, REST
-  hu: webszolgáltatás, ?REST
-  it: servizio web, web service, REST
-  lt: žiniatinklio paslauga, saityno paslauga, REST
-  lv: tīmekļa pakalpe, tīmekļa pakalpojums, REST
-  mt: servizz tal-web, REST
-  nl: webservice, webdienst, REST
-  pl: usługa sieciowa, web service, REST
-  pt: serviço web, REST
-  ro: serviciu web, REST
-  sk: webová služba, REST, webových služieb
-  sl: spletna storitev, REST, spletne storitve
-  sv: webbtjänst, REST, web service
-  see: application programming interface, interoperability
+  bg: уеб услуга
+  cs: webová služba, webových služeb
+  da: webservice, webtjeneste
+  de: Webservice, Webdienst
+  el: υπηρεσία ιστού, διαδικτυακή υπηρεσία, web service
+  en: web service
+  es: servicio web
+  et: veebiteenus, veebiteenused
+  fi: web-palvelu, verkkopalvelurajapinta, web service
+  fr: service web, webservice
+  ga: seirbhís gréasáin
+  hr: web usluga, web servis
+  hu: webszolgáltatás
+  it: servizio web, web service
+  lt: žiniatinklio paslauga, saityno paslauga
+  lv: tīmekļa pakalpe, tīmekļa pakalpojums
+  mt: servizz tal-web
+  nl: webservice, webdienst
+  pl: usługa sieciowa, web service
+  pt: serviço web
+  ro: serviciu web
+  sk: webová služba, webových služieb
+  sl: spletna storitev, spletne storitve
+  sv: webbtjänst, web service
+  see: application programming interface, interoperability, REST API
+
+REST API:
+  bg: REST API, RESTful, ?REST
+  cs: REST API, RESTful, ?REST
+  da: REST API, RESTful, ?REST, REST-API
+  de: REST API, RESTful, ?REST, REST-API
+  el: REST API, RESTful, ?REST
+  en: REST API, RESTful, ?REST
+  es: REST API, RESTful, ?REST, API REST
+  et: REST API, RESTful, ?REST
+  fi: REST API, RESTful, ?REST, REST-rajapinta
+  fr: REST API, RESTful, ?REST, API REST
+  ga: REST API, RESTful, ?REST
+  hr: REST API, RESTful, ?REST
+  hu: REST API, RESTful, ?REST
+  it: REST API, RESTful, ?REST, API REST
+  lt: REST API, RESTful, ?REST
+  lv: REST API, RESTful, ?REST
+  mt: REST API, RESTful, ?REST
+  nl: REST API, RESTful, ?REST, REST-API
+  pl: REST API, RESTful, ?REST, API REST
+  pt: REST API, RESTful, ?REST, API REST
+  ro: REST API, RESTful, ?REST
+  sk: REST API, RESTful, ?REST
+  sl: REST API, RESTful, ?REST
+  sv: REST API, RESTful, ?REST, REST-API
+  see: web service, application programming interface
 
 API management:
-  bg: управление на API, API шлюз
-  cs: správa API, API brána
-  da: API-styring, API-gateway
-  de: API-Management, API-Gateway
-  el: διαχείριση API, πύλη API, API gateway
-  en: API management, API gateway, API catalogue
-  es: gestión de API, pasarela de API
-  et: API haldus, API lüüs
-  fi: API-hallinta, rajapintahallinta, API-yhdyskäytävä
-  fr: gestion des API, passerelle API
-  ga: bainistíocht API, geata API
-  hr: upravljanje API-jem, API pristupnik
-  hu: API-kezelés, API-átjáró
-  it: gestione delle API, API gateway
-  lt: API valdymas, API sietuvas
-  lv: API pārvaldība, API vārteja
-  mt: ġestjoni tal-API, API gateway
-  nl: API-beheer, API-gateway
-  pl: zarządzanie API, brama API
-  pt: gestão de API, gateway de API
-  ro: gestionarea API, gateway API
-  sk: správa API, API brána
-  sl: upravljanje API, prehod API
-  sv: API-hantering, API-gateway
-  see: application programming interface, system integration
+  bg: управление на API
+  cs: správa API
+  da: API-styring
+  de: API-Management
+  el: διαχείριση API
+  en: API management
+  es: gestión de API
+  et: API haldus
+  fi: API-hallinta, rajapintahallinta
+  fr: gestion des API
+  ga: bainistíocht API
+  hr: upravljanje API-jem
+  hu: API-kezelés
+  it: gestione delle API
+  lt: API valdymas
+  lv: API pārvaldība
+  mt: ġestjoni tal-API
+  nl: API-beheer
+  pl: zarządzanie API
+  pt: gestão de API
+  ro: gestionarea API
+  sk: správa API
+  sl: upravljanje API
+  sv: API-hantering
+  see: application programming interface, system integration, API gateway
+
+API gateway:
+  bg: API шлюз
+  cs: API brána
+  da: API-gateway
+  de: API-Gateway
+  el: πύλη API, API gateway
+  en: API gateway
+  es: pasarela de API
+  et: API lüüs
+  fi: API-yhdyskäytävä
+  fr: passerelle API
+  ga: geata API
+  hr: API pristupnik
+  hu: API-átjáró
+  it: API gateway
+  lt: API sietuvas
+  lv: API vārteja
+  mt: API gateway
+  nl: API-gateway
+  pl: brama API
+  pt: gateway de API
+  ro: gateway API
+  sk: API brána
+  sl: prehod API
+  sv: API-gateway
+  see: API management
 
 software library:
-  bg: софтуерна библиотека, програмна библиотека, SDK, фреймуърк
-  cs: softwarová knihovna, SDK, framework, softwarových knihoven
-  da: softwarebibliotek, programbibliotek, SDK, framework, kodebibliotek
-  de: Softwarebibliothek, Programmbibliothek, SDK, Framework, Softwareframework
-  el: βιβλιοθήκη λογισμικού, SDK, πλαίσιο λογισμικού, framework
-  en: software library, SDK, development kit, ?framework
-  es: biblioteca de software, kit de desarrollo, SDK, framework, librería de software
-  et: tarkvarateek, tarkvararaamistik, SDK
-  fi: ohjelmistokirjasto, ohjelmistokehys, SDK, framework, ohjelmistokehyksen
-  fr: bibliothèque logicielle, kit de développement, SDK, framework, librairie logicielle
-  ga: leabharlann bogearraí, SDK
-  hr: programska biblioteka, razvojni okvir, SDK
-  hu: szoftverkönyvtár, programkönyvtár, SDK, keretrendszer, framework, programozói könyvtár
-  it: libreria software, kit di sviluppo, SDK, framework
-  lt: programų biblioteka, programavimo karkasas, SDK
-  lv: programmatūras bibliotēka, izstrādes ietvars, SDK
-  mt: librerija tas-software, SDK, framework
-  nl: softwarebibliotheek, ontwikkelkit, SDK, framework, library, codebibliotheek
-  pl: biblioteka programistyczna, SDK, framework, biblioteka kodu
-  pt: biblioteca de software, kit de desenvolvimento, SDK, framework
-  ro: bibliotecă software, SDK, framework
-  sk: softvérová knižnica, SDK, framework
-  sl: programska knjižnica, programsko ogrodje, SDK
-  sv: programbibliotek, ramverk för programvara, SDK, kodbibliotek, framework, programvaruramverk
-  see: software development, software package
+  bg: софтуерна библиотека, програмна библиотека
+  cs: softwarová knihovna, softwarových knihoven
+  da: softwarebibliotek, programbibliotek, kodebibliotek
+  de: Softwarebibliothek, Programmbibliothek
+  el: βιβλιοθήκη λογισμικού
+  en: software library
+  es: biblioteca de software, librería de software
+  et: tarkvarateek
+  fi: ohjelmistokirjasto
+  fr: bibliothèque logicielle, librairie logicielle
+  ga: leabharlann bogearraí
+  hr: programska biblioteka
+  hu: szoftverkönyvtár, programkönyvtár, programozói könyvtár
+  it: libreria software
+  lt: programų biblioteka
+  lv: programmatūras bibliotēka
+  mt: librerija tas-software
+  nl: softwarebibliotheek, library, codebibliotheek
+  pl: biblioteka programistyczna, biblioteka kodu
+  pt: biblioteca de software
+  ro: bibliotecă software
+  sk: softvérová knižnica
+  sl: programska knjižnica
+  sv: programbibliotek, kodbibliotek
+  see: software development, software package, SDK, software framework
+
+SDK:
+  bg: SDK
+  cs: SDK
+  da: SDK
+  de: SDK
+  el: SDK
+  en: SDK, development kit
+  es: SDK, kit de desarrollo
+  et: SDK
+  fi: SDK
+  fr: SDK, kit de développement
+  ga: SDK
+  hr: SDK
+  hu: SDK
+  it: SDK, kit di sviluppo
+  lt: SDK
+  lv: SDK
+  mt: SDK
+  nl: SDK, ontwikkelkit
+  pl: SDK
+  pt: SDK, kit de desenvolvimento
+  ro: SDK
+  sk: SDK
+  sl: SDK
+  sv: SDK
+  see: software library
+
+software framework:
+  bg: фреймуърк
+  cs: framework
+  da: framework
+  de: Framework, Softwareframework
+  el: framework, πλαίσιο λογισμικού
+  en: ?framework, software framework
+  es: framework
+  et: tarkvararaamistik
+  fi: framework, ohjelmistokehys, ohjelmistokehyksen
+  fr: framework
+  ga: creat bogearraí
+  hr: razvojni okvir
+  hu: framework, keretrendszer
+  it: framework
+  lt: programavimo karkasas
+  lv: izstrādes ietvars
+  mt: framework
+  nl: framework
+  pl: framework
+  pt: framework
+  ro: framework
+  sk: framework
+  sl: programsko ogrodje
+  sv: framework, ramverk för programvara, programvaruramverk
+  see: software library
 
 software package:
-  bg: софтуерен пакет, регистър на пакети
-  cs: softwarový balíček, registr balíčků, npm
-  da: softwarepakke, pakkeregister, pakkeregistre
-  de: Softwarepaket, Paketverwaltung, Paketregister, Pakete installieren, npm
-  el: πακέτο λογισμικού, μητρώο πακέτων
-  en: software package, package registry, container registry
-  es: paquete de software, registro de paquetes
-  et: tarkvarapakett, paketihaldus
-  fi: ohjelmistopaketti, paketinhallinta
-  fr: paquet logiciel, registre de paquets, registre de conteneurs
-  ga: pacáiste bogearraí, clárlann pacáistí
-  hr: softverski paket, registar paketa
-  hu: szoftvercsomag, csomagkezelő
-  it: pacchetto software, registro dei pacchetti
-  lt: programinės įrangos paketas, paketų saugykla
-  lv: programmatūras pakotne, pakotņu reģistrs
-  mt: pakkett ta' software, reġistru tal-pakketti
-  nl: softwarepakket, pakketregister, containerregister, npm, pakketbeheer
-  pl: pakiet oprogramowania, rejestr pakietów, rejestr kontenerów, npm, paczka oprogramowania
-  pt: pacote de software, registo de pacotes
-  ro: pachet software, registru de pachete
-  sk: softvérový balík, register balíčkov
-  sl: programski paket, register paketov
-  sv: programpaket, paketregister, pakethantering
-  see: software library, software container
+  bg: софтуерен пакет
+  cs: softwarový balíček
+  da: softwarepakke
+  de: Softwarepaket
+  el: πακέτο λογισμικού
+  en: software package
+  es: paquete de software
+  et: tarkvarapakett
+  fi: ohjelmistopaketti
+  fr: paquet logiciel
+  ga: pacáiste bogearraí
+  hr: softverski paket
+  hu: szoftvercsomag
+  it: pacchetto software
+  lt: programinės įrangos paketas
+  lv: programmatūras pakotne
+  mt: pakkett ta' software
+  nl: softwarepakket
+  pl: pakiet oprogramowania, paczka oprogramowania
+  pt: pacote de software
+  ro: pachet software
+  sk: softvérový balík
+  sl: programski paket
+  sv: programpaket
+  see: software library, software container, container registry, package registry
+
+container registry:
+  bg: container registry
+  cs: container registry
+  da: container registry
+  de: Container-Registry
+  el: container registry
+  en: container registry
+  es: registro de contenedores
+  et: container registry
+  fi: container registry
+  fr: registre de conteneurs
+  ga: container registry
+  hr: container registry
+  hu: container registry
+  it: registro dei container
+  lt: container registry
+  lv: container registry
+  mt: container registry
+  nl: containerregister
+  pl: rejestr kontenerów
+  pt: registo de contentores
+  ro: container registry
+  sk: container registry
+  sl: container registry
+  sv: container registry
+  see: software container, package registry
+
+package registry:
+  bg: регистър на пакети
+  cs: registr balíčků
+  da: pakkeregister, pakkeregistre
+  de: Paketregister
+  el: μητρώο πακέτων
+  en: package registry
+  es: registro de paquetes
+  et: paketiregister
+  fi: pakettirekisteri
+  fr: registre de paquets
+  ga: clárlann pacáistí
+  hr: registar paketa
+  hu: csomagregiszter
+  it: registro dei pacchetti
+  lt: paketų saugykla
+  lv: pakotņu reģistrs
+  mt: reġistru tal-pakketti
+  nl: pakketregister
+  pl: rejestr pakietów
+  pt: registo de pacotes
+  ro: registru de pachete
+  sk: register balíčkov
+  sl: register paketov
+  sv: paketregister
+  see: software package
 
 microservice:
   bg: микроуслуга, микроуслуги, микросървиси
@@ -1324,84 +2269,165 @@ microservice:
   see: software container, IT architecture
 
 IT architecture:
-  bg: ИТ архитектура, корпоративна архитектура, софтуерна архитектура
-  cs: architektura IT, podniková architektura, softwarová architektura, podniková IT architektura
-  da: it-arkitektur, enterprise-arkitektur, softwarearkitektur
-  de: IT-Architektur, Unternehmensarchitektur, Softwarearchitektur
-  el: αρχιτεκτονική πληροφορικής, επιχειρησιακή αρχιτεκτονική, αρχιτεκτονική λογισμικού, σχεδίαση συστημάτων
-  en: IT architecture, enterprise architecture, software architecture
-  es: arquitectura de TI, arquitectura empresarial, arquitectura de software
-  et: IT-arhitektuur, tarkvaraarhitektuur, IT arhitekt
-  fi: IT-arkkitehtuuri, kokonaisarkkitehtuuri, ohjelmistoarkkitehtuuri
-  fr: architecture informatique, architecture d'entreprise, architecture logicielle, architecte informatique
-  ga: ailtireacht TF, ailtireacht bogearraí
-  hr: IT arhitektura, poslovna arhitektura, arhitektura softvera
-  hu: IT-architektúra, vállalati architektúra, szoftverarchitektúra, szoftverarchitektúrák
-  it: architettura informatica, architettura aziendale, architettura software
-  lt: IT architektūra, organizacijos architektūra, programinės įrangos architektūra, IT architektas
-  lv: IT arhitektūra, uzņēmuma arhitektūra, programmatūras arhitektūra
-  mt: arkitettura tal-IT, arkitettura tas-software
-  nl: IT-architectuur, enterprise-architectuur, softwarearchitectuur
-  pl: architektura IT, architektura korporacyjna, architektura oprogramowania
-  pt: arquitetura de TI, arquitetura empresarial, arquitetura de software
-  ro: arhitectură IT, arhitectură de întreprindere, arhitectură software
-  sk: architektúra IT, podniková architektúra, softvérová architektúra
-  sl: arhitektura IT, poslovna arhitektura, arhitektura programske opreme
-  sv: it-arkitektur, verksamhetsarkitektur, programvaruarkitektur
-  see: system integration, microservice
+  bg: ИТ архитектура
+  cs: architektura IT
+  da: it-arkitektur
+  de: IT-Architektur
+  el: αρχιτεκτονική πληροφορικής
+  en: IT architecture
+  es: arquitectura de TI
+  et: IT-arhitektuur
+  fi: IT-arkkitehtuuri
+  fr: architecture informatique
+  ga: ailtireacht TF
+  hr: IT arhitektura
+  hu: IT-architektúra
+  it: architettura informatica
+  lt: IT architektūra
+  lv: IT arhitektūra
+  mt: arkitettura tal-IT
+  nl: IT-architectuur
+  pl: architektura IT
+  pt: arquitetura de TI
+  ro: arhitectură IT
+  sk: architektúra IT
+  sl: arhitektura IT
+  sv: it-arkitektur
+  see: system integration, microservice, software architecture, enterprise architecture
+
+software architecture:
+  bg: софтуерна архитектура
+  cs: softwarová architektura
+  da: softwarearkitektur
+  de: Softwarearchitektur
+  el: αρχιτεκτονική λογισμικού
+  en: software architecture
+  es: arquitectura de software
+  et: tarkvaraarhitektuur
+  fi: ohjelmistoarkkitehtuuri
+  fr: architecture logicielle
+  ga: ailtireacht bogearraí
+  hr: arhitektura softvera
+  hu: szoftverarchitektúra, szoftverarchitektúrák
+  it: architettura software
+  lt: programinės įrangos architektūra
+  lv: programmatūras arhitektūra
+  mt: arkitettura tas-software
+  nl: softwarearchitectuur
+  pl: architektura oprogramowania
+  pt: arquitetura de software
+  ro: arhitectură software
+  sk: softvérová architektúra
+  sl: arhitektura programske opreme
+  sv: programvaruarkitektur
+  see: IT architecture
+
+enterprise architecture:
+  bg: корпоративна архитектура
+  cs: podniková architektura, podniková IT architektura
+  da: enterprise-arkitektur
+  de: Unternehmensarchitektur
+  el: επιχειρησιακή αρχιτεκτονική
+  en: enterprise architecture
+  es: arquitectura empresarial
+  et: ettevõtte arhitektuur
+  fi: kokonaisarkkitehtuuri
+  fr: architecture d'entreprise
+  ga: ailtireacht fiontair
+  hr: poslovna arhitektura
+  hu: vállalati architektúra
+  it: architettura aziendale
+  lt: organizacijos architektūra
+  lv: uzņēmuma arhitektūra
+  mt: arkitettura tal-intrapriża
+  nl: enterprise-architectuur
+  pl: architektura korporacyjna
+  pt: arquitetura empresarial
+  ro: arhitectură de întreprindere
+  sk: podniková architektúra
+  sl: poslovna arhitektura
+  sv: verksamhetsarkitektur
+  see: IT architecture
 
 DevOps:
-  bg: DevOps, непрекъсната интеграция, CI/CD
-  cs: DevOps, průběžná integrace, CI/CD
-  da: DevOps, kontinuerlig integration, CI/CD
-  de: DevOps, kontinuierliche Integration, CI/CD
-  el: DevOps, συνεχής ενσωμάτωση, CI/CD
-  en: DevOps, continuous integration, continuous delivery, CI/CD
-  es: DevOps, integración continua, entrega continua, CI/CD, pipeline CI
-  et: DevOps, pidevintegratsioon, CI/CD
-  fi: DevOps, jatkuva integraatio, CI/CD
-  fr: DevOps, intégration continue, déploiement continu, CI CD, devsecops, pipeline CI
-  ga: DevOps, comhtháthú leanúnach, CI/CD
-  hr: DevOps, kontinuirana integracija, CI/CD
-  hu: DevOps, folyamatos integráció, CI/CD
-  it: DevOps, integrazione continua, CI CD, devsecops, continuous integration
-  lt: DevOps, nuolatinis integravimas, CI/CD
-  lv: DevOps, nepārtrauktā integrācija, CI/CD
-  mt: DevOps, integrazzjoni kontinwa, CI/CD
-  nl: DevOps, continue integratie, CI/CD
-  pl: DevOps, ciągła integracja, CI/CD, deployment, integracja ciągła
-  pt: DevOps, integração contínua, CI/CD, entrega contínua, devsecops
-  ro: DevOps, integrare continuă, CI/CD
-  sk: DevOps, priebežná integrácia, CI/CD
-  sl: DevOps, neprekinjena integracija, CI/CD
-  sv: DevOps, kontinuerlig integration, CI/CD
-  see: software development, IT automation, software deployment
+  bg: DevOps
+  cs: DevOps
+  da: DevOps
+  de: DevOps
+  el: DevOps
+  en: DevOps
+  es: DevOps
+  et: DevOps
+  fi: DevOps
+  fr: DevOps
+  ga: DevOps
+  hr: DevOps
+  hu: DevOps
+  it: DevOps
+  lt: DevOps
+  lv: DevOps
+  mt: DevOps
+  nl: DevOps
+  pl: DevOps
+  pt: DevOps
+  ro: DevOps
+  sk: DevOps
+  sl: DevOps
+  sv: DevOps
+  see: software development, IT automation, software deployment, continuous integration
+
+continuous integration:
+  bg: непрекъсната интеграция, CI/CD
+  cs: průběžná integrace, CI/CD
+  da: kontinuerlig integration, CI/CD
+  de: kontinuierliche Integration, CI/CD
+  el: συνεχής ενσωμάτωση, CI/CD
+  en: continuous integration, continuous delivery, CI/CD
+  es: integración continua, entrega continua, CI/CD, pipeline CI
+  et: pidevintegratsioon, CI/CD
+  fi: jatkuva integraatio, CI/CD
+  fr: intégration continue, déploiement continu, CI CD, pipeline CI
+  ga: comhtháthú leanúnach, CI/CD
+  hr: kontinuirana integracija, CI/CD
+  hu: folyamatos integráció, CI/CD
+  it: integrazione continua, CI CD, continuous integration
+  lt: nuolatinis integravimas, CI/CD
+  lv: nepārtrauktā integrācija, CI/CD
+  mt: integrazzjoni kontinwa, CI/CD
+  nl: continue integratie, CI/CD
+  pl: ciągła integracja, CI/CD, integracja ciągła
+  pt: integração contínua, CI/CD, entrega contínua
+  ro: integrare continuă, CI/CD
+  sk: priebežná integrácia, CI/CD
+  sl: neprekinjena integracija, CI/CD
+  sv: kontinuerlig integration, CI/CD
+  see: DevOps
 
 software testing:
-  bg: тестване на софтуер, софтуерно тестване, тестване, тестер, QA
-  cs: testování softwaru, testování aplikací, testování, tester, QA
-  da: softwaretest, test af software, teste, testautomatisering
-  de: Softwaretest, Softwaretests, Testautomatisierung, testen, Softwarequalität
+  bg: тестване на софтуер, софтуерно тестване, ?тестване, QA
+  cs: testování softwaru, testování aplikací, ?testování, QA
+  da: softwaretest, test af software, ?teste
+  de: Softwaretest, Softwaretests, ?testen
   el: δοκιμή λογισμικού, έλεγχος λογισμικού, testing
-  en: software testing, test automation, tester, QA, unit tests, software quality assurance
-  es: pruebas de software, automatización de pruebas, testing, test de software, tester, QA
-  et: tarkvara testimine, testimine, testija, testimise
-  fi: ohjelmistotestaus, testiautomaatio, testata, testaaja, ohjelmistotestauksen
-  fr: test logiciel, tests logiciels, recette informatique, tests automatisés, tests unitaires, testeur logiciel, recette applicative
+  en: software testing, QA
+  es: pruebas de software, testing, test de software, QA
+  et: tarkvara testimine, ?testimine, ?testimise
+  fi: ohjelmistotestaus, ?testata, ohjelmistotestauksen
+  fr: test logiciel, tests logiciels, recette informatique, recette applicative
   ga: tástáil bogearraí
-  hr: testiranje softvera, testiranje, tester, QA
-  hu: szoftvertesztelés, tesztautomatizálás, tesztelés, tesztelő, tesztelni
-  it: test del software, collaudo del software, test automatici, software tester
-  lt: programinės įrangos testavimas, programų testavimas, testavimas, testuotojas, QA
-  lv: programmatūras testēšana, testēšana, testētājs, QA
+  hr: testiranje softvera, ?testiranje, QA
+  hu: szoftvertesztelés, ?tesztelés, ?tesztelni
+  it: test del software, collaudo del software
+  lt: programinės įrangos testavimas, programų testavimas, ?testavimas, QA
+  lv: programmatūras testēšana, ?testēšana, QA
   mt: ittestjar tas-software, testing
-  nl: softwaretesten, testautomatisering, testen, tester
-  pl: testowanie oprogramowania, testy automatyczne, testy oprogramowania, tester, testowanie, QA
-  pt: teste de software, testes de software, tester, testes automáticos
-  ro: testare software, testarea aplicațiilor, testare automată, QA
-  sk: testovanie softvéru, testovanie, tester, QA
-  sl: testiranje programske opreme, testiranje, tester, QA
-  sv: programvarutestning, mjukvarutestning, testautomatisering, testa, mjukvarutest
+  nl: softwaretesten, ?testen
+  pl: testowanie oprogramowania, testy oprogramowania, ?testowanie, QA
+  pt: teste de software, testes de software
+  ro: testare software, testarea aplicațiilor, QA
+  sk: testovanie softvéru, ?testovanie, QA
+  sl: testiranje programske opreme, ?testiranje, QA
+  sv: programvarutestning, mjukvarutestning, ?testa, mjukvarutest
   see: software development, test environment
 
 test environment:
@@ -1423,7 +2449,7 @@ test environment:
   lv: testa vide, sandbox, ?smilškaste, izmēģinājumu vide, ?smilškasšu
   mt: ambjent tal-ittestjar, sandbox
   nl: testomgeving, sandbox
-  pl: środowisko testowe, sandbox, ?piaskownica, środowisko deweloperskie, środowisko próbne
+  pl: środowisko testowe, sandbox, ?piaskownica, środowisko próbne
   pt: ambiente de teste, ambiente de testes, sandbox
   ro: mediu de testare, sandbox
   sk: testovacie prostredie, sandbox
@@ -1433,111 +2459,165 @@ test environment:
 
 development environment:
   bg: среда за разработка, IDE
-  cs: vývojové prostředí, IDE, vývojářské nástroje
-  da: udviklingsmiljø, IDE, kodeeditor, VS Code
-  de: Entwicklungsumgebung, IDE, Entwicklerwerkzeuge, Code-Editor, VS Code
+  cs: vývojové prostředí, IDE
+  da: udviklingsmiljø, IDE
+  de: Entwicklungsumgebung, IDE
   el: περιβάλλον ανάπτυξης, IDE
-  en: development environment, IDE, developer tools
-  es: entorno de desarrollo, herramientas de desarrollo, editor de código, VS Code
+  en: development environment, IDE
+  es: entorno de desarrollo
   et: arenduskeskkond, IDE, arenduskeskkonna
-  fi: kehitysympäristö, kehitystyökalut, IDE, koodieditori, VS Code
-  fr: environnement de développement, outils de développement, IDE, VS Code, éditeur de code
+  fi: kehitysympäristö, IDE
+  fr: environnement de développement, IDE
   ga: timpeallacht forbartha, IDE
-  hr: razvojno okruženje, razvojni alati, ?IDE
-  hu: fejlesztőkörnyezet, fejlesztői eszközök, ?IDE, kódszerkesztő, VS Code, fejlesztőkörnyezeti
-  it: ambiente di sviluppo, strumenti di sviluppo, IDE, editor di codice, Visual Studio
+  hr: razvojno okruženje, ?IDE
+  hu: fejlesztőkörnyezet, ?IDE, fejlesztőkörnyezeti
+  it: ambiente di sviluppo, IDE
   lt: programavimo aplinka, kūrimo aplinka, IDE
-  lv: izstrādes vide, izstrādes rīki, IDE
+  lv: izstrādes vide, IDE
   mt: ambjent tal-iżvilupp, IDE
-  nl: ontwikkelomgeving, ontwikkeltools, IDE, code-editor, VS Code, ontwikkelingsomgeving
-  pl: środowisko programistyczne, narzędzia programistyczne, IDE, Visual Studio, narzędzia deweloperskie
+  nl: ontwikkelomgeving, IDE, ontwikkelingsomgeving
+  pl: środowisko programistyczne, IDE
   pt: ambiente de desenvolvimento, IDE
   ro: mediu de dezvoltare, IDE
-  sk: vývojové prostredie, vývojové nástroje, IDE
-  sl: razvojno okolje, razvojna orodja, IDE
-  sv: utvecklingsmiljö, utvecklingsverktyg, IDE, kodredigerare, VS Code
+  sk: vývojové prostredie, IDE
+  sl: razvojno okolje, IDE
+  sv: utvecklingsmiljö, IDE
   see: software development, test environment
 
 low-code:
-  bg: low-code, разработка без код, no-code
-  cs: low-code, no-code, vývoj bez programování
-  da: low-code, no-code
-  de: Low-Code, No-Code
-  el: low-code, no-code, ανάπτυξη χωρίς κώδικα, χαμηλού κώδικα
+  bg: low-code
+  cs: low-code
+  da: low-code
+  de: Low-Code
+  el: low-code, χαμηλού κώδικα
   en: low-code
-  es: low code, no code, desarrollo sin código, nocode
-  et: vähese koodiga arendus, low-code, no-code, koodivaba
-  fi: vähäkoodi, low-code, no-code
-  fr: low-code, no-code, développement sans code, nocode, lowcode
-  ga: ísealchód, gan chód, low-code
-  hr: low-code, no-code, razvoj bez kodiranja
-  hu: low-code, no-code, kód nélküli fejlesztés
-  it: low code, no code, sviluppo senza codice, nocode
-  lt: low-code, no-code, kūrimas be programavimo
-  lv: low-code, no-code, izstrāde bez koda
-  mt: low-code, no-code
-  nl: low-code, no-code
-  pl: low-code, no-code, programowanie bez kodu
-  pt: low code, no code, desenvolvimento sem código
-  ro: low-code, no-code, dezvoltare fără cod
-  sk: low-code, no-code, vývoj bez kódu
-  sl: low-code, no-code, razvoj brez kode
-  sv: low-code, no-code, lågkod
-  see: software development, workflow
+  es: low code
+  et: vähese koodiga arendus, low-code
+  fi: vähäkoodi, low-code
+  fr: low-code, lowcode
+  ga: ísealchód, low-code
+  hr: low-code
+  hu: low-code
+  it: low code
+  lt: low-code
+  lv: low-code
+  mt: low-code
+  nl: low-code
+  pl: low-code
+  pt: low code
+  ro: low-code
+  sk: low-code
+  sl: low-code
+  sv: low-code, lågkod
+  see: software development, workflow, no-code
+
+no-code:
+  bg: no-code, разработка без код
+  cs: no-code, vývoj bez programování
+  da: no-code
+  de: No-Code
+  el: no-code, ανάπτυξη χωρίς κώδικα
+  en: no-code
+  es: no code, nocode, desarrollo sin código
+  et: no-code, koodivaba
+  fi: no-code
+  fr: no-code, nocode, développement sans code
+  ga: gan chód
+  hr: no-code, razvoj bez kodiranja
+  hu: no-code, kód nélküli fejlesztés
+  it: no code, nocode, sviluppo senza codice
+  lt: no-code, kūrimas be programavimo
+  lv: no-code, izstrāde bez koda
+  mt: no-code
+  nl: no-code
+  pl: no-code, programowanie bez kodu
+  pt: no code, desenvolvimento sem código
+  ro: no-code, dezvoltare fără cod
+  sk: no-code, vývoj bez kódu
+  sl: no-code, razvoj brez kode
+  sv: no-code
+  see: low-code
 
 software deployment:
-  bg: внедряване на софтуер, инсталиране на софтуер, внедряване, инсталация на програма
-  cs: nasazení softwaru, instalace softwaru, instalace programu, implementace, nasazení, implementovat
-  da: softwareudrulning, idriftsættelse, installation af software, deployment, udrulle, installere program
-  de: Softwareverteilung, Bereitstellung, Softwareinstallation, Deployment, Rollout, Software installieren
-  el: εγκατάσταση λογισμικού, διάθεση λογισμικού, deployment, εγκατάσταση προγράμματος
-  en: software deployment, software installation, provisioning, rollout, deployment, install software
-  es: despliegue de software, instalación de software, desplegar, instalar programa, instalar software
-  et: tarkvara juurutamine, tarkvara paigaldus
-  fi: ohjelmiston käyttöönotto, ohjelmiston asennus, asentaa ohjelma, julkaisu tuotantoon, deployment
-  fr: déploiement logiciel, installation de logiciel, déployer, télédistribution
-  ga: imscaradh bogearraí, suiteáil bogearraí
-  hr: implementacija softvera, instalacija softvera, implementacija, instalirati program, uvođenje softvera
-  hu: szoftvertelepítés, szoftverbevezetés, telepíteni, bevezetés, program telepítése
-  it: distribuzione software, installazione software, deploy, deployment
-  lt: programinės įrangos diegimas, programų diegimas, programos įdiegimas, diegti
-  lv: programmatūras ieviešana, programmatūras uzstādīšana, programmas instalēšana, instalēt
-  mt: installazzjoni tas-software, skjerament tas-software
-  nl: software-uitrol, software-installatie, software-implementatie, deployment, uitrollen, software installeren
-  pl: wdrożenie oprogramowania, instalacja oprogramowania, wdrożenie, wdrażanie, wdrożyć
-  pt: implantação de software, instalação de software, instalar programa, instalar software, deploy
-  ro: implementare software, instalare software, instalare program, deploy
-  sk: nasadenie softvéru, inštalácia softvéru, inštalácia programu, implementácia, nasadenie, implementácií
-  sl: uvajanje programske opreme, namestitev programske opreme, namestiti program, uvedba, implementacija
-  sv: driftsättning, programvaruinstallation, utrullning av programvara, deploy, utrullning, installera program
-  see: DevOps, software update, cloud migration
+  bg: внедряване на софтуер, ?внедряване
+  cs: nasazení softwaru, ?implementace, ?nasazení, ?implementovat
+  da: softwareudrulning, ?idriftsættelse, deployment, udrulle
+  de: Softwareverteilung, ?Bereitstellung, Deployment, Rollout
+  el: διάθεση λογισμικού, deployment
+  en: software deployment, ?provisioning, rollout, deployment
+  es: despliegue de software, desplegar
+  et: tarkvara juurutamine
+  fi: ohjelmiston käyttöönotto, julkaisu tuotantoon, deployment
+  fr: déploiement logiciel, déployer, télédistribution
+  ga: imscaradh bogearraí
+  hr: implementacija softvera, ?implementacija, uvođenje softvera
+  hu: szoftverbevezetés, ?bevezetés
+  it: distribuzione software, deploy, deployment
+  lt: programinės įrangos diegimas, programų diegimas, diegti
+  lv: programmatūras ieviešana
+  mt: skjerament tas-software
+  nl: software-uitrol, software-implementatie, deployment, uitrollen
+  pl: wdrożenie oprogramowania, ?wdrożenie, ?wdrażanie, ?wdrożyć
+  pt: implantação de software, deploy
+  ro: implementare software, deploy
+  sk: nasadenie softvéru, ?implementácia, ?nasadenie, ?implementácií
+  sl: uvajanje programske opreme, ?uvedba, ?implementacija
+  sv: driftsättning, utrullning av programvara, deploy, utrullning
+  see: DevOps, software update, cloud migration, software installation
+
+software installation:
+  bg: инсталиране на софтуер, инсталация на програма
+  cs: instalace softwaru, instalace programu
+  da: installation af software, installere program
+  de: Softwareinstallation, Software installieren
+  el: εγκατάσταση λογισμικού, εγκατάσταση προγράμματος
+  en: software installation, install software
+  es: instalación de software, instalar programa, instalar software
+  et: tarkvara paigaldus
+  fi: ohjelmiston asennus, asentaa ohjelma
+  fr: installation de logiciel
+  ga: suiteáil bogearraí
+  hr: instalacija softvera, instalirati program
+  hu: szoftvertelepítés, telepíteni, program telepítése
+  it: installazione software
+  lt: programos įdiegimas
+  lv: programmas instalēšana, instalēt, programmatūras uzstādīšana
+  mt: installazzjoni tas-software
+  nl: software-installatie, software installeren
+  pl: instalacja oprogramowania
+  pt: instalação de software, instalar programa, instalar software
+  ro: instalare software, instalare program
+  sk: inštalácia softvéru, inštalácia programu
+  sl: namestitev programske opreme, namestiti program
+  sv: programvaruinstallation, installera program
+  see: software deployment
 
 software update:
-  bg: актуализация на софтуер, обновяване на софтуер, надграждане, ъпдейт, актуализация, обновяване, обновление
-  cs: aktualizace softwaru, upgrade, nová verze, aktualizace, update, aktualizovat
-  da: softwareopdatering, opgradering, opdatering, opdatere
-  de: Software-Update, Upgrade, Updates, Aktualisierung, aktualisieren
-  el: ενημέρωση λογισμικού, αναβάθμιση λογισμικού, αναβάθμιση, νέα έκδοση
+  bg: актуализация на софтуер, обновяване на софтуер, ?надграждане, ъпдейт, ?актуализация, ?обновяване, ?обновление
+  cs: aktualizace softwaru, upgrade, nová verze, ?aktualizace, update, ?aktualizovat
+  da: softwareopdatering, opgradering, ?opdatering, ?opdatere
+  de: Software-Update, Upgrade, Updates, ?Aktualisierung, ?aktualisieren
+  el: ενημέρωση λογισμικού, αναβάθμιση λογισμικού, ?αναβάθμιση, νέα έκδοση
   en: upgrade, new version, update, updates
   es: actualización de software, parche, ?actualización, upgrade, actualizar, actualizaciones
   et: tarkvarauuendus, tarkvara uuendamine, versiooniuuendus, update, tarkvarauuendused, versiooniuuendused
-  fi: päivitys, päivitykset, versiopäivitys, päivittää, versiopäivityksen
-  fr: mise à jour logicielle, mise à niveau, correctif, mise à jour, patch, upgrade
-  ga: nuashonrú bogearraí, uasghrádú, ?paiste, nuashonrú, nuashonruithe, uasghrádaithe
-  hr: ažuriranje softvera, nadogradnja, zakrpa, ažuriranje, ažurirati, update
-  hu: szoftverfrissítés, verziófrissítés, frissítés, frissíteni, szoftver frissítése
+  fi: ?päivitys, ?päivitykset, versiopäivitys, ?päivittää, versiopäivityksen
+  fr: mise à jour logicielle, mise à niveau, correctif, ?mise à jour, patch, upgrade
+  ga: nuashonrú bogearraí, uasghrádú, ?paiste, ?nuashonrú, ?nuashonruithe, uasghrádaithe
+  hr: ažuriranje softvera, nadogradnja, zakrpa, ?ažuriranje, ?ažurirati, update
+  hu: szoftverfrissítés, verziófrissítés, ?frissítés, ?frissíteni, szoftver frissítése
   it: aggiornamento software, patch, upgrade, ?aggiornamento
   lt: programinės įrangos atnaujinimas, naujinimas, atnaujinimai, nauja versija
   lv: programmatūras atjauninājums, jauninājums, atjauninājumi, programmas atjaunināšana, jaunā versija
-  mt: aġġornament tas-software, aġġornament, update
-  nl: upgrade, patch, updates, updaten, bijwerken
-  pl: aktualizacja oprogramowania, aktualizacja, update, zaktualizować program
+  mt: aġġornament tas-software, ?aġġornament, update
+  nl: upgrade, patch, updates, updaten, ?bijwerken
+  pl: aktualizacja oprogramowania, ?aktualizacja, update, zaktualizować program
   pt: atualização de software, ?atualização, ?atualizações, upgrade, patch, atualizar
-  ro: actualizare software, upgrade, ?update, actualizări software, actualizare, actualizări
-  sk: aktualizácia softvéru, upgrade, aktualizácia, update, aktualizovať, aktualizácií
-  sl: posodobitev programske opreme, nadgradnja, posodobitev, posodobitve, update
-  sv: programvaruuppdatering, uppgradering, uppdatering, uppdatera
-  see: IT maintenance, software deployment
+  ro: actualizare software, upgrade, ?update, actualizări software, ?actualizare, ?actualizări
+  sk: aktualizácia softvéru, upgrade, ?aktualizácia, update, ?aktualizovať, ?aktualizácií
+  sl: posodobitev programske opreme, nadgradnja, ?posodobitev, ?posodobitve, update
+  sv: programvaruuppdatering, uppgradering, ?uppdatering, ?uppdatera
+  see: IT maintenance, software deployment, security update
 
 cloud migration:
   bg: миграция към облака, облачна миграция, преминаване към облака
@@ -1567,93 +2647,120 @@ cloud migration:
   see: cloud computing, data migration, vendor lock-in
 
 digital transformation:
-  bg: цифрова трансформация, цифровизация, дигитализация, дигитализиране, дигитален, цифров, дигитални
-  cs: digitální transformace, digitalizace, digitalizovat, digitální
+  bg: цифрова трансформация, цифровизация, дигитализация, дигитализиране
+  cs: digitální transformace, digitalizace, digitalizovat
   da: digital transformation, digitalisering, digital omstilling, digitalisere, digitaliseringsprojekt
   de: digitale Transformation, Digitalisierung, digitalisieren, digitaler Wandel
   el: ψηφιακός μετασχηματισμός, ψηφιοποίηση, ψηφιακή μετάβαση, ψηφιακός εκσυγχρονισμός
-  en: digital transformation, digitalisation, digitization, digitisation, go digital, going paperless
-  es: transformación digital, digitalización, digitalizar, kit digital, digitalización de empresas
+  en: digital transformation, digitalisation, digitization, digitisation, go digital
+  es: transformación digital, digitalización, digitalizar, digitalización de empresas
   et: digipööre, digitaliseerimine, digiüleminek, digitaliseerima, digimuutus, digitaliseerimise
-  fi: digitaalinen murros, digitalisaatio, digitalisointi, digitalisoida, digimuutos, digitointi, digitalisoinnin
+  fi: digitaalinen murros, digitalisaatio, digitalisointi, digitalisoida, digimuutos, digitalisoinnin
   fr: transformation numérique, numérisation, transition numérique, digitalisation, transformation digitale, virage numérique
   ga: claochlú digiteach, digitiú, trasdul digiteach, digitithe
-  hr: digitalna transformacija, digitalizacija, digitalizirati, digitalni
+  hr: digitalna transformacija, digitalizacija, digitalizirati
   hu: digitális átalakulás, digitalizáció, digitális transzformáció, digitalizálni, digitalizálás, digitális átállás
-  it: trasformazione digitale, digitalizzazione, innovazione digitale, digitalizzazione aziendale
+  it: trasformazione digitale, digitalizzazione, digitalizzazione aziendale
   lt: skaitmeninė transformacija, skaitmeninimas, skaitmenizacija, skaitmenizavimas, skaitmenizuoti
   lv: digitālā transformācija, digitalizācija, digitalizēt, digitālā pāreja
   mt: trasformazzjoni diġitali, diġitalizzazzjoni, diġitalizzar, bidla diġitali
   nl: digitale transformatie, digitalisering, digitalisatie
-  pl: transformacja cyfrowa, cyfryzacja, digitalizacja, transformacja, cyfrowa transformacja
+  pl: transformacja cyfrowa, cyfryzacja, digitalizacja, cyfrowa transformacja
   pt: transformação digital, digitalização, transição digital, digitalizar empresa, digitalização de empresas
   ro: transformare digitală, digitalizare, digitalizarea firmei, digitalizare firme
-  sk: digitálna transformácia, digitalizácia, digitalizovať, digitálny, digitalizácií
-  sl: digitalna preobrazba, digitalizacija, digitaliziranje, digitalizirati, digitalni
+  sk: digitálna transformácia, digitalizácia, digitalizovať, digitalizácií
+  sl: digitalna preobrazba, digitalizacija, digitaliziranje, digitalizirati
   sv: digital omställning, digitalisering, digital transformation, digitalisera, digital förändring
   see: IT consulting, information technology
 
 information technology:
-  bg: информационни технологии, информатика, ИТ, ИКТ, IT, информационен, компютърни технологии
-  cs: informační technologie, informatika, IT, ICT, počítače a IT, výpočetní
+  bg: информационни технологии, информатика, ИТ, ИКТ, IT, компютърни технологии
+  cs: informační technologie, informatika, IT, ICT, počítače a IT
   da: informationsteknologi, informatik, it, IKT, EDB, informationsteknik
   de: Informationstechnik, Informatik, IKT, IT, EDV, Informationstechnologie
   el: πληροφορική, τεχνολογία πληροφοριών, ΤΠΕ, IT, τεχνολογίες πληροφορικής, υπολογιστές και πληροφορική
-  en: information technology, informatics, ICT, computing, computer science, tech
+  en: information technology, informatics, ICT, computing
   es: informática, tecnologías de la información, TIC, TI, tecnología informática, IT
-  et: infotehnoloogia, informaatika, IKT, IT, arvutiteadus, infotehnoloogiline, infotehnoloogilise
+  et: infotehnoloogia, informaatika, IKT, IT, infotehnoloogiline, infotehnoloogilise
   fi: tietotekniikka, informaatioteknologia, ICT, IT, ATK, tietotekninen, tietoteknisen
-  fr: informatique, technologies de l'information, TIC, IT, numérique, DSI
-  ga: teicneolaíocht faisnéise, ríomheolaíocht, TFC, TF, IT, ríomhaireacht, ríomheolaíochta
-  hr: informacijska tehnologija, informatika, IKT, IT, ICT, računalstvo, informatički
+  fr: informatique, technologies de l'information, TIC, IT, ?numérique
+  ga: teicneolaíocht faisnéise, TFC, TF, IT, ríomhaireacht
+  hr: informacijska tehnologija, informatika, IKT, IT, ICT, informatički
   hu: informatika, információtechnológia, számítástechnika, IKT, IT, számítógépes technológia, informatikai
   it: informatica, tecnologia dell'informazione, TIC, IT, ICT, informatiche
-  lt: informacinės technologijos, informatika, IRT, IT, kompiuterija, technologijos
-  lv: informācijas tehnoloģijas, informātika, IKT, IT, datorzinātne
-  mt: teknoloġija tal-informazzjoni, informatika, ICT, teknoloġija
-  nl: informatietechnologie, informatica, ICT, IT, automatiseringsafdeling
-  pl: technologia informacyjna, informatyka, teleinformatyka, ICT, IT, informatyczny, komputeryzacja
+  lt: informacinės technologijos, informatika, IRT, IT, kompiuterija
+  lv: informācijas tehnoloģijas, informātika, IKT, IT
+  mt: teknoloġija tal-informazzjoni, informatika, ICT
+  nl: informatietechnologie, informatica, ICT, IT
+  pl: technologia informacyjna, informatyka, teleinformatyka, ICT, IT, informatyczny
   pt: informática, tecnologias da informação, TIC, TI, IT
   ro: tehnologia informației, informatică, TIC, IT, tehnologii informatice
-  sk: informačné technológie, informatika, IKT, IT, ICT, výpočtový
-  sl: informacijska tehnologija, informatika, IKT, IT, ICT, računalništvo
-  sv: informationsteknik, informatik, datateknik, IKT, IT, data-IT, ADB
-  see: software, digital transformation, IT service provider
+  sk: informačné technológie, informatika, IKT, IT, ICT
+  sl: informacijska tehnologija, informatika, IKT, IT, ICT
+  sv: informationsteknik, informatik, datateknik, IKT, IT, ADB
+  see: software, digital transformation, IT service provider, computer science
+
+computer science:
+  bg: компютърни науки
+  cs: počítačová věda
+  da: datalogi
+  de: Computerwissenschaft
+  el: επιστήμη υπολογιστών
+  en: computer science
+  es: ciencias de la computación
+  et: arvutiteadus
+  fi: tietojenkäsittelytiede
+  fr: science informatique
+  ga: ríomheolaíocht, ríomheolaíochta
+  hr: računalstvo
+  hu: számítástudomány
+  it: scienze informatiche
+  lt: kompiuterių mokslas
+  lv: datorzinātne
+  mt: xjenza tal-kompjuter
+  nl: computerwetenschappen
+  pl: nauki komputerowe
+  pt: ciência da computação
+  ro: știința calculatoarelor
+  sk: počítačová veda
+  sl: računalništvo
+  sv: datalogi
+  see: information technology
 
 IT service provider:
   bg: доставчик на ИТ услуги, ИТ услуги, ИТ компания, IT фирма, компютърна фирма, IT услуги
-  cs: poskytovatel IT služeb, IT služby, IT firma, IT společnost, správa počítačů, IT služeb
+  cs: poskytovatel IT služeb, IT služby, IT firma, IT společnost, IT služeb
   da: it-leverandør, it-tjenester, it-serviceudbyder, it-firma, it-partner, it-selskab, it-virksomhed
   de: IT-Dienstleister, IT-Dienstleistungen, Systemhaus, IT-Firma, IT-Service-Anbieter, IT-Unternehmen, IT-Partner
   el: πάροχος υπηρεσιών πληροφορικής, υπηρεσίες πληροφορικής, εταιρεία πληροφορικής, υπηρεσίες IT
   en: IT service provider, IT services, IT company, IT provider, IT firm, IT contractor
-  es: proveedor de servicios informáticos, servicios informáticos, servicios de TI, empresa informática, proveedor informático, empresa tecnológica
+  es: proveedor de servicios informáticos, servicios informáticos, servicios de TI, empresa informática, proveedor informático
   et: IT-teenuse pakkuja, IT-teenused, IT-firma, IT-ettevõte, IT teenus
   fi: IT-palveluntarjoaja, IT-palvelut, IT-yritys, IT-talo, IT-kumppani, IT-yrityksen
   fr: prestataire informatique, services informatiques, ESN, SSII, société informatique, entreprise informatique
   ga: soláthraí seirbhísí TF, seirbhísí TF, comhlacht TF, comhlacht ríomhaireachta
   hr: pružatelj IT usluga, IT usluge, informatičke usluge, IT tvrtka, informatička tvrtka, IT firma
   hu: informatikai szolgáltató, informatikai szolgáltatások, IT-szolgáltató, IT-cég, informatikai cég, IT-partner
-  it: fornitore di servizi informatici, servizi informatici, servizi IT, azienda informatica, società informatica, assistenza IT
+  it: fornitore di servizi informatici, servizi informatici, servizi IT, azienda informatica, società informatica
   lt: IT paslaugų teikėjas, IT paslaugos, IT įmonė, IT kompanija, IT aptarnavimas
   lv: IT pakalpojumu sniedzējs, IT pakalpojumi, IT uzņēmums, IT kompānija, IT serviss
-  mt: fornitur ta' servizzi tal-IT, servizzi tal-IT, kumpanija tal-IT, support tal-IT
+  mt: fornitur ta' servizzi tal-IT, servizzi tal-IT, kumpanija tal-IT
   nl: IT-dienstverlener, IT-diensten, ICT-dienstverlener, IT-bedrijf, ICT-bedrijf, IT-partner, ICT-diensten
   pl: dostawca usług IT, usługi informatyczne, usługi IT, firma informatyczna, firma IT, obsługa informatyczna
   pt: prestador de serviços informáticos, serviços informáticos, serviços de TI, empresa de informática, empresa de TI
   ro: furnizor de servicii IT, servicii IT, servicii informatice, firmă IT, companie IT
-  sk: poskytovateľ IT služieb, IT služby, IT firma, správa počítačov, IT služieb
+  sk: poskytovateľ IT služieb, IT služby, IT firma, IT služieb
   sl: ponudnik IT storitev, IT storitve, informacijske storitve, IT podjetje, računalniško podjetje
-  sv: it-leverantör, it-tjänster, it-konsultbolag, it-företag, it-partner, it-bolag
+  sv: it-leverantör, it-tjänster, it-företag, it-partner, it-bolag
   see: managed service, IT consulting, cloud provider
 
 IT consulting:
   bg: ИТ консултации, консултантски ИТ услуги, IT консултант
   cs: IT poradenství, IT konzultace, IT konzultant, IT poradce
   da: it-rådgivning, it-konsulent, it-konsulenthus
-  de: IT-Beratung, Cloud-Beratung, IT-Berater, IT-Consulting, IT-Consultant
+  de: IT-Beratung, IT-Berater, IT-Consulting, IT-Consultant
   el: συμβουλευτικές υπηρεσίες πληροφορικής, σύμβουλος πληροφορικής, IT consulting
-  en: IT consulting, IT consultancy, cloud consulting, tech consultant
+  en: IT consulting, IT consultancy, tech consultant
   es: consultoría informática, consultoría de TI, consultoría tecnológica, consultor informático, consultor IT
   et: IT-konsultatsioon, IT-nõustamine, IT konsultant
   fi: IT-konsultointi, IT-konsultti, konsulttitalo, ICT-konsultointi, IT-konsultoinnin, ICT-konsultoinnin
@@ -1675,56 +2782,83 @@ IT consulting:
   see: IT service provider, digital transformation
 
 managed service:
-  bg: управлявана услуга, управлявани услуги, ИТ аутсорсинг, managed services
-  cs: řízené služby, spravovaná služba, IT outsourcing, managed services, řízených služeb, spravovaných služeb
-  da: managed services, driftsaftale, it-outsourcing, MSP, outsourcet drift, hosted it
-  de: Managed Service, Managed Services, IT-Outsourcing, IT-Betrieb, MSP, Managed Hosting
-  el: διαχειριζόμενη υπηρεσία, διαχειριζόμενες υπηρεσίες, εξωτερική ανάθεση πληροφορικής, managed services, MSP
-  en: managed service, managed services, IT outsourcing, MSP, managed IT, managed hosting
-  es: servicio gestionado, servicios gestionados, externalización informática, servicio administrado, outsourcing informático, MSP
-  et: hallatud teenus, hallatavad teenused, IT sisseostmine, IT partner, IT sisseost, managed services
-  fi: hallinnoitu palvelu, hallitut palvelut, IT-ulkoistus, managed service, ulkoistettu IT, palvelinylläpito, IT-ulkoistuksen
-  fr: service managé, services managés, infogérance, externalisation informatique, infogérance informatique, services gérés, infogéreur
-  ga: seirbhís bhainistithe, seachfhoinsiú TF
-  hr: upravljana usluga, upravljane usluge, vanjsko upravljanje IT-jem, managed services, održavanje računala
-  hu: menedzselt szolgáltatás, felügyelt szolgáltatás, IT-kiszervezés, MSP, kiszervezett üzemeltetés, managed service
-  it: servizio gestito, servizi gestiti, outsourcing informatico, managed services, MSP, outsourcing IT
-  lt: valdomos paslaugos, valdoma paslauga, IT nuoma, IT aptarnavimas įmonėms, managed services, IT užsakomosios paslaugos
-  lv: pārvaldīts pakalpojums, pārvaldītie pakalpojumi, IT ārpakalpojumi, IT outsourcing, managed services
-  mt: servizz ġestit, servizzi ġestiti, esternalizzazzjoni tal-IT
-  nl: managed service, beheerde dienst, IT-uitbesteding, IT-beheer, managed services, ICT-beheer, MSP
-  pl: usługi zarządzane, usługa zarządzana, outsourcing IT, zarządzana infrastruktura, managed services
-  pt: serviço gerido, serviços geridos, externalização informática, managed services, outsourcing de TI, serviços gerenciados
-  ro: servicii gestionate, serviciu administrat, externalizare IT, outsourcing IT, managed services
-  sk: spravované služby, riadená služba, IT outsourcing, managed services, spravovaných služieb, riadených služieb
-  sl: upravljana storitev, upravljane storitve, zunanje izvajanje IT, managed services, vzdrževanje računalnikov
-  sv: hanterade tjänster, managerade tjänster, it-outsourcing, it-outsourcingpartner, MSP, managed services
-  see: IT service provider, IT operations
+  bg: управлявана услуга, управлявани услуги, managed services
+  cs: řízené služby, spravovaná služba, managed services, řízených služeb, spravovaných služeb
+  da: managed services, driftsaftale, MSP
+  de: Managed Service, Managed Services, MSP
+  el: διαχειριζόμενη υπηρεσία, διαχειριζόμενες υπηρεσίες, managed services, MSP
+  en: managed service, managed services, MSP, managed IT
+  es: servicio gestionado, servicios gestionados, servicio administrado, MSP
+  et: hallatud teenus, hallatavad teenused, managed services
+  fi: hallinnoitu palvelu, hallitut palvelut, managed service
+  fr: service managé, services managés, infogérance, infogérance informatique, services gérés, infogéreur
+  ga: seirbhís bhainistithe
+  hr: upravljana usluga, upravljane usluge, managed services
+  hu: menedzselt szolgáltatás, felügyelt szolgáltatás, MSP, managed service
+  it: servizio gestito, servizi gestiti, managed services, MSP
+  lt: valdomos paslaugos, valdoma paslauga, IT aptarnavimas įmonėms, managed services
+  lv: pārvaldīts pakalpojums, pārvaldītie pakalpojumi, managed services
+  mt: servizz ġestit, servizzi ġestiti
+  nl: managed service, beheerde dienst, managed services, MSP
+  pl: usługi zarządzane, usługa zarządzana, zarządzana infrastruktura, managed services
+  pt: serviço gerido, serviços geridos, managed services, serviços gerenciados
+  ro: servicii gestionate, serviciu administrat, managed services
+  sk: spravované služby, riadená služba, managed services, spravovaných služieb, riadených služieb
+  sl: upravljana storitev, upravljane storitve, managed services
+  sv: hanterade tjänster, managerade tjänster, MSP, managed services
+  see: IT service provider, IT operations, IT outsourcing
+
+IT outsourcing:
+  bg: ИТ аутсорсинг
+  cs: IT outsourcing
+  da: it-outsourcing, outsourcet drift
+  de: IT-Outsourcing
+  el: εξωτερική ανάθεση πληροφορικής
+  en: IT outsourcing
+  es: externalización informática, outsourcing informático
+  et: IT sisseostmine, IT sisseost
+  fi: IT-ulkoistus, ulkoistettu IT, IT-ulkoistuksen
+  fr: externalisation informatique
+  ga: seachfhoinsiú TF
+  hr: vanjsko upravljanje IT-jem
+  hu: IT-kiszervezés, kiszervezett üzemeltetés
+  it: outsourcing informatico, outsourcing IT
+  lt: IT užsakomosios paslaugos
+  lv: IT ārpakalpojumi, IT outsourcing
+  mt: esternalizzazzjoni tal-IT
+  nl: IT-uitbesteding
+  pl: outsourcing IT
+  pt: externalização informática, outsourcing de TI
+  ro: externalizare IT, outsourcing IT
+  sk: IT outsourcing
+  sl: zunanje izvajanje IT
+  sv: it-outsourcing
+  see: managed service, outsourcing
 
 IT operations:
-  bg: експлоатация на ИТ, системна администрация, ИТ операции, администратор, сисадмин
-  cs: provoz IT, správa systémů, správa serverů, administrátor, správa počítačové sítě
+  bg: експлоатация на ИТ, системна администрация, ИТ операции
+  cs: provoz IT, správa systémů, správa serverů
   da: it-drift, systemadministration, serverdrift, serveradministration, drift af servere
-  de: Systemadministration, Systembetrieb, Serverbetrieb, IT-Administration, Serververwaltung, Administration, Serveradministration
+  de: Systemadministration, Systembetrieb, Serverbetrieb, IT-Administration, Serververwaltung, Serveradministration, IT-Betrieb
   el: διαχείριση συστημάτων, λειτουργία πληροφορικών συστημάτων, διαχείριση πληροφοριακών συστημάτων
-  en: IT operations, system administration, sysadmin
-  es: operaciones de TI, administración de sistemas, explotación de sistemas, sysadmin, operación de sistemas
+  en: IT operations, system administration
+  es: operaciones de TI, administración de sistemas, explotación de sistemas, operación de sistemas
   et: IT-haldus, süsteemihaldus, IT administreerimine
-  fi: IT-ylläpito, järjestelmäylläpito, järjestelmänvalvonta, palvelinten ylläpito, ylläpito, sysadmin, IT-ylläpidon
-  fr: exploitation informatique, administration système, exploitation IT, sysadmin, administrateur systèmes
+  fi: IT-ylläpito, järjestelmäylläpito, järjestelmänvalvonta, palvelinten ylläpito, ?ylläpito, IT-ylläpidon
+  fr: exploitation informatique, administration système, exploitation IT
   ga: oibríochtaí TF, riarachán córas
-  hr: administracija sustava, IT operacije, upravljanje sustavima, sistemac, administrator
-  hu: IT-üzemeltetés, rendszerüzemeltetés, szerverüzemeltetés, üzemeltetés, rendszeradminisztráció
-  it: amministrazione di sistema, gestione operativa IT, sistemista, gestione sistemi
+  hr: administracija sustava, IT operacije, upravljanje sustavima
+  hu: IT-üzemeltetés, rendszerüzemeltetés, szerverüzemeltetés, ?üzemeltetés, rendszeradminisztráció
+  it: amministrazione di sistema, gestione operativa IT, gestione sistemi
   lt: IT ūkio priežiūra, sistemų administravimas, IT administravimas, sisteminis administravimas
   lv: IT uzturēšana, sistēmu administrēšana, IT administrēšana
   mt: operazzjonijiet tal-IT, amministrazzjoni tas-sistemi
-  nl: systeembeheer, serverbeheer, IT-operaties, beheer van servers, systeemadministratie, server beheren
-  pl: administracja systemami, eksploatacja systemów, utrzymanie IT, administrator, administrowanie serwerami
-  pt: administração de sistemas, operações de TI, sysadmin
-  ro: administrare de sistem, operațiuni IT, sysadmin, administrare servere
-  sk: prevádzka IT, správa systémov, správa serverov, administrátor
-  sl: sistemska administracija, upravljanje sistemov, delovanje IT, administrator, sysadmin
+  nl: systeembeheer, serverbeheer, IT-operaties, beheer van servers, systeemadministratie, server beheren, IT-beheer, ICT-beheer
+  pl: administracja systemami, eksploatacja systemów, utrzymanie IT, administrowanie serwerami
+  pt: administração de sistemas, operações de TI
+  ro: administrare de sistem, operațiuni IT, administrare servere
+  sk: prevádzka IT, správa systémov, správa serverov
+  sl: sistemska administracija, upravljanje sistemov, delovanje IT
   sv: it-drift, systemadministration, systemdrift, serveradministration, ?drift, serverhantering
   see: managed service, IT monitoring, IT maintenance
 
@@ -1733,23 +2867,23 @@ IT maintenance:
   cs: údržba softwaru, údržba IT
   da: softwarevedligeholdelse, it-vedligeholdelse, systemvedligehold, vedligehold af it
   de: Softwarewartung, Softwarepflege, IT-Wartung
-  el: συντήρηση λογισμικού, συντήρηση συστημάτων, συντήρηση υπολογιστών, συμβόλαιο συντήρησης
-  en: IT maintenance, software maintenance, system maintenance, computer maintenance
+  el: συντήρηση λογισμικού, συντήρηση συστημάτων
+  en: IT maintenance, software maintenance, system maintenance
   es: mantenimiento informático, mantenimiento de software
-  et: tarkvara hooldus, süsteemihooldus, IT hooldus, arvutihooldus
+  et: tarkvara hooldus, süsteemihooldus, IT hooldus
   fi: ohjelmiston ylläpito, järjestelmähuolto, IT-huolto, järjestelmähuollon, IT-huollon
-  fr: maintenance informatique, maintenance logicielle, maintenance applicative, TMA, contrat de maintenance
+  fr: maintenance informatique, maintenance logicielle, maintenance applicative, TMA
   ga: cothabháil bogearraí, cothabháil TF
   hr: održavanje softvera, održavanje sustava
   hu: szoftverkarbantartás, rendszerkarbantartás, szoftverkövetés, informatikai karbantartás
   it: manutenzione software, manutenzione informatica
-  lt: programinės įrangos priežiūra, sistemų priežiūra, kompiuterių priežiūra, IT priežiūra
-  lv: programmatūras uzturēšana, sistēmu uzturēšana, datoru apkope, IT apkope, datoru apkopju
+  lt: programinės įrangos priežiūra, sistemų priežiūra, IT priežiūra
+  lv: programmatūras uzturēšana, sistēmu uzturēšana, IT apkope
   mt: manutenzjoni tas-software, manutenzjoni tal-IT
   nl: softwareonderhoud, systeemonderhoud, IT-onderhoud
   pl: konserwacja oprogramowania, utrzymanie oprogramowania
   pt: manutenção de software, manutenção informática
-  ro: mentenanță software, mentenanță IT, întreținere software, întreținere calculatoare, mentenanță calculatoare
+  ro: mentenanță software, mentenanță IT, întreținere software
   sk: údržba softvéru, údržba IT
   sl: vzdrževanje programske opreme, vzdrževanje sistemov
   sv: programvaruunderhåll, systemunderhåll, systemförvaltning, it-underhåll
@@ -1759,14 +2893,14 @@ technical support:
   bg: техническа поддръжка, помощ за потребители, хелпдеск, ?поддръжка, съпорт, helpdesk, компютърна помощ
   cs: technická podpora, helpdesk, uživatelská podpora, ?podpora, support, pomoc s počítačem, zákaznická podpora
   da: teknisk support, helpdesk, it-support, support, it-hjælp, ?hjælp, servicedesk
-  de: technischer Support, Helpdesk, IT-Support, Kundendienst, Support, ?Hilfe, Kundensupport
-  el: τεχνική υποστήριξη, helpdesk, υποστήριξη χρηστών, υποστήριξη, υποστήριξη πελατών, τεχνικός υπολογιστών, support
+  de: technischer Support, Helpdesk, IT-Support, Support, ?Hilfe, Kundensupport
+  el: τεχνική υποστήριξη, helpdesk, υποστήριξη χρηστών, ?υποστήριξη, support
   en: technical support, helpdesk, help desk, service desk, tech support, IT support, ?support
   es: soporte técnico, asistencia técnica, servicio de asistencia, soporte informático, asistencia informática, helpdesk, ?soporte
   et: tehniline tugi, kasutajatugi, IT-tugi, klienditugi, helpdesk, arvutiabi, kasutajatoe teenus
   fi: tekninen tuki, IT-tuki, käyttäjätuki, helpdesk, helpdesk-palvelu, ?tuki, ?apu
-  fr: support technique, assistance technique, support informatique, centre de services, helpdesk, dépannage à distance, hotline informatique
-  ga: tacaíocht theicniúil, deasc chabhrach, helpdesk, cabhair theicniúil, tacaíocht, tacaíochta
+  fr: support technique, assistance technique, support informatique, centre de services, helpdesk, hotline informatique
+  ga: tacaíocht theicniúil, deasc chabhrach, helpdesk, cabhair theicniúil, ?tacaíocht, ?tacaíochta
   hr: tehnička podrška, korisnička podrška, helpdesk, ?podrška, support, ?pomoć, informatička podrška
   hu: műszaki támogatás, helpdesk, terméktámogatás, ügyféltámogatás, support, ?segítség, IT-support
   it: supporto tecnico, assistenza tecnica, helpdesk, help desk, assistenza informatica, supporto informatico
@@ -1774,7 +2908,7 @@ technical support:
   lv: tehniskais atbalsts, lietotāju atbalsts, palīdzības dienests, helpdesk, IT atbalsts, klientu atbalsts, palīdzība lietotājiem
   mt: appoġġ tekniku, helpdesk, support, sapport tekniku, għajnuna teknika
   nl: technische ondersteuning, helpdesk, servicedesk, support, IT-hulp, ?hulp, klantensupport
-  pl: wsparcie techniczne, pomoc techniczna, helpdesk, ?pomoc, support, ?wsparcie, serwisant
+  pl: wsparcie techniczne, pomoc techniczna, helpdesk, ?pomoc, support, ?wsparcie
   pt: suporte técnico, apoio técnico, assistência técnica, helpdesk, suporte informático, apoio informático, suporte de TI
   ro: suport tehnic, asistență tehnică, helpdesk, help desk, suport IT, asistență IT
   sk: technická podpora, helpdesk, používateľská podpora, ?podpora, support, pomoc s počítačom, zákaznícka podpora
@@ -1783,91 +2917,199 @@ technical support:
   see: ticket system, IT maintenance, technical documentation
 
 ticket system:
-  bg: система за заявки, тикет система, ITSM, тикет, Jira, заявка за поддръжка
-  cs: tiketovací systém, správa požadavků, ITSM, tikety, Jira, požadavky uživatelů
-  da: ticketsystem, sagsstyring for support, ITSM, sagssystem, Jira, helpdesksystem
-  de: Ticketsystem, Störungsmeldung, ITSM, Helpdesk-Software, Jira
-  el: σύστημα διαχείρισης αιτημάτων, ticketing, ITSM, σύστημα εισιτηρίων, ticket
-  en: ticket system, ticketing system, issue tracking, ITSM, support tickets, issue tracker
-  es: sistema de tickets, gestión de incidencias, ITSM, ticketing, tickets de soporte, gestor de incidencias
-  et: piletisüsteem, pöördumiste haldus, ITSM, helpdesk tarkvara
-  fi: tikettijärjestelmä, palvelupyyntö, ITSM, tiketit, Jira, asiakaspalvelujärjestelmä, tiketöinti
-  fr: système de tickets, ITSM, ticketing, outil de ticketing, GLPI, gestion des tickets
-  ga: córas ticéad, rianú saincheisteanna, ITSM
-  hr: sustav prijava, ticketing sustav, ITSM, ticket, tiket, Jira
-  hu: hibajegykezelő, hibabejelentő rendszer, ITSM, Jira, hibajegy, ticketing
-  it: sistema di ticketing, gestione dei ticket, ITSM, ticketing, ticket di assistenza, software helpdesk
-  lt: užklausų valdymo sistema, incidentų registravimas, ITSM, helpdesk sistema, bilietų sistema
-  lv: pieteikumu sistēma, pieteikumu pārvaldība, ITSM, helpdesk sistēma
-  mt: sistema tat-tickets, ITSM
-  nl: ticketsysteem, meldingensysteem, ITSM, helpdesksoftware, Jira, Topdesk
-  pl: system zgłoszeń, obsługa zgłoszeń, ITSM, ticket, zgłoszenia, Jira
-  pt: sistema de tickets, gestão de incidentes, ITSM, ticketing, tickets de suporte
-  ro: sistem de tichete, gestionarea incidentelor, ITSM, ticketing, tichete de suport
-  sk: tiketovací systém, správa požiadaviek, ITSM, tiket, Jira
-  sl: sistem zahtevkov, upravljanje zahtevkov, ITSM, zahtevek, ticket, Jira, zahtevka
-  sv: ärendehanteringssystem, ärendesystem, ITSM, ärenden, Jira, helpdesksystem
-  see: technical support, IT monitoring
+  bg: система за заявки, тикет система, тикет, заявка за поддръжка
+  cs: tiketovací systém, správa požadavků, tikety, požadavky uživatelů
+  da: ticketsystem, sagsstyring for support, sagssystem, helpdesksystem
+  de: Ticketsystem, Helpdesk-Software
+  el: σύστημα διαχείρισης αιτημάτων, ticketing, ticket
+  en: ticket system, ticketing system, issue tracking, support tickets, issue tracker
+  es: sistema de tickets, gestión de incidencias, ticketing, tickets de soporte, gestor de incidencias
+  et: piletisüsteem, pöördumiste haldus, helpdesk tarkvara
+  fi: tikettijärjestelmä, palvelupyyntö, tiketit, tiketöinti
+  fr: système de tickets, ticketing, outil de ticketing, gestion des tickets
+  ga: córas ticéad, rianú saincheisteanna
+  hr: sustav prijava, ticketing sustav, ticket, tiket
+  hu: hibajegykezelő, hibabejelentő rendszer, hibajegy, ticketing
+  it: sistema di ticketing, gestione dei ticket, ticketing, ticket di assistenza, software helpdesk
+  lt: užklausų valdymo sistema, incidentų registravimas, helpdesk sistema, bilietų sistema
+  lv: pieteikumu sistēma, pieteikumu pārvaldība, helpdesk sistēma
+  mt: sistema tat-tickets
+  nl: ticketsysteem, meldingensysteem, helpdesksoftware
+  pl: system zgłoszeń, obsługa zgłoszeń, ticket, zgłoszenia
+  pt: sistema de tickets, gestão de incidentes, ticketing, tickets de suporte
+  ro: sistem de tichete, gestionarea incidentelor, ticketing, tichete de suport
+  sk: tiketovací systém, správa požiadaviek, tiket
+  sl: sistem zahtevkov, upravljanje zahtevkov, zahtevek, ticket, zahtevka
+  sv: ärendehanteringssystem, ärendesystem, ärenden, helpdesksystem
+  see: technical support, IT monitoring, Jira, IT service management
+
+Jira:
+  bg: Jira
+  cs: Jira
+  da: Jira
+  de: Jira
+  el: Jira
+  en: Jira
+  es: Jira
+  et: Jira
+  fi: Jira
+  fr: Jira
+  ga: Jira
+  hr: Jira
+  hu: Jira
+  it: Jira
+  lt: Jira
+  lv: Jira
+  mt: Jira
+  nl: Jira
+  pl: Jira
+  pt: Jira
+  ro: Jira
+  sk: Jira
+  sl: Jira
+  sv: Jira
+  see: ticket system, project management
 
 technical documentation:
-  bg: техническа документация, ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба, документация
-  cs: technická dokumentace, uživatelská příručka, návod k použití, návod, manuál, dokumentace, uživatelských příruček
-  da: teknisk dokumentation, brugervejledning, manual, brugsanvisning, instruktionsbog
-  de: technische Dokumentation, Benutzerhandbuch, Anleitung, Handbuch, Bedienungsanleitung, Gebrauchsanweisung, Tutorial
-  el: τεχνική τεκμηρίωση, εγχειρίδιο χρήσης, οδηγός χρήσης, τεκμηρίωση, εγχειρίδιο, οδηγίες χρήσης, manual
-  en: technical documentation, user manual, user guide, tutorial, ?manual, ?instructions, documentation
-  es: documentación técnica, manual de usuario, guía de usuario, ?manual, instrucciones de uso, tutorial
-  et: tehniline dokumentatsioon, kasutusjuhend, kasutusjuhendid, manuaal, dokumentatsioon, manuaali
-  fi: tekninen dokumentaatio, käyttöohje, käyttöopas, ohjekirja, manuaali, käyttöoppaan
-  fr: documentation technique, manuel d'utilisation, guide d'utilisation, mode d'emploi, notice, manuel, tutoriel
-  ga: doiciméadacht theicniúil, lámhleabhar úsáideora, treoir úsáideora, lámhleabhar, treoracha úsáide, lámhleabhair
-  hr: tehnička dokumentacija, korisnički priručnik, upute za uporabu, ?upute, priručnik, dokumentacija, upute za korištenje
-  hu: műszaki dokumentáció, felhasználói kézikönyv, használati útmutató, használati utasítás, kézikönyv, ?leírás
-  it: documentazione tecnica, manuale utente, guida utente, ?manuale, istruzioni per l'uso, tutorial
-  lt: techninė dokumentacija, naudotojo vadovas, naudojimo instrukcija, instrukcija, vartotojo vadovas, dokumentacija
-  lv: tehniskā dokumentācija, lietotāja rokasgrāmata, lietošanas pamācība, instrukcija, dokumentācija
-  mt: dokumentazzjoni teknika, manwal tal-utent, gwida għall-utent, manwal, istruzzjonijiet tal-użu
-  nl: technische documentatie, gebruikershandleiding, handleiding, gebruiksaanwijzing, tutorial, instructies
-  pl: dokumentacja techniczna, instrukcja obsługi, podręcznik użytkownika, instrukcja, dokumentacja
-  pt: documentação técnica, manual do utilizador, guia do utilizador, ?manual, ?manuais, instruções de utilização, manual do usuário, tutorial
-  ro: documentație tehnică, manual de utilizare, ghid de utilizare, ?manuale, instrucțiuni de utilizare, tutorial
-  sk: technická dokumentácia, používateľská príručka, návod na použitie, návod, manuál, dokumentácia, používateľských príručiek
-  sl: tehnična dokumentacija, uporabniški priročnik, navodila za uporabo, priročnik za uporabo, dokumentacija, manual
-  sv: teknisk dokumentation, användarhandbok, bruksanvisning, handbok, användarmanual, instruktioner, manual
-  see: technical support
+  bg: техническа документация, документация
+  cs: technická dokumentace, dokumentace
+  da: teknisk dokumentation
+  de: technische Dokumentation
+  el: τεχνική τεκμηρίωση, τεκμηρίωση
+  en: technical documentation, documentation
+  es: documentación técnica
+  et: tehniline dokumentatsioon, dokumentatsioon
+  fi: tekninen dokumentaatio
+  fr: documentation technique
+  ga: doiciméadacht theicniúil
+  hr: tehnička dokumentacija, dokumentacija
+  hu: műszaki dokumentáció, ?leírás
+  it: documentazione tecnica
+  lt: techninė dokumentacija, dokumentacija
+  lv: tehniskā dokumentācija, dokumentācija
+  mt: dokumentazzjoni teknika
+  nl: technische documentatie
+  pl: dokumentacja techniczna, dokumentacja
+  pt: documentação técnica
+  ro: documentație tehnică
+  sk: technická dokumentácia, dokumentácia
+  sl: tehnična dokumentacija, dokumentacija
+  sv: teknisk dokumentation
+  see: technical support, user manual
+
+user manual:
+  bg: ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба
+  cs: uživatelská příručka, návod k použití, návod, manuál, uživatelských příruček
+  da: brugervejledning, manual, brugsanvisning, instruktionsbog
+  de: Benutzerhandbuch, Anleitung, Handbuch, Bedienungsanleitung, Gebrauchsanweisung
+  el: εγχειρίδιο χρήσης, οδηγός χρήσης, εγχειρίδιο, οδηγίες χρήσης, manual
+  en: user manual, user guide, ?manual, ?instructions
+  es: manual de usuario, guía de usuario, ?manual, instrucciones de uso
+  et: kasutusjuhend, kasutusjuhendid, manuaal, manuaali
+  fi: käyttöohje, käyttöopas, ohjekirja, manuaali, käyttöoppaan
+  fr: manuel d'utilisation, guide d'utilisation, mode d'emploi, notice, manuel
+  ga: lámhleabhar úsáideora, treoir úsáideora, lámhleabhar, treoracha úsáide, lámhleabhair
+  hr: korisnički priručnik, upute za uporabu, ?upute, priručnik, upute za korištenje
+  hu: felhasználói kézikönyv, használati útmutató, használati utasítás, kézikönyv
+  it: manuale utente, guida utente, ?manuale, istruzioni per l'uso
+  lt: naudotojo vadovas, naudojimo instrukcija, instrukcija, vartotojo vadovas
+  lv: lietotāja rokasgrāmata, lietošanas pamācība, instrukcija
+  mt: manwal tal-utent, gwida għall-utent, manwal, istruzzjonijiet tal-użu
+  nl: gebruikershandleiding, handleiding, gebruiksaanwijzing, instructies
+  pl: instrukcja obsługi, podręcznik użytkownika, instrukcja
+  pt: manual do utilizador, guia do utilizador, ?manual, ?manuais, instruções de utilização, manual do usuário
+  ro: manual de utilizare, ghid de utilizare, ?manuale, instrucțiuni de utilizare
+  sk: používateľská príručka, návod na použitie, návod, manuál, používateľských príručiek
+  sl: uporabniški priročnik, navodila za uporabo, priročnik za uporabo, manual
+  sv: användarhandbok, bruksanvisning, handbok, användarmanual, instruktioner, manual
+  see: technical documentation
 
 IT monitoring:
-  bg: мониторинг на системи, наблюдение на сървъри, мониторинг, Zabbix, Grafana
-  cs: monitoring systémů, monitoring serverů, dohled nad systémy, monitoring, Zabbix, Grafana, dohled
-  da: systemovervågning, serverovervågning, it-overvågning, overvåge servere, overvågning, monitorering
-  de: Systemüberwachung, Monitoring, Server-Monitoring, Serverüberwachung, ?überwachen, IT-Überwachung
-  el: παρακολούθηση συστημάτων, παρακολούθηση διακομιστών, monitoring
-  en: IT monitoring, system monitoring, server monitoring, observability, Grafana, Zabbix, ?monitoring
-  es: monitorización de sistemas, supervisión de sistemas, observabilidad, monitorización, monitoreo, Zabbix, Grafana
-  et: süsteemiseire, serverite seire, monitooring
-  fi: järjestelmien valvonta, palvelinvalvonta, IT-valvonta, monitorointi, palvelinten valvonta, monitoroinnin
-  fr: supervision informatique, monitoring, observabilité, supervision, Grafana, Zabbix, outil de monitoring
+  bg: мониторинг на системи, наблюдение на сървъри, ?мониторинг
+  cs: monitoring systémů, monitoring serverů, dohled nad systémy, ?monitoring, ?dohled
+  da: systemovervågning, serverovervågning, it-overvågning, overvåge servere, ?overvågning, ?monitorering
+  de: Systemüberwachung, ?Monitoring, Server-Monitoring, Serverüberwachung, ?überwachen, IT-Überwachung
+  el: παρακολούθηση συστημάτων, παρακολούθηση διακομιστών, ?monitoring
+  en: IT monitoring, system monitoring, server monitoring, observability, ?monitoring
+  es: monitorización de sistemas, supervisión de sistemas, observabilidad, ?monitorización, ?monitoreo
+  et: süsteemiseire, serverite seire, ?monitooring
+  fi: järjestelmien valvonta, palvelinvalvonta, IT-valvonta, ?monitorointi, palvelinten valvonta, ?monitoroinnin
+  fr: supervision informatique, ?monitoring, observabilité, ?supervision, outil de monitoring
   ga: monatóireacht córais, monatóireacht freastalaithe
-  hr: nadzor sustava, nadzor poslužitelja, monitoring, Zabbix, Grafana
-  hu: rendszerfelügyelet, szerverfelügyelet, monitorozás, monitoring, szerverek figyelése, rendszerfelügyeleti, szerverfelügyeleti
-  it: monitoraggio dei sistemi, monitoraggio server, osservabilità, monitoraggio IT, Zabbix, Grafana
-  lt: sistemų stebėsena, serverių stebėjimas, monitoringas, IT stebėsena
-  lv: sistēmu uzraudzība, serveru uzraudzība, monitorings
+  hr: nadzor sustava, nadzor poslužitelja, ?monitoring
+  hu: rendszerfelügyelet, szerverfelügyelet, ?monitorozás, ?monitoring, szerverek figyelése, rendszerfelügyeleti, szerverfelügyeleti
+  it: monitoraggio dei sistemi, monitoraggio server, osservabilità, monitoraggio IT
+  lt: sistemų stebėsena, serverių stebėjimas, ?monitoringas, IT stebėsena
+  lv: sistēmu uzraudzība, serveru uzraudzība, ?monitorings
   mt: monitoraġġ tas-sistemi, monitoraġġ tas-servers
-  nl: systeembewaking, servermonitoring, IT-monitoring, monitoring, servers bewaken, systeemmonitoring
-  pl: monitorowanie systemów, monitoring serwerów, monitoring IT, monitoring, monitorowanie, Zabbix, Grafana
-  pt: monitorização de sistemas, monitorização de servidores, observabilidade, ?monitorização, monitoramento, Zabbix, Grafana
-  ro: monitorizarea sistemelor, monitorizare servere, monitorizare IT, Zabbix, Grafana
-  sk: monitorovanie systémov, monitoring serverov, monitoring, Zabbix, Grafana
-  sl: nadzor sistemov, spremljanje strežnikov, monitoring, Zabbix, Grafana
-  sv: systemövervakning, serverövervakning, it-övervakning, övervaka servrar, övervakning, monitorering
-  see: IT operations, logging, availability
+  nl: systeembewaking, servermonitoring, IT-monitoring, ?monitoring, servers bewaken, systeemmonitoring
+  pl: monitorowanie systemów, monitoring serwerów, monitoring IT, ?monitoring, ?monitorowanie
+  pt: monitorização de sistemas, monitorização de servidores, observabilidade, ?monitorização, ?monitoramento
+  ro: monitorizarea sistemelor, monitorizare servere, monitorizare IT
+  sk: monitorovanie systémov, monitoring serverov, ?monitoring
+  sl: nadzor sistemov, spremljanje strežnikov, ?monitoring
+  sv: systemövervakning, serverövervakning, it-övervakning, övervaka servrar, ?övervakning, ?monitorering
+  see: IT operations, logging, availability, Grafana
+
+Grafana:
+  bg: Grafana
+  cs: Grafana
+  da: Grafana
+  de: Grafana
+  el: Grafana
+  en: Grafana
+  es: Grafana
+  et: Grafana
+  fi: Grafana
+  fr: Grafana
+  ga: Grafana
+  hr: Grafana
+  hu: Grafana
+  it: Grafana
+  lt: Grafana
+  lv: Grafana
+  mt: Grafana
+  nl: Grafana
+  pl: Grafana
+  pt: Grafana
+  ro: Grafana
+  sk: Grafana
+  sl: Grafana
+  sv: Grafana
+  see: IT monitoring
+
+Zabbix:
+  bg: Zabbix
+  cs: Zabbix
+  da: Zabbix
+  de: Zabbix
+  el: Zabbix
+  en: Zabbix
+  es: Zabbix
+  et: Zabbix
+  fi: Zabbix
+  fr: Zabbix
+  ga: Zabbix
+  hr: Zabbix
+  hu: Zabbix
+  it: Zabbix
+  lt: Zabbix
+  lv: Zabbix
+  mt: Zabbix
+  nl: Zabbix
+  pl: Zabbix
+  pt: Zabbix
+  ro: Zabbix
+  sk: Zabbix
+  sl: Zabbix
+  sv: Zabbix
+  see: IT monitoring
 
 logging:
   bg: системни дневници, лог файл, логове, журнал на събитията
   cs: logování, systémové protokoly, log, záznam událostí, protokolování
   da: logning, logfil, systemlog, logs
-  de: Logging, Logdatei, Protokollierung, Protokolldatei, Logs, Logfiles, Protokolle
+  de: Logging, Logdatei, Protokollierung, Protokolldatei, Logs, Logfiles, ?Protokolle
   el: αρχεία καταγραφής, καταγραφή συμβάντων, logs, log
   en: logging, log file, event log, log management, logs
   es: registro de eventos, archivo de registro, logs, log, registros del sistema
@@ -1891,309 +3133,552 @@ logging:
   see: IT monitoring, security incident
 
 availability:
-  bg: висока наличност, наличност на услугата, отказоустойчивост, наличност, uptime
-  cs: dostupnost služby, vysoká dostupnost, dostupnost, uptime
+  bg: висока наличност, наличност на услугата, ?наличност, uptime
+  cs: dostupnost služby, vysoká dostupnost, ?dostupnost, uptime
   da: oppetid, høj tilgængelighed, driftsstabilitet, tilgængelig tjeneste, driftstid
-  de: Verfügbarkeit, Hochverfügbarkeit, Uptime, Betriebszeit
-  el: διαθεσιμότητα υπηρεσίας, υψηλή διαθεσιμότητα, διαθεσιμότητα, uptime
-  en: high availability, uptime, service availability, fault tolerance, ?redundancy, always available
-  es: alta disponibilidad, disponibilidad del servicio, tolerancia a fallos, ?disponibilidad, uptime, ?redundancia
+  de: ?Verfügbarkeit, Hochverfügbarkeit, Uptime, Betriebszeit
+  el: διαθεσιμότητα υπηρεσίας, υψηλή διαθεσιμότητα, ?διαθεσιμότητα, uptime
+  en: high availability, uptime, service availability, always available
+  es: alta disponibilidad, disponibilidad del servicio, ?disponibilidad, uptime
   et: kõrgkäideldavus, käideldavus, teenuse kättesaadavus, uptime
-  fi: korkea käytettävyys, käytettävyysaika, vikasietoisuus, saatavuus, uptime, käytettävyysajan, vikasietoisuuden
-  fr: haute disponibilité, taux de disponibilité, tolérance aux pannes, ?disponibilité, uptime, ?redondance
-  ga: ard-infhaighteacht, infhaighteacht seirbhíse, aga fónaimh, infhaighteacht
-  hr: visoka dostupnost, dostupnost usluge, dostupnost, uptime
-  hu: magas rendelkezésre állás, rendelkezésre állás, üzemidő, elérhetőség, uptime, elérhető
-  it: alta disponibilità, disponibilità del servizio, affidabilità del servizio, ?disponibilità, uptime, ?ridondanza
-  lt: didelis prieinamumas, paslaugos pasiekiamumas, atsparumas gedimams, uptime, pasiekiamumas
+  fi: korkea käytettävyys, käytettävyysaika, ?saatavuus, uptime, käytettävyysajan
+  fr: haute disponibilité, taux de disponibilité, ?disponibilité, uptime
+  ga: ard-infhaighteacht, infhaighteacht seirbhíse, aga fónaimh, ?infhaighteacht
+  hr: visoka dostupnost, dostupnost usluge, ?dostupnost, uptime
+  hu: magas rendelkezésre állás, rendelkezésre állás, üzemidő, ?elérhetőség, uptime
+  it: alta disponibilità, disponibilità del servizio, ?disponibilità, uptime
+  lt: didelis prieinamumas, paslaugos pasiekiamumas, uptime, ?pasiekiamumas
   lv: augsta pieejamība, pakalpojuma pieejamība, uptime
-  mt: disponibbiltà għolja, disponibbiltà tas-servizz, disponibbiltà
-  nl: hoge beschikbaarheid, uptime, beschikbaarheid van dienst, beschikbaarheid, bedrijfszekerheid
-  pl: wysoka dostępność, dostępność usługi, niezawodność systemu, SLA 99, uptime
-  pt: alta disponibilidade, disponibilidade do serviço, ?disponibilidade, uptime, ?redundância
-  ro: disponibilitate ridicată, disponibilitatea serviciului, ?disponibilitate, uptime, redundanță
-  sk: vysoká dostupnosť, dostupnosť služby, dostupnosť, uptime
-  sl: visoka razpoložljivost, razpoložljivost storitve, razpoložljivost, uptime
+  mt: disponibbiltà għolja, disponibbiltà tas-servizz, ?disponibbiltà
+  nl: hoge beschikbaarheid, uptime, beschikbaarheid van dienst, ?beschikbaarheid, bedrijfszekerheid
+  pl: wysoka dostępność, dostępność usługi, uptime
+  pt: alta disponibilidade, disponibilidade do serviço, ?disponibilidade, uptime
+  ro: disponibilitate ridicată, disponibilitatea serviciului, ?disponibilitate, uptime
+  sk: vysoká dostupnosť, dostupnosť služby, ?dostupnosť, uptime
+  sl: visoka razpoložljivost, razpoložljivost storitve, ?razpoložljivost, uptime
   sv: hög tillgänglighet, drifttid, tjänstetillgänglighet, upptid, ?tillgänglighet
   see: IT monitoring, service outage, scalability
 
 service outage:
-  bg: прекъсване на услугата, срив на системата, авария на системата, срив, не работи, повреда
-  cs: výpadek služby, výpadek systému, výpadek, porucha, nefunguje, výpadky
-  da: systemnedbrud, nedetid, driftsstatus, nedbrud, driftsforstyrrelse, server nede, driftsstop
+  bg: прекъсване на услугата, срив на системата, авария на системата, ?срив, ?не работи, ?повреда
+  cs: výpadek služby, výpadek systému, výpadek, ?porucha, ?nefunguje, výpadky
+  da: systemnedbrud, nedetid, nedbrud, driftsforstyrrelse, server nede, driftsstop
   de: Systemausfall, Ausfallzeit, Serviceausfall, ?Störung, ?Ausfall, Downtime, Serverausfall
-  el: διακοπή υπηρεσίας, βλάβη συστήματος, βλάβη, εκτός λειτουργίας, downtime
-  en: service outage, downtime, system failure, service status, ?outage, system down
+  el: διακοπή υπηρεσίας, βλάβη συστήματος, ?βλάβη, ?εκτός λειτουργίας, downtime
+  en: service outage, downtime, system failure, ?outage, system down
   es: interrupción del servicio, caída del servicio, avería del sistema, ?caída, avería informática, incidencia informática
-  et: teenusekatkestus, süsteemirike, seisak, rike, katkestus, teenus maas, teenusekatkestused
+  et: teenusekatkestus, süsteemirike, ?seisak, ?rike, ?katkestus, teenus maas, teenusekatkestused
   fi: käyttökatko, palvelukatko, järjestelmävika, katkos, häiriöt, katkoksen
-  fr: panne informatique, interruption de service, indisponibilité, ?panne, incident informatique, bug général
-  ga: briseadh seirbhíse, aga neamhfhónaimh, briseadh, as feidhm, cliseadh córais
-  hr: prekid usluge, ispad sustava, ispad, kvar, ne radi
+  fr: panne informatique, interruption de service, indisponibilité, ?panne, incident informatique
+  ga: briseadh seirbhíse, aga neamhfhónaimh, ?briseadh, ?as feidhm, cliseadh córais
+  hr: prekid usluge, ispad sustava, ispad, ?kvar, ?ne radi
   hu: szolgáltatáskiesés, üzemzavar, leállás, ?kiesés, szerverleállás, ?kimaradás
-  it: interruzione del servizio, disservizio, guasto del sistema, ?guasto, ?down, malfunzionamento
-  lt: paslaugos sutrikimas, sistemos gedimas, prastova, gedimas, neveikia, sutrikimas
-  lv: pakalpojuma pārtraukums, sistēmas atteice, dīkstāve, bojājums, nestrādā, traucējumi
-  mt: interruzzjoni tas-servizz, ħsara fis-sistema, ħsara, sistema wieqfa, downtime
+  it: interruzione del servizio, disservizio, guasto del sistema, ?guasto, ?down, ?malfunzionamento
+  lt: paslaugos sutrikimas, sistemos gedimas, prastova, ?gedimas, ?neveikia, ?sutrikimas
+  lv: pakalpojuma pārtraukums, sistēmas atteice, dīkstāve, ?bojājums, ?nestrādā, ?traucējumi
+  mt: interruzzjoni tas-servizz, ħsara fis-sistema, ?ħsara, sistema wieqfa, downtime
   nl: storing, dienstonderbreking, downtime, uitval, server down, ?panne
-  pl: awaria systemu, przerwa w działaniu, przestój, awaria, nie działa, niedostępność
+  pl: awaria systemu, przerwa w działaniu, przestój, ?awaria, ?nie działa, niedostępność
   pt: interrupção do serviço, falha do sistema, avaria informática, serviço em baixo, falha de serviço
   ro: întreruperea serviciului, defecțiune de sistem, ?avarie, serviciu picat, probleme tehnice
-  sk: výpadok služby, výpadok systému, výpadok, porucha, nefunguje, výpadku
-  sl: izpad storitve, izpad sistema, izpad, okvara, ne deluje
+  sk: výpadok služby, výpadok systému, výpadok, ?porucha, ?nefunguje, výpadku
+  sl: izpad storitve, izpad sistema, izpad, ?okvara, ?ne deluje
   sv: driftstörning, driftavbrott, systemfel, ?avbrott, driftstopp, serverkrasch, nertid
   see: availability, technical support
 
 scalability:
-  bg: мащабируемост, автоматично мащабиране, скалируемост, скалиране
-  cs: škálovatelnost, automatické škálování, škálování, škálovat, škálovatelný
-  da: skalerbarhed, automatisk skalering, skalere
-  de: Skalierbarkeit, Skalierung, Autoscaling, skalieren
-  el: κλιμάκωση συστημάτων, επεκτασιμότητα, αυτόματη κλιμάκωση, κλιμακωσιμότητα, κλιμακούμενος
-  en: scalability, autoscaling, scalable
-  es: escalabilidad, escalado automático, escalable, autoescalado
-  et: skaleeritavus, automaatne skaleerimine
-  fi: skaalautuvuus, automaattinen skaalaus, skaalautuva, skaalata, skaalautuvuuden
-  fr: évolutivité, scalabilité, mise à l'échelle automatique, scalable, autoscaling, montée en charge
-  ga: inscálaitheacht, uathscálú, uathscálaithe
-  hr: skalabilnost, automatsko skaliranje, skaliranje, skalabilan
-  hu: skálázhatóság, automatikus skálázás, skálázható, skálázás
-  it: scalabilità, ridimensionamento automatico, autoscaling
+  bg: мащабируемост, скалируемост, скалиране
+  cs: škálovatelnost, škálování, škálovat, škálovatelný
+  da: skalerbarhed, skalere
+  de: Skalierbarkeit, Skalierung, skalieren
+  el: κλιμάκωση συστημάτων, κλιμακωσιμότητα, κλιμακούμενος, επεκτασιμότητα
+  en: scalability, scalable
+  es: escalabilidad, escalable
+  et: skaleeritavus
+  fi: skaalautuvuus, skaalautuva, skaalata, skaalautuvuuden
+  fr: évolutivité, scalable, montée en charge, scalabilité
+  ga: inscálaitheacht
+  hr: skalabilnost, skaliranje, skalabilan
+  hu: skálázhatóság, skálázható, skálázás
+  it: scalabilità
   lt: plečiamumas, mastelio keitimas, išplečiamumas, skalavimas
-  lv: mērogojamība, automātiska mērogošana
-  mt: skalabbiltà, skalar awtomatiku
-  nl: schaalbaarheid, autoscaling, schaalbaar, opschalen, schalen
-  pl: skalowalność, automatyczne skalowanie, skalowanie, skalowalny, autoskalowanie
-  pt: escalabilidade, dimensionamento automático, escalável, autoscaling
-  ro: scalabilitate, scalare automată, autoscaling
-  sk: škálovateľnosť, automatické škálovanie, škálovanie, škálovateľný
-  sl: razširljivost, skalabilnost, samodejno skaliranje, skaliranje, skalabilen
-  sv: skalbarhet, automatisk skalning, skala upp, skalbar
-  see: cloud computing, availability, load balancer
+  lv: mērogojamība
+  mt: skalabbiltà
+  nl: schaalbaarheid, schaalbaar, opschalen, schalen
+  pl: skalowalność, skalowanie, skalowalny
+  pt: escalabilidade, escalável
+  ro: scalabilitate
+  sk: škálovateľnosť, škálovanie, škálovateľný
+  sl: razširljivost, skaliranje, skalabilen, skalabilnost
+  sv: skalbarhet, skala upp, skalbar
+  see: cloud computing, availability, load balancer, autoscaling
+
+autoscaling:
+  bg: автоматично мащабиране
+  cs: automatické škálování
+  da: automatisk skalering
+  de: Autoscaling
+  el: αυτόματη κλιμάκωση
+  en: autoscaling
+  es: escalado automático, autoescalado
+  et: automaatne skaleerimine
+  fi: automaattinen skaalaus
+  fr: autoscaling, mise à l'échelle automatique
+  ga: uathscálú, uathscálaithe
+  hr: automatsko skaliranje
+  hu: automatikus skálázás
+  it: autoscaling, ridimensionamento automatico
+  lt: automatinis mastelio keitimas
+  lv: automātiska mērogošana
+  mt: skalar awtomatiku
+  nl: autoscaling
+  pl: automatyczne skalowanie, autoskalowanie
+  pt: autoscaling, dimensionamento automático
+  ro: autoscaling, scalare automată
+  sk: automatické škálovanie
+  sl: samodejno skaliranje
+  sv: automatisk skalning
+  see: scalability
 
 IT automation:
-  bg: автоматизация на ИТ, инфраструктура като код, Terraform, Ansible
-  cs: automatizace IT, infrastruktura jako kód, Terraform, Ansible, IaC
-  da: it-automatisering, infrastruktur som kode, Terraform, Ansible, konfigurationsstyring
-  de: IT-Automatisierung, Infrastructure as Code, Konfigurationsmanagement, Terraform, Ansible
-  el: αυτοματοποίηση πληροφορικής, υποδομή ως κώδικας, Terraform, αυτοματοποίηση υποδομών, Ansible
-  en: IT automation, infrastructure as code, configuration management, Terraform, Ansible
-  es: automatización de TI, infraestructura como código, Terraform, Ansible, infrastructure as code
-  et: IT automatiseerimine, taristu koodina, Terraform, Ansible
-  fi: IT-automaatio, infrastruktuuri koodina, Terraform, Ansible, konfiguraationhallinta
-  fr: automatisation informatique, infrastructure as code, gestion de configuration, Terraform, Ansible, IaC
-  ga: uathoibriú TF, bonneagar mar chód, Terraform
-  hr: automatizacija IT-ja, infrastruktura kao kod, Terraform, Ansible, IaC
-  hu: IT-automatizálás, infrastruktúra mint kód, konfigurációkezelés, Terraform, Ansible
-  it: automazione IT, infrastruttura come codice, Terraform, Ansible, infrastructure as code
-  lt: IT automatizavimas, infrastruktūra kaip kodas, Terraform
-  lv: IT automatizācija, infrastruktūra kā kods, Terraform
-  mt: awtomazzjoni tal-IT, infrastruttura bħala kodiċi, Terraform
-  nl: IT-automatisering, infrastructuur als code, configuratiebeheer, Terraform, Ansible, automatisch uitrollen
-  pl: automatyzacja IT, infrastruktura jako kod, zarządzanie konfiguracją, Terraform, Ansible, automatyzacja infrastruktury, IaC
-  pt: automatização de TI, infraestrutura como código, Terraform, Ansible, automação de TI
-  ro: automatizare IT, infrastructură ca și cod, Terraform, Ansible
-  sk: automatizácia IT, infraštruktúra ako kód, Terraform, Ansible, IaC
-  sl: avtomatizacija IT, infrastruktura kot koda, Terraform, Ansible, IaC
-  sv: it-automatisering, infrastruktur som kod, konfigurationshantering, Terraform, Ansible
-  see: DevOps, workflow, IT operations
+  bg: автоматизация на ИТ
+  cs: automatizace IT
+  da: it-automatisering
+  de: IT-Automatisierung
+  el: αυτοματοποίηση πληροφορικής, αυτοματοποίηση υποδομών
+  en: IT automation
+  es: automatización de TI
+  et: IT automatiseerimine
+  fi: IT-automaatio
+  fr: automatisation informatique
+  ga: uathoibriú TF
+  hr: automatizacija IT-ja
+  hu: IT-automatizálás
+  it: automazione IT
+  lt: IT automatizavimas
+  lv: IT automatizācija
+  mt: awtomazzjoni tal-IT
+  nl: IT-automatisering
+  pl: automatyzacja IT, automatyzacja infrastruktury
+  pt: automatização de TI, automação de TI
+  ro: automatizare IT
+  sk: automatizácia IT
+  sl: avtomatizacija IT
+  sv: it-automatisering
+  see: DevOps, workflow, IT operations, infrastructure as code
+
+infrastructure as code:
+  bg: инфраструктура като код
+  cs: infrastruktura jako kód, IaC
+  da: infrastruktur som kode
+  de: Infrastructure as Code
+  el: υποδομή ως κώδικας
+  en: infrastructure as code
+  es: infraestructura como código, infrastructure as code
+  et: taristu koodina
+  fi: infrastruktuuri koodina
+  fr: infrastructure as code, IaC
+  ga: bonneagar mar chód
+  hr: infrastruktura kao kod, IaC
+  hu: infrastruktúra mint kód
+  it: infrastruttura come codice, infrastructure as code
+  lt: infrastruktūra kaip kodas
+  lv: infrastruktūra kā kods
+  mt: infrastruttura bħala kodiċi
+  nl: infrastructuur als code
+  pl: infrastruktura jako kod, IaC
+  pt: infraestrutura como código
+  ro: infrastructură ca și cod
+  sk: infraštruktúra ako kód, IaC
+  sl: infrastruktura kot koda, IaC
+  sv: infrastruktur som kod
+  see: IT automation, Terraform, Ansible
+
+Terraform:
+  bg: Terraform
+  cs: Terraform
+  da: Terraform
+  de: Terraform
+  el: Terraform
+  en: Terraform
+  es: Terraform
+  et: Terraform
+  fi: Terraform
+  fr: Terraform
+  ga: Terraform
+  hr: Terraform
+  hu: Terraform
+  it: Terraform
+  lt: Terraform
+  lv: Terraform
+  mt: Terraform
+  nl: Terraform
+  pl: Terraform
+  pt: Terraform
+  ro: Terraform
+  sk: Terraform
+  sl: Terraform
+  sv: Terraform
+  see: IT automation
+
+Ansible:
+  bg: Ansible
+  cs: Ansible
+  da: Ansible
+  de: Ansible
+  el: Ansible
+  en: Ansible
+  es: Ansible
+  et: Ansible
+  fi: Ansible
+  fr: Ansible
+  ga: Ansible
+  hr: Ansible
+  hu: Ansible
+  it: Ansible
+  lt: Ansible
+  lv: Ansible
+  mt: Ansible
+  nl: Ansible
+  pl: Ansible
+  pt: Ansible
+  ro: Ansible
+  sk: Ansible
+  sl: Ansible
+  sv: Ansible
+  see: IT automation
 
 booking system:
-  bg: онлайн резервация, система за резервации, резервация, резервирам, букинг
-  cs: rezervační systém, online rezervace, rezervace, rezervovat, objednávkový systém
-  da: bookingsystem, online booking, booking, booke, reservation, reservere, bestille online
-  de: Buchungssystem, Reservierungssystem, Buchungssoftware, Reservierung, reservieren, ?Buchung, Online-Buchung
-  el: σύστημα κρατήσεων, ηλεκτρονική κράτηση, κρατήσεις, online κρατήσεις, σύστημα ραντεβού
-  en: booking system, online booking, reservation system, book online, reservations, booking
-  es: sistema de reservas, reserva online, reservar, software de reservas
-  et: broneerimissüsteem, veebibroneering, broneering, broneerimine, broneerima, broneerimise
-  fi: varausjärjestelmä, verkkovaraus, varaus, varata, varauskalenteri, nettivaraus, verkkovarauksen
-  fr: système de réservation, réservation en ligne, réserver, logiciel de réservation
-  ga: coinne a chur in áirithe, córas áirithinte, áirithint ar líne, áirithint, in áirithe, áirithintí, coinní ar líne
-  hr: rezervacijski sustav, online rezervacija, rezervacija, rezervirati, booking
-  hu: foglalási rendszer, online foglalás, foglalás, foglalni, időpontfoglaló, asztalfoglalás
-  it: prenotazione online, sistema di prenotazione, prenotazione appuntamenti, prenotare, software prenotazioni
-  lt: vizito rezervavimas, rezervavimo sistema, registracija internetu, rezervacija, rezervuoti
-  lv: pieraksts tiešsaistē, rezervēšanas sistēma, vizītes pieteikšana, rezervācija, rezervēt, tiešsaistes pieraksts
-  mt: prenotazzjoni onlajn, sistema ta' prenotazzjoni, appuntament onlajn, booking, ibbukkja, prenotazzjoni
-  nl: afsprakensysteem, online reserveren, reserveringssysteem, reserveren, boekingssysteem
-  pl: rezerwacja online, system rezerwacji, rezerwacja, rezerwować, bookowanie
-  pt: marcação online, sistema de reservas, agendamento online, reservar, marcações online, sistema de marcações, reservas online
+  bg: онлайн резервация, система за резервации, ?резервация, ?резервирам, ?букинг
+  cs: rezervační systém, online rezervace, ?rezervace, ?rezervovat
+  da: bookingsystem, online booking, ?booking, ?booke, ?reservation, ?reservere
+  de: Buchungssystem, Reservierungssystem, Buchungssoftware, ?Reservierung, ?reservieren, ?Buchung, Online-Buchung
+  el: σύστημα κρατήσεων, ηλεκτρονική κράτηση, ?κρατήσεις, online κρατήσεις
+  en: booking system, online booking, reservation system, book online, ?reservations, ?booking
+  es: sistema de reservas, reserva online, ?reservar, software de reservas
+  et: broneerimissüsteem, veebibroneering, ?broneering, ?broneerimine, ?broneerima, ?broneerimise
+  fi: varausjärjestelmä, verkkovaraus, ?varaus, ?varata, varauskalenteri, nettivaraus, verkkovarauksen
+  fr: système de réservation, réservation en ligne, ?réserver, logiciel de réservation
+  ga: córas áirithinte, áirithint ar líne, ?áirithint, ?in áirithe, ?áirithintí
+  hr: rezervacijski sustav, online rezervacija, ?rezervacija, ?rezervirati, ?booking
+  hu: foglalási rendszer, online foglalás, ?foglalás, ?foglalni
+  it: prenotazione online, sistema di prenotazione, ?prenotare, software prenotazioni
+  lt: rezervavimo sistema, ?rezervacija, ?rezervuoti
+  lv: pieraksts tiešsaistē, rezervēšanas sistēma, ?rezervācija, ?rezervēt, tiešsaistes pieraksts
+  mt: prenotazzjoni onlajn, sistema ta' prenotazzjoni, ?booking, ?ibbukkja, ?prenotazzjoni
+  nl: online reserveren, reserveringssysteem, ?reserveren, boekingssysteem
+  pl: rezerwacja online, system rezerwacji, ?rezerwacja, ?rezerwować, ?bookowanie
+  pt: marcação online, sistema de reservas, agendamento online, ?reservar, marcações online, sistema de marcações, reservas online
   ro: sistem de rezervări, rezervare online, ?rezervări, ?rezervare, rezervări online, program de rezervări
-  sk: rezervačný systém, online rezervácia, rezervácia, rezervovať, rezervácií
-  sl: rezervacijski sistem, spletna rezervacija, naročanje na termin, rezervacija, rezervirati
-  sv: bokningssystem, onlinebokning, bokning, reservation, reservera, boka
+  sk: rezervačný systém, online rezervácia, ?rezervácia, ?rezervovať, ?rezervácií
+  sl: rezervacijski sistem, spletna rezervacija, ?rezervacija, ?rezervirati
+  sv: bokningssystem, onlinebokning, ?bokning, ?reservation, ?reservera, ?boka
   see: digital calendar, online form
 
 system integration:
   bg: системна интеграция, интеграция на системи, ?интеграция, свързване на системи
   cs: systémová integrace, integrace systémů, integrátor, propojení systémů, napojení systémů
-  da: systemintegration, integration af systemer, integrere systemer, integrationer, integrationsplatform
-  de: Systemintegration, Systemintegrator, Integrationsplattform, integrieren, Systeme verbinden, Schnittstellenintegration
-  el: ολοκλήρωση συστημάτων, ενοποίηση συστημάτων, ολοκλήρωση, διασύνδεση συστημάτων
-  en: system integration, integration platform, iPaaS, software integration
-  es: integración de sistemas, plataforma de integración, integrador de sistemas, integración de software
-  et: süsteemide integreerimine, süsteemiintegratsioon, liidestamine, integratsioon, süsteemide integreerimise, liidestamise
-  fi: järjestelmäintegraatio, integraatioalusta, integraatiopalvelu, integroida, integraatiot, järjestelmien yhdistäminen
-  fr: intégration de systèmes, plateforme d'intégration, intégrateur, intégration logicielle, intégrateur de solutions, EAI
+  da: systemintegration, integration af systemer, integrere systemer, integrationer
+  de: Systemintegration, Systemintegrator, ?integrieren, Systeme verbinden, Schnittstellenintegration
+  el: ολοκλήρωση συστημάτων, ενοποίηση συστημάτων, ?ολοκλήρωση, διασύνδεση συστημάτων
+  en: system integration, software integration
+  es: integración de sistemas, integrador de sistemas, integración de software
+  et: süsteemide integreerimine, süsteemiintegratsioon, liidestamine, ?integratsioon, süsteemide integreerimise, liidestamise
+  fi: järjestelmäintegraatio, integraatiopalvelu, ?integroida, integraatiot, järjestelmien yhdistäminen
+  fr: intégration de systèmes, intégrateur, intégration logicielle, intégrateur de solutions, EAI
   ga: comhtháthú córas
   hr: integracija sustava, sistemska integracija, ?integracija, integrator
-  hu: rendszerintegráció, rendszerintegrátor, integráció, rendszerek összekapcsolása, integrálni
-  it: integrazione di sistemi, piattaforma di integrazione, system integrator, integrazione software
-  lt: sistemų integravimas, sistemų integracija, integracija, sistemų sujungimas
-  lv: sistēmu integrācija, integrācijas platforma, integrācija, sistēmu sasaiste, sistēmu sasaisšu
+  hu: rendszerintegráció, rendszerintegrátor, ?integráció, rendszerek összekapcsolása, ?integrálni
+  it: integrazione di sistemi, system integrator, integrazione software
+  lt: sistemų integravimas, sistemų integracija, ?integracija, sistemų sujungimas
+  lv: sistēmu integrācija, ?integrācija, sistēmu sasaiste, sistēmu sasaisšu
   mt: integrazzjoni tas-sistemi
-  nl: systeemintegratie, integratieplatform, systeemkoppeling, systemen koppelen, integreren
+  nl: systeemintegratie, systeemkoppeling, systemen koppelen, ?integreren
   pl: integracja systemów, integrator systemów, ?integracja, integrator, integracja aplikacji
-  pt: integração de sistemas, plataforma de integração, integrador de sistemas, integração de software
+  pt: integração de sistemas, integrador de sistemas, integração de software
   ro: integrare de sisteme, integrarea sistemelor, integrare software
   sk: systémová integrácia, integrácia systémov, integrátor, prepojenie systémov
   sl: sistemska integracija, povezovanje sistemov, ?integracija, integrator, integracija sistemov
-  sv: systemintegration, integrationsplattform, integrera system, integrationer, koppla ihop system
+  sv: systemintegration, integrera system, integrationer, koppla ihop system
   see: interoperability, application programming interface, middleware
 
 interoperability:
-  bg: оперативна съвместимост, съвместимост, съвместим
-  cs: interoperabilita, kompatibilita, kompatibilní
-  da: interoperabilitet, kompatibilitet, kompatibel, interoperabel
-  de: Interoperabilität, Kompatibilität, interoperabel, kompatibel
-  el: διαλειτουργικότητα, συμβατότητα, συμβατός, διαλειτουργικός
-  en: interoperability, compatibility
-  es: interoperabilidad, compatibilidad, compatible
-  et: koostalitlusvõime, koosvõime, ühilduvus
-  fi: yhteentoimivuus, yhteensopivuus, yhteensopiva, yhteentoimivuuden, yhteensopivuuden
-  fr: interopérabilité, compatibilité, interopérable, compatible
-  ga: idir-inoibritheacht, comhoiriúnacht
-  hr: interoperabilnost, kompatibilnost, kompatibilan
-  hu: interoperabilitás, együttműködési képesség, kompatibilitás, kompatibilis
-  it: interoperabilità, compatibilità, interoperabile, compatibile
-  lt: sąveikumas, suderinamumas, ?sąveika, suderinamas
-  lv: sadarbspēja, savietojamība, saderība
-  mt: interoperabbiltà, kompatibbiltà
-  nl: interoperabiliteit, compatibiliteit, compatibel, interoperabel, uitwisselbaarheid
-  pl: interoperacyjność, kompatybilność, kompatybilny, zgodność systemów
-  pt: interoperabilidade, compatibilidade, interoperável, compatível, compatíveis
-  ro: interoperabilitate, compatibilitate
-  sk: interoperabilita, kompatibilita, kompatibilný
-  sl: interoperabilnost, združljivost, kompatibilnost, združljiv
-  sv: interoperabilitet, kompatibilitet, kompatibel, interoperabel
-  see: system integration, vendor lock-in
+  bg: оперативна съвместимост
+  cs: interoperabilita
+  da: interoperabilitet, interoperabel
+  de: Interoperabilität, interoperabel
+  el: διαλειτουργικότητα, διαλειτουργικός
+  en: interoperability
+  es: interoperabilidad
+  et: koostalitlusvõime, koosvõime
+  fi: yhteentoimivuus, yhteentoimivuuden
+  fr: interopérabilité, interopérable
+  ga: idir-inoibritheacht
+  hr: interoperabilnost
+  hu: interoperabilitás, együttműködési képesség
+  it: interoperabilità, interoperabile
+  lt: sąveikumas, ?sąveika
+  lv: sadarbspēja
+  mt: interoperabbiltà
+  nl: interoperabiliteit, interoperabel, uitwisselbaarheid
+  pl: interoperacyjność
+  pt: interoperabilidade, interoperável
+  ro: interoperabilitate
+  sk: interoperabilita
+  sl: interoperabilnost
+  sv: interoperabilitet, interoperabel
+  see: system integration, vendor lock-in, compatibility
+
+compatibility:
+  bg: съвместимост, съвместим
+  cs: kompatibilita, kompatibilní
+  da: kompatibilitet, kompatibel
+  de: Kompatibilität, kompatibel
+  el: συμβατότητα, συμβατός
+  en: compatibility
+  es: compatibilidad, compatible
+  et: ühilduvus
+  fi: yhteensopivuus, yhteensopiva, yhteensopivuuden
+  fr: compatibilité, compatible
+  ga: comhoiriúnacht
+  hr: kompatibilnost, kompatibilan
+  hu: kompatibilitás, kompatibilis
+  it: compatibilità, compatibile
+  lt: suderinamumas, suderinamas
+  lv: savietojamība, saderība
+  mt: kompatibbiltà
+  nl: compatibiliteit, compatibel
+  pl: kompatybilność, kompatybilny, zgodność systemów
+  pt: compatibilidade, compatível, compatíveis
+  ro: compatibilitate
+  sk: kompatibilita, kompatibilný
+  sl: kompatibilnost, združljivost, združljiv
+  sv: kompatibilitet, kompatibel
+  see: interoperability
 
 middleware:
-  bg: междинен софтуер, сървър за приложения
-  cs: middleware, aplikační server
-  da: middleware, applikationsserver
-  de: Middleware, Anwendungsserver, Applikationsserver
-  el: ενδιάμεσο λογισμικό, διακομιστής εφαρμογών
-  en: middleware, application server
-  es: middleware, servidor de aplicaciones
-  et: vahevara, rakendusserver
-  fi: väliohjelmisto, sovelluspalvelin, sovelluspalvelimen
-  fr: intergiciel, middleware, serveur d'applications
-  ga: meánearraí, freastalaí feidhmchlár
-  hr: posrednički softver, aplikacijski poslužitelj, middleware
-  hu: köztes szoftver, alkalmazásszerver, middleware
-  it: middleware, server applicativo
-  lt: tarpinė programinė įranga, taikomųjų programų serveris
-  lv: starpprogrammatūra, lietojumprogrammu serveris
-  mt: middleware, server tal-applikazzjonijiet
-  nl: middleware, applicatieserver
-  pl: oprogramowanie pośredniczące, serwer aplikacji, middleware
-  pt: middleware, servidor de aplicações
-  ro: middleware, server de aplicații
-  sk: middleware, aplikačný server
-  sl: vmesna programska oprema, aplikacijski strežnik
-  sv: mellanprogramvara, applikationsserver
-  see: system integration, message broker
+  bg: междинен софтуер
+  cs: middleware
+  da: middleware
+  de: Middleware
+  el: ενδιάμεσο λογισμικό
+  en: middleware
+  es: middleware
+  et: vahevara
+  fi: väliohjelmisto
+  fr: intergiciel, middleware
+  ga: meánearraí
+  hr: posrednički softver, middleware
+  hu: köztes szoftver, middleware
+  it: middleware
+  lt: tarpinė programinė įranga
+  lv: starpprogrammatūra
+  mt: middleware
+  nl: middleware
+  pl: oprogramowanie pośredniczące, middleware
+  pt: middleware
+  ro: middleware
+  sk: middleware
+  sl: vmesna programska oprema
+  sv: mellanprogramvara
+  see: system integration, message broker, application server
+
+application server:
+  bg: сървър за приложения
+  cs: aplikační server
+  da: applikationsserver
+  de: Anwendungsserver, Applikationsserver
+  el: διακομιστής εφαρμογών
+  en: application server
+  es: servidor de aplicaciones
+  et: rakendusserver
+  fi: sovelluspalvelin, sovelluspalvelimen
+  fr: serveur d'applications
+  ga: freastalaí feidhmchlár
+  hr: aplikacijski poslužitelj
+  hu: alkalmazásszerver
+  it: server applicativo
+  lt: taikomųjų programų serveris
+  lv: lietojumprogrammu serveris
+  mt: server tal-applikazzjonijiet
+  nl: applicatieserver
+  pl: serwer aplikacji
+  pt: servidor de aplicações
+  ro: server de aplicații
+  sk: aplikačný server
+  sl: aplikacijski strežnik
+  sv: applikationsserver
+  see: middleware
 
 message broker:
-  bg: опашка за съобщения, брокер на съобщения, Kafka
-  cs: fronta zpráv, zprostředkovatel zpráv, Kafka
-  da: meddelelseskø, message broker, Kafka
-  de: Message Broker, Nachrichtenwarteschlange, Kafka
-  el: ουρά μηνυμάτων, message broker, Kafka, RabbitMQ
-  en: message broker, message queue, event bus, Kafka
-  es: cola de mensajes, intermediario de mensajes, Kafka
-  et: sõnumijärjekord, sõnumivahendaja, Kafka, sõnumijärjekorra
-  fi: viestijono, viestinvälittäjä, Kafka
-  fr: file de messages, courtier de messages, bus de messages, Kafka, RabbitMQ, file d'attente messages
-  ga: scuaine teachtaireachtaí, bróicéir teachtaireachtaí, Kafka
-  hr: red poruka, posrednik poruka, Kafka
-  hu: üzenetsor, üzenetközvetítő, Kafka
-  it: coda di messaggi, broker di messaggi, Kafka
-  lt: pranešimų eilė, pranešimų tarpininkas, Kafka
-  lv: ziņojumu rinda, ziņojumu starpnieks, Kafka
-  mt: kju tal-messaġġi, message broker, Kafka
-  nl: berichtenwachtrij, message broker, Kafka
-  pl: kolejka komunikatów, broker komunikatów, Kafka, RabbitMQ, system kolejkowy
-  pt: fila de mensagens, intermediário de mensagens, Kafka
-  ro: coadă de mesaje, broker de mesaje, Kafka
-  sk: front správ, sprostredkovateľ správ, Kafka
-  sl: sporočilna vrsta, posrednik sporočil, Kafka
-  sv: meddelandekö, meddelandeförmedlare, Kafka
-  see: middleware, data streaming
+  bg: опашка за съобщения, брокер на съобщения
+  cs: fronta zpráv, zprostředkovatel zpráv
+  da: meddelelseskø, message broker
+  de: Message Broker, Nachrichtenwarteschlange
+  el: ουρά μηνυμάτων, message broker
+  en: message broker, message queue
+  es: cola de mensajes, intermediario de mensajes
+  et: sõnumijärjekord, sõnumivahendaja, sõnumijärjekorra
+  fi: viestijono, viestinvälittäjä
+  fr: file de messages, courtier de messages, bus de messages, file d'attente messages
+  ga: scuaine teachtaireachtaí, bróicéir teachtaireachtaí
+  hr: red poruka, posrednik poruka
+  hu: üzenetsor, üzenetközvetítő
+  it: coda di messaggi, broker di messaggi
+  lt: pranešimų eilė, pranešimų tarpininkas
+  lv: ziņojumu rinda, ziņojumu starpnieks
+  mt: kju tal-messaġġi, message broker
+  nl: berichtenwachtrij, message broker
+  pl: kolejka komunikatów, broker komunikatów
+  pt: fila de mensagens, intermediário de mensagens
+  ro: coadă de mesaje, broker de mesaje
+  sk: front správ, sprostredkovateľ správ
+  sl: sporočilna vrsta, posrednik sporočil
+  sv: meddelandekö, meddelandeförmedlare
+  see: middleware, data streaming, Apache Kafka
+
+Apache Kafka:
+  bg: Apache Kafka, ?Kafka
+  cs: Apache Kafka, ?Kafka
+  da: Apache Kafka, ?Kafka
+  de: Apache Kafka, ?Kafka
+  el: Apache Kafka, ?Kafka
+  en: Apache Kafka, ?Kafka
+  es: Apache Kafka, ?Kafka
+  et: Apache Kafka, ?Kafka
+  fi: Apache Kafka, ?Kafka
+  fr: Apache Kafka, ?Kafka
+  ga: Apache Kafka, ?Kafka
+  hr: Apache Kafka, ?Kafka
+  hu: Apache Kafka, ?Kafka
+  it: Apache Kafka, ?Kafka
+  lt: Apache Kafka, ?Kafka
+  lv: Apache Kafka, ?Kafka
+  mt: Apache Kafka, ?Kafka
+  nl: Apache Kafka, ?Kafka
+  pl: Apache Kafka, ?Kafka
+  pt: Apache Kafka, ?Kafka
+  ro: Apache Kafka, ?Kafka
+  sk: Apache Kafka, ?Kafka
+  sl: Apache Kafka, ?Kafka
+  sv: Apache Kafka, ?Kafka
+  see: message broker
 
 batch processing:
-  bg: пакетна обработка, планиране на задачи
-  cs: dávkové zpracování, plánování úloh
-  da: batchbehandling, jobplanlægning
-  de: Stapelverarbeitung, Batch-Verarbeitung, Job-Scheduling
-  el: μαζική επεξεργασία, χρονοπρογραμματισμός εργασιών
-  en: batch processing, batch job, job scheduling, cron job
-  es: procesamiento por lotes, planificación de tareas, proceso batch, cron, tareas programadas
-  et: pakktöötlus, tööde ajastamine, tööde ajastamise
-  fi: eräajo, eräkäsittely, töiden ajastus
-  fr: traitement par lots, ordonnancement de tâches, traitement batch, cron, ordonnanceur
-  ga: baiscphróiseáil, sceidealú jabanna, baiscphróiseála
-  hr: skupna obrada, raspoređivanje poslova
-  hu: kötegelt feldolgozás, feladatütemezés
-  it: elaborazione batch, elaborazione a lotti, pianificazione dei job, ?batch, cron
-  lt: paketinis apdorojimas, užduočių planavimas
-  lv: pakešapstrāde, uzdevumu plānošana, pakešapstrāžu
+  bg: пакетна обработка
+  cs: dávkové zpracování
+  da: batchbehandling
+  de: Stapelverarbeitung, Batch-Verarbeitung
+  el: μαζική επεξεργασία
+  en: batch processing, batch job
+  es: procesamiento por lotes, proceso batch
+  et: pakktöötlus
+  fi: eräajo, eräkäsittely
+  fr: traitement par lots, traitement batch
+  ga: baiscphróiseáil, baiscphróiseála
+  hr: skupna obrada
+  hu: kötegelt feldolgozás
+  it: elaborazione batch, elaborazione a lotti, ?batch
+  lt: paketinis apdorojimas
+  lv: pakešapstrāde, pakešapstrāžu
   mt: ipproċessar f'lottijiet, batch processing
-  nl: batchverwerking, taakplanning
-  pl: przetwarzanie wsadowe, harmonogramowanie zadań
-  pt: processamento em lote, agendamento de tarefas, processamento batch, cron, tarefas agendadas
-  ro: procesare pe loturi, planificarea sarcinilor, cron, procesare batch
-  sk: dávkové spracovanie, plánovanie úloh
-  sl: paketna obdelava, razporejanje opravil
-  sv: batchbearbetning, satsvis bearbetning, jobbschemaläggning
-  see: data processing, high-performance computing
+  nl: batchverwerking
+  pl: przetwarzanie wsadowe
+  pt: processamento em lote, processamento batch
+  ro: procesare pe loturi, procesare batch
+  sk: dávkové spracovanie
+  sl: paketna obdelava
+  sv: batchbearbetning, satsvis bearbetning
+  see: data processing, high-performance computing, job scheduling
+
+job scheduling:
+  bg: планиране на задачи
+  cs: plánování úloh
+  da: jobplanlægning
+  de: Job-Scheduling
+  el: χρονοπρογραμματισμός εργασιών
+  en: cron job, job scheduling
+  es: planificación de tareas, cron, tareas programadas
+  et: tööde ajastamine, tööde ajastamise
+  fi: töiden ajastus
+  fr: ordonnancement de tâches, cron, ordonnanceur
+  ga: sceidealú jabanna
+  hr: raspoređivanje poslova
+  hu: feladatütemezés
+  it: cron, pianificazione dei job
+  lt: užduočių planavimas
+  lv: uzdevumu plānošana
+  mt: skedar tal-kompiti
+  nl: taakplanning
+  pl: harmonogramowanie zadań
+  pt: agendamento de tarefas, cron, tarefas agendadas
+  ro: planificarea sarcinilor, cron
+  sk: plánovanie úloh
+  sl: razporejanje opravil
+  sv: jobbschemaläggning
+  see: batch processing
 
 distributed computing:
-  bg: разпределени изчисления, разпределена система, паралелни изчисления
-  cs: distribuované výpočty, distribuovaný systém, paralelní výpočty
-  da: distribueret databehandling, distribueret system, parallelle beregninger
-  de: verteiltes Rechnen, verteiltes System, Parallelrechnen, Grid-Computing
-  el: κατανεμημένη υπολογιστική, κατανεμημένο σύστημα, παράλληλη επεξεργασία
-  en: distributed computing, distributed system, parallel computing, grid computing
-  es: computación distribuida, sistema distribuido, computación paralela
-  et: hajusarvutus, hajussüsteem, paralleelarvutus
-  fi: hajautettu laskenta, hajautettu järjestelmä, rinnakkaislaskenta
-  fr: calcul distribué, système distribué, calcul parallèle, grille de calcul, grid computing
-  ga: ríomhaireacht dháilte, córas dáilte, ríomhaireacht chomhthreomhar
-  hr: distribuirano računalstvo, raspodijeljeni sustav, paralelno računanje
-  hu: elosztott számítástechnika, elosztott rendszer, párhuzamos számítás
-  it: calcolo distribuito, sistema distribuito, calcolo parallelo
-  lt: paskirstytieji skaičiavimai, paskirstytoji sistema, lygiagretieji skaičiavimai
-  lv: dalītā skaitļošana, izkliedētā sistēma, paralēlā skaitļošana
+  bg: разпределени изчисления, разпределена система
+  cs: distribuované výpočty, distribuovaný systém
+  da: distribueret databehandling, distribueret system
+  de: verteiltes Rechnen, verteiltes System
+  el: κατανεμημένη υπολογιστική, κατανεμημένο σύστημα
+  en: distributed computing, distributed system
+  es: computación distribuida, sistema distribuido
+  et: hajusarvutus, hajussüsteem
+  fi: hajautettu laskenta, hajautettu järjestelmä
+  fr: calcul distribué, système distribué
+  ga: ríomhaireacht dháilte, córas dáilte
+  hr: distribuirano računalstvo, raspodijeljeni sustav
+  hu: elosztott számítástechnika, elosztott rendszer
+  it: calcolo distribuito, sistema distribuito
+  lt: paskirstytieji skaičiavimai, paskirstytoji sistema
+  lv: dalītā skaitļošana, izkliedētā sistēma
   mt: computing distribwit, sistema distribwita
-  nl: gedistribueerd rekenen, gedistribueerd systeem, parallel rekenen
-  pl: przetwarzanie rozproszone, system rozproszony, obliczenia równoległe
-  pt: computação distribuída, sistema distribuído, computação paralela
-  ro: calcul distribuit, sistem distribuit, calcul paralel
-  sk: distribuované výpočty, distribuovaný systém, paralelné výpočty
-  sl: porazdeljeno računalništvo, porazdeljeni sistem, vzporedno računanje
-  sv: distribuerad databehandling, distribuerat system, parallellberäkning
-  see: high-performance computing, cloud federation
+  nl: gedistribueerd rekenen, gedistribueerd systeem
+  pl: przetwarzanie rozproszone, system rozproszony
+  pt: computação distribuída, sistema distribuído
+  ro: calcul distribuit, sistem distribuit
+  sk: distribuované výpočty, distribuovaný systém
+  sl: porazdeljeno računalništvo, porazdeljeni sistem
+  sv: distribuerad databehandling, distribuerat system
+  see: high-performance computing, cloud federation, parallel computing
+
+parallel computing:
+  bg: паралелни изчисления
+  cs: paralelní výpočty
+  da: parallelle beregninger
+  de: Parallelrechnen
+  el: παράλληλη επεξεργασία
+  en: parallel computing
+  es: computación paralela
+  et: paralleelarvutus
+  fi: rinnakkaislaskenta
+  fr: calcul parallèle
+  ga: ríomhaireacht chomhthreomhar
+  hr: paralelno računanje
+  hu: párhuzamos számítás
+  it: calcolo parallelo
+  lt: lygiagretieji skaičiavimai
+  lv: paralēlā skaitļošana
+  mt: computing parallel
+  nl: parallel rekenen
+  pl: obliczenia równoległe
+  pt: computação paralela
+  ro: calcul paralel
+  sk: paralelné výpočty
+  sl: vzporedno računanje
+  sv: parallellberäkning
+  see: distributed computing, high-performance computing
 
 cloud federation:
   bg: федерация от облаци, федеративен облак
   cs: federace cloudů, federovaný cloud
   da: føderation af clouds, fødereret cloud
-  de: Cloud-Föderation, föderierte Cloud, Cloud-Edge-Kontinuum
+  de: Cloud-Föderation, föderierte Cloud
   el: ομοσπονδία νεφών, ομόσπονδο νέφος
-  en: cloud federation, federated cloud, cloud-edge continuum
+  en: cloud federation, federated cloud
   es: federación de nubes, nube federada
   et: pilvede föderatsioon, liitpilv
   fi: pilvifederaatio, federoitu pilvi
@@ -2215,31 +3700,58 @@ cloud federation:
   see: sovereign cloud, edge computing, data space
 
 cloud region:
-  bg: облачен регион, зона на наличност
-  cs: cloudový region, zóna dostupnosti
-  da: cloudregion, tilgængelighedszone
-  de: Cloud-Region, Verfügbarkeitszone, Serverstandort
-  el: περιοχή νέφους, ζώνη διαθεσιμότητας
-  en: cloud region, availability zone, server location
-  es: región de nube, zona de disponibilidad
-  et: pilveregioon, käideldavustsoon, serveri asukoht
-  fi: pilvialue, käytettävyysvyöhyke, palvelinsijainti, palvelinsijainnin
-  fr: région cloud, zone de disponibilité, localisation des serveurs
-  ga: réigiún néil, crios infhaighteachta
-  hr: regija oblaka, zona dostupnosti
-  hu: felhőrégió, rendelkezésre állási zóna
-  it: regione cloud, zona di disponibilità
-  lt: debesijos regionas, prieinamumo zona
-  lv: mākoņa reģions, pieejamības zona
-  mt: reġjun tal-cloud, żona ta' disponibbiltà
-  nl: cloudregio, beschikbaarheidszone, serverlocatie
-  pl: region chmury, strefa dostępności
-  pt: região de nuvem, zona de disponibilidade
-  ro: regiune cloud, zonă de disponibilitate
-  sk: cloudový región, zóna dostupnosti
-  sl: regija oblaka, območje razpoložljivosti
-  sv: molnregion, tillgänglighetszon
-  see: data centre, cloud provider
+  bg: облачен регион
+  cs: cloudový region
+  da: cloudregion
+  de: Cloud-Region
+  el: περιοχή νέφους
+  en: cloud region
+  es: región de nube
+  et: pilveregioon
+  fi: pilvialue
+  fr: région cloud
+  ga: réigiún néil
+  hr: regija oblaka
+  hu: felhőrégió
+  it: regione cloud
+  lt: debesijos regionas
+  lv: mākoņa reģions
+  mt: reġjun tal-cloud
+  nl: cloudregio
+  pl: region chmury
+  pt: região de nuvem
+  ro: regiune cloud
+  sk: cloudový región
+  sl: regija oblaka
+  sv: molnregion
+  see: data centre, cloud provider, availability zone, data residency
+
+availability zone:
+  bg: зона на наличност
+  cs: zóna dostupnosti
+  da: tilgængelighedszone
+  de: Verfügbarkeitszone
+  el: ζώνη διαθεσιμότητας
+  en: availability zone
+  es: zona de disponibilidad
+  et: käideldavustsoon
+  fi: käytettävyysvyöhyke
+  fr: zone de disponibilité
+  ga: crios infhaighteachta
+  hr: zona dostupnosti
+  hu: rendelkezésre állási zóna
+  it: zona di disponibilità
+  lt: prieinamumo zona
+  lv: pieejamības zona
+  mt: żona ta' disponibbiltà
+  nl: beschikbaarheidszone
+  pl: strefa dostępności
+  pt: zona de disponibilidade
+  ro: zonă de disponibilitate
+  sk: zóna dostupnosti
+  sl: območje razpoložljivosti
+  sv: tillgänglighetszon
+  see: cloud region
 
 multi-tenancy:
   bg: споделена облачна архитектура, multi-tenant
@@ -2247,7 +3759,7 @@ multi-tenancy:
   da: multitenancy, multi-tenant
   de: Mandantenfähigkeit, mandantenfähig, Multi-Tenancy
   el: πολυμίσθωση, multi-tenancy
-  en: multi-tenancy, multi-tenant, tenant isolation
+  en: multi-tenancy, multi-tenant
   es: multitenencia, multiinquilino, multi-tenant
   et: mitmikrent, multi-tenancy, mitmikrendi
   fi: monivuokralaisuus, multi-tenant, monivuokralaisuuden
@@ -2269,83 +3781,164 @@ multi-tenancy:
   see: software as a service, cloud computing
 
 virtual desktop:
-  bg: виртуален работен плот, отдалечен работен плот, VDI, remote desktop, RDP
-  cs: virtuální plocha, vzdálená plocha, VDI, remote desktop, RDP
-  da: virtuelt skrivebord, fjernskrivebord, VDI, Citrix, remote desktop, terminalserver, virtuel arbejdsplads
-  de: virtueller Desktop, Remote-Desktop, virtueller Arbeitsplatz, VDI, Virtual Desktop, Citrix, Cloud-PC
-  el: εικονική επιφάνεια εργασίας, απομακρυσμένη επιφάνεια εργασίας, VDI, απομακρυσμένος υπολογιστής, remote desktop
-  en: virtual desktop, remote desktop, desktop as a service, VDI, Citrix, DaaS, virtual workplace
-  es: escritorio virtual, escritorio remoto, VDI, Citrix, DaaS
-  et: virtuaalne töölaud, kaugtöölaud, VDI, remote desktop, kaugarvuti, kaugtöölaua
-  fi: virtuaalityöpöytä, etätyöpöytä, VDI, Citrix, remote desktop, virtuaalinen työasema, virtuaalityöpöydän
-  fr: bureau virtuel, bureau à distance, poste de travail virtuel, VDI, Citrix
-  ga: deasc fhíorúil, cianduasc, VDI, remote desktop
-  hr: virtualna radna površina, udaljena radna površina, VDI, remote desktop, RDP
-  hu: virtuális asztal, távoli asztal, VDI, Citrix, remote desktop
-  it: desktop virtuale, desktop remoto, VDI, Citrix, DaaS
-  lt: virtualus darbalaukis, nuotolinis darbalaukis, VDI, remote desktop
-  lv: virtuālā darbvirsma, attālā darbvirsma, VDI, remote desktop
-  mt: desktop virtwali, desktop remot, VDI, remote desktop
-  nl: virtuele desktop, extern bureaublad, virtuele werkplek, VDI, Citrix, cloudwerkplek, remote desktop
-  pl: wirtualny pulpit, zdalny pulpit, VDI, pulpit zdalny, remote desktop, RDP
-  pt: ambiente de trabalho virtual, ambiente de trabalho remoto, VDI, desktop virtual, desktop remoto, área de trabalho remota, Citrix
-  ro: desktop virtual, desktop la distanță, VDI, Citrix, desktopuri virtuale
-  sk: virtuálna plocha, vzdialená plocha, VDI, remote desktop, RDP
-  sl: navidezno namizje, oddaljeno namizje, VDI, oddaljena pomoč namizje, remote desktop, RDP
-  sv: virtuellt skrivbord, fjärrskrivbord, virtuell arbetsplats, VDI, Citrix, remote desktop, terminalserver
-  see: digital workplace, remote maintenance, virtual machine
+  bg: виртуален работен плот, VDI
+  cs: virtuální plocha, VDI
+  da: virtuelt skrivebord, VDI, virtuel arbejdsplads
+  de: virtueller Desktop, virtueller Arbeitsplatz, VDI, Virtual Desktop, Cloud-PC
+  el: εικονική επιφάνεια εργασίας, VDI
+  en: virtual desktop, desktop as a service, VDI, DaaS, virtual workplace
+  es: escritorio virtual, VDI, DaaS
+  et: virtuaalne töölaud, VDI
+  fi: virtuaalityöpöytä, VDI, virtuaalinen työasema, virtuaalityöpöydän
+  fr: bureau virtuel, poste de travail virtuel, VDI
+  ga: deasc fhíorúil, VDI
+  hr: virtualna radna površina, VDI
+  hu: virtuális asztal, VDI
+  it: desktop virtuale, VDI, DaaS
+  lt: virtualus darbalaukis, VDI
+  lv: virtuālā darbvirsma, VDI
+  mt: desktop virtwali, VDI
+  nl: virtuele desktop, virtuele werkplek, VDI, cloudwerkplek
+  pl: wirtualny pulpit, VDI
+  pt: ambiente de trabalho virtual, VDI, desktop virtual
+  ro: desktop virtual, VDI, desktopuri virtuale
+  sk: virtuálna plocha, VDI
+  sl: navidezno namizje, VDI
+  sv: virtuellt skrivbord, virtuell arbetsplats, VDI
+  see: digital workplace, remote maintenance, virtual machine, remote desktop
+
+remote desktop:
+  bg: remote desktop, RDP, отдалечен работен плот
+  cs: remote desktop, RDP, vzdálená plocha
+  da: remote desktop, fjernskrivebord
+  de: Remotedesktop, Remote-Desktop
+  el: remote desktop, απομακρυσμένη επιφάνεια εργασίας, απομακρυσμένος υπολογιστής
+  en: remote desktop
+  es: escritorio remoto
+  et: remote desktop, kaugtöölaud, kaugtöölaua
+  fi: remote desktop, etätyöpöytä
+  fr: bureau à distance
+  ga: remote desktop, cianduasc
+  hr: remote desktop, RDP, udaljena radna površina
+  hu: remote desktop, távoli asztal
+  it: desktop remoto
+  lt: remote desktop, nuotolinis darbalaukis
+  lv: remote desktop, attālā darbvirsma
+  mt: remote desktop, desktop remot
+  nl: remote desktop, extern bureaublad
+  pl: remote desktop, RDP, zdalny pulpit, pulpit zdalny
+  pt: ambiente de trabalho remoto, desktop remoto, área de trabalho remota
+  ro: desktop la distanță
+  sk: remote desktop, RDP, vzdialená plocha
+  sl: remote desktop, RDP, oddaljeno namizje
+  sv: remote desktop, fjärrskrivbord
+  see: virtual desktop, remote maintenance
 
 remote maintenance:
-  bg: отдалечена поддръжка, дистанционна поддръжка, отдалечен достъп, TeamViewer, AnyDesk
-  cs: vzdálená správa, vzdálená podpora, vzdálený přístup, TeamViewer, AnyDesk
-  da: fjernsupport, fjernadgang, fjernvedligeholdelse, TeamViewer, fjernhjælp, fjernstyre computer
-  de: Fernwartung, Fernzugriff, Remote-Support, TeamViewer, Remotezugriff, Fernsteuerung PC
-  el: απομακρυσμένη υποστήριξη, απομακρυσμένη πρόσβαση, remote support, TeamViewer
-  en: remote maintenance, remote support, remote access, remote assistance, TeamViewer
-  es: asistencia remota, mantenimiento remoto, acceso remoto, asistencia a distancia, TeamViewer, telemantenimiento
-  et: kaughooldus, kaugtugi, kaugjuurdepääs, TeamViewer, kaugtoe
-  fi: etähuolto, etätuki, etäkäyttö, TeamViewer, etäyhteys, etähallinta, etähuollon
-  fr: télémaintenance, assistance à distance, accès à distance, prise en main, TeamViewer, maintenance à distance, télé-assistance
-  ga: cianchothabháil, ciantacaíocht, cianrochtain, TeamViewer, cianchothabhála, ciantacaíochta
-  hr: daljinsko održavanje, udaljena podrška, udaljeni pristup, TeamViewer, AnyDesk, daljinska podrška
-  hu: távkarbantartás, távsegítség, távoli hozzáférés, TeamViewer, távoli segítség, távelérés
-  it: manutenzione remota, assistenza remota, accesso remoto, teleassistenza, TeamViewer, controllo remoto PC
-  lt: nuotolinė priežiūra, nuotolinė pagalba, nuotolinė prieiga, TeamViewer, prisijungimas per atstumą
-  lv: attālinātā apkope, attālinātais atbalsts, attālā piekļuve, TeamViewer, attālā palīdzība
-  mt: manutenzjoni mill-bogħod, appoġġ mill-bogħod, aċċess mill-bogħod, TeamViewer
-  nl: onderhoud op afstand, hulp op afstand, toegang op afstand, TeamViewer, overnemen op afstand, externe toegang
-  pl: zdalna pomoc, zdalny dostęp, zdalne wsparcie, TeamViewer, AnyDesk, zdalny serwis
-  pt: manutenção remota, assistência remota, acesso remoto, assistência à distância, TeamViewer, suporte remoto
-  ro: asistență la distanță, mentenanță la distanță, acces de la distanță, suport la distanță, TeamViewer, conectare de la distanță
-  sk: vzdialená správa, vzdialená podpora, vzdialený prístup, TeamViewer, AnyDesk
-  sl: vzdrževanje na daljavo, podpora na daljavo, oddaljeni dostop, TeamViewer, AnyDesk, oddaljena pomoč
-  sv: fjärrsupport, fjärråtkomst, fjärrunderhåll, TeamViewer, fjärrhjälp, fjärrstyra datorn
-  see: virtual desktop, technical support
+  bg: отдалечена поддръжка, дистанционна поддръжка
+  cs: vzdálená správa, vzdálená podpora
+  da: fjernsupport, fjernvedligeholdelse, fjernhjælp
+  de: Fernwartung, Remote-Support
+  el: απομακρυσμένη υποστήριξη, remote support
+  en: remote maintenance, remote support, remote assistance
+  es: asistencia remota, mantenimiento remoto, asistencia a distancia, telemantenimiento
+  et: kaughooldus, kaugtugi, kaugtoe
+  fi: etähuolto, etätuki, etähallinta, etähuollon
+  fr: télémaintenance, assistance à distance, maintenance à distance, télé-assistance
+  ga: cianchothabháil, ciantacaíocht, cianchothabhála, ciantacaíochta
+  hr: daljinsko održavanje, udaljena podrška, daljinska podrška
+  hu: távkarbantartás, távsegítség, távoli segítség
+  it: manutenzione remota, assistenza remota, teleassistenza
+  lt: nuotolinė priežiūra, nuotolinė pagalba
+  lv: attālinātā apkope, attālinātais atbalsts, attālā palīdzība
+  mt: manutenzjoni mill-bogħod, appoġġ mill-bogħod
+  nl: onderhoud op afstand, hulp op afstand
+  pl: zdalna pomoc, zdalne wsparcie, zdalny serwis
+  pt: manutenção remota, assistência remota, assistência à distância, suporte remoto
+  ro: asistență la distanță, mentenanță la distanță, suport la distanță
+  sk: vzdialená správa, vzdialená podpora
+  sl: vzdrževanje na daljavo, podpora na daljavo, oddaljena pomoč
+  sv: fjärrsupport, fjärrunderhåll, fjärrhjälp
+  see: virtual desktop, technical support, remote access, TeamViewer
+
+remote access:
+  bg: отдалечен достъп
+  cs: vzdálený přístup
+  da: fjernadgang, fjernstyre computer
+  de: Fernzugriff, Remotezugriff, Fernsteuerung PC
+  el: απομακρυσμένη πρόσβαση
+  en: remote access
+  es: acceso remoto
+  et: kaugjuurdepääs
+  fi: etäkäyttö, etäyhteys
+  fr: accès à distance, prise en main
+  ga: cianrochtain
+  hr: udaljeni pristup
+  hu: távoli hozzáférés, távelérés
+  it: accesso remoto, controllo remoto PC
+  lt: nuotolinė prieiga, prisijungimas per atstumą
+  lv: attālā piekļuve
+  mt: aċċess mill-bogħod
+  nl: toegang op afstand, overnemen op afstand, externe toegang
+  pl: zdalny dostęp
+  pt: acesso remoto
+  ro: acces de la distanță, conectare de la distanță
+  sk: vzdialený prístup
+  sl: oddaljeni dostop
+  sv: fjärråtkomst, fjärrstyra datorn
+  see: remote maintenance, remote desktop, virtual private network
+
+TeamViewer:
+  bg: TeamViewer
+  cs: TeamViewer
+  da: TeamViewer
+  de: TeamViewer
+  el: TeamViewer
+  en: TeamViewer
+  es: TeamViewer
+  et: TeamViewer
+  fi: TeamViewer
+  fr: TeamViewer
+  ga: TeamViewer
+  hr: TeamViewer
+  hu: TeamViewer
+  it: TeamViewer
+  lt: TeamViewer
+  lv: TeamViewer
+  mt: TeamViewer
+  nl: TeamViewer
+  pl: TeamViewer
+  pt: TeamViewer
+  ro: TeamViewer
+  sk: TeamViewer
+  sl: TeamViewer
+  sv: TeamViewer
+  see: remote maintenance
 
 digital workplace:
-  bg: дигитално работно място, цифрово работно място, Microsoft 365
-  cs: digitální pracoviště, digitální pracovní prostředí, Microsoft 365
+  bg: дигитално работно място, цифрово работно място
+  cs: digitální pracoviště, digitální pracovní prostředí
   da: digital arbejdsplads, digitalt arbejdsmiljø
   de: digitaler Arbeitsplatz, Digital Workplace, Modern Workplace
-  el: ψηφιακός χώρος εργασίας, ψηφιακό γραφείο, Microsoft 365
-  en: digital workplace, digital workspace, modern workplace, Microsoft 365, online workspace
-  es: puesto de trabajo digital, espacio de trabajo digital, Microsoft 365, puesto digital
+  el: ψηφιακός χώρος εργασίας, ψηφιακό γραφείο
+  en: digital workplace, digital workspace, modern workplace, online workspace
+  es: puesto de trabajo digital, espacio de trabajo digital, puesto digital
   et: digitaalne töökoht, digitaalne töökeskkond
   fi: digitaalinen työpaikka, digitaalinen työympäristö
-  fr: environnement de travail numérique, poste de travail numérique, digital workplace, Microsoft 365, espace de travail, poste de travail
+  fr: environnement de travail numérique, poste de travail numérique, digital workplace
   ga: ionad oibre digiteach, spás oibre digiteach
-  hr: digitalno radno mjesto, digitalni radni prostor, Microsoft 365
+  hr: digitalno radno mjesto, digitalni radni prostor
   hu: digitális munkahely, digitális munkakörnyezet
-  it: postazione di lavoro digitale, digital workplace, spazio di lavoro digitale, Microsoft 365, postazione di lavoro
+  it: postazione di lavoro digitale, digital workplace, spazio di lavoro digitale
   lt: skaitmeninė darbo vieta, skaitmeninė darbo aplinka
   lv: digitālā darbvieta, digitālā darba vide
   mt: post tax-xogħol diġitali
   nl: digitale werkplek, digitale werkomgeving, online werkplek, moderne werkplek
-  pl: cyfrowe miejsce pracy, cyfrowe środowisko pracy, Microsoft 365, narzędzia do pracy
-  pt: local de trabalho digital, posto de trabalho digital, Microsoft 365, posto digital
-  ro: loc de muncă digital, spațiu de lucru digital, Microsoft 365
-  sk: digitálne pracovisko, digitálne pracovné prostredie, Microsoft 365
-  sl: digitalno delovno mesto, digitalno delovno okolje, Microsoft 365
+  pl: cyfrowe miejsce pracy, cyfrowe środowisko pracy
+  pt: local de trabalho digital, posto de trabalho digital, posto digital
+  ro: loc de muncă digital, spațiu de lucru digital
+  sk: digitálne pracovisko, digitálne pracovné prostredie
+  sl: digitalno delovno mesto, digitalno delovno okolje
   sv: digital arbetsplats, digital arbetsmiljö
   see: collaboration software, office software, virtual desktop
 
@@ -2354,7 +3947,7 @@ business software:
   cs: podnikový software, firemní software, podnikový informační systém, program pro firmy
   da: erhvervssoftware, virksomhedssoftware, forretningssystem, brancheløsning, virksomhedssystem
   de: Unternehmenssoftware, Business-Software, Geschäftsanwendung, Firmensoftware, Branchensoftware, Businesssoftware
-  el: επιχειρησιακό λογισμικό, λογισμικό επιχειρήσεων, εμπορική διαχείριση, πρόγραμμα για επιχειρήσεις
+  el: επιχειρησιακό λογισμικό, λογισμικό επιχειρήσεων, πρόγραμμα για επιχειρήσεις
   en: business software, enterprise software, business application, company software
   es: software empresarial, software de gestión, aplicación empresarial, programa de gestión, software para empresas, programas para empresas
   et: äritarkvara, ettevõttetarkvara, ettevõtte tarkvara
@@ -2377,334 +3970,820 @@ business software:
   see: enterprise resource planning, customer relationship management, software
 
 enterprise resource planning:
-  bg: ERP, планиране на ресурсите, ERP система, SAP, ERP софтуер
-  cs: ERP, plánování podnikových zdrojů, ERP systém, SAP, informační systém ERP
-  da: ERP, ERP-system, virksomhedsressourceplanlægning, SAP, Navision, økonomisystem, Business Central
-  de: ERP, ERP-System, Warenwirtschaft, Warenwirtschaftssystem, ERP-Software, SAP, Wawi
-  el: ERP, σύστημα ERP, ενδοεπιχειρησιακός σχεδιασμός, SAP, εμπορολογιστικό πρόγραμμα
-  en: ERP, enterprise resource planning, ERP system, SAP, Odoo, ERP software
-  es: ERP, planificación de recursos empresariales, sistema ERP, SAP, Odoo, programa ERP
-  et: ERP, majandustarkvara, ettevõtte ressursiplaneerimine, SAP, ettevõtte ressursiplaneerimise
-  fi: ERP, toiminnanohjaus, toiminnanohjausjärjestelmä, ERP-järjestelmä, SAP, Netvisor, toiminnanohjauksen
-  fr: ERP, progiciel de gestion intégré, PGI, SAP, logiciel ERP, Odoo
+  bg: ERP, планиране на ресурсите, ERP система, ERP софтуер
+  cs: ERP, plánování podnikových zdrojů, ERP systém, informační systém ERP
+  da: ERP, ERP-system, virksomhedsressourceplanlægning
+  de: ERP, ERP-System, ERP-Software
+  el: ERP, σύστημα ERP, ενδοεπιχειρησιακός σχεδιασμός, εμπορολογιστικό πρόγραμμα
+  en: ERP, enterprise resource planning, ERP system, ERP software
+  es: ERP, planificación de recursos empresariales, sistema ERP, programa ERP
+  et: ERP, majandustarkvara, ettevõtte ressursiplaneerimine, ettevõtte ressursiplaneerimise
+  fi: ERP, toiminnanohjaus, toiminnanohjausjärjestelmä, ERP-järjestelmä, toiminnanohjauksen
+  fr: ERP, progiciel de gestion intégré, PGI, logiciel ERP
   ga: ERP, pleanáil acmhainní fiontair
-  hr: ERP, planiranje resursa poduzeća, ERP sustav, SAP, ERP program
-  hu: ERP, vállalatirányítási rendszer, integrált vállalatirányítás, ERP-rendszer, SAP, vállalatirányítási szoftver
-  it: ERP, sistema ERP, gestionale ERP, SAP, Odoo, software ERP
-  lt: ERP, verslo valdymo sistema, išteklių planavimo sistema, Navision, SAP, Rivilė
-  lv: ERP, uzņēmuma resursu vadība, resursu vadības sistēma, Horizon
-  mt: ERP, ippjanar tar-riżorsi tal-intrapriża, SAP
-  nl: ERP, ERP-systeem, ERP-software, Odoo, Exact
-  pl: ERP, system ERP, planowanie zasobów przedsiębiorstwa, SAP, oprogramowanie ERP, program ERP
-  pt: ERP, sistema ERP, planeamento de recursos empresariais, SAP, PHC, Primavera ERP, Odoo
-  ro: ERP, sistem ERP, planificarea resurselor întreprinderii, SAP, Odoo, program ERP
-  sk: ERP, ERP systém, plánovanie podnikových zdrojov, SAP
-  sl: ERP, sistem ERP, celovita programska rešitev, SAP, ERP sistem, poslovni informacijski sistem
-  sv: ERP, ERP-system, resursplaneringssystem, SAP, Odoo, affärssystemet
-  see: business software, accounting software, inventory
+  hr: ERP, planiranje resursa poduzeća, ERP sustav, ERP program
+  hu: ERP, vállalatirányítási rendszer, integrált vállalatirányítás, ERP-rendszer, vállalatirányítási szoftver
+  it: ERP, sistema ERP, gestionale ERP, software ERP
+  lt: ERP, verslo valdymo sistema, išteklių planavimo sistema
+  lv: ERP, uzņēmuma resursu vadība, resursu vadības sistēma
+  mt: ERP, ippjanar tar-riżorsi tal-intrapriża
+  nl: ERP, ERP-systeem, ERP-software
+  pl: ERP, system ERP, planowanie zasobów przedsiębiorstwa, oprogramowanie ERP, program ERP
+  pt: ERP, sistema ERP, planeamento de recursos empresariais
+  ro: ERP, sistem ERP, planificarea resurselor întreprinderii, program ERP
+  sk: ERP, ERP systém, plánovanie podnikových zdrojov
+  sl: ERP, sistem ERP, celovita programska rešitev, ERP sistem, poslovni informacijski sistem
+  sv: ERP, ERP-system, resursplaneringssystem, affärssystemet
+  see: business software, accounting software, inventory, SAP
+
+SAP:
+  bg: ?SAP
+  cs: ?SAP
+  da: ?SAP
+  de: ?SAP
+  el: ?SAP
+  en: ?SAP, SAP ERP
+  es: ?SAP
+  et: ?SAP
+  fi: ?SAP
+  fr: ?SAP
+  ga: ?SAP
+  hr: ?SAP
+  hu: ?SAP
+  it: ?SAP
+  lt: ?SAP
+  lv: ?SAP
+  mt: ?SAP
+  nl: SAP ERP
+  pl: ?SAP
+  pt: ?SAP
+  ro: ?SAP
+  sk: ?SAP
+  sl: ?SAP
+  sv: ?SAP
+  see: enterprise resource planning
+
+Odoo:
+  bg: Odoo
+  cs: Odoo
+  da: Odoo
+  de: Odoo
+  el: Odoo
+  en: Odoo
+  es: Odoo
+  et: Odoo
+  fi: Odoo
+  fr: Odoo
+  ga: Odoo
+  hr: Odoo
+  hu: Odoo
+  it: Odoo
+  lt: Odoo
+  lv: Odoo
+  mt: Odoo
+  nl: Odoo
+  pl: Odoo
+  pt: Odoo
+  ro: Odoo
+  sk: Odoo
+  sl: Odoo
+  sv: Odoo
+  see: enterprise resource planning
 
 customer relationship management:
-  bg: CRM, управление на клиенти, връзки с клиенти, CRM система, база клиенти
-  cs: CRM, řízení vztahů se zákazníky, systém CRM, databáze zákazníků
-  da: CRM, kundestyring, kundehåndtering, CRM-system, kundesystem, Salesforce, kundekartotek
-  de: CRM, Kundenverwaltung, Kundenbeziehungsmanagement, Kundenmanagement, CRM-System, CRM-Software, Salesforce
-  el: CRM, διαχείριση πελατών, διαχείριση πελατειακών σχέσεων, πελατολόγιο, λογισμικό CRM
-  en: CRM, customer relationship management, customer management, Salesforce, customer database software, CRM software
-  es: CRM, gestión de clientes, gestión de relaciones con clientes, software CRM, Salesforce, relación con clientes
-  et: CRM, kliendihaldus, kliendisuhete haldus, kliendibaas, kliendihaldustarkvara, kliendibaasi
-  fi: CRM, asiakkuudenhallinta, asiakashallinta, CRM-järjestelmä, asiakashallintajärjestelmä, Salesforce
-  fr: CRM, GRC, gestion de la relation client, gestion des clients, relation client, logiciel CRM, Salesforce
+  bg: CRM, управление на клиенти, връзки с клиенти, CRM система
+  cs: CRM, řízení vztahů se zákazníky, systém CRM
+  da: CRM, kundestyring, kundehåndtering, CRM-system, kundesystem
+  de: CRM, Kundenverwaltung, Kundenbeziehungsmanagement, Kundenmanagement, CRM-System, CRM-Software
+  el: CRM, διαχείριση πελατών, διαχείριση πελατειακών σχέσεων, λογισμικό CRM
+  en: CRM, customer relationship management, customer management, customer database software, CRM software
+  es: CRM, gestión de clientes, gestión de relaciones con clientes, software CRM, relación con clientes
+  et: CRM, kliendihaldus, kliendisuhete haldus, kliendihaldustarkvara
+  fi: CRM, asiakkuudenhallinta, asiakashallinta, CRM-järjestelmä, asiakashallintajärjestelmä
+  fr: CRM, GRC, gestion de la relation client, gestion des clients, relation client, logiciel CRM
   ga: CRM, bainistíocht caidrimh custaiméirí
-  hr: CRM, upravljanje odnosima s klijentima, upravljanje kupcima, CRM sustav, baza kupaca
-  hu: CRM, ügyfélkapcsolat-kezelés, ügyfélkezelés, CRM-rendszer, ügyfélnyilvántartás, Salesforce
-  it: CRM, gestione clienti, gestione delle relazioni con i clienti, software CRM, Salesforce, relazione con clienti
+  hr: CRM, upravljanje odnosima s klijentima, upravljanje kupcima, CRM sustav
+  hu: CRM, ügyfélkapcsolat-kezelés, ügyfélkezelés, CRM-rendszer, ügyfélnyilvántartás
+  it: CRM, gestione clienti, gestione delle relazioni con i clienti, software CRM, relazione con clienti
   lt: CRM, ryšių su klientais valdymas, klientų valdymas, klientų duomenų valdymas
-  lv: CRM, klientu attiecību pārvaldība, klientu pārvaldība, klientu datu bāze
+  lv: CRM, klientu attiecību pārvaldība, klientu pārvaldība
   mt: CRM, ġestjoni tar-relazzjonijiet mal-klijenti, software tal-klijenti
-  nl: CRM, klantbeheer, klantrelatiebeheer, relatiebeheer, CRM-systeem, CRM-software, Salesforce
-  pl: CRM, zarządzanie relacjami z klientami, zarządzanie klientami, system CRM, baza kontaktów, program CRM
-  pt: CRM, gestão de clientes, gestão da relação com o cliente, software CRM, Salesforce, relação com clientes
-  ro: CRM, gestionarea clienților, managementul relațiilor cu clienții, program CRM, Salesforce
-  sk: CRM, riadenie vzťahov so zákazníkmi, správa zákazníkov, systém CRM, databáza zákazníkov
-  sl: CRM, upravljanje odnosov s strankami, CRM sistem, baza strank CRM
-  sv: CRM, kundhantering, kundrelationshantering, CRM-system, kundsystem, Salesforce, säljstöd
-  see: business software, marketing software, call centre
+  nl: CRM, klantbeheer, klantrelatiebeheer, relatiebeheer, CRM-systeem, CRM-software
+  pl: CRM, zarządzanie relacjami z klientami, zarządzanie klientami, system CRM, program CRM
+  pt: CRM, gestão de clientes, gestão da relação com o cliente, software CRM, relação com clientes
+  ro: CRM, gestionarea clienților, managementul relațiilor cu clienții, program CRM
+  sk: CRM, riadenie vzťahov so zákazníkmi, správa zákazníkov, systém CRM
+  sl: CRM, upravljanje odnosov s strankami, CRM sistem
+  sv: CRM, kundhantering, kundrelationshantering, CRM-system, kundsystem
+  see: business software, marketing software, call centre, Salesforce
+
+Salesforce:
+  bg: Salesforce
+  cs: Salesforce
+  da: Salesforce
+  de: Salesforce
+  el: Salesforce
+  en: Salesforce
+  es: Salesforce
+  et: Salesforce
+  fi: Salesforce
+  fr: Salesforce
+  ga: Salesforce
+  hr: Salesforce
+  hu: Salesforce
+  it: Salesforce
+  lt: Salesforce
+  lv: Salesforce
+  mt: Salesforce
+  nl: Salesforce
+  pl: Salesforce
+  pt: Salesforce
+  ro: Salesforce
+  sk: Salesforce
+  sl: Salesforce
+  sv: Salesforce
+  see: customer relationship management
 
 accounting software:
   bg: счетоводен софтуер, счетоводна програма, счетоводна програма онлайн, програма за счетоводство
-  cs: účetní software, účetní program, účetní systém, účetnictví online, Pohoda
-  da: regnskabsprogram, bogføringsprogram, regnskabssystem, bogføringssystem, Dinero, e-conomic
-  de: Buchhaltungssoftware, Buchhaltungsprogramm, Finanzbuchhaltung, Buchhaltungssystem, Fibu, DATEV, Lexware
-  el: λογιστικό πρόγραμμα, λογισμικό λογιστικής, λογιστικό λογισμικό, απλογραφικά βιβλία
+  cs: účetní software, účetní program, účetní systém, účetnictví online
+  da: regnskabsprogram, bogføringsprogram, regnskabssystem, bogføringssystem
+  de: Buchhaltungssoftware, Buchhaltungsprogramm, Buchhaltungssystem
+  el: λογιστικό πρόγραμμα, λογισμικό λογιστικής, λογιστικό λογισμικό
   en: accounting software, bookkeeping software, accounting program
   es: software de contabilidad, programa de contabilidad, programa contable, software contable
   et: raamatupidamistarkvara, raamatupidamisprogramm
-  fi: kirjanpito-ohjelma, taloushallinto-ohjelmisto, kirjanpito-ohjelmisto, Procountor, taloushallinto-ohjelma
+  fi: kirjanpito-ohjelma, taloushallinto-ohjelmisto, kirjanpito-ohjelmisto, taloushallinto-ohjelma
   fr: logiciel de comptabilité, logiciel comptable, logiciel compta, compta en ligne
   ga: bogearraí cuntasaíochta
   hr: računovodstveni program, računovodstveni softver, program za knjigovodstvo, računovodstvo online, knjigovodstveni program
   hu: könyvelőprogram, számviteli szoftver, könyvelőszoftver, könyvelési program, könyvelőprogramok
   it: software di contabilità, programma di contabilità, gestionale contabilità
-  lt: buhalterinė programa, apskaitos programa, Finvalda
-  lv: grāmatvedības programma, grāmatvedības programmatūra, Jumis
+  lt: buhalterinė programa, apskaitos programa
+  lv: grāmatvedības programma, grāmatvedības programmatūra
   mt: software tal-kontabbiltà, softwer tal-kontabilità, accounting software
   nl: boekhoudsoftware, boekhoudprogramma, boekhoudpakket, online boekhouden, boekhoudsysteem
   pl: program księgowy, oprogramowanie księgowe, program do księgowości, księgowość online
   pt: software de contabilidade, programa de contabilidade, programa contabilístico
-  ro: software de contabilitate, program de contabilitate, Saga contabilitate, soft contabilitate
+  ro: software de contabilitate, program de contabilitate, soft contabilitate
   sk: účtovný softvér, účtovný program, účtovníctvo online, účtovný systém
-  sl: računovodski program, računovodska programska oprema, računovodstvo online, Vasco, Pantheon
-  sv: bokföringsprogram, ekonomisystem, redovisningsprogram, bokföringssystem, Fortnox, Visma
+  sl: računovodski program, računovodska programska oprema, računovodstvo online
+  sv: bokföringsprogram, ekonomisystem, redovisningsprogram, bokföringssystem
   see: enterprise resource planning, invoicing software, accounting
 
 invoicing software:
   bg: софтуер за фактуриране, програма за фактури, онлайн фактуриране, издаване на фактури, фактури онлайн
-  cs: fakturační software, fakturační program, fakturace online, vystavování faktur, iDoklad
+  cs: fakturační software, fakturační program, fakturace online, vystavování faktur
   da: faktureringsprogram, fakturaprogram, fakturere, sende faktura, faktureringssystem
   de: Rechnungsprogramm, Rechnungssoftware, Fakturierung, Rechnungen schreiben, Rechnungen erstellen
-  el: πρόγραμμα τιμολόγησης, λογισμικό τιμολόγησης, έκδοση τιμολογίων, myDATA, τιμολόγηση online
+  el: πρόγραμμα τιμολόγησης, λογισμικό τιμολόγησης, έκδοση τιμολογίων, τιμολόγηση online
   en: invoicing software, billing software, online invoicing, create invoices
-  es: programa de facturación, software de facturación, facturación online, facturar online, Verifactu
+  es: programa de facturación, software de facturación, facturación online, facturar online
   et: arveldustarkvara, arveprogramm, arvete tegemine, arve koostamine, arvete tegemise
   fi: laskutusohjelma, laskutusohjelmisto, laskuttaa, laskun tekeminen
   fr: logiciel de facturation, facturation en ligne, outil de facturation
   ga: bogearraí sonrascaithe, bogearraí billeála
-  hr: program za fakturiranje, program za izdavanje računa, izdavanje računa, računi online, Solo program, fiskalizacija
-  hu: számlázóprogram, számlázó szoftver, számlázz, online számlázás, számlakészítő, számlázóprogramok
+  hr: program za fakturiranje, program za izdavanje računa, izdavanje računa, računi online
+  hu: számlázóprogram, számlázó szoftver, online számlázás, számlakészítő, számlázóprogramok
   it: software di fatturazione, programma per fatture, fatturazione online
-  lt: sąskaitų išrašymo programa, sąskaitų programa, sąskaitų faktūrų programa, i.SAF
+  lt: sąskaitų išrašymo programa, sąskaitų programa, sąskaitų faktūrų programa
   lv: rēķinu programma, rēķinu izrakstīšanas programma, rēķinu sagatavošana
   mt: software tal-fatturazzjoni
   nl: facturatiesoftware, factuurprogramma, facturen maken, facturatieprogramma, factureren
-  pl: program do fakturowania, program do faktur, fakturowanie online, KSeF, fakturowanie elektroniczne
-  pt: software de faturação, programa de faturação, faturação online, software certificado, programa de faturas, emitir faturas
+  pl: program do fakturowania, program do faktur, fakturowanie online
+  pt: software de faturação, programa de faturação, faturação online, programa de faturas, emitir faturas
   ro: software de facturare, program de facturare, facturare online
-  sk: fakturačný softvér, fakturačný program, fakturácia online, vystavovanie faktúr, SuperFaktúra
-  sl: program za izdajo računov, program za fakturiranje, izdaja računov, računi online, izstavljanje računov, Minimax
+  sk: fakturačný softvér, fakturačný program, fakturácia online, vystavovanie faktúr
+  sl: program za izdajo računov, program za fakturiranje, izdaja računov, računi online, izstavljanje računov
   sv: faktureringsprogram, fakturaprogram, fakturera, skapa faktura, faktureringssystem
   see: accounting software, invoice
 
 human resources software:
-  bg: софтуер за човешки ресурси, програма за заплати, софтуер ТРЗ, HR софтуер
-  cs: personální software, mzdový software, HR systém, mzdový program
-  da: HR-system, lønsystem, personalesystem, lønprogram, HR-software, personaleadministrationssystem
-  de: Personalsoftware, Lohnabrechnung, Personalverwaltung, HR-Software, Lohnsoftware, Personalmanagement, HR
-  el: λογισμικό ανθρώπινου δυναμικού, πρόγραμμα μισθοδοσίας, HRMS, πρόγραμμα HR
-  en: human resources software, HR software, payroll software, payroll, HRIS, staff software
-  es: software de recursos humanos, software de nóminas, programa de nóminas, software RRHH, portal del empleado
-  et: personalitarkvara, palgaarvestuse tarkvara, palgaprogramm
-  fi: HR-järjestelmä, palkanlaskentaohjelma, henkilöstöhallinnon ohjelmisto, palkkaohjelma, HR, henkilöstöjärjestelmä
-  fr: logiciel RH, logiciel de paie, SIRH, logiciel ressources humaines, logiciel congés
-  ga: bogearraí acmhainní daonna, bogearraí párolla
-  hr: program za ljudske resurse, program za plaće, HR softver, kadrovska evidencija, obračun plaća program
-  hu: HR-szoftver, bérszámfejtő program, személyügyi szoftver, bérprogram, HR-rendszer, bérprogramok, bérlista
-  it: software risorse umane, software paghe, gestionale HR, programma paghe, gestione personale
-  lt: personalo valdymo programa, darbo užmokesčio programa, algų programa, personalo programa
-  lv: personāla vadības programma, algu aprēķina programma, algu programma, personāla programma
-  mt: software tar-riżorsi umani, software tal-pagi
-  nl: HR-software, salarissoftware, personeelssysteem, HR, salarispakket, personeelsadministratie, HR-systeem
-  pl: program kadrowo-płacowy, oprogramowanie HR, system kadrowy, program kadrowy, program płacowy, HRM
-  pt: software de recursos humanos, processamento de salários, software de RH, programa de salários, folha de pagamento
-  ro: software de resurse umane, software de salarizare, program de salarii, Revisal, program salarizare
-  sk: personálny softvér, mzdový softvér, HR systém, mzdový program
-  sl: kadrovski program, program za obračun plač, kadrovski sistem, obračun plač program
-  sv: HR-system, lönesystem, personalsystem, löneprogram, HR-program, personaladministration
-  see: business software, time tracking
+  bg: софтуер за човешки ресурси, HR софтуер
+  cs: personální software, HR systém
+  da: HR-system, personalesystem, HR-software, personaleadministrationssystem
+  de: Personalsoftware, Personalverwaltung, HR-Software
+  el: λογισμικό ανθρώπινου δυναμικού, HRMS, πρόγραμμα HR
+  en: human resources software, HR software, HRIS, staff software
+  es: software de recursos humanos, software RRHH
+  et: personalitarkvara
+  fi: HR-järjestelmä, henkilöstöhallinnon ohjelmisto, henkilöstöjärjestelmä
+  fr: logiciel RH, SIRH, logiciel ressources humaines
+  ga: bogearraí acmhainní daonna
+  hr: program za ljudske resurse, HR softver
+  hu: HR-szoftver, személyügyi szoftver, HR-rendszer
+  it: software risorse umane, gestionale HR
+  lt: personalo valdymo programa, personalo programa
+  lv: personāla vadības programma, personāla programma
+  mt: software tar-riżorsi umani
+  nl: HR-software, personeelssysteem, HR-systeem
+  pl: program kadrowo-płacowy, oprogramowanie HR, system kadrowy, program kadrowy, HRM
+  pt: software de recursos humanos, software de RH
+  ro: software de resurse umane
+  sk: personálny softvér, HR systém
+  sl: kadrovski program, kadrovski sistem
+  sv: HR-system, personalsystem, HR-program
+  see: business software, time tracking, payroll software
+
+payroll software:
+  bg: програма за заплати, софтуер ТРЗ
+  cs: mzdový software, mzdový program
+  da: lønsystem, lønprogram
+  de: Lohnsoftware
+  el: πρόγραμμα μισθοδοσίας
+  en: payroll software
+  es: software de nóminas, programa de nóminas
+  et: palgaarvestuse tarkvara, palgaprogramm
+  fi: palkanlaskentaohjelma, palkkaohjelma
+  fr: logiciel de paie
+  ga: bogearraí párolla
+  hr: program za plaće, obračun plaća program
+  hu: bérszámfejtő program, bérprogram, bérprogramok
+  it: software paghe, programma paghe
+  lt: darbo užmokesčio programa, algų programa
+  lv: algu aprēķina programma, algu programma
+  mt: software tal-pagi
+  nl: salarissoftware, salarispakket
+  pl: program płacowy
+  pt: programa de salários
+  ro: software de salarizare, program de salarii, program salarizare
+  sk: mzdový softvér, mzdový program
+  sl: program za obračun plač, obračun plač program
+  sv: lönesystem, löneprogram
+  see: human resources software, payroll
 
 time tracking:
   bg: отчитане на работното време, присъствена форма, отчет на часове
-  cs: docházkový systém, evidence pracovní doby, docházka, píchačky, výkaz práce, docházek
-  da: tidsregistrering, timeregistrering, stempelur, timeseddel, registrere arbejdstid, timesedler
-  de: Zeiterfassung, Arbeitszeiterfassung, Stechuhr, Zeiterfassungssystem, Stundenzettel, Stempeluhr
+  cs: docházkový systém, evidence pracovní doby, docházka, výkaz práce, docházek
+  da: tidsregistrering, timeregistrering, timeseddel, registrere arbejdstid, timesedler
+  de: Zeiterfassung, Arbeitszeiterfassung, Zeiterfassungssystem, Stundenzettel
   el: καταγραφή ωρών εργασίας, ωρομέτρηση προσωπικού, ψηφιακή κάρτα εργασίας, ωρομέτρηση, παρουσιολόγιο
-  en: time tracking, time recording, timesheet, time clock, attendance tracking
+  en: time tracking, time recording, timesheet, attendance tracking
   es: control horario, registro de jornada, fichar, fichaje, control de presencia, registro horario
   et: tööaja arvestus, ajaarvestus, töötundide arvestus
-  fi: työajanseuranta, tuntikirjaus, leimausjärjestelmä, kellokortti, työaikaseuranta, tuntikirjauksen
-  fr: suivi du temps de travail, gestion des temps, pointeuse, badgeuse, feuille de temps, pointage
+  fi: työajanseuranta, tuntikirjaus, leimausjärjestelmä, työaikaseuranta, tuntikirjauksen
+  fr: suivi du temps de travail, gestion des temps, feuille de temps, pointage
   ga: taifeadadh ama, rianú ama
-  hr: evidencija radnog vremena, radni sati zaposlenika, evidencija rada, karnet sati
-  hu: munkaidő-nyilvántartás, jelenléti ív, munkaidő-nyilvántartó, munkaidő mérése, blokkolóóra, blokkolóórák
-  it: rilevazione presenze, registrazione orario di lavoro, timbratura, timbracartellino, ?cartellino, badge presenze
+  hr: evidencija radnog vremena, evidencija rada, karnet sati
+  hu: munkaidő-nyilvántartás, jelenléti ív, munkaidő-nyilvántartó, munkaidő mérése
+  it: rilevazione presenze, registrazione orario di lavoro, timbratura, ?cartellino
   lt: darbo laiko apskaita, darbo laiko žymėjimas, tabelis, darbo valandų apskaita
   lv: darba laika uzskaite, darba stundu uzskaite, tabele
   mt: reġistrazzjoni tal-ħin tax-xogħol
-  nl: tijdregistratie, urenregistratie, uren bijhouden, prikklok, urenstaat, tijdsregistratie, urenbriefje
-  pl: rejestracja czasu pracy, ewidencja czasu pracy, czas pracy pracowników, RCP, lista obecności
-  pt: registo de tempos de trabalho, controlo de assiduidade, controlo de ponto, relógio de ponto, picar o ponto, registo de horas
+  nl: tijdregistratie, urenregistratie, uren bijhouden, urenstaat, tijdsregistratie, urenbriefje
+  pl: rejestracja czasu pracy, ewidencja czasu pracy, RCP, lista obecności
+  pt: registo de tempos de trabalho, controlo de assiduidade, controlo de ponto, picar o ponto, registo de horas
   ro: pontaj, evidența timpului de lucru, pontaj electronic, fișă de pontaj, condică de prezență
   sk: evidencia pracovného času, dochádzkový systém, dochádzka, výkaz práce, dochádzok
-  sl: evidenca delovnega časa, beleženje delovnega časa, delovni čas zaposlenih, registrator časa, ura za evidenco
-  sv: tidrapportering, tidredovisning, stämpelklocka, tidrapport, tidrapporteringssystem, rapportera tid
-  see: human resources software, project management
+  sl: evidenca delovnega časa, beleženje delovnega časa
+  sv: tidrapportering, tidredovisning, tidrapport, tidrapporteringssystem, rapportera tid
+  see: human resources software, project management, time clock
+
+time clock:
+  bg: терминал за работно време
+  cs: píchačky
+  da: stempelur
+  de: Stechuhr, Stempeluhr
+  el: ρολόι παρουσίας
+  en: time clock
+  es: reloj de fichar
+  et: tööajaterminal
+  fi: kellokortti
+  fr: pointeuse, badgeuse
+  ga: clog ama
+  hr: terminal za evidenciju rada
+  hu: blokkolóóra, blokkolóórák
+  it: timbracartellino
+  lt: darbo laiko terminalas
+  lv: darba laika terminālis
+  mt: punch clock
+  nl: prikklok
+  pl: rejestrator czasu pracy
+  pt: relógio de ponto
+  ro: aparat de pontaj
+  sk: dochádzkový terminál
+  sl: registrator časa, ura za evidenco
+  sv: stämpelklocka
+  see: time tracking
 
 project management:
-  bg: управление на проекти, управление на задачи, мениджър на проекти, Trello, ръководител проект
-  cs: řízení projektů, projektové řízení, správa úkolů, projektový manažer, Trello, úkoly
-  da: projektstyring, projektledelse, opgavestyring, projektværktøj, projektplanlægning, Trello, kanban
-  de: Projektmanagement, Aufgabenverwaltung, Projektverwaltung, Projektplanung, Kanban, Trello, Aufgabenplaner
-  el: διαχείριση έργων, διαχείριση εργασιών, project management
-  en: project management, task management, kanban, project planning, Jira, Trello
-  es: gestión de proyectos, gestión de tareas, gestor de proyectos, Trello, Jira, jefe de proyecto
-  et: projektijuhtimine, projektihaldus, ülesannete haldus, projektijuht, projektide haldamine, projektijuhtimise
-  fi: projektinhallinta, projektijohtaminen, tehtävienhallinta, projektityökalu, Trello, kanban, tehtävälista
-  fr: gestion de projet, gestion de projets, gestion des tâches, Trello, Jira, chef de projet, suivi de projet
-  ga: bainistíocht tionscadal, bainistíocht tascanna, bainisteoir tionscadail, tascanna
-  hr: upravljanje projektima, upravljanje zadacima, voditelj projekta, projektni menadžment, Trello, zadaci
-  hu: projektmenedzsment, projektkezelés, feladatkezelés, projektvezetés, Trello, kanban, teendőlista
-  it: gestione dei progetti, gestione progetti, gestione attività, project management, project manager, Trello, Jira
-  lt: projektų valdymas, užduočių valdymas, projektų vadovas, užduočių programa
-  lv: projektu vadība, uzdevumu pārvaldība, projektu vadītājs, uzdevumu saraksts
-  mt: ġestjoni tal-proġetti, ġestjoni tal-kompiti, project management, maniġer tal-proġett
-  nl: projectmanagement, projectbeheer, taakbeheer, projectplanning, kanban, Trello, takenlijst
-  pl: zarządzanie projektami, zarządzanie zadaniami, projekty i zadania, Trello, lista zadań, kierownik projektu
-  pt: gestão de projetos, gestão de tarefas, gerenciamento de projetos, Trello, Jira, gestor de projetos
-  ro: managementul proiectelor, gestionarea proiectelor, gestionarea sarcinilor, manager de proiect, Trello, Jira
-  sk: projektové riadenie, riadenie projektov, správa úloh, projektový manažér, Trello
-  sl: projektno vodenje, upravljanje projektov, upravljanje nalog, projektni vodja, vodja projekta, naloge, Trello
-  sv: projektledning, projekthantering, uppgiftshantering, projektplanering, projektverktyg, kanban, Trello
-  see: collaboration software, time tracking
+  bg: управление на проекти
+  cs: řízení projektů, projektové řízení
+  da: projektstyring, projektledelse, projektværktøj, projektplanlægning
+  de: Projektmanagement, Projektverwaltung, Projektplanung
+  el: διαχείριση έργων, project management
+  en: project management, project planning
+  es: gestión de proyectos, gestor de proyectos
+  et: projektijuhtimine, projektihaldus, projektide haldamine, projektijuhtimise
+  fi: projektinhallinta, projektijohtaminen, projektityökalu
+  fr: gestion de projet, gestion de projets, suivi de projet
+  ga: bainistíocht tionscadal
+  hr: upravljanje projektima, projektni menadžment
+  hu: projektmenedzsment, projektkezelés, projektvezetés
+  it: gestione dei progetti, gestione progetti, project management
+  lt: projektų valdymas
+  lv: projektu vadība
+  mt: ġestjoni tal-proġetti, project management
+  nl: projectmanagement, projectbeheer, projectplanning
+  pl: zarządzanie projektami
+  pt: gestão de projetos, gerenciamento de projetos
+  ro: managementul proiectelor, gestionarea proiectelor
+  sk: projektové riadenie, riadenie projektov
+  sl: projektno vodenje, upravljanje projektov
+  sv: projektledning, projekthantering, projektplanering, projektverktyg
+  see: collaboration software, time tracking, task management
+
+task management:
+  bg: управление на задачи
+  cs: správa úkolů
+  da: opgavestyring
+  de: Aufgabenverwaltung, Aufgabenplaner
+  el: διαχείριση εργασιών
+  en: task management
+  es: gestión de tareas
+  et: ülesannete haldus
+  fi: tehtävienhallinta
+  fr: gestion des tâches
+  ga: bainistíocht tascanna
+  hr: upravljanje zadacima
+  hu: feladatkezelés
+  it: gestione attività
+  lt: užduočių valdymas, užduočių programa
+  lv: uzdevumu pārvaldība
+  mt: ġestjoni tal-kompiti
+  nl: taakbeheer
+  pl: zarządzanie zadaniami
+  pt: gestão de tarefas
+  ro: gestionarea sarcinilor
+  sk: správa úloh
+  sl: upravljanje nalog
+  sv: uppgiftshantering
+  see: project management, Jira
 
 collaboration software:
-  bg: софтуер за съвместна работа, екипна работа, Teams, Slack, работа в екип
-  cs: software pro spolupráci, týmová spolupráce, groupware, spolupráce online, Teams, Slack
-  da: samarbejdsværktøj, samarbejdssoftware, groupware, samarbejde online, ?Teams, Slack, samarbejdsplatform
-  de: Kollaborationssoftware, Groupware, Teamarbeit, ?Zusammenarbeit, ?Teams, Slack
-  el: λογισμικό συνεργασίας, εργαλεία συνεργασίας, συνεργατικά εργαλεία, Teams, Slack
-  en: collaboration software, groupware, collaboration tool, teamwork, Slack, work together online, online collaboration
-  es: software colaborativo, herramienta de colaboración, trabajo en equipo, trabajo colaborativo, Slack, colaboración online
-  et: koostöötarkvara, rühmatöö tarkvara, Teams, Slack
-  fi: yhteistyöohjelmisto, ryhmätyöohjelmisto, tiimityö, Teams, Slack, yhteistyöalusta, tiimityökalu
-  fr: outil collaboratif, logiciel collaboratif, travail collaboratif, groupware, Slack, plateforme collaborative, collaboration en ligne
-  ga: bogearraí comhoibrithe, uirlis chomhoibrithe, grúpearraí, Teams, Slack
-  hr: softver za suradnju, alat za suradnju, timski rad, suradnja online, Teams, Slack
-  hu: csoportmunka-szoftver, együttműködési eszköz, csapatmunka, ?Teams, Slack, közös munka, együttműködés online
-  it: software di collaborazione, strumenti collaborativi, groupware, lavoro collaborativo, Slack, collaborazione online
-  lt: bendradarbiavimo programinė įranga, bendradarbiavimo įrankis, komandinis darbas, Teams, Slack
-  lv: sadarbības programmatūra, sadarbības rīks, grupdarba programmatūra, Teams, Slack
-  mt: software ta' kollaborazzjoni, għodda ta' kollaborazzjoni, Teams, Slack
-  nl: samenwerkingssoftware, samenwerkingstool, groupware, ?Teams, Slack, samenwerkingsplatform, ?samenwerken
-  pl: oprogramowanie do współpracy, praca zespołowa, praca grupowa, współpraca online, Teams, Slack, praca w grupie
-  pt: software colaborativo, ferramenta de colaboração, trabalho em equipa, trabalho colaborativo, Slack, colaboração online
-  ro: software de colaborare, instrument de colaborare, lucru în echipă, Slack, colaborare online
-  sk: softvér na spoluprácu, tímová spolupráca, groupware, spolupráca online, Teams, Slack
-  sl: programska oprema za sodelovanje, orodje za sodelovanje, skupinsko delo, sodelovanje online, Teams, Slack
-  sv: samarbetsverktyg, samarbetsprogram, grupprogramvara, ?Teams, Slack, samarbetsyta, samarbetsplattform
-  see: digital workplace, video conferencing, file sharing
+  bg: софтуер за съвместна работа
+  cs: software pro spolupráci, groupware, spolupráce online
+  da: samarbejdsværktøj, samarbejdssoftware, groupware, samarbejde online, samarbejdsplatform
+  de: Kollaborationssoftware, Groupware
+  el: λογισμικό συνεργασίας, εργαλεία συνεργασίας, συνεργατικά εργαλεία
+  en: collaboration software, groupware, collaboration tool, work together online, online collaboration
+  es: software colaborativo, herramienta de colaboración, trabajo colaborativo, colaboración online
+  et: koostöötarkvara, rühmatöö tarkvara
+  fi: yhteistyöohjelmisto, ryhmätyöohjelmisto, yhteistyöalusta, tiimityökalu
+  fr: outil collaboratif, logiciel collaboratif, travail collaboratif, groupware, plateforme collaborative, collaboration en ligne
+  ga: bogearraí comhoibrithe, uirlis chomhoibrithe, grúpearraí
+  hr: softver za suradnju, alat za suradnju, suradnja online
+  hu: csoportmunka-szoftver, együttműködési eszköz, együttműködés online
+  it: software di collaborazione, strumenti collaborativi, groupware, lavoro collaborativo, collaborazione online
+  lt: bendradarbiavimo programinė įranga, bendradarbiavimo įrankis
+  lv: sadarbības programmatūra, sadarbības rīks, grupdarba programmatūra
+  mt: software ta' kollaborazzjoni, għodda ta' kollaborazzjoni
+  nl: samenwerkingssoftware, samenwerkingstool, groupware, samenwerkingsplatform, ?samenwerken
+  pl: oprogramowanie do współpracy, współpraca online
+  pt: software colaborativo, ferramenta de colaboração, trabalho colaborativo, colaboração online
+  ro: software de colaborare, instrument de colaborare, colaborare online
+  sk: softvér na spoluprácu, groupware, spolupráca online
+  sl: programska oprema za sodelovanje, orodje za sodelovanje, sodelovanje online
+  sv: samarbetsverktyg, samarbetsprogram, grupprogramvara, samarbetsyta, samarbetsplattform
+  see: digital workplace, video conferencing, file sharing, Microsoft Teams
+
+Microsoft Teams:
+  bg: Microsoft Teams, ?Teams
+  cs: Microsoft Teams, ?Teams
+  da: Microsoft Teams, ?Teams
+  de: Microsoft Teams, ?Teams
+  el: Microsoft Teams, ?Teams
+  en: Microsoft Teams, ?Teams
+  es: Microsoft Teams, ?Teams
+  et: Microsoft Teams, ?Teams
+  fi: Microsoft Teams, ?Teams
+  fr: Microsoft Teams, ?Teams
+  ga: Microsoft Teams, ?Teams
+  hr: Microsoft Teams, ?Teams
+  hu: Microsoft Teams, ?Teams
+  it: Microsoft Teams, ?Teams
+  lt: Microsoft Teams, ?Teams
+  lv: Microsoft Teams, ?Teams
+  mt: Microsoft Teams, ?Teams
+  nl: Microsoft Teams, ?Teams
+  pl: Microsoft Teams, ?Teams
+  pt: Microsoft Teams, ?Teams
+  ro: Microsoft Teams, ?Teams
+  sk: Microsoft Teams, ?Teams
+  sl: Microsoft Teams, ?Teams
+  sv: Microsoft Teams, ?Teams
+  see: collaboration software, video conferencing
+
+Slack:
+  bg: ?Slack
+  cs: ?Slack
+  da: ?Slack
+  de: ?Slack
+  el: ?Slack
+  en: ?Slack
+  es: ?Slack
+  et: ?Slack
+  fi: ?Slack
+  fr: ?Slack
+  ga: ?Slack
+  hr: ?Slack
+  hu: ?Slack
+  it: ?Slack
+  lt: ?Slack
+  lv: ?Slack
+  mt: ?Slack
+  nl: ?Slack
+  pl: ?Slack
+  pt: ?Slack
+  ro: ?Slack
+  sk: ?Slack
+  sl: ?Slack
+  sv: ?Slack
+  see: collaboration software
 
 office software:
-  bg: офис пакет, офис софтуер, текстообработка, Office, LibreOffice, Microsoft Office
-  cs: kancelářský balík, kancelářský software, textový editor, Office, LibreOffice, Microsoft Office, Open Office
-  da: kontorpakke, kontorprogram, tekstbehandling, Microsoft Office, Microsoft 365, LibreOffice, Office
-  de: Office-Paket, Bürosoftware, Microsoft Office, Microsoft 365, LibreOffice, Office
-  el: σουίτα γραφείου, εφαρμογές γραφείου, επεξεργαστής κειμένου, Office, LibreOffice, κειμενογράφος
-  en: office software, office suite, Microsoft Office, LibreOffice, Office 365
-  es: paquete ofimático, ofimática, procesador de textos, Office, Microsoft Office, LibreOffice
-  et: kontoritarkvara, tekstitöötlus, Office, kontoriprogrammid
-  fi: toimisto-ohjelmisto, toimisto-ohjelmat, tekstinkäsittely, Microsoft Office, Microsoft 365, LibreOffice, Office
-  fr: suite bureautique, bureautique, LibreOffice, Microsoft Office, Office 365
-  ga: bogearraí oifige, próiseálaí focal, Office, próiseáil focal
-  hr: uredski paket, uredski softver, obrada teksta, Office, LibreOffice, Microsoft Office
-  hu: irodai programcsomag, irodai szoftver, szövegszerkesztő, Microsoft Office, Microsoft 365, LibreOffice, Office
-  it: suite per ufficio, software per ufficio, elaborazione testi, Office, Microsoft Office, LibreOffice, videoscrittura
-  lt: biuro programų paketas, raštinės programos, tekstų rengyklė, Office, biuro programos, Word redaktorius
-  lv: biroja programmatūra, biroja programmu pakotne, teksta apstrāde, Office, biroja programmas
-  mt: software tal-uffiċċju, word processor, Office, softwer tal-uffiċċju
-  nl: kantoorsoftware, kantoorpakket, tekstverwerking, Microsoft Office, Microsoft 365, LibreOffice, Office
-  pl: pakiet biurowy, oprogramowanie biurowe, edytor tekstu, Office, LibreOffice, OpenOffice, Microsoft Office
-  pt: software de escritório, processador de texto, pacote de escritório, Office, Microsoft Office, LibreOffice
-  ro: suită de birou, software de birou, procesare de text, Office, Microsoft Office, LibreOffice
-  sk: kancelársky balík, kancelársky softvér, textový editor, Office, LibreOffice, Microsoft Office
-  sl: pisarniški paket, pisarniška programska oprema, urejevalnik besedil, Office, Word in Excel, LibreOffice, Microsoft Office
-  sv: kontorsprogram, kontorspaket, ordbehandling, Microsoft Office, Microsoft 365, LibreOffice, Office
-  see: document management, collaboration software, spreadsheet
+  bg: офис пакет, офис софтуер, ?Office
+  cs: kancelářský balík, kancelářský software, ?Office
+  da: kontorpakke, kontorprogram, ?Office
+  de: Office-Paket, Bürosoftware, ?Office
+  el: σουίτα γραφείου, εφαρμογές γραφείου, ?Office
+  en: office software, office suite
+  es: paquete ofimático, ofimática, ?Office
+  et: kontoritarkvara, ?Office, kontoriprogrammid
+  fi: toimisto-ohjelmisto, toimisto-ohjelmat, ?Office
+  fr: suite bureautique, bureautique
+  ga: bogearraí oifige, ?Office
+  hr: uredski paket, uredski softver, ?Office
+  hu: irodai programcsomag, irodai szoftver, ?Office
+  it: suite per ufficio, software per ufficio, ?Office
+  lt: biuro programų paketas, raštinės programos, ?Office, biuro programos
+  lv: biroja programmatūra, biroja programmu pakotne, ?Office, biroja programmas
+  mt: software tal-uffiċċju, ?Office, softwer tal-uffiċċju
+  nl: kantoorsoftware, kantoorpakket, ?Office
+  pl: pakiet biurowy, oprogramowanie biurowe, ?Office
+  pt: software de escritório, pacote de escritório, ?Office
+  ro: suită de birou, software de birou, ?Office
+  sk: kancelársky balík, kancelársky softvér, ?Office
+  sl: pisarniški paket, pisarniška programska oprema, ?Office
+  sv: kontorsprogram, kontorspaket, ?Office
+  see: word processor, spreadsheet, Microsoft Office, collaboration software
+
+word processor:
+  bg: текстообработка
+  cs: textový editor
+  da: tekstbehandling
+  de: Textverarbeitungsprogramm, Textverarbeitung
+  el: επεξεργαστής κειμένου, κειμενογράφος
+  en: word processing, word processor
+  es: procesador de textos
+  et: tekstitöötlus
+  fi: tekstinkäsittely
+  fr: traitement de texte
+  ga: próiseálaí focal, próiseáil focal
+  hr: obrada teksta
+  hu: szövegszerkesztő
+  it: elaborazione testi, videoscrittura
+  lt: tekstų rengyklė
+  lv: teksta apstrāde
+  mt: word processor
+  nl: tekstverwerking
+  pl: edytor tekstu
+  pt: processador de texto
+  ro: procesare de text
+  sk: textový editor
+  sl: urejevalnik besedil
+  sv: ordbehandling
+  see: office software, text document
+
+Microsoft 365:
+  bg: Microsoft 365, Office 365
+  cs: Microsoft 365, Office 365
+  da: Microsoft 365, Office 365
+  de: Microsoft 365, Office 365
+  el: Microsoft 365, Office 365
+  en: Microsoft 365, Office 365
+  es: Microsoft 365, Office 365
+  et: Microsoft 365, Office 365
+  fi: Microsoft 365, Office 365
+  fr: Microsoft 365, Office 365
+  ga: Microsoft 365, Office 365
+  hr: Microsoft 365, Office 365
+  hu: Microsoft 365, Office 365
+  it: Microsoft 365, Office 365
+  lt: Microsoft 365, Office 365
+  lv: Microsoft 365, Office 365
+  mt: Microsoft 365, Office 365
+  nl: Microsoft 365, Office 365
+  pl: Microsoft 365, Office 365
+  pt: Microsoft 365, Office 365
+  ro: Microsoft 365, Office 365
+  sk: Microsoft 365, Office 365
+  sl: Microsoft 365, Office 365
+  sv: Microsoft 365, Office 365
+  see: office software, digital workplace, Microsoft Office
+
+Microsoft Office:
+  bg: Microsoft Office
+  cs: Microsoft Office
+  da: Microsoft Office
+  de: Microsoft Office
+  el: Microsoft Office
+  en: Microsoft Office
+  es: Microsoft Office
+  et: Microsoft Office
+  fi: Microsoft Office
+  fr: Microsoft Office
+  ga: Microsoft Office
+  hr: Microsoft Office
+  hu: Microsoft Office
+  it: Microsoft Office
+  lt: Microsoft Office
+  lv: Microsoft Office
+  mt: Microsoft Office
+  nl: Microsoft Office
+  pl: Microsoft Office
+  pt: Microsoft Office
+  ro: Microsoft Office
+  sk: Microsoft Office
+  sl: Microsoft Office
+  sv: Microsoft Office
+  see: office software
+
+LibreOffice:
+  bg: LibreOffice
+  cs: LibreOffice
+  da: LibreOffice
+  de: LibreOffice
+  el: LibreOffice
+  en: LibreOffice
+  es: LibreOffice
+  et: LibreOffice
+  fi: LibreOffice
+  fr: LibreOffice
+  ga: LibreOffice
+  hr: LibreOffice
+  hu: LibreOffice
+  it: LibreOffice
+  lt: LibreOffice
+  lv: LibreOffice
+  mt: LibreOffice
+  nl: LibreOffice
+  pl: LibreOffice
+  pt: LibreOffice
+  ro: LibreOffice
+  sk: LibreOffice
+  sl: LibreOffice
+  sv: LibreOffice
+  see: office software
 
 content management system:
-  bg: система за управление на съдържание, CMS, WordPress, Joomla
-  cs: redakční systém, systém pro správu obsahu, CMS, WordPress, Joomla
-  da: indholdsstyring, indholdsstyringssystem, CMS, WordPress, Umbraco, Drupal, CMS-system
-  de: Content-Management-System, Redaktionssystem, Inhaltsverwaltung, CMS, WordPress, TYPO3, Drupal
-  el: σύστημα διαχείρισης περιεχομένου, διαχείριση περιεχομένου, CMS, WordPress, Joomla
-  en: content management system, content management, CMS, Drupal, Joomla, web CMS
-  es: sistema de gestión de contenidos, gestor de contenidos, CMS, WordPress, Drupal, gestor web
-  et: sisuhaldussüsteem, sisuhaldus, CMS, WordPress
-  fi: sisällönhallintajärjestelmä, julkaisujärjestelmä, CMS, WordPress, Drupal, sisällönhallinta
-  fr: système de gestion de contenu, gestion de contenu, CMS, WordPress, Drupal, gestionnaire de contenu
-  ga: córas bainistíochta ábhair, CMS, WordPress, bainistíocht ábhair
-  hr: sustav za upravljanje sadržajem, upravljanje sadržajem, CMS, WordPress, CMS sustav, Joomla
-  hu: tartalomkezelő rendszer, tartalomkezelés, CMS, WordPress, Drupal, Joomla
-  it: sistema di gestione dei contenuti, gestione dei contenuti, CMS, WordPress, Drupal, Joomla
-  lt: turinio valdymo sistema, turinio valdymas, TVS, CMS, WordPress
-  lv: satura pārvaldības sistēma, satura vadības sistēma, CMS, WordPress
-  mt: sistema ta' ġestjoni tal-kontenut, CMS, WordPress
-  nl: contentmanagementsysteem, contentbeheer, CMS, WordPress, Drupal, TYPO3, Joomla
-  pl: system zarządzania treścią, zarządzanie treścią, CMS, WordPress, system CMS, Joomla
-  pt: sistema de gestão de conteúdos, gestão de conteúdos, CMS, WordPress, Drupal, gestor de conteúdos
-  ro: sistem de gestionare a conținutului, gestionarea conținutului, CMS, WordPress, Drupal
-  sk: systém na správu obsahu, redakčný systém, CMS, WordPress, Joomla
-  sl: sistem za upravljanje vsebin, upravljanje vsebin, CMS, WordPress, CMS sistem, Joomla
-  sv: innehållshanteringssystem, publiceringssystem, CMS, WordPress, Drupal, Sitevision
-  see: website, document management
+  bg: система за управление на съдържание, CMS
+  cs: redakční systém, systém pro správu obsahu, CMS
+  da: indholdsstyring, indholdsstyringssystem, CMS, CMS-system
+  de: Content-Management-System, Redaktionssystem, Inhaltsverwaltung, CMS
+  el: σύστημα διαχείρισης περιεχομένου, διαχείριση περιεχομένου, CMS
+  en: content management system, content management, CMS, web CMS
+  es: sistema de gestión de contenidos, gestor de contenidos, CMS, gestor web
+  et: sisuhaldussüsteem, sisuhaldus, CMS
+  fi: sisällönhallintajärjestelmä, julkaisujärjestelmä, CMS, sisällönhallinta
+  fr: système de gestion de contenu, gestion de contenu, CMS, gestionnaire de contenu
+  ga: córas bainistíochta ábhair, CMS, bainistíocht ábhair
+  hr: sustav za upravljanje sadržajem, upravljanje sadržajem, CMS, CMS sustav
+  hu: tartalomkezelő rendszer, tartalomkezelés, CMS
+  it: sistema di gestione dei contenuti, gestione dei contenuti, CMS
+  lt: turinio valdymo sistema, turinio valdymas, TVS, CMS
+  lv: satura pārvaldības sistēma, satura vadības sistēma, CMS
+  mt: sistema ta' ġestjoni tal-kontenut, CMS
+  nl: contentmanagementsysteem, contentbeheer, CMS
+  pl: system zarządzania treścią, zarządzanie treścią, CMS, system CMS
+  pt: sistema de gestão de conteúdos, gestão de conteúdos, CMS, gestor de conteúdos
+  ro: sistem de gestionare a conținutului, gestionarea conținutului, CMS
+  sk: systém na správu obsahu, redakčný systém, CMS
+  sl: sistem za upravljanje vsebin, upravljanje vsebin, CMS, CMS sistem
+  sv: innehållshanteringssystem, publiceringssystem, CMS
+  see: website, document management, WordPress, Drupal
+
+WordPress:
+  bg: WordPress
+  cs: WordPress
+  da: WordPress
+  de: WordPress
+  el: WordPress
+  en: WordPress
+  es: WordPress
+  et: WordPress
+  fi: WordPress
+  fr: WordPress
+  ga: WordPress
+  hr: WordPress
+  hu: WordPress
+  it: WordPress
+  lt: WordPress
+  lv: WordPress
+  mt: WordPress
+  nl: WordPress
+  pl: WordPress
+  pt: WordPress
+  ro: WordPress
+  sk: WordPress
+  sl: WordPress
+  sv: WordPress
+  see: content management system, web hosting, website builder
+
+Drupal:
+  bg: Drupal
+  cs: Drupal
+  da: Drupal
+  de: Drupal
+  el: Drupal
+  en: Drupal
+  es: Drupal
+  et: Drupal
+  fi: Drupal
+  fr: Drupal
+  ga: Drupal
+  hr: Drupal
+  hu: Drupal
+  it: Drupal
+  lt: Drupal
+  lv: Drupal
+  mt: Drupal
+  nl: Drupal
+  pl: Drupal
+  pt: Drupal
+  ro: Drupal
+  sk: Drupal
+  sl: Drupal
+  sv: Drupal
+  see: content management system
+
+Joomla:
+  bg: Joomla
+  cs: Joomla
+  da: Joomla
+  de: Joomla
+  el: Joomla
+  en: Joomla
+  es: Joomla
+  et: Joomla
+  fi: Joomla
+  fr: Joomla
+  ga: Joomla
+  hr: Joomla
+  hu: Joomla
+  it: Joomla
+  lt: Joomla
+  lv: Joomla
+  mt: Joomla
+  nl: Joomla
+  pl: Joomla
+  pt: Joomla
+  ro: Joomla
+  sk: Joomla
+  sl: Joomla
+  sv: Joomla
+  see: content management system
+
+TYPO3:
+  bg: TYPO3
+  cs: TYPO3
+  da: TYPO3
+  de: TYPO3
+  el: TYPO3
+  en: TYPO3
+  es: TYPO3
+  et: TYPO3
+  fi: TYPO3
+  fr: TYPO3
+  ga: TYPO3
+  hr: TYPO3
+  hu: TYPO3
+  it: TYPO3
+  lt: TYPO3
+  lv: TYPO3
+  mt: TYPO3
+  nl: TYPO3
+  pl: TYPO3
+  pt: TYPO3
+  ro: TYPO3
+  sk: TYPO3
+  sl: TYPO3
+  sv: TYPO3
+  see: content management system
 
 online shop:
-  bg: онлайн магазин, електронна търговия, интернет магазин, е-магазин, онлайн пазаруване, e-commerce, магазин онлайн
-  cs: internetový obchod, e-shop, elektronický obchod, eshop, online obchod, nakupování online, e-commerce
-  da: webshop, netbutik, e-handel, internetbutik, onlinebutik, e-handelsløsning
-  de: Onlineshop, Webshop, E-Commerce, Onlinehandel, Internetshop, Shopsystem, Shopsoftware
-  el: ηλεκτρονικό κατάστημα, ηλεκτρονικό εμπόριο, e-shop, eshop, online κατάστημα, διαδικτυακό κατάστημα
-  en: online shop, online store, e-commerce, webshop, ecommerce, webstore, sell online
-  es: tienda online, comercio electrónico, tienda en línea, ecommerce, e-commerce, vender online, comprar por internet
-  et: e-pood, veebipood, e-kaubandus, e-poe platvorm, e-poed, internetipood, netipood
-  fi: verkkokauppa, sähköinen kaupankäynti, nettikauppa, webshop, verkkokauppa-alusta
-  fr: boutique en ligne, commerce électronique, e-commerce, site marchand, site e-commerce, ecommerce, vente en ligne
-  ga: siopa ar líne, ríomhthráchtáil, siopadóireacht ar líne, siopaí ar líne, siopa gréasáin, ríomhthrádáil, ríomhthráchtála
-  hr: web trgovina, internetska trgovina, e-trgovina, webshop, online trgovina, internet trgovina, e-commerce
-  hu: webáruház, webshop, e-kereskedelem, elektronikus kereskedelem, internetes bolt, online bolt, e-kereskedelmi
-  it: negozio online, commercio elettronico, e-commerce, ecommerce, vendere online, shop online, acquisti online
-  lt: elektroninė parduotuvė, internetinė parduotuvė, elektroninė prekyba, el. parduotuvė, e. parduotuvė, el. prekyba
-  lv: interneta veikals, e-komercija, e-veikals, internetveikals, online veikals
-  mt: ħanut onlajn, kummerċ elettroniku, online shop, ħanut online, ħwienet onlajn, xiri onlajn, e-commerce
-  nl: webwinkel, webshop, e-commerce, onlinewinkel, e-shop, online winkel, webwinkelsoftware
-  pl: sklep internetowy, handel elektroniczny, e-commerce, sklep online, ecommerce, e-sklep, zakupy online
-  pt: loja online, comércio eletrónico, loja em linha, ecommerce, e-commerce, vender online, compras online
-  ro: magazin online, comerț electronic, ecommerce, e-commerce, vânzări online, cumpărături online
-  sk: internetový obchod, e-shop, elektronický obchod, eshop, online obchod, nakupovanie online, e-commerce
-  sl: spletna trgovina, e-trgovina, elektronsko poslovanje, spletno nakupovanje, webshop, e-commerce, nakup prek spleta
-  sv: webbutik, e-handel, nätbutik, webshop, handla på nätet, webbshop
-  see: digital marketplace, point of sale
+  bg: онлайн магазин, интернет магазин, е-магазин, магазин онлайн
+  cs: internetový obchod, e-shop, eshop, online obchod
+  da: webshop, netbutik, internetbutik, onlinebutik, e-handelsløsning
+  de: Onlineshop, Webshop, Internetshop, Shopsystem, Shopsoftware
+  el: ηλεκτρονικό κατάστημα, e-shop, eshop, online κατάστημα, διαδικτυακό κατάστημα
+  en: online shop, online store, webshop, webstore
+  es: tienda online, tienda en línea
+  et: e-pood, veebipood, e-poe platvorm, e-poed, internetipood, netipood
+  fi: verkkokauppa, nettikauppa, webshop, verkkokauppa-alusta
+  fr: boutique en ligne, site marchand, site e-commerce
+  ga: siopa ar líne, siopaí ar líne, siopa gréasáin
+  hr: web trgovina, internetska trgovina, e-trgovina, webshop, online trgovina, internet trgovina
+  hu: webáruház, webshop, internetes bolt, online bolt
+  it: negozio online, shop online
+  lt: elektroninė parduotuvė, internetinė parduotuvė, el. parduotuvė, e. parduotuvė
+  lv: interneta veikals, e-veikals, internetveikals, online veikals
+  mt: ħanut onlajn, online shop, ħanut online, ħwienet onlajn
+  nl: webwinkel, webshop, onlinewinkel, e-shop, online winkel, webwinkelsoftware
+  pl: sklep internetowy, sklep online, e-sklep
+  pt: loja online, loja em linha
+  ro: magazin online
+  sk: internetový obchod, e-shop, eshop, online obchod
+  sl: spletna trgovina, e-trgovina, webshop
+  sv: webbutik, nätbutik, webshop, webbshop
+  see: e-commerce, digital marketplace, point of sale
+
+e-commerce:
+  bg: e-commerce, електронна търговия
+  cs: e-commerce, elektronický obchod
+  da: e-handel
+  de: E-Commerce, Onlinehandel
+  el: ηλεκτρονικό εμπόριο
+  en: e-commerce, ecommerce, sell online
+  es: e-commerce, ecommerce, comercio electrónico, vender online
+  et: e-kaubandus
+  fi: sähköinen kaupankäynti
+  fr: e-commerce, ecommerce, commerce électronique, vente en ligne
+  ga: ríomhthráchtáil, ríomhthrádáil, ríomhthráchtála
+  hr: e-commerce
+  hu: e-kereskedelem, elektronikus kereskedelem, e-kereskedelmi
+  it: e-commerce, ecommerce, commercio elettronico, vendere online
+  lt: elektroninė prekyba, el. prekyba
+  lv: e-komercija
+  mt: e-commerce, kummerċ elettroniku
+  nl: e-commerce
+  pl: e-commerce, ecommerce, handel elektroniczny
+  pt: e-commerce, ecommerce, comércio eletrónico, vender online
+  ro: e-commerce, ecommerce, comerț electronic, vânzări online
+  sk: e-commerce, elektronický obchod
+  sl: e-commerce, elektronsko poslovanje
+  sv: e-handel
+  see: online shop
 
 point of sale:
-  bg: касов апарат, касов софтуер, POS система, ?каса, фискално устройство
-  cs: pokladní systém, pokladna, POS, registrační pokladna, pokladen, registračních pokladen
-  da: kassesystem, kasseapparat, POS, kasseterminal
-  de: Kassensystem, Registrierkasse, Kassensoftware, POS, ?Kasse, Kassenterminal
-  el: ταμειακή μηχανή, ταμειακό σύστημα, POS, ταμειακή, φορολογικός μηχανισμός
-  en: point of sale, cash register, POS, ?till, POS system, checkout system
-  es: terminal punto de venta, TPV, caja registradora, ?caja, software TPV, punto de venta
-  et: kassasüsteem, kassaaparaat, POS, kassa, kassaaparaadid, kassatarkvara
-  fi: kassajärjestelmä, kassakone, kassaohjelma, kassa, kassapääte
-  fr: caisse enregistreuse, logiciel de caisse, système d'encaissement, caisses, terminal de vente
-  ga: pointe díola, scipéad airgid, POS, scipéad, scipéid airgid
-  hr: POS sustav, fiskalna blagajna, POS, blagajna, fiskalna kasa
-  hu: pénztárgép, kasszarendszer, POS, kassza, online pénztárgép
-  it: registratore di cassa, punto cassa, POS, ?cassa, registratore telematico, software cassa
-  lt: kasos aparatas, kasos sistema, POS, kasa
-  lv: kases aparāts, kases sistēma, POS, kase
-  mt: punt tal-bejgħ, cash register, POS, cash registers
-  nl: kassasysteem, kassasoftware, POS, kassa, kassa's, kassaterminal
-  pl: kasa fiskalna, system POS, system sprzedaży, kasa, POS, kasa online
-  pt: ponto de venda, caixa registadora, POS, TPV, software POS, frente de caixa
-  ro: casă de marcat, punct de vânzare, POS, program casă de marcat, software POS
-  sk: pokladničný systém, registračná pokladnica, POS, pokladňa, pokladnica, eKasa
-  sl: davčna blagajna, blagajniški sistem, POS, blagajna
-  sv: kassasystem, kassaregister, kassaapparat, kassa, kassaterminal
-  see: online shop, retail
+  bg: касов софтуер, POS система
+  cs: pokladní systém, ?pokladna, POS
+  da: kassesystem, POS, kasseterminal
+  de: Kassensystem, Kassensoftware, POS, Kassenterminal
+  el: ταμειακό σύστημα, POS
+  en: point of sale, POS, POS system, checkout system
+  es: terminal punto de venta, TPV, software TPV, punto de venta
+  et: kassasüsteem, POS, ?kassa, kassatarkvara
+  fi: kassajärjestelmä, kassaohjelma, ?kassa, kassapääte
+  fr: logiciel de caisse, système d'encaissement, terminal de vente
+  ga: pointe díola, POS
+  hr: POS sustav, POS, ?blagajna
+  hu: kasszarendszer, POS
+  it: punto cassa, POS, software cassa
+  lt: kasos sistema, POS, ?kasa
+  lv: kases sistēma, POS, ?kase
+  mt: punt tal-bejgħ, POS
+  nl: kassasysteem, kassasoftware, POS, kassaterminal
+  pl: system POS, system sprzedaży, ?kasa, POS
+  pt: ponto de venda, POS, TPV, software POS, frente de caixa
+  ro: punct de vânzare, POS, program casă de marcat, software POS
+  sk: pokladničný systém, POS
+  sl: blagajniški sistem, POS, ?blagajna
+  sv: kassasystem, ?kassa, kassaterminal
+  see: online shop, retail, cash register
+
+cash register:
+  bg: касов апарат, ?каса, фискално устройство
+  cs: registrační pokladna, pokladen, registračních pokladen
+  da: kasseapparat
+  de: Registrierkasse, ?Kasse
+  el: ταμειακή μηχανή, ταμειακή, φορολογικός μηχανισμός
+  en: cash register, ?till
+  es: caja registradora, ?caja
+  et: kassaaparaat, kassaaparaadid
+  fi: kassakone
+  fr: caisse enregistreuse, caisses
+  ga: scipéad airgid, scipéad, scipéid airgid
+  hr: fiskalna blagajna, fiskalna kasa
+  hu: pénztárgép, kassza, online pénztárgép
+  it: registratore di cassa, ?cassa, registratore telematico
+  lt: kasos aparatas
+  lv: kases aparāts
+  mt: cash register, cash registers
+  nl: kassa, kassa's
+  pl: kasa fiskalna, kasa online
+  pt: caixa registadora
+  ro: casă de marcat
+  sk: registračná pokladnica, pokladňa, pokladnica
+  sl: davčna blagajna
+  sv: kassaregister, kassaapparat
+  see: point of sale
 
 inventory software:
   bg: складов софтуер, управление на склад, складова програма
   cs: skladový systém, správa skladu, skladové hospodářství, skladový program, WMS skladu
   da: lagersystem
-  de: Bestandsverwaltung, Lagersoftware
+  de: Bestandsverwaltung, Lagersoftware, Warenwirtschaft, Warenwirtschaftssystem, Wawi
   el: διαχείριση αποθήκης, διαχείριση αποθεμάτων, πρόγραμμα αποθήκης, WMS αποθήκης
   en: inventory software, warehouse management, stock management, stock control, inventory management
   es: gestión de almacén, software de inventario
@@ -2728,220 +4807,463 @@ inventory software:
   see: enterprise resource planning, warehouse, logistics
 
 marketing software:
-  bg: маркетингов софтуер, дигитален маркетинг, SEO, онлайн реклама, оптимизация за търсачки
-  cs: marketingový software, digitální marketing, online marketing, SEO, reklama na internetu
-  da: marketingsoftware, digital markedsføring, online markedsføring, SEO, søgemaskineoptimering
-  de: Marketing-Software, Online-Marketing, digitales Marketing, SEO, Marketing-Automation, Suchmaschinenoptimierung
-  el: λογισμικό μάρκετινγκ, ψηφιακό μάρκετινγκ, digital marketing, email marketing, SEO
-  en: marketing software, digital marketing, online marketing, SEO, search engine optimisation, marketing automation, search engine optimization
-  es: software de marketing, marketing digital, SEO, email marketing, posicionamiento web, mailing, marketing online
-  et: turundustarkvara, digiturundus, SEO, e-turundus, kodulehe optimeerimine
-  fi: markkinointiohjelmisto, digitaalinen markkinointi, hakukoneoptimointi, SEO, markkinoinnin automaatio, hakukoneoptimoinnin
-  fr: logiciel de marketing, marketing numérique, référencement web, SEO, marketing digital, référencement, emailing
-  ga: bogearraí margaíochta, margaíocht dhigiteach, SEO, margaíocht ar líne
-  hr: marketinški softver, digitalni marketing, SEO, oglašavanje na internetu, internet marketing
-  hu: marketingszoftver, digitális marketing, keresőoptimalizálás, SEO, marketing automatizáció
-  it: software di marketing, marketing digitale, SEO, email marketing, web marketing, posizionamento Google
-  lt: rinkodaros programinė įranga, skaitmeninė rinkodara, SEO, skaitmeninis marketingas, el. pašto rinkodara, interneto marketingas
-  lv: mārketinga programmatūra, digitālais mārketings, SEO, interneta mārketings, e-pasta mārketings, digitālā reklāma
-  mt: software tal-kummerċjalizzazzjoni, marketing diġitali, digital marketing, SEO, reklami onlajn
-  nl: marketingsoftware, digitale marketing, onlinemarketing, SEO, zoekmachineoptimalisatie, marketingautomatisering
-  pl: oprogramowanie marketingowe, marketing cyfrowy, SEO, pozycjonowanie stron, marketing internetowy, reklama internetowa
-  pt: software de marketing, marketing digital, SEO, email marketing, otimização de sites, mailing
-  ro: software de marketing, marketing digital, SEO, email marketing, optimizare SEO, promovare online
-  sk: marketingový softvér, digitálny marketing, online marketing, SEO, reklama na internete
-  sl: trženjska programska oprema, digitalno trženje, digitalni marketing, SEO, oglaševanje na spletu, spletno oglaševanje
-  sv: marknadsföringsprogram, digital marknadsföring, sökmotoroptimering, SEO, onlinemarknadsföring
-  see: customer relationship management, newsletter, marketing
+  bg: маркетингов софтуер
+  cs: marketingový software
+  da: marketingsoftware
+  de: Marketing-Software
+  el: λογισμικό μάρκετινγκ
+  en: marketing software
+  es: software de marketing
+  et: turundustarkvara
+  fi: markkinointiohjelmisto
+  fr: logiciel de marketing
+  ga: bogearraí margaíochta
+  hr: marketinški softver
+  hu: marketingszoftver
+  it: software di marketing
+  lt: rinkodaros programinė įranga
+  lv: mārketinga programmatūra
+  mt: software tal-kummerċjalizzazzjoni
+  nl: marketingsoftware
+  pl: oprogramowanie marketingowe
+  pt: software de marketing
+  ro: software de marketing
+  sk: marketingový softvér
+  sl: trženjska programska oprema
+  sv: marknadsföringsprogram
+  see: customer relationship management, newsletter, marketing, search engine optimisation
+
+search engine optimisation:
+  bg: SEO, оптимизация за търсачки
+  cs: SEO
+  da: SEO, søgemaskineoptimering
+  de: SEO, Suchmaschinenoptimierung
+  el: SEO
+  en: SEO, search engine optimisation, search engine optimization
+  es: SEO, posicionamiento web
+  et: SEO, kodulehe optimeerimine
+  fi: SEO, hakukoneoptimointi, hakukoneoptimoinnin
+  fr: SEO, référencement web, référencement
+  ga: SEO
+  hr: SEO
+  hu: SEO, keresőoptimalizálás
+  it: SEO, posizionamento Google
+  lt: SEO
+  lv: SEO
+  mt: SEO
+  nl: SEO, zoekmachineoptimalisatie
+  pl: SEO, pozycjonowanie stron
+  pt: SEO, otimização de sites
+  ro: SEO, optimizare SEO
+  sk: SEO
+  sl: SEO
+  sv: SEO, sökmotoroptimering
+  see: marketing software, online marketing
+
+online marketing:
+  bg: дигитален маркетинг
+  cs: digitální marketing, online marketing
+  da: digital markedsføring, online markedsføring
+  de: Online-Marketing, digitales Marketing
+  el: ψηφιακό μάρκετινγκ, digital marketing
+  en: digital marketing, online marketing
+  es: marketing digital, marketing online
+  et: digiturundus, e-turundus
+  fi: digitaalinen markkinointi
+  fr: marketing numérique, marketing digital
+  ga: margaíocht dhigiteach, margaíocht ar líne
+  hr: digitalni marketing, internet marketing
+  hu: digitális marketing
+  it: marketing digitale, web marketing
+  lt: skaitmeninė rinkodara, skaitmeninis marketingas, interneto marketingas
+  lv: digitālais mārketings, interneta mārketings
+  mt: marketing diġitali, digital marketing
+  nl: digitale marketing, onlinemarketing
+  pl: marketing cyfrowy, marketing internetowy
+  pt: marketing digital
+  ro: marketing digital, promovare online
+  sk: digitálny marketing, online marketing
+  sl: digitalno trženje, digitalni marketing
+  sv: digital marknadsföring, onlinemarknadsföring
+  see: marketing software, marketing, search engine optimisation
 
 workflow:
-  bg: работен поток, автоматизация на процеси, работен процес, workflow, RPA
-  cs: workflow, pracovní postup, automatizace procesů, postupy práce, RPA
-  da: workflow, arbejdsgang, procesautomatisering, automatisere processer, RPA
-  de: Workflow, Arbeitsablauf, Prozessautomatisierung, Workflows, Abläufe
-  el: ροή εργασιών, αυτοματοποίηση διαδικασιών, ροές εργασίας, workflow
-  en: workflow, process automation, workflow automation, RPA, approval process
-  es: flujo de trabajo, automatización de procesos, RPA, workflow, automatizar procesos
-  et: töövoog, protsesside automatiseerimine, RPA, töövood, protsesside automatiseerimise
-  fi: työnkulku, prosessiautomaatio, ohjelmistorobotiikka, työnkulut, prosessien automatisointi, RPA
-  fr: flux de travail, workflow, automatisation des processus, RPA, circuit de validation, automatisation de tâches
-  ga: sreabhadh oibre, uathoibriú próiseas
-  hr: tijek rada, radni tijek, automatizacija procesa, workflow, RPA
-  hu: munkafolyamat, folyamatautomatizálás, RPA, munkafolyamatok, folyamatok automatizálása
-  it: flusso di lavoro, workflow, automazione dei processi, RPA, workflow aziendale
-  lt: darbo eiga, procesų automatizavimas, RPA, automatizavimas procesų
-  lv: darbplūsma, procesu automatizācija, RPA, darba plūsma
-  mt: fluss tax-xogħol, awtomazzjoni tal-proċessi
-  nl: workflow, werkstroom, procesautomatisering, RPA, processen automatiseren, werkproces
-  pl: przepływ pracy, obieg pracy, automatyzacja procesów, RPA, workflow, obieg dokumentów
-  pt: fluxo de trabalho, automatização de processos, RPA, workflow, automatizar processos
-  ro: flux de lucru, automatizarea proceselor, RPA, fluxuri de lucru, workflow
-  sk: pracovný postup, workflow, automatizácia procesov, RPA
-  sl: delovni tok, potek dela, avtomatizacija procesov, workflow, RPA
-  sv: arbetsflöde, processautomatisering, RPA, automatisera processer
-  see: business process, document management, IT automation
+  bg: работен поток, работен процес, workflow
+  cs: workflow, pracovní postup, postupy práce
+  da: workflow, arbejdsgang
+  de: Workflow, Arbeitsablauf, Workflows, Abläufe
+  el: ροή εργασιών, ροές εργασίας, workflow
+  en: workflow
+  es: flujo de trabajo, workflow
+  et: töövoog, töövood
+  fi: työnkulku, työnkulut
+  fr: flux de travail, workflow
+  ga: sreabhadh oibre
+  hr: tijek rada, radni tijek, workflow
+  hu: munkafolyamat, munkafolyamatok
+  it: flusso di lavoro, workflow, workflow aziendale
+  lt: darbo eiga
+  lv: darbplūsma, darba plūsma
+  mt: fluss tax-xogħol
+  nl: workflow, werkstroom, werkproces
+  pl: przepływ pracy, obieg pracy, workflow
+  pt: fluxo de trabalho, workflow
+  ro: flux de lucru, fluxuri de lucru, workflow
+  sk: pracovný postup, workflow
+  sl: delovni tok, potek dela, workflow
+  sv: arbetsflöde
+  see: business process, document management, IT automation, robotic process automation
+
+robotic process automation:
+  bg: RPA
+  cs: RPA
+  da: RPA
+  de: RPA
+  el: RPA
+  en: RPA, robotic process automation
+  es: RPA
+  et: RPA
+  fi: RPA, ohjelmistorobotiikka
+  fr: RPA
+  ga: RPA
+  hr: RPA
+  hu: RPA
+  it: RPA
+  lt: RPA
+  lv: RPA
+  mt: RPA
+  nl: RPA
+  pl: RPA
+  pt: RPA
+  ro: RPA
+  sk: RPA
+  sl: RPA
+  sv: RPA
+  see: workflow, process automation
+
+process automation:
+  bg: автоматизация на процеси
+  cs: automatizace procesů
+  da: procesautomatisering, automatisere processer
+  de: Prozessautomatisierung
+  el: αυτοματοποίηση διαδικασιών
+  en: process automation, workflow automation
+  es: automatización de procesos, automatizar procesos
+  et: protsesside automatiseerimine, protsesside automatiseerimise
+  fi: prosessiautomaatio, prosessien automatisointi
+  fr: automatisation des processus, automatisation de tâches
+  ga: uathoibriú próiseas
+  hr: automatizacija procesa
+  hu: folyamatautomatizálás, folyamatok automatizálása
+  it: automazione dei processi
+  lt: procesų automatizavimas, automatizavimas procesų
+  lv: procesu automatizācija
+  mt: awtomazzjoni tal-proċessi
+  nl: procesautomatisering, processen automatiseren
+  pl: automatyzacja procesów
+  pt: automatização de processos, automatizar processos
+  ro: automatizarea proceselor
+  sk: automatizácia procesov
+  sl: avtomatizacija procesov
+  sv: processautomatisering, automatisera processer
+  see: workflow, automation, robotic process automation
 
 business process:
-  bg: бизнес процес, управление на бизнес процеси, BPM, процеси
-  cs: podnikový proces, řízení procesů, BPM, firemní procesy, procesy
-  da: forretningsproces, processtyring, BPM, ?processer, arbejdsproces
-  de: Geschäftsprozess, Prozessmanagement, BPM, ?Prozesse
-  el: επιχειρησιακή διαδικασία, διαχείριση διαδικασιών, BPM, επιχειρησιακές διαδικασίες, διαδικασίες
-  en: business process, business process management, process mining, BPM, ?processes, process management
-  es: proceso de negocio, gestión de procesos, BPM, procesos empresariales, ?procesos, ?proceso
-  et: äriprotsess, protsessijuhtimine, BPM, protsessid, tööprotsess, protsessijuhtimise
-  fi: liiketoimintaprosessi, prosessinhallinta, BPM, ?prosessit
-  fr: processus métier, gestion des processus, BPM, process, ?processus, processus d'entreprise
-  ga: próiseas gnó, bainistíocht próiseas gnó, BPM
-  hr: poslovni proces, upravljanje procesima, BPM, procesi
-  hu: üzleti folyamat, folyamatmenedzsment, BPM, ?folyamatok, üzleti folyamatok
-  it: processo aziendale, gestione dei processi, BPM, ?processi
-  lt: verslo procesas, procesų valdymas, BPM, procesai
-  lv: biznesa process, procesu vadība, BPM, procesi
-  mt: proċess tan-negozju, ġestjoni tal-proċessi, BPM
-  nl: bedrijfsproces, procesmanagement, BPM, bedrijfsprocessen, ?processen
-  pl: proces biznesowy, zarządzanie procesami, BPM, ?proces
-  pt: processo de negócio, gestão de processos, BPM, processos empresariais, ?processos, ?processo
-  ro: proces de afaceri, managementul proceselor, BPM, ?procese, procese de afaceri, procese interne
-  sk: podnikový proces, riadenie procesov, BPM, firemné procesy, procesy
-  sl: poslovni proces, upravljanje procesov, BPM, procesi
-  sv: affärsprocess, verksamhetsprocess, processhantering, BPM, ?processer, arbetsprocess
-  see: workflow, business software
+  bg: бизнес процес, ?процеси
+  cs: podnikový proces, firemní procesy, ?procesy
+  da: forretningsproces, ?processer, arbejdsproces
+  de: Geschäftsprozess, ?Prozesse
+  el: επιχειρησιακή διαδικασία, επιχειρησιακές διαδικασίες, ?διαδικασίες
+  en: business process, ?processes
+  es: proceso de negocio, procesos empresariales, ?procesos, ?proceso
+  et: äriprotsess, ?protsessid, tööprotsess
+  fi: liiketoimintaprosessi, ?prosessit
+  fr: processus métier, process, ?processus, processus d'entreprise
+  ga: próiseas gnó
+  hr: poslovni proces, ?procesi
+  hu: üzleti folyamat, ?folyamatok, üzleti folyamatok
+  it: processo aziendale, ?processi
+  lt: verslo procesas, ?procesai
+  lv: biznesa process, ?procesi
+  mt: proċess tan-negozju
+  nl: bedrijfsproces, bedrijfsprocessen, ?processen
+  pl: proces biznesowy, ?proces
+  pt: processo de negócio, processos empresariais, ?processos, ?processo
+  ro: proces de afaceri, ?procese, procese de afaceri, procese interne
+  sk: podnikový proces, firemné procesy, ?procesy
+  sl: poslovni proces, ?procesi
+  sv: affärsprocess, ?processer, arbetsprocess, verksamhetsprocess
+  see: workflow, business software, business process management
+
+business process management:
+  bg: BPM, управление на бизнес процеси
+  cs: BPM, řízení procesů
+  da: BPM, processtyring
+  de: BPM, Prozessmanagement
+  el: BPM, διαχείριση διαδικασιών
+  en: BPM, business process management, process management
+  es: BPM, gestión de procesos
+  et: BPM, protsessijuhtimine, protsessijuhtimise
+  fi: BPM, prosessinhallinta
+  fr: BPM, gestion des processus
+  ga: BPM, bainistíocht próiseas gnó
+  hr: BPM, upravljanje procesima
+  hu: BPM, folyamatmenedzsment
+  it: BPM, gestione dei processi
+  lt: BPM, procesų valdymas
+  lv: BPM, procesu vadība
+  mt: BPM, ġestjoni tal-proċessi
+  nl: BPM, procesmanagement
+  pl: BPM, zarządzanie procesami
+  pt: BPM, gestão de processos
+  ro: BPM, managementul proceselor
+  sk: BPM, riadenie procesov
+  sl: BPM, upravljanje procesov
+  sv: BPM, processhantering
+  see: business process
 
 digital calendar:
-  bg: дигитален календар, споделен календар, Google календар
-  cs: sdílený kalendář, elektronický kalendář, kalendář Google
-  da: delt kalender, digital kalender, Google Kalender, dele kalender
+  bg: дигитален календар, споделен календар
+  cs: sdílený kalendář, elektronický kalendář
+  da: delt kalender, digital kalender, dele kalender
   de: Online-Kalender, gemeinsamer Kalender, Terminkalender, Kalender teilen, Terminplaner
   el: ψηφιακό ημερολόγιο, κοινόχρηστο ημερολόγιο, κοινό ημερολόγιο, ατζέντα
-  en: digital calendar, shared calendar, online calendar, Google Calendar, scheduling app
-  es: calendario compartido, agenda digital, calendario digital, Google Calendar, agenda compartida, agenda online
+  en: digital calendar, shared calendar, online calendar, scheduling app
+  es: calendario compartido, agenda digital, calendario digital, agenda compartida, agenda online
   et: jagatud kalender, digitaalne kalender
-  fi: jaettu kalenteri, sähköinen kalenteri, Google-kalenteri, yhteinen kalenteri
-  fr: agenda partagé, agenda en ligne, calendrier partagé, agenda électronique, Google Agenda
+  fi: jaettu kalenteri, sähköinen kalenteri, yhteinen kalenteri
+  fr: agenda partagé, agenda en ligne, calendrier partagé, agenda électronique
   ga: féilire digiteach, féilire comhroinnte
-  hr: dijeljeni kalendar, digitalni kalendar, Google kalendar
-  hu: megosztott naptár, online naptár, Google Naptár, naptármegosztás
-  it: calendario condiviso, agenda digitale, calendario online, Google Calendar, agenda online
-  lt: bendrinamas kalendorius, elektroninis kalendorius, bendras kalendorius, Google kalendorius
+  hr: dijeljeni kalendar, digitalni kalendar
+  hu: megosztott naptár, online naptár, naptármegosztás
+  it: calendario condiviso, agenda digitale, calendario online, agenda online
+  lt: bendrinamas kalendorius, elektroninis kalendorius, bendras kalendorius
   lv: koplietojams kalendārs, digitālais kalendārs, kopīgs kalendārs
   mt: kalendarju diġitali, kalendarju kondiviż
-  nl: gedeelde agenda, online agenda, digitale kalender, Google Calendar, agenda delen, agendabeheer
-  pl: kalendarz współdzielony, kalendarz online, kalendarz Google, wspólny kalendarz
-  pt: calendário partilhado, agenda digital, Google Calendar, calendário online
-  ro: calendar partajat, calendar digital, agendă online, Google Calendar, agendă electronică
-  sk: zdieľaný kalendár, elektronický kalendár, Google kalendár
-  sl: skupni koledar, digitalni koledar, Google koledar
-  sv: delad kalender, digital kalender, Google Kalender, planeringskalender
+  nl: gedeelde agenda, online agenda, digitale kalender, agenda delen, agendabeheer
+  pl: kalendarz współdzielony, kalendarz online, wspólny kalendarz
+  pt: calendário partilhado, agenda digital, calendário online
+  ro: calendar partajat, calendar digital, agendă online, agendă electronică
+  sk: zdieľaný kalendár, elektronický kalendár
+  sl: skupni koledar, digitalni koledar
+  sv: delad kalender, digital kalender, planeringskalender
   see: booking system, collaboration software
 
 online form:
-  bg: онлайн формуляр, електронен формуляр, онлайн анкета, онлайн въпросник, е-формуляр
-  cs: online formulář, elektronický formulář, online dotazník, dotazník online
-  da: online formular, digital blanket, spørgeskemaværktøj, webformular, onlineskema, Google Forms
-  de: Online-Formular, Web-Formular, Online-Umfrage, Umfragetool, Onlineformular, Webformular, Google Forms
-  el: ηλεκτρονική φόρμα, ηλεκτρονικό έντυπο, διαδικτυακό ερωτηματολόγιο, φόρμα, online φόρμα
-  en: online form, web form, electronic form, survey tool, Google Forms, online survey, online questionnaire
-  es: formulario en línea, formulario electrónico, encuesta en línea, Google Forms, formulario online, encuesta online
-  et: veebivorm, e-vorm, veebiküsitlus, online vorm, veebiküsitlused
-  fi: verkkolomake, sähköinen lomake, verkkokysely, nettilomake, kyselytyökalu, Google Forms, e-lomake
-  fr: formulaire en ligne, formulaire électronique, sondage en ligne, Google Forms, créer un formulaire
-  ga: foirm ar líne, foirm leictreonach, suirbhé ar líne, foirmeacha ar líne
-  hr: online obrazac, elektronički obrazac, online anketa, obrazac na internetu, online upitnik
-  hu: online űrlap, elektronikus űrlap, online kérdőív, Google Űrlapok, kérdőívkészítő, webes űrlap
-  it: modulo online, modulo elettronico, questionario online, Google Forms
-  lt: internetinė forma, elektroninė forma, internetinė apklausa, forma, anketa internetu
-  lv: tiešsaistes veidlapa, elektroniskā veidlapa, tiešsaistes aptauja, anketa internetā, online forma, veidlapas tiešsaistē
-  mt: formola onlajn, formola elettronika, stħarriġ onlajn, formola online, online form
-  nl: onlineformulier, webformulier, elektronisch formulier, online-enquête, Google Forms, enquêtetool, online vragenlijst
-  pl: formularz online, formularz elektroniczny, ankieta internetowa, ankieta online
-  pt: formulário online, formulário eletrônico, inquérito online, Google Forms
-  ro: formular online, formular electronic, chestionar online, Google Forms, formulare online, chestionare online
-  sk: online formulár, elektronický formulár, online dotazník, dotazník online
-  sl: spletni obrazec, elektronski obrazec, spletna anketa, obrazec na spletu, spletni vprašalnik
-  sv: webbformulär, e-formulär, webbenkät, enkätverktyg, onlineformulär, Google Forms
-  see: booking system
+  bg: онлайн формуляр, електронен формуляр, е-формуляр
+  cs: online formulář, elektronický formulář
+  da: online formular, digital blanket, webformular, onlineskema
+  de: Online-Formular, Web-Formular, Onlineformular, Webformular
+  el: ηλεκτρονική φόρμα, ηλεκτρονικό έντυπο, ?φόρμα, online φόρμα
+  en: online form, web form, electronic form
+  es: formulario en línea, formulario electrónico, formulario online
+  et: veebivorm, e-vorm, online vorm
+  fi: verkkolomake, sähköinen lomake, nettilomake, e-lomake
+  fr: formulaire en ligne, formulaire électronique
+  ga: foirm ar líne, foirm leictreonach, foirmeacha ar líne
+  hr: online obrazac, elektronički obrazac, obrazac na internetu
+  hu: online űrlap, elektronikus űrlap, webes űrlap
+  it: modulo online, modulo elettronico
+  lt: internetinė forma, elektroninė forma, ?forma
+  lv: tiešsaistes veidlapa, elektroniskā veidlapa, online forma, veidlapas tiešsaistē
+  mt: formola onlajn, formola elettronika, formola online, online form
+  nl: onlineformulier, webformulier, elektronisch formulier
+  pl: formularz online, formularz elektroniczny
+  pt: formulário online, formulário eletrônico
+  ro: formular online, formular electronic, formulare online
+  sk: online formulár, elektronický formulár
+  sl: spletni obrazec, elektronski obrazec, obrazec na spletu
+  sv: webbformulär, e-formulär, onlineformulär
+  see: booking system, online survey
+
+online survey:
+  bg: онлайн анкета, онлайн въпросник
+  cs: online dotazník, dotazník online
+  da: spørgeskemaværktøj
+  de: Online-Umfrage, Umfragetool
+  el: διαδικτυακό ερωτηματολόγιο
+  en: survey tool, online survey, online questionnaire
+  es: encuesta en línea, encuesta online
+  et: veebiküsitlus, veebiküsitlused
+  fi: verkkokysely, kyselytyökalu
+  fr: sondage en ligne
+  ga: suirbhé ar líne
+  hr: online anketa, online upitnik
+  hu: online kérdőív, kérdőívkészítő
+  it: questionario online
+  lt: internetinė apklausa, anketa internetu
+  lv: tiešsaistes aptauja, anketa internetā
+  mt: stħarriġ onlajn
+  nl: online-enquête, enquêtetool, online vragenlijst
+  pl: ankieta internetowa, ankieta online
+  pt: inquérito online
+  ro: chestionar online, chestionare online
+  sk: online dotazník, dotazník online
+  sl: spletna anketa, spletni vprašalnik
+  sv: webbenkät, enkätverktyg
+  see: online form, survey
 
 call centre:
-  bg: кол център, център за обслужване на клиенти, обслужване на клиенти, клиентски център, контактен център
-  cs: call centrum, zákaznická linka, zákaznický servis, callcentrum, péče o zákazníky, zákaznické centrum, zákaznických linek
-  da: callcenter, kundeservice, kundecenter, kundesupport, kontaktcenter, callcentre, kundecentre
-  de: Callcenter, Kundenservice, Contact-Center, Kundenhotline
-  el: τηλεφωνικό κέντρο, εξυπηρέτηση πελατών, call center, κέντρο κλήσεων, τηλεφωνική εξυπηρέτηση
-  en: call centre, contact centre, customer service, call center, callcenter, customer hotline
-  es: centro de llamadas, atención al cliente, centro de contacto, call center, contact center, teleoperador
-  et: kõnekeskus, klienditeenindus, kontaktikeskus, call center, infotelefon klientidele
-  fi: puhelinpalvelukeskus, asiakaspalvelu, yhteyskeskus, call center, asiakaspalvelukeskus, puhelinpalvelukeskuksen, yhteyskeskuksen
-  fr: centre d'appels, service client, centre de contact, call center, téléconseiller, plateforme téléphonique
-  ga: lárionad glaonna, seirbhís do chustaiméirí, ionad glaonna, cúram custaiméirí
-  hr: pozivni centar, služba za korisnike, korisnička služba, call centar, podrška kupcima, korisnički centar
-  hu: telefonos ügyfélszolgálat, call center, kapcsolati központ, ügyfélszolgálat, callcenter, ügyfélszolgálatok
-  it: call center, servizio clienti, assistenza clienti, callcenter, contact center, centralinista
-  lt: skambučių centras, klientų aptarnavimas, kontaktų centras, call center
-  lv: zvanu centrs, klientu apkalpošana, kontaktu centrs, call center
-  mt: call centre, servizz għall-klijenti, customer care, ċentru tat-telefonati
-  nl: callcenter, klantenservice, contactcenter, klantcontact, klantendienst
-  pl: call center, biuro obsługi klienta, obsługa klienta, centrum obsługi klienta, call centre
-  pt: centro de atendimento telefónico, apoio ao cliente, call center, callcenter, contact center, atendimento ao cliente
-  ro: centru de apeluri, serviciu clienți, call center, callcenter, contact center, relații clienți, operator telefonic
-  sk: call centrum, zákaznícka linka, zákaznícky servis, callcentrum, starostlivosť o zákazníkov, zákazníckych liniek
-  sl: klicni center, storitve za stranke, kontaktni center, pomoč strankam, podpora strankam
-  sv: callcenter, kundtjänst, kontaktcenter, telefonkundtjänst, kundservice, callcentrum, kontaktcentrum
-  see: technical support, customer relationship management, telephone system
+  bg: кол център, център за обслужване на клиенти, клиентски център, контактен център
+  cs: call centrum, callcentrum, zákaznické centrum
+  da: callcenter, kundecenter, kontaktcenter, callcentre, kundecentre
+  de: Callcenter, Contact-Center
+  el: τηλεφωνικό κέντρο, call center, κέντρο κλήσεων, τηλεφωνική εξυπηρέτηση
+  en: call centre, contact centre, call center, callcenter
+  es: centro de llamadas, centro de contacto, call center, contact center
+  et: kõnekeskus, kontaktikeskus, call center
+  fi: puhelinpalvelukeskus, yhteyskeskus, call center, asiakaspalvelukeskus, puhelinpalvelukeskuksen, yhteyskeskuksen
+  fr: centre d'appels, centre de contact, call center, plateforme téléphonique
+  ga: lárionad glaonna, ionad glaonna
+  hr: pozivni centar, call centar, korisnički centar
+  hu: telefonos ügyfélszolgálat, call center, kapcsolati központ, callcenter
+  it: call center, callcenter, contact center
+  lt: skambučių centras, kontaktų centras, call center
+  lv: zvanu centrs, kontaktu centrs, call center
+  mt: call centre, ċentru tat-telefonati
+  nl: callcenter, contactcenter, klantcontact
+  pl: call center, centrum obsługi klienta, call centre
+  pt: centro de atendimento telefónico, call center, callcenter, contact center
+  ro: centru de apeluri, call center, callcenter, contact center
+  sk: call centrum, callcentrum
+  sl: klicni center, kontaktni center
+  sv: callcenter, kontaktcenter, telefonkundtjänst, callcentrum, kontaktcentrum
+  see: technical support, customer relationship management, telephone system, customer service
+
+customer service:
+  bg: обслужване на клиенти
+  cs: zákaznický servis, péče o zákazníky
+  da: kundeservice, kundesupport
+  de: Kundenservice, Kundendienst
+  el: εξυπηρέτηση πελατών, υποστήριξη πελατών
+  en: customer service
+  es: atención al cliente
+  et: klienditeenindus
+  fi: asiakaspalvelu
+  fr: service client
+  ga: seirbhís do chustaiméirí, cúram custaiméirí
+  hr: služba za korisnike, korisnička služba, podrška kupcima
+  hu: ügyfélszolgálat, ügyfélszolgálatok
+  it: servizio clienti, assistenza clienti
+  lt: klientų aptarnavimas
+  lv: klientu apkalpošana
+  mt: servizz għall-klijenti, customer care
+  nl: klantenservice, klantendienst
+  pl: biuro obsługi klienta, obsługa klienta
+  pt: apoio ao cliente, atendimento ao cliente
+  ro: serviciu clienți, relații clienți
+  sk: zákaznícky servis, starostlivosť o zákazníkov
+  sl: storitve za stranke, pomoč strankam, podpora strankam
+  sv: kundtjänst, kundservice
+  see: call centre, technical support
 
 user interface:
-  bg: потребителски интерфейс, потребителско изживяване, UX, UI, ?интерфейс
-  cs: uživatelské rozhraní, uživatelská zkušenost, UX, rozhraní, použitelnost
-  da: brugerflade, brugergrænseflade, brugeroplevelse, UX, UI
-  de: Benutzeroberfläche, Bedienoberfläche, Benutzererlebnis, UX, ?Bedienung, GUI, ?Oberfläche
-  el: διεπαφή χρήστη, εμπειρία χρήστη, UX, διεπαφή, UI, χρηστικότητα
-  en: user interface, user experience, usability, UX, UI, GUI, ?interface
-  es: interfaz de usuario, experiencia de usuario, usabilidad, UX, ?interfaz, interfaz gráfica, UI
-  et: kasutajaliides, kasutajakogemus, kasutatavus, UX, UI
-  fi: käyttöliittymä, käyttäjäkokemus, käytettävyys, UX, käyttäjäystävällisyys, UI, käyttäjäkokemuksen
-  fr: interface utilisateur, expérience utilisateur, ergonomie logicielle, UX, ?interface, design d'interface, UI
-  ga: comhéadan úsáideora, taithí úsáideora, UX, comhéadan, UI
-  hr: korisničko sučelje, korisničko iskustvo, upotrebljivost, UX, ?sučelje, UI sučelje
-  hu: felhasználói felület, felhasználói élmény, használhatóság, UX, kezelőfelület, UI, kezelőfelületek
-  it: interfaccia utente, esperienza utente, usabilità, UX, ?interfaccia, UI, interfaccia grafica
-  lt: naudotojo sąsaja, vartotojo sąsaja, naudotojo patirtis, UX, UI, dizainas vartotojui, sąsaja
-  lv: lietotāja saskarne, lietotāja pieredze, lietojamība, UX, UI, lietotāja interfeiss, saskarnes dizains
-  mt: interfaċċa tal-utent, esperjenza tal-utent, UX, interfaċċa, UI
-  nl: gebruikersinterface, gebruikerservaring, gebruiksvriendelijkheid, UX, gebruikersomgeving, ?UI, bediening
-  pl: interfejs użytkownika, doświadczenie użytkownika, użyteczność, UX, UI, ?interfejs, ergonomia
-  pt: interface do utilizador, experiência do utilizador, usabilidade, UX, ?interface, interface gráfica, UI
-  ro: interfață de utilizator, interfață utilizator, experiența utilizatorului, UX, ?interfață, interfață grafică, UI
-  sk: používateľské rozhranie, používateľská skúsenosť, použiteľnosť, UX, ?rozhranie
-  sl: uporabniški vmesnik, uporabniška izkušnja, uporabnost, UX, UI vmesnik, ?vmesnik
-  sv: användargränssnitt, användarupplevelse, användbarhet, UX, UI
-  see: web design
+  bg: потребителски интерфейс, UI, ?интерфейс
+  cs: uživatelské rozhraní, ?rozhraní
+  da: brugerflade, brugergrænseflade, UI
+  de: Benutzeroberfläche, Bedienoberfläche, ?Bedienung, GUI, ?Oberfläche
+  el: διεπαφή χρήστη, ?διεπαφή, UI
+  en: user interface, UI, GUI, ?interface
+  es: interfaz de usuario, ?interfaz, interfaz gráfica, UI
+  et: kasutajaliides, UI
+  fi: käyttöliittymä, UI
+  fr: interface utilisateur, ?interface, design d'interface, UI
+  ga: comhéadan úsáideora, ?comhéadan, UI
+  hr: korisničko sučelje, ?sučelje, UI sučelje
+  hu: felhasználói felület, kezelőfelület, UI, kezelőfelületek
+  it: interfaccia utente, ?interfaccia, UI, interfaccia grafica
+  lt: naudotojo sąsaja, vartotojo sąsaja, UI, ?sąsaja
+  lv: lietotāja saskarne, UI, lietotāja interfeiss, saskarnes dizains
+  mt: interfaċċa tal-utent, ?interfaċċa, UI
+  nl: gebruikersinterface, gebruikersomgeving, ?UI
+  pl: interfejs użytkownika, UI, ?interfejs
+  pt: interface do utilizador, ?interface, interface gráfica, UI
+  ro: interfață de utilizator, interfață utilizator, ?interfață, interfață grafică, UI
+  sk: používateľské rozhranie, ?rozhranie
+  sl: uporabniški vmesnik, UI vmesnik, ?vmesnik
+  sv: användargränssnitt, UI
+  see: web design, user experience
+
+user experience:
+  bg: UX, потребителско изживяване
+  cs: UX, uživatelská zkušenost
+  da: UX, brugeroplevelse
+  de: UX, Benutzererlebnis
+  el: UX, εμπειρία χρήστη
+  en: UX, user experience
+  es: UX, experiencia de usuario
+  et: UX, kasutajakogemus
+  fi: UX, käyttäjäkokemus, käyttäjäkokemuksen
+  fr: UX, expérience utilisateur
+  ga: UX, taithí úsáideora
+  hr: UX, korisničko iskustvo
+  hu: UX, felhasználói élmény
+  it: UX, esperienza utente
+  lt: UX, naudotojo patirtis
+  lv: UX, lietotāja pieredze
+  mt: UX, esperjenza tal-utent
+  nl: UX, gebruikerservaring
+  pl: UX, doświadczenie użytkownika
+  pt: UX, experiência do utilizador
+  ro: UX, experiența utilizatorului
+  sk: UX, používateľská skúsenosť
+  sl: UX, uporabniška izkušnja
+  sv: UX, användarupplevelse
+  see: user interface, easy to use
 
 digital marketplace:
-  bg: дигитален пазар, онлайн пазар, магазин за приложения, маркетплейс, OLX
-  cs: digitální tržiště, online tržiště, obchod s aplikacemi, marketplace, Aukro
-  da: digital markedsplads, online markedsplads, appbutik, markedsplads, app store
-  de: digitaler Marktplatz, Online-Marktplatz, Cloud-Marktplatz, App-Store, ?Marktplatz, Marketplace
-  el: ψηφιακή αγορά, ηλεκτρονική αγορά, κατάστημα εφαρμογών, marketplace, app store
-  en: digital marketplace, online marketplace, cloud marketplace, app store, marketplace
-  es: mercado digital, marketplace, tienda de aplicaciones, app store, mercado online
-  et: digitaalne turuplats, veebiturg, rakenduste pood, äppide pood, kauplemisplatvorm, veebituru
-  fi: digitaalinen markkinapaikka, verkkomarkkinapaikka, sovelluskauppa, markkinapaikka, app store
-  fr: place de marché en ligne, place de marché numérique, magasin d'applications, marketplace, app store, places de marché
-  ga: margadh digiteach, margadh ar líne, siopa aipeanna, siopa aipeanna gréasáin
-  hr: digitalno tržište, internetska tržnica, trgovina aplikacija, marketplace, Njuškalo
-  hu: digitális piactér, online piactér, alkalmazásbolt, piactér, app store, alkalmazásboltok
-  it: marketplace, mercato digitale, negozio di applicazioni, app store, piattaforma di vendita
-  lt: skaitmeninė prekyvietė, elektroninė prekyvietė, programėlių parduotuvė, marketplace, prekyvietė, app store, prekyviečių
-  lv: digitālā tirdzniecības vieta, tiešsaistes tirdzniecības vieta, lietotņu veikals, tirdzniecības platforma, marketplace
-  mt: suq diġitali, suq onlajn, marketplace, app store
-  nl: digitale marktplaats, online marktplaats, appwinkel, marktplaats, marketplace, appstore, app store
-  pl: platforma handlowa, internetowa platforma handlowa, sklep z aplikacjami, marketplace, Allegro
-  pt: mercado digital, mercado em linha, loja de aplicações, marketplace, app store, mercado online
-  ro: piață digitală, piață online, magazin de aplicații, marketplace, app store
-  sk: digitálne trhovisko, online trhovisko, obchod s aplikáciami, marketplace
-  sl: digitalna tržnica, spletna tržnica, trgovina z aplikacijami, marketplace, Bolha
-  sv: digital marknadsplats, marknadsplats online, appbutik, app store, marknadsplats
-  see: online shop, digital platform
+  bg: дигитален пазар, онлайн пазар, маркетплейс
+  cs: digitální tržiště, online tržiště, marketplace
+  da: digital markedsplads, online markedsplads, markedsplads
+  de: digitaler Marktplatz, Online-Marktplatz, Cloud-Marktplatz, ?Marktplatz, Marketplace
+  el: ψηφιακή αγορά, ηλεκτρονική αγορά, marketplace
+  en: digital marketplace, online marketplace, cloud marketplace, marketplace
+  es: mercado digital, marketplace, mercado online
+  et: digitaalne turuplats, veebiturg, kauplemisplatvorm, veebituru
+  fi: digitaalinen markkinapaikka, verkkomarkkinapaikka, markkinapaikka
+  fr: place de marché en ligne, place de marché numérique, marketplace, places de marché
+  ga: margadh digiteach, margadh ar líne
+  hr: digitalno tržište, internetska tržnica, marketplace
+  hu: digitális piactér, online piactér, piactér
+  it: marketplace, mercato digitale, piattaforma di vendita
+  lt: skaitmeninė prekyvietė, elektroninė prekyvietė, marketplace, prekyvietė, prekyviečių
+  lv: digitālā tirdzniecības vieta, tiešsaistes tirdzniecības vieta, tirdzniecības platforma, marketplace
+  mt: suq diġitali, suq onlajn, marketplace
+  nl: digitale marktplaats, online marktplaats, marktplaats, marketplace
+  pl: platforma handlowa, internetowa platforma handlowa, marketplace
+  pt: mercado digital, mercado em linha, marketplace, mercado online
+  ro: piață digitală, piață online, marketplace
+  sk: digitálne trhovisko, online trhovisko, marketplace
+  sl: digitalna tržnica, spletna tržnica, marketplace
+  sv: digital marknadsplats, marknadsplats online, marknadsplats
+  see: online shop, digital platform, app store
+
+app store:
+  bg: магазин за приложения
+  cs: obchod s aplikacemi
+  da: app store, appbutik
+  de: App-Store
+  el: app store, κατάστημα εφαρμογών
+  en: app store
+  es: app store, tienda de aplicaciones
+  et: rakenduste pood, äppide pood
+  fi: app store, sovelluskauppa
+  fr: app store, magasin d'applications
+  ga: siopa aipeanna, siopa aipeanna gréasáin
+  hr: trgovina aplikacija
+  hu: app store, alkalmazásbolt, alkalmazásboltok
+  it: app store, negozio di applicazioni
+  lt: app store, programėlių parduotuvė
+  lv: lietotņu veikals
+  mt: app store
+  nl: app store, appstore, appwinkel
+  pl: sklep z aplikacjami
+  pt: app store, loja de aplicações
+  ro: app store, magazin de aplicații
+  sk: obchod s aplikáciami
+  sl: trgovina z aplikacijami
+  sv: app store, appbutik
+  see: digital marketplace, mobile app
 
 digital platform:
   bg: дигитална платформа, онлайн платформа, ?платформа
@@ -2971,436 +5293,922 @@ digital platform:
   see: web portal, digital marketplace
 
 web portal:
-  bg: уеб портал, интернет портал, интранет, портал
-  cs: webový portál, internetový portál, intranet, portál
-  da: webportal, internetportal, intranet, portal
-  de: Webportal, Internetportal, Intranet, Portal, Onlineportal
-  el: διαδικτυακή πύλη, πύλη πληροφοριών, ενδοδίκτυο, πύλη, portal, intranet
-  en: web portal, online portal, intranet, ?portal, extranet
-  es: portal web, portal en línea, intranet, ?portal, extranet
-  et: veebiportaal, siseveeb, portaal, portaalid, intranet, siseportaal, veebiportaali
-  fi: verkkoportaali, portaali, intranet, ekstranet
-  fr: portail web, portail internet, intranet, ?portail, extranet
-  ga: tairseach gréasáin, tairseach ar líne, inlíon, tairseach, tairseacha, suíomh inlín
-  hr: web portal, internetski portal, intranet, portal, ekstranet
-  hu: webportál, internetes portál, intranet, portál
-  it: portale web, portale online, intranet, ?portale, extranet
-  lt: interneto portalas, portalas, intranetas, savitarnos svetainė
-  lv: tīmekļa portāls, interneta portāls, iekštīkls, portāls, intranets
-  mt: portal web, portal onlajn, intranet, portal, portals
-  nl: webportaal, internetportaal, intranet, portaal
-  pl: portal internetowy, portal, intranet, serwis www
-  pt: portal web, portal em linha, intranet, ?portal, extranet, ?portais
-  ro: portal web, portal online, intranet, ?portal, ?portaluri, extranet
-  sk: webový portál, internetový portál, intranet, portál, extranet
-  sl: spletni portal, internetni portal, intranet, portal
-  sv: webbportal, internetportal, intranät, portal
-  see: website, digital platform
+  bg: уеб портал, интернет портал, портал
+  cs: webový portál, internetový portál, portál
+  da: webportal, internetportal, portal
+  de: Webportal, Internetportal, Portal, Onlineportal
+  el: διαδικτυακή πύλη, πύλη πληροφοριών, πύλη, portal
+  en: web portal, online portal, ?portal
+  es: portal web, portal en línea, ?portal
+  et: veebiportaal, portaal, portaalid, veebiportaali
+  fi: verkkoportaali, portaali
+  fr: portail web, portail internet, ?portail
+  ga: tairseach gréasáin, tairseach ar líne, tairseach, tairseacha
+  hr: web portal, internetski portal, portal
+  hu: webportál, internetes portál, portál
+  it: portale web, portale online, ?portale
+  lt: interneto portalas, portalas
+  lv: tīmekļa portāls, interneta portāls, portāls
+  mt: portal web, portal onlajn, portal, portals
+  nl: webportaal, internetportaal, portaal
+  pl: portal internetowy, portal, serwis www
+  pt: portal web, portal em linha, ?portal, ?portais
+  ro: portal web, portal online, ?portal, ?portaluri
+  sk: webový portál, internetový portál, portál
+  sl: spletni portal, internetni portal, portal
+  sv: webbportal, internetportal, portal
+  see: website, digital platform, intranet
+
+intranet:
+  bg: интранет
+  cs: intranet
+  da: intranet
+  de: Intranet
+  el: intranet, ενδοδίκτυο
+  en: intranet
+  es: intranet
+  et: intranet, siseveeb, siseportaal
+  fi: intranet
+  fr: intranet
+  ga: inlíon, suíomh inlín
+  hr: intranet
+  hu: intranet
+  it: intranet
+  lt: intranetas
+  lv: intranets, iekštīkls
+  mt: intranet
+  nl: intranet
+  pl: intranet
+  pt: intranet
+  ro: intranet
+  sk: intranet
+  sl: intranet
+  sv: intranät
+  see: web portal
 
 software licence:
-  bg: софтуерен лиценз, лиценз за софтуер, лиценз за Windows, лицензен ключ
-  cs: softwarová licence, licence na software, licence Windows, licenční klíč
-  da: softwarelicens, programlicens, licensnøgle, licensstyring, købe licens
-  de: Softwarelizenz, Lizenzverwaltung, Lizenzmanagement, Lizenzschlüssel, Lizenz kaufen
-  el: άδεια λογισμικού, άδεια χρήσης λογισμικού, κλειδί προϊόντος
-  en: software licence, software license, licence management, licence key, license key
-  es: licencia de software, gestión de licencias, clave de licencia
-  et: tarkvaralitsents, litsentsivõti, tarkvaralitsentsi, litsentsivõtme
-  fi: ohjelmistolisenssi, lisenssinhallinta, lisenssiavain, lisenssiavaimen
-  fr: licence logicielle, licence de logiciel, gestion des licences, clé de licence
+  bg: софтуерен лиценз, лиценз за софтуер
+  cs: softwarová licence, licence na software
+  da: softwarelicens, programlicens, købe licens
+  de: Softwarelizenz, Lizenz kaufen
+  el: άδεια λογισμικού, άδεια χρήσης λογισμικού
+  en: software licence, software license
+  es: licencia de software
+  et: tarkvaralitsents, tarkvaralitsentsi
+  fi: ohjelmistolisenssi
+  fr: licence logicielle, licence de logiciel
   ga: ceadúnas bogearraí
-  hr: softverska licencija, licencija za softver, licenca za softver, licenca za Windows, licencni ključ
-  hu: szoftverlicenc, licenckezelés, licenckulcs, licencvásárlás
-  it: licenza software, gestione delle licenze, chiave di licenza
-  lt: programinės įrangos licencija, programų licencijos, licencijos raktas
-  lv: programmatūras licence, programmu licences, licences atslēga
+  hr: softverska licencija, licencija za softver, licenca za softver
+  hu: szoftverlicenc, licencvásárlás
+  it: licenza software
+  lt: programinės įrangos licencija, programų licencijos
+  lv: programmatūras licence, programmu licences
   mt: liċenzja tas-software
-  nl: softwarelicentie, licentiebeheer, licentiesleutel, licentie kopen, licentiecode
-  pl: licencja na oprogramowanie, licencja oprogramowania, klucz licencyjny
-  pt: licença de software, gestão de licenças, chave de licença
-  ro: licență software, licențe Windows
-  sk: softvérová licencia, licencia na softvér, licencia Windows, licenčný kľúč
-  sl: licenca za programsko opremo, programska licenca, licenčni ključ, licenca za Windows
-  sv: programvarulicens, licenshantering, licensnyckel, köpa licens, programlicens, licensnycklar
-  see: software, open source software
+  nl: softwarelicentie, licentie kopen
+  pl: licencja na oprogramowanie, licencja oprogramowania
+  pt: licença de software
+  ro: licență software
+  sk: softvérová licencia, licencia na softvér
+  sl: licenca za programsko opremo, programska licenca
+  sv: programvarulicens, köpa licens, programlicens
+  see: software, open source software, licence
 
 computer-aided design:
-  bg: CAD, автоматизирано проектиране, 3D моделиране, AutoCAD, чертане, 3D модел
-  cs: CAD, počítačem podporované projektování, 3D modelování, AutoCAD, program na kreslení, 3D model
-  da: CAD, computerstøttet design, 3D-modellering, AutoCAD, CAD-program, tegneprogram
-  de: CAD, rechnerunterstütztes Konstruieren, Konstruktionssoftware, 3D-Modellierung, AutoCAD, CAD-Software, CAD-Programm
-  el: CAD, σχεδίαση με υπολογιστή, τρισδιάστατη μοντελοποίηση, AutoCAD, τρισδιάστατη σχεδίαση, 3D σχεδίαση
-  en: CAD, computer-aided design, design software, 3D modelling, AutoCAD, 3D design, CAD software
-  es: CAD, diseño asistido por ordenador, modelado 3D, diseño 3D, diseño por ordenador
-  et: CAD, raalprojekteerimine, 3D modelleerimine, AutoCAD, projekteerimistarkvara, 3D joonestamine, raalprojekteerimise
-  fi: CAD, tietokoneavusteinen suunnittelu, 3D-mallinnus, AutoCAD, CAD-ohjelma, piirto-ohjelma, 3D-mallinnuksen
-  fr: CAO, conception assistée par ordinateur, modélisation 3D, AutoCAD, logiciel 3D, DAO
-  ga: CAD, dearadh ríomhchuidithe, samhaltú 3T, AutoCAD, dearadh 3T
-  hr: CAD, računalno potpomognuto projektiranje, 3D modeliranje, AutoCAD, crtanje nacrta, 3D model
-  hu: CAD, számítógéppel segített tervezés, 3D modellezés, AutoCAD, tervezőprogram, CAD-szoftver, tervezőprogramok
-  it: CAD, progettazione assistita da computer, modellazione 3D, AutoCAD, software CAD, disegno 3D
-  lt: CAD, kompiuterinis projektavimas, 3D modeliavimas, AutoCAD, braižymo programa, projektavimo programa
-  lv: CAD, datorizētā projektēšana, 3D modelēšana, AutoCAD, projektēšanas programma, 3D projektēšana
-  mt: CAD, disinn megħjun mill-kompjuter, AutoCAD, disinn 3D
-  nl: CAD, computerondersteund ontwerpen, 3D-modellering, AutoCAD, CAD-software, tekenprogramma, CAD-tekenen
-  pl: CAD, projektowanie wspomagane komputerowo, modelowanie 3D, AutoCAD, program do projektowania, ?modelowanie, projektowanie 3D
-  pt: CAD, desenho assistido por computador, modelação 3D, AutoCAD, desenho 3D, modelagem 3D
-  ro: CAD, proiectare asistată de calculator, modelare 3D, AutoCAD, proiectare 3D, desenare 3D
-  sk: CAD, počítačom podporované navrhovanie, 3D modelovanie, AutoCAD, program na kreslenie, 3D model
-  sl: CAD, računalniško podprto načrtovanje, 3D modeliranje, AutoCAD, risanje načrtov, 3D model
-  sv: CAD, datorstödd konstruktion, 3D-modellering, AutoCAD, CAD-program, ritprogram
-  see: simulation, image processing
+  bg: CAD, автоматизирано проектиране
+  cs: CAD, počítačem podporované projektování
+  da: CAD, computerstøttet design, CAD-program
+  de: CAD, rechnerunterstütztes Konstruieren, Konstruktionssoftware, CAD-Software, CAD-Programm
+  el: CAD, σχεδίαση με υπολογιστή
+  en: CAD, computer-aided design, CAD software
+  es: CAD, diseño asistido por ordenador, diseño por ordenador
+  et: CAD, raalprojekteerimine, projekteerimistarkvara, raalprojekteerimise
+  fi: CAD, tietokoneavusteinen suunnittelu, CAD-ohjelma
+  fr: CAO, conception assistée par ordinateur, DAO
+  ga: CAD, dearadh ríomhchuidithe
+  hr: CAD, računalno potpomognuto projektiranje, crtanje nacrta
+  hu: CAD, számítógéppel segített tervezés, tervezőprogram, CAD-szoftver, tervezőprogramok
+  it: CAD, progettazione assistita da computer, software CAD
+  lt: CAD, kompiuterinis projektavimas, braižymo programa, projektavimo programa
+  lv: CAD, datorizētā projektēšana, projektēšanas programma
+  mt: CAD, disinn megħjun mill-kompjuter
+  nl: CAD, computerondersteund ontwerpen, CAD-software, CAD-tekenen
+  pl: CAD, projektowanie wspomagane komputerowo, program do projektowania
+  pt: CAD, desenho assistido por computador
+  ro: CAD, proiectare asistată de calculator
+  sk: CAD, počítačom podporované navrhovanie
+  sl: CAD, računalniško podprto načrtovanje, risanje načrtov
+  sv: CAD, datorstödd konstruktion, CAD-program
+  see: simulation, image processing, 3D modelling, AutoCAD
+
+3D modelling:
+  bg: 3D моделиране
+  cs: 3D modelování
+  da: 3D-modellering
+  de: 3D-Modellierung
+  el: 3D σχεδίαση, τρισδιάστατη μοντελοποίηση, τρισδιάστατη σχεδίαση
+  en: 3D modelling, 3D design
+  es: modelado 3D, diseño 3D
+  et: 3D modelleerimine, 3D joonestamine
+  fi: 3D-mallinnus, 3D-mallinnuksen
+  fr: modélisation 3D
+  ga: samhaltú 3T, dearadh 3T
+  hr: 3D modeliranje
+  hu: 3D modellezés
+  it: modellazione 3D, disegno 3D
+  lt: 3D modeliavimas
+  lv: 3D modelēšana, 3D projektēšana
+  mt: disinn 3D
+  nl: 3D-modellering
+  pl: modelowanie 3D, projektowanie 3D
+  pt: modelação 3D, desenho 3D, modelagem 3D
+  ro: modelare 3D, proiectare 3D, desenare 3D
+  sk: 3D modelovanie
+  sl: 3D modeliranje
+  sv: 3D-modellering
+  see: computer-aided design
+
+AutoCAD:
+  bg: AutoCAD
+  cs: AutoCAD
+  da: AutoCAD
+  de: AutoCAD
+  el: AutoCAD
+  en: AutoCAD
+  es: AutoCAD
+  et: AutoCAD
+  fi: AutoCAD
+  fr: AutoCAD
+  ga: AutoCAD
+  hr: AutoCAD
+  hu: AutoCAD
+  it: AutoCAD
+  lt: AutoCAD
+  lv: AutoCAD
+  mt: AutoCAD
+  nl: AutoCAD
+  pl: AutoCAD
+  pt: AutoCAD
+  ro: AutoCAD
+  sk: AutoCAD
+  sl: AutoCAD
+  sv: AutoCAD
+  see: computer-aided design
 
 graphic design:
-  bg: обработка на снимки, графичен дизайн, редактиране на изображения, графичен дизайнер, Photoshop, дизайнер
-  cs: úprava fotografií, grafický design, grafický software, grafik, Photoshop, úprava fotek, grafici
-  da: billedredigering, grafisk design
-  de: Grafiksoftware, Grafikdesign
-  el: επεξεργασία φωτογραφιών, γραφιστική, γραφίστας, Photoshop
-  en: photo editing, graphic design, Photoshop, photo editor, edit photos, photo retouching
-  es: edición de imágenes, retoque fotográfico, diseño gráfico
-  et: fototöötlus, graafiline disain, kujundus, kujundaja, Photoshop, graafiline disainer
+  bg: графичен дизайн, графичен дизайнер
+  cs: grafický design, grafik, grafici
+  da: grafisk design
+  de: Grafikdesign
+  el: γραφιστική, γραφίστας
+  en: graphic design
+  es: diseño gráfico
+  et: graafiline disain, kujundus, kujundaja, graafiline disainer
   fi: graafinen suunnittelu, graafikko, mainosgrafiikka
-  fr: retouche photo, édition d'images, graphisme
-  ga: eagarthóireacht íomhánna, dearadh grafach, dearthóir grafach, Photoshop
-  hr: uređivanje slika, obrada fotografija, grafički dizajn, grafičar, grafika, Photoshop, grafički dizajner
-  hu: képszerkesztés, fotószerkesztés, grafikai tervezés, grafikus, arculattervezés
-  it: fotoritocco, modifica immagini, grafica
-  lt: nuotraukų redagavimas, vaizdų redagavimas, grafinis dizainas, maketavimas, Photoshop, dizaineris
-  lv: attēlu rediģēšana, fotoattēlu apstrāde, grafiskais dizains, dizainers, Photoshop, maketēšana, fotoattēlu apstrāžu
-  mt: editjar tal-immaġnijiet, disinn grafiku, disinjatur grafiku, graphic designer, Photoshop
-  nl: fotobewerking, grafisch ontwerp
-  pl: edycja zdjęć, grafika komputerowa, grafik, Photoshop, projekt graficzny, graficy
-  pt: edição de imagem, edição de fotografias, design gráfico, Photoshop, editar fotos, editor de imagem
-  ro: editare foto, editare de imagini, design grafic, Photoshop, grafician, designer grafic, editare poze
-  sk: úprava fotografií, grafický dizajn, grafický softvér, grafik, Photoshop, úprava fotiek, grafici
-  sl: urejanje slik, obdelava fotografij, grafično oblikovanje, grafik, Photoshop, grafični oblikovalec
-  sv: bildredigering, grafisk formgivning
-  see: image processing, photo, video editing
+  fr: graphisme
+  ga: dearadh grafach, dearthóir grafach
+  hr: grafički dizajn, grafičar, grafika, grafički dizajner
+  hu: grafikai tervezés, grafikus, arculattervezés
+  it: grafica
+  lt: grafinis dizainas, maketavimas
+  lv: grafiskais dizains, maketēšana
+  mt: disinn grafiku, disinjatur grafiku, graphic designer
+  nl: grafisch ontwerp
+  pl: grafika komputerowa, grafik, projekt graficzny, graficy
+  pt: design gráfico
+  ro: design grafic, grafician, designer grafic
+  sk: grafický dizajn, grafik, grafici
+  sl: grafično oblikovanje, grafik, grafični oblikovalec
+  sv: grafisk formgivning
+  see: image processing, photo, video editing, photo editing
+
+photo editing:
+  bg: обработка на снимки, редактиране на изображения
+  cs: úprava fotografií, úprava fotek
+  da: billedredigering
+  de: Fotoretusche
+  el: επεξεργασία φωτογραφιών
+  en: photo editing, photo editor, edit photos, photo retouching
+  es: edición de imágenes, retoque fotográfico
+  et: fototöötlus
+  fi: valokuvien muokkaus
+  fr: retouche photo, édition d'images
+  ga: eagarthóireacht íomhánna
+  hr: uređivanje slika, obrada fotografija
+  hu: képszerkesztés, fotószerkesztés
+  it: fotoritocco, modifica immagini
+  lt: nuotraukų redagavimas, vaizdų redagavimas
+  lv: attēlu rediģēšana, fotoattēlu apstrāde, fotoattēlu apstrāžu
+  mt: editjar tal-immaġnijiet
+  nl: fotobewerking
+  pl: edycja zdjęć
+  pt: edição de imagem, edição de fotografias, editar fotos, editor de imagem
+  ro: editare foto, editare de imagini, editare poze
+  sk: úprava fotografií, úprava fotiek
+  sl: urejanje slik, obdelava fotografij
+  sv: bildredigering
+  see: graphic design, image processing
 
 video editing:
-  bg: видеомонтаж, видео продукция, рендиране, монтаж на видео, видео монтаж, програма за видео
-  cs: střih videa, videoprodukce, renderování, střihač, program na video, editace videa
-  da: videoredigering, videoproduktion, rendering, redigere video, klippe film, videoklipning
-  de: Videobearbeitung, Videoschnitt, Videoproduktion, Rendering, Videos schneiden, Videos bearbeiten, Schnittprogramm
-  el: επεξεργασία βίντεο, μοντάζ βίντεο, παραγωγή βίντεο, μοντάζ, επεξεργασία video
-  en: video editing, video production, transcoding, rendering, video editor, edit videos
-  es: edición de vídeo, producción de vídeo, renderizado, editar vídeos, editor de vídeo, montaje de vídeo
-  et: videotöötlus, videomontaaž, renderdamine, video monteerimine, videotootmine, renderdamise, videotootmise
-  fi: videoeditointi, videotuotanto, renderöinti, videoiden muokkaus, videon leikkaus, editoida video, videoeditoinnin
-  fr: montage vidéo, production vidéo, transcodage, rendu 3D, monter une vidéo, logiciel de montage, monteur vidéo
-  ga: eagarthóireacht físe, léiriú físe, eagarthóireacht físeán, scannánú, scannánaithe
-  hr: uređivanje videozapisa, videoprodukcija, renderiranje, montaža videa, program za video, montažer
-  hu: videószerkesztés, videóvágás, renderelés, videót vágni, vágóprogram, videókészítés, vágóprogramok
-  it: montaggio video, produzione video, rendering, editing video, montare video, videomaker
-  lt: vaizdo įrašų montavimas, vaizdo montažas, video montavimas, video montažas, filmavimas
-  lv: video montāža, video rediģēšana, renderēšana, video montēšana, filmēšana, video veidošana
-  mt: editjar tal-vidjo, produzzjoni tal-vidjo, video editing, iffilmjar
-  nl: videobewerking, videomontage, videoproductie, rendering, video's bewerken, filmpjes monteren, video monteren
-  pl: montaż wideo, edycja wideo, renderowanie, montaż filmów, edytor wideo, program do montażu
-  pt: edição de vídeo, produção de vídeo, renderização, editar vídeo, editor de vídeo, montagem de vídeo
-  ro: editare video, montaj video, randare, editare filme
-  sk: strih videa, videoprodukcia, renderovanie, strihač, program na video
-  sl: urejanje videa, videomontaža, upodabljanje, montaža videa, video montaža, program za video
-  sv: videoredigering, videoproduktion, rendering, redigera video, klippa film, videoklippning
-  see: image processing, video streaming
+  bg: видеомонтаж, монтаж на видео, видео монтаж, програма за видео
+  cs: střih videa, program na video, editace videa
+  da: videoredigering, redigere video, klippe film, videoklipning
+  de: Videobearbeitung, Videoschnitt, Videos schneiden, Videos bearbeiten, Schnittprogramm
+  el: επεξεργασία βίντεο, μοντάζ βίντεο, μοντάζ, επεξεργασία video
+  en: video editing, video editor, edit videos
+  es: edición de vídeo, editar vídeos, editor de vídeo, montaje de vídeo
+  et: videotöötlus, videomontaaž, video monteerimine
+  fi: videoeditointi, videoiden muokkaus, videon leikkaus, editoida video, videoeditoinnin
+  fr: montage vidéo, monter une vidéo, logiciel de montage
+  ga: eagarthóireacht físe, eagarthóireacht físeán
+  hr: uređivanje videozapisa, montaža videa, program za video
+  hu: videószerkesztés, videóvágás, videót vágni, vágóprogram, vágóprogramok
+  it: montaggio video, editing video, montare video
+  lt: vaizdo įrašų montavimas, vaizdo montažas, video montavimas, video montažas
+  lv: video montāža, video rediģēšana, video montēšana
+  mt: editjar tal-vidjo, video editing
+  nl: videobewerking, videomontage, video's bewerken, filmpjes monteren, video monteren
+  pl: montaż wideo, edycja wideo, montaż filmów, edytor wideo, program do montażu
+  pt: edição de vídeo, editar vídeo, editor de vídeo, montagem de vídeo
+  ro: editare video, montaj video, editare filme
+  sk: strih videa, program na video
+  sl: urejanje videa, videomontaža, montaža videa, video montaža, program za video
+  sv: videoredigering, redigera video, klippa film, videoklippning
+  see: image processing, video streaming, video production
+
+video production:
+  bg: видео продукция
+  cs: videoprodukce
+  da: videoproduktion
+  de: Videoproduktion
+  el: παραγωγή βίντεο
+  en: video production
+  es: producción de vídeo
+  et: videotootmine, videotootmise
+  fi: videotuotanto
+  fr: production vidéo
+  ga: léiriú físe, scannánú, scannánaithe
+  hr: videoprodukcija
+  hu: videókészítés
+  it: produzione video
+  lt: filmavimas
+  lv: filmēšana, video veidošana
+  mt: produzzjoni tal-vidjo, iffilmjar
+  nl: videoproductie
+  pl: produkcja wideo
+  pt: produção de vídeo
+  ro: producție video
+  sk: videoprodukcia
+  sl: video produkcija
+  sv: videoproduktion
+  see: video editing
 
 game server:
-  bg: сървър за игри, Minecraft сървър, онлайн игри
-  cs: herní server, Minecraft server, online hry
+  bg: сървър за игри
+  cs: herní server
   da: spilserver
   de: Gameserver
-  el: διακομιστής παιχνιδιών, Minecraft, game server
-  en: game server, game hosting, Minecraft server
+  el: διακομιστής παιχνιδιών, game server
+  en: game server, game hosting
   es: servidor de juegos
   et: mänguserver
   fi: pelipalvelin, pelipalvelimen
   fr: serveur de jeu
   ga: freastalaí cluichí
-  hr: poslužitelj igara, Minecraft server, online igre
+  hr: poslužitelj igara
   hu: játékszerver
   it: server di gioco
-  lt: žaidimų serveris, Minecraft serveris
-  lv: spēļu serveris, Minecraft serveris
+  lt: žaidimų serveris
+  lv: spēļu serveris
   mt: server tal-logħob
   nl: gameserver, spelserver
-  pl: serwer gier, serwer Minecraft, gry online
-  pt: servidor de jogos, servidor Minecraft
-  ro: server de jocuri, server Minecraft, servere de jocuri
-  sk: herný server, Minecraft server, online hry
-  sl: igralni strežnik, Minecraft strežnik, spletne igre
+  pl: serwer gier
+  pt: servidor de jogos
+  ro: server de jocuri, servere de jocuri
+  sk: herný server
+  sl: igralni strežnik
   sv: spelserver
   see: game, dedicated server
 
 blockchain:
-  bg: блокчейн, разпределен регистър, умен договор, блокчейн технология, smart contract
-  cs: blockchain, distribuovaná účetní kniha, chytrý kontrakt
-  da: blockchain, distribueret hovedbog, smart kontrakt, smart contract, blockchainteknologi
-  de: Blockchain, Distributed Ledger, Smart Contract
-  el: αλυσίδα συστοιχιών, blockchain, έξυπνη σύμβαση, μπλοκτσέιν, έξυπνα συμβόλαια, smart contract
-  en: blockchain, distributed ledger, smart contract, DLT, web3
-  es: cadena de bloques, blockchain, contrato inteligente, smart contract, web3
-  et: plokiahel, hajusraamat, nutileping, blockchain, plokiahela tehnoloogia, hajusraamatu
-  fi: lohkoketju, hajautettu tilikirja, älysopimus, blockchain, älysopimuksen
-  fr: chaîne de blocs, blockchain, registre distribué, contrat intelligent, smart contract, web3
-  ga: blocshlabhra, mórleabhar dáilte, conradh cliste, blockchain
-  hr: lanac blokova, blockchain, pametni ugovor
-  hu: blokklánc, elosztott főkönyv, okosszerződés, blockchain, blockchainok
-  it: blockchain, registro distribuito, contratto intelligente, smart contract, web3
-  lt: blokų grandinė, paskirstytasis registras, išmanioji sutartis, blockchain, blokų grandinės technologija
-  lv: blokķēde, sadalītā virsgrāmata, viedais līgums, blockchain, viedie līgumi, blokķēžu
-  mt: blockchain, reġistru distribwit, kuntratt intelliġenti, katina tal-blokok, smart contract
-  nl: blockchain, gedistribueerd grootboek, slim contract, smart contract
-  pl: łańcuch bloków, blockchain, rozproszony rejestr, inteligentny kontrakt, smart contract, technologia blockchain
-  pt: cadeia de blocos, blockchain, contrato inteligente, smart contract, web3
-  ro: blockchain, registru distribuit, contract inteligent, smart contract, web3
-  sk: blockchain, distribuovaná účtovná kniha, inteligentná zmluva
-  sl: veriga podatkovnih blokov, blockchain, pametna pogodba, veriga blokov
-  sv: blockkedja, distribuerad liggare, smart kontrakt, blockchain
-  see: distributed computing, cryptocurrency
+  bg: блокчейн, блокчейн технология
+  cs: blockchain
+  da: blockchain, blockchainteknologi
+  de: Blockchain
+  el: αλυσίδα συστοιχιών, blockchain, μπλοκτσέιν
+  en: blockchain
+  es: cadena de bloques, blockchain
+  et: plokiahel, blockchain, plokiahela tehnoloogia
+  fi: lohkoketju, blockchain
+  fr: chaîne de blocs, blockchain
+  ga: blocshlabhra, blockchain
+  hr: lanac blokova, blockchain
+  hu: blokklánc, blockchain, blockchainok
+  it: blockchain
+  lt: blokų grandinė, blockchain, blokų grandinės technologija
+  lv: blokķēde, blockchain, blokķēžu
+  mt: blockchain, katina tal-blokok
+  nl: blockchain
+  pl: łańcuch bloków, blockchain, technologia blockchain
+  pt: cadeia de blocos, blockchain
+  ro: blockchain
+  sk: blockchain
+  sl: veriga podatkovnih blokov, blockchain, veriga blokov
+  sv: blockkedja, blockchain
+  see: distributed computing, cryptocurrency, smart contract, distributed ledger
+
+distributed ledger:
+  bg: разпределен регистър
+  cs: distribuovaná účetní kniha
+  da: distribueret hovedbog
+  de: Distributed Ledger
+  el: κατανεμημένο καθολικό
+  en: distributed ledger, DLT
+  es: registro distribuido
+  et: hajusraamat, hajusraamatu
+  fi: hajautettu tilikirja
+  fr: registre distribué
+  ga: mórleabhar dáilte
+  hr: distribuirani zapisi
+  hu: elosztott főkönyv
+  it: registro distribuito
+  lt: paskirstytasis registras
+  lv: sadalītā virsgrāmata
+  mt: reġistru distribwit
+  nl: gedistribueerd grootboek
+  pl: rozproszony rejestr
+  pt: registo distribuído
+  ro: registru distribuit
+  sk: distribuovaná účtovná kniha
+  sl: razpršena evidenca
+  sv: distribuerad liggare
+  see: blockchain
+
+smart contract:
+  bg: smart contract, умен договор
+  cs: chytrý kontrakt
+  da: smart contract, smart kontrakt
+  de: Smart Contract
+  el: smart contract, έξυπνη σύμβαση, έξυπνα συμβόλαια
+  en: smart contract
+  es: smart contract, contrato inteligente
+  et: nutileping
+  fi: älysopimus, älysopimuksen
+  fr: smart contract, contrat intelligent
+  ga: conradh cliste
+  hr: pametni ugovor
+  hu: okosszerződés
+  it: smart contract, contratto intelligente
+  lt: išmanioji sutartis
+  lv: viedais līgums, viedie līgumi
+  mt: smart contract, kuntratt intelliġenti
+  nl: smart contract, slim contract
+  pl: smart contract, inteligentny kontrakt
+  pt: smart contract, contrato inteligente
+  ro: smart contract, contract inteligent
+  sk: inteligentná zmluva
+  sl: pametna pogodba
+  sv: smart kontrakt
+  see: blockchain
 
 digital skills:
-  bg: цифрови умения, дигитални компетентности, ИТ обучение, компютърен курс, компютърни курсове, компютърна грамотност
-  cs: digitální dovednosti, digitální kompetence, IT školení, kurz počítačů, počítačové kurzy
-  da: digitale færdigheder, digitale kompetencer, it-kursus, edb-kursus, computerkursus, digital dannelse
-  de: digitale Kompetenzen, digitale Fähigkeiten, IT-Schulung, Computerkurs, Digitalkompetenz, Medienkompetenz
-  el: ψηφιακές δεξιότητες, εκπαίδευση πληροφορικής, ψηφιακός γραμματισμός, μαθήματα υπολογιστών, ECDL
-  en: digital skills, digital literacy, IT training, computer course, computer skills, learn computer
-  es: competencias digitales, alfabetización digital, formación informática, curso de informática, aprender informática
-  et: digioskused, digipädevus, IT-koolitus, arvutikoolitus, arvutikursus, arvutioskus, arvutikoolitused
-  fi: digitaidot, digitaalinen osaaminen, IT-koulutus, tietokonekurssi, atk-kurssi, digiosaaminen, IT-koulutuksen
-  fr: compétences numériques, culture numérique, formation informatique, apprendre l'informatique, médiation numérique, conseiller numérique, Pix
-  ga: scileanna digiteacha, litearthacht dhigiteach, oiliúint TF, cúrsa ríomhaireachta, scileanna ríomhaireachta
-  hr: digitalne vještine, digitalna pismenost, informatička edukacija, informatički tečaj, tečaj računala
-  hu: digitális készségek, digitális kompetencia, informatikai képzés, számítógépes tanfolyam, informatikai tanfolyam, digitális írástudás
-  it: competenze digitali, alfabetizzazione digitale, formazione informatica, corso di informatica, facilitazione digitale, imparare il computer
-  lt: skaitmeniniai įgūdžiai, skaitmeninis raštingumas, IT mokymai, kompiuterinis raštingumas, kompiuterių kursai, skaitmeninės kompetencijos
-  lv: digitālās prasmes, digitālā pratība, IT apmācība, datorprasmes, datorkursi, digitālās kompetences
-  mt: ħiliet diġitali, litteriżmu diġitali, taħriġ fl-IT, kors tal-kompjuter, ħiliet tal-kompjuter, ECDL
-  nl: digitale vaardigheden, digitale geletterdheid, IT-training, computerles, computercursus, mediawijsheid, digivaardig
-  pl: umiejętności cyfrowe, kompetencje cyfrowe, szkolenie informatyczne, kurs komputerowy, obsługa komputera
-  pt: competências digitais, literacia digital, formação informática, curso de informática, competência digital, aprender informática
-  ro: competențe digitale, alfabetizare digitală, cursuri IT, curs calculator, cursuri de calculator, învăț calculatorul
-  sk: digitálne zručnosti, digitálna gramotnosť, IT školenie, počítačový kurz, počítačové kurzy
-  sl: digitalne spretnosti, digitalna pismenost, IT izobraževanje, računalniški tečaj, tečaj računalništva
-  sv: digital kompetens, digitala färdigheter, it-utbildning, datorkurs, datakurs, datorvana
-  see: e-learning, information technology
+  bg: цифрови умения, дигитални компетентности, компютърна грамотност
+  cs: digitální dovednosti, digitální kompetence
+  da: digitale færdigheder, digitale kompetencer, digital dannelse
+  de: digitale Kompetenzen, digitale Fähigkeiten, Digitalkompetenz
+  el: ψηφιακές δεξιότητες, ψηφιακός γραμματισμός
+  en: digital skills, digital literacy, computer skills, learn computer
+  es: competencias digitales, alfabetización digital, aprender informática
+  et: digioskused, digipädevus, arvutioskus
+  fi: digitaidot, digitaalinen osaaminen, digiosaaminen
+  fr: compétences numériques, culture numérique, apprendre l'informatique
+  ga: scileanna digiteacha, litearthacht dhigiteach, scileanna ríomhaireachta
+  hr: digitalne vještine, digitalna pismenost
+  hu: digitális készségek, digitális kompetencia, digitális írástudás
+  it: competenze digitali, alfabetizzazione digitale, imparare il computer
+  lt: skaitmeniniai įgūdžiai, skaitmeninis raštingumas, kompiuterinis raštingumas, skaitmeninės kompetencijos
+  lv: digitālās prasmes, digitālā pratība, datorprasmes, digitālās kompetences
+  mt: ħiliet diġitali, litteriżmu diġitali, ħiliet tal-kompjuter
+  nl: digitale vaardigheden, digitale geletterdheid, digivaardig
+  pl: umiejętności cyfrowe, kompetencje cyfrowe, obsługa komputera
+  pt: competências digitais, literacia digital, competência digital, aprender informática
+  ro: competențe digitale, alfabetizare digitală, învăț calculatorul
+  sk: digitálne zručnosti, digitálna gramotnosť
+  sl: digitalne spretnosti, digitalna pismenost
+  sv: digital kompetens, digitala färdigheter, datorvana
+  see: e-learning, information technology, IT training
+
+IT training:
+  bg: ИТ обучение, компютърен курс, компютърни курсове
+  cs: IT školení, kurz počítačů, počítačové kurzy
+  da: it-kursus, edb-kursus, computerkursus
+  de: IT-Schulung, Computerkurs
+  el: εκπαίδευση πληροφορικής, μαθήματα υπολογιστών
+  en: IT training, computer course
+  es: formación informática, curso de informática
+  et: IT-koolitus, arvutikoolitus, arvutikursus, arvutikoolitused
+  fi: IT-koulutus, tietokonekurssi, atk-kurssi, IT-koulutuksen
+  fr: formation informatique
+  ga: oiliúint TF, cúrsa ríomhaireachta
+  hr: informatička edukacija, informatički tečaj, tečaj računala
+  hu: informatikai képzés, számítógépes tanfolyam, informatikai tanfolyam
+  it: formazione informatica, corso di informatica
+  lt: IT mokymai, kompiuterių kursai
+  lv: IT apmācība, datorkursi
+  mt: taħriġ fl-IT, kors tal-kompjuter
+  nl: IT-training, computerles, computercursus
+  pl: szkolenie informatyczne, kurs komputerowy
+  pt: formação informática, curso de informática
+  ro: cursuri IT, curs calculator, cursuri de calculator
+  sk: IT školenie, počítačový kurz, počítačové kurzy
+  sl: IT izobraževanje, računalniški tečaj, tečaj računalništva
+  sv: it-utbildning, datorkurs, datakurs
+  see: digital skills, course
 
 embedded system:
-  bg: вградена система, вграден софтуер, фърмуер
-  cs: vestavěný systém, vestavěný software, firmware
-  da: indlejret system, indlejret software, firmware, embedded, embedded software
-  de: eingebettetes System, Embedded System, Firmware
-  el: ενσωματωμένο σύστημα, υλικολογισμικό, firmware
-  en: embedded system, embedded software, firmware
-  es: sistema embebido, software embebido, firmware, sistemas empotrados
-  et: manussüsteem, sardsüsteem, püsivara, firmware
-  fi: sulautettu järjestelmä, sulautettu ohjelmisto, laiteohjelmisto, firmware
-  fr: système embarqué, logiciel embarqué, micrologiciel, informatique embarquée, firmware
-  ga: córas leabaithe, dochtearraí
-  hr: ugrađeni sustav, ugradbeni sustav, ugrađeni softver, firmver
-  hu: beágyazott rendszer, beágyazott szoftver, firmware
-  it: sistema embedded, sistema integrato, firmware, embedded
-  lt: įterptinė sistema, įterptoji sistema, mikroprograminė įranga, firmware
-  lv: iegultā sistēma, iegultā programmatūra, aparātprogrammatūra, firmware
-  mt: sistema integrata, firmware
-  nl: embedded systeem, ingebed systeem, firmware, embedded software
-  pl: system wbudowany, oprogramowanie wbudowane, oprogramowanie układowe, firmware
-  pt: sistema embebido, software embebido, firmware, sistema embarcado
-  ro: sistem încorporat, sistem embedded, firmware, embedded, sisteme încorporate
-  sk: vstavaný systém, zabudovaný systém, firmvér
-  sl: vgrajeni sistem, vdelana programska oprema, strojna programska oprema, firmware
-  sv: inbyggt system, inbäddat system, fast programvara, firmware
-  see: Internet of Things, software
+  bg: вградена система
+  cs: vestavěný systém
+  da: indlejret system, embedded
+  de: eingebettetes System, Embedded System
+  el: ενσωματωμένο σύστημα
+  en: embedded system
+  es: sistema embebido, sistemas empotrados
+  et: manussüsteem, sardsüsteem
+  fi: sulautettu järjestelmä
+  fr: système embarqué, informatique embarquée
+  ga: córas leabaithe
+  hr: ugrađeni sustav, ugradbeni sustav
+  hu: beágyazott rendszer
+  it: sistema embedded, sistema integrato, embedded
+  lt: įterptinė sistema, įterptoji sistema
+  lv: iegultā sistēma
+  mt: sistema integrata
+  nl: embedded systeem, ingebed systeem
+  pl: system wbudowany
+  pt: sistema embebido, sistema embarcado
+  ro: sistem încorporat, sistem embedded, embedded, sisteme încorporate
+  sk: vstavaný systém, zabudovaný systém
+  sl: vgrajeni sistem
+  sv: inbyggt system, inbäddat system
+  see: Internet of Things, software, firmware
+
+firmware:
+  bg: фърмуер, вграден софтуер
+  cs: firmware, vestavěný software
+  da: firmware, indlejret software, embedded software
+  de: Firmware
+  el: firmware, υλικολογισμικό
+  en: firmware, embedded software
+  es: firmware, software embebido
+  et: firmware, püsivara
+  fi: firmware, laiteohjelmisto, sulautettu ohjelmisto
+  fr: firmware, micrologiciel, logiciel embarqué
+  ga: dochtearraí
+  hr: firmver, ugrađeni softver
+  hu: firmware, beágyazott szoftver
+  it: firmware
+  lt: firmware, mikroprograminė įranga
+  lv: firmware, aparātprogrammatūra, iegultā programmatūra
+  mt: firmware
+  nl: firmware, embedded software
+  pl: firmware, oprogramowanie układowe, oprogramowanie wbudowane
+  pt: firmware, software embebido
+  ro: firmware
+  sk: firmvér
+  sl: firmware, vdelana programska oprema, strojna programska oprema
+  sv: firmware, fast programvara
+  see: embedded system
 
 legacy system:
-  bg: наследена система, мейнфрейм, остаряла система, стара система, COBOL
-  cs: zastaralý systém, mainframe, sálový počítač, starý systém, COBOL
-  da: ældre it-system, legacy-system, mainframe, gamle it-systemer, forældet system, legacy
-  de: Altsystem, Legacy-System, Großrechner, Mainframe, veraltete Software, Altsysteme
-  el: παλαιό σύστημα, κεντρικός υπολογιστής mainframe, mainframe
-  en: legacy system, mainframe, modernisation of applications, legacy software, old systems, COBOL
-  es: sistema heredado, mainframe, modernización de aplicaciones, legacy, COBOL
-  et: pärandsüsteem, suurarvuti, mainframe, vana süsteem
-  fi: vanha järjestelmä, perintöjärjestelmä, suurtietokone, legacy-järjestelmä, vanhentunut järjestelmä, mainframe
-  fr: système hérité, système patrimonial, mainframe, legacy, ancien système, Cobol
-  ga: córas oidhreachta, mórríomhaire, mórríomhairí
-  hr: naslijeđeni sustav, mainframe, veliko računalo, stari sustav, COBOL
-  hu: örökölt rendszer, elavult rendszer, nagyszámítógép, legacy rendszer, régi rendszer, mainframe
-  it: sistema legacy, mainframe, modernizzazione applicativa, legacy, COBOL
-  lt: pasenusi sistema, didysis kompiuteris, sena sistema, mainframe
-  lv: mantota sistēma, novecojusi sistēma, lieldators, veca sistēma, mainframe
-  mt: sistema legacy, mainframe
-  nl: legacysysteem, verouderd systeem, mainframe, legacy, oude systemen
-  pl: system odziedziczony, przestarzały system, mainframe, stary system, COBOL
-  pt: sistema legado, mainframe, modernização de aplicações, legacy, COBOL
-  ro: sistem moștenit, sistem învechit, mainframe, legacy, COBOL, sisteme învechite
-  sk: zastaraný systém, sálový počítač, mainframe, starý systém, COBOL
-  sl: podedovani sistem, zastareli sistem, mainframe, star sistem, COBOL
-  sv: äldre system, stordator, legacysystem, gamla system, föråldrat system, mainframe, stordatorer
-  see: IT architecture, cloud migration
+  bg: наследена система, остаряла система, стара система
+  cs: zastaralý systém, starý systém
+  da: ældre it-system, legacy-system, gamle it-systemer, forældet system, legacy
+  de: Altsystem, Legacy-System, veraltete Software, Altsysteme
+  el: παλαιό σύστημα
+  en: legacy system, legacy software, old systems
+  es: sistema heredado, legacy
+  et: pärandsüsteem, vana süsteem
+  fi: vanha järjestelmä, perintöjärjestelmä, legacy-järjestelmä, vanhentunut järjestelmä
+  fr: système hérité, système patrimonial, legacy, ancien système
+  ga: córas oidhreachta
+  hr: naslijeđeni sustav, stari sustav
+  hu: örökölt rendszer, elavult rendszer, legacy rendszer, régi rendszer
+  it: sistema legacy, legacy
+  lt: pasenusi sistema, sena sistema
+  lv: mantota sistēma, novecojusi sistēma, veca sistēma
+  mt: sistema legacy
+  nl: legacysysteem, verouderd systeem, legacy, oude systemen
+  pl: system odziedziczony, przestarzały system, stary system
+  pt: sistema legado, legacy
+  ro: sistem moștenit, sistem învechit, legacy, sisteme învechite
+  sk: zastaraný systém, starý systém
+  sl: podedovani sistem, zastareli sistem, star sistem
+  sv: äldre system, legacysystem, gamla system, föråldrat system
+  see: IT architecture, cloud migration, mainframe
+
+mainframe:
+  bg: мейнфрейм
+  cs: mainframe, sálový počítač
+  da: mainframe
+  de: Mainframe, Großrechner
+  el: κεντρικός υπολογιστής mainframe, mainframe
+  en: mainframe
+  es: mainframe
+  et: mainframe, suurarvuti
+  fi: mainframe, suurtietokone
+  fr: mainframe
+  ga: mórríomhaire, mórríomhairí
+  hr: mainframe, veliko računalo
+  hu: mainframe, nagyszámítógép
+  it: mainframe
+  lt: mainframe, didysis kompiuteris
+  lv: mainframe, lieldators
+  mt: mainframe
+  nl: mainframe
+  pl: mainframe
+  pt: mainframe
+  ro: mainframe
+  sk: mainframe, sálový počítač
+  sl: mainframe
+  sv: mainframe, stordator, stordatorer
+  see: legacy system
 
 IT asset management:
   bg: управление на ИТ активи, инвентаризация на ИТ
-  cs: správa IT majetku, evidence IT majetku, CMDB, inventura počítačů
-  da: it-aktivstyring, CMDB
-  de: IT-Asset-Management, IT-Inventar, Inventarisierung, CMDB
-  el: διαχείριση περιουσιακών στοιχείων πληροφορικής, CMDB
-  en: IT asset management, IT inventory, CMDB
-  es: gestión de activos informáticos, inventario informático, CMDB, inventario de equipos, parque informático
-  et: IT-varahaldus, CMDB
-  fi: IT-omaisuuden hallinta, CMDB
-  fr: gestion du parc informatique, inventaire informatique, CMDB, inventaire du parc
-  ga: bainistíocht sócmhainní TF, CMDB
-  hr: upravljanje IT imovinom, CMDB
-  hu: IT-eszközkezelés, informatikai eszköznyilvántartás, CMDB
-  it: gestione degli asset IT, inventario informatico, CMDB, parco macchine IT, asset IT
-  lt: IT turto valdymas, CMDB
-  lv: IT aktīvu pārvaldība, CMDB
-  mt: ġestjoni tal-assi tal-IT, CMDB
-  nl: IT-assetmanagement, IT-inventaris, CMDB
-  pl: zarządzanie zasobami IT, inwentaryzacja IT, CMDB, ewidencja sprzętu, inwentaryzacja sprzętu
-  pt: gestão de ativos de TI, inventário informático, CMDB, parque informático, inventário de equipamentos
-  ro: gestionarea activelor IT, inventar IT, CMDB
-  sk: správa IT majetku, evidencia IT majetku, CMDB
-  sl: upravljanje IT sredstev, popis IT opreme, CMDB
-  sv: it-tillgångshantering, it-inventarie, CMDB
-  see: device management, IT operations
+  cs: správa IT majetku, evidence IT majetku, inventura počítačů
+  da: it-aktivstyring
+  de: IT-Asset-Management, IT-Inventar
+  el: διαχείριση περιουσιακών στοιχείων πληροφορικής
+  en: IT asset management, IT inventory
+  es: gestión de activos informáticos, inventario informático, inventario de equipos
+  et: IT-varahaldus
+  fi: IT-omaisuuden hallinta
+  fr: gestion du parc informatique, inventaire informatique, inventaire du parc
+  ga: bainistíocht sócmhainní TF
+  hr: upravljanje IT imovinom
+  hu: IT-eszközkezelés, informatikai eszköznyilvántartás
+  it: gestione degli asset IT, inventario informatico, asset IT
+  lt: IT turto valdymas
+  lv: IT aktīvu pārvaldība
+  mt: ġestjoni tal-assi tal-IT
+  nl: IT-assetmanagement, IT-inventaris
+  pl: zarządzanie zasobami IT, inwentaryzacja IT, ewidencja sprzętu, inwentaryzacja sprzętu
+  pt: gestão de ativos de TI, inventário informático, inventário de equipamentos
+  ro: gestionarea activelor IT, inventar IT
+  sk: správa IT majetku, evidencia IT majetku
+  sl: upravljanje IT sredstev, popis IT opreme
+  sv: it-tillgångshantering, it-inventarie
+  see: device management, IT operations, CMDB
+
+CMDB:
+  bg: CMDB
+  cs: CMDB
+  da: CMDB
+  de: CMDB
+  el: CMDB
+  en: CMDB
+  es: CMDB
+  et: CMDB
+  fi: CMDB
+  fr: CMDB
+  ga: CMDB
+  hr: CMDB
+  hu: CMDB
+  it: CMDB
+  lt: CMDB
+  lv: CMDB
+  mt: CMDB
+  nl: CMDB
+  pl: CMDB
+  pt: CMDB
+  ro: CMDB
+  sk: CMDB
+  sl: CMDB
+  sv: CMDB
+  see: IT asset management
 
 printing service:
-  bg: принтер, печат на документи, управление на печата, печатане, копиране, тонер, принтиране
-  cs: tiskárna, tiskové služby, správa tisku, tisknout, kopírka, toner, tiskáren
-  da: printer, printløsning, udskrivning, udskrive, kopimaskine
-  de: Drucker, Druckdienst, Druckmanagement, Kopierer, Druckserver
-  el: εκτυπωτής, υπηρεσίες εκτύπωσης, printer, τόνερ, ?εκτύπωση, φωτοαντιγραφικό
-  en: printer, printing service, managed print, photocopier, printouts
-  es: impresora, servicio de impresión, gestión de impresión, fotocopiadora, imprimir
-  et: printer, printimisteenus, printimine, tooner, koopiamasin, printimisteenused, printimise
-  fi: tulostin, tulostuspalvelu, kopiokone, tulostimet, tulostus, tulostuksen
-  fr: imprimante, service d'impression, gestion d'impression, photocopieur, photocopie
-  ga: printéir, seirbhís phriontála, printéirí, priontáil doiciméad, dúch printéara
-  hr: printer, usluga ispisa, ispis, toner, fotokopiranje, kopirka
-  hu: nyomtató, nyomtatási szolgáltatás, nyomtatni, fénymásoló
-  it: stampante, servizio di stampa, fotocopiatrice, stampare
-  lt: spausdintuvas, spausdinimo paslauga, kopijavimo aparatas, printeris
-  lv: printeris, drukāšanas pakalpojums, drukāšana, kopētājs, toneris
-  mt: printer, servizz ta' stampar, stampar tad-dokumenti, printers, fotokopji, toner
-  nl: printer, printdienst, printbeheer, printen, afdrukken, kopieerapparaat
-  pl: drukarka, usługi druku, zarządzanie drukiem, druk, drukowanie, ksero, toner, kserokopiarka
-  pt: impressora, serviço de impressão, fotocópias, fotocopiadora, imprimir, impressão de documentos
-  ro: imprimantă, servicii de imprimare, printare, copiator, xerox
-  sk: tlačiareň, tlačové služby, správa tlače, tlač dokumentov, tlačiť, kopírka, toner
-  sl: tiskalnik, storitve tiskanja, printer, kopiranje, toner, natisniti
-  sv: skrivare, utskriftstjänst, skriva ut, kopiator, utskrift
-  see: computer hardware, office software
+  bg: печат на документи, управление на печата, печатане, принтиране
+  cs: tiskové služby, správa tisku, tisknout
+  da: printløsning, udskrivning, udskrive
+  de: Druckdienst, Druckmanagement
+  el: υπηρεσίες εκτύπωσης, ?εκτύπωση
+  en: printing service, managed print, printouts
+  es: servicio de impresión, gestión de impresión, imprimir
+  et: printimisteenus, printimine, printimisteenused, printimise
+  fi: tulostuspalvelu, tulostus, tulostuksen
+  fr: service d'impression, gestion d'impression
+  ga: seirbhís phriontála, priontáil doiciméad
+  hr: usluga ispisa, ispis
+  hu: nyomtatási szolgáltatás, nyomtatni
+  it: servizio di stampa, stampare
+  lt: spausdinimo paslauga
+  lv: drukāšanas pakalpojums, drukāšana
+  mt: servizz ta' stampar, stampar tad-dokumenti
+  nl: printdienst, printbeheer, printen, afdrukken
+  pl: usługi druku, zarządzanie drukiem, druk, drukowanie
+  pt: serviço de impressão, imprimir, impressão de documentos
+  ro: servicii de imprimare, printare
+  sk: tlačové služby, správa tlače, tlač dokumentov, tlačiť
+  sl: storitve tiskanja, natisniti
+  sv: utskriftstjänst, skriva ut, utskrift
+  see: printer, photocopier, office software
+
+printer:
+  bg: принтер
+  cs: tiskárna, tiskáren
+  da: printer
+  de: Drucker
+  el: εκτυπωτής, printer
+  en: printer
+  es: impresora
+  et: printer
+  fi: tulostin, tulostimet
+  fr: imprimante
+  ga: printéir, printéirí
+  hr: printer
+  hu: nyomtató
+  it: stampante
+  lt: spausdintuvas, printeris
+  lv: printeris
+  mt: printer, printers
+  nl: printer
+  pl: drukarka
+  pt: impressora
+  ro: imprimantă
+  sk: tlačiareň
+  sl: tiskalnik, printer
+  sv: skrivare
+  see: printing service
+
+photocopier:
+  bg: копирна машина
+  cs: kopírka
+  da: kopimaskine
+  de: Kopierer
+  el: φωτοαντιγραφικό
+  en: photocopier
+  es: fotocopiadora
+  et: koopiamasin
+  fi: kopiokone
+  fr: photocopieur
+  ga: fótachóipeálaí
+  hr: kopirka
+  hu: fénymásoló
+  it: fotocopiatrice
+  lt: kopijavimo aparatas
+  lv: kopētājs
+  mt: magna tal-fotokopji
+  nl: kopieerapparaat
+  pl: kserokopiarka
+  pt: fotocopiadora
+  ro: copiator, xerox
+  sk: kopírka
+  sl: fotokopirni stroj
+  sv: kopiator
+  see: printing service
 
 web browser:
-  bg: уеб браузър, браузър, Chrome, Firefox
-  cs: webový prohlížeč, prohlížeč, internetový prohlížeč, Chrome, Firefox
-  da: webbrowser, browser, Chrome, Firefox
-  de: Webbrowser, Browser, Firefox, Chrome
-  el: φυλλομετρητής, πρόγραμμα περιήγησης, browser, Firefox, Chrome
-  en: web browser, browser, Firefox, ?Chrome
-  es: navegador web, navegador, Firefox, ?Chrome
-  et: veebibrauser, veebilehitseja, brauser, Chrome, Firefox
-  fi: verkkoselain, selain, Chrome, Firefox, verkkoselaimen, selaimen
-  fr: navigateur web, navigateur, Firefox, ?Chrome
-  ga: brabhsálaí gréasáin, brabhsálaí, Chrome, Firefox
-  hr: web preglednik, internetski preglednik, preglednik, Chrome, Firefox, preglednici
-  hu: webböngésző, böngésző, Chrome, Firefox
-  it: browser, browser web, Firefox, ?Chrome, navigatore web
-  lt: interneto naršyklė, naršyklė, Chrome, Firefox
-  lv: tīmekļa pārlūkprogramma, pārlūkprogramma, pārlūks, Chrome, Firefox
-  mt: browser, web browser, Chrome, Firefox
-  nl: webbrowser, browser, Firefox, Chrome
-  pl: przeglądarka internetowa, przeglądarka, Chrome, Firefox, przeglądarek internetowych, przeglądarek
-  pt: navegador web, navegador, browser, Firefox, ?Chrome, navegador de internet, browsers
-  ro: browser, navigator web, Firefox, ?Chrome, browsere
-  sk: webový prehliadač, internetový prehliadač, prehliadač, Chrome, Firefox
-  sl: spletni brskalnik, brskalnik, Chrome, Firefox
-  sv: webbläsare, browser, Chrome, Firefox
-  see: website, search engine
+  bg: уеб браузър, браузър
+  cs: webový prohlížeč, prohlížeč, internetový prohlížeč
+  da: webbrowser, browser
+  de: Webbrowser, Browser
+  el: φυλλομετρητής, πρόγραμμα περιήγησης, browser
+  en: web browser, browser
+  es: navegador web, navegador
+  et: veebibrauser, veebilehitseja, brauser
+  fi: verkkoselain, selain, verkkoselaimen, selaimen
+  fr: navigateur web, navigateur
+  ga: brabhsálaí gréasáin, brabhsálaí
+  hr: web preglednik, internetski preglednik, preglednik, preglednici
+  hu: webböngésző, böngésző
+  it: browser, browser web, navigatore web
+  lt: interneto naršyklė, naršyklė
+  lv: tīmekļa pārlūkprogramma, pārlūkprogramma, pārlūks
+  mt: browser, web browser
+  nl: webbrowser, browser
+  pl: przeglądarka internetowa, przeglądarka, przeglądarek internetowych, przeglądarek
+  pt: navegador web, navegador, browser, navegador de internet, browsers
+  ro: browser, navigator web, browsere
+  sk: webový prehliadač, internetový prehliadač, prehliadač
+  sl: spletni brskalnik, brskalnik
+  sv: webbläsare, browser
+  see: website, search engine, Firefox, Google Chrome
+
+Firefox:
+  bg: Firefox
+  cs: Firefox
+  da: Firefox
+  de: Firefox
+  el: Firefox
+  en: Firefox
+  es: Firefox
+  et: Firefox
+  fi: Firefox
+  fr: Firefox
+  ga: Firefox
+  hr: Firefox
+  hu: Firefox
+  it: Firefox
+  lt: Firefox
+  lv: Firefox
+  mt: Firefox
+  nl: Firefox
+  pl: Firefox
+  pt: Firefox
+  ro: Firefox
+  sk: Firefox
+  sl: Firefox
+  sv: Firefox
+  see: web browser
+
+Google Chrome:
+  bg: Google Chrome, ?Chrome
+  cs: Google Chrome, ?Chrome
+  da: Google Chrome, ?Chrome
+  de: Google Chrome, ?Chrome
+  el: Google Chrome, ?Chrome
+  en: Google Chrome, ?Chrome
+  es: Google Chrome, ?Chrome
+  et: Google Chrome, ?Chrome
+  fi: Google Chrome, ?Chrome
+  fr: Google Chrome, ?Chrome
+  ga: Google Chrome, ?Chrome
+  hr: Google Chrome, ?Chrome
+  hu: Google Chrome, ?Chrome
+  it: Google Chrome, ?Chrome
+  lt: Google Chrome, ?Chrome
+  lv: Google Chrome, ?Chrome
+  mt: Google Chrome, ?Chrome
+  nl: Google Chrome, ?Chrome
+  pl: Google Chrome, ?Chrome
+  pt: Google Chrome, ?Chrome
+  ro: Google Chrome, ?Chrome
+  sk: Google Chrome, ?Chrome
+  sl: Google Chrome, ?Chrome
+  sv: Google Chrome, ?Chrome
+  see: web browser
 
 agile development:
-  bg: гъвкава разработка, аджайл, Scrum
-  cs: agilní vývoj, agilní metodika, Scrum, agile
-  da: agil udvikling, agil metode, Scrum
-  de: agile Entwicklung, agile Methoden, Scrum
-  el: ευέλικτη ανάπτυξη, μεθοδολογία agile, Scrum
-  en: agile development, agile, Scrum
-  es: desarrollo ágil, metodología ágil, Scrum, ?ágil
-  et: agiilne arendus, agiilne metoodika, Scrum
-  fi: ketterä kehitys, ketterät menetelmät, Scrum
-  fr: développement agile, méthode agile, Scrum, ?agile, agilité, ?sprint
-  ga: forbairt lúfar, Scrum
-  hr: agilni razvoj, agilna metodologija, Scrum
-  hu: agilis fejlesztés, agilis módszertan, Scrum
-  it: sviluppo agile, metodologia agile, Scrum, ?agile
-  lt: judrusis programavimas, agile metodika, Scrum
-  lv: spējā izstrāde, agile metodika, Scrum
-  mt: żvilupp agile, Scrum
-  nl: agile ontwikkeling, agile werken, Scrum
-  pl: programowanie zwinne, metodyka zwinna, Scrum, agile
-  pt: desenvolvimento ágil, metodologia ágil, Scrum, ?ágil, metodologias ágeis
-  ro: dezvoltare agilă, metodologie agile, Scrum, ?agile
-  sk: agilný vývoj, agilná metodika, Scrum, agile
-  sl: agilni razvoj, agilna metodologija, Scrum
-  sv: agil utveckling, agila metoder, Scrum
-  see: software development, project management
+  bg: гъвкава разработка, аджайл
+  cs: agilní vývoj, agilní metodika, agile
+  da: agil udvikling, agil metode
+  de: agile Entwicklung, agile Methoden
+  el: ευέλικτη ανάπτυξη, μεθοδολογία agile
+  en: agile development, agile
+  es: desarrollo ágil, metodología ágil, ?ágil
+  et: agiilne arendus, agiilne metoodika
+  fi: ketterä kehitys, ketterät menetelmät
+  fr: développement agile, méthode agile, ?agile, agilité
+  ga: forbairt lúfar
+  hr: agilni razvoj, agilna metodologija
+  hu: agilis fejlesztés, agilis módszertan
+  it: sviluppo agile, metodologia agile, ?agile
+  lt: judrusis programavimas, agile metodika
+  lv: spējā izstrāde, agile metodika
+  mt: żvilupp agile
+  nl: agile ontwikkeling, agile werken
+  pl: programowanie zwinne, metodyka zwinna, agile
+  pt: desenvolvimento ágil, metodologia ágil, ?ágil, metodologias ágeis
+  ro: dezvoltare agilă, metodologie agile, ?agile
+  sk: agilný vývoj, agilná metodika, agile
+  sl: agilni razvoj, agilna metodologija
+  sv: agil utveckling, agila metoder
+  see: software development, project management, Scrum
+
+Scrum:
+  bg: Scrum
+  cs: Scrum
+  da: Scrum
+  de: Scrum
+  el: Scrum
+  en: Scrum
+  es: Scrum
+  et: Scrum
+  fi: Scrum
+  fr: Scrum
+  ga: Scrum
+  hr: Scrum
+  hu: Scrum
+  it: Scrum
+  lt: Scrum
+  lv: Scrum
+  mt: Scrum
+  nl: Scrum
+  pl: Scrum
+  pt: Scrum
+  ro: Scrum
+  sk: Scrum
+  sl: Scrum
+  sv: Scrum
+  see: agile development
 
 software requirement:
-  bg: софтуерни изисквания, техническо задание, функционална спецификация
-  cs: softwarové požadavky, technická specifikace, funkční specifikace
+  bg: софтуерни изисквания
+  cs: softwarové požadavky
   da: kravspecifikation, softwarekrav
-  de: Softwareanforderung, Anforderungsmanagement, Lastenheft, Pflichtenheft, Anforderungen
-  el: απαιτήσεις λογισμικού, τεχνική προδιαγραφή, προδιαγραφές, απαιτήσεις συστήματος
-  en: software requirements, technical specification, requirements engineering, ?specifications, ?requirements
-  es: requisitos de software, especificación técnica, pliego técnico, ?requisitos, análisis de requisitos, ?especificaciones
-  et: tarkvaranõuded, tehniline kirjeldus, lähteülesanne, tehniline spetsifikatsioon
-  fi: ohjelmistovaatimukset, vaatimusmäärittely, tekninen erittely
-  fr: cahier des charges, spécifications techniques, exigences logicielles, spécifications, expression de besoins
-  ga: riachtanais bogearraí, sonraíocht theicniúil
-  hr: softverski zahtjevi, tehnička specifikacija, specifikacija, ?zahtjevi
-  hu: szoftverkövetelmény, műszaki specifikáció, követelményjegyzék
-  it: requisiti software, specifica tecnica, capitolato tecnico, ?requisiti, analisi dei requisiti
-  lt: programinės įrangos reikalavimai, techninė specifikacija, techninė užduotis, specifikacija
-  lv: programmatūras prasības, tehniskā specifikācija, specifikācija, darba uzdevums
-  mt: rekwiżiti tas-software, speċifikazzjoni teknika
-  nl: softwarevereisten, programma van eisen, technische specificatie
-  pl: wymagania oprogramowania, specyfikacja techniczna, specyfikacja wymagań, wymagania, specyfikacja
-  pt: requisitos de software, especificação técnica, ?requisitos, ?especificações, análise de requisitos
-  ro: cerințe software, specificație tehnică, caiet de sarcini, ?cerințe, ?specificații
-  sk: softvérové požiadavky, technická špecifikácia, softvérových požiadaviek
-  sl: programske zahteve, tehnična specifikacija, specifikacija, ?zahteve
-  sv: kravspecifikation, programvarukrav, teknisk specifikation, krav på system
-  see: software development, standard
+  de: Softwareanforderung, Lastenheft, ?Anforderungen
+  el: απαιτήσεις λογισμικού, ?προδιαγραφές, απαιτήσεις συστήματος
+  en: software requirements, ?requirements
+  es: requisitos de software, ?requisitos
+  et: tarkvaranõuded, lähteülesanne
+  fi: ohjelmistovaatimukset, vaatimusmäärittely
+  fr: cahier des charges, exigences logicielles, ?spécifications, expression de besoins
+  ga: riachtanais bogearraí
+  hr: softverski zahtjevi, ?specifikacija, ?zahtjevi
+  hu: szoftverkövetelmény, követelményjegyzék
+  it: requisiti software, ?requisiti
+  lt: programinės įrangos reikalavimai, techninė užduotis, ?specifikacija
+  lv: programmatūras prasības, ?specifikācija, darba uzdevums
+  mt: rekwiżiti tas-software
+  nl: softwarevereisten, programma van eisen
+  pl: wymagania oprogramowania, specyfikacja wymagań, ?wymagania, ?specyfikacja
+  pt: requisitos de software, ?requisitos
+  ro: cerințe software, caiet de sarcini, ?cerințe
+  sk: softvérové požiadavky, softvérových požiadaviek
+  sl: programske zahteve, ?specifikacija, ?zahteve
+  sv: kravspecifikation, programvarukrav, krav på system
+  see: software development, standard, technical specification
+
+technical specification:
+  bg: техническо задание, функционална спецификация
+  cs: technická specifikace, funkční specifikace
+  da: teknisk specifikation
+  de: Pflichtenheft
+  el: τεχνική προδιαγραφή
+  en: technical specification, ?specifications
+  es: especificación técnica, pliego técnico, ?especificaciones
+  et: tehniline kirjeldus, tehniline spetsifikatsioon
+  fi: tekninen erittely
+  fr: spécifications techniques
+  ga: sonraíocht theicniúil
+  hr: tehnička specifikacija
+  hu: műszaki specifikáció
+  it: specifica tecnica, capitolato tecnico
+  lt: techninė specifikacija
+  lv: tehniskā specifikācija
+  mt: speċifikazzjoni teknika
+  nl: technische specificatie
+  pl: specyfikacja techniczna
+  pt: especificação técnica, ?especificações
+  ro: specificație tehnică, ?specificații
+  sk: technická špecifikácia
+  sl: tehnična specifikacija
+  sv: teknisk specifikation
+  see: software requirement, standard
 
 software bug:
-  bg: програмна грешка, отстраняване на грешки, бъг, ?грешка, грешка в програмата
-  cs: softwarová chyba, ladění programu, bug, ?chyba, chyba v programu
-  da: softwarefejl, fejlrettelse, bug, fejl i program, fejlmeddelelse, debugging
-  de: Softwarefehler, Programmfehler, Fehlersuche, Debugging, Bug, ?Fehler, Fehlermeldung
-  el: σφάλμα λογισμικού, αποσφαλμάτωση, bug, σφάλμα, debugging
-  en: software bug, bug, debugging, bug tracker, software error
-  es: error de software, depuración, bug, bugs
-  et: tarkvaraviga, silumine, bugi, programmiviga, silumise
-  fi: ohjelmistovirhe, virheenjäljitys, bugi, virheilmoitus, debuggaus, virheenjäljityksen, virheilmoituksen
-  fr: bogue, bug informatique, débogage, bug, erreur logicielle
-  ga: fabht bogearraí, dífhabhtú, fabht, fabhtanna, dífhabhtaithe
-  hr: softverska pogreška, otklanjanje pogrešaka, bug, ?greška, ?pogreška
-  hu: szoftverhiba, programhiba, hibakeresés, bug, hibaüzenet, ?hiba, szoftverhibák
-  it: errore software, bug, debug, bug software, debugging
-  lt: programinės įrangos klaida, programos klaida, programos derinimas, bug
-  lv: programmatūras kļūda, atkļūdošana, kļūda programmā, bug
-  mt: żball fis-software, bug, debugging, bugs, żbalji fis-software
-  nl: softwarefout, bug, foutopsporing, ?fout, foutmelding, debuggen
-  pl: błąd oprogramowania, debugowanie, usuwanie błędów, bug, ?błąd, błędy
-  pt: erro de software, depuração, bug, bugs, erros de software, depurar
-  ro: eroare software, depanare software, bug, erori software, buguri, debugging
-  sk: softvérová chyba, ladenie programu, bug, ?chyba, chyba v programe
-  sl: programska napaka, razhroščevanje, ?hrošč, bug, ?napaka
-  sv: programfel, mjukvarufel, felsökning, bugg, felmeddelande, debugging
-  see: software testing, ticket system
+  bg: програмна грешка, бъг, ?грешка, грешка в програмата
+  cs: softwarová chyba, bug, ?chyba, chyba v programu
+  da: softwarefejl, bug, fejl i program
+  de: Softwarefehler, Programmfehler, Bug, ?Fehler
+  el: σφάλμα λογισμικού, bug, ?σφάλμα
+  en: software bug, bug, software error
+  es: error de software, bug, bugs
+  et: tarkvaraviga, bugi, programmiviga
+  fi: ohjelmistovirhe, bugi, virheilmoituksen
+  fr: bogue, bug informatique, bug, erreur logicielle
+  ga: fabht bogearraí, fabht, fabhtanna
+  hr: softverska pogreška, bug, ?greška, ?pogreška
+  hu: szoftverhiba, programhiba, bug, ?hiba, szoftverhibák
+  it: errore software, bug, bug software
+  lt: programinės įrangos klaida, programos klaida, bug
+  lv: programmatūras kļūda, kļūda programmā, bug
+  mt: żball fis-software, bug, bugs, żbalji fis-software
+  nl: softwarefout, bug, ?fout
+  pl: błąd oprogramowania, bug, ?błąd, ?błędy
+  pt: erro de software, bug, bugs, erros de software
+  ro: eroare software, bug, erori software, buguri
+  sk: softvérová chyba, bug, ?chyba, chyba v programe
+  sl: programska napaka, ?hrošč, bug, ?napaka
+  sv: programfel, mjukvarufel, bugg
+  see: software testing, ticket system, debugging
+
+debugging:
+  bg: отстраняване на грешки
+  cs: ladění programu
+  da: debugging, fejlrettelse
+  de: Debugging, Fehlersuche
+  el: debugging, αποσφαλμάτωση
+  en: debugging
+  es: depuración
+  et: silumine, silumise
+  fi: debuggaus, virheenjäljitys, virheenjäljityksen
+  fr: débogage
+  ga: dífhabhtú, dífhabhtaithe
+  hr: otklanjanje pogrešaka
+  hu: hibakeresés
+  it: debug, debugging
+  lt: programos derinimas
+  lv: atkļūdošana
+  mt: debugging
+  nl: debuggen, foutopsporing
+  pl: debugowanie, usuwanie błędów
+  pt: depuração, depurar
+  ro: debugging, depanare software
+  sk: ladenie programu
+  sl: razhroščevanje
+  sv: debugging, felsökning
+  see: software bug
 
 computer memory:
   bg: оперативна памет, RAM, памет на компютъра, RAM памет
@@ -3408,13 +6216,13 @@ computer memory:
   da: arbejdshukommelse, RAM
   de: Arbeitsspeicher, Hauptspeicher, RAM
   el: μνήμη RAM, κύρια μνήμη, RAM
-  en: computer memory, RAM, main memory, memory module, memory
+  en: computer memory, RAM, main memory, ?memory
   es: memoria RAM, memoria principal, RAM, ?memoria
   et: muutmälu, põhimälu, RAM
   fi: keskusmuisti, käyttömuisti, RAM
-  fr: mémoire vive, mémoire RAM, RAM, barrette mémoire, ?mémoire
+  fr: mémoire vive, mémoire RAM, RAM, ?mémoire
   ga: cuimhne ríomhaire, RAM
-  hr: radna memorija, RAM, memorija, RAM memorija
+  hr: radna memorija, RAM, ?memorija, RAM memorija
   hu: operatív memória, RAM
   it: memoria RAM, memoria centrale, ?memoria, RAM
   lt: operatyvioji atmintis, RAM
@@ -3425,7 +6233,7 @@ computer memory:
   pt: memória RAM, memória principal, RAM, ?memória
   ro: memorie RAM, memorie principală, RAM, ?memorie
   sk: operačná pamäť, RAM, pamäť počítača
-  sl: delovni pomnilnik, RAM, pomnilnik, RAM pomnilnik
+  sl: delovni pomnilnik, RAM, ?pomnilnik, RAM pomnilnik
   sv: arbetsminne, internminne, RAM
   see: processor, server, cache
 
@@ -3435,11 +6243,11 @@ cache:
   da: cache, mellemlager, caching
   de: Cache, Zwischenspeicher, Caching
   el: κρυφή μνήμη, προσωρινή μνήμη, cache
-  en: cache, caching, in-memory cache, Redis
+  en: cache, caching, in-memory cache
   es: caché, memoria caché, almacenamiento en caché
   et: vahemälu, puhverdamine, cache, puhverdamise
   fi: välimuisti, välimuistitus, välimuistituksen
-  fr: cache, mémoire cache, mise en cache, vider le cache
+  fr: cache, mémoire cache, mise en cache
   ga: taisce shealadach, taisciú, taiscithe
   hr: predmemorija, priručna memorija, cache
   hu: gyorsítótár, gyorsítótárazás, cache
@@ -3454,88 +6262,196 @@ cache:
   sk: vyrovnávacia pamäť, cache
   sl: predpomnilnik, predpomnjenje
   sv: cacheminne, cache, mellanlagring
-  see: computer memory, content delivery network
+  see: computer memory, content delivery network, Redis
+
+Redis:
+  bg: Redis
+  cs: Redis
+  da: Redis
+  de: Redis
+  el: Redis
+  en: Redis
+  es: Redis
+  et: Redis
+  fi: Redis
+  fr: Redis
+  ga: Redis
+  hr: Redis
+  hu: Redis
+  it: Redis
+  lt: Redis
+  lv: Redis
+  mt: Redis
+  nl: Redis
+  pl: Redis
+  pt: Redis
+  ro: Redis
+  sk: Redis
+  sl: Redis
+  sv: Redis
+  see: cache, NoSQL database
 
 web server:
-  bg: уеб сървър, Apache, Nginx
-  cs: webový server, Apache, Nginx
-  da: webserver, Apache, Nginx
-  de: Webserver, Apache, Nginx
-  el: διακομιστής ιστού, Apache, Nginx
-  en: web server, Apache, Nginx
-  es: servidor web, Apache, Nginx
-  et: veebiserver, Apache, Nginx
-  fi: verkkopalvelin, WWW-palvelin, Apache, Nginx, verkkopalvelimen, WWW-palvelimen
-  fr: serveur web, Apache, Nginx
-  ga: freastalaí gréasáin, Apache, Nginx
-  hr: web poslužitelj, Apache, Nginx
-  hu: webszerver, webkiszolgáló, Apache, Nginx
-  it: server web, Apache, Nginx
-  lt: žiniatinklio serveris, tinklo serveris, Apache, Nginx
-  lv: tīmekļa serveris, Apache, Nginx
-  mt: server tal-web, Apache, Nginx
-  nl: webserver, Apache, Nginx
-  pl: serwer WWW, serwer internetowy, Apache, Nginx
-  pt: servidor web, Apache, Nginx
-  ro: server web, Apache, Nginx
-  sk: webový server, Apache, Nginx
-  sl: spletni strežnik, Apache, Nginx
-  sv: webbserver, Apache, Nginx
-  see: server, web hosting
+  bg: уеб сървър
+  cs: webový server
+  da: webserver
+  de: Webserver
+  el: διακομιστής ιστού
+  en: web server
+  es: servidor web
+  et: veebiserver
+  fi: verkkopalvelin, WWW-palvelin, verkkopalvelimen, WWW-palvelimen
+  fr: serveur web
+  ga: freastalaí gréasáin
+  hr: web poslužitelj
+  hu: webszerver, webkiszolgáló
+  it: server web
+  lt: žiniatinklio serveris, tinklo serveris
+  lv: tīmekļa serveris
+  mt: server tal-web
+  nl: webserver
+  pl: serwer WWW, serwer internetowy
+  pt: servidor web
+  ro: server web
+  sk: webový server
+  sl: spletni strežnik
+  sv: webbserver
+  see: server, web hosting, Nginx, Apache HTTP Server
+
+Nginx:
+  bg: Nginx
+  cs: Nginx
+  da: Nginx
+  de: Nginx
+  el: Nginx
+  en: Nginx
+  es: Nginx
+  et: Nginx
+  fi: Nginx
+  fr: Nginx
+  ga: Nginx
+  hr: Nginx
+  hu: Nginx
+  it: Nginx
+  lt: Nginx
+  lv: Nginx
+  mt: Nginx
+  nl: Nginx
+  pl: Nginx
+  pt: Nginx
+  ro: Nginx
+  sk: Nginx
+  sl: Nginx
+  sv: Nginx
+  see: web server
+
+Apache HTTP Server:
+  bg: Apache HTTP Server
+  cs: Apache HTTP Server
+  da: Apache HTTP Server
+  de: Apache HTTP Server
+  el: Apache HTTP Server
+  en: Apache HTTP Server
+  es: Apache HTTP Server
+  et: Apache HTTP Server
+  fi: Apache HTTP Server
+  fr: Apache HTTP Server
+  ga: Apache HTTP Server
+  hr: Apache HTTP Server
+  hu: Apache HTTP Server
+  it: Apache HTTP Server
+  lt: Apache HTTP Server
+  lv: Apache HTTP Server
+  mt: Apache HTTP Server
+  nl: Apache HTTP Server
+  pl: Apache HTTP Server
+  pt: Apache HTTP Server
+  ro: Apache HTTP Server
+  sk: Apache HTTP Server
+  sl: Apache HTTP Server
+  sv: Apache HTTP Server
+  see: web server
 
 software localisation:
-  bg: локализация на софтуер, преводачески софтуер
-  cs: lokalizace softwaru, překladatelský software
-  da: softwarelokalisering, oversættelsessoftware
-  de: Softwarelokalisierung, Übersetzungssoftware, Mehrsprachigkeit, Lokalisierung
-  el: τοπική προσαρμογή λογισμικού, μεταφραστικό λογισμικό, μετάφραση λογισμικού
-  en: software localisation, localization, translation software
-  es: localización de software, software de traducción
-  et: tarkvara lokaliseerimine, tõlketarkvara
-  fi: ohjelmiston lokalisointi, käännösohjelma
-  fr: localisation de logiciels, logiciel de traduction
-  ga: logánú bogearraí, bogearraí aistriúcháin
-  hr: lokalizacija softvera, prevoditeljski softver
-  hu: szoftverlokalizáció, fordítószoftver
-  it: localizzazione software, software di traduzione
-  lt: programinės įrangos lokalizavimas, vertimo programa
-  lv: programmatūras lokalizācija, tulkošanas programmatūra
-  mt: lokalizzazzjoni tas-software, software tat-traduzzjoni
-  nl: softwarelokalisatie, vertaalsoftware
-  pl: lokalizacja oprogramowania, oprogramowanie do tłumaczeń, tłumaczenie oprogramowania
-  pt: localização de software, software de tradução
-  ro: localizare software, software de traducere
-  sk: lokalizácia softvéru, prekladateľský softvér
-  sl: lokalizacija programske opreme, prevajalska programska oprema
-  sv: programvarulokalisering, översättningsprogram
+  bg: локализация на софтуер
+  cs: lokalizace softwaru
+  da: softwarelokalisering
+  de: Softwarelokalisierung, ?Lokalisierung
+  el: τοπική προσαρμογή λογισμικού, μετάφραση λογισμικού
+  en: software localisation, ?localization
+  es: localización de software
+  et: tarkvara lokaliseerimine
+  fi: ohjelmiston lokalisointi
+  fr: localisation de logiciels
+  ga: logánú bogearraí
+  hr: lokalizacija softvera
+  hu: szoftverlokalizáció
+  it: localizzazione software
+  lt: programinės įrangos lokalizavimas
+  lv: programmatūras lokalizācija
+  mt: lokalizzazzjoni tas-software
+  nl: softwarelokalisatie
+  pl: lokalizacja oprogramowania, tłumaczenie oprogramowania
+  pt: localização de software
+  ro: localizare software
+  sk: lokalizácia softvéru
+  sl: lokalizacija programske opreme
+  sv: programvarulokalisering
   see: machine translation, software development
 
 digital accessibility:
-  bg: цифрова достъпност, достъпност на уебсайт, WCAG, сайт за незрящи
-  cs: digitální přístupnost, přístupnost webu, WCAG, web pro nevidomé
-  da: digital tilgængelighed, webtilgængelighed, WCAG, tilgængelig hjemmeside, skærmlæser, tilgængelighedserklæring
-  de: digitale Barrierefreiheit, barrierefreie Website, WCAG, barrierefreie Webseiten, BITV, Screenreader
-  el: ψηφιακή προσβασιμότητα, προσβασιμότητα ιστοτόπων, WCAG, προσβάσιμη ιστοσελίδα, προσβασιμότητα ιστοσελίδων
-  en: digital accessibility, web accessibility, WCAG, accessible website
-  es: accesibilidad digital, accesibilidad web, WCAG, web accesible, accesibilidad de páginas
-  et: digiligipääsetavus, veebi ligipääsetavus, WCAG
-  fi: digitaalinen saavutettavuus, verkkosivujen saavutettavuus, WCAG, saavutettavuusseloste, ruudunlukija
-  fr: accessibilité numérique, accessibilité web, RGAA, WCAG, site accessible, audit RGAA
-  ga: inrochtaineacht dhigiteach, inrochtaineacht gréasáin, WCAG
-  hr: digitalna pristupačnost, pristupačnost mrežnih stranica, WCAG, stranica za slijepe
-  hu: digitális akadálymentesség, webes akadálymentesség, WCAG, akadálymentes honlap, képernyőolvasó
-  it: accessibilità digitale, accessibilità web, WCAG, sito accessibile, dichiarazione di accessibilità, accessibilità siti
-  lt: skaitmeninis prieinamumas, svetainių prieinamumas, WCAG
-  lv: digitālā piekļūstamība, tīmekļa piekļūstamība, WCAG
-  mt: aċċessibbiltà diġitali, aċċessibbiltà tal-web, WCAG
-  nl: digitale toegankelijkheid, webtoegankelijkheid, WCAG, toegankelijke website, schermlezer, digitoegankelijk
-  pl: dostępność stron internetowych, WCAG, strona dla niewidomych, dostępność stron
-  pt: acessibilidade digital, acessibilidade web, WCAG, site acessível, sites acessíveis
-  ro: accesibilitate digitală, accesibilitate web, WCAG, site accesibil
-  sk: digitálna prístupnosť, prístupnosť webu, WCAG, web pre nevidiacich
-  sl: digitalna dostopnost, dostopnost spletišč, WCAG, stran za slepe
-  sv: digital tillgänglighet, WCAG, tillgänglig webbplats, skärmläsare, webbtillgänglighetsanalys
-  see: user interface, website
+  bg: цифрова достъпност, достъпност на уебсайт, сайт за незрящи
+  cs: digitální přístupnost, přístupnost webu, web pro nevidomé
+  da: digital tilgængelighed, webtilgængelighed, tilgængelig hjemmeside
+  de: digitale Barrierefreiheit, barrierefreie Website, barrierefreie Webseiten
+  el: ψηφιακή προσβασιμότητα, προσβασιμότητα ιστοτόπων, προσβάσιμη ιστοσελίδα, προσβασιμότητα ιστοσελίδων
+  en: digital accessibility, web accessibility, accessible website
+  es: accesibilidad digital, accesibilidad web, web accesible, accesibilidad de páginas
+  et: digiligipääsetavus, veebi ligipääsetavus
+  fi: digitaalinen saavutettavuus, verkkosivujen saavutettavuus
+  fr: accessibilité numérique, accessibilité web, site accessible
+  ga: inrochtaineacht dhigiteach, inrochtaineacht gréasáin
+  hr: digitalna pristupačnost, pristupačnost mrežnih stranica, stranica za slijepe
+  hu: digitális akadálymentesség, webes akadálymentesség, akadálymentes honlap
+  it: accessibilità digitale, accessibilità web, sito accessibile, accessibilità siti
+  lt: skaitmeninis prieinamumas, svetainių prieinamumas
+  lv: digitālā piekļūstamība, tīmekļa piekļūstamība
+  mt: aċċessibbiltà diġitali, aċċessibbiltà tal-web
+  nl: digitale toegankelijkheid, webtoegankelijkheid, toegankelijke website, digitoegankelijk
+  pl: dostępność stron internetowych, strona dla niewidomych, dostępność stron
+  pt: acessibilidade digital, acessibilidade web, site acessível, sites acessíveis
+  ro: accesibilitate digitală, accesibilitate web, site accesibil
+  sk: digitálna prístupnosť, prístupnosť webu, web pre nevidiacich
+  sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
+  sv: digital tillgänglighet, tillgänglig webbplats
+  see: user interface, website, WCAG
+
+WCAG:
+  bg: WCAG
+  cs: WCAG
+  da: WCAG
+  de: WCAG
+  el: WCAG
+  en: WCAG
+  es: WCAG
+  et: WCAG
+  fi: WCAG
+  fr: WCAG
+  ga: WCAG
+  hr: WCAG
+  hu: WCAG
+  it: WCAG
+  lt: WCAG
+  lv: WCAG
+  mt: WCAG
+  nl: WCAG
+  pl: WCAG
+  pt: WCAG
+  ro: WCAG
+  sk: WCAG
+  sl: WCAG
+  sv: WCAG
+  see: digital accessibility
 
 IT infrastructure:
   bg: ИТ инфраструктура, информационна инфраструктура
@@ -3568,7 +6484,7 @@ information system:
   bg: информационна система, компютърна система
   cs: informační systém, počítačový systém
   da: informationssystem, it-system, edb-system
-  de: Informationssystem, IT-System, Fachanwendung, IT-Systeme
+  de: Informationssystem, IT-System, IT-Systeme
   el: πληροφοριακό σύστημα, σύστημα πληροφορικής, ολοκληρωμένο πληροφοριακό σύστημα
   en: information system, IT system, computer system
   es: sistema de información, sistema informático
@@ -3592,31 +6508,58 @@ information system:
   see: software, database, IT infrastructure
 
 cloud management platform:
-  bg: платформа за управление на облак, OpenStack
-  cs: platforma pro správu cloudu, správa cloudu, OpenStack
-  da: cloudstyring, cloudadministration, OpenStack
-  de: Cloud-Management, Cloud-Verwaltung, OpenStack
-  el: διαχείριση cloud, πλατφόρμα διαχείρισης νέφους, OpenStack
-  en: cloud management platform, cloud management, OpenStack
-  es: gestión de la nube, plataforma de gestión de nube, OpenStack
-  et: pilvehaldus, pilvehalduse platvorm, OpenStack
-  fi: pilvenhallinta, pilven hallinta-alusta, OpenStack
-  fr: gestion du cloud, plateforme de gestion cloud, OpenStack
-  ga: bainistíocht néil, OpenStack
-  hr: upravljanje oblakom, OpenStack
-  hu: felhőmenedzsment, felhőkezelő platform, OpenStack
-  it: gestione del cloud, piattaforma di gestione cloud, OpenStack
-  lt: debesijos valdymas, OpenStack
-  lv: mākoņa pārvaldība, OpenStack
-  mt: ġestjoni tal-cloud, OpenStack
-  nl: cloudbeheer, cloudmanagement, OpenStack
-  pl: zarządzanie chmurą, platforma zarządzania chmurą, OpenStack
-  pt: gestão da nuvem, plataforma de gestão de nuvem, OpenStack
-  ro: administrarea cloudului, platformă de management cloud, OpenStack
-  sk: správa cloudu, platforma na správu cloudu, OpenStack
-  sl: upravljanje oblaka, OpenStack
-  sv: molnhantering, plattform för molnhantering, OpenStack
-  see: infrastructure as a service, admin panel, multicloud
+  bg: платформа за управление на облак
+  cs: platforma pro správu cloudu, správa cloudu
+  da: cloudstyring, cloudadministration
+  de: Cloud-Management, Cloud-Verwaltung
+  el: διαχείριση cloud, πλατφόρμα διαχείρισης νέφους
+  en: cloud management platform, cloud management
+  es: gestión de la nube, plataforma de gestión de nube
+  et: pilvehaldus, pilvehalduse platvorm
+  fi: pilvenhallinta, pilven hallinta-alusta
+  fr: gestion du cloud, plateforme de gestion cloud
+  ga: bainistíocht néil
+  hr: upravljanje oblakom
+  hu: felhőmenedzsment, felhőkezelő platform
+  it: gestione del cloud, piattaforma di gestione cloud
+  lt: debesijos valdymas
+  lv: mākoņa pārvaldība
+  mt: ġestjoni tal-cloud
+  nl: cloudbeheer, cloudmanagement
+  pl: zarządzanie chmurą, platforma zarządzania chmurą
+  pt: gestão da nuvem, plataforma de gestão de nuvem
+  ro: administrarea cloudului, platformă de management cloud
+  sk: správa cloudu, platforma na správu cloudu
+  sl: upravljanje oblaka
+  sv: molnhantering, plattform för molnhantering
+  see: infrastructure as a service, admin panel, multicloud, OpenStack
+
+OpenStack:
+  bg: OpenStack
+  cs: OpenStack
+  da: OpenStack
+  de: OpenStack
+  el: OpenStack
+  en: OpenStack
+  es: OpenStack
+  et: OpenStack
+  fi: OpenStack
+  fr: OpenStack
+  ga: OpenStack
+  hr: OpenStack
+  hu: OpenStack
+  it: OpenStack
+  lt: OpenStack
+  lv: OpenStack
+  mt: OpenStack
+  nl: OpenStack
+  pl: OpenStack
+  pt: OpenStack
+  ro: OpenStack
+  sk: OpenStack
+  sl: OpenStack
+  sv: OpenStack
+  see: cloud management platform
 
 cloud cost management:
   bg: управление на облачните разходи, облачни разходи, FinOps
@@ -3647,123 +6590,204 @@ cloud cost management:
 
 admin panel:
   bg: административен панел, контролен панел, админ панел
-  cs: administrační rozhraní, ovládací panel, zákaznická administrace, administrace, zákaznický panel
-  da: administrationspanel, kundeportal, Plesk, cPanel
-  de: Verwaltungsoberfläche, Kundenportal, Control Panel, Plesk, cPanel, Kundenbereich
+  cs: administrační rozhraní, ovládací panel, zákaznická administrace, ?administrace
+  da: administrationspanel
+  de: Verwaltungsoberfläche, Control Panel
   el: πίνακας διαχείρισης
-  en: admin panel, self-service portal, cPanel, Plesk, control panel hosting, backend administration
-  es: panel de administración, portal de autoservicio, cPanel, Plesk, backoffice
-  et: juhtpaneel, halduspaneel, iseteenindusportaal, admin paneel, iseteenindusportaali
-  fi: ohjauspaneeli, hallintapaneeli, itsepalveluportaali, hallintanäkymä, Plesk, cPanel
-  fr: panneau de contrôle, interface d'administration, portail libre-service, cPanel, Plesk, back-office, console d'administration
+  en: admin panel, control panel hosting, backend administration
+  es: panel de administración, ?backoffice
+  et: juhtpaneel, halduspaneel, admin paneel
+  fi: ohjauspaneeli, hallintapaneeli, hallintanäkymä
+  fr: panneau de contrôle, interface d'administration, ?back-office, console d'administration
+  ga: painéal riaracháin
+  hr: upravljačka ploča, administracijsko sučelje, ?administracija
+  hu: adminisztrációs felület
+  it: pannello di amministrazione, ?back office
+  lt: valdymo pultas, administravimo sąsaja
+  lv: administrēšanas panelis
+  mt: pannell tal-amministrazzjoni
+  nl: beheerpaneel, beheerdersportaal
+  pl: panel administracyjny, panel administratora
+  pt: painel de administração, ?backoffice, ?back office
+  ro: panou de administrare, ?backoffice
+  sk: administračné rozhranie, ?administrácia, ?administrácií
+  sl: skrbniška plošča, upravljalna plošča, administracija strani
+  sv: administrationspanel
+  see: web hosting, user interface, customer portal
+
+customer portal:
+  bg: клиентски портал
+  cs: zákaznický panel, zákaznický portál
+  da: kundeportal
+  de: Kundenportal, Kundenbereich
+  el: πύλη πελατών
+  en: self-service portal, customer portal
+  es: portal de autoservicio
+  et: iseteenindusportaal, iseteenindusportaali
+  fi: itsepalveluportaali
+  fr: portail libre-service
   ga: tairseach féinseirbhíse
-  hr: upravljačka ploča, administracijsko sučelje, administracija
-  hu: adminisztrációs felület, önkiszolgáló portál, Plesk, cPanel, ügyfélportál
-  it: pannello di amministrazione, portale self-service, cPanel, Plesk, back office
-  lt: valdymo pultas, administravimo sąsaja, savitarnos portalas
-  lv: administrēšanas panelis, pašapkalpošanās portāls
+  hr: korisnički portal
+  hu: önkiszolgáló portál, ügyfélportál
+  it: portale self-service
+  lt: savitarnos portalas
+  lv: pašapkalpošanās portāls
   mt: portal self-service
-  nl: beheerpaneel, selfserviceportaal, Plesk, cPanel, klantportaal, beheerdersportaal
-  pl: panel administracyjny, portal samoobsługowy, panel klienta, panel administratora
-  pt: painel de administração, portal de autosserviço, cPanel, Plesk, backoffice, back office
-  ro: panou de administrare, portal de autoservire, cPanel, Plesk, backoffice
-  sk: administračné rozhranie, samoobslužný portál, administrácia, administrácií
-  sl: skrbniška plošča, upravljalna plošča, samopostrežni portal, administracija strani
-  sv: administrationspanel, självbetjäningsportal, kundportal, Plesk, cPanel
-  see: web hosting, user interface
+  nl: selfserviceportaal, klantportaal
+  pl: portal samoobsługowy, panel klienta
+  pt: portal de autosserviço
+  ro: portal de autoservire
+  sk: samoobslužný portál
+  sl: samopostrežni portal
+  sv: självbetjäningsportal, kundportal
+  see: admin panel, self-service
 
 machine image:
-  bg: образ на виртуална машина, дисков образ, ISO образ
-  cs: obraz virtuálního stroje, obraz disku, ISO obraz
-  da: diskbillede, diskaftryk, VM-image
-  de: VM-Image, Systemabbild, Datenträgerabbild, ISO-Image
-  el: είδωλο εικονικής μηχανής, εικόνα δίσκου
-  en: machine image, VM image, disk image, ISO image
-  es: imagen de máquina virtual, imagen de disco, imagen ISO
-  et: virtuaalmasina tõmmis, kettatõmmis
-  fi: levykuva, virtuaalikoneen levykuva, levyvedos, levyvedoksen
-  fr: image de machine virtuelle, image disque, image ISO
-  ga: íomhá meaisín, íomhá diosca
-  hr: slika virtualnog stroja, slika diska
-  hu: virtuálisgép-kép, lemezkép, rendszerkép
-  it: immagine di macchina virtuale, immagine disco, immagine ISO
-  lt: virtualiosios mašinos atvaizdas, disko atvaizdas
-  lv: virtuālās mašīnas attēls, diska attēls
-  mt: immaġni ta' magna virtwali, immaġni tad-disk
-  nl: machine-image, schijfkopie, schijfimage
-  pl: obraz maszyny wirtualnej, obraz dysku, obraz ISO
-  pt: imagem de máquina virtual, imagem de disco, imagem ISO
-  ro: imagine de mașină virtuală, imagine de disc, imagine ISO
-  sk: obraz virtuálneho stroja, obraz disku
-  sl: slika navideznega stroja, slika diska
-  sv: maskinavbildning, diskavbildning, skivavbildning
-  see: virtual machine, operating system
+  bg: образ на виртуална машина
+  cs: obraz virtuálního stroje
+  da: VM-image
+  de: VM-Image, Systemabbild
+  el: είδωλο εικονικής μηχανής
+  en: machine image, VM image
+  es: imagen de máquina virtual
+  et: virtuaalmasina tõmmis
+  fi: virtuaalikoneen levykuva
+  fr: image de machine virtuelle
+  ga: íomhá meaisín
+  hr: slika virtualnog stroja
+  hu: virtuálisgép-kép, rendszerkép
+  it: immagine di macchina virtuale
+  lt: virtualiosios mašinos atvaizdas
+  lv: virtuālās mašīnas attēls
+  mt: immaġni ta' magna virtwali
+  nl: machine-image
+  pl: obraz maszyny wirtualnej
+  pt: imagem de máquina virtual
+  ro: imagine de mașină virtuală
+  sk: obraz virtuálneho stroja
+  sl: slika navideznega stroja
+  sv: maskinavbildning
+  see: virtual machine, operating system, disk image
+
+disk image:
+  bg: дисков образ
+  cs: obraz disku
+  da: diskbillede, diskaftryk
+  de: Datenträgerabbild
+  el: εικόνα δίσκου
+  en: disk image
+  es: imagen de disco
+  et: kettatõmmis
+  fi: levykuva, levyvedos, levyvedoksen
+  fr: image disque
+  ga: íomhá diosca
+  hr: slika diska
+  hu: lemezkép
+  it: immagine disco
+  lt: disko atvaizdas
+  lv: diska attēls
+  mt: immaġni tad-disk
+  nl: schijfkopie, schijfimage
+  pl: obraz dysku
+  pt: imagem de disco
+  ro: imagine de disc
+  sk: obraz disku
+  sl: slika diska
+  sv: diskavbildning, skivavbildning
+  see: machine image
 
 server cluster:
   bg: сървърен клъстер, изчислителен клъстер
-  cs: serverový cluster, výpočetní cluster, cluster
+  cs: serverový cluster, výpočetní cluster, ?cluster
   da: serverklynge, beregningsklynge
   de: Servercluster, Rechencluster, Rechnerverbund
   el: συστοιχία διακομιστών, υπολογιστική συστοιχία
   en: server cluster, compute cluster
-  es: cluster de servidores, clúster de computación, clúster
+  es: cluster de servidores, clúster de computación, ?clúster
   et: serveriklaster, arvutusklaster
   fi: palvelinklusteri, laskentaklusteri
-  fr: grappe de serveurs, cluster de calcul, grappe de calcul, ?cluster, clusters, ferme de serveurs
+  fr: grappe de serveurs, cluster de calcul, grappe de calcul, ?cluster, ?clusters
   ga: braisle freastalaithe, braisle ríomhaireachta
-  hr: klaster poslužitelja, računalni klaster, cluster
+  hr: klaster poslužitelja, računalni klaster, ?cluster
   hu: szerverfürt, számítási klaszter, szerverfürtök
   it: cluster di server, cluster di calcolo
   lt: serverių telkinys, skaičiavimo klasteris
   lv: serveru klasteris, skaitļošanas klasteris
   mt: cluster ta' servers
   nl: servercluster, rekencluster
-  pl: klaster serwerów, klaster obliczeniowy, klaster, klastry
+  pl: klaster serwerów, klaster obliczeniowy, ?klaster, ?klastry
   pt: cluster de servidores, cluster de computação
   ro: cluster de servere, cluster de calcul
-  sk: klaster serverov, výpočtový klaster, cluster
-  sl: gruča strežnikov, računska gruča, cluster, gruča
+  sk: klaster serverov, výpočtový klaster, ?cluster
+  sl: gruča strežnikov, računska gruča, ?cluster, ?gruča
   sv: serverkluster, beräkningskluster
   see: high-performance computing, server, availability
 
 performance test:
-  bg: тест за производителност, тест за натоварване, бързодействие
-  cs: výkonnostní test, zátěžový test, benchmark, rychlost aplikace
-  da: ydelsestest, belastningstest
-  de: Lasttest, Leistungstest
-  el: δοκιμή επιδόσεων, δοκιμή φόρτου, load test
-  en: performance test, load test
-  es: prueba de rendimiento, prueba de carga
-  et: jõudlustest, koormustest, jõudlustesti, koormustesti
-  fi: suorituskykytesti, kuormitustesti
-  fr: test de performance, test de charge, banc d'essai logiciel, stress test
-  ga: tástáil feidhmíochta, tástáil ualaigh
-  hr: test performansi, test opterećenja, brzina aplikacije
-  hu: terheléses teszt, teljesítményvizsgálat
-  it: test di prestazioni, test di carico
-  lt: našumo testas, apkrovos testas
-  lv: veiktspējas tests, slodzes tests
-  mt: test tal-prestazzjoni, benchmark
-  nl: prestatietest, belastingtest
-  pl: test wydajności, test obciążeniowy, wydajność systemu
-  pt: teste de desempenho, teste de carga
-  ro: test de performanță, test de încărcare
-  sk: výkonnostný test, záťažový test, rýchlosť aplikácie
-  sl: preizkus zmogljivosti, obremenitveni test, hitrost aplikacije
+  bg: тест за производителност
+  cs: výkonnostní test
+  da: ydelsestest
+  de: Leistungstest
+  el: δοκιμή επιδόσεων
+  en: performance test
+  es: prueba de rendimiento
+  et: jõudlustest, jõudlustesti
+  fi: suorituskykytesti
+  fr: test de performance
+  ga: tástáil feidhmíochta
+  hr: test performansi
+  hu: teljesítményvizsgálat
+  it: test di prestazioni
+  lt: našumo testas
+  lv: veiktspējas tests
+  mt: test tal-prestazzjoni
+  nl: prestatietest
+  pl: test wydajności
+  pt: teste de desempenho
+  ro: test de performanță
+  sk: výkonnostný test
+  sl: preizkus zmogljivosti
+  sv: prestandatest för programvara
+  see: software testing, scalability, load test
+
+load test:
+  bg: тест за натоварване
+  cs: zátěžový test
+  da: belastningstest
+  de: Lasttest
+  el: δοκιμή φόρτου, load test
+  en: load test
+  es: prueba de carga
+  et: koormustest, koormustesti
+  fi: kuormitustesti
+  fr: test de charge
+  ga: tástáil ualaigh
+  hr: test opterećenja
+  hu: terheléses teszt
+  it: test di carico
+  lt: apkrovos testas
+  lv: slodzes tests
+  mt: test tat-tagħbija
+  nl: belastingtest
+  pl: test obciążeniowy
+  pt: teste de carga
+  ro: test de încărcare
+  sk: záťažový test
+  sl: obremenitveni test
   sv: belastningstest
-  see: software testing, scalability
+  see: performance test
 
 green IT:
-  bg: зелени информационни технологии, енергийно ефективен център за данни
-  cs: zelené IT, udržitelné IT, energeticky úsporné datové centrum
+  bg: зелени информационни технологии
+  cs: zelené IT, udržitelné IT
   da: grøn it, bæredygtig it
-  de: Green IT, nachhaltige IT, grünes Rechenzentrum
-  el: πράσινη πληροφορική, πράσινο κέντρο δεδομένων
-  en: green IT, sustainable IT, green cloud, green data centre
-  es: informática verde, TI sostenible, centro de datos verde, informática sostenible, sostenibilidad digital
+  de: Green IT, nachhaltige IT
+  el: πράσινη πληροφορική
+  en: green IT, sustainable IT
+  es: informática verde, TI sostenible, informática sostenible, sostenibilidad digital
   et: roheline IT, kestlik IT
   fi: vihreä IT, kestävä IT, vihreä ICT
-  fr: numérique responsable, informatique verte, green IT, sobriété numérique, écoconception numérique, impact du numérique
+  fr: numérique responsable, informatique verte, green IT, sobriété numérique
   ga: TF ghlas, ríomhaireacht ghlas
   hr: zelena informatika, održivi IT, zeleni IT
   hu: zöld informatika, fenntartható IT
@@ -3771,9 +6795,9 @@ green IT:
   lt: žaliosios IT, tvarios IT
   lv: zaļās informācijas tehnoloģijas, ilgtspējīgas IT
   mt: IT ekoloġika, IT sostenibbli
-  nl: groene IT, duurzame IT, duurzaam datacenter
+  nl: groene IT, duurzame IT
   pl: zielone IT, zrównoważone IT, zielona informatyka
-  pt: informática verde, TI sustentável, centro de dados verde
+  pt: informática verde, TI sustentável
   ro: IT verde, IT sustenabil
   sk: zelené IT, udržateľné IT
   sl: zelena informatika, trajnostni IT
@@ -3781,193 +6805,517 @@ green IT:
   see: data centre, energy efficiency
 
 server room:
-  bg: сървърно помещение, сървърен шкаф, охлаждане на сървъри, сървърна стая, рак шкаф
-  cs: serverovna, serverová skříň, rack, rackový
-  da: serverrum, serverskab, rack, serverrack
-  de: Serverraum, Rack, Rechenzentrumskühlung, Serverrack
-  el: αίθουσα διακομιστών, ικρίωμα, rack, server room, καμπίνα rack
-  en: server room, server rack, data centre cooling, server cabinet, racks
-  es: sala de servidores, armario rack, refrigeración de centros de datos, rack, racks, cuarto de servidores
-  et: serveriruum, serverikapp, rack
-  fi: palvelinhuone, laiteräkki, palvelinkaappi, laiteräkin
-  fr: salle serveur, salle informatique, baie serveur, rack, local informatique
-  ga: seomra freastalaithe, raca freastalaí
-  hr: poslužiteljska soba, serverska soba, serverski ormar, rack, rack ormar
-  hu: szerverterem, szerverszoba, rackszekrény, szervertermek, szerverszobák
-  it: sala server, armadio rack, sala CED, rack
-  lt: serverinė, serverių spinta, serverių patalpa
-  lv: serveru telpa, serveru skapis
-  mt: kamra tas-servers, rack tas-servers
-  nl: serverruimte, serverkast, rack, serverracks, serverhok
-  pl: szafa serwerowa, szafa rack, pomieszczenie serwerowe, rack
-  pt: sala de servidores, bastidor, rack, racks, sala técnica
-  ro: cameră de servere, rack pentru servere, rack, rackuri, cameră server
-  sk: serverovňa, serverová miestnosť, rack
-  sl: strežniška soba, strežniška omara, rack omara
-  sv: serverrum, serverskåp, serverrack, rack
-  see: data centre, colocation
+  bg: сървърно помещение, сървърна стая
+  cs: serverovna
+  da: serverrum
+  de: Serverraum
+  el: αίθουσα διακομιστών, server room
+  en: server room
+  es: sala de servidores, cuarto de servidores
+  et: serveriruum
+  fi: palvelinhuone
+  fr: salle serveur, salle informatique, local informatique
+  ga: seomra freastalaithe
+  hr: poslužiteljska soba, serverska soba
+  hu: szerverterem, szerverszoba, szervertermek, szerverszobák
+  it: sala server, sala CED
+  lt: serverinė, serverių patalpa
+  lv: serveru telpa
+  mt: kamra tas-servers
+  nl: serverruimte, serverhok
+  pl: pomieszczenie serwerowe
+  pt: sala de servidores, sala técnica
+  ro: cameră de servere, cameră server
+  sk: serverovňa, serverová miestnosť
+  sl: strežniška soba
+  sv: serverrum
+  see: data centre, colocation, server rack
+
+server rack:
+  bg: сървърен шкаф, рак шкаф
+  cs: rack, rackový, serverová skříň
+  da: rack, serverrack, serverskab
+  de: Rack, Serverrack
+  el: rack, καμπίνα rack, ικρίωμα
+  en: server rack, racks, server cabinet
+  es: armario rack, rack, racks
+  et: rack, serverikapp
+  fi: laiteräkki, palvelinkaappi, laiteräkin
+  fr: rack, baie serveur
+  ga: raca freastalaí
+  hr: rack, rack ormar, serverski ormar
+  hu: rackszekrény
+  it: armadio rack, rack
+  lt: serverių spinta
+  lv: serveru skapis
+  mt: rack tas-servers
+  nl: rack, serverracks, serverkast
+  pl: szafa rack, rack, szafa serwerowa
+  pt: rack, racks, bastidor
+  ro: rack pentru servere, rack, rackuri
+  sk: rack, serverová skriňa
+  sl: rack omara, strežniška omara
+  sv: serverrack, rack, serverskåp
+  see: server room, colocation
 
 computer accessories:
-  bg: монитор, клавиатура, компютърни аксесоари, мишка, екран за компютър
-  cs: počítačové příslušenství, klávesnice, ?monitor, myš
-  da: computertilbehør, computerskærm, tastatur, skærm, computermus, ?mus
-  de: Computerzubehör, Bildschirm, Tastatur, ?Monitor, ?Maus, Computermaus
-  el: περιφερειακά υπολογιστή, οθόνη υπολογιστή, πληκτρολόγιο, οθόνη, πληκτρολόγια, ποντίκι υπολογιστή
-  en: computer accessories, peripherals, computer monitor, keyboard, ?mouse, ?monitor, computer screen
-  es: periféricos, accesorios informáticos, teclado, monitor de ordenador, ?ratón, ?pantalla, ?monitor
-  et: arvutitarvikud, kuvar, klaviatuur, monitor, ekraan, arvutihiir
-  fi: tietokonetarvikkeet, oheislaitteet, näppäimistö, hiiri, näyttö, monitori
-  fr: périphériques, accessoires informatiques, écran d'ordinateur, clavier, ?souris, ?écran, moniteur
-  ga: forimeallaigh, méarchlár, monatóir ríomhaire, scáileán, luchóg ríomhaire, méarchláir, scáileáin
-  hr: računalna oprema i pribor, tipkovnica, periferija računala, miš, monitor, zaslon
-  hu: számítógép-tartozék, periféria, billentyűzet, egér, monitor, képernyő, perifériák
-  it: periferiche, accessori per computer, tastiera, ?mouse, ?monitor, ?schermo, accessori PC
-  lt: kompiuterių priedai, klaviatūra, kompiuterio monitorius, pelė, ekranas
-  lv: datoru piederumi, tastatūra, datora monitors, monitors, datora pele, ekrāns, klaviatūra
-  mt: aċċessorji tal-kompjuter, tastiera, skrin tal-kompjuter, maws, keyboard, monitor
-  nl: computeraccessoires, randapparatuur, beeldscherm, toetsenbord, ?muis, schermen, monitor
-  pl: akcesoria komputerowe, klawiatura, urządzenia peryferyjne, mysz, myszka, monitor, myszek
-  pt: periféricos, acessórios informáticos, teclado, ?ecrã, ?mouse, ?rato, ?monitor
-  ro: accesorii de calculator, periferice, tastatură, ?mouse, ?monitor, ?ecran
-  sk: počítačové príslušenstvo, klávesnica, periférie, myš, monitor
-  sl: računalniški dodatki, tipkovnica, periferne naprave, miška, monitor, zaslon
-  sv: datortillbehör, bildskärm, tangentbord, skärm, ?mus
-  see: computer hardware, computer
+  bg: компютърни аксесоари
+  cs: počítačové příslušenství
+  da: computertilbehør
+  de: Computerzubehör
+  el: περιφερειακά υπολογιστή
+  en: computer accessories, peripherals
+  es: periféricos, accesorios informáticos
+  et: arvutitarvikud
+  fi: tietokonetarvikkeet, oheislaitteet
+  fr: périphériques, accessoires informatiques
+  ga: forimeallaigh
+  hr: računalna oprema i pribor, periferija računala
+  hu: számítógép-tartozék, periféria, perifériák
+  it: periferiche, accessori per computer, accessori PC
+  lt: kompiuterių priedai
+  lv: datoru piederumi
+  mt: aċċessorji tal-kompjuter
+  nl: computeraccessoires, randapparatuur
+  pl: akcesoria komputerowe, urządzenia peryferyjne
+  pt: periféricos, acessórios informáticos
+  ro: accesorii de calculator, periferice
+  sk: počítačové príslušenstvo, periférie
+  sl: računalniški dodatki, periferne naprave
+  sv: datortillbehör
+  see: computer hardware, computer monitor, computer keyboard, computer mouse
+
+computer keyboard:
+  bg: клавиатура
+  cs: klávesnice
+  da: tastatur
+  de: Tastatur
+  el: πληκτρολόγιο, πληκτρολόγια
+  en: keyboard, computer keyboard
+  es: teclado
+  et: klaviatuur
+  fi: näppäimistö
+  fr: clavier
+  ga: méarchlár, méarchláir
+  hr: tipkovnica
+  hu: billentyűzet
+  it: tastiera
+  lt: klaviatūra
+  lv: tastatūra, klaviatūra
+  mt: tastiera, keyboard
+  nl: toetsenbord
+  pl: klawiatura
+  pt: teclado
+  ro: tastatură
+  sk: klávesnica
+  sl: tipkovnica
+  sv: tangentbord
+  see: computer accessories
+
+computer mouse:
+  bg: мишка
+  cs: myš
+  da: computermus, ?mus
+  de: ?Maus, Computermaus
+  el: ποντίκι υπολογιστή
+  en: ?mouse, computer mouse
+  es: ?ratón
+  et: arvutihiir
+  fi: hiiri
+  fr: ?souris
+  ga: luchóg ríomhaire
+  hr: miš
+  hu: egér
+  it: ?mouse
+  lt: pelė
+  lv: datora pele
+  mt: maws
+  nl: ?muis
+  pl: mysz, myszka, myszek
+  pt: ?mouse, ?rato
+  ro: ?mouse
+  sk: myš
+  sl: miška
+  sv: ?mus
+  see: computer accessories
+
+computer monitor:
+  bg: монитор, екран за компютър
+  cs: ?monitor
+  da: computerskærm, skærm
+  de: Bildschirm, ?Monitor
+  el: οθόνη υπολογιστή, οθόνη
+  en: computer monitor, ?monitor, computer screen
+  es: monitor de ordenador, ?pantalla, ?monitor
+  et: kuvar, monitor, ekraan
+  fi: näyttö, monitori
+  fr: écran d'ordinateur, ?écran, moniteur
+  ga: monatóir ríomhaire, scáileán, scáileáin
+  hr: monitor, zaslon
+  hu: monitor, képernyő
+  it: ?monitor, ?schermo
+  lt: kompiuterio monitorius, ekranas
+  lv: datora monitors, monitors, ekrāns
+  mt: skrin tal-kompjuter, monitor
+  nl: beeldscherm, schermen, monitor
+  pl: monitor
+  pt: ?ecrã, ?monitor
+  ro: ?monitor, ?ecran
+  sk: monitor
+  sl: monitor, zaslon
+  sv: bildskärm, skärm
+  see: computer accessories
 
 plugin:
-  bg: плъгин, добавка за софтуер, разширение за браузър, разширение, приставка, разширения
-  cs: plugin, zásuvný modul, rozšíření prohlížeče, ?doplněk, ?rozšíření, doplňky
-  da: plugin, udvidelsesmodul, browserudvidelse, tilføjelsesprogram, add-on, ?udvidelse
-  de: Plugin, Add-on, Browser-Erweiterung, ?Erweiterung, Plug-in
+  bg: плъгин, добавка за софтуер, ?разширение, приставка, ?разширения
+  cs: plugin, zásuvný modul, ?doplněk, ?rozšíření, doplňky
+  da: plugin, udvidelsesmodul, tilføjelsesprogram, add-on, ?udvidelse
+  de: Plugin, Add-on, ?Erweiterung, Plug-in
   el: πρόσθετο λογισμικού, επέκταση προγράμματος, plugin, πρόσθετο, add-on
-  en: plugin, add-on, browser extension, plug-in, ?extension
-  es: plugin, complemento de software, extensión de navegador, plugins, ?extensiones, add-on
-  et: plugin, pistikprogramm, brauserilaiend, lisandmoodul, lisandmooduli
-  fi: lisäosa, liitännäinen, selainlaajennus, plugin, laajennus, liitännäisen, selainlaajennuksen
-  fr: plugin, module d'extension, extension de navigateur, plug-in, add-on
+  en: plugin, add-on, plug-in, ?extension
+  es: plugin, complemento de software, plugins, ?extensiones, add-on
+  et: plugin, pistikprogramm, lisandmoodul, lisandmooduli
+  fi: lisäosa, liitännäinen, plugin, ?laajennus, liitännäisen
+  fr: plugin, module d'extension, plug-in, add-on
   ga: breiseán, forlíontán, breiseáin, forlíontáin
-  hr: dodatak za preglednik, plugin, softverski dodatak, ekstenzija, ?dodaci, ?proširenje
+  hr: plugin, softverski dodatak, ekstenzija, ?dodaci, ?proširenje
   hu: beépülő modul, bővítmény, plugin, ?kiegészítő
-  it: plugin, estensione del browser, componente aggiuntivo, plug-in, add-on
-  lt: papildinys, naršyklės plėtinys, įskiepis, plėtinys
-  lv: spraudnis, pārlūka paplašinājums, paplašinājumi
-  mt: plugin, estensjoni tal-browser
-  nl: plug-in, browserextensie, add-on, plugin, uitbreiding, extensie
-  pl: wtyczka programu, plugin, rozszerzenie przeglądarki, wtyczka, ?dodatek, rozszerzenie, wtyczek
-  pt: plugin, extensão do navegador, suplemento de software, plugins, ?extensões, add-on
-  ro: plugin, extensie de browser, modul de extensie, pluginuri, ?extensii, add-on
-  sk: plugin, zásuvný modul, rozšírenie prehliadača, doplnok prehliadača, ?rozšírenie
-  sl: vtičnik za program, razširitev brskalnika, plugin, vtičnik, ?razširitev, dodatek za brskalnik
-  sv: insticksprogram, plugin, webbläsartillägg, tillägg, add-on
-  see: software, content management system
+  it: plugin, componente aggiuntivo, plug-in, add-on
+  lt: papildinys, įskiepis, plėtinys
+  lv: spraudnis, ?paplašinājumi
+  mt: plugin
+  nl: plug-in, add-on, plugin, ?uitbreiding, extensie
+  pl: wtyczka programu, plugin, wtyczka, ?dodatek, ?rozszerzenie, wtyczek
+  pt: plugin, suplemento de software, plugins, ?extensões, add-on
+  ro: plugin, modul de extensie, pluginuri, ?extensii, add-on
+  sk: plugin, zásuvný modul, ?rozšírenie
+  sl: vtičnik za program, plugin, vtičnik, ?razširitev
+  sv: insticksprogram, plugin, ?tillägg, add-on
+  see: software, content management system, browser extension
+
+browser extension:
+  bg: разширение за браузър
+  cs: rozšíření prohlížeče
+  da: browserudvidelse
+  de: Browser-Erweiterung
+  el: επέκταση προγράμματος περιήγησης
+  en: browser extension
+  es: extensión de navegador
+  et: brauserilaiend
+  fi: selainlaajennus, selainlaajennuksen
+  fr: extension de navigateur
+  ga: eisínteacht brabhsálaí
+  hr: dodatak za preglednik
+  hu: böngészőbővítmény
+  it: estensione del browser
+  lt: naršyklės plėtinys
+  lv: pārlūka paplašinājums
+  mt: estensjoni tal-browser
+  nl: browserextensie
+  pl: rozszerzenie przeglądarki
+  pt: extensão do navegador
+  ro: extensie de browser
+  sk: rozšírenie prehliadača, doplnok prehliadača
+  sl: razširitev brskalnika, dodatek za brskalnik
+  sv: webbläsartillägg
+  see: plugin, web browser
 
 scripting:
-  bg: скрипт, команден ред, bash, PowerShell
-  cs: skript, skriptování, příkazový řádek, bash, PowerShell, terminál Linuxu
-  da: script, kommandolinje, Bash, PowerShell, terminal
-  de: Skript, Kommandozeile, Befehlszeile, Bash, PowerShell, ?Terminal
-  el: δέσμη ενεργειών, γραμμή εντολών, script, scripts, Bash, PowerShell
-  en: scripting, script, command line, CLI, bash, PowerShell, shell script
-  es: script, línea de comandos, scripts, bash, PowerShell
-  et: skript, käsurida, skripti
-  fi: skripti, komentosarja, komentorivi, Bash, PowerShell
-  fr: script, ligne de commande, bash, PowerShell
-  ga: scriptiú, líne na n-orduithe, scriptithe
-  hr: skripta, skriptiranje, naredbeni redak, bash, PowerShell
-  hu: szkript, parancsfájl, parancssor, script, Bash, PowerShell, szkriptek
-  it: script, riga di comando, bash, PowerShell, script shell
-  lt: skriptas, komandų eilutė, PowerShell, komandų eilučių
-  lv: skripts, komandrinda, PowerShell
-  mt: script, linja tal-kmand
-  nl: script, opdrachtregel, commandoregel, Bash, PowerShell
-  pl: skrypt, wiersz poleceń, bash, PowerShell
-  pt: script, linha de comandos, scripts, bash, PowerShell
-  ro: script, linie de comandă, scripturi, bash, PowerShell
-  sk: skript, skriptovanie, príkazový riadok, bash, PowerShell
-  sl: skript, skriptni jezik, ukazna vrstica, bash, PowerShell
-  sv: skript, kommandorad, script, Bash, PowerShell, terminal
-  see: programming, IT automation
+  bg: скрипт
+  cs: skript, skriptování
+  da: script
+  de: Skript
+  el: δέσμη ενεργειών, script, scripts
+  en: scripting, script, shell script
+  es: script, scripts
+  et: skript, skripti
+  fi: skripti, komentosarja
+  fr: script
+  ga: scriptiú, scriptithe
+  hr: skripta, skriptiranje
+  hu: szkript, parancsfájl, script, szkriptek
+  it: script, script shell
+  lt: skriptas
+  lv: skripts
+  mt: script
+  nl: script
+  pl: skrypt
+  pt: script, scripts
+  ro: script, scripturi
+  sk: skript, skriptovanie
+  sl: skript, skriptni jezik
+  sv: skript, script
+  see: programming, IT automation, PowerShell, Bash
+
+PowerShell:
+  bg: PowerShell
+  cs: PowerShell
+  da: PowerShell
+  de: PowerShell
+  el: PowerShell
+  en: PowerShell
+  es: PowerShell
+  et: PowerShell
+  fi: PowerShell
+  fr: PowerShell
+  ga: PowerShell
+  hr: PowerShell
+  hu: PowerShell
+  it: PowerShell
+  lt: PowerShell
+  lv: PowerShell
+  mt: PowerShell
+  nl: PowerShell
+  pl: PowerShell
+  pt: PowerShell
+  ro: PowerShell
+  sk: PowerShell
+  sl: PowerShell
+  sv: PowerShell
+  see: scripting
+
+Bash:
+  bg: ?Bash
+  cs: ?Bash
+  da: ?Bash
+  de: ?Bash
+  el: ?Bash
+  en: ?Bash
+  es: ?Bash
+  et: ?Bash
+  fi: ?Bash
+  fr: ?Bash
+  ga: ?Bash
+  hr: ?Bash
+  hu: ?Bash
+  it: ?Bash
+  lt: ?Bash
+  lv: ?Bash
+  mt: ?Bash
+  nl: ?Bash
+  pl: ?Bash
+  pt: ?Bash
+  ro: ?Bash
+  sk: ?Bash
+  sl: ?Bash
+  sv: ?Bash
+  see: scripting
+
+command line:
+  bg: команден ред
+  cs: příkazový řádek
+  da: kommandolinje
+  de: Kommandozeile, Befehlszeile
+  el: γραμμή εντολών
+  en: CLI, command line
+  es: línea de comandos
+  et: käsurida
+  fi: komentorivi
+  fr: ligne de commande
+  ga: líne na n-orduithe
+  hr: naredbeni redak
+  hu: parancssor
+  it: riga di comando
+  lt: komandų eilutė, komandų eilučių
+  lv: komandrinda
+  mt: linja tal-kmand
+  nl: opdrachtregel, commandoregel
+  pl: wiersz poleceń
+  pt: linha de comandos
+  ro: linie de comandă
+  sk: príkazový riadok
+  sl: ukazna vrstica
+  sv: kommandorad
+  see: scripting
 
 web scraping:
-  bg: извличане на данни от уебсайтове, уеб скрейпинг, scraping, crawler
-  cs: web scraping, stahování dat z webu, scraping, crawler
-  da: web scraping, webhøst, scraping, crawler, webcrawler
-  de: Web-Scraping, Webcrawler, Crawler, Webscraping, Daten auslesen
+  bg: извличане на данни от уебсайтове, уеб скрейпинг, scraping
+  cs: web scraping, stahování dat z webu, scraping
+  da: web scraping, webhøst, scraping
+  de: Web-Scraping, Webscraping
   el: web scraping, άντληση δεδομένων από ιστοσελίδες
-  en: web scraping, web crawler, crawler, scraper, scrape websites
-  es: web scraping, extracción de datos web, rastreador web, scraping, scraper, crawler
-  et: veebikraapimine, veebikoukija, veebikraapimise
-  fi: verkkoharavointi, web scraping, hakurobotti, crawler, datan kaavinta, verkkoharavoinnin
-  fr: web scraping, moissonnage du web, robot d'indexation, scraping, scraper, crawler, extraction web
-  ga: scríobadh gréasáin, crágálaí gréasáin
-  hr: struganje weba, web scraping, scraping, crawler
-  hu: webkaparás, web scraping, webes adatgyűjtés, crawler, adatkinyerés weboldalról
-  it: web scraping, estrazione dati dal web, crawler, scraping, scraper, web crawler
+  en: web scraping, scraper, scrape websites
+  es: web scraping, extracción de datos web, scraping, scraper
+  et: veebikraapimine, veebikraapimise
+  fi: verkkoharavointi, web scraping, datan kaavinta, verkkoharavoinnin
+  fr: web scraping, moissonnage du web, scraping, scraper, extraction web
+  ga: scríobadh gréasáin
+  hr: struganje weba, web scraping, scraping
+  hu: webkaparás, web scraping, webes adatgyűjtés, adatkinyerés weboldalról
+  it: web scraping, estrazione dati dal web, scraping, scraper
   lt: duomenų rinkimas iš svetainių, web scraping
   lv: tīmekļa datu rasmošana, web scraping
   mt: web scraping
-  nl: webscraping, webcrawler, scrapen, crawler, scraping
-  pl: web scraping, pozyskiwanie danych z sieci, robot internetowy, scraping, scraper, crawler
-  pt: web scraping, extração de dados da web, scraping, scraper, crawler
-  ro: web scraping, extragerea datelor de pe web, scraping, crawler
-  sk: web scraping, sťahovanie dát z webu, scraping, crawler
-  sl: spletno strganje, web scraping, spletni pajek, scraping, crawler
-  sv: webbskrapning, web scraping, webbspindel, skrapa webben, crawler, scraping
-  see: data collection, website
+  nl: webscraping, scrapen, scraping
+  pl: web scraping, pozyskiwanie danych z sieci, scraping, scraper
+  pt: web scraping, extração de dados da web, scraping, scraper
+  ro: web scraping, extragerea datelor de pe web, scraping
+  sk: web scraping, sťahovanie dát z webu, scraping
+  sl: spletno strganje, web scraping, scraping
+  sv: webbskrapning, web scraping, skrapa webben, scraping
+  see: data collection, website, web crawler
+
+web crawler:
+  bg: crawler
+  cs: crawler
+  da: crawler, webcrawler
+  de: Webcrawler, Crawler
+  el: web crawler
+  en: web crawler, crawler
+  es: crawler, rastreador web
+  et: veebikoukija
+  fi: crawler, hakurobotti
+  fr: crawler, robot d'indexation
+  ga: crágálaí gréasáin
+  hr: crawler
+  hu: crawler
+  it: crawler, web crawler
+  lt: web crawler
+  lv: web crawler
+  mt: web crawler
+  nl: webcrawler, crawler
+  pl: crawler, robot internetowy
+  pt: crawler
+  ro: crawler
+  sk: crawler
+  sl: crawler, spletni pajek
+  sv: crawler, webbspindel
+  see: web scraping, search engine
 
 code review:
-  bg: преглед на код, качество на кода, статичен анализ
-  cs: revize kódu, kvalita kódu, statická analýza kódu
-  da: kodegennemgang, kodekvalitet, statisk kodeanalyse
-  de: Code-Review, Codequalität, statische Codeanalyse
-  el: επιθεώρηση κώδικα, ποιότητα κώδικα, στατική ανάλυση
-  en: code review, code quality, static code analysis, linter
-  es: revisión de código, calidad del código, análisis estático, SonarQube, revisar código
-  et: koodi ülevaatus, koodi kvaliteet, staatiline koodianalüüs
-  fi: koodikatselmointi, koodin laatu, staattinen analyysi, koodikatselmoinnin
-  fr: revue de code, qualité du code, analyse statique, SonarQube, relecture de code
-  ga: athbhreithniú cóid, caighdeán cóid
-  hr: pregled koda, kvaliteta koda, statička analiza koda
-  hu: kódellenőrzés, kódminőség, statikus kódelemzés
-  it: revisione del codice, qualità del codice, analisi statica, code review, SonarQube
-  lt: kodo peržiūra, kodo kokybė, statinė kodo analizė
-  lv: koda pārskatīšana, koda kvalitāte, statiskā koda analīze
-  mt: reviżjoni tal-kodiċi, kwalità tal-kodiċi
-  nl: codereview, codekwaliteit, statische codeanalyse
-  pl: przegląd kodu, jakość kodu, statyczna analiza kodu
-  pt: revisão de código, qualidade do código, análise estática, SonarQube, rever código
-  ro: revizuirea codului, calitatea codului, analiză statică
-  sk: revízia kódu, kvalita kódu, statická analýza kódu
-  sl: pregled kode, kakovost kode, statična analiza kode
-  sv: kodgranskning, kodkvalitet, statisk kodanalys
-  see: software testing, source code
+  bg: преглед на код
+  cs: revize kódu
+  da: kodegennemgang
+  de: Code-Review
+  el: επιθεώρηση κώδικα
+  en: code review
+  es: revisión de código, revisar código
+  et: koodi ülevaatus
+  fi: koodikatselmointi, koodikatselmoinnin
+  fr: revue de code, relecture de code
+  ga: athbhreithniú cóid
+  hr: pregled koda
+  hu: kódellenőrzés
+  it: revisione del codice, code review
+  lt: kodo peržiūra
+  lv: koda pārskatīšana
+  mt: reviżjoni tal-kodiċi
+  nl: codereview
+  pl: przegląd kodu
+  pt: revisão de código, rever código
+  ro: revizuirea codului
+  sk: revízia kódu
+  sl: pregled kode
+  sv: kodgranskning
+  see: software testing, source code, static code analysis, code quality
+
+static code analysis:
+  bg: статичен анализ
+  cs: statická analýza kódu
+  da: statisk kodeanalyse
+  de: statische Codeanalyse
+  el: στατική ανάλυση
+  en: static code analysis
+  es: análisis estático
+  et: staatiline koodianalüüs
+  fi: staattinen analyysi
+  fr: analyse statique
+  ga: anailís statach cóid
+  hr: statička analiza koda
+  hu: statikus kódelemzés
+  it: analisi statica
+  lt: statinė kodo analizė
+  lv: statiskā koda analīze
+  mt: analiżi statika tal-kodiċi
+  nl: statische codeanalyse
+  pl: statyczna analiza kodu
+  pt: análise estática
+  ro: analiză statică
+  sk: statická analýza kódu
+  sl: statična analiza kode
+  sv: statisk kodanalys
+  see: code review, code quality
+
+code quality:
+  bg: качество на кода
+  cs: kvalita kódu
+  da: kodekvalitet
+  de: Codequalität
+  el: ποιότητα κώδικα
+  en: code quality
+  es: calidad del código
+  et: koodi kvaliteet
+  fi: koodin laatu
+  fr: qualité du code
+  ga: caighdeán cóid
+  hr: kvaliteta koda
+  hu: kódminőség
+  it: qualità del codice
+  lt: kodo kokybė
+  lv: koda kvalitāte
+  mt: kwalità tal-kodiċi
+  nl: codekwaliteit
+  pl: jakość kodu
+  pt: qualidade do código
+  ro: calitatea codului
+  sk: kvalita kódu
+  sl: kakovost kode
+  sv: kodkvalitet
+  see: code review
 
 software catalogue:
-  bg: каталог на софтуер, повторно използване на софтуер
-  cs: katalog softwaru, opětovné využití softwaru
-  da: softwarekatalog, genbrug af software
-  de: Softwarekatalog, Software-Verzeichnis, Softwarenachnutzung
-  el: κατάλογος λογισμικού, επαναχρησιμοποίηση λογισμικού
-  en: software catalogue, software reuse, public code
-  es: catálogo de software, reutilización de software
-  et: tarkvarakataloog, tarkvara taaskasutus
-  fi: ohjelmistoluettelo, ohjelmistojen uudelleenkäyttö
-  fr: catalogue de logiciels, réutilisation de logiciels
-  ga: catalóg bogearraí, athúsáid bogearraí
-  hr: katalog softvera, ponovna uporaba softvera
-  hu: szoftverkatalógus, szoftver-újrafelhasználás
-  it: catalogo del software, riuso del software, Developers Italia
-  lt: programinės įrangos katalogas, pakartotinis programų naudojimas
-  lv: programmatūras katalogs, programmatūras atkalizmantošana
-  mt: katalgu tas-software, użu mill-ġdid tas-software
-  nl: softwarecatalogus, hergebruik van software
-  pl: katalog oprogramowania, ponowne wykorzystanie oprogramowania
-  pt: catálogo de software, reutilização de software
-  ro: catalog de software, reutilizarea software-ului
-  sk: katalóg softvéru, opätovné použitie softvéru
-  sl: katalog programske opreme, ponovna uporaba programske opreme
-  sv: programvarukatalog, återanvändning av programvara
-  see: open source software, software, service catalogue
+  bg: каталог на софтуер
+  cs: katalog softwaru
+  da: softwarekatalog
+  de: Softwarekatalog, Software-Verzeichnis
+  el: κατάλογος λογισμικού
+  en: software catalogue
+  es: catálogo de software
+  et: tarkvarakataloog
+  fi: ohjelmistoluettelo
+  fr: catalogue de logiciels
+  ga: catalóg bogearraí
+  hr: katalog softvera
+  hu: szoftverkatalógus
+  it: catalogo del software
+  lt: programinės įrangos katalogas
+  lv: programmatūras katalogs
+  mt: katalgu tas-software
+  nl: softwarecatalogus
+  pl: katalog oprogramowania
+  pt: catálogo de software
+  ro: catalog de software
+  sk: katalóg softvéru
+  sl: katalog programske opreme
+  sv: programvarukatalog
+  see: open source software, software, service catalogue, software reuse
+
+software reuse:
+  bg: повторно използване на софтуер
+  cs: opětovné využití softwaru
+  da: genbrug af software
+  de: Softwarenachnutzung
+  el: επαναχρησιμοποίηση λογισμικού
+  en: software reuse
+  es: reutilización de software
+  et: tarkvara taaskasutus
+  fi: ohjelmistojen uudelleenkäyttö
+  fr: réutilisation de logiciels
+  ga: athúsáid bogearraí
+  hr: ponovna uporaba softvera
+  hu: szoftver-újrafelhasználás
+  it: riuso del software
+  lt: pakartotinis programų naudojimas
+  lv: programmatūras atkalizmantošana
+  mt: użu mill-ġdid tas-software
+  nl: hergebruik van software
+  pl: ponowne wykorzystanie oprogramowania
+  pt: reutilização de software
+  ro: reutilizarea software-ului
+  sk: opätovné použitie softvéru
+  sl: ponovna uporaba programske opreme
+  sv: återanvändning av programvara
+  see: software catalogue, open source software
 
 service catalogue:
   bg: каталог на услугите, ИТ каталог
@@ -3979,7 +7327,7 @@ service catalogue:
   es: catálogo de servicios, cartera de servicios
   et: teenuste kataloog, teenuskataloog
   fi: palveluluettelo, palvelukatalogi, palvelutarjotin, palvelutarjottimen
-  fr: catalogue de services, offre de services
+  fr: catalogue de services
   ga: catalóg seirbhísí
   hr: katalog usluga
   hu: szolgáltatáskatalógus
@@ -3993,7 +7341,7 @@ service catalogue:
   ro: catalog de servicii
   sk: katalóg služieb
   sl: katalog storitev
-  sv: tjänstekatalog, tjänsteutbud
+  sv: tjänstekatalog
   see: digital service, data catalogue
 
 digital service:
@@ -4011,8 +7359,8 @@ digital service:
   hr: digitalna usluga, e-usluga, online usluga
   hu: digitális szolgáltatás, online szolgáltatás, e-szolgáltatás
   it: servizio digitale, servizio online, servizi telematici
-  lt: skaitmeninė paslauga, elektroninė paslauga, internetinė paslauga, el. paslaugos, elektroninės paslaugos gyventojams
-  lv: digitālais pakalpojums, e-pakalpojums, tiešsaistes pakalpojums, digitālie pakalpojumi, e-pakalpojumi valstī, elektroniskie pakalpojumi
+  lt: skaitmeninė paslauga, elektroninė paslauga, internetinė paslauga, el. paslaugos
+  lv: digitālais pakalpojums, e-pakalpojums, tiešsaistes pakalpojums, digitālie pakalpojumi, elektroniskie pakalpojumi
   mt: servizz diġitali, servizz onlajn, servizzi elettroniċi
   nl: digitale dienst, onlinedienst, online dienst
   pl: usługa cyfrowa, usługa online, usługa elektroniczna
@@ -4036,7 +7384,7 @@ public sector software:
   fr: logiciel pour collectivités, logiciel métier public, logiciel de mairie, logiciel communal
   ga: bogearraí don earnáil phoiblí
   hr: softver za javnu upravu, softver za općine
-  hu: közigazgatási szoftver, önkormányzati szoftver, önkormányzati rendszer, ASP
+  hu: közigazgatási szoftver, önkormányzati szoftver, önkormányzati rendszer
   it: software per la pubblica amministrazione, software per comuni, software PA, gestionale comune
   lt: viešojo sektoriaus programinė įranga, savivaldybių programinė įranga
   lv: publiskā sektora programmatūra, pašvaldību programmatūra
@@ -4051,139 +7399,328 @@ public sector software:
   see: e-government, business software
 
 IT strategy:
-  bg: ИТ стратегия, облачна стратегия, дигитална стратегия
-  cs: strategie IT, cloudová strategie, digitální strategie
-  da: it-strategi, cloudstrategi, digitaliseringsstrategi
-  de: IT-Strategie, Cloud-Strategie, Digitalstrategie
-  el: στρατηγική πληροφορικής, στρατηγική cloud, ψηφιακή στρατηγική
-  en: IT strategy, cloud strategy, digital strategy
-  es: estrategia informática, estrategia digital, estrategia de nube
-  et: IT-strateegia, pilvestrateegia, digistrateegia
-  fi: IT-strategia, pilvistrategia, digistrategia
-  fr: stratégie informatique, stratégie cloud, stratégie numérique, schéma directeur informatique, feuille de route
-  ga: straitéis TF, straitéis néil, straitéis dhigiteach
-  hr: IT strategija, strategija oblaka, digitalna strategija
-  hu: informatikai stratégia, felhőstratégia, digitális stratégia, felhőstratégiák
-  it: strategia informatica, strategia cloud, strategia digitale, piano triennale informatica, strategia IT
-  lt: IT strategija, debesijos strategija, skaitmeninė strategija
-  lv: IT stratēģija, mākoņa stratēģija, digitālā stratēģija
-  mt: strateġija tal-IT, strateġija diġitali
-  nl: IT-strategie, cloudstrategie, digitale strategie
-  pl: strategia IT, strategia chmurowa, strategia cyfrowa, strategia informatyzacji
-  pt: estratégia de TI, estratégia de nuvem, estratégia digital
-  ro: strategie IT, strategie cloud, strategie digitală
-  sk: IT stratégia, cloudová stratégia, digitálna stratégia
-  sl: IT strategija, strategija oblaka, digitalna strategija
-  sv: it-strategi, molnstrategi, digital strategi
-  see: IT consulting, digital transformation
+  bg: ИТ стратегия
+  cs: strategie IT
+  da: it-strategi
+  de: IT-Strategie
+  el: στρατηγική πληροφορικής
+  en: IT strategy
+  es: estrategia informática
+  et: IT-strateegia
+  fi: IT-strategia
+  fr: stratégie informatique, schéma directeur informatique
+  ga: straitéis TF
+  hr: IT strategija
+  hu: informatikai stratégia
+  it: strategia informatica, strategia IT
+  lt: IT strategija
+  lv: IT stratēģija
+  mt: strateġija tal-IT
+  nl: IT-strategie
+  pl: strategia IT, strategia informatyzacji
+  pt: estratégia de TI
+  ro: strategie IT
+  sk: IT stratégia
+  sl: IT strategija
+  sv: it-strategi
+  see: IT consulting, digital transformation, cloud strategy, digital strategy
+
+cloud strategy:
+  bg: облачна стратегия
+  cs: cloudová strategie
+  da: cloudstrategi
+  de: Cloud-Strategie
+  el: στρατηγική cloud
+  en: cloud strategy
+  es: estrategia de nube
+  et: pilvestrateegia
+  fi: pilvistrategia
+  fr: stratégie cloud
+  ga: straitéis néil
+  hr: strategija oblaka
+  hu: felhőstratégia, felhőstratégiák
+  it: strategia cloud
+  lt: debesijos strategija
+  lv: mākoņa stratēģija
+  mt: strateġija tal-cloud
+  nl: cloudstrategie
+  pl: strategia chmurowa
+  pt: estratégia de nuvem
+  ro: strategie cloud
+  sk: cloudová stratégia
+  sl: strategija oblaka
+  sv: molnstrategi
+  see: IT strategy, cloud computing
+
+digital strategy:
+  bg: дигитална стратегия
+  cs: digitální strategie
+  da: digitaliseringsstrategi
+  de: Digitalstrategie
+  el: ψηφιακή στρατηγική
+  en: digital strategy
+  es: estrategia digital
+  et: digistrateegia
+  fi: digistrategia
+  fr: stratégie numérique
+  ga: straitéis dhigiteach
+  hr: digitalna strategija
+  hu: digitális stratégia
+  it: strategia digitale
+  lt: skaitmeninė strategija
+  lv: digitālā stratēģija
+  mt: strateġija diġitali
+  nl: digitale strategie
+  pl: strategia cyfrowa
+  pt: estratégia digital
+  ro: strategie digitală
+  sk: digitálna stratégia
+  sl: digitalna strategija
+  sv: digital strategi
+  see: IT strategy, digital transformation
 
 presentation software:
-  bg: презентация, софтуер за презентации, онлайн дъска, PowerPoint
-  cs: prezentace, prezentační software, online tabule, PowerPoint
-  da: præsentation, præsentationsprogram, online whiteboard, PowerPoint, whiteboard, slides
-  de: Präsentation, Präsentationssoftware, Online-Whiteboard, PowerPoint, Folien, Whiteboard
-  el: παρουσίαση διαφανειών, λογισμικό παρουσιάσεων, PowerPoint, παρουσιάσεις
-  en: presentation software, online whiteboard, slideshow, ?slides, PowerPoint, ?presentation, slide deck
-  es: presentación de diapositivas, software de presentaciones, pizarra digital, PowerPoint, diapositivas, presentaciones
-  et: esitlustarkvara, esitlusslaidid, digitahvel, PowerPoint, slaidid, esitlus
-  fi: esitysgrafiikka, diaesitys, virtuaalitaulu, PowerPoint, ?esitys, presentaatio, ?diat
-  fr: diaporama, logiciel de présentation, tableau blanc en ligne, PowerPoint, ?présentation, diapositives
-  ga: bogearraí cur i láthair, clár bán ar líne, PowerPoint, cur i láthair, sleamhnáin
-  hr: softver za prezentacije, prezentacija, digitalna ploča, PowerPoint
-  hu: prezentációkészítő, diavetítés, online tábla, PowerPoint, prezentáció
-  it: software di presentazione, diapositive, lavagna digitale, PowerPoint, presentazioni, slide, lavagna interattiva
-  lt: pateikčių programa, pateiktis, skaitmeninė lenta, PowerPoint, prezentacija, skaidrės, pateikčių
-  lv: prezentāciju programma, prezentācija, digitālā tāfele, PowerPoint, slaidi
-  mt: software tal-preżentazzjonijiet, whiteboard onlajn, PowerPoint, preżentazzjoni
-  nl: presentatiesoftware, diavoorstelling, online whiteboard, PowerPoint, presentaties, whiteboard, presentatie
-  pl: program do prezentacji, prezentacja multimedialna, tablica online, PowerPoint, prezentacja, slajdy
-  pt: software de apresentações, diapositivos, quadro branco digital, PowerPoint, apresentações, slides
-  ro: software de prezentare, diapozitive, tablă digitală, PowerPoint, ?prezentări, ?prezentare, slide-uri
-  sk: prezentačný softvér, prezentácia, online tabuľa, PowerPoint, prezentácií
-  sl: programska oprema za predstavitve, diaprojekcija, spletna tabla, PowerPoint, prezentacija
-  sv: presentationsprogram, bildspel, digital whiteboard, PowerPoint, presentation, whiteboard
-  see: office software, collaboration software
+  bg: софтуер за презентации
+  cs: prezentační software
+  da: præsentationsprogram
+  de: Präsentationssoftware
+  el: λογισμικό παρουσιάσεων
+  en: presentation software
+  es: software de presentaciones
+  et: esitlustarkvara
+  fi: esitysgrafiikka
+  fr: logiciel de présentation
+  ga: bogearraí cur i láthair
+  hr: softver za prezentacije
+  hu: prezentációkészítő
+  it: software di presentazione
+  lt: pateikčių programa
+  lv: prezentāciju programma
+  mt: software tal-preżentazzjonijiet
+  nl: presentatiesoftware
+  pl: program do prezentacji
+  pt: software de apresentações
+  ro: software de prezentare
+  sk: prezentačný softvér
+  sl: programska oprema za predstavitve
+  sv: presentationsprogram
+  see: office software, collaboration software, online whiteboard, PowerPoint
+
+online whiteboard:
+  bg: онлайн дъска
+  cs: online tabule
+  da: online whiteboard, whiteboard
+  de: Online-Whiteboard, Whiteboard
+  el: διαδικτυακός πίνακας
+  en: online whiteboard
+  es: pizarra digital
+  et: digitahvel
+  fi: virtuaalitaulu
+  fr: tableau blanc en ligne
+  ga: clár bán ar líne
+  hr: digitalna ploča
+  hu: online tábla
+  it: lavagna digitale, lavagna interattiva
+  lt: skaitmeninė lenta
+  lv: digitālā tāfele
+  mt: whiteboard onlajn
+  nl: online whiteboard, whiteboard
+  pl: tablica online
+  pt: quadro branco digital
+  ro: tablă digitală
+  sk: online tabuľa
+  sl: spletna tabla
+  sv: digital whiteboard, whiteboard
+  see: presentation software, collaboration software
+
+PowerPoint:
+  bg: PowerPoint
+  cs: PowerPoint
+  da: PowerPoint
+  de: PowerPoint
+  el: PowerPoint
+  en: PowerPoint
+  es: PowerPoint
+  et: PowerPoint
+  fi: PowerPoint
+  fr: PowerPoint
+  ga: PowerPoint
+  hr: PowerPoint
+  hu: PowerPoint
+  it: PowerPoint
+  lt: PowerPoint
+  lv: PowerPoint
+  mt: PowerPoint
+  nl: PowerPoint
+  pl: PowerPoint
+  pt: PowerPoint
+  ro: PowerPoint
+  sk: PowerPoint
+  sl: PowerPoint
+  sv: PowerPoint
+  see: presentation software
+
+slide presentation:
+  bg: презентация
+  cs: prezentace
+  da: præsentation, slides
+  de: Präsentation, Folien
+  el: παρουσίαση διαφανειών, παρουσιάσεις
+  en: slideshow, ?slides, ?presentation, slide deck
+  es: presentación de diapositivas, diapositivas, presentaciones
+  et: esitlusslaidid, slaidid, esitlus
+  fi: diaesitys, ?esitys, presentaatio, ?diat
+  fr: diaporama, ?présentation, diapositives
+  ga: cur i láthair, sleamhnáin
+  hr: prezentacija
+  hu: diavetítés, prezentáció
+  it: diapositive, presentazioni, slide
+  lt: pateiktis, prezentacija, skaidrės, pateikčių
+  lv: prezentācija, slaidi
+  mt: preżentazzjoni
+  nl: diavoorstelling, presentaties, presentatie
+  pl: prezentacja multimedialna, prezentacja, slajdy
+  pt: diapositivos, apresentações, slides
+  ro: diapozitive, ?prezentări, ?prezentare, slide-uri
+  sk: prezentácia, prezentácií
+  sl: diaprojekcija, prezentacija
+  sv: bildspel, presentation
+  see: presentation software
 
 property management software:
   bg: софтуер за управление на имоти, софтуер за етажна собственост
-  cs: software pro správu nemovitostí, správa bytových domů
+  cs: software pro správu nemovitostí
   da: software til ejendomsadministration
   de: Hausverwaltungssoftware, Immobiliensoftware, Software für Hausverwaltung
   el: λογισμικό διαχείρισης ακινήτων
-  en: property management software, facility management software, CAFM, landlord software, property software
+  en: property management software, landlord software, property software
   es: software de gestión inmobiliaria, programa inmobiliario, software inmobiliario, programa de fincas
-  et: kinnisvarahalduse tarkvara, kinnisvarahaldus
+  et: kinnisvarahalduse tarkvara
   fi: kiinteistönhallintaohjelmisto, kiinteistöjen hallintajärjestelmä
-  fr: logiciel de gestion immobilière, gestion de patrimoine immobilier, logiciel syndic, logiciel de gestion locative
+  fr: logiciel de gestion immobilière, logiciel syndic, logiciel de gestion locative
   ga: bogearraí bainistíochta maoine
   hr: softver za upravljanje nekretninama
   hu: ingatlankezelő szoftver
   it: software gestione immobiliare, gestionale condominio, gestionale immobiliare, software condominio
-  lt: nekilnojamojo turto valdymo programa, pastatų ūkio valdymas
+  lt: nekilnojamojo turto valdymo programa
   lv: nekustamā īpašuma pārvaldības programma
   mt: software għall-ġestjoni tal-proprjetà
   nl: vastgoedsoftware, vastgoedbeheersoftware
   pl: program do zarządzania nieruchomościami
   pt: software de gestão imobiliária, software imobiliário, programa de condomínios, software de condomínios
   ro: software de administrare imobiliară, program pentru asociații de proprietari, program asociație de proprietari, soft imobiliar
-  sk: softvér na správu nehnuteľností, správa bytových domov
+  sk: softvér na správu nehnuteľností
   sl: programska oprema za upravljanje nepremičnin
   sv: fastighetssystem, programvara för fastighetsförvaltning
   see: business software, real estate
 
-hospitality software:
-  bg: хотелски софтуер, софтуер за ресторанти
-  cs: hotelový software, software pro restaurace
-  da: hotelsystem, restaurantsystem, hotelbookingsystem, restaurantbooking
-  de: Hotelsoftware, Gastronomiesoftware, Hotelbuchungssystem, Restaurantsoftware
-  el: λογισμικό ξενοδοχείων, λογισμικό εστιατορίων, πρόγραμμα εστιατορίου, PMS ξενοδοχείου, ξενοδοχειακό πρόγραμμα
-  en: hospitality software, hotel software, restaurant software, restaurant till, hotel PMS
-  es: software hotelero, software para restaurantes, programa para hoteles, TPV restaurante, PMS hotelero
-  et: hotellitarkvara, restoranitarkvara, restorani kassasüsteem
-  fi: hotellijärjestelmä, ravintolajärjestelmä, hotellivarausjärjestelmä, ravintolakassa
-  fr: logiciel hôtelier, logiciel de restauration, PMS hôtelier, caisse restaurant, logiciel hôtel
-  ga: bogearraí óstáin, bogearraí bialainne
-  hr: hotelski softver, softver za ugostiteljstvo
-  hu: szállodai szoftver, éttermi szoftver, vendéglátó szoftver, szállásfoglaló rendszer
-  it: software per hotel, gestionale alberghiero, gestionale ristorante, gestionale hotel, software ristorante
-  lt: viešbučių programa, restoranų programa, restorano kasos sistema
-  lv: viesnīcu programmatūra, restorānu programmatūra
-  mt: software għal-lukandi, software għar-ristoranti, POS tar-ristorant
-  nl: hotelsoftware, horecasoftware, hotelboekingssysteem, restaurantsoftware
-  pl: program hotelowy, program dla gastronomii
-  pt: software hoteleiro, software para restaurantes, software para hotéis, software de hotelaria, software de restauração
-  ro: software hotelier, software pentru restaurante, program hotel, program restaurant, soft restaurant
-  sk: hotelový softvér, softvér pre reštaurácie
-  sl: hotelska programska oprema, programska oprema za gostinstvo
-  sv: hotellsystem, restaurangsystem, hotellbokningssystem, kassasystem restaurang
-  see: booking system, hotel, restaurant
+hotel software:
+  bg: хотелски софтуер
+  cs: hotelový software
+  da: hotelsystem
+  de: Hotelsoftware
+  el: λογισμικό ξενοδοχείων, PMS ξενοδοχείου, ξενοδοχειακό πρόγραμμα
+  en: hotel software, hotel PMS
+  es: software hotelero, programa para hoteles, PMS hotelero
+  et: hotellitarkvara
+  fi: hotellijärjestelmä
+  fr: logiciel hôtelier, PMS hôtelier, logiciel hôtel
+  ga: bogearraí óstáin
+  hr: hotelski softver
+  hu: szállodai szoftver
+  it: software per hotel, gestionale alberghiero, gestionale hotel
+  lt: viešbučių programa
+  lv: viesnīcu programmatūra
+  mt: software għal-lukandi
+  nl: hotelsoftware
+  pl: program hotelowy
+  pt: software hoteleiro, software para hotéis, software de hotelaria
+  ro: software hotelier, program hotel
+  sk: hotelový softvér
+  sl: hotelska programska oprema
+  sv: hotellsystem
+  see: booking system, hotel, restaurant, restaurant software
+
+restaurant software:
+  bg: софтуер за ресторанти
+  cs: software pro restaurace
+  da: restaurantsystem
+  de: Gastronomiesoftware, Restaurantsoftware
+  el: λογισμικό εστιατορίων, πρόγραμμα εστιατορίου
+  en: restaurant software
+  es: software para restaurantes
+  et: restoranitarkvara
+  fi: ravintolajärjestelmä
+  fr: logiciel de restauration
+  ga: bogearraí bialainne
+  hr: softver za ugostiteljstvo
+  hu: éttermi szoftver, vendéglátó szoftver
+  it: gestionale ristorante, software ristorante
+  lt: restoranų programa
+  lv: restorānu programmatūra
+  mt: software għar-ristoranti
+  nl: horecasoftware, restaurantsoftware
+  pl: program dla gastronomii
+  pt: software para restaurantes, software de restauração
+  ro: software pentru restaurante, program restaurant, soft restaurant
+  sk: softvér pre reštaurácie
+  sl: programska oprema za gostinstvo
+  sv: restaurangsystem
+  see: hotel software, restaurant, point of sale
 
 school management software:
-  bg: електронен дневник, училищен софтуер, Школо, е-дневник
-  cs: školní informační systém, elektronická žákovská knížka
-  da: skoleadministration, skoleadministrativt system, Aula, skolesystem
-  de: Schulverwaltungssoftware, Schulsoftware, digitales Klassenbuch, Schulcloud, Moodle für Schulen
-  el: λογισμικό σχολείων, σχολική διαχείριση, πρόγραμμα φροντιστηρίου, myschool
-  en: school management software, school administration software, digital class register, school software, school app
+  bg: училищен софтуер
+  cs: školní informační systém
+  da: skoleadministration, skoleadministrativt system, skolesystem
+  de: Schulverwaltungssoftware, Schulsoftware
+  el: λογισμικό σχολείων, σχολική διαχείριση, πρόγραμμα φροντιστηρίου
+  en: school management software, school administration software, school software, school app
   es: software de gestión escolar, gestión académica, programa para colegios, plataforma escolar
-  et: koolihalduse tarkvara, e-kool, õppeinfosüsteem, eKool, Stuudium, e-kooli
-  fi: kouluhallinto-ohjelma, opintotietojärjestelmä, Wilma, koulun hallinto-ohjelma
-  fr: logiciel de vie scolaire, espace numérique de travail, ENT, Pronote, logiciel scolaire
+  et: koolihalduse tarkvara, õppeinfosüsteem
+  fi: kouluhallinto-ohjelma, opintotietojärjestelmä, koulun hallinto-ohjelma
+  fr: logiciel de vie scolaire, logiciel scolaire
   ga: bogearraí riaracháin scoile
-  hr: e-dnevnik, školski softver, imenik online
-  hu: elektronikus napló, e-napló, iskolaadminisztrációs rendszer, KRÉTA, eKréta
-  it: registro elettronico, software scolastico, gestionale scuola, Argo scuola
-  lt: elektroninis dienynas, mokyklos valdymo sistema, Tamo, Mano dienynas
-  lv: e-klase, skolvadības sistēma, elektroniskais žurnāls, Mykoob, elektroniskā dienasgrāmata
-  mt: software għall-amministrazzjoni tal-iskejjel, MySchool
-  nl: schooladministratie, leerlingvolgsysteem, schoolsoftware, Magister, Smartschool
-  pl: dziennik elektroniczny, e-dziennik, oprogramowanie dla szkół, Librus, Vulcan
-  pt: software de gestão escolar, sumários eletrónicos, software para escolas, Inovar escola, plataforma escolar
-  ro: catalog electronic, software pentru școli, catalog online, program școală
-  sk: školský informačný systém, elektronická žiacka knižka, EduPage
-  sl: e-dnevnik, šolski informacijski sistem, eAsistent
-  sv: skoladministrativt system, elevregister
-  see: school, e-learning
+  hr: školski softver
+  hu: iskolaadminisztrációs rendszer
+  it: software scolastico, gestionale scuola
+  lt: mokyklos valdymo sistema
+  lv: skolvadības sistēma
+  mt: software għall-amministrazzjoni tal-iskejjel
+  nl: schooladministratie, schoolsoftware
+  pl: oprogramowanie dla szkół
+  pt: software de gestão escolar, software para escolas, plataforma escolar
+  ro: software pentru școli, program școală
+  sk: školský informačný systém
+  sl: šolski informacijski sistem
+  sv: skoladministrativt system
+  see: school, e-learning, digital class register
+
+digital class register:
+  bg: електронен дневник, е-дневник
+  cs: elektronická žákovská knížka
+  da: elektronisk protokol
+  de: digitales Klassenbuch
+  el: ηλεκτρονικό απουσιολόγιο
+  en: digital class register
+  es: cuaderno digital del profesor
+  et: e-päevik
+  fi: sähköinen päiväkirja
+  fr: cahier de textes numérique
+  ga: rolla leictreonach
+  hr: e-dnevnik, imenik online
+  hu: elektronikus napló, e-napló
+  it: registro elettronico
+  lt: elektroninis dienynas
+  lv: elektroniskais žurnāls, elektroniskā dienasgrāmata
+  mt: reġistru diġitali tal-klassi
+  nl: digitaal klassenboek
+  pl: dziennik elektroniczny, e-dziennik
+  pt: sumários eletrónicos
+  ro: catalog electronic, catalog online
+  sk: elektronická žiacka knižka
+  sl: e-dnevnik
+  sv: digital klassbok
+  see: school management software
 
 membership software:
   bg: управление на членове, софтуер за сдружения
@@ -4192,10 +7729,10 @@ membership software:
   de: Vereinssoftware, Mitgliederverwaltung, Vereinsverwaltung
   el: διαχείριση μελών, λογισμικό συλλόγων
   en: membership software, membership management, association software
-  es: gestión de socios, software para asociaciones, cuotas de socios
+  es: gestión de socios, software para asociaciones
   et: liikmehaldus, liikmete register
   fi: jäsenrekisteri, jäsenhallinta, jäsenrekisteriohjelma, yhdistysohjelma
-  fr: gestion des adhérents, logiciel associatif, adhérents, cotisations, adhésion en ligne
+  fr: gestion des adhérents, logiciel associatif
   ga: bainistíocht ballraíochta, bogearraí ballraíochta
   hr: upravljanje članstvom, evidencija članova
   hu: tagnyilvántartás, egyesületi szoftver
@@ -4205,7 +7742,7 @@ membership software:
   mt: ġestjoni tal-membri, software għall-għaqdiet
   nl: ledenadministratie, verenigingssoftware, ledenbeheer, ledenbestand
   pl: ewidencja członków, program dla stowarzyszeń
-  pt: gestão de sócios, software para associações, quotas de sócios, programa de sócios
+  pt: gestão de sócios, software para associações, programa de sócios
   ro: gestionarea membrilor, software pentru asociații
   sk: evidencia členov, správa členov
   sl: vodenje članstva, evidenca članov
@@ -4219,20 +7756,20 @@ product information management:
   de: Produktinformationsmanagement, PIM
   el: διαχείριση πληροφοριών προϊόντων, PIM
   en: product information management
-  es: gestión de información de productos, datos de productos, PIM
+  es: gestión de información de productos, PIM
   et: tooteinfo haldus, PIM
   fi: tuotetiedon hallinta, PIM
-  fr: gestion des informations produits, données produits, PIM
-  ga: bainistíocht faisnéise táirgí, sonraí táirgí, PIM
+  fr: gestion des informations produits, PIM
+  ga: bainistíocht faisnéise táirgí, PIM
   hr: upravljanje informacijama o proizvodima, PIM
   hu: termékinformáció-kezelés, PIM
   it: gestione informazioni di prodotto, PIM
-  lt: produktų informacijos valdymas, produktų duomenys, PIM
+  lt: produktų informacijos valdymas, PIM
   lv: produktu informācijas pārvaldība, PIM
   mt: ġestjoni tal-informazzjoni dwar il-prodotti, PIM
   nl: productinformatiebeheer, PIM
   pl: zarządzanie informacją produktową, PIM
-  pt: gestão de informação de produtos, dados de produtos, PIM
+  pt: gestão de informação de produtos, PIM
   ro: managementul informațiilor despre produse, PIM
   sk: správa produktových informácií, PIM
   sl: upravljanje informacij o izdelkih, PIM
@@ -4245,106 +7782,160 @@ scientific software:
   da: videnskabelig software, forskningssoftware
   de: Forschungssoftware, wissenschaftliche Software
   el: επιστημονικό λογισμικό, ερευνητικό λογισμικό
-  en: scientific software, research software, scientific computing
-  es: software científico, computación científica
-  et: teadustarkvara, teadusarvutused
-  fi: tieteellinen ohjelmisto, tieteellinen laskenta, tutkimusohjelmisto
-  fr: logiciel scientifique, logiciel de recherche, calcul scientifique
+  en: scientific software, research software
+  es: software científico
+  et: teadustarkvara
+  fi: tieteellinen ohjelmisto, tutkimusohjelmisto
+  fr: logiciel scientifique, logiciel de recherche
   ga: bogearraí eolaíocha, bogearraí taighde
   hr: znanstveni softver, istraživački softver
-  hu: tudományos szoftver, kutatási szoftver, tudományos számítás
-  it: software scientifico, software di ricerca, calcolo scientifico
-  lt: mokslinė programinė įranga, moksliniai skaičiavimai
-  lv: zinātniskā programmatūra, zinātniskā skaitļošana
+  hu: tudományos szoftver, kutatási szoftver
+  it: software scientifico, software di ricerca
+  lt: mokslinė programinė įranga
+  lv: zinātniskā programmatūra
   mt: software xjentifiku, software tar-riċerka
   nl: wetenschappelijke software, onderzoekssoftware
-  pl: oprogramowanie naukowe, obliczenia naukowe
-  pt: software científico, computação científica
-  ro: software științific, calcul științific
+  pl: oprogramowanie naukowe
+  pt: software científico
+  ro: software științific
   sk: vedecký softvér, výskumný softvér
   sl: znanstvena programska oprema, raziskovalna programska oprema
   sv: vetenskaplig programvara, forskningsprogramvara
   see: high-performance computing, research, simulation
 
 digital signage:
-  bg: рекламен екран, информационен екран, информационен киоск
-  cs: digital signage, informační kiosek, informační obrazovka, reklamní obrazovky, informačních obrazovek, reklamních obrazovek
-  da: infoskærm, digital skiltning, informationsstander
-  de: Digital Signage, Infobildschirm, Informationsterminal
-  el: ψηφιακή σήμανση, οθόνη πληροφοριών, infokiosk, διαφημιστικές οθόνες
-  en: digital signage, information screen, information kiosk, advertising screen, display screens
-  es: cartelería digital, señalización digital, quiosco interactivo, pantallas publicitarias, tótem digital, digital signage
-  et: infoekraan, digiekraan, infokiosk
-  fi: infonäyttö, digitaalinen opaste, infokioski
-  fr: affichage dynamique, borne interactive, écran d'information, écran publicitaire, panneau lumineux, borne tactile
+  bg: рекламен екран, информационен екран
+  cs: digital signage, informační obrazovka, reklamní obrazovky, informačních obrazovek, reklamních obrazovek
+  da: infoskærm, digital skiltning
+  de: Digital Signage, Infobildschirm
+  el: ψηφιακή σήμανση, οθόνη πληροφοριών, διαφημιστικές οθόνες
+  en: digital signage, information screen, advertising screen, display screens
+  es: cartelería digital, señalización digital, pantallas publicitarias, tótem digital, digital signage
+  et: infoekraan, digiekraan
+  fi: infonäyttö, digitaalinen opaste
+  fr: affichage dynamique, écran d'information, écran publicitaire
   ga: comharthaíocht dhigiteach, scáileán faisnéise
-  hr: digitalni zaslon, info kiosk, digitalno oglašavanje na zaslonima, reklamni zasloni
-  hu: digitális kijelző, információs kijelző, információs kioszk
-  it: segnaletica digitale, digital signage, totem informativo, schermi pubblicitari, pannelli informativi, totem
-  lt: informacinis ekranas, skaitmeninis ekranas, informacinis kioskas, reklaminis ekranas
-  lv: informācijas ekrāns, digitālais stends, informācijas kiosks, reklāmas ekrāns
+  hr: digitalni zaslon, digitalno oglašavanje na zaslonima, reklamni zasloni
+  hu: digitális kijelző, információs kijelző
+  it: segnaletica digitale, digital signage, schermi pubblicitari
+  lt: informacinis ekranas, skaitmeninis ekranas, reklaminis ekranas
+  lv: informācijas ekrāns, digitālais stends, reklāmas ekrāns
   mt: sinjali diġitali, skrin tal-informazzjoni
-  nl: digital signage, informatiescherm, informatiezuil
-  pl: digital signage, ekran informacyjny, infokiosk, ekrany reklamowe, tablica informacyjna
-  pt: sinalética digital, ecrã de informação, quiosque interativo, ecrãs publicitários, digital signage, mupi digital
-  ro: afișaj digital, ecran informativ, infochioșc, ecrane publicitare, totem digital
-  sk: digital signage, informačná obrazovka, informačný kiosk, informačných obrazoviek
-  sl: digitalni prikazovalnik, informacijski zaslon, infotočka, digitalni zaslon, reklamni zaslon
-  sv: digital skyltning, informationsskärm, informationskiosk
-  see: marketing, content management system
+  nl: digital signage, informatiescherm
+  pl: digital signage, ekran informacyjny, ekrany reklamowe
+  pt: sinalética digital, ecrã de informação, ecrãs publicitários, digital signage, mupi digital
+  ro: afișaj digital, ecran informativ, ecrane publicitare, totem digital
+  sk: digital signage, informačná obrazovka, informačných obrazoviek
+  sl: digitalni prikazovalnik, informacijski zaslon, digitalni zaslon, reklamni zaslon
+  sv: digital skyltning, informationsskärm
+  see: marketing, content management system, interactive kiosk
+
+interactive kiosk:
+  bg: информационен киоск
+  cs: informační kiosek
+  da: informationsstander
+  de: Informationsterminal
+  el: infokiosk
+  en: information kiosk
+  es: quiosco interactivo
+  et: infokiosk
+  fi: infokioski
+  fr: borne interactive, borne tactile
+  ga: both faisnéise
+  hr: info kiosk
+  hu: információs kioszk
+  it: totem informativo
+  lt: informacinis kioskas
+  lv: informācijas kiosks
+  mt: kjosk tal-informazzjoni
+  nl: informatiezuil
+  pl: infokiosk
+  pt: quiosque interativo
+  ro: infochioșc
+  sk: informačný kiosk
+  sl: informacijski kiosk
+  sv: informationskiosk
+  see: digital signage
 
 proof of concept:
-  bg: макет на приложение, доказване на концепция, пилотен проект, PoC
-  cs: ověření konceptu, pilotní provoz, PoC
+  bg: доказване на концепция, PoC
+  cs: ověření konceptu, PoC
   da: proof of concept
   de: Proof of Concept, Machbarkeitsnachweis
-  el: πρωτότυπο λογισμικού, απόδειξη ιδέας, πιλοτικό έργο, πιλοτική εφαρμογή, PoC
-  en: proof of concept, mock-up, MVP, pilot project, PoC
+  el: απόδειξη ιδέας, PoC
+  en: proof of concept, PoC
   es: prueba de concepto
-  et: kontseptsiooni tõendamine, pilootprojekt, PoC, pilootprojekti
-  fi: soveltuvuusselvitys, konseptitodistus, POC, pilotti, soveltuvuusselvityksen, konseptitodistuksen
-  fr: preuve de concept, maquette fonctionnelle
+  et: kontseptsiooni tõendamine, PoC
+  fi: soveltuvuusselvitys, konseptitodistus, POC, soveltuvuusselvityksen, konseptitodistuksen
+  fr: preuve de concept
   ga: cruthúnas coincheapa
-  hr: dokaz koncepta, pilot projekt, PoC
+  hr: dokaz koncepta, PoC
   hu: koncepcióigazolás
   it: proof of concept
-  lt: koncepcijos patikrinimas, bandomasis projektas, prototipo kūrimas, PoC
-  lv: koncepcijas pierādījums, pilotprojekts, PoC
+  lt: koncepcijos patikrinimas, PoC
+  lv: koncepcijas pierādījums, PoC
   mt: prova tal-kunċett
   nl: proof of concept
-  pl: weryfikacja koncepcji, PoC, pilotaż
-  pt: prova de conceito, projeto piloto, POC, protótipo funcional
-  ro: demonstrarea conceptului, proiect pilot, POC
-  sk: overenie konceptu, pilotná prevádzka, PoC
-  sl: dokaz koncepta, pilotni projekt, PoC
+  pl: weryfikacja koncepcji, PoC
+  pt: prova de conceito, POC
+  ro: demonstrarea conceptului, POC
+  sk: overenie konceptu, PoC
+  sl: dokaz koncepta, PoC
   sv: konceptvalidering, proof of concept
-  see: product development, software development
+  see: product development, software development, pilot project
+
+pilot project:
+  bg: пилотен проект
+  cs: pilotní provoz
+  da: pilotprojekt
+  de: Pilotprojekt
+  el: πιλοτικό έργο, πιλοτική εφαρμογή
+  en: pilot project
+  es: proyecto piloto
+  et: pilootprojekt, pilootprojekti
+  fi: pilotti
+  fr: projet pilote
+  ga: tionscadal píolótach
+  hr: pilot projekt
+  hu: kísérleti projekt
+  it: progetto pilota
+  lt: bandomasis projektas
+  lv: pilotprojekts
+  mt: proġett pilota
+  nl: proefproject
+  pl: pilotaż
+  pt: projeto piloto
+  ro: proiect pilot
+  sk: pilotná prevádzka
+  sl: pilotni projekt
+  sv: pilotprojekt
+  see: proof of concept
 
 remote work:
   bg: дистанционна работа, работа от вкъщи, хоум офис, home office, работа от разстояние, работа от дома
   cs: práce na dálku, práce z domova, home office, homeoffice, práce z domu
-  da: fjernarbejde, hjemmearbejde, arbejde hjemmefra, hjemmekontor, hjemmearbejdsplads, hybridarbejde
+  da: fjernarbejde, hjemmearbejde, arbejde hjemmefra, hjemmekontor, hjemmearbejdsplads
   de: Homeoffice, Telearbeit, mobiles Arbeiten, Home-Office, Remote-Arbeit, von zuhause arbeiten, Heimarbeit
   el: τηλεργασία, εργασία από το σπίτι, δουλειά από σπίτι, home office, εξ αποστάσεως εργασία
   en: remote work, telework, home office, working from home, WFH
   es: teletrabajo, trabajo a distancia, trabajo remoto, trabajar desde casa
   et: kaugtöö, kodukontor, kodus töötamine, distantstöö, home office
-  fi: etätyö, kotitoimisto, kotoa työskentely, hybridityö, etänä töissä
-  fr: télétravail, travail à distance, télétravailler, télétravailleur, travail hybride, home office
-  ga: cianobair, obair ón mbaile, cianoibriú, obair chianda, mol digiteach, cianoibrithe
+  fi: etätyö, kotitoimisto, kotoa työskentely, etänä töissä
+  fr: télétravail, travail à distance, télétravailler, télétravailleur, home office
+  ga: cianobair, obair ón mbaile, cianoibriú, obair chianda, cianoibrithe
   hr: rad na daljinu, rad od kuće, home office, rad od doma, remote posao
-  hu: távmunka, otthoni munkavégzés, home office, otthonról dolgozni, hibrid munkavégzés, távmunkás, távmunkák
+  hu: távmunka, otthoni munkavégzés, home office, otthonról dolgozni, távmunkás, távmunkák
   it: telelavoro, lavoro agile, smart working, lavoro da casa, lavoro da remoto, smartworking
   lt: nuotolinis darbas, darbas iš namų, darbas nuotoliu, dirbti iš namų, home office
   lv: attālinātais darbs, tāldarbs, darbs no mājām, strādāt attālināti, home office
   mt: telexogħol, xogħol mid-dar, teleworking, ħidma mid-dar, work from home, xogħol remot
-  nl: thuiswerken, telewerken, werken op afstand, hybride werken, thuiskantoor
+  nl: thuiswerken, telewerken, werken op afstand, thuiskantoor
   pl: praca zdalna, telepraca, home office, praca z domu, zdalna praca
   pt: teletrabalho, trabalho remoto, trabalhar em casa, trabalho à distância, home office
   ro: telemuncă, muncă la distanță, lucru de acasă, muncă de acasă, ?remote, lucru la distanță, home office
   sk: práca na diaľku, práca z domu, home office, homeoffice
   sl: delo na daljavo, delo od doma, home office, delo na domu, doma delo
-  sv: distansarbete, hemarbete, jobba hemifrån, arbeta hemifrån, hemmakontor, hybridarbete
+  sv: distansarbete, hemarbete, jobba hemifrån, arbeta hemifrån, hemmakontor
   see: digital workplace, virtual private network
 
 software vendor:
@@ -4375,165 +7966,246 @@ software vendor:
   see: software, IT service provider
 
 IT specialist:
-  bg: ИТ специалист, системен администратор, айтист, компютърджия, системни администратори, IT специалист
-  cs: IT specialista, správce systému, informatik, ajťák, správce sítě, informatici, IT technik
-  da: it-specialist, systemadministrator, it-medarbejder, it-ekspert, it-tekniker, datatekniker
-  de: IT-Fachkraft, Systemadministrator, Informatiker, IT-Experte, Fachinformatiker, ITler, Admin
-  el: ειδικός πληροφορικής, διαχειριστής συστημάτων, τεχνικός πληροφορικής, πληροφορικάριος, system administrator
-  en: IT specialist, system administrator, IT professional, IT technician, IT expert, IT staff
-  es: informático, administrador de sistemas, especialista en TI, informáticos, técnico informático, administrador informático
-  et: IT-spetsialist, süsteemiadministraator, IT-mees, admin, süsteemiadmin, IT-tugiisik
-  fi: IT-asiantuntija, järjestelmäasiantuntija, järjestelmänvalvoja, IT-osaaja, atk-tukihenkilö, nörtti
-  fr: informaticien, administrateur système, spécialiste informatique, admin système, technicien informatique
-  ga: speisialtóir TF, riarthóir córais, riarthóir TF, teicneoir ríomhaireachta
-  hr: informatičar, administrator sustava, IT stručnjak, sistem administrator, serviser računala
-  hu: informatikus, rendszergazda, IT-szakember, IT-s
-  it: informatico, amministratore di sistema, specialista IT, informatici, tecnico informatico, amministratori di sistema
-  lt: IT specialistas, sistemų administratorius, IT darbuotojas, administratorius, sisadminas
-  lv: IT speciālists, sistēmadministrators, administrators, IT darbinieks
-  mt: speċjalista tal-IT, amministratur tas-sistemi, tekniku tal-IT, tekniku tal-kompjuters, IT administrator
-  nl: IT-specialist, systeembeheerder, IT'er, informaticus, ICT'er, ?beheerder, ICT-specialist
-  pl: informatyk, administrator systemów, specjalista IT, informatycy, admin, specjalista od komputerów
-  pt: técnico de informática, administrador de sistemas, especialista em TI, informático, informáticos
-  ro: specialist IT, administrator de sistem, informatician, IT-ist, informaticieni, administratori de sistem, IT-iști
-  sk: IT špecialista, správca systému, informatik, ajťák, správca siete, IT technik, informatici
-  sl: informatik, sistemski skrbnik, IT strokovnjak, računalničar, admin
-  sv: it-specialist, systemadministratör, it-tekniker, it-expert, administratör, systemtekniker
-  see: IT service provider, digital skills
+  bg: ИТ специалист, айтист, компютърджия, IT специалист
+  cs: IT specialista, informatik, ajťák, informatici, IT technik
+  da: it-specialist, it-medarbejder, it-ekspert, it-tekniker, datatekniker
+  de: IT-Fachkraft, Informatiker, IT-Experte, Fachinformatiker, ITler
+  el: ειδικός πληροφορικής, τεχνικός πληροφορικής, πληροφορικάριος
+  en: IT specialist, IT professional, IT technician, IT expert, IT staff
+  es: informático, especialista en TI, informáticos, técnico informático
+  et: IT-spetsialist, IT-mees, IT-tugiisik
+  fi: IT-asiantuntija, järjestelmäasiantuntija, IT-osaaja, atk-tukihenkilö
+  fr: informaticien, spécialiste informatique, technicien informatique
+  ga: speisialtóir TF, teicneoir ríomhaireachta
+  hr: informatičar, IT stručnjak
+  hu: informatikus, IT-szakember, IT-s
+  it: informatico, specialista IT, informatici, tecnico informatico
+  lt: IT specialistas, IT darbuotojas
+  lv: IT speciālists, IT darbinieks
+  mt: speċjalista tal-IT, tekniku tal-IT, tekniku tal-kompjuters
+  nl: IT-specialist, IT'er, informaticus, ICT'er, ICT-specialist
+  pl: informatyk, specjalista IT, informatycy, specjalista od komputerów
+  pt: técnico de informática, especialista em TI, informático, informáticos
+  ro: specialist IT, informatician, IT-ist, informaticieni, IT-iști
+  sk: IT špecialista, informatik, ajťák, IT technik, informatici
+  sl: informatik, IT strokovnjak, računalničar
+  sv: it-specialist, it-tekniker, it-expert, systemtekniker
+  see: IT service provider, digital skills, system administrator
+
+system administrator:
+  bg: системен администратор, системни администратори
+  cs: správce systému, správce sítě
+  da: systemadministrator
+  de: Systemadministrator, Admin
+  el: διαχειριστής συστημάτων, system administrator
+  en: system administrator, sysadmin
+  es: administrador de sistemas, administrador informático, sysadmin
+  et: süsteemiadministraator, admin, süsteemiadmin
+  fi: järjestelmänvalvoja
+  fr: administrateur système, admin système, sysadmin
+  ga: riarthóir córais, riarthóir TF
+  hr: administrator sustava, sistem administrator
+  hu: rendszergazda
+  it: amministratore di sistema, amministratori di sistema
+  lt: sistemų administratorius, sisadminas
+  lv: sistēmadministrators
+  mt: amministratur tas-sistemi, IT administrator
+  nl: systeembeheerder, ?beheerder
+  pl: administrator systemów, admin
+  pt: administrador de sistemas, sysadmin
+  ro: administrator de sistem, administratori de sistem
+  sk: správca systému, správca siete
+  sl: sistemski skrbnik, admin
+  sv: systemadministratör
+  see: IT specialist, IT operations
 
 IT leasing:
-  bg: лизинг на техника, наем на компютри, втора употреба компютри
-  cs: pronájem počítačů, repasované počítače, leasing IT
-  da: it-leasing, leje af computere, brugte computere, leje computer, lease computere, leje bærbar
-  de: IT-Leasing, Hardware mieten, gebrauchte Computer, Refurbished, Computer mieten, Laptop mieten
-  el: μίσθωση εξοπλισμού πληροφορικής, ανακατασκευασμένοι υπολογιστές, refurbished υπολογιστές
-  en: IT leasing, hardware rental, refurbished computers, device as a service, rent computers, refurbished laptop, laptop rental
-  es: alquiler de equipos informáticos, renting informático, ordenadores reacondicionados, alquiler de ordenadores, renting de ordenadores, alquilar portátiles
-  et: IT-seadmete rent, kasutatud arvutid, arvutite rent, taastatud arvuti, arvutite rendi
-  fi: laiteleasing, tietokoneiden vuokraus, käytetyt tietokoneet, läppärin vuokraus, laitevuokraus, laitevuokrauksen
-  fr: location de matériel informatique, leasing informatique, ordinateur reconditionné, louer un ordinateur, PC reconditionné
-  ga: léasú TF, ríomhairí athchóirithe
-  hr: najam računalne opreme, obnovljena računala, leasing računala
-  hu: informatikai eszközbérlés, felújított számítógép, laptopbérlés, számítógép-bérlés, laptop bérlése
-  it: noleggio hardware, leasing informatico, computer ricondizionati, noleggio computer, PC ricondizionati, noleggio PC
-  lt: kompiuterių nuoma, atnaujinti kompiuteriai, naudoti kompiuteriai
-  lv: datortehnikas noma, atjaunoti datori, datoru noma, lietoti datori
-  mt: kiri ta' tagħmir tal-IT, kompjuters irranġati
-  nl: IT-leasing, hardware huren, refurbished computers, laptop huren, computer huren, laptop leasen
-  pl: wynajem sprzętu komputerowego, leasing sprzętu IT, komputery poleasingowe, leasing komputera
-  pt: aluguer de equipamento informático, computadores recondicionados, alugar computadores, aluguer de computadores, renting informático
-  ro: închiriere echipamente IT, calculatoare recondiționate, închiriere calculatoare, închiriere laptop, laptop recondiționat, laptopuri second hand
-  sk: prenájom počítačov, repasované počítače
-  sl: najem računalniške opreme, obnovljeni računalniki, leasing računalnikov
-  sv: it-leasing, hyra datorer, begagnade datorer, hyra dator, leasa datorer, hyra laptop
-  see: computer hardware, computer
+  bg: лизинг на техника, наем на компютри
+  cs: pronájem počítačů, leasing IT
+  da: it-leasing, leje af computere, leje computer, lease computere, leje bærbar
+  de: IT-Leasing, Hardware mieten, Computer mieten, Laptop mieten
+  el: μίσθωση εξοπλισμού πληροφορικής
+  en: IT leasing, hardware rental, device as a service, rent computers, laptop rental
+  es: alquiler de equipos informáticos, renting informático, alquiler de ordenadores, renting de ordenadores, alquilar portátiles
+  et: IT-seadmete rent, arvutite rent, arvutite rendi
+  fi: laiteleasing, tietokoneiden vuokraus, läppärin vuokraus, laitevuokraus, laitevuokrauksen
+  fr: location de matériel informatique, leasing informatique, louer un ordinateur
+  ga: léasú TF
+  hr: najam računalne opreme, leasing računala
+  hu: informatikai eszközbérlés, laptopbérlés, számítógép-bérlés, laptop bérlése
+  it: noleggio hardware, leasing informatico, noleggio computer, noleggio PC
+  lt: kompiuterių nuoma
+  lv: datortehnikas noma, datoru noma
+  mt: kiri ta' tagħmir tal-IT
+  nl: IT-leasing, hardware huren, laptop huren, computer huren, laptop leasen
+  pl: wynajem sprzętu komputerowego, leasing sprzętu IT, leasing komputera
+  pt: aluguer de equipamento informático, alugar computadores, aluguer de computadores, renting informático
+  ro: închiriere echipamente IT, închiriere calculatoare, închiriere laptop
+  sk: prenájom počítačov
+  sl: najem računalniške opreme, leasing računalnikov
+  sv: it-leasing, hyra datorer, hyra dator, leasa datorer, hyra laptop
+  see: computer hardware, computer, refurbished computer
+
+refurbished computer:
+  bg: втора употреба компютри
+  cs: repasované počítače
+  da: brugte computere
+  de: gebrauchte Computer
+  el: ανακατασκευασμένοι υπολογιστές, refurbished υπολογιστές
+  en: refurbished computers, refurbished laptop
+  es: ordenadores reacondicionados
+  et: kasutatud arvutid, taastatud arvuti
+  fi: käytetyt tietokoneet
+  fr: ordinateur reconditionné, PC reconditionné
+  ga: ríomhairí athchóirithe
+  hr: obnovljena računala
+  hu: felújított számítógép
+  it: computer ricondizionati, PC ricondizionati
+  lt: atnaujinti kompiuteriai, naudoti kompiuteriai
+  lv: atjaunoti datori, lietoti datori
+  mt: kompjuters irranġati
+  nl: refurbished computers
+  pl: komputery poleasingowe
+  pt: computadores recondicionados
+  ro: calculatoare recondiționate, laptop recondiționat, laptopuri second hand
+  sk: repasované počítače
+  sl: obnovljeni računalniki
+  sv: begagnade datorer
+  see: IT leasing, second-hand goods
 
 mobile app development:
   bg: разработка на мобилни приложения, изработка на приложение, създаване на приложение
   cs: vývoj mobilních aplikací, tvorba aplikace, programování mobilních aplikací
-  da: appudvikling, udvikling af mobilapps, udvikle app, få lavet app, apputvikler
+  da: appudvikling, udvikling af mobilapps, udvikle app, få lavet app
   de: App-Entwicklung, Appentwicklung, App entwickeln, App programmieren, App erstellen
   el: ανάπτυξη εφαρμογών για κινητά, κατασκευή εφαρμογής κινητού
-  en: mobile app development, app development, app developer, make an app, build an app
+  en: mobile app development, app development, make an app, build an app
   es: desarrollo de aplicaciones móviles, desarrollo de apps, crear una app, hacer una app
   et: mobiilirakenduste arendus, äpiarendus, äpi tegemine
-  fi: mobiilikehitys, mobiilisovellusten kehitys, sovelluksen teko, mobiilikehittäjä, sovelluksen kehittäminen, mobiilikehityksen
-  fr: développement d'applications mobiles, développement mobile, créer une appli, développeur mobile, application sur mesure
+  fi: mobiilikehitys, mobiilisovellusten kehitys, sovelluksen teko, sovelluksen kehittäminen, mobiilikehityksen
+  fr: développement d'applications mobiles, développement mobile, créer une appli
   ga: forbairt aipeanna, forbairt aipeanna móibíleacha
   hr: razvoj mobilnih aplikacija, izrada mobilne aplikacije
-  hu: mobilalkalmazás-fejlesztés, appfejlesztés, app készítése, appot fejleszteni, mobilfejlesztő
+  hu: mobilalkalmazás-fejlesztés, appfejlesztés, app készítése, appot fejleszteni
   it: sviluppo app, sviluppo di applicazioni mobili, creare app, realizzazione app
   lt: mobiliųjų programėlių kūrimas, programėlių kūrimas, aplikacijų kūrimas
   lv: mobilo lietotņu izstrāde, aplikāciju izstrāde, lietotņu izstrāde, aplikāciju izstrāžu, lietotņu izstrāžu
   mt: żvilupp ta' apps, żvilupp ta' applikazzjonijiet mobbli
-  nl: app-ontwikkeling, apps ontwikkelen, app laten maken, app bouwen, appontwikkelaar
+  nl: app-ontwikkeling, apps ontwikkelen, app laten maken, app bouwen
   pl: tworzenie aplikacji mobilnych, zrobienie aplikacji, zamówić aplikację
-  pt: desenvolvimento de aplicações móveis, criar uma app, desenvolver aplicação, programador de apps, desenvolvimento de apps
+  pt: desenvolvimento de aplicações móveis, criar uma app, desenvolver aplicação, desenvolvimento de apps
   ro: dezvoltare aplicații mobile, creare aplicație, aplicații la comandă, dezvoltare aplicație mobilă
   sk: vývoj mobilných aplikácií, tvorba aplikácie
   sl: razvoj mobilnih aplikacij, izdelava mobilne aplikacije, izdelava aplikacije
-  sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app, apputvecklare
+  sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app
   see: mobile app, software development
 
-cloud-native application:
+cloud application:
   bg: облачно приложение, облачно базирани приложения
-  cs: cloudová aplikace, cloud-native
-  da: cloudapplikation, cloud native
-  de: Cloud-Anwendung, Cloud-native, cloudnativ
-  el: εφαρμογή cloud, cloud native
-  en: cloud-native application, cloud native, cloud application
-  es: aplicación en la nube, aplicación nativa de la nube, cloud native
+  cs: cloudová aplikace
+  da: cloudapplikation
+  de: Cloud-Anwendung
+  el: εφαρμογή cloud
+  en: cloud application
+  es: aplicación en la nube
   et: pilverakendus, pilvepõhine rakendus, pilverakendused
-  fi: pilvisovellus, pilvinatiivi, pilvisovelluksen
-  fr: application cloud, application native du cloud, cloud natif, cloud-native
-  ga: feidhmchlár néil, néaldúchasach
-  hr: aplikacija u oblaku, cloud native
-  hu: felhőalkalmazás, felhőnatív
-  it: applicazione cloud, cloud native
-  lt: debesijos programa, debesijai pritaikyta programa
+  fi: pilvisovellus, pilvisovelluksen
+  fr: application cloud
+  ga: feidhmchlár néil
+  hr: aplikacija u oblaku
+  hu: felhőalkalmazás
+  it: applicazione cloud
+  lt: debesijos programa
   lv: mākoņlietotne, mākoņa lietojumprogramma
-  mt: applikazzjoni tal-cloud, cloud native
-  nl: cloudapplicatie, cloud-native
-  pl: aplikacja chmurowa, cloud native
-  pt: aplicação na nuvem, nativo da nuvem, cloud-native
-  ro: aplicație cloud, cloud native
-  sk: cloudová aplikácia, cloud native
-  sl: aplikacija v oblaku, cloud native
-  sv: molnapplikation, molnbaserad applikation, cloud native
-  see: cloud computing, microservice, software container
+  mt: applikazzjoni tal-cloud
+  nl: cloudapplicatie
+  pl: aplikacja chmurowa
+  pt: aplicação na nuvem
+  ro: aplicație cloud
+  sk: cloudová aplikácia
+  sl: aplikacija v oblaku
+  sv: molnapplikation, molnbaserad applikation
+  see: cloud computing, software as a service, cloud native
+
+cloud native:
+  bg: cloud native
+  cs: cloud-native
+  da: cloud native
+  de: Cloud-native, cloudnativ
+  el: cloud native
+  en: cloud-native application, cloud native
+  es: cloud native, aplicación nativa de la nube
+  et: cloud native
+  fi: pilvinatiivi
+  fr: cloud natif, cloud-native, application native du cloud
+  ga: néaldúchasach
+  hr: cloud native
+  hu: felhőnatív
+  it: cloud native
+  lt: debesijai pritaikyta programa
+  lv: cloud native
+  mt: cloud native
+  nl: cloud-native
+  pl: cloud native
+  pt: cloud-native, nativo da nuvem
+  ro: cloud native
+  sk: cloud native
+  sl: cloud native
+  sv: cloud native
+  see: cloud application, microservice, software container
 
 computer repair:
   bg: ремонт на компютри, компютърен сервиз, ремонт на лаптопи, сервиз за лаптопи, ремонт на компютър
   cs: oprava počítačů, servis počítačů, servis notebooků, oprava notebooku, oprava PC
-  da: computerreparation, pc-reparation, reparere computer, computerhjælp, pc-hjælp
-  de: Computerreparatur, PC-Reparatur, Computerhilfe, Laptop-Reparatur, Computer reparieren, PC-Hilfe
+  da: computerreparation, pc-reparation, reparere computer
+  de: Computerreparatur, PC-Reparatur, Laptop-Reparatur, Computer reparieren
   el: επισκευή υπολογιστών, service υπολογιστών, επισκευή laptop
   en: computer repair, laptop repair, PC repair, fix computer, repair laptop
-  es: reparación de ordenadores, reparar ordenador, técnico de ordenadores, arreglar ordenador
+  es: reparación de ordenadores, reparar ordenador, arreglar ordenador
   et: arvutiremont, arvutite parandus, arvuti remont, sülearvuti remont, arvutiremondi
-  fi: tietokoneen korjaus, tietokonehuolto, läppärin korjaus, tietokoneapu, tietokonehuollon, tietokoneavun
+  fi: tietokoneen korjaus, tietokonehuolto, läppärin korjaus, tietokonehuollon
   fr: réparation d'ordinateur, dépannage informatique, réparateur informatique, dépanneur informatique
   ga: deisiú ríomhairí, deisiú ríomhaire, deisiúchán ríomhairí glúine
   hr: popravak računala, servis računala, servis laptopa, popravak laptopa, popravak kompjutera
-  hu: számítógép-javítás, számítógépszerviz, laptopjavítás, laptopszerviz, számítógépes segítség
-  it: riparazione computer, assistenza computer, riparare PC, tecnico PC
+  hu: számítógép-javítás, számítógépszerviz, laptopjavítás, laptopszerviz
+  it: riparazione computer, assistenza computer, riparare PC
   lt: kompiuterių remontas, kompiuterių taisymas, kompiuterių servisas, nešiojamų kompiuterių remontas
   lv: datoru remonts, datoru serviss, portatīvo datoru remonts, datoru labošana
   mt: tiswija tal-kompjuters, tiswija ta' laptop, tiswija ta' kompjuter
-  nl: computerreparatie, laptopreparatie, computerhulp, laptop repareren, computer repareren, pc-hulp
+  nl: computerreparatie, laptopreparatie, laptop repareren, computer repareren
   pl: naprawa komputerów, serwis komputerowy, naprawa laptopa, serwis laptopów
   pt: reparação de computadores, arranjar computador, reparar computador, conserto de computadores
   ro: reparații calculatoare, service calculatoare, reparații laptop, service laptop, reparații PC, depanare calculatoare
   sk: oprava počítačov, servis počítačov, servis notebookov, oprava notebooku, oprava PC
   sl: popravilo računalnikov, servis računalnikov, servis prenosnikov, popravilo prenosnika
-  sv: datorreparation, datorservice, laga dator, laga datorn, datorhjälp
+  sv: datorreparation, datorservice, laga dator, laga datorn
   see: technical support, computer, repair
 
 workforce scheduling:
-  bg: график на смените, планиране на персонала, смени, график на работа
-  cs: plánování směn, rozpis služeb, rozvrh směn, směny
+  bg: график на смените, планиране на персонала, график на работа
+  cs: plánování směn, rozpis služeb, rozvrh směn
   da: vagtplanlægning, vagtplan, vagtskema, arbejdsplan, skemalægning
   de: Dienstplan, Schichtplanung, Personaleinsatzplanung
-  el: πρόγραμμα βαρδιών, προγραμματισμός προσωπικού, βάρδιες, πρόγραμμα προσωπικού
-  en: workforce scheduling, shift planning, staff rota, staff scheduling, ?shifts, duty roster, rota
-  es: planificación de turnos, cuadrante de personal, ?turnos, cuadrantes, turnos de trabajo
+  el: πρόγραμμα βαρδιών, προγραμματισμός προσωπικού, πρόγραμμα προσωπικού
+  en: workforce scheduling, shift planning, staff rota, staff scheduling, duty roster, rota
+  es: planificación de turnos, cuadrante de personal, cuadrantes
   et: vahetuste planeerimine, töögraafik, vahetuste graafik, tööajagraafik, vahetuste planeerimise
-  fi: työvuorosuunnittelu, työvuorolista, työvuorot, vuorolista, vuorosuunnittelu, työlista
-  fr: planification du personnel, planning des équipes, gestion des plannings, planning, emploi du temps
+  fi: työvuorosuunnittelu, työvuorolista, vuorolista, vuorosuunnittelu, työlista
+  fr: planification du personnel, planning des équipes, gestion des plannings, ?planning, ?emploi du temps
   ga: sceidealú foirne, uainchlár
-  hr: raspored smjena, planiranje smjena, smjene, raspored rada
-  hu: műszakbeosztás, munkaerő-beosztás, beosztás, műszakterv, beosztástervezés, szolgálati beosztás
-  it: pianificazione dei turni, gestione turni, ?turni, turnistica, software turni
-  lt: darbo grafikas, pamainų planavimas, pamainos, grafikų sudarymas
+  hr: raspored smjena, planiranje smjena, raspored rada
+  hu: műszakbeosztás, munkaerő-beosztás, ?beosztás, műszakterv, beosztástervezés, szolgálati beosztás
+  it: pianificazione dei turni, gestione turni, turnistica, software turni
+  lt: darbo grafikas, pamainų planavimas, grafikų sudarymas
   lv: maiņu plānošana, darba grafiks, maiņu grafiks
   mt: ippjanar tax-xiftijiet, roster
-  nl: personeelsplanning, dienstrooster, roosterplanning, rooster, werkrooster, planning personeel
+  nl: personeelsplanning, dienstrooster, roosterplanning, ?rooster, werkrooster, planning personeel
   pl: grafik pracy, planowanie zmian, harmonogram pracy, grafik pracowników
-  pt: planeamento de turnos, escala de serviço, ?turnos, escala de turnos, horários de trabalho, ?escalas
-  ro: planificarea turelor, program de lucru pe ture, ?ture, program de ture, grafic de lucru
-  sk: plánovanie zmien, rozpis služieb, zmeny v práci, rozvrh zmien
-  sl: razpored dela, načrtovanje izmen, urnik dela, urniki, izmene
-  sv: schemaläggning av personal, bemanningsplanering, schema, schemaläggning, arbetsschema, schemaprogram
+  pt: planeamento de turnos, escala de serviço, escala de turnos, ?escalas
+  ro: planificarea turelor, program de lucru pe ture, program de ture, grafic de lucru
+  sk: plánovanie zmien, rozpis služieb, rozvrh zmien
+  sl: razpored dela, načrtovanje izmen, urnik dela, ?urniki
+  sv: schemaläggning av personal, bemanningsplanering, ?schema, schemaläggning, arbetsschema, schemaprogram
   see: human resources software, time tracking
 
 medical practice software:
@@ -4543,20 +8215,20 @@ medical practice software:
   de: Arztsoftware
   el: λογισμικό ιατρείου, πρόγραμμα ιατρείου
   en: medical practice software, GP software, practice software
-  es: software para consultas médicas, software clínica, agenda médica, programa para clínicas
-  et: perearstitarkvara, meditsiinitarkvara
+  es: software para consultas médicas, software clínica, programa para clínicas
+  et: perearstitarkvara
   fi: vastaanotto-ohjelmisto
-  fr: logiciel de cabinet médical, Doctolib, logiciel médecin, agenda médical
+  fr: logiciel de cabinet médical, logiciel médecin
   ga: bogearraí cleachtais leighis
   hr: softver za ordinacije
   hu: orvosi szoftver, háziorvosi szoftver
-  it: gestionale studio medico, agenda medico
-  lt: gydytojo kabineto programa, medicinos programinė įranga
-  lv: ārsta prakses programmatūra, medicīnas programmatūra
+  it: gestionale studio medico
+  lt: gydytojo kabineto programa
+  lv: ārsta prakses programmatūra
   mt: software mediku
   nl: praktijksoftware, huisartseninformatiesysteem, software voor huisartsen
   pl: program dla lekarzy, oprogramowanie medyczne, program do gabinetu
-  pt: software para clínicas, software médico para clínicas, agenda médica, programa para clínicas
+  pt: software para clínicas, software médico para clínicas, programa para clínicas
   ro: software medical, program pentru cabinete medicale, soft medical
   sk: ambulantný softvér, softvér pre lekárov
   sl: programska oprema za ordinacije
@@ -4564,163 +8236,298 @@ medical practice software:
   see: hospital information system, electronic health record
 
 field service software:
-  bg: управление на мобилни екипи, мобилни техници
+  bg: управление на мобилни екипи
   cs: řízení servisních techniků, servisní software
   da: field service, servicestyring
-  de: Außendienstsoftware, Außendienst, Einsatzplanung
+  de: Außendienstsoftware, ?Einsatzplanung
   el: διαχείριση συνεργείων πεδίου
-  en: field service software, field service management, mobile workforce
-  es: gestión de servicios de campo, partes de trabajo, técnicos de campo
+  en: field service software, field service management
+  es: gestión de servicios de campo
   et: välitööde haldus, hooldustööde tarkvara
   fi: kenttähuolto, kenttätyön ohjaus, kenttähuollon
-  fr: gestion des interventions, logiciel d'intervention, techniciens itinérants, planning d'intervention
+  fr: gestion des interventions, logiciel d'intervention, planning d'intervention
   ga: bainistíocht seirbhíse allamuigh
-  hr: upravljanje terenskim servisom, radni nalozi
+  hr: upravljanje terenskim servisom
   hu: terepi szolgáltatás, munkalapkezelés
   it: gestione interventi tecnici, assistenza sul campo
   lt: lauko darbuotojų valdymas, aptarnavimo komandų valdymas
   lv: izbraukuma servisa vadība, mobilo brigāžu vadība
   mt: ġestjoni tas-servizz fuq il-post
-  nl: buitendienstsoftware, werkbonnen, field service
-  pl: zarządzanie serwisem terenowym, zlecenia serwisowe
-  pt: gestão de serviços de campo, ordens de trabalho, técnicos no terreno, folhas de obra
+  nl: buitendienstsoftware, field service
+  pl: zarządzanie serwisem terenowym
+  pt: gestão de serviços de campo
   ro: gestionarea intervențiilor, servicii pe teren
   sk: riadenie servisných technikov, servisný softvér
-  sl: upravljanje terenskih storitev, delovni nalogi
+  sl: upravljanje terenskih storitev
   sv: fältservice, arbetsordersystem
   see: business software, maintenance
 
 cloud broker:
-  bg: облачен брокер, сравнение на облачни услуги
-  cs: zprostředkovatel cloudu, srovnání cloudů
-  da: cloudmægler, sammenligning af cloududbydere
-  de: Cloud-Broker, Cloud-Vergleich
-  el: μεσίτης cloud, σύγκριση παρόχων cloud, σύγκριση cloud
-  en: cloud broker, cloud brokerage, cloud comparison
-  es: intermediario de nube, comparativa de nubes
-  et: pilvevahendaja, pilveteenuste võrdlus
-  fi: pilvivälittäjä, pilvipalvelujen vertailu
-  fr: courtier cloud, comparateur cloud
-  ga: bróicéir néil, comparáid néalseirbhísí
-  hr: posrednik za usluge u oblaku, usporedba oblaka
-  hu: felhőbróker, felhőszolgáltatók összehasonlítása
-  it: broker cloud, confronto cloud
-  lt: debesijos brokeris, debesijos paslaugų palyginimas
-  lv: mākoņpakalpojumu starpnieks, mākoņpakalpojumu salīdzinājums
-  mt: sensar tal-cloud, paragun tal-cloud
-  nl: cloudmakelaar, cloudvergelijking
-  pl: broker chmury, porównanie chmur
-  pt: corretor de nuvem, comparação de nuvens
-  ro: broker cloud, comparație cloud
-  sk: cloudový broker, porovnanie cloudov
-  sl: posrednik oblačnih storitev, primerjava oblakov
-  sv: molnmäklare, jämförelse av molntjänster
-  see: cloud provider, digital marketplace, multicloud
+  bg: облачен брокер
+  cs: zprostředkovatel cloudu
+  da: cloudmægler
+  de: Cloud-Broker
+  el: μεσίτης cloud
+  en: cloud broker, cloud brokerage
+  es: intermediario de nube
+  et: pilvevahendaja
+  fi: pilvivälittäjä
+  fr: courtier cloud
+  ga: bróicéir néil
+  hr: posrednik za usluge u oblaku
+  hu: felhőbróker
+  it: broker cloud
+  lt: debesijos brokeris
+  lv: mākoņpakalpojumu starpnieks
+  mt: sensar tal-cloud
+  nl: cloudmakelaar
+  pl: broker chmury
+  pt: corretor de nuvem
+  ro: broker cloud
+  sk: cloudový broker
+  sl: posrednik oblačnih storitev
+  sv: molnmäklare
+  see: cloud provider, digital marketplace, multicloud, cloud comparison
 
-front-end and back-end:
-  bg: фронтенд, бекенд, JavaScript
-  cs: frontend, backend, JavaScript
-  da: frontend, backend, JavaScript, front-end, back-end, React
-  de: Frontend, Backend, JavaScript, React, Front-End
-  el: frontend, backend, JavaScript, web development
-  en: front-end, back-end, full-stack, JavaScript
-  es: frontend, backend, JavaScript, front-end, back-end, PHP, full stack
-  et: esirakendus, tagarakendus, JavaScript, veebiprogrammeerimine, esirakendused, tagarakendused, veebiprogrammeerimise
-  fi: frontend, backend, JavaScript, front-end, back-end, React
-  fr: frontend, backend, JavaScript, front-end, back-end, PHP, fullstack
-  ga: frontend, backend, JavaScript
-  hr: frontend, backend, JavaScript
-  hu: frontend, backend, JavaScript, front-end, back-end, React
-  it: frontend, backend, JavaScript, front-end, back-end, full stack, PHP
-  lt: frontend, backend, JavaScript, web programavimas
-  lv: frontend, backend, JavaScript, web programmēšana
-  mt: frontend, backend, JavaScript
-  nl: frontend, backend, JavaScript, front-end, back-end, React
-  pl: frontend, backend, JavaScript
-  pt: frontend, backend, JavaScript, front-end, back-end, PHP, full stack
-  ro: frontend, backend, JavaScript, front-end, back-end, PHP, full stack
-  sk: frontend, backend, JavaScript
-  sl: frontend, backend, JavaScript
-  sv: frontend, backend, JavaScript, front-end, back-end, React
-  see: web design, software development
+cloud comparison:
+  bg: сравнение на облачни услуги
+  cs: srovnání cloudů
+  da: sammenligning af cloududbydere
+  de: Cloud-Vergleich
+  el: σύγκριση παρόχων cloud, σύγκριση cloud
+  en: cloud comparison
+  es: comparativa de nubes
+  et: pilveteenuste võrdlus
+  fi: pilvipalvelujen vertailu
+  fr: comparateur cloud
+  ga: comparáid néalseirbhísí
+  hr: usporedba oblaka
+  hu: felhőszolgáltatók összehasonlítása
+  it: confronto cloud
+  lt: debesijos paslaugų palyginimas
+  lv: mākoņpakalpojumu salīdzinājums
+  mt: paragun tal-cloud
+  nl: cloudvergelijking
+  pl: porównanie chmur
+  pt: comparação de nuvens
+  ro: comparație cloud
+  sk: porovnanie cloudov
+  sl: primerjava oblakov
+  sv: jämförelse av molntjänster
+  see: cloud broker, price comparison
+
+front-end:
+  bg: фронтенд
+  cs: frontend
+  da: frontend, front-end
+  de: Frontend, Front-End
+  el: frontend
+  en: front-end
+  es: frontend, front-end
+  et: esirakendus, esirakendused
+  fi: frontend, front-end
+  fr: frontend, front-end
+  ga: frontend
+  hr: frontend
+  hu: frontend, front-end
+  it: frontend, front-end
+  lt: frontend
+  lv: frontend
+  mt: frontend
+  nl: frontend, front-end
+  pl: frontend
+  pt: frontend, front-end
+  ro: frontend, front-end
+  sk: frontend
+  sl: frontend
+  sv: frontend, front-end
+  see: web development, back-end, JavaScript, user interface
+
+back-end:
+  bg: бекенд
+  cs: backend
+  da: backend, back-end
+  de: Backend
+  el: backend
+  en: back-end
+  es: backend, back-end
+  et: tagarakendus, tagarakendused
+  fi: backend, back-end
+  fr: backend, back-end
+  ga: backend
+  hr: backend
+  hu: backend, back-end
+  it: backend, back-end
+  lt: backend
+  lv: backend
+  mt: backend
+  nl: backend, back-end
+  pl: backend
+  pt: backend, back-end
+  ro: backend, back-end
+  sk: backend
+  sl: backend
+  sv: backend, back-end
+  see: front-end
+
+JavaScript:
+  bg: JavaScript
+  cs: JavaScript
+  da: JavaScript
+  de: JavaScript
+  el: JavaScript
+  en: JavaScript
+  es: JavaScript
+  et: JavaScript
+  fi: JavaScript
+  fr: JavaScript
+  ga: JavaScript
+  hr: JavaScript
+  hu: JavaScript
+  it: JavaScript
+  lt: JavaScript
+  lv: JavaScript
+  mt: JavaScript
+  nl: JavaScript
+  pl: JavaScript
+  pt: JavaScript
+  ro: JavaScript
+  sk: JavaScript
+  sl: JavaScript
+  sv: JavaScript
+  see: programming language, front-end, web development
+
+PHP:
+  bg: PHP
+  cs: PHP
+  da: PHP
+  de: PHP
+  el: PHP
+  en: PHP
+  es: PHP
+  et: PHP
+  fi: PHP
+  fr: PHP
+  ga: PHP
+  hr: PHP
+  hu: PHP
+  it: PHP
+  lt: PHP
+  lv: PHP
+  mt: PHP
+  nl: PHP
+  pl: PHP
+  pt: PHP
+  ro: PHP
+  sk: PHP
+  sl: PHP
+  sv: PHP
+  see: programming language, web development
 
 instance type:
   bg: тип инстанция, размер на виртуална машина
   cs: typ instance, velikost virtuálního stroje
   da: instanstype, størrelse på virtuel maskine
-  de: Instanztyp, Instanz, VM-Größe
+  de: Instanztyp, VM-Größe
   el: τύπος στιγμιοτύπου, μέγεθος εικονικής μηχανής
-  en: instance type, cloud instance, VM size, flavor
+  en: instance type, VM size, flavor
   es: tipo de instancia, tamaño de máquina virtual
   et: virtuaalmasina suurus, instantsi tüüp
   fi: instanssityyppi, virtuaalikoneen koko
-  fr: type d'instance, instance cloud, gabarit de machine
+  fr: type d'instance, gabarit de machine
   ga: cineál ásc, méid meaisín fhíorúil
   hr: vrsta instance, veličina virtualnog stroja
   hu: példánytípus, virtuális gép mérete
-  it: tipo di istanza, istanza cloud
+  it: tipo di istanza
   lt: egzemplioriaus tipas, virtualiosios mašinos dydis
   lv: instances tips, virtuālās mašīnas izmērs
   mt: tip ta' istanza, daqs tal-magna virtwali
-  nl: instancetype, cloudinstance, VM-grootte
-  pl: typ instancji, instancja w chmurze, rozmiar maszyny wirtualnej
-  pt: tipo de instância, instância na nuvem
-  ro: tip de instanță, instanță cloud
+  nl: instancetype, VM-grootte
+  pl: typ instancji, rozmiar maszyny wirtualnej
+  pt: tipo de instância
+  ro: tip de instanță
   sk: typ inštancie, veľkosť virtuálneho stroja
   sl: vrsta instance, velikost navideznega stroja
   sv: instanstyp, storlek på virtuell maskin
   see: virtual machine, infrastructure as a service
 
 public computer:
-  bg: компютър за обществено ползване, интернет клуб
-  cs: veřejný počítač, internetová kavárna, internetových kaváren
-  da: offentlig computer, internetcafé
-  de: öffentlicher Computer, Internetcafé, Internetplatz
-  el: δημόσιος υπολογιστής, ίντερνετ καφέ
-  en: public computer, internet café, computer room
-  es: ordenador público, cibercafé, aula de informática, locutorio, telecentro
-  et: avalik arvuti, avalik internetipunkt, internetikohvik
-  fi: asiakaskone, yleisökone, nettikahvila
-  fr: ordinateur public, cybercafé, espace public numérique, cyber-base, accès ordinateur
-  ga: ríomhaire poiblí, caife idirlín
-  hr: javno računalo, internet kafić
-  hu: nyilvános számítógép, internetkávézó
-  it: computer pubblico, internet point
-  lt: viešasis kompiuteris, viešoji interneto prieiga, interneto kavinė
-  lv: publiskais dators, interneta kafejnīca
-  mt: kompjuter pubbliku, internet café
-  nl: openbare computer, internetcafé
-  pl: publiczny komputer, kawiarenka internetowa, internet w bibliotece, kawiarenek internetowych
-  pt: computador público, espaço internet, cibercafé
-  ro: calculator public, internet café
-  sk: verejný počítač, internetová kaviareň
-  sl: javni računalnik, internetna kavarna, e-točka
-  sv: allmän dator, publik dator, internetkafé, låna dator
-  see: public wifi, library, digital divide
+  bg: компютър за обществено ползване
+  cs: veřejný počítač
+  da: offentlig computer
+  de: öffentlicher Computer, Internetplatz
+  el: δημόσιος υπολογιστής
+  en: public computer
+  es: ordenador público
+  et: avalik arvuti
+  fi: asiakaskone, yleisökone
+  fr: ordinateur public, accès ordinateur
+  ga: ríomhaire poiblí
+  hr: javno računalo
+  hu: nyilvános számítógép
+  it: computer pubblico
+  lt: viešasis kompiuteris
+  lv: publiskais dators
+  mt: kompjuter pubbliku
+  nl: openbare computer
+  pl: publiczny komputer
+  pt: computador público
+  ro: calculator public
+  sk: verejný počítač
+  sl: javni računalnik
+  sv: allmän dator, publik dator, låna dator
+  see: public wifi, library, digital divide, internet café
+
+internet café:
+  bg: интернет клуб
+  cs: internetová kavárna, internetových kaváren
+  da: internetcafé
+  de: Internetcafé
+  el: ίντερνετ καφέ
+  en: internet café
+  es: cibercafé
+  et: internetikohvik
+  fi: nettikahvila
+  fr: cybercafé
+  ga: caife idirlín
+  hr: internet kafić
+  hu: internetkávézó
+  it: internet point
+  lt: interneto kavinė
+  lv: interneta kafejnīca
+  mt: internet café
+  nl: internetcafé
+  pl: kawiarenka internetowa, kawiarenek internetowych
+  pt: cibercafé
+  ro: internet café
+  sk: internetová kaviareň
+  sl: internetna kavarna
+  sv: internetkafé
+  see: public computer
 
 website builder:
-  bg: конструктор на сайтове, създаване на сайт, Wix, направи си сайт
-  cs: tvorba webu zdarma, editor webových stránek, Wix, Webnode
-  da: hjemmesideprogram, lav egen hjemmeside, Wix, hjemmesidebygger
-  de: Homepage-Baukasten, Website-Baukasten, Website-Builder, Homepage erstellen, Wix, Jimdo
-  el: κατασκευή ιστοσελίδας χωρίς κώδικα, εργαλείο δημιουργίας ιστοσελίδων, φτιάξε ιστοσελίδα, Wix
-  en: website builder, site builder, WordPress, build a website, Wix, make a website, Squarespace
-  es: creador de páginas web, constructor de sitios web, crear web, Wix, hacer una web
-  et: kodulehe tegemine, kodulehe tööriist, tee ise koduleht, Wix
-  fi: kotisivukone, kotisivutyökalu, Wix, tee kotisivut
-  fr: créateur de site web, création de site internet, créer un site, Wix, site vitrine, création de sites
+  bg: конструктор на сайтове, направи си сайт
+  cs: editor webových stránek
+  da: hjemmesideprogram, lav egen hjemmeside, hjemmesidebygger
+  de: Homepage-Baukasten, Website-Baukasten, Website-Builder
+  el: κατασκευή ιστοσελίδας χωρίς κώδικα, εργαλείο δημιουργίας ιστοσελίδων, φτιάξε ιστοσελίδα
+  en: website builder, site builder
+  es: creador de páginas web, constructor de sitios web
+  et: kodulehe tööriist, tee ise koduleht
+  fi: kotisivukone, kotisivutyökalu, tee kotisivut
+  fr: créateur de site web
   ga: tógálaí suíomhanna gréasáin
-  hr: alat za izradu web stranica, Wix
-  hu: honlapszerkesztő, weboldalkészítő, Wix, honlapot készíteni
-  it: creatore di siti web, crea sito web, Wix, costruire un sito
-  lt: svetainių kūrimo įrankis, svetainių konstruktorius, pasidaryk svetainę, Wix
-  lv: mājaslapu veidotājs, mājaslapas izveide, izveido mājaslapu, Wix, mājaslapas izveižu
+  hr: alat za izradu web stranica
+  hu: honlapszerkesztő, weboldalkészítő
+  it: creatore di siti web
+  lt: svetainių kūrimo įrankis, svetainių konstruktorius, pasidaryk svetainę
+  lv: mājaslapu veidotājs, izveido mājaslapu
   mt: għodda għall-ħolqien ta' siti web
-  nl: websitebouwer, website maken, Wix, sitebuilder, zelf website maken
-  pl: kreator stron internetowych, kreator www, Wix, zrób stronę
-  pt: criador de sites, construtor de sites, Wix, site grátis
-  ro: constructor de site-uri, creare site web, site gratuit, Wix, creez site
-  sk: tvorba webu zdarma, editor webových stránok, Wix, Webnode
-  sl: orodje za izdelavo spletnih strani, Wix
-  sv: hemsideverktyg, skapa hemsida, Wix, bygga egen hemsida
-  see: web hosting, content management system, website
+  nl: websitebouwer, sitebuilder, zelf website maken
+  pl: kreator stron internetowych, kreator www, zrób stronę
+  pt: criador de sites, construtor de sites
+  ro: constructor de site-uri
+  sk: editor webových stránok
+  sl: orodje za izdelavo spletnih strani
+  sv: hemsideverktyg, bygga egen hemsida
+  see: web hosting, content management system, website, web development

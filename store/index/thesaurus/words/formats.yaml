@@ -1,58 +1,85 @@
 # Formats: file formats, documents, interfaces, downloads, languages, images.
 
 file format:
-  bg: файлов формат, формат на данните, разширение на файл, вид файл
-  cs: formát souboru, datový formát, typ souboru, přípona souboru
+  bg: файлов формат, формат на данните, вид файл
+  cs: formát souboru, datový formát, typ souboru
   da: filformat, dataformat, filtype, format
   de: Dateiformat, Datenformat, Format, Dateityp
   el: μορφότυπο αρχείου, μορφή αρχείου, τύπος αρχείου
-  en: file format, data format, file type, file extension
-  es: formato de archivo, formato de fichero, formato de datos, formatos, extensión de archivo
+  en: file format, data format, file type
+  es: formato de archivo, formato de fichero, formato de datos, formatos
   et: failivorming, andmevorming, failiformaat, failitüüp, formaat, failiformaadi, formaadi
-  fi: tiedostomuoto, tiedostoformaatti, tiedostomuodot, tiedostopääte
-  fr: format de fichier, format de données, ?formats, extension de fichier
+  fi: tiedostomuoto, tiedostoformaatti, tiedostomuodot
+  fr: format de fichier, format de données, ?formats
   ga: formáid comhaid, formáid sonraí
-  hr: format datoteke, format podataka, vrsta datoteke, nastavak datoteke
-  hu: fájlformátum, adatformátum, fájltípus, kiterjesztés, formátum, fájlformátumok, adatformátumok
-  it: formato di file, formato dei dati, formati, estensione file
+  hr: format datoteke, format podataka, vrsta datoteke
+  hu: fájlformátum, adatformátum, fájltípus, formátum, fájlformátumok, adatformátumok
+  it: formato di file, formato dei dati, formati
   lt: failo formatas, duomenų formatas, formatas
   lv: faila formāts, datu formāts, formāts
   mt: format tal-fajl, format tad-data
-  nl: bestandsformaat, bestandstype, formaat, bestandsextensie
-  pl: format pliku, format danych, typ pliku, rozszerzenie pliku
-  pt: formato de ficheiro, formato de dados, ?formatos, formato de arquivo, extensão de ficheiro
-  ro: format de fișier, format de date, extensie fișier
-  sk: formát súboru, formát údajov, prípona súboru
-  sl: oblika datoteke, format datoteke, podatkovni format, končnica datoteke, tip datoteke
-  sv: filformat, dataformat, format, filtyp, filändelse
+  nl: bestandsformaat, bestandstype, formaat
+  pl: format pliku, format danych, typ pliku
+  pt: formato de ficheiro, formato de dados, ?formatos, formato de arquivo
+  ro: format de fișier, format de date
+  sk: formát súboru, formát údajov
+  sl: oblika datoteke, format datoteke, podatkovni format, tip datoteke
+  sv: filformat, dataformat, format, filtyp
   see: computer file, data conversion
 
 spreadsheet:
-  bg: електронна таблица, таблица, Excel, XLSX, ексел
-  cs: tabulka, tabulkový soubor, Excel, XLSX, excelový, tabulek
-  da: regneark, tabel, Excel, Excel-ark, Google Sheets, XLSX, Excel-fil
-  de: Tabelle, Tabellenkalkulation, Excel, XLSX, Excel-Datei, Excel-Tabelle, Google Sheets
-  el: υπολογιστικό φύλλο, λογιστικό φύλλο, Excel, φύλλο εργασίας, XLSX, xls
-  en: spreadsheet, Excel, ?table, XLSX, Excel file, XLS
-  es: hoja de cálculo, tabla, Excel, XLS, XLSX, archivo Excel
-  et: tabel, arvutustabel, Excel, tabelarvutus, tabelid
-  fi: taulukko, taulukkolaskenta, Excel, Excel-tiedosto, Google Sheets, XLSX
-  fr: tableur, feuille de calcul, tableau, Excel, XLS, XLSX, fichier Excel
-  ga: scarbhileog, tábla, Excel, scarbhileoga, XLSX, scarbhileoige
-  hr: proračunska tablica, tablica, Excel, XLSX, tabela
-  hu: táblázat, számolótábla, Excel, táblázatok, Excel-tábla, Google Táblázatok, XLSX
-  it: foglio di calcolo, tabella, foglio elettronico, Excel, XLS, XLSX, file Excel
-  lt: skaičiuoklė, lentelė, Excel, XLSX
-  lv: izklājlapa, tabula, Excel, XLSX
-  mt: spreadsheet, tabella, Excel, spreadsheets, XLSX
-  nl: spreadsheet, rekenblad, tabel, Excel, Excel-bestand, Google Sheets, tabellen
-  pl: arkusz kalkulacyjny, tabela, Excel, arkusz, XLSX
-  pt: folha de cálculo, tabela, Excel, planilha, XLS, XLSX
-  ro: foaie de calcul, tabel, Excel, foi de calcul, XLS, tabele, XLSX
-  sk: tabuľka, tabuľkový súbor, Excel, XLSX, excelový, tabuliek
-  sl: preglednica, tabela, Excel, XLSX, razpredelnica
-  sv: kalkylblad, kalkylark, tabell, Excel, Excel-fil, Google Sheets, XLSX
-  see: CSV, data table
+  bg: електронна таблица, ?таблица
+  cs: ?tabulka, tabulkový soubor, ?tabulek
+  da: regneark, ?tabel
+  de: ?Tabelle, Tabellenkalkulation
+  el: υπολογιστικό φύλλο, λογιστικό φύλλο, φύλλο εργασίας
+  en: spreadsheet, ?table
+  es: hoja de cálculo, ?tabla
+  et: ?tabel, arvutustabel, tabelarvutus, ?tabelid
+  fi: ?taulukko, taulukkolaskenta
+  fr: tableur, feuille de calcul, ?tableau
+  ga: scarbhileog, ?tábla, scarbhileoga, scarbhileoige
+  hr: proračunska tablica, ?tablica, ?tabela
+  hu: táblázat, számolótábla, táblázatok
+  it: foglio di calcolo, ?tabella, foglio elettronico
+  lt: skaičiuoklė, ?lentelė
+  lv: izklājlapa, ?tabula
+  mt: spreadsheet, ?tabella, spreadsheets
+  nl: spreadsheet, rekenblad, ?tabel, ?tabellen
+  pl: arkusz kalkulacyjny, ?tabela, ?arkusz
+  pt: folha de cálculo, ?tabela, planilha
+  ro: foaie de calcul, ?tabel, foi de calcul, ?tabele
+  sk: ?tabuľka, tabuľkový súbor, ?tabuliek
+  sl: preglednica, ?tabela, razpredelnica
+  sv: kalkylblad, kalkylark, ?tabell
+  see: CSV, data table, Excel
+
+Excel:
+  bg: Excel, ексел, XLSX, XLS
+  cs: Excel, excelový, XLSX, XLS
+  da: Excel, Excel-ark, Excel-fil, XLSX, XLS
+  de: Excel, Excel-Datei, Excel-Tabelle, XLSX, XLS
+  el: Excel, xls, XLSX
+  en: Excel, Excel file, XLS, XLSX
+  es: Excel, archivo Excel, XLS, XLSX
+  et: Excel, XLSX, XLS
+  fi: Excel, Excel-tiedosto, XLSX, XLS
+  fr: Excel, fichier Excel, XLS, XLSX
+  ga: Excel, XLSX, XLS
+  hr: Excel, XLSX, XLS
+  hu: Excel, Excel-tábla, XLSX, XLS
+  it: Excel, file Excel, XLS, XLSX
+  lt: Excel, XLSX, XLS
+  lv: Excel, XLSX, XLS
+  mt: Excel, XLSX, XLS
+  nl: Excel, Excel-bestand, XLSX, XLS
+  pl: Excel, XLSX, XLS
+  pt: Excel, XLS, XLSX
+  ro: Excel, XLS, XLSX
+  sk: Excel, excelový, XLSX, XLS
+  sl: Excel, XLSX, XLS
+  sv: Excel, Excel-fil, XLSX, XLS
+  see: spreadsheet, CSV
 
 machine-readable data:
   bg: машинночетими данни, машинночетим формат
@@ -60,339 +87,825 @@ machine-readable data:
   da: maskinlæsbare data, maskinlæsbar
   de: maschinenlesbare Daten, maschinenlesbar
   el: μηχαναγνώσιμα δεδομένα, μηχαναγνώσιμος
-  en: machine-readable data, machine-readable, structured data
-  es: datos legibles por máquina, legible por máquina, datos estructurados
+  en: machine-readable data, machine-readable
+  es: datos legibles por máquina, legible por máquina
   et: masinloetavad andmed, masinloetav
   fi: koneluettava, koneluettava data
-  fr: données lisibles par machine, lisible par machine, données structurées
-  ga: sonraí inléite ag meaisín, sonraí struchtúrtha
+  fr: données lisibles par machine, lisible par machine
+  ga: sonraí inléite ag meaisín
   hr: strojno čitljivi podaci, strojno čitljiv
   hu: géppel olvasható adatok, géppel olvasható
-  it: dati leggibili da macchina, leggibile da macchina, dati strutturati
+  it: dati leggibili da macchina, leggibile da macchina
   lt: kompiuterio skaitomi duomenys, kompiuterio skaitomas
   lv: mašīnlasāmi dati, mašīnlasāms
-  mt: data li tinqara minn magna, data strutturata
-  nl: machineleesbare data, machineleesbaar, gestructureerde data
-  pl: dane nadające się do odczytu maszynowego, odczyt maszynowy, dane strukturalne
-  pt: dados legíveis por máquina, legível por máquina, dados estruturados
-  ro: date prelucrabile automat, date lizibile automat, date structurate
+  mt: data li tinqara minn magna
+  nl: machineleesbare data, machineleesbaar
+  pl: dane nadające się do odczytu maszynowego, odczyt maszynowy
+  pt: dados legíveis por máquina, legível por máquina
+  ro: date prelucrabile automat, date lizibile automat
   sk: strojovo čitateľné údaje, strojovo čitateľný
   sl: strojno berljivi podatki, strojno berljiv
-  sv: maskinläsbara data, maskinläsbar, strukturerade data
-  see: file format, open data
+  sv: maskinläsbara data, maskinläsbar
+  see: file format, open data, structured data
 
 text document:
-  bg: текстов документ, Word, DOCX, Word файл
-  cs: textový dokument, Word, DOCX, dokument Word
-  da: tekstdokument, Word, DOCX, Word-dokument, Word-fil, DOC
-  de: Textdokument, Word, Textverarbeitung, DOCX, DOC, Word-Datei, Word-Dokument
-  el: έγγραφο κειμένου, Word, DOCX, doc, κειμενογράφος Word
-  en: text document, ?Word, word processing, DOCX, word processor, Word document, ODT
-  es: documento de texto, Word, DOCX, documento Word, archivo Word, ODT
-  et: tekstidokument, Word, DOCX, Wordi dokument, tekstidokumendi
-  fi: tekstiasiakirja, tekstidokumentti, Word, DOCX, Word-dokumentti, Word-tiedosto, DOC
-  fr: document texte, traitement de texte, Word, DOCX, document Word, fichier Word, ODT
-  ga: cáipéis téacs, Word, DOCX
-  hr: tekstualni dokument, Word, DOCX, Word dokument
-  hu: szöveges dokumentum, Word, DOCX, Word-dokumentum, Word-fájl, DOC
-  it: documento di testo, Word, DOCX, documento Word, ODT, file Word
-  lt: tekstinis dokumentas, Word, DOCX
-  lv: teksta dokuments, Word, DOCX
-  mt: dokument tat-test, Word, DOCX
-  nl: tekstdocument, Word, DOCX, Word-document, Word-bestand, DOC
-  pl: dokument tekstowy, Word, DOCX, pismo, dokument Word
-  pt: documento de texto, Word, DOCX, documento Word, ficheiro Word, ODT
-  ro: document text, Word, DOCX, document Word, fișier Word
-  sk: textový dokument, Word, DOCX, dokument Word
-  sl: besedilni dokument, Word, DOCX, Wordov dokument
-  sv: textdokument, Word, DOCX, Word-dokument, Word-fil, DOC
-  see: PDF, office software
+  bg: текстов документ
+  cs: textový dokument
+  da: tekstdokument
+  de: Textdokument
+  el: έγγραφο κειμένου
+  en: text document
+  es: documento de texto
+  et: tekstidokument, tekstidokumendi
+  fi: tekstiasiakirja, tekstidokumentti
+  fr: document texte
+  ga: cáipéis téacs
+  hr: tekstualni dokument
+  hu: szöveges dokumentum
+  it: documento di testo
+  lt: tekstinis dokumentas
+  lv: teksta dokuments
+  mt: dokument tat-test
+  nl: tekstdocument
+  pl: dokument tekstowy
+  pt: documento de texto
+  ro: document text
+  sk: textový dokument
+  sl: besedilni dokument
+  sv: textdokument
+  see: PDF, office software, word processor, Microsoft Word
+
+Microsoft Word:
+  bg: Word, Word файл, DOCX, Microsoft Word
+  cs: Word, dokument Word, DOCX, Microsoft Word
+  da: Word, Word-dokument, Word-fil, DOC, DOCX, Microsoft Word
+  de: Word, Word-Datei, Word-Dokument, DOC, DOCX, Microsoft Word
+  el: Word, κειμενογράφος Word, doc, DOCX, Microsoft Word
+  en: ?Word, Word document, DOCX, Microsoft Word
+  es: Word, documento Word, archivo Word, DOCX, Microsoft Word
+  et: Word, Wordi dokument, DOCX, Microsoft Word
+  fi: Word, Word-dokumentti, Word-tiedosto, DOC, DOCX, Microsoft Word
+  fr: Word, document Word, fichier Word, DOCX, Microsoft Word
+  ga: Word, DOCX, Microsoft Word
+  hr: Word, Word dokument, DOCX, Microsoft Word
+  hu: Word, Word-dokumentum, Word-fájl, DOC, DOCX, Microsoft Word
+  it: Word, documento Word, file Word, DOCX, Microsoft Word
+  lt: Word, DOCX, Microsoft Word
+  lv: Word, DOCX, Microsoft Word
+  mt: Word, DOCX, Microsoft Word
+  nl: Word, Word-document, Word-bestand, DOC, DOCX, Microsoft Word
+  pl: Word, dokument Word, DOCX, Microsoft Word
+  pt: Word, documento Word, ficheiro Word, DOCX, Microsoft Word
+  ro: Word, document Word, fișier Word, DOCX, Microsoft Word
+  sk: Word, dokument Word, DOCX, Microsoft Word
+  sl: Word, Wordov dokument, DOCX, Microsoft Word
+  sv: Word, Word-dokument, Word-fil, DOC, DOCX, Microsoft Word
+  see: text document
 
 plain text:
   bg: обикновен текст, текстов файл
   cs: prostý text, textový soubor
-  da: ren tekst, tekstfil, TXT, ?tekst
-  de: Klartext, Textdatei, reiner Text, TXT, ?Text
+  da: ren tekst, tekstfil, TXT
+  de: Klartext, Textdatei, reiner Text, TXT
   el: απλό κείμενο, αρχείο κειμένου, txt
-  en: plain text, text file, full text
-  es: texto plano, archivo de texto, texto completo
-  et: lihttekst, tekstifail, täistekst, lihtteksti, tekstifaili, täisteksti
-  fi: tekstitiedosto, pelkkä teksti, kokoteksti, TXT, ?teksti
-  fr: texte brut, fichier texte, texte intégral
-  ga: gnáth-théacs, comhad téacs, téacs iomlán
-  hr: običan tekst, tekstualna datoteka, puni tekst
-  hu: egyszerű szöveg, szövegfájl, teljes szöveg, TXT, ?szöveg
-  it: testo semplice, file di testo, testo completo
-  lt: paprastas tekstas, tekstinis failas, visas tekstas
-  lv: vienkāršs teksts, teksta fails, pilnteksts
-  mt: test sempliċi, fajl tat-test, test sħiħ
-  nl: platte tekst, tekstbestand, volledige tekst, TXT, ?tekst
-  pl: zwykły tekst, plik tekstowy, pełny tekst
-  pt: texto simples, ficheiro de texto, texto integral
-  ro: text simplu, fișier text, text integral
-  sk: obyčajný text, textový súbor, plný text
-  sl: navadno besedilo, besedilna datoteka, polno besedilo
-  sv: ren text, textfil, fulltext, TXT, ?text
-  see: text document, text corpus
+  en: plain text, text file
+  es: texto plano, archivo de texto
+  et: lihttekst, tekstifail, lihtteksti, tekstifaili
+  fi: tekstitiedosto, pelkkä teksti, TXT
+  fr: texte brut, fichier texte
+  ga: gnáth-théacs, comhad téacs
+  hr: običan tekst, tekstualna datoteka
+  hu: egyszerű szöveg, szövegfájl, TXT
+  it: testo semplice, file di testo
+  lt: paprastas tekstas, tekstinis failas
+  lv: vienkāršs teksts, teksta fails
+  mt: test sempliċi, fajl tat-test
+  nl: platte tekst, tekstbestand, TXT
+  pl: zwykły tekst, plik tekstowy
+  pt: texto simples, ficheiro de texto
+  ro: text simplu, fișier text
+  sk: obyčajný text, textový súbor
+  sl: navadno besedilo, besedilna datoteka
+  sv: ren text, textfil, TXT
+  see: text document, text corpus, full text
+
+full text:
+  bg: пълен текст
+  cs: plný text
+  da: fuldtekst
+  de: Volltext
+  el: πλήρες κείμενο
+  en: full text
+  es: texto completo
+  et: täistekst, täisteksti
+  fi: kokoteksti
+  fr: texte intégral
+  ga: téacs iomlán
+  hr: puni tekst
+  hu: teljes szöveg
+  it: testo completo
+  lt: visas tekstas
+  lv: pilnteksts
+  mt: test sħiħ
+  nl: volledige tekst
+  pl: pełny tekst
+  pt: texto integral
+  ro: text integral
+  sk: plný text
+  sl: polno besedilo
+  sv: fulltext
+  see: plain text
 
 document:
   bg: документ, документи, официален документ, книжа, документа
   cs: dokument, dokumenty, listina, písemnost, doklad
   da: dokument, dokumenter
-  de: Dokument, Dokumente, Unterlagen, Schriftstück, ?Akte
+  de: Dokument, Dokumente, Unterlagen, Schriftstück
   el: έγγραφο, έγγραφα
   en: document, documents, paperwork, official documents
-  es: documento, documentos, documentación, documental, documentos oficiales, justificante
+  es: documento, documentos, documentación, documentos oficiales
   et: dokument, dokumendid
   fi: asiakirja, asiakirjat, dokumentti
-  fr: document, documents, pièce justificative, justificatif, ?attestation
+  fr: document, documents
   ga: doiciméad, doiciméid, cáipéis, cáipéisí
   hr: dokument, dokumenti, isprava, dokumenata
   hu: dokumentum, dokumentumok, okirat, iratok, okmány, irat, okiratok
-  it: documento, documenti, documentazione, documentale, allegati, certificati e documenti
+  it: documento, documenti, documentazione, documentale
   lt: dokumentas, dokumentai, popieriai
   lv: dokuments, dokumenti
   mt: dokument, dokumenti, karti uffiċjali
-  nl: document, documenten, stukken, dossier
+  nl: document, documenten, stukken
   pl: dokument, dokumenty, ?akt
-  pt: documento, documentos, documentação, documental, comprovativo, documentos oficiais
-  ro: document, documente, act oficial, ?acte, ?act, înscris, adeverință
+  pt: documento, documentos, documentação, documentos oficiais
+  ro: document, documente, act oficial, ?acte, ?act, înscris
   sk: dokument, dokumenty, listina, písomnosť, doklad
   sl: dokument, dokumenti, listina, papirji
   sv: dokument, handling, handlingar
   see: document management, reporting
 
 publication:
-  bg: публикация, публикации, издание, брошура, списание, листовка, издания
-  cs: publikace, tiskovina, brožura, leták, časopis
-  da: publikation, udgivelse, publicere, pjece, brochure, folder
-  de: Publikation, Veröffentlichung, Broschüre, veröffentlichen, Flyer
-  el: δημοσίευση, έκδοση, φυλλάδιο, έντυπες εκδόσεις, ?περιοδικό
-  en: publication, brochure, leaflet, booklet, magazine, flyer
-  es: publicación, folleto, publicaciones, ?revista, díptico
-  et: trükis, väljaanne, brošüür, ajakiri, väljaanded, trükised, publikatsioon
-  fi: julkaisu, esite, julkaisut, julkaista, lehtinen, lehtisen
-  fr: publication, brochure, dépliant, flyer, prospectus
-  ga: foilseachán, bróisiúr, bileog eolais, foilseacháin, iris, leabhráin, irisí
-  hr: publikacija, brošura, letak, časopis, letci
-  hu: kiadvány, brosúra, szórólap, publikáció, közzététel, füzet, brosúrák
-  it: pubblicazione, opuscolo, pubblicazioni, volantino, brochure, depliant
-  lt: leidinys, brošiūra, lankstinukas, žurnalas, publikacija, leidyba
-  lv: publikācija, izdevums, brošūra, žurnāls, buklets
-  mt: pubblikazzjoni, fuljett, rivista, ktejjeb, leaflet
-  nl: publicatie, brochure, folder, publiceren, flyer, publicaties
-  pl: publikacja, broszura, ulotka, czasopismo, ulotek
-  pt: publicação, folheto, brochura, publicações, panfleto, ?revista
-  ro: publicație, broșură, pliant, ?revistă, fluturași
-  sk: publikácia, brožúra, leták, časopis, publikácií
-  sl: publikacija, brošura, zgibanka, revija, letak
-  sv: publikation, broschyr, ?skrift, publicera, tidskrift, folder
-  see: reporting, scientific publication, book
+  bg: публикация, публикации, издание, издания
+  cs: publikace, tiskovina
+  da: publikation, udgivelse, publicere
+  de: Publikation, Veröffentlichung, veröffentlichen
+  el: δημοσίευση, έκδοση, έντυπες εκδόσεις
+  en: publication
+  es: publicación, publicaciones
+  et: trükis, väljaanne, väljaanded, trükised, publikatsioon
+  fi: julkaisu, julkaisut, julkaista
+  fr: publication
+  ga: foilseachán, foilseacháin
+  hr: publikacija
+  hu: kiadvány, publikáció, közzététel
+  it: pubblicazione, pubblicazioni
+  lt: leidinys, publikacija
+  lv: publikācija, izdevums
+  mt: pubblikazzjoni
+  nl: publicatie, publiceren, publicaties
+  pl: publikacja
+  pt: publicação, publicações
+  ro: publicație
+  sk: publikácia, publikácií
+  sl: publikacija
+  sv: publikation, ?skrift, publicera
+  see: reporting, scientific publication, book, brochure
+
+brochure:
+  bg: брошура, листовка
+  cs: brožura, leták
+  da: pjece, brochure, folder
+  de: Broschüre, Flyer
+  el: φυλλάδιο
+  en: brochure, leaflet, booklet, flyer
+  es: folleto, díptico
+  et: brošüür
+  fi: esite, lehtinen, lehtisen
+  fr: brochure, dépliant, flyer, prospectus
+  ga: bróisiúr, bileog eolais, leabhráin
+  hr: brošura, letak, letci
+  hu: brosúra, szórólap, füzet, brosúrák
+  it: opuscolo, volantino, brochure, depliant
+  lt: brošiūra, lankstinukas
+  lv: brošūra, buklets
+  mt: fuljett, ktejjeb, leaflet
+  nl: brochure, folder, flyer
+  pl: broszura, ulotka, ulotek
+  pt: folheto, brochura, panfleto
+  ro: broșură, pliant, fluturași
+  sk: brožúra, leták
+  sl: brošura, zgibanka, letak
+  sv: broschyr, folder
+  see: publication
+
+periodical:
+  bg: списание
+  cs: časopis
+  da: tidsskrift
+  de: Zeitschrift
+  el: ?περιοδικό
+  en: magazine
+  es: ?revista
+  et: ajakiri
+  fi: aikakauslehti
+  fr: magazine
+  ga: iris, irisí
+  hr: časopis
+  hu: folyóirat
+  it: rivista
+  lt: žurnalas
+  lv: žurnāls
+  mt: rivista
+  nl: tijdschrift
+  pl: czasopismo
+  pt: ?revista
+  ro: ?revistă
+  sk: časopis
+  sl: revija
+  sv: tidskrift
+  see: publication
 
 press release:
-  bg: прессъобщение, съобщение за медиите, за медиите, прессъобщения
-  cs: tisková zpráva, zpráva pro média, pro novináře
+  bg: прессъобщение, съобщение за медиите, прессъобщения
+  cs: tisková zpráva, zpráva pro média
   da: pressemeddelelse
   de: Pressemitteilung, Medienmitteilung, Presseinformation, Pressemeldung
   el: δελτίο τύπου, δελτία τύπου, ανακοίνωση τύπου
-  en: press release, announcement, news release
-  es: nota de prensa, comunicado de prensa, comunicado, dossier de prensa
+  en: press release, news release
+  es: nota de prensa, comunicado de prensa, ?comunicado
   et: pressiteade, pressiteated
-  fi: lehdistötiedote, tiedote, mediatiedote
-  fr: communiqué de presse, dossier de presse
+  fi: lehdistötiedote, ?tiedote, mediatiedote
+  fr: communiqué de presse
   ga: preaseisiúint, preasráiteas, preaseisiúintí, preasráitis
   hr: priopćenje za medije, priopćenje, izjava za medije
-  hu: sajtóközlemény, közlemény
-  it: comunicato stampa, cartella stampa, comunicati stampa
+  hu: sajtóközlemény, ?közlemény
+  it: comunicato stampa, comunicati stampa
   lt: pranešimas spaudai, pranešimas žiniasklaidai
   lv: preses relīze, paziņojums presei
   mt: stqarrija għall-istampa, stqarrija stampa, press release
-  nl: persbericht, persbericht versturen, nieuwsbericht
-  pl: komunikat prasowy, informacja prasowa, komunikat, dla prasy
-  pt: comunicado de imprensa, nota de imprensa, comunicado, press release
+  nl: persbericht
+  pl: komunikat prasowy, informacja prasowa, ?komunikat
+  pt: comunicado de imprensa, nota de imprensa, ?comunicado, press release
   ro: comunicat de presă
   sk: tlačová správa, správa pre médiá
-  sl: sporočilo za javnost, novinarsko sporočilo, za medije
+  sl: sporočilo za javnost, novinarsko sporočilo
   sv: pressmeddelande, pressrelease
   see: news
 
 minutes of meeting:
-  bg: протокол от заседание, дневен ред, стенограма, протокол
-  cs: zápis z jednání, program jednání, usnesení, ?zápis, usnesení zastupitelstva, protokol z jednání
-  da: mødereferat, dagsorden, referat, mødeprotokol, beslutningsreferat
-  de: Sitzungsprotokoll, Niederschrift, Tagesordnung, Beschluss, Sitzung, ?Protokoll
-  el: πρακτικά συνεδρίασης, πρακτικά, ημερήσια διάταξη
-  en: minutes of meeting, agenda, proceedings, resolution, meeting minutes, meeting notes
-  es: acta de reunión, ?actas, orden del día, ?acta, acta del pleno
-  et: koosoleku protokoll, istungi protokoll, päevakord, protokoll, koosolekuprotokoll, päevakorra, protokolli
-  fi: pöytäkirja, esityslista, kokousasiakirjat, kokousmuistio, muistio
-  fr: procès-verbal, ordre du jour, délibération, PV, compte rendu réunion, délibérations du conseil
-  ga: miontuairiscí, clár oibre cruinnithe
-  hr: zapisnik, dnevni red, zapisnik sa sjednice, zaključak sjednice, zapisnici
-  hu: jegyzőkönyv, napirend, ülésjegyzőkönyv, emlékeztető, előterjesztés, határozat, határozatok
-  it: verbale, ordine del giorno, delibera, delibere, resoconto
-  lt: posėdžio protokolas, darbotvarkė, protokolas
-  lv: sēdes protokols, darba kārtība, protokols
-  mt: minuti tal-laqgħa, aġenda, minuti
-  nl: notulen, agenda vergadering, besluitenlijst, vergaderverslag, verslag vergadering
-  pl: protokół posiedzenia, porządek obrad, uchwała, protokół, zebranie
-  pt: ata, atas, ordem de trabalhos, deliberação, ata da reunião, atas da câmara, deliberações
-  ro: proces-verbal, ordine de zi, hotărâre de consiliu, procese-verbale, hotărâri de consiliu, minută
-  sk: zápisnica, program zasadnutia, uznesenie, uznesenie zastupiteľstva
-  sl: zapisnik, dnevni red, zapisnik seje, sklep seje, ?sklepi
-  sv: mötesprotokoll, dagordning, föredragningslista, protokoll, mötesanteckningar, nämndprotokoll
-  see: city council, parliament, document
+  bg: протокол от заседание, стенограма, протокол
+  cs: zápis z jednání, ?zápis, protokol z jednání
+  da: mødereferat, referat, mødeprotokol, beslutningsreferat
+  de: Sitzungsprotokoll, Niederschrift, ?Protokoll
+  el: πρακτικά συνεδρίασης, πρακτικά
+  en: minutes of meeting, meeting minutes, meeting notes
+  es: acta de reunión, ?actas, ?acta, acta del pleno
+  et: koosoleku protokoll, istungi protokoll, protokoll, koosolekuprotokoll, protokolli
+  fi: pöytäkirja, kokousmuistio, muistio
+  fr: procès-verbal, PV, compte rendu réunion
+  ga: miontuairiscí
+  hr: zapisnik, zapisnik sa sjednice, zapisnici
+  hu: jegyzőkönyv, ülésjegyzőkönyv, emlékeztető
+  it: verbale, resoconto
+  lt: posėdžio protokolas, protokolas
+  lv: sēdes protokols, protokols
+  mt: minuti tal-laqgħa, minuti
+  nl: notulen, besluitenlijst, vergaderverslag, verslag vergadering
+  pl: protokół posiedzenia, protokół
+  pt: ata, atas, ata da reunião, atas da câmara
+  ro: proces-verbal, procese-verbale, minută
+  sk: zápisnica
+  sl: zapisnik, zapisnik seje
+  sv: mötesprotokoll, protokoll, mötesanteckningar, nämndprotokoll
+  see: city council, parliament, document, agenda of a meeting
+
+agenda of a meeting:
+  bg: дневен ред
+  cs: program jednání
+  da: dagsorden
+  de: Tagesordnung
+  el: ημερήσια διάταξη
+  en: agenda
+  es: orden del día
+  et: päevakord, päevakorra
+  fi: esityslista
+  fr: ordre du jour
+  ga: clár oibre cruinnithe
+  hr: dnevni red
+  hu: napirend
+  it: ordine del giorno
+  lt: darbotvarkė
+  lv: darba kārtība
+  mt: aġenda
+  nl: agenda vergadering
+  pl: porządek obrad
+  pt: ordem de trabalhos
+  ro: ordine de zi
+  sk: program zasadnutia
+  sl: dnevni red
+  sv: dagordning, föredragningslista
+  see: minutes of meeting
+
+council decision:
+  bg: решение на общинския съвет
+  cs: usnesení, usnesení zastupitelstva
+  da: byrådsbeslutning
+  de: Beschluss, Ratsbeschluss
+  el: απόφαση δημοτικού συμβουλίου
+  en: council resolution, ?resolution
+  es: acuerdo del pleno
+  et: volikogu otsus
+  fi: valtuuston päätös
+  fr: délibération, délibérations du conseil
+  ga: rún comhairle
+  hr: zaključak sjednice
+  hu: határozat, határozatok
+  it: delibera, delibere
+  lt: tarybos sprendimas
+  lv: domes lēmums
+  mt: riżoluzzjoni tal-kunsill
+  nl: raadsbesluit
+  pl: uchwała
+  pt: deliberação, deliberações
+  ro: hotărâre de consiliu, hotărâri de consiliu
+  sk: uznesenie, uznesenie zastupiteľstva
+  sl: sklep seje, ?sklepi
+  sv: fullmäktigebeslut
+  see: minutes of meeting, city council
 
 illustration:
-  bg: илюстрация, плакат, рисунка
-  cs: ilustrace, plakát, plakáty, kresba, obrázky do knihy, kreseb
-  da: illustration, plakat, tegning
-  de: Illustration, Plakat, Zeichnung, Poster
-  el: εικονογράφηση, αφίσα, σκίτσο
-  en: illustration, poster, ?drawing
-  es: ilustración, ?cartel, ilustraciones, ?dibujo, carteles, póster, pósteres
-  et: illustratsioon, plakat, plakatid, ikoonid
-  fi: kuvitus, juliste, piirros, posteri, kuvituksen, piirroksen
-  fr: illustration, affiche, dessin
-  ga: póstaer, póstaeir, maisiú, léaráidí, maisithe
-  hr: ilustracija, plakat, crtež
-  hu: illusztráció, plakát, rajz, poszter, plakátok
-  it: illustrazione, ?disegno, ?poster, locandina
-  lt: iliustracija, plakatas, piktogramos, piešinys
-  lv: ilustrācija, plakāts, ikonas, zīmējums
-  mt: illustrazzjoni, poster, posters, tpinġija, ikoni
-  nl: illustratie, poster, tekening, affiche, illustraties
-  pl: ilustracja, plakat, rysunek, rysunki
-  pt: ilustração, cartaz, ?desenho, ilustrações, poster
-  ro: ilustrație, afiș, afișe, ?desen, ilustrații
-  sk: ilustrácia, plagát, kresba, ilustrácií, kresieb
-  sl: ilustracija, plakat, risba
-  sv: illustration, affisch, teckning, poster
-  see: chart, visualisation
+  bg: илюстрация
+  cs: ilustrace
+  da: illustration
+  de: Illustration
+  el: εικονογράφηση
+  en: illustration
+  es: ilustración, ilustraciones
+  et: illustratsioon
+  fi: kuvitus, kuvituksen
+  fr: illustration
+  ga: maisiú, léaráidí, maisithe
+  hr: ilustracija
+  hu: illusztráció
+  it: illustrazione
+  lt: iliustracija
+  lv: ilustrācija
+  mt: illustrazzjoni
+  nl: illustratie, illustraties
+  pl: ilustracja
+  pt: ilustração, ilustrações
+  ro: ilustrație, ilustrații
+  sk: ilustrácia, ilustrácií
+  sl: ilustracija
+  sv: illustration
+  see: chart, visualisation, printed poster
+
+printed poster:
+  bg: плакат
+  cs: plakát, plakáty
+  da: plakat
+  de: Poster, Plakat
+  el: αφίσα
+  en: poster
+  es: póster, pósteres, ?cartel, carteles
+  et: plakat, plakatid
+  fi: posteri, juliste
+  fr: affiche
+  ga: póstaer, póstaeir
+  hr: plakat
+  hu: plakát, plakátok, poszter
+  it: ?poster, locandina
+  lt: plakatas
+  lv: plakāts
+  mt: poster, posters
+  nl: poster, affiche
+  pl: plakat
+  pt: poster, cartaz
+  ro: afiș, afișe
+  sk: plagát
+  sl: plakat
+  sv: poster, affisch
+  see: illustration
 
 logo:
-  bg: лого, герб, знаме, символ, знамена, емблема
-  cs: logo, znak města, vlajka, erb, logotyp, vlajek
-  da: logo, byvåben, flag, ikon, symbol
-  de: Logo, Wappen, Flagge, Piktogramm, Logos, Icon, Symbole
-  el: λογότυπο, έμβλημα, σημαία, λόγκο
-  en: logo, coat of arms, flag, icon
-  es: logotipo, escudo, bandera, icono, logo, logos
-  et: logo, vapp, lipp, lipud
-  fi: logo, vaakuna, ?lippu, kuvake, ikoni, symboli
-  fr: logo, blason, drapeau, pictogramme, logos, icônes, armoiries
-  ga: lógó, armas, bratach, lógónna, bratacha, armais
-  hr: logotip, grb, zastava
-  hu: logó, címer, zászló, jelkép, piktogram, ikon, piktogramok
-  it: logo, stemma, bandiera, loghi, ?icona, bandiere
-  lt: logotipas, herbas, vėliava
-  lv: logotips, ģerbonis, karogs, ?logo
-  mt: logo, ?arma, bandiera, logos, bnadar
-  nl: logo, ?wapen, vlag, pictogram, logo's, icoon, vlaggen
-  pl: logo, herb, flaga, godło, logotyp
-  pt: logotipo, brasão, bandeira, ícone, logo, logos, brasões
-  ro: siglă, stemă, steag, logo, steaguri, iconiță, logouri
-  sk: logo, erb, vlajka, logotyp, vlajok
-  sl: logotip, grb, zastava
-  sv: logotyp, kommunvapen, flagga, logo, ikon, symboler
-  see: image file
+  bg: лого, емблема
+  cs: logo, logotyp
+  da: logo
+  de: Logo, Logos
+  el: λογότυπο, έμβλημα, λόγκο
+  en: logo
+  es: logotipo, logo, logos
+  et: logo
+  fi: logo
+  fr: logo, logos
+  ga: lógó, lógónna
+  hr: logotip
+  hu: logó
+  it: logo, loghi
+  lt: logotipas
+  lv: logotips, ?logo
+  mt: logo, logos
+  nl: logo, logo's
+  pl: logo, logotyp
+  pt: logotipo, logo, logos
+  ro: siglă, logo, logouri
+  sk: logo, logotyp
+  sl: logotip
+  sv: logotyp, logo
+  see: image file, heraldic arms, flag as emblem, pictogram
+
+heraldic arms:
+  bg: герб
+  cs: znak města, erb
+  da: byvåben
+  de: Wappen
+  el: οικόσημο
+  en: coat of arms
+  es: escudo
+  et: vapp
+  fi: vaakuna
+  fr: blason, armoiries
+  ga: armas, armais
+  hr: grb
+  hu: címer
+  it: stemma
+  lt: herbas
+  lv: ģerbonis
+  mt: ?arma
+  nl: ?wapen
+  pl: herb, godło
+  pt: brasão, brasões
+  ro: stemă
+  sk: erb
+  sl: grb
+  sv: kommunvapen
+  see: logo
+
+flag as emblem:
+  bg: знаме, знамена
+  cs: vlajka, vlajek
+  da: flag
+  de: Flagge
+  el: σημαία
+  en: flag
+  es: bandera
+  et: lipp, lipud
+  fi: ?lippu
+  fr: drapeau
+  ga: bratach, bratacha
+  hr: zastava
+  hu: zászló
+  it: bandiera, bandiere
+  lt: vėliava
+  lv: karogs
+  mt: bandiera, bnadar
+  nl: vlag, vlaggen
+  pl: flaga
+  pt: bandeira
+  ro: steag, steaguri
+  sk: vlajka, vlajok
+  sl: zastava
+  sv: flagga
+  see: logo
+
+pictogram:
+  bg: пиктограма
+  cs: piktogram
+  da: ikon, piktogram
+  de: Piktogramm, Icon
+  el: εικονόγραμμα
+  en: icon, pictogram
+  es: icono, pictograma
+  et: piktogramm
+  fi: kuvake, ikoni, piktogrammi
+  fr: pictogramme, icônes
+  ga: picteagram
+  hr: piktogram
+  hu: piktogram, ikon, piktogramok
+  it: ?icona, pittogramma
+  lt: piktograma
+  lv: piktogramma
+  mt: pittogramma
+  nl: pictogram, icoon
+  pl: piktogram
+  pt: ícone, pictograma
+  ro: iconiță, pictogramă
+  sk: piktogram
+  sl: piktogram
+  sv: ikon, piktogram
+  see: logo
 
 image file:
-  bg: графичен файл, JPEG, PNG, JPG
-  cs: obrazový soubor, JPEG, PNG, JPG
-  da: billedfil, JPEG, PNG, JPG, TIFF
-  de: Bilddatei, JPEG, PNG, TIFF, JPG, PNG-Datei
-  el: αρχείο εικόνας, JPEG, PNG, JPG
-  en: image file, JPEG, PNG, TIFF, JPG, GIF
-  es: archivo de imagen, JPEG, PNG, TIFF, JPG, GIF
-  et: pildifail, JPEG, PNG, pildifaili
-  fi: kuvatiedosto, JPEG, PNG, JPG
-  fr: fichier image, JPEG, PNG, TIFF, JPG, GIF
-  ga: comhad íomhá, JPEG, PNG
-  hr: slikovna datoteka, JPEG, PNG, JPG
-  hu: képfájl, JPEG, PNG, JPG
-  it: file immagine, JPEG, PNG, TIFF, JPG, GIF
-  lt: vaizdo failas, JPEG, PNG
-  lv: attēla fails, JPEG, PNG
-  mt: fajl tal-immaġni, JPEG, PNG
-  nl: afbeeldingsbestand, JPEG, PNG, JPG, plaatje
-  pl: plik graficzny, JPEG, PNG, JPG, obrazek JPG
-  pt: ficheiro de imagem, JPEG, PNG, JPG, GIF
-  ro: fișier imagine, JPEG, PNG, JPG, GIF
-  sk: obrazový súbor, JPEG, PNG, JPG
-  sl: slikovna datoteka, JPEG, PNG, JPG
-  sv: bildfil, JPEG, PNG, JPG, TIFF
-  see: photo, vector graphics
+  bg: графичен файл
+  cs: obrazový soubor
+  da: billedfil
+  de: Bilddatei
+  el: αρχείο εικόνας
+  en: image file
+  es: archivo de imagen
+  et: pildifail, pildifaili
+  fi: kuvatiedosto
+  fr: fichier image
+  ga: comhad íomhá
+  hr: slikovna datoteka
+  hu: képfájl
+  it: file immagine
+  lt: vaizdo failas
+  lv: attēla fails
+  mt: fajl tal-immaġni
+  nl: afbeeldingsbestand
+  pl: plik graficzny
+  pt: ficheiro de imagem
+  ro: fișier imagine
+  sk: obrazový súbor
+  sl: slikovna datoteka
+  sv: bildfil
+  see: photo, JPEG, PNG, TIFF
 
-vector graphics:
-  bg: векторна графика, SVG
-  cs: vektorová grafika, SVG
-  da: vektorgrafik, SVG
-  de: Vektorgrafik, SVG
-  el: διανυσματικά γραφικά, SVG
-  en: vector graphics, SVG
-  es: gráficos vectoriales, SVG
-  et: vektorgraafika, SVG
-  fi: vektorigrafiikka, SVG
-  fr: image vectorielle, dessin vectoriel, SVG
-  ga: grafaic veicteora, SVG
-  hr: vektorska grafika, SVG
-  hu: vektorgrafika, SVG, vektorgrafikai
-  it: grafica vettoriale, SVG
-  lt: vektorinė grafika, SVG
-  lv: vektorgrafika, SVG
-  mt: grafika vettorjali, SVG
-  nl: vectorafbeelding, vectorgrafiek, SVG
-  pl: grafika wektorowa, SVG
-  pt: gráficos vetoriais, SVG
-  ro: grafică vectorială, SVG
-  sk: vektorová grafika, SVG
-  sl: vektorska grafika, SVG
-  sv: vektorgrafik, SVG
+JPEG:
+  bg: JPEG, JPG
+  cs: JPEG, JPG
+  da: JPEG, JPG
+  de: JPEG, JPG
+  el: JPEG, JPG
+  en: JPEG, JPG
+  es: JPEG, JPG
+  et: JPEG, JPG
+  fi: JPEG, JPG
+  fr: JPEG, JPG
+  ga: JPEG, JPG
+  hr: JPEG, JPG
+  hu: JPEG, JPG
+  it: JPEG, JPG
+  lt: JPEG, JPG
+  lv: JPEG, JPG
+  mt: JPEG, JPG
+  nl: JPEG, JPG
+  pl: JPEG, JPG
+  pt: JPEG, JPG
+  ro: JPEG, JPG
+  sk: JPEG, JPG
+  sl: JPEG, JPG
+  sv: JPEG, JPG
   see: image file
 
+PNG:
+  bg: PNG
+  cs: PNG
+  da: PNG
+  de: PNG
+  el: PNG
+  en: PNG
+  es: PNG
+  et: PNG
+  fi: PNG
+  fr: PNG
+  ga: PNG
+  hr: PNG
+  hu: PNG
+  it: PNG
+  lt: PNG
+  lv: PNG
+  mt: PNG
+  nl: PNG
+  pl: PNG
+  pt: PNG
+  ro: PNG
+  sk: PNG
+  sl: PNG
+  sv: PNG
+  see: image file
+
+TIFF:
+  bg: TIFF
+  cs: TIFF
+  da: TIFF
+  de: TIFF
+  el: TIFF
+  en: TIFF
+  es: TIFF
+  et: TIFF
+  fi: TIFF
+  fr: TIFF
+  ga: TIFF
+  hr: TIFF
+  hu: TIFF
+  it: TIFF
+  lt: TIFF
+  lv: TIFF
+  mt: TIFF
+  nl: TIFF
+  pl: TIFF
+  pt: TIFF
+  ro: TIFF
+  sk: TIFF
+  sl: TIFF
+  sv: TIFF
+  see: image file
+
+GIF:
+  bg: GIF
+  cs: GIF
+  da: GIF
+  de: GIF
+  el: GIF
+  en: GIF
+  es: GIF
+  et: GIF
+  fi: GIF
+  fr: GIF
+  ga: GIF
+  hr: GIF
+  hu: GIF
+  it: GIF
+  lt: GIF
+  lv: GIF
+  mt: GIF
+  nl: GIF-bestand
+  pl: GIF
+  pt: GIF
+  ro: GIF
+  sk: GIF
+  sl: GIF
+  sv: GIF
+  see: image file
+
+vector graphics:
+  bg: векторна графика
+  cs: vektorová grafika
+  da: vektorgrafik
+  de: Vektorgrafik
+  el: διανυσματικά γραφικά
+  en: vector graphics
+  es: gráficos vectoriales
+  et: vektorgraafika
+  fi: vektorigrafiikka
+  fr: image vectorielle, dessin vectoriel
+  ga: grafaic veicteora
+  hr: vektorska grafika
+  hu: vektorgrafika, vektorgrafikai
+  it: grafica vettoriale
+  lt: vektorinė grafika
+  lv: vektorgrafika
+  mt: grafika vettorjali
+  nl: vectorafbeelding, vectorgrafiek
+  pl: grafika wektorowa
+  pt: gráficos vetoriais
+  ro: grafică vectorială
+  sk: vektorová grafika
+  sl: vektorska grafika
+  sv: vektorgrafik
+  see: image file, SVG
+
+SVG:
+  bg: SVG
+  cs: SVG
+  da: SVG
+  de: SVG
+  el: SVG
+  en: SVG
+  es: SVG
+  et: SVG
+  fi: SVG
+  fr: SVG
+  ga: SVG
+  hr: SVG
+  hu: SVG
+  it: SVG
+  lt: SVG
+  lv: SVG
+  mt: SVG
+  nl: SVG
+  pl: SVG
+  pt: SVG
+  ro: SVG
+  sk: SVG
+  sl: SVG
+  sv: SVG
+  see: vector graphics
+
 technical drawing:
-  bg: технически чертеж, строителен чертеж, DWG, чертеж, проект на къща
-  cs: technický výkres, stavební výkres, DWG, výkres, projekt domu
-  da: teknisk tegning, bygningstegning, DWG, byggetegning, plantegning, CAD-tegning
-  de: technische Zeichnung, Bauplan, Bauzeichnung, DWG, Grundriss, CAD-Zeichnung
-  el: τεχνικό σχέδιο, σχέδιο κτιρίου, DWG, κάτοψη, αρχιτεκτονικά σχέδια, τεχνικά σχέδια
-  en: technical drawing, blueprint, building plans, DWG, construction drawings, house plans, DXF
-  es: plano técnico, dibujo técnico, DWG, ?planos, DXF, planos de obra
-  et: tehniline joonis, ehitusjoonis, DWG, joonis, joonised, ehitusprojekt, ehitusprojekti
-  fi: tekninen piirustus, rakennuspiirustukset, DWG, piirustus, piirustukset, pohjakuva, CAD-kuva
-  fr: dessin technique, plan de construction, DWG, plans d'architecte, DXF
-  ga: líníocht theicniúil, pleananna tógála, DWG, pleananna tí, líníochtaí
-  hr: tehnički crtež, nacrt, DWG, nacrt kuće, projekt kuće
-  hu: műszaki rajz, építési tervrajz, DWG, tervrajz, építési terv
-  it: disegno tecnico, planimetria edilizia, DWG, DXF
-  lt: techninis brėžinys, brėžiniai, DWG, namo projektas
-  lv: tehniskais rasējums, būvrasējumi, DWG, rasējums, mājas projekts
-  mt: disinn tekniku, pjanti tal-bini, DWG, pjanta tad-dar
-  nl: technische tekening, bouwtekening, DWG, bouwplan, grondplan
-  pl: rysunek techniczny, rysunek budowlany, DWG, projekt domu, plan budynku
-  pt: desenho técnico, planta de edifício, DWG, DXF, plantas de casas, planta de arquitetura
-  ro: desen tehnic, planuri de construcție, DWG, proiect casă, planuri de casă, ?schiță
-  sk: technický výkres, stavebný výkres, DWG, výkres, projekt domu
-  sl: tehnična risba, gradbeni načrt, DWG, načrt hiše, projekt hiše
-  sv: teknisk ritning, byggritning, ritningar, DWG, planlösning, CAD-ritning, bygglovsritning
-  see: computer-aided design, building information modelling
+  bg: технически чертеж, чертеж
+  cs: technický výkres, výkres
+  da: teknisk tegning, CAD-tegning
+  de: technische Zeichnung, CAD-Zeichnung
+  el: τεχνικό σχέδιο, τεχνικά σχέδια
+  en: technical drawing, blueprint
+  es: plano técnico, dibujo técnico, ?planos
+  et: tehniline joonis, joonis, joonised
+  fi: tekninen piirustus, piirustus, piirustukset, CAD-kuva
+  fr: dessin technique
+  ga: líníocht theicniúil, líníochtaí
+  hr: tehnički crtež, nacrt
+  hu: műszaki rajz, tervrajz
+  it: disegno tecnico
+  lt: techninis brėžinys, brėžiniai
+  lv: tehniskais rasējums, rasējums
+  mt: disinn tekniku
+  nl: technische tekening
+  pl: rysunek techniczny
+  pt: desenho técnico
+  ro: desen tehnic
+  sk: technický výkres, výkres
+  sl: tehnična risba
+  sv: teknisk ritning, ritningar, CAD-ritning
+  see: computer-aided design, building information modelling, DWG, DXF
+
+DWG:
+  bg: DWG
+  cs: DWG
+  da: DWG
+  de: DWG
+  el: DWG
+  en: DWG
+  es: DWG
+  et: DWG
+  fi: DWG
+  fr: DWG
+  ga: DWG
+  hr: DWG
+  hu: DWG
+  it: DWG
+  lt: DWG
+  lv: DWG
+  mt: DWG
+  nl: DWG
+  pl: DWG
+  pt: DWG
+  ro: DWG
+  sk: DWG
+  sl: DWG
+  sv: DWG
+  see: technical drawing
+
+DXF:
+  bg: DXF
+  cs: DXF
+  da: DXF
+  de: DXF
+  el: DXF
+  en: DXF
+  es: DXF
+  et: DXF
+  fi: DXF
+  fr: DXF
+  ga: DXF
+  hr: DXF
+  hu: DXF
+  it: DXF
+  lt: DXF
+  lv: DXF
+  mt: DXF
+  nl: DXF
+  pl: DXF
+  pt: DXF
+  ro: DXF
+  sk: DXF
+  sl: DXF
+  sv: DXF
+  see: technical drawing
+
+building plan:
+  bg: строителен чертеж, проект на къща
+  cs: stavební výkres, projekt domu
+  da: bygningstegning, byggetegning, plantegning
+  de: Bauplan, Bauzeichnung, Grundriss
+  el: σχέδιο κτιρίου, κάτοψη, αρχιτεκτονικά σχέδια
+  en: building plans, construction drawings, house plans
+  es: planos de obra
+  et: ehitusjoonis, ehitusprojekt, ehitusprojekti
+  fi: rakennuspiirustukset, pohjakuva
+  fr: plan de construction, plans d'architecte
+  ga: pleananna tógála, pleananna tí
+  hr: nacrt kuće, projekt kuće
+  hu: építési tervrajz, építési terv
+  it: planimetria edilizia
+  lt: namo projektas
+  lv: būvrasējumi, mājas projekts
+  mt: pjanti tal-bini, pjanta tad-dar
+  nl: bouwtekening, bouwplan, grondplan
+  pl: rysunek budowlany, projekt domu, plan budynku
+  pt: planta de edifício, plantas de casas, planta de arquitetura
+  ro: planuri de construcție, proiect casă, planuri de casă
+  sk: stavebný výkres, projekt domu
+  sl: gradbeni načrt, načrt hiše, projekt hiše
+  sv: byggritning, planlösning, bygglovsritning
+  see: technical drawing, architect
 
 animation:
   bg: анимация, анимационен филм, анимационни филми, рисувани филмчета
   cs: animace, animovaný film, kreslený film, animák
   da: animation, tegnefilm
-  de: Animation, Zeichentrickfilm, Erklärvideo
-  el: κινούμενα σχέδια, κινούμενη εικόνα, animation, GIF
-  en: animation, animated film, explainer video, cartoon, animations, animated video
+  de: Animation, Zeichentrickfilm
+  el: κινούμενα σχέδια, κινούμενη εικόνα, animation
+  en: animation, animated film, cartoon, animations, animated video
   es: animación, dibujos animados, animaciones
   et: animatsioon, multifilm, multikas
   fi: animaatio, piirretty
-  fr: animation vidéo, film d'animation, dessin animé, motion design
+  fr: animation vidéo, film d'animation, dessin animé
   ga: beochan, cartún, cartúin, beochana
   hr: animacija, crtani film, crtić, animirani
   hu: animáció, rajzfilm, rajzfilmok
-  it: animazione video, cartone animato, animazione, motion graphics
+  it: animazione video, cartone animato, animazione
   lt: animacija, animacinis filmas
   lv: animācija, animācijas filma, multfilma, multenes
   mt: animazzjoni, ?kartun, kartuns
@@ -406,220 +919,598 @@ animation:
   see: video, cinema
 
 e-book:
-  bg: електронна книга, аудиокнига, ebook, е-книга, аудио книга
-  cs: elektronická kniha, e-kniha, audiokniha, ebook, čtečka knih
-  da: e-bog, lydbog, ebog, eReolen
-  de: E-Book, elektronisches Buch, Hörbuch, EPUB, Kindle
-  el: ηλεκτρονικό βιβλίο, ακουστικό βιβλίο, ebook, ηλεκτρονικά βιβλία, audiobook
-  en: e-book, ebook, audiobook, EPUB, audio book
-  es: libro electrónico, audiolibro, EPUB, ebook, libro digital
-  et: e-raamat, audioraamat, e-raamatud, audioraamatud
-  fi: e-kirja, äänikirja, lukulaite, sähkökirja
-  fr: livre numérique, livre électronique, livre audio, EPUB, ebook, liseuse
-  ga: ríomhleabhar, closleabhar, ríomhleabhair, closleabhair
-  hr: e-knjiga, elektronička knjiga, audioknjiga, ebook, čitač knjiga
-  hu: e-könyv, elektronikus könyv, hangoskönyv, ebook, e-könyv-olvasó
-  it: libro elettronico, audiolibro, EPUB, ebook, libri digitali
-  lt: elektroninė knyga, el. knyga, garsinė knyga, e. knyga, audioknyga
-  lv: e-grāmata, elektroniskā grāmata, audiogrāmata
-  mt: ktieb elettroniku, ktieb bl-awdjo, ebook, kotba elettroniċi, audiobook
-  nl: e-boek, luisterboek, digitaal boek, e-book, ebook, e-reader
-  pl: książka elektroniczna, audiobook, EPUB, ebook, czytnik książek, książek elektronicznych
-  pt: livro digital, livro eletrónico, audiolivro, ebook, EPUB, livros digitais, e-reader
-  ro: carte electronică, carte audio, EPUB, ebook, audiobook
-  sk: elektronická kniha, e-kniha, audiokniha, ebook, čítačka kníh
-  sl: e-knjiga, elektronska knjiga, zvočna knjiga, ebook, bralnik knjig
-  sv: e-bok, ljudbok, e-böcker, ljudböcker, ebok, läsplatta
-  see: book, library
+  bg: електронна книга, ebook, е-книга
+  cs: elektronická kniha, e-kniha, ebook
+  da: e-bog, ebog
+  de: E-Book, elektronisches Buch
+  el: ηλεκτρονικό βιβλίο, ebook, ηλεκτρονικά βιβλία
+  en: e-book, ebook
+  es: libro electrónico, ebook, libro digital
+  et: e-raamat, e-raamatud
+  fi: e-kirja, sähkökirja
+  fr: livre numérique, livre électronique, ebook
+  ga: ríomhleabhar, ríomhleabhair
+  hr: e-knjiga, elektronička knjiga, ebook
+  hu: e-könyv, elektronikus könyv, ebook
+  it: libro elettronico, ebook, libri digitali
+  lt: elektroninė knyga, el. knyga, e. knyga
+  lv: e-grāmata, elektroniskā grāmata
+  mt: ktieb elettroniku, ebook, kotba elettroniċi
+  nl: e-boek, digitaal boek, e-book, ebook
+  pl: książka elektroniczna, ebook, książek elektronicznych
+  pt: livro digital, livro eletrónico, ebook, livros digitais
+  ro: carte electronică, ebook
+  sk: elektronická kniha, e-kniha, ebook
+  sl: e-knjiga, elektronska knjiga, ebook
+  sv: e-bok, e-böcker, ebok
+  see: book, library, EPUB, audio book
+
+EPUB:
+  bg: EPUB
+  cs: EPUB
+  da: EPUB
+  de: EPUB
+  el: EPUB
+  en: EPUB
+  es: EPUB
+  et: EPUB
+  fi: EPUB
+  fr: EPUB
+  ga: EPUB
+  hr: EPUB
+  hu: EPUB
+  it: EPUB
+  lt: EPUB
+  lv: EPUB
+  mt: EPUB
+  nl: EPUB
+  pl: EPUB
+  pt: EPUB
+  ro: EPUB
+  sk: EPUB
+  sl: EPUB
+  sv: EPUB
+  see: e-book
+
+audio book:
+  bg: аудиокнига, аудио книга
+  cs: audiokniha
+  da: lydbog
+  de: Hörbuch
+  el: audiobook, ακουστικό βιβλίο
+  en: audiobook, audio book
+  es: audiolibro
+  et: audioraamat, audioraamatud
+  fi: äänikirja
+  fr: livre audio
+  ga: closleabhar, closleabhair
+  hr: audioknjiga
+  hu: hangoskönyv
+  it: audiolibro
+  lt: audioknyga, garsinė knyga
+  lv: audiogrāmata
+  mt: audiobook, ktieb bl-awdjo
+  nl: luisterboek
+  pl: audiobook
+  pt: audiolivro
+  ro: audiobook, carte audio
+  sk: audiokniha
+  sl: zvočna knjiga
+  sv: ljudbok, ljudböcker
+  see: e-book, book, audio
 
 language:
-  bg: език, езици, език на документа, езиков
+  bg: език, езици, езиков
   cs: jazyk, jazyky, řeč, jazykový
-  da: sprog, sprogbrug
-  de: Sprache, Sprachen, Amtssprache
-  el: γλώσσα, γλώσσες, επίσημη γλώσσα
-  en: language, languages, official language, linguistics
-  es: idioma, idiomas, lengua, lengua oficial, lingüístico
-  et: keel, keeled, riigikeel, riigikeeled
-  fi: kieli, kielet, virallinen kieli
-  fr: langue, langues, langue officielle
-  ga: teanga, teangacha, teanga oifigiúil
-  hr: jezik, jezici, službeni jezik, jezični
-  hu: nyelv, nyelvek, hivatalos nyelv
-  it: lingua, lingue, lingua ufficiale, linguistico
-  lt: kalba, kalbos, valstybinė kalba
-  lv: valoda, valodas, valsts valoda
-  mt: lingwa, lingwi, ilsien uffiċjali
-  nl: taal, talen, officiële taal
-  pl: język, języki, język urzędowy
-  pt: língua, línguas, idioma, linguístico, língua oficial
-  ro: limbă, limbi, limbă oficială, lingvistic
-  sk: jazyk, jazyky, úradný jazyk, jazykový
-  sl: jezik, jeziki, uradni jezik, jezikovni
-  sv: språk, officiellt språk, språkvetenskap
-  see: translation, multilingual, language course
+  da: sprog
+  de: Sprache, Sprachen
+  el: γλώσσα, γλώσσες
+  en: language, languages
+  es: idioma, idiomas, lengua, lingüístico
+  et: keel, keeled
+  fi: kieli, kielet
+  fr: langue, langues
+  ga: teanga, teangacha
+  hr: jezik, jezici, jezični
+  hu: nyelv, nyelvek
+  it: lingua, lingue, linguistico
+  lt: kalba, kalbos
+  lv: valoda, valodas
+  mt: lingwa, lingwi
+  nl: taal, talen
+  pl: język, języki
+  pt: língua, línguas, idioma, linguístico
+  ro: limbă, limbi, lingvistic
+  sk: jazyk, jazyky, jazykový
+  sl: jezik, jeziki, jezikovni
+  sv: språk
+  see: translation, multilingual, language course, official language
+
+official language:
+  bg: официален език
+  cs: úřední jazyk
+  da: officielt sprog
+  de: Amtssprache
+  el: επίσημη γλώσσα
+  en: official language
+  es: lengua oficial
+  et: riigikeel, riigikeeled
+  fi: virallinen kieli
+  fr: langue officielle
+  ga: teanga oifigiúil
+  hr: službeni jezik
+  hu: hivatalos nyelv
+  it: lingua ufficiale
+  lt: valstybinė kalba
+  lv: valsts valoda
+  mt: ilsien uffiċjali
+  nl: officiële taal
+  pl: język urzędowy
+  pt: língua oficial
+  ro: limbă oficială
+  sk: úradný jazyk
+  sl: uradni jezik
+  sv: officiellt språk
+  see: language
 
 character encoding:
-  bg: кодиране на символи, азбука, шрифт, UTF-8
-  cs: kódování znaků, písmo, abeceda, font, UTF-8
-  da: tegnsæt, tegnkodning, skrifttype, UTF-8, font
-  de: Zeichenkodierung, Zeichensatz, Schriftart, Unicode, UTF-8, Schriften
-  el: κωδικοποίηση χαρακτήρων, γραμματοσειρά, αλφάβητο, UTF-8
-  en: character encoding, character set, font, Unicode
-  es: codificación de caracteres, juego de caracteres, tipo de letra, UTF-8, fuentes tipográficas, caracteres especiales
-  et: märgikodeering, märgistik, kirjatüüp, font, täpitähed
-  fi: merkistö, merkistökoodaus, fontti, UTF-8, kirjasintyyppi, merkistökoodauksen
-  fr: encodage des caractères, jeu de caractères, police de caractères, UTF-8, police d'écriture, ?caractères spéciaux
-  ga: ionchódú carachtar, ?cló, aibítir
-  hr: kodiranje znakova, skup znakova, pismo slova, font, UTF-8
-  hu: karakterkódolás, karakterkészlet, betűtípus, UTF-8, font, karakterkészletek
-  it: codifica dei caratteri, set di caratteri, tipo di carattere, UTF-8, ?font, caratteri speciali
-  lt: ženklų koduotė, koduotė, šriftas, koduočių
-  lv: rakstzīmju kodējums, rakstzīmju kopa, fonts
+  bg: кодиране на символи
+  cs: kódování znaků
+  da: tegnsæt, tegnkodning
+  de: Zeichenkodierung, Zeichensatz
+  el: κωδικοποίηση χαρακτήρων
+  en: character encoding, character set
+  es: codificación de caracteres, juego de caracteres
+  et: märgikodeering, märgistik
+  fi: merkistö, merkistökoodaus, merkistökoodauksen
+  fr: encodage des caractères, jeu de caractères
+  ga: ionchódú carachtar
+  hr: kodiranje znakova, skup znakova
+  hu: karakterkódolás, karakterkészlet, karakterkészletek
+  it: codifica dei caratteri, set di caratteri
+  lt: ženklų koduotė, koduotė, koduočių
+  lv: rakstzīmju kodējums, rakstzīmju kopa
   mt: kodifikazzjoni tal-karattri, sett ta' karattri
-  nl: tekencodering, tekenset, lettertype, fonts, UTF-8
-  pl: kodowanie znaków, zestaw znaków, czcionka, font, UTF-8, czcionek
-  pt: codificação de caracteres, conjunto de caracteres, tipo de letra, UTF-8, fontes tipográficas, caracteres especiais
-  ro: codificarea caracterelor, set de caractere, font, UTF-8, fonturi, diacritice
-  sk: kódovanie znakov, znaková sada, typ písma, font, UTF-8, písmo
-  sl: kodiranje znakov, nabor znakov, pisava, font, UTF-8
-  sv: teckenkodning, teckenuppsättning, typsnitt, teckensnitt, UTF-8, fonter
-  see: file format, language
+  nl: tekencodering, tekenset
+  pl: kodowanie znaków, zestaw znaków
+  pt: codificação de caracteres, conjunto de caracteres
+  ro: codificarea caracterelor, set de caractere
+  sk: kódovanie znakov, znaková sada
+  sl: kodiranje znakov, nabor znakov
+  sv: teckenkodning, teckenuppsättning
+  see: file format, language, UTF-8, Unicode
+
+UTF-8:
+  bg: UTF-8
+  cs: UTF-8
+  da: UTF-8
+  de: UTF-8
+  el: UTF-8
+  en: UTF-8
+  es: UTF-8
+  et: UTF-8
+  fi: UTF-8
+  fr: UTF-8
+  ga: UTF-8
+  hr: UTF-8
+  hu: UTF-8
+  it: UTF-8
+  lt: UTF-8
+  lv: UTF-8
+  mt: UTF-8
+  nl: UTF-8
+  pl: UTF-8
+  pt: UTF-8
+  ro: UTF-8
+  sk: UTF-8
+  sl: UTF-8
+  sv: UTF-8
+  see: character encoding
+
+Unicode:
+  bg: Unicode
+  cs: Unicode
+  da: Unicode
+  de: Unicode
+  el: Unicode
+  en: Unicode
+  es: Unicode
+  et: Unicode
+  fi: Unicode
+  fr: Unicode
+  ga: Unicode
+  hr: Unicode
+  hu: Unicode
+  it: Unicode
+  lt: Unicode
+  lv: Unicode
+  mt: Unicode
+  nl: Unicode
+  pl: Unicode
+  pt: Unicode
+  ro: Unicode
+  sk: Unicode
+  sl: Unicode
+  sv: Unicode
+  see: character encoding
+
+typeface:
+  bg: шрифт
+  cs: font, písmo
+  da: font, skrifttype
+  de: Schriftart, Schriften
+  el: γραμματοσειρά
+  en: font, typeface
+  es: tipo de letra, fuentes tipográficas
+  et: font, kirjatüüp
+  fi: fontti, kirjasintyyppi
+  fr: police de caractères, police d'écriture
+  ga: ?cló
+  hr: font, pismo slova
+  hu: font, betűtípus
+  it: ?font, tipo di carattere
+  lt: šriftas
+  lv: fonts
+  mt: font
+  nl: fonts, lettertype
+  pl: font, czcionka, czcionek
+  pt: fontes tipográficas, tipo de letra
+  ro: font, fonturi
+  sk: font, typ písma, písmo
+  sl: font, pisava
+  sv: fonter, typsnitt, teckensnitt
+  see: character encoding, graphic design
 
 unit of measurement:
-  bg: мерна единица, мерни единици, мерки, преобразуване на единици
-  cs: měrná jednotka, jednotky měření, jednotky, převod jednotek, měrných jednotek
-  da: måleenhed, enheder, omregne, omregning, mål og vægt
-  de: Maßeinheit, Einheiten, Umrechnung, Maße, Gewichte
+  bg: мерна единица, мерни единици, ?мерки
+  cs: měrná jednotka, jednotky měření, ?jednotky, měrných jednotek
+  da: måleenhed, ?enheder, mål og vægt
+  de: Maßeinheit, ?Einheiten, ?Maße
   el: μονάδα μέτρησης, μονάδες μέτρησης, μέτρα και σταθμά
-  en: unit of measurement, measurement units, unit conversion, measurement conversion, metric system
-  es: unidad de medida, unidades de medida, conversión de unidades, kilómetros
+  en: unit of measurement, measurement units
+  es: unidad de medida, unidades de medida
   et: mõõtühik, mõõtühikud
-  fi: mittayksikkö, mittayksiköt, yksikkömuunnos, mittayksikön muunnos, yksiköt, yksikkömuunnoksen
-  fr: unité de mesure, unités de mesure, kilomètres, convertir des unités, système métrique
+  fi: mittayksikkö, mittayksiköt, ?yksiköt
+  fr: unité de mesure, unités de mesure
   ga: aonad tomhais
-  hr: mjerna jedinica, mjerne jedinice, pretvorba jedinica, mjere
-  hu: mértékegység, mértékegységek, átváltás, átváltani
-  it: unità di misura, convertire unità, chilometri
+  hr: mjerna jedinica, mjerne jedinice, ?mjere
+  hu: mértékegység, mértékegységek
+  it: unità di misura
   lt: matavimo vienetas, matavimo vienetai
   lv: mērvienība, mērvienības
   mt: unità ta' kejl
-  nl: meeteenheid, maateenheid, eenheden, omrekenen, maten en gewichten
-  pl: jednostka miary, jednostki miary, miary, przelicznik jednostek, miary i wagi
-  pt: unidade de medida, unidades de medida, converter unidades, quilómetros
+  nl: meeteenheid, maateenheid, ?eenheden, maten en gewichten
+  pl: jednostka miary, jednostki miary, ?miary, miary i wagi
+  pt: unidade de medida, unidades de medida
   ro: unitate de măsură, unități de măsură
-  sk: merná jednotka, merné jednotky, jednotky, prevod jednotiek, merných jednotiek
-  sl: merska enota, merske enote, pretvorba enot, mere
-  sv: måttenhet, måttenheter, mätenhet, enheter, omvandla enheter, mått och vikt
+  sk: merná jednotka, merné jednotky, ?jednotky, merných jednotiek
+  sl: merska enota, merske enote, ?mere
+  sv: måttenhet, måttenheter, mätenhet, ?enheter, mått och vikt
   see: measuring instrument
 
 calendar:
-  bg: календар, календарен файл, дати, бележник, бележници
-  cs: kalendář, datum a čas, diář
-  da: kalender, datoer, iCal, ugekalender, ICS
-  de: Kalender, Kalenderdatei, Termine, iCal, ICS
-  el: ημερολόγιο, ημερομηνίες, ημερομηνία, ημερολόγια
-  en: calendar, dates, iCalendar, ?date
-  es: calendario, fechas, iCalendar, almanaque
-  et: kalender, kuupäevad, kalendrid
-  fi: kalenteri, päivämäärät, iCal, allakka, ICS
-  fr: calendrier, agenda, iCalendar, ICS
-  ga: féilire, dátaí, dáta, féilirí
-  hr: kalendar, datumi, rokovnik, rokovnici
-  hu: naptár, dátumok, iCal, ICS
-  it: calendario, date importanti, ?agenda, iCalendar
-  lt: kalendorius, datos
-  lv: kalendārs, datumi
-  mt: kalendarju, dati importanti
-  nl: kalender, agenda, datums, iCal, agenda's, ICS
-  pl: kalendarz, terminarz, daty
-  pt: calendário, datas, iCalendar
-  ro: calendar, date calendaristice, calendare, ?agendă
-  sk: kalendár, diár, dátum
-  sl: koledar, datumi, koledarji, rokovnik
-  sv: kalender, datum, iCal, almanacka, ICS
-  see: event, public holiday, digital calendar
+  bg: календар
+  cs: kalendář
+  da: kalender, ugekalender
+  de: Kalender
+  el: ημερολόγιο, ημερολόγια
+  en: calendar
+  es: calendario, almanaque
+  et: kalender, kalendrid
+  fi: kalenteri, allakka
+  fr: calendrier, agenda
+  ga: féilire, féilirí
+  hr: kalendar
+  hu: naptár
+  it: calendario, ?agenda
+  lt: kalendorius
+  lv: kalendārs
+  mt: kalendarju
+  nl: kalender, agenda, agenda's
+  pl: kalendarz, terminarz
+  pt: calendário
+  ro: calendar, calendare, ?agendă
+  sk: kalendár
+  sl: koledar, koledarji
+  sv: kalender, almanacka
+  see: event, public holiday, digital calendar, iCalendar
+
+iCalendar:
+  bg: iCalendar, iCal, ?ICS, календарен файл
+  cs: iCalendar, iCal, ?ICS
+  da: iCalendar, iCal, ?ICS
+  de: iCalendar, iCal, ?ICS, Kalenderdatei
+  el: iCalendar, iCal, ?ICS
+  en: iCalendar, iCal, ?ICS
+  es: iCalendar, iCal, ?ICS
+  et: iCalendar, iCal, ?ICS
+  fi: iCalendar, iCal, ?ICS
+  fr: iCalendar, iCal, ?ICS
+  ga: iCalendar, iCal, ?ICS
+  hr: iCalendar, iCal, ?ICS
+  hu: iCalendar, iCal, ?ICS
+  it: iCalendar, iCal, ?ICS
+  lt: iCalendar, iCal, ?ICS
+  lv: iCalendar, iCal, ?ICS
+  mt: iCalendar, iCal, ?ICS
+  nl: iCalendar, iCal, ?ICS
+  pl: iCalendar, iCal, ?ICS
+  pt: iCalendar, iCal, ?ICS
+  ro: iCalendar, iCal, ?ICS
+  sk: iCalendar, iCal, ?ICS
+  sl: iCalendar, iCal, ?ICS
+  sv: iCalendar, iCal, ?ICS
+  see: calendar
+
+calendar date:
+  bg: дати
+  cs: datum
+  da: datoer
+  de: Datum
+  el: ημερομηνίες, ημερομηνία
+  en: dates, ?date
+  es: fechas
+  et: kuupäevad
+  fi: päivämäärät
+  fr: ?date
+  ga: dátaí, dáta
+  hr: datumi
+  hu: dátumok
+  it: data di calendario
+  lt: datos
+  lv: datumi
+  mt: data tal-kalendarju
+  nl: datums
+  pl: daty
+  pt: datas
+  ro: date calendaristice
+  sk: dátum
+  sl: datumi
+  sv: datum
+  see: calendar
 
 technical interface:
-  bg: интерфейс за данни, крайна точка
-  cs: datové rozhraní, koncový bod
-  da: datasnitflade, grænseflade, endepunkt
-  de: Datenschnittstelle, Endpunkt, Datenanbindung, Schnittstelle für Daten
-  el: διεπαφή δεδομένων, τελικό σημείο
-  en: data interface, endpoint, data feed
-  es: interfaz de datos, punto de acceso a datos
-  et: andmeliides, otspunkt
-  fi: tietorajapinta, päätepiste
-  fr: interface de données, point d'accès aux données, flux de données
-  ga: comhéadan sonraí, críochphointe
-  hr: podatkovno sučelje, krajnja točka
-  hu: adatinterfész, végpont, adatkapcsolat, végpontok, adatkapcsolatok
-  it: interfaccia dati, endpoint, flusso di dati
+  bg: интерфейс за данни
+  cs: datové rozhraní
+  da: datasnitflade, grænseflade
+  de: Datenschnittstelle, Datenanbindung, Schnittstelle für Daten
+  el: διεπαφή δεδομένων
+  en: data interface
+  es: interfaz de datos
+  et: andmeliides
+  fi: tietorajapinta
+  fr: interface de données
+  ga: comhéadan sonraí
+  hr: podatkovno sučelje
+  hu: adatinterfész, adatkapcsolat, adatkapcsolatok
+  it: interfaccia dati
+  lt: duomenų mainų sąsaja
+  lv: datu saskarne
+  mt: interfaċċja tad-data
+  nl: koppelvlak
+  pl: interfejs danych
+  pt: interface de dados
+  ro: interfață de date
+  sk: dátové rozhranie
+  sl: podatkovni vmesnik
+  sv: datagränssnitt
+  see: application programming interface, web service, data endpoint
+
+data endpoint:
+  bg: крайна точка
+  cs: koncový bod
+  da: endepunkt
+  de: Endpunkt
+  el: τελικό σημείο
+  en: endpoint
+  es: punto de acceso a datos
+  et: otspunkt
+  fi: päätepiste
+  fr: point d'accès aux données
+  ga: críochphointe
+  hr: krajnja točka
+  hu: végpont, végpontok
+  it: endpoint
   lt: galinis taškas, prieigos taškas prie duomenų
-  lv: datu saskarne, galapunkts
-  mt: interfaċċja tad-data, punt aħħari
-  nl: koppelvlak, eindpunt
-  pl: interfejs danych, punkt końcowy
-  pt: interface de dados, ponto de acesso a dados
-  ro: interfață de date, punct final
-  sk: dátové rozhranie, koncový bod
-  sl: podatkovni vmesnik, končna točka
-  sv: datagränssnitt, ändpunkt, dataflöde
-  see: application programming interface, web service
+  lv: galapunkts
+  mt: punt aħħari
+  nl: eindpunt
+  pl: punkt końcowy
+  pt: ponto de acesso a dados
+  ro: punct final
+  sk: koncový bod
+  sl: končna točka
+  sv: ändpunkt
+  see: technical interface, application programming interface
 
 linked data:
-  bg: свързани данни, семантичен уеб, RDF
-  cs: propojená data, sémantický web, RDF
-  da: linkede data, semantisk web, RDF
-  de: Linked Data, verknüpfte Daten, Semantic Web, RDF
-  el: διασυνδεδεμένα δεδομένα, σημασιολογικός ιστός, RDF, linked data
-  en: linked data, linked open data, semantic web, RDF
-  es: datos enlazados, web semántica, RDF
-  et: lingitud andmed, semantiline veeb, RDF
-  fi: linkitetty data, semanttinen web, RDF
-  fr: données liées, web sémantique, web de données, RDF, linked data
-  ga: sonraí nasctha, gréasán séimeantach, RDF
-  hr: povezani podaci, semantički web, RDF
-  hu: kapcsolt adatok, szemantikus web, RDF
-  it: dati collegati, linked data, web semantico, RDF
-  lt: susietieji duomenys, semantinis žiniatinklis, RDF
-  lv: saistītie dati, semantiskais tīmeklis, RDF
-  mt: data konnessa, web semantiku, RDF
-  nl: gekoppelde data, linked data, semantisch web, RDF
-  pl: dane powiązane, sieć semantyczna, linked data, RDF
-  pt: dados ligados, web semântica, RDF
-  ro: date interconectate, web semantic, RDF
-  sk: prepojené údaje, sémantický web, RDF
-  sl: povezani podatki, semantični splet, RDF
-  sv: länkade data, semantisk webb, RDF
-  see: knowledge graph, ontology, graph database
+  bg: свързани данни
+  cs: propojená data
+  da: linkede data
+  de: Linked Data, verknüpfte Daten
+  el: διασυνδεδεμένα δεδομένα, linked data
+  en: linked data, linked open data
+  es: datos enlazados
+  et: lingitud andmed
+  fi: linkitetty data
+  fr: données liées, web de données, linked data
+  ga: sonraí nasctha
+  hr: povezani podaci
+  hu: kapcsolt adatok
+  it: dati collegati, linked data
+  lt: susietieji duomenys
+  lv: saistītie dati
+  mt: data konnessa
+  nl: gekoppelde data, linked data
+  pl: dane powiązane, linked data
+  pt: dados ligados
+  ro: date interconectate
+  sk: prepojené údaje
+  sl: povezani podatki
+  sv: länkade data
+  see: knowledge graph, ontology, graph database, RDF
+
+RDF:
+  bg: RDF
+  cs: RDF
+  da: RDF
+  de: RDF
+  el: RDF
+  en: RDF
+  es: RDF
+  et: RDF
+  fi: RDF
+  fr: RDF
+  ga: RDF
+  hr: RDF
+  hu: RDF
+  it: RDF
+  lt: RDF
+  lv: RDF
+  mt: RDF
+  nl: RDF
+  pl: RDF
+  pt: RDF
+  ro: RDF
+  sk: RDF
+  sl: RDF
+  sv: RDF
+  see: linked data
+
+semantic web:
+  bg: семантичен уеб
+  cs: sémantický web
+  da: semantisk web
+  de: Semantic Web
+  el: σημασιολογικός ιστός
+  en: semantic web
+  es: web semántica
+  et: semantiline veeb
+  fi: semanttinen web
+  fr: web sémantique
+  ga: gréasán séimeantach
+  hr: semantički web
+  hu: szemantikus web
+  it: web semantico
+  lt: semantinis žiniatinklis
+  lv: semantiskais tīmeklis
+  mt: web semantiku
+  nl: semantisch web
+  pl: sieć semantyczna
+  pt: web semântica
+  ro: web semantic
+  sk: sémantický web
+  sl: semantični splet
+  sv: semantisk webb
+  see: linked data, ontology
 
 scientific data format:
-  bg: научен формат за данни, NetCDF
-  cs: vědecký datový formát, NetCDF, HDF5
-  da: videnskabeligt dataformat, NetCDF, HDF5
-  de: wissenschaftliches Datenformat, NetCDF, HDF5, GRIB
-  el: επιστημονική μορφή δεδομένων, NetCDF, HDF5
-  en: scientific data format, NetCDF, HDF5, GRIB
-  es: formato de datos científicos, NetCDF, HDF5, GRIB
-  et: teadusandmete vorming, NetCDF, HDF5
-  fi: tieteellinen dataformaatti, NetCDF, HDF5, GRIB
-  fr: format de données scientifiques, NetCDF, HDF5, GRIB
-  ga: formáid sonraí eolaíocha, NetCDF, HDF5
-  hr: znanstveni format podataka, NetCDF, HDF5
-  hu: tudományos adatformátum, NetCDF, HDF5
-  it: formato di dati scientifici, NetCDF, HDF5, GRIB
-  lt: mokslinių duomenų formatas, NetCDF, HDF5
-  lv: zinātnisko datu formāts, NetCDF, HDF5
-  mt: format ta' data xjentifika, NetCDF, HDF5
-  nl: wetenschappelijk dataformaat, NetCDF, HDF5, GRIB
-  pl: format danych naukowych, NetCDF, HDF5
-  pt: formato de dados científicos, NetCDF, HDF5
-  ro: format de date științifice, NetCDF, HDF5
-  sk: vedecký dátový formát, NetCDF, HDF5
-  sl: znanstveni podatkovni format, NetCDF, HDF5
-  sv: vetenskapligt dataformat, NetCDF, HDF5, GRIB
-  see: file format, climate model
+  bg: научен формат за данни
+  cs: vědecký datový formát
+  da: videnskabeligt dataformat
+  de: wissenschaftliches Datenformat
+  el: επιστημονική μορφή δεδομένων
+  en: scientific data format
+  es: formato de datos científicos
+  et: teadusandmete vorming
+  fi: tieteellinen dataformaatti
+  fr: format de données scientifiques
+  ga: formáid sonraí eolaíocha
+  hr: znanstveni format podataka
+  hu: tudományos adatformátum
+  it: formato di dati scientifici
+  lt: mokslinių duomenų formatas
+  lv: zinātnisko datu formāts
+  mt: format ta' data xjentifika
+  nl: wetenschappelijk dataformaat
+  pl: format danych naukowych
+  pt: formato de dados científicos
+  ro: format de date științifice
+  sk: vedecký dátový formát
+  sl: znanstveni podatkovni format
+  sv: vetenskapligt dataformat
+  see: file format, NetCDF, HDF5, GRIB
+
+NetCDF:
+  bg: NetCDF
+  cs: NetCDF
+  da: NetCDF
+  de: NetCDF
+  el: NetCDF
+  en: NetCDF
+  es: NetCDF
+  et: NetCDF
+  fi: NetCDF
+  fr: NetCDF
+  ga: NetCDF
+  hr: NetCDF
+  hu: NetCDF
+  it: NetCDF
+  lt: NetCDF
+  lv: NetCDF
+  mt: NetCDF
+  nl: NetCDF
+  pl: NetCDF
+  pt: NetCDF
+  ro: NetCDF
+  sk: NetCDF
+  sl: NetCDF
+  sv: NetCDF
+  see: scientific data format, HDF5, GRIB
+
+HDF5:
+  bg: HDF5
+  cs: HDF5
+  da: HDF5
+  de: HDF5
+  el: HDF5
+  en: HDF5
+  es: HDF5
+  et: HDF5
+  fi: HDF5
+  fr: HDF5
+  ga: HDF5
+  hr: HDF5
+  hu: HDF5
+  it: HDF5
+  lt: HDF5
+  lv: HDF5
+  mt: HDF5
+  nl: HDF5
+  pl: HDF5
+  pt: HDF5
+  ro: HDF5
+  sk: HDF5
+  sl: HDF5
+  sv: HDF5
+  see: scientific data format
+
+GRIB:
+  bg: GRIB
+  cs: GRIB
+  da: GRIB
+  de: GRIB
+  el: GRIB
+  en: GRIB
+  es: GRIB
+  et: GRIB
+  fi: GRIB
+  fr: GRIB
+  ga: GRIB
+  hr: GRIB
+  hu: GRIB
+  it: GRIB
+  lt: GRIB
+  lv: GRIB
+  mt: GRIB
+  nl: GRIB
+  pl: GRIB
+  pt: GRIB
+  ro: GRIB
+  sk: GRIB
+  sl: GRIB
+  sv: GRIB
+  see: scientific data format, NetCDF
 
 CSV:
   bg: CSV, стойности разделени със запетая
@@ -627,7 +1518,7 @@ CSV:
   da: CSV, kommasepareret fil
   de: CSV, CSV-Datei, kommagetrennte Werte
   el: CSV, αρχείο CSV
-  en: CSV, comma-separated values, TSV
+  en: CSV, comma-separated values
   es: CSV, archivo CSV, valores separados por comas
   et: CSV, komaga eraldatud väärtused
   fi: CSV, csv-tiedosto, pilkuin erotetut arvot
@@ -646,7 +1537,34 @@ CSV:
   sk: CSV, hodnoty oddelené čiarkou
   sl: CSV, vrednosti ločene z vejico
   sv: CSV, csv-fil, kommaseparerad fil
-  see: spreadsheet, file format
+  see: spreadsheet, file format, TSV
+
+TSV:
+  bg: TSV
+  cs: TSV
+  da: TSV
+  de: TSV
+  el: TSV
+  en: TSV
+  es: TSV
+  et: TSV
+  fi: TSV
+  fr: TSV
+  ga: TSV
+  hr: TSV
+  hu: TSV
+  it: TSV
+  lt: TSV
+  lv: TSV
+  mt: TSV
+  nl: TSV
+  pl: TSV
+  pt: TSV
+  ro: TSV
+  sk: TSV
+  sl: TSV
+  sv: TSV
+  see: CSV
 
 JSON:
   bg: JSON
@@ -681,7 +1599,7 @@ XML:
   da: XML, xml-fil
   de: XML, XML-Datei
   el: XML
-  en: XML, XML file, XSD
+  en: XML, XML file
   es: XML, archivo XML
   et: XML
   fi: XML, xml-tiedosto
@@ -700,7 +1618,34 @@ XML:
   sk: XML
   sl: XML
   sv: XML, xml-fil
-  see: file format
+  see: file format, XSD
+
+XSD:
+  bg: XSD
+  cs: XSD
+  da: XSD
+  de: XSD
+  el: XSD
+  en: XSD
+  es: XSD
+  et: XSD
+  fi: XSD
+  fr: XSD
+  ga: XSD
+  hr: XSD
+  hu: XSD
+  it: XSD
+  lt: XSD
+  lv: XSD
+  mt: XSD
+  nl: XSD
+  pl: XSD
+  pt: XSD
+  ro: XSD
+  sk: XSD
+  sl: XSD
+  sv: XSD
+  see: XML
 
 PDF:
   bg: PDF, PDF файл
@@ -735,7 +1680,7 @@ HTML:
   da: HTML, html-side
   de: HTML, HTML-Seite
   el: HTML, σελίδα HTML
-  en: HTML, HTML page, HTML table
+  en: HTML, HTML page
   es: HTML, página HTML
   et: HTML, HTML-leht
   fi: HTML, html-sivu
@@ -922,13 +1867,13 @@ Parquet:
   bg: Parquet
   cs: Parquet
   da: Parquet
-  de: Parquet, Spaltenformat
+  de: Parquet
   el: Parquet
-  en: Parquet, Apache Parquet, columnar format, Arrow
-  es: Parquet, formato en columnas
+  en: Parquet, Apache Parquet
+  es: Parquet
   et: Parquet
   fi: Parquet
-  fr: Parquet, format en colonnes
+  fr: Parquet
   ga: Parquet
   hr: Parquet
   hu: Parquet
@@ -948,28 +1893,28 @@ Parquet:
 RSS feed:
   bg: RSS, RSS емисия
   cs: RSS, RSS kanál
-  da: RSS, RSS-feed, nyhedsfeed
-  de: RSS, RSS-Feed, Newsfeed
+  da: RSS, RSS-feed
+  de: RSS, RSS-Feed
   el: RSS, ροή RSS
-  en: RSS, RSS feed, Atom feed, news feed
+  en: RSS, RSS feed
   es: RSS, canal RSS, fuente RSS
   et: RSS, RSS-voog
-  fi: RSS, RSS-syöte, uutissyöte, RSS-syötteen
-  fr: RSS, flux RSS, fil d'actualité
+  fi: RSS, RSS-syöte, RSS-syötteen
+  fr: RSS, flux RSS
   ga: RSS, fotha RSS
   hr: RSS, RSS kanal
-  hu: RSS, RSS-hírfolyam, hírcsatorna, hírcsatornák
+  hu: RSS, RSS-hírfolyam
   it: RSS, feed RSS
   lt: RSS, RSS kanalas
   lv: RSS, RSS plūsma
   mt: RSS, fil RSS
-  nl: RSS, RSS-feed, nieuwsfeed
+  nl: RSS, RSS-feed
   pl: RSS, kanał RSS
   pt: RSS, feed RSS
   ro: RSS, flux RSS
   sk: RSS, RSS kanál
   sl: RSS, vir RSS
-  sv: RSS, RSS-flöde, nyhetsflöde
+  sv: RSS, RSS-flöde
   see: news, newsletter
 
 GraphQL:
@@ -1000,57 +1945,84 @@ GraphQL:
   see: application programming interface
 
 SOAP:
-  bg: SOAP, WSDL
-  cs: SOAP, WSDL
-  da: SOAP, WSDL
-  de: SOAP, WSDL, SOAP-Schnittstelle
-  el: SOAP, WSDL
-  en: ?SOAP, WSDL, SOAP web service
-  es: SOAP, WSDL
-  et: SOAP, WSDL
-  fi: SOAP, WSDL, SOAP-rajapinta
-  fr: SOAP, WSDL, service SOAP
-  ga: SOAP, WSDL
-  hr: SOAP, WSDL
-  hu: SOAP, WSDL
-  it: SOAP, WSDL
-  lt: SOAP, WSDL
-  lv: SOAP, WSDL
-  mt: SOAP, WSDL
-  nl: SOAP, WSDL
-  pl: SOAP, WSDL
-  pt: SOAP, WSDL
-  ro: SOAP, WSDL
-  sk: SOAP, WSDL
-  sl: SOAP, WSDL
-  sv: SOAP, WSDL
-  see: web service, XML
+  bg: SOAP
+  cs: SOAP
+  da: SOAP
+  de: SOAP, SOAP-Schnittstelle
+  el: SOAP
+  en: ?SOAP, SOAP web service
+  es: SOAP
+  et: SOAP
+  fi: SOAP, SOAP-rajapinta
+  fr: SOAP, service SOAP
+  ga: SOAP
+  hr: SOAP
+  hu: SOAP
+  it: SOAP
+  lt: SOAP
+  lv: SOAP
+  mt: SOAP
+  nl: SOAP
+  pl: SOAP
+  pt: SOAP
+  ro: SOAP
+  sk: SOAP
+  sl: SOAP
+  sv: SOAP
+  see: web service, XML, WSDL
+
+WSDL:
+  bg: WSDL
+  cs: WSDL
+  da: WSDL
+  de: WSDL
+  el: WSDL
+  en: WSDL
+  es: WSDL
+  et: WSDL
+  fi: WSDL
+  fr: WSDL
+  ga: WSDL
+  hr: WSDL
+  hu: WSDL
+  it: WSDL
+  lt: WSDL
+  lv: WSDL
+  mt: WSDL
+  nl: WSDL
+  pl: WSDL
+  pt: WSDL
+  ro: WSDL
+  sk: WSDL
+  sl: WSDL
+  sv: WSDL
+  see: SOAP
 
 OpenAPI:
   bg: OpenAPI, Swagger
   cs: OpenAPI, Swagger
   da: OpenAPI, Swagger
-  de: OpenAPI, Swagger, API-Spezifikation, Schnittstellenbeschreibung
+  de: OpenAPI, Swagger
   el: OpenAPI, Swagger
-  en: OpenAPI, Swagger, API specification, API description
-  es: OpenAPI, Swagger, especificación de API
+  en: OpenAPI, Swagger
+  es: OpenAPI, Swagger
   et: OpenAPI, Swagger
-  fi: OpenAPI, Swagger, rajapintakuvaus, rajapintakuvauksen
-  fr: OpenAPI, Swagger, spécification d'API
+  fi: OpenAPI, Swagger
+  fr: OpenAPI, Swagger
   ga: OpenAPI, Swagger
   hr: OpenAPI, Swagger
   hu: OpenAPI, Swagger
-  it: OpenAPI, Swagger, specifica API
+  it: OpenAPI, Swagger
   lt: OpenAPI, Swagger
   lv: OpenAPI, Swagger
   mt: OpenAPI, Swagger
-  nl: OpenAPI, Swagger, API-specificatie
-  pl: OpenAPI, Swagger, specyfikacja API
+  nl: OpenAPI, Swagger
+  pl: OpenAPI, Swagger
   pt: OpenAPI, Swagger
   ro: OpenAPI, Swagger
   sk: OpenAPI, Swagger
   sl: OpenAPI, Swagger
-  sv: OpenAPI, Swagger, API-specifikation
+  sv: OpenAPI, Swagger
   see: application programming interface, technical documentation
 
 OData:
@@ -1084,13 +2056,13 @@ SDMX:
   bg: SDMX
   cs: SDMX
   da: SDMX
-  de: SDMX, Austauschformat für Statistik
+  de: SDMX
   el: SDMX
-  en: SDMX, statistical data exchange
+  en: SDMX
   es: SDMX
   et: SDMX
   fi: SDMX
-  fr: SDMX, échange de données statistiques
+  fr: SDMX
   ga: SDMX
   hr: SDMX
   hu: SDMX
@@ -1108,85 +2080,220 @@ SDMX:
   see: statistics, data exchange
 
 DCAT:
-  bg: DCAT, DCAT-AP
-  cs: DCAT, DCAT-AP
-  da: DCAT, DCAT-AP
-  de: DCAT, DCAT-AP
-  el: DCAT, DCAT-AP
-  en: DCAT, DCAT-AP
-  es: DCAT, DCAT-AP
-  et: DCAT, DCAT-AP
-  fi: DCAT, DCAT-AP
-  fr: DCAT, DCAT-AP
-  ga: DCAT, DCAT-AP
-  hr: DCAT, DCAT-AP
-  hu: DCAT, DCAT-AP
-  it: DCAT, DCAT-AP
-  lt: DCAT, DCAT-AP
-  lv: DCAT, DCAT-AP
-  mt: DCAT, DCAT-AP
-  nl: DCAT, DCAT-AP
-  pl: DCAT, DCAT-AP
-  pt: DCAT, DCAT-AP
-  ro: DCAT, DCAT-AP
-  sk: DCAT, DCAT-AP
-  sl: DCAT, DCAT-AP
-  sv: DCAT, DCAT-AP
-  see: data catalogue, metadata
+  bg: DCAT
+  cs: DCAT
+  da: DCAT
+  de: DCAT
+  el: DCAT
+  en: DCAT
+  es: DCAT
+  et: DCAT
+  fi: DCAT
+  fr: DCAT
+  ga: DCAT
+  hr: DCAT
+  hu: DCAT
+  it: DCAT
+  lt: DCAT
+  lv: DCAT
+  mt: DCAT
+  nl: DCAT
+  pl: DCAT
+  pt: DCAT
+  ro: DCAT
+  sk: DCAT
+  sl: DCAT
+  sv: DCAT
+  see: data catalogue, metadata, DCAT-AP
+
+DCAT-AP:
+  bg: DCAT-AP
+  cs: DCAT-AP
+  da: DCAT-AP
+  de: DCAT-AP
+  el: DCAT-AP
+  en: DCAT-AP
+  es: DCAT-AP
+  et: DCAT-AP
+  fi: DCAT-AP
+  fr: DCAT-AP
+  ga: DCAT-AP
+  hr: DCAT-AP
+  hu: DCAT-AP
+  it: DCAT-AP
+  lt: DCAT-AP
+  lv: DCAT-AP
+  mt: DCAT-AP
+  nl: DCAT-AP
+  pl: DCAT-AP
+  pt: DCAT-AP
+  ro: DCAT-AP
+  sk: DCAT-AP
+  sl: DCAT-AP
+  sv: DCAT-AP
+  see: DCAT, data catalogue, metadata
 
 MP3:
-  bg: MP3, WAV, аудио файл
-  cs: MP3, WAV, zvukový soubor
-  da: MP3, WAV
-  de: MP3, WAV, Audiodatei, Tondatei
-  el: MP3, WAV
-  en: MP3, WAV, audio file, sound file
-  es: MP3, WAV, archivo de audio
-  et: MP3, WAV, helifail, helifaili
-  fi: MP3, WAV, äänitiedosto
-  fr: MP3, WAV, fichier audio
-  ga: MP3, WAV, comhad fuaime
-  hr: MP3, WAV, zvučna datoteka
-  hu: MP3, WAV, hangfájl
-  it: MP3, WAV, file audio
-  lt: MP3, WAV, garso failas
-  lv: MP3, WAV, audio fails
-  mt: MP3, WAV, fajl awdjo
-  nl: MP3, WAV, audiobestand, geluidsbestand
-  pl: MP3, WAV, plik dźwiękowy
-  pt: MP3, WAV, ficheiro de áudio
-  ro: MP3, WAV, fișier audio
-  sk: MP3, WAV, zvukový súbor
-  sl: MP3, WAV, zvočna datoteka
-  sv: MP3, WAV
-  see: audio, music
+  bg: MP3
+  cs: MP3
+  da: MP3
+  de: MP3
+  el: MP3
+  en: MP3
+  es: MP3
+  et: MP3
+  fi: MP3
+  fr: MP3
+  ga: MP3
+  hr: MP3
+  hu: MP3
+  it: MP3
+  lt: MP3
+  lv: MP3
+  mt: MP3
+  nl: MP3
+  pl: MP3
+  pt: MP3
+  ro: MP3
+  sk: MP3
+  sl: MP3
+  sv: MP3
+  see: audio file, audio, music
+
+WAV:
+  bg: WAV
+  cs: WAV
+  da: WAV
+  de: WAV
+  el: WAV
+  en: WAV
+  es: WAV
+  et: WAV
+  fi: WAV
+  fr: WAV
+  ga: WAV
+  hr: WAV
+  hu: WAV
+  it: WAV
+  lt: WAV
+  lv: WAV
+  mt: WAV
+  nl: WAV
+  pl: WAV
+  pt: WAV
+  ro: WAV
+  sk: WAV
+  sl: WAV
+  sv: WAV
+  see: audio file
+
+audio file:
+  bg: аудио файл
+  cs: zvukový soubor
+  da: audiofil
+  de: Audiodatei, Tondatei
+  el: ηχητικό αρχείο
+  en: audio file, sound file
+  es: archivo de audio
+  et: helifail, helifaili
+  fi: äänitiedosto
+  fr: fichier audio
+  ga: comhad fuaime
+  hr: zvučna datoteka
+  hu: hangfájl
+  it: file audio
+  lt: garso failas
+  lv: audio fails
+  mt: fajl awdjo
+  nl: audiobestand, geluidsbestand
+  pl: plik dźwiękowy
+  pt: ficheiro de áudio
+  ro: fișier audio
+  sk: zvukový súbor
+  sl: zvočna datoteka
+  sv: audiofil
+  see: MP3, audio, WAV
 
 MP4:
-  bg: MP4, MPEG, видео файл
-  cs: MP4, MPEG, videosoubor
-  da: MP4, MPEG, videofil
-  de: MP4, MPEG, Videodatei
-  el: MP4, MPEG, αρχείο βίντεο
-  en: MP4, MPEG, video file
-  es: MP4, MPEG, archivo de vídeo
-  et: MP4, MPEG, videofail, videofaili
-  fi: MP4, MPEG, videotiedosto
-  fr: MP4, MPEG, fichier vidéo
-  ga: MP4, MPEG, comhad físeáin
-  hr: MP4, MPEG, videodatoteka
-  hu: MP4, MPEG, videofájl
-  it: MP4, MPEG, file video
-  lt: MP4, MPEG, vaizdo įrašo failas
-  lv: MP4, MPEG, video fails
-  mt: MP4, MPEG, fajl tal-vidjo
-  nl: MP4, MPEG, videobestand
-  pl: MP4, MPEG, plik wideo
-  pt: MP4, MPEG, ficheiro de vídeo
-  ro: MP4, MPEG, fișier video
-  sk: MP4, MPEG, videosúbor
-  sl: MP4, MPEG, videodatoteka
-  sv: MP4, MPEG, videofil
-  see: video
+  bg: MP4
+  cs: MP4
+  da: MP4
+  de: MP4
+  el: MP4
+  en: MP4
+  es: MP4
+  et: MP4
+  fi: MP4
+  fr: MP4
+  ga: MP4
+  hr: MP4
+  hu: MP4
+  it: MP4
+  lt: MP4
+  lv: MP4
+  mt: MP4
+  nl: MP4
+  pl: MP4
+  pt: MP4
+  ro: MP4
+  sk: MP4
+  sl: MP4
+  sv: MP4
+  see: video, MPEG, video file
+
+MPEG:
+  bg: MPEG
+  cs: MPEG
+  da: MPEG
+  de: MPEG
+  el: MPEG
+  en: MPEG
+  es: MPEG
+  et: MPEG
+  fi: MPEG
+  fr: MPEG
+  ga: MPEG
+  hr: MPEG
+  hu: MPEG
+  it: MPEG
+  lt: MPEG
+  lv: MPEG
+  mt: MPEG
+  nl: MPEG
+  pl: MPEG
+  pt: MPEG
+  ro: MPEG
+  sk: MPEG
+  sl: MPEG
+  sv: MPEG
+  see: video file, MP4
+
+video file:
+  bg: видео файл
+  cs: videosoubor
+  da: videofil
+  de: Videodatei
+  el: αρχείο βίντεο
+  en: video file
+  es: archivo de vídeo
+  et: videofail, videofaili
+  fi: videotiedosto
+  fr: fichier vidéo
+  ga: comhad físeáin
+  hr: videodatoteka
+  hu: videofájl
+  it: file video
+  lt: vaizdo įrašo failas
+  lv: video fails
+  mt: fajl tal-vidjo
+  nl: videobestand
+  pl: plik wideo
+  pt: ficheiro de vídeo
+  ro: fișier video
+  sk: videosúbor
+  sl: videodatoteka
+  sv: videofil
+  see: MP4, video
 
 podcast:
   bg: подкаст, podcast
@@ -1198,7 +2305,7 @@ podcast:
   es: podcast, podcasts
   et: taskuhääling, podcast, podcastid
   fi: podcast, podi
-  fr: podcast, balado, émission audio
+  fr: podcast, balado
   ga: podchraoladh, podchraoltaí, podcast
   hr: podcast
   hu: podcast, podcastok
@@ -1207,7 +2314,7 @@ podcast:
   lv: podkāsts, aplāde, podcast, raidieraksts, aplāžu
   mt: podcast, podcasts
   nl: podcast
-  pl: podcast, audycja
+  pl: podcast
   pt: podcast, podcasts
   ro: podcast, podcasturi
   sk: podcast
@@ -1382,8 +2489,8 @@ Dutch:
   cs: nizozemština, holandština
   da: nederlandsk, hollandsk
   de: Niederländisch, Holländisch
-  el: ολλανδικά, ολλανδική γλώσσα, φλαμανδικά
-  en: Dutch, Dutch language, Flemish
+  el: ολλανδικά, ολλανδική γλώσσα
+  en: Dutch, Dutch language
   es: neerlandés, holandés
   et: hollandi keel
   fi: hollannin kieli
@@ -1395,7 +2502,7 @@ Dutch:
   lt: olandų kalba, nyderlandų kalba
   lv: nīderlandiešu valoda, holandiešu valoda
   mt: Olandiż
-  nl: Nederlands, Vlaams
+  nl: Nederlands
   pl: język niderlandzki, niderlandzki, holenderski, niderlandzkiego, holenderskiego
   pt: neerlandês, holandês
   ro: limba neerlandeză, olandeză
@@ -1847,7 +2954,7 @@ Irish:
   et: iiri keel
   fi: iirin kieli
   fr: irlandais, gaélique
-  ga: Gaeilge, Gaeltacht, Gaeilgeoir
+  ga: Gaeilge
   hr: irski jezik, irski
   hu: ír nyelv, ?ír
   it: irlandese, gaelico

@@ -4,20 +4,20 @@ telecommunications:
   bg: телекомуникации, далекосъобщения, електронни съобщения, телеком, телекомуникационен, телекомуникационни
   cs: telekomunikace, elektronické komunikace, telekomunikační
   da: telekommunikation, elektronisk kommunikation, tele, telebranche, telesektor
-  de: Telekommunikation, elektronische Kommunikation, TK, Telekom, Telko
-  el: τηλεπικοινωνίες, ηλεκτρονικές επικοινωνίες, τηλεπικοινωνιακός, επικοινωνίες
-  en: telecommunications, telecoms, electronic communications, telco
+  de: Telekommunikation, elektronische Kommunikation, TK
+  el: τηλεπικοινωνίες, ηλεκτρονικές επικοινωνίες, τηλεπικοινωνιακός
+  en: telecommunications, telecoms, electronic communications
   es: telecomunicaciones, comunicaciones electrónicas, telecomunicación, telecos, telecom
-  et: telekommunikatsioon, elektrooniline side, ?side, sidefirma, telekom
+  et: telekommunikatsioon, elektrooniline side, ?side, telekom
   fi: televiestintä, tietoliikenne, sähköinen viestintä, telekommunikaatio, tele, televiestintäala, tietoliikenteen
   fr: télécommunications, télécoms, communications électroniques
-  ga: teileachumarsáid, cumarsáid leictreonach, cumarsáid
+  ga: teileachumarsáid, cumarsáid leictreonach
   hr: telekomunikacije, elektroničke komunikacije, telekom, telekomunikacijski
   hu: távközlés, telekommunikáció, elektronikus hírközlés
   it: telecomunicazioni, comunicazioni elettroniche, tlc
   lt: telekomunikacijos, elektroniniai ryšiai, ?ryšiai, ryšio paslaugos
   lv: telekomunikācijas, elektroniskie sakari, ?sakari, sakaru pakalpojumi
-  mt: telekomunikazzjoni, komunikazzjonijiet elettroniċi, komunikazzjoni
+  mt: telekomunikazzjoni, komunikazzjonijiet elettroniċi
   nl: telecommunicatie, telecom, elektronische communicatie
   pl: telekomunikacja, łączność elektroniczna, telekom, telekomunikacyjny, łączność, telekomu
   pt: telecomunicações, comunicações eletrónicas, telecomunicação
@@ -28,41 +28,68 @@ telecommunications:
   see: internet, mobile network, telephone
 
 telecom operator:
-  bg: телекомуникационен оператор, мобилен оператор, оператор, Виваком, Йеттел
-  cs: telekomunikační operátor, mobilní operátor, operátor, T-Mobile, Vodafone
-  da: teleselskab, teleudbyder, mobilselskab, TDC, Telenor, mobiludbyder
-  de: Telekommunikationsanbieter, Mobilfunkanbieter, Handyanbieter, Vodafone
-  el: πάροχος τηλεπικοινωνιών, εταιρεία κινητής τηλεφωνίας, Cosmote, Vodafone, πάροχοι κινητής
-  en: telecom operator, network operator, mobile operator, phone company, telephone company, mobile provider
-  es: operador de telecomunicaciones, operador móvil, operadora, compañía telefónica, Movistar, operadores, operadoras
-  et: sideettevõtja, telekommunikatsiooniettevõte, mobiilioperaator, Telia, Elisa, Tele2
-  fi: teleoperaattori, operaattori, matkapuhelinoperaattori, Elisa, teleyritys, teleyrityksen
-  fr: opérateur télécom, opérateur de télécommunications, opérateur mobile, SFR
-  ga: oibreoir teileachumarsáide, oibreoir líonra, Eir, Vodafone
-  hr: telekomunikacijski operator, mobilni operator, operator, Telemach
-  hu: távközlési szolgáltató, mobilszolgáltató, Vodafone, Yettel, Telekom
-  it: operatore di telecomunicazioni, operatore telefonico, operatore mobile, compagnia telefonica, TIM, Vodafone
-  lt: telekomunikacijų operatorius, ryšio operatorius, mobiliojo ryšio operatorius, Telia, Tele2
-  lv: telekomunikāciju operators, mobilo sakaru operators, LMT, Tele2
-  mt: operatur tat-telekomunikazzjoni, operatur tal-mowbajl, GO, Melita, Epic
-  nl: telecomaanbieder, telecomoperator, mobiele aanbieder, KPN, Proximus, telecombedrijf, telecombedrijven
-  pl: operator telekomunikacyjny, operator komórkowy, operator, operatorzy, Orange, T-Mobile
-  pt: operador de telecomunicações, operadora móvel, MEO, NOS, Vodafone, operadores móveis, operadora
-  ro: operator de telecomunicații, operator de telefonie mobilă, ?Orange, Vodafone, Digi, operatori telecom
-  sk: telekomunikačný operátor, mobilný operátor, operátor, Orange, Telekom
-  sl: telekomunikacijski operater, mobilni operater, operater, operaterji, Telekom Slovenije, Telemach
-  sv: teleoperatör, telekomoperatör, mobiloperatör, Telia, operatör, mobiloperatörer, telebolag
-  see: internet provider, mobile network, telecommunications
+  bg: телекомуникационен оператор, ?оператор
+  cs: telekomunikační operátor, ?operátor
+  da: teleselskab, teleudbyder
+  de: Telekommunikationsanbieter
+  el: πάροχος τηλεπικοινωνιών
+  en: telecom operator, network operator, phone company, telephone company
+  es: operador de telecomunicaciones, ?operadora, compañía telefónica, ?operadores, ?operadoras
+  et: sideettevõtja, telekommunikatsiooniettevõte
+  fi: teleoperaattori, ?operaattori, teleyritys, teleyrityksen
+  fr: opérateur télécom, opérateur de télécommunications
+  ga: oibreoir teileachumarsáide, oibreoir líonra
+  hr: telekomunikacijski operator, ?operator
+  hu: távközlési szolgáltató
+  it: operatore di telecomunicazioni, operatore telefonico, compagnia telefonica
+  lt: telekomunikacijų operatorius, ryšio operatorius
+  lv: telekomunikāciju operators
+  mt: operatur tat-telekomunikazzjoni
+  nl: telecomaanbieder, telecomoperator, telecombedrijf, telecombedrijven
+  pl: operator telekomunikacyjny, ?operator, ?operatorzy
+  pt: operador de telecomunicações, ?operadora
+  ro: operator de telecomunicații, operatori telecom
+  sk: telekomunikačný operátor, ?operátor
+  sl: telekomunikacijski operater, ?operater, ?operaterji
+  sv: teleoperatör, telekomoperatör, ?operatör, telebolag
+  see: internet provider, mobile network, telecommunications, mobile operator
+
+mobile operator:
+  bg: мобилен оператор
+  cs: mobilní operátor
+  da: mobilselskab, mobiludbyder
+  de: Mobilfunkanbieter, Handyanbieter
+  el: εταιρεία κινητής τηλεφωνίας, πάροχοι κινητής
+  en: mobile operator, mobile provider
+  es: operador móvil
+  et: mobiilioperaator
+  fi: matkapuhelinoperaattori
+  fr: opérateur mobile
+  ga: oibreoir móibíleach
+  hr: mobilni operator
+  hu: mobilszolgáltató
+  it: operatore mobile
+  lt: mobiliojo ryšio operatorius
+  lv: mobilo sakaru operators
+  mt: operatur tal-mowbajl
+  nl: mobiele aanbieder
+  pl: operator komórkowy
+  pt: operadora móvel, operadores móveis
+  ro: operator de telefonie mobilă
+  sk: mobilný operátor
+  sl: mobilni operater
+  sv: mobiloperatör, mobiloperatörer
+  see: telecom operator, mobile network
 
 internet:
   bg: интернет, световна мрежа, нет, интернета
   cs: internet, celosvětová síť, ?net, internetový, síť internet
   da: internet, internettet, nettet, web, world wide web
   de: Internet, World Wide Web, Web
-  el: διαδίκτυο, ίντερνετ, internet, ίντερνετ σπιτιού
+  el: διαδίκτυο, ίντερνετ, internet
   en: internet, world wide web, ?net, ?web
   es: internet, red de internet
-  et: internet, veeb, nett, võrguühendus, võrguühendused
+  et: internet, veeb, nett
   fi: internet, netti, ?web, ?verkko
   fr: internet, le web, toile internet
   ga: idirlíon, an gréasán domhanda, idirlín, gréasán, internet
@@ -85,7 +112,7 @@ internet access:
   bg: достъп до интернет, интернет връзка, интернет у дома, домашен интернет, ?връзка
   cs: připojení k internetu, přístup k internetu, ?připojení, internet domů, internet do domu
   da: internetadgang, internetforbindelse, internet hjemme, internetabonnement, netadgang
-  de: Internetzugang, Internetanschluss, Internetverbindung, WLAN-Anschluss, Internet zu Hause
+  de: Internetzugang, Internetanschluss, Internetverbindung, Internet zu Hause
   el: πρόσβαση στο διαδίκτυο, σύνδεση στο διαδίκτυο, σύνδεση ίντερνετ, πρόσβαση internet
   en: internet access, internet connection, connectivity, home internet, internet at home
   es: acceso a internet, conexión a internet, conectividad, ?conexión, internet en casa, contratar internet
@@ -110,9 +137,9 @@ internet access:
 
 internet provider:
   bg: интернет доставчик, доставчик на интернет, провайдър
-  cs: poskytovatel internetu, poskytovatel připojení, provider
+  cs: poskytovatel internetu, poskytovatel připojení, ?provider
   da: internetudbyder, ISP, bredbåndsudbyder, internetselskab
-  de: Internetanbieter, Internetprovider, ISP, Provider
+  de: Internetanbieter, Internetprovider, ISP, ?Provider
   el: πάροχος διαδικτύου, πάροχος internet, πάροχοι ίντερνετ
   en: internet provider, internet service provider, ISP, internet company, broadband provider
   es: proveedor de internet, ISP, compañía de internet, operador de internet
@@ -126,11 +153,11 @@ internet provider:
   lt: interneto paslaugų teikėjas, interneto tiekėjas
   lv: interneta pakalpojumu sniedzējs, interneta nodrošinātājs
   mt: fornitur tal-internet, ISP
-  nl: internetprovider, internetaanbieder, ISP, provider
+  nl: internetprovider, internetaanbieder, ISP, ?provider
   pl: dostawca internetu, ISP, operator internetu
   pt: fornecedor de internet, operador de internet, ISP, provedor de internet
   ro: furnizor de internet, ISP, provider internet, firmă de internet
-  sk: poskytovateľ internetu, poskytovateľ internetového pripojenia, provider
+  sk: poskytovateľ internetu, poskytovateľ internetového pripojenia, ?provider
   sl: ponudnik interneta, ponudnik internetnih storitev, operater interneta
   sv: internetleverantör, bredbandsleverantör, bredbandsbolag, ISP, internetoperatör
   see: internet access, telecom operator
@@ -138,28 +165,28 @@ internet provider:
 broadband:
   bg: широколентов интернет, широколентов достъп, високоскоростен интернет, бърз интернет
   cs: širokopásmový internet, vysokorychlostní internet, širokopásmové připojení
-  da: bredbånd, højhastighedsinternet, hurtigt internet, gigabit
-  de: Breitband, Breitbandausbau, Breitbandanschluss, schnelles Internet, Highspeed-Internet, Gigabit
+  da: bredbånd, højhastighedsinternet, hurtigt internet
+  de: Breitband, Breitbandausbau, Breitbandanschluss, schnelles Internet, Highspeed-Internet
   el: ευρυζωνικότητα, ευρυζωνική σύνδεση, γρήγορο ίντερνετ, γρήγορο internet, ευρυζωνικά δίκτυα
-  en: broadband, high-speed internet, gigabit, fast internet
-  es: banda ancha, internet de alta velocidad, internet rápido, ?UNICO, banda ultraancha
+  en: broadband, high-speed internet, fast internet
+  es: banda ancha, internet de alta velocidad, internet rápido, banda ultraancha
   et: lairibaühendus, lairibaühendused, kiire internet, lairiba, lairibainternet, kiire nett, lairibainterneti
-  fi: laajakaista, nopea nettiyhteys, nopea netti, laajakaistaliittymä, giganetti
+  fi: laajakaista, nopea nettiyhteys, nopea netti, laajakaistaliittymä
   fr: haut débit, très-haut débit, large bande, THD, internet haut débit
   ga: leathanbhanda, idirlíon ardluais, broadband
   hr: širokopojasni internet, širokopojasni pristup, brzi internet
-  hu: szélessáv, szélessávú internet, nagy sebességű internet, gyors internet, gigabites internet
-  it: banda larga, banda ultralarga, internet veloce, ultrabroadband, banda ultra larga, ADSL veloce, BUL
+  hu: szélessáv, szélessávú internet, nagy sebességű internet, gyors internet
+  it: banda larga, banda ultralarga, internet veloce, ultrabroadband, banda ultra larga, BUL
   lt: plačiajuostis ryšys, plačiajuostis internetas, spartusis internetas, greitas internetas
   lv: platjoslas internets, platjosla, ātrgaitas internets, ātrs internets
   mt: broadband, internet b'veloċità għolja
-  nl: breedband, snel internet, supersnel internet, gigabit
+  nl: breedband, snel internet, supersnel internet
   pl: internet szerokopasmowy, łącze szerokopasmowe, szybki internet, szerokopasmowy
   pt: banda larga, internet de alta velocidade, internet rápida, banda ultralarga, alto débito
   ro: bandă largă, internet de mare viteză, internet rapid
   sk: širokopásmový internet, širokopásmové pripojenie, vysokorýchlostný internet
   sl: širokopasovni internet, širokopasovni dostop, hitri internet
-  sv: bredband, höghastighetsinternet, snabbt internet, bredbandsutbyggnad, gigabit
+  sv: bredband, höghastighetsinternet, snabbt internet, bredbandsutbyggnad
   see: broadband coverage, fibre optic, internet access
 
 broadband coverage:
@@ -167,25 +194,25 @@ broadband coverage:
   cs: pokrytí internetem, pokrytí širokopásmovým internetem
   da: bredbåndsdækning, bredbåndskort
   de: Breitbandverfügbarkeit, Breitbandatlas, Breitbandversorgung
-  el: ευρυζωνική κάλυψη, κάλυψη διαδικτύου, διαθεσιμότητα οπτικής ίνας
-  en: broadband coverage, broadband availability, broadband map, check broadband availability, fibre availability, fibre coverage
-  es: cobertura de banda ancha, mapa de banda ancha, cobertura de fibra, cobertura de internet, comprobar cobertura
+  el: ευρυζωνική κάλυψη, κάλυψη διαδικτύου
+  en: broadband coverage, broadband availability, broadband map, check broadband availability
+  es: cobertura de banda ancha, mapa de banda ancha, cobertura de internet, comprobar cobertura
   et: lairiba katvus, interneti katvus
   fi: laajakaistan saatavuus, laajakaistapeitto
-  fr: couverture haut débit, couverture internet, carte fibre, éligibilité fibre, test d'éligibilité, déploiement fibre
+  fr: couverture haut débit, couverture internet, test d'éligibilité
   ga: clúdach leathanbhanda, infhaighteacht leathanbhanda
   hr: pokrivenost širokopojasnim internetom, dostupnost interneta
   hu: szélessávú lefedettség, internetlefedettség
-  it: copertura banda larga, copertura internet, verifica copertura, copertura fibra, aree bianche, copertura ADSL
+  it: copertura banda larga, copertura internet, verifica copertura
   lt: plačiajuosčio ryšio aprėptis, interneto aprėptis, interneto aprėpčių
   lv: platjoslas pārklājums, interneta pārklājums
   mt: kopertura tal-broadband
   nl: breedbanddekking, breedbandkaart, internetdekking
-  pl: zasięg internetu, dostępność internetu szerokopasmowego, białe plamy, sprawdzić dostępność internetu
-  pt: cobertura de banda larga, mapa de cobertura, cobertura de fibra, cobertura de internet, verificar cobertura
-  ro: acoperire în bandă largă, acoperire internet, acoperire fibră, acoperire net
+  pl: zasięg internetu, dostępność internetu szerokopasmowego, sprawdzić dostępność internetu
+  pt: cobertura de banda larga, mapa de cobertura, cobertura de internet, verificar cobertura
+  ro: acoperire în bandă largă, acoperire internet, acoperire net
   sk: pokrytie internetom, pokrytie širokopásmovým internetom
-  sl: pokritost s širokopasovnim internetom, bele lise
+  sl: pokritost s širokopasovnim internetom
   sv: bredbandstäckning, bredbandskarta, bredbandskartläggning
   see: broadband, mobile coverage, fibre optic
 
@@ -216,194 +243,356 @@ fibre optic:
   sv: fiber, fibernät, optisk fiber, bredband via fiber, fiberanslutning, fiberkabel, fiberbredband
   see: broadband, telecom infrastructure
 
-DSL and cable internet:
-  bg: DSL, кабелен интернет, кабеларка
-  cs: DSL, kabelový internet, VDSL, kabelovka
-  da: DSL, kabelinternet, ADSL
-  de: DSL, Kabelinternet, VDSL
-  el: DSL, ADSL, καλωδιακό διαδίκτυο, VDSL
-  en: DSL, cable internet, ADSL
-  es: ADSL, internet por cable, DSL
-  et: DSL, kaabelinternet, ADSL, kaabelinterneti
-  fi: DSL, kaapelinetti, ADSL
-  fr: ADSL, internet par câble, DSL, VDSL, fin du cuivre
-  ga: DSL, idirlíon cábla
-  hr: DSL, kabelski internet, ADSL
-  hu: DSL, kábelinternet, ADSL, kábelinternetek
-  it: ADSL, internet via cavo, DSL
-  lt: DSL, kabelinis internetas
-  lv: DSL, kabeļinternets
-  mt: DSL, internet bil-kejbil
-  nl: DSL, kabelinternet, ADSL
-  pl: DSL, internet kablowy, ADSL, kablówka, kablówek
-  pt: ADSL, internet por cabo, DSL
-  ro: DSL, internet prin cablu
-  sk: DSL, káblový internet, ADSL, káblovka, kábloviek
-  sl: DSL, kabelski internet, ADSL
-  sv: DSL, kabelinternet, ADSL
-  see: broadband, internet access
+DSL:
+  bg: DSL
+  cs: DSL
+  da: DSL, ADSL
+  de: DSL
+  el: DSL, ADSL
+  en: DSL, ADSL
+  es: ADSL, DSL
+  et: DSL, ADSL
+  fi: DSL, ADSL
+  fr: ADSL, DSL
+  ga: DSL
+  hr: DSL, ADSL
+  hu: DSL, ADSL
+  it: ADSL, DSL
+  lt: DSL
+  lv: DSL
+  mt: DSL
+  nl: DSL, ADSL
+  pl: DSL, ADSL
+  pt: ADSL, DSL
+  ro: DSL
+  sk: DSL, ADSL
+  sl: DSL, ADSL
+  sv: DSL, ADSL
+  see: broadband, internet access, cable internet
+
+cable internet:
+  bg: кабелен интернет
+  cs: kabelový internet
+  da: kabelinternet
+  de: Kabelinternet
+  el: καλωδιακό διαδίκτυο
+  en: cable internet
+  es: internet por cable
+  et: kaabelinternet, kaabelinterneti
+  fi: kaapelinetti
+  fr: internet par câble
+  ga: idirlíon cábla
+  hr: kabelski internet
+  hu: kábelinternet, kábelinternetek
+  it: internet via cavo
+  lt: kabelinis internetas
+  lv: kabeļinternets
+  mt: internet bil-kejbil
+  nl: kabelinternet
+  pl: internet kablowy
+  pt: internet por cabo
+  ro: internet prin cablu
+  sk: káblový internet
+  sl: kabelski internet
+  sv: kabelinternet
+  see: DSL, broadband
 
 satellite communication:
-  bg: сателитен интернет, сателитна връзка, спътникови комуникации, Starlink, Старлинк
-  cs: satelitní internet, satelitní komunikace, satelitní připojení, Starlink
-  da: satellitinternet, satellitkommunikation
-  de: Satelliteninternet, Satellitenkommunikation, Satcom
-  el: δορυφορικό διαδίκτυο, δορυφορικές επικοινωνίες, Starlink, δορυφορικό ίντερνετ
-  en: satellite internet, satellite communication, satcom, Starlink, internet via satellite
-  es: internet por satélite, comunicaciones por satélite, Starlink, internet satelital
-  et: satelliitinternet, satelliitside, Starlink, satelliitinterneti
-  fi: satelliittinetti, satelliittiyhteys, satelliittiviestintä, satelliittiyhteyden
-  fr: internet par satellite, communication par satellite, satcom, Starlink
-  ga: idirlíon satailíte, cumarsáid satailíte
-  hr: satelitski internet, satelitska komunikacija, Starlink
-  hu: műholdas internet, műholdas kommunikáció
-  it: internet satellitare, comunicazioni satellitari, internet via satellite, Starlink, internet satellite
-  lt: palydovinis internetas, palydovinis ryšys, Starlink
-  lv: satelītinternets, satelītsakari, Starlink
-  mt: internet bis-satellita, komunikazzjoni bis-satellita
-  nl: satellietinternet, satellietcommunicatie
-  pl: internet satelitarny, łączność satelitarna, Starlink
-  pt: internet por satélite, comunicações por satélite, Starlink, internet via satélite
-  ro: internet prin satelit, comunicații prin satelit, Starlink
-  sk: satelitný internet, satelitná komunikácia, Starlink
-  sl: satelitski internet, satelitske komunikacije, Starlink
-  sv: satellitinternet, satellitkommunikation
-  see: broadband, space
+  bg: сателитна връзка, спътникови комуникации
+  cs: satelitní komunikace
+  da: satellitkommunikation
+  de: Satellitenkommunikation, Satcom
+  el: δορυφορικές επικοινωνίες
+  en: satellite communication, satcom
+  es: comunicaciones por satélite
+  et: satelliitside
+  fi: satelliittiyhteys, satelliittiviestintä, satelliittiyhteyden
+  fr: communication par satellite, satcom
+  ga: cumarsáid satailíte
+  hr: satelitska komunikacija
+  hu: műholdas kommunikáció
+  it: comunicazioni satellitari
+  lt: palydovinis ryšys
+  lv: satelītsakari
+  mt: komunikazzjoni bis-satellita
+  nl: satellietcommunicatie
+  pl: łączność satelitarna
+  pt: comunicações por satélite
+  ro: comunicații prin satelit
+  sk: satelitná komunikácia
+  sl: satelitske komunikacije
+  sv: satellitkommunikation
+  see: broadband, space, satellite internet, Starlink
+
+satellite internet:
+  bg: сателитен интернет
+  cs: satelitní internet, satelitní připojení
+  da: satellitinternet
+  de: Satelliteninternet
+  el: δορυφορικό διαδίκτυο, δορυφορικό ίντερνετ
+  en: satellite internet, internet via satellite
+  es: internet por satélite, internet satelital
+  et: satelliitinternet, satelliitinterneti
+  fi: satelliittinetti
+  fr: internet par satellite
+  ga: idirlíon satailíte
+  hr: satelitski internet
+  hu: műholdas internet
+  it: internet satellitare, internet via satellite, internet satellite
+  lt: palydovinis internetas
+  lv: satelītinternets
+  mt: internet bis-satellita
+  nl: satellietinternet
+  pl: internet satelitarny
+  pt: internet por satélite, internet via satélite
+  ro: internet prin satelit
+  sk: satelitný internet
+  sl: satelitski internet
+  sv: satellitinternet
+  see: satellite communication, broadband, Starlink
+
+Starlink:
+  bg: Starlink
+  cs: Starlink
+  da: Starlink
+  de: Starlink
+  el: Starlink
+  en: Starlink
+  es: Starlink
+  et: Starlink
+  fi: Starlink
+  fr: Starlink
+  ga: Starlink
+  hr: Starlink
+  hu: Starlink
+  it: Starlink
+  lt: Starlink
+  lv: Starlink
+  mt: Starlink
+  nl: Starlink
+  pl: Starlink
+  pt: Starlink
+  ro: Starlink
+  sk: Starlink
+  sl: Starlink
+  sv: Starlink
+  see: satellite internet
 
 internet speed:
-  bg: скорост на интернет, тест за скорост, speedtest, бързина на интернет
-  cs: rychlost internetu, test rychlosti internetu, speedtest
-  da: internethastighed, hastighedstest, speedtest, langsomt internet, netværkshastighed
-  de: Internetgeschwindigkeit, Breitbandmessung, Speedtest, langsames Internet, Internet-Speedtest
-  el: ταχύτητα διαδικτύου, τεστ ταχύτητας, speedtest, ταχύτητα ίντερνετ
-  en: internet speed, speed test, download speed, speedtest, slow internet, broadband speed
-  es: velocidad de internet, test de velocidad, speedtest, medir velocidad, internet lento, velocidad de conexión
-  et: interneti kiirus, kiirustest, speedtest, kiirustesti, speedtesti
-  fi: nettiyhteyden nopeus, nopeustesti, speedtest, hidas netti, netin nopeus
-  fr: débit internet, test de débit, vitesse internet, speedtest, speed test, connexion lente, débit
-  ga: luas idirlín, tástáil luais, luas leathanbhanda
-  hr: brzina interneta, test brzine interneta, speedtest, brzina neta
-  hu: internetsebesség, sebességteszt, speedtest, lassú internet, netsebesség, sebességtesztek
-  it: velocità internet, speed test, test velocità, speedtest, internet lento, velocità di connessione
-  lt: interneto greitis, interneto greičio matavimas, interneto greičio testas, speedtest, interneto greičio
-  lv: interneta ātrums, interneta ātruma tests, speedtest, interneta tests
-  mt: veloċità tal-internet, test tal-veloċità, speed test
-  nl: internetsnelheid, snelheidstest, speedtest, traag internet
-  pl: prędkość internetu, test prędkości internetu, speedtest, szybkość internetu
-  pt: velocidade da internet, teste de velocidade, speedtest, internet lenta, medir velocidade
-  ro: viteza internetului, test de viteză, speedtest, speed test, viteză net, internet lent
-  sk: rýchlosť internetu, test rýchlosti internetu, speedtest
-  sl: hitrost interneta, test hitrosti interneta, speedtest, hitrost neta
-  sv: internethastighet, bredbandshastighet, hastighetstest, långsamt internet, bredbandskollen, speedtest
-  see: broadband, bandwidth
+  bg: скорост на интернет, бързина на интернет
+  cs: rychlost internetu
+  da: internethastighed, netværkshastighed
+  de: Internetgeschwindigkeit
+  el: ταχύτητα διαδικτύου, ταχύτητα ίντερνετ
+  en: internet speed, download speed, broadband speed
+  es: velocidad de internet, velocidad de conexión
+  et: interneti kiirus
+  fi: nettiyhteyden nopeus, netin nopeus
+  fr: débit internet, vitesse internet, débit
+  ga: luas idirlín, luas leathanbhanda
+  hr: brzina interneta, brzina neta
+  hu: internetsebesség, netsebesség
+  it: velocità internet, velocità di connessione
+  lt: interneto greitis, interneto greičio
+  lv: interneta ātrums
+  mt: veloċità tal-internet
+  nl: internetsnelheid
+  pl: prędkość internetu, szybkość internetu
+  pt: velocidade da internet
+  ro: viteza internetului, viteză net
+  sk: rýchlosť internetu
+  sl: hitrost interneta, hitrost neta
+  sv: internethastighet, bredbandshastighet
+  see: broadband, bandwidth, internet speed test
+
+internet speed test:
+  bg: speedtest, тест за скорост
+  cs: speedtest, test rychlosti internetu
+  da: speedtest, hastighedstest
+  de: Speedtest, Internet-Speedtest, Breitbandmessung
+  el: speedtest, τεστ ταχύτητας
+  en: speed test, speedtest
+  es: speedtest, test de velocidad, medir velocidad
+  et: speedtest, speedtesti, kiirustest, kiirustesti
+  fi: speedtest, nopeustesti
+  fr: speed test, speedtest, test de débit
+  ga: tástáil luais
+  hr: speedtest, test brzine interneta
+  hu: speedtest, sebességteszt, sebességtesztek
+  it: speed test, speedtest, test velocità
+  lt: speedtest, interneto greičio matavimas, interneto greičio testas
+  lv: speedtest, interneta ātruma tests, interneta tests
+  mt: speed test, test tal-veloċità
+  nl: speedtest, snelheidstest
+  pl: speedtest, test prędkości internetu
+  pt: speedtest, teste de velocidade, medir velocidade
+  ro: speed test, speedtest, test de viteză
+  sk: speedtest, test rýchlosti internetu
+  sl: speedtest, test hitrosti interneta
+  sv: speedtest, hastighetstest
+  see: internet speed
 
 bandwidth:
-  bg: честотна лента, капацитет на връзката, латентност, пинг
-  cs: šířka pásma, propustnost, latence, ping
-  da: båndbredde, latenstid, forsinkelse i netværk
-  de: Bandbreite, Datenrate, Latenz
-  el: εύρος ζώνης, καθυστέρηση δικτύου, bandwidth, latency
-  en: bandwidth, data rate, throughput, latency, ping, Mbps, transfer speed
-  es: ancho de banda, latencia, tasa de transferencia, ping, Mbps, megas
-  et: ribalaius, läbilaskevõime, latentsus
-  fi: kaistanleveys, siirtonopeus, viive verkossa, kaistanleveyden, siirtonopeuden
-  fr: bande passante, latence, débit de données, ping, Mbit/s
-  ga: bandaleithead, aga folaigh
-  hr: propusnost mreže, širina pojasa, latencija, ping, propusnost
-  hu: sávszélesség, késleltetés, adatátviteli sebesség
-  it: larghezza di banda, latenza, velocità di trasmissione, ping, Mbps
-  lt: pralaidumas, duomenų perdavimo sparta, delsa
-  lv: joslas platums, datu pārraides ātrums, latentums
-  mt: bandwidth, latenza
-  nl: bandbreedte, latentie, datasnelheid
-  pl: przepustowość łącza, szerokość pasma, opóźnienie sieci, przepustowość, ping, megabity
-  pt: largura de banda, latência, ping, Mbps, megas
-  ro: lățime de bandă, latență, ?bandă, ping, Mbps
-  sk: šírka pásma, prenosová rýchlosť, latencia, ping, priepustnosť
-  sl: pasovna širina, hitrost prenosa, zakasnitev omrežja, ping, prepustnost
-  sv: bandbredd, latens, dataöverföringshastighet
-  see: internet speed, internet traffic
+  bg: честотна лента, капацитет на връзката
+  cs: šířka pásma, propustnost
+  da: båndbredde
+  de: Bandbreite, Datenrate
+  el: εύρος ζώνης, bandwidth
+  en: bandwidth, data rate, throughput, transfer speed
+  es: ancho de banda, tasa de transferencia
+  et: ribalaius, läbilaskevõime
+  fi: kaistanleveys, siirtonopeus, kaistanleveyden, siirtonopeuden
+  fr: bande passante, débit de données
+  ga: bandaleithead
+  hr: propusnost mreže, širina pojasa, propusnost
+  hu: sávszélesség, adatátviteli sebesség
+  it: larghezza di banda, velocità di trasmissione
+  lt: pralaidumas, duomenų perdavimo sparta
+  lv: joslas platums, datu pārraides ātrums
+  mt: bandwidth
+  nl: bandbreedte, datasnelheid
+  pl: przepustowość łącza, szerokość pasma, przepustowość
+  pt: largura de banda
+  ro: lățime de bandă, ?bandă
+  sk: šírka pásma, prenosová rýchlosť, priepustnosť
+  sl: pasovna širina, hitrost prenosa, prepustnost
+  sv: bandbredd, dataöverföringshastighet
+  see: internet speed, internet traffic, latency
+
+latency:
+  bg: латентност
+  cs: latence
+  da: latenstid, forsinkelse i netværk
+  de: Latenz
+  el: latency, καθυστέρηση δικτύου
+  en: latency
+  es: latencia
+  et: latentsus
+  fi: viive verkossa
+  fr: latence
+  ga: aga folaigh
+  hr: latencija
+  hu: késleltetés
+  it: latenza
+  lt: delsa
+  lv: latentums
+  mt: latenza
+  nl: latentie
+  pl: opóźnienie sieci
+  pt: latência
+  ro: latență
+  sk: latencia
+  sl: zakasnitev omrežja
+  sv: latens
+  see: bandwidth, edge computing
 
 internet traffic:
   bg: интернет трафик, трафик на данни
   cs: datový provoz, internetový provoz
   da: internettrafik, datatrafik
-  de: Internetverkehr, Datenverkehr, Datenvolumen
+  de: Internetverkehr, Datenverkehr
   el: κίνηση διαδικτύου, κίνηση δεδομένων
-  en: internet traffic, data traffic, data volume
+  en: internet traffic, data traffic
   es: tráfico de internet, tráfico de datos
-  et: internetiliiklus, andmeliiklus, andmemaht
-  fi: internetliikenne, dataliikenne, datamäärä, internetliikenteen, dataliikenteen
+  et: internetiliiklus, andmeliiklus
+  fi: internetliikenne, dataliikenne, internetliikenteen, dataliikenteen
   fr: trafic internet, trafic de données
   ga: trácht idirlín, trácht sonraí
   hr: internetski promet, podatkovni promet
   hu: internetforgalom, adatforgalom, internetforgalmi, adatforgalmi
   it: traffico internet, traffico dati
   lt: interneto srautas, interneto duomenų srautas
-  lv: interneta trafiks, datplūsma, datu apjoms
+  lv: interneta trafiks, datplūsma
   mt: traffiku tal-internet, traffiku tad-data
-  nl: internetverkeer, dataverkeer, datavolume
+  nl: internetverkeer, dataverkeer
   pl: ruch internetowy, ruch danych, transfer w sieci
   pt: tráfego de internet, tráfego de dados
   ro: trafic de internet, trafic de date
   sk: internetová prevádzka, dátová prevádzka
   sl: internetni promet, podatkovni promet
-  sv: internettrafik, datatrafik, datavolym
+  sv: internettrafik, datatrafik
   see: bandwidth, network monitoring
 
 mobile network:
-  bg: мобилна мрежа, мобилни комуникации, мобилна връзка, мобилен, GSM, мобилни
-  cs: mobilní síť, mobilní komunikace, mobil síť, GSM, mobilní
+  bg: мобилна мрежа, мобилни комуникации, мобилна връзка
+  cs: mobilní síť, mobilní komunikace, mobil síť
   da: mobilnet, mobilnetværk, mobilkommunikation
   de: Mobilfunk, Mobilfunknetz, Mobilnetz, Handynetz
   el: κινητό δίκτυο, κινητή τηλεφωνία, δίκτυο κινητής τηλεφωνίας, δίκτυα κινητής
-  en: mobile network, cellular network, mobile communications, phone network
-  es: red móvil, telefonía móvil, comunicaciones móviles, telefonía celular, red telefónica
+  en: mobile network, cellular network, mobile communications
+  es: red móvil, telefonía móvil, comunicaciones móviles, telefonía celular
   et: mobiilivõrk, mobiilside, mobiiliside, mobiilivõrgud
   fi: matkapuhelinverkko, mobiiliverkko, matkaviestintä
-  fr: réseau mobile, téléphonie mobile, communications mobiles, réseau téléphonique, réseau cellulaire
+  fr: réseau mobile, téléphonie mobile, communications mobiles, réseau cellulaire
   ga: líonra móibíleach, líonra soghluaiste
-  hr: mobilna mreža, pokretna mreža, mobilne komunikacije, mobilni, GSM
+  hr: mobilna mreža, pokretna mreža, mobilne komunikacije
   hu: mobilhálózat, mobiltelefon-hálózat, mobilkommunikáció, mobilhálózatok, mobiltelefon-hálózatok
   it: rete mobile, telefonia mobile, rete cellulare, rete cellulari, rete telefonica mobile
   lt: judriojo ryšio tinklas, mobilusis ryšys, mobilusis tinklas, mobilus ryšys, mobiliojo ryšio tinklas
-  lv: mobilais tīkls, mobilie sakari, mobilais, mobilo sakaru tīkls
+  lv: mobilais tīkls, mobilie sakari, mobilo sakaru tīkls
   mt: network mobbli, telefonija mobbli, netwerk mobbli, mobile network
   nl: mobiel netwerk, mobiele telefonie, mobiele communicatie
-  pl: sieć komórkowa, telefonia komórkowa, łączność komórkowa, komórkowy, GSM
+  pl: sieć komórkowa, telefonia komórkowa, łączność komórkowa
   pt: rede móvel, comunicações móveis, telefonia móvel, redes móveis, rede celular, rede de telemóvel
-  ro: rețea mobilă, telefonie mobilă, comunicații mobile, rețele mobile, rețea de telefonie
-  sk: mobilná sieť, mobilné komunikácie, GSM, mobilný
-  sl: mobilno omrežje, mobilne komunikacije, mobilna telefonija, mobilni, GSM
+  ro: rețea mobilă, telefonie mobilă, comunicații mobile, rețele mobile
+  sk: mobilná sieť, mobilné komunikácie
+  sl: mobilno omrežje, mobilne komunikacije, mobilna telefonija
   sv: mobilnät, mobiltelefonnät, mobilkommunikation, mobilnätet, mobiltelefoni
   see: 5G, mobile coverage, telecom operator
 
 5G:
-  bg: 5G, 4G, LTE, мрежа от пето поколение
-  cs: 5G, 4G, LTE, síť 5G
-  da: 5G, 4G, LTE, 5G-netværk
-  de: 5G, 4G, LTE, 5G-Netz
-  el: 5G, 4G, LTE, δίκτυο 5G
-  en: 5G, 4G, LTE, fifth generation network
-  es: 5G, 4G, LTE, red 5G
-  et: 5G, 4G, LTE, 5G võrk
-  fi: 5G, 4G, LTE, 5G-verkko
-  fr: 5G, 4G, LTE, réseau 5G, réseau 4G
-  ga: 5G, 4G, LTE, líonra 5G
-  hr: 5G, 4G, LTE, 5G mreža
-  hu: 5G, 4G, LTE, 5G-hálózat
-  it: 5G, 4G, LTE, rete 5G
-  lt: 5G, 4G, LTE, 5G ryšys
-  lv: 5G, 4G, LTE, 5G tīkls
-  mt: 5G, 4G, LTE, network 5G
-  nl: 5G, 4G, LTE, 5G-netwerk
-  pl: 5G, 4G, LTE, sieć 5G, internet 5G, technologia 5G
-  pt: 5G, 4G, LTE, rede 5G
-  ro: 5G, 4G, LTE, rețea 5G
-  sk: 5G, 4G, LTE, sieť 5G
-  sl: 5G, 4G, LTE, omrežje 5G
-  sv: 5G, 4G, LTE, 5G-nät
-  see: mobile network, private mobile network, mobile coverage
+  bg: 5G, мрежа от пето поколение
+  cs: 5G, síť 5G
+  da: 5G, 5G-netværk
+  de: 5G, 5G-Netz
+  el: 5G, δίκτυο 5G
+  en: 5G, fifth generation network
+  es: 5G, red 5G
+  et: 5G, 5G võrk
+  fi: 5G, 5G-verkko
+  fr: 5G, réseau 5G
+  ga: 5G, líonra 5G
+  hr: 5G, 5G mreža
+  hu: 5G, 5G-hálózat
+  it: 5G, rete 5G
+  lt: 5G, 5G ryšys
+  lv: 5G, 5G tīkls
+  mt: 5G, network 5G
+  nl: 5G, 5G-netwerk
+  pl: 5G, sieć 5G, internet 5G, technologia 5G
+  pt: 5G, rede 5G
+  ro: 5G, rețea 5G
+  sk: 5G, sieť 5G
+  sl: 5G, omrežje 5G
+  sv: 5G, 5G-nät
+  see: mobile network, LTE, private mobile network, mobile coverage
+
+LTE:
+  bg: LTE, 4G
+  cs: LTE, 4G
+  da: LTE, 4G
+  de: LTE, 4G
+  el: LTE, 4G
+  en: LTE, 4G
+  es: LTE, 4G
+  et: LTE, 4G
+  fi: LTE, 4G
+  fr: LTE, 4G, réseau 4G
+  ga: LTE, 4G
+  hr: LTE, 4G
+  hu: LTE, 4G
+  it: LTE, 4G
+  lt: LTE, 4G
+  lv: LTE, 4G
+  mt: LTE, 4G
+  nl: LTE, 4G
+  pl: LTE, 4G
+  pt: LTE, 4G
+  ro: LTE, 4G
+  sk: LTE, 4G
+  sl: LTE, 4G
+  sv: LTE, 4G
+  see: mobile network, 5G, mobile coverage
 
 private mobile network:
   bg: частна 5G мрежа, частна мобилна мрежа
@@ -411,7 +600,7 @@ private mobile network:
   da: privat 5G-net, privat mobilnet
   de: Campusnetz, privates 5G-Netz, Campus-Netzwerk
   el: ιδιωτικό δίκτυο 5G
-  en: private mobile network, private 5G, campus network
+  en: private mobile network, private 5G
   es: red 5G privada, red privada móvil
   et: privaatne 5G võrk, erivõrk, erivõrgu
   fi: yksityisverkko, yksityinen 5G-verkko, paikallisverkko 5G
@@ -433,84 +622,84 @@ private mobile network:
   see: 5G, industry 4.0, edge computing
 
 mobile coverage:
-  bg: мобилно покритие, покритие на мобилна мрежа, обхват, карта на покритието, няма обхват, мобилен сигнал
-  cs: pokrytí mobilním signálem, mobilní signál, pokrytí signálem, signál, mapa pokrytí, pokrytí
-  da: mobildækning, dækningskort, dækning, dårlig dækning, ingen dækning, mobilsignal
-  de: Mobilfunkabdeckung, Netzabdeckung, Funkloch, Handyempfang, kein Netz, ?Empfang
+  bg: мобилно покритие, покритие на мобилна мрежа, ?обхват, карта на покритието, мобилен сигнал
+  cs: pokrytí mobilním signálem, mobilní signál, pokrytí signálem, ?signál, mapa pokrytí, ?pokrytí
+  da: mobildækning, dækningskort, ?dækning, mobilsignal
+  de: Mobilfunkabdeckung, Netzabdeckung, Handyempfang, ?Empfang
   el: κάλυψη κινητής τηλεφωνίας, κάλυψη δικτύου, σήμα κινητού, χάρτης κάλυψης
-  en: mobile coverage, network coverage, phone signal, dead zone, mobile signal, 5G coverage, ?reception
-  es: cobertura móvil, cobertura de red, cobertura 5G, zona sin cobertura, mapa de cobertura
+  en: mobile coverage, network coverage, phone signal, mobile signal, ?reception
+  es: cobertura móvil, cobertura de red, mapa de cobertura
   et: mobiililevi, mobiilside katvus, ?levi, leviala
-  fi: mobiiliverkon kuuluvuus, kuuluvuuskartta, verkon peitto, kuuluvuus, katvealue, kenttä puhelimessa, kuuluvuuden
-  fr: couverture mobile, couverture réseau, zone blanche, carte de couverture, couverture 4G, couverture 5G
+  fi: mobiiliverkon kuuluvuus, kuuluvuuskartta, verkon peitto, kuuluvuus, kenttä puhelimessa, kuuluvuuden
+  fr: couverture mobile, couverture réseau, carte de couverture
   ga: clúdach móibíleach, comhartha fóin
-  hr: pokrivenost mobilnom mrežom, pokrivenost signalom, signal, karta pokrivenosti
-  hu: mobillefedettség, hálózati lefedettség, térerő, nincs térerő, lefedettség
-  it: copertura mobile, copertura di rete, copertura cellulare, copertura 5G, copertura 4G, assenza di segnale
-  lt: mobiliojo ryšio aprėptis, ryšio aprėptis, ryšio zona, ryšio žemėlapis, blogas ryšys, ryšio aprėpčių
-  lv: mobilo sakaru pārklājums, tīkla pārklājums, zona
+  hr: pokrivenost mobilnom mrežom, pokrivenost signalom, ?signal, karta pokrivenosti
+  hu: mobillefedettség, hálózati lefedettség, térerő, ?lefedettség
+  it: copertura mobile, copertura di rete, copertura cellulare
+  lt: mobiliojo ryšio aprėptis, ryšio aprėptis, ryšio zona, ryšio žemėlapis, ryšio aprėpčių
+  lv: mobilo sakaru pārklājums, tīkla pārklājums, ?zona
   mt: kopertura mobbli, sinjal tal-mowbajl
-  nl: mobiele dekking, netwerkdekking, mobiel bereik, bereik, geen bereik, 4G-dekking
-  pl: zasięg sieci komórkowej, zasięg sieci, zasięg LTE, zasięg, brak zasięgu, mapa zasięgu
-  pt: cobertura móvel, cobertura de rede, cobertura 5G, cobertura de telemóvel, zonas sem cobertura, ?cobertura
-  ro: acoperire mobilă, acoperire de rețea, semnal mobil, ?semnal, semnal telefon, acoperire 5G, hartă acoperire
-  sk: pokrytie mobilným signálom, mobilný signál, signál, mapa pokrytia, pokrytie
-  sl: pokritost z mobilnim signalom, mobilni signal, signal, karta pokritosti, pokritost s signalom
-  sv: mobiltäckning, täckningskarta, nättäckning, täckning, ingen täckning, dålig täckning
+  nl: mobiele dekking, netwerkdekking, mobiel bereik, ?bereik
+  pl: zasięg sieci komórkowej, zasięg sieci, ?zasięg, mapa zasięgu
+  pt: cobertura móvel, cobertura de rede, cobertura de telemóvel, ?cobertura
+  ro: acoperire mobilă, acoperire de rețea, semnal mobil, ?semnal, semnal telefon, hartă acoperire
+  sk: pokrytie mobilným signálom, mobilný signál, ?signál, mapa pokrytia, ?pokrytie
+  sl: pokritost z mobilnim signalom, mobilni signal, ?signal, karta pokritosti, pokritost s signalom
+  sv: mobiltäckning, täckningskarta, nättäckning, ?täckning
   see: mobile network, mobile mast, broadband coverage
 
 mobile mast:
   bg: базова станция, мобилна антена, клетъчна кула, антени на оператори
-  cs: základnová stanice, vysílač mobilní sítě, BTS, stožár
+  cs: základnová stanice, vysílač mobilní sítě, BTS, ?stožár
   da: mobilmast, basisstation, antennemast, mobilantenne, telemast
   de: Mobilfunkmast, Mobilfunkstandort, Basisstation, Funkmast, Handymast, Sendemast, Mobilfunkantenne, Sendemasten
   el: σταθμός βάσης, κεραία κινητής τηλεφωνίας, κεραίες κινητής
-  en: mobile mast, cell tower, base station, phone mast, 5G mast, 5G antenna
-  es: antena de telefonía, estación base, torre de telefonía, antena 5G, antenas móviles, repetidor
+  en: mobile mast, cell tower, base station, phone mast
+  es: antena de telefonía, estación base, torre de telefonía, antenas móviles
   et: mobiilimast, tugijaam, sidemast, mobiilimasti, sidemasti
-  fi: tukiasema, matkapuhelinmasto, linkkitorni, mastot
-  fr: antenne relais, station de base, pylône mobile, antenne 5G
+  fi: tukiasema, matkapuhelinmasto, linkkitorni, ?mastot
+  fr: antenne relais, station de base, pylône mobile
   ga: crann fóin, bunstáisiún, crann cumarsáide, bunstáisiúin
   hr: bazna stanica, antenski stup, odašiljač mobitel
   hu: bázisállomás, mobiltorony, adótorony, mobiltornyok, átjátszó, antennatorony, adótornyok
-  it: stazione radio base, antenna telefonica, ripetitore, antenne 5G, ripetitore telefonico
+  it: stazione radio base, antenna telefonica, ripetitore, ripetitore telefonico
   lt: bazinė stotis, judriojo ryšio bokštas
   lv: bāzes stacija, mobilo sakaru masts
   mt: antenna tal-mowbajl, stazzjon bażi
   nl: zendmast, antenne-installatie, basisstation, gsm-mast, antennemast
-  pl: stacja bazowa, maszt telefonii komórkowej, BTS, maszty, nadajnik komórkowy
-  pt: antena de telecomunicações, estação base, torre de telecomunicações, antenas 5G, antena de telemóvel
-  ro: stație de bază, antenă de telefonie, turn de telecomunicații, antene 5G, antenă GSM, turn GSM
-  sk: základňová stanica, mobilný vysielač, BTS, stožiar
+  pl: stacja bazowa, maszt telefonii komórkowej, BTS, ?maszty, nadajnik komórkowy
+  pt: antena de telecomunicações, estação base, torre de telecomunicações, antena de telemóvel
+  ro: stație de bază, antenă de telefonie, turn de telecomunicații, antenă GSM, turn GSM
+  sk: základňová stanica, mobilný vysielač, BTS, ?stožiar
   sl: bazna postaja, antenski stolp, oddajnik mobilni
-  sv: mobilmast, basstation, telemast, mobilmaster, mobilantenn, master
+  sv: mobilmast, basstation, telemast, mobilmaster, mobilantenn, ?master
   see: mobile coverage, mobile network, electromagnetic field
 
 radio spectrum:
-  bg: радиочестотен спектър, радиочестоти, честоти
-  cs: rádiové spektrum, kmitočtové spektrum, rádiové frekvence, frekvence, kmitočty
+  bg: радиочестотен спектър, радиочестоти, ?честоти
+  cs: rádiové spektrum, kmitočtové spektrum, rádiové frekvence, ?frekvence, kmitočty
   da: radiofrekvenser, frekvensspektrum
-  de: Funkfrequenzen, Frequenzspektrum, Frequenzvergabe
-  el: ραδιοφάσμα, ραδιοσυχνότητες, συχνότητες, φάσμα
-  en: radio spectrum, radio frequencies, frequency allocation, frequencies, frequency bands
+  de: Funkfrequenzen, Frequenzspektrum
+  el: ραδιοφάσμα, ραδιοσυχνότητες, ?συχνότητες, ?φάσμα
+  en: radio spectrum, radio frequencies, ?frequencies, frequency bands
   es: espectro radioeléctrico, radiofrecuencias, frecuencias de radio, ?frecuencias, bandas de frecuencia
   et: raadiosagedused, raadiospekter
   fi: radiotaajuudet, taajuudet, radiospektri
-  fr: spectre radioélectrique, fréquences radio, attribution de fréquences, fréquences, ANFR, bandes de fréquences
+  fr: spectre radioélectrique, fréquences radio, ?fréquences, bandes de fréquences
   ga: speictream raidió, minicíochtaí raidió
-  hr: radiofrekvencijski spektar, radijske frekvencije, frekvencije
+  hr: radiofrekvencijski spektar, radijske frekvencije, ?frekvencije
   hu: rádióspektrum, rádiófrekvenciák, rádióspektrumok
   it: spettro radio, frequenze radio, bande di frequenza
   lt: radijo dažniai, radijo spektras
   lv: radiofrekvenču spektrs, radiofrekvences
   mt: spettru tar-radju, frekwenzi tar-radju
   nl: radiospectrum, radiofrequenties, frequentieruimte
-  pl: widmo radiowe, częstotliwości radiowe, częstotliwości, pasmo
+  pl: widmo radiowe, częstotliwości radiowe, ?częstotliwości, ?pasmo
   pt: espetro radioelétrico, frequências de rádio, ?frequências, faixas de frequência, ?espectro
   ro: spectru radio, frecvențe radio, ?frecvențe, benzi de frecvență
-  sk: rádiové spektrum, rádiové frekvencie, frekvencie
-  sl: radijski spekter, radijske frekvence, frekvence
-  sv: radiospektrum, radiofrekvenser, frekvenstilldelning
+  sk: rádiové spektrum, rádiové frekvencie, ?frekvencie
+  sl: radijski spekter, radijske frekvence, ?frekvence
+  sv: radiospektrum, radiofrekvenser
   see: mobile network, telecom regulator
 
 roaming:
@@ -520,14 +709,14 @@ roaming:
   de: Roaming
   el: περιαγωγή, roaming
   en: roaming, phone abroad, roaming charges, mobile abroad
-  es: itinerancia, roaming, llamar al extranjero, internet en el extranjero
+  es: itinerancia, roaming, internet en el extranjero
   et: rändlus, roaming, rändlused
   fi: verkkovierailu, roaming
   fr: itinérance, roaming, frais d'itinérance, téléphone à l'étranger
   ga: fánaíocht, roaming, fánaíochta
   hr: roaming, internet u inozemstvu
   hu: roaming, barangolás
-  it: roaming, telefonare all'estero, internet all'estero
+  it: roaming, internet all'estero
   lt: tarptinklinis ryšys, roaming
   lv: viesabonēšana, roaming
   mt: roaming
@@ -541,151 +730,394 @@ roaming:
   see: mobile tariff, mobile network
 
 SIM card:
-  bg: SIM карта, eSIM, СИМ карта, SIM карти, предплатена карта, SIM
-  cs: SIM karta, eSIM, SIMka, SIM
-  da: SIM-kort, eSIM, simkort, sim
-  de: SIM-Karte, eSIM, SIM
-  el: κάρτα SIM, eSIM, SIM
-  en: SIM card, eSIM, SIM, prepaid SIM
-  es: tarjeta SIM, eSIM, SIM, tarjeta prepago móvil
-  et: SIM-kaart, eSIM
-  fi: SIM-kortti, eSIM, SIM, simmikortti
-  fr: carte SIM, eSIM, carte prépayée
-  ga: cárta SIM, eSIM
-  hr: SIM kartica, eSIM, SIM, prepaid kartica
-  hu: SIM-kártya, eSIM, szimkártya, SIM
-  it: scheda SIM, eSIM, SIM, carta SIM, SIM prepagata, schede telefoniche
-  lt: SIM kortelė, eSIM
-  lv: SIM karte, eSIM
-  mt: SIM card, eSIM
-  nl: simkaart, eSIM, sim
-  pl: karta SIM, eSIM, SIM, starter
-  pt: cartão SIM, eSIM, cartões SIM, chip de celular, ?SIM
-  ro: cartelă SIM, eSIM, SIM, cartele SIM, cartelă prepay, cartelă, cartele
-  sk: SIM karta, eSIM, SIMka, SIM
-  sl: kartica SIM, eSIM, SIM, SIM kartica, predplačniška kartica
-  sv: SIM-kort, eSIM, simkort, sim
-  see: mobile tariff, smartphone
+  bg: SIM карта, СИМ карта, SIM карти, SIM
+  cs: SIM karta, SIMka, SIM
+  da: SIM-kort, simkort, sim
+  de: SIM-Karte, SIM
+  el: κάρτα SIM, SIM
+  en: SIM card, SIM
+  es: tarjeta SIM, SIM
+  et: SIM-kaart
+  fi: SIM-kortti, SIM, simmikortti
+  fr: carte SIM
+  ga: cárta SIM
+  hr: SIM kartica, SIM
+  hu: SIM-kártya, szimkártya, SIM
+  it: scheda SIM, SIM, carta SIM
+  lt: SIM kortelė
+  lv: SIM karte
+  mt: SIM card
+  nl: simkaart, sim
+  pl: karta SIM, SIM
+  pt: cartão SIM, cartões SIM, chip de celular, ?SIM
+  ro: cartelă SIM, SIM, cartele SIM, cartelă, cartele
+  sk: SIM karta, SIMka, SIM
+  sl: kartica SIM, SIM, SIM kartica
+  sv: SIM-kort, simkort, sim
+  see: mobile tariff, smartphone, eSIM
+
+eSIM:
+  bg: eSIM
+  cs: eSIM
+  da: eSIM
+  de: eSIM
+  el: eSIM
+  en: eSIM
+  es: eSIM
+  et: eSIM
+  fi: eSIM
+  fr: eSIM
+  ga: eSIM
+  hr: eSIM
+  hu: eSIM
+  it: eSIM
+  lt: eSIM
+  lv: eSIM
+  mt: eSIM
+  nl: eSIM
+  pl: eSIM
+  pt: eSIM
+  ro: eSIM
+  sk: eSIM
+  sl: eSIM
+  sv: eSIM
+  see: SIM card
 
 mobile tariff:
-  bg: мобилен план, абонаментен план за телефон, мобилни данни, абонамент за телефон, тарифен план, неограничени минути, мобилни планове
-  cs: mobilní tarif, datový tarif, mobilní data, paušál, volání neomezeně, předplacená karta
-  da: mobilabonnement, mobildata, taletidskort, billigt mobilabonnement
-  de: Mobilfunktarif, Handytarif, Handyvertrag, mobile Daten, Mobilfunkvertrag, Allnet-Flat
-  el: πρόγραμμα κινητής, δεδομένα κινητής, κάρτα κινητού, καρτοκινητό, συμβόλαιο κινητού
-  en: mobile tariff, phone plan, mobile data, data plan, phone contract, mobile contract, mobile phone plan
-  es: tarifa móvil, tarifa de datos, datos móviles, plan de datos
-  et: mobiilipakett, mobiilne andmeside, andmepakett, kõnekaart, mobiilne internet, kõnekaardi
-  fi: matkapuhelinliittymä, puhelinliittymä, mobiilidata, liittymä, kännykkäliittymä, prepaid-liittymä
-  fr: forfait mobile, forfait téléphonique, données mobiles, forfaits mobiles, abonnement mobile, abonnement téléphonique
-  ga: plean fóin, plean sonraí, sonraí móibíleacha
-  hr: mobilna tarifa, mobilni podaci, podatkovni paket, tarifa za mobitel, pretplata za mobitel, neograničeni internet
-  hu: mobiltarifa, mobil-előfizetés, mobilinternet, feltöltőkártya, mobilcsomag, telefon-előfizetés, mobilinternetek
-  it: tariffa mobile, piano telefonico, dati mobili, offerte telefoniche, offerte mobile, tariffa telefonica
-  lt: mobiliojo ryšio planas, mobilusis internetas, mobilieji duomenys, išankstinio mokėjimo kortelė, Pildyk, mobilus internetas
-  lv: mobilo sakaru tarifs, mobilie dati, mobilais internets, priekšapmaksas karte, tarifu plāni, mobilais tarifs, Zelta zivtiņa
-  mt: pjan tal-mowbajl, data mobbli, top-up, pjan tal-mobile, prepaid mobile
-  nl: mobiel abonnement, telefoonabonnement, mobiele data, sim only, gsm-abonnement, belbundel
-  pl: abonament telefoniczny, taryfa komórkowa, internet mobilny, abonament komórkowy, telefon na kartę, telefon na abonament
-  pt: tarifário móvel, dados móveis, plano de telemóvel, tarifário de telemóvel, pacotes de telemóvel
-  ro: abonament de telefonie mobilă, date mobile, tarif mobil, abonamente telefon, abonamente mobile, ofertă telefonie
-  sk: mobilný paušál, mobilné dáta, dátový balík, paušál na mobil, predplatená karta, mobilná tarifa
-  sl: mobilni paket, mobilni podatki, naročnina za telefon, paket za telefon, neomejeni klici
-  sv: mobilabonnemang, mobildata, surfpott, kontantkort, mobilsurf
-  see: mobile network, SIM card, price comparison
+  bg: мобилен план, абонаментен план за телефон, абонамент за телефон, тарифен план, мобилни планове
+  cs: mobilní tarif, datový tarif, paušál
+  da: mobilabonnement
+  de: Mobilfunktarif, Handytarif, Handyvertrag, Mobilfunkvertrag, Allnet-Flat
+  el: πρόγραμμα κινητής, συμβόλαιο κινητού
+  en: mobile tariff, phone plan, data plan, phone contract, mobile contract, mobile phone plan
+  es: tarifa móvil, tarifa de datos, plan de datos
+  et: mobiilipakett, andmepakett
+  fi: matkapuhelinliittymä, puhelinliittymä, liittymä, kännykkäliittymä
+  fr: forfait mobile, forfait téléphonique, forfaits mobiles, abonnement mobile, abonnement téléphonique
+  ga: plean fóin, plean sonraí
+  hr: mobilna tarifa, podatkovni paket, tarifa za mobitel, pretplata za mobitel
+  hu: mobiltarifa, mobil-előfizetés, mobilcsomag, telefon-előfizetés
+  it: tariffa mobile, piano telefonico, offerte telefoniche, offerte mobile, tariffa telefonica
+  lt: mobiliojo ryšio planas
+  lv: mobilo sakaru tarifs, tarifu plāni, mobilais tarifs
+  mt: pjan tal-mowbajl, pjan tal-mobile
+  nl: mobiel abonnement, telefoonabonnement, sim only, gsm-abonnement, belbundel
+  pl: abonament telefoniczny, taryfa komórkowa, abonament komórkowy, telefon na abonament
+  pt: tarifário móvel, plano de telemóvel, tarifário de telemóvel, pacotes de telemóvel
+  ro: abonament de telefonie mobilă, tarif mobil, abonamente telefon, abonamente mobile, ofertă telefonie
+  sk: mobilný paušál, dátový balík, paušál na mobil, mobilná tarifa
+  sl: mobilni paket, naročnina za telefon, paket za telefon
+  sv: mobilabonnemang, surfpott
+  see: mobile network, SIM card, price comparison, mobile data
+
+mobile data:
+  bg: мобилни данни
+  cs: mobilní data
+  da: mobildata
+  de: mobile Daten
+  el: δεδομένα κινητής
+  en: mobile data
+  es: datos móviles
+  et: mobiilne andmeside, mobiilne internet
+  fi: mobiilidata
+  fr: données mobiles
+  ga: sonraí móibíleacha
+  hr: mobilni podaci
+  hu: mobilinternet, mobilinternetek
+  it: dati mobili
+  lt: mobilusis internetas, mobilieji duomenys, mobilus internetas
+  lv: mobilie dati, mobilais internets
+  mt: data mobbli
+  nl: mobiele data
+  pl: internet mobilny
+  pt: dados móveis
+  ro: date mobile
+  sk: mobilné dáta
+  sl: mobilni podatki
+  sv: mobildata, mobilsurf
+  see: mobile tariff, mobile network
+
+prepaid mobile:
+  bg: предплатена карта
+  cs: předplacená karta
+  da: taletidskort
+  de: Prepaid-Karte
+  el: κάρτα κινητού, καρτοκινητό
+  en: prepaid SIM
+  es: tarjeta prepago móvil
+  et: kõnekaart, kõnekaardi
+  fi: prepaid-liittymä
+  fr: carte prépayée
+  ga: cárta SIM réamhíoctha
+  hr: prepaid kartica
+  hu: feltöltőkártya
+  it: SIM prepagata
+  lt: išankstinio mokėjimo kortelė
+  lv: priekšapmaksas karte
+  mt: top-up, prepaid mobile
+  nl: prepaid simkaart
+  pl: telefon na kartę
+  pt: cartão pré-pago móvel
+  ro: cartelă prepay
+  sk: predplatená karta
+  sl: predplačniška kartica
+  sv: kontantkort
+  see: mobile tariff, SIM card, prepaid
 
 smartphone:
-  bg: смартфон, мобилен телефон, таблет, мобилни телефони, GSM апарат, iPhone
-  cs: chytrý telefon, mobilní telefon, tablet, mobil, smartphone, iPhone
-  da: smartphone, mobiltelefon, tablet, mobil, iPhone
-  de: Smartphone, Handy, Mobiltelefon, Tablet, iPhone, Handys
-  el: έξυπνο κινητό, κινητό τηλέφωνο, smartphone, τάμπλετ, κινητό, iPhone, tablet
-  en: smartphone, mobile phone, cell phone, tablet, ?phone, iPhone, Android
-  es: teléfono móvil, smartphone, teléfono inteligente, tableta, iPhone, Android, móvil
-  et: nutitelefon, mobiiltelefon, tahvelarvuti, mobiil, iPhone, tahvel, mobiili
-  fi: älypuhelin, matkapuhelin, kännykkä, tabletti, iPhone, mobiililaite, älypuhelimen
-  fr: smartphone, téléphone mobile, téléphone portable, tablette, iPhone, Android, ?mobile
-  ga: fón cliste, fón póca, táibléad, fón, fóin
-  hr: pametni telefon, mobitel, tablet, smartphone, iPhone
-  hu: okostelefon, mobiltelefon, táblagép, mobil, iPhone, mobiltelefonok, tablet
-  it: smartphone, cellulare, telefono cellulare, tablet, cellulari, telefonino, iPhone
-  lt: išmanusis telefonas, mobilusis telefonas, planšetė, mobilieji telefonai, išmanieji telefonai, iPhone, planšetinis kompiuteris
-  lv: viedtālrunis, mobilais tālrunis, planšetdators, mobilais telefons, iPhone, planšete, planšešu
-  mt: smartphone, mowbajl, tablet, mobile, mowbajls, iPhone, smartphones
-  nl: smartphone, mobiele telefoon, gsm, tablet, mobieltje, iPhone, gsm's
-  pl: smartfon, telefon komórkowy, tablet, iPhone
-  pt: smartphone, telemóvel, tablet, telemóveis, celular, iPhone, Android
-  ro: smartphone, telefon mobil, tabletă digitală, ?tabletă, telefoane mobile, celular, iPhone
-  sk: smartfón, mobilný telefón, tablet, mobil, smartphone, iPhone
-  sl: pametni telefon, mobilni telefon, tablični računalnik, mobitel, smartphone, iPhone, tablica
-  sv: smartphone, mobiltelefon, smarttelefon, surfplatta, mobil, iPhone
-  see: mobile app, mobile device management, telephone
+  bg: смартфон, мобилен телефон, мобилни телефони, GSM апарат
+  cs: chytrý telefon, mobilní telefon, mobil, smartphone
+  da: smartphone, mobiltelefon, mobil
+  de: Smartphone, Handy, Mobiltelefon, Handys
+  el: έξυπνο κινητό, κινητό τηλέφωνο, smartphone, κινητό
+  en: smartphone, mobile phone, cell phone, ?phone
+  es: teléfono móvil, smartphone, teléfono inteligente, móvil
+  et: nutitelefon, mobiiltelefon, mobiil, mobiili
+  fi: älypuhelin, matkapuhelin, kännykkä, älypuhelimen
+  fr: smartphone, téléphone mobile, téléphone portable, ?mobile
+  ga: fón cliste, fón póca, fón, fóin
+  hr: pametni telefon, mobitel, smartphone
+  hu: okostelefon, mobiltelefon, mobil, mobiltelefonok
+  it: smartphone, cellulare, telefono cellulare, cellulari, telefonino
+  lt: išmanusis telefonas, mobilusis telefonas, mobilieji telefonai, išmanieji telefonai
+  lv: viedtālrunis, mobilais tālrunis, mobilais telefons
+  mt: smartphone, mowbajl, mobile, mowbajls, smartphones
+  nl: smartphone, mobiele telefoon, gsm, mobieltje, gsm's
+  pl: smartfon, telefon komórkowy
+  pt: smartphone, telemóvel, telemóveis, celular
+  ro: smartphone, telefon mobil, telefoane mobile, celular
+  sk: smartfón, mobilný telefón, mobil, smartphone
+  sl: pametni telefon, mobilni telefon, mobitel, smartphone
+  sv: smartphone, mobiltelefon, smarttelefon, mobil
+  see: mobile app, mobile device management, telephone, iPhone
+
+iPhone:
+  bg: iPhone
+  cs: iPhone
+  da: iPhone
+  de: iPhone
+  el: iPhone
+  en: iPhone
+  es: iPhone
+  et: iPhone
+  fi: iPhone
+  fr: iPhone
+  ga: iPhone
+  hr: iPhone
+  hu: iPhone
+  it: iPhone
+  lt: iPhone
+  lv: iPhone
+  mt: iPhone
+  nl: iPhone
+  pl: iPhone
+  pt: iPhone
+  ro: iPhone
+  sk: iPhone
+  sl: iPhone
+  sv: iPhone
+  see: smartphone
+
+tablet computer:
+  bg: таблет
+  cs: tablet
+  da: tablet
+  de: Tablet
+  el: tablet, τάμπλετ
+  en: tablet
+  es: tableta
+  et: tahvelarvuti, tahvel
+  fi: tabletti
+  fr: tablette
+  ga: táibléad
+  hr: tablet
+  hu: tablet, táblagép
+  it: tablet
+  lt: planšetė, planšetinis kompiuteris
+  lv: planšetdators, planšete, planšešu
+  mt: tablet
+  nl: tablet
+  pl: tablet
+  pt: tablet
+  ro: tabletă digitală, ?tabletă
+  sk: tablet
+  sl: tablični računalnik, tablica
+  sv: surfplatta
+  see: smartphone, computer
 
 telephone:
-  bg: телефон, стационарен телефон, телефония, обаждам се, телефонен, телефонни
-  cs: telefon, pevná linka, telefonie, telefonní, volat, telefonovat, pevných linek
-  da: telefon, fastnettelefon, telefoni, ringe, telefonopkald, fastnet
-  de: Telefon, Festnetz, Telefonie, Anruf, Festnetztelefon
-  el: τηλέφωνο, σταθερή τηλεφωνία, τηλεφωνία, τηλεφωνικός
-  en: telephone, landline, fixed line, telephony, phone call, landline phone, call
-  es: teléfono, teléfono fijo, telefonía, llamar por teléfono, ?llamada
-  et: telefon, lauatelefon, telefoniside, helistamine, telefonikõne, helistamise
-  fi: puhelin, lankapuhelin, puheliikenne, puhelu, soittaa, puhelimet, lankapuhelimet
-  fr: téléphone, ligne fixe, téléphonie, appel téléphonique, téléphone fixe
-  ga: teileafón, líne talún, teileafónaíocht, guthán, gutháin, glao teileafóin, teileafónaíochta
-  hr: telefon, fiksna linija, telefonija, zvati, nazvati, telefonski, fiksni telefon
-  hu: telefon, vezetékes telefon, telefónia, telefonálni, hívás, felhívni, telefonhívás
-  it: telefono, telefono fisso, telefonia, ?chiamata
-  lt: telefonas, fiksuotasis telefonas, telefonija, skambinti, skambutis, skambučio
-  lv: tālrunis, fiksētais tālrunis, telefonija, telefons, zvanīt, zvans
-  mt: telefown, linja fissa, telefonija, telefon, telefons, ċempel, telefonata
-  nl: telefoon, vaste lijn, telefonie, bellen, telefoneren, vaste telefoon
-  pl: telefon, telefon stacjonarny, telefonia, dzwonić, telefoniczny, telefon domowy
-  pt: telefone, telefone fixo, telefonia, ?chamada
-  ro: telefon, telefon fix, telefonie, telefoane, ?apel, ?apeluri, ?sun
-  sk: telefón, pevná linka, telefónia, volať, telefonovať, telefónny, pevných liniek
-  sl: telefon, stacionarni telefon, telefonija, klicati, telefonski, stacionarni
-  sv: telefon, fast telefoni, telefoni, ringa, samtal, telefonsamtal, fast telefon
-  see: internet telephony, telephone number, smartphone
+  bg: телефон, телефония, телефонен, телефонни
+  cs: telefon, telefonie, telefonní
+  da: telefon, telefoni
+  de: Telefon, Telefonie
+  el: τηλέφωνο, τηλεφωνία, τηλεφωνικός
+  en: telephone, telephony
+  es: teléfono, telefonía
+  et: telefon, telefoniside
+  fi: puhelin, puheliikenne, puhelimet
+  fr: téléphone, téléphonie
+  ga: teileafón, teileafónaíocht, guthán, gutháin, teileafónaíochta
+  hr: telefon, telefonija, telefonski
+  hu: telefon, telefónia
+  it: telefono, telefonia
+  lt: telefonas, telefonija
+  lv: tālrunis, telefonija, telefons
+  mt: telefown, telefonija, telefon, telefons
+  nl: telefoon, telefonie
+  pl: telefon, telefonia, telefoniczny
+  pt: telefone, telefonia
+  ro: telefon, telefonie, telefoane
+  sk: telefón, telefónia, telefónny
+  sl: telefon, telefonija, telefonski
+  sv: telefon, telefoni
+  see: internet telephony, telephone number, smartphone, fixed-line telephone
+
+fixed-line telephone:
+  bg: стационарен телефон
+  cs: pevná linka, pevných linek
+  da: fastnettelefon, fastnet
+  de: Festnetz, Festnetztelefon
+  el: σταθερή τηλεφωνία
+  en: landline, fixed line, landline phone
+  es: teléfono fijo
+  et: lauatelefon
+  fi: lankapuhelin, lankapuhelimet
+  fr: ligne fixe, téléphone fixe
+  ga: líne talún
+  hr: fiksna linija, fiksni telefon
+  hu: vezetékes telefon
+  it: telefono fisso
+  lt: fiksuotasis telefonas
+  lv: fiksētais tālrunis
+  mt: linja fissa
+  nl: vaste lijn, vaste telefoon
+  pl: telefon stacjonarny, telefon domowy
+  pt: telefone fixo
+  ro: telefon fix
+  sk: pevná linka, pevných liniek
+  sl: stacionarni telefon, stacionarni
+  sv: fast telefoni, fast telefon
+  see: telephone
+
+telephone call:
+  bg: обаждам се
+  cs: volat, telefonovat
+  da: ringe, telefonopkald
+  de: Anruf
+  el: τηλεφωνική κλήση
+  en: phone call, call
+  es: llamar por teléfono, ?llamada
+  et: helistamine, telefonikõne, helistamise
+  fi: puhelu, soittaa
+  fr: appel téléphonique
+  ga: glao teileafóin
+  hr: zvati, nazvati
+  hu: telefonálni, hívás, felhívni, telefonhívás
+  it: ?chiamata, telefonata
+  lt: skambinti, skambutis, skambučio
+  lv: zvanīt, zvans
+  mt: ċempel, telefonata
+  nl: bellen, telefoneren
+  pl: dzwonić
+  pt: ?chamada, telefonema
+  ro: ?apel, ?apeluri, ?sun
+  sk: volať, telefonovať
+  sl: klicati
+  sv: ringa, samtal, telefonsamtal
+  see: telephone
 
 telephone number:
-  bg: телефонен номер, телефонен указател, телефонни номера, номер на телефон, код за избиране, телефонни кодове
-  cs: telefonní číslo, telefonní seznam, telefonní čísla, číslo telefonu, telefonní kontakt, předvolba, telefonních čísel
-  da: telefonnummer, telefonbog, nummerportering, telefonnumre, mobilnummer, ?nummer, nummeroplysning
-  de: Telefonnummer, Telefonbuch, Rufnummer, Vorwahl, Handynummer, ?Nummer
-  el: αριθμός τηλεφώνου, τηλεφωνικός κατάλογος
-  en: telephone number, phone number, phone directory, area code, telephone directory, dialling code, phone book
-  es: número de teléfono, guía telefónica, prefijo telefónico, ?prefijo, listín telefónico
-  et: telefoninumber, telefoniraamat, telefoninumbrid, numbri otsing, telefoniraamatu
-  fi: puhelinnumero, puhelinluettelo, suuntanumero, numerotiedustelu, numeropalvelu
-  fr: numéro de téléphone, annuaire téléphonique, indicatif téléphonique, numéros de téléphone, annuaire inversé, ?numéro
-  ga: uimhir theileafóin, eolaí teileafóin, uimhir fóin, uimhreacha teileafóin
-  hr: telefonski broj, telefonski imenik, pozivni broj, broj telefona, broj mobitela
-  hu: telefonszám, telefonkönyv, körzetszám, telefonszámok, tudakozó, mobilszám, körzetszámok
-  it: numero di telefono, elenco telefonico, prefisso telefonico, ?numero, ?prefisso
-  lt: telefono numeris, telefonų knyga, telefonų numeriai, kieno numeris
-  lv: tālruņa numurs, telefona numurs, tālruņu katalogs, kam pieder numurs
-  mt: numru tat-telefon, direttorju tat-telefon, numru tat-telefown, numru tal-mowbajl
-  nl: telefoonnummer, telefoonboek, netnummer, ?nummer, mobiel nummer
-  pl: numer telefonu, książka telefoniczna, numer kierunkowy, ?numer, telefon kontaktowy, książek telefonicznych
-  pt: número de telefone, lista telefónica, indicativo telefónico, número de telemóvel
-  ro: număr de telefon, carte de telefon, prefix telefonic, numere de telefon, ?prefix, agendă telefonică
-  sk: telefónne číslo, telefónny zoznam, číslo telefónu, predvoľba, telefónny kontakt, telefónnych čísiel, predvolieb
-  sl: telefonska številka, telefonski imenik, številka telefona, klicna koda
-  sv: telefonnummer, telefonkatalog, riktnummer, telefonnumret, mobilnummer, ?nummer, nummerupplysning
-  see: telephone
+  bg: телефонен номер, телефонни номера, номер на телефон
+  cs: telefonní číslo, telefonní čísla, číslo telefonu, telefonní kontakt, telefonních čísel
+  da: telefonnummer, telefonnumre, mobilnummer, ?nummer
+  de: Telefonnummer, Rufnummer, Handynummer, ?Nummer
+  el: αριθμός τηλεφώνου
+  en: telephone number, phone number
+  es: número de teléfono
+  et: telefoninumber, telefoninumbrid
+  fi: puhelinnumero
+  fr: numéro de téléphone, numéros de téléphone, ?numéro
+  ga: uimhir theileafóin, uimhir fóin, uimhreacha teileafóin
+  hr: telefonski broj, broj telefona, broj mobitela
+  hu: telefonszám, telefonszámok, mobilszám
+  it: numero di telefono, ?numero
+  lt: telefono numeris, telefonų numeriai
+  lv: tālruņa numurs, telefona numurs
+  mt: numru tat-telefon, numru tat-telefown, numru tal-mowbajl
+  nl: telefoonnummer, ?nummer, mobiel nummer
+  pl: numer telefonu, ?numer, telefon kontaktowy
+  pt: número de telefone, número de telemóvel
+  ro: număr de telefon, numere de telefon
+  sk: telefónne číslo, číslo telefónu, telefónny kontakt, telefónnych čísiel
+  sl: telefonska številka, številka telefona
+  sv: telefonnummer, telefonnumret, mobilnummer, ?nummer
+  see: telephone, telephone directory, dialling code
+
+telephone directory:
+  bg: телефонен указател
+  cs: telefonní seznam
+  da: telefonbog, nummeroplysning
+  de: Telefonbuch
+  el: τηλεφωνικός κατάλογος
+  en: phone directory, telephone directory, phone book
+  es: guía telefónica, listín telefónico
+  et: telefoniraamat, numbri otsing, telefoniraamatu
+  fi: puhelinluettelo, numerotiedustelu, numeropalvelu
+  fr: annuaire téléphonique, annuaire inversé
+  ga: eolaí teileafóin
+  hr: telefonski imenik
+  hu: telefonkönyv, tudakozó
+  it: elenco telefonico
+  lt: telefonų knyga, kieno numeris
+  lv: tālruņu katalogs, kam pieder numurs
+  mt: direttorju tat-telefon
+  nl: telefoonboek
+  pl: książka telefoniczna, książek telefonicznych
+  pt: lista telefónica
+  ro: carte de telefon, agendă telefonică
+  sk: telefónny zoznam
+  sl: telefonski imenik
+  sv: telefonkatalog, nummerupplysning
+  see: telephone number
+
+dialling code:
+  bg: код за избиране, телефонни кодове
+  cs: předvolba
+  da: områdenummer
+  de: Vorwahl
+  el: τηλεφωνικός κωδικός
+  en: area code, dialling code
+  es: prefijo telefónico, ?prefijo
+  et: suunakood
+  fi: suuntanumero
+  fr: indicatif téléphonique
+  ga: cód diailithe
+  hr: pozivni broj
+  hu: körzetszám, körzetszámok
+  it: prefisso telefonico, ?prefisso
+  lt: telefono kodas
+  lv: tālruņa kods
+  mt: kodiċi tat-telefon
+  nl: netnummer
+  pl: numer kierunkowy
+  pt: indicativo telefónico
+  ro: prefix telefonic, ?prefix
+  sk: predvoľba, predvolieb
+  sl: klicna koda
+  sv: riktnummer
+  see: telephone number
 
 internet telephony:
   bg: интернет телефония, VoIP, обаждания през интернет
   cs: internetová telefonie, VoIP, volání přes internet
   da: IP-telefoni, VoIP
-  de: IP-Telefonie, Internettelefonie, VoIP, SIP
+  de: IP-Telefonie, Internettelefonie, VoIP
   el: τηλεφωνία μέσω διαδικτύου, VoIP, τηλεφωνία VoIP
-  en: internet telephony, VoIP, SIP, IP phone, IP telephony, cloud telephony
-  es: telefonía IP, VoIP, telefonía por internet, telefonía en la nube, SIP
+  en: internet telephony, VoIP, IP telephony, cloud telephony
+  es: telefonía IP, VoIP, telefonía por internet, telefonía en la nube
   et: internetitelefon, VoIP, IP-telefon
   fi: nettipuhelu, VoIP, IP-puhelu
-  fr: téléphonie IP, VoIP, téléphonie sur internet, téléphonie cloud, softphone, SIP
+  fr: téléphonie IP, VoIP, téléphonie sur internet, téléphonie cloud
   ga: teileafónaíocht idirlín, VoIP
   hr: internetska telefonija, VoIP, IP telefonija, pozivi preko interneta
   hu: internettelefon, VoIP, IP-telefónia
@@ -695,7 +1127,7 @@ internet telephony:
   mt: telefonija bl-internet, VoIP
   nl: internettelefonie, VoIP, IP-telefonie
   pl: telefonia internetowa, VoIP, telefonia IP, rozmowy przez internet
-  pt: telefonia IP, VoIP, chamadas pela internet, telefone pela internet, SIP
+  pt: telefonia IP, VoIP, chamadas pela internet, telefone pela internet
   ro: telefonie prin internet, VoIP, telefonie IP
   sk: internetová telefónia, VoIP, IP telefónia, volanie cez internet
   sl: internetna telefonija, VoIP, IP-telefonija, klici prek interneta
@@ -730,28 +1162,28 @@ telephone system:
   see: internet telephony, call centre
 
 text message:
-  bg: SMS, текстово съобщение, кратко съобщение, SMS-и, есемес, съобщение, съобщения
-  cs: SMS, textová zpráva, SMS brána, esemeska, SMSky, hromadné SMS, esemesek
+  bg: SMS, текстово съобщение, кратко съобщение, SMS-и, есемес
+  cs: SMS, textová zpráva, esemeska, SMSky, esemesek
   da: SMS, sms-besked, tekstbesked, sende sms, sms-tjeneste, sms'er
-  de: SMS, Kurznachricht, SMS-Versand, SMS-Gateway, Textnachricht, SMS versenden
-  el: SMS, γραπτό μήνυμα, σύντομο μήνυμα, μηνύματα SMS, μαζικά SMS
-  en: text message, SMS, SMS gateway, send SMS
+  de: SMS, Kurznachricht, SMS-Versand, Textnachricht, SMS versenden
+  el: SMS, γραπτό μήνυμα, σύντομο μήνυμα, μηνύματα SMS
+  en: text message, SMS, send SMS
   es: SMS, mensaje de texto, enviar SMS, ?mensaje
   et: SMS, tekstisõnum, lühisõnum, tekstsõnum
   fi: tekstiviesti, SMS, tekstarit, tekstiviestit, tekstiviestipalvelu
   fr: SMS, texto, envoi de SMS, textos, SMS pro, message texte
   ga: téacsteachtaireacht, SMS, téacsanna, téacs fóin
-  hr: SMS, tekstualna poruka, SMS poruka, SMS-ovi, poruka, slanje SMS
+  hr: SMS, tekstualna poruka, SMS poruka, SMS-ovi, slanje SMS
   hu: SMS, szöveges üzenet, SMS-küldés, sms-ek, SMS-t küldeni
   it: sms, messaggio di testo, invio SMS, ?messaggi, messaggino, messaggio SMS
   lt: SMS, trumpoji žinutė, tekstinė žinutė, ?žinutė, ?žinučių
   lv: SMS, īsziņa
-  mt: SMS, messaġġ testwali, messaġġ
+  mt: SMS, messaġġ testwali
   nl: sms, tekstbericht, sms-dienst, sms'en, sms-bericht, sms versturen
-  pl: SMS, wiadomość tekstowa, bramka SMS, SMS-y, esemes, wysyłka SMS, wiadomości SMS
+  pl: SMS, wiadomość tekstowa, SMS-y, esemes, wysyłka SMS, wiadomości SMS
   pt: SMS, mensagem de texto, mensagens de texto, enviar SMS, ?mensagem
   ro: SMS, mesaj text, trimit SMS, SMS-uri, ?mesaj
-  sk: SMS, textová správa, esemeska, SMSka, hromadné SMS, esemesiek
+  sk: SMS, textová správa, esemeska, SMSka, esemesiek
   sl: SMS, kratko sporočilo, besedilno sporočilo, SMS-i, sporočila SMS, SMS sporočilo
   sv: sms, textmeddelande, skicka sms, sms-tjänst, sms-utskick
   see: instant messaging, push notification
@@ -760,34 +1192,34 @@ push notification:
   bg: push известие, известия на телефона
   cs: push notifikace, upozornění na mobil, notifikace do mobilu
   da: pushbesked, pushnotifikation
-  de: Push-Benachrichtigung, Benachrichtigungsdienst
-  el: ειδοποίηση push, υπηρεσία ειδοποιήσεων
-  en: notification service, ?notifications, push notifications, push messages
-  es: notificación push, servicio de notificaciones, notificaciones push
-  et: tõuketeade, teavitusteenus, tõuketeated, teavitusteenused
-  fi: push-ilmoitus, ilmoituspalvelu, push-ilmoituksen
-  fr: notification push, service de notification, alerte push
-  ga: fógra brú, seirbhís fógraí
-  hr: push obavijest, usluga obavijesti
-  hu: push értesítés, értesítési szolgáltatás
-  it: notifica push, servizio di notifica
-  lt: tiesioginis pranešimas, pranešimų paslauga
-  lv: pašpiegādes paziņojums, paziņojumu pakalpojums
-  mt: notifika push, servizz ta' notifika
-  nl: pushmelding, pushbericht, notificatiedienst
-  pl: powiadomienie push, usługa powiadomień, push
-  pt: notificação push, serviço de notificações, notificações push
-  ro: notificare push, serviciu de notificări, notificări push
-  sk: push notifikácia, notifikačná služba, notifikačných služieb
-  sl: potisno obvestilo, storitev obveščanja
-  sv: pushnotis, pushmeddelande, aviseringstjänst
+  de: Push-Benachrichtigung
+  el: ειδοποίηση push
+  en: push notifications, push messages
+  es: notificación push, notificaciones push
+  et: tõuketeade, tõuketeated
+  fi: push-ilmoitus, push-ilmoituksen
+  fr: notification push, alerte push
+  ga: fógra brú
+  hr: push obavijest
+  hu: push értesítés
+  it: notifica push
+  lt: tiesioginis pranešimas
+  lv: pašpiegādes paziņojums
+  mt: notifika push
+  nl: pushmelding, pushbericht
+  pl: powiadomienie push, push
+  pt: notificação push, notificações push
+  ro: notificare push, notificări push
+  sk: push notifikácia
+  sl: potisno obvestilo
+  sv: pushnotis, pushmeddelande
   see: text message, mobile app, alert notification
 
 fax:
   bg: факс
   cs: fax
   da: fax, telefax
-  de: Fax, Telefax, Faxserver
+  de: Fax, Telefax
   el: φαξ, τηλεομοιοτυπία
   en: fax, online fax
   es: fax
@@ -811,31 +1243,85 @@ fax:
   see: telephone, email
 
 video conferencing:
-  bg: видеоконференция, онлайн среща, видеоразговор, Zoom, видео разговор
-  cs: videokonference, online schůzka, videohovor, Zoom, videokonferenční, online porada
-  da: videokonference, videomøde, onlinemøde, Zoom, videoopkald, virtuelt møde
-  de: Videokonferenz, Online-Meeting, Webkonferenz, Zoom, Videocall, Videoanruf, Jitsi
-  el: τηλεδιάσκεψη, βιντεοδιάσκεψη, διαδικτυακή συνάντηση, Zoom, βιντεοκλήση
-  en: video conferencing, video conference, online meeting, video call, ?Zoom, ?Teams, videoconference
-  es: videoconferencia, reunión en línea, videollamada, ?Zoom, ?Teams, reunión online
-  et: videokonverents, veebikoosolek, videokõne, videokoosolek, Zoom, veebikohtumine, veebikohtumise
-  fi: videoneuvottelu, verkkokokous, videopuhelu, etäkokous, Zoom, videokokous, verkkokokouksen
-  fr: visioconférence, visio, réunion en ligne, appel vidéo, ?Zoom, ?Teams, vidéoconférence
-  ga: físchomhdháil, cruinniú ar líne, físghlao, Zoom, físghlaonna, físchomhdhálacha, físchomhdhála
-  hr: videokonferencija, online sastanak, videopoziv, Zoom, video konferencija, online sastanci
-  hu: videokonferencia, online értekezlet, videohívás, Zoom, online meeting, videokonferenciák, online megbeszélés
-  it: videoconferenza, riunione online, videochiamata, ?Zoom, ?Teams, videocall
-  lt: vaizdo konferencija, nuotolinis susitikimas, vaizdo skambutis, video skambutis, Zoom, vaizdo skambučiai, video konferencija
-  lv: videokonference, tiešsaistes sanāksme, videozvans, Zoom, tiešsaistes tikšanās
-  mt: vidjokonferenza, laqgħa onlajn, Zoom, video call
-  nl: videovergaderen, videoconferentie, online vergadering, videobellen, Zoom, videogesprek, videocall
-  pl: wideokonferencja, spotkanie online, wideorozmowa, Zoom, rozmowa wideo
-  pt: videoconferência, reunião online, videochamada, ?Zoom, ?Teams, reuniões online
-  ro: videoconferință, ședință online, apel video, ?Zoom, ?Teams, apeluri video
-  sk: videokonferencia, online stretnutie, videohovor, Zoom, online porada
-  sl: videokonferenca, spletni sestanek, videoklic, Zoom, sestanek na daljavo
-  sv: videokonferens, videomöte, digitalt möte, webbmöte, Zoom, videosamtal, onlinemöte
-  see: webinar, collaboration software, instant messaging
+  bg: видеоконференция, онлайн среща, видеоразговор, видео разговор
+  cs: videokonference, online schůzka, videohovor, videokonferenční, online porada
+  da: videokonference, videomøde, onlinemøde, videoopkald, virtuelt møde
+  de: Videokonferenz, Online-Meeting, Webkonferenz, Videocall, Videoanruf
+  el: τηλεδιάσκεψη, βιντεοδιάσκεψη, διαδικτυακή συνάντηση, βιντεοκλήση
+  en: video conferencing, video conference, online meeting, video call, videoconference
+  es: videoconferencia, reunión en línea, videollamada, reunión online
+  et: videokonverents, veebikoosolek, videokõne, videokoosolek, veebikohtumine, veebikohtumise
+  fi: videoneuvottelu, verkkokokous, videopuhelu, etäkokous, videokokous, verkkokokouksen
+  fr: visioconférence, visio, réunion en ligne, appel vidéo, vidéoconférence
+  ga: físchomhdháil, cruinniú ar líne, físghlao, físghlaonna, físchomhdhálacha, físchomhdhála
+  hr: videokonferencija, online sastanak, videopoziv, video konferencija, online sastanci
+  hu: videokonferencia, online értekezlet, videohívás, online meeting, videokonferenciák, online megbeszélés
+  it: videoconferenza, riunione online, videochiamata, videocall
+  lt: vaizdo konferencija, nuotolinis susitikimas, vaizdo skambutis, video skambutis, vaizdo skambučiai, video konferencija
+  lv: videokonference, tiešsaistes sanāksme, videozvans, tiešsaistes tikšanās
+  mt: vidjokonferenza, laqgħa onlajn, video call
+  nl: videovergaderen, videoconferentie, online vergadering, videobellen, videogesprek, videocall
+  pl: wideokonferencja, spotkanie online, wideorozmowa, rozmowa wideo
+  pt: videoconferência, reunião online, videochamada, reuniões online
+  ro: videoconferință, ședință online, apel video, apeluri video
+  sk: videokonferencia, online stretnutie, videohovor, online porada
+  sl: videokonferenca, spletni sestanek, videoklic, sestanek na daljavo
+  sv: videokonferens, videomöte, digitalt möte, webbmöte, videosamtal, onlinemöte
+  see: webinar, collaboration software, Zoom, Microsoft Teams
+
+Zoom:
+  bg: ?Zoom
+  cs: ?Zoom
+  da: ?Zoom
+  de: ?Zoom
+  el: ?Zoom
+  en: ?Zoom
+  es: ?Zoom
+  et: ?Zoom
+  fi: ?Zoom
+  fr: ?Zoom
+  ga: ?Zoom
+  hr: ?Zoom
+  hu: ?Zoom
+  it: ?Zoom
+  lt: ?Zoom
+  lv: ?Zoom
+  mt: ?Zoom
+  nl: ?Zoom
+  pl: ?Zoom
+  pt: ?Zoom
+  ro: ?Zoom
+  sk: ?Zoom
+  sl: ?Zoom
+  sv: ?Zoom
+  see: video conferencing
+
+Jitsi:
+  bg: Jitsi
+  cs: Jitsi
+  da: Jitsi
+  de: Jitsi
+  el: Jitsi
+  en: Jitsi
+  es: Jitsi
+  et: Jitsi
+  fi: Jitsi
+  fr: Jitsi
+  ga: Jitsi
+  hr: Jitsi
+  hu: Jitsi
+  it: Jitsi
+  lt: Jitsi
+  lv: Jitsi
+  mt: Jitsi
+  nl: Jitsi
+  pl: Jitsi
+  pt: Jitsi
+  ro: Jitsi
+  sk: Jitsi
+  sl: Jitsi
+  sv: Jitsi
+  see: video conferencing
 
 webinar:
   bg: уебинар, онлайн семинар, webinar
@@ -843,20 +1329,20 @@ webinar:
   da: webinar, onlinekursus live
   de: Webinar, Online-Seminar
   el: διαδικτυακό σεμινάριο, webinar
-  en: webinar, online seminar, web conference, online event
+  en: webinar, online seminar
   es: webinar, seminario web, seminario en línea, webinars, seminario online, webinario
   et: veebiseminar, webinar
   fi: webinaari, verkkoseminaari, nettiseminaari
-  fr: webinaire, séminaire en ligne, webinar, conférence en ligne
+  fr: webinaire, séminaire en ligne, webinar
   ga: seimineár gréasáin, webinar, seimineáir ghréasáin
   hr: webinar, internetski seminar, online predavanje
   hu: webinárium, online szeminárium, webinár, webináriumok
-  it: webinar, seminario online, conferenza online
+  it: webinar, seminario online
   lt: internetinis seminaras, vebinaras, webinaras
   lv: vebinārs, tiešsaistes seminārs
   mt: webinar, seminar onlajn, webinars
   nl: webinar, online seminar
-  pl: webinar, webinarium, seminarium internetowe, szkolenie online
+  pl: webinar, webinarium, seminarium internetowe
   pt: webinar, seminário online, webinars, webinário
   ro: webinar, seminar online, webinare
   sk: webinár, online seminár
@@ -865,84 +1351,138 @@ webinar:
   see: video conferencing, course
 
 video streaming:
-  bg: видео стрийминг, предаване на живо, излъчване на живо, стрийминг, стрийм, livestream
-  cs: streamování videa, živé vysílání, přímý přenos, stream, streaming, živě, live stream
-  da: videostreaming, livestreaming, direkte udsendelse, livestream, streaming, streame live
-  de: Video-Streaming, Livestream, Live-Übertragung, Streaming, Stream
-  el: ζωντανή μετάδοση, ροή βίντεο, live streaming, λάιβ μετάδοση
-  en: video streaming, live stream, webcast, livestream, ?stream, live broadcast
-  es: streaming de vídeo, retransmisión en directo, emisión en directo, ?directo, retransmisión, streaming en vivo, transmisión en vivo
-  et: video voogedastus, otseülekanne, otseülekanded, live, striimimine, striim, otseülekande
-  fi: videon suoratoisto, suora lähetys, livelähetys, striimaus, livestream, striimi, striimata
-  fr: diffusion vidéo en continu, diffusion en direct, retransmission en direct, ?live, livestream, diffusion en ligne, stream
-  ga: físsruthú, craoladh beo, beo, físsruthaithe
-  hr: strujanje videozapisa, prijenos uživo, livestream, streaming, stream, uživo
-  hu: videostreaming, élő közvetítés, stream, élő adás, livestream
-  it: streaming video, diretta streaming, trasmissione in diretta, ?diretta, live streaming, diretta video, trasmettere in diretta
-  lt: vaizdo srautinis siuntimas, tiesioginė transliacija, tiesioginė transliacija internetu, gyva transliacija, live
-  lv: video straumēšana, tiešraide, live, tiešraižu
-  mt: video streaming, xandir dirett, live stream, xandir dirett onlajn
-  nl: videostreaming, livestream, live-uitzending, streaming
-  pl: transmisja na żywo, streaming wideo, transmisja wideo, live, transmisja, stream
-  pt: transmissão de vídeo, transmissão em direto, ?direto, livestream, transmissão ao vivo
-  ro: streaming video, transmisiune în direct, ?live, transmisiune live, transmisie live
-  sk: streamovanie videa, živé vysielanie, priamy prenos, stream, streaming, naživo, live stream
-  sl: pretakanje videa, prenos v živo, livestream, streaming, prenos tekme, v živo
-  sv: videoströmning, livesändning, direktsändning, livestream, streaming
-  see: content delivery network, streaming service, webcam
+  bg: видео стрийминг, стрийминг, стрийм
+  cs: streamování videa, stream, streaming
+  da: videostreaming, streaming
+  de: Video-Streaming, Streaming, Stream
+  el: ροή βίντεο
+  en: video streaming, webcast, ?stream
+  es: streaming de vídeo, retransmisión
+  et: video voogedastus, striimimine, striim
+  fi: videon suoratoisto, striimaus, striimi, striimata
+  fr: diffusion vidéo en continu, diffusion en ligne, stream
+  ga: físsruthú, físsruthaithe
+  hr: strujanje videozapisa, streaming, stream
+  hu: videostreaming, stream
+  it: streaming video, diretta video
+  lt: vaizdo srautinis siuntimas
+  lv: video straumēšana
+  mt: video streaming
+  nl: videostreaming, streaming
+  pl: streaming wideo, transmisja wideo, transmisja, stream
+  pt: transmissão de vídeo
+  ro: streaming video
+  sk: streamovanie videa, stream, streaming
+  sl: pretakanje videa, streaming
+  sv: videoströmning, streaming
+  see: content delivery network, streaming service, webcam, live stream
+
+live stream:
+  bg: livestream, предаване на живо, излъчване на живо
+  cs: live stream, živé vysílání, přímý přenos, živě
+  da: livestreaming, livestream, streame live, direkte udsendelse
+  de: Livestream, Live-Übertragung
+  el: live streaming, ζωντανή μετάδοση, λάιβ μετάδοση
+  en: live stream, livestream, live broadcast
+  es: retransmisión en directo, emisión en directo, ?directo, streaming en vivo, transmisión en vivo
+  et: live, otseülekanne, otseülekanded, otseülekande
+  fi: livelähetys, livestream, suora lähetys
+  fr: ?live, livestream, diffusion en direct, retransmission en direct
+  ga: craoladh beo, beo
+  hr: livestream, prijenos uživo, uživo
+  hu: livestream, élő közvetítés, élő adás
+  it: live streaming, diretta streaming, trasmissione in diretta, ?diretta, trasmettere in diretta
+  lt: live, tiesioginė transliacija, tiesioginė transliacija internetu, gyva transliacija
+  lv: live, tiešraide, tiešraižu
+  mt: live stream, xandir dirett, xandir dirett onlajn
+  nl: livestream, live-uitzending
+  pl: live, transmisja na żywo
+  pt: livestream, transmissão em direto, ?direto, transmissão ao vivo
+  ro: ?live, transmisiune live, transmisie live, transmisiune în direct
+  sk: live stream, živé vysielanie, priamy prenos, naživo
+  sl: livestream, prenos v živo, v živo
+  sv: livesändning, livestream, direktsändning
+  see: video streaming, webcam
 
 instant messaging:
-  bg: чат, незабавни съобщения, месинджър, WhatsApp, Viber, Вайбър, Messenger
-  cs: chat, rychlé zprávy, messenger, WhatsApp, četování
-  da: chat, lynbeskeder, beskedtjeneste, WhatsApp, Signal, Messenger, beskeder
-  de: Messenger, Chat, Sofortnachrichten, Instant Messaging, WhatsApp, ?Signal, Nachrichten senden
-  el: άμεσα μηνύματα, συνομιλία, chat, μηνύματα, WhatsApp, Viber
-  en: instant messaging, chat, messenger, messaging app, WhatsApp, Telegram, ?messaging
-  es: mensajería instantánea, chat, WhatsApp, Telegram, chat de empresa
-  et: kiirsuhtlus, sõnumirakendus, vestlusrakendus, WhatsApp, chat, jututuba, Messenger
-  fi: pikaviestin, pikaviestintä, chat, WhatsApp, Signal, viestisovellus, chattailu
-  fr: messagerie instantanée, tchat, chat d'entreprise, WhatsApp, messagerie, chat en ligne, Tchap
-  ga: teachtaireacht mheandrach, comhrá ar líne, WhatsApp, teachtaireachtaí, comhrá
-  hr: razmjena trenutačnih poruka, chat, dopisivanje, WhatsApp, Messenger, Viber
-  hu: azonnali üzenetküldés, csevegés, chat, WhatsApp, Viber, Messenger, üzenetküldő
-  it: messaggistica istantanea, chat, WhatsApp, Telegram, messaggistica, chat aziendale
-  lt: tikralaikiai pranešimai, pokalbių programa, pokalbiai internetu, WhatsApp, Messenger, čatas, ?žinutės
-  lv: tūlītējā ziņojumapmaiņa, tērzēšana, čats, WhatsApp, ziņapmaiņa, tērzēt
-  mt: messaġġi istantanji, chat, WhatsApp, Messenger
-  nl: instant messaging, chatten, berichtendienst, WhatsApp, ?Signal, berichten sturen, chatapp
-  pl: komunikator internetowy, czat, komunikator, WhatsApp, Messenger, Signal
-  pt: mensagens instantâneas, chat, WhatsApp, Telegram, ?mensagens, chat empresarial, bate-papo
-  ro: mesagerie instantanee, chat, WhatsApp, Telegram, mesagerie, chat firmă
-  sk: okamžité správy, čet, chat, WhatsApp, Messenger, četovanie
-  sl: neposredno sporočanje, klepet, klepetalnik, WhatsApp, Messenger, Viber, chat
-  sv: snabbmeddelanden, chatt, meddelandeapp, WhatsApp, Signal, chat, meddelandetjänst
-  see: video conferencing, secure messaging, text message
+  bg: чат, незабавни съобщения, месинджър
+  cs: chat, rychlé zprávy, messenger, četování
+  da: chat, lynbeskeder, beskedtjeneste
+  de: Messenger, Chat, Sofortnachrichten, Instant Messaging
+  el: άμεσα μηνύματα, συνομιλία, chat
+  en: instant messaging, chat, messaging app, ?messaging, messenger
+  es: mensajería instantánea, chat, chat de empresa
+  et: kiirsuhtlus, sõnumirakendus, vestlusrakendus, chat, jututuba
+  fi: pikaviestin, pikaviestintä, chat, viestisovellus, chattailu
+  fr: messagerie instantanée, tchat, chat d'entreprise, messagerie, chat en ligne
+  ga: teachtaireacht mheandrach, comhrá ar líne
+  hr: razmjena trenutačnih poruka, chat, dopisivanje
+  hu: azonnali üzenetküldés, csevegés, chat, üzenetküldő
+  it: messaggistica istantanea, chat, messaggistica, chat aziendale
+  lt: tikralaikiai pranešimai, pokalbių programa, pokalbiai internetu, čatas, ?žinutės
+  lv: tūlītējā ziņojumapmaiņa, tērzēšana, čats, ziņapmaiņa, tērzēt
+  mt: messaġġi istantanji, chat
+  nl: instant messaging, chatten, berichtendienst, berichten sturen, chatapp
+  pl: komunikator internetowy, czat, komunikator
+  pt: mensagens instantâneas, chat, ?mensagens, chat empresarial, bate-papo
+  ro: mesagerie instantanee, chat, mesagerie, chat firmă
+  sk: okamžité správy, čet, chat, četovanie
+  sl: neposredno sporočanje, klepet, klepetalnik, chat
+  sv: snabbmeddelanden, chatt, meddelandeapp, chat, meddelandetjänst
+  see: video conferencing, secure messaging, text message, WhatsApp
+
+WhatsApp:
+  bg: WhatsApp
+  cs: WhatsApp
+  da: WhatsApp
+  de: WhatsApp
+  el: WhatsApp
+  en: WhatsApp
+  es: WhatsApp
+  et: WhatsApp
+  fi: WhatsApp
+  fr: WhatsApp
+  ga: WhatsApp
+  hr: WhatsApp
+  hu: WhatsApp
+  it: WhatsApp
+  lt: WhatsApp
+  lv: WhatsApp
+  mt: WhatsApp
+  nl: WhatsApp
+  pl: WhatsApp
+  pt: WhatsApp
+  ro: WhatsApp
+  sk: WhatsApp
+  sl: WhatsApp
+  sv: WhatsApp
+  see: instant messaging
 
 online forum:
-  bg: онлайн форум, дискусионен форум, форум, дискусия
-  cs: internetové fórum, diskusní fórum, fórum, diskuse
+  bg: онлайн форум, дискусионен форум, форум
+  cs: internetové fórum, diskusní fórum, fórum
   da: online forum, debatforum, forum, fora, diskussionsforum
-  de: Online-Forum, Diskussionsforum, Community, Forum, Foren
+  de: Online-Forum, Diskussionsforum, Forum, Foren
   el: διαδικτυακό φόρουμ, φόρουμ συζητήσεων, φόρουμ, forum
-  en: online forum, discussion forum, message board, ?forum, online community, community forum
-  es: foro en línea, foro de discusión, foro, foro online, comunidad online
+  en: online forum, discussion forum, message board, ?forum, community forum
+  es: foro en línea, foro de discusión, foro, foro online
   et: internetifoorum, foorum
   fi: keskustelupalsta, keskustelufoorumi, verkkofoorumi, foorumi, keskustelupalstat
-  fr: forum en ligne, forum de discussion, forums, communauté en ligne
+  fr: forum en ligne, forum de discussion, forums
   ga: fóram ar líne, fóram plé
-  hr: internetski forum, forum za raspravu, forum, rasprava
+  hr: internetski forum, forum za raspravu, forum
   hu: internetes fórum, vitafórum, fórum, fórumok, vitafórumok
-  it: forum online, forum di discussione, forum, comunità online, community
+  it: forum online, forum di discussione, forum
   lt: interneto forumas, diskusijų forumas, forumas
   lv: interneta forums, diskusiju forums, forums internetā
   mt: forum onlajn, forum ta' diskussjoni
   nl: online forum, discussieforum, forum, fora
   pl: forum internetowe, forum dyskusyjne, forum, fora, grupa dyskusyjna
-  pt: fórum online, fórum de discussão, fórum, fóruns, comunidade online
-  ro: forum online, forum de discuții, forumuri, ?forum, comunitate online
-  sk: internetové fórum, diskusné fórum, fórum, diskusia, diskusií
-  sl: spletni forum, razpravni forum, forum, debata
-  sv: nätforum, diskussionsforum, forum, community
+  pt: fórum online, fórum de discussão, fórum, fóruns
+  ro: forum online, forum de discuții, forumuri, ?forum
+  sk: internetové fórum, diskusné fórum, fórum
+  sl: spletni forum, razpravni forum, forum
+  sv: nätforum, diskussionsforum, forum
   see: social media, instant messaging
 
 email:
@@ -950,187 +1490,403 @@ email:
   cs: e-mail, elektronická pošta, mail, email, mejl, emailový
   da: e-mail, elektronisk post, mail, email, e-post
   de: E-Mail, Mail, elektronische Post, Email
-  el: ηλεκτρονικό ταχυδρομείο, email, ηλεκτρονική αλληλογραφία, e-mail, μέιλ, ηλεκτρονική διεύθυνση
-  en: email, e-mail, electronic mail, webmail, ?mail, inbox
-  es: correo electrónico, email, correo web, ?correo, e-mail
-  et: e-post, e-kiri, meil, e-mail, e-posti, e-kirjad, meiliaadress
+  el: ηλεκτρονικό ταχυδρομείο, email, ηλεκτρονική αλληλογραφία, e-mail, μέιλ
+  en: email, e-mail, electronic mail, ?mail
+  es: correo electrónico, email, ?correo, e-mail
+  et: e-post, e-kiri, meil, e-mail, e-posti, e-kirjad
   fi: sähköposti, sähköpostiviesti, meili, sähköpostit, email, s-posti, sposti
   fr: courrier électronique, e-mail, courriel, messagerie électronique, mail, email
   ga: ríomhphost, r-phost, ríomhphoist, email, r-phoist
   hr: e-pošta, elektronička pošta, e-mail, email, mail, mejl
   hu: e-mail, elektronikus levél, villámposta, mail, levelezés, email
-  it: posta elettronica, email, e-mail, indirizzo di posta
+  it: posta elettronica, email, e-mail
   lt: elektroninis paštas, el. paštas, e. laiškas, elektroninis laiškas, el. laiškas, email
   lv: e-pasts, elektroniskais pasts, epasts, e-pasta vēstule, meils
-  mt: email, posta elettronika, e-mail, imejl, indirizz elettroniku, emails
-  nl: e-mail, elektronische post, webmail, mail, email
+  mt: email, posta elettronika, e-mail, imejl, emails
+  nl: e-mail, elektronische post, mail, email
   pl: poczta elektroniczna, e-mail, mejl, email, maile, poczta e-mail
-  pt: correio eletrónico, e-mail, email, emails, correio electrónico, caixa de entrada
-  ro: e-mail, poștă electronică, email, mail, mailuri, e-mailuri, adresă mail
+  pt: correio eletrónico, e-mail, email, emails, correio electrónico
+  ro: e-mail, poștă electronică, email, mail, mailuri, e-mailuri
   sk: e-mail, elektronická pošta, mail, email, mejl, emailový
   sl: e-pošta, elektronska pošta, mail, email, e-mail, mejl
   sv: e-post, mejl, elektronisk post, mail, epost, e-mail
   see: email hosting, newsletter, email security
 
 email hosting:
-  bg: пощенска кутия, мейл сървър, хостинг на електронна поща, фирмена поща, Outlook, поща за фирма
-  cs: e-mailová schránka, poštovní server, e-mailhosting, firemní e-mail, mailbox, Outlook, mailová schránka
-  da: mailboks, mailserver, e-mailhosting, Exchange, e-mailkonto, mailkonto
-  de: E-Mail-Hosting, Postfach, Mailserver, E-Mail-Postfach, Mailprovider, Exchange, E-Mail-Anbieter
-  el: γραμματοκιβώτιο, διακομιστής αλληλογραφίας, φιλοξενία email, εταιρικό email, email server
-  en: email hosting, mail server, business email, email account, professional email, email provider, mailbox hosting
-  es: buzón de correo, servidor de correo, alojamiento de correo, correo corporativo, correo de empresa, correo profesional
-  et: meiliserver, e-posti majutus, e-postkast, ?postkast, firma e-post, postiserver
-  fi: sähköpostipalvelin, sähköpostilaatikko, sähköpostipalvelu, Exchange, sähköpostitili, sähköpostipalvelimen
-  fr: hébergement de messagerie, serveur de messagerie, boîte mail, mail pro, adresse mail pro, messagerie professionnelle, hébergement mail
-  ga: bosca ríomhphoist, freastalaí ríomhphoist, óstáil ríomhphoist
-  hr: poslužitelj e-pošte, sandučić e-pošte, hosting e-pošte, Outlook, poslovni mail, mail hosting, mailbox
-  hu: levelezőszerver, levelezőfiók, levelezési szolgáltatás, postafiók, Exchange, e-mail-fiók, levelezőrendszer
-  it: casella di posta, server di posta, hosting email, email aziendale, casella email, mail aziendale
-  lt: pašto serveris, el. pašto dėžutė, el. pašto priegloba, įmonės el. paštas, pašto dėžutė, pašto dėžučių
-  lv: e-pasta serveris, e-pasta kastīte, e-pasta mitināšana, uzņēmuma e-pasts
-  mt: server tal-email, kaxxa tal-email
-  nl: e-mailhosting, mailserver, mailbox, Exchange, e-mailprovider, postvak
-  pl: serwer poczty, skrzynka pocztowa, poczta firmowa, skrzynka mailowa, hosting poczty, Outlook, poczta dla firmy
-  pt: servidor de correio, caixa de correio eletrónico, alojamento de e-mail, email profissional, email empresarial, caixa de correio
-  ro: server de e-mail, căsuță de e-mail, găzduire e-mail, email firmă, mail firmă, adresă de mail firmă, căsuță poștală
-  sk: poštový server, e-mailová schránka, mailhosting, firemný e-mail, mailbox, Outlook, mailová schránka
-  sl: poštni strežnik, e-poštni predal, gostovanje e-pošte, poštni predal, Outlook, e-pošta za podjetje, službeni mail
-  sv: e-postserver, e-posttjänst, e-postlåda, mailserver, Exchange, e-postkonto, mejlserver
-  see: email, web hosting, collaboration software
+  bg: хостинг на електронна поща, фирмена поща, поща за фирма
+  cs: e-mailhosting, firemní e-mail
+  da: e-mailhosting
+  de: E-Mail-Hosting, Mailprovider, E-Mail-Anbieter
+  el: φιλοξενία email, εταιρικό email
+  en: email hosting, business email, professional email, email provider, mailbox hosting
+  es: alojamiento de correo, correo corporativo, correo de empresa, correo profesional
+  et: e-posti majutus, firma e-post
+  fi: sähköpostipalvelu
+  fr: hébergement de messagerie, mail pro, adresse mail pro, messagerie professionnelle, hébergement mail
+  ga: óstáil ríomhphoist
+  hr: hosting e-pošte, poslovni mail, mail hosting
+  hu: levelezési szolgáltatás, levelezőrendszer
+  it: hosting email, email aziendale, mail aziendale
+  lt: el. pašto priegloba, įmonės el. paštas
+  lv: e-pasta mitināšana, uzņēmuma e-pasts
+  mt: hosting tal-email
+  nl: e-mailhosting, e-mailprovider
+  pl: poczta firmowa, hosting poczty, poczta dla firmy
+  pt: alojamento de e-mail, email profissional, email empresarial
+  ro: găzduire e-mail, email firmă, mail firmă, adresă de mail firmă
+  sk: mailhosting, firemný e-mail
+  sl: gostovanje e-pošte, e-pošta za podjetje, službeni mail
+  sv: e-posttjänst
+  see: email, web hosting, collaboration software, mail server
+
+mail server:
+  bg: мейл сървър
+  cs: poštovní server
+  da: mailserver
+  de: Mailserver
+  el: διακομιστής αλληλογραφίας, email server
+  en: mail server
+  es: servidor de correo
+  et: meiliserver, postiserver
+  fi: sähköpostipalvelin, sähköpostipalvelimen
+  fr: serveur de messagerie
+  ga: freastalaí ríomhphoist
+  hr: poslužitelj e-pošte
+  hu: levelezőszerver
+  it: server di posta
+  lt: pašto serveris
+  lv: e-pasta serveris
+  mt: server tal-email
+  nl: mailserver
+  pl: serwer poczty
+  pt: servidor de correio
+  ro: server de e-mail
+  sk: poštový server
+  sl: poštni strežnik
+  sv: e-postserver, mailserver, mejlserver
+  see: email hosting, email
+
+email account:
+  bg: пощенска кутия
+  cs: e-mailová schránka, mailbox, mailová schránka
+  da: mailboks, e-mailkonto, mailkonto
+  de: Postfach, E-Mail-Postfach
+  el: γραμματοκιβώτιο
+  en: email account
+  es: buzón de correo
+  et: e-postkast, ?postkast
+  fi: sähköpostilaatikko, sähköpostitili
+  fr: boîte mail
+  ga: bosca ríomhphoist
+  hr: sandučić e-pošte, mailbox
+  hu: levelezőfiók, postafiók, e-mail-fiók
+  it: casella di posta, casella email
+  lt: el. pašto dėžutė, pašto dėžutė, pašto dėžučių
+  lv: e-pasta kastīte
+  mt: kaxxa tal-email
+  nl: mailbox, postvak
+  pl: skrzynka pocztowa, skrzynka mailowa
+  pt: caixa de correio eletrónico, caixa de correio
+  ro: căsuță de e-mail, căsuță poștală
+  sk: e-mailová schránka, mailbox, mailová schránka
+  sl: e-poštni predal, poštni predal
+  sv: e-postlåda, e-postkonto
+  see: email hosting, email
 
 newsletter:
   bg: информационен бюлетин, имейл бюлетин, бюлетин по имейл, нюзлетър, newsletter, бюлетин
-  cs: newsletter, zpravodaj e-mailem, hromadné e-maily, mailing, rozesílka
-  da: nyhedsbrev, nyhedsbreve, Mailchimp, mailingliste, e-mailmarkedsføring
-  de: Newsletter, Rundbrief, Mailingliste, E-Mail-Marketing, Rundmail, Mailchimp
-  el: ενημερωτικό δελτίο, newsletter, λίστα αλληλογραφίας, ενημερωτικά δελτία
-  en: newsletter, mailing list, email marketing, bulk email, subscribe newsletter
-  es: boletín informativo, boletín electrónico, lista de correo, ?boletín, newsletter, boletín de noticias, suscribirse al boletín
-  et: uudiskiri, infokiri, postiloend, uudiskirjad, meililist, infokirja, meililisti
-  fi: uutiskirje, postituslista, sähköpostimarkkinointi, Mailchimp, sähköpostilista, sähköpostimarkkinoinnin
-  fr: lettre d'information, newsletter, infolettre, liste de diffusion, newsletters, abonnement newsletter
-  ga: nuachtlitir, liosta postála, nuachtlitreacha
-  hr: newsletter, bilten e-poštom, mailing lista, bilten, mailing
-  hu: hírlevél, levelezőlista, hírlevelek, hírlevélküldő, Mailchimp
-  it: newsletter, mailing list, bollettino informativo, bollettino, iscrizione newsletter
-  lt: naujienlaiškis, adresatų sąrašas
-  lv: jaunumu vēstule, biļetens e-pastā, adresātu saraksts
-  mt: newsletter, bullettin bl-email, mailing list, newsletters
-  nl: nieuwsbrief, mailinglijst, e-mailmarketing, nieuwsbrieven, mailing, Mailchimp
-  pl: newsletter, biuletyn e-mail, lista mailingowa, biuletyn, mailing
-  pt: boletim informativo, newsletter, lista de correio, newsletters, subscrever newsletter, ?boletim
-  ro: buletin informativ, newsletter, listă de e-mail, abonare newsletter, newslettere
-  sk: newsletter, informačný bulletin, hromadné e-maily, mailing
-  sl: e-novice, glasilo po e-pošti, poštni seznam, newsletter, mailing, e-novičnik
-  sv: nyhetsbrev, e-postlista, e-postutskick, mailutskick, Mailchimp, utskick
-  see: email, marketing software
+  cs: newsletter, zpravodaj e-mailem
+  da: nyhedsbrev, nyhedsbreve
+  de: Newsletter, Rundbrief, Rundmail
+  el: ενημερωτικό δελτίο, newsletter, ενημερωτικά δελτία
+  en: newsletter, subscribe newsletter
+  es: boletín informativo, boletín electrónico, ?boletín, newsletter, boletín de noticias, suscribirse al boletín
+  et: uudiskiri, infokiri, uudiskirjad, infokirja
+  fi: uutiskirje
+  fr: lettre d'information, newsletter, infolettre, newsletters, abonnement newsletter
+  ga: nuachtlitir, nuachtlitreacha
+  hr: newsletter, bilten e-poštom, bilten
+  hu: hírlevél, hírlevelek
+  it: newsletter, bollettino informativo, bollettino, iscrizione newsletter
+  lt: naujienlaiškis
+  lv: jaunumu vēstule, biļetens e-pastā
+  mt: newsletter, bullettin bl-email, newsletters
+  nl: nieuwsbrief, nieuwsbrieven
+  pl: newsletter, biuletyn e-mail, biuletyn
+  pt: boletim informativo, newsletter, newsletters, subscrever newsletter, ?boletim
+  ro: buletin informativ, newsletter, abonare newsletter, newslettere
+  sk: newsletter, informačný bulletin
+  sl: e-novice, glasilo po e-pošti, newsletter, e-novičnik
+  sv: nyhetsbrev
+  see: email, marketing software, mailing list, email marketing
+
+mailing list:
+  bg: пощенски списък
+  cs: e-mailová konference
+  da: mailingliste
+  de: Mailingliste
+  el: λίστα αλληλογραφίας
+  en: mailing list
+  es: lista de correo
+  et: postiloend, meililist, meililisti
+  fi: postituslista, sähköpostilista
+  fr: liste de diffusion
+  ga: liosta postála
+  hr: mailing lista
+  hu: levelezőlista
+  it: mailing list
+  lt: adresatų sąrašas
+  lv: adresātu saraksts
+  mt: mailing list
+  nl: mailinglijst
+  pl: lista mailingowa
+  pt: lista de correio
+  ro: listă de e-mail
+  sk: e-mailová konferencia
+  sl: poštni seznam
+  sv: e-postlista
+  see: newsletter
+
+email marketing:
+  bg: имейл маркетинг
+  cs: e-mailový marketing
+  da: e-mailmarkedsføring
+  de: E-Mail-Marketing
+  el: email marketing
+  en: email marketing
+  es: email marketing
+  et: e-posti turundus
+  fi: sähköpostimarkkinointi, sähköpostimarkkinoinnin
+  fr: emailing
+  ga: margaíocht ríomhphoist
+  hr: email marketing
+  hu: email marketing
+  it: email marketing
+  lt: el. pašto rinkodara
+  lv: e-pasta mārketings
+  mt: email marketing
+  nl: e-mailmarketing
+  pl: email marketing
+  pt: email marketing
+  ro: email marketing
+  sk: email marketing
+  sl: email marketing
+  sv: e-postmarknadsföring
+  see: newsletter, online marketing
 
 domain name:
-  bg: домейн, име на домейн, регистрация на домейн, купуване на домейн, bg домейн
-  cs: doména, doménové jméno, registrace domény, koupit doménu
-  da: domænenavn, domæne, domæneregistrering, domæner, købe domæne, registrere domæne
-  de: Domain, Domainname, Domain-Registrierung, Domain kaufen, Domain registrieren
-  el: όνομα τομέα, domain name, καταχώριση ονόματος χώρου, domain, ονόματα χώρου, κατοχύρωση domain
-  en: domain name, domain registration, internet domain, ?domain, buy domain, register domain, web domain
-  es: nombre de dominio, registro de dominios, ?dominio, comprar dominio
-  et: domeeninimi, domeen, domeeni registreerimine
-  fi: verkkotunnus, domain, verkkotunnuksen rekisteröinti, domainit, osta domain, verkkotunnukset, fi-tunnus
-  fr: nom de domaine, enregistrement de domaine, ?domaine, acheter un domaine, domaine internet, registrar
-  ga: ainm fearainn, clárú fearainn, fearann, .ie, ainmneacha fearainn
-  hr: naziv domene, domena, registracija domene, kupnja domene, hr domena
-  hu: domain, domainnév, domain regisztráció, domain vásárlás, domaint venni
-  it: nome a dominio, registrazione dominio, ?dominio, dominio internet, comprare dominio
-  lt: domenas, domeno vardas, domeno registracija
-  lv: domēns, domēna vārds, domēna reģistrācija
-  mt: isem ta' dominju, domain name, dominju, domain, .mt
-  nl: domeinnaam, domeinregistratie, ?domein, domein registreren, domein kopen
-  pl: domena internetowa, nazwa domeny, rejestracja domeny, domena, adres domeny
-  pt: nome de domínio, registo de domínios, ?domínio, comprar domínio
-  ro: nume de domeniu, înregistrare domeniu, ?domeniu, domeniu web, cumpăr domeniu, domeniu internet, ?domenii
-  sk: doména, doménové meno, registrácia domény, kúpiť doménu
-  sl: domena, ime domene, registracija domene, nakup domene
-  sv: domännamn, domänregistrering, domän, köpa domän, registrera domän, domännamnet
-  see: DNS, web hosting, website
+  bg: домейн, име на домейн
+  cs: doména, doménové jméno
+  da: domænenavn, domæne, domæner
+  de: Domain, Domainname
+  el: όνομα τομέα, domain name, domain, ονόματα χώρου
+  en: domain name, internet domain, ?domain, web domain
+  es: nombre de dominio, ?dominio
+  et: domeeninimi, domeen
+  fi: verkkotunnus, domain, domainit, verkkotunnukset
+  fr: nom de domaine, ?domaine, domaine internet
+  ga: ainm fearainn, fearann, ainmneacha fearainn
+  hr: naziv domene, domena
+  hu: domain, domainnév
+  it: nome a dominio, ?dominio, dominio internet
+  lt: domenas, domeno vardas
+  lv: domēns, domēna vārds
+  mt: isem ta' dominju, domain name, dominju, domain
+  nl: domeinnaam, ?domein
+  pl: domena internetowa, nazwa domeny, domena, adres domeny
+  pt: nome de domínio, ?domínio
+  ro: nume de domeniu, ?domeniu, domeniu web, domeniu internet, ?domenii
+  sk: doména, doménové meno
+  sl: domena, ime domene
+  sv: domännamn, domän, domännamnet
+  see: DNS, web hosting, website, domain registration
+
+domain registration:
+  bg: регистрация на домейн, купуване на домейн
+  cs: registrace domény, koupit doménu
+  da: domæneregistrering, købe domæne, registrere domæne
+  de: Domain-Registrierung, Domain kaufen, Domain registrieren
+  el: καταχώριση ονόματος χώρου, κατοχύρωση domain
+  en: domain registration, buy domain, register domain
+  es: registro de dominios, comprar dominio
+  et: domeeni registreerimine
+  fi: verkkotunnuksen rekisteröinti, osta domain
+  fr: enregistrement de domaine, acheter un domaine
+  ga: clárú fearainn
+  hr: registracija domene, kupnja domene
+  hu: domain regisztráció, domain vásárlás, domaint venni
+  it: registrazione dominio, comprare dominio
+  lt: domeno registracija
+  lv: domēna reģistrācija
+  mt: reġistrazzjoni ta' dominju
+  nl: domeinregistratie, domein registreren, domein kopen
+  pl: rejestracja domeny
+  pt: registo de domínios, comprar domínio
+  ro: înregistrare domeniu, cumpăr domeniu
+  sk: registrácia domény, kúpiť doménu
+  sl: registracija domene, nakup domene
+  sv: domänregistrering, köpa domän, registrera domän
+  see: domain name
 
 DNS:
   bg: DNS, система за имена на домейни
-  cs: DNS, systém doménových jmen, jmenný server
-  da: DNS, navneserver, domænenavnesystem
-  de: DNS, Nameserver, Namensauflösung
+  cs: DNS, systém doménových jmen
+  da: DNS, domænenavnesystem
+  de: DNS, Namensauflösung
   el: DNS, σύστημα ονομάτων τομέα
-  en: DNS, domain name system, name server, DNS resolver, DNS server, DNS hosting, nameserver
-  es: DNS, sistema de nombres de dominio, servidor de nombres, servidor DNS, zona DNS
-  et: DNS, domeeninimede süsteem, nimeserver
-  fi: DNS, nimipalvelu, nimipalvelin, nimipalvelimen
-  fr: DNS, système de noms de domaine, serveur de noms, serveur DNS, résolveur DNS, zone DNS
+  en: DNS, domain name system
+  es: DNS, sistema de nombres de dominio
+  et: DNS, domeeninimede süsteem
+  fi: DNS, nimipalvelu
+  fr: DNS, système de noms de domaine
   ga: DNS, córas ainmneacha fearainn
-  hr: DNS, sustav naziva domena, imenski poslužitelj
-  hu: tartománynévrendszer, névszerver
-  it: DNS, sistema dei nomi di dominio, server dei nomi, server DNS, record DNS
-  lt: DNS, domenų vardų sistema, vardų serveris
-  lv: domēnu nosaukumu sistēma, vārdu serveris
+  hr: DNS, sustav naziva domena
+  hu: tartománynévrendszer
+  it: DNS, sistema dei nomi di dominio
+  lt: DNS, domenų vardų sistema
+  lv: domēnu nosaukumu sistēma
   mt: DNS, sistema tal-ismijiet tad-dominji
-  nl: DNS, domeinnaamsysteem, nameserver
-  pl: DNS, system nazw domen, serwer nazw
-  pt: DNS, sistema de nomes de domínio, servidor de nomes, servidor DNS, zona DNS
-  ro: DNS, sistemul numelor de domeniu, server de nume, servere DNS, zonă DNS
-  sk: DNS, systém doménových mien, menný server
-  sl: DNS, sistem domenskih imen, imenski strežnik
-  sv: DNS, domännamnssystem, namnserver
-  see: domain name, IP address
+  nl: DNS, domeinnaamsysteem
+  pl: DNS, system nazw domen
+  pt: DNS, sistema de nomes de domínio
+  ro: DNS, sistemul numelor de domeniu
+  sk: DNS, systém doménových mien
+  sl: DNS, sistem domenskih imen
+  sv: DNS, domännamnssystem
+  see: domain name, IP address, name server
+
+name server:
+  bg: DNS сървър
+  cs: jmenný server
+  da: navneserver
+  de: Nameserver
+  el: διακομιστής DNS
+  en: name server, DNS server, nameserver
+  es: servidor de nombres, servidor DNS
+  et: nimeserver
+  fi: nimipalvelin, nimipalvelimen
+  fr: serveur de noms, serveur DNS
+  ga: freastalaí ainmneacha
+  hr: imenski poslužitelj
+  hu: névszerver
+  it: server dei nomi, server DNS
+  lt: vardų serveris
+  lv: vārdu serveris
+  mt: server DNS
+  nl: nameserver
+  pl: serwer nazw
+  pt: servidor de nomes, servidor DNS
+  ro: server de nume, servere DNS
+  sk: menný server
+  sl: imenski strežnik
+  sv: namnserver
+  see: DNS
 
 IP address:
-  bg: IP адрес, IPv6, IPv4, IP
-  cs: IP adresa, IPv6, IPv4, IP
-  da: IP-adresse, IPv6, IPv4
-  de: IP-Adresse, IPv6, IPv4, IP
-  el: διεύθυνση IP, IPv6, IPv4
-  en: IP address, IPv6, IPv4, floating IP, ?IP, static IP, fixed IP
-  es: dirección IP, IPv6, IPv4, IP, IP fija
-  et: IP-aadress, IPv6, IPv4
-  fi: IP-osoite, IPv6, IPv4, IP
-  fr: adresse IP, IPv6, IPv4, IP fixe, adresse IP fixe
-  ga: seoladh IP, IPv6, IPv4
-  hr: IP adresa, IPv6, IPv4, IP
-  hu: IP-cím, IPv6, IPv4, IP-címek
-  it: indirizzo IP, IPv6, IPv4, IP statico, IP pubblico
-  lt: IP adresas, IPv6, IPv4
-  lv: IP adrese, IPv6, IPv4
-  mt: indirizz IP, IPv6, IPv4
-  nl: IP-adres, IPv6, IPv4, IP-adressen
-  pl: adres IP, IPv6, IPv4, IP
-  pt: endereço IP, IPv6, IPv4, IP, IP fixo
-  ro: adresă IP, IPv6, IPv4, IP, adrese IP, IP static, IP fix
-  sk: IP adresa, IPv6, IPv4, IP
-  sl: naslov IP, IPv6, IPv4, IP naslov, IP
-  sv: IP-adress, IPv6, IPv4, IP-nummer
-  see: DNS, computer network
+  bg: IP адрес, IP
+  cs: IP adresa, IP
+  da: IP-adresse
+  de: IP-Adresse, IP
+  el: διεύθυνση IP
+  en: IP address, ?IP
+  es: dirección IP, IP
+  et: IP-aadress
+  fi: IP-osoite, IP
+  fr: adresse IP
+  ga: seoladh IP
+  hr: IP adresa, IP
+  hu: IP-cím, IP-címek
+  it: indirizzo IP
+  lt: IP adresas
+  lv: IP adrese
+  mt: indirizz IP
+  nl: IP-adres, IP-adressen
+  pl: adres IP, IP
+  pt: endereço IP, IP
+  ro: adresă IP, IP, adrese IP
+  sk: IP adresa, IP
+  sl: naslov IP, IP naslov, IP
+  sv: IP-adress, IP-nummer
+  see: DNS, computer network, IPv6, IPv4
+
+IPv6:
+  bg: IPv6
+  cs: IPv6
+  da: IPv6
+  de: IPv6
+  el: IPv6
+  en: IPv6
+  es: IPv6
+  et: IPv6
+  fi: IPv6
+  fr: IPv6
+  ga: IPv6
+  hr: IPv6
+  hu: IPv6
+  it: IPv6
+  lt: IPv6
+  lv: IPv6
+  mt: IPv6
+  nl: IPv6
+  pl: IPv6
+  pt: IPv6
+  ro: IPv6
+  sk: IPv6
+  sl: IPv6
+  sv: IPv6
+  see: IP address
+
+IPv4:
+  bg: IPv4
+  cs: IPv4
+  da: IPv4
+  de: IPv4
+  el: IPv4
+  en: IPv4
+  es: IPv4
+  et: IPv4
+  fi: IPv4
+  fr: IPv4
+  ga: IPv4
+  hr: IPv4
+  hu: IPv4
+  it: IPv4
+  lt: IPv4
+  lv: IPv4
+  mt: IPv4
+  nl: IPv4
+  pl: IPv4
+  pt: IPv4
+  ro: IPv4
+  sk: IPv4
+  sl: IPv4
+  sv: IPv4
+  see: IP address
 
 wireless internet:
-  bg: безжичен интернет, безжична мрежа, Wi-Fi, wifi, WLAN, уайфай, безжичен
+  bg: безжичен интернет, безжична мрежа, Wi-Fi, wifi, WLAN, уайфай
   cs: bezdrátový internet, bezdrátová síť, Wi-Fi, wifi, WLAN
   da: trådløst internet, trådløst netværk, Wi-Fi, wifi, wifi-netværk, WLAN
   de: WLAN, WiFi, drahtloses Netzwerk, Funknetz, W-LAN, Wi-Fi, WLAN-Netz
   el: ασύρματο δίκτυο, ασύρματο διαδίκτυο, Wi-Fi, wifi, ασύρματο ίντερνετ, WLAN
-  en: wireless internet, Wi-Fi, wireless network, WLAN, wireless, WiFi
-  es: red inalámbrica, wifi, internet inalámbrico, Wi-Fi, inalámbrico, WLAN, red wifi
+  en: wireless internet, Wi-Fi, wireless network, WLAN, ?wireless, WiFi
+  es: red inalámbrica, wifi, internet inalámbrico, Wi-Fi, ?inalámbrico, WLAN, red wifi
   et: traadita võrk, traadita internet, WiFi, traadita ühendus, raadiovõrk, WLAN, raadiovõrgu
   fi: langaton verkko, langaton lähiverkko, WLAN, wifi, wi-fi, langaton netti, langattomat verkot
   fr: réseau sans fil, wifi, internet sans fil, WLAN, wi fi
-  ga: líonra gan sreang, idirlíon gan sreang, Wi-Fi, wifi, gan sreang
-  hr: bežična mreža, bežični internet, Wi-Fi, wifi, WLAN, bežični
+  ga: líonra gan sreang, idirlíon gan sreang, Wi-Fi, wifi, ?gan sreang
+  hr: bežična mreža, bežični internet, Wi-Fi, wifi, WLAN
   hu: vezeték nélküli hálózat, vezeték nélküli internet, wifi, wi-fi, WLAN, wifi hálózat
-  it: rete wireless, rete senza fili, wifi, Wi-Fi, rete wifi, wireless, WLAN
+  it: rete wireless, rete senza fili, wifi, Wi-Fi, rete wifi, ?wireless, WLAN
   lt: belaidis tinklas, belaidis internetas, Wi-Fi, wifi, bevielis internetas, WLAN
-  lv: bezvadu tīkls, bezvadu internets, Wi-Fi, wifi, bezvadu, WLAN
-  mt: network bla fili, Wi-Fi, wifi, wireless, WLAN
+  lv: bezvadu tīkls, bezvadu internets, Wi-Fi, wifi, ?bezvadu, WLAN
+  mt: network bla fili, Wi-Fi, wifi, ?wireless, WLAN
   nl: draadloos netwerk, draadloos internet, wifi, wifi-netwerk, wifi-verbinding, WLAN
   pl: sieć bezprzewodowa, internet bezprzewodowy, Wi-Fi, wifi, WLAN, internet bez kabla
-  pt: rede sem fios, internet sem fios, wi-fi, wifi, WLAN, wireless
-  ro: rețea fără fir, internet fără fir, Wi-Fi, wifi, wireless, WLAN, rețea wifi
+  pt: rede sem fios, internet sem fios, wi-fi, wifi, WLAN, ?wireless
+  ro: rețea fără fir, internet fără fir, Wi-Fi, wifi, ?wireless, WLAN, rețea wifi
   sk: bezdrôtová sieť, bezdrôtový internet, Wi-Fi, wifi, WLAN
-  sl: brezžično omrežje, brezžični internet, Wi-Fi, wifi, WLAN, brezžični
+  sl: brezžično omrežje, brezžični internet, Wi-Fi, wifi, WLAN
   sv: trådlöst nätverk, trådlöst internet, wifi, wi-fi, trådlöst nät, WLAN
   see: public wifi, internet access, router
 
@@ -1138,9 +1894,9 @@ public wifi:
   bg: безплатен Wi-Fi, обществен Wi-Fi, точка за достъп до интернет, безплатен интернет, hotspot, безплатно wifi
   cs: veřejná wifi, wifi zdarma, hotspot, free wifi, internet zdarma
   da: offentligt wifi, gratis wifi, hotspot, gratis internet, åbent wifi
-  de: öffentliches WLAN, freies WLAN, Hotspot, Freifunk, gratis WLAN, kostenloses WLAN
-  el: δημόσιο Wi-Fi, δωρεάν Wi-Fi, hotspot, δωρεάν ίντερνετ, WiFi4EU
-  en: public wifi, free wifi, wifi hotspot, WiFi4EU, free wi-fi, public wi-fi, hotspot
+  de: öffentliches WLAN, freies WLAN, Hotspot, gratis WLAN, kostenloses WLAN
+  el: δημόσιο Wi-Fi, δωρεάν Wi-Fi, hotspot, δωρεάν ίντερνετ
+  en: public wifi, free wifi, wifi hotspot, free wi-fi, public wi-fi, hotspot
   es: wifi público, wifi gratis, punto wifi, wi-fi gratis, wifi libre, wifi abierto, internet gratis
   et: avalik wifi, tasuta wifi, wifi leviala
   fi: julkinen langaton verkko, ilmainen wifi, avoin wifi, ilmainen netti, hotspot, avoin WLAN
@@ -1149,8 +1905,8 @@ public wifi:
   hr: javni Wi-Fi, besplatni Wi-Fi, pristupna točka za internet, hotspot, besplatan internet, javni wifi
   hu: nyilvános wifi, ingyenes wifi, hotspot, ingyen wifi, ingyen internet, hotspotok
   it: wifi pubblico, wifi gratuito, hotspot, wi-fi gratuito, wifi libero, wifi free, internet gratis
-  lt: viešasis Wi-Fi, nemokamas Wi-Fi, belaidžio interneto prieiga, nemokamas wifi, nemokamas internetas, WiFi4EU
-  lv: publiskais Wi-Fi, bezmaksas Wi-Fi, bezvadu piekļuves punkts, bezmaksas internets, WiFi4EU
+  lt: viešasis Wi-Fi, nemokamas Wi-Fi, belaidžio interneto prieiga, nemokamas wifi, nemokamas internetas
+  lv: publiskais Wi-Fi, bezmaksas Wi-Fi, bezvadu piekļuves punkts, bezmaksas internets
   mt: Wi-Fi pubbliku, Wi-Fi b'xejn, hotspot, free wifi, wifi b'xejn
   nl: openbare wifi, gratis wifi, wifi-hotspot, gratis internet, hotspot
   pl: publiczne Wi-Fi, darmowe Wi-Fi, hotspot, darmowy internet, publiczne wifi
@@ -1159,115 +1915,304 @@ public wifi:
   sk: verejná wifi, bezplatná wifi, hotspot, free wifi, internet zadarmo
   sl: javni Wi-Fi, brezplačni Wi-Fi, dostopna točka Wi-Fi, brezplačen internet, hotspot, javni wifi
   sv: offentligt wifi, gratis wifi, trådlös surfzon, gratis internet, öppet wifi, wifi-surfzon, hotspot
-  see: wireless internet, internet access, public space
+  see: wireless internet, internet access, public space, WiFi4EU
+
+WiFi4EU:
+  bg: WiFi4EU
+  cs: WiFi4EU
+  da: WiFi4EU
+  de: WiFi4EU
+  el: WiFi4EU
+  en: WiFi4EU
+  es: WiFi4EU
+  et: WiFi4EU
+  fi: WiFi4EU
+  fr: WiFi4EU
+  ga: WiFi4EU
+  hr: WiFi4EU
+  hu: WiFi4EU
+  it: WiFi4EU
+  lt: WiFi4EU
+  lv: WiFi4EU
+  mt: WiFi4EU
+  nl: WiFi4EU
+  pl: WiFi4EU
+  pt: WiFi4EU
+  ro: WiFi4EU
+  sk: WiFi4EU
+  sl: WiFi4EU
+  sv: WiFi4EU
+  see: public wifi
 
 router:
-  bg: рутер, маршрутизатор, модем, router, access point
-  cs: router, směrovač, modem, modemy, access point
-  da: router, modem, wifi-router, access point
-  de: Router, Modem, Zugangspunkt, Fritzbox, Access Point, WLAN-Router
-  el: δρομολογητής, router, μόντεμ, ρούτερ, modem
-  en: router, modem, access point, wifi router
-  es: rúter, router, módem, punto de acceso, routers, encaminador, repetidor wifi
-  et: ruuter, marsruuter, modem
-  fi: reititin, modeemi, reitittimet, wifi-reititin, wifi-reitittimen
-  fr: routeur, modem, box internet, box wifi, livebox
-  ga: ródaire, móideim, router, ródairí
-  hr: usmjerivač, router, modem, ruter, modemi, access point
-  hu: router, útválasztó, modem, wifi router, access point, modemek
-  it: router, modem, punto di accesso, modem wifi, access point, modem router
-  lt: maršrutizatorius, maršruto parinktuvas, modemas, routeris
-  lv: maršrutētājs, rūteris, modems
-  mt: router, modem, routers
-  nl: router, modem, toegangspunt, access point, wifi-router
-  pl: router, modem, punkt dostępowy, modemy, access point, ruter
-  pt: router, encaminhador, modem, routers, roteador, modems, ponto de acesso
-  ro: router, modem, routere, router wifi, modemuri, punct de acces
-  sk: router, smerovač, modem, access point
-  sl: usmerjevalnik, modem, router, ruter, modemi
-  sv: router, modem, accesspunkt, routrar, wifi-router, trådlös router
-  see: network equipment, wireless internet
+  bg: рутер, маршрутизатор, router
+  cs: router, směrovač
+  da: router, wifi-router
+  de: Router, WLAN-Router
+  el: δρομολογητής, router, ρούτερ
+  en: router, wifi router
+  es: rúter, router, routers, encaminador
+  et: ruuter, marsruuter
+  fi: reititin, reitittimet, wifi-reititin, wifi-reitittimen
+  fr: routeur, box internet, box wifi
+  ga: ródaire, router, ródairí
+  hr: usmjerivač, router, ruter
+  hu: router, útválasztó, wifi router
+  it: router
+  lt: maršrutizatorius, maršruto parinktuvas, routeris
+  lv: maršrutētājs, rūteris
+  mt: router, routers
+  nl: router, wifi-router
+  pl: router, ruter
+  pt: router, encaminhador, routers, roteador
+  ro: router, routere, router wifi
+  sk: router, smerovač
+  sl: usmerjevalnik, router, ruter
+  sv: router, routrar, wifi-router, trådlös router
+  see: network equipment, wireless internet, modem, wireless access point
+
+modem:
+  bg: модем
+  cs: modem, modemy
+  da: modem
+  de: Modem
+  el: modem, μόντεμ
+  en: modem
+  es: módem
+  et: modem
+  fi: modeemi
+  fr: modem
+  ga: móideim
+  hr: modem, modemi
+  hu: modem, modemek
+  it: modem, modem wifi
+  lt: modemas
+  lv: modems
+  mt: modem
+  nl: modem
+  pl: modem, modemy
+  pt: modem, modems
+  ro: modem, modemuri
+  sk: modem
+  sl: modem, modemi
+  sv: modem
+  see: router
+
+wireless access point:
+  bg: access point
+  cs: access point
+  da: access point
+  de: Access Point, Zugangspunkt
+  el: σημείο ασύρματης πρόσβασης
+  en: access point, wireless access point
+  es: punto de acceso
+  et: pääsupunkt
+  fi: WLAN-tukiasema
+  fr: point d'accès sans fil
+  ga: pointe rochtana gan sreang
+  hr: access point
+  hu: access point
+  it: access point, punto di accesso
+  lt: belaidės prieigos taškas
+  lv: piekļuves punkts
+  mt: access point
+  nl: access point, toegangspunt
+  pl: access point, punkt dostępowy
+  pt: ponto de acesso
+  ro: punct de acces
+  sk: access point
+  sl: dostopna točka
+  sv: accesspunkt
+  see: router, wireless internet
 
 network equipment:
-  bg: мрежово оборудване, мрежови устройства, мрежов комутатор, суич
-  cs: síťová zařízení, síťový přepínač, switch
-  da: netværksudstyr, netværksswitch, switch, netværkskomponenter
-  de: Netzwerktechnik, Netzwerkgeräte, Netzwerk-Switch, Switches
-  el: δικτυακός εξοπλισμός, μεταγωγέας δικτύου, switch
-  en: network equipment, network switch, networking hardware, ?switches, Cisco
-  es: equipos de red, conmutador de red, switch, electrónica de red, Cisco
-  et: võrguseadmed, kommutaator, võrgulüliti, switch, võrguseade
-  fi: verkkolaitteet, verkkokytkin, tietoliikennelaitteet, kytkin, kytkimet, switch, verkkokytkimen
-  fr: équipement réseau, commutateur réseau, switch, Cisco
-  ga: trealamh líonra, lasc líonra
-  hr: mrežna oprema, mrežni preklopnik, switch
-  hu: hálózati eszközök, hálózati kapcsoló, switch
-  it: apparati di rete, switch di rete, apparecchiature di rete, ?switch, Cisco
-  lt: tinklo įranga, tinklo komutatorius, switch, komutatorius
-  lv: tīkla iekārtas, tīkla komutators, komutators, switch
-  mt: tagħmir tan-network, switch tan-network
-  nl: netwerkapparatuur, netwerkswitch, switch, switches
-  pl: sprzęt sieciowy, przełącznik sieciowy, urządzenia sieciowe, switch, przełącznik
-  pt: equipamento de rede, comutador de rede, switch, Cisco
-  ro: echipamente de rețea, comutator de rețea, switch, switch-uri, Cisco
-  sk: sieťové zariadenia, sieťový prepínač, switch
-  sl: omrežna oprema, omrežno stikalo, switch, stikalo za omrežje
-  sv: nätverksutrustning, nätverksswitch, switch, nätverksprodukter
-  see: computer network, router, computer hardware
+  bg: мрежово оборудване, мрежови устройства
+  cs: síťová zařízení
+  da: netværksudstyr, netværkskomponenter
+  de: Netzwerktechnik, Netzwerkgeräte
+  el: δικτυακός εξοπλισμός
+  en: network equipment, networking hardware
+  es: equipos de red, electrónica de red
+  et: võrguseadmed, võrguseade
+  fi: verkkolaitteet, tietoliikennelaitteet
+  fr: équipement réseau
+  ga: trealamh líonra
+  hr: mrežna oprema
+  hu: hálózati eszközök
+  it: apparati di rete, apparecchiature di rete
+  lt: tinklo įranga
+  lv: tīkla iekārtas
+  mt: tagħmir tan-network
+  nl: netwerkapparatuur
+  pl: sprzęt sieciowy, urządzenia sieciowe
+  pt: equipamento de rede
+  ro: echipamente de rețea
+  sk: sieťové zariadenia
+  sl: omrežna oprema
+  sv: nätverksutrustning, nätverksprodukter
+  see: computer network, router, computer hardware, network switch
+
+network switch:
+  bg: мрежов комутатор, суич
+  cs: switch, síťový přepínač
+  da: netværksswitch, switch
+  de: Netzwerk-Switch, Switches
+  el: switch, μεταγωγέας δικτύου
+  en: network switch, ?switches
+  es: switch, conmutador de red
+  et: switch, kommutaator, võrgulüliti
+  fi: switch, verkkokytkin, kytkin, kytkimet, verkkokytkimen
+  fr: switch, commutateur réseau
+  ga: lasc líonra
+  hr: switch, mrežni preklopnik
+  hu: switch, hálózati kapcsoló
+  it: switch di rete, ?switch
+  lt: switch, tinklo komutatorius, komutatorius
+  lv: switch, tīkla komutators, komutators
+  mt: switch tan-network
+  nl: netwerkswitch, switch, switches
+  pl: switch, przełącznik sieciowy, przełącznik
+  pt: switch, comutador de rede
+  ro: switch, switch-uri, comutator de rețea
+  sk: switch, sieťový prepínač
+  sl: switch, omrežno stikalo, stikalo za omrežje
+  sv: nätverksswitch, switch
+  see: network equipment
 
 computer network:
-  bg: компютърна мрежа, локална мрежа, LAN, ?мрежа, домашна мрежа
-  cs: počítačová síť, místní síť, LAN, ?síť, firemní síť, domácí síť
-  da: computernetværk, lokalnet, netværk, lokalnetværk
-  de: Computernetzwerk, Rechnernetz, Netzwerk, LAN, lokales Netzwerk
-  el: δίκτυο υπολογιστών, τοπικό δίκτυο, LAN, δίκτυο, δικτύωση
-  en: computer network, data network, local area network, LAN, ?network, local network
-  es: red informática, red de datos, red local, LAN, red de ordenadores
-  et: arvutivõrk, kohtvõrk, andmesidevõrk, LAN, võrk, võrgud, kohtvõrgud
-  fi: tietoverkko, lähiverkko, tietoliikenneverkko, LAN
-  fr: réseau informatique, réseau local, réseau de données, LAN, réseau d'ordinateurs, ?réseau
-  ga: líonra ríomhaireachta, líonra logánta, LAN, líonra, líonraí
-  hr: računalna mreža, lokalna mreža, LAN, ?mreža, kućna mreža
-  hu: számítógépes hálózat, helyi hálózat, LAN
-  it: rete informatica, rete di dati, rete locale, LAN, rete di computer
-  lt: kompiuterių tinklas, vietinis tinklas, LAN, tinklas
-  lv: datortīkls, lokālais tīkls, LAN, tīkls
-  mt: network tal-kompjuter, network lokali, LAN, network, netwerk, netwerks
-  nl: computernetwerk, datanetwerk, lokaal netwerk, LAN, netwerk
-  pl: sieć komputerowa, sieć lokalna, LAN, sieć LAN, sieć w firmie
-  pt: rede informática, rede de dados, rede local, LAN, rede de computadores, ?rede
-  ro: rețea de calculatoare, rețea locală, LAN, ?rețea, rețea de date
-  sk: počítačová sieť, lokálna sieť, ?sieť, firemná sieť, domáca sieť
-  sl: računalniško omrežje, lokalno omrežje, ?omrežje, domače omrežje
-  sv: datornätverk, datanät, lokalt nätverk, nätverk, lokala nätverk
-  see: wide area network, network equipment, network management
+  bg: компютърна мрежа, ?мрежа
+  cs: počítačová síť, ?síť
+  da: computernetværk, ?netværk
+  de: Computernetzwerk, Rechnernetz, ?Netzwerk
+  el: δίκτυο υπολογιστών, ?δίκτυο, δικτύωση
+  en: computer network, data network, ?network
+  es: red informática, red de datos, red de ordenadores
+  et: arvutivõrk, andmesidevõrk, ?võrk, ?võrgud
+  fi: tietoverkko, tietoliikenneverkko
+  fr: réseau informatique, réseau de données, réseau d'ordinateurs, ?réseau
+  ga: líonra ríomhaireachta, ?líonra, ?líonraí
+  hr: računalna mreža, ?mreža
+  hu: számítógépes hálózat
+  it: rete informatica, rete di dati, rete di computer
+  lt: kompiuterių tinklas, ?tinklas
+  lv: datortīkls, ?tīkls
+  mt: network tal-kompjuter, ?network, ?netwerk, ?netwerks
+  nl: computernetwerk, datanetwerk, ?netwerk
+  pl: sieć komputerowa
+  pt: rede informática, rede de dados, rede de computadores, ?rede
+  ro: rețea de calculatoare, ?rețea, rețea de date
+  sk: počítačová sieť, ?sieť
+  sl: računalniško omrežje, ?omrežje
+  sv: datornätverk, datanät, ?nätverk
+  see: wide area network, network equipment, network management, local area network
+
+local area network:
+  bg: LAN, локална мрежа
+  cs: LAN, místní síť
+  da: lokalnet, lokalnetværk
+  de: LAN, lokales Netzwerk
+  el: LAN, τοπικό δίκτυο
+  en: LAN, local area network, local network
+  es: LAN, red local
+  et: LAN, kohtvõrk, kohtvõrgud
+  fi: LAN, lähiverkko
+  fr: LAN, réseau local
+  ga: LAN, líonra logánta
+  hr: LAN, lokalna mreža
+  hu: LAN, helyi hálózat
+  it: LAN, rete locale
+  lt: LAN, vietinis tinklas
+  lv: LAN, lokālais tīkls
+  mt: LAN, network lokali
+  nl: LAN, lokaal netwerk
+  pl: LAN, sieć lokalna, sieć LAN
+  pt: LAN, rede local
+  ro: LAN, rețea locală
+  sk: lokálna sieť
+  sl: lokalno omrežje
+  sv: lokalt nätverk, lokala nätverk
+  see: computer network
 
 wide area network:
-  bg: глобална мрежа, корпоративна мрежа, SD-WAN
-  cs: rozlehlá síť, podniková síť, SD-WAN, WAN
-  da: WAN, SD-WAN, virksomhedsnetværk
-  de: Weitverkehrsnetz, Standortvernetzung, SD-WAN, WAN
-  el: δίκτυο ευρείας περιοχής, εταιρικό δίκτυο, SD-WAN, WAN
-  en: wide area network, corporate network, SD-WAN, WAN
-  es: red de área extensa, red corporativa, SD-WAN, WAN
-  et: laivõrk, ettevõtte võrk, SD-WAN, WAN, laivõrgu
-  fi: laajaverkko, yritysverkko, SD-WAN, WAN
-  fr: réseau étendu, réseau d'entreprise, SD-WAN, WAN
-  ga: líonra achair fhairsing, líonra corparáideach, SD-WAN, WAN
-  hr: mreža širokog područja, korporativna mreža, SD-WAN, WAN
-  hu: nagy kiterjedésű hálózat, vállalati hálózat, SD-WAN, WAN
-  it: rete geografica, rete aziendale, SD-WAN, WAN
-  lt: teritorinis tinklas, įmonės tinklas, SD-WAN, WAN
-  lv: teritoriālais tīkls, uzņēmuma tīkls, SD-WAN, WAN
-  mt: network ta' żona wiesgħa, network korporattiv, SD-WAN, WAN
-  nl: bedrijfsnetwerk, SD-WAN, WAN
-  pl: sieć rozległa, sieć firmowa, SD-WAN, WAN
-  pt: rede de área alargada, rede empresarial, SD-WAN, WAN
-  ro: rețea extinsă, rețea corporativă, SD-WAN, WAN
-  sk: rozsiahla sieť, podniková sieť, SD-WAN, WAN
-  sl: prostrano omrežje, omrežje podjetja, SD-WAN, WAN
-  sv: fjärrnät, företagsnätverk, SD-WAN, WAN
-  see: leased line, virtual private network, computer network
+  bg: глобална мрежа
+  cs: rozlehlá síť, WAN
+  da: WAN
+  de: Weitverkehrsnetz, Standortvernetzung, WAN
+  el: δίκτυο ευρείας περιοχής, WAN
+  en: wide area network, WAN
+  es: red de área extensa, WAN
+  et: laivõrk, WAN, laivõrgu
+  fi: laajaverkko, WAN
+  fr: réseau étendu, WAN
+  ga: líonra achair fhairsing, WAN
+  hr: mreža širokog područja, WAN
+  hu: nagy kiterjedésű hálózat, WAN
+  it: rete geografica, WAN
+  lt: teritorinis tinklas, WAN
+  lv: teritoriālais tīkls, WAN
+  mt: network ta' żona wiesgħa, WAN
+  nl: WAN
+  pl: sieć rozległa, WAN
+  pt: rede de área alargada, WAN
+  ro: rețea extinsă, WAN
+  sk: rozsiahla sieť, WAN
+  sl: prostrano omrežje, WAN
+  sv: fjärrnät, WAN
+  see: leased line, virtual private network, computer network, SD-WAN
+
+SD-WAN:
+  bg: SD-WAN
+  cs: SD-WAN
+  da: SD-WAN
+  de: SD-WAN
+  el: SD-WAN
+  en: SD-WAN
+  es: SD-WAN
+  et: SD-WAN
+  fi: SD-WAN
+  fr: SD-WAN
+  ga: SD-WAN
+  hr: SD-WAN
+  hu: SD-WAN
+  it: SD-WAN
+  lt: SD-WAN
+  lv: SD-WAN
+  mt: SD-WAN
+  nl: SD-WAN
+  pl: SD-WAN
+  pt: SD-WAN
+  ro: SD-WAN
+  sk: SD-WAN
+  sl: SD-WAN
+  sv: SD-WAN
+  see: wide area network
+
+corporate network:
+  bg: корпоративна мрежа
+  cs: podniková síť
+  da: virksomhedsnetværk
+  de: Firmennetzwerk
+  el: εταιρικό δίκτυο
+  en: corporate network
+  es: red corporativa
+  et: ettevõtte võrk
+  fi: yritysverkko
+  fr: réseau d'entreprise
+  ga: líonra corparáideach
+  hr: korporativna mreža
+  hu: vállalati hálózat
+  it: rete aziendale
+  lt: įmonės tinklas
+  lv: uzņēmuma tīkls
+  mt: network korporattiv
+  nl: bedrijfsnetwerk
+  pl: sieć firmowa
+  pt: rede empresarial
+  ro: rețea corporativă
+  sk: podniková sieť
+  sl: omrežje podjetja
+  sv: företagsnätverk
+  see: wide area network, computer network
 
 virtual private network:
   bg: VPN, виртуална частна мрежа, VPN връзка
@@ -1302,80 +2247,161 @@ leased line:
   da: lejet linje, dedikeret forbindelse
   de: Standleitung, Mietleitung, Festverbindung
   el: μισθωμένη γραμμή, αποκλειστική σύνδεση
-  en: leased line, dedicated connection, direct connect, dark fibre
+  en: leased line, dedicated connection
   es: línea dedicada, línea alquilada, conexión dedicada
   et: püsiühendus, rendiliin, püsiühendused
-  fi: kiinteä yhteys, vuokrayhteys, musta kuitu, vuokrayhteyden
-  fr: ligne louée, liaison dédiée, fibre noire
+  fi: kiinteä yhteys, vuokrayhteys, vuokrayhteyden
+  fr: ligne louée, liaison dédiée
   ga: líne ar léas, nasc tiomnaithe
   hr: iznajmljeni vod, zakupljena linija
-  hu: bérelt vonal, dedikált kapcsolat, sötétszál
-  it: linea dedicata, linea affittata, fibra spenta
+  hu: bérelt vonal, dedikált kapcsolat
+  it: linea dedicata, linea affittata
   lt: skirtoji linija, nuomojama linija
   lv: nomātā līnija, īrētā līnija
   mt: linja mikrija, konnessjoni ddedikata
-  nl: huurlijn, vaste verbinding, dark fiber
+  nl: huurlijn, vaste verbinding
   pl: łącze dzierżawione, łącze dedykowane
   pt: linha alugada, linha dedicada, circuito alugado
   ro: linie închiriată, conexiune dedicată
   sk: prenajatý okruh, dedikovaná linka
   sl: najeti vod, zakupljena linija
-  sv: hyrd förbindelse, dedikerad förbindelse, svartfiber
-  see: wide area network, network interconnection
+  sv: hyrd förbindelse, dedikerad förbindelse
+  see: wide area network, network interconnection, dark fibre
+
+dark fibre:
+  bg: тъмно влакно
+  cs: nenasvícené vlákno
+  da: sort fiber
+  de: unbeschaltete Glasfaser
+  el: dark fiber
+  en: dark fibre
+  es: fibra oscura
+  et: dark fiber
+  fi: musta kuitu
+  fr: fibre noire
+  ga: dark fiber
+  hr: dark fiber
+  hu: sötétszál
+  it: fibra spenta
+  lt: dark fiber
+  lv: dark fiber
+  mt: dark fiber
+  nl: dark fiber
+  pl: ciemne włókno
+  pt: fibra escura
+  ro: dark fiber
+  sk: dark fiber
+  sl: dark fiber
+  sv: svartfiber
+  see: leased line, fibre optic
 
 network interconnection:
-  bg: точка за обмен на интернет трафик, пиъринг
-  cs: propojovací uzel internetu, peering, IXP
-  da: internetudvekslingspunkt, peering, samtrafik
-  de: Internetknoten, Peering, Zusammenschaltung, IXP
-  el: κόμβος ανταλλαγής κίνησης, διασύνδεση δικτύων, peering
-  en: network interconnection, internet exchange point, peering, IXP
-  es: punto neutro de internet, interconexión de redes, peering
-  et: interneti sõlmpunkt, võrkude sidumine, peering, võrkude sidumise
-  fi: internetin yhdysliikennepiste, yhteenliittäminen, peering, yhteenliittämisen
-  fr: point d'échange internet, interconnexion de réseaux, peering, GIX, IXP
-  ga: malartán idirlín, idirnascadh líonraí
-  hr: internetska razmjenska točka, međupovezivanje mreža, peering
-  hu: internetkicserélő központ, hálózatok összekapcsolása, peering
-  it: punto di interscambio internet, interconnessione di reti, peering
-  lt: interneto mainų taškas, tinklų sujungimas, peering
-  lv: interneta apmaiņas punkts, tīklu starpsavienojums, peering
-  mt: punt ta' skambju tal-internet, interkonnessjoni tan-networks
-  nl: internetknooppunt, interconnectie, peering
-  pl: punkt wymiany ruchu internetowego, peering, połączenia międzyoperatorskie
-  pt: ponto de troca de tráfego, interligação de redes, peering
-  ro: punct de schimb internet, interconectarea rețelelor, peering
-  sk: internetový prepojovací uzol, prepojenie sietí, peering
-  sl: internetno stičišče, medomrežna povezava, peering
-  sv: internetknutpunkt, samtrafik mellan nät, peering
-  see: internet traffic, data centre, backbone network
+  bg: пиъринг
+  cs: peering
+  da: peering, samtrafik
+  de: Peering, Zusammenschaltung
+  el: διασύνδεση δικτύων, peering
+  en: network interconnection, peering
+  es: interconexión de redes, peering
+  et: võrkude sidumine, peering, võrkude sidumise
+  fi: yhteenliittäminen, peering, yhteenliittämisen
+  fr: interconnexion de réseaux, peering
+  ga: idirnascadh líonraí
+  hr: međupovezivanje mreža, peering
+  hu: hálózatok összekapcsolása, peering
+  it: interconnessione di reti, peering
+  lt: tinklų sujungimas, peering
+  lv: tīklu starpsavienojums, peering
+  mt: interkonnessjoni tan-networks
+  nl: interconnectie, peering
+  pl: peering, połączenia międzyoperatorskie
+  pt: interligação de redes, peering
+  ro: interconectarea rețelelor, peering
+  sk: prepojenie sietí, peering
+  sl: medomrežna povezava, peering
+  sv: samtrafik mellan nät, peering
+  see: internet traffic, data centre, backbone network, internet exchange point
+
+internet exchange point:
+  bg: точка за обмен на интернет трафик
+  cs: IXP, propojovací uzel internetu
+  da: internetudvekslingspunkt
+  de: IXP, Internetknoten
+  el: κόμβος ανταλλαγής κίνησης
+  en: IXP, internet exchange point
+  es: punto neutro de internet
+  et: interneti sõlmpunkt
+  fi: internetin yhdysliikennepiste
+  fr: IXP, GIX, point d'échange internet
+  ga: malartán idirlín
+  hr: internetska razmjenska točka
+  hu: internetkicserélő központ
+  it: punto di interscambio internet
+  lt: interneto mainų taškas
+  lv: interneta apmaiņas punkts
+  mt: punt ta' skambju tal-internet
+  nl: internetknooppunt
+  pl: punkt wymiany ruchu internetowego
+  pt: ponto de troca de tráfego
+  ro: punct de schimb internet
+  sk: internetový prepojovací uzol
+  sl: internetno stičišče
+  sv: internetknutpunkt
+  see: network interconnection, data centre
 
 backbone network:
-  bg: опорна мрежа, подводен кабел, магистрална мрежа
-  cs: páteřní síť, podmořský kabel
-  da: backbone-net, søkabel
-  de: Backbone-Netz, Kernnetz, Seekabel
-  el: δίκτυο κορμού, υποβρύχιο καλώδιο
-  en: backbone network, core network, submarine cable
-  es: red troncal, cable submarino
-  et: magistraalvõrk, merekaabel, magistraalvõrgu, merekaabli
-  fi: runkoverkko, merikaapeli
-  fr: réseau dorsal, réseau fédérateur, câble sous-marin, backbone
-  ga: cnámh droma an líonra, cábla fomhuirí
-  hr: okosnica mreže, podmorski kabel, jezgrena mreža
-  hu: gerinchálózat, tenger alatti kábel, gerinchálózatok
-  it: rete dorsale, backbone, cavo sottomarino
-  lt: magistralinis tinklas, jūrinis kabelis
-  lv: maģistrālais tīkls, zemūdens kabelis
-  mt: network ewlieni, kejbil taħt il-baħar
-  nl: backbone, kernnetwerk, zeekabel
-  pl: sieć szkieletowa, kabel podmorski
-  pt: rede dorsal, cabo submarino
-  ro: rețea magistrală, cablu submarin
-  sk: chrbticová sieť, podmorský kábel
-  sl: hrbtenično omrežje, podmorski kabel
-  sv: stomnät för data, sjökabel, kärnnät
-  see: fibre optic, network interconnection
+  bg: опорна мрежа, магистрална мрежа
+  cs: páteřní síť
+  da: backbone-net
+  de: Backbone-Netz, Kernnetz
+  el: δίκτυο κορμού
+  en: backbone network, core network
+  es: red troncal
+  et: magistraalvõrk, magistraalvõrgu
+  fi: runkoverkko
+  fr: réseau dorsal, réseau fédérateur, backbone
+  ga: cnámh droma an líonra
+  hr: okosnica mreže, jezgrena mreža
+  hu: gerinchálózat, gerinchálózatok
+  it: rete dorsale, backbone
+  lt: magistralinis tinklas
+  lv: maģistrālais tīkls
+  mt: network ewlieni
+  nl: backbone, kernnetwerk
+  pl: sieć szkieletowa
+  pt: rede dorsal
+  ro: rețea magistrală
+  sk: chrbticová sieť
+  sl: hrbtenično omrežje
+  sv: stomnät för data, kärnnät
+  see: fibre optic, network interconnection, undersea cable
+
+undersea cable:
+  bg: подводен кабел
+  cs: podmořský kabel
+  da: søkabel
+  de: Seekabel
+  el: υποβρύχιο καλώδιο
+  en: submarine cable
+  es: cable submarino
+  et: merekaabel, merekaabli
+  fi: merikaapeli
+  fr: câble sous-marin
+  ga: cábla fomhuirí
+  hr: podmorski kabel
+  hu: tenger alatti kábel
+  it: cavo sottomarino
+  lt: jūrinis kabelis
+  lv: zemūdens kabelis
+  mt: kejbil taħt il-baħar
+  nl: zeekabel
+  pl: kabel podmorski
+  pt: cabo submarino
+  ro: cablu submarin
+  sk: podmorský kábel
+  sl: podmorski kabel
+  sv: sjökabel
+  see: backbone network
 
 content delivery network:
   bg: мрежа за доставка на съдържание, CDN
@@ -1383,26 +2409,53 @@ content delivery network:
   da: indholdsleveringsnetværk, CDN
   de: Content Delivery Network, CDN, Inhaltsauslieferung
   el: δίκτυο διανομής περιεχομένου, CDN
-  en: content delivery network, CDN, Cloudflare, CDNs
-  es: red de distribución de contenidos, CDN, Cloudflare, red de entrega
+  en: content delivery network, CDN, CDNs
+  es: red de distribución de contenidos, CDN, red de entrega
   et: sisuedastusvõrk, CDN, sisuedastusvõrgu
   fi: sisällönjakeluverkko, CDN
-  fr: réseau de diffusion de contenu, CDN, Cloudflare
+  fr: réseau de diffusion de contenu, CDN
   ga: líonra seachadta ábhair, CDN
   hr: mreža za isporuku sadržaja, CDN
   hu: tartalomszolgáltató hálózat, CDN
-  it: rete di distribuzione dei contenuti, CDN, Cloudflare
+  it: rete di distribuzione dei contenuti, CDN
   lt: turinio pateikimo tinklas, CDN
   lv: satura piegādes tīkls, CDN
   mt: network għat-twassil tal-kontenut, CDN
   nl: contentdistributienetwerk, CDN
-  pl: sieć dostarczania treści, CDN, przyspieszenie strony
-  pt: rede de distribuição de conteúdos, CDN, Cloudflare
-  ro: rețea de livrare a conținutului, CDN, Cloudflare
+  pl: sieć dostarczania treści, CDN
+  pt: rede de distribuição de conteúdos, CDN
+  ro: rețea de livrare a conținutului, CDN
   sk: sieť na doručovanie obsahu, CDN
   sl: omrežje za dostavo vsebin, CDN
   sv: innehållsleveransnätverk, CDN
-  see: cache, web hosting, video streaming
+  see: cache, web hosting, video streaming, Cloudflare
+
+Cloudflare:
+  bg: Cloudflare
+  cs: Cloudflare
+  da: Cloudflare
+  de: Cloudflare
+  el: Cloudflare
+  en: Cloudflare
+  es: Cloudflare
+  et: Cloudflare
+  fi: Cloudflare
+  fr: Cloudflare
+  ga: Cloudflare
+  hr: Cloudflare
+  hu: Cloudflare
+  it: Cloudflare
+  lt: Cloudflare
+  lv: Cloudflare
+  mt: Cloudflare
+  nl: Cloudflare
+  pl: Cloudflare
+  pt: Cloudflare
+  ro: Cloudflare
+  sk: Cloudflare
+  sl: Cloudflare
+  sv: Cloudflare
+  see: content delivery network
 
 load balancer:
   bg: балансиране на натоварването, балансьор на натоварване
@@ -1433,29 +2486,29 @@ load balancer:
 
 proxy server:
   bg: прокси сървър, прокси
-  cs: proxy server, reverzní proxy, proxy
-  da: proxyserver, reverse proxy
-  de: Proxy-Server, Proxy, Reverse Proxy
+  cs: proxy server, proxy
+  da: proxyserver
+  de: Proxy-Server, Proxy
   el: διακομιστής μεσολάβησης, proxy
-  en: proxy server, reverse proxy, proxy
-  es: servidor proxy, proxy inverso, proxy
+  en: proxy server, proxy
+  es: servidor proxy, proxy
   et: puhverserver, proksi
   fi: välityspalvelin, proxy, välityspalvelimen
-  fr: serveur mandataire, proxy, proxy inverse
+  fr: serveur mandataire, proxy
   ga: seachfhreastalaí, freastalaí seach
   hr: proxy poslužitelj, posrednički poslužitelj
-  hu: proxyszerver, proxy, fordított proxy
-  it: server proxy, proxy, reverse proxy
+  hu: proxyszerver, proxy
+  it: server proxy, proxy
   lt: įgaliotasis serveris, tarpinis serveris
   lv: starpniekserveris
   mt: proxy server, proxy
-  nl: proxyserver, proxy, reverse proxy
+  nl: proxyserver, proxy
   pl: serwer proxy, serwer pośredniczący, proxy
-  pt: servidor proxy, proxy inverso, proxy
-  ro: server proxy, proxy invers
-  sk: proxy server, reverzné proxy, proxy
+  pt: servidor proxy, proxy
+  ro: server proxy
+  sk: proxy server, proxy
   sl: posredniški strežnik, proxy
-  sv: proxyserver, omvänd proxy
+  sv: proxyserver
   see: load balancer, web server
 
 network management:
@@ -1540,174 +2593,390 @@ network outage:
   see: service outage, network monitoring
 
 network protocol:
-  bg: мрежов протокол, TCP/IP, HTTP
-  cs: síťový protokol, TCP/IP, HTTP
-  da: netværksprotokol, TCP/IP, HTTP
-  de: Netzwerkprotokoll, Kommunikationsprotokoll, TCP/IP, HTTP
-  el: πρωτόκολλο δικτύου, πρωτόκολλο επικοινωνίας, TCP/IP
-  en: network protocol, communication protocol, TCP/IP, HTTP
-  es: protocolo de red, protocolo de comunicación, TCP/IP
-  et: võrguprotokoll, sideprotokoll, TCP/IP, võrguprotokolli, sideprotokolli
-  fi: verkkoprotokolla, tietoliikenneprotokolla, TCP/IP
-  fr: protocole réseau, protocole de communication, TCP/IP
-  ga: prótacal líonra, prótacal cumarsáide, TCP/IP
-  hr: mrežni protokol, komunikacijski protokol, TCP/IP
-  hu: hálózati protokoll, kommunikációs protokoll, TCP/IP
-  it: protocollo di rete, protocollo di comunicazione, TCP/IP
-  lt: tinklo protokolas, ryšio protokolas, TCP/IP
-  lv: tīkla protokols, sakaru protokols, TCP/IP
-  mt: protokoll tan-network, TCP/IP
-  nl: netwerkprotocol, communicatieprotocol, TCP/IP
-  pl: protokół sieciowy, protokół komunikacyjny, TCP/IP
-  pt: protocolo de rede, protocolo de comunicação, TCP/IP
-  ro: protocol de rețea, protocol de comunicare, TCP/IP
-  sk: sieťový protokol, komunikačný protokol, TCP/IP
-  sl: omrežni protokol, komunikacijski protokol, TCP/IP
-  sv: nätverksprotokoll, kommunikationsprotokoll, TCP/IP
-  see: computer network, IP address
+  bg: мрежов протокол
+  cs: síťový protokol
+  da: netværksprotokol
+  de: Netzwerkprotokoll, Kommunikationsprotokoll
+  el: πρωτόκολλο δικτύου, πρωτόκολλο επικοινωνίας
+  en: network protocol, communication protocol
+  es: protocolo de red, protocolo de comunicación
+  et: võrguprotokoll, sideprotokoll, võrguprotokolli, sideprotokolli
+  fi: verkkoprotokolla, tietoliikenneprotokolla
+  fr: protocole réseau, protocole de communication
+  ga: prótacal líonra, prótacal cumarsáide
+  hr: mrežni protokol, komunikacijski protokol
+  hu: hálózati protokoll, kommunikációs protokoll
+  it: protocollo di rete, protocollo di comunicazione
+  lt: tinklo protokolas, ryšio protokolas
+  lv: tīkla protokols, sakaru protokols
+  mt: protokoll tan-network
+  nl: netwerkprotocol, communicatieprotocol
+  pl: protokół sieciowy, protokół komunikacyjny
+  pt: protocolo de rede, protocolo de comunicação
+  ro: protocol de rețea, protocol de comunicare
+  sk: sieťový protokol, komunikačný protokol
+  sl: omrežni protokol, komunikacijski protokol
+  sv: nätverksprotokoll, kommunikationsprotokoll
+  see: computer network, IP address, TCP/IP, HTTP
+
+TCP/IP:
+  bg: TCP/IP
+  cs: TCP/IP
+  da: TCP/IP
+  de: TCP/IP
+  el: TCP/IP
+  en: TCP/IP
+  es: TCP/IP
+  et: TCP/IP
+  fi: TCP/IP
+  fr: TCP/IP
+  ga: TCP/IP
+  hr: TCP/IP
+  hu: TCP/IP
+  it: TCP/IP
+  lt: TCP/IP
+  lv: TCP/IP
+  mt: TCP/IP
+  nl: TCP/IP
+  pl: TCP/IP
+  pt: TCP/IP
+  ro: TCP/IP
+  sk: TCP/IP
+  sl: TCP/IP
+  sv: TCP/IP
+  see: network protocol
+
+HTTP:
+  bg: HTTP
+  cs: HTTP
+  da: HTTP
+  de: HTTP
+  el: HTTP
+  en: HTTP
+  es: HTTP
+  et: HTTP
+  fi: HTTP
+  fr: HTTP
+  ga: HTTP
+  hr: HTTP
+  hu: HTTP
+  it: HTTP
+  lt: HTTP
+  lv: HTTP
+  mt: HTTP
+  nl: HTTP
+  pl: HTTP
+  pt: HTTP
+  ro: HTTP
+  sk: HTTP
+  sl: HTTP
+  sv: HTTP
+  see: network protocol
 
 software-defined networking:
-  bg: софтуерно дефинирана мрежа, виртуална мрежа
-  cs: softwarově definovaná síť, virtuální síť, SDN
-  da: softwaredefineret netværk, virtuelt netværk, SDN
-  de: Software-defined Networking, virtuelles Netzwerk, SDN
-  el: δίκτυο οριζόμενο από λογισμικό, εικονικό δίκτυο, SDN
-  en: software-defined networking, virtual network, SDN, VPC
-  es: red definida por software, red virtual, SDN
-  et: tarkvaraline võrk, virtuaalvõrk, SDN, virtuaalvõrgu
-  fi: ohjelmisto-ohjattu verkko, virtuaaliverkko, SDN
-  fr: réseau défini par logiciel, réseau virtuel, SDN
-  ga: líonrú bogearraí-shainithe, líonra fíorúil, SDN
-  hr: softverski definirana mreža, virtualna mreža, SDN
-  hu: szoftveresen definiált hálózat, virtuális hálózat, SDN
-  it: rete definita dal software, rete virtuale, SDN
-  lt: programiškai apibrėžtas tinklas, virtualus tinklas, SDN
-  lv: programmatūras definēts tīkls, virtuālais tīkls, SDN
-  mt: network definit mis-software, network virtwali, SDN
-  nl: softwaregedefinieerd netwerk, virtueel netwerk, SDN
-  pl: sieć definiowana programowo, sieć wirtualna, SDN
-  pt: rede definida por software, rede virtual, SDN
-  ro: rețea definită prin software, rețea virtuală, SDN
-  sk: softvérovo definovaná sieť, virtuálna sieť, SDN
-  sl: programsko določeno omrežje, navidezno omrežje, SDN
-  sv: programvarudefinierat nätverk, virtuellt nätverk, SDN
-  see: computer network, virtualization, infrastructure as a service
+  bg: софтуерно дефинирана мрежа
+  cs: softwarově definovaná síť, SDN
+  da: softwaredefineret netværk, SDN
+  de: Software-defined Networking, SDN
+  el: δίκτυο οριζόμενο από λογισμικό, SDN
+  en: software-defined networking, SDN
+  es: red definida por software, SDN
+  et: tarkvaraline võrk, SDN
+  fi: ohjelmisto-ohjattu verkko, SDN
+  fr: réseau défini par logiciel, SDN
+  ga: líonrú bogearraí-shainithe, SDN
+  hr: softverski definirana mreža, SDN
+  hu: szoftveresen definiált hálózat, SDN
+  it: rete definita dal software, SDN
+  lt: programiškai apibrėžtas tinklas, SDN
+  lv: programmatūras definēts tīkls, SDN
+  mt: network definit mis-software, SDN
+  nl: softwaregedefinieerd netwerk, SDN
+  pl: sieć definiowana programowo, SDN
+  pt: rede definida por software, SDN
+  ro: rețea definită prin software, SDN
+  sk: softvérovo definovaná sieť, SDN
+  sl: programsko določeno omrežje, SDN
+  sv: programvarudefinierat nätverk, SDN
+  see: computer network, virtualization, infrastructure as a service, virtual network
+
+virtual network:
+  bg: виртуална мрежа
+  cs: virtuální síť
+  da: virtuelt netværk
+  de: virtuelles Netzwerk
+  el: εικονικό δίκτυο
+  en: virtual network
+  es: red virtual
+  et: virtuaalvõrk, virtuaalvõrgu
+  fi: virtuaaliverkko
+  fr: réseau virtuel
+  ga: líonra fíorúil
+  hr: virtualna mreža
+  hu: virtuális hálózat
+  it: rete virtuale
+  lt: virtualus tinklas
+  lv: virtuālais tīkls
+  mt: network virtwali
+  nl: virtueel netwerk
+  pl: sieć wirtualna
+  pt: rede virtual
+  ro: rețea virtuală
+  sk: virtuálna sieť
+  sl: navidezno omrežje
+  sv: virtuellt nätverk
+  see: software-defined networking
 
 telecom infrastructure:
-  bg: телекомуникационна инфраструктура, кабелна канална мрежа
-  cs: telekomunikační infrastruktura, kabelovod, chránička, chrániček
-  da: teleinfrastruktur, kabelrør, tomrør
-  de: Telekommunikationsinfrastruktur, Leerrohr, Kabelkanal
-  el: τηλεπικοινωνιακή υποδομή, σωληνώσεις καλωδίων
-  en: telecom infrastructure, cable duct, conduit, street cabinet
-  es: infraestructura de telecomunicaciones, canalización de cables
-  et: sidetaristu, kaablikanalisatsioon
-  fi: televerkko, viestintäinfrastruktuuri, kaapelikanava
-  fr: infrastructure télécom, fourreaux télécom, génie civil télécom
-  ga: bonneagar teileachumarsáide, ducht cábla
-  hr: telekomunikacijska infrastruktura, kabelska kanalizacija
-  hu: távközlési infrastruktúra, kábelcsatorna, alépítmény, kábelcsatornák
-  it: infrastruttura di telecomunicazione, cavidotto
-  lt: ryšių infrastruktūra, ryšių kabelių kanalai
-  lv: telekomunikāciju infrastruktūra, kabeļu kanalizācija
+  bg: телекомуникационна инфраструктура
+  cs: telekomunikační infrastruktura
+  da: teleinfrastruktur
+  de: Telekommunikationsinfrastruktur
+  el: τηλεπικοινωνιακή υποδομή
+  en: telecom infrastructure
+  es: infraestructura de telecomunicaciones
+  et: sidetaristu
+  fi: viestintäinfrastruktuuri
+  fr: infrastructure télécom
+  ga: bonneagar teileachumarsáide
+  hr: telekomunikacijska infrastruktura
+  hu: távközlési infrastruktúra
+  it: infrastruttura di telecomunicazione
+  lt: ryšių infrastruktūra
+  lv: telekomunikāciju infrastruktūra
   mt: infrastruttura tat-telekomunikazzjoni
-  nl: telecominfrastructuur, kabelgoot, mantelbuis
-  pl: infrastruktura telekomunikacyjna, kanalizacja kablowa
-  pt: infraestrutura de telecomunicações, condutas de cabos
-  ro: infrastructură de telecomunicații, canalizație pentru cabluri
-  sk: telekomunikačná infraštruktúra, káblovod
-  sl: telekomunikacijska infrastruktura, kabelska kanalizacija
-  sv: teleinfrastruktur, kanalisation för fiber, kabelkanalisation
-  see: fibre optic, mobile mast, utility network
+  nl: telecominfrastructuur
+  pl: infrastruktura telekomunikacyjna
+  pt: infraestrutura de telecomunicações
+  ro: infrastructură de telecomunicații
+  sk: telekomunikačná infraštruktúra
+  sl: telekomunikacijska infrastruktura
+  sv: teleinfrastruktur
+  see: fibre optic, mobile mast, utility network, cable conduit
 
-network cabling:
-  bg: мрежов кабел, структурно окабеляване, кабел за интернет, UTP, ethernet
-  cs: síťový kabel, strukturovaná kabeláž, kabel k internetu, UTP, ethernet
-  da: netværkskabel, kabling, netværkskabler, ethernetkabel, ethernet
-  de: Netzwerkkabel, Verkabelung, strukturierte Verkabelung, LAN-Kabel, Ethernetkabel
-  el: καλώδιο δικτύου, δομημένη καλωδίωση, καλωδίωση, καλώδια δικτύου, Ethernet
-  en: network cabling, network cable, structured cabling, ethernet, ethernet cable, LAN cable
-  es: cable de red, cableado estructurado, ethernet, cable ethernet, RJ45
-  et: võrgukaabel, struktuurkaabeldus, võrgukaablid, Ethernet, kaabeldus
-  fi: verkkokaapeli, yleiskaapelointi, ethernet, ethernet-kaapeli, nettijohto, yleiskaapeloinnin, nettijohdon
-  fr: câble réseau, câblage informatique, ethernet, câble ethernet, RJ45
-  ga: cábla líonra, cáblú struchtúrtha
-  hr: mrežni kabel, strukturno kabliranje, kabel za internet, UTP, ethernet
-  hu: hálózati kábel, strukturált kábelezés, netkábel, UTP-kábel
-  it: cavo di rete, cablaggio strutturato, ethernet, cavo ethernet, cavo LAN, cablaggio di rete
-  lt: tinklo kabelis, struktūrizuotas kabeliavimas, interneto kabelis, Ethernet
-  lv: tīkla kabelis, strukturētā kabeļu sistēma, interneta kabelis, Ethernet
-  mt: kejbil tan-network, ethernet, kejbil, kejbils tan-network
-  nl: netwerkkabel, ethernet, UTP-kabel, internetkabel
-  pl: kabel sieciowy, okablowanie strukturalne, ethernet, kable sieciowe, skrętka, patchcord, skrętek
-  pt: cabo de rede, cablagem estruturada, ethernet, cabo ethernet, RJ45
-  ro: cablu de rețea, cablare structurată, ethernet, cabluri de rețea, cablu ethernet, cablu UTP
-  sk: sieťový kábel, štruktúrovaná kabeláž, kábel k internetu, UTP, ethernet
-  sl: omrežni kabel, strukturirano ožičenje, kabel za internet, UTP, ethernet
-  sv: nätverkskabel, strukturerat kablage, ethernet, nätverkskablar, datakabel, nätverksuttag
-  see: computer network, network equipment
+cable conduit:
+  bg: кабелна канална мрежа
+  cs: kabelovod, chránička, chrániček
+  da: kabelrør, tomrør
+  de: Leerrohr, Kabelkanal
+  el: σωληνώσεις καλωδίων
+  en: cable duct, conduit
+  es: canalización de cables
+  et: kaablikanalisatsioon
+  fi: kaapelikanava
+  fr: fourreaux télécom
+  ga: ducht cábla
+  hr: kabelska kanalizacija
+  hu: kábelcsatorna, kábelcsatornák
+  it: cavidotto
+  lt: ryšių kabelių kanalai
+  lv: kabeļu kanalizācija
+  mt: kanal tal-kejbils
+  nl: kabelgoot, mantelbuis
+  pl: kanalizacja kablowa
+  pt: condutas de cabos
+  ro: canalizație pentru cabluri
+  sk: káblovod
+  sl: kabelska kanalizacija
+  sv: kanalisation för fiber, kabelkanalisation
+  see: telecom infrastructure
+
+network cable:
+  bg: мрежов кабел, кабел за интернет, UTP
+  cs: síťový kabel, kabel k internetu, UTP
+  da: netværkskabel, netværkskabler, ethernetkabel
+  de: Netzwerkkabel, LAN-Kabel, Ethernetkabel
+  el: καλώδιο δικτύου, καλώδια δικτύου
+  en: network cable, ethernet cable, LAN cable
+  es: cable de red, cable ethernet
+  et: võrgukaabel, võrgukaablid
+  fi: verkkokaapeli, ethernet-kaapeli, nettijohto, nettijohdon
+  fr: câble réseau, câble ethernet
+  ga: cábla líonra
+  hr: mrežni kabel, kabel za internet, UTP
+  hu: hálózati kábel, netkábel, UTP-kábel
+  it: cavo di rete, cavo ethernet, cavo LAN
+  lt: tinklo kabelis, interneto kabelis
+  lv: tīkla kabelis, interneta kabelis
+  mt: kejbil tan-network, kejbils tan-network
+  nl: netwerkkabel, UTP-kabel, internetkabel
+  pl: kabel sieciowy, kable sieciowe, skrętka, patchcord, skrętek
+  pt: cabo de rede, cabo ethernet
+  ro: cablu de rețea, cabluri de rețea, cablu ethernet, cablu UTP
+  sk: sieťový kábel, kábel k internetu, UTP
+  sl: omrežni kabel, kabel za internet, UTP
+  sv: nätverkskabel, nätverkskablar, datakabel
+  see: computer network, network equipment, Ethernet, structured cabling
+
+Ethernet:
+  bg: Ethernet
+  cs: Ethernet
+  da: Ethernet
+  de: Ethernet
+  el: Ethernet
+  en: Ethernet
+  es: Ethernet
+  et: Ethernet
+  fi: Ethernet
+  fr: Ethernet
+  ga: Ethernet
+  hr: Ethernet
+  hu: Ethernet
+  it: Ethernet
+  lt: Ethernet
+  lv: Ethernet
+  mt: Ethernet
+  nl: Ethernet
+  pl: Ethernet
+  pt: Ethernet
+  ro: Ethernet
+  sk: Ethernet
+  sl: Ethernet
+  sv: Ethernet
+  see: network cable
+
+structured cabling:
+  bg: структурно окабеляване
+  cs: strukturovaná kabeláž
+  da: kabling
+  de: Verkabelung, strukturierte Verkabelung
+  el: δομημένη καλωδίωση, καλωδίωση
+  en: network cabling, structured cabling
+  es: cableado estructurado
+  et: struktuurkaabeldus, kaabeldus
+  fi: yleiskaapelointi, yleiskaapeloinnin
+  fr: câblage informatique
+  ga: cáblú struchtúrtha
+  hr: strukturno kabliranje
+  hu: strukturált kábelezés
+  it: cablaggio strutturato, cablaggio di rete
+  lt: struktūrizuotas kabeliavimas
+  lv: strukturētā kabeļu sistēma
+  mt: kejbils strutturati
+  nl: gestructureerde bekabeling
+  pl: okablowanie strukturalne
+  pt: cablagem estruturada
+  ro: cablare structurată
+  sk: štruktúrovaná kabeláž
+  sl: strukturirano ožičenje
+  sv: strukturerat kablage
+  see: network cable
 
 digital divide:
-  bg: цифрово разделение, цифрово приобщаване, интернет потребители
-  cs: digitální propast, digitální vyloučení, uživatelé internetu
-  da: digital kløft, digital inklusion, internetbrug
-  de: digitale Kluft, digitale Teilhabe
-  el: ψηφιακό χάσμα, ψηφιακή ένταξη
-  en: digital divide, digital inclusion, digital exclusion, digital gap
-  es: brecha digital, inclusión digital, exclusión digital, analfabetismo digital
-  et: digilõhe, digitaalne kaasatus
-  fi: digitaalinen kuilu, digiosallisuus, digiosallisuuden, digikuilu
-  fr: inclusion numérique, exclusion numérique, illectronisme
-  ga: deighilt dhigiteach, cuimsiú digiteach, úsáid idirlín
-  hr: digitalni jaz, digitalna uključenost
-  hu: digitális szakadék, digitális befogadás
-  it: inclusione digitale, divario tecnologico, esclusione digitale, digital divide
-  lt: skaitmeninė atskirtis, skaitmeninė įtrauktis
-  lv: digitālā plaisa, digitālā iekļaušana
-  mt: distakk diġitali, inklużjoni diġitali
-  nl: digitale inclusie, digibeet, digitale uitsluiting
-  pl: wykluczenie cyfrowe, włączenie cyfrowe
-  pt: fosso digital, inclusão digital, exclusão digital, iliteracia digital
-  ro: decalaj digital, incluziune digitală, excluziune digitală
-  sk: digitálna priepasť, digitálne začlenenie, používanie internetu
-  sl: digitalni razkorak, digitalna vključenost
+  bg: цифрово разделение
+  cs: digitální propast, digitální vyloučení
+  da: digital kløft
+  de: digitale Kluft
+  el: ψηφιακό χάσμα
+  en: digital divide, digital exclusion, digital gap
+  es: brecha digital, exclusión digital
+  et: digilõhe
+  fi: digitaalinen kuilu, digikuilu
+  fr: exclusion numérique
+  ga: deighilt dhigiteach
+  hr: digitalni jaz
+  hu: digitális szakadék
+  it: divario tecnologico, esclusione digitale, digital divide
+  lt: skaitmeninė atskirtis
+  lv: digitālā plaisa
+  mt: distakk diġitali
+  nl: digitale uitsluiting
+  pl: wykluczenie cyfrowe
+  pt: fosso digital, exclusão digital
+  ro: decalaj digital, excluziune digitală
+  sk: digitálna priepasť
+  sl: digitalni razkorak
   sv: digital klyfta, digitalt utanförskap
-  see: internet access, digital skills, broadband coverage
+  see: internet access, digital skills, broadband coverage, digital inclusion
+
+digital inclusion:
+  bg: цифрово приобщаване
+  cs: digitální začleňování
+  da: digital inklusion
+  de: digitale Teilhabe
+  el: ψηφιακή ένταξη
+  en: digital inclusion
+  es: inclusión digital
+  et: digitaalne kaasatus
+  fi: digiosallisuus, digiosallisuuden
+  fr: inclusion numérique
+  ga: cuimsiú digiteach
+  hr: digitalna uključenost
+  hu: digitális befogadás
+  it: inclusione digitale
+  lt: skaitmeninė įtrauktis
+  lv: digitālā iekļaušana
+  mt: inklużjoni diġitali
+  nl: digitale inclusie
+  pl: włączenie cyfrowe
+  pt: inclusão digital
+  ro: incluziune digitală
+  sk: digitálne začlenenie
+  sl: digitalna vključenost
+  sv: digital inkludering
+  see: digital divide, digital skills
 
 telecom regulator:
-  bg: регулатор на съобщенията, мрежова неутралност
-  cs: regulátor telekomunikací, síťová neutralita
-  da: telemyndighed, netneutralitet
-  de: Telekommunikationsregulierung, Netzneutralität, Regulierungsbehörde für Telekommunikation
-  el: ρυθμιστική αρχή τηλεπικοινωνιών, ουδετερότητα δικτύου, ΕΕΤΤ
-  en: telecom regulator, telecommunications regulation, net neutrality
-  es: regulador de telecomunicaciones, neutralidad de la red, neutralidad de internet, CMT
-  et: sideturu järelevalve, võrgu neutraalsus, TTJA
-  fi: viestintäviranomainen, verkkoneutraliteetti, viestintäviranomaisen
-  fr: régulateur des télécoms, neutralité du net, régulation des télécoms, ARCEP, neutralité d'internet
-  ga: rialtóir teileachumarsáide, neodracht líonra
-  hr: regulator telekomunikacija, mrežna neutralnost
-  hu: hírközlési hatóság, hálózatsemlegesség
-  it: autorità per le comunicazioni, neutralità della rete, AGCOM, net neutrality
-  lt: ryšių reguliuotojas, tinklo neutralumas, RRT
-  lv: sakaru regulators, tīkla neitralitāte, SPRK
-  mt: regolatur tat-telekomunikazzjoni, newtralità tan-net, MCA
-  nl: telecomtoezichthouder, netneutraliteit
-  pl: regulator telekomunikacyjny, neutralność sieci
-  pt: regulador das telecomunicações, neutralidade da rede, ANACOM, neutralidade da internet
-  ro: autoritate de reglementare în comunicații, neutralitatea rețelei, ANCOM
-  sk: regulátor telekomunikácií, sieťová neutralita
-  sl: regulator telekomunikacij, nevtralnost omrežja
-  sv: telemyndighet, nätneutralitet
-  see: telecommunications, radio spectrum
+  bg: регулатор на съобщенията
+  cs: regulátor telekomunikací
+  da: telemyndighed
+  de: Regulierungsbehörde für Telekommunikation
+  el: ρυθμιστική αρχή τηλεπικοινωνιών
+  en: telecom regulator
+  es: regulador de telecomunicaciones
+  et: sideturu järelevalve
+  fi: viestintäviranomainen, viestintäviranomaisen
+  fr: régulateur des télécoms
+  ga: rialtóir teileachumarsáide
+  hr: regulator telekomunikacija
+  hu: hírközlési hatóság
+  it: autorità per le comunicazioni
+  lt: ryšių reguliuotojas
+  lv: sakaru regulators
+  mt: regolatur tat-telekomunikazzjoni
+  nl: telecomtoezichthouder
+  pl: regulator telekomunikacyjny
+  pt: regulador das telecomunicações
+  ro: autoritate de reglementare în comunicații
+  sk: regulátor telekomunikácií
+  sl: regulator telekomunikacij
+  sv: telemyndighet
+  see: telecommunications, radio spectrum, net neutrality
+
+net neutrality:
+  bg: мрежова неутралност
+  cs: síťová neutralita
+  da: netneutralitet
+  de: Netzneutralität
+  el: ουδετερότητα δικτύου
+  en: net neutrality
+  es: neutralidad de la red, neutralidad de internet
+  et: võrgu neutraalsus
+  fi: verkkoneutraliteetti
+  fr: neutralité du net, neutralité d'internet
+  ga: neodracht líonra
+  hr: mrežna neutralnost
+  hu: hálózatsemlegesség
+  it: neutralità della rete, net neutrality
+  lt: tinklo neutralumas
+  lv: tīkla neitralitāte
+  mt: newtralità tan-net
+  nl: netneutraliteit
+  pl: neutralność sieci
+  pt: neutralidade da rede, neutralidade da internet
+  ro: neutralitatea rețelei
+  sk: sieťová neutralita
+  sl: nevtralnost omrežja
+  sv: nätneutralitet
+  see: telecom regulator, telecommunications law
 
 edge computing:
   bg: периферни изчисления, изчисления в периферията, edge computing, edge
   cs: edge computing, výpočty na okraji sítě, edge, okrajové výpočty, výpočty na hraně
   da: edge computing, databehandling ved kanten
-  de: Edge-Computing, Randdatenverarbeitung, Fog-Computing
+  de: Edge-Computing, Randdatenverarbeitung
   el: υπολογιστική παρυφών, υπολογιστική στα άκρα του δικτύου, edge computing, edge, υπολογιστική αιχμής
-  en: edge computing, edge cloud, fog computing, multi-access edge computing, ?edge
+  en: edge computing, edge cloud, ?edge
   es: computación en el borde, computación perimetral, edge computing, ?edge, informática perimetral
   et: servtöötlus, servaarvutus, edge computing
   fi: reunalaskenta, edge computing
@@ -1729,31 +2998,58 @@ edge computing:
   see: edge node, Internet of Things, cloud computing
 
 edge node:
-  bg: периферен възел, периферен център за данни, крайно устройство
-  cs: edge server, okrajový uzel, edge datacentrum
-  da: edge-server, edge-datacenter, edge-datacentre
-  de: Edge-Server, Edge-Knoten, Edge-Rechenzentrum
+  bg: периферен възел
+  cs: edge server, okrajový uzel
+  da: edge-server
+  de: Edge-Server, Edge-Knoten
   el: κόμβος παρυφών, διακομιστής παρυφών
-  en: edge node, edge server, edge data centre, edge device
-  es: nodo de borde, servidor perimetral, centro de datos de proximidad
-  et: servasõlm, serva andmekeskus
-  fi: reunapalvelin, reunasolmu, reunadatakeskus, reunapalvelimen, reunadatakeskuksen
-  fr: nœud de périphérie, serveur edge, centre de données de proximité
+  en: edge node, edge server
+  es: nodo de borde, servidor perimetral
+  et: servasõlm
+  fi: reunapalvelin, reunasolmu, reunapalvelimen
+  fr: nœud de périphérie, serveur edge
   ga: nód imeallach, freastalaí imill
   hr: rubni čvor, rubni poslužitelj
   hu: peremcsomópont, peremhálózati szerver, peremcsomópontok
-  it: nodo edge, server edge, data center di prossimità
+  it: nodo edge, server edge
   lt: paribio mazgas, paribio serveris
   lv: perifērijas mezgls, perifērijas serveris
   mt: node fit-tarf, server edge
-  nl: edge-node, edge-server, edge-datacenter
+  nl: edge-node, edge-server
   pl: węzeł brzegowy, serwer brzegowy
-  pt: nó periférico, servidor periférico, centro de dados de proximidade
-  ro: nod edge, server edge, centru de date la margine
-  sk: edge server, okrajový uzol, edge dátové centrum
+  pt: nó periférico, servidor periférico
+  ro: nod edge, server edge
+  sk: edge server, okrajový uzol
   sl: robno vozlišče, robni strežnik
-  sv: kantnod, edge-server, lokalt datacenter
-  see: edge computing, data centre, IoT gateway
+  sv: kantnod, edge-server
+  see: edge computing, data centre, IoT gateway, edge data centre
+
+edge data centre:
+  bg: периферен център за данни
+  cs: edge datacentrum
+  da: edge-datacenter, edge-datacentre
+  de: Edge-Rechenzentrum
+  el: κέντρο δεδομένων παρυφών
+  en: edge data centre
+  es: centro de datos de proximidad
+  et: serva andmekeskus
+  fi: reunadatakeskus, reunadatakeskuksen
+  fr: centre de données de proximité
+  ga: lárionad sonraí imill
+  hr: rubni podatkovni centar
+  hu: peremhálózati adatközpont
+  it: data center di prossimità
+  lt: paribio duomenų centras
+  lv: perifērijas datu centrs
+  mt: edge data centre
+  nl: edge-datacenter
+  pl: brzegowe centrum danych
+  pt: centro de dados de proximidade
+  ro: centru de date la margine
+  sk: edge dátové centrum
+  sl: robni podatkovni center
+  sv: lokalt datacenter
+  see: edge node, edge computing, data centre
 
 Internet of Things:
   bg: интернет на нещата, IoT, интернет на предметите
@@ -1918,58 +3214,139 @@ sensor network:
   see: sensor, LoRaWAN, environmental monitoring
 
 temperature sensor:
-  bg: температурен датчик, сензор за влажност, термометър, влагомер, температурен сензор, термометри
-  cs: teplotní čidlo, senzor vlhkosti, teploměr, vlhkoměr, teplotní senzor, teplotních čidel
-  da: temperatursensor, temperaturføler, fugtsensor, termometer
-  de: Temperatursensor, Temperaturfühler, Feuchtesensor, Thermometer
-  el: αισθητήρας θερμοκρασίας, αισθητήρας υγρασίας, θερμόμετρο
-  en: temperature sensor, humidity sensor, thermometer
-  es: sensor de temperatura, sensor de humedad, sonda de temperatura
-  et: temperatuuriandur, niiskusandur, termomeeter, kraadiklaas
-  fi: lämpötila-anturi, kosteusanturi
-  fr: capteur de température, capteur d'humidité, sonde de température
-  ga: braiteoir teochta, braiteoir taise, teirmiméadar
-  hr: senzor temperature, senzor vlage, termometar, vlagomjer, temperaturni senzor, toplomjer
-  hu: hőmérséklet-érzékelő, páratartalom-érzékelő, hőmérő
-  it: sensore di temperatura, sensore di umidità, sonda di temperatura, termometro digitale, termometro
-  lt: temperatūros jutiklis, drėgmės jutiklis, termometras
-  lv: temperatūras sensors, mitruma sensors, termometrs
-  mt: sensur tat-temperatura, sensur tal-umdità, termometru
-  nl: temperatuursensor, vochtsensor, thermometer
-  pl: czujnik temperatury, czujnik wilgotności, termometr, higrometr
-  pt: sensor de temperatura, sensor de humidade, sonda de temperatura, termómetro
-  ro: senzor de temperatură, senzor de umiditate, termometru digital
-  sk: snímač teploty, teplotný senzor, senzor vlhkosti, teplomer, vlhkomer
-  sl: temperaturni senzor, senzor temperature, senzor vlage, termometer, vlagomer, temperaturna sonda
-  sv: temperaturgivare, temperatursensor, fuktsensor, temperatursensorer, fuktsensorer, termometer
-  see: sensor, temperature
+  bg: температурен датчик, температурен сензор
+  cs: teplotní čidlo, teplotní senzor, teplotních čidel
+  da: temperatursensor, temperaturføler
+  de: Temperatursensor, Temperaturfühler
+  el: αισθητήρας θερμοκρασίας
+  en: temperature sensor
+  es: sensor de temperatura, sonda de temperatura
+  et: temperatuuriandur
+  fi: lämpötila-anturi
+  fr: capteur de température, sonde de température
+  ga: braiteoir teochta
+  hr: senzor temperature, temperaturni senzor
+  hu: hőmérséklet-érzékelő
+  it: sensore di temperatura, sonda di temperatura
+  lt: temperatūros jutiklis
+  lv: temperatūras sensors
+  mt: sensur tat-temperatura
+  nl: temperatuursensor
+  pl: czujnik temperatury
+  pt: sensor de temperatura, sonda de temperatura
+  ro: senzor de temperatură
+  sk: snímač teploty, teplotný senzor
+  sl: temperaturni senzor, senzor temperature, temperaturna sonda
+  sv: temperaturgivare, temperatursensor, temperatursensorer
+  see: sensor, temperature, humidity sensor, thermometer
+
+humidity sensor:
+  bg: сензор за влажност, влагомер
+  cs: senzor vlhkosti, vlhkoměr
+  da: fugtsensor
+  de: Feuchtesensor
+  el: αισθητήρας υγρασίας
+  en: humidity sensor
+  es: sensor de humedad
+  et: niiskusandur
+  fi: kosteusanturi
+  fr: capteur d'humidité
+  ga: braiteoir taise
+  hr: senzor vlage, vlagomjer
+  hu: páratartalom-érzékelő
+  it: sensore di umidità
+  lt: drėgmės jutiklis
+  lv: mitruma sensors
+  mt: sensur tal-umdità
+  nl: vochtsensor
+  pl: czujnik wilgotności, higrometr
+  pt: sensor de humidade
+  ro: senzor de umiditate
+  sk: senzor vlhkosti, vlhkomer
+  sl: senzor vlage, vlagomer
+  sv: fuktsensor, fuktsensorer
+  see: temperature sensor, sensor
+
+thermometer:
+  bg: термометър, термометри
+  cs: teploměr
+  da: termometer
+  de: Thermometer
+  el: θερμόμετρο
+  en: thermometer
+  es: termómetro digital
+  et: termomeeter, kraadiklaas
+  fi: digitaalinen lämpömittari
+  fr: thermomètre numérique
+  ga: teirmiméadar
+  hr: termometar, toplomjer
+  hu: hőmérő
+  it: termometro digitale, termometro
+  lt: termometras
+  lv: termometrs
+  mt: termometru
+  nl: thermometer
+  pl: termometr
+  pt: termómetro
+  ro: termometru digital
+  sk: teplomer
+  sl: termometer
+  sv: termometer
+  see: temperature sensor, temperature
 
 motion sensor:
-  bg: датчик за движение, сензор за присъствие
+  bg: датчик за движение
   cs: pohybové čidlo, detektor pohybu, čidlo pohybu, pohybový senzor, pohybových čidel
-  da: bevægelsessensor, tilstedeværelsessensor
-  de: Bewegungsmelder, Bewegungssensor, Präsenzmelder
-  el: αισθητήρας κίνησης, αισθητήρας παρουσίας, ανιχνευτής κίνησης
-  en: motion sensor, motion detector, presence detector, movement sensor
-  es: sensor de movimiento, detector de presencia, detector de movimiento
-  et: liikumisandur, kohalolekuandur
-  fi: liiketunnistin, läsnäolotunnistin, liiketunnistimen, läsnäolotunnistimen
-  fr: détecteur de mouvement, détecteur de présence, capteur de mouvement
-  ga: braiteoir gluaisne, braiteoir láithreachta
+  da: bevægelsessensor
+  de: Bewegungsmelder, Bewegungssensor
+  el: αισθητήρας κίνησης, ανιχνευτής κίνησης
+  en: motion sensor, motion detector, movement sensor
+  es: sensor de movimiento, detector de movimiento
+  et: liikumisandur
+  fi: liiketunnistin, liiketunnistimen
+  fr: détecteur de mouvement, capteur de mouvement
+  ga: braiteoir gluaisne
   hr: senzor pokreta, detektor pokreta
-  hu: mozgásérzékelő, jelenlét-érzékelő
-  it: sensore di movimento, rilevatore di presenza, rilevatore di movimento, sensori di presenza
-  lt: judesio jutiklis, buvimo jutiklis
-  lv: kustības sensors, klātbūtnes sensors
-  mt: sensur tal-moviment, ditekter tal-preżenza
-  nl: bewegingssensor, bewegingsmelder, aanwezigheidssensor
-  pl: czujnik ruchu, czujnik obecności, czujka ruchu
-  pt: sensor de movimento, detetor de presença, detetor de movimento
-  ro: senzor de mișcare, senzor de prezență, detector de mișcare
+  hu: mozgásérzékelő
+  it: sensore di movimento, rilevatore di movimento
+  lt: judesio jutiklis
+  lv: kustības sensors
+  mt: sensur tal-moviment
+  nl: bewegingssensor, bewegingsmelder
+  pl: czujnik ruchu, czujka ruchu
+  pt: sensor de movimento, detetor de movimento
+  ro: senzor de mișcare, detector de mișcare
   sk: pohybový senzor, snímač pohybu, detektor pohybu
-  sl: senzor gibanja, senzor prisotnosti
-  sv: rörelsesensor, rörelsedetektor, närvarogivare, rörelsevakt, rörelsesensorer
-  see: sensor, alarm system, smart home
+  sl: senzor gibanja
+  sv: rörelsesensor, rörelsedetektor, rörelsevakt, rörelsesensorer
+  see: sensor, alarm system, smart home, presence sensor
+
+presence sensor:
+  bg: сензор за присъствие
+  cs: čidlo přítomnosti
+  da: tilstedeværelsessensor
+  de: Präsenzmelder
+  el: αισθητήρας παρουσίας
+  en: presence detector
+  es: detector de presencia
+  et: kohalolekuandur
+  fi: läsnäolotunnistin, läsnäolotunnistimen
+  fr: détecteur de présence
+  ga: braiteoir láithreachta
+  hr: senzor prisutnosti
+  hu: jelenlét-érzékelő
+  it: rilevatore di presenza, sensori di presenza
+  lt: buvimo jutiklis
+  lv: klātbūtnes sensors
+  mt: ditekter tal-preżenza
+  nl: aanwezigheidssensor
+  pl: czujnik obecności
+  pt: detetor de presença
+  ro: senzor de prezență
+  sk: snímač prítomnosti
+  sl: senzor prisotnosti
+  sv: närvarogivare
+  see: motion sensor, sensor
 
 people counting:
   bg: броене на хора, брояч на посетители
@@ -1978,7 +3355,7 @@ people counting:
   de: Personenzählung, Besucherzähler, Passantenfrequenz
   el: καταμέτρηση ατόμων, μετρητής επισκεπτών
   en: people counting, footfall counter, occupancy counter, people counter, visitor counter, count people
-  es: conteo de personas, contador de personas, afluencia peatonal, contar personas, aforo de personas, control de aforo
+  es: conteo de personas, contador de personas, afluencia peatonal, contar personas, aforo de personas
   et: inimeste loendamine, külastajate loendur, inimeste loendamise
   fi: henkilölaskenta, jalankulkijalaskenta
   fr: comptage de personnes, compteur de passage, comptage de piétons, compteur de visiteurs, compteurs de personnes
@@ -1999,58 +3376,166 @@ people counting:
   see: sensor, visitor numbers, traffic count
 
 LoRaWAN:
-  bg: LoRaWAN, LPWAN, NB-IoT
-  cs: LoRaWAN, LPWAN, NB-IoT, Sigfox
-  da: LoRaWAN, LPWAN, NB-IoT
-  de: LoRaWAN, LPWAN, NB-IoT, Funknetz für Sensoren
-  el: LoRaWAN, LPWAN, NB-IoT
-  en: LoRaWAN, LPWAN, NB-IoT, low-power network
-  es: LoRaWAN, LPWAN, NB-IoT, red de bajo consumo, LoRa, Sigfox
-  et: LoRaWAN, LPWAN, NB-IoT
-  fi: LoRaWAN, LPWAN, NB-IoT
-  fr: LoRaWAN, LPWAN, NB-IoT, réseau bas débit, LoRa, Sigfox
-  ga: LoRaWAN, LPWAN, NB-IoT
-  hr: LoRaWAN, LPWAN, NB-IoT
-  hu: LoRaWAN, LPWAN, NB-IoT
-  it: LoRaWAN, LPWAN, NB-IoT, LoRa, Sigfox
-  lt: LoRaWAN, LPWAN, NB-IoT
-  lv: LoRaWAN, LPWAN, NB-IoT
-  mt: LoRaWAN, LPWAN, NB-IoT
-  nl: LoRaWAN, LPWAN, NB-IoT
-  pl: LoRaWAN, LPWAN, NB-IoT
-  pt: LoRaWAN, LPWAN, NB-IoT, LoRa, Sigfox
-  ro: LoRaWAN, LPWAN, NB-IoT, LoRa, Sigfox
-  sk: LoRaWAN, LPWAN, NB-IoT, Sigfox
-  sl: LoRaWAN, LPWAN, NB-IoT
-  sv: LoRaWAN, LPWAN, NB-IoT
-  see: sensor network, Internet of Things, IoT gateway
+  bg: LoRaWAN
+  cs: LoRaWAN
+  da: LoRaWAN
+  de: LoRaWAN
+  el: LoRaWAN
+  en: LoRaWAN
+  es: LoRaWAN, LoRa
+  et: LoRaWAN
+  fi: LoRaWAN
+  fr: LoRaWAN, LoRa
+  ga: LoRaWAN
+  hr: LoRaWAN
+  hu: LoRaWAN
+  it: LoRaWAN, LoRa
+  lt: LoRaWAN
+  lv: LoRaWAN
+  mt: LoRaWAN
+  nl: LoRaWAN
+  pl: LoRaWAN
+  pt: LoRaWAN, LoRa
+  ro: LoRaWAN, LoRa
+  sk: LoRaWAN
+  sl: LoRaWAN
+  sv: LoRaWAN
+  see: LPWAN, sensor network, Internet of Things, IoT gateway
 
-short-range radio:
-  bg: Bluetooth, NFC, Zigbee, безконтактна комуникация, блутут
-  cs: Bluetooth, NFC, Zigbee, bezkontaktní komunikace, bezdrátový, bezkontaktní
-  da: Bluetooth, NFC, Zigbee, nærfeltskommunikation
-  de: Bluetooth, NFC, Zigbee, Nahfeldkommunikation
-  el: Bluetooth, NFC, Zigbee, επικοινωνία κοντινού πεδίου
-  en: Bluetooth, NFC, Zigbee, near-field communication
-  es: Bluetooth, NFC, Zigbee, comunicación de campo cercano
-  et: Bluetooth, NFC, Zigbee, lähiväljaside
-  fi: Bluetooth, NFC, Zigbee, lähikenttäviestintä
-  fr: Bluetooth, NFC, Zigbee, communication en champ proche
-  ga: Bluetooth, NFC, Zigbee, cumarsáid neasréimse
-  hr: Bluetooth, NFC, Zigbee, komunikacija kratkog dometa
-  hu: Bluetooth, NFC, Zigbee, közeli kommunikáció
-  it: Bluetooth, NFC, Zigbee, comunicazione in prossimità
-  lt: Bluetooth, NFC, Zigbee, artimojo lauko ryšys
-  lv: Bluetooth, NFC, Zigbee, tuvlauka sakari
-  mt: Bluetooth, NFC, Zigbee
-  nl: Bluetooth, NFC, Zigbee, near-field communication
-  pl: Bluetooth, NFC, Zigbee, komunikacja bliskiego zasięgu, bezprzewodowy, płatność zbliżeniowa
-  pt: Bluetooth, NFC, Zigbee, comunicação de campo próximo
-  ro: Bluetooth, NFC, Zigbee, comunicare în câmp apropiat
-  sk: Bluetooth, NFC, Zigbee, bezkontaktná komunikácia, bezdrôtový, bezkontaktný
-  sl: Bluetooth, NFC, Zigbee, komunikacija kratkega dosega
-  sv: Bluetooth, NFC, Zigbee, närfältskommunikation
-  see: wireless internet, RFID, IoT device
+NB-IoT:
+  bg: NB-IoT
+  cs: NB-IoT
+  da: NB-IoT
+  de: NB-IoT
+  el: NB-IoT
+  en: NB-IoT
+  es: NB-IoT
+  et: NB-IoT
+  fi: NB-IoT
+  fr: NB-IoT
+  ga: NB-IoT
+  hr: NB-IoT
+  hu: NB-IoT
+  it: NB-IoT
+  lt: NB-IoT
+  lv: NB-IoT
+  mt: NB-IoT
+  nl: NB-IoT
+  pl: NB-IoT
+  pt: NB-IoT
+  ro: NB-IoT
+  sk: NB-IoT
+  sl: NB-IoT
+  sv: NB-IoT
+  see: LPWAN, Internet of Things
+
+LPWAN:
+  bg: LPWAN
+  cs: LPWAN
+  da: LPWAN
+  de: LPWAN, Funknetz für Sensoren
+  el: LPWAN
+  en: LPWAN, low-power network
+  es: LPWAN, red de bajo consumo
+  et: LPWAN
+  fi: LPWAN
+  fr: LPWAN, réseau bas débit
+  ga: LPWAN
+  hr: LPWAN
+  hu: LPWAN
+  it: LPWAN
+  lt: LPWAN
+  lv: LPWAN
+  mt: LPWAN
+  nl: LPWAN
+  pl: LPWAN
+  pt: LPWAN
+  ro: LPWAN
+  sk: LPWAN
+  sl: LPWAN
+  sv: LPWAN
+  see: LoRaWAN
+
+Bluetooth:
+  bg: Bluetooth, блутут
+  cs: Bluetooth
+  da: Bluetooth
+  de: Bluetooth
+  el: Bluetooth
+  en: Bluetooth
+  es: Bluetooth
+  et: Bluetooth
+  fi: Bluetooth
+  fr: Bluetooth
+  ga: Bluetooth
+  hr: Bluetooth
+  hu: Bluetooth
+  it: Bluetooth
+  lt: Bluetooth
+  lv: Bluetooth
+  mt: Bluetooth
+  nl: Bluetooth
+  pl: Bluetooth
+  pt: Bluetooth
+  ro: Bluetooth
+  sk: Bluetooth
+  sl: Bluetooth
+  sv: Bluetooth
+  see: wireless internet, NFC, Bluetooth beacon, IoT device
+
+NFC:
+  bg: NFC
+  cs: NFC
+  da: NFC, nærfeltskommunikation
+  de: NFC, Nahfeldkommunikation
+  el: NFC, επικοινωνία κοντινού πεδίου
+  en: NFC, near-field communication
+  es: NFC, comunicación de campo cercano
+  et: NFC, lähiväljaside
+  fi: NFC, lähikenttäviestintä
+  fr: NFC, communication en champ proche
+  ga: NFC, cumarsáid neasréimse
+  hr: NFC
+  hu: NFC, közeli kommunikáció
+  it: NFC, comunicazione in prossimità
+  lt: NFC, artimojo lauko ryšys
+  lv: NFC, tuvlauka sakari
+  mt: NFC
+  nl: NFC, near-field communication
+  pl: NFC, komunikacja bliskiego zasięgu
+  pt: NFC, comunicação de campo próximo
+  ro: NFC, comunicare în câmp apropiat
+  sk: NFC
+  sl: NFC
+  sv: NFC, närfältskommunikation
+  see: RFID, Bluetooth
+
+Zigbee:
+  bg: Zigbee
+  cs: Zigbee
+  da: Zigbee
+  de: Zigbee
+  el: Zigbee
+  en: Zigbee
+  es: Zigbee
+  et: Zigbee
+  fi: Zigbee
+  fr: Zigbee
+  ga: Zigbee
+  hr: Zigbee
+  hu: Zigbee
+  it: Zigbee
+  lt: Zigbee
+  lv: Zigbee
+  mt: Zigbee
+  nl: Zigbee
+  pl: Zigbee
+  pt: Zigbee
+  ro: Zigbee
+  sk: Zigbee
+  sl: Zigbee
+  sv: Zigbee
+  see: smart home, IoT protocol
 
 RFID:
   bg: RFID, RFID етикет
@@ -2077,34 +3562,88 @@ RFID:
   sk: rádiofrekvenčná identifikácia, RFID čip
   sl: radiofrekvenčna identifikacija, oznaka RFID
   sv: radiofrekvensidentifiering, RFID-tagg
-  see: barcode, asset tracking, short-range radio
+  see: barcode, asset tracking, Bluetooth
 
 MQTT:
-  bg: MQTT, OPC UA, протокол за IoT
-  cs: MQTT, OPC UA, IoT protokol
-  da: MQTT, OPC UA, IoT-protokol
-  de: MQTT, OPC UA, IoT-Protokoll
-  el: MQTT, OPC UA, πρωτόκολλο IoT
-  en: MQTT, OPC UA, IoT protocol
-  es: MQTT, OPC UA, protocolo IoT
-  et: MQTT, OPC UA, IoT protokoll
-  fi: MQTT, OPC UA, IoT-protokolla
-  fr: MQTT, OPC UA, protocole IoT
-  ga: MQTT, OPC UA, prótacal IoT
-  hr: MQTT, OPC UA, IoT protokol
-  hu: MQTT, OPC UA, IoT-protokoll
-  it: MQTT, OPC UA, protocollo IoT
-  lt: MQTT, OPC UA, IoT protokolas
-  lv: MQTT, OPC UA, IoT protokols
-  mt: MQTT, OPC UA, protokoll IoT
-  nl: MQTT, OPC UA, IoT-protocol
-  pl: MQTT, OPC UA, protokół IoT
-  pt: MQTT, OPC UA, protocolo IoT
-  ro: MQTT, OPC UA, protocol IoT
-  sk: MQTT, OPC UA, IoT protokol
-  sl: MQTT, OPC UA, protokol IoT
-  sv: MQTT, OPC UA, IoT-protokoll
-  see: message broker, Internet of Things, network protocol
+  bg: MQTT
+  cs: MQTT
+  da: MQTT
+  de: MQTT
+  el: MQTT
+  en: MQTT
+  es: MQTT
+  et: MQTT
+  fi: MQTT
+  fr: MQTT
+  ga: MQTT
+  hr: MQTT
+  hu: MQTT
+  it: MQTT
+  lt: MQTT
+  lv: MQTT
+  mt: MQTT
+  nl: MQTT
+  pl: MQTT
+  pt: MQTT
+  ro: MQTT
+  sk: MQTT
+  sl: MQTT
+  sv: MQTT
+  see: message broker, Internet of Things, network protocol, OPC UA
+
+OPC UA:
+  bg: OPC UA
+  cs: OPC UA
+  da: OPC UA
+  de: OPC UA
+  el: OPC UA
+  en: OPC UA
+  es: OPC UA
+  et: OPC UA
+  fi: OPC UA
+  fr: OPC UA
+  ga: OPC UA
+  hr: OPC UA
+  hu: OPC UA
+  it: OPC UA
+  lt: OPC UA
+  lv: OPC UA
+  mt: OPC UA
+  nl: OPC UA
+  pl: OPC UA
+  pt: OPC UA
+  ro: OPC UA
+  sk: OPC UA
+  sl: OPC UA
+  sv: OPC UA
+  see: IoT protocol, industrial control system, machine data
+
+IoT protocol:
+  bg: протокол за IoT
+  cs: IoT protokol
+  da: IoT-protokol
+  de: IoT-Protokoll
+  el: πρωτόκολλο IoT
+  en: IoT protocol
+  es: protocolo IoT
+  et: IoT protokoll
+  fi: IoT-protokolla
+  fr: protocole IoT
+  ga: prótacal IoT
+  hr: IoT protokol
+  hu: IoT-protokoll
+  it: protocollo IoT
+  lt: IoT protokolas
+  lv: IoT protokols
+  mt: protokoll IoT
+  nl: IoT-protocol
+  pl: protokół IoT
+  pt: protocolo IoT
+  ro: protocol IoT
+  sk: IoT protokol
+  sl: protokol IoT
+  sv: IoT-protokoll
+  see: MQTT, OPC UA, Internet of Things
 
 machine-to-machine communication:
   bg: комуникация между машини, M2M
@@ -2134,70 +3673,151 @@ machine-to-machine communication:
   see: Internet of Things, machine data, SIM card
 
 IoT gateway:
-  bg: IoT шлюз, мрежов шлюз
-  cs: IoT brána, síťová brána
-  da: IoT-gateway, netværksgateway
-  de: IoT-Gateway, Netzwerk-Gateway
-  el: πύλη IoT, πύλη δικτύου
-  en: IoT gateway, network gateway, edge gateway
-  es: pasarela IoT, pasarela de red
-  et: IoT lüüs, võrgulüüs
-  fi: IoT-yhdyskäytävä, verkon yhdyskäytävä
-  fr: passerelle IoT, passerelle réseau
-  ga: geata IoT, geata líonra
-  hr: IoT pristupnik, mrežni pristupnik
-  hu: IoT-átjáró, hálózati átjáró
-  it: gateway IoT, gateway di rete
-  lt: IoT sietuvas, tinklo sietuvas
-  lv: IoT vārteja, tīkla vārteja
-  mt: gateway IoT, gateway tan-network
-  nl: IoT-gateway, netwerkgateway
-  pl: brama IoT, brama sieciowa
-  pt: gateway IoT, gateway de rede
-  ro: gateway IoT, gateway de rețea
-  sk: IoT brána, sieťová brána
-  sl: prehod IoT, omrežni prehod
-  sv: IoT-gateway, nätverksgateway
-  see: edge node, LoRaWAN, Internet of Things
+  bg: IoT шлюз
+  cs: IoT brána
+  da: IoT-gateway
+  de: IoT-Gateway
+  el: πύλη IoT
+  en: IoT gateway, edge gateway
+  es: pasarela IoT
+  et: IoT lüüs
+  fi: IoT-yhdyskäytävä
+  fr: passerelle IoT
+  ga: geata IoT
+  hr: IoT pristupnik
+  hu: IoT-átjáró
+  it: gateway IoT
+  lt: IoT sietuvas
+  lv: IoT vārteja
+  mt: gateway IoT
+  nl: IoT-gateway
+  pl: brama IoT
+  pt: gateway IoT
+  ro: gateway IoT
+  sk: IoT brána
+  sl: prehod IoT
+  sv: IoT-gateway
+  see: edge node, LoRaWAN, Internet of Things, network gateway
+
+network gateway:
+  bg: мрежов шлюз
+  cs: síťová brána
+  da: netværksgateway
+  de: Netzwerk-Gateway
+  el: πύλη δικτύου
+  en: network gateway
+  es: pasarela de red
+  et: võrgulüüs
+  fi: verkon yhdyskäytävä
+  fr: passerelle réseau
+  ga: geata líonra
+  hr: mrežni pristupnik
+  hu: hálózati átjáró
+  it: gateway di rete
+  lt: tinklo sietuvas
+  lv: tīkla vārteja
+  mt: gateway tan-network
+  nl: netwerkgateway
+  pl: brama sieciowa
+  pt: gateway de rede
+  ro: gateway de rețea
+  sk: sieťová brána
+  sl: omrežni prehod
+  sv: nätverksgateway
+  see: IoT gateway, router
 
 microcontroller:
-  bg: микроконтролер, Arduino, Raspberry Pi, ESP32
-  cs: mikrokontrolér, jednočip, Arduino, Raspberry Pi, ESP32
-  da: mikrocontroller, Arduino, Raspberry Pi
-  de: Mikrocontroller, Einplatinencomputer, Arduino, Raspberry Pi, ESP32
-  el: μικροελεγκτής, Arduino, Raspberry Pi
-  en: microcontroller, single-board computer, Arduino, Raspberry Pi
-  es: microcontrolador, Arduino, Raspberry Pi
-  et: mikrokontroller, Arduino, Raspberry Pi
-  fi: mikro-ohjain, mikrokontrolleri, Arduino, Raspberry Pi, mikro-ohjaimen
-  fr: microcontrôleur, nano-ordinateur, Arduino, Raspberry Pi
-  ga: micririalaitheoir, Arduino, Raspberry Pi, micririalaitheoirí, micririalaitheora
-  hr: mikrokontroler, Arduino, Raspberry Pi, ESP32
-  hu: mikrovezérlő, mikrokontroller, Arduino, Raspberry Pi
-  it: microcontrollore, Arduino, Raspberry Pi
-  lt: mikrovaldiklis, Arduino, Raspberry Pi
-  lv: mikrokontrolleris, Arduino, Raspberry Pi
-  mt: mikrokontrollur, Arduino, Raspberry Pi
-  nl: microcontroller, Arduino, Raspberry Pi
-  pl: mikrokontroler, Arduino, Raspberry Pi, ESP32
-  pt: microcontrolador, Arduino, Raspberry Pi
-  ro: microcontroler, Arduino, Raspberry Pi
-  sk: mikrokontrolér, Arduino, Raspberry Pi, ESP32
-  sl: mikrokrmilnik, Arduino, Raspberry Pi, ESP32
-  sv: mikrokontroller, enkortsdator, Arduino, Raspberry Pi, enkortsdatorer
-  see: embedded system, electronics, sensor
+  bg: микроконтролер
+  cs: mikrokontrolér, jednočip
+  da: mikrocontroller
+  de: Mikrocontroller
+  el: μικροελεγκτής
+  en: microcontroller
+  es: microcontrolador
+  et: mikrokontroller
+  fi: mikro-ohjain, mikrokontrolleri, mikro-ohjaimen
+  fr: microcontrôleur
+  ga: micririalaitheoir, micririalaitheoirí, micririalaitheora
+  hr: mikrokontroler
+  hu: mikrovezérlő, mikrokontroller
+  it: microcontrollore
+  lt: mikrovaldiklis
+  lv: mikrokontrolleris
+  mt: mikrokontrollur
+  nl: microcontroller
+  pl: mikrokontroler
+  pt: microcontrolador
+  ro: microcontroler
+  sk: mikrokontrolér
+  sl: mikrokrmilnik
+  sv: mikrokontroller
+  see: embedded system, electronics, sensor, Arduino
+
+Arduino:
+  bg: Arduino
+  cs: Arduino
+  da: Arduino
+  de: Arduino
+  el: Arduino
+  en: Arduino
+  es: Arduino
+  et: Arduino
+  fi: Arduino
+  fr: Arduino
+  ga: Arduino
+  hr: Arduino
+  hu: Arduino
+  it: Arduino
+  lt: Arduino
+  lv: Arduino
+  mt: Arduino
+  nl: Arduino
+  pl: Arduino
+  pt: Arduino
+  ro: Arduino
+  sk: Arduino
+  sl: Arduino
+  sv: Arduino
+  see: microcontroller
+
+Raspberry Pi:
+  bg: Raspberry Pi
+  cs: Raspberry Pi
+  da: Raspberry Pi
+  de: Raspberry Pi
+  el: Raspberry Pi
+  en: Raspberry Pi
+  es: Raspberry Pi
+  et: Raspberry Pi
+  fi: Raspberry Pi
+  fr: Raspberry Pi
+  ga: Raspberry Pi
+  hr: Raspberry Pi
+  hu: Raspberry Pi
+  it: Raspberry Pi
+  lt: Raspberry Pi
+  lv: Raspberry Pi
+  mt: Raspberry Pi
+  nl: Raspberry Pi
+  pl: Raspberry Pi
+  pt: Raspberry Pi
+  ro: Raspberry Pi
+  sk: Raspberry Pi
+  sl: Raspberry Pi
+  sv: Raspberry Pi
+  see: microcontroller
 
 actuator:
   bg: изпълнителен механизъм, задвижка
-  cs: akční člen, aktuátor, servopohon
+  cs: akční člen, aktuátor
   da: aktuator
   de: Aktor, Stellantrieb, Aktorik
   el: ενεργοποιητής, μηχανισμός ενεργοποίησης
-  en: actuator, servo drive
+  en: actuator
   es: actuador
   et: täitur, ajam
   fi: toimilaite, aktuaattori
-  fr: actionneur, servomoteur
+  fr: actionneur
   ga: gníomhaitheoir, gníomhaitheoirí, gníomhaitheora
   hr: aktuator, izvršni član
   hu: aktuátor, beavatkozó szerv, működtető
@@ -2209,7 +3829,7 @@ actuator:
   pl: siłownik, element wykonawczy
   pt: atuador
   ro: actuator, element de execuție
-  sk: akčný člen, aktuátor, servopohon
+  sk: akčný člen, aktuátor
   sl: aktuator, izvršilni člen
   sv: ställdon, aktuator
   see: sensor, industrial control system, automation
@@ -2218,67 +3838,121 @@ data logger:
   bg: регистратор на данни
   cs: datalogger, záznamník dat
   da: datalogger
-  de: Datenlogger, Messstelle
+  de: Datenlogger
   el: καταγραφικό δεδομένων
-  en: data logger, measuring station
+  en: data logger
   es: registrador de datos
-  et: andmelogger, mõõtejaam
-  fi: dataloggeri, mittauspiste
-  fr: enregistreur de données, point de mesure
-  ga: logálaí sonraí, stáisiún tomhais
+  et: andmelogger
+  fi: dataloggeri
+  fr: enregistreur de données
+  ga: logálaí sonraí
   hr: zapisivač podataka
   hu: adatgyűjtő eszköz
-  it: registratore di dati, stazione di misura, data logger
+  it: registratore di dati, data logger
   lt: duomenų kaupiklis
-  lv: datu reģistrators, mērstacija
-  mt: data logger, stazzjon tal-kejl
-  nl: datalogger, meetpunt
-  pl: rejestrator danych, punkt pomiarowy
+  lv: datu reģistrators
+  mt: data logger
+  nl: datalogger
+  pl: rejestrator danych
   pt: registador de dados
   ro: înregistrator de date
   sk: záznamník údajov, datalogger
   sl: zapisovalnik podatkov
-  sv: datalogger, mätpunkt
+  sv: datalogger
   see: sensor, telemetry, environmental monitoring
 
 telemetry:
-  bg: телеметрия, дистанционно отчитане, дистанционно наблюдение
-  cs: telemetrie, dálkový odečet, dálkový monitoring
-  da: telemetri, fjernaflæsning, fjernovervågning
-  de: Telemetrie, Fernauslesung, Fernüberwachung
-  el: τηλεμετρία, απομακρυσμένη παρακολούθηση
-  en: telemetry, remote monitoring, remote reading
-  es: telemetría, telelectura, monitorización remota, telecontrol, lectura remota
-  et: telemeetria, kauglugemine, kaugjälgimine, kauglugemise, kaugjälgimise
-  fi: telemetria, etäluenta, etävalvonta
-  fr: télémétrie, télérelevé, télésurveillance technique, relevé à distance
-  ga: teiliméadracht, cianmhonatóireacht
-  hr: telemetrija, daljinsko očitanje, daljinski nadzor
-  hu: telemetria, távleolvasás, távfelügyelet, telemetriák, távfelügyeleti
-  it: telemetria, telelettura, monitoraggio remoto, lettura a distanza
-  lt: telemetrija, nuotolinis nuskaitymas, nuotolinis stebėjimas
-  lv: telemetrija, attālinātā nolasīšana, attālinātā uzraudzība
-  mt: telemetrija, monitoraġġ mill-bogħod
-  nl: telemetrie, uitlezen op afstand, bewaking op afstand
-  pl: telemetria, zdalny odczyt, zdalny monitoring, odczyt zdalny
-  pt: telemetria, telecontagem, monitorização remota, leitura remota, telegestão
-  ro: telemetrie, citire la distanță, monitorizare la distanță
-  sk: telemetria, diaľkový odpočet, diaľkové monitorovanie, telemetrií
-  sl: telemetrija, daljinsko odčitavanje, daljinski nadzor
-  sv: telemetri, fjärravläsning, fjärrövervakning
-  see: sensor data, smart meter, condition monitoring
+  bg: телеметрия
+  cs: telemetrie
+  da: telemetri
+  de: Telemetrie
+  el: τηλεμετρία
+  en: telemetry
+  es: telemetría
+  et: telemeetria
+  fi: telemetria
+  fr: télémétrie
+  ga: teiliméadracht
+  hr: telemetrija
+  hu: telemetria, telemetriák
+  it: telemetria
+  lt: telemetrija
+  lv: telemetrija
+  mt: telemetrija
+  nl: telemetrie
+  pl: telemetria
+  pt: telemetria
+  ro: telemetrie
+  sk: telemetria, telemetrií
+  sl: telemetrija
+  sv: telemetri
+  see: sensor data, smart meter, condition monitoring, remote meter reading
+
+remote meter reading:
+  bg: дистанционно отчитане
+  cs: dálkový odečet
+  da: fjernaflæsning
+  de: Fernauslesung
+  el: απομακρυσμένη καταμέτρηση
+  en: remote reading
+  es: telelectura, lectura remota
+  et: kauglugemine, kauglugemise
+  fi: etäluenta
+  fr: télérelevé, relevé à distance
+  ga: cianléamh
+  hr: daljinsko očitanje
+  hu: távleolvasás
+  it: telelettura, lettura a distanza
+  lt: nuotolinis nuskaitymas
+  lv: attālinātā nolasīšana
+  mt: qari mill-bogħod
+  nl: uitlezen op afstand
+  pl: zdalny odczyt, odczyt zdalny
+  pt: telecontagem, leitura remota
+  ro: citire la distanță
+  sk: diaľkový odpočet
+  sl: daljinsko odčitavanje
+  sv: fjärravläsning
+  see: telemetry, smart meter
+
+remote monitoring:
+  bg: дистанционно наблюдение
+  cs: dálkový monitoring
+  da: fjernovervågning
+  de: Fernüberwachung
+  el: απομακρυσμένη παρακολούθηση
+  en: remote monitoring
+  es: monitorización remota
+  et: kaugjälgimine, kaugjälgimise
+  fi: etävalvonta
+  fr: télésurveillance technique
+  ga: cianmhonatóireacht
+  hr: daljinski nadzor
+  hu: távfelügyelet, távfelügyeleti
+  it: monitoraggio remoto
+  lt: nuotolinis stebėjimas
+  lv: attālinātā uzraudzība
+  mt: monitoraġġ mill-bogħod
+  nl: bewaking op afstand
+  pl: zdalny monitoring
+  pt: monitorização remota
+  ro: monitorizare la distanță
+  sk: diaľkové monitorovanie
+  sl: daljinski nadzor
+  sv: fjärrövervakning
+  see: telemetry, condition monitoring
 
 fill level sensor:
-  bg: сензор за ниво, ниво на запълване
+  bg: сензор за ниво
   cs: hladinový senzor, senzor zaplnění
-  da: niveausensor, fyldningsgrad
-  de: Füllstandsensor, Füllstandsmessung, Füllstand
+  da: niveausensor
+  de: Füllstandsensor, Füllstandsmessung
   el: αισθητήρας στάθμης, αισθητήρας πληρότητας
-  en: fill level sensor, level sensor, fill level
+  en: fill level sensor, level sensor
   es: sensor de nivel, sensor de llenado
   et: tasemeandur, täituvusandur
   fi: pinnankorkeusanturi, täyttöasteanturi
-  fr: capteur de niveau, capteur de remplissage, taux de remplissage
+  fr: capteur de niveau, capteur de remplissage
   ga: braiteoir leibhéil
   hr: senzor razine, senzor popunjenosti
   hu: szintérzékelő, töltöttségérzékelő
@@ -2286,93 +3960,147 @@ fill level sensor:
   lt: lygio jutiklis, užpildymo jutiklis
   lv: līmeņa sensors, piepildījuma sensors
   mt: sensur tal-livell
-  nl: niveausensor, vulgraadsensor, vulgraad
+  nl: niveausensor, vulgraadsensor
   pl: czujnik poziomu, czujnik napełnienia
   pt: sensor de nível, sensor de enchimento
-  ro: senzor de nivel, grad de umplere
+  ro: senzor de nivel
   sk: snímač hladiny, senzor naplnenia
   sl: senzor nivoja, senzor napolnjenosti
-  sv: nivågivare, nivåsensor, fyllnadsgrad, nivåsensorer
+  sv: nivågivare, nivåsensor, nivåsensorer
   see: sensor, waste container, water level
 
 CO2 sensor:
-  bg: сензор за CO2, газов датчик
-  cs: čidlo CO2, detektor plynu
-  da: CO2-måler, gassensor
-  de: CO2-Sensor, Gassensor
-  el: αισθητήρας CO2, ανιχνευτής αερίου
-  en: CO2 sensor, gas sensor, air quality sensor
-  es: sensor de CO2, detector de gas
-  et: CO2-andur, gaasiandur
-  fi: CO2-anturi, kaasuanturi, hiilidioksidimittari
-  fr: capteur de CO2, détecteur de gaz
-  ga: braiteoir CO2, braiteoir gáis
-  hr: senzor CO2, detektor plina
-  hu: CO2-érzékelő, gázérzékelő
-  it: sensore di CO2, rilevatore di gas
-  lt: CO2 jutiklis, dujų jutiklis
-  lv: CO2 sensors, gāzes sensors
-  mt: sensur tas-CO2, sensur tal-gass
-  nl: CO2-meter, CO2-sensor, gassensor
-  pl: czujnik CO2, czujnik gazu
-  pt: sensor de CO2, detetor de gás
-  ro: senzor de CO2, detector de gaz
-  sk: senzor CO2, detektor plynu
-  sl: senzor CO2, detektor plina
-  sv: koldioxidmätare, CO2-sensor, gassensor, CO2-sensorer, gassensorer
-  see: sensor, air quality, indoor air
+  bg: сензор за CO2
+  cs: čidlo CO2
+  da: CO2-måler
+  de: CO2-Sensor
+  el: αισθητήρας CO2
+  en: CO2 sensor
+  es: sensor de CO2
+  et: CO2-andur
+  fi: CO2-anturi, hiilidioksidimittari
+  fr: capteur de CO2
+  ga: braiteoir CO2
+  hr: senzor CO2
+  hu: CO2-érzékelő
+  it: sensore di CO2
+  lt: CO2 jutiklis
+  lv: CO2 sensors
+  mt: sensur tas-CO2
+  nl: CO2-meter, CO2-sensor
+  pl: czujnik CO2
+  pt: sensor de CO2
+  ro: senzor de CO2
+  sk: senzor CO2
+  sl: senzor CO2
+  sv: koldioxidmätare, CO2-sensor, CO2-sensorer
+  see: sensor, air quality, indoor air, gas sensor
+
+gas sensor:
+  bg: газов датчик
+  cs: detektor plynu
+  da: gassensor
+  de: Gassensor
+  el: ανιχνευτής αερίου
+  en: gas sensor
+  es: detector de gas
+  et: gaasiandur
+  fi: kaasuanturi
+  fr: détecteur de gaz
+  ga: braiteoir gáis
+  hr: detektor plina
+  hu: gázérzékelő
+  it: rilevatore di gas
+  lt: dujų jutiklis
+  lv: gāzes sensors
+  mt: sensur tal-gass
+  nl: gassensor
+  pl: czujnik gazu
+  pt: detetor de gás
+  ro: detector de gaz
+  sk: detektor plynu
+  sl: detektor plina
+  sv: gassensor, gassensorer
+  see: CO2 sensor, sensor
 
 asset tracking:
-  bg: проследяване на активи, GPS тракер, тракер, локатор
-  cs: sledování majetku, GPS lokátor, lokátor, tracker
-  da: sporing af aktiver, GPS-tracker
-  de: Asset-Tracking, GPS-Tracker, Ortung, GPS-Sender
-  el: παρακολούθηση περιουσιακών στοιχείων, GPS tracker, εντοπιστής GPS
-  en: GPS tracker, location tracking, ?tracker, track equipment
-  es: localizador GPS, ?localizador, rastreador GPS, tracker, seguimiento de activos GPS, trackeres
-  et: varade jälgimine, GPS-jälgija, varade jälgimise
-  fi: omaisuuden paikannus, GPS-paikannin, GPS-seuranta
-  fr: suivi d'actifs, traceur GPS, balise GPS, tracker
-  ga: rianú sócmhainní, rianaire GPS
-  hr: praćenje imovine, GPS lokator, lokator, tracker
-  hu: eszközkövetés, GPS-nyomkövető
-  it: tracciamento degli asset, localizzatore GPS, tracker GPS, GPS tracker
-  lt: turto sekimas, GPS seklys
-  lv: aktīvu izsekošana, GPS izsekotājs
-  mt: traċċar tal-assi, tracker GPS
-  nl: asset tracking, gps-tracker, plaatsbepaling van materieel
-  pl: śledzenie zasobów, lokalizator GPS, lokalizator, tracker
-  pt: rastreio de ativos, localizador GPS, GPS tracker, rastreador GPS, tracker
-  ro: urmărirea activelor, localizator GPS, tracker GPS, GPS tracker
-  sk: sledovanie majetku, GPS lokátor, lokátor, tracker
-  sl: sledenje sredstvom, GPS sledilnik, sledilnik, tracker
-  sv: spårning av tillgångar, GPS-spårare
-  see: vehicle tracking, RFID, satellite navigation
+  bg: проследяване на активи
+  cs: sledování majetku
+  da: sporing af aktiver
+  de: Asset-Tracking
+  el: παρακολούθηση περιουσιακών στοιχείων
+  en: track equipment, asset location tracking
+  es: seguimiento de activos GPS
+  et: varade jälgimine, varade jälgimise
+  fi: omaisuuden paikannus
+  fr: suivi d'actifs
+  ga: rianú sócmhainní
+  hr: praćenje imovine
+  hu: eszközkövetés
+  it: tracciamento degli asset
+  lt: turto sekimas
+  lv: aktīvu izsekošana
+  mt: traċċar tal-assi
+  nl: asset tracking, plaatsbepaling van materieel
+  pl: śledzenie zasobów
+  pt: rastreio de ativos
+  ro: urmărirea activelor
+  sk: sledovanie majetku
+  sl: sledenje sredstvom
+  sv: spårning av tillgångar
+  see: vehicle tracking, RFID, satellite navigation, GPS tracker
+
+GPS tracker:
+  bg: GPS тракер, тракер, локатор
+  cs: GPS lokátor, lokátor, tracker
+  da: GPS-tracker
+  de: GPS-Tracker, GPS-Sender
+  el: GPS tracker, εντοπιστής GPS
+  en: GPS tracker, ?tracker
+  es: localizador GPS, ?localizador, rastreador GPS, tracker, trackeres
+  et: GPS-jälgija
+  fi: GPS-paikannin
+  fr: traceur GPS, balise GPS, tracker
+  ga: rianaire GPS
+  hr: GPS lokator, lokator, tracker
+  hu: GPS-nyomkövető
+  it: localizzatore GPS, tracker GPS, GPS tracker
+  lt: GPS seklys
+  lv: GPS izsekotājs
+  mt: tracker GPS
+  nl: gps-tracker
+  pl: lokalizator GPS, lokalizator, tracker
+  pt: localizador GPS, GPS tracker, rastreador GPS, tracker
+  ro: localizator GPS, tracker GPS, GPS tracker
+  sk: GPS lokátor, lokátor, tracker
+  sl: GPS sledilnik, sledilnik, tracker
+  sv: GPS-spårare
+  see: asset tracking, vehicle tracking
 
 webcam:
-  bg: уеб камера, камера на живо, ?камера
+  bg: уеб камера, камера на живо
   cs: webkamera, živá kamera, online kamera, kamery živě
   da: webcam, webkamera, livekamera
   de: Webcam, Live-Kamera, Kamera live
-  el: διαδικτυακή κάμερα, κάμερα live, ?κάμερα, webcam, web κάμερα
+  el: διαδικτυακή κάμερα, κάμερα live, webcam, web κάμερα
   en: webcam, live camera, live cam, live webcam, web cam
   es: cámara web, webcam, webcams, cámaras en directo
-  et: veebikaamera, kaamera
+  et: veebikaamera
   fi: verkkokamera, web-kamera, webkamera, live-kamera, nettikamera
   fr: webcam, caméra en direct, caméra web
-  ga: ceamara gréasáin, ceamaraí, ceamara beo
-  hr: web kamera, kamera uživo, kamera
+  ga: ceamara gréasáin, ceamara beo
+  hr: web kamera, kamera uživo
   hu: webkamera, élő kamera, webkamerák, webcam
   it: webcam, telecamera in diretta, telecamere live, web cam
-  lt: internetinė kamera, interneto kamera, kamera
-  lv: tīmekļa kamera, tiešraides kamera, kamera, webkamera
-  mt: webcam, kamera onlajn, kamera, kameras live, webcams
+  lt: internetinė kamera, interneto kamera
+  lv: tīmekļa kamera, tiešraides kamera, webkamera
+  mt: webcam, kamera onlajn, kameras live, webcams
   nl: webcam, livecamera, live camera
   pl: kamera internetowa, kamera na żywo, kamerka, kamery online, kamerka internetowa, kamerek, kamerek internetowych
   pt: câmara web, webcam, câmaras ao vivo, webcams
   ro: cameră web, cameră live, webcam, webcam live
-  sk: webkamera, živá kamera, ?kamera, online kamera, kamery naživo
-  sl: spletna kamera, kamera v živo, kamera
+  sk: webkamera, živá kamera, online kamera, kamery naživo
+  sl: spletna kamera, kamera v živo
   sv: webbkamera, livekamera, webcam, webbkameran
   see: video streaming, video surveillance
 
@@ -2382,8 +4110,8 @@ device management:
   da: enhedsadministration
   de: Gerätemanagement
   el: διαχείριση συσκευών
-  en: remote device management, over-the-air update
-  es: gestión de dispositivos, actualización remota de dispositivos
+  en: remote device management
+  es: gestión de dispositivos
   et: seadmete haldus
   fi: päätelaitehallinta
   fr: gestion des appareils, gestion de flotte d'appareils, gestion des terminaux
@@ -2404,121 +4132,310 @@ device management:
   see: mobile device management, IoT platform, IT asset management
 
 audiovisual equipment:
-  bg: аудиовизуална техника, проектор, микрофон, слушалки, тонколона, озвучаване
-  cs: audiovizuální technika, projektor, sluchátka, mikrofon, reproduktor, ozvučení, dataprojektor
-  da: av-udstyr, projektor, headset, mikrofon, hovedtelefoner, højttaler
-  de: Medientechnik, Beamer, Headset, Mikrofon, Projektor, Kopfhörer, Lautsprecher
-  el: οπτικοακουστικός εξοπλισμός, προβολέας διαφανειών, μικρόφωνο, ακουστικά, ηχεία, προτζέκτορας, projector
-  en: audiovisual equipment, projector, headset, microphone, loudspeaker, headphones, speakers
-  es: equipo audiovisual, proyector, auriculares, micrófono, altavoces, equipo de sonido
-  et: audiovisuaaltehnika, projektor, kõrvaklapid, mikrofon, kõlar, kõrvaklapp, helitehnika
-  fi: av-laitteet, videotykki, kuulokkeet, mikrofoni, kaiutin, projektori, kaiuttimet
-  fr: équipement audiovisuel, vidéoprojecteur, casque audio, microphone, ?micro, sono, ?casque
-  ga: trealamh closamhairc, teilgeoir, cluasáin, micreafón, callairí, micreafóin, córas fuaime
-  hr: audiovizualna oprema, projektor, slušalice, mikrofon, zvučnik, ozvučenje, zvučnici
-  hu: audiovizuális eszköz, projektor, fejhallgató, mikrofon, hangszóró, kivetítő
-  it: apparecchiature audiovisive, proiettore, cuffie, microfono, videoproiettore, microfoni, casse audio
-  lt: garso ir vaizdo įranga, projektorius, ausinės, mikrofonas, kolonėlė, garso aparatūra
-  lv: audiovizuālā tehnika, projektors, austiņas, mikrofons, skaļruņi, apskaņošana
-  mt: tagħmir awdjoviżiv, projector, mikrofonu, spikers, speakers, headphones, sound system
-  nl: audiovisuele apparatuur, beamer, headset, microfoon, projector, koptelefoon, luidspreker
-  pl: sprzęt audiowizualny, projektor, słuchawki, mikrofon, rzutnik, głośnik, nagłośnienie
-  pt: equipamento audiovisual, projetor, auscultadores, microfone, colunas de som, equipamento de som
-  ro: echipamente audiovizuale, videoproiector, căști audio, microfon, proiector, ?boxe, microfoane
-  sk: audiovizuálna technika, projektor, slúchadlá, mikrofón, reproduktor, ozvučenie, dataprojektor
-  sl: avdiovizualna oprema, projektor, slušalke, mikrofon, zvočnik, ozvočenje
-  sv: av-utrustning, projektor, headset, mikrofon, hörlurar, högtalare, videoprojektor
-  see: video conferencing, meeting room, computer accessories
+  bg: аудиовизуална техника
+  cs: audiovizuální technika
+  da: av-udstyr
+  de: Medientechnik
+  el: οπτικοακουστικός εξοπλισμός
+  en: audiovisual equipment
+  es: equipo audiovisual
+  et: audiovisuaaltehnika
+  fi: av-laitteet
+  fr: équipement audiovisuel
+  ga: trealamh closamhairc
+  hr: audiovizualna oprema
+  hu: audiovizuális eszköz
+  it: apparecchiature audiovisive
+  lt: garso ir vaizdo įranga
+  lv: audiovizuālā tehnika
+  mt: tagħmir awdjoviżiv
+  nl: audiovisuele apparatuur
+  pl: sprzęt audiowizualny
+  pt: equipamento audiovisual
+  ro: echipamente audiovizuale
+  sk: audiovizuálna technika
+  sl: avdiovizualna oprema
+  sv: av-utrustning
+  see: projector, loudspeaker, microphone, video conferencing
+
+projector:
+  bg: проектор
+  cs: projektor, dataprojektor
+  da: projektor
+  de: Projektor, Beamer
+  el: projector, προβολέας διαφανειών, προτζέκτορας
+  en: projector
+  es: proyector
+  et: projektor
+  fi: projektori, videotykki
+  fr: vidéoprojecteur
+  ga: teilgeoir
+  hr: projektor
+  hu: projektor, kivetítő
+  it: proiettore, videoproiettore
+  lt: projektorius
+  lv: projektors
+  mt: projector
+  nl: projector, beamer
+  pl: projektor, rzutnik
+  pt: projetor
+  ro: proiector, videoproiector
+  sk: projektor, dataprojektor
+  sl: projektor
+  sv: projektor, videoprojektor
+  see: audiovisual equipment
+
+microphone:
+  bg: микрофон
+  cs: mikrofon
+  da: mikrofon
+  de: Mikrofon
+  el: μικρόφωνο
+  en: microphone
+  es: micrófono
+  et: mikrofon
+  fi: mikrofoni
+  fr: microphone, ?micro
+  ga: micreafón, micreafóin
+  hr: mikrofon
+  hu: mikrofon
+  it: microfono, microfoni
+  lt: mikrofonas
+  lv: mikrofons
+  mt: mikrofonu
+  nl: microfoon
+  pl: mikrofon
+  pt: microfone
+  ro: microfon, microfoane
+  sk: mikrofón
+  sl: mikrofon
+  sv: mikrofon
+  see: audiovisual equipment
+
+headphones:
+  bg: слушалки
+  cs: sluchátka
+  da: headset, hovedtelefoner
+  de: Headset, Kopfhörer
+  el: ακουστικά
+  en: headset, headphones
+  es: auriculares
+  et: kõrvaklapid, kõrvaklapp
+  fi: kuulokkeet
+  fr: casque audio, ?casque
+  ga: cluasáin
+  hr: slušalice
+  hu: fejhallgató
+  it: cuffie
+  lt: ausinės
+  lv: austiņas
+  mt: headphones
+  nl: headset, koptelefoon
+  pl: słuchawki
+  pt: auscultadores
+  ro: căști audio
+  sk: slúchadlá
+  sl: slušalke
+  sv: headset, hörlurar
+  see: audiovisual equipment
+
+loudspeaker:
+  bg: тонколона
+  cs: reproduktor
+  da: højttaler
+  de: Lautsprecher
+  el: ηχεία
+  en: loudspeaker, speakers
+  es: altavoces
+  et: kõlar
+  fi: kaiutin, kaiuttimet
+  fr: haut-parleur
+  ga: callairí
+  hr: zvučnik, zvučnici
+  hu: hangszóró
+  it: casse audio
+  lt: kolonėlė
+  lv: skaļruņi
+  mt: spikers, speakers
+  nl: luidspreker
+  pl: głośnik
+  pt: colunas de som
+  ro: ?boxe
+  sk: reproduktor
+  sl: zvočnik
+  sv: högtalare
+  see: audiovisual equipment
 
 two-way radio:
-  bg: радиостанция, радиовръзка
+  bg: радиостанция
   cs: vysílačka, radiostanice, vysílaček
-  da: walkie-talkie, radiokommunikation
-  de: Funkgerät, Betriebsfunk, Walkie-Talkie
-  el: ασύρματος, πομποδέκτης, ασύρματοι, CB
-  en: two-way radio, walkie-talkie, professional mobile radio
+  da: walkie-talkie
+  de: Funkgerät, Walkie-Talkie
+  el: ασύρματος, πομποδέκτης, ασύρματοι
+  en: two-way radio, walkie-talkie
   es: walkie-talkie, radio bidireccional, walkie
-  et: raadiosaatja, raadioside, käsiraadio
-  fi: radiopuhelin, radioviestintä, walkie-talkie, radiopuhelimet
-  fr: talkie-walkie, radiocommunication professionnelle, radio professionnelle
+  et: raadiosaatja, käsiraadio
+  fi: radiopuhelin, walkie-talkie, radiopuhelimet
+  fr: talkie-walkie, radio professionnelle
   ga: raidió déthreo, siúlscéalaí
-  hr: radiostanica, radioveza, walkie-talkie, voki toki
-  hu: adóvevő, rádiókommunikáció
+  hr: radiostanica, walkie-talkie, voki toki
+  hu: adóvevő
   it: ricetrasmittente, radio professionale, walkie talkie, radio ricetrasmittenti
-  lt: radijo stotelė, radijo ryšys, racija
-  lv: rācija, radiosakari
-  mt: walkie-talkie, komunikazzjoni bir-radju
-  nl: portofoon, mobilofoon, radiocommunicatie, walkietalkie
-  pl: krótkofalówka, radiotelefon, łączność radiowa, radio CB, walkie-talkie, krótkofalówek
-  pt: walkie talkie, radiocomunicações, rádio portátil
-  ro: stație de emisie-recepție, radiocomunicații, stații radio, walkie talkie
+  lt: radijo stotelė, racija
+  lv: rācija
+  mt: walkie-talkie
+  nl: portofoon, mobilofoon, walkietalkie
+  pl: krótkofalówka, radiotelefon, walkie-talkie, krótkofalówek
+  pt: walkie talkie, rádio portátil
+  ro: stație de emisie-recepție, stații radio, walkie talkie
   sk: vysielačka, rádiostanica, vysielačiek
-  sl: ročna radijska postaja, radijske zveze, walkie-talkie, voki toki
-  sv: kommunikationsradio, radiokommunikation, walkie-talkie, komradio, jaktradio
+  sl: ročna radijska postaja, walkie-talkie, voki toki
+  sv: kommunikationsradio, walkie-talkie, komradio
   see: emergency radio, telecommunications
 
 antenna:
-  bg: антена, радиопредавател, сателитна антена
-  cs: anténa, vysílač, rozhlasový vysílač, satelitní anténa
-  da: antenne, sendemast, parabol
-  de: Antenne, Sendeanlage, ?Sender, Satellitenschüssel
-  el: κεραία, πομπός
-  en: antenna, transmitter, broadcast tower, ?aerial
-  es: antena, transmisor, emisor de radio
-  et: antenn, saatja, raadiomast, raadiomasti
-  fi: antenni, lähetin, radiomasto, antennit, lautasantenni, lähettimen
-  fr: antenne, émetteur radio, émetteur
-  ga: aeróg, tarchuradóir, aeróige, aeróga, tarchuradóirí, tarchuradóra
-  hr: antena, odašiljač, satelitska antena
-  hu: antenna, adóállomás, műsorszóró adó, antennák, parabolaantenna, parabolaantennák
-  it: antenna, trasmettitore, impianto radioelettrico
-  lt: antena, siųstuvas
-  lv: antena, raidītājs
-  mt: antenna, trażmettitur
-  nl: antenne, zendinstallatie, ?zender, antennes, schotelantenne
-  pl: antena, nadajnik, antena satelitarna
-  pt: antena, transmissor, emissor de rádio
-  ro: antenă, emițător, stație de emisie
-  sk: anténa, vysielač
-  sl: antena, oddajnik, satelitska antena
-  sv: antenn, radiosändare, sändarmast, parabol
-  see: mobile mast, radio spectrum, radio and television
+  bg: антена
+  cs: anténa
+  da: antenne
+  de: Antenne
+  el: κεραία
+  en: antenna, ?aerial
+  es: antena
+  et: antenn
+  fi: antenni, antennit
+  fr: antenne
+  ga: aeróg, aeróige, aeróga
+  hr: antena
+  hu: antenna, antennák
+  it: antenna
+  lt: antena
+  lv: antena
+  mt: antenna
+  nl: antenne, antennes
+  pl: antena
+  pt: antena
+  ro: antenă
+  sk: anténa
+  sl: antena
+  sv: antenn
+  see: mobile mast, radio spectrum, radio and television, radio transmitter
+
+radio transmitter:
+  bg: радиопредавател
+  cs: vysílač, rozhlasový vysílač
+  da: radiosender
+  de: Sendeanlage, ?Sender
+  el: πομπός
+  en: transmitter
+  es: transmisor, emisor de radio
+  et: saatja
+  fi: lähetin, lähettimen
+  fr: émetteur radio, émetteur
+  ga: tarchuradóir, tarchuradóirí, tarchuradóra
+  hr: odašiljač
+  hu: adóállomás, műsorszóró adó
+  it: trasmettitore, impianto radioelettrico
+  lt: siųstuvas
+  lv: raidītājs
+  mt: trażmettitur
+  nl: zendinstallatie, ?zender
+  pl: nadajnik
+  pt: transmissor, emissor de rádio
+  ro: emițător, stație de emisie
+  sk: vysielač
+  sl: oddajnik
+  sv: radiosändare
+  see: antenna, radio and television
 
 address book:
-  bg: адресна книга, списък с контакти, имейл адрес, контакти
-  cs: adresář kontaktů, kontakty, e-mailová adresa
-  da: adressebog, kontaktliste, e-mailadresse, kontakter, kontaktoplysninger, mailadresse
-  de: Adressbuch, Kontaktliste, E-Mail-Adresse, Kontakte, Kontaktdaten, Mailadresse
-  el: βιβλίο διευθύνσεων, λίστα επαφών, διεύθυνση email, επαφές
-  en: address book, contact list, email address, ?contacts, contact details
-  es: libreta de direcciones, lista de contactos, dirección de correo, ?contactos, agenda de contactos
-  et: aadressiraamat, kontaktiloend, e-posti aadress, kontaktid, aadressiraamatu
-  fi: osoitekirja, yhteystietoluettelo, sähköpostiosoite, yhteystiedot, kontaktit
-  fr: carnet d'adresses, liste de contacts, adresse e-mail, ?contacts, annuaire de contacts
-  ga: leabhar seoltaí, liosta teagmhálaithe, seoladh ríomhphoist
-  hr: adresar, popis kontakata, adresa e-pošte, kontakti
-  hu: címlista, kapcsolati lista, e-mail-cím, névjegyek, kontaktok, e-mail-címek
-  it: rubrica, elenco contatti, indirizzo email, ?contatti, agenda contatti
-  lt: adresų knyga, kontaktų sąrašas, el. pašto adresas, kontaktai
-  lv: adrešu grāmata, kontaktu saraksts, e-pasta adrese, kontakti
-  mt: ktieb tal-indirizzi, lista ta' kuntatti, indirizz tal-email
-  nl: adresboek, contactenlijst, e-mailadres, contacten, contactgegevens, mailadres
-  pl: książka adresowa, lista kontaktów, adres e-mail, kontakty, książek adresowych
-  pt: livro de endereços, lista de contactos, endereço de e-mail, ?contactos, agenda de contactos, contatos
-  ro: agendă de contacte, listă de contacte, adresă de e-mail, ?contacte, agendă telefonică digitală, ?agendă
-  sk: adresár kontaktov, zoznam kontaktov, e-mailová adresa, kontakt
-  sl: imenik stikov, seznam stikov, e-poštni naslov, kontakti
-  sv: adressbok, kontaktlista, e-postadress, kontaktuppgifter, mejladress, kontakter, adressböcker
-  see: email, directory service
+  bg: адресна книга, списък с контакти
+  cs: adresář kontaktů
+  da: adressebog, kontaktliste
+  de: Adressbuch, Kontaktliste
+  el: βιβλίο διευθύνσεων, λίστα επαφών
+  en: address book, contact list
+  es: libreta de direcciones, lista de contactos, agenda de contactos
+  et: aadressiraamat, kontaktiloend, aadressiraamatu
+  fi: osoitekirja, yhteystietoluettelo
+  fr: carnet d'adresses, liste de contacts, annuaire de contacts
+  ga: leabhar seoltaí, liosta teagmhálaithe
+  hr: adresar, popis kontakata
+  hu: címlista, kapcsolati lista, névjegyek
+  it: rubrica, elenco contatti, agenda contatti
+  lt: adresų knyga, kontaktų sąrašas
+  lv: adrešu grāmata, kontaktu saraksts
+  mt: ktieb tal-indirizzi, lista ta' kuntatti
+  nl: adresboek, contactenlijst
+  pl: książka adresowa, lista kontaktów, książek adresowych
+  pt: livro de endereços, lista de contactos, agenda de contactos
+  ro: agendă de contacte, listă de contacte, agendă telefonică digitală, ?agendă
+  sk: adresár kontaktov, zoznam kontaktov
+  sl: imenik stikov, seznam stikov
+  sv: adressbok, kontaktlista, adressböcker
+  see: email, directory service, email address, contact information
+
+email address:
+  bg: имейл адрес
+  cs: e-mailová adresa
+  da: e-mailadresse, mailadresse
+  de: E-Mail-Adresse, Mailadresse
+  el: διεύθυνση email
+  en: email address
+  es: dirección de correo
+  et: e-posti aadress
+  fi: sähköpostiosoite
+  fr: adresse e-mail
+  ga: seoladh ríomhphoist
+  hr: adresa e-pošte
+  hu: e-mail-cím, e-mail-címek
+  it: indirizzo email
+  lt: el. pašto adresas
+  lv: e-pasta adrese
+  mt: indirizz tal-email
+  nl: e-mailadres, mailadres
+  pl: adres e-mail
+  pt: endereço de e-mail
+  ro: adresă de e-mail
+  sk: e-mailová adresa
+  sl: e-poštni naslov
+  sv: e-postadress, mejladress
+  see: address book, email
+
+contact information:
+  bg: контакти, данни за контакт
+  cs: kontakty, kontaktní údaje
+  da: kontakter, kontaktoplysninger
+  de: Kontakte, Kontaktdaten
+  el: επαφές, στοιχεία επικοινωνίας
+  en: ?contacts, contact details
+  es: ?contactos, datos de contacto
+  et: kontaktid, kontaktandmed
+  fi: yhteystiedot, kontaktit
+  fr: ?contacts, coordonnées de contact
+  ga: sonraí teagmhála
+  hr: kontakti, kontaktni podaci
+  hu: kontaktok, elérhetőségek
+  it: ?contatti, recapiti
+  lt: kontaktai, kontaktinė informacija
+  lv: kontakti, kontaktinformācija
+  mt: dettalji ta' kuntatt
+  nl: contacten, contactgegevens
+  pl: kontakty, dane kontaktowe
+  pt: ?contactos, contatos, dados de contacto
+  ro: ?contacte, date de contact
+  sk: kontakt, kontaktné údaje
+  sl: kontakti, kontaktni podatki
+  sv: kontaktuppgifter, kontakter
+  see: address book, contact form
 
 hotline:
-  bg: гореща линия, информационен телефон, телефон за връзка, безплатен телефон
+  bg: гореща линия, информационен телефон, безплатен телефон
   cs: horká linka, infolinka, linka pomoci, telefon na podporu, horkých linek, infolinek
-  da: hotline, telefonrådgivning, telefonlinje, hjælpelinje
+  da: hotline, telefonrådgivning, hjælpelinje
   de: Hotline, Infotelefon, Servicenummer, Servicehotline, Infohotline
-  el: τηλεφωνική γραμμή βοήθειας, γραμμή επικοινωνίας, γραμμή εξυπηρέτησης, τηλέφωνο επικοινωνίας
-  en: hotline, information line, phone line, freephone, phone support
-  es: línea de atención, teléfono de información, línea de ayuda, teléfono de atención, atención telefónica, línea gratuita, 900
+  el: τηλεφωνική γραμμή βοήθειας, γραμμή επικοινωνίας, γραμμή εξυπηρέτησης
+  en: hotline, information line, freephone, phone support
+  es: línea de atención, teléfono de información, línea de ayuda, teléfono de atención, atención telefónica, línea gratuita
   et: infotelefon, infoliin
   fi: neuvontapuhelin, palvelunumero, auttava puhelin, tukipuhelin, neuvontanumero, neuvontapuhelimen, tukipuhelimen
   fr: numéro vert, ligne d'assistance, permanence téléphonique, assistance téléphonique, numéros verts
@@ -2535,68 +4452,122 @@ hotline:
   ro: linie telefonică de asistență, linie verde, număr gratuit, telverde, tel verde, telefon asistență, număr de asistență
   sk: infolinka, horúca linka, telefón na podporu, infoliniek
   sl: telefonska linija za pomoč, informacijska linija, brezplačna številka, klicna linija
-  sv: hjälplinje, telefonrådgivning, telefonlinje, telefontjänst
+  sv: hjälplinje, telefonrådgivning, telefontjänst
   see: call centre, telephone number, counselling
 
 web address:
-  bg: уеб адрес, URL, хипервръзка, линк, адрес на сайт
-  cs: webová adresa, URL, hypertextový odkaz, odkaz, adresa stránky
-  da: webadresse, URL, hyperlink, link, internetadresse
-  de: Webadresse, Internetadresse, URL, Hyperlink, Link, Domainadresse
-  el: διεύθυνση ιστοσελίδας, URL, υπερσύνδεσμος, link, σύνδεσμος, λινκ
-  en: web address, URL, hyperlink, ?link, internet address, website address
-  es: dirección web, URL, enlace web, hipervínculo, ?enlace, link, dirección de internet
-  et: veebiaadress, URL, hüperlink, link, lingid, veebilink
-  fi: verkko-osoite, URL, hyperlinkki, linkki, nettiosoite, verkkosivun osoite, hyperlinkin
-  fr: adresse web, URL, lien hypertexte, adresse internet, ?lien, lien web
-  ga: seoladh gréasáin, URL, hipearnasc, nasc, naisc
-  hr: web adresa, URL, poveznica, hiperveza, link, adresa stranice
-  hu: webcím, URL, hiperhivatkozás, linkek, internetcím, link, webcímek
-  it: indirizzo web, URL, collegamento ipertestuale, ?link, indirizzo internet, ?collegamento
-  lt: interneto adresas, URL, saitas, hipersaitas, nuoroda
-  lv: tīmekļa adrese, URL, hipersaite, saite, links, hipersaišu, saišu
-  mt: indirizz tal-web, URL, ħolqa, link, links, ħoloq
-  nl: webadres, URL, hyperlink, link, internetadres
-  pl: adres internetowy, URL, hiperłącze, link, adres strony
-  pt: endereço web, URL, hiperligação, link, links, endereço de site, endereço de internet
-  ro: adresă web, URL, hyperlink, ?link, ?linkuri, adresă de internet, adrese web
-  sk: webová adresa, URL, hypertextový odkaz, odkaz na web, adresa stránky
-  sl: spletni naslov, URL, hiperpovezava, povezava do strani, link, naslov strani
-  sv: webbadress, URL, hyperlänk, länk, webblänk, internetadress
-  see: website, domain name
+  bg: уеб адрес, URL, адрес на сайт
+  cs: webová adresa, URL, adresa stránky
+  da: webadresse, URL, internetadresse
+  de: Webadresse, Internetadresse, URL
+  el: διεύθυνση ιστοσελίδας, URL
+  en: web address, URL, internet address, website address
+  es: dirección web, URL, dirección de internet
+  et: veebiaadress, URL
+  fi: verkko-osoite, URL, nettiosoite, verkkosivun osoite
+  fr: adresse web, URL, adresse internet
+  ga: seoladh gréasáin, URL
+  hr: web adresa, URL, adresa stranice
+  hu: webcím, URL, internetcím, webcímek
+  it: indirizzo web, URL, indirizzo internet
+  lt: interneto adresas, URL
+  lv: tīmekļa adrese, URL
+  mt: indirizz tal-web, URL
+  nl: webadres, URL, internetadres
+  pl: adres internetowy, URL, adres strony
+  pt: endereço web, URL, endereço de site, endereço de internet
+  ro: adresă web, URL, adresă de internet, adrese web
+  sk: webová adresa, URL, adresa stránky
+  sl: spletni naslov, URL, naslov strani
+  sv: webbadress, URL, internetadress
+  see: website, domain name, hyperlink
+
+hyperlink:
+  bg: хипервръзка, линк
+  cs: hypertextový odkaz, odkaz
+  da: hyperlink, link
+  de: Hyperlink, Link
+  el: υπερσύνδεσμος, link, σύνδεσμος, λινκ
+  en: hyperlink, ?link
+  es: enlace web, hipervínculo, ?enlace, link
+  et: hüperlink, link, lingid, veebilink
+  fi: hyperlinkki, linkki, hyperlinkin
+  fr: lien hypertexte, ?lien, lien web
+  ga: hipearnasc, nasc, naisc
+  hr: poveznica, hiperveza, link
+  hu: hiperhivatkozás, linkek, link
+  it: collegamento ipertestuale, ?link, ?collegamento
+  lt: saitas, hipersaitas, nuoroda
+  lv: hipersaite, saite, links, hipersaišu, saišu
+  mt: ħolqa, link, links, ħoloq
+  nl: hyperlink, link
+  pl: hiperłącze, link
+  pt: hiperligação, link, links
+  ro: hyperlink, ?link, ?linkuri
+  sk: hypertextový odkaz, odkaz na web
+  sl: hiperpovezava, povezava do strani, link
+  sv: hyperlänk, länk, webblänk
+  see: web address
 
 research network:
-  bg: образователна мрежа, научноизследователска мрежа, eduroam
-  cs: akademická síť, národní výzkumná síť, eduroam
-  da: forskningsnet, eduroam
-  de: Wissenschaftsnetz, Forschungsnetz, eduroam, Forschungsverbund
-  el: ακαδημαϊκό δίκτυο, ερευνητικό δίκτυο, eduroam
-  en: research network, academic network, NREN, eduroam
-  es: red académica, red de investigación, eduroam
-  et: teadusvõrk, haridusvõrk, eduroam, teadusvõrgu, haridusvõrgu
-  fi: tutkimusverkko, korkeakouluverkko, eduroam
-  fr: réseau de la recherche, réseau national de l'enseignement et de la recherche, eduroam
-  ga: líonra taighde, líonra acadúil, eduroam
-  hr: akademska mreža, istraživačka mreža, eduroam
-  hu: kutatói hálózat, akadémiai hálózat, eduroam
-  it: rete della ricerca, rete accademica, eduroam
-  lt: akademinis tinklas, mokslo ir studijų tinklas, eduroam
-  lv: akadēmiskais tīkls, pētniecības tīkls, eduroam
-  mt: network tar-riċerka, network akkademiku, eduroam
-  nl: onderzoeksnetwerk, academisch netwerk, eduroam
-  pl: sieć akademicka, sieć naukowa, eduroam
-  pt: rede académica, rede de investigação, eduroam
-  ro: rețea academică, rețea de cercetare, eduroam
-  sk: akademická sieť, výskumná sieť, eduroam
-  sl: akademsko omrežje, raziskovalno omrežje, eduroam
-  sv: forskningsnät, universitetsnätverk, eduroam
-  see: research infrastructure, university, computer network
+  bg: образователна мрежа, научноизследователска мрежа
+  cs: akademická síť, národní výzkumná síť
+  da: forskningsnet
+  de: Wissenschaftsnetz, Forschungsnetz
+  el: ακαδημαϊκό δίκτυο, ερευνητικό δίκτυο
+  en: research network, academic network, NREN
+  es: red académica, red de investigación
+  et: teadusvõrk, haridusvõrk, teadusvõrgu, haridusvõrgu
+  fi: tutkimusverkko, korkeakouluverkko
+  fr: réseau de la recherche, réseau national de l'enseignement et de la recherche
+  ga: líonra taighde, líonra acadúil
+  hr: akademska mreža, istraživačka mreža
+  hu: kutatói hálózat, akadémiai hálózat
+  it: rete della ricerca, rete accademica
+  lt: akademinis tinklas, mokslo ir studijų tinklas
+  lv: akadēmiskais tīkls, pētniecības tīkls
+  mt: network tar-riċerka, network akkademiku
+  nl: onderzoeksnetwerk, academisch netwerk
+  pl: sieć akademicka, sieć naukowa
+  pt: rede académica, rede de investigação
+  ro: rețea academică, rețea de cercetare
+  sk: akademická sieť, výskumná sieť
+  sl: akademsko omrežje, raziskovalno omrežje
+  sv: forskningsnät, universitetsnätverk
+  see: research infrastructure, university, computer network, eduroam
+
+eduroam:
+  bg: eduroam
+  cs: eduroam
+  da: eduroam
+  de: eduroam
+  el: eduroam
+  en: eduroam
+  es: eduroam
+  et: eduroam
+  fi: eduroam
+  fr: eduroam
+  ga: eduroam
+  hr: eduroam
+  hu: eduroam
+  it: eduroam
+  lt: eduroam
+  lv: eduroam
+  mt: eduroam
+  nl: eduroam
+  pl: eduroam
+  pt: eduroam
+  ro: eduroam
+  sk: eduroam
+  sl: eduroam
+  sv: eduroam
+  see: research network
 
 government network:
   bg: държавна мрежа, мрежа на администрацията
-  cs: síť veřejné správy, krajská síť, vládní síť
+  cs: síť veřejné správy, vládní síť
   da: statens netværk, myndighedsnetværk
-  de: Verwaltungsnetz, Behördennetz, Netze des Bundes
+  de: Verwaltungsnetz, Behördennetz
   el: δίκτυο δημόσιας διοίκησης, κυβερνητικό δίκτυο
   en: government network, public administration network
   es: red de la administración, red gubernamental
@@ -2625,26 +4596,53 @@ community network:
   da: lokalt bredbåndsfællesskab, fællesnet
   de: Bürgernetz, Gemeinschaftsnetz, freies Funknetz
   el: κοινοτικό δίκτυο, ασύρματο κοινοτικό δίκτυο
-  en: community network, community broadband, mesh network
-  es: red comunitaria, red libre, red en malla
+  en: community network, community broadband
+  es: red comunitaria, red libre
   et: kogukonnavõrk, kogukonnavõrgu
   fi: kyläverkko, yhteisöverkko
-  fr: réseau communautaire, réseau maillé
-  ga: líonra pobail, mogall-líonra, mogall-líonraí
-  hr: mreža zajednice, isprepletena mreža
-  hu: mesh hálózat, közösségi internethálózat
-  it: rete comunitaria, rete mesh
-  lt: bendruomenės tinklas, tinklinė topologija
-  lv: kopienas tīkls, režģtīkls
+  fr: réseau communautaire
+  ga: líonra pobail
+  hr: mreža zajednice
+  hu: közösségi internethálózat
+  it: rete comunitaria
+  lt: bendruomenės tinklas
+  lv: kopienas tīkls
   mt: network tal-komunità
-  nl: buurtnetwerk, mesh-netwerk
-  pl: sieć kratowa, sieć mesh, sieć obywatelska
-  pt: rede comunitária, rede em malha
-  ro: rețea comunitară, rețea mesh
-  sk: komunitná sieť, mesh sieť
-  sl: skupnostno omrežje, zankasto omrežje
-  sv: byanät, byalag för fiber, meshnät
-  see: public wifi, broadband, fibre optic
+  nl: buurtnetwerk
+  pl: sieć obywatelska
+  pt: rede comunitária
+  ro: rețea comunitară
+  sk: komunitná sieť
+  sl: skupnostno omrežje
+  sv: byanät, byalag för fiber
+  see: public wifi, broadband, fibre optic, mesh network
+
+mesh network:
+  bg: mesh мрежа
+  cs: mesh síť
+  da: mesh-netværk
+  de: Mesh-Netzwerk
+  el: δίκτυο πλέγματος
+  en: mesh network
+  es: red en malla
+  et: silmusvõrk
+  fi: mesh-verkko
+  fr: réseau maillé
+  ga: mogall-líonra, mogall-líonraí
+  hr: isprepletena mreža
+  hu: mesh hálózat
+  it: rete mesh
+  lt: tinklinė topologija
+  lv: režģtīkls
+  mt: network mesh
+  nl: mesh-netwerk
+  pl: sieć kratowa, sieć mesh
+  pt: rede em malha
+  ro: rețea mesh
+  sk: mesh sieť
+  sl: zankasto omrežje
+  sv: meshnät
+  see: community network
 
 broadband funding:
   bg: финансиране на широколентов интернет
@@ -2674,36 +4672,36 @@ broadband funding:
   see: broadband, fibre optic
 
 unified communications:
-  bg: унифицирани комуникации, бизнес комуникация
-  cs: sjednocená komunikace, firemní komunikace
-  da: unified communications, virksomhedskommunikation
-  de: Unified Communications, Unternehmenskommunikation, UCaaS
-  el: ενοποιημένες επικοινωνίες, επιχειρησιακή επικοινωνία
-  en: unified communications, business communications, UCaaS
-  es: comunicaciones unificadas, comunicaciones empresariales
+  bg: унифицирани комуникации
+  cs: sjednocená komunikace
+  da: unified communications
+  de: Unified Communications, UCaaS
+  el: ενοποιημένες επικοινωνίες
+  en: unified communications, UCaaS
+  es: comunicaciones unificadas
   et: ühtne side, ärisuhtluslahendus, ärisuhtluslahendused
   fi: yhtenäisviestintä, yritysviestintäratkaisu
   fr: communications unifiées, communication d'entreprise unifiée
   ga: cumarsáid aontaithe
-  hr: objedinjene komunikacije, poslovna komunikacija
-  hu: egységesített kommunikáció, vállalati kommunikáció
+  hr: objedinjene komunikacije
+  hu: egységesített kommunikáció
   it: comunicazioni unificate, comunicazione unificata
-  lt: suvienytosios komunikacijos, verslo komunikacija
+  lt: suvienytosios komunikacijos
   lv: vienotā saziņa, vienotās komunikācijas
   mt: komunikazzjonijiet unifikati
   nl: unified communications, geïntegreerde communicatie
   pl: zunifikowana komunikacja, ujednolicona komunikacja
-  pt: comunicações unificadas, comunicações empresariais
+  pt: comunicações unificadas
   ro: comunicații unificate
-  sk: zjednotená komunikácia, firemná komunikácia
+  sk: zjednotená komunikácia
   sl: poenotene komunikacije, združene komunikacije
-  sv: enhetlig kommunikation, företagskommunikation
+  sv: enhetlig kommunikation
   see: video conferencing, telephone system, instant messaging
 
 smart building:
   bg: умна сграда
   cs: inteligentní budova, chytrá budova
-  da: smart bygning, bygningsautomatik
+  da: smart bygning
   de: intelligentes Gebäude
   el: έξυπνο κτίριο, έξυπνα κτίρια
   en: smart building
@@ -2717,123 +4715,231 @@ smart building:
   it: edificio smart
   lt: protingas pastatas
   lv: viedā ēka
-  mt: bini intelliġenti, awtomazzjoni tal-bini
+  mt: bini intelliġenti
   nl: slim gebouw
   pl: inteligentny budynek, inteligentne budynki
   pt: edifício inteligente
   ro: clădire inteligentă
   sk: inteligentná budova
   sl: pametna stavba
-  sv: smart byggnad, byggnadsautomation
+  sv: smart byggnad
   see: building automation, facility management, sensor
 
 smart street lighting:
-  bg: умно улично осветление, интелигентно осветление
-  cs: chytré veřejné osvětlení, inteligentní osvětlení
-  da: intelligent gadebelysning, smart belysning
-  de: intelligente Straßenbeleuchtung, smarte Beleuchtung
-  el: έξυπνος φωτισμός, έξυπνος οδοφωτισμός
-  en: smart street lighting, smart lighting, connected lighting
-  es: alumbrado inteligente, iluminación inteligente
-  et: nutikas tänavavalgustus, tark valgustus
-  fi: älykäs katuvalaistus, älyvalaistus, älyvalaistuksen
-  fr: éclairage public intelligent, éclairage connecté
-  ga: soilsiú sráide cliste, soilsiú cliste
-  hr: pametna javna rasvjeta, pametna rasvjeta
-  hu: okos közvilágítás, intelligens világítás
-  it: illuminazione pubblica intelligente, illuminazione intelligente
-  lt: išmanusis gatvių apšvietimas, išmanusis apšvietimas
-  lv: viedais ielu apgaismojums, viedais apgaismojums
-  mt: dawl intelliġenti fit-toroq, dawl intelliġenti
-  nl: slimme straatverlichting, slimme verlichting
-  pl: inteligentne oświetlenie uliczne, inteligentne oświetlenie
-  pt: iluminação pública inteligente, iluminação inteligente
-  ro: iluminat public inteligent, iluminat inteligent
-  sk: inteligentné verejné osvetlenie, inteligentné osvetlenie
-  sl: pametna javna razsvetljava, pametna razsvetljava
-  sv: smart gatubelysning, smart belysning
-  see: smart city, street lighting, Internet of Things
+  bg: умно улично осветление
+  cs: chytré veřejné osvětlení
+  da: intelligent gadebelysning
+  de: intelligente Straßenbeleuchtung
+  el: έξυπνος οδοφωτισμός
+  en: smart street lighting
+  es: alumbrado inteligente
+  et: nutikas tänavavalgustus
+  fi: älykäs katuvalaistus
+  fr: éclairage public intelligent
+  ga: soilsiú sráide cliste
+  hr: pametna javna rasvjeta
+  hu: okos közvilágítás
+  it: illuminazione pubblica intelligente
+  lt: išmanusis gatvių apšvietimas
+  lv: viedais ielu apgaismojums
+  mt: dawl intelliġenti fit-toroq
+  nl: slimme straatverlichting
+  pl: inteligentne oświetlenie uliczne
+  pt: iluminação pública inteligente
+  ro: iluminat public inteligent
+  sk: inteligentné verejné osvetlenie
+  sl: pametna javna razsvetljava
+  sv: smart gatubelysning
+  see: smart city, street lighting, Internet of Things, smart lighting
+
+smart lighting:
+  bg: интелигентно осветление
+  cs: inteligentní osvětlení
+  da: smart belysning
+  de: smarte Beleuchtung
+  el: έξυπνος φωτισμός
+  en: smart lighting, connected lighting
+  es: iluminación inteligente
+  et: tark valgustus
+  fi: älyvalaistus, älyvalaistuksen
+  fr: éclairage connecté
+  ga: soilsiú cliste
+  hr: pametna rasvjeta
+  hu: intelligens világítás
+  it: illuminazione intelligente
+  lt: išmanusis apšvietimas
+  lv: viedais apgaismojums
+  mt: dawl intelliġenti
+  nl: slimme verlichting
+  pl: inteligentne oświetlenie
+  pt: iluminação inteligente
+  ro: iluminat inteligent
+  sk: inteligentné osvetlenie
+  sl: pametna razsvetljava
+  sv: smart belysning
+  see: smart street lighting
 
 number portability:
-  bg: преносимост на номера, смяна на оператор
-  cs: přenos telefonního čísla, přenositelnost čísla, změna operátora
+  bg: преносимост на номера
+  cs: přenos telefonního čísla, přenositelnost čísla
   da: nummerportabilitet, flytning af telefonnummer
   de: Rufnummernmitnahme, Rufnummernportierung
   el: φορητότητα αριθμού
-  en: number portability, keep phone number, switch operator
+  en: number portability, keep phone number
   es: portabilidad numérica, portabilidad del número
   et: numbri liikuvus, numbri kaasavõtmine
   fi: numeronsiirto, numeron siirrettävyys, numeronsiirron
   fr: portabilité du numéro, conservation du numéro
   ga: iniomparthacht uimhreacha
-  hr: prijenos telefonskog broja, prenosivost broja, promjena operatera, prijenos broja
+  hr: prijenos telefonskog broja, prenosivost broja, prijenos broja
   hu: számhordozás, számhordozhatóság
-  it: portabilità del numero, cambio operatore
+  it: portabilità del numero
   lt: numerio perkėlimas, numerio išlaikymas
   lv: numura saglabāšana, numura pārcelšana
   mt: portabbiltà tan-numru
   nl: nummerbehoud, nummerportering
-  pl: przeniesienie numeru, przenoszenie numerów, przenieść numer, zmiana operatora
+  pl: przeniesienie numeru, przenoszenie numerów, przenieść numer
   pt: portabilidade do número
   ro: portabilitatea numerelor, portarea numărului
-  sk: prenos telefónneho čísla, prenositeľnosť čísla, zmena operátora
-  sl: prenosljivost številk, prenos telefonske številke, zamenjava operaterja
+  sk: prenos telefónneho čísla, prenositeľnosť čísla
+  sl: prenosljivost številk, prenos telefonske številke
   sv: nummerportabilitet, flytta telefonnummer
   see: telephone number, telecom operator
 
 time server:
-  bg: сървър за точно време, синхронизация на времето, NTP
-  cs: časový server, synchronizace času, NTP
-  da: tidsserver, tidssynkronisering, NTP
-  de: Zeitserver, Zeitsynchronisation, NTP
-  el: διακομιστής χρόνου, συγχρονισμός ώρας, NTP
-  en: time server, time synchronisation, NTP
-  es: servidor de tiempo, sincronización horaria, NTP
-  et: ajaserver, aja sünkroonimine, NTP
-  fi: aikapalvelin, ajan synkronointi, NTP, aikapalvelimen
-  fr: serveur de temps, synchronisation horaire, NTP
-  ga: freastalaí ama, sioncrónú ama, NTP
-  hr: poslužitelj točnog vremena, sinkronizacija vremena, NTP
-  hu: időszerver, időszinkronizálás, NTP
-  it: server di tempo, sincronizzazione oraria, NTP
-  lt: laiko serveris, laiko sinchronizavimas, NTP
-  lv: laika serveris, laika sinhronizācija, NTP
-  mt: server tal-ħin, sinkronizzazzjoni tal-ħin, NTP
-  nl: tijdserver, tijdsynchronisatie, NTP
-  pl: serwer czasu, synchronizacja czasu, NTP
-  pt: servidor de tempo, sincronização horária, NTP
-  ro: server de timp, sincronizarea timpului, NTP
-  sk: časový server, synchronizácia času, NTP
-  sl: časovni strežnik, sinhronizacija časa, NTP
-  sv: tidsserver, tidssynkronisering, NTP
-  see: network protocol, computer network
+  bg: сървър за точно време
+  cs: časový server
+  da: tidsserver
+  de: Zeitserver
+  el: διακομιστής χρόνου
+  en: time server
+  es: servidor de tiempo
+  et: ajaserver
+  fi: aikapalvelin, aikapalvelimen
+  fr: serveur de temps
+  ga: freastalaí ama
+  hr: poslužitelj točnog vremena
+  hu: időszerver
+  it: server di tempo
+  lt: laiko serveris
+  lv: laika serveris
+  mt: server tal-ħin
+  nl: tijdserver
+  pl: serwer czasu
+  pt: servidor de tempo
+  ro: server de timp
+  sk: časový server
+  sl: časovni strežnik
+  sv: tidsserver
+  see: network protocol, computer network, NTP, time synchronisation
+
+NTP:
+  bg: NTP
+  cs: NTP
+  da: NTP
+  de: NTP
+  el: NTP
+  en: NTP
+  es: NTP
+  et: NTP
+  fi: NTP
+  fr: NTP
+  ga: NTP
+  hr: NTP
+  hu: NTP
+  it: NTP
+  lt: NTP
+  lv: NTP
+  mt: NTP
+  nl: NTP
+  pl: NTP
+  pt: NTP
+  ro: NTP
+  sk: NTP
+  sl: NTP
+  sv: NTP
+  see: time server
+
+time synchronisation:
+  bg: синхронизация на времето
+  cs: synchronizace času
+  da: tidssynkronisering
+  de: Zeitsynchronisation
+  el: συγχρονισμός ώρας
+  en: time synchronisation
+  es: sincronización horaria
+  et: aja sünkroonimine
+  fi: ajan synkronointi
+  fr: synchronisation horaire
+  ga: sioncrónú ama
+  hr: sinkronizacija vremena
+  hu: időszinkronizálás
+  it: sincronizzazione oraria
+  lt: laiko sinchronizavimas
+  lv: laika sinhronizācija
+  mt: sinkronizzazzjoni tal-ħin
+  nl: tijdsynchronisatie
+  pl: synchronizacja czasu
+  pt: sincronização horária
+  ro: sincronizarea timpului
+  sk: synchronizácia času
+  sl: sinhronizacija časa
+  sv: tidssynkronisering
+  see: time server
 
 internet television:
-  bg: интернет телевизия, IPTV, смарт телевизор, smart TV, телевизия през интернет
-  cs: internetová televize, IPTV, chytrá televize, smart TV, televize přes internet
-  da: internet-tv, IPTV, smart-tv
-  de: Internetfernsehen, IPTV, Smart-TV
-  el: διαδικτυακή τηλεόραση, IPTV, έξυπνη τηλεόραση
-  en: internet television, IPTV, smart TV
-  es: televisión por internet, IPTV, televisor inteligente
-  et: internetitelevisioon, IPTV, nutiteler
-  fi: netti-tv, IPTV, älytelevisio
-  fr: télévision par internet, IPTV, télévision connectée
-  ga: teilifís idirlín, IPTV, teilifís chliste
-  hr: internetska televizija, IPTV, pametni televizor, smart TV, televizija preko interneta
-  hu: internetes televízió, IPTV, okostévé
-  it: televisione via internet, IPTV, smart TV
-  lt: interneto televizija, IPTV, išmanusis televizorius
-  lv: interneta televīzija, IPTV, viedtelevizors
-  mt: televiżjoni bl-internet, IPTV, smart TV
-  nl: internettelevisie, IPTV, smart-tv
-  pl: telewizja internetowa, IPTV, telewizor smart, smart TV, telewizja przez internet
-  pt: televisão por internet, IPTV, televisor inteligente
-  ro: televiziune prin internet, IPTV, televizor inteligent
-  sk: internetová televízia, IPTV, inteligentný televízor, smart TV, televízia cez internet
-  sl: internetna televizija, IPTV, pametni televizor, smart TV, televizija prek interneta
-  sv: internet-tv, IPTV, smart-tv
-  see: streaming service, radio and television, broadband
+  bg: интернет телевизия, IPTV, телевизия през интернет
+  cs: internetová televize, IPTV, televize přes internet
+  da: internet-tv, IPTV
+  de: Internetfernsehen, IPTV
+  el: διαδικτυακή τηλεόραση, IPTV
+  en: internet television, IPTV
+  es: televisión por internet, IPTV
+  et: internetitelevisioon, IPTV
+  fi: netti-tv, IPTV
+  fr: télévision par internet, IPTV
+  ga: teilifís idirlín, IPTV
+  hr: internetska televizija, IPTV, televizija preko interneta
+  hu: internetes televízió, IPTV
+  it: televisione via internet, IPTV
+  lt: interneto televizija, IPTV
+  lv: interneta televīzija, IPTV
+  mt: televiżjoni bl-internet, IPTV
+  nl: internettelevisie, IPTV
+  pl: telewizja internetowa, IPTV, telewizja przez internet
+  pt: televisão por internet, IPTV
+  ro: televiziune prin internet, IPTV
+  sk: internetová televízia, IPTV, televízia cez internet
+  sl: internetna televizija, IPTV, televizija prek interneta
+  sv: internet-tv, IPTV
+  see: streaming service, radio and television, broadband, smart TV
+
+smart TV:
+  bg: smart TV, смарт телевизор
+  cs: smart TV, chytrá televize
+  da: smart-tv
+  de: Smart-TV
+  el: έξυπνη τηλεόραση
+  en: smart TV
+  es: televisor inteligente
+  et: nutiteler
+  fi: älytelevisio
+  fr: télévision connectée
+  ga: teilifís chliste
+  hr: smart TV, pametni televizor
+  hu: okostévé
+  it: smart TV
+  lt: išmanusis televizorius
+  lv: viedtelevizors
+  mt: smart TV
+  nl: smart-tv
+  pl: smart TV, telewizor smart
+  pt: televisor inteligente
+  ro: televizor inteligent
+  sk: smart TV, inteligentný televízor
+  sl: smart TV, pametni televizor
+  sv: smart-tv
+  see: internet television
 
 voicemail:
   bg: гласова поща, телефонен секретар
@@ -2841,22 +4947,22 @@ voicemail:
   da: telefonsvarer, voicemail
   de: Anrufbeantworter, Mailbox, Voicemail
   el: τηλεφωνητής, φωνητικό ταχυδρομείο
-  en: voicemail, answering machine, voice message, voice mail, answerphone
-  es: buzón de voz, contestador automático, mensaje de voz, contestador
+  en: voicemail, answering machine, voice mail, answerphone
+  es: buzón de voz, contestador automático, contestador
   et: kõnepost, automaatvastaja, kõneposti
   fi: puhelinvastaaja, vastaaja
   fr: messagerie vocale, répondeur, boîte vocale
   ga: glórphost, gléas freagartha
   hr: govorna pošta, telefonska sekretarica
   hu: hangposta, üzenetrögzítő
-  it: segreteria telefonica, casella vocale, ?segreteria, messaggio vocale
+  it: segreteria telefonica, casella vocale, ?segreteria
   lt: balso paštas, autoatsakiklis
   lv: balss pasts, automātiskais atbildētājs
   mt: voicemail, answering machine
   nl: voicemail, antwoordapparaat
   pl: poczta głosowa, automatyczna sekretarka
-  pt: correio de voz, atendedor de chamadas, voice mail, gravador de chamadas
-  ro: mesagerie vocală, robot telefonic, mesaj vocal, căsuță vocală
+  pt: correio de voz, atendedor de chamadas, voice mail
+  ro: mesagerie vocală, robot telefonic, căsuță vocală
   sk: hlasová schránka, odkazovač, hlasových schránok
   sl: glasovna pošta, telefonski odzivnik
   sv: röstbrevlåda, telefonsvarare
@@ -2868,57 +4974,84 @@ smart speaker:
   da: smarthøjttaler
   de: smarter Lautsprecher, Smart Speaker
   el: έξυπνο ηχείο
-  en: smart speaker, Alexa
-  es: altavoz inteligente, Alexa, altavoces inteligentes
+  en: smart speaker
+  es: altavoz inteligente, altavoces inteligentes
   et: nutikõlar
   fi: älykaiutin, älykaiuttimen
-  fr: enceinte connectée, haut-parleur intelligent, Alexa
+  fr: enceinte connectée, haut-parleur intelligent
   ga: callaire cliste
   hr: pametni zvučnik
   hu: okoshangszóró
-  it: altoparlante intelligente, smart speaker, Alexa, cassa intelligente, casse smart
+  it: altoparlante intelligente, smart speaker, cassa intelligente, casse smart
   lt: išmanioji kolonėlė
   lv: viedais skaļrunis
   mt: speaker intelliġenti
   nl: slimme luidspreker, slimme speaker
   pl: inteligentny głośnik
-  pt: coluna inteligente, Alexa, altifalante inteligente
-  ro: boxă inteligentă, Alexa
+  pt: coluna inteligente, altifalante inteligente
+  ro: boxă inteligentă
   sk: inteligentný reproduktor
   sl: pametni zvočnik
   sv: smart högtalare
   see: smart home, virtual assistant
 
 payment terminal:
-  bg: платежен терминал, POS терминал, терминал
-  cs: platební terminál, terminál, platba kartou
-  da: betalingsterminal, kortterminal, kortlæser, dankortterminal
-  de: Kartenterminal, Kartenlesegerät, Bezahlterminal, Kartenleser, EC-Terminal
+  bg: платежен терминал, POS терминал
+  cs: platební terminál
+  da: betalingsterminal, kortterminal, dankortterminal
+  de: Kartenterminal, Bezahlterminal, EC-Terminal
   el: τερματικό πληρωμών, τερματικό POS, τερματικό κάρτας, μηχάνημα κάρτας
-  en: payment terminal, card reader, card terminal, card machine
-  es: datáfono, terminal de pago, lector de tarjetas, TPV virtual
-  et: makseterminal, kaardilugeja, makseterminalid, kaardimakse terminal
-  fi: maksupääte, kortinlukija, korttipääte
-  fr: terminal de paiement, lecteur de carte, TPE bancaire, lecteur CB
-  ga: teirminéal íocaíochta, léitheoir cártaí
-  hr: platni terminal, čitač kartica, terminal, POS uređaj, plaćanje karticom
-  hu: bankkártya-terminál, kártyaolvasó, POS-terminál, kártyaterminál
-  it: terminale di pagamento, lettore di carte, terminale POS, POS bancario
-  lt: mokėjimo terminalas, kortelių skaitytuvas, kortelių terminalas, POS terminalas
-  lv: maksājumu terminālis, karšu lasītājs, karšu terminālis, POS terminālis
-  mt: terminal tal-ħlas, card reader, POS terminal
-  nl: betaalterminal, pinautomaat, kaartlezer, betaalautomaat, pinapparaat, Bancontact-terminal
-  pl: terminal płatniczy, czytnik kart, terminal, płatność kartą
-  pt: terminal de pagamento, leitor de cartões, TPA, terminal multibanco, maquininha de cartão
-  ro: terminal de plată, cititor de carduri, POS bancar, terminale POS, cititor de card
-  sk: platobný terminál, čítačka kariet, terminál, platba kartou
-  sl: plačilni terminal, čitalnik kartic, terminal, POS terminal, plačilo s kartico
-  sv: betalterminal, kortterminal, kortläsare, kortmaskin
-  see: payment, point of sale
+  en: payment terminal, card terminal, card machine
+  es: datáfono, terminal de pago
+  et: makseterminal, makseterminalid, kaardimakse terminal
+  fi: maksupääte, korttipääte
+  fr: terminal de paiement, TPE bancaire, lecteur CB
+  ga: teirminéal íocaíochta
+  hr: platni terminal, POS uređaj
+  hu: bankkártya-terminál, POS-terminál, kártyaterminál
+  it: terminale di pagamento, terminale POS, POS bancario
+  lt: mokėjimo terminalas, kortelių terminalas, POS terminalas
+  lv: maksājumu terminālis, karšu terminālis, POS terminālis
+  mt: terminal tal-ħlas, POS terminal
+  nl: betaalterminal, pinautomaat, betaalautomaat, pinapparaat, Bancontact-terminal
+  pl: terminal płatniczy
+  pt: terminal de pagamento, TPA, terminal multibanco, maquininha de cartão
+  ro: terminal de plată, POS bancar, terminale POS
+  sk: platobný terminál
+  sl: plačilni terminal, POS terminal
+  sv: betalterminal, kortterminal, kortmaskin
+  see: payment, point of sale, card reader
+
+card reader:
+  bg: четец на карти
+  cs: čtečka karet
+  da: kortlæser
+  de: Kartenlesegerät, Kartenleser
+  el: αναγνώστης καρτών
+  en: card reader
+  es: lector de tarjetas
+  et: kaardilugeja
+  fi: kortinlukija
+  fr: lecteur de carte
+  ga: léitheoir cártaí
+  hr: čitač kartica
+  hu: kártyaolvasó
+  it: lettore di carte
+  lt: kortelių skaitytuvas
+  lv: karšu lasītājs
+  mt: card reader
+  nl: kaartlezer
+  pl: czytnik kart
+  pt: leitor de cartões
+  ro: cititor de carduri, cititor de card
+  sk: čítačka kariet
+  sl: čitalnik kartic
+  sv: kortläsare
+  see: payment terminal
 
 remote control:
   bg: дистанционно управление
-  cs: dálkové ovládání, ovladač, dálkový ovladač
+  cs: dálkové ovládání, ?ovladač, dálkový ovladač
   da: fjernstyring, fjernbetjening, fjernstyre
   de: Fernsteuerung, Fernbedienung, fernsteuern
   el: τηλεχειρισμός, τηλεχειριστήριο
@@ -2936,47 +5069,74 @@ remote control:
   mt: kontroll mill-bogħod, remote control
   nl: afstandsbediening, besturing op afstand, op afstand bedienen
   pl: zdalne sterowanie, pilot zdalnego sterowania, pilot do telewizora
-  pt: controlo remoto, telecomando, comando à distância, comando
+  pt: controlo remoto, telecomando, comando à distância, ?comando
   ro: comandă la distanță, telecomandă, telecomenzi
-  sk: diaľkové ovládanie, diaľkový ovládač, ovládač
+  sk: diaľkové ovládanie, diaľkový ovládač, ?ovládač
   sl: daljinsko upravljanje, daljinski upravljalnik, daljinec, daljinca
   sv: fjärrstyrning, fjärrkontroll, fjärrstyra
   see: IoT device, automation
 
 network planning:
-  bg: планиране на мрежи, изграждане на мрежи
-  cs: plánování sítí, výstavba sítí
-  da: netværksplanlægning, netudbygning
+  bg: планиране на мрежи
+  cs: plánování sítí
+  da: netværksplanlægning
   de: Netzwerkplanung, Netzplanung
-  el: σχεδιασμός δικτύου, ανάπτυξη δικτύου
-  en: network planning, network rollout, network design
-  es: planificación de redes, despliegue de redes
-  et: võrgu planeerimine, võrgu ehitus
-  fi: tietoliikenneverkon suunnittelu, verkon rakentaminen
-  fr: planification de réseau, déploiement de réseau
-  ga: pleanáil líonra, imscaradh líonra
-  hr: planiranje mreže, izgradnja mreže
-  hu: hálózattervezés, hálózatépítés
+  el: σχεδιασμός δικτύου
+  en: network planning, network design
+  es: planificación de redes
+  et: võrgu planeerimine
+  fi: tietoliikenneverkon suunnittelu
+  fr: planification de réseau
+  ga: pleanáil líonra
+  hr: planiranje mreže
+  hu: hálózattervezés
   it: pianificazione di rete, progettazione di reti
-  lt: tinklo planavimas, tinklų plėtra
-  lv: tīkla plānošana, tīkla izbūve
+  lt: tinklo planavimas
+  lv: tīkla plānošana
   mt: ippjanar tan-network
-  nl: netwerkplanning, netwerkaanleg
-  pl: planowanie sieci, budowa sieci
-  pt: planeamento de redes, implantação de redes
+  nl: netwerkplanning
+  pl: planowanie sieci
+  pt: planeamento de redes
   ro: planificarea rețelei, proiectarea rețelei
-  sk: plánovanie siete, výstavba siete
-  sl: načrtovanje omrežja, gradnja omrežja
-  sv: nätverksplanering, nätutbyggnad
-  see: telecom infrastructure, computer network
+  sk: plánovanie siete
+  sl: načrtovanje omrežja
+  sv: nätverksplanering
+  see: telecom infrastructure, computer network, network rollout
+
+network rollout:
+  bg: изграждане на мрежи
+  cs: výstavba sítí
+  da: netudbygning
+  de: Netzwerkausbau
+  el: ανάπτυξη δικτύου
+  en: network rollout
+  es: despliegue de redes
+  et: võrgu ehitus
+  fi: verkon rakentaminen
+  fr: déploiement de réseau
+  ga: imscaradh líonra
+  hr: izgradnja mreže
+  hu: hálózatépítés
+  it: realizzazione della rete
+  lt: tinklų plėtra
+  lv: tīkla izbūve
+  mt: introduzzjoni tan-network
+  nl: netwerkaanleg
+  pl: budowa sieci
+  pt: implantação de redes
+  ro: implementarea rețelei
+  sk: výstavba siete
+  sl: gradnja omrežja
+  sv: nätutbyggnad
+  see: network planning, broadband coverage
 
 internet censorship:
-  bg: спиране на интернет, цензура в интернет
+  bg: цензура в интернет
   cs: cenzura internetu, blokování internetu
   da: internetcensur, blokering af internettet
   de: Internetzensur, Netzsperre, Internetsperre
   el: λογοκρισία διαδικτύου, αποκλεισμός διαδικτύου
-  en: internet censorship, internet shutdown, website blocking
+  en: internet censorship, website blocking
   es: censura en internet, bloqueo de internet
   et: internetitsensuur, veebilehtede blokeerimine, veebilehtede blokeerimise
   fi: internetsensuuri, verkkosivujen esto
@@ -2998,52 +5158,52 @@ internet censorship:
   see: internet, telecom regulator
 
 registered electronic delivery:
-  bg: електронно връчване, система за сигурно електронно връчване, ССЕВ
-  cs: datová schránka, datové schránky, datovka, ISDS, datových schránek
-  da: digital post, e-Boks
-  de: De-Mail, elektronische Zustellung, elektronisches Postfach, eIDAS-Einschreiben
+  bg: електронно връчване, система за сигурно електронно връчване
+  cs: datová schránka, datové schránky, datovka, datových schránek
+  da: digital post
+  de: elektronische Zustellung, elektronisches Postfach, eIDAS-Einschreiben
   el: ηλεκτρονική επίδοση, θυρίδα πολίτη
   en: registered electronic delivery, registered email, electronic registered mail, registered mail online, certified email
-  es: notificación electrónica, correo electrónico certificado, dirección electrónica habilitada, burofax, burofax online, carta certificada digital, notificaciones electrónicas
+  es: notificación electrónica, correo electrónico certificado, dirección electrónica habilitada, carta certificada digital, notificaciones electrónicas
   et: ametlik e-postkast, elektrooniline kättetoimetamine
-  fi: sähköinen tiedoksianto, Suomi.fi-viestit
+  fi: sähköinen tiedoksianto
   fr: lettre recommandée électronique, envoi recommandé électronique, LRE, recommandé en ligne, recommandé électronique
   ga: seachadadh leictreonach cláraithe
-  hr: elektronička dostava, korisnički pretinac, e-dostava, KP pretinac
-  hu: elektronikus kézbesítés, ügyfélkapu tárhely, cégkapu
+  hr: elektronička dostava, korisnički pretinac, e-dostava
+  hu: elektronikus kézbesítés
   it: posta elettronica certificata, PEC, domicilio digitale, posta certificata, raccomandata online, indirizzo PEC
   lt: elektroninis pristatymas, e. pristatymas
   lv: e-adrese, oficiālā elektroniskā adrese
   mt: kunsinna elettronika rreġistrata
   nl: aangetekende e-mail, digitale berichtenbox, elektronische aangetekende bezorging
-  pl: e-Doręczenia, doręczenie elektroniczne, ePUAP, skrzynka ePUAP
-  pt: notificação eletrónica, morada única digital, correio registado eletrónico, Via CTT, carta registada online
+  pl: e-Doręczenia, doręczenie elektroniczne
+  pt: notificação eletrónica, morada única digital, correio registado eletrónico, carta registada online
   ro: livrare electronică înregistrată, comunicare electronică certificată, scrisoare recomandată online, poștă certificată
-  sk: elektronická schránka, elektronické doručovanie, eDesk, schránka na slovensko.sk, elektronických schránok
+  sk: elektronická schránka, elektronické doručovanie, elektronických schránok
   sl: e-vročanje, varni elektronski predal
-  sv: digital brevlåda, Mina meddelanden, elektronisk delgivning
+  sv: digital brevlåda, elektronisk delgivning
   see: email, e-government, secure messaging
 
 top-level domain:
-  bg: домейн от първо ниво, домейн .eu
-  cs: doména nejvyššího řádu, doména .eu
+  bg: домейн от първо ниво
+  cs: doména nejvyššího řádu
   da: topdomæne, topniveaudomæne
-  de: Top-Level-Domain, Länderdomain, Domainendung
+  de: Top-Level-Domain, Domainendung
   el: τομέας ανώτατου επιπέδου, κατάληξη domain
-  en: top-level domain, TLD, country-code domain
-  es: dominio de nivel superior, dominio territorial
+  en: top-level domain, TLD
+  es: dominio de nivel superior
   et: tippdomeen, tipptaseme domeen
-  fi: ylätason verkkotunnus, aluetunnus, aluetunnuksen
+  fi: ylätason verkkotunnus
   fr: domaine de premier niveau, extension de domaine
   ga: fearann barrleibhéil
-  hr: vršna domena, nacionalna domena
+  hr: vršna domena
   hu: legfelső szintű domain, domainvégződés
   it: dominio di primo livello, estensione di dominio
   lt: aukščiausiojo lygio domenas
   lv: augstākā līmeņa domēns
   mt: dominju tal-ogħla livell
   nl: topleveldomein, domeinextensie
-  pl: domena najwyższego poziomu, domena krajowa
+  pl: domena najwyższego poziomu
   pt: domínio de topo, extensão de domínio
   ro: domeniu de nivel superior, extensie de domeniu
   sk: doména najvyššej úrovne
@@ -3052,16 +5212,16 @@ top-level domain:
   see: domain name, DNS
 
 quantum communication:
-  bg: квантова комуникация, разпределение на квантови ключове
-  cs: kvantová komunikace, kvantová distribuce klíčů
+  bg: квантова комуникация
+  cs: kvantová komunikace
   da: kvantekommunikation
-  de: Quantenkommunikation, Quantenschlüsselaustausch
+  de: Quantenkommunikation
   el: κβαντική επικοινωνία
-  en: quantum communication, QKD
-  es: comunicación cuántica, distribución cuántica de claves
+  en: quantum communication
+  es: comunicación cuántica
   et: kvantside
   fi: kvanttiviestintä
-  fr: communication quantique, distribution quantique de clés
+  fr: communication quantique
   ga: cumarsáid chandamach
   hr: kvantna komunikacija
   hu: kvantumkommunikáció
@@ -3076,7 +5236,34 @@ quantum communication:
   sk: kvantová komunikácia
   sl: kvantna komunikacija
   sv: kvantkommunikation
-  see: quantum computing, encryption
+  see: quantum computing, encryption, quantum key distribution
+
+quantum key distribution:
+  bg: разпределение на квантови ключове, QKD
+  cs: kvantová distribuce klíčů, QKD
+  da: QKD
+  de: Quantenschlüsselaustausch, QKD
+  el: QKD
+  en: QKD
+  es: distribución cuántica de claves, QKD
+  et: QKD
+  fi: QKD
+  fr: distribution quantique de clés, QKD
+  ga: QKD
+  hr: QKD
+  hu: QKD
+  it: QKD
+  lt: QKD
+  lv: QKD
+  mt: QKD
+  nl: QKD
+  pl: QKD
+  pt: QKD
+  ro: QKD
+  sk: QKD
+  sl: QKD
+  sv: QKD
+  see: quantum communication, encryption
 
 public telephone:
   bg: телефонна кабина, уличен телефон
@@ -3160,85 +5347,166 @@ light sensor:
   see: sensor, smart street lighting
 
 vibration sensor:
-  bg: сензор за вибрации, сензор за налягане
-  cs: snímač vibrací, tlakové čidlo, tlakových čidel, akcelerometr
-  da: vibrationssensor, tryksensor
-  de: Vibrationssensor, Schwingungssensor, Drucksensor
-  el: αισθητήρας δονήσεων, αισθητήρας πίεσης, επιταχυνσιόμετρο
-  en: vibration sensor, pressure sensor, accelerometer
-  es: sensor de vibración, sensor de presión, acelerómetro
-  et: vibratsiooniandur, rõhuandur
-  fi: tärinäanturi, paineanturi, kiihtyvyysanturi
-  fr: capteur de vibrations, capteur de pression, accéléromètre
-  ga: braiteoir creatha, braiteoir brú
-  hr: senzor vibracija, senzor tlaka, akcelerometar
-  hu: rezgésérzékelő, nyomásérzékelő, gyorsulásmérő
-  it: sensore di vibrazione, sensore di pressione, accelerometro
-  lt: vibracijos jutiklis, slėgio jutiklis
-  lv: vibrācijas sensors, spiediena sensors
-  mt: sensur tal-vibrazzjoni, sensur tal-pressjoni
-  nl: trillingssensor, druksensor
-  pl: czujnik drgań, czujnik ciśnienia, akcelerometr
-  pt: sensor de vibração, sensor de pressão, acelerómetro
-  ro: senzor de vibrații, senzor de presiune
-  sk: senzor vibrácií, snímač tlaku
-  sl: senzor vibracij, senzor tlaka
-  sv: vibrationssensor, trycksensor, accelerometer, vibrationssensorer, trycksensorer
-  see: sensor, condition monitoring, predictive maintenance
+  bg: сензор за вибрации
+  cs: snímač vibrací
+  da: vibrationssensor
+  de: Vibrationssensor, Schwingungssensor
+  el: αισθητήρας δονήσεων
+  en: vibration sensor
+  es: sensor de vibración
+  et: vibratsiooniandur
+  fi: tärinäanturi
+  fr: capteur de vibrations
+  ga: braiteoir creatha
+  hr: senzor vibracija
+  hu: rezgésérzékelő
+  it: sensore di vibrazione
+  lt: vibracijos jutiklis
+  lv: vibrācijas sensors
+  mt: sensur tal-vibrazzjoni
+  nl: trillingssensor
+  pl: czujnik drgań
+  pt: sensor de vibração
+  ro: senzor de vibrații
+  sk: senzor vibrácií
+  sl: senzor vibracij
+  sv: vibrationssensor, vibrationssensorer
+  see: sensor, condition monitoring, predictive maintenance, pressure sensor
+
+pressure sensor:
+  bg: сензор за налягане
+  cs: tlakové čidlo, tlakových čidel
+  da: tryksensor
+  de: Drucksensor
+  el: αισθητήρας πίεσης
+  en: pressure sensor
+  es: sensor de presión
+  et: rõhuandur
+  fi: paineanturi
+  fr: capteur de pression
+  ga: braiteoir brú
+  hr: senzor tlaka
+  hu: nyomásérzékelő
+  it: sensore di pressione
+  lt: slėgio jutiklis
+  lv: spiediena sensors
+  mt: sensur tal-pressjoni
+  nl: druksensor
+  pl: czujnik ciśnienia
+  pt: sensor de pressão
+  ro: senzor de presiune
+  sk: snímač tlaku
+  sl: senzor tlaka
+  sv: trycksensor, trycksensorer
+  see: vibration sensor, sensor
 
 flow meter:
-  bg: разходомер, сензор за теч
-  cs: průtokoměr, detektor úniku vody
-  da: flowmåler, lækagesensor
-  de: Durchflussmesser, Leckagesensor, Wassermelder
-  el: ροόμετρο, ανιχνευτής διαρροής
-  en: flow meter, flow sensor, leak detector
-  es: caudalímetro, detector de fugas
-  et: vooluhulgamõõtur, lekkeandur
-  fi: virtausmittari, vuotoanturi
-  fr: débitmètre, détecteur de fuite
-  ga: méadar sreafa, braiteoir sceite
-  hr: mjerač protoka, detektor curenja
-  hu: áramlásmérő, szivárgásérzékelő
-  it: flussometro, misuratore di portata, rilevatore di perdite
-  lt: srauto matuoklis, debitmatis, nuotėkio jutiklis, debitmačio
-  lv: plūsmas mērītājs, noplūdes sensors
-  mt: meter tal-fluss, ditekter tat-tnixxija
-  nl: debietmeter, leksensor, lekdetectie
-  pl: przepływomierz, czujnik wycieku, czujnik zalania
-  pt: caudalímetro, detetor de fugas
-  ro: debitmetru, detector de scurgeri
-  sk: prietokomer, detektor úniku vody
-  sl: merilnik pretoka, senzor puščanja
-  sv: flödesmätare, läckagesensor, läckagedetektor, läckagesensorer
-  see: sensor, water consumption
+  bg: разходомер
+  cs: průtokoměr
+  da: flowmåler
+  de: Durchflussmesser
+  el: ροόμετρο
+  en: flow meter, flow sensor
+  es: caudalímetro
+  et: vooluhulgamõõtur
+  fi: virtausmittari
+  fr: débitmètre
+  ga: méadar sreafa
+  hr: mjerač protoka
+  hu: áramlásmérő
+  it: flussometro, misuratore di portata
+  lt: srauto matuoklis, debitmatis, debitmačio
+  lv: plūsmas mērītājs
+  mt: meter tal-fluss
+  nl: debietmeter
+  pl: przepływomierz
+  pt: caudalímetro
+  ro: debitmetru
+  sk: prietokomer
+  sl: merilnik pretoka
+  sv: flödesmätare
+  see: sensor, water consumption, leak detector
+
+leak detector:
+  bg: сензор за теч
+  cs: detektor úniku vody
+  da: lækagesensor
+  de: Leckagesensor, Wassermelder
+  el: ανιχνευτής διαρροής
+  en: leak detector
+  es: detector de fugas
+  et: lekkeandur
+  fi: vuotoanturi
+  fr: détecteur de fuite
+  ga: braiteoir sceite
+  hr: detektor curenja
+  hu: szivárgásérzékelő
+  it: rilevatore di perdite
+  lt: nuotėkio jutiklis
+  lv: noplūdes sensors
+  mt: ditekter tat-tnixxija
+  nl: leksensor, lekdetectie
+  pl: czujnik wycieku, czujnik zalania
+  pt: detetor de fugas
+  ro: detector de scurgeri
+  sk: detektor úniku vody
+  sl: senzor puščanja
+  sv: läckagesensor, läckagedetektor, läckagesensorer
+  see: flow meter, sensor
 
 distance sensor:
+  bg: сензор за разстояние
+  cs: senzor vzdálenosti
+  da: afstandssensor
+  de: Abstandssensor
+  el: αισθητήρας απόστασης
+  en: distance sensor
+  es: sensor de distancia
+  et: kaugusandur
+  fi: etäisyysanturi
+  fr: capteur de distance
+  ga: braiteoir achair
+  hr: senzor udaljenosti
+  hu: távolságérzékelő
+  it: sensore di distanza
+  lt: atstumo jutiklis
+  lv: attāluma sensors
+  mt: sensur tad-distanza
+  nl: afstandssensor
+  pl: czujnik odległości
+  pt: sensor de distância
+  ro: senzor de distanță
+  sk: snímač vzdialenosti
+  sl: senzor razdalje
+  sv: avståndssensor, avståndssensorer
+  see: sensor, laser scanning, autonomous driving, radar sensor
+
+radar sensor:
   bg: радарен сензор
   cs: radarový senzor
   da: radarsensor
-  de: Radarsensor, Abstandssensor
+  de: Radarsensor
   el: αισθητήρας ραντάρ
-  en: lidar sensor, radar sensor, distance sensor, ultrasonic sensor
-  es: sensor lidar, sensor de radar, sensor de distancia
-  et: radarandur, kaugusandur
-  fi: tutka-anturi, etäisyysanturi
-  fr: capteur lidar, capteur radar, capteur de distance
-  ga: braiteoir lidar, braiteoir radair
+  en: radar sensor
+  es: sensor de radar
+  et: radarandur
+  fi: tutka-anturi
+  fr: capteur radar
+  ga: braiteoir radair
   hr: radarski senzor
-  hu: radarérzékelő, távolságérzékelő
-  it: sensore lidar, sensore radar, sensore di distanza
-  lt: lidaras, radarinis jutiklis, atstumo jutiklis
-  lv: lidars, radara sensors, attāluma sensors
-  mt: sensur lidar, sensur tar-radar
-  nl: lidarsensor, radarsensor, afstandssensor
-  pl: czujnik radarowy, czujnik odległości
-  pt: sensor lidar, sensor de radar, sensor de distância
-  ro: senzor lidar, senzor radar, senzor de distanță
-  sk: radarový senzor, snímač vzdialenosti
-  sl: lidarski senzor, radarski senzor, senzor razdalje
-  sv: lidarsensor, radarsensor, avståndssensor, lidarsensorer, radarsensorer, avståndssensorer
-  see: sensor, laser scanning, autonomous driving
+  hu: radarérzékelő
+  it: sensore radar
+  lt: radarinis jutiklis
+  lv: radara sensors
+  mt: sensur tar-radar
+  nl: radarsensor
+  pl: czujnik radarowy
+  pt: sensor de radar
+  ro: senzor radar
+  sk: radarový senzor
+  sl: radarski senzor
+  sv: radarsensor, radarsensorer
+  see: distance sensor, sensor
 
 noise sensor:
   bg: сензор за шум, шумомер
@@ -3267,85 +5535,85 @@ noise sensor:
   sv: bullersensor, ljudnivåmätare, bullermätare, bullersensorer
   see: sensor, noise
 
-radio beacon:
-  bg: Bluetooth маяк, iBeacon
-  cs: Bluetooth maják, iBeacon
-  da: beacon, iBeacon
-  de: Beacon, iBeacon, Funkbake
-  el: beacon, iBeacon, ραδιοφάρος
-  en: radio beacon, Bluetooth beacon, iBeacon
-  es: baliza Bluetooth, iBeacon
-  et: raadiomajakas, iBeacon
-  fi: Bluetooth-majakka, iBeacon
-  fr: balise Bluetooth, iBeacon
-  ga: rabhchán raidió, iBeacon
-  hr: Bluetooth odašiljač, iBeacon
-  hu: Bluetooth-jeladó, iBeacon
-  it: beacon Bluetooth, iBeacon
-  lt: Bluetooth švyturėlis, iBeacon
-  lv: Bluetooth bāka, iBeacon
-  mt: beacon, iBeacon
-  nl: bluetoothbeacon, iBeacon
-  pl: beacon, iBeacon, nadajnik Bluetooth
-  pt: baliza Bluetooth, iBeacon
-  ro: baliză Bluetooth, iBeacon
-  sk: Bluetooth maják, iBeacon
-  sl: oddajnik Bluetooth, iBeacon
-  sv: Bluetooth-fyr, iBeacon, radiofyr
-  see: indoor positioning, short-range radio
+Bluetooth beacon:
+  bg: Bluetooth маяк
+  cs: Bluetooth maják
+  da: beacon
+  de: Beacon
+  el: beacon
+  en: Bluetooth beacon
+  es: baliza Bluetooth
+  et: Bluetooth-majakas
+  fi: Bluetooth-majakka
+  fr: balise Bluetooth
+  ga: rabhchán Bluetooth
+  hr: Bluetooth odašiljač
+  hu: Bluetooth-jeladó
+  it: beacon Bluetooth
+  lt: Bluetooth švyturėlis
+  lv: Bluetooth bāka
+  mt: beacon
+  nl: bluetoothbeacon
+  pl: beacon, nadajnik Bluetooth
+  pt: baliza Bluetooth
+  ro: baliză Bluetooth
+  sk: Bluetooth maják
+  sl: oddajnik Bluetooth
+  sv: Bluetooth-fyr
+  see: indoor positioning, Bluetooth
 
 smart lock:
-  bg: умна брава, интелигентна ключалка, брава с код
-  cs: chytrý zámek, elektronický zámek, zámek na kód
-  da: smart lås, elektronisk lås, kodelås, dørlås
-  de: smartes Türschloss, elektronisches Schloss, Türschloss, smartes Schloss
+  bg: умна брава, интелигентна ключалка
+  cs: chytrý zámek, elektronický zámek
+  da: smart lås, elektronisk lås
+  de: smartes Türschloss, elektronisches Schloss, smartes Schloss
   el: έξυπνη κλειδαριά, ηλεκτρονική κλειδαριά
   en: smart lock, electronic lock
   es: cerradura inteligente, cerradura electrónica
   et: nutilukk, elektrooniline lukk, nutiluku
-  fi: älylukko, sähkölukko, ovikoodi
+  fi: älylukko, sähkölukko
   fr: serrure connectée, serrure électronique
   ga: glas cliste, glas leictreonach
-  hr: pametna brava, elektronička brava, brava na šifru
-  hu: okoszár, elektronikus zár, kódzár
+  hr: pametna brava, elektronička brava
+  hu: okoszár, elektronikus zár
   it: serratura intelligente, serratura elettronica
   lt: išmanioji spyna, elektroninė spyna
   lv: viedā slēdzene, elektroniskā slēdzene
   mt: serratura intelliġenti
   nl: slim slot, elektronisch slot, slimme sloten
-  pl: inteligentny zamek, zamek elektroniczny, zamek na kod, smart lock
+  pl: inteligentny zamek, zamek elektroniczny, smart lock
   pt: fechadura inteligente, fechadura eletrónica
   ro: încuietoare inteligentă, yală electronică
-  sk: inteligentný zámok, elektronický zámok, smart zámok, zámok na kód
-  sl: pametna ključavnica, elektronska ključavnica, ključavnica na kodo
-  sv: smart lås, elektroniskt lås, kodlås
+  sk: inteligentný zámok, elektronický zámok, smart zámok
+  sl: pametna ključavnica, elektronska ključavnica
+  sv: smart lås, elektroniskt lås
   see: door access system, smart home
 
 citizen sensing:
-  bg: гражданска наука, граждански измервания
+  bg: граждански измервания
   cs: občanské měření, senzory občanů
   da: borgermålinger, borgersensorer
   de: Bürgermessnetz, Messen durch Bürger
   el: μετρήσεις από πολίτες
-  en: citizen sensing, crowdsourced data, community sensors
-  es: medición ciudadana, datos colaborativos
-  et: kogukonnaandurid, ühisloome andmed
-  fi: kansalaismittaus, joukkoistettu data, kansalaismittauksen
-  fr: mesure citoyenne, capteurs citoyens, données participatives
-  ga: braiteadh saoránach, sonraí sluafhoinsithe
-  hr: građanska mjerenja, podaci iz mnoštva
-  hu: közösségi mérés, közösségi adatgyűjtés
-  it: misurazioni dei cittadini, dati partecipativi
-  lt: piliečių matavimai, sutelktiniai duomenys
+  en: citizen sensing, community sensors
+  es: medición ciudadana
+  et: kogukonnaandurid
+  fi: kansalaismittaus, kansalaismittauksen
+  fr: mesure citoyenne, capteurs citoyens
+  ga: braiteadh saoránach
+  hr: građanska mjerenja
+  hu: közösségi mérés
+  it: misurazioni dei cittadini
+  lt: piliečių matavimai
   lv: iedzīvotāju mērījumi, kopienas sensori
   mt: kejl miċ-ċittadini
   nl: burgermetingen, meten door burgers
-  pl: pomiary obywatelskie, dane społecznościowe
-  pt: medições de cidadãos, dados colaborativos
-  ro: măsurători ale cetățenilor, date colaborative
+  pl: pomiary obywatelskie
+  pt: medições de cidadãos
+  ro: măsurători ale cetățenilor
   sk: občianske merania, senzory občanov
-  sl: meritve občanov, množično zbrani podatki
-  sv: medborgarmätningar, gräsrotsdata
+  sl: meritve občanov
+  sv: medborgarmätningar
   see: sensor network, citizen participation, air quality
 
 website monitoring:
@@ -3376,85 +5644,112 @@ website monitoring:
   see: website, IT monitoring, availability
 
 contact form:
-  bg: форма за контакт, пишете ни
-  cs: kontaktní formulář, kontaktujte nás
-  da: kontaktformular, kontakt os, ?kontakt
-  de: Kontaktformular, Kontakt aufnehmen, ?Kontakt
-  el: φόρμα επικοινωνίας, επικοινωνία, στοιχεία επικοινωνίας
+  bg: форма за контакт
+  cs: kontaktní formulář
+  da: kontaktformular
+  de: Kontaktformular
+  el: φόρμα επικοινωνίας
   en: contact form
   es: formulario de contacto
-  et: kontaktivorm, kontakt, kontaktandmed
-  fi: yhteydenottolomake, yhteydenottopyyntö, ota yhteyttä, yhteydenotto, yhteydenottopyynnön
+  et: kontaktivorm
+  fi: yhteydenottolomake, yhteydenottopyyntö, yhteydenottopyynnön
   fr: formulaire de contact
-  ga: foirm theagmhála, teagmháil, teagmhála
-  hr: kontakt obrazac, obrazac za kontakt, pišite nam
-  hu: kapcsolatfelvételi űrlap, ?kapcsolat, ?kapcsolatok
+  ga: foirm theagmhála
+  hr: kontakt obrazac, obrazac za kontakt
+  hu: kapcsolatfelvételi űrlap
   it: modulo di contatto, modulo contatti
-  lt: kontaktų forma, užklausos forma, susisiekti
-  lv: kontaktforma, saziņas veidlapa, sazināties, saziņa, kontaktinformācija
-  mt: formola ta' kuntatt, kuntatt, ikkuntattja, ikkuntattjana
-  nl: contactformulier, contact opnemen, ?contact
-  pl: formularz kontaktowy, formularz zgłoszeniowy, napisz do nas
+  lt: kontaktų forma, užklausos forma
+  lv: kontaktforma, saziņas veidlapa
+  mt: formola ta' kuntatt
+  nl: contactformulier
+  pl: formularz kontaktowy
   pt: formulário de contacto
   ro: formular de contact
-  sk: kontaktný formulár, kontaktujte nás
-  sl: kontaktni obrazec, pišite nam
-  sv: kontaktformulär, kontakta oss, ?kontakt
+  sk: kontaktný formulár
+  sl: kontaktni obrazec
+  sv: kontaktformulär
   see: online form, website
 
 phone repair:
-  bg: ремонт на телефони, сервиз за телефони, счупен екран, смяна на дисплей, сервиз GSM
-  cs: oprava telefonů, servis mobilů, oprava mobilu, servis telefonů, rozbitý displej, výměna displeje
-  da: mobilreparation, telefonreparation, reparere telefon, skærmskift, reparere mobil
-  de: Handyreparatur, Smartphone-Reparatur, Handy reparieren, Displayreparatur
-  el: επισκευή κινητών, service κινητών, επισκευή iPhone
-  en: phone repair, smartphone repair, refurbished phone, repair phone, broken screen, cracked screen, fix phone
-  es: reparación de móviles, móvil reacondicionado, reparar móvil, pantalla rota, arreglar móvil
-  et: telefoniremont, telefonide parandus, mobiili remont, ekraani vahetus, telefoniremondi
-  fi: puhelinkorjaus, puhelinhuolto, puhelimen korjaus, näytön vaihto, kännykän korjaus, puhelinkorjauksen, puhelinhuollon
-  fr: réparation de téléphone, téléphone reconditionné, écran cassé, réparation smartphone, smartphone reconditionné
-  ga: deisiú fón, fón briste, deisiú fóin
-  hr: popravak mobitela, servis mobitela, razbijen ekran, zamjena ekrana, servis telefona, popravak telefona
-  hu: telefonjavítás, mobilszerviz, kijelzőcsere, telefonszerviz, mobiltelefon javítás, kijelzőcserék
-  it: riparazione cellulari, telefono ricondizionato, riparare cellulare, schermo rotto, riparazione iPhone, cellulari ricondizionati
-  lt: telefonų remontas, telefonų taisymas, telefono ekrano keitimas, iPhone remontas
-  lv: telefonu remonts, tālruņu remonts, ekrāna maiņa, iPhone remonts
+  bg: ремонт на телефони, сервиз за телефони, сервиз GSM
+  cs: oprava telefonů, servis mobilů, oprava mobilu, servis telefonů
+  da: mobilreparation, telefonreparation, reparere telefon, reparere mobil
+  de: Handyreparatur, Smartphone-Reparatur, Handy reparieren
+  el: επισκευή κινητών, service κινητών
+  en: phone repair, smartphone repair, repair phone, fix phone
+  es: reparación de móviles, reparar móvil, arreglar móvil
+  et: telefoniremont, telefonide parandus, mobiili remont, telefoniremondi
+  fi: puhelinkorjaus, puhelinhuolto, puhelimen korjaus, kännykän korjaus, puhelinkorjauksen, puhelinhuollon
+  fr: réparation de téléphone, réparation smartphone
+  ga: deisiú fón, deisiú fóin
+  hr: popravak mobitela, servis mobitela, servis telefona, popravak telefona
+  hu: telefonjavítás, mobilszerviz, telefonszerviz, mobiltelefon javítás
+  it: riparazione cellulari, riparare cellulare
+  lt: telefonų remontas, telefonų taisymas
+  lv: telefonu remonts, tālruņu remonts
   mt: tiswija tal-mowbajl, tiswija ta' mobile, phone repair
-  nl: telefoonreparatie, refurbished telefoon, telefoon repareren, scherm repareren
-  pl: naprawa telefonów, serwis telefonów, serwis GSM, wymiana szybki, zbity ekran
-  pt: reparação de telemóveis, telemóvel recondicionado, arranjar telemóvel, ecrã partido, reparar telemóvel, conserto de celular
-  ro: reparații telefoane, service telefoane, reparații telefon, service GSM, schimbare ecran, ecran spart, reparații GSM
-  sk: oprava mobilov, servis mobilov, oprava telefónu, rozbitý displej, výmena displeja
-  sl: popravilo telefonov, servis mobilnih telefonov, razbit zaslon, menjava zaslona, servis telefona
-  sv: mobilreparation, telefonreparation, laga mobil, skärmbyte, laga telefon
+  nl: telefoonreparatie, telefoon repareren
+  pl: naprawa telefonów, serwis telefonów, serwis GSM
+  pt: reparação de telemóveis, arranjar telemóvel, reparar telemóvel, conserto de celular
+  ro: reparații telefoane, service telefoane, reparații telefon, service GSM, reparații GSM
+  sk: oprava mobilov, servis mobilov, oprava telefónu
+  sl: popravilo telefonov, servis mobilnih telefonov, servis telefona
+  sv: mobilreparation, telefonreparation, laga mobil, laga telefon
   see: smartphone, repair
 
 interactive voice response:
-  bg: гласово меню, запис на разговори
-  cs: hlasový automat, nahrávání hovorů, IVR
-  da: telefonmenu, optagelse af samtaler, IVR
-  de: Sprachdialogsystem, Anrufaufzeichnung, IVR
-  el: φωνητικό μενού, καταγραφή κλήσεων, IVR
-  en: interactive voice response, call recording, call routing, IVR
-  es: respuesta de voz interactiva, grabación de llamadas, IVR
-  et: kõnede salvestamine, kõnemenüü, IVR, kõnede salvestamise
-  fi: puhelunohjaus, puheluiden nauhoitus, IVR, puhelunohjauksen
-  fr: serveur vocal interactif, enregistrement des appels, SVI
-  ga: freagra gutha idirghníomhach, taifeadadh glaonna
-  hr: interaktivni govorni automat, snimanje poziva, IVR
-  hu: telefonos menürendszer, hívásrögzítés, IVR
-  it: risponditore automatico, registrazione chiamate, IVR
-  lt: balso meniu, pokalbių įrašymas, IVR
-  lv: balss izvēlne, zvanu ierakstīšana, IVR
-  mt: reġistrazzjoni tat-telefonati, IVR
-  nl: keuzemenu telefoon, gespreksopname, IVR
-  pl: zapowiedzi głosowe, nagrywanie rozmów, IVR
-  pt: atendimento automático, gravação de chamadas, IVR
-  ro: răspuns vocal interactiv, înregistrarea apelurilor, IVR
-  sk: hlasový automat, nahrávanie hovorov, IVR
-  sl: glasovni odzivnik, snemanje klicev, IVR
-  sv: röstmeny, samtalsinspelning, IVR
-  see: call centre, telephone system
+  bg: гласово меню
+  cs: hlasový automat, IVR
+  da: telefonmenu, IVR
+  de: Sprachdialogsystem, IVR
+  el: φωνητικό μενού, IVR
+  en: interactive voice response, IVR
+  es: respuesta de voz interactiva, IVR
+  et: kõnemenüü, IVR
+  fi: puhelunohjaus, IVR, puhelunohjauksen
+  fr: serveur vocal interactif, SVI
+  ga: freagra gutha idirghníomhach
+  hr: interaktivni govorni automat, IVR
+  hu: telefonos menürendszer, IVR
+  it: risponditore automatico, IVR
+  lt: balso meniu, IVR
+  lv: balss izvēlne, IVR
+  mt: IVR
+  nl: keuzemenu telefoon, IVR
+  pl: zapowiedzi głosowe, IVR
+  pt: atendimento automático, IVR
+  ro: răspuns vocal interactiv, IVR
+  sk: hlasový automat, IVR
+  sl: glasovni odzivnik, IVR
+  sv: röstmeny, IVR
+  see: call centre, telephone system, call recording
+
+call recording:
+  bg: запис на разговори
+  cs: nahrávání hovorů
+  da: optagelse af samtaler
+  de: Anrufaufzeichnung
+  el: καταγραφή κλήσεων
+  en: call recording
+  es: grabación de llamadas
+  et: kõnede salvestamine, kõnede salvestamise
+  fi: puheluiden nauhoitus
+  fr: enregistrement des appels
+  ga: taifeadadh glaonna
+  hr: snimanje poziva
+  hu: hívásrögzítés
+  it: registrazione chiamate
+  lt: pokalbių įrašymas
+  lv: zvanu ierakstīšana
+  mt: reġistrazzjoni tat-telefonati
+  nl: gespreksopname
+  pl: nagrywanie rozmów
+  pt: gravação de chamadas
+  ro: înregistrarea apelurilor
+  sk: nahrávanie hovorov
+  sl: snemanje klicev
+  sv: samtalsinspelning
+  see: interactive voice response
 
 onboard wifi:
   bg: Wi-Fi във влака, интернет в автобуса
@@ -3486,28 +5781,28 @@ onboard wifi:
 mobile router:
   bg: мобилен рутер, преносим Wi-Fi
   cs: mobilní router, mobilní hotspot
-  da: mobil router, mobilt bredbånd
-  de: mobiler Router, mobiler Hotspot, Surfstick
+  da: mobil router
+  de: mobiler Router, mobiler Hotspot
   el: φορητό router, φορητό hotspot
-  en: mobile router, mobile hotspot, tethering, 4G router, mobile wifi, pocket wifi, MiFi
+  en: mobile router, mobile hotspot, 4G router, mobile wifi, pocket wifi, MiFi
   es: router portátil, punto de acceso móvil, wifi portátil, MiFi, router 4G
   et: mobiilne ruuter, mobiilne leviala
-  fi: mobiilireititin, mobiililaajakaista, mobiilireitittimen
-  fr: routeur mobile, partage de connexion, clé 4G, clé 5G, box 4G, routeur 4G
+  fi: mobiilireititin, mobiilireitittimen
+  fr: routeur mobile, box 4G, routeur 4G
   ga: ródaire móibíleach
   hr: mobilni usmjerivač, mobilna pristupna točka
   hu: mobilrouter, hordozható wifi
-  it: router portatile, hotspot mobile, saponetta wifi, modem portatile, chiavetta internet
+  it: router portatile, hotspot mobile, saponetta wifi, modem portatile
   lt: nešiojamasis maršrutizatorius, mobilusis prieigos taškas
   lv: mobilais rūteris, mobilais tīklājs
   mt: router mobbli, hotspot mobbli
   nl: mobiele router, mifi-router, mobiele hotspot
-  pl: router mobilny, hotspot mobilny, modem USB
-  pt: router portátil, hotspot móvel, internet portátil, pen de internet, router 4G
-  ro: router portabil, hotspot mobil, stick internet, modem portabil, internet portabil
+  pl: router mobilny, hotspot mobilny
+  pt: router portátil, hotspot móvel, router 4G
+  ro: router portabil, hotspot mobil, modem portabil
   sk: mobilný router, mobilný hotspot
   sl: prenosni usmerjevalnik, mobilna dostopna točka
-  sv: mobil router, mobilt bredband
+  sv: mobil router
   see: mobile tariff, router, 5G
 
 quality of service:
@@ -3570,15 +5865,15 @@ IoT SIM card:
   da: IoT-SIM, M2M-SIM
   de: IoT-SIM-Karte, M2M-SIM
   el: κάρτα SIM για συσκευές, M2M SIM
-  en: IoT SIM card, M2M SIM, IoT connectivity
-  es: SIM para IoT, SIM M2M, conectividad IoT
+  en: IoT SIM card, M2M SIM
+  es: SIM para IoT, SIM M2M
   et: IoT SIM-kaart, M2M SIM
   fi: IoT-liittymä, M2M-liittymä
-  fr: carte SIM IoT, SIM M2M, connectivité IoT
-  ga: cárta SIM IoT, nascacht IoT
+  fr: carte SIM IoT, SIM M2M
+  ga: cárta SIM IoT
   hr: IoT SIM kartica, M2M SIM
   hu: IoT SIM-kártya, M2M SIM
-  it: SIM IoT, SIM M2M, connettività IoT
+  it: SIM IoT, SIM M2M
   lt: IoT SIM kortelė, M2M SIM
   lv: IoT SIM karte, M2M SIM
   mt: SIM card għall-IoT, M2M SIM
@@ -3592,12 +5887,12 @@ IoT SIM card:
   see: SIM card, Internet of Things, mobile network
 
 smart plug:
-  bg: умен контакт, умен ключ
-  cs: chytrá zásuvka, chytrý vypínač, chytrých zásuvek
+  bg: умен контакт
+  cs: chytrá zásuvka, chytrých zásuvek
   da: smart stikkontakt, smart plug
   de: smarte Steckdose, Smart Plug, Funksteckdose
   el: έξυπνη πρίζα
-  en: smart plug, smart socket, smart switch
+  en: smart plug, smart socket
   es: enchufe inteligente
   et: nutipistik
   fi: älypistorasia, etäohjattava pistorasia
@@ -3619,31 +5914,58 @@ smart plug:
   see: smart home, IoT device, electricity consumption
 
 intercom:
-  bg: домофон, видеодомофон, звънец, звънци
-  cs: domovní telefon, videotelefon, zvonek s kamerou, zvonek, domácí telefon, domovní zvonek, zvonku
-  da: dørtelefon, videodørtelefon, dørklokke, ringeklokke
-  de: Gegensprechanlage, Türsprechanlage, Videotürklingel, Klingel, Sprechanlage, Türklingel
-  el: θυροτηλέφωνο, θυροτηλεόραση, κουδούνι
-  en: intercom, door phone, video doorbell, doorbell, entry phone, video intercom
+  bg: домофон, видеодомофон
+  cs: domovní telefon, videotelefon, zvonek s kamerou, domácí telefon
+  da: dørtelefon, videodørtelefon
+  de: Gegensprechanlage, Türsprechanlage, Videotürklingel, Sprechanlage
+  el: θυροτηλέφωνο, θυροτηλεόραση
+  en: intercom, door phone, video doorbell, entry phone, video intercom
   es: portero automático, videoportero, telefonillo, interfono
-  et: fonolukk, uksetelefon, uksekell, fonoluku, uksekelli
-  fi: ovipuhelin, ovisummeri, ovikello, kamerasummeri, ovipuhelimen
-  fr: interphone, visiophone, digicode
+  et: fonolukk, uksetelefon, fonoluku
+  fi: ovipuhelin, ovisummeri, kamerasummeri, ovipuhelimen
+  fr: interphone, visiophone
   ga: idirchum, fón dorais
-  hr: portafon, videoportafon, interfon, parlafon, zvono
-  hu: kaputelefon, videokaputelefon, csengő, ajtócsengő, házi telefon
+  hr: portafon, videoportafon, interfon, parlafon
+  hu: kaputelefon, videokaputelefon, házi telefon
   it: citofono, videocitofono, citofoni, videocitofoni
   lt: telefonspynė, domofonas
   lv: namrunis, domofons
-  mt: intercom, ċempila
-  nl: intercom, deurtelefoon, videodeurbel, deurbel, parlofoon, videofoon
+  mt: intercom
+  nl: intercom, deurtelefoon, videodeurbel, parlofoon, videofoon
   pl: domofon, wideodomofon
-  pt: intercomunicador, videoporteiro, porteiro eletrónico, campainha, interfone
+  pt: intercomunicador, videoporteiro, porteiro eletrónico, interfone
   ro: interfon, videointerfon, interfoane, videointerfoane
-  sk: domový telefón, videovrátnik, zvonček, interkom
-  sl: domofon, videodomofon, zvonec, hišni zvonec, zvonca
-  sv: porttelefon, videodörrklocka, ringklocka, dörrklocka
-  see: door access system, smart home
+  sk: domový telefón, videovrátnik, interkom
+  sl: domofon, videodomofon
+  sv: porttelefon, videodörrklocka
+  see: door access system, smart home, doorbell
+
+doorbell:
+  bg: звънец, звънци
+  cs: zvonek, domovní zvonek, zvonku
+  da: dørklokke, ringeklokke
+  de: Klingel, Türklingel
+  el: κουδούνι
+  en: doorbell
+  es: timbre de puerta
+  et: uksekell, uksekelli
+  fi: ovikello
+  fr: sonnette
+  ga: cloigín dorais
+  hr: zvono
+  hu: csengő, ajtócsengő
+  it: campanello
+  lt: durų skambutis
+  lv: durvju zvans
+  mt: ċempila
+  nl: deurbel
+  pl: dzwonek do drzwi
+  pt: campainha
+  ro: sonerie
+  sk: zvonček
+  sl: zvonec, hišni zvonec, zvonca
+  sv: ringklocka, dörrklocka
+  see: intercom
 
 network slicing:
   bg: нарязване на мрежата, мрежови слоеве 5G
@@ -3651,7 +5973,7 @@ network slicing:
   da: netværksslicing, network slicing
   de: Network Slicing, Netzscheiben
   el: τεμαχισμός δικτύου, network slicing
-  en: network slicing, Open RAN
+  en: network slicing
   es: segmentación de red 5G, network slicing
   et: võrgu viilutamine, network slicing
   fi: verkon viipalointi, network slicing
@@ -3673,28 +5995,28 @@ network slicing:
   see: 5G, software-defined networking
 
 email forwarding:
-  bg: пренасочване на имейли, имейл псевдоним
-  cs: přesměrování e-mailů, e-mailový alias
-  da: videresendelse af e-mail, mailalias
-  de: E-Mail-Weiterleitung, E-Mail-Alias
+  bg: пренасочване на имейли
+  cs: přesměrování e-mailů
+  da: videresendelse af e-mail
+  de: E-Mail-Weiterleitung
   el: προώθηση email
-  en: email forwarding, email alias, out-of-office reply
-  es: reenvío de correo, alias de correo
-  et: e-kirjade edasisuunamine, e-posti alias, e-kirjade edasisuunamise
-  fi: sähköpostin edelleenlähetys, sähköpostialias, sähköpostialiaksen
-  fr: redirection d'e-mails, alias d'e-mail
+  en: email forwarding
+  es: reenvío de correo
+  et: e-kirjade edasisuunamine, e-kirjade edasisuunamise
+  fi: sähköpostin edelleenlähetys, sähköpostialiaksen
+  fr: redirection d'e-mails
   ga: seoladh ríomhphoist ar aghaidh
-  hr: preusmjeravanje e-pošte, alias e-pošte
-  hu: e-mail-átirányítás, e-mail-alias
-  it: inoltro email, alias email
+  hr: preusmjeravanje e-pošte
+  hu: e-mail-átirányítás
+  it: inoltro email
   lt: el. laiškų persiuntimas
   lv: e-pasta pārsūtīšana
   mt: rinvju tal-emails
-  nl: e-mail doorsturen, e-mailalias
-  pl: przekierowanie poczty, alias e-mail
+  nl: e-mail doorsturen
+  pl: przekierowanie poczty
   pt: reencaminhamento de e-mail
-  ro: redirecționare e-mail, alias de e-mail
-  sk: presmerovanie e-mailov, e-mailový alias
+  ro: redirecționare e-mail
+  sk: presmerovanie e-mailov
   sl: preusmerjanje e-pošte
-  sv: vidarebefordran av e-post, e-postalias
+  sv: vidarebefordran av e-post
   see: email hosting, email

@@ -11,10 +11,10 @@ data storage:
   et: andmesalvestus, andmete säilitamine, salvestusruum, salvestamine, storage, salvestamise
   fi: tallennustila, tietojen tallennus, datan tallennus, tallentaa tietoja, tallennus, tallentaa, tallennuksen
   fr: stockage de données, espace de stockage, stockage, stocker des données, ?stocker
-  ga: stóráil sonraí, spás stórála, stóráil, stóras, stórála
+  ga: stóráil sonraí, spás stórála, stóráil, stórála
   hr: pohrana podataka, prostor za pohranu, pohrana, storage, spremiti podatke, spremište podataka
   hu: adattárolás, tárhelykapacitás, tárolókapacitás, adatokat tárolni, tárolás, adattároló, tárolni
-  it: archiviazione dati, spazio di archiviazione, storage, memorizzazione dati, conservare dati, stoccaggio dati
+  it: archiviazione dati, spazio di archiviazione, storage, memorizzazione dati, conservare dati
   lt: duomenų saugojimas, duomenų saugykla, saugojimo vieta, saugykla, duomenų laikymas, storage
   lv: datu glabāšana, datu krātuve, krātuves vieta, krātuve, datu uzglabāšana, storage
   mt: ħżin tad-data, spazju tal-ħżin, ħżin, storage
@@ -25,69 +25,177 @@ data storage:
   sk: ukladanie dát, dátové úložisko, úložisko, uložiť dáta, storage
   sl: shranjevanje podatkov, hramba podatkov, prostor za shranjevanje, shramba, storage, shraniti podatke, prostor na disku
   sv: datalagring, lagringsutrymme, lagring, lagra data, lagra, spara data
-  see: cloud storage, backup, object storage
+  see: object storage, backup
 
-cloud storage:
-  bg: облачно хранилище, съхранение в облак, облачно съхранение, Dropbox, Google Drive, OneDrive, облачен диск
-  cs: cloudové úložiště, online úložiště, Dropbox, Google Drive, OneDrive, cloudový disk
-  da: cloudlagring, skylager, online lagring, Dropbox, Google Drive, OneDrive, gemme i skyen
-  de: Cloud-Speicher, Cloudspeicher, Online-Speicher, Dropbox, Google Drive, OneDrive, Onlinespeicher
-  el: αποθήκευση στο cloud, αποθήκευση στο νέφος, αποθηκευτικό νέφος, Dropbox, Google Drive, cloud storage
-  en: cloud storage, online storage, cloud drive, Google Drive, Dropbox, OneDrive, Nextcloud
-  es: almacenamiento en la nube, disco en la nube, Google Drive, Dropbox, OneDrive, Nextcloud, guardar en la nube
-  et: pilvesalvestus, pilvesalvestusruum, pilveketas, pilvemälu, Dropbox, Google Drive, pilveketta
-  fi: pilvitallennus, pilvitallennustila, pilvilevy, Dropbox, Google Drive, OneDrive, tallentaa pilveen
-  fr: stockage en ligne, stockage cloud, stockage dans le cloud, Google Drive, Dropbox, ?drive, stockage dématérialisé
-  ga: néalstóráil, stóráil néil, Dropbox, Google Drive, néalstórála
-  hr: pohrana u oblaku, spremište u oblaku, Dropbox, Google Drive, OneDrive, disk u oblaku
-  hu: felhőtárhely, felhőtárolás, felhőalapú tárhely, Dropbox, Google Drive, OneDrive, felhőbe menteni
-  it: archiviazione cloud, spazio cloud, cloud storage, Google Drive, Dropbox, OneDrive, Nextcloud
-  lt: debesijos saugykla, saugojimas debesyje, debesų saugykla, Dropbox, Google Drive
-  lv: mākoņkrātuve, mākoņglabāšana, Dropbox, Google Drive, mākoņa krātuve
-  mt: ħżin fil-cloud, cloud storage, Dropbox, Google Drive
-  nl: cloudopslag, online opslag, Dropbox, Google Drive, OneDrive, online opslaan, opslag in cloud
-  pl: dysk w chmurze, przechowywanie w chmurze, pamięć w chmurze, Dropbox, Google Drive, OneDrive, dysk internetowy
-  pt: armazenamento na nuvem, armazenamento em nuvem, Google Drive, Dropbox, OneDrive, Nextcloud
-  ro: stocare în cloud, spațiu în cloud, Google Drive, Dropbox, OneDrive, Nextcloud
-  sk: cloudové úložisko, online úložisko, Dropbox, Google Drive, OneDrive, cloudový disk
-  sl: shramba v oblaku, shranjevanje v oblaku, Dropbox, Google Drive, OneDrive, disk v oblaku
-  sv: molnlagring, lagring i molnet, Dropbox, Google Drive, OneDrive, lagra i molnet, spara i molnet
-  see: data storage, object storage, file sharing
+cloud drive:
+  bg: облачен диск
+  cs: cloudový disk
+  da: cloud drive
+  de: Cloud-Laufwerk
+  el: cloud drive
+  en: cloud drive
+  es: disco en la nube
+  et: pilveketas, pilveketta
+  fi: pilvilevy
+  fr: ?drive
+  ga: cloud drive
+  hr: disk u oblaku
+  hu: cloud drive
+  it: disco cloud
+  lt: cloud drive
+  lv: cloud drive
+  mt: cloud drive
+  nl: cloud drive
+  pl: dysk w chmurze, dysk internetowy
+  pt: cloud drive
+  ro: cloud drive
+  sk: cloudový disk
+  sl: disk v oblaku
+  sv: cloud drive
+  see: object storage, file sharing, Nextcloud, data storage
+
+Dropbox:
+  bg: Dropbox
+  cs: Dropbox
+  da: Dropbox
+  de: Dropbox
+  el: Dropbox
+  en: Dropbox
+  es: Dropbox
+  et: Dropbox
+  fi: Dropbox
+  fr: Dropbox
+  ga: Dropbox
+  hr: Dropbox
+  hu: Dropbox
+  it: Dropbox
+  lt: Dropbox
+  lv: Dropbox
+  mt: Dropbox
+  nl: Dropbox
+  pl: Dropbox
+  pt: Dropbox
+  ro: Dropbox
+  sk: Dropbox
+  sl: Dropbox
+  sv: Dropbox
+  see: cloud drive, file sharing
+
+Google Drive:
+  bg: Google Drive
+  cs: Google Drive
+  da: Google Drive
+  de: Google Drive
+  el: Google Drive
+  en: Google Drive
+  es: Google Drive
+  et: Google Drive
+  fi: Google Drive
+  fr: Google Drive
+  ga: Google Drive
+  hr: Google Drive
+  hu: Google Drive
+  it: Google Drive
+  lt: Google Drive
+  lv: Google Drive
+  mt: Google Drive
+  nl: Google Drive
+  pl: Google Drive
+  pt: Google Drive
+  ro: Google Drive
+  sk: Google Drive
+  sl: Google Drive
+  sv: Google Drive
+  see: cloud drive, file sharing
+
+OneDrive:
+  bg: OneDrive
+  cs: OneDrive
+  da: OneDrive
+  de: OneDrive
+  el: OneDrive
+  en: OneDrive
+  es: OneDrive
+  et: OneDrive
+  fi: OneDrive
+  fr: OneDrive
+  ga: OneDrive
+  hr: OneDrive
+  hu: OneDrive
+  it: OneDrive
+  lt: OneDrive
+  lv: OneDrive
+  mt: OneDrive
+  nl: OneDrive
+  pl: OneDrive
+  pt: OneDrive
+  ro: OneDrive
+  sk: OneDrive
+  sl: OneDrive
+  sv: OneDrive
+  see: cloud drive, file sharing
+
+Nextcloud:
+  bg: Nextcloud
+  cs: Nextcloud
+  da: Nextcloud
+  de: Nextcloud
+  el: Nextcloud
+  en: Nextcloud
+  es: Nextcloud
+  et: Nextcloud
+  fi: Nextcloud
+  fr: Nextcloud
+  ga: Nextcloud
+  hr: Nextcloud
+  hu: Nextcloud
+  it: Nextcloud
+  lt: Nextcloud
+  lv: Nextcloud
+  mt: Nextcloud
+  nl: Nextcloud
+  pl: Nextcloud
+  pt: Nextcloud
+  ro: Nextcloud
+  sk: Nextcloud
+  sl: Nextcloud
+  sv: Nextcloud
+  see: cloud drive, file sharing
 
 object storage:
-  bg: обектно хранилище, обектно съхранение, S3
-  cs: objektové úložiště, S3
-  da: objektlager, objektlagring, S3, S3-lager, bucket, object storage
-  de: Objektspeicher, Object Storage, S3, S3-Speicher, S3-kompatibel, Bucket
-  el: αποθήκευση αντικειμένων, object storage, S3
-  en: object storage, object store, S3, S3-compatible storage, S3 bucket, bucket storage, buckets
-  es: almacenamiento de objetos, S3, bucket S3, compatible con S3
-  et: objektisalvestus, objektihoidla, S3
-  fi: objektitallennus, objektitallennustila, S3, object storage, bucket, S3-tallennus, objektitallennuksen
-  fr: stockage objet, stockage d'objets, S3, bucket, compatible S3
-  ga: stóráil oibiachtaí, S3
-  hr: objektna pohrana, pohrana objekata, S3
-  hu: objektumtároló, objektumtárolás, S3, object storage, bucket, S3-tárhely
-  it: archiviazione a oggetti, object storage, S3, bucket S3, compatibile S3
-  lt: objektų saugykla, objektinė saugykla, S3
-  lv: objektu krātuve, objektu glabāšana, S3
-  mt: ħżin tal-oġġetti, object storage, S3
-  nl: objectopslag, object storage, S3, S3-opslag, bucket
-  pl: obiektowa pamięć masowa, magazyn obiektów, S3
-  pt: armazenamento de objetos, S3, bucket S3, compatível com S3
-  ro: stocare de obiecte, stocare obiect, S3, bucket S3, compatibil S3
-  sk: objektové úložisko, S3
-  sl: objektna shramba, shramba objektov, S3
-  sv: objektlagring, objektlager, S3, S3-lagring, bucket, object storage
-  see: cloud storage, data storage
+  bg: обектно хранилище, обектно съхранение, S3, облачно хранилище, съхранение в облак, облачно съхранение, cloud storage
+  cs: objektové úložiště, S3, cloudové úložiště, online úložiště, cloud storage
+  da: objektlager, objektlagring, S3, S3-lager, bucket, object storage, cloudlagring, skylager, online lagring, gemme i skyen, cloud storage
+  de: Objektspeicher, Object Storage, S3, S3-Speicher, S3-kompatibel, Bucket, Cloud-Speicher, Cloudspeicher, Online-Speicher, Onlinespeicher, cloud storage
+  el: αποθήκευση αντικειμένων, object storage, S3, αποθήκευση στο cloud, αποθήκευση στο νέφος, αποθηκευτικό νέφος, cloud storage
+  en: object storage, object store, S3, S3-compatible storage, S3 bucket, bucket storage, buckets, cloud storage, online storage
+  es: almacenamiento de objetos, S3, bucket S3, compatible con S3, almacenamiento en la nube, guardar en la nube, cloud storage
+  et: objektisalvestus, objektihoidla, S3, pilvesalvestus, pilvesalvestusruum, pilvemälu, cloud storage
+  fi: objektitallennus, objektitallennustila, S3, object storage, bucket, S3-tallennus, objektitallennuksen, pilvitallennus, pilvitallennustila, tallentaa pilveen, cloud storage
+  fr: stockage objet, stockage d'objets, S3, bucket, compatible S3, stockage en ligne, stockage cloud, stockage dans le cloud, stockage dématérialisé, cloud storage
+  ga: stóráil oibiachtaí, S3, néalstóráil, stóráil néil, néalstórála, cloud storage
+  hr: objektna pohrana, pohrana objekata, S3, pohrana u oblaku, spremište u oblaku, cloud storage
+  hu: objektumtároló, objektumtárolás, S3, object storage, bucket, S3-tárhely, felhőtárhely, felhőtárolás, felhőalapú tárhely, felhőbe menteni, cloud storage
+  it: archiviazione a oggetti, object storage, S3, bucket S3, compatibile S3, archiviazione cloud, spazio cloud, cloud storage
+  lt: objektų saugykla, objektinė saugykla, S3, debesijos saugykla, saugojimas debesyje, debesų saugykla, cloud storage
+  lv: objektu krātuve, objektu glabāšana, S3, mākoņkrātuve, mākoņglabāšana, mākoņa krātuve, cloud storage
+  mt: ħżin tal-oġġetti, object storage, S3, ħżin fil-cloud, cloud storage
+  nl: objectopslag, object storage, S3, S3-opslag, bucket, cloudopslag, online opslag, online opslaan, opslag in cloud, cloud storage
+  pl: obiektowa pamięć masowa, magazyn obiektów, S3, przechowywanie w chmurze, pamięć w chmurze, cloud storage
+  pt: armazenamento de objetos, S3, bucket S3, compatível com S3, armazenamento na nuvem, armazenamento em nuvem, cloud storage
+  ro: stocare de obiecte, stocare obiect, S3, bucket S3, compatibil S3, stocare în cloud, spațiu în cloud, cloud storage
+  sk: objektové úložisko, S3, cloudové úložisko, online úložisko, cloud storage
+  sl: objektna shramba, shramba objektov, S3, shramba v oblaku, shranjevanje v oblaku, cloud storage
+  sv: objektlagring, objektlager, S3, S3-lagring, bucket, object storage, molnlagring, lagring i molnet, lagra i molnet, spara i molnet, cloud storage
+  see: data storage, cloud drive, block storage
 
 block storage:
-  bg: блоково хранилище, блоково съхранение, диск за виртуална машина
+  bg: блоково хранилище, блоково съхранение
   cs: blokové úložiště
   da: bloklager, bloklagring
   de: Blockspeicher, Block Storage, Volume-Speicher
   el: αποθήκευση μπλοκ, block storage
-  en: block storage, storage volume, virtual disk
+  en: block storage, storage volume
   es: almacenamiento en bloque, volumen de almacenamiento
   et: plokksalvestus, plokkmälu
   fi: lohkotallennus, lohkotallennustila, lohkotallennuksen
@@ -109,110 +217,218 @@ block storage:
   see: data storage, virtual machine, object storage
 
 network storage:
-  bg: мрежово хранилище, файлов сървър, NAS
-  cs: síťové úložiště, souborový server, NAS, SAN
-  da: netværkslager, filserver, NAS, SAN, Synology, netværksdrev
-  de: Netzwerkspeicher, Dateiserver, Fileserver, NAS, Synology, Netzlaufwerk
-  el: δικτυακή αποθήκευση, διακομιστής αρχείων, NAS, SAN, NAS server
-  en: network storage, file server, NAS, SAN, Synology, NAS server
-  es: almacenamiento en red, servidor de archivos, NAS, SAN, Synology, servidor NAS, disco en red
-  et: võrgusalvesti, failiserver, NAS, SAN, võrguketas, võrguketta
-  fi: verkkolevy, tiedostopalvelin, NAS, SAN, Synology, tiedostopalvelimen
-  fr: stockage en réseau, serveur de fichiers, NAS, SAN, Synology, serveur NAS
-  ga: stóráil líonra, freastalaí comhad, NAS
-  hr: mrežna pohrana, poslužitelj datoteka, NAS, SAN
-  hu: hálózati tároló, fájlszerver, NAS, SAN, Synology, hálózati meghajtó
-  it: archiviazione di rete, file server, NAS, SAN, Synology, server NAS, server di file
-  lt: tinklinė saugykla, failų serveris, NAS, SAN
-  lv: tīkla krātuve, datņu serveris, failu serveris, NAS
-  mt: ħżin fin-network, file server, NAS
-  nl: netwerkopslag, bestandsserver, fileserver, NAS, Synology, netwerkschijf, netwerkschijven
-  pl: dysk sieciowy, serwer plików, NAS, SAN, serwer NAS, storage sieciowy
-  pt: armazenamento em rede, servidor de ficheiros, NAS, SAN, Synology, servidor de arquivos
-  ro: stocare în rețea, server de fișiere, NAS, SAN, Synology, server NAS, servere de fișiere
-  sk: sieťové úložisko, súborový server, NAS, SAN
-  sl: omrežna shramba, datotečni strežnik, NAS, SAN
-  sv: nätverkslagring, filserver, NAS, SAN, Synology, nätverksdisk
-  see: data storage, file sharing
+  bg: мрежово хранилище, NAS
+  cs: síťové úložiště, NAS
+  da: netværkslager, NAS, netværksdrev
+  de: Netzwerkspeicher, NAS, Netzlaufwerk
+  el: δικτυακή αποθήκευση, NAS, NAS server
+  en: network storage, NAS, NAS server
+  es: almacenamiento en red, NAS, servidor NAS, disco en red
+  et: võrgusalvesti, NAS, võrguketas, võrguketta
+  fi: verkkolevy, NAS
+  fr: stockage en réseau, NAS, serveur NAS
+  ga: stóráil líonra, NAS
+  hr: mrežna pohrana, NAS
+  hu: hálózati tároló, NAS, hálózati meghajtó
+  it: archiviazione di rete, NAS, server NAS
+  lt: tinklinė saugykla, NAS
+  lv: tīkla krātuve, NAS
+  mt: ħżin fin-network, NAS
+  nl: netwerkopslag, NAS, netwerkschijf, netwerkschijven
+  pl: dysk sieciowy, NAS, serwer NAS, storage sieciowy
+  pt: armazenamento em rede, NAS
+  ro: stocare în rețea, NAS, server NAS
+  sk: sieťové úložisko, NAS
+  sl: omrežna shramba, NAS
+  sv: nätverkslagring, NAS, nätverksdisk
+  see: data storage, file sharing, file server
+
+file server:
+  bg: файлов сървър
+  cs: souborový server
+  da: filserver
+  de: Dateiserver, Fileserver
+  el: διακομιστής αρχείων
+  en: file server
+  es: servidor de archivos
+  et: failiserver
+  fi: tiedostopalvelin, tiedostopalvelimen
+  fr: serveur de fichiers
+  ga: freastalaí comhad
+  hr: poslužitelj datoteka
+  hu: fájlszerver
+  it: file server, server di file
+  lt: failų serveris
+  lv: datņu serveris, failu serveris
+  mt: file server
+  nl: bestandsserver, fileserver
+  pl: serwer plików
+  pt: servidor de ficheiros, servidor de arquivos
+  ro: server de fișiere, servere de fișiere
+  sk: súborový server
+  sl: datotečni strežnik
+  sv: filserver
+  see: network storage
 
 hard disk:
-  bg: твърд диск, SSD, дисков масив, диск, HDD, хард диск
-  cs: pevný disk, SSD, diskové pole, disk, HDD, harddisk
-  da: harddisk, SSD, diskarray, HDD, SSD-disk
-  de: Festplatte, SSD, RAID, SSDs, HDD
-  el: σκληρός δίσκος, SSD, συστοιχία δίσκων, δίσκος, δίσκος SSD
-  en: hard disk, hard drive, SSD, disk array, HDD, ?disk
-  es: disco duro, SSD, disco sólido, ?disco, disco SSD
-  et: kõvaketas, SSD, kettamassiiv, kõvakettad, ketas, ketta
-  fi: kiintolevy, kovalevy, SSD, HDD
-  fr: disque dur, SSD, baie de disques, disque SSD, ?disque
-  ga: diosca crua, tiomántán crua, SSD, dioscaí crua, diosca
-  hr: tvrdi disk, čvrsti disk, SSD, disk, HDD
-  hu: merevlemez, SSD, lemeztömb, winchester, HDD, vinyó
-  it: disco rigido, hard disk, SSD, ?disco, disco SSD
-  lt: standusis diskas, kietasis diskas, SSD, diskas
-  lv: cietais disks, SSD, disku masīvs, disks
-  mt: hard disk, diska riġida, SSD, hard drive, hard disks
-  nl: harde schijf, SSD, RAID, harde schijven, harddisk, HDD, SSD's
-  pl: dysk twardy, SSD, macierz dyskowa, dyski, dysk SSD, HDD
-  pt: disco rígido, SSD, disco externo, ?disco, disco SSD
-  ro: hard disk, unitate SSD, SSD, ?hard, harduri, hard disk-uri
-  sk: pevný disk, SSD, diskové pole, disk, HDD
-  sl: trdi disk, SSD, diskovno polje, disk, HDD
-  sv: hårddisk, SSD, diskarray, HDD, SSD-disk
-  see: data storage, computer hardware, removable storage
+  bg: твърд диск, ?диск, HDD, хард диск
+  cs: pevný disk, ?disk, HDD, harddisk
+  da: harddisk, HDD
+  de: Festplatte, HDD
+  el: σκληρός δίσκος, ?δίσκος
+  en: hard disk, hard drive, HDD, ?disk
+  es: disco duro, ?disco
+  et: kõvaketas, kõvakettad, ?ketas, ?ketta
+  fi: kiintolevy, kovalevy, HDD
+  fr: disque dur, ?disque
+  ga: diosca crua, tiomántán crua, dioscaí crua, ?diosca
+  hr: tvrdi disk, čvrsti disk, ?disk, HDD
+  hu: merevlemez, winchester, HDD, vinyó
+  it: disco rigido, hard disk, ?disco
+  lt: standusis diskas, kietasis diskas, ?diskas
+  lv: cietais disks, ?disks
+  mt: hard disk, diska riġida, hard drive, hard disks
+  nl: harde schijf, harde schijven, harddisk, HDD
+  pl: dysk twardy, ?dyski, HDD
+  pt: disco rígido, ?disco
+  ro: hard disk, ?hard, harduri, hard disk-uri
+  sk: pevný disk, ?disk, HDD
+  sl: trdi disk, ?disk, HDD
+  sv: hårddisk, HDD
+  see: data storage, computer hardware, external drive, SSD
 
-removable storage:
-  bg: USB памет, флашка, външен диск, USB, USB флашка, карта памет, SD карта
-  cs: USB disk, flash disk, externí disk, flashka, flešku, USB, paměťová karta
-  da: USB-stik, ekstern harddisk, hukommelseskort, USB-nøgle, USB, SD-kort, eksterne harddiske
-  de: USB-Stick, externe Festplatte, Datenträger, Speicherkarte, USB, SD-Karte
-  el: USB στικ, εξωτερικός δίσκος, κάρτα μνήμης, στικάκι, φλασάκι, USB, κάρτα SD
-  en: removable storage, USB stick, external drive, memory card, USB drive, external hard drive, SD card
-  es: memoria USB, pendrive, tarjeta de memoria, pen drive, memoria externa, disco duro externo, tarjeta SD
-  et: mälupulk, väline kõvaketas, mälukaart, USB, mälupulgad, mälukaardid
-  fi: muistitikku, ulkoinen kiintolevy, muistikortti, USB-tikku, USB, ulkoinen kovalevy
-  fr: clé USB, disque dur externe, carte mémoire, support amovible, disques externes, carte SD, clef USB
-  ga: méaróg USB, tiomántán seachtrach, cárta cuimhne, USB, méaróg chuimhne
-  hr: USB stick, vanjski disk, memorijska kartica, USB, pendrive, SD kartica, USB memorija
-  hu: pendrive, külső merevlemez, memóriakártya, adathordozó, USB-kulcs, USB, SD-kártya
-  it: chiavetta USB, disco esterno, scheda di memoria, chiavetta, pennetta USB, hard disk esterno, scheda SD
-  lt: USB atmintinė, išorinis diskas, atminties kortelė, USB, atmintukas, flash atmintinė
-  lv: zibatmiņa, ārējais disks, atmiņas karte, USB, fleška, atmiņas karšu
-  mt: USB stick, diska esterna, memory card, USB, pen drive
-  nl: USB-stick, externe schijf, geheugenkaart, USB, externe harde schijf, SD-kaart
-  pl: pendrive, dysk zewnętrzny, karta pamięci, nośnik danych, USB, pamięć USB, karta SD
-  pt: pen USB, cartão de memória, suporte amovível, pen drive, cartão SD, disco portátil, pens USB
-  ro: stick USB, hard disk extern, card de memorie, ?stick, stickuri USB, memorie USB, card SD
-  sk: USB kľúč, externý disk, pamäťová karta, USB, SD karta, pendrive
-  sl: USB ključ, zunanji disk, pomnilniška kartica, USB, pendrive, SD kartica
-  sv: USB-minne, extern hårddisk, minneskort, USB-sticka, USB, SD-kort
-  see: hard disk, data storage
+SSD:
+  bg: SSD
+  cs: SSD
+  da: SSD, SSD-disk
+  de: SSD, SSDs
+  el: SSD, δίσκος SSD
+  en: SSD, solid-state drive
+  es: SSD, disco SSD, disco sólido
+  et: SSD
+  fi: SSD
+  fr: SSD, disque SSD
+  ga: SSD
+  hr: SSD
+  hu: SSD
+  it: SSD, disco SSD
+  lt: SSD
+  lv: SSD
+  mt: SSD
+  nl: SSD, SSD's
+  pl: SSD, dysk SSD
+  pt: SSD, disco SSD
+  ro: unitate SSD, SSD
+  sk: SSD
+  sl: SSD
+  sv: SSD, SSD-disk
+  see: hard disk
+
+external drive:
+  bg: външен диск
+  cs: externí disk
+  da: ekstern harddisk, eksterne harddiske
+  de: externe Festplatte
+  el: εξωτερικός δίσκος
+  en: external drive, external hard drive
+  es: disco duro externo
+  et: väline kõvaketas
+  fi: ulkoinen kiintolevy, ulkoinen kovalevy
+  fr: disque dur externe, disques externes
+  ga: tiomántán seachtrach
+  hr: vanjski disk
+  hu: külső merevlemez
+  it: disco esterno, hard disk esterno
+  lt: išorinis diskas
+  lv: ārējais disks
+  mt: diska esterna
+  nl: externe schijf, externe harde schijf
+  pl: dysk zewnętrzny
+  pt: disco portátil
+  ro: hard disk extern
+  sk: externý disk
+  sl: zunanji disk
+  sv: extern hårddisk
+  see: hard disk, data storage, USB stick, memory card
+
+USB stick:
+  bg: USB памет, флашка, USB флашка
+  cs: USB disk, flash disk, flashka, flešku
+  da: USB-stik, USB-nøgle
+  de: USB-Stick
+  el: USB στικ, στικάκι, φλασάκι
+  en: USB stick, USB drive
+  es: memoria USB, pendrive, pen drive
+  et: mälupulk, mälupulgad
+  fi: muistitikku, USB-tikku
+  fr: clé USB, clef USB
+  ga: méaróg USB, méaróg chuimhne
+  hr: USB stick, pendrive, USB memorija
+  hu: pendrive, USB-kulcs
+  it: chiavetta USB, chiavetta, pennetta USB
+  lt: USB atmintinė, atmintukas, flash atmintinė
+  lv: zibatmiņa, fleška
+  mt: USB stick, pen drive
+  nl: USB-stick
+  pl: pendrive, pamięć USB
+  pt: pen USB, pen drive, pens USB
+  ro: stick USB, ?stick, stickuri USB, memorie USB
+  sk: USB kľúč, pendrive
+  sl: USB ključ, pendrive
+  sv: USB-minne, USB-sticka
+  see: external drive
+
+memory card:
+  bg: карта памет, SD карта
+  cs: paměťová karta
+  da: hukommelseskort, SD-kort
+  de: Speicherkarte, SD-Karte
+  el: κάρτα μνήμης, κάρτα SD
+  en: memory card, SD card
+  es: tarjeta de memoria, tarjeta SD
+  et: mälukaart, mälukaardid
+  fi: muistikortti
+  fr: carte mémoire, carte SD
+  ga: cárta cuimhne
+  hr: memorijska kartica, SD kartica
+  hu: memóriakártya, SD-kártya
+  it: scheda di memoria, scheda SD
+  lt: atminties kortelė
+  lv: atmiņas karte, atmiņas karšu
+  mt: memory card
+  nl: geheugenkaart, SD-kaart
+  pl: karta pamięci, karta SD
+  pt: cartão de memória, cartão SD
+  ro: card de memorie, card SD
+  sk: pamäťová karta, SD karta
+  sl: pomnilniška kartica, SD kartica
+  sv: minneskort, SD-kort
+  see: external drive
 
 tape storage:
   bg: лентово устройство, магнитна лента, лентова библиотека
-  cs: pásková knihovna, magnetická páska, LTO, páskových knihoven, magnetických pásek
-  da: båndlager, magnetbånd, LTO
-  de: Bandspeicher, Magnetband, Bandbibliothek, LTO
-  el: μαγνητική ταινία, βιβλιοθήκη ταινιών, LTO
-  en: tape storage, tape library, magnetic tape, LTO
-  es: almacenamiento en cinta, cinta magnética, LTO
-  et: lintsalvestus, magnetlint, LTO, magnetlindi
+  cs: pásková knihovna, magnetická páska, páskových knihoven, magnetických pásek, páskové úložiště
+  da: båndlager, magnetbånd
+  de: Bandspeicher, Magnetband, Bandbibliothek
+  el: μαγνητική ταινία, βιβλιοθήκη ταινιών, αποθήκευση σε ταινία
+  en: tape storage, tape library, magnetic tape
+  es: almacenamiento en cinta, cinta magnética
+  et: lintsalvestus, magnetlint, magnetlindi
   fi: nauhatallennus, magneettinauha, nauhakirjasto, nauhatallennuksen
-  fr: stockage sur bande, bande magnétique, LTO
+  fr: stockage sur bande, bande magnétique
   ga: stóráil téipe, téip mhaighnéadach
-  hr: pohrana na vrpci, magnetska vrpca, LTO
+  hr: pohrana na vrpci, magnetska vrpca
   hu: szalagos tároló, mágnesszalag, szalagos könyvtár
-  it: archiviazione su nastro, nastro magnetico, LTO
-  lt: juostinė saugykla, magnetinė juosta, LTO
-  lv: lentes krātuve, magnētiskā lente, LTO
+  it: archiviazione su nastro, nastro magnetico
+  lt: juostinė saugykla, magnetinė juosta
+  lv: lentes krātuve, magnētiskā lente
   mt: ħżin fuq tejp, tejp manjetiku
-  nl: tape-opslag, magneetband, LTO
-  pl: biblioteka taśmowa, taśma magnetyczna, LTO
-  pt: armazenamento em fita, fita magnética, LTO
-  ro: stocare pe bandă, bandă magnetică, LTO
-  sk: pásková knižnica, magnetická páska, LTO, magnetických pások
-  sl: tračna knjižnica, magnetni trak, LTO
+  nl: tape-opslag, magneetband
+  pl: biblioteka taśmowa, taśma magnetyczna
+  pt: armazenamento em fita, fita magnética
+  ro: stocare pe bandă, bandă magnetică
+  sk: pásková knižnica, magnetická páska, magnetických pások, páskové úložisko
+  sl: tračna knjižnica, magnetni trak
   sv: bandlagring, magnetband, bandbibliotek
   see: archive storage, backup
 
@@ -235,7 +451,7 @@ archive storage:
   lv: arhīva krātuve, ilgtermiņa glabāšana
   mt: ħżin fit-tul, ħżin tal-arkivju
   nl: archiefopslag, koude opslag, langdurige opslag
-  pl: pamięć archiwalna, zimne dane, przechowywanie długoterminowe
+  pl: pamięć archiwalna, przechowywanie długoterminowe
   pt: armazenamento de arquivo, armazenamento a longo prazo
   ro: stocare de arhivă, stocare pe termen lung
   sk: archívne úložisko, dlhodobé uloženie
@@ -247,16 +463,16 @@ backup:
   bg: резервно копие, архивиране на данни, бекъп, backup, бекъп на данни, архивно копие, резервни копия
   cs: záloha, záloha dat, zálohovat, zálohování, backup
   da: backup, sikkerhedskopi, sikkerhedskopiering, tage backup
-  de: Backup, Datensicherung, Sicherungskopie, Backups, sichern, Daten sichern, ?Sicherung
-  el: αντίγραφο ασφαλείας, αντίγραφα ασφαλείας, backup, αντίγραφο, εφεδρικά αντίγραφα, μπακάπ
-  en: backup, data backup, backup copy, save data
-  es: copia de seguridad, copias de seguridad, backup, respaldo, backups, hacer copia
+  de: Backup, Datensicherung, Sicherungskopie, Backups, ?sichern, Daten sichern, ?Sicherung
+  el: αντίγραφο ασφαλείας, αντίγραφα ασφαλείας, backup, εφεδρικά αντίγραφα, μπακάπ
+  en: backup, data backup, backup copy
+  es: copia de seguridad, copias de seguridad, backup, respaldo, backups
   et: varundus, varukoopia, varundamine, backup, tagavarakoopia, varundamise
-  fi: varmuuskopio, varmuuskopiointi, varmistus, backup, varmuuskopioida, varmuuskopioinnin, varmistuksen
+  fi: varmuuskopio, varmuuskopiointi, ?varmistus, backup, varmuuskopioida, varmuuskopioinnin, varmistuksen
   fr: sauvegarde, sauvegarde de données, copie de sécurité, backup
   ga: cúltaca, cóip chúltaca, cúltacaíocht, cúltacaigh, cúltacaí, cúltacaíochta
-  hr: sigurnosna kopija, sigurnosno kopiranje, backup, bekap, rezervna kopija, kopiranje podataka
-  hu: biztonsági mentés, biztonsági másolat, adatmentés, mentés, menteni, backup
+  hr: sigurnosna kopija, sigurnosno kopiranje, backup, bekap, rezervna kopija
+  hu: biztonsági mentés, biztonsági másolat, adatmentés, ?mentés, ?menteni, backup
   it: backup, copia di sicurezza, salvataggio dati, back up, copie di backup, salvare dati, backups
   lt: atsarginė kopija, atsarginės kopijos, atsarginis kopijavimas, backup, kopijavimas atsarginis
   lv: rezerves kopija, rezerves kopēšana, datu dublēšana, backup, bekaps
@@ -295,33 +511,33 @@ cloud backup:
   sk: cloudové zálohovanie, online zálohovanie
   sl: varnostno kopiranje v oblak, varnostna kopija v oblaku
   sv: molnbackup, säkerhetskopiering i molnet
-  see: backup, cloud storage
+  see: backup, object storage
 
 data recovery:
-  bg: възстановяване на данни, възстановяване от архив, възстановя файлове, изтрити файлове, изгубени данни, спасяване на данни
-  cs: obnova dat, záchrana dat, obnovit data, smazané soubory, obnova souborů, ztracená data
-  da: datagendannelse, gendannelse af data, redde data, gendanne filer, slettede filer, gendanne data
-  de: Datenrettung, Datenwiederherstellung, Wiederherstellung, Daten wiederherstellen, gelöschte Dateien, Daten retten
-  el: ανάκτηση δεδομένων, επαναφορά δεδομένων, ανάκτηση αρχείων, επαναφορά αρχείων, χαμένα αρχεία
-  en: data recovery, data restore, restore, recover data, deleted files, recover files, lost files
-  es: recuperación de datos, restauración de datos, recuperar datos, recuperar archivos, archivos borrados, restaurar datos
-  et: andmete taaste, andmetaaste, andmete taastamine, failide taastamine, kustutatud failid, kõvaketta taastamine
-  fi: tietojen palautus, tietojen pelastus, datan palautus, palauttaa tiedostot, poistetut tiedostot, tietojen pelastaminen
-  fr: récupération de données, restauration de données, fichiers perdus, récupération de fichiers, restaurer
-  ga: athshlánú sonraí, aisghabháil chaillte sonraí, comhaid chaillte
-  hr: oporavak podataka, spašavanje podataka, povrat podataka, vratiti podatke, izbrisane datoteke, izgubljeni podaci, povrat datoteka
-  hu: adat-helyreállítás, adatvisszaállítás, elveszett adatok visszaállítása, adatmentés merevlemezről, törölt fájlok visszaállítása, adatvisszanyerés, visszaállítani
-  it: recupero dati, ripristino dati, recuperare file, file cancellati, file persi
+  bg: възстановяване на данни, възстановяване от архив, възстановя файлове, спасяване на данни
+  cs: obnova dat, záchrana dat, obnovit data, obnova souborů
+  da: datagendannelse, gendannelse af data, redde data, gendanne filer, gendanne data
+  de: Datenrettung, Datenwiederherstellung, ?Wiederherstellung, Daten wiederherstellen, Daten retten
+  el: ανάκτηση δεδομένων, επαναφορά δεδομένων, ανάκτηση αρχείων, επαναφορά αρχείων
+  en: data recovery, data restore, ?restore, recover data, recover files
+  es: recuperación de datos, restauración de datos, recuperar datos, recuperar archivos, restaurar datos
+  et: andmete taaste, andmetaaste, andmete taastamine, failide taastamine, kõvaketta taastamine
+  fi: tietojen palautus, tietojen pelastus, datan palautus, palauttaa tiedostot, tietojen pelastaminen
+  fr: récupération de données, restauration de données, récupération de fichiers, ?restaurer
+  ga: athshlánú sonraí, aisghabháil chaillte sonraí
+  hr: oporavak podataka, spašavanje podataka, povrat podataka, vratiti podatke, povrat datoteka
+  hu: adat-helyreállítás, adatvisszaállítás, elveszett adatok visszaállítása, adatmentés merevlemezről, törölt fájlok visszaállítása, adatvisszanyerés, ?visszaállítani
+  it: recupero dati, ripristino dati, recuperare file
   lt: duomenų atkūrimas, duomenų atgavimas, failų atkūrimas, ištrintų failų atkūrimas, disko atkūrimas
   lv: datu atgūšana, datu atjaunošana, failu atjaunošana, izdzēstu failu atjaunošana, cietā diska atjaunošana
-  mt: irkupru tad-data, restawr tad-data, fajls mitlufa, data recovery
-  nl: gegevensherstel, datarecovery, dataherstel, bestanden terughalen, data herstellen, verwijderde bestanden
-  pl: odzyskiwanie danych, przywracanie danych, odzyskać dane, odzyskać pliki, usunięte pliki, odzyskiwanie plików
-  pt: recuperação de dados, restauro de dados, recuperar dados, recuperar ficheiros, ficheiros apagados, recuperar fotos
-  ro: recuperare de date, restaurarea datelor, recuperez fișiere, fișiere șterse, recuperare poze
-  sk: obnova dát, záchrana dát, obnoviť dáta, zmazané súbory, obnova súborov, stratené dáta
-  sl: obnovitev podatkov, reševanje podatkov, obnova podatkov, obnoviti datoteke, izbrisane datoteke, izgubljeni podatki
-  sv: dataräddning, dataåterställning, återställning av data, rädda filer, återskapa filer, raderade filer, återställa data
+  mt: irkupru tad-data, restawr tad-data, data recovery
+  nl: gegevensherstel, datarecovery, dataherstel, bestanden terughalen, data herstellen
+  pl: odzyskiwanie danych, przywracanie danych, odzyskać dane, odzyskać pliki, odzyskiwanie plików
+  pt: recuperação de dados, restauro de dados, recuperar dados, recuperar ficheiros, recuperar fotos
+  ro: recuperare de date, restaurarea datelor, recuperez fișiere, recuperare poze
+  sk: obnova dát, záchrana dát, obnoviť dáta, obnova súborov
+  sl: obnovitev podatkov, reševanje podatkov, obnova podatkov, obnoviti datoteke
+  sv: dataräddning, dataåterställning, återställning av data, rädda filer, återskapa filer, återställa data
   see: backup, disaster recovery
 
 disaster recovery:
@@ -355,7 +571,7 @@ storage snapshot:
   bg: моментна снимка на диск, моментно копие
   cs: snapshot, snímek disku
   da: snapshot, øjebliksbillede
-  de: Snapshot, Speicherabbild, Momentaufnahme
+  de: Snapshot, Speicherabbild, ?Momentaufnahme
   el: στιγμιότυπο δίσκου, snapshot
   en: snapshot, volume snapshot, point-in-time copy
   es: instantánea de volumen, snapshot
@@ -409,17 +625,17 @@ data archiving:
   bg: архивиране, дългосрочно архивиране, електронен архив, архивирам, архивиране на документи
   cs: archivace dat, elektronický archiv, archivace, archivovat, archivační
   da: dataarkivering, elektronisk arkiv, arkivering, arkivsystem
-  de: Archivierung, Datenarchivierung, elektronisches Archiv, revisionssichere Archivierung, archivieren, Archivsystem
+  de: Archivierung, Datenarchivierung, elektronisches Archiv, archivieren, Archivsystem
   el: αρχειοθέτηση δεδομένων, ηλεκτρονικό αρχείο, αρχειοθέτηση, αρχειοθετώ
   en: data archiving, archiving, electronic archive, archive data, archive documents
   es: archivado de datos, archivo electrónico, archivar documentos, archivado digital, archivar, archivado
   et: andmete arhiveerimine, digitaalarhiiv, arhiveerimine, arhiveerima, arhiveerimise
   fi: tietojen arkistointi, sähköinen arkisto, arkistointi, arkistoida, arkistointijärjestelmä, arkistoinnin
-  fr: archivage de données, archivage électronique, archivage, archivage numérique, archivage légal, archiver
+  fr: archivage de données, archivage électronique, archivage, archivage numérique, archiver
   ga: cartlannú sonraí, cartlannú, cartlann leictreonach, cartlannaithe
   hr: arhiviranje podataka, elektronički arhiv, arhiviranje, arhivirati
   hu: adatarchiválás, elektronikus archívum, archiválás, archiválni, archiváló rendszer
-  it: archiviazione sostitutiva, archivio elettronico, conservazione sostitutiva, archiviazione documenti, archiviazione digitale
+  it: archivio elettronico, archiviazione documenti, archiviazione digitale
   lt: duomenų archyvavimas, elektroninis archyvas, archyvavimas
   lv: datu arhivēšana, elektroniskais arhīvs, arhivēšana, arhivēt
   mt: arkivjar tad-data, arkivju elettroniku
@@ -460,139 +676,274 @@ digital preservation:
   see: data archiving, archive, document digitisation
 
 document digitisation:
-  bg: сканиране на документи, дигитализация на документи, скенер, сканирам, сканиране
-  cs: skenování dokumentů, digitalizace dokumentů, skener, skenovat, skenování, scanner, naskenovat
-  da: scanning af dokumenter, digitalisering af dokumenter, scanner, skanne, indscanning, scanne dokumenter
+  bg: сканиране на документи, дигитализация на документи, сканирам, сканиране
+  cs: skenování dokumentů, digitalizace dokumentů, skenovat, skenování, naskenovat
+  da: scanning af dokumenter, digitalisering af dokumenter, skanne, indscanning, scanne dokumenter
   de: Dokumentendigitalisierung, Scandienstleistung, Scannen, einscannen, Scans, Akten scannen
-  el: σάρωση εγγράφων, σαρωτής, σκάνερ, scanner, σκανάρισμα, ψηφιοποίηση αρχείου
-  en: document digitisation, document scanning, scanner, scan documents, digitise documents, paperless, ?scan
-  es: escaneado de documentos, escáner, digitalizar documentos, escáneres
-  et: dokumentide digiteerimine, skannimine, skanner, skaneerimine, digiteerimine, skannimise, skaneerimise
-  fi: asiakirjojen digitointi, skannaus, skanneri, skannata, digitoida, digitointipalvelu, asiakirjojen skannaus
-  fr: dématérialisation, scanner de documents, scanner, scan, numériser
-  ga: scanadh doiciméad, digitiú doiciméad, scanóir, scanóirí, scanadh, scanóra
-  hr: skeniranje dokumenata, skener, skenirati, skeniranje, digitalizacija arhive
-  hu: iratok digitalizálása, szkennelés, dokumentumszkennelés, szkennelni, szkenner, beszkennelés
-  it: scansione documenti, dematerializzazione, scansionare, scanner
-  lt: dokumentų skenavimas, skeneris, skenavimas, skeneriai, dokumentų skaitmenizavimas
-  lv: dokumentu skenēšana, skeneris, skenēšana, skenēt, dokumentu digitalizēšana
-  mt: diġitalizzazzjoni tad-dokumenti, skennjar tad-dokumenti, scanner, scanning, skennjar
-  nl: documenten scannen, digitalisering van documenten, scanner, scannen, inscannen, digitaliseren van archieven, archief digitaliseren
-  pl: skanowanie dokumentów, skaner, skanować, skanowanie, digitalizować
-  pt: desmaterialização, scanner, digitalizar documentos, scan, digitalizar, scanners, escanear
-  ro: digitizarea documentelor, scanare documente, scaner, scanare, scanner, digitizare, scanare acte
-  sk: digitalizácia dokumentov, skenovanie dokumentov, skener, skenovať, scanner, naskenovať
-  sl: skeniranje dokumentov, optični bralnik, skener, skenirati, skeniranje, digitalizacija arhiva
-  sv: dokumentdigitalisering, skanning av dokument, skanner, scanna, skanna dokument, digitalisera arkiv
-  see: document management, text recognition
+  el: σάρωση εγγράφων, σκανάρισμα, ψηφιοποίηση αρχείου
+  en: document digitisation, document scanning, scan documents, digitise documents, ?scan
+  es: escaneado de documentos, digitalizar documentos
+  et: dokumentide digiteerimine, skannimine, skaneerimine, digiteerimine, skannimise, skaneerimise
+  fi: asiakirjojen digitointi, skannaus, skannata, digitoida, digitointipalvelu, asiakirjojen skannaus
+  fr: dématérialisation, scan, numériser
+  ga: scanadh doiciméad, digitiú doiciméad, scanadh
+  hr: skeniranje dokumenata, skenirati, skeniranje, digitalizacija arhive
+  hu: iratok digitalizálása, szkennelés, dokumentumszkennelés, szkennelni, beszkennelés
+  it: scansione documenti, dematerializzazione, scansionare
+  lt: dokumentų skenavimas, skenavimas, dokumentų skaitmenizavimas
+  lv: dokumentu skenēšana, skenēšana, skenēt, dokumentu digitalizēšana
+  mt: diġitalizzazzjoni tad-dokumenti, skennjar tad-dokumenti, scanning, skennjar
+  nl: documenten scannen, digitalisering van documenten, scannen, inscannen, digitaliseren van archieven, archief digitaliseren
+  pl: skanowanie dokumentów, skanować, skanowanie, digitalizować
+  pt: desmaterialização, digitalizar documentos, scan, digitalizar, escanear
+  ro: digitizarea documentelor, scanare documente, scanare, digitizare, scanare acte
+  sk: digitalizácia dokumentov, skenovanie dokumentov, skenovať, naskenovať
+  sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva
+  sv: dokumentdigitalisering, skanning av dokument, scanna, skanna dokument, digitalisera arkiv
+  see: document management, text recognition, document scanner
+
+document scanner:
+  bg: скенер
+  cs: scanner, skener
+  da: scanner
+  de: Dokumentenscanner, ?Scanner
+  el: scanner, σαρωτής, σκάνερ
+  en: scanner, document scanner
+  es: escáner, escáneres
+  et: skanner
+  fi: skanneri
+  fr: scanner, scanner de documents
+  ga: scanóir, scanóirí, scanóra
+  hr: skener
+  hu: szkenner
+  it: scanner
+  lt: skeneris, skeneriai
+  lv: skeneris
+  mt: scanner
+  nl: scanner
+  pl: skaner
+  pt: scanner, scanners
+  ro: scanner, scaner
+  sk: scanner, skener
+  sl: skener, optični bralnik
+  sv: skanner
+  see: document digitisation
 
 document management:
   bg: управление на документи, документооборот, DMS, система за документооборот, управление на документооборот
   cs: správa dokumentů, systém pro správu dokumentů, DMS, oběh dokumentů
-  da: dokumenthåndtering, dokumentstyring, DMS, ESDH, dokumenthåndteringssystem, SharePoint, styre dokumenter
+  da: dokumenthåndtering, dokumentstyring, DMS, ESDH, dokumenthåndteringssystem, styre dokumenter
   de: Dokumentenmanagement, Dokumentenverwaltung, DMS, Dokumente verwalten, ECM, DMS-Software, Dokumentenablage
   el: διαχείριση εγγράφων, ηλεκτρονική διακίνηση εγγράφων, DMS, ηλεκτρονική διαχείριση εγγράφων
-  en: document management, document management system, DMS, SharePoint, document filing, manage documents, document system
-  es: gestión documental, gestor documental, DMS, gestión de documentos, SharePoint, software documental
+  en: document management, document management system, DMS, document filing, manage documents, document system
+  es: gestión documental, gestor documental, DMS, gestión de documentos, software documental
   et: dokumendihaldus, dokumendihaldussüsteem, DHS, dokumendihaldustarkvara
-  fi: asiakirjahallinta, dokumentinhallinta, asiakirjahallintajärjestelmä, dokumenttien hallinta, SharePoint, DMS
-  fr: gestion documentaire, gestion électronique de documents, GED, logiciel GED, gestion des documents, SharePoint
+  fi: asiakirjahallinta, dokumentinhallinta, asiakirjahallintajärjestelmä, dokumenttien hallinta, DMS
+  fr: gestion documentaire, gestion électronique de documents, GED, logiciel GED, gestion des documents
   ga: bainistíocht doiciméad, córas bainistíochta doiciméad, DMS
   hr: upravljanje dokumentima, sustav za upravljanje dokumentima, DMS, digitalno uredsko, protok dokumenata
-  hu: dokumentumkezelés, dokumentumkezelő rendszer, DMS, dokumentumkezelő, SharePoint, dokumentumok kezelése
-  it: gestione documentale, sistema documentale, DMS, gestione documenti, SharePoint, archiviazione documentale, gestionale documentale
+  hu: dokumentumkezelés, dokumentumkezelő rendszer, DMS, dokumentumkezelő, dokumentumok kezelése
+  it: gestione documentale, sistema documentale, DMS, gestione documenti, archiviazione documentale, gestionale documentale
   lt: dokumentų valdymas, dokumentų valdymo sistema, DVS, dokumentų valdymo programa
   lv: dokumentu pārvaldība, dokumentu vadības sistēma, DVS, dokumentu aprite, lietvedības sistēma, dokumentu aprišu
   mt: ġestjoni tad-dokumenti, DMS
-  nl: documentbeheer, documentmanagement, DMS, documenten beheren, SharePoint, documentbeheersysteem
+  nl: documentbeheer, documentmanagement, DMS, documenten beheren, documentbeheersysteem
   pl: zarządzanie dokumentami, elektroniczny obieg dokumentów, EZD, DMS, dokumenty w firmie, system EOD
-  pt: gestão documental, gestão de documentos, DMS, gestor documental, SharePoint, gestão de documentação
-  ro: managementul documentelor, gestionarea documentelor, DMS, SharePoint, program de documente
+  pt: gestão documental, gestão de documentos, DMS, gestor documental, gestão de documentação
+  ro: managementul documentelor, gestionarea documentelor, DMS, program de documente
   sk: správa dokumentov, systém na správu dokumentov, DMS, obeh dokumentov
   sl: upravljanje dokumentov, dokumentni sistem, DMS, dokumenti v podjetju
-  sv: dokumenthantering, dokumenthanteringssystem, DMS, hantera dokument, SharePoint, dokumentsystem
-  see: records management, workflow, document digitisation
+  sv: dokumenthantering, dokumenthanteringssystem, DMS, hantera dokument, dokumentsystem
+  see: records management, workflow, document digitisation, SharePoint
+
+SharePoint:
+  bg: SharePoint
+  cs: SharePoint
+  da: SharePoint
+  de: SharePoint
+  el: SharePoint
+  en: SharePoint
+  es: SharePoint
+  et: SharePoint
+  fi: SharePoint
+  fr: SharePoint
+  ga: SharePoint
+  hr: SharePoint
+  hu: SharePoint
+  it: SharePoint
+  lt: SharePoint
+  lv: SharePoint
+  mt: SharePoint
+  nl: SharePoint
+  pl: SharePoint
+  pt: SharePoint
+  ro: SharePoint
+  sk: SharePoint
+  sl: SharePoint
+  sv: SharePoint
+  see: document management
 
 records management:
-  bg: деловодство, електронно досие, деловодна система
-  cs: spisová služba, elektronický spis, spisových služeb
-  da: journalisering, journalsystem, elektronisk sag, ESDH-system, journalisere, sagsbehandling, ?sager
-  de: Schriftgutverwaltung, E-Akte, elektronische Akte, Aktenverwaltung
-  el: διαχείριση αρχείων, ηλεκτρονικός φάκελος, πρωτόκολλο εγγράφων, ηλεκτρονικό πρωτόκολλο
-  en: records management, electronic file, case file
-  es: gestión de expedientes, expediente electrónico
-  et: asjaajamine, elektrooniline toimik, dokumendiregister, asjaajamiskord, asjaajamise, asjaajamiskorra
+  bg: деловодство, деловодна система
+  cs: spisová služba, spisových služeb
+  da: journalisering, journalsystem, ESDH-system, journalisere
+  de: Schriftgutverwaltung, Aktenverwaltung
+  el: διαχείριση αρχείων, πρωτόκολλο εγγράφων, ηλεκτρονικό πρωτόκολλο
+  en: records management
+  es: gestión de expedientes
+  et: asjaajamine, dokumendiregister, asjaajamiskord, asjaajamise, asjaajamiskorra
   fi: asianhallinta, sähköinen asianhallinta, diaari, asiankäsittely, kirjaamo
-  fr: gestion des archives courantes, records management, dossier électronique
-  ga: bainistíocht taifead, comhad leictreonach
-  hr: uredsko poslovanje, elektronički spis, upravljanje spisima
-  hu: iratkezelés, elektronikus irat, iktatás, akták, iktatni, iktatórendszer
-  it: protocollo informatico, fascicolo elettronico, gestione degli archivi
-  lt: raštvedyba, elektroninė byla, dokumentų registras
-  lv: lietvedība, elektroniskā lieta, dokumentu reģistrs
-  mt: ġestjoni tar-rekords, fajl elettroniku
+  fr: gestion des archives courantes, records management
+  ga: bainistíocht taifead
+  hr: uredsko poslovanje, upravljanje spisima
+  hu: iratkezelés, iktatás, iktatni, iktatórendszer
+  it: protocollo informatico, gestione degli archivi
+  lt: raštvedyba, dokumentų registras
+  lv: lietvedība, dokumentu reģistrs
+  mt: ġestjoni tar-rekords
   nl: archiefbeheer, zaaksysteem, recordsmanagement, dossierbeheer, zaakgericht werken
-  pl: zarządzanie dokumentacją, akta elektroniczne, kancelaria elektroniczna
-  pt: gestão de registos, processo eletrónico, gestão de arquivos
-  ro: registratură electronică, dosar electronic, gestionarea înregistrărilor
-  sk: registratúra, správa registratúry, elektronický spis
-  sl: upravljanje dokumentarnega gradiva, elektronski spis, pisarniško poslovanje
-  sv: ärendehantering, diarieföring, diarium, e-akt, akter, diarieför
-  see: document management, data archiving
+  pl: zarządzanie dokumentacją, kancelaria elektroniczna
+  pt: gestão de registos, gestão de arquivos
+  ro: registratură electronică, gestionarea înregistrărilor
+  sk: registratúra, správa registratúry
+  sl: upravljanje dokumentarnega gradiva, pisarniško poslovanje
+  sv: ärendehantering, diarieföring, diarium, diarieför
+  see: document management, data archiving, electronic case file
+
+electronic case file:
+  bg: електронно досие
+  cs: elektronický spis
+  da: elektronisk sag
+  de: E-Akte, elektronische Akte
+  el: ηλεκτρονικός φάκελος
+  en: electronic file, case file
+  es: expediente electrónico
+  et: elektrooniline toimik
+  fi: sähköinen asiakirjakansio
+  fr: dossier électronique
+  ga: comhad leictreonach
+  hr: elektronički spis
+  hu: elektronikus irat
+  it: fascicolo elettronico
+  lt: elektroninė byla
+  lv: elektroniskā lieta
+  mt: fajl elettroniku
+  nl: digitaal dossier
+  pl: akta elektroniczne
+  pt: processo eletrónico
+  ro: dosar electronic
+  sk: elektronický spis
+  sl: elektronski spis
+  sv: e-akt
+  see: records management
 
 file sharing:
-  bg: споделяне на файлове, обмен на файлове, споделям файлове, споделяне
-  cs: sdílení souborů, sdílený disk, sdílet soubory, sdílet
-  da: fildeling, deling af filer, dele filer, Nextcloud, dele dokumenter
-  de: Dateifreigabe, Dateiaustausch, Filesharing, Nextcloud, Dateien teilen, Dateien austauschen, Dateien gemeinsam nutzen
-  el: κοινή χρήση αρχείων, διαμοιρασμός αρχείων, μοιράζομαι αρχεία, αποστολή αρχείων
-  en: file sharing, shared drive, file exchange, share files, share documents, shared folder
+  bg: споделяне на файлове, обмен на файлове, споделям файлове
+  cs: sdílení souborů, sdílet soubory
+  da: fildeling, deling af filer, dele filer, dele dokumenter
+  de: Dateifreigabe, Dateiaustausch, Filesharing, Dateien teilen, Dateien austauschen, Dateien gemeinsam nutzen
+  el: κοινή χρήση αρχείων, διαμοιρασμός αρχείων, μοιράζομαι αρχεία
+  en: file sharing, file exchange, share files, share documents, shared folder
   es: compartir archivos, uso compartido de archivos, intercambio de archivos, compartir ficheros, compartir documentos, archivos compartidos
   et: failijagamine, failide jagamine, failivahetus, faile jagama, failijagamise
-  fi: tiedostojen jakaminen, tiedostonjako, jakaa tiedostoja, Nextcloud, jakaa dokumentteja, tiedostonjaon
+  fi: tiedostojen jakaminen, tiedostonjako, jakaa tiedostoja, jakaa dokumentteja, tiedostonjaon
   fr: partage de fichiers, échange de fichiers, partage de documents, fichiers partagés
   ga: comhroinnt comhad, malartú comhad
-  hr: dijeljenje datoteka, razmjena datoteka, dijeliti datoteke, dijeliti
-  hu: fájlmegosztás, fájlcsere, fájlokat megosztani, Nextcloud, dokumentummegosztás, fájlcserék
+  hr: dijeljenje datoteka, razmjena datoteka, dijeliti datoteke
+  hu: fájlmegosztás, fájlcsere, fájlokat megosztani, dokumentummegosztás, fájlcserék
   it: condivisione file, condivisione di file, scambio di file, condividere file, file condivisi, condividere documenti
   lt: failų dalijimasis, keitimasis failais, bendrinami failai, dalintis failais, failų bendrinimas
   lv: failu koplietošana, datņu koplietošana, failu apmaiņa, dalīties ar failiem
   mt: kondiviżjoni tal-fajls, qsim tal-fajls
-  nl: bestanden delen, bestandsdeling, bestandsuitwisseling, Nextcloud, bestanden uitwisselen, filesharing
+  nl: bestanden delen, bestandsdeling, bestandsuitwisseling, bestanden uitwisselen, filesharing
   pl: udostępnianie plików, wymiana plików, udostępnić plik, dzielić się plikami
   pt: partilha de ficheiros, troca de ficheiros, partilhar documentos, compartilhar arquivos
   ro: partajare de fișiere, partajarea fișierelor, schimb de fișiere, partajare documente, fișiere partajate
-  sk: zdieľanie súborov, výmena súborov, zdieľať súbory, zdieľať
-  sl: deljenje datotek, izmenjava datotek, souporaba datotek, deliti datoteke, deliti
-  sv: fildelning, dela filer, Nextcloud, dela dokument, dela filer säkert
-  see: cloud storage, file transfer, collaboration software
+  sk: zdieľanie súborov, výmena súborov, zdieľať súbory
+  sl: deljenje datotek, izmenjava datotek, souporaba datotek, deliti datoteke
+  sv: fildelning, dela filer, dela dokument, dela filer säkert
+  see: object storage, file transfer, collaboration software, Nextcloud
 
 file transfer:
-  bg: прехвърляне на файлове, изпращане на големи файлове, FTP, изпращане на файл, изпратя голям файл, WeTransfer, SFTP
-  cs: přenos souborů, posílání velkých souborů, FTP, poslat velký soubor, Úschovna, poslat soubor, SFTP
-  da: filoverførsel, sende store filer, FTP, WeTransfer, SFTP, sende filer, overføre filer
-  de: Dateiübertragung, Dateitransfer, große Dateien versenden, FTP, WeTransfer, SFTP, Dateien senden
-  el: μεταφορά αρχείων, αποστολή μεγάλων αρχείων, FTP, WeTransfer, SFTP
-  en: file transfer, managed file transfer, large file transfer, FTP, WeTransfer, send large files, send files
-  es: transferencia de archivos, envío de archivos grandes, FTP, WeTransfer, enviar archivos, SFTP, archivos grandes
-  et: failiedastus, suurte failide saatmine, FTP, WeTransfer, SFTP
-  fi: tiedostonsiirto, suurten tiedostojen lähetys, FTP, WeTransfer, SFTP, lähettää tiedostoja, tiedostojen siirto
-  fr: transfert de fichiers, envoi de gros fichiers, FTP, WeTransfer, envoyer un fichier, SFTP, gros fichiers
-  ga: aistriú comhad, FTP
-  hr: prijenos datoteka, slanje velikih datoteka, FTP, poslati datoteku, poslati veliku datoteku, WeTransfer, SFTP
-  hu: fájlátvitel, fájlküldés, nagy fájlok küldése, FTP, WeTransfer, SFTP, fájlt küldeni
-  it: trasferimento file, invio file di grandi dimensioni, FTP, WeTransfer, inviare file, SFTP, file pesanti
-  lt: failų perdavimas, didelių failų siuntimas, FTP, WeTransfer, SFTP, siųsti didelius failus
-  lv: failu pārsūtīšana, datņu pārsūtīšana, FTP, WeTransfer, SFTP, lielu failu sūtīšana
-  mt: trasferiment tal-fajls, FTP
-  nl: bestandsoverdracht, grote bestanden versturen, FTP, WeTransfer, bestanden versturen, SFTP, bestanden verzenden
-  pl: przesyłanie plików, transfer plików, FTP, wysyłanie dużych plików, wysłać plik, SFTP, WeTransfer
-  pt: transferência de ficheiros, envio de ficheiros grandes, FTP, WeTransfer, enviar ficheiros, SFTP, ficheiros grandes
-  ro: transfer de fișiere, trimitere fișiere mari, FTP, WeTransfer, trimit fișiere, SFTP, fișiere mari
-  sk: prenos súborov, posielanie veľkých súborov, FTP, poslať veľký súbor, poslať súbor, SFTP
-  sl: prenos datotek, pošiljanje velikih datotek, FTP, poslati datoteko, poslati veliko datoteko, WeTransfer, SFTP
-  sv: filöverföring, skicka stora filer, FTP, WeTransfer, SFTP, skicka filer, överföra filer
-  see: file sharing, data transfer
+  bg: прехвърляне на файлове, изпращане на големи файлове, изпращане на файл, изпратя голям файл
+  cs: přenos souborů, posílání velkých souborů, poslat velký soubor, poslat soubor
+  da: filoverførsel, sende store filer, sende filer, overføre filer
+  de: Dateiübertragung, Dateitransfer, große Dateien versenden, Dateien senden
+  el: μεταφορά αρχείων, αποστολή μεγάλων αρχείων
+  en: file transfer, managed file transfer, large file transfer, send large files, send files
+  es: transferencia de archivos, envío de archivos grandes, enviar archivos
+  et: failiedastus, suurte failide saatmine
+  fi: tiedostonsiirto, suurten tiedostojen lähetys, lähettää tiedostoja, tiedostojen siirto
+  fr: transfert de fichiers, envoi de gros fichiers, envoyer un fichier
+  ga: aistriú comhad
+  hr: prijenos datoteka, slanje velikih datoteka, poslati datoteku, poslati veliku datoteku
+  hu: fájlátvitel, fájlküldés, nagy fájlok küldése, fájlt küldeni
+  it: trasferimento file, invio file di grandi dimensioni, inviare file
+  lt: failų perdavimas, didelių failų siuntimas, siųsti didelius failus
+  lv: failu pārsūtīšana, datņu pārsūtīšana, lielu failu sūtīšana
+  mt: trasferiment tal-fajls
+  nl: bestandsoverdracht, grote bestanden versturen, bestanden versturen, bestanden verzenden
+  pl: przesyłanie plików, transfer plików, wysyłanie dużych plików, wysłać plik
+  pt: transferência de ficheiros, envio de ficheiros grandes, enviar ficheiros
+  ro: transfer de fișiere, trimitere fișiere mari, trimit fișiere
+  sk: prenos súborov, posielanie veľkých súborov, poslať veľký súbor, poslať súbor
+  sl: prenos datotek, pošiljanje velikih datotek, poslati datoteko, poslati veliko datoteko
+  sv: filöverföring, skicka stora filer, skicka filer, överföra filer
+  see: file sharing, data transfer, FTP, SFTP
+
+FTP:
+  bg: FTP
+  cs: FTP
+  da: FTP
+  de: FTP
+  el: FTP
+  en: FTP
+  es: FTP
+  et: FTP
+  fi: FTP
+  fr: FTP
+  ga: FTP
+  hr: FTP
+  hu: FTP
+  it: FTP
+  lt: FTP
+  lv: FTP
+  mt: FTP
+  nl: FTP
+  pl: FTP
+  pt: FTP
+  ro: FTP
+  sk: FTP
+  sl: FTP
+  sv: FTP
+  see: file transfer
+
+SFTP:
+  bg: SFTP
+  cs: SFTP
+  da: SFTP
+  de: SFTP
+  el: SFTP
+  en: SSH file transfer protocol
+  es: SFTP
+  et: SFTP
+  fi: SFTP
+  fr: SFTP
+  ga: SFTP
+  hr: SFTP
+  hu: SFTP
+  it: SFTP
+  lt: SFTP
+  lv: SFTP
+  mt: SFTP
+  nl: SFTP
+  pl: SFTP
+  pt: SFTP
+  ro: SFTP
+  sk: SFTP
+  sl: SFTP
+  sv: SFTP
+  see: file transfer, secure data exchange
 
 data synchronisation:
   bg: синхронизация на данни, синхронизиране на файлове, синхронизация, синхронизирам
@@ -622,139 +973,382 @@ data synchronisation:
   see: file sharing, data replication
 
 computer file:
-  bg: файл, файлова система, папка, ?директория
-  cs: soubor, souborový systém, složka, složek
-  da: filsystem, computerfil, ?mappe, fil
-  de: Datei, Dateisystem, Ordner, Ordnerstruktur
-  el: αρχείο υπολογιστή, σύστημα αρχείων, φάκελος αρχείων, φάκελος, αρχείο
-  en: computer file, file system, folder, files
-  es: archivo informático, fichero, sistema de archivos, carpeta, ?archivos
-  et: fail, failisüsteem, kaust, failid, kaustad
-  fi: tiedosto, tiedostojärjestelmä, kansio
-  fr: fichier, système de fichiers, dossier informatique
-  ga: comhad ríomhaire, córas comhad, fillteán, comhaid, fillteáin, comhad
-  hr: datoteka, datotečni sustav, ?mapa, fajl, datoteci
-  hu: fájl, fájlrendszer, ?állomány, ?mappa
-  it: file, file system, ?cartella, files, file computer, ?cartelle
-  lt: failas, failų sistema, aplankas
-  lv: fails, datne, failu sistēma, mape, mapju
-  mt: fajl tal-kompjuter, sistema tal-fajls, fajl, fajls, folder
-  nl: bestand, bestandssysteem, computerbestand, mappen, ?map
-  pl: plik, system plików, folder, katalog plików, dokument na dysku
-  pt: ficheiro, sistema de ficheiros, pasta de ficheiros, arquivo de computador, ?pastas, ficheiro informático
-  ro: fișier, sistem de fișiere, folder, foldere, dosar pe calculator
-  sk: súbor, súborový systém, priečinok, priečinky
-  sl: datoteka, datotečni sistem, ?mapa
-  sv: filsystem, datafil, datorfil, ?fil, mapp
-  see: file sharing, data storage
+  bg: файл
+  cs: soubor
+  da: computerfil, fil
+  de: Datei
+  el: αρχείο υπολογιστή, αρχείο
+  en: computer file, files
+  es: archivo informático, fichero, ?archivos
+  et: fail, failid
+  fi: tiedosto
+  fr: fichier
+  ga: comhad ríomhaire, comhaid, comhad
+  hr: datoteka, fajl, datoteci
+  hu: fájl, ?állomány
+  it: file, files, file computer
+  lt: failas
+  lv: fails, datne
+  mt: fajl tal-kompjuter, fajl, fajls
+  nl: bestand, computerbestand
+  pl: plik, dokument na dysku
+  pt: ficheiro, arquivo de computador, ficheiro informático
+  ro: fișier
+  sk: súbor
+  sl: datoteka
+  sv: datafil, datorfil, ?fil
+  see: file sharing, data storage, file system, file folder
+
+file system:
+  bg: файлова система
+  cs: souborový systém
+  da: filsystem
+  de: Dateisystem
+  el: σύστημα αρχείων
+  en: file system
+  es: sistema de archivos
+  et: failisüsteem
+  fi: tiedostojärjestelmä
+  fr: système de fichiers
+  ga: córas comhad
+  hr: datotečni sustav
+  hu: fájlrendszer
+  it: file system
+  lt: failų sistema
+  lv: failu sistēma
+  mt: sistema tal-fajls
+  nl: bestandssysteem
+  pl: system plików
+  pt: sistema de ficheiros
+  ro: sistem de fișiere
+  sk: súborový systém
+  sl: datotečni sistem
+  sv: filsystem
+  see: computer file
+
+file folder:
+  bg: папка, ?директория
+  cs: složka, složek
+  da: ?mappe
+  de: Ordner
+  el: φάκελος αρχείων, φάκελος
+  en: folder
+  es: carpeta
+  et: kaust, kaustad
+  fi: kansio
+  fr: dossier informatique
+  ga: fillteán, fillteáin
+  hr: ?mapa
+  hu: ?mappa
+  it: ?cartella, ?cartelle
+  lt: aplankas
+  lv: mape, mapju
+  mt: folder
+  nl: mappen, ?map
+  pl: folder, katalog plików
+  pt: pasta de ficheiros, ?pastas
+  ro: folder, foldere, dosar pe calculator
+  sk: priečinok, priečinky
+  sl: ?mapa
+  sv: mapp
+  see: computer file
 
 database:
-  bg: база данни, бази данни, СУБД, бази, database, база от данни
+  bg: база данни, бази данни, СУБД, ?бази, database, база от данни
   cs: databáze, databázový systém, DB, databázový
   da: database, databaser, databasesystem
   de: Datenbank, Datenbanken, Datenbanksystem, DB
-  el: βάση δεδομένων, βάσεις δεδομένων, database, βάσεις
+  el: βάση δεδομένων, βάσεις δεδομένων, database, ?βάσεις
   en: database, databases, DBMS, DB, data base
   es: base de datos, bases de datos, BBDD, BD
   et: andmebaas, andmebaasisüsteem, andmebaasid, database
   fi: tietokanta, tietokantajärjestelmä
   fr: base de données, bases de données, SGBD, BDD, BD
   ga: bunachar sonraí, bunachair sonraí, bunachar, bunachair, database
-  hr: baza podataka, baze podataka, baza, database
+  hr: baza podataka, baze podataka, ?baza, database
   hu: adatbázis, adatbázis-kezelő, DB
   it: database, base di dati, banca dati, DB
   lt: duomenų bazė, duomenų bazės, DBVS, duombazė, database
   lv: datubāze, datu bāze, database
   mt: bażi tad-data, database, databases
   nl: database, databank, gegevensbank, databases
-  pl: baza danych, bazy danych, baza, database
+  pl: baza danych, bazy danych, ?baza, database
   pt: base de dados, bases de dados, banco de dados, BD
   ro: bază de date, baze de date, ?DB
   sk: databáza, databázový systém, DB, databázový
-  sl: podatkovna baza, baza podatkov, podatkovna zbirka, baza, database
+  sl: podatkovna baza, baza podatkov, podatkovna zbirka, ?baza, database
   sv: databas, databaser, databashanterare
   see: relational database, managed database, data warehouse
 
 relational database:
-  bg: релационна база данни, SQL, PostgreSQL, MySQL, Oracle, MariaDB, SQL база
-  cs: relační databáze, SQL, PostgreSQL, MySQL, Oracle, MariaDB, SQL databáze
-  da: relationsdatabase, SQL, PostgreSQL, MySQL
-  de: relationale Datenbank, SQL, PostgreSQL, MySQL
-  el: σχεσιακή βάση δεδομένων, SQL, PostgreSQL, MySQL
-  en: relational database, SQL, PostgreSQL, MySQL, MariaDB, ?Oracle, SQL Server
-  es: base de datos relacional, SQL, PostgreSQL, MySQL, MariaDB, Oracle, SQL Server
-  et: relatsiooniline andmebaas, SQL, PostgreSQL, MySQL
-  fi: relaatiotietokanta, SQL, PostgreSQL, MySQL
-  fr: base de données relationnelle, SQL, PostgreSQL, MySQL, MariaDB, Oracle, SQL Server
-  ga: bunachar sonraí coibhneasta, SQL, PostgreSQL, MySQL
-  hr: relacijska baza podataka, SQL, PostgreSQL, MySQL, Oracle, MariaDB, SQL baza
-  hu: relációs adatbázis, SQL, PostgreSQL, MySQL
-  it: database relazionale, SQL, PostgreSQL, MySQL, MariaDB, Oracle, SQL Server
-  lt: reliacinė duomenų bazė, SQL, PostgreSQL, MySQL
-  lv: relāciju datubāze, SQL, PostgreSQL, MySQL
-  mt: bażi tad-data relazzjonali, SQL, PostgreSQL, MySQL
-  nl: relationele database, SQL, PostgreSQL, MySQL
-  pl: relacyjna baza danych, SQL, PostgreSQL, MySQL, Oracle, bazy SQL, MariaDB
-  pt: base de dados relacional, SQL, PostgreSQL, MySQL, MariaDB, Oracle, SQL Server
-  ro: bază de date relațională, SQL, PostgreSQL, MySQL, MariaDB, Oracle, SQL Server
-  sk: relačná databáza, SQL, PostgreSQL, MySQL, Oracle, MariaDB, SQL databáza
-  sl: relacijska podatkovna baza, SQL, PostgreSQL, MySQL, Oracle, MariaDB, baza SQL
-  sv: relationsdatabas, SQL, PostgreSQL, MySQL
-  see: database, managed database
+  bg: релационна база данни, SQL база
+  cs: relační databáze, SQL databáze
+  da: relationsdatabase
+  de: relationale Datenbank, SQL-Datenbank
+  el: σχεσιακή βάση δεδομένων
+  en: relational database, SQL database
+  es: base de datos relacional
+  et: relatsiooniline andmebaas
+  fi: relaatiotietokanta
+  fr: base de données relationnelle
+  ga: bunachar sonraí coibhneasta
+  hr: relacijska baza podataka, SQL baza
+  hu: relációs adatbázis
+  it: database relazionale
+  lt: reliacinė duomenų bazė
+  lv: relāciju datubāze
+  mt: bażi tad-data relazzjonali
+  nl: relationele database
+  pl: relacyjna baza danych, bazy SQL
+  pt: base de dados relacional
+  ro: bază de date relațională
+  sk: relačná databáza, SQL databáza
+  sl: relacijska podatkovna baza, baza SQL
+  sv: relationsdatabas
+  see: database, PostgreSQL, MySQL, SQL
+
+PostgreSQL:
+  bg: PostgreSQL, Postgres
+  cs: PostgreSQL, Postgres
+  da: PostgreSQL, Postgres
+  de: PostgreSQL, Postgres
+  el: PostgreSQL, Postgres
+  en: PostgreSQL, Postgres
+  es: PostgreSQL, Postgres
+  et: PostgreSQL, Postgres
+  fi: PostgreSQL, Postgres
+  fr: PostgreSQL, Postgres
+  ga: PostgreSQL, Postgres
+  hr: PostgreSQL, Postgres
+  hu: PostgreSQL, Postgres
+  it: PostgreSQL, Postgres
+  lt: PostgreSQL, Postgres
+  lv: PostgreSQL, Postgres
+  mt: PostgreSQL, Postgres
+  nl: PostgreSQL, Postgres
+  pl: PostgreSQL, Postgres
+  pt: PostgreSQL, Postgres
+  ro: PostgreSQL, Postgres
+  sk: PostgreSQL, Postgres
+  sl: PostgreSQL, Postgres
+  sv: PostgreSQL, Postgres
+  see: relational database
+
+MySQL:
+  bg: MySQL
+  cs: MySQL
+  da: MySQL
+  de: MySQL
+  el: MySQL
+  en: MySQL
+  es: MySQL
+  et: MySQL
+  fi: MySQL
+  fr: MySQL
+  ga: MySQL
+  hr: MySQL
+  hu: MySQL
+  it: MySQL
+  lt: MySQL
+  lv: MySQL
+  mt: MySQL
+  nl: MySQL
+  pl: MySQL
+  pt: MySQL
+  ro: MySQL
+  sk: MySQL
+  sl: MySQL
+  sv: MySQL
+  see: relational database
+
+SQL:
+  bg: SQL
+  cs: SQL
+  da: SQL
+  de: SQL
+  el: SQL
+  en: SQL
+  es: SQL
+  et: SQL
+  fi: SQL
+  fr: SQL
+  ga: SQL
+  hr: SQL
+  hu: SQL
+  it: SQL
+  lt: SQL
+  lv: SQL
+  mt: SQL
+  nl: SQL
+  pl: SQL
+  pt: SQL
+  ro: SQL
+  sk: SQL
+  sl: SQL
+  sv: SQL
+  see: relational database
+
+MariaDB:
+  bg: MariaDB
+  cs: MariaDB
+  da: MariaDB
+  de: MariaDB
+  el: MariaDB
+  en: MariaDB
+  es: MariaDB
+  et: MariaDB
+  fi: MariaDB
+  fr: MariaDB
+  ga: MariaDB
+  hr: MariaDB
+  hu: MariaDB
+  it: MariaDB
+  lt: MariaDB
+  lv: MariaDB
+  mt: MariaDB
+  nl: MariaDB
+  pl: MariaDB
+  pt: MariaDB
+  ro: MariaDB
+  sk: MariaDB
+  sl: MariaDB
+  sv: MariaDB
+  see: relational database
 
 NoSQL database:
-  bg: NoSQL, документна база данни, MongoDB
-  cs: NoSQL, dokumentová databáze, MongoDB
-  da: NoSQL, dokumentdatabase, MongoDB
-  de: NoSQL, Dokumentendatenbank, MongoDB
-  el: NoSQL, βάση δεδομένων εγγράφων, MongoDB
-  en: NoSQL, document database, key-value store, MongoDB
-  es: NoSQL, base de datos documental, MongoDB
-  et: NoSQL, dokumendipõhine andmebaas, MongoDB
-  fi: NoSQL, dokumenttitietokanta, MongoDB
-  fr: NoSQL, base de données documentaire, MongoDB
-  ga: NoSQL, bunachar doiciméad, MongoDB
-  hr: NoSQL, dokumentna baza podataka, MongoDB
-  hu: NoSQL, dokumentumalapú adatbázis, MongoDB
-  it: NoSQL, database documentale, MongoDB
-  lt: NoSQL, dokumentinė duomenų bazė, MongoDB
-  lv: NoSQL, dokumentu datubāze, MongoDB
-  mt: NoSQL, bażi tad-data tad-dokumenti, MongoDB
-  nl: NoSQL, documentdatabase, MongoDB
-  pl: NoSQL, dokumentowa baza danych, MongoDB
-  pt: NoSQL, base de dados de documentos, MongoDB
-  ro: NoSQL, bază de date documentară, MongoDB
-  sk: NoSQL, dokumentová databáza, MongoDB
-  sl: NoSQL, dokumentna podatkovna baza, MongoDB
-  sv: NoSQL, dokumentdatabas, MongoDB
-  see: database, graph database
+  bg: NoSQL
+  cs: NoSQL
+  da: NoSQL
+  de: NoSQL
+  el: NoSQL
+  en: NoSQL
+  es: NoSQL
+  et: NoSQL
+  fi: NoSQL
+  fr: NoSQL
+  ga: NoSQL
+  hr: NoSQL
+  hu: NoSQL
+  it: NoSQL
+  lt: NoSQL
+  lv: NoSQL
+  mt: NoSQL
+  nl: NoSQL
+  pl: NoSQL
+  pt: NoSQL
+  ro: NoSQL
+  sk: NoSQL
+  sl: NoSQL
+  sv: NoSQL
+  see: database, graph database, MongoDB, document database
+
+MongoDB:
+  bg: MongoDB
+  cs: MongoDB
+  da: MongoDB
+  de: MongoDB
+  el: MongoDB
+  en: MongoDB
+  es: MongoDB
+  et: MongoDB
+  fi: MongoDB
+  fr: MongoDB
+  ga: MongoDB
+  hr: MongoDB
+  hu: MongoDB
+  it: MongoDB
+  lt: MongoDB
+  lv: MongoDB
+  mt: MongoDB
+  nl: MongoDB
+  pl: MongoDB
+  pt: MongoDB
+  ro: MongoDB
+  sk: MongoDB
+  sl: MongoDB
+  sv: MongoDB
+  see: NoSQL database
+
+document database:
+  bg: документна база данни
+  cs: dokumentová databáze
+  da: dokumentdatabase
+  de: Dokumentendatenbank
+  el: βάση δεδομένων εγγράφων
+  en: document database
+  es: base de datos documental
+  et: dokumendipõhine andmebaas
+  fi: dokumenttitietokanta
+  fr: base de données documentaire
+  ga: bunachar doiciméad
+  hr: dokumentna baza podataka
+  hu: dokumentumalapú adatbázis
+  it: database documentale
+  lt: dokumentinė duomenų bazė
+  lv: dokumentu datubāze
+  mt: bażi tad-data tad-dokumenti
+  nl: documentdatabase
+  pl: dokumentowa baza danych
+  pt: base de dados de documentos
+  ro: bază de date documentară
+  sk: dokumentová databáza
+  sl: dokumentna podatkovna baza
+  sv: dokumentdatabas
+  see: NoSQL database
 
 graph database:
-  bg: графова база данни, SPARQL
-  cs: grafová databáze, SPARQL
-  da: grafdatabase, SPARQL
-  de: Graphdatenbank, Triplestore, SPARQL
-  el: βάση δεδομένων γράφων, SPARQL
-  en: graph database, triple store, SPARQL
-  es: base de datos de grafos, SPARQL
-  et: graafandmebaas, SPARQL, graafandmebaasi
-  fi: graafitietokanta, verkkotietokanta, SPARQL
-  fr: base de données orientée graphe, base de graphes, SPARQL
-  ga: bunachar sonraí graif, SPARQL
-  hr: grafovska baza podataka, SPARQL
-  hu: gráfadatbázis, SPARQL
-  it: database a grafo, SPARQL
-  lt: grafų duomenų bazė, SPARQL
-  lv: grafu datubāze, SPARQL
-  mt: bażi tad-data tal-graffi, SPARQL
-  nl: graafdatabase, SPARQL
-  pl: grafowa baza danych, SPARQL
-  pt: base de dados de grafos, SPARQL
-  ro: bază de date de tip graf, SPARQL
-  sk: grafová databáza, SPARQL
-  sl: grafna podatkovna baza, SPARQL
-  sv: grafdatabas, SPARQL
-  see: database, knowledge graph
+  bg: графова база данни
+  cs: grafová databáze
+  da: grafdatabase
+  de: Graphdatenbank
+  el: βάση δεδομένων γράφων
+  en: graph database
+  es: base de datos de grafos
+  et: graafandmebaas, graafandmebaasi
+  fi: graafitietokanta, verkkotietokanta
+  fr: base de données orientée graphe, base de graphes
+  ga: bunachar sonraí graif
+  hr: grafovska baza podataka
+  hu: gráfadatbázis
+  it: database a grafo
+  lt: grafų duomenų bazė
+  lv: grafu datubāze
+  mt: bażi tad-data tal-graffi
+  nl: graafdatabase
+  pl: grafowa baza danych
+  pt: base de dados de grafos
+  ro: bază de date de tip graf
+  sk: grafová databáza
+  sl: grafna podatkovna baza
+  sv: grafdatabas
+  see: database, knowledge graph, SPARQL
+
+SPARQL:
+  bg: SPARQL
+  cs: SPARQL
+  da: SPARQL
+  de: SPARQL
+  el: SPARQL
+  en: SPARQL
+  es: SPARQL
+  et: SPARQL
+  fi: SPARQL
+  fr: SPARQL
+  ga: SPARQL
+  hr: SPARQL
+  hu: SPARQL
+  it: SPARQL
+  lt: SPARQL
+  lv: SPARQL
+  mt: SPARQL
+  nl: SPARQL
+  pl: SPARQL
+  pt: SPARQL
+  ro: SPARQL
+  sk: SPARQL
+  sl: SPARQL
+  sv: SPARQL
+  see: graph database, linked data
 
 managed database:
   bg: управлявана база данни, база данни като услуга, DBaaS
@@ -812,84 +1406,138 @@ database administration:
 
 database query:
   bg: заявка към база данни, заявка за данни
-  cs: databázový dotaz, dotazovací jazyk
-  da: databaseforespørgsel, forespørgselssprog
-  de: Datenbankabfrage, Abfrage, Abfragesprache
-  el: ερώτημα βάσης δεδομένων, γλώσσα ερωτημάτων
-  en: database query, query, query language
-  es: consulta de datos, consulta de base de datos, lenguaje de consulta
-  et: andmebaasipäring, päring, päringukeel, päringukeeled
-  fi: tietokantakysely, kyselykieli
-  fr: requête de base de données, requête de données, langage de requête
-  ga: ceist bhunachair, teanga iarratais
-  hr: upit u bazu podataka, upitni jezik
-  hu: adatbázis-lekérdezés, lekérdezés, lekérdezőnyelv
-  it: interrogazione database, query, linguaggio di interrogazione
-  lt: duomenų bazės užklausa, užklausų kalba
-  lv: datubāzes vaicājums, vaicājumu valoda
+  cs: databázový dotaz
+  da: databaseforespørgsel
+  de: Datenbankabfrage, Abfrage
+  el: ερώτημα βάσης δεδομένων
+  en: database query, query
+  es: consulta de datos, consulta de base de datos
+  et: andmebaasipäring, päring
+  fi: tietokantakysely
+  fr: requête de base de données, requête de données
+  ga: ceist bhunachair
+  hr: upit u bazu podataka
+  hu: adatbázis-lekérdezés, lekérdezés
+  it: interrogazione database, query
+  lt: duomenų bazės užklausa
+  lv: datubāzes vaicājums
   mt: mistoqsija tal-bażi tad-data, query
-  nl: databasequery, zoekopdracht in database, querytaal
-  pl: zapytanie do bazy danych, język zapytań
-  pt: consulta à base de dados, linguagem de consulta
-  ro: interogare bază de date, limbaj de interogare
-  sk: databázový dopyt, dopytovací jazyk
-  sl: poizvedba v podatkovni bazi, poizvedovalni jezik
-  sv: databasfråga, databassökning, frågespråk
-  see: database, relational database
+  nl: databasequery
+  pl: zapytanie do bazy danych
+  pt: consulta à base de dados
+  ro: interogare bază de date
+  sk: databázový dopyt
+  sl: poizvedba v podatkovni bazi
+  sv: databasfråga
+  see: database, relational database, query language
+
+query language:
+  bg: език за заявки
+  cs: dotazovací jazyk
+  da: forespørgselssprog
+  de: Abfragesprache
+  el: γλώσσα ερωτημάτων
+  en: query language
+  es: lenguaje de consulta
+  et: päringukeel, päringukeeled
+  fi: kyselykieli
+  fr: langage de requête
+  ga: teanga iarratais
+  hr: upitni jezik
+  hu: lekérdezőnyelv
+  it: linguaggio di interrogazione
+  lt: užklausų kalba
+  lv: vaicājumu valoda
+  mt: lingwa tal-mistoqsijiet
+  nl: querytaal
+  pl: język zapytań
+  pt: linguagem de consulta
+  ro: limbaj de interogare
+  sk: dopytovací jazyk
+  sl: poizvedovalni jezik
+  sv: frågespråk
+  see: database query, SQL
 
 vector database:
-  bg: векторна база данни, векторно търсене
-  cs: vektorová databáze, vektorové vyhledávání
-  da: vektordatabase, vektorsøgning
+  bg: векторна база данни
+  cs: vektorová databáze
+  da: vektordatabase
   de: Vektordatenbank
-  el: διανυσματική βάση δεδομένων, διανυσματική αναζήτηση
+  el: διανυσματική βάση δεδομένων
   en: vector database, vector store
   es: base de datos vectorial
-  et: vektorandmebaas, vektorotsing, vektorandmebaasi
-  fi: vektoritietokanta, vektorihaku, vektorihaun
+  et: vektorandmebaas, vektorandmebaasi
+  fi: vektoritietokanta
   fr: base de données vectorielle
-  ga: bunachar sonraí veicteoirí, cuardach veicteora
-  hr: vektorska baza podataka, vektorsko pretraživanje
-  hu: vektoradatbázis, vektoros keresés
+  ga: bunachar sonraí veicteoirí
+  hr: vektorska baza podataka
+  hu: vektoradatbázis
   it: database vettoriale
-  lt: vektorinė duomenų bazė, vektorinė paieška
-  lv: vektoru datubāze, vektoru meklēšana
+  lt: vektorinė duomenų bazė
+  lv: vektoru datubāze
   mt: bażi tad-data vettorjali
-  nl: vectordatabase, vectorzoeken
-  pl: wektorowa baza danych, wyszukiwanie wektorowe
-  pt: base de dados vetorial, pesquisa vetorial
-  ro: bază de date vectorială, căutare vectorială
-  sk: vektorová databáza, vektorové vyhľadávanie
-  sl: vektorska podatkovna baza, vektorsko iskanje
-  sv: vektordatabas, vektorsökning
+  nl: vectordatabase
+  pl: wektorowa baza danych
+  pt: base de dados vetorial
+  ro: bază de date vectorială
+  sk: vektorová databáza
+  sl: vektorska podatkovna baza
+  sv: vektordatabas
   see: database, semantic search
 
 time series database:
-  bg: база данни за времеви редове, InfluxDB
-  cs: databáze časových řad, InfluxDB
-  da: tidsseriedatabase, InfluxDB
-  de: Zeitreihendatenbank, InfluxDB
-  el: βάση δεδομένων χρονοσειρών, InfluxDB
-  en: time series database, InfluxDB, TSDB
-  es: base de datos de series temporales, InfluxDB
-  et: aegridade andmebaas, InfluxDB, aegridade andmebaasi
-  fi: aikasarjatietokanta, InfluxDB
-  fr: base de données de séries temporelles, InfluxDB
-  ga: bunachar sonraí amshraithe, InfluxDB
-  hr: baza vremenskih nizova, InfluxDB
-  hu: idősor-adatbázis, InfluxDB
-  it: database di serie temporali, InfluxDB
-  lt: laiko eilučių duomenų bazė, InfluxDB
-  lv: laikrindu datubāze, InfluxDB
-  mt: bażi tad-data tas-serje temporali, InfluxDB
-  nl: tijdreeksdatabase, InfluxDB
-  pl: baza danych szeregów czasowych, InfluxDB
-  pt: base de dados de séries temporais, InfluxDB
-  ro: bază de date pentru serii temporale, InfluxDB
-  sk: databáza časových radov, InfluxDB
-  sl: podatkovna baza časovnih vrst, InfluxDB
-  sv: tidsseriedatabas, InfluxDB
-  see: database, time series
+  bg: база данни за времеви редове
+  cs: databáze časových řad
+  da: tidsseriedatabase
+  de: Zeitreihendatenbank
+  el: βάση δεδομένων χρονοσειρών
+  en: time series database, TSDB
+  es: base de datos de series temporales
+  et: aegridade andmebaas, aegridade andmebaasi
+  fi: aikasarjatietokanta
+  fr: base de données de séries temporelles
+  ga: bunachar sonraí amshraithe
+  hr: baza vremenskih nizova
+  hu: idősor-adatbázis
+  it: database di serie temporali
+  lt: laiko eilučių duomenų bazė
+  lv: laikrindu datubāze
+  mt: bażi tad-data tas-serje temporali
+  nl: tijdreeksdatabase
+  pl: baza danych szeregów czasowych
+  pt: base de dados de séries temporais
+  ro: bază de date pentru serii temporale
+  sk: databáza časových radov
+  sl: podatkovna baza časovnih vrst
+  sv: tidsseriedatabas
+  see: database, time series, InfluxDB
+
+InfluxDB:
+  bg: InfluxDB
+  cs: InfluxDB
+  da: InfluxDB
+  de: InfluxDB
+  el: InfluxDB
+  en: InfluxDB
+  es: InfluxDB
+  et: InfluxDB
+  fi: InfluxDB
+  fr: InfluxDB
+  ga: InfluxDB
+  hr: InfluxDB
+  hu: InfluxDB
+  it: InfluxDB
+  lt: InfluxDB
+  lv: InfluxDB
+  mt: InfluxDB
+  nl: InfluxDB
+  pl: InfluxDB
+  pt: InfluxDB
+  ro: InfluxDB
+  sk: InfluxDB
+  sl: InfluxDB
+  sv: InfluxDB
+  see: time series database
 
 data warehouse:
   bg: склад за данни, хранилище за анализи, DWH, data warehouse
@@ -897,14 +1545,14 @@ data warehouse:
   da: data warehouse, datavarehus
   de: Data Warehouse, Datenlager, DWH
   el: αποθήκη δεδομένων, data warehouse
-  en: data warehouse, data mart, DWH
+  en: data warehouse, DWH
   es: almacén de datos, data warehouse, DWH, datawarehouse
   et: andmeladu, andmeait, andmelao, andmeaidi
   fi: tietovarasto, tietovarastointi, tietovarastoinnin
   fr: entrepôt de données, data warehouse, datawarehouse, DWH
   ga: stóras sonraí, trádstóras sonraí
   hr: skladište podataka, data warehouse, DWH
-  hu: adattárház, adatpiac
+  hu: adattárház
   it: data warehouse, magazzino dati, datawarehouse, DWH
   lt: duomenų sandėlis, duomenų talpykla
   lv: datu noliktava, datu noliktavas
@@ -922,9 +1570,9 @@ data lake:
   bg: езеро от данни, data lake
   cs: datové jezero, data lake
   da: datasø, data lake
-  de: Data Lake, Datensee, Lakehouse
+  de: Data Lake, Datensee
   el: λίμνη δεδομένων, data lake
-  en: data lake, lakehouse
+  en: data lake
   es: lago de datos, data lake
   et: andmejärv, data lake
   fi: dataallas, data lake, tietoallas, dataaltaan, tietoaltaan
@@ -951,18 +1599,18 @@ dataset:
   cs: datová sada, datové sady, soubor dat, dataset
   da: datasæt, ?data, dataset, datasamling
   de: Datensatz, Datensätze, Datenbestand, Dataset, ?Daten
-  el: σύνολο δεδομένων, σύνολα δεδομένων, dataset, στοιχεία, σετ δεδομένων
+  el: σύνολο δεδομένων, σύνολα δεδομένων, dataset, ?στοιχεία, σετ δεδομένων
   en: dataset, data set, datasets
   es: conjunto de datos, conjuntos de datos, dataset, datasets, juego de datos, ?datos
-  et: andmestik, andmekogum, andmestikud, andmekogud, dataset, andmed, dataseti
+  et: andmestik, andmekogum, andmestikud, andmekogud, dataset, ?andmed, dataseti
   fi: tietoaineisto, datajoukko, aineisto, ?data, dataset, datasetti
   fr: jeu de données, jeux de données, ensemble de données, dataset, ?données à télécharger
   ga: tacar sonraí, tacair sonraí, tacair, dataset
   hr: skup podataka, skupovi podataka, dataset, set podataka
   hu: adatkészlet, adathalmaz, adatállomány, ?adat, ?adatok, adatsor, adatkészletek
   it: dataset, insieme di dati, set di dati, datasets
-  lt: duomenų rinkinys, duomenų rinkiniai, dataset, duomenys
-  lv: datu kopa, datu kopas, dati, dataset
+  lt: duomenų rinkinys, duomenų rinkiniai, dataset, ?duomenys
+  lv: datu kopa, datu kopas, ?dati, dataset
   mt: sett ta' data, settijiet ta' data, data, dataset, datasets
   nl: dataset, gegevensset, datasets, databestand, data set, ?gegevens
   pl: zbiór danych, zbiory danych, zestaw danych, dataset
@@ -1001,29 +1649,29 @@ data catalogue:
   see: data portal, metadata, dataset
 
 data portal:
-  bg: портал за данни, портал за отворени данни, data.egov.bg
-  cs: datový portál, portál otevřených dat, data.gov.cz
+  bg: портал за данни, портал за отворени данни
+  cs: datový portál, portál otevřených dat
   da: dataportal, portal for åbne data
-  de: Datenportal, Open-Data-Portal, GovData
+  de: Datenportal, Open-Data-Portal
   el: πύλη δεδομένων, πύλη ανοικτών δεδομένων
-  en: data portal, open data portal, data hub
+  en: data portal, open data portal
   es: portal de datos, portal de datos abiertos
-  et: andmeportaal, avaandmete portaal, andmevärav, avaandmete portaalid, andmeportaali
-  fi: dataportaali, avoimen datan portaali, avoindata.fi
+  et: andmeportaal, avaandmete portaal, avaandmete portaalid, andmeportaali
+  fi: dataportaali, avoimen datan portaali
   fr: portail de données, portail open data, portail opendata
   ga: tairseach sonraí, tairseach sonraí oscailte
-  hr: portal podataka, portal otvorenih podataka, data.gov.hr
+  hr: portal podataka, portal otvorenih podataka
   hu: adatportál, nyílt adatok portálja
   it: portale dati, portale open data
   lt: duomenų portalas, atvirų duomenų portalas
   lv: datu portāls, atvērto datu portāls
   mt: portal tad-data, portal tad-data miftuħa
-  nl: dataportaal, opendataportaal, data.overheid.nl
-  pl: portal danych, portal otwartych danych, dane.gov.pl
+  nl: dataportaal, opendataportaal
+  pl: portal danych, portal otwartych danych
   pt: portal de dados, portal de dados abertos
-  ro: portal de date, portal de date deschise, portaluri de date, data.gov
-  sk: dátový portál, portál otvorených dát, data.gov.sk
-  sl: podatkovni portal, portal odprtih podatkov, OPSI
+  ro: portal de date, portal de date deschise, portaluri de date
+  sk: dátový portál, portál otvorených dát
+  sl: podatkovni portal, portal odprtih podatkov
   sv: dataportal, portal för öppna data
   see: open data, data catalogue, data platform
 
@@ -1055,16 +1703,16 @@ metadata:
   see: data catalogue, data model
 
 data platform:
-  bg: платформа за данни, градска платформа за данни
-  cs: datová platforma, městská datová platforma
+  bg: платформа за данни
+  cs: datová platforma
   da: dataplatform, datahub
-  de: Datenplattform, urbane Datenplattform
+  de: Datenplattform
   el: πλατφόρμα δεδομένων
-  en: data platform, urban data platform
+  en: data platform
   es: plataforma de datos
   et: andmeplatvorm
   fi: data-alusta, tietoalusta
-  fr: plateforme de données, plateforme de données urbaines
+  fr: plateforme de données
   ga: ardán sonraí
   hr: podatkovna platforma, platforma za podatke
   hu: adatplatform, adatplatformok
@@ -1087,8 +1735,8 @@ data management:
   da: datahåndtering
   de: Datenverwaltung, Daten verwalten
   el: διαχείριση δεδομένων, data management, διαχειρίζομαι δεδομένα
-  en: information management, manage data, data administration
-  es: gestión de la información, data management, administración de datos
+  en: manage data, data administration
+  es: data management, administración de datos
   et: andmete haldamine, andmete haldamise
   fi: datanhallinta
   fr: gestion de données, gérer des données, data management
@@ -1109,51 +1757,78 @@ data management:
   see: data governance, data quality, data lifecycle
 
 data strategy:
-  bg: стратегия за данните, политика за данните
+  bg: стратегия за данните
   cs: datová strategie, strategie pro data
   da: datastrategi
-  de: Datenpolitik
-  el: στρατηγική δεδομένων, πολιτική δεδομένων
-  en: data policy
-  es: estrategia de datos, política de datos
-  et: andmestrateegia, andmepoliitika
+  de: Strategie für Daten
+  el: στρατηγική δεδομένων
+  en: strategy for data
+  es: estrategia de datos
+  et: andmestrateegia
   fi: datastrategia, tietostrategia
-  fr: stratégie de données, politique de la donnée
-  ga: straitéis sonraí, beartas sonraí
+  fr: stratégie de données
+  ga: straitéis sonraí
   hr: podatkovna strategija, strategija za podatke
-  hu: adatstratégia, adatpolitika, adatstratégiák, adatpolitikai
+  hu: adatstratégia, adatstratégiák
   it: strategia dei dati, strategia sui dati
-  lt: duomenų strategija, duomenų politika
-  lv: datu stratēģija, datu politika
+  lt: duomenų strategija
+  lv: datu stratēģija
   mt: strateġija tad-data, strateġija dwar id-data
-  nl: datastrategie, databeleid
-  pl: strategia danych, polityka danych
-  pt: estratégia de dados, política de dados
+  nl: datastrategie
+  pl: strategia danych
+  pt: estratégia de dados
   ro: strategie de date, strategie privind datele
   sk: dátová stratégia, stratégia údajov
   sl: podatkovna strategija, strategija za podatke
-  sv: datastrategi, datapolicy
-  see: data governance, IT strategy
+  sv: datastrategi
+  see: data governance, IT strategy, data policy
+
+data policy:
+  bg: политика за данните
+  cs: datová politika
+  da: datapolitik
+  de: Datenpolitik
+  el: πολιτική δεδομένων
+  en: data policy
+  es: política de datos
+  et: andmepoliitika
+  fi: datapolitiikka
+  fr: politique de la donnée
+  ga: beartas sonraí
+  hr: podatkovna politika
+  hu: adatpolitika, adatpolitikai
+  it: politica dei dati
+  lt: duomenų politika
+  lv: datu politika
+  mt: politika tad-data
+  nl: databeleid
+  pl: polityka danych
+  pt: política de dados
+  ro: politica datelor
+  sk: dátová politika
+  sl: podatkovna politika
+  sv: datapolicy
+  see: data strategy, data governance
 
 data steward:
   bg: стюард на данни, отговорник за данни
   cs: datový kurátor, správce dat, data steward
-  da: data steward, dataejer
-  de: Data Steward, Datenkurator, Dateneigner
+  da: data steward
+  de: Data Steward, Datenkurator
   el: επιμελητής δεδομένων, data steward
-  en: data steward, chief data officer, data owner
+  en: data steward
   es: custodio de datos, responsable de datos, data steward
-  et: andmehaldur, andmejuht
+  et: andmehaldur
   fi: datavastaava, tietovastaava, data steward
-  fr: intendant des données, administrateur des données, chief data officer
-  ga: maor sonraí, príomhoifigeach sonraí
+  fr: intendant des données, administrateur des données
+  ga: maor sonraí
   hr: upravitelj podataka, skrbnik podataka
   hu: adatgazda, adatfelelős
   it: responsabile dei dati, data steward
   lt: duomenų prižiūrėtojas, duomenų patikėtinis
   lv: datu kurators, datu pārvaldnieks
-  mt: data steward, uffiċjal ewlieni tad-data
-  nl: datasteward, chief data officer
+  mt: data steward
+  nl: datasteward
   pl: opiekun danych, steward danych, kustosz danych
   pt: curador de dados, gestor de dados, data steward
   ro: custode de date, responsabil cu datele
@@ -1166,26 +1841,26 @@ data model:
   bg: модел на данни, модел на данните, схема на данните
   cs: datový model, datové schéma
   da: datamodel, dataskema
-  de: Datenmodell, Datenschema, Datenstruktur
+  de: Datenmodell, Datenschema
   el: μοντέλο δεδομένων, σχήμα δεδομένων
-  en: data model, data schema, data structure, data modelling
-  es: modelo de datos, esquema de datos, estructura de datos
-  et: andmemudel, andmeskeem, andmestruktuur, andmemudeli
-  fi: tietomalli, tietorakenne, tietorakenteen
-  fr: modèle de données, schéma de données, structure de données
+  en: data model, data schema, data modelling
+  es: modelo de datos, esquema de datos
+  et: andmemudel, andmeskeem, andmemudeli
+  fi: tietomalli
+  fr: modèle de données, schéma de données
   ga: samhail sonraí, scéimre sonraí
   hr: model podataka, podatkovni model, shema podataka
-  hu: adatmodell, adatséma, adatszerkezet, adatszerkezetek
-  it: modello dati, schema dei dati, struttura dati
-  lt: duomenų modelis, duomenų schema, duomenų struktūra
-  lv: datu modelis, datu shēma, datu struktūra
+  hu: adatmodell, adatséma
+  it: modello dati, schema dei dati
+  lt: duomenų modelis, duomenų schema
+  lv: datu modelis, datu shēma
   mt: mudell tad-data, skema tad-data
-  nl: datamodel, gegevensmodel, datastructuur
-  pl: model danych, schemat danych, struktura danych, schemat, modelowanie danych
-  pt: modelo de dados, esquema de dados, estrutura de dados
-  ro: model de date, schemă de date, structură de date
-  sk: dátový model, dátová schéma, dátová štruktúra
-  sl: podatkovni model, shema podatkov, podatkovna struktura
+  nl: datamodel, gegevensmodel
+  pl: model danych, schemat danych, modelowanie danych
+  pt: modelo de dados, esquema de dados
+  ro: model de date, schemă de date
+  sk: dátový model, dátová schéma
+  sl: podatkovni model, shema podatkov
   sv: datamodell, informationsmodell, dataschema
   see: metadata, data dictionary, ontology
 
@@ -1195,7 +1870,7 @@ data dictionary:
   da: dataordbog, datadefinition
   de: Data Dictionary, Datenwörterbuch, Datenfeldbeschreibung
   el: λεξικό δεδομένων
-  en: data dictionary, business glossary, field description
+  en: data dictionary, field description
   es: diccionario de datos
   et: andmesõnastik
   fi: tietosanasto, tietohakemisto
@@ -1218,111 +1893,219 @@ data dictionary:
 
 master data:
   bg: основни данни, мастър данни, нормативно-справочна информация
-  cs: kmenová data, řízení kmenových dat
+  cs: kmenová data
   da: stamdata, masterdata, grunddata
-  de: Stammdaten, Stammdatenmanagement, Stammdatenverwaltung
+  de: Stammdaten
   el: κύρια δεδομένα, βασικά δεδομένα
-  en: master data, master data management, reference data
-  es: datos maestros, gestión de datos maestros, datos de referencia
+  en: master data
+  es: datos maestros
   et: põhiandmed, alusandmed
   fi: ydintieto, master data, perustiedot, ydintiedon
-  fr: données de référence, gestion des données de référence, données maîtres, référentiel de données, référentiels
-  ga: máistirshonraí, sonraí tagartha
-  hr: matični podaci, referentni podaci
-  hu: törzsadatok, törzsadatkezelés
+  fr: données de référence, données maîtres, référentiel de données, référentiels
+  ga: máistirshonraí
+  hr: matični podaci
+  hu: törzsadatok
   it: dati anagrafici, dati master, master data
   lt: pagrindiniai duomenys, pamatiniai duomenys
-  lv: pamatdati, pamatdatu pārvaldība
-  mt: data ewlenija, data ta' referenza
-  nl: stamgegevens, masterdata, referentiegegevens
-  pl: dane podstawowe, dane referencyjne, dane główne
-  pt: dados mestres, dados de referência
-  ro: date master, date de referință
-  sk: kmeňové dáta, kmeňové údaje, referenčné údaje
-  sl: matični podatki, glavni podatki, referenčni podatki
-  sv: masterdata, grunddata, referensdata
-  see: data management, base register
+  lv: pamatdati
+  mt: data ewlenija
+  nl: stamgegevens, masterdata
+  pl: dane podstawowe, dane główne
+  pt: dados mestres
+  ro: date master
+  sk: kmeňové dáta, kmeňové údaje
+  sl: matični podatki, glavni podatki
+  sv: masterdata, grunddata
+  see: data management, base register, master data management
+
+master data management:
+  bg: управление на основни данни
+  cs: řízení kmenových dat
+  da: stamdatastyring
+  de: Stammdatenmanagement, Stammdatenverwaltung
+  el: διαχείριση κύριων δεδομένων
+  en: master data management
+  es: gestión de datos maestros
+  et: põhiandmete haldus
+  fi: ydintiedon hallinta
+  fr: gestion des données de référence
+  ga: bainistíocht máistirshonraí
+  hr: upravljanje matičnim podacima
+  hu: törzsadatkezelés
+  it: gestione dei dati master
+  lt: pagrindinių duomenų valdymas
+  lv: pamatdatu pārvaldība
+  mt: ġestjoni tad-data ewlenija
+  nl: masterdatamanagement
+  pl: zarządzanie danymi podstawowymi
+  pt: gestão de dados mestres
+  ro: managementul datelor master
+  sk: správa kmeňových dát
+  sl: upravljanje matičnih podatkov
+  sv: masterdatahantering
+  see: master data
 
 base register:
-  bg: основен регистър, базов регистър, публичен регистър, регистър, регистри, публични регистри
-  cs: základní registr, veřejný rejstřík, základní registry, rejstřík, registr
-  da: grunddataregister, basisregister, offentligt register, grunddataregistre, basisregistre
-  de: Basisregister, öffentliches Register, Register, Registermodernisierung, ?Verzeichnis
-  el: βασικό μητρώο, δημόσιο μητρώο
-  en: base register, base registry, public register, registry
-  es: registro base, registro público
-  et: põhiregister, alusregister, riiklik register
-  fi: perusrekisteri, julkinen rekisteri
-  fr: registre de base, registre public, répertoire national
-  ga: bunchlár, clár poiblí
-  hr: temeljni registar, osnovni registar, javni registar, registar, registri, javni registri
-  hu: alapnyilvántartás, közhiteles nyilvántartás
-  it: registro di base, registro pubblico, banca dati nazionale
-  lt: pagrindinis registras, viešasis registras, valstybės registras
-  lv: pamatreģistrs, publiskais reģistrs, valsts reģistrs
+  bg: основен регистър, базов регистър
+  cs: základní registr, základní registry
+  da: grunddataregister, basisregister, grunddataregistre, basisregistre
+  de: Basisregister
+  el: βασικό μητρώο
+  en: base register, base registry
+  es: registro base
+  et: põhiregister, alusregister
+  fi: perusrekisteri
+  fr: registre de base, répertoire national
+  ga: bunchlár
+  hr: temeljni registar, osnovni registar
+  hu: alapnyilvántartás
+  it: registro di base, banca dati nazionale
+  lt: pagrindinis registras
+  lv: pamatreģistrs
   mt: reġistru bażi
-  nl: basisregistratie, openbaar register, basisregistraties
-  pl: rejestr podstawowy, rejestr publiczny, rejestr państwowy, rejestr
-  pt: registo de base, registo público
-  ro: registru de bază, registru public
-  sk: základný register, referenčný register, verejný register, ?register, registre
-  sl: temeljni register, javni register, osnovni register, register, registri, javni registri
-  sv: basregister, offentligt register, grunddataregister
-  see: master data, database
+  nl: basisregistratie, basisregistraties
+  pl: rejestr podstawowy
+  pt: registo de base
+  ro: registru de bază
+  sk: základný register, referenčný register
+  sl: temeljni register, osnovni register
+  sv: basregister, grunddataregister
+  see: master data, database, public register
+
+public register:
+  bg: публичен регистър, регистър, регистри, публични регистри
+  cs: veřejný rejstřík, rejstřík, registr
+  da: offentligt register
+  de: öffentliches Register, Register
+  el: δημόσιο μητρώο
+  en: public register, registry
+  es: registro público
+  et: riiklik register
+  fi: julkinen rekisteri
+  fr: registre public
+  ga: clár poiblí
+  hr: javni registar, registar, registri, javni registri
+  hu: közhiteles nyilvántartás
+  it: registro pubblico
+  lt: viešasis registras, valstybės registras
+  lv: publiskais reģistrs, valsts reģistrs
+  mt: reġistru uffiċjali
+  nl: openbaar register
+  pl: rejestr publiczny, rejestr państwowy, rejestr
+  pt: registo público
+  ro: registru public
+  sk: verejný register, ?register, registre
+  sl: javni register, register, registri, javni registri
+  sv: offentligt register
+  see: base register
 
 data integration:
-  bg: интеграция на данни, ETL
-  cs: datová integrace, integrace dat, ETL
-  da: dataintegration, ETL
-  de: Datenintegration, ETL, Datenzusammenführung
-  el: ενοποίηση δεδομένων, ολοκλήρωση δεδομένων, ETL
-  en: data integration, ETL, ELT
-  es: integración de datos, ETL
-  et: andmete integreerimine, andmeintegratsioon, ETL, andmete integreerimise
-  fi: tietojen integrointi, dataintegraatio, ETL
-  fr: intégration de données, ETL
-  ga: comhtháthú sonraí, ETL
-  hr: integracija podataka, ETL
-  hu: adatintegráció, ETL
-  it: integrazione dei dati, integrazione dati, ETL
-  lt: duomenų integravimas, duomenų integracija, ETL
-  lv: datu integrācija, ETL
-  mt: integrazzjoni tad-data, ETL
-  nl: data-integratie, gegevensintegratie, ETL
-  pl: integracja danych, ETL, łączenie źródeł danych
-  pt: integração de dados, ETL
-  ro: integrarea datelor, ETL
-  sk: integrácia dát, dátová integrácia, ETL
-  sl: integracija podatkov, povezovanje podatkov, ETL
-  sv: dataintegration, ETL
-  see: data pipeline, data warehouse, system integration
+  bg: интеграция на данни
+  cs: datová integrace, integrace dat
+  da: dataintegration
+  de: Datenintegration, Datenzusammenführung
+  el: ενοποίηση δεδομένων, ολοκλήρωση δεδομένων
+  en: data integration
+  es: integración de datos
+  et: andmete integreerimine, andmeintegratsioon, andmete integreerimise
+  fi: tietojen integrointi, dataintegraatio
+  fr: intégration de données
+  ga: comhtháthú sonraí
+  hr: integracija podataka
+  hu: adatintegráció
+  it: integrazione dei dati, integrazione dati
+  lt: duomenų integravimas, duomenų integracija
+  lv: datu integrācija
+  mt: integrazzjoni tad-data
+  nl: data-integratie, gegevensintegratie
+  pl: integracja danych, łączenie źródeł danych
+  pt: integração de dados
+  ro: integrarea datelor
+  sk: integrácia dát, dátová integrácia
+  sl: integracija podatkov, povezovanje podatkov
+  sv: dataintegration
+  see: data pipeline, data warehouse, system integration, ETL
+
+ETL:
+  bg: ETL
+  cs: ETL
+  da: ETL
+  de: ETL
+  el: ETL
+  en: ETL
+  es: ETL
+  et: ETL
+  fi: ETL
+  fr: ETL
+  ga: ETL
+  hr: ETL
+  hu: ETL
+  it: ETL
+  lt: ETL
+  lv: ETL
+  mt: ETL
+  nl: ETL
+  pl: ETL
+  pt: ETL
+  ro: ETL
+  sk: ETL
+  sl: ETL
+  sv: ETL
+  see: data integration, data pipeline
 
 data pipeline:
-  bg: поток за обработка на данни, инженеринг на данни
-  cs: datová pipeline, datové inženýrství
-  da: datapipeline, data engineering
-  de: Datenpipeline, Data Engineering, Datenfluss
-  el: αγωγός δεδομένων, μηχανική δεδομένων
-  en: data pipeline, data engineering, data flow
-  es: canalización de datos, ingeniería de datos, flujo de datos, data engineer, data engineering
-  et: andmekonveier, andmetehnika, andmevoog
-  fi: dataputki, datatekniikka, tietovirta
-  fr: pipeline de données, ingénierie des données, data engineer, data engineering
-  ga: píblíne sonraí, innealtóireacht sonraí
-  hr: podatkovni cjevovod, podatkovno inženjerstvo
-  hu: adatcsővezeték, adatfolyamat, data engineering, adatfolyamatok
-  it: pipeline di dati, ingegneria dei dati, data engineer, data engineering
-  lt: duomenų konvejeris, duomenų inžinerija, duomenų srautas
-  lv: datu konveijers, datu inženierija, datu plūsma
-  mt: pipeline tad-data, inġinerija tad-data
-  nl: datapijplijn, data-engineering, gegevensstroom
-  pl: potok danych, inżynieria danych, przepływ danych
-  pt: pipeline de dados, engenharia de dados, fluxo de dados, data engineer, data engineering
-  ro: conductă de date, ingineria datelor, flux de date, data engineer, data engineering
-  sk: dátový tok, dátové inžinierstvo, dátová pipeline
-  sl: podatkovni cevovod, podatkovno inženirstvo, podatkovni tok
-  sv: datapipeline, data engineering
-  see: data integration, data processing, data streaming
+  bg: поток за обработка на данни
+  cs: datová pipeline
+  da: datapipeline
+  de: Datenpipeline
+  el: αγωγός δεδομένων
+  en: data pipeline
+  es: canalización de datos
+  et: andmekonveier
+  fi: dataputki
+  fr: pipeline de données
+  ga: píblíne sonraí
+  hr: podatkovni cjevovod
+  hu: adatcsővezeték, adatfolyamat, adatfolyamatok
+  it: pipeline di dati
+  lt: duomenų konvejeris
+  lv: datu konveijers
+  mt: pipeline tad-data
+  nl: datapijplijn
+  pl: potok danych
+  pt: pipeline de dados
+  ro: conductă de date
+  sk: dátový tok, dátová pipeline
+  sl: podatkovni cevovod
+  sv: datapipeline
+  see: data integration, data processing, data streaming, data engineering
+
+data engineering:
+  bg: инженеринг на данни, инженер по данни
+  cs: datové inženýrství, datový inženýr
+  da: data engineering
+  de: Data Engineering, Dateningenieur
+  el: μηχανική δεδομένων
+  en: data engineering, data engineer
+  es: data engineering, ingeniería de datos, ingeniero de datos
+  et: andmetehnika, andmeinsener
+  fi: datatekniikka, datainsinööri
+  fr: data engineering, ingénierie des données, ingénieur données
+  ga: innealtóireacht sonraí
+  hr: podatkovno inženjerstvo, podatkovni inženjer
+  hu: data engineering, adatmérnök
+  it: data engineering, ingegneria dei dati, ingegnere dei dati
+  lt: duomenų inžinerija
+  lv: datu inženierija
+  mt: inġinerija tad-data
+  nl: data-engineering, data-engineer
+  pl: inżynieria danych, inżynier danych
+  pt: data engineering, engenharia de dados, engenheiro de dados
+  ro: data engineering, ingineria datelor
+  sk: dátové inžinierstvo, dátový inžinier
+  sl: podatkovno inženirstvo, podatkovni inženir
+  sv: data engineering, dataingenjör
+  see: data pipeline, data consulting
 
 data streaming:
   bg: поточни данни, стрийминг на данни
@@ -1362,7 +2145,7 @@ real-time data:
   et: reaalajaandmed, reaalajas andmed
   fi: reaaliaikainen data, reaaliaikaiset tiedot
   fr: données en temps réel
-  ga: sonraí fíor-ama, fíor-am
+  ga: sonraí fíor-ama
   hr: podaci u stvarnom vremenu, podaci uživo
   hu: valós idejű adatok
   it: dati in tempo reale
@@ -1382,7 +2165,7 @@ raw data:
   bg: сурови данни, необработени данни
   cs: surová data, hrubá data, nezpracovaná data
   da: rådata
-  de: Rohdaten, Einzeldaten
+  de: Rohdaten
   el: πρωτογενή δεδομένα, ανεπεξέργαστα δεδομένα
   en: raw data, unprocessed data
   es: datos brutos, datos sin procesar, datos crudos
@@ -1408,7 +2191,7 @@ raw data:
 data migration:
   bg: миграция на данни, прехвърляне на данни към нова система
   cs: migrace dat, datová migrace
-  da: datamigrering, datakonvertering
+  da: datamigrering
   de: Datenmigration, Datenübernahme
   el: μετάπτωση δεδομένων, μετεγκατάσταση δεδομένων
   en: data migration, database migration
@@ -1438,7 +2221,7 @@ data transfer:
   da: dataoverførsel, datatransmission, overføre data, sende data
   de: Datenübertragung, Datentransfer, Datenübermittlung, Daten übertragen, Daten senden
   el: μεταφορά δεδομένων, διαβίβαση δεδομένων, μεταφορά στοιχείων
-  en: data transfer, data transmission, data egress
+  en: data transfer, data transmission
   es: transferencia de datos, transmisión de datos, transferir datos, envío de datos
   et: andmeedastus, andmete edastamine, andmete ülekanne, andmete edastamise, andmete ülekande
   fi: tiedonsiirto, datansiirto, siirtää tietoja, tiedonsiirron, datansiirron
@@ -1460,31 +2243,58 @@ data transfer:
   see: data exchange, file transfer
 
 data exchange:
-  bg: обмен на данни, електронен обмен на данни, EDI
-  cs: výměna dat, elektronická výměna dat, EDI, vyměňovat data
-  da: dataudveksling, elektronisk dataudveksling, EDI, udveksle data
-  de: Datenaustausch, elektronischer Datenaustausch, EDI, Daten austauschen
-  el: ανταλλαγή δεδομένων, ηλεκτρονική ανταλλαγή δεδομένων, EDI
-  en: data exchange, electronic data interchange, EDI
-  es: intercambio de datos, intercambio electrónico de datos, EDI
-  et: andmevahetus, elektrooniline andmevahetus
-  fi: tiedonvaihto, tietojenvaihto, palveluväylä, EDI, vaihtaa tietoja, tiedonvaihdon, tietojenvaihdon
-  fr: échange de données, échanges de données informatisés, EDI
-  ga: malartú sonraí, idirmhalartú leictreonach sonraí, EDI
-  hr: razmjena podataka, elektronička razmjena podataka, EDI
-  hu: adatcsere, elektronikus adatcsere, EDI, adatcserék
-  it: scambio di dati, scambio dati, EDI
-  lt: keitimasis duomenimis, duomenų mainai, EDI
-  lv: datu apmaiņa, elektroniskā datu apmaiņa, EDI
-  mt: skambju tad-data, skambju ta' data, EDI
-  nl: gegevensuitwisseling, data-uitwisseling, EDI, gegevens uitwisselen
-  pl: wymiana danych, elektroniczna wymiana danych, EDI, wymieniać dane
-  pt: intercâmbio de dados, troca de dados, EDI
-  ro: schimb de date, schimb electronic de date, EDI
-  sk: výmena údajov, výmena dát, EDI
-  sl: izmenjava podatkov, elektronska izmenjava podatkov, EDI
-  sv: datautbyte, informationsutbyte, EDI, utbyta data
-  see: data sharing, interoperability, data transfer
+  bg: обмен на данни
+  cs: výměna dat, vyměňovat data
+  da: dataudveksling, udveksle data
+  de: Datenaustausch, Daten austauschen
+  el: ανταλλαγή δεδομένων
+  en: data exchange
+  es: intercambio de datos
+  et: andmevahetus
+  fi: tiedonvaihto, tietojenvaihto, vaihtaa tietoja, tiedonvaihdon, tietojenvaihdon
+  fr: échange de données
+  ga: malartú sonraí
+  hr: razmjena podataka
+  hu: adatcsere, adatcserék
+  it: scambio di dati, scambio dati
+  lt: keitimasis duomenimis, duomenų mainai
+  lv: datu apmaiņa
+  mt: skambju tad-data, skambju ta' data
+  nl: gegevensuitwisseling, data-uitwisseling, gegevens uitwisselen
+  pl: wymiana danych, wymieniać dane
+  pt: intercâmbio de dados, troca de dados
+  ro: schimb de date
+  sk: výmena údajov, výmena dát
+  sl: izmenjava podatkov
+  sv: datautbyte, informationsutbyte, utbyta data
+  see: data sharing, interoperability, data transfer, electronic data interchange
+
+electronic data interchange:
+  bg: EDI, електронен обмен на данни
+  cs: EDI, elektronická výměna dat
+  da: EDI, elektronisk dataudveksling
+  de: EDI, elektronischer Datenaustausch
+  el: EDI, ηλεκτρονική ανταλλαγή δεδομένων
+  en: EDI, electronic data interchange
+  es: EDI, intercambio electrónico de datos
+  et: elektrooniline andmevahetus, EDI
+  fi: EDI
+  fr: EDI, échanges de données informatisés
+  ga: EDI, idirmhalartú leictreonach sonraí
+  hr: EDI, elektronička razmjena podataka
+  hu: EDI, elektronikus adatcsere
+  it: EDI
+  lt: EDI
+  lv: EDI, elektroniskā datu apmaiņa
+  mt: EDI
+  nl: EDI
+  pl: EDI, elektroniczna wymiana danych
+  pt: EDI
+  ro: EDI, schimb electronic de date
+  sk: EDI
+  sl: EDI, elektronska izmenjava podatkov
+  sv: EDI
+  see: data exchange
 
 data sharing:
   bg: споделяне на данни, съвместно ползване на данни, споделям данни, data sharing
@@ -1544,9 +2354,9 @@ data space connector:
   bg: конектор за пространство на данни
   cs: konektor datového prostoru, EDC
   da: dataspace-connector, EDC
-  de: Datenraum-Konnektor, Konnektor, EDC
+  de: Datenraum-Konnektor, ?Konnektor, EDC
   el: συνδετήρας χώρου δεδομένων, EDC
-  en: data space connector, dataspace connector, EDC, IDS connector
+  en: data space connector, dataspace connector, EDC
   es: conector de espacio de datos, EDC
   et: andmeruumi konnektor, EDC
   fi: data-avaruuden liitin, EDC
@@ -1571,9 +2381,9 @@ data intermediary:
   bg: услуга за посредничество на данни, посредник на данни
   cs: zprostředkovatel dat
   da: dataformidler, dataformidlingstjeneste
-  de: Datenvermittler, Datentreuhand
+  de: Datenvermittler
   el: διαμεσολαβητής δεδομένων, υπηρεσίες διαμεσολάβησης δεδομένων
-  en: data intermediation service, data trust
+  en: data intermediation service
   es: intermediario de datos, servicio de intermediación de datos
   et: andmevahendaja
   fi: datan välittäjä
@@ -1586,7 +2396,7 @@ data intermediary:
   lv: datu starpnieks, datu starpniecības pakalpojums
   mt: intermedjarju tad-data, servizz ta' intermedjazzjoni tad-data
   nl: databemiddelaar, gegevensmakelaar
-  pl: pośrednik danych, usługa pośrednictwa danych, powiernik danych
+  pl: pośrednik danych, usługa pośrednictwa danych
   pt: intermediário de dados, serviço de intermediação de dados
   ro: intermediar de date, serviciu de intermediere de date
   sk: sprostredkovateľ údajov, sprostredkovanie údajov
@@ -1595,112 +2405,166 @@ data intermediary:
   see: data sharing, data marketplace
 
 data marketplace:
-  bg: пазар на данни, борса за данни, купуване на данни
-  cs: tržiště dat, datové tržiště, koupit data
+  bg: пазар на данни, борса за данни
+  cs: tržiště dat, datové tržiště
   da: datamarkedsplads
-  de: Datenmarktplatz, Datenmarkt, Daten kaufen
+  de: Datenmarktplatz, Datenmarkt
   el: αγορά δεδομένων
-  en: data marketplace, data market, buy data
-  es: mercado de datos, compra de datos
+  en: data marketplace, data market
+  es: mercado de datos
   et: andmeturg, andmete turuplats, andmeturu, andmete turuplatsi
   fi: datamarkkinapaikka, datakauppa
-  fr: place de marché de données, marché des données, bourse de données, acheter des données, data marketplace
+  fr: place de marché de données, marché des données, bourse de données, data marketplace
   ga: margadh sonraí
-  hr: tržište podataka, podatkovna tržnica, kupiti podatke
+  hr: tržište podataka, podatkovna tržnica
   hu: adatpiactér, adatpiaci platform
   it: mercato dei dati, marketplace di dati
   lt: duomenų rinka, duomenų prekyvietė, duomenų prekyviečių
   lv: datu tirgus, datu tirdzniecības vieta
   mt: suq tad-data
   nl: datamarktplaats, datamarkt
-  pl: rynek danych, platforma handlu danymi, kupić dane, giełda danych
+  pl: rynek danych, platforma handlu danymi, giełda danych
   pt: mercado de dados
   ro: piață de date
-  sk: trhovisko údajov, dátové trhovisko, kúpiť dáta
-  sl: podatkovna tržnica, trg podatkov, kupiti podatke
+  sk: trhovisko údajov, dátové trhovisko
+  sl: podatkovna tržnica, trg podatkov
   sv: datamarknadsplats, datamarknad
   see: data product, data provider, digital marketplace
 
 data provider:
-  bg: доставчик на данни, източник на данни
-  cs: poskytovatel dat, zdroj dat
-  da: dataleverandør, datakilde
-  de: Datenanbieter, Datenlieferant, Datenquelle
-  el: πάροχος δεδομένων, πηγή δεδομένων
-  en: data provider, data supplier, data source
-  es: proveedor de datos, fuente de datos
-  et: andmepakkuja, andmeallikas
-  fi: datan tarjoaja, tietolähde, tiedontuottaja, tietolähteen
-  fr: fournisseur de données, source de données, producteur de données
+  bg: доставчик на данни
+  cs: poskytovatel dat
+  da: dataleverandør
+  de: Datenanbieter, Datenlieferant
+  el: πάροχος δεδομένων
+  en: data provider, data supplier
+  es: proveedor de datos
+  et: andmepakkuja
+  fi: datan tarjoaja, tiedontuottaja
+  fr: fournisseur de données, producteur de données
   ga: soláthraí sonraí
-  hr: pružatelj podataka, izvor podataka
-  hu: adatszolgáltató, adatforrás
-  it: fornitore di dati, fonte dei dati, fonte dati
-  lt: duomenų teikėjas, duomenų šaltinis
-  lv: datu sniedzējs, datu avots
-  mt: fornitur tad-data, sors tad-data
-  nl: dataleverancier, gegevensleverancier, databron, gegevensbron
-  pl: dostawca danych, źródło danych
-  pt: fornecedor de dados, fonte de dados
-  ro: furnizor de date, sursă de date
-  sk: poskytovateľ údajov, zdroj údajov
-  sl: ponudnik podatkov, vir podatkov
-  sv: dataleverantör, datakälla
-  see: data sharing, data publication
+  hr: pružatelj podataka
+  hu: adatszolgáltató
+  it: fornitore di dati
+  lt: duomenų teikėjas
+  lv: datu sniedzējs
+  mt: fornitur tad-data
+  nl: dataleverancier, gegevensleverancier
+  pl: dostawca danych
+  pt: fornecedor de dados
+  ro: furnizor de date
+  sk: poskytovateľ údajov
+  sl: ponudnik podatkov
+  sv: dataleverantör
+  see: data sharing, data publication, data source
+
+data source:
+  bg: източник на данни
+  cs: zdroj dat
+  da: datakilde
+  de: Datenquelle
+  el: πηγή δεδομένων
+  en: data source
+  es: fuente de datos
+  et: andmeallikas
+  fi: tietolähde, tietolähteen
+  fr: source de données
+  ga: foinse faisnéise
+  hr: izvor podataka
+  hu: adatforrás
+  it: fonte dei dati, fonte dati
+  lt: duomenų šaltinis
+  lv: datu avots
+  mt: sors tad-data
+  nl: databron, gegevensbron
+  pl: źródło danych
+  pt: fonte de dados
+  ro: sursă de date
+  sk: zdroj údajov
+  sl: vir podatkov
+  sv: datakälla
+  see: data provider
 
 data product:
-  bg: продукт от данни, данни като услуга
-  cs: datový produkt, data jako služba, data mesh
-  da: dataprodukt, data som tjeneste
-  de: Datenprodukt, Daten als Dienst, Data Mesh
-  el: προϊόν δεδομένων, δεδομένα ως υπηρεσία
-  en: data product, data as a service, data mesh
-  es: producto de datos, datos como servicio
-  et: andmetoode, andmed teenusena, andmetooted
-  fi: datatuote, data palveluna
-  fr: produit de données, données en tant que service, data mesh
-  ga: táirge sonraí, sonraí mar sheirbhís
-  hr: podatkovni proizvod, podaci kao usluga
-  hu: adattermék, adat mint szolgáltatás
-  it: prodotto di dati, dati come servizio, data mesh
-  lt: duomenų produktas, duomenys kaip paslauga
-  lv: datu produkts, dati kā pakalpojums
-  mt: prodott tad-data, data bħala servizz
-  nl: dataproduct, data als dienst
-  pl: produkt danych, dane jako usługa
-  pt: produto de dados, dados como serviço
-  ro: produs de date, date ca serviciu
-  sk: dátový produkt, údaje ako služba
-  sl: podatkovni produkt, podatki kot storitev
-  sv: dataprodukt, data som tjänst
-  see: data marketplace, dataset
+  bg: продукт от данни
+  cs: datový produkt
+  da: dataprodukt
+  de: Datenprodukt
+  el: προϊόν δεδομένων
+  en: data product
+  es: producto de datos
+  et: andmetoode, andmetooted
+  fi: datatuote
+  fr: produit de données
+  ga: táirge sonraí
+  hr: podatkovni proizvod
+  hu: adattermék
+  it: prodotto di dati
+  lt: duomenų produktas
+  lv: datu produkts
+  mt: prodott tad-data
+  nl: dataproduct
+  pl: produkt danych
+  pt: produto de dados
+  ro: produs de date
+  sk: dátový produkt
+  sl: podatkovni produkt
+  sv: dataprodukt
+  see: data marketplace, dataset, data as a service
+
+data as a service:
+  bg: данни като услуга
+  cs: data jako služba
+  da: data som tjeneste
+  de: Daten als Dienst
+  el: δεδομένα ως υπηρεσία
+  en: data as a service
+  es: datos como servicio
+  et: andmed teenusena
+  fi: data palveluna
+  fr: données en tant que service
+  ga: sonraí mar sheirbhís
+  hr: podaci kao usluga
+  hu: adat mint szolgáltatás
+  it: dati come servizio
+  lt: duomenys kaip paslauga
+  lv: dati kā pakalpojums
+  mt: data bħala servizz
+  nl: data als dienst
+  pl: dane jako usługa
+  pt: dados como serviço
+  ro: date ca serviciu
+  sk: údaje ako služba
+  sl: podatki kot storitev
+  sv: data som tjänst
+  see: data product
 
 data economy:
-  bg: икономика на данните, основана на данни
+  bg: икономика на данните
   cs: datová ekonomika, hospodářství založené na datech
   da: dataøkonomi
   de: Datenwirtschaft, Datenökonomie
   el: οικονομία των δεδομένων, οικονομία δεδομένων
-  en: data economy, data value, data monetisation
-  es: economía de los datos, economía del dato, monetización de datos
+  en: data economy
+  es: economía de los datos, economía del dato
   et: andmemajandus
   fi: datatalous, datatalouden
-  fr: économie de la donnée, économie des données, valorisation des données
+  fr: économie de la donnée, économie des données
   ga: geilleagar sonraí
   hr: podatkovno gospodarstvo, ekonomija podataka
   hu: adatgazdaság, adatvezérelt gazdaság
-  it: economia dei dati, valorizzazione dei dati
+  it: economia dei dati
   lt: duomenų ekonomika
   lv: datu ekonomika
   mt: ekonomija tad-data
-  nl: data-economie, datawaarde
+  nl: data-economie
   pl: gospodarka oparta na danych, gospodarka danych
   pt: economia dos dados, economia de dados
   ro: economia datelor, economie bazată pe date
   sk: dátové hospodárstvo, dátová ekonomika
   sl: podatkovno gospodarstvo, podatkovna ekonomija
   sv: dataekonomi
-  see: data marketplace, data sharing
+  see: data marketplace, data sharing, data monetisation
 
 data altruism:
   bg: алтруизъм по отношение на данните, даряване на данни
@@ -1730,58 +2594,112 @@ data altruism:
   see: data sharing, data intermediary
 
 data access:
-  bg: достъп до данни, искане за данни
-  cs: přístup k datům, žádost o data
+  bg: достъп до данни
+  cs: přístup k datům
   da: dataadgang, adgang til data
-  de: Datenzugang, Datenzugriff, Datenanfrage
-  el: πρόσβαση σε δεδομένα, αίτημα για δεδομένα
-  en: data access, access to data, data request
-  es: acceso a datos, acceso a los datos, solicitud de datos
-  et: juurdepääs andmetele, andmepäring
-  fi: pääsy tietoihin, tietojen saatavuus, tietopyyntö, tietopyynnön
-  fr: accès aux données, demande de données, accéder aux données
-  ga: rochtain ar shonraí, iarratas ar shonraí
-  hr: pristup podacima, zahtjev za podacima
-  hu: adathozzáférés, adatigénylés
-  it: accesso ai dati, richiesta dati
-  lt: prieiga prie duomenų, duomenų užklausa
-  lv: piekļuve datiem, datu pieprasījums
-  mt: aċċess għad-data, talba għad-data
-  nl: toegang tot gegevens, datatoegang, gegevensaanvraag
-  pl: dostęp do danych, wniosek o dane
-  pt: acesso a dados, acesso aos dados, pedido de dados
-  ro: acces la date, cerere de date
-  sk: prístup k údajom, prístup k dátam, žiadosť o údaje
-  sl: dostop do podatkov, zahteva za podatke
-  sv: dataåtkomst, tillgång till data, databeställning
-  see: data download, data sharing, access control
+  de: Datenzugang, Datenzugriff
+  el: πρόσβαση σε δεδομένα
+  en: data access, access to data
+  es: acceso a datos, acceso a los datos
+  et: juurdepääs andmetele
+  fi: pääsy tietoihin, tietojen saatavuus
+  fr: accès aux données, accéder aux données
+  ga: rochtain ar shonraí
+  hr: pristup podacima
+  hu: adathozzáférés
+  it: accesso ai dati
+  lt: prieiga prie duomenų
+  lv: piekļuve datiem
+  mt: aċċess għad-data
+  nl: toegang tot gegevens, datatoegang
+  pl: dostęp do danych
+  pt: acesso a dados, acesso aos dados
+  ro: acces la date
+  sk: prístup k údajom, prístup k dátam
+  sl: dostop do podatkov
+  sv: dataåtkomst, tillgång till data
+  see: data download, data sharing, access control, data request
+
+data request:
+  bg: искане за данни
+  cs: žádost o data
+  da: dataanmodning
+  de: Datenanfrage
+  el: αίτημα για δεδομένα
+  en: data request
+  es: solicitud de datos
+  et: andmepäring
+  fi: tietopyyntö, tietopyynnön
+  fr: demande de données
+  ga: iarratas ar shonraí
+  hr: zahtjev za podacima
+  hu: adatigénylés
+  it: richiesta dati
+  lt: duomenų užklausa
+  lv: datu pieprasījums
+  mt: talba għad-data
+  nl: gegevensaanvraag
+  pl: wniosek o dane
+  pt: pedido de dados
+  ro: cerere de date
+  sk: žiadosť o údaje
+  sl: zahteva za podatke
+  sv: databeställning
+  see: data access, access request
 
 data download:
-  bg: изтегляне на данни, сваляне на данни, експорт на данни, изтегляне, сваляне, изтегли, download
-  cs: stažení dat, stahování dat, export dat, stáhnout, stažení, download, ke stažení
-  da: download af data, dataudtræk, dataeksport, downloade, hente data, hente fil, eksportere data
-  de: Datendownload, Daten herunterladen, Datenexport, Datenabzug, herunterladen, Download, runterladen
-  el: λήψη δεδομένων, εξαγωγή δεδομένων, κατέβασμα, κατεβάζω, download, λήψη αρχείων
-  en: data download, bulk download, data export, data dump, download data, ?download, export data
-  es: descarga de datos, exportación de datos, descarga masiva, ?descargar, exportar datos
-  et: andmete allalaadimine, andmete eksport, allalaadimine, lae alla, allalaadimised, download
-  fi: tietojen lataus, datan lataaminen, tietojen vienti, ladata, lataa, lataus, download
-  fr: téléchargement de données, export de données, télécharger
-  ga: íoslódáil sonraí, easpórtáil sonraí, íoslódáil, íoslódálacha, download, íoslódála
-  hr: preuzimanje podataka, izvoz podataka, preuzeti, preuzimanje, download, skinuti
-  hu: adatletöltés, adatexport, letöltés, letölteni, download, adatexportok
-  it: scaricare dati, download dati, esportazione dati, ?scaricare, ?download
-  lt: duomenų atsisiuntimas, duomenų eksportas, atsisiųsti, parsisiųsti, atsisiuntimas, download, parsisiuntimas
-  lv: datu lejupielāde, datu eksports, lejupielāde, lejupielādēt, download, lejupielāžu
-  mt: tniżżil tad-data, esportazzjoni tad-data, download, niżżel, tniżżil
-  nl: gegevens downloaden, data downloaden, data-export, downloaden
-  pl: pobieranie danych, eksport danych, pobrać, pobierać, ściągnąć, download, pobranie
-  pt: descarregar dados, download de dados, exportação de dados, ?descarregar, download, baixar dados, exportar dados
-  ro: descărcare date, export de date, ?descărcare, download, descărcări
-  sk: sťahovanie dát, stiahnutie údajov, export údajov, stiahnuť, download, na stiahnutie, ?sťahovať
-  sl: prenesi podatke, izvoz podatkov, prenesi, prenesti, download
-  sv: ladda ner data, datanedladdning, dataexport, ladda ner, nedladdning, ladda hem, download
-  see: data access, dataset
+  bg: изтегляне на данни, сваляне на данни, изтегляне, сваляне, изтегли, download
+  cs: stažení dat, stahování dat, stáhnout, stažení, download, ke stažení
+  da: download af data, dataudtræk, downloade, hente data, hente fil
+  de: Datendownload, Daten herunterladen, Datenabzug, herunterladen, Download, runterladen
+  el: λήψη δεδομένων, κατέβασμα, κατεβάζω, download, λήψη αρχείων
+  en: data download, bulk download, data dump, download data, ?download
+  es: descarga de datos, descarga masiva, ?descargar
+  et: andmete allalaadimine, allalaadimine, lae alla, allalaadimised, download
+  fi: tietojen lataus, datan lataaminen, ladata, lataa, lataus, download
+  fr: téléchargement de données, télécharger
+  ga: íoslódáil sonraí, íoslódáil, íoslódálacha, download, íoslódála
+  hr: preuzimanje podataka, preuzeti, preuzimanje, download, skinuti
+  hu: adatletöltés, letöltés, letölteni, download
+  it: scaricare dati, download dati, ?scaricare, ?download
+  lt: duomenų atsisiuntimas, atsisiųsti, parsisiųsti, atsisiuntimas, download, parsisiuntimas
+  lv: datu lejupielāde, lejupielāde, lejupielādēt, download, lejupielāžu
+  mt: tniżżil tad-data, download, niżżel, tniżżil
+  nl: gegevens downloaden, data downloaden, downloaden
+  pl: pobieranie danych, pobrać, pobierać, ściągnąć, download, pobranie
+  pt: descarregar dados, download de dados, ?descarregar, download, baixar dados
+  ro: descărcare date, ?descărcare, download, descărcări
+  sk: sťahovanie dát, stiahnutie údajov, stiahnuť, download, na stiahnutie, ?sťahovať
+  sl: prenesi podatke, prenesi, prenesti, download
+  sv: ladda ner data, datanedladdning, ladda ner, nedladdning, ladda hem, download
+  see: data access, dataset, data export
+
+data export:
+  bg: експорт на данни
+  cs: export dat
+  da: dataeksport, eksportere data
+  de: Datenexport
+  el: εξαγωγή δεδομένων
+  en: data export, export data
+  es: exportación de datos, exportar datos
+  et: andmete eksport
+  fi: tietojen vienti
+  fr: export de données
+  ga: easpórtáil sonraí
+  hr: izvoz podataka
+  hu: adatexport, adatexportok
+  it: esportazione dati
+  lt: duomenų eksportas
+  lv: datu eksports
+  mt: esportazzjoni tad-data
+  nl: data-export
+  pl: eksport danych
+  pt: exportação de dados, exportar dados
+  ro: export de date
+  sk: export údajov
+  sl: izvoz podatkov
+  sv: dataexport
+  see: data download, data import
 
 data publication:
   bg: публикуване на данни, публикуване на отворени данни
@@ -1811,31 +2729,58 @@ data publication:
   see: open data, data provider, data portal
 
 data collection:
-  bg: събиране на данни, въвеждане на данни, събирам данни
-  cs: sběr dat, zadávání dat, sbírat data
-  da: dataindsamling, dataindtastning, indsamle data, samle data, dataopsamling
+  bg: събиране на данни, събирам данни
+  cs: sběr dat, sbírat data
+  da: dataindsamling, indsamle data, samle data, dataopsamling
   de: Datenerhebung, Datenerfassung, Datensammlung, Daten sammeln, Daten erfassen, Daten erheben
-  el: συλλογή δεδομένων, εισαγωγή δεδομένων, συγκέντρωση δεδομένων
-  en: data collection, data capture, data entry, collect data, gather data, data gathering
-  es: recogida de datos, recopilación de datos, entrada de datos, recopilar datos, toma de datos, recolección de datos
-  et: andmekogumine, andmete kogumine, andmesisestus, andmekogumise, andmete kogumise
-  fi: tiedonkeruu, tietojen keruu, tietojen syöttö, kerätä tietoa, datan keruu, kerätä dataa
-  fr: collecte de données, saisie de données, recueil de données, récolte de données
-  ga: bailiú sonraí, iontráil sonraí
-  hr: prikupljanje podataka, unos podataka, prikupljati podatke, sakupljanje podataka
-  hu: adatgyűjtés, adatfelvétel, adatrögzítés, adatokat gyűjteni
-  it: raccolta dati, raccolta di dati, inserimento dati, raccogliere dati, rilevazione dati, data entry
-  lt: duomenų rinkimas, duomenų įvedimas
-  lv: datu vākšana, datu ievade, datu ievažu
-  mt: ġbir tad-data, daħla tad-data
-  nl: gegevensverzameling, dataverzameling, gegevensinvoer, data verzamelen, gegevens verzamelen
-  pl: zbieranie danych, gromadzenie danych, wprowadzanie danych, zbierać dane
-  pt: recolha de dados, introdução de dados, coleta de dados, levantamento de dados
-  ro: colectare de date, colectarea datelor, introducere date, culegere de date
-  sk: zber údajov, zber dát, zadávanie údajov, zbierať dáta
-  sl: zbiranje podatkov, vnos podatkov, zajem podatkov, zbirati podatke
-  sv: datainsamling, insamling av data, datainmatning, samla in data, samla data
-  see: survey, data processing
+  el: συλλογή δεδομένων, συγκέντρωση δεδομένων
+  en: data collection, data capture, collect data, gather data, data gathering
+  es: recogida de datos, recopilación de datos, recopilar datos, toma de datos, recolección de datos
+  et: andmekogumine, andmete kogumine, andmekogumise, andmete kogumise
+  fi: tiedonkeruu, tietojen keruu, kerätä tietoa, datan keruu, kerätä dataa
+  fr: collecte de données, recueil de données, récolte de données
+  ga: bailiú sonraí
+  hr: prikupljanje podataka, prikupljati podatke, sakupljanje podataka
+  hu: adatgyűjtés, adatfelvétel, adatokat gyűjteni
+  it: raccolta dati, raccolta di dati, raccogliere dati, rilevazione dati
+  lt: duomenų rinkimas
+  lv: datu vākšana
+  mt: ġbir tad-data
+  nl: gegevensverzameling, dataverzameling, data verzamelen, gegevens verzamelen
+  pl: zbieranie danych, gromadzenie danych, zbierać dane
+  pt: recolha de dados, coleta de dados, levantamento de dados
+  ro: colectare de date, colectarea datelor, culegere de date
+  sk: zber údajov, zber dát, zbierať dáta
+  sl: zbiranje podatkov, zajem podatkov, zbirati podatke
+  sv: datainsamling, insamling av data, samla in data, samla data
+  see: survey, data processing, data entry
+
+data entry:
+  bg: въвеждане на данни
+  cs: zadávání dat
+  da: dataindtastning
+  de: Dateneingabe
+  el: εισαγωγή δεδομένων
+  en: data entry
+  es: entrada de datos
+  et: andmesisestus
+  fi: tietojen syöttö
+  fr: saisie de données
+  ga: iontráil sonraí
+  hr: unos podataka
+  hu: adatrögzítés
+  it: data entry, inserimento dati
+  lt: duomenų įvedimas
+  lv: datu ievade, datu ievažu
+  mt: daħla tad-data
+  nl: gegevensinvoer
+  pl: wprowadzanie danych
+  pt: introdução de dados
+  ro: introducere date
+  sk: zadávanie údajov
+  sl: vnos podatkov
+  sv: datainmatning
+  see: data collection
 
 data validation:
   bg: валидиране на данни, проверка на данни
@@ -1865,31 +2810,58 @@ data validation:
   see: data quality, data cleaning
 
 data lifecycle:
-  bg: жизнен цикъл на данните, срок на съхранение
-  cs: životní cyklus dat, doba uchovávání, skartační lhůta
-  da: datalivscyklus, opbevaringsperiode, slettefrist
-  de: Datenlebenszyklus, Aufbewahrungsfrist, Löschfrist
-  el: κύκλος ζωής δεδομένων, περίοδος διατήρησης
-  en: data lifecycle, data retention, retention period
-  es: ciclo de vida de los datos, conservación de datos, plazo de conservación
-  et: andmete elutsükkel, säilitustähtaeg, säilitustähtaja
-  fi: tiedon elinkaari, säilytysaika, säilytysajan
-  fr: cycle de vie des données, durée de conservation, conservation des données
-  ga: saolré sonraí, coinneáil sonraí, tréimhse choinneála
-  hr: životni ciklus podataka, rok čuvanja, zadržavanje podataka
-  hu: adatéletciklus, megőrzési idő, adatmegőrzés
-  it: ciclo di vita dei dati, periodo di conservazione
-  lt: duomenų gyvavimo ciklas, saugojimo terminas
-  lv: datu dzīves cikls, glabāšanas termiņš
-  mt: ċiklu tal-ħajja tad-data, perjodu ta' żamma
-  nl: datalevenscyclus, bewaartermijn, gegevensbewaring
-  pl: cykl życia danych, okres przechowywania, retencja danych
-  pt: ciclo de vida dos dados, prazo de conservação
-  ro: ciclul de viață al datelor, perioadă de păstrare, retenția datelor
-  sk: životný cyklus údajov, doba uchovávania, lehota uloženia
-  sl: življenjski cikel podatkov, rok hrambe
-  sv: datalivscykel, lagringstid, gallringsfrist, datalivscyklar
-  see: data management, data erasure, data archiving
+  bg: жизнен цикъл на данните
+  cs: životní cyklus dat
+  da: datalivscyklus
+  de: Datenlebenszyklus
+  el: κύκλος ζωής δεδομένων
+  en: data lifecycle
+  es: ciclo de vida de los datos
+  et: andmete elutsükkel
+  fi: tiedon elinkaari
+  fr: cycle de vie des données
+  ga: saolré sonraí
+  hr: životni ciklus podataka
+  hu: adatéletciklus
+  it: ciclo di vita dei dati
+  lt: duomenų gyvavimo ciklas
+  lv: datu dzīves cikls
+  mt: ċiklu tal-ħajja tad-data
+  nl: datalevenscyclus
+  pl: cykl życia danych
+  pt: ciclo de vida dos dados
+  ro: ciclul de viață al datelor
+  sk: životný cyklus údajov
+  sl: življenjski cikel podatkov
+  sv: datalivscykel, datalivscyklar
+  see: data management, data erasure, data archiving, data retention period
+
+data retention period:
+  bg: срок на съхранение
+  cs: doba uchovávání, skartační lhůta
+  da: opbevaringsperiode, slettefrist
+  de: Aufbewahrungsfrist, Löschfrist
+  el: περίοδος διατήρησης
+  en: data retention, retention period
+  es: conservación de datos, plazo de conservación
+  et: säilitustähtaeg, säilitustähtaja
+  fi: säilytysaika, säilytysajan
+  fr: durée de conservation, conservation des données
+  ga: coinneáil sonraí, tréimhse choinneála
+  hr: rok čuvanja, zadržavanje podataka
+  hu: megőrzési idő, adatmegőrzés
+  it: periodo di conservazione
+  lt: saugojimo terminas
+  lv: glabāšanas termiņš
+  mt: perjodu ta' żamma
+  nl: bewaartermijn, gegevensbewaring
+  pl: okres przechowywania, retencja danych
+  pt: prazo de conservação
+  ro: perioadă de păstrare, retenția datelor
+  sk: doba uchovávania, lehota uloženia
+  sl: rok hrambe
+  sv: lagringstid, gallringsfrist
+  see: data lifecycle, data erasure
 
 data deduplication:
   bg: дедупликация, премахване на дублирани данни, дубликати
@@ -1946,85 +2918,139 @@ record linkage:
   see: data integration, data deduplication
 
 data compression:
-  bg: компресиране на данни, архивиране ZIP, компресия, RAR, компресиране
-  cs: komprese dat, ZIP, komprese, RAR, zabalit soubory
-  da: datakomprimering, ZIP, komprimere, zip-fil, pakke filer
-  de: Datenkompression, Datenkomprimierung, ZIP, komprimieren, ZIP-Datei
-  el: συμπίεση δεδομένων, ZIP
-  en: data compression, compression, ZIP, compress files, zip file
-  es: compresión de datos, ZIP, comprimir archivos, archivo ZIP, comprimir
-  et: andmete tihendamine, andmete pakkimine, ZIP, andmete tihendamise, andmete pakkimise
-  fi: tiedon pakkaus, pakattu tiedosto, ZIP, pakata tiedosto, zip-tiedosto, purkaa zip
-  fr: compression de données, ZIP, compresser, fichier ZIP
-  ga: comhbhrú sonraí, ZIP
-  hr: sažimanje podataka, kompresija podataka, ZIP, kompresija, RAR
-  hu: adattömörítés, tömörített fájl, ZIP, tömörítés, tömöríteni, ZIP-fájl
-  it: compressione dati, ZIP, comprimere file, file ZIP, compressione
-  lt: duomenų glaudinimas, duomenų suspaudimas, ZIP
-  lv: datu saspiešana, ZIP
-  mt: kompressjoni tad-data, ZIP
-  nl: datacompressie, gegevenscompressie, ZIP, comprimeren, zip-bestand, zippen
-  pl: kompresja danych, ZIP, kompresja, spakować pliki, RAR
-  pt: compressão de dados, ZIP, comprimir ficheiros, ficheiro ZIP, comprimir
-  ro: compresia datelor, comprimare de date, ZIP, arhivă ZIP, comprimare, comprim fișiere
-  sk: kompresia dát, ZIP, kompresia, RAR, kompresií
-  sl: stiskanje podatkov, ZIP, stiskanje, RAR, zip datoteka
-  sv: datakomprimering, ZIP, komprimera, zip-fil, zippa
-  see: data storage, computer file
+  bg: компресиране на данни, компресия, компресиране
+  cs: komprese dat, komprese, zabalit soubory
+  da: datakomprimering, komprimere, pakke filer
+  de: Datenkompression, Datenkomprimierung, komprimieren
+  el: συμπίεση δεδομένων
+  en: data compression, compression, compress files
+  es: compresión de datos, comprimir archivos, comprimir
+  et: andmete tihendamine, andmete pakkimine, andmete tihendamise, andmete pakkimise
+  fi: tiedon pakkaus, pakattu tiedosto, pakata tiedosto
+  fr: compression de données, compresser
+  ga: comhbhrú sonraí
+  hr: sažimanje podataka, kompresija podataka, kompresija
+  hu: adattömörítés, tömörített fájl, tömörítés, tömöríteni
+  it: compressione dati, comprimere file, compressione
+  lt: duomenų glaudinimas, duomenų suspaudimas
+  lv: datu saspiešana
+  mt: kompressjoni tad-data
+  nl: datacompressie, gegevenscompressie, comprimeren
+  pl: kompresja danych, kompresja, spakować pliki
+  pt: compressão de dados, comprimir ficheiros, comprimir
+  ro: compresia datelor, comprimare de date, comprimare, comprim fișiere
+  sk: kompresia dát, kompresia, kompresií
+  sl: stiskanje podatkov, stiskanje
+  sv: datakomprimering, komprimera
+  see: data storage, computer file, ZIP
+
+ZIP:
+  bg: ?ZIP, архивиране ZIP
+  cs: ?ZIP
+  da: ?ZIP, zip-fil
+  de: ?ZIP, ZIP-Datei
+  el: ?ZIP
+  en: ?ZIP, zip file, ZIP archive
+  es: ?ZIP, archivo ZIP
+  et: ?ZIP
+  fi: ?ZIP, zip-tiedosto
+  fr: ?ZIP, fichier ZIP
+  ga: ?ZIP
+  hr: ?ZIP
+  hu: ?ZIP, ZIP-fájl
+  it: ?ZIP, file ZIP
+  lt: ?ZIP
+  lv: ?ZIP
+  mt: ?ZIP
+  nl: ?ZIP, zip-bestand, zippen
+  pl: ?ZIP
+  pt: ?ZIP, ficheiro ZIP
+  ro: ?ZIP, arhivă ZIP
+  sk: ?ZIP
+  sl: ?ZIP, zip datoteka
+  sv: ?ZIP, zip-fil, zippa
+  see: data compression
 
 data conversion:
-  bg: конвертиране на данни, преобразуване на данни, конвертор, конвертиране, преобразуване, конвертирам
-  cs: převod dat, konverze dat, transformace dat, převést, konvertovat, převodník, převod souborů
-  da: konvertering af data, datatransformation, konvertere, konvertere fil, omdanne fil, konvertering
-  de: Datenkonvertierung, Datenumwandlung, Datentransformation, konvertieren, Datei umwandeln, Konverter, Converter
+  bg: конвертиране на данни, преобразуване на данни, ?конвертор, конвертиране, ?преобразуване, ?конвертирам
+  cs: převod dat, konverze dat, transformace dat, ?převést, konvertovat, ?převodník, převod souborů
+  da: konvertering af data, datatransformation, konvertere, konvertere fil, omdanne fil, ?konvertering
+  de: Datenkonvertierung, Datenumwandlung, Datentransformation, konvertieren, Datei umwandeln, ?Konverter, ?Converter
   el: μετατροπή δεδομένων, μετασχηματισμός δεδομένων
   en: data conversion, file conversion, data transformation, convert files, convert data, ?converter, file converter
   es: conversión de datos, transformación de datos, convertir archivos, conversor, ?convertir
   et: andmete teisendamine, failide teisendamine, andmete teisendamise, failide teisendamise
-  fi: tietojen muunnos, datan muuntaminen, muuntaa tiedosto, konvertoida, muunnin, konversio
+  fi: tietojen muunnos, datan muuntaminen, muuntaa tiedosto, konvertoida, ?muunnin, ?konversio
   fr: conversion de données, transformation de données, conversion de fichiers, ?convertir, convertisseur, convertir un fichier
   ga: tiontú sonraí, claochlú sonraí
-  hr: pretvorba podataka, konverzija podataka, pretvoriti, pretvarač, konverter, pretvorba
-  hu: adatkonverzió, adatátalakítás, fájlkonvertálás, konvertálni, átalakítani, konvertáló, konverter
+  hr: pretvorba podataka, konverzija podataka, pretvoriti, ?pretvarač, ?konverter, ?pretvorba
+  hu: adatkonverzió, adatátalakítás, fájlkonvertálás, konvertálni, ?átalakítani, ?konvertáló, ?konverter
   it: conversione dati, trasformazione dei dati, conversione file, ?convertire, convertitore, convertire file
   lt: duomenų konvertavimas, duomenų transformavimas
   lv: datu konvertēšana, datu pārveidošana
   mt: konverżjoni tad-data, trasformazzjoni tad-data
   nl: dataconversie, gegevensconversie, datatransformatie, converteren, bestanden omzetten
-  pl: konwersja danych, przekształcanie danych, konwersja plików, konwertować, konwerter, zamiana formatu, konwersja
+  pl: konwersja danych, przekształcanie danych, konwersja plików, konwertować, ?konwerter, zamiana formatu, ?konwersja
   pt: conversão de dados, transformação de dados, ?converter, conversor, converter ficheiros
   ro: conversia datelor, transformarea datelor, convertesc, convertor, conversie fișiere, ?conversie
-  sk: konverzia údajov, prevod dát, transformácia údajov, konvertovať, prevodník, konvertor, prevod súborov
-  sl: pretvorba podatkov, konverzija podatkov, pretvoriti, pretvornik, konverter, pretvorba
+  sk: konverzia údajov, prevod dát, transformácia údajov, konvertovať, ?prevodník, konvertor, prevod súborov
+  sl: pretvorba podatkov, konverzija podatkov, pretvoriti, ?pretvornik, ?konverter, ?pretvorba
   sv: datakonvertering, datatransformation, filkonvertering, konvertera, konvertera fil, omvandla fil
   see: data integration, data migration
 
 data virtualisation:
-  bg: виртуализация на данни, федерирани данни
-  cs: virtualizace dat, federace dat
-  da: datavirtualisering, fødererede data
-  de: Datenvirtualisierung, Datenföderation
-  el: εικονικοποίηση δεδομένων, ομοσπονδία δεδομένων
-  en: data virtualisation, data virtualization, data federation, data fabric
-  es: virtualización de datos, federación de datos
-  et: andmete virtualiseerimine, liitandmed, andmete virtualiseerimise
-  fi: datan virtualisointi, datafederaatio
-  fr: virtualisation des données, fédération de données
-  ga: fíorúlú sonraí, cónaidhm sonraí
-  hr: virtualizacija podataka, federacija podataka
-  hu: adatvirtualizáció, adatföderáció
-  it: virtualizzazione dei dati, federazione dei dati
-  lt: duomenų virtualizavimas, duomenų federacija
-  lv: datu virtualizācija, datu federācija
-  mt: virtwalizzazzjoni tad-data, federazzjoni tad-data
-  nl: datavirtualisatie, datafederatie
-  pl: wirtualizacja danych, federacja danych
-  pt: virtualização de dados, federação de dados
-  ro: virtualizarea datelor, federarea datelor
-  sk: virtualizácia údajov, federácia údajov
-  sl: virtualizacija podatkov, federacija podatkov
-  sv: datavirtualisering, datafederation
-  see: data integration, data platform
+  bg: виртуализация на данни
+  cs: virtualizace dat
+  da: datavirtualisering
+  de: Datenvirtualisierung
+  el: εικονικοποίηση δεδομένων
+  en: data virtualisation, data virtualization
+  es: virtualización de datos
+  et: andmete virtualiseerimine, andmete virtualiseerimise
+  fi: datan virtualisointi
+  fr: virtualisation des données
+  ga: fíorúlú sonraí
+  hr: virtualizacija podataka
+  hu: adatvirtualizáció
+  it: virtualizzazione dei dati
+  lt: duomenų virtualizavimas
+  lv: datu virtualizācija
+  mt: virtwalizzazzjoni tad-data
+  nl: datavirtualisatie
+  pl: wirtualizacja danych
+  pt: virtualização de dados
+  ro: virtualizarea datelor
+  sk: virtualizácia údajov
+  sl: virtualizacija podatkov
+  sv: datavirtualisering
+  see: data integration, data platform, data federation
+
+data federation:
+  bg: федерирани данни
+  cs: federace dat
+  da: fødererede data
+  de: Datenföderation
+  el: ομοσπονδία δεδομένων
+  en: data federation
+  es: federación de datos
+  et: liitandmed
+  fi: datafederaatio
+  fr: fédération de données
+  ga: cónaidhm sonraí
+  hr: federacija podataka
+  hu: adatföderáció
+  it: federazione dei dati
+  lt: duomenų federacija
+  lv: datu federācija
+  mt: federazzjoni tad-data
+  nl: datafederatie
+  pl: federacja danych
+  pt: federação de dados
+  ro: federarea datelor
+  sk: federácia údajov
+  sl: federacija podatkov
+  sv: datafederation
+  see: data virtualisation
 
 data versioning:
   bg: версии на данни, история на версиите
@@ -2054,58 +3080,112 @@ data versioning:
   see: data lifecycle, code repository
 
 persistent identifier:
-  bg: постоянен идентификатор, DOI, идентификатор, UUID
-  cs: trvalý identifikátor, perzistentní identifikátor, DOI, identifikátor, UUID
-  da: vedvarende identifikator, persistent identifikator, DOI
-  de: persistenter Identifikator, DOI, Kennung, ORCID
-  el: μόνιμο αναγνωριστικό, DOI
-  en: persistent identifier, DOI, PID, unique identifier
-  es: identificador persistente, DOI
-  et: püsiidentifikaator, püsitunnus, DOI
-  fi: pysyvä tunniste, DOI
-  fr: identifiant pérenne, identifiant unique, DOI
-  ga: aitheantóir buan, DOI
-  hr: trajni identifikator, DOI, identifikator, UUID
-  hu: állandó azonosító, egyedi azonosító, DOI
-  it: identificatore persistente, identificativo univoco, DOI
-  lt: nuolatinis identifikatorius, unikalus identifikatorius, DOI
-  lv: pastāvīgais identifikators, unikālais identifikators, DOI
-  mt: identifikatur persistenti, DOI
-  nl: persistente identificator, unieke identificatie, DOI
-  pl: trwały identyfikator, unikalny identyfikator, DOI, identyfikator, UUID
-  pt: identificador persistente, DOI
-  ro: identificator persistent, identificator unic, DOI
-  sk: trvalý identifikátor, jedinečný identifikátor, DOI, identifikátor, UUID
-  sl: trajni identifikator, enolični identifikator, DOI, identifikator, UUID
-  sv: beständig identifierare, persistent identifierare, DOI
-  see: metadata, research data
+  bg: постоянен идентификатор
+  cs: trvalý identifikátor, perzistentní identifikátor
+  da: vedvarende identifikator, persistent identifikator
+  de: persistenter Identifikator
+  el: μόνιμο αναγνωριστικό
+  en: persistent identifier, PID
+  es: identificador persistente
+  et: püsiidentifikaator, püsitunnus
+  fi: pysyvä tunniste
+  fr: identifiant pérenne
+  ga: aitheantóir buan
+  hr: trajni identifikator
+  hu: állandó azonosító
+  it: identificatore persistente
+  lt: nuolatinis identifikatorius
+  lv: pastāvīgais identifikators
+  mt: identifikatur persistenti
+  nl: persistente identificator
+  pl: trwały identyfikator
+  pt: identificador persistente
+  ro: identificator persistent
+  sk: trvalý identifikátor
+  sl: trajni identifikator
+  sv: beständig identifierare, persistent identifierare
+  see: metadata, research data, DOI
+
+DOI:
+  bg: ?DOI
+  cs: ?DOI
+  da: ?DOI
+  de: ?DOI
+  el: ?DOI
+  en: ?DOI, digital object identifier
+  es: ?DOI
+  et: ?DOI
+  fi: ?DOI
+  fr: ?DOI
+  ga: ?DOI
+  hr: ?DOI
+  hu: ?DOI
+  it: ?DOI
+  lt: ?DOI
+  lv: ?DOI
+  mt: ?DOI
+  nl: ?DOI
+  pl: ?DOI
+  pt: ?DOI
+  ro: ?DOI
+  sk: ?DOI
+  sl: ?DOI
+  sv: ?DOI
+  see: persistent identifier
 
 data repository:
   bg: хранилище за научни данни, репозиторий
-  cs: repozitář dat, datový repozitář, institucionální repozitář
+  cs: repozitář dat, datový repozitář
   da: datarepositorium, forskningsdatalager
   de: Datenrepositorium, Repositorium
-  el: αποθετήριο δεδομένων, ιδρυματικό αποθετήριο
-  en: research repository, institutional repository
-  es: repositorio de datos, repositorio institucional
+  el: αποθετήριο δεδομένων
+  en: research repository
+  es: repositorio de datos
   et: andmerepositoorium, andmehoidla, repositoorium
-  fi: data-arkisto, julkaisuarkisto, datarepositorio
-  fr: entrepôt de données de recherche, dépôt de données, archive ouverte, dépôt de recherche, Recherche Data Gouv
+  fi: data-arkisto, datarepositorio
+  fr: entrepôt de données de recherche, dépôt de données, dépôt de recherche
   ga: stór sonraí taighde, taisclann sonraí
-  hr: repozitorij podataka, institucijski repozitorij
+  hr: repozitorij podataka
   hu: adatrepozitórium, kutatási adattár, repozitórium, adatrepozitóriumok, repozitóriumok
-  it: repository di dati, archivio istituzionale, deposito di dati
-  lt: mokslinių duomenų archyvas, institucinė talpykla, duomenų repozitoriumas
-  lv: datu repozitorijs, institucionālais repozitorijs
-  mt: repożitorju tad-data, repożitorju istituzzjonali
-  nl: datarepository, onderzoeksdata-archief, institutionele repository, onderzoeksdata-archieven
-  pl: repozytorium danych, repozytorium instytucjonalne, repozytoria danych
-  pt: repositório de dados, repositório institucional
+  it: repository di dati, deposito di dati
+  lt: mokslinių duomenų archyvas, duomenų repozitoriumas
+  lv: datu repozitorijs
+  mt: repożitorju tad-data
+  nl: datarepository, onderzoeksdata-archief, onderzoeksdata-archieven
+  pl: repozytorium danych, repozytoria danych
+  pt: repositório de dados
   ro: depozitar de date, repozitoriu de date
   sk: repozitár údajov, dátový repozitár
   sl: podatkovni repozitorij, repozitorij podatkov
   sv: datarepositorium, forskningsdataarkiv
-  see: research data, data archiving, digital preservation
+  see: research data, data archiving, digital preservation, institutional publication repository
+
+institutional publication repository:
+  bg: институционално хранилище
+  cs: institucionální repozitář
+  da: institutionelt repository
+  de: institutionelles Repositorium
+  el: ιδρυματικό αποθετήριο
+  en: institutional repository
+  es: repositorio institucional
+  et: institutsionaalne repositoorium
+  fi: julkaisuarkisto
+  fr: archive ouverte
+  ga: taisclann institiúideach
+  hr: institucijski repozitorij
+  hu: intézményi repozitórium
+  it: archivio istituzionale
+  lt: institucinė talpykla
+  lv: institucionālais repozitorijs
+  mt: repożitorju istituzzjonali
+  nl: institutionele repository
+  pl: repozytorium instytucjonalne
+  pt: repositório institucional
+  ro: depozit instituțional
+  sk: inštitucionálny repozitár
+  sl: institucionalni repozitorij
+  sv: institutionellt arkiv
+  see: data repository, scientific publication
 
 data management plan:
   bg: план за управление на данните
@@ -2135,58 +3215,85 @@ data management plan:
   see: research data, data management
 
 controlled vocabulary:
-  bg: класификатор, контролиран речник
-  cs: číselníky, řízený slovník
+  bg: контролиран речник
+  cs: řízený slovník
   da: kontrolleret vokabular
-  de: Codelisten, kontrolliertes Vokabular
-  el: κωδικολόγιο, ελεγχόμενο λεξιλόγιο
-  en: codelist, controlled vocabulary, classification codes
+  de: kontrolliertes Vokabular
+  el: ελεγχόμενο λεξιλόγιο
+  en: controlled vocabulary
   es: vocabulario controlado
   et: kontrollitud sõnavara
-  fi: kontrolloitu sanasto, koodiluettelo
+  fi: kontrolloitu sanasto
   fr: vocabulaire contrôlé
   ga: foclóir rialaithe
-  hr: popis šifri, kontrolirani rječnik
-  hu: kódjegyzék, ellenőrzött szótár
+  hr: kontrolirani rječnik
+  hu: ellenőrzött szótár
   it: vocabolario controllato
   lt: kontroliuojamas žodynas
-  lv: kodu saraksts, kontrolētā vārdnīca
-  mt: lista ta' kodiċijiet, vokabularju kkontrollat
-  nl: gecontroleerde woordenlijst, waardelijst
-  pl: lista kodów, słownik kontrolowany, klasyfikator
+  lv: kontrolētā vārdnīca
+  mt: vokabularju kkontrollat
+  nl: gecontroleerde woordenlijst
+  pl: słownik kontrolowany
   pt: vocabulário controlado
   ro: vocabular controlat
-  sk: číselníky, riadený slovník
-  sl: seznam kod, nadzorovani slovar
-  sv: kodverk, kontrollerad vokabulär
-  see: terminology, data model, master data
+  sk: riadený slovník
+  sl: nadzorovani slovar
+  sv: kontrollerad vokabulär
+  see: terminology, data model, master data, statistical classification
 
 data standard:
-  bg: стандарт за данни, семантична съвместимост
-  cs: datový standard, sémantická interoperabilita
-  da: datastandard, semantisk interoperabilitet
-  de: Datenstandard, semantische Interoperabilität
-  el: πρότυπο δεδομένων, σημασιολογική διαλειτουργικότητα
-  en: data standard, semantic interoperability, data standardisation
-  es: estándar de datos, interoperabilidad semántica, normalización de datos
-  et: andmestandard, semantiline koosvõime
-  fi: datastandardi, tietostandardi, semanttinen yhteentoimivuus
-  fr: standard de données, interopérabilité sémantique, norme de données
-  ga: caighdeán sonraí, idir-inoibritheacht shéimeantach
-  hr: standard podataka, semantička interoperabilnost
-  hu: adatszabvány, szemantikus interoperabilitás
-  it: standard dei dati, interoperabilità semantica
-  lt: duomenų standartas, semantinis sąveikumas
-  lv: datu standarts, semantiskā sadarbspēja
-  mt: standard tad-data, interoperabbiltà semantika
-  nl: datastandaard, gegevensstandaard, semantische interoperabiliteit
-  pl: standard danych, interoperacyjność semantyczna
-  pt: norma de dados, interoperabilidade semântica
-  ro: standard de date, interoperabilitate semantică
-  sk: dátový štandard, sémantická interoperabilita
-  sl: podatkovni standard, semantična interoperabilnost
-  sv: datastandard, semantisk interoperabilitet
-  see: interoperability, data model, standard
+  bg: стандарт за данни
+  cs: datový standard
+  da: datastandard
+  de: Datenstandard
+  el: πρότυπο δεδομένων
+  en: data standard, data standardisation
+  es: estándar de datos, normalización de datos
+  et: andmestandard
+  fi: datastandardi, tietostandardi
+  fr: standard de données, norme de données
+  ga: caighdeán sonraí
+  hr: standard podataka
+  hu: adatszabvány
+  it: standard dei dati
+  lt: duomenų standartas
+  lv: datu standarts
+  mt: standard tad-data
+  nl: datastandaard, gegevensstandaard
+  pl: standard danych
+  pt: norma de dados
+  ro: standard de date
+  sk: dátový štandard
+  sl: podatkovni standard
+  sv: datastandard
+  see: interoperability, data model, standard, semantic interoperability
+
+semantic interoperability:
+  bg: семантична съвместимост
+  cs: sémantická interoperabilita
+  da: semantisk interoperabilitet
+  de: semantische Interoperabilität
+  el: σημασιολογική διαλειτουργικότητα
+  en: semantic interoperability
+  es: interoperabilidad semántica
+  et: semantiline koosvõime
+  fi: semanttinen yhteentoimivuus
+  fr: interopérabilité sémantique
+  ga: idir-inoibritheacht shéimeantach
+  hr: semantička interoperabilnost
+  hu: szemantikus interoperabilitás
+  it: interoperabilità semantica
+  lt: semantinis sąveikumas
+  lv: semantiskā sadarbspēja
+  mt: interoperabbiltà semantika
+  nl: semantische interoperabiliteit
+  pl: interoperacyjność semantyczna
+  pt: interoperabilidade semântica
+  ro: interoperabilitate semantică
+  sk: sémantická interoperabilita
+  sl: semantična interoperabilnost
+  sv: semantisk interoperabilitet
+  see: data standard, interoperability
 
 data inventory:
   bg: опис на данните, инвентаризация на данни
@@ -2196,8 +3303,8 @@ data inventory:
   el: απογραφή δεδομένων, μητρώο δεδομένων
   en: data inventory, information asset register, data map
   es: inventario de datos
-  et: andmete inventuur, andmekirjeldus, andmekirjeldused
-  fi: tietovarantojen luettelo, tietovaranto, datainventaario, tietovarannon
+  et: andmete inventuur
+  fi: tietovarantojen luettelo, datainventaario
   fr: inventaire des données, cartographie des données
   ga: fardal sonraí
   hr: popis skupova podataka, inventar podataka
@@ -2243,31 +3350,58 @@ data sharing agreement:
   see: data sharing, data usage contract, contract
 
 data ownership:
-  bg: собственост върху данните, притежател на данни
-  cs: vlastnictví dat, vlastník dat, držitel dat
-  da: dataejerskab, dataindehaver
-  de: Dateneigentum, Dateninhaber
-  el: κυριότητα δεδομένων, κάτοχος δεδομένων
-  en: data ownership, data holder
-  es: propiedad de los datos, titular de datos
-  et: andmete omand, andmevaldaja, andmeomanik
-  fi: datan omistajuus, datan haltija, tiedon omistaja
-  fr: propriété des données, détenteur de données
-  ga: úinéireacht sonraí, sealbhóir sonraí
-  hr: vlasništvo nad podacima, imatelj podataka
-  hu: adattulajdon, adattulajdonos, adatbirtokos
-  it: proprietà dei dati, titolare dei dati
-  lt: duomenų nuosavybė, duomenų turėtojas
-  lv: datu īpašumtiesības, datu turētājs
-  mt: sjieda tad-data, detentur tad-data
-  nl: data-eigendom, eigendom van gegevens, datahouder
-  pl: własność danych, posiadacz danych, właściciel danych
-  pt: propriedade dos dados, detentor dos dados
-  ro: proprietatea asupra datelor, deținător de date
-  sk: vlastníctvo údajov, držiteľ údajov
-  sl: lastništvo podatkov, imetnik podatkov
-  sv: dataägande, datainnehavare, äganderätt till data
-  see: data governance, data sovereignty
+  bg: собственост върху данните
+  cs: vlastnictví dat
+  da: dataejerskab
+  de: Dateneigentum
+  el: κυριότητα δεδομένων
+  en: data ownership
+  es: propiedad de los datos
+  et: andmete omand
+  fi: datan omistajuus
+  fr: propriété des données
+  ga: úinéireacht sonraí
+  hr: vlasništvo nad podacima
+  hu: adattulajdon
+  it: proprietà dei dati
+  lt: duomenų nuosavybė
+  lv: datu īpašumtiesības
+  mt: sjieda tad-data
+  nl: data-eigendom, eigendom van gegevens
+  pl: własność danych
+  pt: propriedade dos dados
+  ro: proprietatea asupra datelor
+  sk: vlastníctvo údajov
+  sl: lastništvo podatkov
+  sv: dataägande, äganderätt till data
+  see: data governance, data sovereignty, data holder
+
+data holder:
+  bg: притежател на данни
+  cs: vlastník dat, držitel dat
+  da: dataindehaver
+  de: Dateninhaber
+  el: κάτοχος δεδομένων
+  en: data holder, data owner
+  es: titular de datos
+  et: andmevaldaja, andmeomanik
+  fi: datan haltija, tiedon omistaja
+  fr: détenteur de données
+  ga: sealbhóir sonraí
+  hr: imatelj podataka
+  hu: adattulajdonos, adatbirtokos
+  it: titolare dei dati
+  lt: duomenų turėtojas
+  lv: datu turētājs
+  mt: detentur tad-data
+  nl: datahouder
+  pl: posiadacz danych, właściciel danych
+  pt: detentor dos dados
+  ro: deținător de date
+  sk: držiteľ údajov
+  sl: imetnik podatkov
+  sv: datainnehavare
+  see: data ownership, Data Act
 
 data literacy:
   bg: грамотност за данни, умения за работа с данни
@@ -2300,7 +3434,7 @@ virtual data room:
   bg: виртуална стая за данни
   cs: virtuální datová místnost, data room
   da: virtuelt datarum, datarum
-  de: virtueller Datenraum, Datenraum für Due Diligence, Projektraum
+  de: virtueller Datenraum, Datenraum für Due Diligence
   el: εικονική αίθουσα δεδομένων, data room
   en: virtual data room, data room, VDR
   es: sala de datos virtual, data room
@@ -2324,58 +3458,112 @@ virtual data room:
   see: file sharing, document management
 
 digital asset management:
-  bg: управление на цифрови активи, медийна библиотека, DAM
-  cs: správa digitálních aktiv, mediální knihovna, DAM, mediálních knihoven
-  da: digital asset management, mediebibliotek, billedbank
-  de: Digital Asset Management, Medienverwaltung, Bilddatenbank, DAM
-  el: διαχείριση ψηφιακών περιουσιακών στοιχείων, βιβλιοθήκη πολυμέσων, DAM
-  en: digital asset management, media library, image bank, photo library, stock photos
-  es: gestión de activos digitales, banco de imágenes, DAM, fototeca, biblioteca de medios
-  et: digivarade haldus, pildipank, DAM, pildipanga
-  fi: mediapankki, kuvapankki, digitaalisten aineistojen hallinta, mediapankin, kuvapankin
-  fr: gestion des ressources numériques, médiathèque en ligne, banque d'images, DAM, photothèque, médiathèque d'entreprise
-  ga: bainistíocht sócmhainní digiteacha, leabharlann meán, DAM
-  hr: upravljanje digitalnom imovinom, banka slika, DAM
-  hu: digitáliseszköz-kezelés, médiatár, képbank, DAM
-  it: gestione delle risorse digitali, libreria multimediale, banca immagini, DAM, archivio immagini, archivio fotografico digitale
-  lt: skaitmeninio turto valdymas, vaizdų bankas, DAM
-  lv: digitālo aktīvu pārvaldība, attēlu banka, DAM
-  mt: ġestjoni tal-assi diġitali, librerija tal-midja, DAM
-  nl: digital asset management, beeldbank, mediabibliotheek, ?DAM
-  pl: zarządzanie zasobami cyfrowymi, bank zdjęć, DAM, bank zdjęć firmy
-  pt: gestão de ativos digitais, banco de imagens, DAM, fototeca, biblioteca multimédia
-  ro: gestionarea activelor digitale, bancă de imagini, DAM, bibliotecă foto, bancă de poze
-  sk: správa digitálnych aktív, banka obrázkov, DAM
-  sl: upravljanje digitalnih sredstev, banka slik, DAM
-  sv: digital tillgångshantering, bildbank, mediebank, ?DAM
-  see: document management, photo, content management system
+  bg: управление на цифрови активи, DAM
+  cs: správa digitálních aktiv, DAM
+  da: digital asset management
+  de: Digital Asset Management, Medienverwaltung, DAM
+  el: διαχείριση ψηφιακών περιουσιακών στοιχείων, DAM
+  en: digital asset management
+  es: gestión de activos digitales, DAM
+  et: digivarade haldus, DAM
+  fi: mediapankki, digitaalisten aineistojen hallinta, mediapankin
+  fr: gestion des ressources numériques, DAM, médiathèque d'entreprise
+  ga: bainistíocht sócmhainní digiteacha, DAM
+  hr: upravljanje digitalnom imovinom, DAM
+  hu: digitáliseszköz-kezelés, DAM
+  it: gestione delle risorse digitali, DAM
+  lt: skaitmeninio turto valdymas, DAM
+  lv: digitālo aktīvu pārvaldība, DAM
+  mt: ġestjoni tal-assi diġitali, DAM
+  nl: digital asset management, ?DAM
+  pl: zarządzanie zasobami cyfrowymi, DAM
+  pt: gestão de ativos digitais, DAM
+  ro: gestionarea activelor digitale, DAM
+  sk: správa digitálnych aktív, DAM
+  sl: upravljanje digitalnih sredstev, DAM
+  sv: digital tillgångshantering, mediebank, ?DAM
+  see: document management, photo, content management system, image bank
+
+image bank:
+  bg: банка за изображения
+  cs: fotobanka
+  da: billedbank
+  de: Bilddatenbank
+  el: τράπεζα εικόνων
+  en: image bank, photo library
+  es: banco de imágenes, fototeca
+  et: pildipank, pildipanga
+  fi: kuvapankki, kuvapankin
+  fr: banque d'images, photothèque
+  ga: banc íomhánna
+  hr: banka slika
+  hu: képbank
+  it: banca immagini, archivio immagini, archivio fotografico digitale
+  lt: vaizdų bankas
+  lv: attēlu banka
+  mt: bank tal-immaġnijiet
+  nl: beeldbank
+  pl: bank zdjęć, bank zdjęć firmy
+  pt: banco de imagens, fototeca
+  ro: bancă de imagini, bibliotecă foto, bancă de poze
+  sk: banka obrázkov
+  sl: banka slik
+  sv: bildbank
+  see: digital asset management, photo
 
 personal data store:
-  bg: лично хранилище за данни, личен облак
-  cs: osobní datové úložiště, osobní cloud
-  da: personligt datalager, personlig cloud
+  bg: лично хранилище за данни
+  cs: osobní datové úložiště
+  da: personligt datalager
   de: persönlicher Datenspeicher, private Datenablage, PIMS
-  el: προσωπικός χώρος δεδομένων, προσωπικό νέφος
-  en: personal data store, personal cloud, data wallet, PIMS
-  es: almacén de datos personales, nube personal
-  et: isiklik andmehoidla, isiklik pilv
-  fi: omadata, henkilökohtainen tietovaranto, MyData
-  fr: espace personnel de données, cloud personnel
-  ga: stór sonraí pearsanta, néal pearsanta
-  hr: osobno spremište podataka, osobni oblak
-  hu: személyes adattár, személyes felhő
-  it: archivio di dati personali, cloud personale
-  lt: asmeninė duomenų saugykla, asmeninis debesis
-  lv: personas datu krātuve, personīgais mākonis
-  mt: ħażna tad-data personali, cloud personali
-  nl: persoonlijke datakluis, persoonlijke cloud
-  pl: osobisty magazyn danych, chmura osobista
-  pt: repositório de dados pessoais, nuvem pessoal
-  ro: depozit personal de date, cloud personal
-  sk: osobné úložisko údajov, osobný cloud
-  sl: osebna podatkovna shramba, osebni oblak
-  sv: personligt datalager, personligt moln, egna data
-  see: personal data, data intermediary
+  el: προσωπικός χώρος δεδομένων
+  en: personal data store, PIMS
+  es: almacén de datos personales
+  et: isiklik andmehoidla
+  fi: omadata, henkilökohtainen tietovaranto
+  fr: espace personnel de données
+  ga: stór sonraí pearsanta
+  hr: osobno spremište podataka
+  hu: személyes adattár
+  it: archivio di dati personali
+  lt: asmeninė duomenų saugykla
+  lv: personas datu krātuve
+  mt: ħażna tad-data personali
+  nl: persoonlijke datakluis
+  pl: osobisty magazyn danych
+  pt: repositório de dados pessoais
+  ro: depozit personal de date
+  sk: osobné úložisko údajov
+  sl: osebna podatkovna shramba
+  sv: personligt datalager
+  see: personal data, data intermediary, personal cloud
+
+personal cloud:
+  bg: личен облак
+  cs: osobní cloud
+  da: personlig cloud
+  de: persönliche Cloud
+  el: προσωπικό νέφος
+  en: personal cloud
+  es: nube personal
+  et: isiklik pilv
+  fi: henkilökohtainen pilvi
+  fr: cloud personnel
+  ga: néal pearsanta
+  hr: osobni oblak
+  hu: személyes felhő
+  it: cloud personale
+  lt: asmeninis debesis
+  lv: personīgais mākonis
+  mt: cloud personali
+  nl: persoonlijke cloud
+  pl: chmura osobista
+  pt: nuvem pessoal
+  ro: cloud personal
+  sk: osobný cloud
+  sl: osebni oblak
+  sv: personligt moln
+  see: personal data store, cloud drive
 
 email archiving:
   bg: архивиране на имейли
@@ -2441,7 +3629,7 @@ digital safe:
   es: caja fuerte digital, bóveda digital
   et: digitaalne seif, digiseif
   fi: digitaalinen tallelokero, digitaalinen kassakaappi
-  fr: coffre-fort électronique, Digiposte
+  fr: coffre-fort électronique
   ga: taisceadán digiteach
   hr: digitalni sef, digitalni trezor
   hu: digitális széf, dokumentumszéf
@@ -2462,148 +3650,229 @@ immutable storage:
   bg: непроменимо хранилище, WORM
   cs: neměnné úložiště, WORM
   da: uforanderlig lagring, WORM
-  de: unveränderbarer Speicher, unveränderliches Backup, WORM
+  de: unveränderbarer Speicher, WORM
   el: αμετάβλητη αποθήκευση, WORM
-  en: immutable storage, immutable backup, object lock, WORM
-  es: almacenamiento inmutable, copia inmutable, WORM
+  en: immutable storage, WORM
+  es: almacenamiento inmutable, WORM
   et: muutmatu salvestus, WORM
   fi: muuttumaton tallennus, WORM
-  fr: stockage immuable, sauvegarde immuable, WORM
+  fr: stockage immuable, WORM
   ga: stóráil dho-athraithe, WORM
   hr: nepromjenjiva pohrana, WORM
-  hu: megváltoztathatatlan tárolás, módosíthatatlan mentés, WORM
-  it: archiviazione immutabile, backup immutabile, WORM
+  hu: megváltoztathatatlan tárolás, WORM
+  it: archiviazione immutabile, WORM
   lt: nekeičiama saugykla, WORM
   lv: nemaināma krātuve, WORM
   mt: ħżin immutabbli, WORM
-  nl: onveranderlijke opslag, onveranderbare back-up, WORM
-  pl: niezmienna pamięć masowa, niezmienna kopia zapasowa, WORM
-  pt: armazenamento imutável, cópia imutável, WORM
-  ro: stocare imuabilă, backup imuabil, WORM
+  nl: onveranderlijke opslag, WORM
+  pl: niezmienna pamięć masowa, WORM
+  pt: armazenamento imutável, WORM
+  ro: stocare imuabilă, WORM
   sk: nemenné úložisko, WORM
   sl: nespremenljiva shramba, WORM
-  sv: oföränderlig lagring, oföränderlig säkerhetskopia, WORM
-  see: backup, ransomware, data archiving
+  sv: oföränderlig lagring, WORM
+  see: backup, ransomware, data archiving, immutable backup
+
+immutable backup:
+  bg: непроменимо резервно копие
+  cs: neměnná záloha
+  da: uforanderlig backup
+  de: unveränderliches Backup
+  el: αμετάβλητο αντίγραφο ασφαλείας
+  en: immutable backup
+  es: copia inmutable
+  et: muutmatu varukoopia
+  fi: muuttumaton varmuuskopio
+  fr: sauvegarde immuable
+  ga: cúltaca do-athraithe
+  hr: nepromjenjiva sigurnosna kopija
+  hu: módosíthatatlan mentés
+  it: backup immutabile
+  lt: nekeičiama atsarginė kopija
+  lv: nemaināma rezerves kopija
+  mt: backup immutabbli
+  nl: onveranderbare back-up
+  pl: niezmienna kopia zapasowa
+  pt: cópia imutável
+  ro: backup imuabil
+  sk: nemenná záloha
+  sl: nespremenljiva varnostna kopija
+  sv: oföränderlig säkerhetskopia
+  see: immutable storage, backup, ransomware
 
 software-defined storage:
-  bg: софтуерно дефинирано съхранение, разпределена файлова система, Ceph
-  cs: softwarově definované úložiště, distribuovaný souborový systém, Ceph
-  da: softwaredefineret lagring, distribueret filsystem, Ceph
-  de: Software-defined Storage, verteiltes Dateisystem, Ceph
-  el: αποθήκευση οριζόμενη από λογισμικό, κατανεμημένο σύστημα αρχείων, Ceph
-  en: software-defined storage, distributed file system, Ceph
-  es: almacenamiento definido por software, sistema de archivos distribuido, Ceph
-  et: tarkvaraline salvestus, hajusfailisüsteem, Ceph
-  fi: ohjelmistopohjainen tallennus, hajautettu tiedostojärjestelmä, Ceph
-  fr: stockage défini par logiciel, système de fichiers distribué, Ceph
-  ga: stóráil bogearraí-shainithe, córas comhad dáilte, Ceph
-  hr: softverski definirana pohrana, distribuirani datotečni sustav, Ceph
-  hu: szoftveresen definiált tárolás, elosztott fájlrendszer, Ceph
-  it: storage definito dal software, file system distribuito, Ceph
-  lt: programiškai apibrėžta saugykla, paskirstytoji failų sistema, Ceph
-  lv: programmatūras definēta krātuve, izkliedēta failu sistēma, Ceph
-  mt: ħżin definit mis-software, Ceph
-  nl: softwaregedefinieerde opslag, gedistribueerd bestandssysteem, Ceph
-  pl: pamięć masowa definiowana programowo, rozproszony system plików, Ceph
-  pt: armazenamento definido por software, sistema de ficheiros distribuído, Ceph
-  ro: stocare definită prin software, sistem de fișiere distribuit, Ceph
-  sk: softvérovo definované úložisko, distribuovaný súborový systém, Ceph
-  sl: programsko določena shramba, porazdeljeni datotečni sistem, Ceph
-  sv: programvarudefinierad lagring, distribuerat filsystem, Ceph
-  see: data storage, object storage, block storage
+  bg: софтуерно дефинирано съхранение
+  cs: softwarově definované úložiště
+  da: softwaredefineret lagring
+  de: Software-defined Storage
+  el: αποθήκευση οριζόμενη από λογισμικό
+  en: software-defined storage
+  es: almacenamiento definido por software
+  et: tarkvaraline salvestus
+  fi: ohjelmistopohjainen tallennus
+  fr: stockage défini par logiciel
+  ga: stóráil bogearraí-shainithe
+  hr: softverski definirana pohrana
+  hu: szoftveresen definiált tárolás
+  it: storage definito dal software
+  lt: programiškai apibrėžta saugykla
+  lv: programmatūras definēta krātuve
+  mt: ħżin definit mis-software
+  nl: softwaregedefinieerde opslag
+  pl: pamięć masowa definiowana programowo
+  pt: armazenamento definido por software
+  ro: stocare definită prin software
+  sk: softvérovo definované úložisko
+  sl: programsko določena shramba
+  sv: programvarudefinierad lagring
+  see: data storage, object storage, block storage, Ceph
+
+Ceph:
+  bg: Ceph
+  cs: Ceph
+  da: Ceph
+  de: Ceph
+  el: Ceph
+  en: Ceph
+  es: Ceph
+  et: Ceph
+  fi: Ceph
+  fr: Ceph
+  ga: Ceph
+  hr: Ceph
+  hu: Ceph
+  it: Ceph
+  lt: Ceph
+  lv: Ceph
+  mt: Ceph
+  nl: Ceph
+  pl: Ceph
+  pt: Ceph
+  ro: Ceph
+  sk: Ceph
+  sl: Ceph
+  sv: Ceph
+  see: software-defined storage
+
+distributed file system:
+  bg: разпределена файлова система
+  cs: distribuovaný souborový systém
+  da: distribueret filsystem
+  de: verteiltes Dateisystem
+  el: κατανεμημένο σύστημα αρχείων
+  en: distributed file system
+  es: sistema de archivos distribuido
+  et: hajusfailisüsteem
+  fi: hajautettu tiedostojärjestelmä
+  fr: système de fichiers distribué
+  ga: córas comhad dáilte
+  hr: distribuirani datotečni sustav
+  hu: elosztott fájlrendszer
+  it: file system distribuito
+  lt: paskirstytoji failų sistema
+  lv: izkliedēta failu sistēma
+  mt: sistema tal-fajls distribwita
+  nl: gedistribueerd bestandssysteem
+  pl: rozproszony system plików
+  pt: sistema de ficheiros distribuído
+  ro: sistem de fișiere distribuit
+  sk: distribuovaný súborový systém
+  sl: porazdeljeni datotečni sistem
+  sv: distribuerat filsystem
+  see: software-defined storage, file system, Ceph
 
 sample data:
-  bg: примерни данни, тестови данни
-  cs: testovací data, ukázková data
-  da: testdata, eksempeldata
+  bg: примерни данни
+  cs: ukázková data
+  da: eksempeldata
   de: Beispieldaten, Musterdaten
-  el: δοκιμαστικά δεδομένα, δείγμα δεδομένων
+  el: δείγμα δεδομένων
   en: sample data, demo data
   es: datos de muestra
   et: näidisandmed
   fi: esimerkkidata
   fr: données d'exemple, échantillon de données
-  ga: sonraí samplacha, sonraí tástála
-  hr: testni podaci, primjer podataka
+  ga: sonraí samplacha
+  hr: primjer podataka
   hu: mintaadatok
   it: dati di esempio
-  lt: bandomieji duomenys, pavyzdiniai duomenys
-  lv: testa dati, parauga dati
-  mt: data tal-ittestjar, kampjun tad-data
-  nl: testgegevens, voorbeelddata
+  lt: pavyzdiniai duomenys
+  lv: parauga dati
+  mt: kampjun tad-data
+  nl: voorbeelddata
   pl: przykładowe dane
   pt: dados de amostra, dados de exemplo
-  ro: date de test, date de probă
-  sk: testovacie údaje, ukážkové údaje
+  ro: date de probă
+  sk: ukážkové údaje
   sl: vzorčni podatki
   sv: exempeldata
   see: synthetic data, test environment
 
 missing data:
   bg: липсващи данни, непълни данни
-  cs: chybějící data, neúplná data, úplnost dat
+  cs: chybějící data, neúplná data
   da: manglende data, ufuldstændige data
-  de: fehlende Daten, Datenlücke, Vollständigkeit der Daten
-  el: ελλιπή δεδομένα, πληρότητα δεδομένων
+  de: fehlende Daten, Datenlücke
+  el: ελλιπή δεδομένα
   en: missing data, data gap
   es: datos faltantes, lagunas de datos, datos incompletos
-  et: puuduvad andmed, andmelünk, andmete täielikkus
-  fi: puuttuvat tiedot, tietoaukko, tietojen kattavuus
-  fr: données manquantes, lacunes de données, complétude des données
+  et: puuduvad andmed, andmelünk
+  fi: puuttuvat tiedot, tietoaukko
+  fr: données manquantes, lacunes de données
   ga: sonraí ar iarraidh, bearna sonraí
-  hr: podaci koji nedostaju, potpunost podataka
-  hu: hiányzó adatok, adathiány, adatteljesség
-  it: dati mancanti, lacune nei dati, completezza dei dati
-  lt: trūkstami duomenys, duomenų išsamumas
-  lv: trūkstošie dati, datu pilnīgums
-  mt: data nieqsa, kompletezza tad-data
-  nl: ontbrekende gegevens, datalacune, volledigheid van gegevens
-  pl: brakujące dane, luki w danych, kompletność danych
+  hr: podaci koji nedostaju
+  hu: hiányzó adatok, adathiány
+  it: dati mancanti, lacune nei dati
+  lt: trūkstami duomenys
+  lv: trūkstošie dati
+  mt: data nieqsa
+  nl: ontbrekende gegevens, datalacune
+  pl: brakujące dane, luki w danych
   pt: dados em falta, lacunas de dados
   ro: date lipsă, date incomplete
-  sk: chýbajúce údaje, úplnosť údajov
-  sl: manjkajoči podatki, popolnost podatkov
+  sk: chýbajúce údaje
+  sl: manjkajoči podatki
   sv: saknade data, databrist, datalucka
   see: data quality
 
 data update:
-  bg: актуализиране на данни, актуалност на данните
-  cs: aktualizace dat, aktuálnost dat
+  bg: актуализиране на данни
+  cs: aktualizace dat
   da: dataopdatering
-  de: Datenaktualisierung, Aktualität der Daten
+  de: Datenaktualisierung
   el: ενημέρωση δεδομένων
-  en: data update, data freshness, timeliness
+  en: data update
   es: actualización de datos
-  et: andmete uuendamine, andmete ajakohasus, andmete uuendamise
-  fi: tietojen päivitys, tietojen ajantasaisuus
-  fr: actualisation des données, fraîcheur des données
+  et: andmete uuendamine, andmete uuendamise
+  fi: tietojen päivitys
+  fr: actualisation des données
   ga: nuashonrú sonraí
   hr: ažuriranje podataka
-  hu: adatfrissítés, adatok naprakészsége
+  hu: adatfrissítés
   it: aggiornamento dei dati
   lt: duomenų atnaujinimas
   lv: datu atjaunināšana
   mt: aġġornament tad-data
-  nl: gegevensactualisatie, actualiteit van gegevens
+  nl: gegevensactualisatie
   pl: aktualizacja danych
   pt: atualização de dados
   ro: actualizarea datelor
   sk: aktualizácia údajov
   sl: posodabljanje podatkov
   sv: datauppdatering
-  see: data quality, real-time data
+  see: data quality, real-time data, up to date
 
 metadata harvesting:
   bg: събиране на метаданни, харвестване
   cs: harvestování metadat, sklízení metadat
   da: høstning af metadata, harvesting
-  de: Metadaten-Harvesting, Harvesting, Harvester
+  de: Metadaten-Harvesting, Harvesting, ?Harvester
   el: συγκομιδή μεταδεδομένων
-  en: metadata harvesting, harvester, OAI-PMH
-  es: recolección de metadatos, federación de catálogos
+  en: metadata harvesting, ?harvester
+  es: recolección de metadatos
   et: metaandmete korjamine, metaandmete kogumine, metaandmete korjamise, metaandmete kogumise
   fi: metatietojen haravointi, haravointi, haravoinnin
-  fr: moissonnage de métadonnées, moissonnage, moissonneur
+  fr: moissonnage de métadonnées, moissonnage, ?moissonneur
   ga: buain meiteashonraí
   hr: prikupljanje metapodataka, žetva metapodataka
   hu: metaadat-begyűjtés, metaadat-aratás
@@ -2618,34 +3887,88 @@ metadata harvesting:
   sk: zber metaúdajov, harvestovanie
   sl: zbiranje metapodatkov, žetje metapodatkov
   sv: skördning av metadata, metadataskördning
-  see: data catalogue, metadata
+  see: data catalogue, metadata, OAI-PMH
+
+OAI-PMH:
+  bg: OAI-PMH
+  cs: OAI-PMH
+  da: OAI-PMH
+  de: OAI-PMH
+  el: OAI-PMH
+  en: OAI-PMH
+  es: OAI-PMH
+  et: OAI-PMH
+  fi: OAI-PMH
+  fr: OAI-PMH
+  ga: OAI-PMH
+  hr: OAI-PMH
+  hu: OAI-PMH
+  it: OAI-PMH
+  lt: OAI-PMH
+  lv: OAI-PMH
+  mt: OAI-PMH
+  nl: OAI-PMH
+  pl: OAI-PMH
+  pt: OAI-PMH
+  ro: OAI-PMH
+  sk: OAI-PMH
+  sl: OAI-PMH
+  sv: OAI-PMH
+  see: metadata harvesting
 
 document destruction:
-  bg: унищожаване на документи, шредер, нарязване на документи
-  cs: skartace dokumentů, skartace, skartovačka, skartovat
+  bg: унищожаване на документи, нарязване на документи
+  cs: skartace dokumentů, skartace, skartovat
   da: makulering, dokumentdestruktion
-  de: Datenträgervernichtung, Aktenvernichter, Schredder, Akten vernichten
-  el: καταστροφή εγγράφων, καταστροφέας εγγράφων, καταστροφέας, καταστροφή αρχείων
-  en: document destruction, document shredding, shredder
-  es: destrucción de documentos, destructora de papel
-  et: dokumentide hävitamine, paberihunt, paberipurustaja, dokumentide hävitamise, paberihundi
-  fi: asiakirjojen tuhoaminen, tietoturvajäte, paperisilppuri
-  fr: destruction de documents, destruction d'archives, broyeur de documents
-  ga: scriosadh doiciméad, mionghearradh doiciméad, mionghearrthóir, mionghearrthóirí, mionghearrthóra
-  hr: uništavanje dokumenata, uništavanje dokumentacije, uništavač papira, uništavanje papira
-  hu: iratmegsemmisítés, iratmegsemmisítő
-  it: distruzione documenti, distruggidocumenti
-  lt: dokumentų naikinimas, dokumentų naikiklis, dokumentų smulkintuvas
-  lv: dokumentu iznīcināšana, papīra smalcinātājs, dokumentu smalcināšana
-  mt: qerda ta' dokumenti, shredder
-  nl: archiefvernietiging, documentvernietiging, papierversnipperaar, versnipperen, papierversnippering
-  pl: niszczenie dokumentów, niszczarka, niszczenie akt, niszczarek
-  pt: destruição de documentos, destruidora de papel
-  ro: distrugerea documentelor, distrugător de documente
-  sk: skartácia dokumentov, skartovačka, skartovať, skartácia, skartácií
-  sl: uničevanje dokumentov, uničevalnik dokumentov, uničevalnik, uničenje dokumentov
-  sv: dokumentförstöring, sekretessavfall, dokumentförstörare
-  see: data erasure, records management
+  de: Akten vernichten
+  el: καταστροφή εγγράφων, καταστροφή αρχείων
+  en: document destruction, document shredding
+  es: destrucción de documentos
+  et: dokumentide hävitamine, dokumentide hävitamise
+  fi: asiakirjojen tuhoaminen
+  fr: destruction de documents, destruction d'archives
+  ga: scriosadh doiciméad, mionghearradh doiciméad
+  hr: uništavanje dokumenata, uništavanje dokumentacije, uništavanje papira
+  hu: iratmegsemmisítés
+  it: distruzione documenti
+  lt: dokumentų naikinimas
+  lv: dokumentu iznīcināšana, dokumentu smalcināšana
+  mt: qerda ta' dokumenti
+  nl: archiefvernietiging, documentvernietiging, versnipperen, papierversnippering
+  pl: niszczenie dokumentów, niszczenie akt
+  pt: destruição de documentos
+  ro: distrugerea documentelor
+  sk: skartácia dokumentov, skartovať, skartácia, skartácií
+  sl: uničevanje dokumentov, uničenje dokumentov
+  sv: dokumentförstöring
+  see: data erasure, records management, paper shredder
+
+paper shredder:
+  bg: шредер
+  cs: skartovačka
+  da: makulator
+  de: Aktenvernichter, Schredder
+  el: καταστροφέας εγγράφων, καταστροφέας
+  en: shredder
+  es: destructora de papel
+  et: paberihunt, paberipurustaja, paberihundi
+  fi: paperisilppuri
+  fr: broyeur de documents
+  ga: mionghearrthóir, mionghearrthóirí, mionghearrthóra
+  hr: uništavač papira
+  hu: iratmegsemmisítő
+  it: distruggidocumenti
+  lt: dokumentų naikiklis, dokumentų smulkintuvas
+  lv: papīra smalcinātājs
+  mt: shredder
+  nl: papierversnipperaar
+  pl: niszczarka, niszczarek
+  pt: destruidora de papel
+  ro: distrugător de documente
+  sk: skartovačka
+  sl: uničevalnik dokumentov, uničevalnik
+  sv: dokumentförstörare
+  see: document destruction
 
 physical records storage:
   bg: съхранение на архиви, външен архив на документи
@@ -2675,14 +3998,14 @@ physical records storage:
   see: data archiving, archive
 
 contract management:
-  bg: управление на договори, регистър на договорите
+  bg: управление на договори
   cs: správa smluv, evidence smluv
   da: kontraktstyring, kontrakthåndtering
   de: Vertragsmanagement, Vertragsverwaltung
   el: διαχείριση συμβάσεων, διαχείριση συμβολαίων
   en: contract management, contract lifecycle management, CLM
   es: gestión de contratos
-  et: lepingute haldus, lepinguhaldus, lepingute register
+  et: lepingute haldus, lepinguhaldus
   fi: sopimushallinta, sopimustenhallinta, sopimushallintajärjestelmä
   fr: gestion des contrats, gestion contractuelle
   ga: bainistíocht conarthaí
@@ -2693,7 +4016,7 @@ contract management:
   lv: līgumu pārvaldība
   mt: ġestjoni tal-kuntratti
   nl: contractbeheer, contractmanagement
-  pl: zarządzanie umowami, rejestr umów, umowy w firmie
+  pl: zarządzanie umowami
   pt: gestão de contratos, gerir contratos, software de contratos
   ro: gestionarea contractelor, managementul contractelor, program contracte
   sk: správa zmlúv, evidencia zmlúv
@@ -2738,7 +4061,7 @@ sensitive data:
   es: datos sensibles, datos confidenciales
   et: tundlikud andmed, konfidentsiaalsed andmed
   fi: arkaluonteiset tiedot, luottamukselliset tiedot
-  fr: données sensibles, données confidentielles, données critiques
+  fr: données sensibles, données confidentielles
   ga: sonraí íogaire, sonraí rúnda
   hr: osjetljivi podaci, povjerljivi podaci
   hu: érzékeny adatok, bizalmas adatok
@@ -2747,7 +4070,7 @@ sensitive data:
   lv: sensitīvi dati, konfidenciāli dati
   mt: data sensittiva, data kunfidenzjali
   nl: gevoelige gegevens, vertrouwelijke gegevens
-  pl: dane wrażliwe, dane poufne, wrażliwe dane, dane szczególnych kategorii
+  pl: dane wrażliwe, dane poufne, wrażliwe dane
   pt: dados confidenciais
   ro: date sensibile, date confidențiale
   sk: citlivé údaje, dôverné údaje
@@ -2761,11 +4084,11 @@ customer data:
   da: kundedata, kundeliste, kunderegister, kunderegistre
   de: Kundendaten, Kundendatenbank, Kundenkartei, Kundenliste
   el: δεδομένα πελατών
-  en: customer data, customer database, CDP, client data, customer list
+  en: customer data, customer database, client data, customer list
   es: datos de clientes, base de datos de clientes, fichero de clientes
   et: kliendiandmed, kliendiandmebaas, kliendiandmebaasi
   fi: asiakastiedot, asiakasdata, asiakasrekisteri, asiakaslista
-  fr: données clients, fichier clients, base clients, CDP
+  fr: données clients, fichier clients, base clients
   ga: sonraí custaiméirí
   hr: podaci o klijentima, podaci o kupcima
   hu: ügyféladatok, ügyféladatbázis, ügyféllista, vevőadatok
@@ -2783,166 +4106,301 @@ customer data:
   see: customer relationship management, personal data
 
 unstructured data:
-  bg: неструктурирани данни, структурирани данни
-  cs: nestrukturovaná data, strukturovaná data
-  da: ustrukturerede data, strukturerede data
-  de: unstrukturierte Daten, strukturierte Daten
-  el: αδόμητα δεδομένα, δομημένα δεδομένα
+  bg: неструктурирани данни
+  cs: nestrukturovaná data
+  da: ustrukturerede data
+  de: unstrukturierte Daten
+  el: αδόμητα δεδομένα
   en: unstructured data
   es: datos desestructurados
-  et: struktureerimata andmed, struktureeritud andmed
-  fi: jäsentämätön data, rakenteinen data, strukturoitu tieto
+  et: struktureerimata andmed
+  fi: jäsentämätön data
   fr: données non structurées
   ga: sonraí neamhstruchtúrtha
-  hr: nestrukturirani podaci, strukturirani podaci
-  hu: strukturálatlan adatok, strukturált adatok
+  hr: nestrukturirani podaci
+  hu: strukturálatlan adatok
   it: dati destrutturati
-  lt: nestruktūrizuoti duomenys, struktūrizuoti duomenys
-  lv: nestrukturēti dati, strukturēti dati
+  lt: nestruktūrizuoti duomenys
+  lv: nestrukturēti dati
   mt: data mhux strutturata
-  nl: ongestructureerde gegevens, gestructureerde gegevens
-  pl: dane nieustrukturyzowane, dane ustrukturyzowane
+  nl: ongestructureerde gegevens
+  pl: dane nieustrukturyzowane
   pt: dados desestruturados
   ro: date nestructurate
-  sk: neštruktúrované údaje, štruktúrované údaje
-  sl: nestrukturirani podatki, strukturirani podatki
+  sk: neštruktúrované údaje
+  sl: nestrukturirani podatki
   sv: ostrukturerade data
-  see: data model, text mining
+  see: data model, text mining, structured data
+
+structured data:
+  bg: структурирани данни
+  cs: strukturovaná data
+  da: strukturerede data
+  de: strukturierte Daten
+  el: δομημένα δεδομένα
+  en: structured data
+  es: datos estructurados
+  et: struktureeritud andmed
+  fi: rakenteinen data, strukturoitu tieto
+  fr: données structurées
+  ga: sonraí struchtúrtha
+  hr: strukturirani podaci
+  hu: strukturált adatok
+  it: dati strutturati
+  lt: struktūrizuoti duomenys
+  lv: strukturēti dati
+  mt: data strutturata
+  nl: gestructureerde gegevens, gestructureerde data
+  pl: dane ustrukturyzowane, dane strukturalne
+  pt: dados estruturados
+  ro: date structurate
+  sk: štruktúrované údaje
+  sl: strukturirani podatki
+  sv: strukturerade data
+  see: unstructured data, machine-readable data, data model
 
 data infrastructure:
-  bg: инфраструктура за данни, архитектура на данните
-  cs: datová infrastruktura, datová architektura
-  da: datainfrastruktur, dataarkitektur
-  de: Dateninfrastruktur, Datenarchitektur
-  el: υποδομή δεδομένων, αρχιτεκτονική δεδομένων
-  en: data infrastructure, data architecture
-  es: infraestructura de datos, arquitectura de datos
-  et: andmetaristu, andmearhitektuur
-  fi: datainfrastruktuuri, tietoarkkitehtuuri, data-arkkitehtuuri
-  fr: infrastructure de données, architecture de données
-  ga: bonneagar sonraí, ailtireacht sonraí
-  hr: podatkovna infrastruktura, arhitektura podataka
-  hu: adatinfrastruktúra, adatarchitektúra, adatinfrastruktúrai, adatarchitektúrák
-  it: infrastruttura dati, architettura dei dati
-  lt: duomenų infrastruktūra, duomenų architektūra
-  lv: datu infrastruktūra, datu arhitektūra
-  mt: infrastruttura tad-data, arkitettura tad-data
-  nl: data-infrastructuur, data-architectuur, gegevensinfrastructuur
-  pl: infrastruktura danych, architektura danych
-  pt: infraestrutura de dados, arquitetura de dados
-  ro: infrastructură de date, arhitectura datelor
-  sk: dátová infraštruktúra, dátová architektúra
-  sl: podatkovna infrastruktura, podatkovna arhitektura
-  sv: datainfrastruktur, dataarkitektur
-  see: data platform, data space, IT infrastructure
+  bg: инфраструктура за данни
+  cs: datová infrastruktura
+  da: datainfrastruktur
+  de: Dateninfrastruktur
+  el: υποδομή δεδομένων
+  en: data infrastructure
+  es: infraestructura de datos
+  et: andmetaristu
+  fi: datainfrastruktuuri
+  fr: infrastructure de données
+  ga: bonneagar sonraí
+  hr: podatkovna infrastruktura
+  hu: adatinfrastruktúra, adatinfrastruktúrai
+  it: infrastruttura dati
+  lt: duomenų infrastruktūra
+  lv: datu infrastruktūra
+  mt: infrastruttura tad-data
+  nl: data-infrastructuur, gegevensinfrastructuur
+  pl: infrastruktura danych
+  pt: infraestrutura de dados
+  ro: infrastructură de date
+  sk: dátová infraštruktúra
+  sl: podatkovna infrastruktura
+  sv: datainfrastruktur
+  see: data platform, data space, IT infrastructure, data architecture
+
+data architecture:
+  bg: архитектура на данните
+  cs: datová architektura
+  da: dataarkitektur
+  de: Datenarchitektur
+  el: αρχιτεκτονική δεδομένων
+  en: data architecture
+  es: arquitectura de datos
+  et: andmearhitektuur
+  fi: tietoarkkitehtuuri, data-arkkitehtuuri
+  fr: architecture de données
+  ga: ailtireacht sonraí
+  hr: arhitektura podataka
+  hu: adatarchitektúra, adatarchitektúrák
+  it: architettura dei dati
+  lt: duomenų architektūra
+  lv: datu arhitektūra
+  mt: arkitettura tad-data
+  nl: data-architectuur
+  pl: architektura danych
+  pt: arquitetura de dados
+  ro: arhitectura datelor
+  sk: dátová architektúra
+  sl: podatkovna arhitektura
+  sv: dataarkitektur
+  see: data infrastructure
 
 data consulting:
-  bg: консултации за данни, анализатор на данни, инженер по данни
-  cs: datové poradenství, datový analytik, datoví analytici, datový inženýr
-  da: datarådgivning, dataanalytiker
-  de: Datenberatung, Datenanalyst, Dateningenieur
-  el: σύμβουλος δεδομένων, αναλυτής δεδομένων, data analyst
-  en: data consulting, data analyst, data engineer
-  es: consultoría de datos, analista de datos, ingeniero de datos, data analyst, consultor de datos
-  et: andmenõustamine, andmeanalüütik, andmeinsener, andmenõustamise
-  fi: datakonsultointi, data-analyytikko, datainsinööri, datakonsultoinnin
-  fr: conseil en données, analyste de données, ingénieur données, data analyst, consultant data, cabinet data
-  ga: comhairleoireacht sonraí, anailísí sonraí, anailísithe sonraí
-  hr: savjetovanje o podacima, analitičar podataka, podatkovni inženjer, data analyst
-  hu: adattanácsadás, adatelemző, adatmérnök
-  it: consulenza sui dati, analista dati, ingegnere dei dati, data analyst
-  lt: duomenų konsultacijos, duomenų analitikas
-  lv: datu konsultācijas, datu analītiķis
-  mt: konsulenza dwar id-data, analista tad-data, data analyst
-  nl: dataconsultancy, data-analist, data-engineer
-  pl: doradztwo w zakresie danych, analityk danych, inżynier danych, analitycy danych
-  pt: consultoria de dados, analista de dados, engenheiro de dados, data analyst
-  ro: consultanță în domeniul datelor, analist de date, data analyst
-  sk: dátové poradenstvo, dátový analytik, dátový inžinier
-  sl: podatkovno svetovanje, podatkovni analitik, podatkovni inženir
-  sv: datarådgivning, dataanalytiker, dataingenjör
-  see: data science, IT consulting
+  bg: консултации за данни
+  cs: datové poradenství
+  da: datarådgivning
+  de: Datenberatung
+  el: σύμβουλος δεδομένων
+  en: data consulting
+  es: consultoría de datos, consultor de datos
+  et: andmenõustamine, andmenõustamise
+  fi: datakonsultointi, datakonsultoinnin
+  fr: conseil en données, consultant data, cabinet data
+  ga: comhairleoireacht sonraí
+  hr: savjetovanje o podacima
+  hu: adattanácsadás
+  it: consulenza sui dati
+  lt: duomenų konsultacijos
+  lv: datu konsultācijas
+  mt: konsulenza dwar id-data
+  nl: dataconsultancy
+  pl: doradztwo w zakresie danych
+  pt: consultoria de dados
+  ro: consultanță în domeniul datelor
+  sk: dátové poradenstvo
+  sl: podatkovno svetovanje
+  sv: datarådgivning
+  see: data science, IT consulting, data analyst, data engineering
+
+data analyst:
+  bg: анализатор на данни
+  cs: datový analytik, datoví analytici
+  da: dataanalytiker
+  de: Datenanalyst
+  el: data analyst, αναλυτής δεδομένων
+  en: data analyst
+  es: data analyst, analista de datos
+  et: andmeanalüütik
+  fi: data-analyytikko
+  fr: data analyst, analyste de données
+  ga: anailísí sonraí, anailísithe sonraí
+  hr: data analyst, analitičar podataka
+  hu: adatelemző
+  it: data analyst, analista dati
+  lt: duomenų analitikas
+  lv: datu analītiķis
+  mt: data analyst, analista tad-data
+  nl: data-analist
+  pl: analityk danych, analitycy danych
+  pt: data analyst, analista de dados
+  ro: data analyst, analist de date
+  sk: dátový analytik
+  sl: podatkovni analitik
+  sv: dataanalytiker
+  see: data consulting, data analysis
 
 data reuse:
-  bg: използване на данни, повторно използване на данни
-  cs: využití dat, opětovné použití dat, příklady využití dat
-  da: dataanvendelse, genbrug af data, videreanvendelse af data
-  de: Datenweiterverwendung, Anwendungsfall
-  el: χρήση δεδομένων, περαιτέρω χρήση δεδομένων
-  en: data reuse, data use case, secondary use of data, use cases
-  es: caso de uso de datos, uso secundario de datos, reutilizar datos, casos de uso
-  et: andmete kasutamine, andmete kasutamise
-  fi: tietojen uudelleenkäyttö, datan hyödyntäminen, toisiokäyttö
-  fr: réutilisation de données, cas d'usage des données, réutiliser des données
-  ga: cás úsáide sonraí
-  hr: korištenje podataka
-  hu: adatok újrafelhasználása, adatfelhasználás
-  it: riuso dei dati, caso d'uso dei dati
-  lt: pakartotinis duomenų naudojimas, duomenų panaudojimas
-  lv: datu atkalizmantošana, datu izmantošana
-  mt: użu mill-ġdid tad-data, użu tad-data
-  nl: hergebruik van gegevens, datagebruik
-  pl: ponowne wykorzystanie danych, wykorzystanie danych
-  pt: utilização de dados, reutilizar dados, casos de uso
-  ro: utilizarea datelor, cazuri de utilizare
-  sk: opätovné použitie údajov, využitie údajov
-  sl: uporaba podatkov
-  sv: vidareutnyttjande av data, dataanvändning
+  bg: повторно използване на данни
+  cs: opětovné použití dat
+  da: genbrug af data, videreanvendelse af data
+  de: Datenweiterverwendung
+  el: περαιτέρω χρήση δεδομένων
+  en: data reuse, secondary use of data
+  es: uso secundario de datos, reutilizar datos
+  et: andmete korduskasutus
+  fi: tietojen uudelleenkäyttö, toisiokäyttö
+  fr: réutilisation de données, réutiliser des données
+  ga: athúsáid na faisnéise
+  hr: ponovno korištenje podataka
+  hu: adatok újrafelhasználása
+  it: riuso dei dati
+  lt: pakartotinis duomenų naudojimas
+  lv: datu atkalizmantošana
+  mt: użu mill-ġdid tad-data
+  nl: hergebruik van gegevens
+  pl: ponowne wykorzystanie danych
+  pt: reutilizar dados
+  ro: refolosirea datelor
+  sk: opätovné použitie údajov
+  sl: vnovična uporaba podatkov
+  sv: vidareutnyttjande av data
   see: open data, data sharing
 
 spatial database:
-  bg: пространствена база данни, PostGIS
-  cs: prostorová databáze, geodatabáze, PostGIS
-  da: geodatabase, rumlig database, PostGIS
-  de: Geodatenbank, räumliche Datenbank, PostGIS
-  el: χωρική βάση δεδομένων, γεωβάση, PostGIS
-  en: spatial database, geodatabase, PostGIS
-  es: base de datos espacial, geodatabase, PostGIS
-  et: ruumiandmebaas, geoandmebaas, PostGIS, ruumiandmebaasi, geoandmebaasi
-  fi: paikkatietokanta, PostGIS
-  fr: base de données spatiale, base de données géographiques, PostGIS
-  ga: bunachar sonraí spásúil, PostGIS
-  hr: prostorna baza podataka, PostGIS
-  hu: téradatbázis, térinformatikai adatbázis, PostGIS
-  it: database spaziale, database geografico, PostGIS
-  lt: erdvinė duomenų bazė, geoduomenų bazė, PostGIS
-  lv: telpisko datu bāze, ģeodatubāze, PostGIS
-  mt: bażi tad-data spazjali, PostGIS
-  nl: ruimtelijke database, geodatabase, PostGIS
-  pl: baza danych przestrzennych, geobaza, PostGIS
-  pt: base de dados espacial, base de dados geográfica, PostGIS
-  ro: bază de date spațială, PostGIS
-  sk: priestorová databáza, geodatabáza, PostGIS
-  sl: prostorska podatkovna baza, PostGIS
-  sv: rumslig databas, geodatabas, PostGIS
-  see: database, geodata
+  bg: пространствена база данни
+  cs: prostorová databáze, geodatabáze
+  da: geodatabase, rumlig database
+  de: Geodatenbank, räumliche Datenbank
+  el: χωρική βάση δεδομένων, γεωβάση
+  en: spatial database, geodatabase
+  es: base de datos espacial, geodatabase
+  et: ruumiandmebaas, geoandmebaas, ruumiandmebaasi, geoandmebaasi
+  fi: paikkatietokanta
+  fr: base de données spatiale, base de données géographiques
+  ga: bunachar sonraí spásúil
+  hr: prostorna baza podataka
+  hu: téradatbázis, térinformatikai adatbázis
+  it: database spaziale, database geografico
+  lt: erdvinė duomenų bazė, geoduomenų bazė
+  lv: telpisko datu bāze, ģeodatubāze
+  mt: bażi tad-data spazjali
+  nl: ruimtelijke database, geodatabase
+  pl: baza danych przestrzennych, geobaza
+  pt: base de dados espacial, base de dados geográfica
+  ro: bază de date spațială
+  sk: priestorová databáza, geodatabáza
+  sl: prostorska podatkovna baza
+  sv: rumslig databas, geodatabas
+  see: database, geodata, PostGIS
+
+PostGIS:
+  bg: PostGIS
+  cs: PostGIS
+  da: PostGIS
+  de: PostGIS
+  el: PostGIS
+  en: PostGIS
+  es: PostGIS
+  et: PostGIS
+  fi: PostGIS
+  fr: PostGIS
+  ga: PostGIS
+  hr: PostGIS
+  hu: PostGIS
+  it: PostGIS
+  lt: PostGIS
+  lv: PostGIS
+  mt: PostGIS
+  nl: PostGIS
+  pl: PostGIS
+  pt: PostGIS
+  ro: PostGIS
+  sk: PostGIS
+  sl: PostGIS
+  sv: PostGIS
+  see: spatial database
 
 electronic document:
-  bg: електронен документ, образец на документ, е-документ, образец, ?шаблон, образци
-  cs: elektronický dokument, šablona dokumentu, vzor žádosti, šablona
-  da: elektronisk dokument, dokumentskabelon
-  de: elektronisches Dokument, Dokumentvorlage
-  el: ηλεκτρονικό έγγραφο, πρότυπο εγγράφου
-  en: electronic document, document template
-  es: documento electrónico, plantilla de documento, documento digital, plantillas
-  et: elektrooniline dokument, dokumendimall, dokumendimalli
-  fi: sähköinen asiakirja, asiakirjamalli, asiakirjapohja
-  fr: document électronique, modèle de document, document numérique
-  ga: doiciméad leictreonach, teimpléad doiciméid
-  hr: elektronički dokument, predložak dokumenta, e-dokument, primjer dokumenta, predložak, predlošci
-  hu: elektronikus dokumentum, dokumentumsablon
-  it: documento elettronico, documento informatico, modello di documento, documento digitale
-  lt: elektroninis dokumentas, dokumento šablonas
-  lv: elektronisks dokuments, dokumenta veidne
-  mt: dokument elettroniku, mudell ta' dokument
-  nl: elektronisch document, documentsjabloon
-  pl: dokument elektroniczny, szablon dokumentu, e-dokument
-  pt: documento eletrónico, modelo de documento, documento digital
-  ro: document electronic, șablon de document, acte electronice, șabloane de documente
-  sk: elektronický dokument, šablóna dokumentu, vzor žiadosti, ?šablóna
-  sl: elektronski dokument, predloga dokumenta, e-dokument, vzorec vloge, predloga
-  sv: elektroniskt dokument, dokumentmall
-  see: document management, electronic signature
+  bg: електронен документ, е-документ
+  cs: elektronický dokument
+  da: elektronisk dokument
+  de: elektronisches Dokument
+  el: ηλεκτρονικό έγγραφο
+  en: electronic document
+  es: documento electrónico, documento digital
+  et: elektrooniline dokument
+  fi: sähköinen asiakirja
+  fr: document électronique, document numérique
+  ga: doiciméad leictreonach
+  hr: elektronički dokument, e-dokument
+  hu: elektronikus dokumentum
+  it: documento elettronico, documento informatico, documento digitale
+  lt: elektroninis dokumentas
+  lv: elektronisks dokuments
+  mt: dokument elettroniku
+  nl: elektronisch document
+  pl: dokument elektroniczny, e-dokument
+  pt: documento eletrónico, documento digital
+  ro: document electronic, acte electronice
+  sk: elektronický dokument
+  sl: elektronski dokument, e-dokument
+  sv: elektroniskt dokument
+  see: document management, electronic signature, document template
+
+document template:
+  bg: образец на документ, образец, ?шаблон, образци
+  cs: šablona dokumentu, šablona
+  da: dokumentskabelon
+  de: Dokumentvorlage
+  el: πρότυπο εγγράφου
+  en: document template
+  es: plantilla de documento, plantillas
+  et: dokumendimall, dokumendimalli
+  fi: asiakirjamalli, asiakirjapohja
+  fr: modèle de document
+  ga: teimpléad doiciméid
+  hr: predložak dokumenta, primjer dokumenta, predložak, predlošci
+  hu: dokumentumsablon
+  it: modello di documento
+  lt: dokumento šablonas
+  lv: dokumenta veidne
+  mt: mudell ta' dokument
+  nl: documentsjabloon
+  pl: szablon dokumentu
+  pt: modelo de documento
+  ro: șablon de document, șabloane de documente
+  sk: šablóna dokumentu, ?šablóna
+  sl: predloga dokumenta, predloga
+  sv: dokumentmall
+  see: electronic document
 
 backup software:
   bg: софтуер за архивиране, програма за резервни копия
@@ -2950,57 +4408,111 @@ backup software:
   da: backupsoftware, backupprogram
   de: Backup-Software, Datensicherungssoftware
   el: λογισμικό αντιγράφων ασφαλείας
-  en: backup software, backup solution, backup appliance
-  es: software de copia de seguridad, software de backup, programa de backup, Veeam
+  en: backup software, backup solution
+  es: software de copia de seguridad, software de backup, programa de backup
   et: varundustarkvara
   fi: varmuuskopiointiohjelma, varmistusohjelmisto
-  fr: logiciel de sauvegarde, solution de sauvegarde, Veeam, outil de sauvegarde
+  fr: logiciel de sauvegarde, solution de sauvegarde, outil de sauvegarde
   ga: bogearraí cúltaca
   hr: softver za sigurnosno kopiranje
   hu: biztonsági mentési szoftver, mentési szoftver
-  it: software di backup, programma di backup, Veeam
+  it: software di backup, programma di backup
   lt: atsarginio kopijavimo programa
   lv: rezerves kopēšanas programmatūra
   mt: software tal-backup
   nl: back-upsoftware
   pl: oprogramowanie do backupu, program do kopii zapasowych
-  pt: software de cópia de segurança, software de backup, programa de backup, Veeam
+  pt: software de cópia de segurança, software de backup, programa de backup
   ro: software de backup, program de backup
   sk: zálohovací softvér, zálohovací program
   sl: programska oprema za varnostno kopiranje
   sv: säkerhetskopieringsprogram, backupprogram
-  see: backup, cloud backup
+  see: backup, cloud backup, Veeam
+
+Veeam:
+  bg: Veeam
+  cs: Veeam
+  da: Veeam
+  de: Veeam
+  el: Veeam
+  en: Veeam
+  es: Veeam
+  et: Veeam
+  fi: Veeam
+  fr: Veeam
+  ga: Veeam
+  hr: Veeam
+  hu: Veeam
+  it: Veeam
+  lt: Veeam
+  lv: Veeam
+  mt: Veeam
+  nl: Veeam
+  pl: Veeam
+  pt: Veeam
+  ro: Veeam
+  sk: Veeam
+  sl: Veeam
+  sv: Veeam
+  see: backup software
 
 photo storage:
-  bg: онлайн фотоалбум, съхранение на снимки, снимки в облака, фотоалбум, Google Photos
-  cs: úložiště fotek, online fotoalbum, fotky v cloudu, fotoalbum, Google Fotky
-  da: fotolagring, online fotoalbum, gemme billeder, Google Fotos, gemme fotos
-  de: Fotospeicher, Online-Fotoalbum, Fotos speichern, Fotocloud, Fotoalbum, Fotos sichern, Google Fotos
-  el: αποθήκευση φωτογραφιών, αποθήκευση εικόνων, Google Photos
-  en: photo storage, online photo album, photo backup, store photos, photo album, save photos
-  es: almacenamiento de fotos, álbum de fotos en línea, guardar fotos, álbum de fotos, fotos en la nube
-  et: fotode hoiustamine, veebialbum, fotode hoiustamise
-  fi: valokuvien tallennus, verkkoalbumi, Google Kuvat, kuvien tallennus, kuvien säilytys
-  fr: stockage de photos, album photo en ligne, album photos, sauvegarder ses photos, stocker ses photos
-  ga: stóráil grianghraf, albam grianghraf ar líne
-  hr: pohrana fotografija, online album, fotografije u oblaku, album fotografija, Google Photos
-  hu: fényképtárolás, online fotóalbum, Google Fotók, képek tárolása, képek mentése
-  it: archiviazione foto, album fotografico online, salvare foto, album foto
-  lt: nuotraukų saugykla, nuotraukų albumas internete
-  lv: fotoattēlu krātuve, tiešsaistes fotoalbums
-  mt: ħżin tar-ritratti, album tar-ritratti onlajn
-  nl: foto-opslag, online fotoalbum, foto's opslaan, Google Photos, foto's bewaren
-  pl: przechowywanie zdjęć, album zdjęć online, zdjęcia w chmurze, album zdjęć, Google Photos
-  pt: armazenamento de fotos, álbum de fotografias online, guardar fotos, álbum de fotos, fotos na nuvem
-  ro: stocare fotografii, album foto online, stocare poze, album foto, salvare poze, poze în cloud
-  sk: úložisko fotografií, online fotoalbum, fotky v cloude, fotoalbum, Google Fotky
-  sl: shranjevanje fotografij, spletni fotoalbum, fotografije v oblaku, fotoalbum, Google Photos
-  sv: bildlagring, fotolagring, fotoalbum på nätet, spara bilder, Google Foto, spara foton
-  see: cloud storage, photo, digital asset management
+  bg: съхранение на снимки, снимки в облака
+  cs: úložiště fotek, fotky v cloudu
+  da: fotolagring, gemme billeder, gemme fotos
+  de: Fotospeicher, Fotos speichern, Fotocloud, Fotos sichern
+  el: αποθήκευση φωτογραφιών, αποθήκευση εικόνων
+  en: photo storage, photo backup, store photos, save photos
+  es: almacenamiento de fotos, guardar fotos, fotos en la nube
+  et: fotode hoiustamine, fotode hoiustamise
+  fi: valokuvien tallennus, kuvien tallennus, kuvien säilytys
+  fr: stockage de photos, sauvegarder ses photos, stocker ses photos
+  ga: stóráil grianghraf
+  hr: pohrana fotografija, fotografije u oblaku
+  hu: fényképtárolás, képek tárolása, képek mentése
+  it: archiviazione foto, salvare foto
+  lt: nuotraukų saugykla
+  lv: fotoattēlu krātuve
+  mt: ħżin tar-ritratti
+  nl: foto-opslag, foto's opslaan, foto's bewaren
+  pl: przechowywanie zdjęć, zdjęcia w chmurze
+  pt: armazenamento de fotos, guardar fotos, fotos na nuvem
+  ro: stocare fotografii, stocare poze, salvare poze, poze în cloud
+  sk: úložisko fotografií, fotky v cloude
+  sl: shranjevanje fotografij, fotografije v oblaku
+  sv: bildlagring, fotolagring, spara bilder, spara foton
+  see: object storage, photo, digital asset management, photo album
+
+photo album:
+  bg: онлайн фотоалбум, фотоалбум
+  cs: online fotoalbum, fotoalbum
+  da: online fotoalbum
+  de: Online-Fotoalbum, Fotoalbum
+  el: άλμπουμ φωτογραφιών
+  en: online photo album, photo album
+  es: álbum de fotos en línea, álbum de fotos
+  et: veebialbum
+  fi: verkkoalbumi
+  fr: album photo en ligne, album photos
+  ga: albam grianghraf ar líne
+  hr: online album, album fotografija
+  hu: online fotóalbum
+  it: album fotografico online, album foto
+  lt: nuotraukų albumas internete
+  lv: tiešsaistes fotoalbums
+  mt: album tar-ritratti onlajn
+  nl: online fotoalbum
+  pl: album zdjęć online, album zdjęć
+  pt: álbum de fotografias online, álbum de fotos
+  ro: album foto online, album foto
+  sk: online fotoalbum, fotoalbum
+  sl: spletni fotoalbum, fotoalbum
+  sv: fotoalbum på nätet
+  see: photo storage, photo
 
 measurement data:
-  bg: данни от измервания, измервателни данни, измервам
-  cs: naměřená data, data z měření, měření dat, naměřené hodnoty, měřit
+  bg: данни от измервания, измервателни данни
+  cs: naměřená data, data z měření, měření dat, naměřené hodnoty
   da: måledata, måleresultater, målte værdier, målinger
   de: Messdaten, Messwerte, Messreihe, Messungen
   el: μετρήσεις
@@ -3010,18 +4522,18 @@ measurement data:
   fi: mittaustiedot, mittausdata, mittaustulokset, mittaustulos, mittausarvot, mittaukset
   fr: données de mesure, relevés, mesures
   ga: sonraí tomhais, tomhas, tomhais
-  hr: mjerni podaci, rezultati mjerenja, mjerenje, mjeriti
+  hr: mjerni podaci, rezultati mjerenja, mjerenje
   hu: mérési adatok, mért adatok, mért értékek
   it: dati di misura, valori misurati, misurazioni
   lt: matavimo duomenys, matavimų rezultatai, matavimai
-  lv: mērījumu dati, mērījumi, mērīšana
+  lv: mērījumu dati, mērījumi
   mt: data tal-kejl, kejl, qisien
   nl: meetgegevens, meetwaarden, metingen, meting
-  pl: dane pomiarowe, wyniki pomiarów, pomiar, mierzyć, pomiary, pomiarów
+  pl: dane pomiarowe, wyniki pomiarów, pomiar, pomiary, pomiarów
   pt: dados de medição, medições
   ro: date de măsurare, măsurători
-  sk: namerané údaje, údaje z meraní, merať, meranie, namerané hodnoty
-  sl: merilni podatki, meritve, meritev, merjenje
+  sk: namerané údaje, údaje z meraní, meranie, namerané hodnoty
+  sl: merilni podatki, meritve, meritev
   sv: mätdata, mätresultat
   see: sensor data, time series
 
@@ -3031,7 +4543,7 @@ usage data:
   da: brugsdata, brugsstatistik
   de: Nutzungsdaten, Nutzungsstatistik
   el: δεδομένα χρήσης, στατιστικά χρήσης
-  en: usage data, usage statistics, user data
+  en: usage data, usage statistics
   es: datos de uso, estadísticas de uso
   et: kasutusandmed, kasutusstatistika
   fi: käyttötiedot, käyttötilastot
@@ -3055,28 +4567,28 @@ usage data:
 data import:
   bg: импортиране на данни, зареждане на данни
   cs: import dat, nahrání dat
-  da: dataimport, upload af data, uploade, importere data
-  de: Datenimport, Daten hochladen, Datenupload, hochladen, Upload, Daten importieren
+  da: dataimport, upload af data, ?uploade, importere data
+  de: Datenimport, Daten hochladen, Datenupload, ?hochladen, ?Upload, Daten importieren
   el: εισαγωγή αρχείων δεδομένων, μεταφόρτωση δεδομένων
   en: data import, data upload, data ingestion
   es: importación de datos, carga de datos, subir datos
   et: andmete import, andmete üleslaadimine, andmete impordi, andmete üleslaadimise
-  fi: tietojen tuonti, datan lataus palveluun, lataa palveluun, upload, tuoda tietoja
+  fi: tietojen tuonti, datan lataus palveluun, lataa palveluun, ?upload, tuoda tietoja
   fr: import de données, chargement de données, ingestion de données
   ga: iompórtáil sonraí, uaslódáil sonraí
   hr: uvoz podataka, učitavanje podataka
-  hu: adatimport, adatfeltöltés, feltöltés, feltölteni, upload, adatimportok
+  hu: adatimport, adatfeltöltés, ?feltöltés, ?feltölteni, ?upload, adatimportok
   it: importazione dati, caricamento dati
   lt: duomenų importas, duomenų įkėlimas
   lv: datu imports, datu augšupielāde, datu augšupielāžu
   mt: importazzjoni tad-data, upload tad-data
-  nl: gegevensimport, data-import, data uploaden, uploaden, importeren van data
+  nl: gegevensimport, data-import, data uploaden, ?uploaden, importeren van data
   pl: import danych, przesyłanie danych do systemu, ładowanie danych, importować dane, wgrać dane
   pt: importação de dados, carregamento de dados
   ro: import de date, încărcarea datelor
   sk: import údajov, nahrávanie dát
   sl: uvoz podatkov, nalaganje podatkov
-  sv: dataimport, ladda upp data, ladda upp, upload, importera data
+  sv: dataimport, ladda upp data, ?ladda upp, ?upload, importera data
   see: data integration, data download
 
 data extraction:
@@ -3089,17 +4601,17 @@ data extraction:
   es: extracción de datos
   et: andmete eraldamine, andmete väljavõte, andmete eraldamise
   fi: tietojen poiminta, datan poiminta
-  fr: extraction de données, extraction d'informations
+  fr: extraction de données
   ga: eastóscadh sonraí
   hr: ekstrakcija podataka, izdvajanje podataka
   hu: adatkinyerés, adatkivonat, adatkivonatok
-  it: estrazione dati, estrazione di informazioni
+  it: estrazione dati
   lt: duomenų išgavimas, duomenų išrinkimas
   lv: datu izgūšana, datu izguve
   mt: estrazzjoni ta' informazzjoni mid-dokumenti
   nl: gegevensextractie, data-extractie
   pl: ekstrakcja danych, wydobywanie danych z dokumentów
-  pt: extração de dados, extração de informação
+  pt: extração de dados
   ro: extragere de informații
   sk: extrakcia údajov, získavanie údajov z dokumentov
   sl: ekstrakcija podatkov, pridobivanje podatkov iz dokumentov
@@ -3108,46 +4620,73 @@ data extraction:
 
 data monitoring:
   bg: мониторинг на данни, наблюдение на данни
-  cs: monitoring dat, profilování dat
-  da: dataovervågning, dataprofilering
-  de: Datenüberwachung, Data Observability, Datenprofiling
+  cs: monitoring dat
+  da: dataovervågning
+  de: Datenüberwachung, Data Observability
   el: παρακολούθηση δεδομένων
-  en: data monitoring, data observability, data profiling
-  es: monitorización de datos, observabilidad de datos, perfilado de datos
-  et: andmeseire, andmete profileerimine, andmete profileerimise
-  fi: datan seuranta, datan profilointi
-  fr: surveillance des données, observabilité des données, profilage de jeux de données
-  ga: monatóireacht sonraí, próifíliú sonraí
-  hr: praćenje podataka, profiliranje podataka
-  hu: adatmonitorozás, adatprofilozás
+  en: data monitoring, data observability
+  es: monitorización de datos, observabilidad de datos
+  et: andmeseire
+  fi: datan seuranta
+  fr: surveillance des données, observabilité des données
+  ga: monatóireacht sonraí
+  hr: praćenje podataka
+  hu: adatmonitorozás
   it: monitoraggio dei dati, osservabilità dei dati
-  lt: duomenų stebėsena, duomenų profiliavimas
-  lv: datu uzraudzība, datu profilēšana
+  lt: duomenų stebėsena
+  lv: datu uzraudzība
   mt: monitoraġġ tad-data
-  nl: datamonitoring, dataprofilering
-  pl: monitorowanie danych, profilowanie danych
+  nl: datamonitoring
+  pl: monitorowanie danych
   pt: monitorização de dados, observabilidade de dados
-  ro: monitorizarea datelor, profilarea datelor
-  sk: monitorovanie údajov, profilovanie dát
-  sl: spremljanje podatkov, profiliranje podatkov
-  sv: dataövervakning, dataprofilering
-  see: data quality, data validation
+  ro: monitorizarea datelor
+  sk: monitorovanie údajov
+  sl: spremljanje podatkov
+  sv: dataövervakning
+  see: data quality, data validation, data profiling
+
+data profiling:
+  bg: профилиране на данни
+  cs: profilování dat
+  da: dataprofilering
+  de: Datenprofiling
+  el: δημιουργία προφίλ δεδομένων
+  en: data profiling
+  es: perfilado de datos
+  et: andmete profileerimine, andmete profileerimise
+  fi: datan profilointi
+  fr: profilage de jeux de données
+  ga: próifíliú sonraí
+  hr: profiliranje podataka
+  hu: adatprofilozás
+  it: profilazione dei dati
+  lt: duomenų profiliavimas
+  lv: datu profilēšana
+  mt: data profiling
+  nl: dataprofilering
+  pl: profilowanie danych
+  pt: perfilagem de dados
+  ro: profilarea datelor
+  sk: profilovanie dát
+  sl: profiliranje podatkov
+  sv: dataprofilering
+  see: data monitoring, data quality
 
 data cooperative:
   bg: кооператив за данни
   cs: datové družstvo, datových družstev
-  da: datakooperativ, datafællesskab
+  da: datakooperativ
   de: Datengenossenschaft, Datenkooperative
   el: συνεταιρισμός δεδομένων
-  en: data cooperative, data commons, data community
-  es: cooperativa de datos, comunes de datos
+  en: data cooperative
+  es: cooperativa de datos
   et: andmeühistu
   fi: dataosuuskunta
-  fr: coopérative de données, communs de données
+  fr: coopérative de données
   ga: comharchumann sonraí
   hr: podatkovna zadruga
   hu: adatszövetkezet, adatszövetkezetek
-  it: cooperativa di dati, beni comuni di dati
+  it: cooperativa di dati
   lt: duomenų kooperatyvas
   lv: datu kooperatīvs
   mt: kooperattiva tad-data
@@ -3157,35 +4696,62 @@ data cooperative:
   ro: cooperativă de date
   sk: dátové družstvo
   sl: podatkovna zadruga
-  sv: datakooperativ, datagemenskap
+  sv: datakooperativ
   see: data sharing, data intermediary
 
 data clean room:
+  bg: data clean room
+  cs: data clean room
+  da: data clean room
+  de: Data Clean Room
+  el: data clean room
+  en: data clean room
+  es: data clean room
+  et: data clean room
+  fi: data clean room
+  fr: data clean room
+  ga: data clean room
+  hr: data clean room
+  hu: data clean room
+  it: data clean room
+  lt: data clean room
+  lv: data clean room
+  mt: data clean room
+  nl: data clean room
+  pl: data clean room
+  pt: data clean room
+  ro: data clean room
+  sk: data clean room
+  sl: data clean room
+  sv: data clean room
+  see: privacy-enhancing technology, data sharing, research data, secure processing environment
+
+secure processing environment:
   bg: защитена среда за анализ на данни
-  cs: bezpečné prostředí pro zpracování dat, data clean room
-  da: sikkert databehandlingsmiljø, data clean room
-  de: sichere Verarbeitungsumgebung, Data Clean Room
-  el: ασφαλές περιβάλλον επεξεργασίας, data clean room
-  en: data clean room, secure processing environment, safe haven
-  es: entorno de tratamiento seguro, data clean room
+  cs: bezpečné prostředí pro zpracování dat
+  da: sikkert databehandlingsmiljø
+  de: sichere Verarbeitungsumgebung
+  el: ασφαλές περιβάλλον επεξεργασίας
+  en: secure processing environment
+  es: entorno de tratamiento seguro
   et: turvaline töötlemiskeskkond
-  fi: tietoturvallinen käyttöympäristö, data clean room
-  fr: environnement de traitement sécurisé, bulle sécurisée, data clean room
+  fi: tietoturvallinen käyttöympäristö
+  fr: environnement de traitement sécurisé, bulle sécurisée
   ga: timpeallacht phróiseála shlán
-  hr: sigurno okruženje za obradu, data clean room
-  hu: biztonságos adatkezelési környezet, data clean room
-  it: ambiente di trattamento sicuro, data clean room
+  hr: sigurno okruženje za obradu
+  hu: biztonságos adatkezelési környezet
+  it: ambiente di trattamento sicuro
   lt: saugi duomenų tvarkymo aplinka
   lv: droša apstrādes vide
   mt: ambjent ta' pproċessar sigur
-  nl: beveiligde verwerkingsomgeving, data clean room
-  pl: bezpieczne środowisko przetwarzania, data clean room
-  pt: ambiente de tratamento seguro, data clean room
-  ro: mediu de prelucrare securizat, data clean room
-  sk: bezpečné prostredie spracúvania, data clean room
-  sl: varno okolje za obdelavo, data clean room
-  sv: säker behandlingsmiljö, data clean room
-  see: privacy-enhancing technology, data sharing, research data
+  nl: beveiligde verwerkingsomgeving
+  pl: bezpieczne środowisko przetwarzania
+  pt: ambiente de tratamento seguro
+  ro: mediu de prelucrare securizat
+  sk: bezpečné prostredie spracúvania
+  sl: varno okolje za obdelavo
+  sv: säker behandlingsmiljö
+  see: data clean room
 
 aggregated data:
   bg: обобщени данни, агрегирани данни
@@ -3242,40 +4808,67 @@ dataset search:
   see: data catalogue, search engine
 
 analytical database:
-  bg: аналитична база данни, OLAP
-  cs: analytická databáze, OLAP
-  da: analysedatabase, OLAP
-  de: analytische Datenbank, OLAP, spaltenorientierte Datenbank
-  el: αναλυτική βάση δεδομένων, OLAP
-  en: analytical database, columnar database, OLAP
-  es: base de datos analítica, OLAP
-  et: analüütiline andmebaas, OLAP
-  fi: analyyttinen tietokanta, OLAP
-  fr: base de données analytique, OLAP
-  ga: bunachar sonraí anailíseach, OLAP
-  hr: analitička baza podataka, OLAP
-  hu: analitikus adatbázis, OLAP
-  it: database analitico, OLAP
-  lt: analitinė duomenų bazė, OLAP
-  lv: analītiskā datubāze, OLAP
-  mt: bażi tad-data analitika, OLAP
-  nl: analytische database, OLAP
-  pl: analityczna baza danych, OLAP
-  pt: base de dados analítica, OLAP
-  ro: bază de date analitică, OLAP
-  sk: analytická databáza, OLAP
-  sl: analitična podatkovna baza, OLAP
-  sv: analysdatabas, OLAP
-  see: data warehouse, database
+  bg: аналитична база данни
+  cs: analytická databáze
+  da: analysedatabase
+  de: analytische Datenbank
+  el: αναλυτική βάση δεδομένων
+  en: analytical database
+  es: base de datos analítica
+  et: analüütiline andmebaas
+  fi: analyyttinen tietokanta
+  fr: base de données analytique
+  ga: bunachar sonraí anailíseach
+  hr: analitička baza podataka
+  hu: analitikus adatbázis
+  it: database analitico
+  lt: analitinė duomenų bazė
+  lv: analītiskā datubāze
+  mt: bażi tad-data analitika
+  nl: analytische database
+  pl: analityczna baza danych
+  pt: base de dados analítica
+  ro: bază de date analitică
+  sk: analytická databáza
+  sl: analitična podatkovna baza
+  sv: analysdatabas
+  see: data warehouse, database, OLAP
+
+OLAP:
+  bg: OLAP
+  cs: OLAP
+  da: OLAP
+  de: OLAP
+  el: OLAP
+  en: OLAP
+  es: OLAP
+  et: OLAP
+  fi: OLAP
+  fr: OLAP
+  ga: OLAP
+  hr: OLAP
+  hu: OLAP
+  it: OLAP
+  lt: OLAP
+  lv: OLAP
+  mt: OLAP
+  nl: OLAP
+  pl: OLAP
+  pt: OLAP
+  ro: OLAP
+  sk: OLAP
+  sl: OLAP
+  sv: OLAP
+  see: analytical database
 
 data lab:
-  bg: лаборатория за данни, експертен център за данни
-  cs: datová laboratoř, datové kompetenční centrum
-  da: datalaboratorium, datakompetencecenter, datalaboratorier, datakompetencecentre
-  de: Datenlabor, Datenkompetenzzentrum
+  bg: лаборатория за данни
+  cs: datová laboratoř
+  da: datalaboratorium, datalaboratorier
+  de: Datenlabor
   el: εργαστήριο δεδομένων
-  en: data lab, data competence centre, data office
-  es: laboratorio de datos, oficina del dato
+  en: data lab
+  es: laboratorio de datos
   et: andmelabor
   fi: datalaboratorio, datalabra
   fr: laboratoire de données, datalab
@@ -3313,7 +4906,7 @@ filing plan:
   lt: dokumentacijos planas
   lv: lietu nomenklatūra
   mt: pjan ta' klassifikazzjoni tal-fajls
-  nl: ordeningsplan, archiefordening, selectielijst
+  nl: ordeningsplan, archiefordening
   pl: jednolity rzeczowy wykaz akt, wykaz akt
   pt: plano de classificação documental
   ro: nomenclator arhivistic
@@ -3323,34 +4916,61 @@ filing plan:
   see: records management
 
 document search:
-  bg: търсене в документи, правно търсене на документи
-  cs: vyhledávání v dokumentech, e-discovery
-  da: dokumentsøgning, e-discovery
-  de: Dokumentensuche, E-Discovery, Dokumente suchen, Dokumente finden
-  el: αναζήτηση εγγράφων, e-discovery
-  en: document search, e-discovery, search documents, find documents
-  es: búsqueda de documentos, descubrimiento electrónico, buscador de documentos
-  et: dokumendiotsing, e-discovery
-  fi: asiakirjahaku, e-discovery, asiakirjahaun
+  bg: търсене в документи
+  cs: vyhledávání v dokumentech
+  da: dokumentsøgning
+  de: Dokumentensuche, Dokumente suchen, Dokumente finden
+  el: αναζήτηση εγγράφων
+  en: document search, search documents, find documents
+  es: búsqueda de documentos, buscador de documentos
+  et: dokumendiotsing
+  fi: asiakirjahaku, asiakirjahaun
   fr: recherche documentaire, recherche de documents, retrouver un document
   ga: cuardach doiciméad
-  hr: pretraživanje dokumenata, e-discovery
-  hu: dokumentumkeresés, e-discovery
-  it: ricerca documenti, e-discovery
+  hr: pretraživanje dokumenata
+  hu: dokumentumkeresés
+  it: ricerca documenti
   lt: dokumentų paieška
   lv: dokumentu meklēšana
   mt: tiftix tad-dokumenti
-  nl: documenten zoeken, e-discovery
-  pl: wyszukiwanie dokumentów, e-discovery, znaleźć dokument, szukanie dokumentów
+  nl: documenten zoeken
+  pl: wyszukiwanie dokumentów, znaleźć dokument, szukanie dokumentów
   pt: pesquisa de documentos
   ro: căutare de documente
   sk: vyhľadávanie dokumentov
   sl: iskanje dokumentov
-  sv: dokumentsökning, e-discovery
-  see: document management, search engine
+  sv: dokumentsökning
+  see: document management, search engine, e-discovery
+
+e-discovery:
+  bg: e-discovery
+  cs: e-discovery
+  da: e-discovery
+  de: e-discovery
+  el: e-discovery
+  en: e-discovery
+  es: e-discovery, descubrimiento electrónico
+  et: e-discovery
+  fi: e-discovery
+  fr: e-discovery
+  ga: e-discovery
+  hr: e-discovery
+  hu: e-discovery
+  it: e-discovery
+  lt: e-discovery
+  lv: e-discovery
+  mt: e-discovery
+  nl: e-discovery
+  pl: e-discovery
+  pt: e-discovery
+  ro: e-discovery
+  sk: e-discovery
+  sl: e-discovery
+  sv: e-discovery
+  see: document search
 
 mobile data collection:
-  bg: мобилно събиране на данни, теренни данни
+  bg: мобилно събиране на данни
   cs: terénní sběr dat, mobilní sběr dat
   da: feltregistrering, mobil dataindsamling
   de: mobile Datenerfassung, Felderfassung
@@ -3404,85 +5024,139 @@ data availability:
   see: data access, data quality
 
 phone backup:
-  bg: архивиране на телефон, копие на контакти, бекъп на телефон, архив на телефон
+  bg: архивиране на телефон, бекъп на телефон, архив на телефон
   cs: záloha telefonu, záloha mobilu, zálohovat telefon, zálohovat mobil
   da: backup af telefon, mobilbackup
   de: Handy-Backup, Handy sichern, Handydaten sichern
   el: αντίγραφο ασφαλείας κινητού, backup κινητού
-  en: phone backup, mobile backup, back up phone, WhatsApp backup, iPhone backup
-  es: copia de seguridad del móvil, copia del móvil, copia de WhatsApp
+  en: phone backup, mobile backup, back up phone
+  es: copia de seguridad del móvil, copia del móvil
   et: telefoni varundamine, telefoni varukoopia
   fi: puhelimen varmuuskopiointi, kännykän varmuuskopio
   fr: sauvegarde de téléphone, sauvegarde mobile
   ga: cúltaca fóin
   hr: sigurnosna kopija mobitela, backup mobitela, kopija mobitela
   hu: telefon biztonsági mentése, telefonmentés, telefon mentése, mobil mentése
-  it: backup del telefono, backup del cellulare, salvare dati telefono, backup iPhone
+  it: backup del telefono, backup del cellulare, salvare dati telefono
   lt: telefono atsarginė kopija, telefono kopija
   lv: tālruņa rezerves kopija
   mt: backup tal-mowbajl
   nl: telefoonback-up, back-up van telefoon, telefoon back-uppen
   pl: kopia zapasowa telefonu, backup telefonu, kopia telefonu
-  pt: cópia de segurança do telemóvel, backup do telemóvel, backup do WhatsApp
-  ro: backup telefon, copie de siguranță telefon, salvare date telefon, backup iPhone, backup WhatsApp
+  pt: cópia de segurança do telemóvel, backup do telemóvel
+  ro: backup telefon, copie de siguranță telefon, salvare date telefon
   sk: záloha telefónu, záloha mobilu, zálohovať telefón
   sl: varnostna kopija telefona, kopija telefona, backup telefona
   sv: säkerhetskopiera mobilen, mobilbackup, säkerhetskopiera telefon
   see: backup, smartphone
 
 database backup:
-  bg: архивиране на база данни, архивиране на сървър
-  cs: záloha databáze, záloha serveru
-  da: databasebackup, serverbackup
-  de: Datenbank-Backup, Server-Backup, Datenbanksicherung
+  bg: архивиране на база данни
+  cs: záloha databáze
+  da: databasebackup
+  de: Datenbank-Backup, Datenbanksicherung
   el: αντίγραφο ασφαλείας βάσης δεδομένων
-  en: database backup, server backup
-  es: copia de seguridad de bases de datos, copia de seguridad del servidor
-  et: andmebaasi varundus, serveri varundus
-  fi: tietokannan varmuuskopiointi, palvelimen varmuuskopiointi
-  fr: sauvegarde de base de données, sauvegarde de serveur
-  ga: cúltaca bunachair, cúltaca freastalaí
-  hr: sigurnosna kopija baze podataka, sigurnosna kopija poslužitelja
-  hu: adatbázismentés, szervermentés
-  it: backup del database, backup del server
-  lt: duomenų bazės atsarginė kopija, serverio atsarginė kopija
-  lv: datubāzes rezerves kopija, servera rezerves kopija
-  mt: backup tal-bażi tad-data, backup tas-server
-  nl: databaseback-up, serverback-up
-  pl: kopia zapasowa bazy danych, backup serwera
-  pt: cópia de segurança da base de dados, backup do servidor
-  ro: backup bază de date, backup server
-  sk: záloha databázy, záloha servera
-  sl: varnostna kopija podatkovne baze, varnostna kopija strežnika
-  sv: databasbackup, serverbackup
-  see: backup, database
+  en: database backup
+  es: copia de seguridad de bases de datos
+  et: andmebaasi varundus
+  fi: tietokannan varmuuskopiointi
+  fr: sauvegarde de base de données
+  ga: cúltaca bunachair
+  hr: sigurnosna kopija baze podataka
+  hu: adatbázismentés
+  it: backup del database
+  lt: duomenų bazės atsarginė kopija
+  lv: datubāzes rezerves kopija
+  mt: backup tal-bażi tad-data
+  nl: databaseback-up
+  pl: kopia zapasowa bazy danych
+  pt: cópia de segurança da base de dados
+  ro: backup bază de date
+  sk: záloha databázy
+  sl: varnostna kopija podatkovne baze
+  sv: databasbackup
+  see: backup, database, server backup
+
+server backup:
+  bg: архивиране на сървър
+  cs: záloha serveru
+  da: serverbackup
+  de: Server-Backup
+  el: αντίγραφο ασφαλείας διακομιστή
+  en: server backup
+  es: copia de seguridad del servidor
+  et: serveri varundus
+  fi: palvelimen varmuuskopiointi
+  fr: sauvegarde de serveur
+  ga: cúltaca freastalaí
+  hr: sigurnosna kopija poslužitelja
+  hu: szervermentés
+  it: backup del server
+  lt: serverio atsarginė kopija
+  lv: servera rezerves kopija
+  mt: backup tas-server
+  nl: serverback-up
+  pl: backup serwera
+  pt: backup do servidor
+  ro: backup server
+  sk: záloha servera
+  sl: varnostna kopija strežnika
+  sv: serverbackup
+  see: database backup, backup, server
 
 search index:
-  bg: индексиране, Elasticsearch
-  cs: vyhledávací index, indexování, Elasticsearch
-  da: søgeindeks, indeksering, Elasticsearch
-  de: Suchindex, Indexierung, Elasticsearch
-  el: ευρετήριο αναζήτησης, Elasticsearch
-  en: search index, indexing, Elasticsearch
-  es: índice de búsqueda, indexación, Elasticsearch
-  et: otsinguindeks, indekseerimine, Elasticsearch, otsinguindeksi, indekseerimise
-  fi: hakuindeksi, indeksointi, Elasticsearch, indeksoinnin
-  fr: index de recherche, indexation, Elasticsearch
-  ga: innéacs cuardaigh, innéacsú, Elasticsearch, innéacsaithe
-  hr: indeks pretraživanja, indeksiranje, Elasticsearch
-  hu: keresőindex, indexelés, Elasticsearch
-  it: indice di ricerca, indicizzazione, Elasticsearch
-  lt: paieškos indeksas, indeksavimas, Elasticsearch
-  lv: meklēšanas indekss, indeksēšana, Elasticsearch
-  mt: indiċi tat-tiftix, indiċjar, Elasticsearch
-  nl: zoekindex, indexering, Elasticsearch
-  pl: indeks wyszukiwania, indeksowanie, Elasticsearch
-  pt: índice de pesquisa, indexação, Elasticsearch
-  ro: index de căutare, indexare, Elasticsearch
-  sk: vyhľadávací index, indexovanie, Elasticsearch
-  sl: iskalni indeks, indeksiranje, Elasticsearch
-  sv: sökindex, indexering, Elasticsearch
-  see: search engine, database
+  bg: ?индексиране, индекс за търсене
+  cs: vyhledávací index, ?indexování
+  da: søgeindeks, ?indeksering
+  de: Suchindex, ?Indexierung
+  el: ευρετήριο αναζήτησης
+  en: search index, ?indexing
+  es: índice de búsqueda, ?indexación
+  et: otsinguindeks, ?indekseerimine, otsinguindeksi, ?indekseerimise
+  fi: hakuindeksi, ?indeksointi, ?indeksoinnin
+  fr: index de recherche, ?indexation
+  ga: innéacs cuardaigh, ?innéacsú, ?innéacsaithe
+  hr: indeks pretraživanja, ?indeksiranje
+  hu: keresőindex, ?indexelés
+  it: indice di ricerca, ?indicizzazione
+  lt: paieškos indeksas, ?indeksavimas
+  lv: meklēšanas indekss, ?indeksēšana
+  mt: indiċi tat-tiftix, ?indiċjar
+  nl: zoekindex, ?indexering
+  pl: indeks wyszukiwania, ?indeksowanie
+  pt: índice de pesquisa, ?indexação
+  ro: index de căutare, ?indexare
+  sk: vyhľadávací index, ?indexovanie
+  sl: iskalni indeks, ?indeksiranje
+  sv: sökindex, ?indexering
+  see: search engine, database, Elasticsearch
+
+Elasticsearch:
+  bg: Elasticsearch
+  cs: Elasticsearch
+  da: Elasticsearch
+  de: Elasticsearch
+  el: Elasticsearch
+  en: Elasticsearch
+  es: Elasticsearch
+  et: Elasticsearch
+  fi: Elasticsearch
+  fr: Elasticsearch
+  ga: Elasticsearch
+  hr: Elasticsearch
+  hu: Elasticsearch
+  it: Elasticsearch
+  lt: Elasticsearch
+  lv: Elasticsearch
+  mt: Elasticsearch
+  nl: Elasticsearch
+  pl: Elasticsearch
+  pt: Elasticsearch
+  ro: Elasticsearch
+  sk: Elasticsearch
+  sl: Elasticsearch
+  sv: Elasticsearch
+  see: search index
 
 data mapping:
   bg: съпоставяне на данни, картографиране на полета
@@ -3569,28 +5243,55 @@ open science cloud:
   bg: европейски облак за отворена наука, EOSC
   cs: evropský cloud pro otevřenou vědu, EOSC
   da: europæisk åben videnskabssky, EOSC
-  de: Europäische Cloud für offene Wissenschaft, Forschungscloud, EOSC
+  de: Europäische Cloud für offene Wissenschaft, EOSC
   el: ευρωπαϊκό νέφος ανοικτής επιστήμης, EOSC
-  en: open science cloud, research cloud, EOSC
-  es: nube europea de la ciencia abierta, nube de investigación, EOSC
-  et: avatud teaduse pilv, teaduspilv, EOSC
-  fi: avoimen tieteen pilvi, tutkimuspilvi, EOSC
-  fr: nuage européen pour la science ouverte, cloud de recherche, EOSC
+  en: open science cloud, EOSC
+  es: nube europea de la ciencia abierta, EOSC
+  et: avatud teaduse pilv, EOSC
+  fi: avoimen tieteen pilvi, EOSC
+  fr: nuage européen pour la science ouverte, EOSC
   ga: néal na heolaíochta oscailte, EOSC
   hr: europski oblak za otvorenu znanost, EOSC
-  hu: európai nyílt tudományosadat-felhő, kutatói felhő, EOSC
-  it: cloud europeo per la scienza aperta, cloud per la ricerca, EOSC
-  lt: atvirojo mokslo debesija, mokslo debesija, EOSC
+  hu: európai nyílt tudományosadat-felhő, EOSC
+  it: cloud europeo per la scienza aperta, EOSC
+  lt: atvirojo mokslo debesija, EOSC
   lv: atvērtās zinātnes mākonis, EOSC
   mt: cloud għax-xjenza miftuħa, EOSC
-  nl: openwetenschapscloud, onderzoekscloud, EOSC
-  pl: europejska chmura otwartej nauki, chmura dla nauki, EOSC
+  nl: openwetenschapscloud, EOSC
+  pl: europejska chmura otwartej nauki, EOSC
   pt: nuvem europeia para a ciência aberta, EOSC
   ro: cloud european pentru știința deschisă, EOSC
   sk: európsky cloud pre otvorenú vedu, EOSC
   sl: evropski oblak odprte znanosti, EOSC
-  sv: öppna forskningsmolnet, forskningsmoln, EOSC
-  see: research data, research infrastructure, cloud computing
+  sv: öppna forskningsmolnet, EOSC
+  see: research data, research infrastructure, cloud computing, research cloud
+
+research cloud:
+  bg: научен облак
+  cs: výzkumný cloud
+  da: forskningscloud
+  de: Forschungscloud
+  el: ερευνητικό νέφος
+  en: research cloud
+  es: nube de investigación
+  et: teaduspilv
+  fi: tutkimuspilvi
+  fr: cloud de recherche
+  ga: néal taighde
+  hr: istraživački oblak
+  hu: kutatói felhő
+  it: cloud per la ricerca
+  lt: mokslo debesija
+  lv: pētniecības mākonis
+  mt: cloud tar-riċerka
+  nl: onderzoekscloud
+  pl: chmura dla nauki
+  pt: nuvem de investigação
+  ro: cloud pentru cercetare
+  sk: výskumný cloud
+  sl: raziskovalni oblak
+  sv: forskningsmoln
+  see: open science cloud, cloud computing
 
 data journalism:
   bg: журналистика на данни
@@ -3598,7 +5299,7 @@ data journalism:
   da: datajournalistik
   de: Datenjournalismus
   el: δημοσιογραφία δεδομένων
-  en: data journalism, data story, data storytelling
+  en: data journalism
   es: periodismo de datos
   et: andmeajakirjandus
   fi: datajournalismi
@@ -3620,28 +5321,55 @@ data journalism:
   see: open data, visualisation, news
 
 video storage:
-  bg: съхранение на видео, видеоархив, видеа в облака
-  cs: úložiště videí, videoarchiv, videa v cloudu
-  da: videolagring, videoarkiv
-  de: Videospeicher, Videoarchiv, Video-Hosting
+  bg: съхранение на видео, видеа в облака
+  cs: úložiště videí, videa v cloudu
+  da: videolagring
+  de: Videospeicher, Video-Hosting
   el: αποθήκευση βίντεο, αποθήκευση video
-  en: video storage, video archive, video hosting, store videos, host videos, upload videos
-  es: almacenamiento de vídeo, alojamiento de vídeos, guardar vídeos, subir vídeos
-  et: videote salvestus, videoarhiiv
-  fi: videoiden tallennus, videoarkisto
-  fr: stockage vidéo, hébergement vidéo, archives vidéo, héberger des vidéos, hébergeur de vidéos
-  ga: stóráil físeán, cartlann físeán
-  hr: pohrana videozapisa, videoarhiv, video u oblaku
-  hu: videotárolás, videóarchívum, videótár, videóarchívumok
-  it: archiviazione video, archivio video, hosting video, caricare video
-  lt: vaizdo įrašų saugykla, vaizdo archyvas
-  lv: video krātuve, videoarhīvs
-  mt: ħżin tal-vidjos, arkivju tal-vidjos
-  nl: video-opslag, videoarchief, videohosting, videoarchieven
-  pl: przechowywanie wideo, archiwum wideo, hosting wideo, filmy w chmurze
-  pt: armazenamento de vídeo, arquivo de vídeo, guardar vídeos, alojar vídeos
-  ro: stocare video, arhivă video, stocare filme, încarc videoclipuri
-  sk: úložisko videí, videoarchív, videá v cloude
-  sl: shranjevanje videoposnetkov, videoarhiv, videi v oblaku
-  sv: videolagring, videoarkiv
-  see: cloud storage, video streaming, video
+  en: video storage, video hosting, store videos, host videos
+  es: almacenamiento de vídeo, alojamiento de vídeos, guardar vídeos
+  et: videote salvestus
+  fi: videoiden tallennus
+  fr: stockage vidéo, hébergement vidéo, héberger des vidéos, hébergeur de vidéos
+  ga: stóráil físeán
+  hr: pohrana videozapisa, video u oblaku
+  hu: videotárolás, videótár
+  it: archiviazione video, hosting video
+  lt: vaizdo įrašų saugykla
+  lv: video krātuve
+  mt: ħżin tal-vidjos
+  nl: video-opslag, videohosting
+  pl: przechowywanie wideo, hosting wideo, filmy w chmurze
+  pt: armazenamento de vídeo, guardar vídeos, alojar vídeos
+  ro: stocare video, stocare filme
+  sk: úložisko videí, videá v cloude
+  sl: shranjevanje videoposnetkov, videi v oblaku
+  sv: videolagring
+  see: object storage, video streaming, video, video archive
+
+video archive:
+  bg: видеоархив
+  cs: videoarchiv
+  da: videoarkiv
+  de: Videoarchiv
+  el: αρχείο βιντεοσκοπήσεων
+  en: video archive
+  es: archivo de vídeos
+  et: videoarhiiv
+  fi: videoarkisto
+  fr: archives vidéo
+  ga: cartlann físeán
+  hr: videoarhiv
+  hu: videóarchívum, videóarchívumok
+  it: archivio video
+  lt: vaizdo archyvas
+  lv: videoarhīvs
+  mt: arkivju tal-vidjos
+  nl: videoarchief, videoarchieven
+  pl: archiwum wideo
+  pt: arquivo de vídeo
+  ro: arhivă video
+  sk: videoarchív
+  sl: videoarhiv
+  sv: videoarkiv
+  see: video storage, archive
