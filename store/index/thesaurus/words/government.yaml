@@ -5,13 +5,13 @@ public administration:
   bg: публична администрация, държавна администрация, администрация
   cs: veřejná správa, státní správa, správa státu
   da: offentlig forvaltning, offentlig administration, myndighed, det offentlige, forvaltning, offentlig sektor
-  de: öffentliche Verwaltung, Verwaltung, Behörde, ?Amt, Amtsweg
+  de: öffentliche Verwaltung, Verwaltung, Behörde, ?Amt
   el: δημόσια διοίκηση, διοίκηση, κράτους υπηρεσίες
   en: public administration, public sector, public authority, public bodies, government agency
   es: administración pública, sector público, administración, administraciones públicas, organismo público, Administración General, entidades públicas
   et: avalik haldus, avalik sektor, avalik halduskorraldus, avalikud asutused, riigiasutus, ametiasutus, riigiasutused
   fi: julkishallinto, julkinen hallinto, viranomainen, virasto, julkinen sektori, julkishallinnon, viranomaisen
-  fr: administration publique, secteur public, administrations, collectivités
+  fr: administration publique, secteur public, administrations
   ga: riarachán poiblí, earnáil phoiblí, seirbhís phoiblí stáit, comhlacht poiblí, comhlachtaí poiblí
   hr: javna uprava, državna uprava, uprava, državna tijela
   hu: közigazgatás, közszféra, hivatal, állami szerv, hatóság, közszférák
@@ -29,58 +29,112 @@ public administration:
   see: government, municipality, public service
 
 government:
-  bg: правителство, министерски съвет, правителствен, премиер
-  cs: vláda, vládní, premiér
-  da: regering, statsminister, statsministeriet
-  de: Regierung, Bundesregierung, Landesregierung, Kanzler, Kabinett
-  el: κυβέρνηση, κυβερνητικός, πρωθυπουργός, υπουργικό συμβούλιο
-  en: government, governments, ?cabinet, prime minister
+  bg: правителство, министерски съвет, правителствен
+  cs: vláda, vládní
+  da: regering
+  de: Regierung, Bundesregierung, Kabinett
+  el: κυβέρνηση, κυβερνητικός, υπουργικό συμβούλιο
+  en: government, governments, ?cabinet
   es: gobierno, gobiernos, gubernamental, consejo de ministros
-  et: valitsus, peaminister
-  fi: hallitus, valtioneuvosto, pääministeri, hallituksen
-  fr: gouvernement, gouvernements, gouvernemental, premier ministre
-  ga: rialtas, rialtais, Taoiseach
-  hr: vlada, vladin, premijer
-  hu: kormány, kormányzat, miniszterelnök, kormányrendelet, kabinet, kormányzatok, kormányrendeletek
-  it: governo, presidenza del consiglio
-  lt: vyriausybė, premjeras, vyriausybinis
-  lv: valdība, premjers, ministru kabinets
-  mt: gvern, prim ministru, kabinett
-  nl: regering, kabinet, rijksoverheid, premier, Vlaamse regering
+  et: valitsus
+  fi: hallitus, valtioneuvosto, hallituksen
+  fr: gouvernement, gouvernements, gouvernemental
+  ga: rialtas, rialtais
+  hr: vlada, vladin
+  hu: kormány, kormányzat, kabinet, kormányzatok
+  it: governo
+  lt: vyriausybė, vyriausybinis
+  lv: valdība, ministru kabinets
+  mt: gvern, kabinett
+  nl: regering, kabinet, rijksoverheid
   pl: rząd, Rada Ministrów
   pt: governo, governamental, conselho de ministros
   ro: guvern, guvernul, guvernamental, ?executiv
-  sk: vláda, vládny, premiér
-  sl: vlada, vladni, premier
-  sv: regering, statsminister, regeringskansliet, ministrar
-  see: public administration, ministry, parliament
+  sk: vláda, vládny
+  sl: vlada, vladni
+  sv: regering, ministrar
+  see: public administration, ministry, parliament, head of government
+
+head of government:
+  bg: премиер
+  cs: premiér
+  da: statsminister
+  de: Kanzler, Regierungschef
+  el: πρωθυπουργός
+  en: prime minister
+  es: presidente del gobierno
+  et: peaminister
+  fi: pääministeri
+  fr: premier ministre
+  ga: Taoiseach
+  hr: premijer
+  hu: miniszterelnök
+  it: presidente del consiglio
+  lt: premjeras
+  lv: premjers
+  mt: prim ministru
+  nl: premier
+  pl: premier
+  pt: primeiro-ministro
+  ro: prim-ministru
+  sk: premiér
+  sl: premier
+  sv: statsminister
+  see: government
 
 ministry:
-  bg: министерство, министър, министри, министерски
-  cs: ministerstvo, ministr, ministerský, ministerstev
-  da: ministerium, minister, ministerier, ministre, departement
-  de: Ministerium, Minister, Ministerien, Bundesministerium
-  el: υπουργείο, υπουργός
-  en: ministry, minister, government department
-  es: ministerio, ministro, consejería
-  et: ministeerium, minister, ministrid
-  fi: ministeriö, ministeri
-  fr: ministère, ministre
-  ga: aireacht, ?aire, roinn rialtais, aireachtaí, ranna rialtais, roinn stáit, aireachta
-  hr: ministarstvo, ministar, ministri, ministrica, ministarstava
-  hu: minisztérium, miniszter, minisztériumok, államtitkárság
-  it: ministero, ministro
-  lt: ministerija, ministras
-  lv: ministrija, ministrs
-  mt: ministeru, ministru
-  nl: ministerie, minister, ministeries, ?departement, staatssecretaris
-  pl: ministerstwo, minister, ministra, ?resort
-  pt: ministério, ministro, secretaria de Estado
-  ro: minister, ministru, ministere, miniștri
-  sk: ministerstvo, minister, ministri, rezort
-  sl: ministrstvo, minister, ministra, ministrica, ministrski, ministrstev
-  sv: departement, ministerium, minister, departementet, statsråd
-  see: government
+  bg: министерство, министерски
+  cs: ministerstvo, ministerský, ministerstev
+  da: ministerium, ministerier, departement
+  de: Ministerium, Ministerien, Bundesministerium
+  el: υπουργείο
+  en: ministry, government department
+  es: ministerio, consejería
+  et: ministeerium
+  fi: ministeriö
+  fr: ministère
+  ga: aireacht, roinn rialtais, aireachtaí, ranna rialtais, roinn stáit, aireachta
+  hr: ministarstvo, ministarstava
+  hu: minisztérium, minisztériumok
+  it: ministero
+  lt: ministerija
+  lv: ministrija
+  mt: ministeru
+  nl: ministerie, ministeries, ?departement
+  pl: ministerstwo, ?resort
+  pt: ministério
+  ro: minister, ministere
+  sk: ministerstvo, rezort
+  sl: ministrstvo, ministrski, ministrstev
+  sv: departement, ministerium, departementet
+  see: government, government minister
+
+government minister:
+  bg: министър, министри
+  cs: ministr
+  da: minister, ministre
+  de: Minister
+  el: υπουργός
+  en: minister
+  es: ministro
+  et: minister, ministrid
+  fi: ministeri
+  fr: ministre
+  ga: ?aire
+  hr: ministar, ministri, ministrica
+  hu: miniszter
+  it: ministro
+  lt: ministras
+  lv: ministrs
+  mt: ministru
+  nl: minister
+  pl: minister, ministra
+  pt: ministro
+  ro: ministru, miniștri
+  sk: minister, ministri
+  sl: minister, ministra, ministrica
+  sv: minister, statsråd
+  see: ministry
 
 municipality:
   general: true
@@ -100,42 +154,96 @@ municipality:
   it: comune, municipio, comunale, ente locale, enti locali, amministrazione comunale
   lt: savivaldybė, savivaldybės, savivalda
   lv: pašvaldība, novads, pagasta pārvalde
-  mt: muniċipalità, kunsill lokali, gvern lokali, lokalità u kunsill
+  mt: muniċipalità, kunsill lokali, gvern lokali
   nl: gemeente, gemeentelijk, gemeentes, gemeentebestuur
   pl: gmina, gminny, samorząd
   pt: município, câmara municipal, autarquia, câmaras municipais, municipal, prefeitura, municipais
   ro: comună, municipiu, primărie, administrație locală, primării, primăria, comunal
   sk: obec, obecný úrad, samospráva, obecný, obce, miestna samospráva
-  sl: občina, občinski, lokalna samouprava, župani in občine
+  sl: občina, občinski, lokalna samouprava
   sv: kommun, kommunal, kommunalt
   see: public administration, city council, city
 
 city council:
-  bg: общински съвет, общински съветник, общински съветници, сесия на съвета
-  cs: zastupitelstvo, zastupitel, rada města, radní, zastupitelstev
-  da: byråd, kommunalbestyrelse, byrådsmedlem, byrådsmøde, kommunalpolitiker, borgerrepræsentation
-  de: Gemeinderat, Stadtrat, Ratssitzung, Stadtverordnetenversammlung, Gemeindevertretung, Kreistag
-  el: δημοτικό συμβούλιο, δημοτικοί σύμβουλοι
-  en: city council, town council, councillor, council meeting, local councillor
-  es: pleno municipal, concejal, consejo municipal, concejalía, ?plenos
+  bg: общински съвет
+  cs: zastupitelstvo, zastupitelstev
+  da: byråd, kommunalbestyrelse, borgerrepræsentation
+  de: Gemeinderat, Stadtrat, Stadtverordnetenversammlung, Gemeindevertretung
+  el: δημοτικό συμβούλιο
+  en: city council, town council
+  es: pleno municipal, consejo municipal
   et: volikogu, linnavolikogu, vallavolikogu
-  fi: kunnanvaltuusto, kaupunginvaltuusto, valtuutettu, valtuusto, kunnanhallitus, kaupunginhallitus, kunnanhallituksen
-  fr: conseil municipal, conseiller municipal, conseillers municipaux, élu municipal, élus
-  ga: comhairle cathrach, comhairleoir, comhairleoirí, comhairleora
-  hr: gradsko vijeće, općinsko vijeće, vijećnik, gradska skupština, sjednica vijeća
-  hu: képviselő-testület, közgyűlés, önkormányzati képviselő, képviselő-testületi ülés, testületi ülés, városi közgyűlés, képviselő-testületek
-  it: consiglio comunale, consigliere comunale, giunta comunale, consiglieri comunali, ?giunta
-  lt: savivaldybės taryba, miesto taryba, tarybos nariai, tarybos posėdis, tarybos posėdžio
-  lv: ?dome, pilsētas dome, domes sēde, domes deputāti, novada domes sēde, domes sēžu
-  mt: kunsill tal-belt, kunsillier
-  nl: gemeenteraad, raadslid, raadsvergadering, gemeenteraadslid, raadsstukken, wethouder, raadsleden
-  pl: rada miasta, rada gminy, radny, urząd gminy, sesja rady
-  pt: assembleia municipal, vereador, conselho municipal, vereação, assembleias municipais, reunião de câmara
-  ro: consiliu local, consilier local, consilii locale, ședință de consiliu
-  sk: mestské zastupiteľstvo, obecné zastupiteľstvo, poslanec zastupiteľstva, zastupiteľstvo, poslanci mesta
-  sl: občinski svet, mestni svet, občinski svetnik, svetniki, seja občinskega sveta
-  sv: kommunfullmäktige, kommunstyrelse, stadsfullmäktige, fullmäktige, kommunpolitiker, nämnd
-  see: municipality, mayor
+  fi: kunnanvaltuusto, kaupunginvaltuusto, valtuusto
+  fr: conseil municipal
+  ga: comhairle cathrach
+  hr: gradsko vijeće, općinsko vijeće, gradska skupština
+  hu: képviselő-testület, közgyűlés, városi közgyűlés, képviselő-testületek
+  it: consiglio comunale
+  lt: savivaldybės taryba, miesto taryba
+  lv: ?dome, pilsētas dome
+  mt: kunsill tal-belt
+  nl: gemeenteraad
+  pl: rada miasta, rada gminy
+  pt: assembleia municipal, conselho municipal, vereação, assembleias municipais
+  ro: consiliu local, consilii locale
+  sk: mestské zastupiteľstvo, obecné zastupiteľstvo, zastupiteľstvo
+  sl: občinski svet, mestni svet
+  sv: kommunfullmäktige, stadsfullmäktige, fullmäktige
+  see: municipality, mayor, local councillor, council session
+
+local councillor:
+  bg: общински съветник, общински съветници
+  cs: zastupitel, radní
+  da: byrådsmedlem, kommunalpolitiker
+  de: Ratsmitglied
+  el: δημοτικοί σύμβουλοι
+  en: councillor, local councillor
+  es: concejal
+  et: volikogu liige
+  fi: valtuutettu
+  fr: conseiller municipal, conseillers municipaux, élu municipal
+  ga: comhairleoir, comhairleoirí, comhairleora
+  hr: vijećnik
+  hu: önkormányzati képviselő
+  it: consigliere comunale, consiglieri comunali
+  lt: tarybos nariai
+  lv: domes deputāti
+  mt: kunsillier
+  nl: raadslid, gemeenteraadslid, raadsleden
+  pl: radny
+  pt: vereador
+  ro: consilier local
+  sk: poslanec zastupiteľstva, poslanci mesta
+  sl: občinski svetnik, svetniki
+  sv: kommunpolitiker
+  see: city council
+
+council session:
+  bg: сесия на съвета
+  cs: zasedání zastupitelstva
+  da: byrådsmøde
+  de: Ratssitzung
+  el: συνεδρίαση δημοτικού συμβουλίου
+  en: council meeting
+  es: ?plenos
+  et: volikogu istung
+  fi: valtuuston kokous
+  fr: séance du conseil municipal
+  ga: cruinniú comhairle
+  hr: sjednica vijeća
+  hu: képviselő-testületi ülés, testületi ülés
+  it: seduta del consiglio comunale
+  lt: tarybos posėdis, tarybos posėdžio
+  lv: domes sēde, novada domes sēde, domes sēžu
+  mt: laqgħa tal-kunsill
+  nl: raadsvergadering
+  pl: sesja rady
+  pt: reunião de câmara
+  ro: ședință de consiliu
+  sk: zasadnutie zastupiteľstva
+  sl: seja občinskega sveta
+  sv: fullmäktigemöte
+  see: city council
 
 mayor:
   bg: кмет, кметски
@@ -147,151 +255,340 @@ mayor:
   es: alcalde, alcaldesa, alcaldía
   et: linnapea, vallavanem
   fi: pormestari, kaupunginjohtaja, kunnanjohtaja
-  fr: maire, maires, maire adjoint
+  fr: maire, maires
   ga: méara
-  hr: gradonačelnik, načelnik općine, gradonačelnici, načelnik, župan, načelnici
+  hr: gradonačelnik, načelnik općine, gradonačelnici, načelnik, načelnici
   hu: polgármester, főpolgármester
-  it: sindaco, sindaci, sindaca, vicesindaco
+  it: sindaco, sindaci, sindaca
   lt: meras
   lv: mērs, domes priekšsēdētājs
   mt: sindku
   nl: burgemeester
-  pl: burmistrz, prezydent miasta, wójt, ?prezydent, wójtowie, burmistrzowie, wójci
+  pl: burmistrz, prezydent miasta, wójt, wójtowie, burmistrzowie, wójci
   pt: presidente da câmara, prefeito, autarca
-  ro: primar, primari, primarul, viceprimar, primăriță
+  ro: primar, primari, primarul, primăriță
   sk: starosta, primátor, starostka, starostovia
-  sl: župan, županja
+  sl: županja, župan
   sv: borgmästare, kommunalråd, kommunstyrelsens ordförande
   see: municipality, city council
 
 parliament:
-  bg: парламент, народно събрание, народен представител, НС, депутат, парламентарен, парламентарни
-  cs: parlament, poslanecká sněmovna, poslanec, sněmovna, poslanci, parlamentní, poslaneckých sněmoven
-  da: parlament, folketing, folketingsmedlem, Christiansborg
-  de: Parlament, Bundestag, Landtag, Abgeordneter, Nationalrat, Plenum
-  el: κοινοβούλιο, βουλή, βουλευτής, Βουλή των Ελλήνων, γερουσία
-  en: parliament, member of parliament, parliamentary debate, MP, parliamentary, MPs, senate
-  es: parlamento, congreso de los diputados, diputado, senado, cortes generales, senador
-  et: parlament, riigikogu, parlamendiliige, saadik, parlamendi
-  fi: eduskunta, parlamentti, kansanedustaja, eduskuntaryhmä
-  fr: parlement, assemblée nationale, député, sénat, sénateur
-  ga: parlaimint, oireachtas, teachta dála, TD, an Dáil, Seanad
-  hr: parlament, sabor, zastupnik, zastupnici, saborski, parlamentarni
-  hu: parlament, országgyűlés, országgyűlési képviselő, képviselő, parlamenti
-  it: parlamento, camera dei deputati, deputato, senato, senatore, parlamentare
-  lt: parlamentas, seimas, seimo narys
-  lv: parlaments, saeima, deputāts
-  mt: parlament, membru parlamentari, deputat
-  nl: parlement, tweede kamer, kamerlid, Eerste Kamer, parlementslid, Kamerleden, Kamerstukken
-  pl: parlament, sejm, poseł, posła, posłowie, senat, parlamentarny
-  pt: parlamento, assembleia da república, deputado, senado
-  ro: parlament, camera deputaților, deputat, senat, parlamentar
-  sk: parlament, národná rada, poslanec, NR SR, poslanci, parlamentný
-  sl: parlament, državni zbor, poslanec, poslanci, parlamentarni
-  sv: parlament, riksdag, riksdagsledamot, riksdagsman
-  see: government, election, political party
+  bg: парламент, народно събрание, НС, парламентарен, парламентарни
+  cs: parlament, poslanecká sněmovna, sněmovna, parlamentní, poslaneckých sněmoven
+  da: parlament, folketing
+  de: Parlament, Bundestag, Nationalrat
+  el: κοινοβούλιο, βουλή, Βουλή των Ελλήνων
+  en: parliament, parliamentary
+  es: parlamento, congreso de los diputados, cortes generales
+  et: parlament, riigikogu, parlamendi
+  fi: eduskunta, parlamentti
+  fr: parlement, assemblée nationale
+  ga: parlaimint, oireachtas, an Dáil
+  hr: parlament, sabor, saborski, parlamentarni
+  hu: parlament, országgyűlés, parlamenti
+  it: parlamento, camera dei deputati, parlamentare
+  lt: parlamentas, seimas
+  lv: parlaments, saeima
+  mt: parlament
+  nl: parlement, tweede kamer
+  pl: parlament, sejm, parlamentarny
+  pt: parlamento, assembleia da república
+  ro: parlament, camera deputaților, parlamentar
+  sk: parlament, národná rada, NR SR, parlamentný
+  sl: parlament, državni zbor, parlamentarni
+  sv: parlament, riksdag
+  see: parliamentarian, government, senate, regional parliament
+
+parliamentarian:
+  bg: народен представител, депутат
+  cs: poslanec, poslanci
+  da: folketingsmedlem
+  de: Abgeordneter
+  el: βουλευτής
+  en: member of parliament, MP, MPs
+  es: diputado
+  et: parlamendiliige, saadik
+  fi: kansanedustaja
+  fr: député
+  ga: teachta dála, TD
+  hr: zastupnik, zastupnici
+  hu: országgyűlési képviselő, képviselő
+  it: deputato
+  lt: seimo narys
+  lv: deputāts
+  mt: membru parlamentari, deputat
+  nl: kamerlid, parlementslid, Kamerleden
+  pl: poseł, posła, posłowie
+  pt: deputado
+  ro: deputat
+  sk: poslanec, poslanci
+  sl: poslanec, poslanci
+  sv: riksdagsledamot, riksdagsman
+  see: parliament
 
 election:
-  bg: избори, изборен резултат, изборен, вот, парламентарни избори, изборни
-  cs: volby, výsledky voleb, volební, voleb, volby do sněmovny
-  da: valg, valgresultat, folketingsvalg, kommunalvalg, EU-valg, valgdag
-  de: Wahl, Wahlergebnis, Bundestagswahl, Kommunalwahl, Landtagswahl, Europawahl
-  el: εκλογές, εκλογικά αποτελέσματα, εκλογικός, βουλευτικές εκλογές, υποψήφιος, υποψήφιοι
-  en: election, election results, ?candidate, electoral
-  es: elecciones, resultados electorales, electoral, ?candidatos, elecciones municipales, comicios
-  et: valimised, valimistulemused, valimine, valimistulemus
-  fi: vaalit, vaalitulos, eduskuntavaalit, kuntavaalit, vaalitulokset, presidentinvaalit
-  fr: élection, résultats électoraux, électoral, ?candidat, élections municipales
-  ga: toghchán, torthaí toghcháin, toghcháin, olltoghchán, olltoghcháin
-  hr: izbori, izborni rezultati, izborni, parlamentarni izbori
-  hu: választás, választási eredmény, önkormányzati választás, voks
-  it: elezioni, risultati elettorali, elettorale, ?candidati, elezioni comunali
-  lt: rinkimai, rinkimų rezultatai, VRK
-  lv: vēlēšanas, vēlēšanu rezultāti
-  mt: elezzjoni, riżultati elettorali
-  nl: verkiezing, verkiezingen, verkiezingsuitslag, ?kiezen, gemeenteraadsverkiezingen, Kamerverkiezingen
-  pl: wybory, wyniki wyborów, wyborczy, wyniki głosowania
-  pt: eleição, eleições, resultados eleitorais, eleições autárquicas, candidatos, legislativas, eleitoral
-  ro: alegeri, rezultate alegeri, electoral, alegeri locale, candidați, alegeri prezidențiale
-  sk: voľby, výsledky volieb, volebný, volieb
-  sl: volitve, volilni izidi, volilni, volitev, državnozborske volitve
-  sv: ?val, valresultat, riksdagsval, kommunalval, valet, EU-val, valresultaten
-  see: vote, polling station, political party
+  bg: избори, изборен, вот, изборни
+  cs: volby, volební, voleb
+  da: valg
+  de: Wahl
+  el: εκλογές, εκλογικός
+  en: election, electoral
+  es: elecciones, electoral, comicios
+  et: valimised, valimine
+  fi: vaalit
+  fr: élection, électoral
+  ga: toghchán, toghcháin
+  hr: izbori, izborni
+  hu: választás
+  it: elezioni, elettorale
+  lt: rinkimai
+  lv: vēlēšanas
+  mt: elezzjoni
+  nl: verkiezing, verkiezingen
+  pl: wybory, wyborczy
+  pt: eleição, eleições, eleitoral
+  ro: alegeri, electoral
+  sk: voľby, volebný, volieb
+  sl: volitve, volilni, volitev
+  sv: ?val, valet
+  see: election result, parliamentary election, local election, vote
+
+election result:
+  bg: изборен резултат
+  cs: výsledky voleb
+  da: valgresultat
+  de: Wahlergebnis
+  el: εκλογικά αποτελέσματα
+  en: election results
+  es: resultados electorales
+  et: valimistulemused, valimistulemus
+  fi: vaalitulos, vaalitulokset
+  fr: résultats électoraux
+  ga: torthaí toghcháin
+  hr: izborni rezultati
+  hu: választási eredmény
+  it: risultati elettorali
+  lt: rinkimų rezultatai
+  lv: vēlēšanu rezultāti
+  mt: riżultati elettorali
+  nl: verkiezingsuitslag
+  pl: wyniki wyborów, wyniki głosowania
+  pt: resultados eleitorais
+  ro: rezultate alegeri
+  sk: výsledky volieb
+  sl: volilni izidi
+  sv: valresultat, valresultaten
+  see: election
+
+parliamentary election:
+  bg: парламентарни избори
+  cs: volby do sněmovny
+  da: folketingsvalg
+  de: Bundestagswahl, Parlamentswahl
+  el: βουλευτικές εκλογές
+  en: parliamentary election
+  es: elecciones generales
+  et: riigikogu valimised
+  fi: eduskuntavaalit
+  fr: élections législatives
+  ga: olltoghchán, olltoghcháin
+  hr: parlamentarni izbori
+  hu: országgyűlési választás
+  it: elezioni politiche
+  lt: Seimo rinkimai
+  lv: Saeimas vēlēšanas
+  mt: elezzjoni ġenerali
+  nl: Kamerverkiezingen
+  pl: wybory parlamentarne
+  pt: legislativas
+  ro: alegeri parlamentare
+  sk: parlamentné voľby
+  sl: državnozborske volitve
+  sv: riksdagsval
+  see: election
+
+local election:
+  bg: местни избори
+  cs: komunální volby
+  da: kommunalvalg
+  de: Kommunalwahl
+  el: δημοτικές εκλογές
+  en: local election
+  es: elecciones municipales
+  et: kohalikud valimised
+  fi: kuntavaalit
+  fr: élections municipales
+  ga: toghcháin áitiúla
+  hr: lokalni izbori
+  hu: önkormányzati választás
+  it: elezioni comunali
+  lt: savivaldybių rinkimai
+  lv: pašvaldību vēlēšanas
+  mt: elezzjonijiet lokali
+  nl: gemeenteraadsverkiezingen
+  pl: wybory samorządowe
+  pt: eleições autárquicas
+  ro: alegeri locale
+  sk: komunálne voľby
+  sl: lokalne volitve
+  sv: kommunalval
+  see: election
 
 vote:
-  bg: гласуване, гласувам, ?глас, гласоподавател
-  cs: hlasování, hlasovat, volič, ?hlas
-  da: ?stemme, afstemning, vælger, stemmeseddel, stemmesedler
-  de: ?Stimme, abstimmen, Abstimmung, Wähler, Stimmabgabe
-  el: ψήφος, ψηφοφορία, ψηφίζω, ψηφοφόρος
-  en: vote, to vote, voting, voter, register to vote
-  es: voto, votar, votación, votante, censo electoral, elector
-  et: hääletamine, hääletama, valija, hääletus, hääled, hääletamise
-  fi: äänestys, äänestää, äänestäjä, äänestyksen
-  fr: vote, voter, scrutin, électeur, liste électorale
-  ga: vóta, vótáil, vótálaí, vótaí, clár toghthóirí, vótála
-  hr: glasovanje, glasovati, glasač, birač, ?glas
-  hu: szavazás, szavazat, szavazni, választópolgár, szavazatok, szavazólap, választók
-  it: voto, votare, votazione, elettore, tessera elettorale, scrutinio
-  lt: balsavimas, balsuoti, rinkėjas
-  lv: balsojums, balsot, vēlētājs, balsošana, balsis
-  mt: vot, votazzjoni, votant, ivvota
-  nl: ?stem, ?stemmen, ?stemming, kiezer, stembiljet, stemmen uitbrengen
-  pl: głosowanie, głosować, wyborca, ?głos, frekwencja wyborcza, głosów
-  pt: voto, votar, votação, eleitor, recenseamento eleitoral, votações
-  ro: vot, a vota, votare, alegător, votez, voturi
-  sk: hlasovanie, hlasovať, volič, ?hlas
-  sl: glasovanje, glasovati, volivec, ?glas, volivci, glasovi
-  sv: ?röst, rösta, omröstning, väljare, röstning, röstkort
-  see: election, referendum
+  bg: гласуване, гласувам, ?глас
+  cs: hlasování, hlasovat, ?hlas
+  da: ?stemme, afstemning
+  de: ?Stimme, abstimmen, Abstimmung, Stimmabgabe
+  el: ψήφος, ψηφοφορία, ψηφίζω
+  en: vote, to vote, voting
+  es: voto, votar, votación
+  et: hääletamine, hääletama, hääletus, hääled, hääletamise
+  fi: äänestys, äänestää, äänestyksen
+  fr: vote, voter, scrutin
+  ga: vóta, vótáil, vótaí, vótála
+  hr: glasovanje, glasovati, ?glas
+  hu: szavazás, szavazat, szavazni, szavazatok
+  it: voto, votare, votazione
+  lt: balsavimas, balsuoti
+  lv: balsojums, balsot, balsošana, balsis
+  mt: vot, votazzjoni, ivvota
+  nl: ?stem, ?stemmen, ?stemming, stemmen uitbrengen
+  pl: głosowanie, głosować, ?głos, głosów
+  pt: voto, votar, votação, votações
+  ro: vot, a vota, votare, votez, voturi
+  sk: hlasovanie, hlasovať, ?hlas
+  sl: glasovanje, glasovati, ?glas, glasovi
+  sv: ?röst, rösta, omröstning, röstning
+  see: election, referendum, electoral roll, elector
+
+elector:
+  bg: гласоподавател
+  cs: volič
+  da: vælger
+  de: Wähler
+  el: ψηφοφόρος
+  en: voter
+  es: votante, elector
+  et: valija
+  fi: äänestäjä
+  fr: électeur
+  ga: vótálaí
+  hr: glasač, birač
+  hu: választópolgár, választók
+  it: elettore
+  lt: rinkėjas
+  lv: vēlētājs
+  mt: votant
+  nl: kiezer
+  pl: wyborca
+  pt: eleitor
+  ro: alegător
+  sk: volič
+  sl: volivec, volivci
+  sv: väljare
+  see: vote
 
 polling station:
-  bg: избирателна секция, избирателен район, къде гласувам
-  cs: volební místnost, volební okrsek, kde volit, volební komise
-  da: valgsted, afstemningssted, valgkreds, stemme ved valg
-  de: Wahllokal, Wahlkreis, Wahlbezirk, Wahlbüros
-  el: εκλογικό τμήμα, εκλογική περιφέρεια
-  en: polling station, polling place, constituency, electoral district
-  es: colegio electoral, mesa electoral, circunscripción electoral
-  et: valimisjaoskond, valimisringkond, valimisjaoskonnad, valimisringkonna
-  fi: äänestyspaikka, äänestysalue, vaalipiiri, ennakkoäänestys, ennakkoäänestyksen
-  fr: bureau de vote, circonscription électorale, ?circonscription
-  ga: stáisiún vótaíochta, toghcheantar, dáilcheantar
-  hr: biračko mjesto, izborna jedinica, gdje glasati
-  hu: szavazóhelyiség, szavazókör, választókerület, szavazókörök, hol szavazhatok, választókerületek
-  it: seggio elettorale, sezione elettorale, collegio elettorale, ?seggi
-  lt: balsavimo apylinkė, rinkimų apylinkė, rinkimų apygarda
-  lv: vēlēšanu iecirknis, vēlēšanu apgabals
-  mt: post tal-votazzjoni, distrett elettorali
-  nl: stembureau, stemlokaal, kieskring, stembureaus
-  pl: lokal wyborczy, obwód głosowania, okręg wyborczy, gdzie głosować, komisja wyborcza
-  pt: assembleia de voto, mesa de voto, círculo eleitoral, secção de voto
-  ro: secție de votare, circumscripție electorală, secția de vot
-  sk: volebná miestnosť, volebný okrsok, volebný obvod, kde voliť, volebná komisia
-  sl: volišče, volilni okraj, volilna enota, kje volim
-  sv: vallokal, röstningslokal, valdistrikt, valkrets, röstlokal, förtidsröstning
-  see: election, vote
+  bg: избирателна секция, къде гласувам
+  cs: volební místnost, kde volit
+  da: valgsted, afstemningssted
+  de: Wahllokal, Wahlbüros
+  el: εκλογικό τμήμα
+  en: polling station, polling place
+  es: colegio electoral, mesa electoral
+  et: valimisjaoskond, valimisjaoskonnad
+  fi: äänestyspaikka
+  fr: bureau de vote
+  ga: stáisiún vótaíochta
+  hr: biračko mjesto, gdje glasati
+  hu: szavazóhelyiség, hol szavazhatok
+  it: seggio elettorale, ?seggi
+  lt: balsavimo apylinkė
+  lv: vēlēšanu iecirknis
+  mt: post tal-votazzjoni
+  nl: stembureau, stemlokaal, stembureaus
+  pl: lokal wyborczy, gdzie głosować
+  pt: assembleia de voto, mesa de voto
+  ro: secție de votare, secția de vot
+  sk: volebná miestnosť, kde voliť
+  sl: volišče, kje volim
+  sv: vallokal, röstningslokal, röstlokal
+  see: election, vote, constituency, polling district
+
+constituency:
+  bg: избирателен район
+  cs: volební obvod
+  da: valgkreds
+  de: Wahlkreis
+  el: εκλογική περιφέρεια
+  en: constituency, electoral district
+  es: circunscripción electoral
+  et: valimisringkond, valimisringkonna
+  fi: vaalipiiri
+  fr: circonscription électorale, ?circonscription
+  ga: toghcheantar, dáilcheantar
+  hr: izborna jedinica
+  hu: választókerület, választókerületek
+  it: collegio elettorale
+  lt: rinkimų apygarda
+  lv: vēlēšanu apgabals
+  mt: distrett elettorali
+  nl: kieskring
+  pl: okręg wyborczy
+  pt: círculo eleitoral
+  ro: circumscripție electorală
+  sk: volebný obvod
+  sl: volilni okraj, volilna enota
+  sv: valkrets
+  see: polling station
+
+polling district:
+  bg: избирателен участък
+  cs: volební okrsek
+  da: afstemningsområde
+  de: Wahlbezirk, Stimmbezirk
+  el: εκλογικό διαμέρισμα
+  en: polling district
+  es: sección electoral
+  et: valimisjaoskonna piirkond
+  fi: äänestysalue
+  fr: secteur de vote
+  ga: ceantar vótaíochta
+  hr: područje biračkog mjesta
+  hu: szavazókör, szavazókörök
+  it: sezione elettorale
+  lt: rinkimų apylinkė
+  lv: vēlēšanu iecirkņa teritorija
+  mt: żona tal-votazzjoni
+  nl: stemdistrict
+  pl: obwód głosowania
+  pt: secção de voto
+  ro: arondare secții de votare
+  sk: volebný okrsok
+  sl: območje volišča
+  sv: valdistrikt
+  see: polling station
 
 political party:
   bg: политическа партия, партии
   cs: politická strana, strana politická
   da: politisk parti, partier
-  de: politische Partei, Partei, CDU, SPD
+  de: politische Partei, Partei
   el: πολιτικό κόμμα, κόμμα
-  en: political party, ?party, politics
+  en: political party, ?party
   es: partido político, ?partido, ?partidos
   et: erakond, poliitiline partei, erakonnad, partei
-  fi: puolue, poliittinen puolue, kokoomus, kokoomuksen
-  fr: parti politique, ?politique
+  fi: puolue, poliittinen puolue
+  fr: parti politique
   ga: páirtí polaitiúil, páirtithe polaitiúla, páirtí
   hr: politička stranka, stranke
-  hu: politikai párt, párt, pártlista
+  hu: politikai párt, párt
   it: partito politico, partito, partiti
   lt: politinė partija, partija
   lv: politiskā partija, partija
-  mt: partit politiku, partit, PL, PN
-  nl: politieke partij, ?partijen, ?politiek, VVD
-  pl: partia polityczna, ?partie, ugrupowanie, komitety wyborcze
+  mt: partit politiku, partit
+  nl: politieke partij, ?partijen
+  pl: partia polityczna, ?partie, ugrupowanie
   pt: partido político, partido, partidos
   ro: partid politic, ?partide
   sk: politická strana
@@ -327,90 +624,117 @@ referendum:
   see: vote, election
 
 public procurement:
-  bg: обществени поръчки, обществена поръчка, ЗОП, АОП
+  bg: обществени поръчки, обществена поръчка
   cs: veřejné zakázky, veřejná zakázka, zakázky, zadávání zakázek, veřejných zakázek
-  da: offentligt indkøb, offentlige indkøb, ?udbud, udbudslov, SKI, SKI-aftale, offentlige udbud
-  de: öffentliche Beschaffung, Vergabe, öffentlicher Auftrag, Beschaffung, Vergaberecht, Vergabestelle, VgV, Vergabeverfahren
-  el: δημόσιες συμβάσεις, δημόσιες προμήθειες, δημόσια σύμβαση, ΕΣΗΔΗΣ, ΚΗΜΔΗΣ
+  da: offentligt indkøb, offentlige indkøb, ?udbud, offentlige udbud
+  de: öffentliche Beschaffung, Vergabe, öffentlicher Auftrag, Beschaffung, Vergabeverfahren
+  el: δημόσιες συμβάσεις, δημόσιες προμήθειες, δημόσια σύμβαση
   en: public procurement, procurement, public contracts, public tenders, government contracts, public purchasing
-  es: contratación pública, compras públicas, contratos públicos, contratación del sector, PLACSP, perfil del contratante, contratación administrativa, contratos mayores
-  et: riigihange, riigihanked, hange, hanked, hankija, hankeleping
-  fi: julkinen hankinta, julkiset hankinnat, hankinta, hankintalaki, kilpailutus, hankintalain, kilpailutuksen
-  fr: marché public, marchés publics, commande publique, achats publics, code des marchés, BOAMP, DCE
-  ga: soláthar poiblí, conarthaí poiblí, soláthar, eTenders, conarthaí rialtais
-  hr: javna nabava, nabava javna, EOJN, zakon o nabavi, javno naručivanje
-  hu: közbeszerzés, közbeszerzési törvény, közbeszerzési eljárás
-  it: appalti pubblici, appalto pubblico, contratti pubblici, appalti, MEPA, Consip, codice appalti
-  lt: viešieji pirkimai, viešasis pirkimas, viešųjų pirkimų, CVP IS, VPT
-  lv: publiskais iepirkums, iepirkums, EIS, IUB
-  mt: akkwist pubbliku, kuntratti pubbliċi, ePPS, kuntratti tal-gvern
-  nl: overheidsopdracht, openbare aanbesteding, inkoop overheid, aanbestedingswet
-  pl: zamówienia publiczne, zamówienie publiczne, PZP, prawo zamówień publicznych
-  pt: contratação pública, contratos públicos, compras públicas, base.gov, código dos contratos públicos
-  ro: achiziții publice, achiziție publică, SEAP, SICAP, licitații publice, achiziții
-  sk: verejné obstarávanie, verejná zákazka, obstarávanie, zákazky, ÚVO, verejných zákaziek
-  sl: javno naročilo, javna naročila, javno naročanje, enaročanje
-  sv: offentlig upphandling, upphandling, upphandla, LOU, ramavtalsupphandling
-  see: call for tenders, contract award
+  es: contratación pública, compras públicas, contratos públicos, contratación del sector, contratación administrativa, contratos mayores
+  et: riigihange, riigihanked, hange, hanked, hankeleping
+  fi: julkinen hankinta, julkiset hankinnat, hankinta, kilpailutus, kilpailutuksen
+  fr: marché public, marchés publics, commande publique, achats publics
+  ga: soláthar poiblí, conarthaí poiblí, soláthar, conarthaí rialtais
+  hr: javna nabava, nabava javna, javno naručivanje
+  hu: közbeszerzés, közbeszerzési eljárás
+  it: appalti pubblici, appalto pubblico, contratti pubblici, appalti
+  lt: viešieji pirkimai, viešasis pirkimas, viešųjų pirkimų
+  lv: publiskais iepirkums, iepirkums
+  mt: akkwist pubbliku, kuntratti pubbliċi, kuntratti tal-gvern
+  nl: overheidsopdracht, openbare aanbesteding, inkoop overheid
+  pl: zamówienia publiczne, zamówienie publiczne
+  pt: contratação pública, contratos públicos, compras públicas
+  ro: achiziții publice, achiziție publică, licitații publice, achiziții
+  sk: verejné obstarávanie, verejná zákazka, obstarávanie, zákazky, verejných zákaziek
+  sl: javno naročilo, javna naročila, javno naročanje
+  sv: offentlig upphandling, upphandling, upphandla
+  see: call for tenders, contract award, procurement law
+
+procurement law:
+  bg: ЗОП, закон за обществените поръчки
+  cs: zákon o zadávání veřejných zakázek
+  da: udbudslov
+  de: Vergaberecht
+  el: δίκαιο δημοσίων συμβάσεων
+  en: procurement law
+  es: ley de contratos del sector público
+  et: riigihangete seadus
+  fi: hankintalaki, hankintalain
+  fr: code des marchés, code de la commande publique
+  ga: dlí soláthair
+  hr: zakon o nabavi
+  hu: közbeszerzési törvény
+  it: codice appalti
+  lt: viešųjų pirkimų įstatymas
+  lv: publisko iepirkumu likums
+  mt: liġi tal-akkwist pubbliku
+  nl: aanbestedingswet
+  pl: PZP, prawo zamówień publicznych
+  pt: código dos contratos públicos
+  ro: legea achizițiilor publice
+  sk: zákon o verejnom obstarávaní
+  sl: zakon o javnem naročanju
+  sv: LOU
+  see: public procurement
 
 call for tenders:
   bg: търг, покана за оферти, тръжна процедура, тендер, тръжен
   cs: výběrové řízení, zadávací řízení, tendr, výběrová řízení, výběrko
-  da: udbudsbekendtgørelse, licitation, udbudsmateriale, udbudsopslag, EU-udbud, afgive tilbud, udbudsportal
+  da: udbudsbekendtgørelse, licitation, udbudsopslag, EU-udbud
   de: Ausschreibung, Vergabebekanntmachung, ?Submission, ?Tender
-  el: διαγωνισμός, προκήρυξη διαγωνισμού, πρόσκληση υποβολής προσφορών, προκήρυξη, πρόσκληση ενδιαφέροντος
+  el: διαγωνισμός, προκήρυξη διαγωνισμού, πρόσκληση υποβολής προσφορών, προκήρυξη
   en: call for tenders, tender, tender notice, invitation to tender, RFP, request for proposal
-  es: licitación, concurso público, ?pliego, licitaciones, pliego de condiciones
-  et: hanketeade, pakkumiskutse, hankemenetlus, hanketeated, pakkumuse esitamine
-  fi: tarjouspyyntö, tarjouskilpailu, hankintailmoitus, tarjouspyynnöt, kilpailuttaa, Hilma, hankintailmoitukset
-  fr: appel d'offres, avis de marché, AO, consultation des entreprises, soumissionner
+  es: licitación, concurso público, licitaciones
+  et: hanketeade, pakkumiskutse, hankemenetlus, hanketeated
+  fi: tarjouspyyntö, tarjouskilpailu, hankintailmoitus, tarjouspyynnöt, kilpailuttaa, hankintailmoitukset
+  fr: appel d'offres, avis de marché, AO, consultation des entreprises
   ga: glao ar thairiscintí, tairiscint, fógra tairisceana, tairiscintí
   hr: natječaj, poziv na nadmetanje, javno nadmetanje, tender, nadmetanje
   hu: ajánlati felhívás, tender, ajánlattételi felhívás, versenytárgyalás, EKR-hirdetmény, pályázatot kiírni
   it: gara d'appalto, bando di gara, ?gara, gare pubbliche, ?bando, ?bandi
   lt: ?konkursas, kvietimas teikti pasiūlymus, pirkimo skelbimas, pirkimo konkursas, viešieji konkursai
-  lv: iepirkuma konkurss, iepirkuma paziņojums, konkurss, cenu aptauja
+  lv: iepirkuma konkurss, iepirkuma paziņojums, konkurss
   mt: sejħa għall-offerti, offerta pubblika, tender, tenders, offerti pubbliċi
-  nl: aanbesteding, aankondiging van opdracht, tender, TenderNed, inschrijven op tender
-  pl: przetarg, ogłoszenie o zamówieniu, SWZ, ogłoszenia o przetargach
-  pt: concurso público, anúncio de concurso, caderno de encargos, licitação, licitações, ?concurso
+  nl: aanbesteding, aankondiging van opdracht, tender
+  pl: przetarg, ogłoszenie o zamówieniu, ogłoszenia o przetargach
+  pt: concurso público, anúncio de concurso, licitação, licitações, ?concurso
   ro: licitație, cerere de oferte, anunț de participare
-  sk: ?súťaž, verejná súťaž, tender, výberové konanie, tendre, obstarávateľ
-  sl: javni razpis, razpis, razpisna dokumentacija, razpisni, tender, natečaj
-  sv: anbudsinfordran, anbud, upphandlingsannons, lämna anbud, pågående upphandlingar, anbudsgivning
-  see: public procurement
+  sk: ?súťaž, verejná súťaž, tender, výberové konanie, tendre
+  sl: javni razpis, razpis, razpisni, tender, natečaj
+  sv: anbudsinfordran, anbud, upphandlingsannons, pågående upphandlingar, anbudsgivning
+  see: public procurement, tender documents
 
 contract award:
   bg: възлагане на поръчка, обявление за възложена поръчка
-  cs: zadání zakázky, vítězný dodavatel
+  cs: zadání zakázky
   da: kontrakttildeling, ordretildeling
   de: ?Zuschlag, Auftragsvergabe, vergebene Aufträge
-  el: ανάθεση σύμβασης, κατακύρωση, απευθείας ανάθεση, αναθέσεις
-  en: contract award, award notice, awarded contracts, winning bidder
-  es: adjudicación, contratos adjudicados, adjudicatario, adjudicaciones, contrato menor
-  et: hankelepingu sõlmimine, hankija otsus, hanke võitja
+  el: ανάθεση σύμβασης, κατακύρωση, αναθέσεις
+  en: contract award, award notice, awarded contracts
+  es: adjudicación, contratos adjudicados, adjudicaciones
+  et: hankelepingu sõlmimine, hankija otsus
   fi: hankintapäätös, jälki-ilmoitus, hankintapäätöksen, jälki-ilmoituksen
-  fr: attribution de marché, avis d'attribution, marché attribué, titulaire du marché
+  fr: attribution de marché, avis d'attribution, marché attribué
   ga: dámhachtain conartha, fógra dámhachtana
   hr: dodjela ugovora, odluka o odabiru
-  hu: szerződés odaítélése, nyertes ajánlattevő
-  it: aggiudicazione, ?affidamento, contratti aggiudicati, affidamento diretto, ?affidamenti, appalto aggiudicato
-  lt: pirkimo laimėtojas, sudarytos pirkimo sutartys
+  hu: szerződés odaítélése
+  it: aggiudicazione, ?affidamento, contratti aggiudicati, ?affidamenti, appalto aggiudicato
+  lt: sudarytos pirkimo sutartys
   lv: līguma slēgšanas tiesību piešķiršana, iepirkuma rezultāti
   mt: għoti ta' kuntratt
   nl: ?gunning, gegunde opdracht
   pl: udzielenie zamówienia, wybór oferty
-  pt: adjudicação, contratos adjudicados, ajuste direto, adjudicações, adjudicatário
-  ro: atribuirea contractului, atribuire contract, achiziție directă, anunț de atribuire, contracte atribuite
-  sk: zadanie zákazky, úspešný uchádzač
-  sl: oddaja naročila, izbrani ponudnik
+  pt: adjudicação, contratos adjudicados, adjudicações
+  ro: atribuirea contractului, atribuire contract, anunț de atribuire, contracte atribuite
+  sk: zadanie zákazky
+  sl: oddaja naročila
   sv: tilldelning av kontrakt, tilldelningsbeslut
-  see: public procurement, call for tenders
+  see: public procurement, call for tenders, contractor, minor contract
 
 public service:
   bg: обществена услуга, административна услуга
   cs: veřejná služba, veřejné služby, veřejných služeb
-  da: offentlig service, offentlige tjenester, velfærd, offentlige ydelser
+  da: offentlig service, offentlige tjenester, offentlige ydelser
   de: öffentliche Dienstleistung, Verwaltungsleistung, Daseinsvorsorge
   el: δημόσια υπηρεσία, δημόσιες υπηρεσίες, υπηρεσίες πολιτών, υπηρεσία δήμου
   en: public service, public services
@@ -435,55 +759,55 @@ public service:
   see: public administration, e-government, citizen service office
 
 e-government:
-  bg: електронно управление, електронно правителство, електронни услуги, е-управление, е-услуги, електронно подаване, е-правителство
-  cs: egovernment, elektronická veřejná správa, portál občana, online úřad, e-government
-  da: digital forvaltning, digital selvbetjening, borger.dk, digital kommune, offentlig digitalisering
-  de: E-Government, digitale Verwaltung, Onlinezugangsgesetz, OZG, Online-Verwaltung, digitale Behörde, Behördengänge online
-  el: ηλεκτρονική διακυβέρνηση, ψηφιακή διακυβέρνηση, gov.gr, ψηφιακό κράτος, e-government
+  bg: електронно управление, електронно правителство, електронни услуги, е-управление, е-услуги, е-правителство
+  cs: egovernment, elektronická veřejná správa, online úřad, e-government
+  da: digital forvaltning, digital selvbetjening, digital kommune, offentlig digitalisering
+  de: E-Government, digitale Verwaltung, Online-Verwaltung, digitale Behörde, Behördengänge online
+  el: ηλεκτρονική διακυβέρνηση, ψηφιακή διακυβέρνηση, ψηφιακό κράτος, e-government
   en: e-government, digital government, online public services, egovernment, online government services, government online
-  es: administración electrónica, sede electrónica, gobierno digital, trámites online, trámites en línea, carpeta ciudadana, administración digital
-  et: e-riik, e-valitsus, e-teenused, eesti.ee, digiriik, riigiportaal, e-riigi
-  fi: sähköinen hallinto, sähköinen asiointi, Suomi.fi, sähköiset palvelut, asioi verkossa
-  fr: administration électronique, administration numérique, démarches en ligne, démarche administrative, dématérialisation administrative, e-administration
-  ga: ríomhrialtas, rialtas digiteach, gov.ie, MyGovID, seirbhísí rialtais, ríomhrialtais
-  hr: e-uprava, e-građani, digitalna uprava, eGrađani, online uprava, eUprava
-  hu: e-kormányzat, elektronikus ügyintézés, online ügyintézés, ügyintézés, digitális állampolgárság, e-kormányzatok
+  es: administración electrónica, sede electrónica, gobierno digital, trámites online, trámites en línea, administración digital
+  et: e-riik, e-valitsus, e-teenused, digiriik, e-riigi
+  fi: sähköinen hallinto, sähköinen asiointi, sähköiset palvelut, asioi verkossa
+  fr: administration électronique, administration numérique, démarches en ligne, dématérialisation administrative, e-administration
+  ga: ríomhrialtas, rialtas digiteach, ríomhrialtais
+  hr: e-uprava, digitalna uprava, online uprava, eUprava
+  hu: e-kormányzat, elektronikus ügyintézés, online ügyintézés, e-kormányzatok
   it: amministrazione digitale, governo elettronico, servizi online, PA digitale, e-government, servizi online PA
-  lt: e. valdžia, elektroninė valdžia, elektroninės paslaugos, e. paslaugos, elektroniniai valdžios vartai, epaslaugos.lt
-  lv: e-pārvalde, e-pakalpojumi, latvija.lv, e-valdība, e-pārvalžu
-  mt: gvern elettroniku, gvern diġitali, servizz.gov.mt, e-ID servizzi, eGov
-  nl: e-overheid, digitale overheid, online overheid, digitale gemeente, MijnOverheid
-  pl: e-administracja, administracja elektroniczna, e-usługi, e-urząd, urząd online, gov.pl, sprawy urzędowe online
-  pt: governo eletrônico, administração eletrónica, serviços públicos online, gov.pt, ePortugal, administração digital
-  ro: e-guvernare, guvernare electronică, servicii publice online, servicii online primărie, ghiseul, administrație digitală, guvernare digitală
-  sk: elektronická verejná správa, elektronické služby, eGovernment, slovensko.sk, online úrad, e-government
+  lt: e. valdžia, elektroninė valdžia, elektroninės paslaugos, e. paslaugos
+  lv: e-pārvalde, e-pakalpojumi, e-valdība, e-pārvalžu
+  mt: gvern elettroniku, gvern diġitali, eGov
+  nl: e-overheid, digitale overheid, online overheid, digitale gemeente
+  pl: e-administracja, administracja elektroniczna, e-usługi, e-urząd, urząd online, sprawy urzędowe online
+  pt: governo eletrônico, administração eletrónica, serviços públicos online, administração digital
+  ro: e-guvernare, guvernare electronică, servicii publice online, servicii online primărie, administrație digitală, guvernare digitală
+  sk: elektronická verejná správa, elektronické služby, eGovernment, online úrad, e-government
   sl: e-uprava, digitalna uprava, eUprava, spletna uprava, e-storitve države
-  sv: e-förvaltning, digital förvaltning, e-tjänst, digital myndighet, digital kommun, Mina sidor
+  sv: e-förvaltning, digital förvaltning, e-tjänst, digital myndighet, digital kommun
   see: public service, public administration
 
 citizen service office:
-  bg: център за административно обслужване, гише, общинска администрация, ЦАО
-  cs: ?úřad, czech point, podatelna, CzechPOINT, úřední záležitosti, podatelen
+  bg: център за административно обслужване, гише, ЦАО
+  cs: czech point, CzechPOINT
   da: borgerservice, servicecenter, borgerservicecenter, kommunens borgerservice, servicecentre, borgerservicecentre
-  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle, ?Magistrat, Behördengänge
+  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle
   el: ΚΕΠ, κέντρο εξυπηρέτησης πολιτών, δημοτικό ΚΕΠ, εξυπηρέτηση πολιτών
-  en: citizen service office, service counter, one-stop shop, citizens office, citizens advice, council office
-  es: oficina de atención ciudadana, atención al ciudadano, OAC, OMIC, 010, oficina de registro, ventanilla única
+  en: citizen service office, service counter, one-stop shop, citizens office, council office
+  es: oficina de atención ciudadana, atención al ciudadano, OAC, ventanilla única
   et: teeninduspunkt, infopunkt
   fi: asiointipiste, palvelupiste, yhteispalvelupiste
   fr: accueil du public, guichet unique, france services, maison France services, ?guichet, point d'accueil
-  ga: oifig seirbhíse poiblí, ionad ilfhreastail, Faisnéis do Shaoránaigh, Intreo
-  hr: šalter, jedinstveno upravno mjesto, gradski ured, matičar ured
+  ga: oifig seirbhíse poiblí, ionad ilfhreastail, Faisnéis do Shaoránaigh
+  hr: šalter, jedinstveno upravno mjesto, gradski ured
   hu: kormányablak, okmányiroda, kormányablakok, ügyfélszolgálati iroda
-  it: sportello, ufficio relazioni con il pubblico, ?anagrafe, URP, sportello al cittadino, uffici comunali
+  it: sportello, ufficio relazioni con il pubblico, URP, sportello al cittadino
   lt: vieno langelio principas, gyventojų aptarnavimas, vienas langelis, klientų aptarnavimo centras
   lv: klientu apkalpošanas centrs, vienas pieturas aģentūra, VPVKAC, apmeklētāju apkalpošana
-  mt: servizz taċ-ċittadin, punt uniku ta' kuntatt, servizz.gov, ċentru servizz
+  mt: servizz taċ-ċittadin, punt uniku ta' kuntatt, ċentru servizz
   nl: gemeenteloket, burgerzaken, loket, ?balie, gemeentebalie, burgerloket, dienst burgerzaken
-  pl: urząd miasta, punkt obsługi mieszkańców, sprawy urzędowe, wydział obsługi mieszkańców, obsługa mieszkańców
+  pl: punkt obsługi mieszkańców, wydział obsługi mieszkańców, obsługa mieszkańców
   pt: loja do cidadão, balcão de atendimento, espaço cidadão, balcão único, atendimento ao munícipe
-  ro: ghișeu unic, relații cu publicul, ghișeu, registratură primărie, ghișee, program cu publicul primărie
-  sk: klientske centrum, mestský úrad, magistrát, vybavovanie na úrade, miestny úrad
+  ro: ghișeu unic, relații cu publicul, ghișeu, ghișee
+  sk: klientske centrum
   sl: upravna enota, SPOT točka, urad za občane
   sv: medborgarkontor, servicekontor, medborgarservice, kontaktcenter kommun, medborgarkontoret
   see: public service, town hall
@@ -496,9 +820,9 @@ town hall:
   el: δημαρχείο
   en: town hall, city hall
   es: casa consistorial, casa de la villa, edificio del ayuntamiento
-  et: raekoda, linnavalitsus, vallamaja
+  et: raekoda, vallamaja
   fi: kaupungintalo, kunnantalo, raatihuone
-  fr: mairie, hôtel de ville, mairies, horaires mairie
+  fr: mairie, hôtel de ville, mairies
   ga: halla baile, halla na cathrach
   hr: gradska vijećnica, vijećnica
   hu: városháza, polgármesteri hivatal, önkormányzati hivatal
@@ -516,36 +840,63 @@ town hall:
   see: municipality, mayor
 
 application form:
-  bg: формуляр, заявление, заявления, молба, ?бланка
-  cs: formulář, žádost, tiskopis
-  da: ansøgning, blanket, ansøgningsskema, ansøge, blanketter, formular
-  de: Formular, Antrag, Antragsformular, beantragen, Vordruck
-  el: έντυπο, αίτηση, υπεύθυνη δήλωση
-  en: application form, ?form, application to authority, ?apply
-  es: formulario, solicitud, trámite, ?impreso, ?instancia
-  et: taotlus, ?vorm, avaldus, taotlused, avaldused, taotlusvorm, taotlema
-  fi: lomake, hakemus, hakemukset, hakulomake, ?hakea
-  fr: formulaire, demande administrative, cerfa, dossier de demande, formulaire administratif
-  ga: foirm iarratais, ?foirm, iarratas, iarratais, ?foirme, ?foirmeacha
-  hr: obrazac, ?zahtjev, obrasci, molba, formular
-  hu: űrlap, nyomtatvány, kérelem, kérelmek, kérvény, igénylőlap
-  it: ?modulo, modulistica, ?domanda, modulo di domanda, ?istanza
-  lt: prašymas, prašymo forma, blankas, paraiškos forma
-  lv: veidlapa, iesniegums, pieteikums
-  mt: formola, applikazzjoni għal servizz, applika, ?applikazzjoni
-  nl: formulier, aanvraagformulier, ?aanvragen, invulformulier
-  pl: formularz, wniosek, wnioski, ?podanie
-  pt: formulário, requerimento, impresso, ?pedido, minuta de requerimento
-  ro: formular, ?cerere, ?formulare, formulare tipizate, cerere tip
-  sk: formulár, žiadosť, tlačivo
-  sl: obrazec, ?vloga, obrazci, prošnja
-  sv: blankett, ansökan, formulär, ansöka, ansökningsblankett, ansökningar
-  see: e-government, permit
+  bg: формуляр, ?бланка
+  cs: formulář, tiskopis
+  da: blanket, ansøgningsskema, blanketter, formular
+  de: Formular, Antragsformular, Vordruck
+  el: έντυπο
+  en: application form, ?form
+  es: formulario, ?impreso
+  et: ?vorm, taotlusvorm
+  fi: lomake, hakulomake
+  fr: formulaire, cerfa, formulaire administratif
+  ga: foirm iarratais, ?foirm, ?foirme, ?foirmeacha
+  hr: obrazac, obrasci, formular
+  hu: űrlap, nyomtatvány, igénylőlap
+  it: ?modulo, modulistica, modulo di domanda
+  lt: prašymo forma, blankas, paraiškos forma
+  lv: veidlapa
+  mt: formola
+  nl: formulier, aanvraagformulier, invulformulier
+  pl: formularz
+  pt: formulário, impresso, minuta de requerimento
+  ro: formular, ?formulare, formulare tipizate, cerere tip
+  sk: formulár, tlačivo
+  sl: obrazec, obrazci
+  sv: blankett, formulär, ansökningsblankett
+  see: e-government, permit, official application
+
+official application:
+  bg: заявление, заявления, молба
+  cs: žádost
+  da: ansøgning, ansøge
+  de: Antrag, beantragen
+  el: αίτηση
+  en: application to authority, ?apply
+  es: solicitud, ?instancia
+  et: taotlus, avaldus, taotlused, avaldused, taotlema
+  fi: hakemus, hakemukset, ?hakea
+  fr: demande administrative, dossier de demande
+  ga: iarratas, iarratais
+  hr: ?zahtjev, molba
+  hu: kérelem, kérelmek, kérvény
+  it: ?domanda, ?istanza
+  lt: prašymas
+  lv: iesniegums, pieteikums
+  mt: applikazzjoni għal servizz, applika, ?applikazzjoni
+  nl: ?aanvragen
+  pl: wniosek, wnioski, ?podanie
+  pt: requerimento, ?pedido
+  ro: ?cerere
+  sk: žiadosť
+  sl: ?vloga, prošnja
+  sv: ansökan, ansöka, ansökningar
+  see: application form
 
 permit:
   bg: разрешение, разрешително, разрешения
   cs: povolení, povolit, koncese na provoz
-  da: tilladelse, bevilling, godkendelse, dispensation, søge tilladelse
+  da: tilladelse, bevilling, godkendelse, søge tilladelse
   de: Genehmigung, Erlaubnis, Bewilligung
   el: άδεια, αδειοδότηση
   en: permit, authorisation, permission
@@ -561,202 +912,472 @@ permit:
   lv: atļauja
   mt: permess, awtorizzazzjoni
   nl: vergunning, vergunningaanvraag, toelating, vergunning aanvragen
-  pl: zezwolenie, pozwolenie, koncesja na alkohol
+  pl: zezwolenie, pozwolenie
   pt: autorização, alvará, autorizações, ?licença
   ro: autorizație, ?aviz, autorizații, permise
   sk: povolenie, povoliť
   sl: dovoljenje, dovoliti
-  sv: tillstånd, söka tillstånd, dispens, tillståndsansökan
+  sv: tillstånd, söka tillstånd, tillståndsansökan
   see: building permit, application form
 
 building permit:
-  bg: разрешение за строеж, строително разрешение, строеж разрешение, акт 16
-  cs: stavební povolení, stavební úřad, ohlášení stavby
-  da: byggetilladelse, byggesag, søge byggetilladelse, byggesagsbehandling, BBR-meddelelse
-  de: Baugenehmigung, Bauantrag, Baubewilligung, Bauamt
-  el: οικοδομική άδεια, άδεια δόμησης, πολεοδομία άδεια, e-άδειες
+  bg: разрешение за строеж, строително разрешение, строеж разрешение
+  cs: stavební povolení
+  da: byggetilladelse, byggesag, søge byggetilladelse, byggesagsbehandling
+  de: Baugenehmigung, Bauantrag, Baubewilligung
+  el: οικοδομική άδεια, άδεια δόμησης, πολεοδομία άδεια
   en: building permit, planning permission, planning application, building permission, planning consent
-  es: licencia de obras, licencia urbanística, permiso de construcción, licencia de obra, declaración responsable, licencia de construcción, obra mayor, obras mayores, permisos de obra
-  et: ehitusluba, ehitusload, ehitusteatis
-  fi: rakennuslupa, rakentamislupa, rakennusluvat, rakennusvalvonta, Lupapiste, toimenpidelupa, rakentamisluvan
-  fr: permis de construire, autorisation d'urbanisme, déclaration préalable, déclaration de travaux
-  ga: cead pleanála, iarratas pleanála, pleanáil, pleanála
-  hr: građevinska dozvola, gradnja dozvola, legalizacija, prijava gradnje
-  hu: építési engedély, egyszerű bejelentés, építéshatóság
-  it: permesso di costruire, concessione edilizia, licenza edilizia, CILA, SCIA edilizia, condono edilizio
+  es: licencia de obras, licencia urbanística, permiso de construcción, licencia de obra, licencia de construcción, permisos de obra
+  et: ehitusluba, ehitusload
+  fi: rakennuslupa, rakentamislupa, rakennusluvat, toimenpidelupa, rakentamisluvan
+  fr: permis de construire, autorisation d'urbanisme
+  ga: cead pleanála, iarratas pleanála
+  hr: građevinska dozvola, gradnja dozvola
+  hu: építési engedély
+  it: permesso di costruire, concessione edilizia, licenza edilizia
   lt: statybos leidimas, statybą leidžiantis dokumentas, leidimas statyti
-  lv: būvatļauja, būvprojekts, BIS
+  lv: būvatļauja
   mt: permess tal-bini, permess tal-ippjanar, permess tal-bini PA, applikazzjoni tal-ippjanar
   nl: bouwvergunning, omgevingsvergunning, bouwaanvraag, verbouwen vergunning
-  pl: pozwolenie na budowę, pozwolenie budowlane, zgłoszenie budowy, decyzje budowlane
-  pt: licença de construção, alvará de construção, licença de obras, comunicação prévia, licença de habitação
+  pl: pozwolenie na budowę, pozwolenie budowlane, decyzje budowlane
+  pt: licença de construção, alvará de construção, licença de obras
   ro: autorizație de construire, autorizații de construire, autorizație de construcție, autorizație casă
-  sk: stavebné povolenie, stavebný úrad, ohlásenie stavby
-  sl: gradbeno dovoljenje, prijava gradnje
-  sv: bygglov, bygglovsansökan, söka bygglov, bygganmälan, attefallshus
+  sk: stavebné povolenie
+  sl: gradbeno dovoljenje
+  sv: bygglov, bygglovsansökan, söka bygglov
   see: permit, urban planning, building
 
 identity card:
-  bg: лична карта, паспорт, документ за самоличност, лични карти, личен документ, международен паспорт, нова лична карта
-  cs: občanský průkaz, cestovní pas, občanka, pas, doklad totožnosti, občanek
-  da: identitetskort, ?pas, legitimation, ID-kort, sygesikringskort, nyt pas
-  de: Personalausweis, Reisepass, Ausweis, Perso, ?Pass, Passamt
-  el: δελτίο ταυτότητας, ταυτότητα, διαβατήριο, διαβατήρια, νέα ταυτότητα
-  en: identity card, passport, ID card, identity document, renew passport, ID
-  es: documento de identidad, DNI, pasaporte, carnet de identidad, renovar DNI
-  et: ID-kaart, isikutunnistus, ?pass, isikut tõendav dokument, passi taotlemine, ID-kaardid, isikutunnistused
-  fi: henkilökortti, passi, hakea passia, henkkarit, henkilöllisyystodistus, henkilötodistus, henkilöllisyystodistuksen
-  fr: carte d'identité, passeport, CNI, pièce d'identité, papiers d'identité
-  ga: cárta aitheantais, ?pas, pas Éireannach, pasanna, athnuachan pas
-  hr: osobna iskaznica, putovnica, osobna, pasoš
-  hu: személyi igazolvány, útlevél, személyi, útlevelek, igazolványok, személyi okmányok, személyi csere
-  it: carta d'identità, passaporto, CIE, documento d'identità
-  lt: asmens tapatybės kortelė, ?pasas, paso keitimas, asmens dokumentai, ID kortelė
-  lv: personas apliecība, pase, eID karte, ID karte
-  mt: karta tal-identità, passaport, ID card, Identità
-  nl: identiteitskaart, paspoort, identiteitsbewijs, ID-kaart, eID, ID-bewijs, paspoort aanvragen
-  pl: dowód osobisty, paszport, wyrobić paszport
-  pt: cartão de cidadão, bilhete de identidade, passaporte, renovar cartão de cidadão, documento de identificação, carteira de identidade
-  ro: carte de identitate, buletin, pașaport, buletin de identitate, pașapoarte, schimbare buletin, act de identitate
-  sk: občiansky preukaz, cestovný pas, občiansky, pas, doklad totožnosti
-  sl: osebna izkaznica, potni list, osebna, osebni dokument
-  sv: id-kort, ?pass, identitetskort, legitimation, leg, passansökan, förnya pass
-  see: civil registry, citizenship
+  bg: лична карта, документ за самоличност, лични карти, личен документ, нова лична карта
+  cs: občanský průkaz, občanka, doklad totožnosti, občanek
+  da: identitetskort, legitimation, ID-kort
+  de: Personalausweis, Ausweis, Perso
+  el: δελτίο ταυτότητας, ταυτότητα, νέα ταυτότητα
+  en: identity card, ID card, identity document, ID
+  es: documento de identidad, DNI, carnet de identidad, renovar DNI
+  et: ID-kaart, isikutunnistus, isikut tõendav dokument, ID-kaardid, isikutunnistused
+  fi: henkilökortti, henkkarit, henkilöllisyystodistus, henkilötodistus, henkilöllisyystodistuksen
+  fr: carte d'identité, CNI, pièce d'identité, papiers d'identité
+  ga: cárta aitheantais
+  hr: osobna iskaznica, osobna
+  hu: személyi igazolvány, személyi, igazolványok, személyi okmányok, személyi csere
+  it: carta d'identità, CIE, documento d'identità
+  lt: asmens tapatybės kortelė, asmens dokumentai, ID kortelė
+  lv: personas apliecība, eID karte, ID karte
+  mt: karta tal-identità, ID card
+  nl: identiteitskaart, identiteitsbewijs, ID-kaart, ID-bewijs
+  pl: dowód osobisty
+  pt: cartão de cidadão, bilhete de identidade, renovar cartão de cidadão, documento de identificação, carteira de identidade
+  ro: carte de identitate, buletin, buletin de identitate, schimbare buletin, act de identitate
+  sk: občiansky preukaz, občiansky, doklad totožnosti
+  sl: osebna izkaznica, osebna, osebni dokument
+  sv: id-kort, identitetskort, legitimation, leg
+  see: civil registry, citizenship, travel passport
+
+travel passport:
+  bg: паспорт, международен паспорт
+  cs: cestovní pas, pas
+  da: ?pas, nyt pas
+  de: Reisepass, ?Pass
+  el: διαβατήριο, διαβατήρια
+  en: passport, renew passport
+  es: pasaporte
+  et: ?pass, passi taotlemine
+  fi: passi, hakea passia
+  fr: passeport
+  ga: ?pas, pas Éireannach, pasanna, athnuachan pas
+  hr: putovnica, pasoš
+  hu: útlevél, útlevelek
+  it: passaporto
+  lt: ?pasas, paso keitimas
+  lv: pase
+  mt: passaport
+  nl: paspoort, paspoort aanvragen
+  pl: paszport, wyrobić paszport
+  pt: passaporte
+  ro: pașaport, pașapoarte
+  sk: cestovný pas, pas
+  sl: potni list
+  sv: ?pass, passansökan, förnya pass
+  see: identity card
 
 civil registry:
-  bg: гражданско състояние, регистър на населението, адресна регистрация, акт за раждане, ЕСГРАОН, ЕГН, постоянен адрес
-  cs: matrika, evidence obyvatel, rodný list, trvalé bydliště, oddací list, rodné číslo, rodných čísel
-  da: folkeregister, CPR, CPR-nummer, flytning af adresse, melde flytning, bopælsattest, folkeregistre, fødselsattest
-  de: Standesamt, Melderegister, Einwohnermeldeamt, Personenstand, Meldeamt, Meldebescheinigung, Wohnsitz anmelden
-  el: ληξιαρχείο, μητρώο πολιτών, πιστοποιητικό γέννησης, ληξιαρχική πράξη, πιστοποιητικό οικογενειακής κατάστασης
-  en: civil registry, population register, registry office, birth certificate, marriage certificate, death certificate, register birth
-  es: registro civil, padrón municipal, empadronamiento, padrón, certificado de nacimiento, partida de nacimiento
-  et: rahvastikuregister, perekonnaseis, sünnitunnistus, rahvastikuregistri väljavõte, elukoha registreerimine, sünnitunnistused
-  fi: väestörekisteri, väestötietojärjestelmä, muuttoilmoitus, virkatodistus, DVV, henkilötunnus, maistraatti
-  fr: état civil, registre de population, acte de naissance, extrait de naissance, livret de famille, acte d'état civil
-  ga: clárlann sibhialta, clárú sibhialta, teastas breithe, teastais bhreithe
-  hr: matični ured, registar stanovništva, prebivalište, rodni list, izvadak iz matice, domovnica, prijava prebivališta
-  hu: anyakönyv, népesség-nyilvántartás, lakcím, lakcímbejelentés, születési anyakönyvi kivonat, anyakönyvi hivatal, lakcímkártya
-  it: stato civile, registro della popolazione, anagrafe della popolazione, certificato di nascita, certificato di residenza, cambio di residenza, ?residenza
-  lt: civilinė metrikacija, gyventojų registras, gimimo liudijimas, metrikacija, deklaruoti gyvenamąją vietą
-  lv: dzimtsarakstu nodaļa, iedzīvotāju reģistrs, dzimšanas apliecība, deklarēt dzīvesvietu, PMLP
-  mt: reġistru pubbliku, stat ċivili, ċertifikat tat-twelid, ċertifikati tat-twelid
-  nl: burgerlijke stand, bevolkingsregister, basisregistratie personen, BRP, uittreksel, adreswijziging, inschrijven gemeente
-  pl: urząd stanu cywilnego, ewidencja ludności, meldunek, akt urodzenia, USC, zameldowanie, PESEL
-  pt: registo civil, certidão de nascimento, assento de nascimento, certidão de casamento, registo de nascimento, registro civil
-  ro: stare civilă, evidența populației, certificat de naștere, certificat de căsătorie, certificat de deces, evidența persoanelor
-  sk: matrika, register obyvateľov, matričný úrad, rodný list, trvalý pobyt, sobášny list, rodné číslo
-  sl: matični register, register prebivalstva, rojstni list, stalno prebivališče, EMŠO, izpisek iz matičnega
-  sv: folkbokföring, befolkningsregister, personbevis, flyttanmälan, folkbokförd, anmäla flytt
-  see: population, identity card
+  bg: гражданско състояние
+  cs: matrika
+  da: civilregistrering
+  de: Standesamt, Personenstand
+  el: ληξιαρχείο, ληξιαρχική πράξη
+  en: civil registry, registry office, register birth
+  es: registro civil
+  et: perekonnaseis
+  fi: maistraatti
+  fr: état civil, acte d'état civil
+  ga: clárlann sibhialta, clárú sibhialta
+  hr: matični ured
+  hu: anyakönyv, anyakönyvi hivatal
+  it: stato civile
+  lt: civilinė metrikacija, metrikacija
+  lv: dzimtsarakstu nodaļa
+  mt: reġistru pubbliku, stat ċivili
+  nl: burgerlijke stand
+  pl: urząd stanu cywilnego, USC
+  pt: registo civil, registo de nascimento, registro civil
+  ro: stare civilă
+  sk: matrika, matričný úrad
+  sl: matični register
+  sv: civilståndsregister
+  see: register of residents, certificate of birth, address registration, identity card
+
+register of residents:
+  bg: регистър на населението, ЕСГРАОН
+  cs: evidence obyvatel
+  da: folkeregister, CPR, folkeregistre
+  de: Melderegister, Einwohnermeldeamt, Meldeamt
+  el: μητρώο πολιτών
+  en: population register
+  es: padrón municipal, padrón
+  et: rahvastikuregister
+  fi: väestörekisteri, väestötietojärjestelmä
+  fr: registre de population
+  ga: clár daonra
+  hr: registar stanovništva
+  hu: népesség-nyilvántartás
+  it: registro della popolazione, anagrafe della popolazione, ?anagrafe
+  lt: gyventojų registras
+  lv: iedzīvotāju reģistrs
+  mt: reġistru tal-popolazzjoni
+  nl: bevolkingsregister, basisregistratie personen, BRP
+  pl: ewidencja ludności
+  pt: registo da população
+  ro: evidența populației, evidența persoanelor
+  sk: register obyvateľov
+  sl: register prebivalstva
+  sv: folkbokföring, befolkningsregister
+  see: civil registry
+
+certificate of birth:
+  bg: акт за раждане
+  cs: rodný list
+  da: fødselsattest
+  de: Geburtsschein, Geburtsurkunden
+  el: πιστοποιητικό γέννησης
+  en: birth certificate
+  es: certificado de nacimiento, partida de nacimiento
+  et: sünnitunnistus, sünnitunnistused
+  fi: syntymätodistus
+  fr: acte de naissance, extrait de naissance
+  ga: teastas breithe, teastais bhreithe
+  hr: rodni list
+  hu: születési anyakönyvi kivonat
+  it: certificato di nascita
+  lt: gimimo liudijimas
+  lv: dzimšanas apliecība
+  mt: ċertifikat tat-twelid, ċertifikati tat-twelid
+  nl: geboortecertificaat, geboorteaktes
+  pl: akt urodzenia
+  pt: certidão de nascimento, assento de nascimento
+  ro: certificat de naștere
+  sk: rodný list
+  sl: rojstni list
+  sv: födelseattest
+  see: civil registry
+
+address registration:
+  bg: адресна регистрация
+  cs: přihlášení k pobytu
+  da: flytning af adresse, melde flytning
+  de: Wohnsitz anmelden
+  el: δήλωση κατοικίας
+  en: address registration
+  es: empadronamiento
+  et: elukoha registreerimine
+  fi: muuttoilmoitus
+  fr: déclaration de domicile
+  ga: clárú seolta
+  hr: prijava prebivališta
+  hu: lakcímbejelentés
+  it: cambio di residenza
+  lt: deklaruoti gyvenamąją vietą
+  lv: deklarēt dzīvesvietu
+  mt: reġistrazzjoni tal-indirizz
+  nl: adreswijziging, inschrijven gemeente
+  pl: meldunek, zameldowanie
+  pt: alteração de morada
+  ro: schimbare domiciliu
+  sk: prihlásenie na pobyt
+  sl: prijava prebivališča
+  sv: flyttanmälan, anmäla flytt
+  see: civil registry
 
 citizenship:
-  bg: гражданство, гражданин, граждани
-  cs: státní občanství, občan, občanský
-  da: statsborgerskab, borger, indfødsret, dansk statsborger, statsborger, nationalitet
-  de: Staatsangehörigkeit, Staatsbürgerschaft, Einbürgerung, Bürger, Staatsbürger, einbürgern
-  el: ιθαγένεια, υπηκοότητα, πολίτης, πολιτογράφηση
-  en: citizenship, nationality, citizen, naturalisation, become citizen, dual nationality
-  es: nacionalidad, ciudadanía, ciudadano, nacionalidad española, doble nacionalidad
-  et: kodakondsus, kodanik, kodakondsuse taotlemine, kodakondsuse taotlemise
-  fi: kansalaisuus, kansalainen, kansalaiset, kansalaisuushakemus, kansalaisuuden, kansalaisuushakemuksen
-  fr: citoyenneté, nationalité, citoyen, naturalisation, double nationalité
-  ga: saoránacht, náisiúntacht, saoránach, saoránaigh, eadóirseacht
-  hr: državljanstvo, građanin, državljanin, građani, državljani
-  hu: állampolgárság, állampolgár, polgár, kettős állampolgárság
-  it: cittadinanza, nazionalità, cittadino, naturalizzazione, doppia cittadinanza
-  lt: pilietybė, pilietis, piliečiai
-  lv: pilsonība, pilsonis, naturalizācija
-  mt: ċittadinanza, nazzjonalità, ċittadin, ċittadini, passaport Malti
-  nl: burgerschap, nationaliteit, burger, naturalisatie, Nederlanderschap
-  pl: obywatelstwo, obywatel, obywatelski, obywatelskiego
-  pt: nacionalidade, cidadania, cidadão, cidadã, naturalização, dupla nacionalidade, nacionalidade portuguesa
-  ro: cetățenie, naționalitate, cetățean, dublă cetățenie, cetățenie română
-  sk: štátne občianstvo, občan, občiansky život
-  sl: državljanstvo, državljan
-  sv: medborgarskap, medborgare, bli svensk medborgare, nationalitet
-  see: civil registry, migration
+  bg: гражданство
+  cs: státní občanství
+  da: statsborgerskab, indfødsret, nationalitet
+  de: Staatsangehörigkeit, Staatsbürgerschaft
+  el: ιθαγένεια, υπηκοότητα
+  en: citizenship, nationality
+  es: nacionalidad, ciudadanía
+  et: kodakondsus
+  fi: kansalaisuus, kansalaisuuden
+  fr: citoyenneté, nationalité
+  ga: saoránacht, náisiúntacht
+  hr: državljanstvo
+  hu: állampolgárság
+  it: cittadinanza, nazionalità
+  lt: pilietybė
+  lv: pilsonība
+  mt: ċittadinanza, nazzjonalità
+  nl: burgerschap, nationaliteit, Nederlanderschap
+  pl: obywatelstwo
+  pt: nacionalidade, cidadania
+  ro: cetățenie, naționalitate
+  sk: štátne občianstvo
+  sl: državljanstvo
+  sv: medborgarskap, nationalitet
+  see: citizen, naturalisation, dual citizenship, migration
+
+citizen:
+  bg: гражданин, граждани
+  cs: občan
+  da: borger, statsborger
+  de: Bürger, Staatsbürger
+  el: πολίτης
+  en: citizen
+  es: ciudadano
+  et: kodanik
+  fi: kansalainen, kansalaiset
+  fr: citoyen
+  ga: saoránach, saoránaigh
+  hr: građanin, državljanin, građani, državljani
+  hu: állampolgár, polgár
+  it: cittadino
+  lt: pilietis, piliečiai
+  lv: pilsonis
+  mt: ċittadin, ċittadini
+  nl: burger
+  pl: obywatel
+  pt: cidadão, cidadã
+  ro: cetățean
+  sk: občan
+  sl: državljan
+  sv: medborgare
+  see: citizenship
 
 citizen participation:
-  bg: гражданско участие, обществено обсъждане, петиция, обществени консултации, обществен форум
-  cs: participace občanů, participativní rozpočet, petice, veřejná diskuse, zapojení občanů
-  da: borgerinddragelse, høring, borgerforslag, borgermøde, medindflydelse, borgerdialog
-  de: Bürgerbeteiligung, Bürgerhaushalt, Petition, ?mitmachen, Bürgerdialog
-  el: συμμετοχή πολιτών, δημόσια διαβούλευση, διαβούλευση, συμμετοχικός προϋπολογισμός
-  en: citizen participation, public consultation, participatory budget, petition, public participation, ?consultation
-  es: participación ciudadana, presupuestos participativos, consulta pública, petición ciudadana, iniciativa ciudadana, consultas ciudadanas, ?participación
-  et: kaasamine, kaasav eelarve, rahvaalgatus, rahvaküsitlus, petitsioon, kaasamise, rahvaküsitlused
-  fi: osallisuus, osallistuva budjetointi, kansalaisaloite, osallistuminen, asukasilta, vaikuttaminen, osallisuuden
-  fr: participation citoyenne, budget participatif, concertation, pétition, consultation publique, enquête publique, démocratie participative
-  ga: rannpháirtíocht saoránach, comhairliúchán poiblí, comhairliúcháin phoiblí, achainí
-  hr: sudjelovanje građana, javno savjetovanje, participativni proračun, savjetovanje s javnošću, peticija, mjesni zbor
-  hu: társadalmi részvétel, társadalmi egyeztetés, részvételi költségvetés, közmeghallgatás, lakossági fórum, népi kezdeményezés
-  it: partecipazione dei cittadini, bilancio partecipativo, consultazione pubblica, petizione, ?partecipazione, cittadinanza attiva
-  lt: piliečių dalyvavimas, viešoji konsultacija, dalyvaujamasis biudžetas, peticija, konsultacijos su visuomene
-  lv: sabiedrības līdzdalība, sabiedriskā apspriešana, līdzdalības budžets, petīcija, ManaBalss
-  mt: parteċipazzjoni taċ-ċittadini, konsultazzjoni pubblika, petizzjoni
-  nl: burgerparticipatie, inspraak, burgerbegroting, meedenken, burgerinitiatief, ?participatie, meepraten, petitie
-  pl: partycypacja społeczna, konsultacje społeczne, budżet obywatelski, ?konsultacje, głos mieszkańców, petycja
-  pt: participação cidadã, orçamento participativo, consulta pública, petição, petições, participação pública, ?participação
-  ro: participare cetățenească, consultare publică, bugetare participativă, petiții, dezbatere publică, consultări publice, ?participare
-  sk: účasť občanov, participatívny rozpočet, petícia, verejná diskusia, zapojenie občanov, petícií
-  sl: sodelovanje javnosti, participativni proračun, javna razprava, peticija, posvet z občani, pobuda
-  sv: medborgardialog, medborgarförslag, samråd, medborgarinflytande, delaktighet, medborgarbudget
-  see: vote, municipality
+  bg: гражданско участие
+  cs: participace občanů, zapojení občanů
+  da: borgerinddragelse, medindflydelse, borgerdialog
+  de: Bürgerbeteiligung, ?mitmachen, Bürgerdialog
+  el: συμμετοχή πολιτών
+  en: citizen participation, public participation
+  es: participación ciudadana, ?participación
+  et: kaasamine, kaasamise
+  fi: osallisuus, osallistuminen, vaikuttaminen, osallisuuden
+  fr: participation citoyenne, démocratie participative
+  ga: rannpháirtíocht saoránach
+  hr: sudjelovanje građana
+  hu: társadalmi részvétel
+  it: partecipazione dei cittadini, ?partecipazione, cittadinanza attiva
+  lt: piliečių dalyvavimas
+  lv: sabiedrības līdzdalība
+  mt: parteċipazzjoni taċ-ċittadini
+  nl: burgerparticipatie, meedenken, ?participatie, meepraten
+  pl: partycypacja społeczna, głos mieszkańców
+  pt: participação cidadã, participação pública, ?participação
+  ro: participare cetățenească, ?participare
+  sk: účasť občanov, zapojenie občanov
+  sl: sodelovanje javnosti
+  sv: medborgardialog, medborgarinflytande, delaktighet
+  see: public petition, participatory budgeting, consultation of the public, municipality
+
+public petition:
+  bg: петиция
+  cs: petice
+  da: underskriftindsamling
+  de: Petition
+  el: συλλογή υπογραφών
+  en: petition
+  es: petición ciudadana
+  et: petitsioon
+  fi: vetoomus
+  fr: pétition
+  ga: achainí
+  hr: peticija
+  hu: petíció
+  it: petizione
+  lt: peticija
+  lv: petīcija
+  mt: petizzjoni
+  nl: petitie
+  pl: petycja
+  pt: petição, petições
+  ro: petiții
+  sk: petícia, petícií
+  sl: peticija
+  sv: namninsamling
+  see: citizen participation
+
+participatory budgeting:
+  bg: граждански бюджет
+  cs: participativní rozpočet
+  da: borgerbudget
+  de: Bürgerhaushalt
+  el: συμμετοχικός προϋπολογισμός
+  en: participatory budget
+  es: presupuestos participativos
+  et: kaasav eelarve
+  fi: osallistuva budjetointi
+  fr: budget participatif
+  ga: buiséadú rannpháirteach
+  hr: participativni proračun
+  hu: részvételi költségvetés
+  it: bilancio partecipativo
+  lt: dalyvaujamasis biudžetas
+  lv: līdzdalības budžets
+  mt: baġit parteċipattiv
+  nl: burgerbegroting
+  pl: budżet obywatelski
+  pt: orçamento participativo
+  ro: bugetare participativă
+  sk: participatívny rozpočet
+  sl: participativni proračun
+  sv: medborgarbudget
+  see: citizen participation
+
+consultation of the public:
+  bg: обществено обсъждане, обществени консултации
+  cs: veřejná diskuse
+  da: høring
+  de: öffentliche Konsultation
+  el: δημόσια διαβούλευση, διαβούλευση
+  en: public consultation, ?consultation
+  es: consulta pública, consultas ciudadanas
+  et: avalik konsultatsioon
+  fi: julkinen kuuleminen
+  fr: consultation publique, enquête publique, concertation
+  ga: comhairliúchán poiblí, comhairliúcháin phoiblí
+  hr: javno savjetovanje, savjetovanje s javnošću
+  hu: társadalmi egyeztetés
+  it: consultazione pubblica
+  lt: viešoji konsultacija, konsultacijos su visuomene
+  lv: sabiedriskā apspriešana
+  mt: konsultazzjoni pubblika
+  nl: inspraak
+  pl: konsultacje społeczne, ?konsultacje
+  pt: consulta pública
+  ro: consultare publică, dezbatere publică, consultări publice
+  sk: verejná diskusia
+  sl: javna razprava, posvet z občani
+  sv: samråd
+  see: citizen participation
 
 defect report:
   bg: сигнал на гражданин, сигнал за нередност, сигнали, сигнал за дупка, оплакване от гражданин
-  cs: hlášení závad, podnět občana, nahlásit závadu, závady, nahlásit díru
-  da: fejlmelding, giv et praj, melde fejl, defekt gadelampe
+  cs: hlášení závad, podnět občana, nahlásit závadu, nahlásit díru
+  da: fejlmelding, giv et praj, melde fejl
   de: Mängelmelder, Anliegenmanagement, Schadensmeldung, Schlagloch melden, Bürgerbeschwerden
   el: αναφορά προβλήματος, αίτημα πολίτη, αναφορά βλάβης, αίτημα στον δήμο
   en: defect report, issue reporting, service request, report a problem, report pothole, report damage, pothole report
-  es: incidencias urbanas, quejas y sugerencias, avisos ciudadanos, quejas vecinales, avisar de un bache, incidencia en la calle, ?sugerencias, incidencias vía pública
+  es: incidencias urbanas, avisos ciudadanos, quejas vecinales, avisar de un bache, incidencia en la calle, incidencias vía pública
   et: veateade, heakorrateade, rikketeade, anna teada probleemist, veateated, heakorrateated, rikketeated
-  fi: vikailmoitus, palautepalvelu, asukaspalaute, ilmoita viasta, palaute kaupungille, rikkinäinen katuvalo, vikailmoituksen
-  fr: signalement citoyen, réclamation, signaler un problème, signalement
-  ga: tuairisc ar fhadhb, ?gearán, poll sa bhóthar
-  hr: prijava komunalnog problema, prijava kvara, prijaviti kvar, komunalni redar, prijava rupe
-  hu: hibabejelentés, lakossági bejelentés, panasz, kátyúbejelentés, hibát bejelenteni, járókelő
-  it: segnalazione, segnalazioni cittadini, ?reclamo, segnalare un guasto, ?segnalare, buche da segnalare
-  lt: pranešimas apie problemą, skundas, pranešti apie problemą, Tvarkau miestą
-  lv: ziņojums par problēmu, sūdzība, ziņot par problēmu, ziņot pašvaldībai
-  mt: rapport ta' ħsara, lment, irrapporta, ħofor fit-triq
-  nl: melding openbare ruimte, ?meldingen, ?klacht, kapotte lantaarnpaal, losse stoeptegel, meldpunt
-  pl: zgłoszenie usterki, zgłoszenia mieszkańców, skarga, zgłosić usterkę, zgłoszenie awarii, zgłoszenie dziury, zgłoszenia usterek
-  pt: ?ocorrências, reclamação, participação de ocorrência, reclamações, comunicar avaria, reportar problema, buraco na rua
-  ro: sesizare, reclamație, sesizări, groapă în stradă, raportează o problemă, sesizare primărie, reclamații
-  sk: podnet občana, hlásenie porúch, sťažnosť, nahlásiť poruchu, podnety, odkaz pre starostu
+  fi: vikailmoitus, palautepalvelu, asukaspalaute, ilmoita viasta, palaute kaupungille, vikailmoituksen
+  fr: signalement citoyen, signaler un problème, signalement
+  ga: tuairisc ar fhadhb
+  hr: prijava komunalnog problema, prijava kvara, prijaviti kvar, prijava rupe
+  hu: hibabejelentés, lakossági bejelentés, kátyúbejelentés, hibát bejelenteni
+  it: segnalazione, segnalazioni cittadini, segnalare un guasto, ?segnalare, buche da segnalare
+  lt: pranešimas apie problemą, pranešti apie problemą
+  lv: ziņojums par problēmu, ziņot par problēmu, ziņot pašvaldībai
+  mt: rapport ta' ħsara, irrapporta
+  nl: melding openbare ruimte, ?meldingen, meldpunt
+  pl: zgłoszenie usterki, zgłoszenia mieszkańców, zgłosić usterkę, zgłoszenie awarii, zgłoszenie dziury, zgłoszenia usterek
+  pt: ?ocorrências, participação de ocorrência, comunicar avaria, reportar problema
+  ro: sesizare, sesizări, raportează o problemă, sesizare primărie
+  sk: podnet občana, hlásenie porúch, nahlásiť poruchu, podnety
   sl: prijava napake, pobuda občana, prijaviti napako, javi napako
-  sv: felanmälan, synpunkter, klagomål, trasig gatlampa, anmäla fel, rapportera fel
-  see: municipality, citizen participation
+  sv: felanmälan, anmäla fel, rapportera fel
+  see: municipality, citizen participation, complaint
 
 transparency:
-  bg: прозрачност, открито управление, прозрачен, достъп до информация, ЗДОИ, прозрачни
-  cs: transparentnost, otevřená vláda, transparentní
-  da: gennemsigtighed, åbenhed, aktindsigt, offentlighedsloven, transparens, søge aktindsigt
-  de: Transparenz, Informationsfreiheit, Open Government, IFG, Informationsfreiheitsgesetz, ?transparent
-  el: διαφάνεια, ανοικτή διακυβέρνηση, Διαύγεια
-  en: transparency, open government, freedom of information, information request
-  es: transparencia, gobierno abierto, acceso a la información, portal de transparencia, información pública
-  et: läbipaistvus, avatud valitsemine, teabenõue, avatud valitsemise, teabenõude, teabenõuded
-  fi: läpinäkyvyys, avoin hallinto, julkisuus, avoimuus, julkisuusperiaate, läpinäkyvyyden, julkisuuden
-  fr: transparence, gouvernement ouvert, accès aux documents administratifs, CADA, document administratif
-  ga: trédhearcacht, rialtas oscailte, saoráil faisnéise, FOI
-  hr: transparentnost, otvorena vlast, pristup informacijama, pravo na informacije, transparentno
-  hu: átláthatóság, nyílt kormányzat, közérdekű adat, közérdekű adatok, közadatkérés, átlátható
-  it: trasparenza, amministrazione trasparente, accesso civico, accesso agli atti, FOIA
-  lt: skaidrumas, atvira vyriausybė
-  lv: pārredzamība, atklātība, atvērtā pārvaldība, caurspīdīgums
-  mt: trasparenza, gvern miftuħ, libertà ta' informazzjoni
-  nl: transparantie, open overheid, wet open overheid, WOO, Woo-verzoek, ?transparant, openbaarheid van bestuur
-  pl: przejrzystość, otwarty rząd, informacja publiczna, jawność, dostęp do informacji, BIP
-  pt: transparência, governo aberto, acesso à informação, transparente, acesso a documentos administrativos
-  ro: transparență, guvernare deschisă, informații de interes public, transparență decizională, Legea 544
-  sk: transparentnosť, otvorené vládnutie, slobodný prístup k informáciám, transparentný
-  sl: transparentnost, odprta vlada, dostop do informacij, informacije javnega značaja, IJZ, pregledno
-  sv: öppenhet, insyn, öppenhet och insyn, offentlighetsprincipen, transparens, begära ut handling
-  see: open data, public administration
+  bg: прозрачност, прозрачен, прозрачни
+  cs: transparentnost, transparentní
+  da: gennemsigtighed, åbenhed, transparens
+  de: Transparenz, ?transparent
+  el: διαφάνεια
+  en: transparency
+  es: transparencia, portal de transparencia
+  et: läbipaistvus
+  fi: läpinäkyvyys, julkisuus, avoimuus, läpinäkyvyyden, julkisuuden
+  fr: transparence
+  ga: trédhearcacht
+  hr: transparentnost, transparentno
+  hu: átláthatóság, átlátható
+  it: trasparenza, amministrazione trasparente
+  lt: skaidrumas
+  lv: pārredzamība, atklātība, caurspīdīgums
+  mt: trasparenza
+  nl: transparantie, ?transparant
+  pl: przejrzystość, jawność
+  pt: transparência, transparente
+  ro: transparență, transparență decizională
+  sk: transparentnosť, transparentný
+  sl: transparentnost, pregledno
+  sv: öppenhet, insyn, öppenhet och insyn, transparens
+  see: open data, public administration, open government, freedom of information
+
+open government:
+  bg: открито управление
+  cs: otevřená vláda
+  da: åben forvaltning
+  de: Open Government
+  el: ανοικτή διακυβέρνηση
+  en: open government
+  es: gobierno abierto
+  et: avatud valitsemine, avatud valitsemise
+  fi: avoin hallinto
+  fr: gouvernement ouvert
+  ga: rialtas oscailte
+  hr: otvorena vlast
+  hu: nyílt kormányzat
+  it: governo aperto
+  lt: atvira vyriausybė
+  lv: atvērtā pārvaldība
+  mt: gvern miftuħ
+  nl: open overheid
+  pl: otwarty rząd
+  pt: governo aberto
+  ro: guvernare deschisă
+  sk: otvorené vládnutie
+  sl: odprta vlada
+  sv: öppen förvaltning
+  see: transparency
+
+freedom of information:
+  bg: достъп до информация, ЗДОИ
+  cs: svobodný přístup k informacím, zákon o svobodném přístupu k informacím
+  da: aktindsigt, offentlighedsloven, søge aktindsigt
+  de: Informationsfreiheit, IFG, Informationsfreiheitsgesetz
+  el: πρόσβαση στα δημόσια έγγραφα
+  en: freedom of information, information request
+  es: acceso a la información, información pública
+  et: teabenõue, teabenõude, teabenõuded, avaliku teabe seadus
+  fi: julkisuusperiaate, julkisuuslaki, julkisuuslain
+  fr: accès aux documents administratifs
+  ga: saoráil faisnéise, FOI
+  hr: pristup informacijama, pravo na informacije, zakon o pravu na pristup informacijama
+  hu: közérdekű adat, közérdekű adatok, közadatkérés
+  it: accesso civico, accesso agli atti, FOIA
+  lt: teisė gauti informaciją, teisės gauti informaciją įstatymas
+  lv: informācijas atklātība, informācijas atklātības likums
+  mt: libertà ta' informazzjoni
+  nl: wet open overheid, WOO, Woo-verzoek, openbaarheid van bestuur
+  pl: informacja publiczna, dostęp do informacji
+  pt: acesso à informação, acesso a documentos administrativos
+  ro: informații de interes public, Legea 544
+  sk: slobodný prístup k informáciám, infozákon
+  sl: dostop do informacij, informacije javnega značaja, IJZ, zakon o dostopu do informacij javnega značaja
+  sv: offentlighetsprincipen, begära ut handling
+  see: transparency, open data law
 
 open data:
   general: true
@@ -764,309 +1385,552 @@ open data:
   cs: otevřená data, open data, veřejná data
   da: åbne data, offentlige data, open data, opendata, frie data
   de: offene Daten, Open Data, freie Daten, OpenData, öffentliche Daten, offene Behördendaten
-  el: ανοικτά δεδομένα, ανοιχτά δεδομένα, ανοιχτά στοιχεία, open data, data.gov.gr
+  el: ανοικτά δεδομένα, ανοιχτά δεδομένα, ανοιχτά στοιχεία, open data
   en: open data, open government data, public data, opendata, government data
   es: datos abiertos, open data, opendata, datos públicos
   et: avaandmed, avatud andmed, open data
   fi: avoin data, avoimet tiedot, open data, avoimet aineistot
-  fr: données ouvertes, données publiques, open data, opendata, data.gouv.fr, données en accès
-  ga: sonraí oscailte, open data, data.gov.ie
+  fr: données ouvertes, données publiques, open data, opendata, données en accès
+  ga: sonraí oscailte, open data
   hr: otvoreni podaci, open data, javni podaci, otvorenih podataka
   hu: nyílt adat, nyílt adatok, open data, közadatok, közadat
   it: dati aperti, open data, dati pubblici, opendata, dati liberi
-  lt: atviri duomenys, atvirieji duomenys, atverti duomenys, open data, data.gov.lt
-  lv: atvērtie dati, open data, data.gov.lv, atvērto datu kopas
+  lt: atviri duomenys, atvirieji duomenys, atverti duomenys, open data
+  lv: atvērtie dati, open data, atvērto datu kopas
   mt: data miftuħa, open data
   nl: open data, open overheidsdata, opendata, open gegevens
   pl: otwarte dane, open data, dane otwarte, dane publiczne
-  pt: dados abertos, ?dados públicos, open data, dados.gov
-  ro: date deschise, open data, date publice, data.gov.ro
+  pt: dados abertos, ?dados públicos, open data
+  ro: date deschise, open data, date publice
   sk: otvorené údaje, otvorené dáta, open data, verejné dáta
   sl: odprti podatki, open data, javni podatki
   sv: öppna data, öppen data, open data
   see: dataset, transparency
 
 police:
-  bg: полиция, полицейско управление, полицай, полицейски, полицаи, МВР, участък
+  bg: полиция, полицай, полицейски, полицаи
   cs: policie, policista, policejní, policajt
-  da: politi, politistation, betjent, politianmeldelse, 114
-  de: Polizei, Polizeirevier, Polizist, Polizeiwache, 110
-  el: αστυνομία, αστυνομικό τμήμα, αστυνομικός
-  en: police, police station, policeman, police officer, cops
-  es: policía, comisaría, policía local, guardia civil
-  et: politsei, politseijaoskond, politseinik, PPA, politseijaoskonnad
-  fi: poliisi, poliisiasema, poliisit, rikosilmoitus, poliisilaitos, rikosilmoituksen, poliisilaitoksen
-  fr: police, gendarmerie, commissariat, policier, gendarme, police municipale
-  ga: garda síochána, póilíní, stáisiún gardaí, Gardaí, garda
-  hr: policija, policijska postaja, policajac, policijski, policajci, MUP
-  hu: rendőrség, rendőr, rendőrkapitányság, feljelentés
-  it: polizia, carabinieri, questura, polizia locale, vigili urbani, carabiniere, poliziotto
-  lt: policija, policijos komisariatas, policininkas, ePolicija
-  lv: policija, policijas iecirknis, policists
-  mt: pulizija, għassa tal-pulizija, pulizott, għases
-  nl: politie, politiebureau, politieagent, ?agent, politiekantoor
-  pl: policja, komisariat, policyjny, policjant, policjanci, komenda
-  pt: polícia, esquadra, PSP, GNR, polícia municipal
-  ro: poliție, secție de poliție, polițist, jandarmerie, poliția locală, polițiști locali, jandarmi
-  sk: polícia, policajná stanica, policajný, policajti, polícií
-  sl: policija, policijska postaja, policist, policijski
-  sv: polis, polisstation, polisanmälan, 114 14
-  see: crime, civil protection
+  da: politi, betjent
+  de: Polizei, Polizist
+  el: αστυνομία, αστυνομικός
+  en: police, policeman, police officer, cops
+  es: policía
+  et: politsei, politseinik, PPA
+  fi: poliisi, poliisit, poliisilaitos, poliisilaitoksen
+  fr: police, policier
+  ga: garda síochána, póilíní, Gardaí, garda
+  hr: policija, policajac, policijski, policajci
+  hu: rendőrség, rendőr
+  it: polizia, poliziotto
+  lt: policija, policininkas
+  lv: policija, policists
+  mt: pulizija, pulizott
+  nl: politie, politieagent, ?agent
+  pl: policja, policyjny, policjant, policjanci
+  pt: polícia, PSP
+  ro: poliție, polițist
+  sk: polícia, policajný, policajti, polícií
+  sl: policija, policist, policijski
+  sv: polis
+  see: crime, police post, municipal police, gendarmerie
+
+police post:
+  bg: полицейско управление, участък
+  cs: policejní stanice
+  da: politistation
+  de: Polizeirevier, Polizeiwache
+  el: αστυνομικό τμήμα
+  en: police station
+  es: comisaría
+  et: politseijaoskond, politseijaoskonnad
+  fi: poliisiasema
+  fr: commissariat
+  ga: stáisiún gardaí
+  hr: policijska postaja
+  hu: rendőrkapitányság
+  it: questura
+  lt: policijos komisariatas
+  lv: policijas iecirknis
+  mt: għassa tal-pulizija, għases
+  nl: politiebureau, politiekantoor
+  pl: komisariat, komenda
+  pt: esquadra
+  ro: secție de poliție
+  sk: policajná stanica
+  sl: policijska postaja
+  sv: polisstation
+  see: police
 
 crime:
-  bg: престъпност, престъпление, престъпник, престъпления, криминален, криминални
-  cs: kriminalita, trestná činnost, zločin, zločinec, trestný čin, kriminální, zločinci
+  bg: престъпност, престъпление, престъпления, криминален, криминални
+  cs: kriminalita, trestná činnost, zločin, trestný čin, kriminální
   da: kriminalitet, forbrydelse, anmeldte forbrydelser, kriminel, lovovertrædelse
   de: Kriminalität, Straftat, Verbrechen, Kriminalstatistik, kriminell
   el: εγκληματικότητα, έγκλημα, εγκληματικός
   en: crime, criminality, criminal offence, offence
   es: criminalidad, delito, delincuencia, crimen, crímenes
-  et: kuritegevus, kuritegu, kuriteod, kurjategija
+  et: kuritegevus, kuritegu, kuriteod
   fi: rikollisuus, rikos, rikokset, rikollinen, rikostilastot, rikollisuuden, rikollisen
   fr: criminalité, délinquance, crime, délit, délits, infraction pénale
-  ga: coireacht, coir, coiriúlacht, coireanna, coirpeach, coireachta
-  hr: kriminalitet, kazneno djelo, zločin, kriminal, zločinac, kriminalni, zločinca
-  hu: bűnözés, bűncselekmény, bűnöző, bűnügyi statisztika
+  ga: coireacht, coir, coiriúlacht, coireanna, coireachta
+  hr: kriminalitet, kazneno djelo, zločin, kriminal, kriminalni
+  hu: bűnözés, bűncselekmény, bűnügyi statisztika
   it: criminalità, reato, delitto, crimine, delinquenza
-  lt: nusikalstamumas, nusikaltimas, nusikaltėlis
-  lv: noziedzība, noziegums, noziedzīgs nodarījums, noziedznieks
+  lt: nusikalstamumas, nusikaltimas
+  lv: noziedzība, noziegums, noziedzīgs nodarījums
   mt: kriminalità, reat, delitt, kriminali
   nl: criminaliteit, misdaad, misdrijf, crimineel, misdrijven, misdaadcijfers
-  pl: przestępczość, przestępstwo, przestępca, kryminalny, zbrodnia
-  pt: criminalidade, crime, delito, criminoso, delinquência
-  ro: criminalitate, infracțiune, infracționalitate, crimă, infractor, delict
-  sk: kriminalita, trestný čin, zločin, kriminálny, zločinec, zločinci
+  pl: przestępczość, przestępstwo, kryminalny, zbrodnia
+  pt: criminalidade, crime, delito, delinquência
+  ro: criminalitate, infracțiune, infracționalitate, crimă, delict
+  sk: kriminalita, trestný čin, zločin, kriminálny
   sl: kriminaliteta, kaznivo dejanje, kriminal, kriminalni, zločin
-  sv: brottslighet, brott, kriminalitet, brottsling, brottsstatistik, kriminell, förbrytare
-  see: police
+  sv: brottslighet, brott, kriminalitet, brottsstatistik, kriminell
+  see: police, offender
 
 fire brigade:
-  bg: пожарна, пожарна безопасност, пожарникар, огнеборци, пожарна команда
-  cs: hasiči, hasičský záchranný sbor, požární stanice, hasičský, požárníci, SDH, HZS
-  da: brandvæsen, brandstation, brandmand, brandvæsenet, brandfolk, redningsberedskab, brandbil
-  de: Feuerwehr, Feuerwache, Brandschutz, Feuerwehrhaus, Feuerwehrmann, 112
-  el: πυροσβεστική, πυροσβεστικό σώμα, πυροσβέστης, πυροσβεστικός σταθμός, πυροσβεστική υπηρεσία
-  en: fire brigade, fire service, fire station, firefighter, fire department, firemen
-  es: bomberos, parque de bomberos
-  et: päästeamet, tuletõrje, päästekomando, päästja, tuletõrjuja, päästeameti
-  fi: palokunta, pelastuslaitos, paloasema, palomies, pelastustoimi, paloautot, VPK
-  fr: pompiers, sapeurs-pompiers, caserne de pompiers, SDIS, caserne
-  ga: briogáid dóiteáin, stáisiún dóiteáin, comhraiceoirí dóiteáin
-  hr: vatrogasci, vatrogasna postrojba, vatrogasni dom, vatrogasac, vatrogasni, DVD vatrogasci
-  hu: tűzoltóság, tűzoltó, tűzoltóautó, tűzoltólaktanya
-  it: vigili del fuoco, pompieri, 115, pompiere
-  lt: ugniagesiai, priešgaisrinė gelbėjimo tarnyba, gaisrinė, gaisrininkai, PAGD
+  bg: пожарна, пожарникар, огнеборци, пожарна команда
+  cs: hasiči, hasičský záchranný sbor, hasičský, požárníci, HZS
+  da: brandvæsen, brandmand, brandvæsenet, brandfolk, redningsberedskab
+  de: Feuerwehr, Feuerwehrmann
+  el: πυροσβεστική, πυροσβεστικό σώμα, πυροσβέστης, πυροσβεστική υπηρεσία
+  en: fire brigade, fire service, firefighter, fire department, firemen
+  es: bomberos
+  et: päästeamet, tuletõrje, päästja, tuletõrjuja, päästeameti
+  fi: palokunta, pelastuslaitos, palomies, pelastustoimi
+  fr: pompiers, sapeurs-pompiers, SDIS
+  ga: briogáid dóiteáin, comhraiceoirí dóiteáin
+  hr: vatrogasci, vatrogasna postrojba, vatrogasac, vatrogasni
+  hu: tűzoltóság, tűzoltó
+  it: vigili del fuoco, pompieri, pompiere
+  lt: ugniagesiai, priešgaisrinė gelbėjimo tarnyba, gaisrininkai, PAGD
   lv: ugunsdzēsēji, ugunsdzēsības un glābšanas dienests, VUGD
-  mt: tifi tan-nar, pumpiera, CPD, vetturi tat-tifi
-  nl: brandweer, brandweerkazerne, brandweerman, brandweerpost, brandweerwagen
-  pl: straż pożarna, strażak, remiza, strażacy, OSP, PSP, strażacki
-  pt: bombeiros, quartel de bombeiros, quartéis de bombeiros, bombeiros voluntários
-  ro: pompieri, stație de pompieri, ISU
-  sk: hasiči, hasičský zbor, hasičská stanica, hasičský, požiarnici, HaZZ
-  sl: gasilci, gasilska brigada, gasilski dom, gasilec, gasilski, PGD
-  sv: brandkår, brandstation, brandman, räddningstjänst, brandbil
-  see: civil protection, police
+  mt: tifi tan-nar, pumpiera
+  nl: brandweer, brandweerman
+  pl: straż pożarna, strażak, strażacy, PSP, strażacki
+  pt: bombeiros
+  ro: pompieri, ISU
+  sk: hasiči, hasičský zbor, hasičský, požiarnici, HaZZ
+  sl: gasilci, gasilska brigada, gasilec, gasilski
+  sv: brandkår, brandman, räddningstjänst
+  see: firehouse, civil protection, volunteer fire brigade, fire protection
+
+firehouse:
+  bg: пожарна станция
+  cs: požární stanice
+  da: brandstation
+  de: Feuerwache, Feuerwehrhaus
+  el: πυροσβεστικός σταθμός
+  en: fire station
+  es: parque de bomberos
+  et: päästekomando
+  fi: paloasema
+  fr: caserne de pompiers, caserne
+  ga: stáisiún dóiteáin
+  hr: vatrogasni dom
+  hu: tűzoltólaktanya
+  it: caserma dei vigili del fuoco
+  lt: gaisrinė
+  lv: ugunsdzēsēju depo
+  mt: stazzjon tat-tifi tan-nar
+  nl: brandweerkazerne, brandweerpost
+  pl: remiza
+  pt: quartel de bombeiros, quartéis de bombeiros
+  ro: stație de pompieri
+  sk: hasičská stanica
+  sl: gasilski dom
+  sv: brandstation
+  see: fire brigade
 
 civil protection:
-  bg: гражданска защита, защита при бедствия, цивилна защита, кризисен щаб
-  cs: civilní ochrana, ochrana obyvatelstva, krizové řízení
-  da: civilbeskyttelse, beredskabsstyrelsen, ?beredskab, civilforsvar, totalforsvar
-  de: Katastrophenschutz, Zivilschutz, Bevölkerungsschutz, Krisenmanagement, THW
-  el: πολιτική προστασία, 112
-  en: civil protection, civil defence, crisis management, ?shelter, disaster relief, emergency management
-  es: protección civil, gestión de emergencias, emergencias y protección, protección ciudadana, UME
-  et: elanikkonnakaitse, kriisireguleerimine, varjend, varjendid, kaitseliit, kriisireguleerimise, kaitseliidu
-  fi: väestönsuojelu, väestönsuoja, ?varautuminen, poikkeusolot, varautua, ?varautumisen
-  fr: protection civile, sécurité civile, gestion de crise, secours civils, réserve civile, risques majeurs
-  ga: cosaint shibhialta, bainistiú éigeandálaí
-  hr: civilna zaštita, krizno upravljanje, stožer civilne zaštite
-  hu: polgári védelem, katasztrófavédelem, katasztrófavédelmi, veszélyhelyzet, veszélyhelyzetek
-  it: protezione civile, gestione delle emergenze, protezione civile regionale
-  lt: civilinė sauga, priedanga
-  lv: civilā aizsardzība, patvertne, krīze
+  bg: гражданска защита, защита при бедствия, цивилна защита
+  cs: civilní ochrana, ochrana obyvatelstva
+  da: civilbeskyttelse, beredskabsstyrelsen, ?beredskab, civilforsvar
+  de: Katastrophenschutz, Zivilschutz, Bevölkerungsschutz
+  el: πολιτική προστασία
+  en: civil protection, civil defence
+  es: protección civil, emergencias y protección, protección ciudadana
+  et: elanikkonnakaitse
+  fi: väestönsuojelu, ?varautuminen, varautua, ?varautumisen
+  fr: protection civile, sécurité civile, secours civils
+  ga: cosaint shibhialta
+  hr: civilna zaštita
+  hu: polgári védelem, katasztrófavédelem, katasztrófavédelmi
+  it: protezione civile
+  lt: civilinė sauga
+  lv: civilā aizsardzība
   mt: protezzjoni ċivili
-  nl: civiele bescherming, rampenbestrijding, crisisbeheersing, veiligheidsregio, rampenplannen
-  pl: obrona cywilna, ochrona ludności, zarządzanie kryzysowe
-  pt: proteção civil, gestão de emergências, emergências e proteção, ANEPC, defesa civil
-  ro: protecție civilă, situații de urgență, ?adăpost, IGSU
-  sk: civilná ochrana, krízové riadenie
-  sl: civilna zaščita, krizno upravljanje, krizni štab
-  sv: civilförsvar, krisberedskap, MSB, totalförsvar, krisberedskapsveckan, civilt försvar
-  see: fire brigade, police
+  nl: civiele bescherming, rampenbestrijding
+  pl: obrona cywilna, ochrona ludności
+  pt: proteção civil, emergências e proteção, ANEPC, defesa civil
+  ro: protecție civilă, IGSU
+  sk: civilná ochrana
+  sl: civilna zaščita
+  sv: civilförsvar, krisberedskap, civilt försvar
+  see: fire brigade, police, emergency shelter, crisis management
+
+crisis management:
+  bg: управление на кризи
+  cs: krizové řízení
+  da: krisestyring
+  de: Krisenmanagement
+  el: διαχείριση κρίσεων
+  en: crisis management, emergency management
+  es: gestión de emergencias
+  et: kriisireguleerimine, kriisireguleerimise
+  fi: kriisijohtaminen
+  fr: gestion de crise
+  ga: bainistiú éigeandálaí
+  hr: krizno upravljanje
+  hu: válságkezelés
+  it: gestione delle emergenze
+  lt: krizių valdymas
+  lv: krīzes vadība
+  mt: ġestjoni tal-kriżijiet
+  nl: crisisbeheersing
+  pl: zarządzanie kryzysowe
+  pt: gestão de emergências
+  ro: gestionarea crizelor
+  sk: krízové riadenie
+  sl: krizno upravljanje
+  sv: krishantering
+  see: civil protection
 
 armed forces:
-  bg: въоръжени сили, армия, отбрана, войска, военен, войник, военни
-  cs: ozbrojené síly, armáda, ?obrana, vojsko, voják, vojenský, obrana státu
-  da: forsvaret, væbnede styrker, militær, soldat, hæren, værnepligt
-  de: Bundeswehr, Streitkräfte, Militär, Verteidigung, Soldaten, Armee, Bundesheer
-  el: ένοπλες δυνάμεις, στρατός, άμυνα, στρατιωτικός, στρατιωτική θητεία, ναυτικό
-  en: armed forces, military, ?defence, army, soldier, troops, navy
-  es: fuerzas armadas, ejército, defensa, militar, militares, soldado, defensa nacional
-  et: kaitsevägi, sõjavägi, riigikaitse, ajateenistus, sõdur, kaitseväelane, kaitseväelase
-  fi: puolustusvoimat, armeija, maanpuolustus, sotilas, varusmies, asevelvollisuus, sotilaat
-  fr: forces armées, armée, défense nationale, militaire, armées, soldat, service militaire
-  ga: fórsaí armtha, óglaigh na héireann, ?arm, arm na hÉireann, saighdiúir, saighdiúirí, aerchór
-  hr: oružane snage, vojska, ?obrana, vojnik, vojni, HV, vojnici
-  hu: honvédség, hadsereg, honvédelem, katona, katonaság, honvédelmi, katonák
-  it: forze armate, esercito, ?difesa, militare, militari, soldati, esercito italiano
-  lt: ginkluotosios pajėgos, kariuomenė, krašto apsauga, armija, karo tarnyba, šauktiniai
-  lv: bruņotie spēki, armija, ?aizsardzība, karavīrs, Zemessardze, valsts aizsardzības dienests, NBS
-  mt: forzi armati, armata, difiża, AFM, suldat, suldati
-  nl: defensie, leger, krijgsmacht, soldaat, militair, landmacht
-  pl: siły zbrojne, wojsko, obronność, armia, żołnierz, obrona narodowa
-  pt: forças armadas, exército, defesa nacional, militar, ?tropas, soldado, forças militares
-  ro: forțe armate, armată, apărare, militar, soldat, apărare națională
-  sk: ozbrojené sily, armáda, obrana štátu, vojsko, vojak, vojenský, obrana
-  sl: oborožene sile, slovenska vojska, ?obramba, vojska, vojak, vojaški
-  sv: försvarsmakten, militär, ?försvar, soldater, armé, värnplikt, marinen
-  see: government
+  bg: въоръжени сили, армия, войска, военен, военни
+  cs: ozbrojené síly, armáda, vojsko, vojenský
+  da: forsvaret, væbnede styrker, militær, hæren
+  de: Bundeswehr, Streitkräfte, Militär, Armee, Bundesheer
+  el: ένοπλες δυνάμεις, στρατός, στρατιωτικός
+  en: armed forces, military, army, troops
+  es: fuerzas armadas, ejército, militar, militares
+  et: kaitsevägi, sõjavägi
+  fi: puolustusvoimat, armeija
+  fr: forces armées, armée, militaire, armées
+  ga: fórsaí armtha, óglaigh na héireann, ?arm, arm na hÉireann
+  hr: oružane snage, vojska, vojni, HV
+  hu: honvédség, hadsereg, katonaság
+  it: forze armate, esercito, militare, militari, esercito italiano
+  lt: ginkluotosios pajėgos, kariuomenė, armija
+  lv: bruņotie spēki, armija, NBS
+  mt: forzi armati, armata, AFM
+  nl: defensie, leger, krijgsmacht, militair
+  pl: siły zbrojne, wojsko, armia
+  pt: forças armadas, exército, militar, ?tropas, forças militares
+  ro: forțe armate, armată, militar
+  sk: ozbrojené sily, armáda, vojsko, vojenský
+  sl: oborožene sile, slovenska vojska, vojska, vojaški
+  sv: försvarsmakten, militär, armé
+  see: government, conscription, soldier, national defence
+
+national defence:
+  bg: отбрана
+  cs: ?obrana, obrana státu
+  da: nationalt forsvar
+  de: Verteidigung
+  el: άμυνα
+  en: ?defence, national defence
+  es: defensa, defensa nacional
+  et: riigikaitse
+  fi: maanpuolustus
+  fr: défense nationale
+  ga: cosaint náisiúnta
+  hr: ?obrana
+  hu: honvédelem, honvédelmi
+  it: ?difesa
+  lt: krašto apsauga
+  lv: ?aizsardzība
+  mt: difiża
+  nl: landsverdediging
+  pl: obronność, obrona narodowa
+  pt: defesa nacional
+  ro: apărare, apărare națională
+  sk: obrana štátu, obrana
+  sl: ?obramba
+  sv: ?försvar
+  see: armed forces
 
 embassy:
-  bg: посолство, консулство, дипломация, посланик, консулски, консул, посланици
-  cs: velvyslanectví, konzulát, diplomacie, ambasáda, velvyslanec, konzuláty, velvyslanci
-  da: ambassade, konsulat, diplomati, ambassadør
-  de: Botschaft, Konsulat, Diplomatie, Auslandsvertretung
-  el: πρεσβεία, προξενείο, διπλωματία, πρέσβης
-  en: embassy, consulate, diplomacy, consular
-  es: embajada, consulado, diplomacia, diplomático
-  et: saatkond, konsulaat, välisesindus, saatkonnad, konsul, suursaadik, konsulaadi
-  fi: suurlähetystö, konsulaatti, diplomatia, lähetystö, suurlähettiläs, suurlähettilään
-  fr: ambassade, consulat, diplomatie, consulaire
-  ga: ambasáid, consalacht, taidhleoireacht, ambasáidí, ambasadóir, ambasadóirí, ambasadóra
-  hr: veleposlanstvo, konzulat, diplomacija, ambasada, veleposlanik, konzul, konzularni
-  hu: nagykövetség, konzulátus, diplomácia, követség, nagykövet, konzul, diplomáciák
-  it: ambasciata, consolato, diplomazia
-  lt: ambasada, konsulatas, diplomatija, konsulas
-  lv: vēstniecība, konsulāts, diplomātija, konsuls
-  mt: ambaxxata, konsolat, diplomazija, ambaxxatur, konslu
-  nl: ambassade, consulaat, diplomatie, ambassades, ambassadeur
-  pl: ambasada, konsulat, dyplomacja, ambasador, konsul, dyplomata, dyplomaci
-  pt: embaixada, consulado, diplomacia
-  ro: ambasadă, consulat, diplomație, consular, ambasador
-  sk: veľvyslanectvo, konzulát, diplomacia, ambasáda, veľvyslanec, konzul, diplomacií
-  sl: veleposlaništvo, konzulat, diplomacija, ambasada, veleposlanik, konzul, konzularni
-  sv: ambassad, konsulat, diplomati, ambassader, konsulaten
-  see: foreign affairs, government
+  bg: посолство
+  cs: velvyslanectví, ambasáda
+  da: ambassade
+  de: Botschaft, Auslandsvertretung
+  el: πρεσβεία
+  en: embassy
+  es: embajada
+  et: saatkond, välisesindus, saatkonnad
+  fi: suurlähetystö, lähetystö
+  fr: ambassade
+  ga: ambasáid, ambasáidí
+  hr: veleposlanstvo, ambasada
+  hu: nagykövetség, követség
+  it: ambasciata
+  lt: ambasada
+  lv: vēstniecība
+  mt: ambaxxata
+  nl: ambassade, ambassades
+  pl: ambasada
+  pt: embaixada
+  ro: ambasadă
+  sk: veľvyslanectvo, ambasáda
+  sl: veleposlaništvo, ambasada
+  sv: ambassad, ambassader
+  see: foreign affairs, government, consular post, diplomacy
+
+consular post:
+  bg: консулство, консулски, консул
+  cs: konzulát, konzuláty
+  da: konsulat
+  de: Konsulat
+  el: προξενείο
+  en: consulate, consular
+  es: consulado
+  et: konsulaat, konsul, konsulaadi
+  fi: konsulaatti
+  fr: consulat, consulaire
+  ga: consalacht
+  hr: konzulat, konzul, konzularni
+  hu: konzulátus, konzul
+  it: consolato
+  lt: konsulatas, konsulas
+  lv: konsulāts, konsuls
+  mt: konsolat, konslu
+  nl: consulaat
+  pl: konsulat, konsul
+  pt: consulado
+  ro: consulat, consular
+  sk: konzulát, konzul
+  sl: konzulat, konzul, konzularni
+  sv: konsulat, konsulaten
+  see: embassy
+
+diplomacy:
+  bg: дипломация, дипломатически
+  cs: diplomacie, diplomatický
+  da: diplomati
+  de: Diplomatie
+  el: διπλωματία
+  en: diplomacy, diplomatic relations
+  es: diplomacia, diplomático
+  et: diplomaatia
+  fi: diplomatia
+  fr: diplomatie
+  ga: taidhleoireacht
+  hr: diplomacija, diplomatski
+  hu: diplomácia, diplomáciák
+  it: diplomazia, diplomatico
+  lt: diplomatija, diplomatinis
+  lv: diplomātija
+  mt: diplomazija
+  nl: diplomatie
+  pl: dyplomacja, dyplomata, dyplomaci
+  pt: diplomacia, diplomático
+  ro: diplomație
+  sk: diplomacia, diplomacií, diplomatický
+  sl: diplomacija, diplomatski
+  sv: diplomati
+  see: embassy, foreign affairs
 
 foreign affairs:
-  bg: външна политика, външни работи, международни отношения, МВнР, дипломатически
-  cs: zahraniční politika, mezinárodní vztahy, ministerstvo zahraničí, diplomatický
+  bg: външна политика, външни работи, международни отношения
+  cs: zahraniční politika, mezinárodní vztahy
   da: udenrigspolitik, internationale forbindelser
   de: Außenpolitik, internationale Beziehungen, auswärtige Angelegenheiten
   el: εξωτερική πολιτική, διεθνείς σχέσεις, διεθνείς υποθέσεις
-  en: foreign affairs, foreign policy, international relations, foreign ministry, diplomatic relations
+  en: foreign affairs, foreign policy, international relations
   es: asuntos exteriores, política exterior, relaciones internacionales
-  et: välispoliitika, rahvusvahelised suhted, välisministeerium, diplomaatia
+  et: välispoliitika, rahvusvahelised suhted
   fi: ulkopolitiikka, kansainväliset suhteet
   fr: affaires étrangères, politique étrangère, relations internationales
   ga: gnóthaí eachtracha, caidreamh idirnáisiúnta
-  hr: vanjski poslovi, vanjska politika, međunarodni odnosi, MVEP, diplomatski
+  hr: vanjski poslovi, vanjska politika, međunarodni odnosi
   hu: külügy, külpolitika, nemzetközi kapcsolatok, külpolitikai
-  it: affari esteri, politica estera, relazioni internazionali, Farnesina, diplomatico
-  lt: užsienio reikalai, užsienio politika, tarptautiniai santykiai, URM, diplomatinis
+  it: affari esteri, politica estera, relazioni internazionali
+  lt: užsienio reikalai, užsienio politika, tarptautiniai santykiai
   lv: ārlietas, ārpolitika, starptautiskās attiecības
   mt: affarijiet barranin, politika barranija, relazzjonijiet internazzjonali
   nl: buitenlandse zaken, buitenlands beleid, internationale betrekkingen
-  pl: sprawy zagraniczne, polityka zagraniczna, stosunki międzynarodowe, MSZ, zagraniczny
-  pt: negócios estrangeiros, política externa, relações internacionais, diplomático
-  ro: afaceri externe, politică externă, relații internaționale, MAE
-  sk: zahraničné veci, zahraničná politika, medzinárodné vzťahy, ministerstvo zahraničia, diplomatický
-  sl: zunanje zadeve, zunanja politika, mednarodni odnosi, MZZ, diplomatski
+  pl: sprawy zagraniczne, polityka zagraniczna, stosunki międzynarodowe
+  pt: negócios estrangeiros, política externa, relações internacionais
+  ro: afaceri externe, politică externă, relații internaționale
+  sk: zahraničné veci, zahraničná politika, medzinárodné vzťahy
+  sl: zunanje zadeve, zunanja politika, mednarodni odnosi
   sv: utrikespolitik, utrikesfrågor, internationella relationer
-  see: embassy, development aid
+  see: embassy, development aid, diplomacy, foreign ministry
 
-development aid:
-  bg: помощ за развитие, хуманитарна помощ
-  cs: rozvojová pomoc, rozvojová spolupráce, humanitární pomoc
-  da: udviklingsbistand, udviklingshjælp, nødhjælp, Danida, humanitær bistand, u-landsbistand
-  de: Entwicklungshilfe, Entwicklungszusammenarbeit, humanitäre Hilfe
-  el: αναπτυξιακή βοήθεια, ανθρωπιστική βοήθεια, ανθρωπιστική ενίσχυση
-  en: development aid, development cooperation, humanitarian aid, foreign aid, humanitarian, international aid
-  es: ayuda al desarrollo, cooperación al desarrollo, ayuda humanitaria, humanitario, AECID, cooperación internacional
-  et: arenguabi, arengukoostöö, humanitaarabi
-  fi: kehitysapu, kehitysyhteistyö, humanitaarinen apu, kehitysavun
-  fr: aide au développement, coopération au développement, aide humanitaire, humanitaire, AFD, coopération internationale
-  ga: cúnamh forbartha, cabhair dhaonnúil
-  hr: razvojna pomoć, razvojna suradnja, humanitarna pomoć
-  hu: fejlesztési segély, fejlesztési együttműködés, humanitárius segély
-  it: aiuti allo sviluppo, cooperazione allo sviluppo, aiuti umanitari, cooperazione internazionale
-  lt: parama vystymuisi, vystomasis bendradarbiavimas, humanitarinė pagalba
-  lv: attīstības palīdzība, attīstības sadarbība, humānā palīdzība
-  mt: għajnuna għall-iżvilupp, għajnuna umanitarja
-  nl: ontwikkelingshulp, ontwikkelingssamenwerking, humanitaire hulp
-  pl: pomoc rozwojowa, współpraca rozwojowa, pomoc humanitarna
-  pt: ajuda ao desenvolvimento, cooperação para o desenvolvimento, ajuda humanitária, cooperação internacional, humanitário
-  ro: ajutor pentru dezvoltare, cooperare pentru dezvoltare, ajutor umanitar, umanitar, cooperare internațională, ajutoare umanitare
-  sk: rozvojová pomoc, rozvojová spolupráca, humanitárna pomoc
-  sl: razvojna pomoč, razvojno sodelovanje, humanitarna pomoč
-  sv: utvecklingsbistånd, bistånd, humanitärt bistånd, Sida, u-hjälp, biståndsprojekt
+foreign ministry:
+  bg: МВнР
+  cs: ministerstvo zahraničí
+  da: udenrigsministeriet
+  de: Außenministerium
+  el: υπουργείο εξωτερικών
+  en: foreign ministry
+  es: ministerio de asuntos exteriores
+  et: välisministeerium
+  fi: ulkoministeriö
+  fr: ministère des affaires étrangères
+  ga: Roinn Gnóthaí Eachtracha
+  hr: MVEP
+  hu: külügyminisztérium
+  it: Farnesina, ministero degli esteri
+  lt: URM
+  lv: ārlietu ministrija
+  mt: ministeru tal-affarijiet barranin
+  nl: ministerie van buitenlandse zaken
+  pl: MSZ
+  pt: ministério dos negócios estrangeiros
+  ro: MAE
+  sk: ministerstvo zahraničia
+  sl: MZZ
+  sv: utrikesdepartementet
   see: foreign affairs
 
+development aid:
+  bg: помощ за развитие
+  cs: rozvojová pomoc, rozvojová spolupráce
+  da: udviklingsbistand, udviklingshjælp, u-landsbistand
+  de: Entwicklungshilfe, Entwicklungszusammenarbeit
+  el: αναπτυξιακή βοήθεια
+  en: development aid, development cooperation, foreign aid, international aid
+  es: ayuda al desarrollo, cooperación al desarrollo
+  et: arenguabi, arengukoostöö
+  fi: kehitysapu, kehitysyhteistyö, kehitysavun
+  fr: aide au développement, coopération au développement
+  ga: cúnamh forbartha
+  hr: razvojna pomoć, razvojna suradnja
+  hu: fejlesztési segély, fejlesztési együttműködés
+  it: aiuti allo sviluppo, cooperazione allo sviluppo
+  lt: parama vystymuisi, vystomasis bendradarbiavimas
+  lv: attīstības palīdzība, attīstības sadarbība
+  mt: għajnuna għall-iżvilupp
+  nl: ontwikkelingshulp, ontwikkelingssamenwerking
+  pl: pomoc rozwojowa, współpraca rozwojowa
+  pt: ajuda ao desenvolvimento, cooperação para o desenvolvimento
+  ro: ajutor pentru dezvoltare, cooperare pentru dezvoltare
+  sk: rozvojová pomoc, rozvojová spolupráca
+  sl: razvojna pomoč, razvojno sodelovanje
+  sv: utvecklingsbistånd, bistånd, u-hjälp, biståndsprojekt
+  see: foreign affairs, humanitarian assistance
+
+humanitarian assistance:
+  bg: хуманитарна помощ
+  cs: humanitární pomoc
+  da: nødhjælp, humanitær bistand
+  de: humanitäre Hilfe
+  el: ανθρωπιστική βοήθεια, ανθρωπιστική ενίσχυση
+  en: humanitarian aid, humanitarian
+  es: ayuda humanitaria, humanitario
+  et: humanitaarabi
+  fi: humanitaarinen apu
+  fr: aide humanitaire, humanitaire
+  ga: cabhair dhaonnúil
+  hr: humanitarna pomoć
+  hu: humanitárius segély
+  it: aiuti umanitari
+  lt: humanitarinė pagalba
+  lv: humānā palīdzība
+  mt: għajnuna umanitarja
+  nl: humanitaire hulp
+  pl: pomoc humanitarna
+  pt: ajuda humanitária, humanitário
+  ro: ajutor umanitar, umanitar, ajutoare umanitare
+  sk: humanitárna pomoc
+  sl: humanitarna pomoč
+  sv: humanitärt bistånd
+  see: development aid
+
 European Union:
-  bg: Европейски съюз, ЕС, Европейска комисия
-  cs: Evropská unie, EU, Evropská komise, unijní, Brusel EU
-  da: Den Europæiske Union, EU, Europa-Kommissionen, EU-Kommissionen, EU-institutioner
-  de: Europäische Union, EU, Europäische Kommission, EU-Kommission
-  el: Ευρωπαϊκή Ένωση, ΕΕ, Ευρωπαϊκή Επιτροπή, Κομισιόν
-  en: European Union, EU, European Commission, EU institutions, European Council
-  es: Unión Europea, UE, Comisión Europea, instituciones europeas, Consejo Europeo
-  et: Euroopa Liit, EL, Euroopa Komisjon, Euroopa Liidu, Euroopa Parlament, euroliit, euroliidu
-  fi: Euroopan unioni, EU, Euroopan komissio, EU-komissio, unioni
-  fr: Union européenne, UE, Commission européenne, institutions européennes, conseil européen
-  ga: an tAontas Eorpach, Aontas Eorpach, AE, an Coimisiún Eorpach
-  hr: Europska unija, EU, Europska komisija
-  hu: Európai Unió, EU, Európai Bizottság, unió, EU-s
-  it: Unione europea, UE, Commissione europea, istituzioni europee, Consiglio europeo
-  lt: Europos Sąjunga, ES, Europos Komisija, Europos Parlamentas, Briuselio institucijos
-  lv: Eiropas Savienība, ES, Eiropas Komisija, Eiropas Parlaments
-  mt: Unjoni Ewropea, UE, Kummissjoni Ewropea
-  nl: Europese Unie, EU, Europese Commissie, EU-lidstaten
-  pl: Unia Europejska, UE, Komisja Europejska, Unia, Bruksela UE
-  pt: União Europeia, UE, Comissão Europeia, instituições europeias, Conselho Europeu
-  ro: Uniunea Europeană, UE, Comisia Europeană, instituții europene, Consiliul European
-  sk: Európska únia, EÚ, Európska komisia
-  sl: Evropska unija, EU, Evropska komisija
-  sv: Europeiska unionen, EU, Europeiska kommissionen, EU-kommissionen, unionen
-  see: foreign affairs, government
+  bg: Европейски съюз, ЕС
+  cs: Evropská unie, EU, unijní
+  da: Den Europæiske Union, EU
+  de: Europäische Union, EU
+  el: Ευρωπαϊκή Ένωση, ΕΕ
+  en: European Union, EU
+  es: Unión Europea, UE
+  et: Euroopa Liit, EL, Euroopa Liidu, euroliit, euroliidu
+  fi: Euroopan unioni, EU, unioni
+  fr: Union européenne, UE
+  ga: an tAontas Eorpach, Aontas Eorpach, AE
+  hr: Europska unija, EU
+  hu: Európai Unió, EU, unió, EU-s
+  it: Unione europea, UE
+  lt: Europos Sąjunga, ES
+  lv: Eiropas Savienība, ES
+  mt: Unjoni Ewropea, UE
+  nl: Europese Unie, EU
+  pl: Unia Europejska, UE, Unia
+  pt: União Europeia, UE
+  ro: Uniunea Europeană, UE
+  sk: Európska únia, EÚ
+  sl: Evropska unija, EU
+  sv: Europeiska unionen, EU, unionen
+  see: foreign affairs, government, European Parliament, EU Commission
+
+EU Commission:
+  bg: Европейска комисия
+  cs: Evropská komise
+  da: Europa-Kommissionen, EU-Kommissionen
+  de: Europäische Kommission, EU-Kommission
+  el: Ευρωπαϊκή Επιτροπή, Κομισιόν
+  en: European Commission, EU Commission
+  es: Comisión Europea
+  et: Euroopa Komisjon
+  fi: Euroopan komissio, EU-komissio
+  fr: Commission européenne
+  ga: an Coimisiún Eorpach
+  hr: Europska komisija
+  hu: Európai Bizottság
+  it: Commissione europea
+  lt: Europos Komisija
+  lv: Eiropas Komisija
+  mt: Kummissjoni Ewropea
+  nl: Europese Commissie
+  pl: Komisja Europejska
+  pt: Comissão Europeia
+  ro: Comisia Europeană
+  sk: Európska komisia
+  sl: Evropska komisija
+  sv: Europeiska kommissionen, EU-kommissionen
+  see: European Union
 
 civil servant:
   bg: държавен служител, публичен служител, чиновник, държавни служители, служител на общината, чиновници
   cs: úředník, státní zaměstnanec, úředníci
-  da: offentligt ansat, tjenestemand, embedsmand, embedsmænd, sagsbehandler, tjenestemænd
+  da: offentligt ansat, tjenestemand, embedsmand, embedsmænd, tjenestemænd
   de: Beamter, öffentlicher Dienst, Beamte, Beamtin
-  el: δημόσιος υπάλληλος, ΑΣΕΠ, δημόσιο προσωπικό
+  el: δημόσιος υπάλληλος, δημόσιο προσωπικό
   en: civil servant, public employee, civil service, public sector job, government job
-  es: funcionario, empleado público, función pública, oposiciones, funcionarios de carrera
+  es: funcionario, empleado público, función pública, funcionarios de carrera
   et: ametnik, avalik teenistus, riigiametnik
   fi: virkamies, viranhaltija, virkamiehet, valtion työntekijä, kunnan työntekijä, virkamiehen
-  fr: fonctionnaire, agent public, fonction publique, concours administratif, agent territorial
+  fr: fonctionnaire, agent public, fonction publique, agent territorial
   ga: státseirbhíseach, státseirbhís, státseirbhísigh, státseirbhíse, státseirbhísí
   hr: državni službenik, javni službenik, državni službenici, službenik, činovnik, službenici, činovnici
-  hu: köztisztviselő, közalkalmazott, közszolga, kormánytisztviselő, ügyintéző
-  it: dipendente pubblico, funzionario, pubblico impiego, concorsi pubblici, ?statali
+  hu: köztisztviselő, közalkalmazott, közszolga, kormánytisztviselő
+  it: dipendente pubblico, funzionario, pubblico impiego, ?statali
   lt: valstybės tarnautojas, valstybės tarnyba, tarnautojai, valdininkas
   lv: ierēdnis, civildienests, valsts darbinieks
   mt: impjegat pubbliku, servizz ċivili, ħaddiema pubbliċi, impjegati pubbliċi, ħaddiem tal-gvern
   nl: ambtenaar, rijksdienst, overheidspersoneel
   pl: urzędnik, służba cywilna, urzędnicy, urzędniczka, urzędniczek
-  pt: funcionário público, função pública, concurso para função pública, BEP, emprego público
-  ro: funcționar public, bugetar, posturi la stat, concurs funcție publică
+  pt: funcionário público, função pública, emprego público
+  ro: funcționar public, bugetar, posturi la stat
   sk: štátny zamestnanec, úradník, štátna služba, úradníčka, úradníci, štátnych služieb, úradníčok
   sl: javni uslužbenec, uradnik, javni uslužbenci, uradnica
-  sv: tjänsteman, statstjänsteman, offentliganställd, handläggare, myndighetsanställd
-  see: public administration, employment
+  sv: tjänsteman, statstjänsteman, offentliganställd, myndighetsanställd
+  see: public administration, employment, civil service exam
 
 organisation chart:
   bg: организационна структура, органиграма
   cs: organizační struktura, organigram
   da: organisationsdiagram, organisationsplan
-  de: Organigramm, Organisationsplan, Behördenverzeichnis
+  de: Organigramm, Organisationsplan
   el: οργανόγραμμα
-  en: organisation chart, organisational structure, directory of authorities
+  en: organisation chart, organisational structure
   es: organigrama, estructura organizativa
-  et: struktuuriüksus, organisatsiooni struktuur
+  et: organisatsiooni struktuur
   fi: organisaatiokaavio, organisaatiorakenne, organisaatiorakenteen
-  fr: organigramme, annuaire de l'administration
+  fr: organigramme
   ga: cairt eagraíochta, struchtúr eagraíochtúil
   hr: organizacijska struktura, organigram
   hu: szervezeti ábra, szervezeti felépítés
@@ -1081,34 +1945,61 @@ organisation chart:
   sk: organizačná štruktúra, organigram
   sl: organigram, organizacijska struktura
   sv: organisationsschema, organisationsstruktur
-  see: public administration
+  see: public administration, directory of authorities
 
 lobbying:
   bg: лобизъм, лобистка дейност, лобист, лоби
   cs: lobbing, lobbista, lobby
   da: lobbyisme, lobbyist
-  de: Lobbyismus, Lobbyregister, Interessenvertretung
+  de: Lobbyismus, Interessenvertretung
   el: λόμπι, ομάδα συμφερόντων
-  en: lobbying, lobby register, interest group, lobbyist
-  es: lobby, grupos de interés, registro de lobbies
+  en: lobbying, interest group, lobbyist
+  es: lobby, grupos de interés
   et: lobitöö, ?huvirühm
-  fi: lobbaus, avoimuusrekisteri, edunvalvonta, lobbauksen
+  fi: lobbaus, edunvalvonta, lobbauksen
   fr: lobbying, représentants d'intérêts, groupe d'intérêt
-  ga: brústocaireacht, clár brústocaireachta
+  ga: brústocaireacht
   hr: lobiranje, interesna skupina, lobist
   hu: lobbizás, érdekképviselet, érdekképviseletek
-  it: lobbying, gruppi di interesse, portatori di interessi, lobby, lobbista
+  it: lobbying, gruppi di interesse, lobby, lobbista
   lt: lobizmas, lobistinė veikla
   lv: lobēšana, interešu pārstāvība
   mt: lobbying, grupp ta' interess
-  nl: lobby, lobbyregister, belangenvertegenwoordiging
+  nl: lobby, belangenvertegenwoordiging
   pl: lobbing, grupa interesu, lobbysta, lobbyści
   pt: lóbi, grupos de interesse, lobby, lobbying, lobista
   ro: lobby, grup de interese, lobbyist, lobiști
   sk: lobing, záujmová skupina, lobista
   sl: lobiranje, interesna skupina, lobist
   sv: lobbying, intresseorganisation
-  see: transparency, parliament
+  see: transparency, parliament, lobby register
+
+lobby register:
+  bg: регистър на лобистите
+  cs: registr lobbistů
+  da: lobbyregister
+  de: Lobbyregister
+  el: μητρώο διαφάνειας
+  en: lobby register
+  es: registro de lobbies
+  et: lobiregister
+  fi: avoimuusrekisteri
+  fr: registre des lobbyistes
+  ga: clár brústocaireachta
+  hr: registar lobista
+  hu: lobbiregiszter
+  it: registro dei lobbisti
+  lt: lobistų registras
+  lv: interešu pārstāvības reģistrs
+  mt: reġistru tal-lobbying
+  nl: lobbyregister
+  pl: rejestr lobbystów
+  pt: registo de lóbis
+  ro: registrul de lobby
+  sk: register lobistov
+  sl: register lobistov
+  sv: lobbyregister
+  see: lobbying
 
 street cleaning:
   bg: почистване на улиците, метене на улици, миене на улици
@@ -1116,22 +2007,22 @@ street cleaning:
   da: gaderengøring, renholdelse, fejning af gader, gadefejning
   de: Straßenreinigung, Stadtreinigung, Kehrplan
   el: οδοκαθαρισμός, καθαριότητα δρόμων, καθαριότητα, σκούπισμα δρόμων, καθαριότητα δήμου
-  en: street cleaning, street sweeping, dirty street, road sweeper, street sweeper
-  es: limpieza viaria, limpieza de calles, barrendero, calle sucia, barrer calles
+  en: street cleaning, street sweeping, road sweeper, street sweeper
+  es: limpieza viaria, limpieza de calles, barrendero, barrer calles
   et: tänavapuhastus, tänavate koristus, tänavapesu
   fi: katujen puhdistus, katusiivous, hiekanpoisto, katujen pesu, kadun puhdistus, katusiivouksen
-  fr: nettoyage des rues, propreté urbaine, nettoiement, balayage, propreté, rue sale, balayeuse
+  fr: nettoyage des rues, propreté urbaine, nettoiement, balayage, propreté
   ga: glanadh sráideanna
   hr: čišćenje ulica, čistoća, pometanje ulica
   hu: utcatakarítás, köztisztaság
-  it: pulizia strade, spazzamento strade, lavaggio strade, strade sporche, netturbino
-  lt: gatvių valymas, gatvių priežiūra
+  it: pulizia strade, spazzamento strade, lavaggio strade, netturbino
+  lt: gatvių valymas
   lv: ielu tīrīšana, ielu uzkopšana
   mt: tindif tat-toroq
-  nl: straatreiniging, straatvegen, veegwagen, straten vegen
+  nl: straatreiniging, straatvegen, straten vegen
   pl: sprzątanie ulic, oczyszczanie miasta, zamiatanie ulic
-  pt: limpeza urbana, limpeza de ruas, varredura, rua suja, varrer ruas
-  ro: curățenie stradală, salubrizare, curățenie pe stradă, măturat stradal, stradă murdară, măturător
+  pt: limpeza urbana, limpeza de ruas, varredura, varrer ruas
+  ro: curățenie stradală, curățenie pe stradă, măturat stradal, măturător
   sk: čistenie ulíc, upratovanie ulíc, zametanie ulíc
   sl: čiščenje ulic, javna snaga, pometanje ulic
   sv: gatusopning, gaturenhållning, gatustädning, sandupptagning, sopa gator, sopning
@@ -1147,7 +2038,7 @@ public toilet:
   es: aseo público, baño público, aseos, WC, ?baño, váter
   et: avalik tualett, avalik käimla, WC, tualett, käimla, vets
   fi: yleinen käymälä, yleisövessa, WC, vessa, yleiset vessat, käymälä, WC-tilat
-  fr: toilettes publiques, sanitaires publics, sanisette, WC, toilettes, urinoir
+  fr: toilettes publiques, sanitaires publics, sanisette, WC, toilettes
   ga: leithreas poiblí, leithreas, leithris, WC
   hr: javni WC, javni zahod, WC, zahod, toalet, javni toalet
   hu: nyilvános illemhely, nyilvános vécé, WC, vécé, nyilvános wc, mosdó, illemhely
@@ -1155,7 +2046,7 @@ public toilet:
   lt: viešasis tualetas, tualetas, WC
   lv: publiskā tualete, tualete, WC, tualešu
   mt: latrina pubblika, tojlit, latrini pubbliċi, toilet, kamra tal-banju pubblika
-  nl: openbaar toilet, toilet, wc, plaskruis, urinoir
+  nl: openbaar toilet, toilet, wc
   pl: toaleta publiczna, toaleta, szalet, WC, ubikacja, kibel
   pt: casa de banho pública, sanitários públicos, WC, banheiro público, casa de banho, sanitários
   ro: toaletă publică, toaletă, WC, veceu
@@ -1165,58 +2056,166 @@ public toilet:
   see: public space
 
 drinking fountain:
-  bg: чешма, питейна чешма, фонтан
-  cs: pítko, kašna, fontána, pítek, kašen
-  da: drikkevandspost, springvand, vandpost, drikkefontæne
-  de: Trinkbrunnen, Trinkwasserbrunnen, Springbrunnen, ?Brunnen, Trinkwasserstelle
-  el: ?βρύση, κρήνη, σιντριβάνι, συντριβάνι
-  en: drinking fountain, water fountain, fountain
-  es: fuente de agua potable, fuente pública, ?fuentes, fuentes de agua, fuente para beber, bebedero
-  et: joogiveekraan, purskkaev, joogivee kraan
-  fi: juomavesipiste, suihkulähde, vesipiste, suihkulähteet
-  fr: fontaine à boire, fontaine, point d'eau potable, point d'eau, fontaine à eau
-  ga: fuarán uisce, scairdeán uisce
-  hr: javna česma, ?pitka, fontana, slavina u gradu, zdenci
-  hu: ivókút, szökőkút, ivókutak, közkút, szökőkutak, közkutak
-  it: fontanella, fontana, casa dell'acqua, vedovelle, nasoni
-  lt: geriamojo vandens kolonėlė, fontanas
-  lv: dzeramā ūdens krāns, strūklaka
-  mt: funtana tal-ilma, funtana
-  nl: drinkwaterfontein, watertappunt, fontein, drinkfontein, waterpunt
-  pl: zdrój uliczny, poidełko, fontanna, pitnik, poidełek
-  pt: bebedouro, fontanário, chafariz, ?fonte, fonte pública
-  ro: cișmea, fântână arteziană, fântână publică, apă de băut în parc
-  sk: pitná fontánka, fontána, pitných fontánok
-  sl: pitnik, vodnjak, fontana
-  sv: dricksvattenfontän, dricksvattenpost, fontän, vattenpost
-  see: public space
+  bg: чешма, питейна чешма
+  cs: pítko, pítek
+  da: drikkevandspost, vandpost, drikkefontæne
+  de: Trinkbrunnen, Trinkwasserbrunnen, Trinkwasserstelle
+  el: ?βρύση, κρήνη
+  en: drinking fountain, water fountain
+  es: fuente de agua potable, fuente pública, fuentes de agua, fuente para beber, bebedero
+  et: joogiveekraan, joogivee kraan
+  fi: juomavesipiste, vesipiste
+  fr: fontaine à boire, point d'eau potable, point d'eau, fontaine à eau
+  ga: fuarán uisce
+  hr: javna česma, slavina u gradu
+  hu: ivókút, ivókutak, közkút, közkutak
+  it: fontanella, casa dell'acqua, vedovelle, nasoni
+  lt: geriamojo vandens kolonėlė
+  lv: dzeramā ūdens krāns
+  mt: funtana tal-ilma
+  nl: drinkwaterfontein, watertappunt, drinkfontein, waterpunt
+  pl: zdrój uliczny, poidełko, pitnik, poidełek
+  pt: bebedouro, fontanário, chafariz, fonte pública
+  ro: cișmea, fântână publică, apă de băut în parc
+  sk: pitná fontánka, pitných fontánok
+  sl: pitnik
+  sv: dricksvattenfontän, dricksvattenpost, vattenpost
+  see: public space, ornamental fountain
+
+ornamental fountain:
+  bg: фонтан
+  cs: kašna, fontána, kašen
+  da: springvand
+  de: Springbrunnen, ?Brunnen
+  el: σιντριβάνι, συντριβάνι
+  en: fountain
+  es: fuente ornamental, ?fuentes
+  et: purskkaev
+  fi: suihkulähde, suihkulähteet
+  fr: fontaine
+  ga: scairdeán uisce
+  hr: fontana
+  hu: szökőkút, szökőkutak
+  it: fontana
+  lt: fontanas
+  lv: strūklaka
+  mt: funtana
+  nl: fontein
+  pl: fontanna
+  pt: ?fonte
+  ro: fântână arteziană
+  sk: fontána
+  sl: vodnjak, fontana
+  sv: fontän
+  see: drinking fountain
 
 cemetery:
-  bg: гробище, гробищен парк, погребение, гробища, погребална агенция, траурен, крематориум
-  cs: hřbitov, pohřebiště, pohřeb, hrob, pohřební služba, krematorium, pohřebních služeb
-  da: kirkegård, begravelse, gravsted, ?grav, bisættelse
-  de: Friedhof, Bestattung, ?Grab, Grabstelle, Beerdigung
-  el: κοιμητήριο, νεκροταφείο, ταφή, κηδεία, γραφείο τελετών
-  en: cemetery, graveyard, burial, funeral, undertaker, ?grave, cremation
-  es: cementerio, entierro, funeraria, funeral, tanatorio, crematorio, sepultura
-  et: kalmistu, surnuaed, matus, matused, matusebüroo, haud, surnuaiad
-  fi: hautausmaa, hautaus, hautajaiset, hauta, haudat, siunaustilaisuus, hautauksen
-  fr: cimetière, obsèques, inhumation, pompes funèbres, enterrement, crématorium, tombe
-  ga: reilig, adhlacadh, sochraid, reiligí, uaigh, adhlacóir, sochraidí
-  hr: groblje, pokop, sprovod, grob, pogreb, pogrebne usluge, krematorij, sahrana
-  hu: temető, temetés, temetkezés, sírhely, ?sír
-  it: cimitero, sepoltura, funerale, pompe funebri, onoranze funebri, cremazione
-  lt: kapinės, laidotuvės, laidojimo namai, kapas, laidojimo paslaugos
-  lv: kapsēta, bēres, kapi, apbedīšana
-  mt: ċimiterju, dfin, funeral, difna, qabar, oqbra
-  nl: begraafplaats, kerkhof, uitvaart, begraafplaatsen, begrafenis, ?graf, crematorium
-  pl: cmentarz, pogrzeb, ?grób, zakład pogrzebowy, nekropolia, kremacja
-  pt: cemitério, funeral, enterro, agência funerária, sepultura, funerária, cremação
-  ro: cimitir, înmormântare, cimitire, înmormântări, pompe funebre, servicii funerare, loc de veci
-  sk: cintorín, pohrebisko, pohreb, hrob, pohrebná služba, krematórium, pohrebných služieb
-  sl: pokopališče, pogreb, ?grob, pogrebna služba, grobovi, upepelitev, upepelitve
-  sv: kyrkogård, begravningsplats, begravning, gravplats, ?grav
-  see: death, municipality
+  bg: гробище, гробищен парк, гробища
+  cs: hřbitov, pohřebiště
+  da: kirkegård
+  de: Friedhof
+  el: κοιμητήριο, νεκροταφείο
+  en: cemetery, graveyard
+  es: cementerio
+  et: kalmistu, surnuaed, surnuaiad
+  fi: hautausmaa
+  fr: cimetière
+  ga: reilig, reiligí
+  hr: groblje
+  hu: temető
+  it: cimitero
+  lt: kapinės
+  lv: kapsēta, kapi
+  mt: ċimiterju
+  nl: begraafplaats, kerkhof, begraafplaatsen
+  pl: cmentarz, nekropolia
+  pt: cemitério
+  ro: cimitir, cimitire
+  sk: cintorín, pohrebisko
+  sl: pokopališče
+  sv: kyrkogård, begravningsplats
+  see: burial, burial plot, undertaker, cremation
+
+burial:
+  bg: погребение
+  cs: pohřeb
+  da: begravelse, bisættelse
+  de: Bestattung, Beerdigung
+  el: ταφή, κηδεία
+  en: burial, funeral
+  es: entierro, funeral
+  et: matus, matused
+  fi: hautaus, hautajaiset, hautauksen
+  fr: obsèques, inhumation, enterrement
+  ga: adhlacadh, sochraid, sochraidí
+  hr: pokop, sprovod, pogreb, sahrana
+  hu: temetés, temetkezés
+  it: sepoltura, funerale
+  lt: laidotuvės
+  lv: bēres, apbedīšana
+  mt: dfin, funeral, difna
+  nl: uitvaart, begrafenis
+  pl: pogrzeb
+  pt: funeral, enterro
+  ro: înmormântare, înmormântări
+  sk: pohreb
+  sl: pogreb
+  sv: begravning
+  see: cemetery
+
+undertaker:
+  bg: погребална агенция
+  cs: pohřební služba, pohřebních služeb
+  da: bedemand
+  de: Bestatter, Bestattungsunternehmen
+  el: γραφείο τελετών
+  en: undertaker, funeral director
+  es: funeraria
+  et: matusebüroo
+  fi: hautaustoimisto
+  fr: pompes funèbres
+  ga: adhlacóir
+  hr: pogrebne usluge
+  hu: temetkezési vállalkozás
+  it: pompe funebri, onoranze funebri
+  lt: laidojimo namai, laidojimo paslaugos
+  lv: apbedīšanas birojs
+  mt: direttur tal-funerali
+  nl: uitvaartondernemer
+  pl: zakład pogrzebowy
+  pt: agência funerária, funerária
+  ro: pompe funebre, servicii funerare
+  sk: pohrebná služba, pohrebných služieb
+  sl: pogrebna služba
+  sv: begravningsbyrå
+  see: cemetery
+
+burial plot:
+  bg: гроб
+  cs: hrob
+  da: gravsted, ?grav
+  de: ?Grab, Grabstelle
+  el: τάφος
+  en: ?grave, burial plot
+  es: sepultura
+  et: haud
+  fi: hauta, haudat
+  fr: tombe
+  ga: uaigh
+  hr: grob
+  hu: sírhely, ?sír
+  it: tomba
+  lt: kapas
+  lv: kapavieta
+  mt: qabar, oqbra
+  nl: ?graf
+  pl: ?grób
+  pt: sepultura
+  ro: loc de veci
+  sk: hrob
+  sl: ?grob, grobovi
+  sv: gravplats, ?grav
+  see: cemetery
 
 lost property:
   bg: изгубени вещи, намерени вещи, загубени вещи, изгубен
@@ -1264,116 +2263,197 @@ appointment:
   lv: pieraksts, pierakstīties, vizīte, vizīšu
   mt: appuntament
   nl: afspraak, afspraak maken, online afspraak, afspraak gemeente
-  pl: umawianie wizyt, rezerwacja wizyty, umówić wizytę, wizyta, rezerwacja terminu, kolejka online
+  pl: umawianie wizyt, rezerwacja wizyty, umówić wizytę, wizyta, rezerwacja terminu
   pt: marcação, agendamento, ?marcar, ?marcações, marcar atendimento
   ro: programare online, programări, programări online, fac programare
   sk: objednanie termínu, rezervácia termínu, objednať sa, objednanie na úrad
   sl: naročanje, rezervacija termina, naročiti se, termin, rezervirati termin
-  sv: tidsbokning, boka tid, boka möte, tidsbeställning, drop-in
+  sv: tidsbokning, boka tid, boka möte, tidsbeställning
   see: citizen service office
 
 public space:
-  bg: обществено пространство, площад
-  cs: veřejné prostranství, veřejný prostor, náměstí, prostranství
-  da: byrum, offentligt rum, torv, plads i byen
-  de: öffentlicher Raum, öffentlicher Platz, Sondernutzung
-  el: δημόσιος χώρος, κοινόχρηστος χώρος, πλατεία
-  en: public space, public realm, ?square, plaza, public square
-  es: espacio público, vía pública, plaza, vías públicas
-  et: avalik ruum, väljak, avalikud kohad
-  fi: julkinen tila, yleiset alueet, aukio
-  fr: espace public, voie publique, domaine public, place publique, voirie publique
-  ga: spás poiblí, cearnóg, cearnóga, lár baile, cearnóige
-  hr: javni prostor, javna površina, ?trg
-  hu: közterület, köztér, ?tér, közterületek
-  it: spazio pubblico, suolo pubblico, ?piazza, luogo pubblico
-  lt: viešoji erdvė, aikštė, aikščių
-  lv: publiskā ārtelpa, publiskā telpa, ?laukums
-  mt: spazju pubbliku, pjazza, pjazez
-  nl: openbare ruimte, ?plein
-  pl: przestrzeń publiczna, plac miejski, rynek miasta
-  pt: espaço público, via pública, praça, ?largo, domínio público municipal
-  ro: spațiu public, domeniu public, piață publică, piețe publice, spații publice, scuar
-  sk: verejné priestranstvo, verejný priestor, námestie
-  sl: javni prostor, javna površina, ?trg
-  sv: offentlig plats, allmän plats, torg, torgyta, allmänna platser
-  see: urban planning, street furniture
+  bg: обществено пространство
+  cs: veřejné prostranství, veřejný prostor, prostranství
+  da: byrum, offentligt rum
+  de: öffentlicher Raum
+  el: δημόσιος χώρος, κοινόχρηστος χώρος
+  en: public space, public realm
+  es: espacio público, vía pública, vías públicas
+  et: avalik ruum, avalikud kohad
+  fi: julkinen tila, yleiset alueet
+  fr: espace public, voie publique, domaine public, voirie publique
+  ga: spás poiblí
+  hr: javni prostor, javna površina
+  hu: közterület, köztér, közterületek
+  it: spazio pubblico, suolo pubblico, luogo pubblico
+  lt: viešoji erdvė
+  lv: publiskā ārtelpa, publiskā telpa
+  mt: spazju pubbliku
+  nl: openbare ruimte
+  pl: przestrzeń publiczna
+  pt: espaço público, via pública, domínio público municipal
+  ro: spațiu public, domeniu public, spații publice
+  sk: verejné priestranstvo, verejný priestor
+  sl: javni prostor, javna površina
+  sv: offentlig plats, allmän plats, allmänna platser
+  see: urban planning, street furniture, public square
 
-street furniture:
-  bg: градско обзавеждане, пейка
-  cs: městský mobiliář, lavička, laviček
-  da: byinventar, bænk, gadeinventar, siddebænk, parkbænk
-  de: Stadtmobiliar, Straßenmobiliar, Sitzbank, Parkbank, Stadtmöbel
-  el: αστικός εξοπλισμός, παγκάκι
-  en: street furniture, bench, public bench, bus shelter
-  es: mobiliario urbano, banco público, marquesina, bancos de calle
-  et: linnamööbel, tänavamööbel, ?pink, pingid, linnamööbli, tänavamööbli
-  fi: katukalusteet, ?penkki, puistonpenkki, ?penkin, puistonpenkin
-  fr: mobilier urbain, banc public, banc, abribus
-  ga: troscán sráide, binse sráide
-  hr: urbana oprema, ?klupa, klupa u parku
-  hu: utcabútor, ?pad, utcai pad
-  it: arredo urbano, panchina, ?pensilina
-  lt: mažoji architektūra, suoliukas
-  lv: pilsētas labiekārtojums, soliņš
-  mt: għamara tat-triq, bank tal-ġnien
-  nl: straatmeubilair, bankje, bankjes, zitbank, picknickbank
-  pl: mała architektura, ławka, ławek
-  pt: mobiliário urbano, banco de jardim, abrigo de passageiros
-  ro: mobilier urban, bancă stradală, bancă în parc, mobilier stradal, ?bănci
-  sk: mestský mobiliár, lavička, lavičky v parku, lavičiek
-  sl: urbana oprema, ?klop, klopi v parku, klopca
-  sv: gatumöbler, parkbänk, sittbänk
+public square:
+  bg: площад
+  cs: náměstí
+  da: torv, plads i byen
+  de: öffentlicher Platz
+  el: πλατεία
+  en: ?square, plaza, public square
+  es: plaza
+  et: väljak
+  fi: aukio
+  fr: place publique
+  ga: cearnóg, cearnóga, cearnóige
+  hr: ?trg
+  hu: ?tér
+  it: ?piazza
+  lt: aikštė, aikščių
+  lv: ?laukums
+  mt: pjazza, pjazez
+  nl: ?plein
+  pl: plac miejski, rynek miasta
+  pt: praça, ?largo
+  ro: piață publică, piețe publice, scuar
+  sk: námestie
+  sl: ?trg
+  sv: torg, torgyta
   see: public space
 
+street furniture:
+  bg: градско обзавеждане
+  cs: městský mobiliář
+  da: byinventar, gadeinventar
+  de: Stadtmobiliar, Straßenmobiliar, Stadtmöbel
+  el: αστικός εξοπλισμός
+  en: street furniture
+  es: mobiliario urbano
+  et: linnamööbel, tänavamööbel, linnamööbli, tänavamööbli
+  fi: katukalusteet
+  fr: mobilier urbain
+  ga: troscán sráide
+  hr: urbana oprema
+  hu: utcabútor
+  it: arredo urbano
+  lt: mažoji architektūra
+  lv: pilsētas labiekārtojums
+  mt: għamara tat-triq
+  nl: straatmeubilair
+  pl: mała architektura
+  pt: mobiliário urbano
+  ro: mobilier urban, mobilier stradal
+  sk: mestský mobiliár
+  sl: urbana oprema
+  sv: gatumöbler
+  see: public space, public bench
+
+public bench:
+  bg: пейка
+  cs: lavička, laviček
+  da: bænk, siddebænk, parkbænk
+  de: Sitzbank, Parkbank
+  el: παγκάκι
+  en: bench, public bench
+  es: banco público, bancos de calle
+  et: ?pink, pingid
+  fi: ?penkki, puistonpenkki, ?penkin, puistonpenkin
+  fr: banc public, banc
+  ga: binse sráide
+  hr: ?klupa, klupa u parku
+  hu: ?pad, utcai pad
+  it: panchina
+  lt: suoliukas
+  lv: soliņš
+  mt: bank tal-ġnien
+  nl: bankje, bankjes, zitbank
+  pl: ławka, ławek
+  pt: banco de jardim
+  ro: bancă stradală, bancă în parc, ?bănci
+  sk: lavička, lavičky v parku, lavičiek
+  sl: ?klop, klopi v parku, klopca
+  sv: parkbänk, sittbänk
+  see: street furniture
+
 public building:
-  bg: обществена сграда, публична сграда, държавна собственост
-  cs: veřejná budova, obecní majetek, státní majetek
-  da: offentlig bygning, kommunale ejendomme
-  de: öffentliches Gebäude, kommunale Liegenschaften, Behördengebäude, Amtsgebäude
-  el: δημόσιο κτίριο, δημόσια ακίνητη περιουσία, δημόσια κτίρια, δημοτικά κτίρια
-  en: public building, public property, municipal facility, government building
-  es: edificio público, equipamiento público, patrimonio municipal, edificios municipales, dependencias municipales
-  et: avalik hoone, riigivara, munitsipaalvara
-  fi: julkinen rakennus, kunnan kiinteistöt
-  fr: bâtiment public, équipement public, patrimoine immobilier public
-  ga: foirgneamh poiblí, maoin phoiblí
-  hr: javna zgrada, državna imovina
-  hu: középület, önkormányzati vagyon, állami vagyon, középületek
-  it: edificio pubblico, edifici pubblici, patrimonio immobiliare pubblico
-  lt: viešasis pastatas, valstybės turtas, savivaldybės turtas
-  lv: sabiedriska ēka, publiska ēka, pašvaldības īpašums
-  mt: bini pubbliku, proprjetà pubblika
-  nl: openbaar gebouw, overheidsgebouw, gemeentelijk vastgoed
-  pl: budynek publiczny, mienie komunalne, budynek użyteczności publicznej, urzędowe budynki
-  pt: edifício público, património municipal, equipamento coletivo, equipamentos municipais, edifícios municipais
-  ro: clădire publică, patrimoniu public, clădiri publice, sedii publice
-  sk: verejná budova, majetok mesta, majetok štátu
-  sl: javna stavba, javna zgradba, občinsko premoženje
-  sv: offentlig byggnad, offentliga lokaler, kommunala fastigheter
-  see: building, municipality
+  bg: обществена сграда, публична сграда
+  cs: veřejná budova
+  da: offentlig bygning
+  de: öffentliches Gebäude, Behördengebäude, Amtsgebäude
+  el: δημόσιο κτίριο, δημόσια κτίρια, δημοτικά κτίρια
+  en: public building, municipal facility, government building
+  es: edificio público, equipamiento público, edificios municipales, dependencias municipales
+  et: avalik hoone
+  fi: julkinen rakennus
+  fr: bâtiment public, équipement public
+  ga: foirgneamh poiblí
+  hr: javna zgrada
+  hu: középület, középületek
+  it: edificio pubblico, edifici pubblici
+  lt: viešasis pastatas
+  lv: sabiedriska ēka, publiska ēka
+  mt: bini pubbliku
+  nl: openbaar gebouw, overheidsgebouw
+  pl: budynek publiczny, budynek użyteczności publicznej, urzędowe budynki
+  pt: edifício público, equipamento coletivo, equipamentos municipais, edifícios municipais
+  ro: clădire publică, clădiri publice, sedii publice
+  sk: verejná budova
+  sl: javna stavba, javna zgradba
+  sv: offentlig byggnad, offentliga lokaler
+  see: building, municipality, public property
+
+public property:
+  bg: държавна собственост
+  cs: obecní majetek, státní majetek
+  da: kommunale ejendomme
+  de: kommunale Liegenschaften
+  el: δημόσια ακίνητη περιουσία
+  en: public property
+  es: patrimonio municipal
+  et: riigivara, munitsipaalvara
+  fi: kunnan kiinteistöt
+  fr: patrimoine immobilier public
+  ga: maoin phoiblí
+  hr: državna imovina
+  hu: önkormányzati vagyon, állami vagyon
+  it: patrimonio immobiliare pubblico
+  lt: valstybės turtas, savivaldybės turtas
+  lv: pašvaldības īpašums
+  mt: proprjetà pubblika
+  nl: gemeentelijk vastgoed
+  pl: mienie komunalne
+  pt: património municipal
+  ro: patrimoniu public
+  sk: majetok mesta, majetok štátu
+  sl: občinsko premoženje
+  sv: kommunala fastigheter
+  see: public building
 
 public enterprise:
   bg: държавно предприятие, общинско предприятие
-  cs: státní podnik, městská firma, příspěvková organizace
+  cs: státní podnik, městská firma
   da: offentlig virksomhed, statsejet selskab
-  de: öffentliches Unternehmen, Stadtwerke, kommunales Unternehmen, Beteiligungsbericht
+  de: öffentliches Unternehmen, kommunales Unternehmen
   el: δημόσια επιχείρηση, ΔΕΚΟ, δημοτική επιχείρηση, δημόσιες επιχειρήσεις
-  en: public enterprise, state-owned enterprise, municipal company, state-owned company, public company, municipal enterprise
+  en: public enterprise, state-owned enterprise, municipal company, state-owned company, municipal enterprise
   es: empresa pública, empresa municipal, sociedad municipal
   et: riigiettevõte, munitsipaalettevõte
   fi: valtionyhtiö, kunnallinen liikelaitos, julkinen yritys
-  fr: entreprise publique, régie municipale, société d'économie mixte, régie, établissement public
+  fr: entreprise publique, régie municipale, société d'économie mixte, régie
   ga: fiontar poiblí, comhlacht stáit
   hr: javno poduzeće, državno poduzeće, komunalno poduzeće
   hu: állami vállalat, önkormányzati cég, közszolgáltató
   it: impresa pubblica, società partecipata, azienda municipalizzata, società pubblica, società in house, partecipate
   lt: valstybės įmonė, savivaldybės įmonė, valstybės valdomos įmonės
-  lv: valsts uzņēmums, kapitālsabiedrība, pašvaldības uzņēmums
+  lv: valsts uzņēmums, pašvaldības uzņēmums
   mt: intrapriża pubblika, kumpanija tal-istat
   nl: overheidsbedrijf, staatsbedrijf, gemeentebedrijf, overheidsbedrijven, staatsbedrijven, gemeentebedrijven
   pl: przedsiębiorstwo państwowe, spółka komunalna, spółka skarbu państwa, spółek komunalnych
-  pt: empresa pública, empresa municipal, empresas municipais, ?estatal
+  pt: empresa pública, empresa municipal, empresas municipais
   ro: întreprindere publică, regie autonomă, companie de stat, întreprinderi de stat
   sk: štátny podnik, mestský podnik
   sl: javno podjetje, državno podjetje
@@ -1381,135 +2461,297 @@ public enterprise:
   see: public administration
 
 border control:
-  bg: граничен контрол, гранично преминаване, граничен пункт, граничен, КПП, гранични
-  cs: hraniční kontrola, hraniční přechod, hranice státu, celnice
-  da: grænsekontrol, grænseovergang
-  de: Grenzkontrolle, Grenzübergang
-  el: συνοριακός έλεγχος, συνοριακή διέλευση
-  en: border control, border crossing, schengen, border checks, passport control
-  es: control fronterizo, paso fronterizo, Schengen, control de pasaportes
-  et: piirikontroll, piiripunkt
-  fi: rajavalvonta, rajanylitys, rajatarkastus, rajanylityksen, rajatarkastuksen
-  fr: contrôle aux frontières, poste frontière, douanier frontière, Schengen, frontière contrôle
-  ga: rialú teorann, trasnú teorann
-  hr: granična kontrola, granični prijelaz, granica s BiH, carinik, carinici
-  hu: határellenőrzés, határátkelő, útlevél-ellenőrzés
-  it: controllo delle frontiere, valico di frontiera, ?frontiera, ?frontiere, Schengen, dogana frontiera
-  lt: sienos kontrolė, pasienio kontrolės punktas
-  lv: robežkontrole, robežšķērsošana, robežpunkts
-  mt: kontroll fil-fruntieri, qsim tal-fruntiera
-  nl: grenscontrole, grensovergang
-  pl: kontrola graniczna, przejście graniczne, granica kraju, straż graniczna, kontrola na granicy
-  pt: controlo de fronteiras, posto fronteiriço, Schengen, SEF
-  ro: control la frontieră, punct de trecere a frontierei, punct de frontieră, puncte de trecere, vamă frontieră, Schengen
-  sk: hraničná kontrola, hraničný priechod, hranice štátu, colnica
-  sl: mejna kontrola, mejni prehod, meja s Hrvaško, carinik
-  sv: gränskontroll, gränsövergång
-  see: migration, visa
+  bg: граничен контрол
+  cs: hraniční kontrola
+  da: grænsekontrol
+  de: Grenzkontrolle
+  el: συνοριακός έλεγχος
+  en: border control, border checks, passport control
+  es: control fronterizo, control de pasaportes
+  et: piirikontroll
+  fi: rajavalvonta, rajatarkastus, rajatarkastuksen
+  fr: contrôle aux frontières, frontière contrôle
+  ga: rialú teorann
+  hr: granična kontrola
+  hu: határellenőrzés, útlevél-ellenőrzés
+  it: controllo delle frontiere
+  lt: sienos kontrolė
+  lv: robežkontrole
+  mt: kontroll fil-fruntieri
+  nl: grenscontrole
+  pl: kontrola graniczna, kontrola na granicy
+  pt: controlo de fronteiras
+  ro: control la frontieră
+  sk: hraničná kontrola
+  sl: mejna kontrola
+  sv: gränskontroll
+  see: migration, visa, border crossing point, Schengen
+
+border crossing point:
+  bg: гранично преминаване, граничен пункт, КПП
+  cs: hraniční přechod
+  da: grænseovergang
+  de: Grenzübergang
+  el: συνοριακή διέλευση
+  en: border crossing
+  es: paso fronterizo
+  et: piiripunkt
+  fi: rajanylitys, rajanylityksen
+  fr: poste frontière
+  ga: trasnú teorann
+  hr: granični prijelaz
+  hu: határátkelő
+  it: valico di frontiera
+  lt: pasienio kontrolės punktas
+  lv: robežšķērsošana, robežpunkts
+  mt: qsim tal-fruntiera
+  nl: grensovergang
+  pl: przejście graniczne
+  pt: posto fronteiriço
+  ro: punct de trecere a frontierei, punct de frontieră, puncte de trecere
+  sk: hraničný priechod
+  sl: mejni prehod
+  sv: gränsövergång
+  see: border control
+
+Schengen:
+  bg: Шенген
+  cs: Schengen
+  da: Schengen
+  de: Schengen
+  el: Σένγκεν
+  en: Schengen
+  es: Schengen
+  et: Schengen
+  fi: Schengen
+  fr: Schengen
+  ga: Schengen
+  hr: Schengen
+  hu: Schengen
+  it: Schengen
+  lt: Šengenas
+  lv: Šengena
+  mt: Schengen
+  nl: Schengen
+  pl: Schengen
+  pt: Schengen
+  ro: Schengen
+  sk: Schengen
+  sl: Schengen
+  sv: Schengen
+  see: border control
 
 visa:
-  bg: виза, разрешение за пребиваване, постоянно пребиваване, визов
-  cs: vízum, povolení k pobytu, pobyt cizinců, trvalý pobyt
-  da: visum, opholdstilladelse, visa, arbejdstilladelse
-  de: Visum, Aufenthaltstitel, Aufenthaltserlaubnis, ?Visa, Aufenthaltsgenehmigung, Einreise
-  el: βίζα, θεώρηση, άδεια διαμονής, διαβατήριο και βίζα, golden visa, άδεια παραμονής
-  en: visa, residence permit, work permit, residence card
-  es: visado, permiso de residencia, residencia legal, permiso de trabajo
-  et: viisa, elamisluba, elamisloa
-  fi: viisumi, oleskelulupa, oleskeluluvat, työlupa, työluvan
-  fr: visa, titre de séjour, carte de séjour, permis de séjour
-  ga: víosa, cead cónaithe, víosaí, cead oibre
-  hr: viza, dozvola boravka, boravak stranaca, stalni boravak
-  hu: vízum, tartózkodási engedély, vízumok, tartózkodás, munkavállalási engedély
-  it: visto d'ingresso, permesso di soggiorno, ?visti, visto turistico, carta di soggiorno
-  lt: viza, leidimas gyventi, leidimas laikinai gyventi
-  lv: vīza, uzturēšanās atļauja, termiņuzturēšanās atļauja
-  mt: viża, permess ta' residenza, permess tax-xogħol, single permit
-  nl: visum, verblijfsvergunning, visa, verblijfstitel
-  pl: wiza, zezwolenie na pobyt, karta pobytu, pobyt stały, pobyt czasowy
-  pt: ?visto, autorização de residência, visto de residência, título de residência, autorizações de residência, AIMA
-  ro: viză, permis de ședere, permise de ședere, viză turistică, permis de muncă
-  sk: vízum, povolenie na pobyt, víza, pobyt cudzincov, trvalý pobyt cudzincov
-  sl: vizum, dovoljenje za prebivanje, začasno prebivanje, vize
-  sv: visum, uppehållstillstånd, ?visa, arbetstillstånd, inresetillstånd
-  see: migration, border control
+  bg: виза, визов
+  cs: vízum
+  da: visum, visa
+  de: Visum, ?Visa
+  el: βίζα, θεώρηση
+  en: visa
+  es: visado
+  et: viisa
+  fi: viisumi
+  fr: visa
+  ga: víosa, víosaí
+  hr: viza
+  hu: vízum, vízumok
+  it: visto d'ingresso, ?visti
+  lt: viza
+  lv: vīza
+  mt: viża
+  nl: visum, visa
+  pl: wiza
+  pt: ?visto
+  ro: viză
+  sk: vízum, víza
+  sl: vizum, vize
+  sv: visum, ?visa, inresetillstånd
+  see: migration, border control, work permit, residence card
+
+residence card:
+  bg: разрешение за пребиваване
+  cs: povolení k pobytu
+  da: opholdstilladelse
+  de: Aufenthaltstitel, Aufenthaltserlaubnis, Aufenthaltsgenehmigung
+  el: άδεια διαμονής, άδεια παραμονής
+  en: residence permit, residence card
+  es: permiso de residencia
+  et: elamisluba, elamisloa
+  fi: oleskelulupa, oleskeluluvat
+  fr: titre de séjour, carte de séjour, permis de séjour
+  ga: cead cónaithe
+  hr: dozvola boravka
+  hu: tartózkodási engedély
+  it: permesso di soggiorno, carta di soggiorno
+  lt: leidimas gyventi, leidimas laikinai gyventi
+  lv: uzturēšanās atļauja, termiņuzturēšanās atļauja
+  mt: permess ta' residenza
+  nl: verblijfsvergunning, verblijfstitel
+  pl: zezwolenie na pobyt, karta pobytu
+  pt: autorização de residência, título de residência, autorizações de residência
+  ro: permis de ședere, permise de ședere
+  sk: povolenie na pobyt
+  sl: dovoljenje za prebivanje
+  sv: uppehållstillstånd
+  see: visa
 
 refugee:
-  bg: бежанец, убежище, бежанци, търсещ убежище
-  cs: uprchlík, azyl, azylant, uprchlíci, azylový
-  da: flygtning, asyl, asylansøger, asylcenter, asylcentre
-  de: Flüchtling, Asyl, Asylbewerber, Geflüchtete, Asylantrag, Flüchtlingsunterkunft
-  el: πρόσφυγας, άσυλο, αιτών άσυλο, άσυλο προσφύγων, αιτούντες άσυλο
-  en: refugee, asylum, asylum seeker, displaced persons
-  es: refugiado, asilo, solicitante de asilo, protección internacional
-  et: pagulane, varjupaigataotleja, pagulus, põgenik, pagulased
-  fi: pakolainen, turvapaikka, turvapaikanhakija, pakolaiset, vastaanottokeskus, vastaanottokeskuksen
-  fr: réfugié, asile, demandeur d'asile, demande d'asile, migrant
-  ga: dídeanaí, tearmann, iarrthóir tearmainn, dídeanaithe, iarrthóirí tearmainn, cosaint idirnáisiúnta
-  hr: izbjeglica, azil, tražitelj azila, azilant
-  hu: menekült, menedékkérő, menedékjog, menekültek, menekülttábor, menedékkérelem
-  it: rifugiato, asilo politico, richiedente asilo, profugo, ?migrante, ?asilo
-  lt: pabėgėlis, prieglobstis, prieglobsčio
-  lv: bēglis, patvērums, patvēruma meklētājs
-  mt: refuġjat, ażil, persuna li tfittex ażil, refuġjati, migranti irregolari, protezzjoni internazzjonali
-  nl: vluchteling, asiel, asielzoeker, azc, asielzoekerscentrum, asielaanvraag, asielzoekerscentra
-  pl: uchodźca, azyl, azylant, azylanci
-  pt: refugiado, asilo, requerente de asilo, proteção internacional
-  ro: refugiat, azil, solicitant de azil, migranți, protecție internațională
-  sk: utečenec, azyl, žiadateľ o azyl, utečenci, azylový, azylant
-  sl: begunec, azil, prosilec za azil, begunci, azilni
-  sv: flykting, asyl, asylsökande, asylboende, flyktingmottagning, asylansökan
-  see: migration, integration of immigrants
+  bg: бежанец, бежанци
+  cs: uprchlík, azylant, uprchlíci
+  da: flygtning
+  de: Flüchtling, Geflüchtete
+  el: πρόσφυγας
+  en: refugee, displaced persons
+  es: refugiado
+  et: pagulane, pagulus, põgenik, pagulased
+  fi: pakolainen, pakolaiset
+  fr: réfugié
+  ga: dídeanaí, dídeanaithe
+  hr: izbjeglica, azilant
+  hu: menekült, menekültek
+  it: rifugiato, profugo
+  lt: pabėgėlis
+  lv: bēglis
+  mt: refuġjat, refuġjati
+  nl: vluchteling
+  pl: uchodźca, azylant, azylanci
+  pt: refugiado
+  ro: refugiat
+  sk: utečenec, utečenci, azylant
+  sl: begunec, begunci
+  sv: flykting
+  see: migration, integration of immigrants, refugee shelter, asylum
+
+asylum:
+  bg: убежище
+  cs: azyl, azylový
+  da: asyl
+  de: Asyl, Asylantrag
+  el: άσυλο, άσυλο προσφύγων
+  en: asylum
+  es: asilo, protección internacional
+  et: asüül
+  fi: turvapaikka
+  fr: asile, demande d'asile
+  ga: tearmann, cosaint idirnáisiúnta
+  hr: azil
+  hu: menedékjog, menedékkérelem
+  it: asilo politico, ?asilo
+  lt: prieglobstis, prieglobsčio
+  lv: patvērums
+  mt: ażil, protezzjoni internazzjonali
+  nl: asiel, asielaanvraag
+  pl: azyl
+  pt: asilo, proteção internacional
+  ro: azil, protecție internațională
+  sk: azyl, azylový
+  sl: azil, azilni
+  sv: asyl, asylansökan
+  see: refugee, asylum applicant
+
+asylum applicant:
+  bg: търсещ убежище
+  cs: žadatel o azyl
+  da: asylansøger
+  de: Asylbewerber
+  el: αιτών άσυλο, αιτούντες άσυλο
+  en: asylum seeker
+  es: solicitante de asilo
+  et: varjupaigataotleja
+  fi: turvapaikanhakija
+  fr: demandeur d'asile
+  ga: iarrthóir tearmainn, iarrthóirí tearmainn
+  hr: tražitelj azila
+  hu: menedékkérő
+  it: richiedente asilo
+  lt: prieglobsčio prašytojas
+  lv: patvēruma meklētājs
+  mt: persuna li tfittex ażil
+  nl: asielzoeker
+  pl: osoba ubiegająca się o azyl
+  pt: requerente de asilo
+  ro: solicitant de azil
+  sk: žiadateľ o azyl
+  sl: prosilec za azil
+  sv: asylsökande
+  see: asylum, refugee, migration
 
 integration of immigrants:
   bg: интеграция на мигранти, интеграция на чужденци
-  cs: integrace cizinců, integrační kurz
+  cs: integrace cizinců
   da: integration af indvandrere, integrationsindsats
-  de: Integration von Zugewanderten, Integrationskurs, Migrationsberatung, Integrationskurse
-  el: ένταξη μεταναστών, κοινωνική ένταξη, ένταξη προσφύγων
-  en: integration of immigrants, integration of migrants, integration course, help for immigrants, migrant support, newcomers
-  es: integración de inmigrantes, integración social, inclusión de inmigrantes, arraigo social, arraigo, cursos de integración
+  de: Integration von Zugewanderten
+  el: ένταξη μεταναστών, ένταξη προσφύγων
+  en: integration of immigrants, integration of migrants, help for immigrants, migrant support
+  es: integración de inmigrantes, inclusión de inmigrantes
   et: lõimumine, sisserändajate lõimumine, kohanemine, lõimumise, kohanemise
-  fi: kotoutuminen, kotouttaminen, kotoutumiskoulutus, kotoutua, kotoutumisen, kotouttamisen
-  fr: intégration des immigrés, intégration des étrangers, étranger en France, OFII, cours d'intégration
+  fi: kotoutuminen, kotouttaminen, kotoutua, kotoutumisen, kotouttamisen
+  fr: intégration des immigrés, intégration des étrangers
   ga: lánpháirtiú imirceach
   hr: integracija stranaca, integracija migranata
   hu: bevándorlók integrációja, migránsok beilleszkedése
-  it: integrazione degli immigrati, integrazione degli stranieri, corsi per stranieri, mediazione culturale
+  it: integrazione degli immigrati, integrazione degli stranieri
   lt: imigrantų integracija, užsieniečių integracija
   lv: imigrantu integrācija, sabiedrības integrācija
   mt: integrazzjoni tal-migranti
-  nl: inburgering, integratie van migranten, inburgeringsexamen
-  pl: integracja cudzoziemców, integracja migrantów, kursy integracyjne
-  pt: integração de imigrantes, integração de migrantes, aulas para imigrantes, apoio a migrantes, apoio a imigrantes
-  ro: integrarea migranților, integrarea străinilor, integrare imigranți, cursuri pentru refugiați
+  nl: inburgering, integratie van migranten
+  pl: integracja cudzoziemców, integracja migrantów
+  pt: integração de imigrantes, integração de migrantes, apoio a migrantes, apoio a imigrantes
+  ro: integrarea migranților, integrarea străinilor, integrare imigranți
   sk: integrácia cudzincov, integrácia migrantov
   sl: vključevanje priseljencev, integracija tujcev
   sv: integration av nyanlända, etablering av nyanlända
-  see: migration, refugee
+  see: migration, refugee, integration course
+
+integration course:
+  bg: интеграционен курс
+  cs: integrační kurz
+  da: integrationskursus
+  de: Integrationskurs, Integrationskurse
+  el: μαθήματα ένταξης
+  en: integration course
+  es: cursos de integración
+  et: kohanemisprogramm
+  fi: kotoutumiskoulutus
+  fr: cours d'intégration
+  ga: cúrsa lánpháirtíochta
+  hr: integracijski tečaj
+  hu: integrációs tanfolyam
+  it: corso di integrazione
+  lt: integracijos kursai
+  lv: integrācijas kursi
+  mt: kors ta' integrazzjoni
+  nl: inburgeringscursus
+  pl: kursy integracyjne
+  pt: curso de integração
+  ro: curs de integrare
+  sk: integračný kurz
+  sl: integracijski tečaj
+  sv: samhällsorientering
+  see: integration of immigrants
 
 education:
   bg: образование, обучение, образователен, преподаване, образователни
   cs: vzdělávání, vzdělání, školství, výuka, vzdělávací, učit se
   da: uddannelse, undervisning, læring, skolegang, undervise
-  de: Bildung, Bildungswesen, Unterricht, Bildungseinrichtungen, ?lernen
+  de: Bildung, Bildungswesen, Unterricht, ?lernen
   el: εκπαίδευση, παιδεία, εκπαιδευτικός, εκπαιδευτικά, μόρφωση
   en: education, teaching, educational, ?learning
   es: educación, enseñanza, educativo, pedagógico, docencia
-  et: haridus, õpe, õpetamine, hariduslik, õppimine, haridusasutus, õppe
+  et: haridus, õpe, õpetamine, hariduslik, õppimine, õppe
   fi: koulutus, opetus, kasvatus, opettaa, koulutukset, oppiminen, opiskelu
-  fr: éducation, enseignement, éducatif, éducation nationale, pédagogie
+  fr: éducation, enseignement, éducatif, éducation nationale
   ga: oideachas, teagasc, oideachais
   hr: obrazovanje, obrazovni, odgoj, nastava, edukacija, školovanje, učenje
   hu: oktatás, köznevelés, oktatási, tanítás, ?tanulás, tanítani, tanulni
-  it: istruzione, educazione, insegnamento, scolarizzazione, pedagogia
+  it: istruzione, educazione, insegnamento, scolarizzazione
   lt: švietimas, ugdymas, ?mokymas, mokslas mokykloje, edukacija
   lv: izglītība, mācības, mācīties, mācīšana
   mt: edukazzjoni, tagħlim, edukattiv, studju
-  nl: onderwijs, educatie, ?les, lesgeven, ?leren, opvoeding
+  nl: onderwijs, educatie, ?les, lesgeven, ?leren
   pl: edukacja, oświata, kształcenie, nauczanie, edukacyjny, ?nauka w szkole, uczyć
   pt: educação, ensino, educativo, educacional, pedagógico, educações
-  ro: educație, învățământ, educațional, educativ, pedagogie, învățare
+  ro: educație, învățământ, educațional, educativ, învățare
   sk: vzdelávanie, vzdelanie, školstvo, výučba, vzdelávací, učiť sa
   sl: izobraževanje, šolstvo, vzgoja, učenje, izobraževalni, poučevanje, šolanje
   sv: utbildning, undervisning, undervisa, lära
@@ -1518,28 +2760,28 @@ education:
 school:
   bg: училище, училищен, училища, учебно заведение, училищни
   cs: škola, školní, školský
-  da: skole, folkeskole, friskole, privatskole, skoleliste
+  da: skole, folkeskole, skoleliste
   de: Schule, schulisch, Schulstandort, Schulverzeichnis, Schulsuche
   el: σχολείο, σχολικός, σχολική μονάδα
   en: school, schools, schools near me
   es: escuela, colegio, centro educativo, escolar, centros escolares, cole
   et: kool, koolid, haridusasutused
-  fi: koulu, oppilaitos, peruskoulu, yksityiskoulu, oppilaitokset
+  fi: koulu, oppilaitos, peruskoulu, oppilaitokset
   fr: école, établissement scolaire, scolaire, scolarité
-  ga: scoil, scoileanna, scoile, Gaelscoil, Gaelscoileanna
+  ga: scoil, scoileanna, scoile
   hr: škola, školski
-  hu: iskola, iskolai, magániskola, iskolakereső
+  hu: iskola, iskolai, iskolakereső
   it: scuola, scolastico, istituto scolastico
   lt: mokykla, mokyklos
   lv: skola, izglītības iestāde, izglītības iestāžu
   mt: skola, skejjel
-  nl: school, scholen, schoolgebouw, scholenlijst, schooltje
+  nl: school, scholen, scholenlijst, schooltje
   pl: szkoła, szkolny, placówka oświatowa, placówek oświatowych
   pt: escola, escolar, estabelecimento de ensino, colégio
   ro: școală, școlar, unitate de învățământ, școli
   sk: škola, školský
   sl: šola, šolski
-  sv: skola, skolor, skolenhet, skolan, friskola, skolregister
+  sv: skola, skolor, skolenhet, skolan, skolregister
   see: education, primary school, secondary school
 
 primary school:
@@ -1548,22 +2790,22 @@ primary school:
   da: grundskole, indskoling, mellemtrin
   de: Grundschule, Volksschule, Primarschule
   el: δημοτικό σχολείο, πρωτοβάθμια εκπαίδευση, δημοτικό
-  en: primary school, elementary school, primary education, primary pupils
-  es: escuela primaria, educación primaria, CEIP, colegios de primaria, ?primaria, colegio público
-  et: põhikool, algkool, põhikoolid, algklass, algkooli
-  fi: alakoulu, ala-aste, ekaluokka
+  en: primary school, elementary school, primary education
+  es: escuela primaria, educación primaria, CEIP, colegios de primaria, ?primaria
+  et: põhikool, algkool, põhikoolid, algkooli
+  fi: alakoulu, ala-aste
   fr: école primaire, école élémentaire, ?primaire
   ga: bunscoil, bunoideachas, bunscoileanna, bunscoile, bunoideachais
-  hr: osnovna škola, osnovnoškolski, osnovnoškolac
+  hr: osnovna škola, osnovnoškolski
   hu: általános iskola, alsó tagozat, elemi iskola
   it: scuola primaria, scuola elementare, elementari, scuole elementari
-  lt: pradinė mokykla, pradinis ugdymas, progimnazija, pradinukas
+  lt: pradinė mokykla, pradinis ugdymas
   lv: pamatskola, sākumskola
   mt: skola primarja, edukazzjoni primarja, primarja
   nl: basisschool, basisonderwijs, lagere school, lager onderwijs
   pl: szkoła podstawowa, podstawówka, podstawówek
   pt: escola primária, escola básica, ensino básico, 1.º ciclo, ?primária, ensino fundamental
-  ro: școală primară, școală gimnazială, învățământ primar, școli primare, clasa pregătitoare, școli gimnaziale, gimnaziu
+  ro: școală primară, învățământ primar, școli primare
   sk: základná škola, ZŠ, základka
   sl: osnovna šola, osnovnošolski
   sv: grundskola, lågstadium, mellanstadium, lågstadieskola
@@ -1571,39 +2813,39 @@ primary school:
 
 secondary school:
   bg: гимназия, средно училище, СУ, средни училища
-  cs: střední škola, gymnázium, gympl, SŠ
-  da: gymnasium, ungdomsuddannelse, gymnasier, HF, STX
-  de: weiterführende Schule, Gymnasium, Realschule, Gesamtschule, Gymnasien, Hauptschule, Oberschule
-  el: γυμνάσιο, λύκειο, δευτεροβάθμια εκπαίδευση, γυμνάσια, ΕΠΑΛ
-  en: secondary school, high school, secondary education, grammar school
+  cs: střední škola, SŠ
+  da: gymnasium, ungdomsuddannelse, gymnasier
+  de: weiterführende Schule, Oberschule
+  el: γυμνάσιο, λύκειο, δευτεροβάθμια εκπαίδευση, γυμνάσια
+  en: secondary school, high school, secondary education
   es: instituto de secundaria, educación secundaria, bachillerato, ?instituto, ESO, IES, ?secundaria
   et: gümnaasium, keskkool, keskkoolid
   fi: lukio, yläkoulu, toisen asteen koulutus, yläaste, toinen aste
-  fr: collège, lycée, enseignement secondaire, collégien, lycéen
-  ga: meánscoil, iar-bhunscoil, meánoideachas, meánscoileanna, iarbhunscoileanna, pobalscoil, gaelcholáiste
-  hr: srednja škola, gimnazija, srednjoškolski
-  hu: középiskola, gimnázium, gimnáziumok, technikum, technikumok
-  it: scuola secondaria, scuola media, liceo, scuola superiore, ?superiori, istituto tecnico
+  fr: collège, lycée, enseignement secondaire
+  ga: meánscoil, iar-bhunscoil, meánoideachas, meánscoileanna, iarbhunscoileanna
+  hr: srednja škola, srednjoškolski
+  hu: középiskola
+  it: scuola secondaria, scuola media, liceo, scuola superiore, ?superiori
   lt: gimnazija, vidurinė mokykla, vidurinis ugdymas
   lv: vidusskola, ģimnāzija
   mt: skola sekondarja, edukazzjoni sekondarja, sekondarja
-  nl: middelbare school, voortgezet onderwijs, secundair onderwijs, havo, vwo, vmbo, middelbaar onderwijs, gymnasium, atheneum
+  nl: middelbare school, voortgezet onderwijs, secundair onderwijs, middelbaar onderwijs
   pl: szkoła średnia, liceum, szkoła ponadpodstawowa, licea
   pt: escola secundária, ensino secundário, liceu, ?secundário, ensino médio, liceus
   ro: liceu, colegiu național, învățământ secundar, licee, colegii naționale, liceal
-  sk: stredná škola, gymnázium, SŠ, gympel, gymnázií
-  sl: srednja šola, gimnazija, srednješolski
-  sv: gymnasieskola, gymnasium, högstadium, gymnasieprogram, gymnasiet, gymnasier
-  see: school, vocational training
+  sk: stredná škola, SŠ
+  sl: srednja šola, srednješolski
+  sv: gymnasieskola, gymnasium, högstadium, gymnasiet, gymnasier
+  see: school, vocational training, grammar school
 
 pupil:
-  bg: ученик, ученици, ученичка, първокласник, първокласници
+  bg: ученик, ученици, ученичка
   cs: žák, žáci, školák, žákyně, školáci
   da: elev, skoleelev, skolebørn, elevtal
   de: Schüler, Schülerzahlen, Schülerinnen, Schülerin, Schulkinder
   el: μαθητής, μαθητές
-  en: pupil, schoolchild, school enrolment, schoolchildren, school students
-  es: alumno, alumnado, escolarización, escolares, número de alumnos
+  en: pupil, schoolchild, schoolchildren, school students
+  es: alumno, alumnado, escolares, número de alumnos
   et: õpilane, õpilased
   fi: oppilas, oppilasmäärä, oppilaat, koululainen, koululaiset
   fr: élève, effectifs scolaires, écolier, nombre d'élèves
@@ -1626,126 +2868,207 @@ pupil:
 teacher:
   bg: учител, преподавател, учителка, даскал
   cs: učitel, pedagog, učitelka, kantor, učitelek
-  da: lærer, underviser, lærermangel, pædagog
-  de: Lehrer, Lehrkraft, Lehrkräfte, Lehrerin, Lehrkräftemangel, Lehrermangel, Lehrerinnen, Lehrerstellen
-  el: δάσκαλος, καθηγητής, αναπληρωτές
+  da: lærer, underviser
+  de: Lehrer, Lehrkraft, Lehrkräfte, Lehrerin, Lehrerinnen, Lehrerstellen
+  el: δάσκαλος, καθηγητής
   en: teacher, teaching staff, schoolteacher
   es: profesor, docente, profesorado, maestro
-  et: õpetaja, pedagoog, õpetajakoolitus, õpetajakoolitused
-  fi: opettaja, opettajapula, ope, oven
+  et: õpetaja, pedagoog
+  fi: opettaja, ope
   fr: enseignant, professeur, instituteur, enseignants, prof, institutrice
-  ga: múinteoir, múinteoirí, oide, léachtóir, múinteora, léachtóirí, léachtóra
+  ga: múinteoir, múinteoirí, oide, múinteora
   hr: učitelj, nastavnik, ?profesor, nastavnici, učiteljica
-  hu: tanár, pedagógus, tanító, tanárhiány, tanárnő
+  hu: tanár, pedagógus, tanító, tanárnő
   it: insegnante, docente, professore, insegnanti, maestra
-  lt: mokytojas, pedagogas, dėstytojas
+  lt: mokytojas, pedagogas
   lv: skolotājs, pedagogs, pasniedzējs
-  mt: għalliem, għalliema, edukatur, lecturer
-  nl: leraar, docent, leerkracht, lerarentekort, juf, onderwijzer, lerares
+  mt: għalliem, għalliema, edukatur
+  nl: leraar, docent, leerkracht, juf, onderwijzer, lerares
   pl: nauczyciel, pedagog, nauczycielka, pedagodzy, nauczycielek
-  pt: professor, docente, colocação de professores
-  ro: ?profesor, cadru didactic, învățător, cadre didactice, profesoară, titularizare
+  pt: professor, docente
+  ro: ?profesor, cadru didactic, învățător, cadre didactice, profesoară
   sk: učiteľ, pedagóg, učiteľka, učiteliek
   sl: učitelj, profesor, učiteljica, profesorica
-  sv: lärare, pedagogisk personal, lärarbrist, fröken, lärarinna
-  see: school, pupil
+  sv: lärare, pedagogisk personal, fröken, lärarinna
+  see: school, pupil, teacher shortage, teacher training
 
 vocational training:
-  bg: професионално образование, професионално обучение, чиракуване, професионална гимназия, чирак, техникум
-  cs: odborné vzdělávání, učňovské školství, učiliště, učňák, učeň, SOU, učně
-  da: erhvervsuddannelse, lærlinge, erhvervsskole, læreplads, EUD, lærepladser
-  de: Berufsausbildung, Berufsschule, ?Lehre, Azubi, Auszubildende, Ausbildung, Lehrling
-  el: επαγγελματική κατάρτιση, επαγγελματική εκπαίδευση, μαθητεία, ΙΕΚ, ΣΑΕΚ, κατάρτιση, επαγγελματικές σχολές
-  en: vocational training, vocational education, apprenticeship, apprentice, vocational school, trade school, VET programme
-  es: formación profesional, FP, aprendizaje profesional, ciclos formativos, módulos de FP, FP dual, grado superior
-  et: kutseharidus, kutsekool, kutseõpe, kutsekoolid, kutseõppeasutus, õpipoiss, kutseõppe
-  fi: ammatillinen koulutus, ammattikoulu, oppisopimus, amis, ammattioppilaitos, ammattiopisto, oppisopimuskoulutus
-  fr: formation professionnelle, apprentissage, lycée professionnel, apprenti, CFA, BTS, CAP
-  ga: gairmoideachas, gairmoiliúint, printíseacht, printíseachtaí, gairmoideachais
-  hr: strukovno obrazovanje, strukovna škola, naukovanje, zanatska škola, naučnik, naučnici
-  hu: szakképzés, szakiskola, tanulószerződés, szakközépiskola, szakmunkás, duális képzés, OKJ
-  it: formazione professionale, apprendistato, istruzione professionale, apprendista, ITS, istituto professionale, corso professionale
-  lt: profesinis mokymas, profesinė mokykla, pameistrystė, PRC, amato mokymas
-  lv: profesionālā izglītība, arodskola, māceklība, tehnikums, profesionālās skolas, profesionālā vidusskola
-  mt: taħriġ vokazzjonali, edukazzjoni vokazzjonali, apprendistat, MCAST, snajja'
-  nl: beroepsonderwijs, beroepsopleiding, mbo, leerlingwezen, leerwerkplek, vakopleiding, roc
-  pl: kształcenie zawodowe, szkoła zawodowa, technikum, praktyki zawodowe, technika, zawodówka, praktyki
-  pt: formação profissional, ensino profissional, cursos profissionais, IEFP, curso profissional, aprendiz, escola profissional
-  ro: formare profesională, învățământ profesional, ucenicie, școală profesională, curs de calificare, cursuri de calificare, ucenic
-  sk: odborné vzdelávanie, odborná príprava, duálne vzdelávanie, učilište, učeň, SOU, učňovka
-  sl: poklicno izobraževanje, poklicna šola, vajeništvo, vajenec, obvezna praksa, vajenca
-  sv: yrkesutbildning, yrkesskola, yrkeshögskola, lärlingsutbildning, yrkesprogram, YH, lärling
-  see: education, skills, adult education
+  bg: професионално образование, професионално обучение
+  cs: odborné vzdělávání
+  da: erhvervsuddannelse, EUD
+  de: Berufsausbildung, Ausbildung
+  el: επαγγελματική κατάρτιση, επαγγελματική εκπαίδευση, κατάρτιση
+  en: vocational training, vocational education, VET programme
+  es: formación profesional, FP, ciclos formativos, módulos de FP
+  et: kutseharidus, kutseõpe, kutseõppe
+  fi: ammatillinen koulutus
+  fr: formation professionnelle
+  ga: gairmoideachas, gairmoiliúint, gairmoideachais
+  hr: strukovno obrazovanje
+  hu: szakképzés
+  it: formazione professionale, istruzione professionale, corso professionale
+  lt: profesinis mokymas, amato mokymas
+  lv: profesionālā izglītība
+  mt: taħriġ vokazzjonali, edukazzjoni vokazzjonali
+  nl: beroepsonderwijs, beroepsopleiding, mbo, vakopleiding
+  pl: kształcenie zawodowe
+  pt: formação profissional, ensino profissional, cursos profissionais, curso profissional
+  ro: formare profesională, învățământ profesional, curs de calificare, cursuri de calificare
+  sk: odborné vzdelávanie, odborná príprava
+  sl: poklicno izobraževanje
+  sv: yrkesutbildning, yrkesprogram
+  see: apprenticeship, trade school, skills, adult education
+
+apprenticeship:
+  bg: чиракуване, чирак
+  cs: učňovské školství, učeň, učně
+  da: lærlinge, læreplads, lærepladser
+  de: ?Lehre, Azubi, Auszubildende, Lehrling
+  el: μαθητεία
+  en: apprenticeship, apprentice
+  es: aprendizaje profesional, FP dual
+  et: õpipoiss
+  fi: oppisopimus, oppisopimuskoulutus
+  fr: apprentissage, apprenti
+  ga: printíseacht, printíseachtaí
+  hr: naukovanje, naučnik, naučnici
+  hu: tanulószerződés, duális képzés
+  it: apprendistato, apprendista
+  lt: pameistrystė
+  lv: māceklība
+  mt: apprendistat
+  nl: leerlingwezen, leerwerkplek
+  pl: nauka zawodu
+  pt: aprendiz
+  ro: ucenicie, ucenic
+  sk: duálne vzdelávanie, učeň
+  sl: vajeništvo, vajenec, vajenca
+  sv: lärlingsutbildning, lärling
+  see: vocational training
+
+trade school:
+  bg: професионална гимназия, техникум
+  cs: učiliště, učňák, SOU
+  da: erhvervsskole
+  de: Berufsschule
+  el: επαγγελματικές σχολές, ΙΕΚ, ΣΑΕΚ
+  en: vocational school, trade school
+  es: centro de formación profesional
+  et: kutsekool, kutsekoolid, kutseõppeasutus
+  fi: ammattikoulu, amis, ammattioppilaitos, ammattiopisto
+  fr: lycée professionnel, CFA
+  ga: gairmscoil
+  hr: strukovna škola, zanatska škola
+  hu: szakiskola, szakközépiskola
+  it: istituto professionale
+  lt: profesinė mokykla
+  lv: arodskola, tehnikums, profesionālās skolas, profesionālā vidusskola
+  mt: skola vokazzjonali
+  nl: vakschool
+  pl: szkoła zawodowa, technikum, zawodówka
+  pt: escola profissional
+  ro: școală profesională
+  sk: učilište, SOU, učňovka
+  sl: poklicna šola
+  sv: yrkesskola
+  see: vocational training
 
 adult education:
-  bg: образование за възрастни, учене през целия живот, курсове за възрастни, вечерно училище, преквалификация
-  cs: vzdělávání dospělých, celoživotní učení, kurzy pro dospělé, rekvalifikace, univerzita třetího věku
-  da: voksenuddannelse, efteruddannelse, livslang læring, aftenskole, VUC, omskoling
-  de: Erwachsenenbildung, Weiterbildung, Volkshochschule, lebenslanges Lernen, VHS, Umschulung, Volkshochschulkurse
-  el: εκπαίδευση ενηλίκων, δια βίου μάθηση, ΚΔΒΜ
+  bg: образование за възрастни, учене през целия живот, курсове за възрастни
+  cs: vzdělávání dospělých, celoživotní učení, kurzy pro dospělé
+  da: voksenuddannelse, efteruddannelse, livslang læring
+  de: Erwachsenenbildung, Weiterbildung, lebenslanges Lernen
+  el: εκπαίδευση ενηλίκων, δια βίου μάθηση
   en: adult education, lifelong learning, continuing education, evening classes, further education, continuous learning
-  es: educación de adultos, formación continua, formación permanente, escuela de adultos, clases para adultos, formación para el empleo, reciclaje profesional
+  es: educación de adultos, formación continua, formación permanente, clases para adultos
   et: täiskasvanuharidus, täiendkoolitus, elukestev õpe, täiskasvanute koolitus, täienduskoolitus, täiendkoolitused, täienduskoolitused
-  fi: aikuiskoulutus, kansalaisopisto, elinikäinen oppiminen, kansanopisto, työväenopisto, täydennyskoulutus, jatkokoulutus
-  fr: formation continue, formation des adultes, formation tout au long de la vie, CPF, ?formations, reconversion, cours du soir
+  fi: aikuiskoulutus, elinikäinen oppiminen, täydennyskoulutus, jatkokoulutus
+  fr: formation continue, formation des adultes, formation tout au long de la vie, cours du soir
   ga: oideachas aosach, foghlaim ar feadh an tsaoil, oideachas leanúnach, ranganna oíche
-  hr: obrazovanje odraslih, cjeloživotno učenje, tečajevi za odrasle, pučko učilište, prekvalifikacija
-  hu: felnőttképzés, felnőttoktatás, élethosszig tartó tanulás, esti iskola, továbbképzés, átképzés, népfőiskola
-  it: educazione degli adulti, formazione continua, apprendimento permanente, corsi per adulti, CPIA, corsi serali, aggiornamento professionale
+  hr: obrazovanje odraslih, cjeloživotno učenje, tečajevi za odrasle
+  hu: felnőttképzés, felnőttoktatás, élethosszig tartó tanulás, továbbképzés
+  it: educazione degli adulti, formazione continua, apprendimento permanente, corsi per adulti, corsi serali, aggiornamento professionale
   lt: suaugusiųjų švietimas, mokymasis visą gyvenimą, suaugusiųjų mokymas, kvalifikacijos kėlimas, kvalifikacijos tobulinimas
   lv: pieaugušo izglītība, mūžizglītība, tālākizglītība, pieaugušo kursi, kvalifikācijas celšana
   mt: edukazzjoni għall-adulti, tagħlim tul il-ħajja, korsijiet għall-adulti, lifelong learning
-  nl: volwasseneneducatie, volwassenenonderwijs, levenslang leren, bijscholing, volksuniversiteit, omscholing, avondschool
-  pl: kształcenie dorosłych, kształcenie ustawiczne, edukacja dorosłych, uniwersytet trzeciego wieku, kursy dla dorosłych
-  pt: educação de adultos, formação contínua, aprendizagem ao longo da vida, cursos para adultos, Centro Qualifica, RVCC, ensino noturno
-  ro: educația adulților, formare continuă, educație permanentă, cursuri pentru adulți, reconversie profesională, seral
-  sk: vzdelávanie dospelých, celoživotné vzdelávanie, kurzy pre dospelých, rekvalifikácia, univerzita tretieho veku, rekvalifikácií
-  sl: izobraževanje odraslih, vseživljenjsko učenje, tečaji za odrasle, ljudska univerza
-  sv: vuxenutbildning, fortbildning, livslångt lärande, komvux, folkhögskola, vuxenstudier, studieförbund
-  see: education, vocational training
+  nl: volwasseneneducatie, volwassenenonderwijs, levenslang leren, bijscholing
+  pl: kształcenie dorosłych, kształcenie ustawiczne, edukacja dorosłych, kursy dla dorosłych
+  pt: educação de adultos, formação contínua, aprendizagem ao longo da vida, cursos para adultos
+  ro: educația adulților, formare continuă, educație permanentă, cursuri pentru adulți
+  sk: vzdelávanie dospelých, celoživotné vzdelávanie, kurzy pre dospelých
+  sl: izobraževanje odraslih, vseživljenjsko učenje, tečaji za odrasle
+  sv: vuxenutbildning, fortbildning, livslångt lärande, komvux, vuxenstudier
+  see: education, vocational training, retraining, adult education centre
+
+adult education centre:
+  bg: център за обучение на възрастни
+  cs: centrum vzdělávání dospělých
+  da: aftenskole, VUC
+  de: Volkshochschule, VHS, Volkshochschulkurse
+  el: ΚΔΒΜ
+  en: adult education centre
+  es: escuela de adultos
+  et: rahvaülikool
+  fi: kansalaisopisto, kansanopisto, työväenopisto
+  fr: université populaire
+  ga: ionad oideachais aosaigh
+  hr: pučko učilište
+  hu: népfőiskola
+  it: CPIA
+  lt: suaugusiųjų mokymo centras
+  lv: tautas augstskola
+  mt: ċentru tal-edukazzjoni għall-adulti
+  nl: volksuniversiteit, avondschool
+  pl: uniwersytet ludowy
+  pt: universidade popular
+  ro: universitate populară
+  sk: centrum vzdelávania dospelých
+  sl: ljudska univerza
+  sv: folkhögskola
+  see: adult education
 
 university:
-  bg: университет, висше училище, висше образование, ВУЗ, факултет, висше
-  cs: univerzita, vysoká škola, fakulta, VŠ, vejška
-  da: universitet, videregående uddannelse, højskole, universiteter, fakultet, professionshøjskole, universitetsuddannelse
-  de: Universität, Hochschule, Fachhochschule, Fakultät, Uni, FH, Hochschulstatistik
-  el: πανεπιστήμιο, ανώτατη εκπαίδευση, ΑΕΙ, πανεπιστήμια, τριτοβάθμια εκπαίδευση, πανεπιστημιακός, ΤΕΙ
-  en: university, higher education, faculty, uni, college
-  es: universidad, educación superior, universitario, facultad, facultades, campus
-  et: ülikool, kõrgkool, kõrgharidus, ülikoolid, TalTech, rakenduskõrgkool
-  fi: yliopisto, korkeakoulu, ammattikorkeakoulu, AMK, tiedekunta
-  fr: université, enseignement supérieur, universitaire, fac, grande école, campus
-  ga: ollscoil, ardoideachas, ollscoileanna, ollscoile, coláiste, coláistí, DCU
-  hr: sveučilište, fakultet, visoko obrazovanje, veleučilište
-  hu: egyetem, főiskola, felsőoktatás, egyetemek, ?kar
-  it: università, istruzione superiore, ateneo, universitario, facoltà, politecnico
-  lt: universitetas, aukštoji mokykla, aukštasis mokslas, kolegija, VU, KTU
-  lv: universitāte, augstskola, augstākā izglītība, koledža, RTU, LU
+  bg: университет, висше училище, висше образование, ВУЗ, висше
+  cs: univerzita, vysoká škola, VŠ, vejška
+  da: universitet, videregående uddannelse, universiteter, universitetsuddannelse
+  de: Universität, Hochschule, Uni
+  el: πανεπιστήμιο, ανώτατη εκπαίδευση, ΑΕΙ, πανεπιστήμια, τριτοβάθμια εκπαίδευση, πανεπιστημιακός
+  en: university, higher education, uni, college
+  es: universidad, educación superior, universitario
+  et: ülikool, kõrgkool, kõrgharidus, ülikoolid
+  fi: yliopisto, korkeakoulu
+  fr: université, enseignement supérieur, universitaire, fac
+  ga: ollscoil, ardoideachas, ollscoileanna, ollscoile, coláiste, coláistí
+  hr: sveučilište, fakultet, visoko obrazovanje
+  hu: egyetem, főiskola, felsőoktatás, egyetemek
+  it: università, istruzione superiore, ateneo, universitario
+  lt: universitetas, aukštoji mokykla, aukštasis mokslas
+  lv: universitāte, augstskola, augstākā izglītība
   mt: università, edukazzjoni għolja, universitajiet
-  nl: universiteit, hogeschool, hoger onderwijs, hbo, faculteit
-  pl: uniwersytet, uczelnia, szkoła wyższa, szkolnictwo wyższe, politechnika, akademia, wyższa uczelnia, uczelnie wyższe
-  pt: universidade, ensino superior, universitário, faculdade, politécnico, campus
+  nl: universiteit, hoger onderwijs
+  pl: uniwersytet, uczelnia, szkoła wyższa, szkolnictwo wyższe, wyższa uczelnia, uczelnie wyższe
+  pt: universidade, ensino superior, universitário, faculdade
   ro: universitate, învățământ superior, facultate, universitar, universitate de stat
-  sk: univerzita, vysoká škola, fakulta, VŠ, výška
+  sk: univerzita, vysoká škola, VŠ, výška
   sl: univerza, fakulteta, visoko šolstvo
-  sv: universitet, högskola, högre utbildning, lärosäte, fakultet
-  see: education, student, research
+  sv: universitet, högskola, högre utbildning, lärosäte
+  see: education, student, faculty, university of applied sciences
 
 student:
   bg: студент, студентски, студентка
   cs: student, studenti vysokých škol, studentka, vysokoškolák, studentek, vysokoškoláci
-  da: studerende, universitetsstuderende, studenter, studiestart
+  da: studerende, universitetsstuderende, studenter
   de: Student, Studierende, Studentenzahl, Studentin, Studentinnen
   el: φοιτητής, φοιτητές, σπουδαστής, φοιτητικός
-  en: student, students, university student, undergraduates, ?study
+  en: student, students, university student, undergraduates
   es: estudiante, estudiantes universitarios, alumno universitario
   et: üliõpilane, tudeng, üliõpilased
   fi: opiskelija, opiskelijat, opiskelijamäärä, ylioppilas, ylioppilaan
-  fr: étudiant, étudiants, vie étudiante
+  fr: étudiant, étudiants
   ga: mac léinn, mic léinn, mic léinn ollscoile, micléinn
   hr: student, studenti, studentica, studentski
   hu: egyetemi hallgató, hallgató, egyetemista
-  it: studente, studenti universitari, studenti, studentessa, studiare
+  it: studente, studenti universitari, studenti, studentessa
   lt: studentas, studentai
   lv: students, studenti
   mt: student, studenti universitarji
@@ -1759,296 +3082,701 @@ student:
   see: university, scholarship
 
 degree programme:
-  bg: специалност, бакалавър, магистър, магистратура, следвам, бакалаври, магистри
-  cs: studijní program, studijní obor, bakalář, studium, obor studia, magistr, studovat
-  da: bachelor, kandidatuddannelse, studieretning, bacheloruddannelse, kandidat, master, studier
-  de: Studiengang, ?Studium, Hochschulabschluss, Bachelor, studieren, Master, Studiengänge, Studienangebot
-  el: πρόγραμμα σπουδών, πτυχίο, μεταπτυχιακό, σπουδές, μάστερ, διδακτορικό, πτυχία
-  en: degree programme, study programme, bachelor, master's degree, ?degree, ?degrees, masters
-  es: titulación, grado universitario, máster, plan de estudios, ?grado, carreras universitarias, ?carrera, oferta académica, oferta de estudios
-  et: õppekava, bakalaureus, magistriõpe, kraadiõpe, magister, doktorantuur, erialad
-  fi: tutkinto-ohjelma, tutkinto, maisteri, tutkinnot, kandidaatti, opiskella, opintolinja
-  fr: diplôme, ?filière, cursus, licence universitaire, master, études supérieures, formation diplômante, offre de formation
-  ga: clár céime, céim ollscoile, céim, céimeanna, máistreacht, CAO, máistreachta
-  hr: studijski program, diploma, studij, studirati, diplomski, magisterij
-  hu: ?szak, diploma, alapképzés, mesterképzés, alapszak, mesterszak
-  it: corso di laurea, laurea, laureati, ?master, laurea magistrale, corsi di studio, offerta formativa
-  lt: studijų programa, bakalauras, magistrantūra, studijos, magistras
-  lv: studiju programma, bakalaurs, maģistrs, studijas, maģistrantūra, doktorantūra
-  mt: kors universitarju, lawrja, degree, masters, dottorat
-  nl: opleiding, studierichting, bacheloropleiding, masteropleiding, bachelor, master, ?studie, studieaanbod, onderwijsaanbod
-  pl: kierunek studiów, studia, dyplom, studiów, kierunki studiów, magister, licencjat, oferta studiów
-  pt: curso superior, licenciatura, mestrado, graduação, pós-graduação, doutoramento, graduações
-  ro: program de studii, licență universitară, masterat, diplomă, licență facultate, doctorat
-  sk: študijný program, študijný odbor, bakalár, štúdium, magister, študovať, štúdia
-  sl: študijski program, diploma, magisterij, študij, študirati, diplomska, bolonjski študij
-  sv: utbildningsprogram, examen, kandidatprogram, kandidatexamen, masterprogram, program på högskola, studera
-  see: university, exam
+  bg: специалност, следвам
+  cs: studijní program, studijní obor, studium, obor studia, studovat
+  da: studieretning, studier
+  de: Studiengang, ?Studium, studieren, Studiengänge, Studienangebot
+  el: πρόγραμμα σπουδών, σπουδές
+  en: degree programme, study programme
+  es: titulación, plan de estudios, carreras universitarias, ?carrera, oferta académica, oferta de estudios
+  et: õppekava, kraadiõpe, erialad
+  fi: tutkinto-ohjelma, opiskella, opintolinja
+  fr: ?filière, cursus, études supérieures, formation diplômante, offre de formation
+  ga: clár céime
+  hr: studijski program, studij, studirati
+  hu: ?szak
+  it: corso di laurea, corsi di studio, offerta formativa
+  lt: studijų programa, studijos
+  lv: studiju programma, studijas
+  mt: kors universitarju
+  nl: opleiding, studierichting, ?studie, studieaanbod, onderwijsaanbod
+  pl: kierunek studiów, studia, studiów, kierunki studiów, oferta studiów
+  pt: curso superior, graduação, graduações
+  ro: program de studii
+  sk: študijný program, študijný odbor, štúdium, študovať, štúdia
+  sl: študijski program, študij, študirati, bolonjski študij
+  sv: utbildningsprogram, program på högskola, studera
+  see: university, bachelor programme, master programme, academic degree
+
+bachelor programme:
+  bg: бакалавър, бакалаври
+  cs: bakalář
+  da: bachelor, bacheloruddannelse
+  de: Bachelor
+  el: προπτυχιακό
+  en: bachelor
+  es: grado universitario, ?grado
+  et: bakalaureus
+  fi: kandidaatti
+  fr: licence universitaire
+  ga: céim bhaitsiléara
+  hr: preddiplomski studij
+  hu: alapképzés, alapszak
+  it: laurea triennale
+  lt: bakalauras
+  lv: bakalaurs
+  mt: baċellerat
+  nl: bacheloropleiding, bachelor
+  pl: licencjat
+  pt: licenciatura
+  ro: licență universitară, licență facultate
+  sk: bakalár
+  sl: dodiplomski študij
+  sv: kandidatprogram, kandidatexamen
+  see: degree programme
+
+master programme:
+  bg: магистър, магистратура, магистри
+  cs: magistr
+  da: kandidatuddannelse, kandidat, master
+  de: Master
+  el: μεταπτυχιακό, μάστερ
+  en: master's degree, masters
+  es: máster
+  et: magistriõpe, magister
+  fi: maisteri
+  fr: master
+  ga: máistreacht, máistreachta
+  hr: diplomski, magisterij
+  hu: mesterképzés, mesterszak
+  it: ?master, laurea magistrale
+  lt: magistrantūra, magistras
+  lv: maģistrs, maģistrantūra
+  mt: masters
+  nl: masteropleiding, master
+  pl: magister
+  pt: mestrado
+  ro: masterat
+  sk: magister
+  sl: magisterij
+  sv: masterprogram
+  see: degree programme
+
+academic degree:
+  bg: образователна степен
+  cs: akademický titul
+  da: akademisk grad
+  de: Hochschulabschluss
+  el: πτυχίο, πτυχία
+  en: ?degree, ?degrees, academic degree
+  es: título universitario
+  et: akadeemiline kraad
+  fi: tutkinto, tutkinnot
+  fr: diplôme
+  ga: céim ollscoile, céim, céimeanna
+  hr: diploma
+  hu: diploma
+  it: laurea
+  lt: kvalifikacinis laipsnis
+  lv: akadēmiskais grāds
+  mt: lawrja, degree
+  nl: academische graad
+  pl: dyplom
+  pt: grau académico
+  ro: diplomă
+  sk: akademický titul
+  sl: diploma
+  sv: examen
+  see: degree programme
 
 exam:
-  bg: изпит, матура, ?оценки, тест в училище, НВО
-  cs: zkouška, maturita, přijímací zkoušky, přijímačky, test ve škole, maturitní, zkoušek
-  da: eksamen, ?karakterer, ?prøve, eksamener, terminsprøve
-  de: ?Prüfung, Abitur, Matura, Schulnoten, Abiturnoten, Klausur
-  el: εξετάσεις, πανελλαδικές εξετάσεις, βαθμολογία, εξέταση μαθητών, πανελλήνιες, βαθμοί
-  en: exam, examination, school grades, exam results, ?grades, school exams
-  es: examen, selectividad, calificaciones, exámenes, EBAU, ?notas, pruebas de acceso
-  et: riigieksam, eksam, ?hinded, tasemetöö
-  fi: ?koe, ylioppilastutkinto, arvosanat, tentti, ylioppilaskirjoitukset, kokeet, todistukset
-  fr: examen, baccalauréat, brevet des collèges, résultats d'examens, concours d'entrée, ?épreuves, ?bac
-  ga: scrúdú, ardteistiméireacht, torthaí scrúduithe, scrúduithe, ardteist, teastas sóisearach, scrúdaithe
-  hr: ispit, državna matura, ?ocjene, matura, test u školi
-  hu: vizsga, érettségi, osztályzat, érettségi vizsga, osztályzatok
-  it: esame, esame di maturità, esame di stato, voti scolastici, maturità, prova d'esame, test d'ingresso
-  lt: egzaminas, brandos egzaminas, VBE, pažymiai
-  lv: eksāmens, centralizētie eksāmeni, atzīmes
-  mt: eżami, riżultati tal-eżamijiet, SEC, MATSEC, riżultati
-  nl: examen, eindexamen, tentamen, ?toets, examens, eindexamens, proefwerk
-  pl: egzamin, matura, egzamin ósmoklasisty, sprawdzian, ósmoklasista, ósmoklasiści
-  pt: ?exame, exames nacionais, provas de aferição, ?provas, ?notas, teste escolar, média de entrada
-  ro: examen, bacalaureat, evaluare națională, ?teste, note la examen
-  sk: skúška, maturita, testovanie žiakov, prijímačky, písomka, skúšok, písomiek
-  sl: izpit, matura, ?ocene, maturitetni, preizkus znanja, testi v šoli
-  sv: ?prov, nationella prov, ?betyg, tentamen, högskoleprov, tentor, nationellt prov
-  see: school, pupil
+  bg: изпит, тест в училище
+  cs: zkouška, test ve škole, zkoušek
+  da: eksamen, ?prøve, eksamener, terminsprøve
+  de: ?Prüfung, Klausur
+  el: εξετάσεις, εξέταση μαθητών
+  en: exam, examination, school exams
+  es: examen, exámenes
+  et: eksam
+  fi: ?koe, tentti, kokeet
+  fr: examen, ?épreuves
+  ga: scrúdú, scrúduithe, scrúdaithe
+  hr: ispit, test u školi
+  hu: vizsga
+  it: esame, prova d'esame
+  lt: egzaminas
+  lv: eksāmens
+  mt: eżami
+  nl: examen, tentamen, ?toets, examens, proefwerk
+  pl: egzamin, sprawdzian
+  pt: ?exame, ?provas, teste escolar
+  ro: examen, ?teste
+  sk: skúška, testovanie žiakov, písomka, skúšok, písomiek
+  sl: izpit, preizkus znanja, testi v šoli
+  sv: ?prov, tentamen, tentor
+  see: final school exam, school grades, exam results, entrance exam
+
+final school exam:
+  bg: матура
+  cs: maturita, maturitní
+  da: studentereksamen
+  de: Abitur, Matura
+  el: πανελλαδικές εξετάσεις, πανελλήνιες
+  en: school-leaving exam
+  es: selectividad, EBAU
+  et: riigieksam
+  fi: ylioppilastutkinto, ylioppilaskirjoitukset
+  fr: baccalauréat, ?bac
+  ga: ardteistiméireacht, ardteist
+  hr: državna matura, matura
+  hu: érettségi, érettségi vizsga
+  it: esame di maturità, esame di stato, maturità
+  lt: brandos egzaminas, VBE
+  lv: centralizētie eksāmeni
+  mt: MATSEC
+  nl: eindexamen, eindexamens
+  pl: matura
+  pt: exames nacionais
+  ro: bacalaureat
+  sk: maturita
+  sl: matura, maturitetni
+  sv: studentexamen
+  see: exam
+
+school grades:
+  bg: ?оценки
+  cs: školní známky
+  da: ?karakterer
+  de: Schulnoten
+  el: βαθμολογία, βαθμοί
+  en: school grades, ?grades
+  es: calificaciones, ?notas
+  et: ?hinded
+  fi: arvosanat
+  fr: notes scolaires
+  ga: gráid scoile
+  hr: ?ocjene
+  hu: osztályzat, osztályzatok
+  it: voti scolastici
+  lt: pažymiai
+  lv: atzīmes
+  mt: marki tal-iskola
+  nl: schoolcijfers
+  pl: oceny szkolne
+  pt: ?notas
+  ro: note școlare
+  sk: školské známky
+  sl: ?ocene
+  sv: ?betyg
+  see: exam
 
 scholarship:
   bg: стипендия
   cs: stipendium
-  da: stipendium, legat, ?SU, stipendier, studielån
-  de: Stipendium, BAföG, Studienförderung, Stipendien, Stipendienanträge
-  el: υποτροφία, υποτροφίες, ΙΚΥ, Erasmus
-  en: scholarship, student grant, student loan, fellowship, bursary
-  es: ?beca, becas, becas de estudio, becas universitarias, becas MEC
-  et: stipendium, õppetoetus, Erasmus, õppetoetused
-  fi: stipendi, apuraha, opintotuki, opintolaina, opintotuen
-  fr: bourse d'études, boursier, bourse étudiante, bourse scolaire, Crous
-  ga: scoláireacht, deontas mac léinn, scoláireachtaí, SUSI, deontais mac léinn, Erasmus
+  da: stipendium, legat, stipendier
+  de: Stipendium, Stipendien
+  el: υποτροφία, υποτροφίες
+  en: scholarship, fellowship, bursary
+  es: ?beca, becas, becas de estudio, becas universitarias
+  et: stipendium
+  fi: stipendi, apuraha
+  fr: bourse d'études, boursier, bourse étudiante, bourse scolaire
+  ga: scoláireacht, scoláireachtaí
   hr: stipendija
-  hu: ösztöndíj, diákhitel, tanulmányi ösztöndíj
-  it: borsa di studio, borse di studio, diritto allo studio, dote scuola
-  lt: stipendija, Erasmus
-  lv: stipendija, studiju kredīts, Erasmus
-  mt: boroż ta' studju, skolarxip, borża ta' studju, skolarxips, stipendju, Erasmus
-  nl: studiebeurs, ?beurs, studiefinanciering, studietoelage, DUO, studiebeurzen
-  pl: stypendium, stypendia, kredyt studencki, stypendiów, pomoc materialna dla studentów
+  hu: ösztöndíj, tanulmányi ösztöndíj
+  it: borsa di studio, borse di studio
+  lt: stipendija
+  lv: stipendija
+  mt: boroż ta' studju, skolarxip, borża ta' studju, skolarxips, stipendju
+  nl: studiebeurs, ?beurs, studiebeurzen
+  pl: stypendium, stypendia, stypendiów
   pt: bolsa de estudo, bolsas, bolseiro, bolsa de mérito, bolsa universitária
   ro: ?bursă, burse studenți, burse, bursă de merit, bursă socială, burse școlare
   sk: štipendium, štipendiá, štipendií
   sl: štipendija
-  sv: stipendium, studiemedel, studiestöd, stipendier, CSN, studielån
-  see: student, subsidy
+  sv: stipendium, stipendier
+  see: student, subsidy, student loan, Erasmus
+
+student financial aid:
+  bg: финансова помощ за студенти
+  cs: finanční podpora studentů
+  da: ?SU
+  de: BAföG, Studienförderung
+  el: φοιτητικό επίδομα
+  en: student financial aid, student grant
+  es: ayudas al estudio
+  et: õppetoetus, õppetoetused
+  fi: opintotuki, opintotuen
+  fr: aide financière aux étudiants
+  ga: deontas mac léinn, deontais mac léinn
+  hr: potpora studentima
+  hu: hallgatói támogatás
+  it: diritto allo studio
+  lt: parama studentams
+  lv: atbalsts studentiem
+  mt: għajnuna finanzjarja għall-istudenti
+  nl: studiefinanciering, studietoelage
+  pl: pomoc materialna dla studentów
+  pt: ação social escolar
+  ro: sprijin financiar pentru studenți
+  sk: finančná podpora študentov
+  sl: finančna pomoč študentom
+  sv: studiemedel, studiestöd
+  see: scholarship
+
+Erasmus:
+  bg: Еразъм
+  cs: Erasmus
+  da: Erasmus
+  de: Erasmus
+  el: Erasmus
+  en: Erasmus
+  es: Erasmus
+  et: Erasmus
+  fi: Erasmus
+  fr: Erasmus
+  ga: Erasmus
+  hr: Erasmus
+  hu: Erasmus
+  it: Erasmus
+  lt: Erasmus
+  lv: Erasmus
+  mt: Erasmus
+  nl: Erasmus
+  pl: Erasmus
+  pt: Erasmus
+  ro: Erasmus
+  sk: Erasmus
+  sl: Erasmus
+  sv: Erasmus
+  see: scholarship
 
 learning materials:
-  bg: учебник, учебни материали, учебна програма, учебници, учебно помагало, работни листове
-  cs: učebnice, výukové materiály, učební osnovy, učebnice pro školy, pracovní listy
-  da: læremidler, lærebog, læseplan, skolebøger
-  de: Lernmaterial, Schulbuch, Unterrichtsmaterial, Lehrplan, Arbeitsblätter, OER
-  el: εκπαιδευτικό υλικό, σχολικό βιβλίο, αναλυτικό πρόγραμμα, σχολικά βιβλία, ασκήσεις μαθητών, διδακτικό υλικό
-  en: learning materials, textbook, curriculum, educational resources, school books, teaching materials, worksheets
-  es: material didáctico, libro de texto, recursos educativos, currículo, apuntes, ejercicios, material escolar
-  et: õppematerjal, õpik, õppematerjalid, e-koolikott, töövihik
-  fi: oppimateriaali, oppikirja, opetussuunnitelma, koulukirjat, opetusmateriaali
-  fr: ressources pédagogiques, manuel scolaire, programme scolaire, fournitures scolaires, ?exercices
-  ga: ábhar foghlama, téacsleabhar, curaclam, téacsleabhair, áiseanna teagaisc, nótaí scoile
-  hr: udžbenik, nastavni materijali, kurikulum, udžbenici, radna bilježnica, radni listići
-  hu: tananyag, tankönyv, tanterv, feladatlap, munkafüzet, munkafüzetek
-  it: materiale didattico, libro di testo, risorse educative, libri scolastici, ?esercizi, programma scolastico
-  lt: mokymosi medžiaga, vadovėlis, ugdymo programa, pratybos
-  lv: mācību materiāli, mācību grāmata, mācību līdzekļi, darba burtnīca
-  mt: materjal tat-tagħlim, kotba tal-iskola, kurrikulu, noti tal-iskola, materjal edukattiv
-  nl: lesmateriaal, leermiddelen, schoolboek, leerplan, lesboek, werkbladen
-  pl: materiały edukacyjne, podręcznik, podstawa programowa, lektury, materiały dydaktyczne, scenariusz lekcji
-  pt: material didático, manual escolar, recursos educativos, manuais escolares, livros escolares, material escolar, exercícios
-  ro: materiale didactice, manual școlar, programă școlară, manuale școlare, rechizite, manuale digitale, ?exerciții
-  sk: učebné materiály, učebnica, učebné osnovy, učebnice pre školy, pracovné listy
-  sl: učno gradivo, učbenik, učni načrt, delovni zvezek, delovni listi
-  sv: läromedel, lärobok, läroplan, läroböcker, skolböcker, övningsuppgifter
-  see: education, e-learning
+  bg: учебни материали, учебно помагало
+  cs: výukové materiály
+  da: læremidler
+  de: Lernmaterial, Unterrichtsmaterial
+  el: εκπαιδευτικό υλικό, διδακτικό υλικό
+  en: learning materials, educational resources, teaching materials
+  es: material didáctico, recursos educativos
+  et: õppematerjal, õppematerjalid
+  fi: oppimateriaali, opetusmateriaali
+  fr: ressources pédagogiques
+  ga: ábhar foghlama, áiseanna teagaisc
+  hr: nastavni materijali
+  hu: tananyag
+  it: materiale didattico, risorse educative
+  lt: mokymosi medžiaga
+  lv: mācību materiāli, mācību līdzekļi
+  mt: materjal tat-tagħlim, materjal edukattiv
+  nl: lesmateriaal, leermiddelen
+  pl: materiały edukacyjne, materiały dydaktyczne
+  pt: material didático, recursos educativos
+  ro: materiale didactice
+  sk: učebné materiály
+  sl: učno gradivo
+  sv: läromedel
+  see: education, e-learning, schoolbook, school curriculum
+
+worksheet:
+  bg: работни листове
+  cs: pracovní listy
+  da: opgaveark
+  de: Arbeitsblätter
+  el: φύλλα εργασίας μαθητών
+  en: worksheets
+  es: fichas de ejercicios
+  et: tööleht
+  fi: tehtävämoniste
+  fr: fiches d'exercices
+  ga: bileoga oibre
+  hr: radni listići
+  hu: feladatlap
+  it: schede didattiche
+  lt: užduočių lapai
+  lv: darba lapas
+  mt: worksheets
+  nl: werkbladen
+  pl: karty pracy
+  pt: fichas de trabalho
+  ro: fișe de lucru
+  sk: pracovné listy
+  sl: delovni listi
+  sv: arbetsblad
+  see: learning materials
+
+schoolbook:
+  bg: учебник, учебници
+  cs: učebnice, učebnice pro školy
+  da: lærebog, skolebøger
+  de: Schulbuch
+  el: σχολικό βιβλίο, σχολικά βιβλία
+  en: textbook, school books
+  es: libro de texto
+  et: õpik
+  fi: oppikirja, koulukirjat
+  fr: manuel scolaire
+  ga: téacsleabhar, téacsleabhair
+  hr: udžbenik, udžbenici
+  hu: tankönyv
+  it: libro di testo, libri scolastici
+  lt: vadovėlis
+  lv: mācību grāmata
+  mt: kotba tal-iskola
+  nl: schoolboek, lesboek
+  pl: podręcznik
+  pt: manual escolar, manuais escolares, livros escolares
+  ro: manual școlar, manuale școlare, manuale digitale
+  sk: učebnica, učebnice pre školy
+  sl: učbenik
+  sv: lärobok, läroböcker, skolböcker
+  see: learning materials
+
+school curriculum:
+  bg: учебна програма
+  cs: učební osnovy
+  da: læseplan
+  de: Lehrplan
+  el: αναλυτικό πρόγραμμα
+  en: curriculum
+  es: currículo
+  et: riiklik õppekava
+  fi: opetussuunnitelma
+  fr: programme scolaire
+  ga: curaclam
+  hr: kurikulum
+  hu: tanterv
+  it: programma scolastico
+  lt: ugdymo programa
+  lv: mācību programma
+  mt: kurrikulu
+  nl: leerplan
+  pl: podstawa programowa
+  pt: currículo escolar
+  ro: programă școlară
+  sk: učebné osnovy
+  sl: učni načrt
+  sv: läroplan
+  see: learning materials
 
 e-learning:
-  bg: електронно обучение, дистанционно обучение, онлайн курс, e-learning, онлайн обучение, онлайн уроци, Moodle
-  cs: elearning, distanční výuka, online kurz, e-learning, online výuka, kurzy online, Moodle, dálkové studium
-  da: e-læring, fjernundervisning, onlinekursus, e-learning, Moodle, onlineundervisning, onlinekurser
-  de: E-Learning, Lernplattform, Onlinekurs, Fernunterricht, Moodle, Online-Kurs, Online-Lernen
-  el: ηλεκτρονική μάθηση, εξ αποστάσεως εκπαίδευση, τηλεκπαίδευση, e-learning, Moodle, τηλεκπαίδευση σχολείου, online μαθήματα
-  en: e-learning, online course, distance learning, LMS, elearning, MOOC, online learning
-  es: aprendizaje en línea, teleformación, formación online, aula virtual, elearning, cursos online, clases online, campus virtual
-  et: e-õpe, kaugõpe, veebikursus, e-kursus, Moodle, distantsõpe, veebikoolitus
-  fi: verkko-opetus, etäopetus, verkkokurssi, oppimisalusta, Moodle, e-learning, verkko-oppiminen
-  fr: formation en ligne, apprentissage en ligne, enseignement à distance, MOOC, elearning, cours en ligne, formation à distance
-  ga: ríomhfhoghlaim, cianfhoghlaim, cúrsa ar líne, cúrsaí ar líne, Moodle, foghlaim ar líne
-  hr: e-učenje, učenje na daljinu, online tečaj, e-learning, online nastava, Moodle
-  hu: e-tanulás, távoktatás, online tanfolyam, e-learning, Moodle, online kurzus, online oktatás
-  it: e-learning, didattica a distanza, corso online, lezioni online, formazione online, DAD, Moodle
-  lt: e. mokymasis, nuotolinis mokymas, internetiniai kursai, nuotolinės studijos, Moodle, kursai internetu
-  lv: e-mācības, tālmācība, tiešsaistes kurss, Moodle, attālinātās mācības
-  mt: tagħlim elettroniku, tagħlim mill-bogħod, kors online, korsijiet onlajn, Moodle, online course
-  nl: e-learning, afstandsonderwijs, leerplatform, online cursus, online leren, Moodle, online cursussen
-  pl: e-learning, nauczanie zdalne, kurs online, platforma edukacyjna, nauka online, lekcje online, Moodle
-  pt: ensino à distância, aprendizagem eletrónica, curso online, elearning, aulas online, formação online, Moodle
-  ro: e-learning, învățământ la distanță, curs online, cursuri online, școală online, lecții online, Moodle
-  sk: e-learning, dištančné vzdelávanie, online kurz, online výučba, elearning, kurzy online, Moodle
-  sl: e-učenje, učenje na daljavo, spletni tečaj, e-izobraževanje, Moodle, online tečaj
-  sv: e-lärande, distansutbildning, distansundervisning, lärplattform, Moodle, onlinekurs, e-learning
-  see: education, learning materials
+  bg: електронно обучение, дистанционно обучение, онлайн курс, e-learning, онлайн обучение, онлайн уроци
+  cs: elearning, distanční výuka, online kurz, e-learning, online výuka, kurzy online, dálkové studium
+  da: e-læring, fjernundervisning, onlinekursus, e-learning, onlineundervisning, onlinekurser
+  de: E-Learning, Onlinekurs, Fernunterricht, Online-Kurs, Online-Lernen
+  el: ηλεκτρονική μάθηση, εξ αποστάσεως εκπαίδευση, τηλεκπαίδευση, e-learning, τηλεκπαίδευση σχολείου, online μαθήματα
+  en: e-learning, online course, distance learning, elearning, online learning, MOOC
+  es: aprendizaje en línea, teleformación, formación online, elearning, cursos online, clases online
+  et: e-õpe, kaugõpe, veebikursus, e-kursus, distantsõpe, veebikoolitus
+  fi: verkko-opetus, etäopetus, verkkokurssi, e-learning, verkko-oppiminen
+  fr: formation en ligne, apprentissage en ligne, enseignement à distance, elearning, cours en ligne, formation à distance, MOOC
+  ga: ríomhfhoghlaim, cianfhoghlaim, cúrsa ar líne, cúrsaí ar líne, foghlaim ar líne
+  hr: e-učenje, učenje na daljinu, online tečaj, e-learning, online nastava
+  hu: e-tanulás, távoktatás, online tanfolyam, e-learning, online kurzus, online oktatás
+  it: e-learning, didattica a distanza, corso online, lezioni online, formazione online, DAD
+  lt: e. mokymasis, nuotolinis mokymas, internetiniai kursai, nuotolinės studijos, kursai internetu
+  lv: e-mācības, tālmācība, tiešsaistes kurss, attālinātās mācības
+  mt: tagħlim elettroniku, tagħlim mill-bogħod, kors online, korsijiet onlajn, online course
+  nl: e-learning, afstandsonderwijs, online cursus, online leren, online cursussen
+  pl: e-learning, nauczanie zdalne, kurs online, nauka online, lekcje online
+  pt: ensino à distância, aprendizagem eletrónica, curso online, elearning, aulas online, formação online
+  ro: e-learning, învățământ la distanță, curs online, cursuri online, școală online, lecții online
+  sk: e-learning, dištančné vzdelávanie, online kurz, online výučba, elearning, kurzy online
+  sl: e-učenje, učenje na daljavo, spletni tečaj, e-izobraževanje, online tečaj
+  sv: e-lärande, distansutbildning, distansundervisning, onlinekurs, e-learning
+  see: education, learning materials, learning platform
+
+learning platform:
+  bg: платформа за обучение
+  cs: výuková platforma
+  da: læringsplatform
+  de: Lernplattform
+  el: πλατφόρμα μάθησης
+  en: learning platform, LMS, learning management system
+  es: aula virtual, campus virtual
+  et: õpikeskkond
+  fi: oppimisalusta
+  fr: plateforme d'apprentissage
+  ga: ardán foghlama
+  hr: platforma za učenje
+  hu: tanulási platform
+  it: piattaforma di apprendimento
+  lt: mokymosi platforma
+  lv: mācību platforma
+  mt: pjattaforma tat-tagħlim
+  nl: leerplatform
+  pl: platforma edukacyjna
+  pt: plataforma de aprendizagem
+  ro: platformă de învățare
+  sk: vzdelávacia platforma
+  sl: učna platforma
+  sv: lärplattform
+  see: e-learning, Moodle
+
+Moodle:
+  bg: Moodle
+  cs: Moodle
+  da: Moodle
+  de: Moodle
+  el: Moodle
+  en: Moodle
+  es: Moodle
+  et: Moodle
+  fi: Moodle
+  fr: Moodle
+  ga: Moodle
+  hr: Moodle
+  hu: Moodle
+  it: Moodle
+  lt: Moodle
+  lv: Moodle
+  mt: Moodle
+  nl: Moodle
+  pl: Moodle
+  pt: Moodle
+  ro: Moodle
+  sk: Moodle
+  sl: Moodle
+  sv: Moodle
+  see: learning platform
 
 course:
-  bg: курс, семинар, квалификационен курс, обучения, уъркшоп, лекция
-  cs: kurz, školení, seminář, workshop, školit, přednáška, přednášek
-  da: kursus, seminar, kurser, workshop, foredrag, kursusudbyder
+  bg: курс, семинар, квалификационен курс, обучения, уъркшоп
+  cs: kurz, školení, seminář, workshop, školit
+  da: kursus, seminar, kurser, workshop
   de: ?Kurs, Schulung, Seminar, Fortbildung, Kurse, Workshop, Lehrgang, Kursangebot
   el: σεμινάριο, επιμόρφωση, σεμινάρια, μαθήματα, κύκλος μαθημάτων, workshop
   en: course, training course, seminar, ?workshop, ?classes, training
   es: ?curso, cursillo, seminario, cursos de formación, ?talleres, taller formativo
-  et: kursus, koolitus, seminar, kursused, koolitused, koolitaja, õpituba
-  fi: kurssi, koulutustilaisuus, seminaari, workshop, luento, työpaja, koulutustilaisuuden
+  et: kursus, koolitus, seminar, kursused, koolitused, õpituba
+  fi: kurssi, koulutustilaisuus, seminaari, workshop, työpaja, koulutustilaisuuden
   fr: ?cours, stage de formation, séminaire, ?atelier, formation courte
   ga: cúrsa, cúrsa oiliúna, seimineár, cúrsaí, ranganna, rang, oiliúint
-  hr: tečaj, seminar, osposobljavanje, radionica, predavanje
+  hr: tečaj, seminar, osposobljavanje, radionica
   hu: tanfolyam, képzés, szeminárium, tanfolyamok, kurzus, workshop, szemináriumok
   it: ?corso, ?corsi, seminario, corso di formazione, laboratorio didattico
   lt: kursai, seminaras, ?mokymai
-  lv: kursi, apmācība, seminārs, lekcija, meistarklase
+  lv: kursi, apmācība, seminārs, meistarklase
   mt: kors, kors ta' taħriġ, seminar, taħriġ, seminars, workshop, lezzjonijiet
   nl: cursus, ?training, seminar, cursussen, workshop, ?lessen
   pl: ?kurs, szkolenie, seminarium, szkolić, seminaria
   pt: ?curso, ação de formação, seminário, workshop, formações, cursos de formação
   ro: ?curs, instruire, seminar, ?cursuri, curs de formare, traininguri, training
-  sk: kurz, školenie, seminár, workshop, prednáška, školiť, prednášok
-  sl: tečaj, usposabljanje, seminar, delavnica, predavanje, seminarji
-  sv: ?kurs, utbildningstillfälle, seminarium, kurser, workshop, föreläsning, kursplats
+  sk: kurz, školenie, seminár, workshop, školiť
+  sl: tečaj, usposabljanje, seminar, delavnica, seminarji
+  sv: ?kurs, utbildningstillfälle, seminarium, kurser, workshop
   see: adult education, e-learning
 
 school holidays:
-  bg: училищна ваканция, ?ваканция, лятна ваканция, зимна ваканция
-  cs: školní prázdniny, ?prázdniny, letní prázdniny, vánoční prázdniny, jarní prázdniny
-  da: skoleferie, skoleferier, efterårsferie, vinterferie, sommerferie, ?ferie
+  bg: училищна ваканция, ?ваканция
+  cs: školní prázdniny, ?prázdniny
+  da: skoleferie, skoleferier, ?ferie
   de: Schulferien, ?Ferien, Ferienkalender
   el: σχολικές διακοπές, σχολικές αργίες, διακοπές σχολείων
-  en: school holidays, school calendar, term dates, school vacation, half term
-  es: vacaciones escolares, calendario escolar, vacaciones de Navidad, vacaciones del colegio
+  en: school holidays, school vacation, half term
+  es: vacaciones escolares, vacaciones del colegio
   et: koolivaheaeg, koolivaheajad, vaheaeg, vaheaja
-  fi: koululomat, koulujen loma-ajat, hiihtoloma, syysloma, kesäloma, ?loma
-  fr: vacances scolaires, calendrier scolaire, dates des vacances, zone de vacances
-  ga: laethanta saoire scoile, féilire scoile, saoire scoile, laethanta saoire
-  hr: školski praznici, školski kalendar, praznici u školi, zimski praznici, ljetni praznici, raspust
-  hu: iskolai szünet, tanítási szünet, nyári szünet, őszi szünet, tavaszi szünet, téli szünet, ?vakáció
-  it: vacanze scolastiche, calendario scolastico, vacanze di Natale, chiusura scuole
+  fi: koululomat, koulujen loma-ajat, ?loma
+  fr: vacances scolaires, dates des vacances
+  ga: laethanta saoire scoile, saoire scoile, laethanta saoire
+  hr: školski praznici, praznici u školi, raspust
+  hu: iskolai szünet, tanítási szünet, ?vakáció
+  it: vacanze scolastiche
   lt: mokinių atostogos, moksleivių atostogos, atostogos mokiniams
   lv: skolēnu brīvlaiks, brīvlaiks
   mt: vaganzi tal-iskola
-  nl: schoolvakantie, schoolvakanties, herfstvakantie, zomervakantie
-  pl: ?ferie, ferie zimowe, kalendarz roku szkolnego, wakacje, przerwa świąteczna
-  pt: férias escolares, calendário escolar, férias da Páscoa, férias de Natal
-  ro: vacanță școlară, calendar școlar, vacanțe școlare, vacanța de vară, structura anului școlar
-  sk: školské prázdniny, ?prázdniny, letné prázdniny, jarné prázdniny, vianočné prázdniny
-  sl: šolske počitnice, šolski koledar, počitnice v šoli, poletne počitnice, krompirjeve počitnice
-  sv: skollov, läsårstider, sportlov, höstlov, sommarlov, jullov
-  see: school, public holiday
+  nl: schoolvakantie, schoolvakanties
+  pl: ?ferie, wakacje
+  pt: férias escolares
+  ro: vacanță școlară, vacanțe școlare
+  sk: školské prázdniny, ?prázdniny
+  sl: šolske počitnice, počitnice v šoli
+  sv: skollov
+  see: school, public holiday, school calendar
+
+school calendar:
+  bg: училищен календар
+  cs: organizace školního roku
+  da: skolekalender
+  de: Schuljahreskalender
+  el: σχολικό ημερολόγιο
+  en: school calendar, term dates
+  es: calendario escolar
+  et: koolikalender
+  fi: koulujen työajat
+  fr: calendrier scolaire
+  ga: féilire scoile
+  hr: školski kalendar
+  hu: tanév rendje
+  it: calendario scolastico
+  lt: mokslo metų kalendorius
+  lv: mācību gada kalendārs
+  mt: kalendarju skolastiku
+  nl: schoolkalender
+  pl: kalendarz roku szkolnego
+  pt: calendário escolar
+  ro: calendar școlar, structura anului școlar
+  sk: organizácia školského roka
+  sl: šolski koledar
+  sv: läsårstider
+  see: school holidays
 
 school meals:
-  bg: училищно хранене, училищен стол, столова, обяд в училище, закуска в училище
-  cs: školní jídelna, školní stravování, ?jídelníček, jídelna, školní obědy, obědy, školních jídelen
+  bg: училищно хранене, училищен стол, обяд в училище, закуска в училище
+  cs: školní jídelna, školní stravování, školní obědy, školních jídelen
   da: skolemad, skolemadsordning
-  de: Schulverpflegung, Schulessen, ?Mensa, Schulkantine, Mensaessen, Schulmensa
+  de: Schulverpflegung, Schulessen, Schulkantine, Schulmensa
   el: σχολικά γεύματα, σχολικό κυλικείο
-  en: school meals, school canteen, school lunch, school dinners, canteen, free school meals
-  es: comedor escolar, menú escolar, comedores escolares, comedor del colegio, beca comedor
+  en: school meals, school canteen, school lunch, school dinners
+  es: comedor escolar, menú escolar, comedores escolares, comedor del colegio
   et: koolilõuna, koolitoit, koolisöökla, koolitoidu, koolitoitu
-  fi: kouluruoka, kouluruokailu, kouluruoan, ruokala
+  fi: kouluruoka, kouluruokailu, kouluruoan
   fr: cantine scolaire, restauration scolaire, cantine, menu de cantine, repas scolaire
   ga: béilí scoile, ceaintín scoile
-  hr: školska prehrana, školska kuhinja, školski obrok, užina, marenda
-  hu: közétkeztetés, iskolai étkeztetés, ?menza, iskolai ebéd, menza befizetés
-  it: mensa scolastica, refezione scolastica, ?mensa, menu mensa, buoni pasto scuola
+  hr: školska prehrana, školska kuhinja, školski obrok
+  hu: iskolai étkeztetés, ?menza, iskolai ebéd
+  it: mensa scolastica, refezione scolastica, menu mensa
   lt: mokinių maitinimas, mokyklos valgykla
   lv: skolēnu ēdināšana, skolas ēdnīca
   mt: ikel tal-iskola, kantin tal-iskola
   nl: schoolmaaltijd, schoolkantine
-  pl: stołówka szkolna, żywienie w szkołach, obiady szkolne, obiady, stołówka, stołówek szkolnych, stołówek
-  pt: refeições escolares, cantina escolar, refeitório escolar, ?cantina, refeitório, merenda escolar, almoço na escola
-  ro: cantină școlară, masă caldă la școală, ?cantină, corn și lapte, masă la școală
-  sk: školská jedáleň, školské stravovanie, jedáleň, obedy, školské obedy, jedálne, kantína
+  pl: stołówka szkolna, żywienie w szkołach, obiady szkolne, stołówek szkolnych
+  pt: refeições escolares, cantina escolar, refeitório escolar, merenda escolar, almoço na escola
+  ro: cantină școlară, masă caldă la școală, masă la școală
+  sk: školská jedáleň, školské stravovanie, školské obedy
   sl: šolska prehrana, šolska kuhinja, malica, kosilo v šoli, šolska malica
   sv: skolmat, skollunch, skolmåltid, skolmatsal, bamba, skolmatsedel
   see: school, food
 
 special needs education:
-  bg: специално образование, приобщаващо образование, специални образователни потребности, СОП, помощно училище, ресурсен учител
-  cs: speciální vzdělávání, speciální škola, inkluze ve vzdělávání, inkluze, SVP žáci
-  da: specialundervisning, specialskole
-  de: Sonderpädagogik, Förderschule, inklusive Schule, sonderpädagogischer Förderbedarf
-  el: ειδική αγωγή, ειδικό σχολείο, μαθησιακές δυσκολίες
-  en: special needs education, special school, inclusive education, special educational needs, SEN, special needs
-  es: educación especial, educación inclusiva, necesidades educativas especiales, NEE, alumnos con discapacidad
-  et: hariduslik erivajadus, erikool, kaasav haridus, tugiõpe, erikooli, tugiõppe
-  fi: erityisopetus, erityiskoulu, inklusiivinen opetus, erityisopetuksen
-  fr: éducation spécialisée, école inclusive, enseignement adapté, élèves handicapés, AESH, ULIS
-  ga: oideachas speisialta, scoil speisialta, riachtanais speisialta
-  hr: posebno obrazovanje, učenici s teškoćama, inkluzivno obrazovanje, posebne potrebe, asistent u nastavi
-  hu: gyógypedagógia, sajátos nevelési igény, inkluzív oktatás, gyógypedagógiák
-  it: educazione speciale, sostegno scolastico, inclusione scolastica, insegnante di sostegno, alunni disabili
-  lt: specialusis ugdymas, specialieji ugdymosi poreikiai, įtraukusis ugdymas
-  lv: speciālā izglītība, iekļaujošā izglītība, speciālā skola
-  mt: edukazzjoni speċjali, edukazzjoni inklużiva
-  nl: speciaal onderwijs, passend onderwijs, buitengewoon onderwijs
-  pl: kształcenie specjalne, szkoła specjalna, edukacja włączająca, SPE
-  pt: educação especial, educação inclusiva, ensino especial, necessidades educativas especiais, NEE, alunos com deficiência
-  ro: învățământ special, educație specială, educație incluzivă, cerințe educaționale speciale, copii cu CES
-  sk: špeciálna škola, špeciálne vzdelávanie, inkluzívne vzdelávanie, inklúzia, inklúzií
-  sl: ?posebne potrebe, šola s prilagojenim programom, inkluzivno izobraževanje, posebna šola, OPP
-  sv: specialpedagogik, anpassad grundskola, särskola
-  see: school, disability
+  bg: специално образование, специални образователни потребности, СОП
+  cs: speciální vzdělávání, SVP žáci
+  da: specialundervisning
+  de: Sonderpädagogik, sonderpädagogischer Förderbedarf
+  el: ειδική αγωγή
+  en: special needs education, special educational needs, SEN, special needs
+  es: educación especial, necesidades educativas especiales, NEE, alumnos con discapacidad
+  et: hariduslik erivajadus, tugiõpe, tugiõppe
+  fi: erityisopetus, erityisopetuksen
+  fr: éducation spécialisée, enseignement adapté, élèves handicapés
+  ga: oideachas speisialta, riachtanais speisialta
+  hr: posebno obrazovanje, učenici s teškoćama, posebne potrebe
+  hu: gyógypedagógia, sajátos nevelési igény, gyógypedagógiák
+  it: educazione speciale, sostegno scolastico, alunni disabili
+  lt: specialusis ugdymas, specialieji ugdymosi poreikiai
+  lv: speciālā izglītība
+  mt: edukazzjoni speċjali
+  nl: speciaal onderwijs, buitengewoon onderwijs
+  pl: kształcenie specjalne, SPE
+  pt: educação especial, ensino especial, necessidades educativas especiais, NEE, alunos com deficiência
+  ro: învățământ special, educație specială, cerințe educaționale speciale, copii cu CES
+  sk: špeciálne vzdelávanie
+  sl: ?posebne potrebe, OPP
+  sv: specialpedagogik
+  see: school, disability, special school, inclusive education
+
+inclusive education:
+  bg: приобщаващо образование
+  cs: inkluze ve vzdělávání, inkluze
+  da: inkluderende undervisning
+  de: inklusive Schule
+  el: συμπεριληπτική εκπαίδευση
+  en: inclusive education
+  es: educación inclusiva
+  et: kaasav haridus
+  fi: inklusiivinen opetus
+  fr: école inclusive
+  ga: oideachas cuimsitheach
+  hr: inkluzivno obrazovanje
+  hu: inkluzív oktatás
+  it: inclusione scolastica
+  lt: įtraukusis ugdymas
+  lv: iekļaujošā izglītība
+  mt: edukazzjoni inklużiva
+  nl: inclusief onderwijs, passend onderwijs
+  pl: edukacja włączająca
+  pt: educação inclusiva
+  ro: educație incluzivă
+  sk: inkluzívne vzdelávanie, inklúzia, inklúzií
+  sl: inkluzivno izobraževanje
+  sv: inkluderande undervisning
+  see: special needs education
 
 literacy:
-  bg: грамотност, четивна грамотност, PISA, четене, четене и писане
-  cs: gramotnost, čtenářská gramotnost, PISA, čtení, psaní a čtení
-  da: læsefærdigheder, læsekompetence, PISA
-  de: Lesekompetenz, Alphabetisierung, Schulleistungsstudie, PISA
-  el: αλφαβητισμός, εγγραμματισμός, PISA
-  en: literacy, reading skills, numeracy, PISA, learn to read, illiteracy, reading
-  es: alfabetización, comprensión lectora, PISA, leer y escribir, analfabetismo, ?lectura
-  et: kirjaoskus, funktsionaalne lugemisoskus, PISA
-  fi: lukutaito, luetun ymmärtäminen, PISA, lukutaidon
-  fr: alphabétisation, illettrisme, littératie, PISA, lecture écriture, apprendre à lire
-  ga: litearthacht, uimhearthacht, PISA, léamh agus scríobh
-  hr: pismenost, čitalačka pismenost, PISA, čitanje, čitanje i pisanje
-  hu: írástudás, szövegértés, PISA
-  it: alfabetizzazione, competenze di lettura, PISA, imparare a leggere, analfabetismo, leggere e scrivere
-  lt: raštingumas, skaitymo gebėjimai, PISA
-  lv: lasītprasme, rakstpratība, PISA
-  mt: litteriżmu, alfabetizzazzjoni, PISA
-  nl: geletterdheid, laaggeletterdheid, leesvaardigheid, PISA
-  pl: umiejętność czytania, alfabetyzacja, analfabetyzm, PISA, czytanie, pisanie i czytanie
-  pt: alfabetização, literacia, analfabetismo, PISA, aprender a ler, ?leitura
-  ro: alfabetizare, analfabetism, competențe de citire, PISA, învăț să citesc, ?citit, analfabet
-  sk: čitateľská gramotnosť, gramotnosť, PISA, čítanie, písanie a čítanie
-  sl: pismenost, bralna pismenost, PISA, branje, branje in pisanje
-  sv: läskunnighet, läsförståelse, PISA
-  see: education, pupil
+  bg: грамотност, четивна грамотност, четене и писане
+  cs: gramotnost, čtenářská gramotnost, psaní a čtení
+  da: læsefærdigheder, læsekompetence
+  de: Lesekompetenz, Alphabetisierung
+  el: αλφαβητισμός, εγγραμματισμός
+  en: literacy, reading skills, learn to read, illiteracy
+  es: alfabetización, comprensión lectora, leer y escribir, analfabetismo
+  et: kirjaoskus, funktsionaalne lugemisoskus
+  fi: lukutaito, luetun ymmärtäminen, lukutaidon
+  fr: alphabétisation, illettrisme, littératie, lecture écriture, apprendre à lire
+  ga: litearthacht, léamh agus scríobh
+  hr: pismenost, čitalačka pismenost, čitanje i pisanje
+  hu: írástudás, szövegértés
+  it: alfabetizzazione, competenze di lettura, imparare a leggere, analfabetismo, leggere e scrivere
+  lt: raštingumas, skaitymo gebėjimai
+  lv: lasītprasme, rakstpratība
+  mt: litteriżmu, alfabetizzazzjoni
+  nl: geletterdheid, laaggeletterdheid, leesvaardigheid
+  pl: umiejętność czytania, alfabetyzacja, analfabetyzm, pisanie i czytanie
+  pt: alfabetização, literacia, analfabetismo, aprender a ler
+  ro: alfabetizare, analfabetism, competențe de citire, învăț să citesc, analfabet
+  sk: čitateľská gramotnosť, gramotnosť, písanie a čítanie
+  sl: pismenost, bralna pismenost, branje in pisanje
+  sv: läskunnighet, läsförståelse
+  see: education, pupil, PISA
+
+PISA:
+  bg: PISA
+  cs: PISA
+  da: PISA
+  de: PISA
+  el: PISA
+  en: PISA
+  es: PISA
+  et: PISA
+  fi: PISA
+  fr: PISA
+  ga: PISA
+  hr: PISA
+  hu: PISA
+  it: PISA
+  lt: PISA
+  lv: PISA
+  mt: PISA
+  nl: PISA
+  pl: PISA
+  pt: PISA
+  ro: PISA
+  sk: PISA
+  sl: PISA
+  sv: PISA
+  see: literacy
 
 research:
   bg: научни изследвания, изследване, научноизследователска дейност, изследователски
   cs: výzkum, výzkumný, věda a výzkum, výzkumy, bádání, výzkumná činnost
-  da: forskning, forsknings- og udvikling, R&D, FoU, forskningsresultater, forske
+  da: forskning, forsknings- og udvikling, R&D, FoU, forske
   de: Forschung, Forschung und Entwicklung, FuE, F&E
   el: έρευνα, επιστημονική έρευνα, ερευνητικός
   en: research, research and development, R&D, researching
-  es: investigación, investigación y desarrollo, I+D, I+D+i, CSIC, investigar, investigaciones
+  es: investigación, investigación y desarrollo, I+D, I+D+i, investigar, investigaciones
   et: teadusuuringud, teadus- ja arendustegevus, teadus- ja arendustöö, uurimistöö
   fi: tutkimus, tutkimus- ja kehitystoiminta, TKI, tutkia, tutkimukset, T&K
-  fr: recherche scientifique, recherche et développement, R&D, recherches, CNRS
-  ga: taighde, taighde agus forbairt, staidéar, taighdeoirí
+  fr: recherche scientifique, recherche et développement, R&D, recherches
+  ga: taighde, taighde agus forbairt, staidéar
   hr: istraživanje, znanstveno istraživanje, istraživanje i razvoj, istraživački
   hu: kutatás, kutatás-fejlesztés, K+F, kutatni, K+F+I
-  it: ricerca scientifica, ricerca e sviluppo, R&S, CNR, ricerca e innovazione, ?ricerca, ?ricerche
+  it: ricerca scientifica, ricerca e sviluppo, R&S, ricerca e innovazione, ?ricerca, ?ricerche
   lt: moksliniai tyrimai, mokslo tyrimas, MTEP, tyrimai
   lv: pētniecība, pētījums, pētniecība un attīstība, pētīt
   mt: riċerka, riċerka u żvilupp
   nl: wetenschappelijk onderzoek, onderzoek en ontwikkeling, onderzoek, R&D
   pl: badania naukowe, badania i rozwój, B+R, ?badania, badawczy
-  pt: investigação científica, investigação e desenvolvimento, I+D, ?investigação, ?pesquisa, pesquisa científica, FCT
+  pt: investigação científica, investigação e desenvolvimento, I+D, ?investigação, ?pesquisa, pesquisa científica
   ro: cercetare, cercetare-dezvoltare, cercetare științifică, cercetări, CDI
   sk: výskum, výskum a vývoj, vedecký výskum, výskumný, bádanie
   sl: raziskave, raziskovanje, raziskave in razvoj, raziskovalni
@@ -2058,11 +3786,11 @@ research:
 science:
   bg: наука, научен, научни
   cs: věda, vědecký, vědní
-  da: videnskab, videnskabelig, naturvidenskab
+  da: videnskab, videnskabelig
   de: Wissenschaft, wissenschaftlich
   el: επιστήμη, επιστημονικός
-  en: science, scientific, natural science
-  es: ciencia, científico, científica, divulgación científica
+  en: science, scientific
+  es: ciencia, científico, científica
   et: teadus, teaduslik, teadused
   fi: tiede, tieteellinen, tieteet, tieteellisen
   fr: science, scientifique
@@ -2085,29 +3813,56 @@ science:
 research project:
   bg: научен проект, изследователски проект
   cs: výzkumný projekt, grantový projekt
-  da: forskningsprojekt, forskningsmidler, Horizon Europe, forskningsbevilling
-  de: Forschungsprojekt, Forschungsförderung, Drittmittel, Horizon Europe
+  da: forskningsprojekt
+  de: Forschungsprojekt
   el: ερευνητικό έργο, ερευνητικό πρόγραμμα
-  en: research project, research grant, research funding
-  es: proyecto de investigación, ayudas a la investigación, proyectos I+D
+  en: research project
+  es: proyecto de investigación, proyectos I+D
   et: teadusprojekt, uurimisprojekt, teadusprojekti, uurimisprojekti
-  fi: tutkimushanke, tutkimusprojekti, tutkimusrahoitus, Suomen Akatemia, Horisontti Eurooppa, tutkimusrahoituksen
-  fr: projet de recherche, financement de la recherche, ANR, appel à recherche
-  ga: tionscadal taighde, maoiniú taighde
+  fi: tutkimushanke, tutkimusprojekti
+  fr: projet de recherche
+  ga: tionscadal taighde
   hr: istraživački projekt, znanstveni projekt
-  hu: kutatási projekt, kutatási pályázat, kutatási projektek, OTKA, NKFIH, Horizont Európa
-  it: progetto di ricerca, finanziamento della ricerca, PRIN, bando di ricerca
+  hu: kutatási projekt, kutatási projektek
+  it: progetto di ricerca
   lt: mokslinių tyrimų projektas, mokslo projektas
   lv: pētniecības projekts, pētījumu projekts
-  mt: proġett ta' riċerka, finanzjament tar-riċerka
-  nl: onderzoeksproject, onderzoeksfinanciering, NWO, Horizon Europe
-  pl: projekt badawczy, grant badawczy
-  pt: projeto de investigação, financiamento da investigação, projeto de pesquisa, projetos FCT
-  ro: proiect de cercetare, grant de cercetare, granturi de cercetare, UEFISCDI
-  sk: výskumný projekt, výskumný grant
-  sl: raziskovalni projekt, financiranje raziskav
-  sv: forskningsprojekt, forskningsanslag, forskningsfinansiering, Vetenskapsrådet, Vinnova, Horisont Europa
-  see: research
+  mt: proġett ta' riċerka
+  nl: onderzoeksproject
+  pl: projekt badawczy
+  pt: projeto de investigação, projeto de pesquisa
+  ro: proiect de cercetare
+  sk: výskumný projekt
+  sl: raziskovalni projekt
+  sv: forskningsprojekt
+  see: research, research grant, Horizon Europe
+
+research grant:
+  bg: финансиране на научни изследвания
+  cs: financování výzkumu
+  da: forskningsmidler, forskningsbevilling
+  de: Forschungsförderung, Drittmittel
+  el: χρηματοδότηση έρευνας
+  en: research grant, research funding
+  es: ayudas a la investigación
+  et: teadusrahastus
+  fi: tutkimusrahoitus, tutkimusrahoituksen
+  fr: financement de la recherche
+  ga: maoiniú taighde
+  hr: financiranje istraživanja
+  hu: kutatási pályázat
+  it: finanziamento della ricerca
+  lt: mokslo finansavimas
+  lv: pētniecības finansējums
+  mt: finanzjament tar-riċerka
+  nl: onderzoeksfinanciering
+  pl: grant badawczy
+  pt: financiamento da investigação
+  ro: grant de cercetare, granturi de cercetare
+  sk: výskumný grant
+  sl: financiranje raziskav
+  sv: forskningsanslag, forskningsfinansiering
+  see: research project
 
 scientist:
   bg: учен, изследовател
@@ -2137,39 +3892,66 @@ scientist:
   see: research, university
 
 scientific publication:
-  bg: научна публикация, научна статия, научно списание, докторат, дисертация, дипломна работа
-  cs: vědecká publikace, odborný článek, vědecký časopis, vědecké články, disertace, diplomka, diplomová práce
-  da: videnskabelig artikel, forskningspublikation, tidsskriftsartikel, ph.d.-afhandling, afhandling, videnskabelige artikler, tidsskriftsartikler
-  de: wissenschaftliche Publikation, Fachartikel, Fachzeitschrift, Dissertation, ?Paper, Doktorarbeit, ?Studie, Zeitschriftenartikel
-  el: επιστημονική δημοσίευση, επιστημονικό άρθρο, διδακτορική διατριβή, διατριβή
-  en: scientific publication, journal article, research paper, thesis, scientific articles, academic papers, scientific journal
-  es: publicación científica, artículo científico, tesis doctoral, publicaciones científicas, revista científica, tesis
-  et: teadusartikkel, teaduspublikatsioon, doktoritöö, teadusartiklid, magistritöö, väitekiri, väitekirja
-  fi: tieteellinen julkaisu, tieteellinen artikkeli, väitöskirja, tieteelliset artikkelit, gradu, opinnäytetyö
-  fr: publication scientifique, article scientifique, thèse, revue scientifique
-  ga: foilseachán eolaíoch, páipéar taighde, tráchtas, tráchtais, páipéir thaighde, alt eolaíoch
-  hr: znanstveni rad, znanstvena publikacija, doktorska disertacija, članak znanstveni, doktorat, diplomski rad
-  hu: tudományos publikáció, tudományos cikk, folyóiratcikk, doktori disszertáció, tudományos cikkek, szakdolgozat, tanulmány
-  it: pubblicazione scientifica, articolo scientifico, tesi di dottorato, rivista scientifica, ?tesi
-  lt: mokslinė publikacija, mokslinis straipsnis, disertacija, magistro darbas, mokslo darbai
-  lv: zinātniskā publikācija, zinātniskais raksts, disertācija, zinātniskie raksti, maģistra darbs, promocijas darbs
-  mt: pubblikazzjoni xjentifika, artiklu xjentifiku, teżi, artikli xjentifiċi, dissertazzjoni
-  nl: wetenschappelijke publicatie, wetenschappelijk artikel, proefschrift, paper, wetenschappelijk tijdschrift, scriptie
-  pl: publikacja naukowa, artykuł naukowy, rozprawa doktorska, doktorat, czasopismo naukowe, praca naukowa
-  pt: publicação científica, artigo científico, tese de doutoramento, publicações científicas, tese, revista científica
-  ro: publicație științifică, articol științific, teză de doctorat, publicații științifice, revistă științifică, lucrare științifică
-  sk: vedecká publikácia, vedecký článok, dizertačná práca, vedecké články, diplomovka, diplomová práca, diplomoviek
-  sl: znanstvena objava, znanstveni članek, doktorska disertacija, članki, doktorat, diplomsko delo
-  sv: vetenskaplig publikation, vetenskaplig artikel, avhandling, artikel i tidskrift, doktorsavhandling, uppsats
-  see: research, open science
+  bg: научна публикация, научна статия
+  cs: vědecká publikace, odborný článek, vědecké články
+  da: videnskabelig artikel, forskningspublikation, tidsskriftsartikel, videnskabelige artikler, tidsskriftsartikler
+  de: wissenschaftliche Publikation, Fachartikel, ?Paper, Zeitschriftenartikel
+  el: επιστημονική δημοσίευση, επιστημονικό άρθρο
+  en: scientific publication, journal article, research paper, scientific articles, academic papers
+  es: publicación científica, artículo científico, publicaciones científicas
+  et: teadusartikkel, teaduspublikatsioon, teadusartiklid
+  fi: tieteellinen julkaisu, tieteellinen artikkeli, tieteelliset artikkelit
+  fr: publication scientifique, article scientifique
+  ga: foilseachán eolaíoch, páipéar taighde, páipéir thaighde, alt eolaíoch
+  hr: znanstveni rad, znanstvena publikacija, članak znanstveni
+  hu: tudományos publikáció, tudományos cikk, folyóiratcikk, tudományos cikkek
+  it: pubblicazione scientifica, articolo scientifico
+  lt: mokslinė publikacija, mokslinis straipsnis, mokslo darbai
+  lv: zinātniskā publikācija, zinātniskais raksts, zinātniskie raksti
+  mt: pubblikazzjoni xjentifika, artiklu xjentifiku, artikli xjentifiċi
+  nl: wetenschappelijke publicatie, wetenschappelijk artikel, paper
+  pl: publikacja naukowa, artykuł naukowy, praca naukowa
+  pt: publicação científica, artigo científico, publicações científicas
+  ro: publicație științifică, articol științific, publicații științifice, lucrare științifică
+  sk: vedecká publikácia, vedecký článok, vedecké články
+  sl: znanstvena objava, znanstveni članek
+  sv: vetenskaplig publikation, vetenskaplig artikel, artikel i tidskrift
+  see: research, open science, academic journal, dissertation
+
+dissertation:
+  bg: дисертация
+  cs: disertace
+  da: ph.d.-afhandling, afhandling
+  de: Dissertation, Doktorarbeit
+  el: διδακτορική διατριβή, διατριβή
+  en: dissertation, thesis
+  es: tesis doctoral, tesis
+  et: doktoritöö, väitekiri, väitekirja
+  fi: väitöskirja
+  fr: thèse
+  ga: tráchtas, tráchtais
+  hr: doktorska disertacija
+  hu: doktori disszertáció
+  it: tesi di dottorato, ?tesi
+  lt: disertacija
+  lv: disertācija, promocijas darbs
+  mt: teżi, dissertazzjoni
+  nl: proefschrift
+  pl: rozprawa doktorska
+  pt: tese de doutoramento, tese
+  ro: teză de doctorat
+  sk: dizertačná práca
+  sl: doktorska disertacija
+  sv: avhandling, doktorsavhandling
+  see: scientific publication
 
 research data:
   bg: изследователски данни, научни данни
   cs: výzkumná data, vědecká data
   da: forskningsdata
-  de: Forschungsdaten, Forschungsdatenmanagement, Forschungsdatenrepositorium
+  de: Forschungsdaten
   el: ερευνητικά δεδομένα, επιστημονικά δεδομένα
-  en: research data, scientific data, research data management, data repository
+  en: research data, scientific data
   es: datos de investigación, datos científicos
   et: teadusandmed, uurimisandmed
   fi: tutkimusdata, tutkimusaineisto
@@ -2188,61 +3970,142 @@ research data:
   sk: výskumné údaje, výskumné dáta, vedecké dáta
   sl: raziskovalni podatki, znanstveni podatki
   sv: forskningsdata, vetenskapliga data
-  see: research, dataset, open science
+  see: research, dataset, open science, research data management
+
+research data management:
+  bg: управление на изследователски данни
+  cs: správa výzkumných dat
+  da: forskningsdatamanagement
+  de: Forschungsdatenmanagement
+  el: διαχείριση ερευνητικών δεδομένων
+  en: research data management
+  es: gestión de datos de investigación
+  et: teadusandmete haldus
+  fi: tutkimusdatan hallinta
+  fr: gestion des données de recherche
+  ga: bainistiú sonraí taighde
+  hr: upravljanje istraživačkim podacima
+  hu: kutatási adatkezelés
+  it: gestione dei dati della ricerca
+  lt: mokslinių tyrimų duomenų valdymas
+  lv: pētniecības datu pārvaldība
+  mt: ġestjoni tad-data tar-riċerka
+  nl: onderzoeksdatamanagement
+  pl: zarządzanie danymi badawczymi
+  pt: gestão de dados de investigação
+  ro: gestionarea datelor de cercetare
+  sk: správa výskumných dát
+  sl: ravnanje z raziskovalnimi podatki
+  sv: forskningsdatahantering
+  see: research data
 
 open science:
-  bg: отворена наука, отворен достъп
-  cs: otevřená věda, otevřený přístup
-  da: åben videnskab, open access
-  de: Open Science, Open Access, offene Wissenschaft
-  el: ανοικτή επιστήμη, ανοικτή πρόσβαση
-  en: open science, open access, FAIR data
-  es: ciencia abierta, acceso abierto, open access, open science
-  et: avatud teadus, avatud juurdepääs
-  fi: avoin tiede, avoin julkaiseminen
-  fr: science ouverte, accès ouvert, libre accès, HAL, open access
-  ga: eolaíocht oscailte, rochtain oscailte
-  hr: otvorena znanost, otvoreni pristup
-  hu: nyílt tudomány, nyílt hozzáférés
-  it: scienza aperta, accesso aperto, open access, open science
-  lt: atvirasis mokslas, atviroji prieiga
-  lv: atvērtā zinātne, brīvpieeja, atvērtā piekļuve
-  mt: xjenza miftuħa, aċċess miftuħ
-  nl: open science, open wetenschap, open access
-  pl: otwarta nauka, otwarty dostęp
-  pt: ciência aberta, acesso aberto, open access, open science
-  ro: știință deschisă, acces deschis, open access
-  sk: otvorená veda, otvorený prístup, otvorených vied
-  sl: odprta znanost, odprti dostop
-  sv: öppen vetenskap, öppen tillgång, open access
-  see: research data, scientific publication, open data
+  bg: отворена наука
+  cs: otevřená věda
+  da: åben videnskab
+  de: Open Science, offene Wissenschaft
+  el: ανοικτή επιστήμη
+  en: open science
+  es: ciencia abierta, open science
+  et: avatud teadus
+  fi: avoin tiede
+  fr: science ouverte
+  ga: eolaíocht oscailte
+  hr: otvorena znanost
+  hu: nyílt tudomány
+  it: scienza aperta, open science
+  lt: atvirasis mokslas
+  lv: atvērtā zinātne
+  mt: xjenza miftuħa
+  nl: open science, open wetenschap
+  pl: otwarta nauka
+  pt: ciência aberta, open science
+  ro: știință deschisă
+  sk: otvorená veda, otvorených vied
+  sl: odprta znanost
+  sv: öppen vetenskap
+  see: research data, open access, FAIR data, open data
+
+open access:
+  bg: отворен достъп
+  cs: otevřený přístup
+  da: open access
+  de: Open Access
+  el: ανοικτή πρόσβαση
+  en: open access
+  es: acceso abierto, open access
+  et: avatud juurdepääs
+  fi: avoin julkaiseminen
+  fr: accès ouvert, libre accès, open access
+  ga: rochtain oscailte
+  hr: otvoreni pristup
+  hu: nyílt hozzáférés
+  it: accesso aperto, open access
+  lt: atviroji prieiga
+  lv: brīvpieeja, atvērtā piekļuve
+  mt: aċċess miftuħ
+  nl: open access
+  pl: otwarty dostęp
+  pt: acesso aberto, open access
+  ro: acces deschis, open access
+  sk: otvorený prístup
+  sl: odprti dostop
+  sv: öppen tillgång, open access
+  see: open science
 
 laboratory:
-  bg: лаборатория, експеримент, лабораторен, опит, лабораторни
-  cs: laboratoř, experiment, pokus, laboratorní
-  da: laboratorium, ?forsøg, eksperiment, laboratorier, lab, laboratorieudstyr
-  de: Labor, Laboratorium, Experiment, Laborgeräte
-  el: εργαστήριο, πείραμα, εργαστήρια
-  en: laboratory, lab, experiment
-  es: laboratorio, experimento
-  et: labor, laboratoorium, eksperiment, katse, eksperimendi
-  fi: laboratorio, koeasema, labra
-  fr: laboratoire, expérience scientifique, labo, labos
-  ga: saotharlann, turgnamh, saotharlanna, saotharlainne
-  hr: laboratorij, eksperiment, laboratorijski, pokus
-  hu: laboratórium, labor, kísérlet, laboratóriumok, kísérletek
-  it: laboratorio, esperimento, laboratori
-  lt: laboratorija, eksperimentas
-  lv: laboratorija, eksperiments
-  mt: laboratorju, esperiment
-  nl: laboratorium, lab, experiment, laboratoria, ?proef, labo
-  pl: laboratorium, eksperyment, doświadczenie naukowe, laboratoria, laboratoryjny, laboratoriów
-  pt: laboratório, experiência científica, ?experiências, experimento
-  ro: laborator, experiment
-  sk: laboratórium, experiment, pokus, laboratórny, laboratórií
-  sl: laboratorij, ?poskus, eksperiment, laboratorijski
-  sv: laboratorium, labb, experiment, laboratorier, experimentera
-  see: research, science
+  bg: лаборатория, лабораторен, лабораторни
+  cs: laboratoř, laboratorní
+  da: laboratorium, laboratorier, lab
+  de: Labor, Laboratorium
+  el: εργαστήριο, εργαστήρια
+  en: laboratory, lab
+  es: laboratorio
+  et: labor, laboratoorium
+  fi: laboratorio, labra
+  fr: laboratoire, labo, labos
+  ga: saotharlann, saotharlanna, saotharlainne
+  hr: laboratorij, laboratorijski
+  hu: laboratórium, labor, laboratóriumok
+  it: laboratorio, laboratori
+  lt: laboratorija
+  lv: laboratorija
+  mt: laboratorju
+  nl: laboratorium, lab, laboratoria, labo
+  pl: laboratorium, laboratoria, laboratoryjny, laboratoriów
+  pt: laboratório
+  ro: laborator
+  sk: laboratórium, laboratórny, laboratórií
+  sl: laboratorij, laboratorijski
+  sv: laboratorium, labb, laboratorier
+  see: research, science, scientific experiment
+
+scientific experiment:
+  bg: експеримент, опит
+  cs: experiment, pokus
+  da: ?forsøg, eksperiment
+  de: Experiment
+  el: πείραμα
+  en: experiment
+  es: experimento
+  et: eksperiment, katse, eksperimendi
+  fi: tieteellinen koe
+  fr: expérience scientifique
+  ga: turgnamh
+  hr: eksperiment, pokus
+  hu: kísérlet, kísérletek
+  it: esperimento
+  lt: eksperimentas
+  lv: eksperiments
+  mt: esperiment
+  nl: experiment, ?proef
+  pl: eksperyment, doświadczenie naukowe
+  pt: experiência científica, ?experiências, experimento
+  ro: experiment
+  sk: experiment, pokus
+  sl: ?poskus, eksperiment
+  sv: experiment, experimentera
+  see: laboratory
 
 innovation:
   bg: иновация, иновации, иновативен, иновационен, иноватор, иновативни
@@ -2252,7 +4115,7 @@ innovation:
   el: καινοτομία, καινοτόμος, καινοτομίες
   en: innovation, innovative
   es: innovación, innovador
-  et: innovatsioon, uuendus, uuenduslik, innovatsiooniprojekt, uuenduslikkus, innovaatiline, uuendused
+  et: innovatsioon, uuendus, uuenduslik, uuenduslikkus, innovaatiline, uuendused
   fi: innovaatio, innovatiivinen, innovatiivisen
   fr: innovation, innovant
   ga: nuálaíocht, nuálach, nuálaíochtaí, nuálaíochta
@@ -2263,7 +4126,7 @@ innovation:
   lv: inovācija, inovatīvs, jauninājumi biznesā
   mt: innovazzjoni, innovattiv
   nl: innovatie, innovatief
-  pl: innowacja, innowacje, innowacyjny, innowacyjność, wynalazczość
+  pl: innowacja, innowacje, innowacyjny, innowacyjność
   pt: inovação, inovador, inovações
   ro: inovare, inovație, inovator
   sk: inovácia, inovatívny, inovačný, inovácií
@@ -2276,26 +4139,26 @@ physics:
   cs: fyzika, fyzikální
   da: fysik
   de: Physik, physikalisch
-  el: ?φυσική, φυσικές επιστήμες
-  en: physics, particle physics, physicist
-  es: física, física de partículas
+  el: ?φυσική
+  en: physics, physicist
+  es: física
   et: füüsika, füüsikaline, füüsikalise
   fi: fysiikka, fysikaalinen, fysikaalisen
-  fr: physique, physique des particules, physicien
+  fr: physique, physicien
   ga: fisic
   hr: fizika, fizikalni, fizičar
   hu: fizika, fizikai
-  it: fisica, fisica delle particelle
+  it: fisica
   lt: fizika, fizikinis
   lv: fizika, fizikāls
   mt: fiżika
   nl: natuurkunde, fysica
   pl: fizyka, fizyczny
-  pt: física, física de partículas
-  ro: fizică, fizica particulelor, fizician, fizicieni
+  pt: física
+  ro: fizică, fizician, fizicieni
   sk: fyzika, fyzikálny
   sl: fizika, fizikalen
-  sv: fysik, partikelfysik
+  sv: fysik
   see: science, chemistry, astronomy
 
 chemistry:
@@ -2327,279 +4190,549 @@ chemistry:
 
 mathematics:
   bg: математика, математически
-  cs: matematika, matematický, matika, počítání
+  cs: matematika, matematický, matika
   da: matematik, matematisk
   de: Mathematik, mathematisch
   el: μαθηματικά, μαθηματικός
-  en: mathematics, maths, mathematical, algebra, geometry
-  es: matemáticas, matemático, mates, álgebra, geometría
+  en: mathematics, maths, mathematical
+  es: matemáticas, matemático, mates
   et: matemaatika, matemaatiline, matemaatilise
   fi: matematiikka, matemaattinen, matemaattisen
-  fr: mathématiques, mathématique, maths, mathématicien, géométrie
-  ga: matamaitic, mata, ailgéabar
+  fr: mathématiques, mathématique, maths, mathématicien
+  ga: matamaitic, mata
   hr: matematika, matematički
   hu: matematika, matematikai
-  it: matematica, matematico, algebra, ?geometria
+  it: matematica, matematico
   lt: matematika, matematinis
   lv: matemātika, matemātisks
   mt: matematika, matematiku
   nl: wiskunde, wiskundig
   pl: matematyka, matematyczny, matma
-  pt: matemática, matemático, álgebra, geometria
-  ro: matematică, matematic, mate, algebră, geometrie
-  sk: matematika, matematický, matika, počítanie
+  pt: matemática, matemático
+  ro: matematică, matematic, mate
+  sk: matematika, matematický, matika
   sl: matematika, matematičen
   sv: matematik, matematisk
-  see: science
+  see: science, algebra
+
+algebra:
+  bg: алгебра
+  cs: algebra
+  da: algebra
+  de: Algebra
+  el: άλγεβρα
+  en: algebra
+  es: álgebra
+  et: algebra
+  fi: algebra
+  fr: algèbre
+  ga: ailgéabar
+  hr: algebra
+  hu: algebra
+  it: algebra
+  lt: algebra
+  lv: algebra
+  mt: alġebra
+  nl: algebra
+  pl: algebra
+  pt: álgebra
+  ro: algebră
+  sk: algebra
+  sl: algebra
+  sv: algebra
+  see: mathematics
 
 astronomy:
-  bg: астрономия, ?звезда, телескоп, обсерватория, планети, планетариум
-  cs: astronomie, ?hvězda, dalekohled, planeta, hvězdárna, planetárium, hvězdáren
-  da: astronomi, ?stjerne, teleskop, planeter, stjernehimmel
-  de: Astronomie, ?Stern, Teleskop, Planeten, Sternwarte
-  el: αστρονομία, ?αστέρι, τηλεσκόπιο, πλανήτες
-  en: astronomy, ?star, telescope, ?planet, astronomer
-  es: astronomía, ?estrella, telescopio, astrónomo, planetas, planetario
-  et: astronoomia, ?täht, teleskoop, planeet, tähistaevas, planeedi
-  fi: tähtitiede, ?tähti, teleskooppi, tähdet, planeetta, planeetat, tähtitieteen
-  fr: astronomie, ?étoile, télescope, planète
-  ga: réalteolaíocht, ?réalta, teileascóp, réaltaí, pláinéad, réalteolaíochta
-  hr: astronomija, ?zvijezda, teleskop, planet, zvjezdarnica
-  hu: csillagászat, ?csillag, távcső, bolygó, csillagvizsgáló, csillagászati
-  it: astronomia, ?stella, telescopio, ?pianeti
-  lt: astronomija, ?žvaigždė, teleskopas, planeta, astronomas, ?žvaigždžių
-  lv: astronomija, ?zvaigzne, teleskops, planēta
-  mt: astronomija, ?stilla, teleskopju, stilel, pjaneta
-  nl: astronomie, sterrenkunde, ?ster, telescoop, sterren, planeten, sterrenwacht
-  pl: astronomia, ?gwiazda, teleskop, planety, obserwatorium, astronomiczny, obserwatoria
-  pt: astronomia, ?estrela, telescópio, planetas, planetário
-  ro: astronomie, ?stea, telescop, ?stele, planete
-  sk: astronómia, ?hviezda, ďalekohľad, hvezdáreň, planéta, planetárium, astronómií
-  sl: astronomija, ?zvezda, teleskop, planet, observatorij
-  sv: astronomi, ?stjärna, teleskop, planeter, rymdteleskop
-  see: science, physics, space
+  bg: астрономия
+  cs: astronomie
+  da: astronomi
+  de: Astronomie
+  el: αστρονομία
+  en: astronomy, astronomer
+  es: astronomía, astrónomo
+  et: astronoomia
+  fi: tähtitiede, tähtitieteen
+  fr: astronomie
+  ga: réalteolaíocht, réalteolaíochta
+  hr: astronomija
+  hu: csillagászat, csillagászati
+  it: astronomia
+  lt: astronomija, astronomas
+  lv: astronomija
+  mt: astronomija
+  nl: astronomie, sterrenkunde
+  pl: astronomia, astronomiczny
+  pt: astronomia
+  ro: astronomie
+  sk: astronómia, astronómií
+  sl: astronomija
+  sv: astronomi
+  see: space, star, planet, telescope
+
+star:
+  bg: ?звезда
+  cs: ?hvězda
+  da: ?stjerne
+  de: ?Stern
+  el: ?αστέρι
+  en: ?star
+  es: ?estrella
+  et: ?täht
+  fi: ?tähti, ?tähdet
+  fr: ?étoile
+  ga: ?réalta, ?réaltaí
+  hr: ?zvijezda
+  hu: ?csillag
+  it: ?stella
+  lt: ?žvaigždė, ?žvaigždžių
+  lv: ?zvaigzne
+  mt: ?stilla, ?stilel
+  nl: ?ster, ?sterren
+  pl: ?gwiazda
+  pt: ?estrela
+  ro: ?stea, ?stele
+  sk: ?hviezda
+  sl: ?zvezda
+  sv: ?stjärna
+  see: astronomy
+
+planet:
+  bg: планети
+  cs: planeta
+  da: planeter
+  de: Planeten
+  el: πλανήτες
+  en: ?planet
+  es: planetas
+  et: planeet, planeedi
+  fi: planeetta, planeetat
+  fr: planète
+  ga: pláinéad
+  hr: planet
+  hu: bolygó
+  it: ?pianeti
+  lt: planeta
+  lv: planēta
+  mt: pjaneta
+  nl: planeten
+  pl: planety
+  pt: planetas
+  ro: planete
+  sk: planéta
+  sl: planet
+  sv: planeter
+  see: astronomy
+
+telescope:
+  bg: телескоп
+  cs: dalekohled
+  da: teleskop
+  de: Teleskop
+  el: τηλεσκόπιο
+  en: telescope
+  es: telescopio
+  et: teleskoop
+  fi: teleskooppi
+  fr: télescope
+  ga: teileascóp
+  hr: teleskop
+  hu: távcső
+  it: telescopio
+  lt: teleskopas
+  lv: teleskops
+  mt: teleskopju
+  nl: telescoop
+  pl: teleskop
+  pt: telescópio
+  ro: telescop
+  sk: ďalekohľad
+  sl: teleskop
+  sv: teleskop
+  see: astronomy
+
+astronomical observatory:
+  bg: обсерватория
+  cs: hvězdárna, hvězdáren
+  da: observatorium
+  de: Sternwarte
+  el: αστεροσκοπείο
+  en: astronomical observatory
+  es: observatorio astronómico
+  et: tähetorn
+  fi: tähtitorni
+  fr: observatoire astronomique
+  ga: réadlann
+  hr: zvjezdarnica
+  hu: csillagvizsgáló
+  it: osservatorio astronomico
+  lt: observatorija
+  lv: observatorija
+  mt: osservatorju astronomiku
+  nl: sterrenwacht
+  pl: obserwatorium, obserwatoria
+  pt: observatório astronómico
+  ro: observator astronomic
+  sk: hvezdáreň
+  sl: observatorij
+  sv: observatorium
+  see: astronomy
 
 social sciences:
-  bg: социални науки, обществени науки, социология, политология
-  cs: společenské vědy, sociologie, sociolog, politologie
-  da: samfundsvidenskab, sociologi
-  de: Sozialwissenschaften, Soziologie
-  el: κοινωνικές επιστήμες, κοινωνιολογία, κοινωνιολόγος
-  en: social sciences, sociology, sociologist, political science
-  es: ciencias sociales, sociología, sociólogo, ciencias políticas
-  et: sotsiaalteadused, sotsioloogia
-  fi: yhteiskuntatieteet, sosiologia
-  fr: sciences sociales, sociologie, sociologue, sciences politiques
-  ga: eolaíochtaí sóisialta, socheolaíocht, socheolaíochta
-  hr: društvene znanosti, sociologija, sociolog, politologija, sociolozi
-  hu: társadalomtudomány, szociológia, szociológiai
-  it: scienze sociali, sociologia, scienze politiche
-  lt: socialiniai mokslai, sociologija
-  lv: sociālās zinātnes, socioloģija
-  mt: xjenzi soċjali, soċjoloġija
-  nl: sociale wetenschappen, sociologie
-  pl: nauki społeczne, socjologia, politologia
-  pt: ciências sociais, sociologia, ciências políticas
-  ro: științe sociale, sociologie, științe politice
-  sk: spoločenské vedy, sociológia, politológia, spoločenských vied, sociológií, politológií
-  sl: družbene vede, družboslovje, sociologija, sociolog, politologija
-  sv: samhällsvetenskap, sociologi
-  see: science, survey, humanities
+  bg: социални науки, обществени науки
+  cs: společenské vědy
+  da: samfundsvidenskab
+  de: Sozialwissenschaften
+  el: κοινωνικές επιστήμες
+  en: social sciences
+  es: ciencias sociales
+  et: sotsiaalteadused
+  fi: yhteiskuntatieteet
+  fr: sciences sociales
+  ga: eolaíochtaí sóisialta
+  hr: društvene znanosti
+  hu: társadalomtudomány
+  it: scienze sociali
+  lt: socialiniai mokslai
+  lv: sociālās zinātnes
+  mt: xjenzi soċjali
+  nl: sociale wetenschappen
+  pl: nauki społeczne
+  pt: ciências sociais
+  ro: științe sociale
+  sk: spoločenské vedy, spoločenských vied
+  sl: družbene vede, družboslovje
+  sv: samhällsvetenskap
+  see: science, sociology, political science, humanities
+
+sociology:
+  bg: социология
+  cs: sociologie, sociolog
+  da: sociologi
+  de: Soziologie
+  el: κοινωνιολογία, κοινωνιολόγος
+  en: sociology, sociologist
+  es: sociología, sociólogo
+  et: sotsioloogia
+  fi: sosiologia
+  fr: sociologie, sociologue
+  ga: socheolaíocht, socheolaíochta
+  hr: sociologija, sociolog, sociolozi
+  hu: szociológia, szociológiai
+  it: sociologia
+  lt: sociologija
+  lv: socioloģija
+  mt: soċjoloġija
+  nl: sociologie
+  pl: socjologia
+  pt: sociologia
+  ro: sociologie
+  sk: sociológia, sociológií
+  sl: sociologija, sociolog
+  sv: sociologi
+  see: social sciences
 
 humanities:
-  bg: хуманитарни науки, философия
-  cs: humanitní vědy, filozofie, digital humanities
-  da: humaniora, filosofi
-  de: Geisteswissenschaften, Philosophie, Digital Humanities
-  el: ανθρωπιστικές επιστήμες, φιλοσοφία, φιλόλογος, γλωσσολογία
-  en: humanities, digital humanities, philosophy, philosopher, arts and humanities
-  es: humanidades, humanidades digitales, filosofía, ?letras, filología, filosófico
-  et: humanitaarteadused, filosoofia
-  fi: humanistiset tieteet, filosofia
-  fr: sciences humaines, humanités numériques, philosophie, SHS, lettres classiques
-  ga: daonnachtaí, daonnachtaí digiteacha, fealsúnacht
-  hr: humanističke znanosti, filozofija
-  hu: bölcsészettudomány, humán tudományok, filozófia, filozófiai
-  it: scienze umane, discipline umanistiche, filosofia, lettere e filosofia, digital humanities
-  lt: humanitariniai mokslai, filosofija
-  lv: humanitārās zinātnes, filozofija
-  mt: studji umanistiċi, filosofija
-  nl: geesteswetenschappen, filosofie
-  pl: nauki humanistyczne, filozofia, humanistyka cyfrowa
-  pt: humanidades, humanidades digitais, filosofia, ?letras, filólogo
-  ro: științe umaniste, filosofie, ?litere, filozofie, filologie
-  sk: humanitné vedy, filozofia, humanitných vied, filozofií
-  sl: humanistika, filozofija
-  sv: humaniora, filosofi
-  see: science, social sciences, history
+  bg: хуманитарни науки
+  cs: humanitní vědy
+  da: humaniora
+  de: Geisteswissenschaften
+  el: ανθρωπιστικές επιστήμες
+  en: humanities, arts and humanities
+  es: humanidades, ?letras
+  et: humanitaarteadused
+  fi: humanistiset tieteet
+  fr: sciences humaines, SHS
+  ga: daonnachtaí
+  hr: humanističke znanosti
+  hu: bölcsészettudomány, humán tudományok
+  it: scienze umane, discipline umanistiche, lettere e filosofia
+  lt: humanitariniai mokslai
+  lv: humanitārās zinātnes
+  mt: studji umanistiċi
+  nl: geesteswetenschappen
+  pl: nauki humanistyczne
+  pt: humanidades, ?letras
+  ro: științe umaniste, ?litere
+  sk: humanitné vedy, humanitných vied
+  sl: humanistika
+  sv: humaniora
+  see: social sciences, history, philosophy, digital humanities
+
+philosophy:
+  bg: философия
+  cs: filozofie
+  da: filosofi
+  de: Philosophie
+  el: φιλοσοφία
+  en: philosophy, philosopher
+  es: filosofía, filosófico
+  et: filosoofia
+  fi: filosofia
+  fr: philosophie
+  ga: fealsúnacht
+  hr: filozofija
+  hu: filozófia, filozófiai
+  it: filosofia
+  lt: filosofija
+  lv: filozofija
+  mt: filosofija
+  nl: filosofie
+  pl: filozofia
+  pt: filosofia
+  ro: filosofie, filozofie
+  sk: filozofia, filozofií
+  sl: filozofija
+  sv: filosofi
+  see: humanities
+
+digital humanities:
+  bg: дигитална хуманитаристика
+  cs: digital humanities
+  da: digital humaniora
+  de: Digital Humanities
+  el: ψηφιακές ανθρωπιστικές επιστήμες
+  en: digital humanities
+  es: humanidades digitales
+  et: digihumanitaaria
+  fi: digitaaliset ihmistieteet
+  fr: humanités numériques
+  ga: daonnachtaí digiteacha
+  hr: digitalna humanistika
+  hu: digitális bölcsészet
+  it: digital humanities
+  lt: skaitmeninė humanitarika
+  lv: digitālās humanitārās zinātnes
+  mt: digital humanities
+  nl: digital humanities
+  pl: humanistyka cyfrowa
+  pt: humanidades digitais
+  ro: științe umaniste digitale
+  sk: digital humanities
+  sl: digitalna humanistika
+  sv: digital humaniora
+  see: humanities
 
 social services:
-  bg: социални услуги, социални грижи, социален работник, АСП, социално подпомагане дирекция, социален, социални
-  cs: sociální služby, sociální práce, sociální pracovník, sociální pomoc, sociálka, sociálních služeb, sociálek
-  da: socialforvaltning, sociale ydelser, socialrådgiver, socialt arbejde, socialcenter, socialcentre
+  bg: социални услуги, социални грижи, социално подпомагане дирекция
+  cs: sociální služby, sociální práce, sociální pomoc, sociálka, sociálních služeb, sociálek
+  da: socialforvaltning, socialt arbejde, socialcenter, socialcentre
   de: soziale Dienste, Sozialamt, Sozialarbeit, Sozialdienst
-  el: κοινωνικές υπηρεσίες, κοινωνική εργασία, κοινωνικός λειτουργός, κοινωνική υπηρεσία
-  en: social services, social care, social work, social worker
-  es: servicios sociales, trabajo social, asistente social
-  et: sotsiaalteenused, sotsiaalhoolekanne, sotsiaaltöö, sotsiaalabi, sotsiaaltöötaja, hoolekanne
-  fi: sosiaalipalvelut, sosiaalihuolto, sosiaalityö, sosiaalityöntekijä, sosiaalitoimisto, sossu, hyvinvointialue
-  fr: services sociaux, action sociale, travail social, assistante sociale, CCAS, travailleur social
-  ga: seirbhísí sóisialta, obair shóisialta, oibrí sóisialta, oibrithe sóisialta
-  hr: socijalne usluge, socijalna skrb, socijalni rad, HZSR, socijalni radnik
-  hu: szociális szolgáltatás, szociális ellátás, szociális munka, szociális munkás, családsegítő, szociális iroda
+  el: κοινωνικές υπηρεσίες, κοινωνική εργασία, κοινωνική υπηρεσία
+  en: social services, social care, social work
+  es: servicios sociales, trabajo social
+  et: sotsiaalteenused, sotsiaalhoolekanne, sotsiaaltöö, sotsiaalabi, hoolekanne
+  fi: sosiaalipalvelut, sosiaalihuolto, sosiaalityö, sosiaalitoimisto, sossu
+  fr: services sociaux, action sociale, travail social, CCAS
+  ga: seirbhísí sóisialta, obair shóisialta
+  hr: socijalne usluge, socijalna skrb, socijalni rad
+  hu: szociális szolgáltatás, szociális ellátás, szociális munka, családsegítő, szociális iroda
   it: servizi sociali, assistenza sociale
   lt: socialinės paslaugos, socialinis darbas, socialinė pagalba
-  lv: sociālie pakalpojumi, sociālais dienests, sociālais darbs, sociālais darbinieks, sociālā aprūpe
-  mt: servizzi soċjali, ħidma soċjali, ħaddiem soċjali, social worker, FSWS, Appoġġ
-  nl: sociale diensten, maatschappelijk werk, sociaal domein, wmo, OCMW, maatschappelijk werker
-  pl: usługi społeczne, pomoc społeczna, praca socjalna, MOPS, GOPS, opieka społeczna, pracownik socjalny
-  pt: serviços sociais, ação social, serviço social, assistente social, assistência social, assistentes sociais
-  ro: servicii sociale, asistență socială, DGASPC, serviciu social
-  sk: sociálne služby, sociálna práca, sociálny pracovník, sociálka, sociálnych služieb
-  sl: socialne storitve, socialno varstvo, center za socialno delo, CSD, socialna služba, socialni delavec
-  sv: socialtjänst, socialt arbete, socialsekreterare, socialkontor
-  see: social benefits, nursing care, disability
+  lv: sociālie pakalpojumi, sociālais dienests, sociālais darbs, sociālā aprūpe
+  mt: servizzi soċjali, ħidma soċjali
+  nl: sociale diensten, maatschappelijk werk, sociaal domein, OCMW
+  pl: usługi społeczne, pomoc społeczna, praca socjalna, MOPS, GOPS, opieka społeczna
+  pt: serviços sociais, ação social, serviço social, assistência social
+  ro: servicii sociale, asistență socială, serviciu social
+  sk: sociálne služby, sociálna práca, sociálka, sociálnych služieb
+  sl: socialne storitve, socialno varstvo, center za socialno delo, CSD, socialna služba
+  sv: socialtjänst, socialt arbete, socialkontor
+  see: social benefits, nursing care, disability, social worker
 
 social benefits:
   bg: социални помощи, социално подпомагане, ?обезщетение, целева помощ
-  cs: sociální dávky, příspěvek na bydlení, hmotná nouze, dávky, sociální podpora, příspěvek na péči, sociálních dávek
-  da: kontanthjælp, sociale overførsler, offentlig forsørgelse, kontanthjælpsmodtager, overførselsindkomst, bistandshjælp, ydelse fra kommunen
-  de: Sozialleistungen, Sozialhilfe, Bürgergeld, Grundsicherung, Hartz IV, Sozialhilfeempfänger, Jobcenter
-  el: κοινωνικά επιδόματα, επίδομα, κοινωνική πρόνοια, ΟΠΕΚΑ, ελάχιστο εγγυημένο εισόδημα, ΚΕΑ
-  en: social benefits, welfare, social assistance, ?benefits, welfare benefits, benefit payments, income support
-  es: prestaciones sociales, ayudas sociales, renta mínima, ingreso mínimo vital, IMV, ?prestación
-  et: sotsiaaltoetused, toimetulekutoetus, toetused, toimetulek, sotsiaaltoetus, vajaduspõhine toetus, toimetulekutoetused
-  fi: toimeentulotuki, sosiaalietuudet, sosiaaliturvaetuus, tuet Kelasta, etuudet, Kela, sosiaalituki
-  fr: prestations sociales, aides sociales, RSA, minima sociaux, allocation, prime d'activité, aide sociale légale
+  cs: sociální dávky, dávky, sociální podpora, sociálních dávek
+  da: sociale overførsler, offentlig forsørgelse, overførselsindkomst, ydelse fra kommunen, sociale ydelser
+  de: Sozialleistungen, Sozialhilfe
+  el: κοινωνικά επιδόματα, επίδομα, κοινωνική πρόνοια
+  en: social benefits, welfare, social assistance, ?benefits, welfare benefits, benefit payments
+  es: prestaciones sociales, ayudas sociales, ?prestación
+  et: sotsiaaltoetused, toetused, sotsiaaltoetus, vajaduspõhine toetus
+  fi: sosiaalietuudet, sosiaaliturvaetuus, tuet Kelasta, etuudet, sosiaalituki
+  fr: prestations sociales, aides sociales, allocation, aide sociale légale
   ga: sochair shóisialta, leas sóisialach, liúntas, liúntais, sochair, íocaíocht leasa
-  hr: socijalna pomoć, socijalne naknade, zajamčena minimalna naknada, socijala, socijalna davanja, ZMN
+  hr: socijalna pomoć, socijalne naknade, socijala, socijalna davanja
   hu: szociális segély, szociális támogatás, segély, szociális juttatás, rendszeres támogatás
-  it: prestazioni sociali, sussidi, reddito minimo, reddito di cittadinanza, assegno di inclusione
-  lt: socialinės išmokos, socialinė parama, pašalpa, kompensacijos
-  lv: sociālie pabalsti, sociālā palīdzība, pabalsts, GMI, trūcīgas personas statuss
+  it: prestazioni sociali, sussidi
+  lt: socialinės išmokos, socialinė parama, pašalpa
+  lv: sociālie pabalsti, sociālā palīdzība, pabalsts
   mt: benefiċċji soċjali, għajnuna soċjali, benefiċċji, allowances, sussidju soċjali
-  nl: uitkering, bijstand, sociale uitkeringen, bijstandsuitkering, leefloon, UWV
+  nl: uitkering, sociale uitkeringen
   pl: świadczenia socjalne, zasiłek, świadczenia społeczne, zasiłki, świadczenia, socjal
-  pt: prestações sociais, apoios sociais, rendimento social de inserção, RSI, subsídio social, prestação social, complemento solidário
-  ro: prestații sociale, ajutor social, beneficii sociale, ajutoare sociale, venit minim, VMI, alocații
-  sk: sociálne dávky, hmotná núdza, sociálna pomoc, dávky, sociálna podpora, príspevok na opatrovanie, sociálnych dávok
-  sl: socialni prejemki, socialna pomoč, denarna socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
-  sv: socialbidrag, försörjningsstöd, ekonomiskt bistånd, bidrag från kommunen, soc-bidrag, bidragstagare
-  see: social services, social security, poverty
+  pt: prestações sociais, apoios sociais, subsídio social, prestação social
+  ro: prestații sociale, ajutor social, beneficii sociale, ajutoare sociale, alocații
+  sk: sociálne dávky, sociálna pomoc, dávky, sociálna podpora, sociálnych dávok
+  sl: socialni prejemki, socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
+  sv: socialbidrag, bidrag från kommunen, soc-bidrag
+  see: social services, social security, poverty, minimum income benefit
+
+minimum income benefit:
+  bg: гарантиран минимален доход
+  cs: příspěvek na živobytí
+  da: kontanthjælp, bistandshjælp
+  de: Bürgergeld, Grundsicherung, Hartz IV
+  el: ελάχιστο εγγυημένο εισόδημα, ΚΕΑ
+  en: income support, minimum income benefit
+  es: renta mínima, ingreso mínimo vital, IMV
+  et: toimetulekutoetus, toimetulekutoetused
+  fi: toimeentulotuki
+  fr: RSA, minima sociaux
+  ga: tacaíocht ioncaim
+  hr: zajamčena minimalna naknada, ZMN
+  hu: minimumjövedelem
+  it: reddito minimo, reddito di cittadinanza, assegno di inclusione
+  lt: socialinė pašalpa
+  lv: GMI
+  mt: introjtu minimu
+  nl: bijstand, bijstandsuitkering, leefloon
+  pl: dochód minimalny
+  pt: rendimento social de inserção, RSI
+  ro: venit minim, VMI
+  sk: dávka v hmotnej núdzi
+  sl: denarna socialna pomoč
+  sv: försörjningsstöd, ekonomiskt bistånd
+  see: social benefits
 
 social security:
-  bg: социално осигуряване, социална сигурност, осигуровки, НОИ
-  cs: sociální zabezpečení, sociální pojištění, ČSSZ
+  bg: социално осигуряване, социална сигурност
+  cs: sociální zabezpečení, sociální pojištění
   da: social sikring, socialforsikring
-  de: Sozialversicherung, soziale Sicherung, Sozialversicherungsnummer, SV-Nummer
-  el: κοινωνική ασφάλιση, ΕΦΚΑ, ΙΚΑ, ασφαλιστικές εισφορές, ΑΜΚΑ, ένσημα
-  en: social security, social insurance, social protection, national insurance, social contributions
-  es: seguridad social, protección social, vida laboral, INSS, cotización social
-  et: sotsiaalkindlustus, sotsiaalkaitse, sotsiaalkindlustusamet, sotsiaalmaks, sotsiaalkindlustused, sotsiaalkindlustusameti, sotsiaalmaksu
+  de: Sozialversicherung, soziale Sicherung
+  el: κοινωνική ασφάλιση
+  en: social security, social insurance, social protection, national insurance
+  es: seguridad social, protección social
+  et: sotsiaalkindlustus, sotsiaalkaitse, sotsiaalkindlustused
   fi: sosiaaliturva, sosiaalivakuutus, sosiaalivakuutuksen
-  fr: sécurité sociale, protection sociale, sécu, carte vitale, URSSAF, CPAM, cotisations sociales
+  fr: sécurité sociale, protection sociale, sécu
   ga: slándáil shóisialta, árachas sóisialta, ÁSPC, PRSI
   hr: socijalna sigurnost, socijalno osiguranje
   hu: szociális biztonság, szociális védelem, ?társadalombiztosítás
-  it: previdenza sociale, sicurezza sociale, INPS, contributi previdenziali, previdenza, contributi INPS
-  lt: socialinė apsauga, socialinis draudimas, sodra
-  lv: sociālā apdrošināšana, sociālais nodrošinājums, sociālā aizsardzība, VSAA, sociālās iemaksas
-  mt: sigurtà soċjali, protezzjoni soċjali, bolla, kontribuzzjonijiet soċjali, NI
+  it: previdenza sociale, sicurezza sociale, previdenza
+  lt: socialinė apsauga, socialinis draudimas
+  lv: sociālā apdrošināšana, sociālais nodrošinājums, sociālā aizsardzība
+  mt: sigurtà soċjali, protezzjoni soċjali, NI
   nl: sociale zekerheid, sociale verzekering, sociale bescherming
-  pl: ubezpieczenia społeczne, zabezpieczenie społeczne, ZUS
-  pt: segurança social, proteção social, contribuições sociais, TSU, Segurança Social Direta, previdência social, INSS
-  ro: securitate socială, asigurări sociale, protecție socială, contribuții sociale, CASS, asigurare socială
-  sk: sociálne zabezpečenie, sociálne poistenie, sociálna poisťovňa
+  pl: ubezpieczenia społeczne, zabezpieczenie społeczne
+  pt: segurança social, proteção social, previdência social
+  ro: securitate socială, asigurări sociale, protecție socială, asigurare socială
+  sk: sociálne zabezpečenie, sociálne poistenie
   sl: socialna varnost, socialno zavarovanje, socialna zaščita
-  sv: socialförsäkring, social trygghet, försäkringskassan
-  see: pension, social benefits
+  sv: socialförsäkring, social trygghet
+  see: pension, social benefits, social contributions
 
 pension:
-  bg: пенсия, пенсионер, пенсиониране, пенсионен, пенсионна възраст, пенсионни
-  cs: důchod, důchodce, penze, starobní důchod, důchodový, důchodový věk
-  da: pension, folkepension, pensionist, efterløn, førtidspension, pensionsalder
-  de: Rente, Pension, Rentenversicherung, Rentner, Altersrente, Ruhestand, Rentenalter
-  el: σύνταξη, συνταξιούχος, συνταξιοδότηση, συνταξιοδοτικός
-  en: pension, retirement, pensioner, old-age pension, state pension
-  es: pensión, jubilación, pensionista, jubilado, edad de jubilación
-  et: pension, pensionär, vanaduspension, pensioniiga
-  fi: eläke, eläkeläinen, vanhuuseläke, eläkeikä, kansaneläke, eläkeläisen, eläkeiän
-  fr: pension de retraite, retraite, retraité, âge de retraite, caisse de retraite
-  ga: pinsean, pinsinéir, dul ar scor, pinsin, pinsinéirí
-  hr: mirovina, umirovljenik, umirovljenici, penzija, HZMO, starosna mirovina
-  hu: nyugdíj, nyugdíjas, nyugdíjkorhatár, nyugdíjba menni, öregségi nyugdíj
-  it: pensione, pensionato, pensionamento, andare in pensione, età pensionabile
-  lt: pensija, pensininkas, pensinis amžius
-  lv: pensija, pensionārs
-  mt: pensjoni, pensjonant, irtirar
-  nl: pensioen, AOW, gepensioneerde, pensioenleeftijd, met pensioen
-  pl: emerytura, ?renta, emeryt, emeryci, emerytalny, wiek emerytalny
-  pt: pensão de reforma, ?reforma, pensionista, aposentação, pensões, aposentadoria, idade da reforma
-  ro: pensie, pensionar, pensionare, vârstă de pensionare, casa de pensii, pensii de stat
-  sk: dôchodok, dôchodca, penzia, dôchodcovia, dôchodku, starobný dôchodok, dôchodkový vek
-  sl: pokojnina, upokojenec, upokojenci, upokojitev, ZPIZ, starostna pokojnina, upokojitve
-  sv: pension, pensionär, ålderspension, gå i pension, pensionsålder, pensionärer
-  see: social security, older people
+  bg: пенсия, пенсиониране, пенсионен, пенсионни
+  cs: důchod, penze, starobní důchod, důchodový
+  da: pension, folkepension
+  de: Rente, Pension, Rentenversicherung, Altersrente, Ruhestand
+  el: σύνταξη, συνταξιοδότηση, συνταξιοδοτικός
+  en: pension, retirement, old-age pension, state pension
+  es: pensión, jubilación
+  et: pension, vanaduspension
+  fi: eläke, vanhuuseläke, kansaneläke
+  fr: pension de retraite, retraite
+  ga: pinsean, dul ar scor, pinsin
+  hr: mirovina, penzija, starosna mirovina
+  hu: nyugdíj, nyugdíjba menni, öregségi nyugdíj
+  it: pensione, pensionamento, andare in pensione
+  lt: pensija
+  lv: pensija
+  mt: pensjoni, irtirar
+  nl: pensioen, AOW, met pensioen
+  pl: emerytura, ?renta, emerytalny
+  pt: pensão de reforma, ?reforma, aposentação, pensões, aposentadoria
+  ro: pensie, pensionare, pensii de stat
+  sk: dôchodok, penzia, dôchodku, starobný dôchodok
+  sl: pokojnina, upokojitev, starostna pokojnina, upokojitve
+  sv: pension, ålderspension, gå i pension
+  see: social security, older people, retirement age, retiree
+
+retiree:
+  bg: пенсионер
+  cs: důchodce
+  da: pensionist
+  de: Rentner, Rentnerinnen
+  el: συνταξιούχος
+  en: pensioner, retiree
+  es: pensionista, jubilado
+  et: pensionär
+  fi: eläkeläinen, eläkeläisen
+  fr: personne retraitée
+  ga: pinsinéir, pinsinéirí
+  hr: umirovljenik, umirovljenici
+  hu: nyugdíjas
+  it: pensionato
+  lt: pensininkas
+  lv: pensionārs
+  mt: pensjonant
+  nl: gepensioneerde
+  pl: emeryt, emeryci
+  pt: pensionista
+  ro: pensionar
+  sk: dôchodca, dôchodcovia
+  sl: upokojenec, upokojenci
+  sv: pensionär, pensionärer
+  see: pension
 
 disability:
-  bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, ТЕЛК, инвалиден
-  cs: zdravotní postižení, osoba s postižením, invalidita, postižení, invalida, handicap, ZTP
+  bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, инвалиден
+  cs: zdravotní postižení, osoba s postižením, invalidita, postižení, invalida, handicap
   da: handicap, funktionsnedsættelse, handicappede, invalid
-  de: Behinderung, Menschen mit Behinderung, Schwerbehinderung, behindert, Schwerbehindertenausweis, Inklusion
-  el: αναπηρία, άτομα με αναπηρία, ΑΜΕΑ, αναπηρίες, επίδομα αναπηρίας
+  de: Behinderung, Menschen mit Behinderung, behindert
+  el: αναπηρία, άτομα με αναπηρία, ΑΜΕΑ, αναπηρίες
   en: disability, disabled people, people with disabilities, handicap
-  es: discapacidad, personas con discapacidad, discapacitado, minusvalía, certificado de discapacidad, invalidez, minusválidos
-  et: puue, puudega inimesed, invaliid, puuded, töövõime hindamine, töövõimetoetus, töövõimetoetused
-  fi: vammaisuus, vammaiset, vammaispalvelut, vammainen, liikuntarajoitteinen, invalidi, vammaisuuden
-  fr: handicap, personnes handicapées, MDPH, AAH, invalidité
+  es: discapacidad, personas con discapacidad, discapacitado, minusvalía, invalidez, minusválidos
+  et: puue, puudega inimesed, invaliid, puuded
+  fi: vammaisuus, vammaiset, vammainen, invalidi, vammaisuuden
+  fr: handicap, personnes handicapées, invalidité
   ga: míchumas, daoine faoi mhíchumas, míchumais, daoine míchumasaithe
-  hr: invaliditet, osobe s invaliditetom, invalid, hendikep, osobna invalidnina, invalidska mirovina
-  hu: fogyatékosság, fogyatékos személyek, rokkantság, fogyatékos, rokkant, mozgássérült, fogyatékkal élő
-  it: disabilità, persone con disabilità, invalidità, legge 104, handicap
+  hr: invaliditet, osobe s invaliditetom, invalid, hendikep
+  hu: fogyatékosság, fogyatékos személyek, rokkantság, fogyatékos, rokkant, fogyatékkal élő
+  it: disabilità, persone con disabilità, invalidità, handicap
   lt: negalia, neįgalumas, žmonės su negalia, neįgalieji, invalidas
-  lv: invaliditāte, cilvēki ar invaliditāti, invalīds, VDEĀVK
-  mt: diżabilità, persuni b'diżabilità, diżabbiltà, CRPD
+  lv: invaliditāte, cilvēki ar invaliditāti, invalīds
+  mt: diżabilità, persuni b'diżabilità, diżabbiltà
   nl: handicap, ?beperking, mensen met een beperking, gehandicapt, invalide
-  pl: niepełnosprawność, osoby niepełnosprawne, niepełnosprawni, inwalida, orzeczenie o niepełnosprawności
-  pt: deficiência, pessoas com deficiência, deficiente, invalidez, incapacidade, atestado multiusos
-  ro: dizabilitate, persoane cu dizabilități, handicap, persoană cu handicap, certificat de handicap, invaliditate
-  sk: zdravotné postihnutie, osoby so zdravotným postihnutím, invalidita, postihnutie, invalid, ZŤP, invalidný dôchodok
-  sl: invalidnost, invalidi, osebe z invalidnostjo, hendikep, invalidska pokojnina
-  sv: funktionsnedsättning, funktionshinder, handikapp, funktionshindrad, LSS, funktionsvariation
-  see: accessibility, social services
+  pl: niepełnosprawność, osoby niepełnosprawne, niepełnosprawni, inwalida
+  pt: deficiência, pessoas com deficiência, deficiente, invalidez, incapacidade
+  ro: dizabilitate, persoane cu dizabilități, handicap, persoană cu handicap, invaliditate
+  sk: zdravotné postihnutie, osoby so zdravotným postihnutím, invalidita, postihnutie, invalid, ZŤP
+  sl: invalidnost, invalidi, osebe z invalidnostjo, hendikep
+  sv: funktionsnedsättning, funktionshinder, handikapp, funktionshindrad, funktionsvariation
+  see: accessibility, severe disability, disability card, disability benefit
 
 accessibility:
-  bg: достъпност, достъпна среда, достъп за инвалиди, рампа, достъпен, достъпни
-  cs: bezbariérovost, bezbariérový přístup, přístupnost, bezbariérový, vozíčkář, pro vozíčkáře
+  bg: достъпност, достъпна среда, достъп за инвалиди, достъпен, достъпни
+  cs: bezbariérovost, bezbariérový přístup, přístupnost, bezbariérový, pro vozíčkáře
   da: tilgængelighed, handicapvenlig, kørestolsadgang, kørestolsvenlig
-  de: Barrierefreiheit, barrierefrei, rollstuhlgerecht, behindertengerecht, Rollstuhlrampe, stufenlos
-  el: προσβασιμότητα, προσβάσιμος, ράμπα, πρόσβαση ΑμεΑ
+  de: Barrierefreiheit, barrierefrei, rollstuhlgerecht, behindertengerecht, stufenlos
+  el: προσβασιμότητα, προσβάσιμος, πρόσβαση ΑμεΑ
   en: accessibility, wheelchair accessible, barrier-free, step-free
-  es: accesibilidad, accesible, silla de ruedas, barreras arquitectónicas, movilidad reducida
-  et: ligipääsetavus, ratastool, ligipääs, kaldtee
-  fi: esteettömyys, saavutettavuus, esteetön, esteetön kulku, luiska, esteettömyyden, saavutettavuuden
-  fr: accessibilité, accessible PMR, fauteuil roulant, PMR, accès fauteuil roulant, accessible handicapés, place handicapé
-  ga: inrochtaineacht, cathaoir rothaí, inrochtana, rampa
-  hr: pristupačnost, pristup za invalide, invalidska kolica, pristup kolicima, pristupačan, rampa
-  hu: akadálymentesség, akadálymentesítés, kerekesszék, akadálymentes, kerekesszékes, rámpa
-  it: accessibilità, barriere architettoniche, sedia a rotelle, accessibile, accessibile ai disabili, carrozzina
-  lt: prieinamumas, pritaikymas neįgaliesiems, pandusas, pritaikyta neįgaliesiems
-  lv: piekļūstamība, vides pieejamība, ratiņkrēsls, panduss, pieejama vide
-  mt: aċċessibbiltà, siġġu tar-roti, rampa, aċċessibbli, wheelchair
+  es: accesibilidad, accesible, barreras arquitectónicas
+  et: ligipääsetavus, ligipääs
+  fi: esteettömyys, saavutettavuus, esteetön, esteetön kulku, esteettömyyden, saavutettavuuden
+  fr: accessibilité, accessible PMR, accès fauteuil roulant, accessible handicapés
+  ga: inrochtaineacht, inrochtana
+  hr: pristupačnost, pristup za invalide, pristup kolicima, pristupačan
+  hu: akadálymentesség, akadálymentesítés, akadálymentes
+  it: accessibilità, barriere architettoniche, accessibile, accessibile ai disabili
+  lt: prieinamumas, pritaikymas neįgaliesiems, pritaikyta neįgaliesiems
+  lv: piekļūstamība, vides pieejamība, pieejama vide
+  mt: aċċessibbiltà, aċċessibbli
   nl: toegankelijkheid, rolstoeltoegankelijk, drempelvrij, rolstoelvriendelijk
-  pl: dostępność architektoniczna, dostępność cyfrowa, wózek inwalidzki, dla niepełnosprawnych, podjazd, dostępny dla wózków, dostępność
-  pt: acessibilidade, acessível, cadeira de rodas, acessíveis, barreiras arquitetónicas, mobilidade reduzida, acesso para deficientes
-  ro: accesibilitate, accesibil, scaun rulant, ?rampă, rampe pentru persoane, acces persoane cu dizabilități
-  sk: bezbariérovosť, bezbariérový prístup, prístupnosť, bezbariérový, vozičkár
+  pl: dostępność architektoniczna, dla niepełnosprawnych, dostępny dla wózków, dostępność
+  pt: acessibilidade, acessível, acessíveis, barreiras arquitetónicas, acesso para deficientes
+  ro: accesibilitate, accesibil, acces persoane cu dizabilități
+  sk: bezbariérovosť, bezbariérový prístup, prístupnosť, bezbariérový
   sl: dostopnost, dostop za invalide, dostop za vozičke, brez ovir
-  sv: tillgänglighetsanpassning, rullstolsanpassad, webbtillgänglighet, tillgänglig för rullstol, handikappanpassad, rullstolsramp
-  see: disability
+  sv: tillgänglighetsanpassning, rullstolsanpassad, tillgänglig för rullstol, handikappanpassad
+  see: disability, wheelchair, reduced mobility, digital accessibility
 
 older people:
-  bg: възрастни хора, стари хора, възрастни, стари, трета възраст
+  bg: възрастни хора, стари хора, стари, трета възраст
   cs: senioři, senior, starší lidé, staří lidé
   da: ældre, seniorer, gamle mennesker, ældre borgere
-  de: Senioren, ältere Menschen, Rentnerinnen, Seniorin, Seniorenanteil
+  de: Senioren, ältere Menschen, Seniorin, Seniorenanteil
   el: ηλικιωμένοι, τρίτη ηλικία, γέροι
   en: older people, elderly, seniors, old people, senior citizens
   es: personas mayores, tercera edad, ?mayores, ancianos, mayores de 65
@@ -2623,278 +4756,629 @@ older people:
   see: nursing care, pension
 
 homelessness:
-  bg: бездомност, бездомни хора, кризисен център, бездомник, бездомни
-  cs: bezdomovectví, lidé bez domova, azylový dům, bezdomovec, bezdomovci, noclehárna, nocleháren
-  da: hjemløshed, hjemløse, herberg, hjemløs, hjemløseherberg, bolig til hjemløse
-  de: Obdachlosigkeit, Wohnungslosigkeit, Obdachlosenunterkunft, Wohnungslose, Obdachlose
-  el: αστεγία, άστεγοι, υπνωτήριο
-  en: homelessness, homeless people, homeless shelter, rough sleepers
-  es: sinhogarismo, personas sin hogar, albergue social, sintecho, indigentes, sin techo
-  et: kodutus, kodutud, öömaja
+  bg: бездомност, бездомни хора, бездомник, бездомни
+  cs: bezdomovectví, lidé bez domova, bezdomovec, bezdomovci
+  da: hjemløshed, hjemløse, hjemløs
+  de: Obdachlosigkeit, Wohnungslosigkeit, Wohnungslose, Obdachlose
+  el: αστεγία, άστεγοι
+  en: homelessness, homeless people, rough sleepers
+  es: sinhogarismo, personas sin hogar, sintecho, sin techo
+  et: kodutus, kodutud
   fi: asunnottomuus, asunnottomat, asunnoton, koditon, asunnottomuuden, kodittoman
-  fr: sans abri, sans domicile fixe, SDF, hébergement d'urgence, 115
+  fr: sans abri, sans domicile fixe, SDF
   ga: easpa dídine, daoine gan dídean, gan dídean
-  hr: beskućništvo, beskućnici, prihvatilište, beskućnik
-  hu: hajléktalanság, hajléktalan, hajléktalanszálló, hajléktalanok
-  it: senzatetto, senza fissa dimora, ?dormitorio, clochard, barbone, senza dimora
-  lt: benamystė, benamiai, nakvynės namai
-  lv: bezpajumtniecība, bezpajumtnieki, patversme, naktspatversme
-  mt: persuni bla dar, nuqqas ta' dar, homeless, shelter għal persuni
-  nl: dakloosheid, dakloos, thuisloos, daklozen, daklozenopvang, thuislozen
-  pl: bezdomność, osoby bezdomne, noclegownia, bezdomni
-  pt: sem abrigo, pessoas sem abrigo, morador de rua, desalojados
+  hr: beskućništvo, beskućnici, beskućnik
+  hu: hajléktalanság, hajléktalan, hajléktalanok
+  it: senzatetto, senza fissa dimora, clochard, barbone, senza dimora
+  lt: benamystė, benamiai
+  lv: bezpajumtniecība, bezpajumtnieki
+  mt: persuni bla dar, nuqqas ta' dar, homeless
+  nl: dakloosheid, dakloos, thuisloos, daklozen, thuislozen
+  pl: bezdomność, osoby bezdomne, bezdomni
+  pt: sem abrigo, pessoas sem abrigo, morador de rua
   ro: persoane fără adăpost, oamenii străzii, oameni fără adăpost, om al străzii
-  sk: bezdomovectvo, ľudia bez domova, nocľaháreň, bezdomovec, bezdomovci, nocľahárne
-  sl: brezdomstvo, brezdomci, zavetišče za brezdomce, brezdomec
-  sv: hemlöshet, hemlösa, härbärge, hemlös, uteliggare, bostadslösa
-  see: poverty, social housing
+  sk: bezdomovectvo, ľudia bez domova, bezdomovec, bezdomovci
+  sl: brezdomstvo, brezdomci, brezdomec
+  sv: hemlöshet, hemlösa, hemlös, uteliggare, bostadslösa
+  see: poverty, social housing, shelter for the homeless
+
+shelter for the homeless:
+  bg: приют за бездомни
+  cs: azylový dům, noclehárna, nocleháren
+  da: herberg, hjemløseherberg
+  de: Obdachlosenunterkunft
+  el: υπνωτήριο
+  en: homeless shelter
+  es: albergue social
+  et: öömaja
+  fi: ensisuoja
+  fr: hébergement d'urgence
+  ga: brú do dhaoine gan dídean
+  hr: prihvatilište
+  hu: hajléktalanszálló
+  it: ?dormitorio
+  lt: nakvynės namai
+  lv: patversme, naktspatversme
+  mt: shelter għal persuni
+  nl: daklozenopvang
+  pl: noclegownia
+  pt: albergue para sem-abrigo
+  ro: adăpost de noapte
+  sk: nocľaháreň, nocľahárne
+  sl: zavetišče za brezdomce
+  sv: härbärge
+  see: homelessness
 
 child protection:
-  bg: закрила на детето, приемна грижа, осиновяване, дом за деца, приемно семейство, осиновявам
-  cs: ochrana dětí, pěstounská péče, adopce, dětský domov, pěstouni, adoptovat, OSPOD
-  da: børnebeskyttelse, anbragte børn, adoption, plejefamilie, plejebarn, underretning, plejebørn
-  de: Kinderschutz, Jugendamt, Jugendhilfe, Pflegefamilie, Pflegekinder
-  el: παιδική προστασία, αναδοχή, υιοθεσία, αναδοχή παιδιών, κακοποίηση παιδιών
-  en: child protection, foster care, adoption, child welfare, adopt a child, foster parents, orphan
-  es: protección de menores, acogimiento familiar, adopción, adoptar, familia de acogida, menores tutelados, acogida de menores
-  et: lastekaitse, hoolduspere, lapsendamine, kasupere, lapsendama, lastekaitsespetsialist, lapsendamise
-  fi: lastensuojelu, sijaishuolto, adoptio, sijaisperhe, huostaanotto, lastensuojeluilmoitus, sijaishuollon
-  fr: protection de l'enfance, aide sociale à l'enfance, adoption, ASE, enfance en danger, orphelin, famille d'accueil
-  ga: cosaint leanaí, cúram altrama, uchtáil, uchtaigh, Tusla, uchtála
-  hr: zaštita djece, udomiteljstvo, posvojenje, dječji dom, udomitelji, posvojiti, usvajanje
-  hu: gyermekvédelem, nevelőszülő, örökbefogadás, örökbe fogadni, gyámhivatal, gyermekotthon, gyermekvédelmi
-  it: tutela dei minori, affidamento familiare, ?adozione, ?adottare, minori non accompagnati, affido
-  lt: vaiko teisių apsauga, ?globa, įvaikinimas, vaiko globa, įvaikinti
-  lv: bāriņtiesa, bērnu tiesību aizsardzība, adopcija, adoptēt, audžuģimene
-  mt: protezzjoni tat-tfal, adozzjoni, fostering, addotta, fosters, foster care, trabi abbandunati
-  nl: jeugdzorg, kinderbescherming, pleegzorg, adoptie, pleegkinderen, pleeggezin, jeugdhulp
-  pl: ochrona dzieci, piecza zastępcza, adopcja, rodzina zastępcza, dom dziecka, adoptować
-  pt: proteção de crianças, acolhimento familiar, adoção, CPCJ, adotar, família de acolhimento, crianças em risco
-  ro: protecția copilului, asistență maternală, adopție, copii abandonați, ?plasament, orfelinat
-  sk: ochrana detí, pestúnska starostlivosť, adopcia, detský domov, pestúni, adoptovať, adopcií
-  sl: zaščita otrok, rejništvo, posvojitev, dom za otroke, rejnik, posvojitve
-  sv: barnskydd, familjehem, adoption, fosterhem, fosterbarn, orosanmälan
-  see: child, social services
+  bg: закрила на детето
+  cs: ochrana dětí
+  da: børnebeskyttelse
+  de: Kinderschutz, Jugendhilfe
+  el: παιδική προστασία
+  en: child protection, child welfare
+  es: protección de menores
+  et: lastekaitse
+  fi: lastensuojelu
+  fr: protection de l'enfance, aide sociale à l'enfance, ASE, enfance en danger
+  ga: cosaint leanaí
+  hr: zaštita djece
+  hu: gyermekvédelem, gyermekvédelmi
+  it: tutela dei minori
+  lt: vaiko teisių apsauga
+  lv: bērnu tiesību aizsardzība
+  mt: protezzjoni tat-tfal
+  nl: jeugdzorg, kinderbescherming, jeugdhulp
+  pl: ochrona dzieci
+  pt: proteção de crianças, crianças em risco
+  ro: protecția copilului
+  sk: ochrana detí
+  sl: zaščita otrok
+  sv: barnskydd
+  see: social services, fostering, child adoption, children's home
+
+fostering:
+  bg: приемна грижа, приемно семейство
+  cs: pěstounská péče, pěstouni
+  da: plejefamilie, plejebarn, plejebørn
+  de: Pflegefamilie, Pflegekinder
+  el: αναδοχή, αναδοχή παιδιών
+  en: foster care, foster parents
+  es: acogimiento familiar, familia de acogida, acogida de menores
+  et: hoolduspere, kasupere
+  fi: sijaishuolto, sijaisperhe, sijaishuollon
+  fr: famille d'accueil
+  ga: cúram altrama
+  hr: udomiteljstvo, udomitelji
+  hu: nevelőszülő
+  it: affidamento familiare, affido
+  lt: ?globa, vaiko globa
+  lv: audžuģimene
+  mt: fostering, fosters, foster care
+  nl: pleegzorg, pleegkinderen, pleeggezin
+  pl: piecza zastępcza, rodzina zastępcza
+  pt: acolhimento familiar, família de acolhimento
+  ro: asistență maternală, ?plasament
+  sk: pestúnska starostlivosť, pestúni
+  sl: rejništvo, rejnik
+  sv: familjehem, fosterhem, fosterbarn
+  see: child protection
+
+child adoption:
+  bg: осиновяване, осиновявам
+  cs: adopce, adoptovat
+  da: adoption, adoptere
+  de: Adoption, adoptieren
+  el: υιοθεσία
+  en: adoption, adopt a child
+  es: adopción, adoptar
+  et: lapsendamine, lapsendama, lapsendamise
+  fi: adoptio, adoptoida
+  fr: adoption
+  ga: uchtáil, uchtaigh, uchtála, uchtú, uchtaithe
+  hr: posvojenje, posvojiti, usvajanje
+  hu: örökbefogadás, örökbe fogadni
+  it: ?adozione, ?adottare
+  lt: įvaikinimas, įvaikinti
+  lv: adopcija, adoptēt
+  mt: adozzjoni, addotta
+  nl: adoptie, adopteren
+  pl: adopcja, adoptować
+  pt: adoção, adotar
+  ro: adopție
+  sk: adopcia, adoptovať, adopcií
+  sl: posvojitev, posvojitve
+  sv: adoption, adoptera
+  see: child protection
 
 volunteering:
   bg: доброволчество, доброволец, доброволци, доброволен, доброволческа кауза, доброволни
-  cs: dobrovolnictví, dobrovolník, dobrovolníci, dobrovolný, pomáhat
-  da: frivilligt arbejde, frivillig, frivilligcenter, blive frivillig, frivilligcentre
-  de: Ehrenamt, Freiwilligenarbeit, Freiwillige, bürgerschaftliches Engagement, Freiwilligendienst, freiwillig helfen, Ehrenamtliche
+  cs: dobrovolnictví, dobrovolník, dobrovolníci, dobrovolný
+  da: frivilligt arbejde, frivillig, blive frivillig
+  de: Ehrenamt, Freiwilligenarbeit, Freiwillige, bürgerschaftliches Engagement, freiwillig helfen, Ehrenamtliche
   el: εθελοντισμός, εθελοντής, εθελοντικός, εθελοντική εργασία
   en: volunteering, volunteer, voluntary work, charity work
   es: voluntariado, voluntario, hacer voluntariado, voluntarios
   et: vabatahtlik tegevus, vabatahtlik
-  fi: vapaaehtoistyö, vapaaehtoinen, vapaaehtoiset, vapaaehtoistoiminta, talkoot
-  fr: bénévolat, bénévole, volontariat, service civique, volontaire, faire du bénévolat
+  fi: vapaaehtoistyö, vapaaehtoinen, vapaaehtoiset, vapaaehtoistoiminta
+  fr: bénévolat, bénévole, volontariat, volontaire, faire du bénévolat
   ga: obair dheonach, oibrí deonach, oibrithe deonacha, deonach, saorálaithe
   hr: volontiranje, volonter, volontirati, dobrovoljac, dobrovoljca
   hu: önkéntesség, önkéntes, önkéntes munka, önkénteskedés
-  it: volontariato, volontario, servizio civile, fare volontariato
+  it: volontariato, volontario, fare volontariato
   lt: savanorystė, savanoris
   lv: brīvprātīgais darbs, brīvprātīgais, brīvprātīgie
   mt: volontarjat, voluntier
   nl: vrijwilligerswerk, vrijwilliger, vrijwillig
-  pl: wolontariat, wolontariusz, pomagać
+  pl: wolontariat, wolontariusz
   pt: voluntariado, voluntário, fazer voluntariado
   ro: voluntariat, voluntar, fac voluntariat
-  sk: dobrovoľníctvo, dobrovoľník, dobrovoľníci, dobrovoľný, pomáhať
-  sl: prostovoljstvo, prostovoljec, prostovoljci, prostovoljno, pomagati
+  sk: dobrovoľníctvo, dobrovoľník, dobrovoľníci, dobrovoľný
+  sl: prostovoljstvo, prostovoljec, prostovoljci, prostovoljno
   sv: volontärarbete, ideellt arbete, volontär, frivilligarbete, frivilliga, volontärer
   see: association
 
 association:
-  bg: сдружение, неправителствена организация, НПО, фондация, асоциация, сдружения, благотворителна организация
-  cs: spolek, nezisková organizace, nadace, spolky, neziskovky, nadační, NNO
-  da: forening, frivillig organisation, NGO, velgørende forening, foreningsliv
-  de: Verein, gemeinnützige Organisation, Stiftung, ?Verband, NGO, gemeinnütziger Verein, Vereinsregister, Vereinsverzeichnis
-  el: σύλλογος, μη κυβερνητική οργάνωση, ΜΚΟ, ?ίδρυμα, σωματείο, οργάνωση, ΜΚΟ οργάνωση
-  en: ?association, NGO, charity, ?foundation, NGOs, voluntary organisation
-  es: asociación, ONG, entidad sin ánimo de lucro, fundación, asociaciones, ONGs, entidades sociales, entidades ciudadanas, registro de asociaciones
-  et: mittetulundusühing, MTÜ, vabaühendus, sihtasutus, ühing, selts
-  fi: yhdistys, järjestö, kansalaisjärjestö, säätiö, yhdistykset, ?seura
-  fr: ?association, ONG, association loi 1901, fondation, loi 1901
-  ga: cumann, eagraíocht neamhrialtasach, carthanas, cumainn, carthanais, eagraíochtaí, eagraíocht
-  hr: udruga, nevladina organizacija, zaklada, humanitarna organizacija
-  hu: egyesület, civil szervezet, alapítvány, egyesületek, civil szervezetek, civilek
-  it: ?associazione, ONG, terzo settore, fondazione, onlus, albo associazioni, associazionismo, associazioni di promozione sociale, organizzazioni di volontariato
-  lt: asociacija, nevyriausybinė organizacija, NVO, labdara, draugija
-  lv: biedrība, nevalstiskā organizācija, NVO, nodibinājums, ?fonds
-  mt: għaqda, għaqda mhux governattiva, NGO, fondazzjoni, NGOs, organizzazzjoni, assoċjazzjoni
-  nl: vereniging, stichting, ngo, goed doel, vzw
-  pl: stowarzyszenie, organizacja pozarządowa, NGO, fundacja, OPP, instytucja charytatywna
-  pt: associação, ONG, fundação, IPSS, associações, fundações, ONGs
-  ro: asociație, ONG, fundație, organizație neguvernamentală, asociații, ONG-uri, organizații neguvernamentale
-  sk: občianske združenie, mimovládna organizácia, nadácia, nezisková organizácia, združenie, mimovládka, neziskovka
-  sl: društvo, nevladna organizacija, NVO, ?ustanova, fundacija, humanitarna organizacija, društev
-  sv: förening, ideell organisation, stiftelse, föreningsregister, ideella föreningar
-  see: volunteering
+  bg: сдружение, асоциация, сдружения
+  cs: spolek, spolky
+  da: forening, frivillig organisation, foreningsliv
+  de: Verein, ?Verband, gemeinnütziger Verein
+  el: σύλλογος, σωματείο
+  en: ?association, voluntary organisation
+  es: asociación, asociaciones, entidades sociales, entidades ciudadanas
+  et: mittetulundusühing, MTÜ, ühing, selts
+  fi: yhdistys, järjestö, yhdistykset, ?seura
+  fr: ?association, association loi 1901, loi 1901
+  ga: cumann, cumainn
+  hr: udruga
+  hu: egyesület, egyesületek
+  it: ?associazione, associazionismo, organizzazioni di volontariato
+  lt: asociacija, draugija
+  lv: biedrība
+  mt: għaqda, assoċjazzjoni
+  nl: vereniging, vzw
+  pl: stowarzyszenie
+  pt: associação, associações
+  ro: asociație, asociații
+  sk: občianske združenie, združenie
+  sl: društvo, društev
+  sv: förening, ideell organisation, ideella föreningar
+  see: volunteering, NGO, foundation, non-profit
+
+NGO:
+  bg: неправителствена организация, НПО
+  cs: nevládní organizace, NNO
+  da: NGO
+  de: NGO, Nichtregierungsorganisation
+  el: μη κυβερνητική οργάνωση, ΜΚΟ, ΜΚΟ οργάνωση
+  en: NGO, NGOs, non-governmental organisation
+  es: ONG, ONGs
+  et: vabaühendus
+  fi: kansalaisjärjestö
+  fr: ONG
+  ga: eagraíocht neamhrialtasach
+  hr: nevladina organizacija
+  hu: civil szervezet, civil szervezetek, civilek
+  it: ONG
+  lt: nevyriausybinė organizacija, NVO
+  lv: nevalstiskā organizācija, NVO
+  mt: għaqda mhux governattiva, NGO, NGOs
+  nl: ngo
+  pl: organizacja pozarządowa, NGO
+  pt: ONG, ONGs
+  ro: ONG, organizație neguvernamentală, ONG-uri, organizații neguvernamentale
+  sk: mimovládna organizácia, mimovládka
+  sl: nevladna organizacija, NVO
+  sv: icke-statlig organisation
+  see: association
+
+foundation:
+  bg: фондация
+  cs: nadace, nadační
+  da: almennyttig fond
+  de: Stiftung
+  el: ?ίδρυμα
+  en: ?foundation
+  es: fundación
+  et: sihtasutus
+  fi: säätiö
+  fr: fondation
+  ga: fondúireacht
+  hr: zaklada
+  hu: alapítvány
+  it: fondazione
+  lt: labdaros fondas
+  lv: nodibinājums, ?fonds
+  mt: fondazzjoni
+  nl: stichting
+  pl: fundacja
+  pt: fundação, fundações
+  ro: fundație
+  sk: nadácia
+  sl: ?ustanova, fundacija
+  sv: stiftelse
+  see: association
 
 gender equality:
-  bg: равенство между половете, равнопоставеност, равноправие, феминизъм
-  cs: rovnost pohlaví, genderová rovnost, rovné příležitosti, rovnoprávnost, rovnost žen, feminismus
-  da: ligestilling, kønsligestilling, ligestillet, køn, ligeret
-  de: Gleichstellung, Gleichberechtigung, Gender, Gleichstellungsbeauftragte, Frauenquote
-  el: ισότητα των φύλων, ?φύλο, έμφυλη ισότητα, ίσες ευκαιρίες
-  en: gender equality, gender, equal opportunities, women's rights, ?equality, feminism, sexism
-  es: igualdad de género, igualdad de oportunidades, género, ?igualdad, feminismo, igualdad entre hombres, machismo
-  et: sooline võrdõiguslikkus, võrdne kohtlemine, võrdõiguslikkus, soolõime
-  fi: sukupuolten tasa-arvo, tasa-arvo, tasa-arvoinen, naisten asema, tasa-arvoisen
-  fr: égalité femmes-hommes, égalité des sexes, parité, égalité hommes-femmes, féminisme, sexisme
+  bg: равенство между половете, равнопоставеност, равноправие
+  cs: rovnost pohlaví, genderová rovnost, rovnoprávnost, rovnost žen
+  da: ligestilling, kønsligestilling, ligestillet, ligeret
+  de: Gleichstellung, Gleichberechtigung
+  el: ισότητα των φύλων, έμφυλη ισότητα
+  en: gender equality, ?equality
+  es: igualdad de género, ?igualdad, igualdad entre hombres
+  et: sooline võrdõiguslikkus, võrdõiguslikkus, soolõime
+  fi: sukupuolten tasa-arvo, tasa-arvo, tasa-arvoinen, tasa-arvoisen
+  fr: égalité femmes-hommes, égalité des sexes, parité, égalité hommes-femmes
   ga: comhionannas inscne, comhionannas, comhionannais
-  hr: rodna ravnopravnost, ravnopravnost spolova, ravnopravnost, feminizam
-  hu: nemek közötti egyenlőség, esélyegyenlőség, egyenlő bánásmód, nemek egyenlősége
-  it: parità di genere, pari opportunità, uguaglianza di genere, ?parità, uguaglianza uomo donna, femminismo
-  lt: lyčių lygybė, lygios galimybės, lygybė
-  lv: dzimumu līdztiesība, vienlīdzīgas iespējas
+  hr: rodna ravnopravnost, ravnopravnost spolova, ravnopravnost
+  hu: nemek közötti egyenlőség, nemek egyenlősége
+  it: parità di genere, uguaglianza di genere, ?parità, uguaglianza uomo donna
+  lt: lyčių lygybė, lygybė
+  lv: dzimumu līdztiesība
   mt: ugwaljanza bejn is-sessi, ugwaljanza
-  nl: gendergelijkheid, emancipatie, gelijke kansen, gelijkheid man vrouw, gender, vrouwenemancipatie
-  pl: równość płci, równouprawnienie, równe szanse, równość, parytet, feminizm
-  pt: igualdade de género, igualdade de oportunidades, ?igualdade, feminismo, machismo, igualdade entre homens
-  ro: egalitate de gen, egalitate de șanse, feminism, egalitate între sexe
-  sk: rodová rovnosť, rovnosť príležitostí, rovnoprávnosť, feminizmus
-  sl: enakost spolov, enake možnosti, enakopravnost, feminizem
-  sv: jämställdhet, könsfördelning, genus
-  see: discrimination
+  nl: gendergelijkheid, emancipatie, gelijkheid man vrouw, vrouwenemancipatie
+  pl: równość płci, równouprawnienie, równość
+  pt: igualdade de género, ?igualdade, igualdade entre homens
+  ro: egalitate de gen, egalitate între sexe
+  sk: rodová rovnosť, rovnoprávnosť
+  sl: enakost spolov, enakopravnost
+  sv: jämställdhet
+  see: discrimination, equal opportunities, feminism
+
+equal opportunities:
+  bg: равни възможности
+  cs: rovné příležitosti
+  da: chancelighed
+  de: Chancengleichheit
+  el: ίσες ευκαιρίες
+  en: equal opportunities
+  es: igualdad de oportunidades
+  et: võrdsed võimalused
+  fi: yhtäläiset mahdollisuudet
+  fr: égalité des chances
+  ga: comhdheiseanna
+  hr: jednake mogućnosti
+  hu: esélyegyenlőség
+  it: pari opportunità
+  lt: lygios galimybės
+  lv: vienlīdzīgas iespējas
+  mt: opportunitajiet indaqs
+  nl: gelijke kansen
+  pl: równe szanse
+  pt: igualdade de oportunidades
+  ro: egalitate de șanse
+  sk: rovnosť príležitostí
+  sl: enake možnosti
+  sv: lika möjligheter
+  see: gender equality
+
+feminism:
+  bg: феминизъм
+  cs: feminismus
+  da: feminisme
+  de: Feminismus
+  el: φεμινισμός
+  en: feminism
+  es: feminismo
+  et: feminism
+  fi: feminismi
+  fr: féminisme
+  ga: feimineachas
+  hr: feminizam
+  hu: feminizmus
+  it: femminismo
+  lt: feminizmas
+  lv: feminisms
+  mt: femminiżmu
+  nl: feminisme
+  pl: feminizm
+  pt: feminismo
+  ro: feminism
+  sk: feminizmus
+  sl: feminizem
+  sv: feminism
+  see: gender equality
 
 discrimination:
-  bg: дискриминация, расизъм, расист, дискриминационен, дискриминационни
-  cs: diskriminace, rasismus, rasista, diskriminační
-  da: diskrimination, forskelsbehandling, racisme, diskriminere, racist
-  de: Diskriminierung, Antidiskriminierung, Rassismus, diskriminiert, Rassist
-  el: διακρίσεις, ρατσισμός, ρατσιστικός
-  en: discrimination, racism, anti-discrimination, racist, antisemitism, homophobia
-  es: discriminación, racismo, racista, xenofobia, homofobia, discriminaciones
-  et: diskrimineerimine, rassism, ahistamine, diskrimineerimise, ahistamise
-  fi: syrjintä, yhdenvertaisuus, rasismi, syrjiä, rasisti, syrjivä, yhdenvertaisuuden
-  fr: discrimination, lutte contre les discriminations, racisme, raciste, antisémitisme
-  ga: idirdhealú, ciníochas, idirdhealaithe, ciníochais
-  hr: diskriminacija, rasizam, rasist, diskriminirati
-  hu: diszkrimináció, hátrányos megkülönböztetés, rasszizmus, megkülönböztetés, rasszista
-  it: discriminazione, razzismo, razzista, omofobia
-  lt: diskriminacija, rasizmas
-  lv: diskriminācija, rasisms
-  mt: diskriminazzjoni, razziżmu
-  nl: discriminatie, racisme, discrimineren, racist, gelijke behandeling
-  pl: dyskryminacja, rasizm, rasistowski, dyskryminować, nietolerancja, rasistowskiego
-  pt: discriminação, racismo, racista, xenofobia, homofobia, discriminações
-  ro: discriminare, rasism, rasist, CNCD, homofobie
-  sk: diskriminácia, rasizmus, rasista, diskriminačný, diskriminácií
-  sl: diskriminacija, rasizem, rasist, diskriminirati
-  sv: diskriminering, rasism, diskriminera, rasist
-  see: gender equality, minority
+  bg: дискриминация, дискриминационен, дискриминационни
+  cs: diskriminace, diskriminační
+  da: diskrimination, forskelsbehandling, diskriminere
+  de: Diskriminierung, Antidiskriminierung, diskriminiert
+  el: διακρίσεις
+  en: discrimination, anti-discrimination
+  es: discriminación, discriminaciones
+  et: diskrimineerimine, diskrimineerimise
+  fi: syrjintä, syrjiä, syrjivä
+  fr: discrimination, lutte contre les discriminations
+  ga: idirdhealú, idirdhealaithe
+  hr: diskriminacija, diskriminirati
+  hu: diszkrimináció, hátrányos megkülönböztetés, megkülönböztetés
+  it: discriminazione
+  lt: diskriminacija
+  lv: diskriminācija
+  mt: diskriminazzjoni
+  nl: discriminatie, discrimineren
+  pl: dyskryminacja, dyskryminować
+  pt: discriminação, discriminações
+  ro: discriminare
+  sk: diskriminácia, diskriminačný, diskriminácií
+  sl: diskriminacija, diskriminirati
+  sv: diskriminering, diskriminera
+  see: gender equality, minority, racial discrimination
+
+racial discrimination:
+  bg: расизъм, расист
+  cs: rasismus, rasista
+  da: racisme, racist
+  de: Rassismus, Rassist
+  el: ρατσισμός, ρατσιστικός
+  en: racism, racist
+  es: racismo, racista
+  et: rassism
+  fi: rasismi, rasisti
+  fr: racisme, raciste
+  ga: ciníochas, ciníochais
+  hr: rasizam, rasist
+  hu: rasszizmus, rasszista
+  it: razzismo, razzista
+  lt: rasizmas
+  lv: rasisms
+  mt: razziżmu
+  nl: racisme, racist
+  pl: rasizm, rasistowski, rasistowskiego
+  pt: racismo, racista
+  ro: rasism, rasist
+  sk: rasizmus, rasista
+  sl: rasizem, rasist
+  sv: rasism, rasist
+  see: discrimination
 
 minority:
-  bg: малцинство, етническа група, роми, етнически
-  cs: národnostní menšina, menšina, romové, národnostní
+  bg: малцинство
+  cs: národnostní menšina, menšina, národnostní
   da: mindretal, minoritet, etnisk minoritet
-  de: Minderheit, ethnische Gruppe, Sinti und Roma
-  el: μειονότητα, εθνοτική ομάδα, ρομά
-  en: minority, ethnic group, ethnicity, roma people, ethnic minorities
-  es: minoría, minoría étnica, pueblo gitano, gitanos
-  et: vähemusrahvus, rahvusvähemus, ?rahvus
-  fi: vähemmistö, etninen ryhmä, romanit
-  fr: minorité, groupe ethnique, gens du voyage
-  ga: mionlach, grúpa eitneach, an lucht siúil
-  hr: nacionalna manjina, manjina, romi
-  hu: kisebbség, nemzetiség, romák
-  it: minoranza, gruppo etnico, minoranza linguistica, minoranze
-  lt: tautinė mažuma, mažuma, tautybė
-  lv: minoritāte, mazākumtautība, etniskā piederība
-  mt: minoranza, grupp etniku
-  nl: minderheid, etnische groep, etniciteit
-  pl: mniejszość narodowa, mniejszość etniczna, mniejszość, romowie
-  pt: minoria, grupo étnico, minoria étnica, ciganos, comunidade cigana
-  ro: minoritate, minorități naționale, etnie, romi, rom, rromi, minorități etnice
-  sk: národnostná menšina, menšina, národnosť, rómovia, národnostný
-  sl: manjšina, narodna manjšina, narodnost, romi
-  sv: minoritet, nationell minoritet, etnisk grupp
-  see: discrimination, population
+  de: Minderheit
+  el: μειονότητα
+  en: minority, ethnic minorities
+  es: minoría, minoría étnica
+  et: vähemusrahvus, rahvusvähemus
+  fi: vähemmistö
+  fr: minorité
+  ga: mionlach
+  hr: nacionalna manjina, manjina
+  hu: kisebbség, nemzetiség
+  it: minoranza, minoranze
+  lt: tautinė mažuma, mažuma
+  lv: minoritāte, mazākumtautība
+  mt: minoranza
+  nl: minderheid
+  pl: mniejszość narodowa, mniejszość etniczna, mniejszość
+  pt: minoria, minoria étnica
+  ro: minoritate, minorități naționale, minorități etnice
+  sk: národnostná menšina, menšina, národnostný
+  sl: manjšina, narodna manjšina
+  sv: minoritet, nationell minoritet
+  see: discrimination, population, Roma people, ethnic group
+
+ethnic group:
+  bg: етническа група, етнически
+  cs: etnická skupina
+  da: etnisk gruppe
+  de: ethnische Gruppe
+  el: εθνοτική ομάδα
+  en: ethnic group, ethnicity
+  es: grupo étnico
+  et: ?rahvus
+  fi: etninen ryhmä
+  fr: groupe ethnique
+  ga: grúpa eitneach
+  hr: etnička skupina
+  hu: etnikai csoport
+  it: gruppo etnico
+  lt: tautybė
+  lv: etniskā piederība
+  mt: grupp etniku
+  nl: etnische groep, etniciteit
+  pl: grupa etniczna
+  pt: grupo étnico
+  ro: etnie
+  sk: národnosť
+  sl: narodnost
+  sv: etnisk grupp
+  see: minority
 
 domestic violence:
-  bg: домашно насилие, насилие над жени, насилие в семейството, насилие
-  cs: domácí násilí, násilí na ženách, násilí v rodině, týrání
+  bg: домашно насилие, насилие в семейството
+  cs: domácí násilí, násilí v rodině
   da: vold i hjemmet, partnervold
-  de: häusliche Gewalt, Gewalt gegen Frauen, Frauenhaus
-  el: ενδοοικογενειακή βία, έμφυλη βία, κακοποίηση γυναικών, κακοποίηση
-  en: domestic violence, violence against women, gender-based violence, domestic abuse, abused women, women's refuge
-  es: violencia de género, violencia doméstica, violencia machista, maltrato, malos tratos, 016, violencia contra la mujer, mujeres maltratadas
+  de: häusliche Gewalt
+  el: ενδοοικογενειακή βία
+  en: domestic violence, domestic abuse
+  es: violencia doméstica, maltrato, malos tratos
   et: perevägivald, lähisuhtevägivald, perevägivalla, lähisuhtevägivalla
-  fi: lähisuhdeväkivalta, perheväkivalta, turvakoti, lähisuhdeväkivallan, perheväkivallan
-  fr: violence conjugale, violences faites aux femmes, violence domestique, violences familiales, femme battue, 3919
+  fi: lähisuhdeväkivalta, perheväkivalta, lähisuhdeväkivallan, perheväkivallan
+  fr: violence conjugale, violence domestique, violences familiales
   ga: foréigean baile, foréigean teaghlaigh, mí-úsáid teaghlaigh
-  hr: nasilje u obitelji, nasilje nad ženama, obiteljsko nasilje, nasilje
-  hu: családon belüli erőszak, nők elleni erőszak
-  it: violenza domestica, violenza di genere, centro antiviolenza, violenza sulle donne, maltrattamenti, 1522, violenza in famiglia
-  lt: smurtas artimoje aplinkoje, smurtas šeimoje, smurtas
-  lv: vardarbība ģimenē, vardarbība pret sievietēm, vardarbība
-  mt: vjolenza domestika, vjolenza fuq in-nisa, abbuż domestiku
+  hr: nasilje u obitelji, obiteljsko nasilje
+  hu: családon belüli erőszak
+  it: violenza domestica, maltrattamenti, violenza in famiglia
+  lt: smurtas artimoje aplinkoje, smurtas šeimoje
+  lv: vardarbība ģimenē
+  mt: vjolenza domestika, abbuż domestiku
   nl: huiselijk geweld, partnergeweld
-  pl: przemoc domowa, przemoc w rodzinie, niebieska karta, przemoc
-  pt: violência doméstica, violência de género, violência contra mulheres, maus-tratos, vítima de violência, violência conjugal
-  ro: violență domestică, violență în familie, ordin de protecție, femei abuzate, abuz în familie
-  sk: domáce násilie, násilie na ženách, násilie v rodine, týranie
-  sl: nasilje v družini, nasilje nad ženskami, družinsko nasilje, nasilje
-  sv: våld i nära relationer, kvinnofrid, partnervåld
-  see: crime, social services
+  pl: przemoc domowa, przemoc w rodzinie
+  pt: violência doméstica, maus-tratos, violência conjugal
+  ro: violență domestică, violență în familie, abuz în familie
+  sk: domáce násilie, násilie v rodine
+  sl: nasilje v družini, družinsko nasilje
+  sv: våld i nära relationer, partnervåld
+  see: crime, social services, women's shelter, violence against women
+
+violence against women:
+  bg: насилие над жени
+  cs: násilí na ženách
+  da: vold mod kvinder
+  de: Gewalt gegen Frauen
+  el: έμφυλη βία, κακοποίηση γυναικών
+  en: violence against women, gender-based violence, abused women
+  es: violencia de género, violencia machista, violencia contra la mujer, mujeres maltratadas
+  et: naistevastane vägivald
+  fi: naisiin kohdistuva väkivalta
+  fr: violences faites aux femmes, femme battue
+  ga: foréigean in aghaidh na mban
+  hr: nasilje nad ženama
+  hu: nők elleni erőszak
+  it: violenza di genere, violenza sulle donne
+  lt: smurtas prieš moteris
+  lv: vardarbība pret sievietēm
+  mt: vjolenza fuq in-nisa
+  nl: geweld tegen vrouwen
+  pl: przemoc wobec kobiet
+  pt: violência de género, violência contra mulheres
+  ro: violență împotriva femeilor, femei abuzate
+  sk: násilie na ženách
+  sl: nasilje nad ženskami
+  sv: kvinnofrid, våld mot kvinnor
+  see: domestic violence
 
 prison:
-  bg: затвор, затворник, затворници, затворнически
-  cs: věznice, vězení, vězeň, věznění, kriminál, vězni
-  da: fængsel, ?indsat, fængsler, arresthus, fange, kriminalforsorg
-  de: Gefängnis, Justizvollzugsanstalt, Strafvollzug, Häftling, JVA, Haft, Gefangene, Haftanstalten
-  el: φυλακή, κρατούμενος, σωφρονιστικό κατάστημα
-  en: prison, prisoner, probation, jail, inmates
-  es: prisión, cárcel, centro penitenciario, preso, presos, penitenciario, reclusos
-  et: vangla, kinnipeetav, vang
-  fi: vankila, vanki, vangit, linnatuomio
-  fr: prison, établissement pénitentiaire, détenu, prisonnier, détenus, carcéral
-  ga: príosún, príosúnach, príosúin, príosúnaigh
-  hr: zatvor, kaznionica, zatvorenik, zatvorenici, zatvorski
-  hu: börtön, büntetés-végrehajtás, fogvatartott, börtönök, rab, fogház, elítélt
-  it: carcere, istituto penitenziario, detenuto, carceri, prigione, penitenziario
-  lt: kalėjimas, įkalinimo įstaiga, kalinys
-  lv: cietums, ieslodzījuma vieta, ieslodzītais, ieslodzītie
-  mt: ħabs, priġunier, Kordin
-  nl: gevangenis, gedetineerde, penitentiaire inrichting, gevangenissen, gevangenen, ?cel
-  pl: więzienie, zakład karny, więzień, więźniowie, areszt, więzienny, więźnia
-  pt: prisão, estabelecimento prisional, recluso, prisões, presos
-  ro: închisoare, penitenciar, deținut, închisori, pușcărie
-  sk: väzenie, väznica, väzeň, basa, väzni, väzenský
-  sl: zapor, zapornik, kaznilnica
-  sv: fängelse, kriminalvård, intagen, anstalt, häkte
-  see: crime, police
+  bg: затвор, затворнически
+  cs: věznice, vězení, věznění, kriminál
+  da: fængsel, fængsler, arresthus, kriminalforsorg
+  de: Gefängnis, Justizvollzugsanstalt, Strafvollzug, JVA, Haft, Haftanstalten
+  el: φυλακή, σωφρονιστικό κατάστημα
+  en: prison, jail
+  es: prisión, cárcel, centro penitenciario, penitenciario
+  et: vangla
+  fi: vankila
+  fr: prison, établissement pénitentiaire, carcéral
+  ga: príosún, príosúin
+  hr: zatvor, kaznionica, zatvorski
+  hu: börtön, büntetés-végrehajtás, börtönök, fogház
+  it: carcere, istituto penitenziario, carceri, prigione, penitenziario
+  lt: kalėjimas, įkalinimo įstaiga
+  lv: cietums, ieslodzījuma vieta
+  mt: ħabs
+  nl: gevangenis, penitentiaire inrichting, gevangenissen
+  pl: więzienie, zakład karny, areszt, więzienny
+  pt: prisão, estabelecimento prisional, prisões
+  ro: închisoare, penitenciar, închisori, pușcărie
+  sk: väzenie, väznica, basa, väzenský
+  sl: zapor, kaznilnica
+  sv: fängelse, kriminalvård, anstalt, häkte
+  see: crime, police, prison inmate
+
+prison inmate:
+  bg: затворник, затворници
+  cs: vězeň, vězni
+  da: ?indsat, fange
+  de: Häftling, Gefangene
+  el: κρατούμενος
+  en: prisoner, inmates
+  es: preso, presos, reclusos
+  et: kinnipeetav, vang
+  fi: vanki, vangit
+  fr: détenu, prisonnier, détenus
+  ga: príosúnach, príosúnaigh
+  hr: zatvorenik, zatvorenici
+  hu: fogvatartott, rab
+  it: detenuto
+  lt: kalinys
+  lv: ieslodzītais, ieslodzītie
+  mt: priġunier
+  nl: gedetineerde, gevangenen
+  pl: więzień, więźniowie, więźnia
+  pt: recluso, presos
+  ro: deținut
+  sk: väzeň, väzni
+  sl: zapornik
+  sv: intagen
+  see: prison
 
 strategy:
-  bg: стратегия, ?политика, план за развитие, ?план, стратегически
+  bg: стратегия, план за развитие, стратегически
   cs: strategie, strategický plán, koncepce, strategický, koncepce rozvoje
-  da: strategi, handlingsplan, ?politik, strategisk
-  de: Strategie, Aktionsplan, ?Konzept, ?Politik
-  el: στρατηγική, σχέδιο δράσης, ?πολιτική, στρατηγικό σχέδιο
-  en: strategy, action plan, ?policy, strategic, roadmap
-  es: estrategia, plan de acción, plan estratégico, ?política, estratégico, políticas públicas, hoja de ruta
-  et: strateegia, arengukava, tegevuskava
-  fi: strategia, toimintasuunnitelma, politiikka, strategiat, toimenpideohjelma, strateginen, strategisen
-  fr: stratégie, plan d'action, politique publique
-  ga: straitéis, plean gníomhaíochta, beartas, straitéisí, beartais
-  hr: strategija, akcijski plan, ?politika, ?plan, strateški
-  hu: stratégia, cselekvési terv, szakpolitika, stratégiák, akcióterv, koncepció, szakpolitikai
-  it: strategia, piano d'azione, ?politica
-  lt: strategija, veiksmų planas, ?politika, strateginis planas
-  lv: stratēģija, rīcības plāns, ?politika
-  mt: strateġija, pjan ta' azzjoni, ?politika
-  nl: strategie, actieplan, beleid, beleidsplan, strategisch, visiedocument, beleidsnota
-  pl: strategia, plan działania, ?polityka, strategiczny
-  pt: estratégia, plano de ação, ?política, políticas públicas
-  ro: strategie, plan de acțiune, politică, planuri de acțiune, politici publice, foaie de parcurs
-  sk: stratégia, akčný plán, ?politika, ?plán, strategický, koncepcia, stratégií
-  sl: strategija, akcijski načrt, ?politika, ?načrt, strateški
-  sv: strategi, handlingsplan, policy, ?politik, strategisk plan
-  see: government, municipality
+  da: strategi, strategisk
+  de: Strategie, ?Konzept
+  el: στρατηγική, στρατηγικό σχέδιο
+  en: strategy, strategic
+  es: estrategia, plan estratégico, estratégico
+  et: strateegia, arengukava
+  fi: strategia, strategiat, strateginen, strategisen
+  fr: stratégie
+  ga: straitéis, straitéisí
+  hr: strategija, strateški
+  hu: stratégia, stratégiák, koncepció
+  it: strategia
+  lt: strategija, strateginis planas
+  lv: stratēģija
+  mt: strateġija
+  nl: strategie, beleidsplan, strategisch, visiedocument
+  pl: strategia, strategiczny
+  pt: estratégia
+  ro: strategie
+  sk: stratégia, strategický, koncepcia, stratégií
+  sl: strategija, strateški
+  sv: strategi, strategisk plan
+  see: government, municipality, action plan, public policy
+
+action plan:
+  bg: план за действие
+  cs: akční plán
+  da: handlingsplan
+  de: Aktionsplan
+  el: σχέδιο δράσης
+  en: action plan, roadmap
+  es: plan de acción, hoja de ruta
+  et: tegevuskava
+  fi: toimintasuunnitelma, toimenpideohjelma
+  fr: plan d'action
+  ga: plean gníomhaíochta
+  hr: akcijski plan
+  hu: cselekvési terv, akcióterv
+  it: piano d'azione
+  lt: veiksmų planas
+  lv: rīcības plāns
+  mt: pjan ta' azzjoni
+  nl: actieplan
+  pl: plan działania
+  pt: plano de ação
+  ro: plan de acțiune, planuri de acțiune, foaie de parcurs
+  sk: akčný plán
+  sl: akcijski načrt
+  sv: handlingsplan
+  see: strategy
+
+public policy:
+  bg: ?политика
+  cs: veřejná politika
+  da: ?politik
+  de: ?Politik
+  el: ?πολιτική
+  en: ?policy, public policy
+  es: ?política, políticas públicas
+  et: avalik poliitika
+  fi: politiikka
+  fr: politique publique
+  ga: beartas, beartais
+  hr: ?politika
+  hu: szakpolitika, szakpolitikai
+  it: ?politica
+  lt: ?politika
+  lv: ?politika
+  mt: ?politika
+  nl: beleid, beleidsnota
+  pl: ?polityka
+  pt: ?política, políticas públicas
+  ro: politică, politici publice
+  sk: ?politika
+  sl: ?politika
+  sv: policy, ?politik
+  see: strategy
 
 public audit:
   bg: сметна палата, одит на публични средства
-  cs: nejvyšší kontrolní úřad, kontrolní činnost, NKÚ
+  cs: nejvyšší kontrolní úřad, NKÚ
   da: rigsrevisionen, offentlig revision
   de: Rechnungshof, Rechnungsprüfung, Rechnungsprüfer
   el: ελεγκτικό συνέδριο, δημοσιονομικός έλεγχος
@@ -2966,7 +5450,7 @@ school catchment area:
   mt: żona tal-iskola
   nl: schooldistrict, schoolwijk
   pl: obwód szkolny, rejon szkoły, rejonizacja
-  pt: área de influência da escola, agrupamento de escolas
+  pt: área de influência da escola
   ro: circumscripție școlară
   sk: školský obvod, spádová škola
   sl: šolski okoliš
@@ -2974,31 +5458,58 @@ school catchment area:
   see: school, primary school
 
 research infrastructure:
-  bg: научна инфраструктура, изследователски център, научен институт
-  cs: výzkumná infrastruktura, výzkumný ústav, výzkumné centrum
-  da: forskningsinfrastruktur, forskningsinstitut
-  de: Forschungsinfrastruktur, Forschungsinstitut, Forschungseinrichtung
-  el: ερευνητική υποδομή, ερευνητικό κέντρο, ερευνητικό ινστιτούτο, ινστιτούτο
-  en: research infrastructure, research institute, research centre
-  es: infraestructura de investigación, instituto de investigación, centro de investigación
-  et: teadustaristu, teadusasutus, uurimisinstituut, instituut, teaduskeskus, teadusasutused, uurimisinstituudi
-  fi: tutkimusinfrastruktuuri, tutkimuslaitos, tutkimuslaitoksen
-  fr: infrastructure de recherche, institut de recherche, centre de recherche
-  ga: bonneagar taighde, institiúid taighde, institiúidí taighde, lárionad taighde
-  hr: istraživačka infrastruktura, znanstveni institut
-  hu: kutatási infrastruktúra, kutatóintézet, kutatóközpont, kutatóintézetek, kutatóközpontok
-  it: infrastruttura di ricerca, istituto di ricerca, centro di ricerca
-  lt: mokslinių tyrimų infrastruktūra, mokslo institutas, institutas
-  lv: pētniecības infrastruktūra, pētniecības institūts, zinātniskais institūts, institūts
-  mt: infrastruttura tar-riċerka, istitut tar-riċerka, istitut
-  nl: onderzoeksinfrastructuur, onderzoeksinstituut
-  pl: infrastruktura badawcza, instytut badawczy
-  pt: infraestrutura de investigação, instituto de investigação, centro de investigação
-  ro: infrastructură de cercetare, institut de cercetare, centru de cercetare, centre de cercetare
-  sk: výskumná infraštruktúra, výskumný ústav
-  sl: raziskovalna infrastruktura, raziskovalni inštitut
-  sv: forskningsinfrastruktur, forskningsinstitut, forskningsanläggning
-  see: research, laboratory, university
+  bg: научна инфраструктура
+  cs: výzkumná infrastruktura
+  da: forskningsinfrastruktur
+  de: Forschungsinfrastruktur
+  el: ερευνητική υποδομή
+  en: research infrastructure
+  es: infraestructura de investigación
+  et: teadustaristu
+  fi: tutkimusinfrastruktuuri
+  fr: infrastructure de recherche
+  ga: bonneagar taighde
+  hr: istraživačka infrastruktura
+  hu: kutatási infrastruktúra
+  it: infrastruttura di ricerca
+  lt: mokslinių tyrimų infrastruktūra
+  lv: pētniecības infrastruktūra
+  mt: infrastruttura tar-riċerka
+  nl: onderzoeksinfrastructuur
+  pl: infrastruktura badawcza
+  pt: infraestrutura de investigação
+  ro: infrastructură de cercetare
+  sk: výskumná infraštruktúra
+  sl: raziskovalna infrastruktura
+  sv: forskningsinfrastruktur, forskningsanläggning
+  see: research, laboratory, university, research centre
+
+research centre:
+  bg: изследователски център, научен институт
+  cs: výzkumný ústav, výzkumné centrum
+  da: forskningsinstitut
+  de: Forschungsinstitut, Forschungseinrichtung
+  el: ερευνητικό κέντρο, ερευνητικό ινστιτούτο
+  en: research institute, research centre
+  es: instituto de investigación, centro de investigación
+  et: teadusasutus, uurimisinstituut, teaduskeskus, teadusasutused, uurimisinstituudi
+  fi: tutkimuslaitos, tutkimuslaitoksen
+  fr: institut de recherche, centre de recherche
+  ga: institiúid taighde, institiúidí taighde, lárionad taighde
+  hr: znanstveni institut
+  hu: kutatóintézet, kutatóközpont, kutatóintézetek, kutatóközpontok
+  it: istituto di ricerca, centro di ricerca
+  lt: mokslo institutas
+  lv: pētniecības institūts, zinātniskais institūts
+  mt: istitut tar-riċerka
+  nl: onderzoeksinstituut
+  pl: instytut badawczy
+  pt: instituto de investigação, centro de investigação
+  ro: institut de cercetare, centru de cercetare, centre de cercetare
+  sk: výskumný ústav
+  sl: raziskovalni inštitut
+  sv: forskningsinstitut
+  see: research infrastructure
 
 technology transfer:
   bg: трансфер на технологии, трансфер на знания
@@ -3007,20 +5518,20 @@ technology transfer:
   de: Technologietransfer, Wissenstransfer
   el: μεταφορά τεχνολογίας, μεταφορά γνώσης
   en: technology transfer, knowledge transfer
-  es: transferencia de tecnología, transferencia de conocimiento, OTRI
+  es: transferencia de tecnología, transferencia de conocimiento
   et: tehnosiire, teadmussiire
   fi: teknologian siirto, tietämyksen siirto
-  fr: transfert de technologie, transfert de connaissances, valorisation de recherche, SATT
+  fr: transfert de technologie, transfert de connaissances, valorisation de recherche
   ga: aistriú teicneolaíochta, aistriú eolais
   hr: prijenos tehnologije, prijenos znanja
   hu: technológiatranszfer, tudástranszfer
-  it: trasferimento tecnologico, trasferimento di conoscenze, spin-off universitario
+  it: trasferimento tecnologico, trasferimento di conoscenze
   lt: technologijų perdavimas, žinių perdavimas
   lv: tehnoloģiju pārnese, zināšanu pārnese
   mt: trasferiment tat-teknoloġija
   nl: technologieoverdracht, kennisoverdracht, valorisatie
   pl: transfer technologii, transfer wiedzy
-  pt: transferência de tecnologia, transferência de conhecimento, spin-off
+  pt: transferência de tecnologia, transferência de conhecimento
   ro: transfer tehnologic, transfer de cunoștințe
   sk: transfer technológií, prenos poznatkov
   sl: prenos tehnologije, prenos znanja
@@ -3031,325 +5542,676 @@ biology:
   bg: биология, биологичен, биологични
   cs: biologie, biologický
   da: biologi, biologisk
-  de: Biologie, biologisch, Lebenswissenschaften
-  el: βιολογία, βιολογικός, βιοεπιστήμες
-  en: biology, biological, life sciences
-  es: biología, ciencias de la vida, biólogo
-  et: bioloogia, eluteadused, bioloog
-  fi: biologia, biotieteet
-  fr: biologie, sciences de la vie
+  de: Biologie, biologisch
+  el: βιολογία, βιολογικός
+  en: biology, biological
+  es: biología, biólogo
+  et: bioloogia, bioloog
+  fi: biologia
+  fr: biologie
   ga: bitheolaíocht, bitheolaíoch, bitheolaíochta
-  hr: biologija, znanosti o životu
-  hu: biológia, élettudományok, biológiai
-  it: biologia, scienze della vita, biologo, biologi
-  lt: biologija, gyvybės mokslai
-  lv: bioloģija, dzīvības zinātnes
-  mt: bijoloġija, xjenzi tal-ħajja
-  nl: biologie, levenswetenschappen
-  pl: biologia, nauki o życiu
-  pt: biologia, ciências da vida
-  ro: biologie, științele vieții
-  sk: biológia, vedy o živote, biológií
-  sl: biologija, vede o življenju
-  sv: biologi, livsvetenskap
-  see: science, chemistry
+  hr: biologija
+  hu: biológia, biológiai
+  it: biologia, biologo, biologi
+  lt: biologija
+  lv: bioloģija
+  mt: bijoloġija
+  nl: biologie
+  pl: biologia
+  pt: biologia
+  ro: biologie
+  sk: biológia, biológií
+  sl: biologija
+  sv: biologi
+  see: science, chemistry, life sciences
+
+life sciences:
+  bg: бионауки
+  cs: vědy o živé přírodě
+  da: biovidenskab
+  de: Lebenswissenschaften
+  el: βιοεπιστήμες
+  en: life sciences
+  es: ciencias de la vida
+  et: eluteadused
+  fi: biotieteet
+  fr: sciences de la vie
+  ga: bith-eolaíochtaí
+  hr: znanosti o životu
+  hu: élettudományok
+  it: scienze della vita
+  lt: gyvybės mokslai
+  lv: dzīvības zinātnes
+  mt: xjenzi tal-ħajja
+  nl: levenswetenschappen
+  pl: nauki o życiu
+  pt: ciências da vida
+  ro: științele vieții
+  sk: vedy o živote
+  sl: vede o življenju
+  sv: livsvetenskap
+  see: biology
 
 counselling:
-  bg: консултиране, социална консултация, психологическа помощ, телефон на доверието, консултативен център
-  cs: poradna, poradenství pro občany, krizová linka, linka bezpečí, občanská poradna, poraden, krizových linek
-  da: rådgivning til borgere, krisetelefon, familierådgivning
-  de: Beratungsstelle, Sozialberatung, Schuldnerberatung, Telefonseelsorge
-  el: συμβουλευτική, γραμμή βοήθειας, συμβουλευτικό κέντρο, στήριξη
-  en: advice centre, helpline, debt advice, crisis line, support line, advice line, emotional support
-  es: orientación social, teléfono de ayuda, centro de orientación, teléfono de la esperanza, apoyo psicológico, orientador, ayuda psicológica
-  et: nõustamine, nõustamiskeskus, abitelefon, nõustaja, kriisiabi, nõustamise
-  fi: neuvontapalvelu, kriisipuhelin, velkaneuvonta, kriisipuhelimen
-  fr: centre d'écoute, ligne d'écoute, point conseil budget, soutien psychologique, cellule d'écoute, ?écoute
-  ga: comhairleoireacht, líne chabhrach, ionad comhairle
-  hr: savjetovalište, telefon za pomoć, psihološko savjetovalište, plavi telefon
-  hu: tanácsadó központ, lelkisegély, segélyvonal
-  it: consultorio, sportello di ascolto, linea di ascolto, sostegno psicologico, centro di ascolto, telefono amico
-  lt: pagalbos linija, psichologinė pagalba, konsultavimo centras, konsultacija psichologo, Jaunimo linija
-  lv: krīzes centrs, uzticības tālrunis, psiholoģiskā palīdzība, konsultēšana
-  mt: counselling, linja ta' għajnuna
-  nl: hulplijn, schuldhulpverlening, adviespunt
-  pl: poradnia, telefon zaufania, poradnictwo obywatelskie, poradnictwo, poradnia psychologiczna
-  pt: aconselhamento, linha de apoio, gabinete de apoio, apoio psicológico, linha de ajuda, ?orientação
-  ro: consiliere, linie de ajutor, consiliere psihologică, telefonul copilului, suport psihologic
-  sk: poradňa, linka pomoci, linka dôvery, občianska poradňa
-  sl: svetovalnica, svetovanje v stiski, telefon za pomoč, psihološka svetovalnica, TOM telefon
-  sv: stödlinje, rådgivningscentrum, budget- och skuldrådgivning
-  see: social services, mental health
+  bg: консултиране, социална консултация, консултативен център
+  cs: poradna, poradenství pro občany, občanská poradna, poraden
+  da: rådgivning til borgere
+  de: Beratungsstelle, Sozialberatung
+  el: συμβουλευτική, συμβουλευτικό κέντρο
+  en: advice centre, counseling
+  es: orientación social, centro de orientación, orientador
+  et: nõustamine, nõustamiskeskus, nõustaja, nõustamise
+  fi: neuvontapalvelu
+  fr: centre d'écoute, cellule d'écoute, ?écoute
+  ga: comhairleoireacht, ionad comhairle
+  hr: savjetovalište
+  hu: tanácsadó központ
+  it: consultorio, sportello di ascolto, centro di ascolto
+  lt: konsultavimo centras
+  lv: konsultēšana
+  mt: counselling
+  nl: adviespunt
+  pl: poradnia, poradnictwo obywatelskie, poradnictwo
+  pt: aconselhamento, gabinete de apoio, ?orientação
+  ro: consiliere
+  sk: poradňa, občianska poradňa
+  sl: svetovalnica, svetovanje v stiski
+  sv: rådgivningscentrum
+  see: social services, crisis line, psychological support, debt counselling
+
+crisis line:
+  bg: телефон на доверието
+  cs: krizová linka, krizových linek
+  da: krisetelefon
+  de: Telefonseelsorge
+  el: γραμμή βοήθειας
+  en: helpline, crisis line, support line, advice line
+  es: teléfono de ayuda
+  et: abitelefon
+  fi: kriisipuhelin, kriisipuhelimen
+  fr: ligne d'écoute
+  ga: líne chabhrach
+  hr: telefon za pomoć
+  hu: lelkisegély, segélyvonal
+  it: linea di ascolto, telefono amico
+  lt: pagalbos linija
+  lv: uzticības tālrunis
+  mt: linja ta' għajnuna
+  nl: hulplijn
+  pl: telefon zaufania
+  pt: linha de apoio, linha de ajuda
+  ro: linie de ajutor
+  sk: linka pomoci, linka dôvery
+  sl: telefon za pomoč
+  sv: stödlinje
+  see: counselling
+
+psychological support:
+  bg: психологическа помощ
+  cs: psychologická podpora
+  da: psykologisk støtte
+  de: psychologische Beratung
+  el: ψυχολογική βοήθεια
+  en: psychological support, emotional support
+  es: apoyo psicológico, ayuda psicológica
+  et: psühholoogiline tugi
+  fi: psykologinen tuki
+  fr: soutien psychologique
+  ga: tacaíocht shíceolaíoch
+  hr: psihološko savjetovalište
+  hu: pszichológiai segítség
+  it: sostegno psicologico
+  lt: psichologinė pagalba
+  lv: psiholoģiskā palīdzība
+  mt: appoġġ psikoloġiku
+  nl: psychologische hulp
+  pl: poradnia psychologiczna
+  pt: apoio psicológico
+  ro: consiliere psihologică, suport psihologic
+  sk: psychologická pomoc
+  sl: psihološka svetovalnica
+  sv: psykologiskt stöd
+  see: counselling
 
 public warning:
-  bg: предупреждение за населението, ранно предупреждение, BG-ALERT
-  cs: varování obyvatelstva, výstražný systém, siréna, zkouška sirén
-  da: varsling af befolkningen, sirene
-  de: Bevölkerungswarnung, Warnmeldung, Sirene, Warn-App
-  el: προειδοποίηση πολιτών, έγκαιρη προειδοποίηση, σειρήνα, 112 μήνυμα
-  en: public warning, emergency alert, early warning, siren
-  es: alerta a la población, alerta temprana, aviso de emergencia, sirena, alerta móvil
-  et: ohuteavitus, varajane hoiatamine, sireen, ohuteade, EE-ALARM, ohuteavitused, ohuteated
-  fi: vaaratiedote, ennakkovaroitus, väestöhälytin, ennakkovaroituksen, väestöhälyttimen
-  fr: alerte à la population, alerte précoce, sirène, FR-Alert, sirènes, Cell Broadcast
-  ga: foláireamh éigeandála, luathrabhadh, bonnán
-  hr: uzbunjivanje stanovništva, rano upozoravanje, sirena, znakovi za uzbunu
-  hu: lakossági riasztás, korai előrejelzés, sziréna, szirénák
-  it: allerta alla popolazione, allertamento, allerta precoce, sirena, IT-alert, allarme pubblico
-  lt: gyventojų perspėjimas, ankstyvasis perspėjimas, sirena, pavojaus signalas, LT72
-  lv: iedzīvotāju brīdināšana, agrīnā brīdināšana, sirēna, šūnu apraide, šūnu apraižu
-  mt: twissija pubblika, twissija bikrija
-  nl: NL-Alert, bevolkingswaarschuwing, vroegtijdige waarschuwing, sirene
-  pl: ostrzeganie ludności, wczesne ostrzeganie, syrena alarmowa, syrena, ostrzeżenia
-  pt: alerta à população, aviso precoce, sirene, aviso à população, alerta por SMS
-  ro: RO-Alert, alertarea populației, avertizare timpurie, sirenă, mesaj RO-Alert, alertă pe telefon
-  sk: varovanie obyvateľstva, včasné varovanie, siréna, skúška sirén
-  sl: obveščanje in alarmiranje, zgodnje opozarjanje, sirena, preizkus siren
-  sv: viktigt meddelande, VMA, tidig varning, siren
-  see: civil protection
+  bg: предупреждение за населението
+  cs: varování obyvatelstva, výstražný systém
+  da: varsling af befolkningen
+  de: Bevölkerungswarnung, Warnmeldung
+  el: προειδοποίηση πολιτών, 112 μήνυμα
+  en: public warning, emergency alert
+  es: alerta a la población, aviso de emergencia, alerta móvil
+  et: ohuteavitus, ohuteade, ohuteavitused, ohuteated
+  fi: vaaratiedote
+  fr: alerte à la population
+  ga: foláireamh éigeandála
+  hr: uzbunjivanje stanovništva, znakovi za uzbunu
+  hu: lakossági riasztás
+  it: allerta alla popolazione, allertamento, allarme pubblico
+  lt: gyventojų perspėjimas, pavojaus signalas
+  lv: iedzīvotāju brīdināšana
+  mt: twissija pubblika
+  nl: bevolkingswaarschuwing
+  pl: ostrzeganie ludności, ostrzeżenia
+  pt: alerta à população, aviso à população, alerta por SMS
+  ro: alertarea populației, alertă pe telefon
+  sk: varovanie obyvateľstva
+  sl: obveščanje in alarmiranje
+  sv: viktigt meddelande, VMA
+  see: civil protection, alarm siren, early warning
+
+alarm siren:
+  bg: сирена
+  cs: siréna
+  da: sirene
+  de: Sirene
+  el: σειρήνα
+  en: siren
+  es: sirena
+  et: sireen
+  fi: väestöhälytin, väestöhälyttimen
+  fr: sirène, sirènes
+  ga: bonnán
+  hr: sirena
+  hu: sziréna, szirénák
+  it: sirena
+  lt: sirena
+  lv: sirēna
+  mt: sirena
+  nl: sirene
+  pl: syrena alarmowa, syrena
+  pt: sirene
+  ro: sirenă
+  sk: siréna
+  sl: sirena
+  sv: siren
+  see: public warning
+
+early warning:
+  bg: ранно предупреждение
+  cs: včasné varování
+  da: tidlig varsling
+  de: Frühwarnung
+  el: έγκαιρη προειδοποίηση
+  en: early warning
+  es: alerta temprana
+  et: varajane hoiatamine
+  fi: ennakkovaroitus, ennakkovaroituksen
+  fr: alerte précoce
+  ga: luathrabhadh
+  hr: rano upozoravanje
+  hu: korai előrejelzés
+  it: allerta precoce
+  lt: ankstyvasis perspėjimas
+  lv: agrīnā brīdināšana
+  mt: twissija bikrija
+  nl: vroegtijdige waarschuwing
+  pl: wczesne ostrzeganie
+  pt: aviso precoce
+  ro: avertizare timpurie
+  sk: včasné varovanie
+  sl: zgodnje opozarjanje
+  sv: tidig varning
+  see: public warning
 
 terrorism:
-  bg: тероризъм, радикализация, терорист, терористичен, атентат, терористични
-  cs: terorismus, radikalizace, terorista, atentát, teroristický, atentátu
-  da: terrorisme, radikalisering
-  de: Terrorismus, Extremismus, Radikalisierung
-  el: τρομοκρατία, ριζοσπαστικοποίηση, τρομοκρατικός, εξτρεμισμός
-  en: terrorism, extremism, radicalisation, terrorist, terror attack
-  es: terrorismo, radicalización, extremismo, atentado, yihadismo
-  et: terrorism, äärmuslus, radikaliseerumine, terrorist, terrorirünnak, radikaliseerumise, terroristi
-  fi: terrorismi, ääriliikkeet, radikalisoituminen, radikalisoitumisen
-  fr: terrorisme, extrémisme, radicalisation, attentat, Vigipirate
-  ga: sceimhlitheoireacht, antoisceachas, radacú, antoisceachais, radacaithe
-  hr: terorizam, ekstremizam, radikalizacija, terorist, teroristički
-  hu: terrorizmus, szélsőségesség, radikalizálódás
-  it: terrorismo, estremismo, radicalizzazione, attentato
-  lt: terorizmas, ekstremizmas, radikalizacija, teroristas, teroro aktas
-  lv: terorisms, ekstrēmisms, radikalizācija, terorists, terora akts
-  mt: terroriżmu, estremiżmu, radikalizzazzjoni
-  nl: terrorisme, extremisme, radicalisering
-  pl: terroryzm, ekstremizm, radykalizacja, terrorysta, zamach, terrorystyczny, terroryści
-  pt: terrorismo, extremismo, radicalização, atentado
-  ro: terorism, extremism, radicalizare, atentat
-  sk: terorizmus, extrémizmus, radikalizácia, terorista, atentát, teroristický
-  sl: terorizem, ekstremizem, radikalizacija, terorist, teroristični, atentat
-  sv: terrorism, extremism, radikalisering
-  see: crime, armed forces
+  bg: тероризъм, терорист, терористичен, атентат, терористични
+  cs: terorismus, terorista, atentát, teroristický, atentátu
+  da: terrorisme
+  de: Terrorismus
+  el: τρομοκρατία, τρομοκρατικός
+  en: terrorism, terrorist, terror attack
+  es: terrorismo, atentado
+  et: terrorism, terrorist, terrorirünnak, terroristi
+  fi: terrorismi
+  fr: terrorisme, attentat
+  ga: sceimhlitheoireacht
+  hr: terorizam, terorist, teroristički
+  hu: terrorizmus
+  it: terrorismo, attentato
+  lt: terorizmas, teroristas, teroro aktas
+  lv: terorisms, terorists, terora akts
+  mt: terroriżmu
+  nl: terrorisme
+  pl: terroryzm, terrorysta, zamach, terrorystyczny, terroryści
+  pt: terrorismo, atentado
+  ro: terorism, atentat
+  sk: terorizmus, terorista, atentát, teroristický
+  sl: terorizem, terorist, teroristični, atentat
+  sv: terrorism
+  see: crime, armed forces, political extremism, radicalisation
+
+political extremism:
+  bg: екстремизъм
+  cs: extremismus
+  da: ekstremisme
+  de: Extremismus
+  el: εξτρεμισμός
+  en: extremism
+  es: extremismo
+  et: äärmuslus
+  fi: ääriliikkeet
+  fr: extrémisme
+  ga: antoisceachas, antoisceachais
+  hr: ekstremizam
+  hu: szélsőségesség
+  it: estremismo
+  lt: ekstremizmas
+  lv: ekstrēmisms
+  mt: estremiżmu
+  nl: extremisme
+  pl: ekstremizm
+  pt: extremismo
+  ro: extremism
+  sk: extrémizmus
+  sl: ekstremizem
+  sv: extremism
+  see: terrorism
+
+radicalisation:
+  bg: радикализация
+  cs: radikalizace
+  da: radikalisering
+  de: Radikalisierung
+  el: ριζοσπαστικοποίηση
+  en: radicalisation
+  es: radicalización
+  et: radikaliseerumine, radikaliseerumise
+  fi: radikalisoituminen, radikalisoitumisen
+  fr: radicalisation
+  ga: radacú, radacaithe
+  hr: radikalizacija
+  hu: radikalizálódás
+  it: radicalizzazione
+  lt: radikalizacija
+  lv: radikalizācija
+  mt: radikalizzazzjoni
+  nl: radicalisering
+  pl: radykalizacja
+  pt: radicalização
+  ro: radicalizare
+  sk: radikalizácia
+  sl: radikalizacija
+  sv: radikalisering
+  see: terrorism
 
 war:
   bg: война, въоръжен конфликт, военен конфликт
   cs: válka, ozbrojený konflikt, válečný, válek
-  da: krig, væbnet konflikt, krigen i Ukraine
-  de: Krieg, bewaffneter Konflikt, Ukrainekrieg
+  da: krig, væbnet konflikt
+  de: Krieg, bewaffneter Konflikt
   el: πόλεμος, ένοπλη σύγκρουση, εμπόλεμος
   en: war, armed conflict, ?conflict, warfare
   es: guerra, conflicto armado, ?conflictos
   et: sõda, relvakonflikt
-  fi: sota, aseellinen selkkaus, sodat, Ukrainan sota
-  fr: guerre, conflit armé, conflits armés, conflit
+  fi: sota, aseellinen selkkaus, sodat
+  fr: guerre, conflit armé, conflits armés, ?conflit
   ga: cogadh, coimhlint armtha
   hr: ?rat, oružani sukob, ratni
-  hu: háború, fegyveres konfliktus, háborúk, ukrajnai háború
+  hu: háború, fegyveres konfliktus, háborúk
   it: guerra, conflitto armato, ?conflitti
   lt: karas, ginkluotas konfliktas
   lv: karš, bruņots konflikts, karadarbība
   mt: gwerra, kunflitt armat
-  nl: oorlog, gewapend conflict, oorlog in Oekraïne
-  pl: wojna, konflikt zbrojny, wojen, konflikt, wojenny
-  pt: guerra, conflito armado, conflito
+  nl: oorlog, gewapend conflict
+  pl: wojna, konflikt zbrojny, wojen, wojenny, ?konflikt
+  pt: guerra, conflito armado, ?conflito
   ro: război, conflict armat, războaie, ?conflicte
   sk: vojna, ozbrojený konflikt, vojnový, vojen
   sl: vojna, oborožen spopad, spopad
-  sv: krig, väpnad konflikt, kriget i Ukraina
+  sv: krig, väpnad konflikt
   see: armed forces, refugee
 
 party financing:
-  bg: финансиране на партии, предизборна кампания
-  cs: financování politických stran, volební kampaň
-  da: partistøtte, valgkamp
-  de: Parteienfinanzierung, Parteispende, Wahlkampf
-  el: χρηματοδότηση κομμάτων, προεκλογική εκστρατεία
-  en: party financing, political donations, election campaign
-  es: financiación de partidos, campaña electoral
-  et: erakondade rahastamine, valimiskampaania, erakondade rahastamise
-  fi: puoluerahoitus, vaalirahoitus, vaalikampanja, puoluerahoituksen, vaalirahoituksen
-  fr: financement des partis, campagne électorale, financement politique
-  ga: maoiniú páirtithe, feachtas toghcháin
-  hr: financiranje stranaka, izborna kampanja
-  hu: pártfinanszírozás, választási kampány
-  it: finanziamento dei partiti, campagna elettorale
-  lt: partijų finansavimas, rinkimų kampanija
-  lv: partiju finansēšana, priekšvēlēšanu kampaņa
-  mt: finanzjament tal-partiti, kampanja elettorali
-  nl: partijfinanciering, verkiezingscampagne
-  pl: finansowanie partii, kampania wyborcza
-  pt: financiamento partidário, campanha eleitoral
-  ro: finanțarea partidelor, campanie electorală
-  sk: financovanie strán, volebná kampaň
-  sl: financiranje strank, volilna kampanja
-  sv: partistöd, partifinansiering, valkampanj
-  see: political party, election
+  bg: финансиране на партии
+  cs: financování politických stran
+  da: partistøtte
+  de: Parteienfinanzierung, Parteispende
+  el: χρηματοδότηση κομμάτων
+  en: party financing, political donations
+  es: financiación de partidos
+  et: erakondade rahastamine, erakondade rahastamise
+  fi: puoluerahoitus, vaalirahoitus, puoluerahoituksen, vaalirahoituksen
+  fr: financement des partis, financement politique
+  ga: maoiniú páirtithe
+  hr: financiranje stranaka
+  hu: pártfinanszírozás
+  it: finanziamento dei partiti
+  lt: partijų finansavimas
+  lv: partiju finansēšana
+  mt: finanzjament tal-partiti
+  nl: partijfinanciering
+  pl: finansowanie partii
+  pt: financiamento partidário
+  ro: finanțarea partidelor
+  sk: financovanie strán
+  sl: financiranje strank
+  sv: partistöd, partifinansiering
+  see: political party, election, electoral campaign
+
+electoral campaign:
+  bg: предизборна кампания
+  cs: volební kampaň
+  da: valgkamp
+  de: Wahlkampf
+  el: προεκλογική εκστρατεία
+  en: election campaign
+  es: campaña electoral
+  et: valimiskampaania
+  fi: vaalikampanja
+  fr: campagne électorale
+  ga: feachtas toghcháin
+  hr: izborna kampanja
+  hu: választási kampány
+  it: campagna elettorale
+  lt: rinkimų kampanija
+  lv: priekšvēlēšanu kampaņa
+  mt: kampanja elettorali
+  nl: verkiezingscampagne
+  pl: kampania wyborcza
+  pt: campanha eleitoral
+  ro: campanie electorală
+  sk: volebná kampaň
+  sl: volilna kampanja
+  sv: valkampanj
+  see: party financing
 
 language course:
-  bg: езиков курс, езиково обучение, чужд език, курс по английски, уроци по английски, английски за възрастни
-  cs: jazykový kurz, výuka jazyků, cizí jazyk, kurz angličtiny, výuka angličtiny, jazykovka, jazyková škola
-  da: sprogkursus, sprogundervisning, fremmedsprog, lære dansk, danskkursus, danskuddannelse, engelskkursus
-  de: Sprachkurs, Fremdsprache, Sprachunterricht, Deutschkurs, Englischkurs, Deutsch lernen, Sprachschule
-  el: μαθήματα γλώσσας, ξένη γλώσσα, εκμάθηση γλωσσών, μαθήματα αγγλικών, αγγλικά μαθήματα
-  en: language course, language learning, foreign language, language classes, English course, learn English, language school
-  es: curso de idiomas, lengua extranjera, aprendizaje de idiomas, clases de inglés, curso de inglés, aprender español, academia de idiomas
-  et: keelekursus, keeleõpe, võõrkeel, keeletund, eesti keele kursus, inglise keele kursus, keelekursused
-  fi: kielikurssi, kieltenopetus, vieras kieli, suomen kurssi, kielikoulu, oppia suomea, kieltenopetuksen
-  fr: cours de langue, langue étrangère, apprentissage des langues, cours d'anglais, cours de français, apprendre une langue, FLE
-  ga: cúrsa teanga, foghlaim teangacha, teanga iasachta, cúrsa Gaeilge, ranganna Gaeilge, cúrsaí Gaeilge, Duolingo
-  hr: tečaj jezika, učenje jezika, strani jezik, tečaj engleskog, učenje engleskog, škola stranih jezika
-  hu: nyelvtanfolyam, nyelvtanulás, idegen nyelv, angoltanfolyam, nyelviskola, magyarul tanulni, angol tanulás
-  it: corso di lingua, lingua straniera, apprendimento delle lingue, corso di inglese, imparare l'italiano, lingue straniere
-  lt: kalbų kursai, kalbų mokymasis, užsienio kalba, anglų kalbos kursai, lietuvių kalbos kursai, kalbų mokykla
-  lv: valodu kursi, valodu apguve, svešvaloda, angļu valodas kursi, latviešu valodas kursi
-  mt: kors tal-lingwa, lingwa barranija, lezzjonijiet tal-Malti, kors tal-Ingliż, kors tal-Malti
-  nl: taalcursus, taalles, vreemde taal, Nederlands leren, Engelse les, taalcursussen, taalschool
-  pl: kurs językowy, nauka języków, język obcy, nauka angielskiego, kurs angielskiego, lekcje angielskiego
-  pt: curso de línguas, língua estrangeira, aprendizagem de línguas, aulas de inglês, curso de inglês, aprender português, aulas de português
-  ro: curs de limbă, limbă străină, învățarea limbilor, cursuri de engleză, curs de engleză, cursuri de limbi, învăț engleză
-  sk: jazykový kurz, výučba jazykov, cudzí jazyk, kurz angličtiny, jazykovka, jazyková škola
-  sl: jezikovni tečaj, učenje jezikov, tuji jezik, tečaj angleščine, učenje angleščine, jezikovna šola
-  sv: språkkurs, språkundervisning, främmande språk, SFI, svenskkurs, lära sig svenska, svenska för invandrare
-  see: language, course
+  bg: езиков курс, езиково обучение
+  cs: jazykový kurz, výuka jazyků, jazykovka, jazyková škola
+  da: sprogkursus, sprogundervisning
+  de: Sprachkurs, Sprachunterricht, Sprachschule
+  el: μαθήματα γλώσσας, εκμάθηση γλωσσών
+  en: language course, language learning, language classes, language school
+  es: curso de idiomas, aprendizaje de idiomas, academia de idiomas
+  et: keelekursus, keeleõpe, keeletund, keelekursused
+  fi: kielikurssi, kieltenopetus, kielikoulu, kieltenopetuksen
+  fr: cours de langue, apprentissage des langues, apprendre une langue
+  ga: cúrsa teanga, foghlaim teangacha
+  hr: tečaj jezika, učenje jezika, škola stranih jezika
+  hu: nyelvtanfolyam, nyelvtanulás, nyelviskola
+  it: corso di lingua, apprendimento delle lingue
+  lt: kalbų kursai, kalbų mokymasis, kalbų mokykla
+  lv: valodu kursi, valodu apguve
+  mt: kors tal-lingwa
+  nl: taalcursus, taalles, taalcursussen, taalschool
+  pl: kurs językowy, nauka języków
+  pt: curso de línguas, aprendizagem de línguas
+  ro: curs de limbă, învățarea limbilor, cursuri de limbi
+  sk: jazykový kurz, výučba jazykov, jazykovka, jazyková škola
+  sl: jezikovni tečaj, učenje jezikov, jezikovna šola
+  sv: språkkurs, språkundervisning
+  see: language, course, foreign language, English course
+
+English course:
+  bg: курс по английски, уроци по английски
+  cs: kurz angličtiny, výuka angličtiny
+  da: engelskkursus
+  de: Englischkurs
+  el: μαθήματα αγγλικών, αγγλικά μαθήματα
+  en: English course, learn English
+  es: clases de inglés, curso de inglés
+  et: inglise keele kursus
+  fi: englannin kurssi
+  fr: cours d'anglais
+  ga: cúrsa Béarla
+  hr: tečaj engleskog, učenje engleskog
+  hu: angoltanfolyam, angol tanulás
+  it: corso di inglese
+  lt: anglų kalbos kursai
+  lv: angļu valodas kursi
+  mt: kors tal-Ingliż
+  nl: Engelse les
+  pl: nauka angielskiego, kurs angielskiego, lekcje angielskiego
+  pt: aulas de inglês, curso de inglês
+  ro: cursuri de engleză, curs de engleză, învăț engleză
+  sk: kurz angličtiny
+  sl: tečaj angleščine, učenje angleščine
+  sv: engelskkurs
+  see: language course
 
 space:
-  bg: космос, космическо пространство, космически, НАСА, ЕКА
-  cs: vesmír, kosmický výzkum, vesmírný, kosmický, ESA
-  da: rummet, rumforskning, univers
-  de: Weltraum, Weltall, Weltraumforschung, Universum
+  bg: космос, космическо пространство, космически
+  cs: vesmír, vesmírný, kosmický
+  da: rummet, univers
+  de: Weltraum, Weltall, Universum
   el: διάστημα
-  en: outer space, space exploration, spacecraft, space programme, ?space, space mission
-  es: espacio exterior, exploración espacial, nave espacial, espacial, cohete espacial, ?espacio
-  et: kosmos, avakosmos, kosmoseuuringud, kosmoseagentuur
-  fi: avaruus, avaruustutkimus, maailmankaikkeus, universumi, avaruuden, avaruustutkimuksen
-  fr: espace extra-atmosphérique, spatial, exploration spatiale
-  ga: an spás amuigh, taiscéalaíocht spáis, spásárthach, spás, spáseitleán, spáseitleáin
-  hr: svemir, istraživanje svemira, svemirski, ESA
-  hu: világűr, űrkutatás, űr, világegyetem, űrhajós, világegyetemek
-  it: spazio extra-atmosferico, esplorazione spaziale, ?spaziale, ?spazio
-  lt: kosmosas, kosmoso tyrimai, kosminis
-  lv: kosmoss, kosmosa izpēte
-  mt: spazju estern, esplorazzjoni spazjali, spazju
-  nl: heelal, ruimteonderzoek, ?ruimte, kosmos, universum
-  pl: kosmos, przestrzeń kosmiczna, badania kosmiczne, kosmiczny, ESA
-  pt: espaço exterior, exploração espacial, espacial, ?espaço, ?sideral
-  ro: spațiu cosmic, spațiu extraatmosferic, explorare spațială, cosmos, ?spațiu, rachetă spațială, ?spațial
-  sk: vesmír, kozmický výskum, vesmírny, kozmický, ESA
-  sl: vesolje, vesoljske raziskave, vesoljski, ESA
-  sv: rymden, rymdforskning, universum, rymdfärd
-  see: astronomy, satellite
+  en: outer space, ?space
+  es: espacio exterior, espacial, ?espacio
+  et: kosmos, avakosmos
+  fi: avaruus, maailmankaikkeus, universumi, avaruuden
+  fr: espace extra-atmosphérique, spatial
+  ga: an spás amuigh, spás
+  hr: svemir, svemirski
+  hu: világűr, űr, világegyetem, világegyetemek
+  it: spazio extra-atmosferico, ?spaziale, ?spazio
+  lt: kosmosas, kosminis
+  lv: kosmoss
+  mt: spazju estern, spazju
+  nl: heelal, ?ruimte, kosmos, universum
+  pl: kosmos, przestrzeń kosmiczna, kosmiczny
+  pt: espaço exterior, espacial, ?espaço, ?sideral
+  ro: spațiu cosmic, spațiu extraatmosferic, cosmos, ?spațiu, ?spațial
+  sk: vesmír, vesmírny, kozmický
+  sl: vesolje, vesoljski
+  sv: rymden, universum
+  see: astronomy, satellite, space exploration
+
+space exploration:
+  bg: космически изследвания
+  cs: kosmický výzkum
+  da: rumforskning
+  de: Weltraumforschung
+  el: εξερεύνηση του διαστήματος
+  en: space exploration, space programme, space mission
+  es: exploración espacial
+  et: kosmoseuuringud
+  fi: avaruustutkimus, avaruustutkimuksen
+  fr: exploration spatiale
+  ga: taiscéalaíocht spáis
+  hr: istraživanje svemira
+  hu: űrkutatás
+  it: esplorazione spaziale
+  lt: kosmoso tyrimai
+  lv: kosmosa izpēte
+  mt: esplorazzjoni spazjali
+  nl: ruimteonderzoek
+  pl: badania kosmiczne
+  pt: exploração espacial
+  ro: explorare spațială
+  sk: kozmický výskum
+  sl: vesoljske raziskave
+  sv: rymdforskning, rymdfärd
+  see: space
 
 electronic voting:
   bg: електронно гласуване, машинно гласуване
-  cs: elektronické hlasování, korespondenční volba, korespondenčních voleb
-  da: elektronisk afstemning, brevstemme
-  de: E-Voting, elektronische Abstimmung, Briefwahl, Online-Wahl
-  el: ηλεκτρονική ψηφοφορία, επιστολική ψήφος
-  en: electronic voting, e-voting, postal vote, online voting, vote online, absentee ballot
-  es: voto electrónico, voto por correo, votar por internet
+  cs: elektronické hlasování
+  da: elektronisk afstemning
+  de: E-Voting, elektronische Abstimmung, Online-Wahl
+  el: ηλεκτρονική ψηφοφορία
+  en: electronic voting, e-voting, online voting, vote online
+  es: voto electrónico, votar por internet
   et: e-valimised, e-hääletamine, elektrooniline hääletamine, e-hääletamise
-  fi: sähköinen äänestys, nettiäänestys, kirjeäänestys, nettiäänestyksen, kirjeäänestyksen, postiääni
-  fr: vote électronique, vote en ligne, vote par correspondance, machine à voter
-  ga: ríomhvótáil, vóta poist, ríomhvótála
-  hr: elektroničko glasovanje, dopisno glasovanje
-  hu: elektronikus szavazás, levélszavazás
-  it: voto elettronico, voto per corrispondenza, voto online
-  lt: elektroninis balsavimas, balsavimas internetu, balsavimas paštu
-  lv: elektroniskā balsošana, balsošana pa pastu
-  mt: votazzjoni elettronika, vot bil-posta
-  nl: elektronisch stemmen, stemmen per post
-  pl: głosowanie elektroniczne, głosowanie korespondencyjne
-  pt: voto eletrónico, voto por correspondência, votar online, voto antecipado, voto por correio
-  ro: vot electronic, vot prin corespondență, vot online, votare electronică, vot prin poștă
-  sk: elektronické hlasovanie, voľba poštou
-  sl: elektronsko glasovanje, glasovanje po pošti
-  sv: elektronisk röstning, e-röstning, brevröst
-  see: vote, election, e-government
+  fi: sähköinen äänestys, nettiäänestys, nettiäänestyksen
+  fr: vote électronique, vote en ligne, machine à voter
+  ga: ríomhvótáil, ríomhvótála
+  hr: elektroničko glasovanje
+  hu: elektronikus szavazás
+  it: voto elettronico, voto online
+  lt: elektroninis balsavimas, balsavimas internetu
+  lv: elektroniskā balsošana
+  mt: votazzjoni elettronika
+  nl: elektronisch stemmen
+  pl: głosowanie elektroniczne
+  pt: voto eletrónico, votar online
+  ro: vot electronic, vot online, votare electronică
+  sk: elektronické hlasovanie
+  sl: elektronsko glasovanje
+  sv: elektronisk röstning, e-röstning
+  see: vote, election, e-government, voting by post
+
+voting by post:
+  bg: гласуване по пощата
+  cs: korespondenční volba, korespondenčních voleb
+  da: brevstemme
+  de: Briefwahl
+  el: επιστολική ψήφος
+  en: postal vote, absentee ballot
+  es: voto por correo
+  et: kirja teel hääletamine
+  fi: kirjeäänestys, kirjeäänestyksen, postiääni
+  fr: vote par correspondance
+  ga: vóta poist
+  hr: dopisno glasovanje
+  hu: levélszavazás
+  it: voto per corrispondenza
+  lt: balsavimas paštu
+  lv: balsošana pa pastu
+  mt: vot bil-posta
+  nl: stemmen per post
+  pl: głosowanie korespondencyjne
+  pt: voto por correspondência, voto por correio
+  ro: vot prin corespondență, vot prin poștă
+  sk: voľba poštou
+  sl: glasovanje po pošti
+  sv: brevröst
+  see: electronic voting
 
 trade licence:
-  bg: регистрация на търговска дейност, разрешение за търговия, фирма регистрация, лиценз за алкохол
-  cs: živnostenské oprávnění, živnostenský list, živnostenský úřad, živnost, živnosťák, založit živnost
-  da: næringsbrev, alkoholbevilling, bevilling til servering, spiritusbevilling
-  de: Gewerbeanmeldung, Gewerbeschein, Gaststättenerlaubnis, Gewerbe anmelden, Gewerbeamt
-  el: άδεια λειτουργίας επιχείρησης, άδεια καταστήματος, άδεια λειτουργίας, έναρξη επιχείρησης, notifybusiness
-  en: trade licence, business licence, operating permit, open a shop, alcohol licence
-  es: licencia de actividad, licencia de apertura, abrir un negocio, licencia de bar, licencia comercial
+  bg: регистрация на търговска дейност, разрешение за търговия
+  cs: živnostenské oprávnění, živnostenský list, živnost, živnosťák, založit živnost
+  da: næringsbrev
+  de: Gewerbeanmeldung, Gewerbeschein, Gewerbe anmelden
+  el: άδεια λειτουργίας επιχείρησης, άδεια καταστήματος, άδεια λειτουργίας
+  en: trade licence, business licence, operating permit
+  es: licencia de actividad, licencia de apertura, licencia comercial
   et: majandustegevusteade, tegevusloa taotlus, majandustegevusteated
-  fi: elinkeinolupa, anniskelulupa, elinkeinoluvan, anniskeluluvan
-  fr: licence d'exploitation, licence de débit de boissons, déclaration d'activité, licence IV, débit de boissons, carte professionnelle
+  fi: elinkeinolupa, elinkeinoluvan
+  fr: licence d'exploitation, déclaration d'activité
   ga: ceadúnas trádála, ceadúnas gnó
   hr: obrtnica, dozvola za obavljanje djelatnosti, otvaranje obrta, obrt otvoriti
-  hu: működési engedély, iparűzési engedély, üzletek nyilvántartása
-  it: SCIA, licenza commerciale, autorizzazione commerciale, aprire un negozio, SUAP
-  lt: verslo liudijimas, veiklos leidimas, prekybos leidimas, individuali veikla, verslo leidimas, licencijos verslui
+  hu: működési engedély, iparűzési engedély
+  it: SCIA, licenza commerciale, autorizzazione commerciale
+  lt: verslo liudijimas, veiklos leidimas, prekybos leidimas, verslo leidimas, licencijos verslui
   lv: tirdzniecības atļauja, darbības atļauja, licence uzņēmējdarbībai, saimnieciskās darbības reģistrācija
   mt: liċenzja tal-kummerċ
-  nl: exploitatievergunning, horecavergunning, drankvergunning, ondernemingsvergunning
-  pl: zezwolenie na działalność, zezwolenie na sprzedaż alkoholu, koncesja alkoholowa
-  pt: licença comercial, licenciamento de atividades, abrir um negócio, licença de café, Balcão do Empreendedor, abrir atividade
-  ro: autorizație de funcționare, acord de funcționare, autorizații de funcționare, deschidere magazin, deschidere firmă comercială, autorizație comerț
-  sk: živnostenské oprávnenie, živnostenský list, živnosť, živnostenský úrad, založiť živnosť
-  sl: obrtno dovoljenje, obratovalno dovoljenje, odprtje s.p, obrt dovoljenje
-  sv: näringstillstånd, serveringstillstånd, alkoholtillstånd, F-skatt
-  see: permit, company
+  nl: exploitatievergunning, ondernemingsvergunning
+  pl: zezwolenie na działalność
+  pt: licença comercial, licenciamento de atividades, abrir atividade
+  ro: autorizație de funcționare, acord de funcționare, autorizații de funcționare, autorizație comerț
+  sk: živnostenské oprávnenie, živnostenský list, živnosť, založiť živnosť
+  sl: obrtno dovoljenje, obratovalno dovoljenje, obrt dovoljenje
+  sv: näringstillstånd
+  see: permit, company, alcohol licence
 
 event permit:
-  bg: ползване на тротоар, разрешение за събитие
-  cs: zábor veřejného prostranství, povolení akce
-  da: arrangementstilladelse, råden over vej
-  de: Veranstaltungsgenehmigung, Sondernutzungserlaubnis
-  el: άδεια εκδήλωσης, άδεια κατάληψης πεζοδρομίου
-  en: event permit, street occupation permit, demonstration permit, organise an event, street party, event licence
-  es: ocupación de la vía pública, licencia de terraza, permiso para evento, organizar evento, permiso terraza
+  bg: разрешение за събитие
+  cs: povolení akce
+  da: arrangementstilladelse
+  de: Veranstaltungsgenehmigung
+  el: άδεια εκδήλωσης
+  en: event permit, event licence
+  es: permiso para evento
   et: ürituse luba, avaliku ürituse luba, ürituse loa
-  fi: tapahtumalupa, katualueen käyttölupa, tapahtumaluvan
-  fr: autorisation d'occupation du domaine public, permission de voirie, organiser un événement, déclarer une manifestation
+  fi: tapahtumalupa, tapahtumaluvan
+  fr: déclarer une manifestation
   ga: ceadúnas imeachta
-  hr: zauzimanje javne površine, prijava javnog skupa
-  hu: közterület-használati engedély, rendezvényengedély
-  it: occupazione suolo pubblico, autorizzazione manifestazione, organizzare un evento, occupazione di suolo
+  hr: prijava javnog skupa
+  hu: rendezvényengedély
+  it: autorizzazione manifestazione
   lt: leidimas organizuoti renginį, viešojo renginio leidimas
   lv: pasākuma atļauja, publiska pasākuma atļauja
   mt: permess għal avveniment
-  nl: evenementenvergunning, terrasvergunning
-  pl: zajęcie pasa drogowego, zezwolenie na imprezę masową
-  pt: ocupação do espaço público, licença de evento, licença para festa, licença de ruído, licença de esplanada
-  ro: aviz pentru evenimente, ocuparea domeniului public, organizare eveniment, autorizație terasă, autorizație eveniment
-  sk: záber verejného priestranstva, povolenie podujatia
-  sl: dovoljenje za prireditev, uporaba javne površine
-  sv: evenemangstillstånd, polistillstånd för offentlig plats
-  see: permit, event, public space
+  nl: evenementenvergunning
+  pl: zezwolenie na imprezę masową
+  pt: licença de evento, licença para festa
+  ro: aviz pentru evenimente, autorizație eveniment
+  sk: povolenie podujatia
+  sl: dovoljenje za prireditev
+  sv: evenemangstillstånd
+  see: permit, event, public space, street occupation permit
+
+street occupation permit:
+  bg: ползване на тротоар
+  cs: zábor veřejného prostranství
+  da: råden over vej
+  de: Sondernutzungserlaubnis, Sondernutzung
+  el: άδεια κατάληψης πεζοδρομίου
+  en: street occupation permit
+  es: ocupación de la vía pública
+  et: tänava sulgemise luba
+  fi: katualueen käyttölupa
+  fr: autorisation d'occupation du domaine public, permission de voirie
+  ga: cead úsáide sráide
+  hr: zauzimanje javne površine
+  hu: közterület-használati engedély
+  it: occupazione suolo pubblico, occupazione di suolo
+  lt: leidimas naudotis viešąja vieta
+  lv: ielas aizņemšanas atļauja
+  mt: permess għall-użu ta' spazju pubbliku
+  nl: inname openbaar domein
+  pl: zajęcie pasa drogowego
+  pt: ocupação do espaço público
+  ro: ocuparea domeniului public
+  sk: záber verejného priestranstva
+  sl: uporaba javne površine
+  sv: polistillstånd för offentlig plats
+  see: event permit
 
 school enrolment:
   bg: записване в първи клас, прием на ученици, кандидатстване след седми
-  cs: zápis do školy, přihláška na školu, přihláška do školy, zápis do školky, zápis do školek
-  da: skoleindskrivning, optagelse på uddannelse, indskrivning, skoleskift, optagelse gymnasium
-  de: Schulanmeldung, Einschulung, Schulplatz, Studienplatz, ?Einschreibung, Schule anmelden
-  el: εγγραφή στο σχολείο, εισαγωγή στα πανεπιστήμια, μηχανογραφικό
-  en: school admission, school place, university admission, enrol at school, school application, apply for school
+  cs: zápis do školy, přihláška na školu, přihláška do školy
+  da: skoleindskrivning, indskrivning, optagelse gymnasium
+  de: Schulanmeldung, Einschulung, Schulplatz, Schule anmelden
+  el: εγγραφή στο σχολείο
+  en: school admission, school place, enrol at school, school application, apply for school
   es: matrícula escolar, admisión escolar, escolarización de alumnos, matricular, preinscripción, matriculación escolar, inscripción escolar
-  et: kooli vastuvõtt, sisseastumine, kooli astumine, sisseastumiskatsed, sisseastumise
-  fi: kouluun ilmoittautuminen, opiskelijavalinta, yhteishaku, kouluun haku, hakea kouluun, opiskelupaikka, yhteishaun
-  fr: inscription scolaire, Parcoursup, admission universitaire, inscrire son enfant, inscription à l'école
-  ga: clárú scoile, iontráil ollscoile
-  hr: upis u školu, upisi na fakultet, upis u vrtić, upisi u srednju
-  hu: iskolai beiratkozás, felvételi, beiskolázás, iskolaválasztás, középiskolai felvételi, pontszámítás
-  it: iscrizione scolastica, iscrizioni a scuola, ammissione all'università, iscrivere a scuola
-  lt: priėmimas į mokyklą, stojimas, registracija į mokyklą, LAMA BPO, bendrasis priėmimas
-  lv: uzņemšana skolā, uzņemšana augstskolā, rinda skolā, pieteikšanās skolai, uzņemšana universitātē
-  mt: reġistrazzjoni fl-iskola, dħul fl-università, reġistrazzjoni skola
-  nl: schoolaanmelding, toelating tot de universiteit, inschrijven school, school aanmelden, schoolinschrijving
-  pl: rekrutacja do szkół, nabór do szkół, zapis do szkoły, zapisy do przedszkola
-  pt: matrículas escolares, acesso ao ensino superior, matrículas, inscrever na escola, inscrição na escola, candidatura à universidade
-  ro: înscriere la școală, admitere la facultate, admitere liceu, înscriere clasa pregătitoare, înscrieri grădiniță
-  sk: zápis do školy, prihláška na školu, zápis do škôlky, prihláška do školy
-  sl: vpis v šolo, vpis na fakulteto, vpis v vrtec, vpis v srednjo
+  et: kooli vastuvõtt, sisseastumine, kooli astumine, sisseastumise
+  fi: kouluun ilmoittautuminen, yhteishaku, kouluun haku, hakea kouluun, yhteishaun
+  fr: inscription scolaire, inscrire son enfant, inscription à l'école
+  ga: clárú scoile
+  hr: upis u školu, upisi u srednju
+  hu: iskolai beiratkozás, felvételi, beiskolázás, középiskolai felvételi
+  it: iscrizione scolastica, iscrizioni a scuola, iscrivere a scuola
+  lt: priėmimas į mokyklą, registracija į mokyklą
+  lv: uzņemšana skolā, rinda skolā, pieteikšanās skolai
+  mt: reġistrazzjoni fl-iskola, reġistrazzjoni skola
+  nl: schoolaanmelding, inschrijven school, school aanmelden, schoolinschrijving
+  pl: rekrutacja do szkół, nabór do szkół, zapis do szkoły
+  pt: matrículas escolares, matrículas, inscrever na escola, inscrição na escola
+  ro: înscriere la școală, admitere liceu, înscriere clasa pregătitoare
+  sk: zápis do školy, prihláška na školu, prihláška do školy
+  sl: vpis v šolo, vpis v srednjo
   sv: skolval, skolplacering, gymnasieantagning, söka skola, skolansökan, gymnasieval, söka gymnasium
-  see: school, school catchment area, university
+  see: school, school catchment area, university, admission to university
+
+admission to university:
+  bg: прием в университет
+  cs: přijímací řízení na vysokou školu
+  da: optagelse på uddannelse
+  de: Studienplatz, Hochschulzulassung
+  el: εισαγωγή στα πανεπιστήμια
+  en: university admission
+  es: acceso a la universidad
+  et: ülikooli vastuvõtt
+  fi: opiskelijavalinta, opiskelupaikka
+  fr: admission universitaire
+  ga: iontráil ollscoile
+  hr: upisi na fakultet
+  hu: felsőoktatási felvételi
+  it: ammissione all'università
+  lt: stojimas, bendrasis priėmimas
+  lv: uzņemšana augstskolā, uzņemšana universitātē
+  mt: dħul fl-università
+  nl: toelating tot de universiteit
+  pl: rekrutacja na studia
+  pt: acesso ao ensino superior, candidatura à universidade
+  ro: admitere la facultate
+  sk: prijímanie na vysokú školu
+  sl: vpis na fakulteto
+  sv: antagning till högskola
+  see: school enrolment
 
 twin town:
   bg: побратимени градове

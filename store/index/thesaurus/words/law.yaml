@@ -3,41 +3,68 @@
 data protection:
   bg: защита на данните, защита на личните данни
   cs: ochrana osobních údajů, ochrana údajů, ochrana dat, ochrana osobních dat
-  da: databeskyttelse, beskyttelse af personoplysninger, databeskyttelsesloven, privatlivspolitik, beskytte data
-  de: Datenschutz, Datenschutzrecht, Datenschutzerklärung, datenschutzkonform, Datenschutzhinweise
+  da: databeskyttelse, beskyttelse af personoplysninger, beskytte data
+  de: Datenschutz, Datenschutzrecht, datenschutzkonform
   el: προστασία δεδομένων, προστασία προσωπικών δεδομένων
-  en: data protection, data privacy, privacy policy, protect data, data protection law
-  es: protección de datos, protección de datos personales, política de privacidad, LOPD, proteger datos, LOPDGDD
-  et: andmekaitse, isikuandmete kaitse, isikuandmete töötlemine, isikuandmete töötlemise
-  fi: tietosuoja, tietosuojaseloste, tietosuojalaki, suojata tietoja, tietosuojalain
-  fr: protection des données, protection des données personnelles, politique de confidentialité, protéger ses données, vie privée données
+  en: data protection, data privacy, protect data, data protection law
+  es: protección de datos, protección de datos personales, proteger datos
+  et: andmekaitse, isikuandmete kaitse
+  fi: tietosuoja, suojata tietoja
+  fr: protection des données, protection des données personnelles, protéger ses données, vie privée données
   ga: cosaint sonraí, cosaint sonraí pearsanta
   hr: zaštita podataka, zaštita osobnih podataka, zaštita privatnih podataka
-  hu: adatvédelem, személyes adatok védelme, adatvédelmi, adatvédelmi tájékoztató, adatvédelmi törvény
-  it: protezione dei dati, protezione dei dati personali, informativa sulla privacy, tutela dei dati
+  hu: adatvédelem, személyes adatok védelme, adatvédelmi
+  it: protezione dei dati, protezione dei dati personali, tutela dei dati
   lt: duomenų apsauga, asmens duomenų apsauga
   lv: datu aizsardzība, personas datu aizsardzība
   mt: protezzjoni tad-data, protezzjoni tad-data personali
-  nl: gegevensbescherming, privacyverklaring, bescherming van persoonsgegevens, privacybescherming, privacywet, gegevens beschermen
-  pl: ochrona danych, ochrona danych osobowych, polityka prywatności, ochrona prywatności danych
-  pt: proteção de dados, proteção de dados pessoais, política de privacidade, proteger dados, LGPD
-  ro: protecția datelor, protecția datelor cu caracter personal, protecția datelor personale, politică de confidențialitate
+  nl: gegevensbescherming, bescherming van persoonsgegevens, privacybescherming, gegevens beschermen
+  pl: ochrona danych, ochrona danych osobowych, ochrona prywatności danych
+  pt: proteção de dados, proteção de dados pessoais, proteger dados
+  ro: protecția datelor, protecția datelor cu caracter personal, protecția datelor personale
   sk: ochrana údajov, ochrana osobných údajov, ochrana dát, ochrana osobných dát
   sl: varstvo podatkov, varstvo osebnih podatkov, varovanje podatkov, varstvo zasebnih podatkov
-  sv: dataskydd, skydd av personuppgifter, dataskyddslagen, integritetspolicy, skydda personuppgifter
-  see: GDPR, personal data, privacy, data security
+  sv: dataskydd, skydd av personuppgifter, skydda personuppgifter
+  see: GDPR, personal data, privacy, privacy policy
+
+privacy policy:
+  bg: политика за поверителност
+  cs: zásady ochrany osobních údajů
+  da: privatlivspolitik
+  de: Datenschutzerklärung, Datenschutzhinweise
+  el: πολιτική απορρήτου
+  en: privacy policy, privacy notice
+  es: política de privacidad
+  et: privaatsuspoliitika
+  fi: tietosuojaseloste
+  fr: politique de confidentialité
+  ga: beartas príobháideachais
+  hr: pravila privatnosti
+  hu: adatvédelmi tájékoztató
+  it: informativa sulla privacy
+  lt: privatumo politika
+  lv: privātuma politika
+  mt: politika tal-privatezza
+  nl: privacyverklaring
+  pl: polityka prywatności
+  pt: política de privacidade
+  ro: politică de confidențialitate
+  sk: zásady ochrany osobných údajov
+  sl: politika zasebnosti
+  sv: integritetspolicy
+  see: data protection
 
 GDPR:
-  bg: ОРЗД, Общ регламент относно защитата на данните, GDPR, GDPR съответствие, регламент за данните
+  bg: ОРЗД, Общ регламент относно защитата на данните, GDPR, GDPR съответствие
   cs: GDPR, obecné nařízení o ochraně osobních údajů, soulad s GDPR
-  da: GDPR, databeskyttelsesforordningen, persondataforordningen, GDPR-sikker, persondatalov
+  da: GDPR, databeskyttelsesforordningen, persondataforordningen, GDPR-sikker
   de: DSGVO, Datenschutz-Grundverordnung, GDPR, DSGVO-konform, DS-GVO
   el: ΓΚΠΔ, Γενικός Κανονισμός για την Προστασία Δεδομένων, GDPR, κανονισμός GDPR
   en: GDPR, General Data Protection Regulation, GDPR compliance, GDPR compliant
-  es: RGPD, Reglamento General de Protección de Datos, GDPR, cumplir RGPD, adaptación RGPD, reglamento europeo de datos
+  es: RGPD, Reglamento General de Protección de Datos, GDPR, cumplir RGPD, adaptación RGPD
   et: isikuandmete kaitse üldmäärus, GDPR, IKÜM, andmekaitse määrus, andmekaitse määrused
   fi: yleinen tietosuoja-asetus, tietosuoja-asetus, GDPR, GDPR-yhteensopiva, tietosuoja-asetuksen
-  fr: RGPD, Règlement général sur la protection des données, GDPR, conforme RGPD, conformité RGPD, loi informatique et libertés
+  fr: RGPD, Règlement général sur la protection des données, GDPR, conforme RGPD, conformité RGPD
   ga: RGCS, an Rialachán Ginearálta maidir le Cosaint Sonraí, GDPR
   hr: GDPR, Opća uredba o zaštiti podataka, usklađenost s GDPR, uredba GDPR
   hu: GDPR, általános adatvédelmi rendelet, GDPR-megfelelés
@@ -59,8 +86,8 @@ personal data:
   cs: osobní údaje, osobní data
   da: personoplysninger, persondata, private oplysninger
   de: personenbezogene Daten, persönliche Daten, Personendaten, private Daten, meine Daten
-  el: προσωπικά δεδομένα, δεδομένα προσωπικού χαρακτήρα, στοιχεία ταυτότητας προσώπου
-  en: personal data, personal information, sensitive data, PII
+  el: προσωπικά δεδομένα, δεδομένα προσωπικού χαρακτήρα
+  en: personal data, personal information, PII
   es: datos personales, datos de carácter personal, datos privados
   et: isikuandmed
   fi: henkilötiedot, henkilötieto, omat tiedot
@@ -68,28 +95,28 @@ personal data:
   ga: sonraí pearsanta
   hr: osobni podaci, osobni podatak
   hu: személyes adat, személyes adatok
-  it: dati personali, dati sensibili, dati privati
-  lt: asmens duomenys, asmens duomenų tvarkymas, asmeniniai duomenys
-  lv: personas dati, personas datu apstrāde
+  it: dati personali, dati privati
+  lt: asmens duomenys, asmeniniai duomenys
+  lv: personas dati
   mt: data personali
   nl: persoonsgegevens, persoonlijke gegevens, persoonsdata, privégegevens
-  pl: dane osobowe, dane osobowe klientów
-  pt: dados pessoais, dados sensíveis, dado pessoal, dados privados
+  pl: dane osobowe
+  pt: dados pessoais, dado pessoal, dados privados
   ro: date cu caracter personal, date personale, datele mele personale
   sk: osobné údaje
   sl: osebni podatki, osebni podatek
   sv: personuppgifter, persondata, privata uppgifter
-  see: data protection, anonymisation, GDPR
+  see: data protection, anonymisation, GDPR, sensitive data
 
 privacy:
-  bg: неприкосновеност на личния живот, поверителност на личния живот, политика за поверителност, лично пространство
+  bg: неприкосновеност на личния живот, поверителност на личния живот, лично пространство
   cs: soukromí, ochrana soukromí
   da: privatliv, privatlivets fred, ?privat, privacy
   de: Privatsphäre, informationelle Selbstbestimmung, ?privat, Privacy
-  el: ιδιωτικότητα, ιδιωτική ζωή, απόρρητο, απορρήτου πολιτική, πολιτική απορρήτου, προστασία ιδιωτικότητας
+  el: ιδιωτικότητα, ιδιωτική ζωή, απόρρητο, προστασία ιδιωτικότητας
   en: privacy, private life, ?private, right to privacy
   es: privacidad, vida privada, intimidad, ?privado
-  et: privaatsus, eraelu puutumatus, privaatsuspoliitika, privaatne, eraelu
+  et: privaatsus, eraelu puutumatus, privaatne, eraelu
   fi: yksityisyys, yksityisyyden suoja, yksityinen elämä, yksityisyyden
   fr: vie privée, respect de la vie privée, confidentialité en ligne, ?privé
   ga: príobháideachas, príobháideacht, príobháideachais
@@ -101,7 +128,7 @@ privacy:
   mt: privatezza, ħajja privata, privacy
   nl: privacy, persoonlijke levenssfeer, ?privé, privacygevoelig
   pl: prywatność, ochrona prywatności, prywatny
-  pt: privacidade, vida privada, ?privado, íntimo
+  pt: privacidade, vida privada, ?privado
   ro: confidențialitatea vieții private, viață privată, intimitate, ?privat
   sk: súkromie, ochrana súkromia, súkromný
   sl: zasebnost, zasebnost podatkov, zaseben, varovanje zasebnosti
@@ -109,139 +136,301 @@ privacy:
   see: data protection, fundamental rights
 
 anonymisation:
-  bg: анонимизиране, анонимни данни, псевдонимизация, анонимизация
-  cs: anonymizace, anonymizovaná data, pseudonymizace, anonymizovat, pseudonymizovaná data
-  da: anonymisering, anonymiserede data, pseudonymisering, anonymisere, anonym, pseudonymisere
-  de: Anonymisierung, anonymisierte Daten, Pseudonymisierung, anonymisieren, anonym, pseudonymisieren, schwärzen
-  el: ανωνυμοποίηση, ανώνυμα δεδομένα, ψευδωνυμοποίηση, ανωνυμοποιημένα δεδομένα
-  en: anonymisation, anonymization, anonymised data, pseudonymisation, anonymous data, pseudonymous
-  es: anonimización, datos anónimos, seudonimización, anonimizar, datos anonimizados, seudónimos
-  et: anonüümimine, anonüümitud andmed, pseudonüümimine, anonüümimise, pseudonüümimise
-  fi: anonymisointi, anonymisoitu data, pseudonymisointi, anonyymi, anonymisoida, tunnisteiden poisto, anonymisoinnin
-  fr: anonymisation, données anonymisées, pseudonymisation, données anonymes
-  ga: anaithnidiú, sonraí anaithnidithe, bréagainmniú, anaithnidithe, bréagainmnithe
-  hr: anonimizacija, anonimni podaci, pseudonimizacija, anonimizirati
-  hu: anonimizálás, anonim adatok, álnevesítés, anonimizálni, anonim, névtelenítés
-  it: anonimizzazione, dati anonimi, pseudonimizzazione, dati anonimizzati, pseudonimi
-  lt: nuasmeninimas, anonimizavimas, pseudonimizavimas
-  lv: anonimizācija, anonimizēti dati, pseidonimizācija
-  mt: anonimizzazzjoni, data anonima, psewdonimizzazzjoni
-  nl: anonimisering, geanonimiseerde gegevens, pseudonimisering, anoniem, onleesbaar maken
-  pl: anonimizacja, dane zanonimizowane, pseudonimizacja, anonimizować, anonimizacja danych, pseudonimizować
-  pt: anonimização, dados anónimos, pseudonimização, anonimizar, dados anonimizados
-  ro: anonimizare, date anonime, pseudonimizare, anonimizarea datelor
-  sk: anonymizácia, anonymizované údaje, pseudonymizácia, anonymizovať
-  sl: anonimizacija, anonimizirani podatki, psevdonimizacija, anonimizirati
-  sv: anonymisering, avidentifiering, pseudonymisering, anonymisera, anonym, maska uppgifter, pseudonymisera
-  see: personal data, data protection, synthetic data
+  bg: анонимизиране, анонимни данни, анонимизация
+  cs: anonymizace, anonymizovaná data, anonymizovat
+  da: anonymisering, anonymiserede data, anonymisere, anonym
+  de: Anonymisierung, anonymisierte Daten, anonymisieren, anonym
+  el: ανωνυμοποίηση, ανώνυμα δεδομένα, ανωνυμοποιημένα δεδομένα
+  en: anonymisation, anonymization, anonymised data, anonymous data
+  es: anonimización, datos anónimos, anonimizar, datos anonimizados
+  et: anonüümimine, anonüümitud andmed, anonüümimise
+  fi: anonymisointi, anonymisoitu data, anonyymi, anonymisoida, tunnisteiden poisto, anonymisoinnin
+  fr: anonymisation, données anonymisées, données anonymes
+  ga: anaithnidiú, sonraí anaithnidithe, anaithnidithe
+  hr: anonimizacija, anonimni podaci, anonimizirati
+  hu: anonimizálás, anonim adatok, anonimizálni, anonim, névtelenítés
+  it: anonimizzazione, dati anonimi, dati anonimizzati
+  lt: nuasmeninimas, anonimizavimas
+  lv: anonimizācija, anonimizēti dati
+  mt: anonimizzazzjoni, data anonima
+  nl: anonimisering, geanonimiseerde gegevens, anoniem
+  pl: anonimizacja, dane zanonimizowane, anonimizować, anonimizacja danych
+  pt: anonimização, dados anónimos, anonimizar, dados anonimizados
+  ro: anonimizare, date anonime, anonimizarea datelor
+  sk: anonymizácia, anonymizované údaje, anonymizovať
+  sl: anonimizacija, anonimizirani podatki, anonimizirati
+  sv: anonymisering, avidentifiering, anonymisera, anonym, maska uppgifter
+  see: personal data, data protection, synthetic data, pseudonymisation
+
+pseudonymisation:
+  bg: псевдонимизация
+  cs: pseudonymizace, pseudonymizovaná data
+  da: pseudonymisering, pseudonymisere
+  de: Pseudonymisierung, pseudonymisieren
+  el: ψευδωνυμοποίηση
+  en: pseudonymisation, pseudonymous
+  es: seudonimización
+  et: pseudonüümimine, pseudonüümimise
+  fi: pseudonymisointi
+  fr: pseudonymisation
+  ga: bréagainmniú, bréagainmnithe
+  hr: pseudonimizacija
+  hu: álnevesítés
+  it: pseudonimizzazione
+  lt: pseudonimizavimas
+  lv: pseidonimizācija
+  mt: psewdonimizzazzjoni
+  nl: pseudonimisering
+  pl: pseudonimizacja, pseudonimizować
+  pt: pseudonimização
+  ro: pseudonimizare
+  sk: pseudonymizácia
+  sl: psevdonimizacija
+  sv: pseudonymisering, pseudonymisera
+  see: anonymisation
 
 consent:
-  bg: съгласие, управление на съгласието, съгласия
+  bg: съгласие, съгласия
   cs: souhlas, souhlas se zpracováním
-  da: samtykke, samtykkestyring, samtykkeerklæring, accept
-  de: Einwilligung, Einverständnis, Einwilligungsverwaltung, ?Zustimmung, Einwilligungserklärung
+  da: samtykke, samtykkeerklæring, accept
+  de: Einwilligung, Einverständnis, ?Zustimmung, Einwilligungserklärung
   el: συγκατάθεση, συναίνεση
-  en: consent, consent management, opt-in
-  es: consentimiento, gestión del consentimiento, opt-in
-  et: nõusolek, nõusolekuteenus, nõustumine, nõusolekuteenused, nõustumise
-  fi: suostumus, suostumusten hallinta, suostumukset, hyväksyntä
-  fr: consentement, gestion du consentement, opt-in, CMP
-  ga: toiliú, bainistíocht toilithe, toilithe
+  en: consent, opt-in
+  es: consentimiento, opt-in
+  et: nõusolek, nõustumine, nõustumise
+  fi: suostumus, suostumukset, hyväksyntä
+  fr: consentement, opt-in
+  ga: toiliú, toilithe
   hr: privola, suglasnost, pristanak
-  hu: hozzájárulás, hozzájáruláskezelés, beleegyezés, beleegyező nyilatkozat, hozzájárulni
-  it: consenso, gestione del consenso, opt-in
-  lt: sutikimas, sutikimų valdymas
-  lv: piekrišana, piekrišanas pārvaldība
-  mt: kunsens, ġestjoni tal-kunsens
-  nl: toestemming, toestemmingsbeheer, instemming, ?akkoord
-  pl: zgoda, zarządzanie zgodami
-  pt: consentimento, gestão do consentimento, opt-in
-  ro: consimțământ, gestionarea consimțământului, opt-in
-  sk: súhlas, správa súhlasov, súhlas so spracovaním
-  sl: soglasje, privolitev, upravljanje soglasij, privolitve, soglasij
-  sv: samtycke, samtyckeshantering, godkännande, medgivande
-  see: data protection, cookie
+  hu: hozzájárulás, beleegyezés, beleegyező nyilatkozat, hozzájárulni
+  it: consenso, opt-in
+  lt: sutikimas
+  lv: piekrišana
+  mt: kunsens
+  nl: toestemming, instemming, ?akkoord
+  pl: zgoda
+  pt: consentimento, opt-in
+  ro: consimțământ, opt-in
+  sk: súhlas, súhlas so spracovaním
+  sl: soglasje, privolitev, privolitve, soglasij
+  sv: samtycke, godkännande, medgivande
+  see: data protection, cookie, consent management
+
+consent management:
+  bg: управление на съгласието
+  cs: správa souhlasů
+  da: samtykkestyring
+  de: Einwilligungsverwaltung
+  el: διαχείριση συγκατάθεσης
+  en: consent management
+  es: gestión del consentimiento
+  et: nõusolekuteenus, nõusolekuteenused
+  fi: suostumusten hallinta
+  fr: gestion du consentement, CMP
+  ga: bainistíocht toilithe
+  hr: upravljanje privolama
+  hu: hozzájáruláskezelés
+  it: gestione del consenso
+  lt: sutikimų valdymas
+  lv: piekrišanas pārvaldība
+  mt: ġestjoni tal-kunsens
+  nl: toestemmingsbeheer
+  pl: zarządzanie zgodami
+  pt: gestão do consentimento
+  ro: gestionarea consimțământului
+  sk: správa súhlasov
+  sl: upravljanje soglasij
+  sv: samtyckeshantering
+  see: consent
 
 cookie:
-  bg: бисквитки, бисквитка, проследяване, cookies, политика за бисквитки
-  cs: soubory cookie, cookies, cookie lišta
-  da: cookies, cookiebanner, cookie, sporing, tracking
-  de: Cookie, Cookies, Cookie-Banner, Tracking, Tracker, Cookie-Hinweis
-  el: cookies, πολιτική cookies, cookie
-  en: cookie, cookies, cookie banner, tracking
-  es: cookies, cookie, política de cookies, aviso de cookies, banner de cookies, rastreadores
+  bg: бисквитки, бисквитка, cookies
+  cs: soubory cookie, cookies
+  da: cookies, cookie
+  de: Cookie, Cookies
+  el: cookies, cookie
+  en: cookie, cookies
+  es: cookies, cookie
   et: küpsised, küpsis, cookies
-  fi: evästeet, eväste, cookie, cookies, seuranta verkossa
-  fr: cookies, témoin de connexion, bandeau cookies, traceurs, bannière cookies
+  fi: evästeet, eväste, cookie, cookies
+  fr: cookies, témoin de connexion
   ga: fianáin, fianán, cookies
   hr: kolačići, kolačić, cookie, cookies
   hu: süti, sütik, cookie, sütikezelés, cookie-k
-  it: cookie, banner dei cookie, ?tracciamento, cookies, cookie banner, tracker
+  it: cookie, cookies
   lt: slapukai, slapukas, cookies
   lv: sīkdatnes, sīkdatne, cookies
   mt: cookies, cookie
-  nl: cookies, cookiemelding, cookie, cookiebanner, tracking, volgcookies
-  pl: pliki cookie, ciasteczka, cookies, cookie, baner cookie
-  pt: cookies, testemunhos de conexão, cookie, aviso de cookies, banner de cookies, rastreadores
-  ro: cookie-uri, module cookie, cookie, cookies, banner cookie
+  nl: cookies, cookie
+  pl: pliki cookie, ciasteczka, cookies, cookie
+  pt: cookies, testemunhos de conexão, cookie
+  ro: cookie-uri, module cookie, cookie, cookies
   sk: súbory cookie, cookies
   sl: piškotki, piškotek, cookie
-  sv: ?kakor, cookies, webbkakor, spårning, cookiebanner
-  see: consent, web analytics, privacy
+  sv: ?kakor, cookies, webbkakor
+  see: consent, cookie banner, online tracking, privacy
+
+cookie banner:
+  bg: банер за бисквитки
+  cs: cookie lišta
+  da: cookiebanner
+  de: Cookie-Banner, Cookie-Hinweis
+  el: banner cookies
+  en: cookie banner
+  es: aviso de cookies, banner de cookies
+  et: küpsiste teavitus
+  fi: evästebanneri
+  fr: bandeau cookies, bannière cookies
+  ga: meirge fianán
+  hr: obavijest o kolačićima
+  hu: süti banner
+  it: banner dei cookie, cookie banner
+  lt: slapukų juosta
+  lv: sīkdatņu paziņojums
+  mt: banner tal-cookies
+  nl: cookiemelding, cookiebanner
+  pl: baner cookie
+  pt: aviso de cookies, banner de cookies
+  ro: banner cookie
+  sk: cookie lišta
+  sl: obvestilo o piškotkih
+  sv: cookiebanner
+  see: cookie
+
+online tracking:
+  bg: проследяване
+  cs: sledování na internetu
+  da: sporing, tracking
+  de: Tracking, Tracker
+  el: διαδικτυακή ιχνηλάτηση
+  en: tracking, online tracking
+  es: rastreadores
+  et: veebijälgimine
+  fi: seuranta verkossa
+  fr: traceurs
+  ga: rianú ar líne
+  hr: praćenje na internetu
+  hu: online nyomkövetés
+  it: ?tracciamento, tracker
+  lt: sekimas internete
+  lv: izsekošana tiešsaistē
+  mt: traċċar onlajn
+  nl: tracking
+  pl: śledzenie w internecie
+  pt: rastreadores
+  ro: urmărire online
+  sk: sledovanie na internete
+  sl: spletno sledenje
+  sv: spårning
+  see: cookie
 
 data processing agreement:
-  bg: договор за обработка на лични данни, обработващ лични данни
-  cs: zpracovatelská smlouva, zpracovatel osobních údajů, zpracovatel, DPA
-  da: databehandleraftale, databehandler
-  de: Auftragsverarbeitung, Auftragsverarbeitungsvertrag, AVV, Auftragsverarbeiter, AV-Vertrag, ADV
-  el: σύμβαση επεξεργασίας δεδομένων, εκτελών την επεξεργασία
-  en: data processing agreement, DPA, data processor, processor agreement
-  es: contrato de encargo de tratamiento, encargado del tratamiento
-  et: andmetöötlusleping, volitatud töötleja
-  fi: tietojenkäsittelysopimus, henkilötietojen käsittelijä, käsittelysopimus, DPA, tietojenkäsittelysopimuksen, käsittelysopimuksen
-  fr: accord de sous-traitance des données, contrat de traitement des données, sous-traitant RGPD
-  ga: comhaontú próiseála sonraí, próiseálaí sonraí
-  hr: ugovor o obradi podataka, izvršitelj obrade
-  hu: adatfeldolgozói szerződés, adatfeldolgozó
-  it: accordo sul trattamento dei dati, responsabile del trattamento
-  lt: duomenų tvarkymo sutartis, duomenų tvarkytojas
-  lv: datu apstrādes līgums, datu apstrādātājs
-  mt: ftehim dwar l-ipproċessar tad-data, proċessur tad-data
-  nl: verwerkersovereenkomst, ?verwerker, bewerkersovereenkomst
-  pl: umowa powierzenia przetwarzania danych, podmiot przetwarzający, umowa powierzenia, powierzenie danych
-  pt: acordo de tratamento de dados, subcontratante de dados
-  ro: acord de prelucrare a datelor, persoană împuternicită de operator
+  bg: договор за обработка на лични данни
+  cs: zpracovatelská smlouva, DPA
+  da: databehandleraftale
+  de: Auftragsverarbeitung, Auftragsverarbeitungsvertrag, AVV, AV-Vertrag, ADV
+  el: σύμβαση επεξεργασίας δεδομένων
+  en: data processing agreement, DPA, processor agreement
+  es: contrato de encargo de tratamiento
+  et: andmetöötlusleping
+  fi: tietojenkäsittelysopimus, käsittelysopimus, DPA, tietojenkäsittelysopimuksen, käsittelysopimuksen
+  fr: accord de sous-traitance des données, contrat de traitement des données
+  ga: comhaontú próiseála sonraí
+  hr: ugovor o obradi podataka
+  hu: adatfeldolgozói szerződés
+  it: accordo sul trattamento dei dati
+  lt: duomenų tvarkymo sutartis
+  lv: datu apstrādes līgums
+  mt: ftehim dwar l-ipproċessar tad-data
+  nl: verwerkersovereenkomst, bewerkersovereenkomst
+  pl: umowa powierzenia przetwarzania danych, umowa powierzenia, powierzenie danych
+  pt: acordo de tratamento de dados
+  ro: acord de prelucrare a datelor
   sk: zmluva o spracúvaní údajov
-  sl: pogodba o obdelavi podatkov, obdelovalec podatkov
-  sv: personuppgiftsbiträdesavtal, personuppgiftsbiträde, PUB-avtal, biträdesavtal
-  see: GDPR, data controller, contract
+  sl: pogodba o obdelavi podatkov
+  sv: personuppgiftsbiträdesavtal, PUB-avtal, biträdesavtal
+  see: GDPR, data controller, contract, data processor
+
+data processor:
+  bg: обработващ лични данни
+  cs: zpracovatel osobních údajů, zpracovatel
+  da: databehandler
+  de: Auftragsverarbeiter
+  el: εκτελών την επεξεργασία
+  en: data processor
+  es: encargado del tratamiento
+  et: volitatud töötleja
+  fi: henkilötietojen käsittelijä
+  fr: sous-traitant RGPD
+  ga: próiseálaí sonraí
+  hr: izvršitelj obrade
+  hu: adatfeldolgozó
+  it: responsabile del trattamento
+  lt: duomenų tvarkytojas
+  lv: datu apstrādātājs
+  mt: proċessur tad-data
+  nl: ?verwerker
+  pl: podmiot przetwarzający
+  pt: subcontratante de dados
+  ro: persoană împuternicită de operator
+  sk: sprostredkovateľ osobných údajov
+  sl: obdelovalec podatkov
+  sv: personuppgiftsbiträde
+  see: data processing agreement
 
 data controller:
   bg: администратор на лични данни
   cs: správce osobních údajů, správce údajů
   da: dataansvarlig
-  de: Verantwortlicher, Datenverantwortlicher, Verarbeitungsverzeichnis
-  el: υπεύθυνος επεξεργασίας, αρχείο δραστηριοτήτων επεξεργασίας
-  en: data controller, controller, records of processing activities
-  es: responsable del tratamiento, registro de actividades de tratamiento
+  de: Verantwortlicher, Datenverantwortlicher
+  el: υπεύθυνος επεξεργασίας
+  en: data controller, controller
+  es: responsable del tratamiento
   et: vastutav töötleja
   fi: rekisterinpitäjä
-  fr: responsable du traitement, responsable de traitement, registre des traitements, registre RGPD
+  fr: responsable du traitement, responsable de traitement
   ga: rialaitheoir sonraí
-  hr: voditelj obrade, evidencija obrade
-  hu: adatkezelő, adatkezelési nyilvántartás
-  it: titolare del trattamento, registro dei trattamenti
+  hr: voditelj obrade
+  hu: adatkezelő
+  it: titolare del trattamento
   lt: duomenų valdytojas
   lv: datu pārzinis, pārzinis
   mt: kontrollur tad-data
-  nl: verwerkingsverantwoordelijke, verwerkingsregister
-  pl: administrator danych, rejestr czynności przetwarzania
-  pt: responsável pelo tratamento, registo de atividades de tratamento
+  nl: verwerkingsverantwoordelijke
+  pl: administrator danych
+  pt: responsável pelo tratamento
   ro: operator de date, operator de date cu caracter personal
   sk: prevádzkovateľ osobných údajov
   sl: upravljavec podatkov, upravljavec osebnih podatkov
-  sv: personuppgiftsansvarig, registerförteckning
-  see: data processing agreement, data protection officer
+  sv: personuppgiftsansvarig
+  see: data processing agreement, data protection officer, records of processing
+
+records of processing:
+  bg: регистър на дейностите по обработване
+  cs: záznamy o činnostech zpracování
+  da: fortegnelse over behandlingsaktiviteter
+  de: Verarbeitungsverzeichnis
+  el: αρχείο δραστηριοτήτων επεξεργασίας
+  en: records of processing activities
+  es: registro de actividades de tratamiento
+  et: töötlemistoimingute register
+  fi: seloste käsittelytoimista
+  fr: registre des traitements, registre RGPD
+  ga: taifid ar ghníomhaíochtaí próiseála
+  hr: evidencija obrade
+  hu: adatkezelési nyilvántartás
+  it: registro dei trattamenti
+  lt: duomenų tvarkymo veiklos įrašai
+  lv: apstrādes darbību reģistrs
+  mt: reġistri tal-attivitajiet ta' pproċessar
+  nl: verwerkingsregister
+  pl: rejestr czynności przetwarzania
+  pt: registo de atividades de tratamento
+  ro: evidența activităților de prelucrare
+  sk: záznamy o spracovateľských činnostiach
+  sl: evidenca dejavnosti obdelave
+  sv: registerförteckning
+  see: data controller
 
 data protection officer:
   bg: длъжностно лице по защита на данните, ДЛЗД, DPO
@@ -298,34 +487,61 @@ data protection impact assessment:
   see: GDPR, risk management
 
 international data transfer:
-  bg: предаване на данни на трети държави, стандартни договорни клаузи
-  cs: předávání údajů do třetích zemí, standardní smluvní doložky
-  da: overførsel til tredjelande, standardkontraktbestemmelser
-  de: Drittlandübermittlung, Datenübermittlung in Drittländer, Standardvertragsklauseln
-  el: διαβίβαση δεδομένων σε τρίτες χώρες, τυποποιημένες συμβατικές ρήτρες
-  en: international data transfer, third-country transfer, standard contractual clauses, adequacy decision
-  es: transferencia internacional de datos, cláusulas contractuales tipo
-  et: andmete edastamine kolmandasse riiki, lepingu tüüptingimused
-  fi: tietojen siirto kolmansiin maihin, vakiosopimuslausekkeet
-  fr: transfert international de données, transfert hors UE, clauses contractuelles types
-  ga: aistriú idirnáisiúnta sonraí, clásail chonarthacha chaighdeánacha
-  hr: prijenos podataka u treće zemlje, standardne ugovorne klauzule
-  hu: nemzetközi adattovábbítás, általános szerződési feltételek adattovábbításhoz
-  it: trasferimento di dati all'estero, trasferimento extra UE, clausole contrattuali tipo
-  lt: duomenų perdavimas į trečiąsias šalis, standartinės sutarčių sąlygos
-  lv: datu nosūtīšana uz trešām valstīm, līguma standartklauzulas
-  mt: trasferiment internazzjonali tad-data, klawżoli kuntrattwali standard
-  nl: internationale doorgifte, doorgifte aan derde landen, modelcontractbepalingen
-  pl: przekazywanie danych do państw trzecich, standardowe klauzule umowne
-  pt: transferência internacional de dados, cláusulas contratuais-tipo
-  ro: transfer internațional de date, clauze contractuale standard
-  sk: prenos údajov do tretích krajín, štandardné zmluvné doložky
-  sl: prenos podatkov v tretje države, standardna pogodbena določila
-  sv: överföring till tredjeland, standardavtalsklausuler
-  see: data residency, GDPR, extraterritorial access
+  bg: предаване на данни на трети държави
+  cs: předávání údajů do třetích zemí
+  da: overførsel til tredjelande
+  de: Drittlandübermittlung, Datenübermittlung in Drittländer
+  el: διαβίβαση δεδομένων σε τρίτες χώρες
+  en: international data transfer, third-country transfer
+  es: transferencia internacional de datos
+  et: andmete edastamine kolmandasse riiki
+  fi: tietojen siirto kolmansiin maihin
+  fr: transfert international de données, transfert hors UE
+  ga: aistriú idirnáisiúnta sonraí
+  hr: prijenos podataka u treće zemlje
+  hu: nemzetközi adattovábbítás
+  it: trasferimento di dati all'estero, trasferimento extra UE
+  lt: duomenų perdavimas į trečiąsias šalis
+  lv: datu nosūtīšana uz trešām valstīm
+  mt: trasferiment internazzjonali tad-data
+  nl: internationale doorgifte, doorgifte aan derde landen
+  pl: przekazywanie danych do państw trzecich
+  pt: transferência internacional de dados
+  ro: transfer internațional de date
+  sk: prenos údajov do tretích krajín
+  sl: prenos podatkov v tretje države
+  sv: överföring till tredjeland
+  see: data residency, GDPR, extraterritorial access, standard contractual clauses
+
+standard contractual clauses:
+  bg: стандартни договорни клаузи
+  cs: standardní smluvní doložky
+  da: standardkontraktbestemmelser
+  de: Standardvertragsklauseln
+  el: τυποποιημένες συμβατικές ρήτρες
+  en: standard contractual clauses
+  es: cláusulas contractuales tipo
+  et: lepingu tüüptingimused
+  fi: vakiosopimuslausekkeet
+  fr: clauses contractuelles types
+  ga: clásail chonarthacha chaighdeánacha
+  hr: standardne ugovorne klauzule
+  hu: általános szerződési feltételek adattovábbításhoz
+  it: clausole contrattuali tipo
+  lt: standartinės sutarčių sąlygos
+  lv: līguma standartklauzulas
+  mt: klawżoli kuntrattwali standard
+  nl: modelcontractbepalingen
+  pl: standardowe klauzule umowne
+  pt: cláusulas contratuais-tipo
+  ro: clauze contractuale standard
+  sk: štandardné zmluvné doložky
+  sl: standardna pogodbena določila
+  sv: standardavtalsklausuler
+  see: international data transfer
 
 right to erasure:
-  bg: право на изтриване, право да бъдеш забравен, изтриване на профил
+  bg: право на изтриване, право да бъдеш забравен
   cs: právo na výmaz, právo být zapomenut, smazat mé údaje, vymazání údajů
   da: ret til sletning, ret til at blive glemt, slette mine data
   de: Recht auf Löschung, Recht auf Vergessenwerden, Daten löschen lassen
@@ -334,49 +550,76 @@ right to erasure:
   es: derecho de supresión, derecho al olvido, olvido digital
   et: õigus andmete kustutamisele, õigus olla unustatud
   fi: oikeus tulla unohdetuksi, oikeus poistaa tiedot, poistaa omat tiedot
-  fr: droit à l'effacement, droit à l'oubli, supprimer mes données, déréférencement
+  fr: droit à l'effacement, droit à l'oubli, supprimer mes données
   ga: ceart chun léirscriosta, ceart go ndéanfaí dearmad ort
-  hr: pravo na brisanje, pravo na zaborav, brisanje mojih podataka, brisanje računa
+  hr: pravo na brisanje, pravo na zaborav, brisanje mojih podataka
   hu: törléshez való jog, elfeledtetéshez való jog, adataim törlése
   it: diritto alla cancellazione, diritto all'oblio, cancellare i miei dati, oblio
   lt: teisė būti pamirštam, teisė ištrinti duomenis
   lv: tiesības tikt aizmirstam, tiesības uz dzēšanu
   mt: dritt għat-tħassir, dritt li wieħed jintesa
   nl: recht op vergetelheid, recht op gegevenswissing, gegevens laten verwijderen
-  pl: prawo do usunięcia danych, prawo do bycia zapomnianym, usunąć moje dane, usunięcie konta
+  pl: prawo do usunięcia danych, prawo do bycia zapomnianym, usunąć moje dane
   pt: direito ao apagamento, direito a ser esquecido, apagar os meus dados
   ro: dreptul la ștergerea datelor, dreptul de a fi uitat, ștergerea datelor mele
   sk: právo na vymazanie, právo na zabudnutie, vymazať moje údaje
-  sl: pravica do izbrisa, pravica do pozabe, izbris mojih podatkov, izbris računa
+  sl: pravica do izbrisa, pravica do pozabe, izbris mojih podatkov
   sv: rätten att bli bortglömd, rätt till radering, radera mina uppgifter
   see: data subject rights, data erasure
 
 data subject rights:
-  bg: права на субекта на данни, право на достъп до данни
-  cs: práva subjektu údajů, právo na přístup k údajům
-  da: registreredes rettigheder, indsigtsret
-  de: Betroffenenrechte, Auskunftsrecht, Datenauskunft, Selbstauskunft, Auskunft über Daten
-  el: δικαιώματα υποκειμένου των δεδομένων, δικαίωμα πρόσβασης
-  en: data subject rights, right of access, subject access request
-  es: derechos de los interesados, derecho de acceso
-  et: andmesubjekti õigused, õigus andmetega tutvuda
-  fi: rekisteröidyn oikeudet, tarkastusoikeus, tarkastusoikeuden
-  fr: droits des personnes concernées, droit d'accès
-  ga: cearta ábhair sonraí, ceart rochtana
-  hr: prava ispitanika, pravo na pristup podacima
-  hu: érintetti jogok, hozzáférési jog
-  it: diritti dell'interessato, diritto di accesso
-  lt: duomenų subjekto teisės, teisė susipažinti su duomenimis
-  lv: datu subjekta tiesības, piekļuves tiesības saviem datiem
-  mt: drittijiet tas-suġġett tad-data, dritt ta' aċċess
-  nl: rechten van betrokkenen, inzagerecht, recht op inzage
-  pl: prawa podmiotów danych, prawo dostępu do danych
-  pt: direitos dos titulares, direito de acesso
-  ro: drepturile persoanei vizate, drept de acces
-  sk: práva dotknutej osoby, právo na prístup k údajom
-  sl: pravice posameznika, pravica do seznanitve
-  sv: registrerades rättigheter, registerutdrag
-  see: GDPR, right to erasure, data portability
+  bg: права на субекта на данни
+  cs: práva subjektu údajů
+  da: registreredes rettigheder
+  de: Betroffenenrechte
+  el: δικαιώματα υποκειμένου των δεδομένων
+  en: data subject rights
+  es: derechos de los interesados
+  et: andmesubjekti õigused
+  fi: rekisteröidyn oikeudet
+  fr: droits des personnes concernées
+  ga: cearta ábhair sonraí
+  hr: prava ispitanika
+  hu: érintetti jogok
+  it: diritti dell'interessato
+  lt: duomenų subjekto teisės
+  lv: datu subjekta tiesības
+  mt: drittijiet tas-suġġett tad-data
+  nl: rechten van betrokkenen
+  pl: prawa podmiotów danych
+  pt: direitos dos titulares
+  ro: drepturile persoanei vizate
+  sk: práva dotknutej osoby
+  sl: pravice posameznika
+  sv: registrerades rättigheter
+  see: GDPR, right to erasure, data portability, right of access
+
+right of access:
+  bg: право на достъп до данни
+  cs: právo na přístup k údajům
+  da: indsigtsret
+  de: Auskunftsrecht, Datenauskunft, Selbstauskunft, Auskunft über Daten
+  el: δικαίωμα πρόσβασης
+  en: right of access, subject access request
+  es: derecho de acceso
+  et: õigus andmetega tutvuda
+  fi: tarkastusoikeus, tarkastusoikeuden
+  fr: droit d'accès
+  ga: ceart rochtana
+  hr: pravo na pristup podacima
+  hu: hozzáférési jog
+  it: diritto di accesso
+  lt: teisė susipažinti su duomenimis
+  lv: piekļuves tiesības saviem datiem
+  mt: dritt ta' aċċess
+  nl: inzagerecht, recht op inzage
+  pl: prawo dostępu do danych
+  pt: direito de acesso
+  ro: drept de acces
+  sk: právo na prístup k údajom
+  sl: pravica do seznanitve
+  sv: registerutdrag
+  see: data subject rights
 
 data portability:
   bg: преносимост на данните
@@ -406,37 +649,64 @@ data portability:
   see: provider switching, vendor lock-in, Data Act
 
 supervisory authority:
-  bg: надзорен орган, регулатор, Комисия за защита на личните данни, КЗЛД
-  cs: dozorový úřad, regulátor, Úřad pro ochranu osobních údajů, ÚOOÚ
-  da: tilsynsmyndighed, Datatilsynet
-  de: Aufsichtsbehörde, Datenschutzaufsicht, Regulierungsbehörde
-  el: εποπτική αρχή, ρυθμιστική αρχή, Αρχή Προστασίας Δεδομένων, ΑΠΔΠΧ
-  en: supervisory authority, regulator, data protection authority, regulators, data watchdog, privacy regulator
-  es: autoridad de control, regulador, AEPD, Agencia de Protección, organismo regulador
-  et: järelevalveasutus, Andmekaitse Inspektsioon, AKI, järelevalveasutused
-  fi: valvontaviranomainen, tietosuojavaltuutettu, valvontaviranomaisen
-  fr: autorité de contrôle, régulateur, CNIL, plainte CNIL
-  ga: údarás maoirseachta, rialálaí, an Coimisiún um Chosaint Sonraí
-  hr: nadzorno tijelo, regulator, AZOP
-  hu: felügyeleti hatóság, NAIH
-  it: autorità di controllo, autorità garante, Garante privacy, autorità garante privacy, ?garante
-  lt: priežiūros institucija, reguliuotojas, duomenų apsaugos inspekcija, VDAI
-  lv: uzraudzības iestāde, regulators, Datu valsts inspekcija, uzraudzības iestāžu
-  mt: awtorità superviżorja, regolatur, IDPC
-  nl: toezichthoudende autoriteit, toezichthouder, Autoriteit Persoonsgegevens, GBA, Gegevensbeschermingsautoriteit, ?toezicht
-  pl: organ nadzorczy, regulator, UODO, Urząd Ochrony Danych
-  pt: autoridade de controlo, regulador, CNPD, entidade reguladora, reguladores
-  ro: autoritate de supraveghere, autoritate de reglementare, ANSPDCP
-  sk: dozorný orgán, regulátor, Úrad na ochranu osobných údajov, ÚOOÚ
-  sl: nadzorni organ, regulator, Informacijski pooblaščenec, IP RS
-  sv: tillsynsmyndighet, Integritetsskyddsmyndigheten, IMY
-  see: data protection, inspection
+  bg: надзорен орган, регулатор
+  cs: dozorový úřad, regulátor
+  da: tilsynsmyndighed
+  de: Aufsichtsbehörde, Regulierungsbehörde
+  el: εποπτική αρχή, ρυθμιστική αρχή
+  en: supervisory authority, regulator, regulators
+  es: autoridad de control, regulador, organismo regulador
+  et: järelevalveasutus, järelevalveasutused
+  fi: valvontaviranomainen, valvontaviranomaisen
+  fr: autorité de contrôle, régulateur
+  ga: údarás maoirseachta, rialálaí
+  hr: nadzorno tijelo, regulator
+  hu: felügyeleti hatóság
+  it: autorità di controllo, autorità garante, ?garante
+  lt: priežiūros institucija, reguliuotojas
+  lv: uzraudzības iestāde, regulators, uzraudzības iestāžu
+  mt: awtorità superviżorja, regolatur
+  nl: toezichthoudende autoriteit, toezichthouder
+  pl: organ nadzorczy, regulator
+  pt: autoridade de controlo, regulador, entidade reguladora, reguladores
+  ro: autoritate de supraveghere, autoritate de reglementare
+  sk: dozorný orgán, regulátor
+  sl: nadzorni organ, regulator
+  sv: tillsynsmyndighet
+  see: data protection, inspection, data protection authority
+
+data protection authority:
+  bg: Комисия за защита на личните данни, КЗЛД
+  cs: Úřad pro ochranu osobních údajů, ÚOOÚ
+  da: Datatilsynet
+  de: Datenschutzaufsicht, Datenschutzbehörde
+  el: Αρχή Προστασίας Δεδομένων, ΑΠΔΠΧ
+  en: data protection authority, data watchdog, privacy regulator
+  es: AEPD, Agencia de Protección
+  et: Andmekaitse Inspektsioon, AKI
+  fi: tietosuojavaltuutettu
+  fr: CNIL
+  ga: an Coimisiún um Chosaint Sonraí
+  hr: AZOP
+  hu: NAIH
+  it: Garante privacy, autorità garante privacy
+  lt: duomenų apsaugos inspekcija, VDAI
+  lv: Datu valsts inspekcija
+  mt: IDPC
+  nl: Autoriteit Persoonsgegevens, GBA, Gegevensbeschermingsautoriteit
+  pl: UODO, Urząd Ochrony Danych
+  pt: CNPD
+  ro: ANSPDCP
+  sk: Úrad na ochranu osobných údajov, ÚOOÚ
+  sl: Informacijski pooblaščenec, IP RS
+  sv: Integritetsskyddsmyndigheten, IMY
+  see: supervisory authority
 
 data usage contract:
   bg: договор за използване на данни, условия за ползване на данни
   cs: smlouva o užívání dat, podmínky užití dat
   da: databrugsaftale, vilkår for brug af data
-  de: Datennutzungsvertrag, Nutzungsrichtlinie, Datennutzung
+  de: Datennutzungsvertrag, Nutzungsrichtlinie
   el: σύμβαση χρήσης δεδομένων, όροι χρήσης δεδομένων
   en: data usage contract, data sharing agreement, usage policy, data use agreement
   es: contrato de uso de datos, acuerdo de uso de datos, política de uso
@@ -460,31 +730,31 @@ data usage contract:
   see: data sharing, contract, licence
 
 Data Governance Act:
-  bg: Акт за управление на данните, посредник при споделяне на данни
-  cs: akt o správě dat, zprostředkování dat
-  da: forordning om datastyring, dataformidling
-  de: Daten-Governance-Rechtsakt, Datenvermittlungsdienst, Datentreuhänder, DGA
-  el: πράξη για τη διακυβέρνηση δεδομένων, διαμεσολάβηση δεδομένων
-  en: Data Governance Act, DGA, data intermediary, data trustee, data altruism
-  es: Reglamento de Gobernanza de Datos, intermediación de datos, altruismo de datos
-  et: andmehalduse määrus, andmevahendusteenus, andmehalduse määrused, andmevahendusteenused
-  fi: datanhallinta-asetus, datanvälityspalvelu, datanhallinta-asetuksen
-  fr: règlement sur la gouvernance des données, intermédiation de données, altruisme des données
-  ga: an Gníomh um Rialachas Sonraí, idirghabháil sonraí
-  hr: Akt o upravljanju podacima, usluga podatkovnog posredovanja
-  hu: adatkormányzási rendelet, adatközvetítő szolgáltatás
-  it: regolamento sulla governance dei dati, intermediazione dei dati, altruismo dei dati
-  lt: Duomenų valdymo aktas, duomenų tarpininkavimas
-  lv: Datu pārvaldības akts, datu starpniecība
-  mt: Att dwar il-Governanza tad-Data, intermedjazzjoni tad-data
-  nl: datagovernanceverordening, databemiddelingsdienst, data-altruïsme
-  pl: akt w sprawie zarządzania danymi, pośrednictwo danych
-  pt: Regulamento Governação de Dados, intermediação de dados
-  ro: Regulamentul privind guvernanța datelor, intermediere de date
+  bg: Акт за управление на данните
+  cs: akt o správě dat
+  da: forordning om datastyring
+  de: Daten-Governance-Rechtsakt, DGA
+  el: πράξη για τη διακυβέρνηση δεδομένων
+  en: Data Governance Act, DGA
+  es: Reglamento de Gobernanza de Datos
+  et: andmehalduse määrus, andmehalduse määrused
+  fi: datanhallinta-asetus, datanhallinta-asetuksen
+  fr: règlement sur la gouvernance des données
+  ga: an Gníomh um Rialachas Sonraí
+  hr: Akt o upravljanju podacima
+  hu: adatkormányzási rendelet
+  it: regolamento sulla governance dei dati
+  lt: Duomenų valdymo aktas
+  lv: Datu pārvaldības akts
+  mt: Att dwar il-Governanza tad-Data
+  nl: datagovernanceverordening
+  pl: akt w sprawie zarządzania danymi
+  pt: Regulamento Governação de Dados
+  ro: Regulamentul privind guvernanța datelor
   sk: akt o správe údajov
-  sl: akt o upravljanju podatkov, podatkovno posredovanje
-  sv: dataförvaltningsakten, dataförmedlingstjänst
-  see: Data Act, data sharing, data governance
+  sl: akt o upravljanju podatkov
+  sv: dataförvaltningsakten
+  see: Data Act, data intermediary, data altruism, data governance
 
 Data Act:
   bg: Акт за данните
@@ -519,7 +789,7 @@ AI regulation:
   da: forordning om kunstig intelligens, AI-forordningen
   de: KI-Verordnung, AI Act, KI-Gesetz, KI-Regulierung
   el: πράξη για την τεχνητή νοημοσύνη, κανονισμός τεχνητής νοημοσύνης, AI Act
-  en: AI regulation, AI Act, high-risk AI, AI law, EU AI Act, AI rules
+  en: AI regulation, AI Act, AI law, EU AI Act, AI rules
   es: Reglamento de Inteligencia Artificial, Ley de IA, RIA, AI Act, ley de inteligencia artificial, regulación de IA
   et: tehisintellekti määrus, AI Act, AI määrus
   fi: tekoälysäädös, tekoälyasetus, tekoälysäädöksen, tekoälyasetuksen
@@ -541,58 +811,112 @@ AI regulation:
   see: artificial intelligence, trustworthy AI
 
 Digital Services Act:
-  bg: Акт за цифровите услуги, Акт за цифровите пазари
-  cs: akt o digitálních službách, akt o digitálních trzích
-  da: forordning om digitale tjenester, forordning om digitale markeder
-  de: Gesetz über digitale Dienste, Gesetz über digitale Märkte, DSA, DMA
-  el: πράξη για τις ψηφιακές υπηρεσίες, πράξη για τις ψηφιακές αγορές, DSA, DMA
-  en: Digital Services Act, Digital Markets Act, DSA, DMA
-  es: Reglamento de Servicios Digitales, Reglamento de Mercados Digitales, RSD
-  et: digiteenuste määrus, digiturgude määrus, digiteenuste määrused, digiturgude määrused
-  fi: digipalvelusäädös, digimarkkinasäädös, digipalvelusäädöksen, digimarkkinasäädöksen
-  fr: règlement sur les services numériques, règlement sur les marchés numériques, DSA, DMA
-  ga: an Gníomh um Sheirbhísí Digiteacha, an Gníomh um Margaí Digiteacha
-  hr: Akt o digitalnim uslugama, Akt o digitalnim tržištima
-  hu: digitális szolgáltatásokról szóló rendelet, digitális piacokról szóló rendelet
-  it: regolamento sui servizi digitali, regolamento sui mercati digitali, DSA, DMA
-  lt: Skaitmeninių paslaugų aktas, Skaitmeninių rinkų aktas
-  lv: Digitālo pakalpojumu akts, Digitālo tirgu akts
-  mt: Att dwar is-Servizzi Diġitali, Att dwar is-Swieq Diġitali
-  nl: digitaledienstenverordening, digitalemarktenverordening, DSA, DMA
-  pl: akt o usługach cyfrowych, akt o rynkach cyfrowych, DSA, DMA
-  pt: Regulamento dos Serviços Digitais, Regulamento dos Mercados Digitais
-  ro: Regulamentul privind serviciile digitale, Regulamentul privind piețele digitale
-  sk: akt o digitálnych službách, akt o digitálnych trhoch
-  sl: akt o digitalnih storitvah, akt o digitalnih trgih
-  sv: förordningen om digitala tjänster, förordningen om digitala marknader
-  see: content moderation, competition law
+  bg: Акт за цифровите услуги
+  cs: akt o digitálních službách
+  da: forordning om digitale tjenester
+  de: Gesetz über digitale Dienste, DSA
+  el: πράξη για τις ψηφιακές υπηρεσίες, DSA
+  en: Digital Services Act, DSA
+  es: Reglamento de Servicios Digitales, RSD
+  et: digiteenuste määrus, digiteenuste määrused
+  fi: digipalvelusäädös, digipalvelusäädöksen
+  fr: règlement sur les services numériques, DSA
+  ga: an Gníomh um Sheirbhísí Digiteacha
+  hr: Akt o digitalnim uslugama
+  hu: digitális szolgáltatásokról szóló rendelet
+  it: regolamento sui servizi digitali, DSA
+  lt: Skaitmeninių paslaugų aktas
+  lv: Digitālo pakalpojumu akts
+  mt: Att dwar is-Servizzi Diġitali
+  nl: digitaledienstenverordening, DSA
+  pl: akt o usługach cyfrowych, DSA
+  pt: Regulamento dos Serviços Digitais
+  ro: Regulamentul privind serviciile digitale
+  sk: akt o digitálnych službách
+  sl: akt o digitalnih storitvah
+  sv: förordningen om digitala tjänster
+  see: content moderation, competition law, Digital Markets Act
+
+Digital Markets Act:
+  bg: Акт за цифровите пазари
+  cs: akt o digitálních trzích
+  da: forordning om digitale markeder
+  de: Gesetz über digitale Märkte, DMA
+  el: πράξη για τις ψηφιακές αγορές, DMA
+  en: Digital Markets Act, DMA
+  es: Reglamento de Mercados Digitales
+  et: digiturgude määrus, digiturgude määrused
+  fi: digimarkkinasäädös, digimarkkinasäädöksen
+  fr: règlement sur les marchés numériques, DMA
+  ga: an Gníomh um Margaí Digiteacha
+  hr: Akt o digitalnim tržištima
+  hu: digitális piacokról szóló rendelet
+  it: regolamento sui mercati digitali, DMA
+  lt: Skaitmeninių rinkų aktas
+  lv: Digitālo tirgu akts
+  mt: Att dwar is-Swieq Diġitali
+  nl: digitalemarktenverordening, DMA
+  pl: akt o rynkach cyfrowych, DMA
+  pt: Regulamento dos Mercados Digitais
+  ro: Regulamentul privind piețele digitale
+  sk: akt o digitálnych trhoch
+  sl: akt o digitalnih trgih
+  sv: förordningen om digitala marknader
+  see: Digital Services Act
 
 NIS2 directive:
-  bg: директива NIS2, закон за киберсигурност
-  cs: směrnice NIS2, zákon o kybernetické bezpečnosti
+  bg: директива NIS2, NIS2
+  cs: směrnice NIS2, NIS2
   da: NIS2-direktivet, NIS2, NIS 2
-  de: NIS-2-Richtlinie, NIS2, NIS2-Umsetzungsgesetz, IT-Sicherheitsgesetz
-  el: οδηγία NIS2, νόμος για την κυβερνοασφάλεια, NIS2
-  en: NIS2 directive, NIS2, cybersecurity law
-  es: Directiva NIS2, ley de ciberseguridad, NIS2, NIS 2
-  et: NIS2 direktiiv, küberturvalisuse seadus, küberturvalisuse seadused
-  fi: NIS2-direktiivi, kyberturvallisuuslaki, kyberturvallisuuslain
-  fr: directive NIS2, NIS 2, loi cybersécurité, NIS2, directive NIS
-  ga: Treoir NIS2, dlí cibearshlándála
-  hr: direktiva NIS2, zakon o kibernetičkoj sigurnosti
-  hu: NIS2 irányelv, kiberbiztonsági törvény
-  it: direttiva NIS2, legge sulla cibersicurezza, NIS2, NIS 2, decreto NIS
-  lt: TIS2 direktyva, NIS2, kibernetinio saugumo įstatymas
-  lv: NIS2 direktīva, nacionālās kiberdrošības likums
-  mt: direttiva NIS2, liġi taċ-ċibersigurtà
-  nl: NIS2-richtlijn, Cyberbeveiligingswet, NIS2
-  pl: dyrektywa NIS2, ustawa o krajowym systemie cyberbezpieczeństwa
-  pt: Diretiva SRI 2, Diretiva NIS2, lei da cibersegurança, NIS2, NIS 2
-  ro: Directiva NIS2, legea securității cibernetice, NIS2, NIS 2
-  sk: smernica NIS2, zákon o kybernetickej bezpečnosti
-  sl: direktiva NIS2, zakon o informacijski varnosti
-  sv: NIS2-direktivet, cybersäkerhetslagen, NIS 2
-  see: critical infrastructure, cybersecurity, Cyber Resilience Act
+  de: NIS-2-Richtlinie, NIS2, NIS2-Umsetzungsgesetz
+  el: οδηγία NIS2, NIS2
+  en: NIS2 directive, NIS2
+  es: Directiva NIS2, NIS2, NIS 2
+  et: NIS2 direktiiv, NIS2
+  fi: NIS2-direktiivi, NIS2
+  fr: directive NIS2, NIS 2, NIS2, directive NIS
+  ga: Treoir NIS2, NIS2
+  hr: direktiva NIS2, NIS2
+  hu: NIS2 irányelv, NIS2
+  it: direttiva NIS2, NIS2, NIS 2, decreto NIS
+  lt: TIS2 direktyva, NIS2
+  lv: NIS2 direktīva, NIS2
+  mt: direttiva NIS2, NIS2
+  nl: NIS2-richtlijn, NIS2
+  pl: dyrektywa NIS2, NIS2
+  pt: Diretiva SRI 2, Diretiva NIS2, NIS2, NIS 2
+  ro: Directiva NIS2, NIS2, NIS 2
+  sk: smernica NIS2, NIS2
+  sl: direktiva NIS2, NIS2
+  sv: NIS2-direktivet, NIS 2, NIS2
+  see: critical infrastructure, cybersecurity, Cyber Resilience Act, cybersecurity law
+
+cybersecurity law:
+  bg: закон за киберсигурност
+  cs: zákon o kybernetické bezpečnosti
+  da: cybersikkerhedslov
+  de: IT-Sicherheitsgesetz
+  el: νόμος για την κυβερνοασφάλεια
+  en: cybersecurity law
+  es: ley de ciberseguridad
+  et: küberturvalisuse seadus, küberturvalisuse seadused
+  fi: kyberturvallisuuslaki, kyberturvallisuuslain
+  fr: loi cybersécurité
+  ga: dlí cibearshlándála
+  hr: zakon o kibernetičkoj sigurnosti
+  hu: kiberbiztonsági törvény
+  it: legge sulla cibersicurezza
+  lt: kibernetinio saugumo įstatymas
+  lv: nacionālās kiberdrošības likums
+  mt: liġi taċ-ċibersigurtà
+  nl: Cyberbeveiligingswet
+  pl: ustawa o krajowym systemie cyberbezpieczeństwa
+  pt: lei da cibersegurança
+  ro: legea securității cibernetice
+  sk: zákon o kybernetickej bezpečnosti
+  sl: zakon o informacijski varnosti
+  sv: cybersäkerhetslagen
+  see: NIS2 directive
 
 Cyber Resilience Act:
   bg: Акт за киберустойчивост
@@ -649,58 +973,112 @@ DORA:
   see: resilience, bank, NIS2 directive
 
 liability:
-  bg: отговорност за вреди, гаранционна отговорност
+  bg: отговорност за вреди
   cs: odpovědnost za škodu
-  da: erstatningsansvar, hæftelse, erstatning
-  de: Haftung, Schadensersatz, haftbar
-  el: ευθύνη για ζημίες, αποζημίωση, ευθύνη
-  en: liability, compensation for damages, liable, legal responsibility
-  es: responsabilidad civil, ?responsabilidad, daños y perjuicios, responsabilidad legal
-  et: vastutus kahju eest, kahjuhüvitis, vastutus, kahju hüvitis, kahjutasu
-  fi: vahingonkorvausvastuu, vahingonkorvaus, ?vastuu, korvausvastuu, vahingonkorvauksen
-  fr: responsabilité civile, dommages et intérêts, ?responsabilité, responsabilité juridique
+  da: erstatningsansvar, hæftelse
+  de: Haftung, haftbar
+  el: ευθύνη για ζημίες, ευθύνη
+  en: liability, liable, legal responsibility
+  es: responsabilidad civil, ?responsabilidad, responsabilidad legal
+  et: vastutus kahju eest, vastutus
+  fi: vahingonkorvausvastuu, ?vastuu, korvausvastuu
+  fr: responsabilité civile, ?responsabilité, responsabilité juridique
   ga: dliteanas, dliteanais
-  hr: odgovornost za štetu, naknada štete
-  hu: felelősség, felelős, kártérítési felelősség
-  it: responsabilità civile, ?responsabilità, ?risarcimento, responsabilità legale
-  lt: atsakomybė už žalą, atsakomybė, kompensacija už žalą
-  lv: atbildība par zaudējumiem, zaudējumu atlīdzība, atbildība, kompensācija
-  mt: responsabbiltà, kumpens għad-danni, danni
+  hr: odgovornost za štetu
+  hu: felelősség, kártérítési felelősség
+  it: responsabilità civile, ?responsabilità, responsabilità legale
+  lt: atsakomybė už žalą, atsakomybė
+  lv: atbildība par zaudējumiem, atbildība
+  mt: responsabbiltà
   nl: aansprakelijkheid
   pl: odpowiedzialność cywilna
-  pt: responsabilidade civil, ?responsabilidade, danos e prejuízos, indemnização civil
-  ro: răspundere civilă, ?răspundere, ?responsabilitate, daune morale
+  pt: responsabilidade civil, ?responsabilidade
+  ro: răspundere civilă, ?răspundere, ?responsabilitate
   sk: zodpovednosť za škodu
   sl: odgovornost za škodo
-  sv: ansvarsskyldighet, skadestånd, skadeståndsansvar, ansvarig
-  see: contract, liability insurance, consumer protection
+  sv: ansvarsskyldighet, skadeståndsansvar
+  see: damages, contract, liability insurance, consumer protection
+
+damages:
+  bg: обезщетение за вреди
+  cs: náhrada škody, odškodnění
+  da: erstatning
+  de: Schadensersatz, Schadenersatz
+  el: αποζημίωση
+  en: compensation for damages, compensation for damage
+  es: daños y perjuicios, indemnización, indemnizaciones
+  et: kahjuhüvitis, kahju hüvitis, kahjutasu, kahju hüvitamine
+  fi: vahingonkorvaus, vahingonkorvauksen
+  fr: dommages et intérêts, indemnisation
+  ga: damáistí
+  hr: naknada štete
+  hu: kártérítés
+  it: ?risarcimento, risarcimento danni
+  lt: kompensacija už žalą, žalos atlyginimas
+  lv: zaudējumu atlīdzība
+  mt: kumpens għad-danni, danni
+  nl: schadevergoeding
+  pl: odszkodowanie
+  pt: danos e prejuízos, indemnização civil, indemnização, indemnizações
+  ro: despăgubire, despăgubiri
+  sk: náhrada škody, odškodnenie
+  sl: odškodnina
+  sv: skadestånd
+  see: liability
 
 confidentiality:
-  bg: поверителност, споразумение за поверителност, NDA, NDA договор
-  cs: mlčenlivost, dohoda o mlčenlivosti, důvěrnost, NDA, mlčenlivý, NDA smlouva, důvěrné informace
-  da: fortrolighed, fortrolighedsaftale, tavshedspligt, NDA, hemmeligholdelse
-  de: Vertraulichkeit, Geheimhaltungsvereinbarung, Verschwiegenheit, NDA, Geheimhaltung, Schweigepflicht, Verschwiegenheitserklärung
-  el: εμπιστευτικότητα, συμφωνία εμπιστευτικότητας, NDA, εχεμύθεια
-  en: confidentiality, non-disclosure agreement, NDA, NDAs, non-disclosure
-  es: confidencialidad, acuerdo de confidencialidad, NDA, secreto profesional, cláusula de confidencialidad
-  et: konfidentsiaalsus, konfidentsiaalsusleping, NDA, saladuse hoidmine, vaikimiskohustus, vaikimiskohustused
-  fi: luottamuksellisuus, salassapitosopimus, NDA, salassapito, vaitiolovelvollisuus, salassapitovelvollisuus, luottamuksellisuuden
-  fr: confidentialité, accord de confidentialité, NDA, clause de confidentialité, accord de non-divulgation, secret professionnel
-  ga: rúndacht, comhaontú neamhnochta, NDA, rúndachta
-  hr: povjerljivost, ugovor o povjerljivosti, NDA, čuvanje tajne, NDA ugovor
-  hu: titoktartás, titoktartási megállapodás, bizalmasság, NDA, titoktartási nyilatkozat, titoktartási szerződés
-  it: accordo di riservatezza, obbligo di riservatezza, NDA, riservatezza aziendale, segreto professionale, patto di riservatezza
-  lt: konfidencialumas, konfidencialumo sutartis, NDA
-  lv: konfidencialitāte, konfidencialitātes līgums, NDA
-  mt: kunfidenzjalità, ftehim ta' kunfidenzjalità, NDA
-  nl: vertrouwelijkheid, geheimhoudingsovereenkomst, NDA, geheimhouding, zwijgplicht, beroepsgeheim
-  pl: poufność, umowa o poufności, NDA, tajemnica, klauzula poufności, umowa NDA
-  pt: confidencialidade, acordo de confidencialidade, NDA, sigilo, segredo profissional, cláusula de confidencialidade
-  ro: confidențialitate, acord de confidențialitate, NDA, clauză de confidențialitate, secret profesional
-  sk: dôvernosť, dohoda o mlčanlivosti, NDA, mlčanlivosť
-  sl: zaupnost, pogodba o nerazkrivanju, NDA, molčečnost, NDA pogodba
-  sv: konfidentialitet, sekretessavtal, tystnadsplikt, NDA, hemlighålla, sekretessförbindelse
-  see: trade secret, security classification
+  bg: поверителност
+  cs: mlčenlivost, důvěrnost, důvěrné informace
+  da: fortrolighed, tavshedspligt, hemmeligholdelse
+  de: Vertraulichkeit, Verschwiegenheit, Geheimhaltung, Schweigepflicht
+  el: εμπιστευτικότητα, εχεμύθεια
+  en: confidentiality, non-disclosure
+  es: confidencialidad
+  et: konfidentsiaalsus, saladuse hoidmine, vaikimiskohustus, vaikimiskohustused
+  fi: luottamuksellisuus, salassapito, vaitiolovelvollisuus, salassapitovelvollisuus, luottamuksellisuuden
+  fr: confidentialité
+  ga: rúndacht, rúndachta
+  hr: povjerljivost, čuvanje tajne
+  hu: titoktartás, bizalmasság
+  it: obbligo di riservatezza, riservatezza aziendale
+  lt: konfidencialumas
+  lv: konfidencialitāte
+  mt: kunfidenzjalità
+  nl: vertrouwelijkheid, geheimhouding, zwijgplicht
+  pl: poufność, tajemnica
+  pt: confidencialidade, sigilo
+  ro: confidențialitate
+  sk: dôvernosť, mlčanlivosť
+  sl: zaupnost, molčečnost
+  sv: konfidentialitet, tystnadsplikt, hemlighålla
+  see: trade secret, security classification, non-disclosure agreement
+
+non-disclosure agreement:
+  bg: споразумение за поверителност, NDA, NDA договор
+  cs: dohoda o mlčenlivosti, NDA, NDA smlouva
+  da: fortrolighedsaftale, NDA
+  de: Geheimhaltungsvereinbarung, NDA, Verschwiegenheitserklärung
+  el: συμφωνία εμπιστευτικότητας, NDA
+  en: non-disclosure agreement, NDA, NDAs
+  es: acuerdo de confidencialidad, NDA, cláusula de confidencialidad
+  et: konfidentsiaalsusleping, NDA
+  fi: salassapitosopimus, NDA
+  fr: accord de confidentialité, NDA, clause de confidentialité, accord de non-divulgation
+  ga: comhaontú neamhnochta, NDA
+  hr: ugovor o povjerljivosti, NDA, NDA ugovor
+  hu: titoktartási megállapodás, NDA, titoktartási nyilatkozat, titoktartási szerződés
+  it: accordo di riservatezza, NDA, patto di riservatezza
+  lt: konfidencialumo sutartis, NDA
+  lv: konfidencialitātes līgums, NDA
+  mt: ftehim ta' kunfidenzjalità, NDA
+  nl: geheimhoudingsovereenkomst, NDA
+  pl: umowa o poufności, NDA, klauzula poufności, umowa NDA
+  pt: acordo de confidencialidade, NDA, cláusula de confidencialidade
+  ro: acord de confidențialitate, NDA, clauză de confidențialitate
+  sk: dohoda o mlčanlivosti, NDA
+  sl: pogodba o nerazkrivanju, NDA, NDA pogodba
+  sv: sekretessavtal, NDA, sekretessförbindelse
+  see: confidentiality
 
 trade secret:
   bg: търговска тайна
@@ -731,161 +1109,296 @@ trade secret:
 
 intellectual property:
   bg: интелектуална собственост, права на интелектуална собственост
-  cs: duševní vlastnictví, průmyslové vlastnictví
+  cs: duševní vlastnictví
   da: immaterielle rettigheder, intellektuel ejendomsret
-  de: geistiges Eigentum, gewerblicher Rechtsschutz, Schutzrecht
+  de: geistiges Eigentum, Schutzrecht
   el: διανοητική ιδιοκτησία, πνευματική ιδιοκτησία, πνευματική περιουσία
-  en: intellectual property, IP rights, industrial property
-  es: propiedad intelectual, propiedad industrial
-  et: intellektuaalomand, tööstusomand
-  fi: immateriaalioikeus, immateriaalioikeudet, teollisoikeus, teollisoikeuden
-  fr: propriété intellectuelle, propriété industrielle, PI
-  ga: maoin intleachtúil, maoin thionsclaíoch
-  hr: intelektualno vlasništvo, industrijsko vlasništvo
-  hu: szellemi tulajdon, iparjogvédelem, iparjogvédelmi
-  it: proprietà intellettuale, proprietà industriale
-  lt: intelektinė nuosavybė, pramoninė nuosavybė
-  lv: intelektuālais īpašums, rūpnieciskais īpašums
-  mt: proprjetà intellettwali, proprjetà industrijali
-  nl: intellectuele eigendom, intellectueel eigendom, industriële eigendom
-  pl: własność intelektualna, własność przemysłowa
-  pt: propriedade intelectual, propriedade industrial
-  ro: proprietate intelectuală, proprietate industrială
-  sk: duševné vlastníctvo, priemyselné vlastníctvo
-  sl: intelektualna lastnina, industrijska lastnina
-  sv: immateriella rättigheter, immaterialrätt, industriell äganderätt
-  see: copyright, patent, trademark
+  en: intellectual property, IP rights
+  es: propiedad intelectual
+  et: intellektuaalomand
+  fi: immateriaalioikeus, immateriaalioikeudet
+  fr: propriété intellectuelle, PI
+  ga: maoin intleachtúil
+  hr: intelektualno vlasništvo
+  hu: szellemi tulajdon
+  it: proprietà intellettuale
+  lt: intelektinė nuosavybė
+  lv: intelektuālais īpašums
+  mt: proprjetà intellettwali
+  nl: intellectuele eigendom, intellectueel eigendom
+  pl: własność intelektualna
+  pt: propriedade intelectual
+  ro: proprietate intelectuală
+  sk: duševné vlastníctvo
+  sl: intelektualna lastnina
+  sv: immateriella rättigheter, immaterialrätt
+  see: copyright, patent, trademark, industrial property
+
+industrial property:
+  bg: индустриална собственост
+  cs: průmyslové vlastnictví
+  da: industriel ejendomsret
+  de: gewerblicher Rechtsschutz
+  el: βιομηχανική ιδιοκτησία
+  en: industrial property
+  es: propiedad industrial
+  et: tööstusomand
+  fi: teollisoikeus, teollisoikeuden
+  fr: propriété industrielle
+  ga: maoin thionsclaíoch
+  hr: industrijsko vlasništvo
+  hu: iparjogvédelem, iparjogvédelmi
+  it: proprietà industriale
+  lt: pramoninė nuosavybė
+  lv: rūpnieciskais īpašums
+  mt: proprjetà industrijali
+  nl: industriële eigendom
+  pl: własność przemysłowa
+  pt: propriedade industrial
+  ro: proprietate industrială
+  sk: priemyselné vlastníctvo
+  sl: industrijska lastnina
+  sv: industriell äganderätt
+  see: intellectual property
 
 copyright:
   bg: авторско право, авторски права, авторски, copyright
   cs: autorské právo, autorská práva, autorský, copyright, autorský zákon
-  da: ophavsret, copyright, KODA, rettigheder til billeder
-  de: Urheberrecht, Urheberrechte, Copyright, Urheber, GEMA
+  da: ophavsret, copyright
+  de: Urheberrecht, Urheberrechte, Copyright
   el: πνευματικά δικαιώματα, δικαίωμα δημιουργού, copyright, συγγραφικά δικαιώματα
-  en: copyright, author's rights, related rights, royalty collection
-  es: derechos de autor, derecho de autor, copyright, SGAE
+  en: copyright, author's rights
+  es: derechos de autor, derecho de autor, copyright
   et: autoriõigus, autoriõigused, copyright, autorikaitse
-  fi: tekijänoikeus, tekijänoikeudet, copyright, Teosto, tekijänoikeuslaki, tekijänoikeuslain
-  fr: droit d'auteur, droits d'auteur, droits voisins, copyright, SACEM
+  fi: tekijänoikeus, tekijänoikeudet, copyright, tekijänoikeuslaki, tekijänoikeuslain
+  fr: droit d'auteur, droits d'auteur, copyright
   ga: cóipcheart, cóipchirt
   hr: autorsko pravo, autorska prava, autorski, copyright
-  hu: szerzői jog, szerzői jogok, copyright, szerző jogai, Artisjus
-  it: diritto d'autore, diritti d'autore, copyright, SIAE
-  lt: autorių teisės, autorių teisė, copyright, LATGA
-  lv: autortiesības, copyright, AKKA LAA
+  hu: szerzői jog, szerzői jogok, copyright, szerző jogai
+  it: diritto d'autore, diritti d'autore, copyright
+  lt: autorių teisės, autorių teisė, copyright
+  lv: autortiesības, copyright
   mt: drittijiet tal-awtur, copyright
-  nl: auteursrecht, auteursrechten, copyright, Buma Stemra
+  nl: auteursrecht, auteursrechten, copyright
   pl: prawo autorskie, prawa autorskie, autorski, copyright, autorskiego
   pt: direitos de autor, direito autoral, copyright
-  ro: drepturi de autor, drept de autor, copyright, ORDA
+  ro: drepturi de autor, drept de autor, copyright
   sk: autorské právo, autorské práva, autorský, copyright, autorský zákon
   sl: avtorska pravica, avtorske pravice, avtorski, copyright
-  sv: upphovsrätt, copyright, STIM, upphovsman
+  sv: upphovsrätt, copyright
   see: intellectual property, licence, public domain
 
 patent:
-  bg: патент, патенти, изобретение, изобретения, патентен, изобретател, патентовам
-  cs: patent, patenty, vynález, patentový, vynálezce
-  da: patent, patenter, opfindelse, patentansøgning
-  de: Patent, Patente, Erfindung, Gebrauchsmuster, Patentanmeldung, Patentamt
-  el: δίπλωμα ευρεσιτεχνίας, πατέντα, εφεύρεση, εφευρέτης
-  en: patent, patents, invention, patent application, inventor
-  es: patente, patentes, invención, inventos, registrar patente, inventor
-  et: patent, leiutis, patendid, leiutised, leiutaja, patendiamet, patendiameti
-  fi: patentti, keksintö, patenttihakemus, keksijä, keksiä, keksinnön, patenttihakemuksen
-  fr: brevet, brevets, invention, dépôt de brevet, inventeur
-  ga: paitinn, aireagán, paitinní, aireagáin
-  hr: patent, izum, izumitelj, patentirati
-  hu: szabadalom, találmány, szabadalmak, feltaláló
-  it: brevetto, brevetti, invenzione, inventore, deposito brevetto
-  lt: patentas, išradimas
-  lv: patents, izgudrojums
-  mt: privattiva, invenzjoni, patent
-  nl: octrooi, patent, uitvinding, uitvinder, octrooi aanvragen
-  pl: patent, patenty, wynalazek, wynalazki, opatentować, urząd patentowy
-  pt: patente, patentes, invenção, inventor, invenções, registo de patente
-  ro: brevet, brevet de invenție, invenție
-  sk: patent, patenty, vynález, patentový, vynálezca, patentovať
-  sl: patent, izum, izumitelj, patentirati
-  sv: patent, uppfinning, patentansökan, uppfinna
-  see: intellectual property, innovation
+  bg: патент, патенти, патентен, патентовам
+  cs: patent, patenty, patentový
+  da: patent, patenter, patentansøgning
+  de: Patent, Patente, Patentanmeldung
+  el: δίπλωμα ευρεσιτεχνίας, πατέντα
+  en: patent, patents, patent application
+  es: patente, patentes, registrar patente
+  et: patent, patendid
+  fi: patentti, patenttihakemus, patenttihakemuksen
+  fr: brevet, brevets, dépôt de brevet
+  ga: paitinn, paitinní
+  hr: patent, patentirati
+  hu: szabadalom, szabadalmak
+  it: brevetto, brevetti, deposito brevetto
+  lt: patentas
+  lv: patents
+  mt: privattiva, patent
+  nl: octrooi, patent, octrooi aanvragen
+  pl: patent, patenty, opatentować
+  pt: patente, patentes, registo de patente
+  ro: brevet, brevet de invenție
+  sk: patent, patenty, patentový, patentovať
+  sl: patent, patentirati
+  sv: patent, patentansökan
+  see: intellectual property, innovation, invention, inventor
+
+inventor:
+  bg: изобретател
+  cs: vynálezce
+  da: opfinder
+  de: Erfinder
+  el: εφευρέτης
+  en: inventor
+  es: inventor
+  et: leiutaja
+  fi: keksijä
+  fr: inventeur
+  ga: aireagóir
+  hr: izumitelj
+  hu: feltaláló
+  it: inventore
+  lt: išradėjas
+  lv: izgudrotājs
+  mt: inventur
+  nl: uitvinder
+  pl: wynalazca
+  pt: inventor
+  ro: inventator
+  sk: vynálezca
+  sl: izumitelj
+  sv: uppfinnare
+  see: patent
+
+invention:
+  bg: изобретение, изобретения
+  cs: vynález
+  da: opfindelse
+  de: Erfindung
+  el: εφεύρεση
+  en: invention
+  es: invención, inventos
+  et: leiutis, leiutised
+  fi: keksintö, keksiä, keksinnön
+  fr: invention
+  ga: aireagán, aireagáin
+  hr: izum
+  hu: találmány
+  it: invenzione
+  lt: išradimas
+  lv: izgudrojums
+  mt: invenzjoni
+  nl: uitvinding
+  pl: wynalazek, wynalazki
+  pt: invenção, invenções
+  ro: invenție
+  sk: vynález
+  sl: izum
+  sv: uppfinning, uppfinna
+  see: patent
 
 public domain:
-  bg: обществено достояние, CC0
-  cs: volné dílo, public domain, CC0
-  da: offentlig ejendom, fri af ophavsret, CC0
-  de: gemeinfrei, Gemeinfreiheit, CC0
-  el: κοινό κτήμα, δημόσιος τομέας έργων, CC0
-  en: public domain, CC0, copyright-free
-  es: dominio público, CC0
-  et: vaba kasutus, üldkasutatav omand, CC0
-  fi: vapaa tekijänoikeudesta, public domain, CC0
-  fr: libre de droits, CC0
-  ga: fearann poiblí, CC0
-  hr: javna domena, javno dobro, CC0
-  hu: közkincs, CC0
-  it: pubblico dominio, dominio pubblico, CC0
-  lt: viešoji nuosavybė, viešasis turtas, CC0
-  lv: publiskais īpašums, CC0
-  mt: dominju pubbliku, CC0
-  nl: publiek domein, rechtenvrij, CC0
-  pl: domena publiczna, CC0
-  pt: domínio público, CC0
-  ro: CC0, domeniul public al operelor, liber de drepturi
-  sk: voľné dielo, public domain, CC0
-  sl: javna last, CC0
-  sv: fri från upphovsrätt, allmän egendom, CC0
-  see: copyright, open licence
+  bg: обществено достояние
+  cs: volné dílo, public domain
+  da: offentlig ejendom, fri af ophavsret
+  de: gemeinfrei, Gemeinfreiheit
+  el: κοινό κτήμα, δημόσιος τομέας έργων
+  en: public domain, copyright-free
+  es: dominio público
+  et: vaba kasutus, üldkasutatav omand
+  fi: vapaa tekijänoikeudesta, public domain
+  fr: libre de droits
+  ga: fearann poiblí
+  hr: javna domena
+  hu: közkincs
+  it: pubblico dominio, dominio pubblico
+  lt: viešoji nuosavybė
+  lv: publiskais īpašums
+  mt: dominju pubbliku
+  nl: publiek domein, rechtenvrij
+  pl: domena publiczna
+  pt: domínio público
+  ro: domeniul public al operelor, liber de drepturi
+  sk: voľné dielo, public domain
+  sl: javna last
+  sv: fri från upphovsrätt, allmän egendom
+  see: copyright, open licence, CC0
+
+CC0:
+  bg: CC0
+  cs: CC0
+  da: CC0
+  de: CC0
+  el: CC0
+  en: CC0
+  es: CC0
+  et: CC0
+  fi: CC0
+  fr: CC0
+  ga: CC0
+  hr: CC0
+  hu: CC0
+  it: CC0
+  lt: CC0
+  lv: CC0
+  mt: CC0
+  nl: CC0
+  pl: CC0
+  pt: CC0
+  ro: CC0
+  sk: CC0
+  sl: CC0
+  sv: CC0
+  see: public domain
 
 counterfeit:
-  bg: фалшива стока, фалшифициране, пиратство, менте, ментета, фалшив, пиратски
-  cs: padělek, padělání, pirátství, padělky, falešné zboží, pirátský
-  da: forfalskning, varemærkeforfalskning, piratkopiering, kopivarer, falsk, efterligning, falske varer
-  de: Produktpiraterie, Fälschung, Plagiat, Raubkopie, gefälscht, Fake
-  el: απομίμηση, παραποίηση, πειρατεία, μαϊμού
-  en: counterfeit, counterfeiting, piracy, copyright infringement, fake goods, fakes, pirated
-  es: falsificación, falsificaciones, piratería, falsificado, productos falsos, imitaciones
-  et: võltsing, võltsimine, piraatlus, võltskaup, võltsitud, võltsimise, võltskauba
-  fi: väärennös, tuoteväärennös, piratismi, väärennetty, väärennökset, kopio tuotteesta, tuoteväärennöksen
-  fr: contrefaçon, contrefaçons, piratage d'œuvres, plagiat, contrefait, faux produits, produit contrefait
-  ga: góchumadh, earraí góchumtha, píoráideacht
-  hr: krivotvorina, krivotvorenje, piratstvo, lažna roba, falsifikat, kopija robe, piratski
-  hu: hamisítvány, hamisítás, kalózkodás, hamis, utánzat, hamisított, kamu
-  it: contraffazione, merce contraffatta, pirateria, contraffatto, ?falsi, prodotti falsi, merce falsa
-  lt: klastotė, klastojimas, piratavimas, padirbtas, klastočių
-  lv: viltojums, viltošana, pirātisms, viltots
-  mt: falsifikazzjoni, oġġetti foloz, piraterija, falz, foloz
-  nl: namaak, vervalsing, piraterij, nep, ?vals, vervalst
-  pl: podróbka, fałszerstwo, piractwo, fałszywy, nielegalna kopia, podróbek
-  pt: contrafação, falsificação, pirataria, contrafeito, produtos falsos, falsificado, falsificações
-  ro: contrafacere, falsificare, piraterie, falsuri, produse contrafăcute, marfă falsă
-  sk: falzifikát, falšovanie, pirátstvo, falošný tovar, napodobenina, pirátsky
-  sl: ponaredek, ponarejanje, piratstvo, ponaredki, lažen izdelek, piratski
-  sv: varumärkesförfalskning, förfalskning, piratkopiering, kopia, piratkopia, falsk, falska varor
-  see: intellectual property, trademark, crime
+  bg: фалшива стока, фалшифициране, менте, ментета, фалшив
+  cs: padělek, padělání, padělky, falešné zboží
+  da: forfalskning, varemærkeforfalskning, kopivarer, falsk, efterligning, falske varer
+  de: Produktpiraterie, Fälschung, gefälscht
+  el: απομίμηση, παραποίηση, μαϊμού
+  en: counterfeit, counterfeiting, fake goods, fakes
+  es: falsificación, falsificaciones, falsificado, productos falsos, imitaciones
+  et: võltsing, võltsimine, võltskaup, võltsitud, võltsimise, võltskauba
+  fi: väärennös, tuoteväärennös, väärennetty, väärennökset, kopio tuotteesta, tuoteväärennöksen
+  fr: contrefaçon, contrefaçons, contrefait, faux produits, produit contrefait
+  ga: góchumadh, earraí góchumtha
+  hr: krivotvorina, krivotvorenje, lažna roba, falsifikat, kopija robe
+  hu: hamisítvány, hamisítás, hamis, utánzat, hamisított
+  it: contraffazione, merce contraffatta, contraffatto, ?falsi, prodotti falsi, merce falsa
+  lt: klastotė, klastojimas, padirbtas, klastočių
+  lv: viltojums, viltošana, viltots
+  mt: falsifikazzjoni, oġġetti foloz, falz, foloz
+  nl: namaak, vervalsing, nep, ?vals, vervalst
+  pl: podróbka, fałszerstwo, fałszywy, podróbek
+  pt: contrafação, falsificação, contrafeito, produtos falsos, falsificado, falsificações
+  ro: contrafacere, falsificare, falsuri, produse contrafăcute, marfă falsă
+  sk: falzifikát, falšovanie, falošný tovar, napodobenina
+  sl: ponaredek, ponarejanje, ponaredki, lažen izdelek
+  sv: varumärkesförfalskning, förfalskning, falsk, falska varor
+  see: intellectual property, trademark, crime, copyright piracy
+
+copyright piracy:
+  bg: пиратство, пиратски
+  cs: pirátství, pirátský
+  da: piratkopiering
+  de: Raubkopie, Urheberrechtsverletzung
+  el: πειρατεία
+  en: piracy, copyright infringement, pirated
+  es: piratería
+  et: piraatlus
+  fi: piratismi
+  fr: piratage d'œuvres
+  ga: píoráideacht
+  hr: piratstvo, piratski
+  hu: kalózkodás
+  it: pirateria
+  lt: piratavimas
+  lv: pirātisms
+  mt: piraterija
+  nl: piraterij
+  pl: piractwo, nielegalna kopia
+  pt: pirataria
+  ro: piraterie
+  sk: pirátstvo, pirátsky
+  sl: piratstvo, piratski
+  sv: piratkopiering, piratkopia
+  see: counterfeit
 
 law:
   bg: закон, закони, право, законов, правен, правни
   cs: zákon, zákony, právo, právní, zákonný
-  da: lov, lovtekst, jura, juridisk, paragraf, retlig
-  de: Gesetz, Gesetze, Recht, rechtlich, Paragraf, Gesetzestext, ?legal
+  da: lov, lovtekst, jura, juridisk, retlig
+  de: Gesetz, Gesetze, Recht, rechtlich, Gesetzestext, ?legal
   el: ?νόμος, νόμοι, δίκαιο
   en: law, laws, act of parliament, statute, ?legal, ?acts
   es: ley, leyes, derecho, jurídico, ?legal
-  et: seadus, seadused, õigus, õiguslik, juriidiline, juura, õigused
-  fi: laki, oikeustiede, laillinen, juridinen, pykälä, lait, lain
+  et: seadus, seadused, õigus, õiguslik, juriidiline, juura
+  fi: laki, laillinen, juridinen, lait, lain
   fr: loi, lois, droit, juridique, code juridique
   ga: dlí, dlíthe, acht, achtanna, dlíthiúil, achta
   hr: zakon, zakoni, pravo, pravni, zakonski
-  hu: törvény, törvények, jog, törvényes, jogszabálytár, paragrafus
+  hu: törvény, törvények, jog, törvényes
   it: legge, leggi, diritto, giuridico
   lt: įstatymas, įstatymai, teisė, teisinis, juridinis
   lv: likums, likumi, tiesības, tiesisks, juridisks
   mt: liġi, liġijiet, dritt, legali, ġuridiku
-  nl: wet, wetten, ?recht, juridisch, wettelijk, wetsartikel, wetboek
+  nl: wet, wetten, ?recht, juridisch, wettelijk, wetboek
   pl: ustawa, ustawy, prawo, prawny, przepis prawny, przepisy prawa
   pt: ?lei, leis, direito, jurídico, ?legal, ?legais
-  ro: lege, legi, drept, juridic, ?drepturi
+  ro: lege, legi, drept, juridic
   sk: zákon, zákony, právo, právny, zákonný
   sl: zakon, zakoni, pravo, pravni, zakonski
   sv: lag, lagar, juridik, lagar och regler, juridisk, lagtext, rättslig
@@ -894,83 +1407,191 @@ law:
 legislation:
   bg: законодателство, нормативен акт, нормативна уредба
   cs: legislativa, právní předpis, právní předpisy
-  da: lovgivning, lovtidende, retsforskrift
-  de: Gesetzgebung, Rechtsvorschrift, Rechtsvorschriften, Gesetzblatt
-  el: νομοθεσία, νομοθετική πράξη, νομοθετικός, νομοσχέδιο, κωδικοποίηση νομοθεσίας
-  en: legislation, legislative act, legislative process, bills in parliament
-  es: legislación, normativa, disposición legal, legislativo, proyecto de ley
-  et: õigusaktid, õigusakt, õigusloome, seadusandlus, seaduseelnõu
+  da: lovgivning, retsforskrift
+  de: Gesetzgebung, Rechtsvorschrift, Rechtsvorschriften
+  el: νομοθεσία, νομοθετική πράξη, νομοθετικός
+  en: legislation, legislative act
+  es: legislación, normativa, disposición legal, legislativo
+  et: õigusaktid, õigusakt, õigusloome, seadusandlus
   fi: lainsäädäntö, säädös, säädökset, lainsäädännön
-  fr: législation, texte législatif, acte législatif, textes de loi, projet de loi
-  ga: reachtaíocht, gníomh reachtach, bille, reachtanna, irishstatutebook.ie, reachtaíochta
+  fr: législation, texte législatif, acte législatif, textes de loi
+  ga: reachtaíocht, gníomh reachtach, reachtanna, reachtaíochta
   hr: zakonodavstvo, propisi, propis
   hu: jogszabály, jogszabályok, jogalkotás, törvényhozás
-  it: legislazione, normativa, atto legislativo, leggi e decreti, disegno di legge
-  lt: teisės aktas, teisės aktai, teisėkūra, įstatymų leidyba, įstatymo projektas
-  lv: tiesību akts, tiesību akti, likumdošana, normatīvie akti, likumprojekts, normatīvais akts
-  mt: leġiżlazzjoni, att leġiżlattiv, liġijiet ta' Malta, legislation.mt, abbozz ta' liġi
+  it: legislazione, normativa, atto legislativo, leggi e decreti
+  lt: teisės aktas, teisės aktai, teisėkūra, įstatymų leidyba
+  lv: tiesību akts, tiesību akti, likumdošana, normatīvie akti, normatīvais akts
+  mt: leġiżlazzjoni, att leġiżlattiv, liġijiet ta' Malta
   nl: wetgeving, wet- en regelgeving
   pl: legislacja, akt prawny, akty prawne, ustawodawstwo, akty prawa, prawodawstwo, przepisy
-  pt: legislação, ato legislativo, diploma legal, decreto-lei, diplomas legais, projeto de lei
-  ro: legislație, act normativ, acte normative, legislativ, proiect de lege
+  pt: legislação, ato legislativo, diploma legal, diplomas legais
+  ro: legislație, act normativ, acte normative, legislativ
   sk: legislatíva, právny predpis, právne predpisy
   sl: zakonodaja, predpis, pravni akt
   sv: lagstiftning, författning, rättsakt
   see: law, parliament, regulation, official gazette
 
+legislative bill:
+  bg: законопроект
+  cs: návrh zákona
+  da: lovforslag
+  de: Gesetzentwurf
+  el: νομοσχέδιο
+  en: bills in parliament, draft law
+  es: proyecto de ley
+  et: seaduseelnõu
+  fi: lakiehdotus
+  fr: projet de loi
+  ga: bille
+  hr: prijedlog zakona
+  hu: törvényjavaslat
+  it: disegno di legge
+  lt: įstatymo projektas
+  lv: likumprojekts
+  mt: abbozz ta' liġi
+  nl: wetsvoorstel
+  pl: projekt ustawy
+  pt: projeto de lei
+  ro: proiect de lege
+  sk: návrh zákona
+  sl: predlog zakona
+  sv: lagförslag
+  see: legislation
+
 regulation:
   bg: наредба, регламент, регулиране, регулация
   cs: vyhláška, nařízení, regulace, regulační, vyhlášek
   da: bekendtgørelse, forordning, regulering, regler, forskrift, regelsæt
-  de: Verordnung, Regulierung, Satzung, Vorschrift, ?Regeln
-  el: κανονισμός, διάταγμα, ρύθμιση, ρυθμίσεις, προεδρικό διάταγμα, υπουργική απόφαση
-  en: regulation, regulations, ordinance, decree, regulatory, rules
-  es: reglamento, decreto, ordenanza, real decreto, regulación, ordenanzas
+  de: Verordnung, Regulierung, Vorschrift, ?Regeln
+  el: κανονισμός, ρύθμιση, ρυθμίσεις
+  en: regulation, regulations, ordinance, regulatory, rules
+  es: reglamento, ordenanza, regulación, ordenanzas
   et: määrus, regulatsioon, määrused, eeskiri, eeskirjad
   fi: asetus, sääntely, määräys, säännöt, määräykset, asetukset, säännökset
-  fr: règlement, décret, arrêté, réglementation, réglementaire
-  ga: rialachán, rialacháin, foraithne
-  hr: uredba, pravilnik, odluka, regulacija, pravilnici
+  fr: règlement, réglementation, réglementaire
+  ga: rialachán, rialacháin
+  hr: uredba, pravilnik, regulacija, pravilnici
   hu: rendelet, szabályozás, rendeletek, előírás, szabályok
-  it: regolamento, decreto, ordinanza, ordinanze, regolamentazione
-  lt: reglamentas, nutarimas, potvarkis, įsakymas
+  it: regolamento, ordinanza, ordinanze, regolamentazione
+  lt: reglamentas, nutarimas
   lv: noteikumi, regula, regulējums, nolikums
-  mt: regolament, regolamenti, digriet, regoli
-  nl: verordening, ?besluit, regelgeving, ?regels, reglement
+  mt: regolament, regolamenti, regoli
+  nl: verordening, regelgeving, ?regels, reglement
   pl: rozporządzenie, regulacja
-  pt: regulamento, decreto, portaria, regulamentos, portarias, regulamentação
-  ro: regulament, ordonanță, hotărâre, decret, hotărâri, ordonanță de urgență, reglementare
+  pt: regulamento, regulamentos, regulamentação
+  ro: regulament, ordonanță, hotărâre, hotărâri, reglementare
   sk: nariadenie, vyhláška, regulácia, regulačný, vyhlášok, regulácií
   sl: uredba, pravilnik, odlok, regulacija
   sv: förordning, föreskrift, reglering, regler, regelverk
-  see: legislation, law, EU law
+  see: legislation, law, EU law, government decree
+
+government decree:
+  bg: указ, постановление
+  cs: dekret
+  da: dekret
+  de: Erlass, Dekret
+  el: διάταγμα, προεδρικό διάταγμα
+  en: decree
+  es: decreto, real decreto
+  et: dekreet
+  fi: dekreetti
+  fr: décret, arrêté
+  ga: foraithne
+  hr: dekret
+  hu: kormányrendelet, kormányrendeletek
+  it: decreto
+  lt: potvarkis, įsakymas
+  lv: dekrēts
+  mt: digriet
+  nl: ?besluit
+  pl: dekret
+  pt: decreto, portaria, portarias
+  ro: decret
+  sk: dekrét
+  sl: dekret
+  sv: dekret
+  see: regulation
 
 EU law:
-  bg: право на ЕС, директива на ЕС, европейско законодателство
-  cs: právo EU, směrnice EU, evropské právo, evropské směrnice
-  da: EU-ret, EU-direktiv, EU-lovgivning
-  de: EU-Recht, EU-Richtlinie, Europarecht, EUR-Lex, EU-Verordnung
-  el: δίκαιο της ΕΕ, οδηγία της ΕΕ, ευρωπαϊκή νομοθεσία, ευρωπαϊκή οδηγία, EUR-Lex
-  en: EU law, EU directive, European legislation, EUR-Lex, European law, EU regulation
-  es: derecho de la UE, directiva de la UE, legislación europea, directiva europea, reglamento europeo, derecho comunitario, normativa europea
-  et: EL õigus, ELi direktiiv, Euroopa õigus, direktiiv, EUR-Lex
-  fi: EU-oikeus, EU-direktiivi, EU-lainsäädäntö, EU-oikeuden, EU-lainsäädännön
-  fr: droit de l'UE, directive européenne, droit européen, règlement européen, droit communautaire
-  ga: dlí an AE, treoir AE, dlí Eorpach, treoracha AE
-  hr: pravo EU-a, direktiva EU-a, europsko zakonodavstvo
-  hu: uniós jog, uniós irányelv, európai jog
-  it: diritto dell'UE, direttiva europea, diritto europeo, regolamento europeo, normativa europea
-  lt: ES teisė, ES direktyva, Europos Sąjungos teisė, direktyva, EUR-Lex
-  lv: ES tiesības, ES direktīva, Eiropas tiesību akti, EUR-Lex
-  mt: liġi tal-UE, direttiva tal-UE, EUR-Lex
-  nl: EU-recht, Europese richtlijn, Europees recht
-  pl: prawo UE, dyrektywa UE, prawo europejskie
-  pt: direito da UE, diretiva da UE, legislação europeia, diretivas europeias, regulamento europeu, direito comunitário
-  ro: dreptul UE, directivă europeană, legislație europeană, directive europene, regulament european, drept european
-  sk: právo EÚ, smernica EÚ, európske právo
-  sl: pravo EU, direktiva EU, evropska zakonodaja
-  sv: EU-rätt, EU-direktiv, EU-lagstiftning
-  see: legislation, European Union
+  bg: право на ЕС, европейско законодателство
+  cs: právo EU, evropské právo
+  da: EU-ret, EU-lovgivning
+  de: EU-Recht, Europarecht
+  el: δίκαιο της ΕΕ, ευρωπαϊκή νομοθεσία
+  en: EU law, European legislation, European law
+  es: derecho de la UE, legislación europea, derecho comunitario, normativa europea
+  et: EL õigus, Euroopa õigus
+  fi: EU-oikeus, EU-lainsäädäntö, EU-oikeuden, EU-lainsäädännön
+  fr: droit de l'UE, droit européen, droit communautaire
+  ga: dlí an AE, dlí Eorpach
+  hr: pravo EU-a, europsko zakonodavstvo
+  hu: uniós jog, európai jog
+  it: diritto dell'UE, diritto europeo, normativa europea
+  lt: ES teisė, Europos Sąjungos teisė
+  lv: ES tiesības, Eiropas tiesību akti
+  mt: liġi tal-UE
+  nl: EU-recht, Europees recht
+  pl: prawo UE, prawo europejskie
+  pt: direito da UE, legislação europeia, direito comunitário
+  ro: dreptul UE, legislație europeană, drept european
+  sk: právo EÚ, európske právo
+  sl: pravo EU, evropska zakonodaja
+  sv: EU-rätt, EU-lagstiftning
+  see: legislation, European Union, EU directive, EU regulation
+
+EU directive:
+  bg: директива на ЕС
+  cs: směrnice EU, evropské směrnice
+  da: EU-direktiv
+  de: EU-Richtlinie
+  el: οδηγία της ΕΕ, ευρωπαϊκή οδηγία
+  en: EU directive
+  es: directiva de la UE, directiva europea
+  et: ELi direktiiv, direktiiv
+  fi: EU-direktiivi
+  fr: directive européenne
+  ga: treoir AE, treoracha AE
+  hr: direktiva EU-a
+  hu: uniós irányelv
+  it: direttiva europea
+  lt: ES direktyva, direktyva
+  lv: ES direktīva
+  mt: direttiva tal-UE
+  nl: Europese richtlijn
+  pl: dyrektywa UE
+  pt: diretiva da UE, diretivas europeias
+  ro: directivă europeană, directive europene
+  sk: smernica EÚ
+  sl: direktiva EU
+  sv: EU-direktiv
+  see: EU law
+
+EU regulation:
+  bg: регламент на ЕС
+  cs: nařízení EU
+  da: EU-forordning
+  de: EU-Verordnung
+  el: κανονισμός της ΕΕ
+  en: EU regulation
+  es: reglamento europeo
+  et: ELi määrus
+  fi: EU-asetus
+  fr: règlement européen
+  ga: rialachán AE
+  hr: uredba EU-a
+  hu: uniós rendelet
+  it: regolamento europeo
+  lt: ES reglamentas
+  lv: Eiropas regula
+  mt: regolament tal-UE
+  nl: Europese verordening
+  pl: rozporządzenie UE
+  pt: regulamento europeu
+  ro: regulament european
+  sk: nariadenie EÚ
+  sl: uredba EU
+  sv: EU-förordning
+  see: EU law
 
 constitution:
   bg: конституция, конституционен, конституционни
@@ -1002,83 +1623,110 @@ constitution:
 official gazette:
   bg: държавен вестник, официален вестник
   cs: sbírka zákonů, věstník, úřední věstník
-  da: statstidende, EU-Tidende, lovtidende A
-  de: Amtsblatt, Bundesgesetzblatt, Bekanntmachung
-  el: εφημερίδα της κυβερνήσεως, ΦΕΚ, επίσημη εφημερίδα, εθνικό τυπογραφείο
-  en: official gazette, official journal, public notice
-  es: boletín oficial, BOE, diario oficial, DOGC, tablón de anuncios
+  da: statstidende, EU-Tidende, lovtidende
+  de: Amtsblatt, Bundesgesetzblatt, Gesetzblatt
+  el: εφημερίδα της κυβερνήσεως, ΦΕΚ, επίσημη εφημερίδα
+  en: official gazette, official journal
+  es: boletín oficial, BOE, diario oficial
   et: riigi teataja, ametlikud teadaanded
   fi: virallinen lehti, säädöskokoelma
   fr: journal officiel, bulletin officiel, JO, JORF
-  ga: iris oifigiúil, fógra poiblí
+  ga: iris oifigiúil
   hr: narodne novine, službeni list, službeno glasilo
   hu: magyar közlöny, hivatalos lap, közlöny
-  it: gazzetta ufficiale, bollettino ufficiale, GU, albo pretorio
+  it: gazzetta ufficiale, bollettino ufficiale, GU
   lt: oficialusis leidinys, teisės aktų registras, e-tar
-  lv: oficiālais izdevums, latvijas vēstnesis, oficiālais vēstnesis, likumi.lv
+  lv: oficiālais izdevums, latvijas vēstnesis, oficiālais vēstnesis
   mt: gazzetta tal-gvern, ġurnal uffiċjali
-  nl: staatsblad, staatscourant, publicatieblad, Belgisch Staatsblad, bekendmakingen
+  nl: staatsblad, staatscourant, publicatieblad, Belgisch Staatsblad
   pl: dziennik ustaw, dziennik urzędowy, monitor polski
   pt: diário da república, jornal oficial, DR, diário oficial
   ro: monitorul oficial, jurnalul oficial
   sk: zbierka zákonov, úradný vestník
   sl: uradni list
-  sv: officiell tidning, post- och inrikes tidningar, svensk författningssamling, SFS, kungörelse
-  see: legislation, public procurement
+  sv: officiell tidning, post- och inrikes tidningar, svensk författningssamling, SFS
+  see: legislation, public procurement, official notice board
 
 legal information:
-  bg: правна информация, правна информационна система, Апис, lex.bg
-  cs: právní informace, právní informační systém, ASPI
+  bg: правна информация, правна информационна система
+  cs: právní informace, právní informační systém
   da: retsinformation, juridisk information
   de: Rechtsinformation, Rechtsdatenbank, juristische Datenbank
-  el: νομικές πληροφορίες, νομική βάση δεδομένων, νομικά θέματα, Taxheaven
+  el: νομικές πληροφορίες, νομική βάση δεδομένων
   en: legal information, legal database, legal research, legal data
   es: información jurídica, base de datos jurídica, información legal, textos legales
   et: õigusteave, õigusalane teave
-  fi: oikeudellinen tieto, Finlex, oikeustieto, oikeustiedon
-  fr: information juridique, base de données juridique, Légifrance, site juridique, textes juridiques
+  fi: oikeudellinen tieto, oikeustieto, oikeustiedon
+  fr: information juridique, base de données juridique, site juridique, textes juridiques
   ga: faisnéis dlí, bunachar sonraí dlí
-  hr: pravne informacije, pravna baza podataka, zakon.hr
+  hr: pravne informacije, pravna baza podataka
   hu: jogi információ, jogtár, jogi adatbázis
-  it: informazione giuridica, banca dati giuridica, Normattiva, testi di legge
+  it: informazione giuridica, banca dati giuridica, testi di legge
   lt: teisinė informacija, teisės duomenų bazė
   lv: juridiskā informācija, tiesiskā informācija
   mt: informazzjoni legali, bażi tad-data legali
   nl: juridische informatie, juridische databank
-  pl: informacja prawna, baza prawna, ISAP, LEX
-  pt: informação jurídica, base de dados jurídica, DGSI, informação legal
-  ro: informații juridice, bază de date juridică, legislație online, legis, portal legislativ
-  sk: právne informácie, právny informačný systém, Slov-Lex
-  sl: pravne informacije, pravni informacijski sistem, PISRS
+  pl: informacja prawna, baza prawna
+  pt: informação jurídica, base de dados jurídica, informação legal
+  ro: informații juridice, bază de date juridică, legislație online, portal legislativ
+  sk: právne informácie, právny informačný systém
+  sl: pravne informacije, pravni informacijski sistem
   sv: rättsinformation, juridisk databas
   see: law, court decision, legislation
 
 court:
-  bg: съд, съдилища, съдебна система, съдебен, районен съд, съдебни
-  cs: soud, soudy, soudnictví, soudní, okresní soud
-  da: domstol, byret, landsret, retsvæsen
-  de: Gericht, Gerichte, Justiz, Gerichtsbarkeit, Amtsgericht, Landgericht, Gerichtshof
-  el: δικαστήριο, δικαστήρια, δικαιοσύνη, πρωτοδικείο, εφετείο, δικαστικός
-  en: court, courts, judiciary, tribunal, courthouse, court of law, civil court
-  es: tribunal, juzgado, justicia, judicial, audiencia provincial
-  et: kohus, kohtud, kohtusüsteem, maakohus, halduskohus, kohtumaja, maakohtu
-  fi: tuomioistuin, käräjäoikeus, oikeuslaitos, tuomioistuimet, ?oikeus, hovioikeus, ?oikeudessa
-  fr: tribunal, tribunaux, cour de justice, juridiction, justice, tribunal judiciaire, cour d'appel
-  ga: cúirt, cúirteanna, na breithiúna, cúirte
-  hr: sud, sudovi, pravosuđe, sudski, općinski sud
-  hu: bíróság, igazságszolgáltatás, törvényszék, járásbíróság, törvényszékek
-  it: tribunale, tribunali, giustizia, corte d'appello, ?corte, giudiziario, giudice di pace
-  lt: teismas, teismai, teismų sistema, teisminis
-  lv: tiesa, tiesas, tieslietas
-  mt: qorti, qrati, ġudikatura, tribunal, awla
-  nl: rechtbank, gerechtshof, rechtspraak, ?gerecht, justitie, gerechtshoven
-  pl: ?sąd, sądy, wymiar sprawiedliwości, ?sądownictwo, sąd rejonowy
-  pt: tribunal, tribunais, justiça, judicial, tribunais judiciais, comarca
-  ro: instanță, tribunal, judecătorie, justiție, curte de apel, portal instanțe, judecată
-  sk: súd, súdy, súdnictvo, súdny, okresný súd
-  sl: sodišče, sodišča, sodstvo, sodni, okrožno sodišče
-  sv: domstol, tingsrätt, rättsväsende, hovrätt, rättsväsendet
-  see: court decision, judge, legal proceedings
+  bg: съд, съдилища, съдебен, съдебни
+  cs: soud, soudy, soudní
+  da: domstol
+  de: Gericht, Gerichte, Gerichtshof
+  el: δικαστήριο, δικαστήρια, δικαστικός
+  en: court, courts, tribunal, court of law
+  es: tribunal, juzgado, judicial
+  et: kohus, kohtud
+  fi: tuomioistuin, tuomioistuimet, ?oikeus, ?oikeudessa
+  fr: tribunal, tribunaux, cour de justice, juridiction
+  ga: cúirt, cúirteanna, cúirte
+  hr: sud, sudovi, sudski
+  hu: bíróság, törvényszék, törvényszékek
+  it: tribunale, tribunali, ?corte, giudiziario
+  lt: teismas, teismai, teisminis
+  lv: tiesa, tiesas
+  mt: qorti, qrati, tribunal
+  nl: rechtbank, gerechtshof, ?gerecht, gerechtshoven
+  pl: ?sąd, sądy
+  pt: tribunal, tribunais, judicial, tribunais judiciais
+  ro: instanță, tribunal, judecătorie, judecată
+  sk: súd, súdy, súdny
+  sl: sodišče, sodišča, sodni
+  sv: domstol
+  see: judiciary, court decision, judge, legal proceedings
+
+judiciary:
+  bg: съдебна система
+  cs: soudnictví
+  da: retsvæsen
+  de: Justiz, Gerichtsbarkeit
+  el: δικαιοσύνη
+  en: judiciary, justice system
+  es: justicia
+  et: kohtusüsteem
+  fi: oikeuslaitos
+  fr: justice
+  ga: na breithiúna
+  hr: pravosuđe
+  hu: igazságszolgáltatás
+  it: giustizia
+  lt: teismų sistema
+  lv: tieslietas
+  mt: ġudikatura
+  nl: rechtspraak, justitie
+  pl: wymiar sprawiedliwości, ?sądownictwo
+  pt: justiça
+  ro: justiție
+  sk: súdnictvo
+  sl: sodstvo
+  sv: rättsväsende, rättsväsendet
+  see: court
 
 court decision:
   bg: съдебно решение, съдебна практика, присъда, съдебни решения
@@ -1095,12 +1743,12 @@ court decision:
   hr: sudska odluka, presuda, sudska praksa, rješenje suda
   hu: bírósági határozat, ítélet, joggyakorlat, ítéletek, bírósági ítélet, végzés, joggyakorlatok
   it: sentenza, sentenze, giurisprudenza, giurisprudenziale, sentenza del tribunale
-  lt: teismo sprendimas, teismų praktika, nuosprendis, e. teismas sprendimai, nutartis, nuosprendžio, nutarčių
+  lt: teismo sprendimas, teismų praktika, nuosprendis, nutartis, nuosprendžio, nutarčių
   lv: tiesas nolēmums, spriedums, judikatūra
   mt: sentenza, deċiżjoni tal-qorti, ġurisprudenza
   nl: gerechtelijke uitspraak, vonnis, jurisprudentie, vonnissen, uitspraak rechter, arrest
   pl: wyrok, orzeczenie, orzecznictwo, postanowienie sądu
-  pt: decisão judicial, sentença, jurisprudência, acórdão, decisões judiciais, julgamento
+  pt: decisão judicial, sentença, jurisprudência, acórdão, decisões judiciais
   ro: hotărâre judecătorească, sentință, jurisprudență, hotărâri judecătorești, decizia instanței, sentință civilă
   sk: rozsudok, súdne rozhodnutie, judikatúra, rozsudky, judikát, uznesenie súdu
   sl: sodna odločba, sodba, sodna praksa, razsodba
@@ -1111,9 +1759,9 @@ judge:
   bg: съдия, съдии, съдийка
   cs: soudce, soudci, soudkyně
   da: dommer, dommere
-  de: Richter, Richterin, Schöffe, Richteramt
+  de: Richter, Richterin, Richteramt
   el: δικαστής, δικαστές
-  en: judge, judges, magistrate, judicial
+  en: judge, judges, magistrate
   es: juez, jueza, magistrado, jueces, judicatura
   et: kohtunik, kohtunikud
   fi: tuomari, tuomarit
@@ -1137,29 +1785,29 @@ judge:
 legal proceedings:
   bg: съдебно производство, съдебно дело, иск, съдя се, дело, искова молба
   cs: soudní řízení, žaloba, soudní spor, soudní proces, soudit se, žalovat
-  da: retssag, sagsanlæg, retsmøde, stævning, sagsøge
+  da: retssag, sagsanlæg, stævning, sagsøge
   de: Gerichtsverfahren, Klage, Rechtsstreit, Prozess vor Gericht, verklagen, Gerichtsprozess
-  el: δικαστική διαδικασία, αγωγή, δίκη, μήνυση, δικάσιμος
-  en: legal proceedings, lawsuit, litigation, court hearing, ?trial, court case, ?dispute
-  es: procedimiento judicial, demanda judicial, litigio, juicio, pleito, poner una denuncia, denunciar
+  el: δικαστική διαδικασία, αγωγή, δίκη
+  en: legal proceedings, lawsuit, litigation, ?trial, court case, ?dispute
+  es: procedimiento judicial, demanda judicial, litigio, juicio, pleito
   et: kohtumenetlus, kohtuasi, hagi, kohtuprotsess, kohtuvaidlus
   fi: oikeudenkäynti, kanne, riita-asia, haastaa oikeuteen, oikeusjuttu, käräjät, oikeudenkäynnin
-  fr: procédure judiciaire, procès, contentieux, litige, poursuites, porter plainte, aller en justice
-  ga: imeachtaí dlí, dlíthíocht, éisteacht cúirte, dlíthíochta
-  hr: sudski postupak, tužba, sudska rasprava, tužiti, parnica, suđenje
-  hu: bírósági eljárás, peres eljárás, pereskedés, per, perelni, pert indítani, tárgyalás bíróságon
-  it: procedimento giudiziario, causa legale, contenzioso, ?processo, fare causa, denunciare, processi giudiziari
+  fr: procédure judiciaire, procès, contentieux, litige, poursuites, aller en justice
+  ga: imeachtaí dlí, dlíthíocht, dlíthíochta
+  hr: sudski postupak, tužba, tužiti, parnica, suđenje
+  hu: bírósági eljárás, peres eljárás, pereskedés, per, perelni, pert indítani
+  it: procedimento giudiziario, causa legale, contenzioso, ?processo, fare causa, processi giudiziari
   lt: teismo procesas, teismo byla, ieškinys, bylos, bylinėjimasis
   lv: tiesvedība, tiesas process, prasība tiesā, tiesas prāva, tiesāties, lieta tiesā
   mt: proċeduri ġudizzjarji, kawża, każ fil-qorti
-  nl: gerechtelijke procedure, rechtszaak, rechtszitting, ?proces, procederen, aanklagen
+  nl: gerechtelijke procedure, rechtszaak, ?proces, procederen
   pl: postępowanie sądowe, pozew, proces sądowy, pozwu, sprawa sądowa, pozwać
   pt: processo judicial, ação judicial, litígio, processos judiciais, processo em tribunal, ações judiciais, processar
   ro: procedură judiciară, proces civil, litigiu, proces în instanță, dare în judecată, litigii, dau în judecată
   sk: súdne konanie, žaloba, súdny spor, súdny proces, súdiť sa, žalovať
-  sl: sodni postopek, tožba, sodna obravnava, tožiti, pravda, sodni spor
-  sv: rättegång, domstolsprocess, stämning, tvist i domstol, stämma, stämningsansökan, åtal
-  see: court, lawyer, mediation
+  sl: sodni postopek, tožba, tožiti, pravda, sodni spor
+  sv: rättegång, domstolsprocess, stämning, tvist i domstol, stämma, stämningsansökan
+  see: court, lawyer, mediation, court hearing
 
 lawyer:
   bg: адвокат, юрист, адвокатска кантора, адвокатски, адвокатка
@@ -1169,19 +1817,19 @@ lawyer:
   el: δικηγόρος, δικηγορικό γραφείο, νομικός, δικηγορικός
   en: lawyer, attorney, solicitor, law firm, barrister
   es: abogado, abogada, bufete de abogados, despacho de abogados, bufete
-  et: advokaat, jurist, advokaadibüroo, advokaadid, advokatuur, juristid, õigusbüroo
+  et: advokaat, jurist, advokaadibüroo, advokaadid, juristid, õigusbüroo
   fi: asianajaja, juristi, lakimies, asianajotoimisto, lakimiehet, lakitoimisto, lakimiehen
-  fr: avocat, juriste, cabinet d'avocats, avocat spécialisé
+  fr: avocat, juriste, cabinet d'avocats
   ga: dlíodóir, aturnae, abhcóide, dlíodóirí, aturnaetha, abhcóidí, dlíodóra
   hr: odvjetnik, pravnik, odvjetnički ured, odvjetnici, pravnici, odvjetništvo, advokat
   hu: ügyvéd, jogász, ügyvédi iroda, ügyvédek, ügyvédnő
   it: avvocato, studio legale, ?legale, avvocatessa
   lt: advokatas, teisininkas, advokatų kontora, juristas
   lv: advokāts, jurists, advokātu birojs
-  mt: avukat, uffiċċju legali, avukati, lawyer, prokuratur legali
+  mt: avukat, uffiċċju legali, avukati, lawyer
   nl: advocaat, jurist, advocatenkantoor, advocatuur
   pl: adwokat, radca prawny, prawnik, kancelaria prawna, adwokaci, prawnicy, mecenas
-  pt: advogado, jurista, escritório de advogados, solicitador, advocacia
+  pt: advogado, jurista, escritório de advogados, advocacia
   ro: avocat, jurist, cabinet de avocatură, avocatură, avocat online
   sk: advokát, právnik, advokátska kancelária, právnici, advokátka, advokátok
   sl: odvetnik, pravnik, odvetniška pisarna, advokat, odvetnica
@@ -1189,358 +1837,871 @@ lawyer:
   see: legal advice, court
 
 legal advice:
-  bg: правна помощ, правна консултация, правен съвет, безплатна правна помощ, адвокат онлайн
+  bg: правна помощ, правна консултация, правен съвет, адвокат онлайн
   cs: právní poradenství, právní pomoc, právní poradna, právník online, právní rada, právních poraden
-  da: juridisk rådgivning, retshjælp, advokatvagt, juridisk hjælp, gratis advokat
-  de: Rechtsberatung, Prozesskostenhilfe, Rechtshilfe, juristische Beratung, Rechtsschutzversicherung
-  el: νομικές συμβουλές, νομική βοήθεια, νομική υποστήριξη
-  en: legal advice, legal aid, legal services, legal help, free lawyer, legal counsel
-  es: asesoramiento jurídico, asistencia jurídica, justicia gratuita, abogado de oficio, consulta legal, asesoría jurídica, asesoramiento legal
+  da: juridisk rådgivning, advokatvagt, juridisk hjælp
+  de: Rechtsberatung, juristische Beratung
+  el: νομικές συμβουλές, νομική υποστήριξη
+  en: legal advice, legal services, legal help, legal counsel
+  es: asesoramiento jurídico, asistencia jurídica, consulta legal, asesoría jurídica, asesoramiento legal
   et: õigusabi, õigusnõustamine, juriidiline abi, juriidiline nõustamine, õigusnõustamise
-  fi: oikeusapu, oikeudellinen neuvonta, lakineuvonta, juridinen apu, oikeusavustaja, oikeusavun
-  fr: conseil juridique, aide juridictionnelle, aide juridique, consultation juridique, avocat gratuit, point-justice
-  ga: comhairle dlí, cúnamh dlíthiúil, comhairle dhlíthiúil
-  hr: pravno savjetovanje, pravna pomoć, pravni savjet, besplatna pravna pomoć, pravnik online
-  hu: jogi tanácsadás, jogsegély, jogi segítségnyújtás, ingyenes jogi tanácsadás, jogi segítség, jogtanácsos
-  it: consulenza legale, patrocinio a spese dello Stato, gratuito patrocinio, avvocato gratis, assistenza legale
-  lt: teisinė konsultacija, teisinė pagalba, teisinės paslaugos, nemokama teisinė pagalba
+  fi: oikeudellinen neuvonta, lakineuvonta, juridinen apu
+  fr: conseil juridique, aide juridique, consultation juridique
+  ga: comhairle dlí, comhairle dhlíthiúil
+  hr: pravno savjetovanje, pravna pomoć, pravni savjet, pravnik online
+  hu: jogi tanácsadás, jogi segítségnyújtás, jogi segítség, jogtanácsos
+  it: consulenza legale, assistenza legale
+  lt: teisinė konsultacija, teisinė pagalba, teisinės paslaugos
   lv: juridiskā konsultācija, juridiskā palīdzība, juridiskie pakalpojumi, juridiskā konsultēšana, jurista konsultācija
-  mt: parir legali, għajnuna legali, legal aid, konsulenza legali
-  nl: juridisch advies, rechtsbijstand, rechtshulp, juridisch loket, juridische hulp, rechtsbijstandverzekering
-  pl: porada prawna, pomoc prawna, doradztwo prawne, bezpłatna pomoc prawna, prawnik online
-  pt: aconselhamento jurídico, apoio judiciário, assistência jurídica, consulta jurídica, advogado oficioso, apoio jurídico, consultoria jurídica
-  ro: consultanță juridică, asistență juridică, consultanță legală, avocat gratuit, avocat din oficiu, consiliere juridică
+  mt: parir legali, konsulenza legali
+  nl: juridisch advies, rechtsbijstand, rechtshulp, juridische hulp
+  pl: porada prawna, pomoc prawna, doradztwo prawne, prawnik online
+  pt: aconselhamento jurídico, assistência jurídica, consulta jurídica, apoio jurídico, consultoria jurídica
+  ro: consultanță juridică, asistență juridică, consultanță legală, consiliere juridică
   sk: právne poradenstvo, právna pomoc, právna poradňa, právnik online, právna rada
-  sl: pravno svetovanje, pravna pomoč, pravni nasvet, brezplačna pravna pomoč, pravnik online
-  sv: juridisk rådgivning, rättshjälp, juridisk hjälp, juristhjälp, rättsskydd
-  see: lawyer
+  sl: pravno svetovanje, pravna pomoč, pravni nasvet, pravnik online
+  sv: juridisk rådgivning, juridisk hjälp, juristhjälp
+  see: lawyer, free legal aid
+
+free legal aid:
+  bg: безплатна правна помощ
+  cs: bezplatná právní pomoc
+  da: retshjælp, gratis advokat
+  de: Prozesskostenhilfe
+  el: νομική βοήθεια
+  en: legal aid, free lawyer
+  es: justicia gratuita, abogado de oficio
+  et: riigi õigusabi
+  fi: oikeusapu, oikeusavun, oikeusavustaja
+  fr: aide juridictionnelle, avocat gratuit
+  ga: cúnamh dlíthiúil
+  hr: besplatna pravna pomoć
+  hu: jogsegély, ingyenes jogi tanácsadás
+  it: patrocinio a spese dello Stato, gratuito patrocinio, avvocato gratis
+  lt: nemokama teisinė pagalba
+  lv: valsts nodrošinātā juridiskā palīdzība
+  mt: għajnuna legali, legal aid
+  nl: gesubsidieerde rechtsbijstand
+  pl: bezpłatna pomoc prawna
+  pt: apoio judiciário, advogado oficioso
+  ro: avocat gratuit, avocat din oficiu
+  sk: bezplatná právna pomoc
+  sl: brezplačna pravna pomoč
+  sv: rättshjälp
+  see: legal advice
 
 notary:
-  bg: нотариус, нотариална заверка, нотариален, заверка на подпис, нотариални
-  cs: notář, ověření podpisu, notářský
-  da: notar, notarpåtegning, bekræftet kopi, vidimering
-  de: Notar, Notariat, Beglaubigung, Apostille, beglaubigte Kopie
-  el: συμβολαιογράφος, επικύρωση εγγράφου, apostille, συμβόλαιο ακινήτου
-  en: notary, notarisation, notary public, apostille
-  es: notario, notaría, apostilla, escritura pública, notarial
-  et: notar, notariaalne kinnitamine, apostill, notaribüroo
-  fi: notaari, julkinen notaari, apostille
-  fr: notaire, acte notarié, apostille, frais de notaire, étude notariale
+  bg: нотариус, нотариален, нотариални
+  cs: notář, notářský
+  da: notar
+  de: Notar, Notariat
+  el: συμβολαιογράφος
+  en: notary, notary public
+  es: notario, notaría, notarial
+  et: notar, notaribüroo
+  fi: notaari, julkinen notaari
+  fr: notaire, étude notariale
   ga: nótaire, nótaire poiblí
-  hr: javni bilježnik, ovjera isprava, javni bilježnici, bilježnik, ovjera potpisa, bilježnici
-  hu: közjegyző, közjegyzői hitelesítés, hiteles másolat
-  it: notaio, atto notarile, apostille, notai, notarile, rogito
-  lt: notaras, notarinis patvirtinimas, apostilė
-  lv: notārs, notariāls apliecinājums, apostille
-  mt: nutar, att notarili, notary
-  nl: notaris, notariële akte, apostille, notarissen, notariskantoor, legaliseren
-  pl: notariusz, akt notarialny, apostille, notarialny
-  pt: notário, escritura pública, apostila, cartório, cartório notarial, notarial, ?escritura
-  ro: notar, notar public, apostilă, notarial, act notarial, acte notariale
-  sk: notár, notárske overenie, apostila, notársky, overený podpis
-  sl: notar, notarska overitev, notarji, notarski, notarske overitve
-  sv: notarius publicus, apostille, notarie, vidimera, bestyrkt kopia
-  see: lawyer, power of attorney
+  hr: javni bilježnik, javni bilježnici, bilježnik, bilježnici
+  hu: közjegyző
+  it: notaio, notai, notarile
+  lt: notaras
+  lv: notārs
+  mt: nutar, notary
+  nl: notaris, notarissen, notariskantoor
+  pl: notariusz, notarialny
+  pt: notário, cartório, cartório notarial, notarial
+  ro: notar, notar public, notarial
+  sk: notár, notársky
+  sl: notar, notarji, notarski
+  sv: notarius publicus, notarie
+  see: lawyer, notarial deed, notarisation, apostille
+
+notarisation:
+  bg: нотариална заверка, заверка на подпис
+  cs: ověření podpisu
+  da: notarpåtegning, vidimering
+  de: Beglaubigung
+  el: επικύρωση εγγράφου
+  en: notarisation
+  es: legitimación notarial
+  et: notariaalne kinnitamine
+  fi: notaarin vahvistus
+  fr: certification de signature
+  ga: nótaireacht
+  hr: ovjera isprava, ovjera potpisa
+  hu: közjegyzői hitelesítés
+  it: autentica notarile
+  lt: notarinis patvirtinimas
+  lv: notariāls apliecinājums
+  mt: awtentikazzjoni notarili
+  nl: legaliseren
+  pl: poświadczenie notarialne
+  pt: reconhecimento notarial
+  ro: legalizare notarială
+  sk: notárske overenie, overený podpis
+  sl: notarska overitev, notarske overitve
+  sv: vidimera
+  see: notary
+
+apostille:
+  bg: апостил
+  cs: apostila
+  da: apostille
+  de: Apostille
+  el: apostille
+  en: apostille
+  es: apostilla
+  et: apostill
+  fi: apostille
+  fr: apostille
+  ga: apostille
+  hr: apostille
+  hu: apostille
+  it: apostille
+  lt: apostilė
+  lv: apostille
+  mt: apostille
+  nl: apostille
+  pl: apostille
+  pt: apostila
+  ro: apostilă
+  sk: apostila
+  sl: apostille
+  sv: apostille
+  see: notary
 
 power of attorney:
   bg: пълномощно, упълномощаване, пълномощник, пълномощници
   cs: plná moc, zmocnění, zplnomocnění, zmocněnec, zmocněnci
-  da: fuldmagt, fremtidsfuldmagt, fuldmægtig
-  de: Vollmacht, Vorsorgevollmacht, Bevollmächtigung, Handlungsvollmacht
+  da: fuldmagt
+  de: Vollmacht, Bevollmächtigung
   el: πληρεξούσιο, εξουσιοδοτημένος εκπρόσωπος, εξουσιοδότηση εκπροσώπου
-  en: power of attorney, mandate, legal representation, legal representative
-  es: poder notarial, representación legal, apoderamiento, poderes notariales, autorización firmada
-  et: volikiri, volitus, esindusõigus, volikirjad, esindaja, esindusõigused
-  fi: valtakirja, edunvalvontavaltuutus, valtuutus, valtuuttaa, edunvalvontavaltuutuksen, valtuutuksen
+  en: power of attorney, mandate
+  es: poder notarial, apoderamiento, poderes notariales, autorización firmada
+  et: volikiri, volitus, esindusõigus, volikirjad, esindusõigused
+  fi: valtakirja, valtuutus, valtuuttaa, valtuutuksen
   fr: procuration, mandat de représentation, pouvoir de représentation, ?mandat, mandataire
-  ga: cumhacht aturnae, ionadaíocht dlíthiúil, cumhacht aturnae bhuanseasmhach
-  hr: punomoć, zastupanje, opunomoćenik, ovlastiti, opunomoćenici
+  ga: cumhacht aturnae
+  hr: punomoć, opunomoćenik, ovlastiti, opunomoćenici
   hu: meghatalmazás, meghatalmazott, meghatalmazni
-  it: procura, delega, rappresentanza legale, procura speciale
-  lt: įgaliojimas, atstovavimas, įgalioti
+  it: procura, delega, procura speciale
+  lt: įgaliojimas, įgalioti
   lv: pilnvara, pilnvarojums, pilnvarot
-  mt: prokura, rappreżentanza legali
-  nl: volmacht, machtiging, digitaal machtigen
+  mt: prokura
+  nl: volmacht, machtiging
   pl: pełnomocnictwo, pełnomocnik, upoważnienie, upoważnić, pełnomocnicy
-  pt: procuração, representação legal, procurações, plenos poderes, procurador
+  pt: procuração, procurações, plenos poderes, procurador
   ro: procură, împuternicire, procură notarială, împuterniciri, ?delegație
   sk: splnomocnenie, plná moc, splnomocniť, splnomocnenec, plnomocenstvo, splnomocnenci
-  sl: pooblastilo, zastopanje, pooblaščenec, pooblastiti, pooblaščenca
-  sv: fullmakt, framtidsfullmakt, ombud
+  sl: pooblastilo, pooblaščenec, pooblastiti, pooblaščenca
+  sv: fullmakt, ombud
   see: notary, guardianship
 
 guardianship:
-  bg: настойничество, попечителство, настойник, попечител, запрещение, настойници
-  cs: opatrovnictví, poručenství, opatrovník, svéprávnost, poručník, opatrovníci, poručníci
+  bg: настойничество, попечителство, настойник, попечител, настойници
+  cs: opatrovnictví, poručenství, opatrovník, poručník, opatrovníci, poručníci
   da: værgemål, værge
   de: rechtliche Betreuung, Vormundschaft, Betreuungsrecht
-  el: επιτροπεία, κηδεμονία, δικαστική συμπαράσταση, επιμέλεια
+  el: επιτροπεία, κηδεμονία, δικαστική συμπαράσταση
   en: guardianship, legal guardian, custodianship
-  es: tutela, curatela, tutor legal, ?tutor, incapacitación judicial
+  es: tutela, curatela, tutor legal, ?tutor
   et: eestkoste, eestkostja
   fi: holhous, edunvalvoja, holhouksen
   fr: tutelle, curatelle, protection juridique des majeurs, tuteur légal, majeur protégé
   ga: caomhnóireacht, caomhnóir dlíthiúil
-  hr: skrbništvo, skrbnik, poslovna sposobnost, skrbnici
+  hr: skrbništvo, skrbnik, skrbnici
   hu: gyámság, gondnokság
-  it: tutela legale, amministrazione di sostegno, ?tutore, interdizione
+  it: tutela legale, amministrazione di sostegno, ?tutore
   lt: rūpyba, globėjas
   lv: aizbildnība, aizgādnība, aizbildnis
   mt: kuratela, tutur
   nl: voogdij, curatele, bewindvoering, voogd, bewindvoerder
-  pl: opieka prawna, kuratela, opiekun prawny, opiekun dziecka, ubezwłasnowolnienie
+  pl: opieka prawna, kuratela, opiekun prawny
   pt: tutela, curatela, maior acompanhado, ?tutor, tutor legal, acompanhamento de maior
-  ro: tutelă, curatelă, tutore, interdicție judecătorească
+  ro: tutelă, curatelă, tutore
   sk: opatrovníctvo, poručníctvo, opatrovník, poručník, opatrovníci, poručníci
-  sl: skrbništvo, skrbnik, poslovna sposobnost
+  sl: skrbništvo, skrbnik
   sv: förmyndarskap, god man, förvaltare
   see: power of attorney, family law
 
 mediation:
-  bg: медиация, арбитраж, алтернативно решаване на спорове, медиатор, преговори, спогодба
-  cs: mediace, rozhodčí řízení, mimosoudní řešení sporů, mediátor, smírčí, vyjednávání, urovnání sporu
-  da: mægling, mediation, voldgift, mægler, konfliktmægling, tvist, voldgiftsret
-  de: Mediation, Schlichtung, Schiedsverfahren, Schiedsgericht, schlichten, Schiedsstelle, Streitschlichtung
-  el: διαμεσολάβηση, διαιτησία, εναλλακτική επίλυση διαφορών, διαμεσολαβητής
-  en: mediation, arbitration, alternative dispute resolution, dispute resolution, settle dispute
-  es: mediación, arbitraje, resolución de litigios, mediador, árbitro, conciliación, arbitral
-  et: vahendusmenetlus, lepitusmenetlus, vahekohus, lepitaja, vahekohtu
-  fi: sovittelu, välimiesmenettely, riitojen ratkaisu, sovittelija, riita, riidat, sovitella
-  fr: médiation, arbitrage, règlement des litiges, conciliation, médiateur, conciliateur de justice, règlement amiable
-  ga: idirghabháil, eadráin, réiteach díospóidí, idirghabhála
-  hr: mirenje, arbitraža, rješavanje sporova, medijacija, pregovori, nagodba, spor
-  hu: közvetítés jogvitában, mediáció, választottbíróság, békéltetés, mediátor, békéltető testület, vita
-  it: mediazione, arbitrato, risoluzione delle controversie, mediatore, conciliazione
-  lt: mediacija, arbitražas, ginčų sprendimas
-  lv: mediācija, šķīrējtiesa, strīdu izšķiršana
-  mt: medjazzjoni, arbitraġġ, soluzzjoni tat-tilwim
-  nl: bemiddeling, mediation, arbitrage, geschillenbeslechting, mediator, arbiter, geschil
-  pl: mediacja, arbitraż, rozwiązywanie sporów, mediator, negocjacje, spór, ugoda
-  pt: mediação, arbitragem, resolução de litígios, mediador, julgados de paz, conciliação, árbitro
-  ro: mediere, arbitraj, soluționarea litigiilor, mediator, arbitru
-  sk: mediácia, rozhodcovské konanie, riešenie sporov, mediátor, vyjednávanie, urovnanie sporu
-  sl: mediacija, arbitraža, reševanje sporov, mediator, pogajanja, poravnava, spor
-  sv: medling, skiljeförfarande, tvistlösning, medlare, tvist, förlikning
-  see: legal proceedings, complaint
+  bg: медиация, медиатор
+  cs: mediace, mediátor, smírčí
+  da: mægling, mediation, mægler, konfliktmægling
+  de: Mediation, Schlichtung, schlichten, Schiedsstelle, Streitschlichtung
+  el: διαμεσολάβηση, διαμεσολαβητής
+  en: mediation
+  es: mediación, mediador, conciliación
+  et: vahendusmenetlus, lepitusmenetlus, lepitaja
+  fi: sovittelu, sovittelija, sovitella
+  fr: médiation, conciliation, médiateur, conciliateur de justice
+  ga: idirghabháil, idirghabhála
+  hr: mirenje, medijacija
+  hu: közvetítés jogvitában, mediáció, békéltetés, mediátor, békéltető testület
+  it: mediazione, mediatore, conciliazione
+  lt: mediacija
+  lv: mediācija
+  mt: medjazzjoni
+  nl: bemiddeling, mediation, mediator
+  pl: mediacja, mediator
+  pt: mediação, mediador, conciliação
+  ro: mediere, mediator
+  sk: mediácia, mediátor
+  sl: mediacija, mediator
+  sv: medling, medlare
+  see: legal proceedings, complaint, arbitration proceedings, dispute resolution
+
+arbitration proceedings:
+  bg: арбитраж
+  cs: rozhodčí řízení
+  da: voldgift, voldgiftsret
+  de: Schiedsverfahren, Schiedsgericht
+  el: διαιτησία
+  en: arbitration
+  es: arbitraje, arbitral
+  et: vahekohus, vahekohtu
+  fi: välimiesmenettely
+  fr: arbitrage
+  ga: eadráin
+  hr: arbitraža
+  hu: választottbíróság
+  it: arbitrato
+  lt: arbitražas
+  lv: šķīrējtiesa
+  mt: arbitraġġ
+  nl: arbitrage
+  pl: arbitraż
+  pt: arbitragem
+  ro: arbitraj
+  sk: rozhodcovské konanie
+  sl: arbitraža
+  sv: skiljeförfarande
+  see: mediation
+
+dispute resolution:
+  bg: алтернативно решаване на спорове
+  cs: mimosoudní řešení sporů, urovnání sporu
+  da: tvistbilæggelse
+  de: Streitbeilegung
+  el: εναλλακτική επίλυση διαφορών
+  en: dispute resolution, alternative dispute resolution, settle dispute
+  es: resolución de litigios
+  et: vaidluste lahendamine
+  fi: riitojen ratkaisu
+  fr: règlement des litiges, règlement amiable
+  ga: réiteach díospóidí
+  hr: rješavanje sporova
+  hu: vitarendezés
+  it: risoluzione delle controversie
+  lt: ginčų sprendimas
+  lv: strīdu izšķiršana
+  mt: soluzzjoni tat-tilwim
+  nl: geschillenbeslechting
+  pl: rozwiązywanie sporów
+  pt: resolução de litígios
+  ro: soluționarea litigiilor
+  sk: riešenie sporov, urovnanie sporu
+  sl: reševanje sporov
+  sv: tvistlösning
+  see: mediation
 
 complaint:
-  bg: жалба, омбудсман, обжалване, обжалвам, оплакване, възражение
-  cs: stížnost, ombudsman, odvolání, stěžovat si, odvolat se, námitka, námitek
-  da: klage, ombudsmand, klageadgang, klagesag, klagenævn, anke, indsigelse
-  de: Beschwerde, ?Widerspruch, Ombudsmann, beschweren, Beschwerdestelle, Einspruch
-  el: καταγγελία πολίτη, παράπονο, συνήγορος του πολίτη, ένσταση, καταγγελίες, καταγγελία
-  en: appeal, ombudsman, complaints, complain, make a complaint
-  es: queja, reclamación, recurso administrativo, defensor del pueblo, reclamaciones, ?recurso, hoja de reclamaciones
-  et: kaebus, vaie, õiguskantsler, kaebused, kaebama, pretensioon
-  fi: valitus, kantelu, muutoksenhaku, oikeusasiamies, valittaa, valitukset, reklamoida
-  fr: plainte, recours, médiateur de la République, se plaindre, défenseur des droits
-  ga: achomharc, ombudsman, gearáin, an Coimisinéir Teanga, ?gearán
-  hr: pritužba, žalba, pučki pravobranitelj, žaliti se, prigovor, ombudsman
-  hu: fellebbezés, ombudsman, reklamálni, jogorvoslat, panaszt tenni, ombudsmanok, jogorvoslatok
-  it: ricorso, difensore civico, ?esposto, fare ricorso, lamentela, ?denuncia
-  lt: apskundimas, ombudsmenas, skųstis, skundas teismui, pretenzija
-  lv: apelācija, tiesībsargs, sūdzēties, iesniegt sūdzību, pretenzija
-  mt: ilment, appell, ombudsman
-  nl: bezwaarschrift, beroep instellen, ombudsman, klagen, bezwaar maken, klacht indienen, bezwaar
-  pl: odwołanie, rzecznik praw obywatelskich, odwołać się, RPO, zażalenie
-  pt: queixa, recurso administrativo, provedor de justiça, livro de reclamações, reclamar, ?provedor, ?recurso
-  ro: plângere, contestație, avocatul poporului, plângeri, contestații, plângere prealabilă
-  sk: odvolanie, ombudsman, sťažovať sa, odvolať sa, námietka, námietok
-  sl: pritožba, varuh človekovih pravic, pritožiti se, varuh pravic, ugovor
-  sv: överklagande, justitieombudsman, klaga, JO-anmälan, reklamera, besvär
-  see: mediation, consumer protection
+  bg: жалба, оплакване
+  cs: stížnost, stěžovat si
+  da: klage, klagesag
+  de: Beschwerde, beschweren, Beschwerdestelle
+  el: καταγγελία πολίτη, παράπονο, καταγγελίες, καταγγελία
+  en: complaints, complain, make a complaint, complaint
+  es: queja, reclamación, reclamaciones
+  et: kaebus, kaebused, kaebama, pretensioon
+  fi: valitus, kantelu, valittaa, valitukset, reklamoida
+  fr: plainte, se plaindre, réclamation
+  ga: gearáin, ?gearán
+  hr: pritužba, žaliti se, prigovor
+  hu: reklamálni, panaszt tenni, panasz
+  it: ?esposto, lamentela, ?reclamo
+  lt: skųstis, pretenzija, skundas
+  lv: sūdzēties, iesniegt sūdzību, pretenzija, sūdzība
+  mt: ilment, lment
+  nl: klagen, klacht indienen, ?klacht
+  pl: zażalenie, skarga
+  pt: queixa, reclamar, reclamação, reclamações
+  ro: plângere, plângeri, reclamație, reclamații
+  sk: sťažovať sa, sťažnosť
+  sl: pritožba, pritožiti se
+  sv: klaga, reklamera, klagomål
+  see: appeal, ombudsperson, consumer protection, defect report
+
+ombudsperson:
+  bg: омбудсман
+  cs: ombudsman
+  da: ombudsmand
+  de: Ombudsmann
+  el: συνήγορος του πολίτη
+  en: ombudsman, ombudsperson
+  es: defensor del pueblo
+  et: õiguskantsler
+  fi: oikeusasiamies
+  fr: médiateur de la République, défenseur des droits
+  ga: ombudsman
+  hr: pučki pravobranitelj, ombudsman
+  hu: ombudsman, ombudsmanok
+  it: difensore civico
+  lt: ombudsmenas
+  lv: tiesībsargs
+  mt: ombudsman
+  nl: ombudsman
+  pl: rzecznik praw obywatelskich, RPO
+  pt: provedor de justiça, ?provedor
+  ro: avocatul poporului
+  sk: ombudsman
+  sl: varuh človekovih pravic, varuh pravic
+  sv: justitieombudsman
+  see: complaint
+
+appeal:
+  bg: обжалване, обжалвам, възражение
+  cs: odvolání, odvolat se, námitka, námitek
+  da: anke, indsigelse, klageadgang
+  de: ?Widerspruch, Einspruch
+  el: ένσταση
+  en: appeal
+  es: recurso administrativo, ?recurso
+  et: vaie
+  fi: muutoksenhaku
+  fr: recours
+  ga: achomharc
+  hr: žalba
+  hu: fellebbezés, jogorvoslat, jogorvoslatok
+  it: ricorso, fare ricorso
+  lt: apskundimas, skundas teismui
+  lv: apelācija
+  mt: appell
+  nl: bezwaarschrift, beroep instellen, bezwaar maken, bezwaar
+  pl: odwołanie, odwołać się
+  pt: recurso administrativo, ?recurso
+  ro: contestație, contestații, plângere prealabilă
+  sk: odvolanie, odvolať sa, námietka, námietok
+  sl: ugovor
+  sv: överklagande, besvär
+  see: complaint
 
 consumer protection:
-  bg: защита на потребителите, права на потребителите, КЗП, потребителски
-  cs: ochrana spotřebitele, práva spotřebitelů, ČOI, spotřebitelský
-  da: forbrugerbeskyttelse, forbrugerrettigheder, Forbrugerombudsmanden, forbrugerklage
-  de: Verbraucherschutz, Konsumentenschutz, Verbraucherrechte, Verbraucherzentrale
-  el: προστασία καταναλωτή, δικαιώματα καταναλωτών, ΙΝΚΑ
-  en: consumer protection, consumer rights, consumer law, consumers association, consumer advice, consumer complaints
-  es: protección del consumidor, derechos del consumidor, OCU, derecho de consumo, oficina del consumidor
-  et: tarbijakaitse, tarbijaõigused, tarbijakaitseamet, tarbijakaitseameti
-  fi: kuluttajansuoja, kuluttajan oikeudet, kuluttajaneuvonta, kuluttajariitalautakunta
-  fr: protection des consommateurs, droits des consommateurs, UFC-Que Choisir, DGCCRF, litige consommation
+  bg: защита на потребителите, права на потребителите
+  cs: ochrana spotřebitele, práva spotřebitelů
+  da: forbrugerbeskyttelse, forbrugerrettigheder
+  de: Verbraucherschutz, Konsumentenschutz, Verbraucherrechte
+  el: προστασία καταναλωτή, δικαιώματα καταναλωτών
+  en: consumer protection, consumer rights, consumer law
+  es: protección del consumidor, derechos del consumidor, derecho de consumo
+  et: tarbijakaitse, tarbijaõigused
+  fi: kuluttajansuoja, kuluttajan oikeudet
+  fr: protection des consommateurs, droits des consommateurs
   ga: cosaint tomhaltóirí, cearta tomhaltóirí
-  hr: zaštita potrošača, prava potrošača, potrošački, prigovor potrošača
-  hu: fogyasztóvédelem, fogyasztói jogok, fogyasztóvédelmi, békéltető
-  it: tutela dei consumatori, diritti dei consumatori, associazione consumatori, Altroconsumo
-  lt: vartotojų apsauga, vartotojų teisės, VVTAT, vartotojų teisių apsauga
-  lv: patērētāju aizsardzība, patērētāju tiesības, PTAC
-  mt: protezzjoni tal-konsumatur, drittijiet tal-konsumatur, MCCAA konsumatur
+  hr: zaštita potrošača, prava potrošača
+  hu: fogyasztóvédelem, fogyasztói jogok, fogyasztóvédelmi
+  it: tutela dei consumatori, diritti dei consumatori
+  lt: vartotojų apsauga, vartotojų teisės, vartotojų teisių apsauga
+  lv: patērētāju aizsardzība, patērētāju tiesības
+  mt: protezzjoni tal-konsumatur, drittijiet tal-konsumatur
   nl: consumentenbescherming, consumentenrechten
-  pl: ochrona konsumentów, prawa konsumenta, UOKiK, rzecznik konsumentów
-  pt: proteção do consumidor, defesa do consumidor, direitos do consumidor, DECO, centro de arbitragem, Procon
-  ro: protecția consumatorilor, drepturile consumatorilor, ANPC, reclamație ANPC
-  sk: ochrana spotrebiteľa, práva spotrebiteľov, ?SOI, spotrebiteľský
-  sl: varstvo potrošnikov, pravice potrošnikov, ZPS, potrošniški, tržni inšpektorat
-  sv: konsumentskydd, konsumenträttigheter, Konsumentverket, ARN, konsumentvägledning
-  see: complaint, product safety, cancellation
+  pl: ochrona konsumentów, prawa konsumenta
+  pt: proteção do consumidor, defesa do consumidor, direitos do consumidor
+  ro: protecția consumatorilor, drepturile consumatorilor
+  sk: ochrana spotrebiteľa, práva spotrebiteľov
+  sl: varstvo potrošnikov, pravice potrošnikov
+  sv: konsumentskydd, konsumenträttigheter
+  see: complaint, product safety, cancellation, consumer organisation
 
 competition law:
-  bg: конкурентно право, защита на конкуренцията, картел, монопол, КЗК
-  cs: hospodářská soutěž, ochrana hospodářské soutěže, kartel, monopol, ÚOHS
-  da: konkurrenceret, konkurrencelovgivning, kartel
-  de: Wettbewerbsrecht, Kartellrecht, Kartell
-  el: δίκαιο ανταγωνισμού, ανταγωνισμός, καρτέλ
-  en: competition law, antitrust, cartel, monopoly, competition authority, unfair competition
-  es: derecho de la competencia, defensa de la competencia, ?cártel, competencia desleal, monopolio, CNMC
-  et: konkurentsiõigus, kartell, konkurentsiõigused, kartelli
-  fi: kilpailuoikeus, kilpailulainsäädäntö, kartelli, kilpailuoikeuden, kilpailulainsäädännön
-  fr: droit de la concurrence, concurrence, entente illicite, cartel, concurrence déloyale, monopole
-  ga: dlí iomaíochta, cairtéal, cairtéil
-  hr: pravo tržišnog natjecanja, zaštita tržišnog natjecanja, kartel, monopol, AZTN
-  hu: versenyjog, kartell, versenyhatóság, monopólium
-  it: diritto della concorrenza, antitrust, ?cartello, ?concorrenza, concorrenza sleale, AGCM, monopolio
-  lt: konkurencijos teisė, kartelis, monopolija
-  lv: konkurences tiesības, kartelis
-  mt: liġi tal-kompetizzjoni, kartell
-  nl: mededingingsrecht, mededinging, kartel
-  pl: prawo konkurencji, ochrona konkurencji, kartel, monopol, zmowa cenowa
-  pt: direito da concorrência, cartel, concorrência, concorrência desleal, monopólio, autoridade da concorrência
-  ro: dreptul concurenței, concurență, cartel, concurență neloială, Consiliul Concurenței, monopol
-  sk: súťažné právo, ochrana hospodárskej súťaže, kartel, monopol, PMÚ
-  sl: konkurenčno pravo, varstvo konkurence, kartel, monopol, AVK
-  sv: konkurrensrätt, konkurrenslagstiftning, kartell, monopol
-  see: market research, Digital Services Act
+  bg: конкурентно право, защита на конкуренцията
+  cs: ochrana hospodářské soutěže
+  da: konkurrenceret, konkurrencelovgivning
+  de: Wettbewerbsrecht, Kartellrecht
+  el: δίκαιο ανταγωνισμού
+  en: competition law, antitrust
+  es: derecho de la competencia, defensa de la competencia
+  et: konkurentsiõigus, konkurentsiõigused
+  fi: kilpailuoikeus, kilpailulainsäädäntö, kilpailuoikeuden, kilpailulainsäädännön
+  fr: droit de la concurrence
+  ga: dlí iomaíochta
+  hr: pravo tržišnog natjecanja, zaštita tržišnog natjecanja
+  hu: versenyjog
+  it: diritto della concorrenza, antitrust
+  lt: konkurencijos teisė
+  lv: konkurences tiesības
+  mt: liġi tal-kompetizzjoni
+  nl: mededingingsrecht, mededinging
+  pl: prawo konkurencji, ochrona konkurencji
+  pt: direito da concorrência
+  ro: dreptul concurenței
+  sk: súťažné právo, ochrana hospodárskej súťaže
+  sl: konkurenčno pravo, varstvo konkurence
+  sv: konkurrensrätt, konkurrenslagstiftning
+  see: cartel, market monopoly, Digital Markets Act, state aid
+
+unfair competition:
+  bg: нелоялна конкуренция
+  cs: nekalá soutěž
+  da: illoyal konkurrence
+  de: unlauterer Wettbewerb
+  el: αθέμιτος ανταγωνισμός
+  en: unfair competition
+  es: competencia desleal
+  et: kõlvatu konkurents
+  fi: vilpillinen kilpailu
+  fr: concurrence déloyale
+  ga: iomaíocht éagórach
+  hr: nepošteno tržišno natjecanje
+  hu: tisztességtelen verseny
+  it: concorrenza sleale
+  lt: nesąžininga konkurencija
+  lv: negodīga konkurence
+  mt: kompetizzjoni inġusta
+  nl: oneerlijke concurrentie
+  pl: nieuczciwa konkurencja
+  pt: concorrência desleal
+  ro: concurență neloială
+  sk: nekalá súťaž
+  sl: nelojalna konkurenca
+  sv: illojal konkurrens
+  see: competition law
+
+cartel:
+  bg: картел
+  cs: kartel
+  da: kartel
+  de: Kartell
+  el: καρτέλ
+  en: cartel
+  es: ?cártel
+  et: kartell, kartelli
+  fi: kartelli
+  fr: cartel, entente illicite
+  ga: cairtéal, cairtéil
+  hr: kartel
+  hu: kartell
+  it: ?cartello
+  lt: kartelis
+  lv: kartelis
+  mt: kartell
+  nl: kartel
+  pl: kartel, zmowa cenowa
+  pt: cartel
+  ro: cartel
+  sk: kartel
+  sl: kartel
+  sv: kartell
+  see: competition law
+
+market monopoly:
+  bg: монопол
+  cs: monopol
+  da: monopol
+  de: Monopol
+  el: μονοπώλιο
+  en: monopoly
+  es: monopolio
+  et: monopol
+  fi: monopoli
+  fr: monopole
+  ga: monaplacht
+  hr: monopol
+  hu: monopólium
+  it: monopolio
+  lt: monopolija
+  lv: monopols
+  mt: monopolju
+  nl: monopolie
+  pl: monopol
+  pt: monopólio
+  ro: monopol
+  sk: monopol
+  sl: monopol
+  sv: monopol
+  see: competition law
 
 labour law:
-  bg: трудово право, трудов договор, колективен трудов договор, кодекс на труда, предизвестие, уволнение
-  cs: pracovní právo, pracovní smlouva, kolektivní smlouva, zákoník práce, výpověď z práce
-  da: arbejdsret, ansættelseskontrakt, ansættelsesaftale, afskedigelse, fyring, funktionærloven
-  de: Arbeitsrecht, Arbeitsvertrag, Arbeitsgericht, Kündigungsschutz
-  el: εργατικό δίκαιο, σύμβαση εργασίας, συλλογική σύμβαση, εργατικά, εργασιακά δικαιώματα, απόλυση
-  en: labour law, employment law, employment contract, employment rights, dismissal, ?redundancy, labor law
-  es: derecho laboral, contrato de trabajo, despido, finiquito, abogado laboralista, ?laboral, estatuto de los trabajadores
-  et: tööõigus, tööleping, koondamine, töövaidlus, tööõigused, koondamise
-  fi: työoikeus, työsopimus, työsopimukset, irtisanominen töistä, työsuhde, työoikeuden, työsuhteen
-  fr: droit du travail, contrat de travail, code du travail, licenciement, CDI, prud'homal
-  ga: dlí fostaíochta, conradh fostaíochta, cearta fostaíochta, conradh oibre, dífhostú
-  hr: radno pravo, ugovor o radu, zakon o radu, otkaz
-  hu: munkajog, munkaszerződés, munka törvénykönyve, felmondás munkahelyen, elbocsátás
-  it: diritto del lavoro, contratto di lavoro, licenziamento, giuslavorista
-  lt: darbo teisė, darbo sutartis, darbo kodeksas, atleidimas iš darbo, darbo ginčai, atostogos darbe
-  lv: darba tiesības, darba līgums, darba likums, atlaišana no darba, atvaļinājums
-  mt: liġi tax-xogħol, kuntratt tax-xogħol, DIER, kundizzjonijiet tax-xogħol, tkeċċija mix-xogħol
-  nl: arbeidsrecht, arbeidsovereenkomst, arbeidscontract, ontslag, ontslagrecht
-  pl: prawo pracy, umowa o pracę, kodeks pracy, wypowiedzenie pracy
-  pt: direito do trabalho, contrato de trabalho, convenção coletiva, código do trabalho, despedimento, demissão, ACT
-  ro: dreptul muncii, contract de muncă, codul muncii, concediere, demisie, ITM, preaviz
-  sk: pracovné právo, pracovná zmluva, zákonník práce, výpoveď z práce
-  sl: delovno pravo, pogodba o zaposlitvi, odpoved delovnega razmerja, pogodba za delo, ZDR
-  sv: arbetsrätt, anställningsavtal, anställningskontrakt, uppsägning av anställd, avskedande, ?LAS
-  see: employment, trade union
+  bg: трудово право, кодекс на труда
+  cs: pracovní právo, zákoník práce
+  da: arbejdsret
+  de: Arbeitsrecht
+  el: εργατικό δίκαιο, εργατικά, εργασιακά δικαιώματα
+  en: labour law, employment law, employment rights, labor law
+  es: derecho laboral, estatuto de los trabajadores
+  et: tööõigus, tööõigused
+  fi: työoikeus, työoikeuden
+  fr: droit du travail, code du travail
+  ga: dlí fostaíochta, cearta fostaíochta
+  hr: radno pravo, zakon o radu
+  hu: munkajog, munka törvénykönyve
+  it: diritto del lavoro
+  lt: darbo teisė, darbo kodeksas
+  lv: darba tiesības, darba likums
+  mt: liġi tax-xogħol
+  nl: arbeidsrecht
+  pl: prawo pracy, kodeks pracy
+  pt: direito do trabalho, código do trabalho
+  ro: dreptul muncii, codul muncii
+  sk: pracovné právo, zákonník práce
+  sl: delovno pravo, ZDR
+  sv: arbetsrätt
+  see: employment, trade union, contract of employment, dismissal from work
+
+contract of employment:
+  bg: трудов договор
+  cs: pracovní smlouva
+  da: ansættelseskontrakt, ansættelsesaftale
+  de: Arbeitsvertrag
+  el: σύμβαση εργασίας
+  en: employment contract
+  es: contrato de trabajo
+  et: tööleping
+  fi: työsopimus, työsopimukset
+  fr: contrat de travail
+  ga: conradh fostaíochta, conradh oibre
+  hr: ugovor o radu
+  hu: munkaszerződés
+  it: contratto di lavoro
+  lt: darbo sutartis
+  lv: darba līgums
+  mt: kuntratt tax-xogħol
+  nl: arbeidsovereenkomst, arbeidscontract
+  pl: umowa o pracę
+  pt: contrato de trabalho
+  ro: contract de muncă
+  sk: pracovná zmluva
+  sl: pogodba o zaposlitvi, pogodba za delo
+  sv: anställningsavtal, anställningskontrakt
+  see: labour law
+
+dismissal from work:
+  bg: уволнение
+  cs: výpověď z práce
+  da: afskedigelse, fyring
+  de: Entlassung
+  el: απόλυση
+  en: dismissal, ?redundancy
+  es: despido
+  et: koondamine, koondamise
+  fi: irtisanominen töistä
+  fr: licenciement
+  ga: dífhostú
+  hr: otkaz
+  hu: felmondás munkahelyen, elbocsátás
+  it: licenziamento
+  lt: atleidimas iš darbo
+  lv: atlaišana no darba
+  mt: tkeċċija mix-xogħol
+  nl: ontslag
+  pl: wypowiedzenie pracy
+  pt: despedimento
+  ro: concediere
+  sk: výpoveď z práce
+  sl: odpoved delovnega razmerja
+  sv: uppsägning av anställd, avskedande
+  see: labour law
 
 tenancy law:
-  bg: наемно право, договор за наем, права на наемателя
-  cs: nájemní právo, nájemní smlouva, smlouva o nájmu, práva nájemníka, vystěhování
-  da: lejeret, lejekontrakt, lejelov, huslejenævn, lejeaftale
-  de: Mietrecht, Mietvertrag, Mieterschutz, Mieterverein
-  el: μισθωτικό δίκαιο, μισθωτήριο, σύμβαση μίσθωσης, συμβόλαιο ενοικίασης, ηλεκτρονικό μισθωτήριο
-  en: tenancy law, tenancy agreement, rental contract, tenant protection, eviction, lease agreement, landlord and tenant
-  es: derecho de arrendamientos, contrato de alquiler, arrendamientos urbanos, desahucio, LAU, fianza de alquiler
-  et: üüriõigus, üürileping, üüriõigused
-  fi: vuokraoikeus, vuokrasopimus, huoneenvuokralaki, vuokrasopimukset, vuokranantajan oikeudet, vuokraoikeuden, huoneenvuokralain
-  fr: droit du bail, bail d'habitation, contrat de location, bail, baux, expulsion locative, état des lieux
-  ga: dlí tionóntachta, comhaontú tionóntachta, léas tí, conradh cíosa, RTB
-  hr: pravo najma, ugovor o najmu, prava podstanara, iseljenje
-  hu: bérleti jog, bérleti szerződés, albérleti szerződés, lakásbérleti szerződés
-  it: diritto delle locazioni, contratto di locazione, contratto di affitto, sfratto, cedolare secca
-  lt: nuomos teisė, nuomos sutartis, buto nuomos sutartis, nuomos sutarties pavyzdys, nuomos sutarčių
-  lv: īres tiesības, īres līgums, īres līguma paraugs, dzīvokļa īres līgums
-  mt: liġi tal-kera, kuntratt ta' kera, kirja
-  nl: huurrecht, huurovereenkomst, huurcontract, huurcommissie
-  pl: prawo najmu, umowa najmu, ochrona lokatorów, prawa lokatorów, umowa wynajmu mieszkania, eksmisja
-  pt: direito do arrendamento, contrato de arrendamento, despejo, senhorio, caução de arrendamento
-  ro: dreptul locațiunii, contract de închiriere, evacuare chiriaș, garanție chirie
-  sk: nájomné právo, nájomná zmluva, zmluva o nájme, práva nájomcu, vysťahovanie
-  sl: najemno pravo, najemna pogodba, pogodba o najemu, pravice najemnika, izselitev, izselitve
-  sv: hyreskontrakt, hyreslagen, hyresavtal, hyresnämnden
-  see: rent, housing
+  bg: наемно право, права на наемателя
+  cs: nájemní právo, práva nájemníka
+  da: lejeret, lejelov
+  de: Mietrecht, Mieterschutz
+  el: μισθωτικό δίκαιο
+  en: tenancy law, tenant protection, landlord and tenant
+  es: derecho de arrendamientos, arrendamientos urbanos, LAU
+  et: üüriõigus, üüriõigused
+  fi: vuokraoikeus, huoneenvuokralaki, vuokranantajan oikeudet, vuokraoikeuden, huoneenvuokralain
+  fr: droit du bail
+  ga: dlí tionóntachta
+  hr: pravo najma, prava podstanara
+  hu: bérleti jog
+  it: diritto delle locazioni
+  lt: nuomos teisė
+  lv: īres tiesības
+  mt: liġi tal-kera
+  nl: huurrecht
+  pl: prawo najmu, ochrona lokatorów, prawa lokatorów
+  pt: direito do arrendamento
+  ro: dreptul locațiunii
+  sk: nájomné právo, práva nájomcu
+  sl: najemno pravo, pravice najemnika
+  sv: hyreslagen
+  see: rent, housing, rental contract, tenant eviction
+
+rental contract:
+  bg: договор за наем
+  cs: nájemní smlouva, smlouva o nájmu
+  da: lejekontrakt, lejeaftale
+  de: Mietvertrag
+  el: μισθωτήριο, σύμβαση μίσθωσης, συμβόλαιο ενοικίασης
+  en: rental contract, tenancy agreement, lease agreement
+  es: contrato de alquiler
+  et: üürileping
+  fi: vuokrasopimus, vuokrasopimukset
+  fr: bail d'habitation, contrat de location, bail, baux
+  ga: comhaontú tionóntachta, léas tí, conradh cíosa
+  hr: ugovor o najmu
+  hu: bérleti szerződés, albérleti szerződés, lakásbérleti szerződés
+  it: contratto di locazione, contratto di affitto
+  lt: nuomos sutartis, buto nuomos sutartis, nuomos sutarčių
+  lv: īres līgums, dzīvokļa īres līgums
+  mt: kuntratt ta' kera
+  nl: huurovereenkomst, huurcontract
+  pl: umowa najmu, umowa wynajmu mieszkania
+  pt: contrato de arrendamento
+  ro: contract de închiriere
+  sk: nájomná zmluva, zmluva o nájme
+  sl: najemna pogodba, pogodba o najemu
+  sv: hyreskontrakt, hyresavtal
+  see: tenancy law
+
+tenant eviction:
+  bg: принудително извеждане от жилище
+  cs: vystěhování
+  da: udsættelse af lejer
+  de: Zwangsräumung
+  el: έξωση
+  en: eviction
+  es: desahucio
+  et: väljatõstmine
+  fi: häätö
+  fr: expulsion locative
+  ga: díshealbhú tionónta
+  hr: iseljenje
+  hu: kilakoltatás
+  it: sfratto
+  lt: iškeldinimas
+  lv: izlikšana no dzīvokļa
+  mt: żgumbrament
+  nl: huisuitzetting
+  pl: eksmisja
+  pt: despejo
+  ro: evacuare chiriaș
+  sk: vysťahovanie
+  sl: izselitev, izselitve
+  sv: vräkning
+  see: tenancy law
 
 family law:
-  bg: семейно право, развод, издръжка, алименти, родителски права, развеждам се, бракоразводен
-  cs: rodinné právo, výživné, alimenty, svěření do péče, rozvést se, rozvod manželství
-  da: familieret, børnebidrag, forældremyndighed, samvær, adoptere
-  de: Familienrecht, ?Unterhalt, Sorgerecht, Adoption, Alimente, Unterhaltszahlung, adoptieren
-  el: οικογενειακό δίκαιο, διατροφή τέκνων, επιμέλεια παιδιού
-  en: family law, child custody, custody, alimony, maintenance payments, child support
-  es: derecho de familia, custodia de los hijos, pensión de alimentos, custodia compartida
-  et: perekonnaõigus, abielulahutus, elatis, hooldusõigus, elatisraha, perekonnaõigused, hooldusõigused
-  fi: perheoikeus, huoltajuus, elatusapu, elatusmaksu, lapsen huolto, adoptoida, perheoikeuden
-  fr: droit de la famille, pension alimentaire, autorité parentale, pension alimentaire impayée
-  ga: dlí teaghlaigh, uchtú, colscaradh dlíthiúil, cothabháil linbh, uchtaithe
-  hr: obiteljsko pravo, razvod braka, uzdržavanje, razvesti se, alimentacija, skrbništvo nad djecom, uzdržavanje djece
-  hu: családjog, tartásdíj, gyerektartás, gyermekelhelyezés, láthatás, gyermektartás
-  it: diritto di famiglia, affidamento dei figli, ?separazione, assegno di mantenimento
-  lt: šeimos teisė, išlaikymas vaikui, alimentai, ?skyrybos
-  lv: ģimenes tiesības, laulības šķiršana, uzturlīdzekļi, šķirties, alimenti
-  mt: liġi tal-familja, kustodja tat-tfal, separazzjoni, manteniment
-  nl: familierecht, alimentatie, adopteren, ouderlijk gezag
-  pl: prawo rodzinne, rozwód, alimenty, rozwieść się, opieka nad dzieckiem
-  pt: direito da família, pensão de alimentos, guarda dos filhos, poder paternal, guarda partilhada, responsabilidades parentais
-  ro: dreptul familiei, pensie alimentară, custodie, custodia copilului, pensie de întreținere, custodie comună
-  sk: rodinné právo, výživné, rozvod manželstva, alimenty, zverenie do starostlivosti
-  sl: družinsko pravo, razveza zakonske zveze, preživnina, ločitev, skrbništvo nad otrokom, ločiti se
-  sv: familjerätt, vårdnad av barn, underhållsbidrag, vårdnadstvist, adoptera
-  see: marriage, child protection, guardianship
+  bg: семейно право
+  cs: rodinné právo
+  da: familieret
+  de: Familienrecht
+  el: οικογενειακό δίκαιο
+  en: family law
+  es: derecho de familia
+  et: perekonnaõigus, perekonnaõigused
+  fi: perheoikeus, perheoikeuden
+  fr: droit de la famille
+  ga: dlí teaghlaigh
+  hr: obiteljsko pravo
+  hu: családjog
+  it: diritto di famiglia
+  lt: šeimos teisė
+  lv: ģimenes tiesības
+  mt: liġi tal-familja
+  nl: familierecht
+  pl: prawo rodzinne
+  pt: direito da família
+  ro: dreptul familiei
+  sk: rodinné právo
+  sl: družinsko pravo
+  sv: familjerätt
+  see: divorce, alimony, custody of children, guardianship
+
+alimony:
+  bg: издръжка, алименти
+  cs: výživné, alimenty
+  da: børnebidrag
+  de: ?Unterhalt, Alimente, Unterhaltszahlung
+  el: διατροφή τέκνων
+  en: alimony, maintenance payments, child support
+  es: pensión de alimentos
+  et: elatis, elatisraha
+  fi: elatusapu, elatusmaksu
+  fr: pension alimentaire
+  ga: cothabháil linbh
+  hr: uzdržavanje, alimentacija, uzdržavanje djece
+  hu: tartásdíj, gyerektartás, gyermektartás
+  it: assegno di mantenimento
+  lt: išlaikymas vaikui, alimentai
+  lv: uzturlīdzekļi, alimenti
+  mt: manteniment
+  nl: alimentatie
+  pl: alimenty
+  pt: pensão de alimentos
+  ro: pensie alimentară, pensie de întreținere
+  sk: výživné, alimenty
+  sl: preživnina
+  sv: underhållsbidrag
+  see: family law
+
+custody of children:
+  bg: родителски права
+  cs: svěření do péče
+  da: forældremyndighed
+  de: Sorgerecht
+  el: επιμέλεια παιδιού
+  en: child custody, custody
+  es: custodia de los hijos
+  et: hooldusõigus, hooldusõigused
+  fi: huoltajuus, lapsen huolto
+  fr: autorité parentale
+  ga: coimeád linbh
+  hr: skrbništvo nad djecom
+  hu: gyermekelhelyezés
+  it: affidamento dei figli
+  lt: tėvų valdžia
+  lv: aizgādības tiesības
+  mt: kustodja tat-tfal
+  nl: ouderlijk gezag
+  pl: władza rodzicielska
+  pt: guarda dos filhos, poder paternal, responsabilidades parentais
+  ro: custodie, custodia copilului
+  sk: zverenie do starostlivosti
+  sl: skrbništvo nad otrokom
+  sv: vårdnad av barn, vårdnadstvist
+  see: family law
 
 inheritance:
-  bg: наследство, завещание, наследяване, наследник, наследявам, завещания, наследствен
-  cs: dědictví, závěť, pozůstalost, dědit, dědic, dědické řízení, dědický
-  da: arv, testamente, skifteret, arving, dødsbo
-  de: Erbrecht, ?Erbe, Testament, ?Nachlass, vererben, Erbschaft
-  el: κληρονομιά, διαθήκη, κληρονομικό δίκαιο
-  en: inheritance, succession, probate, ?will, heir
-  es: herencia, testamento, sucesión, heredar, herederos
-  et: pärimine, testament, pärand, pärija, pärimise, testamendi, päranna
-  fi: perintö, testamentti, perintöoikeus, periä, perillinen, perukirja, perinnöt
-  fr: succession, héritage, testament, ?hériter, héritier
-  ga: oidhreacht dlí, uacht, probháid, uachtanna
-  hr: nasljedstvo, oporuka, nasljeđivanje, ostavina, nasljednik, naslijediti, ostavinska rasprava
-  hu: öröklés, végrendelet, hagyaték, örökölni, örökös, végrendeletek, örökség
-  it: eredità, testamento, successione ereditaria, ?successione, ereditare
-  lt: paveldėjimas, testamentas, palikimas, paveldėti, įpėdinis
-  lv: mantojums, testaments, mantošana, mantinieks
-  mt: wirt, testment, suċċessjoni, werriet
-  nl: erfenis, testament, erfrecht, nalatenschap, ?erven, erfgenaam, nalaten
-  pl: spadek, testament, dziedziczenie, spadku, spadkobierca, dziedziczyć
-  pt: herança, testamento, sucessões, herdar, herdeiro, habilitação de herdeiros
-  ro: moștenire, testament, succesiune, moșteniri, certificat de moștenitor
-  sk: dedičstvo, závet, dedenie, dediť, dedič, dedičský, testament
-  sl: dedovanje, oporoka, zapuščina, dediščina po starših, dedič, dedovati, zapuščinski
-  sv: arv, testamente, arvsrätt, arvinge, bouppteckning
-  see: family law, inheritance tax, notary
+  bg: наследство, наследяване, наследявам, наследствен
+  cs: dědictví, pozůstalost, dědit, dědické řízení, dědický
+  da: arv, dødsbo
+  de: Erbrecht, ?Erbe, ?Nachlass, vererben, Erbschaft
+  el: κληρονομιά, κληρονομικό δίκαιο
+  en: inheritance, succession, probate
+  es: herencia, sucesión, heredar
+  et: pärimine, pärand, pärimise
+  fi: perintö, perintöoikeus, periä, perinnöt
+  fr: succession, héritage, ?hériter
+  ga: oidhreacht dlí, probháid
+  hr: nasljedstvo, nasljeđivanje, ostavina, naslijediti, ostavinska rasprava
+  hu: öröklés, hagyaték, örökölni, örökség
+  it: eredità, successione ereditaria, ?successione, ereditare
+  lt: paveldėjimas, palikimas, paveldėti
+  lv: mantojums, mantošana
+  mt: wirt, suċċessjoni
+  nl: erfenis, erfrecht, nalatenschap, ?erven, nalaten
+  pl: spadek, dziedziczenie, spadku, dziedziczyć
+  pt: herança, sucessões, herdar
+  ro: moștenire, succesiune, moșteniri
+  sk: dedičstvo, dedenie, dediť, dedičský
+  sl: dedovanje, zapuščina, dediščina po starših, dedovati, zapuščinski
+  sv: arv, arvsrätt
+  see: family law, inheritance tax, notary, testament
+
+heir:
+  bg: наследник
+  cs: dědic
+  da: arving
+  de: Erbin
+  el: κληρονόμος
+  en: heir
+  es: herederos
+  et: pärija
+  fi: perillinen
+  fr: héritier
+  ga: oidhre
+  hr: nasljednik
+  hu: örökös
+  it: erede
+  lt: įpėdinis
+  lv: mantinieks
+  mt: werriet
+  nl: erfgenaam
+  pl: spadkobierca
+  pt: herdeiro
+  ro: moștenitor
+  sk: dedič
+  sl: dedič
+  sv: arvinge
+  see: inheritance
+
+testament:
+  bg: завещание, завещания
+  cs: závěť
+  da: testamente
+  de: Testament
+  el: διαθήκη
+  en: ?will, last will and testament
+  es: testamento
+  et: testament, testamendi
+  fi: testamentti
+  fr: testament
+  ga: uacht, uachtanna
+  hr: oporuka
+  hu: végrendelet, végrendeletek
+  it: testamento
+  lt: testamentas
+  lv: testaments
+  mt: testment
+  nl: testament
+  pl: testament
+  pt: testamento
+  ro: testament
+  sk: závet, testament
+  sl: oporoka
+  sv: testamente
+  see: inheritance
 
 criminal law:
-  bg: наказателно право, наказателен кодекс, прокуратура, наказателен, прокурор, наказателни
-  cs: trestní právo, trestní zákoník, státní zastupitelství, trestní, prokurátor, státní zástupce
-  da: strafferet, straffelov, anklagemyndighed, anklager, straffesag
-  de: Strafrecht, Strafgesetzbuch, Staatsanwaltschaft, Strafverfahren, StGB, Anzeige erstatten, Staatsanwalt
-  el: ποινικό δίκαιο, ποινικός κώδικας, εισαγγελία, ποινικός, εισαγγελέας
-  en: criminal law, penal code, prosecution, public prosecutor, prosecutor, criminal code
-  es: derecho penal, código penal, fiscalía, penal, abogado penalista
-  et: karistusõigus, karistusseadustik, prokuratuur, prokurör, karistusõiguslik, karistusõigused
-  fi: rikosoikeus, rikoslaki, syyttäjä, rikosjuttu, syyte, rikosoikeuden, rikoslain
-  fr: droit pénal, code pénal, procureur, parquet judiciaire, pénal, droit criminel
-  ga: dlí coiriúil, ionchúiseamh, ionchúisitheoir poiblí
-  hr: kazneno pravo, kazneni zakon, državno odvjetništvo, kazneni, državni odvjetnik, DORH
-  hu: büntetőjog, büntető törvénykönyv, ügyészség, ügyész, büntetőeljárás, BTK, büntetőper
-  it: diritto penale, codice penale, procura della Repubblica, ?penale, pubblico ministero, procura penale
-  lt: baudžiamoji teisė, baudžiamasis kodeksas, prokuratūra, prokuroras, baudžiamoji byla
-  lv: krimināltiesības, krimināllikums, prokuratūra, prokurors, krimināllieta
-  mt: liġi kriminali, kodiċi kriminali, prosekuzzjoni
-  nl: strafrecht, wetboek van strafrecht, openbaar ministerie, aangifte politie, officier van justitie, strafzaak
-  pl: prawo karne, kodeks karny, prokuratura, karny, prokurator, adwokat karny
-  pt: direito penal, código penal, ministério público, ?penal, procurador do ministério público, processo penal
-  ro: drept penal, cod penal, parchet, ?penal, procuror, dosar penal
-  sk: trestné právo, trestný zákon, prokuratúra, trestný, prokurátor
-  sl: kazensko pravo, kazenski zakonik, državno tožilstvo, kazenski, tožilstvo, tožilec, tožilca
-  sv: straffrätt, brottsbalken, åklagare, polisanmäla, åtala
-  see: crime, court, punishment
+  bg: наказателно право, наказателен кодекс, наказателен, наказателни
+  cs: trestní právo, trestní zákoník, trestní
+  da: strafferet, straffelov
+  de: Strafrecht, Strafgesetzbuch, StGB
+  el: ποινικό δίκαιο, ποινικός κώδικας, ποινικός
+  en: criminal law, penal code, criminal code
+  es: derecho penal, código penal, penal
+  et: karistusõigus, karistusseadustik, karistusõiguslik, karistusõigused
+  fi: rikosoikeus, rikoslaki, rikosoikeuden, rikoslain
+  fr: droit pénal, code pénal, pénal, droit criminel
+  ga: dlí coiriúil
+  hr: kazneno pravo, kazneni zakon, kazneni
+  hu: büntetőjog, büntető törvénykönyv, BTK
+  it: diritto penale, codice penale, ?penale
+  lt: baudžiamoji teisė, baudžiamasis kodeksas
+  lv: krimināltiesības, krimināllikums
+  mt: liġi kriminali, kodiċi kriminali
+  nl: strafrecht, wetboek van strafrecht
+  pl: prawo karne, kodeks karny, karny
+  pt: direito penal, código penal, ?penal
+  ro: drept penal, cod penal, ?penal
+  sk: trestné právo, trestný zákon, trestný
+  sl: kazensko pravo, kazenski zakonik, kazenski
+  sv: straffrätt, brottsbalken
+  see: crime, prosecution service, criminal proceedings, punishment
+
+prosecution service:
+  bg: прокуратура, прокурор
+  cs: státní zastupitelství, prokurátor, státní zástupce
+  da: anklagemyndighed, anklager
+  de: Staatsanwaltschaft, Staatsanwalt
+  el: εισαγγελία, εισαγγελέας
+  en: prosecution, public prosecutor, prosecutor
+  es: fiscalía
+  et: prokuratuur, prokurör
+  fi: syyttäjä
+  fr: procureur, parquet judiciaire
+  ga: ionchúiseamh, ionchúisitheoir poiblí
+  hr: državno odvjetništvo, državni odvjetnik, DORH
+  hu: ügyészség, ügyész
+  it: procura della Repubblica, pubblico ministero, procura penale
+  lt: prokuratūra, prokuroras
+  lv: prokuratūra, prokurors
+  mt: prosekuzzjoni
+  nl: openbaar ministerie, officier van justitie
+  pl: prokuratura, prokurator
+  pt: ministério público, procurador do ministério público
+  ro: parchet, procuror, procuratură
+  sk: prokuratúra, prokurátor
+  sl: državno tožilstvo, tožilstvo, tožilec, tožilca
+  sv: åklagare
+  see: criminal law
 
 civil law:
-  bg: гражданско право, граждански процес
+  bg: гражданско право
   cs: občanské právo, občanský zákoník
   da: civilret, privatret
   de: Zivilrecht, Bürgerliches Gesetzbuch, BGB, Privatrecht
@@ -1562,79 +2723,106 @@ civil law:
   pt: direito civil, código civil
   ro: drept civil, cod civil
   sk: občianske právo, občiansky zákonník
-  sl: civilno pravo, obligacijski zakonik
+  sl: civilno pravo
   sv: civilrätt, privaträtt
   see: law, contract
 
 administrative law:
-  bg: административно право, административен акт
-  cs: správní právo, správní řízení
+  bg: административно право
+  cs: správní právo
   da: forvaltningsret, forvaltningslov
-  de: Verwaltungsrecht, Verwaltungsverfahren, Verwaltungsakt
-  el: διοικητικό δίκαιο, διοικητική πράξη
-  en: administrative law, administrative decision, administrative procedure
-  es: derecho administrativo, acto administrativo, procedimiento administrativo
-  et: haldusõigus, haldusmenetlus, haldusõigused
-  fi: hallinto-oikeus, hallintopäätös, hallinto-oikeuden, hallintopäätöksen
-  fr: droit administratif, acte administratif
-  ga: dlí riaracháin, cinneadh riaracháin
-  hr: upravno pravo, upravni postupak
-  hu: közigazgatási jog, közigazgatási eljárás
-  it: diritto amministrativo, atto amministrativo
-  lt: administracinė teisė, administracinis sprendimas
-  lv: administratīvās tiesības, administratīvais akts
+  de: Verwaltungsrecht
+  el: διοικητικό δίκαιο
+  en: administrative law
+  es: derecho administrativo
+  et: haldusõigus, haldusõigused
+  fi: hallinto-oikeus, hallinto-oikeuden
+  fr: droit administratif
+  ga: dlí riaracháin
+  hr: upravno pravo
+  hu: közigazgatási jog
+  it: diritto amministrativo
+  lt: administracinė teisė
+  lv: administratīvās tiesības
   mt: liġi amministrattiva
   nl: bestuursrecht, administratief recht
-  pl: prawo administracyjne, decyzja administracyjna
-  pt: direito administrativo, ato administrativo
-  ro: drept administrativ, act administrativ
-  sk: správne právo, správne konanie
-  sl: upravno pravo, upravni postopek
+  pl: prawo administracyjne
+  pt: direito administrativo
+  ro: drept administrativ
+  sk: správne právo
+  sl: upravno pravo
   sv: förvaltningsrätt, förvaltningslagen
-  see: public administration, law
+  see: public administration, law, administrative act, administrative procedure
 
 punishment:
-  bg: наказание, наказания, глоба за нарушение
-  cs: trest, pokuta, sankce za přestupek
-  da: straf, bøde, dømt
-  de: Strafe, Geldstrafe, bestrafen
-  el: ποινή, πρόστιμο
-  en: punishment, penalty, ?fine, sentencing
-  es: sanción administrativa, multa, pena, sanción, castigo, condena
-  et: karistus, trahv, karistused
-  fi: rangaistus, sakko, rangaistukset, vankeus, vankeuden
-  fr: peine, amende, condamnation, sanction pénale
-  ga: pionós, fíneáil, fíneálacha, fíneála
-  hr: kazna, novčana kazna, globa, prekršajni nalog
-  hu: büntetés, bírság, pénzbírság
-  it: sanzione amministrativa, multa, ?pena, sanzione, condanna
-  lt: bausmė, bauda, administracinė nuobauda
-  lv: sods, naudas sods, soda nauda
-  mt: piena, multa, ċitazzjoni, penali
-  nl: straf, boete, geldboete, boetes, bekeuring, straffen
-  pl: kara, grzywna, mandat karny, mandat, grzywien
-  pt: coima, multa, pena, sanção, condenação
-  ro: amendă, pedeapsă, contravenție, amenzi, pedepse, condamnare
-  sk: trest, pokuta
-  sl: kazen, globa, kazni, položnica za kazen
-  sv: straff, böter, sanktionsavgift, bötesbelopp, bestraffning
-  see: criminal law, traffic offence, prison
+  bg: наказание, наказания
+  cs: trest, sankce za přestupek
+  da: straf
+  de: Strafe, bestrafen
+  el: ποινή
+  en: punishment, penalty, sentencing
+  es: sanción administrativa, pena, sanción, castigo, condena
+  et: karistus, karistused
+  fi: rangaistus, rangaistukset
+  fr: peine, condamnation, sanction pénale
+  ga: pionós
+  hr: kazna
+  hu: büntetés
+  it: sanzione amministrativa, ?pena, sanzione, condanna
+  lt: bausmė, administracinė nuobauda
+  lv: sods
+  mt: piena, penali
+  nl: straf, straffen
+  pl: kara
+  pt: pena, sanção, condenação
+  ro: pedeapsă, pedepse, condamnare
+  sk: trest
+  sl: kazen, kazni
+  sv: straff, bestraffning
+  see: criminal law, traffic offence, prison, monetary fine
+
+monetary fine:
+  bg: глоба за нарушение
+  cs: pokuta
+  da: bøde
+  de: Geldstrafe
+  el: πρόστιμο
+  en: ?fine
+  es: multa
+  et: trahv
+  fi: sakko
+  fr: amende
+  ga: fíneáil, fíneálacha, fíneála
+  hr: novčana kazna, globa
+  hu: bírság, pénzbírság
+  it: multa
+  lt: bauda
+  lv: naudas sods, soda nauda
+  mt: multa
+  nl: boete, geldboete, boetes, bekeuring
+  pl: grzywna, mandat karny, mandat, grzywien
+  pt: coima, multa
+  ro: amendă, amenzi
+  sk: pokuta
+  sl: globa
+  sv: böter, bötesbelopp, sanktionsavgift
+  see: punishment
 
 criminal record:
   bg: свидетелство за съдимост, съдимост, съдебно минало
   cs: výpis z rejstříku trestů, rejstřík trestů, trestní rejstřík, bezúhonnost
-  da: straffeattest, børneattest, ren straffeattest
+  da: straffeattest, ren straffeattest
   de: Führungszeugnis, Vorstrafe, Strafregister, polizeiliches Führungszeugnis
   el: ποινικό μητρώο, αντίγραφο ποινικού μητρώου
-  en: criminal record, criminal record certificate, background check, police check, police certificate
-  es: antecedentes penales, certificado de antecedentes penales, ?antecedentes, certificado de delitos sexuales
+  en: criminal record, criminal record certificate, police check, police certificate
+  es: antecedentes penales, certificado de antecedentes penales, ?antecedentes
   et: karistusregister, karistusregistri väljavõte
   fi: rikosrekisteri, rikosrekisteriote
   fr: casier judiciaire, extrait de casier judiciaire, casier, bulletin n°3, B3
-  ga: taifead coiriúil, grinnfhiosrúchán, grinnfhiosrúcháin
+  ga: taifead coiriúil
   hr: kaznena evidencija, potvrda o nekažnjavanju, nekažnjavanje, uvjerenje o nekažnjavanju
   hu: erkölcsi bizonyítvány, bűnügyi nyilvántartás, priusz
-  it: casellario giudiziale, certificato penale, casellario, fedina penale, carichi pendenti
+  it: casellario giudiziale, certificato penale, casellario, fedina penale
   lt: teistumas, teistumo pažyma
   lv: sodāmība, sodāmības izziņa
   mt: kondotta, ċertifikat tal-kondotta, fedina penali
@@ -1675,31 +2863,85 @@ fundamental rights:
   see: constitution, discrimination, freedom of expression
 
 freedom of expression:
-  bg: свобода на изразяване, свобода на словото, свобода на печата, цензура
-  cs: svoboda projevu, svoboda tisku, cenzura
-  da: ytringsfrihed, pressefrihed, censur
-  de: Meinungsfreiheit, Pressefreiheit, Zensur, Versammlungsfreiheit
-  el: ελευθερία της έκφρασης, ελευθερία του τύπου, λογοκρισία
-  en: freedom of expression, freedom of speech, press freedom, censorship
-  es: libertad de expresión, libertad de prensa, censura
-  et: sõnavabadus, ajakirjandusvabadus, tsensuur
-  fi: sananvapaus, lehdistönvapaus, sensuuri, sananvapauden, lehdistönvapauden
-  fr: liberté d'expression, liberté de la presse, censure
-  ga: saoirse cainte, saoirse an phreasa, cinsireacht
-  hr: sloboda izražavanja, sloboda govora, sloboda medija
-  hu: véleménynyilvánítás szabadsága, szólásszabadság, sajtószabadság, cenzúra, cenzúrák
-  it: libertà di espressione, libertà di stampa, censura
-  lt: saviraiškos laisvė, žodžio laisvė, spaudos laisvė
-  lv: vārda brīvība, preses brīvība, cenzūra
-  mt: libertà tal-espressjoni, libertà tal-istampa, ċensura
-  nl: vrijheid van meningsuiting, persvrijheid, censuur
-  pl: wolność słowa, wolność wypowiedzi, wolność prasy, cenzura
-  pt: liberdade de expressão, liberdade de imprensa, censura
-  ro: libertatea de exprimare, libertatea presei, cenzură
-  sk: sloboda prejavu, sloboda tlače, cenzúra
-  sl: svoboda izražanja, svoboda tiska, cenzura
-  sv: yttrandefrihet, pressfrihet, censur
-  see: fundamental rights, content moderation
+  bg: свобода на изразяване, свобода на словото
+  cs: svoboda projevu
+  da: ytringsfrihed
+  de: Meinungsfreiheit
+  el: ελευθερία της έκφρασης
+  en: freedom of expression, freedom of speech
+  es: libertad de expresión
+  et: sõnavabadus
+  fi: sananvapaus, sananvapauden
+  fr: liberté d'expression
+  ga: saoirse cainte
+  hr: sloboda izražavanja, sloboda govora
+  hu: véleménynyilvánítás szabadsága, szólásszabadság
+  it: libertà di espressione
+  lt: saviraiškos laisvė, žodžio laisvė
+  lv: vārda brīvība
+  mt: libertà tal-espressjoni
+  nl: vrijheid van meningsuiting
+  pl: wolność słowa, wolność wypowiedzi
+  pt: liberdade de expressão
+  ro: libertatea de exprimare
+  sk: sloboda prejavu
+  sl: svoboda izražanja
+  sv: yttrandefrihet
+  see: fundamental rights, content moderation, freedom of the press, censorship
+
+freedom of the press:
+  bg: свобода на печата
+  cs: svoboda tisku
+  da: pressefrihed
+  de: Pressefreiheit
+  el: ελευθερία του τύπου
+  en: press freedom
+  es: libertad de prensa
+  et: ajakirjandusvabadus
+  fi: lehdistönvapaus, lehdistönvapauden
+  fr: liberté de la presse
+  ga: saoirse an phreasa
+  hr: sloboda medija
+  hu: sajtószabadság
+  it: libertà di stampa
+  lt: spaudos laisvė
+  lv: preses brīvība
+  mt: libertà tal-istampa
+  nl: persvrijheid
+  pl: wolność prasy
+  pt: liberdade de imprensa
+  ro: libertatea presei
+  sk: sloboda tlače
+  sl: svoboda tiska
+  sv: pressfrihet
+  see: freedom of expression
+
+censorship:
+  bg: цензура
+  cs: cenzura
+  da: censur
+  de: Zensur
+  el: λογοκρισία
+  en: censorship
+  es: censura
+  et: tsensuur
+  fi: sensuuri
+  fr: censure
+  ga: cinsireacht
+  hr: cenzura
+  hu: cenzúra, cenzúrák
+  it: censura
+  lt: cenzūra
+  lv: cenzūra
+  mt: ċensura
+  nl: censuur
+  pl: cenzura
+  pt: censura
+  ro: cenzură
+  sk: cenzúra
+  sl: cenzura
+  sv: censur
+  see: freedom of expression
 
 children's rights:
   bg: права на детето, права на децата
@@ -1756,31 +2998,85 @@ whistleblowing:
   see: bribery, compliance
 
 bribery:
-  bg: подкуп, конфликт на интереси, рушвет
-  cs: úplatek, střet zájmů, úplatky, úplatkářství
-  da: bestikkelse, interessekonflikt, returkommission
-  de: Bestechung, Interessenkonflikt, Schmiergeld
-  el: δωροδοκία, σύγκρουση συμφερόντων, μίζα
-  en: bribery, anti-corruption, conflict of interest
-  es: soborno, conflicto de intereses, cohecho
-  et: altkäemaks, huvide konflikt, pistis, altkäemaksu
-  fi: lahjonta, eturistiriita
-  fr: pot-de-vin, conflit d'intérêts, conflits d'intérêts, dessous-de-table
-  ga: breabaireacht, coinbhleacht leasa
-  hr: mito, sukob interesa, podmićivanje, korumpiran
-  hu: vesztegetés, összeférhetetlenség, kenőpénz, megvesztegetni
-  it: tangenti, conflitto di interessi, mazzette, anticorruzione
-  lt: kyšininkavimas, interesų konfliktas, kyšis
-  lv: kukuļošana, interešu konflikts, kukulis
-  mt: tixħim, kunflitt ta' interess, korrott
-  nl: omkoping, belangenconflict, smeergeld
-  pl: łapówka, konflikt interesów, łapówkarstwo, łapówek
-  pt: suborno, conflito de interesses
-  ro: mită, conflict de interese, șpagă, dare de mită
-  sk: úplatok, konflikt záujmov, úplatkárstvo, úplatky
-  sl: podkupnina, nasprotje interesov, podkupovanje
-  sv: mutor, intressekonflikt, muta tjänsteman
-  see: fraud, transparency, whistleblowing
+  bg: подкуп, рушвет
+  cs: úplatek, úplatky, úplatkářství
+  da: bestikkelse, returkommission
+  de: Bestechung, Schmiergeld
+  el: δωροδοκία, μίζα
+  en: bribery
+  es: soborno, cohecho
+  et: altkäemaks, pistis, altkäemaksu
+  fi: lahjonta
+  fr: pot-de-vin, dessous-de-table
+  ga: breabaireacht
+  hr: mito, podmićivanje
+  hu: vesztegetés, kenőpénz, megvesztegetni
+  it: tangenti, mazzette
+  lt: kyšininkavimas, kyšis
+  lv: kukuļošana, kukulis
+  mt: tixħim
+  nl: omkoping, smeergeld
+  pl: łapówka, łapówkarstwo, łapówek
+  pt: suborno
+  ro: mită, șpagă, dare de mită
+  sk: úplatok, úplatkárstvo, úplatky
+  sl: podkupnina, podkupovanje
+  sv: mutor, muta tjänsteman
+  see: corrupt practices, conflicts of interest, anti-corruption, whistleblowing
+
+conflicts of interest:
+  bg: конфликт на интереси
+  cs: střet zájmů
+  da: interessekonflikt
+  de: Interessenkonflikt
+  el: σύγκρουση συμφερόντων
+  en: conflict of interest
+  es: conflicto de intereses
+  et: huvide konflikt
+  fi: eturistiriita
+  fr: conflit d'intérêts, conflits d'intérêts
+  ga: coinbhleacht leasa
+  hr: sukob interesa
+  hu: összeférhetetlenség
+  it: conflitto di interessi
+  lt: interesų konfliktas
+  lv: interešu konflikts
+  mt: kunflitt ta' interess
+  nl: belangenconflict
+  pl: konflikt interesów
+  pt: conflito de interesses
+  ro: conflict de interese
+  sk: konflikt záujmov
+  sl: nasprotje interesov
+  sv: intressekonflikt
+  see: bribery
+
+corrupt practices:
+  bg: корупция, корупционен
+  cs: korupce, korupční
+  da: korruption
+  de: Korruption
+  el: διαφθορά
+  en: corruption
+  es: corrupción, corrupto
+  et: korruptsioon
+  fi: korruptio
+  fr: corruption, corrompu
+  ga: éilliú, éillithe
+  hr: korupcija, koruptivan, korumpiran
+  hu: korrupció, korrupt
+  it: corruzione
+  lt: korupcija, korupcinis
+  lv: korupcija
+  mt: korruzzjoni, korrott
+  nl: corruptie, corrupt
+  pl: korupcja, korupcyjny
+  pt: corrupção, corrupto
+  ro: corupție
+  sk: korupcia, korupčný, korupcií
+  sl: korupcija, koruptiven
+  sv: korruption
+  see: bribery, fraud, anti-corruption, transparency
 
 legal obligation:
   bg: правно задължение, нормативни изисквания
@@ -1788,22 +3084,22 @@ legal obligation:
   da: retlig forpligtelse, lovkrav
   de: gesetzliche Pflicht, Rechtspflicht, ?Auflagen, gesetzliche Anforderungen
   el: νομική υποχρέωση, νομικές απαιτήσεις
-  en: legal obligation, legal requirement, duty, mandatory, obligations, obligatory, compulsory
-  es: obligación legal, requisitos legales, obligatorio, obligaciones legales, ?obligación, obligatoriedad, obligaciones
+  en: legal obligation, legal requirement, duty, obligations
+  es: obligación legal, requisitos legales, obligaciones legales, ?obligación, obligatoriedad, obligaciones
   et: juriidiline kohustus, õiguslik nõue
   fi: lakisääteinen velvoite, lakisääteinen vaatimus
-  fr: obligation légale, exigences légales, obligatoire, ?obligation, obligations réglementaires
+  fr: obligation légale, exigences légales, ?obligation, obligations réglementaires
   ga: oibleagáid dhlíthiúil, ceanglas dlíthiúil
   hr: zakonska obveza, zakonski zahtjevi
   hu: jogi kötelezettség, jogszabályi követelmény
-  it: obbligo di legge, obbligo legale, requisiti di legge, ?obbligatorio, obbligo, obblighi
+  it: obbligo di legge, obbligo legale, requisiti di legge, obbligo, obblighi
   lt: teisinė prievolė, teisiniai reikalavimai
   lv: juridisks pienākums, tiesiskās prasības
   mt: obbligu legali, rekwiżit legali
-  nl: wettelijke verplichting, wettelijke eis, verplicht
+  nl: wettelijke verplichting, wettelijke eis
   pl: obowiązek prawny, wymogi prawne
-  pt: obrigação legal, requisitos legais, obrigações legais, obrigatório, ?obrigação, requisito legal
-  ro: obligație legală, cerințe legale, obligații legale, obligatoriu, ?obligație
+  pt: obrigação legal, requisitos legais, obrigações legais, ?obrigação, requisito legal
+  ro: obligație legală, cerințe legale, obligații legale, ?obligație
   sk: zákonná povinnosť, právne požiadavky, právnych požiadaviek
   sl: zakonska obveznost, pravna obveznost, zakonske zahteve
   sv: rättslig förpliktelse, lagkrav, lagstadgad skyldighet
@@ -1856,7 +3152,7 @@ limitation period:
   mt: preskrizzjoni
   nl: verjaring
   pl: przedawnienie
-  pt: prescrição legal, prazo de prescrição, prescrição de dívidas
+  pt: prescrição legal, prazo de prescrição
   ro: prescripție legală, termen de prescripție
   sk: premlčanie
   sl: zastaranje
@@ -1864,73 +3160,100 @@ limitation period:
   see: legal obligation, deadline
 
 local bylaw:
-  bg: общинска наредба, решения на общинския съвет
+  bg: общинска наредба
   cs: obecně závazná vyhláška, obecní vyhláška, obecních vyhlášek
   da: kommunal vedtægt, kommunalt regulativ
-  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung, Gemeindeordnung
+  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung
   el: δημοτικός κανονισμός, κανονιστική απόφαση δήμου
   en: local bylaw, bylaws, municipal regulation, local law
   es: ordenanza municipal, normativa municipal, reglamento municipal
   et: valla määrus, linna määrus, omavalitsuse määrus, omavalitsuse määrused
   fi: kunnan säännöt, hallintosääntö, järjestyssääntö, hallintosäännön, järjestyssäännön
-  fr: arrêté municipal, règlement municipal, délibérations
+  fr: arrêté municipal, règlement municipal
   ga: fodhlí, fodhlíthe
   hr: gradska odluka, opći akt općine
   hu: önkormányzati rendelet, helyi rendelet
   it: regolamento comunale, ordinanza comunale, ordinanza del sindaco
-  lt: savivaldybės sprendimas, savivaldybės taisyklės
+  lt: savivaldybės taisyklės
   lv: saistošie noteikumi, pašvaldības noteikumi
   mt: liġi sekondarja lokali, regolament tal-kunsill lokali
   nl: gemeentelijke verordening, plaatselijke verordening, APV
-  pl: uchwała rady gminy, prawo miejscowe
+  pl: prawo miejscowe
   pt: regulamento municipal, postura municipal, regulamentos municipais, posturas municipais
-  ro: hotărâre de consiliu local, regulament local, HCL, hotărâri de consiliu local, hotărârea consiliului local
+  ro: regulament local
   sk: všeobecne záväzné nariadenie, VZN
   sl: občinski odlok, občinski predpisi
   sv: kommunal författningssamling, lokala ordningsföreskrifter
-  see: municipality, city council, regulation
+  see: municipality, city council, regulation, council resolution
 
 ownership:
-  bg: право на собственост, собственик, вещни права, собственост, собственици, притежавам
-  cs: vlastnictví, vlastník, vlastnické právo, majitel, vlastníci, vlastnit
-  da: ejendomsret, ejer, ejerskab, eje, ejerforhold
-  de: Eigentum, Eigentümer, Eigentumsrecht, Sachenrecht, Eigentümerin, Besitz
-  el: κυριότητα, ιδιοκτήτης, ιδιοκτησία, ιδιοκτησίες
-  en: ownership, owner, property rights, title deed, proprietor, landowner
-  es: propietario, derecho de propiedad, titularidad, ?propiedad, dueño, ?titular
-  et: omandiõigus, omanik, omand, omandus, omandiõigused
-  fi: omistusoikeus, omistaja, omistajuus, omistaa, omistusoikeuden, omistajuuden
-  fr: droit de propriété, propriétaire, titre de propriété, propriété, nue-propriété
-  ga: úinéireacht, úinéir, cearta maoine, úinéirí
-  hr: vlasništvo, vlasnik, pravo vlasništva, vlasnici, vlasnički, posjed
-  hu: tulajdonjog, tulajdonos, tulajdon, birtok
-  it: proprietario, diritto di proprietà, titolarità, ?proprietà, nuda proprietà
-  lt: nuosavybė, savininkas, nuosavybės teisė
-  lv: īpašumtiesības, īpašnieks, īpašums
-  mt: sjieda, sid, dritt ta' proprjetà
-  nl: eigendom, eigenaar, eigendomsrecht, ?bezit
-  pl: własność, właściciel, prawo własności, posiadanie, właścicielski, właścicielskiego
-  pt: proprietário, direito de propriedade, titularidade, ?propriedade, ?dono
-  ro: proprietar, drept de proprietate, titlu de proprietate, ?proprietate, acte de proprietate, titluri de proprietate
-  sk: vlastníctvo, vlastník, vlastnícke právo, majiteľ, vlastniť, vlastníci
-  sl: lastništvo, lastnik, lastninska pravica, lastniški, posest
-  sv: äganderätt, ägare, ägande, äga, ägarskap, ägarna
-  see: real estate, land registry
+  bg: право на собственост, собственост, притежавам
+  cs: vlastnictví, vlastnické právo, vlastnit
+  da: ejendomsret, ejerskab, eje, ejerforhold
+  de: Eigentum, Eigentumsrecht, Besitz
+  el: κυριότητα, ιδιοκτησία, ιδιοκτησίες
+  en: ownership, property rights
+  es: derecho de propiedad, titularidad, ?propiedad
+  et: omandiõigus, omand, omandus, omandiõigused
+  fi: omistusoikeus, omistajuus, omistaa, omistusoikeuden, omistajuuden
+  fr: droit de propriété, propriété
+  ga: úinéireacht, cearta maoine
+  hr: vlasništvo, pravo vlasništva, vlasnički, posjed
+  hu: tulajdonjog, tulajdon, birtok
+  it: diritto di proprietà, titolarità, ?proprietà
+  lt: nuosavybė, nuosavybės teisė
+  lv: īpašumtiesības, īpašums
+  mt: sjieda, dritt ta' proprjetà
+  nl: eigendom, eigendomsrecht, ?bezit
+  pl: własność, prawo własności, posiadanie, właścicielski, właścicielskiego
+  pt: direito de propriedade, titularidade, ?propriedade
+  ro: drept de proprietate, ?proprietate
+  sk: vlastníctvo, vlastnícke právo, vlastniť
+  sl: lastništvo, lastninska pravica, lastniški, posest
+  sv: äganderätt, ägande, äga, ägarskap
+  see: real estate, land registry, title deed, owner
+
+owner:
+  bg: собственик, собственици
+  cs: vlastník, majitel, vlastníci
+  da: ejer
+  de: Eigentümer, Eigentümerin
+  el: ιδιοκτήτης
+  en: owner, proprietor
+  es: propietario, dueño, ?titular
+  et: omanik
+  fi: omistaja
+  fr: propriétaire
+  ga: úinéir, úinéirí
+  hr: vlasnik, vlasnici
+  hu: tulajdonos
+  it: proprietario
+  lt: savininkas
+  lv: īpašnieks
+  mt: sid
+  nl: eigenaar
+  pl: właściciel
+  pt: proprietário, ?dono
+  ro: proprietar
+  sk: vlastník, majiteľ, vlastníci
+  sl: lastnik
+  sv: ägare, ägarna
+  see: ownership
 
 expropriation:
-  bg: отчуждаване, реституция
-  cs: vyvlastnění, restituce
+  bg: отчуждаване
+  cs: vyvlastnění
   da: ekspropriation
-  de: Enteignung, Restitution
+  de: Enteignung
   el: απαλλοτρίωση
-  en: expropriation, compulsory purchase, restitution
+  en: expropriation, compulsory purchase
   es: expropiación, expropiación forzosa, expropiar, terrenos expropiados
-  et: sundvõõrandamine, riigistamine, sundvõõrandamise, riigistamise
+  et: sundvõõrandamine, sundvõõrandamise
   fi: pakkolunastus, pakkolunastuksen
-  fr: expropriation, restitution de biens
+  fr: expropriation
   ga: díshealbhú, ceannach éigeantach, díshealbhaithe
-  hr: izvlaštenje, povrat imovine
-  hu: kisajátítás, kárpótlás
+  hr: izvlaštenje
+  hu: kisajátítás
   it: espropriazione, esproprio, esproprio terreni
   lt: nusavinimas, turto paėmimas visuomenės poreikiams
   lv: atsavināšana, nekustamā īpašuma atsavināšana
@@ -1938,497 +3261,1172 @@ expropriation:
   nl: onteigening
   pl: wywłaszczenie
   pt: expropriação, expropriações, expropriar
-  ro: expropriere, retrocedare, despăgubiri expropriere, retrocedări
-  sk: vyvlastnenie, reštitúcia, reštitúcií
-  sl: razlastitev, denacionalizacija, razlastitve
+  ro: expropriere
+  sk: vyvlastnenie
+  sl: razlastitev, razlastitve
   sv: expropriation, tvångsinlösen
-  see: ownership
+  see: ownership, property restitution
+
+property restitution:
+  bg: реституция
+  cs: restituce
+  da: tilbagelevering af ejendom
+  de: Restitution
+  el: επιστροφή περιουσίας
+  en: restitution
+  es: restitución de bienes
+  et: vara tagastamine
+  fi: omaisuuden palauttaminen
+  fr: restitution de biens
+  ga: aiseag maoine
+  hr: povrat imovine
+  hu: kárpótlás
+  it: restituzione dei beni
+  lt: restitucija
+  lv: restitūcija
+  mt: restituzzjoni
+  nl: restitutie
+  pl: reprywatyzacja
+  pt: restituição de bens
+  ro: retrocedare, retrocedări
+  sk: reštitúcia, reštitúcií
+  sl: denacionalizacija
+  sv: återlämnande av egendom
+  see: expropriation
 
 company register:
   bg: търговски регистър, регистър на юридическите лица, справка за фирма, ТР
-  cs: obchodní rejstřík, rejstřík firem, ARES, justice.cz, živnostenský rejstřík, výpis z rejstříku
+  cs: obchodní rejstřík, rejstřík firem, ARES, živnostenský rejstřík, výpis z rejstříku
   da: virksomhedsregister, CVR, selskabsregister, selskabsregistre
   de: Handelsregister, Unternehmensregister, Firmenbuch, Handelsregisterauszug, Firmenregister, Gewerberegister
-  el: εμπορικό μητρώο, ΓΕΜΗ, μητρώο επιχειρήσεων, ΓΕΜΗ αριθμός, στοιχεία εταιρείας
-  en: company register, commercial register, business register, companies house, company registry, trade register, register a company
-  es: registro mercantil, registro de empresas, CIF de empresa, denominación social
-  et: äriregister, ettevõtteregister, ettevõtte registreerimine, registrikaart, ettevõtte registreerimise
+  el: εμπορικό μητρώο, ΓΕΜΗ, μητρώο επιχειρήσεων
+  en: company register, commercial register, business register, companies house, company registry, trade register
+  es: registro mercantil, registro de empresas
+  et: äriregister, ettevõtteregister, registrikaart
   fi: kaupparekisteri, yritysrekisteri, YTJ
-  fr: registre du commerce, Kbis, registre des sociétés, RCS, extrait Kbis, immatriculation d'entreprise, infogreffe
-  ga: clár cuideachtaí, an Oifig um Chlárú Cuideachtaí, clárú cuideachta
+  fr: registre du commerce, Kbis, registre des sociétés, RCS, extrait Kbis
+  ga: clár cuideachtaí, an Oifig um Chlárú Cuideachtaí
   hr: sudski registar, poslovni registar, registar trgovačkih društava, izvadak iz registra, obrtni registar
   hu: cégjegyzék, cégnyilvántartás
   it: registro delle imprese, visura camerale, registro imprese, ?visura, registro aziende
-  lt: juridinių asmenų registras, įmonių registras, įmonės registracija, įmonės steigimas, JAR išrašas
-  lv: uzņēmumu reģistrs, komercreģistrs, uzņēmuma reģistrācija, UR, uzņēmuma dibināšana, firmas reģistrācija
-  mt: reġistru tan-negozji, reġistru tal-kumpaniji, MBR, reġistrazzjoni ta' kumpanija, iftaħ kumpanija
+  lt: juridinių asmenų registras, įmonių registras, JAR išrašas
+  lv: uzņēmumu reģistrs, komercreģistrs, UR
+  mt: reġistru tan-negozji, reġistru tal-kumpaniji, MBR
   nl: handelsregister, KvK-register, Kruispuntbank van Ondernemingen
   pl: krajowy rejestr sądowy, KRS, rejestr przedsiębiorców, CEIDG, rejestr firm, odpis KRS
-  pt: registo comercial, registo de empresas, certidão permanente, empresa na hora, registo comercial online, conservatória comercial
-  ro: registrul comerțului, ONRC, registru comerțului, certificat constatator, înregistrare firmă
+  pt: registo comercial, registo de empresas, certidão permanente, registo comercial online, conservatória comercial
+  ro: registrul comerțului, ONRC, registru comerțului, certificat constatator
   sk: obchodný register, register právnických osôb, orsr, živnostenský register, výpis z registra
   sl: poslovni register, sodni register, AJPES, AJPES register, izpis iz registra
   sv: företagsregister, bolagsregister, Bolagsverket
-  see: company, legal form, beneficial owner
+  see: company, legal form, beneficial owner, company registration
 
 legal form:
-  bg: правна форма, дружествено право, юридическо лице, регистрация на ООД, учредяване на фирма, регистрация на фирма
-  cs: právní forma, obchodní právo, právnická osoba, společnost s ručením, založení firmy
-  da: selskabsform, selskabsret, juridisk person
-  de: Rechtsform, Gesellschaftsrecht, Handelsrecht, juristische Person, GmbH gründen
-  el: νομική μορφή, εταιρικό δίκαιο, νομικό πρόσωπο, ΕΠΕ, ΑΕ
-  en: legal form, company law, legal entity, articles of association, limited company, Ltd, company type
-  es: forma jurídica, derecho de sociedades, persona jurídica, SL, SA, autónomo o sociedad, estatutos sociales
-  et: õiguslik vorm, äriõigus, juriidiline isik, osaühing, aktsiaselts, äriõigused, aktsiaseltsi
-  fi: yhtiömuoto, yhtiöoikeus, oikeushenkilö, yhtiömuodon, yhtiöoikeuden
-  fr: forme juridique, droit des sociétés, personne morale, statut juridique, SARL, SAS, statuts de société
-  ga: foirm dhlíthiúil, dlí cuideachtaí, eintiteas dlíthiúil
-  hr: pravni oblik, pravo društava, pravna osoba, osnivanje tvrtke, društvo s ograničenom, jednostavno društvo
-  hu: társasági forma, társasági jog, jogi személy
-  it: forma giuridica, diritto societario, persona giuridica, SRL, SPA, ragione sociale, statuto societario
-  lt: teisinė forma, bendrovių teisė, juridinis asmuo, MB, mažoji bendrija, akcinė bendrovė
-  lv: juridiskā forma, komerctiesības, juridiska persona, sabiedrība ar ierobežotu, akciju sabiedrība
-  mt: forma legali, liġi tal-kumpaniji, entità legali
-  nl: rechtsvorm, vennootschapsrecht, rechtspersoon
-  pl: forma prawna, prawo spółek, osoba prawna, założenie spółki
-  pt: forma jurídica, direito das sociedades, pessoa coletiva, unipessoal, sociedade por quotas, estatutos, Lda
-  ro: formă juridică, dreptul societăților, persoană juridică, formă de organizare, PFA sau SRL, act constitutiv
-  sk: právna forma, obchodné právo, právnická osoba, spoločnosť s ručením, založenie firmy
-  sl: pravna oblika, pravo družb, pravna oseba, ustanovitev podjetja, družba z omejeno
-  sv: företagsform, bolagsrätt, juridisk person
-  see: company register, company
+  bg: правна форма
+  cs: právní forma
+  da: selskabsform
+  de: Rechtsform
+  el: νομική μορφή
+  en: legal form, company type
+  es: forma jurídica
+  et: õiguslik vorm
+  fi: yhtiömuoto, yhtiömuodon
+  fr: forme juridique, statut juridique
+  ga: foirm dhlíthiúil
+  hr: pravni oblik
+  hu: társasági forma
+  it: forma giuridica
+  lt: teisinė forma
+  lv: juridiskā forma
+  mt: forma legali
+  nl: rechtsvorm
+  pl: forma prawna
+  pt: forma jurídica
+  ro: formă juridică, formă de organizare
+  sk: právna forma
+  sl: pravna oblika
+  sv: företagsform
+  see: company register, company law, legal entity, limited company
+
+company law:
+  bg: дружествено право
+  cs: obchodní právo
+  da: selskabsret
+  de: Gesellschaftsrecht
+  el: εταιρικό δίκαιο
+  en: company law
+  es: derecho de sociedades
+  et: äriõigus, äriõigused
+  fi: yhtiöoikeus, yhtiöoikeuden
+  fr: droit des sociétés
+  ga: dlí cuideachtaí
+  hr: pravo društava
+  hu: társasági jog
+  it: diritto societario
+  lt: bendrovių teisė
+  lv: komerctiesības
+  mt: liġi tal-kumpaniji
+  nl: vennootschapsrecht
+  pl: prawo spółek
+  pt: direito das sociedades
+  ro: dreptul societăților
+  sk: obchodné právo
+  sl: pravo družb
+  sv: bolagsrätt
+  see: legal form
+
+legal entity:
+  bg: юридическо лице
+  cs: právnická osoba
+  da: juridisk person
+  de: juristische Person
+  el: νομικό πρόσωπο
+  en: legal entity
+  es: persona jurídica
+  et: juriidiline isik
+  fi: oikeushenkilö
+  fr: personne morale
+  ga: eintiteas dlíthiúil
+  hr: pravna osoba
+  hu: jogi személy
+  it: persona giuridica
+  lt: juridinis asmuo
+  lv: juridiska persona
+  mt: entità legali
+  nl: rechtspersoon
+  pl: osoba prawna
+  pt: pessoa coletiva
+  ro: persoană juridică
+  sk: právnická osoba
+  sl: pravna oseba
+  sv: juridisk person
+  see: legal form
+
+company registration:
+  bg: регистрация на фирма, учредяване на фирма
+  cs: založení firmy
+  da: virksomhedsregistrering
+  de: Handelsregistereintragung
+  el: σύσταση εταιρείας
+  en: register a company, company registration
+  es: constitución de sociedades
+  et: ettevõtte registreerimine
+  fi: yrityksen rekisteröinti
+  fr: immatriculation d'entreprise
+  ga: clárú cuideachta
+  hr: osnivanje tvrtke
+  hu: cégbejegyzés
+  it: costituzione di società
+  lt: įmonės registracija, įmonės steigimas
+  lv: uzņēmuma reģistrācija, firmas reģistrācija, uzņēmuma dibināšana
+  mt: reġistrazzjoni ta' kumpanija
+  nl: bedrijf inschrijven
+  pl: założenie spółki
+  pt: constituição de empresa
+  ro: înregistrare firmă
+  sk: založenie firmy
+  sl: ustanovitev podjetja
+  sv: företagsregistrering
+  see: company register, legal form, startup
 
 debt enforcement:
-  bg: съдебен изпълнител, принудително изпълнение, ЧСИ, запор, съдебни изпълнители
-  cs: exekutor, exekuční
-  da: fogedret, tvangsauktion
-  de: Zwangsvollstreckung, Gerichtsvollzieher, Pfändung, Vollstreckungen
-  el: αναγκαστική εκτέλεση, δικαστικός επιμελητής, κατάσχεση
-  en: debt enforcement, bailiff, foreclosure, debt collector, seizure
-  es: ejecución judicial, embargo, agente judicial, procurador
-  et: täitemenetlus, kohtutäitur, sundtäitmine, arestimine, sundtäitmise, arestimise
-  fi: ulosotto, perintätoimisto, pakkohuutokauppa, ulosottovelka, ulosottomies, ulosottomiehen
-  fr: huissier, commissaire de justice, recouvrement de créances, saisie, huissier de justice
-  ga: forfheidhmiú fiachais, báille, bailiú fiachais
-  hr: ovrha, javni ovršitelj, naplata duga, blokada računa, FINA ovrha
-  hu: végrehajtás, bírósági végrehajtó, végrehajtó, letiltás, ingatlanárverés
-  it: pignoramento, ufficiale giudiziario, esecuzione forzata, cartella esattoriale, ?riscossione
-  lt: antstolis, priverstinis vykdymas, areštas turtui, turto areštas
-  lv: tiesu izpildītājs, piespiedu izpilde, arests mantai, piespiedu izpilžu
-  mt: marixxall tal-qorti, infurzar tad-dejn
-  nl: deurwaarder, gerechtsdeurwaarder, beslaglegging
-  pl: egzekucja komornicza, komornik, komornicy, egzekucja, licytacja komornicza
-  pt: penhora, agente de execução, injunção, execução fiscal
-  ro: executare silită, executor judecătoresc, ?executor, executori judecătorești, poprire, popriri, executări silite
-  sk: exekútor, exekučný
-  sl: izvršba, izvršitelj, izterjava, rubež
-  sv: utmätning, Kronofogden, exekutiv auktion, exekutiv försäljning, löneutmätning
-  see: debt, insolvency, court
+  bg: принудително изпълнение, запор
+  cs: exekuční, exekuce
+  da: tvangsfuldbyrdelse
+  de: Zwangsvollstreckung, Pfändung, Vollstreckungen
+  el: αναγκαστική εκτέλεση, κατάσχεση
+  en: debt enforcement, seizure
+  es: ejecución judicial, embargo
+  et: täitemenetlus, sundtäitmine, arestimine, sundtäitmise, arestimise
+  fi: ulosotto
+  fr: saisie
+  ga: forfheidhmiú fiachais
+  hr: ovrha
+  hu: végrehajtás, letiltás
+  it: pignoramento, esecuzione forzata
+  lt: priverstinis vykdymas, areštas turtui, turto areštas
+  lv: piespiedu izpilde, arests mantai, piespiedu izpilžu
+  mt: infurzar tad-dejn
+  nl: beslaglegging
+  pl: egzekucja komornicza, egzekucja
+  pt: penhora
+  ro: executare silită, poprire, popriri, executări silite
+  sk: exekučný, exekúcia, exekúcií
+  sl: izvršba, rubež
+  sv: utmätning, löneutmätning
+  see: debt, enforcement officer, foreclosure, collection of debts
+
+enforcement officer:
+  bg: съдебен изпълнител, ЧСИ, съдебни изпълнители
+  cs: exekutor
+  da: foged
+  de: Gerichtsvollzieher
+  el: δικαστικός επιμελητής
+  en: bailiff
+  es: agente judicial
+  et: kohtutäitur
+  fi: ulosottomies, ulosottomiehen
+  fr: huissier, commissaire de justice, huissier de justice
+  ga: báille
+  hr: javni ovršitelj
+  hu: bírósági végrehajtó, végrehajtó
+  it: ufficiale giudiziario
+  lt: antstolis
+  lv: tiesu izpildītājs
+  mt: marixxall tal-qorti
+  nl: deurwaarder, gerechtsdeurwaarder
+  pl: komornik, komornicy
+  pt: agente de execução
+  ro: executor judecătoresc, ?executor, executori judecătorești
+  sk: exekútor
+  sl: izvršitelj
+  sv: Kronofogden
+  see: debt enforcement
 
 evidence:
-  bg: доказателство, вещо лице, свидетел, експертиза
-  cs: důkaz, svědek, soudní znalec, svědci, svědectví, znalec, svědku
-  da: bevis, vidne, skønsmand, bevismateriale, skønsmænd
-  de: Beweis, Zeuge, Sachverständiger, ?Nachweis, Gutachter
-  el: αποδεικτικό στοιχείο, μάρτυρας, πραγματογνώμονας, αποδείξεις και μάρτυρες, πραγματογνωμοσύνη
-  en: evidence, witness, expert witness, proof
-  es: prueba judicial, testigo, perito judicial, testimonio, peritaje
-  et: tõend, tunnistaja, kohtuekspert, tõendid, kohtueksperdi
-  fi: todiste, todistaja, todistelu
-  fr: preuve, témoin, expert judiciaire, témoignage
-  ga: fianaise, finné, finné saineolach
-  hr: dokaz, svjedok, sudski vještak, svjedoci, vještak
-  hu: bizonyíték, tanú, igazságügyi szakértő, bizonyítékok, tanúk, bizonyítás
-  it: prova giudiziaria, testimone, perito del tribunale, ?prove, perizie giudiziarie
-  lt: įrodymas, liudytojas, teismo ekspertas
-  lv: pierādījums, liecinieks, tiesu eksperts
-  mt: evidenza, xhud, espert tal-qorti
-  nl: bewijs, getuige, gerechtsdeskundige, bewijzen, bewijsstuk
-  pl: dowód sądowy, świadek, biegły sądowy, świadka, świadkowie, biegły
-  pt: prova judicial, testemunha, perito judicial, ?provas, peritagem
-  ro: probă judiciară, martor, expert judiciar, ?probe, dovadă, dovezi, expertize judiciare
-  sk: dôkaz, svedok, súdny znalec, svedkovia, svedectvo
-  sl: dokaz, priča, sodni izvedenec, izvedenec, izvedenca
-  sv: bevis, vittne, bevisning, bevismaterial
-  see: court, digital forensics
+  bg: доказателство
+  cs: důkaz
+  da: bevis, bevismateriale
+  de: Beweis, ?Nachweis
+  el: αποδεικτικό στοιχείο
+  en: evidence, proof
+  es: prueba judicial
+  et: tõend, tõendid
+  fi: todiste, todistelu
+  fr: preuve
+  ga: fianaise
+  hr: dokaz
+  hu: bizonyíték, bizonyítékok, bizonyítás
+  it: prova giudiziaria, ?prove
+  lt: įrodymas
+  lv: pierādījums
+  mt: evidenza
+  nl: bewijs, bewijzen, bewijsstuk
+  pl: dowód sądowy
+  pt: prova judicial, ?provas
+  ro: probă judiciară, ?probe, dovadă, dovezi
+  sk: dôkaz
+  sl: dokaz
+  sv: bevis, bevisning, bevismaterial
+  see: court, digital forensics, court witness, expert witness
+
+court witness:
+  bg: свидетел
+  cs: svědek, svědci, svědku, svědectví
+  da: vidne
+  de: Zeuge
+  el: μάρτυρας
+  en: witness
+  es: testigo, testimonio
+  et: tunnistaja
+  fi: todistaja
+  fr: témoin, témoignage
+  ga: finné
+  hr: svjedok, svjedoci
+  hu: tanú, tanúk
+  it: testimone
+  lt: liudytojas
+  lv: liecinieks
+  mt: xhud
+  nl: getuige
+  pl: świadek, świadka, świadkowie
+  pt: testemunha
+  ro: martor
+  sk: svedok, svedkovia, svedectvo
+  sl: priča
+  sv: vittne
+  see: evidence
+
+expert witness:
+  bg: вещо лице
+  cs: soudní znalec, znalec
+  da: skønsmand, skønsmænd
+  de: Sachverständiger, Gutachter
+  el: πραγματογνώμονας
+  en: expert witness
+  es: perito judicial
+  et: kohtuekspert, kohtueksperdi
+  fi: asiantuntijatodistaja
+  fr: expert judiciaire
+  ga: finné saineolach
+  hr: sudski vještak, vještak
+  hu: igazságügyi szakértő
+  it: perito del tribunale
+  lt: teismo ekspertas
+  lv: tiesu eksperts
+  mt: espert tal-qorti
+  nl: gerechtsdeskundige
+  pl: biegły sądowy, biegły
+  pt: perito judicial
+  ro: expert judiciar
+  sk: súdny znalec
+  sl: sodni izvedenec, izvedenec, izvedenca
+  sv: sakkunnigvittne
+  see: evidence
 
 victim support:
-  bg: подкрепа на жертви, жертва на престъпление, жертва, пострадал
-  cs: pomoc obětem, oběť trestného činu, oběť
-  da: offerrådgivning, kriminalitetsoffer
-  de: Opferhilfe, Opferschutz, Kriminalitätsopfer
-  el: υποστήριξη θυμάτων, θύμα εγκλήματος, θύματα
-  en: victim support, victims of crime, crime victim, ?victim, victim help
-  es: ayuda a víctimas, atención a víctimas, víctima de delito, ?víctima
-  et: ohvriabi, kuriteoohver
-  fi: rikosuhripäivystys, uhrien tuki, rikoksen uhri, rikosuhripäivystyksen
-  fr: aide aux victimes, victime d'infraction, victimes
-  ga: tacaíocht d'íospartaigh, íospartach coireachta
-  hr: podrška žrtvama, žrtva kaznenog djela, žrtva, oštećenik, žrtava, oštećenici
-  hu: áldozatsegítés, bűncselekmény áldozata
-  it: assistenza alle vittime, vittime di reato, ?vittima, aiuto alle vittime
-  lt: pagalba nukentėjusiesiems, nusikaltimo auka
-  lv: atbalsts cietušajiem, noziegumā cietušais
-  mt: appoġġ għall-vittmi, vittma ta' reat
-  nl: slachtofferhulp, slachtoffer van misdrijf
-  pl: pomoc ofiarom przestępstw, pokrzywdzony, ofiara, ofiary przestępstw, poszkodowany
-  pt: apoio à vítima, vítimas de crime, ?vítima, APAV
-  ro: sprijin pentru victime, victimele infracțiunilor, ?victime, ajutor pentru victime
-  sk: pomoc obetiam, obeť trestného činu, obeť
-  sl: pomoč žrtvam, žrtev kaznivega dejanja, žrtev, žrtve, oškodovanec, oškodovanca
-  sv: brottsofferstöd, brottsoffer, brottsofferjour
-  see: crime, domestic violence
+  bg: подкрепа на жертви
+  cs: pomoc obětem
+  da: offerrådgivning
+  de: Opferhilfe, Opferschutz
+  el: υποστήριξη θυμάτων
+  en: victim support, victim help
+  es: ayuda a víctimas, atención a víctimas
+  et: ohvriabi
+  fi: rikosuhripäivystys, uhrien tuki, rikosuhripäivystyksen
+  fr: aide aux victimes
+  ga: tacaíocht d'íospartaigh
+  hr: podrška žrtvama
+  hu: áldozatsegítés
+  it: assistenza alle vittime, aiuto alle vittime
+  lt: pagalba nukentėjusiesiems
+  lv: atbalsts cietušajiem
+  mt: appoġġ għall-vittmi
+  nl: slachtofferhulp
+  pl: pomoc ofiarom przestępstw
+  pt: apoio à vítima
+  ro: sprijin pentru victime, ajutor pentru victime
+  sk: pomoc obetiam
+  sl: pomoč žrtvam
+  sv: brottsofferstöd, brottsofferjour
+  see: crime, domestic violence, victim of crime
+
+victim of crime:
+  bg: жертва на престъпление, жертва, пострадал
+  cs: oběť trestného činu, oběť
+  da: kriminalitetsoffer
+  de: Kriminalitätsopfer
+  el: θύμα εγκλήματος, θύματα
+  en: victims of crime, crime victim, ?victim
+  es: víctima de delito, ?víctima
+  et: kuriteoohver
+  fi: rikoksen uhri
+  fr: victime d'infraction, victimes
+  ga: íospartach coireachta
+  hr: žrtva kaznenog djela, žrtva, oštećenik, žrtava, oštećenici
+  hu: bűncselekmény áldozata
+  it: vittime di reato, ?vittima
+  lt: nusikaltimo auka
+  lv: noziegumā cietušais
+  mt: vittma ta' reat
+  nl: slachtoffer van misdrijf
+  pl: pokrzywdzony, ofiara, ofiary przestępstw, poszkodowany
+  pt: vítimas de crime, ?vítima
+  ro: victimele infracțiunilor, ?victime
+  sk: obeť trestného činu, obeť
+  sl: žrtev kaznivega dejanja, žrtev, žrtve, oškodovanec, oškodovanca
+  sv: brottsoffer
+  see: victim support
 
 criminal investigation:
-  bg: разследване, следствие, арест, следовател, детектив, разследвам, арестуван
-  cs: vyšetřování, trestní stíhání, zatčení, detektiv, vyšetřovatel
-  da: efterforskning, anholdelse, kriminalpoliti, efterforske, razzia
-  de: Ermittlung, Strafverfolgung, Kriminalpolizei, Festnahme, Kripo, ?ermitteln, verhaftet
-  el: έρευνα εγκλήματος, ανάκριση, σύλληψη, αστυνομική έρευνα
-  en: criminal investigation, law enforcement, arrest, arrest warrant, ?investigation, police investigation
-  es: investigación criminal, investigación penal, detención policial, detenidos, investigación policial, policía judicial
-  et: kriminaalmenetlus, uurimine, vahistamine, uurimise, vahistamise
-  fi: rikostutkinta, esitutkinta, pidätys, tutkia rikos, pidätetty, rikospoliisi, pidätyksen
-  fr: enquête judiciaire, enquête de police, arrestation, police judiciaire, enquêteur
-  ga: imscrúdú coiriúil, forfheidhmiú an dlí, gabháil, gabhála
-  hr: kriminalistička istraga, istraga, uhićenje, detektiv, istražitelj, policijska istraga
-  hu: nyomozás, bűnüldözés, letartóztatás, nyomozó, nyomozni, letartóztatott
-  it: indagine penale, indagini di polizia, arresto, ?indagini, polizia giudiziaria
-  lt: ikiteisminis tyrimas, teisėsauga, suėmimas
-  lv: kriminālizmeklēšana, izmeklēšana, arests
-  mt: investigazzjoni kriminali, arrest
-  nl: opsporing, opsporingsonderzoek, strafrechtelijk onderzoek, arrestatie, recherche, rechercheur, arresteren
-  pl: śledztwo, dochodzenie, aresztowanie, organy ścigania, śledczy, areszt tymczasowy, detektyw
-  pt: investigação criminal, inquérito judicial, detenção, polícia judiciária, detido, inquérito policial, detenções
-  ro: anchetă penală, urmărire penală, arestare, anchete, arestări, procuratură
-  sk: vyšetrovanie, trestné stíhanie, zatknutie, detektív, vyšetrovateľ
-  sl: kriminalistična preiskava, kazenski pregon, aretacija, detektiv, preiskava, kriminalist
-  sv: brottsutredning, förundersökning, gripande, utreda brott, anhållen, spaning
-  see: police, crime, criminal law
+  bg: разследване, следствие, разследвам
+  cs: vyšetřování
+  da: efterforskning, efterforske
+  de: Ermittlung, ?ermitteln
+  el: έρευνα εγκλήματος, ανάκριση, αστυνομική έρευνα
+  en: criminal investigation, ?investigation, police investigation
+  es: investigación criminal, investigación penal, investigación policial
+  et: uurimine, uurimise
+  fi: rikostutkinta, esitutkinta, tutkia rikos
+  fr: enquête judiciaire, enquête de police
+  ga: imscrúdú coiriúil
+  hr: kriminalistička istraga, istraga, policijska istraga
+  hu: nyomozás, nyomozni
+  it: indagine penale, indagini di polizia, ?indagini
+  lt: ikiteisminis tyrimas
+  lv: kriminālizmeklēšana, izmeklēšana
+  mt: investigazzjoni kriminali
+  nl: opsporing, opsporingsonderzoek, strafrechtelijk onderzoek
+  pl: śledztwo, dochodzenie, śledczy
+  pt: investigação criminal, inquérito judicial, inquérito policial
+  ro: anchetă penală, urmărire penală, anchete
+  sk: vyšetrovanie
+  sl: kriminalistična preiskava, preiskava
+  sv: brottsutredning, förundersökning, utreda brott, spaning
+  see: police, law enforcement, criminal police, police arrest
+
+police arrest:
+  bg: арест, арестуван
+  cs: zatčení
+  da: anholdelse
+  de: Festnahme, verhaftet
+  el: σύλληψη
+  en: arrest
+  es: detención policial, detenidos
+  et: vahistamine, vahistamise
+  fi: pidätys, pidätetty, pidätyksen
+  fr: arrestation
+  ga: gabháil, gabhála
+  hr: uhićenje
+  hu: letartóztatás, letartóztatott
+  it: arresto
+  lt: suėmimas
+  lv: arests
+  mt: arrest
+  nl: arrestatie, arresteren
+  pl: aresztowanie
+  pt: detenção, detido, detenções
+  ro: arestare, arestări
+  sk: zatknutie
+  sl: aretacija
+  sv: gripande, anhållen
+  see: criminal investigation
+
+law enforcement:
+  bg: правоприлагане
+  cs: vymáhání práva
+  da: retshåndhævelse
+  de: Strafverfolgung
+  el: επιβολή του νόμου
+  en: law enforcement
+  es: aplicación de la ley
+  et: õiguskaitse
+  fi: lainvalvonta
+  fr: services répressifs
+  ga: forfheidhmiú an dlí
+  hr: provedba zakona
+  hu: bűnüldözés
+  it: attività di contrasto
+  lt: teisėsauga
+  lv: tiesībaizsardzība
+  mt: infurzar tal-liġi
+  nl: rechtshandhaving
+  pl: organy ścigania
+  pt: aplicação da lei
+  ro: aplicarea legii
+  sk: presadzovanie práva
+  sl: kazenski pregon
+  sv: brottsbekämpning
+  see: criminal investigation
 
 organised crime:
-  bg: организирана престъпност, трафик на наркотици, трафик на хора, мафия, банда
-  cs: organizovaný zločin, obchod s drogami, obchod s lidmi, mafie, gang
-  da: organiseret kriminalitet, narkotikakriminalitet, menneskehandel
-  de: organisierte Kriminalität, Drogenhandel, Menschenhandel, Mafia
-  el: οργανωμένο έγκλημα, διακίνηση ναρκωτικών, εμπορία ανθρώπων, μαφία, trafficking
-  en: organised crime, drug trafficking, human trafficking, smuggling, organized crime, mafia, drug dealer
-  es: crimen organizado, narcotráfico, trata de personas, mafia, ?trata, tráfico de drogas
-  et: organiseeritud kuritegevus, narkokuritegevus, inimkaubandus
-  fi: järjestäytynyt rikollisuus, huumausainerikos, ihmiskauppa, huumausainerikoksen
-  fr: criminalité organisée, trafic de drogue, traite des êtres humains, trafic de stupéfiants, mafia, traite humaine
-  ga: coireacht eagraithe, gáinneáil ar dhrugaí, gáinneáil ar dhaoine
-  hr: organizirani kriminal, trgovina drogom, trgovanje ljudima, mafija, banda
-  hu: szervezett bűnözés, kábítószer-kereskedelem, emberkereskedelem, kábítószer-kereskedelmi, emberkereskedelmi
-  it: criminalità organizzata, narcotraffico, tratta di esseri umani, mafia, camorra, spaccio di droga, clan mafioso
-  lt: organizuotas nusikalstamumas, prekyba narkotikais, prekyba žmonėmis
-  lv: organizētā noziedzība, narkotiku tirdzniecība, cilvēktirdzniecība
-  mt: kriminalità organizzata, traffikar tad-droga, traffikar tal-bnedmin
-  nl: georganiseerde misdaad, drugshandel, mensenhandel, ondermijning
-  pl: przestępczość zorganizowana, handel narkotykami, handel ludźmi, mafia, gang
-  pt: crime organizado, tráfico de droga, tráfico de seres humanos, máfia, traficante, tráfico humano
-  ro: crimă organizată, trafic de droguri, trafic de persoane, mafie, trafic de carne vie, DIICOT
-  sk: organizovaný zločin, obchod s drogami, obchodovanie s ľuďmi, mafia, gang, mafií
-  sl: organizirani kriminal, trgovina z drogami, trgovina z ljudmi, mafija, tolpa
-  sv: organiserad brottslighet, narkotikabrott, människohandel
-  see: crime, money laundering
+  bg: организирана престъпност, мафия
+  cs: organizovaný zločin, mafie
+  da: organiseret kriminalitet
+  de: organisierte Kriminalität, Mafia
+  el: οργανωμένο έγκλημα, μαφία
+  en: organised crime, organized crime, mafia
+  es: crimen organizado, mafia
+  et: organiseeritud kuritegevus
+  fi: järjestäytynyt rikollisuus
+  fr: criminalité organisée, mafia
+  ga: coireacht eagraithe
+  hr: organizirani kriminal, mafija
+  hu: szervezett bűnözés
+  it: criminalità organizzata, mafia, clan mafioso
+  lt: organizuotas nusikalstamumas
+  lv: organizētā noziedzība
+  mt: kriminalità organizzata
+  nl: georganiseerde misdaad, ondermijning
+  pl: przestępczość zorganizowana, mafia
+  pt: crime organizado, máfia
+  ro: crimă organizată, mafie
+  sk: organizovaný zločin, mafia, mafií
+  sl: organizirani kriminal, mafija
+  sv: organiserad brottslighet
+  see: crime, money laundering, illegal drug trade, trafficking in human beings
+
+illegal drug trade:
+  bg: трафик на наркотици
+  cs: obchod s drogami
+  da: narkohandel, narkotikakriminalitet
+  de: Drogenhandel
+  el: διακίνηση ναρκωτικών
+  en: drug trafficking
+  es: narcotráfico, tráfico de drogas
+  et: narkokuritegevus
+  fi: huumekauppa, huumausainerikos, huumausainerikoksen
+  fr: trafic de drogue, trafic de stupéfiants
+  ga: gáinneáil ar dhrugaí
+  hr: trgovina drogom
+  hu: kábítószer-kereskedelem, kábítószer-kereskedelmi
+  it: narcotraffico, spaccio di droga
+  lt: prekyba narkotikais
+  lv: narkotiku tirdzniecība
+  mt: traffikar tad-droga
+  nl: drugshandel
+  pl: handel narkotykami
+  pt: tráfico de droga
+  ro: trafic de droguri
+  sk: obchod s drogami
+  sl: trgovina z drogami
+  sv: narkotikahandel, narkotikabrott
+  see: organised crime
+
+trafficking in human beings:
+  bg: трафик на хора
+  cs: obchod s lidmi
+  da: menneskehandel
+  de: Menschenhandel
+  el: εμπορία ανθρώπων, trafficking
+  en: human trafficking
+  es: trata de personas, ?trata
+  et: inimkaubandus
+  fi: ihmiskauppa
+  fr: traite des êtres humains, traite humaine
+  ga: gáinneáil ar dhaoine
+  hr: trgovanje ljudima
+  hu: emberkereskedelem, emberkereskedelmi
+  it: tratta di esseri umani
+  lt: prekyba žmonėmis
+  lv: cilvēktirdzniecība
+  mt: traffikar tal-bnedmin
+  nl: mensenhandel
+  pl: handel ludźmi
+  pt: tráfico de seres humanos, tráfico humano
+  ro: trafic de persoane, trafic de carne vie
+  sk: obchodovanie s ľuďmi
+  sl: trgovina z ljudmi
+  sv: människohandel
+  see: organised crime
 
 violent crime:
-  bg: насилствено престъпление, убийство, сексуално насилие, убиец, изнасилване, побой, убийци
-  cs: násilná trestná činnost, vražda, sexuální násilí, vrah, znásilnění, přepadení, vrazi
-  da: voldskriminalitet, drab, voldtægt, vold, mord, overfald, skyderi
-  de: Gewaltkriminalität, Mord, Körperverletzung, Gewalttat, Totschlag, Schlägerei
-  el: βίαιο έγκλημα, ανθρωποκτονία, σεξουαλική βία, δολοφονία, βιασμός, φόνος
-  en: violent crime, homicide, murder, assault, sexual offence, rape, ?violence
-  es: delito violento, homicidio, asesinato, agresión sexual, violación, asesino
-  et: vägivallakuritegu, tapmine, mõrv, seksuaalvägivald, tapmised, vägistamine, seksuaalvägivalla
-  fi: väkivaltarikos, henkirikos, pahoinpitely, seksuaalirikos, murha, tappo, väkivalta
-  fr: crime violent, homicide, meurtre, agression sexuelle, agression, viol
-  ga: coir fhoréigneach, dúnbhású, dúnmharú, dúnmharaithe, éigniú, dúnbhásaithe, éignithe
-  hr: nasilni kriminal, ubojstvo, seksualno nasilje, ubojica, silovanje, napad nožem
-  hu: erőszakos bűncselekmény, emberölés, gyilkosság, erőszak, gyilkos, verekedés, késelés
-  it: reato violento, omicidio, violenza sessuale, aggressione, stupro, femminicidio
-  lt: smurtinis nusikaltimas, nužudymas, seksualinis smurtas, žmogžudystė, išžaginimas
-  lv: vardarbīgs noziegums, slepkavība, seksuāla vardarbība, izvarošana
-  mt: kriminalità vjolenti, omiċidju, vjolenza sesswali, qtil, stupru
-  nl: geweldsmisdrijf, moord, mishandeling, doodslag, geweld, steekpartij
-  pl: przestępstwo z użyciem przemocy, zabójstwo, morderstwo, morderca, napad, pobicie, gwałt
-  pt: crime violento, homicídio, violência sexual, assassinato, violação, agressão, abuso sexual, estupro
-  ro: infracțiune violentă, omor, violență sexuală, viol, agresiune, omoruri, crime violente
-  sk: násilná trestná činnosť, vražda, sexuálne násilie, vrah, znásilnenie, prepadnutie
-  sl: nasilna kriminaliteta, umor, uboj, spolno nasilje, morilec, posilstvo, morilca
-  sv: våldsbrott, mord, misshandel, sexualbrott, våld, skjutningar, slagsmål
-  see: crime, domestic violence
+  bg: насилствено престъпление
+  cs: násilná trestná činnost
+  da: voldskriminalitet, ?vold
+  de: Gewaltkriminalität, Gewalttat
+  el: βίαιο έγκλημα
+  en: violent crime, ?violence
+  es: delito violento
+  et: vägivallakuritegu
+  fi: väkivaltarikos, ?väkivalta
+  fr: crime violent
+  ga: coir fhoréigneach
+  hr: nasilni kriminal
+  hu: erőszakos bűncselekmény, ?erőszak
+  it: reato violento
+  lt: smurtinis nusikaltimas
+  lv: vardarbīgs noziegums
+  mt: kriminalità vjolenti
+  nl: geweldsmisdrijf, ?geweld
+  pl: przestępstwo z użyciem przemocy
+  pt: crime violento
+  ro: infracțiune violentă, crime violente
+  sk: násilná trestná činnosť
+  sl: nasilna kriminaliteta
+  sv: våldsbrott, ?våld
+  see: crime, homicide, sexual violence, bodily harm
+
+homicide:
+  bg: убийство
+  cs: vražda
+  da: drab, mord
+  de: Mord, Totschlag, Tötungsdelikt
+  el: ανθρωποκτονία, δολοφονία, φόνος
+  en: homicide, murder
+  es: homicidio, asesinato
+  et: tapmine, mõrv, tapmised
+  fi: henkirikos, murha, tappo
+  fr: homicide, meurtre
+  ga: dúnbhású, dúnmharú, dúnmharaithe, dúnbhásaithe
+  hr: ubojstvo
+  hu: emberölés, gyilkosság
+  it: omicidio
+  lt: nužudymas, žmogžudystė
+  lv: slepkavība
+  mt: omiċidju, qtil
+  nl: moord, doodslag
+  pl: zabójstwo, morderstwo
+  pt: homicídio, assassinato
+  ro: omor, omoruri
+  sk: vražda
+  sl: umor, uboj
+  sv: mord
+  see: violent crime
+
+sexual violence:
+  bg: сексуално насилие, изнасилване
+  cs: sexuální násilí, znásilnění
+  da: seksuel vold, voldtægt
+  de: sexuelle Gewalt
+  el: σεξουαλική βία, βιασμός
+  en: sexual violence, sexual offence, rape
+  es: agresión sexual, violación
+  et: seksuaalvägivald, vägistamine, seksuaalvägivalla
+  fi: seksuaalirikos
+  fr: agression sexuelle, viol
+  ga: foréigean gnéasach, éigniú, éignithe
+  hr: seksualno nasilje, silovanje
+  hu: szexuális erőszak
+  it: violenza sessuale, stupro
+  lt: seksualinis smurtas, išžaginimas
+  lv: seksuāla vardarbība, izvarošana
+  mt: vjolenza sesswali, stupru
+  nl: seksueel geweld
+  pl: przemoc seksualna, gwałt
+  pt: violência sexual, violação, abuso sexual, estupro
+  ro: violență sexuală, viol
+  sk: sexuálne násilie, znásilnenie
+  sl: spolno nasilje, posilstvo
+  sv: sexualbrott
+  see: violent crime
 
 vandalism:
-  bg: вандализъм, графити, вандал
-  cs: vandalismus, graffiti, vandal, ničení majetku
-  da: hærværk, graffiti
-  de: Vandalismus, Sachbeschädigung, Graffiti
-  el: βανδαλισμός, γκράφιτι, γκράφιτι στους τοίχους
-  en: vandalism, graffiti, criminal damage, vandalised
-  es: vandalismo, grafiti, pintadas, grafitis, destrozos
-  et: vandalism, grafiti
-  fi: ilkivalta, vahingonteko, graffiti, ilkivallan, graffidin
-  fr: vandalisme, ?dégradations, graffiti, ?tag
-  ga: loitiméireacht, graifítí
-  hr: vandalizam, grafiti, vandali, uništavanje imovine
-  hu: vandalizmus, rongálás, graffiti
-  it: vandalismo, graffiti, scritte sui muri, danneggiamenti
-  lt: vandalizmas, grafičiai
-  lv: vandālisms, grafiti
-  mt: vandaliżmu, graffiti
-  nl: vandalisme, vernieling, graffiti
-  pl: wandalizm, graffiti, wandal, zniszczenie mienia
-  pt: vandalismo, grafíti, graffiti, estragos
-  ro: vandalism, graffiti, vandalizare, distrugere de bunuri, grafitti
-  sk: vandalizmus, graffiti, vandal, ničenie majetku
-  sl: vandalizem, grafiti, vandali, uničevanje lastnine
-  sv: skadegörelse, klotter, vandalism
-  see: crime, public safety
+  bg: вандализъм, вандал
+  cs: vandalismus, vandal, ničení majetku
+  da: hærværk
+  de: Vandalismus, Sachbeschädigung
+  el: βανδαλισμός
+  en: vandalism, criminal damage, vandalised
+  es: vandalismo, destrozos
+  et: vandalism
+  fi: ilkivalta, vahingonteko, ilkivallan
+  fr: vandalisme, ?dégradations
+  ga: loitiméireacht
+  hr: vandalizam, vandali, uništavanje imovine
+  hu: vandalizmus, rongálás
+  it: vandalismo, danneggiamenti
+  lt: vandalizmas
+  lv: vandālisms
+  mt: vandaliżmu
+  nl: vandalisme, vernieling
+  pl: wandalizm, wandal, zniszczenie mienia
+  pt: vandalismo, estragos
+  ro: vandalism, vandalizare, distrugere de bunuri
+  sk: vandalizmus, vandal, ničenie majetku
+  sl: vandalizem, vandali, uničevanje lastnine
+  sv: skadegörelse, vandalism
+  see: crime, public safety, graffiti
+
+graffiti:
+  bg: графити
+  cs: graffiti
+  da: graffiti
+  de: Graffiti
+  el: γκράφιτι
+  en: graffiti
+  es: grafiti, pintadas, grafitis
+  et: grafiti
+  fi: graffiti, graffidin
+  fr: graffiti, ?tag
+  ga: graifítí
+  hr: grafiti
+  hu: graffiti
+  it: graffiti, scritte sui muri
+  lt: grafičiai
+  lv: grafiti
+  mt: graffiti
+  nl: graffiti
+  pl: graffiti
+  pt: grafíti, graffiti
+  ro: graffiti, grafitti
+  sk: graffiti
+  sl: grafiti
+  sv: klotter
+  see: vandalism
 
 juvenile justice:
+  bg: детско правосъдие
+  cs: soudnictví nad mládeží
+  da: ungdomsstrafferet
+  de: Jugendstrafrecht
+  el: δικαιοσύνη ανηλίκων
+  en: juvenile justice
+  es: justicia juvenil
+  et: alaealiste õigusemõistmine
+  fi: nuorisorikosoikeus
+  fr: justice des mineurs
+  ga: ceartas óige
+  hr: maloljetničko pravosuđe
+  hu: fiatalkorúak igazságszolgáltatása
+  it: giustizia minorile
+  lt: nepilnamečių justicija
+  lv: nepilngadīgo justīcija
+  mt: ġustizzja tal-minorenni
+  nl: jeugdstrafrecht
+  pl: postępowanie w sprawach nieletnich
+  pt: justiça juvenil
+  ro: justiție juvenilă
+  sk: súdnictvo pre mladistvých
+  sl: mladoletniško pravosodje
+  sv: ungdomsstraffrätt
+  see: crime, young people, youth crime
+
+youth crime:
   bg: престъпност на непълнолетни, детска престъпност
-  cs: kriminalita mládeže, soudnictví nad mládeží
+  cs: kriminalita mládeže
   da: ungdomskriminalitet
-  de: Jugendkriminalität, Jugendstrafrecht, Jugendgericht, jugendliche Straftäter
-  el: παραβατικότητα ανηλίκων, δικαιοσύνη ανηλίκων
-  en: juvenile justice, juvenile delinquency, youth crime
-  es: justicia juvenil, delincuencia juvenil
+  de: Jugendkriminalität, jugendliche Straftäter
+  el: παραβατικότητα ανηλίκων
+  en: youth crime, juvenile delinquency
+  es: delincuencia juvenil
   et: noorte kuritegevus, alaealiste õigusrikkumised
   fi: nuorisorikollisuus, nuorisorikollisuuden
-  fr: justice des mineurs, délinquance juvénile
-  ga: ceartas óige, coireacht óige
-  hr: maloljetnička delinkvencija, maloljetničko pravosuđe
+  fr: délinquance juvénile
+  ga: coireacht óige
+  hr: maloljetnička delinkvencija
   hu: fiatalkorúak bűnözése, fiatalkorú elkövető
-  it: giustizia minorile, delinquenza minorile
-  lt: nepilnamečių justicija, nepilnamečių nusikalstamumas
-  lv: nepilngadīgo noziedzība, nepilngadīgo justīcija
-  mt: ġustizzja tal-minorenni, delinkwenza taż-żgħażagħ
-  nl: jeugdcriminaliteit, jeugdstrafrecht
-  pl: przestępczość nieletnich, sąd dla nieletnich
-  pt: justiça juvenil, delinquência juvenil
-  ro: justiție juvenilă, delincvență juvenilă
-  sk: kriminalita mládeže, súdnictvo pre mladistvých
+  it: delinquenza minorile
+  lt: nepilnamečių nusikalstamumas
+  lv: nepilngadīgo noziedzība
+  mt: delinkwenza taż-żgħażagħ
+  nl: jeugdcriminaliteit
+  pl: przestępczość nieletnich
+  pt: delinquência juvenil
+  ro: delincvență juvenilă
+  sk: kriminalita mládeže
   sl: mladoletniško prestopništvo, mladinska kriminaliteta
   sv: ungdomsbrottslighet, ungdomsbrott
-  see: crime, young people
+  see: juvenile justice, crime, young people
 
 automated decision:
-  bg: автоматизирано вземане на решения, профилиране
-  cs: automatizované rozhodování, profilování
-  da: automatisk afgørelse, profilering
-  de: automatisierte Entscheidung, Profiling, ?Scoring
-  el: αυτοματοποιημένη λήψη αποφάσεων, κατάρτιση προφίλ
-  en: automated decision, automated decision-making, ?profiling, ?scoring
-  es: decisión automatizada, elaboración de perfiles
-  et: automatiseeritud otsus, profileerimine, profiilianalüüs, automatiseeritud otsused, profileerimise, profiilianalüüsi
-  fi: automaattinen päätöksenteko, profilointi, profiloinnin
-  fr: décision automatisée, profilage
-  ga: cinneadh uathoibrithe, próifíliú, próifílithe
-  hr: automatizirano donošenje odluka, izrada profila
-  hu: automatizált döntéshozatal, profilalkotás
-  it: decisione automatizzata, profilazione
-  lt: automatizuotas sprendimas, profiliavimas
-  lv: automatizēts lēmums, profilēšana
-  mt: deċiżjoni awtomatizzata, tfassil ta' profili
-  nl: geautomatiseerde besluitvorming, profilering
-  pl: zautomatyzowane podejmowanie decyzji, profilowanie
-  pt: decisão automatizada, definição de perfis
-  ro: decizie automatizată, creare de profiluri
-  sk: automatizované rozhodovanie, profilovanie
-  sl: avtomatizirano odločanje, oblikovanje profilov
-  sv: automatiserat beslut, profilering
-  see: algorithm, AI regulation, GDPR
+  bg: автоматизирано вземане на решения
+  cs: automatizované rozhodování
+  da: automatisk afgørelse
+  de: automatisierte Entscheidung
+  el: αυτοματοποιημένη λήψη αποφάσεων
+  en: automated decision, automated decision-making
+  es: decisión automatizada
+  et: automatiseeritud otsus, automatiseeritud otsused
+  fi: automaattinen päätöksenteko
+  fr: décision automatisée
+  ga: cinneadh uathoibrithe
+  hr: automatizirano donošenje odluka
+  hu: automatizált döntéshozatal
+  it: decisione automatizzata
+  lt: automatizuotas sprendimas
+  lv: automatizēts lēmums
+  mt: deċiżjoni awtomatizzata
+  nl: geautomatiseerde besluitvorming
+  pl: zautomatyzowane podejmowanie decyzji
+  pt: decisão automatizada
+  ro: decizie automatizată
+  sk: automatizované rozhodovanie
+  sl: avtomatizirano odločanje
+  sv: automatiserat beslut
+  see: algorithm, AI regulation, GDPR, profiling
+
+profiling:
+  bg: профилиране
+  cs: profilování
+  da: profilering
+  de: Profiling
+  el: κατάρτιση προφίλ
+  en: ?profiling
+  es: elaboración de perfiles
+  et: profileerimine, profiilianalüüs, profileerimise, profiilianalüüsi
+  fi: profilointi, profiloinnin
+  fr: profilage
+  ga: próifíliú, próifílithe
+  hr: izrada profila
+  hu: profilalkotás
+  it: profilazione
+  lt: profiliavimas
+  lv: profilēšana
+  mt: tfassil ta' profili
+  nl: profilering
+  pl: profilowanie
+  pt: definição de perfis
+  ro: creare de profiluri
+  sk: profilovanie
+  sl: oblikovanje profilov
+  sv: profilering
+  see: automated decision
 
 privacy by design:
   bg: защита на данните на етапа на проектирането
   cs: záměrná ochrana osobních údajů
   da: databeskyttelse gennem design
-  de: Datenschutz durch Technikgestaltung, Privacy by Design, Datensparsamkeit, Datenminimierung
-  el: προστασία δεδομένων από τον σχεδιασμό, ελαχιστοποίηση δεδομένων
-  en: privacy by design, data minimisation, privacy by default
-  es: protección de datos desde el diseño, minimización de datos
-  et: lõimitud andmekaitse, minimaalsuse põhimõte
-  fi: sisäänrakennettu tietosuoja, tietojen minimointi
-  fr: protection des données dès la conception, minimisation des données
-  ga: cosaint sonraí trí dhearadh, íoslaghdú sonraí
-  hr: tehnička i integrirana zaštita podataka, smanjenje količine podataka
-  hu: beépített adatvédelem, adattakarékosság
-  it: protezione dei dati fin dalla progettazione, minimizzazione dei dati
-  lt: pritaikytoji duomenų apsauga, duomenų kiekio mažinimas
-  lv: integrēta datu aizsardzība, datu minimizēšana
-  mt: protezzjoni tad-data mid-disinn, minimizzazzjoni tad-data
-  nl: gegevensbescherming door ontwerp, privacy by design, dataminimalisatie
-  pl: ochrona danych w fazie projektowania, minimalizacja danych
-  pt: proteção de dados desde a conceção, minimização dos dados
-  ro: protecția datelor începând cu momentul conceperii, minimizarea datelor
-  sk: špecificky navrhnutá ochrana údajov, minimalizácia údajov
-  sl: vgrajeno varstvo podatkov, najmanjši obseg podatkov
-  sv: inbyggt dataskydd, uppgiftsminimering
-  see: data protection, privacy-enhancing technology
+  de: Datenschutz durch Technikgestaltung, Privacy by Design
+  el: προστασία δεδομένων από τον σχεδιασμό
+  en: privacy by design
+  es: protección de datos desde el diseño
+  et: lõimitud andmekaitse
+  fi: sisäänrakennettu tietosuoja
+  fr: protection des données dès la conception
+  ga: cosaint sonraí trí dhearadh
+  hr: tehnička i integrirana zaštita podataka
+  hu: beépített adatvédelem
+  it: protezione dei dati fin dalla progettazione
+  lt: pritaikytoji duomenų apsauga
+  lv: integrēta datu aizsardzība
+  mt: protezzjoni tad-data mid-disinn
+  nl: gegevensbescherming door ontwerp, privacy by design
+  pl: ochrona danych w fazie projektowania
+  pt: proteção de dados desde a conceção
+  ro: protecția datelor începând cu momentul conceperii
+  sk: špecificky navrhnutá ochrana údajov
+  sl: vgrajeno varstvo podatkov
+  sv: inbyggt dataskydd
+  see: data protection, privacy-enhancing technology, data minimisation
+
+data minimisation:
+  bg: свеждане на данните до минимум
+  cs: minimalizace údajů
+  da: dataminimering
+  de: Datensparsamkeit, Datenminimierung
+  el: ελαχιστοποίηση δεδομένων
+  en: data minimisation
+  es: minimización de datos
+  et: minimaalsuse põhimõte
+  fi: tietojen minimointi
+  fr: minimisation des données
+  ga: íoslaghdú sonraí
+  hr: smanjenje količine podataka
+  hu: adattakarékosság
+  it: minimizzazione dei dati
+  lt: duomenų kiekio mažinimas
+  lv: datu minimizēšana
+  mt: minimizzazzjoni tad-data
+  nl: dataminimalisatie
+  pl: minimalizacja danych
+  pt: minimização dos dados
+  ro: minimizarea datelor
+  sk: minimalizácia údajov
+  sl: najmanjši obseg podatkov
+  sv: uppgiftsminimering
+  see: privacy by design
 
 jurisdiction:
-  bg: приложимо право, юрисдикция, компетентен съд
-  cs: rozhodné právo, jurisdikce, soudní příslušnost
-  da: lovvalg, værneting, jurisdiktion
-  de: anwendbares Recht, Gerichtsstand, Rechtsraum
-  el: εφαρμοστέο δίκαιο, δικαιοδοσία
-  en: jurisdiction, applicable law, governing law
-  es: jurisdicción, ley aplicable, derecho aplicable
-  et: kohaldatav õigus, jurisdiktsioon, kohtualluvus
-  fi: sovellettava laki, lainkäyttövalta, oikeuspaikka, lainkäyttövallan, toimivalta
-  fr: droit applicable, loi applicable, compétence judiciaire
-  ga: dlínse, dlí is infheidhme
-  hr: mjerodavno pravo, nadležnost suda, jurisdikcija
-  hu: alkalmazandó jog, joghatóság, illetékesség
-  it: legge applicabile, foro competente, giurisdizione
-  lt: taikytina teisė, jurisdikcija
-  lv: piemērojamie tiesību akti, jurisdikcija
-  mt: liġi applikabbli, ġurisdizzjoni
-  nl: toepasselijk recht, rechtsbevoegdheid, bevoegde rechter
-  pl: prawo właściwe, jurysdykcja
-  pt: lei aplicável, jurisdição, foro competente
-  ro: legea aplicabilă, jurisdicție
-  sk: rozhodné právo, jurisdikcia, jurisdikcií
-  sl: veljavno pravo, sodna pristojnost, jurisdikcija
-  sv: tillämplig lag, jurisdiktion, domsrätt
-  see: contract, extraterritorial access
+  bg: юрисдикция, компетентен съд
+  cs: jurisdikce, soudní příslušnost
+  da: værneting, jurisdiktion
+  de: Gerichtsstand, Rechtsraum
+  el: δικαιοδοσία
+  en: jurisdiction
+  es: jurisdicción
+  et: jurisdiktsioon, kohtualluvus
+  fi: lainkäyttövalta, oikeuspaikka, lainkäyttövallan, toimivalta
+  fr: compétence judiciaire
+  ga: dlínse
+  hr: nadležnost suda, jurisdikcija
+  hu: joghatóság, illetékesség
+  it: foro competente, giurisdizione
+  lt: jurisdikcija
+  lv: jurisdikcija
+  mt: ġurisdizzjoni
+  nl: rechtsbevoegdheid, bevoegde rechter
+  pl: jurysdykcja
+  pt: jurisdição, foro competente
+  ro: jurisdicție
+  sk: jurisdikcia, jurisdikcií
+  sl: sodna pristojnost, jurisdikcija
+  sv: jurisdiktion, domsrätt
+  see: contract, extraterritorial access, applicable law
+
+applicable law:
+  bg: приложимо право
+  cs: rozhodné právo
+  da: lovvalg
+  de: anwendbares Recht
+  el: εφαρμοστέο δίκαιο
+  en: applicable law, governing law
+  es: ley aplicable, derecho aplicable
+  et: kohaldatav õigus
+  fi: sovellettava laki
+  fr: droit applicable, loi applicable
+  ga: dlí is infheidhme
+  hr: mjerodavno pravo
+  hu: alkalmazandó jog
+  it: legge applicabile
+  lt: taikytina teisė
+  lv: piemērojamie tiesību akti
+  mt: liġi applikabbli
+  nl: toepasselijk recht
+  pl: prawo właściwe
+  pt: lei aplicável
+  ro: legea aplicabilă
+  sk: rozhodné právo
+  sl: veljavno pravo
+  sv: tillämplig lag
+  see: jurisdiction
 
 lawful interception:
-  bg: законно прихващане, съхраняване на трафични данни, подслушване
-  cs: odposlech, uchovávání provozních údajů, odposlechu
-  da: aflytning, logningspligt
-  de: Telekommunikationsüberwachung, Vorratsdatenspeicherung, Abhören
+  bg: законно прихващане, подслушване
+  cs: odposlech, odposlechu
+  da: aflytning
+  de: Telekommunikationsüberwachung, Abhören
   el: νόμιμη συνακρόαση, παρακολούθηση επικοινωνιών, υποκλοπή
-  en: lawful interception, wiretapping, communications surveillance, mass surveillance
-  es: interceptación legal, escuchas telefónicas, vigilancia masiva
-  et: pealtkuulamine, sideandmete säilitamine, pealtkuulamise, sideandmete säilitamise
-  fi: telekuuntelu, televalvonta, massavalvonta
-  fr: interception légale, écoutes téléphoniques, surveillance de masse
+  en: lawful interception, wiretapping, communications surveillance
+  es: interceptación legal, escuchas telefónicas
+  et: pealtkuulamine, pealtkuulamise
+  fi: telekuuntelu, televalvonta
+  fr: interception légale, écoutes téléphoniques
   ga: idircheapadh dleathach, faireachas cumarsáide
   hr: zakonito presretanje, prisluškivanje
   hu: törvényes lehallgatás, lehallgatás
-  it: intercettazione legale, intercettazioni telefoniche, sorveglianza di massa
+  it: intercettazione legale, intercettazioni telefoniche
   lt: teisėtas perėmimas, pasiklausymas
   lv: likumīga pārtveršana, noklausīšanās
   mt: interċettazzjoni legali, sorveljanza tal-komunikazzjoni
-  nl: aftappen, telefoontap, massasurveillance
-  pl: podsłuch, kontrola operacyjna, inwigilacja
-  pt: interceção legal, escutas telefónicas, vigilância em massa
+  nl: aftappen, telefoontap
+  pl: podsłuch, kontrola operacyjna
+  pt: interceção legal, escutas telefónicas
   ro: interceptare legală, interceptarea comunicațiilor
   sk: odpočúvanie, zákonné odpočúvanie
   sl: zakonito prestrezanje, prisluškovanje
-  sv: hemlig avlyssning, avlyssning, massövervakning
-  see: privacy, criminal investigation
+  sv: hemlig avlyssning, avlyssning
+  see: privacy, criminal investigation, mass surveillance, telecommunications data retention
+
+mass surveillance:
+  bg: масово наблюдение
+  cs: hromadné sledování
+  da: masseovervågning
+  de: Massenüberwachung
+  el: μαζική παρακολούθηση
+  en: mass surveillance
+  es: vigilancia masiva
+  et: massjälgimine
+  fi: massavalvonta
+  fr: surveillance de masse
+  ga: ollfhaireachas
+  hr: masovni nadzor
+  hu: tömeges megfigyelés
+  it: sorveglianza di massa
+  lt: masinis sekimas
+  lv: masveida novērošana
+  mt: sorveljanza tal-massa
+  nl: massasurveillance
+  pl: inwigilacja
+  pt: vigilância em massa
+  ro: supraveghere în masă
+  sk: hromadné sledovanie
+  sl: množični nadzor
+  sv: massövervakning
+  see: lawful interception
+
+telecommunications data retention:
+  bg: съхраняване на трафични данни
+  cs: uchovávání provozních údajů
+  da: logningspligt
+  de: Vorratsdatenspeicherung
+  el: διατήρηση δεδομένων επικοινωνιών
+  en: telecommunications data retention
+  es: conservación de datos de tráfico
+  et: sideandmete säilitamine
+  fi: teletunnistetietojen säilyttäminen
+  fr: conservation des données de connexion
+  ga: coinneáil sonraí cumarsáide
+  hr: zadržavanje prometnih podataka
+  hu: hírközlési adatmegőrzés
+  it: conservazione dei dati di traffico
+  lt: ryšių duomenų saugojimas
+  lv: saglabājamie dati
+  mt: żamma tad-data tat-traffiku
+  nl: bewaarplicht telecomgegevens
+  pl: retencja danych telekomunikacyjnych
+  pt: conservação de metadados
+  ro: păstrarea datelor de trafic
+  sk: uchovávanie prevádzkových údajov
+  sl: hramba prometnih podatkov
+  sv: lagring av trafikuppgifter
+  see: lawful interception
 
 legal tech:
-  bg: правни технологии, електронно правосъдие
-  cs: legal tech, elektronická justice, eJustice
-  da: legal tech, digital retsforvaltning
-  de: Legal Tech, elektronischer Rechtsverkehr, E-Justiz
-  el: νομική τεχνολογία, ηλεκτρονική δικαιοσύνη
-  en: legal tech, e-justice, legal software
-  es: tecnología jurídica, justicia digital, software jurídico
-  et: õigustehnoloogia, e-toimik, e-õigusemõistmine, e-õigusemõistmise
-  fi: oikeusteknologia, sähköinen oikeudenhoito
-  fr: legaltech, justice numérique, logiciel juridique
-  ga: teicneolaíocht dlí, ríomhcheartas, ríomhcheartais
-  hr: pravna tehnologija, e-pravosuđe
-  hu: jogi technológia, e-igazságszolgáltatás
-  it: tecnologia legale, giustizia digitale, processo telematico
-  lt: teisės technologijos, e. teisingumas
-  lv: juridiskās tehnoloģijas, e-tiesiskums
-  mt: teknoloġija legali, ġustizzja elettronika
-  nl: legaltech, e-justitie, juridische software
-  pl: legaltech, e-sąd, oprogramowanie prawnicze
-  pt: tecnologia jurídica, justiça eletrónica
-  ro: tehnologie juridică, justiție electronică
-  sk: legaltech, elektronická justícia, právny softvér
-  sl: pravna tehnologija, e-pravosodje
-  sv: juridisk teknik, e-juridik, legal tech
-  see: legal information, court
+  bg: правни технологии
+  cs: legal tech
+  da: legal tech
+  de: Legal Tech
+  el: νομική τεχνολογία
+  en: legal tech, legal software
+  es: tecnología jurídica, software jurídico
+  et: õigustehnoloogia
+  fi: oikeusteknologia
+  fr: legaltech, logiciel juridique
+  ga: teicneolaíocht dlí
+  hr: pravna tehnologija
+  hu: jogi technológia
+  it: tecnologia legale
+  lt: teisės technologijos
+  lv: juridiskās tehnoloģijas
+  mt: teknoloġija legali
+  nl: legaltech, juridische software
+  pl: legaltech, oprogramowanie prawnicze
+  pt: tecnologia jurídica
+  ro: tehnologie juridică
+  sk: legaltech, právny softvér
+  sl: pravna tehnologija
+  sv: juridisk teknik, legal tech
+  see: legal information, court, e-justice
+
+e-justice:
+  bg: електронно правосъдие
+  cs: elektronická justice, eJustice
+  da: digital retsforvaltning
+  de: elektronischer Rechtsverkehr, E-Justiz
+  el: ηλεκτρονική δικαιοσύνη
+  en: e-justice
+  es: justicia digital
+  et: e-õigusemõistmine, e-õigusemõistmise
+  fi: sähköinen oikeudenhoito
+  fr: justice numérique
+  ga: ríomhcheartas, ríomhcheartais
+  hr: e-pravosuđe
+  hu: e-igazságszolgáltatás
+  it: giustizia digitale, processo telematico
+  lt: e. teisingumas
+  lv: e-tiesiskums
+  mt: ġustizzja elettronika
+  nl: e-justitie
+  pl: e-sąd
+  pt: justiça eletrónica
+  ro: justiție electronică
+  sk: elektronická justícia
+  sl: e-pravosodje
+  sv: e-juridik
+  see: legal tech
 
 model contract:
-  bg: примерен договор, типов договор, правни образци, образец на договор, образци на договори, бланка договор
-  cs: vzorová smlouva, vzor smlouvy, vzory smluv, vzor dokumentu
+  bg: примерен договор, типов договор, образец на договор, образци на договори, бланка договор
+  cs: vzorová smlouva, vzor smlouvy, vzory smluv
   da: standardkontrakt, kontraktskabelon, skabelon til kontrakt, standardaftale
-  de: Mustervertrag, Vertragsvorlage, Musterformular, Vertragsmuster, Musterbrief
+  de: Mustervertrag, Vertragsvorlage, Vertragsmuster
   el: υπόδειγμα σύμβασης, πρότυπη σύμβαση
   en: model contract, contract template, standard clauses, sample contract
   es: modelo de contrato, contrato tipo, plantilla de contrato
   et: näidisleping, tüüpleping, lepingu põhi
   fi: mallisopimus, sopimuspohja, valmis sopimus, mallisopimuksen
-  fr: contrat type, modèle de contrat, clauses types, modèle de bail
+  fr: contrat type, modèle de contrat, clauses types
   ga: conradh samhlach, teimpléad conartha
   hr: ogledni ugovor, predložak ugovora, primjer ugovora, obrazac ugovora
-  hu: szerződésminta, mintaszerződés, szerződés sablon, iratminta
+  hu: szerződésminta, mintaszerződés, szerződés sablon
   it: modello di contratto, contratto tipo, fac simile contratto, bozza di contratto
   lt: pavyzdinė sutartis, sutarties šablonas
   lv: parauglīgums, līguma paraugs
   mt: mudell ta' kuntratt
-  nl: modelcontract, voorbeeldcontract, modelovereenkomst, voorbeeldbrief, contractsjabloon, modelbrief, voorbeeldbrieven
-  pl: wzór umowy, umowa wzorcowa, wzór pisma, wzory dokumentów
+  nl: modelcontract, voorbeeldcontract, modelovereenkomst, contractsjabloon
+  pl: wzór umowy, umowa wzorcowa
   pt: contrato-tipo, minuta de contrato, modelo de contrato, ?minutas
   ro: model de contract, contract-cadru model, modele de contracte, contract tip
-  sk: vzorová zmluva, vzor zmluvy, vzor dokumentu
-  sl: vzorčna pogodba, vzorec pogodbe, vzorec dokumenta, vzorci pogodb
+  sk: vzorová zmluva, vzor zmluvy
+  sl: vzorčna pogodba, vzorec pogodbe, vzorci pogodb
   sv: avtalsmall, standardavtal, mallar för avtal, kontraktsmall
   see: contract
 
 international law:
-  bg: международно право, международен договор, ООН, международни договори
-  cs: mezinárodní právo, mezinárodní smlouva, OSN
-  da: folkeret, international traktat
-  de: Völkerrecht, internationales Recht, Staatsvertrag, Abkommen
-  el: διεθνές δίκαιο, διεθνής συνθήκη, διεθνείς συμβάσεις
-  en: international law, treaty, international agreement, ?convention, United Nations
-  es: derecho internacional, tratado internacional, ?tratados, ONU, ?tratado
-  et: rahvusvaheline õigus, välisleping
-  fi: kansainvälinen oikeus, valtiosopimus, valtiosopimuksen
-  fr: droit international, ?traité, convention internationale, ONU, ?traités
-  ga: dlí idirnáisiúnta, conradh idirnáisiúnta
-  hr: međunarodno pravo, međunarodni ugovor
-  hu: nemzetközi jog, nemzetközi szerződés
-  it: diritto internazionale, trattato internazionale, ?trattati, ONU
-  lt: tarptautinė teisė, tarptautinė sutartis
-  lv: starptautiskās tiesības, starptautisks līgums
-  mt: liġi internazzjonali, trattat
-  nl: internationaal recht, verdrag, volkenrecht
-  pl: prawo międzynarodowe, umowa międzynarodowa, traktat, ONZ
-  pt: direito internacional, tratado internacional, ?tratados, ONU, Nações Unidas
-  ro: drept internațional, tratat internațional, ?tratate, ONU
-  sk: medzinárodné právo, medzinárodná zmluva, OSN, zmluvy medzi štátmi
-  sl: mednarodno pravo, mednarodna pogodba, OZN
-  sv: folkrätt, internationell rätt, fördrag
-  see: foreign affairs, law
+  bg: международно право
+  cs: mezinárodní právo
+  da: folkeret
+  de: Völkerrecht, internationales Recht
+  el: διεθνές δίκαιο
+  en: international law
+  es: derecho internacional
+  et: rahvusvaheline õigus
+  fi: kansainvälinen oikeus
+  fr: droit international
+  ga: dlí idirnáisiúnta
+  hr: međunarodno pravo
+  hu: nemzetközi jog
+  it: diritto internazionale
+  lt: tarptautinė teisė
+  lv: starptautiskās tiesības
+  mt: liġi internazzjonali
+  nl: internationaal recht, volkenrecht
+  pl: prawo międzynarodowe
+  pt: direito internacional
+  ro: drept internațional
+  sk: medzinárodné právo
+  sl: mednarodno pravo
+  sv: folkrätt, internationell rätt
+  see: foreign affairs, law, United Nations, international treaty
+
+international treaty:
+  bg: международен договор, международни договори
+  cs: mezinárodní smlouva
+  da: international traktat
+  de: Staatsvertrag, Abkommen
+  el: διεθνής συνθήκη, διεθνείς συμβάσεις
+  en: treaty, international agreement, ?convention
+  es: tratado internacional, ?tratados, ?tratado
+  et: välisleping
+  fi: valtiosopimus, valtiosopimuksen
+  fr: ?traité, convention internationale, ?traités
+  ga: conradh idirnáisiúnta
+  hr: međunarodni ugovor
+  hu: nemzetközi szerződés
+  it: trattato internazionale, ?trattati
+  lt: tarptautinė sutartis
+  lv: starptautisks līgums
+  mt: trattat
+  nl: verdrag
+  pl: umowa międzynarodowa, traktat
+  pt: tratado internacional, ?tratados
+  ro: tratat internațional, ?tratate
+  sk: medzinárodná zmluva, zmluvy medzi štátmi
+  sl: mednarodna pogodba
+  sv: fördrag
+  see: international law
 
 judicial cooperation:
-  bg: съдебно сътрудничество, европейска заповед за арест, екстрадиция
-  cs: justiční spolupráce, evropský zatykač, vydání osob, extradice
-  da: retligt samarbejde, europæisk arrestordre, udlevering
-  de: justizielle Zusammenarbeit, europäischer Haftbefehl, ?Auslieferung
-  el: δικαστική συνεργασία, ευρωπαϊκό ένταλμα σύλληψης, έκδοση υπόπτων
-  en: judicial cooperation, European arrest warrant, extradition
-  es: cooperación judicial, orden europea de detención, extradición
-  et: õigusalane koostöö, Euroopa vahistamismäärus, väljaandmine, väljaandmise
-  fi: oikeudellinen yhteistyö, eurooppalainen pidätysmääräys, luovuttaminen rikoksesta
-  fr: coopération judiciaire, mandat d'arrêt européen, extradition
-  ga: comhar breithiúnach, barántas gabhála Eorpach, eiseachadadh
-  hr: pravosudna suradnja, europski uhidbeni nalog, izručenje
-  hu: igazságügyi együttműködés, európai elfogatóparancs, kiadatás
-  it: cooperazione giudiziaria, mandato d'arresto europeo, estradizione
-  lt: teisminis bendradarbiavimas, Europos arešto orderis, ekstradicija
-  lv: tiesu iestāžu sadarbība, Eiropas apcietināšanas orderis, izdošana
-  mt: kooperazzjoni ġudizzjarja, mandat ta' arrest Ewropew, estradizzjoni
-  nl: justitiële samenwerking, Europees aanhoudingsbevel, uitlevering
-  pl: współpraca sądowa, europejski nakaz aresztowania, ekstradycja
-  pt: cooperação judiciária, mandado de detenção europeu, extradição
-  ro: cooperare judiciară, mandat european de arestare, extrădare
-  sk: justičná spolupráca, európsky zatýkací rozkaz, vydávanie osôb
-  sl: pravosodno sodelovanje, evropski nalog za prijetje, izročitev, izročitve
-  sv: rättsligt samarbete, europeisk arresteringsorder, utlämning för brott
-  see: criminal investigation, court
+  bg: съдебно сътрудничество
+  cs: justiční spolupráce
+  da: retligt samarbejde
+  de: justizielle Zusammenarbeit
+  el: δικαστική συνεργασία
+  en: judicial cooperation
+  es: cooperación judicial
+  et: õigusalane koostöö
+  fi: oikeudellinen yhteistyö
+  fr: coopération judiciaire
+  ga: comhar breithiúnach
+  hr: pravosudna suradnja
+  hu: igazságügyi együttműködés
+  it: cooperazione giudiziaria
+  lt: teisminis bendradarbiavimas
+  lv: tiesu iestāžu sadarbība
+  mt: kooperazzjoni ġudizzjarja
+  nl: justitiële samenwerking
+  pl: współpraca sądowa
+  pt: cooperação judiciária
+  ro: cooperare judiciară
+  sk: justičná spolupráca
+  sl: pravosodno sodelovanje
+  sv: rättsligt samarbete
+  see: criminal investigation, court, European arrest warrant, extradition of suspects
+
+European arrest warrant:
+  bg: европейска заповед за арест
+  cs: evropský zatykač
+  da: europæisk arrestordre
+  de: europäischer Haftbefehl
+  el: ευρωπαϊκό ένταλμα σύλληψης
+  en: European arrest warrant
+  es: orden europea de detención
+  et: Euroopa vahistamismäärus
+  fi: eurooppalainen pidätysmääräys
+  fr: mandat d'arrêt européen
+  ga: barántas gabhála Eorpach
+  hr: europski uhidbeni nalog
+  hu: európai elfogatóparancs
+  it: mandato d'arresto europeo
+  lt: Europos arešto orderis
+  lv: Eiropas apcietināšanas orderis
+  mt: mandat ta' arrest Ewropew
+  nl: Europees aanhoudingsbevel
+  pl: europejski nakaz aresztowania
+  pt: mandado de detenção europeu
+  ro: mandat european de arestare
+  sk: európsky zatýkací rozkaz
+  sl: evropski nalog za prijetje
+  sv: europeisk arresteringsorder
+  see: judicial cooperation
+
+extradition of suspects:
+  bg: екстрадиция
+  cs: vydání osob, extradice
+  da: udlevering
+  de: ?Auslieferung
+  el: έκδοση υπόπτων
+  en: extradition
+  es: extradición
+  et: väljaandmine, väljaandmise
+  fi: luovuttaminen rikoksesta
+  fr: extradition
+  ga: eiseachadadh
+  hr: izručenje
+  hu: kiadatás
+  it: estradizione
+  lt: ekstradicija
+  lv: izdošana
+  mt: estradizzjoni
+  nl: uitlevering
+  pl: ekstradycja
+  pt: extradição
+  ro: extrădare
+  sk: vydávanie osôb
+  sl: izročitev, izročitve
+  sv: utlämning för brott
+  see: judicial cooperation
 
 environmental law:
   bg: екологично право, екологично законодателство
@@ -2489,12 +4487,12 @@ building regulations:
   cs: stavební zákon, stavební předpisy
   da: bygningsreglement, byggelov, BR18, byggeregler
   de: Baurecht, Bauordnung, Bauvorschriften
-  el: οικοδομικός κανονισμός, πολεοδομική νομοθεσία, ΝΟΚ, αυθαίρετα
+  el: οικοδομικός κανονισμός, ΝΟΚ
   en: building regulations, building code, construction law
   es: normativa de edificación, código técnico de la edificación
   et: ehitusseadustik, ehitusnormid
   fi: rakentamismääräykset, rakentamislaki, rakennusmääräykset, rakennusjärjestys, rakentamislain, rakennusjärjestyksen
-  fr: règles de construction, code de la construction, droit de l'urbanisme
+  fr: règles de construction, code de la construction
   ga: rialacháin tógála, cód tógála
   hr: građevinski propisi, zakon o gradnji
   hu: építésügyi előírások, építési jog
@@ -2512,8 +4510,8 @@ building regulations:
   see: building permit, construction
 
 road traffic law:
-  bg: закон за движението по пътищата, правила за движение, ЗДвП, контролни точки, правилник за движение
-  cs: pravidla silničního provozu, zákon o silničním provozu, dopravní předpisy, bodový systém
+  bg: закон за движението по пътищата, правила за движение, ЗДвП, правилник за движение
+  cs: pravidla silničního provozu, zákon o silničním provozu, dopravní předpisy
   da: færdselsloven, færdselsregler, færdselsregel, trafikregler
   de: Straßenverkehrsordnung, StVO, Verkehrsrecht, Verkehrsregeln, Verkehrsregel
   el: κώδικας οδικής κυκλοφορίας, ΚΟΚ
@@ -2523,47 +4521,74 @@ road traffic law:
   fi: tieliikennelaki, liikennesäännöt, tieliikennelain
   fr: code de la route, règles de circulation
   ga: rialacha an bhóthair, dlí tráchta
-  hr: zakon o sigurnosti prometa, prometna pravila, prometni propisi, negativni bodovi
+  hr: zakon o sigurnosti prometa, prometna pravila, prometni propisi
   hu: közlekedési szabályok, KRESZ
   it: codice della strada, norme di circolazione, regole della strada, codice stradale
   lt: kelių eismo taisyklės, KET
   lv: ceļu satiksmes noteikumi, CSN
   mt: kodiċi tat-traffiku, regoli tat-traffiku
   nl: verkeersregels, wegenverkeerswet, verkeersreglement
-  pl: kodeks drogowy, prawo o ruchu drogowym, przepisy ruchu drogowego, przepisy drogowe, punkty karne
+  pl: kodeks drogowy, prawo o ruchu drogowym, przepisy ruchu drogowego, przepisy drogowe
   pt: código da estrada, regras de trânsito, código de trânsito
   ro: codul rutier, reguli de circulație, legea circulației
   sk: pravidlá cestnej premávky, zákon o cestnej premávke, dopravné predpisy
-  sl: cestnoprometni predpisi, zakon o pravilih cestnega prometa, CPP, prometni predpisi, kazenske točke
-  sv: trafikregler, trafikförordningen, trafikregel, väjningsplikt
+  sl: cestnoprometni predpisi, zakon o pravilih cestnega prometa, CPP, prometni predpisi
+  sv: trafikregler, trafikförordningen, trafikregel
   see: traffic offence, road safety, driving licence
 
 patient rights:
-  bg: права на пациента, информирано съгласие
-  cs: práva pacientů, informovaný souhlas
-  da: patientrettigheder, patientklage
-  de: Patientenrechte, Patientenverfügung, Behandlungsfehler
-  el: δικαιώματα ασθενών, ενημερωμένη συγκατάθεση
-  en: patient rights, informed consent, medical malpractice, living will
-  es: derechos del paciente, consentimiento informado, voluntades anticipadas, testamento vital
-  et: patsiendi õigused, patsiendi nõusolek
-  fi: potilaan oikeudet, potilasasiavastaava, hoitotahto, hoitotahdon
-  fr: droits des patients, consentement éclairé, directives anticipées, secret médical
-  ga: cearta othar, toiliú feasach
-  hr: prava pacijenata, informirani pristanak
-  hu: betegjogok, tájékoztatáson alapuló beleegyezés
-  it: diritti del paziente, consenso informato, testamento biologico, biotestamento, ?DAT
+  bg: права на пациента
+  cs: práva pacientů
+  da: patientrettigheder
+  de: Patientenrechte
+  el: δικαιώματα ασθενών
+  en: patient rights
+  es: derechos del paciente
+  et: patsiendi õigused
+  fi: potilaan oikeudet
+  fr: droits des patients
+  ga: cearta othar
+  hr: prava pacijenata
+  hu: betegjogok
+  it: diritti del paziente
   lt: paciento teisės, pacientų teisės
   lv: pacienta tiesības, pacientu tiesības
-  mt: drittijiet tal-pazjent, kunsens infurmat
-  nl: patiëntenrechten, geïnformeerde toestemming, wilsverklaring
-  pl: prawa pacjenta, świadoma zgoda
-  pt: direitos dos doentes, consentimento informado, testamento vital, direitos dos utentes, direitos dos pacientes
-  ro: drepturile pacientului, consimțământ informat
-  sk: práva pacienta, informovaný súhlas
+  mt: drittijiet tal-pazjent
+  nl: patiëntenrechten
+  pl: prawa pacjenta
+  pt: direitos dos doentes, direitos dos utentes, direitos dos pacientes
+  ro: drepturile pacientului
+  sk: práva pacienta
   sl: pacientove pravice, pravice pacientov
-  sv: patienträttigheter, patientlagen, informerat samtycke
-  see: patient, consumer protection
+  sv: patienträttigheter, patientlagen
+  see: patient, consumer protection, living will, informed consent
+
+informed consent:
+  bg: информирано съгласие
+  cs: informovaný souhlas
+  da: informeret samtykke
+  de: informierte Einwilligung
+  el: ενημερωμένη συγκατάθεση
+  en: informed consent
+  es: consentimiento informado
+  et: patsiendi nõusolek
+  fi: tietoon perustuva suostumus
+  fr: consentement éclairé
+  ga: toiliú feasach
+  hr: informirani pristanak
+  hu: tájékoztatáson alapuló beleegyezés
+  it: consenso informato
+  lt: informuoto asmens sutikimas
+  lv: informētā piekrišana
+  mt: kunsens infurmat
+  nl: geïnformeerde toestemming
+  pl: świadoma zgoda
+  pt: consentimento informado
+  ro: consimțământ informat
+  sk: informovaný súhlas
+  sl: privolitev po pojasnilu
+  sv: informerat samtycke
+  see: patient rights
 
 right to repair:
   bg: право на ремонт
@@ -2571,115 +4596,250 @@ right to repair:
   da: ret til reparation
   de: Recht auf Reparatur
   el: δικαίωμα επισκευής
-  en: right to repair, repairability
-  es: derecho a reparar, reparabilidad
-  et: õigus parandamisele, parandatavus
-  fi: oikeus korjaukseen, korjattavuus, korjattavuuden
-  fr: droit à la réparation, indice de réparabilité
+  en: right to repair
+  es: derecho a reparar
+  et: õigus parandamisele
+  fi: oikeus korjaukseen
+  fr: droit à la réparation
   ga: ceart chun deisiúcháin
   hr: pravo na popravak
-  hu: javításhoz való jog, javíthatóság
-  it: diritto alla riparazione, riparabilità
-  lt: teisė į taisymą, pataisomumas
-  lv: tiesības uz remontu, remontējamība
+  hu: javításhoz való jog
+  it: diritto alla riparazione
+  lt: teisė į taisymą
+  lv: tiesības uz remontu
   mt: dritt għat-tiswija
-  nl: recht op reparatie, repareerbaarheid
+  nl: recht op reparatie
   pl: prawo do naprawy
-  pt: direito à reparação, reparabilidade
+  pt: direito à reparação
   ro: dreptul la reparare
   sk: právo na opravu
   sl: pravica do popravila
-  sv: rätt till reparation, reparerbarhet
-  see: repair, consumer protection, circular economy
+  sv: rätt till reparation
+  see: repair, consumer protection, circular economy, repairability
+
+repairability:
+  bg: ремонтопригодност
+  cs: opravitelnost
+  da: reparerbarhed
+  de: Reparierbarkeit
+  el: επισκευασιμότητα
+  en: repairability
+  es: reparabilidad
+  et: parandatavus
+  fi: korjattavuus, korjattavuuden
+  fr: indice de réparabilité
+  ga: indeisitheacht
+  hr: popravljivost
+  hu: javíthatóság
+  it: riparabilità
+  lt: pataisomumas
+  lv: remontējamība
+  mt: riparabbiltà
+  nl: repareerbaarheid
+  pl: naprawialność
+  pt: reparabilidade
+  ro: reparabilitate
+  sk: opraviteľnosť
+  sl: popravljivost
+  sv: reparerbarhet
+  see: right to repair
 
 database right:
-  bg: право върху база данни, извличане на текст и данни
-  cs: právo pořizovatele databáze, vytěžování textů a dat
-  da: databaseret, tekst- og datamining
-  de: Datenbankrecht, Datenbankherstellerrecht, Text- und Data-Mining
-  el: δικαίωμα βάσης δεδομένων, εξόρυξη κειμένων και δεδομένων
-  en: database right, sui generis right, text and data mining exception
-  es: derecho sui géneris, derecho sobre bases de datos, minería de textos y datos
-  et: andmebaasi tegija õigused, teksti- ja andmekaeve
-  fi: tietokantasuoja, tekstin- ja tiedonlouhinta
-  fr: droit des bases de données, droit sui generis, fouille de textes et de données
-  ga: ceart bunachar sonraí, mianadóireacht téacs agus sonraí
-  hr: pravo proizvođača baze podataka, rudarenje teksta i podataka
-  hu: adatbázisjog, szöveg- és adatbányászat
-  it: diritto sulle banche dati, estrazione di testo e di dati
-  lt: duomenų bazių teisės, teksto ir duomenų gavyba
-  lv: datubāzes tiesības, tekstizrace un datizrace
-  mt: dritt tad-databases, estrazzjoni ta' test u data
-  nl: databankrecht, databankenrecht, tekst- en datamining
-  pl: prawo do baz danych, eksploracja tekstów i danych
-  pt: direito sobre bases de dados, prospeção de textos e dados
-  ro: dreptul asupra bazelor de date, extragere de text și date
-  sk: právo výrobcu databázy, vyťažovanie textov a dát
-  sl: pravica izdelovalca podatkovne baze, besedilno in podatkovno rudarjenje
-  sv: databasskydd, katalogskydd, text- och datautvinning
-  see: copyright, data mining
+  bg: право върху база данни
+  cs: právo pořizovatele databáze
+  da: databaseret
+  de: Datenbankrecht, Datenbankherstellerrecht
+  el: δικαίωμα βάσης δεδομένων
+  en: database right, sui generis right
+  es: derecho sui géneris, derecho sobre bases de datos
+  et: andmebaasi tegija õigused
+  fi: tietokantasuoja
+  fr: droit des bases de données, droit sui generis
+  ga: ceart bunachar sonraí
+  hr: pravo proizvođača baze podataka
+  hu: adatbázisjog
+  it: diritto sulle banche dati
+  lt: duomenų bazių teisės
+  lv: datubāzes tiesības
+  mt: dritt tad-databases
+  nl: databankrecht, databankenrecht
+  pl: prawo do baz danych
+  pt: direito sobre bases de dados
+  ro: dreptul asupra bazelor de date
+  sk: právo výrobcu databázy
+  sl: pravica izdelovalca podatkovne baze
+  sv: databasskydd, katalogskydd
+  see: copyright, data mining, text and data mining
+
+text and data mining:
+  bg: извличане на текст и данни
+  cs: vytěžování textů a dat
+  da: tekst- og datamining
+  de: Text- und Data-Mining
+  el: εξόρυξη κειμένων και δεδομένων
+  en: text and data mining
+  es: minería de textos y datos
+  et: teksti- ja andmekaeve
+  fi: tekstin- ja tiedonlouhinta
+  fr: fouille de textes et de données
+  ga: mianadóireacht téacs agus sonraí
+  hr: rudarenje teksta i podataka
+  hu: szöveg- és adatbányászat
+  it: estrazione di testo e di dati
+  lt: teksto ir duomenų gavyba
+  lv: tekstizrace un datizrace
+  mt: estrazzjoni ta' test u data
+  nl: tekst- en datamining
+  pl: eksploracja tekstów i danych
+  pt: prospeção de textos e dados
+  ro: extragere de text și date
+  sk: vyťažovanie textov a dát
+  sl: besedilno in podatkovno rudarjenje
+  sv: text- och datautvinning
+  see: data mining, database right, copyright
 
 image rights:
-  bg: право на образ, защита на личността, клевета
-  cs: právo na podobu, ochrana osobnosti
-  da: ret til eget billede, personlighedsret
-  de: Recht am eigenen Bild, Persönlichkeitsrecht, Bildrechte
-  el: δικαίωμα στην εικόνα, δικαίωμα προσωπικότητας, συκοφαντική δυσφήμιση
-  en: image rights, personality rights, defamation
-  es: derecho a la propia imagen, derecho al honor, difamación
-  et: õigus oma kujutisele, laim
-  fi: oikeus omaan kuvaan, kunnianloukkaus, kunnianloukkauksen
-  fr: droit à l'image, diffamation
-  ga: cearta íomhá, clúmhilleadh
-  hr: pravo na vlastitu sliku, kleveta
-  hu: képmáshoz való jog, személyiségi jog, rágalmazás
-  it: diritto all'immagine, diffamazione
-  lt: teisė į atvaizdą, šmeižtas
-  lv: tiesības uz savu attēlu, neslavas celšana
-  mt: dritt għall-immaġni, malafama
-  nl: portretrecht, beeldrechten, smaad
-  pl: prawo do wizerunku, ochrona dóbr osobistych, zniesławienie
-  pt: direito à imagem, difamação
-  ro: dreptul la imagine, defăimare
-  sk: právo na podobu, ochrana osobnosti, ohováranie
-  sl: pravica do lastne podobe, obrekovanje
-  sv: rätten till egen bild, förtal
-  see: copyright, privacy
+  bg: право на образ
+  cs: právo na podobu
+  da: ret til eget billede
+  de: Recht am eigenen Bild, Bildrechte
+  el: δικαίωμα στην εικόνα
+  en: image rights
+  es: derecho a la propia imagen
+  et: õigus oma kujutisele
+  fi: oikeus omaan kuvaan
+  fr: droit à l'image
+  ga: cearta íomhá
+  hr: pravo na vlastitu sliku
+  hu: képmáshoz való jog
+  it: diritto all'immagine
+  lt: teisė į atvaizdą
+  lv: tiesības uz savu attēlu
+  mt: dritt għall-immaġni
+  nl: portretrecht, beeldrechten
+  pl: prawo do wizerunku
+  pt: direito à imagem
+  ro: dreptul la imagine
+  sk: právo na podobu
+  sl: pravica do lastne podobe
+  sv: rätten till egen bild
+  see: copyright, privacy, libel, personality rights
+
+libel:
+  bg: клевета
+  cs: pomluva
+  da: injurier
+  de: Verleumdung
+  el: συκοφαντική δυσφήμιση
+  en: defamation, libel
+  es: difamación
+  et: laim
+  fi: kunnianloukkaus, kunnianloukkauksen
+  fr: diffamation
+  ga: clúmhilleadh
+  hr: kleveta
+  hu: rágalmazás
+  it: diffamazione
+  lt: šmeižtas
+  lv: neslavas celšana
+  mt: malafama
+  nl: smaad
+  pl: zniesławienie
+  pt: difamação
+  ro: defăimare
+  sk: ohováranie
+  sl: obrekovanje
+  sv: förtal
+  see: image rights
+
+personality rights:
+  bg: защита на личността
+  cs: ochrana osobnosti
+  da: personlighedsret
+  de: Persönlichkeitsrecht
+  el: δικαίωμα προσωπικότητας
+  en: personality rights
+  es: derechos de la personalidad
+  et: isiklikud õigused
+  fi: persoonallisuusoikeudet
+  fr: droits de la personnalité
+  ga: cearta pearsantachta
+  hr: prava osobnosti
+  hu: személyiségi jog
+  it: diritti della personalità
+  lt: asmeninės neturtinės teisės
+  lv: personības tiesības
+  mt: drittijiet tal-personalità
+  nl: persoonlijkheidsrechten
+  pl: ochrona dóbr osobistych
+  pt: direitos de personalidade
+  ro: drepturile personalității
+  sk: ochrana osobnosti
+  sl: osebnostne pravice
+  sv: personlighetsskydd
+  see: image rights
 
 legal notice:
-  bg: правна информация за сайта, отказ от отговорност
-  cs: tiráž, právní upozornění, vyloučení odpovědnosti, impressum
-  da: ansvarsfraskrivelse, juridisk meddelelse
-  de: Impressum, Haftungsausschluss, rechtlicher Hinweis
-  el: νομική ανακοίνωση, αποποίηση ευθύνης
-  en: legal notice, disclaimer, ?imprint
-  es: aviso legal, exención de responsabilidad
-  et: õigusteade, vastutusest loobumine, õigusteated
-  fi: vastuuvapauslauseke, oikeudellinen huomautus
-  fr: mentions légales, clause de non-responsabilité, mentions obligatoires
-  ga: fógra dlí, séanadh
-  hr: pravna napomena, odricanje od odgovornosti, impresum, impressum
-  hu: jogi nyilatkozat, impresszum, felelősségkizárás, impresszumok
-  it: note legali, avviso legale, esclusione di responsabilità
-  lt: teisinis pranešimas, atsakomybės apribojimas
-  lv: juridisks paziņojums, atruna
-  mt: avviż legali, ċaħda ta' responsabbiltà
-  nl: juridische kennisgeving, disclaimer, colofon
-  pl: nota prawna, zastrzeżenia prawne, wyłączenie odpowiedzialności, impressum
-  pt: aviso legal, declaração de exoneração de responsabilidade
-  ro: aviz juridic, declinarea responsabilității
-  sk: právne upozornenie, tiráž, vylúčenie zodpovednosti, impressum
-  sl: pravno obvestilo, izjava o omejitvi odgovornosti, kolofon, impressum
-  sv: rättsligt meddelande, ansvarsfriskrivning
-  see: liability, terms of use
+  bg: правна информация за сайта
+  cs: tiráž, právní upozornění, impressum
+  da: juridisk meddelelse
+  de: Impressum, rechtlicher Hinweis
+  el: νομική ανακοίνωση
+  en: legal notice, ?imprint
+  es: aviso legal
+  et: õigusteade, õigusteated
+  fi: oikeudellinen huomautus
+  fr: mentions légales, mentions obligatoires
+  ga: fógra dlí
+  hr: pravna napomena, impresum, impressum
+  hu: jogi nyilatkozat, impresszum, impresszumok
+  it: note legali, avviso legale
+  lt: teisinis pranešimas
+  lv: juridisks paziņojums
+  mt: avviż legali
+  nl: juridische kennisgeving, colofon
+  pl: nota prawna, zastrzeżenia prawne, impressum
+  pt: aviso legal
+  ro: aviz juridic
+  sk: právne upozornenie, tiráž, impressum
+  sl: pravno obvestilo, kolofon, impressum
+  sv: rättsligt meddelande
+  see: liability, terms of use, disclaimer
+
+disclaimer:
+  bg: отказ от отговорност
+  cs: vyloučení odpovědnosti
+  da: ansvarsfraskrivelse
+  de: Haftungsausschluss
+  el: αποποίηση ευθύνης
+  en: disclaimer
+  es: exención de responsabilidad
+  et: vastutusest loobumine
+  fi: vastuuvapauslauseke
+  fr: clause de non-responsabilité
+  ga: séanadh
+  hr: odricanje od odgovornosti
+  hu: felelősségkizárás
+  it: esclusione di responsabilità
+  lt: atsakomybės apribojimas
+  lv: atruna
+  mt: ċaħda ta' responsabbiltà
+  nl: disclaimer
+  pl: wyłączenie odpowiedzialności
+  pt: declaração de exoneração de responsabilidade
+  ro: declinarea responsabilității
+  sk: vylúčenie zodpovednosti
+  sl: izjava o omejitvi odgovornosti
+  sv: ansvarsfriskrivning
+  see: legal notice
 
 regulatory sandbox:
   bg: регулаторен пясъчник, регулаторна лаборатория
   cs: regulační sandbox, regulační pískoviště
   da: regulatorisk sandkasse
-  de: Reallabor, regulatorische Sandbox, Experimentierklausel
+  de: Reallabor, regulatorische Sandbox
   el: ρυθμιστικό δοκιμαστήριο
-  en: regulatory sandbox, AI sandbox, experimentation clause
+  en: regulatory sandbox, AI sandbox
   es: espacio controlado de pruebas, sandbox regulatorio
   et: regulatiivliivakast
   fi: sääntelyn testiympäristö, sääntelyhiekkalaatikko
@@ -2706,7 +4866,7 @@ data ethics:
   da: digital etik, etisk databrug
   de: Datenethik, digitale Ethik
   el: ηθική δεδομένων, ψηφιακή ηθική
-  en: data ethics, digital ethics, ethics committee
+  en: data ethics, digital ethics
   es: ética de los datos, ética digital
   et: digieetika
   fi: dataetiikka, digitaalinen etiikka
@@ -2728,31 +4888,112 @@ data ethics:
   see: trustworthy AI, data protection
 
 telecommunications law:
-  bg: закон за електронните съобщения, медийно право
-  cs: zákon o elektronických komunikacích, mediální právo
-  da: telelovgivning, medieret, ePrivacy
-  de: Telekommunikationsrecht, Medienrecht, IT-Recht, TDDDG
-  el: δίκαιο τηλεπικοινωνιών, δίκαιο των μέσων
-  en: telecommunications law, media law, IT law, ePrivacy
-  es: derecho de las telecomunicaciones, ley de medios, LSSI
-  et: elektroonilise side seadus, meediaõigus, meediaõigused
+  bg: закон за електронните съобщения
+  cs: zákon o elektronických komunikacích
+  da: telelovgivning
+  de: Telekommunikationsrecht
+  el: δίκαιο τηλεπικοινωνιών
+  en: telecommunications law
+  es: derecho de las telecomunicaciones
+  et: elektroonilise side seadus
   fi: viestintäoikeus, sähköisen viestinnän laki, viestintäoikeuden
-  fr: droit des télécommunications, droit du numérique, ePrivacy
-  ga: dlí teileachumarsáide, dlí na meán
-  hr: zakon o elektroničkim komunikacijama, medijsko pravo
-  hu: hírközlési jog, médiajog
-  it: diritto delle comunicazioni, diritto dei media, diritto informatico
-  lt: elektroninių ryšių įstatymas, žiniasklaidos teisė
-  lv: elektronisko sakaru likums, mediju tiesības
-  mt: liġi tat-telekomunikazzjoni, liġi tal-midja
-  nl: telecommunicatierecht, mediarecht, ICT-recht
-  pl: prawo telekomunikacyjne, prawo komunikacji elektronicznej, prawo mediów
-  pt: direito das telecomunicações, direito da comunicação social
-  ro: dreptul telecomunicațiilor, dreptul mass-media
-  sk: telekomunikačné právo, mediálne právo
-  sl: zakon o elektronskih komunikacijah, medijsko pravo
-  sv: telekommunikationsrätt, medierätt, it-rätt
-  see: telecom regulator, law
+  fr: droit des télécommunications
+  ga: dlí teileachumarsáide
+  hr: zakon o elektroničkim komunikacijama
+  hu: hírközlési jog
+  it: diritto delle comunicazioni
+  lt: elektroninių ryšių įstatymas
+  lv: elektronisko sakaru likums
+  mt: liġi tat-telekomunikazzjoni
+  nl: telecommunicatierecht
+  pl: prawo telekomunikacyjne, prawo komunikacji elektronicznej
+  pt: direito das telecomunicações
+  ro: dreptul telecomunicațiilor
+  sk: telekomunikačné právo
+  sl: zakon o elektronskih komunikacijah
+  sv: telekommunikationsrätt
+  see: telecom regulator, media law, IT law, ePrivacy
+
+media law:
+  bg: медийно право
+  cs: mediální právo
+  da: medieret
+  de: Medienrecht
+  el: δίκαιο των μέσων
+  en: media law
+  es: ley de medios
+  et: meediaõigus, meediaõigused
+  fi: mediaoikeus
+  fr: droit des médias
+  ga: dlí na meán
+  hr: medijsko pravo
+  hu: médiajog
+  it: diritto dei media
+  lt: žiniasklaidos teisė
+  lv: mediju tiesības
+  mt: liġi tal-midja
+  nl: mediarecht
+  pl: prawo mediów
+  pt: direito da comunicação social
+  ro: dreptul mass-media
+  sk: mediálne právo
+  sl: medijsko pravo
+  sv: medierätt
+  see: telecommunications law
+
+IT law:
+  bg: ИТ право
+  cs: právo informačních technologií
+  da: it-ret
+  de: IT-Recht
+  el: δίκαιο πληροφορικής
+  en: IT law
+  es: derecho informático
+  et: IT-õigus
+  fi: IT-oikeus
+  fr: droit du numérique
+  ga: dlí teicneolaíochta faisnéise
+  hr: informatičko pravo
+  hu: informatikai jog
+  it: diritto informatico
+  lt: informacinių technologijų teisė
+  lv: IT tiesības
+  mt: liġi tal-IT
+  nl: ICT-recht
+  pl: prawo informatyczne
+  pt: direito da informática
+  ro: dreptul tehnologiei informației
+  sk: právo informačných technológií
+  sl: informacijsko pravo
+  sv: it-rätt
+  see: telecommunications law
+
+ePrivacy:
+  bg: ePrivacy
+  cs: ePrivacy
+  da: ePrivacy
+  de: ePrivacy
+  el: ePrivacy
+  en: ePrivacy
+  es: ePrivacy
+  et: ePrivacy
+  fi: ePrivacy
+  fr: ePrivacy
+  ga: ePrivacy
+  hr: ePrivacy
+  hu: ePrivacy
+  it: ePrivacy
+  lt: ePrivacy
+  lv: ePrivacy
+  mt: ePrivacy
+  nl: ePrivacy
+  pl: ePrivacy
+  pt: ePrivacy
+  ro: ePrivacy
+  sk: ePrivacy
+  sl: ePrivacy
+  sv: ePrivacy
+  see: telecommunications law
 
 subprocessor:
   bg: подизпълнител по обработване на данни
@@ -2782,58 +5023,112 @@ subprocessor:
   see: data processing agreement, supplier
 
 open source licence:
-  bg: лиценз за отворен код, GPL, EUPL
-  cs: licence open source, GPL, EUPL
-  da: open source-licens, GPL, EUPL
-  de: Open-Source-Lizenz, GPL, EUPL, Copyleft
-  el: άδεια ανοικτού κώδικα, GPL, EUPL
-  en: open source licence, open source license, GPL, EUPL
-  es: licencia de código abierto, licencia de software libre, GPL, EUPL
-  et: avatud lähtekoodi litsents, GPL, EUPL
-  fi: avoimen lähdekoodin lisenssi, GPL, EUPL
-  fr: licence open source, licence logicielle libre, ?GPL, EUPL
-  ga: ceadúnas foinse oscailte, GPL, EUPL
-  hr: licencija otvorenog koda, GPL, EUPL
-  hu: nyílt forráskódú licenc, GPL, EUPL
-  it: licenza open source, ?GPL, EUPL
-  lt: atvirojo kodo licencija, GPL, EUPL
-  lv: atvērtā koda licence, GPL, EUPL
-  mt: liċenzja ta' sors miftuħ, GPL, EUPL
-  nl: opensourcelicentie, GPL, EUPL
-  pl: licencja open source, licencja otwartego oprogramowania, GPL, EUPL
-  pt: licença de código aberto, ?GPL, EUPL
-  ro: licență open source, ?GPL, EUPL
-  sk: licencia open source, GPL, EUPL
-  sl: odprtokodna licenca, GPL, EUPL
-  sv: öppen källkodslicens, GPL, EUPL
-  see: open source software, software licence, open licence
+  bg: лиценз за отворен код
+  cs: licence open source
+  da: open source-licens
+  de: Open-Source-Lizenz
+  el: άδεια ανοικτού κώδικα
+  en: open source licence, open source license
+  es: licencia de código abierto, licencia de software libre
+  et: avatud lähtekoodi litsents
+  fi: avoimen lähdekoodin lisenssi
+  fr: licence open source, licence logicielle libre
+  ga: ceadúnas foinse oscailte
+  hr: licencija otvorenog koda
+  hu: nyílt forráskódú licenc
+  it: licenza open source
+  lt: atvirojo kodo licencija
+  lv: atvērtā koda licence
+  mt: liċenzja ta' sors miftuħ
+  nl: opensourcelicentie
+  pl: licencja open source, licencja otwartego oprogramowania
+  pt: licença de código aberto
+  ro: licență open source
+  sk: licencia open source
+  sl: odprtokodna licenca
+  sv: öppen källkodslicens
+  see: open source software, software licence, GPL, EUPL
+
+GPL:
+  bg: GPL
+  cs: GPL
+  da: GPL
+  de: GPL
+  el: GPL
+  en: GPL, GNU General Public License
+  es: GPL
+  et: GPL
+  fi: GPL
+  fr: ?GPL
+  ga: GPL
+  hr: GPL
+  hu: GPL
+  it: ?GPL
+  lt: GPL
+  lv: GPL
+  mt: GPL
+  nl: GPL
+  pl: GPL
+  pt: ?GPL
+  ro: ?GPL
+  sk: GPL
+  sl: GPL
+  sv: GPL
+  see: open source licence
+
+EUPL:
+  bg: EUPL
+  cs: EUPL
+  da: EUPL
+  de: EUPL
+  el: EUPL
+  en: EUPL, European Union Public Licence
+  es: EUPL
+  et: EUPL
+  fi: EUPL
+  fr: EUPL
+  ga: EUPL
+  hr: EUPL
+  hu: EUPL
+  it: EUPL
+  lt: EUPL
+  lv: EUPL
+  mt: EUPL
+  nl: EUPL
+  pl: EUPL
+  pt: EUPL
+  ro: EUPL
+  sk: EUPL
+  sl: EUPL
+  sv: EUPL
+  see: open source licence
 
 open data law:
-  bg: директива за отворените данни, повторно използване на обществена информация
-  cs: směrnice o otevřených datech, zákon o svobodném přístupu k informacím
+  bg: директива за отворените данни
+  cs: směrnice o otevřených datech
   da: Open Data-direktivet, PSI-loven
   de: Open-Data-Gesetz, Open-Data-Richtlinie, Datennutzungsgesetz, PSI-Richtlinie
   el: οδηγία για τα ανοικτά δεδομένα, νόμος ανοικτών δεδομένων
   en: open data law, Open Data Directive, PSI directive
   es: ley de datos abiertos, directiva de datos abiertos, ley de reutilización
-  et: avaandmete direktiiv, avaliku teabe seadus
-  fi: avoimen datan direktiivi, julkisuuslaki, julkisuuslain
-  fr: loi pour une République numérique, directive open data, directive PSI
+  et: avaandmete direktiiv
+  fi: avoimen datan direktiivi
+  fr: directive open data, directive PSI
   ga: treoir maidir le sonraí oscailte
-  hr: direktiva o otvorenim podacima, zakon o pravu na pristup informacijama
+  hr: direktiva o otvorenim podacima
   hu: nyílt adatokról szóló irányelv, közadat-újrahasznosítási törvény
   it: direttiva sui dati aperti, direttiva PSI
-  lt: atvirųjų duomenų direktyva, teisės gauti informaciją įstatymas
-  lv: atvērto datu direktīva, informācijas atklātības likums
+  lt: atvirųjų duomenų direktyva
+  lv: atvērto datu direktīva
   mt: direttiva dwar id-data miftuħa
   nl: opendatarichtlijn, Wet hergebruik overheidsinformatie
   pl: dyrektywa o otwartych danych, ustawa o otwartych danych
   pt: diretiva dados abertos, lei dos dados abertos
   ro: directiva privind datele deschise, legea datelor deschise
-  sk: smernica o otvorených dátach, infozákon
-  sl: direktiva o odprtih podatkih, zakon o dostopu do informacij javnega značaja
+  sk: smernica o otvorených dátach
+  sl: direktiva o odprtih podatkih
   sv: öppna data-lagen, öppna data-direktivet
-  see: open data, data reuse, transparency
+  see: open data, data reuse, transparency, freedom of information
 
 accessibility law:
   bg: Европейски акт за достъпност, закон за достъпността
@@ -2845,11 +5140,11 @@ accessibility law:
   es: Ley Europea de Accesibilidad, ley de accesibilidad
   et: ligipääsetavuse direktiiv, toodete ja teenuste ligipääsetavuse seadus
   fi: esteettömyysdirektiivi, saavutettavuusvaatimukset
-  fr: acte européen d'accessibilité, loi handicap
+  fr: acte européen d'accessibilité
   ga: an Gníomh Eorpach um Inrochtaineacht
   hr: Europski akt o pristupačnosti
   hu: európai akadálymentesítési jogszabály
-  it: atto europeo sull'accessibilità, legge Stanca
+  it: atto europeo sull'accessibilità
   lt: Europos prieinamumo aktas
   lv: Eiropas piekļūstamības akts
   mt: Att Ewropew dwar l-Aċċessibbiltà
@@ -2864,92 +5159,227 @@ accessibility law:
 
 public demonstration:
   bg: демонстрация, протест, митинг, шествие
-  cs: demonstrace, protest, shromáždění, demonstrace v Praze, demonstrant
+  cs: demonstrace, protest, shromáždění, demonstrant
   da: demonstration, protest, demonstrere
   de: Demonstration, ?Versammlung, Kundgebung, Protest, demonstrieren, ?Demos
   el: διαδήλωση, διαμαρτυρία, συγκέντρωση διαμαρτυρίας, πορεία, διαμαρτυρίες
-  en: public demonstration, protest, public assembly, freedom of assembly, ?demonstration, ?rally
+  en: public demonstration, protest, public assembly, ?demonstration, ?rally
   es: manifestación, protesta, concentración pública, manifestaciones, ?concentraciones
   et: meeleavaldus, protest, meeleavaldused, miiting, protesti
   fi: mielenosoitus, protesti, mielenosoitukset, marssi, osoittaa mieltä
   fr: manifestation de rue, manifestation revendicative, ?contestation, manif, cortège
   ga: agóid, léirsiú, agóidí, mórshiúl, léirsithe
   hr: prosvjed, javno okupljanje, prosvjedovati, demonstracije
-  hu: tüntetés, gyülekezési jog, tüntetni, tiltakozás, felvonulás
-  it: corteo di protesta, protesta, libertà di riunione, manifestazione di protesta, cortei
+  hu: tüntetés, tüntetni, tiltakozás, felvonulás
+  it: corteo di protesta, protesta, manifestazione di protesta, cortei
   lt: protestas, mitingas, demonstracija
   lv: protests, piketi, demonstrācija
   mt: protesta, dimostrazzjoni pubblika
   nl: demonstratie, betoging, protest, protesteren, demonstreren, manifestatie
   pl: zgromadzenie publiczne, manifestacja, protest, demonstracja, ?marsz, zgromadzenia
-  pt: protesto, liberdade de reunião, manifestação, manifestações
+  pt: protesto, manifestação, manifestações
   ro: protest, miting, manifestație, mitinguri, protestatari, manifestații
   sk: protest, demonštrácia, verejné zhromaždenie, demonštrant, demonštrácií
   sl: protest, javni shod, demonstracije, shod
   sv: demonstration, protest, allmän sammankomst, demonstrera, protestera
-  see: public safety, fundamental rights
+  see: public safety, fundamental rights, freedom of assembly
+
+freedom of assembly:
+  bg: свобода на събранията
+  cs: svoboda shromažďování
+  da: forsamlingsfrihed
+  de: Versammlungsfreiheit
+  el: ελευθερία του συνέρχεσθαι
+  en: freedom of assembly
+  es: libertad de reunión
+  et: kogunemisvabadus
+  fi: kokoontumisvapaus
+  fr: liberté de réunion
+  ga: saoirse tionóil
+  hr: sloboda okupljanja
+  hu: gyülekezési jog
+  it: libertà di riunione
+  lt: susirinkimų laisvė
+  lv: pulcēšanās brīvība
+  mt: libertà ta' laqgħa
+  nl: vrijheid van vergadering
+  pl: wolność zgromadzeń
+  pt: liberdade de reunião
+  ro: libertatea întrunirilor
+  sk: sloboda zhromažďovania
+  sl: svoboda zbiranja
+  sv: mötesfrihet
+  see: public demonstration
 
 European Court of Justice:
-  bg: Съд на Европейския съюз, Европейски съд по правата на човека, СЕС, ЕСПЧ, Конституционен съд
-  cs: Soudní dvůr EU, Evropský soud pro lidská práva, ústavní soud, ESLP, nejvyšší soud
-  da: EU-Domstolen, Menneskerettighedsdomstolen, højesteret
-  de: Europäischer Gerichtshof, EuGH, Bundesverfassungsgericht, Bundesgerichtshof
-  el: Δικαστήριο της ΕΕ, Άρειος Πάγος
-  en: European Court of Justice, CJEU, supreme court, constitutional court
-  es: Tribunal de Justicia de la UE, TJUE, Tribunal Supremo, Tribunal Constitucional
-  et: Euroopa Kohus, Riigikohus
-  fi: EU-tuomioistuin, korkein oikeus, EU-tuomioistuimen
-  fr: Cour de justice de l'UE, CJUE, Cour de cassation, Conseil constitutionnel
-  ga: Cúirt Bhreithiúnais an Aontais, an Chúirt Uachtarach
-  hr: Sud Europske unije, Ustavni sud, Vrhovni sud
-  hu: Európai Bíróság, Kúria, Alkotmánybíróság
-  it: Corte di giustizia UE, Corte costituzionale, Corte di cassazione
-  lt: Europos Sąjungos Teisingumo Teismas, Konstitucinis Teismas
-  lv: Eiropas Savienības Tiesa, Satversmes tiesa, Augstākā tiesa
-  mt: Qorti tal-Ġustizzja tal-UE, Qorti Kostituzzjonali
-  nl: Europees Hof van Justitie, Hoge Raad, Grondwettelijk Hof
-  pl: Trybunał Sprawiedliwości UE, Trybunał Konstytucyjny, Sąd Najwyższy, TSUE, TK, Trybunał
-  pt: Tribunal de Justiça da UE, Supremo Tribunal, Tribunal Constitucional
-  ro: Curtea de Justiție a UE, Curtea Constituțională
-  sk: Súdny dvor EÚ, Ústavný súd, Najvyšší súd, ESĽP
-  sl: Sodišče EU, Ustavno sodišče, Vrhovno sodišče
-  sv: EU-domstolen, Högsta domstolen
-  see: court, EU law
+  bg: Съд на Европейския съюз, СЕС
+  cs: Soudní dvůr EU
+  da: EU-Domstolen
+  de: Europäischer Gerichtshof, EuGH
+  el: Δικαστήριο της ΕΕ
+  en: European Court of Justice, CJEU
+  es: Tribunal de Justicia de la UE, TJUE
+  et: Euroopa Kohus
+  fi: EU-tuomioistuin, EU-tuomioistuimen
+  fr: Cour de justice de l'UE, CJUE
+  ga: Cúirt Bhreithiúnais an Aontais
+  hr: Sud Europske unije
+  hu: Európai Bíróság
+  it: Corte di giustizia UE
+  lt: Europos Sąjungos Teisingumo Teismas
+  lv: Eiropas Savienības Tiesa
+  mt: Qorti tal-Ġustizzja tal-UE
+  nl: Europees Hof van Justitie
+  pl: Trybunał Sprawiedliwości UE, TSUE
+  pt: Tribunal de Justiça da UE
+  ro: Curtea de Justiție a UE
+  sk: Súdny dvor EÚ
+  sl: Sodišče EU
+  sv: EU-domstolen
+  see: court, EU law, highest court, constitutional tribunal
+
+highest court:
+  bg: Върховен касационен съд
+  cs: nejvyšší soud
+  da: højesteret
+  de: Bundesgerichtshof, Oberster Gerichtshof
+  el: Άρειος Πάγος
+  en: supreme court
+  es: Tribunal Supremo
+  et: Riigikohus
+  fi: korkein oikeus
+  fr: Cour de cassation
+  ga: an Chúirt Uachtarach
+  hr: Vrhovni sud
+  hu: Kúria
+  it: Corte di cassazione
+  lt: Aukščiausiasis Teismas
+  lv: Augstākā tiesa
+  mt: Qorti Suprema
+  nl: Hoge Raad
+  pl: Sąd Najwyższy
+  pt: Supremo Tribunal
+  ro: Înalta Curte de Casație
+  sk: Najvyšší súd
+  sl: Vrhovno sodišče
+  sv: Högsta domstolen
+  see: European Court of Justice
+
+constitutional tribunal:
+  bg: Конституционен съд
+  cs: ústavní soud
+  da: forfatningsdomstol
+  de: Bundesverfassungsgericht, Verfassungsgericht
+  el: συνταγματικό δικαστήριο
+  en: constitutional court
+  es: Tribunal Constitucional
+  et: konstitutsioonikohus
+  fi: perustuslakituomioistuin
+  fr: Conseil constitutionnel
+  ga: cúirt bhunreachtúil
+  hr: Ustavni sud
+  hu: Alkotmánybíróság
+  it: Corte costituzionale
+  lt: Konstitucinis Teismas
+  lv: Satversmes tiesa
+  mt: Qorti Kostituzzjonali
+  nl: Grondwettelijk Hof
+  pl: Trybunał Konstytucyjny, TK
+  pt: Tribunal Constitucional
+  ro: Curtea Constituțională
+  sk: Ústavný súd
+  sl: Ustavno sodišče
+  sv: författningsdomstol
+  see: European Court of Justice
+
+European Court of Human Rights:
+  bg: Европейски съд по правата на човека, ЕСПЧ
+  cs: Evropský soud pro lidská práva, ESLP
+  da: Menneskerettighedsdomstolen
+  de: Europäischer Gerichtshof für Menschenrechte, EGMR
+  el: ΕΔΔΑ
+  en: European Court of Human Rights, ECtHR
+  es: TEDH
+  et: Euroopa Inimõiguste Kohus
+  fi: Euroopan ihmisoikeustuomioistuin
+  fr: CEDH
+  ga: Cúirt Eorpach um Chearta an Duine
+  hr: Europski sud za ljudska prava
+  hu: Emberi Jogok Európai Bírósága
+  it: Corte EDU
+  lt: Europos Žmogaus Teisių Teismas
+  lv: Eiropas Cilvēktiesību tiesa
+  mt: QEDB
+  nl: EHRM
+  pl: Europejski Trybunał Praw Człowieka
+  pt: TEDH
+  ro: CEDO
+  sk: ESĽP
+  sl: ESČP
+  sv: Europadomstolen
+  see: European Court of Justice
 
 employee data protection:
-  bg: защита на данните на служителите, наблюдение на служителите
-  cs: ochrana údajů zaměstnanců, sledování zaměstnanců
-  da: overvågning af medarbejdere, medarbejderdata
-  de: Beschäftigtendatenschutz, Mitarbeiterdatenschutz, Mitarbeiterüberwachung
+  bg: защита на данните на служителите
+  cs: ochrana údajů zaměstnanců
+  da: databeskyttelse i ansættelsesforhold
+  de: Beschäftigtendatenschutz, Mitarbeiterdatenschutz
   el: προστασία δεδομένων εργαζομένων
-  en: employee data protection, employee monitoring, workplace privacy
-  es: protección de datos de los empleados, vigilancia laboral
-  et: töötajate andmete kaitse, töötajate jälgimine, töötajate jälgimise
-  fi: työelämän tietosuoja, työntekijöiden valvonta
-  fr: protection des données des salariés, surveillance des salariés
+  en: employee data protection, workplace privacy
+  es: protección de datos de los empleados
+  et: töötajate andmete kaitse
+  fi: työelämän tietosuoja
+  fr: protection des données des salariés
   ga: cosaint sonraí fostaithe
   hr: zaštita podataka zaposlenika
   hu: munkavállalói adatvédelem
-  it: protezione dei dati dei lavoratori, controllo a distanza dei lavoratori
+  it: protezione dei dati dei lavoratori
   lt: darbuotojų duomenų apsauga
   lv: darbinieku datu aizsardzība
   mt: protezzjoni tad-data tal-impjegati
-  nl: privacy op de werkvloer, personeelsvolgsysteem
-  pl: ochrona danych pracowników, monitoring pracowników
+  nl: privacy op de werkvloer
+  pl: ochrona danych pracowników
   pt: proteção de dados dos trabalhadores
   ro: protecția datelor angajaților
   sk: ochrana údajov zamestnancov
   sl: varstvo podatkov zaposlenih
-  sv: dataskydd i arbetslivet, övervakning av anställda
-  see: data protection, labour law
+  sv: dataskydd i arbetslivet
+  see: data protection, labour law, employee monitoring
+
+employee monitoring:
+  bg: наблюдение на служителите
+  cs: sledování zaměstnanců
+  da: overvågning af medarbejdere
+  de: Mitarbeiterüberwachung
+  el: παρακολούθηση εργαζομένων
+  en: employee monitoring
+  es: vigilancia laboral
+  et: töötajate jälgimine, töötajate jälgimise
+  fi: työntekijöiden valvonta
+  fr: surveillance des salariés
+  ga: faireachán ar fhostaithe
+  hr: nadzor zaposlenika
+  hu: munkavállalók megfigyelése
+  it: controllo a distanza dei lavoratori
+  lt: darbuotojų stebėsena
+  lv: darbinieku novērošana
+  mt: monitoraġġ tal-impjegati
+  nl: personeelsvolgsysteem
+  pl: monitoring pracowników
+  pt: monitorização de trabalhadores
+  ro: monitorizarea angajaților
+  sk: monitorovanie zamestnancov
+  sl: nadzor zaposlenih
+  sv: övervakning av anställda
+  see: employee data protection
 
 data protection fine:
   bg: санкция за нарушение на защитата на данните
   cs: pokuta za porušení GDPR
   da: GDPR-bøde
-  de: DSGVO-Bußgeld, Datenschutzverstoß
+  de: DSGVO-Bußgeld
   el: πρόστιμο για παραβίαση δεδομένων, πρόστιμο GDPR
-  en: data protection fine, GDPR fine, privacy violation
+  en: data protection fine, GDPR fine
   es: sanción de protección de datos, multa por RGPD
   et: andmekaitsetrahv
   fi: tietosuojasakko, seuraamusmaksu tietosuojasta
@@ -2962,7 +5392,7 @@ data protection fine:
   lv: datu aizsardzības sods
   mt: multa tal-GDPR
   nl: AVG-boete, privacyboete
-  pl: kara RODO, naruszenie RODO
+  pl: kara RODO
   pt: coima RGPD
   ro: amendă GDPR
   sk: pokuta GDPR
@@ -2971,55 +5401,82 @@ data protection fine:
   see: GDPR, data breach, punishment
 
 copy protection:
-  bg: защита срещу копиране, воден знак
-  cs: ochrana proti kopírování, vodoznak
-  da: kopibeskyttelse, vandmærke
-  de: Kopierschutz, digitale Rechteverwaltung, Wasserzeichen, DRM, DRM-Schutz
-  el: προστασία από αντιγραφή, υδατογράφημα
-  en: copy protection, digital rights management, DRM, watermark
-  es: protección anticopia, gestión de derechos digitales, marca de agua
-  et: kopeerimiskaitse, vesimärk, vesimärgi
-  fi: kopiosuojaus, vesileima, kopiosuojauksen
-  fr: protection contre la copie, gestion des droits numériques, filigrane
-  ga: cosaint ar chóipeáil, comhartha uisce
-  hr: zaštita od kopiranja, vodeni žig
-  hu: másolásvédelem, vízjel, másolásvédelmi
-  it: protezione dalla copia, gestione dei diritti digitali, filigrana
-  lt: apsauga nuo kopijavimo, vandenženklis
-  lv: aizsardzība pret kopēšanu, ūdenszīme
-  mt: protezzjoni kontra l-ikkupjar, watermark
-  nl: kopieerbeveiliging, watermerk, rechtenbeheer
-  pl: ochrona przed kopiowaniem, znak wodny
-  pt: proteção contra cópia, gestão de direitos digitais, marca de água
-  ro: protecție la copiere, filigran
-  sk: ochrana proti kopírovaniu, vodoznak
-  sl: zaščita pred kopiranjem, vodni žig
-  sv: kopieringsskydd, vattenstämpel
-  see: copyright, counterfeit
+  bg: защита срещу копиране
+  cs: ochrana proti kopírování
+  da: kopibeskyttelse
+  de: Kopierschutz, digitale Rechteverwaltung, DRM, DRM-Schutz
+  el: προστασία από αντιγραφή
+  en: copy protection, digital rights management, DRM
+  es: protección anticopia, gestión de derechos digitales
+  et: kopeerimiskaitse
+  fi: kopiosuojaus, kopiosuojauksen
+  fr: protection contre la copie, gestion des droits numériques
+  ga: cosaint ar chóipeáil
+  hr: zaštita od kopiranja
+  hu: másolásvédelem, másolásvédelmi
+  it: protezione dalla copia, gestione dei diritti digitali
+  lt: apsauga nuo kopijavimo
+  lv: aizsardzība pret kopēšanu
+  mt: protezzjoni kontra l-ikkupjar
+  nl: kopieerbeveiliging, rechtenbeheer
+  pl: ochrona przed kopiowaniem
+  pt: proteção contra cópia, gestão de direitos digitais
+  ro: protecție la copiere
+  sk: ochrana proti kopírovaniu
+  sl: zaščita pred kopiranjem
+  sv: kopieringsskydd
+  see: copyright, counterfeit, watermark
+
+watermark:
+  bg: воден знак
+  cs: vodoznak
+  da: vandmærke
+  de: Wasserzeichen
+  el: υδατογράφημα
+  en: watermark
+  es: marca de agua
+  et: vesimärk, vesimärgi
+  fi: vesileima
+  fr: filigrane
+  ga: comhartha uisce
+  hr: vodeni žig
+  hu: vízjel
+  it: filigrana
+  lt: vandenženklis
+  lv: ūdenszīme
+  mt: watermark
+  nl: watermerk
+  pl: znak wodny
+  pt: marca de água
+  ro: filigran
+  sk: vodoznak
+  sl: vodni žig
+  sv: vattenstämpel
+  see: copy protection
 
 works council:
   bg: работнически съвет, представители на работниците
   cs: podniková rada, rada zaměstnanců
-  da: samarbejdsudvalg, tillidsrepræsentant
-  de: Personalrat, Mitbestimmung
+  da: samarbejdsudvalg
+  de: Personalrat, Betriebsräte
   el: συμβούλιο εργαζομένων
   en: works council, employee representation, staff committee
-  es: comité de empresa, representantes de los trabajadores, delegado sindical, elecciones sindicales
+  es: comité de empresa, representantes de los trabajadores
   et: töönõukogu, töötajate usaldusisik
-  fi: yhteistoiminta, luottamusmies, yritysneuvosto, luottamusmiehen
-  fr: comité social et économique, comité d'entreprise, représentants du personnel, CSE, délégué du personnel, élections professionnelles
+  fi: yritysneuvosto
+  fr: comité social et économique, comité d'entreprise, représentants du personnel, CSE, délégué du personnel
   ga: comhairle oibreacha, ionadaíocht fostaithe
   hr: radničko vijeće
   hu: üzemi tanács
-  it: consiglio aziendale, rappresentanza sindacale unitaria, RSU, RSU aziendale, rappresentante dei lavoratori, RLS
+  it: consiglio aziendale, rappresentanza sindacale unitaria, RSU, RSU aziendale, rappresentante dei lavoratori
   lt: darbo taryba
   lv: darbinieku pārstāvji, uzņēmuma padome
   mt: kunsill tax-xogħlijiet
-  nl: ondernemingsraad, medezeggenschap
+  nl: ondernemingsraad
   pl: rada pracowników, rada zakładowa
-  pt: comissão de trabalhadores, comissões de trabalhadores, delegado sindical
+  pt: comissão de trabalhadores, comissões de trabalhadores
   ro: reprezentanții salariaților, comitet de întreprindere
   sk: zamestnanecká rada
   sl: svet delavcev
-  sv: företagsråd, medbestämmande
+  sv: företagsråd
   see: labour law, trade union

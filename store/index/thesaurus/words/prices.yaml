@@ -11,7 +11,7 @@ price:
   et: hind, hinnad, hinnakiri, kui palju maksab, hinnakirjad
   fi: hinta, hinnat, hinnasto, paljonko maksaa, hinnoittelu, mitä maksaa
   fr: prix, liste de prix, tarifs, combien coûte
-  ga: praghas, praghsanna, liosta praghsanna, costas seirbhíse, praghais
+  ga: praghas, praghsanna, liosta praghsanna, praghais
   hr: cijena, cijene, cjenik, koliko košta, cijena usluge, cjenici
   hu: ár, árak, árlista, mennyibe kerül, árjegyzék
   it: prezzo, prezzi, listino prezzi, listino, tariffario
@@ -55,58 +55,85 @@ free of charge:
   see: price, trial version, open licence
 
 cheap:
-  bg: евтин, изгоден, достъпна цена, най-евтин, по-евтин, ниска цена, изгодни
-  cs: levný, levně, výhodný, nejlevnější, levněji, nízká cena
-  da: billig, prisbillig, økonomisk fordelagtig, lav pris, lavpris
-  de: günstig, billig, preiswert, preisgünstig, Schnäppchen
-  el: φθηνός, χαμηλή τιμή, φτηνός, χαμηλού κόστους, ?οικονομικό
-  en: cheap, affordable, low-cost, inexpensive, cheaper, cheapest, low price
-  es: barato, asequible, bajo coste, low cost, a buen precio
+  bg: евтин, изгоден, достъпна цена, най-евтин, по-евтин, ниска цена, изгодни, най-добра цена
+  cs: levný, levně, výhodný, nejlevnější, levněji, nízká cena, nejlepší cena
+  da: billig, prisbillig, økonomisk fordelagtig, lav pris, lavpris, billigste pris
+  de: günstig, billig, preiswert, preisgünstig, Schnäppchen, billigster Anbieter
+  el: φθηνός, χαμηλή τιμή, φτηνός, χαμηλού κόστους, ?οικονομικό, φθηνότερη τιμή
+  en: cheap, affordable, low-cost, inexpensive, cheaper, cheapest, low price, best price, cheapest price
+  es: barato, asequible, bajo coste, low cost, a buen precio, mejor precio
   et: odav, soodne, taskukohane, odavaim, soodsaim, soodsad, taskukohase
-  fi: halpa, edullinen, kohtuuhintainen, halvin, edulliset, huokea, kohtuuhintaisen
-  fr: pas cher, bon marché, abordable, moins cher, petit prix, bas prix, à moindre coût
+  fi: halpa, edullinen, kohtuuhintainen, halvin, edulliset, huokea, kohtuuhintaisen, halvimmat hinnat
+  fr: pas cher, bon marché, abordable, moins cher, petit prix, bas prix, à moindre coût, meilleur prix
   ga: inacmhainne, ar chostas íseal, ?saor, ísealchostais, praghas íseal
-  hr: jeftin, povoljan, pristupačna cijena, najjeftiniji, jeftiniji, niska cijena
-  hu: olcsó, kedvező árú, megfizethető, legolcsóbb, alacsony ár, olcsóbb
-  it: a basso costo, conveniente, low cost, prezzi bassi, poco costoso, risparmio prezzo, ?economico, a buon mercato
+  hr: jeftin, povoljan, pristupačna cijena, najjeftiniji, jeftiniji, niska cijena, najbolja cijena
+  hu: olcsó, kedvező árú, megfizethető, legolcsóbb, alacsony ár, olcsóbb, legolcsóbb ajánlat
+  it: a basso costo, conveniente, low cost, prezzi bassi, poco costoso, risparmio prezzo, ?economico, a buon mercato, miglior prezzo
   lt: pigus, nebrangus, įperkamas
   lv: lēts, izdevīgs, pieejama cena, lētākais, lētāks
   mt: irħis, bi prezz baxx, irħas, rħis, orħos, bir-roħs
-  nl: goedkoop, voordelig, betaalbaar, goedkoopste, lage prijs, budgetvriendelijk
-  pl: tani, niedrogi, przystępna cena, tanio, najtańszy, najtaniej
-  pt: barato, preço acessível, baixo custo, baixo preço
-  ro: ieftin, preț accesibil, cost redus, prețuri mici, preț mic
-  sk: lacný, lacno, výhodný, najlacnejší, lacnejšie, nízka cena, nízkych cien
-  sl: poceni, ugoden, cenovno dostopen, najcenejši, cenejši, nizka cena
+  nl: goedkoop, voordelig, betaalbaar, goedkoopste, lage prijs, budgetvriendelijk, goedkoopste aanbieder
+  pl: tani, niedrogi, przystępna cena, tanio, najtańszy, najtaniej, najlepsza cena
+  pt: barato, preço acessível, baixo custo, baixo preço, melhor preço
+  ro: ieftin, preț accesibil, cost redus, prețuri mici, preț mic, cel mai bun preț
+  sk: lacný, lacno, výhodný, najlacnejší, lacnejšie, nízka cena, nízkych cien, najlepšia cena
+  sl: poceni, ugoden, cenovno dostopen, najcenejši, cenejši, nizka cena, najboljša cena
   sv: billig, prisvärd, förmånlig, lågt pris, lågpris
-  see: price, discount, free of charge
+  see: price, discount, free of charge, price comparison
 
 discount:
-  bg: отстъпка, намаление, промоция, ваучер, намаления, разпродажба, купон
-  cs: sleva, slevový kupon, akční nabídka, výprodej, akční ceny, kupon, akčních nabídek
-  da: rabat, tilbudspris, rabatkode, udsalg, kupon, kampagnepris
-  de: Rabatt, Gutschein, Sonderangebot, Rabattcode, Angebote
-  el: έκπτωση, εκπτώσεις, προσφορά τιμής, κουπόνι, ?προσφορές, εκπτωτικό κουπόνι, ευκαιρία
-  en: discount, special offer, voucher, reduced price, promo code, coupon, ?deals
-  es: descuento, oferta especial, cupón, rebaja, ?oferta, ?promoción, código descuento
-  et: allahindlus, soodustus, sooduspakkumine, allahindlused, soodustused, sooduskood, kampaania
-  fi: alennus, tarjoushinta, alennuskoodi, ale, alennukset, tarjoukset, kuponki
-  fr: remise, réduction de prix, promotion commerciale, bon d'achat, ?réduction, promo, code promo
-  ga: lascaine, lacáiste, dearbhán, lascainí, sladmhargadh, tairiscint speisialta, dearbháin
-  hr: popust, sniženje, akcijska cijena, akcija, rasprodaja, kupon
-  hu: árengedmény, akció, kupon, akciós, akciók, leértékelés, kuponkód
-  it: sconto, offerta speciale, buono sconto, ?offerta, promozione, saldi, codice sconto
-  lt: nuolaida, akcinė kaina, kuponas, išpardavimas, akcija prekėms
-  lv: atlaide, īpašais piedāvājums, kupons, izpārdošana, atlaižu
-  mt: skont, offerta speċjali, vawċer, sale, vawċers, offerta
-  nl: korting, aanbieding, kortingscode, waardebon, kortingsbon, solden, uitverkoop
-  pl: rabat, zniżka, promocja, kupon, wyprzedaż, zniżek, okazja
-  pt: desconto, promoção, vale de desconto, promoções, saldos, cupão, código de desconto
-  ro: reducere de preț, discount, ofertă specială, cupon, ?reducere, ?reduceri, promoție
-  sk: zľava, akciová ponuka, zľavový kupón, výpredaj, kupón
-  sl: popust, znižanje, akcijska ponudba, kupon, akcija, razprodaja, znižano
-  sv: rabatt, specialerbjudande, rabattkod, nedsatt pris, rea, erbjudande, kampanj, kupong
-  see: cheap, price, discount card
+  bg: отстъпка, намаление, промоция, намаления
+  cs: sleva, akční nabídka, akční ceny, akčních nabídek
+  da: rabat, tilbudspris, kampagnepris
+  de: Rabatt, Sonderangebot, Angebote
+  el: έκπτωση, εκπτώσεις, προσφορά τιμής, ?προσφορές
+  en: discount, special offer, reduced price, ?deals
+  es: descuento, oferta especial, rebaja, ?oferta, ?promoción
+  et: allahindlus, soodustus, sooduspakkumine, allahindlused, soodustused
+  fi: alennus, tarjoushinta, ale, alennukset, tarjoukset
+  fr: remise, réduction de prix, promotion commerciale, ?réduction, promo
+  ga: lascaine, lacáiste, lascainí, sladmhargadh, tairiscint speisialta
+  hr: popust, sniženje, akcijska cijena, akcija
+  hu: árengedmény, akció, akciós, akciók, leértékelés
+  it: sconto, offerta speciale, ?offerta, promozione
+  lt: nuolaida, akcinė kaina, akcija prekėms
+  lv: atlaide, īpašais piedāvājums, atlaižu
+  mt: skont, offerta speċjali, sale, offerta
+  nl: korting, aanbieding
+  pl: rabat, zniżka, promocja, zniżek, okazja
+  pt: desconto, promoção, promoções
+  ro: reducere de preț, discount, ofertă specială, ?reducere, ?reduceri, promoție
+  sk: zľava, akciová ponuka
+  sl: popust, znižanje, akcijska ponudba, akcija, znižano
+  sv: rabatt, specialerbjudande, nedsatt pris, rea, erbjudande
+  see: cheap, coupon, clearance sale, discount card
+
+coupon:
+  bg: ваучер, купон
+  cs: slevový kupon, kupon
+  da: rabatkode, kupon
+  de: Gutschein, Rabattcode
+  el: κουπόνι, εκπτωτικό κουπόνι
+  en: coupon, voucher, promo code
+  es: cupón, código descuento
+  et: sooduskood
+  fi: alennuskoodi, kuponki
+  fr: bon d'achat, code promo
+  ga: dearbhán, dearbháin
+  hr: kupon
+  hu: kupon, kuponkód
+  it: buono sconto, codice sconto
+  lt: kuponas
+  lv: kupons
+  mt: vawċer, vawċers
+  nl: kortingscode, waardebon, kortingsbon
+  pl: kupon
+  pt: vale de desconto, cupão, código de desconto
+  ro: cupon
+  sk: zľavový kupón, kupón
+  sl: kupon
+  sv: rabattkod, kupong
+  see: discount
 
 to buy:
   bg: купувам, покупка, закупуване, купя, купуване, пазарувам, закупя
@@ -145,17 +172,17 @@ to sell:
   es: vender, en venta, venta, vender por internet, a la venta
   et: müüma, müüa, müügiks, müün
   fi: myydä, myytävänä, kaupan oleva
-  fr: vendre, vente, à vendre, revendre, mettre en vente, vends
+  fr: vendre, vente, à vendre, mettre en vente, vends
   ga: díol, ar díol, díolaim
   hr: prodati, na prodaju, prodavati, prodaje se
   hu: eladni, eladó termék, eladó, árulni
-  it: vendere, vendita, in vendita, vendo, mettere in vendita, rivendere
+  it: vendere, vendita, in vendita, vendo, mettere in vendita
   lt: parduoti, parduodama, parduodu
   lv: pārdot, pārdod
   mt: tbigħ, għall-bejgħ, jinbiegħ, inbigħ
   nl: verkopen, te koop, verkocht
   pl: sprzedać, na sprzedaż, sprzedawać, sprzedam, sprzedaję, sprzedanie, zbyć
-  pt: vender, venda, à venda, vendo, vende-se, revender, pôr à venda
+  pt: vender, venda, à venda, vendo, vende-se, pôr à venda
   ro: vinde, vânzare, de vânzare, vând, vând online
   sk: predať, na predaj, predávať, predám, predáva sa
   sl: prodati, naprodaj, prodam, prodajati, na prodaj
@@ -195,7 +222,7 @@ data monetisation:
   da: salg af data, datahandel
   de: Datenverkauf, Datenhandel, Datenmonetarisierung
   el: πώληση δεδομένων, εμπορία δεδομένων
-  en: selling data, buying data, data trading
+  en: selling data, buying data, data trading, data monetization
   es: venta de datos
   et: andmete müük, andmekaubandus, andmete müügi
   fi: datan myynti, datan kaupallistaminen
@@ -218,117 +245,198 @@ data monetisation:
 
 subscription:
   bg: абонамент, абонаментен план, месечна такса, абонирам се
-  cs: předplatné, měsíční platba, abonmá, členství měsíčně, předplatit, měsíčních plateb
+  cs: předplatné, abonmá, předplatit
   da: abonnement, månedsabonnement, abonnere
   de: Abonnement, Abo, Monatsabo, Abos, abonnieren
-  el: συνδρομή, μηνιαία συνδρομή, συνδρομητής, συνδρομητικός
-  en: subscription, monthly subscription, monthly plan, subscribe, membership fee
+  el: συνδρομή, μηνιαία συνδρομή, συνδρομητικός
+  en: subscription, monthly subscription, monthly plan, subscribe
   es: suscripción, abono mensual, cuota mensual, suscribirse, ?cuota
-  et: tellimusteenus, püsitellimus, kuutasu, abonement, liikmemaks, tellimusteenused, püsitellimused
+  et: tellimusteenus, püsitellimus, kuutasu, abonement, tellimusteenused, püsitellimused
   fi: jatkuva tilaus, kuukausimaksu, kestotilaus, kuukausitilaus, tilausmaksu, kestotilauksen, kuukausitilauksen
   fr: abonnement, formule mensuelle
-  ga: síntiús míosúil, suibscríbhinn, síntiúsóir, ballraíocht, síntiúsóirí, síntiúsóra, ballraíochta
+  ga: síntiús míosúil, suibscríbhinn
   hr: pretplata, mjesečna pretplata, mjesečna naknada
   hu: előfizetés, havidíj, előfizetni
   it: abbonamento, canone mensile
   lt: prenumerata, abonementas, mėnesinis mokestis, prenumeruoti
   lv: abonements, abonēšana, mēneša maksa, abonēt, abonenta maksa
-  mt: abbonament, sottoskrizzjoni, subscription, sħubija fi klabb
+  mt: abbonament, sottoskrizzjoni, subscription
   nl: abonnement, maandabonnement, abonneren, abo
   pl: abonament, subskrypcja, opłata miesięczna, prenumerata
   pt: subscrição, assinatura mensal, mensalidade, subscrever, assinar, assinatura anual, ?assinatura
   ro: abonament, abonament lunar, abonare, mă abonez
-  sk: predplatné, mesačný paušál, členstvo mesačne, abonmán
+  sk: predplatné, mesačný paušál, abonmán
   sl: naročnina, mesečna naročnina, abonma
   sv: abonnemang, prenumeration, månadsabonnemang, abonnera, prenumerera
   see: pricing model, contract, software licence
 
 pricing model:
-  bg: ценови модел, плащане според потреблението, тарифа, такса според ползване
-  cs: cenový model, platba podle spotřeby, tarif, paušální cena, tarifní
-  da: prismodel, betaling efter forbrug, takst, fast pris, pay per use
-  de: Preismodell, Tarif, nutzungsbasierte Abrechnung, Pauschalpreis, Pay per Use, Flatrate, Abrechnung nach Verbrauch
-  el: μοντέλο τιμολόγησης, πληρωμή ανά χρήση
-  en: pricing model, pay per use, pay-as-you-go, flat rate, pricing plans
-  es: modelo de precios, pago por uso, tarifa plana, pago por consumo, tarifa fija, pay per use
-  et: hinnamudel, kasutuspõhine tasu, hinnapakett, hinnamudeli
-  fi: hinnoittelumalli, käyttöperusteinen hinnoittelu, kiinteä hinta, pay per use
-  fr: modèle tarifaire, paiement à l'usage, forfait, paiement à l'utilisation, grille tarifaire
-  ga: samhail phraghsála, íoc de réir úsáide
-  hr: cjenovni model, plaćanje po korištenju, paušal, plati po korištenju, tarifa
-  hu: árazási modell, használatalapú díjazás, átalánydíj, díjcsomag, fix ár, pay per use
-  it: modello di prezzo, pagamento a consumo, tariffa forfettaria, pay per use, tariffa flat
-  lt: kainodaros modelis, mokėjimas už naudojimą, tarifas
-  lv: cenu modelis, maksa par lietojumu, tarifs
-  mt: mudell tal-ipprezzar, ħlas skont l-użu
-  nl: prijsmodel, betalen naar gebruik, vast tarief, pay per use, vaste prijs, tariefmodel
-  pl: model cenowy, płatność za użycie, taryfa, ryczałt, płać za użycie
-  pt: modelo de preços, pagamento por utilização, tarifa fixa, pagar por utilização, pay per use, plano de preços
-  ro: model de preț, plată în funcție de utilizare, tarif fix, plată la utilizare, tarif lunar, plătești cât folosești
-  sk: cenový model, platba podľa spotreby, paušál, tarifa
-  sl: cenovni model, plačilo po porabi, pavšal, plačaj po porabi, tarifa
-  sv: prismodell, betala per användning, fast pris, fastpris, pay per use, prissättningsmodell
-  see: price, subscription, cloud cost management
+  bg: ценови модел, тарифа
+  cs: cenový model, tarif, tarifní
+  da: prismodel, takst
+  de: Preismodell, Tarif
+  el: μοντέλο τιμολόγησης
+  en: pricing model, pricing plans
+  es: modelo de precios
+  et: hinnamudel, hinnapakett, hinnamudeli
+  fi: hinnoittelumalli
+  fr: modèle tarifaire, grille tarifaire
+  ga: samhail phraghsála
+  hr: cjenovni model, tarifa
+  hu: árazási modell, díjcsomag
+  it: modello di prezzo
+  lt: kainodaros modelis, tarifas
+  lv: cenu modelis, tarifs
+  mt: mudell tal-ipprezzar
+  nl: prijsmodel, tariefmodel
+  pl: model cenowy, taryfa
+  pt: modelo de preços, plano de preços
+  ro: model de preț
+  sk: cenový model, tarifa
+  sl: cenovni model, tarifa
+  sv: prismodell, prissättningsmodell
+  see: price, pay per use, flat rate, subscription
+
+pay per use:
+  bg: плащане според потреблението, такса според ползване
+  cs: platba podle spotřeby
+  da: betaling efter forbrug, pay per use
+  de: nutzungsbasierte Abrechnung, Pay per Use, Abrechnung nach Verbrauch
+  el: πληρωμή ανά χρήση
+  en: pay per use, pay-as-you-go
+  es: pago por uso, pago por consumo, pay per use
+  et: kasutuspõhine tasu
+  fi: käyttöperusteinen hinnoittelu, pay per use
+  fr: paiement à l'usage, paiement à l'utilisation
+  ga: íoc de réir úsáide
+  hr: plaćanje po korištenju, plati po korištenju
+  hu: használatalapú díjazás, pay per use
+  it: pagamento a consumo, pay per use
+  lt: mokėjimas už naudojimą
+  lv: maksa par lietojumu
+  mt: ħlas skont l-użu
+  nl: betalen naar gebruik, pay per use
+  pl: płatność za użycie, płać za użycie
+  pt: pagamento por utilização, pagar por utilização, pay per use
+  ro: plată în funcție de utilizare, plată la utilizare, plătești cât folosești
+  sk: platba podľa spotreby
+  sl: plačilo po porabi, plačaj po porabi
+  sv: betala per användning, pay per use
+  see: pricing model
+
+flat rate:
+  bg: фиксирана цена
+  cs: paušální cena
+  da: fast pris
+  de: Pauschalpreis, Flatrate, Festpreis
+  el: σταθερή χρέωση
+  en: flat rate, fixed price
+  es: tarifa plana, tarifa fija
+  et: fikseeritud hind
+  fi: kiinteä hinta
+  fr: forfait
+  ga: ráta comhréidh
+  hr: paušal
+  hu: átalánydíj, fix ár
+  it: tariffa forfettaria, tariffa flat
+  lt: fiksuota kaina
+  lv: fiksēta maksa
+  mt: rata fissa
+  nl: vast tarief, vaste prijs
+  pl: ryczałt
+  pt: tarifa fixa
+  ro: tarif fix
+  sk: paušál
+  sl: pavšal
+  sv: fast pris, fastpris
+  see: pricing model
 
 fee:
-  bg: такса, държавна такса, ?такси, комисиона, комисионна
-  cs: poplatek, poplatky, sazebník, provize
+  bg: такса, държавна такса, ?такси
+  cs: poplatek, poplatky, sazebník
   da: gebyr, gebyrer, betalingspligtig, takstblad
   de: Gebühr, Gebühren, Gebührenordnung, Entgelt, gebührenpflichtig, kostenpflichtig
   el: τέλη, παράβολο, ?τέλος, τέλη δήμου
-  en: fee, fees, charges, tuition fees, commission
-  es: tasa, tasas, tarifas, comisiones, ?cuotas, tasa administrativa
+  en: fee, fees, charges
+  es: tasa, tasas, tarifas, ?cuotas, tasa administrativa
   et: lõiv, riigilõiv, teenustasu, tasu
   fi: maksut, palvelumaksu, taksa, maksullinen, käyttömaksu, maksullisen
-  fr: redevance, frais, droits à payer, frais de dossier, droits d'inscription
+  fr: redevance, frais, droits à payer
   ga: táille, táillí, muirear, muirir
-  hr: pristojba, naknada, pristojbe, provizija, članarina
+  hr: pristojba, naknada, pristojbe
   hu: díjszabás, illeték, fizetős, illetékek, díjköteles, ?díjak
-  it: tariffa, tariffe, diritti di segreteria, canone, ?commissione
+  it: tariffa, tariffe, canone
   lt: rinkliava, įkainiai, įkainis, įmoka, mokestis už paslaugą
   lv: nodeva, maksa par pakalpojumu, nodevas
-  mt: tariffa, miżata, tariffi, dritt tal-applikazzjoni, ħlas tal-applikazzjoni
+  mt: tariffa, miżata, tariffi
   nl: leges, vergoeding, tarieven, heffing, betaalde dienst, retributie
-  pl: opłata, opłaty, prowizja, należność, składka, składek
-  pt: taxas, emolumentos, tarifário, ?taxa, ?comissão, ?comissões, propinas
-  ro: taxă, taxe, comision, comisioane, taxă de înscriere
-  sk: poplatok, poplatky, sadzobník, provízia, provízií
-  sl: pristojbina, taksa, nadomestilo, provizija
-  sv: avgift, avgifter, taxa, avgiftsbelagd, betaltjänstavgift
-  see: price, tax, cost
+  pl: opłata, opłaty, należność
+  pt: taxas, emolumentos, tarifário, ?taxa
+  ro: taxă, taxe
+  sk: poplatok, poplatky, sadzobník
+  sl: pristojbina, taksa, nadomestilo
+  sv: avgift, avgifter, taxa, avgiftsbelagd
+  see: price, tax, cost, tuition fee
+
+sales commission:
+  bg: комисиона, комисионна
+  cs: provize
+  da: provision
+  de: Provision
+  el: ?προμήθεια
+  en: ?commission
+  es: comisiones
+  et: vahendustasu
+  fi: provisio
+  fr: ?commission
+  ga: ?coimisiún
+  hr: provizija
+  hu: jutalék
+  it: ?commissione
+  lt: komisiniai
+  lv: komisijas maksa
+  mt: ?kummissjoni
+  nl: provisie
+  pl: prowizja
+  pt: ?comissão, ?comissões
+  ro: comision, comisioane
+  sk: provízia, provízií
+  sl: provizija
+  sv: provision
+  see: fee
 
 price comparison:
-  bg: сравнение на цени, сравняване на цени, сравни цени, най-добра цена, pazaruvaj
-  cs: srovnání cen, srovnávač cen, porovnat ceny, Heureka, nejlepší cena
-  da: prissammenligning, sammenligne priser, Pricerunner, billigste pris
-  de: Preisvergleich, Preisvergleichsportal, Preise vergleichen, Check24, billigster Anbieter
-  el: σύγκριση τιμών, φθηνότερη τιμή, Skroutz, συγκρίνω τιμές
-  en: price comparison, compare prices, price comparison site, best price, compare quotes, cheapest price
-  es: comparación de precios, comparador de precios, mejor precio, comparador
+  bg: сравнение на цени, сравняване на цени, сравни цени
+  cs: srovnání cen, srovnávač cen, porovnat ceny
+  da: prissammenligning, sammenligne priser
+  de: Preisvergleich, Preisvergleichsportal, Preise vergleichen
+  el: σύγκριση τιμών, συγκρίνω τιμές
+  en: price comparison, compare prices, price comparison site, compare quotes
+  es: comparación de precios, comparador de precios, comparador
   et: hinnavõrdlus, hinnavõrdlused, võrdle hindu
-  fi: hintavertailu, vertaa hintoja, Hintaopas, halvimmat hinnat
-  fr: comparateur de prix, comparaison de prix, meilleur prix, comparateur, comparateurs
+  fi: hintavertailu, vertaa hintoja
+  fr: comparateur de prix, comparaison de prix, comparateur, comparateurs
   ga: comparáid praghsanna
-  hr: usporedba cijena, usporediti cijene, najbolja cijena, Nabava.net
-  hu: ár-összehasonlítás, árösszehasonlító, árakat összehasonlítani, Árukereső, legolcsóbb ajánlat
-  it: confronto prezzi, comparatore di prezzi, miglior prezzo, comparatore
-  lt: kainų palyginimas, palyginti kainas, Kaina24
-  lv: cenu salīdzinājums, cenu salīdzināšana, salīdzināt cenas, Salidzini.lv
+  hr: usporedba cijena, usporediti cijene
+  hu: ár-összehasonlítás, árösszehasonlító, árakat összehasonlítani
+  it: confronto prezzi, comparatore di prezzi, comparatore
+  lt: kainų palyginimas, palyginti kainas
+  lv: cenu salīdzinājums, cenu salīdzināšana, salīdzināt cenas
   mt: tqabbil tal-prezzijiet, qabbel il-prezzijiet
-  nl: prijsvergelijking, prijzen vergelijken, prijs vergelijken, goedkoopste aanbieder, Independer
-  pl: porównanie cen, porównywarka cen, porównywarka, porównać ceny, Ceneo, najlepsza cena, porównywarek
-  pt: comparação de preços, comparador de preços, melhor preço, KuantoKusta, comparador
-  ro: comparare prețuri, comparator de prețuri, cel mai bun preț, comparator
-  sk: porovnanie cien, porovnávač cien, porovnať ceny, Heureka, najlepšia cena
-  sl: primerjava cen, primerjati cene, najboljša cena, ceneje.si
-  sv: prisjämförelse, jämföra priser, jämför priser, Pricerunner, Prisjakt
-  see: price, comparison
+  nl: prijsvergelijking, prijzen vergelijken, prijs vergelijken
+  pl: porównanie cen, porównywarka cen, porównywarka, porównać ceny, porównywarek
+  pt: comparação de preços, comparador de preços, comparador
+  ro: comparare prețuri, comparator de prețuri, comparator
+  sk: porovnanie cien, porovnávač cien, porovnať ceny
+  sl: primerjava cen, primerjati cene
+  sv: prisjämförelse, jämföra priser, jämför priser
+  see: price, comparison, cheap
 
 quote:
-  bg: оферта, ценова оферта, запитване, оферти, ?предложение, количествена сметка
+  bg: оферта, ценова оферта, оферти, ?предложение, ?запитване
   cs: cenová nabídka, nezávazná nabídka, ?poptávka, ?nabídka, kalkulace ceny, nacenění, cenových nabídek
-  da: pristilbud, tilbudsgivning, forespørgsel, ?tilbud, indhente tilbud, prisoverslag, prisforespørgsel
-  de: Kostenvoranschlag, Preisangebot, Anfrage, ?Angebot, Angebot einholen, Preisanfrage, Offerte
+  da: pristilbud, tilbudsgivning, ?tilbud, indhente tilbud, prisoverslag, prisforespørgsel, ?forespørgsel
+  de: Kostenvoranschlag, Preisangebot, ?Angebot, Angebot einholen, Preisanfrage, Offerte, ?Anfrage
   el: οικονομική προσφορά, ζήτηση προσφοράς, ?προσφορά
   en: price quote, quotation, cost estimate, request for quotation, quotes, free quote, RFQ
   es: presupuesto sin compromiso, cotización, solicitud de oferta, pedir presupuesto, presupuesto online, presupuesto gratis
@@ -342,7 +450,7 @@ quote:
   lt: kainos pasiūlymas, sąmata, pasiūlymas, kainos užklausa
   lv: cenas piedāvājums, tāme, piedāvājums
   mt: kwotazzjoni, stima tal-prezz, quotation
-  nl: offerte, prijsopgave, offerteaanvraag, offertes, bestek, offerte aanvragen
+  nl: offerte, prijsopgave, offerteaanvraag, offertes, offerte aanvragen
   pl: oferta cenowa, wycena, zapytanie ofertowe, kosztorys, ?oferta, wycenić
   pt: pedido de orçamento, cotação de preço, orçamento grátis
   ro: ofertă de preț, cerere de ofertă, deviz, cer ofertă, deviz estimativ, ?ofertă
@@ -354,28 +462,28 @@ quote:
 auction:
   bg: аукцион, търг с наддаване, наддаване
   cs: aukce, dražba, aukční, dražit, aukce online, dražeb
-  da: auktion, bortauktionere, Lauritz
-  de: Auktion, Versteigerung, Zwangsversteigerung, versteigern, eBay
+  da: auktion, bortauktionere
+  de: Auktion, Versteigerung, versteigern
   el: δημοπρασία, πλειστηριασμός, δημοπρασίες
-  en: auction, bidding, auction house
-  es: subasta, puja, subastas judiciales
+  en: auction, bidding
+  es: subasta, puja
   et: oksjon, enampakkumine, enampakkumised
-  fi: huutokauppa, nettihuutokauppa, Huuto.net
-  fr: vente aux enchères, enchères, commissaire-priseur
+  fi: huutokauppa, nettihuutokauppa
+  fr: vente aux enchères, enchères
   ga: ceant
   hr: dražba, aukcija, licitacija
   hu: árverés, aukció, licit, aukciók, licitálni
-  it: asta, asta giudiziaria, aste, aste giudiziarie, all'asta
+  it: asta, aste, all'asta
   lt: aukcionas, varžytynės
   lv: izsole
   mt: irkant
   nl: veiling, veilen, openbare verkoop
   pl: aukcja, licytacja, przetarg na sprzedaż, licytować
-  pt: leilão, hasta pública, leilões, leilões judiciais
-  ro: licitație cu strigare, vânzare la licitație, licitații online, licitații executări silite, strigare
+  pt: leilão, hasta pública, leilões
+  ro: licitație cu strigare, vânzare la licitație, licitații online, strigare
   sk: aukcia, dražba, aukčný, dražiť, aukcií, dražieb
   sl: dražba, avkcija, licitacija, javna dražba
-  sv: auktion, auktionera, Tradera
+  sv: auktion, auktionera
   see: to buy, to sell
 
 trial version:
@@ -383,7 +491,7 @@ trial version:
   cs: zkušební verze, bezplatná zkouška, demo, vyzkoušet, zkušební doba, na zkoušku, trial
   da: prøveversion, gratis prøveperiode, demo, prøv gratis, testversion, afprøve, demoversion
   de: Testversion, kostenlos testen, Probeabo, Demo, ausprobieren, Testzugang, Demoversion
-  el: δοκιμαστική έκδοση, δωρεάν δοκιμή, δοκιμή, δωρεάν έκδοση, demo
+  el: δοκιμαστική έκδοση, δωρεάν δοκιμή, δοκιμή, demo
   en: trial version, free trial, demo, test account, try for free, ?try, ?trial
   es: versión de prueba, prueba gratuita, demostración, demo, probar gratis, prueba gratis, período de prueba
   et: prooviversioon, tasuta prooviperiood, demo, prooviperiood
@@ -393,7 +501,7 @@ trial version:
   hr: probna verzija, besplatno probno razdoblje, demo, isprobati, proba, trial, probni period
   hu: próbaverzió, ingyenes próba, demó, kipróbálni, ingyen kipróbálható, tesztverzió
   it: versione di prova, prova gratuita, demo, ?prova, periodo di prova, provare gratis, demo gratuita
-  lt: bandomoji versija, nemokamas išbandymas, demo, bandomasis laikotarpis, išbandyti nemokamai, nemokama versija
+  lt: bandomoji versija, nemokamas išbandymas, demo, bandomasis laikotarpis, išbandyti nemokamai
   lv: izmēģinājuma versija, bezmaksas izmēģinājums, demo, izmēģināt bez maksas, izmēģinājuma periods
   mt: verżjoni ta' prova, prova b'xejn, free trial, demo
   nl: proefversie, gratis proefperiode, demo, uitproberen, testversie, demoversie, gratis proberen
@@ -433,31 +541,85 @@ licence:
   see: open licence, terms of use, software licence, copyright
 
 open licence:
-  bg: отворен лиценз, Криейтив Комънс, CC BY, Creative Commons
-  cs: otevřená licence, Creative Commons, CC BY
-  da: åben licens, Creative Commons, åbne licenser, CC BY, fri licens
-  de: offene Lizenz, freie Lizenz, Creative Commons, Namensnennung, CC BY
-  el: ανοικτή άδεια, Creative Commons
-  en: open licence, Creative Commons, CC BY, open license, free licence
-  es: licencia abierta, Creative Commons, CC BY, licencia libre
-  et: avatud litsents, vaba litsents, Creative Commons, avatud litsentsi
-  fi: avoin lisenssi, vapaa lisenssi, Creative Commons, avoimet lisenssit, CC BY
-  fr: licence ouverte, licence libre, Creative Commons, CC BY, Etalab
-  ga: ceadúnas oscailte, Creative Commons
-  hr: otvorena licencija, otvorena dozvola, Creative Commons, CC BY
-  hu: nyílt licenc, szabad licenc, Creative Commons, CC BY
-  it: licenza aperta, licenza libera, Creative Commons, CC BY, IODL
-  lt: atviroji licencija, atvira licencija, Creative Commons
-  lv: atvērtā licence, atklātā licence, Creative Commons
-  mt: liċenzja miftuħa, Creative Commons
-  nl: open licentie, vrije licentie, Creative Commons, open licenties, CC BY
-  pl: otwarta licencja, wolna licencja, Creative Commons, CC BY
-  pt: licença aberta, licença livre, Creative Commons, CC BY
-  ro: licență deschisă, licență liberă, Creative Commons, licențe deschise, CC BY
-  sk: otvorená licencia, slobodná licencia, Creative Commons, CC BY
-  sl: odprta licenca, prosta licenca, Creative Commons, CC BY
-  sv: öppen licens, fri licens, Creative Commons, öppna licenser, CC BY
-  see: licence, open data, commercial use
+  bg: отворен лиценз
+  cs: otevřená licence
+  da: åben licens, åbne licenser, fri licens
+  de: offene Lizenz, freie Lizenz
+  el: ανοικτή άδεια
+  en: open licence, open license, free licence
+  es: licencia abierta, licencia libre
+  et: avatud litsents, vaba litsents, avatud litsentsi
+  fi: avoin lisenssi, vapaa lisenssi, avoimet lisenssit
+  fr: licence ouverte, licence libre
+  ga: ceadúnas oscailte
+  hr: otvorena licencija, otvorena dozvola
+  hu: nyílt licenc, szabad licenc
+  it: licenza aperta, licenza libera
+  lt: atviroji licencija, atvira licencija
+  lv: atvērtā licence, atklātā licence
+  mt: liċenzja miftuħa
+  nl: open licentie, vrije licentie, open licenties
+  pl: otwarta licencja, wolna licencja
+  pt: licença aberta, licença livre
+  ro: licență deschisă, licență liberă, licențe deschise
+  sk: otvorená licencia, slobodná licencia
+  sl: odprta licenca, prosta licenca
+  sv: öppen licens, fri licens, öppna licenser
+  see: Creative Commons, CC BY, licence, open data
+
+Creative Commons:
+  bg: Creative Commons, Криейтив Комънс
+  cs: Creative Commons
+  da: Creative Commons
+  de: Creative Commons
+  el: Creative Commons
+  en: Creative Commons
+  es: Creative Commons
+  et: Creative Commons
+  fi: Creative Commons
+  fr: Creative Commons
+  ga: Creative Commons
+  hr: Creative Commons
+  hu: Creative Commons
+  it: Creative Commons
+  lt: Creative Commons
+  lv: Creative Commons
+  mt: Creative Commons
+  nl: Creative Commons
+  pl: Creative Commons
+  pt: Creative Commons
+  ro: Creative Commons
+  sk: Creative Commons
+  sl: Creative Commons
+  sv: Creative Commons
+  see: open licence, CC BY, CC0
+
+CC BY:
+  bg: CC BY
+  cs: CC BY
+  da: CC BY
+  de: CC BY
+  el: CC BY
+  en: CC BY
+  es: CC BY
+  et: CC BY
+  fi: CC BY
+  fr: CC BY
+  ga: CC BY
+  hr: CC BY
+  hu: CC BY
+  it: CC BY
+  lt: CC BY
+  lv: CC BY
+  mt: CC BY
+  nl: CC BY
+  pl: CC BY
+  pt: CC BY
+  ro: CC BY
+  sk: CC BY
+  sl: CC BY
+  sv: CC BY
+  see: Creative Commons, open licence, attribution
 
 terms of use:
   bg: общи условия, условия за ползване, условия, правила за ползване
@@ -468,7 +630,7 @@ terms of use:
   en: terms of use, terms and conditions, terms of service, ?terms, conditions of use, general terms
   es: condiciones de uso, términos y condiciones, condiciones generales, condiciones de servicio, términos de uso, condiciones de venta, términos de servicio
   et: kasutustingimused, üldtingimused, kasutajatingimused, tingimused, lepingutingimused
-  fi: käyttöehdot, yleiset ehdot, sopimusehdot, käyttöehto, ?ehdot, toimitusehdot
+  fi: käyttöehdot, yleiset ehdot, sopimusehdot, käyttöehto, ?ehdot
   fr: conditions d'utilisation, CGU, conditions générales, CGV, conditions générales d'utilisation
   ga: téarmaí úsáide, téarmaí agus coinníollacha, coinníollacha
   hr: uvjeti korištenja, opći uvjeti, ?uvjeti, pravila korištenja
@@ -478,7 +640,7 @@ terms of use:
   lv: lietošanas noteikumi, izmantošanas noteikumi, nosacījumi
   mt: termini tal-użu, termini u kundizzjonijiet, kundizzjonijiet, terms and conditions
   nl: gebruiksvoorwaarden, algemene voorwaarden
-  pl: warunki korzystania, regulamin usługi, warunki użytkowania, regulamin, warunki umowy, OWU
+  pl: warunki korzystania, regulamin usługi, warunki użytkowania, regulamin, warunki umowy
   pt: termos de utilização, condições de utilização, termos e condições, termos de uso, condições gerais, termos de serviço, condições de venda
   ro: termeni și condiții, condiții de utilizare, termeni de utilizare, ?termeni, condiții generale, condiții de folosire
   sk: podmienky používania, obchodné podmienky, VOP, ?podmienky
@@ -487,85 +649,247 @@ terms of use:
   see: licence, contract
 
 contract:
-  bg: договор, рамков договор, договори, договорен, контракт, договорни
-  cs: smlouva, rámcová smlouva, smlouvy, smluvní, kontrakt, smluv
-  da: kontrakt, aftale, rammeaftale, aftaleperiode
-  de: Vertrag, Rahmenvertrag, Vertragslaufzeit, ?Abschluss
-  el: σύμβαση, συμφωνία-πλαίσιο, συμβόλαιο, συμφωνία, συμφωνητικό
-  en: contract, framework agreement, contract term, contracts, contractual, ?agreement
-  es: contrato, acuerdo marco, contratos, contractual, firmar contrato
-  et: leping, raamleping, kokkulepe
-  fi: sopimus, puitesopimus, sopimuskausi, sopimukset, puitesopimukset, sopimuskauden
-  fr: contrat, accord-cadre, durée du contrat, contractuel, signer un contrat
-  ga: conradh, creat-chomhaontú, conarthaí, comhaontú, conartha, comhaontaithe
-  hr: ugovor, okvirni sporazum, ugovori, ugovorni
-  hu: szerződés, keretszerződés, keretmegállapodás, szerződni, megállapodás
-  it: contratto, accordo quadro, contratti, contrattuale, firmare un contratto
-  lt: sutartis, preliminarioji sutartis, susitarimas, sutarčių
-  lv: līgums, vispārīgā vienošanās, vienošanās
-  mt: kuntratt, ftehim qafas, ftehim
-  nl: contract, overeenkomst, raamovereenkomst, contractduur
-  pl: umowa, umowa ramowa, kontrakt
-  pt: contrato, acordo-quadro, contratos, contratual, assinar contrato
-  ro: contract, acord-cadru, contracte, contractual, semnare contract
-  sk: zmluva, rámcová zmluva, zmluvy, zmluvný, kontrakt
-  sl: pogodba, okvirni sporazum, pogodbeni
-  sv: avtal, kontrakt, ramavtal, avtalstid
-  see: terms of use, service level agreement, cancellation
+  bg: договор, договори, договорен, контракт, договорни
+  cs: smlouva, smlouvy, smluvní, kontrakt, smluv
+  da: kontrakt, aftale
+  de: Vertrag
+  el: σύμβαση, συμβόλαιο, συμφωνία, συμφωνητικό
+  en: contract, contracts, contractual, ?agreement
+  es: contrato, contratos, contractual, firmar contrato
+  et: leping, kokkulepe
+  fi: sopimus, sopimukset
+  fr: contrat, contractuel, signer un contrat
+  ga: conradh, conarthaí, comhaontú, conartha, comhaontaithe
+  hr: ugovor, ugovori, ugovorni
+  hu: szerződés, szerződni, megállapodás
+  it: contratto, contratti, contrattuale, firmare un contratto
+  lt: sutartis, susitarimas, sutarčių
+  lv: līgums, vienošanās
+  mt: kuntratt, ftehim
+  nl: contract, overeenkomst
+  pl: umowa, kontrakt
+  pt: contrato, contratos, contratual, assinar contrato
+  ro: contract, contracte, contractual, semnare contract
+  sk: zmluva, zmluvy, zmluvný, kontrakt
+  sl: pogodba, pogodbeni
+  sv: avtal, kontrakt
+  see: terms of use, service level agreement, cancellation, framework contract
+
+framework contract:
+  bg: рамков договор
+  cs: rámcová smlouva
+  da: rammeaftale
+  de: Rahmenvertrag
+  el: συμφωνία-πλαίσιο
+  en: framework agreement, framework contract
+  es: acuerdo marco
+  et: raamleping
+  fi: puitesopimus, puitesopimukset
+  fr: accord-cadre
+  ga: creat-chomhaontú
+  hr: okvirni sporazum
+  hu: keretszerződés, keretmegállapodás
+  it: accordo quadro
+  lt: preliminarioji sutartis
+  lv: vispārīgā vienošanās
+  mt: ftehim qafas
+  nl: raamovereenkomst
+  pl: umowa ramowa
+  pt: acordo-quadro
+  ro: acord-cadru
+  sk: rámcová zmluva
+  sl: okvirni sporazum
+  sv: ramavtal
+  see: contract
+
+contract term:
+  bg: срок на договора
+  cs: doba trvání smlouvy
+  da: aftaleperiode
+  de: Vertragslaufzeit
+  el: διάρκεια σύμβασης
+  en: contract term
+  es: duración del contrato
+  et: lepinguperiood
+  fi: sopimuskausi, sopimuskauden
+  fr: durée du contrat
+  ga: téarma conartha
+  hr: trajanje ugovora
+  hu: szerződés időtartama
+  it: durata del contratto
+  lt: sutarties trukmė
+  lv: līguma termiņš
+  mt: tul tal-kuntratt
+  nl: contractduur
+  pl: okres umowy
+  pt: duração do contrato
+  ro: durata contractului
+  sk: doba trvania zmluvy
+  sl: trajanje pogodbe
+  sv: avtalstid
+  see: contract
 
 commercial use:
-  bg: търговска употреба, повторна употреба, търговско ползване, комерсиален, търговски цели, комерсиални
-  cs: komerční využití, opakované použití, komerční použití, komerční
-  da: kommerciel brug, videreanvendelse
-  de: kommerzielle Nutzung, Weiterverwendung, gewerbliche Nutzung
-  el: εμπορική χρήση, περαιτέρω χρήση
-  en: commercial use, reuse of data, re-use
-  es: uso comercial, reutilización de datos, reutilización, explotación comercial, fines comerciales
-  et: äriline kasutus, taaskasutamine, andmete taaskasutus, taaskasutamise, andmete taaskasutused
-  fi: kaupallinen käyttö, uudelleenkäyttö
-  fr: usage commercial, utilisation commerciale, réutilisation des données
-  ga: úsáid tráchtála, athúsáid sonraí
-  hr: komercijalna uporaba, ponovna uporaba podataka, komercijalni
-  hu: kereskedelmi felhasználás, további felhasználás, adatok újrahasznosítása
-  it: uso commerciale, riutilizzo dei dati, riuso, utilizzo commerciale, uso a fini commerciali
-  lt: komercinis naudojimas, pakartotinis naudojimas
-  lv: komerciāla izmantošana, atkalizmantošana
-  mt: użu kummerċjali, użu mill-ġdid
-  nl: commercieel gebruik, hergebruik van data
-  pl: użytek komercyjny, ponowne wykorzystywanie, wykorzystanie komercyjne, komercyjny, cele komercyjne
-  pt: uso comercial, utilização comercial, reutilização de dados, fins comerciais, uso com fins comerciais
-  ro: utilizare comercială, reutilizarea datelor, scop comercial, uz comercial
-  sk: komerčné použitie, opakované použitie, komerčný
-  sl: komercialna uporaba, ponovna uporaba podatkov, komercialni
-  sv: kommersiell användning, vidareutnyttjande, återanvändning av data
-  see: licence, open licence
+  bg: търговска употреба, търговско ползване, комерсиален, търговски цели, комерсиални
+  cs: komerční využití, komerční použití, komerční
+  da: kommerciel brug
+  de: kommerzielle Nutzung, gewerbliche Nutzung
+  el: εμπορική χρήση
+  en: commercial use
+  es: uso comercial, explotación comercial, fines comerciales
+  et: äriline kasutus
+  fi: kaupallinen käyttö
+  fr: usage commercial, utilisation commerciale
+  ga: úsáid tráchtála
+  hr: komercijalna uporaba, komercijalni
+  hu: kereskedelmi felhasználás
+  it: uso commerciale, utilizzo commerciale, uso a fini commerciali
+  lt: komercinis naudojimas
+  lv: komerciāla izmantošana
+  mt: użu kummerċjali
+  nl: commercieel gebruik
+  pl: użytek komercyjny, wykorzystanie komercyjne, komercyjny, cele komercyjne
+  pt: uso comercial, utilização comercial, fins comerciais, uso com fins comerciais
+  ro: utilizare comercială, scop comercial, uz comercial
+  sk: komerčné použitie, komerčný
+  sl: komercialna uporaba, komercialni
+  sv: kommersiell användning
+  see: licence, open licence, re-use of information
+
+re-use of information:
+  bg: повторна употреба
+  cs: opakované použití
+  da: videreanvendelse
+  de: Weiterverwendung
+  el: περαιτέρω χρήση
+  en: re-use, reuse of data
+  es: reutilización de datos, reutilización
+  et: taaskasutamine, andmete taaskasutus, taaskasutamise, andmete taaskasutused
+  fi: uudelleenkäyttö
+  fr: réutilisation des données
+  ga: athúsáid sonraí
+  hr: ponovna uporaba podataka
+  hu: további felhasználás, adatok újrahasznosítása
+  it: riutilizzo dei dati, riuso
+  lt: pakartotinis naudojimas
+  lv: atkalizmantošana
+  mt: użu mill-ġdid
+  nl: hergebruik van data
+  pl: ponowne wykorzystywanie
+  pt: reutilização de dados
+  ro: reutilizarea datelor
+  sk: opakované použitie
+  sl: ponovna uporaba podatkov
+  sv: vidareutnyttjande, återanvändning av data
+  see: data reuse, commercial use, open licence, open data law
 
 cancellation:
-  bg: прекратяване на договор, отказ от договор, анулиране, прекратяване, отказвам се, анулирам, връщане на пари
-  cs: výpověď smlouvy, odstoupení od smlouvy, storno, výpověď, zrušit, vypovědět, zrušení
-  da: opsigelse, fortrydelsesret, annullering, opsige, afbestille, aflyse, opsige abonnement
-  de: Kündigung, Kündigungsfrist, Widerruf, Stornierung, stornieren
-  el: καταγγελία σύμβασης, ακύρωση, υπαναχώρηση, ακυρώνω, διακοπή συνδρομής
-  en: cancellation, notice period, right of withdrawal, refund, terminate contract, unsubscribe, cancel subscription
-  es: cancelación, rescisión, reembolso, derecho de desistimiento, cancelar, dar de baja, darse de baja
-  et: lepingu lõpetamine, tühistamine, taganemisõigus, tühistama, loobumine, lepingu ülesütlemine, katkestamine
-  fi: irtisanominen, peruutus, peruutusoikeus, irtisanoa, peruuttaa, peruuttaminen, peruminen
-  fr: résiliation, annulation, délai de rétractation, remboursement, se désabonner
-  ga: cealú, aisíocaíocht, fógra foirceanta, cuir ar ceal, aisíocaíochtaí, cealaithe, aisíocaíochta
-  hr: otkaz ugovora, raskid ugovora, povrat novca, otkazati, raskinuti, otkazivanje, storno
-  hu: felmondás, lemondás, elállási jog, visszatérítés, lemondani, felmondani, törölni foglalást
-  it: disdetta, recesso, annullamento, rimborso, disdire, cancellare abbonamento, recedere
-  lt: sutarties nutraukimas, atšaukimas, pinigų grąžinimas, atšaukti, atsisakyti, atsisakymas, nutraukti sutartį
-  lv: līguma izbeigšana, atcelšana, atteikuma tiesības, atmaksa, atcelt, atteikties, lauzt līgumu
-  mt: kanċellazzjoni, rifużjoni, terminazzjoni, ikkanċella, rifond, refund
-  nl: opzegging, opzegtermijn, annulering, terugbetaling, herroeping
-  pl: wypowiedzenie umowy, rezygnacja, odstąpienie od umowy, zwrot pieniędzy, wypowiedzieć umowę, wypowiedzenie, anulować
-  pt: cancelamento, rescisão, reembolso, direito de livre resolução, anular, rescindir, devolução do dinheiro
-  ro: reziliere, anulare, rambursare, drept de retragere, renunț la abonament, banii înapoi, rezilia
-  sk: výpoveď zmluvy, odstúpenie od zmluvy, storno, výpoveď, zrušiť, vypovedať, zrušenie
-  sl: odpoved pogodbe, odstop od pogodbe, preklic, odpoved, odpovedati, preklicati, vračilo denarja
-  sv: uppsägning, avbeställning, ångerrätt, återbetalning, säga upp, avboka, säga upp avtal
-  see: contract, returns
+  bg: прекратяване на договор, анулиране, прекратяване, отказвам се, анулирам
+  cs: výpověď smlouvy, storno, výpověď, zrušit, vypovědět, zrušení
+  da: opsigelse, annullering, opsige, afbestille, aflyse, opsige abonnement
+  de: Kündigung, Stornierung, stornieren
+  el: καταγγελία σύμβασης, ακύρωση, ακυρώνω, διακοπή συνδρομής
+  en: cancellation, terminate contract, unsubscribe, cancel subscription
+  es: cancelación, rescisión, cancelar, dar de baja, darse de baja
+  et: lepingu lõpetamine, tühistamine, tühistama, loobumine, lepingu ülesütlemine, katkestamine
+  fi: irtisanominen, peruutus, irtisanoa, peruuttaa, peruuttaminen, peruminen
+  fr: résiliation, annulation, se désabonner
+  ga: cealú, fógra foirceanta, cuir ar ceal, cealaithe
+  hr: otkaz ugovora, raskid ugovora, otkazati, raskinuti, otkazivanje, storno
+  hu: felmondás, lemondás, lemondani, felmondani, törölni foglalást
+  it: disdetta, recesso, annullamento, disdire, cancellare abbonamento, recedere
+  lt: sutarties nutraukimas, atšaukimas, atšaukti, atsisakyti, atsisakymas, nutraukti sutartį
+  lv: līguma izbeigšana, atcelšana, atcelt, atteikties, lauzt līgumu
+  mt: kanċellazzjoni, terminazzjoni, ikkanċella
+  nl: opzegging, annulering
+  pl: wypowiedzenie umowy, rezygnacja, wypowiedzieć umowę, wypowiedzenie, anulować
+  pt: cancelamento, rescisão, anular, rescindir
+  ro: reziliere, anulare, renunț la abonament, rezilia
+  sk: výpoveď zmluvy, storno, výpoveď, zrušiť, vypovedať, zrušenie
+  sl: odpoved pogodbe, preklic, odpoved, odpovedati, preklicati
+  sv: uppsägning, avbeställning, säga upp, avboka, säga upp avtal
+  see: contract, notice period, refund, right of withdrawal
+
+notice period:
+  bg: срок на предизвестие
+  cs: výpovědní lhůta
+  da: opsigelsesvarsel
+  de: Kündigungsfrist
+  el: προθεσμία καταγγελίας
+  en: notice period
+  es: plazo de preaviso
+  et: etteteatamistähtaeg
+  fi: irtisanomisaika
+  fr: délai de préavis
+  ga: tréimhse fógra
+  hr: otkazni rok
+  hu: felmondási idő
+  it: termine di preavviso
+  lt: įspėjimo terminas
+  lv: uzteikuma termiņš
+  mt: perjodu ta' avviż
+  nl: opzegtermijn
+  pl: okres wypowiedzenia
+  pt: prazo de aviso prévio
+  ro: preaviz
+  sk: výpovedná lehota
+  sl: odpovedni rok
+  sv: uppsägningstid
+  see: cancellation
+
+refund:
+  bg: връщане на пари
+  cs: vrácení peněz
+  da: tilbagebetaling
+  de: Rückerstattung
+  el: επιστροφή χρημάτων
+  en: refund
+  es: reembolso
+  et: raha tagastamine
+  fi: rahojen palautus
+  fr: remboursement
+  ga: aisíocaíocht, aisíocaíochtaí, aisíocaíochta
+  hr: povrat novca
+  hu: visszatérítés
+  it: rimborso
+  lt: pinigų grąžinimas
+  lv: atmaksa
+  mt: rifużjoni, rifond, refund
+  nl: terugbetaling
+  pl: zwrot pieniędzy
+  pt: reembolso, devolução do dinheiro
+  ro: rambursare, banii înapoi
+  sk: vrátenie peňazí
+  sl: vračilo denarja
+  sv: återbetalning
+  see: cancellation
+
+right of withdrawal:
+  bg: право на отказ, отказ от договор
+  cs: odstoupení od smlouvy
+  da: fortrydelsesret
+  de: Widerruf, Widerrufsrecht
+  el: υπαναχώρηση
+  en: right of withdrawal
+  es: derecho de desistimiento
+  et: taganemisõigus
+  fi: peruutusoikeus
+  fr: délai de rétractation, droit de rétractation
+  ga: ceart tarraingthe siar
+  hr: pravo na odustanak
+  hu: elállási jog
+  it: diritto di recesso
+  lt: teisė atsisakyti sutarties
+  lv: atteikuma tiesības
+  mt: dritt ta' reċess
+  nl: herroeping, herroepingsrecht
+  pl: odstąpienie od umowy
+  pt: direito de livre resolução
+  ro: drept de retragere
+  sk: odstúpenie od zmluvy
+  sl: odstop od pogodbe
+  sv: ångerrätt
+  see: cancellation
 
 guarantee:
   bg: гаранция, гаранционен срок, гаранционен, гаранционни
@@ -573,24 +897,24 @@ guarantee:
   da: garanti, reklamationsret, garanteret
   de: Garantie, Gewährleistung, garantiert
   el: εγγύηση, εγγύηση καλής λειτουργίας, εγγύηση προϊόντος
-  en: guarantee, warranty, money-back guarantee
+  en: guarantee, warranty
   es: garantía, garantizar
-  et: garantii, garantiiaeg, garantiiremont, garantiiaja, garantiiremondi
+  et: garantii, garantiiaeg, garantiiaja
   fi: takuu, takuuaika, taattu, takuuajan
   fr: garantie, garantie légale
   ga: ráthaíocht, baránta, ráthaíochtaí, ráthaíochta
   hr: jamstvo, garancija, jamstveni rok, jamčiti
   hu: garancia, jótállás, szavatosság, garanciális, garanciák, garantált
   it: garanzia, garanzia legale
-  lt: garantija, garantinis laikotarpis, garantinis remontas
+  lt: garantija, garantinis laikotarpis
   lv: garantija, garantijas laiks
   mt: garanzija, warranty
   nl: garantie, waarborg, garanties, gegarandeerd
   pl: gwarancja, rękojmia, gwarancyjny
   pt: garantia
-  ro: garanție, garanție comercială, garanție extinsă
+  ro: garanție, garanție comercială
   sk: záruka, záručná doba, garancia, garantovať, záručný, garancií
-  sl: garancija, garancijski rok, jamstvo, jamčiti, stvarna napaka
+  sl: garancija, garancijski rok, jamstvo, jamčiti
   sv: garanti, garantitid, garanterad
   see: contract, repair, returns
 
@@ -598,32 +922,32 @@ round-the-clock service:
   bg: денонощно, денонощна поддръжка, 24/7, 24 часа, нон стоп, денонощен
   cs: nonstop, nepřetržitě, 24/7, 24 hodin denně, 24 hodin, non-stop
   da: døgnåben, døgnet rundt, 24/7, 24 timer, døgnvagt, døgnservice
-  de: rund um die Uhr, 24-Stunden-Service, 24/7, Bereitschaftsdienst, Tag und Nacht, durchgehend geöffnet
+  de: rund um die Uhr, 24-Stunden-Service, 24/7, Tag und Nacht, durchgehend geöffnet
   el: όλο το εικοσιτετράωρο, 24/7, 24ωρο, 24 ώρες, νυχθημερόν
   en: round the clock, 24/7, 24 hours, 24 hours a day, 24h, day and night, always open
   es: las 24 horas, 24/7, servicio permanente, abierto 24 horas, 24h, día y noche
   et: ööpäevaringne, 24/7, 24h, 24 tundi, ööpäev läbi
   fi: ympärivuorokautinen, 24/7, vuorokauden ympäri, 24 h, yötä päivää, ympärivuorokautisen
-  fr: 24h sur 24, 24/7, astreinte, 7j/7, jour et nuit
+  fr: 24h sur 24, 24/7, 7j/7, jour et nuit
   ga: ar feadh 24 uair, 24/7
-  hr: non-stop, 24/7, dežurstvo, 24 sata, nonstop, cijeli dan, 0-24
+  hr: non-stop, 24/7, 24 sata, nonstop, 0-24
   hu: éjjel-nappal, 24/7, nonstop, 0-24, 24 órás, éjjel-nappal nyitva
-  it: 24 ore su 24, 24/7, reperibilità, h24, sempre aperto, 24h
+  it: 24 ore su 24, 24/7, h24, sempre aperto, 24h
   lt: visą parą, 24/7, 24 valandos, visą parą dirbanti, visą parą veikiantis
   lv: diennakts, 24/7, 24 stundas
   mt: 24 siegħa, 24/7, ftuħ 24 siegħa
-  nl: dag en nacht, 24/7, 24 uur per dag, 24 uur open, nachtservice
+  nl: dag en nacht, 24/7, 24 uur per dag, 24 uur open
   pl: całodobowy, 24/7, całą dobę, całodobowo, non stop, 24h, przez całą dobę
   pt: 24 horas por dia, 24/7, atendimento permanente, 24 horas, 24h, aberto 24 horas, dia e noite
   ro: non-stop, 24/7, permanent disponibil, nonstop, 24 din 24, 24h, deschis non-stop
   sk: nonstop, nepretržite, 24/7, 24 hodín denne, non-stop
-  sl: neprekinjeno, 24/7, dežurna služba, 24 ur, non-stop, nonstop
-  sv: dygnet runt, 24/7, jourtjänst, dygnet-runt-öppet, 24 timmar, jour, jouröppet
+  sl: neprekinjeno, 24/7, 24 ur, non-stop, nonstop
+  sv: dygnet runt, 24/7, dygnet-runt-öppet, 24 timmar
   see: technical support, availability, opening hours
 
 real-time:
-  bg: в реално време, на живо, реално време, моментално
-  cs: v reálném čase, realtime, okamžitě
+  bg: в реално време, на живо, реално време
+  cs: v reálném čase, realtime
   da: realtid, live, sandtid
   de: Echtzeit, in Echtzeit, live, Realtime
   el: σε πραγματικό χρόνο, πραγματικός χρόνος, ζωντανά δεδομένα, ζωντανά, live, real time
@@ -636,48 +960,48 @@ real-time:
   hr: u stvarnom vremenu, stvarno vrijeme, uživo podaci, real time, trenutačno
   hu: valós idejű, valós idő, élő adatok, real-time, ?élő
   it: tempo reale, in tempo reale, dati in diretta, ?live
-  lt: realaus laiko, realiuoju laiku, realus laikas, dabartinis
-  lv: reāllaika, reāllaikā, reāllaiks, tiešsaistes dati, live dati
+  lt: realaus laiko, realiuoju laiku, realus laikas
+  lv: reāllaika, reāllaikā, reāllaiks, live dati
   mt: ħin reali, f'ħin reali, live, bħalissa dirett
   nl: realtime, actuele data, live gegevens, live, real-time
   pl: w czasie rzeczywistym, czas rzeczywisty, na bieżąco, real time, na żywo
   pt: tempo real, em tempo real, dados ao vivo, instantâneo
   ro: timp real, în timp real, date live
-  sk: v reálnom čase, reálny čas, živé dáta, okamžite, realtime
+  sk: v reálnom čase, reálny čas, živé dáta, realtime
   sl: v realnem času, realni čas, sproti, real time, v živo podatki
   sv: realtid, i realtid, live, realtidsuppdaterad
   see: real-time data, up to date, real-time analytics
 
 up to date:
   general: true
-  bg: актуален, актуални данни, най-нови данни, ?нов, обновен, най-новите
-  cs: aktuální, aktuální data, nejnovější, ?nový, aktualizovaný
-  da: aktuel, opdateret, nyeste, ?ny, seneste, ajourført
+  bg: актуален, актуални данни, най-нови данни, обновен, най-новите
+  cs: aktuální, aktuální data, nejnovější, aktualizovaný
+  da: aktuel, opdateret, nyeste, seneste, ajourført
   de: aktuell, aktuelle Daten, neueste, Aktualität, Stand heute
   el: επικαιροποιημένος, τρέχων, τελευταία στοιχεία, πρόσφατος, επίκαιρος, ενημερωμένος, τελευταία
   en: up to date, current, latest, updated, recent, newest
   es: actualizado, más reciente, datos actuales, últimos datos
   et: ajakohane, värske, praegune, uus info, uusim, viimane, aktuaalne
-  fi: ajantasainen, ajankohtainen, uusin, ?uusi, viimeisin, ?tuore, päivitetty
+  fi: ajantasainen, ajankohtainen, uusin, viimeisin, ?tuore, päivitetty
   fr: à jour, actuel, dernières données, récent, actualisé, dernière version
-  ga: cothrom le dáta, reatha, is déanaí, nua, nuashonraithe
-  hr: ažuran, aktualan, najnoviji, ?nov, ažurirano
-  hu: naprakész, aktuális, legfrissebb, ?új, ?friss, frissített, legújabb
+  ga: cothrom le dáta, reatha, is déanaí, nuashonraithe
+  hr: ažuran, aktualan, najnoviji, ažurirano
+  hu: naprakész, aktuális, legfrissebb, ?friss, frissített, legújabb
   it: aggiornato, attuale, più recente, ultimo aggiornamento, ultimi dati
   lt: naujausias, atnaujintas, aktualus
-  lv: aktuāls, jaunākie dati, atjaunināts, jauns, jaunākais, jaunākās, pašreizējs
-  mt: aġġornat, attwali, l-aħħar data, ġdid, riċenti, l-aħħar aħbar
+  lv: aktuāls, jaunākie dati, atjaunināts, jaunākais, jaunākās, pašreizējs
+  mt: aġġornat, attwali, l-aħħar data, riċenti
   nl: actueel, bijgewerkt, meest recente, nieuwste, recente, up-to-date
-  pl: aktualny, najnowszy, zaktualizowany, ?nowy, bieżący
+  pl: aktualny, najnowszy, zaktualizowany, bieżący
   pt: atualizado, mais recente, dados atuais, atuais, últimos dados
   ro: actualizat, actual, cele mai recente, ultimele date
-  sk: aktuálny, najnovší, aktualizovaný, ?nový
-  sl: ažuren, aktualen, najnovejši, ?nov, aktualno stanje
-  sv: aktuell, uppdaterad, senaste, ?ny, nyaste, färsk, senaste versionen
+  sk: aktuálny, najnovší, aktualizovaný
+  sl: ažuren, aktualen, najnovejši, aktualno stanje
+  sv: aktuell, uppdaterad, senaste, nyaste, färsk, senaste versionen
   see: real-time, update frequency
 
 update frequency:
-  bg: честота на обновяване, актуализиране
+  bg: честота на обновяване
   cs: frekvence aktualizace, četnost aktualizace
   da: opdateringsfrekvens, opdateringshyppighed
   de: Aktualisierungsfrequenz, Aktualisierungsintervall, regelmäßig aktualisiert
@@ -715,13 +1039,13 @@ daily:
   et: igapäevane, iga päev, päevane, igapäev, päeviti, igapäevase, päevase
   fi: päivittäinen, päivittäin, joka päivä, päivässä, päiväkohtainen, päivittäisen, päiväkohtaisen
   fr: quotidien, journalier, tous les jours
-  ga: laethúil, gach lá, lae
+  ga: laethúil, gach lá
   hr: dnevno, dnevni, svaki dan, svakodnevno
   hu: napi, naponta, minden nap
   it: giornaliero, quotidiano, ogni giorno
   lt: kasdien, kasdienis, dienos duomenys, kiekvieną dieną, dieninis
   lv: ikdienas, katru dienu, dienas dati
-  mt: ta' kuljum, kuljum, jum, ġurnata
+  mt: ta' kuljum, kuljum
   nl: dagelijks, elke dag, per dag
   pl: dzienny, codziennie, codzienny, każdego dnia, dobowy
   pt: diário, diariamente, todos os dias, diária
@@ -736,9 +1060,9 @@ hourly:
   bg: почасово, ежечасно, часови данни
   cs: hodinový, každou hodinu, hodinová data, po hodině
   da: timeværdier, hver time, timebaseret
-  de: stündlich, Stundenwerte, minütlich, jede Stunde
+  de: stündlich, Stundenwerte, jede Stunde
   el: ωριαίος, κάθε ώρα, ωριαία στοιχεία, ανά ώρα
-  en: hourly, every hour, per minute
+  en: hourly, every hour
   es: por hora, cada hora, datos horarios
   et: tunnipõhine, iga tund, tunniandmed, tunnikaupa
   fi: tunneittain, tuntikohtainen, tuntidata, tuntikohtaisen
@@ -801,7 +1125,7 @@ monthly:
   fr: mensuel, chaque mois, par mois
   ga: míosúil, gach mí
   hr: mjesečno, mjesečni, svaki mjesec
-  hu: havi, havonta, minden hónapban, havonként, hónap
+  hu: havi, havonta, minden hónapban, havonként
   it: mensile, ogni mese
   lt: kas mėnesį, mėnesinis, mėnesio duomenys
   lv: ikmēneša, katru mēnesi
@@ -821,17 +1145,17 @@ annual:
   cs: roční, ročně, každý rok, každoroční
   da: årlig, årligt, hvert år, om året, per år
   de: jährlich, jedes Jahr, pro Jahr, alljährlich
-  el: ετήσιος, κάθε χρόνο, ετησίως, έτος, ετήσια
+  el: ετήσιος, κάθε χρόνο, ετησίως, ετήσια
   en: annual, yearly, every year
   es: anual, cada año, anualmente
   et: iga-aastane, igal aastal, aastane, iga-aastase
   fi: vuosittainen, vuosittain, joka vuosi, vuodessa, vuosittaisen
   fr: annuel, chaque année, par an
-  ga: bliantúil, gach bliain, bliana
+  ga: bliantúil, gach bliain
   hr: godišnje, godišnji, svake godine
   hu: éves, évente, minden évben, évenkénti, évi
   it: annuale, ogni anno, annuo, all'anno
-  lt: kasmet, kasmetinis, metinis, metai
+  lt: kasmet, kasmetinis, metinis
   lv: ikgadējs, katru gadu
   mt: annwali, kull sena
   nl: jaarlijks, elk jaar, per jaar
@@ -844,70 +1168,151 @@ annual:
   see: update frequency, monthly
 
 small business:
-  bg: малко предприятие, малки и средни предприятия, МСП, малка фирма, малък бизнес, микропредприятие, ЕТ
-  cs: malá firma, malé a střední podniky, MSP, drobný podnikatel, mikropodnik, malý podnikatel, živnostníci
-  da: lille virksomhed, små og mellemstore virksomheder, SMV, små virksomheder, mindre virksomhed, enkeltmandsvirksomhed
+  bg: малко предприятие, малки и средни предприятия, МСП, малка фирма, малък бизнес
+  cs: malá firma, malé a střední podniky, MSP, drobný podnikatel, malý podnikatel
+  da: lille virksomhed, små og mellemstore virksomheder, SMV, små virksomheder, mindre virksomhed
   de: Kleinunternehmen, Mittelstand, KMU, kleine Firma, kleine Unternehmen, Kleinbetrieb, Mittelständler
   el: μικρή επιχείρηση, μικρομεσαίες επιχειρήσεις, ΜΜΕ, μικρομεσαίοι
-  en: small business, SME, small and medium-sized enterprises, SMEs, small company, small firms, micro business
-  es: pequeña empresa, pyme, pymes, autónomo, microempresa, pequeña y mediana empresa, pequeño negocio
+  en: small business, SME, small and medium-sized enterprises, SMEs, small company, small firms
+  es: pequeña empresa, pyme, pymes, pequeña y mediana empresa, pequeño negocio
   et: väikeettevõte, väikese ja keskmise suurusega ettevõtted, VKE, väikeettevõtted, väikeettevõtja, väikefirma
-  fi: pienyritys, pk-yritys, pienet ja keskisuuret yritykset, pienyritykset, pk-yritykset, mikroyritys, toiminimi
-  fr: petite entreprise, PME, TPE, TPE-PME, petites et moyennes
+  fi: pienyritys, pk-yritys, pienet ja keskisuuret yritykset, pienyritykset, pk-yritykset
+  fr: petite entreprise, PME, TPE-PME, petites et moyennes
   ga: gnólacht beag, FBM, fiontair bheaga agus mheánmhéide, gnólachtaí beaga, gnó beag, FBManna
-  hr: mala tvrtka, mala i srednja poduzeća, MSP, mala firma, mikro poduzeće, obrtnik poduzetnik, mali poduzetnici
-  hu: kisvállalkozás, kkv, kis- és középvállalkozások, mikrovállalkozás, kisvállalat, kisvállalkozó, kis cég
-  it: piccola impresa, PMI, piccole e medie imprese, PMI italiane, microimpresa, medie imprese
+  hr: mala tvrtka, mala i srednja poduzeća, MSP, mala firma, mali poduzetnici
+  hu: kisvállalkozás, kkv, kis- és középvállalkozások, kisvállalat, kisvállalkozó, kis cég
+  it: piccola impresa, PMI, piccole e medie imprese
   lt: mažoji įmonė, smulkusis verslas, MVĮ, smulkus verslas, smulkios įmonės, SVV
-  lv: mazais uzņēmums, mazie un vidējie uzņēmumi, MVU, mazie uzņēmumi, mazais bizness, mikrouzņēmums
-  mt: negozju żgħir, SMEs, intrapriżi żgħar u medji, negozji żgħar, SME, self-employed negozju
-  nl: kleine onderneming, mkb, kleinbedrijf, kmo, kleine bedrijven, middenstand, klein bedrijf
-  pl: mała firma, MŚP, małe i średnie przedsiębiorstwa, mikroprzedsiębiorstwo, mikrofirma, JDG
-  pt: pequena empresa, PME, pequenas e médias empresas, microempresa, pequeno negócio, MEI
-  ro: firmă mică, IMM, întreprinderi mici și mijlocii, IMM-uri, microîntreprindere, microîntreprinderi, afacere mică
-  sk: malá firma, malé a stredné podniky, MSP, drobný podnikateľ, mikropodnik, malý podnikateľ
-  sl: malo podjetje, mala in srednja podjetja, MSP, s.p, mikro podjetje, mali podjetnik
+  lv: mazais uzņēmums, mazie un vidējie uzņēmumi, MVU, mazie uzņēmumi, mazais bizness
+  mt: negozju żgħir, SMEs, intrapriżi żgħar u medji, negozji żgħar, SME
+  nl: kleine onderneming, mkb, kleinbedrijf, kmo, kleine bedrijven, klein bedrijf
+  pl: mała firma, MŚP, małe i średnie przedsiębiorstwa
+  pt: pequena empresa, PME, pequenas e médias empresas, pequeno negócio
+  ro: firmă mică, IMM, întreprinderi mici și mijlocii, IMM-uri, afacere mică
+  sk: malá firma, malé a stredné podniky, MSP, drobný podnikateľ, malý podnikateľ
+  sl: malo podjetje, mala in srednja podjetja, MSP, mali podjetnik
   sv: småföretag, små och medelstora företag, litet företag, små företag, SMF, mindre företag
-  see: company, startup, craftsman
+  see: company, startup, craftsman, micro business
+
+micro business:
+  bg: микропредприятие
+  cs: mikropodnik
+  da: mikrovirksomhed
+  de: Kleinstunternehmen
+  el: μικροεπιχείρηση
+  en: micro business, microenterprise
+  es: microempresa
+  et: mikroettevõte
+  fi: mikroyritys
+  fr: TPE, microentreprise
+  ga: micrifhiontar
+  hr: mikro poduzeće
+  hu: mikrovállalkozás
+  it: microimpresa
+  lt: labai maža įmonė
+  lv: mikrouzņēmums
+  mt: mikrointrapriża
+  nl: micro-onderneming
+  pl: mikroprzedsiębiorstwo, mikrofirma
+  pt: microempresa
+  ro: microîntreprindere, microîntreprinderi
+  sk: mikropodnik
+  sl: mikro podjetje
+  sv: mikroföretag
+  see: small business
 
 large company:
-  bg: голямо предприятие, корпорация, международна компания, голяма фирма, концерн, големи компании, акционерно дружество
-  cs: velký podnik, korporace, nadnárodní společnost, velká firma, koncern
-  da: stor virksomhed, koncern, multinational virksomhed, storvirksomhed, enterprise
-  de: Großunternehmen, Konzern, multinationales Unternehmen, Konzerne, Großkonzern, Enterprise, Großbetrieb, Großbetriebe
-  el: μεγάλη επιχείρηση, πολυεθνική εταιρεία, όμιλος εταιρειών, πολυεθνική
-  en: large company, corporation, multinational, big company, large enterprise
-  es: gran empresa, multinacional, grupo empresarial, grandes empresas, corporación, gran compañía, corporaciones
-  et: suurettevõte, kontsern, korporatsioon, suurettevõtted, suurfirma
-  fi: suuryritys, konserni, monikansallinen yritys, suuryritykset, konsernit, enterprise
-  fr: grande entreprise, groupe industriel, multinationale, grand groupe, ETI
-  ga: cuideachta mhór, corparáid, cuideachta ilnáisiúnta, cuideachtaí móra
-  hr: veliko poduzeće, korporacija, multinacionalna tvrtka, velike tvrtke, velika firma, koncern
-  hu: nagyvállalat, konszern, multinacionális cég, nagyvállalatok, multi, enterprise
-  it: grande impresa, multinazionale, gruppo aziendale, grande azienda, grandi imprese
-  lt: didelė įmonė, korporacija, tarptautinė įmonė, stambus verslas, koncernas
-  lv: lielais uzņēmums, korporācija, starptautisks uzņēmums, lielie uzņēmumi, koncerns
-  mt: kumpanija kbira, multinazzjonali, kumpaniji kbar, multinational
-  nl: grootbedrijf, concern, multinational, grote bedrijven, grootbedrijven, enterprise, grote ondernemingen
-  pl: duże przedsiębiorstwo, korporacja, koncern, duże firmy, wielka firma, duże przedsiębiorstwa
-  pt: grande empresa, multinacional, grupo empresarial, corporação, grande grupo, multinacionais
-  ro: companie mare, corporație, multinațională, corporații, firmă mare
-  sk: veľký podnik, korporácia, nadnárodná spoločnosť, veľká firma, koncern, korporácií
-  sl: veliko podjetje, korporacija, koncern, velika firma
-  sv: storföretag, koncern, multinationellt företag, stora företag, enterprise, storbolag
-  see: company, small business
+  bg: голямо предприятие, корпорация, голяма фирма, големи компании
+  cs: velký podnik, korporace, velká firma
+  da: stor virksomhed, storvirksomhed, enterprise
+  de: Großunternehmen, Großkonzern, Enterprise, Großbetrieb, Großbetriebe
+  el: μεγάλη επιχείρηση
+  en: large company, corporation, big company, large enterprise
+  es: gran empresa, grandes empresas, corporación, gran compañía, corporaciones
+  et: suurettevõte, korporatsioon, suurettevõtted, suurfirma
+  fi: suuryritys, suuryritykset, enterprise
+  fr: grande entreprise, grand groupe
+  ga: cuideachta mhór, corparáid, cuideachtaí móra
+  hr: veliko poduzeće, korporacija, velike tvrtke, velika firma
+  hu: nagyvállalat, nagyvállalatok, enterprise
+  it: grande impresa, grande azienda, grandi imprese
+  lt: didelė įmonė, korporacija, stambus verslas
+  lv: lielais uzņēmums, korporācija, lielie uzņēmumi
+  mt: kumpanija kbira, kumpaniji kbar
+  nl: grootbedrijf, grote bedrijven, grootbedrijven, enterprise, grote ondernemingen
+  pl: duże przedsiębiorstwo, korporacja, duże firmy, wielka firma, duże przedsiębiorstwa
+  pt: grande empresa, corporação, grande grupo
+  ro: companie mare, corporație, corporații, firmă mare
+  sk: veľký podnik, korporácia, veľká firma, korporácií
+  sl: veliko podjetje, korporacija, velika firma
+  sv: storföretag, stora företag, enterprise, storbolag
+  see: company, small business, multinational company, corporate group
+
+multinational company:
+  bg: международна компания
+  cs: nadnárodní společnost
+  da: multinational virksomhed
+  de: multinationales Unternehmen
+  el: πολυεθνική εταιρεία, πολυεθνική
+  en: multinational
+  es: multinacional
+  et: rahvusvaheline ettevõte
+  fi: monikansallinen yritys
+  fr: multinationale
+  ga: cuideachta ilnáisiúnta
+  hr: multinacionalna tvrtka
+  hu: multinacionális cég, multi
+  it: multinazionale
+  lt: tarptautinė įmonė
+  lv: starptautisks uzņēmums
+  mt: multinazzjonali, multinational
+  nl: multinational
+  pl: korporacja międzynarodowa
+  pt: multinacional, multinacionais
+  ro: multinațională
+  sk: nadnárodná spoločnosť
+  sl: multinacionalka
+  sv: multinationellt företag
+  see: large company
+
+corporate group:
+  bg: концерн
+  cs: koncern
+  da: koncern
+  de: Konzern, Konzerne
+  el: όμιλος εταιρειών
+  en: corporate group
+  es: grupo empresarial
+  et: kontsern
+  fi: konserni, konsernit
+  fr: groupe industriel
+  ga: grúpa cuideachtaí
+  hr: koncern
+  hu: konszern
+  it: gruppo aziendale
+  lt: koncernas
+  lv: koncerns
+  mt: grupp ta' kumpaniji
+  nl: concern
+  pl: koncern
+  pt: grupo empresarial
+  ro: grup de firme
+  sk: koncern
+  sl: koncern
+  sv: koncern
+  see: large company
 
 provider:
   bg: доставчик на услуги, изпълнител на услуги, изпълнител
   cs: poskytovatel, poskytovatel služeb
   da: udbyder, tjenesteudbyder, serviceudbyder, tjenesteleverandør
   de: Anbieter, Dienstleister, Dienstanbieter, Dienstleisterin, Serviceanbieter
-  el: πάροχος, πάροχος υπηρεσιών, παρέχω υπηρεσίες
+  el: πάροχος, πάροχος υπηρεσιών
   en: provider, service provider
   es: proveedor de servicios, prestador de servicios, suministrador de servicios
   et: pakkuja, teenusepakkuja, teenuseosutaja, osutaja
   fi: palveluntarjoaja, palveluntuottaja, tarjoaja
-  fr: prestataire, fournisseur de services, prestataire de services, prestation
+  fr: prestataire, fournisseur de services, prestataire de services
   ga: soláthraí seirbhíse, soláthraithe seirbhíse
   hr: pružatelj usluga, davatelj usluga, pružatelj, izvođač
   hu: szolgáltató, szolgáltató cég
@@ -953,57 +1358,84 @@ consulting:
 
 outsourcing:
   bg: аутсорсинг, възлагане на външен изпълнител, външен изпълнител
-  cs: outsourcing, externí dodavatel služeb, externí firma, externista
+  cs: outsourcing, externí dodavatel služeb, externí firma
   da: outsourcing, udlicitering, outsource, udlicitere
   de: Outsourcing, Auslagerung, Fremdvergabe, auslagern, outsourcen
-  el: εξωτερική ανάθεση, outsourcing, υπεργολαβία
-  en: outsourcing, contracting out, subcontracting
+  el: εξωτερική ανάθεση, outsourcing
+  en: outsourcing, contracting out
   es: externalización, subcontratación, outsourcing, externalizar, subcontratar
-  et: väljast tellimine, allhange, sisseostmine, alltöövõtt, outsourcing, allhanke, sisseostmise
+  et: väljast tellimine, allhange, sisseostmine, outsourcing, allhanke, sisseostmise
   fi: ulkoistus, ulkoistaminen, ulkoistaa, ulkoistuksen, ulkoistamisen
-  fr: externalisation, sous-traitance, offshoring
+  fr: externalisation, sous-traitance
   ga: foinsiú allamuigh
-  hr: eksternalizacija, outsourcing, izdvajanje poslova, vanjski suradnik
+  hr: eksternalizacija, outsourcing, izdvajanje poslova
   hu: kiszervezés, outsourcing, kiszervezni
-  it: esternalizzazione, outsourcing, appalto di servizi
+  it: esternalizzazione, outsourcing
   lt: užsakomosios paslaugos, veiklos perdavimas, autsorsingas, outsourcing
   lv: ārpakalpojums, ārpakalpojumi, outsourcing
   mt: esternalizzazzjoni, outsourcing
   nl: uitbesteding, outsourcing
-  pl: outsourcing, zlecenie na zewnątrz, outsourcować, zewnętrzna firma, podwykonawstwo
+  pl: outsourcing, zlecenie na zewnątrz, outsourcować, zewnętrzna firma
   pt: externalização, subcontratação de serviços, outsourcing, externalizar, terceirização, subcontratação, subcontratar
   ro: externalizare, outsourcing, externalizări
-  sk: outsourcing, externé zabezpečenie, externá firma, externista
+  sk: outsourcing, externé zabezpečenie, externá firma
   sl: zunanje izvajanje, izločanje dejavnosti, outsourcing, zunanji izvajalec
   sv: outsourcing, utkontraktering, utläggning, outsourca, lägga ut
-  see: managed service, supplier
+  see: managed service, supplier, subcontractor
 
 access request:
-  bg: заявка за достъп, ограничен достъп
-  cs: žádost o přístup, omezený přístup
-  da: anmodning om adgang, begrænset adgang, anmode om adgang, få adgang
-  de: Zugang beantragen, beschränkter Zugang, Zugriff anfragen, Zugang anfordern
-  el: αίτημα πρόσβασης, περιορισμένη πρόσβαση
-  en: access request, restricted access, request data, request access, ask for access
-  es: solicitud de acceso, acceso restringido, solicitar acceso, pedir acceso
-  et: juurdepääsutaotlus, andmetele juurdepääs, piiratud juurdepääs, juurdepääsutaotlused
-  fi: käyttölupahakemus, rajoitettu pääsy, käyttölupa, pyytää pääsyä, käyttölupahakemuksen, käyttöluvan
-  fr: demande d'accès, accès restreint
-  ga: iarratas ar rochtain, rochtain shrianta
-  hr: zahtjev za pristup, ograničen pristup
-  hu: hozzáférési kérelem, korlátozott hozzáférés
-  it: richiesta di accesso, accesso limitato, richiedere accesso
-  lt: prašymas dėl prieigos, ribota prieiga
-  lv: piekļuves pieprasījums, ierobežota piekļuve
-  mt: talba għal aċċess, aċċess ristrett
-  nl: toegangsverzoek, toegang tot data, beperkte toegang, toegang aanvragen
-  pl: wniosek o dostęp, ograniczony dostęp
-  pt: pedido de acesso, acesso restrito, solicitar acesso
-  ro: cerere de acces, acces restricționat, cer acces, solicitare de acces
-  sk: žiadosť o prístup, obmedzený prístup
-  sl: zahteva za dostop, omejen dostop
-  sv: begäran om åtkomst, begränsad åtkomst, ansöka om åtkomst, begära tillgång
-  see: data sharing, licence, freely accessible
+  bg: заявка за достъп
+  cs: žádost o přístup
+  da: anmodning om adgang, anmode om adgang
+  de: Zugang beantragen, Zugriff anfragen, Zugang anfordern
+  el: αίτημα πρόσβασης
+  en: access request, request data, request access, ask for access
+  es: solicitud de acceso, solicitar acceso, pedir acceso
+  et: juurdepääsutaotlus, juurdepääsutaotlused
+  fi: käyttölupahakemus, pyytää pääsyä, käyttölupahakemuksen
+  fr: demande d'accès
+  ga: iarratas ar rochtain
+  hr: zahtjev za pristup
+  hu: hozzáférési kérelem
+  it: richiesta di accesso, richiedere accesso
+  lt: prašymas dėl prieigos
+  lv: piekļuves pieprasījums
+  mt: talba għal aċċess
+  nl: toegangsverzoek, toegang aanvragen
+  pl: wniosek o dostęp
+  pt: pedido de acesso, solicitar acesso
+  ro: cerere de acces, cer acces, solicitare de acces
+  sk: žiadosť o prístup
+  sl: zahteva za dostop
+  sv: begäran om åtkomst, ansöka om åtkomst, begära tillgång
+  see: data sharing, licence, freely accessible, restricted access
+
+restricted access:
+  bg: ограничен достъп
+  cs: omezený přístup
+  da: begrænset adgang
+  de: beschränkter Zugang
+  el: περιορισμένη πρόσβαση
+  en: restricted access
+  es: acceso restringido
+  et: piiratud juurdepääs
+  fi: rajoitettu pääsy
+  fr: accès restreint
+  ga: rochtain shrianta
+  hr: ograničen pristup
+  hu: korlátozott hozzáférés
+  it: accesso limitato
+  lt: ribota prieiga
+  lv: ierobežota piekļuve
+  mt: aċċess ristrett
+  nl: beperkte toegang
+  pl: ograniczony dostęp
+  pt: acesso restrito
+  ro: acces restricționat
+  sk: obmedzený prístup
+  sl: omejen dostop
+  sv: begränsad åtkomst
+  see: access request
 
 freely accessible:
   bg: свободен достъп, публично достъпен, свободно достъпен
@@ -1044,47 +1476,74 @@ registration:
   fi: rekisteröityminen, ilmoittautuminen, tilin luominen, rekisteröityä, luo tili, ilmoittautua, rekisteröitymisen
   fr: inscription, création de compte, s'inscrire, créer un compte, enregistrement
   ga: clárú, cruthaigh cuntas, cláraigh, clárúcháin, cláraithe
-  hr: registracija korisnika, prijava na tečaj, otvaranje računa, registrirati se, prijava, prijaviti se, registracija
+  hr: registracija korisnika, otvaranje računa, registrirati se, prijava, prijaviti se, registracija
   hu: regisztráció, fiók létrehozása, beiratkozás, regisztrálni, feliratkozás, fiókot létrehozni
   it: registrazione, iscrizione, creare un account, iscriversi
   lt: registracija, paskyros sukūrimas, registruotis, užsiregistruoti
-  lv: reģistrācija, konta izveide, pieteikšanās kursiem, reģistrēties, piereģistrēties, reģistrēšanās
+  lv: reģistrācija, konta izveide, reģistrēties, piereģistrēties, reģistrēšanās
   mt: reġistrazzjoni, oħloq kont, irreġistra, reġistra, sign up
   nl: registratie, inschrijving, account aanmaken, registreren, account maken
   pl: rejestracja, założenie konta, ?zapis, zarejestrować się, zapisać się, rejestrować
   pt: registo de utilizador, inscrição, criar conta, inscrições, ?registo, fazer registo
   ro: înregistrare, înscriere, creare cont, mă înscriu, înregistrări, creez cont
-  sk: registrácia, založenie účtu, prihlásenie na kurz, registrovať sa, prihlásiť sa, prihláška, registrácií
+  sk: registrácia, založenie účtu, registrovať sa, prihlásiť sa, prihláška, registrácií
   sl: registracija, ustvarjanje računa, vpis, registrirati se, prijava, prijaviti se
   sv: registrering, skapa konto, anmälan, registrera, registrera sig, anmäla sig
   see: login, application form
 
 online:
-  bg: онлайн, през интернет, дистанционно, online, от разстояние, по интернет
-  cs: online, přes internet, na dálku, z domova
+  bg: онлайн, през интернет, online, по интернет
+  cs: online, přes internet
   da: online, via internettet
   de: online, im Internet, digital verfügbar
-  el: διαδικτυακά, online, εξ αποστάσεως, ηλεκτρονικά online
-  en: online, via the internet, remotely
+  el: διαδικτυακά, online, ηλεκτρονικά online
+  en: online, via the internet
   es: en línea, online, telemático, on line
-  et: veebis, interneti kaudu, kaugteel, online
-  fi: verkossa, netissä, etänä
+  et: veebis, interneti kaudu, online
+  fi: verkossa, netissä
   fr: en-ligne, via internet
   ga: ar líne, tríd an idirlíon
   hr: na internetu, putem interneta, online, preko interneta
-  hu: online, interneten, távolról
+  hu: online, interneten
   it: online, via internet, on line, telematico
-  lt: internetu, nuotoliniu būdu, online
-  lv: tiešsaistē, internetā, attālināti, online
+  lt: internetu, online
+  lv: tiešsaistē, internetā, online
   mt: online, fuq l-internet, onlajn
-  nl: online, via internet, op afstand
-  pl: online, przez internet, zdalnie, internetowo, przez sieć
+  nl: online, via internet
+  pl: online, przez internet, internetowo, przez sieć
   pt: em linha, online, telemático
   ro: online, on-line
-  sk: online, cez internet, na diaľku
-  sl: na spletu, prek spleta, na daljavo, online, spletno, prek interneta
-  sv: på nätet, online, på distans
-  see: digital service, internet
+  sk: online, cez internet
+  sl: na spletu, prek spleta, online, spletno, prek interneta
+  sv: på nätet, online
+  see: digital service, internet, remotely
+
+remotely:
+  bg: дистанционно, от разстояние
+  cs: na dálku
+  da: remote
+  de: remote
+  el: εξ αποστάσεως
+  en: remotely
+  es: remotamente
+  et: kaugteel
+  fi: etänä
+  fr: distanciel
+  ga: go cianda
+  hr: na daljinu
+  hu: távolról
+  it: da remoto
+  lt: nuotoliniu būdu
+  lv: attālināti
+  mt: mill-bogħod
+  nl: op afstand
+  pl: zdalnie
+  pt: remotamente
+  ro: în regim remote
+  sk: na diaľku
+  sl: na daljavo
+  sv: på distans
+  see: online
 
 offline:
   bg: офлайн, без интернет, offline, без връзка
@@ -1114,97 +1573,125 @@ offline:
   see: online
 
 national:
-  bg: национален, общонационален, в цялата страна, цялата страна, в цяла България, държавен, национални
-  cs: národní, celostátní, celorepublikový, v celé ČR, v Česku, republikový
-  da: national, landsdækkende, hele landet, nationalt, hele Danmark
-  de: bundesweit, landesweit, national, österreichweit, deutschlandweit
+  bg: национален, общонационален, в цялата страна, цялата страна, държавен, национални
+  cs: národní, celostátní, celorepublikový, republikový
+  da: national, landsdækkende, hele landet, nationalt
+  de: bundesweit, landesweit, national
   el: εθνικός, πανελλαδικός, σε όλη τη χώρα, πανελλαδικά
   en: national, nationwide, countrywide
-  es: nacional, a nivel nacional, nacionales, toda España, ?estatal
+  es: nacional, a nivel nacional, nacionales, ?estatal
   et: üleriigiline, riiklik, üleriigilise
-  fi: valtakunnallinen, kansallinen, koko maa, koko Suomi, valtakunnalliset, kansallisen
-  fr: national, à l'échelle nationale, France entière
+  fi: valtakunnallinen, kansallinen, koko maa, valtakunnalliset, kansallisen
+  fr: national, à l'échelle nationale
   ga: náisiúnta, ar fud na tíre
-  hr: nacionalni, državni, cijela zemlja, u cijeloj Hrvatskoj
+  hr: nacionalni, državni, cijela zemlja
   hu: országos, nemzeti, egész országban
-  it: nazionale, su scala nazionale, nazionali, in tutta Italia
-  lt: nacionalinis, visos šalies, šalies mastu, visoje Lietuvoje, valstybinis
-  lv: valsts mēroga, nacionāls, visā valstī, visa Latvija, valsts līmeņa, nacionālais
-  mt: nazzjonali, madwar il-pajjiż, kullimkien f'Malta
-  nl: landelijk, nationaal, heel het land, in heel Nederland
-  pl: krajowy, ogólnokrajowy, ogólnopolski, w całej Polsce, w całym kraju, ogólnopolskiego
-  pt: nacional, a nível nacional, nacionais, Portugal inteiro, país inteiro
-  ro: național, la nivel național, în toată țara, naționale, națională, în toată România
-  sk: národný, celoštátny, celoslovenský, na celom Slovensku, na Slovensku
-  sl: nacionalni, državni, vsa država, po vsej Sloveniji, celotna Slovenija
-  sv: nationell, rikstäckande, hela landet, nationellt, i hela Sverige, riksomfattande
+  it: nazionale, su scala nazionale, nazionali
+  lt: nacionalinis, visos šalies, šalies mastu, valstybinis
+  lv: valsts mēroga, nacionāls, visā valstī, valsts līmeņa, nacionālais
+  mt: nazzjonali, madwar il-pajjiż
+  nl: landelijk, nationaal, heel het land
+  pl: krajowy, ogólnokrajowy, ogólnopolski, w całym kraju, ogólnopolskiego
+  pt: nacional, a nível nacional, nacionais, país inteiro
+  ro: național, la nivel național, în toată țara, naționale, națională
+  sk: národný, celoštátny, celoslovenský
+  sl: nacionalni, državni, vsa država
+  sv: nationell, rikstäckande, hela landet, nationellt, riksomfattande
   see: local, Europe, region
 
 local:
   general: true
-  bg: местен, местно, близо до мен, наблизо, в района, локален, локални
-  cs: místní, lokální, v okolí, poblíž, v mém okolí
-  da: lokal, i nærheden, lokalt, på stedet
-  de: lokal, in der Nähe, vor Ort, örtlich
-  el: τοπικός, κοντά μου
-  en: local, nearby, around here, locally, close to home
-  es: local, cercano, de proximidad
-  et: kohalik, lähedal, lähim teenus
-  fi: paikallinen, lähellä, paikalliset, lähialue
-  fr: local, près de chez moi, communal, près d'ici
-  ga: áitiúil, in aice láimhe, logánta
-  hr: lokalni, u blizini, blizu mene, u okolici, mjesni
-  hu: helyi, a közelben, közeli, helybeli
-  it: locale, locali, vicino a me, vicino a casa, territoriale
-  lt: vietinis, netoliese, vietos
-  lv: vietējs, tuvumā, netālu, blakus
-  mt: lokali, fil-qrib, viċin
-  nl: lokaal, in de buurt, plaatselijk, ter plaatse
-  pl: lokalny, w pobliżu, miejscowy, w okolicy, blisko mnie, pobliski, niedaleko
-  pt: na minha zona, ?local, locais, perto de casa, vizinho, perto daqui
-  ro: local, în apropiere, municipal, locale, locală, lângă mine, aproape de mine
-  sk: miestny, lokálny, v okolí, blízko mňa, nablízku, v mojom okolí
-  sl: lokalni, v bližini, krajevni, blizu mene, v okolici
-  sv: lokalt, i närheten, lokal, på plats
-  see: region, municipality
+  bg: местен, местно, в района, локален, локални
+  cs: místní, lokální
+  da: lokal, lokalt, på stedet
+  de: lokal, vor Ort, örtlich
+  el: τοπικός
+  en: local, locally
+  es: local
+  et: kohalik
+  fi: paikallinen, paikalliset
+  fr: local
+  ga: áitiúil, logánta
+  hr: lokalni, mjesni
+  hu: helyi, helybeli
+  it: locale, locali
+  lt: vietinis, vietos
+  lv: vietējs
+  mt: lokali
+  nl: lokaal, plaatselijk, ter plaatse
+  pl: lokalny, miejscowy
+  pt: ?local, locais
+  ro: local, locale, locală
+  sk: miestny, lokálny
+  sl: lokalni, krajevni
+  sv: lokalt, lokal, på plats
+  see: region, municipality, near me
+
+near me:
+  bg: близо до мен, наблизо
+  cs: v okolí, poblíž, v mém okolí
+  da: i nærheden
+  de: in der Nähe
+  el: κοντά μου
+  en: nearby, around here, close to home
+  es: cercano, de proximidad
+  et: lähedal
+  fi: lähellä, lähialue
+  fr: près de chez moi, près d'ici
+  ga: in aice láimhe
+  hr: u blizini, blizu mene, u okolici
+  hu: a közelben, közeli
+  it: vicino a me, vicino a casa
+  lt: netoliese
+  lv: tuvumā, netālu
+  mt: fil-qrib, viċin
+  nl: in de buurt
+  pl: w pobliżu, w okolicy, blisko mnie, pobliski, niedaleko
+  pt: na minha zona, perto de casa, perto daqui
+  ro: în apropiere, lângă mine, aproape de mine
+  sk: v okolí, blízko mňa, nablízku, v mojom okolí
+  sl: v bližini, blizu mene, v okolici
+  sv: i närheten
+  general: true
+  see: local
 
 international:
-  bg: международен, световен, глобален, в чужбина, от чужбина, международни, световни
-  cs: mezinárodní, celosvětový, globální, světový, v zahraničí, ze zahraničí
-  da: international, verdensomspændende, global, internationalt, globalt, hele verden, udlandet
+  bg: международен, световен, глобален, международни, световни
+  cs: mezinárodní, celosvětový, globální, světový
+  da: international, verdensomspændende, global, internationalt, globalt, hele verden
   de: international, weltweit, global
   el: διεθνής, παγκόσμιος, διεθνώς, παγκοσμίως
-  en: international, worldwide, global, ?abroad, ?world, overseas
+  en: international, worldwide, global, ?world
   es: internacional, mundial, global, ?mundo
   et: rahvusvaheline, ülemaailmne, globaalne, rahvusvahelised, maailm, ülemaailmse, globaalse
-  fi: kansainvälinen, maailmanlaajuinen, globaali, ulkomaat, kansainväliset, maailma, maailmanlaajuisen
+  fi: kansainvälinen, maailmanlaajuinen, globaali, kansainväliset, maailma, maailmanlaajuisen
   fr: international, mondial, monde entier
   ga: idirnáisiúnta, domhanda, domhan
-  hr: međunarodni, svjetski, globalni, u inozemstvu, iz inozemstva
-  hu: nemzetközi, világméretű, globális, külföldi, külföld, világszerte
-  it: internazionale, mondiale, globale, ?mondo, ?estero
-  lt: tarptautinis, pasaulinis, pasaulio, užsienio
-  lv: starptautisks, pasaules mēroga, globāls, pasaule, ārzemju
-  mt: internazzjonali, dinji, globali, barra minn Malta
-  nl: internationaal, wereldwijd, buitenland
-  pl: międzynarodowy, światowy, globalny, za granicą
+  hr: međunarodni, svjetski, globalni
+  hu: nemzetközi, világméretű, globális, világszerte
+  it: internazionale, mondiale, globale, ?mondo
+  lt: tarptautinis, pasaulinis, pasaulio
+  lv: starptautisks, pasaules mēroga, globāls, pasaule
+  mt: internazzjonali, dinji, globali
+  nl: internationaal, wereldwijd
+  pl: międzynarodowy, światowy, globalny
   pt: internacional, mundial, global, internacionais, ?mundo, mundiais
-  ro: internațional, mondial, global, ?străinătate, ?lume
-  sk: medzinárodný, celosvetový, globálny, svetový, v zahraničí, zo zahraničia
-  sl: mednarodni, svetovni, globalni, v tujini, iz tujine
-  sv: internationell, världsomspännande, global, internationellt, världen, utlandet, utomlands
-  see: cross-border, Europe
+  ro: internațional, mondial, global, ?lume
+  sk: medzinárodný, celosvetový, globálny, svetový
+  sl: mednarodni, svetovni, globalni
+  sv: internationell, världsomspännande, global, internationellt, världen
+  see: cross-border, Europe, abroad
 
 cross-border:
   bg: трансграничен, презграничен
   cs: přeshraniční
   da: grænseoverskridende, på tværs af grænser
-  de: grenzüberschreitend, grenzübergreifend, Grenzregion
+  de: grenzüberschreitend, grenzübergreifend
   el: διασυνοριακός
-  en: cross-border, border region, transnational
-  es: transfronterizo, región fronteriza
+  en: cross-border, transnational
+  es: transfronterizo
   et: piiriülene
-  fi: rajat ylittävä, rajaseutu, rajaseudun
+  fi: rajat ylittävä
   fr: transfrontalier, transfrontière
   ga: trasteorann
   hr: prekogranični
@@ -1213,41 +1700,41 @@ cross-border:
   lt: tarpvalstybinis, peržengiantis sienas
   lv: pārrobežu
   mt: transfruntier, transkonfinali
-  nl: grensoverschrijdend, grensregio
+  nl: grensoverschrijdend
   pl: transgraniczny
   pt: transfronteiriço
   ro: transfrontalier
   sk: cezhraničný
   sl: čezmejni
-  sv: gränsöverskridande, gränsregion
-  see: international, Europe
+  sv: gränsöverskridande
+  see: international, Europe, border region
 
 multilingual:
-  bg: многоезичен, на няколко езика, на български, българска версия, многоезични
-  cs: vícejazyčný, mnohojazyčný, v češtině, česká verze
-  da: flersproget, på flere sprog, tosproget
+  bg: многоезичен, на няколко езика, многоезични
+  cs: vícejazyčný, mnohojazyčný
+  da: flersproget, på flere sprog
   de: mehrsprachig, in mehreren Sprachen
   el: πολύγλωσσος, πολυγλωσσικός
-  en: multilingual, in several languages, language versions, bilingual, multiple languages, multi-language
-  es: multilingüe, plurilingüe, en varios idiomas, bilingüe, trilingüe
+  en: multilingual, in several languages, language versions, multiple languages, multi-language
+  es: multilingüe, plurilingüe, en varios idiomas
   et: mitmekeelne, mitmekeelse
   fi: monikielinen, usealla kielellä, monikielisen
-  fr: multilingue, plurilingue, en plusieurs langues, bilingue
+  fr: multilingue, plurilingue, en plusieurs langues
   ga: ilteangach
-  hr: višejezični, višejezičan, na hrvatskom, hrvatska verzija
+  hr: višejezični, višejezičan
   hu: többnyelvű
-  it: multilingue, plurilingue, bilingue
+  it: multilingue, plurilingue
   lt: daugiakalbis, keliomis kalbomis
   lv: daudzvalodu, vairākās valodās
   mt: multilingwi
   nl: meertalig, in meerdere talen
-  pl: wielojęzyczny, w wielu językach, po polsku, wersja polska
-  pt: multilíngue, plurilingue, em várias línguas, bilingue
-  ro: multilingv, bilingv, poliglot
-  sk: viacjazyčný, mnohojazyčný, v slovenčine, slovenská verzia, po slovensky
-  sl: večjezični, večjezičen, v slovenščini, slovenska verzija, po slovensko
+  pl: wielojęzyczny, w wielu językach
+  pt: multilíngue, plurilingue, em várias línguas
+  ro: multilingv
+  sk: viacjazyčný, mnohojazyčný
+  sl: večjezični, večjezičen
   sv: flerspråkig, på flera språk
-  see: translation, software localisation
+  see: translation, software localisation, bilingual
 
 complete:
   bg: пълен, пълен набор, изчерпателен, цял, цялостен, комплексен, пълни
@@ -1277,48 +1764,102 @@ complete:
   see: data quality, detailed
 
 detailed:
-  bg: подробен, детайлен, точен, подробности, подробно, прецизен, детайлни
-  cs: podrobný, detailní, přesný, detaily
-  da: detaljeret, nøjagtig, præcis, præcist
-  de: detailliert, genau, hochauflösend, präzise
-  el: λεπτομερής, αναλυτικός, ακριβής, ακρίβεια στοιχείων, λεπτομέρειες
-  en: detailed, accurate, high-resolution, granular, precise, ?exact
-  es: detallado, preciso, alta resolución, minucioso
-  et: üksikasjalik, täpne, detailne, täpsed, põhjalik, detailsed
-  fi: yksityiskohtainen, tarkka, yksityiskohtaisen
-  fr: détaillé, précis, haute résolution
-  ga: mionsonraithe, cruinn, sonraí beachta, beacht
-  hr: detaljan, precizan, točan, detalji, detaljno, precizno
-  hu: részletes, pontos, nagy felbontású
-  it: dettagliato, preciso, alta risoluzione, particolareggiato
-  lt: detalus, tikslus, didelės raiškos, smulkus aprašymas
-  lv: detalizēts, precīzs, augstas izšķirtspējas, sīki
-  mt: dettaljat, preċiż, dettaljata
-  nl: gedetailleerd, nauwkeurig, hoge resolutie
-  pl: szczegółowy, dokładny, wysoka rozdzielczość, precyzyjny
-  pt: detalhado, preciso, alta resolução, pormenorizado
-  ro: detaliat, precis, rezoluție înaltă, amănunțit
-  sk: podrobný, detailný, presný, detaily
-  sl: podroben, natančen, visoka ločljivost, podrobnosti, natančno
-  sv: detaljerad, noggrann, högupplöst, exakt, precis
-  see: complete, data quality
+  bg: подробен, детайлен, подробности, подробно, детайлни
+  cs: podrobný, detailní, detaily
+  da: detaljeret
+  de: detailliert
+  el: λεπτομερής, αναλυτικός, λεπτομέρειες
+  en: detailed, granular
+  es: detallado, minucioso
+  et: üksikasjalik, detailne, põhjalik, detailsed
+  fi: yksityiskohtainen, yksityiskohtaisen
+  fr: détaillé
+  ga: mionsonraithe
+  hr: detaljan, detalji, detaljno
+  hu: részletes
+  it: dettagliato, particolareggiato
+  lt: detalus, smulkus aprašymas
+  lv: detalizēts, sīki
+  mt: dettaljat, dettaljata
+  nl: gedetailleerd
+  pl: szczegółowy
+  pt: detalhado, pormenorizado
+  ro: detaliat, amănunțit
+  sk: podrobný, detailný, detaily
+  sl: podroben, podrobnosti
+  sv: detaljerad
+  see: complete, data quality, accurate, high-resolution
+
+accurate:
+  bg: точен, прецизен
+  cs: přesný
+  da: nøjagtig, præcis, præcist
+  de: genau, präzise
+  el: ακριβής, ακρίβεια στοιχείων
+  en: accurate, precise, ?exact
+  es: preciso
+  et: täpne, täpsed
+  fi: tarkka
+  fr: précis
+  ga: cruinn, beacht, sonraí beachta
+  hr: precizan, točan, precizno
+  hu: pontos
+  it: preciso
+  lt: tikslus
+  lv: precīzs
+  mt: preċiż
+  nl: nauwkeurig
+  pl: dokładny, precyzyjny
+  pt: preciso
+  ro: precis
+  sk: presný
+  sl: natančen, natančno
+  sv: noggrann, exakt, precis
+  see: detailed
+
+high-resolution:
+  bg: висока разделителна способност
+  cs: vysoké rozlišení
+  da: høj opløsning
+  de: hochauflösend
+  el: υψηλή ανάλυση
+  en: high-resolution
+  es: alta resolución
+  et: kõrge eraldusvõime
+  fi: korkea resoluutio
+  fr: haute résolution
+  ga: ardtaifeach
+  hr: visoka razlučivost
+  hu: nagy felbontású
+  it: alta risoluzione
+  lt: didelės raiškos
+  lv: augstas izšķirtspējas
+  mt: riżoluzzjoni għolja
+  nl: hoge resolutie
+  pl: wysoka rozdzielczość
+  pt: alta resolução
+  ro: rezoluție înaltă
+  sk: vysoké rozlíšenie
+  sl: visoka ločljivost
+  sv: högupplöst
+  see: detailed
 
 alternative:
-  bg: алтернатива, заместител, европейска алтернатива, алтернативен, вместо, алтернативни
+  bg: алтернатива, заместител, алтернативен, вместо, алтернативни
   cs: alternativa, náhrada za, alternativní, náhrada
   da: alternativ, erstatning for
-  de: Alternative, europäische Alternative, Ersatz für
+  de: Alternative, Ersatz für
   el: εναλλακτική λύση, εναλλακτική
   en: alternative, replacement for, substitute
   es: alternativa, sustituto, sustituir
   et: alternatiiv, asendus, asendaja
-  fi: vaihtoehto, eurooppalainen vaihtoehto, korvaaja, vaihtoehdon
+  fi: vaihtoehto, korvaaja, vaihtoehdon
   fr: alternative, remplacer par
   ga: rogha eile, malairt
   hr: alternativa, zamjena za, alternativni, umjesto
   hu: alternatíva, helyettesítő
   it: alternativa, sostituto, ?sostituire
-  lt: alternatyva, pakaitalas, pakeitimas
+  lt: alternatyva, pakaitalas
   lv: alternatīva, aizstājējs
   mt: alternattiva
   nl: alternatief, vervanger
@@ -1412,29 +1953,29 @@ custom-made:
   see: software development, ready to use
 
 fast:
-  bg: бърз, експресен, скорост, веднага, експресно
-  cs: rychlý, expresní, rychlost, ihned, expres
+  bg: бърз, експресен, скорост, експресно
+  cs: rychlý, expresní, rychlost, expres
   da: hurtig, ekspres, hastighed
   de: schnell, Express, Geschwindigkeit, rasch
-  el: γρήγορος, ταχύς, ταχύτητα, άμεσος
+  el: γρήγορος, ταχύς, ταχύτητα
   en: fast, express, quick, speed, rapid, faster
   es: rápido, exprés, velocidad, rápidamente, veloz
   et: kiire, kiirus, kiiresti
   fi: nopea, pika, nopeus, nopeasti, pikainen, nopeat, nopeuden
   fr: rapide, express, vitesse, ?vite, rapidité
   ga: tapa, ?luas, gasta, ?luais
-  hr: brz, ekspresni, brzina, odmah, ekspres
+  hr: brz, ekspresni, brzina, ekspres
   hu: gyors, expressz, sebesség, gyorsabb
   it: veloce, rapido, espresso, velocità
   lt: greitas, skubus, greitis, greičio
   lv: ātrs, ekspress, ātrums
   mt: malajr, ta' malajr, veloċità, veloċi, mgħaġġel, fast
   nl: snel, express, snelheid, snelle, sneller, vlug
-  pl: szybki, ekspresowy, prędkość, natychmiast, błyskawiczny, szybkiego
+  pl: szybki, ekspresowy, prędkość, błyskawiczny, szybkiego
   pt: rápido, expresso, velocidade, rapidamente, veloz
   ro: rapid, expres, viteză, repede
-  sk: rýchly, expresný, rýchlosť, ihneď, expres
-  sl: hiter, ekspresni, hitrost, hitro, takoj, ekspres
+  sk: rýchly, expresný, rýchlosť, expres
+  sl: hiter, ekspresni, hitrost, hitro, ekspres
   sv: snabb, express, hastighet, snabbt, kvick
   see: deadline
 
@@ -1466,31 +2007,58 @@ reliable:
   see: availability, service level agreement, data quality
 
 efficiency:
-  bg: ефективност, спестяване на разходи, ефикасност, ефективен, ефикасен, ефективни, ефикасни
-  cs: efektivita, úspora nákladů, účinnost, efektivní, účinný
-  da: effektivitet, omkostningsbesparelse, effektiv, effektivisere, spare tid, besparelse, effektivisering
-  de: Effizienz, Kosteneinsparung, Kosten senken, Wirtschaftlichkeit, effizient, Geld sparen, Kosten sparen
-  el: αποδοτικότητα, εξοικονόμηση κόστους, αποδοτικός, αποτελεσματικότητα
-  en: efficiency, cost saving, reduce costs, save costs, cut costs
-  es: eficiencia, ahorro de costes, reducir costes, eficaz, reducción de costes
-  et: tõhusus, kulude kokkuhoid, tõhus, efektiivsus, säästlikkus
-  fi: tehokkuus, kustannussäästö, tehokas, tehostaa, säästää rahaa, tehokkuuden, tehokkaan
-  fr: efficacité, réduction des coûts, économies de coûts
-  ga: éifeachtúlacht, coigilt costais
-  hr: učinkovitost, ušteda troškova, učinkovit, efikasnost, efikasan
-  hu: hatékonyság, költségmegtakarítás, költségcsökkentés, hatékony, költséget csökkenteni
-  it: efficienza, risparmio sui costi, riduzione dei costi
-  lt: efektyvumas, išlaidų mažinimas, efektyvus, našumas, taupymas išlaidų
-  lv: efektivitāte, izmaksu ietaupījums, efektīvs, taupīšana, lietderība
-  mt: effiċjenza, tnaqqis tal-ispejjeż
-  nl: efficiëntie, kostenbesparing, doelmatigheid, efficiënt, kosten besparen, geld besparen, besparing
-  pl: efektywność, oszczędność kosztów, wydajność, wydajny, efektywny, skuteczność
-  pt: eficiência, redução de custos, poupança de custos, eficiente, eficaz, reduzir custos
-  ro: eficiență, reducerea costurilor, economii la costuri
-  sk: efektivita, úspora nákladov, efektívnosť, efektívny, účinný
-  sl: učinkovitost, prihranek stroškov, učinkovit, varčno
-  sv: effektivitet, kostnadsbesparing, sänka kostnader, effektiv, effektivisera, besparing, effektivisering
-  see: cost, optimisation, competitiveness
+  bg: ефективност, ефикасност, ефективен, ефикасен, ефективни, ефикасни
+  cs: efektivita, účinnost, efektivní, účinný
+  da: effektivitet, effektiv, effektivisere, effektivisering
+  de: Effizienz, Wirtschaftlichkeit, effizient
+  el: αποδοτικότητα, αποδοτικός, αποτελεσματικότητα
+  en: efficiency
+  es: eficiencia, eficaz
+  et: tõhusus, tõhus, efektiivsus
+  fi: tehokkuus, tehokas, tehostaa, tehokkuuden, tehokkaan
+  fr: efficacité
+  ga: éifeachtúlacht
+  hr: učinkovitost, učinkovit, efikasnost, efikasan
+  hu: hatékonyság, hatékony
+  it: efficienza
+  lt: efektyvumas, efektyvus, našumas
+  lv: efektivitāte, efektīvs, lietderība
+  mt: effiċjenza
+  nl: efficiëntie, doelmatigheid, efficiënt
+  pl: efektywność, wydajność, wydajny, efektywny, skuteczność
+  pt: eficiência, eficiente, eficaz
+  ro: eficiență
+  sk: efektivita, efektívnosť, efektívny, účinný
+  sl: učinkovitost, učinkovit
+  sv: effektivitet, effektiv, effektivisera, effektivisering
+  see: cost, optimisation, competitiveness, cost saving
+
+cost saving:
+  bg: спестяване на разходи
+  cs: úspora nákladů
+  da: omkostningsbesparelse, besparelse
+  de: Kosteneinsparung, Kosten senken, Geld sparen, Kosten sparen
+  el: εξοικονόμηση κόστους
+  en: cost saving, reduce costs, save costs, cut costs
+  es: ahorro de costes, reducir costes, reducción de costes
+  et: kulude kokkuhoid
+  fi: kustannussäästö, säästää rahaa
+  fr: réduction des coûts, économies de coûts
+  ga: coigilt costais
+  hr: ušteda troškova
+  hu: költségmegtakarítás, költségcsökkentés, költséget csökkenteni
+  it: risparmio sui costi, riduzione dei costi
+  lt: išlaidų mažinimas, taupymas išlaidų
+  lv: izmaksu ietaupījums, taupīšana
+  mt: tnaqqis tal-ispejjeż
+  nl: kostenbesparing, kosten besparen, geld besparen, besparing
+  pl: oszczędność kosztów
+  pt: redução de custos, poupança de custos, reduzir custos
+  ro: reducerea costurilor, economii la costuri
+  sk: úspora nákladov
+  sl: prihranek stroškov, varčno
+  sv: kostnadsbesparing, sänka kostnader, besparing
+  see: efficiency
 
 deadline:
   bg: краен срок, срок, до кога, дедлайн
@@ -1499,9 +2067,9 @@ deadline:
   de: Frist, Abgabefrist, Stichtag, Deadline, Abgabetermin
   el: προθεσμία, καταληκτική ημερομηνία, προθεσμίες, διορία
   en: deadline, due date, closing date, last day, cut-off date
-  es: fecha límite, plazo de presentación, vencimiento, fecha de entrega, último día, plazo, plazos
+  es: fecha límite, plazo de presentación, vencimiento, último día, plazo, plazos
   et: tähtaeg, viimane kuupäev, tähtajad, tähtpäev
-  fi: määräaika, hakuaika, eräpäivä, deadline, viimeistään, hakuajat, takaraja
+  fi: määräaika, eräpäivä, deadline, viimeistään, takaraja
   fr: date limite, échéance, délai, délais, date butoir
   ga: spriocdháta, dáta deiridh, spriocdhátaí
   hr: rok, krajnji rok, do kada, deadline, rok za prijavu
@@ -1512,39 +2080,66 @@ deadline:
   mt: skadenza, data tal-għeluq, deadline, data tal-iskadenza
   nl: uiterste datum, einddatum, termijn, deadline, uiterlijk, deadlines, sluitingsdatum
   pl: termin, termin składania, ostateczny termin, do kiedy, deadline, termin składania wniosków
-  pt: prazo, data-limite, prazo de entrega, último dia, até quando
+  pt: prazo, data-limite, último dia, até quando
   ro: termen limită, termen-limită de depunere, dată limită, ?termene, ultima zi, ?termen
   sk: lehota, termín odovzdania, uzávierka, termín, dokedy, deadline, uzávierok
   sl: rok, končni rok, do kdaj, deadline, rok za oddajo
-  sv: tidsfrist, sista dag, slutdatum, deadline, ansökningstid, sista ansökningsdag
+  sv: tidsfrist, sista dag, slutdatum, deadline, sista ansökningsdag
   see: fast, call for tenders, digital calendar
 
 delivery time:
-  bg: срок на доставка, в наличност, бърза доставка, налично веднага, доставка днес
-  cs: dodací lhůta, skladem, ihned k odběru, doba dodání, k okamžitému dodání
-  da: leveringstid, på lager
-  de: Lieferzeit, Lieferfrist, sofort lieferbar, Lieferbarkeit
-  el: χρόνος παράδοσης, άμεσα διαθέσιμο, ετοιμοπαράδοτο, διαθέσιμο σε απόθεμα
-  en: delivery time, lead time, shipping time, fast delivery, available immediately
-  es: plazo de entrega, disponible en almacén, tiempo de entrega, entrega inmediata
-  et: tarneaeg, laos olemas, tarneajad, kohe saadaval
-  fi: toimitusaika, heti saatavilla, toimitusajat
-  fr: délai de livraison, disponibilité immédiate
-  ga: am seachadta, i stoc
-  hr: rok isporuke, na zalihi, odmah dostupno, dostupno odmah, dostava u roku
-  hu: szállítási idő, szállítási határidő, raktáron, azonnal szállítható
-  it: tempi di consegna, disponibile in magazzino
-  lt: pristatymo terminas, turime sandėlyje, pristatymo laikas
-  lv: piegādes laiks, piegādes termiņš, ir noliktavā, pieejams uzreiz
-  mt: ħin tal-kunsinna, fi stokk
-  nl: levertijd, levertermijn, op voorraad, direct leverbaar
-  pl: czas dostawy, termin dostawy, dostępny od ręki, wysyłka w 24h, dostępny od zaraz, od zaraz
-  pt: tempo de entrega, entrega rápida, pronta entrega, disponibilidade imediata
-  ro: termen de livrare, livrare rapidă, disponibil imediat
-  sk: dodacia lehota, na sklade, ihneď k odberu, dodacia doba
-  sl: dobavni rok, na zalogi, takoj na voljo, rok dobave, dobavljivo
-  sv: leveranstid, i lager, lagervara
-  see: delivery, inventory
+  bg: срок на доставка
+  cs: dodací lhůta, doba dodání
+  da: leveringstid
+  de: Lieferzeit, Lieferfrist
+  el: χρόνος παράδοσης
+  en: delivery time, lead time, shipping time
+  es: plazo de entrega, tiempo de entrega
+  et: tarneaeg, tarneajad
+  fi: toimitusaika, toimitusajat
+  fr: délai de livraison
+  ga: am seachadta
+  hr: rok isporuke, dostava u roku
+  hu: szállítási idő, szállítási határidő
+  it: tempi di consegna
+  lt: pristatymo terminas, pristatymo laikas
+  lv: piegādes laiks, piegādes termiņš
+  mt: ħin tal-kunsinna
+  nl: levertijd, levertermijn
+  pl: czas dostawy, termin dostawy
+  pt: tempo de entrega, prazo de entrega
+  ro: termen de livrare
+  sk: dodacia lehota, dodacia doba
+  sl: dobavni rok, rok dobave
+  sv: leveranstid
+  see: delivery, inventory, in stock
+
+in stock:
+  bg: в наличност, налично веднага
+  cs: skladem, ihned k odběru, k okamžitému dodání
+  da: på lager
+  de: sofort lieferbar, Lieferbarkeit
+  el: άμεσα διαθέσιμο, ετοιμοπαράδοτο, διαθέσιμο σε απόθεμα
+  en: available immediately
+  es: disponible en almacén, entrega inmediata
+  et: laos olemas, kohe saadaval
+  fi: heti saatavilla
+  fr: disponibilité immédiate
+  ga: i stoc
+  hr: na zalihi, odmah dostupno, dostupno odmah
+  hu: raktáron, azonnal szállítható
+  it: disponibile in magazzino
+  lt: turime sandėlyje
+  lv: ir noliktavā, pieejams uzreiz
+  mt: fi stokk
+  nl: op voorraad, direct leverbaar
+  pl: dostępny od ręki, dostępny od zaraz
+  pt: pronta entrega, disponibilidade imediata
+  ro: disponibil imediat
+  sk: na sklade, ihneď k odberu
+  sl: na zalogi, takoj na voljo, dobavljivo
+  sv: i lager, lagervara
+  see: delivery time
 
 project:
   bg: проект, проекти, проектен, проектни
@@ -1552,53 +2147,80 @@ project:
   da: projekt, projekter
   de: Projekt, Projekte, Vorhaben
   el: έργο, έργα
-  en: project, projects, initiative
-  es: proyecto, proyectos, iniciativa
+  en: project, projects
+  es: proyecto, proyectos
   et: projekt, projektid
   fi: projekti, hanke, hankkeet
-  fr: projet, projets, initiative, projet local
+  fr: projet, projets
   ga: tionscadal, tionscadail
   hr: projekt, projekti
   hu: projekt, projektek
-  it: progetto, progetti, iniziativa, progettuale
+  it: progetto, progetti, progettuale
   lt: projektas, projektai
   lv: projekts, projekti
   mt: proġett, proġetti
-  nl: project, projecten, initiatief
+  nl: project, projecten
   pl: projekt, projekty, przedsięwzięcie
-  pt: projeto, projetos, iniciativa
-  ro: proiect, proiecte, inițiativă
+  pt: projeto, projetos
+  ro: proiect, proiecte
   sk: projekt, projekty, projektový
-  sl: projekt, projekti, iniciativa
-  sv: projekt, initiativ, projektplan
-  see: project management, research project, subsidy
+  sl: projekt, projekti
+  sv: projekt
+  see: project management, research project, subsidy, initiative
 
 partner:
-  bg: партньор, партньорство, сътрудничество, сътруднича
-  cs: partner, partnerství, spolupráce, spolupracovat, kooperace
-  da: partner, partnerskab, samarbejde, samarbejdspartner
-  de: Partner, Partnerschaft, Kooperation, kooperieren, Partnerunternehmen
-  el: ?εταίρος, συνεργάτης, συνεργασία, συνεργασίες
-  en: partner, partnership, cooperation, collaborate
-  es: socio, colaboración, cooperación, alianza, colaborar, cooperar, partner
-  et: partner, partnerlus, koostöö, koostööpartner
-  fi: kumppani, kumppanuus, yhteistyö, yhteistyökumppani, kumppanit, yhteistyökumppanit, kumppanuuden
-  fr: partenaire, partenariat, coopération, collaboration
-  ga: comhpháirtí, comhpháirtíocht, comhar, comhoibriú, comhpháirtithe, comhpháirtíochta, comhoibrithe
-  hr: partner, partnerstvo, suradnja, surađivati
-  hu: partner, partnerség, együttműködés, együttműködő partner
-  it: partner, partenariato, collaborazione, cooperazione, partnership
-  lt: partneris, partnerystė, bendradarbiavimas, partneriai, bendradarbiauti
-  lv: partneris, partnerība, sadarbība, sadarboties
-  mt: sieħeb, sħubija, kooperazzjoni, kollaborazzjoni, imsieħba, ?sħab
-  nl: partner, partnerschap, samenwerking, samenwerkingspartner, samenwerkingsverband
-  pl: partner, partnerstwo, współpraca, partnerzy, współpracować, kooperacja
-  pt: parceiro, parceria, cooperação, colaboração, colaborar
-  ro: partener, parteneriat, cooperare, colaborare, colaborări
-  sk: partner, partnerstvo, spolupráca, spolupracovať, kooperácia, kooperácií
-  sl: partner, partnerstvo, sodelovanje, partnerji, sodelovati
-  sv: partner, partnerskap, samarbete, samarbetspartner, partners, samverkan
-  see: project, supplier
+  bg: партньор
+  cs: partner
+  da: partner, samarbejdspartner
+  de: Partner, Partnerunternehmen
+  el: ?εταίρος, συνεργάτης
+  en: partner
+  es: socio, partner
+  et: partner, koostööpartner
+  fi: kumppani, yhteistyökumppani, kumppanit, yhteistyökumppanit
+  fr: partenaire
+  ga: comhpháirtí, comhpháirtithe
+  hr: partner
+  hu: partner, együttműködő partner
+  it: partner
+  lt: partneris, partneriai
+  lv: partneris
+  mt: sieħeb, imsieħba, ?sħab
+  nl: partner, samenwerkingspartner
+  pl: partner, partnerzy
+  pt: parceiro
+  ro: partener
+  sk: partner
+  sl: partner, partnerji
+  sv: partner, samarbetspartner, partners
+  see: project, supplier, partnership
+
+partnership:
+  bg: партньорство, сътрудничество, сътруднича
+  cs: partnerství, spolupráce, spolupracovat, kooperace
+  da: partnerskab, samarbejde
+  de: Partnerschaft, Kooperation, kooperieren
+  el: συνεργασία, συνεργασίες
+  en: partnership, cooperation, collaborate
+  es: colaboración, cooperación, alianza, colaborar, cooperar
+  et: partnerlus, koostöö
+  fi: kumppanuus, yhteistyö, kumppanuuden
+  fr: partenariat, coopération, collaboration
+  ga: comhpháirtíocht, comhar, comhoibriú, comhpháirtíochta, comhoibrithe
+  hr: partnerstvo, suradnja, surađivati
+  hu: partnerség, együttműködés
+  it: partenariato, collaborazione, cooperazione, partnership
+  lt: partnerystė, bendradarbiavimas, bendradarbiauti
+  lv: partnerība, sadarbība, sadarboties
+  mt: sħubija, kooperazzjoni, kollaborazzjoni
+  nl: partnerschap, samenwerking, samenwerkingsverband
+  pl: partnerstwo, współpraca, współpracować, kooperacja
+  pt: parceria, cooperação, colaboração, colaborar
+  ro: parteneriat, cooperare, colaborare, colaborări
+  sk: partnerstvo, spolupráca, spolupracovať, kooperácia, kooperácií
+  sl: partnerstvo, sodelovanje, sodelovati
+  sv: partnerskap, samarbete, samverkan
+  see: partner
 
 demand:
   bg: търсене, нужда, потребност
@@ -1628,174 +2250,390 @@ demand:
   see: market research, prediction
 
 private individual:
-  bg: физическо лице, частно лице, за граждани, потребител
-  cs: soukromá osoba, spotřebitel, pro občany, soukromník, pro soukromé osoby, soukromníci
-  da: privatperson, forbruger, privatkunde
-  de: Privatperson, Verbraucher, Privatkunde, für Bürger, privat nutzen
-  el: ιδιώτης, καταναλωτής
-  en: private individual, consumer, private customer, individuals, private person
-  es: particular, consumidor, particulares
-  et: eraisik, tarbija, eraklient, erakliendid
-  fi: yksityishenkilö, kuluttaja, yksityisasiakas, yksityisasiakkaan
-  fr: ?particulier, consommateur
-  ga: duine príobháideach, tomhaltóir, tomhaltóirí, duine aonair, tomhaltóra
-  hr: fizička osoba, potrošač, privatna osoba, privatno lice
-  hu: magánszemély, fogyasztó
-  it: privato cittadino, consumatore, privati
-  lt: privatus asmuo, vartotojas, privatūs asmenys, fizinis asmuo
-  lv: privātpersona, patērētājs, fiziska persona
-  mt: individwu privat, konsumatur, individwi
-  nl: particulier, consument, privégebruik
-  pl: osoba prywatna, konsument, klient indywidualny, konsumenci, dla osób prywatnych, konsumencki, konsumenckiego
-  pt: particular, consumidor
-  ro: persoană fizică, consumator, consumatori casnici, particular
-  sk: súkromná osoba, spotrebiteľ, súkromník, pre súkromné osoby, súkromníci
-  sl: fizična oseba, potrošnik, zasebnik
-  sv: privatperson, konsument, privatkund
-  see: consumer protection, customer
+  bg: физическо лице, частно лице, за граждани
+  cs: soukromá osoba, pro občany, soukromník, pro soukromé osoby, soukromníci
+  da: privatperson, privatkunde
+  de: Privatperson, Privatkunde, für Bürger
+  el: ιδιώτης
+  en: private individual, private customer, individuals, private person
+  es: particular, particulares
+  et: eraisik, eraklient, erakliendid
+  fi: yksityishenkilö, yksityisasiakas, yksityisasiakkaan
+  fr: ?particulier
+  ga: duine príobháideach, duine aonair
+  hr: fizička osoba, privatna osoba, privatno lice
+  hu: magánszemély
+  it: privato cittadino, privati
+  lt: privatus asmuo, privatūs asmenys, fizinis asmuo
+  lv: privātpersona, fiziska persona
+  mt: individwu privat, individwi
+  nl: particulier
+  pl: osoba prywatna, klient indywidualny, dla osób prywatnych
+  pt: particular
+  ro: persoană fizică, particular
+  sk: súkromná osoba, súkromník, pre súkromné osoby, súkromníci
+  sl: fizična oseba, zasebnik
+  sv: privatperson, privatkund
+  see: consumer protection, customer, end consumer
+
+end consumer:
+  bg: потребител
+  cs: spotřebitel
+  da: forbruger
+  de: Verbraucher
+  el: καταναλωτής
+  en: consumer
+  es: consumidor
+  et: tarbija
+  fi: kuluttaja
+  fr: consommateur
+  ga: tomhaltóir, tomhaltóirí, tomhaltóra
+  hr: potrošač
+  hu: fogyasztó
+  it: consumatore
+  lt: vartotojas
+  lv: patērētājs
+  mt: konsumatur
+  nl: consument
+  pl: konsument, konsumenci, konsumencki, konsumenckiego
+  pt: consumidor
+  ro: consumator, consumatori casnici
+  sk: spotrebiteľ
+  sl: potrošnik
+  sv: konsument
+  see: private individual, consumer protection, customer
 
 cost of living:
-  bg: разходи за живот, издръжка на живота, потребителска кошница, скъпотия, колко струва живота
-  cs: životní náklady, spotřební koš, drahota, náklady na život
-  da: leveomkostninger, forbrugerpriser, dyrt at leve, rådighedsbeløb
-  de: Lebenshaltungskosten, Verbraucherpreise, Warenkorb, Lebenskosten, Lebensmittelkosten
-  el: κόστος ζωής, καλάθι καταναλωτή, ακρίβεια, κόστος διαβίωσης
-  en: cost of living, consumer prices, living costs, price of living, shopping basket
-  es: coste de la vida, cesta de la compra, precios al consumo, precio de la compra
-  et: elukallidus, tarbijahinnad, ostukorv
-  fi: elinkustannukset, kuluttajahinnat, elämisen kustannukset, kallis elämä
-  fr: coût de la vie, prix à la consommation, panier de consommation, vie chère
-  ga: costas maireachtála, praghsanna tomhaltóirí
-  hr: troškovi života, potrošačka košarica, potrošačke cijene, skupoća, život u Hrvatskoj
-  hu: megélhetési költségek, fogyasztói árak, fogyasztói kosár, megélhetés, drágaság
-  it: costo della vita, prezzi al consumo, carrello della spesa, caro vita, carovita
-  lt: pragyvenimo išlaidos, vartotojų kainos
-  lv: dzīves dārdzība, patēriņa cenas
-  mt: għoli tal-ħajja, prezzijiet tal-konsumatur, COLA
-  nl: kosten van levensonderhoud, consumentenprijzen, levensduurte, dure boodschappen, kosten levensonderhoud
-  pl: koszty życia, koszyk inflacyjny, ceny konsumpcyjne, koszty utrzymania, drożyzna
-  pt: custo de vida, preços no consumidor, cabaz de compras, preço das compras
-  ro: costul vieții, prețuri de consum, coș de consum, costul traiului, coșul zilnic, coșul minim
-  sk: životné náklady, spotrebiteľské ceny, spotrebný kôš, drahota, spotrebiteľských cien
-  sl: življenjski stroški, cene življenjskih potrebščin, draginja
-  sv: levnadskostnader, konsumentpriser, levnadskostnad, dyrt att leva
-  see: inflation, price, household spending
+  bg: разходи за живот, издръжка на живота, скъпотия, колко струва живота
+  cs: životní náklady, drahota, náklady na život
+  da: leveomkostninger, dyrt at leve
+  de: Lebenshaltungskosten, Lebenskosten
+  el: κόστος ζωής, ακρίβεια, κόστος διαβίωσης
+  en: cost of living, living costs, price of living
+  es: coste de la vida
+  et: elukallidus
+  fi: elinkustannukset, elämisen kustannukset, kallis elämä
+  fr: coût de la vie, vie chère
+  ga: costas maireachtála
+  hr: troškovi života, skupoća
+  hu: megélhetési költségek, megélhetés, drágaság
+  it: costo della vita, caro vita, carovita
+  lt: pragyvenimo išlaidos
+  lv: dzīves dārdzība
+  mt: għoli tal-ħajja
+  nl: kosten van levensonderhoud, levensduurte, kosten levensonderhoud
+  pl: koszty życia, koszty utrzymania, drożyzna
+  pt: custo de vida
+  ro: costul vieții, costul traiului
+  sk: životné náklady, drahota
+  sl: življenjski stroški, draginja
+  sv: levnadskostnader, levnadskostnad, dyrt att leva
+  see: inflation, consumer price, household spending, shopping basket
+
+consumer price:
+  bg: потребителски цени
+  cs: spotřebitelské ceny
+  da: forbrugerpriser
+  de: Verbraucherpreise
+  el: τιμές καταναλωτή
+  en: consumer prices
+  es: precios al consumo
+  et: tarbijahinnad
+  fi: kuluttajahinnat
+  fr: prix à la consommation
+  ga: praghsanna tomhaltóirí
+  hr: potrošačke cijene
+  hu: fogyasztói árak
+  it: prezzi al consumo
+  lt: vartotojų kainos
+  lv: patēriņa cenas
+  mt: prezzijiet tal-konsumatur
+  nl: consumentenprijzen
+  pl: ceny konsumpcyjne
+  pt: preços no consumidor
+  ro: prețuri de consum
+  sk: spotrebiteľské ceny, spotrebiteľských cien
+  sl: cene življenjskih potrebščin
+  sv: konsumentpriser
+  see: cost of living, price index, inflation, price
+
+consumer price index:
+  bg: индекс на потребителските цени
+  cs: index spotřebitelských cen
+  da: forbrugerprisindeks
+  de: Verbraucherpreisindex
+  el: ΔΤΚ
+  en: consumer price index
+  es: IPC
+  et: tarbijahinnaindeks
+  fi: kuluttajahintaindeksi
+  fr: indice des prix à la consommation
+  ga: praghasinnéacs tomhaltóirí
+  hr: indeks potrošačkih cijena
+  hu: fogyasztói árindex
+  it: indice dei prezzi al consumo
+  lt: vartotojų kainų indeksas
+  lv: patēriņa cenu indekss
+  mt: indiċi tal-prezzijiet għall-konsumatur
+  nl: consumentenprijsindex
+  pl: wskaźnik cen konsumpcyjnych
+  pt: IPC
+  ro: indicele prețurilor de consum
+  sk: index spotrebiteľských cien
+  sl: indeks cen življenjskih potrebščin
+  sv: konsumentprisindex
+  see: consumer price
 
 fuel price:
-  bg: цена на горивата, цени на бензина, цена на дизела, гориво
-  cs: ceny pohonných hmot, cena benzinu, cena nafty, cena paliva, pohonné hmoty
-  da: brændstofpriser, benzinpris, dieselpris, benzin, diesel
-  de: Kraftstoffpreis, Benzinpreis, Spritpreise, Dieselpreis, Tankpreise, Benzin
-  el: τιμές καυσίμων, τιμή βενζίνης, βενζίνη τιμή, τιμή πετρελαίου, fuelprices
-  en: fuel price, petrol price, diesel price, cheapest petrol, cheap fuel
-  es: precio de los carburantes, precio de la gasolina, precio del diésel, gasolina barata, precio del gasoil
-  et: kütusehind, bensiini hind, kütusehinnad, kütuse hind, diisli hind, kütusehindu
-  fi: polttoaineen hinta, bensan hinta, dieselin hinta, bensa, polttoaineet
-  fr: prix des carburants, prix de l'essence, prix du gazole, prix du diesel, essence moins chère
-  ga: praghas breosla, praghas peitril
-  hr: cijene goriva, cijena benzina, cijena dizela, cijena nafte, gorivo
-  hu: üzemanyagár, benzinár, gázolajár, benzin
-  it: prezzo carburanti, prezzo benzina, prezzo del gasolio, prezzo diesel, benzina meno cara
-  lt: degalų kainos, benzino kaina, kuro kainos, dyzelino kaina
-  lv: degvielas cena, benzīna cena, dīzeļdegvielas cena
-  mt: prezz tal-fjuwil, prezz tal-petrol, prezz tad-diżil
-  nl: brandstofprijs, benzineprijs, brandstofprijzen, benzineprijzen, dieselprijs, benzine, dieselprijzen
-  pl: ceny paliw, cena benzyny, cena diesla, cena LPG, paliwo
-  pt: preço dos combustíveis, preço da gasolina, preço do gasóleo, preço do diesel, gasolina mais barata, preço dos combustíveis hoje
-  ro: prețul carburanților, preț benzină, preț motorină, prețul benzinei, benzină ieftină, preț combustibil, motorină ieftină
-  sk: ceny pohonných látok, cena benzínu, cena nafty, cena paliva, pohonné hmoty
-  sl: cene goriv, cena bencina, cena nafte, cena dizla, gorivo
-  sv: bränslepris, bensinpris, dieselpris, bensin, drivmedelspris, diesel
-  see: petrol station, price
+  bg: цена на горивата
+  cs: ceny pohonných hmot, cena paliva
+  da: brændstofpriser
+  de: Kraftstoffpreis, Spritpreise, Tankpreise
+  el: τιμές καυσίμων
+  en: fuel price, cheap fuel
+  es: precio de los carburantes
+  et: kütusehind, kütusehinnad, kütuse hind, kütusehindu
+  fi: polttoaineen hinta
+  fr: prix des carburants
+  ga: praghas breosla
+  hr: cijene goriva
+  hu: üzemanyagár
+  it: prezzo carburanti
+  lt: degalų kainos, kuro kainos
+  lv: degvielas cena
+  mt: prezz tal-fjuwil
+  nl: brandstofprijs, brandstofprijzen
+  pl: ceny paliw
+  pt: preço dos combustíveis, preço dos combustíveis hoje
+  ro: prețul carburanților, preț combustibil
+  sk: ceny pohonných látok, cena paliva
+  sl: cene goriv
+  sv: bränslepris, drivmedelspris
+  see: petrol station, price, petrol price, diesel price
+
+petrol price:
+  bg: цени на бензина
+  cs: cena benzinu
+  da: benzinpris
+  de: Benzinpreis
+  el: τιμή βενζίνης, βενζίνη τιμή
+  en: petrol price, cheapest petrol
+  es: precio de la gasolina, gasolina barata
+  et: bensiini hind
+  fi: bensan hinta
+  fr: prix de l'essence, essence moins chère
+  ga: praghas peitril
+  hr: cijena benzina
+  hu: benzinár
+  it: prezzo benzina, benzina meno cara
+  lt: benzino kaina
+  lv: benzīna cena
+  mt: prezz tal-petrol
+  nl: benzineprijs, benzineprijzen
+  pl: cena benzyny
+  pt: preço da gasolina, gasolina mais barata
+  ro: preț benzină, prețul benzinei, benzină ieftină
+  sk: cena benzínu
+  sl: cena bencina
+  sv: bensinpris
+  see: fuel price, diesel price, petrol station
+
+diesel price:
+  bg: цена на дизела
+  cs: cena nafty
+  da: dieselpris
+  de: Dieselpreis
+  el: τιμή ντίζελ
+  en: diesel price
+  es: precio del diésel, precio del gasoil
+  et: diisli hind
+  fi: dieselin hinta
+  fr: prix du gazole, prix du diesel
+  ga: praghas díosail
+  hr: cijena dizela
+  hu: gázolajár
+  it: prezzo del gasolio, prezzo diesel
+  lt: dyzelino kaina
+  lv: dīzeļdegvielas cena
+  mt: prezz tad-diżil
+  nl: dieselprijs, dieselprijzen
+  pl: cena diesla
+  pt: preço do gasóleo, preço do diesel
+  ro: preț motorină, motorină ieftină
+  sk: cena nafty
+  sl: cena dizla
+  sv: dieselpris
+  see: fuel price, petrol price, petrol station
 
 sharing economy:
-  bg: споделена икономика, размяна, споделяне на вещи
-  cs: sdílená ekonomika, výměna věcí, půjčování věcí
-  da: byttehandel, låne ting, deleøkonomi, bytte, låne ud, gives væk, ?dele
-  de: Tauschbörse, Bibliothek der Dinge, Sharing Economy, verschenken, tauschen, teilen, Verschenkmarkt
-  el: ανταλλαγή αντικειμένων, οικονομία διαμοιρασμού
-  en: sharing economy, swap, borrow, lending library, share with neighbours, collaborative economy
-  es: economía colaborativa, intercambio, trueque, intercambiar, compartir con vecinos, consumo colaborativo
-  et: jagamismajandus, vahetuskaup, laenamine, vahetuskauba, laenamise
-  fi: jakamistalous, vaihtokauppa, lainaaminen, jakaa, vaihtaa tavaroita, annetaan, lainata tavaroita
-  fr: économie collaborative, troc, emprunter, partage entre voisins, économie du partage
-  ga: geilleagar comhroinnte, malartú earraí
-  hr: ekonomija dijeljenja, razmjena stvari
-  hu: megosztáson alapuló gazdaság, csereberélés, kölcsönadás, megosztani, cserélni, ingyen elvihető
-  it: economia collaborativa, baratto, scambio oggetti, sharing economy, condivisione tra vicini, prestito oggetti
-  lt: dalijimosi ekonomika, mainai
-  lv: dalīšanās ekonomika, maiņa, aizņemšanās
-  mt: ekonomija kollaborattiva, tpartit
-  nl: deeleconomie, ruilen, lenen van spullen, delen, ruilhandel, spullen delen, weggeven
-  pl: ekonomia współdzielenia, wymiana rzeczy, pożyczanie
-  pt: economia de partilha, troca de bens, permuta, ?trocar, partilha entre vizinhos, economia colaborativa
-  ro: economie colaborativă, schimb de bunuri, troc, ?schimb, împrumut între vecini
-  sk: zdieľaná ekonomika, výmena vecí, požičiavanie
-  sl: delitvena ekonomija, izmenjava stvari, sposojanje
-  sv: delningsekonomi, byteshandel, låna saker, byta saker, låna ut, bortskänkes, ?dela
-  see: to rent, second-hand goods, car sharing
+  bg: споделена икономика, споделяне на вещи
+  cs: sdílená ekonomika
+  da: deleøkonomi
+  de: Sharing Economy
+  el: οικονομία διαμοιρασμού
+  en: sharing economy, share with neighbours, collaborative economy
+  es: economía colaborativa, compartir con vecinos, consumo colaborativo
+  et: jagamismajandus
+  fi: jakamistalous
+  fr: économie collaborative, partage entre voisins, économie du partage
+  ga: geilleagar comhroinnte
+  hr: ekonomija dijeljenja
+  hu: megosztáson alapuló gazdaság
+  it: economia collaborativa, sharing economy, condivisione tra vicini
+  lt: dalijimosi ekonomika
+  lv: dalīšanās ekonomika
+  mt: ekonomija kollaborattiva
+  nl: deeleconomie, spullen delen
+  pl: ekonomia współdzielenia
+  pt: economia de partilha, partilha entre vizinhos, economia colaborativa
+  ro: economie colaborativă
+  sk: zdieľaná ekonomika
+  sl: delitvena ekonomija
+  sv: delningsekonomi
+  see: to rent, second-hand goods, car sharing, barter
+
+barter:
+  bg: размяна
+  cs: výměna věcí
+  da: byttehandel, bytte
+  de: Tauschbörse, tauschen
+  el: ανταλλαγή αντικειμένων
+  en: barter, swap
+  es: trueque, ?intercambio, ?intercambiar
+  et: vahetuskaup, vahetuskauba
+  fi: vaihtokauppa, vaihtaa tavaroita
+  fr: troc
+  ga: malartú earraí
+  hr: razmjena stvari
+  hu: csereberélés, cserélni
+  it: baratto, scambio oggetti
+  lt: mainai
+  lv: maiņa
+  mt: tpartit
+  nl: ruilen, ruilhandel
+  pl: wymiana rzeczy
+  pt: troca de bens, permuta, ?trocar
+  ro: schimb de bunuri, troc, ?schimb
+  sk: výmena vecí
+  sl: izmenjava stvari
+  sv: byteshandel, byta saker
+  see: sharing economy
 
 reseller:
-  bg: препродавач, препродажба, партньорска програма, дилър
-  cs: přeprodejce, autorizovaný prodejce, partnerský program, prodejce, dealer
-  da: videresalg, autoriseret forhandler, partnerprogram, forhandler, reseller
-  de: Wiederverkäufer, Reseller, Fachhändler, Partnerprogramm
+  bg: препродавач, препродажба, дилър
+  cs: přeprodejce, autorizovaný prodejce, prodejce, dealer
+  da: videresalg, autoriseret forhandler, forhandler, reseller
+  de: Wiederverkäufer, Reseller, Fachhändler
   el: μεταπωλητής, εξουσιοδοτημένος αντιπρόσωπος
-  en: reseller, authorised dealer, partner programme, dealer
-  es: revendedor, distribuidor autorizado, programa de socios, ?distribuidores, distribuidor oficial
-  et: edasimüüja, volitatud esindaja, partnerprogramm
-  fi: jälleenmyyjä, valtuutettu edustaja, kumppaniohjelma, edustaja, reseller
-  fr: revendeur, distributeur agréé, programme partenaires
+  en: reseller, authorised dealer, dealer
+  es: revendedor, distribuidor autorizado, ?distribuidores, distribuidor oficial
+  et: edasimüüja, volitatud esindaja
+  fi: jälleenmyyjä, valtuutettu edustaja, reseller
+  fr: revendeur, distributeur agréé
   ga: athdhíoltóir, déileálaí údaraithe, athdhíoltóirí, athdhíoltóra
-  hr: preprodavač, ovlašteni zastupnik, partnerski program, zastupnik robe, diler, distributer
-  hu: viszonteladó, hivatalos forgalmazó, partnerprogram, forgalmazó, márkakereskedő, partnerprogramok
-  it: rivenditore, distributore autorizzato, programma partner
-  lt: perpardavėjas, įgaliotasis atstovas, partnerių programa
-  lv: tālākpārdevējs, pilnvarotais izplatītājs, partneru programma
+  hr: preprodavač, ovlašteni zastupnik, zastupnik robe, diler, distributer
+  hu: viszonteladó, hivatalos forgalmazó, forgalmazó, márkakereskedő
+  it: rivenditore, distributore autorizzato
+  lt: perpardavėjas, įgaliotasis atstovas
+  lv: tālākpārdevējs, pilnvarotais izplatītājs
   mt: bejjiegħ mill-ġdid, aġent awtorizzat
-  nl: wederverkoper, reseller, erkende dealer, partnerprogramma, wederverkoop, dealer
-  pl: odsprzedawca, autoryzowany sprzedawca, program partnerski, dystrybutor, dealer, dystrybucja, sprzedawca
-  pt: revendedor, distribuidor autorizado, programa de parceiros, distribuidores
-  ro: revânzător, distribuitor autorizat, program de parteneriat, distribuitori
-  sk: ďalší predajca, autorizovaný predajca, partnerský program, predajca, dealer
-  sl: preprodajalec, pooblaščeni zastopnik, partnerski program, zastopnik, distributer, preprodajalca
-  sv: auktoriserad återförsäljare, vidareförsäljare, partnerprogram, reseller, återförsäljarnät
-  see: provider, wholesale, partner
+  nl: wederverkoper, reseller, erkende dealer, wederverkoop, dealer
+  pl: odsprzedawca, autoryzowany sprzedawca, dystrybutor, dealer
+  pt: revendedor, distribuidor autorizado, distribuidores
+  ro: revânzător, distribuitor autorizat, distribuitori
+  sk: ďalší predajca, autorizovaný predajca, predajca, dealer
+  sl: preprodajalec, pooblaščeni zastopnik, zastopnik, distributer, preprodajalca
+  sv: auktoriserad återförsäljare, vidareförsäljare, reseller, återförsäljarnät
+  see: provider, wholesale, partner, partner programme
+
+partner programme:
+  bg: партньорска програма
+  cs: partnerský program
+  da: partnerprogram
+  de: Partnerprogramm
+  el: πρόγραμμα συνεργατών
+  en: partner programme
+  es: programa de socios
+  et: partnerprogramm
+  fi: kumppaniohjelma
+  fr: programme partenaires
+  ga: clár comhpháirtithe
+  hr: partnerski program
+  hu: partnerprogram, partnerprogramok
+  it: programma partner
+  lt: partnerių programa
+  lv: partneru programma
+  mt: programm għall-imsieħba
+  nl: partnerprogramma
+  pl: program partnerski
+  pt: programa de parceiros
+  ro: program de parteneriat
+  sk: partnerský program
+  sl: partnerski program
+  sv: partnerprogram
+  see: reseller
 
 cost calculator:
-  bg: калкулатор на разходи, калкулатор за цени, оценка на разходите, калкулатор, изчисли цена
-  cs: kalkulačka nákladů, kalkulačka cen, odhad nákladů, kalkulačka, spočítat cenu, kalkulaček
-  da: prisberegner, omkostningsberegner, beregne, beregne pris, lommeregner
-  de: Kostenrechner, Preisrechner, Kostenschätzung, berechnen, Kosten berechnen, Kalkulator
-  el: υπολογιστής κόστους, εκτίμηση κόστους
+  bg: калкулатор на разходи, калкулатор за цени, изчисли цена
+  cs: kalkulačka nákladů, kalkulačka cen, spočítat cenu
+  da: prisberegner, omkostningsberegner, beregne pris
+  de: Kostenrechner, Preisrechner, Kosten berechnen
+  el: υπολογιστής κόστους
   en: cost calculator, price calculator, pricing calculator
-  es: calculadora de costes, calculadora de precios, estimación de costes
+  es: calculadora de costes, calculadora de precios
   et: kulukalkulaator, hinnakalkulaator
-  fi: kustannuslaskuri, hintalaskuri, kustannusarvio, laskuri, laskea hinta, laske kustannukset
-  fr: calculateur de coûts, simulateur de prix, estimation des coûts
+  fi: kustannuslaskuri, hintalaskuri, laskea hinta, laske kustannukset
+  fr: calculateur de coûts, simulateur de prix
   ga: áireamhán costais, áireamhán praghsanna
-  hr: kalkulator troškova, kalkulator cijena, procjena troškova, kalkulator, izračun troškova
-  hu: költségkalkulátor, árkalkulátor, költségbecslés, kalkulátor, kiszámolni, számológép
-  it: calcolatore dei costi, calcolatore prezzi, stima dei costi
+  hr: kalkulator troškova, kalkulator cijena, izračun troškova
+  hu: költségkalkulátor, árkalkulátor
+  it: calcolatore dei costi, calcolatore prezzi
   lt: išlaidų skaičiuoklė, kainų skaičiuoklė
-  lv: izmaksu kalkulators, cenu kalkulators, izmaksu aplēse
-  mt: kalkulatur tal-ispejjeż, stima tal-ispejjeż
-  nl: kostencalculator, prijscalculator, kostenraming, berekenen, kosten berekenen, rekentool
-  pl: kalkulator kosztów, kalkulator cen, szacowanie kosztów, kalkulator, obliczyć koszt
-  pt: calculadora de custos, simulador de preços, estimativa de custos
-  ro: calculator de costuri, calculator de prețuri, estimarea costurilor
-  sk: kalkulačka nákladov, cenová kalkulačka, odhad nákladov, kalkulačka, vypočítať cenu, cenových kalkulačiek, kalkulačiek
-  sl: kalkulator stroškov, kalkulator cen, ocena stroškov, kalkulator, izračun stroškov
-  sv: kostnadskalkylator, priskalkylator, kostnadsberäkning, räkna ut, räkna ut kostnad, kalkylator, räknare
-  see: price, quote, cloud cost management
+  lv: izmaksu kalkulators, cenu kalkulators
+  mt: kalkulatur tal-ispejjeż
+  nl: kostencalculator, prijscalculator, kosten berekenen
+  pl: kalkulator kosztów, kalkulator cen, obliczyć koszt
+  pt: calculadora de custos, simulador de preços
+  ro: calculator de costuri, calculator de prețuri
+  sk: kalkulačka nákladov, cenová kalkulačka, vypočítať cenu, cenových kalkulačiek
+  sl: kalkulator stroškov, kalkulator cen, izračun stroškov
+  sv: kostnadskalkylator, priskalkylator, räkna ut kostnad
+  see: price, quote, cloud cost management, cost estimation
+
+cost estimation:
+  bg: оценка на разходите
+  cs: odhad nákladů
+  da: omkostningsoverslag
+  de: Kostenschätzung
+  el: εκτίμηση κόστους
+  en: cost estimation
+  es: estimación de costes
+  et: kulude hindamine
+  fi: kustannusarvio
+  fr: estimation des coûts
+  ga: meastachán ar chostais
+  hr: procjena troškova
+  hu: költségbecslés
+  it: stima dei costi
+  lt: išlaidų įvertinimas
+  lv: izmaksu aplēse
+  mt: stima tal-ispejjeż
+  nl: kostenraming
+  pl: szacowanie kosztów
+  pt: estimativa de custos
+  ro: estimarea costurilor
+  sk: odhad nákladov
+  sl: ocena stroškov
+  sv: kostnadsberäkning
+  see: cost calculator
 
 data transfer fee:
   bg: такса за изходящ трафик, такса за трансфер на данни
   cs: poplatek za přenos dat, poplatek za odchozí provoz
   da: gebyr for dataoverførsel, gebyr for udgående trafik
-  de: Egress-Gebühren, Datentransferkosten, Wechselgebühren
+  de: Egress-Gebühren, Datentransferkosten
   el: χρέωση μεταφοράς δεδομένων, χρεώσεις εξόδου
-  en: data transfer fee, egress fees, switching charges
+  en: data transfer fee, egress fees
   es: tarifa de transferencia de datos, costes de salida de datos
   et: andmeedastustasu, väljuva liikluse tasu
   fi: tiedonsiirtomaksu, siirtomaksut
@@ -1807,7 +2645,7 @@ data transfer fee:
   lt: duomenų perdavimo mokestis, išeinančio srauto mokestis
   lv: datu pārsūtīšanas maksa, izejošās datplūsmas maksa
   mt: tariffa għat-trasferiment tad-data
-  nl: kosten voor datatransfer, egresskosten, overstapkosten
+  nl: kosten voor datatransfer, egresskosten
   pl: opłata za transfer danych, opłaty za ruch wychodzący
   pt: taxa de transferência de dados, custos de saída de dados
   ro: taxă de transfer de date, costuri de ieșire a datelor
@@ -1817,31 +2655,58 @@ data transfer fee:
   see: fee, cloud migration, vendor lock-in
 
 prepaid:
-  bg: предплатен, предплащане, аванс, капаро, авансово
-  cs: předplacený, platba předem, předplatit si, kredit
-  da: forudbetalt, forudbetaling, depositum, forskud, taletid, forudbetale
-  de: Prepaid, Vorauszahlung, Anzahlung, Kaution, Vorkasse, ?aufladen
-  el: προπληρωμένος, προκαταβολή, προπληρωμένη κάρτα
-  en: prepaid, advance payment, deposit payment, pre-paid, pay in advance, down payment, ?deposit
-  es: prepago, pago por adelantado, anticipo, fianza, ?adelanto
-  et: ettemakstud, ettemaks, tagatisraha, ettemaksega
-  fi: ennakkomaksu, prepaid, käsiraha, takuuvuokra, vuokravakuus, ennakkoon maksettu, vuokravakuuden
-  fr: prépayé, paiement anticipé, acompte, caution, arrhes
-  ga: réamhíoctha, réamhíocaíocht, éarlais, réamhíocaíochta
-  hr: unaprijed plaćeno, predujam, polog, kaucija, predujmovi, akontacija, prepaid
-  hu: előre fizetett, előleg, kaució, feltöltőkártyás, foglaló, előre fizetés
-  it: prepagato, pagamento anticipato, acconto, caparra, cauzione, anticipo, ricaricabile
-  lt: išankstinis mokėjimas, avansas, užstatas, avansinis, išankstinis apmokėjimas
-  lv: priekšapmaksa, avanss, drošības nauda
-  mt: imħallas minn qabel, ħlas bil-quddiem, depożitu bil-quddiem, depożitu, prepaid
-  nl: vooruitbetaald, vooruitbetaling, aanbetaling, waarborgsom, borg, voorschot, beltegoed
-  pl: przedpłata, zaliczka, kaucja, prepaid, zadatek, z góry, zaliczek
-  pt: pré-pago, pagamento antecipado, ?sinal, caução, adiantamento, pagamento adiantado, cauções
-  ro: preplătit, plată în avans, avans, cauțiune, avansuri, prepay, garanție plătită
-  sk: predplatený, platba vopred, kredit
-  sl: predplačilo, predplačniški, avans, varščina, kavcija, akontacija
-  sv: förskottsbetalning, förbetald, handpenning, förskott, deposition
-  see: payment, subscription
+  bg: предплатен, авансово, предплащане
+  cs: předplacený, platba předem, předplatit si
+  da: forudbetalt, forudbetaling, forudbetale
+  de: Prepaid, Vorauszahlung, Vorkasse
+  el: προπληρωμένος
+  en: prepaid, advance payment, pre-paid, pay in advance
+  es: prepago, pago por adelantado
+  et: ettemakstud, ettemaks, ettemaksega
+  fi: ennakkomaksu, prepaid, ennakkoon maksettu
+  fr: prépayé, paiement anticipé
+  ga: réamhíoctha, réamhíocaíocht, réamhíocaíochta
+  hr: unaprijed plaćeno, prepaid
+  hu: előre fizetett, feltöltőkártyás, előre fizetés
+  it: prepagato, pagamento anticipato, ricaricabile
+  lt: išankstinis mokėjimas, avansinis, išankstinis apmokėjimas
+  lv: priekšapmaksa
+  mt: imħallas minn qabel, ħlas bil-quddiem, prepaid
+  nl: vooruitbetaald, vooruitbetaling
+  pl: przedpłata, prepaid, z góry
+  pt: pré-pago, pagamento antecipado, pagamento adiantado
+  ro: preplătit, plată în avans, prepay
+  sk: predplatený, platba vopred
+  sl: predplačilo, predplačniški
+  sv: förskottsbetalning, förbetald
+  see: payment, subscription, security deposit, down payment
+
+down payment:
+  bg: капаро, аванс
+  cs: záloha na platbu
+  da: forskud
+  de: Anzahlung
+  el: προκαταβολή
+  en: down payment, deposit payment, ?deposit
+  es: anticipo, ?adelanto
+  et: käsiraha
+  fi: käsiraha
+  fr: acompte, arrhes
+  ga: éarlais
+  hr: predujam, predujmovi, akontacija
+  hu: előleg, foglaló
+  it: acconto, caparra, anticipo
+  lt: avansas
+  lv: avanss
+  mt: depożitu bil-quddiem, depożitu
+  nl: aanbetaling, voorschot
+  pl: zaliczka, zadatek, zaliczek
+  pt: ?sinal, adiantamento
+  ro: avans, avansuri
+  sk: preddavok
+  sl: avans, akontacija
+  sv: handpenning, förskott
+  see: prepaid
 
 quarterly:
   general: true
@@ -1872,65 +2737,65 @@ quarterly:
   see: monthly, annual, update frequency
 
 seasonal:
-  bg: сезонен, сезон, годишно време, лято, зима, летен, зимен
-  cs: sezónní, sezóna, roční období, zima, letní, zimní
+  bg: сезонен, сезон, годишно време
+  cs: sezónní, sezóna, roční období
   da: sæsonbestemt, sæson
   de: saisonal, Saison, jahreszeitlich
   el: εποχικός, εποχικότητα, σεζόν
   en: seasonal, season, time of year
   es: estacional, temporada, de temporada
-  et: hooajaline, hooaeg, aastaaeg, suvi, talv, hooajalise
+  et: hooajaline, hooaeg, aastaaeg, hooajalise
   fi: kausiluonteinen, kausi, vuodenaika, kausiluonteisen, kauden
   fr: saisonnier, saison, saisonnalité
   ga: séasúrach, séasúr, séasúir
-  hr: sezonski, sezona, godišnje doba, ljeto, zima, ljetni, zimski
+  hr: sezonski, sezona, godišnje doba
   hu: szezonális, szezon, évszak
   it: stagionale, stagione, stagionalità
-  lt: sezoninis, sezonas, metų laikas, vasara, žiema, sezoniška
-  lv: sezonāls, sezona, gadalaiks, vasara, ziema
-  mt: staġjonali, staġun, sajf, xitwa
+  lt: sezoninis, sezonas, metų laikas, sezoniška
+  lv: sezonāls, sezona, gadalaiks
+  mt: staġjonali, staġun
   nl: seizoensgebonden, seizoen
-  pl: sezonowy, sezon, pora roku, lato, zima, letni
+  pl: sezonowy, sezon, pora roku
   pt: sazonal, época do ano, sazonalidade, sazonais
   ro: sezonier, sezon, anotimp, anotimpuri
-  sk: sezónny, sezóna, ročné obdobie, zima, letný, zimný
-  sl: sezonski, sezona, letna doba, poletje, zima, poletni, zimski
+  sk: sezónny, sezóna, ročné obdobie
+  sl: sezonski, sezona, letna doba
   sv: säsongsbetonad, säsong, årstid
-  see: annual, monthly
+  see: annual, monthly, summer, winter
 
 weekend:
-  bg: уикенд, събота и неделя, събота, неделя
-  cs: víkend, sobota a neděle, víkendový, sobota, neděle, o víkendu
+  bg: уикенд, събота и неделя
+  cs: víkend, sobota a neděle, víkendový, o víkendu
   da: weekend, lørdag og søndag
-  de: Wochenende, Samstag, Sonntag
-  el: Σαββατοκύριακο, Σάββατο, Κυριακή
-  en: weekend, saturday, sunday
-  es: fin de semana, sábado, domingo, finde
-  et: nädalavahetus, laupäev, pühapäev, nädalavahetused
-  fi: viikonloppu, lauantai, sunnuntai
-  fr: week-end, samedi, dimanche
-  ga: deireadh seachtaine, satharn, domhnach
-  hr: vikend, subota, nedjelja
-  hu: hétvége, szombat, vasárnap, szombatok
-  it: fine settimana, weekend, sabato, domenica, week-end
-  lt: savaitgalis, šeštadienis, sekmadienis
-  lv: nedēļas nogale, sestdiena, svētdiena
-  mt: tmiem il-ġimgħa, is-sibt, il-ħadd, weekend, ħadd
-  nl: weekend, zaterdag, zondag
-  pl: weekend, sobota, niedziela, w weekend
-  pt: fim-de-semana, sábado, domingo, fins-de-semana
-  ro: sfârșit de săptămână, weekend, sâmbătă, duminică, week-end, weekenduri
-  sk: víkend, sobota, nedeľa, víkendový, cez víkend
-  sl: konec tedna, vikend, sobota, nedelja, ob vikendih
-  sv: helg, veckoslut, lördag, söndag
-  see: opening hours, public holiday
+  de: Wochenende
+  el: Σαββατοκύριακο
+  en: weekend
+  es: fin de semana, finde
+  et: nädalavahetus, nädalavahetused
+  fi: viikonloppu
+  fr: week-end
+  ga: deireadh seachtaine
+  hr: vikend
+  hu: hétvége
+  it: fine settimana, weekend, week-end
+  lt: savaitgalis
+  lv: nedēļas nogale
+  mt: tmiem il-ġimgħa, weekend
+  nl: weekend
+  pl: weekend, w weekend
+  pt: fim-de-semana, fins-de-semana
+  ro: sfârșit de săptămână, weekend, week-end, weekenduri
+  sk: víkend, víkendový, cez víkend
+  sl: konec tedna, vikend, ob vikendih
+  sv: helg, veckoslut
+  see: opening hours, public holiday, Saturday, Sunday
 
 at night:
   bg: през нощта, нощен, нощни услуги, нощни
   cs: noční, v noci
   da: om natten, natlig
   de: nachts, Nacht, nächtlich, Nachtdienst
-  el: νυχτερινός, τη νύχτα, διανυκτερεύον, βράδυ, διανυκτερεύοντα
+  el: νυχτερινός, τη νύχτα, διανυκτερεύον, διανυκτερεύοντα
   en: at night, overnight service, night-time, overnight
   es: nocturno, de noche, servicio nocturno
   et: öösel, öine, öö
@@ -1953,143 +2818,251 @@ at night:
   see: round-the-clock service, opening hours
 
 planned:
-  bg: планиран, предстоящ, бъдещ, планирам, скоро
-  cs: plánovaný, připravovaný, budoucí, plánovat, chystaný, brzy
-  da: planlagt, kommende, fremtidig
-  de: geplant, zukünftig, bevorstehend, Vorschau
-  el: προγραμματισμένος, μελλοντικός, επερχόμενος, σχεδιαζόμενος
-  en: planned, upcoming, future, scheduled, coming soon, forthcoming
-  es: previsto, próximo, futuro, planificado
+  bg: планиран, предстоящ, скоро
+  cs: plánovaný, připravovaný, chystaný, brzy
+  da: planlagt, kommende
+  de: geplant, bevorstehend
+  el: προγραμματισμένος, επερχόμενος, σχεδιαζόμενος
+  en: planned, upcoming, scheduled, coming soon, forthcoming
+  es: previsto, próximo, planificado
   et: planeeritav, tulevane, eelseisev, tulevase
   fi: suunniteltu, tuleva, suunnitteilla, suunnitellun
-  fr: prévu, à venir, futur, planifié
-  ga: beartaithe, atá le teacht, todhchaí
-  hr: planiran, nadolazeći, budući, planirati, uskoro
-  hu: tervezett, közelgő, jövőbeli
-  it: previsto, futuro, pianificato, prossimamente
+  fr: prévu, à venir, planifié
+  ga: beartaithe, atá le teacht
+  hr: planiran, nadolazeći, uskoro
+  hu: tervezett, közelgő
+  it: previsto, pianificato, prossimamente
   lt: planuojamas, būsimas, numatomas
-  lv: plānots, gaidāms, nākotnes
-  mt: ippjanat, li jmiss, futur
-  nl: gepland, toekomstig, komend
-  pl: planowany, nadchodzący, przyszły, plany na przyszłość, planować, wkrótce
-  pt: previsto, futuro, ?próximo, planeado
-  ro: planificat, viitor, în pregătire, viitoare, urmează
-  sk: plánovaný, pripravovaný, budúci, plánovať, čoskoro
-  sl: načrtovan, prihodnji, prihajajoči, načrtovati, kmalu
-  sv: planerad, kommande, framtida
-  see: project, prediction
+  lv: plānots, gaidāms
+  mt: ippjanat, li jmiss
+  nl: gepland, komend
+  pl: planowany, nadchodzący, plany na przyszłość, wkrótce
+  pt: previsto, ?próximo, planeado
+  ro: planificat, în pregătire, urmează
+  sk: plánovaný, pripravovaný, čoskoro
+  sl: načrtovan, prihajajoči, kmalu
+  sv: planerad, kommande
+  see: project, prediction, future
 
 temporary:
-  bg: временен, краткосрочен, за кратко време, временно, за кратко, краткосрочни
-  cs: dočasný, krátkodobý, přechodný, na chvíli
-  da: midlertidig, kortvarig, korttids, vikar, tidsbegrænset
-  de: befristet, vorübergehend, kurzfristig, temporär, zeitweise, zeitlich begrenzt
-  el: προσωρινός, βραχυπρόθεσμος
-  en: temporary, short-term, time-limited, temporarily, provisional
-  es: a corto plazo, provisional, temporalmente
-  et: ajutine, lühiajaline, tähtajaline, ajutiselt, lühiajalise, tähtajalise
-  fi: väliaikainen, lyhytaikainen, tilapäinen, väliaikaiset, sijaisuus, keikkatyö, lyhytaikaisen
-  fr: temporaire, court-terme, provisoire, éphémère
-  ga: sealadach, gearrthéarmach
-  hr: privremen, kratkoročan, kratkotrajan
-  hu: ideiglenes, rövid távú, átmeneti, átmenetileg
-  it: temporaneo, a breve termine, provvisorio
-  lt: laikinas, trumpalaikis
-  lv: pagaidu, īstermiņa, īslaicīgs
-  mt: temporanju, għal żmien qasir
-  nl: tijdelijk, korte termijn, kortlopend, voorlopig
-  pl: tymczasowy, krótkoterminowy, czasowy, tymczasowo, na krótko, chwilowy
-  pt: temporário, a curto prazo, provisório, temporária, provisória
-  ro: temporar, pe termen scurt, provizoriu, temporare, provizorie
-  sk: dočasný, krátkodobý, prechodný, na chvíľu
-  sl: začasen, kratkoročen, začasno, kratkotrajen
-  sv: tillfällig, kortsiktig, tidsbegränsad, temporär, korttids
-  see: duration, long-term
+  bg: временен, за кратко време, временно, за кратко
+  cs: dočasný, přechodný, na chvíli
+  da: midlertidig, tidsbegrænset
+  de: befristet, vorübergehend, temporär, zeitweise, zeitlich begrenzt
+  el: προσωρινός
+  en: temporary, time-limited, temporarily, provisional
+  es: provisional, temporalmente
+  et: ajutine, tähtajaline, ajutiselt, tähtajalise
+  fi: väliaikainen, tilapäinen, väliaikaiset
+  fr: temporaire, provisoire, éphémère
+  ga: sealadach
+  hr: privremen
+  hu: ideiglenes, átmeneti, átmenetileg
+  it: temporaneo, provvisorio
+  lt: laikinas
+  lv: pagaidu, īslaicīgs
+  mt: temporanju
+  nl: tijdelijk, voorlopig
+  pl: tymczasowy, czasowy, tymczasowo, na krótko, chwilowy
+  pt: temporário, provisório, temporária, provisória
+  ro: temporar, provizoriu, temporare, provizorie
+  sk: dočasný, prechodný, na chvíľu
+  sl: začasen, začasno
+  sv: tillfällig, tidsbegränsad, temporär
+  see: duration, long-term, short-term
+
+short-term:
+  bg: краткосрочен, краткосрочни
+  cs: krátkodobý
+  da: kortvarig, korttids
+  de: kurzfristig
+  el: βραχυπρόθεσμος
+  en: short-term
+  es: a corto plazo
+  et: lühiajaline, lühiajalise
+  fi: lyhytaikainen, lyhytaikaisen
+  fr: court-terme
+  ga: gearrthéarmach
+  hr: kratkoročan, kratkotrajan
+  hu: rövid távú
+  it: a breve termine
+  lt: trumpalaikis
+  lv: īstermiņa
+  mt: għal żmien qasir
+  nl: korte termijn, kortlopend
+  pl: krótkoterminowy
+  pt: a curto prazo
+  ro: pe termen scurt
+  sk: krátkodobý
+  sl: kratkoročen, kratkotrajen
+  sv: kortsiktig, korttids
+  see: temporary
 
 long-term:
-  bg: дългосрочен, постоянен, траен, постоянно, дългосрочно, трайни
-  cs: dlouhodobý, trvalý, natrvalo
-  da: langsigtet, langvarig, permanent
-  de: langfristig, dauerhaft, unbefristet
-  el: μακροπρόθεσμος, μόνιμος
-  en: long-term, permanent, lasting
-  es: a largo plazo, permanente, duradero
-  et: pikaajaline, alaline, püsiv, pikaajalise, alalise
-  fi: pitkäaikainen, pysyvä, pitkän aikavälin, pitkäaikaisen
-  fr: à long terme, permanent, pérenne
-  ga: fadtéarmach, buan
-  hr: dugoročan, trajan, stalan, dugoročno, trajno
-  hu: hosszú távú, tartós, állandó
-  it: a lungo termine, permanente, duraturo
-  lt: ilgalaikis, nuolatinis
-  lv: ilgtermiņa, pastāvīgs
-  mt: fit-tul, permanenti
-  nl: langdurig, lange termijn, permanent
-  pl: długoterminowy, stały, trwały, na stałe, długofalowy
-  pt: a longo prazo, permanente, duradouro
-  ro: pe termen lung, permanent, de durată
-  sk: dlhodobý, trvalý, natrvalo
-  sl: dolgoročen, trajen, stalen, dolgoročno, trajno
-  sv: långsiktig, permanent, varaktig
-  see: duration, temporary, historical data
+  bg: дългосрочен, траен, дългосрочно, трайни
+  cs: dlouhodobý
+  da: langsigtet, langvarig
+  de: langfristig
+  el: μακροπρόθεσμος
+  en: long-term, lasting
+  es: a largo plazo, duradero
+  et: pikaajaline, pikaajalise
+  fi: pitkäaikainen, pitkän aikavälin, pitkäaikaisen
+  fr: à long terme
+  ga: fadtéarmach
+  hr: dugoročan, dugoročno
+  hu: hosszú távú, tartós
+  it: a lungo termine, duraturo
+  lt: ilgalaikis
+  lv: ilgtermiņa
+  mt: fit-tul
+  nl: langdurig, lange termijn
+  pl: długoterminowy, trwały, długofalowy
+  pt: a longo prazo, duradouro
+  ro: pe termen lung, de durată
+  sk: dlhodobý
+  sl: dolgoročen, dolgoročno
+  sv: långsiktig, varaktig
+  see: duration, temporary, historical data, permanently
+
+permanently:
+  bg: постоянен, постоянно
+  cs: trvalý, natrvalo
+  da: permanent
+  de: dauerhaft, unbefristet
+  el: μόνιμος
+  en: permanent
+  es: permanente
+  et: alaline, püsiv, alalise
+  fi: pysyvä
+  fr: permanent, pérenne
+  ga: buan
+  hr: trajan, stalan, trajno
+  hu: állandó
+  it: permanente
+  lt: nuolatinis
+  lv: pastāvīgs
+  mt: permanenti
+  nl: permanent
+  pl: stały, na stałe
+  pt: permanente
+  ro: permanent
+  sk: trvalý, natrvalo
+  sl: trajen, stalen, trajno
+  sv: permanent
+  see: long-term
 
 duration:
-  bg: продължителност, период, времетраене, колко време, колко трае
-  cs: doba trvání, období, délka trvání, jak dlouho, trvání
-  da: varighed, periode, løbetid, hvor længe, tidsrum, gyldighedsperiode
-  de: Dauer, Laufzeit, Zeitraum, wie lange
-  el: διάρκεια, χρονικό διάστημα, ?περίοδος, χρονική διάρκεια
-  en: duration, period, time span, length of time, time period
-  es: duración, ?periodo, intervalo de tiempo, cuánto dura, ?períodos
-  et: kestus, ajavahemik, periood
-  fi: kesto, ajanjakso, aikaväli, kuinka kauan, kestoaika, kestoajan
-  fr: durée, période, intervalle de temps, combien de temps
-  ga: fad ama, tréimhse
-  hr: trajanje, razdoblje, vremenski raspon, koliko traje, koliko dugo
-  hu: időtartam, időszak, futamidő, mennyi ideig, időtartamok
-  it: durata, periodo, intervallo di tempo
-  lt: trukmė, laikotarpis
-  lv: ilgums, periods, laika posms
-  mt: tul ta' żmien, perjodu
-  nl: looptijd, duur, periode, tijdvak, hoe lang, tijdsduur
-  pl: czas trwania, okres, przedział czasu, jak długo, trwanie
-  pt: duração, período, intervalo de tempo, quanto tempo, períodos, quanto tempo demora
-  ro: durată, perioadă, interval de timp, durate
-  sk: trvanie, obdobie, dĺžka trvania, ako dlho
-  sl: trajanje, obdobje, časovni razpon, koliko časa, kako dolgo, obdobij
-  sv: varaktighet, löptid, tidsperiod, hur länge, tidslängd, giltighetstid
-  see: deadline, time series
+  bg: продължителност, времетраене, колко време, колко трае
+  cs: doba trvání, délka trvání, jak dlouho, trvání
+  da: varighed, løbetid, hvor længe
+  de: Dauer, Laufzeit, wie lange
+  el: διάρκεια, χρονική διάρκεια
+  en: duration, length of time
+  es: duración, cuánto dura
+  et: kestus
+  fi: kesto, kuinka kauan, kestoaika, kestoajan
+  fr: durée, combien de temps
+  ga: fad ama
+  hr: trajanje, koliko traje, koliko dugo
+  hu: időtartam, futamidő, mennyi ideig, időtartamok
+  it: durata
+  lt: trukmė
+  lv: ilgums
+  mt: tul ta' żmien
+  nl: looptijd, duur, hoe lang, tijdsduur
+  pl: czas trwania, jak długo, trwanie
+  pt: duração, quanto tempo, quanto tempo demora
+  ro: durată, durate
+  sk: trvanie, dĺžka trvania, ako dlho
+  sl: trajanje, koliko časa, kako dolgo
+  sv: varaktighet, löptid, hur länge, tidslängd
+  see: deadline, time series, time period
+
+time period:
+  bg: период
+  cs: období
+  da: periode, tidsrum
+  de: Zeitraum
+  el: χρονικό διάστημα, ?περίοδος
+  en: period, time span, time period
+  es: ?periodo, intervalo de tiempo, ?períodos
+  et: ajavahemik, periood
+  fi: ajanjakso, aikaväli
+  fr: période, intervalle de temps
+  ga: tréimhse
+  hr: razdoblje, vremenski raspon
+  hu: időszak
+  it: periodo, intervallo di tempo
+  lt: laikotarpis
+  lv: periods, laika posms
+  mt: perjodu
+  nl: periode, tijdvak
+  pl: okres, przedział czasu
+  pt: período, intervalo de tempo, períodos
+  ro: perioadă, interval de timp
+  sk: obdobie
+  sl: obdobje, časovni razpon, obdobij
+  sv: tidsperiod
+  see: duration
 
 installation:
-  bg: инсталиране, монтаж, въвеждане в експлоатация, инсталация, инсталирам, монтирам, монтажник
-  cs: instalace, montáž, uvedení do provozu, instalovat, nainstalovat, montér, montovat
-  da: installation, opsætning, montering, installere, montere, opsætte, installatør
-  de: Installation, Montage, Inbetriebnahme, installieren, montieren
-  el: τοποθέτηση, θέση σε λειτουργία, εγκατάσταση, εγκατάσταση εξοπλισμού
-  en: installation, setup, commissioning, assembly
-  es: instalación, puesta en marcha, montaje, instalar, montar
-  et: paigaldamine, paigaldus, seadistamine, paigaldaja, paigaldama, seadistus, paigaldamise
-  fi: asennus, käyttöönotto, kokoonpano, asentaa, asennukset, asentaja
-  fr: installation, mise en service, montage, ?monter
-  ga: suiteáil, socrú suas, suiteálaí, suiteála
-  hr: instalacija, postavljanje, montaža, instalirati, ugradnja, monter, montirati
-  hu: telepítés, beüzemelés, szerelés, felszerelni, beszerelés
-  it: installazione, messa in servizio, montaggio, posa in opera, montare
-  lt: diegimas, montavimas, įrengimas, montuotojas, įdiegimas, įrengti
-  lv: uzstādīšana, montāža, ieviešana ekspluatācijā, uzstādīt, instalācija, montieris
-  mt: installazzjoni, tqegħid fis-servizz, installa, installatur, tqegħid
-  nl: installatie, inbedrijfstelling, montage, installeren, monteren, plaatsing
-  pl: instalacja, montaż, uruchomienie, instalować, zainstalować, montować, instalator
-  pt: instalação, montagem, colocação em serviço, instalar, instalações, montar
-  ro: instalare, montaj, punere în funcțiune, montare, instalări
-  sk: inštalácia, montáž, uvedenie do prevádzky, inštalovať, nainštalovať, montér, montovať
-  sl: namestitev, montaža, zagon, instalacija, monter, inštalirati, namestitve
-  sv: installation, montering, installera, installatör, montera
-  see: software deployment, ready to use
+  bg: инсталиране, монтаж, инсталация, инсталирам, монтирам
+  cs: instalace, montáž, instalovat, nainstalovat, montovat
+  da: installation, opsætning, montering, installere, montere, opsætte
+  de: Installation, Montage, installieren, montieren
+  el: τοποθέτηση, εγκατάσταση, εγκατάσταση εξοπλισμού
+  en: installation, setup, assembly
+  es: instalación, montaje, instalar, montar
+  et: paigaldamine, paigaldus, seadistamine, paigaldama, seadistus, paigaldamise
+  fi: asennus, asentaa, asennukset
+  fr: installation, montage, ?monter
+  ga: suiteáil, socrú suas, suiteála
+  hr: instalacija, postavljanje, montaža, instalirati, ugradnja, montirati
+  hu: telepítés, szerelés, felszerelni, beszerelés
+  it: installazione, montaggio, posa in opera, montare
+  lt: diegimas, montavimas, įrengimas, įdiegimas, įrengti
+  lv: uzstādīšana, montāža, uzstādīt, instalācija
+  mt: installazzjoni, installa, tqegħid
+  nl: installatie, montage, installeren, monteren, plaatsing
+  pl: instalacja, montaż, instalować, zainstalować, montować
+  pt: instalação, montagem, instalar, montar
+  ro: instalare, montaj, montare, instalări
+  sk: inštalácia, montáž, inštalovať, nainštalovať, montovať
+  sl: namestitev, montaža, instalacija, inštalirati, namestitve
+  sv: installation, montering, installera, montera
+  see: software deployment, ready to use, commissioning
+
+commissioning:
+  bg: въвеждане в експлоатация
+  cs: uvedení do provozu
+  da: ibrugtagning
+  de: Inbetriebnahme
+  el: θέση σε λειτουργία
+  en: commissioning
+  es: puesta en marcha
+  et: kasutuselevõtt
+  fi: käyttöönotto
+  fr: mise en service
+  ga: coimisiúnú
+  hr: puštanje u rad
+  hu: beüzemelés
+  it: messa in servizio
+  lt: paleidimas eksploatuoti
+  lv: ieviešana ekspluatācijā
+  mt: tqegħid fis-servizz
+  nl: inbedrijfstelling
+  pl: uruchomienie
+  pt: colocação em serviço
+  ro: punere în funcțiune
+  sk: uvedenie do prevádzky
+  sl: zagon
+  sv: idrifttagning
+  see: installation
 
 interactive:
   bg: интерактивен, интерактивни
-  cs: interaktivní, interaktivní aplikace
+  cs: interaktivní
   da: interaktiv, klikbar
   de: interaktiv, anklickbar
   el: διαδραστικός
@@ -2131,7 +3104,7 @@ self-service:
   it: self-service, sportello self-service
   lt: savitarna
   lv: pašapkalpošanās
-  mt: self-service, servizz personali
+  mt: self-service
   nl: zelfbediening, selfservice
   pl: samoobsługa, samoobsługowy
   pt: autosserviço, self-service
@@ -2147,8 +3120,8 @@ confidential:
   da: fortrolig, ikke-offentlig, intern
   de: vertraulich, nicht öffentlich, intern
   el: εμπιστευτικός, απόρρητος, μη δημόσιος
-  en: confidential, non-public, internal use, classified
-  es: confidencial, uso interno, clasificado, documentos reservados
+  en: confidential, non-public, internal use
+  es: confidencial, uso interno, documentos reservados
   et: konfidentsiaalne, mitteavalik, asutusesiseseks kasutamiseks
   fi: luottamuksellinen, salassa pidettävä, ei-julkinen, luottamuksellisen, ei-julkisen
   fr: confidentiel, non public, usage interne
@@ -2196,8 +3169,8 @@ for the public sector:
   see: public administration, municipality, public procurement
 
 for businesses:
-  bg: за фирми, бизнес клиенти, корпоративни клиенти, бизнес, за предприемачи, за бизнеса, B2B
-  cs: pro firmy, firemní zákazníci, B2B, byznys, pro podnikatele, podnikání
+  bg: за фирми, бизнес клиенти, корпоративни клиенти, за предприемачи, за бизнеса, B2B
+  cs: pro firmy, firemní zákazníci, B2B, pro podnikatele
   da: til erhverv, erhvervskunder, B2B
   de: Geschäftskunden, für Unternehmen, für Firmen, B2B
   el: για επιχειρήσεις, εταιρικοί πελάτες, B2B
@@ -2205,238 +3178,454 @@ for businesses:
   es: clientes corporativos, B2B, uso empresarial, clientes empresariales
   et: ettevõtetele, ärikliendid, B2B
   fi: yrityksille, yritysasiakkaat, B2B
-  fr: clients professionnels, B2B, professionnels, usage professionnel
+  fr: clients professionnels, B2B, usage professionnel
   ga: do ghnólachtaí, custaiméirí gnó
-  hr: za tvrtke, poslovni korisnici, B2B, biznis, za poduzetnike, poslovni
+  hr: za tvrtke, poslovni korisnici, B2B, za poduzetnike
   hu: cégeknek, üzleti ügyfelek, B2B
   it: clienti business, B2B, clientela aziendale
   lt: verslui, verslo klientai, B2B
   lv: uzņēmumiem, biznesa klienti, B2B
   mt: għan-negozji, klijenti tan-negozju
   nl: voor bedrijven, zakelijke klanten, B2B
-  pl: dla firm, klienci biznesowi, B2B, biznes, dla biznesu, dla przedsiębiorców
+  pl: dla firm, klienci biznesowi, B2B, dla biznesu, dla przedsiębiorców
   pt: clientes empresariais, B2B, uso empresarial
   ro: clienți business, B2B, clienți corporativi
-  sk: pre firmy, firemní zákazníci, B2B, biznis, pre podnikateľov, podnikanie
-  sl: za podjetja, poslovne stranke, B2B, biznis, za podjetnike, poslovni
+  sk: pre firmy, firemní zákazníci, B2B, pre podnikateľov
+  sl: za podjetja, poslovne stranke, B2B, za podjetnike
   sv: för företag, företagskunder, B2B
   see: company, small business, customer
 
 non-profit:
   bg: с нестопанска цел, нестопанска организация
-  cs: neziskový, neziskové, dobročinný, charitativní
+  cs: neziskový, neziskové, nezisková organizace, neziskovky
   da: almennyttig, nonprofit
-  de: gemeinnützig, nicht gewinnorientiert, für Vereine
+  de: gemeinnützig, nicht gewinnorientiert, gemeinnützige Organisation
   el: μη κερδοσκοπικός, μη κερδοσκοπική οργάνωση
   en: non-profit, not-for-profit, charitable
-  es: sin ánimo de lucro, sin fines de lucro
+  es: sin ánimo de lucro, sin fines de lucro, entidad sin ánimo de lucro
   et: mittetulunduslik, kasumit mittetaotlev
   fi: voittoa tavoittelematon, yleishyödyllinen, yleishyödyllisen
   fr: à but non lucratif, sans but lucratif
   ga: neamhbhrabúsach
   hr: neprofitan, neprofitna organizacija
   hu: nonprofit, közhasznú
-  it: senza scopo di lucro, non profit, no profit
+  it: senza scopo di lucro, non profit, no profit, terzo settore, onlus
   lt: ne pelno, pelno nesiekiantis
   lv: bezpeļņas
   mt: mingħajr skop ta' qligħ
-  nl: zonder winstoogmerk, non-profit, liefdadig
-  pl: non-profit, organizacja non-profit, niekomercyjny
+  nl: zonder winstoogmerk, non-profit
+  pl: non-profit, organizacja non-profit
   pt: sem fins lucrativos
   ro: nonprofit, fără scop lucrativ
-  sk: neziskový
+  sk: neziskový, nezisková organizácia, neziskovka
   sl: neprofiten, neprofitna organizacija
   sv: ideell, icke-vinstdrivande
   see: association, free of charge
 
 price index:
-  bg: индекс на цените, ценова динамика, история на цените
-  cs: cenový index, vývoj cen, historie cen
-  da: prisindeks, prisudvikling, prishistorik
-  de: Preisindex, Preisentwicklung, Preisverlauf
+  bg: индекс на цените
+  cs: cenový index
+  da: prisindeks
+  de: Preisindex
+  el: τιμάριθμος
+  en: price index
+  es: índice de precios
+  et: hinnaindeks, hinnaindeksi
+  fi: hintaindeksi
+  fr: indice des prix
+  ga: praghasinnéacs
+  hr: indeks cijena
+  hu: árindex
+  it: indice dei prezzi
+  lt: kainų indeksas
+  lv: cenu indekss
+  mt: indiċi tal-prezzijiet
+  nl: prijsindex
+  pl: indeks cen
+  pt: índice de preços
+  ro: indice de preț
+  sk: cenový index
+  sl: indeks cen
+  sv: prisindex
+  see: price, inflation, cost of living, price trend
+
+price trend:
+  bg: ценова динамика, история на цените
+  cs: vývoj cen, historie cen
+  da: prisudvikling, prishistorik
+  de: Preisentwicklung, Preisverlauf
   el: εξέλιξη τιμών, ιστορικό τιμών
-  en: price index, price trends, price history
-  es: índice de precios, evolución de precios, histórico de precios
-  et: hinnaindeks, hindade muutus, hinnaajalugu, hinnaindeksi
-  fi: hintaindeksi, hintakehitys, hintahistoria, hintakehityksen
-  fr: indice des prix, évolution des prix, historique des prix
-  ga: praghasinnéacs, treochtaí praghsanna
-  hr: indeks cijena, kretanje cijena
-  hu: árindex, árak alakulása, ártörténet, ártörténetek
-  it: indice dei prezzi, andamento dei prezzi, storico prezzi
-  lt: kainų indeksas, kainų pokytis, kainų pokyčio
-  lv: cenu indekss, cenu izmaiņas
-  mt: indiċi tal-prezzijiet, xejriet tal-prezzijiet
-  nl: prijsindex, prijsontwikkeling, prijsverloop
-  pl: indeks cen, zmiany cen, historia cen
-  pt: índice de preços, evolução dos preços
-  ro: indice de preț, evoluția prețurilor, istoric prețuri
-  sk: cenový index, vývoj cien, história cien
-  sl: indeks cen, gibanje cen
-  sv: prisindex, prisutveckling, prishistorik
-  see: price, inflation, cost of living
+  en: price trends, price history
+  es: evolución de precios, histórico de precios
+  et: hindade muutus, hinnaajalugu
+  fi: hintakehitys, hintahistoria, hintakehityksen
+  fr: évolution des prix, historique des prix
+  ga: treochtaí praghsanna
+  hr: kretanje cijena
+  hu: árak alakulása, ártörténet, ártörténetek
+  it: andamento dei prezzi, storico prezzi
+  lt: kainų pokytis, kainų pokyčio
+  lv: cenu izmaiņas
+  mt: xejriet tal-prezzijiet
+  nl: prijsontwikkeling, prijsverloop
+  pl: zmiany cen, historia cen
+  pt: evolução dos preços
+  ro: evoluția prețurilor, istoric prețuri
+  sk: vývoj cien, história cien
+  sl: gibanje cen
+  sv: prisutveckling, prishistorik
+  see: price index
 
 emergency:
-  bg: спешен случай, спешно, неотложен, спешен, авариен, неотложни, аварийни
-  cs: nouzový, naléhavý, urgentní, nouze, akutní
-  da: akut, hastende, nødsituation, nødstilfælde
-  de: Notfall, dringend, eilig, Notdienst, Notfallnummer
-  el: επείγον, έκτακτη ανάγκη, έκτακτος, επειγόντως
-  en: emergency, urgent, immediate
-  es: emergencia, urgente, inmediato
-  et: hädaolukord, kiireloomuline, pakiline, kiire abi, hädaolukorrad, avariiline, kiireloomulise
-  fi: hätätilanne, kiireellinen, hätä, kiire, hätätapaus, hätätilanteen, kiireellisen
-  fr: urgence, urgent, immédiat
-  ga: éigeandáil, práinneach, práinn, práinne, éigeandála
-  hr: hitan slučaj, ?hitno, hitan, hitni slučajevi, nužda
-  hu: vészhelyzet, sürgős, vészhelyzetek, baj
-  it: emergenza, urgente, immediato, urgenza, immediatamente
-  lt: skubus atvejis, neatidėliotinas, kritinis atvejis, skubi pagalba, avarinė tarnyba
-  lv: ārkārtas situācija, steidzams, avārijas situācija
-  mt: emerġenza, urġenti, urġenza
-  nl: noodgeval, dringend, spoed, ?nood, noodgevallen, spoedgeval
-  pl: nagły wypadek, pilny, awaryjny, nagły
-  pt: emergência, urgente, imediato
-  ro: urgență, urgent, imediat
-  sk: núdzový, naliehavý, urgentný, núdza, akútny
-  sl: nujen primer, nujno, sila, nujni primeri
-  sv: nödsituation, brådskande, akut, nödläge, nödfall, bråttom, krissituation
-  see: emergency services, round-the-clock service
+  bg: спешен случай, авариен, аварийни
+  cs: nouzový, nouze
+  da: nødsituation, nødstilfælde
+  de: Notfall
+  el: έκτακτη ανάγκη, έκτακτος
+  en: emergency
+  es: emergencia
+  et: hädaolukord, hädaolukorrad, avariiline
+  fi: hätätilanne, hätä, hätätapaus, hätätilanteen
+  fr: urgence
+  ga: éigeandáil, éigeandála
+  hr: hitan slučaj, hitni slučajevi, nužda
+  hu: vészhelyzet, vészhelyzetek
+  it: emergenza, urgenza
+  lt: skubus atvejis, kritinis atvejis
+  lv: ārkārtas situācija, avārijas situācija
+  mt: emerġenza
+  nl: noodgeval, ?nood, noodgevallen, spoedgeval
+  pl: nagły wypadek, awaryjny, nagły
+  pt: emergência
+  ro: urgență
+  sk: núdzový, núdza
+  sl: nujen primer, nujni primeri
+  sv: nödsituation, nödläge, nödfall, krissituation
+  see: emergency services, round-the-clock service, urgently
+
+urgently:
+  bg: спешно, неотложен, спешен, неотложни
+  cs: naléhavý, urgentní, akutní
+  da: akut, hastende
+  de: dringend, eilig
+  el: επείγον, επειγόντως
+  en: urgent
+  es: urgente
+  et: kiireloomuline, pakiline, kiireloomulise
+  fi: kiireellinen, kiire, kiireellisen
+  fr: urgent
+  ga: práinneach, práinn, práinne
+  hr: ?hitno, hitan
+  hu: sürgős
+  it: urgente
+  lt: neatidėliotinas
+  lv: steidzams
+  mt: urġenti, urġenza
+  nl: dringend, spoed
+  pl: pilny
+  pt: urgente
+  ro: urgent
+  sk: naliehavý, urgentný, akútny
+  sl: nujno
+  sv: brådskande, akut, bråttom
+  see: emergency
 
 comparison:
   bg: сравнение, сравняване, сравнителен анализ, сравнявам, съпоставка, сравнения
   cs: srovnání, porovnání, benchmarking, porovnat, srovnat, srovnávat
-  da: sammenligning, benchmarking, sammenligne, forskel
-  de: Vergleich, vergleichen, Städtevergleich, Benchmarking, Unterschied, versus
+  da: sammenligning, benchmarking, sammenligne
+  de: Vergleich, vergleichen, Benchmarking, versus
   el: σύγκριση, συγκριτική ανάλυση, συγκρίνω, συγκρίσεις
   en: comparison, compare, benchmarking, versus
   es: comparación, comparar, análisis comparativo, comparaciones, comparado, versus
   et: võrdlus, võrdlemine, võrdlusanalüüs, võrdlema, võrdle, võrdlemise, võrdlusanalüüsi
-  fi: vertailu, vertailla, vertailutieto, ?ero, vertailutiedon
-  fr: comparaison, comparer, analyse comparative, comparer des offres, versus
+  fi: vertailu, vertailla, vertailutieto, vertailutiedon
+  fr: comparaison, comparer, analyse comparative, versus
   ga: comparáid, tagarmharcáil, tagarmharcála
   hr: usporedba, usporediti, usporedna analiza, uspoređivati
-  hu: összehasonlítás, összehasonlító elemzés, összehasonlítani, különbség
+  hu: összehasonlítás, összehasonlító elemzés, összehasonlítani
   it: confronto, confrontare, analisi comparativa
   lt: palyginimas, palyginti, lyginamoji analizė, palygink
   lv: salīdzinājums, salīdzināšana, salīdzinošā analīze, salīdzināt
   mt: tqabbil, paragun, analiżi komparattiva, qabbel, tqabbel
-  nl: vergelijking, vergelijken, verschil, versus
+  nl: vergelijking, vergelijken, versus
   pl: porównanie, porównać, analiza porównawcza, porównywać, zestawić
   pt: comparação, comparar, análise comparativa, comparações, versus
   ro: comparație, comparare, analiză comparativă
   sk: porovnanie, porovnať, benchmarking, porovnávať, zrovnať
-  sl: primerjava, primerjati, primerjalna analiza, primerjava ponudb
-  sv: jämförelse, jämföra, benchmarking, jämför, skillnad
+  sl: primerjava, primerjati, primerjalna analiza
+  sv: jämförelse, jämföra, benchmarking, jämför
   see: price comparison, ranking, indicator
 
 hourly rate:
-  bg: почасова ставка, дневна ставка, хонорар, цена на час, колко на час, надник
-  cs: hodinová sazba, denní sazba, honorář, sazba, hodinovka, kolik za hodinu, hodinových sazeb
-  da: timepris, dagspris, honorar, timeløn, konsulentpris
-  de: Stundensatz, Tagessatz, Honorar, Stundenlohn
-  el: ωριαία αμοιβή, ημερήσια αμοιβή
-  en: hourly rate, day rate, professional fee, daily rate, price per hour
-  es: tarifa por hora, honorarios, tarifa diaria, precio por hora, minuta
-  et: tunnihind, päevahind, honorar, tunnitasu, tunnihinna, tunnihindu, päevahinna
-  fi: tuntihinta, tuntiveloitus, päivähinta, tuntipalkka, tuntitaksa, palkkio, tuntiveloituksen
-  fr: taux horaire, tarif journalier, honoraires, tarif horaire, TJM
-  ga: ráta in aghaidh na huaire, ráta laethúil
-  hr: satnica, cijena sata, honorar, cijena po satu, koliko po satu, dnevnica
-  hu: óradíj, napidíj, honorárium, órabér, honoráriumok
-  it: tariffa oraria, tariffa giornaliera, onorario, prezzo orario, parcella, paga oraria
-  lt: valandinis įkainis, dienos įkainis, honoraras, valandos kaina, valandinis atlygis
-  lv: stundas likme, dienas likme, honorārs
-  mt: rata fis-siegħa, rata ta' kuljum
-  nl: uurtarief, dagtarief, honorarium, uurloon, uurtarieven, dagtarieven
-  pl: stawka godzinowa, stawka dzienna, honorarium, stawka, ile za godzinę, stawek godzinowych, stawek dziennych
-  pt: preço por hora, honorários, tarifa diária, valor hora
-  ro: tarif orar, tarif zilnic, onorariu, preț pe oră, tarif pe oră
-  sk: hodinová sadzba, denná sadzba, honorár, sadzba, hodinovka, koľko za hodinu, hodinových sadzieb
-  sl: urna postavka, dnevna postavka, honorar, urna cena, koliko na uro, tarifa dela
-  sv: timpris, timarvode, dagspris, timlön, timtaxa, konsultarvode, arvode
-  see: price, consulting, pricing model
+  bg: почасова ставка, цена на час, колко на час
+  cs: hodinová sazba, hodinovka, kolik za hodinu, hodinových sazeb
+  da: timepris
+  de: Stundensatz
+  el: ωριαία αμοιβή
+  en: hourly rate, price per hour
+  es: tarifa por hora, precio por hora
+  et: tunnihind, tunnitasu, tunnihinna, tunnihindu
+  fi: tuntihinta, tuntiveloitus, tuntitaksa, tuntiveloituksen
+  fr: taux horaire, tarif horaire
+  ga: ráta in aghaidh na huaire
+  hr: satnica, cijena sata, cijena po satu, koliko po satu
+  hu: óradíj
+  it: tariffa oraria, prezzo orario
+  lt: valandinis įkainis, valandos kaina
+  lv: stundas likme
+  mt: rata fis-siegħa
+  nl: uurtarief, uurtarieven
+  pl: stawka godzinowa, ile za godzinę, stawek godzinowych
+  pt: preço por hora, valor hora
+  ro: tarif orar, preț pe oră, tarif pe oră
+  sk: hodinová sadzba, hodinovka, koľko za hodinu, hodinových sadzieb
+  sl: urna postavka, urna cena, koliko na uro
+  sv: timpris, timarvode, timtaxa
+  see: day rate, professional fee, hourly wage, price
+
+day rate:
+  bg: дневна ставка
+  cs: denní sazba
+  da: dagspris
+  de: Tagessatz
+  el: ημερήσια αμοιβή
+  en: day rate, daily rate
+  es: tarifa diaria
+  et: päevahind, päevahinna
+  fi: päivähinta
+  fr: tarif journalier, TJM
+  ga: ráta laethúil
+  hr: cijena po danu
+  hu: napidíj
+  it: tariffa giornaliera
+  lt: dienos įkainis
+  lv: dienas likme
+  mt: rata ta' kuljum
+  nl: dagtarief, dagtarieven
+  pl: stawka dzienna, stawek dziennych
+  pt: tarifa diária
+  ro: tarif zilnic
+  sk: denná sadzba
+  sl: dnevna postavka
+  sv: dagspris
+  see: hourly rate
+
+professional fee:
+  bg: хонорар
+  cs: honorář
+  da: honorar
+  de: Honorar
+  el: επαγγελματική αμοιβή
+  en: professional fee
+  es: honorarios, minuta
+  et: honorar
+  fi: palkkio
+  fr: honoraires
+  ga: táille ghairmiúil
+  hr: honorar
+  hu: honorárium, honoráriumok
+  it: onorario, parcella
+  lt: honoraras
+  lv: honorārs
+  mt: onorarju
+  nl: honorarium
+  pl: honorarium
+  pt: honorários
+  ro: onorariu
+  sk: honorár
+  sl: honorar
+  sv: arvode, konsultarvode
+  see: hourly rate
 
 unit price:
-  bg: единична цена, цена на брой, цена без ДДС
-  cs: jednotková cena, cena za kus, cena bez DPH
-  da: enhedspris, stykpris, pris ekskl. moms
-  de: Stückpreis, Einzelpreis, Nettopreis, Grundpreis
-  el: τιμή μονάδας, καθαρή τιμή, καθαρή αξία
-  en: unit price, price per unit, net price
-  es: precio unitario, precio por unidad, precio neto
-  et: ühikuhind, tükihind, netohind, ühikuhinna, ühikuhindu, tükihinna, tükihindu
-  fi: yksikköhinta, kappalehinta, nettohinta
-  fr: prix unitaire, prix à l'unité, prix hors taxes
-  ga: praghas aonaid, glanphraghas, glanphraghais
-  hr: jedinična cijena, cijena po komadu, neto cijena
-  hu: egységár, darabár, nettó ár
-  it: prezzo unitario, prezzo al pezzo, prezzo netto
-  lt: vieneto kaina, vnt. kaina, kaina be PVM
-  lv: vienības cena, cena par gabalu, cena bez PVN
-  mt: prezz għal kull unità, prezz nett
-  nl: eenheidsprijs, stukprijs, nettoprijs, eenheidsprijzen, stukprijzen, nettoprijzen
-  pl: cena jednostkowa, cena za sztukę, cena netto
-  pt: preço unitário, preço por unidade, preço líquido
-  ro: preț unitar, preț pe bucată, preț net
-  sk: jednotková cena, cena za kus, cena bez DPH, jednotkových cien
-  sl: cena na enoto, cena na kos, neto cena
-  sv: enhetspris, styckpris, nettopris, pris per styck, jämförpris
-  see: price, bulk order
+  bg: единична цена, цена на брой
+  cs: jednotková cena, cena za kus
+  da: enhedspris, stykpris
+  de: Stückpreis, Einzelpreis, Grundpreis
+  el: τιμή μονάδας
+  en: unit price, price per unit
+  es: precio unitario, precio por unidad
+  et: ühikuhind, tükihind, ühikuhinna, ühikuhindu, tükihinna, tükihindu
+  fi: yksikköhinta, kappalehinta
+  fr: prix unitaire, prix à l'unité
+  ga: praghas aonaid
+  hr: jedinična cijena, cijena po komadu
+  hu: egységár, darabár
+  it: prezzo unitario, prezzo al pezzo
+  lt: vieneto kaina, vnt. kaina
+  lv: vienības cena, cena par gabalu
+  mt: prezz għal kull unità
+  nl: eenheidsprijs, stukprijs, eenheidsprijzen, stukprijzen
+  pl: cena jednostkowa, cena za sztukę
+  pt: preço unitário, preço por unidade
+  ro: preț unitar, preț pe bucată
+  sk: jednotková cena, cena za kus, jednotkových cien
+  sl: cena na enoto, cena na kos
+  sv: enhetspris, styckpris, pris per styck, jämförpris
+  see: price, bulk order, net price
+
+net price:
+  bg: цена без ДДС
+  cs: cena bez DPH
+  da: pris ekskl. moms
+  de: Nettopreis
+  el: καθαρή τιμή, καθαρή αξία
+  en: net price
+  es: precio neto
+  et: netohind
+  fi: nettohinta
+  fr: prix hors taxes
+  ga: glanphraghas, glanphraghais
+  hr: neto cijena
+  hu: nettó ár
+  it: prezzo netto
+  lt: kaina be PVM
+  lv: cena bez PVN
+  mt: prezz nett
+  nl: nettoprijs, nettoprijzen
+  pl: cena netto
+  pt: preço líquido
+  ro: preț net
+  sk: cena bez DPH
+  sl: neto cena
+  sv: nettopris
+  see: unit price
 
 bulk order:
-  bg: поръчка на едро, минимално количество, отстъпка за количество, големи количества
-  cs: hromadná objednávka, minimální odběr, množstevní sleva, velké množství, velkoodběr, hromadných objednávek
-  da: storkøb, mængderabat, minimumsordre
-  de: Großbestellung, Mengenrabatt, Mindestbestellmenge, Sammelbestellung
-  el: μαζική παραγγελία, ελάχιστη ποσότητα παραγγελίας
-  en: bulk order, volume discount, minimum order quantity
-  es: pedido al por mayor, descuento por volumen, pedido mínimo
-  et: hulgitellimus, koguseallahindlus, minimaalne tellimus, hulgitellimused, koguseallahindlused
-  fi: suurtilaus, määräalennus, vähimmäistilaus, suurtilauksen, määräalennuksen
-  fr: commande en gros, remise sur quantité, quantité minimale de commande
-  ga: mórordú, lascaine toirte, mórordaithe
-  hr: veća narudžba, količinski popust, minimalna narudžba, kupnja na veliko
-  hu: nagy tételű rendelés, mennyiségi kedvezmény, minimális rendelés
-  it: ordine all'ingrosso, sconto quantità, ordine minimo
-  lt: didmeninis užsakymas, kiekio nuolaida, minimalus užsakymas
-  lv: vairumpasūtījums, apjoma atlaide, minimālais pasūtījums
-  mt: ordni bl-ingrossa, skont fuq il-volum
-  nl: bulkbestelling, volumekorting, minimale afname
-  pl: zamówienie hurtowe, rabat ilościowy, minimalne zamówienie, zakup hurtowy, większa ilość
-  pt: encomenda em quantidade, desconto de quantidade, encomenda mínima
-  ro: comandă en gros, reducere de volum, comandă minimă
-  sk: hromadná objednávka, množstevná zľava, minimálny odber, veľké množstvo, veľkoodber, hromadných objednávok
-  sl: količinsko naročilo, količinski popust, minimalno naročilo, nakup na veliko
-  sv: storbeställning, mängdrabatt, minsta orderkvantitet
-  see: wholesale, order, discount
+  bg: поръчка на едро
+  cs: hromadná objednávka, velkoodběr, hromadných objednávek
+  da: storkøb
+  de: Großbestellung, Sammelbestellung
+  el: μαζική παραγγελία
+  en: bulk order
+  es: pedido al por mayor
+  et: hulgitellimus, hulgitellimused
+  fi: suurtilaus, suurtilauksen
+  fr: commande en gros
+  ga: mórordú, mórordaithe
+  hr: veća narudžba, kupnja na veliko
+  hu: nagy tételű rendelés
+  it: ordine all'ingrosso
+  lt: didmeninis užsakymas
+  lv: vairumpasūtījums
+  mt: ordni bl-ingrossa
+  nl: bulkbestelling
+  pl: zamówienie hurtowe, zakup hurtowy
+  pt: encomenda em quantidade
+  ro: comandă en gros
+  sk: hromadná objednávka, veľkoodber, hromadných objednávok
+  sl: količinsko naročilo, nakup na veliko
+  sv: storbeställning
+  see: wholesale, order, discount, volume discount
+
+volume discount:
+  bg: отстъпка за количество
+  cs: množstevní sleva
+  da: mængderabat
+  de: Mengenrabatt
+  el: έκπτωση ποσότητας
+  en: volume discount
+  es: descuento por volumen
+  et: koguseallahindlus, koguseallahindlused
+  fi: määräalennus, määräalennuksen
+  fr: remise sur quantité
+  ga: lascaine toirte
+  hr: količinski popust
+  hu: mennyiségi kedvezmény
+  it: sconto quantità
+  lt: kiekio nuolaida
+  lv: apjoma atlaide
+  mt: skont fuq il-volum
+  nl: volumekorting
+  pl: rabat ilościowy
+  pt: desconto de quantidade
+  ro: reducere de volum
+  sk: množstevná zľava
+  sl: količinski popust
+  sv: mängdrabatt
+  see: bulk order
+
+minimum order:
+  bg: минимално количество
+  cs: minimální odběr
+  da: minimumsordre
+  de: Mindestbestellmenge
+  el: ελάχιστη ποσότητα παραγγελίας
+  en: minimum order quantity
+  es: pedido mínimo
+  et: minimaalne tellimus
+  fi: vähimmäistilaus
+  fr: quantité minimale de commande
+  ga: íosordú
+  hr: minimalna narudžba
+  hu: minimális rendelés
+  it: ordine minimo
+  lt: minimalus užsakymas
+  lv: minimālais pasūtījums
+  mt: ordni minima
+  nl: minimale afname
+  pl: minimalne zamówienie
+  pt: encomenda mínima
+  ro: comandă minimă
+  sk: minimálny odber
+  sl: minimalno naročilo
+  sv: minsta orderkvantitet
+  see: bulk order
 
 response time:
   bg: време за реакция, време за отговор
   cs: doba odezvy, reakční doba podpory
   da: svartid, responstid
-  de: Reaktionszeit, Antwortzeit, Entstörzeit
+  de: Reaktionszeit, Antwortzeit
   el: χρόνος απόκρισης, χρόνος ανταπόκρισης
-  en: response time, resolution time, support hours
-  es: tiempo de respuesta, tiempo de resolución
+  en: response time
+  es: tiempo de respuesta
   et: reageerimisaeg, vastamisaeg, reageerimisaja, vastamisaja
-  fi: vasteaika, vastausaika, ratkaisuaika, vasteajan, vastausajan
-  fr: temps de réponse, délai d'intervention, délai de résolution
+  fi: vasteaika, vastausaika, vasteajan, vastausajan
+  fr: temps de réponse, délai d'intervention
   ga: am freagartha
   hr: vrijeme odziva, vrijeme odgovora
   hu: válaszidő, reakcióidő
-  it: tempo di risposta, tempo di risoluzione
+  it: tempo di risposta
   lt: reagavimo laikas, atsako laikas
   lv: reaģēšanas laiks, atbildes laiks
   mt: ħin ta' rispons
-  nl: reactietijd, responstijd, oplostijd
+  nl: reactietijd, responstijd
   pl: czas reakcji, czas odpowiedzi
-  pt: tempo de resposta, tempo de resolução
+  pt: tempo de resposta
   ro: timp de răspuns, timp de reacție
   sk: doba odozvy, reakčný čas
   sl: odzivni čas, čas odziva
-  sv: svarstid, responstid, åtgärdstid
-  see: service level agreement, technical support, fast
+  sv: svarstid, responstid
+  see: service level agreement, technical support, fast, resolution time
+
+resolution time:
+  bg: време за отстраняване
+  cs: doba vyřešení
+  da: løsningstid
+  de: Entstörzeit
+  el: χρόνος επίλυσης
+  en: resolution time
+  es: tiempo de resolución
+  et: lahendusaeg
+  fi: ratkaisuaika
+  fr: délai de résolution
+  ga: am réitigh
+  hr: vrijeme rješavanja
+  hu: hibaelhárítási idő
+  it: tempo di risoluzione
+  lt: sprendimo laikas
+  lv: novēršanas laiks
+  mt: ħin ta' riżoluzzjoni
+  nl: oplostijd
+  pl: czas naprawy
+  pt: tempo de resolução
+  ro: timp de rezolvare
+  sk: doba vyriešenia
+  sl: čas odprave napake
+  sv: åtgärdstid
+  see: response time
 
 maintenance window:
   bg: планова профилактика, планирано прекъсване
@@ -2469,9 +3658,9 @@ contract penalty:
   bg: неустойка, договорна неустойка
   cs: smluvní pokuta, penále
   da: konventionalbod, bod ved misligholdelse
-  de: Vertragsstrafe, Pönale, Servicegutschrift
+  de: Vertragsstrafe, Pönale
   el: ποινική ρήτρα
-  en: contract penalty, service credits, liquidated damages
+  en: contract penalty, liquidated damages
   es: penalización contractual, cláusula penal
   et: leppetrahv
   fi: sopimussakko, viivästyssakko
@@ -2493,37 +3682,64 @@ contract penalty:
   see: contract, service level agreement
 
 non-commercial use:
-  bg: некомерсиална употреба, за лична употреба
-  cs: nekomerční použití, pro osobní potřebu
-  da: ikke-kommerciel brug, privat brug
-  de: nicht kommerzielle Nutzung, private Nutzung, nur für Forschung
-  el: μη εμπορική χρήση, προσωπική χρήση
-  en: non-commercial use, personal use, research use only
+  bg: некомерсиална употреба
+  cs: nekomerční použití
+  da: ikke-kommerciel brug
+  de: nicht kommerzielle Nutzung
+  el: μη εμπορική χρήση
+  en: non-commercial use
+  es: NoComercial
+  et: mitteäriline kasutus
+  fi: ei-kaupallinen käyttö
+  fr: usage non commercial, utilisation non commerciale
+  ga: úsáid neamhthráchtála
+  hr: nekomercijalna uporaba
+  hu: nem kereskedelmi felhasználás
+  it: noncommerciale
+  lt: nekomercinis naudojimas
+  lv: nekomerciāla izmantošana
+  mt: użu mhux kummerċjali
+  nl: niet-commercieel gebruik
+  pl: użytek niekomercyjny
+  pt: NãoComercial
+  ro: utilizare necomercială
+  sk: nekomerčné použitie
+  sl: nekomercialna uporaba
+  sv: icke-kommersiell användning
+  see: commercial use, licence, open licence, personal use
+
+personal use:
+  bg: за лична употреба
+  cs: pro osobní potřebu
+  da: privat brug
+  de: private Nutzung, privat nutzen
+  el: προσωπική χρήση
+  en: personal use
   es: uso personal, uso privado
-  et: mitteäriline kasutus, isiklik kasutus
-  fi: ei-kaupallinen käyttö, yksityiskäyttö
-  fr: usage non commercial, utilisation non commerciale, usage personnel
-  ga: úsáid neamhthráchtála, úsáid phearsanta
-  hr: nekomercijalna uporaba, osobna uporaba
-  hu: nem kereskedelmi felhasználás, magáncélú felhasználás
-  it: uso personale, uso privato, noncommerciale
-  lt: nekomercinis naudojimas, asmeninis naudojimas
-  lv: nekomerciāla izmantošana, personīgai lietošanai
-  mt: użu mhux kummerċjali, użu personali
-  nl: niet-commercieel gebruik, persoonlijk gebruik
-  pl: użytek niekomercyjny, użytek osobisty
+  et: isiklik kasutus
+  fi: yksityiskäyttö
+  fr: usage personnel
+  ga: úsáid phearsanta
+  hr: osobna uporaba
+  hu: magáncélú felhasználás
+  it: uso personale, uso privato
+  lt: asmeninis naudojimas
+  lv: personīgai lietošanai
+  mt: użu personali
+  nl: persoonlijk gebruik, privégebruik
+  pl: użytek osobisty
   pt: uso pessoal, uso privado
-  ro: utilizare necomercială, uz personal
-  sk: nekomerčné použitie, na osobné použitie
-  sl: nekomercialna uporaba, osebna uporaba
-  sv: icke-kommersiell användning, privat bruk
-  see: commercial use, licence, open licence
+  ro: uz personal
+  sk: na osobné použitie
+  sl: osebna uporaba
+  sv: privat bruk
+  see: non-commercial use
 
 attribution:
   bg: посочване на източника, признание на авторството
   cs: uvedení autora, uvedení zdroje, citace dat
   da: kildeangivelse, navngivelse
-  de: Quellenangabe, Quellenvermerk, Zitierhinweis
+  de: Quellenangabe, Quellenvermerk, Zitierhinweis, Namensnennung
   el: αναφορά πηγής, αναφορά δημιουργού, αναφορά προέλευσης
   en: attribution, source credit, citation
   es: atribución, cita de la fuente, reconocimiento de autoría, mención de autoría
@@ -2576,134 +3792,242 @@ royalty:
 parking fee:
   bg: такса за паркиране, цена на паркиране
   cs: parkovné, cena parkování
-  da: parkeringstakst, pris for parkering, p-takst, parkeringspriser, parkeringsbillet, betale parkering
-  de: Parkgebühren, Parktarif, Parkschein, Parkkosten, Parkuhr, Parkticket, Parkeinnahmen
+  da: parkeringstakst, pris for parkering, p-takst, parkeringspriser, betale parkering
+  de: Parkgebühren, Parktarif, Parkkosten
   el: τέλος στάθμευσης, τιμή πάρκινγκ
   en: parking fee, parking charges, parking tariff
   es: tarifa de aparcamiento, precio del parking
   et: parkimistasu, parkimise hind, parkimise hinna
-  fi: pysäköintimaksu, parkkimaksu, parkkilippu, pysäköinnin hinta
+  fi: pysäköintimaksu, parkkimaksu, pysäköinnin hinta
   fr: tarif de stationnement, prix du parking
   ga: táille pháirceála
   hr: naknada za parkiranje, cijena parkiranja
-  hu: parkolási díj, parkolójegy, mobilparkolás
+  hu: parkolási díj
   it: tariffa parcheggio, costo del parcheggio
   lt: parkavimo mokestis, parkavimo kaina, parkavimo mokesčio
   lv: stāvvietas maksa, autostāvvietas cena
   mt: tariffa tal-parkeġġ
-  nl: parkeertarief, parkeergeld, parkeerkosten, parkeertarieven, parkeerkaartje, parkeerprijs, parkeerprijzen
+  nl: parkeertarief, parkeergeld, parkeerkosten, parkeertarieven, parkeerprijs, parkeerprijzen
   pl: opłata parkingowa, opłata za parkowanie
   pt: tarifa de estacionamento, preço do estacionamento
   ro: taxă de parcare, tarif de parcare
   sk: parkovné, cena parkovania
   sl: parkirnina, cena parkiranja
-  sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering, parkeringsbiljett
+  sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering
   see: parking, fee, parking permit
 
 household bills:
-  bg: битови сметки, такса смет, цена на водата, сметки за дома, битови разходи
-  cs: platby za služby, cena vody, poplatek za odpad, složenky, poplatky za byt
-  da: vandpris, forbrugsregninger, renovationsgebyr, vandregning, fællesudgifter, affaldsgebyr
-  de: Nebenkosten, Wasserpreis, Müllgebühr, Betriebskosten, Wasserkosten, Wasserrechnung, Nebenkostenabrechnung
-  el: λογαριασμοί κοινής ωφέλειας, τιμή νερού, λογαριασμός νερού, λογαριασμοί
-  en: household bills, utility costs, water price, waste charges, utility bills
-  es: facturas del hogar, precio del agua, tasa de basuras, facturas de casa, recibo del agua, gastos de vivienda, gastos del hogar
-  et: kommunaalkulud, vee hind, prügiveo hind
-  fi: asumiskulut, veden hinta, jätemaksu, vesimaksu, vesilasku, hoitovastike
-  fr: charges locatives, prix de l'eau, taxe d'ordures ménagères, ?charges, charges de logement, provisions sur charges
-  ga: billí tí, praghas uisce, táillí dramhaíola
-  hr: režije, cijena vode, naknada za odvoz otpada, računi za režije, troškovi stanovanja
-  hu: vízdíj, szemétdíj, vízszámla, rezsiköltség, közüzemi számla
-  it: bollette, costo dell'acqua, TARI, tassa rifiuti, spese di casa
-  lt: komunaliniai mokesčiai, vandens kaina, rinkliava už atliekas
-  lv: komunālie maksājumi, ūdens cena, maksa par atkritumiem
-  mt: kontijiet tad-dar, prezz tal-ilma
-  nl: woonlasten, waterprijs, afvalstoffenheffing, waterrekening, rioolheffing, gemeentelijke belastingen, waterprijzen
-  pl: opłaty za media, cena wody, opłata za śmieci, rachunki domowe, opłaty za mieszkanie
-  pt: contas domésticas, preço da água, taxa de resíduos, despesas da casa, conta de água e luz, contas da casa
-  ro: facturi la utilități, prețul apei, taxă de salubritate, ?întreținere, cheltuieli de întreținere, ?utilități
-  sk: poplatky za bývanie, cena vody, poplatok za odpad, inkaso za byt, poplatky za byt
-  sl: stroški bivanja, cena vode, komunalne storitve, položnice
-  sv: hushållsräkningar, vattenpris, sophämtningsavgift, vattenräkning, sopavgift, driftkostnad, VA-taxa
-  see: cost of living, electricity price, rent
+  bg: битови сметки, сметки за дома, битови разходи
+  cs: platby za služby, složenky, poplatky za byt
+  da: forbrugsregninger, fællesudgifter
+  de: Nebenkosten, Betriebskosten, Nebenkostenabrechnung
+  el: λογαριασμοί κοινής ωφέλειας, λογαριασμοί
+  en: household bills, utility costs, utility bills
+  es: facturas del hogar, facturas de casa, gastos del hogar
+  et: kommunaalkulud
+  fi: kotitalouden laskut
+  fr: charges locatives, ?charges, charges de logement, provisions sur charges
+  ga: billí tí
+  hr: režije, računi za režije
+  hu: rezsiköltség, közüzemi számla
+  it: bollette, spese di casa
+  lt: komunaliniai mokesčiai
+  lv: komunālie maksājumi
+  mt: kontijiet tad-dar
+  nl: vaste lasten
+  pl: opłaty za media, rachunki domowe, opłaty za mieszkanie
+  pt: contas domésticas, despesas da casa, conta de água e luz, contas da casa
+  ro: facturi la utilități, ?întreținere, cheltuieli de întreținere
+  sk: poplatky za bývanie, inkaso za byt, poplatky za byt
+  sl: položnice
+  sv: hushållsräkningar
+  see: cost of living, electricity price, water price, waste collection fee
+
+water price:
+  bg: цена на водата
+  cs: cena vody
+  da: vandpris, vandregning
+  de: Wasserpreis, Wasserkosten, Wasserrechnung
+  el: τιμή νερού, λογαριασμός νερού
+  en: water price
+  es: precio del agua, recibo del agua
+  et: vee hind
+  fi: veden hinta, vesimaksu, vesilasku
+  fr: prix de l'eau
+  ga: praghas uisce
+  hr: cijena vode
+  hu: vízdíj, vízszámla
+  it: costo dell'acqua
+  lt: vandens kaina
+  lv: ūdens cena
+  mt: prezz tal-ilma
+  nl: waterprijs, waterrekening, waterprijzen
+  pl: cena wody
+  pt: preço da água
+  ro: prețul apei
+  sk: cena vody
+  sl: cena vode
+  sv: vattenpris, vattenräkning, VA-taxa
+  see: household bills
+
+waste collection fee:
+  bg: такса смет
+  cs: poplatek za odpad
+  da: renovationsgebyr, affaldsgebyr
+  de: Müllgebühr
+  el: τέλη καθαριότητας
+  en: waste charges
+  es: tasa de basuras
+  et: prügiveo hind
+  fi: jätemaksu
+  fr: taxe d'ordures ménagères
+  ga: táillí dramhaíola
+  hr: naknada za odvoz otpada
+  hu: szemétdíj
+  it: TARI, tassa rifiuti
+  lt: rinkliava už atliekas
+  lv: maksa par atkritumiem
+  mt: tariffa tal-iskart
+  nl: afvalstoffenheffing
+  pl: opłata za śmieci
+  pt: taxa de resíduos
+  ro: taxă de salubritate
+  sk: poplatok za odpad
+  sl: cena odvoza odpadkov
+  sv: sophämtningsavgift, sopavgift
+  see: household bills
 
 contract renewal:
-  bg: подновяване на договор, минимален срок на договора
-  cs: prodloužení smlouvy, minimální doba smlouvy
-  da: kontraktforlængelse, bindingsperiode, forlænge aftale, forlængelse, uden binding
-  de: Vertragsverlängerung, Mindestlaufzeit, ohne Mindestlaufzeit, verlängern, Verlängerung
-  el: ανανέωση σύμβασης, ελάχιστη διάρκεια σύμβασης
-  en: contract renewal, minimum term, no minimum contract, renew contract, cancel anytime
-  es: renovación de contrato, permanencia mínima, sin permanencia, renovar contrato, permanencia
-  et: lepingu pikendamine, minimaalne lepinguperiood
-  fi: sopimuksen uusiminen, määräaikainen sopimus, jatkaa sopimusta, sopimuksen jatkaminen
-  fr: renouvellement de contrat, durée minimale, sans engagement
-  ga: athnuachan conartha, íostéarma conartha
-  hr: produljenje ugovora, minimalno trajanje ugovora
-  hu: szerződéshosszabbítás, hűségidő, hűségidő nélkül, hosszabbítás, szerződést meghosszabbítani
-  it: rinnovo del contratto, durata minima, senza vincoli
-  lt: sutarties pratęsimas, minimalus sutarties terminas
-  lv: līguma pagarināšana, minimālais līguma termiņš
-  mt: tiġdid tal-kuntratt, terminu minimu
-  nl: contractverlenging, minimale looptijd, zonder verplichting, verlengen
-  pl: przedłużenie umowy, minimalny okres umowy, bez zobowiązań
-  pt: renovação de contrato, fidelização, sem fidelização, renovar contrato, fidelizações, período de fidelização
-  ro: reînnoirea contractului, durată minimă, fără obligații, prelungire contract
-  sk: predĺženie zmluvy, viazanosť, bez viazanosti
-  sl: podaljšanje pogodbe, vezava, brez vezave
-  sv: avtalsförlängning, bindningstid, utan bindningstid, förlänga avtal, förlängning
-  see: contract, cancellation, subscription
+  bg: подновяване на договор
+  cs: prodloužení smlouvy
+  da: kontraktforlængelse, forlænge aftale, forlængelse
+  de: Vertragsverlängerung, verlängern, Verlängerung
+  el: ανανέωση σύμβασης
+  en: contract renewal, renew contract
+  es: renovación de contrato, renovar contrato
+  et: lepingu pikendamine
+  fi: sopimuksen uusiminen, jatkaa sopimusta, sopimuksen jatkaminen
+  fr: renouvellement de contrat
+  ga: athnuachan conartha
+  hr: produljenje ugovora
+  hu: szerződéshosszabbítás, hosszabbítás, szerződést meghosszabbítani
+  it: rinnovo del contratto
+  lt: sutarties pratęsimas
+  lv: līguma pagarināšana
+  mt: tiġdid tal-kuntratt
+  nl: contractverlenging, verlengen
+  pl: przedłużenie umowy
+  pt: renovação de contrato, renovar contrato
+  ro: reînnoirea contractului, prelungire contract
+  sk: predĺženie zmluvy
+  sl: podaljšanje pogodbe
+  sv: avtalsförlängning, förlänga avtal, förlängning
+  see: contract, minimum term, cancellation, subscription
+
+minimum term:
+  bg: минимален срок на договора
+  cs: minimální doba smlouvy
+  da: bindingsperiode
+  de: Mindestlaufzeit
+  el: ελάχιστη διάρκεια σύμβασης
+  en: minimum term
+  es: permanencia mínima, permanencia
+  et: minimaalne lepinguperiood
+  fi: vähimmäissopimuskausi
+  fr: durée minimale
+  ga: íostéarma conartha
+  hr: minimalno trajanje ugovora
+  hu: hűségidő
+  it: durata minima
+  lt: minimalus sutarties terminas
+  lv: minimālais līguma termiņš
+  mt: terminu minimu
+  nl: minimale looptijd
+  pl: minimalny okres umowy
+  pt: fidelização, fidelizações, período de fidelização
+  ro: durată minimă
+  sk: viazanosť
+  sl: vezava
+  sv: bindningstid
+  see: contract renewal
 
 price transparency:
-  bg: ценова прозрачност, скрити разходи
-  cs: transparentní ceny, skryté náklady
-  da: prisgennemsigtighed, skjulte omkostninger
-  de: Preistransparenz, versteckte Kosten
-  el: διαφάνεια τιμών, κρυφές χρεώσεις
-  en: price transparency, hidden costs
-  es: transparencia de precios, costes ocultos
-  et: hinna läbipaistvus, varjatud kulud
-  fi: hintojen läpinäkyvyys, piilokulut
-  fr: transparence des prix, coûts cachés
-  ga: trédhearcacht praghsanna, costais fholaithe
-  hr: transparentnost cijena, skriveni troškovi
-  hu: átlátható árak, rejtett költségek
-  it: trasparenza dei prezzi, costi nascosti, costi occulti
-  lt: kainų skaidrumas, paslėptos išlaidos
-  lv: cenu pārredzamība, slēptās izmaksas
-  mt: trasparenza fil-prezzijiet, spejjeż moħbija
-  nl: prijstransparantie, verborgen kosten
-  pl: przejrzystość cen, ukryte koszty
-  pt: transparência de preços, custos ocultos
-  ro: transparența prețurilor, costuri ascunse
-  sk: transparentné ceny, skryté náklady, transparentných cien
-  sl: preglednost cen, skriti stroški
-  sv: pristransparens, dolda kostnader
-  see: price, price comparison, cost calculator
+  bg: ценова прозрачност
+  cs: transparentní ceny
+  da: prisgennemsigtighed
+  de: Preistransparenz
+  el: διαφάνεια τιμών
+  en: price transparency
+  es: transparencia de precios
+  et: hinna läbipaistvus
+  fi: hintojen läpinäkyvyys
+  fr: transparence des prix
+  ga: trédhearcacht praghsanna
+  hr: transparentnost cijena
+  hu: átlátható árak
+  it: trasparenza dei prezzi
+  lt: kainų skaidrumas
+  lv: cenu pārredzamība
+  mt: trasparenza fil-prezzijiet
+  nl: prijstransparantie
+  pl: przejrzystość cen
+  pt: transparência de preços
+  ro: transparența prețurilor
+  sk: transparentné ceny, transparentných cien
+  sl: preglednost cen
+  sv: pristransparens
+  see: price, price comparison, cost calculator, hidden costs
+
+hidden costs:
+  bg: скрити разходи
+  cs: skryté náklady
+  da: skjulte omkostninger
+  de: versteckte Kosten
+  el: κρυφές χρεώσεις
+  en: hidden costs
+  es: costes ocultos
+  et: varjatud kulud
+  fi: piilokulut
+  fr: coûts cachés
+  ga: costais fholaithe
+  hr: skriveni troškovi
+  hu: rejtett költségek
+  it: costi nascosti, costi occulti
+  lt: paslėptos išlaidos
+  lv: slēptās izmaksas
+  mt: spejjeż moħbija
+  nl: verborgen kosten
+  pl: ukryte koszty
+  pt: custos ocultos
+  ro: costuri ascunse
+  sk: skryté náklady
+  sl: skriti stroški
+  sv: dolda kostnader
+  see: price transparency
 
 inflation:
   bg: инфлация, поскъпване, инфлационен, инфлационни
   cs: inflace, míra inflace, zdražování
   da: inflation, inflationsrate, prisstigning
-  de: Inflation, Inflationsrate, Teuerung, Teuerungsrate, Preissteigerung, Preiserhöhung
-  el: πληθωρισμός, πληθωρισμού ποσοστό, ΔΤΚ
-  en: inflation, inflation rate, rising prices, price rises, price increase
-  es: inflación, tasa de inflación, subida de precios, IPC, encarecimiento
+  de: Inflation, Inflationsrate, Teuerung, Teuerungsrate, Preissteigerung
+  el: πληθωρισμός, πληθωρισμού ποσοστό
+  en: inflation, inflation rate, rising prices, price rises
+  es: inflación, tasa de inflación, subida de precios, encarecimiento
   et: inflatsioon
-  fi: inflaatio, hintojen nousu, kallistuminen, hinnankorotus, kallistumisen, hinnankorotuksen
+  fi: inflaatio, hintojen nousu, kallistuminen, kallistumisen
   fr: inflation, taux d'inflation, hausse des prix, augmentation des prix
   ga: boilsciú, ráta boilscithe, boilscithe
   hr: inflacija, stopa inflacije, poskupljenje
-  hu: infláció, inflációs ráta, drágulás, áremelkedés, áremelés
+  hu: infláció, inflációs ráta, drágulás, áremelkedés
   it: inflazione, tasso di inflazione, caro prezzi, aumento dei prezzi, rincari
   lt: infliacija
   lv: inflācija
   mt: inflazzjoni
-  nl: inflatie, inflatiecijfer, prijsstijging, duurder
+  nl: inflatie, inflatiecijfer, prijsstijging
   pl: inflacja, wzrost cen
-  pt: inflação, taxa de inflação, subida dos preços, aumento dos preços, IPC
+  pt: inflação, taxa de inflação, subida dos preços, aumento dos preços
   ro: inflație, rata inflației, scumpiri, creșterea prețurilor, scumpire
   sk: inflácia, miera inflácie, zdražovanie, inflácií
   sl: inflacija, stopnja inflacije, podražitve, draženje
-  sv: inflation, inflationstakt, prisökning, prishöjning, dyrare
-  see: price index, cost of living, economy
+  sv: inflation, inflationstakt, prisökning
+  see: price index, cost of living, economy, consumer price
