@@ -1,205 +1,340 @@
 # Living: housing, culture, tourism, sport, leisure, events, jobs, families.
 
 housing:
-  bg: жилище, жилищна политика, жилищен фонд, жилища, жилищен, живеене, жилищни
-  cs: bydlení, bytová politika, bytový fond, bytový, bydlet
-  da: bolig, boligpolitik, boligmarked, boligmangel, bo, boligbyggeri
-  de: Wohnen, Wohnungswesen, Wohnraum, Wohnungsbau, Wohnungsnot
+  bg: жилище, жилищен фонд, жилища, жилищен, живеене, жилищни
+  cs: bydlení, bytový fond, bytový, bydlet
+  da: bolig, bo
+  de: Wohnen, Wohnungswesen, Wohnraum
   el: στέγαση, κατοικία, κατοικίες, στεγαστικός
-  en: housing, dwelling, housing stock, ?home, ?homes, housing market
-  es: vivienda, viviendas, acceso a la vivienda, habitacional, política de vivienda
-  et: eluase, elamumajandus, eluruum, elukoht, eluasemed, elamispind, elamine
-  fi: asuminen, asuntokanta, asunnot, asuntopula, asuntorakentaminen, asua, asumisen
+  en: housing, dwelling, housing stock, ?home, ?homes
+  es: vivienda, viviendas, habitacional
+  et: eluase, elamumajandus, eluruum, eluasemed, elamispind, elamine
+  fi: asuminen, asuntokanta, asunnot, asua, asumisen
   fr: logement, habitat, logements, se loger, habitation, habitations
   ga: tithíocht, teaghais, tithe, teaghaise, áit chónaithe, tithíochta
   hr: stanovanje, stambeni fond, stambeni, stanovati
-  hu: lakhatás, lakásállomány, lakásügy, lakáshiány, lakáspiac, lakásépítés, lakni
-  it: alloggio, abitazione, patrimonio abitativo, abitazioni, abitare, emergenza abitativa, alloggi, abitativo
-  lt: būstas, būsto fondas, gyvenamoji vieta, gyvenamasis plotas
-  lv: mājoklis, dzīvojamais fonds, dzīvesvieta, dzīvošana
+  hu: lakhatás, lakásállomány, lakásügy, lakni
+  it: alloggio, abitazione, patrimonio abitativo, abitazioni, abitare, alloggi, abitativo
+  lt: būstas, būsto fondas, gyvenamasis plotas
+  lv: mājoklis, dzīvojamais fonds, dzīvošana
   mt: akkomodazzjoni residenzjali, djar, akkomodazzjoni, housing
-  nl: huisvesting, wonen, woning, woningvoorraad, woningnood, woningbouw, woningmarkt, woningen, woongelegenheid
+  nl: huisvesting, wonen, woning, woningvoorraad, woningen, woongelegenheid
   pl: mieszkalnictwo, zasób mieszkaniowy, mieszkaniowy, mieszkać, lokale mieszkalne
-  pt: habitação, alojamento familiar, habitações, habitacional, crise da habitação, acesso à habitação
-  ro: locuință, locuire, fond locativ, case și apartamente, domiciliu
-  sk: bývanie, bytový fond, bytová politika, bytový, bývať
-  sl: bivanje, stanovanjska politika, stanovanjski sklad, stanovanjski, bivalni, stanovati
-  sv: boende, bostad, bostadsbestånd, bostäder, bostadsbrist, bostadsmarknad, bostadsbyggande
-  see: apartment, rent, social housing
+  pt: habitação, alojamento familiar, habitações, habitacional
+  ro: locuință, locuire, fond locativ, case și apartamente
+  sk: bývanie, bytový fond, bytový, bývať
+  sl: bivanje, stanovanjski sklad, stanovanjski, bivalni, stanovati
+  sv: boende, bostad, bostadsbestånd, bostäder
+  see: apartment, housing shortage, housing market, house building
+
+housing market:
+  bg: жилищен пазар
+  cs: trh s byty
+  da: boligmarked
+  de: Wohnungsmarkt
+  el: αγορά κατοικίας
+  en: housing market
+  es: mercado de la vivienda
+  et: eluasemeturg
+  fi: asuntomarkkinat
+  fr: marché du logement
+  ga: margadh tithíochta
+  hr: tržište stanova
+  hu: lakáspiac
+  it: mercato residenziale
+  lt: būsto rinka
+  lv: mājokļu tirgus
+  mt: suq tad-djar
+  nl: woningmarkt
+  pl: rynek mieszkaniowy
+  pt: mercado da habitação
+  ro: piața locuințelor
+  sk: trh s bývaním
+  sl: stanovanjski trg
+  sv: bostadsmarknad
+  see: housing, real estate, property price
+
+house building:
+  bg: жилищно строителство
+  cs: bytová výstavba
+  da: boligbyggeri
+  de: Wohnungsbau
+  el: κατασκευή κατοικιών
+  en: house building, housing construction
+  es: construcción de viviendas
+  et: elamuehitus
+  fi: asuntorakentaminen
+  fr: construction de logements
+  ga: tógáil tithe
+  hr: stanogradnja
+  hu: lakásépítés
+  it: edilizia residenziale
+  lt: būsto statyba
+  lv: mājokļu būvniecība
+  mt: bini tad-djar
+  nl: woningbouw
+  pl: budownictwo mieszkaniowe
+  pt: construção de habitação
+  ro: construcția de locuințe
+  sk: bytová výstavba
+  sl: stanovanjska gradnja
+  sv: bostadsbyggande
+  see: housing, housing completions
 
 apartment:
-  bg: апартамент, квартира, гарсониера, двустаен, блок, двустайни
-  cs: byt, byty, garsonka, panelák, garsonek
-  da: lejlighed, etagebolig, ?værelse, ejerlejlighed, andelsbolig
-  de: Wohnung, Wohnungssuche, Eigentumswohnung, WG-Zimmer, ?Zimmer, Apartment
-  el: διαμέρισμα, γκαρσονιέρα
-  en: apartment, ?flat, studio flat
-  es: piso, apartamento, pisos, ?estudio apartamento, ?ático
-  et: korter, korterid, toakorter
-  fi: asunto, huoneisto, kerrostaloasunto, asunnon etsintä, kämppä, yksiö, kaksio
-  fr: appartement, ?studio, studios, ?T2
+  bg: апартамент, квартира
+  cs: byt, byty
+  da: lejlighed, etagebolig
+  de: Wohnung, Apartment
+  el: διαμέρισμα
+  en: apartment, ?flat
+  es: piso, apartamento, pisos
+  et: korter, korterid
+  fi: asunto, huoneisto, kerrostaloasunto, kämppä
+  fr: appartement
   ga: árasán, árasáin
-  hr: ?stan, ?stanovi, garsonijera, stan za život
-  hu: lakás, társasházi lakás, apartman, garzon, eladó lakás, panellakás, szoba
-  it: appartamento, monolocale, bilocale, trilocale, attico
-  lt: butas, butai, kambarys
-  lv: dzīvoklis, dzīvokļi, istaba
-  mt: appartament, flat, flats, penthouse
-  nl: appartement, ?flat, ?studio, ?kamer, woning zoeken
-  pl: mieszkanie, mieszkania, ?lokal, kawalerka, apartament, kawalerek, mieszkań
-  pt: apartamento, ?andar, T2, T1, ?estúdio, kitchenette
-  ro: apartament, garsonieră, ?studio, bloc de apartamente, apartament două camere
-  sk: byt, byty, garsónka, panelák, garsónok
-  sl: stanovanje, stanovanja, garsonjera, blok
-  sv: lägenhet, bostadsrätt, ?rum, ?etta, söka lägenhet
-  see: housing, rent, house
+  hr: ?stan, ?stanovi, stan za život
+  hu: lakás, társasházi lakás, apartman, eladó lakás
+  it: appartamento
+  lt: butas, butai
+  lv: dzīvoklis, dzīvokļi
+  mt: appartament, flat, flats
+  nl: appartement, ?flat
+  pl: mieszkanie, mieszkania, ?lokal, apartament, mieszkań
+  pt: apartamento, ?andar
+  ro: apartament
+  sk: byt, byty
+  sl: stanovanje, stanovanja
+  sv: lägenhet
+  see: housing, rent, house, room
 
 house:
-  bg: къща, еднофамилна къща, вила
-  cs: dům, rodinný dům, domy, domek, vila, domku
-  da: hus, enfamiliehus, villa, parcelhus, rækkehus
-  de: Haus, Einfamilienhaus, Wohnhaus, Eigenheim, Reihenhaus, Häuser, Wohnhäuser
-  el: σπίτι, μονοκατοικία, μονοκατοικίες, μεζονέτα
-  en: house, single-family house, ?home, houses, villa, detached house, bungalow
-  es: casa, vivienda unifamiliar, chalet, chalés, chalet adosado, adosado
-  et: maja, eramu, elamu, eramaja, ridaelamu
-  fi: talo, omakotitalo, pientalo, asuinrakennus, rivitalo, koti, paritalo
-  fr: maison, maison individuelle, pavillon, villa, villas
-  ga: teach, teach aonteaghlaigh, tithe ar díol, tí, bungaló
-  hr: kuća, obiteljska kuća, kućica, vila
-  hu: ház, családi ház, ikerház, sorház, eladó ház, otthon
-  it: casa, casa unifamiliare, villetta, villa, villetta a schiera
-  lt: namas, gyvenamasis namas, kotedžas
+  bg: къща, еднофамилна къща
+  cs: dům, rodinný dům, domy, domek, domku
+  da: hus, enfamiliehus, villa, parcelhus
+  de: Haus, Einfamilienhaus, Wohnhaus, Eigenheim, Häuser, Wohnhäuser
+  el: σπίτι, μονοκατοικία, μονοκατοικίες
+  en: house, single-family house, ?home, houses, detached house
+  es: casa, vivienda unifamiliar, chalet, chalés
+  et: maja, eramu, elamu, eramaja
+  fi: talo, omakotitalo, pientalo, asuinrakennus, koti
+  fr: maison, maison individuelle, pavillon
+  ga: teach, teach aonteaghlaigh, tí
+  hr: kuća, obiteljska kuća, kućica
+  hu: ház, családi ház, otthon
+  it: casa, casa unifamiliare, villetta
+  lt: namas, gyvenamasis namas
   lv: māja, dzīvojamā māja, privātmāja, privātmājas
-  mt: dar, dar residenzjali, djar għall-bejgħ, maisonette, terraced house
-  nl: huis, eengezinswoning, woonhuis, huizen, rijtjeshuis, villa, eigen woning
+  mt: dar, dar residenzjali
+  nl: huis, eengezinswoning, woonhuis, huizen, eigen woning
   pl: dom, dom jednorodzinny
-  pt: casa, moradia, vivenda, sobrado
-  ro: casă, casă unifamilială, vilă, duplex
-  sk: dom, rodinný dom, domček, domov na bývanie, vila
-  sl: hiša, enodružinska hiša, hišica, vila
-  sv: hus, småhus, villa, husköp
-  see: housing, building, apartment
+  pt: casa, moradia, vivenda
+  ro: casă, casă unifamilială
+  sk: dom, rodinný dom, domček, domov na bývanie
+  sl: hiša, enodružinska hiša, hišica
+  sv: hus, småhus, villa
+  see: housing, building, apartment, terraced house
 
 rent:
-  bg: наем, наеми, наемател, под наем апартамент, квартира под наем, наемодател, свободни квартири
-  cs: nájem, nájemné, pronájem bytu, nájemník, nájemce, byt k pronájmu, pronájem domu
-  da: husleje, leje, lejebolig, lejer, lejebolig søges, udlejer
-  de: Miete, Mietspiegel, Mietwohnung, Mieter, Mietpreis, Vermieter, Mieten
-  el: ενοίκιο, ενοικίαση κατοικίας, ενοικιαστής, ενοίκια, νοίκι, ενοικιαζόμενα, ενοικιαζόμενο διαμέρισμα
-  en: rent, rental housing, tenant, rent index, rents, flat to rent, ?landlord
-  es: alquiler, alquiler de vivienda, inquilino, alquileres, alquiler de pisos, piso en alquiler, arrendatario, precio del alquiler
-  et: üür, üürikorter, üürnik, üürima, üürileandja, üüri, üürihind, üürihinnad
-  fi: vuokra, vuokra-asunto, vuokralainen, vuokra-asunnot, vuokrakämppä, vuokranantaja, vuokralaisen
-  fr: loyer, location de logement, locataire, prix de location, encadrement des loyers, louer un appartement, loyers
-  ga: cíos, tionónta, tithíocht ar cíos, tionóntaí, tiarna talún, cíosa
-  hr: najam, najamnina, stanarina, podstanar, najam stana, stan za najam, iznajmljivanje stana
-  hu: bérleti díj, albérlet, lakbér, bérlő, albérletek, bérlakás, főbérlő
-  it: affitto, canone di locazione, locazione, inquilino, affitti, affitto casa, case in affitto
-  lt: nuoma, būsto nuoma, nuomininkas, išnuomojamas butas
-  lv: īre, īres maksa, īrnieks, īrēt dzīvokli, izīrē dzīvokli, izīrēt
-  mt: kera, kiri ta' dar, kerrej, kiri ta' appartament, inkwilin
-  nl: huur, huurprijs, huurwoning, huurder, huurprijzen, verhuurder, huurhuis
-  pl: czynsz, najem, wynajem mieszkania, najemca, wynajmować mieszkanie, mieszkanie do wynajęcia, najmu, stawki czynszu, czynsze najmu, ceny najmu
-  pt: ?renda, arrendamento, inquilino, arrendar casa, aluguel, casas para arrendar, alugar casa
-  ro: chirie, închiriere locuință, chiriaș, apartamente de închiriat, chirie apartament, garsonieră de închiriat
-  sk: nájom, nájomné, prenájom bytu, nájomník, nájomca, byt na prenájom, prenájom domu
-  sl: najemnina, najem stanovanja, najemnik, oddaja stanovanja, stanovanje za najem, podnajemnik
-  sv: hyra, hyresrätt, hyreslägenhet, hyresgäst, hyran, hyresvärd, hyresnivå
-  see: housing, property price
+  bg: наем, наеми, под наем апартамент, квартира под наем
+  cs: nájem, nájemné, pronájem bytu, byt k pronájmu, pronájem domu
+  da: husleje, leje, lejebolig
+  de: Miete, Mietwohnung, Mietpreis, Mieten
+  el: ενοίκιο, ενοικίαση κατοικίας, ενοίκια, νοίκι, ενοικιαζόμενα, ενοικιαζόμενο διαμέρισμα
+  en: rent, rental housing, rents, flat to rent
+  es: alquiler, alquiler de vivienda, alquileres, alquiler de pisos, piso en alquiler, precio del alquiler
+  et: üür, üürikorter, üürima, üüri, üürihind, üürihinnad
+  fi: vuokra, vuokra-asunto, vuokra-asunnot, vuokrakämppä
+  fr: loyer, location de logement, prix de location, louer un appartement, loyers
+  ga: cíos, tithíocht ar cíos, cíosa
+  hr: najam, najamnina, stanarina, najam stana, stan za najam, iznajmljivanje stana
+  hu: bérleti díj, albérlet, lakbér, albérletek, bérlakás
+  it: affitto, canone di locazione, locazione, affitti, affitto casa, case in affitto
+  lt: nuoma, būsto nuoma, išnuomojamas butas
+  lv: īre, īres maksa, īrēt dzīvokli, izīrē dzīvokli, izīrēt
+  mt: kera, kiri ta' dar, kiri ta' appartament
+  nl: huur, huurprijs, huurwoning, huurprijzen, huurhuis
+  pl: czynsz, najem, wynajem mieszkania, wynajmować mieszkanie, mieszkanie do wynajęcia, najmu, stawki czynszu, czynsze najmu, ceny najmu
+  pt: ?renda, arrendamento, arrendar casa, aluguel, casas para arrendar, alugar casa
+  ro: chirie, închiriere locuință, apartamente de închiriat, chirie apartament, garsonieră de închiriat
+  sk: nájom, nájomné, prenájom bytu, byt na prenájom, prenájom domu
+  sl: najemnina, najem stanovanja, oddaja stanovanja, stanovanje za najem
+  sv: hyra, hyresrätt, hyreslägenhet, hyran, hyresnivå
+  see: housing, renter, rent index, landlord
+
+renter:
+  bg: наемател
+  cs: nájemník, nájemce
+  da: lejer
+  de: Mieter
+  el: ενοικιαστής
+  en: tenant
+  es: inquilino, arrendatario
+  et: üürnik
+  fi: vuokralainen, vuokralaisen
+  fr: locataire
+  ga: tionónta, tionóntaí
+  hr: podstanar
+  hu: bérlő
+  it: inquilino
+  lt: nuomininkas
+  lv: īrnieks
+  mt: kerrej, inkwilin
+  nl: huurder
+  pl: najemca
+  pt: inquilino
+  ro: chiriaș
+  sk: nájomník, nájomca
+  sl: najemnik
+  sv: hyresgäst
+  see: rent, landlord
+
+rent index:
+  bg: индекс на наемите
+  cs: cenová mapa nájemného
+  da: huslejeindeks
+  de: Mietspiegel
+  el: δείκτης ενοικίων
+  en: rent index
+  es: índice de alquileres
+  et: üüriindeks
+  fi: vuokraindeksi
+  fr: indice des loyers
+  ga: innéacs cíosa
+  hr: indeks najamnina
+  hu: lakbérindex
+  it: indice degli affitti
+  lt: nuomos kainų indeksas
+  lv: īres cenu indekss
+  mt: indiċi tal-kera
+  nl: huurindex
+  pl: indeks czynszów
+  pt: índice de rendas
+  ro: indicele chiriilor
+  sk: index nájomného
+  sl: indeks najemnin
+  sv: hyresindex
+  see: rent
 
 social housing:
   bg: социални жилища, общински жилища, общинско жилище, общинска квартира
-  cs: sociální bydlení, městský byt, obecní byt, sociální byty, startovací byt
-  da: almen bolig, almene boliger, boligselskab, almennyttig bolig, venteliste til bolig
-  de: Sozialwohnung, sozialer Wohnungsbau, geförderter Wohnraum, Gemeindebau, Gemeindewohnung, WBS, Wohnberechtigungsschein
+  cs: sociální bydlení, městský byt, obecní byt, sociální byty
+  da: almen bolig, almene boliger, almennyttig bolig
+  de: Sozialwohnung, sozialer Wohnungsbau, geförderter Wohnraum, Gemeindebau, Gemeindewohnung
   el: κοινωνική κατοικία, κοινωνική στέγαση, κοινωνική κατοικία ενοίκιο, προσιτή στέγη
-  en: social housing, affordable housing, council housing, council flat, public housing, housing association
+  en: social housing, affordable housing, council housing, council flat, public housing
   es: vivienda social, vivienda protegida, VPO, pisos sociales, vivienda de protección oficial, VPP, vivienda pública, alquiler social, pisos protegidos
   et: sotsiaaleluruum, munitsipaaleluruum, sotsiaalkorter
   fi: kohtuuhintainen asuminen, ARA-asunto, kaupungin vuokra-asunnot, ARA-asunnot, kaupungin asunto, sosiaalinen asuntotuotanto
-  fr: logement social, HLM, bailleur social, demande de HLM, logements sociaux, RPLS
+  fr: logement social, HLM, logements sociaux, RPLS
   ga: tithíocht shóisialta, tithíocht inacmhainne
   hr: socijalno stanovanje, priuštivo stanovanje, gradski stanovi, POS stanovi, socijalni stan
   hu: szociális bérlakás, önkormányzati lakás, megfizethető lakhatás, bérlakásprogram, bérlakásprogramok
-  it: edilizia residenziale pubblica, casa popolare, alloggi popolari, case popolari, alloggio popolare, ERP alloggi, ALER, alloggi ERP
+  it: edilizia residenziale pubblica, casa popolare, alloggi popolari, case popolari, alloggio popolare, ERP alloggi, alloggi ERP
   lt: socialinis būstas, savivaldybės būstas
   lv: sociālais dzīvoklis, pašvaldības dzīvoklis
   mt: akkomodazzjoni soċjali, housing soċjali
-  nl: sociale huurwoning, sociale huur, woningcorporatie, sociale woning, woningcorporaties, sociale woningbouw, sociale huisvesting, corporatiewoning
+  nl: sociale huurwoning, sociale huur, sociale woning, sociale woningbouw, sociale huisvesting, corporatiewoning
   pl: mieszkanie komunalne, budownictwo społeczne, TBS, mieszkanie socjalne, lokale socjalne, lokale komunalne
   pt: habitação social, habitação pública, renda acessível, habitações sociais, bairro social, renda apoiada, casas de renda acessível
-  ro: locuință socială, locuințe sociale, ANL, locuințe ANL, cerere locuință socială
-  sk: sociálne bývanie, nájomný byt, mestský byt, štartovací byt, sociálny byt
+  ro: locuință socială, locuințe sociale, locuințe ANL, cerere locuință socială
+  sk: sociálne bývanie, nájomný byt, mestský byt, sociálny byt
   sl: neprofitno stanovanje, socialno stanovanje, občinsko stanovanje, stanovanjski sklad najem
-  sv: allmännytta, social bostad, kommunal bostad, bostadskö, kommunalt bostadsbolag, allmännyttan
-  see: housing, rent, homelessness
+  sv: allmännytta, social bostad, kommunal bostad, allmännyttan
+  see: housing, rent, homelessness, housing association
 
 real estate:
-  bg: недвижим имот, недвижими имоти, ?имот, имоти за продажба, агенция за имоти, брокер, агенция недвижими
-  cs: nemovitost, ?reality, realitní kancelář, realitka, realitní, makléř, realitní makléř
-  da: fast ejendom, ejendomsmægler, ?ejendom, købe hus, købe bolig, huskøb
-  de: Immobilie, Immobilienmarkt, Makler, Immobilienmakler, Hauskauf
-  el: ακίνητο, ακίνητα, μεσιτικό γραφείο, μεσίτης, αγορά σπιτιού, κτηματομεσίτης
-  en: real estate, property market, estate agent, ?property, realtor, property for sale
-  es: inmobiliaria, bienes inmuebles, inmueble, agente inmobiliario, pisos en venta, ?propiedades
-  et: kinnisvara, kinnisvaraturg, maakler, kinnisvarabüroo, kinnisvaramaakler, kinnisvaraturu
-  fi: kiinteistö, kiinteistömarkkinat, kiinteistönvälitys, kiinteistönvälittäjä, talon osto, asuntokauppa, Oikotie
-  fr: immobilier, bien immobilier, agence immobilière, immo, annonces immobilières, agent immobilier
-  ga: eastát réadach, réadmhaoin, maoin dhochorraithe, gníomhaire eastáit, gníomhairí eastáit, ceantálaí, Daft
-  hr: nekretnina, nekretnine, agencija za nekretnine, agent za nekretnine, nekretninski
-  hu: ingatlan, ingatlanpiac, ingatlanok, ingatlanos, ingatlanközvetítő, házvásárlás, lakásvásárlás
-  it: ?immobile, immobiliare, mercato immobiliare, agenzia immobiliare, agente immobiliare, annunci immobiliari, immobiliari
-  lt: nekilnojamasis turtas, ?NT, NT brokeris, nekilnojamojo turto agentūra, NT agentūra
-  lv: nekustamais īpašums, nekustamie īpašumi, mākleris, nekustamo īpašumu aģentūra
-  mt: proprjetà immobbli, immobbli, proprjetà, real estate, sensar, estate agent
-  nl: vastgoed, onroerend goed, makelaar, huis kopen, huis verkopen, woning kopen, immo
-  pl: nieruchomość, nieruchomości, rynek nieruchomości, agencja nieruchomości, biuro nieruchomości, pośrednik nieruchomości, deweloper mieszkaniowy
-  pt: imóvel, imobiliário, mercado imobiliário, imobiliária, imóveis, agente imobiliário, casas à venda
-  ro: imobiliare, bun imobil, proprietate imobiliară, agenție imobiliară, anunțuri imobiliare
-  sk: nehnuteľnosť, nehnuteľnosti, ?reality, realitka, realitná kancelária, realitný, maklér
-  sl: nepremičnina, nepremičnine, nepremičninska agencija, nepremičninski, nepremičninski agent
-  sv: fastighet, fastighetsmarknad, mäklare, fastighetsmäklare, köpa hus, köpa bostad, Hemnet
-  see: property price, cadastre, housing
+  bg: недвижим имот, недвижими имоти, ?имот
+  cs: nemovitost, ?reality, realitní
+  da: fast ejendom, ?ejendom
+  de: Immobilie, Immobilienmarkt
+  el: ακίνητο, ακίνητα
+  en: real estate, property market, ?property
+  es: bienes inmuebles, inmueble, ?propiedades
+  et: kinnisvara, kinnisvaraturg, kinnisvaraturu
+  fi: kiinteistö, kiinteistömarkkinat
+  fr: immobilier, bien immobilier, immo
+  ga: eastát réadach, réadmhaoin, maoin dhochorraithe
+  hr: nekretnina, nekretnine, nekretninski
+  hu: ingatlan, ingatlanpiac, ingatlanok
+  it: ?immobile, immobiliare, mercato immobiliare, immobiliari
+  lt: nekilnojamasis turtas, ?NT
+  lv: nekustamais īpašums, nekustamie īpašumi
+  mt: proprjetà immobbli, immobbli, proprjetà, real estate
+  nl: vastgoed, onroerend goed, immo
+  pl: nieruchomość, nieruchomości, rynek nieruchomości
+  pt: imóvel, imobiliário, mercado imobiliário, imóveis
+  ro: imobiliare, bun imobil, proprietate imobiliară
+  sk: nehnuteľnosť, nehnuteľnosti, ?reality, realitný
+  sl: nepremičnina, nepremičnine, nepremičninski
+  sv: fastighet, fastighetsmarknad
+  see: property price, cadastre, housing, real estate agency
+
+real estate agency:
+  bg: агенция за имоти, брокер, агенция недвижими
+  cs: realitní kancelář, realitka, makléř, realitní makléř
+  da: ejendomsmægler
+  de: Makler, Immobilienmakler
+  el: μεσιτικό γραφείο, μεσίτης, κτηματομεσίτης
+  en: estate agent, realtor
+  es: inmobiliaria, agente inmobiliario
+  et: maakler, kinnisvarabüroo, kinnisvaramaakler
+  fi: kiinteistönvälitys, kiinteistönvälittäjä
+  fr: agence immobilière, agent immobilier
+  ga: gníomhaire eastáit, gníomhairí eastáit, ceantálaí
+  hr: agencija za nekretnine, agent za nekretnine
+  hu: ingatlanos, ingatlanközvetítő
+  it: agenzia immobiliare, agente immobiliare
+  lt: NT brokeris, nekilnojamojo turto agentūra, NT agentūra
+  lv: mākleris, nekustamo īpašumu aģentūra
+  mt: sensar, estate agent
+  nl: makelaar
+  pl: agencja nieruchomości, biuro nieruchomości, pośrednik nieruchomości
+  pt: imobiliária, agente imobiliário
+  ro: agenție imobiliară
+  sk: realitka, realitná kancelária, maklér
+  sl: nepremičninska agencija, nepremičninski agent
+  sv: mäklare, fastighetsmäklare
+  see: real estate
 
 property price:
   bg: цени на имоти, цени на жилища, цена на апартамент, цена на къща, цена на квадрат
   cs: ceny nemovitostí, ceny bytů, cena domu, cena pozemku
-  da: boligpriser, ejendomspriser, ejendomsvurdering, huspriser, kvadratmeterpris
-  de: Immobilienpreise, Bodenrichtwert, Kaufpreise, Grundstückspreise, Hauspreise, Wohnungspreise
-  el: τιμές ακινήτων, αντικειμενική αξία, αντικειμενικές αξίες, τιμές σπιτιών, τιμές κατοικιών
-  en: property price, house prices, property valuation, property value, price of houses
-  es: precio de la vivienda, valor catastral, precio de los pisos, precio de casas, precio m2
-  et: kinnisvara hind, kinnisvarahinnad, maa hindamine, korterite hinnad, ruutmeetri hind
+  da: boligpriser, ejendomspriser, huspriser, kvadratmeterpris
+  de: Immobilienpreise, Kaufpreise, Grundstückspreise, Hauspreise, Wohnungspreise
+  el: τιμές ακινήτων, τιμές σπιτιών, τιμές κατοικιών
+  en: property price, house prices, property value, price of houses
+  es: precio de la vivienda, precio de los pisos, precio de casas, precio m2
+  et: kinnisvara hind, kinnisvarahinnad, korterite hinnad, ruutmeetri hind
   fi: asuntojen hinnat, kiinteistöjen hinnat, asuntojen neliöhinnat, neliöhinta, asuntohinnat
   fr: prix immobilier, prix des logements, valeurs foncières, DVF, prix au m2, prix des maisons
-  ga: praghsanna tithe, luacháil maoine, praghas tí, luach maoine
+  ga: praghsanna tithe, praghas tí, luach maoine
   hr: cijene nekretnina, cijene stanova, cijena kuće, cijena zemljišta, cijena kvadrata
   hu: ingatlanárak, lakásárak, lakásárindex, négyzetméterár
   it: prezzi delle case, quotazioni immobiliari, valori immobiliari, prezzo al mq, OMI
   lt: būsto kainos, nekilnojamojo turto kainos, NT kainos, butų kainos, butų kainų
-  lv: nekustamā īpašuma cenas, mājokļu cenas, kadastrālā vērtība, dzīvokļu cenas, māju cenas
+  lv: nekustamā īpašuma cenas, mājokļu cenas, dzīvokļu cenas, māju cenas
   mt: prezzijiet tal-proprjetà, prezzijiet tad-djar, prezz ta' appartament
-  nl: huizenprijzen, woningprijs, WOZ-waarde, huizenprijs, woningprijzen, WOZ, vastgoedprijzen
+  nl: huizenprijzen, woningprijs, huizenprijs, woningprijzen, vastgoedprijzen
   pl: ceny mieszkań, ceny nieruchomości, ceny domów, cena za metr, cena działki
-  pt: preço da habitação, preços das casas, valor patrimonial, preço dos imóveis, preço por m2, avaliação de casas
+  pt: preço da habitação, preços das casas, preço dos imóveis, preço por m2
   ro: prețul locuințelor, prețuri imobiliare, preț apartamente, preț case, prețuri apartamente, preț pe metru pătrat
   sk: ceny nehnuteľností, ceny bytov, cena domu, cena pozemku
   sl: cene nepremičnin, cene stanovanj, cena hiše, cena parcele, cena na kvadrat
   sv: bostadspriser, fastighetspriser, huspriser, lägenhetspriser, villapriser
-  see: real estate, rent
+  see: real estate, cadastral value, land value, property valuation
 
 household:
   bg: домакинство, домакинства
   cs: domácnost, domácnosti
   da: husstand, husholdning
-  de: ?Haushalt, Privathaushalt, ?Haushalte, Haushaltsgröße
+  de: ?Haushalt, Privathaushalt, ?Haushalte
   el: νοικοκυριό, νοικοκυριά
   en: household, households
   es: ?hogar, hogares, unidad familiar, unidades familiares
   et: leibkond, leibkonnad
   fi: kotitalous, asuntokunta, kotitaloudet, ruokakunta
-  fr: ?ménage, ménages, foyer fiscal, ?foyers
+  fr: ?ménage, ménages, ?foyers
   ga: líon tí, líonta tí
   hr: kućanstvo, domaćinstvo, kućanstava
   hu: háztartás, háztartások
@@ -213,8 +348,8 @@ household:
   ro: gospodărie, gospodării, menaj
   sk: domácnosť, domácnosti
   sl: gospodinjstvo, gospodinjstva, gospodinjstev
-  sv: hushåll, hushållstyp
-  see: family, population, housing
+  sv: hushåll
+  see: family, population, housing, household size
 
 student housing:
   bg: студентско общежитие, общежитие, общежития, квартира за студенти
@@ -225,7 +360,7 @@ student housing:
   en: student housing, student accommodation, halls of residence, student flat, dorm, student room, student dormitory
   es: residencia universitaria, colegio mayor, piso de estudiantes, residencias de estudiantes, habitación para estudiantes
   et: ühiselamu, üliõpilaselamu, ühika
-  fi: opiskelija-asunto, opiskelija-asuntola, opiskelija-asunnot, soluasunto, HOAS, soluasunnon
+  fi: opiskelija-asunto, opiskelija-asuntola, opiskelija-asunnot, soluasunto, soluasunnon
   fr: résidence universitaire, logement étudiant, cité universitaire, logement Crous, chambre étudiante, colocation étudiante
   ga: lóistín mac léinn
   hr: studentski dom, studentski smještaj, soba za studente
@@ -239,7 +374,7 @@ student housing:
   pt: residência universitária, residência de estudantes, quarto para estudantes, alojamento estudantil, república de estudantes
   ro: cămin studențesc, cazare studenți, cămine studențești, chirie pentru studenți, loc la cămin
   sk: internát, študentský domov, ubytovanie pre študentov
-  sl: študentski dom, dijaški dom, študentski domovi, soba za študente
+  sl: študentski dom, študentski domovi, soba za študente
   sv: studentbostad, studentlägenhet, studentrum, studentbostäder, studentkorridor
   see: student, housing
 
@@ -271,47 +406,74 @@ smart home:
   see: house, sensor
 
 culture:
-  bg: култура, културен, културна институция, културни, културно събитие
-  cs: kultura, kulturní, kulturní akce
-  da: kultur, kulturel, kulturliv, kulturinstitution
-  de: Kultur, kulturell, Kultureinrichtung, Kulturangebote, Kulturstätte
+  bg: култура, културен, културни
+  cs: kultura, kulturní
+  da: kultur, kulturel, kulturliv
+  de: Kultur, kulturell, Kulturangebote
   el: πολιτισμός, πολιτιστικός, πολιτιστικά, κουλτούρα
-  en: culture, cultural, cultural institution, cultural life, arts and culture
-  es: cultura, cultural, equipamiento cultural, agenda de cultura
-  et: kultuur, kultuuriline, kultuuriasutus, kultuuriüritus, kultuurilise, kultuuriasutused, kultuuriüritused
-  fi: kulttuuri, kulttuurilaitos, kulttuuritarjonta, kulttuurilaitoksen
-  fr: culture, culturel, équipement culturel, vie culturelle
+  en: culture, cultural, cultural life, arts and culture
+  es: cultura, cultural
+  et: kultuur, kultuuriline, kultuurilise
+  fi: kulttuuri, kulttuuritarjonta
+  fr: culture, culturel, vie culturelle
   ga: cultúr, cultúrtha, cultúir
-  hr: kultura, kulturni, kulturno događanje
+  hr: kultura, kulturni
   hu: kultúra, kulturális, közművelődés, kultúrai
-  it: cultura, culturale, istituzione culturale, eventi culturali
+  it: cultura, culturale
   lt: kultūra, kultūrinis
-  lv: kultūra, kultūras iestāde
+  lv: kultūra
   mt: kultura, kulturali
-  nl: cultuur, cultureel, culturele instelling
-  pl: kultura, kulturalny, instytucja kultury
-  pt: cultura, cultural, equipamento cultural, agenda de cultura
-  ro: cultură, cultural, instituție de cultură, evenimente culturale
-  sk: kultúra, kultúrny, kultúrna akcia
-  sl: kultura, kulturni, kulturna prireditev, kulturne prireditve
-  sv: kultur, kulturell, kulturinstitution, kulturliv
-  see: cultural heritage, museum, event
+  nl: cultuur, cultureel
+  pl: kultura, kulturalny
+  pt: cultura, cultural
+  ro: cultură, cultural
+  sk: kultúra, kultúrny
+  sl: kultura, kulturni
+  sv: kultur, kulturell, kulturliv
+  see: cultural heritage, cultural event, cultural centre, cultural institution
+
+cultural institution:
+  bg: културна институция
+  cs: kulturní instituce
+  da: kulturinstitution
+  de: Kultureinrichtung, Kulturstätte
+  el: πολιτιστικός φορέας
+  en: cultural institution
+  es: equipamiento cultural
+  et: kultuuriasutus, kultuuriasutused
+  fi: kulttuurilaitos, kulttuurilaitoksen
+  fr: équipement culturel
+  ga: institiúid chultúrtha
+  hr: ustanova u kulturi
+  hu: kulturális intézmény
+  it: istituzione culturale
+  lt: kultūros įstaiga
+  lv: kultūras iestāde
+  mt: istituzzjoni kulturali
+  nl: culturele instelling
+  pl: instytucja kultury
+  pt: equipamento cultural
+  ro: instituție de cultură
+  sk: kultúrna inštitúcia
+  sl: kulturna ustanova
+  sv: kulturinstitution
+  see: culture, museum, theatre, library
 
 cultural heritage:
-  bg: културно наследство, културни ценности, недвижими културни ценности, НИНКН
-  cs: kulturní dědictví, památková péče, památkář, památkový
+  bg: културно наследство, културни ценности, недвижими културни ценности
+  cs: kulturní dědictví, památková péče, památkový
   da: kulturarv, bevaringsværdig
-  de: Kulturerbe, Denkmalschutz, Kulturgut
+  de: Kulturerbe, Denkmalschutz, Kulturgut, Denkmalpflege
   el: πολιτιστική κληρονομιά
   en: cultural heritage, heritage protection, ?heritage, heritage site
   es: patrimonio cultural, patrimonio histórico, ?patrimonio, patrimonio artístico, patrimonio arquitectónico, ?BIC
   et: kultuuripärand, muinsuskaitse, kultuuripäranna
   fi: kulttuuriperintö, rakennussuojelu, kulttuuriperinnön
-  fr: patrimoine culturel, ?patrimoine, protection du patrimoine, patrimoine bâti, journées du patrimoine
+  fr: patrimoine culturel, ?patrimoine, protection du patrimoine, patrimoine bâti
   ga: oidhreacht chultúrtha, oidhreacht, oidhreachta
   hr: kulturna baština, kulturno dobro, baština, konzervatorski
   hu: kulturális örökség, örökségvédelem, műemlékvédelem, örökségvédelmi, műemlékvédelmi
-  it: patrimonio culturale, beni culturali, patrimonio artistico, patrimonio storico, soprintendenza
+  it: patrimonio culturale, beni culturali, patrimonio artistico, patrimonio storico
   lt: kultūros paveldas, paveldosauga
   lv: kultūras mantojums, kultūrvēsturiskais mantojums
   mt: wirt kulturali, patrimonju kulturali
@@ -319,262 +481,559 @@ cultural heritage:
   pl: dziedzictwo kulturowe, ochrona zabytków, dziedzictwo
   pt: patrimônio cultural, patrimônio, património histórico
   ro: patrimoniu cultural, moștenire culturală, ?patrimoniu, patrimoniul cultural, bunuri de patrimoniu
-  sk: kultúrne dedičstvo, pamiatková starostlivosť, pamiatkar, pamiatkový
+  sk: kultúrne dedičstvo, pamiatková starostlivosť, pamiatkový
   sl: kulturna dediščina, varstvo dediščine, dediščina, spomeniško varstvo
   sv: kulturarv, kulturmiljö, kulturmiljövård
   see: monument, museum, archaeology
 
 monument:
-  bg: паметник на културата, паметник, исторически паметник, паметници, монумент
-  cs: památka, kulturní památka, pomník, památek, památník, kulturních památek
-  da: fredet bygning, fortidsminde, mindesmærke, monument, fredede bygninger
-  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Gedenkstätte, Denkmäler, Denkmalliste, Denkmalpflege
+  bg: паметник на културата, исторически паметник, паметници
+  cs: památka, kulturní památka, památek, kulturních památek
+  da: fredet bygning, fortidsminde, monument, fredede bygninger
+  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Denkmäler, Denkmalliste
   el: μνημείο, διατηρητέο κτίριο, διατηρητέα
-  en: monument, listed building, historic building, memorial, historic monuments
+  en: monument, listed building, historic building, historic monuments
   es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos, bienes de interés cultural
-  et: mälestis, kultuurimälestis, mälestusmärk, mälestised, monument, monumendid, kultuurimälestised
-  fi: muistomerkki, suojeltu rakennus, muinaisjäännös, monumentti, muinaisjäännöksen
-  fr: monument, monument historique, bâtiment classé, mémorial
-  ga: séadchomhartha, foirgneamh stairiúil, déanmhas cosanta, séadchomharthaí, leacht, leachta
+  et: mälestis, kultuurimälestis, mälestised, monument, monumendid, kultuurimälestised
+  fi: suojeltu rakennus, muinaisjäännös, muinaisjäännöksen
+  fr: monument, monument historique, bâtiment classé
+  ga: séadchomhartha, foirgneamh stairiúil, déanmhas cosanta, séadchomharthaí
   hr: spomenik, spomenik kulture, spomenici, zaštićena baština
-  hu: műemlék, emlékmű, műemlékek, emlékművek, emlékhely
+  hu: műemlék, műemlékek
   it: monumento, edificio storico, bene vincolato, edifici storici, monumentale, beni architettonici
-  lt: paminklas, kultūros vertybė, memorialas
-  lv: piemineklis, kultūras piemineklis, piemiņas vieta
-  mt: monument, bini storiku, binja skedata, tempji
-  nl: monument, rijksmonument, gedenkteken, gedenkplaats, beschermd gebouw, onroerend erfgoed, beschermd monument
-  pl: zabytek, pomnik, rejestr zabytków, zabytki, zabytków, zabytkowy
+  lt: paminklas, kultūros vertybė
+  lv: piemineklis, kultūras piemineklis
+  mt: monument, bini storiku, binja skedata
+  nl: monument, rijksmonument, beschermd gebouw, onroerend erfgoed, beschermd monument
+  pl: zabytek, rejestr zabytków, zabytki, zabytków, zabytkowy
   pt: monumento, imóvel classificado, edifício histórico, monumental, monumento nacional
   ro: monument, monument istoric, clădire istorică, clădiri istorice
-  sk: pamiatka, kultúrna pamiatka, pomník, pamätník, pamiatok, kultúrnych pamiatok, pamätníci
-  sl: spomenik, kulturni spomenik, obeležje
-  sv: minnesmärke, byggnadsminne, kulturminne, monument, K-märkt
-  see: cultural heritage, castle, sights
+  sk: pamiatka, kultúrna pamiatka, pamiatok, kultúrnych pamiatok
+  sl: spomenik, kulturni spomenik
+  sv: byggnadsminne, kulturminne, monument, K-märkt
+  see: cultural heritage, castle, sights, memorial
+
+memorial:
+  bg: паметник, монумент
+  cs: pomník, památník
+  da: mindesmærke
+  de: Gedenkstätte, Mahnmal
+  el: μνημείο πεσόντων
+  en: memorial
+  es: monumento conmemorativo
+  et: mälestusmärk
+  fi: muistomerkki, monumentti
+  fr: mémorial
+  ga: leacht, leachta
+  hr: spomen-obilježje
+  hu: emlékmű, emlékművek, emlékhely
+  it: monumento commemorativo, memoriale
+  lt: memorialas
+  lv: piemiņas vieta
+  mt: mafkar
+  nl: gedenkteken, gedenkplaats
+  pl: pomnik
+  pt: memorial
+  ro: monument comemorativ, memorial
+  sk: pomník, pamätník, pamätníci
+  sl: obeležje
+  sv: minnesmärke
+  see: monument, war memorial
 
 museum:
-  bg: музей, музейна колекция, музеи, музеен, музейни
-  cs: muzeum, muzejní sbírka, muzejní, muzejních sbírek
-  da: museum, museumssamling, museer
-  de: Museum, Museumssammlung, Museen
-  el: μουσείο, συλλογή μουσείου, μουσειακός
-  en: museum, museum collection
-  es: museo, colección de museo, museístico
-  et: muuseum, muuseumikogu, muuseumipilet, muuseumipileti
-  fi: museo, museokokoelma
-  fr: musée, collection de musée, muséum
+  bg: музей, музеи, музеен, музейни
+  cs: muzeum, muzejní
+  da: museum, museer
+  de: Museum, Museen
+  el: μουσείο, μουσειακός
+  en: museum
+  es: museo, museístico
+  et: muuseum
+  fi: museo
+  fr: musée, muséum
   ga: músaem, iarsmalann, músaeim, iarsmalanna, iarsmalainne
-  hr: muzej, muzejska zbirka, muzejski
-  hu: múzeum, múzeumi gyűjtemény, múzeumok
-  it: museo, collezione museale, museale
-  lt: muziejus, muziejaus rinkinys
-  lv: muzejs, muzeja krājums
-  mt: mużew, Heritage Malta
-  nl: museum, museumcollectie, musea
-  pl: muzeum, zbiory muzealne, muzea, muzealny
-  pt: museu, coleção de museu, museus, museológico
-  ro: muzeu, colecție muzeală, muzee, muzeul, muzeal
-  sk: múzeum, zbierka múzea, múzeá, múzejný
-  sl: muzej, muzejska zbirka, muzejski
-  sv: museum, museisamling, museer, museet
-  see: exhibition, cultural heritage, art
+  hr: muzej, muzejski
+  hu: múzeum, múzeumok
+  it: museo, museale
+  lt: muziejus
+  lv: muzejs
+  mt: mużew
+  nl: museum, musea
+  pl: muzeum, muzea, muzealny
+  pt: museu, museus, museológico
+  ro: muzeu, muzee, muzeul, muzeal
+  sk: múzeum, múzeá, múzejný
+  sl: muzej, muzejski
+  sv: museum, museer, museet
+  see: exhibition, cultural heritage, museum object, museum collection
+
+museum collection:
+  bg: музейна колекция
+  cs: muzejní sbírka, muzejních sbírek
+  da: museumssamling
+  de: Museumssammlung
+  el: συλλογή μουσείου
+  en: museum collection
+  es: colección de museo
+  et: muuseumikogu
+  fi: museokokoelma
+  fr: collection de musée
+  ga: bailiúchán músaeim
+  hr: muzejska zbirka
+  hu: múzeumi gyűjtemény
+  it: collezione museale
+  lt: muziejaus rinkinys
+  lv: muzeja krājums
+  mt: kollezzjoni tal-mużew
+  nl: museumcollectie
+  pl: zbiory muzealne
+  pt: coleção de museu
+  ro: colecție muzeală
+  sk: zbierka múzea
+  sl: muzejska zbirka
+  sv: museisamling
+  see: museum, museum object
 
 exhibition:
-  bg: изложба, художествена галерия, експозиция, галерия
-  cs: výstava, galerie, expozice, vernisáž
-  da: udstilling, galleri, kunsthal, udstille, fernisering
-  de: Ausstellung, Galerie, Kunsthalle
-  el: έκθεση τέχνης, πινακοθήκη, γκαλερί, γκαλερί τέχνης
-  en: exhibition, gallery, art gallery
-  es: ?exposición, galería, sala de exposiciones, exposición de arte, galería de arte
-  et: näitus, galerii, näitused, kunstinäitus, kunstinäitused
-  fi: näyttely, galleria, galleriat, taidenäyttely
-  fr: exposition artistique, galerie, salle d'exposition, ?exposition, expo, galerie d'art, vernissage
-  ga: taispeántas, gailearaí, dánlann, taispeántais, gailearaithe, dánlainne, dánlanna
-  hr: izložba, galerija, otvorenje izložbe
-  hu: kiállítás, galéria, galériák, kiállítani, tárlat, tárlatok, műcsarnok
-  it: ?mostra, ?galleria, pinacoteca, mostra d'arte, ?esposizione, gallerie d'arte, mostre
-  lt: paroda, galerija
-  lv: izstāde, galerija, izstāžu
-  mt: wirja, esibizzjoni, gallerija
-  nl: tentoonstelling, expositie, galerie, exposeren, galeries, exposities
-  pl: wystawa, ?galeria, ?ekspozycja, wernisaż
-  pt: exposição, galeria, exposições, exposição de arte, galeria de arte, ?mostra
-  ro: expoziție, galerie de artă, expoziții, ?galerie, vernisaj
-  sk: výstava, galéria, vernisáž, expozícia, galérií, expozícií
-  sl: razstava, galerija, otvoritev razstave
-  sv: utställning, galleri, konsthall, ställa ut, vernissage
-  see: museum, art, event
+  bg: изложба, експозиция
+  cs: výstava, expozice
+  da: udstilling, udstille
+  de: Ausstellung
+  el: έκθεση τέχνης
+  en: exhibition
+  es: ?exposición, exposición de arte
+  et: näitus, näitused, kunstinäitus, kunstinäitused
+  fi: näyttely, taidenäyttely
+  fr: exposition artistique, ?exposition, expo
+  ga: taispeántas, taispeántais
+  hr: izložba
+  hu: kiállítás, kiállítani, tárlat, tárlatok
+  it: ?mostra, mostra d'arte, ?esposizione, mostre
+  lt: paroda
+  lv: izstāde, izstāžu
+  mt: wirja, esibizzjoni
+  nl: tentoonstelling, expositie, exposeren, exposities
+  pl: wystawa, ?ekspozycja
+  pt: exposição, exposições, exposição de arte, ?mostra
+  ro: expoziție, expoziții
+  sk: výstava, expozícia, expozícií
+  sl: razstava
+  sv: utställning, ställa ut
+  see: museum, art, event, gallery
+
+gallery:
+  bg: художествена галерия, галерия
+  cs: galerie
+  da: galleri, kunsthal
+  de: Galerie, Kunsthalle
+  el: πινακοθήκη, γκαλερί, γκαλερί τέχνης
+  en: gallery, art gallery
+  es: galería, sala de exposiciones, galería de arte
+  et: galerii
+  fi: galleria, galleriat
+  fr: galerie, salle d'exposition, galerie d'art
+  ga: gailearaí, dánlann, gailearaithe, dánlainne, dánlanna
+  hr: galerija
+  hu: galéria, galériák, műcsarnok
+  it: ?galleria, pinacoteca, gallerie d'arte
+  lt: galerija
+  lv: galerija
+  mt: gallerija
+  nl: galerie, galeries
+  pl: ?galeria
+  pt: galeria, galeria de arte
+  ro: galerie de artă, ?galerie
+  sk: galéria, galérií
+  sl: galerija
+  sv: galleri, konsthall
+  see: exhibition
 
 art:
-  bg: изкуство, художник, картина, художници, художествен, живопис
-  cs: umění, umělecké dílo, umělec, ?obraz, umělci, umělecký, malíř
-  da: kunst, kunstværk, kunstner, maleri
-  de: ?Kunst, Kunstwerk, Künstler, Gemälde, Künstlerin, Bildende Kunst, Malerei
-  el: τέχνη, έργο τέχνης, καλλιτέχνης, ζωγραφική, ζωγράφος
-  en: art, artwork, artist, painting, paintings, painter, fine art
-  es: arte, obra de arte, artista, pintura, bellas artes, ?cuadro, ?cuadros
-  et: kunst, kunstiteos, kunstnik, maal, maalid, kunstiteosed, kunstigalerii
-  fi: taide, taideteos, taiteilija, maalaus, taulu, kuvataide, taiteen
-  fr: œuvre d'art, beaux-arts, artiste, peinture, arts
-  ga: ealaín, ealaíontóir, saothar ealaíne, ealaíne, ealaíontóirí
-  hr: umjetnost, umjetničko djelo, umjetnik, ?slika, umjetnici, umjetnički, slikar
-  hu: művészet, műalkotás, művész, festmény, festő, művészeti
-  it: arte, opera d'arte, artista, dipinto, ?quadro, pittore
-  lt: menas, meno kūrinys, menininkas, ?paveikslas, dailė, dailininkas, tapyba
-  lv: māksla, mākslas darbs, mākslinieks, glezna, gleznotājs, glezniecība
-  mt: arti, xogħol tal-arti, artist, pittura, kwadri
-  nl: kunst, ?kunstwerk, kunstenaar, schilderij, kunstschilder
-  pl: ?sztuka, dzieło sztuki, artysta, malarstwo, artyści, obraz olejny, artystyczny
-  pt: arte, obra de arte, artista, pintura, ?artes, ?quadro, artes plásticas
-  ro: artă, operă de artă, artist, pictură, arte, tablou, tablouri
-  sk: umenie, umelecké dielo, umelec, maľba, umelci, umelecký, maliar
-  sl: umetnost, umetniško delo, umetnik, slikarstvo, umetniški, slikar, slike na platnu
-  sv: konst, konstverk, konstnär, målning, konstnärer, tavlor, måleri
-  see: museum, exhibition, public art
+  bg: изкуство, художествен
+  cs: umění, umělecké dílo, umělecký
+  da: kunst, kunstværk
+  de: ?Kunst, Kunstwerk, Bildende Kunst
+  el: τέχνη, έργο τέχνης
+  en: art, artwork, fine art
+  es: arte, obra de arte, bellas artes
+  et: kunst, kunstiteos, kunstiteosed
+  fi: taide, taideteos, kuvataide, taiteen
+  fr: œuvre d'art, beaux-arts, arts
+  ga: ealaín, saothar ealaíne, ealaíne
+  hr: umjetnost, umjetničko djelo, umjetnički
+  hu: művészet, műalkotás, művészeti
+  it: arte, opera d'arte
+  lt: menas, meno kūrinys, dailė
+  lv: māksla, mākslas darbs
+  mt: arti, xogħol tal-arti
+  nl: kunst, ?kunstwerk
+  pl: ?sztuka, dzieło sztuki, artystyczny
+  pt: arte, obra de arte, ?artes, artes plásticas
+  ro: artă, operă de artă, arte
+  sk: umenie, umelecké dielo, umelecký
+  sl: umetnost, umetniško delo, umetniški
+  sv: konst, konstverk
+  see: museum, exhibition, artists, painting
+
+artists:
+  bg: художник, художници
+  cs: umělec, umělci
+  da: kunstner
+  de: Künstler, Künstlerin
+  el: καλλιτέχνης
+  en: artist
+  es: artista
+  et: kunstnik
+  fi: taiteilija
+  fr: artiste
+  ga: ealaíontóir, ealaíontóirí
+  hr: umjetnik, umjetnici
+  hu: művész
+  it: artista
+  lt: menininkas, dailininkas
+  lv: mākslinieks
+  mt: artist
+  nl: kunstenaar
+  pl: artysta, artyści
+  pt: artista
+  ro: artist
+  sk: umelec, umelci
+  sl: umetnik
+  sv: konstnär, konstnärer
+  see: art
 
 public art:
-  bg: скулптура, статуя, стенопис, скулптор
-  cs: socha, umění ve veřejném prostoru, mural, sochař
-  da: skulptur, statue, kunst i det offentlige rum, vægmaleri
-  de: Kunst im öffentlichen Raum, Skulptur, Wandbild, Statue, Kunstwerke im öffentlichen Raum
-  el: γλυπτό, άγαλμα, τοιχογραφία, δημόσια τέχνη, γλυπτική
-  en: public art, sculpture, statue, mural, street art
-  es: arte público, escultura, estatua, mural, arte urbano
-  et: skulptuur, avaliku ruumi kunst, seinamaaling, kuju, monumentaalkunst, monumentaalkunsti
-  fi: julkinen taide, veistos, patsas, muraali, patsaat, veistokset
-  fr: art dans l'espace public, sculpture, statue, fresque murale, street art, fresques
-  ga: ealaín phoiblí, dealbh, múrmhaisiú, dealbha, múrmhaisithe
-  hr: skulptura, kip, mural, kipar
-  hu: szobor, köztéri alkotás, falfestmény, szobrok, köztéri szobor, szobrász
-  it: arte pubblica, scultura, statua, murale, murales, street art
-  lt: skulptūra, statula, freska
-  lv: skulptūra, tēlniecība, sienas gleznojums, statuja
-  mt: skultura, statwa, arti pubblika, vara
-  nl: kunst in de openbare ruimte, beeldhouwwerk, standbeeld, muurschildering, sculptuur, beeldhouwer
-  pl: rzeźba, sztuka w przestrzeni publicznej, posąg, mural
-  pt: arte pública, escultura, estátua, mural, arte urbana, murais
-  ro: sculptură, statuie, artă publică, murală, arta stradală, street art
-  sk: socha, umenie vo verejnom priestore, nástenná maľba, sochár, nástenných malieb
-  sl: kip, javna plastika, stenska poslikava, kipar, skulptura, mural
-  sv: offentlig konst, skulptur, staty, muralmålning
-  see: art, monument
+  bg: изкуство в публичното пространство
+  cs: umění ve veřejném prostoru
+  da: kunst i det offentlige rum
+  de: Kunst im öffentlichen Raum, Kunstwerke im öffentlichen Raum
+  el: δημόσια τέχνη
+  en: public art
+  es: arte público
+  et: avaliku ruumi kunst, monumentaalkunst, monumentaalkunsti
+  fi: julkinen taide
+  fr: art dans l'espace public
+  ga: ealaín phoiblí
+  hr: umjetnost u javnom prostoru
+  hu: köztéri alkotás
+  it: arte pubblica
+  lt: menas viešosiose erdvėse
+  lv: publiskā māksla
+  mt: arti pubblika
+  nl: kunst in de openbare ruimte
+  pl: sztuka w przestrzeni publicznej
+  pt: arte pública
+  ro: artă publică
+  sk: umenie vo verejnom priestore
+  sl: javna plastika
+  sv: offentlig konst
+  see: art, monument, street art, statue
+
+statue:
+  bg: скулптура, статуя
+  cs: socha
+  da: skulptur, statue
+  de: Skulptur, Statue
+  el: γλυπτό, άγαλμα, γλυπτική
+  en: sculpture, statue
+  es: escultura, estatua
+  et: skulptuur, kuju
+  fi: veistos, patsas, patsaat, veistokset
+  fr: sculpture, statue
+  ga: dealbh, dealbha
+  hr: skulptura, kip
+  hu: szobor, szobrok, köztéri szobor
+  it: scultura, statua
+  lt: skulptūra, statula
+  lv: skulptūra, tēlniecība, statuja
+  mt: skultura, statwa
+  nl: beeldhouwwerk, standbeeld, sculptuur
+  pl: rzeźba, posąg
+  pt: escultura, estátua
+  ro: sculptură, statuie
+  sk: socha
+  sl: kip, skulptura
+  sv: skulptur, staty
+  see: public art
 
 library:
-  bg: библиотека, библиотечен, вземане на книги, библиотечни
-  cs: knihovna, knihovní, půjčit knihu, knihoven
-  da: bibliotek, folkebibliotek, låne bøger, bibliotekar
-  de: Bibliothek, Bücherei, Stadtbibliothek, Bücher ausleihen, Stadtbücherei
-  el: βιβλιοθήκη, δημόσια βιβλιοθήκη, βιβλιοθηκονόμος
-  en: library, public library, borrow books, librarian
-  es: biblioteca, biblioteca pública, préstamo de libros, bibliotecario
-  et: raamatukogu, rahvaraamatukogu, raamatukoguhoidja
-  fi: kirjasto, kirjastot, lainata kirja, kirjastonhoitaja, kirjastokortti
-  fr: bibliothèque, médiathèque, emprunter un livre, bibliothécaire
-  ga: leabharlann, leabharlann phoiblí, leabharlanna, leabharlannaí, leabharlainne
-  hr: knjižnica, gradska knjižnica, posudba knjiga, biblioteka
-  hu: könyvtár, közkönyvtár, könyvkölcsönzés, könyvtáros
-  it: biblioteca, biblioteca comunale, prestito libri, bibliotecario, biblioteche
-  lt: biblioteka, viešoji biblioteka, bibliotekininkas
-  lv: bibliotēka, publiskā bibliotēka, bibliotekārs
-  mt: librerija, librerija pubblika, librar
-  nl: bibliotheek, openbare bibliotheek, bieb, boeken lenen
-  pl: biblioteka, biblioteka publiczna, wypożyczyć książkę, biblioteczny
-  pt: biblioteca, biblioteca municipal, empréstimo de livros, bibliotecário
-  ro: bibliotecă, bibliotecă publică, împrumut cărți, bibliotecar
-  sk: knižnica, verejná knižnica, požičať knihu
-  sl: knjižnica, splošna knjižnica, izposoja knjig, knjižničen
-  sv: bibliotek, folkbibliotek, biblioteket, låna böcker, bibliotekarie
-  see: book, archive
+  bg: библиотека, библиотечен, библиотечни
+  cs: knihovna, knihovní, knihoven
+  da: bibliotek, folkebibliotek
+  de: Bibliothek, Bücherei, Stadtbibliothek, Stadtbücherei
+  el: βιβλιοθήκη, δημόσια βιβλιοθήκη
+  en: library, public library
+  es: biblioteca, biblioteca pública
+  et: raamatukogu, rahvaraamatukogu
+  fi: kirjasto, kirjastot
+  fr: bibliothèque, médiathèque
+  ga: leabharlann, leabharlann phoiblí, leabharlanna, leabharlainne
+  hr: knjižnica, gradska knjižnica, biblioteka
+  hu: könyvtár, közkönyvtár
+  it: biblioteca, biblioteca comunale, biblioteche
+  lt: biblioteka, viešoji biblioteka
+  lv: bibliotēka, publiskā bibliotēka
+  mt: librerija, librerija pubblika
+  nl: bibliotheek, openbare bibliotheek, bieb
+  pl: biblioteka, biblioteka publiczna, biblioteczny
+  pt: biblioteca, biblioteca municipal
+  ro: bibliotecă, bibliotecă publică
+  sk: knižnica, verejná knižnica
+  sl: knjižnica, splošna knjižnica, knjižničen
+  sv: bibliotek, folkbibliotek, biblioteket
+  see: book, archive, library loan
 
 book:
-  bg: книга, книги, издателство, книжарница, роман, книжен, книжни
-  cs: kniha, knihy, nakladatelství, knížka, knihkupectví, román, knížek
-  da: bog, bøger, forlag, boghandel, boghandler, roman
-  de: Buch, Bücher, Verlag, Buchhandlung, Buchladen, Roman
-  el: βιβλίο, βιβλία, εκδότης, βιβλιοπωλείο, εκδόσεις βιβλίων, εκδοτικός οίκος
-  en: book, books, publisher, bookshop, bookstore
-  es: libro, libros, editorial, leer libros, librería
-  et: raamat, raamatud, kirjastus, raamatupood, raamatupoe, raamatupoodi
-  fi: kirja, kirjat, kustantaja, kirjakauppa, romaani, kustantamo
-  fr: ?livre, livres, édition de livres, bouquin, librairie, ?édition
-  ga: leabhar, leabhair, foilsitheoir leabhar, foilsitheoir, foilsitheoirí
-  hr: knjiga, knjige, nakladnik, knjižara, roman, knjižni, nakladništvo
-  hu: könyv, könyvek, könyvkiadó, könyvesbolt, regény, könyvesboltok
-  it: libro, libri, casa editrice, ?libreria, editoria
-  lt: knyga, knygos, leidykla, knygynas
-  lv: grāmata, grāmatas, izdevniecība, grāmatnīca
-  mt: ktieb, kotba, pubblikatur, bookshop
-  nl: boek, ?boeken, uitgeverij, boekhandel, boekwinkel, uitgever, roman
-  pl: książka, książki, wydawnictwo, książek, księgarnia, powieść
-  pt: livro, livros, editora, leitura de livros
-  ro: carte, editură, librărie
-  sk: kniha, knihy, vydavateľstvo, knižka, kníhkupectvo, román, knižiek
-  sl: knjiga, knjige, založba, knjigarna, roman, knjižni
-  sv: bok, böcker, bokförlag, bokhandel, bokaffär, roman, förlag
-  see: library, literature, bibliographic data
+  bg: книга, книги, книжен, книжни
+  cs: kniha, knihy, knížka, knížek
+  da: bog, bøger
+  de: Buch, Bücher
+  el: βιβλίο, βιβλία
+  en: book, books
+  es: libro, libros
+  et: raamat, raamatud
+  fi: kirja, kirjat
+  fr: ?livre, livres, bouquin
+  ga: leabhar, leabhair
+  hr: knjiga, knjige, knjižni
+  hu: könyv, könyvek
+  it: libro, libri
+  lt: knyga, knygos
+  lv: grāmata, grāmatas
+  mt: ktieb, kotba
+  nl: boek, ?boeken
+  pl: książka, książki, książek
+  pt: livro, livros
+  ro: carte
+  sk: kniha, knihy, knižka, knižiek
+  sl: knjiga, knjige, knjižni
+  sv: bok, böcker
+  see: library, book publisher, bookstore, fiction
+
+book publisher:
+  bg: издателство
+  cs: nakladatelství
+  da: forlag
+  de: Verlag
+  el: εκδότης, εκδόσεις βιβλίων, εκδοτικός οίκος
+  en: publisher
+  es: editorial
+  et: kirjastus
+  fi: kustantaja, kustantamo
+  fr: édition de livres, ?édition
+  ga: foilsitheoir leabhar, foilsitheoir, foilsitheoirí
+  hr: nakladnik, nakladništvo
+  hu: könyvkiadó
+  it: casa editrice, editoria
+  lt: leidykla
+  lv: izdevniecība
+  mt: pubblikatur
+  nl: uitgeverij, uitgever
+  pl: wydawnictwo
+  pt: editora
+  ro: editură
+  sk: vydavateľstvo
+  sl: založba
+  sv: bokförlag, förlag
+  see: book
+
+bookstore:
+  bg: книжарница
+  cs: knihkupectví
+  da: boghandel, boghandler
+  de: Buchhandlung, Buchladen
+  el: βιβλιοπωλείο
+  en: bookshop, bookstore
+  es: librería
+  et: raamatupood, raamatupoe, raamatupoodi
+  fi: kirjakauppa
+  fr: librairie
+  ga: siopa leabhar
+  hr: knjižara
+  hu: könyvesbolt, könyvesboltok
+  it: ?libreria
+  lt: knygynas
+  lv: grāmatnīca
+  mt: bookshop
+  nl: boekhandel, boekwinkel
+  pl: księgarnia
+  pt: livraria
+  ro: librărie
+  sk: kníhkupectvo
+  sl: knjigarna
+  sv: bokhandel, bokaffär
+  see: book
 
 literature:
-  bg: литература, писател, поезия, стихове, поет, литературен, стихотворение
-  cs: literatura, spisovatel, poezie, básně, literární, báseň
-  da: litteratur, forfatter, digt, poesi
-  de: ?Literatur, Schriftsteller, Dichtung, Autor, Schriftstellerin, Gedichte
-  el: λογοτεχνία, συγγραφέας, ποίηση, ποίημα, μυθιστόρημα, συγγραφείς
-  en: literature, writer, poetry, novel, poet, poem
-  es: literatura, escritor, poesía, literario, novela, poeta
-  et: ilukirjandus, kirjandus, kirjanik, luule, luuletus, romaan
-  fi: kirjallisuus, kirjailija, runous, runo, kirjallisuuden, runouksen
-  fr: littérature, écrivain, poésie, littéraire, roman, poète
-  ga: litríocht, scríbhneoir, filíocht, úrscéal, filí, dán, gearrscéal
-  hr: književnost, ?pisac, poezija, pisci, pjesnik, književni, pjesme i proza
-  hu: szépirodalom, irodalom, költészet, költő, vers, író, szépirodalmi
-  it: letteratura, scrittore, poesia, romanzo, letterario, poeta
-  lt: literatūra, rašytojas, poezija, romanas, eilėraščiai
-  lv: literatūra, rakstnieks, dzeja, romāns, dzejoļi
-  mt: letteratura, kittieb, poeżija, rumanz, poeta
-  nl: literatuur, schrijver, poëzie, gedicht, auteur
-  pl: literatura, pisarz, poezja, literacki, ?wiersz, poeta, literackiego
-  pt: literatura, escritor, poesia, romance, literário, poeta
-  ro: literatură, scriitor, poezie, poet, literar, ?roman, ?romane
-  sk: literatúra, spisovateľ, poézia, básne, literárny, báseň, poézií
-  sl: književnost, pisatelj, poezija, pesnik, literaren, pesmi in proza
-  sv: litteratur, författare, poesi, dikter, författarinna
-  see: book, library
+  bg: литература, литературен
+  cs: literatura, literární
+  da: litteratur
+  de: ?Literatur
+  el: λογοτεχνία
+  en: literature
+  es: literatura, literario
+  et: ilukirjandus, kirjandus
+  fi: kirjallisuus, kirjallisuuden
+  fr: littérature, littéraire
+  ga: litríocht
+  hr: književnost, književni
+  hu: szépirodalom, irodalom, szépirodalmi
+  it: letteratura, letterario
+  lt: literatūra
+  lv: literatūra
+  mt: letteratura
+  nl: literatuur
+  pl: literatura, literacki, literackiego
+  pt: literatura, literário
+  ro: literatură, literar
+  sk: literatúra, literárny
+  sl: književnost, literaren
+  sv: litteratur
+  see: book, fiction, literary author, poems
+
+literary author:
+  bg: писател
+  cs: spisovatel
+  da: forfatter
+  de: Schriftsteller, Autor, Schriftstellerin
+  el: συγγραφέας, συγγραφείς
+  en: writer
+  es: escritor
+  et: kirjanik
+  fi: kirjailija
+  fr: écrivain
+  ga: scríbhneoir
+  hr: ?pisac, pisci
+  hu: író
+  it: scrittore
+  lt: rašytojas
+  lv: rakstnieks
+  mt: kittieb
+  nl: schrijver, auteur
+  pl: pisarz
+  pt: escritor
+  ro: scriitor
+  sk: spisovateľ
+  sl: pisatelj
+  sv: författare, författarinna
+  see: literature
+
+poems:
+  bg: поезия, стихове, стихотворение
+  cs: poezie, básně, báseň
+  da: digt, poesi
+  de: Dichtung, Gedichte
+  el: ποίηση, ποίημα
+  en: poetry, poem
+  es: poesía
+  et: luule, luuletus
+  fi: runous, runo, runouksen
+  fr: poésie
+  ga: filíocht, dán
+  hr: poezija
+  hu: költészet, vers
+  it: poesia
+  lt: poezija, eilėraščiai
+  lv: dzeja, dzejoļi
+  mt: poeżija
+  nl: poëzie, gedicht
+  pl: poezja, ?wiersz
+  pt: poesia
+  ro: poezie
+  sk: poézia, básne, báseň, poézií
+  sl: poezija
+  sv: poesi, dikter
+  see: literature
 
 bibliographic data:
-  bg: библиографски данни, библиотечен каталог, библиография
-  cs: bibliografie, bibliografická data, knihovní katalog
-  da: bibliografiske data, bibliotekskatalog, ISBN
-  de: bibliografische Daten, Bibliothekskatalog, Bibliografie, ISBN
-  el: βιβλιογραφικά δεδομένα, βιβλιογραφία, κατάλογος βιβλιοθήκης
-  en: bibliographic data, library catalogue, bibliography, ISBN
-  es: datos bibliográficos, catálogo de biblioteca, bibliografía, ISBN
-  et: bibliograafilised andmed, bibliograafia, raamatukogu kataloog
-  fi: bibliografiset tiedot, kirjastoluettelo, bibliografia
-  fr: données bibliographiques, catalogue de bibliothèque, notice bibliographique
-  ga: sonraí bibleagrafacha, catalóg leabharlainne
-  hr: bibliografski podaci, knjižnični katalog, bibliografija
-  hu: bibliográfiai adatok, könyvtári katalógus, bibliográfia, bibliográfiai
-  it: dati bibliografici, catalogo bibliografico, bibliografia
-  lt: bibliografiniai duomenys, bibliotekos katalogas, bibliografija
-  lv: bibliogrāfiskie dati, bibliotēkas katalogs, bibliogrāfija
-  mt: data biblijografika, katalgu tal-librerija
-  nl: bibliografische gegevens, bibliotheekcatalogus, bibliografie
-  pl: dane bibliograficzne, katalog biblioteczny, bibliografia
-  pt: dados bibliográficos, catálogo de biblioteca, bibliografia
-  ro: date bibliografice, catalog de bibliotecă, bibliografie
-  sk: bibliografické údaje, knižničný katalóg, bibliografia, bibliografií
-  sl: bibliografski podatki, knjižnični katalog, bibliografija
-  sv: bibliografiska data, bibliotekskatalog, bibliografi
-  see: library, book
+  bg: библиографски данни, библиография
+  cs: bibliografie, bibliografická data
+  da: bibliografiske data
+  de: bibliografische Daten, Bibliografie
+  el: βιβλιογραφικά δεδομένα, βιβλιογραφία
+  en: bibliographic data, bibliography
+  es: datos bibliográficos, bibliografía
+  et: bibliograafilised andmed, bibliograafia
+  fi: bibliografiset tiedot, bibliografia
+  fr: données bibliographiques, notice bibliographique
+  ga: sonraí bibleagrafacha
+  hr: bibliografski podaci, bibliografija
+  hu: bibliográfiai adatok, bibliográfia, bibliográfiai
+  it: dati bibliografici, bibliografia
+  lt: bibliografiniai duomenys, bibliografija
+  lv: bibliogrāfiskie dati, bibliogrāfija
+  mt: data biblijografika
+  nl: bibliografische gegevens, bibliografie
+  pl: dane bibliograficzne, bibliografia
+  pt: dados bibliográficos, bibliografia
+  ro: date bibliografice, bibliografie
+  sk: bibliografické údaje, bibliografia, bibliografií
+  sl: bibliografski podatki, bibliografija
+  sv: bibliografiska data, bibliografi
+  see: library, book, library catalogue, ISBN
+
+library catalogue:
+  bg: библиотечен каталог
+  cs: knihovní katalog
+  da: bibliotekskatalog
+  de: Bibliothekskatalog
+  el: κατάλογος βιβλιοθήκης
+  en: library catalogue
+  es: catálogo de biblioteca
+  et: raamatukogu kataloog
+  fi: kirjastoluettelo
+  fr: catalogue de bibliothèque
+  ga: catalóg leabharlainne
+  hr: knjižnični katalog
+  hu: könyvtári katalógus
+  it: catalogo bibliografico
+  lt: bibliotekos katalogas
+  lv: bibliotēkas katalogs
+  mt: katalgu tal-librerija
+  nl: bibliotheekcatalogus
+  pl: katalog biblioteczny
+  pt: catálogo de biblioteca
+  ro: catalog de bibliotecă
+  sk: knižničný katalóg
+  sl: knjižnični katalog
+  sv: bibliotekskatalog
+  see: bibliographic data
+
+ISBN:
+  bg: ISBN
+  cs: ISBN
+  da: ISBN
+  de: ISBN
+  el: ISBN
+  en: ISBN
+  es: ISBN
+  et: ISBN
+  fi: ISBN
+  fr: ISBN
+  ga: ISBN
+  hr: ISBN
+  hu: ISBN
+  it: ISBN
+  lt: ISBN
+  lv: ISBN
+  mt: ISBN
+  nl: ISBN
+  pl: ISBN
+  pt: ISBN
+  ro: ISBN
+  sk: ISBN
+  sl: ISBN
+  sv: ISBN
+  see: bibliographic data, book
 
 archive:
   bg: държавен архив, архивни документи, архивен фонд, архив, архивен, архивни
   cs: státní archiv, archiválie, archivní dokumenty, archiv, archivní
   da: arkivalier, rigsarkivet, stadsarkiv, arkiv, landsarkiv
   de: Stadtarchiv, Landesarchiv, Archivgut, historische Akten, Archiv, Staatsarchiv
-  el: ιστορικό αρχείο, γενικά αρχεία του κράτους, αρχειακό υλικό, ΓΑΚ, αρχειονόμος
-  en: historical archive, national archives, archival records, archivist, city archive, archives
-  es: archivo histórico, documentos de archivo, fondo documental, archivo municipal, archivero, ?archivo
+  el: ιστορικό αρχείο, γενικά αρχεία του κράτους, αρχειακό υλικό, ΓΑΚ
+  en: historical archive, national archives, archival records, city archive, archives
+  es: archivo histórico, documentos de archivo, fondo documental, archivo municipal, ?archivo
   et: rahvusarhiiv, arhivaal, ajalooarhiiv, arhiiv, riigiarhiiv, arhivaali
   fi: kansallisarkisto, arkistoaineisto, historiallinen arkisto, arkisto, kaupunginarkisto
   fr: archives départementales, archives historiques, fonds d'archives, archives, archives municipales
@@ -587,45 +1046,45 @@ archive:
   mt: arkivji nazzjonali, arkivju storiku, arkivju
   nl: stadsarchief, nationaal archief, archiefstukken, archief, archieven, rijksarchief, stadsarchieven
   pl: archiwum państwowe, archiwalia, materiały archiwalne, archiwum, archiwa, archiwalny
-  pt: arquivo histórico, arquivo municipal, documentos de arquivo, ?arquivos, arquivo distrital, Torre do Tombo
-  ro: arhivele naționale, arhivă istorică, documente de arhivă, arhivele statului, arhivar, arhive, arhivă
+  pt: arquivo histórico, arquivo municipal, documentos de arquivo, ?arquivos, arquivo distrital
+  ro: arhivele naționale, arhivă istorică, documente de arhivă, arhivele statului, arhive, arhivă
   sk: štátny archív, archívne dokumenty, historický archív, archív, archívny
   sl: arhivsko gradivo, zgodovinski arhiv, Arhiv Republike Slovenije, arhiv, arhivski
   sv: riksarkivet, stadsarkiv, arkivhandlingar, arkiv, landsarkiv, kommunarkiv
   see: history, library, genealogy
 
 history:
-  bg: история, исторически, историк, минало, историци
-  cs: historie, dějiny, historický, dějepis, historik, historici
+  bg: история, исторически, минало
+  cs: historie, dějiny, historický, dějepis
   da: historie, historisk
   de: ?Geschichte, historisch
   el: ιστορία, ιστορικός
-  en: history, historical, historian
+  en: history, historical
   es: historia, histórico
-  et: ajalugu, ajalooline, ajaloo, ajaloolane, ajaloolise, ajaloolase
+  et: ajalugu, ajalooline, ajaloo, ajaloolise
   fi: historia, historiallinen, historiallisen
-  fr: ?histoire, historique, historien
-  ga: stair, stairiúil, staire, staraí
-  hr: povijest, povijesni, povjesničar, prošlost
+  fr: ?histoire, historique
+  ga: stair, stairiúil, staire
+  hr: povijest, povijesni, prošlost
   hu: történelem, történelmi
   it: ?storia, storico
-  lt: istorija, istorinis, istorikas
-  lv: vēsture, vēsturisks, vēsturnieks
+  lt: istorija, istorinis
+  lv: vēsture, vēsturisks
   mt: storja, storiku, ġrajja
   nl: geschiedenis, historisch
-  pl: historia, historyczny, dzieje, historyk, historycy
-  pt: história, histórico, historiador
+  pl: historia, historyczny, dzieje
+  pt: história, histórico
   ro: istorie, istoric
-  sk: história, dejiny, historický, dejepis, historik, histórií, historici
-  sl: zgodovina, zgodovinski, zgodovinar, preteklost
+  sk: história, dejiny, historický, dejepis, histórií
+  sl: zgodovina, zgodovinski, preteklost
   sv: historia, historisk
   see: cultural heritage, archive, archaeology
 
 genealogy:
   bg: генеалогия, родословие, родословно дърво, предци, родова памет
-  cs: genealogie, rodokmen, předci, matriky předků, původ rodu
-  da: slægtsforskning, kirkebøger, stamtræ, slægt, forfædre, aner, stamtræer
-  de: Ahnenforschung, Genealogie, Kirchenbuch, Stammbaum, Vorfahren, Familienforschung
+  cs: genealogie, rodokmen, předci, původ rodu
+  da: slægtsforskning, stamtræ, slægt, forfædre, aner, stamtræer
+  de: Ahnenforschung, Genealogie, Stammbaum, Vorfahren, Familienforschung
   el: γενεαλογία, γενεαλογικό δέντρο, οικογενειακό δέντρο
   en: genealogy, family history, ancestry, family tree, ancestors
   es: genealogía, árbol genealógico, antepasados, ancestros
@@ -640,316 +1099,802 @@ genealogy:
   lv: ģenealoģija, dzimtas koks
   mt: ġenealoġija, siġra tal-familja
   nl: genealogie, stamboom, stamboomonderzoek, voorouders, familiegeschiedenis
-  pl: genealogia, drzewo genealogiczne, przodkowie, przodków, księgi metrykalne, ksiąg metrykalnych
+  pl: genealogia, drzewo genealogiczne, przodkowie, przodków
   pt: genealogia, árvore genealógica, antepassados
   ro: genealogie, arbore genealogic, strămoși
   sk: genealógia, rodokmeň, predkovia, pôvod rodu, genealógií
   sl: rodoslovje, genealogija, družinsko drevo, predniki, rodovnik
-  sv: släktforskning, kyrkböcker, släktträd, anfäder, släktforska
-  see: archive, history
+  sv: släktforskning, släktträd, anfäder, släktforska
+  see: archive, history, parish register
 
 archaeology:
-  bg: археология, археологически обект, разкопки, археологически
-  cs: archeologie, archeologické naleziště, vykopávky, archeolog
-  da: arkæologi, udgravning, arkæologiske fund
-  de: Archäologie, Bodendenkmal, Ausgrabung
-  el: αρχαιολογία, αρχαιολογικός χώρος, ανασκαφή, αρχαία, αρχαιολόγος
-  en: archaeology, archaeological site, excavation, archaeologist, excavations
-  es: arqueología, yacimiento arqueológico, excavación arqueológica, arqueólogo, yacimientos
-  et: arheoloogia, arheoloogiamälestis, kaevamised, arheoloog, arheoloogiamälestised
-  fi: arkeologia, arkeologiset kohteet, kaivaukset
-  fr: archéologie, site archéologique, fouilles archéologiques, archéologue, fouilles
-  ga: seandálaíocht, láithreán seandálaíochta, tochailt, seandálaíochta
-  hr: arheologija, arheološko nalazište, iskopavanje, arheolog, arheolozi
-  hu: régészet, régészeti lelőhely, ásatás, régészeti
-  it: archeologia, sito archeologico, scavi archeologici, scavi
-  lt: archeologija, archeologinė vietovė, archeologiniai kasinėjimai
-  lv: arheoloģija, arheoloģiskais piemineklis, arheoloģiskie izrakumi
-  mt: arkeoloġija, sit arkeoloġiku
-  nl: archeologie, archeologische vindplaats, opgraving
-  pl: archeologia, stanowisko archeologiczne, wykopaliska
-  pt: arqueologia, sítio arqueológico, escavação arqueológica, escavações
-  ro: arheologie, sit arheologic, săpături arheologice, situri arheologice
-  sk: archeológia, archeologické nálezisko, vykopávky, archeológií
-  sl: arheologija, arheološko najdišče, izkopavanje, arheolog
-  sv: arkeologi, fornlämning, utgrävning
-  see: cultural heritage, history
+  bg: археология, археологически
+  cs: archeologie
+  da: arkæologi
+  de: Archäologie
+  el: αρχαιολογία, αρχαία
+  en: archaeology
+  es: arqueología
+  et: arheoloogia
+  fi: arkeologia
+  fr: archéologie
+  ga: seandálaíocht, seandálaíochta
+  hr: arheologija
+  hu: régészet, régészeti
+  it: archeologia
+  lt: archeologija
+  lv: arheoloģija
+  mt: arkeoloġija
+  nl: archeologie
+  pl: archeologia
+  pt: arqueologia
+  ro: arheologie
+  sk: archeológia, archeológií
+  sl: arheologija
+  sv: arkeologi
+  see: cultural heritage, history, archaeological site
+
+archaeological site:
+  bg: археологически обект, разкопки
+  cs: archeologické naleziště, vykopávky
+  da: udgravning, arkæologisk lokalitet
+  de: Bodendenkmal, Ausgrabung
+  el: αρχαιολογικός χώρος, ανασκαφή
+  en: archaeological site, excavation, excavations
+  es: yacimiento arqueológico, excavación arqueológica, yacimientos
+  et: arheoloogiamälestis, kaevamised, arheoloogiamälestised
+  fi: arkeologiset kohteet, kaivaukset
+  fr: site archéologique, fouilles archéologiques, fouilles
+  ga: láithreán seandálaíochta, tochailt
+  hr: arheološko nalazište, iskopavanje
+  hu: régészeti lelőhely, ásatás
+  it: sito archeologico, scavi archeologici, scavi
+  lt: archeologinė vietovė, archeologiniai kasinėjimai
+  lv: arheoloģiskais piemineklis, arheoloģiskie izrakumi
+  mt: sit arkeoloġiku
+  nl: archeologische vindplaats, opgraving
+  pl: stanowisko archeologiczne, wykopaliska
+  pt: sítio arqueológico, escavação arqueológica, escavações
+  ro: sit arheologic, săpături arheologice, situri arheologice
+  sk: archeologické nálezisko, vykopávky
+  sl: arheološko najdišče, izkopavanje
+  sv: fornlämning, utgrävning
+  see: archaeology
 
 theatre:
-  bg: театър, представление, театрална пиеса, театри, театрален, актьор, представления
-  cs: divadlo, představení, divadelní hra, divadelní, herec, divadel, divadelních her
-  da: teater, teaterforestilling, scenekunst, teatre, skuespil, revy, standup
-  de: Theater, Schauspiel, Theateraufführung, ?Bühne, Theaterstück, Kabarett
+  bg: театър, представление, театрална пиеса, театри, театрален, представления
+  cs: divadlo, představení, divadelní hra, divadelní, divadel, divadelních her
+  da: teater, teaterforestilling, teatre, skuespil
+  de: Theater, Schauspiel, Theateraufführung, ?Bühne, Theaterstück
   el: θέατρο, παράσταση, θεατρικός
-  en: theatre, performing arts, stage play, theater, ?drama, ?shows
-  es: teatro, artes escénicas, obra de teatro, espectáculos, obras de teatro, ?actor
-  et: teater, etendus, etenduskunst, teatrid, etendused, lavastus, etenduskunsti
-  fi: teatteri, teatteriesitys, esittävät taiteet, näytelmä, näyttelijä, stand up, teatteriesityksen
-  fr: théâtre, spectacle vivant, pièce de théâtre, spectacle
-  ga: amharclann, taibhealaíona, ?dráma, drámaíocht, drámaí, amharclainne, amharclanna
-  hr: kazalište, predstava, izvedbene umjetnosti, kazališni, glumac, teatar, glumca
-  hu: színház, színházi előadás, előadóművészet, színész, színdarab, színházjegy, előadóművészeti
-  it: teatro, spettacolo dal vivo, rappresentazione teatrale, spettacolo, commedia
-  lt: teatras, spektaklis, scenos menai
-  lv: teātris, izrāde, skatuves māksla, izrāžu
-  mt: teatru, arti tal-ispettaklu, drama, Manoel
-  nl: theater, schouwburg, podiumkunsten, toneel, toneelstuk, acteur, cabaret
-  pl: teatr, spektakl, sztuki sceniczne, teatralny, przedstawienie
-  pt: teatro, artes do espetáculo, peça de teatro, espetáculo, ator
-  ro: teatru, spectacol, piesă de teatru, teatre, piese de teatru, actor
-  sk: divadlo, divadelné predstavenie, divadelný, herec, divadiel, herci
-  sl: gledališče, gledališka predstava, uprizoritvene umetnosti, gledališki, igralec, igralca
-  sv: teater, teaterföreställning, scenkonst, teatrar, skådespelare, pjäs, föreställning
-  see: event, opera and ballet, concert
+  en: theatre, stage play, theater, ?drama
+  es: teatro, obra de teatro, obras de teatro
+  et: teater, etendus, teatrid, etendused, lavastus
+  fi: teatteri, teatteriesitys, näytelmä, teatteriesityksen
+  fr: théâtre, pièce de théâtre, spectacle
+  ga: amharclann, ?dráma, drámaíocht, drámaí, amharclainne, amharclanna
+  hr: kazalište, predstava, kazališni, teatar
+  hu: színház, színházi előadás, színdarab
+  it: teatro, rappresentazione teatrale, spettacolo
+  lt: teatras, spektaklis
+  lv: teātris, izrāde, izrāžu
+  mt: teatru, drama
+  nl: theater, schouwburg, toneel, toneelstuk
+  pl: teatr, spektakl, teatralny, przedstawienie
+  pt: teatro, peça de teatro, espetáculo
+  ro: teatru, spectacol, piesă de teatru, teatre, piese de teatru
+  sk: divadlo, divadelné predstavenie, divadelný, divadiel
+  sl: gledališče, gledališka predstava, gledališki
+  sv: teater, teaterföreställning, teatrar, pjäs, föreställning
+  see: event, actor, performing arts, cabaret
+
+performing arts:
+  bg: сценични изкуства
+  cs: scénická umění
+  da: scenekunst
+  de: darstellende Kunst
+  el: παραστατικές τέχνες
+  en: performing arts
+  es: artes escénicas
+  et: etenduskunst, etenduskunsti
+  fi: esittävät taiteet
+  fr: spectacle vivant
+  ga: taibhealaíona
+  hr: izvedbene umjetnosti
+  hu: előadóművészet, előadóművészeti
+  it: spettacolo dal vivo
+  lt: scenos menai
+  lv: skatuves māksla
+  mt: arti tal-ispettaklu
+  nl: podiumkunsten
+  pl: sztuki sceniczne
+  pt: artes do espetáculo
+  ro: artele spectacolului
+  sk: scénické umenie
+  sl: uprizoritvene umetnosti
+  sv: scenkonst
+  see: theatre
 
 opera and ballet:
-  bg: опера, балет, танц, танцов, уроци по танци, танцувам
-  cs: opera, balet, tanec, taneční, tančit, kurz tance
-  da: opera, ballet, dans, danse, danseskole
-  de: Oper, Ballett, Tanz, Opernhaus, Tanzkurs, Opern
-  el: όπερα, μπαλέτο, χορός, χορευτής
-  en: opera, ballet, dance, dance school, dance classes
-  es: ópera, ballet, danza, bailar, clases de baile
-  et: ooper, ballett, tants, tantsimine, tantsukool, balletikool, tantsu
-  fi: ooppera, baletti, tanssi, tanssikoulu, tanssitunti, tanssitunnin
-  fr: opéra, ballet, danse, chorégraphie, cours de danse
-  ga: ceoldráma, bailé, damhsa, damhsaí, céilí, rince
-  hr: opera, balet, ples, plesni, plesati, tečaj plesa
-  hu: opera, balett, tánc, táncolni, tánciskola, operaház, táncórák
-  it: opera lirica, balletto, danza, lirica, ?ballo, scuola di danza
-  lt: opera, baletas, šokis
-  lv: opera, balets, deja, dejošana
-  mt: opra, ballet, żfin, żeffiena, ballerina
-  nl: opera, ballet, dans, dansen, dansschool, dansles
-  pl: opera, balet, taniec, taniec towarzyski, tańca, tańczyć, kurs tańca
-  pt: ópera, bailado, dança, aulas de dança, ballet
-  ro: operă, balet, dans, dansuri, cursuri de dans
-  sk: opera, balet, tanec, tanečný, tancovať, kurz tanca
-  sl: opera, balet, ples, plesni, plesati, plesni tečaj
-  sv: opera, balett, dans, dansa, dansskola, danskurs
-  see: theatre, music
+  bg: опера
+  cs: opera
+  da: opera
+  de: Oper, Opernhaus, Opern
+  el: όπερα
+  en: opera
+  es: ópera
+  et: ooper
+  fi: ooppera
+  fr: opéra
+  ga: ceoldráma
+  hr: opera
+  hu: opera, operaház
+  it: opera lirica, lirica
+  lt: opera
+  lv: opera
+  mt: opra
+  nl: opera
+  pl: opera
+  pt: ópera
+  ro: operă
+  sk: opera
+  sl: opera
+  sv: opera
+  see: theatre, ballet, dancing, dance school
+
+ballet:
+  bg: балет
+  cs: balet
+  da: ballet
+  de: Ballett
+  el: μπαλέτο
+  en: ballet
+  es: ballet
+  et: ballett
+  fi: baletti
+  fr: ballet
+  ga: bailé
+  hr: balet
+  hu: balett
+  it: balletto
+  lt: baletas
+  lv: balets
+  mt: ballet
+  nl: ballet
+  pl: balet
+  pt: bailado, ballet
+  ro: balet
+  sk: balet
+  sl: balet
+  sv: balett
+  see: opera and ballet, dancing
+
+dancing:
+  bg: танц, танцов, танцувам
+  cs: tanec, taneční, tančit
+  da: dans, danse
+  de: Tanz
+  el: χορός
+  en: dance
+  es: danza, bailar
+  et: tants, tantsimine, tantsu
+  fi: tanssi
+  fr: danse
+  ga: damhsa, damhsaí, rince
+  hr: ples, plesni, plesati
+  hu: tánc, táncolni
+  it: danza, ?ballo
+  lt: šokis
+  lv: deja, dejošana
+  mt: żfin
+  nl: dans, dansen
+  pl: taniec, tańca, tańczyć
+  pt: dança
+  ro: dans, dansuri
+  sk: tanec, tanečný, tancovať
+  sl: ples, plesni, plesati
+  sv: dans, dansa
+  see: opera and ballet, dance school
 
 concert:
-  bg: концерт, концертна зала, концертен, филхармония, концертни
-  cs: koncert, koncertní sál, koncertní, filharmonie
-  da: koncert, koncertsal, spillested, livemusik, koncertbilletter
-  de: Konzert, Konzerthalle, Konzertsaal, Livemusik, Konzertkarten
-  el: συναυλία, αίθουσα συναυλιών, συναυλίες, λάιβ
-  en: concert, concert hall, live music, gig
-  es: concierto, sala de conciertos, música en vivo, música en directo, festival de música
-  et: kontsert, kontserdisaal, kontserdid, kontsertid, kontserdipiletid, kontserdisaali
-  fi: konsertti, konserttitalo, keikka, keikat, livemusiikki, livemusiikin
-  fr: concert, salle de concert, concerts, festival de musique
-  ga: ceolchoirm, ceoláras, ceolchoirmeacha, gig, ceolchoirme, ceolárais
-  hr: koncert, koncertna dvorana, koncertni, filharmonija
-  hu: koncert, hangverseny, koncertterem, koncertek, élőzene, koncertjegy, koncerttermek
-  it: ?concerto, sala da concerto, musica dal vivo, concerti, live music
-  lt: koncertas, koncertų salė
-  lv: koncerts, koncertzāle
-  mt: kunċert, sala tal-kunċerti
-  nl: concert, concertzaal, livemuziek, ?optreden, concertkaartjes
-  pl: koncert, sala koncertowa, filharmonia
-  pt: concerto, sala de concertos, música ao vivo, espetáculo musical
-  ro: concert, sală de concerte, muzică live
-  sk: koncert, koncertná sála, koncertný, filharmónia, filharmónií
-  sl: koncert, koncertna dvorana, koncertni, filharmonija
-  sv: konsert, konserthus, livemusik, spelning, konsertbiljetter
-  see: music, event
+  bg: концерт, концертен, концертни
+  cs: koncert, koncertní
+  da: koncert, livemusik
+  de: Konzert, Livemusik
+  el: συναυλία, συναυλίες, λάιβ
+  en: concert, live music, gig
+  es: concierto, música en vivo, música en directo
+  et: kontsert, kontserdid, kontsertid
+  fi: konsertti, keikka, keikat, livemusiikki, livemusiikin
+  fr: concert, concerts
+  ga: ceolchoirm, ceolchoirmeacha, gig, ceolchoirme
+  hr: koncert, koncertni
+  hu: koncert, hangverseny, koncertek, élőzene
+  it: ?concerto, musica dal vivo, concerti, live music
+  lt: koncertas
+  lv: koncerts
+  mt: kunċert
+  nl: concert, livemuziek, ?optreden
+  pl: koncert
+  pt: concerto, música ao vivo, espetáculo musical
+  ro: concert, muzică live
+  sk: koncert, koncertný
+  sl: koncert, koncertni
+  sv: konsert, livemusik, spelning
+  see: music, event, concert venue
+
+concert venue:
+  bg: концертна зала
+  cs: koncertní sál
+  da: koncertsal, spillested
+  de: Konzerthalle, Konzertsaal
+  el: αίθουσα συναυλιών
+  en: concert hall
+  es: sala de conciertos
+  et: kontserdisaal, kontserdisaali
+  fi: konserttitalo
+  fr: salle de concert
+  ga: ceoláras, ceolárais
+  hr: koncertna dvorana
+  hu: koncertterem, koncerttermek
+  it: sala da concerto
+  lt: koncertų salė
+  lv: koncertzāle
+  mt: sala tal-kunċerti
+  nl: concertzaal
+  pl: sala koncertowa
+  pt: sala de concertos
+  ro: sală de concerte
+  sk: koncertná sála
+  sl: koncertna dvorana
+  sv: konserthus
+  see: concert
 
 music:
-  bg: музика, музикален, песен, песни, музикант, музикална група, музикални
-  cs: hudba, hudební, píseň, písničky, kapela, hudebník, písně
-  da: musik, sang, musikskole, kor, orkester, ?band
-  de: Musik, Musikschule, Lied, Chor, Orchester, ?Band
-  el: μουσική, τραγούδι, ωδείο
-  en: music, song, music school, musician, musical instrument
-  es: música, canción, escuela de música, musical, instrumento musical, conservatorio de música
-  et: muusika, laul, muusikakool, bänd, laulupidu, koor, laulu
-  fi: musiikki, laulu, musiikkikoulu, muusikko, kuoro, orkesteri, bändi
-  fr: musique, chanson, conservatoire de musique, musical, musicien, école de musique, instrument de musique
-  ga: ceol, amhrán, scoil cheoil, ceoltóir, ceoltóirí, amhráin
-  hr: glazba, pjesma, glazbena škola, glazbenik, muzika, glazbeni, sastav
-  hu: zene, dal, zeneiskola, zenész, kórus, zenekar, énekelni
-  it: musica, canzone, scuola di musica, musicale, strumento musicale
-  lt: muzika, daina, muzikos mokykla, muzikinis, choras
-  lv: mūzika, dziesma, mūzikas skola, koris
-  mt: mużika, kanzunetta, skola tal-mużika, mużiċist, kant, banda, baned
-  nl: muziek, lied, muziekschool, muzikant, liedjes, koor, orkest
-  pl: muzyka, piosenka, szkoła muzyczna, muzyczny, zespół muzyczny, piosenek
-  pt: música, canção, escola de música, musical, canções, instrumento musical, conservatório
-  ro: muzică, cântec, școală de muzică, muzician, instrument muzical
-  sk: hudba, pieseň, hudobná škola, pesnička, kapela, hudobník, piesne
-  sl: glasba, pesem, glasbena šola, glasbenik, glasbeni, pesmi, ansambel
-  sv: musik, sång, musikskola, orkester, ?band, ?låt
-  see: concert, culture
+  bg: музика, музикален, музикални
+  cs: hudba, hudební
+  da: musik
+  de: Musik
+  el: μουσική
+  en: music
+  es: música, musical
+  et: muusika
+  fi: musiikki
+  fr: musique, musical
+  ga: ceol
+  hr: glazba, muzika, glazbeni
+  hu: zene
+  it: musica, musicale
+  lt: muzika, muzikinis
+  lv: mūzika
+  mt: mużika
+  nl: muziek
+  pl: muzyka, muzyczny
+  pt: música, musical
+  ro: muzică
+  sk: hudba
+  sl: glasba, glasbeni
+  sv: musik
+  see: concert, song, school of music, choir
+
+song:
+  bg: песен, песни
+  cs: píseň, písničky, písně
+  da: sang
+  de: Lied
+  el: τραγούδι
+  en: song
+  es: canción
+  et: laul, laulu
+  fi: laulu
+  fr: chanson
+  ga: amhrán, amhráin
+  hr: pjesma
+  hu: dal
+  it: canzone
+  lt: daina
+  lv: dziesma
+  mt: kanzunetta
+  nl: lied, liedjes
+  pl: piosenka, piosenek
+  pt: canção, canções
+  ro: cântec
+  sk: pieseň, pesnička, piesne
+  sl: pesem, pesmi
+  sv: sång, ?låt
+  see: music
+
+school of music:
+  bg: музикално училище
+  cs: hudební škola
+  da: musikskole
+  de: Musikschule
+  el: ωδείο
+  en: music school
+  es: escuela de música, conservatorio de música
+  et: muusikakool
+  fi: musiikkikoulu
+  fr: conservatoire de musique, école de musique
+  ga: scoil cheoil
+  hr: glazbena škola
+  hu: zeneiskola
+  it: scuola di musica
+  lt: muzikos mokykla
+  lv: mūzikas skola
+  mt: skola tal-mużika
+  nl: muziekschool
+  pl: szkoła muzyczna
+  pt: escola de música, conservatório
+  ro: școală de muzică
+  sk: hudobná škola
+  sl: glasbena šola
+  sv: musikskola
+  see: music
 
 cinema:
-  bg: кино, филм, филми, филмов, кинотеатър, киносалон, кинотеатри
-  cs: kino, film, kinematografie, filmový
-  da: biograf, biografbilletter, spillefilm, biograffilm, film i biografen, biffen
-  de: Kino, Film, Filmförderung, Kinos, Kinoprogramm, Spielfilm, Kinosaal, Kinosäle
-  el: κινηματογράφος, σινεμά, ταινία, σινεμά ταινίες, ταινίες
-  en: cinema, film, movie, movie theater
-  es: cine, película, sala de cine, cartelera, cinematográfico
-  et: kino, film, filmid, kinokava, kinofilm
-  fi: elokuvateatteri, elokuva, elokuvat, leffa, leffateatteri
-  fr: cinéma, film, salle de cinéma, séances de cinéma
-  ga: pictiúrlann, scannán, cineama, scannáin, pictiúrlanna, pictiúrlainne
-  hr: kino, film, filmovi, filmski, kinodvorana
-  hu: mozi, film, filmek, moziműsor, filmszínház
-  it: cinema, film, sala cinematografica, cinematografo, cinema oggi, multisala
-  lt: kino teatras, kinas, filmas
-  lv: kinoteātris, kino, filma, kinofilmas
-  mt: ċinema, film, films, cinemas
-  nl: bioscoop, film, films, speelfilm, filmzaal
-  pl: kino, film, kinematografia, ?repertuar
-  pt: cinema, filme, sala de cinema, sessões de cinema
-  ro: cinematograf, film, cinema, program cinema
-  sk: kino, film, kinematografia, filmový, kinematografií
-  sl: kino, film, kinematograf, filmski
-  sv: biograf, film, ?bio, se på bio, spelfilm
-  see: culture, event
+  bg: кино, кинотеатър, киносалон, кинотеатри
+  cs: kino
+  da: biograf, film i biografen, biffen
+  de: Kino, Kinos, Kinosaal, Kinosäle
+  el: κινηματογράφος, σινεμά
+  en: cinema, movie theater
+  es: cine, sala de cine
+  et: kino
+  fi: elokuvateatteri, leffateatteri
+  fr: cinéma, salle de cinéma
+  ga: pictiúrlann, cineama, pictiúrlanna, pictiúrlainne
+  hr: kino, kinodvorana
+  hu: mozi, filmszínház
+  it: cinema, sala cinematografica, cinematografo, multisala
+  lt: kino teatras, kinas
+  lv: kinoteātris, kino
+  mt: ċinema, cinemas
+  nl: bioscoop, filmzaal
+  pl: kino
+  pt: cinema, sala de cinema
+  ro: cinematograf, cinema
+  sk: kino
+  sl: kino, kinematograf
+  sv: biograf, ?bio, se på bio
+  see: culture, event, film
+
+film:
+  bg: филм, филми, филмов
+  cs: film, kinematografie, filmový
+  da: spillefilm, biograffilm
+  de: Film, Spielfilm
+  el: ταινία, σινεμά ταινίες, ταινίες
+  en: film, movie
+  es: película, cinematográfico
+  et: film, filmid, kinofilm
+  fi: elokuva, elokuvat, leffa
+  fr: film
+  ga: scannán, scannáin
+  hr: film, filmovi, filmski
+  hu: film, filmek
+  it: film
+  lt: filmas
+  lv: filma, kinofilmas
+  mt: film, films
+  nl: film, films, speelfilm
+  pl: film, kinematografia
+  pt: filme
+  ro: film
+  sk: film, kinematografia, filmový, kinematografií
+  sl: film, filmski
+  sv: film, spelfilm
+  see: cinema
+
+television:
+  bg: телевизия, телевизионна програма, ТВ, телевизионен, ТВ програма
+  cs: televize, TV, televizní
+  da: fjernsyn, tv, tv-kanal, tv-program
+  de: Fernsehen, Fernsehprogramm, TV, Fernsehsender
+  el: τηλεόραση, κανάλια, τηλεοπτικός
+  en: television, TV, TV channel, television channel, TV programme
+  es: televisión, TV, televisivo, canal de televisión, programación de TV
+  et: televisioon, telekanal
+  fi: televisio, TV, tv-kanava, tv-ohjelmat
+  fr: télévision, télé, TV, chaîne de télévision, programme télé
+  ga: teilifís, teilifíse
+  hr: televizija, TV, televizijski, TV program
+  hu: televízió, tévé, TV, tévécsatorna
+  it: televisione, tv, canale televisivo, programmi TV
+  lt: televizija, TV
+  lv: televīzija, TV
+  mt: televiżjoni, TV
+  nl: televisie, tv, tv-zender, televisieprogramma
+  pl: telewizja, TV, telewizyjny, program TV
+  pt: televisão, TV, canal de televisão, programação de TV, televisivo
+  ro: televiziune, TV, post de televiziune, program TV
+  sk: televízia, TV, televízny
+  sl: televizija, TV, televizijski
+  sv: television, tv, tv-kanal
+  see: news, cinema, radio, radio and television
+
+radio:
+  bg: радио
+  cs: rozhlas, rádio, rozhlasový
+  da: radio, radiokanal
+  de: Radio, Radiosender
+  el: ραδιόφωνο, ραδιοφωνικός
+  en: radio
+  es: radio
+  et: raadio
+  fi: radio
+  fr: radio
+  ga: raidió
+  hr: radio
+  hu: rádió, rádióállomás
+  it: radio
+  lt: radijas
+  lv: radio
+  mt: radju
+  nl: radio, radiozender
+  pl: radio, radiofonia, stacja radiowa
+  pt: rádio
+  ro: radio
+  sk: rozhlas, rádio, rozhlasový
+  sl: radio, radijski
+  sv: radio, radiokanal
+  see: television, radio station
 
 radio and television:
-  bg: телевизия, радио, телевизионна програма, ТВ, телевизионен, БНТ, ТВ програма
-  cs: televize, rozhlas, vysílání, TV, televizní, rádio, rozhlasový
-  da: fjernsyn, tv, radio, tv-kanal, DR, radiokanal, tv-program
-  de: Fernsehen, Rundfunk, Radio, Fernsehprogramm, TV, Radiosender, Fernsehsender
-  el: τηλεόραση, ραδιόφωνο, ραδιοτηλεόραση, ραδιοφωνικός, κανάλια, ΕΡΤ, τηλεοπτικός
-  en: television, TV, radio, broadcasting, TV channel, television channel, TV programme
-  es: televisión, radio, radiodifusión, TV, televisivo, canal de televisión, programación de TV
-  et: televisioon, raadio, ringhääling, teler, telekanal, ERR, telekas
-  fi: televisio, radio, yleisradio, TV, tv-kanava, Yle, tv-ohjelmat
-  fr: télévision, radio, audiovisuel, télé, TV, chaîne de télévision, programme télé
-  ga: teilifís, raidió, craoltóireacht, TG4, RTÉ, teilifíse
-  hr: televizija, radio, radiodifuzija, TV, televizijski, HRT, TV program
-  hu: televízió, rádió, műsorszórás, tévé, TV, tévécsatorna, rádióállomás
-  it: televisione, radio, radiodiffusione, tv, canale televisivo, RAI, programmi TV
-  lt: televizija, radijas, transliavimas, LRT, televizorius, TV
-  lv: televīzija, radio, apraide, televizors, LTV, TV
-  mt: televiżjoni, radju, xandir, TV, PBS, TVM
-  nl: televisie, radio, omroep, tv, tv-zender, radiozender, televisieprogramma
-  pl: telewizja, radio, radiofonia, TV, telewizyjny, stacja radiowa, program TV
-  pt: televisão, rádio, radiodifusão, TV, canal de televisão, programação de TV, televisivo
-  ro: televiziune, radio, radiodifuziune, TV, televizor, post de televiziune, program TV
-  sk: televízia, rozhlas, vysielanie, TV, televízny, rádio, rozhlasový
-  sl: televizija, radio, radiodifuzija, TV, televizijski, radijski, RTV
-  sv: television, tv, radio, rundradio, tv-kanal, radiokanal, SVT
-  see: news, cinema
+  bg: радио и телевизия
+  cs: vysílání
+  da: radio og tv
+  de: Rundfunk
+  el: ραδιοτηλεόραση
+  en: broadcasting
+  es: radiodifusión
+  et: ringhääling
+  fi: yleisradio
+  fr: audiovisuel
+  ga: craoltóireacht
+  hr: radiodifuzija
+  hu: műsorszórás
+  it: radiodiffusione
+  lt: transliavimas
+  lv: apraide
+  mt: xandir
+  nl: omroep
+  pl: radiofonia i telewizja
+  pt: radiodifusão
+  ro: radiodifuziune
+  sk: vysielanie
+  sl: radiodifuzija
+  sv: rundradio
+  see: television
 
 news:
-  bg: новини, вестник, медии, ?преса, вестници, журналист, актуално
-  cs: ?zprávy, noviny, média, ?tisk, aktuality, zpravodajství, novinář
-  da: nyheder, avis, medier, ?presse, journalist, dagblad
-  de: Nachrichten, Zeitung, Medien, ?Presse, Journalist, Schlagzeilen
-  el: ειδήσεις, εφημερίδα, μέσα ενημέρωσης, ?τύπος, δημοσιογράφος, ΜΜΕ ενημέρωση, ?νέα
-  en: news, newspaper, ?media, ?press, journalist, headlines, journalism
-  es: noticias, periódico, medios de comunicación, ?prensa, periódicos, periodista, ?actualidad
-  et: uudised, ajaleht, meedia, ajakirjandus, uudis, ajakirjanik, päevaleht
-  fi: uutiset, sanomalehti, media, lehdistö, uutinen, ?lehti, ?lehdet
-  fr: actualités, ?journal, médias, ?presse, actu, infos
-  ga: nuacht, nuachtán, na meáin, iriseoir, nuachta, iriseoirí
-  hr: vijesti, novine, mediji, ?tisak, novinar, novosti, aktualno
-  hu: hírek, újság, média, sajtó, hírportál, újságíró, napilap
-  it: notizie, giornale, ?media, ?stampa, quotidiani, cronaca
-  lt: naujienos, laikraštis, žiniasklaida, ?spauda, laikraščiai, žurnalistas
-  lv: ziņas, avīze, plašsaziņas līdzekļi, prese, jaunumi, laikraksts, žurnālists
-  mt: aħbarijiet, gazzetta, midja, ġurnali, ġurnalist, Times of Malta
-  nl: nieuws, krant, media, ?pers, nieuwsberichten, journalist
-  pl: wiadomości, gazeta, ?media, prasa, ?aktualności, newsy, dziennikarz
-  pt: notícias, jornal, meios de comunicação, ?imprensa, jornais, atualidade, comunicação social
-  ro: știri, ziar, mass-media, presă, jurnalist, ziarist
-  sk: ?správy, noviny, médiá, ?tlač, spravodajstvo, novinár, novinky
-  sl: novice, časopis, mediji, ?tisk, novinar, aktualno, časnik
-  sv: nyheter, tidning, medier, ?press, dagstidning, journalist
-  see: radio and television, social media
+  bg: новини, актуално
+  cs: ?zprávy, aktuality, zpravodajství
+  da: nyheder
+  de: Nachrichten, Schlagzeilen
+  el: ειδήσεις, ?νέα
+  en: news, headlines
+  es: noticias, ?actualidad
+  et: uudised, uudis
+  fi: uutiset, uutinen
+  fr: actualités, actu, infos
+  ga: nuacht, nuachta
+  hr: vijesti, novosti, aktualno
+  hu: hírek, hírportál
+  it: notizie, cronaca
+  lt: naujienos
+  lv: ziņas, jaunumi
+  mt: aħbarijiet
+  nl: nieuws, nieuwsberichten
+  pl: wiadomości, ?aktualności, newsy
+  pt: notícias, atualidade
+  ro: știri
+  sk: ?správy, spravodajstvo, novinky
+  sl: novice, aktualno
+  sv: nyheter
+  see: television, newspapers, mass media, journalism
 
-social media:
-  bg: социални мрежи, социални медии, Фейсбук, Facebook, Инстаграм, TikTok
-  cs: sociální sítě, sociální média, Facebook, Instagram, TikTok
-  da: sociale medier, some, Facebook, Instagram, socialt netværk, Mastodon
-  de: soziale Medien, Social Media, soziales Netzwerk, Facebook, Instagram, Mastodon
-  el: μέσα κοινωνικής δικτύωσης, κοινωνικά δίκτυα, social media, Facebook, Instagram
-  en: social media, social network, Facebook, Instagram, influencer
-  es: redes sociales, red social, Facebook, Instagram, Twitter, influencer, ?redes
-  et: sotsiaalmeedia, suhtlusvõrgustik, Facebook, Instagram, sotsiaalvõrgustik
-  fi: sosiaalinen media, some, Facebook, Instagram, Mastodon, somekanavat
-  fr: réseaux sociaux, réseau social, médias sociaux, Facebook, Instagram, Mastodon, influenceur
-  ga: meáin shóisialta, líonra sóisialta, Facebook, Instagram
-  hr: društvene mreže, društveni mediji, Facebook, Instagram, TikTok
-  hu: közösségi média, közösségi háló, Facebook, Instagram, Mastodon, social media
-  it: social media, social network, reti sociali, ?social, Facebook, Instagram, influencer
-  lt: socialiniai tinklai, socialinė medija, Facebook, Instagram
-  lv: sociālie tīkli, sociālie mediji, Facebook, Instagram, sociālais tīkls
-  mt: midja soċjali, networks soċjali, social media, Facebook, Instagram
-  nl: sociale media, sociaal netwerk, Facebook, Instagram, Mastodon, sociale netwerken
-  pl: media społecznościowe, portal społecznościowy, Facebook, social media, Instagram, TikTok
-  pt: redes sociais, rede social, Facebook, Instagram, influenciador, mídias sociais
-  ro: rețele sociale, rețele de socializare, Facebook, Instagram, social media, TikTok
-  sk: sociálne siete, sociálne médiá, Facebook, Instagram, TikTok
-  sl: družbena omrežja, družbeni mediji, Facebook, Instagram, družabna omrežja, TikTok, socialna omrežja
-  sv: sociala medier, socialt nätverk, Facebook, Instagram, Mastodon
+newspapers:
+  bg: вестник, ?преса, вестници
+  cs: noviny, ?tisk
+  da: avis, ?presse, dagblad
+  de: Zeitung, ?Presse
+  el: εφημερίδα, ?τύπος
+  en: newspaper, ?press
+  es: periódico, ?prensa, periódicos
+  et: ajaleht, ajakirjandus, päevaleht
+  fi: sanomalehti, lehdistö, ?lehti, ?lehdet
+  fr: ?journal, ?presse
+  ga: nuachtán
+  hr: novine, ?tisak
+  hu: újság, sajtó, napilap
+  it: giornale, ?stampa, quotidiani
+  lt: laikraštis, ?spauda, laikraščiai
+  lv: avīze, prese, laikraksts
+  mt: gazzetta, ġurnali
+  nl: krant, ?pers
+  pl: gazeta, prasa
+  pt: jornal, ?imprensa, jornais
+  ro: ziar, presă
+  sk: noviny, ?tlač
+  sl: časopis, ?tisk, časnik
+  sv: tidning, ?press, dagstidning
   see: news
 
+mass media:
+  bg: медии
+  cs: média
+  da: medier
+  de: Medien
+  el: μέσα ενημέρωσης, ΜΜΕ ενημέρωση
+  en: ?media
+  es: medios de comunicación
+  et: meedia
+  fi: media
+  fr: médias
+  ga: na meáin
+  hr: mediji
+  hu: média
+  it: ?media
+  lt: žiniasklaida
+  lv: plašsaziņas līdzekļi
+  mt: midja
+  nl: media
+  pl: ?media
+  pt: meios de comunicação, comunicação social
+  ro: mass-media
+  sk: médiá
+  sl: mediji
+  sv: medier
+  see: news
+
+journalism:
+  bg: журналист
+  cs: novinář
+  da: journalist
+  de: Journalist, Journalismus
+  el: δημοσιογράφος
+  en: journalist, journalism
+  es: periodista, periodismo
+  et: ajakirjanik
+  fi: journalismi
+  fr: journalisme, journaliste
+  ga: iriseoir, iriseoirí
+  hr: novinar
+  hu: újságíró
+  it: giornalismo, giornalista
+  lt: žurnalistas
+  lv: žurnālists
+  mt: ġurnalist
+  nl: journalist, journalistiek
+  pl: dziennikarz, dziennikarstwo
+  pt: jornalismo, jornalista
+  ro: jurnalist, ziarist
+  sk: novinár
+  sl: novinar
+  sv: journalist
+  see: news
+
+social media:
+  bg: социални мрежи, социални медии
+  cs: sociální sítě, sociální média
+  da: sociale medier, some, socialt netværk
+  de: soziale Medien, Social Media, soziales Netzwerk
+  el: μέσα κοινωνικής δικτύωσης, κοινωνικά δίκτυα, social media
+  en: social media, social network
+  es: redes sociales, red social, ?redes
+  et: sotsiaalmeedia, suhtlusvõrgustik, sotsiaalvõrgustik
+  fi: sosiaalinen media, some, somekanavat
+  fr: réseaux sociaux, réseau social, médias sociaux
+  ga: meáin shóisialta, líonra sóisialta
+  hr: društvene mreže, društveni mediji
+  hu: közösségi média, közösségi háló, social media
+  it: social media, social network, reti sociali, ?social
+  lt: socialiniai tinklai, socialinė medija
+  lv: sociālie tīkli, sociālie mediji, sociālais tīkls
+  mt: midja soċjali, networks soċjali, social media
+  nl: sociale media, sociaal netwerk, sociale netwerken
+  pl: media społecznościowe, portal społecznościowy, social media
+  pt: redes sociais, rede social, mídias sociais
+  ro: rețele sociale, rețele de socializare, social media
+  sk: sociálne siete, sociálne médiá
+  sl: družbena omrežja, družbeni mediji, družabna omrežja, socialna omrežja
+  sv: sociala medier, socialt nätverk
+  see: news, Facebook, Instagram, Mastodon
+
+Facebook:
+  bg: Фейсбук, Facebook
+  cs: Facebook
+  da: Facebook
+  de: Facebook
+  el: Facebook
+  en: Facebook
+  es: Facebook
+  et: Facebook
+  fi: Facebook
+  fr: Facebook
+  ga: Facebook
+  hr: Facebook
+  hu: Facebook
+  it: Facebook
+  lt: Facebook
+  lv: Facebook
+  mt: Facebook
+  nl: Facebook
+  pl: Facebook
+  pt: Facebook
+  ro: Facebook
+  sk: Facebook
+  sl: Facebook
+  sv: Facebook
+  see: social media
+
+Instagram:
+  bg: Instagram
+  cs: Instagram
+  da: Instagram
+  de: Instagram
+  el: Instagram
+  en: Instagram
+  es: Instagram
+  et: Instagram
+  fi: Instagram
+  fr: Instagram
+  ga: Instagram
+  hr: Instagram
+  hu: Instagram
+  it: Instagram
+  lt: Instagram
+  lv: Instagram
+  mt: Instagram
+  nl: Instagram
+  pl: Instagram
+  pt: Instagram
+  ro: Instagram
+  sk: Instagram
+  sl: Instagram
+  sv: Instagram
+  see: social media
+
+Mastodon:
+  bg: Mastodon
+  cs: Mastodon
+  da: Mastodon
+  de: Mastodon
+  el: Mastodon
+  en: Mastodon
+  es: Mastodon
+  et: Mastodon
+  fi: Mastodon
+  fr: Mastodon
+  ga: Mastodon
+  hr: Mastodon
+  hu: Mastodon
+  it: Mastodon
+  lt: Mastodon
+  lv: Mastodon
+  mt: Mastodon
+  nl: Mastodon
+  pl: Mastodon
+  pt: Mastodon
+  ro: Mastodon
+  sk: Mastodon
+  sl: Mastodon
+  sv: Mastodon
+  see: social media
+
 religion:
-  bg: религия, църква, храм, манастир, църковен, литургия, вяра
-  cs: náboženství, kostel, církev, klášter, farnost, mše, bohoslužba
-  da: religion, kirke, sogn, kloster, gudstjeneste, moské, tro
-  de: Religion, Kirche, Kloster, Glaubensgemeinschaft, Moschee, Gottesdienst, religiös
-  el: θρησκεία, εκκλησία, ναός, μοναστήρι, εκκλησίες, μονή, θρησκευτικός
-  en: religion, church, monastery, place of worship, religious, mosque, synagogue
-  es: religión, iglesia, templo, lugar de culto, religioso, mezquita, parroquia
-  et: religioon, kirik, usk, klooster, kogudus, usuline, jumalateenistus
-  fi: uskonto, kirkko, seurakunta, luostari, moskeija, jumalanpalvelus, usko
-  fr: religion, église, lieu de culte, monastère, religieux, mosquée, ?messe
-  ga: reiligiún, eaglais, séipéal, mainistir, eaglaisí, aifreann, creideamh
-  hr: religija, crkva, vjera, samostan, župa, vjerski, crkava
-  hu: vallás, templom, egyház, kolostor, templomok, mise, istentisztelet
-  it: religione, chiesa, luogo di culto, monastero, religioso, moschea, parrocchia
-  lt: religija, bažnyčia, vienuolynas, parapija, pamaldos, tikėjimas
-  lv: reliģija, baznīca, klosteris, draudze, dievkalpojums, ticība
-  mt: reliġjon, knisja, kappella, monasteru, knejjes, parroċċa, quddies
-  nl: religie, kerk, godsdienst, klooster, moskee, geloof, kerkdienst
-  pl: religia, kościół, klasztor, parafia, kościelny, ksiądz, ?wiara, religijny
-  pt: religião, igreja, local de culto, mosteiro, religioso, mesquita, missa
-  ro: religie, biserică, lăcaș de cult, mănăstire, moschee, preot, mănăstiri
-  sk: náboženstvo, kostol, cirkev, kláštor, farnosť, omša, bohoslužba
-  sl: religija, cerkev, verska skupnost, samostan, cerkve, maša, župnija
-  sv: religion, kyrka, trossamfund, kloster, moské, gudstjänst, tro
-  see: monument, cultural heritage
+  bg: религия, вяра
+  cs: náboženství
+  da: religion, tro
+  de: Religion, religiös
+  el: θρησκεία, θρησκευτικός
+  en: religion, religious
+  es: religión, religioso
+  et: religioon, usk, usuline
+  fi: uskonto, usko
+  fr: religion, religieux
+  ga: reiligiún, creideamh
+  hr: religija, vjera, vjerski
+  hu: vallás
+  it: religione, religioso
+  lt: religija, tikėjimas
+  lv: reliģija, ticība
+  mt: reliġjon
+  nl: religie, godsdienst, geloof
+  pl: religia, ?wiara, religijny
+  pt: religião, religioso
+  ro: religie
+  sk: náboženstvo
+  sl: religija
+  sv: religion, tro
+  see: monastery, mosque, place of worship, church building
+
+church building:
+  bg: църква, храм, църковен
+  cs: kostel
+  da: kirke
+  de: Kirche
+  el: εκκλησία, ναός, εκκλησίες
+  en: church
+  es: iglesia
+  et: kirik
+  fi: kirkko
+  fr: église
+  ga: eaglais, séipéal, eaglaisí
+  hr: crkva, crkava
+  hu: templom, templomok
+  it: chiesa
+  lt: bažnyčia
+  lv: baznīca
+  mt: knisja, knejjes
+  nl: kerk
+  pl: kościół, kościelny
+  pt: igreja
+  ro: biserică
+  sk: kostol
+  sl: cerkev, cerkve
+  sv: kyrka
+  see: religion
 
 castle:
-  bg: замък, крепост, дворец, замъци, дворци
-  cs: hrad, ?zámek, pevnost, ?zámky
-  da: ?slot, ?borg, herregård, fæstning, slotsruin
-  de: ?Burg, ?Schloss, Festung, Burgruine, Burgen, Schlösser
-  el: κάστρο, φρούριο, παλάτι, φρούρια
-  en: castle, palace, fortress, manor house, ?fort, stately home
-  es: castillo, palacio, fortaleza, alcázar, alcázares
-  et: linnus, ?loss, mõis, kindlus, lossid, mõisad, linnused
-  fi: ?linna, kartano, linnoitus, linnan rauniot, linnoituksen
-  fr: château, château fort, forteresse, palais
-  ga: caisleán, pálás, ?dún, caisleáin, dúnta
-  hr: dvorac, utvrda, palača, dvorci, tvrđava
-  hu: kastély, vár, palota, erőd, várrom, erődök, várromok
-  it: castello, palazzo storico, fortezza, ?rocca, castelli
-  lt: ?pilis, ?dvaras, tvirtovė
-  lv: ?pils, muiža, cietoksnis, pilsdrupas
-  mt: kastell, palazz, fortizza, torri
-  nl: kasteel, paleis, vesting, fort, burcht, paleizen, kastelen
-  pl: ?zamek, pałac, twierdza, ?dwór, ?zamki, pałacyk
-  pt: castelo, palácio, fortaleza
-  ro: castel, palat, cetate, conac, castele
-  sk: ?hrad, ?zámok, kaštieľ, pevnosť, ?zámky
-  sl: ?grad, dvorec, trdnjava, gradovi, grajski, dvorca
-  sv: ?slott, borg, herrgård, fästning, slottet, slottsruin
-  see: monument, sights, cultural heritage
+  bg: замък, замъци
+  cs: hrad, ?zámek, ?zámky
+  da: ?slot, ?borg, slotsruin
+  de: ?Burg, ?Schloss, Burgruine, Burgen, Schlösser
+  el: κάστρο
+  en: castle
+  es: castillo, alcázar, alcázares
+  et: linnus, ?loss, lossid, linnused
+  fi: ?linna, linnan rauniot
+  fr: château, château fort
+  ga: caisleán, caisleáin
+  hr: dvorac, dvorci
+  hu: kastély, vár, várrom, várromok
+  it: castello, ?rocca, castelli
+  lt: ?pilis
+  lv: ?pils, pilsdrupas
+  mt: kastell
+  nl: kasteel, kastelen, burcht
+  pl: ?zamek, ?zamki
+  pt: castelo
+  ro: castel, castele
+  sk: ?hrad, ?zámok, ?zámky
+  sl: ?grad, gradovi, grajski
+  sv: ?slott, borg, slottet, slottsruin
+  see: monument, palace, manor house, fortress
+
+fortress:
+  bg: крепост
+  cs: pevnost
+  da: fæstning
+  de: Festung
+  el: φρούριο, φρούρια
+  en: fortress, ?fort
+  es: fortaleza
+  et: kindlus
+  fi: linnoitus, linnoituksen
+  fr: forteresse
+  ga: ?dún, dúnta
+  hr: utvrda, tvrđava
+  hu: erőd, erődök
+  it: fortezza
+  lt: tvirtovė
+  lv: cietoksnis
+  mt: fortizza
+  nl: vesting, fort
+  pl: twierdza
+  pt: fortaleza
+  ro: cetate
+  sk: pevnosť
+  sl: trdnjava
+  sv: fästning
+  see: castle
 
 sights:
   bg: забележителност, туристически обект, атракция, какво да видя, разглеждане
-  cs: pamětihodnost, turistický cíl, turistické atrakce, co vidět, výlety, atrakce
-  da: seværdighed, turistattraktion, udflugt, udflugtsmål, attraktioner
-  de: Sehenswürdigkeit, Ausflugsziel, Touristenattraktion, Ausflug
+  cs: pamětihodnost, turistický cíl, turistické atrakce, co vidět, atrakce
+  da: seværdighed, turistattraktion, udflugtsmål, attraktioner
+  de: Sehenswürdigkeit, Ausflugsziel, Touristenattraktion
   el: αξιοθέατο, αξιοθέατα, τουριστικό αξιοθέατο, τι να δω
   en: sights, tourist attraction, landmark, places to visit, attractions, sightseeing, things to see
   es: lugar de interés, atracción turística, qué ver, lugares de interés, lugares turísticos, sitios para visitar, monumentos para visitar
@@ -957,45 +1902,45 @@ sights:
   fi: nähtävyys, matkailukohde, nähtävyydet, nähtävää, retkikohde, käyntikohde, matkailukohteen
   fr: site touristique, attraction touristique, lieux à visiter, curiosités, lieux touristiques, incontournables
   ga: díol spéise, láthair turasóireachta, nithe le feiceáil, rudaí le déanamh
-  hr: znamenitost, turistička atrakcija, što vidjeti, izlet, atrakcije
-  hu: látnivaló, turisztikai attrakció, nevezetesség, kirándulás, kirándulóhely, kirándulni
+  hr: znamenitost, turistička atrakcija, što vidjeti, atrakcije
+  hu: látnivaló, turisztikai attrakció, nevezetesség, kirándulóhely
   it: attrazione turistica, luogo di interesse, cosa vedere, attrazioni, luoghi da visitare, posti da vedere
   lt: lankytina vieta, lankytinos vietos, turistinis objektas, lankytini, įžymybės
   lv: apskates objekts, tūrisma objekts, apskates vietas, ko apskatīt, ievērojamas vietas
   mt: attrazzjoni turistika, post ta' interess, x'tara, attrazzjonijiet
-  nl: bezienswaardigheid, toeristische attractie, bezienswaardigheden, attractie, uitje, dagje uit, uitstapje
+  nl: bezienswaardigheid, toeristische attractie, bezienswaardigheden, attractie
   pl: atrakcja turystyczna, miejsca warte zobaczenia, atrakcje, co zobaczyć, zwiedzanie, zabytki do zwiedzania
   pt: atração turística, ponto turístico, locais a visitar, atrações turísticas, sítios para visitar, locais de interesse
   ro: atracție turistică, obiectiv turistic, locuri de vizitat
-  sk: turistická atrakcia, pamätihodnosť, turistický cieľ, čo vidieť, výlet, atrakcie
-  sl: znamenitost, turistična zanimivost, turistična atrakcija, kaj videti, izlet, atrakcije
-  sv: sevärdhet, turistattraktion, besöksmål, utflyktsmål, utflykt, attraktioner
-  see: tourism, monument, point of interest
+  sk: turistická atrakcia, pamätihodnosť, turistický cieľ, čo vidieť, atrakcie
+  sl: znamenitost, turistična zanimivost, turistična atrakcija, kaj videti, atrakcije
+  sv: sevärdhet, turistattraktion, besöksmål, utflyktsmål, attraktioner
+  see: tourism, monument, point of interest, excursion
 
 tourism:
   bg: туризъм, турист, туристически, пътуване, пътувам, пътешествие
-  cs: cestovní ruch, turismus, turista, cestování, turistický, cestovat, výlet do zahraničí
-  da: turisme, turist, rejse, turistmål
-  de: Tourismus, Fremdenverkehr, Tourist, verreisen
-  el: τουρισμός, τουρίστας, τουριστικός
-  en: tourism, tourist, visitor economy, ?travel, ?trips, ?holidays
+  cs: cestovní ruch, turismus, turista, cestování, turistický, cestovat
+  da: turisme, turist, rejse
+  de: Tourismus, Fremdenverkehr, Tourist, verreisen, Reise, Reisen
+  el: τουρισμός, τουρίστας, τουριστικός, ταξίδι
+  en: tourism, tourist, visitor economy, ?travel, ?trips
   es: turismo, turista, turístico, viajar
-  et: turism, turist, turistid, reisimine, turismindus, reisimise
-  fi: matkailu, turismi, matkailija, turisti, matkustaa, matkustaminen, matkustamisen
+  et: turism, turist, turistid, reisimine, turismindus, reisimise, reis, reisid
+  fi: matkailu, turismi, matkailija, turisti, matkustaa, matkustaminen, matkustamisen, matka
   fr: tourisme, touriste, touristique, voyage, voyages, voyager
-  ga: turasóireacht, turasóir, turasóirí, taisteal, Fáilte Ireland, turasóra
-  hr: turizam, turist, turistički, putovanje, putovati, ljetovanje, odmor
+  ga: turasóireacht, turasóir, turasóirí, taisteal, turasóra, turas
+  hr: turizam, turist, turistički, putovanje, putovati
   hu: turizmus, idegenforgalom, turista, utazás, utazni, turisztika, idegenforgalmi
   it: turismo, turista, turistico, viaggio
-  lt: turizmas, turistas, turistinis
-  lv: tūrisms, tūrists, ceļošana
-  mt: turiżmu, turist, turistiku
-  nl: toerisme, toerist, toeristisch, vakantiegangers
-  pl: turystyka, turysta, turystyczny, turyści, podróż, urlop, wypoczynek
+  lt: turizmas, turistas, turistinis, kelionė
+  lv: tūrisms, tūrists, ceļošana, ceļojums
+  mt: turiżmu, turist, turistiku, vjaġġ
+  nl: toerisme, toerist, toeristisch, vakantiegangers, ?reis
+  pl: turystyka, turysta, turystyczny, turyści, podróż
   pt: turismo, turista, turístico, viajar, ?viagem, ?viagens
   ro: turism, turist, turistic, călătorie
   sk: cestovný ruch, turizmus, turista, cestovanie, turistický, cestovať
-  sl: turizem, turist, turistični, potovanje, potovati, dopust
+  sl: turizem, turist, turistični, potovanje, potovati
   sv: turism, turist, besöksnäring, resa, turistnäring
   see: hotel, sights, overnight stays
 
@@ -1013,7 +1958,7 @@ tourist information:
   ga: oifig turasóireachta, eolas do thurasóirí, ionad cuairteoirí
   hr: turistička zajednica, turističke informacije, TZ, info centar, turistički ured
   hu: turisztikai információs iroda, tourinform
-  it: ufficio turistico, informazioni turistiche, pro loco, infopoint, IAT
+  it: ufficio turistico, informazioni turistiche, infopoint, IAT
   lt: turizmo informacijos centras, turistinė informacija
   lv: tūrisma informācijas centrs, tūrisma informācija
   mt: informazzjoni turistika, uffiċċju tat-turisti
@@ -1027,571 +1972,1192 @@ tourist information:
   see: tourism, sights
 
 hotel:
-  bg: хотел, място за настаняване, ?хостел, стая, настаняване
-  cs: hotel, ubytování, hostel, penzion, ubytovna, nocleh, pokoj
-  da: hotel, overnatningssted, vandrerhjem, hotelværelse, bed and breakfast, kro, overnatning
-  de: Hotel, Beherbergung, Unterkunft, Hostel, Übernachtung
-  el: ξενοδοχείο, τουριστικό κατάλυμα, κατάλυμα, ξενώνας, διαμονή, ενοικιαζόμενα δωμάτια
-  en: hotel, accommodation, hostel, guest house, place to stay, bed and breakfast, B&B
-  es: hotel, alojamiento turístico, hostal, albergue juvenil, albergue, alojamiento hotelero
-  et: hotell, majutus, majutusasutus, hostel, hotellid, majutuskoht, ööbimine
-  fi: hotelli, majoitus, majoitusliike, hostelli, majoittua, hotellihuone, aamiaismajoitus
-  fr: hôtel, hébergement touristique, auberge de jeunesse, chambre d'hôtes, auberges
-  ga: óstán, lóistín, brú, óstáin, brúnna, leaba agus bricfeasta, óstlann
-  hr: hotel, smještaj, hostel, sobe, pansion
-  hu: szálloda, szálláshely, panzió, hotel, szállás, vendégház
-  it: albergo, hotel, struttura ricettiva, ostello, bed and breakfast, B&B, pensione completa, alberghi, alberghiero
-  lt: viešbutis, apgyvendinimas, svečių namai, viešbučiai, apartamentai, hostelis
-  lv: viesnīca, naktsmītne, hostelis, viesu nams, nakšņošana, apartamenti
-  mt: lukanda, akkomodazzjoni turistika, hostel, hotel, hotels, guest house
-  nl: hotel, overnachtingsplaats, hostel, ?pension, bed and breakfast, ?accommodatie, logies
-  pl: hotel, nocleg, obiekt noclegowy, pensjonat, hostel, ?pokój, zakwaterowanie
-  pt: hotel, alojamento turístico, pousada de juventude, hotéis, hostel, ?pensão, pousada
-  ro: hotel, cazare, structură de primire turistică, pensiune turistică, hoteluri, pensiuni, hostel
-  sk: hotel, ubytovanie, ubytovacie zariadenie, penzión, ubytovňa, nocľah, izba
-  sl: hotel, nastanitev, hostel, prenočišče, soba, nočitev, penzion
-  sv: hotell, logi, vandrarhem, boendeanläggning, hotellrum, bed and breakfast
-  see: tourism, holiday home, camping, overnight stays
+  bg: хотел
+  cs: hotel
+  da: hotel
+  de: Hotel
+  el: ξενοδοχείο
+  en: hotel
+  es: hotel, hostal, alojamiento hotelero
+  et: hotell, hotellid
+  fi: hotelli
+  fr: hôtel
+  ga: óstán, óstáin, óstlann
+  hr: hotel
+  hu: szálloda, hotel
+  it: albergo, hotel, alberghi, alberghiero
+  lt: viešbutis, viešbučiai
+  lv: viesnīca
+  mt: lukanda, hotel, hotels
+  nl: hotel
+  pl: hotel
+  pt: hotel, hotéis
+  ro: hotel, hoteluri
+  sk: hotel
+  sl: hotel
+  sv: hotell
+  see: tourism, guest house, lodging, hostel
+
+lodging:
+  bg: място за настаняване, настаняване
+  cs: ubytování, nocleh
+  da: overnatningssted, overnatning
+  de: Beherbergung, Unterkunft
+  el: τουριστικό κατάλυμα, κατάλυμα, διαμονή
+  en: accommodation, place to stay
+  es: alojamiento turístico
+  et: majutus, majutusasutus, majutuskoht, ööbimine
+  fi: majoitus, majoitusliike, majoittua
+  fr: hébergement touristique
+  ga: lóistín
+  hr: smještaj
+  hu: szálláshely, szállás
+  it: struttura ricettiva
+  lt: apgyvendinimas
+  lv: naktsmītne, nakšņošana
+  mt: akkomodazzjoni turistika
+  nl: overnachtingsplaats, ?accommodatie, logies
+  pl: nocleg, obiekt noclegowy, zakwaterowanie
+  pt: alojamento turístico
+  ro: cazare, structură de primire turistică
+  sk: ubytovanie, ubytovacie zariadenie, nocľah
+  sl: nastanitev, prenočišče
+  sv: logi, boendeanläggning
+  see: hotel, holiday home, camping
+
+hostel:
+  bg: ?хостел
+  cs: hostel
+  da: vandrerhjem
+  de: Hostel
+  el: ξενώνας νεότητας, hostel
+  en: hostel
+  es: albergue juvenil, albergue
+  et: hostel
+  fi: hostelli
+  fr: auberge de jeunesse, auberges
+  ga: brú, brúnna
+  hr: hostel
+  hu: ifjúsági szálló, hostel
+  it: ostello
+  lt: hostelis
+  lv: hostelis
+  mt: hostel
+  nl: hostel
+  pl: hostel
+  pt: pousada de juventude, hostel
+  ro: hostel
+  sk: hostel
+  sl: hostel
+  sv: vandrarhem
+  see: hotel
 
 holiday home:
-  bg: къща за гости, ваканционно жилище, краткосрочен наем, вила под наем, Airbnb, апартамент за почивка
-  cs: chata, chalupa, krátkodobý pronájem, rekreační objekt, Airbnb, apartmán
-  da: sommerhus, feriehus, fritidshus, korttidsudlejning, leje sommerhus, ferielejlighed, Airbnb
-  de: Ferienwohnung, Ferienhaus, Kurzzeitvermietung, Airbnb, Fewo
-  el: εξοχική κατοικία, βραχυχρόνια μίσθωση, τουριστική κατοικία, Airbnb, εξοχικό, βίλα
-  en: holiday home, holiday rental, short-term rental, second home, Airbnb, holiday cottage, vacation rental
-  es: vivienda turística, apartamento turístico, casa rural, alquiler vacacional, Airbnb, piso turístico, vivienda vacacional
-  et: puhkemaja, suvila, lühiajaline üür, Airbnb, suvemaja
-  fi: loma-asunto, mökki, kesämökki, lyhytaikainen vuokraus, mökit, mökkivuokraus, Airbnb
-  fr: meublé de tourisme, location saisonnière, ?gîte, résidence secondaire, ?gîtes, Airbnb, location de vacances
-  ga: teach saoire, ligean gearrthéarmach, tithe saoire, Airbnb, féinfhreastal
-  hr: kuća za odmor, apartman za najam, kratkoročni najam, apartman, vikendica, Airbnb, vila za odmor
-  hu: nyaraló, üdülő, rövid távú lakáskiadás, apartmanok, Airbnb, hétvégi ház
-  it: casa vacanze, affitto breve, locazione turistica, seconda casa, Airbnb
-  lt: vasarnamis, sodyba, trumpalaikė nuoma, Airbnb
-  lv: brīvdienu māja, vasarnīca, īstermiņa īre, Airbnb, viesu māja
-  mt: dar tal-vaganzi, kiri għal żmien qasir, farmhouse, Airbnb, villa, djar tal-vaganzi
-  nl: vakantiewoning, vakantiehuis, vakantieverhuur, tweede woning, vakantiehuizen, vakantiehuisje, Airbnb
-  pl: dom letniskowy, domek letniskowy, najem krótkoterminowy, domki letniskowe, domek, Airbnb, apartament na wakacje, najem krótkotrwały, wynajem krótkoterminowy
-  pt: alojamento local, casa de férias, arrendamento de curta duração, ?AL, Airbnb, turismo de aldeia, alojamento para férias
-  ro: casă de vacanță, închiriere pe termen scurt, Airbnb, cabană de închiriat, cabane, regim hotelier
-  sk: chata, chalupa, krátkodobý prenájom, Airbnb, apartmán
-  sl: počitniška hiša, počitniško stanovanje, kratkoročni najem, apartma, apartmaji, vikend hiša, Airbnb
-  sv: fritidshus, sommarstuga, korttidsuthyrning, stuga, sommarhus, hyra stuga, Airbnb
-  see: hotel, tourism, rent
+  bg: ваканционно жилище, вила под наем, апартамент за почивка
+  cs: chata, chalupa, rekreační objekt, apartmán
+  da: sommerhus, feriehus, fritidshus, leje sommerhus, ferielejlighed
+  de: Ferienwohnung, Ferienhaus, Fewo
+  el: εξοχική κατοικία, τουριστική κατοικία, εξοχικό
+  en: holiday home, holiday rental, holiday cottage, vacation rental
+  es: vivienda turística, apartamento turístico, casa rural, piso turístico, vivienda vacacional
+  et: puhkemaja, suvila, suvemaja
+  fi: loma-asunto, mökki, kesämökki, mökit, mökkivuokraus
+  fr: meublé de tourisme, ?gîte, ?gîtes, location de vacances
+  ga: teach saoire, tithe saoire, féinfhreastal
+  hr: kuća za odmor, apartman za najam, apartman, vikendica, vila za odmor
+  hu: nyaraló, üdülő, apartmanok, hétvégi ház
+  it: casa vacanze
+  lt: vasarnamis, sodyba
+  lv: brīvdienu māja, vasarnīca
+  mt: dar tal-vaganzi, farmhouse, djar tal-vaganzi
+  nl: vakantiewoning, vakantiehuis, vakantiehuizen, vakantiehuisje
+  pl: dom letniskowy, domek letniskowy, domki letniskowe, domek, apartament na wakacje
+  pt: casa de férias, alojamento para férias
+  ro: casă de vacanță, cabană de închiriat, cabane
+  sk: chata, chalupa, apartmán
+  sl: počitniška hiša, počitniško stanovanje, apartma, apartmaji, vikend hiša
+  sv: fritidshus, sommarstuga, stuga, sommarhus, hyra stuga
+  see: hotel, short-term rental, Airbnb, second home
+
+short-term rental:
+  bg: краткосрочен наем
+  cs: krátkodobý pronájem
+  da: korttidsudlejning
+  de: Kurzzeitvermietung
+  el: βραχυχρόνια μίσθωση
+  en: short-term rental
+  es: alquiler vacacional
+  et: lühiajaline üür
+  fi: lyhytaikainen vuokraus
+  fr: location saisonnière
+  ga: ligean gearrthéarmach
+  hr: kratkoročni najam
+  hu: rövid távú lakáskiadás
+  it: affitto breve, locazione turistica
+  lt: trumpalaikė nuoma
+  lv: īstermiņa īre
+  mt: kiri għal żmien qasir
+  nl: vakantieverhuur
+  pl: najem krótkoterminowy, najem krótkotrwały, wynajem krótkoterminowy
+  pt: alojamento local, arrendamento de curta duração, ?AL
+  ro: închiriere pe termen scurt, regim hotelier
+  sk: krátkodobý prenájom
+  sl: kratkoročni najem
+  sv: korttidsuthyrning
+  see: holiday home, Airbnb
+
+Airbnb:
+  bg: Airbnb
+  cs: Airbnb
+  da: Airbnb
+  de: Airbnb
+  el: Airbnb
+  en: Airbnb
+  es: Airbnb
+  et: Airbnb
+  fi: Airbnb
+  fr: Airbnb
+  ga: Airbnb
+  hr: Airbnb
+  hu: Airbnb
+  it: Airbnb
+  lt: Airbnb
+  lv: Airbnb
+  mt: Airbnb
+  nl: Airbnb
+  pl: Airbnb
+  pt: Airbnb
+  ro: Airbnb
+  sk: Airbnb
+  sl: Airbnb
+  sv: Airbnb
+  see: holiday home
 
 camping:
-  bg: къмпинг, палатка, каравана, кемпер, къмпингуване
-  cs: kemp, kempink, tábořiště, karavan, stan, stanování
-  da: campingplads, camping, teltplads, campingpladser, telt, autocamper, campingvogn
-  de: Campingplatz, Camping, Wohnmobilstellplatz, Zeltplatz, zelten, Wohnmobil, Campingplätze
-  el: κατασκήνωση, κάμπινγκ, τροχόσπιτο, camping, αυτοκινούμενο
-  en: campsite, camping, caravan site, motorhome, ?tent, camper van, caravan
-  es: camping, autocaravana, zona de acampada, campings, acampar, caravana, tienda de campaña
-  et: kämping, telkimisplats, haagissuvila, telkimine, telk, karavan, matkaauto
-  fi: leirintäalue, leirintä, matkailuajoneuvo, teltta, asuntoauto, asuntovaunu
-  fr: camping, aire de camping-car, terrain de camping, camping-car, camper, mobil-home, tente
-  ga: campáil, láithreán campála, láithreán carbhán, puball, carbhán, campála
-  hr: kamp, kampiranje, kamp kućica, šator, kampirati, autokamp, kamper
-  hu: kemping, kempingezés, lakókocsi, sátor, sátorozás, lakóautó, sátrak
-  it: campeggio, area sosta camper, camper, ?tenda, roulotte, area camper, campeggi
-  lt: kempingas, stovyklavietė, kemperis, palapinė, kempervanas, stovyklaviečių
-  lv: kempings, telšu vieta, kemperis, telts
-  mt: ikkampjar, sit tal-ikkampjar, tinda, karavan, campsite
-  nl: camping, kampeerterrein, camperplaats, kamperen, tent, camper
-  pl: kemping, pole namiotowe, kamper, namiot, campingi, pole kempingowe, przyczepa kempingowa
-  pt: parque de campismo, campismo, autocaravana, acampar, tenda, caravana
-  ro: camping, rulotă, loc de campare, campinguri, cort, corturi, autorulotă
-  sk: kemping, táborisko, karavan, stan, kempy, stanovanie
-  sl: kamp, kampiranje, avtodom, šotor, kampirati, avtodomi, prikolica
-  sv: campingplats, camping, ställplats, husvagn, campingplatser, tält, husbil
-  see: hotel, tourism, hiking
+  bg: къмпинг, къмпингуване
+  cs: kemp, kempink, tábořiště, stanování
+  da: campingplads, camping, teltplads, campingpladser
+  de: Campingplatz, Camping, Zeltplatz, zelten, Campingplätze
+  el: κατασκήνωση, κάμπινγκ, camping
+  en: campsite, camping, caravan site
+  es: camping, zona de acampada, campings, acampar
+  et: kämping, telkimisplats, telkimine
+  fi: leirintäalue, leirintä
+  fr: camping, terrain de camping, camper
+  ga: campáil, láithreán campála, láithreán carbhán, campála
+  hr: kamp, kampiranje, kampirati, autokamp
+  hu: kemping, kempingezés, sátorozás
+  it: campeggio, campeggi
+  lt: kempingas, stovyklavietė, stovyklaviečių
+  lv: kempings, telšu vieta
+  mt: ikkampjar, sit tal-ikkampjar, campsite
+  nl: camping, kampeerterrein, kamperen
+  pl: kemping, pole namiotowe, campingi, pole kempingowe
+  pt: parque de campismo, campismo, acampar
+  ro: camping, loc de campare, campinguri
+  sk: kemping, táborisko, kempy, stanovanie
+  sl: kamp, kampiranje, kampirati
+  sv: campingplats, camping, campingplatser
+  see: hotel, motorhome site, touring caravan, motorhome
+
+motorhome:
+  bg: кемпер
+  cs: obytný vůz
+  da: autocamper
+  de: Wohnmobil
+  el: αυτοκινούμενο
+  en: motorhome, camper van
+  es: autocaravana
+  et: matkaauto
+  fi: matkailuajoneuvo, asuntoauto
+  fr: camping-car
+  ga: carr campála
+  hr: kamper
+  hu: lakóautó
+  it: camper
+  lt: kemperis, kempervanas
+  lv: kemperis
+  mt: camper
+  nl: camper
+  pl: kamper
+  pt: autocaravana
+  ro: autorulotă
+  sk: obytné auto
+  sl: avtodom, avtodomi
+  sv: husbil
+  see: camping
 
 overnight stays:
   bg: нощувки, пренощували лица
-  cs: přenocování, počet přenocování, návštěvnost ubytovacích zařízení
+  cs: přenocování, počet přenocování
   da: overnatninger, hotelovernatninger
-  de: Übernachtungen, Gästeankünfte, Beherbergungsstatistik
-  el: διανυκτερεύσεις, αφίξεις τουριστών, αφίξεις
-  en: overnight stays, tourist arrivals, nights spent, occupancy rate
-  es: pernoctaciones, viajeros alojados, ocupación hotelera, noches de hotel, pernoctación
-  et: ööbimised, majutatud
+  de: Übernachtungen, Beherbergungsstatistik
+  el: διανυκτερεύσεις
+  en: overnight stays, nights spent
+  es: pernoctaciones, noches de hotel, pernoctación
+  et: ööbimised
   fi: yöpymiset, majoitustilasto
-  fr: nuitées, arrivées touristiques, fréquentation hôtelière, taux d'occupation hôtelier
-  ga: oícheanta fanachta, líon turasóirí
-  hr: noćenja, dolasci turista
+  fr: nuitées, fréquentation hôtelière
+  ga: oícheanta fanachta
+  hr: noćenja
   hu: vendégéjszakák, vendégforgalom, vendégforgalmi
-  it: presenze turistiche, arrivi turistici, pernottamenti, presenze alberghiere
-  lt: nakvynės, apgyvendinti turistai
-  lv: nakšņojumi, apkalpotie viesi
-  mt: iljieli mqattgħin, wasliet ta' turisti
-  nl: overnachtingen, toeristische overnachtingen, bezettingsgraad hotels
-  pl: udzielone noclegi, korzystający z noclegów, obłożenie hoteli
-  pt: dormidas, hóspedes, taxa de ocupação hoteleira, ocupação hoteleira
-  ro: înnoptări, sosiri turiști, grad de ocupare hoteluri, înnoptare, sosiri în hoteluri
+  it: presenze turistiche, pernottamenti, presenze alberghiere
+  lt: nakvynės
+  lv: nakšņojumi
+  mt: iljieli mqattgħin
+  nl: overnachtingen, toeristische overnachtingen
+  pl: udzielone noclegi
+  pt: dormidas
+  ro: înnoptări, înnoptare
   sk: prenocovania, počet prenocovaní
-  sl: prenočitve, prihodi turistov
-  sv: övernattningar, gästnätter, beläggningsgrad
-  see: tourism, hotel
+  sl: prenočitve
+  sv: övernattningar, gästnätter
+  see: tourism, hotel occupancy, tourist arrivals, occupancy
 
 travel agency:
-  bg: туристическа агенция, туроператор, почивка, екскурзии, last minute, турагенция
-  cs: cestovní kancelář, zájezd, dovolená, cestovka, CK, last minute, cestovek
-  da: rejsebureau, pakkerejse, feriereise, charterrejse, bestille rejse, rejsearrangør
-  de: Reisebüro, Reiseveranstalter, Urlaub, Reisebüros, Reisen buchen, Reise, Reisen
-  el: ταξιδιωτικό γραφείο, οργανωμένο ταξίδι, διακοπές, ταξίδι, εκδρομή, πακέτο διακοπών
-  en: travel agency, tour operator, package holiday, holiday trip, travel agent, holiday package, vacation
-  es: agencia de viajes, viaje organizado, vacaciones, paquete vacacional, turoperador
-  et: reisibüroo, pakettreis, puhkusereis, reis, reisid, puhkus, reisikorraldaja
-  fi: matkatoimisto, valmismatka, lomamatka, matka, pakettimatka
-  fr: agence de voyages, voyagiste, vacances, tour-opérateur, ?séjour
-  ga: gníomhaireacht taistil, saoire, turas
-  hr: putnička agencija, turistička agencija, paket aranžman, last minute, aranžman
-  hu: utazási iroda, utazásszervező, nyaralás, last minute, üdülés
-  it: agenzia di viaggi, tour operator, vacanza, pacchetti vacanze
-  lt: kelionių agentūra, kelionių organizatorius, poilsinė kelionė, kelionė, atostogos
-  lv: ceļojumu aģentūra, tūroperators, ceļojums, tūrisma aģentūra
-  mt: aġenzija tal-ivvjaġġar, vaganza, travel agent, vjaġġ
-  nl: reisbureau, touroperator, vakantiereis, ?reis, reisorganisatie, reis boeken, vakantie boeken
-  pl: biuro podróży, organizator turystyki, wczasy, wycieczka, last minute, wycieczek
-  pt: agência de viagens, operador turístico, férias, pacotes de férias, agência de viagem
-  ro: agenție de turism, agenție de voiaj, vacanță, pachete turistice, ?sejur, bilete de odihnă
-  sk: cestovná kancelária, cestovná agentúra, zájazd, dovolenka, cestovka, CK, last minute
-  sl: potovalna agencija, turistična agencija, počitnice, last minute, izleti z agencijo
-  sv: resebyrå, researrangör, paketresa, semester, resebyråer, boka resa, charter
-  see: tourism, hotel
+  bg: туристическа агенция, турагенция
+  cs: cestovní kancelář, cestovka, CK, cestovek
+  da: rejsebureau
+  de: Reisebüro, Reisebüros
+  el: ταξιδιωτικό γραφείο
+  en: travel agency, travel agent
+  es: agencia de viajes
+  et: reisibüroo
+  fi: matkatoimisto
+  fr: agence de voyages
+  ga: gníomhaireacht taistil
+  hr: putnička agencija, turistička agencija
+  hu: utazási iroda
+  it: agenzia di viaggi
+  lt: kelionių agentūra
+  lv: ceļojumu aģentūra, tūrisma aģentūra
+  mt: aġenzija tal-ivvjaġġar, travel agent
+  nl: reisbureau
+  pl: biuro podróży
+  pt: agência de viagens, agência de viagem
+  ro: agenție de turism, agenție de voiaj
+  sk: cestovná kancelária, cestovná agentúra, cestovka, CK
+  sl: potovalna agencija, turistična agencija
+  sv: resebyrå, resebyråer
+  see: tourism, vacation, tour operator, package holiday
+
+vacation:
+  bg: почивка
+  cs: dovolená
+  da: ferierejse
+  de: Urlaub
+  el: διακοπές
+  en: holiday trip, vacation
+  es: vacaciones
+  et: puhkusereis, puhkus
+  fi: lomamatka
+  fr: vacances, ?séjour
+  ga: saoire
+  hr: odmor, ljetovanje
+  hu: nyaralás, üdülés
+  it: vacanza
+  lt: poilsinė kelionė, atostogos
+  lv: atvaļinājuma ceļojums
+  mt: vaganza
+  nl: vakantiereis
+  pl: wczasy
+  pt: férias
+  ro: vacanță, ?sejur
+  sk: dovolenka
+  sl: počitnice
+  sv: semester
+  see: travel agency
 
 guided tour:
-  bg: екскурзия с екскурзовод, екскурзовод, аудиогид, гид, обиколка, туристически гид, пешеходна обиколка
-  cs: komentovaná prohlídka, průvodce, prohlídky města, prohlídka, komentovaných prohlídek, prohlídek
-  da: guidet tur, rundvisning, turistguide, byvandring, guidede ture, omvisning
-  de: Stadtführung, ?Führung, Reiseführer, Audioguide, Stadtrundgang, Stadtrundfahrt
-  el: ξενάγηση, ξεναγός, περιήγηση σε πόλη
-  en: guided tour, tour guide, sightseeing tour, audio guide, ?tours
-  es: visita guiada, guía turístico, audioguía, free tour
-  et: giidituur, giid, ekskursioon, giidid
-  fi: opastettu kierros, opaskierros, matkaopas, opastus, kaupunkikierros, oppaat, ?opas
-  fr: visite guidée, guide touristique, guide-conférencier, audioguide
-  ga: turas treoraithe, treoraí turas, turais, treoraithe
-  hr: turistički vodič, razgled s vodičem, vodič, razgled, obilazak grada
-  hu: idegenvezetés, idegenvezető, városnézés, tárlatvezetés, városnéző túra, vezetett séta, séta
-  it: visita guidata, guida turistica, audioguida, accompagnatore turistico
-  lt: ekskursija, gidas, audiogidas
-  lv: ekskursija, gids, audiogids
-  mt: żjara ggwidata, gwida turistika, tours, gwidi turistiċi, tour
-  nl: rondleiding, stadsgids, audiotour, stadswandeling, ?gidsen, ?gids
-  pl: zwiedzanie z przewodnikiem, przewodnik turystyczny, audioprzewodnik, ?przewodnik, oprowadzanie, wycieczka z przewodnikiem, przewodnicy
-  pt: visita guiada, guia turístico, audioguia, passeio guiado
-  ro: tur ghidat, ghid turistic, audioghid, ghizi turistici, tururi ghidate, vizită ghidată
-  sk: komentovaná prehliadka, turistický sprievodca, sprievodca, prehliadky mesta, prehliadka, komentovaných prehliadok, prehliadok
-  sl: vodeni ogled, turistični vodnik, vodnik, vodiči, ogled mesta
-  sv: guidad tur, guidad visning, turistguide, guide på stan, stadsvandring, visning
-  see: sights, tourism
+  bg: екскурзия с екскурзовод, обиколка, пешеходна обиколка
+  cs: komentovaná prohlídka, prohlídky města, prohlídka, komentovaných prohlídek, prohlídek
+  da: guidet tur, rundvisning, byvandring, guidede ture, omvisning
+  de: Stadtführung, ?Führung, Stadtrundgang, Stadtrundfahrt
+  el: ξενάγηση, περιήγηση σε πόλη
+  en: guided tour, sightseeing tour, ?tours
+  es: visita guiada, free tour
+  et: giidituur, ekskursioon
+  fi: opastettu kierros, opaskierros, opastus, kaupunkikierros
+  fr: visite guidée
+  ga: turas treoraithe, turais
+  hr: razgled s vodičem, razgled, obilazak grada
+  hu: idegenvezetés, városnézés, tárlatvezetés, városnéző túra, vezetett séta
+  it: visita guidata
+  lt: ekskursija
+  lv: ekskursija
+  mt: żjara ggwidata, tours, tour
+  nl: rondleiding, stadswandeling
+  pl: zwiedzanie z przewodnikiem, oprowadzanie, wycieczka z przewodnikiem
+  pt: visita guiada, passeio guiado
+  ro: tur ghidat, tururi ghidate, vizită ghidată
+  sk: komentovaná prehliadka, prehliadky mesta, prehliadka, komentovaných prehliadok, prehliadok
+  sl: vodeni ogled, ogled mesta
+  sv: guidad tur, guidad visning, stadsvandring, visning
+  see: sights, tourism, audio guide, tour guide
 
 restaurant:
-  bg: ресторант, заведение за хранене, кафене, механа, пицария, заведение, заведения
-  cs: restaurace, kavárna, hospoda, pivnice, restaurační, pizzerie, kaváren
-  da: restaurant, café, spisested, spise ude, værtshus, pizzeria
-  de: Restaurant, Gaststätte, Café, Gastronomie, Gasthaus, Wirtshaus, essen gehen, Sternerestaurants
-  el: εστιατόριο, ταβέρνα, καφετέρια, εστιατόρια, καφενείο, εστίαση, σουβλατζίδικο
-  en: restaurant, café, ?pub, catering, ?bar, takeaway
-  es: restaurante, cafetería, bar, hostelería, tapas, café bar, dónde comer
-  et: restoran, kohvik, toitlustus, catering, toitlustaja, lõunapakkumine, lõunapakkumise
-  fi: ravintola, kahvila, ruokapaikka, lounas, pizzeria, lounaan
+  bg: ресторант, заведение за хранене, механа, заведение, заведения
+  cs: restaurace, restaurační
+  da: restaurant, spisested, spise ude
+  de: Restaurant, Gaststätte, Gastronomie, Gasthaus, Wirtshaus, essen gehen
+  el: εστιατόριο, ταβέρνα, εστιατόρια, εστίαση
+  en: restaurant
+  es: restaurante, hostelería, dónde comer
+  et: restoran, toitlustus
+  fi: ravintola, ruokapaikka
   fr: restaurant, restauration, resto, brasserie restaurant, café restaurant
-  ga: bialann, teach tábhairne, teach caifé, bialanna, teach itheacháin, bia amuigh
-  hr: restoran, kafić, ugostiteljstvo, konoba, pizzeria, gostionica
-  hu: étterem, kávézó, vendéglátás, vendéglő, éttermek, pizzéria, étkezde
-  it: ristorante, bar, ristorazione, trattoria, pizzeria, caffetteria, trattorie, pubblici esercizi, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
-  lt: restoranas, kavinė, maitinimo įstaiga, dienos pietūs, maitinimas, picerija
-  lv: restorāns, kafejnīca, ēdināšanas uzņēmums, krodziņš, ēdināšana, picērija, pusdienas
-  mt: ristorant, kafetterija, restaurant, take away, bar
-  nl: restaurant, café, horeca, eetcafé, uit eten, eetgelegenheid, brasserie, horecazaken
-  pl: restauracja, kawiarnia, gastronomia, jadłodajnia, bar, pizzeria, catering, gdzie zjeść, lokale gastronomiczne, bary mleczne, punkty gastronomiczne
-  pt: restaurante, restauração, cafetaria, tasca, cafés e bares
-  ro: restaurant, cafenea, alimentație publică, pizzerie, bistro
-  sk: reštaurácia, kaviareň, pohostinstvo, krčma, pizzeria, kaviarne, bar
-  sl: restavracija, kavarna, gostilna, gostinstvo, picerija, bar
-  sv: restaurang, kafé, krog, uteservering, café, äta ute, pizzeria
-  see: food, tourism
+  ga: bialann, bialanna, teach itheacháin, bia amuigh
+  hr: restoran, ugostiteljstvo, konoba, gostionica
+  hu: étterem, vendéglátás, vendéglő, éttermek, étkezde
+  it: ristorante, ristorazione, trattoria, trattorie, pubblici esercizi, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
+  lt: restoranas, maitinimo įstaiga, maitinimas
+  lv: restorāns, ēdināšanas uzņēmums, ēdināšana
+  mt: ristorant, restaurant
+  nl: restaurant, horeca, eetcafé, uit eten, eetgelegenheid, brasserie, horecazaken
+  pl: restauracja, gastronomia, jadłodajnia, gdzie zjeść, lokale gastronomiczne, bary mleczne, punkty gastronomiczne
+  pt: restaurante, restauração, tasca
+  ro: restaurant, alimentație publică, bistro
+  sk: reštaurácia, pohostinstvo
+  sl: restavracija, gostilna, gostinstvo
+  sv: restaurang, krog, äta ute
+  see: food, café, bar, caterer
+
+café:
+  bg: кафене
+  cs: kavárna, kaváren
+  da: café
+  de: Café
+  el: καφετέρια, καφενείο
+  en: café
+  es: cafetería, café bar
+  et: kohvik
+  fi: kahvila
+  fr: salon de thé
+  ga: teach caifé
+  hr: kafić
+  hu: kávézó
+  it: caffetteria
+  lt: kavinė
+  lv: kafejnīca
+  mt: kafetterija
+  nl: koffiehuis, koffiebar
+  pl: kawiarnia
+  pt: cafetaria
+  ro: cafenea
+  sk: kaviareň, kaviarne
+  sl: kavarna
+  sv: kafé, café
+  see: restaurant
+
+bar:
+  bg: бар
+  cs: hospoda, pivnice, bar
+  da: værtshus, bar, pub
+  de: Kneipe
+  el: μπαρ
+  en: ?pub, ?bar
+  es: bar, pubs
+  et: baar, pubi
+  fi: baari, pubi
+  fr: bar
+  ga: teach tábhairne, pub, tithe tábhairne
+  hr: bar, pivnica
+  hu: bár, kocsma
+  it: bar, ?pub
+  lt: baras, pubas
+  lv: krodziņš, bārs, krogs
+  mt: bar, bars
+  nl: café, kroeg, ?bar
+  pl: bar, pub
+  pt: bar noturno, bares
+  ro: ?baruri, ?bar
+  sk: krčma, bar
+  sl: bar
+  sv: pub
+  see: restaurant, nightlife
 
 nightlife:
-  bg: нощен живот, нощен клуб, бар, дискотека, клубове
-  cs: noční život, noční klub, bar, diskotéka, kluby
-  da: natteliv, natklub, diskotek, bar, pub, byen om aftenen
-  de: Nachtleben, Diskothek, Nachtclub, Kneipe, Disco, ?Club, Nachtlokale
-  el: νυχτερινή ζωή, νυχτερινό κέντρο, κλαμπ, μπαρ, μπουζούκια
-  en: nightlife, night club, disco, nightclub, ?clubs
-  es: vida nocturna, ocio nocturno, discoteca, pubs, salir de noche, salir de fiesta
-  et: ööelu, ööklubi, diskoteek, baar, pubi, klubi
-  fi: yöelämä, yökerho, disko, baari, pubi, bileet
-  fr: vie nocturne, boîte de nuit, discothèque, bar, sortir le soir
-  ga: saol na hoíche, club oíche, pub, tithe tábhairne
-  hr: noćni život, noćni klub, diskoteka, ?klub, izlasci
-  hu: éjszakai élet, szórakozóhely, diszkó, bár, buli, kocsma, klub
-  it: vita notturna, movida, discoteca, locali notturni, ?pub, uscire la sera
-  lt: naktinis gyvenimas, naktinis klubas, diskoteka, baras, pubas
-  lv: naktsdzīve, naktsklubs, diskotēka, bārs, krogs
-  mt: ħajja ta' billejl, diskoteka, nightclub, klabbs, Paceville, bars
-  nl: nachtleven, nachtclub, discotheek, ?uitgaan, kroeg, ?bar, disco
-  pl: życie nocne, klub nocny, dyskoteka, pub, impreza nocna, ?klub
-  pt: vida noturna, discoteca, bar noturno, bares, sair à noite
-  ro: viață de noapte, club de noapte, discotecă, ?cluburi, ?club, ?baruri, ?bar
-  sk: nočný život, nočný klub, diskotéka, ?klub
-  sl: nočno življenje, nočni klub, diskoteka, ?klub, zabava ponoči
-  sv: nattliv, nattklubb, diskotek, uteliv, pub, disco
-  see: restaurant, concert
+  bg: нощен живот
+  cs: noční život
+  da: natteliv, byen om aftenen
+  de: Nachtleben
+  el: νυχτερινή ζωή
+  en: nightlife
+  es: vida nocturna, ocio nocturno, salir de noche, salir de fiesta
+  et: ööelu
+  fi: yöelämä
+  fr: vie nocturne, sortir le soir
+  ga: saol na hoíche
+  hr: noćni život, izlasci
+  hu: éjszakai élet
+  it: vita notturna, movida, uscire la sera
+  lt: naktinis gyvenimas
+  lv: naktsdzīve
+  mt: ħajja ta' billejl
+  nl: nachtleven, ?uitgaan
+  pl: życie nocne, impreza nocna
+  pt: vida noturna, sair à noite
+  ro: viață de noapte
+  sk: nočný život
+  sl: nočno življenje, zabava ponoči
+  sv: nattliv, uteliv
+  see: restaurant, concert, bar, nightclub
+
+nightclub:
+  bg: нощен клуб, дискотека, клубове
+  cs: noční klub, diskotéka, kluby
+  da: natklub, diskotek
+  de: Diskothek, Nachtclub, Disco, ?Club, Nachtlokale
+  el: νυχτερινό κέντρο, κλαμπ, μπουζούκια
+  en: night club, disco, nightclub, ?clubs
+  es: discoteca
+  et: ööklubi, diskoteek, klubi
+  fi: yökerho, disko
+  fr: boîte de nuit, discothèque
+  ga: club oíche
+  hr: noćni klub, diskoteka, ?klub
+  hu: szórakozóhely, diszkó, klub
+  it: discoteca, locali notturni
+  lt: naktinis klubas, diskoteka
+  lv: naktsklubs, diskotēka
+  mt: diskoteka, nightclub, klabbs
+  nl: nachtclub, discotheek, disco
+  pl: klub nocny, dyskoteka, ?klub
+  pt: discoteca
+  ro: club de noapte, discotecă, ?cluburi, ?club
+  sk: nočný klub, diskotéka, ?klub
+  sl: nočni klub, diskoteka, ?klub
+  sv: nattklubb, diskotek, disco
+  see: nightlife
 
 sport:
-  bg: спорт, спортен, спортист, спортувам, спортни
-  cs: sport, sportovní, sportovec, sportovci, sportovat
+  bg: спорт, спортен, спортувам, спортни
+  cs: sport, sportovní, sportovat
   da: sport, idræt, idrætsgren, sportsgren, dyrke sport
-  de: Sport, sportlich, Sportler, Sportart, Sportangebote
-  el: αθλητισμός, αθλητικός, αθλητής, αθλήματα
-  en: sport, sports, athlete, athletes, sportsperson
-  es: deporte, deportivo, deportista
-  et: sport, sportlane, spordiala, sportimine, treener, sportlased, spordi
-  fi: urheilu, urheilija, urheilulaji, urheilla
+  de: Sport, sportlich, Sportart, Sportangebote
+  el: αθλητισμός, αθλητικός, αθλήματα
+  en: sport, sports
+  es: deporte, deportivo
+  et: sport, spordiala, sportimine, spordi
+  fi: urheilu, urheilulaji, urheilla
   fr: sport, sportif, sportive
-  ga: spórt, lúthchleas, spóirt, lúthchleasaí, CLG, GAA, lúthchlis
-  hr: sport, sportski, sportaš, sportašica, baviti se sportom
-  hu: sport, sportoló, sportolás, sportolni, sportágak
+  ga: spórt, lúthchleas, spóirt, lúthchlis
+  hr: sport, sportski, baviti se sportom
+  hu: sport, sportolás, sportolni, sportágak
   it: sport, sportivo, attività sportiva, sportive
-  lt: sportas, sportininkas, treneris
-  lv: sports, sportists, sportot, treneris
-  mt: sport, sportiv, sports, atleti
-  nl: sport, sporter, ?bewegen, sportief, sportaanbod
-  pl: sport, sportowy, sportowiec, sportowcy
-  pt: desporto, desportivo, desportista, esporte
+  lt: sportas
+  lv: sports, sportot
+  mt: sport, sportiv, sports
+  nl: sport, sportief, sportaanbod
+  pl: sport, sportowy
+  pt: desporto, desportivo, esporte
   ro: sport, sportiv, sporturi
-  sk: šport, športový, športovec, športovci, športovať
-  sl: šport, športni, športnik, športen, športati
-  sv: idrott, sport, idrottare
-  see: sports facility, football, sports club
+  sk: šport, športový, športovať
+  sl: šport, športni, športen, športati
+  sv: idrott, sport
+  see: sports facility, football, sports club, athlete
 
 sports facility:
-  bg: спортно съоръжение, стадион, спортна зала, игрище, физкултурен салон, спортна площадка
-  cs: sportoviště, stadion, sportovní hala, hřiště, hala, tělocvična, tělocvičen
-  da: idrætsanlæg, stadion, idrætshal, sportshal, sportsplads, idrætsfaciliteter, gymnastiksal
-  de: Sportanlage, Sportplatz, Sporthalle, Stadion, Sportstätte, Turnhalle, Stadien
-  el: αθλητική εγκατάσταση, γήπεδο, στάδιο, γυμναστήριο, γυμναστήρια, στάδια
-  en: sports facility, stadium, sports hall, sports ground, sports centre, leisure centre, sports field
-  es: instalación deportiva, polideportivo, estadio, pabellón deportivo, instalaciones deportivas, pista deportiva, campo de fútbol
-  et: spordirajatis, staadion, spordihall, spordikeskus, võimla, spordisaal, spordirajatised
-  fi: liikuntapaikka, urheilukenttä, liikuntahalli, stadion, urheilupaikka, liikuntasali, urheiluhalli
-  fr: équipement sportif, ?stade, gymnase, terrain de sport
-  ga: áis spóirt, staidiam, halla spóirt, páirc imeartha, páirceanna imeartha, hallaí spóirt, staidiamaí
-  hr: sportski objekt, stadion, sportska dvorana, sportsko igralište, igralište sportsko, dvorana
-  hu: sportlétesítmény, stadion, sportcsarnok, sportpálya, tornaterem, stadionok, sportcsarnokok
-  it: impianto sportivo, ?stadio, palestra, palazzetto dello sport, campo sportivo, impianti sportivi
-  lt: sporto bazė, stadionas, sporto salė, sporto aikštynas, arena
-  lv: sporta bāze, stadions, sporta halle, sporta laukums, sporta zāle, arēna
-  mt: faċilità sportiva, stadium, grawnd, faċilitajiet sportivi, pitch, grawnds, kumpless sportiv
-  nl: sportaccommodatie, sporthal, sportveld, stadion, sporthallen, gymzaal, sportzaal, sportterrein, sportinfrastructuur, sportvoorziening, sportlocatie, sportcentrum
-  pl: obiekt sportowy, stadion, hala sportowa, boisko, boisko szkolne, orlik
-  pt: instalação desportiva, estádio, pavilhão desportivo, campo desportivo, pavilhões desportivos, pavilhão, campo de futebol
-  ro: bază sportivă, stadion, sală de sport, teren de sport, stadioane, terenuri de sport, sală polivalentă
-  sk: športovisko, štadión, športová hala, ihrisko, ?hala, telocvičňa
-  sl: športni objekt, stadion, športna dvorana, športno igrišče, igrišče, telovadnica, dvorana
-  sv: idrottsanläggning, idrottsplats, sporthall, arena, idrottsplatser, gymnastiksal, fotbollsplan
-  see: sport, swimming pool
+  bg: спортно съоръжение
+  cs: sportoviště
+  da: idrætsanlæg, idrætsfaciliteter
+  de: Sportanlage, Sportstätte
+  el: αθλητική εγκατάσταση
+  en: sports facility, sports centre, leisure centre
+  es: instalación deportiva, polideportivo, instalaciones deportivas
+  et: spordirajatis, spordikeskus, spordirajatised
+  fi: liikuntapaikka, urheilupaikka
+  fr: équipement sportif
+  ga: áis spóirt
+  hr: sportski objekt
+  hu: sportlétesítmény
+  it: impianto sportivo, impianti sportivi
+  lt: sporto bazė
+  lv: sporta bāze
+  mt: faċilità sportiva, faċilitajiet sportivi, kumpless sportiv
+  nl: sportaccommodatie, sportinfrastructuur, sportvoorziening, sportlocatie, sportcentrum
+  pl: obiekt sportowy
+  pt: instalação desportiva
+  ro: bază sportivă
+  sk: športovisko
+  sl: športni objekt
+  sv: idrottsanläggning
+  see: sports ground, sports stadium, indoor sports hall, playing field
+
+sports stadium:
+  bg: стадион
+  cs: stadion
+  da: stadion
+  de: Stadion, Stadien
+  el: στάδιο, στάδια
+  en: stadium
+  es: estadio
+  et: staadion
+  fi: stadion
+  fr: ?stade
+  ga: staidiam, staidiamaí
+  hr: stadion
+  hu: stadion, stadionok
+  it: ?stadio
+  lt: stadionas, arena
+  lv: stadions, arēna
+  mt: stadium
+  nl: stadion
+  pl: stadion
+  pt: estádio
+  ro: stadion, stadioane
+  sk: štadión
+  sl: stadion
+  sv: arena
+  see: sports facility
+
+indoor sports hall:
+  bg: спортна зала, физкултурен салон
+  cs: sportovní hala, hala, tělocvična, tělocvičen
+  da: idrætshal, sportshal, gymnastiksal
+  de: Sporthalle, Turnhalle
+  el: γυμναστήριο, γυμναστήρια
+  en: sports hall
+  es: pabellón deportivo
+  et: spordihall, võimla, spordisaal
+  fi: liikuntahalli, liikuntasali, urheiluhalli
+  fr: gymnase
+  ga: halla spóirt, hallaí spóirt
+  hr: sportska dvorana, dvorana
+  hu: sportcsarnok, tornaterem, sportcsarnokok
+  it: palestra, palazzetto dello sport
+  lt: sporto salė
+  lv: sporta halle, sporta zāle
+  mt: sala tal-isport
+  nl: sporthal, sporthallen, gymzaal, sportzaal
+  pl: hala sportowa
+  pt: pavilhão desportivo, pavilhões desportivos, pavilhão
+  ro: sală de sport, sală polivalentă
+  sk: športová hala, ?hala, telocvičňa
+  sl: športna dvorana, telovadnica, dvorana
+  sv: sporthall, gymnastiksal
+  see: sports facility
+
+playing field:
+  bg: игрище, спортна площадка
+  cs: hřiště
+  da: sportsplads
+  de: Sportplatz
+  el: γήπεδο
+  en: sports ground, sports field
+  es: pista deportiva
+  et: spordiväljak
+  fi: urheilukenttä
+  fr: terrain de sport
+  ga: páirc imeartha, páirceanna imeartha
+  hr: sportsko igralište, igralište sportsko
+  hu: sportpálya
+  it: campo sportivo
+  lt: sporto aikštynas
+  lv: sporta laukums
+  mt: grawnd, pitch, grawnds
+  nl: sportveld, sportterrein
+  pl: boisko
+  pt: campo desportivo
+  ro: teren de sport, terenuri de sport
+  sk: ihrisko
+  sl: športno igrišče, igrišče
+  sv: idrottsplats, idrottsplatser
+  see: sports facility
 
 sports club:
-  bg: спортен клуб, спортно дружество, спортни клубове, отбор
-  cs: sportovní klub, tělovýchovná jednota, oddíl, TJ, Sokol
+  bg: спортен клуб, спортно дружество, спортни клубове
+  cs: sportovní klub, tělovýchovná jednota, oddíl, TJ
   da: idrætsforening, sportsklub, sportsforening
   de: Sportverein, Turnverein
   el: αθλητικός σύλλογος, αθλητικό σωματείο, αθλητική ομάδα
-  en: sports club, sports association, football club
-  es: club deportivo, asociación deportiva, federación deportiva
-  et: spordiklubi, spordiselts, trenn, spordiseltsi
+  en: sports club, sports association
+  es: club deportivo, asociación deportiva
+  et: spordiklubi, spordiselts, spordiseltsi
   fi: urheiluseura, liikuntaseura
-  fr: club sportif, association sportive, licence sportive, clubs de sport
-  ga: club spóirt, cumann spóirt, clubanna, club CLG
+  fr: club sportif, association sportive, clubs de sport
+  ga: club spóirt, cumann spóirt, clubanna
   hr: sportski klub, sportska udruga, sportska društva, klubovi sportski
   hu: sportegyesület, sportklub, sportegyesületek, sportkör, sportkörök
   it: società sportiva, associazione sportiva, circolo sportivo, società sportive, ASD, polisportiva
-  lt: sporto klubas, sporto organizacija, būrelis sporto, sporto mokykla
-  lv: sporta klubs, sporta biedrība, sporta skola
-  mt: klabb sportiv, għaqda sportiva, klabbs sportivi, nursery tal-futbol, tim sportiv
+  lt: sporto klubas, sporto organizacija, būrelis sporto
+  lv: sporta klubs, sporta biedrība
+  mt: klabb sportiv, għaqda sportiva, klabbs sportivi
   nl: sportvereniging, sportclub
-  pl: klub sportowy, stowarzyszenie sportowe, ?drużyna
-  pt: clube desportivo, associação desportiva, clube de futebol, clubes
+  pl: klub sportowy, stowarzyszenie sportowe
+  pt: clube desportivo, associação desportiva, clubes
   ro: club sportiv, asociație sportivă, cluburi sportive, CSM, asociații sportive
-  sk: športový klub, športový zväz, športové kluby, oddiel
+  sk: športový klub, športové kluby, oddiel
   sl: športni klub, športno društvo, klubi športni
   sv: idrottsförening, idrottsklubb, sportklubb
-  see: sport, association
+  see: sport, association, football club
 
 football:
-  bg: футбол, футболен мач, футболен, футболист, мач, футболни
-  cs: fotbal, fotbalový, fotbalista, kopaná, fotbalový zápas
-  da: fodbold, fodboldkamp, fodboldbane, fodboldklub, Superliga, fodboldhold
-  de: Fußball, Fußballverein, Bundesliga, Fußballplatz, Fußballspiel
-  el: ποδόσφαιρο, ποδοσφαιρικός αγώνας, Super League, μπάλα
+  bg: футбол, футболен мач, футболен, футболни
+  cs: fotbal, fotbalový, kopaná, fotbalový zápas
+  da: fodbold, fodboldkamp
+  de: Fußball, Fußballspiel
+  el: ποδόσφαιρο, ποδοσφαιρικός αγώνας
   en: football, soccer, football match
   es: futbol, partido de fútbol
-  et: jalgpall, jalgpalliklubi, jalgpalli
-  fi: jalkapallo, futis, jalkapallokenttä, jalkapalloseura, Veikkausliiga
-  fr: football, match de football, ?foot, match de foot, Ligue 1
-  ga: sacar, peil, peileadóir, peileadóirí, peileadóra
-  hr: nogomet, nogometna utakmica, nogometni, nogometaš, utakmice
-  hu: labdarúgás, futball, foci, focipálya, focicsapat, focimeccs, labdarúgó
-  it: calcio, partita di calcio, calciatore, campo da calcio
-  lt: futbolas, futbolininkas
-  lv: futbols, futbolists
-  mt: futbol, logħba futbol, football, plejer
-  nl: voetbal, voetbalwedstrijd, voetballen, voetbalclub, Eredivisie, voetbalveld
-  pl: piłka nożna, mecz piłkarski, futbol, piłkarz, mecz, piłkarski, piłek nożnych
-  pt: futebol, jogo de futebol, Liga Portugal, Benfica
-  ro: fotbal, meci de fotbal, Superliga, meciuri de fotbal, fotbalist, meci
-  sk: futbal, futbalový zápas, futbalista, futbalový, futbalové zápasy
-  sl: nogomet, nogometna tekma, nogometni, nogometaš, tekme
-  sv: fotboll, fotbollsmatch, fotbollslag, Allsvenskan, fotbollsklubb
-  see: sport, sports results
+  et: jalgpall, jalgpalli
+  fi: jalkapallo, futis
+  fr: football, match de football, ?foot, match de foot
+  ga: sacar, peil
+  hr: nogomet, nogometna utakmica, nogometni
+  hu: labdarúgás, futball, foci, focimeccs
+  it: calcio, partita di calcio
+  lt: futbolas
+  lv: futbols
+  mt: futbol, logħba futbol, football
+  nl: voetbal, voetbalwedstrijd, voetballen
+  pl: piłka nożna, mecz piłkarski, futbol, piłkarski, piłek nożnych
+  pt: futebol, jogo de futebol
+  ro: fotbal, meci de fotbal, meciuri de fotbal
+  sk: futbal, futbalový zápas, futbalový, futbalové zápasy
+  sl: nogomet, nogometna tekma, nogometni
+  sv: fotboll, fotbollsmatch
+  see: sport, sports results, football club, football pitch
 
 sports results:
-  bg: спортни резултати, състезание, първенство, олимпийски игри, олимпиада, лига, турнир
-  cs: sportovní výsledky, ?závod, turnaj, olympijské hry, výsledky zápasů, olympiáda, mistrovství
-  da: sportsresultater, turnering, mesterskab, olympiske lege, stævne, kampresultater
-  de: Sportergebnisse, Wettkampf, Turnier, Olympische Spiele, Olympia, Spielergebnisse
-  el: αθλητικά αποτελέσματα, πρωτάθλημα, τουρνουά, ολυμπιακοί αγώνες, αγώνες, αποτελέσματα αγώνων, ολυμπιάδα
-  en: sports results, championship, tournament, olympic games, match results, Olympics
-  es: resultados deportivos, campeonato, torneo, juegos olímpicos, olimpiadas, resultados de partidos
-  et: sporditulemused, võistlus, meistrivõistlused, olümpiamängud, võistlused, olümpia
-  fi: urheilutulokset, kilpailut, mestaruuskilpailut, olympialaiset, ottelu, turnaus, olympialaisten tulokset
-  fr: résultats sportifs, championnat, tournoi, jeux olympiques, JO 2024, tournois, ?scores
-  ga: torthaí spóirt, craobhchomórtas, comórtas spóirt, cluichí oilimpeacha, cluichí, corn
-  hr: sportski rezultati, prvenstvo, turnir, olimpijske igre, liga, olimpijada
-  hu: sporteredmények, bajnokság, sportverseny, olimpiai játékok, ?verseny, meccs, ?eredmények
-  it: risultati sportivi, campionato, torneo, giochi olimpici, campionati, olimpiadi, risultati partite
-  lt: sporto rezultatai, čempionatas, varžybos, olimpinės žaidynės, turnyras, olimpiada
-  lv: sporta rezultāti, čempionāts, sacensības, olimpiskās spēles, turnīrs, olimpiāde
-  mt: riżultati sportivi, kampjonat, tournament, logħob olimpiku, kompetizzjoni
-  nl: sportuitslagen, kampioenschap, toernooi, olympische spelen, ?wedstrijd, ?uitslagen, Olympisch
-  pl: wyniki sportowe, mistrzostwa, turniej, igrzyska olimpijskie, turnieju, liga, olimpiada
-  pt: resultados desportivos, campeonato, torneio, jogos olímpicos, olimpíadas, resultados dos jogos
-  ro: rezultate sportive, campionat, turneu sportiv, jocuri olimpice, olimpiadă, scoruri, rezultate meciuri
-  sk: športové výsledky, majstrovstvá, turnaj, olympijské hry, olympiáda, liga, preteky
-  sl: športni rezultati, prvenstvo, turnir, olimpijske igre, liga, olimpijada, turnirji
-  sv: sportresultat, mästerskap, turnering, olympiska spelen, tävling, OS, matchresultat
-  see: sport, football
+  bg: спортни резултати
+  cs: sportovní výsledky, výsledky zápasů
+  da: sportsresultater, kampresultater
+  de: Sportergebnisse, Spielergebnisse
+  el: αθλητικά αποτελέσματα, αποτελέσματα αγώνων
+  en: sports results, match results
+  es: resultados deportivos, resultados de partidos
+  et: sporditulemused
+  fi: urheilutulokset
+  fr: résultats sportifs, ?scores
+  ga: torthaí spóirt
+  hr: sportski rezultati
+  hu: sporteredmények
+  it: risultati sportivi, risultati partite
+  lt: sporto rezultatai
+  lv: sporta rezultāti
+  mt: riżultati sportivi
+  nl: sportuitslagen, ?uitslagen
+  pl: wyniki sportowe
+  pt: resultados desportivos, resultados dos jogos
+  ro: rezultate sportive, scoruri, rezultate meciuri
+  sk: športové výsledky
+  sl: športni rezultati
+  sv: sportresultat, matchresultat
+  see: sport, football, Olympics, sports competition
+
+Olympics:
+  bg: олимпийски игри, олимпиада
+  cs: olympijské hry, olympiáda
+  da: olympiske lege
+  de: Olympische Spiele, Olympia
+  el: ολυμπιακοί αγώνες, ολυμπιάδα
+  en: olympic games, Olympics
+  es: juegos olímpicos, olimpiadas
+  et: olümpiamängud, olümpia
+  fi: olympialaiset
+  fr: jeux olympiques
+  ga: cluichí oilimpeacha
+  hr: olimpijske igre, olimpijada
+  hu: olimpiai játékok
+  it: giochi olimpici, olimpiadi
+  lt: olimpinės žaidynės, olimpiada
+  lv: olimpiskās spēles, olimpiāde
+  mt: logħob olimpiku
+  nl: olympische spelen, Olympisch
+  pl: igrzyska olimpijskie, olimpiada
+  pt: jogos olímpicos, olimpíadas
+  ro: jocuri olimpice, olimpiadă
+  sk: olympijské hry, olympiáda
+  sl: olimpijske igre, olimpijada
+  sv: olympiska spelen, OS
+  see: sports results
+
+sports competition:
+  bg: състезание, първенство, турнир
+  cs: ?závod, turnaj, mistrovství
+  da: turnering, mesterskab, stævne
+  de: Wettkampf, Turnier
+  el: πρωτάθλημα, τουρνουά, αγώνες
+  en: championship, tournament
+  es: campeonato, torneo
+  et: võistlus, meistrivõistlused, võistlused
+  fi: kilpailut, mestaruuskilpailut, turnaus
+  fr: championnat, tournoi, tournois
+  ga: craobhchomórtas, comórtas spóirt
+  hr: prvenstvo, turnir
+  hu: bajnokság, sportverseny, ?verseny
+  it: campionato, torneo, campionati
+  lt: čempionatas, varžybos, turnyras
+  lv: čempionāts, sacensības, turnīrs
+  mt: kampjonat, tournament, kompetizzjoni
+  nl: kampioenschap, toernooi, ?wedstrijd
+  pl: mistrzostwa, turniej, turnieju
+  pt: campeonato, torneio
+  ro: campionat, turneu sportiv
+  sk: majstrovstvá, turnaj, preteky
+  sl: prvenstvo, turnir, turnirji
+  sv: mästerskap, turnering, tävling
+  see: sports results
 
 swimming pool:
-  bg: плувен басейн, басейн, плуване, плувам, аквапарк, уроци по плуване
-  cs: bazén, koupaliště, plavání, aquapark, plavat, krytý bazén
-  da: svømmehal, svømmebad, svømning, svømme, friluftsbad, svømmeundervisning
-  de: Schwimmbad, Freibad, Hallenbad, Schwimmen, Schwimmbäder, Bäder, Schwimmhalle, Badegäste
-  el: πισίνα, κολυμβητήριο, κολύμβηση, κολυμβητήρια, κολυμπάω
-  en: swimming pool, swimming, lido, ?pools, swimming lessons
-  es: piscina, natación, piscina municipal, nadar, clases de natación
-  et: ujula, bassein, ujumine, ujumistrenn, ujuma, ujumise
-  fi: uimahalli, uima-allas, maauimala, uinti, uida, uimakoulu, uima-altaat
-  fr: piscine, natation, centre aquatique, nager, horaires piscine
-  ga: linn snámha, snámh, linnte snámha, ceachtanna snámha
-  hr: bazen, plivanje, plivati, škola plivanja, vodeni park
-  hu: uszoda, strandfürdő, úszás, úszni, medence, strandok, úszásoktatás
-  it: piscina, nuoto, piscina comunale, corso di nuoto
-  lt: baseinas, plaukimas, plaukti
-  lv: peldbaseins, baseins, peldēšana, peldēt, peldētapmācība
-  mt: pixxina, għawm, għawwiem
-  nl: zwembad, zwemmen, zwemles, binnenbad, buitenbad
-  pl: basen, pływalnia, pływanie, pływać, aquapark, nauka pływania
-  pt: piscina, natação, piscina municipal, nadar, aulas de natação
-  ro: piscină, bazin de înot, înot, ștrand, ștranduri, cursuri de înot
-  sk: plaváreň, kúpalisko, bazén, plávanie, plávať, aquapark, krytá plaváreň
-  sl: bazen, kopališče, plavanje, plavati, pokriti bazen, vodni park
-  sv: simhall, badhus, utomhusbad, simning, simma, simbassäng, simskola
-  see: bathing place, sports facility
+  bg: плувен басейн, басейн
+  cs: bazén, koupaliště, krytý bazén
+  da: svømmehal, svømmebad, friluftsbad
+  de: Schwimmbad, Freibad, Hallenbad, Schwimmbäder, Bäder, Schwimmhalle
+  el: πισίνα, κολυμβητήριο, κολυμβητήρια
+  en: swimming pool, lido, ?pools
+  es: piscina, piscina municipal
+  et: ujula, bassein
+  fi: uimahalli, uima-allas, maauimala, uima-altaat
+  fr: piscine, centre aquatique
+  ga: linn snámha, linnte snámha
+  hr: bazen
+  hu: uszoda, strandfürdő, medence, strandok
+  it: piscina, piscina comunale
+  lt: baseinas
+  lv: peldbaseins, baseins
+  mt: pixxina
+  nl: zwembad, binnenbad, buitenbad
+  pl: basen, pływalnia
+  pt: piscina, piscina municipal
+  ro: piscină, bazin de înot, ștrand, ștranduri
+  sk: plaváreň, kúpalisko, bazén, krytá plaváreň
+  sl: bazen, kopališče, pokriti bazen
+  sv: simhall, badhus, utomhusbad, simbassäng
+  see: bathing place, sports facility, swimming, swimming lessons
+
+swimming:
+  bg: плуване, плувам
+  cs: plavání, plavat
+  da: svømning, svømme
+  de: Schwimmen
+  el: κολύμβηση, κολυμπάω
+  en: swimming
+  es: natación, nadar
+  et: ujumine, ujuma, ujumise
+  fi: uinti, uida
+  fr: natation, nager
+  ga: snámh
+  hr: plivanje, plivati
+  hu: úszás, úszni
+  it: nuoto
+  lt: plaukimas, plaukti
+  lv: peldēšana, peldēt
+  mt: għawm
+  nl: zwemmen
+  pl: pływanie, pływać
+  pt: natação, nadar
+  ro: înot
+  sk: plávanie, plávať
+  sl: plavanje, plavati
+  sv: simning, simma
+  see: swimming pool
 
 bathing place:
-  bg: плаж, морски плаж, къпане, къпя се, плажен, плажни
-  cs: pláž, přírodní koupaliště, koupání, koupat se, koupací místa
-  da: strand, badestrand, badested, havnebad, bade
-  de: Badestelle, Badesee, Strand, ?Baden, Baden gehen, Strände
-  el: παραλία, ακτή κολύμβησης, πλαζ, παραλίες, πλαζ παραλία, μπάνιο στη θάλασσα
-  en: beach, bathing site, bathing place, wild swimming
-  es: playa, zona de baño, piscinas naturales, bañarse
-  et: supelrand, rand, supluskoht, supelrannad, supluskohti
-  fi: uimaranta, uimapaikka, ranta, biitsi
-  fr: plage, baignade, site de baignade, se baigner, lieu de baignade
-  ga: trá, láthair snámha, tránna, cladaigh
-  hr: plaža, kupalište, kupanje, kupati se
-  hu: strand, fürdőhely, természetes fürdőhely, fürdeni, szabadstrand, strandolás, szabadstrandok
-  it: spiaggia, stabilimento balneare, balneazione, fare il bagno, lido, lidi, spiagge
-  lt: paplūdimys, maudykla, maudymosi vieta
-  lv: pludmale, peldvieta
-  mt: bajja, xtajta tal-għawm, beach, xatt il-baħar
-  nl: strand, zwemplek, zwemlocatie, recreatieplas
-  pl: plaża, kąpielisko, kąpać się, jezioro do kąpieli
-  pt: praia, zona balnear, praia fluvial, praias fluviais, onde tomar banho
-  ro: plajă, zonă de îmbăiere, scăldat
-  sk: pláž, prírodné kúpalisko, kúpanie, kúpať sa
-  sl: plaža, naravno kopališče, kopalna voda, kopanje, kopati se
-  sv: badplats, strand, havsbad, badplatser, badsjö, bada
-  see: swimming pool, bathing water, coast
+  bg: къпане, къпя се, място за къпане
+  cs: přírodní koupaliště, koupání, koupat se, koupací místa
+  da: badestrand, badested, havnebad, bade
+  de: Badestelle, Badesee, ?Baden, Baden gehen
+  el: ακτή κολύμβησης, μπάνιο στη θάλασσα, περιοχή κολύμβησης
+  en: bathing site, bathing place, wild swimming
+  es: zona de baño, piscinas naturales, bañarse
+  et: supelrand, supluskoht, supelrannad, supluskohti
+  fi: uimaranta, uimapaikka
+  fr: baignade, site de baignade, se baigner, lieu de baignade
+  ga: láthair snámha
+  hr: kupalište, kupanje, kupati se
+  hu: fürdőhely, természetes fürdőhely, fürdeni, szabadstrand, strandolás, szabadstrandok
+  it: balneazione, fare il bagno, luogo di balneazione
+  lt: maudykla, maudymosi vieta
+  lv: peldvieta
+  mt: xtajta tal-għawm, post tal-għawm
+  nl: zwemplek, zwemlocatie, recreatieplas
+  pl: kąpielisko, kąpać się, jezioro do kąpieli
+  pt: zona balnear, praia fluvial, praias fluviais, onde tomar banho
+  ro: zonă de îmbăiere, scăldat
+  sk: prírodné kúpalisko, kúpanie, kúpať sa
+  sl: naravno kopališče, kopanje, kopati se
+  sv: badplats, havsbad, badplatser, badsjö, bada
+  see: swimming pool, bathing water, coast, beach
+
+beach:
+  bg: плаж, морски плаж, плажен, плажни
+  cs: pláž
+  da: strand
+  de: Strand, Strände
+  el: παραλία, πλαζ, παραλίες, πλαζ παραλία
+  en: beach
+  es: playa
+  et: rand
+  fi: ranta, biitsi
+  fr: plage
+  ga: trá, tránna
+  hr: plaža
+  hu: strand
+  it: spiaggia, lido, lidi, spiagge
+  lt: paplūdimys
+  lv: pludmale
+  mt: bajja, beach, xatt il-baħar
+  nl: strand
+  pl: plaża
+  pt: praia
+  ro: plajă
+  sk: pláž
+  sl: plaža
+  sv: strand
+  see: bathing place
 
 hiking:
-  bg: пешеходен туризъм, туристическа пътека, планинска пътека, поход, екопътека, разходка, планинарство
-  cs: turistická trasa, pěší turistika, turistická stezka, turistika, túra, pochod, procházka
-  da: vandrerute, vandring, vandresti, vandre, vandreture, gåtur
+  bg: пешеходен туризъм, туристическа пътека, планинска пътека, поход, екопътека, планинарство
+  cs: turistická trasa, pěší turistika, turistická stezka, turistika, túra, pochod
+  da: vandrerute, vandring, vandresti, vandre, vandreture
   de: Wandern, Wanderweg, Wanderroute, Spazierweg, Spazierwege
   el: πεζοπορία, μονοπάτι, πεζοπορική διαδρομή
-  en: hiking, hiking trail, footpath, walking route, ?walking, ?trails
-  es: senderismo, sendero, ruta de senderismo, excursión, caminata, trekking, rutas a pie, senderos
+  en: hiking, hiking trail, walking route, ?walking, ?trails
+  es: senderismo, sendero, ruta de senderismo, caminata, trekking, rutas a pie, senderos
   et: matkarada, matkamine, loodusrada, matk, matkarajad, RMK rajad, matkamise
   fi: retkeily, vaellusreitti, luontopolku, patikointi, retkeillä, vaeltaa, vaellus
   fr: randonnée, sentier de randonnée, itinéraire de randonnée, rando, sentiers, randonneur, balade
   ga: siúlóid, cosán siúil, cnocadóireacht, siúlóidí, slí siúlóide, cosáin siúil
-  hr: planinarenje, planinarska staza, pješačka staza, planinar, izlet u prirodu, planinarski, šetnja
+  hr: planinarenje, planinarska staza, pješačka staza, planinar, planinarski
   hu: túrázás, túraútvonal, turistaút, tanösvény, túra, túrázni, túrák
-  it: escursionismo, sentiero, percorso escursionistico, trekking, camminata, passeggiata, sentieri, rete escursionistica
+  it: escursionismo, sentiero, percorso escursionistico, trekking, passeggiata, sentieri, rete escursionistica
   lt: pėsčiųjų takas, žygiai pėsčiomis, pažintinis takas, žygiai
   lv: pārgājiens, dabas taka, pārgājienu maršruts, takas
   mt: mixi fil-kampanja, mogħdija tal-mixi, mixjiet, hiking, passiġġata
   nl: wandelen, wandelroute, wandelpad, wandelaar, wandeltocht, wandelnetwerk, wandelknooppunt, wandeling
-  pl: szlak turystyczny, szlak pieszy, turystyka piesza, szlak, wędrówka, chodzenie po górach, spacer
-  pt: caminhada, percurso pedestre, trilho, passadiços, pedestrianismo
+  pl: szlak turystyczny, szlak pieszy, turystyka piesza, szlak, wędrówka, chodzenie po górach
+  pt: caminhada, percurso pedestre, trilho, pedestrianismo
   ro: drumeție, traseu turistic, potecă marcată, trasee turistice, trasee montane, drumeție montană, potecă
-  sk: turistika, turistický chodník, turistická trasa, túra, prechádzka, prechádzok
-  sl: pohodništvo, pohodniška pot, planinska pot, pohodi, planinstvo, izlet v hribe, sprehod
-  sv: vandring, vandringsled, vandringsleder, vandra, vandringsstig, promenad
-  see: tourism, cycle path, mountain
+  sk: turistika, turistický chodník, turistická trasa, túra
+  sl: pohodništvo, pohodniška pot, planinska pot, pohodi, planinstvo, izlet v hribe
+  sv: vandring, vandringsled, vandringsleder, vandra, vandringsstig
+  see: tourism, cycle path, mountain, footpath
 
 winter sports:
-  bg: зимни спортове, ски, ски писта, сноуборд, кънки, пързалка, ски курорт
-  cs: zimní sporty, lyžování, sjezdovka, kluziště, lyže, lyžovat, brusle
-  da: vintersport, skiløb, skøjtebane, stå på ski, skøjter, kælkebakke
-  de: Wintersport, Skifahren, Skipiste, Eisbahn, Ski, Skigebiet, Schlittschuhlaufen
-  el: χειμερινά σπορ, σκι, χιονοδρομικό κέντρο, χιονοδρομικό
-  en: winter sports, skiing, ski slope, ice rink, ski resort, snowboarding, ice skating
-  es: deportes de invierno, esquí, estación de esquí, pista de hielo, pistas de esquí, snowboard
-  et: talisport, suusatamine, suusarada, liuväli, suusk, suusarajad, uisutamine
-  fi: talviurheilu, hiihto, latu, luistelukenttä, hiihtää, ladut, laskettelu
-  fr: sports d'hiver, ski, station de ski, patinoire, raquettes
-  ga: spóirt gheimhridh, sciáil, rinc oighir, scátáil, clárscátáil sneachta, sciála, scátála
-  hr: zimski sportovi, skijanje, skijaška staza, klizalište, skije, skijati, klizanje
-  hu: téli sportok, síelés, sípálya, korcsolyapálya, síelni, korcsolya, korcsolyázás
-  it: sport invernali, sci, pista da sci, pista di pattinaggio, sciare, sci di fondo, impianti sciistici
-  lt: žiemos sportas, slidinėjimas, slidinėjimo trasa, čiuožykla, slidės, ledo arena, snieglentė
-  lv: ziemas sports, slēpošana, slēpošanas trase, slidotava, slēpes, snovbords, slidošana
-  mt: sport tax-xitwa, skijar
-  nl: wintersport, skiën, skipiste, ijsbaan, schaatsen, ski, skigebied
-  pl: sporty zimowe, narciarstwo, stok narciarski, lodowisko, narty, łyżwy, snowboard
-  pt: desportos de inverno, esqui, estância de esqui, pista de gelo, esquiar, Serra da Estrela, patinagem no gelo
-  ro: sporturi de iarnă, schi, pârtie de schi, patinoar, schiez, pârtii, schiuri
-  sk: zimné športy, lyžovanie, zjazdovka, klzisko, lyže, lyžovať, korčule
-  sl: zimski športi, smučanje, smučišče, drsališče, smuči, smučati, drsanje
-  sv: vintersport, skidåkning, skidspår, isbana, skidor, åka skidor, skidbacke
-  see: sport, mountain
+  bg: зимни спортове
+  cs: zimní sporty
+  da: vintersport
+  de: Wintersport
+  el: χειμερινά σπορ
+  en: winter sports
+  es: deportes de invierno
+  et: talisport
+  fi: talviurheilu
+  fr: sports d'hiver
+  ga: spóirt gheimhridh
+  hr: zimski sportovi
+  hu: téli sportok
+  it: sport invernali
+  lt: žiemos sportas
+  lv: ziemas sports
+  mt: sport tax-xitwa
+  nl: wintersport
+  pl: sporty zimowe
+  pt: desportos de inverno
+  ro: sporturi de iarnă
+  sk: zimné športy
+  sl: zimski športi
+  sv: vintersport
+  see: sport, skiing, skating rink, ice skating
+
+skiing:
+  bg: ски
+  cs: lyžování, lyže, lyžovat
+  da: skiløb, stå på ski
+  de: Skifahren, Ski
+  el: σκι
+  en: skiing
+  es: esquí
+  et: suusatamine, suusk
+  fi: hiihto, hiihtää, laskettelu
+  fr: ski
+  ga: sciáil, sciála
+  hr: skijanje, skije, skijati
+  hu: síelés, síelni
+  it: sci, sciare, sci di fondo
+  lt: slidinėjimas, slidės
+  lv: slēpošana, slēpes
+  mt: skijar
+  nl: skiën, ski
+  pl: narciarstwo, narty
+  pt: esqui, esquiar
+  ro: schi, schiez, schiuri
+  sk: lyžovanie, lyže, lyžovať
+  sl: smučanje, smuči, smučati
+  sv: skidåkning, skidor, åka skidor
+  see: winter sports, ski resort, ski piste
+
+ski piste:
+  bg: ски писта
+  cs: sjezdovka
+  da: skipiste
+  de: Skipiste
+  el: πίστα σκι
+  en: ski slope
+  es: pistas de esquí
+  et: suusanõlv
+  fi: laskettelurinne
+  fr: piste de ski
+  ga: fána sciála
+  hr: skijaška staza
+  hu: sípálya
+  it: pista da sci
+  lt: slidinėjimo trasa
+  lv: slēpošanas trase
+  mt: pista tal-iskijar
+  nl: skipiste
+  pl: stok narciarski
+  pt: pista de esqui
+  ro: pârtie de schi, pârtii
+  sk: zjazdovka
+  sl: smučišče
+  sv: skidbacke
+  see: skiing, ski resort
+
+skating rink:
+  bg: пързалка
+  cs: kluziště
+  da: skøjtebane
+  de: Eisbahn
+  el: παγοδρόμιο
+  en: ice rink
+  es: pista de hielo
+  et: liuväli
+  fi: luistelukenttä
+  fr: patinoire
+  ga: rinc oighir
+  hr: klizalište
+  hu: korcsolyapálya
+  it: pista di pattinaggio
+  lt: čiuožykla, ledo arena
+  lv: slidotava
+  mt: korsa tas-silġ
+  nl: ijsbaan
+  pl: lodowisko
+  pt: pista de gelo
+  ro: patinoar
+  sk: klzisko
+  sl: drsališče
+  sv: isbana
+  see: winter sports
 
 gym:
-  bg: фитнес зала, фитнес на открито, фитнес център, фитнеси, тренировка
-  cs: posilovna, venkovní posilovna, fitness centrum, fitko, fitness, trénink, posiloven
-  da: fitnesscenter, motionscenter, udendørs fitness, fitness, fitnesscentre, træningscenter, motionscentre
-  de: Fitnessstudio, Trimm-dich-Pfad, Fitnesscenter, Fitnessstudios, Muckibude
-  el: φυσική κατάσταση, υπαίθριο γυμναστήριο, γυμναστήριο fitness, fitness
-  en: gym, outdoor gym, fitness studio, personal trainer, crossfit
-  es: ?gimnasio, circuito biosaludable, fitness, crossfit, entrenador personal
-  et: jõusaal, välijõusaal, fitness, fitnessklubi, jõusaalid, treeningsaal, välijõusaali
-  fi: kuntosali, ulkokuntosali, ?sali, fitness, punttisali
-  fr: salle de sport, parcours de santé, fitness, musculation
+  bg: фитнес зала, фитнес център, фитнеси
+  cs: posilovna, fitness centrum, fitko, fitness, posiloven
+  da: fitnesscenter, motionscenter, fitness, fitnesscentre, træningscenter, motionscentre
+  de: Fitnessstudio, Fitnesscenter, Fitnessstudios, Muckibude
+  el: γυμναστήριο fitness, fitness
+  en: gym, fitness studio
+  es: ?gimnasio, fitness
+  et: jõusaal, fitness, fitnessklubi, jõusaalid, treeningsaal
+  fi: kuntosali, ?sali, fitness, punttisali
+  fr: salle de sport, fitness, musculation
   ga: giomnáisiam, ionad aclaíochta, giomnáisiaim, spórtlann, spórtlainne, spórtlanna
-  hr: teretana, vanjska teretana, fitness, trening, fitnes
-  hu: edzőterem, szabadtéri fitneszpark, konditerem, fitneszterem, konditermek, fitnesz, kondi
-  it: centro fitness, percorso vita, fitness, crossfit, allenamento, palestra fitness
-  lt: treniruoklių salė, lauko treniruokliai, gym, fitnesas, treniruokliai
-  lv: trenažieru zāle, āra trenažieri, fitness, trenažieri
-  mt: ġinnasju, gym, fitness, gyms, personal trainer
-  nl: sportschool, beweegtuin, fitnesscentrum, fitnesszaal, fitnesscentra
-  pl: siłownia, siłownia plenerowa, klub fitness, fitness, ?trening, trener personalny
-  pt: ginásio, academia de fitness, fitness, crossfit, personal trainer, ?academia
-  ro: sală de fitness, fitness, sală de forță, antrenor personal
-  sk: posilňovňa, vonkajšia posilňovňa, fitnescentrum, fitko, fitness, tréning
-  sl: fitnes center, zunanji fitnes, fitnes, trening, telovadnica za fitnes
-  sv: gym, utegym, styrketräning, fitness, träningslokal, gymkort
-  see: sport, health
+  hr: teretana, fitness, fitnes
+  hu: edzőterem, konditerem, fitneszterem, konditermek, fitnesz, kondi
+  it: centro fitness, fitness, palestra fitness
+  lt: treniruoklių salė, gym, fitnesas
+  lv: trenažieru zāle, fitness
+  mt: ġinnasju, gym, fitness, gyms
+  nl: sportschool, fitnesscentrum, fitnesszaal, fitnesscentra
+  pl: siłownia, klub fitness, fitness
+  pt: ginásio, academia de fitness, fitness, ?academia
+  ro: sală de fitness, fitness, sală de forță
+  sk: posilňovňa, fitnescentrum, fitko, fitness
+  sl: fitnes center, fitnes, telovadnica za fitnes
+  sv: gym, styrketräning, fitness, träningslokal
+  see: sport, health, outdoor gym
 
 leisure:
-  bg: свободно време, отдих, развлечения, хоби, забавление, развлекателен, развлекателни
-  cs: volný čas, rekreace, zábava, volnočasový, koníčky, koníček, zábavní
-  da: fritid, fritidsaktiviteter, rekreation, hobby, fritidstilbud, underholdning
-  de: Freizeit, Erholung, Freizeitangebot, Unterhaltung, Hobby, Freizeitaktivitäten
-  el: ελεύθερος χρόνος, αναψυχή, ψυχαγωγία, διασκέδαση, χόμπι
-  en: leisure, recreation, entertainment, ?hobby, free time, leisure activities
-  es: ocio, tiempo libre, recreación, entretenimiento, planes de ocio, recreativo, hobby
-  et: vaba aeg, huvitegevus, puhkus ja meelelahutus, vaba aja veetmine, meelelahutus, huviring
-  fi: vapaa-aika, virkistys, viihde, harrastus, harrastukset, harrastaa, vapaa-ajan toiminta
-  fr: loisirs, temps libre, divertissement, ?activités, activités de loisirs, passe-temps, loisir
-  ga: fóillíocht, caitheamh aimsire, siamsaíocht, spraoi, fóillíochta, siamsaíochta
-  hr: slobodno vrijeme, rekreacija, zabava, hobi, razonoda, opuštanje
-  hu: szabadidő, kikapcsolódás, szórakozás, ?hobbi, szabadidős program, szórakozni
-  it: tempo libero, svago, intrattenimento, hobby, divertimento, attività ricreative
-  lt: laisvalaikis, pramogos, rekreacija, poilsis, pomėgiai, hobis
-  lv: brīvais laiks, atpūta, izklaide, hobijs, pulciņi, izklaižu
-  mt: ħin liberu, rikreazzjoni, divertiment, passatemp, hobbies
-  nl: vrije tijd, recreatie, vermaak, hobby, vrijetijdsbesteding, ontspanning, vrijetijd
-  pl: czas wolny, rekreacja, rozrywka, rekreacyjny, hobby, zabawa, relaks
-  pt: lazer, tempos livres, entretenimento, passatempo, diversão, atividades de lazer
-  ro: timp liber, agrement, divertisment, hobby, distracție, activități recreative, ?relaxare
-  sk: voľný čas, rekreácia, zábava, koníčky, koníček, zábavný, rekreácií
-  sl: prosti čas, rekreacija, razvedrilo, hobi, zabava, sprostitev, sprostitve
-  sv: fritid, friluftsliv, rekreation, nöje, hobby, fritidsaktiviteter, fritidsintresse
-  see: sport, event, playground
+  bg: свободно време, отдих, хоби
+  cs: volný čas, rekreace, volnočasový, koníčky, koníček
+  da: fritid, fritidsaktiviteter, rekreation, hobby, fritidstilbud
+  de: Freizeit, Erholung, Freizeitangebot, Hobby, Freizeitaktivitäten
+  el: ελεύθερος χρόνος, αναψυχή, χόμπι
+  en: leisure, recreation, ?hobby, free time, leisure activities
+  es: ocio, tiempo libre, recreación, planes de ocio, recreativo, hobby
+  et: vaba aeg, huvitegevus, puhkus ja meelelahutus, vaba aja veetmine
+  fi: vapaa-aika, virkistys, harrastus, harrastukset, harrastaa, vapaa-ajan toiminta
+  fr: loisirs, temps libre, ?activités, activités de loisirs, passe-temps, loisir
+  ga: fóillíocht, caitheamh aimsire, spraoi, fóillíochta
+  hr: slobodno vrijeme, rekreacija, hobi, razonoda, opuštanje
+  hu: szabadidő, kikapcsolódás, ?hobbi, szabadidős program
+  it: tempo libero, svago, hobby, attività ricreative
+  lt: laisvalaikis, rekreacija, poilsis, pomėgiai, hobis
+  lv: brīvais laiks, atpūta, hobijs
+  mt: ħin liberu, rikreazzjoni, passatemp, hobbies
+  nl: vrije tijd, recreatie, hobby, vrijetijdsbesteding, ontspanning, vrijetijd
+  pl: czas wolny, rekreacja, rekreacyjny, hobby, relaks
+  pt: lazer, tempos livres, passatempo, atividades de lazer
+  ro: timp liber, agrement, hobby, activități recreative, ?relaxare
+  sk: voľný čas, rekreácia, koníčky, koníček, rekreácií
+  sl: prosti čas, rekreacija, hobi, sprostitev, sprostitve
+  sv: fritid, rekreation, hobby, fritidsaktiviteter, fritidsintresse
+  see: sport, event, playground, entertainment
 
-game:
-  bg: видеоигра, компютърна игра, настолна игра, игри, геймър
-  cs: počítačová hra, videohra, desková hra, hry, hra, počítačové hry, deskové hry
-  da: computerspil, videospil, brætspil, spil, gaming
-  de: Videospiel, Computerspiel, Gaming, Brettspiel, Spiele, Game
-  el: βιντεοπαιχνίδι, ηλεκτρονικό παιχνίδι, επιτραπέζιο παιχνίδι, gaming, επιτραπέζια, παιχνίδι υπολογιστή
-  en: video game, computer game, ?gaming, board game
-  es: videojuego, juego de mesa, ?juegos, gaming
-  et: videomäng, arvutimäng, lauamäng, mängud, gaming
-  fi: videopeli, tietokonepeli, lautapeli, peli, pelata, pelaaminen, pelaamisen
-  fr: jeu vidéo, jeux vidéo, jeu de société, jeux de société, ?jeu, jeux, gaming
-  ga: cluiche físeáin, cluiche ríomhaire, cluiche boird, cluichí ríomhaire, cluichí boird, cluichí físe
-  hr: videoigra, računalna igra, društvena igra, igra, igrice, igara
-  hu: videojáték, számítógépes játék, társasjáték, ?játék, ?játékok, gaming, társasjátékok
-  it: videogioco, videogiochi, gioco da tavolo, ?giochi, gaming
-  lt: vaizdo žaidimas, kompiuterinis žaidimas, stalo žaidimas, žaidimai
-  lv: videospēle, datorspēle, galda spēle, spēles
-  mt: logħba tal-kompjuter, video game, logħob, logħba, gaming, board games
-  nl: videogame, computerspel, bordspel, games, gamen, spelletjes, ?spel
-  pl: gra komputerowa, gra wideo, gra planszowa, gry, gra, gry komputerowe, gry wideo
-  pt: videojogo, jogo de computador, jogo de tabuleiro, ?jogos, gaming, videogame
-  ro: joc video, joc pe calculator, joc de societate, ?jocuri, ?joc, jocuri de societate, jocuri video
-  sk: počítačová hra, videohra, spoločenská hra, hry, hra, počítačové hry, počítačových hier
-  sl: videoigra, računalniška igra, namizna igra, igra, gaming, videoiger, iger
-  sv: datorspel, tv-spel, brädspel, dataspel, spel, spela spel, gaming
+entertainment:
+  bg: развлечения, забавление, развлекателен, развлекателни
+  cs: zábava, zábavní
+  da: underholdning
+  de: Unterhaltung
+  el: ψυχαγωγία, διασκέδαση
+  en: entertainment
+  es: entretenimiento
+  et: meelelahutus
+  fi: viihde
+  fr: divertissement
+  ga: siamsaíocht, siamsaíochta
+  hr: zabava
+  hu: szórakozás, szórakozni
+  it: intrattenimento, divertimento
+  lt: pramogos
+  lv: izklaide, izklaižu
+  mt: divertiment
+  nl: vermaak
+  pl: rozrywka, zabawa
+  pt: entretenimento, diversão
+  ro: divertisment, distracție
+  sk: zábava, zábavný
+  sl: razvedrilo, zabava
+  sv: nöje
   see: leisure
 
+game:
+  bg: видеоигра, компютърна игра
+  cs: počítačová hra, videohra, počítačové hry
+  da: computerspil, videospil, gaming
+  de: Videospiel, Computerspiel, Gaming, Game
+  el: βιντεοπαιχνίδι, ηλεκτρονικό παιχνίδι, gaming, παιχνίδι υπολογιστή
+  en: video game, computer game, ?gaming
+  es: videojuego, gaming
+  et: videomäng, arvutimäng, gaming
+  fi: videopeli, tietokonepeli, pelaaminen, pelaamisen
+  fr: jeu vidéo, jeux vidéo, gaming
+  ga: cluiche físeáin, cluiche ríomhaire, cluichí ríomhaire, cluichí físe
+  hr: videoigra, računalna igra
+  hu: videojáték, számítógépes játék, gaming
+  it: videogioco, videogiochi, gaming
+  lt: vaizdo žaidimas, kompiuterinis žaidimas
+  lv: videospēle, datorspēle
+  mt: logħba tal-kompjuter, video game, gaming
+  nl: videogame, computerspel, games, gamen
+  pl: gra komputerowa, gra wideo, gry komputerowe, gry wideo
+  pt: videojogo, jogo de computador, gaming, videogame
+  ro: joc video, joc pe calculator, jocuri video
+  sk: počítačová hra, videohra, počítačové hry, počítačových hier
+  sl: videoigra, računalniška igra, gaming, videoiger
+  sv: datorspel, tv-spel, dataspel, gaming
+  see: leisure, board games
+
+board games:
+  bg: настолна игра
+  cs: desková hra, deskové hry
+  da: brætspil
+  de: Brettspiel
+  el: επιτραπέζιο παιχνίδι, επιτραπέζια
+  en: board game
+  es: juego de mesa
+  et: lauamäng
+  fi: lautapeli
+  fr: jeu de société, jeux de société
+  ga: cluiche boird, cluichí boird
+  hr: društvena igra
+  hu: társasjáték, társasjátékok
+  it: gioco da tavolo
+  lt: stalo žaidimas
+  lv: galda spēle
+  mt: board games
+  nl: bordspel
+  pl: gra planszowa
+  pt: jogo de tabuleiro
+  ro: joc de societate, jocuri de societate
+  sk: spoločenská hra
+  sl: namizna igra
+  sv: brädspel
+  see: game
+
 gambling:
-  bg: хазарт, казино, лотария, залози, тото, залагания, букмейкър
-  cs: hazard, hazardní hry, loterie, kasino, sázky, sázení, Sportka
-  da: hasardspil, pengespil, lotteri, kasino, odds, Lotto, betting
-  de: Glücksspiel, Lotterie, Spielbank, Sportwetten, Lotto, Casino, Wetten
-  el: τυχερά παιχνίδια, λαχείο, καζίνο, τζόκερ, στοίχημα, ΟΠΑΠ
-  en: gambling, lottery, betting, casino, lotto, sports betting
-  es: juego de azar, apuestas, lotería, casino, casas de apuestas, quiniela, bingo
-  et: hasartmäng, loterii, kasiino, loto, lotopilet, kihlvedu, lotopileti
-  fi: rahapelit, uhkapeli, lotto, Veikkaus, vedonlyönti, kasino, raaputusarpa
-  fr: jeux d'argent, loterie, paris sportifs, casino, loto, pari sportif, casinos
-  ga: cearrbhachas, crannchur, geallghlacadóireacht, lató, geall, cearrbhachais
-  hr: igre na sreću, kockanje, lutrija, kladionica, casino, loto, klađenje
-  hu: szerencsejáték, lottó, kaszinó, sportfogadás, fogadás, Tippmix, nyerőgép
-  it: gioco d'azzardo, lotteria, scommesse, casinò, gratta e vinci, slot machine
-  lt: azartiniai lošimai, loterija, kazino, lažybos, totalizatorius
-  lv: azartspēles, loterija, kazino, Latloto, derības, totalizators
-  mt: logħob tal-azzard, lotterija, każinò, lottu, iGaming, kasinò
-  nl: kansspelen, gokken, loterij, casino, gokkast, Staatsloterij, weddenschap
-  pl: hazard, gry losowe, loteria, kasyno, lotto, bukmacher, zakłady bukmacherskie
-  pt: jogos de azar, apostas, lotaria, casino, euromilhões, raspadinha, cassino
-  ro: jocuri de noroc, loterie, pariuri, cazinou, pariu, loto, cazinouri
-  sk: hazardné hry, lotéria, stávky, kasíno, hazard, tipovanie, Tipos
-  sl: igre na srečo, loterija, stave, igralnica, casino, loto, športne stave, kazino
-  sv: spel om pengar, lotteri, vadslagning, kasino, odds, Lotto, betting
-  see: leisure, addiction
+  bg: хазарт
+  cs: hazard, hazardní hry
+  da: hasardspil, pengespil
+  de: Glücksspiel
+  el: τυχερά παιχνίδια
+  en: gambling
+  es: juego de azar
+  et: hasartmäng
+  fi: rahapelit, uhkapeli
+  fr: jeux d'argent
+  ga: cearrbhachas, cearrbhachais
+  hr: igre na sreću, kockanje
+  hu: szerencsejáték
+  it: gioco d'azzardo
+  lt: azartiniai lošimai
+  lv: azartspēles
+  mt: logħob tal-azzard
+  nl: kansspelen, gokken
+  pl: hazard, gry losowe
+  pt: jogos de azar
+  ro: jocuri de noroc
+  sk: hazardné hry, hazard
+  sl: igre na srečo
+  sv: spel om pengar
+  see: leisure, casino, lotteries, bets
+
+lotteries:
+  bg: лотария, тото
+  cs: loterie
+  da: lotteri, Lotto
+  de: Lotterie, Lotto
+  el: λαχείο
+  en: lottery, lotto
+  es: lotería
+  et: loterii, loto, lotopilet, lotopileti
+  fi: lotto
+  fr: loterie, loto
+  ga: crannchur, lató
+  hr: lutrija, loto
+  hu: lottó
+  it: lotteria
+  lt: loterija
+  lv: loterija
+  mt: lotterija, lottu
+  nl: loterij
+  pl: loteria, lotto
+  pt: lotaria
+  ro: loterie, loto
+  sk: lotéria
+  sl: loterija, loto
+  sv: lotteri, Lotto
+  see: gambling
+
+bets:
+  bg: залози, залагания, букмейкър
+  cs: sázky, sázení
+  da: odds, betting
+  de: Sportwetten, Wetten
+  el: στοίχημα
+  en: betting, sports betting
+  es: apuestas, casas de apuestas, quiniela
+  et: kihlvedu
+  fi: vedonlyönti
+  fr: paris sportifs, pari sportif
+  ga: geallghlacadóireacht, geall
+  hr: kladionica, klađenje
+  hu: sportfogadás, fogadás
+  it: scommesse
+  lt: lažybos, totalizatorius
+  lv: derības, totalizators
+  mt: imħatri
+  nl: weddenschap
+  pl: bukmacher, zakłady bukmacherskie
+  pt: apostas
+  ro: pariuri, pariu
+  sk: stávky, tipovanie
+  sl: stave, športne stave
+  sv: vadslagning, odds, betting
+  see: gambling
 
 event:
   bg: събитие, културен календар, мероприятие, събития, мероприятия, какво да правя, ивент
@@ -1621,139 +3187,301 @@ event:
   see: festival, concert, conference
 
 festival:
-  bg: фестивал, празненство, карнавал, събор, празник на града
-  cs: festival, slavnost, karneval
-  da: festival, byfest, karneval, musikfestival, fest
-  de: Festival, Volksfest, Stadtfest, Karneval, Fasching, ?Fest, Kirmes
-  el: φεστιβάλ, πανηγύρι, καρναβάλι, φεστιβάλ μουσικής, γιορτή, απόκριες
-  en: festival, carnival, funfair, ?fair, fete
-  es: festival, fiesta popular, ?feria, carnaval, ?fiestas, fiestas populares, verbena, fallas
-  et: festival, linnapäevad, karneval, festivalid, pidustus, pidu, laulupeod
-  fi: festivaali, kaupunkijuhla, karnevaali, festarit, juhlat
-  fr: festival, fête foraine, carnaval, fête populaire, fêtes, kermesse
-  ga: féile, carnabhal, aonach, féilte, Oireachtas na Samhna, fleá
-  hr: festival, karneval, pučka fešta, fešta, fašnik, fašnici
-  hu: fesztivál, falunap, karnevál, fesztiválok, búcsú, ünnepség, karneválok
-  it: festival, sagra, festa popolare, carnevale, ?festa, feste popolari
-  lt: festivalis, ?šventė, karnavalas, miesto šventė, Užgavėnės, ?švenčių, miesto švenčių
-  lv: festivāls, svētki, karnevāls, Jāņi
-  mt: festival, ?festa, karnival, festa tar-raħal, festi tal-irħula
-  nl: festival, kermis, carnaval, braderie, feest, volksfeest
-  pl: festiwal, festyn, karnawał, dożynki, dożynek
-  pt: festival, festas populares, romaria, carnaval, festivais, ?festas, santos populares
-  ro: festival, carnaval, serbare, festivaluri, zilele orașului, bâlci, sărbători populare
-  sk: festival, slávnosti, karneval, hody, jarmok
-  sl: festival, karneval, ljudska veselica, veselica, pust
-  sv: festival, karneval, nöjesfält, stadsfest, fest, marknadsdagar
-  see: event, concert
+  bg: фестивал, празненство, събор, празник на града
+  cs: festival, slavnost
+  da: festival, byfest, fest
+  de: Festival, Volksfest, Stadtfest, ?Fest
+  el: φεστιβάλ, πανηγύρι, γιορτή
+  en: festival, ?fair, fete
+  es: festival, fiesta popular, ?feria, ?fiestas, fiestas populares, verbena
+  et: festival, linnapäevad, festivalid, pidustus, pidu
+  fi: festivaali, kaupunkijuhla, festarit, juhlat
+  fr: festival, fête populaire, fêtes, kermesse
+  ga: féile, féilte, fleá
+  hr: festival, pučka fešta, fešta
+  hu: fesztivál, falunap, fesztiválok, búcsú, ünnepség
+  it: festival, sagra, festa popolare, ?festa, feste popolari
+  lt: festivalis, ?šventė, miesto šventė, ?švenčių, miesto švenčių
+  lv: festivāls, svētki
+  mt: festival, ?festa, festa tar-raħal, festi tal-irħula
+  nl: festival, feest, volksfeest
+  pl: festiwal, festyn
+  pt: festival, festas populares, romaria, festivais, ?festas, santos populares
+  ro: festival, serbare, festivaluri, zilele orașului, bâlci, sărbători populare
+  sk: festival, slávnosti, hody
+  sl: festival, ljudska veselica, veselica
+  sv: festival, stadsfest, fest
+  see: event, concert, funfair, carnival festivities
+
+carnival festivities:
+  bg: карнавал
+  cs: karneval
+  da: karneval
+  de: Karneval, Fasching
+  el: καρναβάλι, απόκριες
+  en: carnival
+  es: carnaval
+  et: karneval
+  fi: karnevaali
+  fr: carnaval
+  ga: carnabhal
+  hr: karneval, fašnik, fašnici
+  hu: karnevál, karneválok
+  it: carnevale
+  lt: karnavalas, Užgavėnės
+  lv: karnevāls
+  mt: karnival
+  nl: carnaval
+  pl: karnawał
+  pt: carnaval
+  ro: carnaval
+  sk: karneval
+  sl: karneval, pust
+  sv: karneval
+  see: festival
 
 conference:
-  bg: конференция, панаир, конгресен център, конгрес, изложение, симпозиум, изложения
-  cs: konference, kongres, konferenční, sjezd, veletrh
-  da: konference, kongres, ?messe, kongresser, symposium
-  de: Konferenz, Kongress, ?Messe, Tagung
-  el: συνέδριο, διάσκεψη, εμπορική έκθεση, συνέδρια, ημερίδα, εκθεσιακό κέντρο
-  en: conference, congress, trade fair, convention centre, exhibition centre, trade show
-  es: conferencia, congreso, feria de muestras, palacio de congresos, ferias y congresos, simposio, ?jornadas
-  et: konverents, kongress, ?mess, konverentsid, messid, näitusemess
-  fi: konferenssi, kongressi, messut
-  fr: conférence, congrès, salon professionnel, foire, congrès professionnels
-  ga: comhdháil, comhdhálacha, aonach trádála, comhdhála
-  hr: konferencija, kongres, ?sajam, simpozij
-  hu: konferencia, kongresszus, szakvásár, konferenciák, szimpózium, szimpóziumok
-  it: conferenza, congresso, ?fiera, convegno
-  lt: konferencija, kongresas, verslo mugė
+  bg: конференция, конгрес, симпозиум
+  cs: konference, kongres, konferenční, sjezd
+  da: konference, kongres, kongresser, symposium
+  de: Konferenz, Kongress, Tagung
+  el: συνέδριο, διάσκεψη, συνέδρια, ημερίδα
+  en: conference, congress
+  es: conferencia, congreso, simposio, ?jornadas
+  et: konverents, kongress, konverentsid
+  fi: konferenssi, kongressi
+  fr: conférence, congrès, congrès professionnels
+  ga: comhdháil, comhdhálacha, comhdhála
+  hr: konferencija, kongres, simpozij
+  hu: konferencia, kongresszus, konferenciák, szimpózium, szimpóziumok
+  it: conferenza, congresso, convegno
+  lt: konferencija, kongresas
   lv: konference, kongress, forums
-  mt: konferenza, kungress, fiera
-  nl: conferentie, vakbeurs, congres, congressen, symposium, vakbeurzen, conferenties
-  pl: konferencja, kongres, ?targi, ?zjazd, sympozjum, sympozja
-  pt: conferência, congresso, feira comercial, feiras profissionais, colóquio
-  ro: conferință, congres, târg comercial, congrese, târguri comerciale, simpozion
-  sk: konferencia, kongres, veľtrh, konferenčný, zjazd, konferencií
-  sl: konferenca, kongres, poslovni sejem, konferenčni
-  sv: konferens, kongress, ?mässa, konferenser, symposium
-  see: event, meeting room
+  mt: konferenza, kungress
+  nl: conferentie, congres, congressen, symposium, conferenties
+  pl: konferencja, kongres, ?zjazd, sympozjum, sympozja
+  pt: conferência, congresso, colóquio
+  ro: conferință, congres, congrese, simpozion
+  sk: konferencia, kongres, konferenčný, zjazd, konferencií
+  sl: konferenca, kongres, konferenčni
+  sv: konferens, kongress, konferenser, symposium
+  see: event, meeting room, convention centre, trade show
+
+trade show:
+  bg: панаир, изложение, изложения
+  cs: veletrh
+  da: ?messe
+  de: ?Messe
+  el: εμπορική έκθεση
+  en: trade fair, trade show
+  es: feria de muestras
+  et: ?mess, messid, näitusemess
+  fi: messut
+  fr: salon professionnel, foire
+  ga: aonach trádála
+  hr: ?sajam
+  hu: szakvásár
+  it: ?fiera
+  lt: verslo mugė
+  lv: tirdzniecības izstāde
+  mt: fiera
+  nl: vakbeurs, vakbeurzen
+  pl: ?targi
+  pt: feira comercial, feiras profissionais
+  ro: târg comercial, târguri comerciale
+  sk: veľtrh
+  sl: poslovni sejem
+  sv: ?mässa
+  see: conference
 
 meeting room:
-  bg: зала за събрания, зала под наем, конферентна зала, зала, наем на зала
-  cs: zasedací místnost, pronájem sálu, společenský sál, sál, zasedačka, pronájem prostor, zasedaček
-  da: mødelokale, lokaleudlejning, selskabslokale, leje lokale, festlokale, konferencelokale
-  de: Besprechungsraum, Veranstaltungsraum, Raumvermietung, Saal, Raum mieten, Seminarraum, Konferenzraum
-  el: αίθουσα συσκέψεων, αίθουσα εκδηλώσεων, αίθουσα, ενοικίαση αίθουσας, συνεδριακή αίθουσα
-  en: meeting room, venue, room hire, community hall, hire a room, function room, event venue
-  es: sala de reuniones, alquiler de salas, espacio para eventos, salón de actos, sala para eventos
-  et: koosolekuruum, ruumide rent, saali rent, saalirent, konverentsiruum, seminariruum, saalirendi
-  fi: kokoustila, kokoushuone, tilavaraus, juhlatila, vuokrata tila, kokoustilan vuokraus, tilavarauksen
-  fr: salle de réunion, salle des fêtes, location de salle, salle polyvalente, louer une salle, salle à louer
-  ga: seomra cruinnithe, halla pobail, seomraí cruinnithe, halla ar cíos
-  hr: dvorana za sastanke, najam dvorane, društveni dom, najam prostora, konferencijska dvorana, sala
-  hu: tárgyaló, terembérlés, rendezvényterem, tárgyalótermek, terem bérlése, konferenciaterem, rendezvénytermek
-  it: sala riunioni, affitto sale, sala conferenze, sala per feste, sala convegni
-  lt: posėdžių salė, salės nuoma, konferencijų salė, susitikimų kambarys
-  lv: sanāksmju telpa, telpu noma, konferenču zāle, zāles noma, sapulču telpa, semināru telpa, konferenču telpas
-  mt: kamra tal-laqgħat, sala għall-kiri, sala, swali, meeting room
-  nl: vergaderzaal, vergaderruimte, zaalverhuur, zaal huren, ruimte huren, vergaderlocatie
-  pl: sala konferencyjna, wynajem sal, sala spotkań, ?sala
-  pt: sala de reuniões, aluguer de salas, salão de festas, alugar sala, alugar salão, auditório
-  ro: sală de ședințe, închiriere săli, sală de conferințe, sală evenimente, sală petreceri
-  sk: zasadacia miestnosť, prenájom sály, kultúrna sála, ?sála, zasadačka, prenájom priestorov, zasadačiek
-  sl: sejna soba, najem dvorane, prireditveni prostor, dvorana za najem, najem prostora, konferenčna dvorana
-  sv: möteslokal, mötesrum, boka lokal, samlingslokal, hyra lokal, hyra rum, konferensrum
-  see: conference, community centre
+  bg: зала за събрания, конферентна зала
+  cs: zasedací místnost, zasedačka, zasedaček
+  da: mødelokale, konferencelokale
+  de: Besprechungsraum, Seminarraum, Konferenzraum
+  el: αίθουσα συσκέψεων, συνεδριακή αίθουσα
+  en: meeting room
+  es: sala de reuniones
+  et: koosolekuruum, konverentsiruum, seminariruum
+  fi: kokoustila, kokoushuone
+  fr: salle de réunion
+  ga: seomra cruinnithe, seomraí cruinnithe
+  hr: dvorana za sastanke, konferencijska dvorana
+  hu: tárgyaló, tárgyalótermek, konferenciaterem
+  it: sala riunioni, sala conferenze, sala convegni
+  lt: posėdžių salė, konferencijų salė, susitikimų kambarys
+  lv: sanāksmju telpa, konferenču zāle, sapulču telpa, semināru telpa, konferenču telpas
+  mt: kamra tal-laqgħat, meeting room
+  nl: vergaderzaal, vergaderruimte, vergaderlocatie
+  pl: sala konferencyjna, sala spotkań
+  pt: sala de reuniões
+  ro: sală de ședințe, sală de conferințe
+  sk: zasadacia miestnosť, zasadačka, zasadačiek
+  sl: sejna soba, konferenčna dvorana
+  sv: möteslokal, mötesrum, konferensrum
+  see: conference, community centre, room hire
+
+room hire:
+  bg: зала под наем, наем на зала
+  cs: pronájem sálu, pronájem prostor
+  da: lokaleudlejning, leje lokale
+  de: Raumvermietung, Raum mieten
+  el: ενοικίαση αίθουσας
+  en: room hire, hire a room
+  es: alquiler de salas
+  et: ruumide rent, saali rent, saalirent, saalirendi
+  fi: tilavaraus, vuokrata tila, kokoustilan vuokraus, tilavarauksen
+  fr: location de salle, louer une salle, salle à louer
+  ga: halla ar cíos
+  hr: najam dvorane, najam prostora
+  hu: terembérlés, terem bérlése
+  it: affitto sale
+  lt: salės nuoma
+  lv: telpu noma, zāles noma
+  mt: sala għall-kiri
+  nl: zaalverhuur, zaal huren, ruimte huren
+  pl: wynajem sal
+  pt: aluguer de salas, alugar sala, alugar salão
+  ro: închiriere săli
+  sk: prenájom sály, prenájom priestorov
+  sl: najem dvorane, dvorana za najem, najem prostora
+  sv: boka lokal, hyra lokal, hyra rum
+  see: meeting room, hall hire, function room
+
+function room:
+  bg: зала за събития
+  cs: společenský sál
+  da: selskabslokale, festlokale
+  de: Veranstaltungsraum
+  el: αίθουσα εκδηλώσεων
+  en: function room, event venue, venue
+  es: espacio para eventos, salón de actos, sala para eventos
+  et: peosaal
+  fi: juhlatila
+  fr: salle des fêtes, salle polyvalente
+  ga: seomra feidhme
+  hr: dvorana za događanja
+  hu: rendezvényterem, rendezvénytermek
+  it: sala per feste
+  lt: pokylių salė
+  lv: pasākumu telpas
+  mt: sala tal-avvenimenti
+  nl: feestzaal
+  pl: sala bankietowa
+  pt: salão de festas
+  ro: sală evenimente, sală petreceri
+  sk: kultúrna sála
+  sl: prireditveni prostor
+  sv: samlingslokal
+  see: room hire, meeting room
 
 community centre:
-  bg: читалище, обществен център, културен дом, читалища, младежки дом
-  cs: komunitní centrum, kulturní dům, kulturní středisko, kulturák, kulturní domy, kulturních středisek
-  da: kulturhus, forsamlingshus, medborgerhus, beboerhus
-  de: Bürgerhaus, Gemeinschaftshaus, Nachbarschaftszentrum, Kulturzentrum, Gemeindezentrum, Kulturzentren, Nachbarschaftszentren, Stadtteilzentren, Stadtteilbüro
-  el: κέντρο κοινότητας, πολιτιστικό κέντρο
-  en: community centre, cultural centre, neighbourhood centre, village hall, youth club
-  es: centro cívico, centro cultural, casa de cultura, centro social, casal, asociación de vecinos, locales sociales, centros vecinales
-  et: kogukonnakeskus, kultuurimaja, rahvamaja, seltsimaja
-  fi: monitoimitalo, kulttuurikeskus, asukastalo, seurantalo, nuorisotalo, kulttuurikeskuksen
-  fr: centre social, maison de quartier, centre culturel, maison des associations, MJC
-  ga: ionad pobail, ionad cultúrtha, ionaid phobail, halla paróiste
-  hr: kulturni centar, dom kulture, centar zajednice, kulturno društvo
-  hu: művelődési ház, közösségi ház, kulturális központ, kultúrház, faluház
-  it: centro civico, centro culturale, centro sociale, casa di quartiere, oratorio
-  lt: bendruomenės centras, kultūros centras, kultūros namai, bendruomenė
-  lv: kultūras centrs, kultūras nams, kopienas centrs, tautas nams
-  mt: ċentru komunitarju, ċentru kulturali
-  nl: buurthuis, wijkcentrum, cultureel centrum, dorpshuis, gemeenschapscentrum, buurthuizen, wijkcentra, ontmoetingscentrum, ontmoetingscentra
-  pl: dom kultury, centrum kultury, świetlica, centrum społecznościowe, MDK, GOK, ośrodek kultury, świetlice wiejskie, centra aktywności lokalnej
-  pt: centro comunitário, centro cultural, centro cívico, associação de moradores, centros culturais, casa do povo
-  ro: centru comunitar, cămin cultural, casă de cultură, centre comunitare
-  sk: komunitné centrum, kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
-  sl: kulturni dom, kulturni center, dom krajanov, kulturni domovi, kulturno društvo
-  sv: kulturhus, medborgarhus, allaktivitetshus, bygdegård, folkets hus, samlingspunkt
-  see: meeting room, culture
+  bg: читалище, обществен център, читалища
+  cs: komunitní centrum
+  da: forsamlingshus, medborgerhus, beboerhus
+  de: Bürgerhaus, Gemeinschaftshaus, Nachbarschaftszentrum, Gemeindezentrum, Nachbarschaftszentren, Stadtteilzentren
+  el: κέντρο κοινότητας
+  en: community centre, neighbourhood centre, village hall
+  es: centro cívico, centro social, casal, locales sociales, centros vecinales
+  et: kogukonnakeskus, rahvamaja, seltsimaja
+  fi: monitoimitalo, asukastalo, seurantalo
+  fr: centre social, maison de quartier, maison des associations
+  ga: ionad pobail, ionaid phobail, halla paróiste
+  hr: centar zajednice
+  hu: közösségi ház, faluház
+  it: centro civico, centro sociale, casa di quartiere
+  lt: bendruomenės centras
+  lv: kopienas centrs, tautas nams
+  mt: ċentru komunitarju
+  nl: buurthuis, wijkcentrum, dorpshuis, gemeenschapscentrum, buurthuizen, wijkcentra, ontmoetingscentrum, ontmoetingscentra
+  pl: świetlica, centrum społecznościowe, świetlice wiejskie, centra aktywności lokalnej
+  pt: centro comunitário, centro cívico, casa do povo
+  ro: centru comunitar, centre comunitare
+  sk: komunitné centrum
+  sl: dom krajanov
+  sv: medborgarhus, allaktivitetshus, bygdegård, folkets hus, samlingspunkt
+  see: meeting room, culture, house of culture, youth centre
+
+house of culture:
+  bg: културен дом
+  cs: kulturní dům, kulturní středisko, kulturák, kulturní domy, kulturních středisek
+  da: kulturhus
+  de: Kulturzentrum, Kulturzentren
+  el: πολιτιστικό κέντρο
+  en: cultural centre
+  es: centro cultural, casa de cultura
+  et: kultuurimaja
+  fi: kulttuurikeskus, kulttuurikeskuksen
+  fr: centre culturel
+  ga: ionad cultúrtha
+  hr: kulturni centar, dom kulture
+  hu: művelődési ház, kulturális központ, kultúrház
+  it: centro culturale
+  lt: kultūros centras, kultūros namai
+  lv: kultūras centrs, kultūras nams
+  mt: ċentru kulturali
+  nl: cultureel centrum
+  pl: dom kultury, centrum kultury, MDK, GOK, ośrodek kultury
+  pt: centro cultural, centros culturais
+  ro: cămin cultural, casă de cultură
+  sk: kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
+  sl: kulturni dom, kulturni center, kulturni domovi
+  sv: kulturhus
+  see: community centre
 
 ticket sales:
-  bg: продажба на билети, билет за събитие, входна такса, билети за концерт, билети за театър
-  cs: prodej vstupenek, vstupenka, vstupné, lístky na koncert, vstupenek
-  da: billetsalg, entrébillet, entré, entrébilletter, køb billetter, indgangspris, adgangsbillet
-  de: Eintrittskarte, Ticketverkauf, Eintrittspreis, Eintritt, Tickets kaufen, verkaufte Eintrittskarten
-  el: πώληση εισιτηρίων, είσοδος, τιμή εισόδου, εισιτήρια, εισιτήρια συναυλίας, κράτηση εισιτηρίων
-  en: ticket sales, event ticket, admission fee, box office, buy tickets, concert tickets, theatre tickets
+  bg: продажба на билети, билет за събитие, билети за концерт, билети за театър
+  cs: prodej vstupenek, vstupenka, lístky na koncert, vstupenek
+  da: billetsalg, entrébillet, entrébilletter, køb billetter, adgangsbillet
+  de: Eintrittskarte, Ticketverkauf, Tickets kaufen, verkaufte Eintrittskarten
+  el: πώληση εισιτηρίων, εισιτήρια, εισιτήρια συναυλίας, κράτηση εισιτηρίων
+  en: ticket sales, event ticket, box office, buy tickets, concert tickets, theatre tickets
   es: venta de entradas, ?entradas, taquilla, comprar entradas, entrada concierto, entradas de teatro, venta de tickets, entradas vendidas
-  et: piletimüük, sissepääs, sissepääsutasu, piletid, Piletilevi, kontserdipilet
-  fi: lipunmyynti, pääsylippu, pääsymaksu, liput tapahtumaan, lipun hinta, lipunmyynnin
-  fr: billetterie, billet d'entrée, tarif d'entrée, billet de spectacle, billetterie en ligne
-  ga: díol ticéad, táille isteach, ticéid, ticéad
+  et: piletimüük, piletid, kontserdipilet
+  fi: lipunmyynti, pääsylippu, liput tapahtumaan, lipunmyynnin
+  fr: billetterie, billet d'entrée, billet de spectacle, billetterie en ligne
+  ga: díol ticéad, ticéid, ticéad
   hr: prodaja ulaznica, ulaznica, karte za koncert, kupnja ulaznica
-  hu: jegyértékesítés, belépőjegy, belépődíj, jegyvásárlás, jegyárusítás, jegyet venni
+  hu: jegyértékesítés, belépőjegy, jegyvásárlás, jegyárusítás, jegyet venni
   it: biglietteria, biglietto d'ingresso, vendita biglietti, biglietti concerti, comprare biglietti
-  lt: bilietų pardavimas, įėjimo bilietas, Bilietai.lt, bilietų kasa, bilietai į koncertą, ?bilietai
-  lv: biļešu tirdzniecība, ieejas biļete, ieejas maksa, Biļešu serviss, biļetes uz koncertu, biļešu paradīze, ?biļetes
+  lt: bilietų pardavimas, įėjimo bilietas, bilietų kasa, bilietai į koncertą, ?bilietai
+  lv: biļešu tirdzniecība, ieejas biļete, biļetes uz koncertu, ?biļetes
   mt: bejgħ ta' biljetti, biljett tad-dħul, biljetti għall-kunċert, tickets, ?biljetti
-  nl: kaartverkoop, toegangsbewijs, entreeprijs, tickets kopen, toegangskaarten, entree, kaartjes
+  nl: kaartverkoop, toegangsbewijs, tickets kopen, toegangskaarten, kaartjes
   pl: sprzedaż biletów, bilet wstępu, wejściówka, bilety na koncert, kup bilet, bilety online, wejściówek
   pt: venda de bilhetes, bilheteira, bilhete de entrada, comprar bilhetes, bilhetes para concertos, ingressos
   ro: vânzare bilete, bilet de intrare, bilete la concert, cumpăr bilete, bilete la teatru, bilete online
-  sk: predaj vstupeniek, vstupenka, vstupné, lístky na koncert, vstupeniek
-  sl: prodaja vstopnic, vstopnica, vstopnina, karte za koncert
-  sv: biljettförsäljning, entrébiljett, inträde, entré, inträdesbiljett, köpa biljett
-  see: event, travel ticket
+  sk: predaj vstupeniek, vstupenka, lístky na koncert, vstupeniek
+  sl: prodaja vstopnic, vstopnica, karte za koncert
+  sv: biljettförsäljning, entrébiljett, inträdesbiljett, köpa biljett
+  see: event, travel ticket, admission fee
+
+admission fee:
+  bg: входна такса
+  cs: vstupné
+  da: entré, indgangspris
+  de: Eintrittspreis, Eintritt
+  el: είσοδος, τιμή εισόδου
+  en: admission fee
+  es: precio de la entrada
+  et: sissepääs, sissepääsutasu
+  fi: pääsymaksu, lipun hinta
+  fr: tarif d'entrée
+  ga: táille isteach
+  hr: cijena ulaznice
+  hu: belépődíj
+  it: prezzo d'ingresso
+  lt: įėjimo mokestis
+  lv: ieejas maksa
+  mt: ħlas tad-dħul
+  nl: entreeprijs, entree
+  pl: opłata za wstęp
+  pt: preço de entrada
+  ro: taxă de intrare
+  sk: vstupné
+  sl: vstopnina
+  sv: inträde, entré
+  see: ticket sales
 
 visitor numbers:
   bg: брой посетители, посещаемост
@@ -1761,7 +3489,7 @@ visitor numbers:
   da: besøgstal, besøgende
   de: Besucherzahlen, Besucher, Besucherzählung
   el: αριθμός επισκεπτών, επισκεψιμότητα
-  en: visitor numbers, visitors, ?attendance, footfall
+  en: visitor numbers, visitors, ?attendance
   es: número de visitantes, visitantes, afluencia
   et: külastajate arv, külastatavus, külastajad
   fi: kävijämäärä, kävijät, kävijälaskenta
@@ -1773,68 +3501,68 @@ visitor numbers:
   lt: lankytojų skaičius, lankomumas
   lv: apmeklētāju skaits, apmeklējums
   mt: numru ta' viżitaturi, viżitaturi
-  nl: bezoekersaantallen, bezoekers, passanten
+  nl: bezoekersaantallen, bezoekers
   pl: liczba zwiedzających, ?frekwencja, liczba odwiedzających
   pt: número de visitantes, visitantes, afluência
   ro: număr de vizitatori, vizitatori, câți vizitatori
   sk: návštevnosť, počet návštevníkov
   sl: število obiskovalcev, obisk, obiskovalci
   sv: besökssiffror, besökare, antal besökare
-  see: museum, event, tourism
+  see: museum, event, tourism, footfall
 
 opening hours:
   bg: работно време, часове на отваряне, отворено, до колко работи, отворено в неделя
   cs: otevírací doba, provozní doba, úřední hodiny, otevřeno, kdy mají otevřeno, otevírací hodiny
-  da: åbningstider, åbningstid, åbent, åbner, lukket, åben søndag
+  da: åbningstider, åbningstid, åbent, åbner, åben søndag
   de: Öffnungszeiten, Sprechzeiten, geöffnet, ?offen, Ladenöffnung
   el: ώρες λειτουργίας, ωράριο λειτουργίας, ωράριο, ανοιχτά τώρα, ωράριο καταστημάτων
   en: opening hours, opening times, office hours, open today, open sunday, closing time, business hours
   es: horario de apertura, horario de atención, ?horarios, abierto hoy, abierto domingo, hora de cierre, horarios comerciales
   et: lahtiolekuajad, avatud, lahtioleku aeg, tööajad, kellaajad
-  fi: aukioloajat, aukioloaika, auki, avoinna, aukiolo, suljettu
+  fi: aukioloajat, aukioloaika, auki, avoinna, aukiolo
   fr: horaires d'ouverture, heures d'ouverture, ?horaires, ouvert dimanche, ?ouvert
   ga: uaireanta oscailte, oscailte
   hr: radno vrijeme, uredovno vrijeme, otvoreno, kada radi, radno vrijeme nedjeljom, radi nedjeljom
-  hu: nyitvatartás, nyitvatartási idő, ügyfélfogadás, nyitva, nyitva tartás, zárva, mikor van nyitva
+  hu: nyitvatartás, nyitvatartási idő, ügyfélfogadás, nyitva, nyitva tartás, mikor van nyitva
   it: orari di apertura, orario di apertura, ?orari, aperto oggi, aperto domenica
   lt: darbo laikas, ?darbo valandos, atidaryta
   lv: darba laiks, darbalaiks, atvērts
   mt: ħinijiet tal-ftuħ, miftuħ, x'ħin jiftaħ, opening hours
   nl: openingstijden, openingsuren, geopend, open op zondag
-  pl: godziny otwarcia, godziny urzędowania, otwarte w niedzielę, niedziele handlowe, ?czynne
+  pl: godziny otwarcia, godziny urzędowania, otwarte w niedzielę, ?czynne
   pt: horário de funcionamento, horário de abertura, ?horários, aberto hoje, aberto ao domingo, hora de fecho
   ro: program de funcționare, orar de funcționare, program cu publicul, ?program, ?orar, deschis azi, deschis duminică
   sk: otváracie hodiny, úradné hodiny, otvorené, kedy majú otvorené, otváracia doba, prevádzková doba
   sl: delovni čas, odpiralni čas, uradne ure, odprto, kdaj je odprto, odprto v nedeljo
-  sv: öppettider, öppettid, öppet, öppetider, öppet idag, stängt
+  sv: öppettider, öppettid, öppet, öppetider, öppet idag
   see: point of interest
 
 public holiday:
   bg: официален празник, почивни дни, национален празник, почивен ден, празници, празник, официални празници
   cs: státní svátek, státní svátky, svátek, svátky, volno
-  da: helligdag, helligdage, jul, påske, fridag, pinse
-  de: Feiertag, gesetzlicher Feiertag, Feiertage, Weihnachten, Ostern
-  el: επίσημη αργία, αργία, αργίες, αργίες επίσημες, Πάσχα, Χριστούγεννα
+  da: helligdag, helligdage, fridag
+  de: Feiertag, gesetzlicher Feiertag, Feiertage
+  el: επίσημη αργία, αργία, αργίες, αργίες επίσημες
   en: public holiday, bank holiday, national holiday, day off
   es: día festivo, festivos, calendario laboral, días festivos, puente festivo, días feriados
-  et: riigipüha, riigipühad, pühad, jõulud, puhkepäev
-  fi: pyhäpäivä, juhlapyhä, arkipyhä, joulu, juhannus, vapaapäivä, pääsiäinen
+  et: riigipüha, riigipühad, pühad, puhkepäev
+  fi: pyhäpäivä, juhlapyhä, arkipyhä, vapaapäivä
   fr: jour férié, jours fériés
-  ga: lá saoire poiblí, saoire bainc, laethanta saoire poiblí, Nollaig, Cáisc, lá saoire
+  ga: lá saoire poiblí, saoire bainc, laethanta saoire poiblí, lá saoire
   hr: državni praznik, blagdan, neradni dan, praznici, praznik
-  hu: munkaszüneti nap, állami ünnep, ünnepnap, karácsony, húsvét, piros betűs ünnep
+  hu: munkaszüneti nap, állami ünnep, ünnepnap, piros betűs ünnep
   it: giorno festivo, festività, festa nazionale, festivi
-  lt: valstybinė šventė, nedarbo diena, šventinės dienos, Kalėdos
-  lv: svētku diena, valsts svētki, brīvdiena, Ziemassvētki, Lieldienas
-  mt: festa pubblika, festa nazzjonali, festi pubbliċi, public holiday, Milied
-  nl: feestdag, feestdagen, officiële feestdag, Koningsdag, Kerstmis, Pasen
-  pl: dzień wolny od pracy, święto państwowe, dni wolne, święta, dzień wolny, długi weekend, świąt państwowych
+  lt: valstybinė šventė, nedarbo diena, šventinės dienos
+  lv: svētku diena, valsts svētki, brīvdiena
+  mt: festa pubblika, festa nazzjonali, festi pubbliċi, public holiday
+  nl: feestdag, feestdagen, officiële feestdag
+  pl: dzień wolny od pracy, święto państwowe, dni wolne, święta, dzień wolny, świąt państwowych
   pt: feriado, feriados, dias feriados, feriado municipal, feriados nacionais
   ro: sărbătoare legală, zi liberă, zile nelucrătoare, zile libere, zi nelucrătoare
   sk: štátny sviatok, deň pracovného pokoja, sviatky, sviatok, ?voľno
   sl: praznik, dela prost dan, državni praznik, dela prosti dnevi, prost dan
-  sv: helgdag, röd dag, helgdagar, jul, midsommar, påsk
-  see: school holidays, calendar
+  sv: helgdag, röd dag, helgdagar
+  see: school holidays, calendar, Christmas, Easter
 
 job vacancy:
   bg: обява за работа, свободно работно място, ?работа, работни места, свободни позиции, вакантна позиция, търсят се
@@ -1864,517 +3592,1030 @@ job vacancy:
   see: job search, employment, recruitment
 
 job search:
-  bg: търсене на работа, бюро по труда, кандидатстване за работа, търся работа, CV, автобиография, бюро труда
-  cs: hledání práce, úřad práce, životopis, hledám práci, CV, pracák
-  da: jobsøgning, jobcenter, jobansøgning, CV, søge job, ansøgning til job, find job
-  de: Jobsuche, Arbeitsvermittlung, Arbeitsamt, Lebenslauf, Arbeit suchen, bewerben, AMS
-  el: αναζήτηση εργασίας, γραφείο ευρέσεως εργασίας, βιογραφικό σημείωμα, βιογραφικό, ΔΥΠΑ, ΟΑΕΔ, εύρεση εργασίας
-  en: job search, job seeker, employment agency, CV, job centre, resume, jobseeker
-  es: búsqueda de empleo, oficina de empleo, demandante de empleo, currículum, CV
-  et: tööotsing, tööotsija, töötukassa, elulookirjeldus, CV, töö leidmine
-  fi: työnhaku, työnhakija, työvoimatoimisto, ansioluettelo, etsiä töitä, hakea töitä, työhakemus
-  fr: recherche d'emploi, demandeur d'emploi, agence pour l'emploi, curriculum vitae, France Travail, Pôle emploi, CV
-  ga: cuardach poist, cuardaitheoir poist, curriculum vitae, CV, ag lorg oibre
-  hr: traženje posla, zavod za zapošljavanje, životopis, tražim posao, CV, zavod, burza rada
-  hu: álláskeresés, álláskereső, munkaközvetítés, önéletrajz, munkát keresni, állást keresni, munkaügyi központ
-  it: ricerca di lavoro, centro per l'impiego, curriculum, CV
-  lt: darbo paieška, užimtumo tarnyba, gyvenimo aprašymas, CV, CVbankas, gyvenimo aprašymo pavyzdys
-  lv: darba meklēšana, darba meklētājs, nodarbinātības dienests, CV, NVA
-  mt: tfittxija għal xogħol, min qed ifittex xogħol, jobsplus, CV, CVs
-  nl: werk zoeken, werkzoekende, arbeidsbemiddeling, cv, solliciteren, sollicitatie, werk vinden
-  pl: poszukiwanie pracy, urząd pracy, pośrednictwo pracy, CV, szukam pracy, życiorys, szukać pracy
-  pt: procura de emprego, centro de emprego, currículo profissional, arranjar emprego, CV, currículo
-  ro: căutare loc de muncă, agenție de ocupare, curriculum vitae, caut loc de muncă, AJOFM, CV, ANOFM
-  sk: hľadanie práce, úrad práce, životopis, hľadám prácu, CV, hľadať prácu
-  sl: iskanje zaposlitve, zavod za zaposlovanje, življenjepis, iščem delo, CV, iskanje dela, zavod
-  sv: arbetssökande, söka jobb, arbetsförmedling, CV, söka arbete, jobbansökan, jobbsökare
-  see: job vacancy, unemployment
+  bg: търсене на работа, кандидатстване за работа, търся работа
+  cs: hledání práce, hledám práci
+  da: jobsøgning, søge job, find job
+  de: Jobsuche, Arbeit suchen
+  el: αναζήτηση εργασίας, εύρεση εργασίας
+  en: job search, job seeker, jobseeker
+  es: búsqueda de empleo, demandante de empleo
+  et: tööotsing, tööotsija, töö leidmine
+  fi: työnhaku, työnhakija, etsiä töitä, hakea töitä
+  fr: recherche d'emploi, demandeur d'emploi
+  ga: cuardach poist, cuardaitheoir poist, ag lorg oibre
+  hr: traženje posla, tražim posao
+  hu: álláskeresés, álláskereső, munkát keresni, állást keresni
+  it: ricerca di lavoro
+  lt: darbo paieška
+  lv: darba meklēšana, darba meklētājs
+  mt: tfittxija għal xogħol, min qed ifittex xogħol
+  nl: werk zoeken, werkzoekende, werk vinden
+  pl: poszukiwanie pracy, szukam pracy, szukać pracy
+  pt: procura de emprego, arranjar emprego
+  ro: căutare loc de muncă, caut loc de muncă
+  sk: hľadanie práce, hľadám prácu, hľadať prácu
+  sl: iskanje zaposlitve, iščem delo, iskanje dela
+  sv: arbetssökande, söka jobb, söka arbete, jobbsökare
+  see: job vacancy, unemployment, employment office, CV
+
+employment office:
+  bg: бюро по труда, бюро труда
+  cs: úřad práce, pracák
+  da: jobcenter
+  de: Arbeitsvermittlung, Arbeitsamt, AMS
+  el: γραφείο ευρέσεως εργασίας, ΔΥΠΑ, ΟΑΕΔ
+  en: employment agency, job centre
+  es: oficina de empleo
+  et: töötukassa
+  fi: työvoimatoimisto
+  fr: agence pour l'emploi, France Travail, Pôle emploi
+  ga: seirbhís fostaíochta
+  hr: zavod za zapošljavanje, zavod, burza rada
+  hu: munkaközvetítés, munkaügyi központ
+  it: centro per l'impiego
+  lt: užimtumo tarnyba
+  lv: nodarbinātības dienests, NVA
+  mt: jobsplus
+  nl: arbeidsbemiddeling
+  pl: urząd pracy, pośrednictwo pracy
+  pt: centro de emprego
+  ro: agenție de ocupare, AJOFM, ANOFM
+  sk: úrad práce
+  sl: zavod za zaposlovanje, zavod
+  sv: arbetsförmedling
+  see: job search
+
+CV:
+  bg: CV, автобиография
+  cs: životopis, CV
+  da: CV
+  de: Lebenslauf
+  el: βιογραφικό σημείωμα, βιογραφικό
+  en: CV, resume
+  es: currículum, CV
+  et: elulookirjeldus, CV
+  fi: ansioluettelo
+  fr: curriculum vitae, CV
+  ga: curriculum vitae, CV
+  hr: životopis, CV
+  hu: önéletrajz
+  it: curriculum, CV
+  lt: gyvenimo aprašymas, CV, gyvenimo aprašymo pavyzdys
+  lv: CV
+  mt: CV, CVs
+  nl: cv
+  pl: CV, życiorys
+  pt: currículo profissional, CV, currículo
+  ro: curriculum vitae, CV
+  sk: životopis, CV
+  sl: življenjepis, CV
+  sv: CV
+  see: job search
 
 recruitment:
-  bg: подбор на персонал, набиране на персонал, човешки ресурси, HR, подбор, кадри, рекрутър
-  cs: nábor zaměstnanců, personalistika, lidské zdroje, ?HR, personalista, nábor, personální
-  da: rekruttering, personaleadministration, HR, rekruttere, personale, vikarbureau, headhunter
-  de: Personalbeschaffung, Recruiting, Personalwesen, Zeitarbeit, Personal, Mitarbeiter finden, Personalvermittlung
-  el: πρόσληψη προσωπικού, ανθρώπινο δυναμικό, διαχείριση προσωπικού, προσλήψεις, προσωπικό, HR
-  en: recruitment, hiring, human resources, HR, hire staff, headhunter, temp agency
-  es: contratación de personal, selección de personal, recursos humanos, RRHH, reclutamiento, ETT, contratar
-  et: värbamine, personalijuhtimine, personaliotsing, personal, värbaja, personalitöö, HR
-  fi: rekrytointi, henkilöstöhallinto, henkilöstövuokraus, rekrytoida, henkilöstö, henkilöstövuokrausyritys, HR-palvelu
-  fr: recrutement, ressources humaines, RH, intérim, embauche, intérimaire
-  ga: earcaíocht, acmhainní daonna, earcú, foireann, HR, earcaíochta, earcaithe
-  hr: zapošljavanje kadrova, ljudski resursi, upravljanje kadrovima, kadrovska, kadrovik, zapošljavanje
-  hu: munkaerő-toborzás, toborzás, humán erőforrás, HR, fejvadász, munkaerő-közvetítő
-  it: selezione del personale, risorse umane, reclutamento, HR, assumere, assunzioni, agenzia interinale
-  lt: personalo atranka, žmogiškieji ištekliai, personalo valdymas, personalas, atranka, HR, įdarbinimas
-  lv: personāla atlase, cilvēkresursi, personāla vadība, personāls, HR, darbinieku atlase, darbinieku meklēšana
-  mt: reklutaġġ, riżorsi umani, HR, ingaġġ, human resources, reklutar
-  nl: werving en selectie, personeelszaken, hrm, uitzendbureau, personeel, personeel zoeken, recruiter
-  pl: rekrutacja, zasoby ludzkie, kadry, HR, rekruter, rekrutować, headhunter
-  pt: recrutamento, recursos humanos, gestão de pessoal, contratar pessoal, RH, empresa de trabalho temporário, headhunter
-  ro: recrutare, resurse umane, selecție de personal, HR, recrutări, agenție de recrutare, angajare
-  sk: nábor zamestnancov, ľudské zdroje, personalistika, ?HR, personalista, nábor, personálny
-  sl: kadrovanje, človeški viri, kadrovska služba, ?HR, kadrovik, kadri, zaposlovanje
-  sv: rekrytering, personalfrågor, bemanning, HR, rekrytera, personal, bemanningsföretag
-  see: job vacancy, payroll
+  bg: подбор на персонал, набиране на персонал, подбор, рекрутър
+  cs: nábor zaměstnanců, nábor
+  da: rekruttering, rekruttere, headhunter
+  de: Personalbeschaffung, Recruiting, Mitarbeiter finden, Personalvermittlung
+  el: πρόσληψη προσωπικού, προσλήψεις
+  en: recruitment, hiring, hire staff, headhunter
+  es: contratación de personal, selección de personal, reclutamiento, contratar
+  et: värbamine, personaliotsing, värbaja
+  fi: rekrytointi, rekrytoida
+  fr: recrutement, embauche
+  ga: earcaíocht, earcú, earcaíochta, earcaithe
+  hr: zapošljavanje kadrova, zapošljavanje
+  hu: munkaerő-toborzás, toborzás, fejvadász
+  it: selezione del personale, reclutamento, assumere, assunzioni
+  lt: personalo atranka, atranka, įdarbinimas
+  lv: personāla atlase, darbinieku atlase, darbinieku meklēšana
+  mt: reklutaġġ, ingaġġ, reklutar
+  nl: werving en selectie, personeel zoeken, recruiter
+  pl: rekrutacja, rekruter, rekrutować, headhunter
+  pt: recrutamento, contratar pessoal, headhunter
+  ro: recrutare, selecție de personal, recrutări, agenție de recrutare, angajare
+  sk: nábor zamestnancov, nábor
+  sl: kadrovanje, zaposlovanje
+  sv: rekrytering, rekrytera
+  see: job vacancy, human resources, agency work, staff
+
+human resources:
+  bg: човешки ресурси, HR
+  cs: personalistika, lidské zdroje, ?HR, personalista, personální
+  da: personaleadministration, HR
+  de: Personalwesen
+  el: ανθρώπινο δυναμικό, διαχείριση προσωπικού, HR
+  en: human resources, HR
+  es: recursos humanos, RRHH
+  et: personalijuhtimine, personalitöö, HR
+  fi: henkilöstöhallinto, HR-palvelu
+  fr: ressources humaines, RH
+  ga: acmhainní daonna, HR
+  hr: ljudski resursi, upravljanje kadrovima, kadrovska, kadrovik
+  hu: humán erőforrás, HR
+  it: risorse umane, HR
+  lt: žmogiškieji ištekliai, personalo valdymas, HR
+  lv: cilvēkresursi, personāla vadība, HR
+  mt: riżorsi umani, HR, human resources
+  nl: personeelszaken, hrm
+  pl: zasoby ludzkie, kadry, HR
+  pt: recursos humanos, gestão de pessoal, RH
+  ro: resurse umane, HR
+  sk: ľudské zdroje, personalistika, ?HR, personalista, personálny
+  sl: človeški viri, kadrovska služba, ?HR, kadrovik
+  sv: personalfrågor, HR
+  see: recruitment, payroll, staff
 
 profession:
-  bg: професия, класификация на професиите, професионален, професионални
-  cs: povolání, profese, klasifikace zaměstnání
+  bg: професия, професионален, професионални
+  cs: povolání, profese
   da: erhverv, profession, stillingsbetegnelse, ?fag, faggruppe, jobtype
-  de: Beruf, Berufe, Berufsbild, Berufsklassifikation, Berufsgruppen
+  de: Beruf, Berufe, Berufsbild, Berufsgruppen
   el: επάγγελμα, επαγγέλματα, επαγγελματικός, επαγγελματίας
-  en: occupation, profession, career, job title
-  es: profesión, ocupación, salidas profesionales, ocupaciones
-  et: amet, elukutse, ametite klassifikaator, ametid, kutse
-  fi: ammatti, ammattiluokitus, ?ura, työtehtävä, tehtävänimike, ammattiluokituksen
-  fr: métier, profession, code ROME, fiche métier, carrière professionnelle
+  en: occupation, profession, job title
+  es: profesión, ocupación, ocupaciones
+  et: amet, elukutse, ametid, kutse
+  fi: ammatti, tehtävänimike
+  fr: métier, profession, fiche métier
   ga: gairm bheatha, slí bheatha, gairm, gairmeacha, ceird
-  hr: zanimanje, profesija, klasifikacija zanimanja, profesionalni
-  hu: foglalkozás, szakma, FEOR, hivatás
-  it: professione, mestiere, classificazione delle professioni, mestieri
-  lt: profesija, profesijų klasifikatorius, specialybė, pareigos
-  lv: profesija, profesiju klasifikators, amats, arods
+  hr: zanimanje, profesija, profesionalni
+  hu: foglalkozás, szakma, hivatás
+  it: professione, mestiere, mestieri
+  lt: profesija, specialybė, pareigos
+  lv: profesija, amats, arods
   mt: professjoni, okkupazzjoni, mestier, sengħa
   nl: beroep, beroepen, functiebenaming, beroepsgroep, ?functie, ?vak
-  pl: zawód, profesja, klasyfikacja zawodów, zawody i profesje
-  pt: profissão, classificação das profissões, profissões, ?ofício, ocupação profissional
-  ro: profesie, ocupație, meserie, ?COR, ocupații, cod COR
-  sk: povolanie, profesia, klasifikácia zamestnaní, zamestnanie ako profesia, profesií
-  sl: poklic, klasifikacija poklicev, poklicni
-  sv: yrke, yrken, yrkesklassificering, yrkesgrupp, arbetsuppgifter, yrkeskategori
-  see: employment, skills, vocational training
+  pl: zawód, profesja, zawody i profesje
+  pt: profissão, profissões, ?ofício, ocupação profissional
+  ro: profesie, ocupație, meserie, ocupații
+  sk: povolanie, profesia, zamestnanie ako profesia, profesií
+  sl: poklic, poklicni
+  sv: yrke, yrken, yrkesgrupp, yrkeskategori
+  see: employment, skills, classification of occupations, career
+
+classification of occupations:
+  bg: класификация на професиите
+  cs: klasifikace zaměstnání
+  da: fagklassifikation
+  de: Berufsklassifikation
+  el: ταξινόμηση επαγγελμάτων
+  en: classification of occupations
+  es: clasificación de ocupaciones
+  et: ametite klassifikaator
+  fi: ammattiluokitus, ammattiluokituksen
+  fr: nomenclature des professions, code ROME
+  ga: aicmiú gairmeacha
+  hr: klasifikacija zanimanja
+  hu: FEOR
+  it: classificazione delle professioni
+  lt: profesijų klasifikatorius
+  lv: profesiju klasifikators
+  mt: klassifikazzjoni tal-okkupazzjonijiet
+  nl: beroepenclassificatie
+  pl: klasyfikacja zawodów
+  pt: classificação das profissões
+  ro: ?COR, cod COR
+  sk: klasifikácia zamestnaní
+  sl: klasifikacija poklicev
+  sv: yrkesklassificering
+  see: profession, statistical classification
 
 skills:
-  bg: умения, компетентности, квалификация, умение, компетенции
-  cs: dovednosti, kompetence, kvalifikace, schopnosti, kvalifikační
-  da: færdigheder, kompetencer, kvalifikation, kundskaber
-  de: Kompetenzen, Fähigkeiten, Qualifikation, Fachkräfte, Kenntnisse
-  el: δεξιότητες, επαγγελματικά προσόντα, ικανότητες, προσόντα
-  en: skills, competences, qualification, ESCO
-  es: competencias profesionales, habilidades, cualificación, ?competencias, cualificaciones
-  et: oskused, pädevused, kvalifikatsioon, oskus, pädevus, kutseoskus
-  fi: osaaminen, taidot, pätevyys, taito, kompetenssi, osaamiset, pätevyyden
-  fr: compétences, savoir-faire, qualification professionnelle, bilan de compétences
-  ga: scileanna, inniúlachtaí, cáilíocht, scil, cáilíochtaí, cáilíochta
-  hr: vještine, kompetencije, kvalifikacija, sposobnosti
-  hu: készségek, kompetenciák, szakképesítés, képességek, kompetencia, szaktudás
-  it: competenze, abilità, qualifica professionale
-  lt: įgūdžiai, kompetencijos, kvalifikacija, gebėjimai, įgūdis
-  lv: prasmes, kompetences, kvalifikācija, iemaņas
-  mt: ħiliet, kompetenzi, kwalifika
-  nl: vaardigheden, competenties, kwalificatie, competentie, vakkennis
-  pl: umiejętności, kompetencje, kwalifikacje
-  pt: competências, aptidões, qualificação profissional, aptidão, qualificações
-  ro: competențe, abilități, calificare profesională, calificări profesionale
-  sk: zručnosti, kompetencie, kvalifikácia, schopnosti, kvalifikácií
-  sl: spretnosti, kompetence, kvalifikacija, veščine, ?znanja
-  sv: färdigheter, kompetens, kvalifikationer, kompetenser
-  see: profession, vocational training
+  bg: умения, компетентности, умение, компетенции
+  cs: dovednosti, kompetence, schopnosti
+  da: færdigheder, kompetencer, kundskaber
+  de: Kompetenzen, Fähigkeiten, Kenntnisse
+  el: δεξιότητες, ικανότητες
+  en: skills, competences
+  es: competencias profesionales, habilidades, ?competencias
+  et: oskused, pädevused, oskus, pädevus, kutseoskus
+  fi: osaaminen, taidot, taito, kompetenssi, osaamiset
+  fr: compétences, savoir-faire
+  ga: scileanna, inniúlachtaí, scil
+  hr: vještine, kompetencije, sposobnosti
+  hu: készségek, kompetenciák, képességek, kompetencia, szaktudás
+  it: competenze, abilità
+  lt: įgūdžiai, kompetencijos, gebėjimai, įgūdis
+  lv: prasmes, kompetences, iemaņas
+  mt: ħiliet, kompetenzi
+  nl: vaardigheden, competenties, competentie, vakkennis
+  pl: umiejętności, kompetencje
+  pt: competências, aptidões, aptidão
+  ro: competențe, abilități
+  sk: zručnosti, kompetencie, schopnosti
+  sl: spretnosti, kompetence, veščine, ?znanja
+  sv: färdigheter, kompetens, kompetenser
+  see: profession, vocational training, qualification, ESCO
+
+qualification:
+  bg: квалификация
+  cs: kvalifikace, kvalifikační
+  da: kvalifikation
+  de: Qualifikation
+  el: επαγγελματικά προσόντα, προσόντα
+  en: qualification
+  es: cualificación, cualificaciones
+  et: kvalifikatsioon
+  fi: pätevyys, pätevyyden
+  fr: qualification professionnelle
+  ga: cáilíocht, cáilíochtaí, cáilíochta
+  hr: kvalifikacija
+  hu: szakképesítés
+  it: qualifica professionale
+  lt: kvalifikacija
+  lv: kvalifikācija
+  mt: kwalifika
+  nl: kwalificatie
+  pl: kwalifikacje
+  pt: qualificação profissional, qualificações
+  ro: calificare profesională, calificări profesionale
+  sk: kvalifikácia, kvalifikácií
+  sl: kvalifikacija
+  sv: kvalifikationer
+  see: skills
+
+ESCO:
+  bg: класификация ESCO
+  cs: klasifikace ESCO
+  da: ESCO-klassifikation
+  de: ESCO-Klassifikation
+  el: ταξινόμηση ESCO
+  en: ESCO, ESCO classification
+  es: clasificación ESCO
+  et: ESCO klassifikaator
+  fi: ESCO-luokitus
+  fr: classification ESCO
+  ga: aicmiú ESCO
+  hr: klasifikacija ESCO
+  hu: ESCO osztályozás
+  it: classificazione ESCO
+  lt: ESCO klasifikatorius
+  lv: ESCO klasifikācija
+  mt: klassifikazzjoni ESCO
+  nl: ESCO-classificatie
+  pl: klasyfikacja ESCO
+  pt: classificação ESCO
+  ro: clasificarea ESCO
+  sk: klasifikácia ESCO
+  sl: klasifikacija ESCO
+  sv: ESCO-klassificering
+  see: skills, classification of occupations
 
 internship:
   bg: стаж, стажант, стажантска програма, практика за студенти
-  cs: stáž, odborná praxe, brigáda, praxe, brigádník, praktikant, brigádníci
-  da: praktikplads, praktikant, studiejob, praktik, praktikpladser, fritidsjob, sommerjob
-  de: Praktikum, Praktikant, Werkstudent, Ferienjob, Praktika, Praktikumsplatz
-  el: πρακτική άσκηση, ασκούμενος, stage, μαθητευόμενος
-  en: internship, traineeship, trainee, summer job, work experience
+  cs: stáž, odborná praxe, praxe, praktikant
+  da: praktikplads, praktikant, praktik, praktikpladser
+  de: Praktikum, Praktikant, Praktika, Praktikumsplatz
+  el: πρακτική άσκηση, ασκούμενος, stage
+  en: internship, traineeship, trainee, work experience
   es: prácticas, becario, prácticas en empresa, prácticas profesionales, prácticas laborales, contrato en prácticas
   et: praktika, praktikant, praktikakoht, praktikandid, praktikakohti
-  fi: harjoittelu, harjoittelija, kesätyö, työharjoittelu, harjoittelupaikka, kesätyöpaikka
-  fr: stage en entreprise, stagiaire, job d'été, stage
-  ga: intéirneacht, oiliúnaí, post samhraidh, intéirneachtaí, taithí oibre
-  hr: stručna praksa, pripravništvo, vježbenik, pripravnik, praksa, studentski posao, student servis
-  hu: szakmai gyakorlat, gyakornok, diákmunka, ?gyakorlat, szakmai gyakorlatok, nyári munka, diákmunkák
+  fi: harjoittelu, harjoittelija, työharjoittelu, harjoittelupaikka
+  fr: stage en entreprise, stagiaire, stage
+  ga: intéirneacht, oiliúnaí, intéirneachtaí, taithí oibre
+  hr: stručna praksa, pripravništvo, vježbenik, pripravnik, praksa
+  hu: szakmai gyakorlat, gyakornok, ?gyakorlat, szakmai gyakorlatok
   it: tirocinio, stage, stagista, stage aziendale, praticantato
   lt: praktika, stažuotė, praktikantas, stažuočių
   lv: prakse, praktikants, stažieris
-  mt: internship, traineeship, internships, apprentice
-  nl: stage, stagiair, stageplaats, vakantiewerk, stages, bijbaan, studentenjob
+  mt: internship, traineeship, internships
+  nl: stage, stagiair, stageplaats, stages
   pl: staż, praktyka studencka, stażysta, praktykant, stażyści, praktykanci
   pt: estágio, estagiário, estágio profissional, estágios profissionais, bolsa de estágio
   ro: stagiu de practică, internship, stagiar, stagii, ?practică, practică studenți, internshipuri
-  sk: stáž, odborná prax, brigáda, prax, brigádnik, praktikant, brigádnici
-  sl: praksa, pripravništvo, študentsko delo, pripravnik, študentski servis, delo prek študenta
-  sv: praktikplats, praktikant, sommarjobb, praktik, feriejobb, praktikplatser
-  see: job vacancy, student
+  sk: stáž, odborná prax, prax, praktikant
+  sl: praksa, pripravništvo, pripravnik
+  sv: praktikplats, praktikant, praktik, praktikplatser
+  see: job vacancy, student, student job
 
 trade union:
-  bg: профсъюз, синдикат, стачка, КНСБ, Подкрепа
-  cs: odbory, odborová organizace, stávka, odborář, stávkovat, stávek
-  da: fagforening, fagforbund, strejke, overenskomst
-  de: Gewerkschaft, Streik, Tarifvertrag, Betriebsrat, Tariflohn, Gewerkschaftsmitglieder
-  el: συνδικάτο, συνδικαλιστική οργάνωση, απεργία, απεργίες, σωματείο εργαζομένων, ΓΣΕΕ
-  en: trade union, ?strike, collective agreement, ?unions
-  es: sindicato, huelga, convenio colectivo, sindical, CCOO, liberados sindicales
-  et: ametiühing, streik, kollektiivleping, streigid
-  fi: ammattiliitto, lakko, työehtosopimus, TES, ammattiyhdistys, työehtosopimuksen, ammattiyhdistyksen
-  fr: syndicat, grève, convention collective, CGT
-  ga: ceardchumann, stailc, comhaontú comhchoiteann, ceardchumainn, stailceanna
-  hr: sindikat, štrajk, kolektivni ugovor, štrajkati, sindikalni
-  hu: szakszervezet, sztrájk, kollektív szerződés, szakszervezetek, sztrájkok, sztrájkolni
-  it: sindacato, sciopero, contratto collettivo, sindacati, CCNL, sindacale, permessi sindicali
-  lt: profesinė sąjunga, streikas, kolektyvinė sutartis, profsąjunga
-  lv: arodbiedrība, streiks, koplīgums
-  mt: trejdunjin, unjin, strajk, ftehim kollettiv, unions, GWU
-  nl: vakbond, staking, cao, FNV, vakvereniging
-  pl: związek zawodowy, strajk, układ zbiorowy, związki zawodowe, związkowiec, związkowcy
-  pt: sindicato, greve, contrato coletivo, sindical, CGTP
-  ro: sindicat, grevă, contract colectiv
-  sk: odbory, odborová organizácia, štrajk, kolektívna zmluva, odborár, štrajkovať
-  sl: sindikat, stavka, kolektivna pogodba, stavkati
-  sv: fackförening, fackförbund, strejk, kollektivavtal, facket, ?fack
-  see: employment, working time
+  bg: профсъюз, синдикат
+  cs: odbory, odborová organizace, odborář
+  da: fagforening, fagforbund
+  de: Gewerkschaft
+  el: συνδικάτο, συνδικαλιστική οργάνωση, σωματείο εργαζομένων
+  en: trade union, ?unions
+  es: sindicato, sindical
+  et: ametiühing
+  fi: ammattiliitto, ammattiyhdistys, ammattiyhdistyksen
+  fr: syndicat
+  ga: ceardchumann, ceardchumainn
+  hr: sindikat, sindikalni
+  hu: szakszervezet, szakszervezetek
+  it: sindacato, sindacati, sindacale
+  lt: profesinė sąjunga, profsąjunga
+  lv: arodbiedrība
+  mt: trejdunjin, unjin, unions
+  nl: vakbond, vakvereniging
+  pl: związek zawodowy, związki zawodowe, związkowiec, związkowcy
+  pt: sindicato, sindical
+  ro: sindicat
+  sk: odbory, odborová organizácia, odborár
+  sl: sindikat
+  sv: fackförening, fackförbund, facket, ?fack
+  see: employment, working time, labour strike, collective bargaining
+
+labour strike:
+  bg: стачка
+  cs: stávka, stávkovat, stávek
+  da: strejke
+  de: Streik
+  el: απεργία, απεργίες
+  en: ?strike
+  es: huelga
+  et: streik, streigid
+  fi: lakko
+  fr: grève
+  ga: stailc, stailceanna
+  hr: štrajk, štrajkati
+  hu: sztrájk, sztrájkok, sztrájkolni
+  it: sciopero
+  lt: streikas
+  lv: streiks
+  mt: strajk
+  nl: staking
+  pl: strajk
+  pt: greve
+  ro: grevă
+  sk: štrajk, štrajkovať
+  sl: stavka, stavkati
+  sv: strejk
+  see: trade union
+
+collective bargaining:
+  bg: колективно трудово договаряне
+  cs: kolektivní vyjednávání
+  da: overenskomst
+  de: Tarifvertrag
+  el: συλλογική σύμβαση εργασίας
+  en: collective agreement
+  es: convenio colectivo
+  et: kollektiivleping
+  fi: työehtosopimus, TES, työehtosopimuksen
+  fr: convention collective
+  ga: comhaontú comhchoiteann
+  hr: kolektivni ugovor
+  hu: kollektív szerződés
+  it: contratto collettivo, CCNL
+  lt: kolektyvinė sutartis
+  lv: koplīgums
+  mt: ftehim kollettiv
+  nl: cao
+  pl: układ zbiorowy
+  pt: contrato coletivo
+  ro: contract colectiv
+  sk: kolektívna zmluva
+  sl: kolektivna pogodba
+  sv: kollektivavtal
+  see: trade union
 
 family:
-  bg: семейство, родители, семеен, майка, баща, семейни
-  cs: rodina, rodiče, rodinný, matka, otec, matek
-  da: familie, forældre, mor, enlig forsørger, børnefamilie
-  de: Familie, Eltern, Familien, Mutter, Vater, Alleinerziehende
-  el: οικογένεια, γονείς, οικογενειακός, γονιός, πολύτεκνοι
-  en: family, parents, families, mother, father, mum, large family
-  es: familia, padres, ?familiar, madre, familia numerosa, hijos, familiares
-  et: pere, perekond, vanemad, perekonnad, lapsevanem
-  fi: perhe, vanhemmat, lapsiperhe, äiti, isä, yksinhuoltaja, äidin
-  fr: famille, parents, familial, famille nombreuse
-  ga: teaghlach, tuismitheoirí, teaghlaigh, clann, tuismitheoir, tuismitheora
-  hr: obitelj, roditelji, obiteljski, mama, tata
-  hu: család, szülők, családi, anya, egyedülálló szülő, apa
-  it: famiglia, genitori, ?familiare, famiglie con figli, mamma, papà, familiari
-  lt: šeima, tėvai, šeimos, šeimyninis
-  lv: ģimene, vecāki
-  mt: familja, ġenituri, omm, missier
-  nl: gezin, familie, ouders, moeder, vader, alleenstaande ouder
-  pl: rodzina, rodzice, rodzinny, małżeństwo z dziećmi
-  pt: família, ?pais, ?familiar, pai, mãe, filhos, parental
-  ro: familie, părinți, familial, mamă, tată, familii cu copii
-  sk: rodina, rodičia, rodinný, matka, otec, matiek
-  sl: družina, starši, družinski, mama, oče
-  sv: familj, föräldrar, barnfamilj, förälder, mamma, ensamstående förälder
-  see: child, household, family benefits
+  bg: семейство, семеен, семейни
+  cs: rodina, rodinný
+  da: familie, børnefamilie
+  de: Familie, Familien
+  el: οικογένεια, οικογενειακός
+  en: family, families
+  es: familia, ?familiar, familiares
+  et: pere, perekond, perekonnad
+  fi: perhe, lapsiperhe
+  fr: famille, familial
+  ga: teaghlach, teaghlaigh, clann
+  hr: obitelj, obiteljski
+  hu: család, családi
+  it: famiglia, ?familiare, famiglie con figli, familiari
+  lt: šeima, šeimos, šeimyninis
+  lv: ģimene
+  mt: familja
+  nl: gezin, familie
+  pl: rodzina, rodzinny, małżeństwo z dziećmi
+  pt: família, ?familiar
+  ro: familie, familial, familii cu copii
+  sk: rodina, rodinný
+  sl: družina, družinski
+  sv: familj, barnfamilj
+  see: child, parent, mother, father
+
+parent:
+  bg: родители
+  cs: rodiče
+  da: forældre
+  de: Eltern
+  el: γονείς, γονιός
+  en: parents
+  es: padres
+  et: vanemad, lapsevanem
+  fi: vanhemmat
+  fr: parents
+  ga: tuismitheoirí, tuismitheoir, tuismitheora
+  hr: roditelji
+  hu: szülők
+  it: genitori
+  lt: tėvai
+  lv: vecāki
+  mt: ġenituri
+  nl: ouders
+  pl: rodzice
+  pt: ?pais, parental
+  ro: părinți
+  sk: rodičia
+  sl: starši
+  sv: föräldrar, förälder
+  see: family, mother, father, single parent
 
 child:
-  bg: дете, деца, детски, бебе
-  cs: dítě, děti, dětský, mimino, miminko, kojenec, miminek
-  da: barn, børn, baby, småbørn, spædbarn, spædbørn
-  de: Kind, Kinder, Baby, Babys
-  el: παιδί, παιδιά, παιδικός, παιδιών δραστηριότητες, ανήλικος
-  en: child, children, kids, baby, toddler, minors
-  es: niño, niños, infancia, menores, niña, infantil, menor de edad
-  et: laps, lapsed, laste, beebi, imik
-  fi: lapsi, lapset, vauva, lasten, taapero
-  fr: enfant, enfants, enfance, bébés, gamin, mineurs
-  ga: leanbh, leanaí, páistí, linbh, naíonán, ?páiste, naíonáin
-  hr: dijete, djeca, djeteta, dječji, beba, dojenče
-  hu: gyermek, gyerek, gyermekek, gyerekek, csecsemő, kisgyerek, ?baba
-  it: bambino, bambini, minori, infanzia, bambini piccoli, bimbi, neonato
-  lt: vaikas, vaikai, kūdikis, mažylis
-  lv: bērns, bērni, mazulis, zīdainis
-  mt: tifel, tfal, tarbija, trabi, tifla
-  nl: kind, kinderen, baby, baby's, kinderen en jongeren
-  pl: dziecko, dzieci, dzieckiem, dziecięcy, niemowlę, maluch, niemowlęta
-  pt: criança, crianças, infância, menores, infantil, miúdos, bebé
-  ro: copil, copii, bebeluș, minori
-  sk: dieťa, deti, detský, dieťaťa, bábätko, dojča, dojčat
-  sl: otrok, otroci, otroški, dojenček, malček, dojenčka, malčka
-  sv: barn, barnen, barnet, bebis, spädbarn, småbarn
-  see: family, kindergarten, young people
+  bg: дете, деца, детски
+  cs: dítě, děti, dětský
+  da: barn, børn
+  de: Kind, Kinder
+  el: παιδί, παιδιά, παιδικός
+  en: child, children, kids
+  es: niño, niños, infancia, niña, infantil
+  et: laps, lapsed, laste
+  fi: lapsi, lapset, lasten
+  fr: enfant, enfants, enfance, gamin
+  ga: leanbh, leanaí, páistí, linbh, ?páiste
+  hr: dijete, djeca, djeteta, dječji
+  hu: gyermek, gyerek, gyermekek, gyerekek, kisgyerek
+  it: bambino, bambini, infanzia, bimbi
+  lt: vaikas, vaikai, mažylis
+  lv: bērns, bērni
+  mt: tifel, tfal, tifla
+  nl: kind, kinderen
+  pl: dziecko, dzieci, dzieckiem, dziecięcy, maluch
+  pt: criança, crianças, infância, infantil, miúdos
+  ro: copil, copii
+  sk: dieťa, deti, detský, dieťaťa
+  sl: otrok, otroci, otroški
+  sv: barn, barnen, barnet
+  see: family, baby, toddler, minors
+
+baby:
+  bg: бебе
+  cs: mimino, miminko, kojenec, miminek
+  da: baby, spædbarn, spædbørn
+  de: Baby, Babys
+  el: μωρό, βρέφος
+  en: baby
+  es: bebé
+  et: beebi, imik
+  fi: vauva
+  fr: bébés
+  ga: naíonán, naíonáin
+  hr: beba, dojenče
+  hu: csecsemő, ?baba
+  it: neonato
+  lt: kūdikis
+  lv: mazulis, zīdainis
+  mt: tarbija, trabi
+  nl: baby, baby's
+  pl: niemowlę, niemowlęta
+  pt: bebé
+  ro: bebeluș
+  sk: bábätko, dojča, dojčat
+  sl: dojenček, dojenčka
+  sv: bebis, spädbarn
+  see: child
 
 young people:
-  bg: младежи, младеж, младежки център, тийнейджър, младежки, юноша
-  cs: mládež, mladí lidé, klub mládeže, teenager, mladí, dospívající, mladiství
-  da: unge, ungdom, ungdomsklub, teenager, ungdomshus, ungdomsskole
-  de: Jugend, Jugendliche, Jugendzentrum, Teenager, Jugendclub
-  el: ?νέοι, νεολαία, κέντρο νεότητας, έφηβοι, νεανικός, νέων προγράμματα
-  en: young people, youth, teenagers, youth centre, young person, adolescents, teens
-  es: jóvenes, juventud, centro juvenil, joven, adolescentes, juvenil
-  et: noored, noorsootöö, noortekeskus, teismeline, noortekeskused, teismelise
-  fi: nuoret, nuoriso, nuorisotila, nuori, teini, nuorten
-  fr: jeunes, jeunesse, adolescents, ados, mission locale
-  ga: daoine óga, an óige, ógra, ionad óige, déagóir, déagóirí, ógchlub
-  hr: mladi, mladež, centar za mlade, tinejdžer, mladi ljudi, adolescent
-  hu: fiatalok, ifjúság, ifjúsági ház, tinédzser, kamasz
-  it: giovani, adolescenti, centro giovanile, informagiovani, gioventù, politiche giovanili
-  lt: jaunimas, jaunuoliai, jaunimo centras, paauglys
-  lv: jaunieši, jaunatne, jauniešu centrs, jaunietis, pusaudzis
-  mt: żgħażagħ, ċentru taż-żgħażagħ, żgħażugħ, adoloxxent, żagħżugħa
-  nl: jongeren, jeugd, jongerencentrum, tiener, jeugdhuis, jongerenwerk, jongerencentra
-  pl: młodzież, młodzi ludzie, klub młodzieżowy, młody, nastolatek, nastolatki
-  pt: jovens, juventude, centro de juventude, jovem, adolescentes, juvenil
-  ro: tineri, tineret, centru de tineret, tânăr, adolescenți
-  sk: mládež, mladí ľudia, centrum mládeže, tínedžer, mladí, dospievajúci, tínedžra
-  sl: mladi, mladina, mladinski center, mladostnik, najstnik, mladinski
-  sv: ungdomar, unga, fritidsgård, ungdom, tonåring, ungdomsgård, ungdomsmottagning
-  see: child, school
+  bg: младежи, младеж, тийнейджър, младежки, юноша
+  cs: mládež, mladí lidé, teenager, mladí, dospívající, mladiství
+  da: unge, ungdom, teenager
+  de: Jugend, Jugendliche, Teenager
+  el: ?νέοι, νεολαία, έφηβοι, νεανικός
+  en: young people, youth, teenagers, young person, adolescents, teens
+  es: jóvenes, juventud, joven, adolescentes, juvenil
+  et: noored, teismeline, teismelise
+  fi: nuoret, nuoriso, nuori, teini, nuorten
+  fr: jeunes, jeunesse, adolescents, ados
+  ga: daoine óga, an óige, ógra, déagóir, déagóirí
+  hr: mladi, mladež, tinejdžer, mladi ljudi, adolescent
+  hu: fiatalok, ifjúság, tinédzser, kamasz
+  it: giovani, adolescenti, gioventù
+  lt: jaunimas, jaunuoliai, paauglys
+  lv: jaunieši, jaunatne, jaunietis, pusaudzis
+  mt: żgħażagħ, żgħażugħ, adoloxxent, żagħżugħa
+  nl: jongeren, jeugd, tiener
+  pl: młodzież, młodzi ludzie, młody, nastolatek, nastolatki
+  pt: jovens, juventude, jovem, adolescentes, juvenil
+  ro: tineri, tineret, tânăr, adolescenți
+  sk: mládež, mladí ľudia, tínedžer, mladí, dospievajúci, tínedžra
+  sl: mladi, mladina, mladostnik, najstnik, mladinski
+  sv: ungdomar, unga, ungdom, tonåring
+  see: child, school, youth club
+
+youth club:
+  bg: младежки център
+  cs: klub mládeže
+  da: ungdomsklub, ungdomshus
+  de: Jugendzentrum, Jugendclub
+  el: κέντρο νεότητας
+  en: youth centre
+  es: centro juvenil
+  et: noortekeskus, noortekeskused
+  fi: nuorisotila
+  fr: maison des jeunes
+  ga: ionad óige, ógchlub
+  hr: centar za mlade
+  hu: ifjúsági ház
+  it: centro giovanile
+  lt: jaunimo centras
+  lv: jauniešu centrs
+  mt: ċentru taż-żgħażagħ
+  nl: jongerencentrum, jeugdhuis, jongerencentra
+  pl: klub młodzieżowy
+  pt: centro de juventude
+  ro: centru de tineret
+  sk: centrum mládeže
+  sl: mladinski center
+  sv: fritidsgård, ungdomsgård
+  see: young people
 
 kindergarten:
-  bg: детска градина, ясла, детски ясли, забавачка
-  cs: mateřská škola, školka, jesle, mateřinka, MŠ, školek, mateřinek
-  da: børnehave, vuggestue, daginstitution, dagpleje, børnehaveplads, børnehavepladser, børnehaver
-  de: Kindergarten, Kita, Kinderbetreuung, ?Krippe, Kindertagesstätte, Kitaplatz, Kitas
-  el: νηπιαγωγείο, παιδικός σταθμός, βρεφονηπιακός σταθμός, παιδικός σταθμός ΕΣΠΑ, προσχολική αγωγή
+  bg: детска градина, забавачка
+  cs: mateřská škola, školka, mateřinka, MŠ, školek, mateřinek
+  da: børnehave, daginstitution, børnehaveplads, børnehavepladser, børnehaver
+  de: Kindergarten, Kita, Kinderbetreuung, Kindertagesstätte, Kitaplatz, Kitas
+  el: νηπιαγωγείο, παιδικός σταθμός, παιδικός σταθμός ΕΣΠΑ, προσχολική αγωγή
   en: kindergarten, nursery, childcare, preschool, day care, nursery school, daycare
-  es: guardería, escuela infantil, jardín de infancia, educación infantil, preescolar, parvulario, plaza de guardería
-  et: lasteaed, lastesõim, lastehoid, lasteaiad, sõim, lastehoiud
+  es: escuela infantil, jardín de infancia, educación infantil, preescolar, parvulario
+  et: lasteaed, lastehoid, lasteaiad, lastehoiud
   fi: päiväkoti, varhaiskasvatus, esiopetus, päivähoito, päiväkodit, tarha, päiväkotipaikka, esikoulu
-  fr: école maternelle, crèche, garde d'enfants, petite enfance, place en crèche, maternelle, garderie
-  ga: naíonra, cúram leanaí, réamhscoil, naíonraí, naíolann, crèche, naíscoil
-  hr: dječji vrtić, vrtić, jaslice, predškolski odgoj, jaslički
-  hu: óvoda, bölcsőde, gyermekfelügyelet, ovi, bölcsi, gyermekfelügyeleti
-  it: scuola dell'infanzia, asilo nido, ?asilo, scuola materna, nido, asilo infantile
-  lt: vaikų darželis, darželis, lopšelis, ikimokyklinis ugdymas
+  fr: école maternelle, garde d'enfants, petite enfance, maternelle, garderie
+  ga: naíonra, cúram leanaí, réamhscoil, naíonraí, naíscoil
+  hr: dječji vrtić, vrtić, predškolski odgoj
+  hu: óvoda, gyermekfelügyelet, ovi, gyermekfelügyeleti
+  it: scuola dell'infanzia, ?asilo, scuola materna, asilo infantile
+  lt: vaikų darželis, darželis, ikimokyklinis ugdymas
   lv: bērnudārzs, pirmsskolas izglītības iestāde, bērnu pieskatīšana, dārziņš, pirmsskola
   mt: kindergarten, childcare, skola tat-tfal żgħar, skola taż-żgħar, nursery
-  nl: kinderopvang, kleuterschool, kinderdagverblijf, crèche, kinderdagverblijven, peuterspeelzaal, kleuterklas
-  pl: przedszkole, żłobek, opieka nad dziećmi, żłobki, przedszkolny
-  pt: jardim de infância, creche, infantário, pré-escolar, jardins de infância, vaga em creche, creche feliz
-  ro: grădiniță, creșă, îngrijirea copiilor, grădinițe, creșe, înscriere creșă
-  sk: materská škola, škôlka, jasle, MŠ, škôlok
-  sl: vrtec, otroški vrtec, jasli, predšolska vzgoja, vrtci, varstvo v vrtcu
+  nl: kinderopvang, kleuterschool, kinderdagverblijf, kinderdagverblijven, peuterspeelzaal, kleuterklas
+  pl: przedszkole, opieka nad dziećmi, przedszkolny
+  pt: jardim de infância, infantário, pré-escolar, jardins de infância
+  ro: grădiniță, îngrijirea copiilor, grădinițe
+  sk: materská škola, škôlka, MŠ, škôlok
+  sl: vrtec, otroški vrtec, predšolska vzgoja, vrtci, varstvo v vrtcu
   sv: förskola, dagis, barnomsorg, förskolor, förskoleplats, daghem, barndaghem, förskoleplatser
-  see: child, primary school, family
+  see: child, primary school, crèche, day nursery
+
+day nursery:
+  bg: ясла, детски ясли
+  cs: jesle
+  da: vuggestue
+  de: ?Krippe
+  el: βρεφονηπιακός σταθμός
+  en: crèche, day nursery
+  es: guardería, plaza de guardería
+  et: lastesõim, sõim
+  fi: lastenseimi
+  fr: crèche, place en crèche
+  ga: naíolann, crèche
+  hr: jaslice, jaslički
+  hu: bölcsőde, bölcsi
+  it: asilo nido, nido
+  lt: lopšelis
+  lv: mazbērnu novietne
+  mt: ċentru tal-childcare
+  nl: crèche
+  pl: żłobek, żłobki
+  pt: creche, vaga em creche
+  ro: creșă, creșe, înscriere creșă
+  sk: jasle
+  sl: jasli
+  sv: småbarnsavdelning
+  see: kindergarten
 
 babysitting:
   bg: бавачка, детегледачка, гледане на деца
   cs: hlídání dětí, chůva, paní na hlídání, hlídat děti
   da: babysitter, børnepasning, barnepige, passe børn, børnepasser
-  de: Babysitter, Tagesmutter, Kindertagespflege, Kinderfrau
+  de: Babysitter, Kinderfrau
   el: φύλαξη παιδιών, νταντά, μπέιμπι σίτερ, baby sitter, babysitter
-  en: babysitting, babysitter, childminder, nanny, child minder, baby sitter
+  en: babysitting, babysitter, nanny, baby sitter
   es: niñera, ?canguro, cuidado de niños, babysitter
   et: lapsehoidja, lapsehoid, hoidja, lapsehoiu
-  fi: lastenhoitaja, perhepäivähoitaja, lastenvahti, lapsenvahti, perhepäivähoito, lastenvahdin, lapsenvahdin
-  fr: baby-sitting, assistante maternelle, nounou, baby-sitter, babysitter, nourrice
+  fi: lastenhoitaja, lastenvahti, lapsenvahti, lastenvahdin, lapsenvahdin
+  fr: baby-sitting, nounou, baby-sitter, babysitter, nourrice
   ga: feighlíocht leanaí, feighlí leanaí, feighlithe leanaí
   hr: dadilja, čuvanje djece, čuvanje djeteta, teta čuvalica
   hu: bébiszitter, gyermekfelügyelő, dada, gyerekvigyázás, pótnagyi
-  it: babysitter, ?tata, tagesmutter, baby-sitter, bambinaia
+  it: babysitter, ?tata, baby-sitter, bambinaia
   lt: auklė, vaikų priežiūra
   lv: aukle, bērnu uzraudzība, bērnu auklīte, bērnu auklīšu
   mt: babysitting, min jieħu ħsieb it-tfal, babysitter, nanny
-  nl: oppas, gastouder, babysit, onthaalouder, oppassen
-  pl: niania, opiekunka do dzieci, opiekun dzienny, opiekunka, opiekunka do dziecka, opiekunek
+  nl: oppas, babysit, oppassen
+  pl: niania, opiekunka do dzieci, opiekunka, opiekunka do dziecka, opiekunek
   pt: ?ama, cuidador de crianças, babysitting, babysitter, baby-sitter, amas, babá
   ro: bonă, babysitter, dădacă, baby-sitter, bonă copii
   sk: opatrovanie detí, opatrovateľka detí, opatrovanie dieťaťa, strážiť deti
   sl: varuška, varstvo otrok, čuvanje otrok
-  sv: barnvakt, dagmamma, barnpassning, barnflicka
-  see: kindergarten, child
+  sv: barnvakt, barnpassning, barnflicka
+  see: kindergarten, child, childminder
 
 family benefits:
-  bg: детски надбавки, семейни помощи, майчинство, майчински, отпуск по майчинство, помощи за дете, еднократна помощ
-  cs: přídavky na děti, rodičovský příspěvek, mateřská dovolená, rodičák, mateřská, přídavky
-  da: børnepenge, børneydelse, barsel, forældreorlov, børne- og ungeydelse, barselsorlov, barselsdagpenge
-  de: Kindergeld, Elterngeld, Elternzeit, Familienleistungen, Familienbeihilfe, Kinderzuschlag, Mutterschutz
-  el: οικογενειακά επιδόματα, επίδομα παιδιού, άδεια μητρότητας, επίδομα γέννησης, επίδομα τέκνων, γονική άδεια
-  en: family benefits, child benefit, parental leave, maternity leave, child allowance, maternity pay, paternity leave
-  es: prestaciones familiares, ayuda por hijo, permiso de maternidad, permiso parental, baja de maternidad, cheque bebé, ayuda familiar
-  et: peretoetused, lapsetoetus, vanemahüvitis, vanemapuhkus, vanemapalk, emapalk, lasterikka pere toetus
-  fi: lapsilisä, perhe-etuudet, vanhempainvapaa, vanhempainraha, vanhempainpäiväraha, äitiysloma, isyysvapaa
-  fr: allocations familiales, prestations familiales, congé parental, CAF, congé maternité, prime de naissance
-  ga: sochar leanaí, sochar teaghlaigh, saoire tuismitheora, saoire mháithreachais, saoire atharthachta, sochar máithreachais
-  hr: dječji doplatak, rodiljni dopust, obiteljske naknade, doplatak, rodiljni, porodiljni, naknada za dijete
-  hu: családi pótlék, családtámogatás, gyes, csed, GYED, anyasági támogatás, gyermekvállalási támogatás
-  it: assegno unico, assegni familiari, congedo parentale, maternità, bonus bebè, assegno familiare, congedo di maternità
-  lt: vaiko pinigai, išmoka vaikui, vaiko priežiūros atostogos, vaiko pinigų išmoka, motinystės išmoka, tėvystės atostogos, vienkartinė išmoka
-  lv: ģimenes valsts pabalsts, bērna kopšanas pabalsts, vecāku pabalsts, bērna piedzimšanas pabalsts, maternitātes pabalsts, paternitātes pabalsts, pabalsts bērnam
-  mt: allowance tat-tfal, benefiċċji tal-familja, leave tal-ġenituri, children's allowance, leave tal-maternità, maternity leave, bonus tat-twelid
-  nl: kinderbijslag, ouderschapsverlof, zwangerschapsverlof, kindgebonden budget, kindergeld, kinderopvangtoeslag, Groeipakket
-  pl: świadczenia rodzinne, 500 plus, 800 plus, urlop rodzicielski, 800+, becikowe, macierzyński, zasiłki rodzinne
-  pt: abono de família, licença parental, prestações familiares, licença de maternidade, licença de paternidade, abono, abono pré-natal
-  ro: alocație pentru copii, concediu parental, indemnizație creștere copil, alocație, alocații copii, concediu de maternitate, indemnizație de creștere
-  sk: prídavok na dieťa, rodičovský príspevok, materská dovolenka, prídavky, rodičovská, materská, príspevok pri narodení
-  sl: otroški dodatek, starševski dopust, družinski prejemki, otroški dodatki, porodniška, materinski dopust, porodniški dopust
-  sv: barnbidrag, föräldrapenning, föräldraledighet, barnbidraget, mammaledig, pappaledig
-  see: family, social benefits
+  bg: детски надбавки, семейни помощи, помощи за дете
+  cs: přídavky na děti, přídavky
+  da: børnepenge, børneydelse, børne- og ungeydelse
+  de: Kindergeld, Familienleistungen, Familienbeihilfe, Kinderzuschlag
+  el: οικογενειακά επιδόματα, επίδομα παιδιού, επίδομα τέκνων
+  en: family benefits, child benefit, child allowance
+  es: prestaciones familiares, ayuda por hijo, ayuda familiar
+  et: peretoetused, lapsetoetus, lasterikka pere toetus
+  fi: lapsilisä, perhe-etuudet
+  fr: allocations familiales, prestations familiales
+  ga: sochar leanaí, sochar teaghlaigh
+  hr: dječji doplatak, obiteljske naknade, doplatak, naknada za dijete
+  hu: családi pótlék, családtámogatás, gyermekvállalási támogatás
+  it: assegno unico, assegni familiari, assegno familiare
+  lt: vaiko pinigai, išmoka vaikui, vaiko pinigų išmoka
+  lv: ģimenes valsts pabalsts, pabalsts bērnam
+  mt: allowance tat-tfal, benefiċċji tal-familja, children's allowance
+  nl: kinderbijslag, kindgebonden budget, kindergeld, Groeipakket
+  pl: świadczenia rodzinne, 500 plus, 800 plus, 800+, zasiłki rodzinne
+  pt: abono de família, prestações familiares, abono
+  ro: alocație pentru copii, alocație, alocații copii
+  sk: prídavok na dieťa, prídavky
+  sl: otroški dodatek, družinski prejemki, otroški dodatki
+  sv: barnbidrag, barnbidraget
+  see: family, social benefits, leave for parents
+
+leave for parents:
+  bg: родителски отпуск
+  cs: rodičák, rodičovská dovolená
+  da: forældreorlov
+  de: Elternzeit
+  el: γονική άδεια
+  en: parental leave
+  es: permiso parental
+  et: vanemapuhkus
+  fi: vanhempainvapaa
+  fr: congé parental
+  ga: saoire tuismitheora
+  hr: roditeljski dopust
+  hu: szülői szabadság
+  it: congedo parentale
+  lt: vaiko priežiūros atostogos
+  lv: bērna kopšanas atvaļinājums
+  mt: leave tal-ġenituri
+  nl: ouderschapsverlof
+  pl: urlop rodzicielski
+  pt: licença parental
+  ro: concediu parental
+  sk: rodičovská
+  sl: starševski dopust
+  sv: föräldraledighet
+  see: family benefits, parental allowance, leave for mothers
+
+parental allowance:
+  bg: обезщетение за отглеждане на дете
+  cs: rodičovský příspěvek
+  da: barselsdagpenge
+  de: Elterngeld
+  el: επίδομα γονικής άδειας
+  en: parental allowance, parental benefit
+  es: prestación por nacimiento y cuidado
+  et: vanemahüvitis, vanemapalk, emapalk
+  fi: vanhempainraha, vanhempainpäiväraha
+  fr: allocation parentale
+  ga: sochar tuismitheora
+  hr: roditeljska naknada
+  hu: gyes, GYED
+  it: indennità di congedo parentale
+  lt: vaiko priežiūros išmoka
+  lv: vecāku pabalsts, bērna kopšanas pabalsts
+  mt: benefiċċju tal-ġenituri
+  nl: ouderschapsuitkering
+  pl: świadczenie rodzicielskie
+  pt: subsídio parental
+  ro: indemnizație creștere copil, indemnizație de creștere
+  sk: rodičovský príspevok
+  sl: starševsko nadomestilo
+  sv: föräldrapenning
+  see: leave for parents, family benefits, maternity benefit
+
+leave for mothers:
+  bg: майчинство, майчински, отпуск по майчинство
+  cs: mateřská dovolená, mateřská
+  da: barsel, barselsorlov
+  de: Mutterschutz, Mutterschaftsurlaub
+  el: άδεια μητρότητας
+  en: maternity leave
+  es: permiso de maternidad, baja de maternidad
+  et: emapuhkus
+  fi: äitiysloma
+  fr: congé maternité
+  ga: saoire mháithreachais
+  hr: rodiljni dopust, rodiljni, porodiljni
+  hu: szülési szabadság
+  it: maternità, congedo di maternità
+  lt: motinystės atostogos
+  lv: dzemdību atvaļinājums
+  mt: leave tal-maternità, maternity leave
+  nl: zwangerschapsverlof
+  pl: macierzyński
+  pt: licença de maternidade
+  ro: concediu de maternitate
+  sk: materská dovolenka, materská
+  sl: porodniška, materinski dopust, porodniški dopust
+  sv: mammaledig
+  see: leave for parents, paternity leave
 
 playground:
-  bg: детска площадка, площадка за игра, люлка, пързалка за деца
-  cs: dětské hřiště, hřiště pro děti, houpačky, prolézačky
-  da: legeplads, legepladser, naturlegeplads, gynger
-  de: Spielplatz, Kinderspielplatz, Bolzplatz, Spielplätze, Spielfläche, Spielwiese, Spielwiesen
-  el: παιδική χαρά, κούνιες, τσουλήθρα
-  en: playground, play area, play park, swings
-  es: parque infantil, zona de juegos, área infantil, columpios, tobogán, juegos infantiles, toboganes, área de juegos
-  et: mänguväljak, kiiged, liumägi, liumäe
-  fi: leikkipuisto, leikkipaikka, leikkikenttä, keinu
-  fr: aire de jeux, terrain de jeux, jeux pour enfants, terrain d'aventure, aires de jeux
-  ga: clós súgartha, áit súgartha, clóis súgartha, luascáin
-  hr: dječje igralište, igralište, ljuljačka, tobogan
-  hu: játszótér, játszóterek, hinta
-  it: parco giochi, area giochi, giochi per bambini, scivolo e altalene, aree gioco, aree ludiche
-  lt: vaikų žaidimų aikštelė, žaidimų aikštelė, sūpynės
-  lv: bērnu rotaļu laukums, rotaļlaukums, spēļu laukums, rotaļu laukumi, šūpoles, slidkalniņš
+  bg: детска площадка, площадка за игра
+  cs: dětské hřiště, hřiště pro děti
+  da: legeplads, legepladser, naturlegeplads
+  de: Spielplatz, Kinderspielplatz, Spielplätze, Spielfläche, Spielwiese, Spielwiesen
+  el: παιδική χαρά
+  en: playground, play area, play park
+  es: parque infantil, zona de juegos, área infantil, juegos infantiles, área de juegos
+  et: mänguväljak
+  fi: leikkipuisto, leikkipaikka, leikkikenttä
+  fr: aire de jeux, terrain de jeux, jeux pour enfants, aires de jeux
+  ga: clós súgartha, áit súgartha, clóis súgartha
+  hr: dječje igralište, igralište
+  hu: játszótér, játszóterek
+  it: parco giochi, area giochi, giochi per bambini, aree gioco, aree ludiche
+  lt: vaikų žaidimų aikštelė, žaidimų aikštelė
+  lv: bērnu rotaļu laukums, rotaļlaukums, spēļu laukums, rotaļu laukumi
   mt: bandli, post għal-logħob tat-tfal, playing field, ġnien tat-tfal
-  nl: speeltuin, speelplaats, speelplek, speeltoestel, speelterrein, speelplein, speelruimte, speelweefsel, speelzone
-  pl: plac zabaw, place zabaw, huśtawka, piaskownica dla dzieci, huśtawek, placów zabaw
-  pt: ?parque infantil, espaço de jogo e recreio, parques infantis, escorrega, baloiços, parquinho
-  ro: loc de joacă, teren de joacă, locuri de joacă, leagăne, tobogan, terenuri de joacă
-  sk: detské ihrisko, detské ihriská, hojdačky, preliezky
-  sl: otroško igrišče, igrala, gugalnica, tobogan
-  sv: lekplats, lekpark, lekplatser, gungor
-  see: child, park, sports facility
+  nl: speeltuin, speelplaats, speelplek, speelterrein, speelplein, speelruimte, speelweefsel, speelzone
+  pl: plac zabaw, place zabaw, placów zabaw
+  pt: ?parque infantil, espaço de jogo e recreio, parques infantis, parquinho
+  ro: loc de joacă, teren de joacă, locuri de joacă, terenuri de joacă
+  sk: detské ihrisko, detské ihriská
+  sl: otroško igrišče
+  sv: lekplats, lekpark, lekplatser
+  see: child, play equipment, sports ground, playground swing
 
 holiday camp:
-  bg: детски лагер, летен лагер, занималня, лагер, летни лагери, зелено училище
+  bg: детски лагер, летен лагер, лагер, летни лагери
   cs: letní tábor, dětský tábor, příměstský tábor, tábor
   da: feriekoloni, sommerlejr, ferieaktiviteter
   de: Ferienlager, Ferienprogramm, Sommercamp, Stadtranderholung, Ferienangebot, Ferienbetreuung, Ferienspiele
   el: παιδική κατασκήνωση, θερινό πρόγραμμα, κατασκήνωση παιδιών
-  en: summer camp, holiday camp, after-school club, holiday club, kids camp
-  es: campamento de verano, ?colonias, actividades extraescolares, campamentos, campamento urbano, extraescolares, ludoteca, campamentos de verano, escuela de verano
+  en: summer camp, holiday camp, holiday club, kids camp
+  es: campamento de verano, ?colonias, campamentos, campamento urbano, campamentos de verano, escuela de verano
   et: laste suvelaager, suvelaager, noortelaager, laagrid, suvelaagrid, lastelaager
-  fi: lasten kesäleiri, kesäleiri, iltapäiväkerho
-  fr: colonie de vacances, centre de loisirs, centre aéré, périscolaire, colo, garderie périscolaire
-  ga: campa samhraidh, club iarscoile, campaí samhraidh, coláiste samhraidh, coláistí samhraidh
-  hr: ljetni kamp, dječje ljetovanje, produženi boravak, kamp za djecu, kolonija
-  hu: gyermektábor, nyári tábor, napközi, táborok, gyerektábor, napközis tábor
-  it: centro estivo, colonia estiva, doposcuola, campi estivi, pre-scuola, centri estivi
-  lt: vaikų stovykla, vasaros stovykla, pailginta dienos grupė, stovykla
-  lv: bērnu nometne, vasaras nometne, pagarinātā dienas grupa, nometnes
-  mt: skola sajf, klabb wara l-iskola, SkolaSajf, summer school
-  nl: zomerkamp, vakantiekamp, buitenschoolse opvang, bso, vakantieaanbod, speelpleinwerking
-  pl: ?kolonie, półkolonie, obóz letni, świetlica szkolna, obóz, wakacje dla dzieci, zimowisko
-  pt: colónia de férias, campo de férias, atividades de tempos livres, ATL, férias desportivas, ocupação de tempos livres
-  ro: tabără de vară, tabără școlară, after school, tabere, tabără, tabere de vară, afterschool
-  sk: letný tábor, detský tábor, denný tábor, školský klub detí, tábor
-  sl: letovanje otrok, poletni tabor, podaljšano bivanje, tabor, počitniško varstvo, kolonija
-  sv: sommarläger, kollo, lovaktiviteter, fritidshem
-  see: school holidays, child
+  fi: lasten kesäleiri, kesäleiri
+  fr: colonie de vacances, centre de loisirs, centre aéré, colo
+  ga: campa samhraidh, campaí samhraidh
+  hr: ljetni kamp, dječje ljetovanje, kamp za djecu, kolonija
+  hu: gyermektábor, nyári tábor, táborok, gyerektábor, napközis tábor
+  it: centro estivo, colonia estiva, campi estivi, centri estivi
+  lt: vaikų stovykla, vasaros stovykla, stovykla
+  lv: bērnu nometne, vasaras nometne, nometnes
+  mt: skola sajf, SkolaSajf, summer school
+  nl: zomerkamp, vakantiekamp, vakantieaanbod, speelpleinwerking
+  pl: ?kolonie, półkolonie, obóz letni, obóz, wakacje dla dzieci, zimowisko
+  pt: colónia de férias, campo de férias, ATL, férias desportivas
+  ro: tabără de vară, tabără școlară, tabere, tabără, tabere de vară
+  sk: letný tábor, detský tábor, denný tábor, tábor
+  sl: letovanje otrok, poletni tabor, tabor, počitniško varstvo, kolonija
+  sv: sommarläger, kollo, lovaktiviteter
+  see: school holidays, child, after-school care
 
 wedding:
-  bg: сватба, граждански брак, сватбен, женитба, ритуална зала
-  cs: svatba, svatební obřad, oddací místo, svatební, svateb, sňatek
+  bg: сватба, граждански брак, сватбен, женитба
+  cs: svatba, svatební obřad, svatební, svateb, sňatek
   da: bryllup, vielse, gifte sig, blive gift, vielser på rådhus
   de: Hochzeit, Trauung, Eheschließung, heiraten, Standesamtliche Trauung
   el: γάμος, πολιτικός γάμος
-  en: wedding, wedding venue, civil ceremony, marriage ceremony, wedding reception
+  en: wedding, civil ceremony, marriage ceremony, wedding reception
   es: boda, matrimonio civil, celebración de bodas, casarse por lo civil, banquete de boda, casarse
   et: pulmad, abielu sõlmimine, abiellumine, pulmakorraldus, abiellumise
-  fi: häät, vihkiminen, naimisiin, hääpaikka, siviilivihkiminen, vihkimisen, siviilivihkimisen
-  fr: mariage civil, cérémonie de mariage, salle de mariage, se marier, dossier de mariage, traiteur mariage
+  fi: häät, vihkiminen, naimisiin, siviilivihkiminen, vihkimisen, siviilivihkimisen
+  fr: mariage civil, cérémonie de mariage, se marier
   ga: bainis, pósadh sibhialta, póstaí sibhialta, pósadh eaglaise, bainiseacha, bainise
   hr: vjenčanje, svadba, vjenčati se, vjenčani
-  hu: esküvő, házasságkötés, házasodni, polgári esküvő, esküvői helyszín
-  it: matrimonio civile, nozze, sposarsi in comune, sposarsi, matrimonio in comune, wedding planner, fare il matrimonio
+  hu: esküvő, házasságkötés, házasodni, polgári esküvő
+  it: matrimonio civile, nozze, sposarsi in comune, sposarsi, matrimonio in comune, fare il matrimonio
   lt: vestuvės, santuokos registravimas, santuoka bažnyčioje
   lv: ?kāzas, laulību ceremonija, laulību reģistrācija, precības, kāzu organizēšana
-  mt: tieġ, żwieġ ċivili, tiġijiet, wedding, għarusa
-  nl: bruiloft, trouwen, trouwlocatie, trouwerij, huwelijksfeest
-  pl: ślub, wesele, ślub cywilny, sala weselna, ślubny
+  mt: tieġ, żwieġ ċivili, tiġijiet, wedding
+  nl: bruiloft, trouwen, trouwerij, huwelijksfeest
+  pl: ślub, wesele, ślub cywilny, ślubny
   pt: boda, casamento civil, cerimónia de casamento, casar pelo civil, festa de casamento, copo-d'água, casar
-  ro: nuntă, căsătorie civilă, cununie, cununie civilă, mă căsătoresc, sală de nunți
-  sk: svadba, sobáš, sobášna sieň, svadobný, svadieb
+  ro: nuntă, căsătorie civilă, cununie, cununie civilă, mă căsătoresc
+  sk: svadba, sobáš, svadobný, svadieb
   sl: poroka, sklenitev zakonske zveze, poročiti, poročni, svatba
-  sv: bröllop, vigsel, borgerlig vigsel, gifta sig, vigselförrättare, bröllopslokal
-  see: marriage, civil registry
+  sv: bröllop, vigsel, borgerlig vigsel, gifta sig
+  see: marriage, civil registry, wedding venue
 
 given name:
-  bg: собствено име, популярни имена, фамилно име, име, имена, фамилия, имена на деца
-  cs: křestní jméno, jména dětí, četnost jmen, příjmení, jméno
-  da: fornavn, navnestatistik, efternavn, babynavn, navne, populære navne, drengenavne
-  de: Vorname, Vornamen, beliebteste Vornamen, Nachname, Babynamen, Familienname
-  el: μικρό όνομα, επώνυμο, ονόματα παιδιών, όνομα, επίθετο οικογένειας
-  en: given name, first name, baby names, surname, ?names, last name, family name
-  es: nombre de pila, nombres de recién nacidos, apellido, ?nombres, nombres de niños
-  et: eesnimi, eesnimed, perekonnanimi, nimed, perenimi
-  fi: etunimi, etunimet, sukunimi, vauvan nimi, nimitilasto
-  fr: prénom, prénoms, nom de famille, prénoms des nouveau-nés, patronyme
-  ga: céadainm, ainmneacha leanaí, sloinne, sloinnte, ainmneacha, ?ainm
-  hr: osobno ime, imena djece, prezime, ?ime, imena, prezimena
-  hu: keresztnév, utónév, vezetéknév, babanév, névnap
-  it: nome di battesimo, nomi dei nati, cognome, ?nomi, nome per bambini
-  lt: vardas, vaikų vardai, pavardė, pavardžių
-  lv: personvārds, bērnu vārdi, uzvārds, vārda diena, ?vārdi
-  mt: isem il-persuna, ismijiet tat-trabi, kunjom, isem, ismijiet
-  nl: voornaam, voornamen, babynamen, achternaam, familienaam
-  pl: imię, imiona nadawane dzieciom, nazwisko, imiona
-  pt: nome próprio, nomes de bebés, apelido, ?nomes, sobrenome
-  ro: prenume, prenumele copiilor, nume de familie, ?nume, nume de copii, nume de fete, nume de băieți
-  sk: krstné meno, mená detí, priezvisko
-  sl: osebno ime, imena otrok, priimek, ?ime, imena, priimki
-  sv: förnamn, tilltalsnamn, efternamn, namnstatistik, babynamn, vanligaste namnen
-  see: birth, civil registry
+  bg: собствено име, популярни имена, име, имена, имена на деца
+  cs: křestní jméno, jména dětí, četnost jmen, jméno
+  da: fornavn, navnestatistik, babynavn, navne, populære navne, drengenavne
+  de: Vorname, Vornamen, beliebteste Vornamen, Babynamen
+  el: μικρό όνομα, ονόματα παιδιών, όνομα
+  en: given name, first name, baby names
+  es: nombre de pila, nombres de recién nacidos, nombres de niños
+  et: eesnimi, eesnimed, nimed
+  fi: etunimi, etunimet, vauvan nimi, nimitilasto
+  fr: prénom, prénoms, prénoms des nouveau-nés
+  ga: céadainm, ainmneacha leanaí
+  hr: osobno ime, imena djece, ?ime, imena
+  hu: keresztnév, utónév, babanév
+  it: nome di battesimo, nomi dei nati, nome per bambini
+  lt: vardas, vaikų vardai
+  lv: personvārds, bērnu vārdi, ?vārdi
+  mt: isem il-persuna, ismijiet tat-trabi, isem, ismijiet
+  nl: voornaam, voornamen, babynamen
+  pl: imię, imiona nadawane dzieciom, imiona
+  pt: nome próprio, nomes de bebés
+  ro: prenume, prenumele copiilor, nume de copii, nume de fete, nume de băieți
+  sk: krstné meno, mená detí
+  sl: osebno ime, imena otrok, ?ime, imena
+  sv: förnamn, tilltalsnamn, namnstatistik, babynamn, vanligaste namnen
+  see: birth, civil registry, family name, name
+
+family name:
+  bg: фамилно име, фамилия
+  cs: příjmení
+  da: efternavn
+  de: Nachname, Familienname
+  el: επώνυμο, επίθετο οικογένειας
+  en: surname, last name, family name
+  es: apellido
+  et: perekonnanimi, perenimi
+  fi: sukunimi
+  fr: nom de famille, patronyme
+  ga: sloinne, sloinnte
+  hr: prezime, prezimena
+  hu: vezetéknév
+  it: cognome
+  lt: pavardė, pavardžių
+  lv: uzvārds
+  mt: kunjom
+  nl: achternaam, familienaam
+  pl: nazwisko
+  pt: apelido, sobrenome
+  ro: nume de familie
+  sk: priezvisko
+  sl: priimek, priimki
+  sv: efternamn
+  see: given name
 
 pet:
-  bg: домашен любимец, домашни любимци, котка, домашно животно, заек, котешки
-  cs: domácí mazlíček, domácí zvíře, kočka, mazlíčci, domácí mazlíčci, králík, koček
-  da: kæledyr, kat, kanin
-  de: Haustier, Haustiere, Katze, Hamster
-  el: κατοικίδιο, ζώο συντροφιάς, γάτα, pet shop
-  en: pets, companion animal, cat, pet shop, domestic animal
-  es: mascota, animal de compañía, gato, animal doméstico
-  et: lemmikloom, lemmikloomad, kass, lemmikloomapood, loomapood, lemmikloomapoe, lemmikloomapoodi
-  fi: lemmikki, lemmikkieläin, kissa, kani, lemmikin, lemmikkieläimen
-  fr: animal de compagnie, animaux domestiques, ?chat
-  ga: peata, ainmhí peata, cat, peataí, cait
-  hr: kućni ljubimac, kućni ljubimci, mačka, mačak, zec, ljubimci
-  hu: kisállat, háziállat, kedvtelésből tartott állat, macska, háziállatok, macskák, cica
-  it: animale domestico, animale da compagnia, gatto
-  lt: gyvūnas augintinis, augintinis, katė, zooprekės, gyvūnų prekės, kačių
-  lv: mājdzīvnieks, lolojumdzīvnieks, kaķis, zooveikals, zoo preces
-  mt: annimal domestiku, annimal tad-dar, qattus, annimali domestiċi, pets, qtates, pet shop
-  nl: huisdier, huisdieren, kat, poes, konijn
-  pl: zwierzę domowe, zwierzęta domowe, kot, królik, chomik
-  pt: animal de companhia, animal de estimação, gato, animais de estimação, animais de companhia, pets
-  ro: animal de companie, pisică, pet, animal de casă
-  sk: domáce zviera, domáci miláčik, mačka, králik, domáce zvieratá, miláčikovia, mačiek
-  sl: hišni ljubljenček, domača žival, mačka, maček, zajec, ljubljenčki, zajca
-  sv: sällskapsdjur, husdjur, katt, kanin, marsvin
-  see: dog, animal shelter, veterinary medicine
+  bg: домашен любимец, домашни любимци, домашно животно
+  cs: domácí mazlíček, domácí zvíře, mazlíčci, domácí mazlíčci
+  da: kæledyr
+  de: Haustier, Haustiere
+  el: κατοικίδιο, ζώο συντροφιάς
+  en: pets, companion animal, domestic animal
+  es: mascota, animal de compañía, animal doméstico
+  et: lemmikloom, lemmikloomad
+  fi: lemmikki, lemmikkieläin, lemmikin, lemmikkieläimen
+  fr: animal de compagnie, animaux domestiques
+  ga: peata, ainmhí peata, peataí
+  hr: kućni ljubimac, kućni ljubimci, ljubimci
+  hu: kisállat, háziállat, kedvtelésből tartott állat, háziállatok
+  it: animale domestico, animale da compagnia
+  lt: gyvūnas augintinis, augintinis
+  lv: mājdzīvnieks, lolojumdzīvnieks
+  mt: annimal domestiku, annimal tad-dar, annimali domestiċi, pets
+  nl: huisdier, huisdieren
+  pl: zwierzę domowe, zwierzęta domowe
+  pt: animal de companhia, animal de estimação, animais de estimação, animais de companhia, pets
+  ro: animal de companie, pet, animal de casă
+  sk: domáce zviera, domáci miláčik, domáce zvieratá, miláčikovia
+  sl: hišni ljubljenček, domača žival, ljubljenčki
+  sv: sällskapsdjur, husdjur
+  see: dog, cat, hamster, pet shop
+
+cat:
+  bg: котка, котешки
+  cs: kočka, koček
+  da: kat
+  de: Katze
+  el: γάτα
+  en: cat
+  es: gato
+  et: kass
+  fi: kissa
+  fr: ?chat
+  ga: cat, cait
+  hr: mačka, mačak
+  hu: macska, macskák, cica
+  it: gatto
+  lt: katė, kačių
+  lv: kaķis
+  mt: qattus, qtates
+  nl: kat, poes
+  pl: kot
+  pt: gato
+  ro: pisică
+  sk: mačka, mačiek
+  sl: mačka, maček
+  sv: katt
+  see: pet
 
 dog:
-  bg: куче, кучета, площадка за кучета, кучешки, кучето, пес, разходка на кучета
-  cs: pes, psi, evidence psů, psí hřiště, psa, psů, štěně
-  da: hund, hunderegister, hundeskov, hvalp, hunderace, hundetræning, hunderegistre
-  de: Hund, Hunde, Hundesteuer, Hundewiese, Hündin, Hunderasse, Welpe
-  el: σκύλος, σκύλοι, πάρκο σκύλων
-  en: dog, dogs, dog park, dog licence, puppy, dog walking, dog poo
-  es: perro, perros, pipicán, censo canino, cachorro, parque canino, excrementos de perro
-  et: koer, koerad, koerte jalutusväljak, kutsikas, koerapark, koertepark, koerapargi
-  fi: koira, koirat, koirapuisto, pentu, koirarotu, pennun, koirarodun
-  fr: chien, chiens, espace canin, canisite, parc à chiens, crottes de chien, déjections canines
-  ga: madra, madraí, ceadúnas madra, coileán, coileáin
-  hr: pas, psi, park za pse, psa, štene, škola za pse, pseći
-  hu: kutya, eb, kutyafuttató, kölyökkutya, kutyafajta, ebnyilvántartás
-  it: cane, cani, area cani, anagrafe canina, cagnolino, passeggiare il cane
-  lt: šuo, šunys, šunų vedžiojimo aikštelė
-  lv: suns, suņi, suņu pastaigu laukums, kucēns
-  mt: kelb, klieb, ġnien tal-klieb, ġeru, dog park
-  nl: hond, honden, hondenbelasting, hondenlosloopgebied, puppy, hondenras, hondentoilet
-  pl: pies, psy, wybieg dla psów, psa, psów, szczeniak, hodowla psów
-  pt: cão, cães, parque canino, cadela, cachorro, registo de cães, dejetos caninos
-  ro: câine, câini, parc pentru câini, cățel, cățeluș, parcuri pentru câini, căței
-  sk: pes, psy, výbeh pre psov, evidencia psov, psa, psov, šteňa
-  sl: pes, psi, pasji park, psa, psov, kuža, pasja šola
-  sv: hund, hundar, hundrastgård, valp, hundras, hundägare
-  see: pet, animal shelter
+  bg: куче, кучета, кучешки, кучето, пес
+  cs: pes, psi, psa, psů, štěně
+  da: hund, hvalp
+  de: Hund, Hunde, Hündin, Welpe
+  el: σκύλος, σκύλοι
+  en: dog, dogs, puppy
+  es: perro, perros, cachorro
+  et: koer, koerad, kutsikas
+  fi: koira, koirat, pentu, pennun
+  fr: chien, chiens
+  ga: madra, madraí, coileán, coileáin
+  hr: pas, psi, psa, štene, pseći
+  hu: kutya, eb, kölyökkutya
+  it: cane, cani, cagnolino
+  lt: šuo, šunys
+  lv: suns, suņi, kucēns
+  mt: kelb, klieb, ġeru
+  nl: hond, honden, puppy
+  pl: pies, psy, psa, psów, szczeniak
+  pt: cão, cães, cadela, cachorro
+  ro: câine, câini, cățel, cățeluș, căței
+  sk: pes, psy, psa, psov, šteňa
+  sl: pes, psi, psa, psov, kuža
+  sv: hund, hundar, valp
+  see: pet, dog tax, dog register, dog run
+
+dog run:
+  bg: площадка за кучета
+  cs: psí hřiště
+  da: hundeskov
+  de: Hundewiese
+  el: πάρκο σκύλων
+  en: dog park
+  es: pipicán, parque canino
+  et: koerte jalutusväljak, koerapark, koertepark, koerapargi
+  fi: koirapuisto
+  fr: espace canin, canisite, parc à chiens
+  ga: páirc madraí
+  hr: park za pse
+  hu: kutyafuttató
+  it: area cani
+  lt: šunų vedžiojimo aikštelė
+  lv: suņu pastaigu laukums
+  mt: ġnien tal-klieb, dog park
+  nl: hondenlosloopgebied
+  pl: wybieg dla psów
+  pt: parque canino
+  ro: parc pentru câini, parcuri pentru câini
+  sk: výbeh pre psov
+  sl: pasji park
+  sv: hundrastgård
+  see: dog
 
 zoo:
-  bg: зоопарк, зоологическа градина, аквариум
-  cs: zoologická zahrada, zoo, akvárium
-  da: zoologisk have, dyrepark, zoo, akvarium
-  de: Zoo, Tierpark, Tiergarten, Aquarium, Zoos, Wildpark
-  el: ζωολογικός κήπος, ενυδρείο
-  en: zoo, aquarium, wildlife park, animal park
-  es: zoológico, parque zoológico, acuario, zoo, zoos
-  et: loomaaed, akvaarium, loomaaiad, loomaaedu
-  fi: eläintarha, eläinpuisto, akvaario, Korkeasaari
-  fr: zoo, parc zoologique, parc animalier, aquarium, zoos
-  ga: zú, uisceadán, uisceadáin
-  hr: zoološki vrt, akvarij, ZOO, zoološki
-  hu: állatkert, vadaspark, akvárium, állatkertek, akváriumok
-  it: zoo, giardino zoologico, bioparco, acquario, parco faunistico
-  lt: zoologijos sodas, akvariumas
-  lv: zoodārzs, zooloģiskais dārzs, akvārijs
-  mt: żu, ġnien żooloġiku, akkwarju
-  nl: dierentuin, dierenpark, aquarium, Artis
-  pl: ogród zoologiczny, zoo, oceanarium, oceanaria
-  pt: jardim zoológico, parque zoológico, aquário, zoo, jardins zoológicos, zoológico, oceanário
-  ro: grădină zoologică, acvariu, zoo, acvarii
-  sk: zoologická záhrada, zoo, akvárium, akvárií
-  sl: živalski vrt, akvarij, živalski vrtovi, ZOO
-  sv: djurpark, zoo, akvarium, Skansen
-  see: sights, park
+  bg: зоопарк, зоологическа градина
+  cs: zoologická zahrada, zoo
+  da: zoologisk have, dyrepark, zoo
+  de: Zoo, Tierpark, Tiergarten, Zoos, Wildpark
+  el: ζωολογικός κήπος
+  en: zoo, wildlife park, animal park
+  es: zoológico, parque zoológico, zoo, zoos
+  et: loomaaed, loomaaiad, loomaaedu
+  fi: eläintarha, eläinpuisto
+  fr: zoo, parc zoologique, parc animalier, zoos
+  ga: zú
+  hr: zoološki vrt, ZOO, zoološki
+  hu: állatkert, vadaspark, állatkertek
+  it: zoo, giardino zoologico, bioparco, parco faunistico
+  lt: zoologijos sodas
+  lv: zoodārzs, zooloģiskais dārzs
+  mt: żu, ġnien żooloġiku
+  nl: dierentuin, dierenpark
+  pl: ogród zoologiczny, zoo
+  pt: jardim zoológico, parque zoológico, zoo, jardins zoológicos, zoológico
+  ro: grădină zoologică, zoo
+  sk: zoologická záhrada, zoo
+  sl: živalski vrt, živalski vrtovi, ZOO
+  sv: djurpark, zoo
+  see: sights, park, public aquarium
+
+public aquarium:
+  bg: аквариум
+  cs: akvárium
+  da: akvarium
+  de: Aquarium
+  el: ενυδρείο
+  en: aquarium
+  es: acuario
+  et: akvaarium
+  fi: akvaario
+  fr: aquarium
+  ga: uisceadán, uisceadáin
+  hr: akvarij
+  hu: akvárium, akváriumok
+  it: acquario
+  lt: akvariumas
+  lv: akvārijs
+  mt: akkwarju
+  nl: aquarium
+  pl: oceanarium, oceanaria
+  pt: aquário, oceanário
+  ro: acvariu, acvarii
+  sk: akvárium, akvárií
+  sl: akvarij
+  sv: akvarium
+  see: zoo
 
 park:
   bg: парк, градска градина, паркове
@@ -2404,355 +4645,841 @@ park:
   see: green space, playground, leisure
 
 garden:
-  bg: градина, ботаническа градина, градинарство, градинар, двор, цветна градина
-  cs: zahrada, botanická zahrada, zahrádkářská kolonie, komunitní zahrada, zahrádka, zahradník, zahradnictví
-  da: kolonihave, botanisk have, havebrug, køkkenhave, ?have
-  de: Garten, Kleingarten, Botanischer Garten, Gemeinschaftsgarten, Schrebergarten, Gärtnern
-  el: κήπος, βοτανικός κήπος, δημοτικός λαχανόκηπος, κηπουρός, κηπουρική
-  en: garden, allotment, botanical garden, community garden, garden plot
-  es: jardín botánico, huerto urbano, jardinería, ?jardín, jardinero, huerto
-  et: aed, botaanikaaed, kogukonnaaed, aiandus, aiad, aednik, aiamaa
-  fi: kasvitieteellinen puutarha, siirtolapuutarha, viljelypalsta, puutarha, piha, puutarhuri, kasvimaa
-  fr: jardin botanique, jardin partagé, jardins familiaux, jardinage, jardinier, potager, jardins ouvriers
-  ga: gairdín, cuibhrinn, garraíodóireacht, gairdín luibheolaíoch, gairdíní
-  hr: vrt, botanički vrt, gradski vrtovi, vrtlar, vrtlarstvo, okućnica
-  hu: kert, botanikus kert, közösségi kert, kertészkedés, kertek, kertész, veteményes
-  it: giardino, orto botanico, orto urbano, giardinaggio, orti, orto
-  lt: sodas, botanikos sodas, bendruomenės daržas, sodininkas, daržas, sodininkystė, vejos priežiūra
-  lv: dārzs, botāniskais dārzs, mazdārziņš, kopienas dārzs, dārznieks, dārzkopība
-  mt: ġnien, ġnien botaniku, ġardinaġġ, ġardinar, ġonna botaniċi, bidwi tal-ġonna
-  nl: tuin, volkstuin, botanische tuin, buurttuin, moestuin, tuinieren, hovenier
-  pl: ogród, ogród botaniczny, rodzinny ogród działkowy, ogród społeczny, ogródek, ogrodnik, działkowcy
-  pt: jardim botânico, horta urbana, horta comunitária, jardinagem, ?jardim, jardineiro, ?horta
-  ro: grădină, grădină botanică, grădină comunitară, grădini, grădinar
-  sk: záhrada, botanická záhrada, komunitná záhrada, záhradkárska osada, záhradka, záhradník, záhradníctvo
-  sl: vrt, botanični vrt, vrtički, skupnostni vrt, vrtovi, vrtnar, vrtičkar
-  sv: trädgård, botanisk trädgård, koloniträdgård, odlingslott, odla grönsaker, trädgårdsmästare, kolonilott
-  see: park, plant
+  bg: градина, градинарство, цветна градина
+  cs: zahrada, zahrádka
+  da: havebrug, køkkenhave, ?have
+  de: Garten, Gärtnern
+  el: κήπος, κηπουρική
+  en: garden
+  es: jardinería, ?jardín, huerto
+  et: aed, aiandus, aiad, aiamaa
+  fi: puutarha, kasvimaa
+  fr: jardinage, potager, jardin
+  ga: gairdín, garraíodóireacht, gairdíní
+  hr: vrt, vrtlarstvo, okućnica
+  hu: kert, kertészkedés, kertek, veteményes
+  it: giardino, giardinaggio, orto
+  lt: sodas, daržas, sodininkystė
+  lv: dārzs, dārzkopība
+  mt: ġnien, ġardinaġġ
+  nl: tuin, moestuin, tuinieren
+  pl: ogród, ogródek
+  pt: jardinagem, ?jardim, ?horta
+  ro: grădină, grădini
+  sk: záhrada, záhradka
+  sl: vrt, vrtovi
+  sv: trädgård
+  see: park, plant, botanic garden, allotment garden
+
+botanic garden:
+  bg: ботаническа градина
+  cs: botanická zahrada
+  da: botanisk have
+  de: Botanischer Garten
+  el: βοτανικός κήπος
+  en: botanical garden
+  es: jardín botánico
+  et: botaanikaaed
+  fi: kasvitieteellinen puutarha
+  fr: jardin botanique
+  ga: gairdín luibheolaíoch
+  hr: botanički vrt
+  hu: botanikus kert
+  it: orto botanico
+  lt: botanikos sodas
+  lv: botāniskais dārzs
+  mt: ġnien botaniku, ġonna botaniċi
+  nl: botanische tuin
+  pl: ogród botaniczny
+  pt: jardim botânico
+  ro: grădină botanică
+  sk: botanická záhrada
+  sl: botanični vrt
+  sv: botanisk trädgård
+  see: garden
+
+allotment garden:
+  bg: градска зеленчукова градина
+  cs: zahrádkářská kolonie, komunitní zahrada
+  da: kolonihave
+  de: Kleingarten, Gemeinschaftsgarten, Schrebergarten
+  el: δημοτικός λαχανόκηπος
+  en: allotment, community garden, garden plot
+  es: huerto urbano
+  et: kogukonnaaed
+  fi: siirtolapuutarha, viljelypalsta
+  fr: jardin partagé, jardins familiaux, jardins ouvriers
+  ga: cuibhrinn
+  hr: gradski vrtovi
+  hu: közösségi kert
+  it: orto urbano, orti
+  lt: bendruomenės daržas
+  lv: mazdārziņš, kopienas dārzs
+  mt: ġnien komunitarju
+  nl: volkstuin, buurttuin
+  pl: rodzinny ogród działkowy, ogród społeczny, działkowcy
+  pt: horta urbana, horta comunitária
+  ro: grădină comunitară
+  sk: komunitná záhrada, záhradkárska osada
+  sl: vrtički, skupnostni vrt, vrtičkar
+  sv: koloniträdgård, odlingslott, kolonilott
+  see: garden
 
 barbecue area:
-  bg: място за барбекю, място за пикник, ?огнище, барбекю, пикник, скара, пикници
-  cs: ohniště, piknikové místo, grilovací místo, gril, grilování, táborák
-  da: bålplads, grillplads, picnicplads, shelter, grille, grillpladser, bålpladser
-  de: Grillplatz, Picknickplatz, Feuerstelle, Schutzhütte, grillen, Grillstelle
-  el: χώρος πικνίκ, υπαίθριο μπάρμπεκιου
-  en: barbecue area, picnic area, campfire site, barbecue, BBQ, picnic, picnic spots
-  es: merendero, zona de picnic, barbacoas, barbacoa, picnic, áreas recreativas, mesas de picnic
-  et: lõkkekoht, piknikukoht, grillimiskoht, lõkkeplats, grillimine, lõkkekohti, piknikukohti
-  fi: nuotiopaikka, grillipaikka, laavu, grillata, grillikatos, grillikatoksen
-  fr: aire de pique-nique, barbecue public, pique-nique, barbecue
-  ga: láthair phicnicí, láthair bharbaiciú
-  hr: izletište, mjesto za roštilj, piknik zona, roštilj, piknik, gradele, piknici
-  hu: tűzrakóhely, piknikezőhely, pihenőhely, grillezés, szalonnasütés, grillezni
-  it: area picnic, area barbecue, area di sosta attrezzata, picnic, barbecue, grigliata
-  lt: laužavietė, poilsiavietė, iškylavietė, kepsninė, šašlykai, laužaviečių, poilsiaviečių
-  lv: ugunskura vieta, atpūtas vieta, piknika vieta, grils, ugunskurs
-  mt: post għall-pikniks, post għall-barbikju, BBQ, barbikju
-  nl: picknickplaats, barbecueplek, barbecue, picknicken, barbecueën
-  pl: miejsce na ognisko, miejsce piknikowe, wiata, grill miejski, grill, grillowanie, ognisko, miejsca na grilla, miejsca do grillowania
-  pt: parque de merendas, zona de piquenique, churrasco, piquenique, grelhadores
-  ro: loc de picnic, zonă de grătar, grătar, picnic, locuri de picnic
-  sk: ohnisko, piknikové miesto, miesto na grilovanie, gril, grilovanie, opekačka
-  sl: prostor za piknik, kurišče, žar, piknik, roštilj
-  sv: grillplats, vindskydd, rastplats natur, eldplats, grilla, grillplatser, picknick
-  see: park, hiking
+  bg: място за барбекю, ?огнище, барбекю, скара
+  cs: ohniště, grilovací místo, gril, grilování
+  da: bålplads, grillplads, grille, grillpladser, bålpladser
+  de: Grillplatz, Feuerstelle, grillen, Grillstelle
+  el: υπαίθριο μπάρμπεκιου
+  en: barbecue area, campfire site, barbecue, BBQ
+  es: barbacoas, barbacoa, áreas recreativas
+  et: lõkkekoht, grillimiskoht, lõkkeplats, grillimine, lõkkekohti
+  fi: nuotiopaikka, grillipaikka, grillata, grillikatos, grillikatoksen
+  fr: barbecue public, barbecue
+  ga: láthair bharbaiciú
+  hr: mjesto za roštilj, roštilj, gradele
+  hu: tűzrakóhely, grillezés, szalonnasütés, grillezni
+  it: area barbecue, barbecue, grigliata
+  lt: laužavietė, kepsninė, šašlykai
+  lv: ugunskura vieta, grils, ugunskurs
+  mt: post għall-barbikju, BBQ, barbikju
+  nl: barbecueplek, barbecue, barbecueën
+  pl: miejsce na ognisko, grill miejski, grill, grillowanie, ognisko, miejsca na grilla, miejsca do grillowania
+  pt: churrasco, grelhadores
+  ro: zonă de grătar, grătar
+  sk: ohnisko, miesto na grilovanie, gril, grilovanie, opekačka
+  sl: kurišče, žar, roštilj
+  sv: grillplats, eldplats, grilla, grillplatser
+  see: park, hiking, picnic site, hikers' shelter
+
+picnic site:
+  bg: място за пикник, пикник, пикници
+  cs: piknikové místo
+  da: picnicplads
+  de: Picknickplatz
+  el: χώρος πικνίκ
+  en: picnic area, picnic, picnic spots
+  es: merendero, zona de picnic, picnic, mesas de picnic
+  et: piknikukoht, piknikukohti
+  fi: piknikpaikka
+  fr: aire de pique-nique, pique-nique
+  ga: láthair phicnicí
+  hr: izletište, piknik zona, piknik, piknici
+  hu: piknikezőhely
+  it: area picnic, area di sosta attrezzata, picnic
+  lt: iškylavietė, poilsiaviečių
+  lv: piknika vieta
+  mt: post għall-pikniks
+  nl: picknickplaats, picknicken
+  pl: miejsce piknikowe
+  pt: parque de merendas, zona de piquenique, piquenique
+  ro: loc de picnic, picnic, locuri de picnic
+  sk: piknikové miesto
+  sl: prostor za piknik, piknik
+  sv: picknick
+  see: barbecue area
 
 amusement park:
-  bg: увеселителен парк, лунапарк, цирк, въртележка, приключенски парк
-  cs: zábavní park, lunapark, cirkus, kolotoč, lanové centrum
-  da: forlystelsespark, tivoli, cirkus, Legoland, forlystelser, Djurs Sommerland
-  de: Freizeitpark, Vergnügungspark, Zirkus
-  el: λούνα παρκ, θεματικό πάρκο, τσίρκο, τσίρκο παράσταση, υδροπάρκο
-  en: amusement park, theme park, circus, fun park, water park, rollercoaster
-  es: parque de atracciones, parque temático, circo, parque acuático, tiovivo
-  et: lõbustuspark, teemapark, tsirkus, lõbustuspargid, teemapargi
-  fi: huvipuisto, teemapuisto, sirkus, Linnanmäki, Särkänniemi, sirkuksen
-  fr: parc d'attractions, parc à thème, cirque, manège
-  ga: páirc siamsaíochta, páirc théama, sorcas, sorcais
-  hr: zabavni park, tematski park, cirkus, adrenalinski park, vrtuljak
-  hu: vidámpark, élménypark, cirkusz, vidámparkok, élményparkok, kalandpark
-  it: parco divertimenti, parco a tema, luna park, circo, parco acquatico, giostre, Gardaland
-  lt: pramogų parkas, atrakcionai, cirkas
-  lv: atrakciju parks, atrakciju laukums, cirks
-  mt: park tad-divertiment, ċirku
-  nl: pretpark, attractiepark, circus, Efteling
-  pl: park rozrywki, wesołe miasteczko, cyrk, lunapark, park linowy, karuzela
-  pt: parque de diversões, parque temático, circo, parque aquático, carrossel
-  ro: parc de distracții, parc tematic, circ, parcuri de distracții, parc acvatic, aquapark, parc de aventură
-  sk: zábavný park, lunapark, cirkus, kolotoč, lanové centrum
-  sl: zabaviščni park, tematski park, cirkus, adrenalinski park, vrtiljak
-  sv: nöjespark, temapark, cirkus, Liseberg, Gröna Lund, tivoli
-  see: leisure, sights
+  bg: увеселителен парк, лунапарк
+  cs: zábavní park, lunapark
+  da: forlystelsespark, tivoli, forlystelser
+  de: Freizeitpark, Vergnügungspark
+  el: λούνα παρκ, θεματικό πάρκο
+  en: amusement park, theme park, fun park
+  es: parque de atracciones, parque temático
+  et: lõbustuspark, teemapark, lõbustuspargid, teemapargi
+  fi: huvipuisto, teemapuisto
+  fr: parc d'attractions, parc à thème
+  ga: páirc siamsaíochta, páirc théama
+  hr: zabavni park, tematski park
+  hu: vidámpark, élménypark, vidámparkok, élményparkok
+  it: parco divertimenti, parco a tema, luna park
+  lt: pramogų parkas, atrakcionai
+  lv: atrakciju parks, atrakciju laukums
+  mt: park tad-divertiment
+  nl: pretpark, attractiepark
+  pl: park rozrywki, wesołe miasteczko, lunapark
+  pt: parque de diversões, parque temático
+  ro: parc de distracții, parc tematic, parcuri de distracții
+  sk: zábavný park, lunapark
+  sl: zabaviščni park, tematski park
+  sv: nöjespark, temapark, tivoli
+  see: leisure, sights, circus show, water park
+
+circus show:
+  bg: цирк
+  cs: cirkus
+  da: cirkus
+  de: Zirkus
+  el: τσίρκο, τσίρκο παράσταση
+  en: circus
+  es: circo
+  et: tsirkus
+  fi: sirkus, sirkuksen
+  fr: cirque
+  ga: sorcas, sorcais
+  hr: cirkus
+  hu: cirkusz
+  it: circo
+  lt: cirkas
+  lv: cirks
+  mt: ċirku
+  nl: circus
+  pl: cyrk
+  pt: circo
+  ro: circ
+  sk: cirkus
+  sl: cirkus
+  sv: cirkus
+  see: amusement park
 
 spa:
-  bg: спа, спа център, минерални бани, сауна, уелнес, СПА хотел, джакузи
-  cs: lázně, wellness, sauna, lázeňský, termály, vířivka, vířivek
-  da: spa, wellness, sauna, kurbad, badeanstalt
-  de: Wellness, Therme, Sauna, Heilbad, Thermalbad, Saunen
-  el: σπα, ιαματικά λουτρά, θερμές πηγές, σάουνα, spa, θερμά λουτρά, ιαματικές πηγές
-  en: spa, wellness, sauna, thermal baths, spas, massage, hot springs
-  es: balneario, termas, aguas termales, sauna, spa, masajes, baños termales
-  et: spaa, saun, veekeskus, spaahotell, spaahotelli
-  fi: kylpylä, sauna, hyvinvointikeskus, kylpylähotelli, hyvinvointikeskuksen
-  fr: thermes, station thermale, bien-être, sauna, spas, hammam, massage
-  ga: spá, folláine, sauna, spánna
-  hr: toplice, lječilište, wellness, sauna, terme, jacuzzi, toplički
-  hu: gyógyfürdő, termálfürdő, wellness, szauna, fürdő, termál, szaunák
-  it: terme, stabilimento termale, benessere, sauna, centro benessere, massaggi
-  lt: SPA centras, sanatorija, pirtis, kurortas, SPA, pirčių
-  lv: SPA, kūrorts, pirts, sanatorija
-  mt: spa, sawna, banjijiet termali, spas
-  nl: wellness, kuuroord, sauna, thermen, sauna's, welness, thermaal bad
-  pl: uzdrowisko, spa, sauna, łaźnia, wellness, termy, jacuzzi
-  pt: termas, estância termal, spa, sauna, spas, massagens, banhos termais
-  ro: stațiune balneară, spa, băi termale, saună, ?băi, masaj, tratament balnear
-  sk: kúpele, wellness, sauna, termálne kúpalisko, kúpeľný, termál, vírivka
-  sl: toplice, zdravilišče, savna, termalno kopališče, terme, wellness, jacuzzi
-  sv: spa, bastu, kurort, kallbadhus, bastur, spahotell, varmbad
-  see: swimming pool, tourism
+  bg: спа, спа център, минерални бани, уелнес
+  cs: lázně, wellness, lázeňský, termály
+  da: spa, wellness, kurbad, badeanstalt
+  de: Wellness, Therme, Heilbad, Thermalbad
+  el: σπα, ιαματικά λουτρά, spa, θερμά λουτρά
+  en: spa, wellness, thermal baths, spas
+  es: balneario, termas, aguas termales, spa, baños termales
+  et: spaa, veekeskus
+  fi: kylpylä, hyvinvointikeskus, hyvinvointikeskuksen
+  fr: thermes, station thermale, bien-être, spas
+  ga: spá, folláine, spánna
+  hr: toplice, lječilište, wellness, terme, toplički
+  hu: gyógyfürdő, termálfürdő, wellness, fürdő, termál
+  it: terme, stabilimento termale, benessere, centro benessere
+  lt: SPA centras, sanatorija, kurortas, SPA
+  lv: SPA, kūrorts, sanatorija
+  mt: spa, banjijiet termali, spas
+  nl: wellness, kuuroord, thermen, welness, thermaal bad
+  pl: uzdrowisko, spa, wellness, termy
+  pt: termas, estância termal, spa, spas, banhos termais
+  ro: stațiune balneară, spa, băi termale, ?băi, tratament balnear
+  sk: kúpele, wellness, termálne kúpalisko, kúpeľný, termál
+  sl: toplice, zdravilišče, termalno kopališče, terme, wellness
+  sv: spa, kurort, varmbad
+  see: swimming pool, tourism, sauna bath
+
+sauna bath:
+  bg: сауна
+  cs: sauna
+  da: sauna
+  de: Sauna, Saunen
+  el: σάουνα
+  en: sauna
+  es: sauna
+  et: saun
+  fi: sauna
+  fr: sauna
+  ga: sauna
+  hr: sauna
+  hu: szauna, szaunák
+  it: sauna
+  lt: pirtis, pirčių
+  lv: pirts
+  mt: sawna
+  nl: sauna, sauna's
+  pl: sauna, łaźnia
+  pt: sauna
+  ro: saună
+  sk: sauna
+  sl: savna
+  sv: bastu, bastur
+  see: spa
 
 running:
-  bg: бягане, маратон, лека атлетика, бягам, бегач, джогинг, крос
-  cs: běh, maraton, atletika, běžecká trasa, běžec, jogging, závody v běhu
-  da: løb, løberute, maraton, atletik, jogge, løbetur
-  de: ?Laufen, Joggen, Marathon, Leichtathletik, joggen gehen, Laufstrecke
-  el: τρέξιμο, μαραθώνιος, στίβος, μαραθώνιος Αθήνας, δρομέας
-  en: ?running, jogging, marathon, athletics, runner, half marathon, running track
-  es: ?correr, carrera popular, maratón, atletismo, running, corredor, media maratón, carreras populares
-  et: jooksmine, jooksurada, maraton, kergejõustik, jooks, jooksja, jooksuvõistlus
-  fi: juoksu, pururata, maraton, yleisurheilu, juosta, lenkkeily, hölkkä
-  fr: course à pied, marathon, athlétisme, jogging, footing, semi-marathon, courir
-  ga: ?rith, bogshodar, maratón, lúthchleasaíocht, reathaí, maratóin, parkrun
-  hr: trčanje, maraton, atletika, trčati, trkač, utrka, jogging
-  hu: ?futás, futópálya, maraton, atlétika, futni, futó, kocogás
-  it: corsa a piedi, podismo, maratona, atletica leggera, jogging, running, atletica
-  lt: bėgimas, maratonas, lengvoji atletika, bėgti
-  lv: skriešana, maratons, vieglatlētika, skriet, skrējiens, skrējējs
-  mt: ġiri, maratona, atletika, tiġrija, tiġrijiet, marathon
-  nl: hardlopen, hardlooproute, marathon, atletiek, joggen, rennen, hardloper
-  pl: bieganie, trasa biegowa, maraton, lekkoatletyka, biegać, bieg, biegacz
-  pt: corrida a pé, maratona, atletismo, correr, meia maratona
-  ro: alergare, maraton, atletism, alerg, jogging, maratoane, semimaraton
-  sk: beh, bežecká trať, maratón, atletika, behať, bežec, jogging
-  sl: ?tek, tekaška pot, maraton, atletika, tekači, teči, jogging
-  sv: löpning, motionsspår, maraton, friidrott, löpa, springa, jogga
-  see: sport, hiking
+  bg: бягане, бягам, бегач, джогинг, крос
+  cs: běh, běžec, jogging, závody v běhu
+  da: løb, jogge, løbetur
+  de: ?Laufen, Joggen, joggen gehen
+  el: τρέξιμο, δρομέας
+  en: ?running, jogging, runner
+  es: ?correr, carrera popular, running, corredor, carreras populares
+  et: jooksmine, jooks, jooksja, jooksuvõistlus
+  fi: juoksu, juosta, lenkkeily, hölkkä
+  fr: course à pied, jogging, footing, courir
+  ga: ?rith, bogshodar, reathaí
+  hr: trčanje, trčati, trkač, utrka, jogging
+  hu: ?futás, futni, futó, kocogás
+  it: corsa a piedi, podismo, jogging, running
+  lt: bėgimas, bėgti
+  lv: skriešana, skriet, skrējiens, skrējējs
+  mt: ġiri, tiġrija, tiġrijiet
+  nl: hardlopen, joggen, rennen, hardloper
+  pl: bieganie, biegać, bieg, biegacz
+  pt: corrida a pé, correr
+  ro: alergare, alerg, jogging
+  sk: beh, behať, bežec, jogging
+  sl: ?tek, tekači, teči, jogging
+  sv: löpning, löpa, springa, jogga
+  see: sport, running route, marathon race, track and field
+
+marathon race:
+  bg: маратон
+  cs: maraton
+  da: maraton
+  de: Marathon
+  el: μαραθώνιος
+  en: marathon
+  es: maratón
+  et: maraton
+  fi: maraton
+  fr: marathon
+  ga: maratón, maratóin
+  hr: maraton
+  hu: maraton
+  it: maratona
+  lt: maratonas
+  lv: maratons
+  mt: maratona, marathon
+  nl: marathon
+  pl: maraton
+  pt: maratona
+  ro: maraton, maratoane
+  sk: maratón
+  sl: maraton
+  sv: maraton
+  see: running
+
+track and field:
+  bg: лека атлетика
+  cs: atletika
+  da: atletik
+  de: Leichtathletik
+  el: στίβος
+  en: athletics
+  es: atletismo
+  et: kergejõustik
+  fi: yleisurheilu
+  fr: athlétisme
+  ga: lúthchleasaíocht
+  hr: atletika
+  hu: atlétika
+  it: atletica leggera, atletica
+  lt: lengvoji atletika
+  lv: vieglatlētika
+  mt: atletika
+  nl: atletiek
+  pl: lekkoatletyka
+  pt: atletismo
+  ro: atletism
+  sk: atletika
+  sl: atletika
+  sv: friidrott
+  see: running
+
+basketball game:
+  bg: баскетбол, баскетболен
+  cs: basketbal, basket
+  da: basketball
+  de: Basketball
+  el: μπάσκετ, μπάσκετ ομάδα
+  en: basketball
+  es: baloncesto, básquet
+  et: korvpall
+  fi: koripallo
+  fr: basket-ball, basket
+  ga: cispheil
+  hr: košarka, košarkaški
+  hu: kosárlabda
+  it: pallacanestro, basket
+  lt: krepšinis
+  lv: basketbols
+  mt: basketball
+  nl: basketbal
+  pl: koszykówka, koszykarski
+  pt: basquetebol, basquete
+  ro: baschet
+  sk: basketbal, basket
+  sl: košarka, košarkarski
+  sv: basket, basketboll
+  see: lawn tennis, volleyball game, team handball, ball sports
+
+lawn tennis:
+  bg: тенис, тенис корт
+  cs: tenis, tenisový kurt
+  da: tennis, tennisbane
+  de: Tennis
+  el: τένις, τέννις
+  en: tennis, tennis court
+  es: tenis, pista de tenis
+  et: tennis
+  fi: tennis
+  fr: tennis, terrain de tennis
+  ga: leadóg
+  hr: tenis, teniski teren
+  hu: tenisz, teniszpálya
+  it: tennis
+  lt: tenisas
+  lv: teniss
+  mt: tennis
+  nl: tennis
+  pl: tenis, kort tenisowy
+  pt: ténis
+  ro: tenis, teren de tenis
+  sk: tenis, tenisový kurt
+  sl: tenis, tenis igrišče
+  sv: tennis
+  see: basketball game
+
+volleyball game:
+  bg: волейбол
+  cs: volejbal
+  da: volleyball
+  de: Volleyball
+  el: βόλεϊ
+  en: volleyball
+  es: voleibol
+  et: võrkpall
+  fi: lentopallo
+  fr: volley
+  ga: eitpheil
+  hr: odbojka
+  hu: röplabda
+  it: pallavolo, volley
+  lt: tinklinis
+  lv: volejbols
+  mt: volleyball
+  nl: volleybal
+  pl: siatkówka
+  pt: voleibol, vólei
+  ro: volei
+  sk: volejbal
+  sl: odbojka
+  sv: volleyboll
+  see: basketball game
+
+team handball:
+  bg: хандбал
+  cs: házená
+  da: håndbold
+  de: Handball
+  el: χάντμπολ
+  en: handball
+  es: balonmano
+  et: käsipall
+  fi: käsipallo
+  fr: handball
+  ga: liathróid láimhe Oilimpeach
+  hr: rukomet
+  hu: kézilabda
+  it: pallamano
+  lt: rankinis
+  lv: handbols
+  mt: handball
+  nl: handbal
+  pl: piłka ręczna
+  pt: andebol, handebol
+  ro: handbal
+  sk: hádzaná
+  sl: rokomet
+  sv: handboll
+  see: basketball game
 
 ball sports:
-  bg: баскетбол, волейбол, тенис, хандбал, баскетболен, тенис корт, бадминтон
-  cs: basketbal, volejbal, tenis, házená, basket, tenisový kurt, badminton
-  da: håndbold, basketball, tennis, badminton, volleyball, padel, tennisbane
-  de: Basketball, Handball, Tennis, Volleyball
-  el: μπάσκετ, βόλεϊ, τένις, μπάσκετ ομάδα, τέννις, χάντμπολ
-  en: basketball, tennis, volleyball, handball, rugby, badminton, tennis court
-  es: baloncesto, tenis, pádel, básquet, voleibol, rugby, pista de tenis
-  et: korvpall, võrkpall, tennis, käsipall, korvpalliklubi, sulgpall, padel
-  fi: koripallo, lentopallo, tennis, salibandy, käsipallo, sulkapallo, padel
-  fr: basket-ball, tennis, handball, rugby, basket, volley, terrain de tennis
-  ga: cispheil, leadóg, eitpheil, iomáint, iománaíocht, camógaíocht, rugbaí
-  hr: košarka, rukomet, tenis, odbojka, košarkaški, teniski teren, badminton
-  hu: kosárlabda, kézilabda, tenisz, röplabda, teniszpálya, padel, tollaslabda
-  it: pallacanestro, pallavolo, tennis, padel, basket, pallamano, volley
-  lt: krepšinis, tinklinis, tenisas, rankinis, padelis, badmintonas
-  lv: basketbols, volejbols, teniss, florbols, hokejs, badmintons
-  mt: basketball, tennis, volleyball, waterpolo, padel, netball, handball
-  nl: basketbal, tennis, hockey, volleybal, handbal, padel
-  pl: koszykówka, siatkówka, tenis, piłka ręczna, siatkówka plażowa, koszykarski, kort tenisowy
-  pt: basquetebol, ténis, andebol, voleibol, basquete, vólei, padel, handebol
-  ro: baschet, handbal, tenis, rugby, teren de tenis, ping-pong
-  sk: basketbal, volejbal, tenis, hádzaná, basket, tenisový kurt, bedminton
-  sl: košarka, odbojka, rokomet, tenis, košarkarski, tenis igrišče, badminton
-  sv: basket, handboll, tennis, innebandy, volleyboll, padel, basketboll
-  see: sport, football, sports facility
+  bg: спортове с топка
+  cs: míčové sporty
+  da: boldsport
+  de: Ballsport
+  el: αθλήματα με μπάλα
+  en: ball sports
+  es: deportes de pelota
+  et: pallimängud
+  fi: palloilu
+  fr: sports de balle
+  ga: spóirt liathróide
+  hr: sportovi s loptom
+  hu: labdajátékok
+  it: sport con la palla
+  lt: sportas su kamuoliu
+  lv: bumbu spēles
+  mt: sports tal-ballun
+  nl: balsport
+  pl: sporty z piłką
+  pt: desportos com bola
+  ro: sporturi cu minge
+  sk: loptové športy
+  sl: športi z žogo
+  sv: bollsport
+  see: basketball game, football, lawn tennis, volleyball game
 
 water sports:
-  bg: водни спортове, ветроходство, каяк, сърф, рафтинг, каяци, яхтинг
-  cs: vodní sporty, vodáctví, kanoe, jachting, loďka, kajak, raft
-  da: vandsport, kajak, sejlsport, surfing, kano, sejle, dykning
-  de: Wassersport, Kanu, Segeln, Surfen, Rudern, Kajak, Tauchen
-  el: θαλάσσια σπορ, ιστιοπλοΐα, καγιάκ, καταδύσεις, καταδύσεις θάλασσα, ιστιοπλοΐα αγώνες, σερφ
-  en: water sports, kayak, sailing, surfing, rowing, diving, canoe
-  es: deportes acuáticos, piragüismo, vela deportiva, surf, surfing, kayak, buceo
-  et: veesport, süsta, purjetamine, sõudmine, kajak, kanuu, purjekas
-  fi: vesiurheilu, melonta, purjehdus, soutu, kajakki, surffaus, sukellus
-  fr: sports nautiques, canoë, kayak, ?voile, surf, plongée, aviron
-  ga: spóirt uisce, canúáil, seoltóireacht, surfáil, bádóireacht, curach, cadhcáil
-  hr: vodeni sportovi, jedrenje, kajak, ronjenje, rafting, jedriti, surfanje
-  hu: vízi sportok, kajak-kenu, vitorlázás, evezés, kajak, vitorlázni, búvárkodás
-  it: sport acquatici, canoa, vela sportiva, immersioni, surf, kayak, canottaggio
-  lt: vandens sportas, baidarė, buriavimas, irklavimas, burlentė, irklentė
-  lv: ūdenssports, laivošana, burāšana, airēšana, kajaks, SUP dēlis, laivu noma
-  mt: sports tal-ilma, kajakk, tbaħħir bil-qlugħ, għadis, diving, kayak, sailing
-  nl: watersport, kanoën, zeilen, roeien, kano, surfen, duiken
-  pl: sporty wodne, kajakarstwo, żeglarstwo, spływ kajakowy, kajaki, żeglarz, windsurfing
-  pt: desportos náuticos, canoagem, surf, mergulho, aulas de surf, ?vela, ?remo
-  ro: sporturi nautice, canotaj, caiac, navigație cu vele, surf, scufundări, vâslit
-  sk: vodné športy, vodáctvo, kanoe, plachtenie, kajak, raft, splav
-  sl: vodni športi, veslanje, kajak, jadranje, rafting, supanje, kajakaštvo
-  sv: vattensport, kanot, segling, paddling, kajak, segla, surfa
-  see: sport, marina, bathing place
+  bg: водни спортове
+  cs: vodní sporty
+  da: vandsport
+  de: Wassersport
+  el: θαλάσσια σπορ
+  en: water sports
+  es: deportes acuáticos
+  et: veesport
+  fi: vesiurheilu
+  fr: sports nautiques
+  ga: spóirt uisce
+  hr: vodeni sportovi
+  hu: vízi sportok
+  it: sport acquatici
+  lt: vandens sportas
+  lv: ūdenssports
+  mt: sports tal-ilma
+  nl: watersport
+  pl: sporty wodne
+  pt: desportos náuticos
+  ro: sporturi nautice
+  sk: vodné športy
+  sl: vodni športi
+  sv: vattensport
+  see: surfing, rowing, kayaking, sailing sport
+
+kayaking:
+  bg: каяк, каяци
+  cs: vodáctví, kanoe, loďka, kajak
+  da: kajak, kano
+  de: Kanu, Kajak
+  el: καγιάκ
+  en: kayak, canoe
+  es: piragüismo, kayak
+  et: süsta, kajak, kanuu
+  fi: melonta, kajakki
+  fr: canoë, kayak
+  ga: canúáil, curach, cadhcáil
+  hr: kajak
+  hu: kajak-kenu, kajak
+  it: canoa, kayak
+  lt: baidarė
+  lv: laivošana, kajaks
+  mt: kajakk, kayak
+  nl: kanoën, kano
+  pl: kajakarstwo, spływ kajakowy, kajaki
+  pt: canoagem
+  ro: caiac
+  sk: vodáctvo, kanoe, kajak, splav
+  sl: kajak, kajakaštvo
+  sv: kanot, paddling, kajak
+  see: water sports
+
+sailing sport:
+  bg: ветроходство, яхтинг
+  cs: jachting
+  da: sejlsport, sejle
+  de: Segeln
+  el: ιστιοπλοΐα, ιστιοπλοΐα αγώνες
+  en: sailing
+  es: vela deportiva
+  et: purjetamine, purjekas
+  fi: purjehdus
+  fr: ?voile
+  ga: seoltóireacht
+  hr: jedrenje, jedriti
+  hu: vitorlázás, vitorlázni
+  it: vela sportiva
+  lt: buriavimas
+  lv: burāšana
+  mt: tbaħħir bil-qlugħ, sailing
+  nl: zeilen
+  pl: żeglarstwo, żeglarz
+  pt: ?vela
+  ro: navigație cu vele
+  sk: plachtenie
+  sl: jadranje
+  sv: segling, segla
+  see: water sports
 
 climbing:
-  bg: катерене, алпинизъм, скално катерене, катеря се, катерач, алпинист, стена за катерене
-  cs: lezení, horolezectví, lezecká stěna, horolezec, lezec, lézt, ferrata, alpinismus
-  da: klatring, klatrevæg, bjergbestigning
-  de: Klettern, Kletterhalle, Bergsteigen, Bouldern
-  el: αναρρίχηση, ορειβασία, ορειβάτης, ορειβατικός σύλλογος
-  en: climbing, mountaineering, bouldering, climbing wall, mountaineer, rock climbing
-  es: escalada, montañismo, alpinismo, rocódromo, escalar, montañero, vía ferrata
-  et: ronimine, ronimissein, alpinism, ronimise
-  fi: kiipeily, kiipeilyhalli, vuorikiipeily
-  fr: escalade, alpinisme, mur d'escalade, via ferrata
-  ga: dreapadóireacht, sléibhteoireacht
-  hr: penjanje, alpinizam, sportsko penjalište, penjati, penjač, planinar penjač
-  hu: hegymászás, sziklamászás, mászófal
-  it: arrampicata, alpinismo, via ferrata, palestra di arrampicata
-  lt: laipiojimas, alpinizmas, laipiojimo siena
-  lv: klinšu kāpšana, alpīnisms, kāpšanas siena
+  bg: катерене, скално катерене, катеря се, катерач
+  cs: lezení, lezec, lézt
+  da: klatring
+  de: Klettern, Bouldern
+  el: αναρρίχηση
+  en: climbing, bouldering, rock climbing
+  es: escalada, escalar
+  et: ronimine, ronimise
+  fi: kiipeily
+  fr: escalade
+  ga: dreapadóireacht
+  hr: penjanje, penjati, penjač
+  hu: sziklamászás
+  it: arrampicata
+  lt: laipiojimas
+  lv: klinšu kāpšana
   mt: tixbit, tixbit tal-blat
-  nl: klimmen, klimhal, bergsport, boulderen
-  pl: wspinaczka, alpinizm, ścianka wspinaczkowa, wspinać się, ścianka, wspinaczek, ścianek wspinaczkowych
-  pt: escalada, montanhismo, alpinismo, escalar, parede de escalada
-  ro: escaladă, alpinism, cățărare, panou de escaladă
-  sk: lezenie, horolezectvo, lezecká stena, horolezec, liezť, ferrata, horolezci
-  sl: plezanje, alpinizem, plezalna stena, plezališče, plezati, plezalec, alpinist
-  sv: klättring, klättervägg, bergsklättring
-  see: sport, hiking, mountain
+  nl: klimmen, boulderen
+  pl: wspinaczka, wspinać się
+  pt: escalada, escalar
+  ro: escaladă, cățărare
+  sk: lezenie, liezť
+  sl: plezanje, plezati, plezalec
+  sv: klättring, bergsklättring
+  see: sport, hiking, alpinism, climbing wall
+
+alpinism:
+  bg: алпинизъм, алпинист
+  cs: horolezectví, horolezec, alpinismus
+  da: bjergbestigning
+  de: Bergsteigen
+  el: ορειβασία, ορειβάτης
+  en: mountaineering, mountaineer
+  es: montañismo, alpinismo, montañero
+  et: alpinism
+  fi: vuorikiipeily
+  fr: alpinisme
+  ga: sléibhteoireacht
+  hr: alpinizam
+  hu: hegymászás
+  it: alpinismo
+  lt: alpinizmas
+  lv: alpīnisms
+  mt: alpiniżmu
+  nl: bergsport
+  pl: alpinizm
+  pt: montanhismo, alpinismo
+  ro: alpinism
+  sk: horolezectvo, horolezec, horolezci
+  sl: alpinizem, alpinist
+  sv: bergsbestigning, alpinism
+  see: climbing
 
 skate park:
-  bg: скейт парк, ролкови кънки, скейтборд
-  cs: skatepark, skateboard, inline brusle, pumptrack
-  da: skatepark, skatebane, skateboard, rulleskøjter
-  de: Skatepark, Skateboard, Skateanlage, Pumptrack
-  el: πάρκο σκέιτ, σκέιτμπορντ, πατίνια, skate park, skateboard
-  en: skate park, skateboarding, roller skating, pump track, skatepark, skating
-  es: skatepark, pista de patinaje, monopatín, patinaje, skate, patines
-  et: rulapark, rula, rulluisutamine, rulluisud, tõukekas, rulapargi, rulluisutamise
+  bg: скейт парк, скейтборд
+  cs: skatepark, skateboard
+  da: skatepark, skatebane, skateboard
+  de: Skatepark, Skateboard, Skateanlage
+  el: πάρκο σκέιτ, σκέιτμπορντ, skate park, skateboard
+  en: skate park, skateboarding, skatepark
+  es: skatepark, monopatín, skate
+  et: rulapark, rula, rulapargi
   fi: skeittipuisto, skeittipaikka, rullalautailu
-  fr: skatepark, planche à roulettes, roller, pumptrack, skate, skateboard
+  fr: skatepark, planche à roulettes, skate, skateboard
   ga: páirc scátála, clár scátála
-  hr: skate park, skejtbord, rolanje
-  hu: gördeszkapark, gördeszka, görkorcsolya, gördeszkák
-  it: skatepark, skateboard, pattinaggio a rotelle, skate, pattini
-  lt: riedlenčių parkas, riedlentė, riedučiai, paspirtukai triukams, riedlenčių
-  lv: skeitparks, skrituļdēlis, skrituļslidas, skeitbords
+  hr: skate park, skejtbord
+  hu: gördeszkapark, gördeszka, gördeszkák
+  it: skatepark, skateboard, skate
+  lt: riedlenčių parkas, riedlentė, riedlenčių
+  lv: skeitparks, skrituļdēlis, skeitbords
   mt: skate park, skateboard
   nl: skatepark, skatebaan, skateboard
-  pl: skatepark, deskorolka, ?rolki, pumptrack, deskorolek
-  pt: skate parque, skate, patins, skatepark, pista de skate, patinagem
-  ro: skatepark, placă cu rotile, ?role, skate, skateboard, patine cu rotile, skateparc
-  sk: skatepark, skateboard, korčuľovanie
-  sl: rolkarski park, rolka, rolanje
-  sv: skatepark, skateboard, rullskridskor
-  see: playground, sports facility
+  pl: skatepark, deskorolka, deskorolek
+  pt: skate parque, skate, skatepark, pista de skate
+  ro: skatepark, placă cu rotile, skate, skateboard, skateparc
+  sk: skatepark, skateboard
+  sl: rolkarski park, rolka
+  sv: skatepark, skateboard
+  see: playground, sports facility, pump track, roller skating
 
 hunting and angling:
-  bg: спортен риболов, лов, билет за риболов, ловец, рибар любител, въдица, ловен
-  cs: sportovní rybolov, rybářský revír, myslivost, honitba, rybářský lístek, myslivec, lov
-  da: lystfiskeri, jagt, fisketegn, jagttegn, jæger, fiske fra kyst, jage
-  de: Angeln, Jagd, Angelschein, Jagdrevier, Jäger, angeln gehen, Angler
-  el: ερασιτεχνική αλιεία, κυνήγι, ψάρεμα, άδεια κυνηγιού, ψαρεύω
-  en: angling, recreational fishing, hunting, fishing licence, hunter, fishing permit, angler
-  es: pesca deportiva, caza, coto de caza, licencia de pesca, cazador, caña de pescar, licencia de caza
-  et: harrastuskalapüük, kalastuskaart, jahipidamine, jahindus, jahimees, kalastamine, kalastuskaardi
-  fi: virkistyskalastus, metsästys, kalastuslupa, metsästäjä, onkiminen, metsästää, kalastuskortti
-  fr: pêche de loisir, chasse, permis de pêche, permis de chasse, chasseur, pêche à la ligne, carte de pêche
-  ga: iascaireacht slaite, ?fiach, slatiascaireacht, iascaire slaite, fiaigh, iascaireacht
-  hr: sportski ribolov, lov, lovište, ribolovna dozvola, ribička dozvola, lovac, ribič
-  hu: horgászat, vadászat, horgászengedély, vadászterület, horgászni, pecázás, horgászati
-  it: pesca sportiva, caccia, licenza di pesca, ambito territoriale di caccia, cacciatore, pesca dilettantistica, pescare
-  lt: mėgėjų žvejyba, medžioklė, žvejo mėgėjo bilietas, žvejyba mėgėjams, žvejo bilietas, medžiotojas, meškeriojimas
-  lv: makšķerēšana, medības, makšķerēšanas karte, mednieks, copes, makšķernieks
-  mt: sajd rikreattiv, kaċċa, sajd bil-qasba, kaċċatur, nassab, insib
-  nl: sportvisserij, ?jacht, hengelsport, visvergunning, ?jager, jagen, sportvissen
-  pl: wędkarstwo, łowiectwo, karta wędkarska, obwód łowiecki, ryby łowić, wędkarz, polowanie
-  pt: pesca desportiva, caça, licença de pesca, zona de caça, caçador, cana de pesca, carta de caçador
-  ro: pescuit sportiv, vânătoare, permis de pescuit, pescuiesc, undiță, permis de vânătoare, baltă de pescuit
-  sk: rybárstvo, rybársky revír, poľovníctvo, poľovný revír, rybársky lístok, poľovník, lov
-  sl: športni ribolov, lov, lovišče, ribolovna dovolilnica, ribiška dovolilnica, lovec, ribiška karta
-  sv: sportfiske, jakt, fiskekort, jaktlicens, jaga
-  see: leisure, fishery
+  bg: спортен риболов, рибар любител
+  cs: sportovní rybolov
+  da: lystfiskeri, fiske fra kyst
+  de: Angeln, angeln gehen, Angler
+  el: ερασιτεχνική αλιεία, ψάρεμα, ψαρεύω
+  en: angling, recreational fishing, angler
+  es: pesca deportiva
+  et: harrastuskalapüük, kalastamine
+  fi: virkistyskalastus, onkiminen
+  fr: pêche de loisir, pêche à la ligne
+  ga: iascaireacht slaite, slatiascaireacht, iascaire slaite, iascaireacht
+  hr: sportski ribolov, ribič
+  hu: horgászat, horgászni, pecázás, horgászati
+  it: pesca sportiva, pesca dilettantistica, pescare
+  lt: mėgėjų žvejyba, žvejyba mėgėjams, meškeriojimas
+  lv: makšķerēšana, copes, makšķernieks
+  mt: sajd rikreattiv, sajd bil-qasba
+  nl: sportvisserij, hengelsport, sportvissen
+  pl: wędkarstwo, ryby łowić, wędkarz
+  pt: pesca desportiva
+  ro: pescuit sportiv, pescuiesc
+  sk: rybárstvo
+  sl: športni ribolov
+  sv: sportfiske
+  see: leisure, fishery, fishing licence, game hunting
+
+game hunting:
+  bg: лов, ловец, ловен
+  cs: myslivost, honitba, myslivec, lov
+  da: jagt, jæger, jage
+  de: Jagd, Jagdrevier, Jäger
+  el: κυνήγι
+  en: hunting, hunter
+  es: caza, coto de caza, cazador
+  et: jahipidamine, jahindus, jahimees
+  fi: metsästys, metsästäjä, metsästää
+  fr: chasse, chasseur
+  ga: ?fiach, fiaigh
+  hr: lov, lovište, lovac
+  hu: vadászat, vadászterület
+  it: caccia, ambito territoriale di caccia, cacciatore
+  lt: medžioklė, medžiotojas
+  lv: medības, mednieks
+  mt: kaċċa, kaċċatur
+  nl: ?jacht, ?jager, jagen
+  pl: łowiectwo, obwód łowiecki, polowanie
+  pt: caça, zona de caça, caçador
+  ro: vânătoare
+  sk: poľovníctvo, poľovný revír, poľovník, lov
+  sl: lov, lovišče, lovec
+  sv: jakt, jaga
+  see: hunting and angling, hunting licence
 
 world heritage:
-  bg: световно наследство, ЮНЕСКО
-  cs: světové dědictví, UNESCO
-  da: verdensarv, UNESCO
-  de: Welterbe, Weltkulturerbe, UNESCO
-  el: παγκόσμια κληρονομιά, ΟΥΝΕΣΚΟ, UNESCO
-  en: world heritage, world heritage site, UNESCO
-  es: patrimonio mundial, patrimonio de la humanidad, UNESCO
-  et: maailmapärand, UNESCO, maailmapäranna
-  fi: maailmanperintö, maailmanperintökohde, UNESCO, maailmanperinnön, maailmanperintökohteen
-  fr: patrimoine mondial, UNESCO
-  ga: oidhreacht dhomhanda, UNESCO
-  hr: svjetska baština, UNESCO
-  hu: világörökség, UNESCO
-  it: patrimonio mondiale, patrimonio dell'umanità, UNESCO
-  lt: pasaulio paveldas, UNESCO
-  lv: pasaules mantojums, UNESCO
-  mt: wirt dinji, UNESCO
-  nl: werelderfgoed, UNESCO
-  pl: światowe dziedzictwo, UNESCO
-  pt: património mundial, património da humanidade, UNESCO
-  ro: patrimoniu mondial, UNESCO
-  sk: svetové dedičstvo, UNESCO
-  sl: svetovna dediščina, UNESCO
-  sv: världsarv, UNESCO
-  see: cultural heritage, monument
+  bg: световно наследство
+  cs: světové dědictví
+  da: verdensarv
+  de: Welterbe, Weltkulturerbe
+  el: παγκόσμια κληρονομιά
+  en: world heritage, world heritage site
+  es: patrimonio mundial, patrimonio de la humanidad
+  et: maailmapärand, maailmapäranna
+  fi: maailmanperintö, maailmanperintökohde, maailmanperinnön, maailmanperintökohteen
+  fr: patrimoine mondial
+  ga: oidhreacht dhomhanda
+  hr: svjetska baština
+  hu: világörökség
+  it: patrimonio mondiale, patrimonio dell'umanità
+  lt: pasaulio paveldas
+  lv: pasaules mantojums
+  mt: wirt dinji
+  nl: werelderfgoed
+  pl: światowe dziedzictwo
+  pt: património mundial, património da humanidade
+  ro: patrimoniu mondial
+  sk: svetové dedičstvo
+  sl: svetovna dediščina
+  sv: världsarv
+  see: cultural heritage, monument, UNESCO
+
+UNESCO:
+  bg: ЮНЕСКО
+  cs: UNESCO
+  da: UNESCO
+  de: UNESCO
+  el: ΟΥΝΕΣΚΟ, UNESCO
+  en: UNESCO
+  es: UNESCO
+  et: UNESCO
+  fi: UNESCO
+  fr: UNESCO
+  ga: UNESCO
+  hr: UNESCO
+  hu: UNESCO
+  it: UNESCO
+  lt: UNESCO
+  lv: UNESCO
+  mt: UNESCO
+  nl: UNESCO
+  pl: UNESCO
+  pt: UNESCO
+  ro: UNESCO
+  sk: UNESCO
+  sl: UNESCO
+  sv: UNESCO
+  see: world heritage
 
 tradition:
-  bg: традиции, фолклор, народни обичаи, нематериално наследство, народен, носия, обичаи
-  cs: tradice, folklor, lidové zvyky, nehmotné dědictví, zvyky, lidový, kroj
-  da: tradition, folklore, folkeminder, immateriel kulturarv, skik, højtider
-  de: Tradition, Brauchtum, Folklore, immaterielles Kulturerbe, Bräuche
-  el: λαογραφία, έθιμα, άυλη πολιτιστική κληρονομιά, παράδοση και έθιμα, λαογραφικό μουσείο
-  en: tradition, folklore, customs and traditions, intangible heritage, ?folk
-  es: tradición, folclore, patrimonio inmaterial, costumbres, tradicional, folklore, fiestas tradicionales
-  et: pärimus, rahvakultuur, folkloor, vaimne kultuuripärand, traditsioon, rahvarõivas, rahvatants
-  fi: perinne, kansanperinne, elävä perintö, perinteet, perinnetieto, kansanperinteen, perinnetiedon
-  fr: tradition, folklore, patrimoine immatériel, arts et traditions populaires, traditionnel, coutumes
-  ga: traidisiún, béaloideas, oidhreacht dholáimhsithe, traidisiúin, sean-nós, nósanna, scéalaíocht
-  hr: tradicija, folklor, narodni običaji, nematerijalna baština, običaji, narodni, narodna nošnja
-  hu: néphagyomány, néprajz, népszokás, szellemi kulturális örökség, hagyomány, néptánc
-  it: tradizione, folclore, tradizioni popolari, patrimonio immateriale, tradizionale, usanze
-  lt: tradicija, tautosaka, papročiai, nematerialus paveldas, liaudies dainos, tautiniai šokiai, Kūčios
-  lv: tradīcija, folklora, nemateriālais kultūras mantojums, tautas dejas, tautasdziesmas, tautastērps
-  mt: tradizzjoni, folklor, drawwiet, għana, bizzilla
-  nl: traditie, volkscultuur, immaterieel erfgoed, tradities, ?gebruiken, ?gewoonte
-  pl: tradycja, folklor, zwyczaje ludowe, dziedzictwo niematerialne, ludowy, obrzęd, zwyczaj
-  pt: tradição, folclore, património imaterial, tradições, tradicional, costumes
-  ro: tradiție, folclor, obiceiuri populare, patrimoniu imaterial, tradițional, obiceiuri, port popular
-  sk: tradícia, folklór, ľudové zvyky, nehmotné dedičstvo, zvyky, ľudový, kroj
-  sl: tradicija, ljudsko izročilo, folklora, nesnovna dediščina, običaji, ljudski, narodna noša
-  sv: tradition, folklore, folkminnen, immateriellt kulturarv, sed, högtider
-  see: cultural heritage, craftsman
+  bg: традиции, фолклор, народни обичаи, народен, обичаи
+  cs: tradice, folklor, lidové zvyky, zvyky, lidový
+  da: tradition, folklore, folkeminder, skik
+  de: Tradition, Brauchtum, Folklore, Bräuche
+  el: λαογραφία, έθιμα, παράδοση και έθιμα
+  en: tradition, folklore, customs and traditions, ?folk
+  es: tradición, folclore, costumbres, tradicional, folklore, fiestas tradicionales
+  et: pärimus, rahvakultuur, folkloor, traditsioon
+  fi: perinne, kansanperinne, perinteet, perinnetieto, kansanperinteen, perinnetiedon
+  fr: tradition, folklore, arts et traditions populaires, traditionnel, coutumes
+  ga: traidisiún, béaloideas, traidisiúin, nósanna
+  hr: tradicija, folklor, narodni običaji, običaji, narodni
+  hu: néphagyomány, népszokás, hagyomány
+  it: tradizione, folclore, tradizioni popolari, tradizionale, usanze
+  lt: tradicija, tautosaka, papročiai
+  lv: tradīcija, folklora
+  mt: tradizzjoni, folklor, drawwiet
+  nl: traditie, volkscultuur, tradities, ?gebruiken, ?gewoonte
+  pl: tradycja, folklor, zwyczaje ludowe, ludowy, obrzęd, zwyczaj
+  pt: tradição, folclore, tradições, tradicional, costumes
+  ro: tradiție, folclor, obiceiuri populare, tradițional, obiceiuri
+  sk: tradícia, folklór, ľudové zvyky, zvyky, ľudový
+  sl: tradicija, ljudsko izročilo, folklora, običaji, ljudski
+  sv: tradition, folklore, folkminnen, sed
+  see: cultural heritage, craftsman, folk costume, intangible heritage
+
+intangible heritage:
+  bg: нематериално наследство
+  cs: nehmotné dědictví
+  da: immateriel kulturarv
+  de: immaterielles Kulturerbe
+  el: άυλη πολιτιστική κληρονομιά
+  en: intangible heritage
+  es: patrimonio inmaterial
+  et: vaimne kultuuripärand
+  fi: elävä perintö
+  fr: patrimoine immatériel
+  ga: oidhreacht dholáimhsithe
+  hr: nematerijalna baština
+  hu: szellemi kulturális örökség
+  it: patrimonio immateriale
+  lt: nematerialus paveldas
+  lv: nemateriālais kultūras mantojums
+  mt: wirt intanġibbli
+  nl: immaterieel erfgoed
+  pl: dziedzictwo niematerialne
+  pt: património imaterial
+  ro: patrimoniu imaterial
+  sk: nehmotné dedičstvo
+  sl: nesnovna dediščina
+  sv: immateriellt kulturarv
+  see: tradition
 
 creative industries:
-  bg: творчески индустрии, дизайн, културни индустрии
-  cs: kreativní průmysl, design, kreativní odvětví
-  da: kreative erhverv, design, kreative industrier
-  de: Kreativwirtschaft, Kulturwirtschaft, Design, Designer
-  el: δημιουργικές βιομηχανίες, ντιζάιν, design, σχεδιαστής
-  en: creative industries, design, designer, cultural industries, creative sector
-  es: industrias creativas, industrias culturales, ?diseño
-  et: loomemajandus, disain, loometööstus, disainer, disainibüroo
-  fi: luovat alat, muotoilu, design, muotoilija, suunnittelija
-  fr: industries créatives, industries culturelles, design, graphiste
-  ga: tionscail chruthaitheacha, dearadh, dearthóir, dearthóirí, dearthóra
-  hr: kreativne industrije, dizajn
-  hu: kreatív ipar, design, formatervezés, formatervező, dizájn, tervezőgrafikus, dizájnok
-  it: industrie creative, industrie culturali, design, grafico designer, designer
-  lt: kūrybinės industrijos, dizainas
-  lv: radošās industrijas, dizains
-  mt: industriji kreattivi, disinn, disinjatur
-  nl: creatieve industrie, design, vormgeving, designer, ontwerper, vormgever
-  pl: przemysły kreatywne, wzornictwo, design
-  pt: indústrias criativas, indústrias culturais, design, designers
-  ro: industrii creative, design, designer
-  sk: kreatívny priemysel, dizajn
-  sl: kreativne industrije, oblikovanje, dizajn
-  sv: kreativa näringar, design, formgivning, formgivare
-  see: culture, art
+  bg: творчески индустрии, културни индустрии
+  cs: kreativní průmysl, kreativní odvětví
+  da: kreative erhverv, kreative industrier
+  de: Kreativwirtschaft, Kulturwirtschaft
+  el: δημιουργικές βιομηχανίες
+  en: creative industries, cultural industries, creative sector
+  es: industrias creativas, industrias culturales
+  et: loomemajandus, loometööstus
+  fi: luovat alat
+  fr: industries créatives, industries culturelles
+  ga: tionscail chruthaitheacha
+  hr: kreativne industrije
+  hu: kreatív ipar
+  it: industrie creative, industrie culturali
+  lt: kūrybinės industrijos
+  lv: radošās industrijas
+  mt: industriji kreattivi
+  nl: creatieve industrie
+  pl: przemysły kreatywne
+  pt: indústrias criativas, indústrias culturais
+  ro: industrii creative
+  sk: kreatívny priemysel
+  sl: kreativne industrije
+  sv: kreativa näringar
+  see: culture, art, design
+
+design:
+  bg: дизайн
+  cs: design
+  da: design
+  de: Design, Designer
+  el: ντιζάιν, design, σχεδιαστής
+  en: design, designer
+  es: ?diseño
+  et: disain, disainer
+  fi: muotoilu, design, muotoilija
+  fr: design
+  ga: dearadh, dearthóir, dearthóirí, dearthóra
+  hr: dizajn
+  hu: design, formatervezés, formatervező, dizájn, dizájnok
+  it: design, designer
+  lt: dizainas
+  lv: dizains
+  mt: disinn, disinjatur
+  nl: design, vormgeving, designer, ontwerper, vormgever
+  pl: wzornictwo, design
+  pt: design, designers
+  ro: design, designer
+  sk: dizajn
+  sl: oblikovanje, dizajn
+  sv: design, formgivning, formgivare
+  see: creative industries
 
 arts funding:
   bg: финансиране на културата, културна субсидия
@@ -2760,38 +5487,38 @@ arts funding:
   da: kulturstøtte, kunststøtte
   de: Kulturförderung, Künstlerförderung
   el: χρηματοδότηση πολιτισμού, επιχορήγηση πολιτισμού
-  en: arts funding, cultural funding, arts council
-  es: ayudas a la cultura, financiación cultural, mecenazgo
+  en: arts funding, cultural funding
+  es: ayudas a la cultura, financiación cultural
   et: kultuuritoetus, kultuurkapital, kultuuritoetused, kultuurkapitali
   fi: kulttuuriavustus, taideapuraha, taiteen edistäminen, kulttuuriavustuksen
-  fr: financement de la culture, subvention culturelle, mécénat
-  ga: maoiniú ealaíon, an chomhairle ealaíon
+  fr: financement de la culture, subvention culturelle
+  ga: maoiniú ealaíon
   hr: financiranje kulture, javne potrebe u kulturi
   hu: kulturális támogatás, kultúra finanszírozása
   it: finanziamento alla cultura, contributi alla cultura
-  lt: kultūros finansavimas, kultūros rėmimas, kultūros taryba
+  lt: kultūros finansavimas, kultūros rėmimas
   lv: kultūras finansējums, kultūrkapitāla fonds
-  mt: finanzjament tal-kultura, kunsill tal-arti
+  mt: finanzjament tal-kultura
   nl: cultuursubsidie, kunstsubsidie, cultuurfonds
   pl: finansowanie kultury, dotacje na kulturę
   pt: apoio às artes, financiamento da cultura
   ro: finanțarea culturii, finanțare culturală
   sk: podpora kultúry, fond na podporu umenia
   sl: financiranje kulture, sofinanciranje kulture
-  sv: kulturstöd, kulturbidrag, kulturrådet
+  sv: kulturstöd, kulturbidrag
   see: culture, subsidy
 
 digital collection:
-  bg: цифрова колекция, дигитализация на културното наследство, Европеана
+  bg: цифрова колекция, дигитализация на културното наследство
   cs: digitální sbírka, digitální knihovna, digitalizace kulturního dědictví, digitálních sbírek, digitálních knihoven
-  da: digital samling, digitaliseret kulturarv, Europeana
-  de: digitale Sammlung, Digitalisate, digitale Bibliothek, Europeana
+  da: digital samling, digitaliseret kulturarv
+  de: digitale Sammlung, Digitalisate, digitale Bibliothek
   el: ψηφιακή συλλογή, ψηφιακή βιβλιοθήκη, ψηφιοποίηση πολιτιστικής κληρονομιάς
-  en: digital collection, digital library, digitised heritage, Europeana
+  en: digital collection, digital library, digitised heritage
   es: colección digital, biblioteca digital, digitalización del patrimonio
   et: digikogu, digiteeritud kultuuripärand, digiraamatukogu, digiteeritud kultuuripäranna
   fi: digitaalinen kokoelma, digitoitu aineisto, digitaalinen kirjasto
-  fr: collection numérique, bibliothèque numérique, numérisation du patrimoine, Gallica
+  fr: collection numérique, bibliothèque numérique, numérisation du patrimoine
   ga: bailiúchán digiteach, leabharlann dhigiteach
   hr: digitalna zbirka, digitalna knjižnica, digitalizirana baština
   hu: digitális gyűjtemény, digitális könyvtár, digitalizált örökség
@@ -2806,61 +5533,142 @@ digital collection:
   sk: digitálna zbierka, digitálna knižnica, digitalizované dedičstvo, digitálnych zbierok
   sl: digitalna zbirka, digitalna knjižnica, digitalizirana dediščina
   sv: digital samling, digitalt bibliotek, digitaliserat kulturarv
-  see: cultural heritage, museum, library
+  see: cultural heritage, museum, library, Europeana
+
+Europeana:
+  bg: Europeana
+  cs: Europeana
+  da: Europeana
+  de: Europeana
+  el: Europeana
+  en: Europeana
+  es: Europeana
+  et: Europeana
+  fi: Europeana
+  fr: Europeana
+  ga: Europeana
+  hr: Europeana
+  hu: Europeana
+  it: Europeana
+  lt: Europeana
+  lv: Europeana
+  mt: Europeana
+  nl: Europeana
+  pl: Europeana
+  pt: Europeana
+  ro: Europeana
+  sk: Europeana
+  sl: Europeana
+  sv: Europeana
+  see: digital collection
 
 hairdresser:
-  bg: фризьор, козметичен салон, салон за красота, фризьорка, фризьорски салон, бръснар, маникюр
-  cs: kadeřnictví, kosmetický salon, holičství, kadeřník, holič, manikúra, barber
-  da: frisør, skønhedssalon, barber, frisørsalon, klippe hår, negle, skønhedsklinik
-  de: Friseur, Kosmetiksalon, Barbier, Frisör, Friseursalon, Haare schneiden, Nagelstudio
-  el: κομμωτήριο, κουρείο, ινστιτούτο αισθητικής, κομμωτής, κουρέας, κομμωτήρια, μανικιούρ
-  en: hairdresser, beauty salon, barber, hair salon, haircut, nail salon, beautician
-  es: peluquería, salón de belleza, barbería, peluquero, barbero, ?estética, manicura
-  et: juuksur, ilusalong, kosmeetik, maniküür, habemeajaja, soeng
-  fi: kampaaja, parturi, kauneushoitola, parturi-kampaamo, kampaamo, hiustenleikkuu, kynsistudio
-  fr: coiffeur, salon de coiffure, institut de beauté, coiffeuse, barbier, esthéticienne, manucure
-  ga: gruagaire, salón áilleachta, bearbóir, gruagairí, salón gruaige, bearbóirí, bearbóra
-  hr: frizer, frizerski salon, kozmetički salon, frizerka, brijač, kozmetičarka, manikura
-  hu: fodrász, kozmetika, szépségszalon, hajvágás, kozmetikus, borbély, műköröm
-  it: parrucchiere, barbiere, centro estetico, parrucchieri, estetista, barbieri, manicure
-  lt: kirpykla, kirpėjas, grožio salonas, manikiūras, barberis
-  lv: frizētava, frizieris, skaistumkopšanas salons, manikīrs, skaistumkopšana, bārddzinis
-  mt: parrukkier, barbier, salon tas-sbuħija, hairdresser, barber, manicure, beauty salon
-  nl: kapper, schoonheidssalon, barbier, kapsalon, haar knippen, nagelstudio
-  pl: fryzjer, salon kosmetyczny, salon fryzjerski, fryzjerzy, kosmetyczka, manicure, barber, zakłady fryzjerskie
-  pt: cabeleireiro, barbearia, salão de beleza, barbeiro, esteticista, manicure
-  ro: coafor, frizerie, salon de înfrumusețare, coafeză, coafor bărbați, manichiură, saloane de înfrumusețare
-  sk: kaderníctvo, holičstvo, kozmetický salón, kaderník, holič, manikúra, barber
-  sl: frizer, frizerski salon, kozmetični salon, frizerka, brivec, kozmetičarka, manikura
-  sv: frisör, skönhetssalong, barberare, frisörer, frisersalong, klippa håret, nagelsalong
-  see: shop
+  bg: фризьор, фризьорка, фризьорски салон, бръснар
+  cs: kadeřnictví, holičství, kadeřník, holič, barber
+  da: frisør, barber, frisørsalon, klippe hår
+  de: Friseur, Barbier, Frisör, Friseursalon, Haare schneiden
+  el: κομμωτήριο, κουρείο, κομμωτής, κουρέας, κομμωτήρια
+  en: hairdresser, barber, hair salon, haircut
+  es: peluquería, barbería, peluquero, barbero
+  et: juuksur, habemeajaja, soeng
+  fi: kampaaja, parturi, parturi-kampaamo, kampaamo, hiustenleikkuu
+  fr: coiffeur, salon de coiffure, coiffeuse, barbier
+  ga: gruagaire, bearbóir, gruagairí, salón gruaige, bearbóirí, bearbóra
+  hr: frizer, frizerski salon, frizerka, brijač
+  hu: fodrász, hajvágás, borbély
+  it: parrucchiere, barbiere, parrucchieri, barbieri
+  lt: kirpykla, kirpėjas, barberis
+  lv: frizētava, frizieris, bārddzinis
+  mt: parrukkier, barbier, hairdresser, barber
+  nl: kapper, barbier, kapsalon, haar knippen
+  pl: fryzjer, salon fryzjerski, fryzjerzy, barber, zakłady fryzjerskie
+  pt: cabeleireiro, barbearia, barbeiro
+  ro: coafor, frizerie, coafeză, coafor bărbați
+  sk: kaderníctvo, holičstvo, kaderník, holič, barber
+  sl: frizer, frizerski salon, frizerka, brivec
+  sv: frisör, barberare, frisörer, frisersalong, klippa håret
+  see: shop, beautician, nail salon
+
+beautician:
+  bg: козметичен салон, салон за красота
+  cs: kosmetický salon
+  da: skønhedssalon, skønhedsklinik
+  de: Kosmetiksalon
+  el: ινστιτούτο αισθητικής
+  en: beauty salon, beautician
+  es: salón de belleza, ?estética
+  et: ilusalong, kosmeetik
+  fi: kauneushoitola
+  fr: institut de beauté, esthéticienne
+  ga: salón áilleachta
+  hr: kozmetički salon, kozmetičarka
+  hu: kozmetika, szépségszalon, kozmetikus
+  it: centro estetico, estetista
+  lt: grožio salonas
+  lv: skaistumkopšanas salons, skaistumkopšana
+  mt: salon tas-sbuħija, beauty salon
+  nl: schoonheidssalon
+  pl: salon kosmetyczny, kosmetyczka
+  pt: salão de beleza, esteticista
+  ro: salon de înfrumusețare, saloane de înfrumusețare
+  sk: kozmetický salón
+  sl: kozmetični salon, kozmetičarka
+  sv: skönhetssalong
+  see: hairdresser
 
 homeowners association:
-  bg: домоуправител, етажна собственост, вход на блок, управа на вход
-  cs: správa nemovitostí, společenství vlastníků jednotek, SVJ, družstvo bytové, bytové družstvo, správce domu, bytových družstev
-  da: ejendomsadministration, boligforening, ejerforening, grundejerforening, andelsboligforening, administrator af ejendom
-  de: Hausverwaltung, Wohnungseigentümergemeinschaft, ?WEG, Hausgeld
-  el: διαχείριση πολυκατοικίας, κοινόχρηστα, διαχειριστής πολυκατοικίας, πολυκατοικία
-  en: property management, homeowners association, service charge, block management, condominium
-  es: administración de fincas, comunidad de propietarios, administrador de fincas, comunidad de vecinos, gastos de comunidad, presidente de comunidad
-  et: korteriühistu, haldusteenus, KÜ, ühistu esimees, haldusteenused
-  fi: isännöinti, taloyhtiö, isännöitsijä, asunto-osakeyhtiö, vastike, isännöinnin
-  fr: syndic de copropriété, copropriété, gestion immobilière, syndic, copropriétaire, charges de copropriété
-  ga: bainistíocht maoine
-  hr: upravitelj zgrade, suvlasnici zgrade, predstavnik stanara, upravitelji, pričuva, etažno vlasništvo, etažni vlasnici
-  hu: társasház, társasházkezelés, ingatlankezelés, közös képviselő, közös költség
-  it: amministrazione condominiale, condominio, gestione immobiliare, amministratore di condominio, spese condominiali, condominiale
-  lt: namų administravimas, daugiabučio bendrija, daugiabučio administratorius, namo bendrija, daugiabutis namas
-  lv: namu apsaimniekošana, namu pārvalde, dzīvokļu īpašnieku biedrība, apsaimniekotājs, daudzdzīvokļu māja, mājas pārvaldnieks, namu pārvalžu
-  mt: ġestjoni tal-proprjetà, kondominju
-  nl: vastgoedbeheer, vereniging van eigenaren, vve, VvE-beheer, syndicus, vereniging mede-eigenaars
-  pl: zarządzanie nieruchomościami, wspólnota mieszkaniowa, spółdzielnia mieszkaniowa, spółdzielnie, zarządca nieruchomości, administracja budynku
-  pt: gestão de condomínios, condomínio, administrador de condomínio, quota de condomínio, assembleia de condóminos
-  ro: asociație de proprietari, administrare imobile, administrator de bloc, asociații de proprietari, întreținere bloc, întreținere apartament, listă de întreținere
-  sk: správa bytov, spoločenstvo vlastníkov bytov, správca domu, bytové družstvo, SVB
-  sl: upravnik, etažni lastniki, lastniki stanovanj
+  bg: етажна собственост
+  cs: společenství vlastníků jednotek, SVJ
+  da: ejerforening, grundejerforening
+  de: Wohnungseigentümergemeinschaft, ?WEG
+  el: ένωση συνιδιοκτητών
+  en: homeowners association, condominium
+  es: comunidad de propietarios, comunidad de vecinos
+  et: korteriühistu, KÜ
+  fi: taloyhtiö, asunto-osakeyhtiö
+  fr: copropriété, copropriétaire
+  ga: cumann úinéirí tí
+  hr: suvlasnici zgrade, etažno vlasništvo, etažni vlasnici
+  hu: társasház
+  it: condominio, condominiale
+  lt: daugiabučio bendrija, namo bendrija
+  lv: dzīvokļu īpašnieku biedrība
+  mt: kondominju
+  nl: vereniging van eigenaren, vereniging mede-eigenaars, vve
+  pl: wspólnota mieszkaniowa
+  pt: condomínio, assembleia de condóminos
+  ro: asociație de proprietari, asociații de proprietari
+  sk: spoločenstvo vlastníkov bytov, SVB
+  sl: etažni lastniki, lastniki stanovanj
   sv: bostadsrättsförening, BRF, samfällighet, samfällighetsförening
-  see: real estate, building
+  see: real estate, building, housing cooperative, property management
+
+property management:
+  bg: домоуправител, управа на вход
+  cs: správa nemovitostí, správce domu
+  da: ejendomsadministration, administrator af ejendom
+  de: Hausverwaltung
+  el: διαχείριση πολυκατοικίας, διαχειριστής πολυκατοικίας
+  en: property management, block management
+  es: administración de fincas, administrador de fincas
+  et: haldusteenus, haldusteenused
+  fi: isännöinti, isännöitsijä, isännöinnin
+  fr: syndic de copropriété, gestion immobilière, syndic
+  ga: bainistíocht maoine
+  hr: upravitelj zgrade, upravitelji
+  hu: társasházkezelés, ingatlankezelés, közös képviselő
+  it: amministrazione condominiale, gestione immobiliare, amministratore di condominio
+  lt: namų administravimas, daugiabučio administratorius
+  lv: namu apsaimniekošana, namu pārvalde, apsaimniekotājs, mājas pārvaldnieks, namu pārvalžu
+  mt: ġestjoni tal-proprjetà
+  nl: vastgoedbeheer, syndicus, VvE-beheer
+  pl: zarządzanie nieruchomościami, zarządca nieruchomości, administracja budynku
+  pt: gestão de condomínios, administrador de condomínio
+  ro: administrare imobile, administrator de bloc
+  sk: správa bytov, správca domu
+  sl: upravnik
+  sv: bostadsförvaltning
+  see: homeowners association
 
 vacant property:
   bg: празни жилища, необитаеми жилища
@@ -2868,215 +5676,350 @@ vacant property:
   da: tomme boliger, ubeboede boliger, tomme lokaler, tom lejlighed, ledige lokaler
   de: Leerstand, leerstehende Wohnungen, leerstehend, leere Wohnung, Wohnungsleerstand
   el: κενές κατοικίες, κενά κτίρια
-  en: vacant property, empty homes, vacancy rate, empty house, empty properties, abandoned house, derelict building
-  es: vivienda vacía, viviendas desocupadas, pisos vacíos, casas vacías, edificio abandonado, casa abandonada
+  en: vacant property, empty homes, vacancy rate, empty house, empty properties
+  es: vivienda vacía, viviendas desocupadas, pisos vacíos, casas vacías
   et: tühjad eluruumid, asustamata eluruumid
   fi: tyhjät asunnot, tyhjillään olevat asunnot, tyhjä asunto, tyhjät toimitilat
   fr: logement vacant, logements vacants, vacance des locaux, maisons vides, local commercial vacant, bâtiment vide
   ga: tithe folmha, maoin fholamh
   hr: prazni stanovi, nenastanjeni stanovi
   hu: üres lakások, lakatlan ingatlan, lakatlan házak, üres ingatlan
-  it: abitazioni non occupate, case sfitte, immobili vuoti, case abbandonate, edifici abbandonati, casa vuota
+  it: abitazioni non occupate, case sfitte, immobili vuoti, casa vuota
   lt: tušti būstai, negyvenami būstai
   lv: neapdzīvoti mājokļi, tukšie dzīvokļi
   mt: djar vojta, proprjetajiet battala
-  nl: leegstand, leegstaande woningen, leegstaand, ?kraken, leegstaand pand
+  nl: leegstand, leegstaande woningen, leegstaand, leegstaand pand
   pl: pustostany, niezamieszkane mieszkania
-  pt: fogos vagos, alojamentos vagos, casas devolutas, casas vazias, casa abandonada, prédio devoluto
-  ro: locuințe neocupate, locuințe goale, case părăsite, case abandonate, clădire abandonată, clădiri abandonate
+  pt: fogos vagos, alojamentos vagos, casas devolutas, casas vazias, prédio devoluto
+  ro: locuințe neocupate, locuințe goale
   sk: neobývané byty, prázdne domy
   sl: prazna stanovanja, nezasedena stanovanja
   sv: tomma bostäder, outhyrda lägenheter, tomma lokaler, tomma lägenheter, ödehus
-  see: housing, real estate
+  see: housing, real estate, derelict building
 
 discount card:
   bg: карта за отстъпки, градска карта
-  cs: slevová karta, rodinný pas, slevy pro seniory
+  cs: slevová karta, rodinný pas
   da: rabatkort, fritidspas
-  de: Familienpass, Ermäßigung, Sozialpass, Gästekarte, ermäßigt, Rabattkarte, Seniorenpass
+  de: Familienpass, Sozialpass, Gästekarte, Rabattkarte, Seniorenpass
   el: κάρτα πολιτισμού, εκπτωτική κάρτα
-  en: discount card, city card, family pass, concession, youth card, student discount, loyalty card
-  es: carné joven, tarjeta ciudadana, bono cultural, carnet joven, tarjetas de descuento, bono cultural joven
+  en: discount card, city card, family pass, youth card
+  es: carné joven, tarjeta ciudadana, carnet joven, tarjetas de descuento
   et: sooduskaart, linnakaart, perekaart, sooduskaardi, linnakaardi, perekaardi
   fi: alennuskortti, etukortti, kulttuuripassi, kaikukortti
   fr: carte de réduction, Pass Culture, carte jeune, carte famille
   ga: cárta lascaine, cárta cathrach
   hr: kartica za popuste, gradska kartica
-  hu: kedvezménykártya, városkártya, kedvezmény, diákkedvezmény
+  hu: kedvezménykártya, városkártya
   it: carta giovani, carta della cultura, carta sconto, tessera sconto
   lt: nuolaidų kortelė, miestiečio kortelė, šeimos kortelė
   lv: atlaižu karte, iedzīvotāja karte, goda ģimenes karte, atlaižu karšu
   mt: karta tal-iskont, karta anzjan
   nl: kortingskaart, stadspas, cultuurkaart, stadspassen, UiTPAS, jongerenkaart
   pl: karta mieszkańca, karta dużej rodziny, karta zniżkowa, karta zniżek, KDR, zniżki dla rodzin
-  pt: cartão jovem, cartão municipal, cartão de desconto, cartões de desconto, cartão sénior, cartão de estudante
-  ro: card de reduceri, card cultural, bilete reduse, card de student, carduri de reduceri
+  pt: cartão jovem, cartão municipal, cartão de desconto, cartões de desconto, cartão sénior
+  ro: card de reduceri, card cultural, carduri de reduceri
   sk: zľavová karta, mestská karta, kultúrny poukaz
   sl: kartica ugodnosti, mestna kartica
   sv: rabattkort, fritidskort, kulturpass
-  see: ticket sales, social benefits
+  see: ticket sales, social benefits, loyalty card
 
 tutoring:
-  bg: частни уроци, занимания за ученици, частен учител, уроци по математика, частни учители
+  bg: частни уроци, занимания за ученици, частен учител, частни учители
   cs: doučování, soukromé hodiny, učitel doučování, lekce
-  da: lektiehjælp, privatundervisning, lektier, lektiecafé, privatlærer
-  de: Nachhilfe, Hausaufgabenbetreuung, Privatunterricht, Nachhilfelehrer, Nachhilfeunterricht, Hausaufgaben
+  da: lektiehjælp, privatundervisning, lektiecafé, privatlærer
+  de: Nachhilfe, Hausaufgabenbetreuung, Privatunterricht, Nachhilfelehrer, Nachhilfeunterricht
   el: ιδιαίτερα μαθήματα, φροντιστήριο, φροντιστήρια
   en: tutoring, private lessons, homework help, private tutor
   es: clases particulares, refuerzo escolar, apoyo escolar, profesor particular, clases de repaso, clases de apoyo, repaso escolar
   et: eratunnid, järeleaitamistunnid, koduõpetaja, eraõpetaja, järeleaitamine, eraõpe, järeleaitamise
-  fi: tukiopetus, yksityisopetus, läksyapu, läksyt, yksityisopettaja, kotiopettaja, tukiopetuksen
-  fr: soutien scolaire, aide aux devoirs, cours particuliers, cours de maths, professeur particulier, aide scolaire, tutorat
+  fi: tukiopetus, yksityisopetus, läksyapu, yksityisopettaja, kotiopettaja, tukiopetuksen
+  fr: soutien scolaire, aide aux devoirs, cours particuliers, professeur particulier, aide scolaire, tutorat
   ga: ranganna príobháideacha, cabhair le hobair bhaile, grindeanna, teagascóir príobháideach
-  hr: instrukcije, privatni sati, pomoć u učenju, instruktor, instrukcije iz matematike
-  hu: korrepetálás, magánóra, magántanár, korrepetálni, házi feladat, magánórák
+  hr: instrukcije, privatni sati, pomoć u učenju, instruktor
+  hu: korrepetálás, magánóra, magántanár, korrepetálni, magánórák
   it: ripetizioni, lezioni private, aiuto compiti, doposcuola compiti
   lt: korepetitorius, privačios pamokos
   lv: privātstundas, privātskolotājs, repetitors
   mt: lezzjonijiet privati, privat tal-iskola, private lessons, tutor
-  nl: bijles, huiswerkbegeleiding, huiswerk, bijlessen, huiswerkhulp
+  nl: bijles, huiswerkbegeleiding, bijlessen, huiswerkhulp
   pl: korepetycje, pomoc w nauce, korepetytor, lekcje prywatne
   pt: explicações, apoio ao estudo, explicador, explicadora, aulas particulares, centro de explicações, reforço escolar
-  ro: meditații, lecții particulare, meditator, meditații matematică, profesor particular, ore particulare
+  ro: meditații, lecții particulare, meditator, profesor particular, ore particulare
   sk: doučovanie, súkromné hodiny, doučovateľ, lekcie
   sl: inštrukcije, učna pomoč, inštruktor, pomoč pri učenju
   sv: läxhjälp, privatlektioner, privatlärare
-  see: school, pupil
+  see: school, pupil, homework
 
 filming location:
-  bg: място за снимки, разрешение за снимане
-  cs: filmová lokace, povolení k natáčení
-  da: filmlocation, filmoptagelser, optagetilladelse
-  de: Drehort, Drehgenehmigung, Filmkommission
-  el: τοποθεσία γυρισμάτων, άδεια κινηματογράφησης
-  en: filming location, film shooting, filming permit, film commission, film set, filming
-  es: lugar de rodaje, rodajes, permiso de rodaje, localizaciones de cine, lugares de rodaje
+  bg: място за снимки
+  cs: filmová lokace
+  da: filmlocation, filmoptagelser
+  de: Drehort
+  el: τοποθεσία γυρισμάτων
+  en: filming location, film shooting, film set, filming
+  es: lugar de rodaje, rodajes, localizaciones de cine, lugares de rodaje
   et: võttepaik, filmivõtted
-  fi: kuvauspaikka, kuvauslupa, elokuvakomissio, kuvausluvan
-  fr: lieu de tournage, tournage de films, autorisation de tournage, tournage, lieux de tournage
+  fi: kuvauspaikka
+  fr: lieu de tournage, tournage de films, tournage, lieux de tournage
   ga: suíomh scannánaíochta, scannánaíocht, scannánaíochta
-  hr: lokacija snimanja, dozvola za snimanje
-  hu: forgatási helyszín, filmforgatás, forgatási engedély
-  it: location cinematografica, riprese cinematografiche, film commission, set cinematografico, location per film, riprese film
-  lt: filmavimo vieta, filmavimo leidimas
-  lv: filmēšanas vieta, filmēšanas atļauja
-  mt: post tal-iffilmjar, permess għall-iffilmjar
-  nl: filmlocatie, filmopnames, filmvergunning
-  pl: plan filmowy, miejsce kręcenia filmu, komisja filmowa
-  pt: local de filmagem, filmagens, autorização de filmagem, locais de filmagem, rodagem de filmes, filmar
-  ro: locație de filmare, permis de filmare, filmări film, platou de filmare
-  sk: filmová lokalita, povolenie na nakrúcanie
-  sl: filmska lokacija, dovoljenje za snemanje
-  sv: inspelningsplats, filminspelning, filmtillstånd
-  see: cinema
+  hr: lokacija snimanja
+  hu: forgatási helyszín, filmforgatás
+  it: location cinematografica, riprese cinematografiche, set cinematografico, location per film, riprese film
+  lt: filmavimo vieta
+  lv: filmēšanas vieta
+  mt: post tal-iffilmjar
+  nl: filmlocatie, filmopnames
+  pl: plan filmowy, miejsce kręcenia filmu
+  pt: local de filmagem, filmagens, locais de filmagem, rodagem de filmes, filmar
+  ro: locație de filmare, filmări film, platou de filmare
+  sk: filmová lokalita
+  sl: filmska lokacija
+  sv: inspelningsplats, filminspelning
+  see: cinema, filming permit
+
+filming permit:
+  bg: разрешение за снимане
+  cs: povolení k natáčení
+  da: optagetilladelse
+  de: Drehgenehmigung
+  el: άδεια κινηματογράφησης
+  en: filming permit
+  es: permiso de rodaje
+  et: filmimisluba
+  fi: kuvauslupa, kuvausluvan
+  fr: autorisation de tournage
+  ga: cead scannánaíochta
+  hr: dozvola za snimanje
+  hu: forgatási engedély
+  it: autorizzazione alle riprese
+  lt: filmavimo leidimas
+  lv: filmēšanas atļauja
+  mt: permess għall-iffilmjar
+  nl: filmvergunning
+  pl: pozwolenie na filmowanie
+  pt: autorização de filmagem
+  ro: permis de filmare
+  sk: povolenie na nakrúcanie
+  sl: dovoljenje za snemanje
+  sv: filmtillstånd
+  see: filming location
 
 pilgrimage:
-  bg: поклонничество, поклоннически маршрут, културен маршрут
+  bg: поклонничество, поклоннически маршрут
   cs: pouť, poutní cesta, poutní místo
   da: pilgrimsrute, pilgrimsfærd
-  de: Pilgerweg, Wallfahrt, Jakobsweg, Kulturroute
-  el: προσκύνημα, προσκυνηματική διαδρομή, πολιτιστική διαδρομή, προσκυνητής
-  en: pilgrimage, pilgrim route, cultural route, pilgrim, Camino de Santiago
-  es: peregrinación, camino de santiago, ruta cultural, peregrino, albergue de peregrinos, romerías
+  de: Pilgerweg, Wallfahrt
+  el: προσκύνημα, προσκυνηματική διαδρομή, προσκυνητής
+  en: pilgrimage, pilgrim route, pilgrim
+  es: peregrinación, peregrino, romerías
   et: palverännak, palveränd, palverännutee
   fi: pyhiinvaellus, pyhiinvaellusreitti, pyhiinvaelluksen
-  fr: pèlerinage, chemin de pèlerinage, itinéraire culturel, Compostelle, pèlerin, chemin de Saint-Jacques
+  fr: pèlerinage, chemin de pèlerinage, pèlerin
   ga: oilithreacht, bealach oilithreachta
-  hr: hodočašće, hodočasnički put, kulturna ruta
-  hu: zarándoklat, zarándokút, kulturális útvonal, zarándoklatok, zarándokutak
-  it: pellegrinaggio, cammino di pellegrinaggio, itinerario culturale, pellegrini, via Francigena, cammino di Santiago
-  lt: piligrimystė, piligrimų kelias, kultūros kelias
+  hr: hodočašće, hodočasnički put
+  hu: zarándoklat, zarándokút, zarándoklatok, zarándokutak
+  it: pellegrinaggio, cammino di pellegrinaggio, pellegrini
+  lt: piligrimystė, piligrimų kelias
   lv: svētceļojums, svētceļnieku ceļš
-  mt: pellegrinaġġ, rotta kulturali
+  mt: pellegrinaġġ
   nl: bedevaart, pelgrimsroute, pelgrimspad
-  pl: pielgrzymka, szlak pielgrzymkowy, szlak kulturowy, pielgrzymek
-  pt: peregrinação, caminho de santiago, rota cultural, peregrino, Fátima a pé, peregrinações
-  ro: pelerinaj, traseu de pelerinaj, rută culturală, pelerini
+  pl: pielgrzymka, szlak pielgrzymkowy, pielgrzymek
+  pt: peregrinação, peregrino, peregrinações
+  ro: pelerinaj, traseu de pelerinaj, pelerini
   sk: púť, pútnická cesta, pútnické miesto, pútnických ciest
-  sl: romanje, romarska pot, kulturna pot
+  sl: romanje, romarska pot
   sv: pilgrimsvandring, pilgrimsled, pilgrimsväg
-  see: hiking, religion, tourism
+  see: hiking, religion, Way of St James, cultural route
+
+Way of St James:
+  bg: Камино де Сантяго
+  cs: Svatojakubská cesta
+  da: Jakobsvejen
+  de: Jakobsweg
+  el: Camino de Santiago
+  en: Camino de Santiago, Way of St James
+  es: camino de Santiago
+  et: Camino de Santiago
+  fi: Pyhän Jaakobin tie
+  fr: Compostelle, chemin de Saint-Jacques
+  ga: Camino de Santiago
+  hr: Put svetog Jakova
+  hu: Szent Jakab-út
+  it: cammino di Santiago
+  lt: Šv. Jokūbo kelias
+  lv: Svētā Jēkaba ceļš
+  mt: Camino de Santiago
+  nl: Jacobsweg
+  pl: Droga św. Jakuba
+  pt: caminho de Santiago
+  ro: Camino de Santiago
+  sk: Svätojakubská cesta
+  sl: Jakobova pot
+  sv: Jakobsleden
+  see: pilgrimage
+
+cultural route:
+  bg: културен маршрут
+  cs: kulturní stezka
+  da: kulturrute
+  de: Kulturroute
+  el: πολιτιστική διαδρομή
+  en: cultural route
+  es: ruta cultural
+  et: kultuuritee
+  fi: kulttuurireitti
+  fr: itinéraire culturel
+  ga: bealach cultúrtha
+  hr: kulturna ruta
+  hu: kulturális útvonal
+  it: itinerario culturale
+  lt: kultūros kelias
+  lv: kultūras ceļš
+  mt: rotta kulturali
+  nl: culturele route
+  pl: szlak kulturowy
+  pt: rota cultural
+  ro: rută culturală
+  sk: kultúrna cesta
+  sl: kulturna pot
+  sv: kulturrutt
+  see: pilgrimage, tourist route
 
 streaming service:
-  bg: стрийминг услуга, видео по заявка, Netflix, сериали, филми онлайн
-  cs: streamovací služba, video na vyžádání, Netflix, seriály, filmy online, streamovacích služeb
-  da: streamingtjeneste, video on demand, Netflix, Spotify, streame
-  de: Streamingdienst, Mediathek, Video-on-Demand, Netflix, Spotify, streamen
-  el: υπηρεσία ροής, βίντεο κατά παραγγελία, Netflix, streaming
-  en: streaming service, video on demand, Netflix, watch films online, VOD, streaming
-  es: servicio de streaming, vídeo bajo demanda, streaming, Netflix, ver películas, series online, VOD
-  et: voogedastusteenus, tellitav video, Netflix, voogedastus, voogedastusteenused
-  fi: suoratoistopalvelu, tilausvideo, Netflix, Spotify, striimipalvelu
-  fr: service de streaming, vidéo à la demande, streaming, VOD, Netflix, replay, films en streaming
-  ga: seirbhís sruthaithe, físeán ar éileamh, Netflix, sruthú, sruthaithe
-  hr: usluga strujanja, video na zahtjev, Netflix, serije, filmovi online
-  hu: streaming szolgáltatás, lekérhető videó, Netflix, Spotify, streamelés, streaming
-  it: servizio di streaming, video on demand, streaming, film in streaming, Netflix, serie TV
-  lt: srautinio siuntimo paslauga, užsakomieji vaizdo įrašai, Netflix, srautinis transliavimas
-  lv: straumēšanas pakalpojums, video pēc pieprasījuma, Netflix, straumēšana
-  mt: servizz tal-istreaming, vidjo fuq talba, Netflix, streaming
-  nl: streamingdienst, video on demand, Netflix, Spotify, streamen
-  pl: serwis streamingowy, wideo na żądanie, Netflix, filmy online, VOD, seriale
-  pt: serviço de streaming, vídeo a pedido, streaming, Netflix, ver filmes, séries online, VOD
-  ro: serviciu de streaming, video la cerere, streaming, Netflix, filme online, seriale online, HBO Max
-  sk: streamovacia služba, video na požiadanie, Netflix, seriály, filmy online
-  sl: storitev pretakanja, video na zahtevo, Netflix, serije, filmi na spletu
-  sv: strömningstjänst, playtjänst, Netflix, Spotify, streama, streamingtjänst
-  see: radio and television, cinema, video
+  bg: стрийминг услуга, видео по заявка, филми онлайн
+  cs: streamovací služba, video na vyžádání, filmy online, streamovacích služeb
+  da: streamingtjeneste, video on demand, streame
+  de: Streamingdienst, Mediathek, Video-on-Demand, streamen
+  el: υπηρεσία ροής, βίντεο κατά παραγγελία, streaming
+  en: streaming service, video on demand, watch films online, VOD, streaming
+  es: servicio de streaming, vídeo bajo demanda, streaming, ver películas, series online, VOD
+  et: voogedastusteenus, tellitav video, voogedastus, voogedastusteenused
+  fi: suoratoistopalvelu, tilausvideo, striimipalvelu
+  fr: service de streaming, vidéo à la demande, streaming, VOD, replay, films en streaming
+  ga: seirbhís sruthaithe, físeán ar éileamh, sruthú, sruthaithe
+  hr: usluga strujanja, video na zahtjev, filmovi online
+  hu: streaming szolgáltatás, lekérhető videó, streamelés, streaming
+  it: servizio di streaming, video on demand, streaming, film in streaming
+  lt: srautinio siuntimo paslauga, užsakomieji vaizdo įrašai, srautinis transliavimas
+  lv: straumēšanas pakalpojums, video pēc pieprasījuma, straumēšana
+  mt: servizz tal-istreaming, vidjo fuq talba, streaming
+  nl: streamingdienst, video on demand, streamen
+  pl: serwis streamingowy, wideo na żądanie, filmy online, VOD
+  pt: serviço de streaming, vídeo a pedido, streaming, ver filmes, séries online, VOD
+  ro: serviciu de streaming, video la cerere, streaming, filme online, seriale online
+  sk: streamovacia služba, video na požiadanie, filmy online
+  sl: storitev pretakanja, video na zahtevo, filmi na spletu
+  sv: strömningstjänst, playtjänst, streama, streamingtjänst
+  see: television, cinema, Netflix, Spotify
+
+Netflix:
+  bg: Netflix
+  cs: Netflix
+  da: Netflix
+  de: Netflix
+  el: Netflix
+  en: Netflix
+  es: Netflix
+  et: Netflix
+  fi: Netflix
+  fr: Netflix
+  ga: Netflix
+  hr: Netflix
+  hu: Netflix
+  it: Netflix
+  lt: Netflix
+  lv: Netflix
+  mt: Netflix
+  nl: Netflix
+  pl: Netflix
+  pt: Netflix
+  ro: Netflix
+  sk: Netflix
+  sl: Netflix
+  sv: Netflix
+  see: streaming service
+
+Spotify:
+  bg: Spotify
+  cs: Spotify
+  da: Spotify
+  de: Spotify
+  el: Spotify
+  en: Spotify
+  es: Spotify
+  et: Spotify
+  fi: Spotify
+  fr: Spotify
+  ga: Spotify
+  hr: Spotify
+  hu: Spotify
+  it: Spotify
+  lt: Spotify
+  lv: Spotify
+  mt: Spotify
+  nl: Spotify
+  pl: Spotify
+  pt: Spotify
+  ro: Spotify
+  sk: Spotify
+  sl: Spotify
+  sv: Spotify
+  see: streaming service, music
 
 women:
-  bg: жени, жена, момичета, женски
-  cs: ženy, žena, dívky, holka, ženský, holek
-  da: kvinder, kvinde, piger, damer
-  de: Frauen, Frau, Mädchen, weiblich, Damen
-  el: γυναίκες, γυναίκα, κορίτσια
-  en: women, woman, girls, female
-  es: mujeres, mujer, niñas, femenino, chicas
-  et: naised, naine, tüdrukud
-  fi: naiset, nainen, tytöt, naisten, rouva
-  fr: femmes, femme, filles
-  ga: mná, bean, cailíní, ban, cailín
-  hr: žene, žena, djevojčice, ženski, djevojka, cura, djevojaka
-  hu: nők, nő, lányok, asszony, hölgyek
-  it: donne, donna, ragazze, femminile, ragazza
-  lt: moterys, moteris, mergaitės, mergina, mergaičių
-  lv: sievietes, sieviete, meitenes, sieviešu
-  mt: nisa, mara, tfajliet
-  nl: vrouwen, vrouw, meisjes, vrouwelijk, ?dames, meisje
-  pl: kobiety, kobieta, dziewczęta, dziewczyna
-  pt: mulheres, mulher, raparigas, feminino, moças
-  ro: femei, femeie, fete, fată, feminin
-  sk: ženy, žena, dievčatá, dievča, ženský, žien
-  sl: ženske, ženska, dekleta, dekle, punca
-  sv: kvinnor, kvinna, flickor, tjejer
-  see: gender equality, population
+  bg: жени, жена, женски
+  cs: ženy, žena, ženský
+  da: kvinder, kvinde, damer
+  de: Frauen, Frau, weiblich, Damen
+  el: γυναίκες, γυναίκα
+  en: women, woman, female
+  es: mujeres, mujer, femenino
+  et: naised, naine
+  fi: naiset, nainen, naisten, rouva
+  fr: femmes, femme
+  ga: mná, bean, ban
+  hr: žene, žena, ženski
+  hu: nők, nő, asszony, hölgyek
+  it: donne, donna, femminile
+  lt: moterys, moteris
+  lv: sievietes, sieviete, sieviešu
+  mt: nisa, mara
+  nl: vrouwen, vrouw, vrouwelijk, ?dames
+  pl: kobiety, kobieta
+  pt: mulheres, mulher, feminino
+  ro: femei, femeie, feminin
+  sk: ženy, žena, ženský, žien
+  sl: ženske, ženska
+  sv: kvinnor, kvinna
+  see: gender equality, population, girls
 
 men:
-  bg: мъже, мъж, момчета, мъжки
-  cs: muži, muž, chlapci, kluk, kluci
-  da: mænd, mand, drenge, herrer
-  de: Männer, Mann, Jungen, männlich, Herren
-  el: άνδρες, άνδρας, αγόρια
-  en: men, ?man, boys, male
-  es: hombres, hombre, varones, masculino, chicos
-  et: mehed, mees, poisid, meeste
-  fi: miehet, mies, pojat, miesten, poika, herra
-  fr: hommes, homme, garçons
-  ga: fir, ?fear, buachaillí, buachaill
-  hr: muškarci, muškarac, dječaci, dečko, muški
-  hu: férfiak, férfi, fiúk, fiú
-  it: uomini, uomo, ragazzi, maschi, ragazzo
-  lt: vyrai, vyras, berniukai
-  lv: vīrieši, vīrietis, zēni
+  bg: мъже, мъж, мъжки
+  cs: muži, muž
+  da: mænd, mand, herrer
+  de: Männer, Mann, männlich, Herren
+  el: άνδρες, άνδρας
+  en: men, ?man, male
+  es: hombres, hombre, varones, masculino
+  et: mehed, mees, meeste
+  fi: miehet, mies, miesten, herra
+  fr: hommes, homme
+  ga: fir, ?fear
+  hr: muškarci, muškarac, muški
+  hu: férfiak, férfi
+  it: uomini, uomo, maschi
+  lt: vyrai, vyras
+  lv: vīrieši, vīrietis
   mt: irġiel, raġel, subien
-  nl: mannen, ?man, jongens, mannelijk, heren, jongen
-  pl: mężczyźni, mężczyzna, chłopcy, chłopak, ojciec, ojca
-  pt: homens, homem, rapazes, masculino
-  ro: bărbați, bărbat, băieți, băiat, masculin
-  sk: muži, muž, chlapci, chlapec
-  sl: moški, fantje, fant
-  sv: män, ?man, pojkar, killar, herrar
-  see: gender equality, population
+  nl: mannen, ?man, mannelijk, heren
+  pl: mężczyźni, mężczyzna
+  pt: homens, homem, masculino
+  ro: bărbați, bărbat, masculin
+  sk: muži, muž
+  sl: moški
+  sv: män, ?man, herrar
+  see: gender equality, population, boys
 
 housing benefit:
   bg: помощ за наем, помощ за жилище
@@ -3100,115 +6043,223 @@ housing benefit:
   pl: dodatek mieszkaniowy, dopłata do czynszu, dodatki mieszkaniowe, dodatków mieszkaniowych
   pt: apoio à renda, subsídio de renda, apoio ao arrendamento, Porta 65, auxílio moradia
   ro: ajutor pentru chirie, subvenție chirie
-  sk: dávka na bývanie, podpora nájomného bývania
+  sk: dávka na bývanie
   sl: subvencija najemnine
   sv: bostadsbidrag, bostadstillägg
   see: housing, social benefits, rent
 
 LGBTI people:
-  bg: ЛГБТИ, ЛГБТ, гей, лесбийка, прайд, транс
-  cs: LGBT, LGBTI, registrované partnerství, gay, lesba, duhový, transgender
-  da: LGBT, LGBTI, homoseksuel, lesbisk, bøsse, transkønnet, queer
-  de: LGBTI, LSBTI, queer, LGBT, schwul, lesbisch, trans
-  el: ΛΟΑΤΚΙ, ΛΟΑΤ, γκέι, ομοφυλόφιλος
-  en: LGBTI, LGBT, LGBTQ, sexual orientation, gay, lesbian, transgender
-  es: LGTBI, LGBTI, orientación sexual, gay, homosexual, transexual, trans
-  et: LGBT, LGBTI, homo, samasooline, lesbi, samasoolise
-  fi: LGBT, sateenkaariperhe, seksuaalivähemmistöt, homo, lesbo, trans, queer
-  fr: LGBT, LGBTI, orientation sexuelle, gay, homosexuel, transgenre, LGBTQ
-  ga: LADT, LADTI, aerach, leispiach
-  hr: LGBT, LGBTI, životno partnerstvo, gej, lezbijka, istospolni
-  hu: LMBT, LMBTQI, ?meleg, leszbikus, transznemű, queer, LMBTQ
-  it: LGBT, LGBTI, orientamento sessuale, gay, omosessuale, transgender, LGBTQ
-  lt: LGBT, LGBTI, gėjus, homoseksualus, tos pačios lyties
-  lv: LGBT, LGBTI, gejs, viendzimuma, lesbiete, lesbiešu
-  mt: LGBT, LGBTIQ, gay, omosesswali
-  nl: lhbti, lhbt, LGBT, homo, lesbisch, transgender, queer
-  pl: LGBT, LGBTI, gej, lesbijka, tęczowy, transpłciowy, lesbijek
-  pt: LGBTI, LGBT, orientação sexual, gay, homossexual, transexual, LGBTQ
-  ro: LGBT, LGBTI, gay, homosexual, transgender, LGBTQ
-  sk: LGBT, LGBTI, gay, lesba, dúhový, transrodový
-  sl: LGBT, LGBTI, gej, lezbijka, mavrica, istospolni
-  sv: hbtq, hbtqi, LGBT, gay, lesbisk, queer, homosexuell
-  see: gender equality, discrimination
+  bg: ЛГБТИ, ЛГБТ
+  cs: LGBT, LGBTI
+  da: LGBT, LGBTI, queer
+  de: LGBTI, LSBTI, queer, LGBT
+  el: ΛΟΑΤΚΙ, ΛΟΑΤ
+  en: LGBTI, LGBT, LGBTQ
+  es: LGTBI, LGBTI
+  et: LGBT, LGBTI
+  fi: LGBT, seksuaalivähemmistöt, queer
+  fr: LGBT, LGBTI, LGBTQ
+  ga: LADT, LADTI
+  hr: LGBT, LGBTI
+  hu: LMBT, LMBTQI, queer, LMBTQ
+  it: LGBT, LGBTI, LGBTQ
+  lt: LGBT, LGBTI
+  lv: LGBT, LGBTI
+  mt: LGBT, LGBTIQ, LGBTI
+  nl: lhbti, lhbt, LGBT, queer
+  pl: LGBT, LGBTI
+  pt: LGBTI, LGBT, LGBTQ
+  ro: LGBT, LGBTI, LGBTQ
+  sk: LGBT, LGBTI
+  sl: LGBT, LGBTI
+  sv: hbtq, hbtqi, LGBT, queer
+  see: gender equality, discrimination, homosexuality, transgender
+
+homosexuality:
+  bg: хомосексуалност, гей, лесбийка
+  cs: homosexualita, gay, lesba
+  da: homoseksuel, lesbisk, bøsse
+  de: Homosexualität, schwul, lesbisch
+  el: ομοφυλοφιλία, ομοφυλόφιλος, γκέι
+  en: homosexuality, gay, lesbian
+  es: homosexual, gay
+  et: homoseksuaalsus, homo, lesbi
+  fi: homoseksuaalisuus, homo, lesbo
+  fr: homosexuel, gay
+  ga: homaighnéasacht, aerach, leispiach
+  hr: homoseksualnost, gej, lezbijka
+  hu: homoszexualitás, ?meleg, leszbikus
+  it: omosessuale, gay
+  lt: homoseksualus, gėjus
+  lv: homoseksualitāte, gejs, lesbiete
+  mt: omosesswali, gay
+  nl: homoseksualiteit, homo, lesbisch
+  pl: homoseksualność, gej, lesbijka
+  pt: homossexual, gay
+  ro: homosexual, gay
+  sk: homosexualita, gay, lesba
+  sl: homoseksualnost, gej, lezbijka
+  sv: homosexuell, gay, lesbisk
+  see: LGBTI people
+
+transgender:
+  bg: трансджендър
+  cs: transgender
+  da: transkønnet
+  de: transgender, trans
+  el: διεμφυλικός
+  en: transgender
+  es: transgénero, transexual, trans
+  et: transsooline
+  fi: transsukupuolinen, trans
+  fr: transgenre
+  ga: trasinscneach
+  hr: transrodnost
+  hu: transznemű
+  it: transgender
+  lt: translytis
+  lv: transpersona
+  mt: transġeneru
+  nl: transgender
+  pl: transpłciowy
+  pt: transgénero, transexual
+  ro: transgender
+  sk: transrodový
+  sl: transspolnost
+  sv: transperson
+  see: LGBTI people
 
 seniors' centre:
-  bg: клуб на пенсионера, дневен център за възрастни
+  bg: клуб на пенсионера
   cs: klub seniorů, klub důchodců
   da: seniorcenter, aktivitetscenter, seniorcentre, aktivitetscentre
   de: Seniorenzentrum, Seniorentreff, Begegnungsstätte
   el: ΚΑΠΗ, λέσχη φιλίας
-  en: seniors' centre, senior club, day centre
+  en: seniors' centre, senior club
   es: centro de mayores, hogar del jubilado, hogares del jubilado
   et: päevakeskus, eakate päevakeskus
-  fi: seniorikeskus, eläkeläiskerho, päiväkeskus, seniorikeskuksen, päiväkeskuksen
-  fr: club seniors, foyer restaurant, club du troisième âge
-  ga: ionad do sheanóirí, ionad lae
-  hr: klub umirovljenika, dnevni centar
+  fi: seniorikeskus, eläkeläiskerho, seniorikeskuksen
+  fr: club seniors, club du troisième âge
+  ga: ionad do sheanóirí
+  hr: klub umirovljenika
   hu: nyugdíjasklub, idősek klubja
-  it: centro anziani, centro diurno anziani
-  lt: dienos centras, senjorų klubas
-  lv: senioru klubs, dienas centrs
-  mt: ċentru tal-anzjani, ċentru ta' matul il-jum
-  nl: ouderensoos, dagopvang ouderen, seniorencentrum, seniorencentra, dienstencentrum, dienstencentra
-  pl: klub seniora, dom dziennego pobytu
-  pt: centro de dia, centro de convívio
-  ro: clubul pensionarilor, centru de zi
+  it: centro anziani
+  lt: senjorų klubas
+  lv: senioru klubs
+  mt: ċentru tal-anzjani
+  nl: ouderensoos, seniorencentrum, seniorencentra, dienstencentrum, dienstencentra
+  pl: klub seniora
+  pt: centro de convívio
+  ro: clubul pensionarilor
   sk: denné centrum, klub dôchodcov
   sl: dnevni center aktivnosti, društvo upokojencev
-  sv: träffpunkt för äldre, seniorträff, dagverksamhet
-  see: older people, community centre
+  sv: träffpunkt för äldre, seniorträff
+  see: older people, community centre, adult day care
 
 photography:
-  bg: фотограф, фотографско студио, фотоапарат, сватбен фотограф
-  cs: fotografování, fotograf, focení, fotoaparát, svatební fotograf, fotoaparátu
-  da: fotograf, fotografering, kamera, fotostudie, bryllupsfotograf
-  de: Fotograf, Fotokunst, Fotografin, Fotostudio, ?Kamera
-  el: φωτογράφιση, φωτογράφος, φωτογράφος γάμου
-  en: photography, photographer, photographers, ?camera
-  es: fotógrafo, arte fotográfico, cámara de fotos, cámara fotográfica
-  et: fotograafia, fotograaf, pulmafotograaf, fotosessioon
-  fi: valokuvaus, valokuvaaja, kamera, hääkuvaaja, valokuvata, valokuvauksen
-  fr: photographe, art photographique, photographes, appareil photo
+  bg: фотограф, фотографско студио
+  cs: fotografování, fotograf, focení
+  da: fotograf, fotografering, fotostudie
+  de: Fotograf, Fotokunst, Fotografin, Fotostudio
+  el: φωτογράφιση, φωτογράφος
+  en: photography, photographer, photographers
+  es: fotógrafo, arte fotográfico
+  et: fotograafia, fotograaf, fotosessioon
+  fi: valokuvaus, valokuvaaja, valokuvata, valokuvauksen
+  fr: photographe, art photographique, photographes
   ga: grianghrafadóireacht, grianghrafadóir, grianghrafadóirí, grianghrafadóra
-  hr: fotografiranje, fotograf, fotoaparat, fotograf za vjenčanje
-  hu: fotózás, fényképész, fotográfus, fényképezés, fényképezőgép, esküvői fotós, fotós
-  it: fotografo, arte fotografica, fotografi, macchina fotografica
-  lt: fotografavimas, fotografas, fotosesija, fotoaparatas
+  hr: fotografiranje, fotograf
+  hu: fotózás, fényképész, fotográfus, fényképezés, fotós
+  it: fotografo, arte fotografica, fotografi
+  lt: fotografavimas, fotografas, fotosesija
   lv: fotografēšana, fotogrāfs, fotosesija
   mt: fotografija, fotografu, photographer
-  nl: fotografie, fotograaf, fotograferen, fotostudio, camera
-  pl: fotografowanie, fotograf, fotografowie, aparat fotograficzny, sesja zdjęciowa
-  pt: fotógrafo, arte fotográfica, fotógrafos, câmara fotográfica, máquina fotográfica
-  ro: fotograf, artă fotografică, fotografi, aparat foto
-  sk: fotografovanie, fotograf, fotenie, fotoaparát, svadobný fotograf
-  sl: fotografiranje, fotograf, fotoaparat, poročni fotograf
-  sv: fotografering, fotograf, fotostudio, kamera, bröllopsfotograf
-  see: photo, art
+  nl: fotografie, fotograaf, fotograferen, fotostudio
+  pl: fotografowanie, fotograf, fotografowie, sesja zdjęciowa
+  pt: fotógrafo, arte fotográfica, fotógrafos
+  ro: fotograf, artă fotografică, fotografi
+  sk: fotografovanie, fotograf, fotenie
+  sl: fotografiranje, fotograf
+  sv: fotografering, fotograf, fotostudio
+  see: photo, art, photo camera
+
+photo camera:
+  bg: фотоапарат
+  cs: fotoaparát, fotoaparátu
+  da: kamera
+  de: ?Kamera
+  el: φωτογραφική μηχανή
+  en: ?camera
+  es: cámara de fotos, cámara fotográfica
+  et: fotoaparaat
+  fi: kamera
+  fr: appareil photo
+  ga: ceamara grianghraf
+  hr: fotoaparat
+  hu: fényképezőgép
+  it: macchina fotografica
+  lt: fotoaparatas
+  lv: fotoaparāts
+  mt: kamera tar-ritratti
+  nl: camera
+  pl: aparat fotograficzny
+  pt: câmara fotográfica, máquina fotográfica
+  ro: aparat foto
+  sk: fotoaparát
+  sl: fotoaparat
+  sv: kamera
+  see: photography
 
 gift:
-  bg: подарък, подаръци, ваучер за подарък
-  cs: dárek, dárky, dárkový poukaz
-  da: gaver, gavekort
-  de: Geschenk, Geschenke, Geschenkgutschein, Geschenkkarte
-  el: δώρο, δώρα, δωροκάρτα
-  en: gift, gifts, gift card, gift voucher
-  es: regalo, regalos, tarjeta regalo
-  et: kingitus, kingitused, kinkekaart
-  fi: lahja, lahjat, lahjakortti
-  fr: cadeau, cadeaux, carte cadeau, chèque-cadeau
-  ga: bronntanas, bronntanais, cárta bronntanais
-  hr: poklon, pokloni, poklon bon
-  hu: ajándék, ajándékok, ajándékutalvány
-  it: regalo, regali, buono regalo
-  lt: dovana, dovanos, dovanų kuponas
-  lv: dāvana, dāvanas, dāvanu karte
+  bg: подарък, подаръци
+  cs: dárek, dárky
+  da: gaver
+  de: Geschenk, Geschenke
+  el: δώρο, δώρα
+  en: gift, gifts
+  es: regalo, regalos
+  et: kingitus, kingitused
+  fi: lahja, lahjat
+  fr: cadeau, cadeaux
+  ga: bronntanas, bronntanais
+  hr: poklon, pokloni
+  hu: ajándék, ajándékok
+  it: regalo, regali
+  lt: dovana, dovanos
+  lv: dāvana, dāvanas
   mt: rigal, rigali
-  nl: cadeau, cadeaus, geschenk, cadeaubon
-  pl: prezent, prezenty, upominek, karta podarunkowa
-  pt: prenda, prendas, cartão-presente, ?presente
-  ro: cadou, cadouri, card cadou
-  sk: darček, darčeky, darčeková poukážka
-  sl: darilo, darila, darilni bon
-  sv: present, presenter, presentkort
-  see: retail, online shop
+  nl: cadeau, cadeaus, geschenk
+  pl: prezent, prezenty, upominek
+  pt: prenda, prendas, ?presente
+  ro: cadou, cadouri
+  sk: darček, darčeky
+  sl: darilo, darila
+  sv: present, presenter
+  see: retail, online shop, gift card
+
+gift card:
+  bg: ваучер за подарък
+  cs: dárkový poukaz
+  da: gavekort
+  de: Geschenkgutschein, Geschenkkarte
+  el: δωροκάρτα
+  en: gift card, gift voucher
+  es: tarjeta regalo
+  et: kinkekaart
+  fi: lahjakortti
+  fr: carte cadeau, chèque-cadeau
+  ga: cárta bronntanais
+  hr: poklon bon
+  hu: ajándékutalvány
+  it: buono regalo
+  lt: dovanų kuponas
+  lv: dāvanu karte
+  mt: vawċer tar-rigal
+  nl: cadeaubon
+  pl: karta podarunkowa
+  pt: cartão-presente
+  ro: card cadou
+  sk: darčeková poukážka
+  sl: darilni bon
+  sv: presentkort
+  see: gift
