@@ -5,10 +5,10 @@ hospital:
   cs: nemocnice, klinika, nemocniční, špitál
   da: hospital, sygehus, klinik
   de: Krankenhaus, Klinik, Spital, Klinikum, Krankenhäuser, Spitäler
-  el: νοσοκομείο, κλινική, νοσοκομειακός, εφημερεύοντα νοσοκομεία
+  el: νοσοκομείο, κλινική, νοσοκομειακός
   en: hospital, clinic, infirmary
   es: hospital, clínica, hospitalario, centros hospitalarios
-  et: haigla, kliinik, PERH, kliinikum
+  et: haigla, kliinik, kliinikum
   fi: sairaala, klinikka, keskussairaala
   fr: hôpital, clinique, centre hospitalier, hospitalier, CHR
   ga: ospidéal, clinic, ospidéil, clinicí
@@ -17,13 +17,13 @@ hospital:
   it: ospedale, clinica, ospedaliero, policlinico
   lt: ligoninė, klinika
   lv: slimnīca, klīnika
-  mt: sptar, klinika, Mater Dei, kliniċi, isptar
+  mt: sptar, klinika, kliniċi, isptar
   nl: ziekenhuis, kliniek, ziekenhuizen, hospitaal
-  pl: szpital, klinika, szpitalny, lecznica, oddział szpitalny
+  pl: szpital, klinika, szpitalny, lecznica
   pt: hospital, clínica, hospitais, centro hospitalar
   ro: spital, clinică, spitalicesc
   sk: nemocnica, klinika, nemocničný, špitál
-  sl: bolnišnica, klinika, bolnica, bolnišnični, UKC, klinični center
+  sl: bolnišnica, klinika, bolnica, bolnišnični, klinični center
   sv: sjukhus, klinik, lasarett, sjukhuset
   see: health care, patient, emergency department
 
@@ -33,25 +33,25 @@ health care:
   da: sundhedsvæsen, sundhedspleje, sundhedsydelser, sundhedssektor
   de: Gesundheitswesen, Gesundheitsversorgung, medizinische Versorgung, Gesundheitssystem
   el: υγειονομική περίθαλψη, σύστημα υγείας, περίθαλψη, ?ΕΣΥ
-  en: health care, healthcare, health services, health system, medical care, healthcare system, care services
+  en: health care, healthcare, health services, health system, medical care, healthcare system
   es: atención sanitaria, asistencia sanitaria, sanidad, ?sanitario, sistema sanitario, cuidados médicos, cuidado de salud
-  et: tervishoid, tervishoiuteenus, tervishoiuteenused, arstiabi, meditsiin, tervishoiu
-  fi: terveydenhuolto, terveyspalvelut, sote, sairaanhoito, terveydenhoito, ?hoito, terveydenhuollon
+  et: tervishoid, tervishoiuteenus, tervishoiuteenused, arstiabi, tervishoiu
+  fi: terveydenhuolto, terveyspalvelut, sairaanhoito, terveydenhoito, ?hoito, terveydenhuollon
   fr: soins de santé, système de santé, ?soins, offre de soins, soins médicaux
   ga: cúram sláinte, seirbhís sláinte, seirbhísí sláinte, FSS, HSE
   hr: zdravstvo, zdravstvena zaštita, zdravstvena skrb, zdravstveni, liječenje u bolnici, medicinski
   hu: egészségügy, egészségügyi ellátás, egészségügyi szolgáltatás, orvosi ellátás, ?ellátás
-  it: assistenza sanitaria, sanità, servizio sanitario, cure mediche, SSN, ASL, ?sanitario
-  lt: sveikatos priežiūra, sveikatos apsauga, medicina, sveikatos paslaugos
-  lv: veselības aprūpe, medicīna, ārstniecība, veselības aprūpju
+  it: assistenza sanitaria, sanità, servizio sanitario, cure mediche, SSN, ?sanitario
+  lt: sveikatos priežiūra, sveikatos apsauga, sveikatos paslaugos
+  lv: veselības aprūpe, ārstniecība, veselības aprūpju
   mt: kura tas-saħħa, servizzi tas-saħħa, kura medika
-  nl: gezondheidszorg, ?zorg, zorginstelling, zorgstelsel, medische zorg, zorgsector
+  nl: gezondheidszorg, ?zorg, zorgstelsel, medische zorg, zorgsector
   pl: opieka zdrowotna, ochrona zdrowia, służba zdrowia, leczenie publiczne, medyczny, zdrowotny, system ochrony zdrowia
   pt: cuidados de saúde, assistência médica, SNS, assistência de saúde, serviço de saúde
   ro: asistență medicală, îngrijire medicală, servicii medicale, sistem medical, servicii de sănătate, îngrijiri medicale
   sk: zdravotníctvo, zdravotná starostlivosť, zdravotný, zdravotnícky, lekárska starostlivosť
   sl: zdravstvo, zdravstvena oskrba, zdravstveno varstvo, zdravstveni, zdravstvene storitve, medicinski
-  sv: hälso- och sjukvård, sjukvård, vård, hälsovård, vårdgivare
+  sv: hälso- och sjukvård, sjukvård, vård, hälsovård
   see: health, hospital
 
 health:
@@ -82,37 +82,37 @@ health:
   see: health care, public health
 
 public health:
-  bg: обществено здраве, обществено здравеопазване, РЗИ
-  cs: veřejné zdraví, hygienická stanice, KHS
-  da: folkesundhed, Sundhedsstyrelsen
-  de: öffentliche Gesundheit, Gesundheitsamt, Public Health
+  bg: обществено здраве, обществено здравеопазване
+  cs: veřejné zdraví
+  da: folkesundhed
+  de: öffentliche Gesundheit, Public Health
   el: δημόσια υγεία
   en: public health
   es: salud pública
   et: rahvatervis
-  fi: kansanterveys, THL, kansanterveyden
+  fi: kansanterveys, kansanterveyden
   fr: santé publique, santé de la population
   ga: sláinte phoiblí
-  hr: javno zdravlje, javno zdravstvo, HZJZ
-  hu: népegészségügy, közegészségügy, ÁNTSZ, NNGYK
+  hr: javno zdravlje, javno zdravstvo
+  hu: népegészségügy, közegészségügy
   it: salute pubblica, sanità pubblica
   lt: visuomenės sveikata
   lv: sabiedrības veselība
   mt: saħħa pubblika
-  nl: volksgezondheid, publieke gezondheid, GGD, RIVM, Sciensano
+  nl: volksgezondheid, publieke gezondheid
   pl: zdrowie publiczne
-  pt: saúde pública, DGS, saúde da população
-  ro: sănătate publică, DSP, Direcția de Sănătate Publică
-  sk: verejné zdravie, verejné zdravotníctvo, hygienik, ÚVZ, hygienici
-  sl: javno zdravje, NIJZ
-  sv: folkhälsa, Folkhälsomyndigheten
-  see: health, epidemiology
+  pt: saúde pública, saúde da população
+  ro: sănătate publică
+  sk: verejné zdravie, verejné zdravotníctvo
+  sl: javno zdravje
+  sv: folkhälsa
+  see: health, epidemiology, health authority
 
 patient:
   bg: пациент, болен, болни
   cs: pacient, nemocný, pacientka, pacientek
   da: patient
-  de: Patient, Patientin, Patientinnen, Patientenzahlen
+  de: Patient, Patientin, Patientinnen
   el: ασθενής, άρρωστος
   en: patient, sick person
   es: paciente, enfermos
@@ -138,29 +138,56 @@ patient:
 doctor:
   bg: лекар, доктор, лекарски, докторка
   cs: lékař, doktor, lékařka, doktorka, lékařský, ordinace, lékařek
-  da: læge, speciallæge, lægeklinik, doktor
-  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis, Facharzt, Ärzteliste, Ärzteverzeichnis, Ärztedichte
-  el: γιατρός, ιατρός, ιατρικός
-  en: doctor, physician, medical specialist, medic
-  es: médico, ?doctor, especialista médico
-  et: arst, arstid, eriarst, tohter, eriarsti
-  fi: lääkäri, lääkäriasema, tohtori, erikoislääkäri
-  fr: médecin, ?docteur, spécialiste médical, ?médical
-  ga: dochtúir, dochtúirí, lia, lianna, leighis
+  da: læge, lægeklinik, doktor
+  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis
+  el: γιατρός, ιατρός
+  en: doctor, physician, medic
+  es: médico, ?doctor
+  et: arst, arstid, tohter
+  fi: lääkäri, lääkäriasema, tohtori
+  fr: médecin, ?docteur
+  ga: dochtúir, dochtúirí, lia, lianna
   hr: liječnik, doktor, liječnici, doktorica, liječnički
-  hu: orvos, doktor, szakorvos, orvosi rendelő
-  it: medico, ?dottore, ?dottoressa, ?specialista, medici
+  hu: orvos, doktor, orvosi rendelő
+  it: medico, ?dottore, ?dottoressa, medici
   lt: gydytojas, medikas, daktaras
   lv: ārsts, daktere, mediķis
   mt: tabib, tobba, doctor, mediku
-  nl: arts, dokter, artsen, medisch specialist, artsenpraktijk
-  pl: lekarz, lekarka, ?doktor, lekarski, medyk, lekarz specjalista, lekarek
-  pt: médico, médica, médicos, médico especialista, doutor, doutora
-  ro: medic, doctor, medic specialist
+  nl: arts, dokter, artsen, artsenpraktijk
+  pl: lekarz, lekarka, ?doktor, lekarski, medyk, lekarek
+  pt: médico, médica, médicos, doutor, doutora
+  ro: medic, doctor
   sk: lekár, doktor, lekárka, doktorka, lekársky, lekárok, doktoriek
   sl: zdravnik, zdravnica, doktor, zdravniški
-  sv: läkare, läkarmottagning, doktor, specialistläkare
-  see: general practitioner, health professional
+  sv: läkare, läkarmottagning, doktor
+  see: general practitioner, health professional, specialist doctor
+
+specialist doctor:
+  bg: лекар специалист
+  cs: odborný lékař
+  da: speciallæge
+  de: Facharzt
+  el: ειδικός ιατρός
+  en: medical specialist
+  es: especialista médico
+  et: eriarst, eriarsti
+  fi: erikoislääkäri
+  fr: spécialiste médical, médecin spécialiste
+  ga: dochtúir comhairleach
+  hr: liječnik specijalist
+  hu: szakorvos
+  it: ?specialista, medico specialista
+  lt: gydytojas specialistas
+  lv: ārsts speciālists
+  mt: tabib speċjalista
+  nl: medisch specialist
+  pl: lekarz specjalista
+  pt: médico especialista
+  ro: medic specialist
+  sk: odborný lekár
+  sl: zdravnik specialist
+  sv: specialistläkare
+  see: doctor
 
 general practitioner:
   bg: общопрактикуващ лекар, личен лекар, джипи, джипита, лични лекари
@@ -169,7 +196,7 @@ general practitioner:
   de: Hausarzt, Hausärztin, Allgemeinarzt, Allgemeinmediziner, Hausärzte
   el: οικογενειακός γιατρός, γενικός ιατρός, προσωπικός γιατρός, παθολόγος
   en: general practitioner, GP, family doctor, family physician
-  es: médico de cabecera, médico de familia, médico de atención primaria, atención primaria, médico general
+  es: médico de cabecera, médico de familia, médico de atención primaria, médico general
   et: perearst, perearstid, perearstikeskus, üldarst, üldarsti
   fi: yleislääkäri, omalääkäri, terveyskeskuslääkäri, perhelääkäri
   fr: médecin généraliste, médecin traitant, généraliste, médecin de famille
@@ -180,37 +207,37 @@ general practitioner:
   lt: šeimos gydytojas, bendrosios praktikos gydytojas, terapeutas
   lv: ģimenes ārsts, terapeits
   mt: tabib tal-familja, GP, tobba tal-familja
-  nl: huisarts, huisartsen, huisartsenpraktijk, huisartsenpost
-  pl: lekarz rodzinny, lekarz pierwszego kontaktu, lekarz POZ, POZ, przychodnia POZ
-  pt: médico de família, clínico geral, cuidados primários
+  nl: huisarts, huisartsen, huisartsenpraktijk
+  pl: lekarz rodzinny, lekarz pierwszego kontaktu, lekarz POZ
+  pt: médico de família, clínico geral
   ro: medic de familie, doctor de familie, medicină generală
   sk: všeobecný lekár, obvodný lekár, obvoďák
   sl: osebni zdravnik, družinski zdravnik, splošni zdravnik, izbrani zdravnik, splošna ambulanta
-  sv: allmänläkare, husläkare, distriktsläkare, vårdcentralsläkare, primärvård
-  see: doctor, health care
+  sv: allmänläkare, husläkare, distriktsläkare, vårdcentralsläkare
+  see: doctor, health care, primary care
 
 health professional:
   bg: здравен работник, медицински персонал, медици
   cs: zdravotník, zdravotnický pracovník, zdravotníci
   da: sundhedspersonale, sundhedsfaglig
-  de: Gesundheitsberuf, medizinisches Personal, Heilberuf, Krankenhauspersonal
+  de: Gesundheitsberuf, medizinisches Personal, Heilberuf
   el: επαγγελματίας υγείας, υγειονομικό προσωπικό, υγειονομικοί
   en: health professional, health workforce, medical staff, healthcare workers, medical professionals, health workers
-  es: profesional sanitario, personal sanitario, auxiliar de clínica
+  es: profesional sanitario, personal sanitario
   et: tervishoiutöötaja
   fi: terveydenhuollon ammattihenkilö, hoitohenkilöstö
-  fr: professionnel de santé, personnel soignant, soignant, personnel médical, paramédical
+  fr: professionnel de santé, personnel soignant, soignant, personnel médical
   ga: gairmí sláinte, foireann leighis
   hr: zdravstveni djelatnik, zdravstveni radnik
   hu: egészségügyi dolgozó, egészségügyi szakember
-  it: professionista sanitario, personale sanitario, operatori sanitari, OSS, personale SSN
+  it: professionista sanitario, personale sanitario, operatori sanitari, personale SSN
   lt: sveikatos priežiūros specialistas, medicinos personalas
   lv: ārstniecības persona, medicīnas personāls
   mt: professjonist tas-saħħa
   nl: zorgverlener, zorgpersoneel
-  pl: personel medyczny, pracownik medyczny, medycy, personel szpitala
-  pt: profissional de saúde, profissionais de saúde, pessoal médico, auxiliar de saúde
-  ro: personal medical, cadru medical, cadre medicale, personal sanitar, infirmieră
+  pl: personel medyczny, pracownik medyczny, medycy
+  pt: profissional de saúde, profissionais de saúde, pessoal médico
+  ro: personal medical, cadru medical, cadre medicale, personal sanitar
   sk: zdravotnícky pracovník, zdravotník, zdravotníci
   sl: zdravstveni delavec, zdravstveno osebje
   sv: vårdpersonal, hälso- och sjukvårdspersonal
@@ -219,14 +246,14 @@ health professional:
 nurse:
   bg: медицинска сестра, сестра
   cs: zdravotní sestra, sestra, sestřička, zdravotních sester, sester, sestřiček
-  da: sygeplejerske, sosu, social- og sundhedsassistent
+  da: sygeplejerske
   de: Krankenpfleger, Krankenschwester, Pflegefachkraft, Krankenpflegerin, Pflegekraft, Pfleger, Pflegepersonal
   el: νοσηλευτής, νοσοκόμα, νοσηλεύτρια, νοσηλευτικός
-  en: nurse, nursing staff, nursing assistant
-  es: enfermera, enfermero, enfermería, auxiliar de enfermería
+  en: nurse, nursing staff
+  es: enfermera, enfermero, enfermería
   et: meditsiiniõde, õendus, õed, medõde
-  fi: sairaanhoitaja, ?hoitaja, lähihoitaja
-  fr: infirmier, infirmière, aide-soignant
+  fi: sairaanhoitaja, ?hoitaja
+  fr: infirmier, infirmière
   ga: altra, altraí, banaltra, banaltraí
   hr: medicinska sestra, sestra, medicinski tehničar, sestara
   hu: ápoló, ápolónő, ?nővér
@@ -240,35 +267,62 @@ nurse:
   ro: asistent medical, soră medicală, asistenți medicali, ?soră, asistente medicale
   sk: zdravotná sestra, sestra, sestrička, sestričiek, ošetrovateľka
   sl: medicinska sestra, sestra, medicinski tehnik, sester
-  sv: sjuksköterska, sköterska, undersköterska
-  see: health professional, nursing care
+  sv: sjuksköterska, sköterska
+  see: health professional, nursing care, care assistant
 
 pharmacy:
-  bg: аптека, фармацевт, денонощна аптека
+  bg: аптека, фармацевт
   cs: lékárna, lékárník, lékáren, lékárníci
-  da: apotek, døgnapotek
-  de: Apotheke, Notapotheke
-  el: φαρμακείο, φαρμακοποιός, εφημερεύοντα φαρμακεία
-  en: pharmacy, chemist, pharmacist, drugstore, duty pharmacy
-  es: farmacia, farmacéutico, farmacia de guardia, botica
-  et: apteek, apteegid, apteeker, valveapteek, valveapteegi
-  fi: apteekki, päivystävä apteekki, apteekin
-  fr: pharmacie, pharmacien, pharmacie de garde, officine
+  da: apotek
+  de: Apotheke
+  el: φαρμακείο, φαρμακοποιός
+  en: pharmacy, chemist, pharmacist
+  es: farmacia, farmacéutico, botica
+  et: apteek, apteegid, apteeker
+  fi: apteekki, apteekin
+  fr: pharmacie, pharmacien, officine
   ga: cógaslann, cógaiseoir, cógaslanna, poitigéir, siopa poitigéara, cógaiseoirí, cógaslainne
   hr: ljekarna, ljekarnik, apoteka, ljekarnici
-  hu: gyógyszertár, patika, gyógyszerész, ügyeletes patika, patikák
-  it: farmacia, farmacie, farmacia di turno, farmacista, parafarmacia
+  hu: gyógyszertár, patika, gyógyszerész, patikák
+  it: farmacia, farmacie, farmacista
   lt: vaistinė, vaistininkas
   lv: aptieka, farmaceits
-  mt: spiżerija, spiżjar, pharmacy, POYC
+  mt: spiżerija, spiżjar, pharmacy
   nl: apotheek, apotheker
-  pl: apteka, farmaceuta, apteka całodobowa, farmaceuci, aptek
-  pt: farmácia, farmácias, farmácia de serviço, farmacêutico
-  ro: farmacie, farmacist, farmacie non-stop, farmacie de gardă
+  pl: apteka, farmaceuta, farmaceuci, aptek
+  pt: farmácia, farmácias, farmacêutico
+  ro: farmacie, farmacist
   sk: lekáreň, lekárne, lekárnik, lekárnici
   sl: lekarna, farmacevt, lekarniški
-  sv: apotek, apoteket, nattöppet apotek
-  see: medicine, prescription
+  sv: apotek, apoteket
+  see: medicine, prescription, on-call pharmacy, drugstore
+
+on-call pharmacy:
+  bg: денонощна аптека
+  cs: lékárenská pohotovost
+  da: døgnapotek
+  de: Notapotheke
+  el: εφημερεύοντα φαρμακεία
+  en: duty pharmacy
+  es: farmacia de guardia
+  et: valveapteek, valveapteegi
+  fi: päivystävä apteekki
+  fr: pharmacie de garde
+  ga: cógaslann ar dualgas
+  hr: dežurna ljekarna
+  hu: ügyeletes patika
+  it: farmacia di turno
+  lt: budinti vaistinė
+  lv: dežūraptieka
+  mt: spiżerija tal-għassa
+  nl: dienstapotheek, apotheek van wacht
+  pl: apteka całodobowa
+  pt: farmácia de serviço
+  ro: farmacie non-stop, farmacie de gardă
+  sk: pohotovostná lekáreň
+  sl: dežurna lekarna
+  sv: nattöppet apotek
+  see: pharmacy
 
 medicine:
   bg: лекарство, лекарствен продукт, медикамент, хапчета, таблетки, лекарствен
@@ -279,7 +333,7 @@ medicine:
   en: medicine, medication, medicinal product, pharmaceutical, ?pills, ?drugs
   es: medicamento, fármaco, ?medicina, medicinas
   et: ravim, rohud, tablett
-  fi: lääke, lääkevalmiste, lääkkeet, pilleri, lääkitys, särkylääke, lääkityksen
+  fi: lääke, lääkevalmiste, lääkkeet, pilleri, lääkitys, lääkityksen
   fr: médicament, médoc, ?remède
   ga: cógas, táirge íocshláinte, cógais, leigheas, táibléid, piollaí
   hr: lijek
@@ -291,7 +345,7 @@ medicine:
   nl: geneesmiddel, medicijn, medicatie, pillen
   pl: lek, produkt leczniczy, lekarstwo, tabletki, medykament, tabletek
   pt: medicamento, fármaco, medicamentos, remédio, fármacos, medicação
-  ro: medicament, leacuri, medicamente compensate, pastile
+  ro: medicament, leacuri, pastile
   sk: liek, liečivo, tabletky, medikament
   sl: zdravilo, tablete
   sv: läkemedel, medicin, tabletter, läkemedlet, medicinering
@@ -352,58 +406,85 @@ medicine shortage:
   see: medicine, pharmacy
 
 prescription:
-  bg: рецепта за лекарство, електронна рецепта, ?рецепта, е-рецепта, електронни рецепти
-  cs: lékařský předpis, eRecept, ?recept, recepty na léky, e-recept
-  da: recept, forny recept, receptpligtig, e-recept
-  de: E-Rezept, ärztliche Verordnung, ?Rezept, rezeptpflichtig, eRezept, E-Rezepte, Arztrezepte
-  el: ιατρική συνταγή, συνταγογράφηση, ηλεκτρονική συνταγογράφηση, συνταγές φαρμάκων
-  en: prescription, e-prescription, repeat prescription, electronic prescription
-  es: receta médica, receta electrónica, ?receta, prescripción médica, medicamento con receta
-  et: digiretsept, ?retsept, retseptiravim, e-retsept
-  fi: lääkemääräys, sähköinen resepti, ?resepti, e-resepti, reseptin uusiminen, reseptilääke, lääkemääräyksen
-  fr: prescription médicale, ?ordonnance, ordonnance médicale, e-prescription
+  bg: рецепта за лекарство, ?рецепта
+  cs: lékařský předpis, ?recept, recepty na léky
+  da: recept, receptpligtig
+  de: ärztliche Verordnung, ?Rezept, rezeptpflichtig, Arztrezepte
+  el: ιατρική συνταγή, συνταγογράφηση, συνταγές φαρμάκων
+  en: prescription
+  es: receta médica, ?receta, prescripción médica, medicamento con receta
+  et: ?retsept, retseptiravim
+  fi: lääkemääräys, ?resepti, reseptilääke, lääkemääräyksen
+  fr: prescription médicale, ?ordonnance, ordonnance médicale
   ga: oideas leighis, oidis leighis, oideas dochtúra
-  hr: e-recept, recept za lijek, ?recept, recepti za lijekove, eRecept
-  hu: vény, e-recept, ?recept, vényköteles, receptfelírás, e-receptek
-  it: ricetta medica, ricetta elettronica, ?ricetta, ricetta dematerializzata, ?prescrizione, impegnativa
-  lt: vaistų receptas, e. receptas, ?receptas, receptiniai vaistai
-  lv: e-recepte, zāļu recepte, ?recepte, recepšu zāles, e-recepšu, zāļu recepšu
+  hr: recept za lijek, ?recept, recepti za lijekove
+  hu: vény, ?recept, vényköteles, receptfelírás
+  it: ricetta medica, ?ricetta, ?prescrizione
+  lt: vaistų receptas, ?receptas, receptiniai vaistai
+  lv: zāļu recepte, ?recepte, recepšu zāles, zāļu recepšu
   mt: riċetta tat-tabib, ?riċetta, riċetta tal-mediċina
-  nl: doktersvoorschrift, medicatievoorschrift, ?recept, herhaalrecept, ?voorschrift
-  pl: recepta, e-recepta, recepty
-  pt: receita médica, prescrição médica, ?receita, receita eletrónica, receita sem papel, prescrição, prescrições
-  ro: rețetă medicală, prescripție medicală, ?rețetă, rețete compensate, rețetă electronică, prescripții
-  sk: lekársky predpis, elektronický recept, ?recept, recepty na lieky, eRecept
-  sl: e-recept, zdravniški recept, ?recept, recepti za zdravila
-  sv: e-recept, läkemedelsrecept, ?recept, förnya recept, receptbelagt, eRecept
-  see: medicine, pharmacy
+  nl: doktersvoorschrift, medicatievoorschrift, ?recept, ?voorschrift
+  pl: recepta, recepty
+  pt: receita médica, prescrição médica, ?receita, prescrição, prescrições
+  ro: rețetă medicală, prescripție medicală, ?rețetă, prescripții
+  sk: lekársky predpis, ?recept, recepty na lieky
+  sl: zdravniški recept, ?recept, recepti za zdravila
+  sv: läkemedelsrecept, ?recept, receptbelagt
+  see: medicine, pharmacy, electronic prescription
+
+electronic prescription:
+  bg: електронна рецепта, е-рецепта, електронни рецепти
+  cs: eRecept, e-recept
+  da: e-recept
+  de: E-Rezept, eRezept, E-Rezepte
+  el: ηλεκτρονική συνταγογράφηση
+  en: e-prescription, electronic prescription
+  es: receta electrónica
+  et: digiretsept, e-retsept
+  fi: sähköinen resepti, e-resepti
+  fr: e-prescription
+  ga: ríomh-oideas
+  hr: e-recept, eRecept
+  hu: e-recept, e-receptek
+  it: ricetta elettronica, ricetta dematerializzata
+  lt: e. receptas
+  lv: e-recepte, e-recepšu
+  mt: riċetta elettronika
+  nl: elektronisch voorschrift
+  pl: e-recepta
+  pt: receita eletrónica, receita sem papel
+  ro: rețetă electronică
+  sk: elektronický recept, eRecept
+  sl: e-recept
+  sv: e-recept, eRecept
+  see: prescription
 
 vaccination:
   bg: ваксинация, ваксина, имунизация, ваксинирам
   cs: očkování, vakcína, očkovací látka, očkovat, očkovací, vakcinace, očkovacích látek, imunizace
-  da: vaccination, vaccine, ?stik, børnevaccination
-  de: Impfung, Impfstoff, impfen, Impfquote, geimpft, Impfpass, Kinderimpfungen
+  da: vaccination, vaccine
+  de: Impfung, Impfstoff, impfen, geimpft
   el: εμβολιασμός, εμβόλιο, εμβόλια
   en: vaccination, vaccine, immunisation, jab, immunization
-  es: vacunación, vacuna, calendario de vacunas
+  es: vacunación, vacuna
   et: vaktsineerimine, vaktsiin, vaktsineerima, kaitsesüstimine, vaktsineerimise, kaitsesüstimise
-  fi: rokotus, rokote, rokotukset, piikki
-  fr: vaccination, vaccin, rappel de vaccin
-  ga: vacsaíniú, vacsaín, vacsaíní, instealladh, vacsaínithe
+  fi: rokotus, rokote, rokotukset
+  fr: vaccination, vaccin
+  ga: vacsaíniú, vacsaín, vacsaíní, vacsaínithe
   hr: cijepljenje, cjepivo, cijepiti, vakcina
   hu: védőoltás, oltás, vakcina, oltani, beoltás, vakcinák
-  it: vaccinazione, vaccino, richiamo vaccino
+  it: vaccinazione, vaccino
   lt: skiepijimas, vakcinacija, vakcina, skiepas
   lv: vakcinācija, vakcīna, pote, potēties, potēšana
-  mt: tilqim, vaċċin, vaċċini, labra
-  nl: vaccinatie, vaccin, inenting, vaccineren, ?prik, vaccinatiegraad
+  mt: tilqim, vaċċin, vaċċini
+  nl: vaccinatie, vaccin, inenting, vaccineren, ?prik
   pl: szczepienie, szczepionka, szczepionek, szczepić, immunizacja, zaszczepieni
-  pt: vacinação, vacina, boletim de vacinas, plano de vacinação, vacinações, imunização
-  ro: vaccinare, vaccin, vaccinuri, vaccinări, schemă de vaccinare
+  pt: vacinação, vacina, vacinações, imunização
+  ro: vaccinare, vaccin, vaccinuri, vaccinări
   sk: očkovanie, vakcína, očkovať, vakcinácia, vakcinácií
   sl: cepljenje, cepivo, cepiti, vakcina
-  sv: vaccination, vaccin, vaccinera, spruta, vaccinera sig
-  see: infectious disease, COVID-19
+  sv: vaccination, vaccin, vaccinera, vaccinera sig
+  see: infectious disease, COVID-19, vaccination coverage
 
 disease:
   bg: болест, заболяване
@@ -414,7 +495,7 @@ disease:
   en: disease, illness, sickness
   es: enfermedad, enfermedades, patología, dolencia
   et: haigus, haigused, tõbi
-  fi: sairaus, tauti, sairaudet, taudit, sairas, pitkäaikainen sairaus, taudin
+  fi: sairaus, tauti, sairaudet, taudit, sairas, taudin
   fr: maladie, pathologie
   ga: galar, tinneas, galair, tinnis, breoiteacht, breoiteachta
   hr: bolest, oboljenje, bolestan
@@ -460,171 +541,306 @@ infectious disease:
   see: disease, epidemic, vaccination
 
 epidemic:
-  bg: епидемия, пандемия
-  cs: epidemie, pandemie, epidemický
-  da: epidemi, pandemi, smitteudbrud
-  de: Epidemie, Pandemie, Seuche
-  el: επιδημία, πανδημία, επιδημίες
-  en: epidemic, pandemic, outbreak
-  es: epidemia, pandemia, ?brote
-  et: epideemia, pandeemia, viiruspuhang, taud
-  fi: epidemia, pandemia, kulkutauti, epidemiat, kulkutaudin
-  fr: épidémie, pandémie
-  ga: eipidéim, paindéim
-  hr: epidemija, pandemija
-  hu: járvány, világjárvány, pandémia, pandémiák
-  it: epidemia, pandemia
-  lt: epidemija, pandemija
-  lv: epidēmija, pandēmija
-  mt: epidemija, pandemija
-  nl: epidemie, pandemie, uitbraak
-  pl: epidemia, pandemia, epidemiczny
-  pt: epidemia, pandemia, surto
-  ro: epidemie, pandemie, focar
-  sk: epidémia, pandémia, epidémií
-  sl: epidemija, pandemija
-  sv: epidemi, pandemi, farsot, utbrott
-  see: infectious disease, COVID-19
+  bg: епидемия
+  cs: epidemie, epidemický
+  da: epidemi, smitteudbrud
+  de: Epidemie, Seuche
+  el: επιδημία, επιδημίες
+  en: epidemic, outbreak
+  es: epidemia, ?brote
+  et: epideemia, viiruspuhang, taud
+  fi: epidemia, kulkutauti, epidemiat, kulkutaudin
+  fr: épidémie
+  ga: eipidéim
+  hr: epidemija
+  hu: járvány
+  it: epidemia
+  lt: epidemija
+  lv: epidēmija
+  mt: epidemija
+  nl: epidemie, uitbraak
+  pl: epidemia, epidemiczny
+  pt: epidemia, surto
+  ro: epidemie, focar
+  sk: epidémia, epidémií
+  sl: epidemija
+  sv: epidemi, farsot, utbrott
+  see: infectious disease, COVID-19, pandemic
+
+pandemic:
+  bg: пандемия
+  cs: pandemie
+  da: pandemi
+  de: Pandemie
+  el: πανδημία
+  en: pandemic
+  es: pandemia
+  et: pandeemia
+  fi: pandemia
+  fr: pandémie
+  ga: paindéim
+  hr: pandemija
+  hu: világjárvány, pandémia, pandémiák
+  it: pandemia
+  lt: pandemija
+  lv: pandēmija
+  mt: pandemija
+  nl: pandemie
+  pl: pandemia
+  pt: pandemia
+  ro: pandemie
+  sk: pandémia
+  sl: pandemija
+  sv: pandemi
+  see: epidemic, COVID-19
 
 COVID-19:
   bg: COVID-19, коронавирус, ковид, корона, COVID
   cs: COVID-19, koronavirus, covid, korona, koronaviru
-  da: COVID-19, coronavirus, corona, covid, coronatest
-  de: COVID-19, Corona, Coronavirus, SARS-CoV-2, Covid, Corona-Test, Coronazahlen, Coronafälle, Coronatote
-  el: COVID-19, κορονοϊός, κορωνοϊός, covid, rapid test
-  en: COVID-19, coronavirus, SARS-CoV-2, covid, corona, covid test
-  es: COVID-19, coronavirus, covid, test covid
+  da: COVID-19, coronavirus, corona, covid
+  de: COVID-19, Corona, Coronavirus, SARS-CoV-2, Covid, Coronazahlen, Coronafälle
+  el: COVID-19, κορονοϊός, κορωνοϊός, covid
+  en: COVID-19, coronavirus, SARS-CoV-2, covid, corona
+  es: COVID-19, coronavirus, covid
   et: COVID-19, koroonaviirus, covid, koroona
-  fi: COVID-19, koronavirus, korona, covid, koronatesti, koronarokotus, koronaviruksen
+  fi: COVID-19, koronavirus, korona, covid, koronaviruksen
   fr: COVID-19, coronavirus, covid
   ga: COVID-19, coróinvíreas, covid, coróinvíris
   hr: COVID-19, koronavirus, covid, korona
-  hu: COVID-19, koronavírus, covid, korona, koronateszt, koronák, koronatesztek
-  it: COVID-19, coronavirus, covid, tampone covid
+  hu: COVID-19, koronavírus, covid, korona, koronák
+  it: COVID-19, coronavirus, covid
   lt: COVID-19, koronavirusas, covid, korona, kovidas
   lv: COVID-19, koronavīruss, covid, kovids, korona
   mt: COVID-19, coronavirus, covid
-  nl: COVID-19, coronavirus, corona, covid, coronatest, coronacijfers
+  nl: COVID-19, coronavirus, corona, covid, coronacijfers
   pl: COVID-19, koronawirus, covid
-  pt: COVID-19, coronavírus, covid, teste covid
-  ro: COVID-19, coronavirus, covid, test covid
+  pt: COVID-19, coronavírus, covid
+  ro: COVID-19, coronavirus, covid
   sk: COVID-19, koronavírus, covid, korona
   sl: COVID-19, koronavirus, covid, korona
-  sv: COVID-19, coronavirus, covid, corona, covidtest
-  see: epidemic, vaccination, infectious disease
+  sv: COVID-19, coronavirus, covid, corona
+  see: epidemic, vaccination, infectious disease, rapid test
 
 influenza:
-  bg: грип, настинка, противогрипна ваксина, инфлуенца
-  cs: chřipka, nachlazení, chřipkový, očkování proti chřipce, chřipek
-  da: influenza, influenzavaccine, forkølelse
-  de: Grippe, Influenza, Grippeimpfung, Grippewelle, Erkältung, Grippefälle
+  bg: грип, инфлуенца
+  cs: chřipka, chřipkový, chřipek
+  da: influenza
+  de: Grippe, Influenza, Grippewelle, Grippefälle
   el: γρίπη
-  en: influenza, flu, flu jab, flu vaccine
-  es: gripe, vacuna de la gripe, gripe estacional
+  en: influenza, flu
+  es: gripe, gripe estacional
   et: gripp
-  fi: influenssa, flunssa, influenssarokotus, nuhakuume, influenssarokotuksen
-  fr: grippe, grippe saisonnière, vaccin grippe
+  fi: influenssa
+  fr: grippe, grippe saisonnière
   ga: fliú, flithe
-  hr: gripa, prehlada, cijepljenje protiv gripe
-  hu: influenza, megfázás, influenzaoltás, nátha
-  it: influenza, vaccino antinfluenzale, influenza stagionale
+  hr: gripa
+  hu: influenza
+  it: influenza, influenza stagionale
   lt: gripas
   lv: gripa
   mt: influwenza, flu
-  nl: griep, influenza, griepprik, griepgolf, verkoudheid
-  pl: grypa, przeziębienie, szczepienie na grypę
-  pt: gripe, vacina da gripe, gripe sazonal
-  ro: gripă, vaccin antigripal
-  sk: chrípka, nachladnutie, chrípkový, chrípok
-  sl: gripa, prehlad, cepljenje proti gripi, influenca
-  sv: influensa, influensavaccin, förkylning, säsongsinfluensa
-  see: infectious disease, vaccination
+  nl: griep, influenza, griepgolf
+  pl: grypa
+  pt: gripe, gripe sazonal
+  ro: gripă
+  sk: chrípka, chrípkový, chrípok
+  sl: gripa, influenca
+  sv: influensa, säsongsinfluensa
+  see: infectious disease, vaccination, flu vaccination, common cold
 
 cancer:
-  bg: онкологично заболяване, онкология, рак, тумор, онкологичен, раково заболяване
-  cs: rakovina, onkologie, nádorové onemocnění, nádor, onkolog, onkologický, zhoubný nádor
-  da: kræft, onkologi, tumor, brystkræft, kræftsygdom, svulst
-  de: Krebs, Krebserkrankung, Krebsregister, Onkologie, Tumor, Brustkrebs, Krebstote, Krebskranke
-  el: καρκίνος, ογκολογία, όγκος, ογκολόγος, νεοπλασία
-  en: cancer, oncology, tumour, tumor, oncologist, leukaemia, breast cancer
-  es: cáncer, oncología, tumor, oncólogo, leucemia, casos de cáncer
-  et: vähkkasvaja, onkoloogia, vähk, vähihaige, kasvajad
-  fi: syöpä, syöpätauti, rintasyöpä, syövät, syövän hoito, syöpätaudin, rintasyövän
-  fr: cancer, oncologie, tumeur, cancers, cancérologie, leucémie
-  ga: ailse, siad, oinceolaíocht, oinceolaíochta
-  hr: onkologija, zloćudna bolest, rak, tumor, onkolog, onkološki, rak dojke
-  hu: rákbetegség, daganat, onkológia, rák, rákos, tumor, mellrák
-  it: cancro, tumore, oncologia, leucemia
-  lt: onkologija, piktybinis navikas, vėžys, onkologas, navikas, onkologinė liga
-  lv: onkoloģija, vēzis, ļaundabīgs audzējs, audzējs, onkologs, onkoloģiska slimība
-  mt: kanċer, tumur, onkoloġija, kanser
-  nl: kanker, oncologie, tumor, borstkanker, gezwel
-  pl: nowotwór, onkologia, rak, ?guz, onkologiczny, zachorowania na raka
-  pt: cancro, oncologia, tumor, câncer, leucemia
-  ro: cancer, oncologie, tumoră, leucemie
-  sk: onkológia, nádorové ochorenie, rakovina, nádor, onkologický, onkológií
-  sl: onkologija, rak, rakava bolezen, tumor, onkolog, onkološki
-  sv: cancer, onkologi, tumör, bröstcancer, cancersjukdom, tumörer
-  see: disease, screening
+  bg: онкологично заболяване, рак, тумор, онкологичен, раково заболяване
+  cs: rakovina, nádorové onemocnění, nádor, onkologický, zhoubný nádor
+  da: kræft, tumor, kræftsygdom, svulst
+  de: Krebs, Krebserkrankung, Tumor, Krebskranke
+  el: καρκίνος, όγκος, νεοπλασία
+  en: cancer, tumour, tumor
+  es: cáncer, tumor, casos de cáncer
+  et: vähkkasvaja, vähk, vähihaige, kasvajad
+  fi: syöpä, syöpätauti, syövät, syöpätaudin
+  fr: cancer, tumeur, cancers
+  ga: ailse, siad
+  hr: zloćudna bolest, rak, tumor, onkološki
+  hu: rákbetegség, daganat, rák, rákos, tumor
+  it: cancro, tumore
+  lt: piktybinis navikas, vėžys, navikas, onkologinė liga
+  lv: vēzis, ļaundabīgs audzējs, audzējs, onkoloģiska slimība
+  mt: kanċer, tumur, kanser
+  nl: kanker, tumor, gezwel
+  pl: nowotwór, rak, ?guz, onkologiczny, zachorowania na raka
+  pt: cancro, tumor, câncer
+  ro: cancer, tumoră
+  sk: nádorové ochorenie, rakovina, nádor, onkologický
+  sl: rak, rakava bolezen, tumor, onkološki
+  sv: cancer, tumör, cancersjukdom, tumörer
+  see: disease, oncology, breast cancer, leukaemia
+
+oncology:
+  bg: онкология
+  cs: onkologie, onkolog
+  da: onkologi
+  de: Onkologie
+  el: ογκολογία, ογκολόγος
+  en: oncology, oncologist
+  es: oncología, oncólogo
+  et: onkoloogia
+  fi: onkologia
+  fr: oncologie, cancérologie
+  ga: oinceolaíocht, oinceolaíochta
+  hr: onkologija, onkolog
+  hu: onkológia
+  it: oncologia
+  lt: onkologija, onkologas
+  lv: onkoloģija, onkologs
+  mt: onkoloġija
+  nl: oncologie
+  pl: onkologia
+  pt: oncologia
+  ro: oncologie
+  sk: onkológia, onkológií
+  sl: onkologija, onkolog
+  sv: onkologi
+  see: cancer
 
 diabetes:
-  bg: диабет, диабетик, инсулин, кръвна захар, диабетици
-  cs: cukrovka, diabetes, inzulin, diabetik, diabetologie, cukrovek, diabetu
-  da: diabetes, sukkersyge, diabetiker, blodsukker, insulin
-  de: Diabetes, Zuckerkrankheit, Blutzucker, Insulin, Zuckerkranke
-  el: διαβήτης, σακχαρώδης διαβήτης, ινσουλίνη
-  en: diabetes, insulin, blood sugar
-  es: diabetes, insulina, azúcar en sangre, diabéticos
-  et: diabeet, suhkurtõbi, diabeetik, veresuhkur, diabeedi, veresuhkru
-  fi: diabetes, sokeritauti, verensokeri, insuliini, sokeritaudin
-  fr: diabète, insuline, glycémie
+  bg: диабет, диабетик, диабетици
+  cs: cukrovka, diabetes, diabetik, cukrovek, diabetu
+  da: diabetes, sukkersyge, diabetiker
+  de: Diabetes, Zuckerkrankheit, Zuckerkranke
+  el: διαβήτης, σακχαρώδης διαβήτης
+  en: diabetes
+  es: diabetes, diabéticos
+  et: diabeet, suhkurtõbi, diabeetik, diabeedi
+  fi: diabetes, sokeritauti, sokeritaudin
+  fr: diabète
   ga: diaibéiteas, diaibéitigh, diaibéitis
-  hr: dijabetes, šećerna bolest, šećer u krvi, inzulin, dijabetičar, šećerna
-  hu: cukorbetegség, diabétesz, cukorbeteg, inzulin, vércukor
-  it: diabete, diabetico, insulina, glicemia
+  hr: dijabetes, šećerna bolest, dijabetičar, šećerna
+  hu: cukorbetegség, diabétesz, cukorbeteg
+  it: diabete, diabetico
   lt: diabetas, cukrinis diabetas, diabetikas, cukraligė
   lv: diabēts, cukura diabēts, diabētiķis, cukurslimība
-  mt: dijabete, zokkor fid-demm, dijabetiku
-  nl: diabetes, suikerziekte, diabeet, insuline, bloedsuiker
-  pl: cukrzyca, cukrzyk, insulina, diabetolog, diabetolodzy
-  pt: diabetes, insulina, glicemia
-  ro: diabet, diabet zaharat, insulină, glicemie
-  sk: cukrovka, diabetes, inzulín, diabetik, diabetológ, cukroviek, diabetici
-  sl: sladkorna bolezen, diabetes, sladkorna, inzulin, diabetik, sladkorni bolnik
-  sv: diabetes, diabetiker, blodsocker, insulin, sockersjuka
-  see: disease, obesity
+  mt: dijabete, dijabetiku
+  nl: diabetes, suikerziekte, diabeet
+  pl: cukrzyca, cukrzyk
+  pt: diabetes
+  ro: diabet, diabet zaharat
+  sk: cukrovka, diabetes, diabetik, cukroviek, diabetici
+  sl: sladkorna bolezen, diabetes, sladkorna, diabetik, sladkorni bolnik
+  sv: diabetes, diabetiker, sockersjuka
+  see: disease, obesity, insulin
 
 cardiovascular disease:
-  bg: сърдечно-съдови заболявания, кардиология, инфаркт, сърце, сърдечен, инфаркт на миокарда, сърдечни
-  cs: kardiovaskulární onemocnění, kardiologie, srdeční infarkt, srdce, infarkt, kardiolog, nemoci srdce
-  da: hjertesygdom, hjerte-kar-sygdom, kardiologi, hjerte, hjerteanfald, blodprop, hjertestop
-  de: Herz-Kreislauf-Erkrankung, Herzkrankheit, Kardiologie, Herzinfarkt, ?Herz
-  el: καρδιαγγειακή νόσος, καρδιολογία, καρδιά, καρδιολόγος, έμφραγμα
-  en: cardiovascular disease, heart disease, cardiology, heart attack, ?heart, cardiologist, heart failure
-  es: enfermedad cardiovascular, cardiología, infarto, ?corazón, cardiólogo, enfermedades del corazón, ataque al corazón
-  et: südame-veresoonkonna haigus, kardioloogia, infarkt, süda, kardioloog, südamehaigus, südameinfarkt
-  fi: sydän- ja verisuonitauti, sydänsairaus, kardiologia, sydän, sydänkohtaus, sydäninfarkti, sydäntauti
-  fr: maladie cardiovasculaire, cardiologie, infarctus, cardiologue, crise cardiaque, ?cœur, insuffisance cardiaque
-  ga: galar cardashoithíoch, galar croí, croí, cairdeolaíocht, cairdeolaíochta
-  hr: kardiovaskularna bolest, bolest srca, kardiologija, srce, infarkt, kardiolog, srčani udar
-  hu: szív- és érrendszeri betegség, szívbetegség, kardiológia, szív, infarktus, szívinfarktus, szívroham
-  it: malattia cardiovascolare, cardiologia, infarto, ?cuore, malattie cardiache, scompenso cardiaco
-  lt: širdies ir kraujagyslių liga, kardiologija, infarktas, širdis, kardiologas
-  lv: sirds un asinsvadu slimība, kardioloģija, infarkts, sirds, kardiologs, sirdslēkme
-  mt: mard kardjovaskulari, mard tal-qalb, qalb, kardjologu
-  nl: hart- en vaatziekte, hartziekte, cardiologie, ?hart, hartinfarct, hartaanval, cardioloog
-  pl: choroba układu krążenia, choroba serca, kardiologia, serce, zawał, zawał serca, kardiolodzy
-  pt: doença cardiovascular, cardiologia, enfarte, ?coração, ataque cardíaco, doenças do coração, infarto
-  ro: boală cardiovasculară, cardiologie, infarct, ?inimă, boli de inimă, infarct miocardic, boli cardiovasculare
-  sk: kardiovaskulárne ochorenie, kardiológia, infarkt, srdce, choroba srdca, kardiológií
-  sl: bolezen srca in ožilja, srčno-žilna bolezen, kardiologija, srce, infarkt, kardiolog, srčni infarkt
-  sv: hjärt-kärlsjukdom, kardiologi, hjärtinfarkt, hjärta, hjärtsjukdom, hjärtattack, hjärtsvikt
-  see: disease, stroke
+  bg: сърдечно-съдови заболявания
+  cs: kardiovaskulární onemocnění, nemoci srdce
+  da: hjertesygdom, hjerte-kar-sygdom
+  de: Herz-Kreislauf-Erkrankung, Herzkrankheit
+  el: καρδιαγγειακή νόσος
+  en: cardiovascular disease, heart disease
+  es: enfermedad cardiovascular, enfermedades del corazón
+  et: südame-veresoonkonna haigus, südamehaigus
+  fi: sydän- ja verisuonitauti, sydänsairaus, sydäntauti
+  fr: maladie cardiovasculaire
+  ga: galar cardashoithíoch, galar croí
+  hr: kardiovaskularna bolest, bolest srca
+  hu: szív- és érrendszeri betegség, szívbetegség
+  it: malattia cardiovascolare, malattie cardiache
+  lt: širdies ir kraujagyslių liga
+  lv: sirds un asinsvadu slimība
+  mt: mard kardjovaskulari, mard tal-qalb
+  nl: hart- en vaatziekte, hartziekte
+  pl: choroba układu krążenia, choroba serca
+  pt: doença cardiovascular, doenças do coração
+  ro: boală cardiovasculară, boli de inimă, boli cardiovasculare
+  sk: kardiovaskulárne ochorenie, choroba srdca
+  sl: bolezen srca in ožilja, srčno-žilna bolezen
+  sv: hjärt-kärlsjukdom, hjärtsjukdom
+  see: disease, cardiology, myocardial infarction, heart
+
+cardiology:
+  bg: кардиология
+  cs: kardiologie, kardiolog
+  da: kardiologi
+  de: Kardiologie
+  el: καρδιολογία, καρδιολόγος
+  en: cardiology, cardiologist
+  es: cardiología, cardiólogo
+  et: kardioloogia, kardioloog
+  fi: kardiologia
+  fr: cardiologie, cardiologue
+  ga: cairdeolaíocht, cairdeolaíochta
+  hr: kardiologija, kardiolog
+  hu: kardiológia
+  it: cardiologia
+  lt: kardiologija, kardiologas
+  lv: kardioloģija, kardiologs
+  mt: kardjologu, kardjoloġija
+  nl: cardiologie, cardioloog
+  pl: kardiologia, kardiolodzy
+  pt: cardiologia
+  ro: cardiologie
+  sk: kardiológia, kardiológií
+  sl: kardiologija, kardiolog
+  sv: kardiologi
+  see: cardiovascular disease
+
+myocardial infarction:
+  bg: инфаркт, инфаркт на миокарда
+  cs: srdeční infarkt, infarkt
+  da: hjerteanfald
+  de: Herzinfarkt
+  el: έμφραγμα
+  en: heart attack, myocardial infarction
+  es: infarto, ataque al corazón
+  et: infarkt, südameinfarkt
+  fi: sydänkohtaus, sydäninfarkti
+  fr: infarctus, crise cardiaque
+  ga: taom croí
+  hr: infarkt, srčani udar
+  hu: infarktus, szívinfarktus, szívroham
+  it: infarto
+  lt: infarktas
+  lv: infarkts, sirdslēkme
+  mt: attakk tal-qalb
+  nl: hartinfarct, hartaanval
+  pl: zawał, zawał serca
+  pt: enfarte, ataque cardíaco, infarto
+  ro: infarct, infarct miocardic
+  sk: infarkt
+  sl: infarkt, srčni infarkt
+  sv: hjärtinfarkt, hjärtattack
+  see: cardiovascular disease
+
+heart:
+  bg: сърце
+  cs: srdce
+  da: hjerte
+  de: ?Herz
+  el: καρδιά
+  en: ?heart
+  es: ?corazón
+  et: süda
+  fi: sydän
+  fr: ?cœur
+  ga: croí
+  hr: srce
+  hu: szív
+  it: ?cuore
+  lt: širdis
+  lv: sirds
+  mt: qalb
+  nl: ?hart
+  pl: serce
+  pt: ?coração
+  ro: ?inimă
+  sk: srdce
+  sl: srce
+  sv: hjärta
+  see: cardiovascular disease, cardiology
 
 stroke:
   bg: мозъчен инсулт, инсулт, удар мозъчен
   cs: mozková mrtvice, cévní mozková příhoda, mrtvice
-  da: apopleksi, blodprop i hjernen, hjerneblødning, slagtilfælde
+  da: apopleksi, blodprop i hjernen, slagtilfælde
   de: Schlaganfall
   el: εγκεφαλικό επεισόδιο, εγκεφαλικό
   en: ?stroke, cerebrovascular accident, brain stroke
@@ -633,155 +849,290 @@ stroke:
   fi: aivoinfarkti, aivohalvaus, aivoverenkiertohäiriö, aivohalvauksen
   fr: accident vasculaire cérébral, AVC, attaque cérébrale
   ga: stróc
-  hr: moždani udar, moždani
+  hr: moždani udar
   hu: agyvérzés, stroke, szélütés, sztrók
   it: ictus, ictus cerebrale, apoplessia
   lt: insultas
   lv: insults, trieka
   mt: puplesija
-  nl: beroerte, herseninfarct, CVA, hersenbloeding
+  nl: beroerte, herseninfarct, CVA
   pl: udar mózgu, udar, ?wylew
-  pt: acidente vascular cerebral, AVC, derrame, trombose
+  pt: acidente vascular cerebral, AVC, derrame
   ro: accident vascular cerebral, AVC, accident cerebral, atac cerebral
   sk: cievna mozgová príhoda, mozgová mŕtvica, mŕtvica, porážka mozgu
   sl: možganska kap, kap
-  sv: stroke, slaganfall, hjärnblödning
+  sv: stroke, slaganfall
   see: cardiovascular disease, disease
 
 mental health:
-  bg: психично здраве, психиатрия, психиатър, психично заболяване, психическо здраве
-  cs: duševní zdraví, psychiatrie, psychiatr, psychické zdraví, duševní nemoc
-  da: mental sundhed, psykiatri, psykisk sygdom, psykiater, psykisk syg, mentalt helbred
-  de: psychische Gesundheit, Psychiatrie, seelische Gesundheit, psychische Erkrankung, Psyche, psychisch krank
-  el: ψυχική υγεία, ψυχιατρική, ψυχίατρος, ψυχολογική υποστήριξη
-  en: mental health, psychiatry, psychiatrist, mental illness, psychiatric
-  es: salud mental, psiquiatría, psiquiatra, enfermedad mental, trastorno mental, enfermos mentales
-  et: vaimne tervis, psühhiaatria, psühhiaater, vaimse tervise abi
-  fi: mielenterveys, psykiatria, mielenterveysongelmat, psyykkinen, mielenterveyspalvelut, mielenterveyden, psyykkisen
-  fr: santé mentale, psychiatrie, troubles psychiques, maladie mentale, ?psy
-  ga: meabhairshláinte, síciatracht, síciatraí, sláinte mheabhrach, sláinte intinne
-  hr: mentalno zdravlje, psihijatrija, psihijatar, psihička bolest, duševno zdravlje
-  hu: mentális egészség, lelki egészség, pszichiátria, pszichiáter, pszichés, lelki problémák, pszichiátriák
-  it: salute mentale, psichiatria, disturbi mentali, malattia mentale
-  lt: psichikos sveikata, psichiatrija, psichiatras, psichologinė sveikata
-  lv: garīgā veselība, psihiskā veselība, psihiatrija, psihiatrs, psihologa palīdzība
-  mt: saħħa mentali, psikjatrija, psikjatra, mental health
-  nl: geestelijke gezondheid, GGZ, psychiatrie, psychische klachten, mentale gezondheid, psychiater, psychisch
-  pl: zdrowie psychiczne, psychiatria, zaburzenia psychiczne, choroba psychiczna, chorzy psychicznie
-  pt: saúde mental, psiquiatria, doença mental, perturbação mental, doenças mentais
-  ro: sănătate mintală, psihiatrie, psihiatru, boli mintale, boli psihice, sănătate mentală, tulburări psihice
-  sk: duševné zdravie, psychiatria, psychiater, psychické zdravie, duševná choroba, psychiatrií
-  sl: duševno zdravje, psihiatrija, psihiater, duševna bolezen, duševne motnje
-  sv: psykisk hälsa, psykiatri, psykisk ohälsa, psykiska problem, psykiater, må dåligt, BUP
-  see: health, psychotherapy
+  bg: психично здраве, психическо здраве
+  cs: duševní zdraví, psychické zdraví
+  da: mental sundhed, mentalt helbred
+  de: psychische Gesundheit, seelische Gesundheit, Psyche
+  el: ψυχική υγεία
+  en: mental health
+  es: salud mental
+  et: vaimne tervis
+  fi: mielenterveys, psyykkinen, mielenterveyden, psyykkisen
+  fr: santé mentale
+  ga: meabhairshláinte, sláinte mheabhrach, sláinte intinne
+  hr: mentalno zdravlje, duševno zdravlje
+  hu: mentális egészség, lelki egészség, pszichés
+  it: salute mentale
+  lt: psichikos sveikata, psichologinė sveikata
+  lv: garīgā veselība, psihiskā veselība
+  mt: saħħa mentali, mental health
+  nl: geestelijke gezondheid, mentale gezondheid, psychisch
+  pl: zdrowie psychiczne
+  pt: saúde mental
+  ro: sănătate mintală, sănătate mentală
+  sk: duševné zdravie, psychické zdravie
+  sl: duševno zdravje
+  sv: psykisk hälsa
+  see: health, psychotherapy, psychiatry, mental illness
+
+psychiatry:
+  bg: психиатрия, психиатър
+  cs: psychiatrie, psychiatr
+  da: psykiatri, psykiater
+  de: Psychiatrie
+  el: ψυχιατρική, ψυχίατρος
+  en: psychiatry, psychiatrist, psychiatric
+  es: psiquiatría, psiquiatra
+  et: psühhiaatria, psühhiaater
+  fi: psykiatria
+  fr: psychiatrie, ?psy
+  ga: síciatracht, síciatraí
+  hr: psihijatrija, psihijatar
+  hu: pszichiátria, pszichiáter, pszichiátriák
+  it: psichiatria
+  lt: psichiatrija, psichiatras
+  lv: psihiatrija, psihiatrs
+  mt: psikjatrija, psikjatra
+  nl: psychiatrie, psychiater
+  pl: psychiatria
+  pt: psiquiatria
+  ro: psihiatrie, psihiatru
+  sk: psychiatria, psychiater, psychiatrií
+  sl: psihiatrija, psihiater
+  sv: psykiatri, psykiater
+  see: mental health
+
+mental illness:
+  bg: психично заболяване
+  cs: duševní nemoc
+  da: psykisk sygdom, psykisk syg
+  de: psychische Erkrankung, psychisch krank
+  el: ψυχική νόσος
+  en: mental illness
+  es: enfermedad mental, trastorno mental, enfermos mentales
+  et: psüühikahäire
+  fi: mielenterveysongelmat
+  fr: troubles psychiques, maladie mentale
+  ga: meabhairghalar
+  hr: psihička bolest
+  hu: lelki problémák
+  it: disturbi mentali, malattia mentale
+  lt: psichikos sutrikimas
+  lv: psihiska slimība
+  mt: mard mentali
+  nl: psychische klachten
+  pl: zaburzenia psychiczne, choroba psychiczna, chorzy psychicznie
+  pt: doença mental, perturbação mental, doenças mentais
+  ro: boli mintale, boli psihice, tulburări psihice
+  sk: duševná choroba
+  sl: duševna bolezen, duševne motnje
+  sv: psykisk ohälsa, psykiska problem
+  see: mental health
 
 psychotherapy:
-  bg: психотерапия, психолог, психотерапевт, психолози
-  cs: psychoterapie, psycholog, psychoterapeut, psychologie, terapeut, psychologická pomoc
-  da: psykoterapi, psykolog, terapeut, psykologhjælp, psykologi
-  de: Psychotherapie, Psychotherapeut, Psychologe, Psychologin, Psychologie, Therapieplatz
-  el: ψυχοθεραπεία, ψυχολόγος, ψυχοθεραπευτής
-  en: psychotherapy, psychologist, counselling, therapist, psychology, psychotherapist
-  es: psicoterapia, psicólogo, psicoterapeuta, terapeuta, psicología
-  et: psühhoteraapia, psühholoog, psühholoogiline abi, terapeut
-  fi: psykoterapia, psykologi, terapeutti
-  fr: psychothérapie, psychologue, psychothérapeute, psychanalyse
-  ga: síciteiripe, síceolaí, síceolaithe, teiripeoir, teiripeora
-  hr: psihoterapija, psiholog, psihoterapeut, psihologija, terapeut, psihološka pomoć, psiholozi
-  hu: pszichoterápia, pszichológus, terapeuta, pszichológia, pszichoterápiák, pszichológiai
-  it: psicoterapia, psicologo, bonus psicologo
-  lt: psichoterapija, psichologas, psichoterapeutas
-  lv: psihoterapija, psihologs, psihoterapeits
-  mt: psikoterapija, psikologu, psikoterapista, psychologist
-  nl: psychotherapie, psycholoog, therapeut, psychologie
-  pl: psychoterapia, psycholog, psychoterapeuta, terapeuta, pomoc psychologiczna, psycholodzy, psychoterapeuci
-  pt: psicoterapia, psicólogo, psicoterapeuta
-  ro: psihoterapie, psiholog
-  sk: psychoterapia, psychológ, psychoterapeut, terapeut, psychoterapií
-  sl: psihoterapija, psiholog, psihoterapevt, psihologija, terapevt, psihologinja
-  sv: psykoterapi, psykolog, terapeut, KBT, samtalsterapi, psykologi
-  see: mental health, therapy
+  bg: психотерапия, психотерапевт
+  cs: psychoterapie, psychoterapeut, terapeut
+  da: psykoterapi, terapeut
+  de: Psychotherapie, Psychotherapeut, Therapieplatz
+  el: ψυχοθεραπεία, ψυχοθεραπευτής
+  en: psychotherapy, therapist, psychotherapist
+  es: psicoterapia, psicoterapeuta, terapeuta
+  et: psühhoteraapia, terapeut
+  fi: psykoterapia, terapeutti
+  fr: psychothérapie, psychothérapeute
+  ga: síciteiripe, teiripeoir, teiripeora
+  hr: psihoterapija, psihoterapeut, terapeut
+  hu: pszichoterápia, terapeuta, pszichoterápiák
+  it: psicoterapia
+  lt: psichoterapija, psichoterapeutas
+  lv: psihoterapija, psihoterapeits
+  mt: psikoterapija, psikoterapista
+  nl: psychotherapie, therapeut
+  pl: psychoterapia, psychoterapeuta, terapeuta, psychoterapeuci
+  pt: psicoterapia, psicoterapeuta
+  ro: psihoterapie
+  sk: psychoterapia, psychoterapeut, terapeut, psychoterapií
+  sl: psihoterapija, psihoterapevt, terapevt
+  sv: psykoterapi, terapeut, samtalsterapi
+  see: mental health, therapy, psychology
+
+psychology:
+  bg: психолог, психолози
+  cs: psycholog, psychologie
+  da: psykolog, psykologi
+  de: Psychologe, Psychologin, Psychologie
+  el: ψυχολόγος
+  en: psychologist, psychology
+  es: psicólogo, psicología
+  et: psühholoog
+  fi: psykologi
+  fr: psychologue
+  ga: síceolaí, síceolaithe
+  hr: psiholog, psihologija, psiholozi
+  hu: pszichológus, pszichológia, pszichológiai
+  it: psicologo
+  lt: psichologas
+  lv: psihologs
+  mt: psikologu, psychologist
+  nl: psycholoog, psychologie
+  pl: psycholog, psycholodzy
+  pt: psicólogo
+  ro: psiholog
+  sk: psychológ
+  sl: psiholog, psihologija, psihologinja
+  sv: psykolog, psykologi
+  see: psychotherapy
 
 dementia:
-  bg: деменция, алцхаймер
-  cs: demence, Alzheimerova choroba, Alzheimer
-  da: demens, Alzheimer
-  de: Demenz, Alzheimer, Demenzkranke
-  el: άνοια, Αλτσχάιμερ, Αλτσχάιμερ άνοια, Alzheimer
-  en: dementia, Alzheimer, Alzheimer's disease, memory loss
-  es: demencia, Alzheimer, enfermedad de Alzheimer, pérdida de memoria
-  et: dementsus, Alzheimeri tõbi
-  fi: muistisairaus, dementia, Alzheimerin tauti, muistisairauden
-  fr: démence, maladie d'Alzheimer, Alzheimer, perte de mémoire
-  ga: néaltrú, galar Alzheimer, néaltraithe
-  hr: demencija, Alzheimerova bolest, Alzheimer
-  hu: demencia, Alzheimer-kór, Alzheimer, demens, demenciák
-  it: demenza, Alzheimer, malattia di Alzheimer, perdita di memoria
-  lt: demencija, Alzheimerio liga
-  lv: demence, Alcheimera slimība
-  mt: dimenzja, Alzheimer
-  nl: dementie, Alzheimer
-  pl: demencja, choroba Alzheimera, Alzheimer, otępienie
-  pt: demência, Alzheimer, doença de Alzheimer, perda de memória
-  ro: demență, Alzheimer, boala Alzheimer, pierderi de memorie
-  sk: demencia, Alzheimerova choroba, Alzheimer
-  sl: demenca, Alzheimerjeva bolezen, Alzheimer, demenca pri starejših
-  sv: demens, Alzheimers sjukdom, Alzheimer, dement, demenssjukdom
-  see: disease, nursing care
+  bg: деменция
+  cs: demence
+  da: demens
+  de: Demenz, Demenzkranke
+  el: άνοια
+  en: dementia
+  es: demencia
+  et: dementsus
+  fi: muistisairaus, dementia, muistisairauden
+  fr: démence
+  ga: néaltrú, néaltraithe
+  hr: demencija
+  hu: demencia, demens, demenciák
+  it: demenza
+  lt: demencija
+  lv: demence
+  mt: dimenzja
+  nl: dementie
+  pl: demencja, otępienie
+  pt: demência
+  ro: demență
+  sk: demencia
+  sl: demenca, demenca pri starejših
+  sv: demens, dement, demenssjukdom
+  see: disease, nursing care, Alzheimer's disease
+
+Alzheimer's disease:
+  bg: алцхаймер
+  cs: Alzheimerova choroba, Alzheimer
+  da: Alzheimer
+  de: Alzheimer
+  el: Αλτσχάιμερ, Αλτσχάιμερ άνοια, Alzheimer
+  en: Alzheimer, Alzheimer's disease
+  es: Alzheimer, enfermedad de Alzheimer
+  et: Alzheimeri tõbi
+  fi: Alzheimerin tauti
+  fr: maladie d'Alzheimer, Alzheimer
+  ga: galar Alzheimer
+  hr: Alzheimerova bolest, Alzheimer
+  hu: Alzheimer-kór, Alzheimer
+  it: Alzheimer, malattia di Alzheimer
+  lt: Alzheimerio liga
+  lv: Alcheimera slimība
+  mt: Alzheimer
+  nl: Alzheimer
+  pl: choroba Alzheimera, Alzheimer
+  pt: Alzheimer, doença de Alzheimer
+  ro: Alzheimer, boala Alzheimer
+  sk: Alzheimerova choroba, Alzheimer
+  sl: Alzheimerjeva bolezen, Alzheimer
+  sv: Alzheimers sjukdom, Alzheimer
+  see: dementia
 
 emergency medical service:
-  bg: спешна помощ, спешна медицинска помощ, линейка, бърза помощ, парамедик
-  cs: záchranná služba, záchranka, sanitka, záchranář, záchranných služeb, záchranek, sanitek
-  da: ambulance, ambulancetjeneste, akutberedskab, akutlæge, redder, paramediciner
-  de: Rettungsdienst, Rettungswagen, Krankenwagen, Notarzt, ?Rettung, ?Ambulanz, Sanitäter, Rettungseinsätze
+  bg: спешна помощ, спешна медицинска помощ, линейка, бърза помощ
+  cs: záchranná služba, záchranka, sanitka, záchranných služeb, záchranek, sanitek
+  da: ambulance, ambulancetjeneste, akutberedskab
+  de: Rettungsdienst, Rettungswagen, Krankenwagen, ?Rettung, ?Ambulanz, Rettungseinsätze
   el: ασθενοφόρο, ΕΚΑΒ, επείγουσα ιατρική βοήθεια, 166
-  en: emergency medical service, ambulance, EMS, paramedic
+  en: emergency medical service, ambulance, EMS
   es: ambulancia, emergencias médicas, servicio de urgencias médicas, SAMUR, ?061, SAMU
-  et: kiirabi, 112, kiirabiauto
-  fi: ensihoito, ambulanssi, sairasauto, ensihoitaja, ensihoidon
-  fr: ambulance, SAMU, secours médical d'urgence, ambulancier, SMUR
-  ga: otharcharr, seirbhís otharchairr, otharcharranna, 999
-  hr: hitna pomoć, hitna medicinska pomoć, ambulantna kola, vozilo hitne, spasilac
-  hu: mentőszolgálat, mentő, mentőautó, mentőállomás, mentőorvos, mentőszolgálatok
+  et: kiirabi, kiirabiauto
+  fi: ensihoito, ambulanssi, sairasauto, ensihoidon
+  fr: ambulance, SAMU, secours médical d'urgence, SMUR
+  ga: otharcharr, seirbhís otharchairr, otharcharranna
+  hr: hitna pomoć, hitna medicinska pomoć, ambulantna kola, vozilo hitne
+  hu: mentőszolgálat, mentő, mentőautó, mentőszolgálatok
   it: ambulanza, emergenza sanitaria, ?118, 112 ambulanza, soccorso sanitario, interventi 118, emergenza 118
   lt: greitoji pagalba, greitoji medicinos pagalba
   lv: neatliekamā medicīniskā palīdzība, ātrā palīdzība, NMPD, neatliekamā palīdzība
-  mt: ambulanza, servizz mediku ta' emerġenza, 112
-  nl: ambulance, ambulancedienst, ziekenwagen, ambulances, spoedarts
-  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ratownik medyczny, ?pogotowie, karetek, wyjazdy karetek
-  pt: ambulância, emergência médica, INEM, VMER, SAMU, transporte de doentes
-  ro: ambulanță, serviciu de ambulanță, SMURD, ?salvare, ambulanța privată
-  sk: záchranná služba, sanitka, záchranka, záchranár, rýchla zdravotná pomoc, záchranných služieb, sanitiek
-  sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, reševalec, urgentni prevoz, rešilca
-  sv: ambulans, ambulanssjukvård, ambulanser, sjuktransport, ambulanspersonal
-  see: emergency services, emergency department
+  mt: ambulanza, servizz mediku ta' emerġenza
+  nl: ambulance, ambulancedienst, ziekenwagen, ambulances
+  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ?pogotowie, karetek, wyjazdy karetek
+  pt: ambulância, emergência médica, INEM, VMER, SAMU
+  ro: ambulanță, serviciu de ambulanță, SMURD, ?salvare
+  sk: záchranná služba, sanitka, záchranka, rýchla zdravotná pomoc, záchranných služieb, sanitiek
+  sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, urgentni prevoz, rešilca
+  sv: ambulans, ambulanssjukvård, ambulanser
+  see: emergency services, emergency department, paramedic
 
 emergency services:
-  bg: служби за спешно реагиране, спасителни служби, телефон 112, 112
-  cs: integrovaný záchranný systém, tísňová linka, 112, 155, 158, 150, IZS
-  da: redningstjeneste, alarmcentral, 112, nødopkald, alarm 112, ringe 112
-  de: Notdienste, Notruf, Rettungskräfte, Blaulichtorganisationen, 112 Notruf, Einsatzkräfte, Rettungsleitstelle
-  el: υπηρεσίες έκτακτης ανάγκης, αριθμός έκτακτης ανάγκης, τηλέφωνα έκτακτης ανάγκης
-  en: emergency services, emergency call, rescue services, 112, emergency number, 999, rescue
-  es: servicios de emergencia, emergencias, 112, llamada de emergencia, emergencias 112, teléfono de emergencias
-  et: hädaabi, päästeteenistus, häirekeskus, 112 hädaabinumber
-  fi: hätäkeskus, pelastuspalvelu, hätänumero, 112, hätäpuhelu, pelastaja, hätäkeskuksen
-  fr: services d'urgence, numéro d'urgence, secours, numéros d'urgence, 112, appel d'urgence
-  ga: seirbhísí éigeandála, 112
-  hr: hitne službe, žurne službe, 112, 194, 192, 193, broj za hitne
-  hu: segélyhívó, segélyhívás, készenléti szolgálatok, 112, segélyhívó szám, vészhívó
-  it: servizi di emergenza, numero di emergenza, soccorso, 112, chiamata di emergenza
-  lt: pagalbos tarnybos, skubios pagalbos tarnybos, 112, bendrasis pagalbos centras
-  lv: avārijas dienesti, glābšanas dienesti, 112
-  mt: servizzi ta' emerġenza, 112 emerġenza
-  nl: hulpdiensten, noodnummer, 112, alarmnummer, 112 bellen, hulpverleners
-  pl: służby ratunkowe, numer alarmowy, 112, 999, ratunek, ratunku
-  pt: serviços de emergência, número de emergência, 112, emergência 112, chamada de emergência, socorro
-  ro: servicii de urgență, număr de urgență, 112, apel de urgență, numărul 112, telefon de urgență
-  sk: záchranné zložky, tiesňová linka, 112, 155, 158, 150, tiesňové volanie
-  sl: službe za nujne primere, klic v sili, 112, 113
-  sv: larmcentral, nödnummer, 112, SOS Alarm, ringa 112, blåljus, utryckning
-  see: fire brigade, emergency medical service, civil protection
+  bg: служби за спешно реагиране, спасителни служби
+  cs: integrovaný záchranný systém, IZS
+  da: redningstjeneste
+  de: Notdienste, Rettungskräfte, Blaulichtorganisationen, Einsatzkräfte
+  el: υπηρεσίες έκτακτης ανάγκης
+  en: emergency services, rescue services, rescue
+  es: servicios de emergencia, emergencias
+  et: hädaabi, päästeteenistus
+  fi: pelastuspalvelu, hätäpalvelut
+  fr: services d'urgence, secours
+  ga: seirbhísí éigeandála
+  hr: hitne službe, žurne službe
+  hu: készenléti szolgálatok
+  it: servizi di emergenza, soccorso
+  lt: pagalbos tarnybos, skubios pagalbos tarnybos
+  lv: avārijas dienesti, glābšanas dienesti
+  mt: servizzi ta' emerġenza
+  nl: hulpdiensten, hulpverleners
+  pl: służby ratunkowe, ratunek, ratunku
+  pt: serviços de emergência, socorro
+  ro: servicii de urgență
+  sk: záchranné zložky
+  sl: službe za nujne primere
+  sv: blåljus, utryckning, blåljusmyndigheter
+  see: fire brigade, emergency medical service, dispatch centre, emergency number
+
+emergency number:
+  bg: телефон 112, 112
+  cs: tísňová linka, 112
+  da: 112, nødopkald, alarm 112, ringe 112
+  de: Notruf, 112 Notruf
+  el: αριθμός έκτακτης ανάγκης, τηλέφωνα έκτακτης ανάγκης
+  en: emergency call, 112, emergency number
+  es: 112, llamada de emergencia, emergencias 112, teléfono de emergencias
+  et: 112 hädaabinumber
+  fi: hätänumero, 112, hätäpuhelu
+  fr: numéro d'urgence, numéros d'urgence, 112, appel d'urgence
+  ga: 112
+  hr: 112, broj za hitne
+  hu: segélyhívó, segélyhívás, 112, segélyhívó szám, vészhívó
+  it: numero di emergenza, 112, chiamata di emergenza
+  lt: 112
+  lv: 112
+  mt: 112 emerġenza
+  nl: noodnummer, 112, alarmnummer, 112 bellen
+  pl: numer alarmowy, 112
+  pt: número de emergência, 112, emergência 112, chamada de emergência
+  ro: număr de urgență, 112, apel de urgență, numărul 112, telefon de urgență
+  sk: tiesňová linka, 112, tiesňové volanie
+  sl: klic v sili, 112
+  sv: nödnummer, 112, ringa 112
+  see: emergency services
 
 emergency department:
   bg: спешно отделение, спешен кабинет, спешен център
@@ -791,24 +1142,24 @@ emergency department:
   el: τμήμα επειγόντων περιστατικών, επείγοντα, ΤΕΠ, εφημερία
   en: emergency department, emergency room, accident and emergency, A&E, casualty department, hospital emergency
   es: urgencias, servicio de urgencias, urgencias del hospital, urgencia médica
-  et: erakorralise meditsiini osakond, EMO, traumapunkt, valvearst, valvearsti
+  et: erakorralise meditsiini osakond, EMO, traumapunkt
   fi: päivystys, päivystyspoliklinikka, ensiapupoli, päivystyksen, yöpäivystys, yöpäivystyksen
   fr: service des urgences, urgences, service d'urgence, urgences hôpital
   ga: roinn éigeandála, A&E
   hr: hitni prijem, objedinjeni hitni bolnički prijam, OHBP, hitna ambulanta
-  hu: sürgősségi osztály, sürgősségi ellátás, sürgősségi, SBO, ügyelet, ügyeleti
+  hu: sürgősségi osztály, sürgősségi ellátás, sürgősségi, SBO
   it: pronto soccorso, attesa pronto soccorso, PS ospedale
   lt: skubios pagalbos skyrius, priėmimo skyrius, priimamasis
   lv: uzņemšanas nodaļa, neatliekamās palīdzības nodaļa, traumpunkts, uzņemšana slimnīcā
-  mt: dipartiment tal-emerġenza, emerġenza Mater Dei, A&E
+  mt: dipartiment tal-emerġenza, A&E
   nl: spoedeisende hulp, SEH, spoedgevallendienst, spoed ziekenhuis, eerstehulppost
   pl: szpitalny oddział ratunkowy, SOR, izba przyjęć, ostry dyżur, oddział ratunkowy
   pt: serviço de urgência, urgências, hospital de urgência, urgência hospitalar, pronto-socorro
   ro: unitate de primiri urgențe, UPU, urgențe, camera de gardă, urgență spital, UPU-SMURD, spital de urgență
   sk: urgentný príjem, pohotovosť
-  sl: urgenca, urgentni center, dežurni zdravnik
+  sl: urgenca, urgentni center
   sv: akutmottagning, akuten, akutsjukhus, akutvård
-  see: hospital, emergency medical service
+  see: hospital, emergency medical service, out-of-hours doctor
 
 intensive care:
   bg: интензивно отделение, интензивно лечение
@@ -829,7 +1180,7 @@ intensive care:
   lv: intensīvā terapija, reanimācija
   mt: kura intensiva, ITU
   nl: intensive care, IC-bedden, ?ic, intensive-careafdeling
-  pl: intensywna terapia, OIT, oddział intensywnej terapii, OIOM, respirator
+  pl: intensywna terapia, OIT, oddział intensywnej terapii, OIOM
   pt: cuidados intensivos, UCI, UTI
   ro: terapie intensivă, ATI, secție ATI, reanimare, paturi ATI
   sk: intenzívna starostlivosť, JIS
@@ -841,9 +1192,9 @@ hospital bed:
   bg: болнично легло, болнични легла
   cs: nemocniční lůžko, lůžková kapacita, nemocničních lůžek
   da: sengeplads, hospitalsseng, sengepladser, senge på hospital
-  de: Krankenhausbett, Bettenkapazität, Bettenbelegung, freie Betten, Klinikbetten
+  de: Krankenhausbett, Bettenkapazität, freie Betten, Klinikbetten
   el: νοσοκομειακή κλίνη, κλίνες, κρεβάτια νοσοκομείου
-  en: hospital bed, bed capacity, bed occupancy
+  en: hospital bed, bed capacity
   es: cama hospitalaria, camas hospitalarias, camas de hospital
   et: haiglavoodi, ravivoodi
   fi: sairaalapaikka, vuodepaikka, sairaalasänky, sairaalasängyn
@@ -862,7 +1213,7 @@ hospital bed:
   sk: nemocničné lôžko, lôžková kapacita
   sl: bolnišnična postelja
   sv: vårdplats, vårdplatser, sjukhussäng, sängplatser
-  see: hospital, intensive care
+  see: hospital, intensive care, bed occupancy
 
 surgery:
   bg: хирургия, хирургическа операция, операция
@@ -870,53 +1221,80 @@ surgery:
   da: kirurgi, operation, operere, kirurg
   de: Chirurgie, chirurgischer Eingriff, ?Operation, operieren, Chirurg, ?OP
   el: χειρουργική, χειρουργείο, χειρουργός, εγχείρηση, επέμβαση
-  en: surgery, surgical procedure, surgeon, ?operation, operating theatre
-  es: cirugía, intervención quirúrgica, cirujano, operación quirúrgica, quirófano, quirúrgica, quirúrgico
+  en: surgery, surgical procedure, surgeon, ?operation
+  es: cirugía, intervención quirúrgica, cirujano, operación quirúrgica, quirúrgica, quirúrgico
   et: kirurgia, kirurg, operatsioon, lõikus
   fi: kirurgia, leikkaus, leikkaukset, leikata, operaatio
-  fr: chirurgie, intervention chirurgicale, chirurgien, opération chirurgicale, bloc opératoire, se faire opérer
+  fr: chirurgie, intervention chirurgicale, chirurgien, opération chirurgicale, se faire opérer
   ga: máinliacht, obráid, máinlia, obráidí, máinliachta
   hr: kirurgija, kirurški zahvat, operacija, kirurg, operirati
   hu: sebészet, műtét, műtétek, operáció, műteni, sebészeti
-  it: chirurgia, intervento chirurgico, operazione chirurgica, sala operatoria
+  it: chirurgia, intervento chirurgico, operazione chirurgica
   lt: chirurgija, chirurgas, operacija
   lv: ķirurģija, ķirurgs, operācija
   mt: kirurġija, operazzjoni, kirurgu
   nl: chirurgie, heelkunde, ?operatie, opereren, chirurg, ?ingreep
   pl: chirurgia, zabieg chirurgiczny, ?operacja, ?zabieg
-  pt: cirurgia, cirurgião, operação cirúrgica, bloco operatório, cirurgiões
-  ro: chirurgie, intervenție chirurgicală, sală de operație, operații, operație
+  pt: cirurgia, cirurgião, operação cirúrgica, cirurgiões
+  ro: chirurgie, intervenție chirurgicală, operații, operație
   sk: chirurgia, chirurgický zákrok, operácia, operovať, chirurgií, operácií
   sl: kirurgija, kirurški poseg, operacija, kirurg
-  sv: kirurgi, operation, operera, kirurg, operationskö
-  see: hospital, anaesthesia
+  sv: kirurgi, operation, operera, kirurg
+  see: hospital, anaesthesia, operating theatre
 
 dentist:
-  bg: зъболекар, стоматолог, дентална медицина, зъб, ортодонт, зъболекарски, стоматолози
-  cs: zubní lékař, zubař, stomatologie, zuby, rovnátka, dentální hygiena
-  da: tandlæge, tandpleje, tænder, tandbøjle, tandklinik, tandlægevagt
-  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zähne, Kieferorthopäde, Zahnarztpraxis, Zahnarztpraxen
-  el: οδοντίατρος, οδοντιατρική, δόντια
-  en: dentist, dental care, ?teeth, ?tooth, orthodontist
-  es: dentista, odontología, salud bucodental, dental, ?dientes, odontólogo, ortodoncia
-  et: hambaarst, hambaravi, hambaarstid, stomatoloog, hammas, hambad
-  fi: hammaslääkäri, hammashoito, suun terveydenhuolto, hampaat, oikomishoito, hammashoitola, hammashoidon
-  fr: dentiste, chirurgien-dentiste, soins dentaires, dentaire, ?dents, orthodontiste
-  ga: fiaclóir, cúram fiacla, fiaclóirí, fiacla, fiaclóra
-  hr: stomatolog, zubar, dentalna medicina, zub, ortodont, stomatologija, stomatolozi
-  hu: fogorvos, fogászat, fogak, fogszabályozás, fogászati ügyelet, fogászati
-  it: dentista, odontoiatria, ?denti, ortodonzia, apparecchio dentale
-  lt: odontologas, dantų gydytojas, stomatologas, odontologija, dantistas, dantys
-  lv: zobārsts, zobārstniecība, stomatologs, zobi
-  mt: dentist, snien, sinna
-  nl: tandarts, tandheelkunde, tandartsen, tanden, orthodontist, tandartspraktijk
-  pl: dentysta, stomatolog, stomatologia, dentyści, zęby, ortodonta, stomatolodzy
-  pt: dentista, medicina dentária, ?dentes, cheque-dentista, ortodontia
-  ro: dentist, stomatolog, stomatologie, ?dinți, cabinet stomatologic, aparat dentar, medic dentist
-  sk: zubný lekár, zubár, stomatológia, zuby, strojček na zuby, dentálna hygiena, stomatológií
-  sl: zobozdravnik, zobozdravstvo, zobar, zobje, ortodont, zob
-  sv: tandläkare, tandvård, tandläkare akut, folktandvården, tänder, tandreglering, tandhygienist
-  see: doctor, health care
+  bg: зъболекар, стоматолог, дентална медицина, зъболекарски, стоматолози
+  cs: zubní lékař, zubař, stomatologie
+  da: tandlæge, tandpleje, tandklinik
+  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zahnarztpraxis, Zahnarztpraxen
+  el: οδοντίατρος, οδοντιατρική
+  en: dentist, dental care
+  es: dentista, odontología, dental, odontólogo
+  et: hambaarst, hambaravi, hambaarstid, stomatoloog
+  fi: hammaslääkäri, hammashoito, suun terveydenhuolto, hammashoitola, hammashoidon
+  fr: dentiste, chirurgien-dentiste, soins dentaires, dentaire
+  ga: fiaclóir, cúram fiacla, fiaclóirí, fiaclóra
+  hr: stomatolog, zubar, dentalna medicina, stomatologija, stomatolozi
+  hu: fogorvos, fogászat, fogászati
+  it: dentista, odontoiatria
+  lt: odontologas, dantų gydytojas, stomatologas, odontologija, dantistas
+  lv: zobārsts, zobārstniecība, stomatologs
+  mt: dentist
+  nl: tandarts, tandheelkunde, tandartsen, tandartspraktijk
+  pl: dentysta, stomatolog, stomatologia, dentyści, stomatolodzy
+  pt: dentista, medicina dentária
+  ro: dentist, stomatolog, stomatologie, cabinet stomatologic, medic dentist
+  sk: zubný lekár, zubár, stomatológia, stomatológií
+  sl: zobozdravnik, zobozdravstvo, zobar
+  sv: tandläkare, tandvård, folktandvården
+  see: doctor, oral health, teeth, orthodontist
+
+teeth:
+  bg: зъб
+  cs: zuby
+  da: tænder
+  de: Zähne
+  el: δόντια
+  en: ?teeth, ?tooth
+  es: ?dientes
+  et: hammas, hambad
+  fi: hampaat
+  fr: ?dents
+  ga: fiacla
+  hr: zub
+  hu: fogak
+  it: ?denti
+  lt: dantys
+  lv: zobi
+  mt: snien, sinna
+  nl: tanden
+  pl: zęby
+  pt: ?dentes
+  ro: ?dinți
+  sk: zuby
+  sl: zobje, zob
+  sv: tänder
+  see: dentist, oral health
 
 medical device:
   bg: медицинско изделие, медицинска апаратура
@@ -924,7 +1302,7 @@ medical device:
   da: medicinsk udstyr, medicoteknik, medicinsk apparat, medico
   de: Medizinprodukt, Medizintechnik, Medizingerät
   el: ιατροτεχνολογικό προϊόν, ιατρικός εξοπλισμός, ιατρικά μηχανήματα, ιατροτεχνολογικά
-  en: medical device, medical equipment, medtech, medical supplies
+  en: medical device, medical equipment, medtech
   es: producto sanitario, dispositivo médico, equipo médico, material médico, aparatos médicos
   et: meditsiiniseade, meditsiinitehnika, meditsiiniseadmed
   fi: lääkinnällinen laite, lääketieteellinen laite, lääkintälaite, lääkinnälliset laitteet
@@ -946,57 +1324,57 @@ medical device:
   see: hospital, health care
 
 health insurance:
-  bg: здравно осигуряване, здравна каса, НЗОК, здравни осигуровки, допълнително здравно осигуряване
-  cs: zdravotní pojištění, zdravotní pojišťovna, VZP, pojišťovny zdravotní, zdravotko, zdravotních pojišťoven
-  da: sygesikring, sundhedsforsikring, sygeforsikring, gult kort, sygesikringsbevis
-  de: Krankenversicherung, Krankenkasse, Gesundheitskarte, AOK, krankenversichert, Krankenversicherer
-  el: ασφάλιση υγείας, ΕΟΠΥΥ, ασφάλεια υγείας, ιδιωτική ασφάλεια υγείας
-  en: health insurance, sickness insurance, medical insurance, private health insurance, sickness fund
+  bg: здравно осигуряване, здравна каса, НЗОК, здравни осигуровки
+  cs: zdravotní pojištění, zdravotní pojišťovna, pojišťovny zdravotní, zdravotko, zdravotních pojišťoven
+  da: sygesikring, sundhedsforsikring, sygeforsikring
+  de: Krankenversicherung, Krankenkasse, krankenversichert, Krankenversicherer
+  el: ασφάλιση υγείας, ΕΟΠΥΥ, ασφάλεια υγείας
+  en: health insurance, sickness insurance, medical insurance, sickness fund
   es: seguro de enfermedad, seguro médico, seguro de salud, ?mutua, mutualidad
   et: ravikindlustus, tervisekassa, haigekassa, ravikindlustatus, ravikindlustused
-  fi: sairausvakuutus, Kela-korvaus, sairauskuluvakuutus, hoitovakuutus, Kela-kortti, sairausvakuutuksen, Kela-korvauksen
-  fr: assurance maladie, mutuelle santé, mutuelle, complémentaire santé, remboursement de soins
-  ga: árachas sláinte, VHI, cárta leighis
-  hr: zdravstveno osiguranje, HZZO, dopunsko osiguranje, dopunsko zdravstveno
-  hu: egészségbiztosítás, NEAK, tb, TAJ-kártya, ?társadalombiztosítás
-  it: assicurazione sanitaria, assicurazione malattia, polizza sanitaria, polizza salute, ticket sanitario
+  fi: sairausvakuutus, Kela-korvaus, sairauskuluvakuutus, hoitovakuutus, sairausvakuutuksen, Kela-korvauksen
+  fr: assurance maladie, mutuelle santé, mutuelle
+  ga: árachas sláinte
+  hr: zdravstveno osiguranje, HZZO
+  hu: egészségbiztosítás, NEAK, tb
+  it: assicurazione sanitaria, assicurazione malattia, polizza sanitaria, polizza salute
   lt: sveikatos draudimas, ligonių kasa, PSD, privalomasis sveikatos draudimas, VLK
   lv: veselības apdrošināšana, veselības polise
   mt: assigurazzjoni tas-saħħa, insurance tas-saħħa, health insurance
   nl: zorgverzekering, ziektekostenverzekering, mutualiteit, ziekenfonds, zorgpolis, zorgpremie, zorgverzekeraar
-  pl: ubezpieczenie zdrowotne, NFZ, ubezpieczenie medyczne, składka zdrowotna, prywatne ubezpieczenie zdrowotne, składek zdrowotnych
-  pt: seguro de saúde, seguro de doença, ADSE, plano de saúde
+  pl: ubezpieczenie zdrowotne, NFZ, ubezpieczenie medyczne, składka zdrowotna, składek zdrowotnych
+  pt: seguro de saúde, seguro de doença, plano de saúde
   ro: asigurare de sănătate, CNAS, asigurări de sănătate, Casa de Asigurări, asigurare medicală
-  sk: zdravotné poistenie, zdravotná poisťovňa, VšZP, Dôvera poisťovňa
-  sl: zdravstveno zavarovanje, zdravstvena zavarovalnica, ZZZS, dopolnilno zavarovanje, obvezno zdravstveno
+  sk: zdravotné poistenie, zdravotná poisťovňa
+  sl: zdravstveno zavarovanje, zdravstvena zavarovalnica, ZZZS, obvezno zdravstveno
   sv: sjukförsäkring, sjukvårdsförsäkring, försäkring för sjukvård
-  see: health care
+  see: health care, health card
 
 electronic health record:
   bg: електронно здравно досие, здравно досие, НЗИС, здравно досие онлайн, медицински картон
-  cs: elektronická zdravotní dokumentace, zdravotnická dokumentace, zdravotní karta, chorobopis, lékařská zpráva
-  da: elektronisk patientjournal, patientjournal, EPJ, journal, sundhed.dk, sundhedsplatformen
+  cs: elektronická zdravotní dokumentace, zdravotnická dokumentace, zdravotní karta, chorobopis
+  da: elektronisk patientjournal, patientjournal, EPJ, journal
   de: elektronische Patientenakte, ?ePA, Patientenakte, Krankenakte, ELGA, digitale Patientenakte
   el: ηλεκτρονικός φάκελος υγείας, ιατρικός φάκελος, φάκελος ασθενούς, ηλεκτρονικός φάκελος ασθενούς, MyHealth
   en: electronic health record, EHR, medical record, patient record, health record
   es: historia clínica electrónica, historia clínica, historial médico, historia médica, historial clínico, carpeta de salud
-  et: digilugu, elektrooniline terviselugu, haiguslugu, tervise infosüsteem, terviseportaal, terviseportaali
-  fi: potilastieto, sähköinen potilaskertomus, potilastietojärjestelmä, Omakanta, potilaskertomus, potilastiedot, potilaskertomuksen
+  et: digilugu, elektrooniline terviselugu, haiguslugu, tervise infosüsteem
+  fi: potilastieto, sähköinen potilaskertomus, Omakanta, potilaskertomus, potilastiedot, potilaskertomuksen
   fr: dossier médical partagé, dossier patient, dossier médical, DMP, mon espace santé, ?DPI
   ga: taifead sláinte leictreonach, taifead leighis
-  hr: elektronički zdravstveni zapis, e-karton, zdravstveni karton, karton, nalazi, portal zdravlja
-  hu: elektronikus egészségügyi dokumentáció, kórlap, EESZT, leletek, betegkarton, kórtörténet, kórtörténetek
-  it: fascicolo sanitario elettronico, ?FSE, cartella clinica, cartella clinica elettronica, referti online, fascicolo sanitario
-  lt: elektroninė sveikatos istorija, ligos istorija, e. sveikata, esveikata, medicinos istorija
-  lv: elektroniskā veselības karte, slimības vēsture, e-veselība, eveselība, veselības karte, veselības karšu
+  hr: elektronički zdravstveni zapis, e-karton, zdravstveni karton, karton
+  hu: elektronikus egészségügyi dokumentáció, kórlap, EESZT, betegkarton, kórtörténet, kórtörténetek
+  it: fascicolo sanitario elettronico, ?FSE, cartella clinica, cartella clinica elettronica, fascicolo sanitario
+  lt: elektroninė sveikatos istorija, ligos istorija, medicinos istorija
+  lv: elektroniskā veselības karte, slimības vēsture, veselības karte, veselības karšu
   mt: rekord elettroniku tas-saħħa, rekord mediku, myHealth
   nl: elektronisch patiëntendossier, EPD, medisch dossier, patiëntendossier, zorgdossier
   pl: elektroniczna dokumentacja medyczna, EDM, karta pacjenta, IKP, internetowe konto pacjenta, dokumentacja medyczna, historia choroby
   pt: registo de saúde eletrónico, processo clínico, registo clínico, historial clínico, prontuário
   ro: dosar electronic de sănătate, fișă medicală, dosar medical, istoric medical, dosarul electronic al pacientului
-  sk: elektronická zdravotná dokumentácia, elektronická zdravotná knižka, ezdravie, zdravotná karta, chorobopis, lekárska správa
-  sl: elektronski zdravstveni zapis, zdravstveni karton, eZdravje, karton, izvidi, zVEM
-  sv: patientjournal, elektronisk hälsojournal, journal, journalsystem, 1177 journalen, patientjournaler
+  sk: elektronická zdravotná dokumentácia, elektronická zdravotná knižka, zdravotná karta, chorobopis
+  sl: elektronski zdravstveni zapis, zdravstveni karton, karton, zVEM
+  sv: patientjournal, elektronisk hälsojournal, journal, 1177 journalen, patientjournaler
   see: health data, patient, telemedicine
 
 health data:
@@ -1027,166 +1405,382 @@ health data:
   see: electronic health record, health
 
 telemedicine:
-  bg: телемедицина, дигитално здраве, лекар онлайн, онлайн преглед, е-здраве
-  cs: telemedicína, elektronické zdravotnictví, lékař online, eHealth, online lékař
-  da: telemedicin, digital sundhed, e-sundhed, onlinelæge, videokonsultation
-  de: Telemedizin, E-Health, digitale Gesundheit, Videosprechstunde, Online-Arzt, eHealth
-  el: τηλεϊατρική, ηλεκτρονική υγεία, ehealth, τηλεσυμβουλευτική ιατρική
-  en: telemedicine, telehealth, eHealth, digital health, online doctor, video consultation, telehealth service
-  es: telemedicina, salud digital, eSalud, médico online, consulta online, teleconsulta, videoconsulta
-  et: telemeditsiin, e-tervis, videovastuvõtt
-  fi: telelääketiede, etävastaanotto, eTerveys, etälääkäri, digiklinikka, chat-lääkäri, telelääketieteen
-  fr: télémédecine, e-santé, téléconsultation, santé numérique, consultation en ligne, médecin en ligne, esanté
-  ga: teileamhíochaine, ríomhshláinte
-  hr: telemedicina, e-zdravstvo, doktor online, liječnik online, online pregled
-  hu: telemedicina, e-egészségügy, online orvos, távkonzultáció, e-health, telemedicinák
-  it: telemedicina, sanità digitale, medico online, televisita, teleconsulto
+  bg: телемедицина, лекар онлайн, онлайн преглед
+  cs: telemedicína, lékař online, online lékař
+  da: telemedicin, onlinelæge, videokonsultation
+  de: Telemedizin, Videosprechstunde, Online-Arzt
+  el: τηλεϊατρική, τηλεσυμβουλευτική ιατρική
+  en: telemedicine, telehealth, online doctor, video consultation, telehealth service
+  es: telemedicina, médico online, consulta online, teleconsulta, videoconsulta
+  et: telemeditsiin, videovastuvõtt
+  fi: telelääketiede, etävastaanotto, etälääkäri, digiklinikka, chat-lääkäri, telelääketieteen
+  fr: télémédecine, téléconsultation, consultation en ligne, médecin en ligne
+  ga: teileamhíochaine
+  hr: telemedicina, doktor online, liječnik online, online pregled
+  hu: telemedicina, online orvos, távkonzultáció, telemedicinák
+  it: telemedicina, medico online, televisita, teleconsulto
   lt: telemedicina, nuotolinė konsultacija
   lv: telemedicīna, attālinātā konsultācija
-  mt: telemediċina, saħħa elettronika
-  nl: telegeneeskunde, e-health, digitale zorg, online dokter, beeldbellen arts, ehealth
-  pl: telemedycyna, e-zdrowie, teleporada, lekarz online, e-wizyta, wizyta online
-  pt: telemedicina, saúde digital, teleconsulta, consulta online, médico online, videoconsulta, consulta por videochamada
-  ro: telemedicină, e-sănătate, medic online, consultație online, consultații online, doctor online
-  sk: telemedicína, elektronické zdravotníctvo, lekár online, eHealth
-  sl: telemedicina, e-zdravje, zdravnik na daljavo, zdravnik online
-  sv: telemedicin, e-hälsa, digital vård, nätläkare, digital läkare, vårdapp, ehälsa
-  see: health care, electronic health record
+  mt: telemediċina
+  nl: telegeneeskunde, online dokter, beeldbellen arts
+  pl: telemedycyna, teleporada, lekarz online, e-wizyta, wizyta online
+  pt: telemedicina, teleconsulta, consulta online, médico online, videoconsulta, consulta por videochamada
+  ro: telemedicină, medic online, consultație online, consultații online, doctor online
+  sk: telemedicína, lekár online
+  sl: telemedicina, zdravnik na daljavo, zdravnik online
+  sv: telemedicin, digital vård, nätläkare, digital läkare, vårdapp
+  see: health care, electronic health record, eHealth
+
+eHealth:
+  bg: дигитално здраве, е-здраве
+  cs: elektronické zdravotnictví, eHealth
+  da: digital sundhed, e-sundhed
+  de: E-Health, digitale Gesundheit, eHealth
+  el: ηλεκτρονική υγεία, ehealth
+  en: eHealth, digital health
+  es: salud digital, eSalud
+  et: e-tervis
+  fi: eTerveys
+  fr: e-santé, santé numérique, esanté
+  ga: ríomhshláinte
+  hr: e-zdravstvo
+  hu: e-egészségügy, e-health
+  it: sanità digitale
+  lt: e. sveikata, esveikata
+  lv: e-veselība, eveselība
+  mt: saħħa elettronika
+  nl: e-health, digitale zorg, ehealth
+  pl: e-zdrowie
+  pt: saúde digital
+  ro: e-sănătate
+  sk: elektronické zdravotníctvo, eHealth, ezdravie
+  sl: e-zdravje, eZdravje
+  sv: e-hälsa, ehälsa
+  see: telemedicine, electronic health record
 
 medical imaging:
-  bg: образна диагностика, рентген, радиология, ЯМР, скенер на тяло, ехограф, рентгенова снимка
-  cs: zobrazovací metody, rentgen, radiologie, CT, magnetická rezonance, ultrazvuk, sono
-  da: billeddiagnostik, røntgen, radiologi, MR-scanning, ultralyd, CT-scanning, scanning
-  de: medizinische Bildgebung, Röntgen, Radiologie, MRT, ?CT, Ultraschall, Röntgenbild
-  el: ιατρική απεικόνιση, ακτινολογία, ακτινογραφία, μαγνητική τομογραφία, αξονική, υπέρηχος, ακτινολόγος
-  en: medical imaging, X-ray, radiology, MRI, ?scan, ultrasound, CT scan
-  es: imagen médica, radiología, radiografía, resonancia magnética, ecografía, rayos X, ?resonancia
-  et: piltdiagnostika, röntgen, radioloogia, MRT, ultraheli, kompuutertomograafia, röntgenpilt
-  fi: lääketieteellinen kuvantaminen, röntgen, radiologia, magneettikuvaus, ultraääni, röntgenkuva, tietokonetomografia
-  fr: imagerie médicale, radiologie, radiographie, IRM, radio médicale, scanner médical, échographie
-  ga: íomháú leighis, X-gha, raideolaíocht, MRI, X-ghathanna, ultrafhuaim, raideolaíochta
-  hr: medicinsko oslikavanje, rendgen, radiologija, magnetska rezonancija, ultrazvuk, CT, MR
-  hu: képalkotó diagnosztika, röntgen, radiológia, MRI, ultrahang, CT, röntgenfelvétel
-  it: diagnostica per immagini, radiologia, radiografia, risonanza magnetica, TAC, ecografia, ?risonanza
-  lt: medicininiai vaizdai, rentgenas, radiologija, echoskopija, magnetinis rezonansas, MRT, kompiuterinė tomografija
-  lv: medicīniskā attēldiagnostika, rentgens, radioloģija, USG, magnētiskā rezonanse, datortomogrāfija, ultrasonogrāfija
-  mt: immaġni medika, raġġi X, radjoloġija, x-ray, MRI, scan, ultrasound
-  nl: medische beeldvorming, röntgen, radiologie, MRI-scan, echografie, CT-scan, röntgenfoto
-  pl: diagnostyka obrazowa, rentgen, radiologia, rezonans magnetyczny, RTG, USG, tomografia
-  pt: imagiologia, radiologia, radiografia, ressonância magnética, ecografia, TAC, ressonância
-  ro: imagistică medicală, radiologie, radiografie, RMN, ecografie, tomografie, ?CT
-  sk: medicínske zobrazovanie, röntgen, rádiológia, CT, magnetická rezonancia, ultrazvuk, MR
-  sl: medicinsko slikanje, rentgen, radiologija, magnetna resonanca, ultrazvok, CT, MR
-  sv: bilddiagnostik, röntgen, radiologi, magnetkamera, MR, ultraljud, datortomografi
-  see: diagnosis, hospital
+  bg: образна диагностика, радиология
+  cs: zobrazovací metody, radiologie
+  da: billeddiagnostik, radiologi
+  de: medizinische Bildgebung, Radiologie
+  el: ιατρική απεικόνιση, ακτινολογία, ακτινολόγος
+  en: medical imaging, radiology
+  es: imagen médica, radiología
+  et: piltdiagnostika, radioloogia
+  fi: lääketieteellinen kuvantaminen, radiologia
+  fr: imagerie médicale, radiologie
+  ga: íomháú leighis, raideolaíocht, raideolaíochta
+  hr: medicinsko oslikavanje, radiologija
+  hu: képalkotó diagnosztika, radiológia
+  it: diagnostica per immagini, radiologia
+  lt: medicininiai vaizdai, radiologija
+  lv: medicīniskā attēldiagnostika, radioloģija
+  mt: immaġni medika, radjoloġija
+  nl: medische beeldvorming, radiologie
+  pl: diagnostyka obrazowa, radiologia
+  pt: imagiologia, radiologia
+  ro: imagistică medicală, radiologie
+  sk: medicínske zobrazovanie, rádiológia
+  sl: medicinsko slikanje, radiologija
+  sv: bilddiagnostik, radiologi
+  see: diagnosis, X-ray, magnetic resonance imaging, ultrasonography
+
+X-ray:
+  bg: рентген, рентгенова снимка
+  cs: rentgen
+  da: røntgen
+  de: Röntgen, Röntgenbild
+  el: ακτινογραφία
+  en: X-ray
+  es: radiografía, rayos X
+  et: röntgen, röntgenpilt
+  fi: röntgen, röntgenkuva
+  fr: radiographie, radio médicale
+  ga: X-gha, X-ghathanna
+  hr: rendgen
+  hu: röntgen, röntgenfelvétel
+  it: radiografia
+  lt: rentgenas
+  lv: rentgens
+  mt: raġġi X, x-ray
+  nl: röntgen, röntgenfoto
+  pl: rentgen, RTG
+  pt: radiografia
+  ro: radiografie
+  sk: röntgen
+  sl: rentgen
+  sv: röntgen
+  see: medical imaging
+
+magnetic resonance imaging:
+  bg: ЯМР
+  cs: magnetická rezonance
+  da: MR-scanning
+  de: MRT
+  el: μαγνητική τομογραφία
+  en: MRI, magnetic resonance imaging
+  es: resonancia magnética, ?resonancia
+  et: MRT
+  fi: magneettikuvaus
+  fr: IRM
+  ga: MRI
+  hr: magnetska rezonancija, MR
+  hu: MRI
+  it: risonanza magnetica, ?risonanza
+  lt: magnetinis rezonansas, MRT
+  lv: magnētiskā rezonanse
+  mt: MRI
+  nl: MRI-scan
+  pl: rezonans magnetyczny
+  pt: ressonância magnética, ressonância
+  ro: RMN
+  sk: magnetická rezonancia, MR
+  sl: magnetna resonanca, MR
+  sv: magnetkamera, MR
+  see: medical imaging
+
+ultrasonography:
+  bg: ехография
+  cs: ultrazvuk, sono
+  da: ultralyd
+  de: Ultraschall
+  el: υπέρηχος
+  en: ultrasound
+  es: ecografía
+  et: ultraheli
+  fi: ultraääni
+  fr: échographie
+  ga: ultrafhuaim
+  hr: ultrazvuk
+  hu: ultrahang
+  it: ecografia
+  lt: echoskopija
+  lv: USG, ultrasonogrāfija
+  mt: ultrasound
+  nl: echografie
+  pl: USG
+  pt: ecografia
+  ro: ecografie
+  sk: ultrazvuk
+  sl: ultrazvok
+  sv: ultraljud
+  see: medical imaging
 
 diagnosis:
-  bg: диагноза, диагностика, МКБ-10, диагностичен, диагностични
-  cs: diagnóza, diagnostika, MKN-10, diagnostikovat, diagnostický
-  da: diagnose, diagnosekoder
-  de: Diagnose, Diagnostik, ICD-10, diagnostizieren
+  bg: диагноза, диагностика, диагностичен, диагностични
+  cs: diagnóza, diagnostika, diagnostikovat, diagnostický
+  da: diagnose
+  de: Diagnose, Diagnostik, diagnostizieren
   el: διάγνωση, διαγνωστική
-  en: diagnosis, diagnostics, ICD-10, diagnose, diagnostic test
-  es: ?diagnóstico, diagnóstico médico, CIE-10, diagnosticar, pruebas diagnósticas
-  et: diagnoos, diagnostika, RHK-10, diagnoosid, diagnoosima
-  fi: diagnoosi, diagnostiikka, tautiluokitus, tautiluokituksen
-  fr: diagnostic médical, ?diagnostic, CIM-10, diagnostiquer
+  en: diagnosis, diagnostics, diagnose
+  es: ?diagnóstico, diagnóstico médico, diagnosticar
+  et: diagnoos, diagnostika, diagnoosid, diagnoosima
+  fi: diagnoosi, diagnostiikka
+  fr: diagnostic médical, ?diagnostic, diagnostiquer
   ga: diagnóis, fáthmheas, fáthmhis
-  hr: dijagnoza, dijagnostika, MKB-10, dijagnosticirati, dijagnostički
-  hu: diagnózis, diagnosztika, BNO, diagnosztikai
+  hr: dijagnoza, dijagnostika, dijagnosticirati, dijagnostički
+  hu: diagnózis, diagnosztika, diagnosztikai
   it: diagnosi, diagnostica, diagnosticare
-  lt: diagnozė, diagnostika, TLK-10
-  lv: diagnoze, diagnostika, SSK-10, diagnosticēt
+  lt: diagnozė, diagnostika
+  lv: diagnoze, diagnostika, diagnosticēt
   mt: dijanjożi, dijanjosi
   nl: diagnose, diagnostiek
-  pl: diagnoza, diagnostyka, ICD-10, ?rozpoznanie, diagnozować
-  pt: diagnóstico, CID-10, diagnosticar
+  pl: diagnoza, diagnostyka, ?rozpoznanie, diagnozować
+  pt: diagnóstico, diagnosticar
   ro: diagnostic medical, diagnostic, diagnosticare
-  sk: diagnóza, diagnostika, MKCH-10, diagnostikovať
-  sl: diagnoza, diagnostika, MKB-10, diagnosticirati, diagnostični
-  sv: diagnos, diagnostik, ICD-10
-  see: disease, medical laboratory
+  sk: diagnóza, diagnostika, diagnostikovať
+  sl: diagnoza, diagnostika, diagnosticirati, diagnostični
+  sv: diagnos, diagnostik
+  see: disease, medical laboratory, ICD-10
+
+ICD-10:
+  bg: МКБ-10
+  cs: MKN-10
+  da: ICD-10
+  de: ICD-10, Klassifikation der Krankheiten
+  el: ICD-10
+  en: ICD-10
+  es: CIE-10
+  et: RHK-10
+  fi: tautiluokitus, tautiluokituksen
+  fr: CIM-10
+  ga: ICD-10
+  hr: MKB-10
+  hu: BNO
+  it: ICD-10
+  lt: TLK-10
+  lv: SSK-10
+  mt: ICD-10
+  nl: ICD-10
+  pl: ICD-10
+  pt: CID-10
+  ro: ICD-10
+  sk: MKCH-10
+  sl: MKB-10
+  sv: ICD-10
+  see: diagnosis, medical terminology
 
 medical laboratory:
-  bg: медицинска лаборатория, кръвен тест, кръвни изследвания, изследване на кръв, кръвна картина
-  cs: zdravotnická laboratoř, krevní test, rozbor krve, odběr krve
-  da: klinisk laboratorium, blodprøve, tage blodprøve, blodprøvetagning
-  de: medizinisches Labor, Blutuntersuchung, Laborbefund, Bluttest, Blutwerte, Blutabnahme
-  el: ιατρικό εργαστήριο, μικροβιολογικό εργαστήριο, εξέταση αίματος, μικροβιολόγος, αιματολογικές εξετάσεις
-  en: medical laboratory, laboratory test, blood test, medical tests, lab tests
-  es: laboratorio clínico, análisis clínico, análisis de sangre, extracción de sangre
-  et: meditsiinilabor, vereanalüüs, analüüsid, vereproov, Synlab, vereanalüüsi
-  fi: kliininen laboratorio, verikoe, laboratoriotutkimus, verikokeet, labrakoe, laboratoriokokeet, laboratoriotutkimuksen
-  fr: laboratoire d'analyses médicales, biologie médicale, analyse de sang, prise de sang, laboratoire d'analyses, labo médical
-  ga: saotharlann leighis, tástáil fola, tástálacha fola
-  hr: medicinski laboratorij, krvna pretraga, vađenje krvi, krvna slika
-  hu: orvosi laboratórium, vérvizsgálat, laborlelet, vérvétel, vérkép, vérvizsgálatok, laborleletek
-  it: laboratorio analisi, esame del sangue, analisi del sangue, analisi cliniche, ?prelievi, punti prelievo, centri prelievi
-  lt: medicinos laboratorija, kraujo tyrimas, tyrimai laboratorijoje
-  lv: medicīnas laboratorija, asins analīzes, E. Gulbja laboratorija
-  mt: laboratorju mediku, test tad-demm, blood test
-  nl: medisch laboratorium, bloedonderzoek, bloedtest, bloedprikken, bloedafname, prikpost
-  pl: laboratorium medyczne, badanie krwi, ?morfologia, analiza krwi, punkty pobrań, punkt pobrań
-  pt: laboratório de análises clínicas, análises clínicas, análises ao sangue, ?análises, exames de sangue
-  ro: laborator medical, analize medicale, analize de sânge, ?analize, recoltare sânge
-  sk: zdravotnícke laboratórium, krvný test, odber krvi, rozbor krvi
-  sl: medicinski laboratorij, krvna preiskava, odvzem krvi, pregled krvi
-  sv: medicinskt laboratorium, blodprov, laboratoriemedicin, ta blodprov, provtagning
-  see: diagnosis, hospital
+  bg: медицинска лаборатория
+  cs: zdravotnická laboratoř
+  da: klinisk laboratorium
+  de: medizinisches Labor
+  el: ιατρικό εργαστήριο, μικροβιολογικό εργαστήριο
+  en: medical laboratory, laboratory test, medical tests, lab tests
+  es: laboratorio clínico, análisis clínico
+  et: meditsiinilabor, analüüsid
+  fi: kliininen laboratorio, laboratoriotutkimus, labrakoe, laboratoriokokeet, laboratoriotutkimuksen
+  fr: laboratoire d'analyses médicales, biologie médicale, laboratoire d'analyses, labo médical
+  ga: saotharlann leighis
+  hr: medicinski laboratorij
+  hu: orvosi laboratórium, laborlelet, laborleletek
+  it: laboratorio analisi, analisi cliniche
+  lt: medicinos laboratorija, tyrimai laboratorijoje
+  lv: medicīnas laboratorija
+  mt: laboratorju mediku
+  nl: medisch laboratorium
+  pl: laboratorium medyczne
+  pt: laboratório de análises clínicas, análises clínicas, ?análises
+  ro: laborator medical, analize medicale, ?analize
+  sk: zdravotnícke laboratórium
+  sl: medicinski laboratorij
+  sv: medicinskt laboratorium, laboratoriemedicin, provtagning
+  see: diagnosis, hospital, blood test
+
+blood test:
+  bg: кръвен тест, кръвни изследвания, изследване на кръв, кръвна картина
+  cs: krevní test, rozbor krve, odběr krve
+  da: blodprøve, tage blodprøve, blodprøvetagning
+  de: Blutuntersuchung, Bluttest, Blutwerte, Blutabnahme
+  el: εξέταση αίματος, αιματολογικές εξετάσεις
+  en: blood test
+  es: análisis de sangre, extracción de sangre
+  et: vereanalüüs, vereproov, vereanalüüsi
+  fi: verikoe, verikokeet
+  fr: analyse de sang, prise de sang
+  ga: tástáil fola, tástálacha fola
+  hr: krvna pretraga, vađenje krvi, krvna slika
+  hu: vérvizsgálat, vérvétel, vérkép, vérvizsgálatok
+  it: esame del sangue, analisi del sangue, ?prelievi
+  lt: kraujo tyrimas
+  lv: asins analīzes
+  mt: test tad-demm, blood test
+  nl: bloedonderzoek, bloedtest, bloedprikken, bloedafname
+  pl: badanie krwi, ?morfologia, analiza krwi
+  pt: análises ao sangue, exames de sangue
+  ro: analize de sânge, recoltare sânge
+  sk: krvný test, odber krvi, rozbor krvi
+  sl: krvna preiskava, odvzem krvi, pregled krvi
+  sv: blodprov, ta blodprov
+  see: medical laboratory
 
 blood donation:
-  bg: кръводаряване, кръводарител, кръвен център, даряване на кръв, кръв, дарявам кръв
-  cs: dárcovství krve, dárce krve, transfuzní stanice, darovat krev, darování krve, krev, krve
-  da: bloddonation, bloddonor, blodbank, give blod
-  de: Blutspende, Blutbank, Blutkonserve, Blut spenden
-  el: αιμοδοσία, αιμοδότης, αίμα
-  en: blood donation, blood donor, blood bank, donate blood, give blood, blood type
-  es: donación de sangre, donante de sangre, banco de sangre, donar sangre, grupo sanguíneo
-  et: vereloovutus, veredoonor, verekeskus, veredoonorlus, verd andma
-  fi: verenluovutus, veripalvelu, luovuttaa verta, SPR, verenluovuttaja, verenluovutuksen
-  fr: don du sang, donneur de sang, banque de sang, EFS, groupe sanguin
+  bg: кръводаряване, кръводарител, даряване на кръв, дарявам кръв
+  cs: dárcovství krve, dárce krve, darovat krev, darování krve
+  da: bloddonation, bloddonor, give blod
+  de: Blutspende, Blut spenden
+  el: αιμοδοσία, αιμοδότης
+  en: blood donation, blood donor, donate blood, give blood
+  es: donación de sangre, donante de sangre, donar sangre
+  et: vereloovutus, veredoonor, veredoonorlus, verd andma
+  fi: verenluovutus, luovuttaa verta, verenluovuttaja, verenluovutuksen
+  fr: don du sang, donneur de sang
   ga: deonú fola, deontóir fola, fuil a thabhairt, deontóirí fola
-  hr: darivanje krvi, darivatelj krvi, banka krvi, darivati krv, krv, dobrovoljni davatelj, davanje krvi
-  hu: véradás, véradó, vérellátó, vért adni, véradóállomás
-  it: donazione di sangue, donatore di sangue, trasfusione, donare il sangue, ?AVIS, gruppo sanguigno
-  lt: kraujo donorystė, kraujo donoras, kraujo centras, duoti kraujo, donorai
+  hr: darivanje krvi, darivatelj krvi, darivati krv, dobrovoljni davatelj, davanje krvi
+  hu: véradás, véradó, vért adni, véradóállomás
+  it: donazione di sangue, donatore di sangue, donare il sangue
+  lt: kraujo donorystė, kraujo donoras, duoti kraujo, donorai
   lv: asins ziedošana, asins donors, nodot asinis, donors
-  mt: donazzjoni tad-demm, donatur tad-demm, bank tad-demm, agħti d-demm
-  nl: bloeddonatie, bloeddonor, bloedbank, bloed geven, Sanquin
-  pl: krwiodawstwo, dawca krwi, bank krwi, oddać krew, krew, krwi, honorowy dawca krwi, krwiodawcy
-  pt: doação de sangue, dador de sangue, banco de sangue, dar sangue, doar sangue, grupo sanguíneo
-  ro: donare de sânge, donator de sânge, centru de transfuzii, donez sânge, centre de transfuzii, grupă de sânge, grupe sanguine
-  sk: darovanie krvi, darca krvi, darovať krv, krv, transfúzna stanica
-  sl: krvodajalstvo, krvodajalec, darovati kri, kri, krvodajalska akcija, transfuzija, krvodajalca
-  sv: blodgivning, blodgivare, blodbank, ge blod, donera blod, blodcentral
-  see: hospital, organ transplant
+  mt: donazzjoni tad-demm, donatur tad-demm, agħti d-demm
+  nl: bloeddonatie, bloeddonor, bloed geven
+  pl: krwiodawstwo, dawca krwi, oddać krew, honorowy dawca krwi, krwiodawcy
+  pt: doação de sangue, dador de sangue, dar sangue, doar sangue
+  ro: donare de sânge, donator de sânge, donez sânge
+  sk: darovanie krvi, darca krvi, darovať krv
+  sl: krvodajalstvo, krvodajalec, darovati kri, krvodajalska akcija, krvodajalca
+  sv: blodgivning, blodgivare, ge blod, donera blod
+  see: hospital, organ transplant, blood bank, blood group
+
+blood bank:
+  bg: кръвен център
+  cs: transfuzní stanice
+  da: blodbank
+  de: Blutbank
+  el: τράπεζα αίματος
+  en: blood bank
+  es: banco de sangre
+  et: verekeskus
+  fi: veripalvelu
+  fr: banque de sang
+  ga: banc fola
+  hr: banka krvi
+  hu: vérellátó
+  it: banca del sangue
+  lt: kraujo centras
+  lv: asins banka
+  mt: bank tad-demm
+  nl: bloedbank
+  pl: bank krwi
+  pt: banco de sangue
+  ro: centru de transfuzii, centre de transfuzii
+  sk: transfúzna stanica
+  sl: transfuzijski center
+  sv: blodbank, blodcentral
+  see: blood donation
 
 organ transplant:
-  bg: трансплантация, донорство на органи, донор
-  cs: transplantace, dárcovství orgánů, dárce orgánů, transplantace orgánů, kostní dřeň
-  da: transplantation, organdonation, organdonor, donorregister, donor, donorregistre
-  de: Transplantation, Organspende, Organtransplantation, Organspendeausweis
-  el: μεταμόσχευση, δωρεά οργάνων
-  en: organ transplant, organ donation, transplantation, organ donor, donate organs
-  es: trasplante, donación de órganos, donar órganos, ONT, donante de órganos
-  et: elundisiirdamine, elundidoonorlus, siirdamine, elundisiirdamise, siirdamise
-  fi: elinsiirto, elinluovutus, elinluovutuskortti, elinluovuttaja, elinsiirron, elinluovutuksen
-  fr: greffe d'organe, don d'organes, transplantation, ?greffe
-  ga: trasphlandú orgán, deonú orgán
-  hr: transplantacija, darivanje organa, transplantacija organa, donor organa
-  hu: szervátültetés, szervadományozás, transzplantáció, szervdonor, donor
-  it: trapianto, donazione di organi, donare organi
-  lt: organų transplantacija, organų donorystė
-  lv: orgānu transplantācija, orgānu ziedošana
-  mt: trapjant, donazzjoni tal-organi
-  nl: orgaantransplantatie, orgaandonatie, orgaandonor, donorregister, ?donor
-  pl: przeszczep, transplantacja, dawstwo narządów, transplantologia, dawca szpiku
-  pt: transplante, doação de órgãos, doar órgãos, transplantação, dador de órgãos
-  ro: transplant, donare de organe, transplanturi, donator de organe
-  sk: transplantácia, darcovstvo orgánov, transplantácií
-  sl: presaditev organov, darovanje organov, transplantacija, presaditev, darovalec organov, presaditve
-  sv: organtransplantation, organdonation, organdonator, donationskort, transplantation
-  see: surgery, blood donation
+  bg: трансплантация
+  cs: transplantace, transplantace orgánů
+  da: transplantation
+  de: Transplantation, Organtransplantation
+  el: μεταμόσχευση
+  en: organ transplant, transplantation
+  es: trasplante
+  et: elundisiirdamine, siirdamine, elundisiirdamise, siirdamise
+  fi: elinsiirto, elinsiirron
+  fr: greffe d'organe, transplantation, ?greffe
+  ga: trasphlandú orgán
+  hr: transplantacija, transplantacija organa
+  hu: szervátültetés, transzplantáció
+  it: trapianto
+  lt: organų transplantacija
+  lv: orgānu transplantācija
+  mt: trapjant
+  nl: orgaantransplantatie
+  pl: przeszczep, transplantacja, transplantologia
+  pt: transplante, transplantação
+  ro: transplant, transplanturi
+  sk: transplantácia, transplantácií
+  sl: presaditev organov, transplantacija, presaditev, presaditve
+  sv: organtransplantation, transplantation
+  see: surgery, blood donation, organ donation
+
+organ donation:
+  bg: донорство на органи, донор
+  cs: dárcovství orgánů, dárce orgánů
+  da: organdonation, organdonor, donor
+  de: Organspende
+  el: δωρεά οργάνων
+  en: organ donation, organ donor, donate organs
+  es: donación de órganos, donar órganos, donante de órganos
+  et: elundidoonorlus
+  fi: elinluovutus, elinluovuttaja, elinluovutuksen
+  fr: don d'organes
+  ga: deonú orgán
+  hr: darivanje organa, donor organa
+  hu: szervadományozás, szervdonor, donor
+  it: donazione di organi, donare organi
+  lt: organų donorystė
+  lv: orgānu ziedošana
+  mt: donazzjoni tal-organi
+  nl: orgaandonatie, orgaandonor, ?donor
+  pl: dawstwo narządów
+  pt: doação de órgãos, doar órgãos, dador de órgãos
+  ro: donare de organe, donator de organe
+  sk: darcovstvo orgánov
+  sl: darovanje organov, darovalec organov
+  sv: organdonation, organdonator
+  see: organ transplant
 
 clinical trial:
   bg: клинично изпитване, клинично проучване
@@ -1243,31 +1837,58 @@ medical research:
   see: clinical trial, biobank
 
 epidemiology:
-  bg: епидемиология, заболеваемост
-  cs: epidemiologie, nemocnost
-  da: epidemiologi, sygdomsforekomst
-  de: Epidemiologie, Inzidenz, Krankheitshäufigkeit
-  el: επιδημιολογία, επιπολασμός
-  en: epidemiology, prevalence, disease surveillance
-  es: epidemiología, prevalencia, vigilancia epidemiológica
-  et: epidemioloogia, haigestumus
-  fi: epidemiologia, ilmaantuvuus, sairastavuus, ilmaantuvuuden, sairastavuuden
-  fr: épidémiologie, surveillance épidémiologique, prévalence
+  bg: епидемиология
+  cs: epidemiologie
+  da: epidemiologi
+  de: Epidemiologie
+  el: επιδημιολογία
+  en: epidemiology
+  es: epidemiología
+  et: epidemioloogia
+  fi: epidemiologia
+  fr: épidémiologie
   ga: eipidéimeolaíocht, eipidéimeolaíochta
-  hr: epidemiologija, pobol
-  hu: epidemiológia, megbetegedések száma, epidemiológiai
-  it: epidemiologia, prevalenza, sorveglianza epidemiologica
-  lt: epidemiologija, sergamumas
-  lv: epidemioloģija, saslimstība
+  hr: epidemiologija
+  hu: epidemiológia, epidemiológiai
+  it: epidemiologia
+  lt: epidemiologija
+  lv: epidemioloģija
   mt: epidemjoloġija
-  nl: epidemiologie, prevalentie
-  pl: epidemiologia, zachorowalność
-  pt: epidemiologia, prevalência, vigilância epidemiológica
-  ro: epidemiologie, morbiditate
-  sk: epidemiológia, chorobnosť, epidemiológií
-  sl: epidemiologija, obolevnost
-  sv: epidemiologi, sjukdomsförekomst
-  see: public health, infectious disease
+  nl: epidemiologie
+  pl: epidemiologia
+  pt: epidemiologia
+  ro: epidemiologie
+  sk: epidemiológia, epidemiológií
+  sl: epidemiologija
+  sv: epidemiologi
+  see: public health, infectious disease, disease frequency
+
+disease frequency:
+  bg: заболеваемост
+  cs: nemocnost
+  da: sygdomsforekomst
+  de: Inzidenz, Krankheitshäufigkeit
+  el: επιπολασμός
+  en: prevalence, morbidity
+  es: prevalencia
+  et: haigestumus
+  fi: ilmaantuvuus, sairastavuus, ilmaantuvuuden, sairastavuuden
+  fr: prévalence
+  ga: galracht
+  hr: pobol
+  hu: megbetegedések száma
+  it: prevalenza
+  lt: sergamumas
+  lv: saslimstība
+  mt: morbożità
+  nl: prevalentie
+  pl: zachorowalność
+  pt: prevalência
+  ro: morbiditate
+  sk: chorobnosť
+  sl: obolevnost
+  sv: sjukdomsförekomst
+  see: epidemiology
 
 cause of death:
   bg: причина за смърт
@@ -1276,10 +1897,10 @@ cause of death:
   de: Todesursache, Todesursachenstatistik
   el: αιτία θανάτου, αιτίες θανάτου
   en: cause of death
-  es: causa de muerte, causa de defunción, mortalidad por causas, certificado de defunción
+  es: causa de muerte, causa de defunción, mortalidad por causas
   et: surma põhjus
   fi: kuolemansyy
-  fr: cause de décès, causes médicales, certificat de décès
+  fr: cause de décès, causes médicales
   ga: cúis bháis
   hr: uzrok smrti
   hu: halálok
@@ -1289,78 +1910,132 @@ cause of death:
   mt: kawża tal-mewt
   nl: doodsoorzaak
   pl: przyczyna zgonu
-  pt: causa de morte, certidão de óbito, mortalidade por causas
-  ro: cauza decesului, cauză de deces, certificat constatator al decesului
+  pt: causa de morte, mortalidade por causas
+  ro: cauza decesului, cauză de deces
   sk: príčina smrti, príčina úmrtia
   sl: vzrok smrti
   sv: dödsorsak
-  see: epidemiology, disease
+  see: epidemiology, disease, death certificate
 
 nursing care:
-  bg: грижи за болни, дългосрочни грижи, сестрински грижи
-  cs: ošetřovatelství, dlouhodobá péče, ošetřovatelská péče, ošetřovatel
-  da: sygepleje, langtidspleje, ældrepleje, ?pleje, ældreomsorg, plejekrævende
-  de: Pflege, Altenpflege, Langzeitpflege, Pflegebedürftigkeit, Pflegegrad, Pflegeversicherung
-  el: νοσηλευτική φροντίδα, μακροχρόνια φροντίδα, περιποίηση ηλικιωμένων
-  en: nursing care, long-term care, elderly care, care for elderly
-  es: cuidados de enfermería, cuidados de larga duración, ?dependencia, ley de dependencia, cuidados de mayores
-  et: hooldus, pikaajaline hooldus, õendusabi, hooldaja, hooldustöötaja
-  fi: hoiva, pitkäaikaishoito, vanhustenhoito, hoivapalvelu, vanhustenhuolto, vanhuspalvelut, hoitaa
-  fr: soins infirmiers, soins de longue durée, ?dépendance, perte d'autonomie, APA
-  ga: altranas, cúram fadtéarmach, cúramóirí baile, banaltracht, altranais
-  hr: dugotrajna skrb, zdravstvena njega
-  hu: ápolás, tartós ápolás, idősgondozás, ápolni, idősgondozó, idősellátás
-  it: assistenza infermieristica, assistenza a lungo termine, non autosufficienza, assistenza anziani
-  lt: slauga, ilgalaikė priežiūra, prižiūrėtoja
-  lv: aprūpe, ilgtermiņa aprūpe, kopšana, aprūpju
-  mt: kura fit-tul, kura infermiera, carers, kura tal-anzjani
-  nl: verpleging, langdurige zorg, ouderenzorg, ?verzorging, ouderenverzorging
-  pl: opieka pielęgniarska, opieka długoterminowa
-  pt: cuidados continuados, cuidados de enfermagem, ?dependentes, unidade de cuidados continuados, cuidados a idosos
-  ro: îngrijire de lungă durată, îngrijirea vârstnicilor, îngrijire bătrâni, îngrijire persoane vârstnice
-  sk: ošetrovateľstvo, dlhodobá starostlivosť, ošetrovateľ, opatera
-  sl: dolgotrajna oskrba, zdravstvena nega
-  sv: omvårdnad, långtidsvård, äldreomsorg, äldrevård, omsorg
-  see: nursing home, home care, nurse
+  bg: грижи за болни, сестрински грижи
+  cs: ošetřovatelství, ošetřovatelská péče
+  da: sygepleje, ?pleje
+  de: Pflege
+  el: νοσηλευτική φροντίδα
+  en: nursing care
+  es: cuidados de enfermería
+  et: hooldus, õendusabi
+  fi: hoiva, hoivapalvelu, hoitaa
+  fr: soins infirmiers
+  ga: altranas, banaltracht, altranais
+  hr: zdravstvena njega
+  hu: ápolás, ápolni
+  it: assistenza infermieristica
+  lt: slauga
+  lv: aprūpe, kopšana, aprūpju
+  mt: kura infermiera
+  nl: verpleging, ?verzorging
+  pl: opieka pielęgniarska
+  pt: cuidados de enfermagem
+  ro: îngrijirea bolnavilor
+  sk: ošetrovateľstvo, opatera
+  sl: zdravstvena nega
+  sv: omvårdnad, omsorg
+  see: nursing home, long-term care, elderly care, care level
+
+long-term care:
+  bg: дългосрочни грижи
+  cs: dlouhodobá péče
+  da: langtidspleje, plejekrævende
+  de: Langzeitpflege, Pflegebedürftigkeit
+  el: μακροχρόνια φροντίδα
+  en: long-term care
+  es: cuidados de larga duración, ?dependencia
+  et: pikaajaline hooldus
+  fi: pitkäaikaishoito
+  fr: soins de longue durée, ?dépendance, perte d'autonomie
+  ga: cúram fadtéarmach
+  hr: dugotrajna skrb
+  hu: tartós ápolás
+  it: assistenza a lungo termine, non autosufficienza
+  lt: ilgalaikė priežiūra
+  lv: ilgtermiņa aprūpe
+  mt: kura fit-tul
+  nl: langdurige zorg
+  pl: opieka długoterminowa
+  pt: cuidados continuados, ?dependentes, unidade de cuidados continuados
+  ro: îngrijire de lungă durată
+  sk: dlhodobá starostlivosť
+  sl: dolgotrajna oskrba
+  sv: långtidsvård
+  see: nursing care
+
+elderly care:
+  bg: грижи за възрастни хора
+  cs: péče o seniory
+  da: ældrepleje, ældreomsorg
+  de: Altenpflege
+  el: περιποίηση ηλικιωμένων
+  en: elderly care, care for elderly
+  es: cuidados de mayores
+  et: eakate hooldus
+  fi: vanhustenhoito, vanhustenhuolto, vanhuspalvelut
+  fr: soins aux personnes âgées
+  ga: cúram daoine scothaosta
+  hr: skrb za starije
+  hu: idősgondozás, idősellátás
+  it: assistenza anziani
+  lt: pagyvenusių žmonių priežiūra
+  lv: senioru aprūpe
+  mt: kura tal-anzjani
+  nl: ouderenzorg, ouderenverzorging
+  pl: opieka nad osobami starszymi
+  pt: cuidados a idosos
+  ro: îngrijirea vârstnicilor, îngrijire bătrâni, îngrijire persoane vârstnice
+  sk: starostlivosť o seniorov
+  sl: oskrba starejših
+  sv: äldreomsorg, äldrevård
+  see: nursing care, nursing home
 
 nursing home:
-  bg: старчески дом, дом за стари хора, хоспис за възрастни, дом за възрастни, дом за възрастни хора
-  cs: domov pro seniory, domov důchodců, pečovatelský dům, domov seniorů, LDN
-  da: plejehjem, plejecenter, alderdomshjem, ældrebolig, plejebolig, plejecentre
-  de: Pflegeheim, Altenheim, Seniorenheim, Altersheim, betreutes Wohnen, Heimbewohner
+  bg: старчески дом, дом за стари хора, дом за възрастни, дом за възрастни хора
+  cs: domov pro seniory, domov důchodců, pečovatelský dům, domov seniorů
+  da: plejehjem, plejecenter, alderdomshjem, plejebolig, plejecentre
+  de: Pflegeheim, Altenheim, Seniorenheim, Altersheim
   el: γηροκομείο, οίκος ευγηρίας, μονάδα φροντίδας ηλικιωμένων
   en: nursing home, care home, retirement home
   es: residencia de mayores, residencia de ancianos, geriátrico, residencia de tercera edad, asilo de ancianos, asilos de ancianos
   et: hooldekodu, vanadekodu
-  fi: hoivakoti, vanhainkoti, palvelutalo, hoivakodit, palveluasuminen, senioritalo, vanhainkodin
-  fr: EHPAD, maison de retraite, maison de repos, résidence seniors, foyer logement
+  fi: hoivakoti, vanhainkoti, hoivakodit, vanhainkodin
+  fr: EHPAD, maison de retraite, maison de repos
   ga: teach altranais, teach banaltrais, tithe altranais, teach seandaoine
   hr: dom za starije, starački dom, dom umirovljenika
   hu: idősek otthona, idősotthon, öregek otthona, szociális otthon, nyugdíjasotthon
   it: casa di riposo, RSA, residenza sanitaria assistenziale, casa per anziani, ospizio, residenza per anziani, case di riposo, strutture residenziali per anziani, casa residenza anziani
   lt: senelių namai, globos namai, slaugos namai, senelių globos namai, pensionatas
   lv: pansionāts, veco ļaužu pansionāts, sociālās aprūpes centrs, veco ļaužu nams
-  mt: dar tal-anzjani, residenza għall-anzjani, djar tal-anzjani, San Vinċenz, home tal-anzjani
+  mt: dar tal-anzjani, residenza għall-anzjani, djar tal-anzjani, home tal-anzjani
   nl: verpleeghuis, verzorgingshuis, woonzorgcentrum, bejaardentehuis, verpleeghuizen, bejaardenhuis, rusthuis, woonzorgcentra, WZC, rusthuizen
   pl: dom opieki, dom seniora, dom pomocy społecznej, dom starców, DPS, dom spokojnej starości, domy spokojnej starości, zakład opiekuńczo-leczniczy, zakłady opiekuńczo-lecznicze
   pt: lar de idosos, estrutura residencial para idosos, ?lar, residência sénior
   ro: cămin de bătrâni, cămin pentru persoane vârstnice, azil de bătrâni, azile de bătrâni, cămin de seniori
   sk: domov dôchodcov, domov seniorov, zariadenie pre seniorov, DSS pre seniorov, starobinec, domovy dôchodcov, starobinci
   sl: dom za starejše, dom starejših občanov, dom upokojencev, domovi za starejše, dom za ostarele, DSO
-  sv: äldreboende, vårdhem, särskilt boende, ålderdomshem, serviceboende, seniorboende
-  see: nursing care, home care
+  sv: äldreboende, vårdhem, särskilt boende, ålderdomshem
+  see: nursing care, home care, assisted living
 
 home care:
   bg: домашни грижи, домашен патронаж, гледачка, гледане на възрастни
   cs: domácí péče, pečovatelská služba, pečovatelka, péče o seniora, pečovatelských služeb, pečovatelek
   da: hjemmepleje, hjemmehjælp, hjemmesygepleje
   de: häusliche Pflege, ambulanter Pflegedienst, Sozialstation, Pflegedienst, Pflege zu Hause
-  el: κατ' οίκον φροντίδα, βοήθεια στο σπίτι, αποκλειστική νοσοκόμα, φροντίδα στο σπίτι
-  en: home care, domiciliary care, home help, home carer, meals on wheels
-  es: atención domiciliaria, ayuda a domicilio, cuidados a domicilio, SAD, asistencia domiciliaria, teleasistencia, enfermería a domicilio
+  el: κατ' οίκον φροντίδα, βοήθεια στο σπίτι, φροντίδα στο σπίτι
+  en: home care, domiciliary care, home help, home carer
+  es: atención domiciliaria, ayuda a domicilio, cuidados a domicilio, SAD, asistencia domiciliaria, enfermería a domicilio
   et: koduhooldus, koduõendus, koduabiline, koduabilise
   fi: kotihoito, kotipalvelu, kotiapu, kotisairaanhoito, kotihoidon, kotiavun, kotisairaanhoidon
-  fr: soins à domicile, aide à domicile, aide ménagère, auxiliaire de vie, SSIAD, portage de repas
+  fr: soins à domicile, aide à domicile, aide ménagère, auxiliaire de vie, SSIAD
   ga: cúram baile, cúntóir baile, cabhair bhaile
   hr: kućna njega, pomoć u kući, njegovateljica, geronto domaćica, pomoć starijima
   hu: házi ápolás, házi segítségnyújtás, házi gondozás, otthonápolás, házi gondozó, otthoni ápolás
@@ -1375,7 +2050,7 @@ home care:
   sk: domáca starostlivosť, opatrovateľská služba, opatrovateľka, ADOS, opatrovateľských služieb, opatrovateliek
   sl: pomoč na domu, oskrba na domu, patronaža, negovalka, pomoč starejšim doma
   sv: hemtjänst, hemsjukvård, hemhjälp, hemvård, hemtjänstpersonal
-  see: nursing care, nurse
+  see: nursing care, nurse, meals on wheels
 
 palliative care:
   bg: палиативни грижи, хоспис
@@ -1383,93 +2058,120 @@ palliative care:
   da: palliativ pleje, hospice
   de: Palliativmedizin, Palliativversorgung, Hospiz, Sterbebegleitung
   el: ανακουφιστική φροντίδα, παρηγορητική φροντίδα
-  en: palliative care, hospice, end-of-life care, end of life, euthanasia
-  es: cuidados paliativos, eutanasia, final de la vida, paliativos
+  en: palliative care, hospice, end-of-life care, end of life
+  es: cuidados paliativos, final de la vida, paliativos
   et: palliatiivne ravi, hospiits
   fi: palliatiivinen hoito, saattohoito, saattohoitokoti, saattohoidon, saattohoitokodin
-  fr: soins palliatifs, fin de vie, euthanasie
+  fr: soins palliatifs, fin de vie
   ga: cúram maolaitheach, ospís, ospíse, ospísí
   hr: palijativna skrb, hospicij
   hu: palliatív ellátás, hospice
-  it: cure palliative, hospice, fine vita, eutanasia
+  it: cure palliative, hospice, fine vita
   lt: paliatyvioji pagalba, hospisas
   lv: paliatīvā aprūpe, hospiss
   mt: kura paljattiva
   nl: palliatieve zorg, hospice
   pl: opieka paliatywna, hospicjum, hospicja
-  pt: cuidados paliativos, fim de vida, eutanásia
+  pt: cuidados paliativos, fim de vida
   ro: îngrijiri paliative, hospice, îngrijire paliativă, sfârșitul vieții
   sk: paliatívna starostlivosť, hospic
   sl: paliativna oskrba, hospic
   sv: palliativ vård, hospice
-  see: nursing care
+  see: nursing care, euthanasia
 
 rehabilitation:
   bg: рехабилитация
   cs: rehabilitace, rehabilitační, rehabilitační lékař
   da: rehabilitering, genoptræning, genoptræne, rehabiliteringscenter, rehabiliteringscentre
-  de: Rehabilitation, Reha, Rehaklinik, ?Kur
+  de: Rehabilitation, Reha, Rehaklinik
   el: αποκατάσταση ασθενών, κέντρο αποκατάστασης, αποθεραπεία
   en: rehabilitation, rehab
   es: rehabilitación médica, ?rehabilitación, recuperación funcional, centro de rehabilitación
-  et: taastusravi, rehabilitatsioon, taastusraviarst, sanatoorium, taastusraviarsti
+  et: taastusravi, rehabilitatsioon, taastusraviarst, taastusraviarsti
   fi: kuntoutus, kuntoutua, kuntoutuskeskus, kuntoutuksen, kuntoutuskeskuksen
   fr: rééducation, réadaptation, ?SSR, centre de rééducation
   ga: athshlánú, athshlánaithe
-  hr: rehabilitacija, toplička rehabilitacija
+  hr: rehabilitacija
   hu: rehabilitáció
   it: riabilitazione, centro di riabilitazione, recupero funzionale
   lt: reabilitacija
   lv: rehabilitācija
   mt: riabilitazzjoni
   nl: revalidatie, revalidatiecentrum, revalideren, revalidatiecentra
-  pl: rehabilitacja, rehabilitant, sanatorium, turnus rehabilitacyjny, rehabilitanci, sanatoria
+  pl: rehabilitacja, rehabilitant, turnus rehabilitacyjny, rehabilitanci
   pt: reabilitação médica, ?reabilitação, recuperação física, fisiatria
   ro: reabilitare medicală, recuperare medicală, ?recuperare, centru de recuperare, recuperare după accident
   sk: rehabilitácia, rehabilitačný, rehabilitácií
-  sl: rehabilitacija, zdraviliško zdravljenje
+  sl: rehabilitacija
   sv: rehabilitering, rehab, rehabilitera
-  see: physiotherapy, disability
+  see: physiotherapy, disability, health resort
 
 physiotherapy:
-  bg: физиотерапия, кинезитерапия, масаж, физиотерапевт, кинезитерапевт
-  cs: fyzioterapie, fyzioterapeut, masáž, masér, fyzio
-  da: fysioterapi, fysioterapeut, fys, massage, kiropraktor
-  de: Physiotherapie, Krankengymnastik, Ergotherapie, Physiotherapeut, Massage, Physio
+  bg: физиотерапия, кинезитерапия, физиотерапевт, кинезитерапевт
+  cs: fyzioterapie, fyzioterapeut, fyzio
+  da: fysioterapi, fysioterapeut, fys
+  de: Physiotherapie, Krankengymnastik, Physiotherapeut, Physio
   el: φυσικοθεραπεία, φυσικοθεραπευτής, φυσιοθεραπεία
-  en: physiotherapy, physical therapy, physiotherapist, physio, physical therapist, osteopath
-  es: fisioterapia, fisioterapeuta, fisio, osteópata, masaje terapéutico
-  et: füsioteraapia, füsioterapeut, massaaž
-  fi: fysioterapia, fysioterapeutti, hieronta, hieroja, fyssari
-  fr: kinésithérapie, kinésithérapeute, kiné, masseur-kinésithérapeute, ostéopathe
-  ga: fisiteiripe, fisiteiripeoir, suathaireacht, fisiteiripeoirí, fisiteiripeora
-  hr: fizioterapija, fizioterapeut, masaža, maser
-  hu: fizioterápia, gyógytorna, gyógytornász, masszázs, masszőr, fizioterápiák, gyógytornák, fizikoterápia
-  it: fisioterapia, fisioterapista, osteopata, massaggio terapeutico
-  lt: fizioterapija, kineziterapija, kineziterapeutas, masažas, fizioterapeutas
-  lv: fizioterapija, fizioterapeits, masāža, masieris
-  mt: fiżjoterapija, fiżjoterapista, physiotherapy, massaġġi
-  nl: fysiotherapie, kinesitherapie, fysiotherapeut, kinesist, fysio, massage
-  pl: fizjoterapia, fizjoterapeuta, masaż, masażysta, rehabilitacja kręgosłupa, fizjoterapeuci, masażyści, fizykoterapia
-  pt: fisioterapia, fisioterapeuta, osteopata, massagem terapêutica
-  ro: fizioterapie, kinetoterapie, masaj terapeutic, kineto
-  sk: fyzioterapia, fyzioterapeut, masáž, masér
-  sl: fizioterapija, fizioterapevt, masaža, maser
-  sv: fysioterapi, fysioterapeut, sjukgymnast, massage, sjukgymnastik, naprapat, fysio
-  see: rehabilitation, therapy
+  en: physiotherapy, physical therapy, physiotherapist, physio, physical therapist
+  es: fisioterapia, fisioterapeuta, fisio
+  et: füsioteraapia, füsioterapeut
+  fi: fysioterapia, fysioterapeutti, fyssari
+  fr: kinésithérapie, kinésithérapeute, kiné, masseur-kinésithérapeute
+  ga: fisiteiripe, fisiteiripeoir, fisiteiripeoirí, fisiteiripeora
+  hr: fizioterapija, fizioterapeut
+  hu: fizioterápia, gyógytorna, gyógytornász, fizioterápiák, gyógytornák, fizikoterápia
+  it: fisioterapia, fisioterapista
+  lt: fizioterapija, kineziterapija, kineziterapeutas, fizioterapeutas
+  lv: fizioterapija, fizioterapeits
+  mt: fiżjoterapija, fiżjoterapista, physiotherapy
+  nl: fysiotherapie, kinesitherapie, fysiotherapeut, kinesist, fysio
+  pl: fizjoterapia, fizjoterapeuta, fizjoterapeuci, fizykoterapia
+  pt: fisioterapia, fisioterapeuta
+  ro: fizioterapie, kinetoterapie, kineto
+  sk: fyzioterapia, fyzioterapeut
+  sl: fizioterapija, fizioterapevt
+  sv: fysioterapi, fysioterapeut, sjukgymnast, sjukgymnastik, fysio
+  see: rehabilitation, massage, occupational therapy, osteopath
+
+massage:
+  bg: масаж
+  cs: masáž, masér
+  da: massage
+  de: Massage
+  el: μασάζ
+  en: massage
+  es: masaje terapéutico, masaje
+  et: massaaž
+  fi: hieronta, hieroja
+  fr: massage
+  ga: suathaireacht
+  hr: masaža, maser
+  hu: masszázs, masszőr
+  it: massaggio terapeutico, massaggio
+  lt: masažas
+  lv: masāža, masieris
+  mt: massaġġi
+  nl: massage
+  pl: masaż, masażysta, masażyści
+  pt: massagem terapêutica, massagem
+  ro: masaj terapeutic, masaj
+  sk: masáž, masér
+  sl: masaža, maser
+  sv: massage
+  see: physiotherapy, spa
 
 therapy:
   bg: терапия, медицинско лечение, лечение, лекувам, лечения
   cs: terapie, léčba, léčení, léčit, léčeb
   da: terapi, medicinsk behandling, behandling, behandle
-  de: Therapie, medizinische Behandlung, Heilbehandlung, ?Behandlung, Therapeut
-  el: θεραπεία, θεραπευτής
+  de: Therapie, medizinische Behandlung, Heilbehandlung, ?Behandlung
+  el: θεραπεία
   en: therapy, medical treatment, ?treatment
   es: terapia, tratamiento médico, ?curar, terapéutico
   et: teraapia, haiguse ravi, ravi, raviteenus, raviteenused
   fi: terapia, lääketieteellinen hoito, terapiat, hoitomuoto, hoitomuodon
   fr: traitement médical, thérapie, thérapeutique
-  ga: teiripe, cóireáil leighis, cóireáil, teiripí, teiripeoirí, cóireála
+  ga: teiripe, cóireáil leighis, cóireáil, teiripí, cóireála
   hr: terapija, liječenje, liječiti
   hu: terápia, gyógykezelés, terápiák, ?kezelés, gyógyítás
   it: terapia, trattamento medico, terapeutico, ?curare
@@ -1486,58 +2188,112 @@ therapy:
   see: health care, medicine
 
 pregnancy:
-  bg: бременност, женска консултация, бременна
+  bg: бременност, бременна
   cs: těhotenství, těhotná, v těhotenství
-  da: graviditet, svangerskab, gravid, svangreomsorg
-  de: Schwangerschaft, schwanger, Schwangerenberatung
+  da: graviditet, svangerskab, gravid
+  de: Schwangerschaft, schwanger
   el: εγκυμοσύνη, κύηση, έγκυος
-  en: pregnancy, antenatal care, maternal health, pregnant, expecting baby, prenatal
-  es: embarazo, salud materna, gestación, embarazadas
-  et: rasedus, rase, rasedustest, rasedustesti
-  fi: raskaus, äitiysneuvola, raskaana, odottava äiti, neuvola, raskauksen
-  fr: grossesse, santé maternelle, ?enceinte, femme enceinte
+  en: pregnancy, pregnant, expecting baby, prenatal
+  es: embarazo, gestación, embarazadas
+  et: rasedus, rase
+  fi: raskaus, raskaana, odottava äiti, raskauksen
+  fr: grossesse, ?enceinte, femme enceinte
   ga: toircheas, torrach, ag iompar clainne, toirchis
   hr: trudnoća, trudnica, trudna
-  hu: terhesség, várandósság, terhes, várandós, terhesgondozás, kismama
+  hu: terhesség, várandósság, terhes, várandós, kismama
   it: gravidanza, incinta, donna incinta
   lt: nėštumas, nėščia
   lv: grūtniecība, grūtniece, stāvoklī
   mt: tqala, tqila
   nl: zwangerschap, zwanger, zwangere vrouwen
   pl: ciąża, ciężarna, w ciąży
-  pt: gravidez, saúde materna, grávida, gestação, gestante, gestações
+  pt: gravidez, grávida, gestação, gestante, gestações
   ro: graviditate, ?sarcină, însărcinată, femeie însărcinată
   sk: tehotenstvo, tehotná, v tehotenstve
   sl: nosečnost, noseča, nosečnica
-  sv: graviditet, mödravård, gravid, graviditetstest, mödravårdscentral
-  see: childbirth, midwife
+  sv: graviditet, gravid
+  see: childbirth, midwife, prenatal care
 
 childbirth:
-  bg: раждане, родилно отделение, родилен дом, раждам, родилка, родилен, родилни
-  cs: porod, porodnice, rodit, porodní
-  da: fødsel, fødeafdeling, kejsersnit, fødegang, føde
-  de: Entbindung, Geburtshilfe, Geburtsklinik, Kreißsaal, Kaiserschnitt, gebären
-  el: τοκετός, μαιευτήριο, γέννα, μαιευτήρια
-  en: childbirth, maternity ward, maternity hospital, obstetrics, give birth, maternity, labour ward
-  es: parto, sala de partos, obstetricia, dar a luz, maternidad, ?parir
-  et: sünnitus, sünnitusmaja, sünnitama, sünnitusosakond, sünnitusosakonna
-  fi: synnytys, synnytyssairaala, synnyttää, keisarileikkaus, synnytykset, keisarileikkauksen
-  fr: accouchement, maternité, obstétrique
-  ga: breith linbh, ospidéal máithreachais, máithreachas, máithreachais
-  hr: porod, rodilište, porodništvo, roditi
-  hu: szülés, szülészet, szülni, császármetszés, szülőszoba, szülészeti, szülőszobák
-  it: parto, punto nascita, ostetricia, partorire, reparto maternità, nascita in ospedale
-  lt: gimdymas, gimdymo namai, akušerija, gimdyti
-  lv: dzemdības, dzemdību nams, dzemdēt
-  mt: ħlas, ostetriċja, twelid ta' tarbija, welldet
-  nl: bevalling, kraamzorg, verloskunde, keizersnede, kraamhulp
-  pl: poród, porodówka, położnictwo, oddział położniczy, porodówek
-  pt: parto, maternidade, obstetrícia, dar à luz, sala de partos
-  ro: naștere, maternitate, obstetrică, naștere naturală, cezariană, nasc
-  sk: pôrod, pôrodnica, rodiť, pôrodný
-  sl: porod, porodnišnica, roditi, porodni
-  sv: förlossning, förlossningsvård, barnafödande, föda barn, BB, kejsarsnitt
-  see: pregnancy, midwife
+  bg: раждане, раждам, родилен, родилни
+  cs: porod, rodit, porodní
+  da: fødsel, føde
+  de: Entbindung, gebären
+  el: τοκετός, γέννα
+  en: childbirth, give birth
+  es: parto, dar a luz, ?parir
+  et: sünnitus, sünnitama
+  fi: synnytys, synnyttää, synnytykset
+  fr: accouchement
+  ga: breith linbh
+  hr: porod, roditi
+  hu: szülés, szülni
+  it: parto, partorire, nascita in ospedale
+  lt: gimdymas, gimdyti
+  lv: dzemdības, dzemdēt
+  mt: ħlas, twelid ta' tarbija, welldet
+  nl: bevalling
+  pl: poród
+  pt: parto, dar à luz
+  ro: naștere, naștere naturală, nasc
+  sk: pôrod, rodiť, pôrodný
+  sl: porod, roditi, porodni
+  sv: förlossning, barnafödande, föda barn
+  see: pregnancy, maternity unit, obstetrics, caesarean
+
+maternity unit:
+  bg: родилно отделение, родилен дом
+  cs: porodnice
+  da: fødeafdeling, fødegang
+  de: Geburtsklinik, Kreißsaal
+  el: μαιευτήριο, μαιευτήρια
+  en: maternity ward, maternity hospital, labour ward
+  es: sala de partos
+  et: sünnitusmaja, sünnitusosakond, sünnitusosakonna
+  fi: synnytyssairaala
+  fr: maternité
+  ga: ospidéal máithreachais
+  hr: rodilište
+  hu: szülészet, szülőszoba, szülőszobák
+  it: punto nascita, reparto maternità
+  lt: gimdymo namai
+  lv: dzemdību nams
+  mt: sala tal-maternità
+  nl: kraamafdeling, verloskamer
+  pl: porodówka, oddział położniczy, porodówek
+  pt: maternidade, sala de partos
+  ro: maternitate
+  sk: pôrodnica
+  sl: porodnišnica
+  sv: förlossningsvård, BB
+  see: childbirth
+
+obstetrics:
+  bg: акушерство
+  cs: porodnictví
+  da: obstetrik
+  de: Geburtshilfe
+  el: μαιευτική
+  en: obstetrics
+  es: obstetricia
+  et: sünnitusabi
+  fi: synnytysoppi
+  fr: obstétrique
+  ga: obstatraic
+  hr: porodništvo
+  hu: szülészeti
+  it: ostetricia
+  lt: akušerija
+  lv: dzemdniecība
+  mt: ostetriċja
+  nl: verloskunde
+  pl: położnictwo
+  pt: obstetrícia
+  ro: obstetrică
+  sk: pôrodníctvo
+  sl: porodništvo
+  sv: obstetrik
+  see: childbirth, gynaecology
 
 midwife:
   bg: акушерка
@@ -1561,50 +2317,77 @@ midwife:
   pl: położna
   pt: parteira, enfermeira obstetra
   ro: moașă, moașe
-  sk: pôrodná asistentka, dula, pôrodných asistentiek
+  sk: pôrodná asistentka, pôrodných asistentiek
   sl: babica
   sv: barnmorska, barnmorskemottagning
   see: childbirth, pregnancy
 
 paediatrics:
-  bg: педиатрия, педиатър, детско здраве, детски лекар
+  bg: педиатрия, педиатър, детски лекар
   cs: pediatrie, dětský lékař, pediatr, dětská doktorka, dětští lékaři, dětský doktor, dětských doktorek
-  da: pædiatri, børnelæge, børnesundhed, børneafdeling, sundhedsplejerske
-  de: Kinderarzt, Pädiatrie, Kinderheilkunde, Kindergesundheit, Kinderärztin, Kinderklinik
+  da: pædiatri, børnelæge
+  de: Kinderarzt, Pädiatrie, Kinderheilkunde, Kinderärztin
   el: παιδιατρική, παιδίατρος
-  en: paediatrics, pediatrics, paediatrician, child health
-  es: pediatría, pediatra, salud infantil
+  en: paediatrics, pediatrics, paediatrician
+  es: pediatría, pediatra
   et: pediaatria, lastearst, lastearstid
-  fi: lastentaudit, lastenlääkäri, lastenneuvola, lastensairaala, lasten lääkäri
-  fr: pédiatrie, pédiatre, santé de l'enfant
-  ga: péidiatraic, sláinte leanaí
+  fi: lastentaudit, lastenlääkäri, lasten lääkäri
+  fr: pédiatrie, pédiatre
+  ga: péidiatraic
   hr: pedijatrija, pedijatar, dječji liječnik, pedijatri
-  hu: gyermekgyógyászat, gyermekorvos, gyerekorvos, gyermekkórház, gyermekgyógyászati
+  hu: gyermekgyógyászat, gyermekorvos, gyerekorvos, gyermekgyógyászati
   it: pediatria, pediatra
   lt: pediatrija, vaikų gydytojas, pediatras, vaikų ligos
-  lv: pediatrija, bērnu ārsts, pediatrs, bērnu slimnīca
+  lv: pediatrija, bērnu ārsts, pediatrs
   mt: pedjatrija, pedjatra
-  nl: kindergeneeskunde, kinderarts, kinderartsen, kinderziekenhuis, kinderziekenhuizen
+  nl: kindergeneeskunde, kinderarts, kinderartsen
   pl: pediatria, pediatra, lekarz dla dzieci, lekarz dziecięcy
-  pt: pediatria, pediatra, saúde infantil
+  pt: pediatria, pediatra
   ro: pediatrie, pediatru, medic pediatru
   sk: pediatria, detský lekár, pediater, detská lekárka, pediatrií, detských lekárok
   sl: pediatrija, pediater, otroški zdravnik, pediatri, pediatrinja
-  sv: pediatrik, barnläkare, barnhälsovård, BVC, barnsjukhus, barndoktor
-  see: doctor, vaccination
+  sv: pediatrik, barnläkare, barndoktor
+  see: doctor, vaccination, child health, children's hospital
+
+child health:
+  bg: детско здраве
+  cs: zdraví dětí
+  da: børnesundhed
+  de: Kindergesundheit
+  el: υγεία του παιδιού
+  en: child health
+  es: salud infantil
+  et: laste tervis
+  fi: lasten terveys
+  fr: santé de l'enfant
+  ga: sláinte leanaí
+  hr: zdravlje djece
+  hu: gyermekegészség
+  it: salute infantile
+  lt: vaikų sveikata
+  lv: bērnu veselība
+  mt: saħħa tat-tfal
+  nl: gezondheid van kinderen
+  pl: zdrowie dzieci
+  pt: saúde infantil
+  ro: sănătatea copilului
+  sk: zdravie detí
+  sl: zdravje otrok
+  sv: barnhälsa
+  see: paediatrics
 
 gynaecology:
-  bg: гинекология, гинеколог, женско здраве, гинеколози
+  bg: гинекология, гинеколог, гинеколози
   cs: gynekologie, gynekolog, ženský lékař
-  da: gynækologi, gynækolog, kvindesundhed, kvindelæge
-  de: Gynäkologie, Frauenarzt, Frauenheilkunde, Frauengesundheit, Frauenärztin, Gynäkologe
+  da: gynækologi, gynækolog, kvindelæge
+  de: Gynäkologie, Frauenarzt, Frauenheilkunde, Frauenärztin, Gynäkologe
   el: γυναικολογία, γυναικολόγος
-  en: gynaecology, gynaecologist, women's health, gynecologist, gynecology, gynae
-  es: ginecología, ginecólogo, salud de la mujer
+  en: gynaecology, gynaecologist, gynecologist, gynecology, gynae
+  es: ginecología, ginecólogo
   et: günekoloogia, naistearst, günekoloog, naistearstid
   fi: gynekologia, gynekologi, naistentaudit, naistenlääkäri
-  fr: gynécologie, gynécologue, santé des femmes, gynéco
-  ga: gínéiceolaíocht, sláinte na mban, gínéiceolaíochta
+  fr: gynécologie, gynécologue, gynéco
+  ga: gínéiceolaíocht, gínéiceolaíochta
   hr: ginekologija, ginekolog, ginekolozi
   hu: nőgyógyászat, nőgyógyász, nőorvos, nőgyógyászati
   it: ginecologia, ginecologo
@@ -1613,282 +2396,606 @@ gynaecology:
   mt: ġinekoloġija, ġinekologu
   nl: gynaecologie, gynaecoloog, vrouwenarts
   pl: ginekologia, ginekolog, ginekolodzy
-  pt: ginecologia, ginecologista, saúde da mulher
+  pt: ginecologia, ginecologista
   ro: ginecologie, ginecolog, medic ginecolog
   sk: gynekológia, gynekológ, ženský lekár, gynekológií
   sl: ginekologija, ginekolog
-  sv: gynekologi, gynekolog, kvinnohälsa, kvinnoklinik, gynekologmottagning, gynmottagning
+  sv: gynekologi, gynekolog, kvinnoklinik, gynekologmottagning, gynmottagning
   see: pregnancy, reproductive health
 
 reproductive health:
-  bg: репродуктивно здраве, контрацепция, аборт, инвитро, ин витро, безплодие, сексуално образование
-  cs: reprodukční zdraví, antikoncepce, potrat, interrupce, sex, sexuální výchova, neplodnost
-  da: reproduktiv sundhed, prævention, abort, fertilitetsbehandling, p-piller, kondom, IVF
-  de: reproduktive Gesundheit, Verhütung, Schwangerschaftsabbruch, Kinderwunsch, Abtreibung, Künstliche Befruchtung, Kondom
-  el: αναπαραγωγική υγεία, αντισύλληψη, άμβλωση, εξωσωματική, εξωσωματική γονιμοποίηση, αντισυλληπτικά, υπογονιμότητα
-  en: reproductive health, contraception, abortion, IVF, birth control, abortion clinic, ?fertility
-  es: salud reproductiva, anticoncepción, aborto, reproducción asistida, anticonceptivos, fecundación in vitro, FIV
-  et: reproduktiivtervis, rasestumisvastased vahendid, abort, rasestumisvastane, kunstlik viljastamine, viljatus, abordi
-  fi: lisääntymisterveys, ehkäisy, abortti, hedelmöityshoito, e-pilleri, kondomi, hedelmöityshoidot
-  fr: santé reproductive, contraception, avortement, procréation médicalement assistée, IVG, PMA, pilule
-  ga: sláinte atáirgthe, frithghiniúint, ginmhilleadh
-  hr: reproduktivno zdravlje, kontracepcija, pobačaj, medicinska oplodnja, umjetna oplodnja, abortus, neplodnost
-  hu: reproduktív egészség, fogamzásgátlás, abortusz, meddőségi kezelés, fogamzásgátló, lombik, óvszer
-  it: salute riproduttiva, contraccezione, aborto, fecondazione assistita, IVG, interruzione di gravidanza, contraccettivi
-  lt: reprodukcinė sveikata, kontracepcija, abortas, pagalbinis apvaisinimas, nevaisingumas, dirbtinis apvaisinimas, kontraceptinės priemonės
-  lv: reproduktīvā veselība, kontracepcija, aborts, mākslīgā apaugļošana, neauglība
-  mt: saħħa riproduttiva, kontraċezzjoni, abort, IVF
-  nl: reproductieve gezondheid, anticonceptie, abortus, vruchtbaarheidsbehandeling, voorbehoedsmiddel, ivf, anticonceptiepil
-  pl: zdrowie reprodukcyjne, antykoncepcja, aborcja, in vitro, tabletka po, ?seks, edukacja seksualna
-  pt: saúde reprodutiva, contraceção, aborto, procriação medicamente assistida, IVG, interrupção da gravidez, pílula
-  ro: sănătatea reproducerii, contracepție, avort, fertilizare in vitro, avorturi, pilulă, FIV
-  sk: reprodukčné zdravie, antikoncepcia, potrat, asistovaná reprodukcia, interrupcia, sex, sexuálna výchova
-  sl: reproduktivno zdravje, kontracepcija, splav, oploditev z biomedicinsko pomočjo, umetna oploditev, spolnost, neplodnost
-  sv: reproduktiv hälsa, preventivmedel, abort, assisterad befruktning, p-piller, IVF, kondom
-  see: gynaecology, pregnancy
+  bg: репродуктивно здраве
+  cs: reprodukční zdraví
+  da: reproduktiv sundhed
+  de: reproduktive Gesundheit
+  el: αναπαραγωγική υγεία
+  en: reproductive health
+  es: salud reproductiva
+  et: reproduktiivtervis
+  fi: lisääntymisterveys
+  fr: santé reproductive
+  ga: sláinte atáirgthe
+  hr: reproduktivno zdravlje
+  hu: reproduktív egészség
+  it: salute riproduttiva
+  lt: reprodukcinė sveikata
+  lv: reproduktīvā veselība
+  mt: saħħa riproduttiva
+  nl: reproductieve gezondheid
+  pl: zdrowie reprodukcyjne
+  pt: saúde reprodutiva
+  ro: sănătatea reproducerii
+  sk: reprodukčné zdravie
+  sl: reproduktivno zdravje
+  sv: reproduktiv hälsa
+  see: infertility, birth control, termination of pregnancy, assisted reproduction
+
+birth control:
+  bg: контрацепция
+  cs: antikoncepce
+  da: prævention
+  de: Verhütung
+  el: αντισύλληψη, αντισυλληπτικά
+  en: contraception, birth control
+  es: anticoncepción, anticonceptivos
+  et: rasestumisvastased vahendid, rasestumisvastane
+  fi: ehkäisy
+  fr: contraception
+  ga: frithghiniúint
+  hr: kontracepcija
+  hu: fogamzásgátlás, fogamzásgátló
+  it: contraccezione, contraccettivi
+  lt: kontracepcija, kontraceptinės priemonės
+  lv: kontracepcija
+  mt: kontraċezzjoni
+  nl: anticonceptie, voorbehoedsmiddel
+  pl: antykoncepcja
+  pt: contraceção
+  ro: contracepție
+  sk: antikoncepcia
+  sl: kontracepcija
+  sv: preventivmedel
+  see: reproductive health
+
+termination of pregnancy:
+  bg: аборт
+  cs: potrat, interrupce
+  da: abort
+  de: Schwangerschaftsabbruch, Abtreibung
+  el: άμβλωση
+  en: abortion
+  es: aborto
+  et: abort, abordi
+  fi: abortti
+  fr: avortement, IVG
+  ga: ginmhilleadh
+  hr: pobačaj, abortus
+  hu: abortusz
+  it: aborto, IVG, interruzione di gravidanza
+  lt: abortas
+  lv: aborts
+  mt: abort
+  nl: abortus
+  pl: aborcja
+  pt: aborto, IVG, interrupção da gravidez
+  ro: avort, avorturi
+  sk: potrat, interrupcia
+  sl: splav
+  sv: abort
+  see: reproductive health
+
+assisted reproduction:
+  bg: инвитро, ин витро
+  cs: asistovaná reprodukce
+  da: fertilitetsbehandling, IVF
+  de: Künstliche Befruchtung
+  el: εξωσωματική, εξωσωματική γονιμοποίηση
+  en: IVF, assisted reproduction
+  es: reproducción asistida, fecundación in vitro, FIV
+  et: kunstlik viljastamine
+  fi: hedelmöityshoito, hedelmöityshoidot
+  fr: procréation médicalement assistée, PMA
+  ga: atáirgeadh cuidithe
+  hr: medicinska oplodnja, umjetna oplodnja
+  hu: meddőségi kezelés, lombik
+  it: fecondazione assistita
+  lt: pagalbinis apvaisinimas, dirbtinis apvaisinimas
+  lv: mākslīgā apaugļošana
+  mt: IVF
+  nl: vruchtbaarheidsbehandeling, ivf
+  pl: in vitro
+  pt: procriação medicamente assistida
+  ro: fertilizare in vitro, FIV
+  sk: asistovaná reprodukcia
+  sl: oploditev z biomedicinsko pomočjo, umetna oploditev
+  sv: assisterad befruktning, IVF
+  see: reproductive health
 
 obesity:
-  bg: затлъстяване, наднормено тегло, отслабване, затлъстял
-  cs: obezita, nadváha, hubnutí, obézní
-  da: overvægt, fedme, svær overvægt, vægttab, tabe sig, slankekur
-  de: Adipositas, Übergewicht, Fettleibigkeit, BMI, ?dick
-  el: παχυσαρκία, υπερβολικό βάρος, δίαιτα, BMI
-  en: obesity, overweight, BMI, lose weight, weight loss
-  es: obesidad, sobrepeso, adelgazar, perder peso, IMC, obesos
-  et: rasvumine, ülekaalulisus, ülekaal, dieet, kaalulangus, KMI, rasvumise
-  fi: lihavuus, ylipaino, laihduttaa, laihdutus, painonhallinta, lihava, lihavuuden
-  fr: obésité, surpoids, obèse, perdre du poids, IMC
-  ga: murtall, otracht, ramhar, meáchan a chailleadh, otrachta
-  hr: pretilost, prekomjerna težina, mršavljenje, debljina, debeo
-  hu: elhízás, túlsúly, fogyás, fogyni, túlsúlyos, fogyókúra, fogyókúrák
-  it: obesità, sovrappeso, dimagrire, perdere peso
-  lt: nutukimas, antsvoris, nutukęs, dieta, KMI, lieknėjimas
-  lv: aptaukošanās, liekais svars, diēta, novājēšana, ĶMI
-  mt: obeżità, piż żejjed, ħxuna, jitilfu l-piż
-  nl: obesitas, overgewicht, ?afvallen, zwaarlijvigheid, te dik
-  pl: otyłość, nadwaga, odchudzanie, otyły
-  pt: obesidade, excesso de peso, emagrecer, perder peso, IMC, sobrepeso
-  ro: obezitate, supraponderalitate, slăbit, slăbire, pierdere în greutate
-  sk: obezita, nadváha, chudnutie, obézny
-  sl: debelost, prekomerna telesna teža, hujšanje, debel
-  sv: fetma, övervikt, obesitas, överviktig, bantning
-  see: nutrition, diabetes
+  bg: затлъстяване, наднормено тегло, затлъстял
+  cs: obezita, nadváha, obézní
+  da: overvægt, fedme, svær overvægt
+  de: Adipositas, Übergewicht, Fettleibigkeit, ?dick
+  el: παχυσαρκία, υπερβολικό βάρος
+  en: obesity, overweight
+  es: obesidad, sobrepeso, obesos
+  et: rasvumine, ülekaalulisus, ülekaal, rasvumise
+  fi: lihavuus, ylipaino, lihava, lihavuuden
+  fr: obésité, surpoids, obèse
+  ga: murtall, otracht, ramhar, otrachta
+  hr: pretilost, prekomjerna težina, debljina, debeo
+  hu: elhízás, túlsúly, túlsúlyos
+  it: obesità, sovrappeso
+  lt: nutukimas, antsvoris, nutukęs
+  lv: aptaukošanās, liekais svars
+  mt: obeżità, piż żejjed, ħxuna
+  nl: obesitas, overgewicht, zwaarlijvigheid, te dik
+  pl: otyłość, nadwaga, otyły
+  pt: obesidade, excesso de peso, sobrepeso
+  ro: obezitate, supraponderalitate
+  sk: obezita, nadváha, obézny
+  sl: debelost, prekomerna telesna teža, debel
+  sv: fetma, övervikt, obesitas, överviktig
+  see: nutrition, body weight, weight loss, body mass index
+
+weight loss:
+  bg: отслабване
+  cs: hubnutí
+  da: vægttab, tabe sig, slankekur
+  de: Gewichtsabnahme, Gewichtsverlust
+  el: απώλεια βάρους
+  en: lose weight, weight loss
+  es: adelgazar, perder peso
+  et: kaalulangus
+  fi: laihduttaa, laihdutus
+  fr: perdre du poids
+  ga: meáchan a chailleadh
+  hr: mršavljenje
+  hu: fogyás, fogyni, fogyókúra, fogyókúrák
+  it: dimagrire, perdere peso
+  lt: lieknėjimas
+  lv: novājēšana
+  mt: jitilfu l-piż
+  nl: ?afvallen
+  pl: odchudzanie
+  pt: emagrecer, perder peso
+  ro: slăbit, slăbire, pierdere în greutate
+  sk: chudnutie
+  sl: hujšanje
+  sv: bantning
+  see: obesity
+
+body mass index:
+  bg: индекс на телесната маса
+  cs: BMI
+  da: BMI
+  de: BMI
+  el: BMI
+  en: BMI, body mass index
+  es: IMC
+  et: KMI
+  fi: painoindeksi
+  fr: IMC
+  ga: BMI
+  hr: indeks tjelesne mase
+  hu: testtömegindex
+  it: indice di massa corporea
+  lt: KMI
+  lv: ĶMI
+  mt: BMI
+  nl: BMI
+  pl: BMI
+  pt: IMC
+  ro: IMC
+  sk: BMI
+  sl: indeks telesne mase
+  sv: BMI
+  see: obesity
 
 nutrition:
-  bg: хранене, хранителен режим, хранителни стойности, диета, калории, диетолог
-  cs: výživa, nutriční hodnoty, dieta, kalorie, jídelní plán, nutriční poradce
-  da: ernæring, næringsindhold, diætist, kalorier, sund mad, næringsstoffer, kost
-  de: Ernährung, Nährwert, Diät, Nährstoffe, Ernährungsberatung, Kalorien, gesundes Essen
-  el: διατροφή, διατροφική αξία, διατροφολόγος, διαιτολόγος, θερμίδες
-  en: nutrition, diet, nutritional value, nutrients, dietitian, nutritionist, calories
-  es: nutrición, alimentación saludable, ?dieta, valor nutricional, calorías, comer sano, dietista
-  et: toitumine, toiteväärtus, toitumisnõustaja, kalorid, toitumisnõustamine, toitumise, toitumisnõustamise
-  fi: ravitsemus, ravintoarvo, ruokavalio, ravitsemusterapeutti, terveellinen ruoka, kalorit, dieetti
-  fr: nutrition, alimentation saine, valeur nutritionnelle, diététique, calories, nutritionniste, régime alimentaire
-  ga: cothú, aiste bia, cothaitheoir, calraí, bia sláintiúil, cothaithe, cothaitheoirí
-  hr: prehrana, nutritivna vrijednost, kalorije, nutricionist, jelovnik, jelovnici, ishrana
-  hu: táplálkozás, tápérték, étrend, dietetikus, diéta, kalória, egészséges étkezés
-  it: nutrizione, valori nutrizionali, dieta, dietologo, calorie, mangiare sano
-  lt: mityba, maistingumas, dietologas, kalorijos
-  lv: uzturs, uzturvērtība, dietologs, kalorijas
-  mt: nutrizzjoni, dieta, dietista, nutrizzjonist, kaloriji
-  nl: ?voeding, voedingswaarde, dieet, diëtist, gezond eten, calorieën, voedingsstoffen
-  pl: żywienie, odżywianie, wartość odżywcza, dieta, dietetyk, jadłospis, dietetycy
-  pt: nutrição, alimentação saudável, valor nutricional, dieta, nutricionista, comer bem, calorias
-  ro: nutriție, alimentație sănătoasă, valoare nutritivă, nutriționist, dietă, calorii, alimentație
-  sk: výživa, výživové hodnoty, kalórie, výživový poradca
-  sl: prehrana, hranilna vrednost, prehranjevanje, dieta, kalorije, dietetik, jedilnik
-  sv: ?kost, näringsvärde, nutrition, näringslära, dietist, näring, kalorier
-  see: food, obesity
+  bg: хранене, хранителен режим, диета
+  cs: výživa, dieta
+  da: ernæring, sund mad, kost
+  de: Ernährung, Diät, gesundes Essen
+  el: διατροφή
+  en: nutrition, diet
+  es: nutrición, alimentación saludable, ?dieta, comer sano
+  et: toitumine, toitumise
+  fi: ravitsemus, ruokavalio, terveellinen ruoka, dieetti
+  fr: nutrition, alimentation saine, diététique, régime alimentaire
+  ga: cothú, aiste bia, bia sláintiúil, cothaithe
+  hr: prehrana, ishrana
+  hu: táplálkozás, étrend, diéta, egészséges étkezés
+  it: nutrizione, dieta, mangiare sano
+  lt: mityba
+  lv: uzturs
+  mt: nutrizzjoni, dieta
+  nl: ?voeding, dieet, gezond eten
+  pl: żywienie, odżywianie, dieta
+  pt: nutrição, alimentação saudável, dieta, comer bem
+  ro: nutriție, alimentație sănătoasă, dietă, alimentație
+  sk: výživa
+  sl: prehrana, prehranjevanje, dieta
+  sv: ?kost, nutrition, näringslära, näring
+  see: food, nutritional value, calories, dietitian
+
+nutritional value:
+  bg: хранителни стойности
+  cs: nutriční hodnoty
+  da: næringsindhold
+  de: Nährwert
+  el: διατροφική αξία
+  en: nutritional value
+  es: valor nutricional
+  et: toiteväärtus
+  fi: ravintoarvo
+  fr: valeur nutritionnelle
+  ga: luach cothaitheach
+  hr: nutritivna vrijednost
+  hu: tápérték
+  it: valori nutrizionali
+  lt: maistingumas
+  lv: uzturvērtība
+  mt: valur nutrittiv
+  nl: voedingswaarde
+  pl: wartość odżywcza
+  pt: valor nutricional
+  ro: valoare nutritivă
+  sk: výživové hodnoty
+  sl: hranilna vrednost
+  sv: näringsvärde
+  see: nutrition, food labelling
+
+calories:
+  bg: калории
+  cs: kalorie
+  da: kalorier
+  de: Kalorien
+  el: θερμίδες
+  en: calories
+  es: calorías
+  et: kalorid
+  fi: kalorit
+  fr: calories
+  ga: calraí
+  hr: kalorije
+  hu: kalória
+  it: calorie
+  lt: kalorijos
+  lv: kalorijas
+  mt: kaloriji
+  nl: calorieën
+  pl: kaloryczność
+  pt: calorias
+  ro: calorii
+  sk: kalórie
+  sl: kalorije
+  sv: kalorier
+  see: nutrition, nutritional value
 
 alcohol:
-  bg: алкохол, алкохолизъм, алкохолик, алкохолен, алкохолни
-  cs: alkohol, alkoholismus, alkoholik, alkoholici, opilost
-  da: alkohol, alkoholmisbrug, alkoholiker, spiritus, alkoholafhængig
-  de: Alkohol, Alkoholkonsum, Alkoholismus, alkoholabhängig
-  el: αλκοόλ, αλκοολισμός, αλκοολικός, οινόπνευμα
-  en: alcohol, alcohol consumption, alcoholism, drinking problem
-  es: alcohol, consumo de alcohol, alcoholismo, alcohólicos
-  et: alkohol, alkoholism, alkohoolik, alkoholi
-  fi: alkoholi, alkoholinkulutus, alkoholismi, viina, alkoholinkulutuksen
-  fr: alcool, alcoolisme, consommation d'alcool
-  ga: alcól, alcólacht, ólachán, ólacháin
-  hr: alkohol, alkoholizam, alkoholičar, liječenje alkoholizma, pijan
-  hu: alkohol, alkoholizmus, alkoholista, szeszes ital
-  it: alcol, alcolismo, bevande alcoliche, alcool
-  lt: alkoholis, alkoholizmas, alkoholikas, degtinė
-  lv: alkohols, alkoholisms, alkoholiķis, dzeršana
-  mt: alkoħol, alkoħoliżmu, alkoħoliku
-  nl: alcohol, alcoholgebruik, alcoholisme, alcoholist, alcoholverslaving
-  pl: alkohol, alkoholizm, alkoholik, wódka, alkoholicy, wódek
-  pt: álcool, alcoolismo, consumo de álcool, bebidas alcoólicas
-  ro: alcool, alcoolism, băuturi alcoolice
-  sk: alkohol, alkoholizmus, alkoholik, protialkoholický, alkoholici
-  sl: alkohol, alkoholizem, alkoholik, pijan, zdravljenje alkoholizma
-  sv: alkohol, alkoholkonsumtion, alkoholism, alkoholist, alkoholmissbruk, sprit
-  see: addiction, public health
+  bg: алкохол, алкохолен, алкохолни
+  cs: alkohol
+  da: alkohol
+  de: Alkohol, Alkoholkonsum
+  el: αλκοόλ, οινόπνευμα
+  en: alcohol, alcohol consumption
+  es: alcohol, consumo de alcohol
+  et: alkohol, alkoholi
+  fi: alkoholi, alkoholinkulutus, alkoholinkulutuksen
+  fr: alcool, consommation d'alcool
+  ga: alcól, ólachán, ólacháin
+  hr: alkohol
+  hu: alkohol, szeszes ital
+  it: alcol, bevande alcoliche, alcool
+  lt: alkoholis
+  lv: alkohols, dzeršana
+  mt: alkoħol
+  nl: alcohol, alcoholgebruik
+  pl: alkohol
+  pt: álcool, consumo de álcool, bebidas alcoólicas
+  ro: alcool, băuturi alcoolice
+  sk: alkohol
+  sl: alkohol
+  sv: alkohol, alkoholkonsumtion
+  see: addiction, public health, alcoholism
+
+alcoholism:
+  bg: алкохолизъм, алкохолик
+  cs: alkoholismus, alkoholik, alkoholici
+  da: alkoholmisbrug, alkoholiker, alkoholafhængig
+  de: Alkoholismus, alkoholabhängig
+  el: αλκοολισμός, αλκοολικός
+  en: alcoholism, drinking problem
+  es: alcoholismo, alcohólicos
+  et: alkoholism, alkohoolik
+  fi: alkoholismi
+  fr: alcoolisme
+  ga: alcólacht
+  hr: alkoholizam, alkoholičar
+  hu: alkoholizmus, alkoholista
+  it: alcolismo
+  lt: alkoholizmas, alkoholikas
+  lv: alkoholisms, alkoholiķis
+  mt: alkoħoliżmu, alkoħoliku
+  nl: alcoholisme, alcoholist, alcoholverslaving
+  pl: alkoholizm, alkoholik, alkoholicy
+  pt: alcoolismo
+  ro: alcoolism
+  sk: alkoholizmus, alkoholik, alkoholici
+  sl: alkoholizem, alkoholik
+  sv: alkoholism, alkoholist, alkoholmissbruk
+  see: alcohol, addiction
 
 smoking:
-  bg: тютюнопушене, цигари, тютюн, пуша, пушач, никотин
-  cs: kouření, tabák, cigarety, nikotin, odvykání kouření, kuřák, kouřit
-  da: rygning, tobak, cigaretter, ryge, rygestop, cigaret, vape
-  de: Rauchen, Tabak, Zigaretten, Tabakkonsum, E-Zigarette, Raucheranteil
-  el: κάπνισμα, τσιγάρο, καπνός, ηλεκτρονικό τσιγάρο
-  en: smoking, tobacco use, cigarettes, quit smoking, smoker, tobacco, vaping
-  es: tabaquismo, tabaco, fumar, dejar de fumar, cigarrillos, fumador, cigarro
+  bg: тютюнопушене, цигари, тютюн, пуша, пушач
+  cs: kouření, tabák, cigarety, kuřák, kouřit
+  da: rygning, tobak, cigaretter, ryge, cigaret
+  de: Rauchen, Tabak, Zigaretten, Tabakkonsum, Raucheranteil
+  el: κάπνισμα, τσιγάρο, καπνός
+  en: smoking, tobacco use, cigarettes, smoker, tobacco
+  es: tabaquismo, tabaco, fumar, cigarrillos, fumador, cigarro
   et: suitsetamine, tubakas, sigaretid, sigaret, suitsetaja, suits
-  fi: tupakointi, tupakka, nikotiini, tupakoida, savuke, tupakan polton lopettaminen, sähkötupakka
-  fr: tabagisme, tabac, cigarettes, arrêter de fumer, fumer, fumeur
-  ga: caitheamh tobac, tobac, toitíní, vapáil, vapála
-  hr: pušenje, duhan, cigarete, pušiti, pušač, nikotin
-  hu: dohányzás, dohány, cigaretta, dohányozni, cigi, leszokás, e-cigaretta
-  it: fumo di tabacco, tabagismo, sigarette, tabacco, smettere di fumare, ?fumo
-  lt: rūkymas, tabakas, cigaretės, mesti rūkyti, cigarečių
-  lv: smēķēšana, tabaka, cigaretes, smēķēt, vapes, cigarešu
-  mt: tipjip, tabakk, sigaretti, vaping, pipi
-  nl: roken, tabak, sigaretten, roker, stoppen met roken, vapen
-  pl: palenie tytoniu, tytoń, papierosy, nikotyna, rzucić palenie, ?palenie, palacze
-  pt: tabagismo, tabaco, fumar, deixar de fumar, cigarros, fumador, fumante
-  ro: fumat, tutun, țigări, renunțare la fumat, tutunuri
-  sk: fajčenie, tabak, cigarety, nikotín, fajčiar, fajčiť
-  sl: kajenje, tobak, cigarete, kaditi, kadilec, nikotin, kadilca
-  sv: rökning, tobak, cigaretter, röka, sluta röka, snus
-  see: addiction, cancer
+  fi: tupakointi, tupakka, tupakoida, savuke
+  fr: tabagisme, tabac, cigarettes, fumer, fumeur
+  ga: caitheamh tobac, tobac, toitíní
+  hr: pušenje, duhan, cigarete, pušiti, pušač
+  hu: dohányzás, dohány, cigaretta, dohányozni, cigi
+  it: fumo di tabacco, tabagismo, sigarette, tabacco, ?fumo
+  lt: rūkymas, tabakas, cigaretės, cigarečių
+  lv: smēķēšana, tabaka, cigaretes, smēķēt, cigarešu
+  mt: tipjip, tabakk, sigaretti
+  nl: roken, tabak, sigaretten, roker
+  pl: palenie tytoniu, tytoń, papierosy, ?palenie, palacze
+  pt: tabagismo, tabaco, fumar, cigarros, fumador, fumante
+  ro: fumat, tutun, țigări, tutunuri
+  sk: fajčenie, tabak, cigarety, fajčiar, fajčiť
+  sl: kajenje, tobak, cigarete, kaditi, kadilec, kadilca
+  sv: rökning, tobak, cigaretter, röka
+  see: addiction, cancer, e-cigarette
 
 addiction:
-  bg: наркотици, наркомания, ?зависимост, дрога, наркотичен, наркотични
-  cs: závislost na drogách, drogy, ?závislost, narkoman, odvykačka, drogový
-  da: afhængighed, narkotika, stofmisbrug, misbrug, afvænning
-  de: Sucht, Drogen, Suchtberatung, Drogenabhängigkeit, Suchthilfe, süchtig
-  el: ναρκωτικά, τοξικομανία, ?εξάρτηση, απεξάρτηση, ΟΚΑΝΑ, εθισμός
-  en: addiction, drug abuse, substance abuse, illicit drugs, drug addict, drug use
-  es: adicción, drogas, drogodependencia, toxicomanía, drogadicción, adicto
-  et: narkootikumid, uimastid, ?sõltuvus, narko, sõltlane, narkomaan, võõrutusravi
-  fi: päihteet, huumeet, päihderiippuvuus, riippuvuus, päihdehoito, addiktio, päihderiippuvuuden
-  fr: addiction, drogue, toxicomanie, stupéfiants, dépendance aux drogues
-  ga: andúil, drugaí, andúiligh, drugaíocht, drugaíochta
-  hr: ovisnost, droge, ovisnik, narkoman, ovisnici
-  hu: kábítószer, drog, szenvedélybetegség, ?függőség, függő, drogfüggőség, drogos
-  it: droga, tossicodipendenza, stupefacenti, ?dipendenza, ?dipendenze, SERD
-  lt: priklausomybė, narkotikai, narkomanija, narkomanas
-  lv: narkotikas, narkomānija, ?atkarība, narkomāns, atkarību ārstēšana
-  mt: vizzju tad-droga, drogi, vizzju, Caritas, Sedqa
-  nl: verslaving, drugs, drugsgebruik, drugsverslaving, verslaafd, verslavingszorg
-  pl: uzależnienie, narkotyki, narkomania, nałóg, odwyk
-  pt: toxicodependência, droga, estupefacientes, ?dependência, toxicodependente, adição
-  ro: droguri, toxicomanie, ?dependență, drog, dependent de droguri, narcotice
-  sk: drogy, drogová závislosť, ?závislosť, narkoman, odvykanie
-  sl: zasvojenost, droge, ?odvisnost, zasvojen, narkoman, mamila
-  sv: narkotika, missbruk, droger, ?beroende, beroendevård, drogberoende, knark
-  see: alcohol, smoking, mental health
+  bg: наркомания, ?зависимост
+  cs: závislost na drogách, ?závislost, narkoman
+  da: afhængighed, stofmisbrug, misbrug
+  de: Sucht, Drogenabhängigkeit, süchtig
+  el: τοξικομανία, ?εξάρτηση, εθισμός
+  en: addiction, drug abuse, substance abuse, drug addict
+  es: adicción, drogodependencia, toxicomanía, drogadicción, adicto
+  et: ?sõltuvus, sõltlane, narkomaan
+  fi: päihderiippuvuus, riippuvuus, addiktio, päihderiippuvuuden
+  fr: addiction, toxicomanie, dépendance aux drogues
+  ga: andúil, andúiligh, drugaíocht, drugaíochta
+  hr: ovisnost, ovisnik, narkoman, ovisnici
+  hu: szenvedélybetegség, ?függőség, függő, drogfüggőség, drogos
+  it: tossicodipendenza, ?dipendenza, ?dipendenze
+  lt: priklausomybė, narkomanija, narkomanas
+  lv: narkomānija, ?atkarība, narkomāns
+  mt: vizzju tad-droga, vizzju
+  nl: verslaving, drugsverslaving, verslaafd
+  pl: uzależnienie, narkomania, nałóg
+  pt: toxicodependência, ?dependência, toxicodependente, adição
+  ro: toxicomanie, ?dependență, dependent de droguri
+  sk: drogová závislosť, ?závislosť, narkoman
+  sl: zasvojenost, ?odvisnost, zasvojen, narkoman
+  sv: missbruk, ?beroende, drogberoende
+  see: alcohol, smoking, addiction treatment, illicit drugs
+
+illicit drugs:
+  bg: наркотици, дрога, наркотичен, наркотични
+  cs: drogy, drogový
+  da: narkotika
+  de: Drogen
+  el: ναρκωτικά
+  en: illicit drugs, drug use
+  es: drogas
+  et: narkootikumid, uimastid, narko
+  fi: päihteet, huumeet
+  fr: drogue, stupéfiants
+  ga: drugaí
+  hr: droge
+  hu: kábítószer, drog
+  it: droga, stupefacenti
+  lt: narkotikai
+  lv: narkotikas
+  mt: drogi
+  nl: drugs, drugsgebruik
+  pl: narkotyki
+  pt: droga, estupefacientes
+  ro: droguri, drog, narcotice
+  sk: drogy
+  sl: droge, mamila
+  sv: narkotika, droger, knark
+  see: addiction
 
 suicide:
   bg: самоубийство
   cs: sebevražda, sebevražedný
   da: selvmord
-  de: Suizid, Selbstmord, Suizidprävention
+  de: Suizid, Selbstmord
   el: αυτοκτονία, αυτοκτονίες
-  en: suicide, suicide prevention, self-harm
-  es: suicidio, suicida, ?024, prevención del suicidio
+  en: suicide
+  es: suicidio, suicida
   et: enesetapp, suitsiid
-  fi: itsemurha, itsetuhoisuus, itsetuhoisuuden
-  fr: suicide, suicidaire, ?3114, prévention du suicide
+  fi: itsemurha
+  fr: suicide, suicidaire
   ga: féinmharú, féinmharaithe
   hr: samoubojstvo, suicid
   hu: öngyilkosság
-  it: suicidio, prevenzione suicidio
+  it: suicidio
   lt: savižudybė
   lv: pašnāvība
   mt: suwiċidju
   nl: zelfdoding, zelfmoord, suïcide
-  pl: samobójstwo, myśli samobójcze
-  pt: suicídio, prevenção do suicídio
-  ro: suicid, sinucidere, sinucideri, prevenirea suicidului
+  pl: samobójstwo
+  pt: suicídio
+  ro: suicid, sinucidere, sinucideri
   sk: samovražda
   sl: samomor
-  sv: självmord, suicid, självmordstankar, suicidprevention
-  see: mental health, cause of death
+  sv: självmord, suicid
+  see: mental health, cause of death, self-harm
 
 allergy:
-  bg: алергия, алергени, алергичен, алерголог, алергични
-  cs: alergie, alergeny, alergický, alergik, alergolog, alergici
-  da: allergi, allergener, allergisk, allergitest
-  de: Allergie, Allergene, Lebensmittelallergie
-  el: αλλεργία, αλλεργιογόνα, αλλεργίες, αλλεργικός
-  en: allergy, allergens, allergic, hay fever
-  es: alergia, alérgenos, alérgico
-  et: allergia, allergeenid, allergiline, allergoloog, allergilise
-  fi: allergia, allergeenit, allerginen, allergiat, yliherkkyys, allergisen, yliherkkyyden
-  fr: allergie, allergènes
-  ga: ailléirge, ailléirginí, ailléirgí
-  hr: alergija, alergeni, alergičan, alergolog, alergolozi
-  hu: allergia, allergének, allergiás, allergiák
-  it: allergia, allergeni
-  lt: alergija, alergenai, alergologas, alergiškas
-  lv: alerģija, alergēni, alerģisks, alergologs
-  mt: allerġija, allerġeni, allerġiku
-  nl: allergie, allergenen, allergisch, allergieën
-  pl: alergia, alergeny, alergik, uczulenie, alergolog, alergicy, alergolodzy
-  pt: alergia, alergénios
-  ro: alergie, alergeni, alergii, alergic, alergolog
-  sk: alergia, alergény, alergický, alergik, alergológ, alergií, alergici
-  sl: alergija, alergeni, alergičen, alergolog
-  sv: allergi, allergener, allergisk, allergiker
-  see: pollen, respiratory disease
+  bg: алергия, алергичен, алергични
+  cs: alergie, alergický, alergik, alergici
+  da: allergi, allergisk
+  de: Allergie
+  el: αλλεργία, αλλεργίες, αλλεργικός
+  en: allergy, allergic
+  es: alergia, alérgico
+  et: allergia, allergiline, allergilise
+  fi: allergia, allerginen, allergiat, yliherkkyys, allergisen, yliherkkyyden
+  fr: allergie
+  ga: ailléirge, ailléirgí
+  hr: alergija, alergičan
+  hu: allergia, allergiás, allergiák
+  it: allergia
+  lt: alergija, alergiškas
+  lv: alerģija, alerģisks
+  mt: allerġija, allerġiku
+  nl: allergie, allergisch, allergieën
+  pl: alergia, alergik, uczulenie, alergicy
+  pt: alergia
+  ro: alergie, alergii, alergic
+  sk: alergia, alergický, alergik, alergií, alergici
+  sl: alergija, alergičen
+  sv: allergi, allergisk, allergiker
+  see: pollen, respiratory disease, allergens, hay fever
+
+allergens:
+  bg: алергени
+  cs: alergeny
+  da: allergener
+  de: Allergene
+  el: αλλεργιογόνα
+  en: allergens
+  es: alérgenos
+  et: allergeenid
+  fi: allergeenit
+  fr: allergènes
+  ga: ailléirginí
+  hr: alergeni
+  hu: allergének
+  it: allergeni
+  lt: alergenai
+  lv: alergēni
+  mt: allerġeni
+  nl: allergenen
+  pl: alergeny
+  pt: alergénios
+  ro: alergeni
+  sk: alergény
+  sl: alergeni
+  sv: allergener
+  see: allergy
 
 respiratory disease:
-  bg: респираторно заболяване, белодробна болест, астма, бял дроб, бели дробове, пулмолог
-  cs: respirační onemocnění, plicní nemoc, astma, CHOPN, plíce, plicní lékař, astmatik
-  da: luftvejssygdom, lungesygdom, astma, KOL, lunger, lungebetændelse, hoste
-  de: Atemwegserkrankung, Lungenkrankheit, Asthma, COPD, Lunge, Lungenentzündung, Husten
-  el: αναπνευστική νόσος, άσθμα, ΧΑΠ, πνευμονολόγος, πνευμονία, βρογχίτιδα
-  en: respiratory disease, lung disease, asthma, COPD, lungs, bronchitis, breathing problems
-  es: enfermedad respiratoria, asma, EPOC, neumología, pulmón, neumólogo, bronquitis
-  et: hingamisteede haigus, kopsuhaigus, astma, kopsuarst, kopsupõletik, kopsuhaigused, kopsuarsti
-  fi: hengityselinsairaus, keuhkosairaus, astma, keuhkoahtaumatauti, keuhkot, keuhkokuume, yskä
-  fr: maladie respiratoire, asthme, BPCO, pneumologie, poumons, pneumologue, asthmatique
-  ga: galar riospráide, asma, plúchadh
-  hr: bolest dišnog sustava, plućna bolest, astma, KOPB, pluća, pulmolog, pulmolozi
-  hu: légzőszervi betegség, tüdőbetegség, asztma, tüdő, tüdőgyulladás, köhögés, COPD
-  it: malattia respiratoria, asma, BPCO, pneumologia, polmoni
-  lt: kvėpavimo takų liga, plaučių liga, astma, plaučių uždegimas, pulmonologas, kosulys
-  lv: elpceļu slimība, plaušu slimība, astma, plaušas, pneimonija, klepus, pulmonologs
-  mt: mard respiratorju, ażma, pulmun, sogħla, pnewmonja
-  nl: luchtwegaandoening, longziekte, astma, COPD, ?longen, longontsteking, hoesten
-  pl: choroba układu oddechowego, choroba płuc, astma, POChP, płuca, pulmonolog, pulmonolodzy
-  pt: doença respiratória, asma, DPOC, pneumologia, pulmões, pulmão, bronquite
-  ro: boală respiratorie, astm, BPOC, plămâni, pneumolog, boli respiratorii, bronșită
-  sk: respiračné ochorenie, pľúcna choroba, astma, pľúca, pľúcny lekár, astmatik, astmatici
-  sl: bolezen dihal, pljučna bolezen, astma, KOPB, pljuča, pulmolog
-  sv: luftvägssjukdom, lungsjukdom, astma, ?KOL, lungor, lunginflammation
-  see: disease, air quality, allergy
+  bg: респираторно заболяване, белодробна болест
+  cs: respirační onemocnění, plicní nemoc
+  da: luftvejssygdom, lungesygdom
+  de: Atemwegserkrankung, Lungenkrankheit
+  el: αναπνευστική νόσος
+  en: respiratory disease, lung disease
+  es: enfermedad respiratoria
+  et: hingamisteede haigus, kopsuhaigus, kopsuhaigused
+  fi: hengityselinsairaus, keuhkosairaus
+  fr: maladie respiratoire
+  ga: galar riospráide
+  hr: bolest dišnog sustava, plućna bolest
+  hu: légzőszervi betegség, tüdőbetegség
+  it: malattia respiratoria
+  lt: kvėpavimo takų liga, plaučių liga
+  lv: elpceļu slimība, plaušu slimība
+  mt: mard respiratorju
+  nl: luchtwegaandoening, longziekte
+  pl: choroba układu oddechowego, choroba płuc
+  pt: doença respiratória
+  ro: boală respiratorie, boli respiratorii
+  sk: respiračné ochorenie, pľúcna choroba
+  sl: bolezen dihal, pljučna bolezen
+  sv: luftvägssjukdom, lungsjukdom
+  see: disease, bronchial asthma, COPD, lung
+
+bronchial asthma:
+  bg: астма
+  cs: astma, astmatik
+  da: astma
+  de: Asthma
+  el: άσθμα
+  en: asthma
+  es: asma
+  et: astma
+  fi: astma
+  fr: asthme, asthmatique
+  ga: asma, plúchadh
+  hr: astma
+  hu: asztma
+  it: asma
+  lt: astma
+  lv: astma
+  mt: ażma
+  nl: astma
+  pl: astma
+  pt: asma
+  ro: astm
+  sk: astma, astmatik, astmatici
+  sl: astma
+  sv: astma
+  see: respiratory disease
 
 HIV:
-  bg: ХИВ, СПИН, полово предавани инфекции, венерически болести
-  cs: HIV, AIDS, pohlavně přenosná nemoc, pohlavní nemoci
-  da: HIV, AIDS, kønssygdom
-  de: HIV, Aids, Geschlechtskrankheit
-  el: HIV, AIDS, σεξουαλικώς μεταδιδόμενα νοσήματα, αφροδίσια
-  en: HIV, ?AIDS, sexually transmitted infection, STI, STD, HIV test
-  es: VIH, sida, enfermedad de transmisión sexual, ?ETS, ?ITS, prueba del VIH
-  et: HIV, AIDS, sugulisel teel leviv haigus, suguhaigus, sugulisel teel, suguhaigused
-  fi: HIV, AIDS, sukupuolitauti, sukupuolitaudit, klamydia
-  fr: VIH, sida, infection sexuellement transmissible, MST, IST, test VIH
-  ga: VEID, SEIF, galar gnéas-tarchurtha, HIV, AIDS
-  hr: HIV, AIDS, SIDA, spolno prenosiva bolest, spolne bolesti
-  hu: HIV, AIDS, nemi betegség
-  it: HIV, AIDS, infezione sessualmente trasmissibile, malattie sessualmente trasmissibili, test HIV, MST
-  lt: ŽIV, AIDS, lytiškai plintanti infekcija, lytinės ligos
-  lv: HIV, AIDS, seksuāli transmisīva slimība, venerisks
-  mt: HIV, AIDS, infezzjoni trażmessa sesswalment
-  nl: hiv, aids, soa, seksueel overdraagbare aandoening
-  pl: HIV, AIDS, choroba przenoszona drogą płciową, choroby weneryczne, wenerolog, wenerolodzy
-  pt: VIH, sida, infeção sexualmente transmissível, HIV, DST, teste VIH, AIDS
-  ro: HIV, SIDA, boală cu transmitere sexuală, BTS, test HIV, boli cu transmitere sexuală
-  sk: HIV, AIDS, pohlavne prenosná choroba, pohlavné choroby
-  sl: HIV, AIDS, spolno prenosljiva okužba, spolne bolezni
-  sv: hiv, aids, könssjukdom, sexuellt överförd infektion, klamydia
-  see: infectious disease, reproductive health
+  bg: ХИВ, СПИН
+  cs: HIV, AIDS
+  da: HIV, AIDS
+  de: HIV, Aids
+  el: HIV, AIDS
+  en: HIV, ?AIDS
+  es: VIH, sida
+  et: HIV, AIDS
+  fi: HIV, AIDS
+  fr: VIH, sida
+  ga: VEID, SEIF, HIV, AIDS
+  hr: HIV, AIDS, SIDA
+  hu: HIV, AIDS
+  it: HIV, AIDS
+  lt: ŽIV, AIDS
+  lv: HIV, AIDS
+  mt: HIV, AIDS
+  nl: hiv, aids
+  pl: HIV, AIDS
+  pt: VIH, sida, HIV, AIDS
+  ro: HIV, SIDA
+  sk: HIV, AIDS
+  sl: HIV, AIDS
+  sv: hiv, aids
+  see: infectious disease, reproductive health, sexually transmitted disease
+
+sexually transmitted disease:
+  bg: полово предавани инфекции, венерически болести
+  cs: pohlavně přenosná nemoc, pohlavní nemoci
+  da: kønssygdom
+  de: Geschlechtskrankheit
+  el: σεξουαλικώς μεταδιδόμενα νοσήματα, αφροδίσια
+  en: sexually transmitted infection, STI, STD
+  es: enfermedad de transmisión sexual, ?ETS, ?ITS
+  et: sugulisel teel leviv haigus, suguhaigus, sugulisel teel, suguhaigused
+  fi: sukupuolitauti, sukupuolitaudit
+  fr: infection sexuellement transmissible, MST, IST
+  ga: galar gnéas-tarchurtha
+  hr: spolno prenosiva bolest, spolne bolesti
+  hu: nemi betegség
+  it: infezione sessualmente trasmissibile, malattie sessualmente trasmissibili, MST
+  lt: lytiškai plintanti infekcija, lytinės ligos
+  lv: seksuāli transmisīva slimība, venerisks
+  mt: infezzjoni trażmessa sesswalment
+  nl: soa, seksueel overdraagbare aandoening
+  pl: choroba przenoszona drogą płciową, choroby weneryczne
+  pt: infeção sexualmente transmissível, DST
+  ro: boală cu transmitere sexuală, BTS, boli cu transmitere sexuală
+  sk: pohlavne prenosná choroba, pohlavné choroby
+  sl: spolno prenosljiva okužba, spolne bolezni
+  sv: könssjukdom, sexuellt överförd infektion
+  see: HIV
 
 tuberculosis:
   bg: туберкулоза
@@ -1919,146 +3026,308 @@ tuberculosis:
 
 measles:
   bg: морбили, дребна шарка
-  cs: spalničky, zarděnky
-  da: mæslinger, røde hunde
-  de: Masern, Röteln, Masernfälle
-  el: ιλαρά, ερυθρά
-  en: measles, rubella
-  es: sarampión, rubéola
-  et: leetrid, punetised
-  fi: tuhkarokko, vihurirokko
-  fr: rougeole, rubéole
+  cs: spalničky
+  da: mæslinger
+  de: Masern, Masernfälle
+  el: ιλαρά
+  en: measles
+  es: sarampión
+  et: leetrid
+  fi: tuhkarokko
+  fr: rougeole
   ga: bruitíneach
-  hr: ospice, rubeola
-  hu: kanyaró, rubeola
-  it: morbillo, rosolia
-  lt: tymai, raudonukė
-  lv: masalas, masaliņas
+  hr: ospice
+  hu: kanyaró
+  it: morbillo
+  lt: tymai
+  lv: masalas
   mt: ħosba
-  nl: mazelen, rodehond
-  pl: ?odra, różyczka, różyczek
-  pt: sarampo, rubéola
-  ro: rujeolă, rubeolă
-  sk: osýpky, ružienka, ružienok
-  sl: ošpice, rdečke
-  sv: mässling, röda hund
-  see: infectious disease, vaccination
+  nl: mazelen
+  pl: ?odra
+  pt: sarampo
+  ro: rujeolă
+  sk: osýpky
+  sl: ošpice
+  sv: mässling
+  see: infectious disease, vaccination, German measles
+
+German measles:
+  bg: рубеола
+  cs: zarděnky
+  da: røde hunde
+  de: Röteln
+  el: ερυθρά
+  en: rubella
+  es: rubéola
+  et: punetised
+  fi: vihurirokko
+  fr: rubéole
+  ga: bruitíneach dhearg
+  hr: rubeola
+  hu: rubeola
+  it: rosolia
+  lt: raudonukė
+  lv: masaliņas
+  mt: rubella
+  nl: rodehond
+  pl: różyczka, różyczek
+  pt: rubéola
+  ro: rubeolă
+  sk: ružienka, ružienok
+  sl: rdečke
+  sv: röda hund
+  see: measles
 
 virus:
-  bg: вирусология, ?вирус
-  cs: virologie, ?virus, viry
-  da: ?virus, virologi
-  de: ?Virus, Virologie, Viruserkrankung, Viren, ?Virusinfektion
-  el: ιολογία, ?ιός
-  en: ?virus, virology, viral disease
-  es: ?virus, virología
-  et: ?viirus, viroloogia
-  fi: ?virus, virologia, virustauti, ?viruksen, virustaudin
-  fr: ?virus, virologie
-  ga: ?víreas, víreolaíocht, ?víris, víreolaíochta
-  hr: ?virus, virologija
-  hu: ?vírus, virológia, virológiai
-  it: ?virus, virologia
-  lt: ?virusas, virusologija
-  lv: ?vīruss, virusoloģija
-  mt: ?virus, viroloġija
-  nl: ?virus, virologie
-  pl: ?wirus, wirusologia
-  pt: ?vírus, virologia
-  ro: ?virus, virusologie
-  sk: ?vírus, virológia, virológií
-  sl: ?virus, virologija
-  sv: ?virus, virologi
-  see: infectious disease, bacteria
+  bg: ?вирус
+  cs: ?virus, viry
+  da: ?virus
+  de: ?Virus, Viren
+  el: ?ιός
+  en: ?virus
+  es: ?virus
+  et: ?viirus
+  fi: ?virus, ?viruksen
+  fr: ?virus
+  ga: ?víreas, ?víris
+  hr: ?virus
+  hu: ?vírus
+  it: ?virus
+  lt: ?virusas
+  lv: ?vīruss
+  mt: ?virus
+  nl: ?virus
+  pl: ?wirus
+  pt: ?vírus
+  ro: ?virus
+  sk: ?vírus
+  sl: ?virus
+  sv: ?virus
+  see: infectious disease, bacteria, virology
+
+virology:
+  bg: вирусология
+  cs: virologie
+  da: virologi
+  de: Virologie
+  el: ιολογία
+  en: virology
+  es: virología
+  et: viroloogia
+  fi: virologia
+  fr: virologie
+  ga: víreolaíocht, víreolaíochta
+  hr: virologija
+  hu: virológia, virológiai
+  it: virologia
+  lt: virusologija
+  lv: virusoloģija
+  mt: viroloġija
+  nl: virologie
+  pl: wirusologia
+  pt: virologia
+  ro: virusologie
+  sk: virológia, virológií
+  sl: virologija
+  sv: virologi
+  see: virus
 
 bacteria:
-  bg: бактерии, микробиология
-  cs: bakterie, mikrobiologie, bakteriální
-  da: bakterier, mikrobiologi, resistente bakterier
-  de: Bakterien, Mikrobiologie, Keime, Bakterium
-  el: βακτήρια, μικροβιολογία, βακτήριο, μικρόβια
-  en: bacteria, microbiology, bacterium, legionella
-  es: bacterias, microbiología, legionela
-  et: bakterid, mikrobioloogia
-  fi: bakteerit, mikrobiologia
-  fr: bactéries, microbiologie, légionelle
-  ga: baictéir, micribhitheolaíocht, baictéirí, micribhitheolaíochta
-  hr: bakterije, mikrobiologija
-  hu: baktérium, mikrobiológia, baktériumok, mikrobiológiai
-  it: batteri, microbiologia, batterio, legionella
-  lt: bakterijos, mikrobiologija
-  lv: baktērijas, mikrobioloģija
-  mt: batterji, mikrobijoloġija
-  nl: bacteriën, microbiologie, bacterie, ziektekiemen
-  pl: bakterie, mikrobiologia, bakteryjny, drobnoustroje
-  pt: bactérias, microbiologia, legionela
-  ro: bacterii, microbiologie, legionella
-  sk: baktérie, mikrobiológia, mikrobiológií
-  sl: bakterije, mikrobiologija
-  sv: bakterier, mikrobiologi, smittämnen
-  see: infectious disease, antibiotics
+  bg: бактерии
+  cs: bakterie, bakteriální
+  da: bakterier
+  de: Bakterien, Keime, Bakterium
+  el: βακτήρια, βακτήριο
+  en: bacteria, bacterium
+  es: bacterias
+  et: bakterid
+  fi: bakteerit
+  fr: bactéries
+  ga: baictéir, baictéirí
+  hr: bakterije
+  hu: baktérium, baktériumok
+  it: batteri, batterio
+  lt: bakterijos
+  lv: baktērijas
+  mt: batterji
+  nl: bacteriën, bacterie
+  pl: bakterie, bakteryjny
+  pt: bactérias
+  ro: bacterii
+  sk: baktérie
+  sl: bakterije
+  sv: bakterier
+  see: infectious disease, antibiotics, microbiology, legionella
+
+microbiology:
+  bg: микробиология
+  cs: mikrobiologie
+  da: mikrobiologi
+  de: Mikrobiologie
+  el: μικροβιολογία
+  en: microbiology
+  es: microbiología
+  et: mikrobioloogia
+  fi: mikrobiologia
+  fr: microbiologie
+  ga: micribhitheolaíocht, micribhitheolaíochta
+  hr: mikrobiologija
+  hu: mikrobiológia, mikrobiológiai
+  it: microbiologia
+  lt: mikrobiologija
+  lv: mikrobioloģija
+  mt: mikrobijoloġija
+  nl: microbiologie
+  pl: mikrobiologia
+  pt: microbiologia
+  ro: microbiologie
+  sk: mikrobiológia, mikrobiológií
+  sl: mikrobiologija
+  sv: mikrobiologi
+  see: bacteria
 
 antibiotics:
-  bg: антибиотици, антимикробна резистентност, антибиотик
-  cs: antibiotika, antimikrobiální rezistence
-  da: antibiotika, antibiotikaresistens, penicillin
-  de: Antibiotika, Antibiotikaresistenz, resistente Keime, Antibiotikum
-  el: αντιβιοτικά, μικροβιακή αντοχή, αντιβίωση
-  en: antibiotics, antimicrobial resistance, AMR, antibiotic resistance
-  es: antibióticos, resistencia a los antibióticos
-  et: antibiootikumid, antibiootikumiresistentsus
-  fi: antibiootit, mikrobilääkeresistenssi, penisilliini
-  fr: antibiotiques, antibiorésistance, résistance aux antibiotiques
-  ga: antaibheathaigh, frithsheasmhacht in aghaidh antaibheathach
-  hr: antibiotici, otpornost na antibiotike, antibiotik
-  hu: antibiotikum, antibiotikum-rezisztencia, antibiotikumok, penicillin, antibiotikum-rezisztenciák
-  it: antibiotici, antibiotico resistenza
-  lt: antibiotikai, atsparumas antibiotikams
-  lv: antibiotikas, antimikrobiālā rezistence
-  mt: antibijotiċi, reżistenza antimikrobika, antibijotiku
-  nl: antibiotica, antibioticaresistentie, antibioticum
-  pl: antybiotyki, antybiotykooporność
-  pt: antibióticos, resistência aos antibióticos
-  ro: antibiotice, rezistență la antibiotice
-  sk: antibiotiká, antibiotická rezistencia, antibiotikum
-  sl: antibiotiki, odpornost proti antibiotikom
-  sv: antibiotika, antibiotikaresistens, penicillin, resistenta bakterier
-  see: medicine, bacteria
+  bg: антибиотици, антибиотик
+  cs: antibiotika
+  da: antibiotika
+  de: Antibiotika, Antibiotikum
+  el: αντιβιοτικά, αντιβίωση
+  en: antibiotics
+  es: antibióticos
+  et: antibiootikumid
+  fi: antibiootit
+  fr: antibiotiques
+  ga: antaibheathaigh
+  hr: antibiotici, antibiotik
+  hu: antibiotikum, antibiotikumok
+  it: antibiotici
+  lt: antibiotikai
+  lv: antibiotikas
+  mt: antibijotiċi, antibijotiku
+  nl: antibiotica, antibioticum
+  pl: antybiotyki
+  pt: antibióticos
+  ro: antibiotice
+  sk: antibiotiká, antibiotikum
+  sl: antibiotiki
+  sv: antibiotika
+  see: medicine, bacteria, antimicrobial resistance
+
+antimicrobial resistance:
+  bg: антимикробна резистентност
+  cs: antimikrobiální rezistence
+  da: antibiotikaresistens
+  de: Antibiotikaresistenz, resistente Keime
+  el: μικροβιακή αντοχή
+  en: antimicrobial resistance, AMR, antibiotic resistance
+  es: resistencia a los antibióticos
+  et: antibiootikumiresistentsus
+  fi: mikrobilääkeresistenssi
+  fr: antibiorésistance, résistance aux antibiotiques
+  ga: frithsheasmhacht in aghaidh antaibheathach
+  hr: otpornost na antibiotike
+  hu: antibiotikum-rezisztencia, antibiotikum-rezisztenciák
+  it: antibiotico resistenza
+  lt: atsparumas antibiotikams
+  lv: antimikrobiālā rezistence
+  mt: reżistenza antimikrobika
+  nl: antibioticaresistentie
+  pl: antybiotykooporność
+  pt: resistência aos antibióticos
+  ro: rezistență la antibiotice
+  sk: antibiotická rezistencia
+  sl: odpornost proti antibiotikom
+  sv: antibiotikaresistens, resistenta bakterier
+  see: antibiotics
 
 genetics:
-  bg: генетика, геном, ДНК, ген, генетичен, генетични изследвания, генетични
-  cs: genetika, genom, DNA, geny, genetický, genetické testy
-  da: genetik, genom, DNA, gener, gentest, genetisk
-  de: Genetik, Genom, DNA, Gentest, Gene, DNS-Analyse
-  el: γενετική, γονιδίωμα, DNA, γενομική
-  en: genetics, genomics, genome, DNA, ?genes, genetic test
-  es: genética, genoma, ADN, genes, prueba genética
-  et: geneetika, genoom, geenivaramu, DNA, geenid, geneetiline, geneetilise
-  fi: genetiikka, perimä, genomi, DNA, geeni, perinnöllisyys, geenitesti
-  fr: génétique, génome, ADN, test ADN
-  ga: géineolaíocht, géanóm, DNA, géinte, géineolaíochta
-  hr: genetika, genom, DNK, genetski, genetsko testiranje
-  hu: genetika, genom, DNS, gének, genetikai, öröklődés, genomok
-  it: genetica, genoma, DNA, ?geni, test genetico
-  lt: genetika, genomas, DNR, genetinis, genai
-  lv: ģenētika, genoms, DNS, gēni, ģenētisks
-  mt: ġenetika, ġenoma, DNA
-  nl: genetica, genoom, DNA, genen, erfelijk, genetisch
-  pl: genetyka, genom, DNA, genetyczny, genomu, badania genetyczne
-  pt: genética, genoma, ADN, genes, DNA, teste genético
-  ro: genetică, genom, ADN, ?gene, test genetic
-  sk: genetika, genóm, DNA, genetický, genetické testy
-  sl: genetika, genom, DNK, genetski, genski, genetsko testiranje
-  sv: genetik, genom, DNA, arvsmassa, gener, ärftlighet, gentest
-  see: biobank, rare disease
+  bg: генетика, ген, генетичен, генетични
+  cs: genetika, geny, genetický
+  da: genetik, gener, genetisk
+  de: Genetik, Gene
+  el: γενετική
+  en: genetics, ?genes
+  es: genética, genes
+  et: geneetika, geenid, geneetiline, geneetilise
+  fi: genetiikka, geeni, perinnöllisyys
+  fr: génétique
+  ga: géineolaíocht, géinte, géineolaíochta
+  hr: genetika, genetski
+  hu: genetika, gének, genetikai, öröklődés
+  it: genetica, ?geni
+  lt: genetika, genetinis, genai
+  lv: ģenētika, gēni, ģenētisks
+  mt: ġenetika
+  nl: genetica, genen, erfelijk, genetisch
+  pl: genetyka, genetyczny
+  pt: genética, genes
+  ro: genetică, ?gene
+  sk: genetika, genetický
+  sl: genetika, genetski, genski
+  sv: genetik, gener, ärftlighet
+  see: biobank, rare disease, genome, DNA
+
+genome:
+  bg: геном
+  cs: genom
+  da: genom
+  de: Genom
+  el: γονιδίωμα, γενομική
+  en: genomics, genome
+  es: genoma
+  et: genoom
+  fi: perimä, genomi
+  fr: génome
+  ga: géanóm
+  hr: genom
+  hu: genom, genomok
+  it: genoma
+  lt: genomas
+  lv: genoms
+  mt: ġenoma
+  nl: genoom
+  pl: genom, genomu
+  pt: genoma
+  ro: genom
+  sk: genóm
+  sl: genom
+  sv: genom, arvsmassa
+  see: genetics
+
+DNA:
+  bg: ДНК
+  cs: DNA
+  da: DNA
+  de: DNA
+  el: DNA
+  en: DNA
+  es: ADN
+  et: DNA
+  fi: DNA
+  fr: ADN
+  ga: DNA
+  hr: DNK
+  hu: DNS
+  it: DNA
+  lt: DNR
+  lv: DNS
+  mt: DNA
+  nl: DNA
+  pl: DNA
+  pt: ADN, DNA
+  ro: ADN
+  sk: DNA
+  sl: DNK
+  sv: DNA
+  see: genetics
 
 biobank:
   bg: биобанка, тъканна банка
   cs: biobanka, tkáňová banka
   da: biobank, vævsbank
-  de: Biobank, Gewebebank, Bioprobe
+  de: Biobank, Gewebebank
   el: βιοτράπεζα, τράπεζα ιστών
-  en: biobank, tissue bank, biological samples
+  en: biobank, tissue bank
   es: biobanco, banco de tejidos
   et: biopank, koepank, biopanga, koepanga
   fi: biopankki, kudospankki, biopankin, kudospankin
@@ -2083,9 +3352,9 @@ rare disease:
   bg: рядка болест
   cs: vzácné onemocnění, vzácná nemoc
   da: sjælden sygdom
-  de: seltene Erkrankung, seltene Krankheit, Orphan Drugs
+  de: seltene Erkrankung, seltene Krankheit
   el: σπάνια νόσος, σπάνια πάθηση
-  en: rare disease, orphan disease, orphan drugs
+  en: rare disease, orphan disease
   es: enfermedad rara, enfermedades raras, enfermedades minoritarias
   et: haruldane haigus
   fi: harvinaissairaus, harvinaissairauden
@@ -2107,47 +3376,74 @@ rare disease:
   see: disease, genetics
 
 screening:
-  bg: скрининг, профилактичен преглед, мамография, профилактични прегледи, колоноскопия
-  cs: preventivní prohlídka, screening, mamograf, kolonoskopie, preventivních prohlídek
-  da: helbredsundersøgelse, kræftscreening, ?screening, mammografi, sundhedstjek, celleprøve
-  de: Vorsorgeuntersuchung, Früherkennung, Krebsvorsorge, Mammographie, ?Vorsorge, Mammografie, Check-up
-  el: προληπτικός έλεγχος, προληπτική εξέταση, μαστογραφία, check up, τεστ ΠΑΠ
-  en: health screening, cancer screening, check-up, ?screening, mammography, smear test, mammogram
-  es: cribado, detección precoz, mamografía, detectar cáncer
-  et: sõeluuring, tervisekontroll, mammograafia
-  fi: seulontatutkimus, terveystarkastus, seulonta, mammografia, papakoe, syöpäseulonta, seulontatutkimuksen
-  fr: dépistage, mammographie, dépister
-  ga: scagthástáil, scagadh sláinte, BreastCheck, scagthástála
-  hr: probir, preventivni pregled, mamografija, kolonoskopija, sistematski pregled
-  hu: szűrővizsgálat, ?szűrés, szűrővizsgálatok, mammográfia, rákszűrés, mammográfiai
-  it: screening oncologico, prevenzione sanitaria, mammografia, screening, pap test, prevenzione tumori
-  lt: profilaktinis patikrinimas, atrankinė patikra, profilaktinė patikra, patikros programos, mamografija
-  lv: skrīnings, profilaktiskā apskate, mammogrāfija, profilaktiskās pārbaudes, veselības pārbaude, veselības pārbaužu
-  mt: skrinjar tas-saħħa, skrinjar, screening, mammogram
-  nl: bevolkingsonderzoek, kankerscreening, preventief onderzoek, uitstrijkje, borstonderzoek, check-up
-  pl: badania przesiewowe, badania profilaktyczne, mammografia, profilaktyka raka, cytologia, kolonoskopia
-  pt: rastreio, mamografia, rastreio do cancro, papanicolau
-  ro: screening medical, depistare, mamografie, screening, Papanicolau, test Babeș-Papanicolau
-  sk: skríning, preventívna prehliadka, mamografia, kolonoskopia, preventívnych prehliadok, mamografií
-  sl: presejalni program, preventivni pregled, presejanje, mamografija, kolonoskopija, ZORA, SVIT
-  sv: hälsokontroll, mammografi, ?screening, cellprov, hälsoundersökning, cellprovtagning
-  see: cancer, diagnosis
+  bg: скрининг, профилактичен преглед, профилактични прегледи
+  cs: preventivní prohlídka, screening, preventivních prohlídek
+  da: helbredsundersøgelse, kræftscreening, ?screening, sundhedstjek
+  de: Vorsorgeuntersuchung, Früherkennung, Krebsvorsorge, ?Vorsorge, Check-up
+  el: προληπτικός έλεγχος, προληπτική εξέταση, check up
+  en: health screening, cancer screening, check-up, ?screening
+  es: cribado, detección precoz, detectar cáncer
+  et: sõeluuring, tervisekontroll
+  fi: seulontatutkimus, terveystarkastus, seulonta, syöpäseulonta, seulontatutkimuksen
+  fr: dépistage, dépister
+  ga: scagthástáil, scagadh sláinte, scagthástála
+  hr: probir, preventivni pregled, sistematski pregled
+  hu: szűrővizsgálat, ?szűrés, szűrővizsgálatok, rákszűrés
+  it: screening oncologico, prevenzione sanitaria, screening, prevenzione tumori
+  lt: profilaktinis patikrinimas, atrankinė patikra, profilaktinė patikra, patikros programos
+  lv: skrīnings, profilaktiskā apskate, profilaktiskās pārbaudes, veselības pārbaude, veselības pārbaužu
+  mt: skrinjar tas-saħħa, skrinjar, screening
+  nl: bevolkingsonderzoek, kankerscreening, preventief onderzoek, check-up
+  pl: badania przesiewowe, badania profilaktyczne, profilaktyka raka
+  pt: rastreio, rastreio do cancro
+  ro: screening medical, depistare, screening
+  sk: skríning, preventívna prehliadka, preventívnych prehliadok
+  sl: presejalni program, preventivni pregled, presejanje
+  sv: hälsokontroll, ?screening, hälsoundersökning
+  see: cancer, diagnosis, breast screening
+
+breast screening:
+  bg: мамография
+  cs: mamograf
+  da: mammografi
+  de: Mammographie, Mammografie
+  el: μαστογραφία
+  en: mammography, mammogram
+  es: mamografía
+  et: mammograafia
+  fi: mammografia
+  fr: mammographie
+  ga: mamagrafaíocht
+  hr: mamografija
+  hu: mammográfia, mammográfiai
+  it: mammografia
+  lt: mamografija
+  lv: mammogrāfija
+  mt: mammogram
+  nl: borstonderzoek
+  pl: mammografia
+  pt: mamografia
+  ro: mamografie
+  sk: mamografia, mamografií
+  sl: mamografija
+  sv: mammografi
+  see: screening
 
 waiting list:
-  bg: листа на чакащи, време за изчакване, чакане за преглед, записване за преглед
+  bg: листа на чакащи, време за изчакване, чакане за преглед
   cs: čekací doba, čekací listina, pořadník
-  da: venteliste, ventetid, behandlingsgaranti
-  de: Warteliste, Wartezeit, Arzttermin
+  da: venteliste, ventetid
+  de: Warteliste, Wartezeit
   el: λίστα αναμονής, χρόνος αναμονής, αναμονή
-  en: waiting list, hospital waiting time, doctor's appointment, waiting times
-  es: lista de espera, tiempo de espera, cita médica, ?espera, listas de espera
+  en: waiting list, hospital waiting time, waiting times
+  es: lista de espera, tiempo de espera, ?espera, listas de espera
   et: ravijärjekord, ooteaeg, järjekord, ravijärjekorra, ooteaja, järjekorra
   fi: hoitojono, jonotusaika, hoitoonpääsy, jonotus, ?jono, jonotusajan, jonotuksen
-  fr: liste d'attente, délai d'attente, rendez-vous médical, temps d'attente, ?attente
+  fr: liste d'attente, délai d'attente, temps d'attente, ?attente
   ga: liosta feithimh, am feithimh, liostaí feithimh
   hr: lista čekanja, vrijeme čekanja, čekanje na pregled
-  hu: várólista, várakozási idő, sorban állás
-  it: lista d'attesa, tempi di attesa, prenotazione visite, ?CUP, liste di attesa, liste attesa
+  hu: várólista, várakozási idő
+  it: lista d'attesa, tempi di attesa, liste di attesa, liste attesa
   lt: laukimo eilė, laukimo laikas, eilės
   lv: gaidīšanas rinda, gaidīšanas laiks, rindas
   mt: lista ta' stennija, ħin ta' stennija
@@ -2157,35 +3453,62 @@ waiting list:
   ro: listă de așteptare, timp de așteptare, ?așteptare
   sk: čakacia listina, čakacia doba, čakacie lehoty
   sl: čakalna doba, čakalna vrsta, čakalni seznam
-  sv: vårdkö, väntetid, väntelista, köer i vården, vårdgaranti
-  see: hospital, health care
+  sv: vårdkö, väntetid, väntelista, köer i vården
+  see: hospital, health care, medical appointment
 
 first aid:
-  bg: първа помощ, аптечка, курс първа помощ
-  cs: první pomoc, lékárnička, resuscitace, kurz první pomoci, lékárniček
-  da: førstehjælp, førstehjælpskursus, forbindskasse
-  de: Erste Hilfe, Ersthelfer, Erste-Hilfe-Kurs, Verbandskasten
+  bg: първа помощ
+  cs: první pomoc
+  da: førstehjælp
+  de: Erste Hilfe, Ersthelfer
   el: πρώτες βοήθειες
-  en: first aid, first aid course, first aid kit, CPR
-  es: primeros auxilios, reanimación cardiopulmonar, RCP, botiquín
+  en: first aid
+  es: primeros auxilios
   et: esmaabi
-  fi: ensiapu, ensiapukurssi, EA-kurssi, elvytys, ensiavun, elvytyksen
-  fr: premiers secours, PSC1, gestes qui sauvent, secourisme, secouriste
+  fi: ensiapu, ensiavun
+  fr: premiers secours, gestes qui sauvent, secourisme, secouriste
   ga: garchabhair
-  hr: prva pomoć, kutija prve pomoći, oživljavanje
-  hu: elsősegély, elsősegély tanfolyam, elsősegélynyújtás, újraélesztés
-  it: primo soccorso, BLS, corso primo soccorso
+  hr: prva pomoć
+  hu: elsősegély, elsősegélynyújtás
+  it: primo soccorso
   lt: pirmoji pagalba
   lv: pirmā palīdzība
   mt: l-ewwel għajnuna
-  nl: eerste hulp, EHBO, EHBO-cursus, verbanddoos, BHV
-  pl: pierwsza pomoc, kurs pierwszej pomocy, resuscytacja, apteczka, apteczek
-  pt: primeiros socorros, suporte básico de vida, curso de socorrismo, socorrista
-  ro: prim ajutor, curs de prim ajutor, resuscitare, trusă de prim ajutor
-  sk: prvá pomoc, lekárnička, resuscitácia, kurz prvej pomoci, lekárničiek
-  sl: prva pomoč, komplet prve pomoči, oživljanje
-  sv: första hjälpen, HLR, förbandslåda, HLR-kurs
-  see: emergency services, defibrillator
+  nl: eerste hulp, EHBO
+  pl: pierwsza pomoc
+  pt: primeiros socorros, socorrista
+  ro: prim ajutor
+  sk: prvá pomoc
+  sl: prva pomoč
+  sv: första hjälpen
+  see: emergency services, defibrillator, resuscitation
+
+resuscitation:
+  bg: кардиопулмонална ресусцитация
+  cs: resuscitace
+  da: genoplivning
+  de: Wiederbelebung
+  el: ΚΑΡΠΑ
+  en: CPR, resuscitation
+  es: reanimación cardiopulmonar, RCP
+  et: elustamine
+  fi: elvytys, elvytyksen
+  fr: réanimation cardio-pulmonaire
+  ga: athbheochan chardascamhógach
+  hr: oživljavanje
+  hu: újraélesztés
+  it: rianimazione cardiopolmonare
+  lt: gaivinimas
+  lv: atdzīvināšana
+  mt: risuxxitazzjoni
+  nl: reanimatie
+  pl: resuscytacja
+  pt: reanimação cardiopulmonar
+  ro: resuscitare
+  sk: resuscitácia
+  sl: oživljanje
+  sv: HLR
+  see: first aid, defibrillator
 
 defibrillator:
   bg: дефибрилатор
@@ -2215,120 +3538,228 @@ defibrillator:
   see: first aid, cardiovascular disease
 
 poisoning:
-  bg: отравяне, токсикология, отрова, отровен, отровни
-  cs: otrava, toxikologie, toxikologické středisko, jed, jedovatý, toxikologických středisek
-  da: forgiftning, giftlinjen, toksikologi, ?gift, giftig
-  de: Vergiftung, Giftnotruf, Toxikologie, Gift, giftig, Giftinformation
-  el: δηλητηρίαση, τοξικολογία, κέντρο δηλητηριάσεων, δηλητήριο, δηλητήρια
-  en: poisoning, poison centre, toxicology, poison, poisonous
-  es: intoxicación, toxicología, envenenamiento, veneno, intoxicaciones
-  et: mürgistus, toksikoloogia, mürk, mürgid
-  fi: myrkytys, myrkytystietokeskus, toksikologia, myrkytyksen, myrkytystietokeskuksen, ?myrkky, myrkyt
-  fr: intoxication, centre antipoison, toxicologie, empoisonnement, poison, toxique
-  ga: nimhiú, tocsaineolaíocht, nimhithe, tocsaineolaíochta, nimh
-  hr: trovanje, toksikologija, otrov, otrovan
-  hu: mérgezés, toxikológia, toxikológiai, méreg, mérgező
-  it: avvelenamento, centro antiveleni, tossicologia, intossicazione, veleni, veleno
-  lt: apsinuodijimas, toksikologija, nuodai, nuodas
-  lv: saindēšanās, toksikoloģija, inde, indes
-  mt: avvelenament, tossikoloġija, velenu
-  nl: vergiftiging, antigifcentrum, toxicologie, antigifcentra, ?gif, giftig
-  pl: zatrucie, toksykologia, trucizna, otrucie
-  pt: intoxicação, centro antivenenos, toxicologia, envenenamento, veneno, intoxicações, CIAV, venenoso
-  ro: intoxicație, otrăvire, toxicologie, intoxicații, otrăviri, otravă, otrăvuri
-  sk: otrava, toxikológia, jed, jedovatý
-  sl: zastrupitev, toksikologija, strup, strupen, zastrupitve
-  sv: förgiftning, toxikologi, gift, giftig
-  see: hazardous substances, emergency department
+  bg: отравяне
+  cs: otrava
+  da: forgiftning
+  de: Vergiftung
+  el: δηλητηρίαση
+  en: poisoning
+  es: intoxicación, envenenamiento, intoxicaciones
+  et: mürgistus
+  fi: myrkytys, myrkytyksen
+  fr: intoxication, empoisonnement
+  ga: nimhiú, nimhithe
+  hr: trovanje
+  hu: mérgezés
+  it: avvelenamento, intossicazione
+  lt: apsinuodijimas
+  lv: saindēšanās
+  mt: avvelenament
+  nl: vergiftiging
+  pl: zatrucie, otrucie
+  pt: intoxicação, envenenamento, intoxicações
+  ro: intoxicație, otrăvire, intoxicații, otrăviri
+  sk: otrava
+  sl: zastrupitev, zastrupitve
+  sv: förgiftning
+  see: hazardous substances, emergency department, toxicology, poison
+
+toxicology:
+  bg: токсикология
+  cs: toxikologie
+  da: toksikologi
+  de: Toxikologie
+  el: τοξικολογία
+  en: toxicology
+  es: toxicología
+  et: toksikoloogia
+  fi: toksikologia
+  fr: toxicologie
+  ga: tocsaineolaíocht, tocsaineolaíochta
+  hr: toksikologija
+  hu: toxikológia, toxikológiai
+  it: tossicologia
+  lt: toksikologija
+  lv: toksikoloģija
+  mt: tossikoloġija
+  nl: toxicologie
+  pl: toksykologia
+  pt: toxicologia
+  ro: toxicologie
+  sk: toxikológia
+  sl: toksikologija
+  sv: toxikologi
+  see: poisoning
+
+poison:
+  bg: отрова, отровен, отровни
+  cs: jed, jedovatý
+  da: ?gift, giftig
+  de: Gift, giftig
+  el: δηλητήριο, δηλητήρια
+  en: poison, poisonous
+  es: veneno
+  et: mürk, mürgid
+  fi: ?myrkky, myrkyt
+  fr: poison, toxique
+  ga: nimh
+  hr: otrov, otrovan
+  hu: méreg, mérgező
+  it: veleni, veleno
+  lt: nuodai, nuodas
+  lv: inde, indes
+  mt: velenu
+  nl: ?gif, giftig
+  pl: trucizna
+  pt: veneno, venenoso
+  ro: otravă, otrăvuri
+  sk: jed, jedovatý
+  sl: strup, strupen
+  sv: gift, giftig
+  see: poisoning
 
 injury:
-  bg: нараняване, травма, травматология, контузия, рана
-  cs: úraz, zranění, traumatologie, poranění, rána
-  da: personskade, kvæstelse, traumatologi, skade, sår, tilskadekomne
-  de: Verletzung, Unfallchirurgie, Verletzte, Wunde
+  bg: нараняване, травма, контузия, рана
+  cs: úraz, zranění, poranění, rána
+  da: personskade, kvæstelse, skade, sår, tilskadekomne
+  de: Verletzung, Verletzte, Wunde
   el: τραυματισμός, τραύμα, τραυματίες
   en: injury, trauma, ?wound, injured
   es: lesión, traumatismo, heridos
   et: vigastus, trauma, vigastused
   fi: loukkaantuminen, tapaturma, vammautuminen, vamma, haava, loukkaantunut, loukkaantumisen
-  fr: blessure, traumatologie, blessés, traumatisme
+  fr: blessure, blessés, traumatisme
   ga: gortú, tráma, gortuithe, gortaithe
-  hr: ozljeda, traumatologija, rana, nezgoda
-  hu: sérülés, trauma, baleseti sebészet, baleset, seb, sérült
-  it: lesione, traumatologia, infortunio, trauma, ferite, ferito
-  lt: sužalojimas, trauma, traumatologas
-  lv: trauma, savainojums, traumatologs
+  hr: ozljeda, rana
+  hu: sérülés, trauma, seb, sérült
+  it: lesione, infortunio, trauma, ferite, ferito
+  lt: sužalojimas, trauma
+  lv: trauma, savainojums
   mt: korriment, trawma, korra
-  nl: letsel, verwonding, traumatologie, gewond, blessure, wond
-  pl: uraz, obrażenia, traumatologia, kontuzja, ?rana
+  nl: letsel, verwonding, gewond, blessure, wond
+  pl: uraz, obrażenia, kontuzja, ?rana
   pt: ferimento, lesão, traumatismo, lesões, ferida, ferido, feridos
   ro: leziune, traumatism, rănire, ?răni, rănit
-  sk: zranenie, úraz, traumatológia, rana, traumatológií
-  sl: poškodba, travmatologija, rana, nezgoda
-  sv: personskada, skadade, trauma, skada sig, sår, olycksfall
+  sk: zranenie, úraz, rana
+  sl: poškodba, rana
+  sv: personskada, skadade, trauma, skada sig, sår
   see: emergency department, surgery
 
 occupational health:
-  bg: трудова медицина, безопасност и здраве при работа, ЗБУТ, трудова злополука, СТМ
-  cs: pracovní lékařství, bezpečnost práce, BOZP, bezpečnost práce BOZP, pracovní úraz, závodní lékař, bezpečák
-  da: arbejdsmiljø, arbejdsmedicin, arbejdsulykke, arbejdsskade, Arbejdstilsynet, sikkerhedsrepræsentant, APV
-  de: Arbeitsschutz, Arbeitsmedizin, Betriebsarzt, Arbeitsunfall, Arbeitssicherheit, Berufsgenossenschaft
-  el: υγεία και ασφάλεια στην εργασία, ιατρική της εργασίας, ασφάλεια στην εργασία, ιατρός εργασίας, τεχνικός ασφαλείας, εργατικό ατύχημα
-  en: occupational health, safety at work, occupational accident, health and safety, workplace accident, work accident, occupational safety
-  es: salud laboral, prevención de riesgos laborales, accidente de trabajo, accidente laboral, riesgos laborales, PRL, siniestralidad laboral
-  et: töötervishoid, tööohutus, tööõnnetus, töökeskkond, tööõnnetused, töökeskkonnaspetsialist, töötervishoiu
-  fi: työterveys, työturvallisuus, työtapaturma, työterveyshuolto, työsuojelu, työturvallisuuskortti, työterveyden
-  fr: santé au travail, médecine du travail, accident du travail, sécurité au travail
-  ga: sláinte cheirde, sábháilteacht ag an obair, HSA, timpiste oibre, sláinte agus sábháilteacht
-  hr: zaštita na radu, medicina rada, ZNR, ozljeda na radu, liječnički za posao
-  hu: munkavédelem, foglalkozás-egészségügy, munkahelyi baleset, munkabaleset, üzemorvos, munkahelyi balesetek, munkavédelmi
-  it: sicurezza sul lavoro, medicina del lavoro, infortunio sul lavoro, medico del lavoro, INAIL, RSPP, medico competente
-  lt: darbuotojų sauga ir sveikata, darbo medicina, nelaimingas atsitikimas darbe, darbų sauga
-  lv: darba aizsardzība, arodveselība, darba drošība, nelaimes gadījums darbā, obligātā veselības pārbaude
-  mt: saħħa okkupazzjonali, sigurtà fuq ix-xogħol, OHSA, inċident fuq ix-xogħol, saħħa u sigurtà
-  nl: arbeidsveiligheid, arbo, bedrijfsarts, arbeidsongeval, arbeidsongevallen, arbodienst, veilig werken
-  pl: medycyna pracy, BHP, bezpieczeństwo pracy, wypadek przy pracy, behapowiec, wypadki przy pracy, badania okresowe
-  pt: saúde ocupacional, segurança no trabalho, acidente de trabalho, medicina do trabalho, higiene e segurança, acidente laboral
-  ro: medicina muncii, securitate și sănătate în muncă, accident de muncă, SSM, medic de medicina muncii, protecția muncii, control medicina muncii
-  sk: bezpečnosť a ochrana zdravia pri práci, BOZP, pracovné lekárstvo, bezpečnosť práce, pracovný úraz, pracovná zdravotná služba
-  sl: varnost in zdravje pri delu, medicina dela, varstvo pri delu, delovna nesreča, VZD, medicina dela pregled
-  sv: arbetsmiljö, företagshälsovård, arbetsolycka, skyddsombud, arbetsskada, arbetsmiljöverket
-  see: health, injury
+  bg: безопасност и здраве при работа, ЗБУТ
+  cs: bezpečnost práce, BOZP, bezpečnost práce BOZP
+  da: arbejdsmiljø
+  de: Arbeitsschutz, Arbeitssicherheit
+  el: υγεία και ασφάλεια στην εργασία, ασφάλεια στην εργασία
+  en: occupational health, safety at work, health and safety, occupational safety
+  es: salud laboral, prevención de riesgos laborales, riesgos laborales, PRL
+  et: töötervishoid, tööohutus, töökeskkond, töötervishoiu
+  fi: työterveys, työturvallisuus, työsuojelu, työterveyden
+  fr: santé au travail, sécurité au travail
+  ga: sláinte cheirde, sábháilteacht ag an obair, sláinte agus sábháilteacht
+  hr: zaštita na radu, ZNR
+  hu: munkavédelem, foglalkozás-egészségügy, munkavédelmi
+  it: sicurezza sul lavoro
+  lt: darbuotojų sauga ir sveikata, darbų sauga
+  lv: darba aizsardzība, arodveselība, darba drošība
+  mt: saħħa okkupazzjonali, sigurtà fuq ix-xogħol, saħħa u sigurtà
+  nl: arbeidsveiligheid, arbo, veilig werken
+  pl: BHP, bezpieczeństwo pracy
+  pt: saúde ocupacional, segurança no trabalho, higiene e segurança
+  ro: securitate și sănătate în muncă, SSM, protecția muncii
+  sk: bezpečnosť a ochrana zdravia pri práci, BOZP, bezpečnosť práce
+  sl: varnost in zdravje pri delu, varstvo pri delu, VZD
+  sv: arbetsmiljö
+  see: health, labour inspection, accident at work, occupational medicine
+
+accident at work:
+  bg: трудова злополука
+  cs: pracovní úraz
+  da: arbejdsulykke, arbejdsskade
+  de: Arbeitsunfall
+  el: εργατικό ατύχημα
+  en: occupational accident, workplace accident, work accident
+  es: accidente de trabajo, accidente laboral, siniestralidad laboral
+  et: tööõnnetus, tööõnnetused
+  fi: työtapaturma
+  fr: accident du travail
+  ga: timpiste oibre
+  hr: ozljeda na radu
+  hu: munkahelyi baleset, munkabaleset, munkahelyi balesetek
+  it: infortunio sul lavoro
+  lt: nelaimingas atsitikimas darbe
+  lv: nelaimes gadījums darbā
+  mt: inċident fuq ix-xogħol
+  nl: arbeidsongeval, arbeidsongevallen
+  pl: wypadek przy pracy, wypadki przy pracy
+  pt: acidente de trabalho, acidente laboral
+  ro: accident de muncă
+  sk: pracovný úraz
+  sl: delovna nesreča
+  sv: arbetsolycka, arbetsskada
+  see: occupational health, injury
+
+occupational medicine:
+  bg: трудова медицина, СТМ
+  cs: pracovní lékařství, závodní lékař
+  da: arbejdsmedicin
+  de: Arbeitsmedizin, Betriebsarzt
+  el: ιατρική της εργασίας, ιατρός εργασίας
+  en: occupational medicine
+  es: medicina del trabajo
+  et: töömeditsiin
+  fi: työterveyshuolto
+  fr: médecine du travail
+  ga: leigheas ceirde
+  hr: medicina rada
+  hu: üzemorvos
+  it: medicina del lavoro, medico del lavoro, medico competente
+  lt: darbo medicina
+  lv: arodmedicīna
+  mt: mediċina okkupazzjonali
+  nl: bedrijfsarts, arbodienst
+  pl: medycyna pracy
+  pt: medicina do trabalho
+  ro: medicina muncii, medic de medicina muncii
+  sk: pracovné lekárstvo, pracovná zdravotná služba
+  sl: medicina dela
+  sv: företagshälsovård
+  see: occupational health
 
 sick leave:
   bg: болничен лист, болнични, болничен, болнични листове, отпуск по болест
   cs: pracovní neschopnost, neschopenka, nemocenská, eNeschopenka, neschopenek
-  da: sygefravær, sygemelding, sygedagpenge, sygemeldt, sygedag, melde sig syg, raskmelding
-  de: Krankenstand, Krankschreibung, Arbeitsunfähigkeit, Krankengeld, krankgeschrieben, Krankmeldung, AU-Bescheinigung
+  da: sygefravær, sygemelding, sygemeldt, sygedag, melde sig syg
+  de: Krankenstand, Krankschreibung, Arbeitsunfähigkeit, krankgeschrieben, Krankmeldung, AU-Bescheinigung
   el: αναρρωτική άδεια, ασθένεια εργαζομένου
-  en: sick leave, sickness absence, sick pay, sick note, off sick, sick days
+  en: sick leave, sickness absence, sick note, off sick, sick days
   es: baja laboral, baja médica, incapacidad temporal, baja por enfermedad, parte de baja
-  et: haigusleht, töövõimetusleht, haigushüvitis, hooldusleht, haiguslehti, töövõimetuslehti, hoolduslehti
-  fi: sairausloma, sairauspoissaolo, sairauspäiväraha, saikku, sairastodistus, sairastodistuksen
-  fr: arrêt-maladie, ?arrêt de travail, indemnités journalières, congé maladie
-  ga: saoire bhreoiteachta, breoiteacht oibre, sochar breoiteachta
-  hr: bolovanje, naknada za bolovanje, doznake
+  et: haigusleht, töövõimetusleht, haiguslehti, töövõimetuslehti
+  fi: sairausloma, sairauspoissaolo, saikku, sairastodistus, sairastodistuksen
+  fr: arrêt-maladie, ?arrêt de travail, congé maladie
+  ga: saoire bhreoiteachta, breoiteacht oibre
+  hr: bolovanje, doznake
   hu: táppénz, betegszabadság, keresőképtelenség, betegállomány, táppénzes, beteget jelent
   it: congedo per malattia, assenza per malattia, malattia lavoro, certificato di malattia
-  lt: nedarbingumas, nedarbingumo pažymėjimas, biuletenis, ligos išmoka
-  lv: darbnespējas lapa, slimības lapa, slimības nauda, slimības pabalsts, darbnespēja
+  lt: nedarbingumas, nedarbingumo pažymėjimas, biuletenis
+  lv: darbnespējas lapa, slimības lapa, darbnespēja
   mt: leave tal-mard, sick leave, ċertifikat mediku
   nl: ziekteverzuim, ziekteverlof, ziekmelding, ziek melden, arbeidsongeschikt
-  pl: zwolnienie lekarskie, L4, chorobowe, e-ZLA, zasiłek chorobowy
+  pl: zwolnienie lekarskie, L4, chorobowe, e-ZLA
   pt: baixa médica, baixa por doença, ?baixa, certificado de incapacidade, atestado médico
   ro: concediu medical, concedii medicale, concediu de boală
-  sk: práceneschopnosť, PN, dočasná pracovná neschopnosť, maródka, ePN, nemocenské, maródok
-  sl: bolniška odsotnost, bolniška, bolniški stalež, bolniški list, nadomestilo za bolniško
-  sv: sjukfrånvaro, sjukskrivning, sjukpenning, sjukskriven, sjukanmälan, sjuklön, VAB
-  see: health insurance, occupational health
+  sk: práceneschopnosť, PN, dočasná pracovná neschopnosť, maródka, ePN, maródok
+  sl: bolniška odsotnost, bolniška, bolniški stalež, bolniški list
+  sv: sjukfrånvaro, sjukskrivning, sjukskriven, sjukanmälan
+  see: health insurance, occupational health, sickness benefit
 
 health centre:
   bg: здравен център, медицински център, поликлиника, ДКЦ, амбулатория, медицински центрове
-  cs: zdravotní středisko, poliklinika, zdravotnické zařízení, ambulance, středisko zdraví, zdravotních středisek
+  cs: zdravotní středisko, poliklinika, ambulance, středisko zdraví, zdravotních středisek
   da: sundhedscenter, lægehus, sundhedshus, sundhedscentre, klinikfællesskab
   de: Gesundheitszentrum, Poliklinik, Ärztehaus, MVZ, Ärztezentrum, Ambulatorium, Gesundheitszentren
   el: κέντρο υγείας, πολυϊατρείο, ιατρείο, ΤΟΜΥ
-  en: health centre, health center, outpatient clinic, polyclinic, medical centre, walk-in clinic
+  en: health centre, health center, outpatient clinic, polyclinic, medical centre
   es: centro de salud, ambulatorio, centro médico, ?CAP
   et: tervisekeskus, polikliinik, tervisekeskused, perearstikeskused
   fi: terveyskeskus, terveysasema, poliklinikka, terveyskeskukset, sotekeskus, sotekeskuksen
@@ -2341,9 +3772,9 @@ health centre:
   lv: veselības centrs, poliklīnika, doktorāts
   mt: ċentru tas-saħħa, poliklinika, bereġ, polyclinic, klinika tas-saħħa
   nl: gezondheidscentrum, polikliniek, gezondheidscentra
-  pl: przychodnia, ośrodek zdrowia, ośrodki zdrowia, gabinet lekarski
+  pl: przychodnia, ośrodek zdrowia, ośrodki zdrowia
   pt: centro de saúde, policlínica, unidade de saúde, USF, posto de saúde, unidade de saúde familiar
-  ro: centru medical, policlinică, cabinet medical, ambulatoriu, centre medicale, dispensar
+  ro: centru medical, policlinică, ambulatoriu, centre medicale, dispensar
   sk: zdravotné stredisko, poliklinika, ambulancia, ambulancií
   sl: zdravstveni dom, ambulanta, poliklinika, zdravstveni domovi, ZD
   sv: vårdcentral, hälsocentral, ?mottagning, läkarstation
@@ -2382,7 +3813,7 @@ chronic disease:
   da: kronisk sygdom
   de: chronische Krankheit, chronische Erkrankung
   el: χρόνια νόσος, χρόνια πάθηση
-  en: chronic disease, long-term condition, non-communicable disease
+  en: chronic disease, long-term condition
   es: enfermedad crónica, enfermedades crónicas, enfermo crónico, ?crónico
   et: krooniline haigus
   fi: krooninen sairaus, pitkäaikaissairaus, pitkäaikaissairauden
@@ -2404,328 +3835,787 @@ chronic disease:
   see: disease, diabetes
 
 kidney disease:
-  bg: бъбречно заболяване, диализа, бъбреци, нефролог
-  cs: onemocnění ledvin, dialýza, nefrologie, ledviny, nefrolog
-  da: nyresygdom, dialyse
-  de: Nierenerkrankung, Dialyse, Nephrologie
-  el: νεφρική νόσος, αιμοκάθαρση, νεφρά, νεφρολόγος, νεφροπάθεια
-  en: kidney disease, dialysis, nephrology, kidneys, kidney failure
-  es: enfermedad renal, diálisis, nefrología, riñón, insuficiencia renal
-  et: neeruhaigus, dialüüs, neerud, neeruhaigused
-  fi: munuaissairaus, dialyysi, munuaissairauden
-  fr: maladie rénale, dialyse, néphrologie, ?reins, insuffisance rénale
-  ga: galar duáin, scagdhealú, scagdhealaithe
-  hr: bolest bubrega, dijaliza, bubrezi, nefrolog, nefrolozi
-  hu: vesebetegség, dialízis
-  it: malattia renale, dialisi, nefrologia, reni, insufficienza renale
-  lt: inkstų liga, dializė, inkstai, nefrologas
-  lv: nieru slimība, dialīze, nieres, nefrologs
-  mt: mard tal-kliewi, dijalisi
-  nl: nierziekte, dialyse
-  pl: choroba nerek, dializa, nerki, nefrolog, nerek, nefrolodzy
-  pt: doença renal, diálise, nefrologia, rim, rins, insuficiência renal, hemodiálise
-  ro: boală renală, dializă, rinichi, boli de rinichi, nefrologie, insuficiență renală
-  sk: ochorenie obličiek, dialýza, obličky, nefrológ
-  sl: ledvična bolezen, dializa, ledvice, nefrolog
-  sv: njursjukdom, dialys
-  see: disease, organ transplant
+  bg: бъбречно заболяване
+  cs: onemocnění ledvin
+  da: nyresygdom
+  de: Nierenerkrankung
+  el: νεφρική νόσος, νεφροπάθεια
+  en: kidney disease, kidney failure
+  es: enfermedad renal, insuficiencia renal
+  et: neeruhaigus, neeruhaigused
+  fi: munuaissairaus, munuaissairauden
+  fr: maladie rénale, insuffisance rénale
+  ga: galar duáin
+  hr: bolest bubrega
+  hu: vesebetegség
+  it: malattia renale, insufficienza renale
+  lt: inkstų liga
+  lv: nieru slimība
+  mt: mard tal-kliewi
+  nl: nierziekte
+  pl: choroba nerek
+  pt: doença renal, insuficiência renal
+  ro: boală renală, boli de rinichi, insuficiență renală
+  sk: ochorenie obličiek
+  sl: ledvična bolezen
+  sv: njursjukdom
+  see: disease, organ transplant, renal dialysis
+
+renal dialysis:
+  bg: диализа
+  cs: dialýza
+  da: dialyse
+  de: Dialyse
+  el: αιμοκάθαρση
+  en: dialysis
+  es: diálisis
+  et: dialüüs
+  fi: dialyysi
+  fr: dialyse
+  ga: scagdhealú, scagdhealaithe
+  hr: dijaliza
+  hu: dialízis
+  it: dialisi
+  lt: dializė
+  lv: dialīze
+  mt: dijalisi
+  nl: dialyse
+  pl: dializa
+  pt: diálise, hemodiálise
+  ro: dializă
+  sk: dialýza
+  sl: dializa
+  sv: dialys
+  see: kidney disease
 
 hepatitis:
-  bg: хепатит, черен дроб, жълтеница
-  cs: žloutenka, hepatitida, játra, žloutenek
+  bg: хепатит, жълтеница
+  cs: žloutenka, hepatitida, žloutenek
   da: leverbetændelse, hepatitis
-  de: Hepatitis, Gelbsucht, Lebererkrankung
+  de: Hepatitis
   el: ηπατίτιδα
-  en: hepatitis, liver disease
+  en: hepatitis
   es: hepatitis
   et: hepatiit, hepatiidi
   fi: maksatulehdus, hepatiitti, maksatulehduksen
   fr: hépatite
   ga: heipitíteas, heipitítis
-  hr: hepatitis, žutica, jetra
+  hr: hepatitis, žutica
   hu: májgyulladás, hepatitisz
   it: epatite
   lt: hepatitas
   lv: hepatīts
   mt: epatite
-  nl: hepatitis, leverziekte
-  pl: żółtaczka, wirusowe zapalenie wątroby, WZW, wątroba, żółtaczek
+  nl: hepatitis
+  pl: żółtaczka, wirusowe zapalenie wątroby, WZW, żółtaczek
   pt: hepatite
   ro: hepatită
-  sk: žltačka, hepatitída, pečeň, žltačiek
-  sl: hepatitis, zlatenica, jetra, jeter
+  sk: žltačka, hepatitída, žltačiek
+  sl: hepatitis, zlatenica
   sv: hepatit, gulsot
-  see: infectious disease, vaccination
+  see: infectious disease, vaccination, liver
 
 tick-borne disease:
-  bg: лаймска болест, кърлеж, енцефалит
-  cs: klíště, klíšťová encefalitida, borelióza, klíšťata, klíšťovka, borelie
-  da: flåt, borreliose, TBE, skovflåt, flåtbid
-  de: Zecken, FSME, Borreliose, Zeckenbiss
-  el: νόσος του Lyme, τσιμπούρι
-  en: tick-borne disease, Lyme disease, tick bite, encephalitis, ticks, Lyme
-  es: garrapata, enfermedad de Lyme, Lyme
-  et: puuk, puukentsefaliit, borrelioos, puugid, puugihammustus, puugivaktsiin
-  fi: punkki, puutiaisaivotulehdus, borrelioosi, punkin purema, TBE, punkkirokote, punkin
-  fr: tique, maladie de Lyme, encéphalite à tiques, Lyme, piqûre de tique
-  ga: galar Lyme, sceartán, sceartáin
-  hr: krpelj, krpeljni meningoencefalitis, lajmska bolest, borelioza
-  hu: kullancs, Lyme-kór, kullancsencephalitis, kullancscsípés
-  it: zecca, malattia di Lyme, encefalite da zecche, puntura di zecca, Lyme
-  lt: erkė, erkinis encefalitas, Laimo liga
-  lv: ērce, ērču encefalīts, Laima slimība
-  mt: marda ta' Lyme, qurdien
-  nl: tekenbeet, ziekte van Lyme, ?teken, lyme
-  pl: kleszcz, borelioza, kleszczowe zapalenie mózgu, KZM
-  pt: doença de Lyme, carraça, carrapato, Lyme
-  ro: boala Lyme, căpușă, Lyme, mușcătură de căpușă
-  sk: kliešť, kliešťová encefalitída, borelióza
-  sl: klopi, klopni meningoencefalitis, borelioza, lymska borelioza
-  sv: fästing, borrelia, TBE, fästingbett, TBE-vaccin
-  see: infectious disease, disease
+  bg: кърлежови инфекции
+  cs: nemoci přenášené klíšťaty
+  da: flåtbårne sygdomme
+  de: zeckenübertragene Krankheiten
+  el: κροτωνογενή νοσήματα
+  en: tick-borne disease
+  es: enfermedades transmitidas por garrapatas
+  et: puukidega levivad haigused
+  fi: puutiaisvälitteiset taudit
+  fr: maladies à tiques
+  ga: galar sceartán-iompartha
+  hr: bolesti koje prenose krpelji
+  hu: kullancs által terjesztett betegségek
+  it: malattie trasmesse da zecche
+  lt: erkių platinamos ligos
+  lv: ērču pārnēsātās slimības
+  mt: mard trażmess mill-qurdien
+  nl: tekenziekten
+  pl: choroby odkleszczowe
+  pt: doenças transmitidas por carraças
+  ro: boli transmise de căpușe
+  sk: choroby prenášané kliešťami
+  sl: klopne bolezni
+  sv: fästingburna sjukdomar
+  see: infectious disease, Lyme borreliosis, tick-borne encephalitis, ticks
+
+Lyme borreliosis:
+  bg: лаймска болест
+  cs: borelióza, borelie
+  da: borreliose
+  de: Borreliose
+  el: νόσος του Lyme
+  en: Lyme disease, Lyme
+  es: enfermedad de Lyme, Lyme
+  et: borrelioos
+  fi: borrelioosi
+  fr: maladie de Lyme, Lyme
+  ga: galar Lyme
+  hr: lajmska bolest, borelioza
+  hu: Lyme-kór
+  it: malattia di Lyme, Lyme
+  lt: Laimo liga
+  lv: Laima slimība
+  mt: marda ta' Lyme
+  nl: ziekte van Lyme, lyme
+  pl: borelioza
+  pt: doença de Lyme, Lyme
+  ro: boala Lyme, Lyme
+  sk: borelióza
+  sl: borelioza, lymska borelioza
+  sv: borrelia
+  see: tick-borne disease
+
+tick-borne encephalitis:
+  bg: кърлежов енцефалит
+  cs: klíšťová encefalitida, klíšťovka
+  da: TBE
+  de: FSME
+  el: κροτωνογενής εγκεφαλίτιδα
+  en: tick-borne encephalitis
+  es: encefalitis por garrapatas
+  et: puukentsefaliit
+  fi: puutiaisaivotulehdus, TBE
+  fr: encéphalite à tiques
+  ga: einceifilíteas sceartán-iompartha
+  hr: krpeljni meningoencefalitis
+  hu: kullancsencephalitis
+  it: encefalite da zecche
+  lt: erkinis encefalitas
+  lv: ērču encefalīts
+  mt: enċefalite mill-qurdien
+  nl: tekenencefalitis
+  pl: kleszczowe zapalenie mózgu, KZM
+  pt: encefalite da carraça
+  ro: encefalită de căpușă
+  sk: kliešťová encefalitída
+  sl: klopni meningoencefalitis
+  sv: TBE
+  see: tick-borne disease
+
+ticks:
+  bg: кърлеж
+  cs: klíště, klíšťata
+  da: flåt, skovflåt, flåtbid
+  de: Zecken, Zeckenbiss
+  el: τσιμπούρι
+  en: tick bite, ticks
+  es: garrapata
+  et: puuk, puugid, puugihammustus
+  fi: punkki, punkin purema, punkin
+  fr: tique, piqûre de tique
+  ga: sceartán, sceartáin
+  hr: krpelj
+  hu: kullancs, kullancscsípés
+  it: zecca, puntura di zecca
+  lt: erkė
+  lv: ērce
+  mt: qurdien
+  nl: tekenbeet, ?teken
+  pl: kleszcz
+  pt: carraça, carrapato
+  ro: căpușă, mușcătură de căpușă
+  sk: kliešť
+  sl: klopi
+  sv: fästing, fästingbett
+  see: tick-borne disease
 
 eye care:
-  bg: очни болести, офталмология, очен лекар, очи, око, очила
-  cs: oční lékařství, oční lékař, optik, oči, oko, brýle, zrak
-  da: øjenlæge, øjensygdom, optiker, øjne, briller, synsprøve, kontaktlinser
-  de: Augenarzt, Augenheilkunde, Optiker, Brille, Augen, Kontaktlinsen
-  el: οφθαλμολογία, οφθαλμίατρος, γυαλιά οράσεως, μάτια, όραση, ?γυαλιά
-  en: eye care, ophthalmology, optician, ?glasses, ?eyes, optometrist, eye doctor
-  es: oftalmología, óptica, gafas, oculista, oftalmólogo, ?ojos, ?vista
-  et: silmaarst, oftalmoloogia, prillid, silmad, nägemine, optometrist, silmaarsti
-  fi: silmälääkäri, silmätaudit, optikko, silmät, silmälasit, näöntarkastus, piilolinssit
-  fr: ophtalmologie, opticien, ophtalmologue, lunettes de vue, lunettes, yeux, ophtalmo
-  ga: cúram súl, oftailmeolaíocht, radharceolaí, súil, radharc, spéaclaí, súile
-  hr: oftalmologija, očni liječnik, optičar, oči, oko, okulist, naočale
-  hu: szemészet, látszerész, szemüveg, szemészeti, szemorvos, kontaktlencse, szemvizsgálat
-  it: oculistica, oculista, ottico, occhiali, ?occhi, oftalmologia, ?vista
-  lt: oftalmologija, akių gydytojas, akiniai, akys, oftalmologas, regėjimas
-  lv: oftalmoloģija, acu ārsts, brilles, acis, oftalmologs, optometrists, redze
-  mt: oftalmoloġija, kura tal-għajnejn, nuċċalijiet, għajnejn, optician, vista
-  nl: oogarts, oogheelkunde, opticien, bril, ogen, oogartsen, lenzen
-  pl: okulista, okulistyka, optyk, okulary, oczy, ?oko, wzrok, okuliści
-  pt: oftalmologia, oftalmologista, óculos, ótica, ?olhos, ?vista, lentes de contacto
-  ro: oftalmologie, oftalmolog, optician, ochelari, ?ochi, oculist, optică medicală
-  sk: očný lekár, oftalmológia, okuliare, optik, oči, oko, zrak
-  sl: oftalmologija, okulist, očala, optik, oči, oko, vid
-  sv: ögonläkare, ögonsjukvård, optiker, glasögon, ögon, kontaktlinser, synundersökning
-  see: doctor, health care
+  bg: офталмология, очен лекар
+  cs: oční lékařství, oční lékař
+  da: øjenlæge
+  de: Augenarzt, Augenheilkunde
+  el: οφθαλμολογία, οφθαλμίατρος
+  en: eye care, ophthalmology, eye doctor
+  es: oftalmología, oculista, oftalmólogo
+  et: silmaarst, oftalmoloogia, silmaarsti
+  fi: silmälääkäri, silmätaudit
+  fr: ophtalmologie, ophtalmologue, ophtalmo
+  ga: cúram súl, oftailmeolaíocht
+  hr: oftalmologija, očni liječnik, okulist
+  hu: szemészet, szemészeti, szemorvos
+  it: oculistica, oculista, oftalmologia
+  lt: oftalmologija, akių gydytojas, oftalmologas
+  lv: oftalmoloģija, acu ārsts, oftalmologs
+  mt: oftalmoloġija, kura tal-għajnejn
+  nl: oogarts, oogheelkunde, oogartsen
+  pl: okulista, okulistyka, okuliści
+  pt: oftalmologia, oftalmologista
+  ro: oftalmologie, oftalmolog, oculist
+  sk: očný lekár, oftalmológia
+  sl: oftalmologija, okulist
+  sv: ögonläkare, ögonsjukvård
+  see: doctor, health care, spectacles, optician
+
+spectacles:
+  bg: очила
+  cs: brýle
+  da: briller
+  de: Brille
+  el: γυαλιά οράσεως, ?γυαλιά
+  en: ?glasses
+  es: gafas
+  et: prillid
+  fi: silmälasit
+  fr: lunettes de vue, lunettes
+  ga: spéaclaí
+  hr: naočale
+  hu: szemüveg
+  it: occhiali
+  lt: akiniai
+  lv: brilles
+  mt: nuċċalijiet
+  nl: bril
+  pl: okulary
+  pt: óculos
+  ro: ochelari
+  sk: okuliare
+  sl: očala
+  sv: glasögon
+  see: eye care, optician
 
 hearing:
-  bg: слух, слухов апарат, УНГ, уши, ухо, глух
-  cs: sluch, naslouchadlo, ORL, uši, ucho, neslyšící, sluchadlo
-  da: høreapparat, hørelse, øre-næse-hals-læge, døv, ører, ørelæge, hørehæmmet
-  de: Hörgerät, Schwerhörigkeit, HNO-Arzt, gehörlos, taub, Ohrenarzt
-  el: ακουστικά βαρηκοΐας, βαρηκοΐα, ωτορινολαρυγγολόγος, ΩΡΛ, ακοή, κωφός
-  en: hearing aid, hearing loss, deaf, ear nose throat, hearing impaired, hearing test
-  es: audífono, pérdida auditiva, sordera, otorrinolaringología, sordo, ?oído, otorrino
-  et: kuulmine, kuuldeaparaat, kuulmislangus, kuuldeaparaadid, kõrvaarst, kurt, kuulmise
-  fi: kuulo, kuulolaite, kuulovamma, kuulokoje, kuuro, korvalääkäri
-  fr: aide auditive, surdité, ?audition, ORL, audioprothésiste, appareil auditif, sourd
-  ga: áis éisteachta, bodhaire, éisteacht, bodhar, éisteachta
-  hr: slušni aparat, oštećenje sluha, gluhoća, uši, uho, gluh, sluh
-  hu: hallókészülék, halláskárosodás, fül-orr-gégészet, hallókészülékek, fülész, hallásvizsgálat, siket
-  it: apparecchio acustico, sordità, ipoacusia, otorinolaringoiatria, udito, otorino, ?orecchio
-  lt: klausos aparatas, klausos sutrikimas, kurtumas, klausa, LOR gydytojas, kurčias
-  lv: dzirdes aparāts, dzirdes traucējumi, dzirde, LOR ārsts, nedzirdīgs, dziržu
-  mt: apparat tas-smigħ, telf tas-smigħ, truxija, trux, widna, widnejn, smigħ
-  nl: hoortoestel, slechthorend, gehoorverlies, doof, hoorapparaat, ?oren, kno-arts
-  pl: aparat słuchowy, niedosłuch, laryngolog, słuch, uszy, ucho, głuchota
-  pt: aparelho auditivo, surdez, perda auditiva, surdo, otorrino, ?ouvido, audição
-  ro: aparat auditiv, pierderea auzului, surditate, ORL, surd, auz, ?urechi
-  sk: načúvací prístroj, porucha sluchu, sluch, uši, ucho, nepočujúci, ORL
-  sl: slušni aparat, izguba sluha, gluhost, uho, ušesa, gluh, naglušen
-  sv: hörapparat, hörselnedsättning, hörsel, hörapparater, döv, öron, hörselskadad
-  see: assistive device, disability
+  bg: глух, загуба на слуха
+  cs: neslyšící, porucha sluchu
+  da: døv, hørehæmmet
+  de: Schwerhörigkeit, gehörlos, taub
+  el: βαρηκοΐα, κωφός
+  en: hearing loss, deaf, hearing impaired
+  es: pérdida auditiva, sordera, sordo
+  et: kuulmislangus, kurt
+  fi: kuulovamma, kuuro
+  fr: surdité, sourd
+  ga: bodhaire, bodhar
+  hr: oštećenje sluha, gluhoća, gluh
+  hu: halláskárosodás, siket
+  it: sordità, ipoacusia
+  lt: klausos sutrikimas, kurtumas, kurčias
+  lv: dzirdes traucējumi, nedzirdīgs
+  mt: telf tas-smigħ, truxija, trux
+  nl: slechthorend, gehoorverlies, doof
+  pl: niedosłuch, głuchota
+  pt: surdez, perda auditiva, surdo
+  ro: pierderea auzului, surditate, surd
+  sk: porucha sluchu, nepočujúci
+  sl: izguba sluha, gluhost, gluh, naglušen
+  sv: hörselnedsättning, döv, hörselskadad
+  see: assistive device, disability, hearing aid, ear nose throat
+
+hearing aid:
+  bg: слухов апарат
+  cs: naslouchadlo, sluchadlo
+  da: høreapparat
+  de: Hörgerät
+  el: ακουστικά βαρηκοΐας
+  en: hearing aid
+  es: audífono
+  et: kuuldeaparaat, kuuldeaparaadid
+  fi: kuulolaite, kuulokoje
+  fr: aide auditive, appareil auditif
+  ga: áis éisteachta
+  hr: slušni aparat
+  hu: hallókészülék, hallókészülékek
+  it: apparecchio acustico
+  lt: klausos aparatas
+  lv: dzirdes aparāts
+  mt: apparat tas-smigħ
+  nl: hoortoestel, hoorapparaat
+  pl: aparat słuchowy
+  pt: aparelho auditivo
+  ro: aparat auditiv
+  sk: načúvací prístroj
+  sl: slušni aparat
+  sv: hörapparat, hörapparater
+  see: hearing, assistive device
 
 orthopaedics:
-  bg: ортопедия, ревматизъм, счупване, кости, гръбнак, ревматолог
-  cs: ortopedie, revmatologie, zlomenina, ortoped, kosti, páteř, revma
-  da: ortopædi, gigt, knoglebrud, ortopædkirurg, rygsmerter, ondt i ryggen, brækket ben
-  de: Orthopädie, Rheuma, Knochenbruch, Gelenkersatz, Orthopäde, Rückenschmerzen
-  el: ορθοπεδική, ορθοπεδικός, ρευματολογία, κάταγμα, οστεοπόρωση, πόνος στη μέση, αρθρίτιδα
-  en: orthopaedics, orthopedics, rheumatism, fracture, bones, broken bone, arthritis
-  es: ortopedia, traumatología, reumatología, fractura, traumatólogo, ?huesos, artrosis, reumatismo
-  et: ortopeedia, reumatoloogia, luumurd, ortopeed, liigesed, seljavalu
-  fi: ortopedia, reuma, luunmurtuma, tekonivel, selkäkipu, murtunut jalka, luut
-  fr: orthopédie, rhumatologie, fracture, arthrose, os cassé, rhumatologue
-  ga: ortaipéidic, réamaiteolaíocht, réamaiteolaíochta
-  hr: ortopedija, reumatologija, prijelom kosti, ortoped, kralježnica, kosti, reuma
-  hu: ortopédia, reumatológia, csonttörés, hátfájás, gerinc, törött láb, csont
-  it: ortopedia, reumatologia, frattura, ?ossa, artrosi
-  lt: ortopedija, reumatologija, kaulo lūžis, ortopedas, sąnariai, nugaros skausmas
-  lv: ortopēdija, reimatoloģija, kaula lūzums, ortopēds, muguras sāpes, locītavas
-  mt: ortopedija, rewmatoloġija, għadam, uġigħ fid-dahar
-  nl: orthopedie, reuma, botbreuk, orthopeed, rugpijn, gebroken been
-  pl: ortopedia, reumatologia, złamanie kości, ?kości, kręgosłup, złamanie, reumatyzm
-  pt: ortopedia, reumatologia, fratura, ?ossos, artrose, osso partido, artrite, reumatismo
-  ro: ortopedie, reumatologie, fractură, ?oase, os rupt
-  sk: ortopédia, reumatológia, zlomenina, kosti, chrbtica, reuma, ortopédií
-  sl: ortopedija, revmatologija, zlom kosti, ortoped, hrbtenica, kosti, revma
-  sv: ortopedi, reumatism, benbrott, ortoped, ryggont, ryggvärk, brutet ben
-  see: surgery, physiotherapy
+  bg: ортопедия
+  cs: ortopedie, ortoped
+  da: ortopædi, ortopædkirurg
+  de: Orthopädie, Orthopäde
+  el: ορθοπεδική, ορθοπεδικός
+  en: orthopaedics, orthopedics
+  es: ortopedia
+  et: ortopeedia, ortopeed
+  fi: ortopedia
+  fr: orthopédie
+  ga: ortaipéidic
+  hr: ortopedija, ortoped
+  hu: ortopédia
+  it: ortopedia
+  lt: ortopedija, ortopedas
+  lv: ortopēdija, ortopēds
+  mt: ortopedija
+  nl: orthopedie, orthopeed
+  pl: ortopedia
+  pt: ortopedia
+  ro: ortopedie
+  sk: ortopédia, ortopédií
+  sl: ortopedija, ortoped
+  sv: ortopedi, ortoped
+  see: surgery, rheumatology, bone fracture, back pain
+
+rheumatology:
+  bg: ревматология
+  cs: revmatologie
+  da: reumatologi
+  de: Rheumatologie
+  el: ρευματολογία
+  en: rheumatology
+  es: reumatología
+  et: reumatoloogia
+  fi: reumatologia
+  fr: rhumatologie, rhumatologue
+  ga: réamaiteolaíocht, réamaiteolaíochta
+  hr: reumatologija
+  hu: reumatológia
+  it: reumatologia
+  lt: reumatologija
+  lv: reimatoloģija
+  mt: rewmatoloġija
+  nl: reumatologie
+  pl: reumatologia
+  pt: reumatologia
+  ro: reumatologie
+  sk: reumatológia
+  sl: revmatologija
+  sv: reumatologi
+  see: orthopaedics, rheumatic disease
+
+rheumatic disease:
+  bg: ревматизъм
+  cs: revma
+  da: gigt
+  de: Rheuma
+  el: ρευματισμοί
+  en: rheumatism
+  es: reumatismo
+  et: reuma
+  fi: reuma
+  fr: rhumatisme
+  ga: daitheacha
+  hr: reuma
+  hu: reuma
+  it: reumatismi
+  lt: reumatas
+  lv: reimatisms
+  mt: rewmatiżmu
+  nl: reuma
+  pl: reumatyzm
+  pt: reumatismo
+  ro: reumatism
+  sk: reuma
+  sl: revma
+  sv: reumatism
+  see: rheumatology, arthritis
 
 dermatology:
-  bg: дерматология, кожни болести, кожа, екзема, акне, псориазис
-  cs: dermatologie, kožní lékař, kožní nemoc, kůže, kožní, ekzém, akné
-  da: hudlæge, hudsygdom, dermatologi, hud, eksem, psoriasis, hudkræft
-  de: Dermatologie, Hautarzt, Hautkrankheit, Hautkrebs, Haut, Neurodermitis
-  el: δερματολογία, δερματολόγος, δερματοπάθεια, δέρμα
-  en: dermatology, skin disease, dermatologist, skin cancer, ?skin, eczema, acne
-  es: dermatología, dermatólogo, enfermedad de la piel, ?piel, eczema, acné
-  et: dermatoloogia, nahahaigus, nahaarst, nahk, dermatoloog, nahahaigused, nahaarsti
-  fi: ihotaudit, ihotautilääkäri, ihosairaus, iho, ihottuma, ihosyöpä, ihosairauden
-  fr: dermatologie, dermatologue, maladie de la peau, dermato, ?peau, eczéma
-  ga: deirmeolaíocht, galar craicinn, craiceann, deirmeolaíochta
-  hr: dermatologija, kožna bolest, dermatolog, ekcem, akne, psorijaza, dermatolozi
-  hu: bőrgyógyászat, bőrbetegség, ekcéma, bőrrák, bőrgyógyászati
-  it: dermatologia, dermatologo, malattia della pelle, ?pelle, eczema, ?nei
-  lt: dermatologija, odos liga, dermatologas, oda
-  lv: dermatoloģija, ādas slimība, dermatologs, āda
-  mt: dermatoloġija, mard tal-ġilda, ġilda
-  nl: dermatologie, huidarts, huidziekte, huid, eczeem, huidkanker
-  pl: dermatologia, dermatolog, choroba skóry, ?skóra, łuszczyca, trądzik, dermatolodzy, egzema
-  pt: dermatologia, dermatologista, doença de pele, ?pele, eczema, acne
-  ro: dermatologie, dermatolog, boală de piele, ?piele, acnee, eczemă, boli de piele
-  sk: dermatológia, kožný lekár, kožné ochorenie, ekzém, akné, lupienka, dermatológií
-  sl: dermatologija, kožna bolezen, dermatolog, ekcem, akne, luskavica
-  sv: hudläkare, hudsjukdom, dermatologi, hud, eksem, psoriasis, hudcancer
-  see: doctor, disease
+  bg: дерматология
+  cs: dermatologie, kožní lékař, kožní
+  da: hudlæge, dermatologi
+  de: Dermatologie, Hautarzt
+  el: δερματολογία, δερματολόγος
+  en: dermatology, dermatologist
+  es: dermatología, dermatólogo
+  et: dermatoloogia, nahaarst, dermatoloog, nahaarsti
+  fi: ihotaudit, ihotautilääkäri
+  fr: dermatologie, dermatologue, dermato
+  ga: deirmeolaíocht, deirmeolaíochta
+  hr: dermatologija, dermatolog, dermatolozi
+  hu: bőrgyógyászat, bőrgyógyászati
+  it: dermatologia, dermatologo
+  lt: dermatologija, dermatologas
+  lv: dermatoloģija, dermatologs
+  mt: dermatoloġija
+  nl: dermatologie, huidarts
+  pl: dermatologia, dermatolog, dermatolodzy
+  pt: dermatologia, dermatologista
+  ro: dermatologie, dermatolog
+  sk: dermatológia, kožný lekár, dermatológií
+  sl: dermatologija, dermatolog
+  sv: hudläkare, dermatologi
+  see: doctor, disease, skin disease, skin cancer
+
+skin disease:
+  bg: кожни болести
+  cs: kožní nemoc
+  da: hudsygdom
+  de: Hautkrankheit
+  el: δερματοπάθεια
+  en: skin disease
+  es: enfermedad de la piel
+  et: nahahaigus, nahahaigused
+  fi: ihosairaus, ihosairauden
+  fr: maladie de la peau
+  ga: galar craicinn
+  hr: kožna bolest
+  hu: bőrbetegség
+  it: malattia della pelle
+  lt: odos liga
+  lv: ādas slimība
+  mt: mard tal-ġilda
+  nl: huidziekte
+  pl: choroba skóry
+  pt: doença de pele
+  ro: boală de piele, boli de piele
+  sk: kožné ochorenie
+  sl: kožna bolezen
+  sv: hudsjukdom
+  see: dermatology
 
 neurology:
-  bg: неврология, мозък, епилепсия, мигрена, паркинсон, мозъци
-  cs: neurologie, mozek, epilepsie, neurolog, migréna, Parkinson, mozku
-  da: neurologi, hjerneforskning, epilepsi, hjerne, migræne, neurolog, Parkinson
-  de: Neurologie, Gehirn, Epilepsie, Parkinson, Neurologe, Nerven, Migräne
-  el: νευρολογία, εγκέφαλος, επιληψία, νευρολόγος, πάρκινσον, ημικρανία, νευροεπιστήμη
-  en: neurology, brain, neuroscience, epilepsy, neurologist, Parkinson's disease, multiple sclerosis
-  es: neurología, cerebro, epilepsia, neurociencia, neurólogo, párkinson, esclerosis múltiple
-  et: neuroloogia, aju, epilepsia, neuroloog, peavalu, migreen
-  fi: neurologia, aivot, epilepsia, aivotutkimus, migreeni, hermosto, Parkinson
-  fr: neurologie, cerveau, épilepsie, neurosciences, neurologue, Parkinson, sclérose en plaques
-  ga: néareolaíocht, inchinn, titimeas, néareolaíochta, titimis
-  hr: neurologija, mozak, epilepsija, neurolog, migrena, Parkinson, mozga
-  hu: neurológia, agykutatás, epilepszia, ideggyógyászat, neurológus, idegsebész, migrén
-  it: neurologia, cervello, epilessia, neuroscienze, Parkinson, sclerosi multipla
-  lt: neurologija, smegenys, epilepsija, neurologas, galvos skausmas, migrena
-  lv: neiroloģija, smadzenes, epilepsija, neirologs, migrēna, galvassāpes
-  mt: newroloġija, moħħ, epilessija, newrologu, emigranja
-  nl: neurologie, hersenen, epilepsie, neuroloog, migraine, Parkinson
-  pl: neurologia, mózg, padaczka, epilepsja, migrena, Parkinson, padaczek
-  pt: neurologia, cérebro, epilepsia, neurociência, Parkinson, esclerose múltipla
-  ro: neurologie, creier, epilepsie, Parkinson, scleroză multiplă
-  sk: neurológia, mozog, epilepsia, migréna, Parkinson, neurológií, mozgu
-  sl: nevrologija, možgani, epilepsija, nevrolog, migrena, Parkinson
-  sv: neurologi, hjärna, epilepsi, neurolog, migrän, nerver, Parkinson
-  see: disease, dementia, stroke
+  bg: неврология
+  cs: neurologie, neurolog
+  da: neurologi, neurolog
+  de: Neurologie, Neurologe
+  el: νευρολογία, νευρολόγος
+  en: neurology, neurologist
+  es: neurología, neurólogo
+  et: neuroloogia, neuroloog
+  fi: neurologia
+  fr: neurologie, neurologue
+  ga: néareolaíocht, néareolaíochta
+  hr: neurologija, neurolog
+  hu: neurológia, ideggyógyászat, neurológus
+  it: neurologia
+  lt: neurologija, neurologas
+  lv: neiroloģija, neirologs
+  mt: newroloġija, newrologu
+  nl: neurologie, neuroloog
+  pl: neurologia
+  pt: neurologia
+  ro: neurologie
+  sk: neurológia, neurológií
+  sl: nevrologija, nevrolog
+  sv: neurologi, neurolog
+  see: disease, brain, epileptic disorder, Parkinson's disease
+
+brain:
+  bg: мозък, мозъци
+  cs: mozek, mozku
+  da: hjerne
+  de: Gehirn
+  el: εγκέφαλος
+  en: brain
+  es: cerebro
+  et: aju
+  fi: aivot
+  fr: cerveau
+  ga: inchinn
+  hr: mozak, mozga
+  hu: agy
+  it: cervello
+  lt: smegenys
+  lv: smadzenes
+  mt: moħħ
+  nl: hersenen
+  pl: mózg
+  pt: cérebro
+  ro: creier
+  sk: mozog, mozgu
+  sl: možgani
+  sv: hjärna
+  see: neurology
+
+epileptic disorder:
+  bg: епилепсия
+  cs: epilepsie
+  da: epilepsi
+  de: Epilepsie
+  el: επιληψία
+  en: epilepsy
+  es: epilepsia
+  et: epilepsia
+  fi: epilepsia
+  fr: épilepsie
+  ga: titimeas, titimis
+  hr: epilepsija
+  hu: epilepszia
+  it: epilessia
+  lt: epilepsija
+  lv: epilepsija
+  mt: epilessija
+  nl: epilepsie
+  pl: padaczka, epilepsja, padaczek
+  pt: epilepsia
+  ro: epilepsie
+  sk: epilepsia
+  sl: epilepsija
+  sv: epilepsi
+  see: neurology
 
 depression:
-  bg: депресия, тревожност, стрес, паническа атака, бърнаут, стресов
-  cs: deprese, úzkost, stres, vyhoření, stresový
-  da: angst, stress, depression, deprimeret, udbrændt
-  de: Depression, Angststörung, Burnout, Stress, depressiv, Angst
-  el: κατάθλιψη, άγχος, στρες, αγχώδης διαταραχή, κρίση πανικού
-  en: depression, anxiety, burnout, ?stress, panic attack, anxious
-  es: depresión, ansiedad, estrés, depresión mental, deprimido, ansiolíticos, ataques de pánico
-  et: depressioon, ärevus, stress, ärevushäire, läbipõlemine, läbipõlemise
-  fi: masennus, ahdistus, stressi, uupumus, masentunut, ahdistunut, burnout
-  fr: dépression, anxiété, stress, épuisement professionnel, burn-out, burnout
-  ga: dúlagar, imní, strus
-  hr: depresija, anksioznost, stres, tjeskoba, izgaranje na poslu, stresan
-  hu: depresszió, szorongás, stressz, depressziós, kiégés
-  it: depressione, ansia, stress, depresso, burnout, attacchi di panico
-  lt: depresija, nerimas, stresas, perdegimas
-  lv: depresija, trauksme, stress, izdegšana
-  mt: dipressjoni, ansjetà, stress, dwejjaq
-  nl: depressie, angststoornis, stress, burn-out, depressief, ?somber, angst
-  pl: depresja, zaburzenia lękowe, stres, nerwica, wypalenie zawodowe
-  pt: ansiedade, stress, depressão mental, depressão, deprimido, ataques de pânico, burnout
-  ro: depresie, anxietate, stres, deprimat, atac de panică, burnout, atacuri de panică
-  sk: depresia, úzkosť, stres, vyhorenie, stresový, depresií
-  sl: depresija, tesnoba, stres, izgorelost, anksioznost, stresen
-  sv: ångest, stress, utmattningssyndrom, depression, deprimerad, utbränd, nedstämd
-  see: mental health, psychotherapy
+  bg: депресия
+  cs: deprese
+  da: depression, deprimeret
+  de: Depression, depressiv
+  el: κατάθλιψη
+  en: depression
+  es: depresión, depresión mental, deprimido
+  et: depressioon
+  fi: masennus, masentunut
+  fr: dépression
+  ga: dúlagar
+  hr: depresija
+  hu: depresszió, depressziós
+  it: depressione, depresso
+  lt: depresija
+  lv: depresija
+  mt: dipressjoni, dwejjaq
+  nl: depressie, depressief, ?somber
+  pl: depresja
+  pt: depressão mental, depressão, deprimido
+  ro: depresie, deprimat
+  sk: depresia, depresií
+  sl: depresija
+  sv: depression, deprimerad, nedstämd
+  see: mental health, anxiety disorder, stress, burnout
+
+anxiety disorder:
+  bg: тревожност
+  cs: úzkost
+  da: angst
+  de: Angststörung, Angst
+  el: άγχος, αγχώδης διαταραχή
+  en: anxiety, anxious
+  es: ansiedad
+  et: ärevus, ärevushäire
+  fi: ahdistus, ahdistunut
+  fr: anxiété
+  ga: imní
+  hr: anksioznost, tjeskoba
+  hu: szorongás
+  it: ansia
+  lt: nerimas
+  lv: trauksme
+  mt: ansjetà
+  nl: angststoornis, angst
+  pl: zaburzenia lękowe
+  pt: ansiedade
+  ro: anxietate
+  sk: úzkosť
+  sl: tesnoba, anksioznost
+  sv: ångest
+  see: depression, mental health
+
+stress:
+  bg: стрес, стресов
+  cs: stres, stresový
+  da: stress
+  de: Stress
+  el: στρες
+  en: ?stress
+  es: estrés
+  et: stress
+  fi: stressi
+  fr: stress
+  ga: strus
+  hr: stres, stresan
+  hu: stressz
+  it: stress
+  lt: stresas
+  lv: stress
+  mt: stress
+  nl: stress
+  pl: stres
+  pt: stress
+  ro: stres
+  sk: stres, stresový
+  sl: stres, stresen
+  sv: stress
+  see: depression, burnout
 
 autism:
-  bg: аутизъм, СДВХ, аутист, аутистичен спектър
-  cs: autismus, ADHD, autista
-  da: autisme, ADHD
-  de: Autismus, ADHS
-  el: αυτισμός, ΔΕΠΥ, αυτιστικός
-  en: autism, ADHD, neurodiversity, autistic, autism spectrum
-  es: autismo, TDAH, autista, ?TEA, hiperactividad
-  et: autism, ATH
-  fi: autismi, ADHD
-  fr: autisme, TDAH, autiste, TSA, hyperactivité
+  bg: аутизъм, аутист, аутистичен спектър
+  cs: autismus, autista
+  da: autisme
+  de: Autismus
+  el: αυτισμός, αυτιστικός
+  en: autism, autistic, autism spectrum
+  es: autismo, autista, ?TEA
+  et: autism
+  fi: autismi
+  fr: autisme, autiste, TSA
   ga: uathachas, uathachais
-  hr: autizam, ADHD, autist, spektar autizma
-  hu: autizmus, ADHD
-  it: autismo, ADHD, spettro autistico, iperattività, autistico
-  lt: autizmas, ADHD
-  lv: autisms, UDHS
-  mt: awtiżmu, ADHD
-  nl: autisme, ADHD
-  pl: autyzm, ADHD, autystyczny, spektrum autyzmu
-  pt: autismo, PHDA, autista, hiperatividade, TDAH
-  ro: autism, ADHD, autist, TSA, copii cu autism
-  sk: autizmus, ADHD, autista
-  sl: avtizem, ADHD, avtist, spekter avtizma
-  sv: autism, adhd
-  see: mental health, disability
+  hr: autizam, autist, spektar autizma
+  hu: autizmus
+  it: autismo, spettro autistico, autistico
+  lt: autizmas
+  lv: autisms
+  mt: awtiżmu
+  nl: autisme
+  pl: autyzm, autystyczny, spektrum autyzmu
+  pt: autismo, autista
+  ro: autism, autist, TSA, copii cu autism
+  sk: autizmus, autista
+  sl: avtizem, avtist, spekter avtizma
+  sv: autism
+  see: mental health, disability, attention deficit disorder
+
+attention deficit disorder:
+  bg: СДВХ
+  cs: ADHD
+  da: ADHD
+  de: ADHS
+  el: ΔΕΠΥ
+  en: ADHD
+  es: TDAH, hiperactividad
+  et: ATH
+  fi: ADHD
+  fr: TDAH, hyperactivité
+  ga: ADHD
+  hr: ADHD
+  hu: ADHD
+  it: ADHD, iperattività
+  lt: ADHD
+  lv: UDHS
+  mt: ADHD
+  nl: ADHD
+  pl: ADHD
+  pt: PHDA, hiperatividade, TDAH
+  ro: ADHD
+  sk: ADHD
+  sl: ADHD
+  sv: adhd
+  see: autism
 
 sleep:
-  bg: сън, безсъние, спя, спане
-  cs: spánek, nespavost, spát, spaní, spánku
-  da: søvn, søvnløshed, sove, søvnproblemer, søvnapnø
-  de: Schlaf, Schlafstörung, Schlafapnoe, Schlaflosigkeit
-  el: ύπνος, αϋπνία
-  en: sleep, insomnia, sleep disorder, sleep apnoea, sleeping problems
-  es: trastorno del sueño, insomnio, ?sueño, dormir, apnea del sueño, dormir bien
-  et: uni, unetus, unehäire, magamine, magamise
-  fi: uni, unettomuus, unihäiriö, nukkua, nukkuminen, uniapnea, unen
-  fr: sommeil, insomnie, dormir, apnée du sommeil, troubles du sommeil
-  ga: codladh, neamhchodladh, codlata
-  hr: spavanje, nesanica, poremećaj spavanja, spavati
-  hu: alvás, álmatlanság, alvászavar, aludni, alvási apnoé
-  it: sonno, insonnia, disturbo del sonno, dormire, apnea notturna
-  lt: miegas, nemiga
-  lv: miegs, bezmiegs
-  mt: irqad, insomnja, rqad
-  nl: slaap, slapeloosheid, slaapstoornis, slaapproblemen, slaapapneu
-  pl: ?sen, bezsenność, spanie, snu
-  pt: sono, insônia, apneia do sono, distúrbios do sono, dormir
-  ro: somn, insomnie, dormit, apnee în somn, tulburări de somn
-  sk: spánok, nespavosť, spať, spánku
-  sl: spanje, nespečnost, spati, nespečen
-  sv: sömn, sömnlöshet, sova, sömnproblem, sömnapné
-  see: health, mental health
+  bg: сън, спя, спане
+  cs: spánek, spát, spaní, spánku
+  da: søvn, sove
+  de: Schlaf
+  el: ύπνος
+  en: sleep
+  es: ?sueño, dormir, dormir bien
+  et: uni, magamine, magamise
+  fi: uni, nukkua, nukkuminen, unen
+  fr: sommeil, dormir
+  ga: codladh, codlata
+  hr: spavanje, spavati
+  hu: alvás, aludni
+  it: sonno, dormire
+  lt: miegas
+  lv: miegs
+  mt: irqad, rqad
+  nl: slaap
+  pl: ?sen, spanie, snu
+  pt: sono, dormir
+  ro: somn, dormit
+  sk: spánok, spať, spánku
+  sl: spanje, spati
+  sv: sömn, sova
+  see: health, mental health, sleep disorder
+
+sleep disorder:
+  bg: безсъние
+  cs: nespavost
+  da: søvnløshed, søvnproblemer
+  de: Schlafstörung, Schlaflosigkeit
+  el: αϋπνία
+  en: insomnia, sleep disorder, sleeping problems
+  es: trastorno del sueño, insomnio
+  et: unetus, unehäire
+  fi: unettomuus, unihäiriö
+  fr: insomnie, troubles du sommeil
+  ga: neamhchodladh
+  hr: nesanica, poremećaj spavanja
+  hu: álmatlanság, alvászavar
+  it: insonnia, disturbo del sonno
+  lt: nemiga
+  lv: bezmiegs
+  mt: insomnja
+  nl: slapeloosheid, slaapstoornis, slaapproblemen
+  pl: bezsenność
+  pt: insônia, distúrbios do sono
+  ro: insomnie, tulburări de somn
+  sk: nespavosť
+  sl: nespečnost, nespečen
+  sv: sömnlöshet, sömnproblem
+  see: sleep
 
 pain:
-  bg: болка, обезболяващо, главоболие, боли, болка в гърба
-  cs: bolest, léčba bolesti, analgetikum, bolest hlavy, bolest zad, bolí
-  da: smerte, smertebehandling, smertestillende, hovedpine, ondt
-  de: Schmerzen, Schmerztherapie, Schmerzmittel, Kopfschmerzen
-  el: πόνος, αναλγητικό, παυσίπονο, πονοκέφαλος
-  en: pain, pain management, painkiller, back pain, headache, migraine
-  es: dolor, tratamiento del dolor, analgésico, dolor de espalda, migraña, dolor de cabeza
-  et: valu, valuravi, valuvaigisti
-  fi: kipu, kivunhoito, kipulääke, särky, kivut, päänsärky, kivunhoidon
-  fr: douleur, antidouleur, antalgique, mal de dos, migraine
-  ga: pianmhúchán, ?pian, pianta, pianmhúcháin
-  hr: bol, liječenje boli, lijek protiv bolova, glavobolja, bol u leđima
-  hu: fájdalom, fájdalomcsillapító, fejfájás, fájdalmak
-  it: dolore, terapia del dolore, antidolorifico, mal di schiena, mal di testa, emicrania
-  lt: skausmas, skausmo gydymas, vaistai nuo skausmo
-  lv: sāpes, pretsāpju līdzeklis, pretsāpju zāles
-  mt: uġigħ, painkiller
-  nl: pijn, pijnbestrijding, pijnstiller, hoofdpijn, pijnklachten
-  pl: ból, leczenie bólu, lek przeciwbólowy, ból głowy, ból pleców
-  pt: dor, tratamento da dor, analgésico, ?dores, dor de costas, enxaqueca, dor de cabeça, cefaleia
-  ro: durere, terapia durerii, analgezic, dureri de spate, migrenă, durere de cap
-  sk: liečba bolesti, bolesť, analgetikum, bolesť hlavy, bolesť chrbta, bolí, analgetiku
-  sl: bolečina, zdravljenje bolečine, protibolečinsko zdravilo, glavobol, boli, bolečine v hrbtu
-  sv: smärta, smärtlindring, smärtstillande, värk, ?ont, huvudvärk
-  see: therapy, anaesthesia
+  bg: болка, боли
+  cs: bolest, bolí
+  da: smerte, ondt
+  de: Schmerzen
+  el: πόνος
+  en: pain
+  es: dolor
+  et: valu
+  fi: kipu, särky, kivut
+  fr: douleur
+  ga: ?pian, pianta
+  hr: bol
+  hu: fájdalom, fájdalmak
+  it: dolore
+  lt: skausmas
+  lv: sāpes
+  mt: uġigħ
+  nl: pijn, pijnklachten
+  pl: ból
+  pt: dor, ?dores
+  ro: durere
+  sk: bolesť, bolí
+  sl: bolečina, boli
+  sv: smärta, värk, ?ont
+  see: therapy, analgesic, migraine headache, headache
+
+analgesic:
+  bg: обезболяващо
+  cs: analgetikum
+  da: smertestillende
+  de: Schmerzmittel
+  el: αναλγητικό, παυσίπονο
+  en: painkiller
+  es: analgésico
+  et: valuvaigisti
+  fi: kipulääke
+  fr: antidouleur, antalgique
+  ga: pianmhúchán, pianmhúcháin
+  hr: lijek protiv bolova
+  hu: fájdalomcsillapító
+  it: antidolorifico
+  lt: vaistai nuo skausmo
+  lv: pretsāpju līdzeklis, pretsāpju zāles
+  mt: painkiller
+  nl: pijnstiller
+  pl: lek przeciwbólowy
+  pt: analgésico
+  ro: analgezic
+  sk: analgetikum, analgetiku
+  sl: protibolečinsko zdravilo
+  sv: smärtstillande
+  see: pain
+
+migraine headache:
+  bg: мигрена
+  cs: migréna
+  da: migræne
+  de: Migräne
+  el: ημικρανία
+  en: migraine
+  es: migraña
+  et: migreen
+  fi: migreeni
+  fr: migraine
+  ga: mígréin
+  hr: migrena
+  hu: migrén
+  it: emicrania
+  lt: migrena
+  lv: migrēna
+  mt: emigranja
+  nl: migraine
+  pl: migrena
+  pt: enxaqueca
+  ro: migrenă
+  sk: migréna
+  sl: migrena
+  sv: migrän
+  see: pain, headache, neurology
 
 anaesthesia:
   bg: анестезия, анестезиология, упойка
@@ -2755,247 +4645,409 @@ anaesthesia:
   see: surgery, intensive care
 
 hygiene:
-  bg: хигиена, дезинфекция, стерилизация, дезинфектант, миене на ръце, хигиенен, хигиенни
-  cs: hygiena, dezinfekce, sterilizace, dezinfikovat, dezinfekční, hygienický, mytí rukou
-  da: hygiejne, desinfektion, sterilisation, håndvask, håndsprit, desinficere
-  de: Hygiene, Desinfektion, Sterilisation, Krankenhausinfektion, desinfizieren, Hände waschen, Desinfektionsmittel
-  el: υγιεινή, απολύμανση, αποστείρωση, αντισηπτικό
-  en: hygiene, disinfection, sterilisation, hospital infection, hand sanitiser
-  es: higiene, desinfección, esterilización, desinfectar, gel hidroalcohólico
-  et: hügieen, desinfitseerimine, steriliseerimine, desinfitseerija, kätepesu, desinfitseerimise, steriliseerimise
-  fi: hygienia, desinfiointi, sterilointi, käsidesi, käsien pesu, desinfioida, desinfioinnin
-  fr: hygiène, désinfection, stérilisation, infection nosocomiale, gel hydroalcoolique
-  ga: sláinteachas, díghalrú, steiriliú, sláinteachais, díghalraithe, steirilithe
-  hr: higijena, dezinfekcija, sterilizacija, dezinficijens, dezinficirati, pranje ruku
-  hu: higiénia, fertőtlenítés, sterilizálás, kézmosás, kézfertőtlenítő, higiéniák
-  it: igiene, disinfezione, sterilizzazione, disinfettante, sanificazione
-  lt: higiena, dezinfekcija, sterilizacija, dezinfekuoti, dezinfekcinis skystis
-  lv: higiēna, dezinfekcija, sterilizācija, dezinficēt
-  mt: iġjene, diżinfettazzjoni, sterilizzazzjoni
-  nl: hygiëne, desinfectie, sterilisatie, ziekenhuisinfectie, handen wassen, ontsmetten, ?schoonmaakmiddel
-  pl: higiena, dezynfekcja, sterylizacja, dezynfekować, płyn do dezynfekcji, mycie rąk
-  pt: higiene, desinfeção, esterilização, desinfetante, álcool gel
-  ro: igienă, dezinfecție, sterilizare
-  sk: hygiena, dezinfekcia, sterilizácia, dezinfikovať, hygienický, umývanie rúk, dezinfekcií
-  sl: higiena, razkuževanje, sterilizacija, razkužilo, razkužiti, umivanje rok
-  sv: hygien, desinfektion, sterilisering, vårdhygien, handtvätt, desinficera, handsprit
-  see: infectious disease, hospital
+  bg: хигиена, хигиенен, хигиенни
+  cs: hygiena, hygienický
+  da: hygiejne
+  de: Hygiene
+  el: υγιεινή
+  en: hygiene
+  es: higiene
+  et: hügieen
+  fi: hygienia
+  fr: hygiène
+  ga: sláinteachas, sláinteachais
+  hr: higijena
+  hu: higiénia, higiéniák
+  it: igiene
+  lt: higiena
+  lv: higiēna
+  mt: iġjene
+  nl: hygiëne
+  pl: higiena
+  pt: higiene
+  ro: igienă
+  sk: hygiena, hygienický
+  sl: higiena
+  sv: hygien, vårdhygien
+  see: infectious disease, hospital, disinfection, hospital infection
+
+disinfection:
+  bg: дезинфекция, дезинфектант
+  cs: dezinfekce, dezinfikovat, dezinfekční
+  da: desinfektion, desinficere
+  de: Desinfektion, desinfizieren, Desinfektionsmittel
+  el: απολύμανση, αντισηπτικό
+  en: disinfection
+  es: desinfección, desinfectar
+  et: desinfitseerimine, desinfitseerija, desinfitseerimise
+  fi: desinfiointi, desinfioida, desinfioinnin
+  fr: désinfection
+  ga: díghalrú, díghalraithe
+  hr: dezinfekcija, dezinficijens, dezinficirati
+  hu: fertőtlenítés
+  it: disinfezione, disinfettante, sanificazione
+  lt: dezinfekcija, dezinfekuoti, dezinfekcinis skystis
+  lv: dezinfekcija, dezinficēt
+  mt: diżinfettazzjoni
+  nl: desinfectie, ontsmetten
+  pl: dezynfekcja, dezynfekować, płyn do dezynfekcji
+  pt: desinfeção, desinfetante
+  ro: dezinfecție
+  sk: dezinfekcia, dezinfikovať, dezinfekcií
+  sl: razkuževanje, razkužilo, razkužiti
+  sv: desinfektion, desinficera
+  see: hygiene
 
 protective equipment:
-  bg: лични предпазни средства, маска, ръкавици, предпазна маска, предпазна каска
-  cs: ochranné pomůcky, rouška, respirátor, roušek, rukavice, helma, ochranných pomůcek
-  da: værnemidler, mundbind, handsker, arbejdstøj, hjelm, sikkerhedssko, maske
-  de: Schutzausrüstung, ?PSA, Atemschutzmaske, Schutzhandschuhe, ?Maske, FFP2, Schutzkleidung
-  el: μέσα ατομικής προστασίας, μάσκα προσώπου, μάσκες, γάντια, ΜΑΠ, κράνος
-  en: protective equipment, PPE, face mask, safety gloves, hard hat
-  es: equipo de protección individual, EPI, mascarilla, FFP2, guantes, casco de obra
-  et: isikukaitsevahendid, kaitsemask, maskid, kindad, respiraator, kiiver
-  fi: henkilönsuojain, hengityssuojain, kasvomaski, suojavarusteet, suojavaate, työvaatteet, kypärä
-  fr: équipement de protection individuelle, EPI, masque chirurgical, masques, masque FFP2, gants, casque de chantier
-  ga: trealamh cosanta, masc aghaidhe, maisc, lámhainní, clogad
-  hr: zaštitna oprema, zaštitna maska, maske, rukavice, kaciga
-  hu: védőfelszerelés, egyéni védőeszköz, szájmaszk, maszk, munkaruha, sisak, védőkesztyű
-  it: dispositivi di protezione individuale, DPI, mascherina, FFP2, guanti, casco da lavoro
-  lt: asmeninės apsaugos priemonės, apsauginė kaukė, kaukės, pirštinės, respiratorius, šalmas
-  lv: individuālie aizsardzības līdzekļi, sejas maska, maskas, cimdi, respirators, ķivere
-  mt: tagħmir protettiv, maskra, ingwanti, elmu
-  nl: beschermingsmiddelen, mondkapje, mondmasker, PBM, ?helm, veiligheidsschoenen, werkkleding
-  pl: środki ochrony indywidualnej, maseczka, rękawice ochronne, maseczek, rękawiczki, kask
-  pt: equipamento de proteção individual, EPI, máscara cirúrgica, máscaras, luvas, capacete de obra
-  ro: echipament de protecție, mască de protecție, ?măști, ?mască, mănuși, cască de protecție, măști FFP2
-  sk: ochranné pomôcky, rúško, respirátor, rukavice, prilba, ochranných pomôcok
-  sl: osebna varovalna oprema, zaščitna maska, maske, rokavice, čelada
-  sv: skyddsutrustning, munskydd, skyddshandskar, arbetskläder, hjälm, ansiktsmask, skyddskläder
-  see: hygiene, occupational health
+  bg: лични предпазни средства
+  cs: ochranné pomůcky, ochranných pomůcek
+  da: værnemidler
+  de: Schutzausrüstung, ?PSA, Schutzkleidung
+  el: μέσα ατομικής προστασίας, ΜΑΠ
+  en: protective equipment, PPE
+  es: equipo de protección individual, EPI
+  et: isikukaitsevahendid
+  fi: henkilönsuojain, suojavarusteet, suojavaate
+  fr: équipement de protection individuelle, EPI
+  ga: trealamh cosanta
+  hr: zaštitna oprema
+  hu: védőfelszerelés, egyéni védőeszköz
+  it: dispositivi di protezione individuale, DPI
+  lt: asmeninės apsaugos priemonės
+  lv: individuālie aizsardzības līdzekļi
+  mt: tagħmir protettiv
+  nl: beschermingsmiddelen, PBM
+  pl: środki ochrony indywidualnej
+  pt: equipamento de proteção individual, EPI
+  ro: echipament de protecție
+  sk: ochranné pomôcky, ochranných pomôcok
+  sl: osebna varovalna oprema
+  sv: skyddsutrustning, skyddskläder
+  see: hygiene, occupational health, protective mask
+
+protective mask:
+  bg: маска, предпазна маска
+  cs: rouška, respirátor, roušek
+  da: mundbind, maske
+  de: Atemschutzmaske, ?Maske, FFP2
+  el: μάσκα προσώπου, μάσκες
+  en: face mask
+  es: mascarilla, FFP2
+  et: kaitsemask, maskid, respiraator
+  fi: hengityssuojain, kasvomaski
+  fr: masque chirurgical, masques, masque FFP2
+  ga: masc aghaidhe, maisc
+  hr: zaštitna maska, maske
+  hu: szájmaszk, maszk
+  it: mascherina, FFP2
+  lt: apsauginė kaukė, kaukės, respiratorius
+  lv: sejas maska, maskas, respirators
+  mt: maskra
+  nl: mondkapje, mondmasker
+  pl: maseczka, maseczek
+  pt: máscara cirúrgica, máscaras
+  ro: mască de protecție, ?măști, ?mască, măști FFP2
+  sk: rúško, respirátor
+  sl: zaščitna maska, maske
+  sv: munskydd, ansiktsmask
+  see: protective equipment
 
 side effect:
   bg: нежелана лекарствена реакция, странични ефекти, странична реакция, нежелани реакции
-  cs: nežádoucí účinek, vedlejší účinek, farmakovigilance
-  da: bivirkning, lægemiddelovervågning
-  de: Nebenwirkung, Pharmakovigilanz, Arzneimittelsicherheit, Impfschäden
-  el: ανεπιθύμητη ενέργεια, παρενέργεια, φαρμακοεπαγρύπνηση
-  en: side effect, adverse reaction, pharmacovigilance, drug safety, adverse effects
-  es: efecto secundario, reacción adversa, farmacovigilancia, efectos adversos
-  et: kõrvaltoime, ravimiohutus
-  fi: haittavaikutus, sivuvaikutus, lääketurvallisuus, haittavaikutukset, sivuvaikutukset, lääketurvallisuuden
-  fr: effet secondaire, effet indésirable, pharmacovigilance
+  cs: nežádoucí účinek, vedlejší účinek
+  da: bivirkning
+  de: Nebenwirkung
+  el: ανεπιθύμητη ενέργεια, παρενέργεια
+  en: side effect, adverse reaction, adverse effects
+  es: efecto secundario, reacción adversa, efectos adversos
+  et: kõrvaltoime
+  fi: haittavaikutus, sivuvaikutus, haittavaikutukset, sivuvaikutukset
+  fr: effet secondaire, effet indésirable
   ga: fo-iarsma, frithghníomh díobhálach
-  hr: nuspojava, farmakovigilancija
-  hu: mellékhatás, farmakovigilancia, farmakovigilanciák
-  it: effetto collaterale, reazione avversa, farmacovigilanza
-  lt: šalutinis poveikis, farmakologinis budrumas
-  lv: blakusparādība, zāļu blakne, farmakovigilance
-  mt: effett sekondarju, farmakoviġilanza
-  nl: bijwerking, geneesmiddelenbewaking
+  hr: nuspojava
+  hu: mellékhatás
+  it: effetto collaterale, reazione avversa
+  lt: šalutinis poveikis
+  lv: blakusparādība, zāļu blakne
+  mt: effett sekondarju
+  nl: bijwerking
   pl: działanie niepożądane, skutek uboczny, skutki uboczne
-  pt: efeito secundário, reação adversa, farmacovigilância, efeitos colaterais, reações adversas, efeito colateral
-  ro: efect secundar, reacție adversă, farmacovigilență, reacții adverse, efecte secundare, efecte adverse
+  pt: efeito secundário, reação adversa, efeitos colaterais, reações adversas, efeito colateral
+  ro: efect secundar, reacție adversă, reacții adverse, efecte secundare, efecte adverse
   sk: nežiaduci účinok, vedľajší účinok
-  sl: neželeni učinek, stranski učinek, farmakovigilanca, neželeni učinki, stranski učinki
-  sv: biverkning, läkemedelssäkerhet
-  see: medicine, vaccination
+  sl: neželeni učinek, stranski učinek, neželeni učinki, stranski učinki
+  sv: biverkning
+  see: medicine, vaccination, pharmacovigilance
+
+pharmacovigilance:
+  bg: лекарствена безопасност
+  cs: farmakovigilance
+  da: lægemiddelovervågning
+  de: Pharmakovigilanz, Arzneimittelsicherheit
+  el: φαρμακοεπαγρύπνηση
+  en: pharmacovigilance, drug safety
+  es: farmacovigilancia
+  et: ravimiohutus
+  fi: lääketurvallisuus, lääketurvallisuuden
+  fr: pharmacovigilance
+  ga: faireachas cógas
+  hr: farmakovigilancija
+  hu: farmakovigilancia, farmakovigilanciák
+  it: farmacovigilanza
+  lt: farmakologinis budrumas
+  lv: farmakovigilance
+  mt: farmakoviġilanza
+  nl: geneesmiddelenbewaking
+  pl: nadzór nad bezpieczeństwem farmakoterapii
+  pt: farmacovigilância
+  ro: farmacovigilență
+  sk: farmakovigilancia
+  sl: farmakovigilanca
+  sv: läkemedelssäkerhet
+  see: side effect
 
 dietary supplement:
-  bg: хранителна добавка, витамини
-  cs: doplněk stravy, vitamíny, doplňky stravy, minerály
-  da: kosttilskud, vitaminer, vitaminpiller
-  de: Nahrungsergänzungsmittel, Vitamine, Nahrungsergänzung
-  el: συμπλήρωμα διατροφής, βιταμίνες
-  en: dietary supplement, food supplement, vitamins, supplements, nutritional supplements
-  es: complemento alimenticio, suplemento alimenticio, vitaminas, suplementos
-  et: toidulisand, vitamiinid, toidulisandid
-  fi: ravintolisä, vitamiinit, vitamiini
-  fr: complément alimentaire, vitamines
-  ga: forlíonadh bia, vitimíní, vitimín
-  hr: dodatak prehrani, vitamini, dodaci prehrani, suplementi
-  hu: étrend-kiegészítő, vitaminok, vitamin, étrendkiegészítők
-  it: integratore alimentare, vitamine, integratori, integratori alimentari
-  lt: maisto papildas, vitaminai, papildai
-  lv: uztura bagātinātājs, vitamīni
-  mt: suppliment tal-ikel, vitamini, supplimenti
-  nl: voedingssupplement, vitaminen, supplementen
-  pl: suplement diety, witaminy, suplementy
-  pt: suplemento alimentar, vitaminas, suplementos
-  ro: supliment alimentar, vitamine, suplimente, suplimente alimentare
-  sk: výživový doplnok, vitamíny, výživové doplnky
-  sl: prehransko dopolnilo, vitamini, dodatki k prehrani
-  sv: kosttillskott, vitaminer
-  see: nutrition, medicine
+  bg: хранителна добавка
+  cs: doplněk stravy, doplňky stravy
+  da: kosttilskud
+  de: Nahrungsergänzungsmittel, Nahrungsergänzung
+  el: συμπλήρωμα διατροφής
+  en: dietary supplement, food supplement, supplements, nutritional supplements
+  es: complemento alimenticio, suplemento alimenticio, suplementos
+  et: toidulisand, toidulisandid
+  fi: ravintolisä
+  fr: complément alimentaire
+  ga: forlíonadh bia
+  hr: dodatak prehrani, dodaci prehrani, suplementi
+  hu: étrend-kiegészítő, étrendkiegészítők
+  it: integratore alimentare, integratori, integratori alimentari
+  lt: maisto papildas, papildai
+  lv: uztura bagātinātājs
+  mt: suppliment tal-ikel, supplimenti
+  nl: voedingssupplement, supplementen
+  pl: suplement diety, suplementy
+  pt: suplemento alimentar, suplementos
+  ro: supliment alimentar, suplimente, suplimente alimentare
+  sk: výživový doplnok, výživové doplnky
+  sl: prehransko dopolnilo, dodatki k prehrani
+  sv: kosttillskott
+  see: nutrition, medicine, vitamins
+
+vitamins:
+  bg: витамини
+  cs: vitamíny
+  da: vitaminer, vitaminpiller
+  de: Vitamine
+  el: βιταμίνες
+  en: vitamins
+  es: vitaminas
+  et: vitamiinid
+  fi: vitamiinit, vitamiini
+  fr: vitamines
+  ga: vitimíní, vitimín
+  hr: vitamini
+  hu: vitaminok, vitamin
+  it: vitamine
+  lt: vitaminai
+  lv: vitamīni
+  mt: vitamini
+  nl: vitaminen
+  pl: witaminy
+  pt: vitaminas
+  ro: vitamine
+  sk: vitamíny
+  sl: vitamini
+  sv: vitaminer
+  see: dietary supplement
 
 alternative medicine:
-  bg: алтернативна медицина, хомеопатия, билки, билкар, акупунктура, билка за здраве
-  cs: alternativní medicína, homeopatie, léčivé byliny, akupunktura, čínská medicína
-  da: alternativ behandling, homøopati, akupunktur
-  de: Naturheilkunde, Homöopathie, Heilpraktiker, Akupunktur
-  el: εναλλακτική ιατρική, ομοιοπαθητική, βότανα, βελονισμός, εναλλακτικές θεραπείες
-  en: alternative medicine, homeopathy, herbal medicine, acupuncture, naturopath, herbal remedies, homeopathic
-  es: medicina alternativa, homeopatía, acupuntura, plantas medicinales, medicina natural, naturópata, remedios naturales
-  et: alternatiivmeditsiin, homöopaatia, ravimtaimed, nõelravi, loodusravi
-  fi: vaihtoehtohoito, homeopatia, akupunktio, vaihtoehtohoidon
-  fr: médecine douce, homéopathie, acupuncture, plantes médicinales, naturopathe
-  ga: leigheas malartach, hoiméapaite
-  hr: alternativna medicina, homeopatija, ljekovito bilje, akupunktura, prirodno liječenje
-  hu: alternatív gyógyászat, természetgyógyászat, homeopátia, gyógynövény, természetgyógyászati, homeopátiák, akupunktúra
-  it: medicina alternativa, omeopatia, agopuntura, piante officinali, naturopata, erboristeria, rimedi naturali
-  lt: alternatyvioji medicina, homeopatija, vaistažolės, akupunktūra, liaudies medicina
-  lv: alternatīvā medicīna, homeopātija, ārstniecības augi, akupunktūra, tautas medicīna
-  mt: mediċina alternattiva, omeopatija
-  nl: alternatieve geneeswijze, homeopathie, acupunctuur, geneeskrachtige kruiden
-  pl: medycyna alternatywna, homeopatia, zioła lecznicze, akupunktura, medycyna naturalna
-  pt: medicina alternativa, homeopatia, acupuntura, plantas medicinais, naturopatia, ervanária, remédios naturais
-  ro: medicină alternativă, homeopatie, plante medicinale, naturist, remedii naturiste, acupunctură, plafar
-  sk: alternatívna medicína, homeopatia, liečivé rastliny, akupunktúra, čínska medicína, bylinkárstvo, homeopatií
-  sl: alternativna medicina, homeopatija, zdravilne rastline, akupunktura, naravno zdravljenje
-  sv: alternativmedicin, homeopati, akupunktur
-  see: therapy, health
+  bg: алтернативна медицина
+  cs: alternativní medicína
+  da: alternativ behandling
+  de: Naturheilkunde, Heilpraktiker
+  el: εναλλακτική ιατρική, εναλλακτικές θεραπείες
+  en: alternative medicine, naturopath
+  es: medicina alternativa, medicina natural, naturópata, remedios naturales
+  et: alternatiivmeditsiin, loodusravi
+  fi: vaihtoehtohoito, vaihtoehtohoidon
+  fr: médecine douce, naturopathe
+  ga: leigheas malartach
+  hr: alternativna medicina, prirodno liječenje
+  hu: alternatív gyógyászat, természetgyógyászat, természetgyógyászati
+  it: medicina alternativa, naturopata, rimedi naturali
+  lt: alternatyvioji medicina, liaudies medicina
+  lv: alternatīvā medicīna, tautas medicīna
+  mt: mediċina alternattiva
+  nl: alternatieve geneeswijze
+  pl: medycyna alternatywna, medycyna naturalna
+  pt: medicina alternativa, naturopatia, remédios naturais
+  ro: medicină alternativă, naturist, remedii naturiste
+  sk: alternatívna medicína
+  sl: alternativna medicina, naravno zdravljenje
+  sv: alternativmedicin
+  see: therapy, medicinal plant, homeopathic medicine, acupuncture
+
+homeopathic medicine:
+  bg: хомеопатия
+  cs: homeopatie
+  da: homøopati
+  de: Homöopathie
+  el: ομοιοπαθητική
+  en: homeopathy, homeopathic
+  es: homeopatía
+  et: homöopaatia
+  fi: homeopatia
+  fr: homéopathie
+  ga: hoiméapaite
+  hr: homeopatija
+  hu: homeopátia, homeopátiák
+  it: omeopatia
+  lt: homeopatija
+  lv: homeopātija
+  mt: omeopatija
+  nl: homeopathie
+  pl: homeopatia
+  pt: homeopatia
+  ro: homeopatie
+  sk: homeopatia, homeopatií
+  sl: homeopatija
+  sv: homeopati
+  see: alternative medicine
 
 medical cannabis:
-  bg: медицински канабис, коноп, CBD, марихуана
-  cs: léčebné konopí, konopí, CBD, marihuana
-  da: medicinsk cannabis, cannabis, marihuana
-  de: Cannabis, medizinisches Cannabis, Marihuana
-  el: φαρμακευτική κάνναβη, κάνναβη
-  en: medical cannabis, cannabis, marijuana
-  es: cannabis medicinal, marihuana
-  et: meditsiiniline kanep, marihuaana
-  fi: lääkekannabis, kannabis
-  fr: cannabis thérapeutique, cannabis
-  ga: cannabas leighis, cannabas, cannabais
-  hr: medicinska konoplja, kanabis, marihuana, CBD
-  hu: orvosi kannabisz, kannabisz, marihuána
-  it: cannabis terapeutica, marijuana
-  lt: medicininės kanapės, kanapės, marihuana
-  lv: medicīniskās kaņepes, marihuāna
-  mt: kannabis medika, kannabis
-  nl: medicinale cannabis, wiet, marihuana
-  pl: medyczna marihuana, marihuana, CBD, konopie lecznicze
-  pt: canábis medicinal, canábis, marijuana, maconha
-  ro: canabis medicinal, canabis, marijuana
-  sk: liečebné konope, marihuana, CBD
-  sl: medicinska konoplja, konoplja, marihuana, CBD, kanabis
-  sv: medicinsk cannabis, cannabis, marijuana
-  see: medicine, addiction
+  bg: медицински канабис
+  cs: léčebné konopí
+  da: medicinsk cannabis
+  de: medizinisches Cannabis
+  el: φαρμακευτική κάνναβη
+  en: medical cannabis
+  es: cannabis medicinal
+  et: meditsiiniline kanep
+  fi: lääkekannabis
+  fr: cannabis thérapeutique
+  ga: cannabas leighis
+  hr: medicinska konoplja
+  hu: orvosi kannabisz
+  it: cannabis terapeutica
+  lt: medicininės kanapės
+  lv: medicīniskās kaņepes
+  mt: kannabis medika
+  nl: medicinale cannabis
+  pl: medyczna marihuana, konopie lecznicze
+  pt: canábis medicinal
+  ro: canabis medicinal
+  sk: liečebné konope
+  sl: medicinska konoplja
+  sv: medicinsk cannabis
+  see: medicine, addiction, cannabis
+
+cannabis:
+  bg: коноп, марихуана
+  cs: konopí, marihuana
+  da: cannabis, marihuana
+  de: Cannabis, Marihuana
+  el: κάνναβη
+  en: cannabis, marijuana
+  es: marihuana
+  et: marihuaana
+  fi: kannabis
+  fr: cannabis
+  ga: cannabas, cannabais
+  hr: kanabis, marihuana
+  hu: kannabisz, marihuána
+  it: marijuana
+  lt: kanapės, marihuana
+  lv: marihuāna
+  mt: kannabis
+  nl: wiet, marihuana
+  pl: marihuana
+  pt: canábis, marijuana, maconha
+  ro: canabis, marijuana
+  sk: marihuana
+  sl: konoplja, marihuana, kanabis
+  sv: cannabis, marijuana
+  see: medical cannabis, illicit drugs
 
 assistive device:
-  bg: помощни средства, протеза, инвалидна количка, патерици
-  cs: invalidní vozík, protéza, kompenzační pomůcka, vozík, berle, kompenzačních pomůcek
-  da: hjælpemiddel, kørestol, protese, hjælpemidler, rollator
-  de: Gehhilfe, Rollstuhl, Prothese, Rollator, ?Hilfsmittel, Hilfsmittelverzeichnis
-  el: αναπηρικό αμαξίδιο, τεχνητό μέλος, βοήθημα, αναπηρικό καροτσάκι, πατερίτσες
-  en: assistive device, wheelchair, prosthesis, mobility aid, walking frame, crutches, prosthetics
-  es: prótesis, ayudas técnicas, ortopedia técnica, andador, productos de apoyo, muletas
-  et: abivahend, protees, ratastoolid, abivahendid, kepid
-  fi: apuväline, pyörätuoli, proteesi, rollaattori, apuvälineet, apuvälinelainaamo
-  fr: prothèse, aide technique, déambulateur, matériel PMR, lit médicalisé
-  ga: próistéis, áis chúnta
-  hr: proteza, ortopedsko pomagalo, štake
-  hu: művégtag, gyógyászati segédeszköz, kerekesszékek, járókeret, tolószék, segédeszköz, járókeretek
-  it: protesi, ?ausilio, protesi e ausili, deambulatore, ortopedia sanitaria
-  lt: neįgaliojo vežimėlis, protezas, techninės pagalbos priemonė, vežimėlis, ramentai, kompensuojamoji technika
-  lv: protēze, tehniskais palīglīdzeklis, tehniskie palīglīdzekļi, kruķi
-  mt: prosteżi, apparat ta' assistenza
-  nl: rollator, rolstoel, prothese, ?hulpmiddel, kunstbeen
-  pl: proteza, sprzęt rehabilitacyjny, wózek dla niepełnosprawnych, ?kule
-  pt: prótese, produtos de apoio, andarilho, ajudas técnicas, cama articulada, muletas
-  ro: scaun cu rotile, proteză, dispozitiv asistiv, proteze, cârje, cadru de mers
-  sk: invalidný vozík, protéza, kompenzačná pomôcka, vozík, barle, kompenzačných pomôcok
-  sl: invalidski voziček, proteza, ortopedski pripomoček, voziček, bergle, vozička
-  sv: hjälpmedel, rullstol, protes, rullator, hjälpmedelscentral
-  see: medical device, disability, rehabilitation
+  bg: помощни средства
+  cs: kompenzační pomůcka, kompenzačních pomůcek
+  da: hjælpemiddel, hjælpemidler
+  de: ?Hilfsmittel
+  el: βοήθημα
+  en: assistive device, mobility aid
+  es: ayudas técnicas, productos de apoyo
+  et: abivahend, abivahendid
+  fi: apuväline, apuvälineet
+  fr: aide technique, matériel PMR
+  ga: áis chúnta
+  hr: ortopedsko pomagalo
+  hu: gyógyászati segédeszköz, segédeszköz
+  it: ?ausilio, protesi e ausili
+  lt: techninės pagalbos priemonė, kompensuojamoji technika
+  lv: tehniskais palīglīdzeklis, tehniskie palīglīdzekļi
+  mt: apparat ta' assistenza
+  nl: ?hulpmiddel
+  pl: sprzęt rehabilitacyjny
+  pt: produtos de apoio, ajudas técnicas
+  ro: dispozitiv asistiv
+  sk: kompenzačná pomôcka, kompenzačných pomôcok
+  sl: ortopedski pripomoček
+  sv: hjälpmedel
+  see: medical device, disability, wheelchair, prosthesis
 
 speech therapy:
-  bg: логопед, логопедия, заекване
-  cs: logopedie, logoped, koktání
+  bg: логопед, логопедия
+  cs: logopedie, logoped
   da: logopædi, talepædagog
   de: Logopädie, Logopäde, Sprachtherapie
   el: λογοθεραπεία, λογοθεραπευτής
   en: speech therapy, speech therapist
-  es: logopedia, logopeda, tartamudez, problemas del habla
+  es: logopedia, logopeda
   et: logopeed, kõneravi, logopeedid
   fi: puheterapia, puheterapeutti
-  fr: orthophonie, orthophoniste, logopédie, bégaiement
+  fr: orthophonie, orthophoniste, logopédie
   ga: teiripe urlabhra, teiripeoir urlabhra
-  hr: logoped, logopedija, mucanje
+  hr: logoped, logopedija
   hu: logopédia, logopédus, logopédiai
-  it: logopedia, logopedista, balbuzie
+  it: logopedia, logopedista
   lt: logopedas, logopedija
   lv: logopēds, logopēdija
   mt: terapija tat-taħdit, logopedija
   nl: logopedie, logopedist
-  pl: logopeda, logopedia, logopedzi, jąkanie
-  pt: terapia da fala, terapeuta da fala, gaguez, fonoaudiologia
-  ro: logopedie, logoped, logopezi, bâlbâială
-  sk: logopédia, logopéd, zajakávanie, logopédií
-  sl: logopedija, logoped, logopedinja, jecljanje
+  pl: logopeda, logopedia, logopedzi
+  pt: terapia da fala, terapeuta da fala, fonoaudiologia
+  ro: logopedie, logoped, logopezi
+  sk: logopédia, logopéd, logopédií
+  sl: logopedija, logoped, logopedinja
   sv: logoped, logopedi, talterapi
   see: therapy, rehabilitation
 
 informal carer:
-  bg: болногледач, личен асистент, социален асистент
-  cs: neformální pečující, osobní asistent
+  bg: болногледач
+  cs: neformální pečující
   da: pårørende, omsorgsperson, pårørendestøtte, passe syge forældre
   de: pflegende Angehörige, häusliche Betreuung
-  el: φροντιστής, προσωπικός βοηθός, προσωπικός βοηθός ΑμεΑ
-  en: informal carer, family carer, caregiver, personal assistant, carers, caring for relative
-  es: cuidador, cuidadora, asistente personal, cuidador familiar, cuidadores familiares
-  et: omastehooldaja, isiklik abistaja, hoolduskoormus
-  fi: omaishoitaja, henkilökohtainen apu, omaishoito, omaishoidon tuki, omaishoidon
+  el: φροντιστής
+  en: informal carer, family carer, caregiver, carers, caring for relative
+  es: cuidador, cuidadora, cuidador familiar, cuidadores familiares
+  et: omastehooldaja
+  fi: omaishoitaja, omaishoito, omaishoidon
   fr: aidant familial, proche aidant, garde-malade, aidants
   ga: cúramóir, cúramóir teaghlaigh, cúramóirí, cúramóra
-  hr: njegovatelj, osobni asistent
-  hu: gondozó, családi gondozó, ápolási díj, hozzátartozó ápolása
-  it: caregiver, badante, assistente familiare, assistenza familiari, caregiver familiare
-  lt: asmeninis asistentas, artimasis slaugytojas
-  lv: aprūpētājs, asistents personai ar invaliditāti, asistents
+  hr: njegovatelj
+  hu: gondozó, családi gondozó, hozzátartozó ápolása
+  it: caregiver, assistenza familiari, caregiver familiare
+  lt: artimasis slaugytojas
+  lv: aprūpētājs
   mt: carer, persuna li tieħu ħsieb, carers tal-familja
   nl: mantelzorg, mantelzorger, zorgen voor ouders
-  pl: opiekun osoby niepełnosprawnej, opiekun nieformalny, asystent osobisty, opiekunowie rodzinni
-  pt: cuidador informal, assistente pessoal, cuidadores informais, cuidador, estatuto do cuidador
-  ro: îngrijitor, asistent personal, însoțitor
-  sk: opatrovateľ, osobný asistent
-  sl: oskrbovalec družinskega člana, osebna asistenca
-  sv: anhörigvårdare, personlig assistans, anhörigstöd
-  see: home care, nursing care, disability
+  pl: opiekun osoby niepełnosprawnej, opiekun nieformalny, opiekunowie rodzinni
+  pt: cuidador informal, cuidadores informais, cuidador, estatuto do cuidador
+  ro: îngrijitor
+  sk: opatrovateľ
+  sl: oskrbovalec družinskega člana
+  sv: anhörigvårdare, anhörigstöd
+  see: home care, nursing care, disability, personal assistance
 
 health expenditure:
   bg: разходи за здравеопазване
@@ -3025,172 +5077,469 @@ health expenditure:
   see: health care, health insurance
 
 disease registry:
-  bg: регистър на заболяванията, раков регистър
-  cs: zdravotnický registr, onkologický registr
-  da: sygdomsregister, cancerregister, patientregister, sygdomsregistre, cancerregistre, patientregistre
+  bg: регистър на заболяванията
+  cs: zdravotnický registr
+  da: sygdomsregister, patientregister, sygdomsregistre, patientregistre
   de: Gesundheitsregister, Patientenregister, Krankheitsregister
-  el: μητρώο ασθενών, μητρώο νεοπλασιών
-  en: disease registry, patient registry, cancer registry
-  es: registro de pacientes, registro de cáncer, registro de enfermedades
-  et: terviseregister, vähiregister
-  fi: terveysrekisteri, syöpärekisteri, hoitoilmoitusrekisteri
-  fr: registre de patients, registre des cancers
-  ga: clárlann galar, clárlann ailse
-  hr: registar bolesti, registar za rak
-  hu: betegségregiszter, rákregiszter
-  it: registro di patologia, registro tumori
-  lt: ligų registras, vėžio registras
+  el: μητρώο ασθενών
+  en: disease registry, patient registry
+  es: registro de pacientes, registro de enfermedades
+  et: terviseregister
+  fi: terveysrekisteri, hoitoilmoitusrekisteri
+  fr: registre de patients
+  ga: clárlann galar
+  hr: registar bolesti
+  hu: betegségregiszter
+  it: registro di patologia
+  lt: ligų registras
   lv: slimību reģistrs, pacientu reģistrs
-  mt: reġistru tal-mard, reġistru tal-kanċer
-  nl: patiëntenregister, kankerregistratie
-  pl: rejestr chorób, rejestr nowotworów
-  pt: registo de doenças, registo oncológico
-  ro: registru de boli, registru de cancer
-  sk: register chorôb, národný onkologický register
-  sl: register bolezni, register raka
-  sv: patientregister, cancerregister, kvalitetsregister
-  see: health data, epidemiology
+  mt: reġistru tal-mard
+  nl: patiëntenregister
+  pl: rejestr chorób
+  pt: registo de doenças
+  ro: registru de boli
+  sk: register chorôb
+  sl: register bolezni
+  sv: patientregister, kvalitetsregister
+  see: health data, epidemiology, cancer registry
+
+cancer registry:
+  bg: раков регистър
+  cs: onkologický registr
+  da: cancerregister, cancerregistre
+  de: Krebsregister
+  el: μητρώο νεοπλασιών
+  en: cancer registry
+  es: registro de cáncer
+  et: vähiregister
+  fi: syöpärekisteri
+  fr: registre des cancers
+  ga: clárlann ailse
+  hr: registar za rak
+  hu: rákregiszter
+  it: registro tumori
+  lt: vėžio registras
+  lv: vēža reģistrs
+  mt: reġistru tal-kanċer
+  nl: kankerregistratie
+  pl: rejestr nowotworów
+  pt: registo oncológico
+  ro: registru de cancer
+  sk: národný onkologický register
+  sl: register raka
+  sv: cancerregister
+  see: disease registry, cancer
 
 hospital information system:
   bg: болнична информационна система
   cs: nemocniční informační systém, NIS
-  da: hospitalssystem, sundheds-it
-  de: Krankenhausinformationssystem, KIS, Praxissoftware, Praxisverwaltungssystem, Arztpraxissoftware
+  da: hospitalssystem
+  de: Krankenhausinformationssystem, KIS
   el: πληροφοριακό σύστημα νοσοκομείου
-  en: hospital information system, clinical software, practice management software
-  es: sistema de información hospitalaria, software médico
+  en: hospital information system
+  es: sistema de información hospitalaria
   et: haigla infosüsteem
   fi: sairaalan tietojärjestelmä, asiakas- ja potilastietojärjestelmä
-  fr: système d'information hospitalier, SIH, logiciel médical
+  fr: système d'information hospitalier, SIH
   ga: córas faisnéise ospidéil
   hr: bolnički informacijski sustav
   hu: kórházi informatikai rendszer, kórházi információs rendszer
-  it: sistema informativo ospedaliero, software medico
+  it: sistema informativo ospedaliero
   lt: ligoninės informacinė sistema
   lv: slimnīcas informācijas sistēma
   mt: sistema tal-informazzjoni tal-isptar
-  nl: ziekenhuisinformatiesysteem, ZIS, huisartsinformatiesysteem
+  nl: ziekenhuisinformatiesysteem, ZIS
   pl: szpitalny system informatyczny
-  pt: sistema de informação hospitalar, software médico
+  pt: sistema de informação hospitalar
   ro: sistem informatic spitalicesc
   sk: nemocničný informačný systém, NIS
   sl: bolnišnični informacijski sistem
   sv: vårdinformationssystem, vårdsystem
-  see: hospital, electronic health record, FHIR
+  see: hospital, electronic health record, FHIR, medical practice software
 
 FHIR:
-  bg: FHIR, HL7, медицински стандарт
-  cs: FHIR, HL7, DICOM
-  da: FHIR, HL7, DICOM
-  de: FHIR, HL7, DICOM, ISiK
-  el: FHIR, HL7, DICOM
-  en: FHIR, HL7, DICOM, openEHR
-  es: FHIR, HL7, DICOM
-  et: FHIR, HL7, DICOM
-  fi: FHIR, HL7, DICOM
-  fr: FHIR, HL7, DICOM
-  ga: FHIR, HL7, DICOM
-  hr: FHIR, HL7, DICOM
-  hu: FHIR, HL7, DICOM
-  it: FHIR, HL7, DICOM
-  lt: FHIR, HL7, DICOM
-  lv: FHIR, HL7, DICOM
-  mt: FHIR, HL7, DICOM
-  nl: FHIR, HL7, DICOM
-  pl: FHIR, HL7, DICOM
-  pt: FHIR, HL7, DICOM
-  ro: FHIR, HL7, DICOM
-  sk: FHIR, HL7, DICOM
-  sl: FHIR, HL7, DICOM
-  sv: FHIR, HL7, DICOM
-  see: health data, electronic health record, medical terminology
+  bg: FHIR
+  cs: FHIR
+  da: FHIR
+  de: FHIR
+  el: FHIR
+  en: FHIR
+  es: FHIR
+  et: FHIR
+  fi: FHIR
+  fr: FHIR
+  ga: FHIR
+  hr: FHIR
+  hu: FHIR
+  it: FHIR
+  lt: FHIR
+  lv: FHIR
+  mt: FHIR
+  nl: FHIR
+  pl: FHIR
+  pt: FHIR
+  ro: FHIR
+  sk: FHIR
+  sl: FHIR
+  sv: FHIR
+  see: health data, HL7, DICOM, openEHR
+
+HL7:
+  bg: HL7
+  cs: HL7
+  da: HL7
+  de: HL7
+  el: HL7
+  en: HL7
+  es: HL7
+  et: HL7
+  fi: HL7
+  fr: HL7
+  ga: HL7
+  hr: HL7
+  hu: HL7
+  it: HL7
+  lt: HL7
+  lv: HL7
+  mt: HL7
+  nl: HL7
+  pl: HL7
+  pt: HL7
+  ro: HL7
+  sk: HL7
+  sl: HL7
+  sv: HL7
+  see: FHIR
+
+DICOM:
+  bg: DICOM
+  cs: DICOM
+  da: DICOM
+  de: DICOM
+  el: DICOM
+  en: DICOM
+  es: DICOM
+  et: DICOM
+  fi: DICOM
+  fr: DICOM
+  ga: DICOM
+  hr: DICOM
+  hu: DICOM
+  it: DICOM
+  lt: DICOM
+  lv: DICOM
+  mt: DICOM
+  nl: DICOM
+  pl: DICOM
+  pt: DICOM
+  ro: DICOM
+  sk: DICOM
+  sl: DICOM
+  sv: DICOM
+  see: FHIR, medical imaging
+
+openEHR:
+  bg: openEHR
+  cs: openEHR
+  da: openEHR
+  de: openEHR
+  el: openEHR
+  en: openEHR
+  es: openEHR
+  et: openEHR
+  fi: openEHR
+  fr: openEHR
+  ga: openEHR
+  hr: openEHR
+  hu: openEHR
+  it: openEHR
+  lt: openEHR
+  lv: openEHR
+  mt: openEHR
+  nl: openEHR
+  pl: openEHR
+  pt: openEHR
+  ro: openEHR
+  sk: openEHR
+  sl: openEHR
+  sv: openEHR
+  see: FHIR, electronic health record
 
 medical terminology:
-  bg: медицинска терминология, SNOMED CT, LOINC
-  cs: lékařská terminologie, SNOMED CT, LOINC
-  da: sundhedsterminologi, SNOMED CT, LOINC
-  de: medizinische Terminologie, SNOMED CT, LOINC, Klassifikation der Krankheiten
-  el: ιατρική ορολογία, SNOMED CT, LOINC
-  en: medical terminology, medical coding, SNOMED CT, LOINC
-  es: terminología médica, SNOMED CT, LOINC, codificación clínica
-  et: meditsiiniterminoloogia, SNOMED CT, LOINC
-  fi: lääketieteen termistö, SNOMED CT, LOINC
-  fr: terminologie médicale, SNOMED CT, LOINC, codage médical
-  ga: téarmaíocht leighis, SNOMED CT, LOINC
-  hr: medicinsko nazivlje, SNOMED CT, LOINC
-  hu: orvosi terminológia, SNOMED CT, LOINC
-  it: terminologia medica, SNOMED CT, LOINC
-  lt: medicinos terminija, SNOMED CT, LOINC
-  lv: medicīnas terminoloģija, SNOMED CT, LOINC
-  mt: terminoloġija medika, SNOMED CT, LOINC
-  nl: medische terminologie, SNOMED CT, LOINC
-  pl: terminologia medyczna, SNOMED CT, LOINC
-  pt: terminologia médica, SNOMED CT, LOINC
-  ro: terminologie medicală, SNOMED CT, LOINC
-  sk: medicínska terminológia, SNOMED CT, LOINC
-  sl: medicinska terminologija, SNOMED CT, LOINC
-  sv: medicinsk terminologi, SNOMED CT, LOINC
-  see: FHIR, diagnosis
+  bg: медицинска терминология
+  cs: lékařská terminologie
+  da: sundhedsterminologi
+  de: medizinische Terminologie
+  el: ιατρική ορολογία
+  en: medical terminology, medical coding
+  es: terminología médica, codificación clínica
+  et: meditsiiniterminoloogia
+  fi: lääketieteen termistö
+  fr: terminologie médicale, codage médical
+  ga: téarmaíocht leighis
+  hr: medicinsko nazivlje
+  hu: orvosi terminológia
+  it: terminologia medica
+  lt: medicinos terminija
+  lv: medicīnas terminoloģija
+  mt: terminoloġija medika
+  nl: medische terminologie
+  pl: terminologia medyczna
+  pt: terminologia médica
+  ro: terminologie medicală
+  sk: medicínska terminológia
+  sl: medicinska terminologija
+  sv: medicinsk terminologi
+  see: FHIR, ICD-10, SNOMED CT, LOINC
+
+SNOMED CT:
+  bg: SNOMED CT
+  cs: SNOMED CT
+  da: SNOMED CT
+  de: SNOMED CT
+  el: SNOMED CT
+  en: SNOMED CT
+  es: SNOMED CT
+  et: SNOMED CT
+  fi: SNOMED CT
+  fr: SNOMED CT
+  ga: SNOMED CT
+  hr: SNOMED CT
+  hu: SNOMED CT
+  it: SNOMED CT
+  lt: SNOMED CT
+  lv: SNOMED CT
+  mt: SNOMED CT
+  nl: SNOMED CT
+  pl: SNOMED CT
+  pt: SNOMED CT
+  ro: SNOMED CT
+  sk: SNOMED CT
+  sl: SNOMED CT
+  sv: SNOMED CT
+  see: medical terminology
+
+LOINC:
+  bg: LOINC
+  cs: LOINC
+  da: LOINC
+  de: LOINC
+  el: LOINC
+  en: LOINC
+  es: LOINC
+  et: LOINC
+  fi: LOINC
+  fr: LOINC
+  ga: LOINC
+  hr: LOINC
+  hu: LOINC
+  it: LOINC
+  lt: LOINC
+  lv: LOINC
+  mt: LOINC
+  nl: LOINC
+  pl: LOINC
+  pt: LOINC
+  ro: LOINC
+  sk: LOINC
+  sl: LOINC
+  sv: LOINC
+  see: medical terminology
 
 wearable:
-  bg: фитнес гривна, здравно приложение
-  cs: chytré hodinky, fitness náramek, zdravotní aplikace, chytrých hodinek
-  da: sundhedsapp, smartwatch, fitnesstracker, smartur, skridttæller, pulsur
-  de: Wearable, Gesundheits-App, DiGA, Fitnesstracker, Smartwatch, Fitnessarmband, Gesundheitsapp
-  el: έξυπνο ρολόι, εφαρμογή υγείας, smartwatch, βηματομετρητής
-  en: wearable, health app, fitness tracker, smartwatch, smart watch, fitness watch
-  es: dispositivo vestible, reloj inteligente, app de salud, smartwatch, pulsera de actividad
-  et: nutikell, terviserakendus, nutikellad, aktiivsusmonitor, terviserakendused
-  fi: älykello, terveyssovellus, aktiivisuusranneke, askelmittari, sykemittari, terveyssovelluksen
-  fr: montre connectée, application de santé, objet connecté santé, bracelet connecté
-  ga: aip sláinte, feiste inchaite
-  hr: pametni sat, zdravstvena aplikacija
-  hu: okosóra, egészségalkalmazás, viselhető eszköz, lépésszámláló, okosórák, okoskarkötő
-  it: dispositivo indossabile, smartwatch, app per la salute, orologio intelligente, smart watch, braccialetto fitness
-  lt: išmanusis laikrodis, sveikatos programėlė, išmanieji laikrodžiai, išmanioji apyrankė
-  lv: viedpulkstenis, veselības lietotne, viedaproce
-  mt: apparat li jintlibes, smartwatch, app tas-saħħa, smartwatches
-  nl: wearable, gezondheidsapp, smartwatch, stappenteller, fitnesstracker, smartwatches
-  pl: smartwatch, opaska sportowa, aplikacja zdrowotna, opasek sportowych
-  pt: dispositivo vestível, relógio inteligente, aplicação de saúde, smartwatch, pulseira de atividade
-  ro: ceas inteligent, aplicație de sănătate, brățară fitness, smartwatch, ceasuri inteligente, brățară inteligentă
-  sk: inteligentné hodinky, zdravotná aplikácia, inteligentných hodiniek
-  sl: pametna ura, zdravstvena aplikacija
-  sv: smartklocka, hälsoapp, aktivitetsarmband, smartwatch, stegräknare, pulsklocka
-  see: telemedicine, health data
+  bg: носимо устройство
+  cs: nositelná elektronika
+  da: wearable
+  de: Wearable
+  el: φορετή συσκευή
+  en: wearable
+  es: dispositivo vestible
+  et: kantav seade
+  fi: puettava laite
+  fr: objet connecté santé, technologie portable
+  ga: feiste inchaite
+  hr: nosivi uređaj
+  hu: viselhető eszköz
+  it: dispositivo indossabile
+  lt: dėvimasis įrenginys
+  lv: valkājamā ierīce
+  mt: apparat li jintlibes
+  nl: wearable
+  pl: urządzenie ubieralne
+  pt: dispositivo vestível
+  ro: dispozitiv purtabil
+  sk: nositeľná elektronika
+  sl: nosljiva naprava
+  sv: kroppsnära teknik
+  see: telemedicine, smartwatch, fitness tracker, health app
+
+smartwatch:
+  bg: смарт часовник
+  cs: chytré hodinky, chytrých hodinek
+  da: smartwatch, smartur
+  de: Smartwatch
+  el: έξυπνο ρολόι, smartwatch
+  en: smartwatch, smart watch
+  es: reloj inteligente, smartwatch
+  et: nutikell, nutikellad
+  fi: älykello
+  fr: montre connectée
+  ga: uaireadóir cliste
+  hr: pametni sat
+  hu: okosóra, okosórák
+  it: smartwatch, orologio intelligente, smart watch
+  lt: išmanusis laikrodis, išmanieji laikrodžiai
+  lv: viedpulkstenis
+  mt: smartwatch, smartwatches
+  nl: smartwatch, smartwatches
+  pl: smartwatch
+  pt: relógio inteligente, smartwatch
+  ro: ceas inteligent, smartwatch, ceasuri inteligente
+  sk: inteligentné hodinky, inteligentných hodiniek
+  sl: pametna ura
+  sv: smartklocka, smartwatch
+  see: wearable
+
+fitness tracker:
+  bg: фитнес гривна
+  cs: fitness náramek
+  da: fitnesstracker, skridttæller, pulsur
+  de: Fitnesstracker, Fitnessarmband
+  el: βηματομετρητής
+  en: fitness tracker, fitness watch
+  es: pulsera de actividad
+  et: aktiivsusmonitor
+  fi: aktiivisuusranneke, askelmittari, sykemittari
+  fr: bracelet connecté
+  ga: rianaire aclaíochta
+  hr: fitness narukvica
+  hu: lépésszámláló, okoskarkötő
+  it: braccialetto fitness
+  lt: išmanioji apyrankė
+  lv: viedaproce
+  mt: fitness tracker
+  nl: stappenteller, fitnesstracker
+  pl: opaska sportowa, opasek sportowych
+  pt: pulseira de atividade
+  ro: brățară fitness, brățară inteligentă
+  sk: fitness náramok
+  sl: športna zapestnica
+  sv: aktivitetsarmband, stegräknare, pulsklocka
+  see: wearable
+
+health app:
+  bg: здравно приложение
+  cs: zdravotní aplikace
+  da: sundhedsapp
+  de: Gesundheits-App, DiGA, Gesundheitsapp
+  el: εφαρμογή υγείας
+  en: health app
+  es: app de salud
+  et: terviserakendus, terviserakendused
+  fi: terveyssovellus, terveyssovelluksen
+  fr: application de santé
+  ga: aip sláinte
+  hr: zdravstvena aplikacija
+  hu: egészségalkalmazás
+  it: app per la salute
+  lt: sveikatos programėlė
+  lv: veselības lietotne
+  mt: app tas-saħħa
+  nl: gezondheidsapp
+  pl: aplikacja zdrowotna
+  pt: aplicação de saúde
+  ro: aplicație de sănătate
+  sk: zdravotná aplikácia
+  sl: zdravstvena aplikacija
+  sv: hälsoapp
+  see: wearable, eHealth
 
 search and rescue:
-  bg: търсене и спасяване, планинско спасяване, водно спасяване, брегова охрана
-  cs: horská služba, pátrání a záchrana, vodní záchranná služba, horských služeb
-  da: eftersøgning, kystredning, redningsaktion
-  de: Bergrettung, Bergwacht, Wasserrettung, Seenotrettung
-  el: έρευνα και διάσωση, ορεινή διάσωση, διασώστες, ΕΜΑΚ, ακτοφυλακή
-  en: search and rescue, mountain rescue, lifeboat, coastguard
-  es: rescate de montaña, salvamento marítimo, búsqueda y rescate, ?rescate, salvamento, socorro en montaña
-  et: otsingu- ja päästetööd, merepääste, vetelpääste, päästeoperatsioon
-  fi: etsintä- ja pelastustoiminta, meripelastus, meripelastuksen, merivartiosto
-  fr: secours en montagne, sauvetage en mer, recherche et sauvetage, sauvetage, SNSM, PGHM
-  ga: cuardach agus tarrtháil, garda cósta, tarrtháil sléibhe
-  hr: traganje i spašavanje, gorska služba spašavanja, HGSS, obalna straža
-  hu: hegyimentés, vízimentés, kutatás-mentés
-  it: soccorso alpino, ricerca e soccorso, soccorso in mare, guardia costiera soccorso, elisoccorso
-  lt: paieška ir gelbėjimas, vandens gelbėtojai
-  lv: meklēšana un glābšana, glābšana uz ūdens
-  mt: tiftix u salvataġġ, salvataġġ fil-baħar
-  nl: zoek- en reddingsactie, reddingsbrigade, kustwacht, KNRM, reddingsdienst
-  pl: ratownictwo górskie, GOPR, WOPR, poszukiwanie i ratownictwo, straż przybrzeżna
-  pt: busca e salvamento, salvamento marítimo, nadador-salvador, ?resgate, salvamento, busca e resgate, guarda costeira
-  ro: salvamont, căutare și salvare, salvamar, salvamontiști, salvatori, salvare montană
-  sk: horská záchranná služba, pátranie a záchrana
-  sl: gorska reševalna služba, iskanje in reševanje
-  sv: sjöräddning, fjällräddning, räddningsinsats
-  see: emergency services, civil protection
+  bg: търсене и спасяване
+  cs: pátrání a záchrana
+  da: eftersøgning, redningsaktion
+  de: Suche und Rettung
+  el: έρευνα και διάσωση, διασώστες
+  en: search and rescue
+  es: búsqueda y rescate, ?rescate, salvamento
+  et: otsingu- ja päästetööd, päästeoperatsioon
+  fi: etsintä- ja pelastustoiminta
+  fr: recherche et sauvetage, sauvetage
+  ga: cuardach agus tarrtháil
+  hr: traganje i spašavanje
+  hu: kutatás-mentés, kutatás és mentés
+  it: ricerca e soccorso
+  lt: paieška ir gelbėjimas
+  lv: meklēšana un glābšana
+  mt: tiftix u salvataġġ
+  nl: zoek- en reddingsactie, reddingsdienst
+  pl: poszukiwanie i ratownictwo
+  pt: busca e salvamento, ?resgate, salvamento, busca e resgate
+  ro: căutare și salvare, salvatori
+  sk: pátranie a záchrana
+  sl: iskanje in reševanje
+  sv: räddningsinsats, efterforskning och räddning
+  see: emergency services, mountain rescue, water rescue, coastguard
+
+mountain rescue:
+  bg: планинско спасяване
+  cs: horská služba, horských služeb
+  da: bjergredning
+  de: Bergrettung, Bergwacht
+  el: ορεινή διάσωση
+  en: mountain rescue
+  es: rescate de montaña, socorro en montaña
+  et: mägipääste
+  fi: vuoristopelastus
+  fr: secours en montagne
+  ga: tarrtháil sléibhe
+  hr: gorska služba spašavanja
+  hu: hegyimentés
+  it: soccorso alpino
+  lt: kalnų gelbėjimo tarnyba
+  lv: kalnu glābšanas dienests
+  mt: salvataġġ fil-muntanji
+  nl: bergredding
+  pl: ratownictwo górskie
+  pt: resgate em montanha
+  ro: salvamont, salvamontiști, salvare montană
+  sk: horská záchranná služba
+  sl: gorska reševalna služba
+  sv: fjällräddning
+  see: search and rescue
+
+water rescue:
+  bg: водно спасяване
+  cs: vodní záchranná služba
+  da: kystredning
+  de: Wasserrettung, Seenotrettung
+  el: θαλάσσια διάσωση
+  en: water rescue, sea rescue
+  es: salvamento marítimo
+  et: merepääste, vetelpääste
+  fi: meripelastus, meripelastuksen
+  fr: sauvetage en mer
+  ga: tarrtháil ar muir
+  hr: spašavanje na moru
+  hu: vízimentés
+  it: soccorso in mare
+  lt: vandens gelbėtojai
+  lv: glābšana uz ūdens
+  mt: salvataġġ fil-baħar
+  nl: reddingsbrigade
+  pl: WOPR
+  pt: salvamento marítimo
+  ro: salvamar
+  sk: vodná záchranná služba
+  sl: reševanje iz vode
+  sv: sjöräddning
+  see: search and rescue, coastguard
 
 veterinary medicine:
   bg: ветеринарен лекар, ветеринарна медицина, ветеринар, ветеринарна клиника, ветеринарен, ветеринарни
   cs: veterinář, veterinární lékařství, veterinární ordinace, veterina, zvěrolékař, veterinární
   da: dyrlæge, veterinærmedicin, dyreklinik, dyrehospital
-  de: Tierarzt, Tiermedizin, Tierklinik, Veterinäramt, Tierärztin, Tierarztpraxis
+  de: Tierarzt, Tiermedizin, Tierklinik, Tierärztin, Tierarztpraxis
   el: κτηνίατρος, κτηνιατρική, κτηνιατρείο
   en: veterinarian, veterinary medicine, veterinary clinic, animal doctor, ?vet
   es: veterinario, veterinaria, clínica veterinaria
@@ -3214,25 +5563,25 @@ veterinary medicine:
   see: animal disease, animal welfare
 
 physical activity:
-  bg: физическа активност, упражнения, гимнастика, спортуване
+  bg: физическа активност, упражнения, спортуване
   cs: pohybová aktivita, cvičení, cvičit, pohyb, zdravý pohyb
   da: fysisk aktivitet, motion, træning, træne, bevægelse
-  de: körperliche Aktivität, Fitness, Bewegungsförderung, körperliche Bewegung, ?Training, Sport treiben
+  de: körperliche Aktivität, Fitness, körperliche Bewegung, ?Training, Sport treiben
   el: σωματική δραστηριότητα, φυσική άσκηση, άσκηση, γυμναστική
   en: physical activity, physical exercise, fitness, ?exercise, keep fit
   es: actividad física, ejercicio físico, hacer ejercicio, hacer deporte
-  et: kehaline aktiivsus, liikumisharrastus, liikumine, võimlemine, treening, liikumise, võimlemise
+  et: kehaline aktiivsus, liikumisharrastus, liikumine, treening, liikumise
   fi: liikunta, fyysinen aktiivisuus, liikkua, treeni, kuntoilu, harjoitus, harjoituksen
   fr: activité physique, exercice physique, sport santé, faire du sport
-  ga: gníomhaíocht choirp, aclaíocht, cleachtadh coirp, corpoideachas, aclaíochta, corpoideachais
-  hr: tjelesna aktivnost, tjelovježba, vježbanje, vježbati, gimnastika
+  ga: gníomhaíocht choirp, aclaíocht, cleachtadh coirp, aclaíochta
+  hr: tjelesna aktivnost, tjelovježba, vježbanje, vježbati
   hu: testmozgás, fizikai aktivitás, edzés, edzeni, ?mozgás
-  it: attività fisica, esercizio fisico, fare sport, ginnastica, ?movimento fisico
+  it: attività fisica, esercizio fisico, fare sport, ?movimento fisico
   lt: fizinis aktyvumas, mankšta, judėjimas, treniruotė, treniruočių
   lv: fiziskā aktivitāte, vingrošana, kustība, treniņš
   mt: attività fiżika, eżerċizzju
   nl: lichaamsbeweging, lichamelijke activiteit, fitness
-  pl: aktywność fizyczna, ćwiczenia fizyczne, ruch i zdrowie, ?ćwiczenia, ćwiczyć, gimnastyka
+  pl: aktywność fizyczna, ćwiczenia fizyczne, ruch i zdrowie, ?ćwiczenia, ćwiczyć
   pt: atividade física, exercício físico, fazer exercício, fazer desporto
   ro: activitate fizică, exercițiu fizic, ?exerciții, exerciții fizice, ?mișcare, fac sport
   sk: pohybová aktivita, fyzická aktivita, cvičenie, cvičiť, pohyb
@@ -3244,140 +5593,248 @@ medical education:
   bg: медицинско образование, медицински университет
   cs: lékařská fakulta, studium medicíny
   da: lægeuddannelse, sundhedsuddannelse, medicinstudie
-  de: Medizinstudium, medizinische Fakultät, Universitätsklinikum, Pflegeausbildung
+  de: Medizinstudium, medizinische Fakultät
   el: ιατρική σχολή, ιατρική εκπαίδευση
-  en: medical education, medical school, university hospital
-  es: facultad de medicina, formación sanitaria, hospital universitario
+  en: medical education, medical school
+  es: facultad de medicina, formación sanitaria
   et: arstiteaduskond, arstiõpe, arstiteaduskonna, arstiõppe
-  fi: lääkärikoulutus, lääketieteellinen tiedekunta, yliopistosairaala, lääkärikoulutuksen
-  fr: faculté de médecine, études de médecine, CHU
+  fi: lääkärikoulutus, lääketieteellinen tiedekunta, lääkärikoulutuksen
+  fr: faculté de médecine, études de médecine
   ga: oideachas leighis, scoil leighis
   hr: medicinski fakultet, studij medicine
   hu: orvosképzés, orvostudományi egyetem
-  it: facoltà di medicina, formazione medica, policlinico universitario
+  it: facoltà di medicina, formazione medica
   lt: medicinos studijos, medicinos fakultetas
   lv: medicīnas izglītība, medicīnas fakultāte
   mt: edukazzjoni medika, skola medika
-  nl: geneeskundeopleiding, medische faculteit, universitair medisch centrum, UMC
+  nl: geneeskundeopleiding, medische faculteit
   pl: studia medyczne, uniwersytet medyczny
-  pt: faculdade de medicina, formação médica, hospital universitário
-  ro: facultate de medicină, rezidențiat, educație medicală
+  pt: faculdade de medicina, formação médica
+  ro: facultate de medicină, educație medicală
   sk: lekárska fakulta, štúdium medicíny
   sl: medicinska fakulteta, študij medicine
-  sv: läkarutbildning, universitetssjukhus
-  see: doctor, medical research
+  sv: läkarutbildning
+  see: doctor, medical research, university hospital
 
 hospital quality:
-  bg: качество на здравните грижи, безопасност на пациентите
-  cs: kvalita zdravotní péče, bezpečnost pacientů
-  da: patientsikkerhed, behandlingskvalitet
-  de: Krankenhausqualität, Qualitätssicherung im Krankenhaus, Patientensicherheit
-  el: ποιότητα υπηρεσιών υγείας, ασφάλεια ασθενών
-  en: quality of care, patient safety, hospital quality
-  es: calidad asistencial, seguridad del paciente
-  et: ravikvaliteet, patsiendiohutus, ravikvaliteedi
-  fi: hoidon laatu, potilasturvallisuus, potilasturvallisuuden
-  fr: qualité des soins, sécurité des patients
-  ga: sábháilteacht othar, cáilíocht cúraim
-  hr: kvaliteta zdravstvene zaštite, sigurnost pacijenata
-  hu: betegbiztonság, ellátás minősége
-  it: qualità delle cure, sicurezza dei pazienti
-  lt: pacientų sauga, paslaugų kokybė ligoninėse
-  lv: pacientu drošība, aprūpes kvalitāte
-  mt: sigurtà tal-pazjent, kwalità tal-kura
-  nl: kwaliteit van zorg, patiëntveiligheid
-  pl: jakość opieki zdrowotnej, bezpieczeństwo pacjenta
-  pt: qualidade dos cuidados, segurança do doente
-  ro: calitatea îngrijirii, siguranța pacientului
-  sk: kvalita zdravotnej starostlivosti, bezpečnosť pacienta
-  sl: kakovost zdravstvene oskrbe, varnost pacientov
-  sv: vårdkvalitet, patientsäkerhet
-  see: hospital, health care
+  bg: качество на здравните грижи
+  cs: kvalita zdravotní péče
+  da: behandlingskvalitet
+  de: Krankenhausqualität, Qualitätssicherung im Krankenhaus
+  el: ποιότητα υπηρεσιών υγείας
+  en: quality of care, hospital quality
+  es: calidad asistencial
+  et: ravikvaliteet, ravikvaliteedi
+  fi: hoidon laatu
+  fr: qualité des soins
+  ga: cáilíocht cúraim
+  hr: kvaliteta zdravstvene zaštite
+  hu: ellátás minősége
+  it: qualità delle cure
+  lt: paslaugų kokybė ligoninėse
+  lv: aprūpes kvalitāte
+  mt: kwalità tal-kura
+  nl: kwaliteit van zorg
+  pl: jakość opieki zdrowotnej
+  pt: qualidade dos cuidados
+  ro: calitatea îngrijirii
+  sk: kvalita zdravotnej starostlivosti
+  sl: kakovost zdravstvene oskrbe
+  sv: vårdkvalitet
+  see: hospital, health care, patient safety
+
+patient safety:
+  bg: безопасност на пациентите
+  cs: bezpečnost pacientů
+  da: patientsikkerhed
+  de: Patientensicherheit
+  el: ασφάλεια ασθενών
+  en: patient safety
+  es: seguridad del paciente
+  et: patsiendiohutus
+  fi: potilasturvallisuus, potilasturvallisuuden
+  fr: sécurité des patients
+  ga: sábháilteacht othar
+  hr: sigurnost pacijenata
+  hu: betegbiztonság
+  it: sicurezza dei pazienti
+  lt: pacientų sauga
+  lv: pacientu drošība
+  mt: sigurtà tal-pazjent
+  nl: patiëntveiligheid
+  pl: bezpieczeństwo pacjenta
+  pt: segurança do doente
+  ro: siguranța pacientului
+  sk: bezpečnosť pacienta
+  sl: varnost pacientov
+  sv: patientsäkerhet
+  see: hospital quality
 
 blood pressure:
-  bg: кръвно налягане, хипертония, холестерол, кръвно, апарат за кръвно, високо кръвно
-  cs: krevní tlak, hypertenze, cholesterol, tlak krve, tlakoměr, vysoký tlak
-  da: blodtryk, forhøjet blodtryk, kolesterol, blodtryksmåler
-  de: Blutdruck, Bluthochdruck, Cholesterin, hoher Blutdruck, Blutdruckmessgerät
-  el: αρτηριακή πίεση, υπέρταση, χοληστερίνη, υπέρταση πίεση, χοληστερόλη, πιεσόμετρο
-  en: blood pressure, hypertension, cholesterol
-  es: tensión arterial, presión arterial, hipertensión, colesterol, tensión alta, hipertenso, presión alta
-  et: vererõhk, hüpertensioon, kolesterool, vererõhuaparaat, vererõhu, vererõhuaparaadi
-  fi: verenpaine, kohonnut verenpaine, kolesteroli, verenpainemittari, korkea verenpaine
-  fr: tension artérielle, hypertension, cholestérol, hypertendu, tensiomètre
-  ga: brú fola, hipirtheannas, hipirtheannais
-  hr: krvni tlak, hipertenzija, kolesterol, tlakomjer, visok tlak
-  hu: vérnyomás, magas vérnyomás, koleszterin, vérnyomásmérő
-  it: pressione arteriosa, ipertensione, colesterolo, pressione alta, ?pressione, misurare la pressione
-  lt: kraujospūdis, hipertenzija, cholesterolis, kraujo spaudimas, spaudimo matuoklis, kraujospūdžio
-  lv: asinsspiediens, hipertensija, holesterīns
-  mt: pressjoni tad-demm, kolesterol
-  nl: bloeddruk, hoge bloeddruk, cholesterol, bloeddrukmeter
-  pl: ciśnienie krwi, nadciśnienie, cholesterol, ciśnieniomierz
-  pt: tensão arterial, pressão arterial, hipertensão, colesterol, tensão alta, pressão alta, hipertenso
-  ro: tensiune arterială, hipertensiune, colesterol, hipertensiv, tensiune mare, tensiometru, ?tensiune
-  sk: krvný tlak, hypertenzia, cholesterol, tlakomer, vysoký tlak, hypertenzií
-  sl: krvni tlak, hipertenzija, holesterol, krvni pritisk, merilnik tlaka, visok tlak
-  sv: blodtryck, högt blodtryck, kolesterol, blodtrycksmätare
-  see: cardiovascular disease, diagnosis
+  bg: кръвно налягане, кръвно
+  cs: krevní tlak, tlak krve
+  da: blodtryk
+  de: Blutdruck
+  el: αρτηριακή πίεση
+  en: blood pressure
+  es: tensión arterial, presión arterial
+  et: vererõhk, vererõhu
+  fi: verenpaine
+  fr: tension artérielle
+  ga: brú fola
+  hr: krvni tlak
+  hu: vérnyomás
+  it: pressione arteriosa, ?pressione, misurare la pressione
+  lt: kraujospūdis, kraujo spaudimas, kraujospūdžio
+  lv: asinsspiediens
+  mt: pressjoni tad-demm
+  nl: bloeddruk
+  pl: ciśnienie krwi
+  pt: tensão arterial, pressão arterial
+  ro: tensiune arterială, ?tensiune
+  sk: krvný tlak
+  sl: krvni tlak, krvni pritisk
+  sv: blodtryck
+  see: cardiovascular disease, diagnosis, high blood pressure, blood cholesterol
+
+high blood pressure:
+  bg: хипертония, високо кръвно
+  cs: hypertenze, vysoký tlak
+  da: forhøjet blodtryk
+  de: Bluthochdruck, hoher Blutdruck
+  el: υπέρταση, υπέρταση πίεση
+  en: hypertension, high blood pressure
+  es: hipertensión, tensión alta, hipertenso, presión alta
+  et: hüpertensioon
+  fi: kohonnut verenpaine, korkea verenpaine
+  fr: hypertension, hypertendu
+  ga: hipirtheannas, hipirtheannais
+  hr: hipertenzija, visok tlak
+  hu: magas vérnyomás
+  it: ipertensione, pressione alta
+  lt: hipertenzija
+  lv: hipertensija
+  mt: pressjoni għolja
+  nl: hoge bloeddruk
+  pl: nadciśnienie
+  pt: hipertensão, tensão alta, pressão alta, hipertenso
+  ro: hipertensiune, hipertensiv, tensiune mare
+  sk: hypertenzia, vysoký tlak, hypertenzií
+  sl: hipertenzija, visok tlak
+  sv: högt blodtryck
+  see: blood pressure
+
+blood cholesterol:
+  bg: холестерол
+  cs: cholesterol
+  da: kolesterol
+  de: Cholesterin
+  el: χοληστερίνη, χοληστερόλη
+  en: cholesterol
+  es: colesterol
+  et: kolesterool
+  fi: kolesteroli
+  fr: cholestérol
+  ga: colaistéaról
+  hr: kolesterol
+  hu: koleszterin
+  it: colesterolo
+  lt: cholesterolis
+  lv: holesterīns
+  mt: kolesterol
+  nl: cholesterol
+  pl: cholesterol
+  pt: colesterol
+  ro: colesterol
+  sk: cholesterol
+  sl: holesterol
+  sv: kolesterol
+  see: blood pressure
 
 symptom:
   bg: симптом, признаци на болест
   cs: příznak, symptom, příznaky nemoci
-  da: symptom, feber, sygdomstegn
-  de: Symptom, Krankheitszeichen, Krankheitsanzeichen, Fieber
-  el: σύμπτωμα, πυρετός, βήχας
-  en: symptom, symptom checker, fever, cough
-  es: síntoma, fiebre, tos
-  et: sümptom, haigusnähud, palavik
-  fi: oire, oirearvio, kuume
-  fr: symptôme, fièvre, toux
-  ga: siomptóm, airí, airíonna, comharthaí tinnis, fiabhras, fiabhrais
+  da: symptom, sygdomstegn
+  de: Symptom, Krankheitszeichen, Krankheitsanzeichen
+  el: σύμπτωμα
+  en: symptom
+  es: síntoma
+  et: sümptom, haigusnähud
+  fi: oire
+  fr: symptôme
+  ga: siomptóm, airí, airíonna, comharthaí tinnis
   hr: simptom, simptomi, znakovi bolesti
-  hu: tünet, tünetek, láz
-  it: sintomo, febbre, tosse
-  lt: simptomas, karščiavimas
-  lv: simptoms, drudzis
-  mt: sintomu, deni
-  nl: symptoom, ziekteverschijnsel, koorts
+  hu: tünet, tünetek
+  it: sintomo
+  lt: simptomas
+  lv: simptoms
+  mt: sintomu
+  nl: symptoom, ziekteverschijnsel
   pl: objaw choroby, symptom, objawy, symptomy
-  pt: sintoma, febre, tosse
-  ro: simptom, febră, tuse
+  pt: sintoma
+  ro: simptom
   sk: príznak choroby, symptóm, príznaky, symptómy
   sl: simptom, bolezenski znak, znaki bolezni, simptomi
-  sv: symtom, symptom, feber, sjukdomstecken
-  see: diagnosis, disease
+  sv: symtom, symptom, sjukdomstecken
+  see: diagnosis, disease, fever, cough
 
 chemotherapy:
-  bg: химиотерапия, лъчетерапия, облъчване при рак
-  cs: chemoterapie, radioterapie, ozařování, chemo, ozáření
-  da: kemoterapi, strålebehandling
-  de: Chemotherapie, Strahlentherapie, Nuklearmedizin
-  el: χημειοθεραπεία, ακτινοθεραπεία
-  en: chemotherapy, radiotherapy, nuclear medicine, chemo, radiation therapy
-  es: quimioterapia, radioterapia, medicina nuclear, quimio
-  et: keemiaravi, kiiritusravi
-  fi: solunsalpaajahoito, sädehoito, solunsalpaajahoidon, sädehoidon
-  fr: chimiothérapie, radiothérapie, médecine nucléaire, chimio, ?rayons
-  ga: ceimiteiripe, raiditeiripe
-  hr: kemoterapija, radioterapija, zračenje kod raka
-  hu: kemoterápia, sugárterápia, kemoterápiák, sugárterápiák
-  it: chemioterapia, radioterapia, medicina nucleare, chemio
-  lt: chemoterapija, spindulinė terapija
-  lv: ķīmijterapija, staru terapija
-  mt: kimoterapija, radjoterapija
-  nl: chemotherapie, radiotherapie, bestraling
-  pl: chemioterapia, radioterapia, naświetlania
-  pt: quimioterapia, radioterapia, medicina nuclear, quimio
-  ro: chimioterapie, radioterapie, citostatice, chimio
-  sk: chemoterapia, rádioterapia, ožarovanie, ožiarenie, chemoterapií, rádioterapií
-  sl: kemoterapija, radioterapija, obsevanje
-  sv: cytostatika, cellgifter, strålbehandling
-  see: cancer, therapy
+  bg: химиотерапия
+  cs: chemoterapie, chemo
+  da: kemoterapi
+  de: Chemotherapie
+  el: χημειοθεραπεία
+  en: chemotherapy, chemo
+  es: quimioterapia, quimio
+  et: keemiaravi
+  fi: solunsalpaajahoito, solunsalpaajahoidon
+  fr: chimiothérapie, chimio
+  ga: ceimiteiripe
+  hr: kemoterapija
+  hu: kemoterápia, kemoterápiák
+  it: chemioterapia, chemio
+  lt: chemoterapija
+  lv: ķīmijterapija
+  mt: kimoterapija
+  nl: chemotherapie
+  pl: chemioterapia
+  pt: quimioterapia, quimio
+  ro: chimioterapie, citostatice, chimio
+  sk: chemoterapia, chemoterapií
+  sl: kemoterapija
+  sv: cytostatika, cellgifter
+  see: cancer, therapy, nuclear medicine, radiation therapy
+
+radiation therapy:
+  bg: лъчетерапия, облъчване при рак
+  cs: radioterapie, ozařování, ozáření
+  da: strålebehandling
+  de: Strahlentherapie
+  el: ακτινοθεραπεία
+  en: radiotherapy, radiation therapy
+  es: radioterapia
+  et: kiiritusravi
+  fi: sädehoito, sädehoidon
+  fr: radiothérapie, ?rayons
+  ga: raiditeiripe
+  hr: radioterapija, zračenje kod raka
+  hu: sugárterápia, sugárterápiák
+  it: radioterapia
+  lt: spindulinė terapija
+  lv: staru terapija
+  mt: radjoterapija
+  nl: radiotherapie, bestraling
+  pl: radioterapia, naświetlania
+  pt: radioterapia
+  ro: radioterapie
+  sk: rádioterapia, ožarovanie, ožiarenie, rádioterapií
+  sl: radioterapija, obsevanje
+  sv: strålbehandling
+  see: chemotherapy, cancer
 
 biotechnology:
-  bg: биотехнология, науки за живота
-  cs: biotechnologie, biologické vědy
+  bg: биотехнология
+  cs: biotechnologie
   da: bioteknologi, biotek
   de: Biotechnologie, Biotech
   el: βιοτεχνολογία
@@ -3385,8 +5842,8 @@ biotechnology:
   es: biotecnología, biotecnológico, biotech
   et: biotehnoloogia
   fi: biotekniikka, bioteknologia
-  fr: biotechnologie, sciences du vivant, biotech
-  ga: biteicneolaíocht, eolaíochtaí beatha, biteicneolaíochta
+  fr: biotechnologie, biotech
+  ga: biteicneolaíocht, biteicneolaíochta
   hr: biotehnologija
   hu: biotechnológia, biotechnológiai
   it: biotecnologia, biotecnologie, biotech
@@ -3403,8 +5860,8 @@ biotechnology:
   see: genetics, pharmaceutical industry
 
 pharmaceutical industry:
-  bg: фармацевтична промишленост, фармация, фармацевтичен, Софарма, фармацевтични
-  cs: farmaceutický průmysl, farmacie, farmaceutický, farmaceut
+  bg: фармацевтична промишленост, фармацевтичен, фармацевтични
+  cs: farmaceutický průmysl, farmaceutický
   da: medicinalindustri, lægemiddelindustri, farmaceutisk industri
   de: Pharmaindustrie, Pharma, Pharmaunternehmen
   el: φαρμακοβιομηχανία, φαρμακευτική βιομηχανία
@@ -3414,125 +5871,233 @@ pharmaceutical industry:
   fi: lääketeollisuus, lääketeollisuuden
   fr: industrie pharmaceutique, laboratoire pharmaceutique, labos pharmaceutiques, pharma
   ga: tionscal cógaisíochta
-  hr: farmaceutska industrija, farmacija, farmaceut, Pliva
+  hr: farmaceutska industrija
   hu: gyógyszeripar
   it: industria farmaceutica, case farmaceutiche, azienda farmaceutica
   lt: farmacijos pramonė
   lv: farmācijas nozare, farmācijas rūpniecība
   mt: industrija farmaċewtika
   nl: farmaceutische industrie, farma
-  pl: przemysł farmaceutyczny, farmacja, farmaceutyczny, koncern farmaceutyczny
+  pl: przemysł farmaceutyczny, farmaceutyczny, koncern farmaceutyczny
   pt: indústria farmacêutica, laboratório farmacêutico
   ro: industria farmaceutică, companii farmaceutice, producător de medicamente
-  sk: farmaceutický priemysel, farmaceutický, farmaceut, farmácia, farmácií
-  sl: farmacevtska industrija, farmacija, farmacevtski, Krka
+  sk: farmaceutický priemysel, farmaceutický
+  sl: farmacevtska industrija, farmacevtski
   sv: läkemedelsindustri, läkemedelsföretag
   see: medicine, biotechnology
 
 health data space:
   bg: европейско пространство на здравни данни
-  cs: evropský prostor pro zdravotní data, EHDS, sekundární využití zdravotních dat
-  da: europæisk sundhedsdataområde, EHDS, sekundær brug af sundhedsdata
-  de: Gesundheitsdatenraum, EHDS, Sekundärnutzung von Gesundheitsdaten, Forschungsdatenzentrum Gesundheit
+  cs: evropský prostor pro zdravotní data, EHDS
+  da: europæisk sundhedsdataområde, EHDS
+  de: Gesundheitsdatenraum, EHDS
   el: ευρωπαϊκός χώρος δεδομένων υγείας, EHDS
-  en: health data space, EHDS, secondary use of health data
-  es: espacio de datos sanitarios, EEDS, uso secundario de datos de salud
-  et: terviseandmeruum, EHDS, terviseandmete teisene kasutus
-  fi: terveysdata-avaruus, EHDS, terveystietojen toisiokäyttö, terveysdata-avaruuden
-  fr: espace européen des données de santé, EHDS, Health Data Hub, entrepôt de données de santé
+  en: health data space, EHDS
+  es: espacio de datos sanitarios, EEDS
+  et: terviseandmeruum, EHDS
+  fi: terveysdata-avaruus, EHDS, terveysdata-avaruuden
+  fr: espace européen des données de santé, EHDS
   ga: spás sonraí sláinte, EHDS
   hr: prostor zdravstvenih podataka, EHDS
   hu: egészségügyi adattér, EHDS
-  it: spazio dei dati sanitari, EHDS, uso secondario dei dati sanitari
+  it: spazio dei dati sanitari, EHDS
   lt: sveikatos duomenų erdvė, EHDS
   lv: veselības datu telpa, EHDS
   mt: spazju tad-data dwar is-saħħa, EHDS
-  nl: gezondheidsdataruimte, EHDS, secundair gebruik gezondheidsdata
+  nl: gezondheidsdataruimte, EHDS
   pl: przestrzeń danych dotyczących zdrowia, EHDS
   pt: espaço de dados de saúde, EEDS, EHDS
   ro: spațiul datelor de sănătate, EHDS
   sk: priestor zdravotných údajov, EHDS
   sl: zdravstveni podatkovni prostor, EHDS
-  sv: hälsodataområde, EHDS, sekundäranvändning av hälsodata
-  see: health data, data space, medical research
+  sv: hälsodataområde, EHDS
+  see: health data, data space, medical research, secondary use of health data
+
+secondary use of health data:
+  bg: вторично използване на здравни данни
+  cs: sekundární využití zdravotních dat
+  da: sekundær brug af sundhedsdata
+  de: Sekundärnutzung von Gesundheitsdaten
+  el: δευτερογενής χρήση δεδομένων υγείας
+  en: secondary use of health data
+  es: uso secundario de datos de salud
+  et: terviseandmete teisene kasutus
+  fi: terveystietojen toisiokäyttö
+  fr: utilisation secondaire des données de santé
+  ga: úsáid thánaisteach sonraí sláinte
+  hr: sekundarna uporaba zdravstvenih podataka
+  hu: egészségügyi adatok másodlagos felhasználása
+  it: uso secondario dei dati sanitari
+  lt: antrinis sveikatos duomenų naudojimas
+  lv: veselības datu sekundārā izmantošana
+  mt: użu sekondarju tad-data tas-saħħa
+  nl: secundair gebruik gezondheidsdata
+  pl: wtórne wykorzystywanie danych zdrowotnych
+  pt: utilização secundária de dados de saúde
+  ro: utilizarea secundară a datelor medicale
+  sk: sekundárne použitie zdravotných údajov
+  sl: sekundarna uporaba zdravstvenih podatkov
+  sv: sekundäranvändning av hälsodata
+  see: health data space, health data
 
 medicine authorisation:
-  bg: разрешение за употреба на лекарства, регистър на лекарствата
-  cs: registrace léčiv, databáze léků, SÚKL
-  da: markedsføringstilladelse, lægemiddelgodkendelse, produktresume, indlægsseddel, medicinpriser, indlægssedler
-  de: Arzneimittelzulassung, Arzneimittelverzeichnis, Fachinformation, Beipackzettel, Packungsbeilage
-  el: άδεια κυκλοφορίας φαρμάκου, ΕΟΦ
-  en: medicine authorisation, marketing authorisation, medicines register, package leaflet
-  es: autorización de medicamentos, ficha técnica, nomenclátor, ?prospecto, AEMPS, prospecto de medicamento, CIMA
-  et: ravimiregister, müügiluba, ravimi infoleht, müügiloa
-  fi: myyntilupa, lääketietokanta, pakkausseloste, myyntiluvan
-  fr: autorisation de mise sur le marché, AMM, base de données des médicaments, notice de médicament
-  ga: údarú margaíochta, bileog eolais othair
-  hr: odobrenje lijeka, baza lijekova, uputa o lijeku
-  hu: gyógyszerengedélyezés, gyógyszeradatbázis, betegtájékoztató
-  it: autorizzazione all'immissione in commercio, AIC, banca dati farmaci, AIFA, bugiardino, foglio illustrativo
-  lt: vaistų registracija, vaistų registras, pakuotės lapelis
-  lv: zāļu reģistrs, zāļu reģistrācija, lietošanas instrukcija
-  mt: awtorizzazzjoni ta' mediċini, fuljett ta' tagħrif
-  nl: geneesmiddelenregistratie, geneesmiddelendatabank, bijsluiter
-  pl: rejestr produktów leczniczych, dopuszczenie do obrotu, ulotka leku
-  pt: autorização de introdução no mercado, folheto informativo, INFOMED, Infarmed, bula
-  ro: autorizație de punere pe piață, nomenclator de medicamente, prospect medicament, ANMDMR, prospecte
-  sk: registrácia liekov, databáza liekov, príbalový leták
-  sl: dovoljenje za promet z zdravilom, baza zdravil, navodilo za uporabo zdravila
-  sv: läkemedelsgodkännande, bipacksedel, FASS
-  see: medicine, side effect
+  bg: разрешение за употреба на лекарства
+  cs: registrace léčiv
+  da: markedsføringstilladelse, lægemiddelgodkendelse
+  de: Arzneimittelzulassung
+  el: άδεια κυκλοφορίας φαρμάκου
+  en: medicine authorisation, marketing authorisation
+  es: autorización de medicamentos
+  et: müügiluba, müügiloa
+  fi: myyntilupa, myyntiluvan
+  fr: autorisation de mise sur le marché, AMM
+  ga: údarú margaíochta
+  hr: odobrenje lijeka
+  hu: gyógyszerengedélyezés
+  it: autorizzazione all'immissione in commercio, AIC
+  lt: vaistų registracija
+  lv: zāļu reģistrācija
+  mt: awtorizzazzjoni ta' mediċini
+  nl: geneesmiddelenregistratie
+  pl: dopuszczenie do obrotu
+  pt: autorização de introdução no mercado
+  ro: autorizație de punere pe piață
+  sk: registrácia liekov
+  sl: dovoljenje za promet z zdravilom
+  sv: läkemedelsgodkännande
+  see: medicine, side effect, medicines register, package leaflet
+
+medicines register:
+  bg: регистър на лекарствата
+  cs: databáze léků
+  da: lægemiddelregister
+  de: Arzneimittelverzeichnis
+  el: μητρώο φαρμάκων
+  en: medicines register
+  es: nomenclátor, CIMA
+  et: ravimiregister
+  fi: lääketietokanta
+  fr: base de données des médicaments
+  ga: clár cógas
+  hr: baza lijekova
+  hu: gyógyszeradatbázis
+  it: banca dati farmaci
+  lt: vaistų registras
+  lv: zāļu reģistrs
+  mt: reġistru tal-mediċini
+  nl: geneesmiddelendatabank
+  pl: rejestr produktów leczniczych
+  pt: INFOMED
+  ro: nomenclator de medicamente
+  sk: databáza liekov
+  sl: baza zdravil
+  sv: FASS
+  see: medicine authorisation
+
+package leaflet:
+  bg: листовка за пациента
+  cs: příbalový leták
+  da: indlægsseddel, indlægssedler
+  de: Beipackzettel, Packungsbeilage
+  el: φύλλο οδηγιών χρήσης
+  en: package leaflet
+  es: ?prospecto, prospecto de medicamento
+  et: ravimi infoleht
+  fi: pakkausseloste
+  fr: notice de médicament
+  ga: bileog eolais othair
+  hr: uputa o lijeku
+  hu: betegtájékoztató
+  it: bugiardino, foglio illustrativo
+  lt: pakuotės lapelis
+  lv: lietošanas instrukcija
+  mt: fuljett ta' tagħrif
+  nl: bijsluiter
+  pl: ulotka leku
+  pt: folheto informativo, bula
+  ro: prospect medicament, prospecte
+  sk: príbalový leták
+  sl: navodilo za uporabo zdravila
+  sv: bipacksedel
+  see: medicine authorisation
 
 hospital stays:
-  bg: хоспитализации, клинични пътеки
-  cs: hospitalizace, DRG
-  da: indlæggelser, hospitalsindlæggelse, DRG
-  de: Krankenhausaufenthalte, Krankenhausfälle, Fallpauschalen, DRG
-  el: νοσηλείες, εισαγωγές σε νοσοκομεία, ΚΕΝ
-  en: hospital stays, hospital admissions, hospitalisations, DRG
-  es: hospitalizaciones, ingresos hospitalarios, altas hospitalarias, GRD
-  et: haiglaravi, hospitaliseerimine, DRG, hospitaliseerimise
-  fi: sairaalahoitojaksot, sairaalahoito, DRG, sairaalahoidon
-  fr: hospitalisations, séjours hospitaliers, PMSI, GHS
+  bg: хоспитализации
+  cs: hospitalizace
+  da: indlæggelser, hospitalsindlæggelse
+  de: Krankenhausaufenthalte, Krankenhausfälle
+  el: νοσηλείες, εισαγωγές σε νοσοκομεία
+  en: hospital stays, hospital admissions, hospitalisations
+  es: hospitalizaciones, ingresos hospitalarios
+  et: haiglaravi, hospitaliseerimine, hospitaliseerimise
+  fi: sairaalahoitojaksot, sairaalahoito, sairaalahoidon
+  fr: hospitalisations, séjours hospitaliers
   ga: iontrálacha ospidéil
-  hr: hospitalizacije, bolničko liječenje, DTS
-  hu: kórházi ápolás, hospitalizáció, HBCs
-  it: ricoveri ospedalieri, ricovero, dimissioni, DRG, SDO, schede di dimissione ospedaliera
+  hr: hospitalizacije, bolničko liječenje
+  hu: kórházi ápolás, hospitalizáció
+  it: ricoveri ospedalieri, ricovero
   lt: hospitalizacijos, gydymas ligoninėje
   lv: hospitalizācija, stacionārā ārstēšana
   mt: dħul fl-isptar, ammissjonijiet fl-isptar
-  nl: ziekenhuisopnames, ziekenhuisopname, DBC
-  pl: hospitalizacje, leczenie szpitalne, JGP, pobyty w szpitalu
-  pt: internamentos, internamento hospitalar, GDH
-  ro: internări, spitalizare, DRG, internări în spital, zile de spitalizare
-  sk: hospitalizácie, hospitalizácia, DRG, hospitalizácií
-  sl: hospitalizacije, bolnišnično zdravljenje, SPP primeri
-  sv: sluten vård, vårdtillfällen, inskrivningar på sjukhus, DRG
-  see: hospital, hospital bed
+  nl: ziekenhuisopnames, ziekenhuisopname
+  pl: hospitalizacje, leczenie szpitalne, pobyty w szpitalu
+  pt: internamentos, internamento hospitalar
+  ro: internări, spitalizare, internări în spital, zile de spitalizare
+  sk: hospitalizácie, hospitalizácia, hospitalizácií
+  sl: hospitalizacije, bolnišnično zdravljenje
+  sv: sluten vård, vårdtillfällen, inskrivningar på sjukhus
+  see: hospital, hospital bed, diagnosis-related group, hospital discharge
 
 health survey:
   bg: здравно проучване
-  cs: šetření o zdraví, zdravotní stav obyvatel
+  cs: šetření o zdraví
   da: sundhedsprofil, sundhedsundersøgelse af befolkningen
-  de: Gesundheitsbefragung, Gesundheitssurvey, Gesundheitsberichterstattung
+  de: Gesundheitsbefragung, Gesundheitssurvey
   el: έρευνα υγείας
-  en: health survey, health status, health indicators
-  es: encuesta de salud, estado de salud, indicadores de salud
-  et: terviseuuringud, tervisekäitumine, tervisekäitumise
-  fi: terveyskysely, väestön terveys, terveysindikaattorit
-  fr: enquête santé, état de santé de la population, indicateurs de santé
+  en: health survey
+  es: encuesta de salud
+  et: terviseuuringud
+  fi: terveyskysely
+  fr: enquête santé
   ga: suirbhé sláinte
-  hr: zdravstvena anketa, zdravstveno stanje stanovništva
-  hu: egészségfelmérés, lakossági egészségfelmérés, egészségi állapot
-  it: indagine sulla salute, stato di salute, indicatori di salute
-  lt: sveikatos apklausa, gyventojų sveikata
-  lv: veselības apsekojums, iedzīvotāju veselība
+  hr: zdravstvena anketa
+  hu: egészségfelmérés, lakossági egészségfelmérés
+  it: indagine sulla salute
+  lt: sveikatos apklausa
+  lv: veselības apsekojums
   mt: stħarriġ dwar is-saħħa
   nl: gezondheidsenquête, gezondheidsmonitor
-  pl: badanie stanu zdrowia, stan zdrowia ludności
-  pt: inquérito de saúde, estado de saúde
-  ro: anchetă de sănătate, starea de sănătate a populației
-  sk: zisťovanie o zdraví, zdravotný stav obyvateľstva
-  sl: anketa o zdravju, zdravstveno stanje prebivalstva
-  sv: folkhälsoenkät, hälsoenkät, hälsotillstånd
-  see: public health, survey
+  pl: badanie stanu zdrowia
+  pt: inquérito de saúde
+  ro: anchetă de sănătate
+  sk: zisťovanie o zdraví
+  sl: anketa o zdravju
+  sv: folkhälsoenkät, hälsoenkät
+  see: public health, survey, population health status
+
+population health status:
+  bg: здравен статус на населението
+  cs: zdravotní stav obyvatel
+  da: befolkningens sundhedstilstand
+  de: Gesundheitszustand
+  el: κατάσταση υγείας
+  en: health status
+  es: estado de salud
+  et: terviseseisund
+  fi: väestön terveys
+  fr: état de santé de la population
+  ga: stádas sláinte
+  hr: zdravstveno stanje stanovništva
+  hu: egészségi állapot
+  it: stato di salute
+  lt: gyventojų sveikata
+  lv: iedzīvotāju veselība
+  mt: stat tas-saħħa
+  nl: gezondheidstoestand van de bevolking
+  pl: stan zdrowia ludności
+  pt: estado de saúde
+  ro: starea de sănătate a populației
+  sk: zdravotný stav obyvateľstva
+  sl: zdravstveno stanje prebivalstva
+  sv: hälsotillstånd
+  see: health survey, health
