@@ -30,83 +30,83 @@ mobility:
 transport:
   bg: транспорт, превоз, транспортен, превозвам, транспортни
   cs: doprava, přeprava, dopravní, přepravit, přepravní
-  da: transport, transportmiddel, fragte, transportmidler
-  de: Transport, Beförderung, Verkehrswesen, transportieren, Verkehrsmittel, Transportmittel
-  el: μεταφορές, μεταφορά, μεταφορικός, συγκοινωνία, μεταφορικά μέσα
-  en: transport, transportation, means of transport
-  es: transporte, transportar, transportes, medios de transporte
+  da: transport, fragte
+  de: Transport, Beförderung, Verkehrswesen, transportieren
+  el: μεταφορές, μεταφορά, μεταφορικός, συγκοινωνία
+  en: transport, transportation
+  es: transporte, transportar, transportes
   et: transport, vedu, transportimine, transporditeenus, veoteenus, transpordi, transporti
-  fi: kuljetus, liikenneala, kuljettaa, kuljetukset, kulkuväline
+  fi: kuljetus, liikenneala, kuljettaa, kuljetukset
   fr: transport, transports
   ga: iompar, iompair
   hr: prijevoz, transport, prevoziti, transportni
-  hu: közlekedés, szállítás, szállítani, fuvarozás, közlekedési eszköz
-  it: trasporto, trasporti, mezzi di trasporto
+  hu: közlekedés, szállítás, szállítani, fuvarozás
+  it: trasporto, trasporti
   lt: transportas, vežimas, transportavimas, pervežimas
   lv: transports, pārvadājumi, pārvadāšana
   mt: trasport, transport
-  nl: vervoer, transport, transporteren, vervoermiddel
+  nl: vervoer, transport, transporteren
   pl: transport, przewóz, przewozić, transporcie
-  pt: transporte, transportes, transportar, meios de transporte
-  ro: transport, transporturi, transporta, mijloace de transport
+  pt: transporte, transportes, transportar
+  ro: transport, transporturi, transporta
   sk: doprava, preprava, dopravný, prepraviť, prepravný
   sl: prevoz, transport, prevažati, transportni
-  sv: transport, transporter, transportera, transportmedel, frakta
-  see: mobility, public transport, freight transport, traffic
+  sv: transport, transporter, transportera, frakta
+  see: mobility, public transport, freight transport, means of transport
 
 public transport:
-  bg: обществен транспорт, градски транспорт, градски автобус, ЦГМ
-  cs: veřejná doprava, MHD, hromadná doprava, městská doprava, dopravní podnik města
-  da: offentlig transport, kollektiv trafik, bus og tog, DSB, kollektiv transport, bustrafik
+  bg: обществен транспорт, градски транспорт
+  cs: veřejná doprava, MHD, hromadná doprava, městská doprava
+  da: offentlig transport, kollektiv trafik, bus og tog, kollektiv transport
   de: öffentlicher Nahverkehr, ÖPNV, öffentlicher Verkehr, Nahverkehr, öffentliche Verkehrsmittel, Öffis, Busse und Bahnen, ÖV, Personennahverkehr
-  el: δημόσιες συγκοινωνίες, μέσα μαζικής μεταφοράς, ΜΜΜ, συγκοινωνίες, ΟΑΣΑ, αστική συγκοινωνία, ΟΑΣΘ
+  el: δημόσιες συγκοινωνίες, μέσα μαζικής μεταφοράς, ΜΜΜ, συγκοινωνίες, αστική συγκοινωνία
   en: public transport, public transit, mass transit, local transport
-  es: transporte público, transporte colectivo, EMT, transporte urbano
-  et: ühistransport, ühissõidukid, bussiliiklus, ühistranspordi, ühistransporti
-  fi: joukkoliikenne, julkinen liikenne, ?julkiset, HSL, bussit ja junat, julkiset kulkuvälineet, joukkoliikenteen
-  fr: transport en commun, transports publics, TC, transport collectif, RATP, transports en commun
-  ga: iompar poiblí, Bus Éireann, seirbhísí bus, TFI, cárta leap
-  hr: javni prijevoz, gradski prijevoz, ZET, gradski autobus, javni promet, gradski promet
-  hu: közösségi közlekedés, tömegközlekedés, BKK, MÁV, busz és vonat
-  it: trasporto pubblico, TPL, mezzi pubblici, ATAC, ATM trasporti, trasporto pubblico locale
-  lt: viešasis transportas, miesto transportas, maršrutinis taksi, Trafi
-  lv: sabiedriskais transports, sabiedriskā transporta, Rīgas Satiksme, trolejbuss
-  mt: trasport pubbliku, Malta Public Transport, linja, transport pubbliku
-  nl: openbaar vervoer, OV, bus en trein, ov-reis, ?NS, De Lijn
-  pl: transport publiczny, komunikacja miejska, transport zbiorowy, ?komunikacja, MPK, ZTM, komunikacja publiczna
+  es: transporte público, transporte colectivo, transporte urbano
+  et: ühistransport, ühissõidukid, ühistranspordi, ühistransporti
+  fi: joukkoliikenne, julkinen liikenne, ?julkiset, bussit ja junat, julkiset kulkuvälineet, joukkoliikenteen
+  fr: transport en commun, transports publics, TC, transport collectif, transports en commun
+  ga: iompar poiblí
+  hr: javni prijevoz, gradski prijevoz, javni promet, gradski promet
+  hu: közösségi közlekedés, tömegközlekedés, busz és vonat
+  it: trasporto pubblico, TPL, mezzi pubblici, trasporto pubblico locale
+  lt: viešasis transportas, miesto transportas
+  lv: sabiedriskais transports, sabiedriskā transporta
+  mt: trasport pubbliku, linja, transport pubbliku
+  nl: openbaar vervoer, OV, bus en trein, ov-reis
+  pl: transport publiczny, komunikacja miejska, transport zbiorowy, ?komunikacja, komunikacja publiczna
   pt: transporte público, transportes coletivos
-  ro: transport public, transport în comun, STB, transport local, mijloace de transport în comun
+  ro: transport public, transport în comun, transport local, mijloace de transport în comun
   sk: verejná doprava, MHD, hromadná doprava, mestská doprava, prímestská doprava
-  sl: javni prevoz, javni potniški promet, mestni promet, LPP, javni promet, mestni avtobus
-  sv: kollektivtrafik, lokaltrafik, buss och tåg, SL
+  sl: javni prevoz, javni potniški promet, mestni promet, javni promet
+  sv: kollektivtrafik, lokaltrafik, buss och tåg
   see: bus, train, tram, timetable
 
 traffic:
   bg: трафик, пътно движение, движение по пътищата, движение, пътен трафик, трафици, движения
   cs: dopravní provoz, silniční provoz, ?provoz, doprava ve městě, provoz na silnici
-  da: trafik, færdsel, trafikinfo
+  da: trafik, færdsel
   de: Verkehr, Straßenverkehr, Verkehrslage
   el: κυκλοφορία, οδική κυκλοφορία, ?κίνηση, κυκλοφοριακός, κίνηση στους δρόμους
-  en: traffic, road traffic, live traffic, traffic news, traffic information
+  en: traffic, road traffic, live traffic
   es: tráfico, ?tránsito, ?circulación, estado del tráfico, tráfico en directo
-  et: liiklus, liiklusinfo
+  et: liiklus
   fi: liikenne, tieliikenne, liikennetilanne, liikenteen, tieliikenteen, liikennetilanteen
   fr: circulation, circulation routière, trafic routier, ?trafic, trafic en direct
   ga: trácht, tráchta
-  hr: promet, cestovni promet, promet na cestama, prometni, HAK
-  hu: forgalom, közúti forgalom, forgalmi helyzet, közlekedési hírek
+  hr: promet, cestovni promet, promet na cestama, prometni
+  hu: forgalom, közúti forgalom, forgalmi helyzet
   it: traffico, circolazione stradale, ?viabilità, traffico stradale, traffico in tempo reale
   lt: eismas, kelių eismas
   lv: satiksme, ceļu satiksme
   mt: traffiku
-  nl: verkeer, wegverkeer, verkeersinformatie, verkeersdrukte, verkeerssituatie
+  nl: verkeer, wegverkeer, verkeersdrukte, verkeerssituatie
   pl: ruch drogowy, ruch uliczny, ruch na drogach, ruch samochodowy, ?ruch
   pt: tráfego, trânsito, ?circulação, trânsito em direto, estado do trânsito
   ro: trafic, trafic rutier, circulație rutieră, ?circulație, trafic în timp real
   sk: cestná premávka, dopravná premávka, ?premávka, doprava v meste
-  sl: promet, cestni promet, promet na cestah, prometne informacije
-  sv: trafik, vägtrafik, trafikläge, trafikläget, trafikanter
-  see: traffic jam, traffic count, road, transport
+  sl: promet, cestni promet, promet na cestah
+  sv: trafik, vägtrafik, trafikläge, trafikläget
+  see: traffic jam, traffic count, road, traffic information
 
 traffic jam:
   bg: задръстване, тапа
@@ -114,11 +114,11 @@ traffic jam:
   da: trafikprop, trængsel, bilkø, køer på motorvejen
   de: Stau, Verkehrsstau, Staus, Staumeldung, Stauinfo
   el: κυκλοφοριακή συμφόρηση, μποτιλιάρισμα, μποτιλιάρισμα δρόμοι, συμφόρηση
-  en: traffic jam, congestion, congested roads, rush hour
+  en: traffic jam, congestion, congested roads
   es: atasco, congestión de tráfico, ?retención, embotellamiento, caravana de coches
   et: liiklusummik, ummik
   fi: ruuhka, liikenneruuhka, ruuhkainen, ruuhkaisen
-  fr: embouteillage, ?bouchon, congestion routière, ralentissements, heure de pointe
+  fr: embouteillage, ?bouchon, congestion routière, ralentissements
   ga: plódú tráchta, tranglam tráchta, plódú, moill tráchta, plódaithe
   hr: prometna gužva, zastoj u prometu, gužva, čep na cesti, zastoj
   hu: forgalmi dugó, torlódás, dugó, dugóinfó
@@ -133,7 +133,7 @@ traffic jam:
   sk: dopravná zápcha, kolóna, zápcha
   sl: prometni zastoj, zastoj, gneča na cesti, kolona
   sv: trafikstockning, bilkö, trängsel, ?köer
-  see: traffic, travel time
+  see: traffic, travel time, rush hour
 
 traffic count:
   bg: преброяване на трафика, интензивност на движението
@@ -166,7 +166,7 @@ traffic accident:
   bg: пътнотранспортно произшествие, ПТП, катастрофа, пътни инциденти, произшествие на пътя, удар с кола
   cs: dopravní nehoda, nehodovost, nehoda, bouračka, autonehoda, bouraček
   da: trafikulykke, færdselsuheld, ulykke, bilulykke, færdselsulykke
-  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall, Verkehrsunfälle, Unfälle, Straßenverkehrsunfälle, Unfallatlas, Unfallorte
+  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall, Verkehrsunfälle, Unfälle, Straßenverkehrsunfälle, Unfallorte
   el: τροχαίο ατύχημα, τροχαίο, ατύχημα, τρακάρισμα
   en: traffic accident, road accident, car crash, car accident, ?crash, ?accident
   es: accidente de tráfico, siniestro vial, accidente de coche, ?accidente, ?choque, accidentalidad, siniestralidad vial
@@ -196,7 +196,7 @@ road safety:
   de: Verkehrssicherheit
   el: οδική ασφάλεια
   en: road safety, traffic safety
-  es: seguridad vial, DGT, seguridad en carretera
+  es: seguridad vial, seguridad en carretera
   et: liiklusohutus
   fi: liikenneturvallisuus, liikenneturvallisuuden
   fr: sécurité routière, sécurité sur la route, prévention routière
@@ -217,112 +217,193 @@ road safety:
   see: traffic accident, speed limit, traffic
 
 road:
-  bg: път, улица, пътна мрежа, пътен, шосе, пътни
-  cs: silnice, ulice, silniční síť, ?cesta, silniční
-  da: vej, gade, vejnet, landevej, kørebane
-  de: Straße, Straßennetz, Landstraße, Bundesstraße
-  el: δρόμος, οδός, οδικό δίκτυο, οδικός, λεωφόρος
-  en: road, street, road network, avenue, ?lane
-  es: carretera, calle, red viaria, vial, ?camino, avenida, viario
-  et: tee, tänav, teedevõrk, teedevõrgu
-  fi: tie, katu, tieverkko, tiet, kadut, maantie, ajorata
-  fr: route, rue, voirie, réseau routier, routier, routière, boulevard
+  bg: път, улица, пътен, шосе, пътни
+  cs: silnice, ulice, ?cesta, silniční
+  da: vej, gade, landevej
+  de: Straße
+  el: δρόμος, οδός, οδικός
+  en: road, street
+  es: carretera, calle, vial, ?camino, viario
+  et: tee, tänav
+  fi: tie, katu, tiet, kadut, maantie
+  fr: route, rue, voirie, routier, routière
   ga: bóthar, sráid, bóithre, sráideanna, sráide, bóthair
-  hr: cesta, ulica, cestovna mreža, cestovni
-  hu: út, utca, úthálózat, főút, országút, úthálózatok, főutak
-  it: strada, rete stradale, ?via, stradale, vie e piazze, strade
-  lt: kelias, gatvė, kelių tinklas, plentas
-  lv: ceļš, iela, ceļu tīkls, šoseja
+  hr: cesta, ulica, cestovni
+  hu: út, utca
+  it: strada, ?via, stradale, vie e piazze, strade
+  lt: kelias, gatvė, plentas
+  lv: ceļš, iela, šoseja
   mt: triq, toroq, roads
-  nl: ?weg, straat, wegennet, rijweg, provinciale weg, wegen
-  pl: droga, ulica, sieć drogowa, szosa, dróg, drogowy
-  pt: estrada, rua, rede viária, ruas, rodoviário, avenida, ?via
-  ro: drum, stradă, rețea rutieră, drumuri, străzi, rutier, șosea
-  sk: ?cesta, ulica, cestná sieť, cestný
-  sl: cesta, ulica, cestno omrežje, cestni
-  sv: väg, gata, vägnät, gator och vägar, riksväg, landsväg, körbana
-  see: motorway, traffic, road works
+  nl: ?weg, straat, rijweg, wegen
+  pl: droga, ulica, szosa, dróg, drogowy
+  pt: estrada, rua, ruas, rodoviário, ?via
+  ro: drum, stradă, drumuri, străzi, rutier, șosea
+  sk: ?cesta, ulica, cestný
+  sl: cesta, ulica, cestni
+  sv: väg, gata, gator och vägar
+  see: motorway, road network, regional road, national road
 
 motorway:
-  bg: магистрала, автомагистрала, Тракия магистрала, АМ
+  bg: магистрала, автомагистрала, АМ
   cs: dálnice, dálniční
   da: motorvej, motortrafikvej
-  de: Autobahn, Schnellstraße, Autobahnausfahrt
-  el: αυτοκινητόδρομος, εθνική οδός, Αττική Οδός
-  en: motorway, highway, expressway, freeway, bypass
-  es: autopista, autovía, circunvalación
-  et: kiirtee, maantee, magistraal, magistraali
-  fi: moottoritie, valtatie, ohitustie, moottoriteiden, valtateiden
+  de: Autobahn, Schnellstraße
+  el: αυτοκινητόδρομος, εθνική οδός
+  en: motorway, highway, expressway, freeway
+  es: autopista, autovía
+  et: kiirtee, magistraal, magistraali
+  fi: moottoritie, valtatie, moottoriteiden, valtateiden
   fr: autoroute, voie rapide, autoroutier
   ga: mótarbhealach, mótarbhealaí
-  hr: autocesta, HAC, brza cesta
+  hr: autocesta, brza cesta
   hu: autópálya, gyorsforgalmi út, autóút, sztráda, autóutak
-  it: autostrada, superstrada, autostradale, tangenziale
+  it: autostrada, superstrada, autostradale
   lt: automagistralė, greitkelis, magistralė, autostrada
-  lv: automaģistrāle, autoceļš
+  lv: automaģistrāle
   mt: awtostrada
   nl: snelweg, autosnelweg, autoweg, rijksweg, autostrade
-  pl: autostrada, droga ekspresowa, ekspresówka, ekspresówek, obwodnica
-  pt: autoestrada, via rápida, auto-estrada, rodovia, IC19
-  ro: autostradă, drum expres, autostrăzi, drumuri expres, centură
+  pl: autostrada, droga ekspresowa, ekspresówka, ekspresówek
+  pt: autoestrada, via rápida, auto-estrada, rodovia
+  ro: autostradă, drum expres, autostrăzi, drumuri expres
   sk: diaľnica, rýchlostná cesta, diaľničný, rýchlostných ciest
-  sl: avtocesta, hitra cesta, ?AC, avtocestni, DARS
-  sv: motorväg, motorvägsavfart
-  see: road, toll
+  sl: avtocesta, hitra cesta, ?AC, avtocestni
+  sv: motorväg
+  see: road, toll, ring road, slip road
 
 road works:
-  bg: пътни ремонти, ремонт на пътя, затворен път, ремонт на улица, затворена улица
-  cs: uzavírka, práce na silnici, dopravní omezení, oprava silnice, uzavírky silnic, objížďka, uzavírek
-  da: vejarbejde, vejspærring, omkørsel, lukket vej
-  de: Baustelle, Straßenbauarbeiten, Straßensperrung, Straßenarbeiten, Umleitung, ?gesperrt, Straßenbaustelle
-  el: οδικά έργα, έργα οδοποιίας, έργα στον δρόμο, κυκλοφοριακές ρυθμίσεις
-  en: road works, road closure, road construction, roadworks, road closed, closed roads, ?diversion
-  es: obras viales, corte de calle, obras en la vía pública, obras en la carretera, calle cortada, cortes de tráfico, obras en la calle
-  et: teetööd, teeremont, tee remont, tänavaremont, liikluspiirang, teeremondi, tänavaremondi
-  fi: tietyö, katutyö, kiertotie, tie suljettu, kiertoteiden
-  fr: travaux routiers, chantier routier, travaux de voirie, travaux sur la route, déviation, rue barrée, route fermée
+  bg: пътни ремонти, ремонт на пътя, ремонт на улица
+  cs: práce na silnici, oprava silnice
+  da: vejarbejde
+  de: Baustelle, Straßenbauarbeiten, Straßenarbeiten, Straßenbaustelle
+  el: οδικά έργα, έργα οδοποιίας, έργα στον δρόμο
+  en: road works, road construction, roadworks
+  es: obras viales, obras en la vía pública, obras en la carretera, obras en la calle
+  et: teetööd, teeremont, tee remont, tänavaremont, teeremondi, tänavaremondi
+  fi: tietyö, katutyö
+  fr: travaux routiers, chantier routier, travaux de voirie, travaux sur la route
   ga: oibreacha bóthair
-  hr: radovi na cesti, zatvorena cesta, regulacija prometa, prometovanje regulirano
-  hu: útépítés, útlezárás, útfelújítás, terelés, lezárt út
-  it: lavori stradali, cantiere stradale, chiusura strada, strada chiusa, ?lavori in corso, ?deviazione, cantieri stradali
-  lt: kelio darbai, kelio remontas, eismo ribojimas, gatvės remontas
-  lv: ceļa remonts, ceļu būvdarbi, ielas remonts, satiksmes ierobežojumi
-  mt: xogħlijiet fit-toroq, toroq magħluqa, road works
-  nl: wegwerkzaamheden, wegwerken, wegafsluiting, ?werkzaamheden, wegomleiding, afgesloten weg, wegenwerken, werven openbaar domein, werk in uitvoering
-  pl: roboty drogowe, remont drogi, roboty na drodze, zamknięta ulica
-  pt: obras na estrada, obras na via pública, obras na rua, rua cortada, estrada cortada, trânsito condicionado, cortes de trânsito
-  ro: lucrări rutiere, lucrări de drumuri, lucrări pe stradă, stradă închisă, drum închis, străzi închise, lucrări la drum
-  sk: práce na ceste, uzávierka cesty, oprava cesty, obchádzka, obchádzok
-  sl: delo na cesti, zapora ceste
-  sv: vägarbete, gatuarbete, avstängd väg, omledning, vägavstängning
-  see: road, traffic jam
+  hr: radovi na cesti
+  hu: útépítés, útfelújítás
+  it: lavori stradali, cantiere stradale, ?lavori in corso, cantieri stradali
+  lt: kelio darbai, kelio remontas, gatvės remontas
+  lv: ceļa remonts, ceļu būvdarbi, ielas remonts
+  mt: xogħlijiet fit-toroq, road works
+  nl: wegwerkzaamheden, wegwerken, ?werkzaamheden, wegenwerken, werven openbaar domein, werk in uitvoering
+  pl: roboty drogowe, remont drogi, roboty na drodze
+  pt: obras na estrada, obras na via pública, obras na rua
+  ro: lucrări rutiere, lucrări de drumuri, lucrări pe stradă, lucrări la drum
+  sk: práce na ceste, oprava cesty
+  sl: delo na cesti
+  sv: vägarbete, gatuarbete
+  see: road, closed road, traffic diversion, road closure
+
+closed road:
+  bg: затворен път, затворена улица
+  cs: uzavírka, uzavírky silnic, uzavírek
+  da: vejspærring, lukket vej
+  de: Straßensperrung, ?gesperrt
+  el: κλειστός δρόμος
+  en: road closure, road closed, closed roads
+  es: corte de calle, calle cortada, cortes de tráfico
+  et: tee sulgemine
+  fi: tie suljettu
+  fr: rue barrée, route fermée
+  ga: dúnadh bóthair
+  hr: zatvorena cesta
+  hu: útlezárás, lezárt út
+  it: chiusura strada, strada chiusa
+  lt: kelio uždarymas
+  lv: ceļa slēgšana
+  mt: toroq magħluqa
+  nl: wegafsluiting, afgesloten weg
+  pl: zamknięta ulica
+  pt: rua cortada, estrada cortada, cortes de trânsito
+  ro: stradă închisă, drum închis, străzi închise
+  sk: uzávierka cesty
+  sl: zapora ceste
+  sv: avstängd väg, vägavstängning
+  see: road works
+
+traffic diversion:
+  bg: обходен маршрут
+  cs: objížďka
+  da: omkørsel
+  de: Umleitung
+  el: παράκαμψη
+  en: ?diversion, detour
+  es: desvío de tráfico
+  et: ümbersõit
+  fi: kiertotie, kiertoteiden
+  fr: déviation
+  ga: atreorú tráchta
+  hr: obilazni pravac
+  hu: terelés
+  it: ?deviazione
+  lt: apylanka
+  lv: apbraucamais ceļš
+  mt: devjazzjoni
+  nl: wegomleiding
+  pl: objazd
+  pt: desvio de trânsito
+  ro: rută ocolitoare
+  sk: obchádzka, obchádzok
+  sl: obvoz
+  sv: omledning
+  see: road works, closed road
 
 parking:
-  bg: паркиране, паркинг, паркомясто, паркирам, гараж, места за паркиране, паркоместа
-  cs: parkování, parkoviště, parkovací místo, parkovat, garáž, parkoviště v centru, parkovací
-  da: parkering, parkeringsplads, p-plads, parkeringspladser, p-hus, parkeringshus, garage
-  de: Parken, Parkplatz, Parkhaus, Stellplatz, Tiefgarage, Garage
+  bg: паркиране, паркинг, паркомясто, паркирам, места за паркиране, паркоместа
+  cs: parkování, parkoviště, parkovací místo, parkovat, parkoviště v centru, parkovací
+  da: parkering, parkeringsplads, p-plads, parkeringspladser
+  de: Parken, Parkplatz, Stellplatz
   el: στάθμευση, πάρκινγκ, χώρος στάθμευσης, παρκάρισμα, παρκάρω, parking, θέση πάρκινγκ
-  en: parking, car park, parking space, parking lot, park car, parking garage, where to park
-  es: aparcamiento, estacionamiento, párking, garaje, plaza de garaje
-  et: parkimine, parkla, parkimiskoht, parkimismaja, parkima, parkimisplats
-  fi: pysäköinti, parkkipaikka, pysäköintialue, parkki, parkkihalli, pysäköidä, pysäköintihalli, pysäköintipaikat, parkkipaikat
-  fr: stationnement, parking, place de stationnement, places de parking, ?garage, se garer
+  en: parking, car park, parking space, parking lot, park car, where to park
+  es: aparcamiento, estacionamiento, párking
+  et: parkimine, parkla, parkimiskoht, parkima, parkimisplats
+  fi: pysäköinti, parkkipaikka, pysäköintialue, parkki, pysäköidä, pysäköintipaikat, parkkipaikat
+  fr: stationnement, parking, place de stationnement, places de parking, se garer
   ga: páirceáil, carrchlós, carrchlósanna, páirceála, áiteanna páirceála
-  hr: parkiranje, parkiralište, parkirno mjesto, parking, parkirati, garaža
-  hu: parkolás, parkoló, parkolóhely, parkolni, parkolóház, garázs
-  it: parcheggio, sosta, posto auto, garage, posteggio
+  hr: parkiranje, parkiralište, parkirno mjesto, parking, parkirati
+  hu: parkolás, parkoló, parkolóhely, parkolni
+  it: parcheggio, sosta, posto auto, posteggio
   lt: automobilių stovėjimas, stovėjimo aikštelė, parkavimas, aikštelė automobiliams, automobilių stovėjimo aikštelė, stovėjimo vietos, stovėjimo vieta
   lv: autostāvvieta, stāvvieta, autostāvvietas, novietot auto, parkings, parkot
   mt: parkeġġ, ipparkjar, parking, car park, fejn nipparkja, postijiet tal-parkeġġ
-  nl: parkeren, parkeerplaats, parkeergarage, parking, parkeerplaatsen, parkeerplek, garage
-  pl: parkowanie, parking, miejsce parkingowe, parkować, miejsce postojowe, garaż
-  pt: estacionamento, parque de estacionamento, lugar de estacionamento, garagem, EMEL, garagens
-  ro: parcare, loc de parcare, parcări, parchez, locuri de parcare, garaj, parcare cu plată
-  sk: parkovanie, parkovisko, parkovacie miesto, parkovať, garáž, parkovací
-  sl: parkiranje, parkirišče, parkirno mesto, parkirati, garaža, parkirni, garažna hiša
-  sv: parkering, parkeringsplats, p-hus, parkera, parkeringsplatser, garage, parkeringshus
-  see: traffic, car
+  nl: parkeren, parkeerplaats, parking, parkeerplaatsen, parkeerplek
+  pl: parkowanie, parking, miejsce parkingowe, parkować, miejsce postojowe
+  pt: estacionamento, parque de estacionamento, lugar de estacionamento
+  ro: parcare, loc de parcare, parcări, parchez, locuri de parcare
+  sk: parkovanie, parkovisko, parkovacie miesto, parkovať, parkovací
+  sl: parkiranje, parkirišče, parkirno mesto, parkirati, parkirni
+  sv: parkering, parkeringsplats, parkera, parkeringsplatser
+  see: traffic, car, garage, parking garage
+
+parking garage:
+  bg: многоетажен паркинг
+  cs: parkovací dům
+  da: p-hus, parkeringshus
+  de: Parkhaus, Tiefgarage
+  el: πολυώροφο πάρκινγκ
+  en: parking garage
+  es: aparcamiento subterráneo
+  et: parkimismaja
+  fi: parkkihalli, pysäköintihalli
+  fr: parking couvert
+  ga: carrchlós ilstórach
+  hr: javna garaža
+  hu: parkolóház
+  it: autosilo
+  lt: daugiaaukštė automobilių aikštelė
+  lv: daudzstāvu autostāvvieta
+  mt: parkeġġ b'diversi sulari
+  nl: parkeergarage
+  pl: parking wielopoziomowy
+  pt: silo automóvel
+  ro: parcare supraetajată
+  sk: parkovací dom
+  sl: garažna hiša
+  sv: p-hus, parkeringshus
+  see: parking
 
 car:
   bg: кола, автомобил, лек автомобил, автомобилен, автомобилни
@@ -330,7 +411,7 @@ car:
   da: bil, personbil
   de: Auto, Pkw, Personenkraftwagen, Autos, PKWs, ?Wagen
   el: αυτοκίνητο, αμάξι, ΙΧ
-  en: car, automobile, passenger car, ?auto, new car
+  en: car, automobile, passenger car, ?auto
   es: coche, automóvil, ?auto, ?carro, ?turismos
   et: auto, sõiduauto
   fi: auto, henkilöauto, kaara
@@ -338,13 +419,13 @@ car:
   ga: carr, gluaisteán, carranna, gluaisteáin, cairr
   hr: automobil, auto, osobno vozilo, osobni automobil
   hu: autó, személygépkocsi, gépkocsi, kocsi, személyautó
-  it: auto, automobile, autovettura, vettura, auto nuova, ?macchina
+  it: auto, automobile, autovettura, vettura, ?macchina
   lt: automobilis, lengvasis automobilis, mašina, auto
   lv: automašīna, vieglais automobilis, auto, automobilis
   mt: karozza, car
   nl: auto, personenauto, auto's, ?wagen, personenwagen
   pl: samochód, auto, samochód osobowy, osobówka, osobówek, samochodów
-  pt: carro, automóvel, automóveis, viatura ligeira, carro novo
+  pt: carro, automóvel, automóveis, viatura ligeira
   ro: mașină, automobil, autoturism, automobile, ?auto
   sk: auto, automobil, osobné vozidlo, osobák, osobných vozidiel
   sl: avto, avtomobil, osebno vozilo, osebni avto
@@ -357,53 +438,80 @@ vehicle:
   da: køretøj, motorkøretøj
   de: Fahrzeug, Kraftfahrzeug, Kfz
   el: όχημα, οχήματα
-  en: vehicle, motor vehicle, ?van
-  es: vehículo, furgoneta
+  en: vehicle, motor vehicle
+  es: vehículo
   et: sõiduk, mootorsõiduk
   fi: ajoneuvo, kulkuneuvo
-  fr: véhicule, ?utilitaire
+  fr: véhicule
   ga: feithicil, feithiclí
   hr: vozilo, motorno vozilo
   hu: jármű, gépjármű, járművek, gépjárművek
-  it: veicolo, autoveicolo, ?mezzo, furgone
+  it: veicolo, autoveicolo, ?mezzo
   lt: transporto priemonė
   lv: transportlīdzeklis
   mt: vettura, vetturi
   nl: voertuig, motorvoertuig
-  pl: pojazd, pojazd silnikowy, furgonetka
-  pt: veículo, viatura, carrinha
-  ro: vehicul, autovehicul, vehicule, autovehicule, autoutilitară, dubă
+  pl: pojazd, pojazd silnikowy
+  pt: veículo, viatura
+  ro: vehicul, autovehicul, vehicule, autovehicule
   sk: vozidlo, motorové vozidlo, vozidiel, motorových vozidiel
   sl: vozilo, motorno vozilo
-  sv: fordon, motorfordon, fordonet, fordonsslag
-  see: car, truck, vehicle registration
+  sv: fordon, motorfordon, fordonet
+  see: car, truck, vehicle registration, van
 
 vehicle registration:
-  bg: регистрация на превозни средства, регистрационен номер, номер на кола, регистрация на кола, талон на кола, КАТ
-  cs: registrace vozidel, registr vozidel, SPZ, značka auta, přepis auta, přihlášení vozidla, RZ
-  da: indregistrering af køretøjer, nummerplade, motorregister, registreringsattest, omregistrering, indregistrere bil, motorregistre
-  de: Kfz-Zulassung, Fahrzeugzulassung, ?Kennzeichen, Nummernschild, Auto anmelden, Zulassungsstelle, Fahrzeugschein
-  el: άδεια κυκλοφορίας, ταξινόμηση οχημάτων, πινακίδα κυκλοφορίας, πινακίδες αυτοκινήτου, πινακίδες, μεταβίβαση οχήματος
-  en: vehicle registration, number plate, licence plate, register a car, registration plate, license plate, log book
-  es: matriculación de vehículos, matrícula de vehículo, matrículas de coche, permiso de circulación, transferencia de vehículo
-  et: sõiduki registreerimine, liiklusregister, numbrimärk, numbrimärgid, auto registreerimine, transpordiamet, ARK
-  fi: ajoneuvorekisteri, rekisterikilpi, ajoneuvon rekisteröinti, rekisterinumero, rekisteröidä auto, Traficomin rekisteri, rekisterikilven
-  fr: immatriculation, carte grise, plaque d'immatriculation, certificat d'immatriculation
-  ga: clárú feithiclí, uimhirphláta, cáin mhótair, clárú cairr
-  hr: registracija vozila, registarska oznaka, registracija auta, prometna dozvola, tehnički i registracija, registarske tablice
-  hu: gépjármű-nyilvántartás, rendszám, forgalmi engedély, rendszámok, autó átírása, ?forgalmi, rendszámtábla
-  it: immatricolazione, targa, registro automobilistico, libretto di circolazione, ?PRA, passaggio di proprietà
-  lt: transporto priemonių registracija, valstybinis numeris, automobilio registracija, Regitra, automobilio numeriai
-  lv: transportlīdzekļu reģistrācija, numura zīme, auto reģistrācija, CSDD, auto numuri
-  mt: reġistrazzjoni ta' vetturi, pjanċa tar-reġistrazzjoni, liċenzja tal-karozza, Transport Malta, trasferiment ta' vettura, number plate
-  nl: kentekenregistratie, kenteken, voertuigregistratie, nummerplaat, RDW, kentekenbewijs, auto op naam
-  pl: rejestracja pojazdów, tablica rejestracyjna, CEPiK, przerejestrowanie, dowód rejestracyjny, rejestracja samochodu
-  pt: matrícula automóvel, registo automóvel, registo de veículos, livrete, documento único automóvel, transferência de propriedade, matrícula do carro
-  ro: înmatriculare vehicule, număr de înmatriculare, înmatriculare auto, înmatriculări, certificat de înmatriculare, ?talon, numere de înmatriculare
-  sk: evidencia vozidiel, registrácia vozidiel, EČV, ŠPZ, prepis auta, prihlásenie vozidla, technický preukaz
-  sl: registracija vozil, registrska tablica, registracija avta, prometno dovoljenje, podaljšanje registracije
-  sv: fordonsregister, registreringsskylt, fordonsregistrering, bilregister, regnummer, nummerplåt, Transportstyrelsen
-  see: vehicle, driving licence
+  bg: регистрация на превозни средства, регистрация на кола, талон на кола
+  cs: registrace vozidel, registr vozidel, přihlášení vozidla
+  da: indregistrering af køretøjer, motorregister, registreringsattest, omregistrering, indregistrere bil, motorregistre
+  de: Kfz-Zulassung, Fahrzeugzulassung, Auto anmelden, Zulassungsstelle, Fahrzeugschein
+  el: άδεια κυκλοφορίας, ταξινόμηση οχημάτων
+  en: vehicle registration, register a car, log book
+  es: matriculación de vehículos, permiso de circulación
+  et: sõiduki registreerimine, liiklusregister, auto registreerimine
+  fi: ajoneuvorekisteri, ajoneuvon rekisteröinti, rekisteröidä auto, Traficomin rekisteri
+  fr: immatriculation, carte grise, certificat d'immatriculation
+  ga: clárú feithiclí, clárú cairr
+  hr: registracija vozila, registracija auta, prometna dozvola
+  hu: gépjármű-nyilvántartás, forgalmi engedély, ?forgalmi
+  it: immatricolazione, registro automobilistico, libretto di circolazione, ?PRA
+  lt: transporto priemonių registracija, automobilio registracija
+  lv: transportlīdzekļu reģistrācija, auto reģistrācija
+  mt: reġistrazzjoni ta' vetturi, liċenzja tal-karozza
+  nl: kentekenregistratie, voertuigregistratie, kentekenbewijs, auto op naam
+  pl: rejestracja pojazdów, CEPiK, przerejestrowanie, dowód rejestracyjny, rejestracja samochodu
+  pt: registo automóvel, registo de veículos, livrete, documento único automóvel
+  ro: înmatriculare vehicule, înmatriculare auto, înmatriculări, certificat de înmatriculare, ?talon
+  sk: evidencia vozidiel, registrácia vozidiel, prihlásenie vozidla, technický preukaz
+  sl: registracija vozil, registracija avta, prometno dovoljenje, podaljšanje registracije
+  sv: fordonsregister, fordonsregistrering, bilregister
+  see: vehicle, driving licence, licence plate
+
+licence plate:
+  bg: регистрационен номер, номер на кола
+  cs: SPZ, značka auta, RZ
+  da: nummerplade
+  de: ?Kennzeichen, Nummernschild
+  el: πινακίδα κυκλοφορίας, πινακίδες αυτοκινήτου, πινακίδες
+  en: number plate, licence plate, registration plate, license plate
+  es: matrícula de vehículo, matrículas de coche
+  et: numbrimärk, numbrimärgid
+  fi: rekisterikilpi, rekisterinumero, rekisterikilven
+  fr: plaque d'immatriculation
+  ga: uimhirphláta
+  hr: registarska oznaka, registarske tablice
+  hu: rendszám, rendszámok, rendszámtábla
+  it: targa
+  lt: valstybinis numeris, automobilio numeriai
+  lv: numura zīme, auto numuri
+  mt: pjanċa tar-reġistrazzjoni, number plate
+  nl: kenteken, nummerplaat
+  pl: tablica rejestracyjna
+  pt: matrícula automóvel, matrícula do carro
+  ro: număr de înmatriculare, numere de înmatriculare
+  sk: EČV, ŠPZ
+  sl: registrska tablica
+  sv: registreringsskylt, regnummer, nummerplåt
+  see: vehicle registration
 
 driving licence:
   bg: шофьорска книжка, свидетелство за управление, книжка за кола
@@ -412,52 +520,52 @@ driving licence:
   de: Führerschein, Fahrerlaubnis, Lenkerberechtigung
   el: άδεια οδήγησης, δίπλωμα οδήγησης, δίπλωμα
   en: driving licence, driver's license, driver's licence, driving license, driver license, driving permit, renew driving licence
-  es: permiso de conducir, carné de conducir, carnet de conducir, licencia de conducir, carnet de coche, puntos del carnet, renovar carnet, carnets de conducir, carnés de conducir
+  es: permiso de conducir, carné de conducir, carnet de conducir, licencia de conducir, carnet de coche, renovar carnet, carnets de conducir, carnés de conducir
   et: juhiluba, juhtimisõigus, juhiload, juhtimisõigused
   fi: ajokortti, ajokortin uusiminen, kortin uusinta
-  fr: permis de conduire, permis B, points du permis
-  ga: ceadúnas tiomána, ceadúnais tiomána, triail teoirice
+  fr: permis de conduire, permis B
+  ga: ceadúnas tiomána, ceadúnais tiomána
   hr: vozačka dozvola, vozačka
   hu: jogosítvány, vezetői engedély, jogsi, jogosítványcsere, jogosítványcserék
-  it: patente di guida, ?patente, rinnovo patente, punti patente
+  it: patente di guida, ?patente, rinnovo patente
   lt: vairuotojo pažymėjimas, vairuotojo teisės, teisės vairuoti, vairuotojo pažymėjimo keitimas
   lv: autovadītāja apliecība, vadītāja apliecība, tiesības vadīt auto, vadītāja apliecības maiņa, autovadītāja tiesības
   mt: liċenzja tas-sewqan, driving licence
   nl: rijbewijs, rijbewijzen, rijbewijs verlengen
   pl: prawo jazdy, prawko, prawek
-  pt: carta de condução, renovar carta, carteira de motorista, CNH, pontos da carta
-  ro: permis de conducere, carnet de conducere, permis auto, permise de conducere, carnet de șofer, schimbare permis, puncte penalizare
+  pt: carta de condução, renovar carta, carteira de motorista, CNH
+  ro: permis de conducere, carnet de conducere, permis auto, permise de conducere, carnet de șofer, schimbare permis
   sk: vodičský preukaz, vodičák
   sl: vozniško dovoljenje, vozniška
   sv: körkort, körkortet, körkortstillstånd, förnya körkort
-  see: vehicle registration, vehicle
+  see: vehicle registration, vehicle, penalty points
 
 bus:
-  bg: автобус, автобусен, рейс, тролей, автобусни
-  cs: autobus, trolejbus, autobusový
-  da: bus, rutebil, bybus, fjernbus
-  de: Bus, Omnibus, Linienbus, Busse, Reisebus, Busverbindung
-  el: λεωφορείο, πούλμαν
-  en: bus, coach, buses, minibus
-  es: autobús, autocar, buses, autocares, guagua, guaguas
-  et: buss, bussid, liinibuss, kaugbuss, liinibussi, kaugbussi
-  fi: bussi, linja-auto, onnikka, kaukobussi
-  fr: bus, autobus, autocar, ?cars, autobus urbain
+  bg: автобус, автобусен, рейс, автобусни
+  cs: autobus, autobusový
+  da: bus, rutebil, bybus
+  de: Bus, Omnibus, Linienbus, Busse, Busverbindung
+  el: λεωφορείο
+  en: bus, buses
+  es: autobús, buses, guagua, guaguas
+  et: buss, bussid, liinibuss, liinibussi
+  fi: bussi, linja-auto, onnikka
+  fr: bus, autobus, autobus urbain
   ga: bus, busanna
   hr: autobus, autobusni, bus
-  hu: busz, autóbusz, buszjárat, távolsági busz, Volán
+  hu: busz, autóbusz, buszjárat
   it: autobus, pullman, bus, ?corriera, pullmann, bus urbani
-  lt: autobusas, mikroautobusas, troleibusas
-  lv: autobuss, mikroautobuss, busiņš
-  mt: xarabank, karozza tal-linja, bus, xarabanks, minibus, coach
-  nl: bus, touringcar, bussen, autobus, lijnbus
-  pl: autobus, autokar, busy
+  lt: autobusas
+  lv: autobuss
+  mt: xarabank, karozza tal-linja, bus, xarabanks
+  nl: bus, bussen, autobus, lijnbus
+  pl: autobus, busy
   pt: autocarro, ônibus, camioneta, bus, machimbombo
-  ro: autobuz, autocar, autocare, microbuz, maxitaxi
-  sk: autobus, autobusový, trolejbus
+  ro: autobuz
+  sk: autobus, autobusový
   sl: avtobus, avtobusni
-  sv: buss, lokalbuss, långfärdsbuss
-  see: public transport, bus stop
+  sv: buss, lokalbuss
+  see: public transport, trolleybus, coach, minibus
 
 tram:
   bg: трамвай, трамваи, трамваен, трамвайни
@@ -470,99 +578,99 @@ tram:
   et: tramm
   fi: raitiovaunu, ratikka, pikaraitiotie, raitiotie, spåra, pikaraitioteiden, raitioteiden
   fr: tramway, tram
-  ga: tram, ?Luas
+  ga: tram
   hr: tramvaj, tramvajski
-  hu: villamos, villamosmegálló
+  hu: villamos
   it: tram, tranvia
   lt: tramvajus
   lv: tramvajs
   mt: tramm, tram
-  nl: tram, lightrail, sneltram, tramhalte
+  nl: tram, lightrail, sneltram
   pl: tramwaj
   pt: elétrico, metro ligeiro, elétricos, bonde, VLT
   ro: tramvai, tramvaie
   sk: električka, električkový, električiek
   sl: tramvaj
-  sv: spårvagn, spårväg, spårvagnshållplats
-  see: public transport, metro
+  sv: spårvagn, spårväg
+  see: public transport, metro, tram stop
 
 metro:
   bg: метро, метрополитен, метрополитни
   cs: metro, podzemní dráha
-  da: metro, metrostation, undergrundsbane
-  de: U-Bahn, Metro, S-Bahn
-  el: μετρό, Μετρό Αθήνας, υπόγειος σιδηρόδρομος
-  en: metro, subway, underground railway, ?underground, ?tube, metro station, subway station
-  es: metro, ?suburbano, estación de metro, línea de metro
+  da: metro, undergrundsbane
+  de: U-Bahn, Metro
+  el: μετρό, υπόγειος σιδηρόδρομος
+  en: metro, subway, underground railway, ?underground, ?tube
+  es: metro, ?suburbano
   et: metroo
-  fi: metro, metroasema, metrolinja
-  fr: métro, ?métropolitain, station de métro, RER
+  fi: metro
+  fr: métro, ?métropolitain
   ga: meitreo
   hr: podzemna željeznica, metro
-  hu: metró, metróállomás, földalatti, HÉV
-  it: ?metropolitana, ?metro, linea metro
+  hu: metró, földalatti
+  it: ?metropolitana, ?metro
   lt: metro
   lv: metro
   mt: metro
-  nl: metro, metrostation
+  nl: metro
   pl: metro
-  pt: metropolitano, metrô, estação de metro, linha de metro
-  ro: metrou, metroul, stație de metrou, Metrorex
+  pt: metropolitano, metrô
+  ro: metrou, metroul
   sk: metro
   sl: podzemna železnica, metro
-  sv: tunnelbana, tunnelbanestation, T-bana
-  see: public transport, tram
+  sv: tunnelbana, T-bana
+  see: public transport, tram, metro station, commuter train
 
 train:
-  bg: влак, БДЖ
-  cs: vlak, České dráhy, vlakový
-  da: tog, S-tog, regionaltog, togrejse
-  de: Zug, Eisenbahnzug, Regionalbahn, Züge
-  el: τρένο, αμαξοστοιχία, τραίνο, Hellenic Train, προαστιακός
+  bg: влак
+  cs: vlak, vlakový
+  da: tog, togrejse
+  de: Zug, Eisenbahnzug, Züge
+  el: τρένο, αμαξοστοιχία, τραίνο
   en: train, rail travel, train travel
-  es: tren, Renfe, trenes
-  et: rong, Elron, rongiliiklus, reisirong
-  fi: juna, lähijuna, junamatka
-  fr: train, TER, SNCF, Transilien
-  ga: traein, traenacha, traenach, DART
-  hr: vlak, HŽ
-  hu: vonat, vonatok, vonatozni, InterCity, személyvonat, személyvonatok
-  it: treno, Trenitalia, treno regionale, ?Italo
-  lt: traukinys, LTG Link
-  lv: vilciens, Vivi, elektrovilciens
+  es: tren, trenes
+  et: rong, rongiliiklus, reisirong
+  fi: juna, junamatka
+  fr: train
+  ga: traein, traenacha, traenach
+  hr: vlak
+  hu: vonat, vonatok, vonatozni, személyvonat, személyvonatok
+  it: treno
+  lt: traukinys
+  lv: vilciens, elektrovilciens
   mt: ferrovija, tren, trens
-  nl: trein, ?sprinter, intercity
-  pl: pociąg, PKP, Intercity
-  pt: comboio, trem, CP comboios, comboio urbano, trens
-  ro: tren, trenuri, CFR, CFR Călători
-  sk: vlak, vlakový, ZSSK
-  sl: vlak, vlakovni, SŽ
-  sv: tåg, pendeltåg, tågtrafik, tåget, SJ, tågresa
-  see: railway, railway station, public transport
+  nl: trein
+  pl: pociąg
+  pt: comboio, trem, trens
+  ro: tren, trenuri
+  sk: vlak, vlakový
+  sl: vlak, vlakovni
+  sv: tåg, tågtrafik, tåget, tågresa
+  see: railway, railway station, public transport, regional train
 
 railway:
   bg: железница, железопътен транспорт, жп линия, железопътен, релси, жп, железопътни
   cs: železnice, dráha, železniční trať, železniční, tratě, koleje železniční
-  da: jernbane, bane, skinner, togbane, Banedanmark
-  de: Eisenbahn, ?Bahn, Schienenverkehr, Bahnstrecke, Gleis, Deutsche Bahn, ÖBB
-  el: σιδηρόδρομος, σιδηροδρομικό δίκτυο, σιδηροδρομικός, ΟΣΕ, σιδηροτροχιές
+  da: jernbane, bane, skinner, togbane
+  de: Eisenbahn, ?Bahn, Schienenverkehr, Bahnstrecke, Gleis
+  el: σιδηρόδρομος, σιδηροδρομικό δίκτυο, σιδηροδρομικός, σιδηροτροχιές
   en: railway, rail, railroad, rail transport, train line, train tracks, railway line
-  es: ferrocarril, red ferroviaria, vía férrea, ferroviario, vías del tren, Adif
-  et: raudtee, Rail Baltic, rööbas
+  es: ferrocarril, red ferroviaria, vía férrea, ferroviario, vías del tren
+  et: raudtee, rööbas
   fi: rautatie, raideliikenne, ?rata, raide, ?radat, rautateiden, raideliikenteen
   fr: chemin de fer, ferroviaire, voie ferrée, rail
   ga: iarnród, iarnróid
   hr: željeznica, željeznička pruga, željeznički, pruga
   hu: vasút, vasútvonal, vasutak
   it: ferrovia, ferroviario, rete ferroviaria, ?binari
-  lt: geležinkelis, Rail Baltica
-  lv: dzelzceļš, Rail Baltica, sliedes, sliežu
+  lt: geležinkelis
+  lv: dzelzceļš, sliedes, sliežu
   mt: linja tal-ferrovija, ferroviarju
-  nl: spoorweg, spoorlijn, spoorvervoer, ?spoor, spoorwegnet, ProRail, NMBS
+  nl: spoorweg, spoorlijn, spoorvervoer, ?spoor, spoorwegnet
   pl: kolej, linia kolejowa, kolejnictwo, kolejowy, kolei, tory
   pt: ferrovia, caminho de ferro, ferroviário, linha férrea, ferroviária, linha de comboio
   ro: cale ferată, feroviar, căi ferate, șine, linie de tren
-  sk: železnica, železničná trať, železničný, trate, ŽSR
+  sk: železnica, železničná trať, železničný, trate
   sl: železnica, železniška proga, železniški, proge
   sv: järnväg, spårtrafik, räls, järnvägsspår, tågspår
   see: train, railway station
@@ -570,41 +678,41 @@ railway:
 railway station:
   bg: гара, железопътна гара, централна гара, жп гара
   cs: nádraží, železniční stanice, nádražní, vlakové nádraží, hlavák
-  da: banegård, togstation, ?station, perron, hovedbanegård
-  de: Bahnhof, Hauptbahnhof, Bahnsteig, Bahnhöfe, Bahnstation
-  el: σιδηροδρομικός σταθμός, σταθμός τρένου, σταθμός Λαρίσης
+  da: banegård, togstation, ?station, hovedbanegård
+  de: Bahnhof, Hauptbahnhof, Bahnhöfe, Bahnstation
+  el: σιδηροδρομικός σταθμός, σταθμός τρένου
   en: railway station, train station, ?stations
   es: estación de tren, estación ferroviaria, apeadero
   et: raudteejaam, rongijaam, jaam
-  fi: rautatieasema, juna-asema, päärautatieasema, ?asema, ?laituri
-  fr: gare, gare ferroviaire, gare SNCF, gares
-  ga: stáisiún traenach, stáisiúin traenach, Stáisiún Heuston
+  fi: rautatieasema, juna-asema, päärautatieasema, ?asema
+  fr: gare, gare ferroviaire, gares
+  ga: stáisiún traenach, stáisiúin traenach
   hr: željeznički kolodvor, kolodvor, željeznička postaja
   hu: vasútállomás, pályaudvar, ?állomás
   it: stazione ferroviaria, stazione dei treni, ?stazione
   lt: geležinkelio stotis, stotis, stočių
   lv: dzelzceļa stacija, stacija
   mt: stazzjon tal-ferrovija
-  nl: treinstation, spoorwegstation, ?station, perron
+  nl: treinstation, spoorwegstation, ?station
   pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja, dworce kolejowe, stacje kolejowe, dworców
   pt: estação ferroviária, estação de comboios, estações de comboio, estação de trem, gare
-  ro: ?gară, stație de cale ferată, gara de nord, stații de tren
+  ro: ?gară, stație de cale ferată, stații de tren
   sk: železničná stanica, vlaková stanica, hlavná stanica
   sl: železniška postaja, vlakovna postaja
-  sv: järnvägsstation, tågstation, ?station, centralstation, perrong
-  see: railway, train, bus stop
+  sv: järnvägsstation, tågstation, ?station, centralstation
+  see: railway, train, bus stop, railway platform
 
 bus stop:
   bg: спирка, автобусна спирка
   cs: zastávka, zastávek, zastávka autobusu
-  da: stoppested, busstoppested, busstop, læskur
+  da: stoppested, busstoppested, busstop
   de: Haltestelle, Bushaltestelle, ?Station
   el: στάση λεωφορείου, στάση
-  en: bus stop, tram stop, transit stop
+  en: bus stop, transit stop
   es: parada de autobús, parada, ?paradas, parada de bus, paradas de guagua, paradas de bus
   et: peatus, bussipeatus, peatused, bussipeatused
-  fi: pysäkki, bussipysäkki, katos, pysäkin, bussipysäkin
-  fr: arrêt de bus, point d'arrêt, abri de bus
+  fi: pysäkki, bussipysäkki, pysäkin, bussipysäkin
+  fr: arrêt de bus, point d'arrêt
   ga: stad bus, stadanna bus
   hr: stajalište, autobusna stanica, ?stanica, autobusna postaja
   hu: megálló, buszmegálló, megállóhely
@@ -612,95 +720,149 @@ bus stop:
   lt: stotelė, autobusų stotelė
   lv: pietura, autobusa pietura
   mt: stejġ tal-karozza tal-linja, waqfa tal-karozza tal-linja, stejġ, bus stop, waqfiet
-  nl: halte, bushalte, bushaltes, haltes, tramhaltes
+  nl: halte, bushalte, bushaltes, haltes
   pl: przystanek, przystanek autobusowy, przystanki, przystanków, przystanki autobusowe
   pt: paragem, paragem de autocarro, paragens, paragens de autocarro, ponto de ônibus, parada de ônibus
-  ro: stație de autobuz, stație de tramvai, ?stație
+  ro: stație de autobuz, ?stație
   sk: zastávka, autobusová zastávka, zastávok, autobusových zastávok
   sl: postajališče, avtobusna postaja, ?postaja
-  sv: hållplats, busshållplats, busshållplatser, hållplatser, busskur
-  see: bus, public transport, timetable
+  sv: hållplats, busshållplats, busshållplatser, hållplatser
+  see: bus, public transport, bus shelter, tram stop
 
 timetable:
   bg: разписание, разписания, разписание на автобусите, разписание на влаковете, ?часове
-  cs: jízdní řád, odjezdy, IDOS
-  da: køreplan, afgange, afgangstider, bustider, GTFS
-  de: Fahrplan, Abfahrtszeiten, Abfahrten, GTFS, Fahrpläne, Fahrplandaten, Busfahrplan, Busfahrpläne
-  el: δρομολόγιο, δρομολόγια, ώρες δρομολογίων, GTFS, δρομολόγια λεωφορείων
-  en: timetable, departures, GTFS, bus times, train times, bus timetable, train timetable
-  es: horario de transporte, horarios de autobuses, horarios de trenes, horarios de bus, GTFS
-  et: sõiduplaan, bussiajad, GTFS
-  fi: aikataulu, lähtöajat, bussiaikataulu, GTFS
-  fr: horaires de transport, fiche horaire, horaires de bus, horaires de train, GTFS
+  cs: jízdní řád, odjezdy
+  da: køreplan, afgange, afgangstider, bustider
+  de: Fahrplan, Abfahrtszeiten, Abfahrten, Fahrpläne, Fahrplandaten, Busfahrplan, Busfahrpläne
+  el: δρομολόγιο, δρομολόγια, ώρες δρομολογίων, δρομολόγια λεωφορείων
+  en: timetable, departures, bus times, train times, bus timetable, train timetable
+  es: horario de transporte, horarios de autobuses, horarios de trenes, horarios de bus
+  et: sõiduplaan, bussiajad
+  fi: aikataulu, lähtöajat, bussiaikataulu
+  fr: horaires de transport, fiche horaire, horaires de bus, horaires de train
   ga: clár ama, amchlár, amchláir, am an bhus
   hr: vozni red, polasci, raspored autobusa
-  hu: menetrend, menetrendek, indulási idő, indulások, GTFS, buszmenetrend
-  it: orario ferroviario, orari autobus, orari dei treni, orari bus, ?orari, GTFS
-  lt: tvarkaraštis, tvarkaraščiai, stops.lt, GTFS
-  lv: kustības saraksts, saraksts autobusiem, autobusu saraksts, autobusu laiki, GTFS
+  hu: menetrend, menetrendek, indulási idő, indulások, buszmenetrend
+  it: orario ferroviario, orari autobus, orari dei treni, orari bus, ?orari
+  lt: tvarkaraštis, tvarkaraščiai
+  lv: kustības saraksts, saraksts autobusiem, autobusu saraksts, autobusu laiki
   mt: skeda tal-ħinijiet, orarju tat-trasport, ħinijiet tal-karozzi, bus timetable, rotot u ħinijiet, skeda tal-karozzi
-  nl: dienstregeling, vertrektijden, uurregeling, GTFS
+  nl: dienstregeling, vertrektijden, uurregeling
   pl: rozkład jazdy, rozkład jazdy autobusów, ?rozkład, odjazdy
-  pt: horários de transportes, horário dos comboios, horários de autocarros, GTFS
-  ro: orar de transport, mersul trenurilor, orar autobuze, program autobuze, orar trenuri, GTFS, program trenuri
+  pt: horários de transportes, horário dos comboios, horários de autocarros
+  ro: orar de transport, mersul trenurilor, orar autobuze, program autobuze, orar trenuri, program trenuri
   sk: cestovný poriadok, cestovné poriadky, odchody
   sl: vozni red, odhodi avtobusov, odhodi
-  sv: tidtabell, avgångar, avgångstider, busstider, GTFS, tågtider, busstider
-  see: public transport, delay, bus stop
+  sv: tidtabell, avgångar, avgångstider, busstider, tågtider, busstider
+  see: public transport, delay, bus stop, GTFS
+
+GTFS:
+  bg: GTFS
+  cs: GTFS
+  da: GTFS
+  de: GTFS
+  el: GTFS
+  en: GTFS
+  es: GTFS
+  et: GTFS
+  fi: GTFS
+  fr: GTFS
+  ga: GTFS
+  hr: GTFS
+  hu: GTFS
+  it: GTFS
+  lt: GTFS
+  lv: GTFS
+  mt: GTFS
+  nl: GTFS
+  pl: GTFS
+  pt: GTFS
+  ro: GTFS
+  sk: GTFS
+  sl: GTFS
+  sv: GTFS
+  see: timetable
 
 delay:
   bg: закъснение, закъснения, закъснява
   cs: zpoždění, zpoždění vlaku
   da: forsinkelse, forsinkede tog
-  de: Verspätung, Pünktlichkeit, verspätet, Zugverspätung
+  de: Verspätung, verspätet, Zugverspätung
   el: καθυστέρηση
-  en: delay, punctuality, late train
-  es: retraso, puntualidad, tren con retraso
+  en: delay, late train
+  es: retraso, tren con retraso
   et: hilinemine, hilinemised, hilineb
-  fi: myöhästyminen, täsmällisyys, myöhässä, viivästys, juna myöhässä, myöhästymisen, täsmällisyyden
-  fr: retard, ponctualité, train en retard
-  ga: moill, poncúlacht, moilleanna, mall
+  fi: myöhästyminen, myöhässä, viivästys, juna myöhässä, myöhästymisen
+  fr: retard, train en retard
+  ga: moill, moilleanna, mall
   hr: kašnjenje, kasniti
   hu: késés, késik
-  it: ritardo, puntualità, treno in ritardo
+  it: ritardo, treno in ritardo
   lt: vėlavimas, vėluoja
   lv: kavēšanās, kavējas, kavējums
   mt: dewmien, tard, ittardja
-  nl: vertraging, stiptheid, te laat, vertraagd
-  pl: opóźnienie, punktualność, opóźniony, spóźnienie
-  pt: atraso, pontualidade, comboio atrasado
-  ro: întârziere, punctualitate, tren întârziat, întârzie
+  nl: vertraging, te laat, vertraagd
+  pl: opóźnienie, opóźniony, spóźnienie
+  pt: atraso, comboio atrasado
+  ro: întârziere, tren întârziat, întârzie
   sk: meškanie, meškať, oneskorenie
   sl: zamuda, zamujati
-  sv: försening, punktlighet, försenad, försenat tåg
-  see: timetable, train
+  sv: försening, försenad, försenat tåg
+  see: timetable, train, punctuality
 
 travel ticket:
   bg: билет, превозен билет, билетче, автобусен билет, билет за автобус
-  cs: jízdenka, jízdné, lístek na autobus, jízdenek, lístek, lístku
-  da: billet, rejsekort, billetter, billetpris, busbillet, enkeltbillet
-  de: Fahrkarte, Fahrschein, ?Ticket, Fahrpreis, Einzelfahrkarte
-  el: εισιτήριο, κόμιστρο, εισιτήρια συγκοινωνιών, ATH.ENA card
-  en: travel ticket, ticket, ticketing, fare, bus ticket, metro ticket
-  es: billete, tarifa de transporte, tique de transporte, billete de autobús, billete de metro
-  et: sõidupilet, pilet, piletihind, bussipilet, ühiskaart, sõidupiletid, piletihinna
+  cs: jízdenka, lístek na autobus, jízdenek, lístek, lístku
+  da: billet, billetter, busbillet, enkeltbillet
+  de: Fahrkarte, Fahrschein, ?Ticket, Einzelfahrkarte
+  el: εισιτήριο, εισιτήρια συγκοινωνιών
+  en: travel ticket, ticket, ticketing, bus ticket, metro ticket
+  es: billete, tique de transporte, billete de autobús, billete de metro
+  et: sõidupilet, pilet, bussipilet, sõidupiletid
   fi: matkalippu, ?lippu, bussilippu, kertalippu
   fr: titre de transport, ?billet, billettique, tickets de métro, ticket de bus
-  ga: ticéad taistil, táille taistil, táillí taistil, ticéad bus
+  ga: ticéad taistil, ticéad bus
   hr: vozna karta, prijevozna karta, karta za autobus, autobusna karta
-  hu: menetjegy, jegy, buszjegy, jegyár
+  hu: menetjegy, jegy, buszjegy
   it: biglietto, titolo di viaggio, bigliettazione, biglietto autobus, biglietti metro
-  lt: ?bilietas, važiavimo bilietas, bilietų kainos, autobuso bilietas, e. bilietas
-  lv: ?biļete, braukšanas biļete, biļešu cenas, autobusa biļete, braukšanas maksa, ?biļešu, braukšanas biļešu
-  mt: ?biljett, biljetti tat-trasport, nol tal-linja
+  lt: ?bilietas, važiavimo bilietas, autobuso bilietas, e. bilietas
+  lv: ?biļete, braukšanas biļete, autobusa biļete, ?biļešu, braukšanas biļešu
+  mt: ?biljett, biljetti tat-trasport
   nl: vervoerbewijs, treinkaartje, ?ticket, vervoersbewijs, treinkaartjes, buskaartje, enkele reis
-  pl: ?bilety, bilet autobusowy, kasownik, bilet na autobus
+  pl: ?bilety, bilet autobusowy, bilet na autobus
   pt: bilhete, bilhética, título de transporte, bilhete de autocarro, bilhete de metro, passagem, passagens
   ro: bilet, bilet de călătorie, bilet de autobuz, bilet de metrou, titlu de călătorie
-  sk: cestovný lístok, cestovné, lístok, lístok na autobus, lístky
-  sl: vozovnica, karta za avtobus, avtobusna karta, Urbana
-  sv: biljett, färdbiljett, biljettpris, bussbiljett, enkelbiljett
-  see: public transport, passenger
+  sk: cestovný lístok, lístok, lístok na autobus, lístky
+  sl: vozovnica, karta za avtobus, avtobusna karta
+  sv: biljett, färdbiljett, bussbiljett, enkelbiljett
+  see: public transport, passenger, transport fare
+
+transport fare:
+  bg: цена на билета
+  cs: jízdné
+  da: billetpris
+  de: Fahrpreis
+  el: κόμιστρο
+  en: fare
+  es: tarifa de transporte
+  et: piletihind, piletihinna
+  fi: matkalipun hinta
+  fr: tarif de transport
+  ga: táille taistil, táillí taistil
+  hr: cijena vozne karte
+  hu: jegyár
+  it: tariffa di trasporto
+  lt: bilietų kainos
+  lv: biļešu cenas, braukšanas maksa
+  mt: nol tal-linja
+  nl: ritprijs
+  pl: opłata za przejazd
+  pt: tarifa de transporte
+  ro: tarif de călătorie
+  sk: cestovné
+  sl: cena vozovnice
+  sv: biljettpris
+  see: travel ticket
 
 passenger:
   bg: пътник, пътници, пътнически
@@ -730,112 +892,193 @@ passenger:
   see: public transport, travel ticket
 
 bicycle:
-  bg: велосипед, колело, велосипеден, колоездене, колоездач, велосипедист, велосипедни
-  cs: ?kola, jízdní kolo, cyklistika, cyklista, bicykl, cyklo
-  da: cykel, cykling, cykle, cyklist, cykeltrafik
-  de: Fahrrad, ?Rad, Radverkehr, radfahren, Velo, Bike, Fahrräder
-  el: ποδήλατο, ποδηλασία, ποδηλατικός
-  en: bicycle, bike, cycling, cyclist
-  es: bicicleta, ciclismo, bici, bicis, ciclista
-  et: jalgratas, rattasõit, rattad, jalgrattad, ratas, rattur, jalgrattur
-  fi: polkupyörä, pyöräily, pyörä, fillari, pyöräilijä
-  fr: vélo, bicyclette, cyclisme, vélos, cycliste, cycliste urbain, VTT
-  ga: rothar, rothaíocht, rothair, rothaí, rothaithe, rothaíochta
-  hr: bicikl, biciklizam, biciklist, biciklistički
-  hu: kerékpár, bicikli, kerékpározás, bicaj, biciklizni, bringa, biciklis
-  it: bicicletta, bici, ciclismo, ciclista, mountain bike
-  lt: dviratis, dviračių, dviratininkas
-  lv: velosipēds, riteņbraukšana, ritenis, velo, velosipēdists
-  mt: rota, ċikliżmu, ċiklist, bicycle
-  nl: fiets, fietsen, fietser, fietsverkeer, rijwiel
-  pl: rower, ruch rowerowy, rowerzysta, cyklista, rowerzyści, cykliści, rowerowy
-  pt: bicicleta, ciclismo, bici, ciclista, bike
-  ro: bicicletă, ciclism, bicicliști
-  sk: bicykel, cyklistika, cyklista, bicykle, cyklo
-  sl: kolo, kolesarjenje, kolesa, kolesar, bicikel, kolesarski, kolesarji
-  sv: cykel, cykling, cyklar, cyklist, cykeltrafik
-  see: cycle path, bike sharing
+  bg: велосипед, колело, велосипеден, велосипедни
+  cs: ?kola, jízdní kolo, bicykl, cyklo
+  da: cykel
+  de: Fahrrad, ?Rad, Velo, Bike, Fahrräder
+  el: ποδήλατο, ποδηλατικός
+  en: bicycle, bike
+  es: bicicleta, bici, bicis
+  et: jalgratas, rattad, jalgrattad, ratas
+  fi: polkupyörä, pyörä, fillari
+  fr: vélo, bicyclette, vélos
+  ga: rothar, rothair
+  hr: bicikl, biciklistički
+  hu: kerékpár, bicikli, bicaj, bringa
+  it: bicicletta, bici
+  lt: dviratis, dviračių
+  lv: velosipēds, ritenis, velo
+  mt: rota, bicycle
+  nl: fiets, fietsen, rijwiel
+  pl: rower, rowerowy
+  pt: bicicleta, bici, bike
+  ro: bicicletă
+  sk: bicykel, bicykle, cyklo
+  sl: kolo, kolesa, bicikel, kolesarski
+  sv: cykel, cyklar
+  see: cycle path, bike sharing, mountain bike, cycling
+
+cycling:
+  bg: колоездене, колоездач, велосипедист
+  cs: cyklistika, cyklista
+  da: cykling, cykle, cyklist, cykeltrafik
+  de: Radverkehr, radfahren
+  el: ποδηλασία
+  en: cycling, cyclist
+  es: ciclismo, ciclista
+  et: rattasõit, rattur, jalgrattur
+  fi: pyöräily, pyöräilijä
+  fr: cyclisme, cycliste, cycliste urbain
+  ga: rothaíocht, rothaí, rothaithe, rothaíochta
+  hr: biciklizam, biciklist
+  hu: kerékpározás, biciklizni, biciklis
+  it: ciclismo, ciclista
+  lt: dviratininkas
+  lv: riteņbraukšana, velosipēdists
+  mt: ċikliżmu, ċiklist
+  nl: fietser, fietsverkeer
+  pl: ruch rowerowy, rowerzysta, cyklista, rowerzyści, cykliści
+  pt: ciclismo, ciclista
+  ro: ciclism, bicicliști
+  sk: cyklistika, cyklista
+  sl: kolesarjenje, kolesar, kolesarji
+  sv: cykling, cyklist, cykeltrafik
+  see: bicycle, cycle path
 
 cycle path:
   bg: велоалея, велосипедна алея, веломрежа
   cs: cyklostezka, cyklotrasa, cyklostezek
-  da: cykelsti, cykelrute, supercykelsti, cykelkort
-  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Fahrradkarte, Radverkehrsanlage
+  da: cykelsti, cykelrute
+  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Radverkehrsanlage
   el: ποδηλατόδρομος, ποδηλατική διαδρομή
   en: cycle path, bike lane, cycle route, cycle lane, bike path, cycleway
-  es: carril-bici, vía ciclista, ciclovía, vía verde, carril para bicis, carriles bici, vías ciclistas
+  es: carril-bici, vía ciclista, ciclovía, carril para bicis, carriles bici, vías ciclistas
   et: jalgrattatee, rattatee, kergliiklustee
-  fi: pyörätie, pyöräreitti, pyöräilyreitti, pyöräkartta, pyöräilyväylä, pyöräteiden
-  fr: piste cyclable, voie verte, aménagement cyclable, bandes cyclables, cyclable, véloroute
-  ga: cosán rothaíochta, raon rothar, lána rothar, glasbhealach, raonta rothar
+  fi: pyörätie, pyöräreitti, pyöräilyreitti, pyöräilyväylä, pyöräteiden
+  fr: piste cyclable, aménagement cyclable, bandes cyclables, cyclable, véloroute
+  ga: cosán rothaíochta, raon rothar, lána rothar, raonta rothar
   hr: biciklistička staza, biciklistička ruta
-  hu: kerékpárút, bicikliút, kerékpárutak, bringaút, kerékpáros térkép, bicikliutak, bringautak
+  hu: kerékpárút, bicikliút, kerékpárutak, bringaút, bicikliutak, bringautak
   it: pista ciclabile, ciclovia, ciclabile, corsia ciclabile, percorso ciclabile, piste ciclabili
   lt: dviračių takas, dviračių maršrutas
   lv: veloceliņš, veloceļš, velo maršruts
   mt: korsija tar-roti, mogħdija għar-roti, bike lane
-  nl: fietspad, fietsroute, fietsroutes, fietsknooppunten, fietssnelweg, fietsnetwerk, fietsinfrastructuur, fietspaden
+  nl: fietspad, fietsroute, fietsroutes, fietsnetwerk, fietsinfrastructuur, fietspaden
   pl: ścieżka rowerowa, droga rowerowa, trasa rowerowa, DDR, ścieżek rowerowych, drogi dla rowerów
   pt: ciclovia, via ciclável, pista ciclável, ecopista, vias cicláveis, faixa para bicicletas
   ro: pistă de biciclete
   sk: cyklotrasa, cyklochodník, cyklistická trasa, cyklocesta
   sl: kolesarska steza, kolesarska pot
-  sv: cykelväg, cykelbana, cykelled, cykelkarta, cykelnät
-  see: bicycle, road
+  sv: cykelväg, cykelbana, cykelled, cykelnät
+  see: bicycle, road, greenway
 
 bike sharing:
-  bg: велосипеди под наем, споделени велосипеди, колело под наем, наем на велосипед
-  cs: sdílená kola, půjčovna kol, půjčit kolo, Rekola, nextbike
-  da: bycykel, delecykel, cykeludlejning, leje cykel, bycykler, lejecykel, cykelleje
-  de: Bikesharing, Fahrradverleih, Leihfahrrad, Leihräder, Fahrrad mieten, Stadträder
-  el: κοινόχρηστα ποδήλατα, ενοικίαση ποδηλάτων, ποδήλατα πόλης
-  en: bike sharing, bike rental, bike hire, rent a bike, city bikes, hire a bike
-  es: bicicletas compartidas, alquiler de bicicletas, bicicleta pública, alquiler de bicis, Bicing, BiciMAD, alquilar bici, bicis públicas, préstamo de bicicletas, préstamo de bicis, usos de bicicletas
-  et: rattaringlus, rattalaenutus, jalgrattarent, rattarent, jalgrataste rent, rattalaenutused, jalgrattarendi
-  fi: kaupunkipyörä, pyörävuokraus, vuokrapyörä, pyörän vuokraus, lainapyörä, pyörävuokrauksen
-  fr: vélos en libre-service, vélopartage, location de vélos, Vélib, vélo en libre-service, louer un vélo, VLS
-  ga: comhroinnt rothar, rothair ar cíos
-  hr: javni bicikli, najam bicikala, nextbike, najam bicikla, bajs
-  hu: közbringa, kerékpárkölcsönzés, Bubi, biciklikölcsönzés, bicikli bérlése, bérbicikli
-  it: bike sharing, noleggio biciclette, noleggio bici, bici condivise, affitto bici, BikeMi
-  lt: dviračių nuoma, dviračių dalijimasis, dviračių nuomos punktas, Cyclocity
-  lv: velosipēdu noma, velosipēdu koplietošana, velo noma, riteņu noma
-  mt: kondiviżjoni tar-roti, kiri tar-roti, roti għall-kera
-  nl: deelfiets, fietsverhuur, deelfietsen, OV-fiets, fiets huren, fietsverhuurder
-  pl: rower miejski, wypożyczalnia rowerów, Veturilo, wypożyczyć rower, wypożyczenia rowerów
-  pt: bicicletas partilhadas, aluguer de bicicletas, ?Gira, alugar bicicleta, bikesharing
-  ro: închiriere biciclete, bike sharing, biciclete de închiriat, închiriez bicicletă, bikesharing
-  sk: zdieľané bicykle, požičovňa bicyklov, požičať bicykel, bikesharing
-  sl: izposoja koles, souporaba koles, BicikeLJ, najem kolesa
-  sv: lånecykel, cykeluthyrning, hyra cykel, lånecyklar, hyrcykel, hyrcyklar
-  see: bicycle, car sharing
+  bg: споделени велосипеди
+  cs: sdílená kola
+  da: bycykel, delecykel, bycykler
+  de: Bikesharing, Leihfahrrad, Leihräder, Stadträder
+  el: κοινόχρηστα ποδήλατα, ποδήλατα πόλης
+  en: bike sharing, city bikes
+  es: bicicletas compartidas, bicicleta pública, bicis públicas, préstamo de bicicletas, préstamo de bicis
+  et: rattaringlus
+  fi: kaupunkipyörä, lainapyörä
+  fr: vélos en libre-service, vélopartage, vélo en libre-service, VLS
+  ga: comhroinnt rothar
+  hr: javni bicikli
+  hu: közbringa, bérbicikli
+  it: bike sharing, bici condivise
+  lt: dviračių dalijimasis
+  lv: velosipēdu koplietošana
+  mt: kondiviżjoni tar-roti
+  nl: deelfiets, deelfietsen
+  pl: rower miejski, wypożyczenia rowerów
+  pt: bicicletas partilhadas, bikesharing
+  ro: bike sharing, bikesharing
+  sk: zdieľané bicykle, bikesharing
+  sl: izposoja koles, souporaba koles
+  sv: lånecykel, lånecyklar
+  see: bicycle, car sharing, bicycle rental
+
+bicycle rental:
+  bg: велосипеди под наем, колело под наем, наем на велосипед
+  cs: půjčovna kol, půjčit kolo
+  da: cykeludlejning, leje cykel, lejecykel, cykelleje
+  de: Fahrradverleih, Fahrrad mieten
+  el: ενοικίαση ποδηλάτων
+  en: bike rental, bike hire, rent a bike, hire a bike
+  es: alquiler de bicicletas, alquiler de bicis, alquilar bici
+  et: rattalaenutus, jalgrattarent, rattarent, jalgrataste rent, rattalaenutused, jalgrattarendi
+  fi: pyörävuokraus, vuokrapyörä, pyörän vuokraus, pyörävuokrauksen
+  fr: location de vélos, louer un vélo
+  ga: rothair ar cíos
+  hr: najam bicikala, najam bicikla
+  hu: kerékpárkölcsönzés, biciklikölcsönzés, bicikli bérlése
+  it: noleggio biciclette, noleggio bici, affitto bici
+  lt: dviračių nuoma, dviračių nuomos punktas
+  lv: velosipēdu noma, velo noma, riteņu noma
+  mt: kiri tar-roti, roti għall-kera
+  nl: fietsverhuur, fiets huren, fietsverhuurder
+  pl: wypożyczalnia rowerów, wypożyczyć rower
+  pt: aluguer de bicicletas, alugar bicicleta
+  ro: închiriere biciclete, biciclete de închiriat, închiriez bicicletă
+  sk: požičovňa bicyklov, požičať bicykel
+  sl: najem kolesa
+  sv: cykeluthyrning, hyra cykel, hyrcykel, hyrcyklar
+  see: bike sharing
 
 car sharing:
-  bg: споделено ползване на автомобили, споделени автомобили, carsharing, споделено пътуване, BlaBlaCar
-  cs: sdílení aut, carsharing, spolujízda, BlaBlaCar
-  da: delebil, delebilsordning, dele bil, samkørsel, GoMore
-  de: Carsharing, Mitfahrgelegenheit, Fahrgemeinschaft, Auto teilen, Mitfahrzentrale, Carsharing-Station
-  el: κοινή χρήση αυτοκινήτων, συνεπιβατισμός, carpooling, car sharing
-  en: car sharing, carpooling, ride sharing, carshare, car club, lift share, BlaBlaCar
-  es: coche compartido, carsharing, compartir coche, BlaBlaCar, car sharing
-  et: autojagamine, sõidujagamine, Bolt Drive, CityBee, autojagamisteenus, autojagamise, sõidujagamise
-  fi: yhteiskäyttöauto, kimppakyyti, kimppakyydit, auton jakaminen
-  fr: autopartage, covoiturage, co-voiturage, BlaBlaCar, voiture partagée, auto-partage
-  ga: comhroinnt carranna, carrchomhroinnt
-  hr: dijeljenje automobila, carsharing, car sharing, BlaBlaCar, dijeljenje vožnje
-  hu: autómegosztás, telekocsi, közösségi autó, autót megosztani, Oszkár telekocsi
-  it: car sharing, auto condivisa, carpooling, car pooling, BlaBlaCar, passaggio in auto
-  lt: dalijimasis automobiliais, automobilių dalijimasis, CityBee, Bolt Drive, kelionių bendrakeleiviai, pavėžėjimas
-  lv: automašīnu koplietošana, auto koplietošana, CityBee, Bolt Drive, kopbraukšana
+  bg: споделено ползване на автомобили, споделени автомобили, carsharing
+  cs: sdílení aut, carsharing
+  da: delebil, delebilsordning, dele bil
+  de: Carsharing, Auto teilen, Carsharing-Station
+  el: κοινή χρήση αυτοκινήτων, car sharing
+  en: car sharing, carshare, car club
+  es: coche compartido, carsharing, car sharing
+  et: autojagamine, autojagamisteenus, autojagamise
+  fi: yhteiskäyttöauto, auton jakaminen
+  fr: autopartage, voiture partagée, auto-partage
+  ga: comhroinnt carranna
+  hr: dijeljenje automobila, carsharing, car sharing
+  hu: autómegosztás, közösségi autó, autót megosztani
+  it: car sharing, auto condivisa
+  lt: dalijimasis automobiliais, automobilių dalijimasis
+  lv: automašīnu koplietošana, auto koplietošana
   mt: kondiviżjoni tal-karozzi
-  nl: autodelen, deelauto, carpoolen, deelauto's, auto delen, meerijden, autodeelplaats, deelwagen
-  pl: współdzielenie samochodów, carsharing, wspólne przejazdy, car sharing, wynajem na minuty, BlaBlaCar, auta na minuty, samochody na minuty
-  pt: carsharing, partilha de automóveis, boleia partilhada, partilha de carro, BlaBlaCar, carona, boleia
-  ro: partajarea mașinii, car sharing, ridesharing, BlaBlaCar, carpooling
-  sk: zdieľanie áut, spolujazda, carsharing, BlaBlaCar
-  sl: souporaba avtomobilov, sopotništvo, car sharing, prevozi.org, deljenje avtomobila
-  sv: bilpool, bildelning, samåkning, dela bil, samåka
-  see: car, bike sharing, car rental
+  nl: autodelen, deelauto, deelauto's, auto delen, autodeelplaats, deelwagen
+  pl: współdzielenie samochodów, carsharing, car sharing, wynajem na minuty, auta na minuty, samochody na minuty
+  pt: carsharing, partilha de automóveis, partilha de carro
+  ro: partajarea mașinii, car sharing
+  sk: zdieľanie áut, carsharing
+  sl: souporaba avtomobilov, car sharing, deljenje avtomobila
+  sv: bilpool, bildelning, dela bil
+  see: car, bike sharing, car rental, ride sharing
+
+ride sharing:
+  bg: споделено пътуване
+  cs: spolujízda
+  da: samkørsel
+  de: Mitfahrgelegenheit, Fahrgemeinschaft, Mitfahrzentrale
+  el: συνεπιβατισμός, carpooling
+  en: carpooling, ride sharing, lift share
+  es: compartir coche
+  et: sõidujagamine, sõidujagamise
+  fi: kimppakyyti, kimppakyydit
+  fr: covoiturage, co-voiturage
+  ga: carrchomhroinnt
+  hr: dijeljenje vožnje
+  hu: telekocsi
+  it: carpooling, car pooling, passaggio in auto
+  lt: kelionių bendrakeleiviai, pavėžėjimas
+  lv: kopbraukšana
+  mt: carpooling
+  nl: carpoolen, meerijden
+  pl: wspólne przejazdy
+  pt: boleia partilhada, carona, boleia
+  ro: ridesharing, carpooling
+  sk: spolujazda
+  sl: sopotništvo
+  sv: samåkning, samåka
+  see: car sharing
 
 car rental:
   bg: коли под наем, рент а кар, rent a car, наем на кола, автомобил под наем
@@ -843,64 +1086,64 @@ car rental:
   da: biludlejning, lejebil, leje bil, billeje, udlejningsbil
   de: Autovermietung, Mietwagen, Auto mieten, Leihwagen, Mietauto
   el: ενοικίαση αυτοκινήτων, rent a car, νοικιάζω αυτοκίνητο, ενοικιαζόμενα αυτοκίνητα
-  en: car rental, car hire, rent a car, hire a car, van hire, rental car
-  es: alquiler de coches, coche de alquiler, rent a car, alquiler de furgonetas, alquiler de vehículos
+  en: car rental, car hire, rent a car, hire a car, rental car
+  es: alquiler de coches, coche de alquiler, rent a car, alquiler de vehículos
   et: autorent, rendiauto, auto rent, autorendi
   fi: autovuokraamo, vuokra-auto, auton vuokraus
-  fr: location de voitures, voiture de location, louer une voiture, location de véhicule, location utilitaire
+  fr: location de voitures, voiture de location, louer une voiture, location de véhicule
   ga: carr ar cíos, fruiliú carranna, carr a fhruiliú, fruiliú cairr
   hr: najam automobila, rent a car, najam auta, najam vozila, iznajmljivanje auta
   hu: autókölcsönzés, autóbérlés, autót bérelni, bérautó, autókölcsönző, gépkocsikölcsönzés, gépkocsibérlés
-  it: autonoleggio, noleggio auto, noleggio furgone, noleggio a lungo termine, rent a car
-  lt: automobilių nuoma, auto nuoma, nuomoti automobilį, mikroautobusų nuoma
-  lv: auto noma, automašīnu noma, īrēt auto, mikroautobusa noma
+  it: autonoleggio, noleggio auto, rent a car
+  lt: automobilių nuoma, auto nuoma, nuomoti automobilį
+  lv: auto noma, automašīnu noma, īrēt auto
   mt: kiri tal-karozzi, karozzi għall-kera, rent a car
   nl: autoverhuur, huurauto, auto huren, autohuur, huurauto's
   pl: wypożyczalnia samochodów, wynajem samochodów, wypożyczyć samochód, wynająć samochód, rent a car, wynajem aut
-  pt: aluguer de automóveis, rent a car, alugar carro, aluguer de carros, alugar carrinha, aluguel de carros
-  ro: închirieri auto, închirieri mașini, rent a car, închiriez mașină, mașini de închiriat, închirieri dube
+  pt: aluguer de automóveis, rent a car, alugar carro, aluguer de carros, aluguel de carros
+  ro: închirieri auto, închirieri mașini, rent a car, închiriez mașină, mașini de închiriat
   sk: autopožičovňa, prenájom áut, požičať auto, požičovňa áut, rent a car
   sl: najem avtomobila, najem vozil, rent a car, najem avta, izposoja avta
   sv: biluthyrning, hyrbil, hyra bil, biluthyrare
   see: car, car sharing
 
 electric vehicle:
-  bg: електромобил, електрическо превозно средство, електрическа кола, електрически автомобил, Tesla, Тесла
-  cs: elektromobil, elektromobilita, elektrické vozidlo, elektroauto, elektrické auto, Tesla, elektrických vozidel
-  da: elbil, elektrisk køretøj, hybridbil, eldrevet bil, pluginhybrid
+  bg: електромобил, електрическо превозно средство, електрическа кола, електрически автомобил
+  cs: elektromobil, elektromobilita, elektrické vozidlo, elektroauto, elektrické auto, elektrických vozidel
+  da: elbil, elektrisk køretøj, eldrevet bil
   de: Elektroauto, Elektromobilität, E-Auto, Elektrofahrzeug, Elektroautos, E-Autos, E-Mobilität
   el: ηλεκτρικό όχημα, ηλεκτρικό αυτοκίνητο, ηλεκτροκίνηση, ηλεκτροκίνητο, EV
-  en: electric vehicle, EV, electric car, e-mobility, plug-in hybrid
-  es: vehículo eléctrico, coche eléctrico, electromovilidad, híbrido enchufable
+  en: electric vehicle, EV, electric car, e-mobility
+  es: vehículo eléctrico, coche eléctrico, electromovilidad
   et: elektriauto, elektrisõiduk, elektromobiil, EV, elektromobiili
-  fi: sähköauto, sähköajoneuvo, hybridi, täyssähköauto, ladattava hybridi
-  fr: véhicule électrique, voiture électrique, électromobilité, VE, hybride rechargeable
+  fi: sähköauto, sähköajoneuvo, täyssähköauto
+  fr: véhicule électrique, voiture électrique, électromobilité, VE
   ga: feithicil leictreach, carr leictreach, carranna leictreacha, feithiclí leictreacha, EV
-  hr: električno vozilo, električni automobil, elektromobilnost, električni auti, Tesla
-  hu: elektromos autó, elektromos jármű, villanyautó, e-autó, hibrid autó
+  hr: električno vozilo, električni automobil, elektromobilnost, električni auti
+  hu: elektromos autó, elektromos jármű, villanyautó, e-autó
   it: veicolo elettrico, auto elettrica, mobilità elettrica, macchina elettrica
-  lt: elektromobilis, elektrinis automobilis, hibridinis automobilis, EV
-  lv: elektromobilis, elektroauto, elektriskais auto, hibrīdauto, EV
+  lt: elektromobilis, elektrinis automobilis, EV
+  lv: elektromobilis, elektroauto, elektriskais auto, EV
   mt: vettura elettrika, karozza elettrika, EV, vetturi elettriċi, karozzi elettriċi
   nl: elektrische auto, elektrisch voertuig, elektrisch rijden, elektrische auto's, EV, elektrische wagen
-  pl: samochód elektryczny, pojazd elektryczny, elektromobilność, elektryk samochód, auto elektryczne, Tesla
-  pt: veículo elétrico, carro elétrico, mobilidade elétrica, híbrido plug-in, automóvel elétrico
-  ro: vehicul electric, mașină electrică, electromobilitate, vehicule electrice, hibrid plug-in, Rabla Plus
-  sk: elektromobil, elektromobilita, elektrické vozidlo, elektroauto, elektrické auto, Tesla, elektrických vozidiel
-  sl: električno vozilo, električni avto, elektromobilnost, e-vozilo, električni avtomobili, Tesla
-  sv: elbil, elfordon, elektriskt fordon, elektrisk bil, laddhybrid, eldriven
-  see: charging station, car
+  pl: samochód elektryczny, pojazd elektryczny, elektromobilność, elektryk samochód, auto elektryczne
+  pt: veículo elétrico, carro elétrico, mobilidade elétrica, automóvel elétrico
+  ro: vehicul electric, mașină electrică, electromobilitate, vehicule electrice
+  sk: elektromobil, elektromobilita, elektrické vozidlo, elektroauto, elektrické auto, elektrických vozidiel
+  sl: električno vozilo, električni avto, elektromobilnost, e-vozilo, električni avtomobili
+  sv: elbil, elfordon, elektriskt fordon, elektrisk bil, eldriven
+  see: charging station, car, hybrid car
 
 charging station:
   bg: зарядна станция, зарядна точка, зарядно за кола, зареждане на кола, зарядни
   cs: dobíjecí stanice, nabíjecí stanice, nabíječka, dobíjení, nabíjení, nabíjet, nabíječek
-  da: ladestander, ladestation, oplade elbil, ladeboks, lader til elbil, opladning
-  de: Ladestation, Ladesäule, Ladepunkt, Ladeinfrastruktur, E-Ladestation, Wallbox, Stromtankstelle
+  da: ladestander, ladestation, oplade elbil, lader til elbil, opladning
+  de: Ladestation, Ladesäule, Ladepunkt, Ladeinfrastruktur, E-Ladestation, Stromtankstelle
   el: σταθμός φόρτισης, σημείο φόρτισης, φορτιστής, φόρτιση αυτοκινήτου, φόρτιση
-  en: charging station, charging point, EV charger, charge electric car, EV charging, wallbox
+  en: charging station, charging point, EV charger, charge electric car, EV charging
   es: punto de recarga, estación de carga, electrolinera, cargador eléctrico, cargar coche eléctrico, recarga eléctrica, cargador de coche, cargadores, cargadores eléctricos
   et: laadimisjaam, laadimispunkt, elektriauto laadija, laadija, laadimispunktid, laadimine
-  fi: latausasema, latauspiste, sähköauton lataus, kotilatausasema
+  fi: latausasema, latauspiste, sähköauton lataus
   fr: borne de recharge, IRVE, station de recharge, borne électrique, recharger sa voiture
   ga: stáisiún luchtaithe, pointe luchtaithe, luchtú, luchtaire cairr, luchtaithe
   hr: punionica, stanica za punjenje, punjač, punjenje auta
@@ -915,7 +1158,7 @@ charging station:
   ro: stație de încărcare, punct de încărcare, încărcător mașină electrică, încărcare auto electric
   sk: nabíjacia stanica, nabíjací bod, nabíjačka, nabíjanie, nabíjať, dobíjanie, nabíjačiek
   sl: polnilnica, polnilna postaja, polnjenje avta, polnilec, polnilca
-  sv: laddstation, laddstolpe, laddpunkt, ladda elbil, laddbox, laddplats
+  sv: laddstation, laddstolpe, laddpunkt, ladda elbil, laddplats
   see: electric vehicle, petrol station
 
 petrol station:
@@ -923,108 +1166,135 @@ petrol station:
   cs: čerpací stanice, benzinka, benzinová pumpa, tankování, benzinek
   da: tankstation, benzinstation, tanke, benzintank
   de: Tankstelle, Zapfsäule, tanken
-  el: πρατήριο καυσίμων, βενζινάδικο, πρατήρια, βενζίνη
+  el: πρατήριο καυσίμων, βενζινάδικο, πρατήρια
   en: petrol station, filling station, gas station, fuel station
   es: gasolinera, estación de servicio, surtidor, estaciones de servicio
-  et: tankla, bensiinijaam, bensiin, Circle K
+  et: tankla, bensiinijaam
   fi: huoltoasema, bensa-asema, tankata, bensis
   fr: station-service, station essence, pompe à essence
-  ga: stáisiún peitril, peitreal, díosal, stáisiúin peitril
-  hr: benzinska postaja, benzinska crpka, benzinska, pumpa benzin, INA
+  ga: stáisiún peitril, stáisiúin peitril
+  hr: benzinska postaja, benzinska crpka, benzinska, pumpa benzin
   hu: benzinkút, üzemanyagtöltő állomás, benzinkutak, tankolás, tankolni
   it: distributore di carburante, stazione di servizio, benzinaio, distributori di benzina, benzinai, pompa di benzina, impianti di carburante, distributori carburanti
-  lt: degalinė, benzinas, degalai, kuras automobiliui
-  lv: degvielas uzpildes stacija, benzīntanks, benzīns, degviela, DUS
-  mt: pompa tal-petrol, stazzjon tal-petrol, petrol, diesel, fuel
+  lt: degalinė
+  lv: degvielas uzpildes stacija, benzīntanks, DUS
+  mt: pompa tal-petrol, stazzjon tal-petrol
   nl: tankstation, benzinestation, tanken, benzinepomp
-  pl: stacja benzynowa, stacja paliw, CPN, Orlen, tankowanie
+  pl: stacja benzynowa, stacja paliw, tankowanie
   pt: posto de combustível, bomba de gasolina, postos de gasolina, gasolineira
   ro: benzinărie, stație de carburanți, pompă de benzină, stație peco, peco
   sk: čerpacia stanica, benzínka, benzínová pumpa, tankovanie, benzínok
   sl: bencinska črpalka, bencinski servis, bencinska, tankanje
   sv: bensinstation, tankstation, mack, tanka, bensinmack
-  see: charging station, vehicle
+  see: charging station, vehicle, fuel
 
 freight transport:
   bg: товарен превоз, превоз на товари, товарен, товари, товарни
-  cs: nákladní doprava, přeprava zboží, nákladní, spedice
-  da: godstransport, gods, fragtmand, godstrafik, fragte gods, ?fragt, fragtmænd
+  cs: nákladní doprava, přeprava zboží, nákladní
+  da: godstransport, gods, godstrafik, fragte gods, ?fragt
   de: Güterverkehr, Gütertransport, Fracht, Frachtverkehr, Fracht verschicken
   el: εμπορευματικές μεταφορές, μεταφορά εμπορευμάτων, φορτίο
   en: freight transport, freight, cargo, goods transport
-  es: transporte de mercancías, ?carga, flete, mercancías por carretera, transporte pesado
+  es: transporte de mercancías, ?carga, flete
   et: kaubavedu, veos, kaubaveod, veosed
   fi: tavaraliikenne, tavarakuljetus, rahti, tavarankuljetus, rahtikuljetus, rahdit, tavaraliikenteen
-  fr: transport de marchandises, fret, cargaison, transport routier, marchandises transport
+  fr: transport de marchandises, fret, cargaison, marchandises transport
   ga: iompar lasta, lastas, lastais
-  hr: prijevoz tereta, prijevoz robe, teretni, prijevoz tereta kamionom
+  hr: prijevoz tereta, prijevoz robe, teretni
   hu: áruszállítás, teherszállítás, árufuvarozás, fuvar, fuvarozni, rakomány
-  it: trasporto merci, carico merci, trasporto su gomma
+  it: trasporto merci, carico merci
   lt: krovinių vežimas, krovinys
   lv: kravu pārvadājumi, krava
   mt: trasport tal-merkanzija, merkanzija, cargo
   nl: goederenvervoer, vrachtvervoer, vracht, vrachtverkeer, cargo, goederentransport
   pl: transport towarowy, przewóz towarów, fracht
-  pt: transporte de mercadorias, frete, transporte rodoviário, ?carga
+  pt: transporte de mercadorias, frete, ?carga
   ro: transport de marfă, transport de mărfuri, transporturi de marfă, cargo
   sk: nákladná doprava, preprava tovaru, nákladný
   sl: tovorni promet, prevoz blaga, tovor, tovorni, prevoz tovora
-  sv: godstransport, gods, frakt, godstrafik, fraktbolag, lastbilstransport
-  see: logistics, truck, transport
+  sv: godstransport, gods, frakt, godstrafik
+  see: logistics, truck, transport, road haulage
 
 truck:
-  bg: камион, товарен автомобил, тир, бус
-  cs: kamion, nákladní auto, nákladní vozidlo, náklaďák, dodávka, tahač, nákladních vozidel
-  da: lastbil, varevogn, varebil, sættevogn
-  de: Lkw, Lastwagen, Lastkraftwagen, Lkws, ?Laster, Lieferwagen, LKW-Verkehr
+  bg: камион, товарен автомобил, тир
+  cs: kamion, nákladní auto, nákladní vozidlo, náklaďák, tahač, nákladních vozidel
+  da: lastbil, sættevogn
+  de: Lkw, Lastwagen, Lastkraftwagen, Lkws, ?Laster
   el: φορτηγό, νταλίκα
-  en: truck, lorry, heavy goods vehicle, HGV, trucker, trailer
-  es: camión, vehículo pesado, camionero, tráiler, furgón, tráileres
-  et: veoauto, veok, rekka, kaubik
-  fi: kuorma-auto, rekka, rekat, pakettiauto, paku
-  fr: camion, poids lourd, PL, semi-remorque, camionnette
-  ga: leoraí, trucail, leoraithe, veain
-  hr: kamion, teretno vozilo, kombi, šleper
-  hu: teherautó, kamion, tehergépkocsi, kamionok, furgon, kisteherautó
+  en: truck, lorry, heavy goods vehicle, HGV
+  es: camión, vehículo pesado, tráiler, tráileres
+  et: veoauto, veok, rekka
+  fi: kuorma-auto, rekka, rekat
+  fr: camion, poids lourd, PL
+  ga: leoraí, trucail, leoraithe
+  hr: kamion, teretno vozilo, šleper
+  hu: teherautó, kamion, tehergépkocsi, kamionok
   it: camion, autocarro, mezzo pesante, TIR
   lt: sunkvežimis, vilkikas, sunkvežimiai, fūra, krovininis automobilis
   lv: kravas automašīna, kravas auto, fūre, kravas mašīna, kravas automobilis
-  mt: trakk, vann, van
-  nl: vrachtwagen, vrachtauto, vrachtwagens, truck, bestelwagen, bestelbus, camion
-  pl: ciężarówka, samochód ciężarowy, ?TIR, ciężarówek, dostawczak
-  pt: camião, veículo pesado, camiões, caminhão, caminhões, camionista, pesados
-  ro: camion, autocamion, camioane, TIR, camionetă, tiruri
-  sk: kamión, nákladné auto, nákladné vozidlo, dodávka, ťahač, nákladných vozidiel, dodávok
-  sl: tovornjak, tovorno vozilo, kamion, kombi, vlačilec, vlačilca
-  sv: lastbil, skåpbil, långtradare
-  see: freight transport, vehicle
+  mt: trakk
+  nl: vrachtwagen, vrachtauto, vrachtwagens, truck, camion
+  pl: ciężarówka, samochód ciężarowy, ?TIR, ciężarówek
+  pt: camião, veículo pesado, camiões, caminhão, caminhões, pesados
+  ro: camion, autocamion, camioane, TIR, tiruri
+  sk: kamión, nákladné auto, nákladné vozidlo, ťahač, nákladných vozidiel
+  sl: tovornjak, tovorno vozilo, kamion, vlačilec, vlačilca
+  sv: lastbil, långtradare
+  see: freight transport, van, lorry driver, heavy traffic
 
 logistics:
-  bg: логистика, логистичен, спедитор, спедиция
-  cs: logistika, logistický, zasilatelství
-  da: logistik, speditør, spedition, logistikfirma
-  de: Logistik, Spedition
-  el: εφοδιαστική, logistics, διαμεταφορά, 3PL
-  en: logistics, freight forwarding, logistics company, 3PL
+  bg: логистика, логистичен
+  cs: logistika, logistický
+  da: logistik, logistikfirma
+  de: Logistik
+  el: εφοδιαστική, logistics
+  en: logistics, logistics company
   es: logística, operador logístico
-  et: logistika, logistikafirma, ekspedeerimine, ekspedeerimise
-  fi: logistiikka, huolinta, logistinen, huolintaliike, logistisen
-  fr: logistique, logisticien, plateforme logistique, 3PL
+  et: logistika, logistikafirma
+  fi: logistiikka, logistinen, logistisen
+  fr: logistique, logisticien
   ga: lóistíocht, lóistíochta
-  hr: logistika, špedicija, logistički, špediter
-  hu: logisztika, szállítmányozás, szállítmányozó, speditőr, logisztikai
-  it: logistica, spedizioniere, operatore logistico, spedizionieri
-  lt: logistika, ekspedijavimas, ekspeditorius
-  lv: loģistika, ekspeditors
+  hr: logistika, logistički
+  hu: logisztika, logisztikai
+  it: logistica, operatore logistico
+  lt: logistika
+  lv: loģistika
   mt: loġistika, logistics
-  nl: logistiek, expeditie, logistiek dienstverlener, expediteur
-  pl: logistyka, spedycja, logistyczny, spedytor, TSL
+  nl: logistiek, logistiek dienstverlener
+  pl: logistyka, logistyczny, TSL
   pt: logística, operador logístico
   ro: logistică, operator logistic
-  sk: logistika, špedícia, logistický, zasielateľstvo, špedícií
-  sl: logistika, špedicija, logistični, špediter
-  sv: logistik, spedition, speditör, logistikföretag, tredjepartslogistik
-  see: freight transport, warehouse, delivery, supply chain
+  sk: logistika, logistický
+  sl: logistika, logistični
+  sv: logistik, logistikföretag
+  see: freight transport, warehouse, delivery, freight forwarding
+
+freight forwarding:
+  bg: спедитор, спедиция
+  cs: zasilatelství, spedice
+  da: speditør, spedition
+  de: Spedition
+  el: διαμεταφορά
+  en: freight forwarding
+  es: transitario
+  et: ekspedeerimine, ekspedeerimise
+  fi: huolinta, huolintaliike
+  fr: transitaire, commissionnaire de transport
+  ga: seoladh lasta
+  hr: špedicija, špediter
+  hu: szállítmányozás, szállítmányozó, speditőr
+  it: spedizioniere, spedizionieri
+  lt: ekspedijavimas, ekspeditorius
+  lv: ekspeditors
+  mt: spedizzjoni tal-merkanzija
+  nl: expeditie, expediteur
+  pl: spedycja, spedytor
+  pt: transitário
+  ro: expediție de mărfuri
+  sk: špedícia, zasielateľstvo, špedícií
+  sl: špedicija, špediter
+  sv: spedition, speditör
+  see: logistics
 
 delivery:
   bg: доставка, доставки, доставям, доставка до дома
@@ -1032,113 +1302,167 @@ delivery:
   da: levering, udbringning, levere, hjemmelevering, bringe ud
   de: Lieferung, Zustellung, Lieferdienst, liefern, Lieferservice, Versand, Lieferverkehr
   el: παράδοση, διανομή, ντελίβερι, παράδοση στο σπίτι, delivery, κατ' οίκον παράδοση
-  en: delivery, last mile, deliver, home delivery, delivery driver
-  es: ?entrega, ?reparto, última milla, repartidor, entrega a domicilio, envío a domicilio
-  et: kohaletoimetamine, tarne, kättetoimetamine, kojuvedu, kulleriteenus, tarnimine, toidukuller
+  en: delivery, deliver, home delivery
+  es: ?entrega, ?reparto, entrega a domicilio, envío a domicilio
+  et: kohaletoimetamine, tarne, kättetoimetamine, kojuvedu, kulleriteenus, tarnimine
   fi: toimitus, kotiinkuljetus, toimittaa, toimitukset, kuljetus kotiin, jakelu, kotiinkuljetuksen
-  fr: livraison, dernier kilomètre, livreur, livraison à domicile, livrer
+  fr: livraison, livraison à domicile, livrer
   ga: seachadadh, seachadtaí
   hr: dostava, isporuka, dostaviti, dostava na kuću, isporučiti
   hu: kiszállítás, házhozszállítás, kézbesítés, szállítani házhoz, házhoz szállítás, kiszállítani, kézbesíteni
-  it: consegna, ultimo miglio, consegna a domicilio, ?rider
-  lt: pristatymas, atvežimas, Wolt
-  lv: piegāde, piegādāt, Wolt, piegāžu
+  it: consegna, consegna a domicilio
+  lt: pristatymas, atvežimas
+  lv: piegāde, piegādāt, piegāžu
   mt: kunsinna, twassil, delivery
   nl: ?levering, bezorging, bezorgdienst, thuisbezorgd
-  pl: ?dostawa, doręczenie, ostatnia mila, dostarczać, wysyłka, dowóz, wysyłek
+  pl: ?dostawa, doręczenie, dostarczać, wysyłka, dowóz, wysyłek
   pt: entrega, entregas ao domicílio, entrega em casa, delivery
-  ro: livrare, livrări, livrare la domiciliu, livratori
+  ro: livrare, livrări, livrare la domiciliu
   sk: doručenie, donáška, dodávka tovaru, doručiť, dodať, dovoz tovaru domov, rozvoz
   sl: dostava, dobava, dostaviti, dostava na dom
   sv: leverans, hemleverans, leverera, leveranser, hemkörning, utkörning
   see: parcel, logistics
 
 parcel:
-  bg: колет, пратка, куриер, куриерски, Еконт, Спиди, автомат за пратки
-  cs: balík, zásilka, kurýr, balíček, Zásilkovna, kurýrní, zásilek
-  da: pakke, forsendelse, kurer, PostNord, GLS, sende pakke, pakkeshop
-  de: ?Paket, ?Sendung, Paketdienst, Kurier, DHL, Päckchen, Paketstation
-  el: δέμα, αποστολή δεμάτων, κούριερ, courier, ταχυμεταφορά
-  en: parcel, shipment, courier, package delivery, send a parcel, track parcel
-  es: paquete postal, paquetería, ?envío, mensajería, ?paquetes, enviar un paquete, mensajero
-  et: postipakk, saadetis, kuller, pakk, pakiautomaat, pakid
-  fi: paketti, lähetys, kuriiri, pakettipalvelu, lähettää paketti, Matkahuolto, pakettiautomaatti
-  fr: colis, envoi postal, coursier, suivi de colis, Colissimo, Chronopost, point relais
-  ga: beart poist, cúiréir, beart, bearta, cúiréirí, pacáiste poist
-  hr: poštanski paket, pošiljka, kurir, paket, paketomat, dostava paketa, pošiljaka
-  hu: postai csomag, küldemény, futárszolgálat, ?csomag, futár, csomagküldés, csomagautomata
-  it: pacco, spedizione, corriere, spedire un pacco, ?tracking, spedizioni, corrieri
-  lt: siunta, siuntinys, kurjeris, paštomatas, kurjeriai
-  lv: sūtījums, paka, kurjers, pakomāts
-  mt: pakkett postali, kurrier, pakketti, courier
-  nl: ?pakket, pakketpost, ?zending, koerier, pakje, PostNL, koeriersdienst
-  pl: paczka, przesyłka, kurier, paczek, kurierski, paczkomat, przesyłek
-  pt: encomenda postal, remessa, estafeta, encomendas postais, seguir encomenda, ?pacote, envio de encomendas
-  ro: colet, expediere, curier, urmărire colet, easybox, trimit colet, expediez colet
-  sk: balík, zásielka, kuriér, balíček, Packeta, kuriérsky, zásielok
-  sl: paket, pošiljka, kurir, paketnik, kurirski, dostava paketov
-  sv: paket, försändelse, budfirma, PostNord, skicka paket, ?bud, paketombud
-  see: delivery, postal service
+  bg: колет, пратка
+  cs: balík, zásilka, balíček, zásilek
+  da: pakke, forsendelse, sende pakke
+  de: ?Paket, ?Sendung, Päckchen
+  el: δέμα, αποστολή δεμάτων
+  en: parcel, shipment, package delivery, send a parcel
+  es: paquete postal, paquetería, ?envío, ?paquetes, enviar un paquete
+  et: postipakk, saadetis, pakk, pakid
+  fi: paketti, lähetys, lähettää paketti
+  fr: colis, envoi postal
+  ga: beart poist, beart, bearta, pacáiste poist
+  hr: poštanski paket, pošiljka, paket, dostava paketa, pošiljaka
+  hu: postai csomag, küldemény, ?csomag, csomagküldés
+  it: pacco, spedizione, spedire un pacco, spedizioni
+  lt: siunta, siuntinys
+  lv: sūtījums, paka
+  mt: pakkett postali, pakketti
+  nl: ?pakket, pakketpost, ?zending, pakje
+  pl: paczka, przesyłka, paczek, przesyłek
+  pt: encomenda postal, remessa, encomendas postais, ?pacote, envio de encomendas
+  ro: colet, expediere, trimit colet, expediez colet
+  sk: balík, zásielka, balíček, zásielok
+  sl: paket, pošiljka, dostava paketov
+  sv: paket, försändelse, skicka paket
+  see: delivery, postal service, parcel locker, courier
+
+courier:
+  bg: куриер, куриерски
+  cs: kurýr, kurýrní
+  da: kurer
+  de: Paketdienst, Kurier
+  el: κούριερ, courier, ταχυμεταφορά
+  en: courier
+  es: mensajería, mensajero
+  et: kuller
+  fi: kuriiri, pakettipalvelu
+  fr: coursier
+  ga: cúiréir, cúiréirí
+  hr: kurir
+  hu: futárszolgálat, futár
+  it: corriere, corrieri
+  lt: kurjeris, kurjeriai
+  lv: kurjers
+  mt: kurrier, courier
+  nl: koerier, koeriersdienst
+  pl: kurier, kurierski
+  pt: estafeta
+  ro: curier
+  sk: kuriér, kuriérsky
+  sl: kurir, kurirski
+  sv: budfirma, ?bud
+  see: parcel
 
 postal service:
-  bg: поща, пощенски услуги, пощенски клон, писмо, пощальон, пощенски, Български пощи
-  cs: pošta, poštovní služby, Česká pošta, dopis, pošťák, poštovní, poštovních služeb
-  da: post, posthus, postvæsen, brev, frimærke, postkasse, postbud
-  de: Post, Postdienst, Postfiliale, Briefkasten, Postamt, ?Brief, Briefmarke
-  el: ταχυδρομείο, ταχυδρομικές υπηρεσίες, ΕΛΤΑ, ταχυδρομικός, γράμμα
-  en: postal service, post office, mailbox, ?post, postal, ?stamps, ?letter
-  es: servicio postal, oficina de correos, buzón, correo postal, ?cartas, sello de correos, carta certificada
-  et: postiteenus, postkontor, postiasutus, Omniva, kirja saatmine, postiteenused, postiasutused
-  fi: postipalvelu, postitoimisto, posti, postimerkki, postilaatikko, kirje, kirjeet
-  fr: service postal, bureau de poste, La Poste, boîte aux lettres, courrier, timbre, ?lettre
-  ga: seirbhís poist, oifig an phoist, litir, litreacha, oifigí poist
-  hr: poštanske usluge, poštanski ured, pošta, pismo, poštar, poštanski, Hrvatska pošta
-  hu: postai szolgáltatás, postahivatal, postaláda, posta, levél, levelek, bélyeg
-  it: servizio postale, ufficio postale, ?poste, Poste Italiane, francobollo, ?raccomandata
-  lt: pašto paslaugos, pašto skyrius, paštas, laiškas
-  lv: pasta pakalpojumi, pasta nodaļa, pasts, vēstule
-  mt: servizz postali, uffiċċju postali, posta, MaltaPost, ittra, postali
-  nl: postdienst, postkantoor, brievenbus, ?post, ?brief, brieven, postzegel
-  pl: usługi pocztowe, poczta, urząd pocztowy, Poczta Polska, ?list, listonosz
-  pt: serviço postal, correios, estação de correios, CTT, selos, carta registada
-  ro: servicii poștale, oficiu poștal, poștă, Poșta Română, timbre, scrisoare, oficii poștale
-  sk: pošta, poštové služby, Slovenská pošta, list, poštár, poštový, poštových služieb
-  sl: poštne storitve, pošta, poštni urad, Pošta Slovenije, pismo, poštar, poštni
-  sv: posttjänst, postkontor, brevlåda, brev, Postnord brev, frimärke, post
-  see: parcel, delivery
+  bg: поща, пощенски услуги, пощенски
+  cs: pošta, poštovní služby, poštovní, poštovních služeb
+  da: post, postvæsen
+  de: Post, Postdienst
+  el: ταχυδρομείο, ταχυδρομικές υπηρεσίες, ταχυδρομικός
+  en: postal service, ?post, postal
+  es: servicio postal, correo postal
+  et: postiteenus, postiteenused
+  fi: postipalvelu, posti
+  fr: service postal, courrier
+  ga: seirbhís poist
+  hr: poštanske usluge, pošta, poštanski
+  hu: postai szolgáltatás, posta
+  it: servizio postale, ?poste
+  lt: pašto paslaugos, paštas
+  lv: pasta pakalpojumi, pasts
+  mt: servizz postali, posta, postali
+  nl: postdienst, ?post
+  pl: usługi pocztowe, poczta
+  pt: serviço postal, correios
+  ro: servicii poștale, poștă
+  sk: pošta, poštové služby, poštový, poštových služieb
+  sl: poštne storitve, pošta, poštni
+  sv: posttjänst, post
+  see: parcel, letter box, postal branch, postage stamp
+
+postal branch:
+  bg: пощенски клон
+  cs: pobočka pošty
+  da: posthus
+  de: Postfiliale, Postamt
+  el: ταχυδρομικό κατάστημα
+  en: post office
+  es: oficina de correos
+  et: postkontor, postiasutus, postiasutused
+  fi: postitoimisto
+  fr: bureau de poste
+  ga: oifig an phoist, oifigí poist
+  hr: poštanski ured
+  hu: postahivatal
+  it: ufficio postale
+  lt: pašto skyrius
+  lv: pasta nodaļa
+  mt: uffiċċju postali
+  nl: postkantoor
+  pl: urząd pocztowy
+  pt: estação de correios
+  ro: oficiu poștal, oficii poștale
+  sk: poštový úrad
+  sl: poštni urad
+  sv: postkontor
+  see: postal service
 
 warehouse:
   bg: склад, складова база, складиране, складов, складирам
   cs: sklad, skladová hala, skladování zboží, skladovat, skladovací, skladování
-  da: lagerbygning, lagerhotel, lagerstyring, lagerhal, opmagasinering, lagerplads til leje, lagerrum
-  de: Lagerhaus, Lagerhalle, Lagerverwaltung, Lagerlogistik, Lagerraum, Lagerfläche, Selfstorage
+  da: lagerbygning, lagerhotel, lagerhal, lagerplads til leje
+  de: Lagerhaus, Lagerhalle, Lagerlogistik, Lagerraum, Lagerfläche
   el: αποθήκη, αποθήκη εμπορευμάτων, αποθήκευση εμπορευμάτων, αποθήκευση προϊόντων
-  en: warehouse, warehousing, storage unit, self storage, ?depot
-  es: almacén logístico, almacén de mercancías, gestión de almacenes, ?almacenes, ?almacén, almacenaje, trastero
+  en: warehouse, warehousing, ?depot
+  es: almacén logístico, almacén de mercancías, ?almacenes, ?almacén, almacenaje
   et: kaubaladu, laohoone, laondus, laod, laopind, ladu, ladustamine
-  fi: varasto, varastointi, varastonhallinta, varaston vuokraus, varastohalli, varastoinnin
-  fr: entrepôt, entreposage, gestion d'entrepôt, WMS entrepôt, stockage de marchandises, garde-meuble
-  ga: stóras earraí, trádstóras, stórais, stóráil earraí, aonad stórála, trádstórais
+  fi: varasto, varastointi, varastohalli, varastoinnin
+  fr: entrepôt, entreposage, stockage de marchandises
+  ga: stóras earraí, trádstóras, stórais, stóráil earraí, trádstórais
   hr: skladište, skladištenje robe, skladištiti, skladišni
-  hu: raktár, raktározás, raktárkezelés, raktárbérlés, bérraktár, csarnok
-  it: magazzino, gestione magazzino, ?deposito, stoccaggio merci
+  hu: raktár, raktározás, bérraktár
+  it: magazzino, ?deposito, stoccaggio merci
   lt: prekių sandėlis, sandėliavimas, sandėlis
-  lv: noliktava, noliktavu pārvaldība, uzglabāšana
+  lv: noliktava, uzglabāšana
   mt: maħżen, ħżin ta' merkanzija, mħażen, warehouse, storage tal-merkanzija
-  nl: magazijn, pakhuis, magazijnbeheer, opslagloods, opslagruimte huren, ?loods, pakhuizen
-  pl: magazyn, magazynowanie towarów, gospodarka magazynowa, magazynować, ?składowanie, ?skład
-  pt: armazém, armazenagem, armazéns, gestão de armazéns, guarda-móveis, almoxarifado
+  nl: magazijn, pakhuis, opslagloods, ?loods, pakhuizen
+  pl: magazyn, magazynowanie towarów, magazynować, ?składowanie, ?skład
+  pt: armazém, armazenagem, armazéns, almoxarifado
   ro: depozit de mărfuri, depozitare mărfuri, ?depozite, ?depozitare, spațiu de depozitare
   sk: sklad, skladová hala, skladovanie tovaru, skladovať, skladovanie, skladový
   sl: skladišče, skladiščenje blaga, skladiščiti, skladiščni
-  sv: varulager, lagerlokal, lagerhantering, hyra förråd, förråd, magasin
+  sv: varulager, lagerlokal, lagerhantering, magasin
   see: logistics, inventory
 
 shipping container:
   bg: товарен контейнер, морски контейнер, ?контейнер
   cs: přepravní kontejner, lodní kontejner, ?kontejner
   da: fragtcontainer, skibscontainer, ?container
-  de: Seecontainer, Frachtcontainer, Containerverkehr, ?Container
+  de: Seecontainer, Frachtcontainer, ?Container
   el: εμπορευματοκιβώτιο, κοντέινερ μεταφοράς, εμπορευματοκιβώτια, ?κοντέινερ
   en: shipping container, freight container, TEU, ?container
   es: contenedor marítimo, contenedor de carga, contenedores marítimos, container, ?contenedor
@@ -1164,92 +1488,119 @@ shipping container:
 ship:
   bg: кораб, плавателен съд, корабен, параход, корабни
   cs: loď, plavidlo, lodní, plavidel
-  da: skib, fartøj, fragtskib, containerskib
-  de: Schiff, Seeschiff, Schiffsverkehr
+  da: skib, fartøj
+  de: Schiff, Seeschiff
   el: πλοίο, σκάφος, καράβι
-  en: ship, vessel, AIS, ships, cruise, cruise ship
-  es: buque, barco, embarcación, crucero, embarcaciones
-  et: laev, veesõiduk, laevafirma
-  fi: laiva, alus, rahtilaiva, alukset, laivaliikenne, laivaliikenteen
-  fr: navire, bateau, paquebot, croisière
+  en: ship, vessel, ships
+  es: buque, barco, embarcación, embarcaciones
+  et: laev, veesõiduk
+  fi: laiva, alus, alukset
+  fr: navire, bateau
   ga: long, soitheach, longa, loinge, soithí
   hr: brod, plovilo, brodski
-  hu: hajó, vízi jármű, hajózni, teherhajó
-  it: nave, imbarcazione, crociera, crociere, navi
+  hu: hajó, vízi jármű, hajózni
+  it: nave, imbarcazione, navi
   lt: laivas
   lv: kuģis
   mt: bastiment, vapur
-  nl: schip, zeeschip, vaartuig, scheepsverkeer, vrachtschip, schepen, zeeschepen
+  nl: schip, zeeschip, vaartuig, schepen, zeeschepen
   pl: statek, jednostka pływająca, statki, okręt, statków
-  pt: navio, embarcação, embarcações, cruzeiro
-  ro: navă, vapor, vapoare, croazieră
+  pt: navio, embarcação, embarcações
+  ro: navă, vapor, vapoare
   sk: loď, plavidlo, lodný, plavidiel
   sl: ladja, plovilo, ladijski
-  sv: fartyg, skepp, lastfartyg
-  see: maritime transport, seaport, boat
+  sv: fartyg, skepp
+  see: maritime transport, cargo ship, cruise ship, ship traffic
 
 boat:
-  bg: лодка, яхта, моторница, платноходка
-  cs: člun, jachta, motorový člun, jachet
-  da: båd, lystbåd, sejlbåd, motorbåd, jolle
-  de: Boot, Segelboot, Yacht, Sportboot, Motorboot
-  el: βάρκα, ιστιοπλοϊκό, γιοτ, ενοικίαση σκάφους, φουσκωτό
-  en: boat, yacht, sailing boat, pleasure craft, boat hire, motorboat, sailboat
-  es: lancha, yate, velero, embarcación de recreo, alquiler de barcos, título náutico, barca
-  et: paat, jaht, väikelaev, paadid, paadirent, mootorpaat, paadirendi
-  fi: vene, purjevene, huvivene, moottorivene, soutuvene
-  fr: voilier, yacht, bateau de plaisance, permis bateau, louer un bateau, plaisance
-  ga: bád, luamh, báid
-  hr: čamac, jahta, jedrilica, čamci, brodica, gliser
-  hu: csónak, jacht, vitorlás, csónakok, motorcsónak, vitorláshajó, jachtok
-  it: barca, yacht, barca a vela, nautica da diporto, patente nautica, gommone, motoscafo
-  lt: valtis, jachta, pramoginis laivas, kateris, laivelio nuoma, valčių
-  lv: laiva, jahta, atpūtas kuģis, kuteris, motorlaiva
-  mt: dgħajsa, jott, dgħajjes, boat, luzzu
-  nl: boot, ?jacht, zeilboot, pleziervaartuig, motorboot, sloep
-  pl: ?łódź, jacht, żaglówka, łódka, motorówka, żaglówek, łódek
-  pt: barco, iate, veleiro, embarcação de recreio, carta de marinheiro, alugar barco, lancha
-  ro: barcă, iaht, ambarcațiune de agrement, iahturi, permis ambarcațiune, ambarcațiuni, șalupă
-  sk: čln, jachta, plachetnica, loďka, motorový čln, lodiek
-  sl: čoln, jahta, jadrnica, motorni čoln
-  sv: båt, segelbåt, fritidsbåt, motorbåt, båtplatser, roddbåt
-  see: ship, marina
+  bg: лодка
+  cs: člun
+  da: båd, lystbåd, jolle
+  de: Boot, Sportboot
+  el: βάρκα
+  en: boat, pleasure craft
+  es: lancha, embarcación de recreo, barca
+  et: paat, väikelaev, paadid
+  fi: vene, huvivene
+  fr: bateau de plaisance, plaisance, canot, embarcation
+  ga: bád, báid
+  hr: čamac, čamci, brodica
+  hu: csónak, csónakok
+  it: barca, nautica da diporto
+  lt: valtis, pramoginis laivas, kateris, valčių
+  lv: laiva, atpūtas kuģis, kuteris
+  mt: dgħajsa, dgħajjes, boat
+  nl: boot, pleziervaartuig, sloep
+  pl: ?łódź, łódka, łódek
+  pt: barco, embarcação de recreio, lancha
+  ro: barcă, ambarcațiune de agrement, ambarcațiuni, șalupă
+  sk: čln, loďka, lodiek
+  sl: čoln
+  sv: båt, fritidsbåt
+  see: ship, yacht, motorboat, boat hire
+
+yacht:
+  bg: яхта, платноходка
+  cs: jachta, jachet
+  da: sejlbåd
+  de: Segelboot, Yacht
+  el: ιστιοπλοϊκό, γιοτ
+  en: yacht, sailing boat, sailboat
+  es: yate, velero
+  et: jaht
+  fi: purjevene
+  fr: voilier, yacht
+  ga: luamh
+  hr: jahta, jedrilica
+  hu: jacht, vitorlás, vitorláshajó, jachtok
+  it: yacht, barca a vela
+  lt: jachta
+  lv: jahta
+  mt: jott
+  nl: ?jacht, zeilboot
+  pl: jacht, żaglówka, żaglówek
+  pt: iate, veleiro
+  ro: iaht, iahturi
+  sk: jachta, plachetnica
+  sl: jahta, jadrnica
+  sv: segelbåt
+  see: boat, marina
 
 marina:
   bg: яхтено пристанище, марина
   cs: marina, přístaviště jachet
   da: lystbådehavn, marina
-  de: Jachthafen, Marina, Bootsliegeplatz, Sportboothäfen
+  de: Jachthafen, Marina, Sportboothäfen
   el: μαρίνα, τουριστικός λιμένας
-  en: marina, yacht harbour, mooring, boat berth
-  es: puerto deportivo, amarre
-  et: jahisadam, väikesadam, sadamakoht, sadamakohti
-  fi: venesatama, laituripaikka
-  fr: port de plaisance, marina, amarrage, place de port, amarrer
+  en: marina, yacht harbour
+  es: puerto deportivo
+  et: jahisadam, väikesadam
+  fi: venesatama
+  fr: port de plaisance, marina
   ga: muiríne
-  hr: marina, vez za brod, nautički vez
+  hr: marina
   hu: jachtkikötő, vitorláskikötő
-  it: porto turistico, posto barca, ormeggio
+  it: porto turistico
   lt: jachtų uostas, mažųjų laivų uostas
   lv: jahtu osta, jahtu piestātne
-  mt: marina tal-jottijiet, ormeġġ, marini
-  nl: jachthaven, ligplaats
+  mt: marina tal-jottijiet, marini
+  nl: jachthaven
   pl: przystań jachtowa, port jachtowy, marina, przystań
-  pt: marina, porto de recreio, amarração, ancoradouro
-  ro: port de agrement, marină, porturi de agrement, portul Tomis
+  pt: marina, porto de recreio
+  ro: port de agrement, marină, porturi de agrement
   sk: prístav jácht, marína
-  sl: marina, privez za plovila
-  sv: småbåtshamn, gästhamn, båtplats
-  see: boat, seaport
+  sl: marina
+  sv: småbåtshamn, gästhamn
+  see: boat, seaport, mooring
 
 seaport:
   bg: пристанище, морско пристанище, пристанища, пристанищен, пристанищни
   cs: námořní přístav, přístav, přístavní
   da: havn, søhavn, havneanlæg, erhvervshavn
-  de: Hafen, Seehafen, Binnenhafen, Hafenanlage
-  el: λιμάνι, λιμένας, λιμενικός, λιμεναρχείο, ΟΛΠ
+  de: Hafen, Seehafen, Hafenanlage
+  el: λιμάνι, λιμένας, λιμενικός
   en: seaport, harbour, ?port, harbor, ?dock
-  es: puerto marítimo, puerto comercial, ?puerto, portuario, puertos marítimos, autoridad portuaria
+  es: puerto marítimo, puerto comercial, ?puerto, portuario, puertos marítimos
   et: sadam, meresadam
   fi: satama, merisatama
   fr: port maritime, port de commerce, ?port, portuaire
@@ -1258,265 +1609,427 @@ seaport:
   hu: kikötő, tengeri kikötő
   it: porto marittimo, ?porto, portuale, scalo marittimo, ?porti
   lt: jūrų uostas, uostas
-  lv: osta, jūras osta, Rīgas brīvosta
-  mt: port tal-baħar, ?port, Freeport
-  nl: haven, zeehaven, havens, Rotterdamse haven, havenbedrijf, havenbedrijven
+  lv: osta, jūras osta
+  mt: port tal-baħar, ?port
+  nl: haven, zeehaven, havens
   pl: port morski, ?port
-  pt: porto marítimo, ?porto, portos, portuário, portos marítimos, administração portuária
-  ro: port maritim, ?port, porturi, portuar, portul Constanța
+  pt: porto marítimo, ?porto, portos, portuário, portos marítimos
+  ro: port maritim, ?port, porturi, portuar
   sk: námorný prístav, prístav, prístavný
-  sl: pristanišče, luka, Luka Koper, luški
-  sv: hamn, sjöhamn, Göteborgs hamn
-  see: ship, maritime transport, marina
+  sl: pristanišče, luka, luški
+  sv: hamn, sjöhamn
+  see: ship, maritime transport, port authority, inland port
 
 maritime transport:
   bg: морски транспорт, корабоплаване, мореплаване
   cs: námořní doprava, lodní doprava
   da: søfart, søtransport, skibsfart
   de: Seeverkehr, Schifffahrt, Seefahrt
-  el: θαλάσσιες μεταφορές, ναυτιλία, ναυτιλιακός, ναυτιλιακή εταιρεία, ναυτικός, εφοπλιστής
-  en: maritime transport, shipping, sea freight, shipping company, sea transport
-  es: transporte marítimo, navegación marítima, naviera, transporte por mar, AIS
-  et: meretransport, laevandus, meremees, mereveod, meretranspordi, meretransporti, meremehe
+  el: θαλάσσιες μεταφορές, ναυτιλία, ναυτιλιακός
+  en: maritime transport, shipping, sea freight, sea transport
+  es: transporte marítimo, navegación marítima, transporte por mar
+  et: meretransport, laevandus, mereveod, meretranspordi, meretransporti
   fi: merenkulku, meriliikenne, merikuljetus, merenkulun, meriliikenteen
-  fr: transport maritime, navigation maritime, fret maritime, armateur, AIS
+  fr: transport maritime, navigation maritime, fret maritime
   ga: muiriompar, loingseoireacht
   hr: pomorski promet, brodarstvo, pomorstvo
   hu: tengeri szállítás, hajózás
-  it: trasporto marittimo, navigazione marittima, armatore, AIS
-  lt: jūrų transportas, laivyba, jūreivis, jūrininkas
-  lv: jūras transports, kuģniecība, kuģošana, jūrnieks
-  mt: trasport marittimu, tbaħħir, shipping, baħri, baħħara
+  it: trasporto marittimo, navigazione marittima
+  lt: jūrų transportas, laivyba
+  lv: jūras transports, kuģniecība, kuģošana
+  mt: trasport marittimu, tbaħħir, shipping
   nl: scheepvaart, zeevaart, zeevervoer
   pl: transport morski, żegluga
-  pt: transporte marítimo, navegação marítima, transportes marítimos, armador, AIS
-  ro: transport maritim, navigație maritimă, AIS
+  pt: transporte marítimo, navegação marítima, transportes marítimos
+  ro: transport maritim, navigație maritimă
   sk: námorná doprava, lodná doprava
   sl: pomorski promet, pomorski prevoz, ladijski promet
   sv: sjöfart, sjötransport
-  see: ship, seaport, ferry
+  see: ship, seaport, ferry, shipping company
 
 inland waterway:
-  bg: вътрешни водни пътища, речен транспорт
-  cs: vnitrozemská vodní cesta, vnitrozemská plavba, vodní cesta, vnitrozemských plaveb
-  da: indre vandveje, vandvej, kanal, sluse, sejlrende
-  de: Binnenschifffahrt, Wasserstraße, Schleuse, Kanalschifffahrt
+  bg: вътрешни водни пътища
+  cs: vnitrozemská vodní cesta, vodní cesta
+  da: indre vandveje, vandvej
+  de: Wasserstraße
   el: εσωτερικές πλωτές οδοί, πλωτή οδός
-  en: inland waterway, inland navigation, canal lock, ?canal, barge, waterways
-  es: vías navegables, navegación interior, navegación fluvial, canal navegable, transporte fluvial, río navegable
-  et: siseveetee, siseveetransport, siseveetranspordi, siseveetransporti
-  fi: sisävesiväylä, vesiväylä, sisävesiliikenne, kanava, sulku, sisävesiliikenteen, sulun
-  fr: voie navigable, navigation intérieure, transport fluvial, écluse, péniche, fluvial, VNF
-  ga: uiscebhealach intíre, canáil
-  hr: unutarnji plovni putovi, riječni promet
-  hu: belvízi út, belvízi hajózás, vízi út, zsilip, hajózható csatorna
-  it: vie navigabili, navigazione interna, idrovia, canale navigabile
+  en: inland waterway, waterways
+  es: vías navegables, río navegable
+  et: siseveetee
+  fi: sisävesiväylä, vesiväylä
+  fr: voie navigable
+  ga: uiscebhealach intíre
+  hr: unutarnji plovni putovi
+  hu: belvízi út, vízi út
+  it: vie navigabili, idrovia
   lt: vidaus vandenų keliai, vandens kelias
   lv: iekšzemes ūdensceļi, ūdensceļš
   mt: passaġġi fuq l-ilma interni
-  nl: binnenvaart, vaarweg, waterweg, sluis, binnenvaartschip, sluizen, ?kanaal
-  pl: śródlądowa droga wodna, żegluga śródlądowa, śluza
-  pt: vias navegáveis interiores, navegação fluvial, rio navegável, canal navegável, eclusa
-  ro: căi navigabile interioare, navigație fluvială, canal navigabil, Dunărea navigabilă, ecluză
-  sk: vnútrozemská vodná cesta, vnútrozemská plavba, vodná cesta, vnútrozemských plavieb, vodných ciest
-  sl: celinske plovne poti, plovba po celinskih vodah
-  sv: inre vattenvägar, farled, sluss, kanal
-  see: ship, maritime transport
+  nl: vaarweg, waterweg
+  pl: śródlądowa droga wodna
+  pt: vias navegáveis interiores, rio navegável
+  ro: căi navigabile interioare
+  sk: vnútrozemská vodná cesta, vodná cesta, vodných ciest
+  sl: celinske plovne poti
+  sv: inre vattenvägar, farled
+  see: ship, inland shipping, canal lock, barge
+
+inland shipping:
+  bg: речен транспорт
+  cs: vnitrozemská plavba, vnitrozemských plaveb
+  da: indlandssejlads
+  de: Binnenschifffahrt, Kanalschifffahrt
+  el: εσωτερική ναυσιπλοΐα
+  en: inland navigation
+  es: navegación interior, navegación fluvial, transporte fluvial
+  et: siseveetransport, siseveetranspordi, siseveetransporti
+  fi: sisävesiliikenne, sisävesiliikenteen
+  fr: navigation intérieure, transport fluvial, fluvial
+  ga: loingseoireacht intíre
+  hr: riječni promet
+  hu: belvízi hajózás
+  it: navigazione interna
+  lt: vidaus vandenų laivyba
+  lv: iekšzemes kuģošana
+  mt: navigazzjoni interna
+  nl: binnenvaart
+  pl: żegluga śródlądowa
+  pt: navegação fluvial
+  ro: navigație fluvială
+  sk: vnútrozemská plavba, vnútrozemských plavieb
+  sl: plovba po celinskih vodah
+  sv: inlandssjöfart
+  see: inland waterway
 
 ferry:
   bg: ферибот
   cs: trajekt, přívoz
   da: færge, færgerute, færgeoverfart, færgeafgang
   de: Fähre, Fährverbindung, Fähren
-  el: πορθμείο, φέρι, ακτοπλοΐα, ακτοπλοϊκά, ακτοπλοϊκά εισιτήρια, φέριμποτ, ferry
+  el: πορθμείο, φέρι, ακτοπλοΐα, ακτοπλοϊκά, φέριμποτ, ferry
   en: ferry, car ferry, ferry crossing
-  es: transbordador, ferri, ferry, ferris, barco a Baleares, transbordadores
-  et: parvlaev, praam, praamipilet, Tallink, laevapilet, praamipileti, laevapileti
-  fi: lautta, lossi, autolautta, laivamatka, lautan
-  fr: ferry, traversier, ?bac, ferries, car-ferry, traversée, navette fluviale
-  ga: bád farantóireachta, farantóireacht, bád go hÁrainn
-  hr: trajekt, Jadrolinija, katamaran
+  es: transbordador, ferri, ferry, ferris, transbordadores
+  et: parvlaev, praam
+  fi: lautta, lossi, autolautta, lautan
+  fr: ferry, traversier, ?bac, ferries, car-ferry, traversée
+  ga: bád farantóireachta, farantóireacht
+  hr: trajekt
   hu: komp, rév, kompátkelés
-  it: traghetto, aliscafo, traghetti per Sardegna, traghetti
+  it: traghetto, traghetti
   lt: keltas
-  lv: prāmis, prāmji, Tallink
-  mt: lanċa tal-passiġġieri, vapur tal-passiġġieri, ferry, Gozo Channel, vapur ta' Għawdex
-  nl: veerboot, veerpont, ?pont, veerdienst, overzetboot, overzetboten, waterbus, veerboten
-  pl: prom, prom do Szwecji, promy, przeprawa promowa, tramwaj wodny
-  pt: ferryboat, balsa, ferry, barco para a Madeira, cacilheiro, travessia de barco
+  lv: prāmis, prāmji
+  mt: lanċa tal-passiġġieri, vapur tal-passiġġieri, ferry
+  nl: veerboot, veerpont, ?pont, veerdienst, overzetboot, overzetboten, veerboten
+  pl: prom, promy, przeprawa promowa
+  pt: ferryboat, balsa, ferry, cacilheiro, travessia de barco
   ro: feribot, bac, ?bacuri, feriboturi, trecere bac
   sk: trajekt, kompa
   sl: trajekt
   sv: färja, färjeförbindelse, bilfärja, färjelinje
-  see: ship, public transport
+  see: ship, public transport, water bus
 
 airport:
   bg: летище, аерогара, летища, летищен, летищни
   cs: letiště, letištní
-  da: lufthavn, Kastrup, flyveplads
+  da: lufthavn, flyveplads
   de: Flughafen, Flugplatz
-  el: αεροδρόμιο, αερολιμένας, αεροδρόμια, Ελευθέριος Βενιζέλος
-  en: airport, airfield, ?terminal, airport terminal
-  es: aeropuerto, aeródromo, AENA, aeroportuario, terminal de aeropuerto
+  el: αεροδρόμιο, αερολιμένας, αεροδρόμια
+  en: airport, airfield
+  es: aeropuerto, aeródromo, aeroportuario
   et: lennujaam, lennuväli, lennuväljad
-  fi: lentoasema, lentokenttä, Helsinki-Vantaa
-  fr: aéroport, aérodrome, aérogare, aéroportuaire
+  fi: lentoasema, lentokenttä
+  fr: aéroport, aérodrome, aéroportuaire
   ga: aerfort, aerfoirt
   hr: zračna luka, aerodrom, aerodromi
-  hu: repülőtér, repterek, Ferihegy
-  it: aeroporto, aeroscalo, aeroportuale, terminal aeroporto
-  lt: oro uostas, aerodromas, Vilniaus oro uostas, aerouostas
+  hu: repülőtér, repterek
+  it: aeroporto, aeroscalo, aeroportuale
+  lt: oro uostas, aerodromas, aerouostas
   lv: lidosta, lidlauks
   mt: ajruport, airport
-  nl: luchthaven, vliegveld, luchthavens, Schiphol, Zaventem
-  pl: lotnisko, port lotniczy, ?lotniczy, terminal lotniskowy
-  pt: aeroporto, aeródromo, ANA aeroportos, aeroportuário
-  ro: aeroport, aerodrom, aeroporturi, aeroportul Otopeni, aeroportuar
+  nl: luchthaven, vliegveld, luchthavens
+  pl: lotnisko, port lotniczy, ?lotniczy
+  pt: aeroporto, aeródromo, aeroportuário
+  ro: aeroport, aerodrom, aeroporturi, aeroportuar
   sk: letisko, letiskový
   sl: letališče, letališki
-  sv: flygplats, flygplatser, Arlanda, Landvetter
-  see: flight, aviation
+  sv: flygplats, flygplatser
+  see: flight, aviation, airport terminal
 
 flight:
-  bg: полет, самолетен полет, самолетен билет, самолетни билети, евтини полети
-  cs: let, letecké spojení, letenka, levné letenky, letenek, levných letenek
-  da: flyvning, flyrejse, flybillet, flyve, flybilletter, flyafgange
-  de: Flug, Flugplan, Flugverbindung, ?fliegen, Flugticket, Flugzeiten, Flüge
-  el: πτήση, αεροπορικά εισιτήρια
-  en: flight, flight schedule, plane ticket, air ticket, cheap flights
-  es: vuelo, billete de avión, vuelo retrasado
-  et: lend, lennuühendus, lennud, lennupiletid, lennupilet, odavlennud, lennuühendused
-  fi: lento, lentoyhteys, lennot, lentolippu, lentää, lentoyhteyden
-  fr: vol aérien, horaires de vol, ?vol, billet d'avion, retard de vol
-  ga: eitilt, eitiltí, ticéad eitleáin, eitilte
-  hr: let, avionski let, avionska karta, jeftini letovi
-  hu: repülőjárat, járat, repülőjegy, repülni, járatok, repülőút, repülőjáratok
-  it: volo, biglietto aereo, ritardo volo
-  lt: skrydis, skrydžiai, lėktuvo bilietai, aviabilietai
-  lv: lidojums, reiss, aviobiļetes, aviobiļešu
-  mt: titjira, biljett tal-ajruplan, flights
-  nl: ?vlucht, vliegreis, ?vliegen, vliegticket, vliegreizen
-  pl: ?lot, rejs lotniczy, bilet lotniczy, tanie loty
-  pt: voo, voos, bilhete de avião, voo atrasado, passagens aéreas
-  ro: zbor, zboruri, bilet de avion, cursă aeriană
-  sk: let, letecké spojenie, letenka, lacné letenky, leteniek, lacných leteniek
-  sl: let, letalski let, letalska karta, poceni leti
-  sv: flygning, flygresa, flyg, flygbiljett, flygavgångar
-  see: airport, aviation
+  bg: полет, самолетен полет
+  cs: let, letecké spojení
+  da: flyvning, flyrejse, flyve, flyafgange
+  de: Flug, Flugplan, Flugverbindung, ?fliegen, Flugzeiten, Flüge
+  el: πτήση
+  en: flight, flight schedule
+  es: vuelo
+  et: lend, lennuühendus, lennud, lennuühendused
+  fi: lento, lentoyhteys, lennot, lentää, lentoyhteyden
+  fr: vol aérien, horaires de vol, ?vol
+  ga: eitilt, eitiltí, eitilte
+  hr: let, avionski let
+  hu: repülőjárat, járat, repülni, járatok, repülőút, repülőjáratok
+  it: volo
+  lt: skrydis, skrydžiai
+  lv: lidojums, reiss
+  mt: titjira, flights
+  nl: ?vlucht, vliegreis, ?vliegen, vliegreizen
+  pl: ?lot, rejs lotniczy
+  pt: voo, voos
+  ro: zbor, zboruri, cursă aeriană
+  sk: let, letecké spojenie
+  sl: let, letalski let
+  sv: flygning, flygresa, flyg, flygavgångar
+  see: airport, aviation, flight delay, air ticket
+
+air ticket:
+  bg: самолетен билет, самолетни билети
+  cs: letenka, letenek
+  da: flybillet, flybilletter
+  de: Flugticket
+  el: αεροπορικά εισιτήρια
+  en: plane ticket, air ticket
+  es: billete de avión
+  et: lennupiletid, lennupilet
+  fi: lentolippu
+  fr: billet d'avion
+  ga: ticéad eitleáin
+  hr: avionska karta
+  hu: repülőjegy
+  it: biglietto aereo
+  lt: lėktuvo bilietai, aviabilietai
+  lv: aviobiļetes, aviobiļešu
+  mt: biljett tal-ajruplan
+  nl: vliegticket
+  pl: bilet lotniczy
+  pt: bilhete de avião, passagens aéreas
+  ro: bilet de avion
+  sk: letenka, leteniek
+  sl: letalska karta
+  sv: flygbiljett
+  see: flight
 
 aviation:
-  bg: въздушен транспорт, авиация, самолет, пилот, авиационен, авиокомпания, авиационни
-  cs: letectví, letecká doprava, letadlo, pilot, letecký, aerolinky, letadel
-  da: luftfart, fly, flyselskab, flytrafik, SAS, flyvemaskine
-  de: Luftfahrt, Luftverkehr, Flugzeug, Fluggesellschaft, Airline
-  el: αεροπορία, αερομεταφορές, αεροσκάφος, αεροπλάνο, αεροπορική εταιρεία
-  en: aviation, air transport, aircraft, airline, plane, airplane, ?pilot
-  es: aviación, transporte aéreo, avión, aerolínea, aerolíneas, compañía aérea, ?piloto
-  et: lennundus, õhutransport, lennuk, lennufirma, lennukompanii, lennundusettevõte, õhutranspordi
-  fi: ilmailu, lentoliikenne, lentokone, lentoyhtiö, Finnair, lentoliikenteen
-  fr: aviation, transport aérien, avion, compagnie aérienne, aérien, pilote
-  ga: eitlíocht, aeriompar, aerárthach, eitleán, eitleáin, aerlíne, Aer Lingus
-  hr: zrakoplovstvo, zračni promet, zrakoplov, avion, pilot, zrakoplovni, aviokompanija
-  hu: légi közlekedés, repülés, repülőgép, légitársaság, Wizz Air
-  it: aviazione, trasporto aereo, ?aereo, compagnia aerea, linee aeree, ?pilota
-  lt: aviacija, oro transportas, lėktuvas, oro linijos, avialinijos, orlaivis
-  lv: aviācija, gaisa transports, lidmašīna, aviokompānija, airBaltic
-  mt: avjazzjoni, trasport bl-ajru, ajruplan, KM Malta Airlines, linja tal-ajru
-  nl: luchtvaart, luchtvervoer, vliegtuig, luchtvaartmaatschappij, KLM
-  pl: lotnictwo, transport lotniczy, samolot, ?pilot, linie lotnicze, piloci
-  pt: aviação, transporte aéreo, avião, companhia aérea, aviões, TAP, piloto
-  ro: aviație, transport aerian, avion, avioane, companie aeriană, companii aeriene, pilot
-  sk: letectvo, letecká doprava, lietadlo, pilot, letecký, aerolinky, lietadiel
-  sl: letalstvo, zračni promet, letalo, pilot, letalski, letalska družba
-  sv: luftfart, flygtrafik, flygplan, flygbolag, SAS, flygindustri
-  see: airport, flight, airspace
+  bg: въздушен транспорт, авиация, авиационен, авиационни
+  cs: letectví, letecká doprava, letecký
+  da: luftfart, flytrafik
+  de: Luftfahrt, Luftverkehr
+  el: αεροπορία, αερομεταφορές
+  en: aviation, air transport
+  es: aviación, transporte aéreo
+  et: lennundus, õhutransport, õhutranspordi
+  fi: ilmailu, lentoliikenne, lentoliikenteen
+  fr: aviation, transport aérien, aérien
+  ga: eitlíocht, aeriompar
+  hr: zrakoplovstvo, zračni promet, zrakoplovni
+  hu: légi közlekedés, repülés
+  it: aviazione, trasporto aereo
+  lt: aviacija, oro transportas
+  lv: aviācija, gaisa transports
+  mt: avjazzjoni, trasport bl-ajru
+  nl: luchtvaart, luchtvervoer
+  pl: lotnictwo, transport lotniczy
+  pt: aviação, transporte aéreo
+  ro: aviație, transport aerian
+  sk: letectvo, letecká doprava, letecký
+  sl: letalstvo, zračni promet, letalski
+  sv: luftfart, flygtrafik, flygindustri
+  see: airport, flight, aeroplane, air carrier
+
+aeroplane:
+  bg: самолет
+  cs: letadlo, letadel
+  da: fly, flyvemaskine
+  de: Flugzeug
+  el: αεροσκάφος, αεροπλάνο
+  en: aircraft, plane, airplane
+  es: avión
+  et: lennuk
+  fi: lentokone
+  fr: avion
+  ga: aerárthach, eitleán, eitleáin
+  hr: zrakoplov, avion
+  hu: repülőgép
+  it: ?aereo
+  lt: lėktuvas, orlaivis
+  lv: lidmašīna
+  mt: ajruplan
+  nl: vliegtuig
+  pl: samolot
+  pt: avião, aviões
+  ro: avion, avioane
+  sk: lietadlo, lietadiel
+  sl: letalo
+  sv: flygplan
+  see: aviation
+
+air carrier:
+  bg: авиокомпания
+  cs: aerolinky
+  da: flyselskab
+  de: Fluggesellschaft, Airline
+  el: αεροπορική εταιρεία
+  en: airline
+  es: aerolínea, aerolíneas, compañía aérea
+  et: lennufirma, lennukompanii, lennundusettevõte
+  fi: lentoyhtiö
+  fr: compagnie aérienne
+  ga: aerlíne
+  hr: aviokompanija
+  hu: légitársaság
+  it: compagnia aerea, linee aeree
+  lt: oro linijos, avialinijos
+  lv: aviokompānija
+  mt: linja tal-ajru
+  nl: luchtvaartmaatschappij
+  pl: linie lotnicze
+  pt: companhia aérea
+  ro: companie aeriană, companii aeriene
+  sk: aerolinky
+  sl: letalska družba
+  sv: flygbolag
+  see: aviation
 
 airspace:
-  bg: въздушно пространство, управление на въздушното движение
-  cs: vzdušný prostor, řízení letového provozu
-  da: luftrum, flyvekontrol
-  de: Luftraum, Flugsicherung, Flugverbotszone
-  el: εναέριος χώρος, έλεγχος εναέριας κυκλοφορίας
-  en: airspace, air traffic control, air traffic management
-  es: espacio aéreo, control del tráfico aéreo
-  et: õhuruum, lennujuhtimine, lennujuhtimise
-  fi: ilmatila, lennonjohto, lennonjohdon
-  fr: espace aérien, contrôle aérien
-  ga: aerspás, rialú aerthráchta
-  hr: zračni prostor, kontrola zračnog prometa
-  hu: légtér, légiforgalmi irányítás
-  it: spazio aereo, controllo del traffico aereo
-  lt: oro erdvė, skrydžių valdymas
-  lv: gaisa telpa, gaisa satiksmes vadība
-  mt: spazju tal-ajru, kontroll tat-traffiku tal-ajru
-  nl: luchtruim, luchtverkeersleiding
-  pl: przestrzeń powietrzna, kontrola ruchu lotniczego
-  pt: espaço aéreo, controlo de tráfego aéreo
-  ro: spațiu aerian, controlul traficului aerian
-  sk: vzdušný priestor, riadenie letovej prevádzky
-  sl: zračni prostor, kontrola zračnega prometa
-  sv: luftrum, flygledning
-  see: aviation, drone
+  bg: въздушно пространство
+  cs: vzdušný prostor
+  da: luftrum
+  de: Luftraum
+  el: εναέριος χώρος
+  en: airspace
+  es: espacio aéreo
+  et: õhuruum
+  fi: ilmatila
+  fr: espace aérien
+  ga: aerspás
+  hr: zračni prostor
+  hu: légtér
+  it: spazio aereo
+  lt: oro erdvė
+  lv: gaisa telpa
+  mt: spazju tal-ajru
+  nl: luchtruim
+  pl: przestrzeń powietrzna
+  pt: espaço aéreo
+  ro: spațiu aerian
+  sk: vzdušný priestor
+  sl: zračni prostor
+  sv: luftrum
+  see: aviation, drone, air traffic control, no-fly zone
+
+air traffic control:
+  bg: управление на въздушното движение
+  cs: řízení letového provozu
+  da: flyvekontrol
+  de: Flugsicherung
+  el: έλεγχος εναέριας κυκλοφορίας
+  en: air traffic control, air traffic management
+  es: control del tráfico aéreo
+  et: lennujuhtimine, lennujuhtimise
+  fi: lennonjohto, lennonjohdon
+  fr: contrôle aérien
+  ga: rialú aerthráchta
+  hr: kontrola zračnog prometa
+  hu: légiforgalmi irányítás
+  it: controllo del traffico aereo
+  lt: skrydžių valdymas
+  lv: gaisa satiksmes vadība
+  mt: kontroll tat-traffiku tal-ajru
+  nl: luchtverkeersleiding
+  pl: kontrola ruchu lotniczego
+  pt: controlo de tráfego aéreo
+  ro: controlul traficului aerian
+  sk: riadenie letovej prevádzky
+  sl: kontrola zračnega prometa
+  sv: flygledning
+  see: airspace
 
 drone:
   bg: дрон, безпилотен летателен апарат
   cs: dron, bezpilotní letadlo, bezpilotních letadel
-  da: drone, dronebevis, dronepilot
-  de: Drohne, unbemanntes Luftfahrzeug, Drohnenführerschein
+  da: drone
+  de: Drohne, unbemanntes Luftfahrzeug
   el: drone, μη επανδρωμένο αεροσκάφος, ντρόουν, drones, ΣμηΕΑ
-  en: drone, UAV, unmanned aircraft, drone pilot, UAS
-  es: dron, aeronave no tripulada, piloto de drones, UAS
-  et: droon, mehitamata õhusõiduk, drooniluba, drooniloa
+  en: drone, UAV, unmanned aircraft, UAS
+  es: dron, aeronave no tripulada, UAS
+  et: droon, mehitamata õhusõiduk
   fi: drooni, miehittämätön ilma-alus, drone, ?lennokki, ?lennokin
-  fr: drone, aéronef sans équipage, UAV, pilote de drone
+  fr: drone, aéronef sans équipage, UAV
   ga: drón, aerárthach gan foireann, dróin
   hr: dron, bespilotna letjelica
-  hu: drón, pilóta nélküli légi jármű, drónozás, drónengedély
-  it: drone, aeromobile senza pilota, patentino drone, UAS
+  hu: drón, pilóta nélküli légi jármű, drónozás
+  it: drone, aeromobile senza pilota, UAS
   lt: dronas, bepilotis orlaivis
   lv: drons, bezpilota gaisa kuģis
   mt: dron, inġenju tal-ajru bla ekwipaġġ, drone
-  nl: drone, onbemand luchtvaartuig, drones, dronepiloot
+  nl: drone, onbemand luchtvaartuig, drones
   pl: dron, bezzałogowy statek powietrzny, UAV
-  pt: drone, aeronave não tripulada, piloto de drones, VANT
-  ro: dronă, aeronavă fără pilot, pilot de dronă
+  pt: drone, aeronave não tripulada, VANT
+  ro: dronă, aeronavă fără pilot
   sk: dron, bezpilotné lietadlo
   sl: dron, brezpilotni zrakoplov
-  sv: drönare, obemannat luftfartyg, drönarkort, drönarfoto, UAV
+  sv: drönare, obemannat luftfartyg, UAV
   see: airspace, aviation
 
 taxi:
-  bg: ?такси, таксиметров превоз, таксита, таксиметров, Uber, таксиметров шофьор
-  cs: taxi, taxislužba, taxík, Uber, Bolt, taxikář, taxislužeb
-  da: taxa, taxi, hyrevogn, Uber
-  de: Taxi, Taxistand, Fahrdienst, Taxis, Uber, Taxiunternehmen
-  el: ταξί, ταξιτζής, πιάτσα ταξί
-  en: taxi, cab, ride hailing, Uber, minicab, taxi rank
-  es: taxi, VTC, parada de taxi, taxis, Uber, Cabify, taxista
-  et: takso, taksopeatus, Bolt, taksofirma
-  fi: taksi, Uber, taksitolppa
-  fr: taxi, VTC, taxis, Uber, station de taxis, chauffeur VTC
+  bg: ?такси, таксиметров превоз, таксита, таксиметров
+  cs: taxi, taxislužba, taxík, taxislužeb
+  da: taxa, taxi, hyrevogn
+  de: Taxi, Taxis, Taxiunternehmen
+  el: ταξί
+  en: taxi, cab
+  es: taxi, taxis
+  et: takso, taksofirma
+  fi: taksi
+  fr: taxi, taxis
   ga: tacsaí, tacsaithe
-  hr: taksi, taksi stajalište, taxi, Uber, Bolt, taksist
-  hu: taxi, taxiállomás, taxizni, Bolt taxi
-  it: taxi, NCC, Uber, tassista, taxi vicino
-  lt: taksi, taksi aikštelė, Bolt, taksistas
-  lv: taksometrs, taksi, taksists
-  mt: taksi, taxi, cab, Bolt
-  nl: taxi, taxistandplaats, taxi's, Uber
-  pl: taksówka, taxi, postój taksówek, Uber, Bolt, taksówkarz, taksówek
-  pt: táxi, praça de táxis, TVDE, táxis, Uber, ?Bolt, taxista
-  ro: taxi, taximetru, taxiuri, Uber, ?Bolt, taximetrist, comandă taxi
-  sk: taxi, taxislužba, taxík, Uber, Bolt, taxikár, taxislužieb
-  sl: taksi, taksist, taksiji, Uber
-  sv: taxi, taxibil, Uber, taxiresa
-  see: car, public transport
+  hr: taksi, taxi
+  hu: taxi, taxizni
+  it: taxi, taxi vicino
+  lt: taksi
+  lv: taksometrs, taksi
+  mt: taksi, taxi, cab
+  nl: taxi, taxi's
+  pl: taksówka, taxi, taksówek
+  pt: táxi, táxis
+  ro: taxi, taximetru, taxiuri, comandă taxi
+  sk: taxi, taxislužba, taxík, taxislužieb
+  sl: taksi, taksiji
+  sv: taxi, taxibil, taxiresa
+  see: taxi rank, taxi driver, private hire, Uber
+
+Uber:
+  bg: Uber
+  cs: Uber
+  da: Uber
+  de: Uber
+  el: Uber
+  en: Uber
+  es: Uber
+  et: Uber
+  fi: Uber
+  fr: Uber
+  ga: Uber
+  hr: Uber
+  hu: Uber
+  it: Uber
+  lt: Uber
+  lv: Uber
+  mt: Uber
+  nl: Uber
+  pl: Uber
+  pt: Uber
+  ro: Uber
+  sk: Uber
+  sl: Uber
+  sv: Uber
+  see: taxi, private hire
 
 traffic light:
   bg: светофар
   cs: semafor, světelná signalizace, světelná křižovatka, světelných křižovatek
   da: lyskryds, trafiklys, signalanlæg, trafiklyset, lyssignal, rødt lys
-  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung, LSA, Ampelanlage, Fußgängerampel, Fußgängerampeln
+  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung, LSA, Ampelanlage
   el: φανάρι κυκλοφορίας, φωτεινός σηματοδότης, φανάρι, σηματοδότης
   en: traffic light, traffic signal, stoplight, red light
   es: semáforo, luz roja
@@ -1540,16 +2053,16 @@ traffic light:
   see: traffic sign, traffic management
 
 traffic sign:
-  bg: пътен знак, пътна маркировка, пътни знаци, знак на пътя
+  bg: пътен знак, пътни знаци, знак на пътя
   cs: dopravní značka, dopravní značení, značky dopravní, dopravních značek
   da: færdselstavle, vejskilt, skilte
-  de: Verkehrszeichen, Verkehrsschild, Beschilderung, ?Schilder, Straßenschild
+  de: Verkehrszeichen, Verkehrsschild, Beschilderung, ?Schilder
   el: πινακίδα σήμανσης, οδική σήμανση, σήματα οδικής κυκλοφορίας, σήματα τροχαίας
-  en: traffic sign, road sign, signage, street sign
-  es: señal de tráfico, señalización vial, señales viales, señal de stop, señalización vertical
+  en: traffic sign, road sign, signage
+  es: señal de tráfico, señalización vial, señales viales, señalización vertical
   et: liiklusmärk, liiklusmärgid
   fi: liikennemerkki, kyltti, opastekyltti
-  fr: panneau de signalisation, signalisation routière, panneau routier, marquage au sol
+  fr: panneau de signalisation, signalisation routière, panneau routier
   ga: comhartha bóthair, comharthaí bóthair
   hr: prometni znak, prometna signalizacija
   hu: közlekedési tábla, jelzőtábla, KRESZ-tábla
@@ -1557,95 +2070,149 @@ traffic sign:
   lt: kelio ženklas
   lv: ceļa zīme, ceļazīme
   mt: sinjal tat-traffiku, sinjal tat-triq
-  nl: verkeersbord, bewegwijzering, straatnaambord
+  nl: verkeersbord
   pl: znak drogowy, oznakowanie dróg, ?znaki
-  pt: sinal de trânsito, sinalização rodoviária, sinais de trânsito, placa de trânsito, sinal de stop, ?sinalização
-  ro: semn de circulație, indicator rutier, marcaje rutiere
+  pt: sinal de trânsito, sinalização rodoviária, sinais de trânsito, placa de trânsito, ?sinalização
+  ro: semn de circulație, indicator rutier
   sk: dopravná značka, dopravné značenie, dopravných značiek
   sl: prometni znak, prometna signalizacija
   sv: vägmärke, trafikskylt, skyltar, vägskylt
-  see: traffic light, speed limit
+  see: traffic light, speed limit, road marking, street name sign
 
 speed limit:
-  bg: ограничение на скоростта, камера за скорост, радар, скорост на пътя
-  cs: rychlostní limit, omezení rychlosti, radar měření rychlosti, radar, rychlost na silnici, měření rychlosti
-  da: hastighedsgrænse, fartkontrol, fart, fartgrænse, fotovogn, fartbøde
-  de: Tempolimit, Höchstgeschwindigkeit, Geschwindigkeitsbegrenzung, Blitzer, Tempo 30, geblitzt, Radarfalle
-  el: όριο ταχύτητας, κάμερα ταχύτητας, όρια ταχύτητας, ραντάρ ταχύτητας
-  en: speed limit, speed camera, 30 zone, max speed
-  es: límite de velocidad, radar de velocidad, radares, radar de tráfico, zona 30, velocidad máxima
-  et: kiiruspiirang, kiiruskaamera, kiirus piirang
-  fi: nopeusrajoitus, nopeuskamera, nopeusrajoitukset, peltipoliisi, ylinopeussakko, nopeusvalvonta
-  fr: limitation de vitesse, vitesse maximale autorisée, radar routier, zone 30, radars, radar automatique
+  bg: ограничение на скоростта, скорост на пътя
+  cs: rychlostní limit, omezení rychlosti, rychlost na silnici
+  da: hastighedsgrænse, fartgrænse
+  de: Tempolimit, Höchstgeschwindigkeit, Geschwindigkeitsbegrenzung
+  el: όριο ταχύτητας, όρια ταχύτητας
+  en: speed limit, max speed
+  es: límite de velocidad, velocidad máxima
+  et: kiiruspiirang, kiirus piirang
+  fi: nopeusrajoitus, nopeusrajoitukset
+  fr: limitation de vitesse, vitesse maximale autorisée
   ga: luasteorainn, teorainn luais
-  hr: ograničenje brzine, nadzorna kamera brzine, radar, brzina na cesti, kamere za brzinu
-  hu: sebességkorlátozás, traffipax, sebességhatár, sebességmérés, gyorshajtási bírság
-  it: limite di velocità, autovelox fissi, zona 30
-  lt: greičio ribojimas, greičio matuoklis, greitis mieste, greičio kamera
-  lv: ātruma ierobežojums, fotoradars, ātrums pilsētā, radars
-  mt: limitu tal-veloċità, kamera tal-veloċità, speed camera, speed cameras
-  nl: snelheidslimiet, maximumsnelheid, flitspaal, 30 km-zone, flitser, snelheidscontrole, snelheidsgrens, snelheidsregime
-  pl: ograniczenie prędkości, fotoradar, odcinkowy pomiar prędkości
-  pt: limite de velocidade, radar de velocidade, radares, zona 30, velocidade máxima
-  ro: limită de viteză, radar de viteză, ?radare, viteză maximă
-  sk: rýchlostný limit, obmedzenie rýchlosti, rýchlostný radar, radar, meranie rýchlosti, rýchlosť na ceste
-  sl: omejitev hitrosti, merilnik hitrosti, radar, radarji, hitrost na cesti, omejitve
-  sv: hastighetsgräns, hastighetsbegränsning, fartkamera, fart, 30-zon, hastighetskamera, fortkörningskamera
-  see: road safety, traffic sign
+  hr: ograničenje brzine, brzina na cesti
+  hu: sebességkorlátozás, sebességhatár
+  it: limite di velocità
+  lt: greičio ribojimas, greitis mieste
+  lv: ātruma ierobežojums, ātrums pilsētā
+  mt: limitu tal-veloċità
+  nl: snelheidslimiet, maximumsnelheid, snelheidsgrens, snelheidsregime
+  pl: ograniczenie prędkości
+  pt: limite de velocidade, velocidade máxima
+  ro: limită de viteză, viteză maximă
+  sk: rýchlostný limit, obmedzenie rýchlosti, rýchlosť na ceste
+  sl: omejitev hitrosti, hitrost na cesti, omejitve
+  sv: hastighetsgräns, hastighetsbegränsning
+  see: road safety, traffic sign, 30 km/h zone, speed enforcement camera
+
+speed enforcement camera:
+  bg: камера за скорост, радар
+  cs: radar měření rychlosti, radar, měření rychlosti
+  da: fartkontrol, fotovogn
+  de: Blitzer, geblitzt, Radarfalle
+  el: κάμερα ταχύτητας, ραντάρ ταχύτητας
+  en: speed camera
+  es: radar de velocidad, radares, radar de tráfico
+  et: kiiruskaamera
+  fi: nopeuskamera, peltipoliisi, nopeusvalvonta
+  fr: radar routier, radars, radar automatique
+  ga: ceamara luais
+  hr: nadzorna kamera brzine, radar, kamere za brzinu
+  hu: traffipax, sebességmérés
+  it: autovelox fissi
+  lt: greičio matuoklis, greičio kamera
+  lv: fotoradars, radars
+  mt: kamera tal-veloċità, speed camera, speed cameras
+  nl: flitspaal, flitser, snelheidscontrole
+  pl: fotoradar, odcinkowy pomiar prędkości
+  pt: radar de velocidade, radares
+  ro: radar de viteză, ?radare
+  sk: rýchlostný radar, radar, meranie rýchlosti
+  sl: merilnik hitrosti, radar, radarji
+  sv: fartkamera, hastighetskamera, fortkörningskamera
+  see: speed limit
 
 toll:
   bg: пътна такса, тол такса, винетка, тол система, е-винетка
-  cs: mýto, mýtné, dálniční známka, známka na dálnici, mýtná brána, dálniční poplatek, dálničních známek
-  da: vejafgift, bompenge, brobizz, broafgift, Storebælt pris, roadpricing
+  cs: mýto, mýtné, dálniční známka, známka na dálnici, dálniční poplatek, dálničních známek
+  da: vejafgift, bompenge, broafgift, roadpricing
   de: Maut, Straßenbenutzungsgebühr, Vignette, Mautgebühr, Autobahnvignette
-  el: διόδια, διοδίων τιμές, e-pass
+  el: διόδια, διοδίων τιμές
   en: toll, road toll, road pricing, vignette, toll road, motorway toll
-  es: peaje, viñeta de autopista, autopista de peaje, telepeaje
+  es: peaje, viñeta de autopista, autopista de peaje
   et: teemaks, teekasutustasu, teemaksud
-  fi: tietulli, tiemaksu, ruuhkamaksu
-  fr: péage, vignette autoroutière, télépéage, prix du péage
-  ga: dola bóthair, dolaí, M50
-  hr: cestarina, vinjeta, ENC, naplatna kućica
+  fi: tietulli, tiemaksu
+  fr: péage, vignette autoroutière, prix du péage
+  ga: dola bóthair, dolaí
+  hr: cestarina, vinjeta
   hu: útdíj, autópálya-matrica, e-matrica, autópályadíj, matrica
-  it: pedaggio, pedaggio autostradale, ?vignetta, Telepass, casello
+  it: pedaggio, pedaggio autostradale, ?vignetta
   lt: kelių mokestis, vinjetė, e. tolling, kelių mokesčio, vinječių
   lv: ceļa nodeva, vinjete, ceļu lietošanas nodeva, vinješu
   mt: pedaġġ, nol tat-toroq
   nl: tol, tolheffing, kilometerheffing, wegenvignet, tolweg, vignet, péage
-  pl: opłata drogowa, myto, winieta, e-TOLL, płatna autostrada, ?bramki
-  pt: portagem, vinheta rodoviária, portagens, Via Verde, pedágio, SCUT
+  pl: opłata drogowa, myto, winieta, e-TOLL, płatna autostrada
+  pt: portagem, vinheta rodoviária, portagens, pedágio
   ro: taxă de drum, rovinietă, taxă de pod, rovignetă, vinietă
-  sk: mýto, diaľničná známka, známka na diaľnicu, mýtna brána, diaľničných známok
-  sl: cestnina, vinjeta, e-vinjeta, cestninska postaja
-  sv: vägavgift, vägtull, trängselskatt, broavgift
-  see: motorway, truck
+  sk: mýto, diaľničná známka, známka na diaľnicu, diaľničných známok
+  sl: cestnina, vinjeta, e-vinjeta
+  sv: vägavgift, vägtull, broavgift
+  see: motorway, truck, toll booth, congestion charge
 
 traffic management:
-  bg: управление на трафика, интелигентни транспортни системи
-  cs: řízení dopravy, dopravní telematika, inteligentní dopravní systémy
+  bg: управление на трафика
+  cs: řízení dopravy
   da: trafikstyring, trafikledelse
   de: Verkehrssteuerung, Verkehrsmanagement, Verkehrsleitsystem
-  el: διαχείριση κυκλοφορίας, ευφυή συστήματα μεταφορών
-  en: traffic management, traffic control, intelligent transport systems, ITS
-  es: gestión del tráfico, sistemas inteligentes de transporte
+  el: διαχείριση κυκλοφορίας
+  en: traffic management, traffic control
+  es: gestión del tráfico
   et: liikluskorraldus, liikluse juhtimine, liikluse juhtimise
-  fi: liikenteenohjaus, liikenteenhallinta, älyliikenne, liikenteenohjauksen, älyliikenteen
-  fr: gestion du trafic, régulation du trafic, systèmes de transport intelligents
+  fi: liikenteenohjaus, liikenteenhallinta, liikenteenohjauksen
+  fr: gestion du trafic, régulation du trafic
   ga: bainistíocht tráchta
-  hr: upravljanje prometom, inteligentni prometni sustavi
-  hu: forgalomirányítás, intelligens közlekedési rendszer
-  it: gestione del traffico, sistemi di trasporto intelligenti, controllo del traffico
-  lt: eismo valdymas, intelektinės transporto sistemos
+  hr: upravljanje prometom
+  hu: forgalomirányítás
+  it: gestione del traffico, controllo del traffico
+  lt: eismo valdymas
   lv: satiksmes vadība, satiksmes pārvaldība
-  mt: ġestjoni tat-traffiku, sistemi ta' trasport intelliġenti
+  mt: ġestjoni tat-traffiku
   nl: verkeersmanagement, verkeersregeling
-  pl: zarządzanie ruchem, sterowanie ruchem, inteligentne systemy transportowe
-  pt: gestão de tráfego, sistemas inteligentes de transporte
+  pl: zarządzanie ruchem, sterowanie ruchem
+  pt: gestão de tráfego
   ro: managementul traficului, gestionarea traficului
-  sk: riadenie dopravy, inteligentné dopravné systémy
-  sl: upravljanje prometa, vodenje prometa, inteligentni prometni sistemi
+  sk: riadenie dopravy
+  sl: upravljanje prometa, vodenje prometa
   sv: trafikledning, trafikstyrning
-  see: traffic, traffic light, traffic count
+  see: traffic, traffic light, traffic count, intelligent transport systems
+
+intelligent transport systems:
+  bg: интелигентни транспортни системи
+  cs: dopravní telematika, inteligentní dopravní systémy
+  da: intelligente transportsystemer
+  de: intelligente Verkehrssysteme
+  el: ευφυή συστήματα μεταφορών
+  en: intelligent transport systems, ITS
+  es: sistemas inteligentes de transporte
+  et: intelligentsed transpordisüsteemid
+  fi: älyliikenne, älyliikenteen
+  fr: systèmes de transport intelligents
+  ga: córais chliste iompair
+  hr: inteligentni prometni sustavi
+  hu: intelligens közlekedési rendszer
+  it: sistemi di trasporto intelligenti
+  lt: intelektinės transporto sistemos
+  lv: intelektiskās transporta sistēmas
+  mt: sistemi ta' trasport intelliġenti
+  nl: intelligente vervoerssystemen
+  pl: inteligentne systemy transportowe
+  pt: sistemas inteligentes de transporte
+  ro: sisteme de transport inteligente
+  sk: inteligentné dopravné systémy
+  sl: inteligentni prometni sistemi
+  sv: intelligenta transportsystem
+  see: traffic management
 
 travel time:
   bg: време за пътуване, време за пристигане
@@ -1653,11 +2220,11 @@ travel time:
   da: rejsetid, køretid
   de: Reisezeit, Fahrzeit, Fahrtdauer
   el: χρόνος διαδρομής, χρόνος ταξιδιού
-  en: travel time, journey time, isochrone
-  es: tiempo de viaje, tiempo de trayecto, isócrona, duración del trayecto, cuánto se tarda
+  en: travel time, journey time
+  es: tiempo de viaje, tiempo de trayecto, duración del trayecto, cuánto se tarda
   et: reisiaeg, sõiduaeg, reisiaja, sõiduaja
   fi: matka-aika, ajoaika, matka-ajan, ajoajan
-  fr: temps de parcours, temps de trajet, isochrone, durée du trajet
+  fr: temps de parcours, temps de trajet, durée du trajet
   ga: am taistil
   hr: vrijeme putovanja, trajanje vožnje
   hu: utazási idő, menetidő
@@ -1676,15 +2243,15 @@ travel time:
 
 route planning:
   bg: планиране на маршрут, маршрут, как да стигна, планирай пътуване
-  cs: plánování trasy, trasa, vyhledání spojení, jak se dostat, naplánovat cestu, ?spojení
-  da: ruteplanlægning, rejseplanlægger, rute, rutevejledning, Rejseplanen, kørselsvejledning
+  cs: plánování trasy, trasa, vyhledání spojení, jak se dostat, naplánovat cestu
+  da: ruteplanlægning, rejseplanlægger, rute, rutevejledning, kørselsvejledning
   de: Routenplanung, Routenplaner, Routing, Fahrplanauskunft, Wegbeschreibung, ?Route, ?Routen
   el: σχεδιασμός διαδρομής, διαδρομή, δρομολόγηση, οδηγίες διαδρομής
   en: route planning, journey planner, directions, vehicle routing, route planner, ?route, how to get to
   es: planificación de rutas, planificador de viajes, cálculo de rutas, ?itinerario, ?trayecto, ?rutas, ?ruta
-  et: marsruudi planeerimine, reisiplaneerija, teekond, teekonnad, marsruut, trajektoor, marsruudi
+  et: marsruudi planeerimine, reisiplaneerija, teekond, teekonnad, marsruut, marsruudi
   fi: reittisuunnittelu, reittiopas, reitti, reitit, reittihaku, ajo-ohjeet, reittiohjeet
-  fr: calcul d'itinéraire, itinéraire, planificateur de trajet, Mappy, plan de route, trajet
+  fr: calcul d'itinéraire, itinéraire, planificateur de trajet, plan de route, trajet
   ga: pleanáil bealaigh, pleanálaí turais, bealach, treoracha taistil, bealaí
   hr: planiranje rute, planer putovanja, ruta, kako doći do, ?put do
   hu: útvonaltervezés, útvonaltervező, útvonal, utazástervező
@@ -1696,8 +2263,8 @@ route planning:
   pl: planowanie trasy, wyznaczanie trasy, planer podróży, ?trasa, jak dojechać, ?dojazd, planer trasy
   pt: planeamento de rotas, planeador de viagens, itinerário, ?percurso, ?rota, ?trajeto
   ro: planificarea rutei, planificator de rută, ?traseu, ?rută, ?trasee, itinerar
-  sk: plánovanie trasy, vyhľadanie spojenia, trasa, ako sa dostať, naplánovať cestu, ?spojenie
-  sl: načrtovanje poti, načrtovalnik poti, ?pot, kako priti do, navodila za pot, prometne povezave
+  sk: plánovanie trasy, vyhľadanie spojenia, trasa, ako sa dostať, naplánovať cestu
+  sl: načrtovanje poti, načrtovalnik poti, ?pot, kako priti do, navodila za pot
   sv: ruttplanering, reseplanerare, rutt, vägbeskrivning, planera resa
   see: travel time, navigation system
 
@@ -1707,107 +2274,134 @@ navigation system:
   da: navigationssystem, bilnavigation, GPS i bil, navigator
   de: Navigation, Navigationssystem, Navi
   el: πλοήγηση, σύστημα πλοήγησης, πλοηγός, GPS αυτοκινήτου
-  en: navigation system, sat nav, car navigation, GPS for car, Waze
-  es: sistema de navegación, navegador GPS, navegador de coche, Waze, GPS para coche
+  en: navigation system, sat nav, car navigation, GPS for car
+  es: sistema de navegación, navegador GPS, navegador de coche, GPS para coche
   et: navigatsioon, navigatsioonisüsteem, navi, GPS-seade, navigeerimine, navigeerimise
   fi: navigointi, navigaattori, GPS-navigaattori, navi, navigoinnin
-  fr: système de navigation, guidage GPS, Waze, GPS voiture
+  fr: système de navigation, guidage GPS, GPS voiture
   ga: córas loingseoireachta
   hr: navigacija, navigacijski sustav, GPS za auto
   hu: navigáció, navigációs rendszer, GPS az autóban, navi
-  it: navigazione satellitare, navigatore satellitare, navigatore, navigatore GPS, Waze
+  it: navigazione satellitare, navigatore satellitare, navigatore, navigatore GPS
   lt: navigacija, navigacijos sistema, navigatorius
   lv: navigācija, navigācijas sistēma, navigators
   mt: sistema ta' navigazzjoni, navigazzjoni
-  nl: navigatie, navigatiesysteem, navi, tomtom
+  nl: navigatie, navigatiesysteem, navi
   pl: nawigacja, system nawigacji, nawigacja GPS, nawigacja samochodowa
-  pt: sistema de navegação, navegação GPS, GPS do carro, Waze, navegador GPS
-  ro: sistem de navigație, navigație GPS, Waze, GPS auto
+  pt: sistema de navegação, navegação GPS, GPS do carro, navegador GPS
+  ro: sistem de navigație, navigație GPS, GPS auto
   sk: navigácia, navigačný systém, GPS do auta, navigácií
   sl: navigacija, navigacijski sistem, GPS za avto
   sv: navigationssystem, bilnavigering, navigator, GPS i bilen
   see: route planning, vehicle tracking
 
 fleet management:
-  bg: управление на автопарк, автопарк, служебни автомобили
-  cs: správa vozového parku, vozový park, firemní auta, flotila
-  da: flådestyring, bilflåde, vognpark, firmabiler, bilpark, fleet management
-  de: Flottenmanagement, Fuhrpark, Fuhrparkverwaltung, Fahrzeugflotte
-  el: διαχείριση στόλου, στόλος οχημάτων, στόλος, fleet management
-  en: fleet management, vehicle fleet, telematics, ?fleet, company cars
-  es: gestión de flotas, flota de vehículos, ?flotas, gestor de flotas, flota municipal
-  et: autopargi haldus, sõidukipark, autopark, fleet management, sõidukipargi, autopargi
-  fi: kalustonhallinta, ajoneuvokanta, autokanta, yrityksen autot, työsuhdeautot, ajoneuvokalusto
-  fr: gestion de flotte, parc automobile, flotte de véhicules, flotte automobile, flottes, gestionnaire de flotte
-  ga: bainistíocht flít, flít feithiclí
-  hr: upravljanje voznim parkom, vozni park, službeni auti, flota
-  hu: flottakezelés, gépjárműflotta, járműpark, céges autó, flották, cégautó
-  it: gestione flotta, parco veicoli, flotta aziendale, ?flotta, auto aziendali
-  lt: automobilių parko valdymas, automobilių parkas
-  lv: autoparka pārvaldība, autoparks, flotes pārvaldība
-  mt: ġestjoni tal-flotta, flotta ta' vetturi
-  nl: wagenparkbeheer, wagenpark, vlootbeheer, leaseauto's, bedrijfswagens, fleetmanagement
-  pl: zarządzanie flotą, flota pojazdów, flota samochodowa, ?flota, auta służbowe
-  pt: gestão de frotas, frota automóvel, ?frota, gestor de frota
-  ro: managementul flotei, parc auto, flotă auto, ?flotă, parcuri auto
-  sk: správa vozového parku, vozový park, firemné autá, flotila
-  sl: upravljanje voznega parka, vozni park, službeni avti, flota
-  sv: vagnparkshantering, fordonsflotta, vagnpark, tjänstebilar, företagsbilar, fleet management
-  see: vehicle, vehicle tracking, logistics
+  bg: управление на автопарк
+  cs: správa vozového parku
+  da: flådestyring, fleet management
+  de: Flottenmanagement, Fuhrparkverwaltung
+  el: διαχείριση στόλου, fleet management
+  en: fleet management
+  es: gestión de flotas, gestor de flotas
+  et: autopargi haldus, fleet management
+  fi: kalustonhallinta
+  fr: gestion de flotte, gestionnaire de flotte
+  ga: bainistíocht flít
+  hr: upravljanje voznim parkom
+  hu: flottakezelés
+  it: gestione flotta
+  lt: automobilių parko valdymas
+  lv: autoparka pārvaldība, flotes pārvaldība
+  mt: ġestjoni tal-flotta
+  nl: wagenparkbeheer, vlootbeheer, fleetmanagement
+  pl: zarządzanie flotą
+  pt: gestão de frotas, gestor de frota
+  ro: managementul flotei
+  sk: správa vozového parku
+  sl: upravljanje voznega parka
+  sv: vagnparkshantering, fleet management
+  see: vehicle, vehicle tracking, official car, vehicle fleet
+
+vehicle fleet:
+  bg: автопарк
+  cs: vozový park, flotila
+  da: bilflåde, vognpark, bilpark
+  de: Fuhrpark, Fahrzeugflotte
+  el: στόλος οχημάτων, στόλος
+  en: vehicle fleet, ?fleet
+  es: flota de vehículos, ?flotas
+  et: sõidukipark, autopark, sõidukipargi, autopargi
+  fi: ajoneuvokalusto
+  fr: parc automobile, flotte de véhicules, flotte automobile, flottes
+  ga: flít feithiclí
+  hr: vozni park, flota
+  hu: gépjárműflotta, járműpark, flották
+  it: parco veicoli, flotta aziendale, ?flotta
+  lt: automobilių parkas
+  lv: autoparks
+  mt: flotta ta' vetturi
+  nl: wagenpark
+  pl: flota pojazdów, flota samochodowa, ?flota
+  pt: frota automóvel, ?frota
+  ro: parc auto, flotă auto, ?flotă, parcuri auto
+  sk: vozový park, flotila
+  sl: vozni park, flota
+  sv: fordonsflotta, vagnpark
+  see: fleet management, vehicle stock
 
 vehicle tracking:
   bg: проследяване на превозни средства, GPS проследяване
-  cs: sledování vozidel, GPS sledování, poloha vozidel, kniha jízd
-  da: køretøjssporing, GPS-sporing, spore bil, kørebog, GPS-tracking
-  de: Fahrzeugortung, GPS-Ortung, Fahrzeugposition, Sendungsverfolgung, Auto orten, GPS-Tracking
+  cs: sledování vozidel, GPS sledování, poloha vozidel
+  da: køretøjssporing, GPS-sporing, spore bil, GPS-tracking
+  de: Fahrzeugortung, GPS-Ortung, Fahrzeugposition, Auto orten, GPS-Tracking
   el: παρακολούθηση οχημάτων, εντοπισμός οχημάτων, GPS οχημάτων, εντοπισμός στόλου
-  en: vehicle tracking, GPS tracking, vehicle position, track and trace, car tracker, vehicle tracker
+  en: vehicle tracking, GPS tracking, vehicle position, car tracker, vehicle tracker
   es: seguimiento de vehículos, localización de vehículos, rastreo GPS, localizador de coches, GPS de vehículos
   et: sõidukite jälgimine, GPS jälgimine, sõidukite jälgimise
-  fi: ajoneuvoseuranta, ajoneuvopaikannus, auton paikannus, ajopäiväkirja, GPS-seurantalaite, ajoneuvopaikannuksen
+  fi: ajoneuvoseuranta, ajoneuvopaikannus, auton paikannus, GPS-seurantalaite, ajoneuvopaikannuksen
   fr: suivi des véhicules, géolocalisation de véhicules, position des véhicules, tracker GPS
   ga: rianú feithiclí
   hr: praćenje vozila, GPS praćenje, GPS za vozila
-  hu: járműkövetés, GPS nyomkövetés, autókövetés, nyomkövető autóba, útnyilvántartás
-  it: tracciamento veicoli, localizzazione veicoli, GPS auto, localizzatore auto, antifurto satellitare
+  hu: járműkövetés, GPS nyomkövetés, autókövetés, nyomkövető autóba
+  it: tracciamento veicoli, localizzazione veicoli, GPS auto, localizzatore auto
   lt: transporto stebėjimas, GPS sekimas
   lv: transportlīdzekļu izsekošana, GPS izsekošana
   mt: traċċar tal-vetturi
-  nl: voertuigvolgsysteem, ritregistratie, voertuigpositie, track and trace, auto volgen, gps-tracking
+  nl: voertuigvolgsysteem, voertuigpositie, auto volgen, gps-tracking
   pl: śledzenie pojazdów, lokalizacja pojazdów, monitoring GPS, GPS w samochodzie, lokalizator samochodu
   pt: localização de veículos, seguimento de veículos, localizador de carro, rastreamento de veículos
   ro: urmărirea vehiculelor, localizare GPS, localizare mașină, GPS pentru mașină, urmărire GPS
-  sk: sledovanie vozidiel, poloha vozidiel, kniha jázd, GPS sledovanie
-  sl: sledenje vozil, GPS sledenje, potni nalogi vozil, GPS za vozila
-  sv: fordonsspårning, fordonsposition, spåra bil, GPS-spårning, körjournal
+  sk: sledovanie vozidiel, poloha vozidiel, GPS sledovanie
+  sl: sledenje vozil, GPS sledenje, GPS za vozila
+  sv: fordonsspårning, fordonsposition, spåra bil, GPS-spårning
   see: fleet management, navigation system
 
 bridge:
   bg: пътен мост, мост
-  cs: most, mostní objekt, lávka, lávek
-  da: bro, vejbro, broer, broåbning, viadukt
-  de: Brücke, Brückenbauwerk, Überführung
+  cs: most, mostní objekt
+  da: bro, vejbro, broer
+  de: Brücke, Brückenbauwerk
   el: γέφυρα
-  en: road bridge, viaduct, ?bridge, footbridge, flyover
-  es: puente, viaducto, pasarela peatonal
-  et: sild, viadukt, sillad, viadukti
-  fi: silta, ylikulkusilta, ylikulkusillan
-  fr: pont, viaduc, ouvrage d'art, passerelle piétonne
+  en: road bridge, ?bridge
+  es: puente
+  et: sild, sillad
+  fi: silta
+  fr: pont
   ga: droichead, droichid
-  hr: most, vijadukt
-  hu: híd, viadukt, hidak, felüljáró, viaduktok
-  it: ponte, viadotto, cavalcavia
-  lt: tiltas, viadukas
-  lv: tilts, viadukts
+  hr: most
+  hu: híd, hidak
+  it: ponte
+  lt: tiltas
+  lv: tilts
   mt: pont
-  nl: brug, viaduct, bruggen, brugopening
-  pl: most, wiadukt, kładka, kładek
-  pt: ponte, viaduto, passagem pedonal
-  ro: pod, viaduct, poduri, ?pasaj
-  sk: most, lávka, lávok
-  sl: most, viadukt, mostovi, brv
-  sv: bro, vägbro, broar, broöppning, viadukt
-  see: road, tunnel
+  nl: brug, bruggen
+  pl: most
+  pt: ponte
+  ro: pod, poduri
+  sk: most
+  sl: most, mostovi
+  sv: bro, vägbro, broar
+  see: road, tunnel, viaduct, footbridge
 
 tunnel:
   bg: тунел
@@ -1837,85 +2431,193 @@ tunnel:
   see: road, bridge
 
 pedestrian:
-  bg: пешеходец, пешеходна пътека, тротоар, пешеходци, зебра, пешеходен, пешеходни
-  cs: chodec, přechod pro chodce, chodník, chodci, přechod
-  da: fodgænger, fortov, gående, gangsti, fodgængerfelt
-  de: Fußgänger, Gehweg, Zebrastreifen, Fußverkehr, zu Fuß, Fußweg, Bürgersteig
-  el: πεζός, πεζοδρόμιο, διάβαση πεζών, πεζοδρόμια
-  en: pedestrian, pavement, sidewalk, pedestrian crossing, walkway, zebra crossing
-  es: peatón, acera, paso de peatones, peatonal, aceras, paso de cebra
-  et: jalakäija, kõnnitee, ülekäigurada, ülekäigurajad, jalgtee
-  fi: jalankulkija, jalkakäytävä, suojatie, kävely, kävellä, kävelytie, suojateiden
-  fr: piéton, trottoir, passage piéton, zone piétonne, marche à pied
-  ga: coisí, cosán coisithe, coisithe, cosáin, trasrian
-  hr: pješak, nogostup, pješački prijelaz, pješaci, ?zebra, pločnik, pločnici
-  hu: gyalogos, járda, gyalogátkelőhely, gyalogút, ?zebra, gyaloglás, gyalogutak
-  it: pedone, marciapiede, attraversamento pedonale, pedonale, strisce pedonali, zona pedonale
-  lt: pėstysis, šaligatvis, pėsčiųjų perėja, perėja
-  lv: gājējs, ietve, gājēju pāreja, trotuārs
-  mt: pedestri, bankina, zebra crossing, pedestrijani
-  nl: voetganger, trottoir, stoep, zebrapad, voetpad, te voet
-  pl: pieszy, chodnik, przejście dla pieszych, ?pasy, piesi
-  pt: peão, passeio pedonal, passadeira, peões, ?passeios, pedonal, pedestre
-  ro: pieton, trotuar, trecere de pietoni, trotuare, pietonal, zonă pietonală, zebră
-  sk: chodec, chodník, priechod pre chodcov, chodci, priechod
-  sl: pešec, pločnik, prehod za pešce, pešci, ?zebra
-  sv: fotgängare, trottoar, övergångsställe, gående, gångväg, gångbana, gångtrafikant
-  see: road, road safety
+  bg: пешеходец, пешеходци, пешеходен, пешеходни
+  cs: chodec, chodci
+  da: fodgænger, gående
+  de: Fußgänger, Fußverkehr, zu Fuß
+  el: πεζός
+  en: pedestrian
+  es: peatón, peatonal
+  et: jalakäija
+  fi: jalankulkija, kävely, kävellä
+  fr: piéton, marche à pied
+  ga: coisí, coisithe
+  hr: pješak, pješaci
+  hu: gyalogos, gyaloglás
+  it: pedone, pedonale
+  lt: pėstysis
+  lv: gājējs
+  mt: pedestri, pedestrijani
+  nl: voetganger, te voet
+  pl: pieszy, piesi
+  pt: peão, peões, pedonal, pedestre
+  ro: pieton, pietonal
+  sk: chodec, chodci
+  sl: pešec, pešci
+  sv: fotgängare, gående, gångtrafikant
+  see: road, pedestrian zone, sidewalk, crosswalk
+
+sidewalk:
+  bg: тротоар
+  cs: chodník
+  da: fortov
+  de: Gehweg, Bürgersteig
+  el: πεζοδρόμιο, πεζοδρόμια
+  en: pavement, sidewalk
+  es: acera, aceras
+  et: kõnnitee
+  fi: jalkakäytävä
+  fr: trottoir
+  ga: cosán coisithe, cosáin
+  hr: nogostup, pločnik, pločnici
+  hu: járda
+  it: marciapiede
+  lt: šaligatvis
+  lv: ietve, trotuārs
+  mt: bankina
+  nl: trottoir, stoep
+  pl: chodnik
+  pt: passeio pedonal, ?passeios
+  ro: trotuar, trotuare
+  sk: chodník
+  sl: pločnik
+  sv: trottoar, gångbana
+  see: pedestrian
+
+crosswalk:
+  bg: пешеходна пътека, зебра
+  cs: přechod pro chodce, přechod
+  da: fodgængerfelt
+  de: Zebrastreifen
+  el: διάβαση πεζών
+  en: pedestrian crossing, zebra crossing
+  es: paso de peatones, paso de cebra
+  et: ülekäigurada, ülekäigurajad
+  fi: suojatie, suojateiden
+  fr: passage piéton
+  ga: trasrian
+  hr: pješački prijelaz, ?zebra
+  hu: gyalogátkelőhely, ?zebra
+  it: attraversamento pedonale, strisce pedonali
+  lt: pėsčiųjų perėja, perėja
+  lv: gājēju pāreja
+  mt: zebra crossing
+  nl: zebrapad
+  pl: przejście dla pieszych, ?pasy
+  pt: passadeira
+  ro: trecere de pietoni, zebră
+  sk: priechod pre chodcov, priechod
+  sl: prehod za pešce, ?zebra
+  sv: övergångsställe
+  see: pedestrian
 
 motorcycle:
-  bg: мотоциклет, мотопед, мотор, скутер, моторист
-  cs: motocykl, motorka, moped, skútr, motorkář, motorek
-  da: motorcykel, knallert, motorcykler, scooter, MC
-  de: Motorrad, Moped, Kraftrad, Mofa, Motorroller, Motorräder, Krafträder
-  el: μοτοσυκλέτα, μοτοποδήλατο, μοτοσικλέτα, σκούτερ, ?μηχανάκι
-  en: motorcycle, motorbike, moped, scooter, biker
-  es: motocicleta, ciclomotor, moto, scooter, motero
-  et: mootorratas, mopeed, mootorrattad, mopo, tsikkel, roller
-  fi: moottoripyörä, mopo, skootteri, prätkä
-  fr: moto, motocyclette, cyclomoteur, motos, scooter, motard, deux-roues
-  ga: gluaisrothar, móipéid, gluaisrothair
-  hr: motocikl, moped, skuter, motorist, ?motor
-  hu: motorkerékpár, moped, robogó, motoros, mopedek
-  it: motocicletta, moto, ciclomotore, scooter, motorino, motociclista, moto usate, motocicli, motoveicoli
-  lt: motociklas, mopedas, motoroleris
-  lv: motocikls, mopēds, motorollers, moto
-  mt: mutur, muturetta, motorcycle
-  nl: motorfiets, bromfiets, brommer, motorrijder, scooter, motorfietsen, snorfiets
-  pl: motocykl, motorower, ?motor, skuter, motocyklista, motocykliści
-  pt: motociclo, mota, ciclomotor, scooter
-  ro: motocicletă, moped, moto, motociclist, scuter, motoretă
-  sk: motocykel, motorka, moped, skúter, motorkár, motoriek, skútru
-  sl: motorno kolo, motocikel, moped, motoristi, skuter, ?motor
-  sv: motorcykel, moped, motorcyklar, MC, skoter
-  see: vehicle, electric scooter
+  bg: мотоциклет, мотор
+  cs: motocykl, motorka, motorek
+  da: motorcykel, motorcykler, MC
+  de: Motorrad, Kraftrad, Motorräder, Krafträder
+  el: μοτοσυκλέτα, μοτοσικλέτα
+  en: motorcycle, motorbike
+  es: motocicleta, moto
+  et: mootorratas, mootorrattad, tsikkel
+  fi: moottoripyörä, prätkä
+  fr: moto, motocyclette, motos
+  ga: gluaisrothar, gluaisrothair
+  hr: motocikl, ?motor
+  hu: motorkerékpár
+  it: motocicletta, moto, motocicli, motoveicoli
+  lt: motociklas
+  lv: motocikls, moto
+  mt: mutur, motorcycle
+  nl: motorfiets, motorfietsen
+  pl: motocykl, ?motor
+  pt: motociclo, mota
+  ro: motocicletă, moto
+  sk: motocykel, motorka, motoriek
+  sl: motorno kolo, motocikel, ?motor
+  sv: motorcykel, motorcyklar, MC
+  see: vehicle, electric scooter, light moped, moped
+
+light moped:
+  bg: мотопед
+  cs: moped
+  da: knallert
+  de: Moped, Mofa
+  el: μοτοποδήλατο, ?μηχανάκι
+  en: moped
+  es: ciclomotor
+  et: mopeed, mopo
+  fi: mopo
+  fr: cyclomoteur
+  ga: móipéid
+  hr: moped
+  hu: moped, mopedek
+  it: ciclomotore, motorino
+  lt: mopedas
+  lv: mopēds
+  mt: muturetta
+  nl: bromfiets, brommer, snorfiets
+  pl: motorower
+  pt: ciclomotor
+  ro: moped, motoretă
+  sk: moped
+  sl: moped
+  sv: moped
+  see: motorcycle
 
 electric scooter:
   bg: електрическа тротинетка, тротинетка
   cs: elektrokoloběžka, koloběžka, elektrické koloběžky, koloběžek, elektrických koloběžek
-  da: elløbehjul, løbehjul, elscooter, udlejningsløbehjul, el-løbehjul
-  de: E-Scooter, E-Roller, Elektroroller, Tretroller, E-Scooter-Verleih, Elektro-Scooter
+  da: elløbehjul, løbehjul, elscooter, el-løbehjul
+  de: E-Scooter, E-Roller, Elektroroller, Elektro-Scooter
   el: ηλεκτρικό πατίνι, πατίνι, scooter
-  en: electric scooter, e-scooter, kick scooter, micromobility, scooter sharing
-  es: patinete eléctrico, patinete, micromovilidad, VMP, alquiler de patinetes
+  en: electric scooter, e-scooter
+  es: patinete eléctrico, patinete, VMP
   et: elektritõukeratas, tõukeratas, elektritõuksid, tõuks, tõuksid, elektritõukeratta, tõukeratta
-  fi: sähköpotkulauta, potkulauta, sähköpotkulaudat, skuutti, vuokrapotkulauta
-  fr: trottinette électrique, trottinette, micromobilité, gyroroue
+  fi: sähköpotkulauta, potkulauta, sähköpotkulaudat, skuutti
+  fr: trottinette électrique, trottinette
   ga: scútar leictreach, scútair leictreacha, scútar
   hr: električni romobil, romobil
   hu: elektromos roller, roller, e-roller
-  it: monopattino elettrico, monopattino, micromobilità
+  it: monopattino elettrico, monopattino
   lt: elektrinis paspirtukas, paspirtukas
   lv: elektroskrejritenis, skrejritenis, skūteris
   mt: skuter elettriku, skuters, scooter
-  nl: elektrische step, deelstep, deelscooter, e-step, elektrische scooter, ?step
+  nl: elektrische step, e-step, elektrische scooter, ?step
   pl: hulajnoga elektryczna, hulajnoga
-  pt: trotinete elétrica, trotinete, micromobilidade, patinete
+  pt: trotinete elétrica, trotinete, patinete
   ro: trotinetă electrică, trotinetă
   sk: elektrická kolobežka, kolobežka, elektrických kolobežiek, kolobežiek
   sl: električni skiro, skiro, skiroji, električni skiroji
-  sv: elsparkcykel, sparkcykel, elsparkcyklar, elscooter, hyrsparkcykel, elskoter, sparkcyklar
-  see: bike sharing, motorcycle
+  sv: elsparkcykel, sparkcykel, elsparkcyklar, elscooter, elskoter, sparkcyklar
+  see: bike sharing, motorcycle, micromobility, scooter sharing
+
+micromobility:
+  bg: микромобилност
+  cs: mikromobilita
+  da: mikromobilitet
+  de: Mikromobilität
+  el: μικροκινητικότητα
+  en: micromobility
+  es: micromovilidad
+  et: mikromobiilsus
+  fi: mikroliikkuminen
+  fr: micromobilité
+  ga: micrea-shoghluaisteacht
+  hr: mikromobilnost
+  hu: mikromobilitás
+  it: micromobilità
+  lt: mikrojudumas
+  lv: mikromobilitāte
+  mt: mikromobbiltà
+  nl: micromobiliteit
+  pl: mikromobilność
+  pt: micromobilidade
+  ro: micromobilitate
+  sk: mikromobilita
+  sl: mikromobilnost
+  sv: mikromobilitet
+  see: electric scooter
 
 autonomous driving:
   bg: автономно шофиране, автономни превозни средства, кола без шофьор
@@ -1927,12 +2629,12 @@ autonomous driving:
   es: conducción autónoma, vehículo autónomo, coche autónomo, coche sin conductor
   et: isejuhtiv auto, autonoomne sõiduk, isesõitev
   fi: autonominen ajaminen, itseajava auto, automaattiajaminen, itsestään ajava, robottiauto, automaattiajamisen
-  fr: conduite autonome, véhicule autonome, voiture autonome, voiture sans conducteur, navette autonome
+  fr: conduite autonome, véhicule autonome, voiture autonome, voiture sans conducteur
   ga: tiomáint uathrialach, feithicil uathrialach
   hr: autonomna vožnja, autonomno vozilo, samovozeći automobil, auto bez vozača
   hu: önvezető autó, autonóm vezetés, önvezető jármű, önvezetés
   it: guida autonoma, veicolo autonomo, auto a guida autonoma, auto autonoma, auto senza conducente
-  lt: autonominis vairavimas, savavaldis automobilis, savaeigis automobilis, autopilotas
+  lt: autonominis vairavimas, savavaldis automobilis, savaeigis automobilis
   lv: autonomā braukšana, pašbraucošs automobilis, pašbraucošas automašīnas, bezpilota auto
   mt: sewqan awtonomu, vettura awtonoma
   nl: autonoom rijden, zelfrijdende auto, autonoom voertuig
@@ -1945,58 +2647,112 @@ autonomous driving:
   see: connected vehicle, car
 
 connected vehicle:
-  bg: свързан автомобил, данни от превозни средства
-  cs: připojené vozidlo, data z vozidel, připojených vozidel
-  da: forbundet køretøj, køretøjsdata
-  de: vernetztes Fahrzeug, Fahrzeugdaten, Car2X
-  el: συνδεδεμένο όχημα, δεδομένα οχήματος
-  en: connected vehicle, connected car, vehicle data, V2X
-  es: vehículo conectado, coche conectado, datos del vehículo
-  et: ühendatud sõiduk, sõidukiandmed
-  fi: verkottunut ajoneuvo, ajoneuvodata, ajoneuvotiedot
-  fr: véhicule connecté, voiture connectée, données du véhicule
+  bg: свързан автомобил
+  cs: připojené vozidlo, připojených vozidel
+  da: forbundet køretøj
+  de: vernetztes Fahrzeug, Car2X
+  el: συνδεδεμένο όχημα
+  en: connected vehicle, connected car, V2X
+  es: vehículo conectado, coche conectado
+  et: ühendatud sõiduk
+  fi: verkottunut ajoneuvo
+  fr: véhicule connecté, voiture connectée
   ga: feithicil nasctha
-  hr: povezano vozilo, podaci o vozilu
-  hu: összekapcsolt jármű, járműadatok
-  it: veicolo connesso, auto connessa, dati del veicolo
-  lt: susietoji transporto priemonė, transporto priemonių duomenys
-  lv: savienots transportlīdzeklis, transportlīdzekļu dati
-  mt: vettura konnessa, data tal-vettura
-  nl: verbonden voertuig, connected car, voertuigdata
-  pl: pojazd połączony, dane pojazdu
-  pt: veículo conectado, dados do veículo, carro conectado
-  ro: vehicul conectat, date despre vehicule
-  sk: prepojené vozidlo, údaje o vozidle, prepojených vozidiel
-  sl: povezano vozilo, podatki o vozilu
-  sv: uppkopplat fordon, uppkopplad bil, fordonsdata
-  see: autonomous driving, vehicle
+  hr: povezano vozilo
+  hu: összekapcsolt jármű
+  it: veicolo connesso, auto connessa
+  lt: susietoji transporto priemonė
+  lv: savienots transportlīdzeklis
+  mt: vettura konnessa
+  nl: verbonden voertuig, connected car
+  pl: pojazd połączony
+  pt: veículo conectado, carro conectado
+  ro: vehicul conectat
+  sk: prepojené vozidlo, prepojených vozidiel
+  sl: povezano vozilo
+  sv: uppkopplat fordon, uppkopplad bil
+  see: autonomous driving, vehicle, vehicle data
+
+vehicle data:
+  bg: данни от превозни средства
+  cs: data z vozidel
+  da: køretøjsdata
+  de: Fahrzeugdaten
+  el: δεδομένα οχήματος
+  en: vehicle data
+  es: datos del vehículo
+  et: sõidukiandmed
+  fi: ajoneuvodata, ajoneuvotiedot
+  fr: données du véhicule
+  ga: sonraí feithicle
+  hr: podaci o vozilu
+  hu: járműadatok
+  it: dati del veicolo
+  lt: transporto priemonių duomenys
+  lv: transportlīdzekļu dati
+  mt: data tal-vettura
+  nl: voertuigdata
+  pl: dane pojazdu
+  pt: dados do veículo
+  ro: date despre vehicule
+  sk: údaje o vozidle
+  sl: podatki o vozilu
+  sv: fordonsdata
+  see: connected vehicle
 
 mobility as a service:
-  bg: мобилност като услуга, мултимодално пътуване
-  cs: mobilita jako služba, multimodální doprava
-  da: mobilitet som en tjeneste, multimodal rejse
-  de: Mobilitätsplattform, Mobilitätsdienst, multimodale Mobilität, MaaS
-  el: κινητικότητα ως υπηρεσία, πολυτροπικές μεταφορές
-  en: mobility as a service, MaaS, multimodal travel, mobility hub
-  es: movilidad como servicio, transporte multimodal, MaaS
-  et: liikuvus teenusena, multimodaalne reis
-  fi: liikkuminen palveluna, matkaketju, MaaS
-  fr: mobilité servicielle, mobilité multimodale, MaaS
+  bg: мобилност като услуга
+  cs: mobilita jako služba
+  da: mobilitet som en tjeneste
+  de: Mobilitätsplattform, Mobilitätsdienst, MaaS
+  el: κινητικότητα ως υπηρεσία
+  en: mobility as a service, MaaS
+  es: movilidad como servicio, MaaS
+  et: liikuvus teenusena
+  fi: liikkuminen palveluna, MaaS
+  fr: mobilité servicielle, MaaS
   ga: soghluaisteacht mar sheirbhís
-  hr: mobilnost kao usluga, multimodalni prijevoz
-  hu: mobilitás mint szolgáltatás, multimodális közlekedés
-  it: mobilità come servizio, trasporto multimodale, MaaS
-  lt: judumas kaip paslauga, daugiarūšis transportas
-  lv: mobilitāte kā pakalpojums, multimodāls transports
-  mt: mobbiltà bħala servizz, trasport multimodali
-  nl: mobiliteit als dienst, MaaS, multimodaal vervoer, mobiliteitshub
-  pl: mobilność jako usługa, transport multimodalny
-  pt: mobilidade como serviço, transporte multimodal
-  ro: mobilitate ca serviciu, transport multimodal
-  sk: mobilita ako služba, multimodálna doprava
-  sl: mobilnost kot storitev, multimodalni prevoz
+  hr: mobilnost kao usluga
+  hu: mobilitás mint szolgáltatás
+  it: mobilità come servizio, MaaS
+  lt: judumas kaip paslauga
+  lv: mobilitāte kā pakalpojums
+  mt: mobbiltà bħala servizz
+  nl: mobiliteit als dienst, MaaS
+  pl: mobilność jako usługa
+  pt: mobilidade como serviço
+  ro: mobilitate ca serviciu
+  sk: mobilita ako služba
+  sl: mobilnost kot storitev
   sv: mobilitet som tjänst, kombinerad mobilitet
-  see: mobility, public transport, car sharing
+  see: mobility, public transport, multimodal travel, mobility hub
+
+multimodal travel:
+  bg: мултимодално пътуване
+  cs: multimodální doprava
+  da: multimodal rejse
+  de: multimodale Mobilität
+  el: πολυτροπικές μεταφορές
+  en: multimodal travel
+  es: transporte multimodal
+  et: multimodaalne reis
+  fi: matkaketju
+  fr: mobilité multimodale
+  ga: iompar ilmhódach
+  hr: multimodalni prijevoz
+  hu: multimodális közlekedés
+  it: trasporto multimodale
+  lt: daugiarūšis transportas
+  lv: multimodāls transports
+  mt: trasport multimodali
+  nl: multimodaal vervoer
+  pl: transport multimodalny
+  pt: transporte multimodal
+  ro: transport multimodal
+  sk: multimodálna doprava
+  sl: multimodalni prevoz
+  sv: multimodala resor
+  see: mobility as a service
 
 commuting:
   bg: пътуване до работа, ежедневно пътуване, път до работа
@@ -2005,14 +2761,14 @@ commuting:
   de: Pendler, Arbeitsweg, Pendelverkehr, Pendlerströme, pendeln, Weg zur Arbeit, Einpendler, Auspendler
   el: μετακίνηση προς την εργασία, καθημερινή μετακίνηση
   en: commuting, commuter, travel to work
-  es: desplazamiento al trabajo, movilidad cotidiana, movilidad laboral diaria, ir al trabajo, desplazamientos laborales, plan de movilidad laboral
+  es: desplazamiento al trabajo, movilidad cotidiana, movilidad laboral diaria, ir al trabajo, desplazamientos laborales
   et: pendelränne, tööle sõitmine
   fi: työmatka, pendelöinti, työmatkaliikenne, pendelöijä, työmatkalainen, pendelöinnin, työmatkaliikenteen
-  fr: trajet domicile-travail, navetteur, mobilité pendulaire, forfait mobilités durables
+  fr: trajet domicile-travail, navetteur, mobilité pendulaire
   ga: comaitéireacht, comaitéir, comaitéirí
   hr: putovanje na posao, dnevne migracije, put na posao
   hu: ingázás, ingázó, ingázni, munkába járás
-  it: pendolarismo, pendolare, spostamento casa-lavoro, mobility manager, casa lavoro
+  it: pendolarismo, pendolare, spostamento casa-lavoro, casa lavoro
   lt: švytuoklinė migracija, važinėjimas į darbą
   lv: svārstmigrācija, došanās uz darbu
   mt: vjaġġar lejn ix-xogħol
@@ -2026,139 +2782,220 @@ commuting:
   see: travel behaviour, public transport
 
 travel behaviour:
-  bg: транспортно поведение, матрица на пътуванията
-  cs: dopravní chování, dělba přepravní práce
-  da: rejsevaner, transportvaneundersøgelse
-  de: Mobilitätsverhalten, Modal Split, Verkehrsmittelwahl, Bewegungsdaten
-  el: συμπεριφορά μετακίνησης, έρευνα μετακινήσεων
-  en: travel behaviour, modal split, travel survey, origin-destination matrix
-  es: hábitos de movilidad, reparto modal, encuesta de movilidad
-  et: liikumisharjumused, liikumisuuring
-  fi: liikkumistottumukset, kulkutapajakauma, henkilöliikennetutkimus, henkilöliikennetutkimuksen
-  fr: comportement de déplacement, part modale, enquête déplacements, enquête mobilité, EMC2, déplacements
-  ga: iompar taistil, suirbhé taistil
-  hr: prometne navike, modalna raspodjela
-  hu: utazási szokások, közlekedési munkamegosztás
-  it: abitudini di spostamento, ripartizione modale, indagine sulla mobilità
-  lt: keliavimo įpročiai, kelionių tyrimas
-  lv: pārvietošanās paradumi, mobilitātes aptauja
-  mt: drawwiet tal-ivvjaġġar, stħarriġ dwar l-ivvjaġġar
-  nl: reisgedrag, modal split, verplaatsingsgedrag
-  pl: zachowania komunikacyjne, podział modalny, badanie ruchu
-  pt: hábitos de mobilidade, repartição modal, inquérito à mobilidade
-  ro: comportament de călătorie, repartiție modală
-  sk: dopravné správanie, deľba prepravnej práce
-  sl: potovalne navade, anketa o mobilnosti
-  sv: resvanor, resvaneundersökning, färdmedelsfördelning
-  see: commuting, mobility, traffic count
+  bg: транспортно поведение
+  cs: dopravní chování
+  da: rejsevaner
+  de: Mobilitätsverhalten
+  el: συμπεριφορά μετακίνησης
+  en: travel behaviour
+  es: hábitos de movilidad
+  et: liikumisharjumused
+  fi: liikkumistottumukset, liikkumiskäyttäytyminen
+  fr: comportement de déplacement, déplacements
+  ga: iompar taistil
+  hr: prometne navike
+  hu: utazási szokások
+  it: abitudini di spostamento
+  lt: keliavimo įpročiai
+  lv: pārvietošanās paradumi
+  mt: drawwiet tal-ivvjaġġar
+  nl: reisgedrag, verplaatsingsgedrag
+  pl: zachowania komunikacyjne
+  pt: hábitos de mobilidade
+  ro: comportament de călătorie
+  sk: dopravné správanie
+  sl: potovalne navade
+  sv: resvanor
+  see: commuting, mobility, modal share, travel survey
+
+modal share:
+  bg: модално разпределение
+  cs: dělba přepravní práce
+  da: transportmiddelfordeling
+  de: Modal Split, Verkehrsmittelwahl
+  el: κατανομή στα μέσα μεταφοράς
+  en: modal split
+  es: reparto modal
+  et: liikumisviiside jaotus
+  fi: kulkutapajakauma
+  fr: part modale
+  ga: scoilt mhódúil
+  hr: modalna raspodjela
+  hu: közlekedési munkamegosztás
+  it: ripartizione modale
+  lt: modalinis pasiskirstymas
+  lv: modālais sadalījums
+  mt: qsim modali
+  nl: modal split
+  pl: podział modalny
+  pt: repartição modal
+  ro: repartiție modală
+  sk: deľba prepravnej práce
+  sl: modalna razdelitev
+  sv: färdmedelsfördelning
+  see: travel behaviour
 
 transport planning:
-  bg: транспортно планиране, план за мобилност
-  cs: dopravní plánování, plán udržitelné mobility
-  da: trafikplanlægning, mobilitetsplan
-  de: Verkehrsplanung, Verkehrsmodell, Mobilitätskonzept
-  el: σχεδιασμός μεταφορών, σχέδιο βιώσιμης κινητικότητας, ΣΒΑΚ
-  en: transport planning, transport model, SUMP, sustainable mobility plan
-  es: planificación del transporte, plan de movilidad sostenible, planes de movilidad
-  et: transpordi planeerimine, liikuvuskava
-  fi: liikennesuunnittelu, liikennemalli
-  fr: planification des transports, plan de mobilité, plan de déplacements urbains, PDU, plan de déplacement, PDE
+  bg: транспортно планиране
+  cs: dopravní plánování
+  da: trafikplanlægning
+  de: Verkehrsplanung
+  el: σχεδιασμός μεταφορών
+  en: transport planning
+  es: planificación del transporte
+  et: transpordi planeerimine
+  fi: liikennesuunnittelu
+  fr: planification des transports
   ga: pleanáil iompair
-  hr: prometno planiranje, plan održive mobilnosti
-  hu: közlekedéstervezés, fenntartható mobilitási terv
-  it: pianificazione dei trasporti, piano urbano della mobilità, PUMS
-  lt: transporto planavimas, darnaus judumo planas
-  lv: transporta plānošana, mobilitātes plāns
+  hr: prometno planiranje
+  hu: közlekedéstervezés
+  it: pianificazione dei trasporti
+  lt: transporto planavimas
+  lv: transporta plānošana
   mt: ippjanar tat-trasport
-  nl: verkeersplanning, verkeersmodel, mobiliteitsplan
-  pl: planowanie transportu, plan zrównoważonej mobilności, model ruchu
-  pt: planeamento de transportes, plano de mobilidade
-  ro: planificarea transporturilor, plan de mobilitate urbană, PMUD
-  sk: dopravné plánovanie, plán udržateľnej mobility
-  sl: prometno načrtovanje, celostna prometna strategija
-  sv: trafikplanering, trafikmodell, trafikplan
-  see: transport, traffic, travel behaviour
+  nl: verkeersplanning
+  pl: planowanie transportu
+  pt: planeamento de transportes
+  ro: planificarea transporturilor
+  sk: dopravné plánovanie
+  sl: prometno načrtovanje
+  sv: trafikplanering
+  see: transport, traffic, travel behaviour, mobility plan
+
+mobility plan:
+  bg: план за мобилност
+  cs: plán udržitelné mobility
+  da: mobilitetsplan
+  de: Mobilitätskonzept
+  el: σχέδιο βιώσιμης κινητικότητας, ΣΒΑΚ
+  en: SUMP, sustainable mobility plan, mobility plan
+  es: plan de movilidad sostenible, planes de movilidad
+  et: liikuvuskava
+  fi: kestävän liikkumisen suunnitelma
+  fr: plan de mobilité, plan de déplacements urbains, PDU, plan de déplacement
+  ga: plean soghluaisteachta
+  hr: plan održive mobilnosti
+  hu: fenntartható mobilitási terv
+  it: piano urbano della mobilità, PUMS
+  lt: darnaus judumo planas
+  lv: mobilitātes plāns
+  mt: pjan ta' mobbiltà
+  nl: mobiliteitsplan
+  pl: plan zrównoważonej mobilności
+  pt: plano de mobilidade
+  ro: plan de mobilitate urbană, PMUD
+  sk: plán udržateľnej mobility
+  sl: celostna prometna strategija
+  sv: trafikplan
+  see: transport planning
 
 low-emission zone:
   bg: нискоемисионна зона, зона с ниски емисии
   cs: nízkoemisní zóna
   da: miljøzone, lavemissionszone
-  de: Umweltzone, Dieselfahrverbot, Umweltplakette
-  el: ζώνη χαμηλών εκπομπών, δακτύλιος κυκλοφορίας
-  en: low-emission zone, LEZ, clean air zone, emission zone, congestion charge
-  es: zona de bajas emisiones, ZBE, ZBE Madrid, Madrid Central, etiqueta ambiental
+  de: Umweltzone
+  el: ζώνη χαμηλών εκπομπών
+  en: low-emission zone, LEZ, clean air zone, emission zone
+  es: zona de bajas emisiones, ZBE
   et: madala heitega tsoon, vähese heite tsoon
   fi: vähäpäästöinen alue, ympäristövyöhyke
-  fr: zone à faibles émissions, ZFE, vignette Crit'Air, Crit'Air, vignette Critair
+  fr: zone à faibles émissions, ZFE
   ga: crios astaíochtaí ísle
   hr: zona niskih emisija
   hu: alacsony kibocsátású övezet
-  it: zona a basse emissioni, zona a traffico limitato, ZTL varchi, blocco del traffico
+  it: zona a basse emissioni
   lt: mažos taršos zona
   lv: zemo emisiju zona
   mt: żona b'emissjonijiet baxxi
   nl: milieuzone, lage-emissiezone, zero-emissiezone
   pl: strefa czystego transportu, strefa niskiej emisji
-  pt: zona de emissões reduzidas, ZER, zona sem carros
-  ro: zonă cu emisii reduse, vinieta Oxigen
+  pt: zona de emissões reduzidas, ZER
+  ro: zonă cu emisii reduse
   sk: nízkoemisná zóna
   sl: nizkoemisijsko območje, okoljska cona
   sv: miljözon, lågutsläppszon
-  see: traffic, car
+  see: traffic, car, restricted traffic zone, congestion charge
 
 rail freight:
-  bg: железопътен товарен превоз, товарен влак, интермодален транспорт
-  cs: železniční nákladní doprava, nákladní vlak, kombinovaná doprava
-  da: jernbanegods, godstog, kombineret transport
-  de: Schienengüterverkehr, Güterzug, kombinierter Verkehr, Güterterminal
-  el: σιδηροδρομικές εμπορευματικές μεταφορές, εμπορική αμαξοστοιχία, συνδυασμένες μεταφορές
-  en: rail freight, freight train, intermodal transport, freight terminal
-  es: transporte ferroviario de mercancías, tren de mercancías, transporte intermodal
-  et: raudteekaubavedu, kaubarong, ühendvedu, raudteekaubaveo, ühendveo
-  fi: rautateiden tavaraliikenne, tavarajuna, yhdistetyt kuljetukset
-  fr: fret ferroviaire, train de marchandises, transport combiné
+  bg: железопътен товарен превоз, товарен влак
+  cs: železniční nákladní doprava, nákladní vlak
+  da: jernbanegods, godstog
+  de: Schienengüterverkehr, Güterzug
+  el: σιδηροδρομικές εμπορευματικές μεταφορές, εμπορική αμαξοστοιχία
+  en: rail freight, freight train
+  es: transporte ferroviario de mercancías, tren de mercancías
+  et: raudteekaubavedu, kaubarong, raudteekaubaveo
+  fi: rautateiden tavaraliikenne, tavarajuna
+  fr: fret ferroviaire, train de marchandises
   ga: lasta iarnróid, traein lastais
-  hr: željeznički prijevoz tereta, teretni vlak, intermodalni prijevoz
-  hu: vasúti áruszállítás, tehervonat, kombinált fuvarozás, tehervonatok
-  it: trasporto ferroviario merci, treno merci, trasporto intermodale
-  lt: krovinių vežimas geležinkeliu, krovininis traukinys, intermodalinis transportas
-  lv: dzelzceļa kravu pārvadājumi, kravas vilciens, intermodālie pārvadājumi
-  mt: trasport ferrovjarju tal-merkanzija, trasport intermodali
-  nl: spoorgoederenvervoer, goederentrein, intermodaal vervoer
-  pl: kolejowy transport towarowy, pociąg towarowy, transport intermodalny
-  pt: transporte ferroviário de mercadorias, comboio de mercadorias, transporte intermodal
-  ro: transport feroviar de marfă, tren de marfă, transport intermodal
-  sk: železničná nákladná doprava, nákladný vlak, kombinovaná doprava
-  sl: železniški tovorni promet, tovorni vlak, kombinirani prevoz
-  sv: järnvägsgods, godståg, kombinerad transport
-  see: freight transport, railway
+  hr: željeznički prijevoz tereta, teretni vlak
+  hu: vasúti áruszállítás, tehervonat, tehervonatok
+  it: trasporto ferroviario merci, treno merci
+  lt: krovinių vežimas geležinkeliu, krovininis traukinys
+  lv: dzelzceļa kravu pārvadājumi, kravas vilciens
+  mt: trasport ferrovjarju tal-merkanzija
+  nl: spoorgoederenvervoer, goederentrein
+  pl: kolejowy transport towarowy, pociąg towarowy
+  pt: transporte ferroviário de mercadorias, comboio de mercadorias
+  ro: transport feroviar de marfă, tren de marfă
+  sk: železničná nákladná doprava, nákladný vlak
+  sl: železniški tovorni promet, tovorni vlak
+  sv: järnvägsgods, godståg
+  see: freight transport, railway, intermodal transport, freight terminal
+
+intermodal transport:
+  bg: интермодален транспорт
+  cs: kombinovaná doprava
+  da: kombineret transport
+  de: kombinierter Verkehr
+  el: συνδυασμένες μεταφορές
+  en: intermodal transport
+  es: transporte intermodal
+  et: ühendvedu, ühendveo
+  fi: yhdistetyt kuljetukset
+  fr: transport combiné
+  ga: iompar idirmhódach
+  hr: intermodalni prijevoz
+  hu: kombinált fuvarozás
+  it: trasporto intermodale
+  lt: intermodalinis transportas
+  lv: intermodālie pārvadājumi
+  mt: trasport intermodali
+  nl: intermodaal vervoer
+  pl: transport intermodalny
+  pt: transporte intermodal
+  ro: transport intermodal
+  sk: kombinovaná doprava
+  sl: kombinirani prevoz
+  sv: kombinerad transport
+  see: rail freight, freight transport
 
 rolling stock:
-  bg: подвижен състав, локомотив, вагон
-  cs: kolejová vozidla, lokomotiva, železniční vůz, vagon, kolejových vozidel
-  da: rullende materiel, lokomotiv, togvogn
-  de: Schienenfahrzeug, Lokomotive, Waggon, Lok, Triebwagen
-  el: τροχαίο υλικό, μηχανή τρένου, βαγόνι
-  en: rolling stock, locomotive, railway wagon, carriages, train carriages
-  es: material rodante, locomotora, vagón
-  et: veerem, vedur, vagun
-  fi: liikkuva kalusto, veturi, junavaunu
-  fr: matériel roulant, locomotive, wagon
-  ga: rothstoc, inneall traenach
-  hr: željeznička vozila, lokomotiva, vagon
-  hu: vasúti jármű, mozdony, vasúti kocsi
-  it: materiale rotabile, locomotiva, vagone, carrozze
-  lt: riedmenys, lokomotyvas, vagonas
-  lv: ritošais sastāvs, lokomotīve, vagons
-  mt: vetturi ferrovjarji, lokomotiva, vagun
-  nl: rollend materieel, locomotief, treinwagon, locomotieven
-  pl: tabor kolejowy, lokomotywa, wagon
-  pt: material circulante, locomotiva, vagão, carruagens, vagões
-  ro: material rulant, locomotivă, vagon, vagoane, rame de metrou
-  sk: koľajové vozidlá, lokomotíva, železničný vozeň, rušeň, vagón
-  sl: železniška vozila, lokomotiva, vagon
-  sv: rullande materiel, lok, järnvägsvagn
-  see: train, railway
+  bg: подвижен състав
+  cs: kolejová vozidla, kolejových vozidel
+  da: rullende materiel
+  de: Schienenfahrzeug
+  el: τροχαίο υλικό
+  en: rolling stock
+  es: material rodante
+  et: veerem
+  fi: liikkuva kalusto
+  fr: matériel roulant
+  ga: rothstoc
+  hr: željeznička vozila
+  hu: vasúti jármű
+  it: materiale rotabile
+  lt: riedmenys
+  lv: ritošais sastāvs
+  mt: vetturi ferrovjarji
+  nl: rollend materieel
+  pl: tabor kolejowy
+  pt: material circulante
+  ro: material rulant
+  sk: koľajové vozidlá
+  sl: železniška vozila
+  sv: rullande materiel
+  see: train, railway, locomotive, railway wagon
 
 level crossing:
   bg: железопътен прелез, прелез
@@ -2188,139 +3025,274 @@ level crossing:
   see: railway, road safety
 
 intersection:
-  bg: кръстовище, кръгово кръстовище, кръгово движение, кръстовища
-  cs: křižovatka, kruhový objezd, kruháč, křižovatek
-  da: vejkryds, rundkørsel, kryds, rundkørsler, vejkrydset
-  de: Kreuzung, Straßenkreuzung, Kreisverkehr, ?Knotenpunkt, Kreisel
-  el: διασταύρωση, κυκλικός κόμβος, κόμβος
-  en: road junction, intersection, crossroads, roundabout, ?junction
-  es: cruce de carreteras, intersección vial, rotonda, glorieta, ?cruces, intersección, cruces de calles
-  et: ristmik, ringristmik
-  fi: risteys, liikenneympyrä, risteykset, kiertoliittymä, risteyden
-  fr: carrefour, rond-point, giratoire, croisement
-  ga: acomhal bóithre, timpeallán
-  hr: raskrižje, križanje, kružni tok, rotor
-  hu: útkereszteződés, körforgalom, kereszteződés, körforgalmak
-  it: incrocio, intersezione stradale, rotatoria, rotonda stradale, rotonda
-  lt: sankryža, žiedinė sankryža, žiedas kelyje
-  lv: krustojums, rotācijas aplis, aplis
-  mt: salib it-toroq, roundabout, roundabouts
-  nl: kruispunt, kruising, rotonde, rotondes
-  pl: skrzyżowanie, rondo
-  pt: cruzamento, interseção rodoviária, rotunda, entroncamento, rotatória
-  ro: intersecție, sens giratoriu, giratoriu, sensuri giratorii, răscruce
-  sk: križovatka, kruhový objazd, kruháč, križovatiek
-  sl: križišče, krožišče, rondo
-  sv: korsning, vägkorsning, cirkulationsplats, rondell
-  see: road, traffic light
+  bg: кръстовище, кръстовища
+  cs: křižovatka, křižovatek
+  da: vejkryds, kryds, vejkrydset
+  de: Kreuzung, Straßenkreuzung, ?Knotenpunkt
+  el: διασταύρωση, κόμβος
+  en: road junction, intersection, crossroads, ?junction
+  es: cruce de carreteras, intersección vial, ?cruces, intersección, cruces de calles
+  et: ristmik
+  fi: risteys, risteykset, risteyden
+  fr: carrefour, croisement
+  ga: acomhal bóithre
+  hr: raskrižje, križanje
+  hu: útkereszteződés, kereszteződés
+  it: incrocio, intersezione stradale
+  lt: sankryža
+  lv: krustojums
+  mt: salib it-toroq
+  nl: kruispunt, kruising
+  pl: skrzyżowanie
+  pt: cruzamento, interseção rodoviária, entroncamento
+  ro: intersecție, răscruce
+  sk: križovatka, križovatiek
+  sl: križišče
+  sv: korsning, vägkorsning
+  see: road, traffic light, traffic circle
+
+traffic circle:
+  bg: кръгово кръстовище, кръгово движение
+  cs: kruhový objezd, kruháč
+  da: rundkørsel, rundkørsler
+  de: Kreisverkehr, Kreisel
+  el: κυκλικός κόμβος
+  en: roundabout
+  es: rotonda, glorieta
+  et: ringristmik
+  fi: liikenneympyrä, kiertoliittymä
+  fr: rond-point, giratoire
+  ga: timpeallán
+  hr: kružni tok, rotor
+  hu: körforgalom, körforgalmak
+  it: rotatoria, rotonda stradale, rotonda
+  lt: žiedinė sankryža, žiedas kelyje
+  lv: rotācijas aplis, aplis
+  mt: roundabout, roundabouts
+  nl: rotonde, rotondes
+  pl: rondo
+  pt: rotunda, rotatória
+  ro: sens giratoriu, giratoriu, sensuri giratorii
+  sk: kruhový objazd, kruháč
+  sl: krožišče, rondo
+  sv: cirkulationsplats, rondell
+  see: intersection
 
 road condition:
-  bg: състояние на пътя, дупки по пътя, дупка, дупка на пътя, пътни условия
-  cs: stav vozovky, výtluk, sjízdnost silnic, díra v silnici
-  da: vejtilstand, hul i vejen, vejbelægning, slaghul
-  de: Straßenzustand, Schlagloch, Fahrbahn, Straßenschäden
-  el: κατάσταση οδοστρώματος, λακκούβα, οδόστρωμα
-  en: road condition, road surface, pothole, pavement condition, asphalt, damaged road, road damage
-  es: estado de la carretera, estado del firme, bache, asfalto, firme de carretera
-  et: tee seisukord, teeolud, teeauk, löökauk
-  fi: tien kunto, päällyste, kuoppa tiessä, ajokeli, kuopat tiessä, reikä tiessä, tiekunto
-  fr: état des routes, chaussée, nid-de-poule, trou dans chaussée, routes verglacées
-  ga: riocht an bhóthair, poll bóthair
-  hr: stanje na cestama, stanje kolnika, udarna rupa, rupa na cesti
-  hu: útállapot, kátyú, burkolatállapot, kátyúk, úthiba, útburkolat, útállapotok
-  it: stato delle strade, buca stradale, manto stradale, ?buche, buche stradali, ?asfalto, ?buca
-  lt: kelio būklė, kelio danga, duobė kelyje, duobės
-  lv: ceļa stāvoklis, ceļa segums, bedre ceļā, bedres
-  mt: kundizzjoni tat-triq, ħofra fit-triq, ħofor
-  nl: wegdek, staat van de weg, gat in de weg, ?kuil, gaten in weg, wegdekschade
-  pl: stan nawierzchni, stan drogi, dziura w jezdni, dziury w drodze, ?dziura, nawierzchnia
-  pt: estado das estradas, pavimento rodoviário, buraco na estrada, ?buracos, asfalto, piso da estrada, ?pavimento
-  ro: starea drumurilor, groapă în asfalt, carosabil, gropi, gropi în asfalt, asfalt, groapă
-  sk: stav vozovky, zjazdnosť ciest, výtlk, diera na ceste
-  sl: stanje cest, stanje vozišča, udarna jama, luknja na cesti
-  sv: väglag, vägens skick, potthål, vägbeläggning, potthål i gatan, gropar i vägen
-  see: road, road maintenance
+  bg: състояние на пътя, пътни условия
+  cs: stav vozovky, sjízdnost silnic
+  da: vejtilstand
+  de: Straßenzustand, Straßenschäden
+  el: κατάσταση οδοστρώματος
+  en: road condition, pavement condition, damaged road, road damage
+  es: estado de la carretera, estado del firme, firme de carretera
+  et: tee seisukord, teeolud
+  fi: tien kunto, ajokeli, tiekunto
+  fr: état des routes
+  ga: riocht an bhóthair
+  hr: stanje na cestama, stanje kolnika
+  hu: útállapot, burkolatállapot, úthiba, útállapotok
+  it: stato delle strade
+  lt: kelio būklė
+  lv: ceļa stāvoklis
+  mt: kundizzjoni tat-triq
+  nl: staat van de weg, wegdekschade
+  pl: stan nawierzchni, stan drogi
+  pt: estado das estradas
+  ro: starea drumurilor
+  sk: stav vozovky, zjazdnosť ciest
+  sl: stanje cest, stanje vozišča
+  sv: väglag, vägens skick
+  see: road, road surface, potholes, carriageway
+
+potholes:
+  bg: дупки по пътя, дупка, дупка на пътя
+  cs: výtluk, díra v silnici
+  da: hul i vejen, slaghul
+  de: Schlagloch
+  el: λακκούβα
+  en: pothole
+  es: bache
+  et: teeauk, löökauk
+  fi: kuoppa tiessä, kuopat tiessä, reikä tiessä
+  fr: nid-de-poule, trou dans chaussée
+  ga: poll bóthair
+  hr: udarna rupa, rupa na cesti
+  hu: kátyú, kátyúk
+  it: buca stradale, ?buche, buche stradali, ?buca
+  lt: duobė kelyje, duobės
+  lv: bedre ceļā, bedres
+  mt: ħofra fit-triq, ħofor
+  nl: gat in de weg, ?kuil, gaten in weg
+  pl: dziura w jezdni, dziury w drodze, ?dziura
+  pt: buraco na estrada, ?buracos
+  ro: groapă în asfalt, gropi, gropi în asfalt, groapă
+  sk: výtlk, diera na ceste
+  sl: udarna jama, luknja na cesti
+  sv: potthål, potthål i gatan, gropar i vägen
+  see: road condition
 
 road maintenance:
-  bg: поддръжка на пътищата, зимно поддържане, снегопочистване, снегорин, почистване на сняг, опесъчаване
-  cs: údržba silnic, zimní údržba, úklid sněhu, posyp, pluh, odklízení sněhu, sypání
-  da: vejvedligeholdelse, vintertjeneste, snerydning, saltning, snerydde, vintervej, asfaltarbejde
-  de: Straßenunterhalt, Winterdienst, Straßenmeisterei, Räumdienst, Räum- und Streudienst, Schneeräumung, Straßenreparatur
-  el: συντήρηση οδών, αποχιονισμός, αλάτι στους δρόμους, συντήρηση δρόμων
-  en: road maintenance, winter service, snow clearing, gritting, snow plough, road repair, road salt
-  es: mantenimiento de carreteras, vialidad invernal, conservación de carreteras, sal para nieve
-  et: teehoole, teehooldus, lumekoristus, talihoole, lumetõrje, lumekoristusteenus, teede hooldus
-  fi: teiden kunnossapito, talvikunnossapito, lumenauraus, auraus, hiekoitus, lumityöt, suolaus
-  fr: entretien routier, viabilité hivernale, déneigement, salage, entretien des routes, chasse-neige, saler les routes
-  ga: cothabháil bóithre, gritáil bóithre
-  hr: održavanje cesta, zimska služba, čišćenje snijega, ralica, posipanje soli
-  hu: útkarbantartás, útfenntartás, hóeltakarítás, hókotró, sózás, útszórás, kátyúzás
-  it: manutenzione stradale, piano neve, sgombero neve, spazzaneve, spargisale, asfaltatura, manutenzione strade
-  lt: kelių priežiūra, sniego valymas, gatvių barstymas, sniegas gatvėse
-  lv: ceļu uzturēšana, sniega tīrīšana, ielu kaisīšana, sniega izvešana
+  bg: поддръжка на пътищата
+  cs: údržba silnic
+  da: vejvedligeholdelse, asfaltarbejde
+  de: Straßenunterhalt, Straßenreparatur
+  el: συντήρηση οδών, συντήρηση δρόμων
+  en: road maintenance, road repair
+  es: mantenimiento de carreteras, conservación de carreteras
+  et: teehoole, teehooldus, teede hooldus
+  fi: teiden kunnossapito
+  fr: entretien routier, entretien des routes
+  ga: cothabháil bóithre
+  hr: održavanje cesta
+  hu: útkarbantartás, útfenntartás, kátyúzás
+  it: manutenzione stradale, asfaltatura, manutenzione strade
+  lt: kelių priežiūra
+  lv: ceļu uzturēšana
   mt: manutenzjoni tat-toroq
-  nl: wegonderhoud, gladheidsbestrijding, strooiroute, ?strooien, strooiwagen, sneeuwruimen
-  pl: utrzymanie dróg, zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, ?pług, posypywanie
-  pt: manutenção de estradas, conservação rodoviária, alcatroar, limpa-neves, repavimentação
-  ro: întreținerea drumurilor, deszăpezire, utilaje de deszăpezire, plombare gropi, asfaltări, material antiderapant
-  sk: údržba ciest, zimná údržba, odpratávanie snehu, posyp, pluh, odhŕňanie snehu
-  sl: vzdrževanje cest, zimska služba, pluženje snega, pluženje, posipanje, čiščenje snega
-  sv: vägunderhåll, vinterväghållning, snöröjning, plogning, snöplogning, halkbekämpning, sandning
-  see: road condition, road works
+  nl: wegonderhoud
+  pl: utrzymanie dróg
+  pt: manutenção de estradas, conservação rodoviária, alcatroar, repavimentação
+  ro: întreținerea drumurilor, plombare gropi, asfaltări
+  sk: údržba ciest
+  sl: vzdrževanje cest
+  sv: vägunderhåll
+  see: road condition, winter maintenance, snow plough, road salt
+
+winter maintenance:
+  bg: зимно поддържане, снегопочистване, почистване на сняг, опесъчаване
+  cs: zimní údržba, úklid sněhu, posyp, odklízení sněhu, sypání
+  da: vintertjeneste, snerydning, saltning, snerydde
+  de: Winterdienst, Räumdienst, Räum- und Streudienst, Schneeräumung
+  el: αποχιονισμός, αλάτι στους δρόμους
+  en: winter service, snow clearing, gritting
+  es: vialidad invernal
+  et: lumekoristus, talihoole, lumetõrje, lumekoristusteenus
+  fi: talvikunnossapito, lumenauraus, auraus, hiekoitus, lumityöt, suolaus
+  fr: viabilité hivernale, déneigement, salage, saler les routes
+  ga: gritáil bóithre
+  hr: zimska služba, čišćenje snijega, posipanje soli
+  hu: hóeltakarítás, sózás, útszórás
+  it: piano neve, sgombero neve
+  lt: sniego valymas, gatvių barstymas
+  lv: sniega tīrīšana, ielu kaisīšana, sniega izvešana
+  mt: tneħħija tal-borra
+  nl: gladheidsbestrijding, strooiroute, ?strooien, sneeuwruimen
+  pl: zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, posypywanie
+  pt: limpeza de neve
+  ro: deszăpezire
+  sk: zimná údržba, odpratávanie snehu, posyp, odhŕňanie snehu
+  sl: zimska služba, pluženje snega, pluženje, posipanje, čiščenje snega
+  sv: vinterväghållning, snöröjning, plogning, snöplogning, halkbekämpning, sandning
+  see: road maintenance, snow plough
 
 traffic offence:
-  bg: пътно нарушение, глоба, фиш за паркиране, фиш, глоба за скорост, скоба
-  cs: dopravní přestupek, pokuta za parkování, botička, přestupky, pokuta za rychlost, botiček
-  da: færdselsforseelse, parkeringsbøde, parkeringsafgift, p-bøde, p-afgift, klip i kørekortet
-  de: Verkehrsverstoß, Strafzettel, Bußgeld, Verkehrsordnungswidrigkeit, Strafzettel bezahlen, Knöllchen, Parkstrafe
-  el: τροχαία παράβαση, κλήση τροχαίας, ?κλήση, τροχαία κλήση
-  en: traffic offence, parking fine, traffic fine, speeding, parking ticket, speeding ticket, penalty points
-  es: infracción de tráfico, multa de tráfico, multa por aparcar, exceso de velocidad
-  et: liiklusrikkumine, parkimistrahv, viivistasu, kiirusetrahv, parkimise trahv, liiklusrikkumise
-  fi: liikennerikkomus, pysäköintivirhemaksu, ylinopeus, parkkisakko, pysäköintivirhe, liikennerikkomuksen, ylinopeuden
-  fr: infraction routière, contravention, excès de vitesse, PV de stationnement, amende routière, amende stationnement, ANTAI
-  ga: cion tráchta, fíneáil pháirceála, pointí pionóis, fíneáil luais
-  hr: prometni prekršaj, kazna za parkiranje, kazna za brzinu, prekršaji
-  hu: közlekedési szabálysértés, parkolási bírság, gyorshajtás, parkolási büntetés, mikuláscsomag, közlekedési bírság, gyorshajtásért bírság
-  it: infrazione stradale, multa stradale, contravvenzione, multa per divieto, verbale multa, eccesso di velocità
-  lt: kelių eismo pažeidimas, bauda už parkavimą, baudos už greitį, KET pažeidimas, parkavimo bauda
-  lv: ceļu satiksmes pārkāpums, stāvvietas sods, ātruma pārsniegšana, sods par ātrumu, sods par stāvvietu
-  mt: kontravenzjoni tat-traffiku, multa tat-traffiku, LESA, kontravenzjonijiet, multa tal-parkeġġ
-  nl: verkeersovertreding, verkeersboete, parkeerboete, verkeersboetes, CJIB, parkeerboetes
-  pl: wykroczenie drogowe, mandat drogowy, mandat za prędkość
-  pt: infração de trânsito, multa de trânsito, coima de trânsito, multa de estacionamento, excesso de velocidade, multa de carro, contraordenação rodoviária
-  ro: contravenție rutieră, amendă de circulație, amenzi de circulație, amendă de parcare, depășirea vitezei, amendă radar, amenzi auto
-  sk: dopravný priestupok, pokuta za parkovanie, papuča, priestupky, pokuta za rýchlosť
-  sl: prometni prekršek, kazen za parkiranje, kazen za hitrost, prekrški, prometni prekrški
-  sv: trafikförseelse, parkeringsbot, fortkörning, p-bot, fortkörningsböter
-  see: parking, speed limit, road safety
+  bg: пътно нарушение
+  cs: dopravní přestupek, přestupky
+  da: færdselsforseelse
+  de: Verkehrsverstoß, Verkehrsordnungswidrigkeit
+  el: τροχαία παράβαση
+  en: traffic offence
+  es: infracción de tráfico
+  et: liiklusrikkumine, liiklusrikkumise
+  fi: liikennerikkomus, pysäköintivirhe, liikennerikkomuksen
+  fr: infraction routière, contravention
+  ga: cion tráchta
+  hr: prometni prekršaj, prekršaji
+  hu: közlekedési szabálysértés
+  it: infrazione stradale, contravvenzione
+  lt: kelių eismo pažeidimas, KET pažeidimas
+  lv: ceļu satiksmes pārkāpums
+  mt: kontravenzjoni tat-traffiku, kontravenzjonijiet
+  nl: verkeersovertreding
+  pl: wykroczenie drogowe
+  pt: infração de trânsito, contraordenação rodoviária
+  ro: contravenție rutieră
+  sk: dopravný priestupok, priestupky
+  sl: prometni prekršek, prekrški, prometni prekrški
+  sv: trafikförseelse
+  see: parking, speeding, motoring fine, penalty points
+
+motoring fine:
+  bg: глоба, фиш за паркиране, фиш, глоба за скорост
+  cs: pokuta za parkování, pokuta za rychlost
+  da: parkeringsbøde, parkeringsafgift, p-bøde, p-afgift
+  de: Strafzettel, Bußgeld, Strafzettel bezahlen, Knöllchen, Parkstrafe
+  el: κλήση τροχαίας, ?κλήση, τροχαία κλήση
+  en: parking fine, traffic fine, parking ticket, speeding ticket
+  es: multa de tráfico, multa por aparcar
+  et: parkimistrahv, viivistasu, kiirusetrahv, parkimise trahv
+  fi: pysäköintivirhemaksu, parkkisakko
+  fr: PV de stationnement, amende routière, amende stationnement
+  ga: fíneáil pháirceála, fíneáil luais
+  hr: kazna za parkiranje, kazna za brzinu
+  hu: parkolási bírság, parkolási büntetés, mikuláscsomag, közlekedési bírság, gyorshajtásért bírság
+  it: multa stradale, multa per divieto, verbale multa
+  lt: bauda už parkavimą, baudos už greitį, parkavimo bauda
+  lv: stāvvietas sods, sods par ātrumu, sods par stāvvietu
+  mt: multa tat-traffiku, multa tal-parkeġġ
+  nl: verkeersboete, parkeerboete, verkeersboetes, parkeerboetes
+  pl: mandat drogowy, mandat za prędkość
+  pt: multa de trânsito, coima de trânsito, multa de estacionamento, multa de carro
+  ro: amendă de circulație, amenzi de circulație, amendă de parcare, amendă radar, amenzi auto
+  sk: pokuta za parkovanie, pokuta za rýchlosť
+  sl: kazen za parkiranje, kazen za hitrost
+  sv: parkeringsbot, p-bot, fortkörningsböter
+  see: traffic offence
 
 parking permit:
-  bg: синя зона, зона за платено паркиране, абонамент за паркиране, зелена зона, паркоматен, платено паркиране, паркометър
-  cs: parkovací oprávnění, parkovací zóna, rezidentní parkování, parkovací automat, modré zóny, rezident
-  da: parkeringstilladelse, beboerparkering, parkeringszone, beboerlicens, parkeringslicens, p-licens, betalingsparkering
-  de: Anwohnerparken, Bewohnerparken, Parkausweis, Parkzone, Parkpickerl, Anwohnerparkausweis
-  el: άδεια στάθμευσης, στάθμευση κατοίκων, ελεγχόμενη στάθμευση, κάρτα στάθμευσης, κάρτα μόνιμου κατοίκου
-  en: parking permit, resident parking, parking zone, parking meter, parking disc
-  es: tarjeta de residente, zona azul, parquímetro, tarjeta de estacionamiento, zona verde aparcamiento, tarjeta de aparcamiento, zona ORA
-  et: parkimisluba, parkimistsoon, elanikuparkimine, parkimisloa, elanikuparkimise
-  fi: pysäköintilupa, asukaspysäköinti, pysäköintivyöhyke, pysäköintitunnus, asukaspysäköintitunnus, parkkikiekko, pysäköintiluvat
-  fr: stationnement résidentiel, horodateur, zone de stationnement, carte de stationnement, abonnement stationnement, zone bleue, macaron résident
-  ga: cead páirceála, disc pháirceála
-  hr: povlaštena parkirališna karta, parkirna zona, parkirni sat, povlaštena karta, parkiralište stanara, naplata parkiranja
-  hu: parkolási engedély, parkolási zóna, parkolóóra, lakossági parkolás, parkolóórák, várakozási engedély
-  it: permesso di sosta, strisce blu, parcometro, pass residenti, sosta residenti, abbonamento parcheggio, parchimetro
-  lt: parkavimo leidimas, rinkliavos zona, parkomatas, gyventojo parkavimo leidimas, m.Parking
-  lv: stāvvietas atļauja, maksas stāvvietu zona
-  mt: permess tal-parkeġġ, żona ta' parkeġġ
-  nl: parkeervergunning, blauwe zone, parkeerautomaat, parkeerzone, bewonerskaart, bezoekersparkeren, betaald parkeren
-  pl: strefa płatnego parkowania, abonament parkingowy, parkomat, płatne parkowanie, strefa parkowania, SPP
-  pt: dístico de residente, parquímetro, zona de estacionamento, dístico, cartão de residente, zona azul, estacionamento para residentes
-  ro: abonament de parcare, parcare de reședință, parcometru, loc de parcare rezident, parcare rezidenți, loc de parcare la bloc
-  sk: parkovacia karta, rezidentské parkovanie, parkovacia zóna, parkovací automat, parkovacia politika, rezident
-  sl: parkirna dovolilnica, modra cona, parkomat, bele cone, parkirna ura, abonma za parkiranje
-  sv: parkeringstillstånd, boendeparkering, parkeringszon, boendeparkeringstillstånd, p-tillstånd, parkeringskort, betalparkering
-  see: parking
+  bg: абонамент за паркиране
+  cs: parkovací oprávnění, rezidentní parkování, rezident
+  da: parkeringstilladelse, beboerparkering, beboerlicens, parkeringslicens, p-licens
+  de: Anwohnerparken, Bewohnerparken, Parkausweis, Parkpickerl, Anwohnerparkausweis
+  el: άδεια στάθμευσης, στάθμευση κατοίκων, κάρτα στάθμευσης, κάρτα μόνιμου κατοίκου
+  en: parking permit, resident parking
+  es: tarjeta de residente, tarjeta de estacionamiento, tarjeta de aparcamiento
+  et: parkimisluba, elanikuparkimine, parkimisloa, elanikuparkimise
+  fi: pysäköintilupa, asukaspysäköinti, pysäköintitunnus, asukaspysäköintitunnus, pysäköintiluvat
+  fr: stationnement résidentiel, carte de stationnement, abonnement stationnement, macaron résident
+  ga: cead páirceála
+  hr: povlaštena parkirališna karta, povlaštena karta, parkiralište stanara
+  hu: parkolási engedély, lakossági parkolás, várakozási engedély
+  it: permesso di sosta, pass residenti, sosta residenti, abbonamento parcheggio
+  lt: parkavimo leidimas, gyventojo parkavimo leidimas
+  lv: stāvvietas atļauja
+  mt: permess tal-parkeġġ
+  nl: parkeervergunning, bewonerskaart
+  pl: abonament parkingowy
+  pt: dístico de residente, dístico, cartão de residente, estacionamento para residentes
+  ro: abonament de parcare, parcare de reședință, loc de parcare rezident, parcare rezidenți, loc de parcare la bloc
+  sk: parkovacia karta, rezidentské parkovanie, rezident
+  sl: parkirna dovolilnica, abonma za parkiranje
+  sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
+  see: parking, parking meter, controlled parking zone
+
+controlled parking zone:
+  bg: синя зона, зона за платено паркиране, зелена зона, платено паркиране
+  cs: parkovací zóna, modré zóny
+  da: parkeringszone, betalingsparkering
+  de: Parkzone
+  el: ελεγχόμενη στάθμευση
+  en: parking zone
+  es: zona azul, zona verde aparcamiento, zona ORA
+  et: parkimistsoon
+  fi: pysäköintivyöhyke
+  fr: zone de stationnement, zone bleue
+  ga: crios páirceála
+  hr: parkirna zona, naplata parkiranja
+  hu: parkolási zóna
+  it: strisce blu
+  lt: rinkliavos zona
+  lv: maksas stāvvietu zona
+  mt: żona ta' parkeġġ
+  nl: blauwe zone, parkeerzone, betaald parkeren
+  pl: strefa płatnego parkowania, płatne parkowanie, strefa parkowania, SPP
+  pt: zona de estacionamento, zona azul
+  ro: zonă de parcare
+  sk: parkovacia zóna
+  sl: modra cona, bele cone
+  sv: parkeringszon, betalparkering
+  see: parking permit
 
 park and ride:
   bg: буферен паркинг, паркирай и пътувай, P+R
@@ -2413,7 +3385,7 @@ electric bike:
   es: bicicleta eléctrica, bici eléctrica, ebike, e-bike
   et: elektriratas, elektrijalgratas, elektrirattad, elektrijalgratta
   fi: sähköpyörä, e-pyörä, sähköavusteinen polkupyörä
-  fr: vélo électrique, VAE, vélos électriques, e-bike, VTTAE
+  fr: vélo électrique, VAE, vélos électriques, e-bike
   ga: rothar leictreach
   hr: električni bicikl, e-bicikl
   hu: elektromos kerékpár, pedelec, e-bike, elektromos bicikli
@@ -2421,7 +3393,7 @@ electric bike:
   lt: elektrinis dviratis, elektriniai dviračiai
   lv: elektriskais velosipēds, elektrovelosipēds, elektriskie velosipēdi
   mt: rota elettrika
-  nl: elektrische fiets, e-bike, elektrische fietsen, e-bikes, speedpedelec
+  nl: elektrische fiets, e-bike, elektrische fietsen, e-bikes
   pl: rower elektryczny, e-bike
   pt: bicicleta elétrica, ebike
   ro: bicicletă electrică, e-bike
@@ -2461,7 +3433,7 @@ heavy load transport:
   bg: извънгабаритен превоз, извънгабаритен товар
   cs: nadrozměrný náklad, nadměrná přeprava
   da: særtransport, tung transport
-  de: Schwertransport, Großraumtransport, Schwerlastverkehr
+  de: Schwertransport, Großraumtransport
   el: υπερμεγέθης μεταφορά, βαριές μεταφορές
   en: heavy load transport, abnormal load, oversize load
   es: transporte especial, carga sobredimensionada
@@ -2491,10 +3463,10 @@ cold chain:
   de: Kühlkette, Kühltransport
   el: ψυκτική αλυσίδα, μεταφορά υπό ψύξη
   en: cold chain, refrigerated transport
-  es: cadena de frío, transporte refrigerado, camión frigorífico, transporte frigorífico
+  es: cadena de frío, transporte refrigerado, transporte frigorífico
   et: külmaahel, külmvedu, külmveo
   fi: kylmäketju, kylmäkuljetus, kylmäkuljetuksen
-  fr: chaîne du froid, transport frigorifique, camion frigorifique
+  fr: chaîne du froid, transport frigorifique
   ga: slabhra fuar, iompar cuisnithe
   hr: hladni lanac, rashladni prijevoz
   hu: hűtőlánc, hűtött szállítás
@@ -2512,31 +3484,58 @@ cold chain:
   see: logistics, freight transport
 
 used car:
-  bg: употребяван автомобил, кола втора ръка, автокъща, коли втора употреба, mobile.bg
-  cs: ojeté auto, ojetý vůz, autobazar, ojetina, bazar aut
-  da: brugtbil, bilforhandler, brugte biler, købe bil, Bilbasen
-  de: Gebrauchtwagen, Autohaus, Neuwagen, Autohändler, Auto kaufen, Gebrauchtwagenmarkt
-  el: μεταχειρισμένο αυτοκίνητο, αντιπροσωπεία αυτοκινήτων, μεταχειρισμένα αμάξια
-  en: used car, car dealer, second-hand car, buy a car, car dealership, sell my car
-  es: coche de segunda mano, coche usado, concesionario de coches, coches de ocasión, ?concesionario, vender coche
-  et: kasutatud auto, autokauplus, autode müük, auto24, autode müügi
-  fi: käytetty auto, vaihtoauto, autokauppa, auton osto, autoliike, Nettiauto
-  fr: voiture d'occasion, concessionnaire automobile, garagiste vendeur, concessionnaire, acheter une voiture
-  ga: carr athláimhe, déileálaí carranna, carranna athláimhe, carranna ar díol, DoneDeal
-  hr: rabljeni automobil, autosalon, rabljena vozila, rabljeni auti, polovni auti, Index auti
-  hu: használt autó, használtautó, autókereskedés, autóvásárlás
-  it: auto usata, concessionaria auto, macchine usate, ?concessionario, comprare auto
-  lt: naudotas automobilis, automobilių salonas, automobilių pardavimas, automobilių turgus, Autoplius
-  lv: lietots auto, autosalons, lietotas automašīnas, auto tirdzniecība, auto sludinājumi
-  mt: karozza użata, bejjiegħ tal-karozzi, karozzi second hand, karozzi għall-bejgħ
-  nl: tweedehandsauto, ?occasion, autodealer, tweedehands auto, autobedrijf, auto kopen, autobedrijven
-  pl: samochód używany, salon samochodowy, komis samochodowy, auto używane, komis, Otomoto
-  pt: carro usado, concessionário automóvel, stand automóvel, carros em segunda mão, stand de automóveis, stands, comprar carro
-  ro: mașină second hand, mașină rulată, dealer auto, vând mașină, autovit, mașini de vânzare
-  sk: ojazdené auto, jazdené auto, autobazár, ojazdenina, bazár áut
-  sl: rabljen avto, rabljeno vozilo, avtosalon, rabljeni avtomobili, Avto.net
-  sv: begagnad bil, bilhandlare, köpa bil, bilfirma, bytbil
-  see: car, vehicle inspection
+  bg: употребяван автомобил, кола втора ръка, коли втора употреба
+  cs: ojeté auto, ojetý vůz, ojetina
+  da: brugtbil, brugte biler
+  de: Gebrauchtwagen, Gebrauchtwagenmarkt
+  el: μεταχειρισμένο αυτοκίνητο, μεταχειρισμένα αμάξια
+  en: used car, second-hand car
+  es: coche de segunda mano, coche usado, coches de ocasión
+  et: kasutatud auto
+  fi: käytetty auto, vaihtoauto
+  fr: voiture d'occasion
+  ga: carr athláimhe, carranna athláimhe
+  hr: rabljeni automobil, rabljena vozila, rabljeni auti, polovni auti
+  hu: használt autó, használtautó
+  it: auto usata, macchine usate
+  lt: naudotas automobilis
+  lv: lietots auto, lietotas automašīnas
+  mt: karozza użata, karozzi second hand
+  nl: tweedehandsauto, ?occasion, tweedehands auto
+  pl: samochód używany, auto używane
+  pt: carro usado, carros em segunda mão
+  ro: mașină second hand, mașină rulată
+  sk: ojazdené auto, jazdené auto, ojazdenina
+  sl: rabljen avto, rabljeno vozilo, rabljeni avtomobili
+  sv: begagnad bil, bytbil
+  see: car, vehicle inspection, car dealership, new registrations
+
+car dealership:
+  bg: автокъща
+  cs: autobazar, bazar aut
+  da: bilforhandler
+  de: Autohaus, Autohändler
+  el: αντιπροσωπεία αυτοκινήτων
+  en: car dealer, car dealership
+  es: concesionario de coches, ?concesionario
+  et: autokauplus
+  fi: autokauppa, autoliike
+  fr: concessionnaire automobile, garagiste vendeur, concessionnaire
+  ga: déileálaí carranna
+  hr: autosalon
+  hu: autókereskedés
+  it: concessionaria auto, ?concessionario
+  lt: automobilių salonas
+  lv: autosalons, auto tirdzniecība
+  mt: bejjiegħ tal-karozzi
+  nl: autodealer, autobedrijf, autobedrijven
+  pl: salon samochodowy, komis samochodowy, komis
+  pt: concessionário automóvel, stand automóvel, stand de automóveis, stands
+  ro: dealer auto
+  sk: autobazár, bazár áut
+  sl: avtosalon
+  sv: bilhandlare, bilfirma
+  see: used car
 
 vehicle inspection:
   bg: технически преглед, годишен технически преглед, ГТП, преглед на кола
@@ -2551,7 +3550,7 @@ vehicle inspection:
   fr: contrôle technique, CT voiture
   ga: tástáil feithicle, NCT
   hr: tehnički pregled vozila, tehnički pregled, tehnički
-  hu: műszaki vizsga, gépjármű műszaki vizsga, ?műszaki, műszakiztatás, zöldkártya
+  hu: műszaki vizsga, gépjármű műszaki vizsga, ?műszaki, műszakiztatás
   it: revisione auto, revisione veicoli, revisione macchina, bollino revisione, ?revisione, centri revisione, centri di revisione
   lt: techninė apžiūra, transporto priemonių techninė apžiūra, TA, techapžiūra, techninės apžiūros centras
   lv: tehniskā apskate, transportlīdzekļa tehniskā apskate, tehniskā apskate auto, TA
@@ -2562,197 +3561,278 @@ vehicle inspection:
   ro: inspecție tehnică periodică, ITP, inspecție auto, programare ITP, stație ITP, inspecții tehnice
   sk: technická kontrola vozidla, STK
   sl: tehnični pregled vozila, tehnični pregled
-  sv: bilbesiktning, kontrollbesiktning, fordonsbesiktning, besikta bilen, besiktiga, Bilprovningen
+  sv: bilbesiktning, kontrollbesiktning, fordonsbesiktning, besikta bilen, besiktiga
   see: vehicle, vehicle registration, car repair
 
 car repair:
-  bg: автосервиз, ремонт на автомобили, авточасти, автомонтьор, монтьор, сервиз за коли, части за кола
-  cs: autoservis, oprava auta, autodíly, automechanik, servis aut, díly na auto, pneuservis
-  da: autoværksted, bilreparation, autodele, mekaniker, værksted, reparere bil, vejhjælp
-  de: Autowerkstatt, Kfz-Werkstatt, Autoreparatur, Autoteile, ?Werkstatt, Auto reparieren, Mechaniker
-  el: συνεργείο αυτοκινήτων, επισκευή αυτοκινήτων, ανταλλακτικά αυτοκινήτων, συνεργείο, φανοποιείο, μηχανικός αυτοκινήτων, σέρβις αυτοκινήτου
-  en: car repair, auto repair shop, car parts, breakdown service, ?mechanic, ?garage, car mechanic
-  es: taller mecánico, taller de coches, reparación de automóviles, recambios de coche, ?mecánico, ?taller, ?talleres
-  et: autoteenindus, autoremont, autovaruosad, auto remont, autoteenindused, töökoda, automehaanik
-  fi: autokorjaamo, autohuolto, autonosat, automekaanikko, huoltokorjaamo, tiepalvelu, varaosat autoon
-  fr: garage automobile, réparation automobile, pièces auto, mécanicien auto, réparer sa voiture, pièces détachées auto, carrossier
+  bg: автосервиз, ремонт на автомобили, автомонтьор, монтьор, сервиз за коли
+  cs: autoservis, oprava auta, automechanik, servis aut
+  da: autoværksted, bilreparation, mekaniker, værksted, reparere bil
+  de: Autowerkstatt, Kfz-Werkstatt, Autoreparatur, ?Werkstatt, Auto reparieren, Mechaniker
+  el: συνεργείο αυτοκινήτων, επισκευή αυτοκινήτων, συνεργείο, μηχανικός αυτοκινήτων, σέρβις αυτοκινήτου
+  en: car repair, auto repair shop, ?mechanic, ?garage, car mechanic
+  es: taller mecánico, taller de coches, reparación de automóviles, ?mecánico, ?taller, ?talleres
+  et: autoteenindus, autoremont, auto remont, autoteenindused, töökoda, automehaanik
+  fi: autokorjaamo, autohuolto, automekaanikko, huoltokorjaamo
+  fr: garage automobile, réparation automobile, mécanicien auto, réparer sa voiture
   ga: deisiú carranna, garáiste deisiúcháin, garáiste, meicneoir, garáistí, meicneoirí, meicneora
-  hr: autoservis, popravak automobila, autodijelovi, automehaničar, mehaničar, vulkanizer, servis auta
-  hu: autószerviz, autójavítás, autóalkatrész, autószerelő, autómentő
-  it: autofficina, riparazione auto, ricambi auto, meccanico auto, ?officina, carrozzeria, gommista
-  lt: autoservisas, automobilių remontas, automobilių dalys, auto remontas, auto dalys, automechanikas
-  lv: autoserviss, auto remonts, auto rezerves daļas, auto detaļas, automehāniķis, auto serviss
-  mt: garaxx tat-tiswija, tiswija tal-karozzi, mekkanik, garaxx, panel beater, mekkaniks
-  nl: autogarage, autoreparatie, auto-onderdelen, pechhulp, garagebedrijf, automonteur, wegenwacht
-  pl: warsztat samochodowy, naprawa samochodów, części samochodowe, mechanik, mechanik samochodowy, części do samochodu, mechanicy
-  pt: oficina automóvel, reparação automóvel, peças auto, ?mecânico, ?oficina, arranjar o carro, bate-chapas
-  ro: service auto, reparații auto, piese auto, mecanic auto, atelier auto, vopsitorie auto, service mașini
-  sk: autoservis, oprava áut, autodiely, automechanik, servis áut, pneuservis, diely na auto
-  sl: avtoservis, avtomehanična delavnica, avtodeli, avtomehanik, vulkanizer, servis avtomobila, rezervni deli avto
-  sv: bilverkstad, bilreparation, bildelar, bilverkstäder, bilmekaniker, verkstad, laga bilen
-  see: car, vehicle inspection, tyre
+  hr: autoservis, popravak automobila, automehaničar, mehaničar, servis auta
+  hu: autószerviz, autójavítás, autószerelő
+  it: autofficina, riparazione auto, meccanico auto, ?officina
+  lt: autoservisas, automobilių remontas, auto remontas, automechanikas
+  lv: autoserviss, auto remonts, automehāniķis, auto serviss
+  mt: garaxx tat-tiswija, tiswija tal-karozzi, mekkanik, garaxx, mekkaniks
+  nl: autogarage, autoreparatie, garagebedrijf, automonteur
+  pl: warsztat samochodowy, naprawa samochodów, mechanik, mechanik samochodowy, mechanicy
+  pt: oficina automóvel, reparação automóvel, ?mecânico, ?oficina, arranjar o carro
+  ro: service auto, reparații auto, mecanic auto, atelier auto, service mașini
+  sk: autoservis, oprava áut, automechanik, servis áut
+  sl: avtoservis, avtomehanična delavnica, avtomehanik, servis avtomobila
+  sv: bilverkstad, bilreparation, bilverkstäder, bilmekaniker, verkstad, laga bilen
+  see: car, vehicle inspection, vehicle breakdown, auto parts
+
+auto parts:
+  bg: авточасти, части за кола
+  cs: autodíly, díly na auto
+  da: autodele
+  de: Autoteile
+  el: ανταλλακτικά αυτοκινήτων
+  en: car parts
+  es: recambios de coche
+  et: autovaruosad
+  fi: autonosat, varaosat autoon
+  fr: pièces auto, pièces détachées auto
+  ga: páirteanna cairr
+  hr: autodijelovi
+  hu: autóalkatrész
+  it: ricambi auto
+  lt: automobilių dalys, auto dalys
+  lv: auto rezerves daļas, auto detaļas
+  mt: partijiet tal-karozzi
+  nl: auto-onderdelen
+  pl: części samochodowe, części do samochodu
+  pt: peças auto
+  ro: piese auto
+  sk: autodiely, diely na auto
+  sl: avtodeli, rezervni deli avto
+  sv: bildelar
+  see: car repair
 
 tyre:
-  bg: автомобилна гума, гуми, автогуми, зимни гуми
-  cs: pneumatika, pneumatiky, gumy, zimní pneu, pneu
-  da: bildæk, dæk, vinterdæk, dækskifte, sommerdæk
-  de: ?Reifen, Autoreifen, Winterreifen, Reifenwechsel
-  el: ελαστικά αυτοκινήτου, λάστιχα αυτοκινήτου, λάστιχα, ελαστικά, βουλκανιζατέρ
-  en: tyre, tire, winter tyres, ?wheels, snow chains
-  es: neumático, ?ruedas, cadenas de nieve
-  et: rehv, autorehv, rehvivahetus, rehvitöökoda, talverehvid
-  fi: rengas, autonrengas, renkaat, talvirenkaat, rengasliike, renkaanvaihto, renkaan
-  fr: pneu, pneumatique, pneus, pneu hiver, pneus neige
+  bg: автомобилна гума, гуми, автогуми
+  cs: pneumatika, pneumatiky, gumy, pneu
+  da: bildæk, dæk
+  de: ?Reifen, Autoreifen
+  el: ελαστικά αυτοκινήτου, λάστιχα αυτοκινήτου, λάστιχα, ελαστικά
+  en: tyre, tire
+  es: neumático
+  et: rehv, autorehv
+  fi: rengas, autonrengas, renkaat, renkaan
+  fr: pneu, pneumatique, pneus
   ga: bonn cairr, boinn, bonn
-  hr: autoguma, pneumatik, gume, zimske gume, auto gume
-  hu: gumiabroncs, autógumi, gumi, téli gumi, gumicsere, gumis, gumicserék
-  it: pneumatico, gomme auto, gomme invernali, catene da neve, gomme
+  hr: autoguma, pneumatik, gume, auto gume
+  hu: gumiabroncs, autógumi, gumi
+  it: pneumatico, gomme auto, gomme
   lt: padanga
   lv: riepa, riepas
   mt: tajer, tajers, tyres
-  nl: autoband, ?banden, winterbanden, bandenwissel
-  pl: opona, wulkanizacja, wymiana opon
-  pt: pneu, pneumático, pneus, jantes, ?roda
-  ro: anvelopă, cauciuc auto, anvelope, cauciucuri, vulcanizare, anvelope de iarnă, ?roți
-  sk: pneumatika, gumy, zimné pneu
-  sl: pnevmatika, avtoguma, gume, zimske gume, letne gume
-  sv: däck, bildäck, vinterdäck, däckbyte, sommardäck
+  nl: autoband, ?banden
+  pl: opona
+  pt: pneu, pneumático, pneus
+  ro: anvelopă, cauciuc auto, anvelope, cauciucuri
+  sk: pneumatika, gumy
+  sl: pnevmatika, avtoguma, gume
+  sv: däck, bildäck
   see: car repair, vehicle
 
 driver:
-  bg: шофьор, водач, професионален шофьор
+  bg: шофьор, водач
   cs: řidič, šofér
-  da: chauffør, bilist, buschauffør, lastbilchauffør
-  de: Fahrer, Kraftfahrer, Lenker, Lenkzeiten, Autofahrer, Busfahrer, LKW-Fahrer
-  el: επαγγελματίας οδηγός, ?οδηγός, οδηγοί φορτηγών, σοφέρ
-  en: driver, truck driver, tachograph, chauffeur, lorry driver, HGV driver
-  es: conductor, chofer, tacógrafo
-  et: autojuht, sõidukijuht, sõidumeerik, bussijuht, rekkajuht
-  fi: kuljettaja, autoilija, ajopiirturi, kuski, bussikuski, rekkakuski
-  fr: chauffeur, conducteur routier, tachygraphe, conducteur, chauffeur routier
+  da: chauffør, bilist
+  de: Fahrer, Kraftfahrer, Lenker, Autofahrer
+  el: ?οδηγός, σοφέρ
+  en: driver, chauffeur
+  es: conductor, chofer
+  et: autojuht, sõidukijuht
+  fi: kuljettaja, autoilija, kuski
+  fr: chauffeur, conducteur routier, conducteur
   ga: tiománaí, tiománaithe
-  hr: vozač, tahograf, šofer
-  hu: járművezető, sofőr, tachográf, buszvezető, kamionsofőr, gépkocsivezető
-  it: conducente, autista, tachigrafo, autista di camion
-  lt: vairuotojas, tachografas, šoferis
-  lv: autovadītājs, šoferis, tahogrāfs, vadītājs
-  mt: sewwieq, takografu, xufier, driver
-  nl: chauffeur, ?bestuurder, tachograaf, automobilist, vrachtwagenchauffeur
-  pl: kierowca, tachograf, szofer
-  pt: condutor, motorista, tacógrafo, motoristas, chofer
-  ro: șofer, conducător auto, tahograf, șofer de tir, șofer profesionist
-  sk: vodič, tachograf, šofér
-  sl: voznik, šofer, tahograf, šoferji
-  sv: förare, chaufför, färdskrivare, bilförare, busschaufför, lastbilschaufför
-  see: driving licence, driving school, truck
+  hr: vozač, šofer
+  hu: járművezető, sofőr, gépkocsivezető
+  it: conducente, autista
+  lt: vairuotojas, šoferis
+  lv: autovadītājs, šoferis, vadītājs
+  mt: sewwieq, xufier, driver
+  nl: chauffeur, ?bestuurder, automobilist
+  pl: kierowca, szofer
+  pt: condutor, motorista, motoristas, chofer
+  ro: șofer, conducător auto
+  sk: vodič, šofér
+  sl: voznik, šofer, šoferji
+  sv: förare, chaufför, bilförare
+  see: driving licence, tachograph, lorry driver, bus driver
 
 driving school:
-  bg: автошкола, шофьорски курс, изпит за книжка
-  cs: autoškola, řidičák zkouška
-  da: køreskole, køreprøve, køretimer, kørelærer, tage kørekort
-  de: Fahrschule, Fahrprüfung, Fahrlehrer, Fahrstunde
-  el: σχολή οδηγών, εξετάσεις οδήγησης, μαθήματα οδήγησης
-  en: driving school, driving lessons, driving test, learn to drive, driving instructor
-  es: autoescuela, examen de conducir, clases de conducir, examen práctico, sacarse el carnet
-  et: autokool, sõidueksam, autokoolid, sõidutund
-  fi: autokoulu, ajokoe, ajotunti, ajo-opetus, inssiajo, ajokokeen, ajotunnin
-  fr: auto-école, école de conduite, passer le permis, leçon de conduite
-  ga: scoil tiomána, triail tiomána, ceachtanna tiomána, teagascóir tiomána
-  hr: autoškola, vozački ispit, polaganje vozačkog, instruktor vožnje
+  bg: автошкола, шофьорски курс
+  cs: autoškola
+  da: køreskole, køretimer, kørelærer, tage kørekort
+  de: Fahrschule, Fahrlehrer, Fahrstunde
+  el: σχολή οδηγών, μαθήματα οδήγησης
+  en: driving school, driving lessons, learn to drive, driving instructor
+  es: autoescuela, clases de conducir, sacarse el carnet
+  et: autokool, autokoolid, sõidutund
+  fi: autokoulu, ajotunti, ajo-opetus, ajotunnin
+  fr: auto-école, école de conduite, leçon de conduite
+  ga: scoil tiomána, ceachtanna tiomána, teagascóir tiomána
+  hr: autoškola, instruktor vožnje
   hu: autósiskola, járművezető-oktatás, KRESZ-tanfolyam, vezetni tanulni
-  it: scuola guida, autoscuola, lezioni di guida, esame patente
-  lt: vairavimo mokykla, vairavimo egzaminas, vairavimo kursai, vairavimo instruktorius
-  lv: autoskola, braukšanas eksāmens, B kategorija, braukšanas instruktors
-  mt: skola tas-sewqan, test tas-sewqan, lezzjonijiet tas-sewqan, driving school, test tat-teorija
-  nl: rijschool, rijexamen, rijles, rijlessen, rijinstructeur
-  pl: nauka jazdy, szkoła jazdy, egzamin na prawo jazdy, nauka jazdy samochodem, egzamin na prawko
-  pt: escola de condução, exame de condução, aulas de condução, tirar a carta, autoescola
-  ro: examen auto, școli de șoferi, școală auto, instructor auto
+  it: scuola guida, autoscuola, lezioni di guida
+  lt: vairavimo mokykla, vairavimo kursai, vairavimo instruktorius
+  lv: autoskola, braukšanas instruktors
+  mt: skola tas-sewqan, lezzjonijiet tas-sewqan, driving school
+  nl: rijschool, rijles, rijlessen, rijinstructeur
+  pl: nauka jazdy, szkoła jazdy, nauka jazdy samochodem
+  pt: escola de condução, aulas de condução, tirar a carta, autoescola
+  ro: școli de șoferi, școală auto, instructor auto
   sk: autoškola
-  sl: avtošola, vozniški izpit, vožnja v avtošoli, CPP izpit
-  sv: körskola, trafikskola, körprov, körkortsutbildning, körlektion, uppkörning, övningskörning
-  see: driving licence, driver
+  sl: avtošola, vožnja v avtošoli
+  sv: körskola, trafikskola, körkortsutbildning, körlektion, övningskörning
+  see: driving licence, driver, driving exam
+
+driving exam:
+  bg: изпит за книжка
+  cs: řidičák zkouška
+  da: køreprøve
+  de: Fahrprüfung
+  el: εξετάσεις οδήγησης
+  en: driving test
+  es: examen de conducir, examen práctico
+  et: sõidueksam
+  fi: ajokoe, inssiajo, ajokokeen
+  fr: passer le permis
+  ga: triail tiomána
+  hr: vozački ispit, polaganje vozačkog
+  hu: forgalmi vizsga
+  it: esame patente
+  lt: vairavimo egzaminas
+  lv: braukšanas eksāmens
+  mt: test tas-sewqan, test tat-teorija
+  nl: rijexamen
+  pl: egzamin na prawo jazdy, egzamin na prawko
+  pt: exame de condução
+  ro: examen auto
+  sk: vodičská skúška
+  sl: vozniški izpit, CPP izpit
+  sv: körprov, uppkörning
+  see: driving school
 
 bus station:
   bg: автогара
-  cs: autobusové nádraží, přestupní uzel
+  cs: autobusové nádraží
   da: busterminal, rutebilstation, busstation
-  de: Busbahnhof, ZOB, Umsteigeknoten
-  el: σταθμός λεωφορείων, ΚΤΕΛ, υπεραστικά λεωφορεία
-  en: bus station, coach station, interchange, bus terminal
-  es: estación de autobuses, intercambiador, estación de bus, intercambiadores
+  de: Busbahnhof, ZOB
+  el: σταθμός λεωφορείων, ΚΤΕΛ
+  en: bus station, coach station, bus terminal
+  es: estación de autobuses, estación de bus
   et: bussijaam
-  fi: linja-autoasema, matkakeskus, matkakeskuksen
-  fr: gare routière, pôle d'échanges
-  ga: stáisiún bus, Busáras
+  fi: linja-autoasema
+  fr: gare routière
+  ga: stáisiún bus
   hr: autobusni kolodvor
   hu: autóbusz-pályaudvar, buszpályaudvar
-  it: autostazione, nodo di interscambio, stazione degli autobus, terminal bus
+  it: autostazione, stazione degli autobus, terminal bus
   lt: autobusų stotis, autobusų stočių
   lv: autoosta
   mt: stazzjon tal-karozzi tal-linja, terminus tal-karozzi tal-linja
-  nl: busstation, overstappunt
-  pl: dworzec autobusowy, węzeł przesiadkowy, dworzec PKS, PKS, dworce autobusowe
-  pt: terminal rodoviário, estação rodoviária, interface de transportes, terminal de autocarros, terminais rodoviários, rodoviária
+  nl: busstation
+  pl: dworzec autobusowy, dworzec PKS, dworce autobusowe
+  pt: terminal rodoviário, estação rodoviária, terminal de autocarros, terminais rodoviários, rodoviária
   ro: autogară
-  sk: autobusová stanica, prestupný uzol
+  sk: autobusová stanica
   sl: glavna avtobusna postaja, avtobusni terminal, avtobusni kolodvor, kolodvor
-  sv: busstation, bussterminal, resecentrum
-  see: bus, bus stop
+  sv: busstation, bussterminal
+  see: bus, bus stop, transport interchange
 
 transit route:
-  bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия, трамвайна линия
-  cs: linka MHD, autobusová linka, síť linek, ?linka, autobusové linky, tramvajové linky, autobusových linek
-  da: buslinje, buslinjer, rutenet, busrute, togrute
-  de: Buslinie, Liniennetz, Linienplan, Straßenbahnlinie, Streckennetz, Linienverlauf, Linienverläufe, Liniennetzplan, Busnetz
+  bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия
+  cs: linka MHD, autobusová linka, síť linek, ?linka, autobusové linky, autobusových linek
+  da: buslinje, buslinjer, rutenet, busrute
+  de: Buslinie, Liniennetz, Streckennetz, Linienverlauf, Linienverläufe, Busnetz
   el: γραμμή λεωφορείου, λεωφορειακή γραμμή, δίκτυο γραμμών
-  en: bus route, transit line, transit route, network map, metro map, tube map, bus lines
-  es: línea de autobús, líneas de transporte, red de autobuses, líneas de autobús, líneas de metro, mapa de metro, plano de metro, recorridos de autobuses, rutas de autobús
+  en: bus route, transit line, transit route, bus lines
+  es: línea de autobús, líneas de transporte, red de autobuses, líneas de autobús, recorridos de autobuses, rutas de autobús
   et: bussiliin, ühistranspordi liin, liinivõrk, liin, liinivõrgu
-  fi: bussilinja, linjasto, linjakartta, ?linja, ratikkalinja
-  fr: ligne de bus, lignes de transport, réseau de bus, plan du réseau, ligne de métro, plan de métro, plan de bus
+  fi: bussilinja, linjasto, ?linja
+  fr: ligne de bus, lignes de transport, réseau de bus
   ga: bealach bus, líne iompair, bealaí bus
-  hr: autobusna linija, linije javnog prijevoza, ?linija, tramvajska linija
-  hu: buszvonal, viszonylat, járathálózat, buszjáratok, villamosvonal, viszonylatok, járathálózatok
-  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, mappa metro, percorsi autobus, autolinee, linee TPL, percorsi TPL, linee di superficie, linee urbane
-  lt: autobusų maršrutas, viešojo transporto maršrutai, maršruto numeris
-  lv: autobusa maršruts, sabiedriskā transporta maršruti, maršruta numurs
+  hr: autobusna linija, linije javnog prijevoza, ?linija
+  hu: buszvonal, viszonylat, járathálózat, buszjáratok, viszonylatok, járathálózatok
+  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, percorsi autobus, autolinee, linee TPL, percorsi TPL, linee di superficie, linee urbane
+  lt: autobusų maršrutas, viešojo transporto maršrutai
+  lv: autobusa maršruts, sabiedriskā transporta maršruti
   mt: rotta tal-karozza tal-linja, rotot tal-linja
-  nl: buslijn, tramlijn, lijnennet, lijnkaart, reisweg
-  pl: linia autobusowa, linia tramwajowa, sieć linii, numer linii
-  pt: linha de autocarro, carreira, rede de autocarros, mapa do metro, linhas de ônibus
-  ro: linie de autobuz, trasee transport public, traseu de autobuz, linii de metrou, hartă metrou, trasee de autobuz, harta metroului
-  sk: linka MHD, autobusová linka, sieť liniek, ?linka, autobusové linky, električková linka, autobusových liniek
+  nl: buslijn, lijnennet, reisweg
+  pl: linia autobusowa, sieć linii
+  pt: linha de autocarro, carreira, rede de autocarros, linhas de ônibus
+  ro: linie de autobuz, trasee transport public, traseu de autobuz, trasee de autobuz
+  sk: linka MHD, autobusová linka, sieť liniek, ?linka, autobusové linky, autobusových liniek
   sl: avtobusna linija, linije javnega prevoza, ?linija
-  sv: busslinje, linjenät, linjekarta, ?linje, spårvagnslinje
-  see: public transport, bus, timetable
+  sv: busslinje, linjenät, ?linje
+  see: public transport, tram line, metro line, transit map
+
+transit map:
+  bg: схема на градския транспорт
+  cs: schéma linek
+  da: linjekort
+  de: Linienplan, Liniennetzplan
+  el: χάρτης δικτύου συγκοινωνιών
+  en: transit map, network map, metro map, tube map
+  es: mapa de metro, plano de metro
+  et: liiniskeem
+  fi: linjakartta
+  fr: plan du réseau, plan de métro, plan de bus
+  ga: léarscáil líonra
+  hr: karta linija
+  hu: hálózati térkép
+  it: mappa metro
+  lt: maršrutų schema
+  lv: maršrutu shēma
+  mt: mappa tar-rotot
+  nl: lijnkaart
+  pl: schemat linii
+  pt: mapa do metro
+  ro: hartă metrou, harta metroului
+  sk: schéma liniek
+  sl: shema linij
+  sv: linjekarta
+  see: transit route
 
 public transport disruption:
   bg: промени в обществения транспорт, прекъсване на движението, промяна на маршрут, отклонение на автобус
   cs: výluka, mimořádnost v dopravě, objížďky MHD, odklon
-  da: trafikinformation, togbus, aflyste tog, trafikforstyrrelser, aflysning af bus
-  de: Schienenersatzverkehr, Verkehrsmeldung, Streckensperrung
-  el: διακοπή δρομολογίων, τροποποίηση δρομολογίων, απεργία μετρό, απεργία ΜΜΜ
-  en: public transport disruption, service alert, service disruption, replacement bus, train strike, cancelled trains, bus strike
-  es: incidencias del transporte, interrupción del servicio de transporte, huelga de metro, huelga de trenes, metro cortado, averías de tren, avería en el metro
+  da: aflyste tog, trafikforstyrrelser, aflysning af bus
+  de: Streckensperrung, Betriebsstörung, Fahrplanstörung
+  el: διακοπή δρομολογίων, τροποποίηση δρομολογίων
+  en: public transport disruption, service alert, service disruption, cancelled trains
+  es: incidencias del transporte, interrupción del servicio de transporte, metro cortado, averías de tren, avería en el metro
   et: liiklushäire, liikluskatkestus, liikluskatkestused
   fi: liikennehäiriö, poikkeusliikenne, peruttu juna, häiriötiedote, perutut vuorot, poikkeusliikenteen
-  fr: perturbation du trafic, info trafic, interruption de ligne, grève SNCF, trafic perturbé, métro en panne, perturbations
+  fr: perturbation du trafic, interruption de ligne, trafic perturbé, métro en panne, perturbations
   ga: cur isteach ar sheirbhísí iompair
   hr: poremećaj u prometu, izmjena prometovanja, obilazak, izmjena linije
-  hu: forgalmi zavar, pótlóbusz, forgalmi változás, járatkimaradás, vonatpótló busz, mávinform
-  it: interruzione del servizio di trasporto, avvisi di servizio, infomobilità, sciopero treni, sciopero mezzi, linea sospesa, treni cancellati
+  hu: forgalmi zavar, forgalmi változás, járatkimaradás
+  it: interruzione del servizio di trasporto, avvisi di servizio, linea sospesa, treni cancellati
   lt: eismo sutrikimas, maršruto pakeitimas
   lv: satiksmes traucējumi, izmaiņas kustībā
   mt: tfixkil fit-trasport
-  nl: verstoring openbaar vervoer, treinstoring, omleiding, geen treinen, treinstaking
-  pl: utrudnienia w ruchu, utrudnienia w komunikacji, objazd, utrudnienia, zmiana trasy autobusu
-  pt: perturbação no serviço de transporte, interrupção de linha, greve dos comboios, greve do metro, metro parado, supressão de comboios, perturbações
-  ro: perturbări de trafic, deviere de traseu, grevă metrou, trenuri anulate, tramvaie deviate, grevă STB
+  nl: verstoring openbaar vervoer, treinstoring, omleiding, geen treinen
+  pl: utrudnienia w ruchu, utrudnienia w komunikacji, utrudnienia, zmiana trasy autobusu
+  pt: perturbação no serviço de transporte, interrupção de linha, metro parado, supressão de comboios, perturbações
+  ro: perturbări de trafic, deviere de traseu, trenuri anulate, tramvaie deviate
   sk: výluka, mimoriadnosť v doprave, obchádzka MHD
-  sl: motnje v prometu, obvoz
-  sv: trafikstörning, ersättningsbuss, trafikinformation, inställda tåg, inställt
-  see: delay, public transport, road works
+  sl: motnje v prometu
+  sv: trafikstörning, inställda tåg, inställt
+  see: delay, public transport, replacement bus, traffic information
 
 demand-responsive transport:
   bg: транспорт по заявка, транспорт при поискване
@@ -2784,13 +3864,13 @@ demand-responsive transport:
 school transport:
   bg: ученически превоз, училищен автобус
   cs: školní autobus, doprava do školy
-  da: skolebus, skolebefordring, skolevej
-  de: Schulbus, Schülerverkehr, Schulweg, Schulbusse
+  da: skolebus, skolebefordring
+  de: Schulbus, Schülerverkehr, Schulbusse
   el: μεταφορά μαθητών, σχολικό λεωφορείο
-  en: school transport, school bus, school route, school buses, school run
+  en: school transport, school bus, school route, school buses
   es: transporte escolar, autobús escolar, ruta escolar, autobuses escolares, ruta del colegio
   et: koolibuss, õpilasliin, koolibussi
-  fi: koulukuljetus, koulubussi, koulumatka, koulukuljetuksen
+  fi: koulukuljetus, koulubussi, koulukuljetuksen
   fr: transport scolaire, bus scolaire, car scolaire, ramassage scolaire
   ga: iompar scoile, bus scoile
   hr: prijevoz učenika, školski autobus
@@ -2799,130 +3879,184 @@ school transport:
   lt: mokinių vežimas, mokyklinis autobusas
   lv: skolēnu pārvadājumi, skolas autobuss
   mt: trasport tal-iskola, xarabank tal-iskola
-  nl: leerlingenvervoer, schoolbus, schoolroute
+  nl: leerlingenvervoer, schoolbus
   pl: dowóz uczniów, autobus szkolny, gimbus
   pt: transporte escolar, autocarro escolar, carrinha da escola
   ro: transport școlar, microbuz școlar, microbuze școlare, autobuz școlar
   sk: školský autobus, doprava do školy
   sl: šolski prevoz, šolski avtobus
   sv: skolskjuts, skolbuss
-  see: bus, public transport
+  see: bus, public transport, school street
 
 high-speed train:
   bg: високоскоростен влак, високоскоростна железница
   cs: vysokorychlostní vlak, vysokorychlostní trať, rychlovlak
   da: højhastighedstog
-  de: Hochgeschwindigkeitszug, ICE, Fernverkehr
+  de: Hochgeschwindigkeitszug
   el: τρένο υψηλής ταχύτητας
-  en: high-speed train, high-speed rail, intercity train, TGV, bullet train
-  es: tren de alta velocidad, ?AVE, alta velocidad ferroviaria, trenes AVE, Ouigo, Iryo
+  en: high-speed train, high-speed rail, bullet train
+  es: tren de alta velocidad, alta velocidad ferroviaria
   et: kiirrong, kiirraudtee
-  fi: suurnopeusjuna, kaukojuna
-  fr: train à grande vitesse, TGV, ligne à grande vitesse, Ouigo, LGV, Eurostar
+  fi: suurnopeusjuna
+  fr: train à grande vitesse, ligne à grande vitesse, LGV
   ga: traein ardluais
   hr: brzi vlak, željeznica velikih brzina
-  hu: nagysebességű vonat, gyorsvonat, gyorsvonatok
-  it: treno ad alta velocità, alta velocità ferroviaria, Frecciarossa, treni veloci, TAV
+  hu: nagysebességű vonat
+  it: treno ad alta velocità, alta velocità ferroviaria, treni veloci, TAV
   lt: greitasis traukinys, greitasis geležinkelis
   lv: ātrvilciens, ātrgaitas dzelzceļš
   mt: ferrovija b'veloċità għolja
   nl: hogesnelheidstrein, hogesnelheidslijn, HSL
   pl: pociąg dużych prędkości, kolej dużych prędkości, KDP, szybka kolej
-  pt: comboio de alta velocidade, TGV, alta velocidade, Alfa Pendular
-  ro: tren de mare viteză, trenuri de mare viteză, tren rapid
+  pt: comboio de alta velocidade, alta velocidade
+  ro: tren de mare viteză, trenuri de mare viteză
   sk: vysokorýchlostný vlak, vysokorýchlostná trať
   sl: hitri vlak, hitra železnica
   sv: höghastighetståg, snabbtåg
-  see: train, railway
+  see: train, railway, long-distance train
 
 cable car:
-  bg: въжена линия, кабинков лифт, ?лифт, ски влек, гондола, кабинка
-  cs: lanovka, lanová dráha, vlek, lyžařský vlek, lanovek
-  da: svævebane, tovbane, skilift, kabelbane, gondol
-  de: Seilbahn, Bergbahn, Standseilbahn, Gondel, Skilift, Sessellift
-  el: τελεφερίκ, οδοντωτός
-  en: cable car, funicular, ropeway, chairlift, ski lift, gondola lift
-  es: teleférico, funicular, telesilla, telecabina, funiculares
+  bg: въжена линия, кабинков лифт, ?лифт, гондола, кабинка
+  cs: lanovka, lanová dráha, lanovek
+  da: svævebane, tovbane, gondol
+  de: Seilbahn, Gondel
+  el: τελεφερίκ
+  en: cable car, ropeway, gondola lift
+  es: teleférico, telecabina
   et: köisraudtee, köistee
-  fi: köysirata, funikulaari, hiihtohissi, köysiradat
-  fr: téléphérique, funiculaire, télécabine, remontées mécaniques, télésiège
+  fi: köysirata, köysiradat
+  fr: téléphérique, télécabine
   ga: carr cábla
-  hr: žičara, uspinjača, vučnica, gondola
-  hu: drótkötélpálya, sikló, libegő, sílift, síliftek
-  it: funivia, funicolare, cabinovia, seggiovia, skilift, impianti di risalita
-  lt: lynų kelias, funikulierius
-  lv: trošu vagoniņš, funikulieris
-  mt: karozza tal-kejbil, funikular
-  nl: kabelbaan, kabelspoorweg, skilift, gondel
-  pl: kolej linowa, kolejka linowa, wyciąg narciarski, ?wyciąg, gondola, kolejek linowych, koleje linowe, kolejki linowe
-  pt: teleférico, funicular
-  ro: telecabină, telegondolă, funicular, telescaun, teleschi
-  sk: lanovka, lanová dráha, vlek, lyžiarsky vlek, lanoviek
-  sl: žičnica, vzpenjača, gondolska žičnica, vlečnica, gondola, smučarske žičnice
-  sv: linbana, kabinbana, bergbana, skidlift, gondol
-  see: public transport
+  hr: žičara, gondola
+  hu: drótkötélpálya
+  it: funivia, cabinovia
+  lt: lynų kelias
+  lv: trošu vagoniņš
+  mt: karozza tal-kejbil
+  nl: kabelbaan, gondel
+  pl: kolej linowa, kolejka linowa, gondola, kolejek linowych, koleje linowe, kolejki linowe
+  pt: teleférico
+  ro: telecabină, telegondolă
+  sk: lanovka, lanová dráha, lanoviek
+  sl: žičnica, gondolska žičnica, gondola
+  sv: linbana, kabinbana, gondol
+  see: public transport, funicular, lift for skiers
+
+lift for skiers:
+  bg: ски влек
+  cs: vlek, lyžařský vlek
+  da: skilift
+  de: Skilift, Sessellift
+  el: αναβατήρας σκι
+  en: chairlift, ski lift
+  es: telesilla
+  et: suusatõstuk
+  fi: hiihtohissi
+  fr: remontées mécaniques, télésiège
+  ga: ardaitheoir sciála
+  hr: vučnica
+  hu: libegő, sílift, síliftek
+  it: seggiovia, skilift, impianti di risalita
+  lt: slidininkų keltuvas
+  lv: slēpotāju pacēlājs
+  mt: lift tal-iskijar
+  nl: skilift
+  pl: wyciąg narciarski, ?wyciąg
+  pt: telecadeira
+  ro: telescaun, teleschi
+  sk: vlek, lyžiarsky vlek
+  sl: vlečnica, smučarske žičnice
+  sv: skidlift
+  see: cable car, skiing
 
 nautical chart:
   bg: морска карта, навигационни карти
   cs: námořní mapa
-  da: søkort, bøje, fyrtårn
-  de: Seekarte, Seezeichen, Leuchtturm
-  el: ναυτικός χάρτης, φάρος
-  en: nautical chart, ENC, buoy, lighthouse, sea chart
-  es: carta náutica, faro marítimo, boya, ?faros
-  et: merekaart, navigatsioonimärk, merekaardi, navigatsioonimärgi
-  fi: merikartta, merimerkki, majakka
-  fr: carte marine, balise maritime, phare maritime, phares, SHOM
-  ga: cairt mhara, teach solais
-  hr: pomorska karta, svjetionik, svjetionici
+  da: søkort
+  de: Seekarte
+  el: ναυτικός χάρτης
+  en: nautical chart, ENC, sea chart
+  es: carta náutica
+  et: merekaart, merekaardi
+  fi: merikartta
+  fr: carte marine
+  ga: cairt mhara
+  hr: pomorska karta
   hu: tengeri térkép, hajózási térkép
-  it: carta nautica, faro marittimo, boa, ?faro
-  lt: jūrlapis, švyturys
-  lv: jūras karte, bāka, jūras karšu
-  mt: mappa nawtika, fanal
-  nl: zeekaart, vaarwegmarkering, vuurtoren
-  pl: mapa morska, mapa nawigacyjna, latarnia morska
-  pt: carta náutica, farol marítimo, boia, ?faróis, ?farol
-  ro: hartă nautică, hartă maritimă, far maritim, ?faruri, ?far
+  it: carta nautica
+  lt: jūrlapis
+  lv: jūras karte, jūras karšu
+  mt: mappa nawtika
+  nl: zeekaart
+  pl: mapa morska, mapa nawigacyjna
+  pt: carta náutica
+  ro: hartă nautică, hartă maritimă
   sk: námorná mapa
-  sl: pomorska karta, navtična karta, svetilnik
-  sv: sjökort, sjömärke, fyr
-  see: maritime transport, ship
+  sl: pomorska karta, navtična karta
+  sv: sjökort
+  see: maritime transport, ship, lighthouses, buoy
+
+lighthouses:
+  bg: морски фар
+  cs: maják
+  da: fyrtårn
+  de: Leuchtturm
+  el: φάρος
+  en: lighthouse
+  es: faro marítimo, ?faros
+  et: tuletorn
+  fi: majakka
+  fr: phare maritime, phares
+  ga: teach solais
+  hr: svjetionik, svjetionici
+  hu: világítótorony
+  it: faro marittimo, ?faro
+  lt: švyturys
+  lv: bāka
+  mt: fanal
+  nl: vuurtoren
+  pl: latarnia morska
+  pt: farol marítimo, ?faróis, ?farol
+  ro: far maritim, ?faruri, ?far
+  sk: maják
+  sl: svetilnik
+  sv: fyr
+  see: nautical chart
 
 port call:
-  bg: посещение на пристанище, пристанищна дейност, котвена стоянка
-  cs: připlutí lodi, přístavní operace
+  bg: посещение на пристанище
+  cs: připlutí lodi
   da: skibsanløb, havneanløb
-  de: Schiffsanlauf, Schiffsankünfte, Liegeplatz, Hafenumschlag
+  de: Schiffsanlauf, Schiffsankünfte
   el: προσέγγιση πλοίου, ελλιμενισμός
-  en: port call, berth, vessel arrivals, cargo handling, quay
-  es: escala de buques, atraque, estiba, ?muelle, escalas de cruceros
-  et: laeva saabumine, laevakülastus, kai, laeva saabumise
-  fi: satamakäynti, laiturialue, aluskäynti, satamakäynnin, aluskäynnin
-  fr: escale de navire, escale portuaire, quai portuaire, escales, ?quai, dockers
-  ga: cuairt chalafoirt, beart loinge
+  en: port call, vessel arrivals
+  es: escala de buques, atraque, escalas de cruceros
+  et: laeva saabumine, laevakülastus, laeva saabumise
+  fi: satamakäynti, aluskäynti, satamakäynnin, aluskäynnin
+  fr: escale de navire, escale portuaire, escales
+  ga: cuairt chalafoirt
   hr: dolazak broda, pristajanje brodova
-  hu: hajóérkezés, kikötőhely
-  it: scalo portuale, arrivi navi, attracco, ?banchina
-  lt: laivo įplaukimas, krantinė, krova
-  lv: kuģu ienākšana, piestātne, kravu apgrozījums
+  hu: hajóérkezés
+  it: scalo portuale, arrivi navi, attracco
+  lt: laivo įplaukimas
+  lv: kuģu ienākšana
   mt: żjara fil-port, irmiġġ ta' bastiment
-  nl: scheepsaanloop, havenbezoek, aanlegplaats
-  pl: zawinięcie do portu, ruch statków, nabrzeże
-  pt: escala de navios, acostagem, cais, atracar, escalas de cruzeiros
-  ro: escală navă, dană, acostare, escale, cheu
-  sk: príchod lode, prístavné operácie
+  nl: scheepsaanloop, havenbezoek
+  pl: zawinięcie do portu
+  pt: escala de navios, acostagem, atracar, escalas de cruzeiros
+  ro: escală navă, acostare, escale
+  sk: príchod lode
   sl: prihod ladje, privez ladje
-  sv: hamnanlöp, fartygsanlöp, kajplats
-  see: seaport, ship
+  sv: hamnanlöp, fartygsanlöp
+  see: seaport, mooring, cargo handling, quay
 
 transport infrastructure:
-  bg: транспортна инфраструктура, пътна инфраструктура
+  bg: транспортна инфраструктура
   cs: dopravní infrastruktura, dopravní stavby, dopravních staveb
   da: transportinfrastruktur, trafikanlæg
   de: Verkehrsinfrastruktur, Verkehrsnetz
   el: υποδομές μεταφορών, συγκοινωνιακές υποδομές
-  en: transport infrastructure, transport network, TEN-T
+  en: transport infrastructure, transport network
   es: infraestructura de transporte, red de transporte
   et: transporditaristu, transpordivõrk, transpordivõrgu
   fi: liikenneinfrastruktuuri, liikenneverkko, väylä
@@ -2941,88 +4075,169 @@ transport infrastructure:
   sk: dopravná infraštruktúra, dopravná sieť
   sl: prometna infrastruktura, prometno omrežje
   sv: transportinfrastruktur, transportnät
-  see: transport, road, railway
+  see: transport, road, railway, TEN-T
+
+TEN-T:
+  bg: TEN-T
+  cs: TEN-T
+  da: TEN-T
+  de: TEN-T
+  el: TEN-T
+  en: TEN-T
+  es: TEN-T
+  et: TEN-T
+  fi: TEN-T
+  fr: TEN-T
+  ga: TEN-T
+  hr: TEN-T
+  hu: TEN-T
+  it: TEN-T
+  lt: TEN-T
+  lv: TEN-T
+  mt: TEN-T
+  nl: TEN-T
+  pl: TEN-T
+  pt: TEN-T
+  ro: TEN-T
+  sk: TEN-T
+  sl: TEN-T
+  sv: TEN-T
+  see: transport infrastructure
 
 moving company:
-  bg: хамалски услуги, преместване на домакинство, преместване, хамали, премествам се
-  cs: stěhování, stěhovací firma, stěhovat, stěhováci
-  da: flyttefirma, flytning, flytte, flyttemand, flyttebil, flyttemænd
-  de: ?Umzug, Umzugsunternehmen, Möbeltransport, ?umziehen, Umzugsfirma, Umzugswagen
+  bg: хамалски услуги, преместване на домакинство, хамали
+  cs: stěhování, stěhovací firma, stěhováci
+  da: flyttefirma, flyttemand, flyttemænd
+  de: Umzugsunternehmen, Möbeltransport, Umzugsfirma, Umzugsdienst
   el: μεταφορική εταιρεία, μετακόμιση, μετακομίσεις
-  en: moving company, removals, house move, movers, moving house, removal company, removal van
-  es: mudanza, empresa de mudanzas, mudarse
-  et: kolimisteenus, kolimine, kolima, kolimisfirma, kolimisabi, kolimisteenused, kolimise
-  fi: muuttopalvelu, muuttofirma, muutto, muuttaa, muuttoauto, muuttolaatikot
-  fr: déménagement, déménageur, camion de déménagement
-  ga: comhlacht aistrithe troscáin, aistriú tí
-  hr: selidba, selidbene usluge, preseliti, selidba stana
-  hu: költöztetés, költöztető cég, költözés, költözni, költöztetők, tehertaxi
+  en: moving company, removals, movers, removal company
+  es: mudanza, empresa de mudanzas
+  et: kolimisteenus, kolimisfirma, kolimisabi, kolimisteenused
+  fi: muuttopalvelu, muuttofirma
+  fr: déménagement, déménageur
+  ga: comhlacht aistrithe troscáin
+  hr: selidba, selidbene usluge, selidba stana
+  hu: költöztetés, költöztető cég, költöztetők
   it: trasloco, ditta di traslochi
-  lt: perkraustymo paslaugos, kraustymasis, perkraustymas, baldų pervežimas
-  lv: pārvākšanās pakalpojumi, mantu pārvešana, pārvākšanās, kravu taksi, mēbeļu pārvešana, krāvēji
+  lt: perkraustymo paslaugos, perkraustymas, baldų pervežimas
+  lv: pārvākšanās pakalpojumi, mantu pārvešana, mēbeļu pārvešana, krāvēji
   mt: ġarr tal-għamara, ġarr
-  nl: verhuisbedrijf, ?verhuizing, verhuizer, verhuiswagen, verhuislift, verhuisbedrijven
-  pl: przeprowadzka, firma przeprowadzkowa, przeprowadzek, przeprowadzić się
-  pt: mudanças, empresa de mudanças, mudar de casa
-  ro: mutări mobilă, firmă de mutări, ?mutări, mutare apartament, transport mobilă
-  sk: sťahovanie, sťahovacia firma, ?sťahovať, sťahováci
+  nl: verhuisbedrijf, verhuizer, verhuisbedrijven
+  pl: przeprowadzka, firma przeprowadzkowa, przeprowadzek
+  pt: mudanças, empresa de mudanças
+  ro: mutări mobilă, firmă de mutări, ?mutări, transport mobilă
+  sk: sťahovanie, sťahovacia firma, sťahováci
   sl: selitev, selitveni servis, selitve, selitveni
-  sv: flyttfirma, flytthjälp, flytt, flyttbil
-  see: truck, delivery
+  sv: flyttfirma, flytthjälp
+  see: truck, delivery, moving house
 
 space industry:
-  bg: космонавтика, космически полет, ракета носител, астронавт, космонавт, ракети
-  cs: kosmonautika, vesmírný let, nosná raketa, raketa, kosmonaut, astronaut
-  da: rumfart, rumraket
-  de: Raumfahrt, Trägerrakete, Luft- und Raumfahrt
-  el: διαστημική, διαστημική πτήση, αεροδιαστημική, διαστημική τεχνολογία
-  en: spaceflight, aerospace, rocket launch, space industry, rockets, space company
-  es: astronáutica, industria aeroespacial, vuelo espacial, cohetes, aeroespacial, lanzadera espacial
+  bg: космонавтика, космически полет
+  cs: kosmonautika, vesmírný let
+  da: rumfart
+  de: Raumfahrt
+  el: διαστημική, διαστημική πτήση, διαστημική τεχνολογία
+  en: spaceflight, space industry, space company
+  es: astronáutica, vuelo espacial
   et: kosmosetööstus, kosmoselend, kosmoselennu
-  fi: avaruusala, avaruuslento, kantoraketti, avaruuslennon
-  fr: aérospatiale, vol spatial, fusée, Ariane, lanceur spatial, aéronautique
-  ga: aeraspás, spáseitilt, spáseitilte, spáseitiltí
-  hr: svemirska industrija, svemirski let, raketa, astronaut
+  fi: avaruusala, avaruuslento, avaruuslennon
+  fr: aérospatiale, vol spatial
+  ga: spáseitilt, spáseitilte, spáseitiltí
+  hr: svemirska industrija, svemirski let
   hu: űrhajózás, űripar, űrrepülés
-  it: aerospazio, volo spaziale, industria spaziale, razzo, ASI spazio, aerospaziale
+  it: volo spaziale, industria spaziale
   lt: kosmoso pramonė, skrydis į kosmosą
   lv: kosmosa nozare, kosmiskais lidojums
-  mt: ajruspazju, titjira spazjali
-  nl: ruimtevaart, lucht- en ruimtevaart
-  pl: lot kosmiczny, przemysł kosmiczny, astronautyka, rakieta, astronauta, astronauci
-  pt: setor aeroespacial, voo espacial, foguetão, foguete, aeroespacial, indústria espacial
-  ro: industrie aerospațială, zbor spațial, rachetă, aerospațial
-  sk: kozmonautika, kozmický priemysel, vesmírny let, raketa, kozmonaut, astronaut, rakiet
-  sl: vesoljska industrija, vesoljski polet, raketa, astronavt
+  mt: titjira spazjali
+  nl: ruimtevaart
+  pl: lot kosmiczny, przemysł kosmiczny, astronautyka
+  pt: voo espacial, indústria espacial
+  ro: zbor spațial
+  sk: kozmonautika, kozmický priemysel, vesmírny let
+  sl: vesoljska industrija, vesoljski polet
   sv: rymdfart, rymdindustri
-  see: aviation
+  see: aviation, rocket
+
+rocket:
+  bg: ракета носител
+  cs: nosná raketa, raketa
+  da: rumraket
+  de: Trägerrakete
+  el: πύραυλος
+  en: rockets, rocket launch, launch vehicle
+  es: cohetes
+  et: kanderakett
+  fi: kantoraketti
+  fr: fusée, lanceur spatial
+  ga: roicéad
+  hr: raketa
+  hu: hordozórakéta
+  it: razzo
+  lt: raketa nešėja
+  lv: nesējraķete
+  mt: rokit
+  nl: draagraket
+  pl: rakieta
+  pt: foguetão, foguete
+  ro: rachetă
+  sk: raketa
+  sl: raketa
+  sv: bärraket
+  see: space industry
 
 hydrogen vehicle:
-  bg: водороден автомобил, водородна зарядна станция
-  cs: vodíkové auto, vodíková stanice
-  da: brintbil, brinttankstation
-  de: Wasserstoffauto, Brennstoffzellenfahrzeug, Wasserstofftankstelle
-  el: όχημα υδρογόνου, σταθμός ανεφοδιασμού υδρογόνου
-  en: hydrogen vehicle, fuel cell vehicle, hydrogen refuelling station
-  es: vehículo de hidrógeno, coche de hidrógeno, hidrogenera
-  et: vesinikuauto, vesinikutankla
-  fi: vetyauto, vetytankkausasema
-  fr: véhicule à hydrogène, station hydrogène
+  bg: водороден автомобил
+  cs: vodíkové auto
+  da: brintbil
+  de: Wasserstoffauto, Brennstoffzellenfahrzeug
+  el: όχημα υδρογόνου
+  en: hydrogen vehicle, fuel cell vehicle
+  es: vehículo de hidrógeno, coche de hidrógeno
+  et: vesinikuauto
+  fi: vetyauto
+  fr: véhicule à hydrogène
   ga: feithicil hidrigine
-  hr: vozilo na vodik, punionica vodika
-  hu: hidrogénautó, hidrogéntöltő állomás
-  it: veicolo a idrogeno, stazione di rifornimento idrogeno
-  lt: vandenilinis automobilis, vandenilio pildymo stotelė
-  lv: ūdeņraža automobilis, ūdeņraža uzpildes stacija
+  hr: vozilo na vodik
+  hu: hidrogénautó
+  it: veicolo a idrogeno
+  lt: vandenilinis automobilis
+  lv: ūdeņraža automobilis
   mt: vettura tal-idroġenu
-  nl: waterstofauto, waterstoftankstation
-  pl: samochód wodorowy, stacja tankowania wodoru
-  pt: veículo a hidrogénio, posto de hidrogénio
-  ro: mașină cu hidrogen, stație de hidrogen
-  sk: vodíkové auto, vodíková čerpacia stanica
-  sl: vozilo na vodik, polnilnica za vodik
-  sv: vätgasbil, vätgasstation, bränslecellsfordon
-  see: electric vehicle, petrol station
+  nl: waterstofauto
+  pl: samochód wodorowy
+  pt: veículo a hidrogénio
+  ro: mașină cu hidrogen
+  sk: vodíkové auto
+  sl: vozilo na vodik
+  sv: vätgasbil, bränslecellsfordon
+  see: electric vehicle, petrol station, hydrogen infrastructure, hydrogen refuelling station
+
+hydrogen refuelling station:
+  bg: водородна зарядна станция
+  cs: vodíková stanice
+  da: brinttankstation
+  de: Wasserstofftankstelle
+  el: σταθμός ανεφοδιασμού υδρογόνου
+  en: hydrogen refuelling station
+  es: hidrogenera
+  et: vesinikutankla
+  fi: vetytankkausasema
+  fr: station hydrogène
+  ga: stáisiún athbhreoslaithe hidrigine
+  hr: punionica vodika
+  hu: hidrogéntöltő állomás
+  it: stazione di rifornimento idrogeno
+  lt: vandenilio pildymo stotelė
+  lv: ūdeņraža uzpildes stacija
+  mt: stazzjon tal-idroġenu
+  nl: waterstoftankstation
+  pl: stacja tankowania wodoru
+  pt: posto de hidrogénio
+  ro: stație de hidrogen
+  sk: vodíková čerpacia stanica
+  sl: polnilnica za vodik
+  sv: vätgasstation
+  see: hydrogen vehicle, hydrogen infrastructure
 
 electric bus:
   bg: електробус, електрически автобус
@@ -3054,68 +4269,95 @@ electric bus:
 bus lane:
   bg: бус лента
   cs: vyhrazený jízdní pruh, autobusový pruh
-  da: busbane, vejbane
-  de: Busspur, Fahrspur, Busfahrstreifen
-  el: λεωφορειολωρίδα, λωρίδα κυκλοφορίας
-  en: bus lane, traffic lane
+  da: busbane
+  de: Busspur, Busfahrstreifen
+  el: λεωφορειολωρίδα
+  en: bus lane
   es: carril bus
-  et: bussirada, sõidurada
-  fi: bussikaista, ajokaista
+  et: bussirada
+  fi: bussikaista
   fr: voie réservée aux bus, couloir de bus, voie de bus
   ga: lána bus
-  hr: žuta traka, prometna traka
-  hu: buszsáv, forgalmi sáv
+  hr: žuta traka
+  hu: buszsáv
   it: corsia preferenziale, corsia autobus
-  lt: autobusų juosta, eismo juosta
-  lv: autobusu josla, satiksmes josla
+  lt: autobusų juosta
+  lv: autobusu josla
   mt: korsija tal-karozzi tal-linja
-  nl: busbaan, busstrook, rijstrook
-  pl: buspas, pas ruchu
+  nl: busbaan, busstrook
+  pl: buspas
   pt: faixa bus, corredor bus, faixa de autocarros
   ro: bandă de autobuz, bandă dedicată, benzi de autobuz, banda unică autobuze
   sk: vyhradený jazdný pruh, pruh pre autobusy
-  sl: avtobusni pas, vozni pas
-  sv: bussfil, busskörfält, körfält
-  see: bus, road
+  sl: avtobusni pas
+  sv: bussfil, busskörfält
+  see: bus, road, traffic lane
 
 rest area:
-  bg: крайпътна отбивка, паркинг за камиони
-  cs: odpočívka, parkoviště pro kamiony, odpočívek
-  da: rasteplads, lastbilparkering, rastepladser, vejkro, motorvejscafeteria
-  de: Raststätte, Rastplatz, Lkw-Parkplatz, Autohof
-  el: χώρος ανάπαυσης αυτοκινητιστών, ΣΕΑ, στάθμευση φορτηγών
-  en: rest area, truck parking, motorway services, lorry parking, service station, motorway service station
-  es: área de descanso, área de servicio, aparcamiento de camiones
-  et: puhkekoht tee ääres, veokiparkla
-  fi: levähdysalue, taukopaikka, raskaan liikenteen pysäköinti
-  fr: aire de repos, aire de service, parking poids lourds, aires d'autoroute
-  ga: limistéar scíthe mótarbhealaigh, páirceáil leoraithe
-  hr: odmorište, parkiralište za kamione
-  hu: autópálya-pihenő, kamionparkoló
-  it: area di sosta, area di servizio, parcheggio camion, autogrill
-  lt: poilsio aikštelė, sunkvežimių stovėjimo aikštelė
-  lv: atpūtas vieta pie ceļa, kravas auto stāvvieta
-  mt: żona ta' mistrieħ, parkeġġ għat-trakkijiet
-  nl: verzorgingsplaats, vrachtwagenparking, truckparking, wegrestaurant, parkeerplaats snelweg
-  pl: MOP, miejsce obsługi podróżnych, parking dla ciężarówek
-  pt: área de repouso, área de serviço, parque de camiões, área de descanso
-  ro: parcare de camioane, spațiu de odihnă, parcări pentru tiruri, zonă de odihnă, parcare autostradă
-  sk: odpočívadlo, parkovisko pre kamióny, odpočívadiel
-  sl: počivališče, parkirišče za tovornjake
-  sv: rastplats, lastbilsparkering, rastplatser, vägkrog
-  see: motorway, truck, parking
+  bg: крайпътна отбивка
+  cs: odpočívka, odpočívek
+  da: rasteplads, rastepladser
+  de: Raststätte, Rastplatz, Autohof
+  el: χώρος ανάπαυσης αυτοκινητιστών, ΣΕΑ
+  en: rest area, motorway services, service station, motorway service station
+  es: área de descanso, área de servicio
+  et: puhkekoht tee ääres
+  fi: levähdysalue, taukopaikka
+  fr: aire de repos, aire de service, aires d'autoroute
+  ga: limistéar scíthe mótarbhealaigh
+  hr: odmorište
+  hu: autópálya-pihenő
+  it: area di sosta, area di servizio, autogrill
+  lt: poilsio aikštelė
+  lv: atpūtas vieta pie ceļa
+  mt: żona ta' mistrieħ
+  nl: verzorgingsplaats, parkeerplaats snelweg
+  pl: MOP, miejsce obsługi podróżnych
+  pt: área de repouso, área de serviço, área de descanso
+  ro: spațiu de odihnă, zonă de odihnă, parcare autostradă
+  sk: odpočívadlo, odpočívadiel
+  sl: počivališče
+  sv: rastplats, rastplatser
+  see: motorway, truck, parking, truck parking
+
+truck parking:
+  bg: паркинг за камиони
+  cs: parkoviště pro kamiony
+  da: lastbilparkering
+  de: Lkw-Parkplatz
+  el: στάθμευση φορτηγών
+  en: truck parking, lorry parking
+  es: aparcamiento de camiones
+  et: veokiparkla
+  fi: raskaan liikenteen pysäköinti
+  fr: parking poids lourds
+  ga: páirceáil leoraithe
+  hr: parkiralište za kamione
+  hu: kamionparkoló
+  it: parcheggio camion
+  lt: sunkvežimių stovėjimo aikštelė
+  lv: kravas auto stāvvieta
+  mt: parkeġġ għat-trakkijiet
+  nl: vrachtwagenparking, truckparking
+  pl: parking dla ciężarówek
+  pt: parque de camiões
+  ro: parcare de camioane, parcări pentru tiruri
+  sk: parkovisko pre kamióny
+  sl: parkirišče za tovornjake
+  sv: lastbilsparkering
+  see: rest area
 
 transport company:
   bg: транспортна фирма, превозвач
   cs: dopravce, dopravní podnik, dopravní firma
   da: vognmand, transportfirma, trafikselskab, vognmænd
-  de: Verkehrsunternehmen, Transportunternehmen, Verkehrsverbund, Spediteur, Busunternehmen
+  de: Verkehrsunternehmen, Transportunternehmen
   el: μεταφορέας, συγκοινωνιακός φορέας
   en: transport company, carrier, haulier, transport operator, haulage company, freight company
   es: empresa de transporte, transportista, operador de transporte, transportistas
   et: vedaja, transpordifirma, veoettevõte
   fi: kuljetusyritys, liikennöitsijä, kuljetusliike, kuljetusyrityksen
-  fr: transporteur, entreprise de transport, opérateur de transport, autorité organisatrice, transporteur routier
+  fr: transporteur, entreprise de transport, opérateur de transport, transporteur routier
   ga: cuideachta iompair, iompróir, iompróirí, iompróra
   hr: prijevoznik, prijevozničko poduzeće, prijevoznici, prijevozničke tvrtke
   hu: fuvarozó, közlekedési vállalat, fuvarozó cég
@@ -3130,175 +4372,310 @@ transport company:
   sk: dopravca, dopravný podnik, prepravca, dopravcovia
   sl: prevoznik, prevozno podjetje
   sv: åkeri, trafikbolag, transportföretag, trafikoperatör
-  see: transport, logistics, public transport
+  see: transport, logistics, public transport, transport authority
 
 train ticket:
-  bg: резервация на място, железопътен билет, билет за влак
-  cs: místenka, vlaková jízdenka, jízdenka na vlak, místenek, vlakových jízdenek
-  da: pladsreservation, togbillet
-  de: Sitzplatzreservierung, Bahnticket, Zugticket
-  el: κράτηση θέσης τρένου, εισιτήριο τρένου
-  en: train ticket, seat reservation, rail ticket, book a train
-  es: billete de tren, reserva de asiento, comprar billete de tren, billete Renfe
-  et: rongipilet, istekoha broneerimine, rongipileti
-  fi: junalippu, paikkavaraus, paikkavarauksen
-  fr: billet de train, réservation de place, réserver un train, billet SNCF, SNCF Connect
+  bg: железопътен билет, билет за влак
+  cs: vlaková jízdenka, jízdenka na vlak, vlakových jízdenek
+  da: togbillet
+  de: Bahnticket, Zugticket
+  el: εισιτήριο τρένου
+  en: train ticket, rail ticket, book a train
+  es: billete de tren, comprar billete de tren
+  et: rongipilet, rongipileti
+  fi: junalippu
+  fr: billet de train, réserver un train
   ga: ticéad traenach
-  hr: karta za vlak, rezervacija sjedala, vozna karta vlak
-  hu: vonatjegy, helyjegy
-  it: biglietto del treno, prenotazione posto, prenotare treno
-  lt: traukinio bilietas, vietos rezervavimas
-  lv: vilciena biļete, sēdvietas rezervācija
+  hr: karta za vlak, vozna karta vlak
+  hu: vonatjegy
+  it: biglietto del treno, prenotare treno
+  lt: traukinio bilietas
+  lv: vilciena biļete
   mt: biljett tal-ferrovija
-  nl: treinticket, zitplaatsreservering
-  pl: bilet kolejowy, miejscówka, bilet na pociąg, bilety PKP, miejscówek
-  pt: bilhete de comboio, reserva de lugar, comprar bilhete de comboio, passagem de trem
-  ro: bilet de tren, rezervare loc, bilete CFR, rezervare tren
-  sk: vlakový lístok, miestenka, lístok na vlak, miesteniek
-  sl: vozovnica za vlak, rezervacija sedeža, karta za vlak
-  sv: tågbiljett, platsreservation, sittplatsbiljett
+  nl: treinticket
+  pl: bilet kolejowy, bilet na pociąg
+  pt: bilhete de comboio, comprar bilhete de comboio, passagem de trem
+  ro: bilet de tren, rezervare tren
+  sk: vlakový lístok, lístok na vlak
+  sl: vozovnica za vlak, karta za vlak
+  sv: tågbiljett
   see: travel ticket, train
 
 sustainable mobility:
-  bg: устойчива мобилност, активна мобилност
-  cs: udržitelná mobilita, aktivní mobilita
+  bg: устойчива мобилност
+  cs: udržitelná mobilita
   da: bæredygtig mobilitet, grøn mobilitet
-  de: nachhaltige Mobilität, Verkehrswende, aktive Mobilität
+  de: nachhaltige Mobilität, Verkehrswende
   el: βιώσιμη κινητικότητα, βιώσιμες μεταφορές
-  en: sustainable mobility, active travel, green transport
-  es: movilidad sostenible, movilidad activa
+  en: sustainable mobility, green transport
+  es: movilidad sostenible
   et: säästev liikuvus, kestlik liikuvus
   fi: kestävä liikkuminen, vähäpäästöinen liikenne
-  fr: mobilité durable, mobilité douce, mobilité active
-  ga: soghluaisteacht inbhuanaithe, taisteal gníomhach
-  hr: održiva mobilnost, aktivna mobilnost
-  hu: fenntartható mobilitás, aktív közlekedés
-  it: mobilità sostenibile, mobilità dolce, mobilità attiva
+  fr: mobilité durable
+  ga: soghluaisteacht inbhuanaithe
+  hr: održiva mobilnost
+  hu: fenntartható mobilitás
+  it: mobilità sostenibile
   lt: darnus judumas, tvarus judumas
-  lv: ilgtspējīga mobilitāte, aktīva pārvietošanās
+  lv: ilgtspējīga mobilitāte
   mt: mobbiltà sostenibbli
-  nl: duurzame mobiliteit, actieve mobiliteit
+  nl: duurzame mobiliteit
   pl: zrównoważona mobilność, zrównoważony transport
-  pt: mobilidade sustentável, mobilidade suave
+  pt: mobilidade sustentável
   ro: mobilitate durabilă, mobilitate urbană durabilă
-  sk: udržateľná mobilita, aktívna mobilita
-  sl: trajnostna mobilnost, aktivna mobilnost
-  sv: hållbar mobilitet, hållbart resande, aktiv mobilitet
-  see: mobility, bicycle, public transport, electric vehicle
+  sk: udržateľná mobilita
+  sl: trajnostna mobilnost
+  sv: hållbar mobilitet, hållbart resande
+  see: mobility, bicycle, public transport, active travel
+
+active travel:
+  bg: активна мобилност
+  cs: aktivní mobilita
+  da: aktiv transport
+  de: aktive Mobilität
+  el: ενεργή κινητικότητα
+  en: active travel
+  es: movilidad activa
+  et: aktiivne liikumisviis
+  fi: aktiivinen liikkuminen
+  fr: mobilité douce, mobilité active
+  ga: taisteal gníomhach
+  hr: aktivna mobilnost
+  hu: aktív közlekedés
+  it: mobilità dolce, mobilità attiva
+  lt: aktyvus judumas
+  lv: aktīva pārvietošanās
+  mt: mobbiltà attiva
+  nl: actieve mobiliteit
+  pl: aktywna mobilność
+  pt: mobilidade suave
+  ro: mobilitate activă
+  sk: aktívna mobilita
+  sl: aktivna mobilnost
+  sv: aktiv mobilitet
+  see: sustainable mobility, cycling
 
 traffic sensor:
-  bg: датчик за трафик, камера за трафик
-  cs: dopravní detektor, dopravní kamera, parkovací senzor
-  da: trafiksensor, trafikkamera
-  de: Verkehrssensor, Verkehrskamera, Induktionsschleife, Parksensor
-  el: αισθητήρας κυκλοφορίας, κάμερα κυκλοφορίας
-  en: traffic sensor, traffic camera, floating car data, parking sensor
-  es: sensor de tráfico, cámara de tráfico, sensor de aparcamiento
-  et: liiklusandur, liikluskaamera, parkimisandur
-  fi: liikenneanturi, liikennekamera, kelikamera
-  fr: capteur de trafic, caméra de trafic, boucle de comptage
-  ga: braiteoir tráchta, ceamara tráchta
-  hr: senzor prometa, prometna kamera
-  hu: forgalomérzékelő, forgalmi kamera
-  it: sensore di traffico, telecamera traffico, spira di traffico
-  lt: eismo jutiklis, eismo kamera
-  lv: satiksmes sensors, satiksmes kamera
-  mt: senser tat-traffiku, kamera tat-traffiku
-  nl: verkeerssensor, verkeerscamera, verkeerslus, parkeersensor
-  pl: czujnik ruchu drogowego, kamera drogowa, pętla indukcyjna
-  pt: sensor de tráfego, câmara de trânsito
-  ro: senzor de trafic, cameră de trafic
-  sk: dopravný senzor, dopravná kamera
-  sl: prometni senzor, prometna kamera
-  sv: trafiksensor, trafikkamera, vägkamera, trafiksensorer
-  see: traffic count, traffic management
+  bg: датчик за трафик
+  cs: dopravní detektor
+  da: trafiksensor
+  de: Verkehrssensor
+  el: αισθητήρας κυκλοφορίας
+  en: traffic sensor
+  es: sensor de tráfico
+  et: liiklusandur
+  fi: liikenneanturi
+  fr: capteur de trafic
+  ga: braiteoir tráchta
+  hr: senzor prometa
+  hu: forgalomérzékelő
+  it: sensore di traffico
+  lt: eismo jutiklis
+  lv: satiksmes sensors
+  mt: senser tat-traffiku
+  nl: verkeerssensor
+  pl: czujnik ruchu drogowego
+  pt: sensor de tráfego
+  ro: senzor de trafic
+  sk: dopravný senzor
+  sl: prometni senzor
+  sv: trafiksensor, trafiksensorer
+  see: traffic count, traffic management, road camera, induction loop
+
+road camera:
+  bg: камера за трафик
+  cs: dopravní kamera
+  da: trafikkamera
+  de: Verkehrskamera
+  el: κάμερα κυκλοφορίας
+  en: traffic camera
+  es: cámara de tráfico
+  et: liikluskaamera
+  fi: liikennekamera, kelikamera
+  fr: caméra de trafic
+  ga: ceamara tráchta
+  hr: prometna kamera
+  hu: forgalmi kamera
+  it: telecamera traffico
+  lt: eismo kamera
+  lv: satiksmes kamera
+  mt: kamera tat-traffiku
+  nl: verkeerscamera
+  pl: kamera drogowa
+  pt: câmara de trânsito
+  ro: cameră de trafic
+  sk: dopravná kamera
+  sl: prometna kamera
+  sv: trafikkamera, vägkamera
+  see: traffic sensor
 
 mobility data:
-  bg: данни за мобилност, транспортни данни, национална точка за достъп
-  cs: dopravní data, data o mobilitě, národní přístupový bod
-  da: mobilitetsdata, trafikdata, nationalt adgangspunkt
-  de: Mobilitätsdaten, Verkehrsdaten, Mobilithek, nationaler Zugangspunkt
-  el: δεδομένα κινητικότητας, δεδομένα μεταφορών, εθνικό σημείο πρόσβασης
-  en: mobility data, transport data, traffic data, national access point
-  es: datos de movilidad, datos de transporte, punto de acceso nacional
-  et: liikuvusandmed, liiklusandmed, riiklik juurdepääsupunkt
+  bg: данни за мобилност, транспортни данни
+  cs: dopravní data, data o mobilitě
+  da: mobilitetsdata, trafikdata
+  de: Mobilitätsdaten, Verkehrsdaten
+  el: δεδομένα κινητικότητας, δεδομένα μεταφορών
+  en: mobility data, transport data, traffic data
+  es: datos de movilidad, datos de transporte
+  et: liikuvusandmed, liiklusandmed
   fi: liikennetiedot, liikkumistieto, liikennedata, liikkumistiedon
-  fr: données de mobilité, données de transport, point d'accès national
+  fr: données de mobilité, données de transport
   ga: sonraí soghluaisteachta, sonraí iompair
-  hr: podaci o mobilnosti, prometni podaci, nacionalna pristupna točka
-  hu: mobilitási adatok, közlekedési adatok, nemzeti hozzáférési pont
-  it: dati di mobilità, dati sui trasporti, punto di accesso nazionale
-  lt: judumo duomenys, transporto duomenys, nacionalinis prieigos punktas
-  lv: mobilitātes dati, transporta dati, valsts piekļuves punkts
+  hr: podaci o mobilnosti, prometni podaci
+  hu: mobilitási adatok, közlekedési adatok
+  it: dati di mobilità, dati sui trasporti
+  lt: judumo duomenys, transporto duomenys
+  lv: mobilitātes dati, transporta dati
   mt: data dwar il-mobbiltà, data tat-trasport
-  nl: mobiliteitsdata, verkeersgegevens, nationaal toegangspunt
-  pl: dane o mobilności, dane transportowe, krajowy punkt dostępowy
-  pt: dados de mobilidade, dados de transportes, ponto de acesso nacional
-  ro: date de mobilitate, date de transport, punct național de acces
-  sk: dopravné údaje, údaje o mobilite, národný prístupový bod
-  sl: podatki o mobilnosti, prometni podatki, nacionalna točka dostopa
-  sv: mobilitetsdata, trafikdata, nationell åtkomstpunkt
-  see: mobility, timetable, traffic
+  nl: mobiliteitsdata, verkeersgegevens
+  pl: dane o mobilności, dane transportowe
+  pt: dados de mobilidade, dados de transportes
+  ro: date de mobilitate, date de transport
+  sk: dopravné údaje, údaje o mobilite
+  sl: podatki o mobilnosti, prometni podatki
+  sv: mobilitetsdata, trafikdata
+  see: mobility, timetable, national access point, Mobilithek
+
+national access point:
+  bg: национална точка за достъп
+  cs: národní přístupový bod
+  da: nationalt adgangspunkt
+  de: nationaler Zugangspunkt
+  el: εθνικό σημείο πρόσβασης
+  en: national access point
+  es: punto de acceso nacional
+  et: riiklik juurdepääsupunkt
+  fi: kansallinen yhteyspiste
+  fr: point d'accès national
+  ga: pointe rochtana náisiúnta
+  hr: nacionalna pristupna točka
+  hu: nemzeti hozzáférési pont
+  it: punto di accesso nazionale
+  lt: nacionalinis prieigos punktas
+  lv: valsts piekļuves punkts
+  mt: punt ta' aċċess nazzjonali
+  nl: nationaal toegangspunt
+  pl: krajowy punkt dostępowy
+  pt: ponto de acesso nacional
+  ro: punct național de acces
+  sk: národný prístupový bod
+  sl: nacionalna točka dostopa
+  sv: nationell åtkomstpunkt
+  see: mobility data
+
+Mobilithek:
+  bg: Mobilithek
+  cs: Mobilithek
+  da: Mobilithek
+  de: Mobilithek
+  el: Mobilithek
+  en: Mobilithek
+  es: Mobilithek
+  et: Mobilithek
+  fi: Mobilithek
+  fr: Mobilithek
+  ga: Mobilithek
+  hr: Mobilithek
+  hu: Mobilithek
+  it: Mobilithek
+  lt: Mobilithek
+  lv: Mobilithek
+  mt: Mobilithek
+  nl: Mobilithek
+  pl: Mobilithek
+  pt: Mobilithek
+  ro: Mobilithek
+  sk: Mobilithek
+  sl: Mobilithek
+  sv: Mobilithek
+  see: mobility data, national access point
 
 season ticket:
-  bg: абонаментна карта, карта за градски транспорт, тарифна зона, карта за транспорт, месечна карта, абонаментни карти
-  cs: předplatní jízdenka, tramvajenka, tarifní zóna, lítačka, roční jízdenka, měsíční jízdenka, šalinkarta
-  da: pendlerkort, månedskort, takstzone, ungdomskort, periodekort, årskort, buskort
-  de: Monatskarte, Zeitkarte, Deutschlandticket, Tarifzone, Jahreskarte, Wochenkarte, Klimaticket
-  el: κάρτα απεριορίστων διαδρομών, μηνιαία κάρτα, ζώνη τιμολόγησης, μηνιαίο εισιτήριο, κάρτα διαρκείας
-  en: season ticket, travel pass, fare zone, transport card, bus pass, monthly pass, monthly ticket
-  es: abono transporte, tarjeta de transporte, zona tarifaria, abono mensual de metro, bonobús, abono joven, ?abono
-  et: kuupilet, perioodipilet, piletitsoon, kuupileti, perioodipileti
-  fi: kausilippu, kuukausilippu, maksuvyöhyke, matkakortti, vuosilippu, HSL-kortti
-  fr: abonnement de transport, carte de transport, zone tarifaire, Navigo, pass Navigo, abonnement bus, carte d'abonnement
+  bg: абонаментна карта, карта за градски транспорт, карта за транспорт, месечна карта, абонаментни карти
+  cs: předplatní jízdenka, tramvajenka, lítačka, roční jízdenka, měsíční jízdenka, šalinkarta
+  da: pendlerkort, månedskort, periodekort, årskort, buskort
+  de: Monatskarte, Zeitkarte, Jahreskarte, Wochenkarte
+  el: κάρτα απεριορίστων διαδρομών, μηνιαία κάρτα, μηνιαίο εισιτήριο, κάρτα διαρκείας
+  en: season ticket, travel pass, bus pass, monthly pass, monthly ticket
+  es: abono transporte, abono mensual de metro, bonobús, ?abono
+  et: kuupilet, perioodipilet, kuupileti, perioodipileti
+  fi: kausilippu, kuukausilippu, vuosilippu
+  fr: abonnement de transport, abonnement bus, carte d'abonnement
   ga: ticéad míosúil taistil, cárta taistil
-  hr: mjesečna karta, pokaz za javni prijevoz, tarifna zona, pokaz, mjesečni pokaz, godišnji pokaz
-  hu: bérlet, havibérlet, díjzóna, bérletek, diákbérlet, országbérlet, éves bérlet
-  it: abbonamento trasporti, tessera di trasporto, zona tariffaria, abbonamento autobus, abbonamento treno, abbonamento metro
-  lt: mėnesinis bilietas, terminuotas bilietas, transporto kortelė
-  lv: mēnešbiļete, abonementa biļete, e-talons, mēnešbiļešu
-  mt: karta tat-trasport, tallinja card
-  nl: maandkaart, ov-chipkaart, reisabonnement, tariefzone, ov-abonnement, jaarkaart, abonnement trein
-  pl: bilet miesięczny, karta miejska, strefa biletowa, sieciówka, bilet okresowy, sieciówek
-  pt: passe mensal, passe social, zona tarifária, ?passe, passe de transportes, passe sub23, Andante
-  ro: abonament de transport, card de transport, zonă tarifară, abonament metrou, abonament STB, abonament lunar autobuz, abonament autobuz
-  sk: predplatný cestovný lístok, električenka, tarifná zóna, mesačník, mesačný lístok, ročný lístok, električeniek
-  sl: mesečna vozovnica, terminska vozovnica, tarifno območje, mesečna karta, letna vozovnica
-  sv: periodkort, månadskort, taxezon, årskort, resekort, periodbiljett, SL-kort
-  see: travel ticket, public transport
+  hr: mjesečna karta, pokaz za javni prijevoz, pokaz, mjesečni pokaz, godišnji pokaz
+  hu: bérlet, havibérlet, bérletek, éves bérlet
+  it: abbonamento trasporti, abbonamento autobus, abbonamento treno, abbonamento metro
+  lt: mėnesinis bilietas, terminuotas bilietas
+  lv: mēnešbiļete, abonementa biļete, mēnešbiļešu
+  mt: karta tat-trasport, biljett staġjonali
+  nl: maandkaart, reisabonnement, ov-abonnement, jaarkaart, abonnement trein
+  pl: bilet miesięczny, sieciówka, bilet okresowy, sieciówek
+  pt: passe mensal, passe social, ?passe, passe de transportes
+  ro: abonament de transport, abonament metrou, abonament STB, abonament lunar autobuz, abonament autobuz
+  sk: predplatný cestovný lístok, električenka, mesačník, mesačný lístok, ročný lístok, električeniek
+  sl: mesečna vozovnica, terminska vozovnica, mesečna karta, letna vozovnica
+  sv: periodkort, månadskort, årskort, periodbiljett
+  see: travel ticket, public transport, Deutschlandticket, fare zone
+
+Deutschlandticket:
+  bg: Deutschlandticket
+  cs: Deutschlandticket
+  da: Deutschlandticket
+  de: Deutschlandticket
+  el: Deutschlandticket
+  en: Deutschlandticket
+  es: Deutschlandticket
+  et: Deutschlandticket
+  fi: Deutschlandticket
+  fr: Deutschlandticket
+  ga: Deutschlandticket
+  hr: Deutschlandticket
+  hu: Deutschlandticket
+  it: Deutschlandticket
+  lt: Deutschlandticket
+  lv: Deutschlandticket
+  mt: Deutschlandticket
+  nl: Deutschlandticket
+  pl: Deutschlandticket
+  pt: Deutschlandticket
+  ro: Deutschlandticket
+  sk: Deutschlandticket
+  sl: Deutschlandticket
+  sv: Deutschlandticket
+  see: season ticket
 
 passenger rights:
-  bg: права на пътниците, обезщетение за закъснял полет, закъснял полет, отменен полет
-  cs: práva cestujících, odškodnění za zpožděný let, zpožděný let, zrušený let
+  bg: права на пътниците, обезщетение за закъснял полет
+  cs: práva cestujících, odškodnění za zpožděný let
   da: passagerrettigheder, rejsegaranti
-  de: Fahrgastrechte, Fluggastrechte, Entschädigung bei Verspätung, Entschädigung Bahn, Flugverspätung
+  de: Fahrgastrechte, Fluggastrechte, Entschädigung bei Verspätung, Entschädigung Bahn
   el: δικαιώματα επιβατών, αποζημίωση καθυστέρησης πτήσης
-  en: passenger rights, delay compensation, cancelled flight, flight compensation, train refund, flight delayed
-  es: derechos de los pasajeros, compensación por retraso, vuelo cancelado, reclamar vuelo, indemnización por retraso, devolución de billete
+  en: passenger rights, delay compensation, flight compensation, train refund
+  es: derechos de los pasajeros, compensación por retraso, reclamar vuelo, indemnización por retraso
   et: reisijate õigused, hilinemise hüvitis
   fi: matkustajan oikeudet, viivästyskorvaus, korvaus myöhästymisestä, lennon korvaus, viivästyskorvauksen
-  fr: droits des passagers, droits des voyageurs, indemnisation retard, remboursement billet, vol annulé
+  fr: droits des passagers, droits des voyageurs, indemnisation retard
   ga: cearta paisinéirí
-  hr: prava putnika, naknada za kašnjenje leta, otkazan let, kašnjenje leta
-  hu: utasjogok, késési kártérítés, késett járat, kártalanítás járatkésésért
-  it: diritti dei passeggeri, rimborso per ritardo, rimborso treno, rimborso volo, volo cancellato
+  hr: prava putnika, naknada za kašnjenje leta
+  hu: utasjogok, késési kártérítés, kártalanítás járatkésésért
+  it: diritti dei passeggeri, rimborso per ritardo, rimborso treno, rimborso volo
   lt: keleivių teisės, kompensacija už skrydžio vėlavimą
   lv: pasažieru tiesības, kompensācija par kavēšanos
   mt: drittijiet tal-passiġġieri
   nl: passagiersrechten, reizigersrechten, compensatie bij vertraging
-  pl: prawa pasażerów, odszkodowanie za opóźniony lot, opóźniony lot, odwołany lot
-  pt: direitos dos passageiros, indemnização por atraso, reembolso de bilhete, indemnização de voo, voo cancelado
-  ro: drepturile pasagerilor, despăgubire pentru întârziere, zbor anulat, zbor întârziat, despăgubire zbor
-  sk: práva cestujúcich, odškodnenie za meškanie letu, meškajúci let, zrušený let
-  sl: pravice potnikov, odškodnina za zamudo, zamuda leta, odpovedan let
-  sv: passagerarrättigheter, förseningsersättning, ersättning vid försening, försenat flyg
-  see: passenger, delay, flight
+  pl: prawa pasażerów, odszkodowanie za opóźniony lot
+  pt: direitos dos passageiros, indemnização por atraso, indemnização de voo
+  ro: drepturile pasagerilor, despăgubire pentru întârziere, despăgubire zbor
+  sk: práva cestujúcich, odškodnenie za meškanie letu
+  sl: pravice potnikov, odškodnina za zamudo
+  sv: passagerarrättigheter, förseningsersättning, ersättning vid försening
+  see: passenger, delay, flight, flight delay
 
 air freight:
   bg: въздушни товарни превози, авиокарго
   cs: letecká nákladní doprava, letecké cargo
   da: luftfragt
-  de: Luftfracht, Frachtflugzeug
+  de: Luftfracht
   el: αεροπορικές εμπορευματικές μεταφορές, αεροπορικό φορτίο
   en: air freight, air cargo
   es: carga aérea, transporte aéreo de mercancías
@@ -3322,37 +4699,64 @@ air freight:
   see: freight transport, aviation, airport
 
 vehicle emissions:
-  bg: емисии от превозни средства, разход на гориво, екокатегория на автомобил, разход на кола, изгорели газове
-  cs: emise vozidel, spotřeba paliva, emisní třída, spotřeba auta, výfuk
-  da: bilers udledning, brændstofforbrug, euronorm, benzinforbrug, bilers CO2
-  de: Fahrzeugemissionen, Kraftstoffverbrauch, Abgasnorm, Schadstoffklasse, Spritverbrauch, Euro 6
-  el: εκπομπές οχημάτων, κατανάλωση καυσίμου, κάρτα καυσαερίων
-  en: vehicle emissions, exhaust emissions, fuel consumption, emission class
-  es: emisiones de vehículos, consumo de combustible, distintivo ambiental, consumo del coche, emisiones de coches, norma Euro 6
-  et: sõidukite heitkogused, kütusekulu, heitenorm
-  fi: ajoneuvojen päästöt, polttoaineenkulutus, päästöluokka, polttoaineenkulutuksen
-  fr: émissions des véhicules, consommation de carburant, norme Euro, émissions voitures, malus écologique, Euro 6
-  ga: astaíochtaí feithiclí, ídiú breosla
-  hr: emisije vozila, potrošnja goriva, emisijski razred, potrošnja auta, ispušni plinovi
-  hu: járműkibocsátás, üzemanyag-fogyasztás, környezetvédelmi osztály
-  it: emissioni dei veicoli, consumo di carburante, classe ambientale veicolo, Euro 6, emissioni auto, classe Euro
-  lt: transporto priemonių tarša, degalų sąnaudos, taršos klasė
-  lv: transportlīdzekļu emisijas, degvielas patēriņš, emisiju klase
-  mt: emissjonijiet tal-vetturi, konsum tal-fjuwil
-  nl: voertuigemissies, brandstofverbruik, emissieklasse, euronorm, uitstoot auto, benzineverbruik
-  pl: emisje pojazdów, zużycie paliwa, norma Euro, ?spalanie, spaliny
-  pt: emissões dos veículos, consumo de combustível, norma Euro, emissões dos carros, consumo do carro, Euro 6
-  ro: emisii auto, consum de combustibil, normă de poluare, Euro 6, emisii mașini, normă Euro, consum mașină
-  sk: emisie vozidiel, spotreba paliva, emisná trieda, spotreba auta, výfuk
-  sl: emisije vozil, poraba goriva, emisijski razred, poraba avta, izpuh
-  sv: fordonsutsläpp, bränsleförbrukning, utsläppsklass, bilutsläpp, bensinförbrukning
-  see: car, low-emission zone, air pollution
+  bg: емисии от превозни средства, изгорели газове
+  cs: emise vozidel, výfuk
+  da: bilers udledning, bilers CO2
+  de: Fahrzeugemissionen
+  el: εκπομπές οχημάτων
+  en: vehicle emissions, exhaust emissions
+  es: emisiones de vehículos, emisiones de coches
+  et: sõidukite heitkogused
+  fi: ajoneuvojen päästöt
+  fr: émissions des véhicules, émissions voitures
+  ga: astaíochtaí feithiclí
+  hr: emisije vozila, ispušni plinovi
+  hu: járműkibocsátás
+  it: emissioni dei veicoli, emissioni auto
+  lt: transporto priemonių tarša
+  lv: transportlīdzekļu emisijas
+  mt: emissjonijiet tal-vetturi
+  nl: voertuigemissies, uitstoot auto
+  pl: emisje pojazdów, spaliny
+  pt: emissões dos veículos, emissões dos carros
+  ro: emisii auto, emisii mașini
+  sk: emisie vozidiel, výfuk
+  sl: emisije vozil, izpuh
+  sv: fordonsutsläpp, bilutsläpp
+  see: car, low-emission zone, emission standard, fuel economy
+
+fuel economy:
+  bg: разход на гориво, разход на кола
+  cs: spotřeba paliva, spotřeba auta
+  da: brændstofforbrug, benzinforbrug
+  de: Kraftstoffverbrauch, Spritverbrauch
+  el: κατανάλωση καυσίμου
+  en: fuel consumption
+  es: consumo de combustible, consumo del coche
+  et: kütusekulu
+  fi: polttoaineenkulutus, polttoaineenkulutuksen
+  fr: consommation de carburant
+  ga: ídiú breosla
+  hr: potrošnja goriva, potrošnja auta
+  hu: üzemanyag-fogyasztás
+  it: consumo di carburante
+  lt: degalų sąnaudos
+  lv: degvielas patēriņš
+  mt: konsum tal-fjuwil
+  nl: brandstofverbruik, benzineverbruik
+  pl: zużycie paliwa, ?spalanie
+  pt: consumo de combustível, consumo do carro
+  ro: consum de combustibil, consum mașină
+  sk: spotreba paliva, spotreba auta
+  sl: poraba goriva, poraba avta
+  sv: bränsleförbrukning, bensinförbrukning
+  see: vehicle emissions
 
 parking occupancy:
   bg: свободни паркоместа, заетост на паркинги, свободни места за паркиране
   cs: volná parkovací místa, obsazenost parkovišť
   da: ledige p-pladser, parkeringsbelægning, ledige parkeringspladser
-  de: freie Parkplätze, Parkhausbelegung, Parkleitsystem, freier Parkplatz
+  de: freie Parkplätze, Parkhausbelegung, freier Parkplatz
   el: ελεύθερες θέσεις στάθμευσης, πληρότητα πάρκινγκ, ελεύθερο πάρκινγκ
   en: parking occupancy, free parking spaces, parking availability, free parking spots, available parking
   es: plazas de aparcamiento libres, ocupación de aparcamientos, ?plazas libres, parking libre, aparcamiento libre, ocupación de parkings
@@ -3373,31 +4777,58 @@ parking occupancy:
   sk: voľné parkovacie miesta, obsadenosť parkovísk
   sl: prosta parkirna mesta, zasedenost parkirišč
   sv: lediga parkeringsplatser, parkeringsbeläggning, lediga p-platser
-  see: parking, traffic sensor
+  see: parking, traffic sensor, parking guidance
 
 abandoned vehicle:
-  bg: изоставен автомобил, излязло от употреба превозно средство, принудително преместване, паяк, вдигнат автомобил
-  cs: autovrak, opuštěné vozidlo, odtah vozidel, vrak, odtažené auto, odtah, opuštěných vozidel
-  da: skrotbil, efterladt bil, fjernede biler
-  de: Schrottfahrzeug, abgeschlepptes Fahrzeug, Altauto
-  el: εγκαταλελειμμένο όχημα, όχημα τέλους κύκλου ζωής
-  en: abandoned vehicle, end-of-life vehicle, towed car, abandoned car, scrap car, scrapyard, towed away
-  es: vehículo abandonado, vehículo fuera de uso, grúa municipal, coche abandonado, desguace, depósito municipal de vehículos
-  et: romusõiduk, hüljatud sõiduk, teisaldatud sõiduk
-  fi: romuajoneuvo, hylätty ajoneuvo, ajoneuvon siirto
-  fr: véhicule abandonné, épave automobile, fourrière, épave, voiture ventouse, voiture abandonnée, mise en fourrière
-  ga: feithicil thréigthe, feithicil atá as feidhm
-  hr: napušteno vozilo, otpadno vozilo, odvoz vozila, pauk služba, olupina, odvoz auta
-  hu: roncsautó, elhagyott jármű, elszállított jármű
-  it: veicolo abbandonato, veicolo fuori uso, rimozione forzata, auto abbandonata, carro attrezzi, rottamazione auto
-  lt: paliktas automobilis, eksploatuoti netinkama transporto priemonė
-  lv: pamests transportlīdzeklis, nolietots transportlīdzeklis
-  mt: vettura abbandunata, vettura skrappjata
-  nl: autowrak, achtergelaten voertuig, weggesleepte auto
-  pl: porzucony pojazd, wrak samochodu, odholowany pojazd, ?wrak, odholowanie auta, holowanie
-  pt: veículo abandonado, veículo em fim de vida, reboque de veículos, carro abandonado, ?reboque, ?sucata, abate de veículos
-  ro: vehicul abandonat, vehicul scos din uz, ridicare mașini, mașini abandonate, Rabla, remat, casare auto
-  sk: vrak vozidla, opustené vozidlo, odťah vozidiel, vrak, odtiahnuté auto, odťah, opustených vozidiel
-  sl: zapuščeno vozilo, izrabljeno vozilo, odvoz vozil, odvoz avta, pajek za avte
-  sv: övergivet fordon, skrotbil, fordonsflytt
-  see: vehicle, recycling
+  bg: изоставен автомобил
+  cs: opuštěné vozidlo, opuštěných vozidel
+  da: efterladt bil
+  de: herrenloses Fahrzeug, zurückgelassenes Fahrzeug
+  el: εγκαταλελειμμένο όχημα
+  en: abandoned vehicle, abandoned car
+  es: vehículo abandonado, coche abandonado
+  et: hüljatud sõiduk
+  fi: hylätty ajoneuvo
+  fr: véhicule abandonné, voiture ventouse, voiture abandonnée
+  ga: feithicil thréigthe
+  hr: napušteno vozilo
+  hu: elhagyott jármű
+  it: veicolo abbandonato, auto abbandonata
+  lt: paliktas automobilis
+  lv: pamests transportlīdzeklis
+  mt: vettura abbandunata
+  nl: achtergelaten voertuig
+  pl: porzucony pojazd
+  pt: veículo abandonado, carro abandonado
+  ro: vehicul abandonat, mașini abandonate
+  sk: opustené vozidlo, opustených vozidiel
+  sl: zapuščeno vozilo
+  sv: övergivet fordon
+  see: vehicle, vehicle towing, scrap vehicle, car scrapping
+
+scrap vehicle:
+  bg: излязло от употреба превозно средство
+  cs: autovrak, vrak
+  da: skrotbil
+  de: Schrottfahrzeug, Altauto
+  el: όχημα τέλους κύκλου ζωής
+  en: end-of-life vehicle, scrap car
+  es: vehículo fuera de uso
+  et: romusõiduk
+  fi: romuajoneuvo
+  fr: épave automobile, épave
+  ga: feithicil atá as feidhm
+  hr: otpadno vozilo, olupina
+  hu: roncsautó
+  it: veicolo fuori uso, rottamazione auto
+  lt: eksploatuoti netinkama transporto priemonė
+  lv: nolietots transportlīdzeklis
+  mt: vettura skrappjata
+  nl: autowrak
+  pl: wrak samochodu, ?wrak
+  pt: veículo em fim de vida, abate de veículos
+  ro: vehicul scos din uz, casare auto
+  sk: vrak vozidla, vrak
+  sl: izrabljeno vozilo
+  sv: skrotbil
+  see: abandoned vehicle, car scrapping
