@@ -4,59 +4,86 @@ statistics:
   general: true
   bg: статистика, статистически данни, статистически
   cs: statistika, statistická data, statistické údaje, statistický
-  da: statistik, statistiske data, ?tal, statistisk, statistikbanken
+  da: statistik, statistiske data, ?tal, statistisk
   de: Statistik, statistische Daten, Statistiken, Statistikdaten
   el: στατιστική, στατιστικά στοιχεία, στατιστικά, νούμερα
-  en: statistics, statistical data, stats, ?figures
+  en: statistics, statistical data, stats, ?figures, official statistics
   es: estadística, estadísticas, datos estadísticos, estadísticas oficiales, cifras
-  et: statistika, statistilised andmed, statistiline, statistikaandmed, arvandmed, statistilise
-  fi: tilasto, tilastot, tilastotiedot, tilastollinen, ?luvut, StatFin, tilastollisen
-  fr: statistique, statistiques, données statistiques, stats, statistiques officielles
+  et: statistika, statistilised andmed, statistiline, statistikaandmed, arvandmed, statistilise, riiklik statistika
+  fi: tilasto, tilastot, tilastotiedot, tilastollinen, ?luvut, tilastollisen, virallinen tilasto
+  fr: statistique, statistiques, données statistiques, stats, statistiques officielles, statistique publique
   ga: staitisticí, sonraí staidrimh, staidreamh, staitistic, figiúirí
   hr: statistika, statistički podaci, statistički
   hu: statisztika, statisztikai adatok, statisztikák, ?számok, statisztikai
   it: statistica, statistiche, dati statistici, statistiche ufficiali, numeri e statistiche
   lt: statistika, statistiniai duomenys, statistinis, skaičiai
-  lv: statistika, statistikas dati, statistisks, skaitļi
+  lv: statistika, statistikas dati, statistisks, skaitļi, oficiālā statistika
   mt: statistika, data statistika, statistiċi, ċifri
   nl: statistiek, statistieken, statistische gegevens, ?cijfers, statistisch, cijfermateriaal
-  pl: statystyka, statystyki, dane statystyczne, statystyczny, dane GUS
-  pt: estatística, estatísticas, dados estatísticos, Pordata, ?números
+  pl: statystyka, statystyki, dane statystyczne, statystyczny, statystyka publiczna
+  pt: estatística, estatísticas, dados estatísticos, ?números, estatísticas oficiais
   ro: statistică, statistici, date statistice, cifre
   sk: štatistika, štatistické údaje, štatistický
-  sl: statistika, statistični podatki, statistični
-  sv: statistik, statistiska uppgifter, siffror, statistisk, statistikdatabas
+  sl: statistika, statistični podatki, statistični, uradna statistika
+  sv: statistik, statistiska uppgifter, siffror, statistisk, officiell statistik
   see: indicator, survey, statistical office
 
 statistical office:
-  bg: статистически институт, НСИ, Евростат
-  cs: statistický úřad, ČSÚ, Eurostat
-  da: danmarks statistik, statistikbureau, Eurostat
-  de: Statistisches Bundesamt, Statistikamt, statistisches Landesamt, Eurostat, Destatis, Statistik Austria, Landesamt für Statistik
-  el: στατιστική αρχή, ΕΛΣΤΑΤ, Eurostat, Ελληνική Στατιστική Αρχή
-  en: statistical office, official statistics, Eurostat
-  es: instituto de estadística, INE, Eurostat, IDESCAT
-  et: statistikaamet, riiklik statistika, Eurostat, stat.ee, statistikaameti
-  fi: tilastokeskus, virallinen tilasto, Eurostat, tilastokeskuksen
-  fr: institut de statistique, statistique publique, Eurostat
-  ga: príomh-oifig staidrimh, Eurostat, CSO
-  hr: državni zavod za statistiku, DZS, Eurostat
-  hu: központi statisztikai hivatal, KSH, Eurostat
-  it: istituto di statistica, ISTAT, Eurostat
-  lt: valstybės duomenų agentūra, statistikos departamentas, Eurostat, Oficialiosios statistikos portalas
-  lv: centrālā statistikas pārvalde, ?CSP, oficiālā statistika, Eurostat, stat.gov.lv
-  mt: uffiċċju nazzjonali tal-istatistika, NSO, Eurostat
-  nl: bureau voor de statistiek, ?CBS, statbel, Eurostat
-  pl: główny urząd statystyczny, GUS, statystyka publiczna, Eurostat
-  pt: instituto nacional de estatística, INE, estatísticas oficiais, Eurostat
-  ro: institutul național de statistică, INS, Eurostat
-  sk: štatistický úrad, ŠÚ SR, Eurostat
-  sl: statistični urad, SURS, uradna statistika, Eurostat
-  sv: statistiska centralbyrån, SCB, officiell statistik, Eurostat
-  see: statistics
+  bg: статистически институт, НСИ
+  cs: statistický úřad, ČSÚ
+  da: danmarks statistik, statistikbureau
+  de: Statistisches Bundesamt, Statistikamt, statistisches Landesamt, Destatis, Statistik Austria, Landesamt für Statistik
+  el: στατιστική αρχή, ΕΛΣΤΑΤ, Ελληνική Στατιστική Αρχή
+  en: statistical office
+  es: instituto de estadística, INE
+  et: statistikaamet, statistikaameti
+  fi: tilastokeskus, tilastokeskuksen
+  fr: institut de statistique
+  ga: príomh-oifig staidrimh, CSO
+  hr: državni zavod za statistiku, DZS
+  hu: központi statisztikai hivatal, KSH
+  it: istituto di statistica, ISTAT
+  lt: valstybės duomenų agentūra, statistikos departamentas
+  lv: centrālā statistikas pārvalde, ?CSP
+  mt: uffiċċju nazzjonali tal-istatistika, NSO
+  nl: bureau voor de statistiek, ?CBS, statbel
+  pl: główny urząd statystyczny, GUS
+  pt: instituto nacional de estatística, INE
+  ro: institutul național de statistică, INS
+  sk: štatistický úrad, ŠÚ SR
+  sl: statistični urad, SURS
+  sv: statistiska centralbyrån, SCB
+  see: statistics, Eurostat
+
+Eurostat:
+  bg: Евростат
+  cs: Eurostat
+  da: Eurostat
+  de: Eurostat
+  el: Eurostat
+  en: Eurostat
+  es: Eurostat
+  et: Eurostat
+  fi: Eurostat
+  fr: Eurostat
+  ga: Eurostat
+  hr: Eurostat
+  hu: Eurostat
+  it: Eurostat
+  lt: Eurostat
+  lv: Eurostat
+  mt: Eurostat
+  nl: Eurostat
+  pl: Eurostat
+  pt: Eurostat
+  ro: Eurostat
+  sk: Eurostat
+  sl: Eurostat
+  sv: Eurostat
+  see: statistical office
 
 population:
-  bg: население, жители, брой на населението, колко жители, население на България, популация
+  bg: население, жители, брой на населението, колко жители, популация
   cs: obyvatelstvo, populace, počet obyvatel, obyvatelé, kolik obyvatel
   da: befolkning, folketal, indbyggere, befolkningstal, indbyggertal
   de: Bevölkerung, Einwohner, Einwohnerzahl, Bevölkerungsstand, Bevölkerungszahl, Einwohnerstatistik
@@ -72,7 +99,7 @@ population:
   it: popolazione, abitanti, popolazione residente, abitante, quanti abitanti, ?residenti
   lt: gyventojai, gyventojų skaičius, populiacija
   lv: iedzīvotāji, iedzīvotāju skaits, populācija
-  mt: popolazzjoni, abitanti, residenti, nies f'Malta
+  mt: popolazzjoni, abitanti, residenti
   nl: bevolking, inwoners, inwoneraantal, inwonertal, bevolkingscijfers, bevolkingsaantal
   pl: ludność, mieszkańcy, liczba ludności, populacja, mieszkaniec, ilu mieszkańców
   pt: população, habitantes, população residente, quantos habitantes, número de habitantes, populacional
@@ -167,16 +194,16 @@ census:
   bg: преброяване на населението, преброяване
   cs: sčítání lidu, sčítání obyvatel, SLDB, sčítání
   da: folketælling
-  de: Zensus, Volkszählung, Mikrozensus
+  de: Zensus, Volkszählung
   el: απογραφή πληθυσμού, απογραφή
-  en: census, population census, microcensus, population count
+  en: census, population census, population count
   es: censo, censo de población, censal
   et: rahvaloendus, rahvaloendused, REL
   fi: väestölaskenta, väestönlaskenta
   fr: recensement, recensement de la population
   ga: daonáireamh
   hr: popis stanovništva, popis, popis 2021
-  hu: népszámlálás, mikrocenzus
+  hu: népszámlálás
   it: censimento, censimento della popolazione
   lt: gyventojų surašymas, surašymas
   lv: tautas skaitīšana
@@ -188,73 +215,100 @@ census:
   sk: sčítanie obyvateľov, sčítanie ľudu, sčítanie, SODB
   sl: popis prebivalstva, popis
   sv: folkräkning, folk- och bostadsräkning
-  see: population, household, statistics
+  see: population, household, statistics, microcensus
+
+microcensus:
+  bg: Mikrozensus
+  cs: Mikrozensus
+  da: Mikrozensus
+  de: Mikrozensus
+  el: Mikrozensus
+  en: microcensus
+  es: Mikrozensus
+  et: Mikrozensus
+  fi: Mikrozensus
+  fr: Mikrozensus
+  ga: Mikrozensus
+  hr: Mikrozensus
+  hu: mikrocenzus
+  it: Mikrozensus
+  lt: Mikrozensus
+  lv: Mikrozensus
+  mt: Mikrozensus
+  nl: Mikrozensus
+  pl: Mikrozensus
+  pt: Mikrozensus
+  ro: Mikrozensus
+  sk: Mikrozensus
+  sl: Mikrozensus
+  sv: Mikrozensus
+  see: census, household survey
 
 age:
   bg: възраст, възрастова група, възрастова структура, на колко години, възрастов
   cs: věk, věková skupina, věková struktura, věková, kolik let
   da: alder, aldersgruppe, aldersfordeling, ?gammel
-  de: ?Alter, Altersgruppe, Altersstruktur, Durchschnittsalter
+  de: ?Alter, Altersgruppe, Altersstruktur
   el: ηλικία, ηλικιακή ομάδα, ηλικίες, ηλικιακός
   en: age, age group, age structure, age range
-  es: edad, grupo de edad, pirámide de población, pirámide de edad
+  es: edad, grupo de edad
   et: vanus, vanuserühm, vanusjaotus, vanused, vanuseline, vanuselise
   fi: ikä, ikäryhmä, ikärakenne, iät, ?vanha, iän, ikärakenteen
-  fr: âge, tranche d'âge, pyramide des âges
+  fr: âge, tranche d'âge
   ga: aois, aoisghrúpa, aoiseanna, aoise
   hr: ?dob, dobna skupina, dobna struktura, godine starosti, koliko godina, dobni
-  hu: életkor, korcsoport, korfa, korcsoportok, életkorok
-  it: età, fascia di età, classi di età, piramide delle età
+  hu: életkor, korcsoport, korcsoportok, életkorok
+  it: età, fascia di età, classi di età
   lt: amžius, amžiaus grupė, amžiaus
   lv: vecums, vecuma grupa
   mt: età, grupp ta' età, etajiet, snin
   nl: leeftijd, leeftijdsgroep, leeftijdsopbouw, leeftijdscategorie, ?oud
   pl: wiek, grupa wiekowa, struktura wieku, ?rocznik
-  pt: idade, grupo etário, faixa etária, pirâmide etária
-  ro: vârstă, grupă de vârstă, piramida vârstelor
+  pt: idade, grupo etário, faixa etária
+  ro: vârstă, grupă de vârstă
   sk: vek, veková skupina, veková štruktúra, koľko rokov, vekový
   sl: ?starost, starostna skupina, starostna struktura, koliko let, starostni, leta starosti
   sv: ålder, åldersgrupp, åldersfördelning, ?gammal
-  see: population, older people, child
+  see: population, older people, age structure, average age
 
 birth:
-  bg: раждания, раждаемост, новородени, раждане на дете
-  cs: narození, porodnost, živě narození, novorozenec, narozené děti, novorozenci
-  da: fødsler, fødselsrate, nyfødte, født, fødselsdato, dåbsattest
-  de: Geburten, Geburt, Geburtenrate, Geburtsurkunde, geboren, Neugeborene, Geburtenzahlen, Geburtenrückgang
-  el: γεννήσεις, γεννητικότητα, γέννηση, γέννα στατιστικά, υπογεννητικότητα
-  en: births, birth, birth rate, fertility rate, born, newborns, births per year
-  es: nacimientos, natalidad, tasa de natalidad, fecundidad, nacer, bebés nacidos, nacidos
-  et: sünnid, sündimus, sündimuskordaja, sünniaasta, sündide arv
-  fi: syntyneet, syntyvyys, elävänä syntyneet, syntymä, syntynyt, vastasyntynyt, syntymäpäivä
-  fr: naissances, naissance, natalité, taux de fécondité, naître, taux de natalité, nés
+  bg: раждания, раждаемост, раждане на дете
+  cs: narození, porodnost, živě narození, narozené děti
+  da: fødsler, fødselsrate, født
+  de: Geburten, Geburt, Geburtenrate, geboren, Geburtenzahlen
+  el: γεννήσεις, γεννητικότητα, γέννηση, γέννα στατιστικά
+  en: births, birth, birth rate, born, births per year
+  es: nacimientos, natalidad, tasa de natalidad, nacer, bebés nacidos, nacidos
+  et: sünnid, sündimus, sündimuskordaja, sündide arv
+  fi: syntyneet, syntyvyys, elävänä syntyneet, syntymä, syntynyt
+  fr: naissances, naissance, natalité, naître, taux de natalité, nés
   ga: breitheanna, breith, ráta breithe, rátaí breithe
-  hr: rođenja, rođeni, natalitet, novorođenče, rođenje djeteta
-  hu: születés, születésszám, élveszületés, született, újszülött, születni, születési dátum
-  it: nascite, natalità, nati, tasso di natalità, denatalità
-  lt: gimimai, gimstamumas, gimusieji, naujagimiai
-  lv: dzimstība, dzimušie, dzimšana, jaundzimušie
+  hr: rođenja, rođeni, natalitet, rođenje djeteta
+  hu: születés, születésszám, élveszületés, született, születni
+  it: nascite, natalità, nati, tasso di natalità
+  lt: gimimai, gimstamumas, gimusieji
+  lv: dzimstība, dzimušie, dzimšana
   mt: twelid, rata tat-twelid
-  nl: geboorten, geboorte, geboortecijfer, geboren, baby geboren, geboorteakte
-  pl: urodzenia, narodziny, dzietność, wskaźnik urodzeń, urodzenie dziecka, przyrost naturalny
-  pt: nascimentos, natalidade, nados-vivos, taxa de fecundidade, nascer, taxa de natalidade
-  ro: nașteri, natalitate, născuți vii, rata natalității, naștere copil, născuți, nou-născuți
-  sk: narodenia, pôrodnosť, živonarodení, novorodenec, narodené deti, novorodenci
-  sl: rojstva, rodnost, rojeni, novorojenček, nataliteta, rojstev, novorojenčka
-  sv: födslar, födda, nativitet, fruktsamhet, nyfödda, födelsetal, födelsedatum
-  see: demography, childbirth, given name
+  nl: geboorten, geboorte, geboortecijfer, geboren, baby geboren
+  pl: urodzenia, narodziny, wskaźnik urodzeń, urodzenie dziecka
+  pt: nascimentos, natalidade, nados-vivos, nascer, taxa de natalidade
+  ro: nașteri, natalitate, născuți vii, rata natalității, naștere copil, născuți
+  sk: narodenia, pôrodnosť, živonarodení, narodené deti
+  sl: rojstva, rodnost, rojeni, nataliteta, rojstev
+  sv: födslar, födda, nativitet, födelsetal
+  see: demography, fertility, newborn, birth certificate
 
 death:
   bg: смъртност, умирания, починали, умрели, смърт
   cs: úmrtí, úmrtnost, zemřelí, smrt, zemřít
-  da: dødsfald, dødelighed, døde, dødsattest, dødstal, afdøde
+  da: dødsfald, dødelighed, døde, dødstal, afdøde
   de: Sterbefälle, Tod, Sterblichkeit, Todesfälle, gestorben, Tote, Verstorbene, Sterbezahlen
   el: θάνατοι, θνησιμότητα, θάνατος, θάνατος στατιστικά, αποβιώσεις
   en: deaths, mortality, mortality rate, death, dead, died, fatalities
   es: defunciones, mortalidad, muerte, fallecidos, tasa de mortalidad
   et: surmad, suremus, surm, surnud
   fi: kuolleet, kuolleisuus, kuolema, kuollut, kuolleisuuden
-  fr: décès, mortalité, ?mort, taux de mortalité, mourir, surmortalité
+  fr: décès, mortalité, ?mort, taux de mortalité, mourir
   ga: básanna, bás, mortlaíocht, bháis, mortlaíochta
   hr: smrtnost, umrli, smrt, umrijeti, mortalitet
   hu: halálozás, halálesetek, halál, halott, halottak, meghalt, elhunyt
@@ -262,26 +316,26 @@ death:
   lt: mirtys, mirtingumas, mirusieji, mirčio
   lv: mirstība, mirušie, nāve, miršana
   mt: imwiet, mewt, mortalità, mejtin
-  nl: sterfte, overlijden, sterfgevallen, sterftecijfer, overleden, doden, overlijdensakte
+  nl: sterfte, overlijden, sterfgevallen, sterftecijfer, overleden, doden
   pl: zgony, umieralność, śmiertelność, śmierć, umrzeć, zmarli
   pt: óbitos, mortalidade, mortes, morrer, falecidos, taxa de mortalidade
   ro: decese, mortalitate, deces, decedați, moarte, morți, rata mortalității
   sk: úmrtia, úmrtnosť, zomretí, smrť, zomrieť, zomrel
   sl: umrljivost, umrli, smrt, umreti, smrtnost
-  sv: dödsfall, dödlighet, döda, avlidna, avliden, dödstal, dödsbevis
-  see: demography, cause of death, cemetery
+  sv: dödsfall, dödlighet, döda, avlidna, avliden, dödstal
+  see: demography, cause of death, cemetery, death certificate
 
 life expectancy:
   bg: продължителност на живота, очаквана продължителност на живота
   cs: naděje dožití, střední délka života
   da: levetid, forventet levetid, middellevetid
-  de: Lebenserwartung, Sterbetafel
+  de: Lebenserwartung
   el: προσδόκιμο ζωής
-  en: life expectancy, life table
-  es: esperanza de vida, tabla de mortalidad
+  en: life expectancy
+  es: esperanza de vida
   et: oodatav eluiga
   fi: elinajanodote, elinikä, eliniän
-  fr: espérance de vie, table de mortalité
+  fr: espérance de vie
   ga: ionchas saoil
   hr: očekivano trajanje života, očekivani životni vijek
   hu: várható élettartam
@@ -291,147 +345,228 @@ life expectancy:
   mt: stennija tal-għomor, tul ta' ħajja mistenni
   nl: levensverwachting
   pl: oczekiwana długość życia, średnia długość życia, trwanie życia, długość życia
-  pt: esperança de vida, tábuas de mortalidade
+  pt: esperança de vida
   ro: speranța de viață, speranța de viață la naștere
   sk: stredná dĺžka života, očakávaná dĺžka života
   sl: pričakovano trajanje življenja, pričakovana življenjska doba
   sv: förväntad livslängd, medellivslängd
-  see: death, demography
+  see: death, demography, life table
 
 marriage:
-  bg: бракове, брак, разводи, съпруг, женени
-  cs: sňatky, manželství, rozvod, rozvodovost, manžel, manželka, svatby a rozvody
-  da: vielser, ægteskab, skilsmisse, civilstand, ?skilt, ?gift
-  de: Eheschließungen, Ehe, Scheidung, Familienstand, verheiratet, geschieden, Ehen
-  el: γάμοι, διαζύγιο, οικογενειακή κατάσταση, διαζύγια
-  en: marriage, divorce, marital status, married
-  es: matrimonios, matrimonio, divorcio, estado civil, ?separaciones, separación matrimonial, casados
-  et: abielud, abielu, lahutus, perekonnaseisuandmed, abielulahutused, lahutused
-  fi: avioliitto, avioero, siviilisääty, eronnut, vihityt, naimisissa, siviilisäädyn
-  fr: mariage, mariages, divorce, PACS, pacsé, nombre de mariages
-  ga: pósadh, póstaí, colscaradh, stádas pósta, colscartha
-  hr: brakovi, brak, razvod, muž, supružnik, supružnici
-  hu: házasság, házasságkötések, válás, családi állapot, házas, elvált
-  it: matrimoni, matrimonio, divorzio, unioni civili, sposati
-  lt: santuoka, santuokos, ?skyrybos, ištuokos, susituokę, skyrybų skaičius
-  lv: laulības, laulība, šķiršanās
-  mt: żwieġ, żwiġijiet, divorzju, miżżewġin
-  nl: huwelijk, huwelijken, echtscheiding, burgerlijke staat, getrouwd, gescheiden, ?scheiding
-  pl: małżeństwa, małżeństwo, rozwody, stan cywilny, ?żona, ?mąż, ?męża
-  pt: casamentos, casamento, divórcio, estado civil, divorciados, uniões de facto, casados
-  ro: căsătorii, căsătorie, divorț, divorțuri
-  sk: sobáše, manželstvo, rozvod, rozvodovosť, manžel, manželka, manželiek
-  sl: sklenitve zakonskih zvez, zakonska zveza, razveza, mož, žena, ločitve, zakonec
-  sv: äktenskap, giftermål, skilsmässa, civilstånd, skild, sambo
-  see: wedding, demography, family
+  bg: бракове, брак, женени
+  cs: sňatky, manželství
+  da: vielser, ægteskab, ?gift
+  de: Eheschließungen, Ehe, verheiratet, Ehen
+  el: γάμοι
+  en: marriage, married
+  es: matrimonios, matrimonio, casados
+  et: abielud, abielu
+  fi: avioliitto, vihityt, naimisissa
+  fr: mariage, mariages, nombre de mariages
+  ga: pósadh, póstaí
+  hr: brakovi, brak
+  hu: házasság, házasságkötések, házas
+  it: matrimoni, matrimonio, sposati
+  lt: santuoka, santuokos, susituokę
+  lv: laulības, laulība
+  mt: żwieġ, żwiġijiet, miżżewġin
+  nl: huwelijk, huwelijken, getrouwd
+  pl: małżeństwa, małżeństwo
+  pt: casamentos, casamento, casados
+  ro: căsătorii, căsătorie
+  sk: sobáše, manželstvo
+  sl: sklenitve zakonskih zvez, zakonska zveza
+  sv: äktenskap, giftermål
+  see: wedding, demography, marital status, divorces
+
+divorces:
+  bg: разводи
+  cs: rozvod, rozvodovost
+  da: skilsmisse, ?skilt
+  de: Scheidung, geschieden
+  el: διαζύγιο, διαζύγια
+  en: divorce
+  es: divorcio
+  et: lahutus, abielulahutused, lahutused
+  fi: avioero, eronnut
+  fr: divorce
+  ga: colscaradh, colscartha
+  hr: razvod
+  hu: válás, elvált
+  it: divorzio
+  lt: ?skyrybos, ištuokos, skyrybų skaičius
+  lv: šķiršanās
+  mt: divorzju
+  nl: echtscheiding, gescheiden, ?scheiding
+  pl: rozwody
+  pt: divórcio, divorciados
+  ro: divorț, divorțuri
+  sk: rozvod, rozvodovosť
+  sl: razveza, ločitve
+  sv: skilsmässa, skild
+  see: marriage
 
 migration:
-  bg: миграция, мигранти, имиграция, имигрант, емигранти, емиграция
-  cs: migrace, přistěhovalectví, imigrace, emigrace, migrant, imigrant, přistěhovalec
-  da: migration, indvandring, flytninger, indvandrere, udvandring, emigration
-  de: Migration, Zuwanderung, Einwanderung, ?Wanderungen, Migranten, Einwanderer, Auswanderung
+  bg: миграция, мигранти
+  cs: migrace, migrant
+  da: migration, flytninger
+  de: Migration, ?Wanderungen, Migranten
   el: μετανάστευση, μετανάστες, μεταναστευτικός
-  en: migration, immigration, emigration, migrant
-  es: migración, inmigración, emigración, inmigrante, migrantes, emigrantes, flujos migratorios
-  et: ränne, sisseränne, väljaränne, rändeandmed, migratsioon, sisserändajad, immigrant
-  fi: maahanmuutto, muuttoliike, maastamuutto, maahanmuuttajat, muuttaminen maahan, siirtolaiset
-  fr: migrations, immigration, immigrés, solde migratoire, émigration, flux migratoires
-  ga: imirce, inimirce, eisimirce, imircigh, imirceach, eisimircigh
-  hr: migracija, useljavanje, iseljavanje, migranti, imigrant, iseljenici, doseljenici
-  hu: vándorlás, bevándorlás, kivándorlás, migráció, bevándorló, migránsok
-  it: migrazione, immigrazione, emigrazione, immigrati, flussi migratori
-  lt: migracija, imigracija, emigracija, migrantai, emigrantai, imigrantai
-  lv: migrācija, imigrācija, emigrācija, migranti, izbraukšana
-  mt: migrazzjoni, immigrazzjoni, immigranti, migranti
-  nl: migratie, immigratie, emigratie, migranten, immigranten, nieuwkomers
-  pl: migracja, imigracja, emigracja, imigranci, migranci, imigrant, migrant
-  pt: migração, imigração, emigração, imigrantes, emigrantes, migrantes, fluxos migratórios
-  ro: migrație, imigrație, emigrație, imigranți, emigranți, diasporă
-  sk: migrácia, prisťahovalectvo, imigrácia, emigrácia, migrant, imigrant, prisťahovalec
-  sl: migracije, priseljevanje, izseljevanje, priseljenci, migrant, priseljenec, izseljenci
-  sv: migration, invandring, utvandring, flyttningar, invandrare, migranter, utvandrare
-  see: refugee, population, integration of immigrants
+  en: migration, migrant
+  es: migración, migrantes, flujos migratorios
+  et: ränne, rändeandmed, migratsioon
+  fi: muuttoliike, siirtolaiset
+  fr: migrations, flux migratoires
+  ga: imirce, imircigh, imirceach
+  hr: migracija, migranti
+  hu: vándorlás, migráció, migránsok
+  it: migrazione, flussi migratori
+  lt: migracija, migrantai
+  lv: migrācija, migranti
+  mt: migrazzjoni, migranti
+  nl: migratie, migranten
+  pl: migracja, migranci, migrant
+  pt: migração, migrantes, fluxos migratórios
+  ro: migrație
+  sk: migrácia, migrant
+  sl: migracije, migrant
+  sv: migration, flyttningar, migranter
+  see: refugee, population, immigration, emigration
+
+immigration:
+  bg: имиграция, имигрант
+  cs: přistěhovalectví, imigrace, imigrant, přistěhovalec
+  da: indvandring, indvandrere
+  de: Zuwanderung, Einwanderung, Einwanderer
+  el: εισερχόμενη μετανάστευση
+  en: immigration
+  es: inmigración, inmigrante
+  et: sisseränne, sisserändajad, immigrant
+  fi: maahanmuutto, maahanmuuttajat, muuttaminen maahan
+  fr: immigration, immigrés
+  ga: inimirce
+  hr: useljavanje, imigrant, doseljenici
+  hu: bevándorlás, bevándorló
+  it: immigrazione, immigrati
+  lt: imigracija, imigrantai
+  lv: imigrācija
+  mt: immigrazzjoni, immigranti
+  nl: immigratie, immigranten, nieuwkomers
+  pl: imigracja, imigranci, imigrant
+  pt: imigração, imigrantes
+  ro: imigrație, imigranți
+  sk: prisťahovalectvo, imigrácia, imigrant, prisťahovalec
+  sl: priseljevanje, priseljenci, priseljenec
+  sv: invandring, invandrare
+  see: migration
+
+emigration:
+  bg: емигранти, емиграция
+  cs: emigrace
+  da: udvandring, emigration
+  de: Auswanderung
+  el: αποδημία
+  en: emigration
+  es: emigración, emigrantes
+  et: väljaränne
+  fi: maastamuutto
+  fr: émigration
+  ga: eisimirce, eisimircigh
+  hr: iseljavanje, iseljenici
+  hu: kivándorlás
+  it: emigrazione
+  lt: emigracija, emigrantai
+  lv: emigrācija, izbraukšana
+  mt: emigrazzjoni
+  nl: emigratie
+  pl: emigracja
+  pt: emigração, emigrantes
+  ro: emigrație, emigranți
+  sk: emigrácia
+  sl: izseljevanje, izseljenci
+  sv: utvandring, utvandrare
+  see: migration
 
 foreign population:
   bg: чужденци, чужди граждани, чужденец
   cs: cizí státní příslušníci, počet cizinců, cizinci, cizinec
-  da: udenlandske statsborgere, herkomst, udlændinge, efterkommere
-  de: Ausländer, ausländische Bevölkerung, Migrationshintergrund, Ausländeranteil, Ausländerin
+  da: udenlandske statsborgere, udlændinge
+  de: Ausländer, ausländische Bevölkerung, Ausländeranteil, Ausländerin
   el: αλλοδαποί, ξένοι υπήκοοι, ξένοι
-  en: foreign population, foreign residents, foreign-born, foreigners, foreign nationals
-  es: población extranjera, extranjeros, residentes extranjeros, población inmigrante, extranjero residente
-  et: välisriigi kodanikud, välispäritolu rahvastik, välismaalased, välismaalane, immigrandid
-  fi: ulkomaalaiset, ulkomaalaistaustaiset, ulkomaan kansalaiset, ulkomaalainen, vieraskieliset
-  fr: population étrangère, étrangers, population immigrée
-  ga: náisiúnaigh eachtracha, eachtrannaigh, eachtrannach, inimircigh
+  en: foreign population, foreign residents, foreigners, foreign nationals
+  es: población extranjera, extranjeros, residentes extranjeros, extranjero residente
+  et: välisriigi kodanikud, välismaalased, välismaalane
+  fi: ulkomaalaiset, ulkomaan kansalaiset, ulkomaalainen
+  fr: population étrangère, étrangers
+  ga: náisiúnaigh eachtracha, eachtrannaigh, eachtrannach
   hr: strani državljani, stranci, stranac, strankinja
   hu: külföldi állampolgárok, külföldiek, külföldi lakosok
-  it: stranieri residenti, popolazione straniera, cittadini stranieri, stranieri, popolazione immigrata
+  it: stranieri residenti, popolazione straniera, cittadini stranieri, stranieri
   lt: užsieniečiai, užsienio piliečiai, užsienietis
-  lv: ārvalstnieki, ārzemnieki, ārvalstu pilsoņi, imigranti
+  lv: ārvalstnieki, ārzemnieki, ārvalstu pilsoņi
   mt: barranin, popolazzjoni barranija
-  nl: buitenlandse bevolking, buitenlanders, migratieachtergrond, allochtonen
-  pl: cudzoziemcy, obcokrajowcy, cudzoziemiec, obcokrajowiec, Ukraińcy w Polsce
-  pt: população estrangeira, estrangeiros residentes, estrangeiros, população imigrante
-  ro: străini, cetățeni străini, cetățean străin, imigranți în România
+  nl: buitenlandse bevolking, buitenlanders
+  pl: cudzoziemcy, obcokrajowcy, cudzoziemiec, obcokrajowiec
+  pt: população estrangeira, estrangeiros residentes, estrangeiros
+  ro: străini, cetățeni străini, cetățean străin
   sk: cudzí štátni príslušníci, zahraniční obyvatelia, cudzinci, cudzinec
   sl: tujci, tuji državljani, tujec, tujka
-  sv: utrikes födda, utländska medborgare, utländsk bakgrund, utlänningar, utländsk, utlandsfödda
-  see: migration, citizenship, population
+  sv: utländska medborgare, utlänningar, utländsk
+  see: migration, citizenship, migration background, immigration
 
 economy:
-  bg: икономика, икономически, стопанство, икономист, стопански
-  cs: ekonomika, hospodářství, ekonomický, ekonom, hospodářský
-  da: økonomi, økonomisk, erhvervsliv, samfundsøkonomi, konjunktur
-  de: Wirtschaft, Volkswirtschaft, wirtschaftlich, Konjunktur, ökonomisch, Ökonomie
+  bg: икономика, икономически, стопанство, стопански
+  cs: ekonomika, hospodářství, ekonomický, hospodářský
+  da: økonomi, økonomisk, erhvervsliv, samfundsøkonomi
+  de: Wirtschaft, Volkswirtschaft, wirtschaftlich, ökonomisch, Ökonomie
   el: ?οικονομία, οικονομικός, οικονομικά στοιχεία, εθνική οικονομία
-  en: economy, economic, economics, economist
+  en: economy, economic
   es: economía, económico
   et: majandus, majanduslik, majandusandmed
   fi: talous, kansantalous, taloudellinen, taloustilanne, talouden, kansantalouden, taloudellisen
   fr: économie, économique
   ga: geilleagar, eacnamaíocht, eacnamaíoch, geilleagair, eacnamaíochta
-  hr: gospodarstvo, ekonomija, gospodarski, ekonomist, ekonomski
-  hu: ?gazdaság, gazdasági, közgazdaságtan, gazdasági helyzet, közgazdaság
+  hr: gospodarstvo, ekonomija, gospodarski, ekonomski
+  hu: ?gazdaság, gazdasági, gazdasági helyzet
   it: economia, ?economico
   lt: ekonomika, ?ūkis, ekonominis
   lv: ekonomika, tautsaimniecība, ekonomisks, saimniecība valsts
   mt: ekonomija, ekonomiku
   nl: economie, economisch, economieën
-  pl: gospodarka, ekonomia, gospodarczy, gospodarek, ekonomiczny, ekonomista, ekonomiści
+  pl: gospodarka, ekonomia, gospodarczy, gospodarek, ekonomiczny
   pt: economia, econômico
-  ro: economie, economic, economist
-  sk: ekonomika, hospodárstvo, ekonomický, ekonóm, hospodársky, ekonóma
-  sl: gospodarstvo, ekonomija, gospodarski, ekonomski, ekonomist
-  sv: ekonomi, ekonomisk, näringsliv, ekonomin, ekonomiskt läge, konjunktur
+  ro: economie, economic
+  sk: ekonomika, hospodárstvo, ekonomický, hospodársky
+  sl: gospodarstvo, ekonomija, gospodarski, ekonomski
+  sv: ekonomi, ekonomisk, näringsliv, ekonomin, ekonomiskt läge
   see: gross domestic product, economic indicator, company
 
 gross domestic product:
   bg: брутен вътрешен продукт, БВП, БВП на човек, БВП на глава
   cs: hrubý domácí produkt, HDP, HDP na obyvatele
   da: bruttonationalprodukt, BNP, BNP per indbygger
-  de: Bruttoinlandsprodukt, BIP, Bruttowertschöpfung, Wirtschaftsleistung
+  de: Bruttoinlandsprodukt, BIP, Wirtschaftsleistung
   el: ακαθάριστο εγχώριο προϊόν, ΑΕΠ, ΑΕΠ ανά κάτοικο
-  en: gross domestic product, GDP, gross value added, GDP per capita
-  es: producto interior bruto, PIB, valor añadido bruto, PIB per cápita
+  en: gross domestic product, GDP, GDP per capita
+  es: producto interior bruto, PIB, PIB per cápita
   et: sisemajanduse koguprodukt, SKP, SKT, sisemajanduse koguprodukti
   fi: bruttokansantuote, BKT, bkt asukasta kohden
-  fr: produit intérieur brut, PIB, valeur ajoutée brute, PIB par habitant
+  fr: produit intérieur brut, PIB, PIB par habitant
   ga: olltáirgeacht intíre, OTI, GDP
   hr: bruto domaći proizvod, BDP, BDP po stanovniku
   hu: bruttó hazai termék, GDP
-  it: prodotto interno lordo, PIL, valore aggiunto lordo, PIL pro capite
+  it: prodotto interno lordo, PIL, PIL pro capite
   lt: bendrasis vidaus produktas, BVP
   lv: iekšzemes kopprodukts, IKP
   mt: prodott domestiku gross, PDG, GDP
-  nl: bruto binnenlands product, BBP, bruto nationaal product, bbp per inwoner
-  pl: produkt krajowy brutto, PKB, wartość dodana brutto, PKB na mieszkańca, PKB na osobę
-  pt: produto interno bruto, PIB, valor acrescentado bruto, PIB per capita
+  nl: bruto binnenlands product, BBP, bbp per inwoner
+  pl: produkt krajowy brutto, PKB, PKB na mieszkańca, PKB na osobę
+  pt: produto interno bruto, PIB, PIB per capita
   ro: produs intern brut, PIB, PIB pe locuitor
   sk: hrubý domáci produkt, HDP, HDP na obyvateľa
   sl: bruto domači proizvod, BDP, BDP na prebivalca
   sv: bruttonationalprodukt, BNP, BNP per capita
-  see: economy, economic growth, national accounts
+  see: economy, economic growth, national accounts, value added
 
 economic growth:
   bg: икономически растеж, ръст на БВП
@@ -439,107 +574,269 @@ economic growth:
   da: økonomisk vækst, vækst
   de: Wirtschaftswachstum, ?Wachstumsrate
   el: οικονομική ανάπτυξη, ?ανάπτυξη, ρυθμός ανάπτυξης
-  en: economic growth, business cycle, ?growth, GDP growth, economic recovery
-  es: crecimiento económico, ?crecimiento, coyuntura económica, recuperación económica, ?coyuntura
+  en: economic growth, ?growth, GDP growth
+  es: crecimiento económico, ?crecimiento
   et: majanduskasv
-  fi: talouskasvu, suhdanne, suhdanteen
-  fr: croissance économique, conjoncture, ?croissance, reprise économique
+  fi: talouskasvu
+  fr: croissance économique, ?croissance
   ga: fás eacnamaíoch
   hr: gospodarski rast, rast BDP-a
-  hu: gazdasági növekedés, konjunktúra, konjunktúrák
-  it: crescita economica, congiuntura, ripresa economica, crescita del PIL, ?crescita
+  hu: gazdasági növekedés
+  it: crescita economica, crescita del PIL, ?crescita
   lt: ekonomikos augimas
   lv: ekonomiskā izaugsme, ekonomikas izaugsme
   mt: tkabbir ekonomiku
-  nl: economische groei, conjunctuur
-  pl: wzrost gospodarczy, koniunktura, wzrost PKB
-  pt: crescimento econômico, conjuntura, ?crescimento, retoma económica
+  nl: economische groei
+  pl: wzrost gospodarczy, wzrost PKB
+  pt: crescimento econômico, ?crescimento
   ro: creștere economică, creștere PIB
   sk: hospodársky rast, ekonomický rast, rast HDP
   sl: gospodarska rast, rast BDP
   sv: ekonomisk tillväxt, tillväxt
-  see: gross domestic product, economy
+  see: gross domestic product, economy, business cycle
+
+business cycle:
+  bg: икономически цикъл
+  cs: hospodářský cyklus
+  da: konjunktur
+  de: Konjunktur
+  el: οικονομικός κύκλος
+  en: business cycle
+  es: coyuntura económica, ?coyuntura
+  et: majandustsükkel
+  fi: suhdanne, suhdanteen
+  fr: conjoncture
+  ga: timthriall gnó
+  hr: poslovni ciklus
+  hu: konjunktúra, konjunktúrák
+  it: congiuntura
+  lt: verslo ciklas
+  lv: ekonomikas cikls
+  mt: ċiklu ekonomiku
+  nl: conjunctuur
+  pl: koniunktura
+  pt: conjuntura
+  ro: ciclu economic
+  sk: hospodársky cyklus
+  sl: gospodarski cikel
+  sv: konjunktur
+  see: economic growth, economy
 
 national accounts:
-  bg: национални сметки, платежен баланс
-  cs: národní účty, platební bilance
-  da: nationalregnskab, betalingsbalance
-  de: volkswirtschaftliche Gesamtrechnung, VGR, Zahlungsbilanz
-  el: εθνικοί λογαριασμοί, ισοζύγιο πληρωμών
-  en: national accounts, balance of payments
-  es: cuentas nacionales, contabilidad nacional, balanza de pagos
-  et: rahvamajanduse arvepidamine, maksebilanss, rahvamajanduse arvepidamise
-  fi: kansantalouden tilinpito, maksutase
-  fr: comptes nationaux, comptabilité nationale, balance des paiements
-  ga: cuntais náisiúnta, comhardú íocaíochtaí
-  hr: nacionalni računi, platna bilanca
-  hu: nemzeti számlák, fizetési mérleg
-  it: conti nazionali, contabilità nazionale, bilancia dei pagamenti
-  lt: nacionalinės sąskaitos, mokėjimų balansas
-  lv: nacionālie konti, maksājumu bilance
-  mt: kontijiet nazzjonali, bilanċ tal-pagamenti
-  nl: nationale rekeningen, betalingsbalans
-  pl: rachunki narodowe, bilans płatniczy
-  pt: contas nacionais, balança de pagamentos
-  ro: conturi naționale, balanță de plăți
-  sk: národné účty, platobná bilancia
-  sl: nacionalni računi, plačilna bilanca
-  sv: nationalräkenskaper, betalningsbalans
-  see: gross domestic product, economy
+  bg: национални сметки
+  cs: národní účty
+  da: nationalregnskab
+  de: volkswirtschaftliche Gesamtrechnung, VGR
+  el: εθνικοί λογαριασμοί
+  en: national accounts
+  es: cuentas nacionales, contabilidad nacional
+  et: rahvamajanduse arvepidamine, rahvamajanduse arvepidamise
+  fi: kansantalouden tilinpito
+  fr: comptes nationaux, comptabilité nationale
+  ga: cuntais náisiúnta
+  hr: nacionalni računi
+  hu: nemzeti számlák
+  it: conti nazionali, contabilità nazionale
+  lt: nacionalinės sąskaitos
+  lv: nacionālie konti
+  mt: kontijiet nazzjonali
+  nl: nationale rekeningen
+  pl: rachunki narodowe
+  pt: contas nacionais
+  ro: conturi naționale
+  sk: národné účty
+  sl: nacionalni računi
+  sv: nationalräkenskaper
+  see: gross domestic product, economy, international payments balance
+
+international payments balance:
+  bg: платежен баланс
+  cs: platební bilance
+  da: betalingsbalance
+  de: Zahlungsbilanz
+  el: ισοζύγιο πληρωμών
+  en: balance of payments
+  es: balanza de pagos
+  et: maksebilanss
+  fi: maksutase
+  fr: balance des paiements
+  ga: comhardú íocaíochtaí
+  hr: platna bilanca
+  hu: fizetési mérleg
+  it: bilancia dei pagamenti
+  lt: mokėjimų balansas
+  lv: maksājumu bilance
+  mt: bilanċ tal-pagamenti
+  nl: betalingsbalans
+  pl: bilans płatniczy
+  pt: balança de pagamentos
+  ro: balanță de plăți
+  sk: platobná bilancia
+  sl: plačilna bilanca
+  sv: betalningsbalans
+  see: national accounts
 
 economic indicator:
-  bg: икономически показател, бизнес климат, доверие на потребителите
-  cs: ekonomický ukazatel, konjunkturální průzkum, důvěra spotřebitelů
-  da: økonomisk indikator, konjunkturbarometer, forbrugertillid
-  de: Wirtschaftsindikator, Konjunkturindikator, Geschäftsklima, Verbrauchervertrauen
-  el: οικονομικός δείκτης, οικονομικό κλίμα, καταναλωτική εμπιστοσύνη
-  en: economic indicator, business climate, consumer confidence
-  es: indicador económico, clima empresarial, confianza del consumidor
-  et: majandusnäitaja, konjunktuuribaromeeter, tarbijate kindlustunne
-  fi: talousindikaattori, suhdannebarometri, kuluttajien luottamus
-  fr: indicateur économique, climat des affaires, confiance des ménages
-  ga: táscaire eacnamaíoch, muinín tomhaltóirí
-  hr: gospodarski pokazatelj, poslovna klima, potrošačko povjerenje
-  hu: gazdasági mutató, üzleti hangulat, fogyasztói bizalom
-  it: indicatore economico, clima di fiducia, fiducia dei consumatori
-  lt: ekonominis rodiklis, vartotojų pasitikėjimas
-  lv: ekonomiskais rādītājs, patērētāju konfidence, uzņēmējdarbības klimats
-  mt: indikatur ekonomiku, fiduċja tal-konsumatur
-  nl: economische indicator, ondernemersvertrouwen, consumentenvertrouwen
-  pl: wskaźnik gospodarczy, koniunktura konsumencka, klimat koniunktury
-  pt: indicador económico, clima económico, confiança dos consumidores
-  ro: indicator economic, climat de afaceri, încrederea consumatorilor
-  sk: ekonomický ukazovateľ, konjunkturálny prieskum, spotrebiteľská dôvera
-  sl: gospodarski kazalnik, gospodarska klima, zaupanje potrošnikov
-  sv: ekonomisk indikator, konjunkturbarometer, konsumentförtroende
-  see: economy, indicator
+  bg: икономически показател
+  cs: ekonomický ukazatel
+  da: økonomisk indikator
+  de: Wirtschaftsindikator, Konjunkturindikator
+  el: οικονομικός δείκτης
+  en: economic indicator
+  es: indicador económico
+  et: majandusnäitaja
+  fi: talousindikaattori
+  fr: indicateur économique
+  ga: táscaire eacnamaíoch
+  hr: gospodarski pokazatelj
+  hu: gazdasági mutató
+  it: indicatore economico
+  lt: ekonominis rodiklis
+  lv: ekonomiskais rādītājs
+  mt: indikatur ekonomiku
+  nl: economische indicator
+  pl: wskaźnik gospodarczy
+  pt: indicador económico
+  ro: indicator economic
+  sk: ekonomický ukazovateľ
+  sl: gospodarski kazalnik
+  sv: ekonomisk indikator
+  see: economy, indicator, business climate, consumer sentiment
+
+business climate:
+  bg: бизнес климат
+  cs: konjunkturální průzkum
+  da: konjunkturbarometer
+  de: Geschäftsklima
+  el: οικονομικό κλίμα
+  en: business climate
+  es: clima empresarial
+  et: konjunktuuribaromeeter
+  fi: suhdannebarometri
+  fr: climat des affaires
+  ga: muinín ghnó
+  hr: poslovna klima
+  hu: üzleti hangulat
+  it: clima di fiducia
+  lt: verslo pasitikėjimas
+  lv: uzņēmējdarbības klimats
+  mt: fiduċja tan-negozju
+  nl: ondernemersvertrouwen
+  pl: klimat koniunktury
+  pt: clima económico
+  ro: climat de afaceri
+  sk: konjunkturálny prieskum
+  sl: gospodarska klima
+  sv: konjunkturbarometer
+  see: economic indicator
+
+consumer sentiment:
+  bg: доверие на потребителите
+  cs: důvěra spotřebitelů
+  da: forbrugertillid
+  de: Verbrauchervertrauen
+  el: καταναλωτική εμπιστοσύνη
+  en: consumer confidence
+  es: confianza del consumidor
+  et: tarbijate kindlustunne
+  fi: kuluttajien luottamus
+  fr: confiance des ménages
+  ga: muinín tomhaltóirí
+  hr: potrošačko povjerenje
+  hu: fogyasztói bizalom
+  it: fiducia dei consumatori
+  lt: vartotojų pasitikėjimas
+  lv: patērētāju konfidence
+  mt: fiduċja tal-konsumatur
+  nl: consumentenvertrouwen
+  pl: koniunktura konsumencka
+  pt: confiança dos consumidores
+  ro: încrederea consumatorilor
+  sk: spotrebiteľská dôvera
+  sl: zaupanje potrošnikov
+  sv: konsumentförtroende
+  see: economic indicator
 
 average wage:
-  bg: работна заплата, средна заплата, минимална заплата, средна работна заплата, минималка, МРЗ
-  cs: průměrná mzda, minimální mzda, průměrný plat, minimálka
-  da: gennemsnitsløn, mindsteløn, lønstatistik, medianløn
-  de: Verdienst, Durchschnittslohn, Mindestlohn, Durchschnittsgehalt, Durchschnittseinkommen, durchschnittlicher Verdienst
-  el: μέσος μισθός, κατώτατος μισθός, μισθοί Ελλάδα, μισθολογικός, βασικός μισθός, κατώτατος
-  en: average wage, minimum wage, wage statistics, average salary, median salary, median wage
-  es: salario medio, salario mínimo, sueldo medio, SMI, salario mediano
-  et: keskmine palk, alampalk, miinimumpalk, keskmine brutopalk, alampalga, miinimumpalga
-  fi: keskipalkka, ansiotaso, minimipalkka, keskituloinen, mediaanipalkka, keskituloisen
-  fr: salaire moyen, salaire minimum, SMIC, salaire médian, ?rémunération
-  ga: meánphá, íosphá, pá íosta
-  hr: prosječna plaća, minimalna plaća, minimalac, minimalna, minimalca
-  hu: átlagkereset, átlagbér, minimálbér, átlagfizetés, keresetek, mediánbér, átlagkeresetek
-  it: retribuzione media, salario minimo, stipendio medio, stipendi medi, salario medio
-  lt: vidutinis atlyginimas, vidutinis darbo užmokestis, minimalus atlyginimas, minimali alga, MMA, vidutinė alga
-  lv: vidējā alga, atalgojums, minimālā alga, vidējā darba samaksa, minimālā darba samaksa
-  mt: paga medja, paga minima, minimum wage, paga minima nazzjonali
-  nl: gemiddeld loon, minimumloon, modaal inkomen, gemiddeld salaris
-  pl: przeciętne wynagrodzenie, płaca minimalna, średnia krajowa, średnia pensja, najniższa krajowa, minimalna krajowa, średniej krajowych, średnie zarobki
-  pt: salário médio, remuneração, salário mínimo, salário médio mensal, ordenado médio, salário mínimo nacional
-  ro: salariu mediu, câștig salarial, salariu minim, salarii medii, salariu minim pe economie, salariul mediu, salariul minim
-  sk: priemerná mzda, minimálna mzda, priemerný plat, minimálny plat
-  sl: povprečna plača, minimalna plača, minimalna, minimalna plača neto
-  sv: medellön, minimilön, lönestatistik, genomsnittslön, snittlön, medianlön
-  see: income, employment, payroll
+  bg: работна заплата, средна заплата, средна работна заплата
+  cs: průměrná mzda, průměrný plat
+  da: gennemsnitsløn, lønstatistik
+  de: Verdienst, Durchschnittslohn, Durchschnittsgehalt, Durchschnittseinkommen, durchschnittlicher Verdienst
+  el: μέσος μισθός, μισθοί Ελλάδα, μισθολογικός
+  en: average wage, wage statistics, average salary
+  es: salario medio, sueldo medio
+  et: keskmine palk, keskmine brutopalk
+  fi: keskipalkka, ansiotaso, keskituloinen, keskituloisen
+  fr: salaire moyen, ?rémunération
+  ga: meánphá
+  hr: prosječna plaća
+  hu: átlagkereset, átlagbér, átlagfizetés, keresetek, átlagkeresetek
+  it: retribuzione media, stipendio medio, stipendi medi, salario medio
+  lt: vidutinis atlyginimas, vidutinis darbo užmokestis, vidutinė alga
+  lv: vidējā alga, atalgojums, vidējā darba samaksa
+  mt: paga medja
+  nl: gemiddeld loon, modaal inkomen, gemiddeld salaris
+  pl: przeciętne wynagrodzenie, średnia krajowa, średnia pensja, średniej krajowych, średnie zarobki
+  pt: salário médio, remuneração, salário médio mensal, ordenado médio
+  ro: salariu mediu, câștig salarial, salarii medii, salariul mediu
+  sk: priemerná mzda, priemerný plat
+  sl: povprečna plača
+  sv: medellön, lönestatistik, genomsnittslön, snittlön
+  see: income, employment, statutory minimum wage, median wage
+
+statutory minimum wage:
+  bg: минимална заплата, минималка, МРЗ
+  cs: minimální mzda, minimálka
+  da: mindsteløn
+  de: Mindestlohn
+  el: κατώτατος μισθός, βασικός μισθός, κατώτατος
+  en: minimum wage
+  es: salario mínimo, SMI
+  et: alampalk, miinimumpalk, alampalga, miinimumpalga
+  fi: minimipalkka
+  fr: salaire minimum, SMIC
+  ga: íosphá, pá íosta
+  hr: minimalna plaća, minimalac, minimalna, minimalca
+  hu: minimálbér
+  it: salario minimo
+  lt: minimalus atlyginimas, minimali alga, MMA
+  lv: minimālā alga, minimālā darba samaksa
+  mt: paga minima, minimum wage, paga minima nazzjonali
+  nl: minimumloon
+  pl: płaca minimalna, najniższa krajowa, minimalna krajowa
+  pt: salário mínimo, salário mínimo nacional
+  ro: salariu minim, salariu minim pe economie, salariul minim
+  sk: minimálna mzda, minimálny plat
+  sl: minimalna plača, minimalna, minimalna plača neto
+  sv: minimilön
+  see: average wage
+
+median wage:
+  bg: медианна заплата
+  cs: mediánová mzda
+  da: medianløn
+  de: Medianlohn
+  el: διάμεσος μισθός
+  en: median wage, median salary
+  es: salario mediano
+  et: mediaanpalk
+  fi: mediaanipalkka
+  fr: salaire médian
+  ga: pá airmheánach
+  hr: medijalna plaća
+  hu: mediánbér
+  it: salario mediano
+  lt: darbo užmokesčio mediana
+  lv: algas mediāna
+  mt: paga medjana
+  nl: mediaan loon
+  pl: mediana wynagrodzeń
+  pt: salário mediano
+  ro: salariu median
+  sk: mediánová mzda
+  sl: mediana plač
+  sv: medianlön
+  see: average wage
 
 gender pay gap:
   bg: разлика в заплащането между половете
@@ -548,10 +845,10 @@ gender pay gap:
   de: Verdienstunterschied, Gender Pay Gap, Lohnlücke, Entgeltgleichheit, Lohngleichheit, Lohnschere
   el: μισθολογικό χάσμα, χάσμα αμοιβών
   en: gender pay gap, equal pay, pay gap
-  es: brecha salarial, igualdad salarial, diferencia salarial, ?brecha de género
+  es: brecha salarial, igualdad salarial, diferencia salarial
   et: sooline palgalõhe, palgalõhe
   fi: sukupuolten palkkaero, palkkaero, samapalkkaisuus, samapalkkaisuuden
-  fr: écart salarial, inégalités salariales, index égalité, écart de salaire, égalité salariale
+  fr: écart salarial, inégalités salariales, écart de salaire, égalité salariale
   ga: bearna phá inscne, pá comhionann
   hr: razlika u plaćama između spolova, rodni jaz u plaćama
   hu: nemek közötti bérszakadék, bérszakadék
@@ -565,97 +862,151 @@ gender pay gap:
   ro: diferența de remunerare, egalitate salarială, diferență salarială
   sk: rodový mzdový rozdiel, rovnosť v odmeňovaní
   sl: plačna vrzel, plačna vrzel med spoloma
-  sv: lönegap, löneskillnad, lönekartläggning
+  sv: lönegap, löneskillnad
   see: average wage, gender equality
 
 poverty:
-  bg: бедност, риск от бедност, социално изключване, беден, бедни, мизерия
-  cs: chudoba, riziko chudoby, sociální vyloučení, chudý, bída
-  da: fattigdom, lavindkomst, social udstødelse, fattig, børnefattigdom
-  de: Armut, Armutsgefährdung, soziale Ausgrenzung, ?arm, arme Menschen, Kinderarmut, Arme
-  el: φτώχεια, κίνδυνος φτώχειας, κοινωνικός αποκλεισμός, φτωχός, όριο φτώχειας
-  en: poverty, risk of poverty, social exclusion, deprivation, poor, poor people, poverty line
-  es: pobreza, riesgo de pobreza, exclusión social, pobre, AROPE, umbral de pobreza
-  et: vaesus, suhteline vaesus, sotsiaalne tõrjutus, vaesusrisk
-  fi: köyhyys, pienituloisuus, syrjäytyminen, köyhä, vähävarainen, lapsiperheköyhyys, köyhyyden
-  fr: pauvreté, taux de pauvreté, exclusion sociale, précarité, pauvre, seuil de pauvreté
-  ga: bochtaineacht, eisiamh sóisialta, díothacht, díothachta
-  hr: siromaštvo, rizik od siromaštva, socijalna isključenost, siromašan, siromašni, bijeda
-  hu: szegénység, társadalmi kirekesztés, szegény, gyermekszegénység
-  it: povertà, rischio di povertà, esclusione sociale, povero, indigenza
-  lt: skurdas, skurdo rizika, socialinė atskirtis, skurstantys, neturtas
-  lv: nabadzība, nabadzības risks, sociālā atstumtība, nabadzīgs, trūcīgs
-  mt: faqar, riskju ta' faqar, esklużjoni soċjali, foqra, fqir
-  nl: armoede, armoederisico, sociale uitsluiting, arm, armoedegrens, arme gezinnen, armoederisico's, kansarmoede
-  pl: ubóstwo, zagrożenie ubóstwem, wykluczenie społeczne, bieda, biedny, ubogi, ubodzy
-  pt: pobreza, risco de pobreza, exclusão social, pobre, limiar de pobreza
-  ro: sărăcie, risc de sărăcie, excluziune socială, pragul sărăciei
-  sk: chudoba, riziko chudoby, sociálne vylúčenie, chudobný, bieda
-  sl: revščina, tveganje revščine, socialna izključenost, reven, revni, revež
-  sv: fattigdom, ekonomisk utsatthet, social utestängning, fattig, barnfattigdom
-  see: income, inequality, social benefits
+  bg: бедност, риск от бедност, беден, бедни, мизерия
+  cs: chudoba, riziko chudoby, chudý, bída
+  da: fattigdom, lavindkomst, fattig
+  de: Armut, Armutsgefährdung, ?arm, arme Menschen, Arme
+  el: φτώχεια, κίνδυνος φτώχειας, φτωχός
+  en: poverty, risk of poverty, poor, poor people
+  es: pobreza, riesgo de pobreza, pobre
+  et: vaesus, suhteline vaesus, vaesusrisk
+  fi: köyhyys, pienituloisuus, köyhä, vähävarainen, köyhyyden
+  fr: pauvreté, taux de pauvreté, pauvre
+  ga: bochtaineacht
+  hr: siromaštvo, rizik od siromaštva, siromašan, siromašni, bijeda
+  hu: szegénység, szegény
+  it: povertà, rischio di povertà, povero, indigenza
+  lt: skurdas, skurdo rizika, skurstantys, neturtas
+  lv: nabadzība, nabadzības risks, nabadzīgs, trūcīgs
+  mt: faqar, riskju ta' faqar, foqra, fqir
+  nl: armoede, armoederisico, arm, arme gezinnen, armoederisico's, kansarmoede
+  pl: ubóstwo, zagrożenie ubóstwem, bieda, biedny, ubogi, ubodzy
+  pt: pobreza, risco de pobreza, pobre
+  ro: sărăcie, risc de sărăcie
+  sk: chudoba, riziko chudoby, chudobný, bieda
+  sl: revščina, tveganje revščine, reven, revni, revež
+  sv: fattigdom, ekonomisk utsatthet, fattig
+  see: income, child poverty, social marginalisation, poverty line
+
+social marginalisation:
+  bg: социално изключване
+  cs: sociální vyloučení
+  da: social udstødelse
+  de: soziale Ausgrenzung
+  el: κοινωνικός αποκλεισμός
+  en: social exclusion
+  es: exclusión social
+  et: sotsiaalne tõrjutus
+  fi: syrjäytyminen
+  fr: exclusion sociale
+  ga: eisiamh sóisialta
+  hr: socijalna isključenost
+  hu: társadalmi kirekesztés
+  it: esclusione sociale
+  lt: socialinė atskirtis
+  lv: sociālā atstumtība
+  mt: esklużjoni soċjali
+  nl: sociale uitsluiting
+  pl: wykluczenie społeczne
+  pt: exclusão social
+  ro: excluziune socială
+  sk: sociálne vylúčenie
+  sl: socialna izključenost
+  sv: social utestängning
+  see: poverty
 
 inequality:
   bg: неравенство, подоходно неравенство
-  cs: nerovnost, příjmová nerovnost, Giniho koeficient
-  da: ulighed, indkomstulighed, Gini-koefficient
-  de: Ungleichheit, Einkommensverteilung, Gini-Koeffizient, soziale Ungleichheit, Schere arm reich
-  el: ανισότητα, εισοδηματική ανισότητα, Gini
-  en: inequality, income distribution, Gini coefficient, unequal, wealth gap
-  es: desigualdad, distribución de la renta, índice de Gini, desigualdades, desigualdad social
-  et: ebavõrdsus, sissetulekute ebavõrdsus, Gini koefitsient
-  fi: eriarvoisuus, tuloerot, tulonjako, Gini-kerroin, eriarvoisuuden, tulonjaon
-  fr: inégalités, inégalité, indice de Gini, inégal, inégalités sociales
+  cs: nerovnost, příjmová nerovnost
+  da: ulighed, indkomstulighed
+  de: Ungleichheit, Einkommensverteilung, soziale Ungleichheit, Schere arm reich
+  el: ανισότητα, εισοδηματική ανισότητα
+  en: inequality, income distribution, unequal, wealth gap
+  es: desigualdad, distribución de la renta, desigualdades, desigualdad social
+  et: ebavõrdsus, sissetulekute ebavõrdsus
+  fi: eriarvoisuus, tuloerot, tulonjako, eriarvoisuuden, tulonjaon
+  fr: inégalités, inégalité, inégal, inégalités sociales
   ga: éagothroime, neamhionannas, dáileadh ioncaim, neamhionannais
-  hr: nejednakost, dohodovna nejednakost, Ginijev koeficijent
-  hu: egyenlőtlenség, jövedelemegyenlőtlenség, Gini-együttható
-  it: disuguaglianza, disuguaglianze, distribuzione del reddito, indice di Gini, disparità, diseguaglianze, disuguaglianza sociale
-  lt: nelygybė, pajamų nelygybė, Gini koeficientas
-  lv: nevienlīdzība, ienākumu nevienlīdzība, Džini koeficients
+  hr: nejednakost, dohodovna nejednakost
+  hu: egyenlőtlenség, jövedelemegyenlőtlenség
+  it: disuguaglianza, disuguaglianze, distribuzione del reddito, disparità, diseguaglianze, disuguaglianza sociale
+  lt: nelygybė, pajamų nelygybė
+  lv: nevienlīdzība, ienākumu nevienlīdzība
   mt: inugwaljanza, distribuzzjoni tad-dħul
   nl: ongelijkheid, inkomensverdeling, inkomensongelijkheid
-  pl: nierówność, nierówności dochodowe, współczynnik Giniego
-  pt: desigualdade, desigualdade de rendimento, coeficiente de Gini, desigualdade social
-  ro: inegalitate, inegalitatea veniturilor, coeficient Gini, inegalitate socială
-  sk: nerovnosť, príjmová nerovnosť, Giniho koeficient
-  sl: neenakost, dohodkovna neenakost, Ginijev količnik
-  sv: ojämlikhet, inkomstfördelning, Gini-koefficient
-  see: poverty, income, wealth
+  pl: nierówność, nierówności dochodowe
+  pt: desigualdade, desigualdade de rendimento, desigualdade social
+  ro: inegalitate, inegalitatea veniturilor, inegalitate socială
+  sk: nerovnosť, príjmová nerovnosť
+  sl: neenakost, dohodkovna neenakost
+  sv: ojämlikhet, inkomstfördelning
+  see: poverty, income, wealth, Gini coefficient
+
+Gini coefficient:
+  bg: коефициент на Джини
+  cs: Giniho koeficient
+  da: Gini-koefficient
+  de: Gini-Koeffizient
+  el: Gini
+  en: Gini coefficient
+  es: índice de Gini
+  et: Gini koefitsient
+  fi: Gini-kerroin
+  fr: indice de Gini
+  ga: comhéifeacht Gini
+  hr: Ginijev koeficijent
+  hu: Gini-együttható
+  it: indice di Gini
+  lt: Gini koeficientas
+  lv: Džini koeficients
+  mt: koeffiċjent ta' Gini
+  nl: Gini-coëfficiënt
+  pl: współczynnik Giniego
+  pt: coeficiente de Gini
+  ro: coeficient Gini
+  sk: Giniho koeficient
+  sl: Ginijev količnik
+  sv: Gini-koefficient
+  see: inequality
 
 wealth:
   bg: богатство, имущество на домакинствата, богат, имущество
   cs: bohatství, majetek domácností, bohatý, majetek, majetku
-  da: formue, formuefordeling, rig, rigdom, millionærer
-  de: Vermögen, Vermögensverteilung, Wohlstand, Reichtum, ?reich, Millionäre
+  da: formue, formuefordeling, rig, rigdom
+  de: Vermögen, Vermögensverteilung, Wohlstand, Reichtum, ?reich
   el: πλούτος, περιουσία νοικοκυριών
   en: wealth, household wealth, net worth, rich, rich people, wealthy
   es: riqueza, riqueza de los hogares, rico, patrimonio de hogares
   et: rikkus, leibkondade vara, jõukus
-  fi: varallisuus, kotitalouksien varallisuus, rikas, rikkaus, miljonäärit, rikkaat, varallisuuden
+  fi: varallisuus, kotitalouksien varallisuus, rikas, rikkaus, rikkaat, varallisuuden
   fr: richesse, patrimoine des ménages, riche, fortune
   ga: saibhreas, saibhreas teaghlach, saibhris
   hr: bogatstvo, imovina kućanstava, bogat, imovina
-  hu: vagyon, háztartások vagyona, gazdag, milliomos
+  hu: vagyon, háztartások vagyona, gazdag
   it: ricchezza, ricchezza delle famiglie, ricco, patrimonio familiare
   lt: namų ūkių turtas, gyventojų turtas
   lv: bagātība, mājsaimniecību turība, turība
   mt: ġid, ġid tal-familji
-  nl: vermogen, vermogensverdeling, rijkdom, ?rijk, miljonairs
+  nl: vermogen, vermogensverdeling, rijkdom, ?rijk
   pl: bogactwo, majątek gospodarstw domowych, zamożność, bogaty, ?majątek, ?majątku
   pt: riqueza, riqueza das famílias, fortuna, rico, ricos
   ro: avere, bogăție
   sk: bohatstvo, majetok domácností, bohatý, majetok, majetku
   sl: premoženje, premoženje gospodinjstev, bogastvo, bogat
-  sv: förmögenhet, rikedom, hushållens förmögenhet, rik, miljonärer
+  sv: förmögenhet, rikedom, hushållens förmögenhet, rik
   see: income, inequality
 
 household spending:
   bg: потребление, разходи на домакинствата
   cs: spotřeba domácností, výdaje domácností
-  da: husholdningernes forbrug, privatforbrug, forbrugsundersøgelse
+  da: husholdningernes forbrug, privatforbrug
   de: Konsumausgaben, private Konsumausgaben
   el: δαπάνες νοικοκυριών, καταναλωτικές δαπάνες
-  en: household spending, consumer expenditure, household budget survey
+  en: household spending, consumer expenditure
   es: gasto de los hogares, consumo de los hogares
   et: leibkonna kulutused, tarbimiskulutused
   fi: kulutusmenot, kotitalouksien kulutus
@@ -677,128 +1028,263 @@ household spending:
   see: household, income
 
 labour market:
-  bg: пазар на труда, работна сила
-  cs: trh práce, pracovní síla
-  da: arbejdsmarked, arbejdsstyrke
-  de: Arbeitsmarkt, Erwerbspersonen, Arbeitskräfte, Erwerbstätigenquote
-  el: αγορά εργασίας, εργατικό δυναμικό
-  en: labour market, labour force, workforce, job market, labor market, labor force
-  es: mercado laboral, mercado de trabajo, población activa, EPA
-  et: tööturg, tööjõud, tööturu
-  fi: työmarkkinat, työvoima
-  fr: marché du travail, population active, main-d'œuvre, marché de l'emploi, actifs occupés
-  ga: margadh saothair, lucht saothair
-  hr: tržište rada, radna snaga
-  hu: munkaerőpiac, munkaerő
-  it: mercato del lavoro, forza lavoro
-  lt: darbo rinka, darbo jėga
-  lv: darba tirgus, darbaspēks
-  mt: suq tax-xogħol, forza tax-xogħol
-  nl: arbeidsmarkt, beroepsbevolking
-  pl: rynek pracy, siła robocza, aktywność zawodowa, rynku pracy
-  pt: mercado de trabalho, população ativa, força de trabalho
-  ro: piața muncii, forță de muncă, populație activă
-  sk: trh práce, pracovná sila
-  sl: trg dela, delovna sila
-  sv: arbetsmarknad, arbetskraft
-  see: employment, unemployment, job vacancy
+  bg: пазар на труда
+  cs: trh práce
+  da: arbejdsmarked
+  de: Arbeitsmarkt
+  el: αγορά εργασίας
+  en: labour market, job market, labor market
+  es: mercado laboral, mercado de trabajo
+  et: tööturg, tööturu
+  fi: työmarkkinat
+  fr: marché du travail, marché de l'emploi
+  ga: margadh saothair
+  hr: tržište rada
+  hu: munkaerőpiac
+  it: mercato del lavoro
+  lt: darbo rinka
+  lv: darba tirgus
+  mt: suq tax-xogħol
+  nl: arbeidsmarkt
+  pl: rynek pracy, rynku pracy
+  pt: mercado de trabalho
+  ro: piața muncii
+  sk: trh práce
+  sl: trg dela
+  sv: arbetsmarknad
+  see: employment, unemployment, active population, employment rate
+
+active population:
+  bg: работна сила
+  cs: pracovní síla
+  da: arbejdsstyrke
+  de: Erwerbspersonen, Arbeitskräfte
+  el: εργατικό δυναμικό
+  en: labour force, workforce, labor force
+  es: población activa
+  et: tööjõud
+  fi: työvoima
+  fr: population active, main-d'œuvre
+  ga: lucht saothair
+  hr: radna snaga
+  hu: munkaerő
+  it: forza lavoro
+  lt: darbo jėga
+  lv: darbaspēks
+  mt: forza tax-xogħol
+  nl: beroepsbevolking
+  pl: siła robocza, aktywność zawodowa
+  pt: população ativa, força de trabalho
+  ro: forță de muncă, populație activă
+  sk: pracovná sila
+  sl: delovna sila
+  sv: arbetskraft
+  see: labour market, employment
 
 employment:
-  bg: заетост, заети лица, наети лица, служител, работодател, работник, наемам служители
-  cs: zaměstnanost, zaměstnání, zaměstnanec, zaměstnanci, zaměstnavatel, pracovník, zaměstnat
-  da: beskæftigelse, beskæftigede, ansættelse, arbejde, ansatte, arbejdspladser, arbejdsgiver
-  de: Beschäftigung, Erwerbstätigkeit, Beschäftigte, Arbeitsplätze, Arbeitnehmer, Arbeit, Erwerbstätige, Beschäftigtenzahl, Mitarbeiterzahl, sozialversicherungspflichtig Beschäftigte
-  el: απασχόληση, απασχολούμενοι, εργαζόμενοι, εργασία
-  en: employment, employee, employed persons, employment rate, workers, ?work
-  es: empleo, ocupados, empleado, tasa de empleo, trabajadores, puestos de trabajo, asalariados, afiliados seguridad social, afiliados a la seguridad social
-  et: tööhõive, hõivatud, töötajad, hõive, töökohtade arv
-  fi: työllisyys, työlliset, työntekijä, työ, työssäkäyvä, työnantaja, työpaikkojen määrä
-  fr: emploi, salariés, taux d'emploi, ?emplois, employé, travailler, travailleurs
-  ga: fostaíocht, fostaí, ráta fostaíochta, fostaithe, oibrithe, oibrí, fostaíochta
-  hr: zaposlenost, zaposleni, zaposlenik, zaposlenici, radnik, poslodavac, zaposliti
-  hu: foglalkoztatás, foglalkoztatottság, foglalkoztatottak, munkavállaló, dolgozók, munkáltató, ?munka
-  it: occupazione, occupati, dipendenti, tasso di occupazione, ?impiego, lavorare, posti di lavoro, addetti
-  lt: užimtumas, užimti gyventojai, ?darbuotojas, dirbantieji
-  lv: nodarbinātība, nodarbinātie, darbinieks, strādājošie
-  mt: impjieg, impjegati, ħaddiema, impjegat
-  nl: werkgelegenheid, arbeid, werknemers, werkzame personen, ?werk, werkenden, arbeidsplaatsen, tewerkstelling, loontrekkenden
-  pl: zatrudnienie, pracujący, pracownik, pracownicy, zatrudnić, pracodawca, pracować, miejsca pracy, zatrudnieni, zatrudnionych
-  pt: emprego, população empregada, trabalhadores, postos de trabalho
-  ro: ocuparea forței de muncă, angajați, populație ocupată, ?lucru, muncitori, salariați, muncă
-  sk: zamestnanosť, zamestnanie, zamestnanec, zamestnanci, zamestnávateľ, pracovník, zamestnať
-  sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni, delavec, delodajalec, delavci, delojemalec
-  sv: sysselsättning, sysselsatta, anställda, anställning, arbetsplatser, arbetstagare, arbetsgivare
-  see: labour market, unemployment, average wage
+  bg: заетост, заети лица
+  cs: zaměstnanost, zaměstnání, zaměstnat
+  da: beskæftigelse, beskæftigede, ansættelse, arbejde, arbejdspladser
+  de: Beschäftigung, Erwerbstätigkeit, Beschäftigte, Arbeitsplätze, Arbeit, Erwerbstätige, Beschäftigtenzahl, Mitarbeiterzahl, sozialversicherungspflichtig Beschäftigte
+  el: απασχόληση, απασχολούμενοι, εργασία
+  en: employment, employed persons, employment rate, ?work
+  es: empleo, ocupados, tasa de empleo, puestos de trabajo
+  et: tööhõive, hõivatud, hõive, töökohtade arv
+  fi: työllisyys, työlliset, työ, työssäkäyvä, työpaikkojen määrä
+  fr: emploi, taux d'emploi, ?emplois, travailler
+  ga: fostaíocht, ráta fostaíochta, fostaíochta
+  hr: zaposlenost, zaposleni, zaposliti
+  hu: foglalkoztatás, foglalkoztatottság, foglalkoztatottak, ?munka
+  it: occupazione, occupati, tasso di occupazione, ?impiego, lavorare, posti di lavoro, addetti
+  lt: užimtumas, užimti gyventojai, dirbantieji
+  lv: nodarbinātība, nodarbinātie, strādājošie
+  mt: impjieg, impjegati
+  nl: werkgelegenheid, arbeid, werkzame personen, ?werk, werkenden, arbeidsplaatsen, tewerkstelling
+  pl: zatrudnienie, pracujący, zatrudnić, pracować, miejsca pracy, zatrudnieni, zatrudnionych
+  pt: emprego, população empregada, postos de trabalho
+  ro: ocuparea forței de muncă, populație ocupată, ?lucru, muncă
+  sk: zamestnanosť, zamestnanie, zamestnať
+  sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni
+  sv: sysselsättning, sysselsatta, anställning, arbetsplatser
+  see: labour market, unemployment, employer, employee
+
+employee:
+  bg: наети лица, служител, работник
+  cs: zaměstnanec, zaměstnanci, pracovník
+  da: ansatte
+  de: Arbeitnehmer
+  el: εργαζόμενοι
+  en: employee, workers
+  es: empleado, trabajadores, asalariados
+  et: töötajad
+  fi: työntekijä
+  fr: salariés, employé, travailleurs
+  ga: fostaí, fostaithe, oibrithe, oibrí
+  hr: zaposlenik, zaposlenici, radnik
+  hu: munkavállaló, dolgozók
+  it: dipendenti
+  lt: ?darbuotojas
+  lv: darbinieks
+  mt: ħaddiema, impjegat
+  nl: werknemers, loontrekkenden
+  pl: pracownik, pracownicy
+  pt: trabalhadores
+  ro: angajați, muncitori, salariați
+  sk: zamestnanec, zamestnanci, pracovník
+  sl: delavec, delavci, delojemalec
+  sv: anställda, arbetstagare
+  see: employment
 
 unemployment:
-  bg: безработица, безработен, безработни, обезщетение за безработица, без работа
-  cs: nezaměstnanost, nezaměstnaní, podpora v nezaměstnanosti, bez práce
-  da: arbejdsløshed, ledighed, ledige, dagpenge, arbejdsløs, a-kasse
-  de: Arbeitslosigkeit, Arbeitslose, Arbeitslosenquote, Arbeitslosengeld, Erwerbslosigkeit, Arbeitslosenzahlen
-  el: ανεργία, άνεργος, επίδομα ανεργίας, ταμείο ανεργίας, ποσοστό ανεργίας
-  en: unemployment, unemployed, unemployment rate, unemployment benefit, jobless
-  es: desempleo, paro, parados, tasa de paro, desempleado, parado, cobrar el paro, paro registrado
-  et: töötus, töötud, töötuse määr, tööpuudus, töötushüvitis
-  fi: työttömyys, työttömät, työttömyysaste, työtön, työttömyyskorvaus, työttömyyspäiväraha, työkkäri
-  fr: chômage, chômeur, taux de chômage, allocation chômage, assurance chômage
-  ga: dífhostaíocht, ráta dífhostaíochta, dífhostaithe, liúntas cuardaitheora poist, dól, gan obair, dífhostaíochta
-  hr: nezaposlenost, nezaposleni, stopa nezaposlenosti, naknada za nezaposlene, bez posla
-  hu: munkanélküliség, munkanélküli, munkanélküliségi ráta, munkanélküliek, munkanélküli segély, álláskeresési járadék
-  it: disoccupazione, disoccupati, tasso di disoccupazione, NASPI, cassa integrazione, indennità di disoccupazione
+  bg: безработица, безработен, безработни, без работа
+  cs: nezaměstnanost, nezaměstnaní, bez práce
+  da: arbejdsløshed, ledighed, ledige, arbejdsløs
+  de: Arbeitslosigkeit, Arbeitslose, Arbeitslosenquote, Erwerbslosigkeit, Arbeitslosenzahlen
+  el: ανεργία, άνεργος, ποσοστό ανεργίας
+  en: unemployment, unemployed, unemployment rate, jobless
+  es: desempleo, paro, parados, tasa de paro, desempleado, parado, paro registrado
+  et: töötus, töötud, töötuse määr, tööpuudus
+  fi: työttömyys, työttömät, työttömyysaste, työtön
+  fr: chômage, chômeur, taux de chômage
+  ga: dífhostaíocht, ráta dífhostaíochta, dífhostaithe, gan obair, dífhostaíochta
+  hr: nezaposlenost, nezaposleni, stopa nezaposlenosti, bez posla
+  hu: munkanélküliség, munkanélküli, munkanélküliségi ráta, munkanélküliek
+  it: disoccupazione, disoccupati, tasso di disoccupazione
   lt: nedarbas, bedarbis, nedarbo lygis
   lv: bezdarbs, bezdarbnieks, bezdarba līmenis
   mt: qgħad, rata tal-qgħad, qiegħed
-  nl: werkloosheid, werklozen, werkloosheidspercentage, ?WW, werkloosheidsuitkering, werkloosheidscijfers
-  pl: bezrobocie, bezrobotni, stopa bezrobocia, zasiłek dla bezrobotnych
-  pt: desemprego, desempregados, taxa de desemprego, subsídio de desemprego, fundo de desemprego, seguro-desemprego
-  ro: șomaj, șomer, rata șomajului, ajutor de șomaj, indemnizație de șomaj
-  sk: nezamestnanosť, nezamestnaní, miera nezamestnanosti, bez práce, dávka v nezamestnanosti
-  sl: brezposelnost, brezposelni, stopnja brezposelnosti, nadomestilo za brezposelnost, brez dela
-  sv: arbetslöshet, arbetslösa, arbetslöshetsersättning, a-kassa, arbetslös, arbetslöshetssiffror, utan jobb
-  see: labour market, employment, job search
+  nl: werkloosheid, werklozen, werkloosheidspercentage, werkloosheidscijfers
+  pl: bezrobocie, bezrobotni, stopa bezrobocia
+  pt: desemprego, desempregados, taxa de desemprego
+  ro: șomaj, șomer, rata șomajului
+  sk: nezamestnanosť, nezamestnaní, miera nezamestnanosti, bez práce
+  sl: brezposelnost, brezposelni, stopnja brezposelnosti, brez dela
+  sv: arbetslöshet, arbetslösa, arbetslös, arbetslöshetssiffror, utan jobb
+  see: labour market, employment, job search, unemployment allowance
+
+unemployment allowance:
+  bg: обезщетение за безработица
+  cs: podpora v nezaměstnanosti
+  da: dagpenge
+  de: Arbeitslosengeld
+  el: επίδομα ανεργίας, ταμείο ανεργίας
+  en: unemployment benefit
+  es: cobrar el paro
+  et: töötushüvitis
+  fi: työttömyyskorvaus, työttömyyspäiväraha
+  fr: allocation chômage, assurance chômage
+  ga: liúntas cuardaitheora poist, dól
+  hr: naknada za nezaposlene
+  hu: munkanélküli segély, álláskeresési járadék
+  it: NASPI, indennità di disoccupazione
+  lt: nedarbo išmoka
+  lv: bezdarbnieka pabalsts
+  mt: benefiċċju tal-qgħad
+  nl: ?WW, werkloosheidsuitkering
+  pl: zasiłek dla bezrobotnych
+  pt: subsídio de desemprego, fundo de desemprego, seguro-desemprego
+  ro: ajutor de șomaj, indemnizație de șomaj
+  sk: dávka v nezamestnanosti
+  sl: nadomestilo za brezposelnost
+  sv: arbetslöshetsersättning
+  see: unemployment
 
 working time:
-  bg: отработено време, непълно работно време, извънреден труд, пълен работен ден, половин работен ден, извънреден, извънредни
-  cs: pracovní doba, zkrácený úvazek, přesčas, úvazek, poloviční úvazek, částečný úvazek, úvazku
-  da: arbejdstid, deltidsarbejde, overarbejde, fuldtid, deltid, arbejdstimer
-  de: Arbeitszeit, Teilzeit, Überstunden, ?Arbeitsbedingungen, Vollzeit, Arbeitsstunden
-  el: ωράριο εργασίας, μερική απασχόληση, υπερωρίες, ώρες εργασίας, υπερωρία, τετραήμερη εργασία
-  en: working time, hours worked, part-time work, overtime, working hours, part time, full-time
-  es: jornada laboral, horas trabajadas, tiempo parcial, horas extraordinarias, horas extra, media jornada, ?jornada
-  et: tööaeg, osaline tööaeg, ületunnitöö, töötunnid, ületunnid, tööaja korraldus
-  fi: työaika, osa-aikatyö, ylityö, kokoaikatyö, työajat, osa-aikainen, osa-aikaisen
-  fr: temps de travail, temps partiel, heures supplémentaires, durée du travail, 35 heures, horaires de travail, RTT
-  ga: am oibre, obair pháirtaimseartha, ragobair, uaireanta oibre, páirtaimseartha
-  hr: radni sati, rad u nepunom radnom vremenu, prekovremeni rad, prekovremeni, puno radno vrijeme, pola radnog vremena, skraćeno radno vrijeme
-  hu: munkaidő, részmunkaidő, túlóra, teljes munkaidő, munkaórák, túlórák, négyórás munka
-  it: orario di lavoro, tempo parziale, ore lavorate, ?straordinario, part time, full time
-  lt: dirbtas laikas, ne visas darbo laikas, viršvalandžiai, darbo valandų skaičius, darbo grafikas savaitei, pusė etato
-  lv: nostrādātās stundas, nepilns darba laiks, virsstundas, darba stundas, pusslodze
-  mt: ħin tax-xogħol, xogħol part-time, sahra, part-time, overtime, sigħat tax-xogħol
-  nl: arbeidstijd, deeltijdwerk, gewerkte uren, overwerk, deeltijd, parttime, fulltime
-  pl: czas pracy, niepełny etat, nadgodziny, etat pracy, pół etatu, godziny pracy, część etatu
-  pt: tempo de trabalho, tempo parcial, horas extraordinárias, part-time, horas extra, full-time, jornada de trabalho
-  ro: timp de muncă, ore lucrate, normă parțială, ore suplimentare, program de muncă, program de lucru, part-time
-  sk: pracovný čas, čiastočný úväzok, nadčas, úväzok, polovičný úväzok, úväzku
-  sl: delovne ure, opravljene ure, krajši delovni čas, nadure, polni delovni čas, polovični delovni čas, polovičen delavnik
-  sv: arbetstid, deltid, övertid, arbetade timmar, heltid, deltidsarbete
-  see: employment, average wage
+  bg: отработено време
+  cs: pracovní doba, úvazek, úvazku
+  da: arbejdstid, arbejdstimer
+  de: Arbeitszeit, Arbeitsstunden
+  el: ωράριο εργασίας, ώρες εργασίας
+  en: working time, hours worked, working hours
+  es: jornada laboral, horas trabajadas, ?jornada
+  et: tööaeg, töötunnid, tööaja korraldus
+  fi: työaika, työajat
+  fr: temps de travail, durée du travail, horaires de travail
+  ga: am oibre, uaireanta oibre
+  hr: radni sati
+  hu: munkaidő, munkaórák
+  it: orario di lavoro, ore lavorate
+  lt: dirbtas laikas, darbo valandų skaičius, darbo grafikas savaitei
+  lv: nostrādātās stundas, darba stundas
+  mt: ħin tax-xogħol, sigħat tax-xogħol
+  nl: arbeidstijd, gewerkte uren
+  pl: czas pracy, godziny pracy
+  pt: tempo de trabalho, jornada de trabalho
+  ro: timp de muncă, ore lucrate, program de muncă, program de lucru
+  sk: pracovný čas, úväzok, úväzku
+  sl: delovne ure, opravljene ure
+  sv: arbetstid, arbetade timmar
+  see: employment, part-time work, overtime work, full-time
+
+part-time work:
+  bg: непълно работно време, половин работен ден
+  cs: zkrácený úvazek, poloviční úvazek, částečný úvazek
+  da: deltidsarbejde, deltid
+  de: Teilzeit
+  el: μερική απασχόληση
+  en: part-time work, part time
+  es: tiempo parcial, media jornada
+  et: osaline tööaeg
+  fi: osa-aikatyö, osa-aikainen, osa-aikaisen
+  fr: temps partiel
+  ga: obair pháirtaimseartha, páirtaimseartha
+  hr: rad u nepunom radnom vremenu, pola radnog vremena, skraćeno radno vrijeme
+  hu: részmunkaidő, négyórás munka
+  it: tempo parziale, part time
+  lt: ne visas darbo laikas, pusė etato
+  lv: nepilns darba laiks, pusslodze
+  mt: xogħol part-time, part-time
+  nl: deeltijdwerk, deeltijd, parttime
+  pl: niepełny etat, pół etatu, część etatu
+  pt: tempo parcial, part-time
+  ro: normă parțială, part-time
+  sk: čiastočný úväzok, polovičný úväzok
+  sl: krajši delovni čas, polovični delovni čas, polovičen delavnik
+  sv: deltid, deltidsarbete
+  see: working time
+
+overtime work:
+  bg: извънреден труд, извънреден, извънредни
+  cs: přesčas
+  da: overarbejde
+  de: Überstunden
+  el: υπερωρίες, υπερωρία
+  en: overtime
+  es: horas extraordinarias, horas extra
+  et: ületunnitöö, ületunnid
+  fi: ylityö
+  fr: heures supplémentaires
+  ga: ragobair
+  hr: prekovremeni rad, prekovremeni
+  hu: túlóra, túlórák
+  it: ?straordinario
+  lt: viršvalandžiai
+  lv: virsstundas
+  mt: sahra, overtime
+  nl: overwerk
+  pl: nadgodziny
+  pt: horas extraordinárias, horas extra
+  ro: ore suplimentare
+  sk: nadčas
+  sl: nadure
+  sv: övertid
+  see: working time
 
 self-employment:
   bg: самонаети лица, свободна практика, фрийлансър, самоосигуряващ се, самоосигуряващ, свободна професия
-  cs: osoba samostatně výdělečně činná, OSVČ, živnostník, freelancer, na volné noze, švarcsystém
+  cs: osoba samostatně výdělečně činná, OSVČ, živnostník, freelancer, na volné noze
   da: selvstændige, freelancer, selvstændig erhvervsdrivende, egen virksomhed
   de: Selbstständige, Freiberufler, Freelancer, Selbstständigkeit, Freelancerin, selbständig, freiberuflich
   el: αυτοαπασχολούμενοι, ελεύθερος επαγγελματίας, μπλοκάκι, αυτοαπασχόληση
   en: self-employment, self-employed, freelancer, sole trader, work for yourself
-  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, cuota de autónomos, altas de autónomos
+  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, altas de autónomos
   et: füüsilisest isikust ettevõtja, FIE, vabakutseline, vabakutselised
   fi: yksinyrittäjä, freelancer, itsensätyöllistäjä, freelance, kevytyrittäjä
-  fr: travailleur indépendant, ?indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entreprise, micro-entrepreneur
+  fr: travailleur indépendant, ?indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entrepreneur
   ga: féinfhostaíocht, féinfhostaithe, féinfhostaíochta
   hr: samozaposleni, samozapošljavanje, slobodno zanimanje, freelancer, paušalni obrt, samostalna djelatnost
   hu: önfoglalkoztató, egyéni vállalkozó, szabadúszó, freelancer, katás
-  it: lavoro autonomo, lavoratori autonomi, libero professionista, freelance, partita IVA forfettaria, ?autonomi
+  it: lavoro autonomo, lavoratori autonomi, libero professionista, freelance, ?autonomi
   lt: savarankiškas darbas, savarankiškai dirbantys, laisvai samdomas, freelancer
   lv: pašnodarbinātie, pašnodarbinātais, ārštata darbinieks, frīlanceris
   mt: persuni li jaħdmu għal rashom, freelancer, self-employed, freelancers, jaħdem għal rasu
@@ -815,7 +1301,7 @@ labour shortage:
   bg: недостиг на работна ръка, недостиг на кадри, липса на кадри, липса на работници
   cs: nedostatek pracovníků, nedostatek pracovních sil
   da: mangel på arbejdskraft, arbejdskraftmangel
-  de: Fachkräftemangel, Arbeitskräftemangel, Engpassberufe, Personalmangel, gefragte Berufe
+  de: Fachkräftemangel, Arbeitskräftemangel, Engpassberufe, Personalmangel
   el: έλλειψη εργατικού δυναμικού, έλλειψη προσωπικού
   en: labour shortage, skills shortage, shortage occupations, labor shortage, staff shortage, lack of staff
   es: escasez de mano de obra, falta de personal, falta de trabajadores, escasez de personal
@@ -841,41 +1327,68 @@ labour shortage:
 labour costs:
   bg: разходи за труд
   cs: náklady práce, mzdové náklady
-  da: arbejdsomkostninger, arbejdsproduktivitet
-  de: Arbeitskosten, Arbeitsproduktivität
+  da: arbejdsomkostninger
+  de: Arbeitskosten
   el: κόστος εργασίας
-  en: labour costs, labour productivity
+  en: labour costs
   es: costes laborales, coste salarial
-  et: tööjõukulud, tööviljakus
-  fi: työvoimakustannukset, työn tuottavuus
-  fr: coût du travail, productivité du travail
+  et: tööjõukulud
+  fi: työvoimakustannukset
+  fr: coût du travail
   ga: costais saothair
-  hr: trošak rada, produktivnost rada
-  hu: munkaerőköltség, munkatermelékenység
-  it: costo del lavoro, produttività del lavoro
+  hr: trošak rada
+  hu: munkaerőköltség
+  it: costo del lavoro
   lt: darbo sąnaudos
-  lv: darbaspēka izmaksas, darba ražīgums
+  lv: darbaspēka izmaksas
   mt: spejjeż tax-xogħol
-  nl: loonkosten, arbeidskosten, arbeidsproductiviteit
+  nl: loonkosten, arbeidskosten
   pl: koszty pracy
-  pt: custo do trabalho, produtividade do trabalho, custo laboral
-  ro: costul forței de muncă, productivitatea muncii
+  pt: custo do trabalho, custo laboral
+  ro: costul forței de muncă
   sk: náklady práce, mzdové náklady
-  sl: stroški dela, produktivnost dela
-  sv: arbetskraftskostnad, arbetsproduktivitet
-  see: economy, average wage
+  sl: stroški dela
+  sv: arbetskraftskostnad
+  see: economy, average wage, labour productivity
+
+labour productivity:
+  bg: трудова производителност
+  cs: pracovní produktivita
+  da: arbejdsproduktivitet
+  de: Arbeitsproduktivität
+  el: παραγωγικότητα της εργασίας
+  en: labour productivity
+  es: productividad laboral
+  et: tööviljakus
+  fi: työn tuottavuus
+  fr: productivité du travail
+  ga: táirgiúlacht saothair
+  hr: produktivnost rada
+  hu: munkatermelékenység
+  it: produttività del lavoro
+  lt: darbo produktyvumas
+  lv: darba ražīgums
+  mt: produttività tax-xogħol
+  nl: arbeidsproductiviteit
+  pl: produktywność pracy
+  pt: produtividade do trabalho
+  ro: productivitatea muncii
+  sk: pracovná produktivita
+  sl: produktivnost dela
+  sv: arbetsproduktivitet
+  see: labour costs
 
 business statistics:
-  bg: бизнес статистика, оборот на предприятията, брой предприятия
-  cs: podniková statistika, počet podniků, tržby podniků
+  bg: бизнес статистика, брой предприятия
+  cs: podniková statistika, počet podniků
   da: erhvervsstatistik, antal virksomheder, virksomhedsstatistik
-  de: Unternehmensstatistik, Anzahl der Unternehmen, Unternehmensgründungen
+  de: Unternehmensstatistik, Anzahl der Unternehmen
   el: στατιστικές επιχειρήσεων, αριθμός επιχειρήσεων
   en: business statistics, business demography, number of enterprises
   es: estadísticas de empresas, demografía empresarial, número de empresas
   et: ettevõtlusstatistika, ettevõtete arv, majandusüksused
-  fi: yritystilasto, yritysten määrä, toimipaikat
-  fr: statistiques d'entreprises, démographie des entreprises, créations d'entreprises
+  fi: yritystilasto, yritysten määrä
+  fr: statistiques d'entreprises, démographie des entreprises
   ga: staidreamh gnó, líon fiontar
   hr: poslovne statistike, broj poduzeća, poslovna demografija
   hu: vállalkozásstatisztika, vállalkozások száma, vállalkozásdemográfia, vállalkozásstatisztikai, vállalkozásdemográfiai
@@ -889,35 +1402,62 @@ business statistics:
   ro: statistica întreprinderilor, numărul întreprinderilor, demografia întreprinderilor
   sk: podniková štatistika, počet podnikov, demografia podnikov
   sl: poslovna statistika, število podjetij, demografija podjetij
-  sv: företagsstatistik, antal företag, nystartade företag
-  see: company, statistics, economic activity
+  sv: företagsstatistik, antal företag
+  see: company, statistics, economic activity, new businesses
 
 economic activity:
-  bg: икономическа дейност, класификация на икономическите дейности, отрасъл, бранш, отрасли, КИД
-  cs: ekonomická činnost, odvětví, CZ-NACE, obor podnikání, NACE, ?obor
-  da: branche, branchekode, erhvervsgren, NACE, sektor
-  de: Wirtschaftszweig, Branche, Wirtschaftszweigklassifikation, NACE, Wirtschaftssektor
-  el: οικονομική δραστηριότητα, κλάδος, ?ΚΑΔ, κλάδοι οικονομίας, δραστηριότητα επιχείρησης
-  en: economic activity, economic sector, industry classification, NACE, industry code, NACE code, business sector
-  es: actividad económica, sector económico, CNAE, código CNAE, IAE
-  et: tegevusala, majandusharu, EMTAK
-  fi: toimiala, toimialaluokitus, elinkeino, ?ala, toimialaluokituksen
-  fr: activité économique, secteur d'activité, code NAF, code APE
-  ga: gníomhaíocht eacnamaíoch, earnáil eacnamaíoch, NACE
-  hr: gospodarska djelatnost, NKD, gospodarski sektor, ?djelatnost, grana gospodarstva
-  hu: gazdasági tevékenység, ágazat, TEÁOR, ágazatok, szektor, iparág
-  it: attività economica, settore economico, codice ATECO, ATECO, settore di attività
-  lt: ekonominė veikla, veiklos rūšis, EVRK, ūkio šaka
-  lv: saimnieciskā darbība, nozare, NACE, darbības veids
-  mt: attività ekonomika, settur ekonomiku, NACE, setturi ekonomiċi
-  nl: economische activiteit, bedrijfstak, SBI-code, NACE, ?sector, branche, SBI, NACEBEL
-  pl: działalność gospodarcza, branża, PKD, ?sektor, kod PKD, ?działalność
-  pt: atividade económica, setor de atividade, ?CAE, código CAE, CNAE
-  ro: activitate economică, ramură economică, CAEN, cod CAEN, coduri CAEN, domeniu de activitate, sectoare economice
-  sk: ekonomická činnosť, odvetvie, SK NACE, NACE
-  sl: gospodarska dejavnost, panoga, SKD, ?dejavnost, NACE
-  sv: näringsgren, bransch, SNI-kod, näringsgrenar, sektorer
-  see: business statistics, company, statistical classification
+  bg: икономическа дейност, отрасъл, бранш, отрасли
+  cs: ekonomická činnost, odvětví, obor podnikání, ?obor
+  da: branche, erhvervsgren, sektor
+  de: Wirtschaftszweig, Branche, Wirtschaftssektor
+  el: οικονομική δραστηριότητα, κλάδος, κλάδοι οικονομίας, δραστηριότητα επιχείρησης
+  en: economic activity, economic sector, business sector
+  es: actividad económica, sector económico
+  et: tegevusala, majandusharu
+  fi: toimiala, elinkeino, ?ala
+  fr: activité économique, secteur d'activité
+  ga: gníomhaíocht eacnamaíoch, earnáil eacnamaíoch
+  hr: gospodarska djelatnost, gospodarski sektor, ?djelatnost, grana gospodarstva
+  hu: gazdasági tevékenység, ágazat, ágazatok, szektor, iparág
+  it: attività economica, settore economico, settore di attività
+  lt: ekonominė veikla, veiklos rūšis, ūkio šaka
+  lv: saimnieciskā darbība, nozare, darbības veids
+  mt: attività ekonomika, settur ekonomiku, setturi ekonomiċi
+  nl: economische activiteit, bedrijfstak, ?sector, branche
+  pl: działalność gospodarcza, branża, ?sektor, ?działalność
+  pt: atividade económica, setor de atividade
+  ro: activitate economică, ramură economică, domeniu de activitate, sectoare economice
+  sk: ekonomická činnosť, odvetvie
+  sl: gospodarska dejavnost, panoga, ?dejavnost
+  sv: näringsgren, bransch, näringsgrenar, sektorer
+  see: business statistics, company, statistical classification, NACE
+
+NACE:
+  bg: класификация на икономическите дейности, КИД, NACE
+  cs: CZ-NACE, NACE
+  da: branchekode, NACE
+  de: Wirtschaftszweigklassifikation, NACE
+  el: ?ΚΑΔ, NACE
+  en: industry classification, NACE, industry code, NACE code
+  es: CNAE, código CNAE, NACE
+  et: EMTAK, NACE
+  fi: toimialaluokitus, toimialaluokituksen, NACE
+  fr: code NAF, code APE, NACE
+  ga: NACE
+  hr: NKD, NACE
+  hu: TEÁOR, NACE
+  it: codice ATECO, ATECO, NACE
+  lt: EVRK, NACE
+  lv: NACE
+  mt: NACE
+  nl: SBI-code, NACE, SBI, NACEBEL
+  pl: PKD, kod PKD, NACE
+  pt: ?CAE, código CAE, CNAE, NACE
+  ro: CAEN, cod CAEN, coduri CAEN, NACE
+  sk: SK NACE, NACE
+  sl: SKD, NACE
+  sv: SNI-kod, NACE
+  see: economic activity, statistical classification
 
 statistical classification:
   bg: статистическа класификация, номенклатура, кодов списък
@@ -947,58 +1487,139 @@ statistical classification:
   see: economic activity, statistics
 
 survey:
-  bg: проучване, анкета, анкетно проучване, въпросник, анкети, въпросници
-  cs: průzkum, dotazník, dotazníkové šetření, anketa, průzkumy
-  da: spørgeskemaundersøgelse, spørgeskema, rundspørge, undersøgelse
-  de: Umfrage, Befragung, Fragebogen, Erhebung
-  el: έρευνα πεδίου, ερωτηματολόγιο, δειγματοληπτική έρευνα, ερωτηματολόγια, έρευνα γνώμης, δημοσκοπική έρευνα
-  en: survey, questionnaire, poll, surveys
-  es: encuesta, cuestionario, sondeo
-  et: küsitlus, ankeet, uuring, küsimustik, küsitlused, ankeedid
-  fi: kyselytutkimus, kysely, kyselylomake, kyselytutkimukset, haastattelu
-  fr: enquête, sondage, questionnaire
-  ga: suirbhé, ceistneoir, suirbhéanna, ceistneoirí, ceistneora
-  hr: anketa, upitnik, anketno istraživanje, anketirati, upitnici
-  hu: felmérés, kérdőív, megkérdezés
-  it: sondaggio, questionario, indagine statistica, ?indagine
-  lt: apklausa, klausimynas, anketa
-  lv: aptauja, anketa, apsekojums
-  mt: stħarriġ, kwestjonarju, survey, surveys
-  nl: enquête, vragenlijst, peiling, enquêtes, bevraging
-  pl: ankieta, sondaż, kwestionariusz, badanie ankietowe, ankietować, ankietowanie
-  pt: inquérito, questionário, sondagem, ?sondagens, enquete, pesquisa de opinião
-  ro: sondaj, chestionar, anchetă statistică, chestionare
-  sk: prieskum, dotazník, anketa, zisťovanie, ankiet
-  sl: anketa, vprašalnik, anketna raziskava, anketirati
-  sv: enkät, enkätundersökning, frågeformulär, enkäter, undersökning
-  see: opinion poll, statistics, sample
+  bg: проучване, анкета, анкетно проучване, анкети
+  cs: průzkum, dotazníkové šetření, anketa, průzkumy
+  da: spørgeskemaundersøgelse, rundspørge, undersøgelse
+  de: Umfrage, Befragung, Erhebung
+  el: έρευνα πεδίου, δειγματοληπτική έρευνα
+  en: survey, poll, surveys
+  es: encuesta, sondeo
+  et: küsitlus, uuring, küsitlused
+  fi: kyselytutkimus, kysely, kyselytutkimukset
+  fr: enquête, sondage
+  ga: suirbhé, suirbhéanna
+  hr: anketa, anketno istraživanje, anketirati
+  hu: felmérés, megkérdezés
+  it: sondaggio, indagine statistica, ?indagine
+  lt: apklausa, anketa
+  lv: aptauja, apsekojums
+  mt: stħarriġ, survey, surveys
+  nl: enquête, peiling, enquêtes, bevraging
+  pl: ankieta, sondaż, badanie ankietowe, ankietować, ankietowanie
+  pt: inquérito, sondagem, ?sondagens, enquete
+  ro: sondaj, anchetă statistică
+  sk: prieskum, anketa, zisťovanie, ankiet
+  sl: anketa, anketna raziskava, anketirati
+  sv: enkät, enkätundersökning, enkäter, undersökning
+  see: opinion poll, statistics, sample, questionnaire
+
+questionnaire:
+  bg: въпросник, въпросници
+  cs: dotazník
+  da: spørgeskema
+  de: Fragebogen
+  el: ερωτηματολόγιο, ερωτηματολόγια
+  en: questionnaire
+  es: cuestionario
+  et: ankeet, küsimustik, ankeedid
+  fi: kyselylomake
+  fr: questionnaire
+  ga: ceistneoir, ceistneoirí, ceistneora
+  hr: upitnik, upitnici
+  hu: kérdőív
+  it: questionario
+  lt: klausimynas
+  lv: anketa
+  mt: kwestjonarju
+  nl: vragenlijst
+  pl: kwestionariusz
+  pt: questionário
+  ro: chestionar, chestionare
+  sk: dotazník
+  sl: vprašalnik
+  sv: frågeformulär
+  see: survey
 
 opinion poll:
   bg: обществено мнение, социологическо проучване
-  cs: průzkum veřejného mínění, veřejné mínění, volební průzkum, průzkum preferencí, volební preference
-  da: meningsmåling, holdningsundersøgelse, valgmåling, exitpoll
-  de: Meinungsumfrage, öffentliche Meinung, Wahlumfrage, Eurobarometer, Sonntagsfrage, Wahlprognose
+  cs: průzkum veřejného mínění, veřejné mínění
+  da: meningsmåling, holdningsundersøgelse
+  de: Meinungsumfrage, öffentliche Meinung
   el: δημοσκόπηση, κοινή γνώμη, γκάλοπ
-  en: opinion poll, public opinion, Eurobarometer, election poll
-  es: sondeo de opinión, opinión pública, barómetro de opinión, CIS, encuesta electoral, sondeos electorales, intención de voto
+  en: opinion poll, public opinion
+  es: sondeo de opinión, opinión pública, barómetro de opinión
   et: arvamusküsitlus, avalik arvamus, arvamusuuring, arvamusküsitlused
-  fi: mielipidetutkimus, mielipidekysely, kannatusmittaus, gallup, puolueiden kannatus, mielipidetutkimuksen, kannatusmittauksen
-  fr: sondage d'opinion, opinion publique, intentions de vote, sondages politiques, baromètre politique
+  fi: mielipidetutkimus, mielipidekysely, gallup, mielipidetutkimuksen
+  fr: sondage d'opinion, opinion publique
   ga: pobalbhreith, tuairim an phobail
-  hr: ispitivanje javnog mnijenja, javno mnijenje, izborne ankete, crobarometar
-  hu: közvélemény-kutatás, közvélemény, pártpreferencia, pártpreferenciák
-  it: sondaggio d'opinione, opinione pubblica, sondaggi politici, sondaggi elettorali
-  lt: visuomenės nuomonės apklausa, viešoji nuomonė, apklausa prieš rinkimus, partijų reitingai
-  lv: sabiedriskās domas aptauja, sabiedriskā doma, partiju reitingi
-  mt: stħarriġ tal-opinjoni, opinjoni pubblika, surveys politiċi, sondaġġ
-  nl: opiniepeiling, publieke opinie, verkiezingspeiling
-  pl: badanie opinii publicznej, opinia publiczna, sondaż wyborczy, CBOS
-  pt: sondagem de opinião, opinião pública, sondagem eleitoral, sondagens eleitorais, intenção de voto
-  ro: sondaj de opinie, opinie publică, sondaje electorale, intenție de vot
-  sk: prieskum verejnej mienky, verejná mienka, prieskum preferencií, volebné preferencie
-  sl: javnomnenjska raziskava, javno mnenje, volilne ankete, anketa volitve
-  sv: opinionsundersökning, opinionsmätning, väljarbarometer, opinionssiffror, väljarstöd
-  see: survey, election
+  hr: ispitivanje javnog mnijenja, javno mnijenje
+  hu: közvélemény-kutatás, közvélemény
+  it: sondaggio d'opinione, opinione pubblica
+  lt: visuomenės nuomonės apklausa, viešoji nuomonė
+  lv: sabiedriskās domas aptauja, sabiedriskā doma
+  mt: stħarriġ tal-opinjoni, opinjoni pubblika, sondaġġ
+  nl: opiniepeiling, publieke opinie
+  pl: badanie opinii publicznej, opinia publiczna
+  pt: sondagem de opinião, opinião pública
+  ro: sondaj de opinie, opinie publică
+  sk: prieskum verejnej mienky, verejná mienka
+  sl: javnomnenjska raziskava, javno mnenje
+  sv: opinionsundersökning, opinionsmätning, opinionssiffror
+  see: survey, election, election poll, Eurobarometer
+
+election poll:
+  bg: предизборно проучване
+  cs: volební průzkum, průzkum preferencí, volební preference
+  da: valgmåling
+  de: Wahlumfrage, Sonntagsfrage, Wahlprognose
+  el: πρόθεση ψήφου
+  en: election poll
+  es: encuesta electoral, sondeos electorales, intención de voto
+  et: erakondade reiting
+  fi: kannatusmittaus, puolueiden kannatus, kannatusmittauksen
+  fr: intentions de vote, sondages politiques, baromètre politique
+  ga: pobalbhreith toghcháin
+  hr: izborne ankete
+  hu: pártpreferencia, pártpreferenciák
+  it: sondaggi politici, sondaggi elettorali
+  lt: apklausa prieš rinkimus, partijų reitingai
+  lv: partiju reitingi
+  mt: surveys politiċi
+  nl: verkiezingspeiling
+  pl: sondaż wyborczy
+  pt: sondagem eleitoral, sondagens eleitorais, intenção de voto
+  ro: sondaje electorale, intenție de vot
+  sk: prieskum preferencií, volebné preferencie
+  sl: volilne ankete, anketa volitve
+  sv: väljarbarometer, väljarstöd
+  see: opinion poll, election
+
+Eurobarometer:
+  bg: Евробарометър
+  cs: Eurobarometr
+  da: Eurobarometer
+  de: Eurobarometer
+  el: Ευρωβαρόμετρο
+  en: Eurobarometer
+  es: Eurobarómetro
+  et: Eurobaromeeter
+  fi: Eurobarometri
+  fr: Eurobaromètre
+  ga: Eorabharaiméadar
+  hr: Eurobarometar
+  hu: Eurobarométer
+  it: Eurobarometro
+  lt: Eurobarometras
+  lv: Eirobarometrs
+  mt: Ewrobarometru
+  nl: Eurobarometer
+  pl: Eurobarometr
+  pt: Eurobarómetro
+  ro: Eurobarometru
+  sk: Eurobarometer
+  sl: Eurobarometer
+  sv: Eurobarometer
+  see: opinion poll
 
 sample:
   bg: извадка, представителна извадка
@@ -1006,11 +1627,11 @@ sample:
   da: stikprøve, repræsentativ stikprøve
   de: Stichprobe, repräsentative Stichprobe
   el: δειγματοληψία, δείγμα πληθυσμού, δείγμα
-  en: statistical sample, sampling, sample size, survey sample
-  es: muestra estadística, muestreo, ?muestra, tamaño muestral
+  en: statistical sample, sampling, survey sample
+  es: muestra estadística, muestreo, ?muestra
   et: valim, valikuuring
   fi: otos, otanta, otantatutkimus, otoksen, otantatutkimuksen
-  fr: échantillon, échantillonnage, panel représentatif
+  fr: échantillon, échantillonnage
   ga: sampla staidrimh, sampláil, samplála
   hr: statistički uzorak, uzorkovanje, ?uzorak
   hu: statisztikai minta, mintavétel, reprezentatív minta
@@ -1060,7 +1681,7 @@ index:
   cs: index, souhrnný index
   da: indeks, indekstal
   de: Index, Indexwert, Indizes
-  el: σύνθετος δείκτης, δείκτης τιμών, ευρετήριο
+  el: σύνθετος δείκτης
   en: statistical index, composite index, index number, ?index
   es: índice compuesto, número índice, índice, índices
   et: indeks, indeksid
@@ -1083,31 +1704,85 @@ index:
   see: indicator, price index
 
 quality of life:
-  bg: качество на живот, благосъстояние, удовлетвореност от живота
-  cs: kvalita života, životní úroveň, spokojenost se životem
-  da: livskvalitet, trivsel, levevilkår, lykke
-  de: Lebensqualität, Wohlbefinden, Lebenszufriedenheit, Lebensstandard
-  el: ποιότητα ζωής, ευημερία, βιοτικό επίπεδο, βιοτικό επίπεδο ζωής, ευτυχία
-  en: quality of life, well-being, life satisfaction, living conditions, happiness, wellbeing, standard of living
-  es: calidad de vida, bienestar, condiciones de vida
-  et: elukvaliteet, heaolu, rahulolu eluga, elatustase, elukvaliteedi
-  fi: elämänlaatu, hyvinvointi, elinolot, elämänlaadun, hyvinvoinnin
-  fr: qualité de vie, bien-être de la population, conditions de vie
-  ga: cáilíocht beatha, dea-bhail, dálaí maireachtála
-  hr: kvaliteta života, dobrobit, životni standard
-  hu: életminőség, jóllét, életszínvonal, életkörülmények
-  it: qualità della vita, benessere equo e sostenibile, condizioni di vita, vivibilità, BES
-  lt: gyvenimo kokybė, gerovė, gyvenimo sąlygos, laimės indeksas, gyvenimo lygis
-  lv: dzīves kvalitāte, labklājība, dzīves apstākļi
-  mt: kwalità tal-ħajja, benesseri, kundizzjonijiet tal-għajxien
+  bg: качество на живот, благосъстояние
+  cs: kvalita života
+  da: livskvalitet, trivsel
+  de: Lebensqualität, Wohlbefinden
+  el: ποιότητα ζωής, ευημερία
+  en: quality of life, well-being, wellbeing
+  es: calidad de vida, bienestar
+  et: elukvaliteet, heaolu, elukvaliteedi
+  fi: elämänlaatu, hyvinvointi, elämänlaadun, hyvinvoinnin
+  fr: qualité de vie, bien-être de la population
+  ga: cáilíocht beatha, dea-bhail
+  hr: kvaliteta života, dobrobit
+  hu: életminőség, jóllét
+  it: qualità della vita, vivibilità
+  lt: gyvenimo kokybė, gerovė
+  lv: dzīves kvalitāte, labklājība
+  mt: kwalità tal-ħajja, benesseri
   nl: levenskwaliteit, leefbaarheid, welzijn, brede welvaart
-  pl: jakość życia, dobrostan, warunki życia
-  pt: qualidade de vida, bem estar, condições de vida, condição de vida
-  ro: calitatea vieții, bunăstare, condiții de viață, nivel de trai
-  sk: kvalita života, životná úroveň, životné podmienky
-  sl: kakovost življenja, blaginja, življenjski pogoji
-  sv: livskvalitet, välbefinnande, levnadsförhållanden
-  see: income, health, survey
+  pl: jakość życia, dobrostan
+  pt: qualidade de vida, bem estar
+  ro: calitatea vieții, bunăstare
+  sk: kvalita života
+  sl: kakovost življenja, blaginja
+  sv: livskvalitet, välbefinnande
+  see: income, health, standard of living, life satisfaction
+
+standard of living:
+  bg: жизнен стандарт
+  cs: životní úroveň
+  da: levevilkår
+  de: Lebensstandard
+  el: βιοτικό επίπεδο, βιοτικό επίπεδο ζωής
+  en: living conditions, standard of living
+  es: condiciones de vida
+  et: elatustase
+  fi: elinolot
+  fr: conditions de vie
+  ga: dálaí maireachtála
+  hr: životni standard
+  hu: életszínvonal, életkörülmények
+  it: condizioni di vita
+  lt: gyvenimo sąlygos, gyvenimo lygis
+  lv: dzīves apstākļi
+  mt: kundizzjonijiet tal-għajxien
+  nl: levensstandaard
+  pl: warunki życia
+  pt: condições de vida, condição de vida
+  ro: condiții de viață, nivel de trai
+  sk: životná úroveň, životné podmienky
+  sl: življenjski pogoji
+  sv: levnadsförhållanden
+  see: quality of life
+
+life satisfaction:
+  bg: удовлетвореност от живота
+  cs: spokojenost se životem
+  da: livstilfredshed
+  de: Lebenszufriedenheit
+  el: ικανοποίηση από τη ζωή
+  en: life satisfaction
+  es: satisfacción con la vida
+  et: rahulolu eluga
+  fi: tyytyväisyys elämään
+  fr: satisfaction dans la vie
+  ga: sástacht saoil
+  hr: zadovoljstvo životom
+  hu: élettel való elégedettség
+  it: soddisfazione per la vita
+  lt: pasitenkinimas gyvenimu
+  lv: apmierinātība ar dzīvi
+  mt: sodisfazzjon bil-ħajja
+  nl: levenstevredenheid
+  pl: zadowolenie z życia
+  pt: satisfação com a vida
+  ro: satisfacția față de viață
+  sk: spokojnosť so životom
+  sl: zadovoljstvo z življenjem
+  sv: livstillfredsställelse
+  see: quality of life
 
 education level:
   bg: образователно равнище, завършено образование
@@ -1115,30 +1790,30 @@ education level:
   da: uddannelsesniveau, højest fuldførte uddannelse
   de: Bildungsstand, Bildungsabschluss, Schulabschluss
   el: επίπεδο εκπαίδευσης, μορφωτικό επίπεδο
-  en: education level, educational attainment, early school leavers, school dropouts
-  es: nivel educativo, nivel de estudios, abandono escolar
+  en: education level, educational attainment
+  es: nivel educativo, nivel de estudios
   et: haridustase, kõrgeim haridustase
   fi: koulutusaste, koulutustaso
-  fr: niveau d'instruction, niveau de diplôme, décrochage scolaire
+  fr: niveau d'instruction, niveau de diplôme
   ga: leibhéal oideachais, gnóthachtáil oideachais
   hr: stupanj obrazovanja, razina obrazovanja
   hu: iskolai végzettség, legmagasabb iskolai végzettség
-  it: livello di istruzione, titolo di studio, abbandono scolastico, dispersione scolastica, laureati percentuale
+  it: livello di istruzione, titolo di studio
   lt: išsilavinimas, išsilavinimo lygis
   lv: izglītības līmenis, iegūtā izglītība
-  mt: livell ta' edukazzjoni, tluq bikri mill-iskola
-  nl: opleidingsniveau, hoogst behaalde opleiding, voortijdig schoolverlaten
+  mt: livell ta' edukazzjoni
+  nl: opleidingsniveau, hoogst behaalde opleiding
   pl: poziom wykształcenia, wykształcenie
-  pt: nível de escolaridade, nível de instrução, abandono escolar, escolaridade, níveis de escolaridade, habilitações literárias
-  ro: nivel de educație, nivel de instruire, abandon școlar
+  pt: nível de escolaridade, nível de instrução, escolaridade, níveis de escolaridade, habilitações literárias
+  ro: nivel de educație, nivel de instruire
   sk: úroveň vzdelania, najvyššie dosiahnuté vzdelanie
   sl: stopnja izobrazbe, izobrazba, dosežena izobrazba
   sv: utbildningsnivå, utbildningsbakgrund
-  see: education, population
+  see: education, population, dropout
 
 time use:
   bg: използване на времето
-  cs: využití času, denní režim
+  cs: využití času
   da: tidsforbrug, tidsanvendelse
   de: Zeitverwendung, Zeitbudget
   el: χρήση χρόνου, διάθεση χρόνου
@@ -1166,13 +1841,13 @@ time use:
 microdata:
   bg: микроданни, индивидуални данни
   cs: mikrodata, individuální data
-  da: mikrodata, registerdata, individdata
-  de: Mikrodaten, Registerdaten
+  da: mikrodata, individdata
+  de: Mikrodaten
   el: μικροδεδομένα, ατομικά δεδομένα
-  en: microdata, register data, individual-level data
+  en: microdata, individual-level data
   es: microdatos, datos individuales
-  et: mikroandmed, registriandmed, üksikandmed
-  fi: mikroaineisto, rekisteriaineisto, yksikköaineisto
+  et: mikroandmed, üksikandmed
+  fi: mikroaineisto, yksikköaineisto
   fr: microdonnées, données individuelles
   ga: micreashonraí
   hr: mikropodaci, individualni podaci
@@ -1181,70 +1856,124 @@ microdata:
   lt: mikroduomenys, individualūs duomenys
   lv: mikrodati, individuālie dati
   mt: mikrodata
-  nl: microdata, registerdata
+  nl: microdata
   pl: mikrodane, dane jednostkowe
   pt: microdados, dados individuais
   ro: microdate, date individuale
   sk: mikroúdaje, individuálne údaje
   sl: mikropodatki, individualni podatki
-  sv: mikrodata, registerdata, individdata
+  sv: mikrodata, individdata
   see: statistics, survey, anonymisation
 
 data table:
   general: true
   bg: статистическа таблица, таблица с данни
-  cs: statistická tabulka, datová tabulka, kontingenční tabulka, statistických tabulek, datových tabulek, kontingenčních tabulek
-  da: statistisk tabel, datatabel, pivottabel
-  de: Datentabelle, Kreuztabelle, Pivot-Tabelle, Statistiktabelle
+  cs: statistická tabulka, datová tabulka, statistických tabulek, datových tabulek
+  da: statistisk tabel, datatabel
+  de: Datentabelle, Statistiktabelle
   el: στατιστικός πίνακας, πίνακας δεδομένων
-  en: data table, statistical table, cross-tabulation, pivot table
-  es: tabla estadística, tabla de datos, tabla dinámica
-  et: andmetabel, statistikatabel, risttabel
-  fi: tilastotaulukko, taulukkotiedot, ristiintaulukointi, ristiintaulukoinnin
-  fr: tableau statistique, tableau de données, tableau croisé
+  en: data table, statistical table
+  es: tabla estadística, tabla de datos
+  et: andmetabel, statistikatabel
+  fi: tilastotaulukko, taulukkotiedot
+  fr: tableau statistique, tableau de données
   ga: tábla sonraí, tábla staidrimh
-  hr: statistička tablica, tablica podataka, zaokretna tablica
-  hu: statisztikai táblázat, adattábla, kereszttábla, kimutatás
-  it: tabella statistica, tabella dati, tabella pivot
-  lt: statistinė lentelė, duomenų lentelė, suvestinė lentelė
-  lv: statistikas tabula, datu tabula, rakurstabula
+  hr: statistička tablica, tablica podataka
+  hu: statisztikai táblázat, adattábla
+  it: tabella statistica, tabella dati
+  lt: statistinė lentelė, duomenų lentelė
+  lv: statistikas tabula, datu tabula
   mt: tabella statistika, tabella tad-data
-  nl: statistische tabel, datatabel, kruistabel, draaitabel
-  pl: tablica statystyczna, tabela danych, tabela przestawna
-  pt: tabela estatística, quadro estatístico, tabela dinâmica
-  ro: tabel statistic, tabel de date, tabel pivot
-  sk: štatistická tabuľka, dátová tabuľka, kontingenčná tabuľka, štatistických tabuliek, dátových tabuliek
-  sl: statistična tabela, podatkovna tabela, vrtilna tabela
-  sv: statistiktabell, datatabell, pivottabell, korstabell
-  see: statistics, spreadsheet
+  nl: statistische tabel, datatabel
+  pl: tablica statystyczna, tabela danych
+  pt: tabela estatística, quadro estatístico
+  ro: tabel statistic, tabel de date
+  sk: štatistická tabuľka, dátová tabuľka, štatistických tabuliek, dátových tabuliek
+  sl: statistična tabela, podatkovna tabela
+  sv: statistiktabell, datatabell
+  see: statistics, spreadsheet, pivot table
+
+pivot table:
+  bg: обобщена таблица
+  cs: kontingenční tabulka, kontingenčních tabulek
+  da: pivottabel
+  de: Kreuztabelle, Pivot-Tabelle
+  el: συγκεντρωτικός πίνακας
+  en: cross-tabulation, pivot table
+  es: tabla dinámica
+  et: risttabel
+  fi: ristiintaulukointi, ristiintaulukoinnin
+  fr: tableau croisé
+  ga: tábla maighdeogach
+  hr: zaokretna tablica
+  hu: kereszttábla, kimutatás
+  it: tabella pivot
+  lt: suvestinė lentelė
+  lv: rakurstabula
+  mt: tabella pivot
+  nl: kruistabel, draaitabel
+  pl: tabela przestawna
+  pt: tabela dinâmica
+  ro: tabel pivot
+  sk: kontingenčná tabuľka
+  sl: vrtilna tabela
+  sv: pivottabell, korstabell
+  see: data table, spreadsheet
 
 average:
   general: true
-  bg: средна стойност, средно, медиана, средно аритметично, усреднен
-  cs: průměr, průměrná hodnota, medián, průměrný
-  da: gennemsnit, gennemsnitlig, median, middelværdi, snit
-  de: Durchschnitt, Mittelwert, Median, durchschnittlich, ?Schnitt, durchschnittlicher, durchschnittliche
-  el: μέσος όρος, μέση τιμή, διάμεσος, μέσος
-  en: average, mean value, median, ?mean
-  es: promedio, media aritmética, mediana, ?media
-  et: keskmine, keskväärtus, mediaan, keskmised
-  fi: keskiarvo, keskimääräinen, mediaani, keskimäärin, keskimääräisen
-  fr: moyenne, valeur moyenne, médiane
-  ga: ?meán, meánluach, airmheán, airmheáin
-  hr: prosjek, srednja vrijednost, medijan, prosječan, prosječno
-  hu: átlag, átlagos, medián, középérték
-  it: valore medio, media aritmetica, mediana, ?media, ?medie, in media
-  lt: vidurkis, vidutinė vertė, mediana, vidutinis
-  lv: vidējais rādītājs, vidējā vērtība, mediāna, vidējais, vidēji
-  mt: medja, valur medju, medjan, average
-  nl: gemiddelde, gemiddeld, mediaan, ?doorsnee
-  pl: średnia, wartość średnia, mediana, średnio, przeciętnie
-  pt: média aritmética, valor médio, mediana, média
-  ro: medie, valoare medie, mediană, ?media
-  sk: priemer, priemerná hodnota, medián, priemerný
-  sl: povprečje, srednja vrednost, mediana, povprečen, povprečno
-  sv: genomsnitt, medelvärde, median, snitt, genomsnittlig, medeltal
-  see: statistics, percentage
+  bg: средна стойност, средно, средно аритметично, усреднен
+  cs: průměr, průměrná hodnota, průměrný
+  da: gennemsnit, gennemsnitlig, middelværdi, snit
+  de: Durchschnitt, Mittelwert, durchschnittlich, ?Schnitt, durchschnittlicher, durchschnittliche
+  el: μέσος όρος, μέση τιμή, μέσος
+  en: average, mean value, ?mean
+  es: promedio, media aritmética, ?media
+  et: keskmine, keskväärtus, keskmised
+  fi: keskiarvo, keskimääräinen, keskimäärin, keskimääräisen
+  fr: moyenne, valeur moyenne
+  ga: ?meán, meánluach
+  hr: prosjek, srednja vrijednost, prosječan, prosječno
+  hu: átlag, átlagos, középérték
+  it: valore medio, media aritmetica, ?media, ?medie, in media
+  lt: vidurkis, vidutinė vertė, vidutinis
+  lv: vidējais rādītājs, vidējā vērtība, vidējais, vidēji
+  mt: medja, valur medju, average
+  nl: gemiddelde, gemiddeld, ?doorsnee
+  pl: średnia, wartość średnia, średnio, przeciętnie
+  pt: média aritmética, valor médio, média
+  ro: medie, valoare medie, ?media
+  sk: priemer, priemerná hodnota, priemerný
+  sl: povprečje, srednja vrednost, povprečen, povprečno
+  sv: genomsnitt, medelvärde, snitt, genomsnittlig, medeltal
+  see: statistics, percentage, median
+
+median:
+  bg: медиана
+  cs: medián
+  da: median
+  de: Median
+  el: διάμεσος
+  en: median
+  es: mediana
+  et: mediaan
+  fi: mediaani
+  fr: médiane
+  ga: airmheán, airmheáin
+  hr: medijan
+  hu: medián
+  it: mediana
+  lt: mediana
+  lv: mediāna
+  mt: medjan
+  nl: mediaan
+  pl: mediana
+  pt: mediana
+  ro: mediană
+  sk: medián
+  sl: mediana
+  sv: median
+  see: average
 
 percentage:
   general: true
@@ -1332,140 +2061,275 @@ historical data:
 
 annual data:
   general: true
-  bg: годишни данни, статистически годишник
-  cs: roční údaje, roční data, statistická ročenka, statistických ročenek
-  da: årlige data, årstal, statistisk årbog
-  de: Jahresdaten, Jahreswerte, statistisches Jahrbuch
-  el: ετήσια στοιχεία, στατιστική επετηρίδα
-  en: annual data, yearly data, statistical yearbook
-  es: datos anuales, anuario estadístico
-  et: aastaandmed, aastastatistika, statistika aastaraamat
-  fi: vuositilasto, vuositiedot, tilastollinen vuosikirja
-  fr: données annuelles, annuaire statistique
-  ga: sonraí bliantúla, bliainiris staidrimh
-  hr: godišnji podaci, statistički ljetopis
-  hu: éves adatok, statisztikai évkönyv
-  it: dati annuali, annuario statistico
-  lt: metiniai duomenys, statistikos metraštis, statistikos metraščio
-  lv: gada dati, statistikas gadagrāmata
-  mt: data annwali, ktieb annwali tal-istatistika
-  nl: jaarcijfers, jaargegevens, statistisch jaarboek
-  pl: dane roczne, rocznik statystyczny
-  pt: dados anuais, anuário estatístico
-  ro: date anuale, anuar statistic
-  sk: ročné údaje, štatistická ročenka, štatistických ročeniek
-  sl: letni podatki, statistični letopis
-  sv: årsdata, årsstatistik, statistisk årsbok
-  see: time series, statistics
+  bg: годишни данни
+  cs: roční údaje, roční data
+  da: årlige data, årstal
+  de: Jahresdaten, Jahreswerte
+  el: ετήσια στοιχεία
+  en: annual data, yearly data
+  es: datos anuales
+  et: aastaandmed, aastastatistika
+  fi: vuositilasto, vuositiedot
+  fr: données annuelles
+  ga: sonraí bliantúla
+  hr: godišnji podaci
+  hu: éves adatok
+  it: dati annuali
+  lt: metiniai duomenys
+  lv: gada dati
+  mt: data annwali
+  nl: jaarcijfers, jaargegevens
+  pl: dane roczne
+  pt: dados anuais
+  ro: date anuale
+  sk: ročné údaje
+  sl: letni podatki
+  sv: årsdata, årsstatistik
+  see: time series, statistics, statistical yearbook
 
 monthly data:
   general: true
-  bg: месечни данни, тримесечни данни
-  cs: měsíční údaje, čtvrtletní údaje
-  da: månedlige data, månedstal, kvartalstal
-  de: Monatsdaten, Quartalsdaten, Monatswerte
-  el: μηνιαία στοιχεία, τριμηνιαία στοιχεία
-  en: monthly data, quarterly data, monthly figures
-  es: datos mensuales, datos trimestrales
-  et: kuuandmed, kvartaliandmed
-  fi: kuukausitiedot, neljännesvuositiedot, kuukausitilasto
-  fr: données mensuelles, données trimestrielles
-  ga: sonraí míosúla, sonraí ráithiúla
-  hr: mjesečni podaci, tromjesečni podaci
-  hu: havi adatok, negyedéves adatok
-  it: dati mensili, dati trimestrali
-  lt: mėnesiniai duomenys, ketvirtiniai duomenys
-  lv: mēneša dati, ceturkšņa dati
-  mt: data ta' kull xahar, data trimestrali
-  nl: maandcijfers, maandgegevens, kwartaalcijfers
-  pl: dane miesięczne, dane kwartalne
-  pt: dados mensais, dados trimestrais
-  ro: date lunare, date trimestriale
-  sk: mesačné údaje, štvrťročné údaje
-  sl: mesečni podatki, četrtletni podatki
-  sv: månadsdata, månadsstatistik, kvartalsdata
-  see: time series, statistics
+  bg: месечни данни
+  cs: měsíční údaje
+  da: månedlige data, månedstal
+  de: Monatsdaten, Monatswerte
+  el: μηνιαία στοιχεία
+  en: monthly data, monthly figures
+  es: datos mensuales
+  et: kuuandmed
+  fi: kuukausitiedot, kuukausitilasto
+  fr: données mensuelles
+  ga: sonraí míosúla
+  hr: mjesečni podaci
+  hu: havi adatok
+  it: dati mensili
+  lt: mėnesiniai duomenys
+  lv: mēneša dati
+  mt: data ta' kull xahar
+  nl: maandcijfers, maandgegevens
+  pl: dane miesięczne
+  pt: dados mensais
+  ro: date lunare
+  sk: mesačné údaje
+  sl: mesečni podatki
+  sv: månadsdata, månadsstatistik
+  see: time series, statistics, quarterly data
+
+quarterly data:
+  bg: тримесечни данни
+  cs: čtvrtletní údaje
+  da: kvartalstal
+  de: Quartalsdaten
+  el: τριμηνιαία στοιχεία
+  en: quarterly data
+  es: datos trimestrales
+  et: kvartaliandmed
+  fi: neljännesvuositiedot
+  fr: données trimestrielles
+  ga: sonraí ráithiúla
+  hr: tromjesečni podaci
+  hu: negyedéves adatok
+  it: dati trimestrali
+  lt: ketvirtiniai duomenys
+  lv: ceturkšņa dati
+  mt: data trimestrali
+  nl: kwartaalcijfers
+  pl: dane kwartalne
+  pt: dados trimestrais
+  ro: date trimestriale
+  sk: štvrťročné údaje
+  sl: četrtletni podatki
+  sv: kvartalsdata
+  see: monthly data
 
 estimate:
-  bg: оценка на данни, приблизителна оценка, предварителни данни, оценявам, приблизителен, приблизителни
-  cs: odhad, předběžné údaje, odhadnout
-  da: ?skøn, estimat, foreløbige tal, estimere, anslå
-  de: Schätzung, Hochrechnung, vorläufige Daten, schätzen, geschätzt
-  el: εκτίμηση, προσωρινά στοιχεία
-  en: estimate, estimation, provisional data, extrapolation
-  es: estimación, datos provisionales, avance de datos, estimaciones
-  et: hinnanguline väärtus, esialgsed andmed, eeldatav
-  fi: ?arvio, estimaatti, ennakkotiedot, arvioitu, arvioida määrä, arvioidun
-  fr: estimation, données provisoires
-  ga: meastachán, sonraí sealadacha, meastacháin
-  hr: procjena, privremeni podaci, procijeniti
-  hu: becslés, előzetes adatok, becsült, becsülni
-  it: stima, dati provvisori
-  lt: įvertis, išankstiniai duomenys, negalutiniai duomenys, įverčiai
-  lv: novērtējums, provizoriskie dati, aplēse
-  mt: stima, data provviżorja
-  nl: schatting, raming, voorlopige cijfers, ?schatten, geschat
-  pl: szacunek, dane szacunkowe, dane wstępne, szacunki, oszacowanie, szacować
-  pt: estimativa, dados provisórios
-  ro: estimare, date provizorii, estimări
-  sk: odhad, predbežné údaje, odhadnúť
-  sl: ocena vrednosti, začasni podatki, ocenjen
-  sv: skattning, uppskattning, preliminära uppgifter, uppskatta, beräknad
-  see: prediction, statistics
+  bg: оценка на данни, приблизителна оценка, оценявам, приблизителен, приблизителни
+  cs: odhad, odhadnout
+  da: ?skøn, estimat, estimere, anslå
+  de: Schätzung, Hochrechnung, schätzen, geschätzt
+  el: εκτίμηση
+  en: estimate, estimation
+  es: estimación, estimaciones
+  et: hinnanguline väärtus, eeldatav
+  fi: ?arvio, estimaatti, arvioitu, arvioida määrä, arvioidun
+  fr: estimation
+  ga: meastachán, meastacháin
+  hr: procjena, procijeniti
+  hu: becslés, becsült, becsülni
+  it: stima
+  lt: įvertis, įverčiai
+  lv: novērtējums, aplēse
+  mt: stima
+  nl: schatting, raming, ?schatten, geschat
+  pl: szacunek, dane szacunkowe, szacunki, oszacowanie, szacować
+  pt: estimativa
+  ro: estimare, estimări
+  sk: odhad, odhadnúť
+  sl: ocena vrednosti, ocenjen
+  sv: skattning, uppskattning, uppskatta, beräknad
+  see: prediction, statistics, provisional data
+
+provisional data:
+  bg: предварителни данни
+  cs: předběžné údaje
+  da: foreløbige tal
+  de: vorläufige Daten
+  el: προσωρινά στοιχεία
+  en: provisional data
+  es: datos provisionales, avance de datos
+  et: esialgsed andmed
+  fi: ennakkotiedot
+  fr: données provisoires
+  ga: sonraí sealadacha
+  hr: privremeni podaci
+  hu: előzetes adatok
+  it: dati provvisori
+  lt: išankstiniai duomenys, negalutiniai duomenys
+  lv: provizoriskie dati
+  mt: data provviżorja
+  nl: voorlopige cijfers
+  pl: dane wstępne
+  pt: dados provisórios
+  ro: date provizorii
+  sk: predbežné údaje
+  sl: začasni podatki
+  sv: preliminära uppgifter
+  see: estimate
 
 correlation:
-  bg: корелация, регресионен анализ
-  cs: korelace, regresní analýza
-  da: korrelation, regressionsanalyse
-  de: Korrelation, Regressionsanalyse, ?Zusammenhang
-  el: συσχέτιση, ανάλυση παλινδρόμησης
-  en: correlation, regression analysis
-  es: correlación, análisis de regresión
-  et: korrelatsioon, regressioonanalüüs, regressioonanalüüsi
-  fi: korrelaatio, regressioanalyysi
-  fr: corrélation, analyse de régression
-  ga: comhghaol, anailís aischéimnithe
-  hr: korelacija, regresijska analiza
-  hu: korreláció, regresszióelemzés
-  it: correlazione, analisi di regressione
-  lt: koreliacija, regresinė analizė
-  lv: korelācija, regresijas analīze
-  mt: korrelazzjoni, analiżi ta' rigressjoni
-  nl: correlatie, regressieanalyse
-  pl: korelacja, analiza regresji
-  pt: correlação, análise de regressão
-  ro: corelație, analiză de regresie
-  sk: korelácia, regresná analýza, korelácií
-  sl: korelacija, regresijska analiza
-  sv: korrelation, regressionsanalys
-  see: statistical analysis, data science
+  bg: корелация
+  cs: korelace
+  da: korrelation
+  de: Korrelation, ?Zusammenhang
+  el: συσχέτιση
+  en: correlation
+  es: correlación
+  et: korrelatsioon
+  fi: korrelaatio
+  fr: corrélation
+  ga: comhghaol
+  hr: korelacija
+  hu: korreláció
+  it: correlazione
+  lt: koreliacija
+  lv: korelācija
+  mt: korrelazzjoni
+  nl: correlatie
+  pl: korelacja
+  pt: correlação
+  ro: corelație
+  sk: korelácia, korelácií
+  sl: korelacija
+  sv: korrelation
+  see: statistical analysis, data science, regression analysis
+
+regression analysis:
+  bg: регресионен анализ
+  cs: regresní analýza
+  da: regressionsanalyse
+  de: Regressionsanalyse
+  el: ανάλυση παλινδρόμησης
+  en: regression analysis
+  es: análisis de regresión
+  et: regressioonanalüüs, regressioonanalüüsi
+  fi: regressioanalyysi
+  fr: analyse de régression
+  ga: anailís aischéimnithe
+  hr: regresijska analiza
+  hu: regresszióelemzés
+  it: analisi di regressione
+  lt: regresinė analizė
+  lv: regresijas analīze
+  mt: analiżi ta' rigressjoni
+  nl: regressieanalyse
+  pl: analiza regresji
+  pt: análise de regressão
+  ro: analiză de regresie
+  sk: regresná analýza
+  sl: regresijska analiza
+  sv: regressionsanalys
+  see: correlation
 
 statistical analysis:
-  bg: статистически анализ, статистически софтуер
-  cs: statistická analýza, statistický software, ekonometrie
-  da: statistisk analyse, statistiksoftware
-  de: statistische Auswertung, statistische Analyse, Statistiksoftware
-  el: στατιστική ανάλυση, στατιστικό λογισμικό
-  en: statistical analysis, statistical software, econometrics
-  es: análisis estadístico, software estadístico, econometría, SPSS
-  et: statistiline analüüs, statistikatarkvara, ökonomeetria
-  fi: tilastollinen analyysi, tilasto-ohjelma, ekonometria
-  fr: analyse statistique, logiciel statistique, économétrie, logiciel R, statisticien, SPSS
-  ga: anailís staidrimh, bogearraí staidrimh
-  hr: statistička analiza, statistički softver, ekonometrija
-  hu: statisztikai elemzés, statisztikai szoftver, ökonometria, ökonometriák
-  it: analisi statistica, software statistico, econometria, statistico analista, SPSS
-  lt: statistinė analizė, statistinė programinė įranga, ekonometrija
-  lv: statistiskā analīze, statistikas programmatūra, ekonometrija
-  mt: analiżi statistika, softwer statistiku
-  nl: statistische analyse, statistische software, econometrie
-  pl: analiza statystyczna, oprogramowanie statystyczne, ekonometria
-  pt: análise estatística, software estatístico, econometria, SPSS
-  ro: analiză statistică, software statistic, econometrie, SPSS
-  sk: štatistická analýza, štatistický softvér, ekonometria
-  sl: statistična analiza, statistična programska oprema, ekonometrija
-  sv: statistisk analys, statistikprogram, ekonometri
-  see: statistics, data analysis, correlation
+  bg: статистически анализ
+  cs: statistická analýza
+  da: statistisk analyse
+  de: statistische Auswertung, statistische Analyse
+  el: στατιστική ανάλυση
+  en: statistical analysis
+  es: análisis estadístico
+  et: statistiline analüüs
+  fi: tilastollinen analyysi
+  fr: analyse statistique
+  ga: anailís staidrimh
+  hr: statistička analiza
+  hu: statisztikai elemzés
+  it: analisi statistica
+  lt: statistinė analizė
+  lv: statistiskā analīze
+  mt: analiżi statistika
+  nl: statistische analyse
+  pl: analiza statystyczna
+  pt: análise estatística
+  ro: analiză statistică
+  sk: štatistická analýza
+  sl: statistična analiza
+  sv: statistisk analys
+  see: statistics, data analysis, statistical software, econometrics
+
+statistical software:
+  bg: статистически софтуер
+  cs: statistický software
+  da: statistiksoftware
+  de: Statistiksoftware
+  el: στατιστικό λογισμικό
+  en: statistical software
+  es: software estadístico
+  et: statistikatarkvara
+  fi: tilasto-ohjelma
+  fr: logiciel statistique
+  ga: bogearraí staidrimh
+  hr: statistički softver
+  hu: statisztikai szoftver
+  it: software statistico
+  lt: statistinė programinė įranga
+  lv: statistikas programmatūra
+  mt: softwer statistiku
+  nl: statistische software
+  pl: oprogramowanie statystyczne
+  pt: software estatístico
+  ro: software statistic
+  sk: štatistický softvér
+  sl: statistična programska oprema
+  sv: statistikprogram
+  see: statistical analysis
+
+econometrics:
+  bg: иконометрия
+  cs: ekonometrie
+  da: økonometri
+  de: Ökonometrie
+  el: οικονομετρία
+  en: econometrics
+  es: econometría
+  et: ökonomeetria
+  fi: ekonometria
+  fr: économétrie
+  ga: eacnaiméadracht
+  hr: ekonometrija
+  hu: ökonometria, ökonometriák
+  it: econometria
+  lt: ekonometrija
+  lv: ekonometrija
+  mt: ekonometrija
+  nl: econometrie
+  pl: ekonometria
+  pt: econometria
+  ro: econometrie
+  sk: ekonometria
+  sl: ekonometrija
+  sv: ekonometri
+  see: statistical analysis
 
 regional statistics:
   bg: регионална статистика, общинска статистика, статистика по области
@@ -1485,8 +2349,8 @@ regional statistics:
   lt: regionų statistika, savivaldybių statistika
   lv: reģionālā statistika, pašvaldību statistika
   mt: statistika reġjonali
-  nl: regionale statistiek, buurtcijfers, wijken en buurten
-  pl: statystyka regionalna, bank danych lokalnych
+  nl: regionale statistiek, buurtcijfers
+  pl: statystyka regionalna
   pt: estatísticas regionais, estatísticas municipais
   ro: statistici regionale, statistici locale
   sk: regionálna štatistika, mestská a obecná štatistika
@@ -1549,93 +2413,147 @@ development goals:
   see: sustainability, indicator
 
 digital economy:
-  bg: цифрова икономика, ДЕСИ, използване на интернет
-  cs: digitální ekonomika, využívání internetu
-  da: digital økonomi, it-anvendelse
-  de: digitale Wirtschaft, Internetnutzung, Digitalisierungsgrad, DESI
-  el: ψηφιακή οικονομία, χρήση διαδικτύου
-  en: digital economy, internet usage, digital decade, DESI
-  es: economía digital, uso de internet, década digital
-  et: digimajandus, internetikasutus, internetikasutused
-  fi: digitalous, internetin käyttö, digitalouden
-  fr: économie numérique, usage d'internet, fracture numérique, secteur numérique
-  ga: geilleagar digiteach, úsáid an idirlín
-  hr: digitalno gospodarstvo, korištenje interneta
-  hu: digitális gazdaság, internethasználat, internethasználatok
-  it: economia digitale, uso di internet, divario digitale, settore digitale
-  lt: skaitmeninė ekonomika, naudojimasis internetu
-  lv: digitālā ekonomika, interneta lietošana
-  mt: ekonomija diġitali, użu tal-internet
-  nl: digitale economie, internetgebruik, digitale kloof
-  pl: gospodarka cyfrowa, korzystanie z internetu
-  pt: economia digital, utilização da internet
-  ro: economie digitală, utilizarea internetului
-  sk: digitálna ekonomika, využívanie internetu
-  sl: digitalno gospodarstvo, uporaba interneta
-  sv: digital ekonomi, internetanvändning
-  see: economy, digital skills
+  bg: цифрова икономика
+  cs: digitální ekonomika
+  da: digital økonomi
+  de: digitale Wirtschaft
+  el: ψηφιακή οικονομία
+  en: digital economy
+  es: economía digital
+  et: digimajandus
+  fi: digitalous, digitalouden
+  fr: économie numérique, secteur numérique
+  ga: geilleagar digiteach
+  hr: digitalno gospodarstvo
+  hu: digitális gazdaság
+  it: economia digitale, settore digitale
+  lt: skaitmeninė ekonomika
+  lv: digitālā ekonomika
+  mt: ekonomija diġitali
+  nl: digitale economie
+  pl: gospodarka cyfrowa
+  pt: economia digital
+  ro: economie digitală
+  sk: digitálna ekonomika
+  sl: digitalno gospodarstvo
+  sv: digital ekonomi
+  see: economy, digital skills, internet usage, DESI
+
+internet usage:
+  bg: използване на интернет
+  cs: využívání internetu
+  da: it-anvendelse
+  de: Internetnutzung
+  el: χρήση διαδικτύου
+  en: internet usage
+  es: uso de internet
+  et: internetikasutus, internetikasutused
+  fi: internetin käyttö
+  fr: usage d'internet
+  ga: úsáid an idirlín
+  hr: korištenje interneta
+  hu: internethasználat, internethasználatok
+  it: uso di internet
+  lt: naudojimasis internetu
+  lv: interneta lietošana
+  mt: użu tal-internet
+  nl: internetgebruik
+  pl: korzystanie z internetu
+  pt: utilização da internet
+  ro: utilizarea internetului
+  sk: využívanie internetu
+  sl: uporaba interneta
+  sv: internetanvändning
+  see: digital economy
+
+DESI:
+  bg: DESI
+  cs: DESI
+  da: DESI
+  de: DESI
+  el: DESI
+  en: DESI
+  es: DESI
+  et: DESI
+  fi: DESI
+  fr: DESI
+  ga: DESI
+  hr: DESI
+  hu: DESI
+  it: DESI
+  lt: DESI
+  lv: DESI
+  mt: DESI
+  nl: DESI
+  pl: DESI
+  pt: DESI
+  ro: DESI
+  sk: DESI
+  sl: DESI
+  sv: DESI
+  see: digital economy
 
 urbanisation:
-  bg: урбанизация, градско население, селско население
-  cs: urbanizace, městské obyvatelstvo, venkovské obyvatelstvo
-  da: urbanisering, bybefolkning, landbefolkning
-  de: Verstädterung, Urbanisierung, Stadtbevölkerung, Landbevölkerung
-  el: αστικοποίηση, αστικός πληθυσμός, αγροτικός πληθυσμός
-  en: urbanisation, urban population, rural population
-  es: urbanización de la población, población urbana, población rural, despoblación
-  et: linnastumine, linnarahvastik, maarahvastik, linnastumise
-  fi: kaupungistuminen, kaupunkiväestö, maaseutuväestö, kaupungistumisen
-  fr: urbanisation, population urbaine, population rurale
-  ga: uirbiú, daonra uirbeach, daonra tuaithe, uirbithe
-  hr: urbanizacija, gradsko stanovništvo, ruralno stanovništvo
-  hu: urbanizáció, városi népesség, vidéki népesség
-  it: urbanizzazione, popolazione urbana, spopolamento
-  lt: urbanizacija, miesto gyventojai, kaimo gyventojai
-  lv: urbanizācija, pilsētu iedzīvotāji, lauku iedzīvotāji
-  mt: urbanizzazzjoni, popolazzjoni urbana
-  nl: verstedelijking, stedelijke bevolking, plattelandsbevolking
-  pl: urbanizacja, ludność miejska, ludność wiejska
-  pt: urbanização da população, população urbana, população rural, despovoamento
-  ro: urbanizare, populație urbană, populație rurală
-  sk: urbanizácia, mestské obyvateľstvo, vidiecke obyvateľstvo, urbanizácií
-  sl: urbanizacija, mestno prebivalstvo, podeželsko prebivalstvo
-  sv: urbanisering, tätortsbefolkning, landsbygdsbefolkning
-  see: population, city, rural development
+  bg: урбанизация
+  cs: urbanizace
+  da: urbanisering
+  de: Verstädterung, Urbanisierung
+  el: αστικοποίηση
+  en: urbanisation
+  es: urbanización de la población
+  et: linnastumine, linnastumise
+  fi: kaupungistuminen, kaupungistumisen
+  fr: urbanisation
+  ga: uirbiú, uirbithe
+  hr: urbanizacija
+  hu: urbanizáció
+  it: urbanizzazione
+  lt: urbanizacija
+  lv: urbanizācija
+  mt: urbanizzazzjoni
+  nl: verstedelijking
+  pl: urbanizacja
+  pt: urbanização da população
+  ro: urbanizare
+  sk: urbanizácia, urbanizácií
+  sl: urbanizacija
+  sv: urbanisering
+  see: population, depopulation, urban population, rural population
 
 population ageing:
   bg: застаряване на населението
   cs: stárnutí populace, stárnutí obyvatelstva
   da: aldring, aldrende befolkning
-  de: alternde Bevölkerung, Altersquotient, Bevölkerungsalterung, Überalterung
+  de: alternde Bevölkerung, Bevölkerungsalterung, Überalterung
   el: γήρανση πληθυσμού
-  en: population ageing, old-age dependency ratio
-  es: envejecimiento de la población, índice de envejecimiento, envejecimiento
+  en: population ageing
+  es: envejecimiento de la población, envejecimiento
   et: rahvastiku vananemine, rahvastiku vananemise
-  fi: väestön ikääntyminen, huoltosuhde, huoltosuhteen
-  fr: vieillissement de la population, indice de vieillissement
+  fi: väestön ikääntyminen
+  fr: vieillissement de la population
   ga: aosú an daonra
-  hr: starenje stanovništva, indeks starenja
-  hu: népesség öregedése, elöregedés, öregedési index
-  it: invecchiamento della popolazione, indice di vecchiaia
+  hr: starenje stanovništva
+  hu: népesség öregedése, elöregedés
+  it: invecchiamento della popolazione
   lt: gyventojų senėjimas, visuomenės senėjimas
   lv: sabiedrības novecošanās, iedzīvotāju novecošanās
   mt: tixjiħ tal-popolazzjoni
-  nl: vergrijzing, grijze druk
+  nl: vergrijzing
   pl: starzenie się społeczeństwa, starzenie się ludności
-  pt: envelhecimento da população, índice de envelhecimento
+  pt: envelhecimento da população
   ro: îmbătrânirea populației
-  sk: starnutie obyvateľstva, index starnutia
-  sl: staranje prebivalstva, indeks staranja
-  sv: åldrande befolkning, försörjningskvot
-  see: demography, older people, age
+  sk: starnutie obyvateľstva
+  sl: staranje prebivalstva
+  sv: åldrande befolkning
+  see: demography, older people, ageing index, dependency ratio
 
 infant mortality:
   bg: детска смъртност
   cs: kojenecká úmrtnost
   da: spædbørnsdødelighed
-  de: Säuglingssterblichkeit, Kindersterblichkeit
+  de: Säuglingssterblichkeit
   el: βρεφική θνησιμότητα
-  en: infant mortality, child mortality
+  en: infant mortality
   es: mortalidad infantil
   et: imikusuremus
   fi: imeväiskuolleisuus, imeväiskuolleisuuden
@@ -1647,7 +2565,7 @@ infant mortality:
   lt: kūdikių mirtingumas
   lv: zīdaiņu mirstība
   mt: mortalità tat-trabi
-  nl: zuigelingensterfte, kindersterfte
+  nl: zuigelingensterfte
   pl: umieralność niemowląt, śmiertelność niemowląt
   pt: mortalidade infantil
   ro: mortalitate infantilă
@@ -1658,84 +2576,165 @@ infant mortality:
 
 youth unemployment:
   bg: младежка безработица
-  cs: nezaměstnanost mladých, NEET
-  da: ungdomsarbejdsløshed, NEET
-  de: Jugendarbeitslosigkeit, NEET
+  cs: nezaměstnanost mladých
+  da: ungdomsarbejdsløshed
+  de: Jugendarbeitslosigkeit
   el: ανεργία των νέων
-  en: youth unemployment, NEET
-  es: desempleo juvenil, paro juvenil, ninis
-  et: noorte töötus, NEET-noored
-  fi: nuorisotyöttömyys, NEET-nuoret, nuorisotyöttömyyden
-  fr: chômage des jeunes, NEET
+  en: youth unemployment
+  es: desempleo juvenil, paro juvenil
+  et: noorte töötus
+  fi: nuorisotyöttömyys, nuorisotyöttömyyden
+  fr: chômage des jeunes
   ga: dífhostaíocht i measc na hóige
-  hr: nezaposlenost mladih, NEET
-  hu: ifjúsági munkanélküliség, NEET
-  it: disoccupazione giovanile, NEET
-  lt: jaunimo nedarbas, NEET
-  lv: jauniešu bezdarbs, NEET
-  mt: qgħad fost iż-żgħażagħ, NEET
-  nl: jeugdwerkloosheid, NEET
-  pl: bezrobocie młodzieży, NEET
-  pt: desemprego jovem, jovens NEET
-  ro: șomajul în rândul tinerilor, tineri NEET
-  sk: nezamestnanosť mladých, NEET
-  sl: brezposelnost mladih, NEET
-  sv: ungdomsarbetslöshet, NEET
-  see: unemployment, young people
+  hr: nezaposlenost mladih
+  hu: ifjúsági munkanélküliség
+  it: disoccupazione giovanile
+  lt: jaunimo nedarbas
+  lv: jauniešu bezdarbs
+  mt: qgħad fost iż-żgħażagħ
+  nl: jeugdwerkloosheid
+  pl: bezrobocie młodzieży
+  pt: desemprego jovem
+  ro: șomajul în rândul tinerilor
+  sk: nezamestnanosť mladých
+  sl: brezposelnost mladih
+  sv: ungdomsarbetslöshet
+  see: unemployment, young people, NEET
 
 temporary work:
-  bg: временна заетост, сезонна работа, срочен трудов договор, граждански договор, временна работа
-  cs: dočasná práce, sezónní práce, práce na dobu určitou, DPP, dohoda o práci
-  da: midlertidigt arbejde, sæsonarbejde, tidsbegrænset ansættelse, vikararbejde, vikariat
-  de: befristete Beschäftigung, Saisonarbeit, Minijob, 450-Euro-Job, Aushilfen
-  el: προσωρινή απασχόληση, εποχική εργασία
-  en: temporary work, seasonal work, fixed-term contract, temp job, temp work, short-term contract, temporary contract
-  es: trabajo temporal, trabajo de temporada, contrato temporal, empleo temporal, ?eventual, trabajo eventual
-  et: ajutine töö, hooajatöö, tähtajaline leping
-  fi: määräaikainen työ, kausityö, vuokratyö, määräaikaiset, vuokratyöntekijä
-  fr: emploi temporaire, travail saisonnier, CDD, contrats courts, contrat saisonnier, emplois temporaires
-  ga: obair shealadach, obair shéasúrach
-  hr: privremeni rad, sezonski rad, ugovor na određeno, ugovor o djelu, sezonac, sezonca
-  hu: idénymunka, határozott idejű foglalkoztatás, alkalmi munka, idénymunkák, kölcsönzött munkaerő, EFO
-  it: lavoro a tempo determinato, lavoro stagionale, lavoro precario, contratto a termine, tempo determinato, lavoro interinale
-  lt: laikinas darbas, sezoninis darbas, terminuota sutartis
-  lv: pagaidu darbs, sezonas darbs
-  mt: xogħol temporanju, xogħol staġjonali
-  nl: tijdelijk werk, seizoenswerk, flexwerk, uitzendwerk, oproepkracht, seizoenarbeid
-  pl: praca tymczasowa, praca sezonowa, umowa na czas określony, umowa zlecenie, praca dorywcza
-  pt: trabalho temporário, trabalho sazonal, contrato a termo, contrato a prazo, contrato temporário
-  ro: muncă temporară, muncă sezonieră, contract pe durată determinată, contracte temporare, contract temporar, job temporar
-  sk: dočasná práca, sezónna práca, dohoda o vykonaní práce, dohodár, dohoda o brigáde
-  sl: začasno delo, sezonsko delo, zaposlitev za določen čas, začasna zaposlitev, podjemna pogodba, začasne zaposlitve
-  sv: tidsbegränsad anställning, säsongsarbete, visstidsanställning, vikariat, timanställd, säsongsjobb
-  see: employment, working time
+  bg: временна заетост, срочен трудов договор, временна работа
+  cs: dočasná práce, práce na dobu určitou
+  da: midlertidigt arbejde, tidsbegrænset ansættelse, vikariat
+  de: befristete Beschäftigung
+  el: προσωρινή απασχόληση
+  en: temporary work, fixed-term contract, temp job, temp work, short-term contract, temporary contract
+  es: trabajo temporal, contrato temporal, empleo temporal, ?eventual, trabajo eventual
+  et: ajutine töö, tähtajaline leping
+  fi: määräaikainen työ, määräaikaiset
+  fr: emploi temporaire, CDD, contrats courts, emplois temporaires
+  ga: obair shealadach
+  hr: privremeni rad, ugovor na određeno
+  hu: határozott idejű foglalkoztatás, alkalmi munka
+  it: lavoro a tempo determinato, contratto a termine, tempo determinato
+  lt: laikinas darbas, terminuota sutartis
+  lv: pagaidu darbs
+  mt: xogħol temporanju
+  nl: tijdelijk werk, flexwerk
+  pl: praca tymczasowa, umowa na czas określony, praca dorywcza
+  pt: trabalho temporário, contrato a termo, contrato a prazo, contrato temporário
+  ro: muncă temporară, contract pe durată determinată, contracte temporare, contract temporar, job temporar
+  sk: dočasná práca
+  sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
+  sv: tidsbegränsad anställning, visstidsanställning, vikariat
+  see: employment, agency work, seasonal employment, Minijob
+
+seasonal employment:
+  bg: сезонна работа
+  cs: sezónní práce
+  da: sæsonarbejde
+  de: Saisonarbeit
+  el: εποχική εργασία
+  en: seasonal work
+  es: trabajo de temporada
+  et: hooajatöö
+  fi: kausityö
+  fr: travail saisonnier, contrat saisonnier
+  ga: obair shéasúrach
+  hr: sezonski rad, sezonac, sezonca
+  hu: idénymunka, idénymunkák
+  it: lavoro stagionale
+  lt: sezoninis darbas
+  lv: sezonas darbs
+  mt: xogħol staġjonali
+  nl: seizoenswerk, seizoenarbeid
+  pl: praca sezonowa
+  pt: trabalho sazonal
+  ro: muncă sezonieră
+  sk: sezónna práca
+  sl: sezonsko delo
+  sv: säsongsarbete, säsongsjobb
+  see: temporary work
+
+Minijob:
+  bg: Minijob
+  cs: Minijob
+  da: Minijob
+  de: Minijob, 450-Euro-Job
+  el: Minijob
+  en: Minijob
+  es: Minijob
+  et: Minijob
+  fi: Minijob
+  fr: Minijob
+  ga: Minijob
+  hr: Minijob
+  hu: Minijob
+  it: Minijob
+  lt: Minijob
+  lv: Minijob
+  mt: Minijob
+  nl: Minijob
+  pl: Minijob
+  pt: Minijob
+  ro: Minijob
+  sk: Minijob
+  sl: Minijob
+  sv: Minijob
+  see: temporary work, part-time work
 
 undeclared work:
-  bg: недеклариран труд, сива икономика
-  cs: nelegální práce, práce načerno, šedá ekonomika
-  da: sort arbejde, skyggeøkonomi
-  de: Schwarzarbeit, Schattenwirtschaft
-  el: αδήλωτη εργασία, παραοικονομία
-  en: undeclared work, shadow economy, informal economy, black market work, moonlighting, working illegally, cash in hand
-  es: trabajo no declarado, economía sumergida, trabajo en negro, trabajo sumergido
-  et: ümbrikupalk, varimajandus, deklareerimata töö, ümbrikupalga
-  fi: pimeä työ, harmaa talous
-  fr: travail dissimulé, travail au noir, économie souterraine, travail non déclaré, travailler au noir
-  ga: obair neamhdhearbhaithe, scáthgheilleagar
-  hr: neprijavljeni rad, siva ekonomija, rad na crno
-  hu: feketemunka, be nem jelentett munka, árnyékgazdaság, feketemunkák
-  it: lavoro nero, lavoro sommerso, economia sommersa, lavoro irregolare
-  lt: nelegalus darbas, nedeklaruotas darbas, šešėlinė ekonomika
-  lv: nedeklarēta nodarbinātība, ēnu ekonomika
-  mt: xogħol mhux iddikjarat, ekonomija moħbija
-  nl: zwartwerk, schaduweconomie
-  pl: praca na czarno, szara strefa
-  pt: trabalho não declarado, economia paralela, trabalhar sem contrato, trabalho informal
-  ro: muncă la negru, economie subterană, lucru la negru, muncă nedeclarată
-  sk: čierna práca, nelegálna práca, tieňová ekonomika
-  sl: delo na črno, siva ekonomija
-  sv: svartarbete, svart ekonomi, odeklarerat arbete
-  see: employment, labour market
+  bg: недеклариран труд
+  cs: nelegální práce, práce načerno
+  da: sort arbejde
+  de: Schwarzarbeit
+  el: αδήλωτη εργασία
+  en: undeclared work, black market work, working illegally, cash in hand
+  es: trabajo no declarado, trabajo en negro, trabajo sumergido
+  et: ümbrikupalk, deklareerimata töö, ümbrikupalga
+  fi: pimeä työ
+  fr: travail dissimulé, travail au noir, travail non déclaré, travailler au noir
+  ga: obair neamhdhearbhaithe
+  hr: neprijavljeni rad, rad na crno
+  hu: feketemunka, be nem jelentett munka, feketemunkák
+  it: lavoro nero, lavoro sommerso, lavoro irregolare
+  lt: nelegalus darbas, nedeklaruotas darbas
+  lv: nedeklarēta nodarbinātība
+  mt: xogħol mhux iddikjarat
+  nl: zwartwerk
+  pl: praca na czarno
+  pt: trabalho não declarado, trabalhar sem contrato, trabalho informal
+  ro: muncă la negru, lucru la negru, muncă nedeclarată
+  sk: čierna práca, nelegálna práca
+  sl: delo na črno
+  sv: svartarbete, odeklarerat arbete
+  see: employment, labour market, shadow economy
+
+shadow economy:
+  bg: сива икономика
+  cs: šedá ekonomika
+  da: skyggeøkonomi
+  de: Schattenwirtschaft
+  el: παραοικονομία
+  en: shadow economy, informal economy
+  es: economía sumergida
+  et: varimajandus
+  fi: harmaa talous
+  fr: économie souterraine
+  ga: scáthgheilleagar
+  hr: siva ekonomija
+  hu: árnyékgazdaság
+  it: economia sommersa
+  lt: šešėlinė ekonomika
+  lv: ēnu ekonomika
+  mt: ekonomija moħbija
+  nl: schaduweconomie
+  pl: szara strefa
+  pt: economia paralela
+  ro: economie subterană
+  sk: tieňová ekonomika
+  sl: siva ekonomija
+  sv: svart ekonomi
+  see: undeclared work
 
 industrial output:
   bg: промишлено производство, индекс на промишленото производство
@@ -1793,54 +2792,108 @@ seasonal adjustment:
 
 panel study:
   bg: панелно проучване, лонгитюдно изследване
-  cs: panelové šetření, longitudinální studie, kohortová studie
-  da: panelundersøgelse, længdesnitsundersøgelse, kohorteundersøgelse
-  de: Panelstudie, Längsschnittstudie, Kohortenstudie
+  cs: panelové šetření, longitudinální studie
+  da: panelundersøgelse, længdesnitsundersøgelse
+  de: Panelstudie, Längsschnittstudie
   el: διαχρονική έρευνα, έρευνα πάνελ
-  en: panel study, longitudinal study, cohort study
-  es: estudio longitudinal, datos de panel, estudio de cohortes
-  et: paneeluuring, pikiuuring, kohortuuring
-  fi: paneelitutkimus, pitkittäistutkimus, kohorttitutkimus, paneelitutkimuksen, pitkittäistutkimuksen
-  fr: étude longitudinale, données de panel, cohorte
+  en: panel study, longitudinal study
+  es: estudio longitudinal, datos de panel
+  et: paneeluuring, pikiuuring
+  fi: paneelitutkimus, pitkittäistutkimus, paneelitutkimuksen, pitkittäistutkimuksen
+  fr: étude longitudinale, données de panel
   ga: staidéar fadaimseartha, staidéar painéil
-  hr: longitudinalno istraživanje, panel istraživanje, kohortna studija
-  hu: panelvizsgálat, longitudinális vizsgálat, kohorszvizsgálat, panelvizsgálatok, kohorszvizsgálatok
-  it: studio longitudinale, dati panel, studio di coorte
-  lt: panelinis tyrimas, tęstinis tyrimas, kohortinis tyrimas
-  lv: paneļpētījums, longitudinālais pētījums, kohortas pētījums
-  mt: studju lonġitudinali, studju tal-koorti
-  nl: panelonderzoek, longitudinaal onderzoek, cohortonderzoek
-  pl: badanie panelowe, badanie podłużne, badanie kohortowe
-  pt: estudo longitudinal, dados em painel, estudo de coorte
-  ro: studiu longitudinal, date de panel, studiu de cohortă
-  sk: panelové zisťovanie, longitudinálna štúdia, kohortová štúdia
-  sl: panelna raziskava, longitudinalna študija, kohortna študija
-  sv: panelstudie, longitudinell studie, kohortstudie
-  see: survey, research
+  hr: longitudinalno istraživanje, panel istraživanje
+  hu: panelvizsgálat, longitudinális vizsgálat, panelvizsgálatok
+  it: studio longitudinale, dati panel
+  lt: panelinis tyrimas, tęstinis tyrimas
+  lv: paneļpētījums, longitudinālais pētījums
+  mt: studju lonġitudinali
+  nl: panelonderzoek, longitudinaal onderzoek
+  pl: badanie panelowe, badanie podłużne
+  pt: estudo longitudinal, dados em painel
+  ro: studiu longitudinal, date de panel
+  sk: panelové zisťovanie, longitudinálna štúdia
+  sl: panelna raziskava, longitudinalna študija
+  sv: panelstudie, longitudinell studie
+  see: survey, research, cohort study
+
+cohort study:
+  bg: кохортно проучване
+  cs: kohortová studie
+  da: kohorteundersøgelse
+  de: Kohortenstudie
+  el: μελέτη κοόρτης
+  en: cohort study
+  es: estudio de cohortes
+  et: kohortuuring
+  fi: kohorttitutkimus
+  fr: cohorte
+  ga: staidéar cohóirt
+  hr: kohortna studija
+  hu: kohorszvizsgálat, kohorszvizsgálatok
+  it: studio di coorte
+  lt: kohortinis tyrimas
+  lv: kohortas pētījums
+  mt: studju tal-koorti
+  nl: cohortonderzoek
+  pl: badanie kohortowe
+  pt: estudo de coorte
+  ro: studiu de cohortă
+  sk: kohortová štúdia
+  sl: kohortna študija
+  sv: kohortstudie
+  see: panel study
 
 probability:
-  bg: вероятност, статистическа грешка, вероятен, вероятни
-  cs: pravděpodobnost, statistická chyba, interval spolehlivosti, pravděpodobný
-  da: sandsynlighed, konfidensinterval, usikkerhed
-  de: Wahrscheinlichkeit, Konfidenzintervall, Fehlerspanne
-  el: πιθανότητα, διάστημα εμπιστοσύνης
-  en: probability, confidence interval, margin of error
-  es: probabilidad, intervalo de confianza, margen de error
-  et: tõenäosus, usaldusvahemik, usalduspiir
-  fi: todennäköisyys, luottamusväli, virhemarginaali, todennäköisyyden
-  fr: probabilité, intervalle de confiance, marge d'erreur, ?hasard
-  ga: dóchúlacht, eatramh muiníne
-  hr: vjerojatnost, interval pouzdanosti, vjerojatan
-  hu: valószínűség, konfidencia-intervallum, hibahatár, konfidencia-intervallumok
-  it: probabilità, intervallo di confidenza, margine di errore
-  lt: tikimybė, pasikliautinasis intervalas
-  lv: varbūtība, ticamības intervāls
-  mt: probabbiltà, marġni ta' żball
-  nl: waarschijnlijkheid, kansberekening, foutmarge
-  pl: prawdopodobieństwo, przedział ufności, margines błędu, losowość, prawdopodobny
-  pt: probabilidade, intervalo de confiança, margem de erro
-  ro: probabilitate, interval de încredere, marjă de eroare
-  sk: pravdepodobnosť, interval spoľahlivosti, pravdepodobný
-  sl: verjetnost, interval zaupanja, verjeten
-  sv: sannolikhet, konfidensintervall, felmarginal
-  see: statistical analysis, sample
+  bg: вероятност, вероятен, вероятни
+  cs: pravděpodobnost, pravděpodobný
+  da: sandsynlighed
+  de: Wahrscheinlichkeit
+  el: πιθανότητα
+  en: probability
+  es: probabilidad
+  et: tõenäosus
+  fi: todennäköisyys, todennäköisyyden
+  fr: probabilité
+  ga: dóchúlacht
+  hr: vjerojatnost, vjerojatan
+  hu: valószínűség
+  it: probabilità
+  lt: tikimybė
+  lv: varbūtība
+  mt: probabbiltà
+  nl: waarschijnlijkheid, kansberekening
+  pl: prawdopodobieństwo, prawdopodobny
+  pt: probabilidade
+  ro: probabilitate
+  sk: pravdepodobnosť, pravdepodobný
+  sl: verjetnost, verjeten
+  sv: sannolikhet
+  see: statistical analysis, sample, confidence interval
+
+confidence interval:
+  bg: доверителен интервал
+  cs: interval spolehlivosti
+  da: konfidensinterval
+  de: Konfidenzintervall, Fehlerspanne
+  el: διάστημα εμπιστοσύνης
+  en: confidence interval, margin of error
+  es: intervalo de confianza, margen de error
+  et: usaldusvahemik, usalduspiir
+  fi: luottamusväli, virhemarginaali
+  fr: intervalle de confiance, marge d'erreur
+  ga: eatramh muiníne
+  hr: interval pouzdanosti
+  hu: konfidencia-intervallum, hibahatár, konfidencia-intervallumok
+  it: intervallo di confidenza, margine di errore
+  lt: pasikliautinasis intervalas
+  lv: ticamības intervāls
+  mt: marġni ta' żball
+  nl: foutmarge, betrouwbaarheidsinterval
+  pl: przedział ufności, margines błędu
+  pt: intervalo de confiança, margem de erro
+  ro: interval de încredere, marjă de eroare
+  sk: interval spoľahlivosti
+  sl: interval zaupanja
+  sv: konfidensintervall, felmarginal
+  see: probability
