@@ -3,191 +3,353 @@
 agriculture:
   bg: земеделие, селско стопанство, земеделски, аграрен, селскостопански, агро, аграрни
   cs: zemědělství, zemědělský, agrární
-  da: landbrug, landbrugserhverv, landmænd
+  da: landbrug, landbrugserhverv
   de: Landwirtschaft, Agrar
-  el: ?γεωργία, αγροτικός τομέας, γεωργικός, ?αγρότες
+  el: ?γεωργία, αγροτικός τομέας, γεωργικός
   en: agriculture, farming, agri
   es: agricultura, sector agrario, agrícola, agrario, agropecuario, campo agrícola
-  et: põllumajandus, põllumajanduslik, põlluharimine, põllumees, põlluharimise
+  et: põllumajandus, põllumajanduslik, põlluharimine, põlluharimise
   fi: maatalous, viljely, maanviljely, maatalouden
   fr: agriculture, agricole
   ga: talmhaíocht, feirmeoireacht, talmhaí, saothrú talún, talmhaíochta
   hr: poljoprivreda, poljoprivredni, agrar, agro
-  hu: mezőgazdaság, agrár, agrárium, gazdák, földművelés, agráriumok
+  hu: mezőgazdaság, agrár, agrárium, földművelés, agráriumok
   it: agricoltura, agricolo, agraria
   lt: žemės ūkis, žemdirbystė, agrarinis
   lv: lauksaimniecība, lauksaimniecisks, zemkopība, agrārs
-  mt: agrikoltura, biedja, agrikolu, għelieqi
-  nl: landbouw, agrarisch, landbouwers
+  mt: agrikoltura, biedja, agrikolu
+  nl: landbouw, agrarisch
   pl: rolnictwo, rolniczy, rolny, agro
   pt: agricultura, agrícola, lavoura, agropecuária
   ro: agricultură, agricol, agrar
   sk: poľnohospodárstvo, poľnohospodársky, agro, roľnícky
   sl: kmetijstvo, kmetijski, agro, kmetovanje
-  sv: jordbruk, lantbruk, jordbruksnäring, bönder
+  sv: jordbruk, lantbruk, jordbruksnäring
   see: farm, crop, livestock
 
 farm:
-  bg: земеделско стопанство, ферма, земеделски производител, фермер, земеделец, земеделци
-  cs: zemědělský podnik, farma, zemědělec, statek, farmář, sedlák, zemědělci
-  da: gård, landbrugsbedrift, landmand, bondegård, landbrugsejendom, bonde
-  de: Bauernhof, landwirtschaftlicher Betrieb, Landwirt, ?Hof, Landwirtschaftsbetrieb, Bauer, Bauern
-  el: αγρόκτημα, αγροτική εκμετάλλευση, ?αγρότης, φάρμα, χωράφι, κτήμα
-  en: farm, farmer, agricultural holding, farmhouse, smallholding, ranch
-  es: explotación agraria, granja, agricultor, explotación agrícola, finca agrícola
-  et: talu, põllumajandusettevõte, talunik, farm, talupidaja, põllumehed, ?põld
-  fi: maatila, maanviljelijä, viljelijä, farmi, maajussi, maatalousyrittäjä
-  fr: exploitation agricole, ferme, agriculteur, agricultrice, paysan, fermier
-  ga: feirm, feirmeoir, feirmeoirí, feirmeacha, feirme, feirmeora
-  hr: poljoprivredno gospodarstvo, farma, poljoprivrednik, OPG, obiteljsko gospodarstvo, poljoprivrednici, imanje
-  hu: farm, gazdálkodó, őstermelő, tanya, gazda, farmok
-  it: azienda agricola, fattoria, agricoltore, contadino, imprenditore agricolo, coltivatore diretto
-  lt: ūkininkas, ūkininko ūkis, žemės ūkio valda, žemdirbys
-  lv: saimniecība, zemnieku saimniecība, lauksaimnieks, zemnieks, ferma
-  mt: razzett, azjenda agrikola, bidwi, bdiewa, farm, irziezet, għalqa
-  nl: boerderij, landbouwbedrijf, boer, boerenbedrijf, hoeve, landbouwbedrijven, boerenbedrijven
-  pl: gospodarstwo rolne, rolnik, ?gospodarstwo, rolnicy, ferma
-  pt: exploração agrícola, agricultor, ?quinta, herdade, fazenda, exploração agropecuária
-  ro: fermă, exploatație agricolă, fermier, gospodărie agricolă, agricultor
-  sk: farma, poľnohospodársky podnik, farmár, gazdovstvo, roľník, gazda, roľníci
-  sl: kmetija, kmetijsko gospodarstvo, kmet, kmetje, kmetija na podeželju, posestvo
-  sv: gård, jordbruksföretag, lantbrukare, bondgård, lantgård
-  see: agriculture, agricultural land
+  bg: земеделско стопанство, ферма
+  cs: zemědělský podnik, farma, statek
+  da: gård, landbrugsbedrift, bondegård, landbrugsejendom
+  de: Bauernhof, landwirtschaftlicher Betrieb, ?Hof, Landwirtschaftsbetrieb
+  el: αγρόκτημα, αγροτική εκμετάλλευση, φάρμα, κτήμα
+  en: farm, agricultural holding
+  es: explotación agraria, granja, explotación agrícola, finca agrícola
+  et: talu, põllumajandusettevõte, farm
+  fi: maatila, farmi
+  fr: exploitation agricole, ferme
+  ga: feirm, feirmeacha, feirme
+  hr: poljoprivredno gospodarstvo, farma, OPG, obiteljsko gospodarstvo, imanje
+  hu: farm, tanya, farmok
+  it: azienda agricola, fattoria
+  lt: ūkininko ūkis, žemės ūkio valda
+  lv: saimniecība, zemnieku saimniecība, ferma
+  mt: razzett, azjenda agrikola, farm, irziezet
+  nl: boerderij, landbouwbedrijf, boerenbedrijf, hoeve, landbouwbedrijven, boerenbedrijven
+  pl: gospodarstwo rolne, ?gospodarstwo, ferma
+  pt: exploração agrícola, ?quinta, herdade, fazenda, exploração agropecuária
+  ro: fermă, exploatație agricolă, gospodărie agricolă
+  sk: farma, poľnohospodársky podnik, gazdovstvo
+  sl: kmetija, kmetijsko gospodarstvo, kmetija na podeželju, posestvo
+  sv: gård, jordbruksföretag, bondgård, lantgård
+  see: agriculture, agricultural land, farmer
+
+farmer:
+  bg: земеделски производител, фермер, земеделец, земеделци
+  cs: zemědělec, farmář, sedlák, zemědělci
+  da: landmand, bonde, landmænd
+  de: Landwirt, Bauer, Bauern
+  el: ?αγρότης, ?αγρότες
+  en: farmer
+  es: agricultor
+  et: talunik, talupidaja, põllumees, põllumehed
+  fi: maanviljelijä, viljelijä, maajussi, maatalousyrittäjä
+  fr: agriculteur, agricultrice, paysan, fermier
+  ga: feirmeoir, feirmeoirí, feirmeora
+  hr: poljoprivrednik, poljoprivrednici
+  hu: gazdálkodó, őstermelő, gazda, gazdák
+  it: agricoltore, contadino, imprenditore agricolo, coltivatore diretto
+  lt: ūkininkas, žemdirbys
+  lv: lauksaimnieks, zemnieks
+  mt: bidwi, bdiewa
+  nl: boer, landbouwers
+  pl: rolnik, rolnicy
+  pt: agricultor
+  ro: fermier, agricultor
+  sk: farmár, roľník, gazda, roľníci
+  sl: kmet, kmetje
+  sv: lantbrukare, bönder
+  see: farm, agriculture
 
 agricultural land:
-  bg: земеделска земя, ниви, обработваема земя, орна земя, ?поле
-  cs: zemědělská půda, orná půda, pole, LPIS, zemědělský pozemek, ?role
-  da: landbrugsjord, mark, markblok, ager, landbrugsareal
-  de: Ackerland, landwirtschaftliche Fläche, Feldblock, Acker, ?Felder, Agrarfläche, Ackerflächen
-  el: γεωργική γη, αγροτεμάχιο, καλλιεργήσιμη γη, αγροτική γη
-  en: agricultural land, farmland, arable land, field parcel, cropland, arable fields, LPIS
-  es: tierra agrícola, parcela agrícola, SIGPAC, tierra de cultivo, fincas rústicas, terreno rústico, recinto SIGPAC
-  et: põllumaa, haritav maa, põllumassiiv, põllud
-  fi: peltolohko, maatalousmaa, pelto, viljelymaa, peltoala, pellon
-  fr: terres agricoles, parcelle agricole, RPG, terre arable, terres cultivables, ?champs
-  ga: talamh talmhaíochta, talamh curaíochta, páirceanna, talamh feirme, gort
-  hr: poljoprivredno zemljište, ARKOD, oranica, obradivo zemljište
-  hu: termőföld, mezőgazdasági terület, szántó, MePAR, szántóföld, ?föld, termőföldek
-  it: terreno agricolo, superficie agricola, particella agricola, campi coltivati, SAU
-  lt: žemės ūkio naudmenos, ariama žemė, dirbama žemė, laukai
-  lv: lauksaimniecības zeme, aramzeme, lauku bloks, lauki, tīrums, lauksaimniecībā izmantojamā zeme, lauksaimniecības zemju
-  mt: art agrikola, raba', għelieqi tal-bdiewa, art għall-biedja
-  nl: landbouwgrond, landbouwperceel, akker, akkerland
-  pl: grunty rolne, użytki rolne, działka rolna, pole uprawne, ziemia rolna, działek rolnych, grunty orne
-  pt: terreno agrícola, parcela agrícola, terra arável, parcelário, iSIP, terra de cultivo
-  ro: teren agricol, teren arabil, parcelă agricolă, terenuri agricole, pământ agricol, extravilan, teren extravilan
-  sk: poľnohospodárska pôda, orná pôda, poľnohospodársky pozemok, pole s plodinami
-  sl: kmetijsko zemljišče, njiva, GERK, kmetijska zemlja, ?polje
-  sv: jordbruksmark, åkermark, jordbruksblock, åker, åkrar, åkerareal
-  see: farm, soil, agricultural subsidies
+  bg: земеделска земя, ?поле
+  cs: zemědělská půda, pole, ?role
+  da: landbrugsjord, mark, landbrugsareal
+  de: landwirtschaftliche Fläche, ?Felder, Agrarfläche
+  el: γεωργική γη, αγροτική γη, χωράφι
+  en: agricultural land, farmland
+  es: tierra agrícola, fincas rústicas, terreno rústico
+  et: põllumaa, põllud, ?põld
+  fi: maatalousmaa
+  fr: terres agricoles, ?champs
+  ga: talamh talmhaíochta, páirceanna, talamh feirme, gort
+  hr: poljoprivredno zemljište
+  hu: termőföld, mezőgazdasági terület, termőföldek
+  it: terreno agricolo, superficie agricola, SAU
+  lt: žemės ūkio naudmenos, laukai
+  lv: lauksaimniecības zeme, lauki, lauksaimniecībā izmantojamā zeme, lauksaimniecības zemju
+  mt: art agrikola, għelieqi tal-bdiewa, art għall-biedja, għelieqi, għalqa
+  nl: landbouwgrond
+  pl: grunty rolne, użytki rolne, ziemia rolna
+  pt: terreno agrícola
+  ro: teren agricol, terenuri agricole, pământ agricol
+  sk: poľnohospodárska pôda, pole s plodinami
+  sl: kmetijsko zemljišče, kmetijska zemlja, ?polje
+  sv: jordbruksmark
+  see: farm, soil, agricultural subsidies, agricultural parcel
+
+arable land:
+  bg: обработваема земя, орна земя, ниви
+  cs: orná půda
+  da: ager, agerjord
+  de: Ackerland, Acker, Ackerflächen
+  el: καλλιεργήσιμη γη
+  en: arable land, cropland, arable fields
+  es: tierra de cultivo
+  et: haritav maa
+  fi: viljelymaa, pelto, peltoala, pellon
+  fr: terre arable, terres cultivables
+  ga: talamh curaíochta
+  hr: oranica, obradivo zemljište
+  hu: szántó, szántóföld
+  it: seminativi, campi coltivati
+  lt: ariama žemė, dirbama žemė
+  lv: aramzeme, tīrums
+  mt: raba'
+  nl: akkerland, akker
+  pl: grunty orne, pole uprawne
+  pt: terra arável, terra de cultivo
+  ro: teren arabil
+  sk: orná pôda
+  sl: njiva
+  sv: åkermark, åker, åkrar, åkerareal
+  see: agricultural land, crop
+
+farmland prices:
+  bg: цени на земеделската земя
+  cs: ceny zemědělské půdy
+  da: priser på landbrugsjord
+  de: Ackerlandpreise, Agrarlandpreise
+  el: τιμές γεωργικής γης
+  en: farmland prices
+  es: precio de la tierra agrícola
+  et: põllumaa hind
+  fi: pellon hinta
+  fr: prix des terres agricoles
+  ga: praghsanna talamh feirme
+  hr: cijene poljoprivrednog zemljišta
+  hu: termőföldárak
+  it: prezzi dei terreni agricoli
+  lt: žemės ūkio paskirties žemės kainos
+  lv: lauksaimniecības zemes cenas
+  mt: prezzijiet tar-raba'
+  nl: prijs landbouwgrond
+  pl: ceny gruntów rolnych
+  pt: preço da terra agrícola
+  ro: prețul terenului agricol
+  sk: ceny poľnohospodárskej pôdy
+  sl: cene kmetijskih zemljišč
+  sv: priser på jordbruksmark
+  see: agricultural land, land value, land lease
+
+agricultural parcel:
+  bg: земеделски парцел
+  cs: zemědělský pozemek, půdní blok, LPIS
+  da: markblok
+  de: Feldblock
+  el: αγροτεμάχιο
+  en: agricultural parcel, field parcel, LPIS
+  es: parcela agrícola, SIGPAC, recinto SIGPAC
+  et: põllumassiiv
+  fi: peltolohko
+  fr: parcelle agricole, RPG
+  ga: dáileacht talmhaíochta
+  hr: poljoprivredna parcela, ARKOD
+  hu: mezőgazdasági parcella, MePAR
+  it: particella agricola
+  lt: žemės ūkio paskirties sklypas
+  lv: lauku bloks
+  mt: roqgħa agrikola
+  nl: landbouwperceel
+  pl: działka rolna, działek rolnych
+  pt: parcela agrícola, parcelário, iSIP
+  ro: parcelă agricolă
+  sk: poľnohospodársky pozemok
+  sl: GERK
+  sv: jordbruksblock
+  see: agricultural land, land parcel
 
 agricultural subsidies:
-  bg: земеделски субсидии, директни плащания, ОСП, субсидии за земеделие, ДФЗ, субсидии за фермери
-  cs: zemědělské dotace, přímé platby, SZP, dotace pro zemědělce, SZIF, přímých plateb
+  bg: земеделски субсидии, директни плащания, субсидии за земеделие, субсидии за фермери
+  cs: zemědělské dotace, přímé platby, dotace pro zemědělce, přímých plateb
   da: landbrugsstøtte, direkte betalinger, hektarstøtte, grundbetaling, EU-landbrugsstøtte
-  de: Agrarsubventionen, Direktzahlungen, Agrarförderung, ?GAP, Agrarprämien, Betriebsprämie
-  el: αγροτικές επιδοτήσεις, ΚΑΠ, ΟΠΕΚΕΠΕ, ενιαία ενίσχυση, αγροτικές ενισχύσεις, γεωργικές επιδοτήσεις
-  en: agricultural subsidies, farm payments, common agricultural policy, ?CAP, farm subsidies, basic payment, CAP payments
-  es: ayudas agrarias, PAC, subvenciones agrícolas, ayudas PAC, FEGA, subvención agraria
-  et: põllumajandustoetused, otsetoetused, PRIA, pindalatoetus, pindalatoetused
+  de: Agrarsubventionen, Direktzahlungen, Agrarförderung, Agrarprämien, Betriebsprämie
+  el: αγροτικές επιδοτήσεις, ενιαία ενίσχυση, αγροτικές ενισχύσεις, γεωργικές επιδοτήσεις
+  en: agricultural subsidies, farm payments, farm subsidies, basic payment, CAP payments
+  es: ayudas agrarias, subvenciones agrícolas, ayudas PAC, subvención agraria
+  et: põllumajandustoetused, otsetoetused, pindalatoetus, pindalatoetused
   fi: maataloustuki, viljelijätuki, maataloustuet, perustuki, maatalouden tuet, viljelijätuen, perustuen
-  fr: aides agricoles, PAC, subventions agricoles, aide PAC, prime agricole
-  ga: fóirdheontais talmhaíochta, CBT, íocaíochtaí feirme, deontais feirme, CAP
-  hr: poljoprivredne potpore, izravna plaćanja, ZPP, poticaji za poljoprivredu, poticaji, APPRRR
-  hu: agrártámogatás, közvetlen kifizetés, KAP, földalapú támogatás, területalapú támogatás, gazdatámogatás
-  it: sussidi agricoli, PAC, contributi agricoli, contributi PAC, aiuti agricoli, AGEA
-  lt: žemės ūkio parama, tiesioginės išmokos, BŽŪP, išmokos ūkininkams, pasėlių deklaravimas, NMA
-  lv: lauksaimniecības subsīdijas, tiešmaksājumi, KLP, platībmaksājumi, LAD atbalsts, lauku atbalsts
-  mt: sussidji agrikoli, PAK, għajnuna għall-bdiewa, CAP
-  nl: landbouwsubsidies, GLB, landbouwsteun, boerensubsidie
-  pl: dopłaty bezpośrednie, dotacje rolne, WPR, ?dopłaty, dopłaty dla rolników, ARiMR
-  pt: subsídios agrícolas, ajudas à agricultura, PAC, apoios agrícolas, IFAP
-  ro: subvenții agricole, plăți directe, PAC, APIA, subvenții APIA, AFIR, plăți agricole
-  sk: poľnohospodárske dotácie, priame platby, SPP, dotácie pre farmárov, PPA, agrodotácie, priamych platieb
-  sl: kmetijske subvencije, neposredna plačila, SKP, subvencije za kmete, KOPOP, ARSKTRP
+  fr: aides agricoles, subventions agricoles, aide PAC, prime agricole
+  ga: fóirdheontais talmhaíochta, íocaíochtaí feirme, deontais feirme
+  hr: poljoprivredne potpore, izravna plaćanja, poticaji za poljoprivredu, poticaji
+  hu: agrártámogatás, közvetlen kifizetés, földalapú támogatás, területalapú támogatás, gazdatámogatás
+  it: sussidi agricoli, contributi agricoli, contributi PAC, aiuti agricoli
+  lt: žemės ūkio parama, tiesioginės išmokos, išmokos ūkininkams
+  lv: lauksaimniecības subsīdijas, tiešmaksājumi, platībmaksājumi, LAD atbalsts, lauku atbalsts
+  mt: sussidji agrikoli, għajnuna għall-bdiewa
+  nl: landbouwsubsidies, landbouwsteun, boerensubsidie
+  pl: dopłaty bezpośrednie, dotacje rolne, ?dopłaty, dopłaty dla rolników
+  pt: subsídios agrícolas, ajudas à agricultura, apoios agrícolas
+  ro: subvenții agricole, plăți directe, subvenții APIA, plăți agricole
+  sk: poľnohospodárske dotácie, priame platby, dotácie pre farmárov, agrodotácie, priamych platieb
+  sl: kmetijske subvencije, neposredna plačila, subvencije za kmete
   sv: jordbruksstöd, lantbrukarstöd, EU-stöd lantbruk, gårdsstöd
-  see: agriculture, rural development
+  see: agriculture, rural development, common agricultural policy
+
+common agricultural policy:
+  bg: обща селскостопанска политика, ОСП
+  cs: společná zemědělská politika, SZP
+  da: fælles landbrugspolitik
+  de: Gemeinsame Agrarpolitik, ?GAP
+  el: κοινή αγροτική πολιτική, ΚΑΠ
+  en: common agricultural policy, ?CAP
+  es: política agrícola común, PAC
+  et: ühine põllumajanduspoliitika
+  fi: yhteinen maatalouspolitiikka
+  fr: politique agricole commune, PAC
+  ga: comhbheartas talmhaíochta, CBT, CAP
+  hr: zajednička poljoprivredna politika, ZPP
+  hu: közös agrárpolitika, KAP
+  it: politica agricola comune, PAC
+  lt: bendra žemės ūkio politika, BŽŪP
+  lv: kopējā lauksaimniecības politika, KLP
+  mt: politika agrikola komuni, PAK, CAP
+  nl: gemeenschappelijk landbouwbeleid, GLB
+  pl: wspólna polityka rolna, WPR
+  pt: política agrícola comum, PAC
+  ro: politica agricolă comună, PAC
+  sk: spoločná poľnohospodárska politika, SPP
+  sl: skupna kmetijska politika, SKP
+  sv: gemensam jordbrukspolitik
+  see: agricultural subsidies, rural development
 
 organic farming:
-  bg: биологично земеделие, биопродукти, био, биоферма, биохрана, биологични продукти
-  cs: ekologické zemědělství, biopotraviny, bio, biofarma, ekozemědělství, biofarem
-  da: økologisk, økologisk landbrug, økologiske fødevarer, ?økologi, øko, økolog, økologiske varer
-  de: Bio, Ökolandbau, ökologischer Landbau, Bioprodukte, Bio-Landwirtschaft, Biobauer, Biohof, Biobauernhof, Biobauernhöfe, Biobauern, Biohöfe
-  el: βιολογική γεωργία, βιολογικά προϊόντα, βιολογικά, βιολογική καλλιέργεια, βιοκαλλιέργεια
-  en: organic farming, organic, organic food, bio food
-  es: agricultura ecológica, productos ecológicos, ?ecológico, ?bio, ?orgánico
-  et: mahepõllumajandus, mahetoit, mahe, mahetooted, ökotoit, mahetalu, mahetoidu
-  fi: luomu, luomutuotanto, luomuviljely, luomuruoka, luomutuote, luonnonmukainen, luomutuotannon
-  fr: agriculture biologique, bio, produits biologiques, agriculture bio, culture bio
-  ga: feirmeoireacht orgánach, bia orgánach, orgánach, táirgí orgánacha
-  hr: ekološka poljoprivreda, ekološki proizvodi, eko proizvodi, bio hrana, organski uzgoj
-  hu: ökológiai gazdálkodás, biogazdálkodás, bio, ökogazdálkodás, biotermék, biopiac, biogazda
-  it: agricoltura biologica, biologico, prodotti biologici, ?bio, prodotti bio, coltivazione biologica
-  lt: ekologinis ūkininkavimas, ekologiški produktai, ekologinis ūkis, ekologiškas maistas, bio produktai
-  lv: bioloģiskā lauksaimniecība, bioloģiskie produkti, bioprodukti, ekoloģiski produkti, biosaimniecība
-  mt: biedja organika, prodotti organiċi, organiku
-  nl: biologische landbouw, biologische producten, bioboer, biologisch, biolandbouw
-  pl: rolnictwo ekologiczne, żywność ekologiczna, eko żywność, żywność bio, ekologiczne gospodarstwo, gospodarstwa ekologiczne
-  pt: agricultura biológica, produtos biológicos, ?bio, agricultura bio, ?orgânico, agricultura orgânica
-  ro: agricultură ecologică, produse ecologice, ?bio, produse bio, agricultură bio
-  sk: ekologické poľnohospodárstvo, biopotraviny, biofarma, ekofarma, bio
-  sl: ekološko kmetijstvo, ekološka živila, eko kmetija, biološka hrana, bio hrana, ekološko kmetovanje
-  sv: ekologisk odling, ekologiskt jordbruk, ekologisk mat, ekologiskt, eko, KRAV-märkt, KRAV-odling
-  see: agriculture, food
+  bg: биологично земеделие, био, биоферма
+  cs: ekologické zemědělství, bio, biofarma, ekozemědělství, biofarem
+  da: økologisk, økologisk landbrug, ?økologi, øko, økolog
+  de: Bio, Ökolandbau, ökologischer Landbau, Bio-Landwirtschaft, Biobauer, Biohof, Biobauernhof, Biobauernhöfe, Biobauern, Biohöfe
+  el: βιολογική γεωργία, βιολογικά, βιολογική καλλιέργεια, βιοκαλλιέργεια
+  en: organic farming, organic
+  es: agricultura ecológica, ?ecológico, ?bio, ?orgánico
+  et: mahepõllumajandus, mahe, mahetalu
+  fi: luomu, luomutuotanto, luomuviljely, luonnonmukainen, luomutuotannon
+  fr: agriculture biologique, bio, agriculture bio, culture bio
+  ga: feirmeoireacht orgánach, orgánach
+  hr: ekološka poljoprivreda, organski uzgoj
+  hu: ökológiai gazdálkodás, biogazdálkodás, bio, ökogazdálkodás, biogazda
+  it: agricoltura biologica, biologico, ?bio, coltivazione biologica
+  lt: ekologinis ūkininkavimas, ekologinis ūkis
+  lv: bioloģiskā lauksaimniecība, biosaimniecība
+  mt: biedja organika, organiku
+  nl: biologische landbouw, bioboer, biologisch, biolandbouw
+  pl: rolnictwo ekologiczne, ekologiczne gospodarstwo, gospodarstwa ekologiczne
+  pt: agricultura biológica, ?bio, agricultura bio, ?orgânico, agricultura orgânica
+  ro: agricultură ecologică, ?bio, agricultură bio
+  sk: ekologické poľnohospodárstvo, biofarma, ekofarma, bio
+  sl: ekološko kmetijstvo, eko kmetija, ekološko kmetovanje
+  sv: ekologisk odling, ekologiskt jordbruk, ekologiskt, eko, KRAV-odling
+  see: agriculture, food, organic food
+
+organic food:
+  bg: биопродукти, биохрана, биологични продукти
+  cs: biopotraviny
+  da: økologiske fødevarer, økologiske varer
+  de: Bioprodukte, Biolebensmittel
+  el: βιολογικά προϊόντα
+  en: organic food, bio food
+  es: productos ecológicos
+  et: mahetoit, mahetooted, ökotoit, mahetoidu
+  fi: luomuruoka, luomutuote
+  fr: produits biologiques
+  ga: bia orgánach, táirgí orgánacha
+  hr: ekološki proizvodi, eko proizvodi, bio hrana
+  hu: biotermék
+  it: prodotti biologici, prodotti bio
+  lt: ekologiški produktai, ekologiškas maistas, bio produktai
+  lv: bioloģiskie produkti, bioprodukti, ekoloģiski produkti
+  mt: prodotti organiċi
+  nl: biologische producten
+  pl: żywność ekologiczna, eko żywność, żywność bio
+  pt: produtos biológicos
+  ro: produse ecologice, produse bio
+  sk: biopotraviny
+  sl: ekološka živila, biološka hrana, bio hrana
+  sv: ekologisk mat
+  see: organic farming, food
 
 crop:
   bg: земеделски култури, растениевъдство, посеви
-  cs: zemědělské plodiny, rostlinná výroba, osevní postup, plodiny, pěstování, úroda
+  cs: zemědělské plodiny, rostlinná výroba, plodiny, pěstování
   da: afgrøde, afgrøder, planteavl, afgrødevalg, dyrkning
   de: Ackerbau, Feldfrüchte, Nutzpflanzen, ?Anbau, Kulturpflanzen
   el: καλλιέργεια, γεωργικές καλλιέργειες, φυτική παραγωγή
-  en: crops, arable farming, crop rotation, ?crop, cultivation, grow crops
-  es: cultivo, cultivos, producción vegetal, siembra, rotación de cultivos
-  et: põllukultuurid, taimekasvatus, külv
+  en: crops, arable farming, ?crop, cultivation, grow crops
+  es: cultivo, cultivos, producción vegetal
+  et: põllukultuurid, taimekasvatus
   fi: viljelykasvit, kasvinviljely, viljellä
-  fr: cultures agricoles, production végétale, grandes cultures, cultiver, assolement, rotation des cultures
+  fr: cultures agricoles, production végétale, grandes cultures, cultiver
   ga: barraí, curadóireacht, ?barra, cur barr
   hr: ratarstvo, usjevi, poljoprivredne kulture, uzgoj bilja
   hu: növénytermesztés, szántóföldi növények, haszonnövény
-  it: colture, coltivazioni, produzione vegetale, rotazione delle colture
-  lt: pasėliai, augalininkystė, žemės ūkio augalai, sėja, žemdirbystės kultūros
-  lv: kultūraugi, augkopība, sējumi, sēja
+  it: colture, coltivazioni, produzione vegetale
+  lt: pasėliai, augalininkystė, žemės ūkio augalai, žemdirbystės kultūros
+  lv: kultūraugi, augkopība, sējumi
   mt: għelejjel, uċuħ tar-raba', uċuħ, wiċċ tar-raba'
-  nl: gewas, gewassen, akkerbouw, teelt, akkerbouwer
-  pl: uprawy, uprawa roślin, rośliny uprawne, plantacja
+  nl: gewas, gewassen, akkerbouw, teelt
+  pl: uprawy, uprawa roślin, rośliny uprawne
   pt: culturas agrícolas, produção vegetal, cultivo, plantação, plantações
-  ro: culturi agricole, producție vegetală, rotația culturilor, semănat
+  ro: culturi agricole, producție vegetală
   sk: poľnohospodárske plodiny, rastlinná výroba, plodiny, pestovanie
   sl: poljščine, poljedelstvo, kmetijske rastline, pridelava
   sv: gröda, växtodling, odling, odla
-  see: agriculture, harvest, cereals
+  see: agriculture, harvest, cereals, crop rotation
 
 cereals:
-  bg: зърнени култури, пшеница, ечемик, царевица, жито, зърно, ръж
-  cs: obilí, obiloviny, pšenice, kukuřice, žito, ječmen, oves
-  da: korn, hvede, byg, majs, rug, havre, kornmarked
-  de: Getreide, Weizen, Gerste, ?Mais, Roggen, ?Korn, Hafer
-  el: δημητριακά, σιτηρά, σιτάρι, καλαμπόκι, κριθάρι
-  en: cereals, grain, wheat, maize, barley, oats, rye
-  es: cereales, trigo, cebada, maíz, avena, ?grano
-  et: teravili, nisu, rukis, ?mais, oder, kaer, vili
-  fi: vilja, vehnä, ohra, kaura, ruis, viljan viljely, rukiin
-  fr: céréales, blé, orge, ?maïs, avoine, seigle, ?grains
-  ga: gránach, cruithneacht, eorna, coirce, arbhar, grán, cruithneachta
-  hr: žitarice, pšenica, ječam, kukuruz, zob, raž, žito
-  hu: gabona, búza, árpa, kukorica, rozs, zab, búzaár
-  it: cereali, grano, frumento, granturco, mais, orzo, avena
-  lt: javai, grūdai, kviečiai, kukurūzai, kvietys, rugiai, miežiai
-  lv: graudaugi, labība, kvieši, kukurūza, mieži, rudzi, auzas
-  mt: ċereali, qamħ, xgħir, qamħirrum
-  nl: granen, graan, tarwe, ?maïs, gerst, rogge, haver
-  pl: zboże, pszenica, jęczmień, kukurydza, pszenżyto, żyto, owies
-  pt: cereais, trigo, cevada, milho, cereal, aveia, centeio
-  ro: cereale, grâu, orz, porumb, grâne, ovăz, secară
-  sk: obilniny, obilie, pšenica, kukurica, obilný, jačmeň, raž
-  sl: žita, pšenica, ječmen, koruza, rž, oves
-  sv: spannmål, vete, korn, havre, säd
-  see: crop, harvest, bread
+  bg: зърнени култури, зърно
+  cs: obilí, obiloviny
+  da: korn
+  de: Getreide, ?Korn
+  el: δημητριακά, σιτηρά
+  en: cereals, grain
+  es: cereales, ?grano
+  et: teravili, vili
+  fi: vilja, viljan viljely
+  fr: céréales, ?grains
+  ga: gránach, arbhar, grán
+  hr: žitarice
+  hu: gabona
+  it: cereali
+  lt: javai, grūdai
+  lv: graudaugi, labība
+  mt: ċereali
+  nl: granen, graan
+  pl: zboże
+  pt: cereais, cereal
+  ro: cereale, grâne
+  sk: obilniny, obilie, obilný
+  sl: žita
+  sv: spannmål, korn, säd
+  see: crop, wheat, maize, barley
 
 rice:
   bg: ориз, оризище
@@ -230,13 +392,13 @@ potato:
   ga: práta, prátaí
   hr: krumpir
   hu: burgonya, krumpli
-  it: patata, patate, patate novelle
+  it: patata, patate
   lt: bulvės
   lv: kartupeļi
   mt: patata
-  nl: aardappel, aardappelen, pieper, frieten
+  nl: aardappel, aardappelen, pieper
   pl: ziemniak, ziemniaki, kartofle, kartofel, pyry
-  pt: batata, batata-doce
+  pt: batata
   ro: cartof, cartofi
   sk: zemiaky, krumple
   sl: krompir, krompirja
@@ -244,355 +406,490 @@ potato:
   see: crop, vegetables
 
 sugar:
-  bg: захар, захарно цвекло, захарен, захарни
-  cs: cukr, cukrová řepa, cukrovar
-  da: sukker, sukkerroer
-  de: Zucker, Zuckerrübe
-  el: ζάχαρη, ζαχαρότευτλα, τεύτλα
-  en: sugar, sugar beet, sugar cane, sugar factory
-  es: azúcar, remolacha azucarera, remolacha, azucarera
-  et: suhkur, suhkrupeet, suhkru, suhkrupeedi
-  fi: sokeri, sokerijuurikas, sokerijuurikkaan
-  fr: sucre, betterave sucrière, betterave, sucrerie
-  ga: siúcra, biatas siúcra
-  hr: šećer, šećerna repa
-  hu: cukor, cukorrépa
-  it: zucchero, barbabietola da zucchero, zuccherificio, barbabietole
-  lt: cukrus, cukriniai runkeliai
-  lv: cukurs, cukurbietes, cukurbiešu
+  bg: захар, захарен, захарни
+  cs: cukr
+  da: sukker
+  de: Zucker
+  el: ζάχαρη
+  en: sugar
+  es: azúcar
+  et: suhkur, suhkru
+  fi: sokeri
+  fr: sucre
+  ga: siúcra
+  hr: šećer
+  hu: cukor
+  it: zucchero
+  lt: cukrus
+  lv: cukurs
   mt: zokkor
-  nl: suiker, suikerbiet
-  pl: cukier, burak cukrowy, cukru, cukrownia
-  pt: açúcar, beterraba sacarina, beterraba, cana-de-açúcar
-  ro: zahăr, sfeclă de zahăr, sfeclă, fabrică de zahăr
-  sk: cukor, cukrová repa, cukru, cukrovar
-  sl: sladkor, sladkorna pesa, sladkorja
-  sv: socker, sockerbetor
-  see: food, crop
+  nl: suiker
+  pl: cukier, cukru
+  pt: açúcar
+  ro: zahăr
+  sk: cukor, cukru
+  sl: sladkor, sladkorja
+  sv: socker
+  see: food, sugar beet, sugar cane
 
 oilseeds:
-  bg: маслодайни култури, слънчоглед, рапица, соя
-  cs: olejniny, řepka, slunečnice, sója, řepkový olej, řepek
-  da: raps, solsikke, soja, olieafgrøder, rapsolie, sojabønner
-  de: Raps, Ölsaaten, Sonnenblumen, Soja, Sojabohnen, Rapsöl
-  el: ελαιούχοι σπόροι, ηλίανθος, σόγια, ελαιοκράμβη
-  en: oilseeds, rapeseed, sunflower, soybean, soya, sunflower seeds, oil crops
-  es: oleaginosas, girasol, colza, soja
-  et: õlikultuurid, raps, päevalill, soja
-  fi: öljykasvit, rapsi, rypsi, soija, rypsiöljy, soijapavut
-  fr: oléagineux, colza, tournesol, soja
-  ga: síolta ola, ráib, soighe
-  hr: uljarice, suncokret, uljana repica, soja, ulje od suncokreta
-  hu: olajnövények, napraforgó, repce, szója, napraforgóolaj, repceolaj, szóják
-  it: semi oleosi, girasole, colza, soia, semi di girasole, oleaginose
-  lt: aliejiniai augalai, rapsai, saulėgrąžos, soja
-  lv: eļļas augi, rapsis, saulespuķes, soja
-  mt: żrieragħ żejtnija, ġirasol, sojja
-  nl: oliezaden, koolzaad, zonnebloem, soja, sojabonen, raapzaad
-  pl: rośliny oleiste, rzepak, słonecznik, soja, olej rzepakowy
-  pt: oleaginosas, girassol, colza, soja
-  ro: semințe oleaginoase, floarea-soarelui, rapiță, soia, ulei de floarea-soarelui
-  sk: olejniny, repka, slnečnica, sója, repkový olej
-  sl: oljnice, oljna ogrščica, sončnice, soja
-  sv: oljeväxter, raps, solros, soja, rapsolja, oljefrön
-  see: crop, edible oil
+  bg: маслодайни култури
+  cs: olejniny
+  da: olieafgrøder
+  de: Ölsaaten
+  el: ελαιούχοι σπόροι
+  en: oilseeds, oil crops
+  es: oleaginosas
+  et: õlikultuurid
+  fi: öljykasvit
+  fr: oléagineux
+  ga: síolta ola
+  hr: uljarice
+  hu: olajnövények
+  it: semi oleosi, oleaginose
+  lt: aliejiniai augalai
+  lv: eļļas augi
+  mt: żrieragħ żejtnija
+  nl: oliezaden
+  pl: rośliny oleiste
+  pt: oleaginosas
+  ro: semințe oleaginoase
+  sk: olejniny
+  sl: oljnice
+  sv: oljeväxter, oljefrön
+  see: edible oil, rapeseed, sunflower, soybean
+
+rapeseed:
+  bg: рапица
+  cs: řepka, řepek
+  da: raps
+  de: Raps
+  el: ελαιοκράμβη
+  en: rapeseed, oilseed rape
+  es: colza
+  et: raps
+  fi: rapsi, rypsi
+  fr: colza
+  ga: ráib
+  hr: uljana repica
+  hu: repce
+  it: colza
+  lt: rapsai
+  lv: rapsis
+  mt: kolza
+  nl: koolzaad, raapzaad
+  pl: rzepak
+  pt: colza
+  ro: rapiță
+  sk: repka
+  sl: oljna ogrščica
+  sv: raps
+  see: oilseeds, edible oil
 
 legumes:
-  bg: бобови култури, фасул, леща, грах, боб
-  cs: luštěniny, hrách, fazole, čočka, čoček
-  da: bælgplanter, ærter, bønner, kikærter, hestebønner
-  de: Hülsenfrüchte, Bohnen, Erbsen, ?Linsen, Leguminosen
-  el: όσπρια, φασόλια, φακές, ρεβίθια, ψυχανθή
-  en: legumes, pulses, beans, peas, lentils, chickpeas
-  es: legumbres, garbanzos, lentejas, judías, alubias, frijoles, guisantes
-  et: kaunviljad, herned, oad, uba
-  fi: palkokasvit, herne, papu, pavut, linssit, härkäpapu, härkäpavun
-  fr: légumineuses, légumes secs, lentilles, petits pois, pois chiches, haricots secs
-  ga: piseánaigh, pónairí, piseanna, pis
-  hr: mahunarke, grah, grašak, leća
-  hu: hüvelyesek, bab, borsó, lencse, csicseriborsó, zöldbab
-  it: legumi, fagioli, lenticchie, ceci, piselli
-  lt: ankštiniai augalai, žirniai, pupos, pupelės
-  lv: pākšaugi, zirņi, pupas
-  mt: legumi, fażola, għads, piżelli, ċiċri
-  nl: peulvruchten, bonen, erwten, linzen, kikkererwten
-  pl: rośliny strączkowe, fasola, groch, soczewica, strączkowe
-  pt: leguminosas, feijão, grão de bico, lentilhas, feijões, ervilhas, favas
-  ro: leguminoase, fasole, mazăre, linte, năut
-  sk: strukoviny, hrach, fazuľa, šošovica
-  sl: stročnice, fižol, grah, leča, bob
-  sv: baljväxter, ärtor, bönor, linser, kikärtor
-  see: crop, vegetables
+  bg: бобови култури
+  cs: luštěniny
+  da: bælgplanter
+  de: Hülsenfrüchte, Leguminosen
+  el: όσπρια, ψυχανθή
+  en: legumes, pulses
+  es: legumbres
+  et: kaunviljad
+  fi: palkokasvit
+  fr: légumineuses, légumes secs
+  ga: piseánaigh
+  hr: mahunarke
+  hu: hüvelyesek
+  it: legumi
+  lt: ankštiniai augalai
+  lv: pākšaugi
+  mt: legumi
+  nl: peulvruchten
+  pl: rośliny strączkowe, strączkowe
+  pt: leguminosas
+  ro: leguminoase
+  sk: strukoviny
+  sl: stročnice
+  sv: baljväxter
+  see: crop, beans, peas, lentils
 
 vegetables:
-  bg: зеленчуци, домати, зеленчук, краставици, моркови, лук
-  cs: zelenina, rajčata, rajče, okurky, mrkev, cibule, mrkve
-  da: grøntsager, grønsager, tomater, gulerødder, agurk, salat, kål
-  de: Gemüse, Tomaten, Gemüsebau, Gurken, Salat, Karotten
-  el: λαχανικά, κηπευτικά, ντομάτες, ντομάτα, οπωροκηπευτικά, μαναβική
-  en: vegetables, tomatoes, vegetable, carrots, lettuce, veg
-  es: hortalizas, verduras, tomates, lechuga, hortícola, huerta
-  et: köögiviljad, tomatid, köögivili, aedvili, juurvili, tomat, kurk
-  fi: vihannekset, tomaatti, kasvikset, porkkana, kurkku, salaatti
-  fr: légumes, tomates, maraîchage, carottes, ?salade, primeurs
-  ga: glasraí, trátaí, glasra, tráta, cairéid, cabáiste
-  hr: povrće, rajčice, krastavci, mrkva, paradajz
-  hu: zöldség, zöldségfélék, paradicsom, paprika, uborka, zöldséges, répa
-  it: ortaggi, verdure, pomodori, insalata, ortofrutta, lattuga
-  lt: daržovės, pomidorai, agurkai
-  lv: dārzeņi, tomāti, gurķi
-  mt: ħaxix, tadam, ħasil
-  nl: groenten, groente, tomaten, wortelen, groenteteelt, komkommer
-  pl: warzywa, pomidory, ogórki, marchew, cebula, marchwi
-  pt: hortícolas, legumes frescos, tomate, alface, cenoura, hortaliças, verduras
-  ro: legume, roșii, tomate, castraveți, ardei, solar legume, morcovi
-  sk: zelenina, paradajky, uhorky, mrkva, cibuľa
-  sl: zelenjava, paradižnik, solata, kumare, korenje, čebula
-  sv: grönsaker, tomater, grönsaksodling, gurka, morötter, sallad
-  see: fruit, greenhouse, food
+  bg: зеленчуци, зеленчук
+  cs: zelenina
+  da: grøntsager, grønsager
+  de: Gemüse, Gemüsebau
+  el: λαχανικά, κηπευτικά
+  en: vegetables, vegetable, veg
+  es: hortalizas, verduras, hortícola
+  et: köögiviljad, köögivili, aedvili
+  fi: vihannekset, kasvikset
+  fr: légumes, maraîchage
+  ga: glasraí, glasra
+  hr: povrće
+  hu: zöldség, zöldségfélék
+  it: ortaggi, verdure
+  lt: daržovės
+  lv: dārzeņi
+  mt: ħaxix
+  nl: groenten, groente, groenteteelt
+  pl: warzywa
+  pt: hortícolas, legumes frescos, hortaliças, verduras
+  ro: legume
+  sk: zelenina
+  sl: zelenjava
+  sv: grönsaker, grönsaksodling
+  see: fruit, greenhouse, food, tomato
 
 fruit:
-  bg: плодове, овощни градини, ябълки, круши, сливи, овощарство
-  cs: ovoce, ovocnářství, jablka, ovocný sad, hrušky, švestky
-  da: frugt, æbler, frugtavl, pærer, frugttræer, kirsebær
-  de: Obst, Obstbau, Äpfel, Früchte, Birnen, Kirschen
-  el: φρούτα, δενδροκαλλιέργεια, μήλα, οπωροφόρα, ροδάκινα
-  en: fruit, orchard, apples, pears, cherries, peaches, fruit growing
-  es: fruta, frutales, manzanas, peras, frutería, árboles frutales
-  et: puuviljad, õunad, viljapuuaed, õunapuu, viljapuuaia, viljapuuaedu
-  fi: hedelmät, omenat, omena, päärynä, hedelmäpuut
-  fr: fruits, verger, arboriculture, pommes, fruits frais, poires, vergers
-  ga: torthaí, úllord, úlla, toradh, úll, piorraí
-  hr: voće, voćnjak, jabuke, kruške, šljive, voćarstvo, voćnjaci
-  hu: gyümölcs, gyümölcsös, alma, körte, cseresznye, barack, gyümölcsfa
-  it: frutta, frutteto, mele, pere, frutticoltura
-  lt: vaisiai, obuoliai, vaismedžių sodas, kriaušės
-  lv: augļi, āboli, augļkopība, bumbieri
-  mt: frott, tuffieħ, lanġas
-  nl: fruit, fruitteelt, appels, fruitbomen, kersen, boomgaard, peren
-  pl: owoce, sad owocowy, jabłka, uprawa owoców, jabłek, ?gruszki
-  pt: fruta, pomar, maçãs, pera, árvores de fruto
-  ro: fructe, livadă, măr, pomicultură, mere, livezi, pere
-  sk: ovocie, ovocné sady, jablká, hrušky, slivky
-  sl: sadje, sadjarstvo, jabolka, hruške, slive, sadovnjak
-  sv: frukt, äpplen, fruktodling, päron, fruktträd, körsbär
-  see: vegetables, food
+  bg: плодове, овощарство
+  cs: ovoce, ovocnářství
+  da: frugt, frugtavl
+  de: Obst, Obstbau, Früchte
+  el: φρούτα
+  en: fruit, fruit growing
+  es: fruta
+  et: puuviljad
+  fi: hedelmät
+  fr: fruits, fruits frais
+  ga: torthaí, toradh
+  hr: voće, voćarstvo
+  hu: gyümölcs
+  it: frutta, frutticoltura
+  lt: vaisiai
+  lv: augļi, augļkopība
+  mt: frott
+  nl: fruit, fruitteelt
+  pl: owoce, uprawa owoców
+  pt: fruta
+  ro: fructe, pomicultură
+  sk: ovocie
+  sl: sadje, sadjarstvo
+  sv: frukt, fruktodling
+  see: vegetables, food, orchard, apple
 
 berries:
-  bg: горски плодове, ягоди, малини, боровинки
-  cs: bobuloviny, jahody, lesní plody, maliny, borůvky, bobule
-  da: bær, jordbær, hindbær, blåbær
-  de: Beeren, Erdbeeren, Himbeeren, Heidelbeeren
-  el: μούρα, φράουλες, βατόμουρα
-  en: berries, strawberries, blueberries, raspberries
-  es: bayas, fresas, frutos rojos, arándanos, frambuesas
-  et: marjad, maasikad, mustikad
-  fi: marjat, mansikka, mustikka, vadelma, puolukka, marjanpoiminta
-  fr: fraises, fruits rouges, petits fruits, ?baies, fraise, framboises, myrtilles
-  ga: sútha talún, ?caora, sú talún, sméara dubha, caora fíniúna
-  hr: bobičasto voće, jagode, maline, borovnice
-  hu: bogyós gyümölcsök, eper, málna, áfonya, szamóca, málnák
-  it: frutti di bosco, fragole, bacche, mirtilli, lamponi
-  lt: uogos, braškės, mėlynės, šilauogės
-  lv: ogas, zemenes, mellenes, dzērvenes
-  mt: frott tal-bosk, frawli
-  nl: bessen, aardbeien, frambozen, blauwe bessen
-  pl: owoce jagodowe, truskawki, maliny, borówki
-  pt: frutos vermelhos, morangos, bagas, mirtilos, framboesas
-  ro: fructe de pădure, căpșuni, afine, zmeură, mure
-  sk: bobuľoviny, jahody, lesné plody, maliny, čučoriedky
-  sl: jagodičevje, jagode, maline, borovnice
-  sv: bär, jordgubbar, blåbär, hallon, lingon, bärplockning
-  see: fruit, mushrooms
+  bg: горски плодове
+  cs: bobuloviny, lesní plody, bobule
+  da: bær
+  de: Beeren
+  el: μούρα
+  en: berries
+  es: bayas, frutos rojos
+  et: marjad
+  fi: marjat
+  fr: fruits rouges, petits fruits, ?baies
+  ga: ?caora
+  hr: bobičasto voće
+  hu: bogyós gyümölcsök
+  it: frutti di bosco, bacche
+  lt: uogos
+  lv: ogas
+  mt: frott tal-bosk
+  nl: bessen
+  pl: owoce jagodowe
+  pt: frutos vermelhos, bagas
+  ro: fructe de pădure
+  sk: bobuľoviny, lesné plody
+  sl: jagodičevje
+  sv: bär
+  see: fruit, strawberry, raspberry, blueberry
 
 citrus fruit:
-  bg: цитрусови плодове, портокали, лимони, грейпфрут
-  cs: citrusy, pomeranče, citron, grapefruit
-  da: citrusfrugter, appelsiner, citroner, citrus, grapefrugt
-  de: Zitrusfrüchte, Orangen, Zitronen
-  el: εσπεριδοειδή, πορτοκάλια, λεμόνια, γκρέιπφρουτ
-  en: citrus fruit, oranges, lemons, mandarins, grapefruit
-  es: cítricos, naranjas, limones, mandarinas, pomelo
-  et: tsitrusviljad, apelsinid, sidrun
-  fi: sitrushedelmät, appelsiini, sitruuna, sitrukset, greippi
-  fr: agrumes, oranges, citrons, orange amère, clémentines, pamplemousse
-  ga: torthaí citris, oráistí, oráiste, líomóid
-  hr: agrumi, naranče, mandarine, limun, grejp, grejpfrut
-  hu: citrusfélék, narancs, citrom, citrus, mandarin, citromok, mandarinok, grépfrút
-  it: agrumi, arance, limoni, mandarini, pompelmo
-  lt: citrusiniai vaisiai, apelsinai, citrina, greipfrutai
-  lv: citrusaugļi, apelsīni, citrons
-  mt: frott taċ-ċitru, larinġ, lumi, lumija
-  nl: citrusvruchten, sinaasappelen, citroenen, citrus, grapefruit, pompelmoes
-  pl: owoce cytrusowe, cytrusy, pomarańcze, cytryna, grejpfrut
-  pt: citrinos, laranjas, limões, limão, tangerinas, cítricos, toranja
-  ro: citrice, portocale, lămâi, lămâie, mandarine
-  sk: citrusy, pomaranče, citrón
-  sl: agrumi, citrusi, pomaranče, limona, grenivka
-  sv: citrusfrukter, apelsiner, citroner, citrus, grapefrukt
-  see: fruit
+  bg: цитрусови плодове
+  cs: citrusy
+  da: citrusfrugter, citrus
+  de: Zitrusfrüchte
+  el: εσπεριδοειδή
+  en: citrus fruit
+  es: cítricos
+  et: tsitrusviljad
+  fi: sitrushedelmät, sitrukset
+  fr: agrumes
+  ga: torthaí citris
+  hr: agrumi
+  hu: citrusfélék, citrus
+  it: agrumi
+  lt: citrusiniai vaisiai
+  lv: citrusaugļi
+  mt: frott taċ-ċitru
+  nl: citrusvruchten, citrus
+  pl: owoce cytrusowe, cytrusy
+  pt: citrinos, cítricos
+  ro: citrice
+  sk: citrusy
+  sl: agrumi, citrusi
+  sv: citrusfrukter, citrus
+  see: fruit, oranges, lemon, mandarin orange
 
 olive:
-  bg: маслини, зехтин, маслиново масло
-  cs: olivy, olivový olej
-  da: oliven, olivenolie
-  de: Oliven, Olivenöl
-  el: ελιά, ελιές, ελαιόλαδο, ελαιώνας, ελαιοτριβείο
-  en: olive, olive oil, olive grove, olive trees
-  es: aceituna, olivar, aceite de oliva, olivo, almazara, AOVE, olivares
-  et: oliivid, oliiviõli
-  fi: oliivi, oliiviöljy
-  fr: olive, huile d'olive, olivier
-  ga: ológ, ola olóige, olóige, ológa
-  hr: maslina, masline, maslinovo ulje
-  hu: olajbogyó, olívaolaj
-  it: oliva, olio d'oliva, oliveto, olivicoltura, frantoio, ulivo, olio extravergine
-  lt: alyvuogės, alyvuogių aliejus
-  lv: olīvas, olīveļļa
-  mt: żebbuġ, żejt taż-żebbuġa
-  nl: olijven, olijfolie, olijf
-  pl: oliwki, oliwa z oliwek, oliwek
-  pt: azeitona, azeite, olival, oliveira
-  ro: măsline, ulei de măsline
-  sk: olivy, olivový olej
-  sl: oljke, oljčno olje, oljka
-  sv: oliver, olivolja
-  see: edible oil, fruit
+  bg: маслини
+  cs: olivy
+  da: oliven
+  de: Oliven
+  el: ελιά, ελιές
+  en: olive, olive trees
+  es: aceituna, olivo
+  et: oliivid
+  fi: oliivi
+  fr: olive, olivier
+  ga: ológ, olóige, ológa
+  hr: maslina, masline
+  hu: olajbogyó
+  it: oliva, olivicoltura, ulivo
+  lt: alyvuogės
+  lv: olīvas
+  mt: żebbuġ
+  nl: olijven, olijf
+  pl: oliwki, oliwek
+  pt: azeitona, oliveira
+  ro: măsline
+  sk: olivy
+  sl: oljke, oljka
+  sv: oliver
+  see: olive oil, olive grove, fruit
 
 edible oil:
-  bg: олио, растително масло, слънчогледово олио, олио за готвене
-  cs: rostlinný olej, jedlý olej, olej na vaření, slunečnicový olej
-  da: madolie, planteolie, solsikkeolie
-  de: Speiseöl, Pflanzenöl, Sonnenblumenöl, ?Öl
-  el: φυτικά έλαια, σπορέλαιο, ηλιέλαιο, βρώσιμα έλαια, μαγειρικό λάδι
-  en: edible oil, vegetable oil, cooking oil, sunflower oil, rapeseed oil
-  es: aceite vegetal, aceite comestible, aceite de girasol, aceite de cocina
-  et: toiduõli, taimeõli, õli, rapsiõli
-  fi: kasviöljy, ruokaöljy, auringonkukkaöljy
-  fr: huile végétale, huile alimentaire, huile de tournesol, huile de colza
-  ga: ola glasraí, ola chócaireachta, ola ráibe
-  hr: biljno ulje, jestivo ulje, suncokretovo ulje, ulje za kuhanje
-  hu: étolaj, növényi olaj, napraforgó olaj, ?olaj
-  it: olio vegetale, olio alimentare, olio di semi, olio di girasole
+  bg: олио, растително масло, олио за готвене
+  cs: rostlinný olej, jedlý olej, olej na vaření
+  da: madolie, planteolie
+  de: Speiseöl, Pflanzenöl, ?Öl
+  el: φυτικά έλαια, σπορέλαιο, βρώσιμα έλαια, μαγειρικό λάδι
+  en: edible oil, vegetable oil, cooking oil
+  es: aceite vegetal, aceite comestible, aceite de cocina
+  et: toiduõli, taimeõli, õli
+  fi: kasviöljy, ruokaöljy
+  fr: huile végétale, huile alimentaire
+  ga: ola glasraí, ola chócaireachta
+  hr: biljno ulje, jestivo ulje, ulje za kuhanje
+  hu: étolaj, növényi olaj, ?olaj
+  it: olio vegetale, olio alimentare, olio di semi
   lt: augalinis aliejus, aliejus
   lv: augu eļļa, pārtikas eļļa, eļļa
   mt: żejt veġetali, żejt tat-tisjir, żejt tal-ikel
-  nl: plantaardige olie, spijsolie, zonnebloemolie, frituurolie, ?olie
-  pl: olej roślinny, olej jadalny, olej spożywczy, olej słonecznikowy
-  pt: óleo vegetal, óleo alimentar, óleo de girassol, óleo de cozinha
+  nl: plantaardige olie, spijsolie, ?olie
+  pl: olej roślinny, olej jadalny, olej spożywczy
+  pt: óleo vegetal, óleo alimentar, óleo de cozinha
   ro: ulei vegetal, ulei comestibil, ulei alimentar, ulei de gătit
-  sk: rastlinný olej, jedlý olej, olej na varenie, slnečnicový olej
-  sl: jedilno olje, rastlinsko olje, sončnično olje, olje za kuhanje
+  sk: rastlinný olej, jedlý olej, olej na varenie
+  sl: jedilno olje, rastlinsko olje, olje za kuhanje
   sv: vegetabilisk olja, matolja, ?olja
   see: oilseeds, olive, food
 
 wine:
-  bg: вино, лозарство, лозя, винопроизводство, грозде, винарна, винар
-  cs: víno, vinařství, vinice, vinohradnictví, vinař, vinný sklep, hrozny
-  da: vin, vindyrkning, vinmark, rødvin, vingård, vinbonde
-  de: Wein, Weinbau, Weinberg, Winzer, Weingut, Rotwein, Weinproduktion
-  el: κρασί, αμπελουργία, αμπελώνας, οίνος, αμπέλι, οινοποιείο, οινοποιία
-  en: wine, vineyard, winery, viticulture, grapes, winemaker, wine grower
-  es: vino, viñedo, viticultura, bodega, uva, vinícola, enología
-  et: vein, viinamarjakasvatus, viinamari, veinipood, veinipoe, veinipoodi
-  fi: viini, viininviljely, viinitila, punaviini, viinitarha
-  fr: vin, vigne, viticulture, vignoble, vigneron, viticole, raisin
-  ga: fíon, fíonghort, fíonghoirt, siopa fíona
-  hr: vino, vinograd, vinogradarstvo, vinarija, vinar, grožđe, loza
-  hu: bor, borászat, szőlő, szőlőültetvény, pince, borvidék, vörösbor
-  it: vino, vigneto, viticoltura, ?cantina, ?vite, uva, viticoltore
-  lt: vynas, vynuogynas, vynininkystė, vynuogės, vyninė
-  lv: vīns, vīnogas, vīna dārzs, vīna darītava
-  mt: inbid, għeneb, dwieli, inbejjed, għenba
-  nl: wijn, wijngaard, wijnbouw, wijnboer, wijnmakerij
-  pl: wino, winnica, winiarstwo, winorośl, winogrona
-  pt: vinho, vinha, viticultura, adega, uva, uvas, vitivinícola
-  ro: vin, viticultură, podgorie, viță de vie, vinuri, struguri, ?vie
-  sk: víno, vinohrad, vinohradníctvo, vinárstvo, vinár, vínna pivnica, hrozno
-  sl: vino, vinograd, vinogradništvo, trta, vinar, vinska klet, grozdje
-  sv: vin, vinodling, vingård, rödvin, vinbonde
-  see: alcohol, protected designation of origin, beverages
+  bg: вино, винопроизводство
+  cs: víno
+  da: vin
+  de: Wein, Weinproduktion
+  el: κρασί, οίνος
+  en: wine
+  es: vino, vinícola
+  et: vein
+  fi: viini
+  fr: vin
+  ga: fíon
+  hr: vino
+  hu: bor
+  it: vino
+  lt: vynas
+  lv: vīns
+  mt: inbid, inbejjed
+  nl: wijn
+  pl: wino
+  pt: vinho
+  ro: vin, vinuri
+  sk: víno
+  sl: vino
+  sv: vin
+  see: viticulture, vineyard, winery, alcohol
+
+winemaker:
+  bg: винар
+  cs: vinař
+  da: vinbonde
+  de: Winzer
+  el: οινοποιός
+  en: winemaker, wine grower
+  es: viticultor
+  et: veinimeister
+  fi: viininviljelijä
+  fr: vigneron
+  ga: déantóir fíona
+  hr: vinar
+  hu: borász
+  it: viticoltore
+  lt: vyndarys
+  lv: vīndaris
+  mt: produttur tal-inbid
+  nl: wijnboer
+  pl: winiarz
+  pt: viticultor
+  ro: viticultor
+  sk: vinár
+  sl: vinar
+  sv: vinbonde
+  see: wine, winery, viticulture
+
+viticulture:
+  bg: лозарство
+  cs: vinohradnictví, vinařství
+  da: vindyrkning
+  de: Weinbau
+  el: αμπελουργία
+  en: viticulture, wine growing
+  es: viticultura
+  et: viinamarjakasvatus
+  fi: viininviljely
+  fr: viticulture, viticole
+  ga: fíonsaothrú
+  hr: vinogradarstvo
+  hu: szőlészet, szőlőtermesztés
+  it: viticoltura
+  lt: vynuogininkystė
+  lv: vīnkopība
+  mt: vitikultura
+  nl: wijnbouw
+  pl: uprawa winorośli, winiarstwo
+  pt: viticultura, vitivinícola
+  ro: viticultură
+  sk: vinohradníctvo, vinárstvo
+  sl: vinogradništvo
+  sv: vinodling
+  see: wine, vineyard, grape, winery
 
 beer:
-  bg: бира, пивоварна, хмел, пиво, пивовар
-  cs: pivo, pivovar, chmel, pivovarnictví
-  da: øl, bryggeri, humle, ølbrygning, mikrobryggeri, brygge øl
-  de: Bier, Brauerei, Hopfen, brauen
-  el: μπύρα, ζυθοποιία, λυκίσκος, μπίρα, ζύθος
-  en: beer, brewery, hops, craft beer, brewer, lager
-  es: cerveza, cervecería artesanal, lúpulo
-  et: õlu, õlletehas, humal, õlled, pruulikoda, humala
-  fi: olut, panimo, humala, kalja, pienpanimo, oluen panenta
-  fr: bière, brasserie artisanale, houblon, brasserie, brasseur
-  ga: beoir, grúdlann, leann, grúdaireacht, pionta, grúdlainne
-  hr: pivo, pivovara, hmelj, pivar, craft pivo
-  hu: sör, sörfőzde, komló, sörgyár, kézműves sör, sörfőzés
-  it: birra, birrificio, luppolo, birra artigianale, birrifici
-  lt: alus, alaus darykla, apyniai, darykla
-  lv: alus, alus darītava, apiņi
-  mt: birra, birrerija, birer
-  nl: bier, brouwerij, ?hop, pils, bierbrouwer, brouwen
-  pl: piwo, browar, chmiel
-  pt: cerveja, cervejaria artesanal, lúpulo
-  ro: bere, fabrică de bere, hamei, berărie, bere artizanală
-  sk: pivo, pivovar, chmeľ, pivovarníctvo
-  sl: pivo, pivovarna, hmelj, pivovar
-  sv: öl, bryggeri, humle, ölbryggeri, brygga öl, mikrobryggeri
-  see: alcohol, beverages
+  bg: бира, пиво
+  cs: pivo
+  da: øl
+  de: Bier
+  el: μπύρα, μπίρα, ζύθος
+  en: beer
+  es: cerveza
+  et: õlu, õlled
+  fi: olut, kalja
+  fr: bière
+  ga: beoir, leann
+  hr: pivo
+  hu: sör
+  it: birra
+  lt: alus
+  lv: alus
+  mt: birra, birer
+  nl: bier
+  pl: piwo
+  pt: cerveja
+  ro: bere
+  sk: pivo
+  sl: pivo
+  sv: öl
+  see: alcohol, beverages, brewery, hops
 
 beverages:
-  bg: напитки, сок, кафе, чай, минерална вода, безалкохолно
-  cs: nápoje, káva, čaj, džus, kafe, minerálka, limonáda
-  da: drikkevarer, kaffe, juice, ?te, drikke, sodavand, saft
-  de: Getränke, Kaffee, Tee, Saft, Limonade, Mineralwasser, trinken
-  el: ποτά, ?καφές, τσάι, χυμός, αναψυκτικά, εμφιαλωμένο νερό
-  en: beverages, drinks, coffee, tea, soft drinks, juice, mineral water
-  es: bebidas, café, zumo, ?té, refrescos, agua mineral, bebida alcohólica
-  et: joogid, kohv, mahl, jook, karastusjook, mineraalvesi
-  fi: juomat, kahvi, mehu, limsa, virvoitusjuoma, tee
-  fr: boissons, jus de fruits, ?thé, eau minérale, sodas, café, cafés
-  ga: deochanna, caife, tae, deoch, sú torthaí, uisce buidéil, sú oráistí
-  hr: pića, kava, čaj, sok, mineralna voda, bezalkoholna pića
-  hu: italok, kávé, tea, üdítő, ásványvíz, gyümölcslé, inni
-  it: bevande, caffè, succhi di frutta, ?tè, bibite, acqua minerale, succo
-  lt: gėrimai, kava, arbata, sultys, mineralinis vanduo, sulčių
-  lv: dzērieni, kafija, tēja, sula, minerālūdens
-  mt: xorb, kafè, ?te, xarba, meraq, luminata, ilma tal-flixkun
-  nl: dranken, koffie, thee, sap, frisdrank, limonade, drinken
-  pl: napoje, kawa, herbata, sok, napoje bezalkoholowe, woda mineralna
-  pt: bebidas, café, chá, sumo, refrigerantes, água mineral, suco
-  ro: băuturi, cafea, ceai, suc, apă minerală, sucuri
-  sk: nápoje, káva, čaj, džús, minerálka, limonáda
-  sl: pijače, kava, čaj, sok, kavni, brezalkoholne pijače, mineralna voda
-  sv: drycker, kaffe, juice, ?te, läsk, saft, dricka
-  see: food, wine, beer
+  bg: напитки
+  cs: nápoje
+  da: drikkevarer, drikke
+  de: Getränke
+  el: ποτά
+  en: beverages, drinks
+  es: bebidas
+  et: joogid, jook
+  fi: juomat
+  fr: boissons
+  ga: deochanna, deoch
+  hr: pića
+  hu: italok
+  it: bevande, bibite
+  lt: gėrimai
+  lv: dzērieni
+  mt: xorb, xarba
+  nl: dranken
+  pl: napoje
+  pt: bebidas
+  ro: băuturi
+  sk: nápoje
+  sl: pijače
+  sv: drycker
+  see: food, soft drink, coffee, juice
 
 flowers:
-  bg: цветя, цветарство, цвете, цветарски магазин, букет, рози
-  cs: květiny, pěstování květin, květinářství, kytky, okrasné rostliny, růže
-  da: blomster, gartneri, blomsterhandler, tulipaner, stauder
-  de: Blumen, Zierpflanzen, Gärtnerei, Blumenladen
-  el: λουλούδια, ανθοκομία, φυτώριο, άνθη, ανθοπωλείο
-  en: flowers, ornamental plants, plant nursery, florist, bouquet, horticulture
-  es: flores, plantas ornamentales, vivero, floristería, flor, ramo de flores, horticultura ornamental
-  et: lilled, ilutaimed, lill, lillepood, aiataimed, lillepoe, lillepoodi
-  fi: kukat, taimisto, koristekasvit, kukka, kukkakauppa, puutarhakukat
-  fr: fleurs, horticulture, pépinière, fleuriste, bouquet, horticole
-  ga: bláthanna, plandlann, bláth, bláthadóir, plandlainne, plandlanna
-  hr: cvijeće, ukrasno bilje, rasadnik, cvijet, cvjećarnica, ruže, rasadnici
-  hu: virágok, dísznövény, faiskola, virágbolt, virágos, tulipán, virágboltok
-  it: fiori, florovivaismo, vivaio, piante ornamentali, fiorista, fioraio, vivai
-  lt: gėlės, dekoratyviniai augalai, floristas, medelynas
-  lv: ziedi, puķes, dekoratīvie augi, stādaudzētava, stādi, florists
-  mt: fjuri, pjanti ornamentali, ward, fjurist
-  nl: bloemen, sierteelt, kwekerij, tulpen, bloembollen, bloemist, snijbloemen
-  pl: kwiaty, rośliny ozdobne, szkółka roślin, kwiaciarnia, bukiet, róże
-  pt: flores, plantas ornamentais, viveiro, flor, florista, ramo de flores
-  ro: flori, plante ornamentale, pepinieră, floare, florărie, buchet de flori
-  sk: kvety, okrasné rastliny, kvetinárstvo, kvetina, ruže, kytica
-  sl: cvetje, rože, okrasne rastline, drevesnica, cvetličarna, šopek, šopka
-  sv: blommor, prydnadsväxter, plantskola, blomsterhandel, florist, tulpaner
-  see: garden, plant, greenhouse
+  bg: цветя, цветарство, цвете
+  cs: květiny, pěstování květin, kytky
+  da: blomster
+  de: Blumen
+  el: λουλούδια, ανθοκομία, άνθη
+  en: flowers
+  es: flores, flor
+  et: lilled, lill
+  fi: kukat, kukka
+  fr: fleurs
+  ga: bláthanna, bláth
+  hr: cvijeće, cvijet
+  hu: virágok
+  it: fiori
+  lt: gėlės
+  lv: ziedi, puķes
+  mt: fjuri
+  nl: bloemen
+  pl: kwiaty
+  pt: flores, flor
+  ro: flori, floare
+  sk: kvety, kvetina
+  sl: cvetje, rože
+  sv: blommor
+  see: ornamental plants, florist, horticulture, plant
+
+plant nursery:
+  bg: разсадник
+  cs: školka rostlin
+  da: gartneri, plantskole
+  de: Gärtnerei
+  el: φυτώριο
+  en: plant nursery
+  es: vivero
+  et: puukool
+  fi: taimisto
+  fr: pépinière
+  ga: plandlann, plandlainne, plandlanna
+  hr: rasadnik, rasadnici
+  hu: faiskola
+  it: vivaio, vivai
+  lt: medelynas
+  lv: stādaudzētava
+  mt: mixtla
+  nl: kwekerij
+  pl: szkółka roślin
+  pt: viveiro
+  ro: pepinieră
+  sk: škôlka rastlín
+  sl: drevesnica
+  sv: plantskola
+  see: flowers, tree nursery, garden centre
+
+ornamental plants:
+  bg: декоративни растения
+  cs: okrasné rostliny
+  da: prydplanter
+  de: Zierpflanzen
+  el: καλλωπιστικά φυτά
+  en: ornamental plants
+  es: plantas ornamentales
+  et: ilutaimed
+  fi: koristekasvit
+  fr: plantes ornementales
+  ga: plandaí ornáideacha
+  hr: ukrasno bilje
+  hu: dísznövény
+  it: piante ornamentali
+  lt: dekoratyviniai augalai
+  lv: dekoratīvie augi
+  mt: pjanti ornamentali
+  nl: sierplanten, sierteelt
+  pl: rośliny ozdobne
+  pt: plantas ornamentais
+  ro: plante ornamentale
+  sk: okrasné rastliny
+  sl: okrasne rastline
+  sv: prydnadsväxter
+  see: flowers, horticulture, garden
 
 greenhouse:
   bg: оранжерия, парник, парници
@@ -601,7 +898,7 @@ greenhouse:
   de: Gewächshaus, Treibhaus, Unterglasanbau, Glashaus
   el: θερμοκήπιο
   en: greenhouse, glasshouse, polytunnel, greenhouse growing
-  es: invernadero, plásticos agrícolas
+  es: invernadero
   et: kasvuhoone
   fi: kasvihuone
   fr: serre agricole, ?serre, serre horticole
@@ -622,69 +919,123 @@ greenhouse:
   see: vegetables, flowers
 
 harvest:
-  bg: реколта, добиви, жътва, гроздобер, добив от декар
-  cs: sklizeň, výnosy plodin, žně, sklízet, sklizně
-  da: høst, høstudbytte
-  de: Ernte, Ernteertrag, Hektarertrag
-  el: συγκομιδή, αγροτική παραγωγή, σοδειά, τρύγος
-  en: crop yield, grain harvest, ?harvest, yields, harvesting
-  es: cosecha, rendimiento de cultivos, vendimia, cosechar, recolección agrícola
-  et: saagikus, saagikoristus, viljasaak, saak, viljakoristus
-  fi: sato, satotaso, sadonkorjuu, sadot, korjata sato
-  fr: récolte, rendement agricole, moisson, vendanges, rendement des cultures
-  ga: fómhar barr, táirgeacht barr, fómhar
-  hr: žetva, berba, prinos usjeva, urod, berba grožđa
-  hu: betakarítás, terméshozam, aratás, szüret, betakarítani, termésátlag, terméshozamok
-  it: raccolto, resa agricola, vendemmia, mietitura, ?raccogliere, mietere
-  lt: derlius, derlingumas, derliaus nuėmimas
-  lv: raža, ražas novākšana, ražība
+  bg: реколта, жътва
+  cs: sklizeň, žně, sklízet, sklizně
+  da: høst
+  de: Ernte
+  el: συγκομιδή, σοδειά
+  en: ?harvest, harvesting
+  es: cosecha, cosechar, recolección agrícola
+  et: saagikoristus, viljasaak, saak, viljakoristus
+  fi: sato, sadonkorjuu, sadot, korjata sato
+  fr: récolte, moisson
+  ga: fómhar barr, fómhar
+  hr: žetva, berba, urod
+  hu: betakarítás, aratás, szüret, betakarítani
+  it: raccolto, mietitura, ?raccogliere, mietere
+  lt: derlius, derliaus nuėmimas
+  lv: raža, ražas novākšana
   mt: ħsad
-  nl: oogst, oogstopbrengst, opbrengst gewassen
+  nl: oogst
   pl: zbiory, plony, żniwa, zbiór plonów
-  pt: colheita, produtividade agrícola, vindima, colher
-  ro: recoltă, randament agricol, recoltare, cules, seceriș
-  sk: úroda, zber úrody, žatva, hektárový výnos, žať
-  sl: žetev, letina, pridelek, trgatev, žetve, pridelka, trgatve
-  sv: skörd, hektarskörd, skördeuppskattning
-  see: crop, cereals
+  pt: colheita, colher
+  ro: recoltă, recoltare, cules, seceriș
+  sk: úroda, zber úrody, žatva, žať
+  sl: žetev, letina, pridelek, žetve, pridelka
+  sv: skörd
+  see: crop, cereals, crop yield, grape harvest
 
 seed:
-  bg: семена, посевен материал, сортове растения, семе, разсад, сеитба
-  cs: osivo, odrůda, semena, šlechtění, sadba, sazenice, setí
-  da: såsæd, plantesorter, frø, planteforædling, frøavl, frøfirma, udsæd
-  de: Saatgut, Pflanzensorten, Pflanzenzüchtung, Samen, Samenbank, säen, Aussaat
-  el: σπόροι, σποροπαραγωγή, ποικιλία φυτών, πολλαπλασιαστικό υλικό
-  en: seeds, plant variety, plant breeding, ?seed, sowing, seedlings
-  es: semillas, variedades vegetales, mejora vegetal, sembrar, simiente
-  et: seemned, taimesordid, sordiaretus, seeme, külviseeme
-  fi: siemenet, kasvilajike, kasvinjalostus, siemen, kylvää, siemenvilja, kasvinjalostuksen
-  fr: semences, variété végétale, sélection végétale, ?graines, semis
-  ga: síolta, cineál planda, síol
-  hr: sjeme, sadni materijal, sorte bilja, sjemena, sadnice, sijanje
-  hu: vetőmag, növényfajta, növénynemesítés, ?mag, vetés, vetni, palánta
-  it: sementi, varietà vegetali, miglioramento genetico, ?semi, semina
-  lt: sėklos, augalų veislės, selekcija, sodinukai
-  lv: sēklas, augu šķirnes, selekcija, stādāmais materiāls
-  mt: żerriegħa, varjetajiet tal-pjanti, żrieragħ
-  nl: zaaizaad, plantenras, plantenveredeling, zaden, zaaien, pootgoed
-  pl: materiał siewny, nasiona, odmiany roślin, sadzonki, ?siew
-  pt: sementes, variedades vegetais, melhoramento de plantas, semear, sementeira
-  ro: semințe, soiuri de plante, ameliorarea plantelor, sămânță, soiuri, răsaduri
-  sk: osivo, odrody rastlín, semená, sadenice, sadivo
-  sl: semena, sorte rastlin, žlahtnjenje rastlin, sadike, sejanje, seme
-  sv: utsäde, växtsort, växtförädling, frön, ?frö, fröer
-  see: crop, genetically modified organism
+  bg: семена, посевен материал, семе
+  cs: osivo, semena
+  da: såsæd, frø, udsæd
+  de: Saatgut, Samen
+  el: σπόροι
+  en: seeds, ?seed
+  es: semillas, simiente
+  et: seemned, seeme, külviseeme
+  fi: siemenet, siemen, siemenvilja
+  fr: semences, ?graines
+  ga: síolta, síol
+  hr: sjeme, sjemena
+  hu: vetőmag, ?mag
+  it: sementi, ?semi
+  lt: sėklos
+  lv: sēklas
+  mt: żerriegħa, żrieragħ
+  nl: zaaizaad, zaden
+  pl: materiał siewny, nasiona
+  pt: sementes
+  ro: semințe, sămânță
+  sk: osivo, semená
+  sl: semena, seme
+  sv: utsäde, frön, ?frö, fröer
+  see: crop, plant variety, plant breeding, sowing
+
+plant variety:
+  bg: сортове растения
+  cs: odrůda
+  da: plantesorter
+  de: Pflanzensorten
+  el: ποικιλία φυτών
+  en: plant variety, cultivar
+  es: variedades vegetales
+  et: taimesordid
+  fi: kasvilajike
+  fr: variété végétale
+  ga: cineál planda
+  hr: sorte bilja
+  hu: növényfajta
+  it: varietà vegetali
+  lt: augalų veislės
+  lv: augu šķirnes
+  mt: varjetajiet tal-pjanti
+  nl: plantenras
+  pl: odmiany roślin
+  pt: variedades vegetais
+  ro: soiuri de plante, soiuri
+  sk: odrody rastlín
+  sl: sorte rastlin
+  sv: växtsort
+  see: seed, plant breeding
+
+plant breeding:
+  bg: селекция на растенията
+  cs: šlechtění rostlin
+  da: planteforædling
+  de: Pflanzenzüchtung
+  el: βελτίωση φυτών
+  en: plant breeding
+  es: mejora vegetal
+  et: sordiaretus
+  fi: kasvinjalostus, kasvinjalostuksen
+  fr: sélection végétale
+  ga: pórú plandaí
+  hr: oplemenjivanje bilja
+  hu: növénynemesítés
+  it: miglioramento genetico vegetale
+  lt: augalų selekcija
+  lv: augu selekcija
+  mt: tnissil tal-pjanti
+  nl: plantenveredeling
+  pl: hodowla roślin
+  pt: melhoramento de plantas
+  ro: ameliorarea plantelor
+  sk: šľachtenie rastlín
+  sl: žlahtnjenje rastlin
+  sv: växtförädling
+  see: seed, plant variety
 
 genetically modified organism:
   bg: ГМО, генетично модифицирани организми, генно модифициран
   cs: GMO, geneticky modifikované organismy, genetická modifikace
-  da: GMO, genmodificerede organismer, gensplejsning, gensplejset, genteknologi
-  de: GVO, Gentechnik, gentechnisch verändert, Genmais, Gentechnikfrei
+  da: GMO, genmodificerede organismer, gensplejset
+  de: GVO, Gentechnik, gentechnisch verändert
   el: ΓΤΟ, γενετικά τροποποιημένοι οργανισμοί, μεταλλαγμένα, GMO
-  en: GMO, genetically modified organism, gene editing
+  en: GMO, genetically modified organism
   es: OMG, transgénicos, organismos modificados genéticamente
   et: GMO, geneetiliselt muundatud organismid, geenmuundatud
-  fi: GMO, muuntogeeninen, geenimuunneltu, geenitekniikka, geenimuuntelu, muuntogeenisen, geenimuunnellun
+  fi: GMO, muuntogeeninen, geenimuunneltu, geenimuuntelu, muuntogeenisen, geenimuunnellun
   fr: OGM, organismes génétiquement modifiés
   ga: OGM, orgánaigh ghéinmhodhnaithe
   hr: GMO, genetski modificirani organizmi, genetska modifikacija
@@ -699,197 +1050,305 @@ genetically modified organism:
   ro: OMG, organisme modificate genetic
   sk: GMO, geneticky modifikované organizmy, genetická modifikácia
   sl: GSO, gensko spremenjeni organizmi, genska sprememba
-  sv: GMO, genmodifierade organismer, genteknik, genmodifierad
+  sv: GMO, genmodifierade organismer, genmodifierad
   see: seed, genetics
 
 fertiliser:
-  bg: тор, торове, оборски тор, торене, минерален тор
-  cs: hnojivo, hnojiva, hnůj, kejda, hnojení, hnojit
-  da: gødning, gylle, gødskning, gødske, husdyrgødning, kunstgødning, møg
-  de: Dünger, Düngemittel, Gülle, Düngeverordnung, Düngung
-  el: λίπασμα, λιπάσματα, κοπριά, λίπανση
-  en: fertiliser, fertilizer, manure, slurry, compost fertiliser
-  es: fertilizante, ?abono, estiércol, purines, compost agrícola
-  et: väetis, sõnnik, läga, väetised, väetamine, kunstväetis, väetamise
-  fi: lannoite, lanta, lietelanta, lannoitus, lannoituksen
-  fr: engrais, fumier, lisier, fertilisants, engrais azotés, épandage, compost agricole
-  ga: leasachán, aoileach, sciodar, leasacháin
-  hr: gnojivo, stajski gnoj, gnojidba, gnojiti
+  bg: тор, торове, торене, минерален тор
+  cs: hnojivo, hnojiva, hnojení, hnojit
+  da: gødning, gødskning, gødske, kunstgødning
+  de: Dünger, Düngemittel, Düngung
+  el: λίπασμα, λιπάσματα, λίπανση
+  en: fertiliser, fertilizer
+  es: fertilizante, ?abono
+  et: väetis, väetised, väetamine, kunstväetis, väetamise
+  fi: lannoite, lannoitus, lannoituksen
+  fr: engrais, fertilisants
+  ga: leasachán, leasacháin
+  hr: gnojivo, gnojidba, gnojiti
   hu: műtrágya, trágya, termésnövelő, trágyázás, műtrágyázás, trágyázni
-  it: fertilizzante, concime, letame, liquami
-  lt: trąšos, mėšlas, srutos, tręšimas
-  lv: mēslojums, minerālmēsli, kūtsmēsli, mēslošana, mēsli
-  mt: fertilizzant, demel
-  nl: meststof, mest, kunstmest, drijfmest, bemesting, mestwet
-  pl: nawóz, nawozy, obornik, gnojowica, nawożenie, nawozić, mocznik
-  pt: fertilizante, adubo, estrume, chorume, adubação, fertilização
-  ro: îngrășământ, îngrășăminte, gunoi de grajd, îngrășăminte chimice, fertilizare, azotat de amoniu
-  sk: hnojivo, hnojivá, maštaľný hnoj, hnojenie, hnojiť, hnoj
-  sl: gnojilo, gnojila, gnojevka, gnoj, gnojenje, gnojiti
-  sv: gödsel, gödselmedel, konstgödsel, stallgödsel, gödsla, gödsling, gödselspridning
-  see: soil, nitrate
+  it: fertilizzante, concime
+  lt: trąšos, tręšimas
+  lv: mēslojums, minerālmēsli, mēslošana
+  mt: fertilizzant
+  nl: meststof, kunstmest, bemesting
+  pl: nawóz, nawozy, nawożenie, nawozić
+  pt: fertilizante, adubo, adubação, fertilização
+  ro: îngrășământ, îngrășăminte, îngrășăminte chimice, fertilizare
+  sk: hnojivo, hnojivá, hnojenie, hnojiť
+  sl: gnojilo, gnojila, gnojenje, gnojiti
+  sv: gödsel, gödselmedel, konstgödsel, gödsla, gödsling, gödselspridning
+  see: soil, nitrate, manure
 
 nitrate:
-  bg: нитрати, нитратно уязвими зони
-  cs: dusičnany, nitrátová směrnice, zranitelné oblasti
-  da: nitrat, kvælstofudledning, kvælstof
-  de: Nitrat, Nitratbelastung, rote Gebiete
+  bg: нитрати
+  cs: dusičnany
+  da: nitrat
+  de: Nitrat, Nitratbelastung
   el: νιτρικά, νιτρορύπανση
-  en: nitrate, nitrogen, nitrate vulnerable zone, phosphate
-  es: nitratos, zonas vulnerables a nitratos
-  et: nitraat, nitraaditundlik ala, lämmastik, nitraadi
-  fi: nitraatti, typpi, fosfori, ravinnekuormitus, ravinnekuormituksen
-  fr: nitrates, azote, zone vulnérable nitrates, pollution aux nitrates
-  ga: níotráit, nítrigin
-  hr: nitrati, dušik
-  hu: nitrát, nitrátérzékeny terület, nitrogén
-  it: nitrati, zone vulnerabili ai nitrati, azoto
-  lt: nitratai, azotas
-  lv: nitrāti, slāpeklis
+  en: nitrate
+  es: nitratos
+  et: nitraat, nitraadi
+  fi: nitraatti
+  fr: nitrates, pollution aux nitrates
+  ga: níotráit
+  hr: nitrati
+  hu: nitrát
+  it: nitrati
+  lt: nitratai
+  lv: nitrāti
   mt: nitrati
-  nl: nitraat, stikstof, fosfaat
-  pl: azotany, azot, obszary szczególnie narażone, saletra
-  pt: nitratos, azoto, zonas vulneráveis, nitrogénio
-  ro: nitrați, zone vulnerabile la nitrați, azot
-  sk: dusičnany, zraniteľné oblasti, dusík
-  sl: nitrati, dušik
-  sv: nitrat, kväve, fosfor, nitratkänsliga områden
-  see: fertiliser, groundwater, water quality
+  nl: nitraat
+  pl: azotany
+  pt: nitratos
+  ro: nitrați
+  sk: dusičnany
+  sl: nitrati
+  sv: nitrat
+  see: fertiliser, nitrogen, water quality, nitrate vulnerable zone
+
+nitrate vulnerable zone:
+  bg: нитратно уязвими зони
+  cs: zranitelné oblasti
+  da: nitratfølsomme områder
+  de: nitratbelastete Gebiete, rote Gebiete
+  el: ζώνες ευπρόσβλητες στη νιτρορύπανση
+  en: nitrate vulnerable zone
+  es: zonas vulnerables a nitratos
+  et: nitraaditundlik ala
+  fi: nitraattiherkkä alue
+  fr: zone vulnérable nitrates
+  ga: crios leochaileach níotráite
+  hr: područja ranjiva na nitrate
+  hu: nitrátérzékeny terület
+  it: zone vulnerabili ai nitrati
+  lt: nitratų pažeidžiama zona
+  lv: nitrātu jutīgā teritorija
+  mt: żona vulnerabbli għan-nitrati
+  nl: nitraatgevoelig gebied
+  pl: obszary szczególnie narażone
+  pt: zonas vulneráveis
+  ro: zone vulnerabile la nitrați
+  sk: zraniteľné oblasti
+  sl: območja ranljiva za nitrate
+  sv: nitratkänsliga områden
+  see: nitrate, fertiliser
 
 pesticide:
-  bg: пестициди, продукти за растителна защита, хербициди, пръскане
-  cs: pesticidy, přípravky na ochranu rostlin, herbicidy, postřik
-  da: pesticider, sprøjtemidler, plantebeskyttelsesmidler, Roundup, glyphosat, ukrudtsmiddel, sprøjtegift
-  de: Pestizide, Pflanzenschutzmittel, Herbizide, Glyphosat, Spritzmittel, Pflanzenschutz, Insektizide
-  el: φυτοφάρμακα, φυτοπροστατευτικά προϊόντα, εντομοκτόνα
-  en: pesticide, plant protection product, herbicide, glyphosate, insecticide, fungicide, weedkiller
-  es: plaguicidas, productos fitosanitarios, pesticidas, herbicidas, fitosanitarios, insecticida, glifosato
-  et: pestitsiidid, taimekaitsevahendid, taimemürk, herbitsiid
-  fi: torjunta-aineet, kasvinsuojeluaineet, glyfosaatti, ?myrkky
-  fr: pesticides, produits phytosanitaires, herbicide, phytosanitaire, glyphosate, insecticide, fongicide
-  ga: lotnaidicídí, táirgí cosanta plandaí, lotnaidicíd, fiailnimh
-  hr: pesticidi, sredstva za zaštitu bilja, herbicidi, prskanje, zaprašivanje
-  hu: növényvédő szer, peszticid, gyomirtó, permetszer, permetezés, rovarirtó, glifozát
-  it: pesticidi, prodotti fitosanitari, fitofarmaci, erbicidi, fitosanitario, insetticida, glifosato
-  lt: pesticidai, augalų apsaugos produktai, herbicidai, augalų apsauga, chemikalai laukams
-  lv: pesticīdi, augu aizsardzības līdzekļi, herbicīdi, augu aizsardzība
+  bg: пестициди, продукти за растителна защита
+  cs: pesticidy, přípravky na ochranu rostlin
+  da: pesticider, sprøjtemidler, plantebeskyttelsesmidler, sprøjtegift
+  de: Pestizide, Pflanzenschutzmittel, Spritzmittel
+  el: φυτοφάρμακα, φυτοπροστατευτικά προϊόντα
+  en: pesticide, plant protection product
+  es: plaguicidas, productos fitosanitarios, pesticidas, fitosanitarios
+  et: pestitsiidid, taimekaitsevahendid, taimemürk
+  fi: torjunta-aineet, kasvinsuojeluaineet
+  fr: pesticides, produits phytosanitaires, phytosanitaire
+  ga: lotnaidicídí, táirgí cosanta plandaí, lotnaidicíd
+  hr: pesticidi, sredstva za zaštitu bilja
+  hu: növényvédő szer, peszticid, permetszer
+  it: pesticidi, prodotti fitosanitari, fitofarmaci, fitosanitario
+  lt: pesticidai, augalų apsaugos produktai
+  lv: pesticīdi, augu aizsardzības līdzekļi
   mt: pestiċidi, prodotti għall-protezzjoni tal-pjanti, pestisidi
-  nl: pesticiden, gewasbeschermingsmiddelen, bestrijdingsmiddelen, glyfosaat, landbouwgif, onkruidverdelger
-  pl: pestycydy, środki ochrony roślin, herbicydy, środek ochrony roślin, opryski
-  pt: pesticidas, produtos fitofarmacêuticos, herbicidas, fitofármacos, agrotóxicos, inseticida, glifosato
-  ro: pesticide, produse de protecție a plantelor, erbicide, insecticid, fungicid, fitosanitar, glifosat
-  sk: pesticídy, prípravky na ochranu rastlín, postrek, herbicídy
-  sl: pesticidi, fitofarmacevtska sredstva, FFS, škropivo, škropljenje, herbicidi
-  sv: bekämpningsmedel, växtskyddsmedel, pesticider, glyfosat, besprutning, ogräsmedel
-  see: plant disease, hazardous substances
+  nl: pesticiden, gewasbeschermingsmiddelen, bestrijdingsmiddelen, landbouwgif
+  pl: pestycydy, środki ochrony roślin, środek ochrony roślin
+  pt: pesticidas, produtos fitofarmacêuticos, fitofármacos, agrotóxicos
+  ro: pesticide, produse de protecție a plantelor
+  sk: pesticídy, prípravky na ochranu rastlín
+  sl: pesticidi, fitofarmacevtska sredstva, FFS, škropivo
+  sv: bekämpningsmedel, växtskyddsmedel, pesticider
+  see: plant disease, herbicide, insecticide, glyphosate
 
 plant disease:
-  bg: болести по растенията, растителна защита, вредители по растенията, вредители
-  cs: choroby rostlin, škůdci rostlin, rostlinolékařství, škůdci
-  da: plantesygdomme, planteskadegørere, plantesundhed
-  de: Pflanzenkrankheiten, Pflanzengesundheit, Pflanzenschädlinge
-  el: ασθένειες φυτών, φυτοπροστασία, φυτοϋγεία, φυτοπαθολογία, παράσιτα φυτών
-  en: plant disease, plant health, crop pests, blight, plant pests, Xylella
-  es: enfermedades de las plantas, sanidad vegetal, plagas agrícolas, ?plagas, xylella, mildiu
-  et: taimehaigused, taimetervis, taimekahjurid, taimehaigus, taimekaitse
-  fi: kasvitaudit, kasvinterveys, kasvintuhoojat, kasvinterveyden
-  fr: maladies des plantes, santé des végétaux, ravageurs des cultures, mildiou, parasites des cultures
-  ga: galair phlandaí, sláinte plandaí
-  hr: bolesti bilja, biljno zdravstvo, štetnici bilja, štetnici, bolest biljaka
-  hu: növénybetegség, növényegészségügy, növényvédelem, növényvédelmi
-  it: malattie delle piante, fitopatologia, organismi nocivi, parassiti delle piante, xylella, peronospora
-  lt: augalų ligos, augalų sveikata, augalų kenkėjai
-  lv: augu slimības, augu veselība, augu kaitēkļi
-  mt: mard tal-pjanti, saħħa tal-pjanti
-  nl: plantenziekten, plantgezondheid, gewasplagen
-  pl: choroby roślin, zdrowie roślin, szkodniki upraw, szkodniki
-  pt: doenças das plantas, fitossanidade, pragas agrícolas, ?pragas, ?praga, míldio, xylella
-  ro: boli ale plantelor, sănătatea plantelor, dăunători, mană
-  sk: choroby rastlín, rastlinolekárstvo, škodcovia rastlín, škodcovia
-  sl: bolezni rastlin, zdravje rastlin, škodljivci rastlin, škodljivci, bolezen rastlin
-  sv: växtsjukdomar, växtskadegörare, växtskydd
-  see: pesticide, crop
+  bg: болести по растенията
+  cs: choroby rostlin
+  da: plantesygdomme
+  de: Pflanzenkrankheiten
+  el: ασθένειες φυτών, φυτοπαθολογία
+  en: plant disease
+  es: enfermedades de las plantas
+  et: taimehaigused, taimehaigus
+  fi: kasvitaudit
+  fr: maladies des plantes
+  ga: galair phlandaí
+  hr: bolesti bilja, bolest biljaka
+  hu: növénybetegség
+  it: malattie delle piante, fitopatologia
+  lt: augalų ligos
+  lv: augu slimības
+  mt: mard tal-pjanti
+  nl: plantenziekten
+  pl: choroby roślin
+  pt: doenças das plantas
+  ro: boli ale plantelor
+  sk: choroby rastlín
+  sl: bolezni rastlin, bolezen rastlin
+  sv: växtsjukdomar
+  see: pesticide, crop, plant pests, plant health
+
+plant pests:
+  bg: вредители по растенията, вредители
+  cs: škůdci rostlin, škůdci
+  da: planteskadegørere
+  de: Pflanzenschädlinge
+  el: παράσιτα φυτών
+  en: plant pests, crop pests
+  es: plagas agrícolas, ?plagas
+  et: taimekahjurid
+  fi: kasvintuhoojat
+  fr: ravageurs des cultures, parasites des cultures
+  ga: lotnaidí plandaí
+  hr: štetnici bilja, štetnici
+  hu: növényi kártevők
+  it: parassiti delle piante, organismi nocivi
+  lt: augalų kenkėjai
+  lv: augu kaitēkļi
+  mt: pesti tal-pjanti
+  nl: gewasplagen
+  pl: szkodniki upraw, szkodniki
+  pt: pragas agrícolas, ?pragas, ?praga
+  ro: dăunători
+  sk: škodcovia rastlín, škodcovia
+  sl: škodljivci rastlin, škodljivci
+  sv: växtskadegörare
+  see: plant disease, pesticide, pest control
+
+plant health:
+  bg: здраве на растенията, растителна защита
+  cs: rostlinolékařství
+  da: plantesundhed
+  de: Pflanzengesundheit, Pflanzenschutz
+  el: φυτοϋγεία, φυτοπροστασία
+  en: plant health, plant protection
+  es: sanidad vegetal
+  et: taimetervis, taimekaitse
+  fi: kasvinterveys, kasvinterveyden
+  fr: santé des végétaux
+  ga: sláinte plandaí
+  hr: biljno zdravstvo
+  hu: növényegészségügy, növényvédelem, növényvédelmi
+  it: salute delle piante
+  lt: augalų sveikata, augalų apsauga
+  lv: augu veselība, augu aizsardzība
+  mt: saħħa tal-pjanti
+  nl: plantgezondheid
+  pl: zdrowie roślin
+  pt: fitossanidade
+  ro: sănătatea plantelor, fitosanitar
+  sk: rastlinolekárstvo
+  sl: zdravje rastlin
+  sv: växtskydd
+  see: plant disease, plant pests, pesticide
 
 irrigation:
-  bg: напояване, поливане, напоителна система, капково напояване
+  bg: напояване, поливане, напоителна система
   cs: zavlažování, závlahy, zavlažovat, zalévání
   da: vanding, markvanding, vandingsanlæg, kunstvanding
   de: Bewässerung, Beregnung, bewässern, Bewässerungsanlage
   el: άρδευση, πότισμα, αρδευτικό δίκτυο
-  en: irrigation, sprinkler irrigation, drip irrigation
-  es: riego, regadío, regar, comunidad de regantes, riego por goteo, bocas de riego
+  en: irrigation
+  es: riego, regadío, regar
   et: niisutus, kastmine, niisutussüsteem, kastmise
   fi: kastelu, kastella, kastelujärjestelmä, sadetus, sadetuksen
   fr: irrigation, arrosage, irriguer, arroser, arrosage automatique
   ga: uisciú, uiscithe
   hr: navodnjavanje, zalijevanje, navodnjavati
   hu: öntözés, öntözni, öntözőrendszer, locsolás
-  it: irrigazione, innaffiare, impianto di irrigazione, consorzio di bonifica
+  it: irrigazione, innaffiare, impianto di irrigazione
   lt: drėkinimas, laistymas
   lv: apūdeņošana, laistīšana
   mt: irrigazzjoni, tisqija
   nl: irrigatie, beregening, irrigeren, besproeien, sproeien
   pl: nawadnianie, irygacja, podlewanie, nawadniać, system nawadniający
-  pt: rega, regadio, irrigação, rega gota-a-gota, aproveitamento hidroagrícola
-  ro: irigații, irigare, irigație, udat, sistem de irigații, picurare
+  pt: rega, regadio, irrigação, aproveitamento hidroagrícola
+  ro: irigații, irigare, irigație, udat, sistem de irigații
   sk: zavlažovanie, závlahy, polievanie, zavlažovať
   sl: namakanje, zalivanje, namakati
   sv: bevattning, bevattna, bevattningssystem, vattna
   see: crop, water consumption, drought
 
 soil:
-  bg: почва, почвена карта, почвен, ?пръст
-  cs: půda, půdní mapa, pedologie, půdní, zemina
-  da: jordbund, jordbundskort, jordtype, jord, muldjord, jordart
-  de: Boden, Bodenkarte, Bodenart, Bodenkunde, Erdboden
-  el: έδαφος, εδαφολογικός χάρτης, χώμα
-  en: soil, soil map, soil type, topsoil, soil science
-  es: suelo, mapa de suelos, edafología, tipo de suelo, tierra vegetal
-  et: muld, mullakaart, mullastik, mullad, pinnas, mullakaardi
-  fi: maaperä, maalaji, maaperäkartta, multa, maa-aines
-  fr: sol agricole, carte des sols, pédologie, ?sol, type de sol, nature du sol, terre végétale
-  ga: ithir, mapa ithreach, úir, cré
-  hr: tlo, pedološka karta, tla, zemlja za sadnju
-  hu: talaj, talajtérkép, földtípus, termőtalaj
-  it: suolo, carta dei suoli, pedologia, tipo di suolo, terriccio
+  bg: почва, почвен, ?пръст
+  cs: půda, pedologie, půdní, zemina
+  da: jordbund, jordtype, jord, jordart
+  de: Boden, Bodenart, Bodenkunde, Erdboden
+  el: έδαφος, χώμα
+  en: soil, soil type, soil science
+  es: suelo, edafología, tipo de suelo
+  et: muld, mullastik, mullad, pinnas
+  fi: maaperä, maalaji, multa, maa-aines
+  fr: sol agricole, pédologie, ?sol, type de sol, nature du sol
+  ga: ithir, úir, cré
+  hr: tlo, tla
+  hu: talaj, földtípus, termőtalaj
+  it: suolo, pedologia, tipo di suolo
   lt: dirvožemis, dirva, žemė
-  lv: augsne, augsnes karte
-  mt: ħamrija, mappa tal-ħamrija
-  nl: bodem, bodemkaart, grondsoort, ?aarde, bodemkunde
-  pl: gleba, gleby, mapa glebowa, ziemia uprawna, gleboznawstwo
-  pt: solos, carta de solos, pedologia, ?solo, terra vegetal, tipo de solo
-  ro: hartă de soluri, pedologie, ?sol, soluri, pământ vegetal, tip de sol
-  sk: pôda, pôdna mapa, pôdny, zemina
-  sl: pedološka karta, talna karta, tla, ?prst, prst in tla, zemlja
-  sv: jordart, jordmån, markkartering, jord, matjord
-  see: soil analysis, agricultural land, contaminated site
+  lv: augsne
+  mt: ħamrija
+  nl: bodem, grondsoort, ?aarde, bodemkunde
+  pl: gleba, gleby, ziemia uprawna, gleboznawstwo
+  pt: solos, pedologia, ?solo, tipo de solo
+  ro: pedologie, ?sol, soluri, tip de sol
+  sk: pôda, pôdny, zemina
+  sl: tla, ?prst, prst in tla, zemlja
+  sv: jordart, jordmån, jord
+  see: soil analysis, agricultural land, soil map, contaminated site
 
 soil analysis:
-  bg: почвен анализ, плодородие на почвата, хумус, проба от почвата
-  cs: rozbor půdy, úrodnost půdy, humus, vzorky půdy
-  da: jordprøve, jordbundsanalyse, humus
-  de: Bodenprobe, Bodenanalyse, Bodenfruchtbarkeit, Humus
-  el: ανάλυση εδάφους, γονιμότητα εδάφους, εδαφολογική ανάλυση
-  en: soil analysis, soil quality, soil fertility, soil organic carbon, soil test, soil sample
-  es: análisis de suelos, fertilidad del suelo, materia orgánica, análisis de tierra
-  et: mullaproov, mullaviljakus, huumus
-  fi: maanäyte, viljavuustutkimus, humus, viljavuustutkimuksen, humuksen
-  fr: analyse de sol, fertilité des sols, humus
-  ga: anailís ithreach, torthúlacht ithreach, tástáil ithreach
-  hr: analiza tla, plodnost tla, humus, uzorci tla
-  hu: talajvizsgálat, talajminőség, humusz, talajvizsgálatok
-  it: analisi del suolo, fertilità del suolo, humus, analisi del terreno
-  lt: dirvožemio tyrimai, dirvožemio derlingumas, humusas
-  lv: augsnes analīzes, augsnes auglība, humuss
-  mt: analiżi tal-ħamrija, fertilità tal-ħamrija
-  nl: bodemonderzoek, bodemvruchtbaarheid, grondmonster, humus
-  pl: badanie gleby, żyzność gleby, próchnica, badanie gruntu, próbki gleby, pH gleby
-  pt: análise de solos, fertilidade do solo, matéria orgânica, análise de terras
-  ro: analiza solului, fertilitatea solului, humus, agrochimie
-  sk: rozbor pôdy, úrodnosť pôdy, humus, vzorky pôdy
-  sl: analiza tal, rodovitnost tal, humus, vzorci tal
-  sv: jordprov, jordanalys, markbördighet, mull
-  see: soil, fertiliser
+  bg: почвен анализ, проба от почвата
+  cs: rozbor půdy, vzorky půdy
+  da: jordprøve, jordbundsanalyse
+  de: Bodenprobe, Bodenanalyse
+  el: ανάλυση εδάφους, εδαφολογική ανάλυση
+  en: soil analysis, soil test, soil sample
+  es: análisis de suelos, análisis de tierra
+  et: mullaproov
+  fi: maanäyte, viljavuustutkimus, viljavuustutkimuksen
+  fr: analyse de sol
+  ga: anailís ithreach, tástáil ithreach
+  hr: analiza tla, uzorci tla
+  hu: talajvizsgálat, talajvizsgálatok
+  it: analisi del suolo, analisi del terreno
+  lt: dirvožemio tyrimai
+  lv: augsnes analīzes
+  mt: analiżi tal-ħamrija
+  nl: bodemonderzoek, grondmonster
+  pl: badanie gleby, badanie gruntu, próbki gleby
+  pt: análise de solos, análise de terras
+  ro: analiza solului
+  sk: rozbor pôdy, vzorky pôdy
+  sl: analiza tal, vzorci tal
+  sv: jordprov, jordanalys
+  see: soil, soil fertility, soil quality, fertiliser
+
+soil fertility:
+  bg: плодородие на почвата
+  cs: úrodnost půdy
+  da: jordens frugtbarhed
+  de: Bodenfruchtbarkeit
+  el: γονιμότητα εδάφους
+  en: soil fertility
+  es: fertilidad del suelo
+  et: mullaviljakus
+  fi: maan viljavuus
+  fr: fertilité des sols
+  ga: torthúlacht ithreach
+  hr: plodnost tla
+  hu: talajtermékenység
+  it: fertilità del suolo
+  lt: dirvožemio derlingumas
+  lv: augsnes auglība
+  mt: fertilità tal-ħamrija
+  nl: bodemvruchtbaarheid
+  pl: żyzność gleby
+  pt: fertilidade do solo
+  ro: fertilitatea solului
+  sk: úrodnosť pôdy
+  sl: rodovitnost tal
+  sv: markbördighet
+  see: soil analysis, soil quality, humus
 
 soil moisture:
   bg: почвена влага, влажност на почвата
@@ -919,31 +1378,31 @@ soil moisture:
   see: soil, drought, irrigation
 
 soil erosion:
-  bg: ерозия на почвата, опустиняване, ерозия
-  cs: eroze půdy, protierozní ochrana, eroze
+  bg: ерозия на почвата, ерозия
+  cs: eroze půdy, eroze
   da: jorderosion, erosion
-  de: Bodenerosion, Wüstenbildung, Erosion
-  el: διάβρωση του εδάφους, ερημοποίηση
-  en: soil erosion, desertification, land degradation
-  es: erosión del suelo, desertificación
-  et: mullaerosioon, kõrbestumine, kõrbestumise
-  fi: maaperän eroosio, aavikoituminen, eroosio, aavikoitumisen
-  fr: érosion des sols, désertification, érosion, dégradation des sols
-  ga: creimeadh ithreach, gaineamhlú, gaineamhlaithe
-  hr: erozija tla, dezertifikacija, erozija
-  hu: talajerózió, elsivatagosodás, erózió
-  it: erosione del suolo, desertificazione
-  lt: dirvožemio erozija, dykumėjimas
-  lv: augsnes erozija, pārtuksnešošanās
-  mt: erożjoni tal-ħamrija, deżertifikazzjoni
-  nl: bodemerosie, woestijnvorming, erosie
-  pl: erozja gleby, pustynnienie, erozja
-  pt: erosão do solo, desertificação, degradação do solo
-  ro: eroziunea solului, deșertificare
-  sk: erózia pôdy, dezertifikácia, erózia, erózií
-  sl: erozija tal, dezertifikacija, erozija
-  sv: jorderosion, markerosion, ökenspridning, erosion
-  see: soil, drought
+  de: Bodenerosion, Erosion
+  el: διάβρωση του εδάφους
+  en: soil erosion
+  es: erosión del suelo
+  et: mullaerosioon
+  fi: maaperän eroosio, eroosio
+  fr: érosion des sols, érosion
+  ga: creimeadh ithreach
+  hr: erozija tla, erozija
+  hu: talajerózió, erózió
+  it: erosione del suolo
+  lt: dirvožemio erozija
+  lv: augsnes erozija
+  mt: erożjoni tal-ħamrija
+  nl: bodemerosie, erosie
+  pl: erozja gleby, erozja
+  pt: erosão do solo
+  ro: eroziunea solului
+  sk: erózia pôdy, erózia, erózií
+  sl: erozija tal, erozija
+  sv: jorderosion, markerosion, erosion
+  see: soil, desertification
 
 precision farming:
   bg: прецизно земеделие, дигитално земеделие
@@ -974,14 +1433,14 @@ precision farming:
 
 farm management software:
   bg: софтуер за земеделие, управление на ферма, приложение за фермери
-  cs: software pro zemědělce, evidence pozemků, aplikace pro zemědělce
+  cs: software pro zemědělce, aplikace pro zemědělce
   da: landbrugssoftware, markprogram, markstyring
   de: Farmmanagement, Ackerschlagkartei, Agrarsoftware, Hofsoftware, Schlagkartei
   el: λογισμικό διαχείρισης αγροκτήματος, λογισμικό γεωργίας, αγροτικό λογισμικό
   en: farm management software, FMIS, field records, farm software, farm app
   es: software agrícola, cuaderno de campo digital, gestión agrícola, cuaderno de explotación, programa agrícola
   et: põlluraamat, põllumajandustarkvara, farmitarkvara, põlluraamatu
-  fi: viljelysuunnittelu, maatilan hallintaohjelma, lohkokirjanpito, lohkokirjanpidon
+  fi: maatilan hallintaohjelma, lohkokirjanpito, lohkokirjanpidon
   fr: logiciel de gestion agricole, gestion parcellaire, logiciel agricole, cahier de culture
   ga: bogearraí bainistíochta feirme
   hr: softver za poljoprivredu, upravljanje farmom, aplikacija za poljoprivrednike
@@ -994,447 +1453,663 @@ farm management software:
   pl: program dla rolników, ewidencja zabiegów, aplikacja dla rolnika, program rolniczy
   pt: caderno de campo, software agrícola, gestão agrícola, programa agrícola
   ro: software agricol, management fermă, program pentru ferme, registru agricol fermă
-  sk: softvér pre farmárov, evidencia pozemkov, aplikácia pre farmárov
+  sk: softvér pre farmárov, aplikácia pre farmárov
   sl: program za vodenje kmetije, evidenca del na kmetiji, aplikacija za kmete
   sv: växtodlingsprogram, lantbruksprogram
   see: precision farming, farm
 
 agricultural machinery:
-  bg: земеделска техника, трактор, комбайн, селскостопански машини, земеделски машини
-  cs: zemědělské stroje, traktor, kombajn, zemědělská technika
-  da: landbrugsmaskiner, traktor, mejetærsker, maskinstation
-  de: Landmaschinen, Traktor, Mähdrescher, ISOBUS, Trecker, ?Schlepper, Landtechnik
-  el: γεωργικά μηχανήματα, τρακτέρ, αγροτικά μηχανήματα, ελκυστήρας, θεριστική μηχανή
-  en: agricultural machinery, tractor, combine harvester, ISOBUS, farm machinery, farm equipment
-  es: maquinaria agrícola, tractor, cosechadora, aperos, máquinas agrícolas
-  et: põllumajandusmasinad, traktor, kombain, põllutöömasin, niiduk
-  fi: maatalouskoneet, traktori, leikkuupuimuri, puimuri
-  fr: machines agricoles, tracteur, moissonneuse-batteuse, matériel agricole, engins agricoles
-  ga: innealra talmhaíochta, tarracóir, tarracóirí, meaisíní feirme, tarracóra
-  hr: poljoprivredni strojevi, traktor, kombajn, poljoprivredna mehanizacija, poljoprivredni stroj
-  hu: mezőgazdasági gép, traktor, kombájn, mezőgép
-  it: macchine agricole, trattore, mietitrebbia, trattori, mezzi agricoli, macchinari agricoli
-  lt: žemės ūkio technika, traktorius, kombainas, padargai
-  lv: lauksaimniecības tehnika, traktors, kombains, lauksaimniecības mašīnas, pļaujmašīna
-  mt: makkinarju agrikolu, trakter, trakters, tractor
-  nl: landbouwmachines, tractor, maaidorser, ?trekker, traktor, landbouwvoertuig
-  pl: maszyny rolnicze, ciągnik rolniczy, traktor, kombajn, ciągnik
-  pt: máquinas agrícolas, trator, ceifeira-debulhadora, alfaias agrícolas
-  ro: utilaje agricole, tractor, combină agricolă, tractoare, combine, mașini agricole
-  sk: poľnohospodárske stroje, traktor, kombajn, poľnohospodárska technika
-  sl: kmetijska mehanizacija, traktor, kombajn, traktorji, kmetijski stroji
-  sv: lantbruksmaskiner, traktor, skördetröska, traktorer, tröska, jordbruksmaskiner
-  see: farm, precision farming
+  bg: земеделска техника, селскостопански машини, земеделски машини
+  cs: zemědělské stroje, zemědělská technika
+  da: landbrugsmaskiner
+  de: Landmaschinen, Landtechnik
+  el: γεωργικά μηχανήματα, αγροτικά μηχανήματα
+  en: agricultural machinery, farm machinery, farm equipment
+  es: maquinaria agrícola, aperos, máquinas agrícolas
+  et: põllumajandusmasinad, põllutöömasin
+  fi: maatalouskoneet
+  fr: machines agricoles, matériel agricole, engins agricoles
+  ga: innealra talmhaíochta, meaisíní feirme
+  hr: poljoprivredni strojevi, poljoprivredna mehanizacija, poljoprivredni stroj
+  hu: mezőgazdasági gép, mezőgép
+  it: macchine agricole, mezzi agricoli, macchinari agricoli
+  lt: žemės ūkio technika, padargai
+  lv: lauksaimniecības tehnika, lauksaimniecības mašīnas
+  mt: makkinarju agrikolu
+  nl: landbouwmachines, landbouwvoertuig
+  pl: maszyny rolnicze
+  pt: máquinas agrícolas, alfaias agrícolas
+  ro: utilaje agricole, mașini agricole
+  sk: poľnohospodárske stroje, poľnohospodárska technika
+  sl: kmetijska mehanizacija, kmetijski stroji
+  sv: lantbruksmaskiner, jordbruksmaskiner
+  see: farm, precision farming, tractor, combine harvester
+
+ISOBUS:
+  bg: ISOBUS
+  cs: ISOBUS
+  da: ISOBUS
+  de: ISOBUS
+  el: ISOBUS
+  en: ISOBUS
+  es: ISOBUS
+  et: ISOBUS
+  fi: ISOBUS
+  fr: ISOBUS
+  ga: ISOBUS
+  hr: ISOBUS
+  hu: ISOBUS
+  it: ISOBUS
+  lt: ISOBUS
+  lv: ISOBUS
+  mt: ISOBUS
+  nl: ISOBUS
+  pl: ISOBUS
+  pt: ISOBUS
+  ro: ISOBUS
+  sk: ISOBUS
+  sl: ISOBUS
+  sv: ISOBUS
+  see: agricultural machinery, precision farming
+
+tractor:
+  bg: трактор
+  cs: traktor
+  da: traktor
+  de: Traktor, Trecker, ?Schlepper
+  el: τρακτέρ, ελκυστήρας
+  en: tractor
+  es: tractor
+  et: traktor
+  fi: traktori
+  fr: tracteur
+  ga: tarracóir, tarracóirí, tarracóra
+  hr: traktor
+  hu: traktor
+  it: trattore, trattori
+  lt: traktorius
+  lv: traktors
+  mt: trakter, trakters, tractor
+  nl: tractor, ?trekker, traktor
+  pl: ciągnik rolniczy, traktor, ciągnik
+  pt: trator
+  ro: tractor, tractoare
+  sk: traktor
+  sl: traktor, traktorji
+  sv: traktor, traktorer
+  see: agricultural machinery
+
+combine harvester:
+  bg: комбайн
+  cs: kombajn
+  da: mejetærsker
+  de: Mähdrescher
+  el: θεριστική μηχανή
+  en: combine harvester
+  es: cosechadora
+  et: kombain
+  fi: leikkuupuimuri, puimuri
+  fr: moissonneuse-batteuse
+  ga: comhbhuainteoir
+  hr: kombajn
+  hu: kombájn
+  it: mietitrebbia
+  lt: kombainas
+  lv: kombains
+  mt: magna tal-ħsad
+  nl: maaidorser
+  pl: kombajn
+  pt: ceifeira-debulhadora
+  ro: combină agricolă, combine
+  sk: kombajn
+  sl: kombajn
+  sv: skördetröska, tröska
+  see: agricultural machinery, harvest
 
 livestock:
-  bg: животновъдство, селскостопански животни, добитък, животновъд, отглеждане на животни, добитъци
-  cs: živočišná výroba, hospodářská zvířata, chov zvířat, chov, chovatel, dobytek
+  bg: животновъдство, селскостопански животни, добитък, отглеждане на животни, добитъци
+  cs: živočišná výroba, hospodářská zvířata, chov zvířat, chov, dobytek
   da: husdyr, husdyrproduktion, husdyrhold, dyrehold, kreaturer
-  de: Viehhaltung, Nutztiere, Vieh, Tierhaltung, Viehzucht, Massentierhaltung
+  de: Viehhaltung, Nutztiere, Vieh, Tierhaltung, Viehzucht
   el: κτηνοτροφία, ζωικό κεφάλαιο, παραγωγικά ζώα, ζωική παραγωγή
-  en: livestock, farm animals, animal husbandry, animal farming, livestock farming, cattle farming
+  en: livestock, farm animals, animal husbandry, animal farming, livestock farming
   es: ganadería, ganado, animales de granja, ganadero, explotación ganadera, reses
   et: loomakasvatus, põllumajandusloomad, kariloomad, loomapidamine, farmiloomad, loomapidamise
   fi: kotieläintuotanto, tuotantoeläimet, karjatalous, karja, kotieläimet, kotieläin, kotieläintuotannon
-  fr: élevage, bétail, animaux d'élevage, cheptel, éleveur, animaux de ferme
+  fr: élevage, bétail, animaux d'élevage, cheptel, animaux de ferme
   ga: beostoc, ainmhithe feirme, ainmhí feirme
-  hr: stočarstvo, stoka, domaće životinje, uzgoj stoke, stočar
-  hu: állattenyésztés, haszonállat, állatállomány, jószág, állattartás, állattartó, haszonállatok
+  hr: stočarstvo, stoka, domaće životinje, uzgoj stoke
+  hu: állattenyésztés, haszonállat, állatállomány, jószág, állattartás, haszonállatok
   it: zootecnia, allevamento, bestiame, animali da allevamento
   lt: gyvulininkystė, ūkiniai gyvūnai, gyvuliai
   lv: lopkopība, lauksaimniecības dzīvnieki, mājlopi, lopi, mājdzīvnieki fermā
-  mt: bhejjem, trobbija tal-annimali, annimali tal-irziezet, merħla
-  nl: veeteelt, veehouderij, vee, landbouwhuisdieren, veehouder, veestapel, veeboer
-  pl: hodowla zwierząt, zwierzęta gospodarskie, inwentarz żywy, hodowla, hodowca, zwierzęta hodowlane
-  pt: pecuária, gado, animais de criação, criação de gado, criador de gado, pecuário, efetivo pecuário
-  ro: zootehnie, creșterea animalelor, efective de animale, animale de fermă, șeptel, crescător de animale
-  sk: živočíšna výroba, hospodárske zvieratá, chov zvierat, chov, chovateľ, dobytok, dobytku
-  sl: živinoreja, rejne živali, živina, reja, rejec, rejca
-  sv: djurhållning, boskap, lantbruksdjur, kreatur, djurbesättning, djuruppfödning, uppfödare
+  mt: bhejjem, trobbija tal-annimali, annimali tal-irziezet
+  nl: veeteelt, veehouderij, vee, landbouwhuisdieren, veestapel
+  pl: hodowla zwierząt, zwierzęta gospodarskie, inwentarz żywy, hodowla, zwierzęta hodowlane
+  pt: pecuária, gado, animais de criação, criação de gado, pecuário, efetivo pecuário
+  ro: zootehnie, creșterea animalelor, efective de animale, animale de fermă, șeptel
+  sk: živočíšna výroba, hospodárske zvieratá, chov zvierat, chov, dobytok, dobytku
+  sl: živinoreja, rejne živali, živina, reja
+  sv: djurhållning, boskap, lantbruksdjur, kreatur, djurbesättning, djuruppfödning
   see: cattle, pigs, poultry, animal feed
 
 cattle:
-  bg: говеда, крави, телета
-  cs: skot, krávy, hovězí dobytek, tele, telata
-  da: kvæg, køer, ko, kalve, malkekøer, kvægbrug
-  de: Rinder, Kühe, Rinderhaltung, Kälber, Rinderbestand
-  el: βοοειδή, αγελάδες, μοσχάρι
-  en: cattle, cows, bovine, ?beef, calves, calf
-  es: ganado bovino, ganado vacuno, vacas, bovino, terneros, vaca lechera, vacuno
+  bg: говеда, крави
+  cs: skot, krávy, hovězí dobytek
+  da: kvæg, køer, ko, kvægbrug
+  de: Rinder, Kühe, Rinderhaltung, Rinderbestand
+  el: βοοειδή, αγελάδες
+  en: cattle, cows, bovine
+  es: ganado bovino, ganado vacuno, vacas, bovino, vacuno
   et: veised, lehmad, veis, veisekasvatus
-  fi: nautakarja, nautaeläimet, lehmät, nauta, vasikka
-  fr: bovins, vaches, bœuf, veau, élevage bovin
-  ga: eallach, beithígh, bó, ba, mairteoil, laofheoil
-  hr: goveda, krave, tele, bik
-  hu: szarvasmarha, tehén, marha, borjú, tehenészet, tehenészeti
-  it: bovini, mucche, vacche, vitello, allevamento bovino
-  lt: galvijai, karvės, jautiena
-  lv: liellopi, govis, piena lopkopība, govju
-  mt: bhejjem tal-ifrat, baqar, baqra, ċanga
-  nl: runderen, rundvee, koeien, koe, kalveren, melkvee
-  pl: bydło, krowy, byk, cielęta, krów
-  pt: bovinos, gado bovino, vacas, vitelo, bois
-  ro: bovine, vaci, vite, vițel, taur
-  sk: hovädzí dobytok, kravy, teľa
-  sl: govedo, krave, tele, bik
-  sv: nötkreatur, kor, ko, kalvar, nöt, mjölkkor
-  see: livestock, milk, meat
+  fi: nautakarja, nautaeläimet, lehmät, nauta
+  fr: bovins, vaches, bœuf, élevage bovin
+  ga: eallach, beithígh, bó, ba
+  hr: goveda, krave
+  hu: szarvasmarha, tehén, marha
+  it: bovini, mucche, vacche, allevamento bovino
+  lt: galvijai, karvės
+  lv: liellopi, govis, govju
+  mt: bhejjem tal-ifrat, baqar, baqra
+  nl: runderen, rundvee, koeien, koe
+  pl: bydło, krowy, krów
+  pt: bovinos, gado bovino, vacas, bois
+  ro: bovine, vaci, vite
+  sk: hovädzí dobytok, kravy
+  sl: govedo, krave
+  sv: nötkreatur, kor, ko, nöt
+  see: livestock, dairy cow, calf, beef
 
 milk:
-  bg: мляко, млечни продукти, сирене, млечен, кашкавал, мандра, прясно мляко
-  cs: mléko, mléčné výrobky, sýr, mlékárna, mlíko, ?máslo, mlékáren, jogurt
-  da: mælk, mejeri, ost, mejeriprodukter, yoghurt, smør
-  de: Milch, Milchprodukte, Molkerei, Käse, Joghurt, Butter, Milchkühe
-  el: γάλα, γαλακτοκομικά, τυρί, γαλακτοκομείο, γάλακτος, γιαούρτι, φέτα
-  en: milk, dairy, dairy products, cheese, butter, yoghurt, yogurt
-  es: leche, productos lácteos, queso, lácteos, yogur, mantequilla, lechería
-  et: piim, piimatooted, juust, piimandus, kohupiim, jogurt, piimatööstus
-  fi: maito, maitotuotteet, juusto, meijeri, jogurtti, voi, maidon
-  fr: lait, produits laitiers, fromage, laiterie, laitier, beurre, yaourt
-  ga: bainne, táirgí déiríochta, cáis, déiríocht, im, iógart, uachtar
-  hr: mlijeko, mliječni proizvodi, sir, mljekara, sirana, ?maslac, jogurt
-  hu: tej, tejtermék, sajt, tejtermékek, joghurt, vaj, tejüzem
-  it: latte, prodotti lattiero-caseari, formaggio, caseificio, latticini, burro, yogurt
-  lt: pienas, pieno produktai, sūris, pieninė, varškė, jogurtas
-  lv: piens, piena produkti, siers, biezpiens, jogurts
-  mt: ħalib, prodotti tal-ħalib, ġobon, ġobna, ġbejniet, jogurt, butir
-  nl: melk, zuivel, zuivelproducten, kaas, zuivelfabriek, yoghurt, boter
-  pl: mleko, nabiał, produkty mleczne, sery, mleczarnia, mleczarstwo, ?masło
-  pt: leite, laticínios, queijo, iogurte, manteiga, lacticínios
-  ro: lapte, produse lactate, brânză, ?lactate, brânzeturi, iaurt, ?unt
-  sk: mlieko, mliečne výrobky, syr, mliekareň, ?maslo, mliekarne
-  sl: mleko, mlečni izdelki, sir, mlekarna, sirarna, ?maslo, jogurt
-  sv: mjölk, mejeriprodukter, ost, mejeri, yoghurt, smör
-  see: cattle, food
+  bg: мляко, прясно мляко
+  cs: mléko, mlíko
+  da: mælk
+  de: Milch
+  el: γάλα, γάλακτος
+  en: milk
+  es: leche
+  et: piim
+  fi: maito, maidon
+  fr: lait
+  ga: bainne
+  hr: mlijeko
+  hu: tej
+  it: latte
+  lt: pienas
+  lv: piens
+  mt: ħalib
+  nl: melk
+  pl: mleko
+  pt: leite
+  ro: lapte
+  sk: mlieko
+  sl: mleko
+  sv: mjölk
+  see: dairy products, dairy cow, dairy plant, cattle
+
+dairy products:
+  bg: млечни продукти, млечен
+  cs: mléčné výrobky
+  da: mejeriprodukter
+  de: Milchprodukte, Molkereiprodukte
+  el: γαλακτοκομικά
+  en: dairy products, dairy
+  es: productos lácteos, lácteos
+  et: piimatooted
+  fi: maitotuotteet
+  fr: produits laitiers, laitier
+  ga: táirgí déiríochta, déiríocht
+  hr: mliječni proizvodi
+  hu: tejtermék, tejtermékek
+  it: prodotti lattiero-caseari, latticini
+  lt: pieno produktai
+  lv: piena produkti
+  mt: prodotti tal-ħalib
+  nl: zuivel, zuivelproducten
+  pl: nabiał, produkty mleczne
+  pt: laticínios, lacticínios
+  ro: produse lactate, ?lactate
+  sk: mliečne výrobky
+  sl: mlečni izdelki
+  sv: mejeriprodukter
+  see: milk, cheese, butter, dairy plant
 
 pigs:
-  bg: свине, свиневъдство, прасе, свинско
+  bg: свине, свиневъдство, прасе
   cs: prasata, chov prasat, prase, vepřín
-  da: svin, grise, svineproduktion, smågrise
-  de: Schweine, Schweinehaltung, Ferkel, Schweinemast, Schweinebestand
-  el: χοίροι, χοιροτροφία, γουρούνι, χοιρινό
-  en: pigs, swine, pig farming, pork, piglets
-  es: porcino, cerdos, ganado porcino, lechón, cochinillo
-  et: sead, seakasvatus, siga, sealiha
-  fi: siat, sikatalous, sika, porsas, possu, sikatalouden, sian
-  fr: porcs, élevage porcin, cochon, truie, porcin
-  ga: muca, muicíneacht, muc, muiceoil, bagún, bagúin
-  hr: svinje, svinjogojstvo, prasci, odojak
-  hu: sertés, sertéstenyésztés, disznó, malac
-  it: suini, maiali, suinicoltura, scrofa
-  lt: kiaulės, kiaulininkystė, kiauliena
-  lv: cūkas, cūkkopība, cūkgaļa
+  da: svin, grise, svineproduktion
+  de: Schweine, Schweinehaltung, Schweinemast, Schweinebestand
+  el: χοίροι, χοιροτροφία, γουρούνι
+  en: pigs, swine, pig farming
+  es: porcino, cerdos, ganado porcino
+  et: sead, seakasvatus, siga
+  fi: siat, sikatalous, sika, possu, sikatalouden, sian
+  fr: porcs, élevage porcin, cochon, porcin
+  ga: muca, muicíneacht, muc
+  hr: svinje, svinjogojstvo, prasci
+  hu: sertés, sertéstenyésztés, disznó
+  it: suini, maiali, suinicoltura
+  lt: kiaulės, kiaulininkystė
+  lv: cūkas, cūkkopība
   mt: ħnieżer, ħanżir, majjal
-  nl: varkens, varkenshouderij, varken, biggen
-  pl: świnie, trzoda chlewna, prosięta, trzoda
-  pt: suínos, porcos, suinicultura, leitão
-  ro: porci, porcine, purcel, purcei
+  nl: varkens, varkenshouderij, varken
+  pl: świnie, trzoda chlewna, trzoda
+  pt: suínos, porcos, suinicultura
+  ro: porci, porcine
   sk: ošípané, chov ošípaných, prasatá, prasa, bravčové farmy
   sl: prašiči, prašičereja, pujsi, svinja
-  sv: grisar, svin, smågrisar, svinuppfödning
-  see: livestock, meat, animal disease
+  sv: grisar, svin, svinuppfödning
+  see: livestock, pork, piglet, swine fever
 
 poultry:
-  bg: птици за угояване, птицевъдство, кокошки, яйца, пилета, пилешко
-  cs: drůbež, slepice, vejce, kuřata, vajíčka, kuře
-  da: fjerkræ, høns, æg, kylling
-  de: Geflügel, Hühner, Eier, Ei, Hennen
-  el: πουλερικά, κοτόπουλα, αυγά, κότες, πτηνοτροφία
-  en: poultry, chicken, eggs, hens, turkey farming
-  es: aves de corral, avicultura, pollos, huevos, gallinas, avícola
-  et: kodulinnud, kanad, munad, linnukasvatus
-  fi: siipikarja, kanat, kananmunat, muna, broileri
-  fr: volailles, poulets, œufs, aviculture, poule, oeufs
-  ga: éanlaith chlóis, sicíní, uibheacha, sicín, cearc, cearca, ubh
-  hr: perad, kokoši, jaja, pilići, piletina
-  hu: baromfi, csirke, tojás, tyúk, kacsa, pulyka, liba
-  it: pollame, avicoltura, polli, uova, galline
-  lt: paukštininkystė, vištos, kiaušiniai, vištiena
-  lv: mājputni, vistas, olas, putnkopība
-  mt: tjur tal-irziezet, tiġieġ, bajd, fniek, fenek
-  nl: pluimvee, kippen, eieren, kip, ei, pluimveehouderij, legkippen
-  pl: drób, kury, jaja, kurczaki, jajka, drobiarstwo, fermy drobiu
-  pt: aves de capoeira, avicultura, frangos, ovos, galinhas, ovo
-  ro: păsări de curte, găini, ouă, ?pui, curcan
-  sk: hydina, sliepky, vajcia, kurčatá, vajíčka
-  sl: perutnina, kokoši, jajca, piščanci
-  sv: fjäderfä, höns, ägg, kyckling
-  see: livestock, meat
+  bg: птици за угояване, птицевъдство, домашни птици
+  cs: drůbež
+  da: fjerkræ
+  de: Geflügel, Geflügelhaltung
+  el: πουλερικά, πτηνοτροφία
+  en: poultry, poultry farming
+  es: aves de corral, avicultura, avícola
+  et: kodulinnud, linnukasvatus
+  fi: siipikarja
+  fr: volailles, aviculture
+  ga: éanlaith chlóis
+  hr: perad
+  hu: baromfi
+  it: pollame, avicoltura
+  lt: paukštininkystė, naminiai paukščiai
+  lv: mājputni, putnkopība
+  mt: tjur tal-irziezet
+  nl: pluimvee, pluimveehouderij
+  pl: drób, drobiarstwo, fermy drobiu
+  pt: aves de capoeira, avicultura
+  ro: păsări de curte
+  sk: hydina
+  sl: perutnina
+  sv: fjäderfä
+  see: livestock, chicken, egg, meat
 
 sheep and goats:
-  bg: овце, кози, агнета
-  cs: ovce, kozy, ovčín
-  da: fårehold, geder, lam, ?får, lammekød
-  de: Schafe, Ziegen, Schafhaltung
-  el: πρόβατα, αίγες, αιγοπρόβατα, κατσίκες, αρνί
-  en: sheep, goats, lamb, ewe
-  es: ovino, caprino, ovejas, cabras, cordero
-  et: lambad, kitsed, lammas, kits, lambakasvatus
-  fi: lampaat, vuohet, lammas, vuohi, karitsa
-  fr: ovins, caprins, moutons, chèvres, agneau, brebis
-  ga: caoirigh, gabhair, gabhar, uaineoil, uain, ?caora
-  hr: ovce, koze, janjci, ovčar
-  hu: juh, kecske, birka, bárány, juhászat, kecskék, birkák
-  it: ovini, caprini, pecore, capre, agnello, ovicaprini
-  lt: avys, ožkos, aviena
-  lv: aitas, aitkopība, kazkopība, ?kazas
-  mt: nagħaġ, mogħoż, nagħġa, mogħża
-  nl: schapen, geiten, lammeren
-  pl: owce, kozy, owiec
-  pt: ovinos, caprinos, ovelhas, cabras, borrego, cordeiro
-  ro: ovine, caprine, oi, capre, oaie, miel, miei
-  sk: ovce, kozy, salaš
-  sl: ovce, koze, drobnica, ovčereja
-  sv: fårskötsel, getter, lamm, ?får, get, fårfarm, baggar
-  see: livestock, pasture
+  bg: овце и кози
+  cs: ovce a kozy
+  da: får og geder
+  de: Schafe und Ziegen, kleine Wiederkäuer
+  el: αιγοπρόβατα
+  en: sheep and goats, small ruminants
+  es: ovino y caprino, pequeños rumiantes
+  et: lambad ja kitsed
+  fi: lampaat ja vuohet
+  fr: ovins et caprins, petits ruminants
+  ga: caoirigh agus gabhair
+  hr: ovce i koze
+  hu: kiskérődzők
+  it: ovicaprini
+  lt: avys ir ožkos
+  lv: aitas un kazas
+  mt: nagħaġ u mogħoż
+  nl: schapen en geiten
+  pl: owce i kozy
+  pt: ovinos e caprinos
+  ro: ovine și caprine
+  sk: ovce a kozy
+  sl: drobnica
+  sv: får och getter
+  see: livestock, sheep, goat, lamb
 
 horse:
-  bg: кон, коне, езда, конна езда, конен, конни
-  cs: kůň, koně, jezdectví, jízda na koni, koňský, jízdárna, jízdáren
-  da: hest, ridning, rideskole, ride, pony, ridecenter, ridecentre
-  de: Pferd, Pferde, Reiten, Reitstall, Reiterhof, Pony
-  el: άλογο, άλογα, ιπποειδή, ιππασία, ίππος
-  en: horse, horses, equestrian, riding, pony, horse riding
-  es: caballo, caballos, equino, hípica, yegua, ecuestre, equitación
-  et: hobune, hobused, ratsutamine, ratsatalu, ratsutamise
-  fi: hevonen, hevoset, ratsastus, ratsastuskoulu, poni, heppa, ratsastuksen
-  fr: cheval, chevaux, équidés, équitation, équestre, centre équestre, équin
-  ga: capall, capaill, marcaíocht, each, marcaíochta
-  hr: konj, konji, jahanje, jahati, konjički, kobila
-  hu: ló, lovak, lovaglás, lovarda, lovagolni, póni, lovas
-  it: cavallo, cavalli, equini, equitazione, maneggio, equestre, ippica
-  lt: arklys, arkliai, žirgai, jojimas, žirgynas
-  lv: zirgs, zirgi, jāšana, zirgaudzētava, staļļi
+  bg: кон, коне, конен, конни
+  cs: kůň, koně, koňský
+  da: hest
+  de: Pferd, Pferde
+  el: άλογο, άλογα, ιπποειδή, ίππος
+  en: horse, horses
+  es: caballo, caballos, equino
+  et: hobune, hobused
+  fi: hevonen, hevoset, heppa
+  fr: cheval, chevaux, équidés, équin
+  ga: capall, capaill, each
+  hr: konj, konji
+  hu: ló, lovak
+  it: cavallo, cavalli, equini
+  lt: arklys, arkliai, žirgai
+  lv: zirgs, zirgi
   mt: żiemel, żwiemel
-  nl: paard, paarden, paardrijden, paardensport, manege, pony
-  pl: koń, konie, jeździectwo, jazda konna, stadnina, koniem
-  pt: cavalo, cavalos, equinos, equitação, hípico, equestre, égua
-  ro: cal, cai, cabaline, echitație, ecvestru, călărie, iapă
-  sk: kôň, kone, jazdectvo, jazda na koni, konský
-  sl: konj, konji, jahanje, jahati, konjeništvo
-  sv: häst, hästar, ridning, ridskola, ridhus, ponny, rida
-  see: livestock, sport
+  nl: paard, paarden
+  pl: koń, konie, koniem
+  pt: cavalo, cavalos, equinos
+  ro: cal, cai, cabaline
+  sk: kôň, kone, konský
+  sl: konj, konji
+  sv: häst, hästar
+  see: livestock, horse riding, riding school
 
 beekeeping:
-  bg: пчеларство, пчели, ?мед, пчелар, кошер, пчелен мед
-  cs: včelařství, včely, včelí med, včelař
-  da: biavl, bier, honning, bistade, bifamilie
-  de: Imkerei, Bienen, Honig, Imker, Bienenvölker
-  el: μελισσοκομία, μέλισσες, μέλι
-  en: beekeeping, bees, honey, apiary, beehive, hives
-  es: apicultura, abejas, miel, colmena, apicultor
-  et: mesindus, mesilased, mesi, mesinik, mesila, mesilane
-  fi: mehiläiset, mehiläistarhaus, hunaja, mehiläinen, mehiläishoitaja, mehiläispesä, mehiläistarhauksen
-  fr: apiculture, abeilles, miel, ruche, apiculteur, ruchers
-  ga: beachaireacht, beacha, mil, beach, beachaire, coirceog, coirceoige
-  hr: pčelarstvo, pčele, pčelinji med, ?med, pčelar, košnice
-  hu: méhészet, méhek, méz, kaptár, méhészeti
-  it: apicoltura, miele, alveare, apicoltore, alveari, arnia, ?ape
-  lt: bitininkystė, bitės, medus, bitininkas, avilys, bičių
-  lv: biškopība, bites, medus, bitenieks, strops
-  mt: trobbija tan-naħal, naħal, għasel, naħla
-  nl: bijenteelt, imkerij, bijen, honing, imker, bijenvolk
-  pl: pszczelarstwo, pszczoły, miód, pasieka, ule
-  pt: apicultura, abelhas, mel, colmeia, apicultor
-  ro: apicultură, albine, miere, apicultor, stup, stupină
-  sk: včelárstvo, včely, včelí med, včelár
-  sl: čebelarstvo, čebele, čebelji med, ?med, čebelar, panj
-  sv: biodling, honungsbin, honung, biodlare, bin, bikupa
-  see: insects, agriculture
+  bg: пчеларство, пчелар
+  cs: včelařství, včelař
+  da: biavl
+  de: Imkerei, Imker
+  el: μελισσοκομία
+  en: beekeeping, beekeeper, apiculture
+  es: apicultura, apicultor
+  et: mesindus, mesinik
+  fi: mehiläistarhaus, mehiläishoitaja, mehiläistarhauksen
+  fr: apiculture, apiculteur
+  ga: beachaireacht, beachaire
+  hr: pčelarstvo, pčelar
+  hu: méhészet, méhészeti
+  it: apicoltura, apicoltore
+  lt: bitininkystė, bitininkas
+  lv: biškopība, bitenieks
+  mt: trobbija tan-naħal
+  nl: bijenteelt, imkerij, imker
+  pl: pszczelarstwo
+  pt: apicultura, apicultor
+  ro: apicultură, apicultor
+  sk: včelárstvo, včelár
+  sl: čebelarstvo, čebelar
+  sv: biodling, biodlare
+  see: bee, honey, beehive, agriculture
 
 animal feed:
   bg: фураж, храна за животни
-  cs: krmivo, krmiva, krmení, granule
-  da: foder, dyrefoder, hundefoder, kattemad
-  de: Futtermittel, Tierfutter, Viehfutter, Futter, Hundefutter
-  el: ζωοτροφές, σανός
-  en: animal feed, fodder, feed additives, silage, feedstuff
-  es: piensos, alimentación animal, forraje, heno, ensilado
-  et: sööt, loomasööt, söödad, hein, silo, loomasööda
-  fi: rehu, eläinten rehu, koiranruoka, kissanruoka, koiranruoan, kissanruoan
-  fr: alimentation animale, fourrage, aliments pour animaux, aliment bétail, foin, ensilage
-  ga: beatha ainmhithe, fodar, féar tirim, sadhlas, sadhlais
-  hr: stočna hrana, krmivo, hrana za životinje, silaža
-  hu: takarmány, állateledel, táp, kutyatáp, macskaeledel
-  it: mangimi, foraggio, fieno, insilato
-  lt: pašarai, šienas
-  lv: lopbarība, dzīvnieku barība, siens, barība dzīvniekiem
+  cs: krmivo, krmiva, krmení
+  da: foder, dyrefoder
+  de: Futtermittel, Tierfutter, Viehfutter, Futter
+  el: ζωοτροφές
+  en: animal feed, fodder, feedstuff
+  es: piensos, alimentación animal, forraje
+  et: sööt, loomasööt, söödad, loomasööda
+  fi: rehu, eläinten rehu
+  fr: alimentation animale, fourrage, aliments pour animaux, aliment bétail
+  ga: beatha ainmhithe, fodar
+  hr: stočna hrana, krmivo, hrana za životinje
+  hu: takarmány, táp
+  it: mangimi, foraggio
+  lt: pašarai
+  lv: lopbarība, dzīvnieku barība, barība dzīvniekiem
   mt: għalf tal-annimali, għalf
-  nl: diervoeder, veevoer, ?voer, hondenvoer, kattenvoer
-  pl: pasza, pasze, karma, karma dla zwierząt
-  pt: alimentos para animais, ração, forragem, rações, feno, silagem, forragens
-  ro: furaje, hrană pentru animale, ?fân, nutreț, siloz furajer
-  sk: krmivo, krmivá, kŕmenie, granule
+  nl: diervoeder, veevoer, ?voer
+  pl: pasza, pasze
+  pt: alimentos para animais, ração, forragem, rações, forragens
+  ro: furaje, hrană pentru animale, nutreț
+  sk: krmivo, krmivá, kŕmenie
   sl: krma, krmila, krmila za živali, hrana za živali
-  sv: foder, djurfoder, hundmat, kattmat, fodermedel
-  see: livestock
+  sv: foder, djurfoder, fodermedel
+  see: livestock, hay, silage, fodder crops
+
+pet food:
+  bg: храна за домашни любимци
+  cs: krmivo pro domácí mazlíčky
+  da: kæledyrsfoder
+  de: Heimtierfutter, Tiernahrung
+  el: τροφή για κατοικίδια
+  en: pet food
+  es: comida para mascotas
+  et: lemmikloomatoit
+  fi: lemmikkiruoka
+  fr: aliments pour animaux de compagnie
+  ga: bia peataí
+  hr: hrana za kućne ljubimce
+  hu: állateledel
+  it: cibo per animali domestici
+  lt: gyvūnų augintinių ėdalas
+  lv: mājdzīvnieku barība
+  mt: ikel għall-annimali domestiċi
+  nl: huisdiervoeding
+  pl: karma, karma dla zwierząt
+  pt: comida para animais de estimação
+  ro: hrană pentru animale de companie
+  sk: krmivo pre domáce zvieratá
+  sl: hrana za hišne ljubljenčke
+  sv: sällskapsdjursfoder
+  see: animal feed, pet
 
 pasture:
-  bg: пасища, ливади, тревни площи, пасище, сено, паша
-  cs: pastvina, louka, travní porosty, pastva, seno, pastev
-  da: græsareal, eng, græsning
-  de: Grünland, Wiese, Weideland, ?Weide
-  el: βοσκότοπος, λιβάδι, βοσκή
-  en: pasture, grassland, meadow, grazing, ?grass growth
-  es: pastos, pradera, pastizal, dehesa, prado
-  et: rohumaa, karjamaa, niit, heinamaa, niidi
-  fi: laidun, niitty, nurmi
-  fr: prairie, pâturage, herbages, pâture
-  ga: féarach, féarthalamh, móinéar, móinéir, páirc féaraigh, móinéirí
-  hr: pašnjak, livada, travnjak, pašnjaci, sijeno, ispaša
-  hu: legelő, gyep, rét, kaszáló
-  it: pascolo, ?prato, prati, alpeggio, malga
-  lt: pievos, ganyklos
-  lv: ganības, pļavas, zālāji
-  mt: mergħat, art tal-ħaxix
-  nl: grasland, weiland, weide
-  pl: pastwisko, łąka, użytki zielone, wypas, siano
-  pt: pastagem, prado, pastagens, ?pasto, montado
-  ro: pășune, fâneață, pajiște, izlaz, fânețe
-  sk: pasienky, lúky, trávne porasty, pasienok, pastva, seno
-  sl: pašnik, travnik, travinje, paša, seno
-  sv: betesmark, bete, gräsmark, äng
-  see: livestock, agricultural land
+  bg: пасища, пасище
+  cs: pastvina, pastva, pastev
+  da: græsareal, græsning
+  de: Weideland, ?Weide
+  el: βοσκότοπος, βοσκή
+  en: pasture, grazing land
+  es: pastos, pastizal
+  et: karjamaa
+  fi: laidun
+  fr: pâturage, herbages, pâture
+  ga: féarach, páirc féaraigh
+  hr: pašnjak, pašnjaci
+  hu: legelő
+  it: pascolo
+  lt: ganyklos
+  lv: ganības
+  mt: mergħat
+  nl: weiland, weide
+  pl: pastwisko
+  pt: pastagem, pastagens, ?pasto
+  ro: pășune, izlaz
+  sk: pasienky, pasienok, pastva
+  sl: pašnik
+  sv: betesmark, bete
+  see: livestock, grassland, meadow, grazing
+
+grassland:
+  bg: тревни площи
+  cs: travní porosty
+  da: græsland
+  de: Grünland, Grasland
+  el: λειμώνες
+  en: grassland
+  es: pradera
+  et: rohumaa
+  fi: nurmi
+  fr: prairie
+  ga: féarthalamh
+  hr: travnjak
+  hu: gyep
+  it: prateria, prati
+  lt: pievos
+  lv: zālāji
+  mt: art tal-ħaxix
+  nl: grasland
+  pl: użytki zielone
+  pt: prado
+  ro: pajiște
+  sk: trávne porasty
+  sl: travinje
+  sv: gräsmark
+  see: pasture, meadow, permanent grassland
 
 animal disease:
-  bg: болести по животните, африканска чума по свинете, птичи грип, бяс, шап
-  cs: nákazy zvířat, africký mor prasat, ptačí chřipka, vzteklina, slintavka, slintavek
-  da: husdyrsygdomme, fugleinfluenza, svinepest, dyresygdom, mund- og klovesyge, afrikansk svinepest
-  de: Tierseuchen, Tierkrankheiten, Vogelgrippe, Afrikanische Schweinepest, Schweinepest, Maul- und Klauenseuche
-  el: νόσοι των ζώων, γρίπη των πτηνών, πανώλη των χοίρων, ζωονόσοι, αφθώδης πυρετός, ευλογιά προβάτων
-  en: animal disease, avian influenza, African swine fever, animal health, bird flu, foot and mouth, bluetongue
-  es: sanidad animal, gripe aviar, peste porcina africana, enfermedades animales, fiebre aftosa, lengua azul, tuberculosis bovina
-  et: loomataudid, linnugripp, sigade Aafrika katk, loomataud, marutaud, seakatk
-  fi: eläintaudit, lintuinfluenssa, afrikkalainen sikarutto, sikarutto, eläintauti, suu- ja sorkkatauti
-  fr: maladies animales, grippe aviaire, peste porcine africaine, santé animale, fièvre aphteuse, fièvre catarrhale, épizootie
-  ga: galair ainmhithe, fliú éanúil
-  hr: bolesti životinja, ptičja gripa, afrička svinjska kuga, bjesnoća, slinavka
-  hu: állatbetegség, madárinfluenza, afrikai sertéspestis, sertéspestis, állatjárvány, száj- és körömfájás
-  it: malattie animali, influenza aviaria, peste suina africana, sanità animale, brucellosi, afta epizootica, blue tongue
-  lt: gyvūnų ligos, paukščių gripas, afrikinis kiaulių maras
-  lv: dzīvnieku slimības, putnu gripa, Āfrikas cūku mēris
-  mt: mard tal-annimali, influwenza tat-tjur
-  nl: dierziekten, vogelgriep, Afrikaanse varkenspest, mond-en-klauwzeer, blauwtong, veeziekte
-  pl: choroby zwierząt, ptasia grypa, afrykański pomór świń, ASF, wścieklizna
-  pt: doenças dos animais, gripe aviária, peste suína africana, saúde animal, língua azul, febre aftosa, brucelose
-  ro: boli ale animalelor, gripă aviară, pesta porcină africană, pestă porcină, boală la animale, febră aftoasă, bluetongue
-  sk: choroby zvierat, vtáčia chrípka, africký mor ošípaných, besnota, slintačka
-  sl: bolezni živali, ptičja gripa, afriška prašičja kuga, steklina, slinavka
-  sv: djursjukdomar, fågelinfluensa, afrikansk svinpest, mul- och klövsjuka, svinpest
-  see: livestock, veterinary medicine
+  bg: болести по животните
+  cs: nákazy zvířat
+  da: husdyrsygdomme, dyresygdom
+  de: Tierseuchen, Tierkrankheiten
+  el: νόσοι των ζώων
+  en: animal disease, animal health
+  es: sanidad animal, enfermedades animales
+  et: loomataudid, loomataud
+  fi: eläintaudit, eläintauti
+  fr: maladies animales, santé animale, épizootie
+  ga: galair ainmhithe
+  hr: bolesti životinja
+  hu: állatbetegség, állatjárvány
+  it: malattie animali, sanità animale
+  lt: gyvūnų ligos
+  lv: dzīvnieku slimības
+  mt: mard tal-annimali
+  nl: dierziekten, veeziekte
+  pl: choroby zwierząt
+  pt: doenças dos animais, saúde animal
+  ro: boli ale animalelor, boală la animale
+  sk: choroby zvierat
+  sl: bolezni živali
+  sv: djursjukdomar
+  see: livestock, veterinary medicine, bird flu, swine fever
 
 animal identification:
-  bg: идентификация на животните, ушни марки, регистър на животните, чип за куче, чипиране
-  cs: označování zvířat, ušní známky, evidence zvířat, čipování psů, ušních známek
-  da: øremærker, dyreregister, mærkning af dyr, dyreregistre
-  de: Tierkennzeichnung, Ohrmarken, Viehdatenbank, HIT-Datenbank
-  el: σήμανση ζώων, ενώτια, μητρώο ζώων, τσιπ ζώων
-  en: animal identification, ear tags, animal register, pet microchip, livestock passport
-  es: identificación animal, crotales, registro de animales, microchip animal
-  et: loomade register, kõrvamärgid, loomade kiibistamine, mikrokiip loomale, loomade kiibistamise
-  fi: eläinten merkintä, korvamerkki, eläinrekisteri
-  fr: identification animale, boucles auriculaires, puce électronique animale, I-CAD
-  ga: sainaithint ainmhithe, clib chluaise, clibeáil ainmhithe, micrishlis ainmhí
-  hr: označavanje životinja, ušne markice, registar životinja, čipiranje pasa
-  hu: állatazonosítás, füljelző, ENAR
-  it: identificazione animale, anagrafe zootecnica, marche auricolari, microchip animali, BDN, marca auricolare
-  lt: gyvūnų ženklinimas, ūkinių gyvūnų registras, gyvūnų čipavimas, mikroschema gyvūnui
-  lv: dzīvnieku reģistrs, krotālijas, dzīvnieku apzīmēšana, dzīvnieku čipēšana
-  mt: identifikazzjoni tal-annimali, mikroċippa tal-annimali
-  nl: identificatie en registratie dieren, oormerken
-  pl: identyfikacja zwierząt, kolczyki dla bydła, rejestr zwierząt, czip dla psa, kolczykowanie
-  pt: identificação animal, marcas auriculares, registo animal, microchip animal, SNIRA, brinco auricular
-  ro: identificarea animalelor, crotalii, pașaport animal
-  sk: označovanie zvierat, ušné značky, centrálna evidencia hospodárskych zvierat, čipovanie psov, ušných značiek
-  sl: označevanje živali, ušesne znamke, register živali, čipiranje psov
-  sv: djurregister, öronmärken, märkning av djur
-  see: livestock, traceability
+  bg: идентификация на животните, регистър на животните
+  cs: označování zvířat, evidence zvířat
+  da: dyreregister, mærkning af dyr, dyreregistre
+  de: Tierkennzeichnung, Viehdatenbank
+  el: σήμανση ζώων, μητρώο ζώων
+  en: animal identification, animal register
+  es: identificación animal, registro de animales
+  et: loomade register
+  fi: eläinten merkintä, eläinrekisteri
+  fr: identification animale
+  ga: sainaithint ainmhithe, clibeáil ainmhithe
+  hr: označavanje životinja, registar životinja
+  hu: állatazonosítás, ENAR
+  it: identificazione animale, anagrafe zootecnica, BDN
+  lt: gyvūnų ženklinimas, ūkinių gyvūnų registras
+  lv: dzīvnieku reģistrs, dzīvnieku apzīmēšana
+  mt: identifikazzjoni tal-annimali
+  nl: identificatie en registratie dieren
+  pl: identyfikacja zwierząt, rejestr zwierząt
+  pt: identificação animal, registo animal, SNIRA
+  ro: identificarea animalelor
+  sk: označovanie zvierat, centrálna evidencia hospodárskych zvierat
+  sl: označevanje živali, register živali
+  sv: djurregister, märkning av djur
+  see: livestock, traceability, ear tag
+
+ear tag:
+  bg: ушни марки
+  cs: ušní známky, ušních známek
+  da: øremærker
+  de: Ohrmarken
+  el: ενώτια
+  en: ear tags
+  es: crotales
+  et: kõrvamärgid
+  fi: korvamerkki
+  fr: boucles auriculaires
+  ga: clib chluaise
+  hr: ušne markice
+  hu: füljelző
+  it: marche auricolari, marca auricolare
+  lt: ausų įsagai
+  lv: krotālijas
+  mt: tikketti tal-widnejn
+  nl: oormerken
+  pl: kolczyki dla bydła
+  pt: marcas auriculares, brinco auricular
+  ro: crotalii
+  sk: ušné značky, ušných značiek
+  sl: ušesne znamke
+  sv: öronmärken
+  see: animal identification, livestock
 
 meat:
-  bg: месо, месни продукти, кланица, свинско месо, телешко, пилешко месо, колбаси
-  cs: maso, masné výrobky, jatka, vepřové, hovězí, kuřecí, řeznictví
-  da: kød, kødprodukter, slagteri, slagter, pølser, skinke
-  de: Fleisch, Wurst, Schlachthof, Fleischerei, Metzgerei, Metzger, Schinken
-  el: κρέας, σφαγείο, κρεοπωλείο, κρεατικά, χασάπικο, αλλαντικά
-  en: meat, slaughterhouse, butcher, abattoir, sausages, ham
-  es: carne, productos cárnicos, matadero, carnicería, cárnico, embutidos, jamón
-  et: liha, lihatooted, tapamaja, lihatööstus, lihapood, vorst, lihapoe
-  fi: liha, lihatuotteet, teurastamo, makkara, kinkku, lihakauppa
-  fr: viande, abattoir, boucherie, charcuterie, boucher, steak
-  ga: feoil, seamlas, búistéir, feola, búistéirí, ispíní, seamlais
-  hr: meso, mesni proizvodi, klaonica, svinjetina, govedina, mesnica, kobasice
-  hu: hús, húskészítmény, vágóhíd, hentes, kolbász, sonka, húsbolt
-  it: carne, macello, salumi, macelleria, mattatoio, salame, macellaio
-  lt: mėsa, mėsos produktai, skerdykla, mėsinė, dešra
-  lv: gaļa, gaļas produkti, kautuve, desa
-  mt: laħam, biċċerija, biċċier, zalzett, laħma
-  nl: vlees, slachthuis, slager, slagerij, worst, ham, slachthuizen
-  pl: mięso, wędliny, rzeźnia, wieprzowina, wołowina, kiełbasa, ubojnia
-  pt: carne, matadouro, talho, enchidos, presunto, açougue, chouriço
-  ro: carne, mezeluri, abator, măcelărie, cărnuri, șuncă, cârnați
-  sk: mäso, mäsové výrobky, bitúnok, bravčové, hovädzie, kuracie, mäsiarstvo
-  sl: meso, mesni izdelki, klavnica, svinjina, govedina, piščanec, mesnica
-  sv: kött, slakteri, charkuterier, korv, skinka, köttbutik, slaktare
-  see: food, livestock
+  bg: месо, месни продукти
+  cs: maso, masné výrobky
+  da: kød, kødprodukter
+  de: Fleisch
+  el: κρέας, κρεατικά
+  en: meat
+  es: carne, productos cárnicos, cárnico
+  et: liha, lihatooted
+  fi: liha, lihatuotteet
+  fr: viande
+  ga: feoil, feola
+  hr: meso, mesni proizvodi
+  hu: hús, húskészítmény
+  it: carne
+  lt: mėsa, mėsos produktai
+  lv: gaļa, gaļas produkti
+  mt: laħam, laħma
+  nl: vlees
+  pl: mięso
+  pt: carne
+  ro: carne, cărnuri
+  sk: mäso, mäsové výrobky
+  sl: meso, mesni izdelki
+  sv: kött
+  see: food, slaughterhouse, butcher, sausage
 
 food:
   bg: храна, храни, хранителни продукти, хранителен, ядене, хранителни стоки, хранителни
   cs: potraviny, potravina, jídlo, strava, potravinářský, jídel
-  da: fødevarer, mad, madvarer, ?spise, måltider, dagligvarer
-  de: Lebensmittel, Nahrungsmittel, Ernährungswirtschaft, ?Essen, Nahrung, ?Speisen
+  da: fødevarer, mad, madvarer, dagligvarer
+  de: Lebensmittel, Nahrungsmittel, ?Essen, Nahrung, ?Speisen
   el: τρόφιμα, φαγητό, φαΐ, τροφή
-  en: food, foodstuffs, groceries, ?eat, food products
+  en: food, foodstuffs, groceries, food products
   es: alimentos, comida, alimentación, alimentario, productos alimenticios, comestibles
-  et: toit, toiduained, toidukaubad, toidud, söök, söögikoht, toitu
-  fi: ruoka, elintarvikkeet, ruokatavara, syödä, ravinto, ruoan, ravinnon
-  fr: alimentation, aliments, denrées alimentaires, nourriture, produits alimentaires, manger, alimentaire
-  ga: bia, béilí, béile, bianna, earraí grósaeireachta
+  et: toit, toiduained, toidukaubad, toidud, söök, toitu
+  fi: ruoka, elintarvikkeet, ruokatavara, ravinto, ruoan, ravinnon
+  fr: alimentation, aliments, denrées alimentaires, nourriture, produits alimentaires, alimentaire
+  ga: bia, bianna, earraí grósaeireachta
   hr: hrana, namirnice, prehrambeni proizvodi, prehrambeni, jelo, živežne namirnice
-  hu: élelmiszer, étel, ennivaló, enni
-  it: alimenti, cibo, generi alimentari, prodotti alimentari, mangiare
+  hu: élelmiszer, étel, ennivaló
+  it: alimenti, cibo, generi alimentari, prodotti alimentari
   lt: maistas, maisto produktai, valgis
-  lv: pārtika, pārtikas produkti, ēdiens, ēst
+  lv: pārtika, pārtikas produkti, ēdiens
   mt: ikel, prodotti tal-ikel, ikliet
-  nl: voedsel, levensmiddelen, voedingsmiddelen, ?eten, voedingswaren, maaltijden
+  nl: voedsel, levensmiddelen, voedingsmiddelen, ?eten, voedingswaren
   pl: żywność, produkty spożywcze, jedzenie, spożywczy, artykuły spożywcze
   pt: alimentos, comida, géneros alimentícios, alimentação, produtos alimentares
   ro: alimente, mâncare, produse alimentare, alimentar, mâncăruri, hrană
   sk: potravina, jedlo, strava, potravinový, jediel
   sl: živila, hrana, živilo, jedi, prehrambeni, živilski
-  sv: livsmedel, mat, matvaror, ?äta, måltider
+  sv: livsmedel, mat, matvaror
   see: nutrition, food safety, food industry
 
 food safety:
-  bg: безопасност на храните, опасни храни, хранително отравяне, салмонела
-  cs: bezpečnost potravin, nebezpečné potraviny, salmonela
-  da: fødevaresikkerhed, fødevareforgiftning, salmonella, madforgiftning
-  de: Lebensmittelsicherheit, Lebensmittelwarnung, Lebensmittelvergiftung, Salmonellen
-  el: ασφάλεια τροφίμων, ΕΦΕΤ, υγιεινή τροφίμων
-  en: food safety, food recall, food alert, foodborne illness, food poisoning
-  es: seguridad alimentaria, alerta alimentaria, seguridad de los alimentos, AESAN, retirada de alimentos
-  et: toiduohutus, toidumürgistus, toidu ohutus
-  fi: elintarviketurvallisuus, ruokamyrkytys, salmonella, elintarviketurvallisuuden, ruokamyrkytyksen
-  fr: sécurité sanitaire des aliments, rappel de produits alimentaires, intoxication alimentaire, sécurité des aliments, rappel alimentaire, hygiène alimentaire
-  ga: sábháilteacht bia, aisghairm bia, sláinteachas bia, nimhiú bia, FSAI
-  hr: sigurnost hrane, trovanje hranom, salmonela, pokvarena hrana
-  hu: élelmiszer-biztonság, ételmérgezés, szalmonella
-  it: sicurezza alimentare, allerta alimentare, richiamo alimentare, ritiro alimenti, igiene degli alimenti
-  lt: maisto sauga, maisto apsinuodijimas, maisto saugumas, VMVT
-  lv: pārtikas nekaitīgums, pārtikas drošums, PVD
+  bg: безопасност на храните, опасни храни
+  cs: bezpečnost potravin, nebezpečné potraviny
+  da: fødevaresikkerhed
+  de: Lebensmittelsicherheit
+  el: ασφάλεια τροφίμων, υγιεινή τροφίμων
+  en: food safety
+  es: seguridad alimentaria, seguridad de los alimentos
+  et: toiduohutus, toidu ohutus
+  fi: elintarviketurvallisuus, elintarviketurvallisuuden
+  fr: sécurité sanitaire des aliments, sécurité des aliments, hygiène alimentaire
+  ga: sábháilteacht bia, sláinteachas bia
+  hr: sigurnost hrane
+  hu: élelmiszer-biztonság
+  it: sicurezza alimentare, igiene degli alimenti
+  lt: maisto sauga, maisto saugumas
+  lv: pārtikas nekaitīgums, pārtikas drošums
   mt: sigurtà tal-ikel, sikurezza tal-ikel, iġjene tal-ikel
-  nl: voedselveiligheid, voedselvergiftiging, salmonella
-  pl: bezpieczeństwo żywności, zatrucie pokarmowe, skażona żywność, salmonella
-  pt: segurança alimentar, intoxicação alimentar, alerta alimentar, higiene alimentar, retirada de alimentos
-  ro: siguranța alimentelor, siguranță alimentară, alerte alimentare, ANSVSA, retragere produse alimentare
-  sk: bezpečnosť potravín, otrava jedlom, salmonela
-  sl: varnost živil, varnost hrane, zastrupitev s hrano, salmonela, pokvarjena hrana
-  sv: livsmedelssäkerhet, matförgiftning, salmonella, säker mat
-  see: food, food inspection, product safety
+  nl: voedselveiligheid
+  pl: bezpieczeństwo żywności
+  pt: segurança alimentar, higiene alimentar
+  ro: siguranța alimentelor, siguranță alimentară
+  sk: bezpečnosť potravín
+  sl: varnost živil, varnost hrane
+  sv: livsmedelssäkerhet, säker mat
+  see: food, food inspection, food recall, food poisoning
+
+food recall:
+  bg: изтегляне на храни
+  cs: stažení potravin z trhu
+  da: tilbagekaldelse af fødevarer
+  de: Lebensmittelwarnung, Lebensmittelrückruf
+  el: ανάκληση τροφίμων
+  en: food recall, food alert
+  es: alerta alimentaria, retirada de alimentos
+  et: toidu tagasikutsumine
+  fi: elintarvikkeiden takaisinveto
+  fr: rappel de produits alimentaires, rappel alimentaire
+  ga: aisghairm bia
+  hr: opoziv hrane
+  hu: élelmiszer-visszahívás
+  it: richiamo alimentare, allerta alimentare, ritiro alimenti
+  lt: maisto produktų atšaukimas
+  lv: pārtikas atsaukšana
+  mt: irtirar tal-ikel
+  nl: terugroepactie voedsel
+  pl: wycofanie żywności
+  pt: alerta alimentar, retirada de alimentos
+  ro: alerte alimentare, retragere produse alimentare
+  sk: stiahnutie potravín z trhu
+  sl: odpoklic živil
+  sv: återkallelse av livsmedel
+  see: food safety, product safety
 
 food inspection:
-  bg: контрол на храните, проверки на заведения, БАБХ, агенция по храните
-  cs: potravinářská inspekce, kontrola potravin, SZPI, hygienická kontrola
-  da: fødevarekontrol, smileyordning, kontrolrapport, smiley, smileyrapport, Fødevarestyrelsen
+  bg: контрол на храните, проверки на заведения
+  cs: potravinářská inspekce, kontrola potravin, hygienická kontrola
+  da: fødevarekontrol, smileyordning, kontrolrapport, smileyrapport
   de: Lebensmittelkontrolle, Lebensmittelüberwachung, Hygieneampel, Hygienekontrolle
   el: έλεγχος τροφίμων, υγειονομικός έλεγχος, υγειονομικές επιθεωρήσεις
   en: food inspection, food hygiene rating, restaurant inspection, food inspector, hygiene inspection
@@ -1443,53 +2118,80 @@ food inspection:
   fi: elintarvikevalvonta, Oiva, Oiva-raportti, elintarviketarkastaja
   fr: contrôle sanitaire des aliments, inspection alimentaire, Alim'confiance, contrôle d'hygiène, contrôle sanitaire restaurant
   ga: cigireacht bia, iniúchadh bia
-  hr: kontrola hrane, sanitarna inspekcija, sanitarni inspektor, HAPIH
-  hu: élelmiszer-ellenőrzés, Nébih, élelmiszerbiztonsági ellenőrzés, higiéniai ellenőrzés
-  it: controllo degli alimenti, ispezione igienico-sanitaria, controlli igienici, NAS carabinieri
+  hr: kontrola hrane, sanitarna inspekcija, sanitarni inspektor
+  hu: élelmiszer-ellenőrzés, élelmiszerbiztonsági ellenőrzés, higiéniai ellenőrzés
+  it: controllo degli alimenti, ispezione igienico-sanitaria, controlli igienici
   lt: maisto kontrolė, maisto produktų patikra
   lv: pārtikas uzraudzība, pārtikas kontrole
   mt: spezzjoni tal-ikel, kontroll tal-ikel
-  nl: voedselinspectie, horeca-inspectie, NVWA, hygiënecontrole, FAVV
-  pl: kontrola żywności, sanepid, inspekcja sanitarna, kontrola sanitarna
-  pt: controlo alimentar, inspeção alimentar, ASAE, fiscalização alimentar, inspeção sanitária
-  ro: control alimentar, inspecția alimentelor, DSVSA, control sanitar-veterinar, inspecție sanitară veterinară
-  sk: kontrola potravín, potravinová inšpekcia, hygienická kontrola, RÚVZ
-  sl: nadzor živil, inšpekcija za hrano, UVHVVR, živilska inšpekcija
+  nl: voedselinspectie, horeca-inspectie, hygiënecontrole
+  pl: kontrola żywności, inspekcja sanitarna, kontrola sanitarna
+  pt: controlo alimentar, inspeção alimentar, fiscalização alimentar, inspeção sanitária
+  ro: control alimentar, inspecția alimentelor, control sanitar-veterinar, inspecție sanitară veterinară
+  sk: kontrola potravín, potravinová inšpekcia, hygienická kontrola
+  sl: nadzor živil, inšpekcija za hrano, živilska inšpekcija
   sv: livsmedelskontroll, restaurangkontroll, livsmedelsinspektör, smiley för restauranger
   see: food safety, restaurant
 
 food labelling:
-  bg: етикетиране на храни, хранителни добавки Е, състав на храните, етикет на храна, алергени в храните
-  cs: označování potravin, složení potravin, přídatné látky, éčka v potravinách, složení výrobku, alergeny v jídle, přídatných látek
-  da: fødevaremærkning, ingredienser, tilsætningsstoffer, E-numre, varedeklaration, nøglehulsmærket
-  de: Lebensmittelkennzeichnung, Nutri-Score, Zutaten, Zusatzstoffe, Inhaltsstoffe
-  el: επισήμανση τροφίμων, συστατικά τροφίμων, ετικέτα τροφίμων
-  en: food labelling, Nutri-Score, ingredients, food additives, nutrition label, allergens on labels
-  es: etiquetado de alimentos, Nutri-Score, ingredientes, aditivos alimentarios, información nutricional, aditivos, alérgenos alimentarios
-  et: toidu märgistamine, koostisosad, lisaained
-  fi: elintarvikkeiden merkinnät, ainesosat, lisäaineet, ravintosisältö, E-koodi, tuoteseloste, ravintosisällön
-  fr: étiquetage alimentaire, Nutri-Score, ingrédients, additifs alimentaires, additifs, étiquette alimentaire, nutriscore
-  ga: lipéadú bia, comhábhair
-  hr: označavanje hrane, sastojci, prehrambeni aditivi, sastojak, alergeni u hrani, deklaracija proizvoda
-  hu: élelmiszer-jelölés, összetevők, adalékanyag, E-számok, allergének jelölése, élelmiszercímke, élelmiszercímkék
-  it: etichettatura alimentare, ingredienti, additivi alimentari, etichetta alimentare, tabella nutrizionale, Nutri-Score
-  lt: maisto ženklinimas, sudedamosios dalys, maisto priedai
-  lv: pārtikas marķējums, sastāvdaļas pārtikā, pārtikas piedevas
-  mt: tikkettar tal-ikel, ingredjenti
-  nl: voedseletikettering, Nutri-Score, ingrediënten, E-nummers, voedseletiket, allergeneninformatie
-  pl: etykietowanie żywności, Nutri-Score, ?składniki, dodatki do żywności, etykieta żywności, skład produktu, kalorie
-  pt: rotulagem alimentar, ingredientes, aditivos alimentares, rótulo alimentar, informação nutricional, aditivos, Nutri-Score
-  ro: etichetarea alimentelor, ingrediente, aditivi alimentari, aditivi, valori nutriționale, Nutri-Score
-  sk: označovanie potravín, zloženie potravín, prídavné látky, éčka, zloženie výrobku, prídavných látok, éčok
-  sl: označevanje živil, sestavine živil, aditivi, sestavine, alergeni v hrani
-  sv: livsmedelsmärkning, ingredienser, livsmedelstillsatser, innehållsförteckning, E-nummer, tillsatser
-  see: food, nutrition, allergy
+  bg: етикетиране на храни, етикет на храна
+  cs: označování potravin
+  da: fødevaremærkning, varedeklaration
+  de: Lebensmittelkennzeichnung
+  el: επισήμανση τροφίμων, ετικέτα τροφίμων
+  en: food labelling, nutrition label
+  es: etiquetado de alimentos
+  et: toidu märgistamine
+  fi: elintarvikkeiden merkinnät, tuoteseloste
+  fr: étiquetage alimentaire, étiquette alimentaire
+  ga: lipéadú bia
+  hr: označavanje hrane, deklaracija proizvoda
+  hu: élelmiszer-jelölés, élelmiszercímke, élelmiszercímkék
+  it: etichettatura alimentare, etichetta alimentare
+  lt: maisto ženklinimas
+  lv: pārtikas marķējums
+  mt: tikkettar tal-ikel
+  nl: voedseletikettering, voedseletiket
+  pl: etykietowanie żywności, etykieta żywności
+  pt: rotulagem alimentar, rótulo alimentar
+  ro: etichetarea alimentelor
+  sk: označovanie potravín
+  sl: označevanje živil
+  sv: livsmedelsmärkning
+  see: nutrition, ingredient, food additive, Nutri-Score
+
+Nutri-Score:
+  bg: Nutri-Score
+  cs: Nutri-Score
+  da: Nutri-Score
+  de: Nutri-Score
+  el: Nutri-Score
+  en: Nutri-Score
+  es: Nutri-Score
+  et: Nutri-Score
+  fi: Nutri-Score
+  fr: Nutri-Score, nutriscore
+  ga: Nutri-Score
+  hr: Nutri-Score
+  hu: Nutri-Score
+  it: Nutri-Score
+  lt: Nutri-Score
+  lv: Nutri-Score
+  mt: Nutri-Score
+  nl: Nutri-Score
+  pl: Nutri-Score
+  pt: Nutri-Score
+  ro: Nutri-Score
+  sk: Nutri-Score
+  sl: Nutri-Score
+  sv: Nutri-Score
+  see: food labelling, nutrition
 
 food waste:
   bg: хранителни загуби, разхищение на храна, изхвърляне на храна
   cs: plýtvání potravinami, vyhazování jídla
-  da: madspild, madrester, stop spild
-  de: Lebensmittelverschwendung, Lebensmittelabfälle, Foodsharing, Essen retten, weggeworfene Lebensmittel
+  da: madspild, madrester
+  de: Lebensmittelverschwendung, Lebensmittelabfälle, weggeworfene Lebensmittel
   el: σπατάλη τροφίμων, απώλεια τροφίμων
   en: food waste, wasted food, leftovers, surplus food
   es: desperdicio alimentario, desperdicio de alimentos, tirar comida, desperdiciar comida
@@ -1504,7 +2206,7 @@ food waste:
   lv: pārtikas izšķērdēšana, pārtikas zudumi
   mt: ħela tal-ikel
   nl: voedselverspilling, voedselresten
-  pl: marnowanie żywności, marnowanie jedzenia, jadłodzielnia
+  pl: marnowanie żywności, marnowanie jedzenia
   pt: desperdício alimentar, desperdício de comida, sobras de comida
   ro: risipă alimentară, risipa de alimente, alimente aruncate
   sk: plytvanie potravinami, vyhadzovanie jedla
@@ -1513,65 +2215,92 @@ food waste:
   see: biowaste, food
 
 food bank:
-  bg: хранителна банка, хранителна помощ
-  cs: potravinová banka, potravinová pomoc
+  bg: хранителна банка
+  cs: potravinová banka
   da: fødevarebank, maduddeling
   de: Lebensmitteltafel, Lebensmittelausgabe, ?Tafel
-  el: τράπεζα τροφίμων, κοινωνικό παντοπωλείο, συσσίτιο
-  en: food bank, food aid, soup kitchen, food parcel
-  es: banco de alimentos, ayuda alimentaria, comedor social, reparto de alimentos
-  et: toidupank, toiduabi, toidujagamine, toidupanga, toidujagamise
-  fi: ruoka-apu, ruokapankki, ruoka-avun, ruokapankin
-  fr: banque alimentaire, aide alimentaire, Restos du Cœur, épicerie solidaire, colis alimentaire
+  el: τράπεζα τροφίμων
+  en: food bank
+  es: banco de alimentos
+  et: toidupank, toidupanga
+  fi: ruokapankki, ruokapankin
+  fr: banque alimentaire
   ga: banc bia
-  hr: banka hrane, pomoć u hrani, socijalna samoposluga
-  hu: élelmiszerbank, élelmiszersegély
-  it: banco alimentare, aiuti alimentari, pacco alimentare, mensa dei poveri
-  lt: maisto bankas, parama maistu, labdaros valgykla
-  lv: pārtikas banka, pārtikas pakas
+  hr: banka hrane
+  hu: élelmiszerbank
+  it: banco alimentare
+  lt: maisto bankas
+  lv: pārtikas banka
   mt: bank tal-ikel
-  nl: voedselbank, voedselhulp
-  pl: bank żywności, pomoc żywnościowa, paczki żywnościowe, paczek żywnościowych
-  pt: banco alimentar, ajuda alimentar, cabaz alimentar, distribuição de alimentos
-  ro: bancă de alimente, ajutor alimentar, cantină socială, pachete cu alimente
-  sk: potravinová banka, potravinová pomoc
-  sl: banka hrane, pomoč v hrani
+  nl: voedselbank
+  pl: bank żywności
+  pt: banco alimentar
+  ro: bancă de alimente
+  sk: potravinová banka
+  sl: banka hrane
   sv: matbank, matutdelning
-  see: food, social services
+  see: food aid, soup kitchen, social grocery, social services
 
 food security:
-  bg: продоволствена сигурност, глад
-  cs: potravinová bezpečnost, hlad ve světě
-  da: fødevareforsyning, sult, fødevareforsyningssikkerhed
-  de: Ernährungssicherheit, Hunger, Lebensmittelversorgung
-  el: επισιτιστική ασφάλεια, πείνα
-  en: food security, food supply, hunger, famine, food shortage
-  es: suministro de alimentos, hambre, abastecimiento alimentario, hambruna, soberanía alimentaria
-  et: toidujulgeolek, nälg
-  fi: ruokaturva, elintarvikehuolto, nälkä, elintarvikehuollon
-  fr: sécurité alimentaire, approvisionnement alimentaire, faim, famine, souveraineté alimentaire, sécurité des approvisionnements
-  ga: slándáil bia, ocras, ocrais
-  hr: prehrambena sigurnost, glad
-  hu: élelmezésbiztonság, élelmiszer-ellátás, éhezés
-  it: sicurezza degli approvvigionamenti alimentari, fame nel mondo, carestia, sovranità alimentare
-  lt: aprūpinimas maistu, apsirūpinimas maistu, badas
-  lv: pārtikas nodrošinājums, bads
-  mt: sigurtà alimentari, ġuħ
-  nl: voedselzekerheid, voedselvoorziening, honger
-  pl: bezpieczeństwo żywnościowe, głód
-  pt: segurança do abastecimento alimentar, fome, soberania alimentar, segurança no abastecimento
-  ro: securitate alimentară, foamete, aprovizionare cu alimente
-  sk: potravinová bezpečnosť, hlad
-  sl: prehranska varnost, lakota, samooskrba s hrano
-  sv: livsmedelsförsörjning, tryggad livsmedelsförsörjning, hunger
-  see: food, agriculture
+  bg: продоволствена сигурност
+  cs: potravinová bezpečnost
+  da: fødevareforsyning, fødevareforsyningssikkerhed
+  de: Ernährungssicherheit, Lebensmittelversorgung
+  el: επισιτιστική ασφάλεια
+  en: food security, food supply
+  es: suministro de alimentos, abastecimiento alimentario
+  et: toidujulgeolek
+  fi: ruokaturva, elintarvikehuolto, elintarvikehuollon
+  fr: sécurité alimentaire, approvisionnement alimentaire
+  ga: slándáil bia
+  hr: prehrambena sigurnost
+  hu: élelmezésbiztonság, élelmiszer-ellátás
+  it: sicurezza degli approvvigionamenti alimentari
+  lt: aprūpinimas maistu, apsirūpinimas maistu
+  lv: pārtikas nodrošinājums
+  mt: sigurtà alimentari
+  nl: voedselzekerheid, voedselvoorziening
+  pl: bezpieczeństwo żywnościowe
+  pt: segurança do abastecimento alimentar
+  ro: securitate alimentară, aprovizionare cu alimente
+  sk: potravinová bezpečnosť
+  sl: prehranska varnost
+  sv: livsmedelsförsörjning, tryggad livsmedelsförsörjning
+  see: food, agriculture, hunger
+
+hunger:
+  bg: глад
+  cs: hlad ve světě, hladomor
+  da: sult
+  de: Hunger, Hungersnot
+  el: πείνα
+  en: hunger, famine
+  es: hambre, hambruna
+  et: nälg
+  fi: nälkä
+  fr: faim, famine
+  ga: ocras, ocrais
+  hr: glad
+  hu: éhezés
+  it: fame nel mondo, carestia
+  lt: badas
+  lv: bads
+  mt: ġuħ
+  nl: honger
+  pl: głód
+  pt: fome
+  ro: foamete
+  sk: hlad
+  sl: lakota
+  sv: hunger
+  see: food security, food insecurity
 
 food prices:
   bg: цени на храните, цени на хранителни стоки, поскъпване на храните
   cs: ceny potravin, zdražování potravin
   da: fødevarepriser, madpriser
-  de: Lebensmittelpreise, Brotpreis
-  el: τιμές τροφίμων, καλάθι του νοικοκυριού, τιμές σουπερμάρκετ
+  de: Lebensmittelpreise
+  el: τιμές τροφίμων, τιμές σουπερμάρκετ
   en: food prices, grocery prices, price of food, supermarket prices
   es: precios de los alimentos, precio de la comida
   et: toiduainete hinnad, toiduhinnad, toidu hinnad
@@ -1579,13 +2308,13 @@ food prices:
   fr: prix alimentaires, prix des denrées alimentaires, prix des aliments, prix des courses
   ga: praghsanna bia
   hr: cijene hrane, cijene prehrambenih proizvoda, poskupljenje hrane
-  hu: élelmiszerárak, élelmiszerár-figyelő
+  hu: élelmiszerárak
   it: prezzi dei prodotti alimentari, prezzi degli alimenti, prezzi alimentari, costo della spesa
   lt: maisto kainos, maisto produktų kainos
   lv: pārtikas cenas
   mt: prezzijiet tal-ikel
   nl: voedselprijzen, boodschappenprijzen
-  pl: ceny żywności, ceny jedzenia, ceny w sklepach, ceny chleba
+  pl: ceny żywności, ceny jedzenia
   pt: preços dos alimentos, preço da comida
   ro: prețurile alimentelor, preț alimente
   sk: ceny potravín, zdražovanie potravín
@@ -1594,236 +2323,371 @@ food prices:
   see: food, agricultural prices
 
 agricultural prices:
-  bg: цени на селскостопански продукти, зърнена борса, изкупни цени, цена на пшеницата
-  cs: ceny zemědělských výrobců, zemědělské komodity, výkupní ceny, cena pšenice
-  da: landbrugspriser, kornpriser
-  de: Agrarpreise, Erzeugerpreise, Agrarmarkt, Getreidepreis
+  bg: цени на селскостопански продукти, изкупни цени
+  cs: ceny zemědělských výrobců, výkupní ceny
+  da: landbrugspriser
+  de: Agrarpreise, landwirtschaftliche Erzeugerpreise
   el: τιμές αγροτικών προϊόντων
-  en: agricultural prices, farm gate prices, grain prices, wheat price, milk price
-  es: precios agrarios, precios agrícolas, lonjas agrarias, precio del trigo, ?lonja, precios en origen
+  en: agricultural prices, farm gate prices
+  es: precios agrarios, precios agrícolas, precios en origen
   et: põllumajandustoodete hinnad, kokkuostuhinnad
-  fi: maataloustuotteiden hinnat, tuottajahinnat, viljan hinta
-  fr: prix agricoles, marchés agricoles, cotations agricoles, cours des céréales, prix du blé
+  fi: maataloustuotteiden hinnat
+  fr: prix agricoles, cotations agricoles
   ga: praghsanna talmhaíochta
-  hr: cijene poljoprivrednih proizvoda, TISUP, otkupne cijene, cijena pšenice
-  hu: termelői ár, agrárpiac, agrárárak
-  it: prezzi agricoli, borsa merci agricola, prezzo del grano, quotazioni cereali
-  lt: žemės ūkio produktų kainos, supirkimo kainos, grūdų kainos
+  hr: cijene poljoprivrednih proizvoda, otkupne cijene
+  hu: termelői ár, agrárárak
+  it: prezzi agricoli
+  lt: žemės ūkio produktų kainos, supirkimo kainos
   lv: lauksaimniecības produktu cenas, iepirkuma cenas
   mt: prezzijiet agrikoli
   nl: landbouwprijzen, agrarische prijzen
-  pl: ceny skupu, ceny produktów rolnych, ceny zbóż, cena pszenicy, ceny skupu zbóż
-  pt: preços agrícolas, mercados agrícolas, preço do trigo, cotações agrícolas, SIMA
-  ro: prețuri agricole, prețul cerealelor, preț grâu, bursa cerealelor
-  sk: ceny poľnohospodárskych výrobkov, poľnohospodárske komodity, výkupné ceny, cena pšenice, výkupných cien
-  sl: cene kmetijskih proizvodov, odkupne cene, cena pšenice
-  sv: jordbrukspriser, avräkningspriser, spannmålspris
-  see: agriculture, food prices
+  pl: ceny skupu, ceny produktów rolnych
+  pt: preços agrícolas, cotações agrícolas
+  ro: prețuri agricole
+  sk: ceny poľnohospodárskych výrobkov, výkupné ceny, výkupných cien
+  sl: cene kmetijskih proizvodov, odkupne cene
+  sv: jordbrukspriser, avräkningspriser
+  see: agriculture, food prices, grain prices
+
+grain prices:
+  bg: цени на зърното
+  cs: ceny obilí
+  da: kornpriser
+  de: Getreidepreis
+  el: τιμές σιτηρών
+  en: grain prices, cereal prices
+  es: precio de los cereales
+  et: teravilja hind
+  fi: viljan hinta
+  fr: cours des céréales, prix des céréales
+  ga: praghsanna gráin
+  hr: cijene žitarica
+  hu: gabonaárak
+  it: quotazioni cereali, prezzo dei cereali
+  lt: grūdų kainos
+  lv: graudu cenas
+  mt: prezzijiet taċ-ċereali
+  nl: graanprijzen
+  pl: ceny zbóż, ceny skupu zbóż
+  pt: preço dos cereais
+  ro: prețul cerealelor
+  sk: ceny obilia
+  sl: cene žit
+  sv: spannmålspris
+  see: agricultural prices, cereals
 
 bread:
-  bg: хляб, пекарна, брашно, хлебар, хлебарница, питка, тестени изделия
-  cs: chléb, pečivo, pekárna, mouka, pekař, rohlík, pekařství
-  da: brød, bageri, mel, bager, rugbrød, kager
-  de: Brot, Bäckerei, Backwaren, Mehl, Bäcker, Brötchen, Gebäck
-  el: ψωμί, αρτοποιείο, αλεύρι, φούρνος, αρτοποιία, άρτος
-  en: bread, bakery, flour, baker, bread rolls, pastry, cake
-  es: pan, panadería, harina, panadero, horno de pan, pastelería
-  et: leib, pagaritooted, jahu, sai, pagar, pagariäri, leivatööstus
-  fi: leipä, leipomo, jauho, leipomotuote, pulla, leipuri, leivän
-  fr: pain, boulangerie, farine, boulanger, pâtisserie, baguette
-  ga: arán, bácús, plúr, báicéir, aráin, bácáil, plúir
-  hr: kruh, pekarnica, brašno, pekara, pecivo
-  hu: kenyér, pékség, liszt, pék, péksütemény, kifli, pékáru
-  it: pane, panificio, farina, panetteria, fornaio, ?forno, panifici
-  lt: duona, kepykla, miltai, bandelės, kepėjas
-  lv: maize, maiznīca, milti, bulciņas, maiznieks
-  mt: ħobż, furnar, dqiq, pastizzi, forn
-  nl: brood, bakkerij, meel, bakker, broodjes, gebak
-  pl: chleb, piekarnia, mąka, pieczywo, bułki, piekarz
-  pt: pão, padaria, farinha, padeiro, pastelaria, pães
-  ro: pâine, brutărie, făină, patiserie, covrigi
-  sk: chlieb, pečivo, pekáreň, múka, pekár, rožok, pekárstvo
-  sl: kruh, pekarna, moka, pek, pecivo
-  sv: bröd, bageri, mjöl, bagare, limpa, bageriprodukter
-  see: food, cereals
+  bg: хляб
+  cs: chléb
+  da: brød
+  de: Brot
+  el: ψωμί, άρτος
+  en: bread
+  es: pan
+  et: leib, sai
+  fi: leipä, leivän
+  fr: pain
+  ga: arán, aráin
+  hr: kruh
+  hu: kenyér
+  it: pane
+  lt: duona
+  lv: maize
+  mt: ħobż
+  nl: brood
+  pl: chleb, pieczywo
+  pt: pão, pães
+  ro: pâine
+  sk: chlieb
+  sl: kruh
+  sv: bröd
+  see: food, bakery, flour, cereals
 
 recipe:
-  bg: рецепти за готвене, кулинарни рецепти, ?рецепта, готвене, готварски рецепти, рецепти за ядене
-  cs: kuchařské recepty, vaření, ?recept, vařit, kuchařka, recepty na vaření, kuchařek
-  da: madopskrift, opskrifter, madlavning, kogebog, lave mad
-  de: Kochrezept, Kochen, ?Rezept
-  el: συνταγές μαγειρικής, μαγειρική, μαγείρεμα
-  en: recipe, recipes, cooking, cookbook
-  es: receta de cocina, cocinar, ?receta, recetas, platos típicos
-  et: toiduretsept, toiduvalmistamine, ?retsept, retseptid, kokandus, toiduvalmistamise
-  fi: ruokaohje, ruoanlaitto, ?resepti, keittokirja, kokata
-  fr: recette de cuisine, cuisiner, recette, plat cuisiné
-  ga: oidis, oidis chócaireachta, cócaireacht, oideas, cócaire
-  hr: recepti za kuhanje, kuhanje, kulinarstvo, ?recept, kuhati, kuharica, recepti za jela
-  hu: ételrecept, főzés, ?recept, receptek, szakácskönyv, főzni, sütni
-  it: ricette di cucina, cucinare, ?ricetta, ricette, piatti tipici
-  lt: maisto receptai, maisto gaminimas, ?receptas, valgių receptai, kulinarija, kepimas
-  lv: ēdienu receptes, ēst gatavošana, ?recepte, kulinārija, ēdienu recepšu, ?recepšu
-  mt: riċetti tat-tisjir, tisjir, ?riċetta, riċetta tal-ikel, kok
-  nl: kookrecept, koken, ?recept, recepten koken, kookboek
-  pl: przepisy kulinarne, gotowanie, gotować, kuchnia polska
-  pt: receitas culinárias, culinária, ?receita, receitas de cozinha, cozinhar, ?receitas
-  ro: rețete culinare, gătit, ?rețetă, rețete, rețete de mâncare, ?bucătărie, gătesc
-  sk: recepty na varenie, varenie, ?recept, variť, recepty na jedlo
-  sl: kuharski recepti, kuhanje, ?recept, kuhati, kuharica, recepti za jedi
-  sv: matrecept, matlagning, ?recept, laga mat, kokbok, kokböcker
-  see: food, nutrition
+  bg: рецепти за готвене, кулинарни рецепти, ?рецепта, готварски рецепти, рецепти за ядене
+  cs: kuchařské recepty, ?recept, recepty na vaření
+  da: madopskrift, opskrifter
+  de: Kochrezept, ?Rezept
+  el: συνταγές μαγειρικής
+  en: recipe, recipes
+  es: receta de cocina, ?receta, recetas
+  et: toiduretsept, ?retsept, retseptid
+  fi: ruokaohje, ?resepti
+  fr: recette de cuisine, recette
+  ga: oidis, oidis chócaireachta, oideas
+  hr: recepti za kuhanje, ?recept, recepti za jela
+  hu: ételrecept, ?recept, receptek
+  it: ricette di cucina, ?ricetta, ricette
+  lt: maisto receptai, ?receptas, valgių receptai
+  lv: ēdienu receptes, ?recepte, ēdienu recepšu, ?recepšu
+  mt: riċetti tat-tisjir, ?riċetta, riċetta tal-ikel
+  nl: kookrecept, ?recept, recepten koken
+  pl: przepisy kulinarne
+  pt: receitas culinárias, ?receita, receitas de cozinha, ?receitas
+  ro: rețete culinare, ?rețetă, rețete, rețete de mâncare
+  sk: recepty na varenie, ?recept, recepty na jedlo
+  sl: kuharski recepti, ?recept, recepti za jedi
+  sv: matrecept, ?recept
+  see: food, nutrition, cooking
+
+cooking:
+  bg: готвене
+  cs: vaření, vařit
+  da: madlavning, lave mad
+  de: Kochen
+  el: μαγειρική, μαγείρεμα
+  en: cooking
+  es: cocinar
+  et: toiduvalmistamine, kokandus, toiduvalmistamise
+  fi: ruoanlaitto, kokata
+  fr: cuisiner
+  ga: cócaireacht
+  hr: kuhanje, kulinarstvo, kuhati
+  hu: főzés, főzni
+  it: cucinare
+  lt: maisto gaminimas, kulinarija
+  lv: ēst gatavošana, kulinārija
+  mt: tisjir
+  nl: koken
+  pl: gotowanie, gotować
+  pt: culinária, cozinhar
+  ro: gătit, gătesc
+  sk: varenie, variť
+  sl: kuhanje, kuhati
+  sv: matlagning, laga mat
+  see: recipe, food
 
 vegetarian food:
-  bg: вегетарианска храна, веган, вегетарианец, вегетариански, вегански, веганство, вегетарианци
-  cs: vegetariánství, veganství, vegan, vegetarián, veganský, bezmasé jídlo, bezmasých jídel
-  da: vegetarisk mad, vegansk, plantebaseret, vegetar, veganer, vegetarisk, vegansk mad
-  de: vegetarisch, vegan, pflanzliche Ernährung, Vegetarier
-  el: χορτοφαγία, βίγκαν, βίγκαν φαγητό, vegan, χορτοφάγος
-  en: vegetarian food, vegan, plant-based, vegetarian, veggie, meat-free
-  es: vegetariano, vegano, dieta vegetal
-  et: taimetoit, vegan, taimetoitlane, veganlus, vegantoit, taimetoidu, taimetoitu
-  fi: kasvisruoka, vegaaninen, kasviproteiini, vegaani, kasvissyöjä, kasvis, vegaaniruoka
-  fr: végétarien, vegan, alimentation végétale, végétalien
-  ga: bia feoilséantach, veigeánach, feoilséantóir, feoilséantóirí, feoilséantóra
-  hr: vegetarijanska prehrana, veganska prehrana, vegetarijanac, vegan, veganstvo, vegetarijanca
-  hu: vegetáriánus, vegán, húsmentes, növényi étrend, vegán étel
-  it: vegetariano, vegano, vegetariani, vegana, dieta vegetale
-  lt: vegetariškas maistas, veganiškas maistas, vegetaras, veganas, veganiška
-  lv: veģetārs uzturs, vegānisms, vegāns, veģetārietis, vegāniski ēdieni
-  mt: ikel veġetarjan, vegan, veġetarjan
-  nl: vegetarisch, veganistisch, plantaardig, vegan, veganist, vegetariër, vleesvervangers
-  pl: dieta wegetariańska, wegańskie, wegetariański, wegetarianizm, weganizm, wegetariańskiego, jarskie
-  pt: vegetariano, vegan
-  ro: vegetarian, vegan, mâncare de post
-  sk: vegetariánska strava, vegánska strava, vegetarián, vegán, bezmäsité jedlo, bezmäsitých jediel
-  sl: vegetarijanska prehrana, vegansko, vegetarijanec, vegan, veganstvo, brezmesno, vegetarijanca
-  sv: vegetarisk mat, vegansk, växtbaserad mat, vegan, vegetarisk, vegetarian, veganmat
-  see: food, nutrition
+  bg: вегетарианска храна, вегетарианец, вегетариански, вегетарианци
+  cs: vegetariánství, vegetarián, bezmasé jídlo, bezmasých jídel
+  da: vegetarisk mad, plantebaseret, vegetar, vegetarisk
+  de: vegetarisch, pflanzliche Ernährung, Vegetarier
+  el: χορτοφαγία, χορτοφάγος
+  en: vegetarian food, plant-based, vegetarian, veggie, meat-free
+  es: vegetariano, dieta vegetal
+  et: taimetoit, taimetoitlane, taimetoidu, taimetoitu
+  fi: kasvisruoka, kasvissyöjä, kasvis
+  fr: végétarien, alimentation végétale
+  ga: bia feoilséantach, feoilséantóir, feoilséantóirí, feoilséantóra
+  hr: vegetarijanska prehrana, vegetarijanac, vegetarijanca
+  hu: vegetáriánus, húsmentes, növényi étrend
+  it: vegetariano, vegetariani, dieta vegetale
+  lt: vegetariškas maistas, vegetaras
+  lv: veģetārs uzturs, veģetārietis
+  mt: ikel veġetarjan, veġetarjan
+  nl: vegetarisch, plantaardig, vegetariër
+  pl: dieta wegetariańska, wegetariański, wegetarianizm, wegetariańskiego, jarskie
+  pt: vegetariano
+  ro: vegetarian
+  sk: vegetariánska strava, vegetarián, bezmäsité jedlo, bezmäsitých jediel
+  sl: vegetarijanska prehrana, vegetarijanec, brezmesno, vegetarijanca
+  sv: vegetarisk mat, växtbaserad mat, vegetarisk, vegetarian
+  see: food, nutrition, vegan food
+
+vegan food:
+  bg: веган, вегански, веганство
+  cs: veganství, vegan, veganský
+  da: vegansk, veganer, vegansk mad
+  de: vegan
+  el: βίγκαν, βίγκαν φαγητό, vegan
+  en: vegan
+  es: vegano
+  et: vegan, veganlus, vegantoit
+  fi: vegaaninen, vegaani, vegaaniruoka
+  fr: vegan, végétalien
+  ga: veigeánach
+  hr: veganska prehrana, vegan, veganstvo
+  hu: vegán, vegán étel
+  it: vegano, vegana
+  lt: veganiškas maistas, veganas, veganiška
+  lv: vegānisms, vegāns, vegāniski ēdieni
+  mt: vegan
+  nl: veganistisch, vegan, veganist
+  pl: wegańskie, weganizm
+  pt: vegan
+  ro: vegan
+  sk: vegánska strava, vegán
+  sl: vegansko, vegan, veganstvo
+  sv: vegansk, vegan, veganmat
+  see: vegetarian food
 
 protected designation of origin:
-  bg: защитено наименование за произход, географски указания, традиционен продукт
-  cs: chráněné označení původu, regionální potraviny, regionální produkt, CHOP
-  da: beskyttet oprindelsesbetegnelse, lokale fødevarer, regionale fødevarer
-  de: geschützte Ursprungsbezeichnung, regionale Lebensmittel, geographische Angabe
-  el: προστατευόμενη ονομασία προέλευσης, ΠΟΠ, ΠΓΕ, γεωγραφική ένδειξη
-  en: protected designation of origin, PDO, geographical indication, regional food, PGI, local speciality
-  es: denominación de origen, DOP, indicación geográfica protegida, IGP, denominaciones de origen, productos típicos
-  et: kaitstud päritolunimetus, geograafiline tähis
-  fi: suojattu alkuperänimitys, nimisuoja, lähiruoka, lähiruoan
-  fr: appellation d'origine protégée, AOP, indication géographique, produits régionaux, AOC, IGP, produits du terroir
+  bg: защитено наименование за произход
+  cs: chráněné označení původu, CHOP
+  da: beskyttet oprindelsesbetegnelse
+  de: geschützte Ursprungsbezeichnung
+  el: προστατευόμενη ονομασία προέλευσης, ΠΟΠ
+  en: protected designation of origin, PDO
+  es: denominación de origen, DOP, denominaciones de origen
+  et: kaitstud päritolunimetus
+  fi: suojattu alkuperänimitys, nimisuoja
+  fr: appellation d'origine protégée, AOP, AOC
   ga: ainmníocht tionscnaimh faoi chosaint
-  hr: zaštićena oznaka izvornosti, ZOI, autohtoni proizvodi, izvorni proizvod
-  hu: oltalom alatt álló eredetmegjelölés, hungarikum, földrajzi árujelző, hungarikumok
-  it: denominazione di origine protetta, DOP, IGP, prodotti tipici, ?DOC, DOCG, denominazione di origine
-  lt: saugoma kilmės vietos nuoroda, geografinė nuoroda, tautinis paveldas
-  lv: aizsargāts cilmes vietas nosaukums, ģeogrāfiskās izcelsmes norāde
+  hr: zaštićena oznaka izvornosti, ZOI
+  hu: oltalom alatt álló eredetmegjelölés
+  it: denominazione di origine protetta, DOP, ?DOC, denominazione di origine
+  lt: saugoma kilmės vietos nuoroda
+  lv: aizsargāts cilmes vietas nosaukums
   mt: denominazzjoni protetta ta' oriġini, DPO
-  nl: beschermde oorsprongsbenaming, streekproducten, geografische aanduiding
-  pl: chroniona nazwa pochodzenia, produkt regionalny, oznaczenie geograficzne, produkt tradycyjny
-  pt: denominação de origem protegida, DOP, indicação geográfica, produtos regionais, IGP, denominação de origem, produtos tradicionais
-  ro: denumire de origine protejată, DOP, indicație geografică, produse tradiționale, IGP, DOC, produs tradițional
-  sk: chránené označenie pôvodu, regionálne potraviny, tradičný produkt
-  sl: zaščitena označba porekla, geografska označba, shema kakovosti
-  sv: skyddad ursprungsbeteckning, närproducerad mat, geografisk beteckning
-  see: food, wine, trademark
+  nl: beschermde oorsprongsbenaming
+  pl: chroniona nazwa pochodzenia
+  pt: denominação de origem protegida, DOP, denominação de origem
+  ro: denumire de origine protejată, DOP, DOC
+  sk: chránené označenie pôvodu
+  sl: zaščitena označba porekla
+  sv: skyddad ursprungsbeteckning
+  see: geographical indication, local produce, wine, trademark
+
+geographical indication:
+  bg: географски указания
+  cs: zeměpisné označení
+  da: geografisk betegnelse
+  de: geographische Angabe
+  el: γεωγραφική ένδειξη, ΠΓΕ
+  en: geographical indication, PGI
+  es: indicación geográfica protegida, IGP
+  et: geograafiline tähis
+  fi: maantieteellinen merkintä
+  fr: indication géographique, IGP
+  ga: tásc geografach
+  hr: oznaka zemljopisnog podrijetla
+  hu: földrajzi árujelző
+  it: indicazione geografica, IGP
+  lt: geografinė nuoroda
+  lv: ģeogrāfiskās izcelsmes norāde
+  mt: indikazzjoni ġeografika
+  nl: geografische aanduiding
+  pl: oznaczenie geograficzne
+  pt: indicação geográfica, IGP
+  ro: indicație geografică, IGP
+  sk: zemepisné označenie
+  sl: geografska označba
+  sv: geografisk beteckning
+  see: protected designation of origin
 
 fishery:
-  bg: риболов, рибарство, рибни ресурси, рибар, рибарски
-  cs: rybolov, rybářství, rybář, rybaření
-  da: fiskeri, fiskerierhverv, erhvervsfiskeri, fisker, fiske
+  bg: риболов, рибарство, рибарски
+  cs: rybolov, rybářství
+  da: fiskeri, fiskerierhverv, erhvervsfiskeri, fiske
   de: Fischerei, Fischfang, Berufsfischerei
-  el: αλιεία, αλιευτικός στόλος, αλιεύματα, αλιέας
-  en: fishery, fisheries, fishing industry, fish catch, fisherman, fishermen, trawler
-  es: pesca, sector pesquero, capturas pesqueras, ?pescador, pesquero, pesquería, cofradía de pescadores
-  et: kalandus, kalapüük, kalamees, kalur, kalamehe
-  fi: kalatalous, kalastus, kalansaalis, kalastaja, kalastaa, ammattikalastus, kalatalouden
-  fr: pêche maritime, pêcherie, pêche professionnelle, pêche, pêcheur, halieutique
-  ga: iascach, iascaigh, iascaire, iascairí
-  hr: ribarstvo, ribolov, ulov ribe, ribar, ribarski
+  el: αλιεία, αλιεύματα
+  en: fishery, fisheries, fishing industry, fish catch
+  es: pesca, sector pesquero, capturas pesqueras, pesquero, pesquería
+  et: kalandus, kalapüük
+  fi: kalatalous, kalastus, kalansaalis, kalastaa, ammattikalastus, kalatalouden
+  fr: pêche maritime, pêcherie, pêche professionnelle, pêche, halieutique
+  ga: iascach, iascaigh
+  hr: ribarstvo, ribolov, ulov ribe, ribarski
   hu: halászat, halászni, halászati
-  it: pesca, settore ittico, pesca marittima, pescatori, ittico
-  lt: žuvininkystė, žvejyba, žvejys
-  lv: zvejniecība, zveja, nozveja, zvejnieks
-  mt: sajd, industrija tas-sajd, sajjied
-  nl: visserij, visvangst, visser, vissersboot
-  pl: rybołówstwo, połowy ryb, rybak, rybacy, połów, połowu
-  pt: pescas, setor das pescas, pesca, pescador, setor pesqueiro
-  ro: pescuit, pescuit comercial, pescar
-  sk: rybolov, rybár, rybolovu
-  sl: ribištvo, ribolov, ribič
+  it: pesca, settore ittico, pesca marittima, ittico
+  lt: žuvininkystė, žvejyba
+  lv: zvejniecība, zveja, nozveja
+  mt: sajd, industrija tas-sajd
+  nl: visserij, visvangst
+  pl: rybołówstwo, połowy ryb, połów, połowu
+  pt: pescas, setor das pescas, pesca, setor pesqueiro
+  ro: pescuit, pescuit comercial
+  sk: rybolov, rybolovu
+  sl: ribištvo, ribolov
   sv: fiske, fiskerinäring, fångst av fisk, yrkesfiske
-  see: fish, aquaculture, marine environment
+  see: fish, aquaculture, marine environment, fisherman
+
+fisherman:
+  bg: рибар
+  cs: rybář
+  da: fisker
+  de: Berufsfischer
+  el: αλιέας
+  en: fisherman, fishermen
+  es: ?pescador
+  et: kalur, kalamees, kalamehe
+  fi: kalastaja
+  fr: pêcheur
+  ga: iascaire, iascairí
+  hr: ribar
+  hu: halász
+  it: pescatori
+  lt: žvejys
+  lv: zvejnieks
+  mt: sajjied
+  nl: visser
+  pl: rybak, rybacy
+  pt: pescador
+  ro: pescar
+  sk: rybár
+  sl: ribič
+  sv: yrkesfiskare
+  see: fishery
 
 fish:
-  bg: риба, морски дарове, видове риби, шаран, сьомга
-  cs: ryby, mořské plody, kapr, losos
-  da: fisk, skaldyr, fiskearter, sild, rejer, torsk, ørred
-  de: Fisch, Fische, Meeresfrüchte, Fischarten
-  el: ψάρι, ψάρια, θαλασσινά, ιχθυαποθέματα, ιχθύες, οστρακοειδή
-  en: fish, seafood, fish stocks, shellfish, salmon, tuna, fishmonger
-  es: pescado, peces, mariscos, pescadería, atún, merluza
-  et: kala, kalad, mereannid, kalavarud, kalapood, räim, lõhe
-  fi: kala, kalakannat, äyriäiset, lohi, silakka, hauki, muikku
-  fr: poisson, poissons, fruits de mer, stocks halieutiques, crustacés, saumon, thon
-  ga: iasc, éisc, bia mara, bradán, sliogéisc, bradáin
-  hr: riba, ribe, plodovi mora, školjke, ribe i školjke, srdela, losos
-  hu: hal, halak, tenger gyümölcsei, ponty, lazac, harcsa
-  it: pesce, pesci, frutti di mare, stock ittici, pescheria, molluschi, tonno
-  lt: žuvis, žuvys, jūros gėrybės, lašiša
-  lv: zivis, jūras veltes, zivju krājumi, lasis, zivju, jūras velšu
-  mt: ħut, frott tal-baħar, pixxispad, lampuki, pixkerija
-  nl: ?vis, vissen, schaaldieren, visbestand, zalm, haring, garnalen
-  pl: ryby, ryba, owoce morza, rybny, łosoś, śledź
-  pt: peixe, peixes, marisco, bacalhau, sardinha
-  ro: pește, pești, fructe de mare, ?crap, păstrăv, somon
-  sk: ryby, morské plody, kapor, losos
-  sl: ribe, riba, morski sadeži, staleži rib, losos, krap
-  sv: fisk, skaldjur, fiskbestånd, lax, sill, räkor, torsk
-  see: fishery, food, wildlife
+  bg: риба, видове риби
+  cs: ryby
+  da: fisk, fiskearter
+  de: Fisch, Fische, Fischarten
+  el: ψάρι, ψάρια, ιχθύες
+  en: fish
+  es: pescado, peces
+  et: kala, kalad
+  fi: kala
+  fr: poisson, poissons
+  ga: iasc, éisc
+  hr: riba, ribe
+  hu: hal, halak
+  it: pesce, pesci
+  lt: žuvis, žuvys
+  lv: zivis, zivju
+  mt: ħut
+  nl: ?vis, vissen
+  pl: ryby, ryba, rybny
+  pt: peixe, peixes
+  ro: pește, pești
+  sk: ryby
+  sl: ribe, riba
+  sv: fisk
+  see: fishery, seafood, fish stock, salmon
 
 aquaculture:
   bg: аквакултура, рибовъдство, рибарник, развъждане на риба, рибарници
   cs: akvakultura, chov ryb, rybníkářství
-  da: akvakultur, dambrug, fiskeopdræt, muslingeopdræt, havbrug
+  da: akvakultur, dambrug, fiskeopdræt, havbrug
   de: Aquakultur, Fischzucht, Teichwirtschaft
   el: υδατοκαλλιέργεια, ιχθυοκαλλιέργεια, ιχθυοτροφείο
-  en: aquaculture, fish farming, oyster farming, mussels
-  es: acuicultura, piscifactoría, piscicultura, mejillones, acuícola
+  en: aquaculture, fish farming
+  es: acuicultura, piscifactoría, piscicultura, acuícola
   et: vesiviljelus, kalakasvatus, kalakasvandus
   fi: vesiviljely, kalankasvatus, kalankasvatuksen
-  fr: aquaculture, pisciculture, conchyliculture, piscicole, huîtres, ostréiculture, ferme aquacole
-  ga: dobharshaothrú, feirmeoireacht éisc, bradán feirme, dobharshaothraithe
-  hr: akvakultura, uzgoj ribe, marikultura, ribnjak, ribogojilište, ribnjaci
+  fr: aquaculture, pisciculture, piscicole, ferme aquacole
+  ga: dobharshaothrú, feirmeoireacht éisc, dobharshaothraithe
+  hr: akvakultura, uzgoj ribe, ribnjak, ribogojilište, ribnjaci
   hu: akvakultúra, haltenyésztés, halastó, akvakultúrai
-  it: acquacoltura, piscicoltura, itticoltura, allevamento ittico, mitilicoltura
+  it: acquacoltura, piscicoltura, itticoltura, allevamento ittico
   lt: akvakultūra, žuvų auginimas
   lv: akvakultūra, zivju audzēšana
   mt: akkwakultura
-  nl: aquacultuur, viskweek, viskwekerij, oesterkweek, mosselen
-  pl: akwakultura, hodowla ryb, hodowla karpia, staw hodowlany, stawy rybne
-  pt: aquicultura, piscicultura, aquacultura, viveiros de peixe, mexilhão
+  nl: aquacultuur, viskweek, viskwekerij
+  pl: akwakultura, hodowla ryb, staw hodowlany, stawy rybne
+  pt: aquicultura, piscicultura, aquacultura, viveiros de peixe
   ro: acvacultură, piscicultură, fermă piscicolă, piscicol
   sk: akvakultúra, chov rýb, rybníky na chov
   sl: akvakultura, ribogojstvo, gojenje rib, ribogojnica
-  sv: vattenbruk, fiskodling, musselodling, odlad lax
+  sv: vattenbruk, fiskodling
   see: fishery, fish
 
 forest:
   bg: гора, гори, горски
   cs: les, lesy, lesní
-  da: skov, skove, skovområde, skovareal, urørt skov
+  da: skov, skove, skovområde, skovareal
   de: Wald, Wälder, Forst, bewaldet
   el: δάσος, δάση, δασικός
   en: forest, woodland, forests
-  es: bosque, bosques, masa forestal, ?monte, forestal, arboleda, montes públicos
-  et: mets, metsad, metsamaa, metsaomanik
-  fi: metsä, metsät, metsäala, metsänomistaja, metsäalue
-  fr: forêt, forêts, bois et forêts, forestier, forestière, bois communal
+  es: bosque, bosques, masa forestal, ?monte, forestal, arboleda
+  et: mets, metsad, metsamaa
+  fi: metsä, metsät, metsäala, metsäalue
+  fr: forêt, forêts, bois et forêts, forestier, forestière
   ga: foraois, coillte, coill, foraoisí, coillearnach, coille
   hr: šuma, šume, šumski
   hu: erdő, erdők, erdőterület, erdős, erdőterületek
-  it: bosco, foresta, boschi, forestale, bosco ceduo
+  it: bosco, foresta, boschi, forestale
   lt: miškas, miškai
   lv: mežs, mežu zemes
   mt: foresta, foresti, bosk, masġar
@@ -1833,656 +2697,1223 @@ forest:
   ro: pădure, păduri, forestier, silvic, codru, fond forestier
   sk: les, lesy, lesný
   sl: gozd, gozdovi, gozdni
-  sv: skog, skogar, skogsmark, skogsområde, skogsägare
+  sv: skog, skogar, skogsmark, skogsområde
   see: forestry, tree, nature
 
 forestry:
-  bg: горско стопанство, лесовъдство, дърводобив, лесничей, сеч, дървосекач
-  cs: lesnictví, lesní hospodářství, těžba dřeva, lesník, Lesy ČR, kácení stromů, lesníci
-  da: skovbrug, skovdrift, skovejer, skovfoged, tømmerhugst
-  de: Forstwirtschaft, Holzeinschlag, Forstamt, Waldbau, Waldbesitzer
-  el: δασοκομία, δασοπονία, υλοτομία, δασαρχείο, δασολόγος
-  en: forestry, forest management, timber harvest, felling
-  es: silvicultura, gestión forestal, aprovechamiento forestal, aprovechamiento de madera, tala de árboles, selvicultura
-  et: metsandus, metsamajandus, raie, metsamees, metsaraie, raieluba, metsateatis
-  fi: metsätalous, metsänhoito, hakkuut, metsäteollisuus, metsuri, metsänhoitoyhdistys, metsätalouden
-  fr: sylviculture, gestion forestière, exploitation forestière, sylvicole, exploitant forestier, ONF, coupe de bois
-  ga: foraoiseacht, foraoiseoir, leagan crann, foraoiseoirí, foraoiseora
-  hr: šumarstvo, gospodarenje šumama, sječa šuma, šumar, Hrvatske šume, sječa stabala
-  hu: erdőgazdálkodás, erdészet, fakitermelés, favágás, erdőgazdaság, fakivágás, erdészeti
-  it: selvicoltura, gestione forestale, silvicoltura, taglio del bosco, boscaiolo
-  lt: miškininkystė, miškų ūkis, kirtimai, miškininkas, medkirtys, miškų urėdija, VMU
-  lv: mežsaimniecība, mežizstrāde, mežsaimnieks, ciršana, LVM, mežizstrāžu
+  bg: горско стопанство, лесовъдство
+  cs: lesnictví, lesní hospodářství
+  da: skovbrug, skovdrift
+  de: Forstwirtschaft, Waldbau
+  el: δασοκομία, δασοπονία
+  en: forestry, forest management
+  es: silvicultura, gestión forestal, selvicultura
+  et: metsandus, metsamajandus
+  fi: metsätalous, metsänhoito, metsätalouden
+  fr: sylviculture, gestion forestière, sylvicole
+  ga: foraoiseacht
+  hr: šumarstvo, gospodarenje šumama
+  hu: erdőgazdálkodás, erdészet, erdőgazdaság, erdészeti
+  it: selvicoltura, gestione forestale, silvicoltura
+  lt: miškininkystė, miškų ūkis
+  lv: mežsaimniecība
   mt: forestrija, ġestjoni tal-foresti
-  nl: bosbouw, bosbeheer, houtkap, boswachter, houtvester, Staatsbosbeheer
-  pl: leśnictwo, gospodarka leśna, wycinka lasu, Lasy Państwowe, leśnik, nadleśnictwo, wycinka drzew
-  pt: silvicultura, gestão florestal, exploração florestal, abate de árvores, corte de madeira, sapadores florestais, ICNF
-  ro: silvicultură, exploatare forestieră, ocol silvic, Romsilva, tăieri de copaci, exploatare lemn
-  sk: lesníctvo, lesné hospodárstvo, ťažba dreva, lesník, Lesy SR, výrub stromov, lesníci
-  sl: gozdarstvo, gospodarjenje z gozdovi, sečnja, gozdar, posek dreves, Zavod za gozdove
-  sv: skogsbruk, skogsvård, avverkning, skogsindustri, kalhygge, Skogsstyrelsen
-  see: forest, wood, agriculture
+  nl: bosbouw, bosbeheer
+  pl: leśnictwo, gospodarka leśna
+  pt: silvicultura, gestão florestal
+  ro: silvicultură
+  sk: lesníctvo, lesné hospodárstvo
+  sl: gozdarstvo, gospodarjenje z gozdovi
+  sv: skogsbruk, skogsvård
+  see: forest, wood, timber harvest, forest ranger
+
+timber harvest:
+  bg: дърводобив, сеч
+  cs: těžba dřeva
+  da: tømmerhugst
+  de: Holzeinschlag, Holzernte
+  el: υλοτομία
+  en: timber harvest, felling
+  es: aprovechamiento forestal, aprovechamiento de madera
+  et: raie, metsaraie
+  fi: hakkuut
+  fr: exploitation forestière, coupe de bois
+  ga: leagan crann
+  hr: sječa šuma
+  hu: fakitermelés
+  it: taglio del bosco
+  lt: kirtimai
+  lv: mežizstrāde, ciršana, mežizstrāžu
+  mt: qtugħ tal-injam
+  nl: houtkap
+  pl: wycinka lasu, pozyskanie drewna
+  pt: exploração florestal, corte de madeira
+  ro: exploatare forestieră, exploatare lemn
+  sk: ťažba dreva
+  sl: sečnja
+  sv: avverkning
+  see: forestry, wood, tree felling
 
 forest inventory:
-  bg: инвентаризация на горите, горски карти
-  cs: inventarizace lesů, lesní hospodářský plán, lesnická mapa
-  da: skovtælling, skovstatistik, skovkort
-  de: Waldinventur, Forsteinrichtung, Waldzustand
-  el: απογραφή δασών, δασικοί χάρτες
-  en: forest inventory, forest map, tree cover
-  es: inventario forestal, mapa forestal
-  et: metsainventuur, metsaregister
+  bg: инвентаризация на горите
+  cs: inventarizace lesů
+  da: skovtælling
+  de: Waldinventur
+  el: απογραφή δασών
+  en: forest inventory
+  es: inventario forestal
+  et: metsainventuur
   fi: metsävarat, valtakunnan metsien inventointi, metsävaratieto, metsävaratiedon
-  fr: inventaire forestier, carte forestière
+  fr: inventaire forestier
   ga: fardal foraoise
-  hr: inventura šuma, karta šuma
-  hu: erdőleltár, erdőállomány-adattár, erdőtérkép
-  it: inventario forestale, carta forestale
-  lt: miškų inventorizacija, miškų kadastras
-  lv: meža inventarizācija, meža valsts reģistrs
+  hr: inventura šuma
+  hu: erdőleltár, erdőállomány-adattár
+  it: inventario forestale
+  lt: miškų inventorizacija
+  lv: meža inventarizācija
   mt: inventarju tal-foresti
-  nl: bosinventarisatie, bosinventaris, bosreferentielaag
-  pl: inwentaryzacja lasów, mapa leśna, plan urządzenia lasu, drzewostan
-  pt: inventário florestal, carta florestal
-  ro: inventar forestier, amenajament silvic
-  sk: inventarizácia lesov, program starostlivosti o les
-  sl: gozdna inventura, karta gozdov
-  sv: riksskogstaxering, skogsinventering, skogskarta
-  see: forest, forestry
+  nl: bosinventarisatie, bosinventaris
+  pl: inwentaryzacja lasów
+  pt: inventário florestal
+  ro: inventar forestier
+  sk: inventarizácia lesov
+  sl: gozdna inventura
+  sv: riksskogstaxering, skogsinventering
+  see: forest, forestry, forest map
+
+forest map:
+  bg: горски карти
+  cs: lesnická mapa
+  da: skovkort
+  de: Waldkarte, Forstkarte
+  el: δασικοί χάρτες
+  en: forest map
+  es: mapa forestal
+  et: metsakaart
+  fi: metsäkartta
+  fr: carte forestière
+  ga: léarscáil foraoise
+  hr: karta šuma
+  hu: erdőtérkép
+  it: carta forestale
+  lt: miškų žemėlapis
+  lv: meža karte
+  mt: mappa tal-foresti
+  nl: boskaart
+  pl: mapa leśna
+  pt: carta florestal
+  ro: hartă forestieră
+  sk: lesnícka mapa
+  sl: karta gozdov
+  sv: skogskarta
+  see: forest inventory, forest cover
 
 forest damage:
-  bg: щети в горите, корояд
-  cs: poškození lesa, kůrovec, kůrovci
-  da: skovskader, barkbille, stormfald
-  de: Waldschäden, Borkenkäfer, Waldsterben, Windwurf, Baumsterben, Sturmschäden
-  el: ζημιές δασών, φλοιοφάγα έντομα
-  en: forest damage, bark beetle, forest dieback, deforestation
-  es: daños forestales, deforestación, plagas forestales
-  et: metsakahjustused, kooreürask
-  fi: metsätuhot, kirjanpainaja, metsäkato, metsäkadon
-  fr: dépérissement forestier, scolyte, déforestation, maladie des arbres
-  ga: damáiste foraoise, dífhoraoisiú, dífhoraoisithe
-  hr: štete u šumama, potkornjak, krčenje šuma, potkornjaci
-  hu: erdőkár, szúbogár, erdőirtás
-  it: danni forestali, bostrico, deforestazione
-  lt: miško pažeidimai, žievėgraužis tipografas
-  lv: mežu bojājumi, mizgrauži, atmežošana
-  mt: ħsara fil-foresti, deforestazzjoni
-  nl: bosschade, letterzetter, ontbossing
-  pl: szkody w lasach, kornik, wylesianie
-  pt: danos florestais, desflorestação, pragas florestais, desmatamento, doenças florestais, nemátodo do pinheiro
-  ro: pagube forestiere, defrișare, gândaci de scoarță, defrișări, tăieri ilegale, despădurire
-  sk: poškodenie lesa, lykožrút, odlesňovanie
-  sl: poškodovanost gozdov, lubadar, krčenje gozdov
-  sv: skogsskador, granbarkborre, avskogning
-  see: forest, wildfire, plant disease
+  bg: щети в горите
+  cs: poškození lesa
+  da: skovskader
+  de: Waldschäden, Waldsterben
+  el: ζημιές δασών
+  en: forest damage, forest dieback
+  es: daños forestales
+  et: metsakahjustused
+  fi: metsätuhot
+  fr: dépérissement forestier
+  ga: damáiste foraoise
+  hr: štete u šumama
+  hu: erdőkár
+  it: danni forestali
+  lt: miško pažeidimai
+  lv: mežu bojājumi
+  mt: ħsara fil-foresti
+  nl: bosschade
+  pl: szkody w lasach
+  pt: danos florestais
+  ro: pagube forestiere
+  sk: poškodenie lesa
+  sl: poškodovanost gozdov
+  sv: skogsskador
+  see: forest, bark beetle, deforestation, storm damage
 
 mushrooms:
-  bg: гъби, манатарки, печурки
-  cs: houby, houbaření, hřiby, sbírání hub
-  da: svampe, champignon, svampetur, kantareller
-  de: Pilze, Pilzzucht, Pilze sammeln, Schwammerl, Champignons
+  bg: гъби
+  cs: houby
+  da: svampe
+  de: Pilze, Schwammerl
   el: μανιτάρια
-  en: mushrooms, fungi, foraging, truffles
-  es: setas, hongos, micología, champiñones, trufa, recoger setas
-  et: seened, seenel käimine, seenelkäik
-  fi: sienet, sienestys, sieni, kantarelli, sienestää, sienestyksen
-  fr: champignons, cueillette, cèpes, truffe
+  en: mushrooms, fungi
+  es: setas, hongos
+  et: seened
+  fi: sienet, sieni
+  fr: champignons
   ga: muisiriúin, fungais, muisiriún, beacán, beacáin
-  hr: gljive, vrganji, gljivari
-  hu: gombák, gombászat, gombaszakellenőrzés, gomba, gombászni, gombavizsgálat, gombászati
-  it: funghi, raccolta funghi, tartufi, tesserino funghi
-  lt: grybai, grybavimas
-  lv: sēnes, sēņošana, gailenes
+  hr: gljive
+  hu: gombák, gomba
+  it: funghi
+  lt: grybai
+  lv: sēnes
   mt: faqqiegħ
-  nl: paddenstoelen, zwammen, champignons
-  pl: grzyby, grzybobranie, pieczarki
-  pt: cogumelos, fungos, trufas
-  ro: ciuperci, hribi, trufe
-  sk: huby, hubárčenie, hríby, hubár
-  sl: gobe, gobarjenje, jurčki, lisičke
-  sv: svampar, matsvamp, svampplockning, kantareller
-  see: forest, food
+  nl: paddenstoelen, zwammen
+  pl: grzyby
+  pt: cogumelos, fungos
+  ro: ciuperci
+  sk: huby
+  sl: gobe
+  sv: svampar, matsvamp
+  see: forest, food, mushroom picking, truffle
 
 rural development:
-  bg: развитие на селските райони, ПРСР, селски, развитие на селото
-  cs: rozvoj venkova, venkov, venkovský
-  da: landdistriktsudvikling, landdistrikter, udkantsdanmark, på landet
-  de: ländliche Entwicklung, ländlicher Raum, Dorfentwicklung, Landleben, ländliche Gebiete
-  el: αγροτική ανάπτυξη, ύπαιθρος, LEADER, αγροτικές περιοχές
-  en: rural development, rural area, countryside, rural, LEADER programme
-  es: desarrollo rural, zonas rurales, medio rural, rural, LEADER, grupo de acción local
-  et: maaelu arendamine, maapiirkonnad, maaelu, maapiirkond, LEADER
-  fi: maaseudun kehittäminen, maaseutu, haja-asutusalue, maaseudun
-  fr: développement rural, zones rurales, ruralité, rural, monde rural, LEADER
-  ga: forbairt tuaithe, LEADER, ceantar tuaithe, saol na tuaithe
-  hr: ruralni razvoj, ruralna područja, selo i razvoj
-  hu: vidékfejlesztés, vidéki térségek, ?vidék, vidéki élet
-  it: sviluppo rurale, aree rurali, PSR, rurale, GAL, sviluppo delle campagne
-  lt: kaimo plėtra, kaimo vietovės, LEADER, VVG
-  lv: lauku attīstība, lauku apvidi, LEADER
-  mt: żvilupp rurali, żoni rurali, LEADER, kampanja
-  nl: plattelandsontwikkeling, platteland, landelijk gebied
-  pl: rozwój obszarów wiejskich, PROW, obszary wiejskie, odnowa wsi
-  pt: desenvolvimento rural, zonas rurais, PDR, rural, PEPAC, mundo rural, meio rural
-  ro: dezvoltare rurală, zone rurale, PNDR, rural, GAL, LEADER, mediul rural
-  sk: rozvoj vidieka, vidiek, vidiecky
-  sl: razvoj podeželja, podeželje, podeželski
-  sv: landsbygdsutveckling, landsbygd, glesbygd
-  see: agriculture, agricultural subsidies
+  bg: развитие на селските райони, ПРСР, развитие на селото
+  cs: rozvoj venkova
+  da: landdistriktsudvikling
+  de: ländliche Entwicklung
+  el: αγροτική ανάπτυξη
+  en: rural development
+  es: desarrollo rural
+  et: maaelu arendamine
+  fi: maaseudun kehittäminen
+  fr: développement rural
+  ga: forbairt tuaithe
+  hr: ruralni razvoj
+  hu: vidékfejlesztés
+  it: sviluppo rurale, PSR, sviluppo delle campagne
+  lt: kaimo plėtra
+  lv: lauku attīstība
+  mt: żvilupp rurali
+  nl: plattelandsontwikkeling
+  pl: rozwój obszarów wiejskich, PROW
+  pt: desenvolvimento rural, PDR
+  ro: dezvoltare rurală, PNDR
+  sk: rozvoj vidieka
+  sl: razvoj podeželja
+  sv: landsbygdsutveckling
+  see: rural area, agricultural subsidies, local action group, village renewal
+
+rural area:
+  bg: селски райони, селски
+  cs: venkov, venkovský
+  da: landdistrikter, på landet
+  de: ländlicher Raum, ländliche Gebiete
+  el: ύπαιθρος, αγροτικές περιοχές
+  en: rural area, countryside, rural
+  es: zonas rurales, medio rural, rural
+  et: maapiirkonnad, maaelu, maapiirkond
+  fi: maaseutu, haja-asutusalue, maaseudun
+  fr: zones rurales, ruralité, rural, monde rural
+  ga: ceantar tuaithe
+  hr: ruralna područja
+  hu: vidéki térségek, ?vidék
+  it: aree rurali, rurale
+  lt: kaimo vietovės
+  lv: lauku apvidi
+  mt: żoni rurali, kampanja
+  nl: platteland, landelijk gebied
+  pl: obszary wiejskie
+  pt: zonas rurais, rural, mundo rural, meio rural
+  ro: zone rurale, rural, mediul rural
+  sk: vidiek, vidiecky
+  sl: podeželje, podeželski
+  sv: landsbygd, glesbygd
+  see: rural development, village
 
 agricultural census:
-  bg: преброяване на земеделските стопанства, аграрна статистика
-  cs: zemědělské sčítání, agrocenzus, zemědělská statistika
-  da: landbrugstælling, landbrugsstatistik
-  de: Agrarstrukturerhebung, Landwirtschaftszählung, Agrarstatistik
-  el: απογραφή γεωργίας, γεωργικές στατιστικές, απογραφή γεωργίας-κτηνοτροφίας
-  en: agricultural census, farm structure survey, agricultural statistics
-  es: censo agrario, estadísticas agrarias
-  et: põllumajandusloendus, põllumajandusstatistika
-  fi: maatalouslaskenta, maataloustilastot
-  fr: recensement agricole, statistique agricole, Agreste
+  bg: преброяване на земеделските стопанства
+  cs: zemědělské sčítání, agrocenzus
+  da: landbrugstælling
+  de: Agrarstrukturerhebung, Landwirtschaftszählung
+  el: απογραφή γεωργίας, απογραφή γεωργίας-κτηνοτροφίας
+  en: agricultural census, farm structure survey
+  es: censo agrario
+  et: põllumajandusloendus
+  fi: maatalouslaskenta
+  fr: recensement agricole
   ga: daonáireamh talmhaíochta
-  hr: popis poljoprivrede, poljoprivredna statistika
-  hu: agrárcenzus, mezőgazdasági összeírás, agrárstatisztika, agrárstatisztikai
-  it: censimento dell'agricoltura, statistiche agricole
-  lt: žemės ūkio surašymas, žemės ūkio statistika
-  lv: lauksaimniecības skaitīšana, lauksaimniecības statistika
+  hr: popis poljoprivrede
+  hu: agrárcenzus, mezőgazdasági összeírás
+  it: censimento dell'agricoltura
+  lt: žemės ūkio surašymas
+  lv: lauksaimniecības skaitīšana
   mt: ċensiment tal-agrikoltura
-  nl: landbouwtelling, landbouwstatistiek
-  pl: powszechny spis rolny, statystyka rolnictwa, spis rolny
-  pt: recenseamento agrícola, estatísticas agrícolas
-  ro: recensământ general agricol, statistică agricolă
-  sk: štrukturálny cenzus fariem, poľnohospodárska štatistika
-  sl: popis kmetijstva, kmetijska statistika
-  sv: jordbruksstatistik, lantbruksräkning, strukturundersökning jordbruk
-  see: agriculture, farm
+  nl: landbouwtelling
+  pl: powszechny spis rolny, spis rolny
+  pt: recenseamento agrícola
+  ro: recensământ general agricol
+  sk: štrukturálny cenzus fariem
+  sl: popis kmetijstva
+  sv: lantbruksräkning, strukturundersökning jordbruk
+  see: agriculture, farm, agricultural statistics
+
+agricultural statistics:
+  bg: аграрна статистика
+  cs: zemědělská statistika
+  da: landbrugsstatistik
+  de: Agrarstatistik
+  el: γεωργικές στατιστικές
+  en: agricultural statistics
+  es: estadísticas agrarias
+  et: põllumajandusstatistika
+  fi: maataloustilastot
+  fr: statistique agricole
+  ga: staidreamh talmhaíochta
+  hr: poljoprivredna statistika
+  hu: agrárstatisztika, agrárstatisztikai
+  it: statistiche agricole
+  lt: žemės ūkio statistika
+  lv: lauksaimniecības statistika
+  mt: statistika agrikola
+  nl: landbouwstatistiek
+  pl: statystyka rolnictwa
+  pt: estatísticas agrícolas
+  ro: statistică agricolă
+  sk: poľnohospodárska štatistika
+  sl: kmetijska statistika
+  sv: jordbruksstatistik
+  see: agricultural census, agriculture
 
 agricultural cooperative:
-  bg: земеделска кооперация, кооперация
-  cs: zemědělské družstvo, odbytové družstvo, JZD, družstvo, zemědělských družstev, odbytových družstev, družstev
-  da: landbrugskooperativ, andelsselskab
-  de: Agrargenossenschaft, Landwirtschaftsgenossenschaft, Erzeugergemeinschaft, ?Raiffeisen
-  el: αγροτικός συνεταιρισμός, συνεταιρισμός
-  en: agricultural cooperative, producer organisation, farmers' cooperative, farm cooperative
-  es: cooperativa agraria, cooperativa agrícola, organización de productores, ?SAT
-  et: põllumajandusühistu, ühistu
-  fi: maatalousosuuskunta, tuottajaorganisaatio
-  fr: coopérative agricole, organisation de producteurs, CUMA
-  ga: comharchumann talmhaíochta, comharchumann, comharchumainn
-  hr: poljoprivredna zadruga, proizvođačka organizacija, zadruga
-  hu: mezőgazdasági szövetkezet, termelői szervezet, termelőszövetkezet
-  it: cooperativa agricola, organizzazione di produttori, consorzio agrario
-  lt: žemės ūkio kooperatyvas, kooperatyvas
-  lv: lauksaimniecības kooperatīvs, kooperatīvs
-  mt: koperattiva agrikola, koperattiva
-  nl: landbouwcoöperatie, producentenorganisatie
-  pl: spółdzielnia rolnicza, grupa producentów rolnych, spółdzielnia mleczarska
-  pt: cooperativa agrícola, organização de produtores, adega cooperativa
-  ro: cooperativă agricolă, grup de producători, asociație agricolă
-  sk: poľnohospodárske družstvo, roľnícke družstvo, družstvo, JRD
-  sl: kmetijska zadruga, zadruga
-  sv: lantbrukskooperativ, producentorganisation
-  see: farm, agriculture
+  bg: земеделска кооперация
+  cs: zemědělské družstvo, JZD, zemědělských družstev
+  da: landbrugskooperativ
+  de: Agrargenossenschaft, Landwirtschaftsgenossenschaft
+  el: αγροτικός συνεταιρισμός
+  en: agricultural cooperative, farmers' cooperative, farm cooperative
+  es: cooperativa agraria, cooperativa agrícola
+  et: põllumajandusühistu
+  fi: maatalousosuuskunta
+  fr: coopérative agricole
+  ga: comharchumann talmhaíochta
+  hr: poljoprivredna zadruga
+  hu: mezőgazdasági szövetkezet, termelőszövetkezet
+  it: cooperativa agricola
+  lt: žemės ūkio kooperatyvas
+  lv: lauksaimniecības kooperatīvs
+  mt: koperattiva agrikola
+  nl: landbouwcoöperatie
+  pl: spółdzielnia rolnicza
+  pt: cooperativa agrícola
+  ro: cooperativă agricolă
+  sk: poľnohospodárske družstvo, roľnícke družstvo, JRD
+  sl: kmetijska zadruga
+  sv: lantbrukskooperativ
+  see: farm, agriculture, producer organisation, cooperative society
+
+producer organisation:
+  bg: организация на производители
+  cs: organizace producentů, odbytové družstvo
+  da: producentorganisation
+  de: Erzeugergemeinschaft, Erzeugerorganisation
+  el: οργάνωση παραγωγών
+  en: producer organisation
+  es: organización de productores
+  et: tootjaorganisatsioon
+  fi: tuottajaorganisaatio
+  fr: organisation de producteurs
+  ga: eagraíocht táirgeoirí
+  hr: proizvođačka organizacija
+  hu: termelői szervezet
+  it: organizzazione di produttori
+  lt: gamintojų organizacija
+  lv: ražotāju organizācija
+  mt: organizzazzjoni tal-produtturi
+  nl: producentenorganisatie
+  pl: grupa producentów rolnych
+  pt: organização de produtores
+  ro: grup de producători
+  sk: organizácia výrobcov
+  sl: organizacija proizvajalcev
+  sv: producentorganisation
+  see: agricultural cooperative
 
 agricultural research:
   bg: аграрни изследвания, агрономия
   cs: zemědělský výzkum, agronomie
   da: landbrugsforskning, agronomi
-  de: Agrarforschung, Agrarwissenschaft, Feldversuche
-  el: γεωπονία, γεωργική έρευνα, ΕΛΓΟ-ΔΗΜΗΤΡΑ
-  en: agricultural research, agronomy, field trials
-  es: investigación agraria, agronomía, ensayos de campo, INIA, ingeniero agrónomo, investigación agrícola
-  et: põllumajandusteadus, agronoomia, põldkatsed
+  de: Agrarforschung, Agrarwissenschaft
+  el: γεωπονία, γεωργική έρευνα
+  en: agricultural research, agronomy
+  es: investigación agraria, agronomía, investigación agrícola
+  et: põllumajandusteadus, agronoomia
   fi: maataloustutkimus, agronomia, maataloustutkimuksen
-  fr: recherche agronomique, agronomie, INRAE
+  fr: recherche agronomique, agronomie
   ga: taighde talmhaíochta, agranamaíocht, agranamaíochta
   hr: agronomija, poljoprivredna istraživanja
   hu: agrárkutatás, agronómia, agrártudomány, agronómiai
-  it: ricerca agraria, agronomia, ?CREA, ricerca agricola
+  it: ricerca agraria, agronomia, ricerca agricola
   lt: agronomija, žemės ūkio moksliniai tyrimai
   lv: agronomija, lauksaimniecības zinātne
   mt: riċerka agrikola, agronomija
-  nl: landbouwonderzoek, agronomie, veldproeven
+  nl: landbouwonderzoek, agronomie
   pl: badania rolnicze, agronomia, doświadczalnictwo rolnicze
-  pt: investigação agrária, agronomia, INIAV, pesquisa agrícola
+  pt: investigação agrária, agronomia, pesquisa agrícola
   ro: cercetare agricolă, agronomie, cercetări agricole
   sk: poľnohospodársky výskum, agronómia, agronómií
   sl: agronomija, kmetijske raziskave
-  sv: lantbruksforskning, agronomi, fältförsök
+  sv: lantbruksforskning, agronomi
   see: agriculture, research
 
 agricultural advice:
   bg: земеделски съвети, съвети за фермери
-  cs: zemědělské poradenství, agrární komora
+  cs: zemědělské poradenství
   da: landbrugsrådgivning, planteavlskonsulent
-  de: Landwirtschaftsberatung, Landwirtschaftskammer, Agrarberatung, Bauernverband
+  de: Landwirtschaftsberatung, Agrarberatung
   el: γεωργικές συμβουλές, αγροτικός σύμβουλος, γεωπονικές συμβουλές
   en: agricultural advice, farm advisory service, farm advisor, farming advice
-  es: asesoramiento agrario, cámara agraria, ?OCA
-  et: põllumajandusnõustamine, konsulent, põllumajandusnõustaja, põllumajandusnõustamise, konsulendi
+  es: asesoramiento agrario
+  et: põllumajandusnõustamine, põllumajandusnõustaja, põllumajandusnõustamise
   fi: maatalousneuvonta
-  fr: conseil agricole, chambre d'agriculture, conseil aux agriculteurs
+  fr: conseil agricole, conseil aux agriculteurs
   ga: comhairle talmhaíochta
   hr: savjetodavna služba u poljoprivredi
-  hu: agrárkamara, mezőgazdasági szaktanácsadás, falugazdász, agrárkamarák
-  it: consulenza agricola, assistenza tecnica agricola, CAA
+  hu: mezőgazdasági szaktanácsadás, falugazdász
+  it: consulenza agricola, assistenza tecnica agricola
   lt: žemės ūkio konsultavimas, konsultavimas ūkininkams, ūkininkų konsultavimas
-  lv: lauksaimniecības konsultācijas, LLKC
+  lv: lauksaimniecības konsultācijas
   mt: pariri agrikoli, servizz ta' konsulenza għall-irziezet
   nl: landbouwadvies, landbouwvoorlichting
-  pl: doradztwo rolnicze, ośrodek doradztwa rolniczego, izba rolnicza, doradca rolniczy
+  pl: doradztwo rolnicze, ośrodek doradztwa rolniczego, doradca rolniczy
   pt: aconselhamento agrícola, consultor agrícola, aconselhamento a agricultores
-  ro: consultanță agricolă, cameră agricolă, inginer agronom
+  ro: consultanță agricolă
   sk: poľnohospodárske poradenstvo
   sl: kmetijsko svetovanje, kmetijska svetovalna služba
   sv: lantbruksrådgivning, växtodlingsråd
-  see: farm, agriculture
+  see: farm, agriculture, chamber of agriculture
+
+chamber of agriculture:
+  bg: аграрна камара
+  cs: agrární komora
+  da: landbrugskammer
+  de: Landwirtschaftskammer
+  el: γεωργικό επιμελητήριο
+  en: chamber of agriculture
+  es: cámara agraria
+  et: põllumajanduskoda
+  fi: maatalouskamari
+  fr: chambre d'agriculture
+  ga: cumann talmhaíochta
+  hr: poljoprivredna komora
+  hu: agrárkamara, agrárkamarák
+  it: camera dell'agricoltura
+  lt: žemės ūkio rūmai
+  lv: lauksaimniecības kamera
+  mt: kamra tal-agrikoltura
+  nl: landbouwkamer
+  pl: izba rolnicza
+  pt: câmara de agricultura
+  ro: cameră agricolă
+  sk: poľnohospodárska komora
+  sl: kmetijska zbornica
+  sv: lantbrukskammare
+  see: agricultural advice, agriculture
 
 land consolidation:
-  bg: комасация, аренда, наем на земя, рента за земя
-  cs: pozemkové úpravy, pacht, pronájem půdy
-  da: jordfordeling, forpagtning, jordforpagtning, forpagte
-  de: Flurbereinigung, Flurneuordnung, Pachtpreise, ?Pacht, Pachtland, verpachten
+  bg: комасация
+  cs: pozemkové úpravy
+  da: jordfordeling
+  de: Flurbereinigung, Flurneuordnung
   el: αναδασμός
-  en: land consolidation, land lease, farmland prices
-  es: concentración parcelaria, arrendamiento rústico
-  et: maakorraldus, põllumaa rent
-  fi: tilusjärjestely, pellon vuokra, maanvuokra, vuokrapelto, vuokrapellon
-  fr: remembrement, aménagement foncier agricole, SAFER, aménagement foncier
+  en: land consolidation
+  es: concentración parcelaria
+  et: maakorraldus
+  fi: tilusjärjestely
+  fr: remembrement, aménagement foncier agricole, aménagement foncier
   ga: comhdhlúthú talún
-  hr: komasacija, zakup poljoprivrednog zemljišta, zakup zemljišta, najam zemljišta
-  hu: birtokrendezés, földbérlet, birtokösszevonás, földhaszonbérlet, haszonbérlet, földbérleti díj, földbérletek
-  it: ricomposizione fondiaria, affitto terreni agricoli
-  lt: žemės konsolidacija, žemės nuoma
-  lv: zemes konsolidācija, lauksaimniecības zemes noma
+  hr: komasacija
+  hu: birtokrendezés, birtokösszevonás
+  it: ricomposizione fondiaria
+  lt: žemės konsolidacija
+  lv: zemes konsolidācija
   mt: konsolidazzjoni tal-art
-  nl: ruilverkaveling, landinrichting, pacht, pachtgrond
-  pl: scalanie gruntów, dzierżawa gruntów rolnych, ?dzierżawa, dzierżawa ziemi
-  pt: emparcelamento, arrendamento rural, bolsa de terras
-  ro: comasarea terenurilor, arendă
-  sk: pozemkové úpravy, komasácia, nájom pôdy, prenájom pôdy
-  sl: komasacija, zakup kmetijskih zemljišč, najem kmetijske zemlje
-  sv: jordbruksarrende, omarrondering, arrende, arrendera
-  see: agricultural land, land registry
+  nl: ruilverkaveling, landinrichting
+  pl: scalanie gruntów
+  pt: emparcelamento
+  ro: comasarea terenurilor
+  sk: pozemkové úpravy, komasácia
+  sl: komasacija
+  sv: omarrondering
+  see: agricultural land, land registry, land lease
 
 plant phenology:
   bg: фенология, фенологични наблюдения
   cs: fenologie, nástup fenofází
-  da: fænologi, vækststadier
-  de: Phänologie, Blühbeginn, Wachstumsphasen
+  da: fænologi
+  de: Phänologie
   el: φαινολογία, φαινολογικά στάδια
-  en: plant phenology, growing season, growth stage
-  es: fenología, estados fenológicos, floración
-  et: fenoloogia, vegetatsiooniperiood
-  fi: fenologia, kasvukausi, kasvukauden
-  fr: phénologie, stades de croissance, floraison, débourrement
-  ga: feineolaíocht, séasúr fáis, feineolaíochta
-  hr: fenologija, vegetacijsko razdoblje
-  hu: fenológia, vegetációs időszak, fenológiai
-  it: fenologia, fasi fenologiche, fioritura delle piante
-  lt: fenologija, vegetacijos laikotarpis
-  lv: fenoloģija, veģetācijas periods
+  en: plant phenology, phenology
+  es: fenología, estados fenológicos
+  et: fenoloogia
+  fi: fenologia
+  fr: phénologie
+  ga: feineolaíocht, feineolaíochta
+  hr: fenologija
+  hu: fenológia, fenológiai
+  it: fenologia, fasi fenologiche
+  lt: fenologija
+  lv: fenoloģija
   mt: fenoloġija
-  nl: fenologie, groeiseizoen
-  pl: fenologia, okres wegetacyjny
+  nl: fenologie
+  pl: fenologia
   pt: fenologia, estados fenológicos
-  ro: fenologie, perioadă de vegetație
-  sk: fenológia, vegetačné obdobie
-  sl: fenologija, rastna doba
-  sv: fenologi, växtsäsong
-  see: plant, crop, climate
+  ro: fenologie
+  sk: fenológia
+  sl: fenologija
+  sv: fenologi
+  see: plant, crop, growing season, flowering
 
 agroforestry:
-  bg: агролесовъдство, въглеродно земеделие
-  cs: agrolesnictví, regenerativní zemědělství, uhlíkové zemědělství
-  da: skovlandbrug, regenerativt landbrug, kulstoflagring i jord
-  de: Agroforst, regenerative Landwirtschaft, Humusaufbau, Carbon Farming, Agroforstwirtschaft, Agrarökologie
-  el: αγροδασοπονία, αναγεννητική γεωργία
-  en: agroforestry, regenerative agriculture, carbon farming, hedgerow, permaculture, agroecology, hedges
-  es: agroforestería, agricultura regenerativa, agricultura de carbono, agroecología, permacultura
-  et: agrometsandus, taastav põllumajandus, süsinikupõllundus
-  fi: peltometsäviljely, uudistava viljely, hiiliviljely
-  fr: agroforesterie, agroécologie, agriculture régénératrice, haies, agro-écologie, permaculture
-  ga: agrafhoraoiseacht, feirmeoireacht athghiniúnach
-  hr: agrošumarstvo, regenerativna poljoprivreda
-  hu: agrárerdészet, regeneratív mezőgazdaság, agrárerdészeti
-  it: agroforestazione, agricoltura rigenerativa, agroecologia, permacultura, siepi
-  lt: agromiškininkystė, regeneracinis ūkininkavimas
-  lv: agromežsaimniecība, reģeneratīvā lauksaimniecība
-  mt: agroforestrija, biedja riġenerattiva
-  nl: agroforestry, boslandbouw, regeneratieve landbouw, koolstoflandbouw
-  pl: agroleśnictwo, rolnictwo regeneratywne, rolnictwo węglowe
-  pt: agroflorestal, agricultura regenerativa, agroecologia, permacultura, ?sebes
-  ro: agrosilvicultură, agricultură regenerativă
-  sk: agrolesníctvo, regeneratívne poľnohospodárstvo
-  sl: kmetijsko-gozdarski sistemi, regenerativno kmetijstvo
-  sv: agroforestry, skogsjordbruk, regenerativt jordbruk
-  see: agriculture, soil, organic farming
+  bg: агролесовъдство
+  cs: agrolesnictví
+  da: skovlandbrug
+  de: Agroforst, Agroforstwirtschaft
+  el: αγροδασοπονία
+  en: agroforestry
+  es: agroforestería
+  et: agrometsandus
+  fi: peltometsäviljely
+  fr: agroforesterie
+  ga: agrafhoraoiseacht
+  hr: agrošumarstvo
+  hu: agrárerdészet, agrárerdészeti
+  it: agroforestazione
+  lt: agromiškininkystė
+  lv: agromežsaimniecība
+  mt: agroforestrija
+  nl: agroforestry, boslandbouw
+  pl: agroleśnictwo
+  pt: agroflorestal
+  ro: agrosilvicultură
+  sk: agrolesníctvo
+  sl: kmetijsko-gozdarski sistemi
+  sv: agroforestry, skogsjordbruk
+  see: agriculture, regenerative agriculture, agroecology, hedge
+
+permaculture:
+  bg: пермакултура
+  cs: permakultura
+  da: permakultur
+  de: Permakultur
+  el: περμακουλτούρα
+  en: permaculture
+  es: permacultura
+  et: permakultuur
+  fi: permakulttuuri
+  fr: permaculture
+  ga: buantalmhaíocht
+  hr: permakultura
+  hu: permakultúra
+  it: permacultura
+  lt: permakultūra
+  lv: permakultūra
+  mt: permakultura
+  nl: permacultuur
+  pl: permakultura
+  pt: permacultura
+  ro: permacultură
+  sk: permakultúra
+  sl: permakultura
+  sv: permakultur
+  see: agroforestry, organic farming
+
+regenerative agriculture:
+  bg: регенеративно земеделие
+  cs: regenerativní zemědělství
+  da: regenerativt landbrug
+  de: regenerative Landwirtschaft
+  el: αναγεννητική γεωργία
+  en: regenerative agriculture
+  es: agricultura regenerativa
+  et: taastav põllumajandus
+  fi: uudistava viljely
+  fr: agriculture régénératrice
+  ga: feirmeoireacht athghiniúnach
+  hr: regenerativna poljoprivreda
+  hu: regeneratív mezőgazdaság
+  it: agricoltura rigenerativa
+  lt: regeneracinis ūkininkavimas
+  lv: reģeneratīvā lauksaimniecība
+  mt: biedja riġenerattiva
+  nl: regeneratieve landbouw
+  pl: rolnictwo regeneratywne
+  pt: agricultura regenerativa
+  ro: agricultură regenerativă
+  sk: regeneratívne poľnohospodárstvo
+  sl: regenerativno kmetijstvo
+  sv: regenerativt jordbruk
+  see: agroforestry, organic farming, agroecology
+
+carbon farming:
+  bg: въглеродно земеделие
+  cs: uhlíkové zemědělství
+  da: kulstoflandbrug
+  de: Carbon Farming
+  el: ανθρακοδεσμευτική γεωργία
+  en: carbon farming
+  es: agricultura de carbono
+  et: süsinikupõllundus
+  fi: hiiliviljely
+  fr: agriculture du carbone
+  ga: feirmeoireacht charbóin
+  hr: ugljična poljoprivreda
+  hu: karbongazdálkodás
+  it: carbon farming
+  lt: anglies ūkininkavimas
+  lv: oglekļsaistīga lauksaimniecība
+  mt: carbon farming
+  nl: koolstoflandbouw
+  pl: rolnictwo węglowe
+  pt: agricultura de carbono
+  ro: agricultura carbonului
+  sk: uhlíkové poľnohospodárstvo
+  sl: ogljično kmetovanje
+  sv: kolinlagrande jordbruk
+  see: agroforestry, carbon sink, regenerative agriculture
+
+agroecology:
+  bg: агроекология
+  cs: agroekologie
+  da: agroøkologi
+  de: Agrarökologie
+  el: αγροοικολογία
+  en: agroecology
+  es: agroecología
+  et: agroökoloogia
+  fi: agroekologia
+  fr: agroécologie, agro-écologie
+  ga: agra-éiceolaíocht
+  hr: agroekologija
+  hu: agroökológia
+  it: agroecologia
+  lt: agroekologija
+  lv: agroekoloģija
+  mt: agroekoloġija
+  nl: agro-ecologie
+  pl: agroekologia
+  pt: agroecologia
+  ro: agroecologie
+  sk: agroekológia
+  sl: agroekologija
+  sv: agroekologi
+  see: agroforestry, organic farming
 
 vertical farming:
-  bg: вертикално земеделие, хидропоника, градско земеделие
-  cs: vertikální farma, hydroponie, městské zemědělství
-  da: vertikalt landbrug, hydroponi, bylandbrug
-  de: Vertical Farming, Hydroponik, Aquaponik, urbane Landwirtschaft, Hydrokultur
-  el: κάθετη γεωργία, υδροπονία, αστική γεωργία, υδροπονική καλλιέργεια
-  en: vertical farming, hydroponics, urban farming, indoor farming, aquaponics
-  es: agricultura vertical, hidroponía, agricultura urbana, hidropónico, cultivo hidropónico, acuaponía
-  et: vertikaalpõllundus, hüdropoonika, linnaaiandus
-  fi: kerrosviljely, vesiviljelmä, kaupunkiviljely
-  fr: agriculture urbaine, hydroponie, ferme verticale, aquaponie, potager urbain, culture hors-sol
-  ga: feirmeoireacht ingearach, hidreapónaic
-  hr: vertikalna poljoprivreda, hidroponija, urbana poljoprivreda
-  hu: vertikális gazdálkodás, hidropónia, városi gazdálkodás, hidropóniák
-  it: agricoltura verticale, idroponica, agricoltura urbana, orti urbani, acquaponica
-  lt: vertikalus ūkininkavimas, hidroponika
-  lv: vertikālā lauksaimniecība, hidroponika
-  mt: biedja vertikali, idroponika
-  nl: verticale landbouw, hydrocultuur, stadslandbouw, vertical farming, hydroponics
-  pl: rolnictwo wertykalne, hydroponika, rolnictwo miejskie, uprawa hydroponiczna
-  pt: agricultura vertical, hidroponia, agricultura urbana, aquaponia, agricultura hidropónica
-  ro: agricultură verticală, hidroponie, agricultură urbană, grădini urbane
-  sk: vertikálne poľnohospodárstvo, hydropónia
-  sl: vertikalno kmetijstvo, hidroponika, urbano kmetijstvo
-  sv: vertikal odling, hydroponik, stadsodling
-  see: greenhouse, vegetables
+  bg: вертикално земеделие
+  cs: vertikální farma
+  da: vertikalt landbrug
+  de: Vertical Farming
+  el: κάθετη γεωργία
+  en: vertical farming
+  es: agricultura vertical
+  et: vertikaalpõllundus
+  fi: kerrosviljely
+  fr: ferme verticale
+  ga: feirmeoireacht ingearach
+  hr: vertikalna poljoprivreda
+  hu: vertikális gazdálkodás
+  it: agricoltura verticale
+  lt: vertikalus ūkininkavimas
+  lv: vertikālā lauksaimniecība
+  mt: biedja vertikali
+  nl: verticale landbouw, vertical farming
+  pl: rolnictwo wertykalne
+  pt: agricultura vertical
+  ro: agricultură verticală
+  sk: vertikálne poľnohospodárstvo
+  sl: vertikalno kmetijstvo
+  sv: vertikal odling
+  see: greenhouse, vegetables, hydroponics, urban farming
+
+aquaponics:
+  bg: аквапоника
+  cs: akvaponie
+  da: akvaponik
+  de: Aquaponik
+  el: ενυδρειοπονία
+  en: aquaponics
+  es: acuaponía
+  et: akvapoonika
+  fi: akvaponiikka
+  fr: aquaponie
+  ga: acvapónaic
+  hr: akvaponika
+  hu: akvapónia
+  it: acquaponica
+  lt: akvaponika
+  lv: akvaponika
+  mt: akwaponika
+  nl: aquaponics
+  pl: akwaponika
+  pt: aquaponia
+  ro: acvaponie
+  sk: akvapónia
+  sl: akvaponika
+  sv: akvaponik
+  see: vertical farming, hydroponics, aquaculture
+
+hydroponics:
+  bg: хидропоника
+  cs: hydroponie
+  da: hydroponi
+  de: Hydroponik, Hydrokultur
+  el: υδροπονία, υδροπονική καλλιέργεια
+  en: hydroponics
+  es: hidroponía, hidropónico, cultivo hidropónico
+  et: hüdropoonika
+  fi: vesiviljelmä
+  fr: hydroponie, culture hors-sol
+  ga: hidreapónaic
+  hr: hidroponija
+  hu: hidropónia, hidropóniák
+  it: idroponica
+  lt: hidroponika
+  lv: hidroponika
+  mt: idroponika
+  nl: hydrocultuur, hydroponics
+  pl: hydroponika, uprawa hydroponiczna
+  pt: hidroponia, agricultura hidropónica
+  ro: hidroponie
+  sk: hydropónia
+  sl: hidroponika
+  sv: hydroponik
+  see: vertical farming, greenhouse
+
+urban farming:
+  bg: градско земеделие
+  cs: městské zemědělství
+  da: bylandbrug
+  de: urbane Landwirtschaft
+  el: αστική γεωργία
+  en: urban farming, urban agriculture
+  es: agricultura urbana
+  et: linnaaiandus
+  fi: kaupunkiviljely
+  fr: agriculture urbaine
+  ga: feirmeoireacht uirbeach
+  hr: urbana poljoprivreda
+  hu: városi gazdálkodás
+  it: agricoltura urbana
+  lt: miesto ūkininkavimas
+  lv: pilsētas lauksaimniecība
+  mt: biedja urbana
+  nl: stadslandbouw
+  pl: rolnictwo miejskie
+  pt: agricultura urbana
+  ro: agricultură urbană
+  sk: mestské poľnohospodárstvo
+  sl: urbano kmetijstvo
+  sv: stadsodling
+  see: vertical farming, allotment
 
 nuts:
-  bg: ядки, орехи, бадеми, лешници
-  cs: ořechy, mandle, vlašské ořechy
-  da: nødder, mandler, hasselnødder, valnødder
-  de: Nüsse, Mandeln, Haselnüsse, Walnüsse
-  el: ξηροί καρποί, καρύδια, αμύγδαλα, φιστίκια
-  en: nuts, almonds, walnuts, hazelnuts, peanuts, chestnuts
-  es: frutos secos, almendras, nueces, nuez, avellanas, pistachos, cacahuetes
-  et: pähklid, mandlid, pähkel
-  fi: pähkinät, mantelit, pähkinä, saksanpähkinä
-  fr: fruits à coque, noix, amandes, noisettes, pistaches, cacahuètes
-  ga: cnónna, almóinní, cnó
-  hr: orašasti plodovi, orasi, bademi, orah, lješnjaci
-  hu: diófélék, dió, mandula, mogyoró
-  it: frutta a guscio, noci, mandorle, nocciole, pistacchi, castagne
-  lt: riešutai, migdolai
-  lv: rieksti, mandeles
-  mt: ġewż, lewż
-  nl: walnoten, hazelnoten, amandelen, ?noten
-  pl: orzechy, migdały, orzechy włoskie
-  pt: frutos de casca rija, nozes, amêndoas, frutos secos, avelãs, castanhas
-  ro: nuci, migdale, alune, fistic, arahide
-  sk: orechy, mandle, vlašské orechy
-  sl: oreščki, orehi, mandlji, lešniki
-  sv: nötter, mandlar, hasselnötter, valnötter
-  see: fruit, food
+  bg: ядки
+  cs: ořechy
+  da: nødder
+  de: Nüsse
+  el: ξηροί καρποί
+  en: nuts
+  es: frutos secos
+  et: pähklid, pähkel
+  fi: pähkinät, pähkinä
+  fr: fruits à coque
+  ga: cnónna, cnó
+  hr: orašasti plodovi
+  hu: diófélék
+  it: frutta a guscio
+  lt: riešutai
+  lv: rieksti
+  mt: ġewż
+  nl: ?noten
+  pl: orzechy
+  pt: frutos de casca rija, frutos secos
+  ro: nuci
+  sk: orechy
+  sl: oreščki
+  sv: nötter
+  see: fruit, almond, walnut, hazelnut
 
 spices and herbs:
-  bg: подправки, лечебни растения, черен пипер
-  cs: koření, bylinky, léčivé rostliny, bylina, pepř
-  da: krydderier, krydderurter, salt, peber
-  de: Gewürze, Kräuter, Salz, Pfeffer
-  el: μπαχαρικά, αρωματικά φυτά, βότανα μαγειρικής, ρίγανη, αλάτι, πιπέρι, βασιλικός
-  en: spices, herbs, aromatic plants, pepper, basil
-  es: especias, hierbas aromáticas, plantas aromáticas, azafrán, pimienta, pimentón, albahaca
-  et: vürtsid, maitsetaimed, maitseained, vürts
-  fi: mausteet, yrtit, suola, pippuri
-  fr: épices, herbes aromatiques, plantes aromatiques, poivre, aromates, basilic
-  ga: spíosraí, luibheanna, spíosra, salann, salainn
-  hr: začini, začinsko bilje, aromatično bilje, papar, bilje
-  hu: fűszerek, fűszernövény, só, bors
-  it: spezie, erbe aromatiche, basilico, pepe, piante aromatiche, zafferano
-  lt: prieskoniai, prieskoniniai augalai, druska
-  lv: garšvielas, garšaugi
-  mt: ħwawar, ħxejjex aromatiċi, melħ
-  nl: specerijen, kruiden, peper, zout, tuinkruiden
-  pl: przyprawy, zioła, ?pieprz
-  pt: especiarias, ervas aromáticas, pimenta, canela, temperos, manjericão
-  ro: condimente, plante aromatice, piper, busuioc, mirodenii
-  sk: koreniny, bylinky, bylina, korenie
-  sl: začimbe, zelišča, poper
-  sv: kryddor, örter, salt, peppar
-  see: food, plant
+  bg: подправки
+  cs: koření
+  da: krydderier
+  de: Gewürze
+  el: μπαχαρικά
+  en: spices
+  es: especias
+  et: vürtsid, maitseained, vürts
+  fi: mausteet
+  fr: épices
+  ga: spíosraí, spíosra
+  hr: začini
+  hu: fűszerek
+  it: spezie
+  lt: prieskoniai
+  lv: garšvielas
+  mt: ħwawar
+  nl: specerijen
+  pl: przyprawy
+  pt: especiarias, temperos
+  ro: condimente, mirodenii
+  sk: koreniny, korenie
+  sl: začimbe
+  sv: kryddor
+  see: food, herbs, salt
+
+herbs:
+  bg: ароматни растения
+  cs: bylinky, bylina
+  da: krydderurter
+  de: Kräuter
+  el: αρωματικά φυτά, βότανα μαγειρικής
+  en: herbs, aromatic plants
+  es: hierbas aromáticas, plantas aromáticas
+  et: maitsetaimed
+  fi: yrtit
+  fr: herbes aromatiques, plantes aromatiques, aromates
+  ga: luibheanna
+  hr: začinsko bilje, aromatično bilje
+  hu: fűszernövény
+  it: erbe aromatiche, piante aromatiche
+  lt: prieskoniniai augalai
+  lv: garšaugi
+  mt: ħxejjex aromatiċi
+  nl: kruiden, tuinkruiden
+  pl: zioła
+  pt: ervas aromáticas
+  ro: plante aromatice
+  sk: bylinky, bylina
+  sl: zelišča
+  sv: örter
+  see: spices and herbs, medicinal plant, plant
 
 fibre crops:
-  bg: коноп за влакно, лен, памук
-  cs: len, technické konopí, bavlna, konopí seté, lněný
-  da: hør, industrihamp, hamp, bomuld
-  de: Faserpflanzen, Flachs, Nutzhanf, Baumwolle, Hanf
-  el: βαμβάκι, βιομηχανική κάνναβη, λινάρι
-  en: hemp, flax, cotton, fibre crops, wool, linen
-  es: algodón, cáñamo, ?lino, cáñamo industrial
-  et: lina, kiukanep, puuvill
-  fi: pellava, kuituhamppu, puuvilla, hamppu
-  fr: chanvre, lin textile, coton, lin, laine
-  ga: cnáib, líon planda, cadás
-  hr: industrijska konoplja, pamuk, predivo bilje
-  hu: rostnövény, ipari kender, len, gyapot, kender
-  it: canapa industriale, lino, cotone, canapa
-  lt: linai, pluoštinės kanapės, medvilnė
-  lv: lini, rūpnieciskās kaņepes, kokvilna
-  mt: qanneb industrijali, kittien, qoton
-  nl: vezelhennep, vlas, katoen, hennep
-  pl: len, konopie włókniste, bawełna, konopie, lnu, bawełen
-  pt: cânhamo, linho, algodão, ?lã, fibras naturais
-  ro: cânepă industrială, in textil, bumbac, cânepă
-  sk: ľan, technické konope, bavlna, konope siate
-  sl: industrijska konoplja, lan, bombaž, konoplja za vlakna
-  sv: industrihampa, lin, bomull, hampa
-  see: crop, textile
+  bg: влакнодайни култури
+  cs: přadné rostliny
+  da: fiberplanter
+  de: Faserpflanzen
+  el: κλωστικά φυτά
+  en: fibre crops
+  es: cultivos textiles
+  et: kiukultuurid
+  fi: kuitukasvit
+  fr: plantes à fibres, plantes textiles
+  ga: barra snáithín
+  hr: predivo bilje
+  hu: rostnövény
+  it: piante tessili
+  lt: pluoštiniai augalai
+  lv: šķiedraugi
+  mt: għelejjel tal-fibra
+  nl: vezelgewassen
+  pl: rośliny włókniste
+  pt: plantas têxteis
+  ro: plante textile
+  sk: priadne rastliny
+  sl: predivnice
+  sv: spånadsväxter
+  see: flax, hemp, cotton, textile
 
 biomass:
-  bg: биомаса, слама
-  cs: biomasa, sláma
-  da: biomasse, halm
-  de: Biomasse, Stroh, nachwachsende Rohstoffe
-  el: βιομάζα, άχυρο
-  en: biomass, straw, crop residues, bioeconomy
-  es: biomasa, paja, bioeconomía, pellets de biomasa, residuos agrícolas
-  et: biomass, põhk, puitmass, põhu
-  fi: biomassa, olki, biotalous, oljen, biotalouden
-  fr: biomasse, paille, bioéconomie, résidus agricoles, biosourcé
-  ga: bithmhais, tuí
-  hr: biomasa, slama
-  hu: biomassza, szalma
-  it: biomassa, paglia, bioeconomia, biomasse, scarti agricoli
-  lt: biomasė, šiaudai
-  lv: biomasa, salmi
-  mt: bijomassa, tiben
-  nl: biomassa, stro
-  pl: biomasa, słoma, drewno energetyczne
-  pt: biomassa, palha, bioeconomia, resíduos agrícolas, biomassa florestal
-  ro: biomasă, paie
-  sk: biomasa, slama
-  sl: biomasa, slama
-  sv: biomassa, halm
-  see: crop, bioenergy
+  bg: биомаса
+  cs: biomasa
+  da: biomasse
+  de: Biomasse
+  el: βιομάζα
+  en: biomass
+  es: biomasa
+  et: biomass
+  fi: biomassa
+  fr: biomasse
+  ga: bithmhais
+  hr: biomasa
+  hu: biomassza
+  it: biomassa, biomasse
+  lt: biomasė
+  lv: biomasa
+  mt: bijomassa
+  nl: biomassa
+  pl: biomasa
+  pt: biomassa
+  ro: biomasă
+  sk: biomasa
+  sl: biomasa
+  sv: biomassa
+  see: bioenergy, bioeconomy, straw, energy crops
+
+bioeconomy:
+  bg: биоикономика
+  cs: bioekonomika
+  da: bioøkonomi
+  de: Bioökonomie
+  el: βιοοικονομία
+  en: bioeconomy
+  es: bioeconomía
+  et: biomajandus
+  fi: biotalous, biotalouden
+  fr: bioéconomie
+  ga: bithgheilleagar
+  hr: biogospodarstvo
+  hu: biogazdaság
+  it: bioeconomia
+  lt: bioekonomika
+  lv: bioekonomika
+  mt: bijoekonomija
+  nl: bio-economie
+  pl: biogospodarka
+  pt: bioeconomia
+  ro: bioeconomie
+  sk: biohospodárstvo
+  sl: biogospodarstvo
+  sv: bioekonomi
+  see: biomass
 
 farm income:
-  bg: доходи в земеделието, СЗСИ
-  cs: příjmy zemědělců, zemědělská účetní datová síť, FADN
-  da: landbrugets indtjening, landbrugsregnskab
-  de: Agrareinkommen, Betriebsergebnisse der Landwirtschaft, Testbetriebsnetz
-  el: γεωργικό εισόδημα, ΔΙΓΕΛΠ, αγροτικό εισόδημα
-  en: farm income, farm accountancy data, FADN, farm profits, farm earnings
-  es: renta agraria, red contable agraria, RECAN, ingresos agrarios, renta de agricultores
-  et: põllumajandusettevõtete sissetulek, FADN
-  fi: maatalouden tulokehitys, kannattavuuskirjanpito, kannattavuuskirjanpidon
-  fr: revenu agricole, RICA, résultats économiques des exploitations, revenu des agriculteurs
+  bg: доходи в земеделието
+  cs: příjmy zemědělců
+  da: landbrugets indtjening
+  de: Agrareinkommen, Betriebsergebnisse der Landwirtschaft
+  el: γεωργικό εισόδημα, αγροτικό εισόδημα
+  en: farm income, farm profits, farm earnings
+  es: renta agraria, ingresos agrarios, renta de agricultores
+  et: põllumajandusettevõtete sissetulek
+  fi: maatalouden tulokehitys
+  fr: revenu agricole, résultats économiques des exploitations, revenu des agriculteurs
   ga: ioncam feirme
-  hr: dohodak u poljoprivredi, FADN
-  hu: mezőgazdasági jövedelem, tesztüzemi rendszer, FADN
-  it: reddito agricolo, RICA, reddito degli agricoltori
-  lt: ūkių pajamos, ŪADT
-  lv: lauku saimniecību ienākumi, SUDAT
+  hr: dohodak u poljoprivredi
+  hu: mezőgazdasági jövedelem
+  it: reddito agricolo, reddito degli agricoltori
+  lt: ūkių pajamos
+  lv: lauku saimniecību ienākumi
   mt: dħul tal-farms, dħul agrikolu
   nl: landbouwinkomen, inkomen landbouwbedrijven
-  pl: dochody rolników, dochód rolniczy, FADN
-  pt: rendimento agrícola, RICA, rendimento dos agricultores, renda agrícola
-  ro: venit agricol, venituri din agricultură, RICA
-  sk: príjmy v poľnohospodárstve, FADN
-  sl: dohodek v kmetijstvu, FADN
+  pl: dochody rolników, dochód rolniczy
+  pt: rendimento agrícola, rendimento dos agricultores, renda agrícola
+  ro: venit agricol, venituri din agricultură
+  sk: príjmy v poľnohospodárstve
+  sl: dohodek v kmetijstvu
   sv: jordbrukets lönsamhet, jordbruksföretagarnas inkomst
-  see: farm, agricultural subsidies
+  see: farm, agricultural subsidies, farm accountancy data
+
+farm accountancy data:
+  bg: СЗСИ
+  cs: zemědělská účetní datová síť, FADN
+  da: landbrugsregnskab, FADN
+  de: Testbetriebsnetz, FADN
+  el: ΔΙΓΕΛΠ
+  en: farm accountancy data, FADN
+  es: red contable agraria, RECAN
+  et: FADN
+  fi: kannattavuuskirjanpito, kannattavuuskirjanpidon
+  fr: RICA
+  ga: FADN
+  hr: FADN
+  hu: tesztüzemi rendszer, FADN
+  it: RICA
+  lt: ŪADT
+  lv: SUDAT
+  mt: FADN
+  nl: Bedrijveninformatienet, FADN
+  pl: FADN
+  pt: RICA
+  ro: RICA
+  sk: FADN
+  sl: FADN
+  sv: FADN
+  see: farm income
 
 agricultural insurance:
   bg: застраховане на реколтата
   cs: pojištění úrody, zemědělské pojištění
   da: afgrødeforsikring, landbrugsforsikring
-  de: Ernteversicherung, Hagelversicherung, Ernteausfall
-  el: ασφάλιση αγροτικής παραγωγής, ΕΛΓΑ, αγροτική ασφάλιση, αποζημιώσεις αγροτών
-  en: crop insurance, agricultural insurance, crop loss
-  es: seguro agrario, Agroseguro, pérdida de cosecha, seguro de cosecha
+  de: Ernteversicherung
+  el: ασφάλιση αγροτικής παραγωγής, αγροτική ασφάλιση
+  en: crop insurance, agricultural insurance
+  es: seguro agrario, seguro de cosecha
   et: saagikindlustus, põllumajanduskindlustus, põllukindlustus, saagikindlustused, põllumajanduskindlustused, põllukindlustused
-  fi: satovahinkovakuutus, satovahinko, satovahinkovakuutuksen, satovahingon
-  fr: assurance récolte, calamités agricoles, assurance agricole, assurance grêle
+  fi: satovahinkovakuutus, satovahinkovakuutuksen
+  fr: assurance récolte, assurance agricole
   ga: árachas barr
-  hr: osiguranje usjeva, štete u poljoprivredi
-  hu: agrárbiztosítás, mezőgazdasági biztosítás, agrárkár-enyhítés
-  it: assicurazione agricola, assicurazione grandine, assicurazione raccolto
+  hr: osiguranje usjeva
+  hu: agrárbiztosítás, mezőgazdasági biztosítás
+  it: assicurazione agricola, assicurazione raccolto
   lt: pasėlių draudimas
   lv: sējumu apdrošināšana
   mt: assigurazzjoni tal-uċuħ
   nl: oogstverzekering, brede weersverzekering
-  pl: ubezpieczenie upraw, szkody w uprawach, ubezpieczenie rolnicze, ubezpieczenie upraw rolnych
+  pl: ubezpieczenie upraw, ubezpieczenie rolnicze, ubezpieczenie upraw rolnych
   pt: seguro de colheitas, seguro agrícola
   ro: asigurare agricolă, asigurarea culturilor
   sk: poistenie úrody, poľnohospodárske poistenie
   sl: zavarovanje kmetijske proizvodnje, zavarovanje posevkov
-  sv: skördeförsäkring, skördeskada
+  sv: skördeförsäkring
   see: farm, harvest
 
 farm shop:
-  bg: покупка от фермата, фермерски продукти, от производител, домашни продукти, фермерска храна
-  cs: prodej ze dvora, farmářské produkty, ze dvora, farmářský obchod, bedýnky
-  da: gårdbutik, stalddørssalg, lokale råvarer, vejbod
-  de: Hofladen, Direktvermarktung, Ab-Hof-Verkauf, Solidarische Landwirtschaft, Bauernladen, SoLaWi, Bauernmarkt
-  el: πώληση από τον παραγωγό, αγροτικά προϊόντα, τοπικά προϊόντα, παραδοσιακά προϊόντα
-  en: farm shop, direct sales, local food, farm-to-table, short supply chain, buy from farmer
-  es: venta directa, productos de proximidad, kilómetro cero, km 0, productos locales, mercado de agricultores, circuito corto
-  et: talupood, otsemüük talust, kohalik toit, talutoit, talutoodang, talupoed, taluturud
-  fi: suoramyynti, REKO, tilamyymälä, tilamyynti, lähiruokatori, suoraan tilalta, suoramyynnin
-  fr: vente à la ferme, vente directe, circuits courts, AMAP, magasin de producteurs, produits locaux, panier paysan
-  ga: siopa feirme, bia áitiúil, táirgí áitiúla, bia feirme
-  hr: izravna prodaja poljoprivrednih proizvoda, domaći proizvodi, od proizvođača, domaća hrana, OPG dostava
-  hu: termelői értékesítés, helyi termék, háztáji, termelői bolt, őstermelői piac, termelőtől
-  it: vendita diretta, filiera corta, km zero, prodotti a km0, chilometro zero, mercato contadino, spaccio aziendale
-  lt: ūkininkų produkcija, trumpoji maisto grandinė, ūkininkų turgelis, produktai iš ūkio, kaimiški produktai
-  lv: lauku labumi, tiešā pirkšana, vietējie produkti, zemnieku produkti, mājražotāji, lauku produkti
-  mt: bejgħ dirett mir-razzett, prodotti lokali, suq tal-bdiewa, prodotti Maltin
-  nl: boerderijwinkel, boerderijverkoop, korte keten, streekwinkel, boerenmarkt, rechtstreeks van boer
-  pl: sprzedaż bezpośrednia żywności, rolniczy handel detaliczny, produkty lokalne, kup od rolnika, jedzenie od rolnika
-  pt: venda direta, cadeias curtas, produtos locais, mercado de produtores, cabaz de produtos, km zero
-  ro: vânzare directă de la producător, lanț scurt, produse locale, produse de la țară, producători locali, piața țărănească
-  sk: predaj z dvora, lokálne potraviny, farmárske výrobky, z dvora, farmársky obchod
-  sl: prodaja na kmetiji, lokalna hrana, kratke verige, domači izdelki, kmetija prodaja
-  sv: gårdsbutik, gårdsförsäljning, REKO-ring, bondens marknad, lokalproducerat
-  see: farm, food
+  bg: покупка от фермата
+  cs: prodej ze dvora, ze dvora, farmářský obchod
+  da: gårdbutik, stalddørssalg
+  de: Hofladen, Direktvermarktung, Ab-Hof-Verkauf, Bauernladen
+  el: πώληση από τον παραγωγό
+  en: farm shop, direct sales, buy from farmer
+  es: venta directa
+  et: talupood, otsemüük talust, talupoed
+  fi: suoramyynti, tilamyymälä, tilamyynti, suoraan tilalta, suoramyynnin
+  fr: vente à la ferme, vente directe, magasin de producteurs
+  ga: siopa feirme
+  hr: izravna prodaja poljoprivrednih proizvoda
+  hu: termelői értékesítés, termelői bolt
+  it: vendita diretta, spaccio aziendale
+  lt: ūkio parduotuvė
+  lv: tiešā pirkšana
+  mt: bejgħ dirett mir-razzett
+  nl: boerderijwinkel, boerderijverkoop, rechtstreeks van boer
+  pl: sprzedaż bezpośrednia żywności, rolniczy handel detaliczny, kup od rolnika
+  pt: venda direta
+  ro: vânzare directă de la producător
+  sk: predaj z dvora, z dvora, farmársky obchod
+  sl: prodaja na kmetiji, kmetija prodaja
+  sv: gårdsbutik, gårdsförsäljning
+  see: farm, local produce, short supply chain, producers' market
+
+short supply chain:
+  bg: къса верига на доставки
+  cs: krátký dodavatelský řetězec
+  da: korte forsyningskæder
+  de: kurze Lieferketten
+  el: βραχεία αλυσίδα εφοδιασμού
+  en: short supply chain, farm-to-table
+  es: circuito corto
+  et: lühike tarneahel
+  fi: lyhyt toimitusketju
+  fr: circuits courts
+  ga: slabhra soláthair gearr
+  hr: kratki lanac opskrbe
+  hu: rövid ellátási lánc
+  it: filiera corta
+  lt: trumpoji maisto grandinė
+  lv: īsā piegādes ķēde
+  mt: katina tal-provvista qasira
+  nl: korte keten
+  pl: krótki łańcuch dostaw
+  pt: cadeias curtas
+  ro: lanț scurt
+  sk: krátky dodávateľský reťazec
+  sl: kratke verige
+  sv: korta livsmedelskedjor
+  see: farm shop, local produce
 
 fishing quota:
-  bg: риболовна квота, риболовен кораб
-  cs: rybolovné kvóty, rybářská loď
-  da: fiskekvote, fiskefartøj, kvoter for fiskeri
-  de: Fangquote, Fischereiflotte, Fischkutter
-  el: αλιευτική ποσόστωση, αλιευτικό σκάφος, άδεια αλιείας
-  en: fishing quota, fishing vessel, total allowable catch, fishing fleet, TAC, fishing boat
-  es: cuota de pesca, buque pesquero, flota pesquera, TAC, barco pesquero, cupo de pesca
-  et: püügikvoot, kalalaev, püügikvoodi
-  fi: kalastuskiintiö, kalastusalus, kalastusaluksen
-  fr: quota de pêche, navire de pêche, flotte de pêche, bateau de pêche, chalutier
-  ga: cuóta iascaireachta, soitheach iascaireachta
-  hr: ribolovna kvota, ribarski brod, ribarska flota
-  hu: halászati kvóta, halászhajó
-  it: quota di pesca, peschereccio, flotta peschereccia
-  lt: žvejybos kvota, žvejybos laivas
-  lv: zvejas kvota, zvejas kuģis
-  mt: kwota tas-sajd, bastiment tas-sajd
-  nl: visquotum, vissersvaartuig, vissersvloot
-  pl: kwota połowowa, statek rybacki, kuter rybacki, limity połowowe, ?kuter
-  pt: quota de pesca, navio de pesca, frota pesqueira, barco de pesca
-  ro: cotă de pescuit, navă de pescuit
-  sk: rybolovná kvóta, rybárska loď
-  sl: ribolovna kvota, ribiško plovilo
-  sv: fiskekvot, fiskefartyg, fiskeflotta
-  see: fishery, ship
+  bg: риболовна квота
+  cs: rybolovné kvóty
+  da: fiskekvote, kvoter for fiskeri
+  de: Fangquote
+  el: αλιευτική ποσόστωση
+  en: fishing quota, total allowable catch, TAC
+  es: cuota de pesca, TAC, cupo de pesca
+  et: püügikvoot, püügikvoodi
+  fi: kalastuskiintiö
+  fr: quota de pêche
+  ga: cuóta iascaireachta
+  hr: ribolovna kvota
+  hu: halászati kvóta
+  it: quota di pesca
+  lt: žvejybos kvota
+  lv: zvejas kvota
+  mt: kwota tas-sajd
+  nl: visquotum
+  pl: kwota połowowa, limity połowowe
+  pt: quota de pesca
+  ro: cotă de pescuit
+  sk: rybolovná kvóta
+  sl: ribolovna kvota
+  sv: fiskekvot
+  see: fishery, fishing vessel
 
 crop monitoring:
   bg: мониторинг на посевите
-  cs: monitoring plodin, vegetační index
+  cs: monitoring plodin
   da: afgrødeovervågning, satellitbilleder af marker
-  de: Satellitenüberwachung der Felder, Vegetationsindex, NDVI, Flächenmonitoring
-  el: παρακολούθηση καλλιεργειών, δείκτης βλάστησης
-  en: crop monitoring, vegetation index, NDVI, yield forecast
-  es: seguimiento de cultivos, índice de vegetación, NDVI
-  et: põllukultuuride seire, taimkatteindeks, NDVI, taimkatteindeksi
-  fi: kasvustojen seuranta, kasvillisuusindeksi, satoennuste
-  fr: suivi des cultures, indice de végétation, NDVI
+  de: Satellitenüberwachung der Felder, Flächenmonitoring
+  el: παρακολούθηση καλλιεργειών
+  en: crop monitoring
+  es: seguimiento de cultivos
+  et: põllukultuuride seire
+  fi: kasvustojen seuranta
+  fr: suivi des cultures
   ga: monatóireacht barr
-  hr: praćenje usjeva, vegetacijski indeks, NDVI
-  hu: növénymonitoring, vegetációs index, NDVI
-  it: monitoraggio delle colture, indice di vegetazione, NDVI
-  lt: pasėlių stebėsena, augmenijos indeksas
-  lv: sējumu monitorings, veģetācijas indekss
+  hr: praćenje usjeva
+  hu: növénymonitoring
+  it: monitoraggio delle colture
+  lt: pasėlių stebėsena
+  lv: sējumu monitorings
   mt: monitoraġġ tal-għelejjel
-  nl: gewasmonitoring, vegetatie-index, NDVI
-  pl: monitoring upraw, wskaźnik wegetacji, NDVI
-  pt: monitorização de culturas, índice de vegetação, NDVI
-  ro: monitorizarea culturilor, indice de vegetație, NDVI
-  sk: monitoring plodín, vegetačný index
-  sl: spremljanje posevkov, vegetacijski indeks, NDVI
-  sv: grödövervakning, vegetationsindex, skördeprognos
-  see: precision farming, satellite image, crop
+  nl: gewasmonitoring
+  pl: monitoring upraw
+  pt: monitorização de culturas
+  ro: monitorizarea culturilor
+  sk: monitoring plodín
+  sl: spremljanje posevkov
+  sv: grödövervakning
+  see: precision farming, satellite image, vegetation index, normalised difference vegetation index
+
+yield forecast:
+  bg: прогноза за реколтата
+  cs: odhad sklizně
+  da: høstprognose
+  de: Ernteprognose
+  el: πρόβλεψη σοδειάς
+  en: yield forecast
+  es: previsión de cosecha
+  et: saagiprognoos
+  fi: satoennuste
+  fr: prévision de récolte
+  ga: réamhaisnéis toraidh
+  hr: prognoza prinosa
+  hu: termésbecslés
+  it: previsione del raccolto
+  lt: derliaus prognozė
+  lv: ražas prognoze
+  mt: tbassir tal-ħsad
+  nl: oogstraming
+  pl: prognoza plonów
+  pt: previsão de colheita
+  ro: prognoza recoltei
+  sk: odhad úrody
+  sl: napoved pridelka
+  sv: skördeprognos, skördeuppskattning
+  see: crop monitoring, crop yield
+
+normalised difference vegetation index:
+  bg: NDVI
+  cs: NDVI
+  da: NDVI
+  de: NDVI
+  el: NDVI
+  en: NDVI
+  es: NDVI
+  et: NDVI
+  fi: NDVI
+  fr: NDVI
+  ga: NDVI
+  hr: NDVI
+  hu: NDVI
+  it: NDVI
+  lt: NDVI
+  lv: NDVI
+  mt: NDVI
+  nl: NDVI
+  pl: NDVI
+  pt: NDVI
+  ro: NDVI
+  sk: NDVI
+  sl: NDVI
+  sv: NDVI
+  see: crop monitoring, vegetation index, remote sensing
 
 sweets:
-  bg: сладкиши, шоколад, бонбони, бисквити, сладолед
-  cs: cukrovinky, čokoláda, sladkosti, bonbony, zákusky, zmrzlina
-  da: slik, chokolade, konfekture, bolsjer, slikbutik
-  de: Süßwaren, Schokolade, Süßigkeiten, Bonbons, ?Eis
-  el: γλυκά, σοκολάτα, ζαχαρώδη, ζαχαροπλαστείο, μπισκότα, παγωτό
-  en: sweets, confectionery, chocolate, candy, biscuits
-  es: dulces, chocolate, confitería, caramelos, golosinas, galletas
-  et: maiustused, šokolaad, kommid, koogid, jäätis, kondiiter
-  fi: makeiset, suklaa, karkki, jäätelö
-  fr: confiserie, chocolat, bonbons, chocolatier, gâteaux, biscuits
-  ga: milseáin, seacláid, milseán, císte, cácaí, uachtar reoite
-  hr: slatkiši, čokolada, bomboni, kolači, keksi, sladoled, torta
-  hu: édesség, csokoládé, cukorka, csoki, fagylalt, cukorkák, fagylaltok
-  it: dolciumi, cioccolato, confetteria, dolci, cioccolatini, caramelle, pasticceria
-  lt: saldainiai, šokoladas, saldumynai, konditerija, tortai
-  lv: saldumi, šokolāde, konditoreja, konfektes, kūkas, tortes, saldējums
-  mt: ħelu, ċikkulata, ħelwa, kejkijiet, ġelat
-  nl: snoep, chocolade, zoetwaren, snoepgoed, koekjes, ?ijs
-  pl: słodycze, czekolada, cukierki, ciastka, ?lody
-  pt: doces, chocolate, confeitaria, rebuçados, bolos, bolachas, ?gomas
-  ro: dulciuri, ciocolată, bomboane, prăjituri, biscuiți, cofetărie, tort
-  sk: sladkosti, čokoláda, cukrovinky, cukríky, zákusky, zmrzlina, koláč
-  sl: slaščice, čokolada, sladkarije, bonboni, piškoti, torta, sladoled
-  sv: godis, choklad, konfektyr, glass, lösgodis, ?kakor
-  see: food, sugar
+  bg: сладкиши, бонбони
+  cs: cukrovinky, sladkosti, bonbony
+  da: slik, konfekture, bolsjer
+  de: Süßwaren, Süßigkeiten, Bonbons
+  el: γλυκά, ζαχαρώδη
+  en: sweets, confectionery, candy
+  es: dulces, confitería, caramelos, golosinas
+  et: maiustused, kommid
+  fi: makeiset, karkki
+  fr: confiserie, bonbons
+  ga: milseáin, milseán
+  hr: slatkiši, bomboni
+  hu: édesség, cukorka, cukorkák
+  it: dolciumi, confetteria, dolci, caramelle
+  lt: saldainiai, saldumynai
+  lv: saldumi, konfektes
+  mt: ħelu
+  nl: snoep, zoetwaren, snoepgoed
+  pl: słodycze, cukierki
+  pt: doces, confeitaria, rebuçados
+  ro: dulciuri, bomboane
+  sk: sladkosti, cukrovinky, cukríky
+  sl: slaščice, sladkarije, bonboni
+  sv: godis, konfektyr, lösgodis
+  see: sugar, chocolate, cake, biscuit
 
 animal breeding:
-  bg: развъждане, племенна книга, изкуствено осеменяване
-  cs: plemenitba, plemenná kniha, inseminace, plemeniteb
-  da: husdyravl, stambog, insemination, avlsdyr, opdrætter, avl
-  de: Tierzucht, Herdbuch, Besamung, Zuchtwert, Züchter
-  el: γενετική βελτίωση ζώων, γενεαλογικό βιβλίο, ζωοτεχνία
-  en: animal breeding, herd book, artificial insemination, breeds
-  es: mejora genética animal, libro genealógico, razas ganaderas, reproducción animal, inseminación artificial, criador
-  et: tõuaretus, tõuraamat, seemendus, tõuraamatu
-  fi: kotieläinjalostus, kantakirja, keinosiemennys, eläinjalostus, kasvattaja, kotieläinjalostuksen, keinosiemennyksen
-  fr: sélection animale, livre généalogique, insémination, races animales, éleveur sélectionneur, reproduction animale, pedigree
-  ga: pórú ainmhithe, leabhar tréada
-  hr: uzgoj životinja, matična knjiga, umjetno osjemenjivanje
-  hu: állatnemesítés, törzskönyv, mesterséges termékenyítés, tenyésztő, tenyészteni, tenyészet, tenyészeti
-  it: miglioramento genetico animale, libro genealogico, razze animali, riproduzione animale, fecondazione artificiale bovini
-  lt: gyvulių veislininkystė, kilmės knyga, sėklinimas
-  lv: ciltsdarbs, ciltsgrāmata, mākslīgā apsēklošana
+  bg: развъждане
+  cs: plemenitba, plemeniteb
+  da: husdyravl, avl
+  de: Tierzucht
+  el: γενετική βελτίωση ζώων
+  en: animal breeding
+  es: mejora genética animal, reproducción animal
+  et: tõuaretus
+  fi: kotieläinjalostus, eläinjalostus, kotieläinjalostuksen
+  fr: sélection animale, reproduction animale
+  ga: pórú ainmhithe
+  hr: uzgoj životinja
+  hu: állatnemesítés, tenyészteni
+  it: miglioramento genetico animale, riproduzione animale
+  lt: gyvulių veislininkystė
+  lv: ciltsdarbs
   mt: tnissil tal-annimali
-  nl: fokkerij, stamboek, kunstmatige inseminatie, fokker, fokken
-  pl: hodowla zarodowa, księga hodowlana, inseminacja, hodowla bydła, inseminacja krów, ksiąg hodowlanych
-  pt: melhoramento animal, livro genealógico, raças autóctones, reprodução animal, ?criador, inseminação artificial
-  ro: ameliorarea animalelor, registru genealogic, însămânțare artificială, rase de animale, reproducție animală
-  sk: plemenárstvo, plemenná kniha, inseminácia, inseminácií
-  sl: rodovniška knjiga, selekcija živali, osemenjevanje
-  sv: djuravel, stambok, seminering, uppfödning, avel, stamböcker
-  see: livestock, genetics
+  nl: fokkerij, fokken
+  pl: hodowla zarodowa
+  pt: melhoramento animal, reprodução animal
+  ro: ameliorarea animalelor, reproducție animală
+  sk: plemenárstvo
+  sl: selekcija živali
+  sv: djuravel, uppfödning, avel
+  see: livestock, animal breed, herd book, artificial insemination
+
+herd book:
+  bg: племенна книга
+  cs: plemenná kniha
+  da: stambog
+  de: Herdbuch, Zuchtbuch
+  el: γενεαλογικό βιβλίο
+  en: herd book, stud book
+  es: libro genealógico
+  et: tõuraamat, tõuraamatu
+  fi: kantakirja
+  fr: livre généalogique
+  ga: leabhar tréada
+  hr: matična knjiga
+  hu: törzskönyv
+  it: libro genealogico
+  lt: kilmės knyga
+  lv: ciltsgrāmata
+  mt: ktieb tar-razza
+  nl: stamboek
+  pl: księga hodowlana, ksiąg hodowlanych
+  pt: livro genealógico
+  ro: registru genealogic
+  sk: plemenná kniha
+  sl: rodovniška knjiga
+  sv: stambok, stamböcker
+  see: animal breeding, animal breed
+
+artificial insemination:
+  bg: изкуствено осеменяване
+  cs: inseminace
+  da: insemination
+  de: Besamung
+  el: τεχνητή σπερματέγχυση
+  en: artificial insemination
+  es: inseminación artificial
+  et: seemendus
+  fi: keinosiemennys, keinosiemennyksen
+  fr: insémination
+  ga: inseamhnú saorga
+  hr: umjetno osjemenjivanje
+  hu: mesterséges termékenyítés
+  it: inseminazione artificiale
+  lt: sėklinimas
+  lv: mākslīgā apsēklošana
+  mt: inseminazzjoni artifiċjali
+  nl: kunstmatige inseminatie
+  pl: inseminacja
+  pt: inseminação artificial
+  ro: însămânțare artificială
+  sk: inseminácia, inseminácií
+  sl: osemenjevanje
+  sv: seminering
+  see: animal breeding
 
 grain storage:
   bg: зърнохранилище, силоз
@@ -2492,13 +3923,13 @@ grain storage:
   el: σιλό, αποθήκευση σιτηρών, αποθήκη σιτηρών
   en: grain storage, grain silo, ?silo
   es: almacenamiento de cereales, silo de grano, ?silo
-  et: viljahoidla, silotorn
+  et: viljahoidla
   fi: viljavarasto, viljasiilo
   fr: silo à grains, stockage des céréales, silo, silos
-  ga: stóráil gráin, sadhlann, sadhlainne, sadhlanna
+  ga: stóráil gráin
   hr: silos, skladištenje žitarica
   hu: gabonatároló, gabonasiló
-  it: stoccaggio dei cereali, silo per cereali, ?silo, essiccatoio
+  it: stoccaggio dei cereali, silo per cereali, ?silo
   lt: grūdų sandėlis, grūdų saugykla
   lv: graudu glabātava, graudu tornis
   mt: ħżin tal-qamħ, sajlo
@@ -2512,58 +3943,58 @@ grain storage:
   see: cereals, warehouse
 
 seasonal farm work:
-  bg: сезонни работници, бране на плодове, бране на ягоди
-  cs: sezónní práce v zemědělství, brigáda na sklizeň, sběr jahod
+  bg: сезонни работници
+  cs: sezónní práce v zemědělství, brigáda na sklizeň
   da: sæsonarbejde i landbruget, høstarbejde
-  de: Saisonarbeit Landwirtschaft, Erntehelfer, Spargelstecher
-  el: εποχικοί εργάτες γης, εργόσημο, εργάτες γης, μετακλητοί εργάτες
-  en: seasonal farm work, farm labour, harvest workers, fruit picking, fruit picker
-  es: temporeros, trabajo agrícola temporal, jornaleros, recogida de fruta
+  de: Saisonarbeit Landwirtschaft, Erntehelfer
+  el: εποχικοί εργάτες γης, εργάτες γης
+  en: seasonal farm work, harvest workers
+  es: temporeros, trabajo agrícola temporal, jornaleros
   et: hooajatöö põllumajanduses
   fi: maatalouden kausityö, kausityöntekijä
-  fr: travail saisonnier agricole, saisonniers agricoles, main-d'œuvre agricole, vendangeur, cueilleur, emploi saisonnier agricole
+  fr: travail saisonnier agricole, saisonniers agricoles, emploi saisonnier agricole
   ga: obair fheirme shéasúrach
-  hr: sezonski rad u poljoprivredi, sezonski radnici, berba jabuka, branje voća
-  hu: mezőgazdasági idénymunka, gyümölcsszedés
-  it: lavoro stagionale agricolo, braccianti agricoli, bracciante, stagionali agricoli, raccolta frutta lavoro
+  hr: sezonski rad u poljoprivredi, sezonski radnici
+  hu: mezőgazdasági idénymunka
+  it: lavoro stagionale agricolo, braccianti agricoli, bracciante, stagionali agricoli
   lt: sezoniniai darbai žemės ūkyje, sezoniniai darbuotojai
   lv: sezonas darbi lauksaimniecībā, sezonas strādnieki
   mt: xogħol staġjonali fl-għelieqi
-  nl: seizoensarbeid landbouw, seizoenarbeiders, aspergestekers, plukkers
-  pl: praca sezonowa w rolnictwie, pracownicy sezonowi, zbieranie truskawek, praca przy zbiorach
-  pt: trabalho agrícola sazonal, trabalhadores sazonais, apanha da fruta, trabalhadores agrícolas
-  ro: zilieri, muncă sezonieră în agricultură, cules de fructe, culegători
-  sk: sezónne práce v poľnohospodárstve, zber jahôd
-  sl: sezonsko delo v kmetijstvu, sezonski delavci, obiranje jabolk, delo v sadovnjaku
+  nl: seizoensarbeid landbouw, seizoenarbeiders
+  pl: praca sezonowa w rolnictwie, pracownicy sezonowi, praca przy zbiorach
+  pt: trabalho agrícola sazonal, trabalhadores sazonais
+  ro: zilieri, muncă sezonieră în agricultură
+  sk: sezónne práce v poľnohospodárstve
+  sl: sezonsko delo v kmetijstvu, sezonski delavci
   sv: säsongsarbete i jordbruket, säsongsarbetare
   see: farm, temporary work
 
 agritourism:
-  bg: селски туризъм, агротуризъм, къща на село, почивка на село
-  cs: agroturistika, venkovská turistika, dovolená na statku, dovolená na farmě
+  bg: агротуризъм, почивка на село
+  cs: agroturistika, dovolená na statku, dovolená na farmě
   da: bondegårdsferie, landboturisme
   de: Urlaub auf dem Bauernhof, Agrotourismus, Ferienhof
   el: αγροτουρισμός, αγροτικός τουρισμός
-  en: agritourism, farm holidays, rural tourism, farm stay
-  es: agroturismo, turismo rural, turismo agrario, granja escuela
+  en: agritourism, farm holidays, farm stay
+  es: agroturismo, turismo agrario
   et: maaturism, turismitalu
-  fi: maaseutumatkailu, maatilamatkailu
-  fr: agritourisme, gîte rural, tourisme rural, accueil à la ferme, vacances à la ferme, agrotourisme
-  ga: agraturasóireacht, turasóireacht tuaithe
-  hr: agroturizam, seoski turizam, odmor na selu, seosko domaćinstvo
-  hu: falusi turizmus, agroturizmus
-  it: agriturismo, turismo rurale, vacanza in fattoria, fattoria didattica
-  lt: kaimo turizmas, kaimo turizmo sodyba, sodyba kaime, kaimo sodybos
-  lv: lauku tūrisms, agrotūrisms, lauku mājas, atpūta laukos
+  fi: maatilamatkailu
+  fr: agritourisme, accueil à la ferme, vacances à la ferme, agrotourisme
+  ga: agraturasóireacht
+  hr: agroturizam, odmor na selu, seosko domaćinstvo
+  hu: agroturizmus
+  it: agriturismo, vacanza in fattoria
+  lt: kaimo turizmas, kaimo turizmo sodyba
+  lv: agrotūrisms, atpūta laukos
   mt: agrituriżmu
-  nl: plattelandstoerisme, kamperen bij de boer, hoevetoerisme, vakantieboerderij, boerderijcamping
-  pl: agroturystyka, turystyka wiejska, wczasy pod gruszą, gospodarstwo agroturystyczne
-  pt: agroturismo, turismo rural, quinta pedagógica, turismo no espaço, turismo de habitação
-  ro: agroturism, turism rural, vacanță la țară, pensiune agroturistică
-  sk: agroturistika, vidiecky turizmus, dovolenka na gazdovstve
+  nl: hoevetoerisme, vakantieboerderij, agrotoerisme
+  pl: agroturystyka, gospodarstwo agroturystyczne
+  pt: agroturismo
+  ro: agroturism, vacanță la țară, pensiune agroturistică
+  sk: agroturistika, dovolenka na gazdovstve
   sl: turistična kmetija, turizem na kmetiji, počitnice na kmetiji
-  sv: bo på lantgård, landsbygdsturism, bondgårdssemester
-  see: tourism, farm
+  sv: bo på lantgård, bondgårdssemester
+  see: tourism, farm, rural tourism
 
 animal transport:
   bg: транспорт на животни
@@ -2593,109 +4024,217 @@ animal transport:
   see: livestock, animal welfare
 
 weed control:
-  bg: плевели, борба с плевелите, амброзия
-  cs: plevel, hubení plevele
-  da: ukrudt, ukrudtsbekæmpelse
-  de: Unkraut, Unkrautbekämpfung, Ambrosia, Unkrautvernichter
-  el: ζιζάνια, ζιζανιοκτονία, ζιζάνιο
-  en: weed control, weeds, ragweed, invasive weeds
-  es: malas hierbas, control de malezas, desbroce, ?hierbas, herbicida natural
-  et: umbrohi, umbrohutõrje
-  fi: rikkakasvit, rikkakasvien torjunta
-  fr: mauvaises herbes, désherbage, ambroisie, désherber, adventices
-  ga: fiailí, rialú fiailí, fiaile
-  hr: korovi, suzbijanje korova, ambrozija
-  hu: gyomnövény, gyomirtás, parlagfű
-  it: erbe infestanti, diserbo, ambrosia, erbacce
-  lt: piktžolės, piktžolių naikinimas
-  lv: nezāles, nezāļu apkarošana, latvānis
+  bg: борба с плевелите
+  cs: hubení plevele
+  da: ukrudtsbekæmpelse
+  de: Unkrautbekämpfung
+  el: ζιζανιοκτονία
+  en: weed control
+  es: control de malezas
+  et: umbrohutõrje
+  fi: rikkakasvien torjunta
+  fr: désherbage, désherber
+  ga: rialú fiailí
+  hr: suzbijanje korova
+  hu: gyomirtás
+  it: diserbo
+  lt: piktžolių naikinimas
+  lv: nezāļu apkarošana
+  mt: kontroll tal-ħaxix ħażin
+  nl: onkruidbestrijding
+  pl: zwalczanie chwastów, odchwaszczanie
+  pt: controlo de infestantes, mondar
+  ro: combaterea buruienilor, plivit
+  sk: ničenie buriny
+  sl: zatiranje plevela
+  sv: ogräsbekämpning, rensa ogräs
+  see: weeds, herbicide, crop
+
+weeds:
+  bg: плевели
+  cs: plevel
+  da: ukrudt
+  de: Unkraut
+  el: ζιζάνια, ζιζάνιο
+  en: weeds
+  es: malas hierbas, ?hierbas
+  et: umbrohi
+  fi: rikkakasvit
+  fr: mauvaises herbes, adventices
+  ga: fiailí, fiaile
+  hr: korovi
+  hu: gyomnövény
+  it: erbe infestanti, erbacce
+  lt: piktžolės
+  lv: nezāles
   mt: ħaxix ħażin
-  nl: onkruid, onkruidbestrijding
-  pl: chwasty, zwalczanie chwastów, barszcz Sosnowskiego, odchwaszczanie
-  pt: ervas daninhas, controlo de infestantes, infestantes, mondar, herbicida caseiro, limpeza de terrenos
-  ro: buruieni, combaterea buruienilor, ambrozie, plivit
-  sk: burina, ničenie buriny
-  sl: pleveli, zatiranje plevela, ambrozija
-  sv: ogräs, ogräsbekämpning, rensa ogräs
-  see: pesticide, crop
+  nl: onkruid
+  pl: chwasty
+  pt: ervas daninhas, infestantes
+  ro: buruieni
+  sk: burina
+  sl: pleveli
+  sv: ogräs
+  see: weed control, ragweed
 
 farm building:
-  bg: обор, селскостопанска постройка, краварник, плевня, краварници
-  cs: stáj, kravín, hospodářská budova, stodola, chlév
-  da: stald, staldbygning, landbrugsbygning, lade, staldbyggeri
-  de: Stall, Stallbau, Scheune, Kuhstall
-  el: στάβλος, αγροτικό κτίσμα, αχυρώνας, κτηνοτροφικές εγκαταστάσεις
-  en: farm building, barn, cowshed, ?stable, cattle shed
-  es: establo, nave agrícola, granero, ?cuadra, nave ganadera
-  et: laut, farmihoone, lauda ehitus
-  fi: navetta, maatilarakennus, talli, lato, karjasuoja, sikala, maatilarakennuksen
-  fr: bâtiment agricole, étable, grange, hangar agricole
-  ga: foirgneamh feirme, scioból, stábla, cró
-  hr: staja, štala, gospodarska zgrada, svinjac, sjenik, sjenici
-  hu: istálló, mezőgazdasági épület, pajta, magtár, gazdasági épület
-  it: stalla, fabbricato rurale, fienile, capannone agricolo
-  lt: tvartas, ūkinis pastatas, ferma
-  lv: kūts, kūtis, lauku ēka
-  mt: stalla, bini agrikolu
-  nl: stal, schuur, landbouwgebouw, stallen, boerenschuur
-  pl: obora, budynek gospodarczy, stodoła, chlew, stajnia, stajen
-  pt: estábulo, construção agrícola, celeiro, armazém agrícola, curral, currais
-  ro: grajd, construcție agricolă, hambar, grajduri, saivan, hală agricolă
-  sk: maštaľ, hospodárska budova, stodola, chliev, stajňa
-  sl: hlev, gospodarsko poslopje, skedenj, štala, kozolec, kozolca
-  sv: ladugård, stall, ekonomibyggnad, lada
-  see: farm, livestock
+  bg: селскостопанска постройка
+  cs: hospodářská budova
+  da: landbrugsbygning
+  de: landwirtschaftliches Gebäude
+  el: αγροτικό κτίσμα
+  en: farm building
+  es: nave agrícola
+  et: farmihoone
+  fi: maatilarakennus, maatilarakennuksen
+  fr: bâtiment agricole, hangar agricole
+  ga: foirgneamh feirme
+  hr: gospodarska zgrada
+  hu: mezőgazdasági épület, gazdasági épület
+  it: fabbricato rurale, capannone agricolo
+  lt: ūkinis pastatas
+  lv: lauku ēka
+  mt: bini agrikolu
+  nl: landbouwgebouw
+  pl: budynek gospodarczy
+  pt: construção agrícola
+  ro: construcție agricolă, hală agricolă
+  sk: hospodárska budova
+  sl: gospodarsko poslopje
+  sv: ekonomibyggnad
+  see: farm, animal shed, barn
+
+animal shed:
+  bg: обор
+  cs: stáj, chlév
+  da: stald, staldbygning
+  de: Stall, Viehstall
+  el: στάβλος
+  en: animal shed, livestock housing, ?stable
+  es: establo, ?cuadra, nave ganadera
+  et: laut
+  fi: karjasuoja, navetta
+  fr: étable
+  ga: stábla, cró
+  hr: staja, štala
+  hu: istálló
+  it: stalla
+  lt: tvartas
+  lv: kūts, kūtis
+  mt: stalla
+  nl: stal, stallen
+  pl: obora, budynek inwentarski
+  pt: estábulo
+  ro: grajd, grajduri
+  sk: maštaľ, chliev
+  sl: hlev, štala
+  sv: ladugård, stall
+  see: farm building, livestock
 
 agricultural trade:
-  bg: търговия със селскостопански стоки, износ на храни
-  cs: agrární zahraniční obchod, vývoz potravin
-  da: handel med landbrugsvarer, fødevareeksport
-  de: Agrarhandel, Agrarexport, Lebensmittelexport
-  el: εμπόριο αγροτικών προϊόντων, εξαγωγές τροφίμων, εξαγωγές αγροτικών προϊόντων
-  en: agricultural trade, food exports, agri-food imports
-  es: comercio agroalimentario, exportación agroalimentaria
-  et: põllumajandustoodete kaubandus, toidueksport, toiduekspordi
-  fi: elintarvikevienti, maataloustuotteiden kauppa, elintarvikeviennin
-  fr: commerce agroalimentaire, exportations agricoles
+  bg: търговия със селскостопански стоки
+  cs: agrární zahraniční obchod
+  da: handel med landbrugsvarer
+  de: Agrarhandel
+  el: εμπόριο αγροτικών προϊόντων
+  en: agricultural trade
+  es: comercio agroalimentario
+  et: põllumajandustoodete kaubandus
+  fi: maataloustuotteiden kauppa
+  fr: commerce agroalimentaire
   ga: trádáil agraibhia
-  hr: trgovina poljoprivrednim proizvodima, izvoz hrane
-  hu: agrárkereskedelem, élelmiszerexport, agrárexport, agrárkereskedelmi, élelmiszerexportok
-  it: commercio agroalimentare, export agroalimentare
-  lt: prekyba žemės ūkio produktais, maisto eksportas
-  lv: lauksaimniecības preču tirdzniecība, pārtikas eksports
+  hr: trgovina poljoprivrednim proizvodima
+  hu: agrárkereskedelem, agrárkereskedelmi
+  it: commercio agroalimentare
+  lt: prekyba žemės ūkio produktais
+  lv: lauksaimniecības preču tirdzniecība
   mt: kummerċ agrikolu
-  nl: agrarische handel, landbouwexport
-  pl: handel rolno-spożywczy, eksport żywności
-  pt: comércio agroalimentar, exportações agrícolas
-  ro: comerț cu produse agricole, export agroalimentar
-  sk: agropotravinársky obchod, vývoz potravín
-  sl: trgovina s kmetijskimi proizvodi, izvoz hrane
-  sv: livsmedelsexport, handel med jordbruksvaror
-  see: foreign trade, agricultural prices
+  nl: agrarische handel
+  pl: handel rolno-spożywczy
+  pt: comércio agroalimentar
+  ro: comerț cu produse agricole
+  sk: agropotravinársky obchod
+  sl: trgovina s kmetijskimi proizvodi
+  sv: handel med jordbruksvaror
+  see: foreign trade, agricultural prices, food exports
+
+food exports:
+  bg: износ на храни
+  cs: vývoz potravin
+  da: fødevareeksport
+  de: Agrarexport, Lebensmittelexport
+  el: εξαγωγές τροφίμων, εξαγωγές αγροτικών προϊόντων
+  en: food exports, agricultural exports
+  es: exportación agroalimentaria
+  et: toidueksport, toiduekspordi
+  fi: elintarvikevienti, elintarvikeviennin
+  fr: exportations agricoles
+  ga: onnmhairí bia
+  hr: izvoz hrane
+  hu: élelmiszerexport, agrárexport, élelmiszerexportok
+  it: export agroalimentare
+  lt: maisto eksportas
+  lv: pārtikas eksports
+  mt: esportazzjoni tal-ikel
+  nl: landbouwexport
+  pl: eksport żywności
+  pt: exportações agrícolas
+  ro: export agroalimentar
+  sk: vývoz potravín
+  sl: izvoz hrane
+  sv: livsmedelsexport
+  see: agricultural trade, exports
 
 baby food:
-  bg: бебешка храна, адаптирано мляко, бебешки пюрета, мляко за бебета
-  cs: kojenecká výživa, dětská výživa, Sunar, příkrmy
-  da: babymad, modermælkserstatning, amning, grød
-  de: Babynahrung, Säuglingsnahrung, ?Stillen, Babybrei, Säuglingsmilch
-  el: βρεφική τροφή, βρεφικό γάλα, παιδική διατροφή, θηλασμός
-  en: baby food, infant formula, breastfeeding, baby milk, formula milk, baby bottle
-  es: alimentación infantil, leche infantil, lactancia, leche de fórmula, papillas, biberón, dar el pecho
-  et: imikutoit, imiku piimasegu, rinnaga toitmine, beebitoit, rinnapiim, imikutoidu, imikutoitu
-  fi: lastenruoka, äidinmaidonkorvike, imetys, vauvanruoka, äidinmaito, soseet, lastenruoan
-  fr: aliments pour bébé, lait infantile, allaitement, petits pots, biberon
-  ga: bia leanaí, beathú cíche
-  hr: hrana za dojenčad, dojenje, dječja hrana, kašice
-  hu: bébiétel, tápszer, szoptatás, babatápszer, anyatej
-  it: alimenti per l'infanzia, latte artificiale, allattamento, latte in polvere, omogeneizzati, biberon
-  lt: kūdikių maistas, žindymas, mišinukas kūdikiams, kūdikių mišinys
-  lv: zīdaiņu pārtika, bērnu pārtika, zīdīšana, zīdaiņu maisījums, piena maisījums
-  mt: ikel tat-trabi, treddigħ
-  nl: babyvoeding, zuigelingenvoeding, borstvoeding, flesvoeding
-  pl: żywność dla niemowląt, mleko modyfikowane, karmienie piersią, mleko dla niemowląt, kaszki
-  pt: alimentação infantil, leite para bebés, amamentação, ?papas, biberão, amamentar, leite em pó
-  ro: hrană pentru bebeluși, lapte praf, alăptare, biberon, mâncare pentru bebeluși, lapte pentru bebeluși
-  sk: dojčenská výživa, detská výživa, dojčenie, príkrmy, Sunar
-  sl: hrana za dojenčke, dojenje, mleko za dojenčke, kašica
-  sv: barnmat, modersmjölksersättning, amning, amma, välling, barnmatsburkar
-  see: food, nutrition, paediatrics
+  bg: бебешка храна
+  cs: kojenecká výživa, dětská výživa
+  da: babymad
+  de: Babynahrung, Säuglingsnahrung
+  el: βρεφική τροφή
+  en: baby food
+  es: alimentación infantil
+  et: imikutoit, beebitoit, imikutoidu
+  fi: lastenruoka, vauvanruoka, lastenruoan
+  fr: aliments pour bébé
+  ga: bia leanaí
+  hr: hrana za dojenčad, dječja hrana
+  hu: bébiétel
+  it: alimenti per l'infanzia
+  lt: kūdikių maistas
+  lv: zīdaiņu pārtika, bērnu pārtika
+  mt: ikel tat-trabi
+  nl: babyvoeding, zuigelingenvoeding
+  pl: żywność dla niemowląt
+  pt: alimentação infantil
+  ro: hrană pentru bebeluși, mâncare pentru bebeluși
+  sk: dojčenská výživa, detská výživa
+  sl: hrana za dojenčke
+  sv: barnmat
+  see: food, nutrition, infant formula, breastfeeding
+
+infant formula:
+  bg: адаптирано мляко, мляко за бебета
+  cs: kojenecké mléko
+  da: modermælkserstatning
+  de: Säuglingsmilch
+  el: βρεφικό γάλα
+  en: infant formula, baby milk, formula milk
+  es: leche infantil, leche de fórmula
+  et: imiku piimasegu
+  fi: äidinmaidonkorvike
+  fr: lait infantile
+  ga: bainne foirmle
+  hr: mliječna formula
+  hu: tápszer, babatápszer
+  it: latte artificiale
+  lt: mišinukas kūdikiams, kūdikių mišinys
+  lv: zīdaiņu maisījums, piena maisījums
+  mt: formula tat-trabi
+  nl: flesvoeding
+  pl: mleko modyfikowane, mleko dla niemowląt
+  pt: leite para bebés
+  ro: lapte pentru bebeluși
+  sk: dojčenské mlieko
+  sl: mleko za dojenčke
+  sv: modersmjölksersättning
+  see: baby food, breastfeeding

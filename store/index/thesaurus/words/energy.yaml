@@ -3,83 +3,137 @@
 energy:
   bg: енергия, енергетика, енергиен, енергийни
   cs: energie, energetika, energetický
-  da: energi, energikilde
-  de: Energie, Energieversorgung
+  da: energi
+  de: Energie
   el: ενέργεια, ενεργειακός
-  en: energy, energy supply, power supply
+  en: energy
   es: energía, energético
   et: energia, energeetika, energeetiline, energeetilise
-  fi: energia, energialähde, energialähteen
+  fi: energia
   fr: énergie, énergétique
   ga: fuinneamh
   hr: energija, energetika, energetski
-  hu: energia, energetika, energiák, energiaforrás, energetikai
+  hu: energia, energetika, energiák, energetikai
   it: energia, energetico
   lt: energija, energetika, energetinis
   lv: enerģija, enerģētika, enerģētisks
   mt: enerġija, enerġetiku
-  nl: energie, energievoorziening, energetisch
+  nl: energie, energetisch
   pl: energia, energetyka, energetyczny
   pt: energia, energético
   ro: energie, energetică
   sk: energia, energetika, energetický, energií
   sl: energija, energetika, energetski
-  sv: energi, energiförsörjning, energikälla
-  see: electricity, natural gas, renewable energy
+  sv: energi
+  see: electricity, natural gas, renewable energy, energy supply
+
+energy supply:
+  bg: енергоснабдяване
+  cs: zásobování energií
+  da: energiforsyning
+  de: Energieversorgung
+  el: ενεργειακός εφοδιασμός
+  en: energy supply
+  es: suministro de energía
+  et: energiavarustus
+  fi: energiahuolto
+  fr: approvisionnement en énergie
+  ga: soláthar fuinnimh
+  hr: opskrba energijom
+  hu: energiaellátás
+  it: approvvigionamento energetico
+  lt: energijos tiekimas
+  lv: energoapgāde
+  mt: provvista tal-enerġija
+  nl: energievoorziening
+  pl: zaopatrzenie w energię
+  pt: abastecimento de energia
+  ro: aprovizionare cu energie
+  sk: zásobovanie energiou
+  sl: oskrba z energijo
+  sv: energiförsörjning
+  see: energy, energy security, energy supplier
 
 electricity:
   bg: електричество, електроенергия, ток, електрически
   cs: elektřina, elektrická energie, elektrický, proud, elektrický proud
-  da: elektricitet, strøm, el, elektrisk, elforsyning, strømforsyning
-  de: Strom, Elektrizität, Elektrizitätsversorgung, elektrischer Strom, Stromversorgung
+  da: elektricitet, strøm, el, elektrisk
+  de: Strom, Elektrizität, elektrischer Strom
   el: ηλεκτρική ενέργεια, ηλεκτρισμός, ρεύμα, ηλεκτρικό ρεύμα, ηλεκτρικός
   en: electricity, electric power, mains power, electrical energy
-  es: electricidad, energía eléctrica, ?luz, corriente eléctrica, luz eléctrica, suministro eléctrico
-  et: elekter, elektrienergia, vool, elektri, kilovatt-tund, voolu
+  es: electricidad, energía eléctrica, ?luz, corriente eléctrica, luz eléctrica
+  et: elekter, elektrienergia, vool, elektri, voolu
   fi: sähkö, sähköenergia, ?virta, sähkövirta, sähköinen energia
-  fr: électricité, électrique, courant électrique, EDF, ?courant
+  fr: électricité, électrique, courant électrique, ?courant
   ga: leictreachas, leictreach, leictreachais, aibhléis
   hr: električna energija, struja, električni, elektrika
-  hu: villamos energia, villany, elektromos áram, elektromosság, áramellátás, villamosság, áram
+  hu: villamos energia, villany, elektromos áram, elektromosság, villamosság, áram
   it: energia elettrica, elettricità, corrente elettrica, ?luce, elettrico
   lt: elektra, elektros energija, srovė
   lv: elektrība, elektroenerģija, strāva, elektrisks
   mt: elettriku, dawl, kurrent, elettriċità
-  nl: elektriciteit, ?stroom, elektrisch, stroomvoorziening, stroomlevering
+  nl: elektriciteit, ?stroom, elektrisch
   pl: energia elektryczna, prąd, elektryczność, elektryczny, prąd elektryczny
-  pt: eletricidade, energia elétrica, ?luz, corrente elétrica, EDP, elétrica
+  pt: eletricidade, energia elétrica, ?luz, corrente elétrica, elétrica
   ro: energie electrică, electricitate, curent electric, ?curent, ?lumină
   sk: elektrina, elektrická energia, elektrický prúd, ?prúd
   sl: električna energija, elektrika, električni, tok
   sv: el, elektricitet, elkraft, ?ström, elektrisk, kraft och el
-  see: energy, electricity grid, power plant
+  see: energy, electricity grid, power plant, electricity supply
+
+electricity supply:
+  bg: електроснабдяване
+  cs: dodávka elektřiny
+  da: elforsyning, strømforsyning
+  de: Stromversorgung, Elektrizitätsversorgung
+  el: ηλεκτροδότηση
+  en: electricity supply, power supply
+  es: suministro eléctrico
+  et: elektrivarustus
+  fi: sähköntoimitus
+  fr: approvisionnement en électricité
+  ga: soláthar leictreachais
+  hr: opskrba električnom energijom
+  hu: áramellátás
+  it: fornitura elettrica
+  lt: elektros tiekimas
+  lv: elektroapgāde
+  mt: provvista tal-elettriku
+  nl: stroomvoorziening, stroomlevering
+  pl: dostawa prądu
+  pt: fornecimento de eletricidade
+  ro: alimentare cu energie electrică
+  sk: dodávka elektriny
+  sl: oskrba z elektriko
+  sv: elförsörjning
+  see: electricity, electricity grid, energy supply
 
 electricity consumption:
   bg: потребление на електроенергия, разход на ток, консумация на ток, потребление на ток
   cs: spotřeba elektřiny, spotřeba proudu, spotřeba elektrické energie
-  da: elforbrug, strømforbrug, kWh, spare strøm
-  de: Stromverbrauch, Lastgang, Lastprofil, Strom sparen
-  el: κατανάλωση ηλεκτρικής ενέργειας, κατανάλωση ρεύματος, κιλοβατώρες, kWh
-  en: electricity consumption, electricity demand, load profile, power consumption, electricity usage, kWh
-  es: consumo eléctrico, consumo de electricidad, demanda eléctrica, consumo de luz, kWh, curva de carga
+  da: elforbrug, strømforbrug
+  de: Stromverbrauch
+  el: κατανάλωση ηλεκτρικής ενέργειας, κατανάλωση ρεύματος
+  en: electricity consumption, electricity demand, power consumption, electricity usage
+  es: consumo eléctrico, consumo de electricidad, demanda eléctrica, consumo de luz
   et: elektritarbimine, elektrienergia tarbimine, elektrikulu, elektri tarbimine, elektritarbimise
-  fi: sähkönkulutus, sähkön kulutus, sähkönkäyttö, kWh, sähkönkulutuksen
-  fr: consommation d'électricité, consommation électrique, courbe de charge, conso électrique, kWh
+  fi: sähkönkulutus, sähkön kulutus, sähkönkäyttö, sähkönkulutuksen
+  fr: consommation d'électricité, consommation électrique, conso électrique
   ga: tomhaltas leictreachais, éileamh leictreachais
   hr: potrošnja električne energije, potrošnja struje, potrošnja elektrike
-  hu: áramfogyasztás, villamosenergia-fogyasztás, kWh, villanyfogyasztás
-  it: consumo elettrico, consumi elettrici, domanda elettrica, consumo di energia elettrica, consumo di elettricità, kWh
-  lt: elektros suvartojimas, elektros energijos vartojimas, elektros sąnaudos, kilovatvalandės, kWh, kilovatvalandžių
-  lv: elektrības patēriņš, elektroenerģijas patēriņš, kilovatstundas, kWh
+  hu: áramfogyasztás, villamosenergia-fogyasztás, villanyfogyasztás
+  it: consumo elettrico, consumi elettrici, domanda elettrica, consumo di energia elettrica, consumo di elettricità
+  lt: elektros suvartojimas, elektros energijos vartojimas, elektros sąnaudos
+  lv: elektrības patēriņš, elektroenerģijas patēriņš
   mt: konsum tal-elettriku, konsum tad-dawl
-  nl: stroomverbruik, elektriciteitsverbruik, stroom besparen, kWh
+  nl: stroomverbruik, elektriciteitsverbruik
   pl: zużycie energii elektrycznej, zużycie prądu, pobór prądu
-  pt: consumo de eletricidade, consumo elétrico, consumo de luz, kWh
-  ro: consum de energie electrică, consum de curent, kWh, consum de electricitate
+  pt: consumo de eletricidade, consumo elétrico, consumo de luz
+  ro: consum de energie electrică, consum de curent, consum de electricitate
   sk: spotreba elektriny, spotreba elektrickej energie, spotreba prúdu
   sl: poraba električne energije, poraba elektrike, poraba toka
-  sv: elförbrukning, elanvändning, strömförbrukning, spara el, kWh
-  see: energy consumption, smart meter, electricity
+  sv: elförbrukning, elanvändning, strömförbrukning
+  see: energy consumption, electricity, load profile, kilowatt-hour
 
 energy consumption:
   bg: потребление на енергия, енергопотребление
@@ -87,7 +141,7 @@ energy consumption:
   da: energiforbrug
   de: Energieverbrauch, Energiebedarf, Endenergieverbrauch
   el: κατανάλωση ενέργειας
-  en: energy consumption, energy use, energy demand, energy usage, power use
+  en: energy consumption, energy use, energy demand, energy usage
   es: consumo energético, consumo de energía, gasto energético, gasto de energía
   et: energiatarbimine, energia tarbimine, energiakulu, energiatarbimise
   fi: energiankulutus, energian kulutus, energiankäyttö, energiankulutuksen
@@ -109,112 +163,139 @@ energy consumption:
   see: energy, energy efficiency, electricity consumption
 
 electricity generation:
-  bg: производство на електроенергия, енергиен микс
-  cs: výroba elektřiny, energetický mix
+  bg: производство на електроенергия
+  cs: výroba elektřiny
   da: elproduktion, strømproduktion
-  de: Stromerzeugung, Strommix, Stromproduktion, Strom erzeugen
-  el: παραγωγή ηλεκτρικής ενέργειας, ενεργειακό μείγμα, ηλεκτροπαραγωγή, παραγωγή ρεύματος
-  en: electricity generation, power generation, energy mix, electricity production, power production, generate electricity
-  es: generación eléctrica, producción eléctrica, mix energético, generar electricidad
+  de: Stromerzeugung, Stromproduktion, Strom erzeugen
+  el: παραγωγή ηλεκτρικής ενέργειας, ηλεκτροπαραγωγή, παραγωγή ρεύματος
+  en: electricity generation, power generation, electricity production, power production, generate electricity
+  es: generación eléctrica, producción eléctrica, generar electricidad
   et: elektritootmine, elektrienergia tootmine, elektri tootmine, elektritootmise
   fi: sähköntuotanto, tuottaa sähköä, sähkön tuotanto, sähköntuotannon
-  fr: production d'électricité, mix électrique, mix énergétique, ?production électrique, produire de l'électricité
+  fr: production d'électricité, ?production électrique, produire de l'électricité
   ga: giniúint leictreachais
   hr: proizvodnja električne energije
-  hu: áramtermelés, villamosenergia-termelés, energiamix, áramot termelni
-  it: produzione di energia elettrica, mix energetico, produzione di elettricità, generazione elettrica, produrre energia
+  hu: áramtermelés, villamosenergia-termelés, áramot termelni
+  it: produzione di energia elettrica, produzione di elettricità, generazione elettrica, produrre energia
   lt: elektros gamyba, elektros energijos gamyba
   lv: elektroenerģijas ražošana, elektrības ražošana
   mt: ġenerazzjoni tal-elettriku
-  nl: elektriciteitsproductie, stroomopwekking, energiemix, stroomproductie, stroom opwekken
-  pl: produkcja energii elektrycznej, wytwarzanie energii, miks energetyczny, produkcja prądu
-  pt: produção de eletricidade, mix energético, produzir eletricidade, geração de energia
-  ro: producția de energie electrică, mix energetic, producere energie electrică, generare energie, producerea energiei
-  sk: výroba elektriny, energetický mix
+  nl: elektriciteitsproductie, stroomopwekking, stroomproductie, stroom opwekken
+  pl: produkcja energii elektrycznej, wytwarzanie energii, produkcja prądu
+  pt: produção de eletricidade, produzir eletricidade, geração de energia
+  ro: producția de energie electrică, producere energie electrică, generare energie, producerea energiei
+  sk: výroba elektriny
   sl: proizvodnja električne energije
-  sv: elproduktion, kraftproduktion, elmix, producera el, elgenerering
-  see: power plant, renewable energy, electricity
+  sv: elproduktion, kraftproduktion, producera el, elgenerering
+  see: power plant, renewable energy, electricity, energy mix
 
 power plant:
-  bg: електроцентрала, електрическа централа, централа
+  bg: електроцентрала, електрическа централа
   cs: elektrárna, elektráren
-  da: kraftværk, elværk, kulkraftværk
-  de: Kraftwerk, Stromerzeugungsanlage, Marktstammdatenregister, Kohlekraftwerk, Gaskraftwerk
+  da: kraftværk, elværk
+  de: Kraftwerk, Stromerzeugungsanlage
   el: σταθμός παραγωγής ηλεκτρικής ενέργειας, εργοστάσιο ρεύματος, ηλεκτροπαραγωγικός σταθμός, εργοστάσιο ηλεκτροπαραγωγής
   en: power plant, power station, generating unit
-  es: central eléctrica, planta de generación, central térmica, ciclo combinado
+  es: central eléctrica, planta de generación
   et: elektrijaam
-  fi: voimalaitos, voimala, hiilivoimala, voimalaitoksen
+  fi: voimalaitos, voimala, voimalaitoksen
   fr: centrale électrique, centrale de production, centrales
   ga: stáisiún cumhachta, gléasra cumhachta
   hr: elektrana
-  hu: erőmű, erőművek, szénerőmű, gázerőmű, szénerőművek, gázerőművek
-  it: centrale elettrica, impianto di generazione, centrale termoelettrica
+  hu: erőmű, erőművek
+  it: centrale elettrica, impianto di generazione
   lt: elektrinė, jėgainė
   lv: elektrostacija
   mt: power station, impjant tal-enerġija
-  nl: elektriciteitscentrale, energiecentrale, krachtcentrale, kolencentrale, gascentrale, elektriciteitscentrales, ?centrale
+  nl: elektriciteitscentrale, energiecentrale, krachtcentrale, elektriciteitscentrales, ?centrale
   pl: elektrownia
-  pt: central elétrica, centro eletroprodutor, centrais elétricas, usina elétrica, central térmica
-  ro: centrală electrică, termocentrală
+  pt: central elétrica, centro eletroprodutor, centrais elétricas, usina elétrica
+  ro: centrală electrică
   sk: elektráreň, elektrárne
   sl: elektrarna
-  sv: kraftverk, elverk, kraftstation, kolkraftverk
-  see: electricity generation, nuclear energy, hydropower
+  sv: kraftverk, elverk, kraftstation
+  see: electricity generation, thermal power plant, nuclear power plant, hydroelectric plant
 
 renewable energy:
-  bg: възобновяема енергия, ВЕИ, зелена енергия, зелен ток, възобновяеми източници
-  cs: obnovitelné zdroje, obnovitelná energie, OZE, zelená energie, zelená elektřina
-  da: vedvarende energi, grøn energi, grøn strøm, VE, bæredygtig energi, alternativ energi
-  de: erneuerbare Energien, Ökostrom, EEG, Grünstrom, Erneuerbare, regenerative Energien, grüne Energie
+  bg: възобновяема енергия, ВЕИ, зелена енергия, възобновяеми източници
+  cs: obnovitelné zdroje, obnovitelná energie, OZE, zelená energie
+  da: vedvarende energi, grøn energi, VE, bæredygtig energi, alternativ energi
+  de: erneuerbare Energien, Erneuerbare, regenerative Energien, grüne Energie
   el: ανανεώσιμες πηγές ενέργειας, ΑΠΕ, πράσινη ενέργεια, ανανεώσιμες πηγές, ανανεώσιμη ενέργεια
-  en: renewable energy, renewables, green energy, green electricity, clean energy, green power
+  en: renewable energy, renewables, green energy, clean energy
   es: energía renovable, energías renovables, energía verde, renovables, energía limpia
-  et: taastuvenergia, roheenergia, taastuvad energiaallikad, roheline energia, rohelepe
-  fi: uusiutuva energia, vihreä sähkö, uusiutuvat, vihreä energia, ekosähkö
-  fr: énergie renouvelable, énergies renouvelables, électricité verte, EnR, énergie verte, renouvelables, énergie propre
+  et: taastuvenergia, roheenergia, taastuvad energiaallikad, roheline energia
+  fi: uusiutuva energia, uusiutuvat, vihreä energia
+  fr: énergie renouvelable, énergies renouvelables, EnR, énergie verte, renouvelables, énergie propre
   ga: fuinneamh in-athnuaite, fuinneamh glas, foinsí in-athnuaite
-  hr: obnovljiva energija, obnovljivi izvori energije, OIE, zelena energija, zelena struja, obnovljivi izvori
-  hu: megújuló energia, zöldenergia, megújulók, zöld energia, zöld áram, zöldenergiák
+  hr: obnovljiva energija, obnovljivi izvori energije, OIE, zelena energija, obnovljivi izvori
+  hu: megújuló energia, zöldenergia, megújulók, zöld energia, zöldenergiák
   it: energia rinnovabile, fonti rinnovabili, FER, energia verde, rinnovabili, energia pulita
   lt: atsinaujinanti energija, atsinaujinantys ištekliai, AEI, žalioji energija, atsinaujinantys šaltiniai, atsinaujinanti energetika
   lv: atjaunojamā enerģija, atjaunīgie energoresursi, zaļā enerģija, atjaunojamie energoresursi, atjaunīgā enerģija, AER
   mt: enerġija rinnovabbli, sorsi rinnovabbli, enerġija alternattiva, enerġija ħadra
-  nl: hernieuwbare energie, duurzame energie, groene stroom, groene energie, duurzame stroom, hernieuwbare
-  pl: odnawialne źródła energii, OZE, zielona energia, energia odnawialna, zielony prąd, ekologiczna energia
+  nl: hernieuwbare energie, duurzame energie, groene energie, hernieuwbare
+  pl: odnawialne źródła energii, OZE, zielona energia, energia odnawialna, ekologiczna energia
   pt: energia renovável, energias renováveis, energia verde, renováveis, energia limpa
   ro: energie regenerabilă, surse regenerabile, energie verde, regenerabile, energie curată
-  sk: obnoviteľné zdroje energie, OZE, zelená energia, zelená elektrina
-  sl: obnovljivi viri energije, OVE, zelena energija, zelena elektrika, obnovljivi viri
-  sv: förnybar energi, grön el, förnybart, förnybar el, grön energi
-  see: energy, solar power, wind power
+  sk: obnoviteľné zdroje energie, OZE, zelená energia
+  sl: obnovljivi viri energije, OVE, zelena energija, obnovljivi viri
+  sv: förnybar energi, förnybart, grön energi
+  see: energy, solar power, wind power, green electricity
+
+green electricity:
+  bg: зелен ток
+  cs: zelená elektřina
+  da: grøn strøm
+  de: Ökostrom, Grünstrom
+  el: πράσινο ρεύμα
+  en: green electricity, green power
+  es: electricidad verde
+  et: roheelekter
+  fi: vihreä sähkö, ekosähkö
+  fr: électricité verte
+  ga: leictreachas glas
+  hr: zelena struja
+  hu: zöld áram
+  it: elettricità verde
+  lt: žalioji elektra
+  lv: zaļā elektrība
+  mt: elettriku ekoloġiku
+  nl: groene stroom, duurzame stroom
+  pl: zielony prąd
+  pt: eletricidade verde
+  ro: electricitate verde
+  sk: zelená elektrina
+  sl: zelena elektrika
+  sv: grön el, förnybar el
+  see: renewable energy, electricity, guarantee of origin
 
 solar power:
-  bg: слънчева енергия, фотоволтаици, соларни панели, фотоволтаик, фотоволтаична система, соларни системи, слънчеви панели
-  cs: solární energie, fotovoltaika, solární panely, FVE, fotovoltaické panely, solár, fotovoltaická elektrárna
-  da: solenergi, solceller, solcelleanlæg, solpanel, solstrøm
+  bg: слънчева енергия, фотоволтаици, фотоволтаик, фотоволтаична система, соларни системи
+  cs: solární energie, fotovoltaika, FVE, solár, fotovoltaická elektrárna
+  da: solenergi, solceller, solcelleanlæg, solstrøm
   de: Photovoltaik, Solarenergie, Solaranlage, PV, Solarstrom, Solar, Fotovoltaik
-  el: ηλιακή ενέργεια, φωτοβολταϊκά, ηλιακά πάνελ, ηλιακός συλλέκτης, φωτοβολταϊκά στη στέγη
-  en: solar power, photovoltaics, solar panels, PV, solar energy, solar
-  es: energía solar, fotovoltaica, placas solares, paneles solares, placa solar, paneles fotovoltaicos, instalación fotovoltaica
-  et: päikeseenergia, päikesepaneelid, päikeseelekter, päikesepaneel, päikesejaam, päikeseelektri
-  fi: aurinkoenergia, aurinkosähkö, aurinkopaneelit, aurinkokenno, aurinkovoima
-  fr: énergie solaire, photovoltaïque, panneaux solaires, solaire, panneaux photovoltaïques
-  ga: fuinneamh gréine, painéil ghréine, fótavoltach, painéal gréine, grianphainéil, cumhacht na gréine
-  hr: solarna energija, fotonapon, solarni paneli, sunčana elektrana, solari, solarne ploče, solarna elektrana
+  el: ηλιακή ενέργεια, φωτοβολταϊκά
+  en: solar power, photovoltaics, PV, solar energy, solar
+  es: energía solar, fotovoltaica, instalación fotovoltaica
+  et: päikeseenergia, päikeseelekter, päikeseelektri
+  fi: aurinkoenergia, aurinkosähkö, aurinkovoima
+  fr: énergie solaire, photovoltaïque, solaire
+  ga: fuinneamh gréine, fótavoltach, cumhacht na gréine
+  hr: solarna energija, fotonapon, sunčana elektrana, solari, solarna elektrana
   hu: napenergia, napelem, fotovoltaikus, napelemek, szolár, napelemes rendszer, napelemrendszer
-  it: energia solare, fotovoltaico, pannelli solari, pannello solare, ?solare, impianto fotovoltaico, pannelli fotovoltaici
-  lt: saulės energija, saulės elektrinė, saulės baterijos, saulės panelės
-  lv: saules enerģija, saules paneļi, fotoelementi, saules baterijas, saules elektrība
-  mt: enerġija solari, pannelli solari, fotovoltajku, pannelli fotovoltajċi, PV panels, panel solari
-  nl: zonne-energie, zonnepanelen, zonnestroom, pv, fotovoltaïsch, solar
-  pl: energia słoneczna, fotowoltaika, panele słoneczne, PV, panele fotowoltaiczne, solary, instalacja fotowoltaiczna
-  pt: energia solar, fotovoltaica, painéis solares, painel solar, painéis fotovoltaicos, placas solares, painel fotovoltaico
-  ro: energie solară, fotovoltaice, panouri solare, panou solar, panouri fotovoltaice, sistem fotovoltaic
-  sk: slnečná energia, fotovoltika, solárne panely, fotovoltické panely, soláry, slnečné panely, FVE
-  sl: sončna energija, fotovoltaika, sončni paneli, sončna elektrarna, solarna energija, solarni paneli, fotovoltaični
-  sv: solenergi, solceller, solpaneler, solel, solkraft, solcellsanläggning
-  see: renewable energy, solar radiation, solar potential
+  it: energia solare, fotovoltaico, ?solare, impianto fotovoltaico
+  lt: saulės energija, saulės elektrinė
+  lv: saules enerģija, fotoelementi, saules elektrība
+  mt: enerġija solari, fotovoltajku
+  nl: zonne-energie, zonnestroom, pv, fotovoltaïsch, solar
+  pl: energia słoneczna, fotowoltaika, PV, instalacja fotowoltaiczna
+  pt: energia solar, fotovoltaica
+  ro: energie solară, fotovoltaice, sistem fotovoltaic
+  sk: slnečná energia, fotovoltika, soláry, FVE
+  sl: sončna energija, fotovoltaika, sončna elektrarna, solarna energija, fotovoltaični
+  sv: solenergi, solceller, solel, solkraft, solcellsanläggning
+  see: renewable energy, solar panel, solar park, solar potential
 
 solar potential:
   bg: соларен потенциал, соларен кадастър
@@ -250,7 +331,7 @@ solar thermal energy:
   de: Solarthermie, Sonnenkollektor
   el: ηλιακός θερμοσίφωνας, ηλιοθερμικά
   en: solar thermal energy, solar collector, solar water heating, solar thermal, solar heating
-  es: energía solar térmica, colector solar, termosolar, placas solares térmicas
+  es: energía solar térmica, colector solar, placas solares térmicas
   et: päikesekollektor, päikeseküte, päikesekütte
   fi: aurinkolämpö, aurinkokeräin, aurinkolämmön, aurinkokeräimen
   fr: solaire thermique, chauffe-eau solaire, capteurs solaires, panneau solaire thermique
@@ -271,69 +352,69 @@ solar thermal energy:
   see: solar power, heating, hot water
 
 wind power:
-  bg: вятърна енергия, вятърна турбина, вятърен парк, перка, ветрогенератор, вятърна централа
-  cs: větrná energie, větrná elektrárna, větrník, větrný park, větrných elektráren
-  da: vindenergi, vindmølle, vindkraft, havvindmøllepark, vindmøllepark
-  de: Windenergie, Windkraft, Windrad, Windpark, Windkraftanlage, Windenergieanlage
-  el: αιολική ενέργεια, ανεμογεννήτρια, αιολικό πάρκο, ανεμογεννήτριες, αιολικά
-  en: wind power, wind energy, wind turbine, wind farm, windmill
-  es: energía eólica, aerogenerador, parque eólico, molinos de viento, eólico
-  et: tuuleenergia, tuulik, tuulepark, tuulegeneraator, tuulepargid, tuuleelekter, tuuleelektri
-  fi: tuulivoima, tuulivoimala, tuulipuisto, tuulimylly, tuulienergia
-  fr: énergie éolienne, éolienne, parc éolien
-  ga: fuinneamh gaoithe, tuirbín gaoithe, feirm ghaoithe, tuirbíní gaoithe, feirmeacha gaoithe, muileann gaoithe
-  hr: energija vjetra, vjetroelektrana, vjetroturbina, vjetrenjače, vjetropark
-  hu: szélenergia, szélerőmű, szélturbina, szélkerék, szélerőművek, szélkerekek, szélenergiák
-  it: energia eolica, eolico, pala eolica, parco eolico, turbine eoliche, energia del vento
-  lt: vėjo energija, vėjo elektrinė, vėjo jėgainė, vėjo malūnai, vėjo parkas
-  lv: vēja enerģija, vēja turbīna, vēja parks, vēja ģeneratori, vēja elektrostacijas, vējdzirnavas
-  mt: enerġija mir-riħ, turbina tar-riħ, wind farm
-  nl: windenergie, windmolen, windturbine, windpark, windmolens, windturbines, ?windkracht
-  pl: energia wiatrowa, elektrownia wiatrowa, farma wiatrowa, wiatrak, turbina wiatrowa
-  pt: energia eólica, aerogerador, parque eólico, eólica, torre eólica
-  ro: energie eoliană, turbină eoliană, parc eolian, turbine eoliene, eoliene, eolian, centrală eoliană
-  sk: veterná energia, veterná elektráreň, veterník, veterný park, veterná turbína
-  sl: vetrna energija, vetrna elektrarna, vetrnica, vetrna turbina
-  sv: vindkraft, vindenergi, vindkraftverk, vindkraftspark, vindsnurra, vindkraftpark
-  see: renewable energy, wind
+  bg: вятърна енергия
+  cs: větrná energie
+  da: vindenergi, vindkraft
+  de: Windenergie, Windkraft
+  el: αιολική ενέργεια, αιολικά
+  en: wind power, wind energy
+  es: energía eólica, eólico
+  et: tuuleenergia, tuuleelekter, tuuleelektri
+  fi: tuulivoima, tuulienergia
+  fr: énergie éolienne, éolien
+  ga: fuinneamh gaoithe
+  hr: energija vjetra
+  hu: szélenergia, szélenergiák
+  it: energia eolica, eolico, energia del vento
+  lt: vėjo energija
+  lv: vēja enerģija
+  mt: enerġija mir-riħ
+  nl: windenergie, ?windkracht
+  pl: energia wiatrowa, energetyka wiatrowa
+  pt: energia eólica, eólica
+  ro: energie eoliană, eolian
+  sk: veterná energia
+  sl: vetrna energija
+  sv: vindkraft, vindenergi
+  see: renewable energy, wind turbine, wind farm, offshore wind
 
 hydropower:
-  bg: водноелектрическа централа, ВЕЦ, водна енергия, хидроенергия, хидроцентрала
-  cs: vodní energie, vodní elektrárna, malá vodní elektrárna, vodních elektráren
-  da: vandkraft, vandkraftværk
-  de: Wasserkraft, Wasserkraftwerk, Pumpspeicherkraftwerk
-  el: υδροηλεκτρική ενέργεια, υδροηλεκτρικός σταθμός, υδροηλεκτρικά
-  en: hydropower, hydroelectric power, pumped storage, hydro power, hydroelectricity, hydro
-  es: energía hidroeléctrica, central hidroeléctrica, hidroeléctrica, ?hidráulica, central hidráulica
-  et: hüdroenergia, hüdroelektrijaam
-  fi: vesivoima, vesivoimalaitos, vesivoimala, vesivoimalaitoksen
-  fr: hydroélectricité, énergie hydraulique, centrale hydroélectrique, barrage hydroélectrique, hydroélectrique
+  bg: водна енергия, хидроенергия
+  cs: vodní energie
+  da: vandkraft
+  de: Wasserkraft
+  el: υδροηλεκτρική ενέργεια, υδροηλεκτρικά
+  en: hydropower, hydroelectric power, hydro power, hydroelectricity, hydro
+  es: energía hidroeléctrica, hidroeléctrica, ?hidráulica
+  et: hüdroenergia
+  fi: vesivoima
+  fr: hydroélectricité, énergie hydraulique, hydroélectrique
   ga: hidreachumhacht, hidrileictreachas, hidrileictreachais
-  hr: hidroenergija, hidroelektrana, mala hidroelektrana
-  hu: vízenergia, vízerőmű, vízenergiák, vízerőművek
-  it: energia idroelettrica, centrale idroelettrica, idroelettrico, diga idroelettrica
-  lt: hidroenergija, hidroelektrinė
-  lv: hidroenerģija, hidroelektrostacija, HES
+  hr: hidroenergija
+  hu: vízenergia, vízenergiák
+  it: energia idroelettrica, idroelettrico
+  lt: hidroenergija
+  lv: hidroenerģija
   mt: enerġija idroelettrika
-  nl: waterkracht, waterkrachtcentrale
-  pl: energia wodna, elektrownia wodna, hydroenergetyka, MEW
-  pt: energia hídrica, energia hidroelétrica, central hidroelétrica, hidroelétrica, hidrelétrica, centrais hidroelétricas
-  ro: hidroenergie, hidrocentrală, Hidroelectrica
-  sk: vodná energia, vodná elektráreň, malá vodná elektráreň
-  sl: vodna energija, hidroelektrarna, mala hidroelektrarna
-  sv: vattenkraft, vattenkraftverk, vattenkraftstation, kraftverksdamm
-  see: renewable energy, reservoir
+  nl: waterkracht
+  pl: energia wodna, hydroenergetyka
+  pt: energia hídrica, energia hidroelétrica, hidroelétrica, hidrelétrica
+  ro: hidroenergie
+  sk: vodná energia
+  sl: vodna energija
+  sv: vattenkraft
+  see: renewable energy, hydroelectric plant, pumped storage, reservoir
 
 geothermal energy:
   bg: геотермална енергия, геотермален
-  cs: geotermální energie, tepelné vrty, geotermál
+  cs: geotermální energie, geotermál
   da: geotermi, jordvarme
-  de: Geothermie, Erdwärme, Erdwärmesonde
+  de: Geothermie, Erdwärme
   el: γεωθερμία, γεωθερμική ενέργεια
-  en: geothermal energy, ground source heat, geothermal
+  en: geothermal energy, geothermal
   es: energía geotérmica, geotermia, geotérmico
   et: geotermaalenergia, maasoojus
-  fi: geoterminen energia, maalämpö, maalämpöpumppu, lämpökaivo, maalämmön
+  fi: geoterminen energia, maalämpö, maalämmön
   fr: géothermie, énergie géothermique
   ga: fuinneamh geoiteirmeach
   hr: geotermalna energija
@@ -349,77 +430,131 @@ geothermal energy:
   sk: geotermálna energia, geotermál
   sl: geotermalna energija
   sv: geotermisk energi, bergvärme, geotermi
-  see: renewable energy, heat pump
+  see: renewable energy, heat pump, ground source heat
 
 bioenergy:
-  bg: биоенергия, биогаз, пелети, биогаз инсталация
-  cs: bioenergie, bioplyn, pelety, bioplynka, bioplynová stanice, peletky
-  da: bioenergi, biogas, træpiller
-  de: Bioenergie, Biogas, Biogasanlage, Holzpellets
-  el: βιοενέργεια, βιοαέριο, πέλετ, πέλλετ, βιομεθάνιο
-  en: bioenergy, biogas, biomethane, wood pellets, biogas plant, anaerobic digestion
-  es: bioenergía, biogás, biometano, pellets, planta de biogás, digestión anaerobia
-  et: bioenergia, biogaas, pelletid, pellet, biometaan, biogaasi
-  fi: bioenergia, biokaasu, puupelletti
-  fr: bioénergie, biogaz, biométhane, méthanisation, méthaniseur, usine de méthanisation
-  ga: bithfhuinneamh, bithghás
-  hr: bioenergija, bioplin, peleti, bioplinsko postrojenje
-  hu: bioenergia, biogáz, pellet, bioenergiák, pelletek
-  it: bioenergia, biogas, biometano, pellet, impianto a biogas, centrale a biomasse
-  lt: bioenergija, biodujos, medžio granulės, granulės, pelečių, biokuras
-  lv: bioenerģija, biogāze, kokskaidu granulas, granulas, briketes, šķeldas katls, brikešu
-  mt: bijoenerġija, bijogass
-  nl: bio-energie, biogas, groen gas, houtpellets
-  pl: bioenergia, biogaz, biometan, pellet, biogazownia, pelet
-  pt: bioenergia, biogás, biometano, péletes, pellets, biodigestor
-  ro: bioenergie, biogaz, peleți, stație de biogaz, biometan
-  sk: bioenergia, bioplyn, pelety, bioplynová stanica, peletky, bioenergií
-  sl: bioenergija, bioplin, peleti, bioplinarna
-  sv: bioenergi, biogas, träpellets
-  see: renewable energy, biomass, biofuel
+  bg: биоенергия
+  cs: bioenergie
+  da: bioenergi
+  de: Bioenergie
+  el: βιοενέργεια
+  en: bioenergy
+  es: bioenergía
+  et: bioenergia
+  fi: bioenergia
+  fr: bioénergie
+  ga: bithfhuinneamh
+  hr: bioenergija
+  hu: bioenergia, bioenergiák
+  it: bioenergia
+  lt: bioenergija
+  lv: bioenerģija
+  mt: bijoenerġija
+  nl: bio-energie
+  pl: bioenergia
+  pt: bioenergia
+  ro: bioenergie
+  sk: bioenergia, bioenergií
+  sl: bioenergija
+  sv: bioenergi
+  see: biomass, biofuel, biogas, wood pellets
+
+upgraded biogas:
+  bg: биометан
+  cs: biometan
+  da: biometan
+  de: Biomethan, Bioerdgas
+  el: βιομεθάνιο
+  en: biomethane
+  es: biometano
+  et: biometaan
+  fi: biometaani
+  fr: biométhane
+  ga: bithmheatán
+  hr: biometan
+  hu: biometán
+  it: biometano
+  lt: biometanas
+  lv: biometāns
+  mt: bijometan
+  nl: groen gas, biomethaan
+  pl: biometan
+  pt: biometano
+  ro: biometan
+  sk: biometán
+  sl: biometan
+  sv: biometan
+  see: bioenergy, biogas, natural gas
 
 nuclear energy:
-  bg: ядрена енергия, атомна електроцентрала, АЕЦ, атомна енергия, Козлодуй, ядрен реактор
-  cs: jaderná energie, jaderná elektrárna, atomová elektrárna, jaderný reaktor, Temelín, Dukovany, jaderných elektráren
-  da: atomkraft, kernekraft, atomenergi, kernekraftværk, atomkraftværk, atomreaktor
-  de: Kernenergie, Atomkraft, Kernkraftwerk, Atomkraftwerk, AKW, Atomenergie, Atomstrom
-  el: πυρηνική ενέργεια, πυρηνικός σταθμός, πυρηνικά, πυρηνικό εργοστάσιο, πυρηνικός αντιδραστήρας
-  en: nuclear energy, nuclear power, nuclear power plant, nuclear, nuclear reactor, atomic energy
-  es: energía nuclear, central nuclear, nuclear, centrales nucleares, reactor nuclear, nucleares
-  et: tuumaenergia, tuumajaam, tuumaelektrijaam, tuumareaktor
-  fi: ydinvoima, ydinenergia, ydinvoimala, atomivoima, ydinreaktori, ydinvoimalaitos, atomivoimala
-  fr: énergie nucléaire, centrale nucléaire, nucléaire, réacteur nucléaire, atome
-  ga: fuinneamh núicléach, cumhacht núicléach, stáisiún núicléach
-  hr: nuklearna energija, nuklearna elektrana, nuklearka, atomska energija, Krško, reaktor
-  hu: atomenergia, nukleáris energia, atomerőmű, atomreaktor, Paks, atomerőművek, atomenergiák
-  it: energia nucleare, centrale nucleare, nucleare, centrali nucleari, reattore nucleare, nucleari
-  lt: branduolinė energija, atominė elektrinė, branduolinė energetika, atominė energija, atominis reaktorius, Ignalinos AE
-  lv: kodolenerģija, atomelektrostacija, AES, atomenerģija, kodolreaktors
-  mt: enerġija nukleari, impjant nukleari
-  nl: kernenergie, kerncentrale, atoomenergie, kernreactor, nucleair, kerncentrales
-  pl: energia jądrowa, elektrownia jądrowa, energia atomowa, ?atom, elektrownia atomowa, reaktor, SMR
-  pt: energia nuclear, central nuclear, nuclear, centrais nucleares, reator nuclear
-  ro: energie nucleară, centrală nucleară, centrală atomică, Cernavodă, nuclear, reactor nuclear
-  sk: jadrová energia, jadrová elektráreň, atómová elektráreň, reaktor, Mochovce
-  sl: jedrska energija, jedrska elektrarna, nuklearka, atomska energija, NEK, reaktor
-  sv: kärnkraft, kärnenergi, kärnkraftverk, atomkraft, kärnreaktor, nukleär, atomenergi
-  see: power plant, radioactive waste, radiation
+  bg: ядрена енергия, атомна енергия
+  cs: jaderná energie
+  da: atomkraft, kernekraft, atomenergi
+  de: Kernenergie, Atomkraft, Atomenergie, Atomstrom
+  el: πυρηνική ενέργεια, πυρηνικά
+  en: nuclear energy, nuclear power, nuclear, atomic energy
+  es: energía nuclear, nuclear
+  et: tuumaenergia
+  fi: ydinvoima, ydinenergia, atomivoima
+  fr: énergie nucléaire, nucléaire
+  ga: fuinneamh núicléach, cumhacht núicléach
+  hr: nuklearna energija, atomska energija
+  hu: atomenergia, nukleáris energia, atomenergiák
+  it: energia nucleare, nucleare
+  lt: branduolinė energija, branduolinė energetika, atominė energija
+  lv: kodolenerģija, atomenerģija
+  mt: enerġija nukleari
+  nl: kernenergie, atoomenergie, nucleair
+  pl: energia jądrowa, energia atomowa, ?atom
+  pt: energia nuclear, nuclear
+  ro: energie nucleară, nuclear
+  sk: jadrová energia
+  sl: jedrska energija, atomska energija
+  sv: kärnkraft, kärnenergi, atomkraft, nukleär, atomenergi
+  see: nuclear power plant, atomic reactor, radioactive waste, radiation
+
+atomic reactor:
+  bg: ядрен реактор
+  cs: jaderný reaktor
+  da: atomreaktor
+  de: Kernreaktor, Atomreaktor
+  el: πυρηνικός αντιδραστήρας
+  en: nuclear reactor
+  es: reactor nuclear
+  et: tuumareaktor
+  fi: ydinreaktori
+  fr: réacteur nucléaire
+  ga: imoibreoir núicléach
+  hr: nuklearni reaktor
+  hu: atomreaktor
+  it: reattore nucleare
+  lt: atominis reaktorius
+  lv: kodolreaktors
+  mt: reattur nukleari
+  nl: kernreactor
+  pl: reaktor jądrowy
+  pt: reator nuclear
+  ro: reactor nuclear
+  sk: jadrový reaktor
+  sl: jedrski reaktor
+  sv: kärnreaktor
+  see: nuclear energy, nuclear power plant
 
 radioactive waste:
   bg: радиоактивни отпадъци
-  cs: radioaktivní odpad, jaderný odpad, hlubinné úložiště
+  cs: radioaktivní odpad, jaderný odpad
   da: radioaktivt affald, atomaffald
-  de: radioaktiver Abfall, Atommüll, Endlager, Castor, Atommülllager
+  de: radioaktiver Abfall, Atommüll
   el: ραδιενεργά απόβλητα, πυρηνικά απόβλητα
-  en: radioactive waste, nuclear waste, final repository
+  en: radioactive waste, nuclear waste
   es: residuos radiactivos, residuos nucleares
   et: radioaktiivsed jäätmed, tuumajäätmed
-  fi: ydinjäte, radioaktiivinen jäte, loppusijoitus, loppusijoituksen
+  fi: ydinjäte, radioaktiivinen jäte
   fr: déchets radioactifs, déchets nucléaires
   ga: dramhaíl radaighníomhach
   hr: radioaktivni otpad
   hu: radioaktív hulladék, atomhulladék
-  it: rifiuti radioattivi, scorie nucleari, deposito nazionale scorie, scorie radioattive
+  it: rifiuti radioattivi, scorie nucleari, scorie radioattive
   lt: radioaktyviosios atliekos, branduolinės atliekos
   lv: radioaktīvie atkritumi
   mt: skart radjuattiv
@@ -429,282 +564,579 @@ radioactive waste:
   ro: deșeuri radioactive
   sk: rádioaktívny odpad, jadrový odpad
   sl: radioaktivni odpadki
-  sv: radioaktivt avfall, kärnavfall, slutförvar, kärnbränsle, atomsopor
-  see: nuclear energy, hazardous waste
+  sv: radioaktivt avfall, kärnavfall, atomsopor
+  see: nuclear energy, hazardous waste, final repository
+
+final repository:
+  bg: хранилище за радиоактивни отпадъци
+  cs: hlubinné úložiště
+  da: slutdepot
+  de: Endlager, Atommülllager
+  el: αποθετήριο πυρηνικών αποβλήτων
+  en: final repository, nuclear waste repository
+  es: almacén geológico profundo
+  et: lõppladustuspaik
+  fi: loppusijoitus, loppusijoituksen
+  fr: stockage géologique profond
+  ga: stór dramhaíola núicléiche
+  hr: odlagalište radioaktivnog otpada
+  hu: radioaktívhulladék-tároló
+  it: deposito nazionale scorie
+  lt: radioaktyviųjų atliekų atliekynas
+  lv: radioaktīvo atkritumu glabātava
+  mt: repożitorju tal-iskart nukleari
+  nl: eindberging
+  pl: składowisko odpadów promieniotwórczych
+  pt: repositório geológico
+  ro: depozit geologic
+  sk: hlbinné úložisko
+  sl: odlagališče radioaktivnih odpadkov
+  sv: slutförvar
+  see: radioactive waste
 
 natural gas:
-  bg: природен газ, газоснабдяване, газ, газификация, газификация на дома
-  cs: zemní plyn, plynárenství, plyn, plynový
-  da: naturgas, gasforsyning, gas, gasselskab, LNG
-  de: Erdgas, Gas, Gasversorgung, LNG, Gasanbieter, Gaslieferung
-  el: φυσικό αέριο, αέριο, LNG
-  en: natural gas, gas supply, LNG, ?gas, methane gas
-  es: gas natural, GNL, suministro de gas, ?gas, gas ciudad
-  et: maagaas, gaasivarustus, gaas, gaasiühendus, LNG, maagaasi, gaasi
-  fi: maakaasu, kaasuverkko, kaasu, LNG
-  fr: gaz naturel, GNL, ?gaz, gaz de ville
+  bg: природен газ, газ
+  cs: zemní plyn, plyn, plynový
+  da: naturgas, gas
+  de: Erdgas, Gas
+  el: φυσικό αέριο, αέριο
+  en: natural gas, ?gas
+  es: gas natural, ?gas, gas ciudad
+  et: maagaas, gaas, maagaasi, gaasi
+  fi: maakaasu, kaasu
+  fr: gaz naturel, ?gaz, gaz de ville
   ga: gás nádúrtha, gás, gáis
   hr: prirodni plin, zemni plin, plin
-  hu: földgáz, gázellátás, gázszolgáltató, LNG, gáz
-  it: gas naturale, ?metano, GNL, ?gas, gas metano
-  lt: gamtinės dujos, dujos, SGD
-  lv: dabasgāze, gāzes apgāde, gāze, LNG
-  mt: gass naturali, gass, LNG
-  nl: aardgas, gasvoorziening, gas, gasleverancier, LNG
+  hu: földgáz, gáz
+  it: gas naturale, ?metano, ?gas, gas metano
+  lt: gamtinės dujos, dujos
+  lv: dabasgāze, gāze
+  mt: gass naturali, gass
+  nl: aardgas, gas
   pl: gaz ziemny, gaz
-  pt: gás natural, GNL, ?gás, gás canalizado
+  pt: gás natural, ?gás, gás canalizado
   ro: gaze naturale, gaz metan, ?gaz
   sk: zemný plyn, plyn
   sl: zemeljski plin, plin
-  sv: naturgas, gasförsörjning, gas, gasleverantör, LNG
-  see: energy, gas network, gas consumption
+  sv: naturgas, gas
+  see: gas network, gas consumption, gas supply, liquefied natural gas
+
+gas supply:
+  bg: газоснабдяване
+  cs: dodávka plynu, plynárenství
+  da: gasforsyning
+  de: Gasversorgung, Gaslieferung
+  el: προμήθεια φυσικού αερίου
+  en: gas supply
+  es: suministro de gas
+  et: gaasivarustus
+  fi: kaasuntoimitus
+  fr: approvisionnement en gaz
+  ga: soláthar gáis
+  hr: opskrba plinom
+  hu: gázellátás
+  it: fornitura di gas
+  lt: dujų tiekimas
+  lv: gāzes apgāde
+  mt: provvista tal-gass
+  nl: gasvoorziening
+  pl: dostawa gazu
+  pt: fornecimento de gás
+  ro: alimentare cu gaze
+  sk: dodávka plynu
+  sl: oskrba s plinom
+  sv: gasförsörjning
+  see: natural gas, gas network, energy supplier
 
 gas network:
-  bg: газопреносна мрежа, газопровод
-  cs: plynovod, plynárenská síť, zásobník plynu
-  da: gasnet, gasledning
-  de: Gasnetz, Gasleitung, Gasspeicher
-  el: δίκτυο φυσικού αερίου, αγωγός αερίου, αγωγός φυσικού αερίου, ΔΕΣΦΑ
-  en: gas network, gas pipeline, gas storage
-  es: red de gas, gasoducto, almacenamiento de gas
-  et: gaasivõrk, gaasitoru, gaasihoidla, gaasivõrgu
-  fi: kaasuputki, kaasunsiirto, kaasunsiirron
-  fr: réseau de gaz, gazoduc, stockage de gaz
-  ga: líonra gáis, píblíne gáis
-  hr: plinovod, plinska mreža, skladište plina, LNG terminal
-  hu: gázhálózat, gázvezeték, gáztároló, gázhálózatok
-  it: rete gas, gasdotto, stoccaggio gas
-  lt: dujotiekis, dujų tinklas, dujų saugykla
-  lv: gāzesvads, gāzes krātuve
-  mt: netwerk tal-gass, pipeline tal-gass
-  nl: gasnet, gasleiding, gasopslag, gasnetwerk, gasaansluiting
-  pl: sieć gazowa, gazociąg, magazyn gazu, gazownia, ?rurociąg
-  pt: rede de gás, gasoduto
-  ro: rețea de gaze, conductă de gaz, racordare gaze
-  sk: plynovod, plynárenská sieť, zásobník plynu
-  sl: plinovod, plinovodno omrežje, plinsko omrežje
-  sv: gasnät, gasledning, gaslager
-  see: natural gas, electricity grid
+  bg: газопреносна мрежа
+  cs: plynárenská síť
+  da: gasnet
+  de: Gasnetz
+  el: δίκτυο φυσικού αερίου
+  en: gas network
+  es: red de gas
+  et: gaasivõrk, gaasivõrgu
+  fi: kaasuverkko
+  fr: réseau de gaz
+  ga: líonra gáis
+  hr: plinska mreža
+  hu: gázhálózat, gázhálózatok
+  it: rete gas
+  lt: dujų tinklas
+  lv: gāzes tīkls
+  mt: netwerk tal-gass
+  nl: gasnet, gasnetwerk
+  pl: sieć gazowa
+  pt: rede de gás
+  ro: rețea de gaze
+  sk: plynárenská sieť
+  sl: plinovodno omrežje, plinsko omrežje
+  sv: gasnät
+  see: natural gas, gas pipeline, gas storage, electricity grid
 
 gas consumption:
-  bg: потребление на газ, газомер
-  cs: spotřeba plynu, plynoměr
+  bg: потребление на газ
+  cs: spotřeba plynu
   da: gasforbrug
-  de: Gasverbrauch, Gaszähler
+  de: Gasverbrauch
   el: κατανάλωση φυσικού αερίου
-  en: gas consumption, gas demand, gas meter
-  es: consumo de gas, contador de gas
+  en: gas consumption, gas demand
+  es: consumo de gas
   et: gaasitarbimine, gaasitarbimise
-  fi: kaasunkulutus, kaasunkulutuksen, kaasumittari
-  fr: consommation de gaz, compteur de gaz
+  fi: kaasunkulutus, kaasunkulutuksen
+  fr: consommation de gaz
   ga: tomhaltas gáis
-  hr: potrošnja plina, plinsko brojilo, plinomjer
-  hu: gázfogyasztás, gázóra, gázórák
-  it: consumo di gas, consumi gas, contatore gas
+  hr: potrošnja plina
+  hu: gázfogyasztás
+  it: consumo di gas, consumi gas
   lt: dujų suvartojimas, dujų vartojimas
   lv: gāzes patēriņš
   mt: konsum tal-gass
-  nl: gasverbruik, gasmeter
-  pl: zużycie gazu, gazomierz, licznik gazu
-  pt: consumo de gás, contador de gás
-  ro: consum de gaze, contor de gaz
-  sk: spotreba plynu, plynomer
-  sl: poraba plina, plinomer, števec plina
+  nl: gasverbruik
+  pl: zużycie gazu
+  pt: consumo de gás
+  ro: consum de gaze
+  sk: spotreba plynu
+  sl: poraba plina
   sv: gasförbrukning, gasanvändning
-  see: natural gas, energy consumption
+  see: natural gas, energy consumption, gas meter
 
 oil:
-  bg: нефт, петрол, нафта, суров петрол
-  cs: ropa, ropné produkty, nafta, ropovod
-  da: olie, råolie, fyringsolie, oliepris, olietank
-  de: Erdöl, Heizöl, Mineralöl, Rohöl, Öltank, Ölpreis, Ölheizöl
-  el: πετρέλαιο, αργό πετρέλαιο, πετρέλαιο θέρμανσης, πετρελαϊκά προϊόντα, πετρελαιοειδή, διυλιστήριο
-  en: crude oil, petroleum, heating oil, ?oil, petroleum products
-  es: petróleo, ?crudo, gasóleo de calefacción, petrolero, petrolífero, gasóleo
-  et: nafta, toornafta, kütteõli, bensiin ja diisel
-  fi: raakaöljy, polttoöljy, ?öljy, öljyn hinta, lämmitysöljy, öljysäiliö
-  fr: pétrole, fioul, produits pétroliers, pétrolier, fuel, mazout, carburant fossile
-  ga: amhola, peitriliam, ola téimh, ola, íle
-  hr: nafta, sirova nafta, lož ulje
-  hu: kőolaj, nyersolaj, fűtőolaj, olajár, háztartási tüzelőolaj, ?olaj
-  it: petrolio, greggio, gasolio da riscaldamento, petrolifero, oli minerali
-  lt: nafta, naftos produktai, dyzelinas, mazutas
-  lv: nafta, jēlnafta, naftas produkti, dīzeļdegviela, mazuts
-  mt: żejt mhux raffinat, petroljum, żejt, diżil
-  nl: aardolie, ruwe olie, stookolie, petroleum, huisbrandolie, mazout, ?olie
-  pl: ropa naftowa, olej opałowy, ropa, ropa i gaz, nafta
-  pt: petróleo, crude, gasóleo de aquecimento, petrolífero, gasóleo
-  ro: petrol, țiței, păcură, petrolier, țiței brut, motorină de încălzire
-  sk: ropa, ropné produkty, nafta, ropovod
-  sl: nafta, kurilno olje, surova nafta
-  sv: råolja, eldningsolja, petroleum, ?olja, oljepris, bergolja
-  see: energy, fossil fuels
+  bg: нефт, петрол, суров петрол
+  cs: ropa
+  da: olie, råolie
+  de: Erdöl, Mineralöl, Rohöl
+  el: πετρέλαιο, αργό πετρέλαιο
+  en: crude oil, petroleum, ?oil
+  es: petróleo, ?crudo, petrolero, petrolífero
+  et: nafta, toornafta
+  fi: raakaöljy, ?öljy
+  fr: pétrole, pétrolier
+  ga: amhola, peitriliam, ola
+  hr: nafta, sirova nafta
+  hu: kőolaj, nyersolaj, ?olaj
+  it: petrolio, greggio, petrolifero
+  lt: nafta
+  lv: nafta, jēlnafta
+  mt: żejt mhux raffinat, petroljum, żejt
+  nl: aardolie, ruwe olie, petroleum, ?olie
+  pl: ropa naftowa, ropa
+  pt: petróleo, crude, petrolífero
+  ro: petrol, țiței, petrolier, țiței brut
+  sk: ropa
+  sl: nafta, surova nafta
+  sv: råolja, petroleum, ?olja, bergolja
+  see: fossil fuels, heating oil, petroleum products, oil price
 
 fossil fuels:
-  bg: изкопаеми горива, въглища, въглищен, мина за въглища, въглищни
-  cs: fosilní paliva, uhlí, uhlí hnědé, uhelný
-  da: fossile brændsler, kul, brændsel, fossil, brunkul
-  de: fossile Brennstoffe, Kohle, Braunkohle, Steinkohle
-  el: ορυκτά καύσιμα, άνθρακας, λιγνίτης, κάρβουνο
-  en: fossil fuels, coal, lignite
-  es: combustibles fósiles, carbón
-  et: fossiilkütused, kivisüsi, põlevkivi, turvas, süsi
-  fi: fossiiliset polttoaineet, kivihiili, turve
-  fr: combustibles fossiles, énergies fossiles, charbon
-  ga: breoslaí iontaise, gual, móin
-  hr: fosilna goriva, ugljen, rudnik ugljena
-  hu: fosszilis tüzelőanyag, szén, lignit
-  it: combustibili fossili, carbone, energie fossili, fonti fossili
-  lt: iškastinis kuras, akmens anglis, anglis, durpės
-  lv: fosilais kurināmais, ogles, kūdra, akmeņogles
-  mt: fjuwils fossili, faħam
-  nl: fossiele brandstoffen, steenkool, kolen, ?fossiel, ?brandstoffen, bruinkool
-  pl: paliwa kopalne, węgiel, węgla, węgiel kamienny, węgiel brunatny, ekogroszek
-  pt: combustíveis fósseis, carvão
-  ro: combustibili fosili, cărbune
-  sk: fosílne palivá, uhlie, uhoľný
-  sl: fosilna goriva, premog, premogovnik
-  sv: fossila bränslen, stenkol, brunkol, ?kol
-  see: energy, oil, natural gas
+  bg: изкопаеми горива
+  cs: fosilní paliva
+  da: fossile brændsler, fossil
+  de: fossile Brennstoffe
+  el: ορυκτά καύσιμα
+  en: fossil fuels
+  es: combustibles fósiles
+  et: fossiilkütused
+  fi: fossiiliset polttoaineet
+  fr: combustibles fossiles, énergies fossiles
+  ga: breoslaí iontaise
+  hr: fosilna goriva
+  hu: fosszilis tüzelőanyag
+  it: combustibili fossili, energie fossili, fonti fossili
+  lt: iškastinis kuras
+  lv: fosilais kurināmais
+  mt: fjuwils fossili
+  nl: fossiele brandstoffen, ?fossiel
+  pl: paliwa kopalne
+  pt: combustíveis fósseis
+  ro: combustibili fosili
+  sk: fosílne palivá
+  sl: fosilna goriva
+  sv: fossila bränslen
+  see: coal, oil, natural gas, lignite
 
 hydrogen:
-  bg: водород, зелен водород, водороден, водородни
-  cs: vodík, zelený vodík, vodíkový
-  da: brint, grøn brint, Power-to-X
-  de: Wasserstoff, grüner Wasserstoff, Elektrolyse
-  el: υδρογόνο, πράσινο υδρογόνο, ηλεκτρόλυση
-  en: hydrogen, green hydrogen, electrolysis
-  es: hidrógeno, hidrógeno verde
-  et: vesinik, roheline vesinik
-  fi: vety, vihreä vety, vedyn
-  fr: hydrogène, hydrogène vert, H2
-  ga: hidrigin, hidrigin ghlas
-  hr: vodik, zeleni vodik, vodikov
-  hu: hidrogén, zöld hidrogén
-  it: idrogeno, idrogeno verde
-  lt: vandenilis, žaliasis vandenilis, elektrolizė
-  lv: ūdeņradis, zaļais ūdeņradis
+  bg: водород, водороден, водородни
+  cs: vodík, vodíkový
+  da: brint
+  de: Wasserstoff
+  el: υδρογόνο
+  en: hydrogen
+  es: hidrógeno
+  et: vesinik
+  fi: vety, vedyn
+  fr: hydrogène, H2
+  ga: hidrigin
+  hr: vodik, vodikov
+  hu: hidrogén
+  it: idrogeno
+  lt: vandenilis
+  lv: ūdeņradis
   mt: idroġenu
-  nl: waterstof, groene waterstof, elektrolyse
-  pl: wodór, zielony wodór
-  pt: hidrogénio, hidrogénio verde
-  ro: hidrogen, hidrogen verde
-  sk: vodík, zelený vodík, vodíkový
-  sl: vodik, zeleni vodik
-  sv: vätgas, väte, grön vätgas
-  see: energy, energy storage
+  nl: waterstof
+  pl: wodór
+  pt: hidrogénio
+  ro: hidrogen
+  sk: vodík, vodíkový
+  sl: vodik
+  sv: vätgas, väte
+  see: energy, energy storage, green hydrogen
+
+green hydrogen:
+  bg: зелен водород
+  cs: zelený vodík
+  da: grøn brint
+  de: grüner Wasserstoff
+  el: πράσινο υδρογόνο
+  en: green hydrogen
+  es: hidrógeno verde
+  et: roheline vesinik
+  fi: vihreä vety
+  fr: hydrogène vert
+  ga: hidrigin ghlas
+  hr: zeleni vodik
+  hu: zöld hidrogén
+  it: idrogeno verde
+  lt: žaliasis vandenilis
+  lv: zaļais ūdeņradis
+  mt: idroġenu ekoloġiku
+  nl: groene waterstof
+  pl: zielony wodór
+  pt: hidrogénio verde
+  ro: hidrogen verde
+  sk: zelený vodík
+  sl: zeleni vodik
+  sv: grön vätgas
+  see: hydrogen, renewable energy, electrolyser
 
 electricity grid:
-  bg: електропреносна мрежа, електроразпределение, електрическа мрежа, ЕСО, електропренос
-  cs: elektrická síť, přenosová soustava, distribuční soustava, elektrická soustava, ČEPS, rozvodná síť
-  da: elnet, transmissionsnet, højspænding, netselskab, elnettet, distributionsnet, Energinet
-  de: Stromnetz, Übertragungsnetz, Verteilnetz, Netzbetreiber, Netzausbau, ?Netz
-  el: δίκτυο ηλεκτρικής ενέργειας, ΔΕΔΔΗΕ, ΑΔΜΗΕ, ηλεκτρικό δίκτυο, δίκτυο διανομής
-  en: electricity grid, power grid, transmission grid, distribution network, national grid, grid operator
-  es: Red Eléctrica, red de distribución eléctrica, red de transporte eléctrico, red de luz
-  et: elektrivõrk, põhivõrk, jaotusvõrk, Elering, Elektrilevi, elektrivõrgud, põhivõrgu
-  fi: sähköverkko, kantaverkko, jakeluverkko, verkkoyhtiö, sähköverkkoyhtiö, Fingrid
-  fr: réseau électrique, réseau de transport d'électricité, réseau de distribution, Enedis, RTE
-  ga: eangach leictreachais, greille leictreachais, EirGrid, ESB
-  hr: elektroenergetska mreža, prijenosna mreža, distribucijska mreža, električna mreža, HOPS, HEP ODS
-  hu: villamosenergia-hálózat, átviteli hálózat, elosztóhálózat, áramhálózat, villamos hálózat, áramszolgáltató hálózat, villamosenergia-hálózatok
-  it: rete elettrica, rete di trasmissione, rete di distribuzione, Terna, rete nazionale elettrica
-  lt: elektros tinklai, perdavimo tinklas, skirstomieji tinklai, Litgrid
-  lv: elektrotīkls, pārvades tīkls, sadales tīkls, AST
-  mt: grilja tal-elettriku, netwerk tal-elettriku, Enemalta netwerk
-  nl: elektriciteitsnet, stroomnet, netbeheerder, hoogspanningsnet, elektriciteitsnetwerk, netwerkbedrijf, distributienet
-  pl: sieć elektroenergetyczna, sieć przesyłowa, sieć dystrybucyjna, sieć energetyczna, operator sieci energetycznej, sieć elektryczna
-  pt: rede elétrica, rede de transporte de eletricidade, rede de distribuição, REN
-  ro: rețea electrică, sistem energetic, distribuție energie electrică, Transelectrica, rețeaua electrică
-  sk: elektrická sieť, prenosová sústava, distribučná sústava, SEPS, elektrizačná sústava
-  sl: električno omrežje, elektroenergetsko omrežje, prenosno omrežje, omrežje elektrike, ELES, distribucijsko omrežje
-  sv: elnät, stamnät, transmissionsnät, nätägare, elnätsbolag, elnätsföretag
-  see: electricity, smart grid, power line
+  bg: електрическа мрежа
+  cs: elektrická síť, elektrická soustava, rozvodná síť
+  da: elnet, elnettet
+  de: Stromnetz, ?Netz
+  el: δίκτυο ηλεκτρικής ενέργειας, ηλεκτρικό δίκτυο
+  en: electricity grid, power grid, national grid
+  es: Red Eléctrica, red de luz
+  et: elektrivõrk, elektrivõrgud
+  fi: sähköverkko
+  fr: réseau électrique
+  ga: eangach leictreachais, greille leictreachais
+  hr: elektroenergetska mreža, električna mreža
+  hu: villamosenergia-hálózat, áramhálózat, villamos hálózat, áramszolgáltató hálózat, villamosenergia-hálózatok
+  it: rete elettrica, rete nazionale elettrica
+  lt: elektros tinklai
+  lv: elektrotīkls
+  mt: grilja tal-elettriku, netwerk tal-elettriku
+  nl: elektriciteitsnet, stroomnet, elektriciteitsnetwerk
+  pl: sieć elektroenergetyczna, sieć energetyczna, sieć elektryczna
+  pt: rede elétrica
+  ro: rețea electrică, rețeaua electrică
+  sk: elektrická sieť, elektrizačná sústava
+  sl: električno omrežje, elektroenergetsko omrežje, omrežje elektrike
+  sv: elnät
+  see: transmission grid, distribution grid, power line, grid operator
+
+grid expansion:
+  bg: разширяване на електрическата мрежа
+  cs: rozvoj elektrické sítě
+  da: udbygning af elnettet
+  de: Stromnetzausbau
+  el: επέκταση ηλεκτρικού δικτύου
+  en: grid expansion
+  es: ampliación de la red eléctrica
+  et: elektrivõrgu laiendamine
+  fi: sähköverkon laajentaminen
+  fr: extension du réseau électrique
+  ga: leathnú eangaí
+  hr: proširenje elektroenergetske mreže
+  hu: villamos hálózat bővítése
+  it: sviluppo della rete elettrica
+  lt: elektros tinklų plėtra
+  lv: elektrotīkla paplašināšana
+  mt: espansjoni tal-grilja
+  nl: netuitbreiding
+  pl: rozbudowa sieci elektroenergetycznej
+  pt: expansão da rede elétrica
+  ro: extinderea rețelei electrice
+  sk: rozvoj elektrickej siete
+  sl: širitev elektroenergetskega omrežja
+  sv: elnätsutbyggnad
+  see: electricity grid, grid capacity
+
+transmission grid:
+  bg: електропреносна мрежа, електропренос
+  cs: přenosová soustava
+  da: transmissionsnet
+  de: Übertragungsnetz
+  el: σύστημα μεταφοράς ηλεκτρικής ενέργειας
+  en: transmission grid
+  es: red de transporte eléctrico
+  et: põhivõrk, põhivõrgu
+  fi: kantaverkko
+  fr: réseau de transport d'électricité
+  ga: eangach tarchurtha
+  hr: prijenosna mreža
+  hu: átviteli hálózat
+  it: rete di trasmissione
+  lt: perdavimo tinklas
+  lv: pārvades tīkls
+  mt: grilja tat-trażmissjoni
+  nl: hoogspanningsnet
+  pl: sieć przesyłowa
+  pt: rede de transporte de eletricidade
+  ro: rețea electrică de transport
+  sk: prenosová sústava
+  sl: prenosno omrežje
+  sv: stamnät, transmissionsnät
+  see: electricity grid, grid operator, high voltage
+
+distribution grid:
+  bg: електроразпределение
+  cs: distribuční soustava
+  da: distributionsnet
+  de: Verteilnetz
+  el: δίκτυο διανομής
+  en: distribution grid, distribution network
+  es: red de distribución eléctrica
+  et: jaotusvõrk
+  fi: jakeluverkko
+  fr: réseau de distribution
+  ga: eangach dáileacháin
+  hr: distribucijska mreža
+  hu: elosztóhálózat
+  it: rete di distribuzione
+  lt: skirstomieji tinklai
+  lv: sadales tīkls
+  mt: grilja tad-distribuzzjoni
+  nl: distributienet
+  pl: sieć dystrybucyjna
+  pt: rede de distribuição
+  ro: distribuție energie electrică
+  sk: distribučná sústava
+  sl: distribucijsko omrežje
+  sv: eldistributionsnät
+  see: electricity grid, grid operator, low voltage
 
 grid congestion:
-  bg: претоварване на мрежата, присъединяване към мрежата
-  cs: připojení k síti, volná kapacita sítě
-  da: nettilslutning, netkapacitet, flaskehals i elnettet
-  de: Netzengpass, Redispatch, Netzanschluss, Netzkapazität
-  el: συμφόρηση δικτύου, σύνδεση στο δίκτυο, όροι σύνδεσης
-  en: grid congestion, grid capacity, grid connection
-  es: congestión de red, capacidad de acceso, conexión a la red
-  et: võrguga liitumine, liitumisvõimsus, liitumistasu
-  fi: verkkoliityntä, siirtokapasiteetti
-  fr: congestion du réseau, raccordement au réseau, capacité d'accueil
-  ga: nascadh eangaí, plódú eangaí
-  hr: priključenje na mrežu, zagušenje mreže
-  hu: hálózati csatlakozás, hálózati kapacitás
-  it: congestione di rete, connessione alla rete, capacità di rete
-  lt: tinklo pralaidumas, prijungimas prie tinklo
-  lv: pieslēgums elektrotīklam, tīkla jauda
-  mt: konġestjoni tal-grilja, konnessjoni mal-grilja
-  nl: netcongestie, netaansluiting, netcapaciteit, vol stroomnet
-  pl: przyłączenie do sieci, moce przyłączeniowe
-  pt: ligação à rede, capacidade de receção, congestionamento da rede
-  ro: racordare la rețea, capacitate de rețea, aviz tehnic de racordare, ATR
-  sk: pripojenie do siete, kapacita siete
-  sl: priključitev na omrežje, zmogljivost omrežja
-  sv: nätanslutning, nätkapacitet, kapacitetsbrist
-  see: electricity grid, smart grid
+  bg: претоварване на мрежата
+  cs: přetížení sítě
+  da: flaskehals i elnettet
+  de: Netzengpass
+  el: συμφόρηση δικτύου
+  en: grid congestion
+  es: congestión de red
+  et: võrgu ülekoormus
+  fi: sähköverkon pullonkaula
+  fr: congestion du réseau
+  ga: plódú eangaí
+  hr: zagušenje mreže
+  hu: hálózati szűk keresztmetszet
+  it: congestione di rete
+  lt: tinklo perkrova
+  lv: tīkla pārslodze
+  mt: konġestjoni tal-grilja
+  nl: netcongestie, vol stroomnet
+  pl: ograniczenia sieciowe
+  pt: congestionamento da rede
+  ro: congestie de rețea
+  sk: preťaženie siete
+  sl: prezasedenost omrežja
+  sv: kapacitetsbrist
+  see: electricity grid, smart grid, grid connection, grid capacity
+
+grid connection:
+  bg: присъединяване към мрежата
+  cs: připojení k síti
+  da: nettilslutning
+  de: Netzanschluss, Stromanschluss
+  el: σύνδεση στο δίκτυο, όροι σύνδεσης
+  en: grid connection
+  es: conexión a la red
+  et: võrguga liitumine
+  fi: verkkoliityntä, sähköliittymä
+  fr: raccordement au réseau
+  ga: nascadh eangaí
+  hr: priključenje na mrežu
+  hu: hálózati csatlakozás
+  it: connessione alla rete
+  lt: prijungimas prie tinklo
+  lv: pieslēgums elektrotīklam
+  mt: konnessjoni mal-grilja
+  nl: netaansluiting, stroomaansluiting
+  pl: przyłączenie do sieci
+  pt: ligação à rede
+  ro: racordare la rețea
+  sk: pripojenie do siete
+  sl: priključitev na omrežje
+  sv: nätanslutning, elanslutning
+  see: grid congestion, electricity grid, service connection
+
+grid capacity:
+  bg: капацитет на мрежата
+  cs: volná kapacita sítě
+  da: netkapacitet
+  de: Netzkapazität
+  el: χωρητικότητα δικτύου
+  en: grid capacity
+  es: capacidad de acceso
+  et: liitumisvõimsus
+  fi: siirtokapasiteetti
+  fr: capacité d'accueil
+  ga: acmhainn eangaí
+  hr: kapacitet mreže
+  hu: hálózati kapacitás
+  it: capacità di rete
+  lt: tinklo pralaidumas
+  lv: tīkla jauda
+  mt: kapaċità tal-grilja
+  nl: netcapaciteit
+  pl: moce przyłączeniowe
+  pt: capacidade de receção
+  ro: capacitate de rețea
+  sk: kapacita siete
+  sl: zmogljivost omrežja
+  sv: nätkapacitet
+  see: grid congestion, electricity grid
 
 smart grid:
   bg: интелигентна мрежа
   cs: chytrá síť, inteligentní síť, smart grid
-  da: smart grid, intelligent elnet, fleksibilitet i elnettet
-  de: Smart Grid, intelligentes Stromnetz, Lastmanagement, virtuelles Kraftwerk
+  da: smart grid, intelligent elnet
+  de: Smart Grid, intelligentes Stromnetz
   el: έξυπνο δίκτυο ηλεκτρικής ενέργειας, ευφυές δίκτυο
-  en: smart grid, demand response, virtual power plant, flexibility market
-  es: red inteligente, respuesta de la demanda, smart grid
-  et: tarkvõrk, nutivõrk, tarbimise juhtimine, tarkvõrgu, nutivõrgu
-  fi: älyverkko, kysyntäjousto, virtuaalivoimala
-  fr: réseau intelligent, smart grid, effacement électrique, flexibilité électrique
+  en: smart grid
+  es: red inteligente, smart grid
+  et: tarkvõrk, nutivõrk, tarkvõrgu, nutivõrgu
+  fi: älyverkko
+  fr: réseau intelligent, smart grid
   ga: eangach chliste
   hr: pametna mreža, napredne mreže
-  hu: okoshálózat, okos hálózat, keresletoldali válasz, okoshálózatok
-  it: smart grid, rete intelligente, demand response
+  hu: okoshálózat, okos hálózat, okoshálózatok
+  it: smart grid, rete intelligente
   lt: išmanusis tinklas, išmanieji tinklai
-  lv: viedais tīkls, viedtīkls, pieprasījuma reakcija
+  lv: viedais tīkls, viedtīkls
   mt: grilja intelliġenti
-  nl: slim energienet, slim elektriciteitsnet, smart grid, vraagsturing
-  pl: inteligentna sieć, smart grid, wirtualna elektrownia
-  pt: rede inteligente, smart grid, resposta da procura
+  nl: slim energienet, slim elektriciteitsnet, smart grid
+  pl: inteligentna sieć, smart grid
+  pt: rede inteligente, smart grid
   ro: rețea inteligentă, smart grid
   sk: inteligentná sieť, smart grid
-  sl: pametno omrežje, pametna omrežja, prilagajanje odjema
-  sv: smart elnät, smarta elnät, efterfrågeflexibilitet
-  see: electricity grid, smart meter, energy management
+  sl: pametno omrežje, pametna omrežja
+  sv: smart elnät, smarta elnät
+  see: electricity grid, smart meter, demand response, virtual power plant
+
+demand response:
+  bg: оптимизация на потреблението
+  cs: odezva na straně poptávky
+  da: fleksibelt elforbrug, fleksibilitet i elnettet
+  de: Lastmanagement, Demand Response
+  el: απόκριση ζήτησης
+  en: demand response
+  es: respuesta de la demanda
+  et: tarbimise juhtimine
+  fi: kysyntäjousto
+  fr: effacement électrique, flexibilité électrique
+  ga: freagairt don éileamh
+  hr: upravljanje potrošnjom
+  hu: keresletoldali válasz
+  it: demand response
+  lt: paklausos valdymas
+  lv: pieprasījuma reakcija
+  mt: rispons għad-domanda
+  nl: vraagsturing
+  pl: odpowiedź odbioru
+  pt: resposta da procura
+  ro: consum dispecerizabil
+  sk: riadenie odberu
+  sl: prilagajanje odjema
+  sv: efterfrågeflexibilitet
+  see: smart grid, balancing energy
+
+virtual power plant:
+  bg: виртуална електроцентрала
+  cs: virtuální elektrárna
+  da: virtuelt kraftværk
+  de: virtuelles Kraftwerk
+  el: εικονικός σταθμός παραγωγής
+  en: virtual power plant
+  es: central eléctrica virtual
+  et: virtuaalne elektrijaam
+  fi: virtuaalivoimala
+  fr: centrale électrique virtuelle
+  ga: stáisiún cumhachta fíorúil
+  hr: virtualna elektrana
+  hu: virtuális erőmű
+  it: centrale elettrica virtuale
+  lt: virtuali elektrinė
+  lv: virtuālā elektrostacija
+  mt: impjant tal-enerġija virtwali
+  nl: virtuele energiecentrale
+  pl: wirtualna elektrownia
+  pt: central elétrica virtual
+  ro: centrală electrică virtuală
+  sk: virtuálna elektráreň
+  sl: virtualna elektrarna
+  sv: virtuellt kraftverk
+  see: smart grid, power plant
 
 power line:
-  bg: електропровод, подстанция, трансформатор, високо напрежение
-  cs: vedení vysokého napětí, trafostanice, rozvodna, elektrické vedení, transformátor, rozvoden
-  da: højspændingsledning, transformerstation, højspændingsmast, elledning, elmaster, højspændingskabel
-  de: Hochspannungsleitung, Umspannwerk, Stromleitung, Stromtrasse, Strommast, Freileitung, Hochspannung
-  el: γραμμή υψηλής τάσης, υποσταθμός, μετασχηματιστής, πυλώνες ΔΕΗ
-  en: power line, substation, transformer station, high voltage, overhead line, pylon, power cable
-  es: línea eléctrica, subestación, transformador, alta tensión, torre eléctrica, línea de alta tensión, cables de alta tensión
-  et: elektriliin, alajaam, kõrgepingeliin, kõrgepinge
-  fi: voimajohto, sähköasema, muuntamo, sähkölinja, suurjännitelinja, sähkötolppa, voimajohdon
-  fr: ligne électrique, ligne à haute tension, poste électrique, transformateur, pylône électrique
-  ga: líne chumhachta, fostáisiún, fostáisiúin
-  hr: dalekovod, trafostanica, transformator, visoki napon
-  hu: távvezeték, alállomás, transzformátorállomás, villanyoszlop, nagyfeszültség, villanyvezeték
-  it: elettrodotto, cabina elettrica, sottostazione, linea elettrica, traliccio, alta tensione
-  lt: elektros linija, transformatorinė, pastotė, transformatorius, aukšta įtampa, pastočių
-  lv: elektrolīnija, apakšstacija, transformators, augstsprieguma līnija
-  mt: linja tal-elettriku, sottostazzjon
-  nl: hoogspanningsleiding, transformatorstation, hoogspanningsstation, hoogspanningsmast, hoogspanning, stroomkabel
-  pl: linia energetyczna, stacja transformatorowa, linia wysokiego napięcia, transformator, słup energetyczny
-  pt: linha elétrica, subestação, posto de transformação, alta tensão, poste elétrico, linhas de alta tensão, subestações
-  ro: linie electrică, stație de transformare, înaltă tensiune, stâlp electric, stâlpi de curent
-  sk: elektrické vedenie, trafostanica, rozvodňa, transformátor, vysoké napätie
-  sl: daljnovod, transformatorska postaja, razdelilna transformatorska postaja, transformator, električni vod
-  sv: kraftledning, transformatorstation, ställverk, högspänningsledning, elledning, elstolpe
-  see: electricity grid
+  bg: електропровод
+  cs: vedení vysokého napětí, elektrické vedení
+  da: højspændingsledning, elledning
+  de: Hochspannungsleitung, Stromleitung, Stromtrasse, Freileitung
+  el: γραμμή υψηλής τάσης
+  en: power line, overhead line
+  es: línea eléctrica, línea de alta tensión
+  et: elektriliin, kõrgepingeliin
+  fi: voimajohto, sähkölinja, suurjännitelinja, voimajohdon
+  fr: ligne électrique, ligne à haute tension
+  ga: líne chumhachta
+  hr: dalekovod
+  hu: távvezeték, villanyvezeték
+  it: elettrodotto, linea elettrica
+  lt: elektros linija
+  lv: elektrolīnija, augstsprieguma līnija
+  mt: linja tal-elettriku
+  nl: hoogspanningsleiding
+  pl: linia energetyczna, linia wysokiego napięcia
+  pt: linha elétrica, linhas de alta tensão
+  ro: linie electrică
+  sk: elektrické vedenie
+  sl: daljnovod, električni vod
+  sv: kraftledning, högspänningsledning, elledning
+  see: electricity grid, substation, pylon, high voltage
+
+transformer:
+  bg: трансформатор
+  cs: transformátor
+  da: transformator
+  de: Transformator, Trafo
+  el: μετασχηματιστής
+  en: power transformer
+  es: transformador
+  et: trafo
+  fi: muuntaja
+  fr: transformateur
+  ga: claochladán
+  hr: transformator
+  hu: transzformátor
+  it: trasformatore
+  lt: transformatorius
+  lv: transformators
+  mt: transformatur
+  nl: transformator
+  pl: transformator
+  pt: transformador
+  ro: transformator
+  sk: transformátor
+  sl: transformator
+  sv: transformator
+  see: power line, substation
 
 power outage:
   bg: прекъсване на тока, авария в електрозахранването, спиране на тока, няма ток
-  cs: výpadek proudu, odstávka elektřiny, výpadek elektřiny, blackout, nejde proud, odstávky
+  cs: výpadek proudu, odstávka elektřiny, výpadek elektřiny, blackout, nejde proud
   da: strømafbrydelse, strømsvigt, ingen strøm, strømmen er gået, blackout
   de: Stromausfall, Blackout, Versorgungsunterbrechung, kein Strom
   el: διακοπή ρεύματος, διακοπή ηλεκτροδότησης, μπλακάουτ, κόπηκε το ρεύμα, blackout
@@ -712,7 +1144,7 @@ power outage:
   es: corte de luz, apagón, corte de suministro, avería eléctrica
   et: elektrikatkestus, elektrikatkestused, voolukatkestus, elekter on ära, voolukatkestused
   fi: sähkökatko, sähkökatkos, sähköt poikki, sähkökatkot, sähkökatkoksen
-  fr: panne de courant, coupure d'électricité, coupure de courant, panne d'électricité, coupure électrique, délestage
+  fr: panne de courant, coupure d'électricité, coupure de courant, panne d'électricité, coupure électrique
   ga: gearradh cumhachta, briseadh soláthair leictreachais, gearradh leictreachais
   hr: nestanak struje, prekid opskrbe električnom energijom, nema struje, nestanci struje, isključenje struje, bez struje
   hu: áramszünet, áramkimaradás, nincs áram, áramszünetek, blackout
@@ -725,176 +1157,284 @@ power outage:
   pt: corte de energia, apagão, falha de energia, falta de luz, corte de luz, falha de luz, apagões
   ro: pană de curent, întrerupere curent, întreruperi curent, pene de curent, lipsă curent, curent oprit, avarie curent
   sk: výpadok prúdu, odstávka elektriny, výpadok elektriny, blackout, nejde prúd
-  sl: izpad električne energije, izpad elektrike, ni elektrike, mrk, izklop elektrike, redukcija
+  sl: izpad električne energije, izpad elektrike, ni elektrike, mrk, izklop elektrike
   sv: strömavbrott, elavbrott, strömlöst, blackout
   see: electricity grid, critical infrastructure
 
 energy storage:
-  bg: съхранение на енергия, батерии за съхранение
-  cs: ukládání energie, bateriové úložiště, akumulace energie, baterie k fotovoltaice
-  da: energilagring, batterilager, husbatteri, lagre energi, batterianlæg
-  de: Energiespeicher, Batteriespeicher, Stromspeicher, Heimspeicher, Speicherkraftwerk
-  el: αποθήκευση ενέργειας, μπαταρίες αποθήκευσης, συστήματα αποθήκευσης ενέργειας
-  en: energy storage, battery storage, home battery, store energy, storage battery
-  es: almacenamiento de energía, baterías domésticas, almacenamiento energético, baterías solares
-  et: energiasalvesti, energia salvestamine, akupank, akupanga
-  fi: energiavarasto, energian varastointi, akkuvarasto, sähkövarasto
-  fr: stockage d'énergie, stockage par batterie, stocker l'énergie, stockage électricité
+  bg: съхранение на енергия
+  cs: ukládání energie, akumulace energie
+  da: energilagring, lagre energi
+  de: Energiespeicher, Stromspeicher
+  el: αποθήκευση ενέργειας, συστήματα αποθήκευσης ενέργειας
+  en: energy storage, store energy
+  es: almacenamiento de energía, almacenamiento energético
+  et: energiasalvesti, energia salvestamine
+  fi: energiavarasto, energian varastointi, sähkövarasto
+  fr: stockage d'énergie, stocker l'énergie, stockage électricité
   ga: stóráil fuinnimh
-  hr: skladištenje energije, baterijski spremnik
-  hu: energiatárolás, energiatároló, otthoni akkumulátor, tárolókapacitás energia
-  it: accumulo di energia, stoccaggio di energia, sistema di accumulo, accumulo fotovoltaico
-  lt: energijos kaupimas, energijos kaupikliai, baterijos namams
+  hr: skladištenje energije
+  hu: energiatárolás, energiatároló, tárolókapacitás energia
+  it: accumulo di energia, stoccaggio di energia, sistema di accumulo
+  lt: energijos kaupimas, energijos kaupikliai
   lv: enerģijas uzkrāšana, enerģijas uzglabāšana
   mt: ħżin tal-enerġija
-  nl: energieopslag, thuisbatterij, batterijopslag, accuopslag, stroomopslag
+  nl: energieopslag, stroomopslag
   pl: magazynowanie energii, magazyn energii, magazyn prądu, bank energii
-  pt: armazenamento de energia, baterias domésticas, baterias solares
-  ro: stocarea energiei, stocare de energie, baterii pentru panouri
-  sk: ukladanie energie, uskladňovanie energie, batériové úložisko
+  pt: armazenamento de energia
+  ro: stocarea energiei, stocare de energie
+  sk: ukladanie energie, uskladňovanie energie
   sl: shranjevanje energije, hranilnik energije
-  sv: energilagring, energilager, batterilager, batterilagring, hembatteri, lagra energi
-  see: battery, renewable energy, electricity grid
+  sv: energilagring, energilager, lagra energi
+  see: battery, renewable energy, electricity grid, battery storage
+
+battery storage:
+  bg: батерии за съхранение
+  cs: bateriové úložiště, baterie k fotovoltaice
+  da: batterilager, batterianlæg, husbatteri
+  de: Batteriespeicher, Heimspeicher
+  el: μπαταρίες αποθήκευσης
+  en: battery storage, home battery, storage battery
+  es: baterías domésticas, baterías solares
+  et: akusalvesti
+  fi: akkuvarasto
+  fr: stockage par batterie
+  ga: stóráil ceallraí
+  hr: baterijski spremnik
+  hu: akkumulátoros energiatároló, otthoni akkumulátor
+  it: accumulo a batteria, accumulo fotovoltaico
+  lt: baterijų kaupiklis, baterijos namams
+  lv: bateriju krātuve
+  mt: ħżin bil-batteriji
+  nl: batterijopslag, thuisbatterij, accuopslag
+  pl: bateryjny magazyn energii
+  pt: baterias domésticas, baterias solares
+  ro: stocare în baterii, baterii pentru panouri
+  sk: batériové úložisko
+  sl: baterijski hranilnik
+  sv: batterilager, batterilagring, hembatteri
+  see: energy storage, battery
 
 battery:
   bg: батерия, акумулатор
   cs: baterie, akumulátor, baterky, aku
-  da: batteri, batterier, akkumulator, lithiumbatteri, genopladeligt batteri
-  de: Batterie, Akku, Lithium-Ionen-Akku, Akkus
+  da: batteri, batterier, akkumulator, genopladeligt batteri
+  de: Batterie, Akku, Akkus
   el: μπαταρία, συσσωρευτής, μπαταρίες
-  en: battery, batteries, accumulator, lithium-ion, rechargeable battery, car batteries
-  es: batería, ?pila, pilas, baterías de litio, acumulador
+  en: battery, batteries, accumulator, rechargeable battery
+  es: batería, ?pila, pilas, acumulador
   et: aku, patarei, akupatarei
-  fi: akku, paristo, patteri, litiumakku
+  fi: akku, paristo, patteri
   fr: batterie, accumulateur, ?pile, pile électrique, accu
   ga: cadhnra, ceallraí, cadhnraí, ceallra
   hr: baterija, akumulator
-  hu: akkumulátor, szárazelem, ?elem, akku, lítium akkumulátor
-  it: batteria, ?pila, accumulatore, batterie, ?pile, batteria al litio
+  hu: akkumulátor, ?elem, akku
+  it: batteria, ?pila, accumulatore, batterie, ?pile
   lt: baterija, akumuliatorius
   lv: baterija, akumulators
   mt: batterija, batteriji
-  nl: batterij, accu, accu's, lithiumbatterij
+  nl: batterij, accu, accu's
   pl: bateria, akumulator, ?ogniwo
-  pt: bateria, pilha, acumulador, bateria de lítio
-  ro: baterie, acumulator, baterie litiu
+  pt: bateria, pilha, acumulador
+  ro: baterie, acumulator
   sk: batéria, akumulátor, baterka, aku, batérií, bateriek
   sl: baterija, akumulator, akumulatorji
-  sv: batteri, batterier, ackumulator, litiumbatteri, litiumjonbatteri
-  see: energy storage, electronic waste
+  sv: batteri, batterier, ackumulator
+  see: energy storage, electronic waste, lithium battery
+
+lithium battery:
+  bg: литиева батерия
+  cs: lithiová baterie
+  da: lithiumbatteri
+  de: Lithium-Ionen-Akku, Lithiumbatterie
+  el: μπαταρία λιθίου
+  en: lithium battery, lithium-ion
+  es: baterías de litio
+  et: liitiumaku
+  fi: litiumakku
+  fr: batterie au lithium
+  ga: ceallra litiam
+  hr: litijeva baterija
+  hu: lítium akkumulátor
+  it: batteria al litio
+  lt: ličio baterija
+  lv: litija baterija
+  mt: batterija tal-litju
+  nl: lithiumbatterij
+  pl: bateria litowa
+  pt: bateria de lítio
+  ro: baterie litiu
+  sk: lítiová batéria
+  sl: litijeva baterija
+  sv: litiumbatteri, litiumjonbatteri
+  see: battery
 
 smart meter:
-  bg: интелигентен електромер, електромер
-  cs: chytrý elektroměr, elektroměr, inteligentní měření
-  da: elmåler, fjernaflæst måler, smart måler, måleraflæsning, målerstand, strømmåler
-  de: Smart Meter, intelligenter Stromzähler, Stromzähler, Messstellenbetrieb, Zählerstand, digitaler Stromzähler, ?Zähler
-  el: έξυπνος μετρητής, μετρητής ρεύματος, ρολόι ρεύματος
-  en: smart meter, electricity meter, metering data, meter reading
-  es: contador inteligente, contador de luz, contador eléctrico, contador digital
-  et: kaugloetav arvesti, elektriarvesti, nutiarvesti, elektrinäit, elektrimõõtja, arvesti, elektrinäidi
-  fi: älymittari, sähkömittari, etäluettava mittari, mittarilukema, sähkömittarin lukema
-  fr: compteur communicant, Linky, compteur électrique, compteur intelligent, compteur d'électricité, Gazpar
-  ga: méadar cliste, méadar leictreachais
-  hr: pametno brojilo, brojilo struje, brojilo, električno brojilo
-  hu: okosmérő, villanyóra, okos fogyasztásmérő, villanymérő, óraállás, mérőóra, mérőállás
-  it: contatore intelligente, contatore elettrico, smart meter, contatore luce, contatore digitale
-  lt: išmanusis skaitiklis, elektros skaitiklis, elektros rodmenys, skaitiklis
-  lv: viedais skaitītājs, elektrības skaitītājs, elektrības rādījumi, skaitītāja rādījumi, viedie skaitītāji
-  mt: smart meter, miter tad-dawl, smart meters, qari tal-miter
-  nl: slimme meter, elektriciteitsmeter, meterstand, digitale meter, stroommeter
-  pl: licznik energii, inteligentny licznik, licznik prądu, ?licznik
-  pt: contador inteligente, contador de eletricidade, contador da luz
-  ro: contor inteligent, contor electric, contor de curent, contoare inteligente, citire contor
-  sk: inteligentný merač, elektromer, inteligentný merací systém
-  sl: pametni števec, števec električne energije, števec elektrike, števec, električni števec, števca
-  sv: smart elmätare, elmätare, mätarställning, mätaravläsning
-  see: electricity consumption, energy management
+  bg: интелигентен електромер
+  cs: chytrý elektroměr, inteligentní měření
+  da: fjernaflæst måler, smart måler
+  de: Smart Meter, intelligenter Stromzähler, digitaler Stromzähler
+  el: έξυπνος μετρητής
+  en: smart meter
+  es: contador inteligente, contador digital
+  et: kaugloetav arvesti, nutiarvesti
+  fi: älymittari, etäluettava mittari
+  fr: compteur communicant, Linky, compteur intelligent
+  ga: méadar cliste
+  hr: pametno brojilo
+  hu: okosmérő, okos fogyasztásmérő
+  it: contatore intelligente, smart meter, contatore digitale
+  lt: išmanusis skaitiklis
+  lv: viedais skaitītājs, viedie skaitītāji
+  mt: smart meter, smart meters
+  nl: slimme meter, digitale meter
+  pl: inteligentny licznik
+  pt: contador inteligente
+  ro: contor inteligent, contoare inteligente
+  sk: inteligentný merač, inteligentný merací systém
+  sl: pametni števec
+  sv: smart elmätare
+  see: electricity meter, meter reading, electricity consumption, energy management
 
 energy efficiency:
-  bg: енергийна ефективност, енергоспестяване, пестене на енергия, пестене на ток, енергоспестяващ
-  cs: energetická účinnost, úspory energie, šetření energií, úsporný
-  da: energieffektivitet, energibesparelse, spare på energien, energirigtig, energieffektiv
-  de: Energieeffizienz, Energiesparen, Energieeinsparung, Energie sparen, energieeffizient
-  el: ενεργειακή απόδοση, εξοικονόμηση ενέργειας, εξοικονόμηση, ενεργειακή αποδοτικότητα, εξοικονομώ ενέργεια
-  en: energy efficiency, energy saving, save energy
-  es: eficiencia energética, ahorro energético, ahorrar energía
-  et: energiatõhusus, energiasääst, energia säästmine, energia kokkuhoid
-  fi: energiatehokkuus, energiansäästö, säästää energiaa, energiatehokas, sähkön säästö, energiatehokkuuden, energiatehokkaan
-  fr: efficacité énergétique, économies d'énergie, économiser l'énergie, sobriété énergétique, performance énergétique
-  ga: éifeachtúlacht fuinnimh, coigilt fuinnimh, fuinneamh a shábháil, tíosach ar fhuinneamh
-  hr: energetska učinkovitost, ušteda energije, štednja energije, štedjeti energiju, energetski učinkovit
-  hu: energiahatékonyság, energiamegtakarítás, energiatakarékos, energiát spórolni, energiahatékony, takarékosság
-  it: efficienza energetica, risparmio energetico, risparmiare energia
-  lt: energijos vartojimo efektyvumas, energijos taupymas, energijos efektyvumas, taupyti energiją, energinis efektyvumas
-  lv: energoefektivitāte, enerģijas taupīšana, taupīt enerģiju, elektrības taupīšana, energoefektīvs
-  mt: effiċjenza fl-enerġija, iffrankar tal-enerġija, tfaddal l-enerġija, enerġija effiċjenti
-  nl: energie-efficiëntie, energiebesparing, energie besparen, energiezuinig, ?zuinig
-  pl: efektywność energetyczna, oszczędzanie energii, oszczędzanie prądu, oszczędność energii, energooszczędny
-  pt: eficiência energética, poupança de energia, poupar energia, economia de energia
-  ro: eficiență energetică, economie de energie, economisire energie, eficientizare energetică
-  sk: energetická efektívnosť, úspora energie, šetrenie energiou, úsporný
-  sl: energetska učinkovitost, varčevanje z energijo, varčna raba, energetsko varčen
-  sv: energieffektivitet, energieffektivisering, energibesparing, spara energi, energieffektiv, energisnål, energisparande
-  see: energy consumption, insulation
+  bg: енергийна ефективност
+  cs: energetická účinnost
+  da: energieffektivitet, energirigtig, energieffektiv
+  de: Energieeffizienz, energieeffizient
+  el: ενεργειακή απόδοση, ενεργειακή αποδοτικότητα
+  en: energy efficiency
+  es: eficiencia energética
+  et: energiatõhusus
+  fi: energiatehokkuus, energiatehokas, energiatehokkuuden, energiatehokkaan
+  fr: efficacité énergétique, performance énergétique
+  ga: éifeachtúlacht fuinnimh, tíosach ar fhuinneamh
+  hr: energetska učinkovitost, energetski učinkovit
+  hu: energiahatékonyság, energiahatékony
+  it: efficienza energetica
+  lt: energijos vartojimo efektyvumas, energijos efektyvumas, energinis efektyvumas
+  lv: energoefektivitāte, energoefektīvs
+  mt: effiċjenza fl-enerġija, enerġija effiċjenti
+  nl: energie-efficiëntie, energiezuinig
+  pl: efektywność energetyczna, energooszczędny
+  pt: eficiência energética
+  ro: eficiență energetică, eficientizare energetică
+  sk: energetická efektívnosť
+  sl: energetska učinkovitost, energetsko varčen
+  sv: energieffektivitet, energieffektivisering, energieffektiv, energisnål
+  see: energy saving, energy consumption, insulation
 
 energy management:
-  bg: енергиен мениджмънт, ISO 50001, енергиен одит
-  cs: energetický management, ISO 50001, energetický audit
-  da: energiledelse, energistyring, energisyn
-  de: Energiemanagement, ISO 50001, Energieaudit, Energiemonitoring
-  el: διαχείριση ενέργειας, ενεργειακός έλεγχος, ISO 50001, ενεργειακή διαχείριση
-  en: energy management, ISO 50001, energy audit, energy monitoring
-  es: gestión energética, auditoría energética, ISO 50001, gestor energético
-  et: energiajuhtimine, energiaaudit, energiajuhtimise, energiaauditi
-  fi: energianhallinta, energiakatselmus, energiaseuranta, energiakatselmuksen
-  fr: management de l'énergie, audit énergétique, ISO 50001, gestion de l'énergie
-  ga: bainistíocht fuinnimh, iniúchadh fuinnimh
-  hr: gospodarenje energijom, energetski pregled, ISO 50001
-  hu: energiagazdálkodás, energetikai audit, ISO 50001
-  it: gestione dell'energia, diagnosi energetica, ISO 50001, energy manager, audit energetico
-  lt: energijos valdymas, energijos vartojimo auditas, energetinis auditas
-  lv: energopārvaldība, energoaudits, ISO 50001
-  mt: ġestjoni tal-enerġija, awditu tal-enerġija
-  nl: energiemanagement, energieaudit, energiemonitoring
-  pl: zarządzanie energią, audyt energetyczny, ISO 50001
-  pt: gestão de energia, auditoria energética, ISO 50001, gestor de energia
-  ro: managementul energiei, audit energetic, ISO 50001, manager energetic
-  sk: energetický manažment, energetický audit, ISO 50001
-  sl: upravljanje z energijo, energetski pregled, ISO 50001
-  sv: energiledning, energikartläggning, energiuppföljning
-  see: energy consumption, smart meter, energy efficiency
+  bg: енергиен мениджмънт
+  cs: energetický management
+  da: energiledelse, energistyring
+  de: Energiemanagement
+  el: διαχείριση ενέργειας, ενεργειακή διαχείριση
+  en: energy management
+  es: gestión energética
+  et: energiajuhtimine, energiajuhtimise
+  fi: energianhallinta
+  fr: management de l'énergie, gestion de l'énergie
+  ga: bainistíocht fuinnimh
+  hr: gospodarenje energijom
+  hu: energiagazdálkodás
+  it: gestione dell'energia
+  lt: energijos valdymas
+  lv: energopārvaldība
+  mt: ġestjoni tal-enerġija
+  nl: energiemanagement
+  pl: zarządzanie energią
+  pt: gestão de energia
+  ro: managementul energiei
+  sk: energetický manažment
+  sl: upravljanje z energijo
+  sv: energiledning
+  see: energy monitoring, energy efficiency, energy audit, ISO 50001
+
+ISO 50001:
+  bg: ISO 50001
+  cs: ISO 50001
+  da: ISO 50001
+  de: ISO 50001
+  el: ISO 50001
+  en: ISO 50001
+  es: ISO 50001
+  et: ISO 50001
+  fi: ISO 50001
+  fr: ISO 50001
+  ga: ISO 50001
+  hr: ISO 50001
+  hu: ISO 50001
+  it: ISO 50001
+  lt: ISO 50001
+  lv: ISO 50001
+  mt: ISO 50001
+  nl: ISO 50001
+  pl: ISO 50001
+  pt: ISO 50001
+  ro: ISO 50001
+  sk: ISO 50001
+  sl: ISO 50001
+  sv: ISO 50001
+  see: energy management, certification
+
+energy monitoring:
+  bg: енергиен мониторинг
+  cs: monitoring spotřeby energie
+  da: energiovervågning
+  de: Energiemonitoring
+  el: ενεργειακή παρακολούθηση
+  en: energy monitoring
+  es: monitorización energética
+  et: energiaseire
+  fi: energiaseuranta
+  fr: suivi énergétique
+  ga: monatóireacht fuinnimh
+  hr: praćenje potrošnje energije
+  hu: energiamonitoring
+  it: monitoraggio energetico
+  lt: energijos stebėsena
+  lv: energomonitorings
+  mt: monitoraġġ tal-enerġija
+  nl: energiemonitoring
+  pl: monitoring energii
+  pt: monitorização energética
+  ro: monitorizare energetică
+  sk: monitoring spotreby energie
+  sl: energetski monitoring
+  sv: energiuppföljning
+  see: energy management, energy consumption, smart meter
 
 heating:
-  bg: отопление, топлоснабдяване, парно, отоплителен, радиатор, топлене, отоплителни
-  cs: vytápění, topení, topit, radiátor, topný
-  da: opvarmning, varme, varme op, centralvarme, radiator, varmeanlæg
+  bg: отопление, топлоснабдяване, парно, отоплителен, топлене, отоплителни
+  cs: vytápění, topení, topit, topný
+  da: opvarmning, varme, varme op, centralvarme, varmeanlæg
   de: Heizung, Wärme, Wärmeversorgung, heizen, Heizungsanlage
-  el: θέρμανση, θερμαντικά σώματα, καλοριφέρ, θερμαίνω
-  en: heating, central heating, space heating, heater, radiator, radiators
-  es: calefacción, ?calentar, radiadores, calefactor
-  et: küte, kütmine, soojusvarustus, kütmiskulud, kütteseade, kütesüsteem, radiaator
-  fi: lämmitys, lämmittää, lämmitysjärjestelmä, lämpö, lämpöpatteri, lämmityksen, lämmön
-  fr: chauffage, chauffer, radiateur
-  ga: téamh, téamh lárnach, teas, radaitheoirí, córas téimh, teais
-  hr: grijanje, grijati, radijator, centralno grijanje
-  hu: fűtés, hőellátás, fűteni, fűtésrendszer, radiátor, központi fűtés
-  it: riscaldamento, termosifone, calorifero
-  lt: šildymas, radiatoriai, šildyti
-  lv: apkure, siltumapgāde, radiatori, sildīšana, siltumapgāžu
-  mt: tisħin, heaters, heater
+  el: θέρμανση, θερμαίνω
+  en: heating, central heating, space heating
+  es: calefacción, ?calentar
+  et: küte, kütmine, soojusvarustus, kütesüsteem
+  fi: lämmitys, lämmittää, lämmitysjärjestelmä, lämpö, lämmityksen, lämmön
+  fr: chauffage, chauffer
+  ga: téamh, téamh lárnach, teas, córas téimh, teais
+  hr: grijanje, grijati, centralno grijanje
+  hu: fűtés, hőellátás, fűteni, fűtésrendszer, központi fűtés
+  it: riscaldamento
+  lt: šildymas, šildyti
+  lv: apkure, siltumapgāde, sildīšana, siltumapgāžu
+  mt: tisħin
   nl: verwarming, warmte, centrale verwarming
-  pl: ogrzewanie, ciepłownictwo, grzanie, ogrzewać, grzejnik, kaloryfer
-  pt: aquecimento, radiador, aquecedor
-  ro: încălzire, ?căldură, calorifer, calorifere
-  sk: vykurovanie, kúrenie, kúriť, radiátor, vykurovací
-  sl: ogrevanje, ogrevati, radiator, gretje, kurjava
-  sv: uppvärmning, värme, element, värmesystem, uppvärma
-  see: district heating, heat pump, boiler
+  pl: ogrzewanie, grzanie, ogrzewać
+  pt: aquecimento
+  ro: încălzire, ?căldură
+  sk: vykurovanie, kúrenie, kúriť, vykurovací
+  sl: ogrevanje, ogrevati, gretje
+  sv: uppvärmning, värme, värmesystem, uppvärma
+  see: district heating, heat pump, boiler, radiator
 
 district heating:
-  bg: топлофикация, централно топлоснабдяване, топлофикационен, ТЕЦ
-  cs: dálkové vytápění, centrální zásobování teplem, teplárna, CZT, teplo z teplárny, teplárenství, tepláren
-  da: fjernvarme, fjernvarmeværk
+  bg: топлофикация, централно топлоснабдяване, топлофикационен
+  cs: dálkové vytápění, centrální zásobování teplem, CZT, teplo z teplárny, teplárenství
+  da: fjernvarme
   de: Fernwärme, Nahwärme, Wärmenetz, Fernwärmenetz
   el: τηλεθέρμανση
   en: district heating, heat network
@@ -903,37 +1443,37 @@ district heating:
   fi: kaukolämpö, kaukolämpöverkko, aluelämpö, kaukolämmön, aluelämmön
   fr: chauffage urbain, réseau de chaleur
   ga: téamh ceantair
-  hr: daljinsko grijanje, toplinarstvo, toplana, toplovod, centralni toplinski sustav, vrelovod
+  hr: daljinsko grijanje, toplinarstvo, toplovod, centralni toplinski sustav, vrelovod
   hu: távfűtés, távhő
   it: teleriscaldamento, rete di calore, reti di teleriscaldamento
   lt: centralizuotas šildymas, šilumos tinklai, šildymas centralizuotas
   lv: centralizētā siltumapgāde, siltumtīkli, centrālā apkure
   mt: tisħin distrettwali
-  nl: stadsverwarming, warmtenet, stadswarmte, blokverwarming
-  pl: ciepło systemowe, sieć ciepłownicza, ciepłownia, ogrzewanie miejskie, ciepło z sieci
+  nl: stadsverwarming, warmtenet, stadswarmte
+  pl: ciepło systemowe, sieć ciepłownicza, ogrzewanie miejskie, ciepło z sieci
   pt: aquecimento urbano, rede urbana de calor
-  ro: termoficare, încălzire centralizată, căldură de la oraș, Termoenergetica, RADET
-  sk: diaľkové vykurovanie, centrálne zásobovanie teplom, tepláreň, CZT, teplárne
-  sl: daljinsko ogrevanje, toplarna, vročevod, toplovod
+  ro: termoficare, încălzire centralizată, căldură de la oraș
+  sk: diaľkové vykurovanie, centrálne zásobovanie teplom, CZT
+  sl: daljinsko ogrevanje, vročevod, toplovod
   sv: fjärrvärme, fjärrvärmenät
-  see: heating, cogeneration, waste heat
+  see: heating, cogeneration, waste heat, heating plant
 
 heat pump:
   bg: термопомпа
   cs: tepelné čerpadlo, tepelných čerpadel
-  da: varmepumpe, luft til vand-varmepumpe, luft-luft
+  da: varmepumpe
   de: Wärmepumpe, Wärmepumpenheizung
   el: αντλία θερμότητας, αντλίες θερμότητας
   en: heat pump
   es: bomba de calor, aerotermia
-  et: soojuspump, soojuspumbad, õhksoojuspump, maasoojuspump, õhksoojuspumba, maasoojuspumba
-  fi: lämpöpumppu, ilmalämpöpumppu, ilmavesilämpöpumppu
-  fr: pompe à chaleur, PAC chauffage, PAC air-eau
+  et: soojuspump, soojuspumbad
+  fi: lämpöpumppu
+  fr: pompe à chaleur, PAC chauffage
   ga: teaschaidéal, teaschaidéil
   hr: dizalica topline, toplinska pumpa
   hu: hőszivattyú, hőszivattyúk, hőszivattyús fűtés
   it: pompa di calore
-  lt: šilumos siurblys, oras vanduo siurblys
+  lt: šilumos siurblys
   lv: siltumsūknis
   mt: pompa tas-sħana
   nl: warmtepomp
@@ -942,89 +1482,197 @@ heat pump:
   ro: pompă de căldură
   sk: tepelné čerpadlo, tepelných čerpadiel
   sl: toplotna črpalka
-  sv: värmepump, luftvärmepump
+  sv: värmepump
   see: heating, geothermal energy
 
 boiler:
-  bg: котел, газов котел, печка на дърва, котли, пелетна камина, печка, камина
-  cs: kotel, plynový kotel, kamna, kotlíková dotace, kotle, kotel na uhlí, krb
-  da: kedel, gasfyr, oliefyr, brændeovn, ?fyr, pillefyr, pejs
-  de: Heizkessel, Gasheizung, Ölheizung, Kaminofen, ?Ofen, Brennwertkessel, Gastherme
-  el: λέβητας, καυστήρας, ξυλόσομπα, τζάκι, σόμπα, λέβητας πετρελαίου
-  en: boiler, gas boiler, stove, fireplace, furnace, wood stove
-  es: caldera, caldera de gas, estufa de leña, chimenea, estufa, estufa de pellets
-  et: katel, gaasikatel, ahi, kamin, ahjud, boiler, pottsepp
-  fi: lämmityskattila, öljylämmitys, takka, tulisija, kattila, puulämmitys, uuni
-  fr: chaudière, chaudière à gaz, poêle à bois, cheminée, chaudière à granulés, poêle
-  ga: coire téimh, sorn, coire, sornóg, coirí gáis, tinteán, sornóige
-  hr: kotao za grijanje, plinski bojler, peć na drva, kotao, kotlovi, peć, peć na pelete
-  hu: kazán, gázkazán, kandalló, kályha, cirkó, fafűtés, gázfűtés
-  it: caldaia, caldaia a gas, stufa, ?camino, stufa a pellet, caldaia a condensazione, impianti termici, generatori di calore
-  lt: šildymo katilas, dujinis katilas, krosnis, židinys, katilas, pečius
-  lv: apkures katls, gāzes katls, krāsns, kamīns, katls
-  mt: bojler, boiler, gejżer
-  nl: cv-ketel, verwarmingsketel, houtkachel, open haard, gasketel, kachel, ketel
-  pl: kocioł, piec gazowy, kominek, kopciuch, ?piec, kotły, kominka
-  pt: caldeira, lareira, salamandra, fogão a lenha, recuperador de calor
-  ro: centrală termică, cazan, sobă, centrală pe gaz, centrală pe lemne, șemineu
-  sk: kotol, plynový kotol, kachle, krb, piecka, kozub, kotly
-  sl: kotel, plinski kotel, peč na drva, kamin, peč, kotli, peč na pelete
-  sv: värmepanna, vedeldning, kamin, panna, vedpanna, braskamin, pelletspanna
-  see: heating, natural gas
+  bg: котел, котли
+  cs: kotel, kotle
+  da: kedel, ?fyr
+  de: Heizkessel
+  el: λέβητας, καυστήρας
+  en: boiler
+  es: caldera
+  et: katel
+  fi: lämmityskattila, kattila
+  fr: chaudière
+  ga: coire téimh, coire
+  hr: kotao za grijanje, kotao, kotlovi
+  hu: kazán
+  it: caldaia, generatori di calore
+  lt: šildymo katilas, katilas
+  lv: apkures katls, katls
+  mt: bojler, boiler
+  nl: cv-ketel, verwarmingsketel, ketel
+  pl: kocioł, ?piec, kotły
+  pt: caldeira
+  ro: centrală termică, cazan
+  sk: kotol, kotly
+  sl: kotel, kotli
+  sv: värmepanna, panna
+  see: heating, gas-fired boiler, oil heating, wood stove
+
+gas-fired boiler:
+  bg: газов котел
+  cs: plynový kotel
+  da: gasfyr
+  de: Gastherme, Gaskessel
+  el: λέβητας αερίου
+  en: gas boiler
+  es: caldera de gas
+  et: gaasikatel
+  fi: kaasukattila
+  fr: chaudière à gaz
+  ga: coirí gáis
+  hr: plinski bojler
+  hu: gázkazán, cirkó
+  it: caldaia a gas
+  lt: dujinis katilas
+  lv: gāzes katls
+  mt: bojler tal-gass
+  nl: gasketel
+  pl: piec gazowy
+  pt: caldeira a gás
+  ro: centrală pe gaz
+  sk: plynový kotol
+  sl: plinski kotel
+  sv: gaspanna
+  see: boiler, gas heating
+
+open fireplace:
+  bg: камина
+  cs: krb
+  da: pejs
+  de: offener Kamin
+  el: τζάκι
+  en: fireplace
+  es: chimenea de leña
+  et: kamin
+  fi: takka, tulisija
+  fr: foyer ouvert
+  ga: tinteán
+  hr: kamin
+  hu: kandalló
+  it: caminetto
+  lt: židinys
+  lv: kamīns
+  mt: fuklar
+  nl: open haard
+  pl: kominek, kominka
+  pt: lareira
+  ro: șemineu
+  sk: krb, kozub
+  sl: kamin
+  sv: öppen spis
+  see: boiler, wood stove, firewood
 
 hot water:
-  bg: топла вода, бойлер, гореща вода
-  cs: teplá voda, ohřev vody, bojler, TUV
-  da: varmt vand, varmtvandsbeholder, varmtvand, brugsvand
-  de: Warmwasser, Warmwasserbereitung, Boiler, Durchlauferhitzer
-  el: ζεστό νερό, θερμοσίφωνας
-  en: hot water, water heater
-  es: agua caliente sanitaria, termo eléctrico, ACS, agua caliente, calentador, ?termo
-  et: soe vesi, soojaveeboiler
-  fi: lämmin käyttövesi, lämminvesivaraaja, lämminvesi, kuuma vesi, boileri, lämminveden
-  fr: eau chaude sanitaire, chauffe-eau, eau chaude, ballon d'eau chaude, cumulus
+  bg: топла вода, гореща вода
+  cs: teplá voda, ohřev vody, TUV
+  da: varmt vand, varmtvand, brugsvand
+  de: Warmwasser, Warmwasserbereitung
+  el: ζεστό νερό
+  en: hot water
+  es: agua caliente sanitaria, ACS, agua caliente
+  et: soe vesi
+  fi: lämmin käyttövesi, lämminvesi, kuuma vesi, lämminveden
+  fr: eau chaude sanitaire, eau chaude
   ga: uisce te
-  hr: topla voda, bojler, grijač vode
-  hu: melegvíz, bojler, használati melegvíz, meleg víz, villanybojler
-  it: acqua calda sanitaria, scaldabagno, acqua calda, boiler, scaldacqua
-  lt: karštas vanduo, vandens šildytuvas, boileris
-  lv: karstais ūdens, ūdens sildītājs, boileris
-  mt: ilma sħun, heater tal-ilma, gejżer tal-ilma
-  nl: warm water, boiler, geiser, doorstromer, warmwater
-  pl: ciepła woda użytkowa, podgrzewacz wody, CWU, bojler, ciepła woda
-  pt: água quente sanitária, esquentador, AQS, água quente, termoacumulador, ?cilindro
-  ro: apă caldă menajeră, boiler, apă caldă, încălzire apă, boilere
-  sk: teplá voda, ohrev vody, bojler
-  sl: topla voda, bojler, grelnik vode, sanitarna voda
-  sv: varmvatten, varmvattenberedare
-  see: heating, water consumption
+  hr: topla voda
+  hu: melegvíz, használati melegvíz, meleg víz
+  it: acqua calda sanitaria, acqua calda
+  lt: karštas vanduo
+  lv: karstais ūdens
+  mt: ilma sħun
+  nl: warm water, warmwater
+  pl: ciepła woda użytkowa, CWU, ciepła woda
+  pt: água quente sanitária, AQS, água quente
+  ro: apă caldă menajeră, apă caldă, încălzire apă
+  sk: teplá voda, ohrev vody
+  sl: topla voda, sanitarna voda
+  sv: varmvatten
+  see: heating, water consumption, water heater
+
+water heater:
+  bg: бойлер
+  cs: bojler
+  da: varmtvandsbeholder
+  de: Boiler, Durchlauferhitzer, Warmwasserbereiter
+  el: θερμοσίφωνας
+  en: water heater
+  es: termo eléctrico, calentador, ?termo
+  et: soojaveeboiler
+  fi: lämminvesivaraaja, boileri
+  fr: chauffe-eau, ballon d'eau chaude, cumulus
+  ga: téitheoir uisce
+  hr: bojler, grijač vode
+  hu: bojler, villanybojler
+  it: scaldabagno, boiler, scaldacqua
+  lt: vandens šildytuvas, boileris
+  lv: ūdens sildītājs, boileris
+  mt: heater tal-ilma, gejżer tal-ilma
+  nl: boiler, geiser, doorstromer
+  pl: podgrzewacz wody, bojler
+  pt: esquentador, termoacumulador, ?cilindro
+  ro: boiler, boilere
+  sk: bojler
+  sl: bojler, grelnik vode
+  sv: varmvattenberedare
+  see: hot water, boiler
 
 air conditioning:
-  bg: климатизация, климатик, вентилация, охлаждане, климатици, вентилатор, рекуперация
-  cs: klimatizace, větrání, chlazení, ventilace, rekuperace, klimatizační
-  da: klimaanlæg, ventilation, aircondition, køling, ventilator, udluftning, køleanlæg
-  de: Klimaanlage, Lüftung, Kühlung, Kälteversorgung, Klimagerät, Lüftungsanlage, Klimatisierung
-  el: κλιματισμός, αερισμός, ψύξη, κλιματιστικό, aircondition, εξαερισμός
-  en: air conditioning, ventilation, cooling, HVAC, aircon, air conditioner, AC unit
-  es: aire acondicionado, climatización, ventilación, refrigeración, climatizador, ?split, aire frío
-  et: kliimaseade, ventilatsioon, jahutus, konditsioneer, ventilatsioonisüsteem, õhukonditsioneer, kliimaseadme
-  fi: ilmastointi, ilmanvaihto, jäähdytys, ilmastointilaite, viilennys, tuuletin, ilmastoida
-  fr: climatisation, ventilation, refroidissement, clim, climatiseur, VMC
-  ga: aerchóiriú, aeráil, fuarú, aerchóiritheoir, aerchóirithe, aerála, fuaraithe
-  hr: klimatizacija, ventilacija, hlađenje, klima uređaj, ventilator, rekuperacija
-  hu: légkondicionálás, klímaberendezés, szellőzés, hűtés, légkondi, légkondicionáló, ventilátor
-  it: aria condizionata, climatizzazione, ventilazione, raffrescamento, condizionatore
-  lt: oro kondicionavimas, vėdinimas, vėsinimas, kondicionierius, kondicionieriai, ventiliacija, rekuperacija
-  lv: gaisa kondicionēšana, ventilācija, dzesēšana, kondicionieris, rekuperācija
-  mt: kondizzjonament tal-arja, arja kundizzjonata, ventilazzjoni, air conditioner, AC, arjakondixin, fann
-  nl: airconditioning, ventilatie, koeling, airco, ventilator, luchtbehandeling, koelen
-  pl: klimatyzacja, wentylacja, chłodzenie, ?klima, klimatyzator, wentylator, rekuperacja
-  pt: ar condicionado, climatização, ventilação, AVAC, aparelho de ar, refrigeração, arrefecimento
-  ro: aer condiționat, climatizare, ventilație, aparate de aer condiționat, ?AC
-  sk: klimatizácia, vetranie, chladenie, klíma do bytu, ventilácia, rekuperácia, klimatizačný
-  sl: klimatizacija, klimatska naprava, prezračevanje, hlajenje, klima, ventilacija, rekuperacija
-  sv: luftkonditionering, ventilation, kylning, fjärrkyla, AC, luftkonditioneringsanläggning, kyla
-  see: heating, heatwave, indoor air
+  bg: климатизация, климатик, климатици
+  cs: klimatizace, klimatizační
+  da: klimaanlæg, aircondition
+  de: Klimaanlage, Klimagerät, Klimatisierung
+  el: κλιματισμός, κλιματιστικό, aircondition
+  en: air conditioning, HVAC, aircon, air conditioner, AC unit
+  es: aire acondicionado, climatización, climatizador
+  et: kliimaseade, konditsioneer, õhukonditsioneer, kliimaseadme
+  fi: ilmastointi, ilmastointilaite, ilmastoida
+  fr: climatisation, clim, climatiseur
+  ga: aerchóiriú, aerchóiritheoir, aerchóirithe
+  hr: klimatizacija, klima uređaj
+  hu: légkondicionálás, klímaberendezés, légkondi, légkondicionáló
+  it: aria condizionata, climatizzazione, condizionatore
+  lt: oro kondicionavimas, kondicionierius, kondicionieriai
+  lv: gaisa kondicionēšana, kondicionieris
+  mt: kondizzjonament tal-arja, arja kundizzjonata, air conditioner, AC, arjakondixin
+  nl: airconditioning, airco
+  pl: klimatyzacja, ?klima, klimatyzator
+  pt: ar condicionado, climatização, AVAC, aparelho de ar
+  ro: aer condiționat, climatizare, aparate de aer condiționat, ?AC
+  sk: klimatizácia, klíma do bytu, klimatizačný
+  sl: klimatizacija, klimatska naprava, klima
+  sv: luftkonditionering, AC, luftkonditioneringsanläggning
+  see: cooling, ventilation, heating, indoor air
+
+cooling:
+  bg: охлаждане
+  cs: chlazení
+  da: køling
+  de: Kühlung, Kälteversorgung
+  el: ψύξη
+  en: cooling
+  es: refrigeración
+  et: jahutus
+  fi: jäähdytys, viilennys
+  fr: refroidissement
+  ga: fuarú, fuaraithe
+  hr: hlađenje
+  hu: hűtés
+  it: raffrescamento
+  lt: vėsinimas
+  lv: dzesēšana
+  mt: tkessiħ
+  nl: koeling, koelen
+  pl: chłodzenie
+  pt: refrigeração, arrefecimento
+  ro: răcire
+  sk: chladenie
+  sl: hlajenje
+  sv: kylning, kyla
+  see: air conditioning, district cooling
 
 cogeneration:
   bg: комбинирано производство, когенерация
@@ -1057,82 +1705,109 @@ waste heat:
   bg: отпадна топлина
   cs: odpadní teplo
   da: overskudsvarme
-  de: Abwärme, Abwärmekataster
+  de: Abwärme
   el: απορριπτόμενη θερμότητα
-  en: waste heat, heat recovery, excess heat
-  es: calor residual, recuperación de calor
+  en: waste heat, excess heat
+  es: calor residual
   et: heitsoojus, jääksoojus
-  fi: hukkalämpö, lämmön talteenotto, hukkalämmön
-  fr: chaleur fatale, récupération de chaleur
+  fi: hukkalämpö, hukkalämmön
+  fr: chaleur fatale
   ga: dramhtheas, dramhthis
   hr: otpadna toplina
-  hu: hulladékhő, hővisszanyerés
-  it: calore di scarto, recupero di calore
+  hu: hulladékhő
+  it: calore di scarto
   lt: atliekinė šiluma
-  lv: siltuma atlikums, siltuma atgūšana
+  lv: siltuma atlikums
   mt: sħana mormija
   nl: restwarmte
-  pl: ciepło odpadowe, odzysk ciepła
-  pt: calor residual, recuperação de calor
-  ro: căldură reziduală, recuperare de căldură
+  pl: ciepło odpadowe
+  pt: calor residual
+  ro: căldură reziduală
   sk: odpadové teplo
   sl: odvečna toplota, odpadna toplota
-  sv: spillvärme, restvärme, värmeåtervinning
-  see: district heating, energy efficiency
+  sv: spillvärme, restvärme
+  see: district heating, energy efficiency, heat recovery
+
+heat recovery:
+  bg: рекуперация
+  cs: rekuperace
+  da: varmegenvinding
+  de: Wärmerückgewinnung
+  el: ανάκτηση θερμότητας
+  en: heat recovery
+  es: recuperación de calor
+  et: soojustagastus
+  fi: lämmön talteenotto
+  fr: récupération de chaleur
+  ga: aisghabháil teasa
+  hr: rekuperacija
+  hu: hővisszanyerés
+  it: recupero di calore
+  lt: rekuperacija
+  lv: siltuma atgūšana, rekuperācija
+  mt: irkupru tas-sħana
+  nl: warmteterugwinning
+  pl: odzysk ciepła, rekuperacja
+  pt: recuperação de calor
+  ro: recuperare de căldură
+  sk: rekuperácia
+  sl: rekuperacija
+  sv: värmeåtervinning
+  see: waste heat, energy efficiency
 
 heat planning:
-  bg: топлинна карта, планиране на отоплението
-  cs: tepelná mapa, územní energetická koncepce
-  da: varmeplan, varmeplanlægning, varmeatlas
-  de: kommunale Wärmeplanung, Wärmeplan, Wärmeatlas, Wärmebedarf
-  el: χάρτης θερμότητας, σχέδιο θέρμανσης, θερμικός χάρτης
-  en: heat planning, heat demand, municipal heat plan
-  es: planificación térmica, mapa de calor de demanda, demanda térmica
-  et: soojusmajanduse arengukava, soojusvajadus
-  fi: lämpösuunnitelma, lämmöntarve, lämpökartta, lämmöntarpeen
-  fr: planification de la chaleur, besoins de chaleur, schéma directeur chaleur
-  ga: pleanáil teasa, éileamh teasa
-  hr: toplinska karta, potrebe za toplinom
-  hu: hőtérkép, hőigény
-  it: pianificazione del calore, fabbisogno termico
-  lt: šilumos ūkio specialusis planas, šilumos poreikis
-  lv: siltuma karte, siltuma pieprasījums
-  mt: mappa tas-sħana, domanda għas-sħana
-  nl: warmtevisie, warmteplan, transitievisie warmte, warmtevraag
-  pl: plan zaopatrzenia w ciepło, zapotrzebowanie na ciepło, mapa ciepła
-  pt: mapa de calor, necessidades de aquecimento
-  ro: hartă termică, necesar de căldură
-  sk: tepelná mapa, potreba tepla
-  sl: načrtovanje ogrevanja, toplotna karta, potreba po toploti
-  sv: värmeplan, värmebehov
-  see: heating, district heating
+  bg: планиране на отоплението
+  cs: územní energetická koncepce
+  da: varmeplan, varmeplanlægning
+  de: kommunale Wärmeplanung, Wärmeplan
+  el: σχέδιο θέρμανσης
+  en: heat planning, municipal heat plan
+  es: planificación térmica
+  et: soojusmajanduse arengukava
+  fi: lämpösuunnitelma
+  fr: planification de la chaleur, schéma directeur chaleur
+  ga: pleanáil teasa
+  hr: planiranje grijanja
+  hu: hőellátási terv
+  it: pianificazione del calore
+  lt: šilumos ūkio specialusis planas
+  lv: siltumapgādes plānošana
+  mt: ippjanar tat-tisħin
+  nl: warmtevisie, warmteplan, transitievisie warmte
+  pl: plan zaopatrzenia w ciepło
+  pt: planeamento do aquecimento
+  ro: planificarea încălzirii
+  sk: koncepcia tepelnej energetiky
+  sl: načrtovanje ogrevanja
+  sv: värmeplan
+  see: heating, district heating, heat demand
 
 insulation:
-  bg: топлоизолация, изолация, стиропор, саниране на блок
-  cs: zateplení, tepelná izolace, zateplování, izolace, polystyren, zateplit
-  da: isolering, efterisolering, isolere, hulmursisolering, loftisolering
-  de: Wärmedämmung, Dämmung, energetische Sanierung, dämmen, Isolierung, Dämmstoff
-  el: θερμομόνωση, ενεργειακή αναβάθμιση, μόνωση, θερμοπρόσοψη, μόνωση κτιρίων
-  en: insulation, thermal insulation, energy renovation, loft insulation, cavity wall insulation
-  es: aislamiento térmico, rehabilitación energética, ?aislamiento, ?aislar, rehabilitación térmica, SATE
-  et: soojustamine, soojustus, energiatõhus renoveerimine, villa, soojustamise
-  fi: lämmöneristys, energiaremontti, eristys, eristää, lisäeristys, lämmöneristyksen, eristyksen
-  fr: isolation thermique, rénovation énergétique, isolation, isolation des combles, rénovation thermique
-  ga: insliú, iarfheistiú fuinnimh, inslithe
-  hr: toplinska izolacija, energetska obnova, izolacija, fasada izolacija, stiropor, toplinska fasada
-  hu: hőszigetelés, energetikai korszerűsítés, szigetelés, szigetelni, szigetelőanyag, nyílászárócsere, nyílászárócserék
-  it: isolamento termico, cappotto termico, riqualificazione energetica, coibentazione, ?cappotto, isolare casa, ?isolamento
-  lt: šiltinimas, termoizoliacija, energinis atnaujinimas, vata
-  lv: siltināšana, siltumizolācija, vate
+  bg: топлоизолация, изолация
+  cs: zateplení, tepelná izolace, zateplování, izolace, zateplit
+  da: isolering, efterisolering, isolere
+  de: Wärmedämmung, Dämmung, dämmen, Isolierung
+  el: θερμομόνωση, μόνωση, μόνωση κτιρίων
+  en: insulation, thermal insulation
+  es: aislamiento térmico, ?aislamiento, ?aislar
+  et: soojustamine, soojustus, soojustamise
+  fi: lämmöneristys, eristys, eristää, lisäeristys, lämmöneristyksen, eristyksen
+  fr: isolation thermique, isolation
+  ga: insliú, inslithe
+  hr: toplinska izolacija, izolacija
+  hu: hőszigetelés, szigetelés, szigetelni
+  it: isolamento termico, cappotto termico, coibentazione, isolare casa, ?isolamento
+  lt: šiltinimas, termoizoliacija
+  lv: siltināšana, siltumizolācija
   mt: insulazzjoni termali, insulazzjoni
-  nl: isolatie, woningisolatie, verduurzamen woning, isoleren, spouwmuurisolatie, dakisolatie, dubbel glas
-  pl: ocieplenie, izolacja termiczna, styropian, docieplenie, ?izolacja, wełna mineralna
-  pt: isolamento térmico, reabilitação energética, ?isolamento, capoto, isolar a casa
-  ro: izolație termică, reabilitare termică, anvelopare, ?izolație, termoizolație, izolare termică, polistiren
-  sk: zatepľovanie, tepelná izolácia, zateplenie, izolácia, polystyrén, zatepliť, izolácií
-  sl: toplotna izolacija, energetska prenova, energetska sanacija, izolacija, izolacija hiše, stiropor
-  sv: isolering, tilläggsisolering, energirenovering, isolera, vindsisolering, värmeisolering
-  see: energy efficiency, renovation, energy performance certificate
+  nl: isolatie, woningisolatie, isoleren
+  pl: ocieplenie, izolacja termiczna, docieplenie, ?izolacja
+  pt: isolamento térmico, ?isolamento, isolar a casa
+  ro: izolație termică, anvelopare, ?izolație, termoizolație, izolare termică
+  sk: zatepľovanie, tepelná izolácia, zateplenie, izolácia, zatepliť, izolácií
+  sl: toplotna izolacija, izolacija, izolacija hiše
+  sv: isolering, tilläggsisolering, isolera, värmeisolering
+  see: energy efficiency, energy renovation, double glazing, energy performance certificate
 
 energy performance certificate:
   bg: енергиен сертификат, енергиен паспорт
@@ -1144,66 +1819,93 @@ energy performance certificate:
   es: certificado energético, certificado de eficiencia energética, certificación energética, ?CEE, calificación energética
   et: energiamärgis, energiaklass, energiamärgised
   fi: energiatodistus, energialuokka, energiatodistuksen
-  fr: diagnostic de performance énergétique, DPE, certificat PEB, diagnostic énergétique, passoire thermique, classe énergétique
+  fr: diagnostic de performance énergétique, DPE, certificat PEB, diagnostic énergétique, classe énergétique
   ga: rátáil fuinnimh foirgnimh, BER
   hr: energetski certifikat, energetski razred
   hu: energetikai tanúsítvány, energiatanúsítvány, energetikai besorolás
-  it: attestato di prestazione energetica, APE edifici, classe energetica, certificazione energetica, certificato energetico, ?APE, CENED, attestati di prestazione energetica
-  lt: energinio naudingumo sertifikatas, pastato energinis naudingumas, energinė klasė, namo energinė klasė
+  it: attestato di prestazione energetica, APE edifici, classe energetica, certificazione energetica, certificato energetico, ?APE, attestati di prestazione energetica
+  lt: energinio naudingumo sertifikatas, energinė klasė, namo energinė klasė
   lv: energosertifikāts, ēkas energosertifikāts, energoefektivitātes klase
   mt: ċertifikat tal-enerġija, ċertifikat EPC
   nl: energielabel, EPC, energieprestatiecertificaat, EPC-attest, energieklasse
   pl: świadectwo charakterystyki energetycznej, świadectwo energetyczne, certyfikat energetyczny, klasa energetyczna budynku
-  pt: certificado energético, classe energética, certificação energética, eficiência do edifício
+  pt: certificado energético, classe energética, certificação energética
   ro: certificat energetic, certificat de performanță energetică, clasă energetică, certificat energetic apartament
-  sk: energetický certifikát, energetická hospodárnosť budov
+  sk: energetický certifikát
   sl: energetska izkaznica
   sv: energideklaration, energiklass, energideklarera
   see: building energy, insulation
 
 building energy:
   bg: енергийно потребление на сгради
-  cs: energetická náročnost budov, pasivní dům
-  da: bygningers energiforbrug, lavenergihus
-  de: Gebäudeenergie, Energieverbrauch von Gebäuden, Passivhaus, Gebäudeenergiegesetz, Niedrigenergiehaus, GEG
-  el: ενεργειακή κατανάλωση κτιρίων, παθητικό κτίριο, ενεργειακή απόδοση κτιρίων
-  en: building energy use, energy consumption of buildings, passive house, zero-energy building
-  es: consumo energético de edificios, edificio de consumo casi nulo, casa pasiva
-  et: hoonete energiatarbimine, liginullenergiahoone, passiivmaja, hoonete energiatarbimise
-  fi: rakennusten energiankulutus, nollaenergiatalo, passiivitalo
-  fr: consommation énergétique des bâtiments, bâtiment passif
-  ga: fuinneamh foirgneamh, teach éighníomhach
-  hr: potrošnja energije u zgradama, pasivna kuća, zgrada gotovo nulte energije
-  hu: épületenergetika, passzívház, épületenergetikai
-  it: consumi energetici degli edifici, casa passiva, NZEB
-  lt: pastatų energijos suvartojimas, pasyvus namas
-  lv: ēku energopatēriņš, pasīvā māja
+  cs: energetická náročnost budov
+  da: bygningers energiforbrug
+  de: Gebäudeenergie, Energieverbrauch von Gebäuden
+  el: ενεργειακή κατανάλωση κτιρίων, ενεργειακή απόδοση κτιρίων
+  en: building energy use, energy consumption of buildings
+  es: consumo energético de edificios
+  et: hoonete energiatarbimine, hoonete energiatarbimise
+  fi: rakennusten energiankulutus
+  fr: consommation énergétique des bâtiments
+  ga: fuinneamh foirgneamh
+  hr: potrošnja energije u zgradama
+  hu: épületenergetika, épületenergetikai
+  it: consumi energetici degli edifici
+  lt: pastatų energijos suvartojimas
+  lv: ēku energopatēriņš
   mt: enerġija fil-bini
-  nl: energieverbruik gebouwen, passiefhuis, energieneutraal, passiefhuizen
-  pl: zużycie energii w budynkach, dom pasywny, budynek energooszczędny
-  pt: consumo energético dos edifícios, casa passiva, NZEB
-  ro: consum energetic al clădirilor, casă pasivă, nZEB
-  sk: energetická spotreba budov, pasívny dom
-  sl: raba energije v stavbah, pasivna hiša
-  sv: byggnaders energianvändning, passivhus, nollenergihus
-  see: energy consumption, energy performance certificate, facility management
+  nl: energieverbruik gebouwen
+  pl: zużycie energii w budynkach
+  pt: consumo energético dos edifícios
+  ro: consum energetic al clădirilor
+  sk: energetická spotreba budov
+  sl: raba energije v stavbah
+  sv: byggnaders energianvändning
+  see: energy consumption, energy performance certificate, passive house, zero-energy building
+
+zero-energy building:
+  bg: сграда с почти нулево потребление
+  cs: téměř nulová budova
+  da: nulenergihus, lavenergihus
+  de: Nullenergiehaus, Niedrigenergiehaus
+  el: κτίριο μηδενικής ενέργειας
+  en: zero-energy building, NZEB
+  es: edificio de consumo casi nulo
+  et: liginullenergiahoone
+  fi: nollaenergiatalo
+  fr: bâtiment à énergie quasi nulle
+  ga: foirgneamh nach mór neodrach
+  hr: zgrada gotovo nulte energije
+  hu: közel nulla energiaigényű épület
+  it: NZEB
+  lt: beveik nulinės energijos pastatas
+  lv: gandrīz nulles enerģijas ēka
+  mt: NZEB
+  nl: energieneutraal gebouw
+  pl: budynek zeroenergetyczny
+  pt: NZEB
+  ro: nZEB
+  sk: takmer nulová budova
+  sl: skoraj nič-energijska stavba
+  sv: nollenergihus
+  see: building energy, passive house
 
 building automation:
-  bg: сградна автоматизация, интелигентна сграда
+  bg: сградна автоматизация
   cs: automatizace budov, řízení budov
-  da: bygningsautomation, CTS-anlæg, intelligent bygning
-  de: Gebäudeautomation, Gebäudeleittechnik, Smart Building
+  da: bygningsautomation, CTS-anlæg
+  de: Gebäudeautomation, Gebäudeleittechnik
   el: αυτοματισμός κτιρίων, BMS
   en: building automation, building management system, BMS
-  es: automatización de edificios, edificio inteligente, domótica de edificios
-  et: hooneautomaatika, nutikas hoone
-  fi: rakennusautomaatio, älyrakennus, älyrakennuksen
+  es: automatización de edificios, domótica de edificios
+  et: hooneautomaatika
+  fi: rakennusautomaatio
   fr: GTB, gestion technique centralisée, GTC
   ga: uathoibriú foirgneamh
   hr: automatizacija zgrada
   hu: épületautomatizálás, épületfelügyelet, épületfelügyeleti
-  it: automazione degli edifici, edificio intelligente, building automation, BACS
-  lt: pastatų automatika, pastatų valdymo sistema, išmanusis pastatas
+  it: automazione degli edifici, building automation, BACS
+  lt: pastatų automatika, pastatų valdymo sistema
   lv: ēku automatizācija
   mt: awtomatizzazzjoni tal-bini
   nl: gebouwautomatisering, gebouwbeheersysteem
@@ -1212,332 +1914,629 @@ building automation:
   ro: automatizarea clădirilor, BMS
   sk: automatizácia budov
   sl: avtomatizacija stavb
-  sv: fastighetsautomation, styr- och reglerteknik, smarta byggnader
-  see: building energy, smart home, energy management
+  sv: fastighetsautomation
+  see: building energy, smart building, smart home, energy management
 
 energy label:
   bg: енергиен етикет
   cs: energetický štítek
-  da: energimærkning af produkter, ecodesign
-  de: Energielabel, Energieverbrauchskennzeichnung, Ökodesign, EPREL
-  el: ενεργειακή ετικέτα, οικολογικός σχεδιασμός
-  en: energy label, ecodesign, EPREL
-  es: etiqueta energética, ecodiseño, clase energética
-  et: energiamärgistus, ökodisain
-  fi: energiamerkintä, ekosuunnittelu
-  fr: étiquette énergie, étiquette énergétique, écoconception, classe énergie
-  ga: lipéad fuinnimh, éicidhearadh
-  hr: energetska oznaka, ekološki dizajn, ekodizajn
-  hu: energiacímke, ökotervezés, energiacímkék
-  it: etichetta energetica, ecodesign, progettazione ecocompatibile, classe energetica elettrodomestici, classe di efficienza
-  lt: energijos vartojimo efektyvumo etiketė, ekologinis projektavimas
-  lv: energomarķējums, ekodizains
-  mt: tikketta tal-enerġija, ekodisinn
-  nl: energie-etiket, ecodesign
-  pl: etykieta energetyczna, ekoprojekt
-  pt: etiqueta energética, conceção ecológica, rótulo energético, ecodesign
-  ro: etichetă energetică, proiectare ecologică, ecodesign
-  sk: energetický štítok, ekodizajn
-  sl: energijska nalepka, okoljsko primerna zasnova
-  sv: energimärkning, ekodesign
-  see: household appliance, energy efficiency
+  da: energimærkning af produkter
+  de: Energielabel, Energieverbrauchskennzeichnung
+  el: ενεργειακή ετικέτα
+  en: energy label
+  es: etiqueta energética, clase energética
+  et: energiamärgistus
+  fi: energiamerkintä
+  fr: étiquette énergie, étiquette énergétique, classe énergie
+  ga: lipéad fuinnimh
+  hr: energetska oznaka
+  hu: energiacímke, energiacímkék
+  it: etichetta energetica, classe energetica elettrodomestici, classe di efficienza
+  lt: energijos vartojimo efektyvumo etiketė
+  lv: energomarķējums
+  mt: tikketta tal-enerġija
+  nl: energie-etiket
+  pl: etykieta energetyczna
+  pt: etiqueta energética, rótulo energético
+  ro: etichetă energetică
+  sk: energetický štítok
+  sl: energijska nalepka
+  sv: energimärkning
+  see: household appliance, energy efficiency, ecodesign
+
+ecodesign:
+  bg: екодизайн
+  cs: ekodesign
+  da: ecodesign
+  de: Ökodesign
+  el: οικολογικός σχεδιασμός
+  en: ecodesign
+  es: ecodiseño
+  et: ökodisain
+  fi: ekosuunnittelu
+  fr: écoconception
+  ga: éicidhearadh
+  hr: ekološki dizajn, ekodizajn
+  hu: ökotervezés
+  it: ecodesign, progettazione ecocompatibile
+  lt: ekologinis projektavimas
+  lv: ekodizains
+  mt: ekodisinn
+  nl: ecodesign
+  pl: ekoprojekt
+  pt: conceção ecológica, ecodesign
+  ro: proiectare ecologică, ecodesign
+  sk: ekodizajn
+  sl: okoljsko primerna zasnova
+  sv: ekodesign
+  see: energy label, energy efficiency
 
 lighting:
-  bg: осветление, ?LED, лампа, крушка, светлина, осветително тяло
-  cs: osvětlení, ?LED, světlo, žárovka, lampa, svítidlo, světel
-  da: belysning, ?LED, lampe, lys, lysstofrør
-  de: Beleuchtung, ?LED, Lampen, ?Licht, Leuchten
-  el: φωτισμός, ?LED, φώτα, φωτιστικά, λάμπες, λαμπτήρες
-  en: lighting, ?LED, lamps, light bulb
-  es: iluminación, ?LED, luminarias, lámparas, bombilla, ?luces
-  et: valgustus, ?LED, lamp
-  fi: valaistus, ?LED, lamppu, valot, valaisin, valaisimet, valaistuksen
-  fr: éclairage, ?LED, luminaires, ?lumière, ampoule, ?lampe, éclairer
-  ga: soilsiú, ?LED, soilse, lampa, solas, bolgáin, soilsithe
-  hr: rasvjeta, ?LED, lampa, žarulja, svjetlo, svjetiljka
-  hu: világítás, ?LED, lámpa, izzó, fény
-  it: illuminazione, ?LED, lampadine, lampada, illuminazione LED, luci
-  lt: apšvietimas, ?LED, šviestuvai, lempos, lemputės, lempučių
-  lv: apgaismojums, ?LED, gaismekļi, lampas, spuldzes
-  mt: dwal, ?LED, bozoz, bozza, lampi
-  nl: verlichting, ?led, lamp, ?licht
-  pl: oświetlenie, ?LED, lampa, żarówka, żarówek
-  pt: iluminação, ?LED, candeeiro, lâmpada, luminária
-  ro: iluminat, ?LED, becuri, bec, lampă, corpuri de iluminat
-  sk: osvetlenie, ?LED, svetlo, žiarovka, lampa, svietidlo, svetiel
-  sl: razsvetljava, ?LED, svetilka, luč, žarnica
-  sv: belysning, ?led, lampa, ljus, lysrör
-  see: street lighting, energy efficiency
+  bg: осветление, светлина
+  cs: osvětlení, světlo, světel
+  da: belysning, lys
+  de: Beleuchtung, ?Licht
+  el: φωτισμός, φώτα
+  en: lighting
+  es: iluminación, ?luces
+  et: valgustus
+  fi: valaistus, valot, valaistuksen
+  fr: éclairage, ?lumière, éclairer
+  ga: soilsiú, soilse, solas, soilsithe
+  hr: rasvjeta, svjetlo
+  hu: világítás, fény
+  it: illuminazione, luci
+  lt: apšvietimas
+  lv: apgaismojums
+  mt: dwal
+  nl: verlichting, ?licht
+  pl: oświetlenie
+  pt: iluminação
+  ro: iluminat
+  sk: osvetlenie, svetlo, svetiel
+  sl: razsvetljava, luč
+  sv: belysning, ljus
+  see: street lighting, light fixture, light bulb, LED lighting
 
 street lighting:
   bg: улично осветление, улични лампи
   cs: veřejné osvětlení, pouliční osvětlení, pouliční lampa
-  da: gadebelysning, vejbelysning, gadelampe, lygtepæl, gadelygte
+  da: gadebelysning, vejbelysning, gadelampe, gadelygte
   de: Straßenbeleuchtung, Straßenlaterne, Straßenlampen, Laterne
   el: οδικός φωτισμός, οδοφωτισμός, φωτισμός δρόμων, δημοτικός φωτισμός, φωτιστικά δρόμου
-  en: street lighting, street lights, public lighting, streetlight, lamp post, broken street light
-  es: alumbrado público, farolas, farola fundida, alumbrado, luz de la calle
+  en: street lighting, street lights, public lighting, streetlight
+  es: alumbrado público, farolas, alumbrado, luz de la calle
   et: tänavavalgustus, tänavalamp, tänavalambi
   fi: katuvalaistus, katuvalo, katulamppu, katuvalaisin, katuvalaistuksen, katuvalaisimen
-  fr: éclairage public, lampadaire, réverbère, lampadaire en panne
+  fr: éclairage public, lampadaire, réverbère
   ga: soilsiú sráide, soilse sráide
   hr: javna rasvjeta, ulična rasvjeta, ulične lampe, ulična svjetiljka
-  hu: közvilágítás, utcai lámpa, utcai világítás, lámpaoszlop
-  it: illuminazione pubblica, lampioni, lampione spento, luce stradale, pali luce
+  hu: közvilágítás, utcai lámpa, utcai világítás
+  it: illuminazione pubblica, lampioni, luce stradale
   lt: gatvių apšvietimas, gatvių šviestuvai
   lv: ielu apgaismojums, ielu lampas, laternas
   mt: dawl tat-toroq, lampi tat-triq, dawl fit-triq
-  nl: straatverlichting, openbare verlichting, lantaarnpaal, straatlantaarn, straatlamp
+  nl: straatverlichting, openbare verlichting, straatlantaarn, straatlamp
   pl: oświetlenie uliczne, latarnie uliczne, lampy uliczne, latarnia
-  pt: iluminação pública, candeeiro de rua, poste de luz, candeeiro avariado, iluminação de rua
-  ro: iluminat public, stâlpi de iluminat, bec ars stradă, lumini stradale, felinar
+  pt: iluminação pública, candeeiro de rua, iluminação de rua
+  ro: iluminat public, lumini stradale, felinar
   sk: verejné osvetlenie, pouličné osvetlenie, pouličná lampa
   sl: javna razsvetljava, ulična razsvetljava, ulične svetilke, ulična luč
   sv: gatubelysning, gatlykta, gatlampor, gatljus
-  see: lighting, light pollution, road
+  see: lighting, lamp post, light failure, light pollution
 
 electricity price:
   bg: цена на електроенергията, цена на тока, цена на киловатчас, цена ток
-  cs: cena elektřiny, spotová cena elektřiny, cena proudu, cena kWh
-  da: elpris, elpriser, strømpris, spotpris
-  de: Strompreis, Strombörse, Spotpreis, Stromkosten
+  cs: cena elektřiny, cena proudu, cena kWh
+  da: elpris, elpriser, strømpris
+  de: Strompreis, Stromkosten
   el: τιμή ρεύματος, τιμή ηλεκτρικής ενέργειας, τιμή κιλοβατώρας, χρέωση ρεύματος
-  en: electricity price, power price, spot price, day-ahead price, cost of electricity, electricity costs
-  es: precio de la luz, precio de la electricidad, PVPC, precio kWh, tarifa de luz
-  et: elektrihind, elektri hind, börsihind, Nord Pool, kilovatt-tunni hind, elektrihinna
-  fi: sähkön hinta, pörssisähkö, spot-hinta, sähkönhinta
-  fr: prix de l'électricité, prix spot, prix du kWh
+  en: electricity price, power price, cost of electricity, electricity costs
+  es: precio de la luz, precio de la electricidad, precio kWh, tarifa de luz
+  et: elektrihind, elektri hind, kilovatt-tunni hind, elektrihinna
+  fi: sähkön hinta, sähkönhinta
+  fr: prix de l'électricité, prix du kWh
   ga: praghas leictreachais, praghsanna leictreachais
   hr: cijena električne energije, cijena struje, cijena kWh
   hu: áram ára, villamosenergia-ár, áramár, villanyár
-  it: prezzo dell'energia elettrica, PUN, prezzo elettricità, prezzo luce, costo elettricità, prezzo kWh
-  lt: elektros kaina, elektros energijos kaina, Nord Pool kaina, kilovatvalandės kaina
-  lv: elektrības cena, elektroenerģijas cena, Nord Pool, elektrības biržas cena
+  it: prezzo dell'energia elettrica, prezzo elettricità, prezzo luce, costo elettricità, prezzo kWh
+  lt: elektros kaina, elektros energijos kaina, kilovatvalandės kaina
+  lv: elektrības cena, elektroenerģijas cena
   mt: prezz tal-elettriku, prezz tad-dawl, tariffi tad-dawl
-  nl: stroomprijs, elektriciteitsprijs, stroomprijzen, dynamische prijzen, elektriciteitsprijzen
-  pl: cena prądu, cena energii elektrycznej, taryfa G11, cena kWh
+  nl: stroomprijs, elektriciteitsprijs, stroomprijzen, elektriciteitsprijzen
+  pl: cena prądu, cena energii elektrycznej, cena kWh
   pt: preço da eletricidade, preço da luz, preço do kWh, custo da eletricidade
   ro: prețul energiei electrice, preț curent electric, prețul curentului, preț kWh
   sk: cena elektriny, cena prúdu, cena kWh
   sl: cena električne energije, cena elektrike, cena toka, cena kWh
-  sv: elpris, elpriser, spotpris, elkostnad, timpris el, kvartspris
-  see: electricity market, energy price, energy tariff
+  sv: elpris, elpriser, elkostnad
+  see: electricity market, energy price, energy tariff, electricity spot price
+
+electricity spot price:
+  bg: борсова цена на тока
+  cs: spotová cena elektřiny
+  da: spotpris
+  de: Spotpreis, Börsenstrompreis
+  el: χονδρική τιμή ρεύματος
+  en: spot price, day-ahead price
+  es: precio spot
+  et: börsihind
+  fi: pörssisähkö, spot-hinta
+  fr: prix spot
+  ga: spotphraghas
+  hr: spot cijena
+  hu: tőzsdei áramár
+  it: prezzo spot, PUN
+  lt: Nord Pool kaina
+  lv: elektrības biržas cena
+  mt: prezz spot
+  nl: spotprijs
+  pl: cena spot
+  pt: preço spot
+  ro: preț spot
+  sk: spotová cena elektriny
+  sl: borzna cena elektrike
+  sv: spotpris, timpris el, kvartspris
+  see: electricity price, electricity market
 
 energy price:
-  bg: цени на енергията, цена на газа, поскъпване на тока
-  cs: ceny energií, cena plynu, zdražování energií
-  da: energipriser, gaspris, varmepris, varmeregning, energiomkostninger
-  de: Energiepreise, Gaspreis, Heizkosten, Fernwärmepreis, Energiekosten
-  el: τιμές ενέργειας, τιμή φυσικού αερίου, ενεργειακό κόστος
-  en: energy price, gas price, heating costs, energy costs, cost of energy
-  es: precio de la energía, precio del gas, coste de la energía
-  et: energiahinnad, gaasihind, soojuse hind, gaasi hind, energia hind, gaasihinna, gaasihindu
-  fi: energian hinta, kaasun hinta, lämmityskustannukset, energianhinta, kaukolämmön hinta
-  fr: prix de l'énergie, prix du gaz
-  ga: praghas fuinnimh, praghas gáis, praghsanna fuinnimh, praghsanna gáis
-  hr: cijene energije, cijena plina, poskupljenje energije
-  hu: energiaárak, gázár, rezsi, rezsicsökkentés
-  it: prezzi dell'energia, prezzo del gas, costo dell'energia
-  lt: energijos kainos, dujų kaina, šilumos kaina
-  lv: enerģijas cenas, gāzes cena, siltuma tarifs, apkures tarifs, siltumenerģijas cena
-  mt: prezzijiet tal-enerġija, prezz tal-gass
-  nl: energieprijzen, gasprijs, stookkosten, energieprijs, energiekosten, gasprijzen
-  pl: ceny energii, cena gazu
-  pt: preços da energia, preço do gás, custo da energia
-  ro: prețurile energiei, prețul gazelor, preț energie
-  sk: ceny energií, cena plynu, cena tepla, zdražovanie energií
-  sl: cene energije, cena plina, podražitev energije
-  sv: energipriser, gaspris, uppvärmningskostnad, energikostnad, värmekostnad
-  see: electricity price, fuel price, energy
+  bg: цени на енергията
+  cs: ceny energií, zdražování energií
+  da: energipriser, energiomkostninger
+  de: Energiepreise, Energiekosten
+  el: τιμές ενέργειας, ενεργειακό κόστος
+  en: energy price, energy costs, cost of energy
+  es: precio de la energía, coste de la energía
+  et: energiahinnad, energia hind
+  fi: energian hinta, energianhinta
+  fr: prix de l'énergie
+  ga: praghas fuinnimh, praghsanna fuinnimh
+  hr: cijene energije, poskupljenje energije
+  hu: energiaárak
+  it: prezzi dell'energia, costo dell'energia
+  lt: energijos kainos
+  lv: enerģijas cenas
+  mt: prezzijiet tal-enerġija
+  nl: energieprijzen, energieprijs, energiekosten
+  pl: ceny energii
+  pt: preços da energia, custo da energia
+  ro: prețurile energiei, preț energie
+  sk: ceny energií, zdražovanie energií
+  sl: cene energije, podražitev energije
+  sv: energipriser, energikostnad
+  see: electricity price, gas price, heating costs, fuel price
 
 energy tariff:
-  bg: тарифа за ток, сметка за ток, доставчик на ток, тарифа на тока, смяна доставчик ток
-  cs: tarif elektřiny, dodavatel energie, vyúčtování elektřiny, změna dodavatele energií, dodavatel elektřiny, faktura za elektřinu
-  da: elaftale, elselskab, elregning, elleverandør, skifte elselskab, strømaftale, billig strøm
-  de: Stromtarif, Stromanbieter, Stromrechnung, Stromvertrag, Gastarif, Ökostromtarif
-  el: τιμολόγιο ρεύματος, πάροχος ρεύματος, λογαριασμός ρεύματος, φθηνό ρεύμα, πρόγραμμα ρεύματος
-  en: energy tariff, energy supplier, electricity bill, dynamic tariff, electricity supplier, switch energy supplier, energy bill
-  es: tarifa eléctrica, comercializadora, factura de la luz, compañía de luz, tarifa de gas
-  et: elektripakett, elektrimüüja, elektriarve, elektrileping, odavam elekter
-  fi: sähkösopimus, sähköyhtiö, sähkölasku, sähkön kilpailutus, sähkösopimukset, sähkönmyyjä, halpa sähkö
-  fr: tarif de l'électricité, fournisseur d'énergie, facture d'électricité, contrat d'électricité, heures creuses, fournisseur d'électricité
-  ga: taraif leictreachais, soláthraí fuinnimh, bille leictreachais, billí leictreachais, soláthróir leictreachais
-  hr: tarifa električne energije, opskrbljivač električnom energijom, račun za struju, promjena opskrbljivača, režije struja
-  hu: villanyszámla, energiaszolgáltató, áramtarifa, áramszolgáltató, áramszerződés, gázszámla, rezsiszámla
-  it: tariffa elettrica, fornitore di energia, bolletta, bolletta luce, bollette luce e gas, contratto luce, tariffe luce
-  lt: elektros tarifas, nepriklausomas tiekėjas, elektros sąskaita, elektros tiekėjai, elektros planas, Ignitis, pigesnė elektra
-  lv: elektrības tarifs, elektroenerģijas tirgotājs, elektrības rēķins, Latvenergo, Elektrum, lētāka elektrība, elektrības līgums
-  mt: tariffa tal-elettriku, kont tad-dawl, ARMS
-  nl: energietarief, energieleverancier, energierekening, energiecontract, energietarieven, stroomcontract, energie vergelijken
-  pl: taryfa za prąd, sprzedawca energii, rachunek za prąd, tani prąd, zmiana sprzedawcy prądu, taryfa energetyczna
-  pt: tarifa de eletricidade, comercializador de energia, fatura da luz, conta da luz, fatura de eletricidade, tarifa da luz, mudar de comercializador
-  ro: tarif energie electrică, furnizor de energie, factură la curent, factura la energie, factură electrică, ofertă energie electrică, comparator energie
-  sk: tarifa elektriny, dodávateľ energie, vyúčtovanie elektriny, zmena dodávateľa energií, dodávateľ elektriny
-  sl: tarifa za elektriko, dobavitelj elektrike, račun za elektriko, menjava dobavitelja elektrike, položnica za elektriko
-  sv: elavtal, elhandel, elräkning, elhandelsbolag, elleverantör, byta elavtal, elhandlare
-  see: electricity price, energy price, price comparison
+  bg: тарифа за ток, тарифа на тока
+  cs: tarif elektřiny
+  da: elaftale, strømaftale
+  de: Stromtarif, Stromvertrag, Energietarif
+  el: τιμολόγιο ρεύματος, πρόγραμμα ρεύματος
+  en: energy tariff, electricity tariff
+  es: tarifa eléctrica
+  et: elektripakett, elektrileping
+  fi: sähkösopimus, sähkösopimukset
+  fr: tarif de l'électricité, contrat d'électricité
+  ga: taraif leictreachais
+  hr: tarifa električne energije
+  hu: áramtarifa, áramszerződés
+  it: tariffa elettrica, contratto luce, tariffe luce
+  lt: elektros tarifas, elektros planas
+  lv: elektrības tarifs, elektrības līgums
+  mt: tariffa tal-elettriku
+  nl: energietarief, energiecontract, energietarieven, stroomcontract
+  pl: taryfa za prąd, taryfa energetyczna
+  pt: tarifa de eletricidade, tarifa da luz
+  ro: tarif energie electrică, ofertă energie electrică
+  sk: tarifa elektriny
+  sl: tarifa za elektriko
+  sv: elavtal
+  see: electricity price, energy supplier, energy bill, price comparison
 
 electricity market:
-  bg: пазар на електроенергия, енергийна борса, търговия с енергия
-  cs: trh s elektřinou, obchodování s energií, energetická burza, OTE
-  da: elmarked, energihandel
-  de: Strommarkt, Energiehandel, Energiebörse
+  bg: пазар на електроенергия, енергийна борса
+  cs: trh s elektřinou, energetická burza
+  da: elmarked
+  de: Strommarkt, Energiebörse, Strombörse
   el: αγορά ηλεκτρικής ενέργειας, χρηματιστήριο ενέργειας, χονδρεμπορική αγορά ρεύματος
-  en: electricity market, energy trading, power exchange, ENTSO-E
-  es: mercado eléctrico, OMIE, comercio de energía
-  et: elektriturg, elektribörs, energiakaubandus, elektriturud, elektribörsi
-  fi: sähkömarkkinat, sähköpörssi, energiakauppa
-  fr: marché de l'électricité, négoce d'énergie, bourse de l'électricité
-  ga: margadh leictreachais, trádáil fuinnimh
-  hr: tržište električne energije, trgovanje energijom, burza električne energije
-  hu: árampiac, villamosenergia-piac, energiakereskedelem, áramtőzsde, energiakereskedelmi
-  it: mercato elettrico, borsa elettrica, GME
-  lt: elektros rinka, elektros birža, prekyba energija
+  en: electricity market, power exchange
+  es: mercado eléctrico
+  et: elektriturg, elektribörs, elektriturud, elektribörsi
+  fi: sähkömarkkinat, sähköpörssi
+  fr: marché de l'électricité, bourse de l'électricité
+  ga: margadh leictreachais
+  hr: tržište električne energije, burza električne energije
+  hu: árampiac, villamosenergia-piac, áramtőzsde
+  it: mercato elettrico, borsa elettrica
+  lt: elektros rinka, elektros birža
   lv: elektroenerģijas tirgus, elektroenerģijas birža, elektrības birža
   mt: suq tal-elettriku
-  nl: elektriciteitsmarkt, stroommarkt, energiehandel, energiebeurs
-  pl: rynek energii, giełda energii, handel energią, TGE
-  pt: mercado de eletricidade, OMIP, comércio de energia
-  ro: piața de energie electrică, bursa de energie, OPCOM
-  sk: trh s elektrinou, obchodovanie s energiou
-  sl: trg električne energije, borza električne energije, trgovanje z energijo
-  sv: elmarknad, elbörs, energihandel
-  see: electricity price, balancing energy
+  nl: elektriciteitsmarkt, stroommarkt, energiebeurs
+  pl: rynek energii, giełda energii
+  pt: mercado de eletricidade
+  ro: piața de energie electrică, bursa de energie
+  sk: trh s elektrinou
+  sl: trg električne energije, borza električne energije
+  sv: elmarknad, elbörs
+  see: electricity price, balancing energy, energy trading
+
+energy trading:
+  bg: търговия с енергия
+  cs: obchodování s energií
+  da: energihandel
+  de: Energiehandel, Stromhandel
+  el: εμπορία ενέργειας
+  en: energy trading
+  es: comercio de energía
+  et: energiakaubandus
+  fi: energiakauppa
+  fr: négoce d'énergie
+  ga: trádáil fuinnimh
+  hr: trgovanje energijom
+  hu: energiakereskedelem, energiakereskedelmi
+  it: trading di energia
+  lt: prekyba energija
+  lv: enerģijas tirdzniecība
+  mt: kummerċ tal-enerġija
+  nl: energiehandel
+  pl: handel energią
+  pt: comércio de energia
+  ro: tranzacționare de energie
+  sk: obchodovanie s energiou
+  sl: trgovanje z energijo
+  sv: energihandel
+  see: electricity market, electricity spot price
 
 balancing energy:
-  bg: балансираща енергия, честота на мрежата
-  cs: regulační energie, podpůrné služby, odchylka soustavy, podpůrných služeb
-  da: balancekraft, regulerkraft, systemydelser, netfrekvens
-  de: Regelenergie, Regelleistung, Ausgleichsenergie, Netzfrequenz
-  el: ενέργεια εξισορρόπησης, επικουρικές υπηρεσίες
-  en: balancing energy, ancillary services, frequency regulation, grid frequency
-  es: servicios de ajuste, energía de balance, frecuencia de red
+  bg: балансираща енергия
+  cs: regulační energie
+  da: balancekraft, regulerkraft
+  de: Regelenergie, Regelleistung, Ausgleichsenergie
+  el: ενέργεια εξισορρόπησης
+  en: balancing energy
+  es: energía de balance
   et: reguleerimisenergia, sagedusreserv, tasakaaluenergia
-  fi: säätösähkö, reservimarkkinat, verkon taajuus
-  fr: énergie d'équilibrage, services système, réserve de puissance
-  ga: fuinneamh cothromaithe, seirbhísí coimhdeacha
-  hr: energija uravnoteženja, pomoćne usluge
-  hu: kiegyenlítő energia, rendszerszintű szolgáltatások
-  it: servizi di dispacciamento, energia di bilanciamento
-  lt: balansavimo energija, papildomos paslaugos
+  fi: säätösähkö, reservimarkkinat
+  fr: énergie d'équilibrage, réserve de puissance
+  ga: fuinneamh cothromaithe
+  hr: energija uravnoteženja
+  hu: kiegyenlítő energia
+  it: energia di bilanciamento
+  lt: balansavimo energija
   lv: balansēšanas enerģija, balansēšanas jauda
   mt: enerġija ta' bbilanċjar
-  nl: balanceringsenergie, regelvermogen, onbalans, netfrequentie
-  pl: energia bilansująca, usługi systemowe, częstotliwość sieci
-  pt: energia de regulação, serviços de sistema
-  ro: energie de echilibrare, servicii de sistem
-  sk: regulačná energia, podporné služby, odchýlka sústavy, podporných služieb
-  sl: izravnalna energija, sistemske storitve
-  sv: balanskraft, reglerkraft, stödtjänster, frekvensreglering
-  see: electricity market, electricity grid, smart grid
+  nl: balanceringsenergie, regelvermogen
+  pl: energia bilansująca
+  pt: energia de regulação
+  ro: energie de echilibrare
+  sk: regulačná energia
+  sl: izravnalna energija
+  sv: balanskraft, reglerkraft
+  see: electricity market, electricity grid, smart grid, ancillary services
+
+ancillary services:
+  bg: допълнителни услуги в енергетиката
+  cs: podpůrné služby, podpůrných služeb
+  da: systemydelser
+  de: Systemdienstleistungen
+  el: επικουρικές υπηρεσίες
+  en: ancillary services
+  es: servicios de ajuste
+  et: süsteemiteenused
+  fi: järjestelmäpalvelut
+  fr: services système
+  ga: seirbhísí coimhdeacha
+  hr: pomoćne usluge
+  hu: rendszerszintű szolgáltatások
+  it: servizi di dispacciamento
+  lt: sisteminės paslaugos
+  lv: sistēmas palīgpakalpojumi
+  mt: servizzi anċillari
+  nl: systeemdiensten
+  pl: usługi systemowe
+  pt: serviços de sistema
+  ro: servicii de sistem
+  sk: podporné služby, podporných služieb
+  sl: sistemske storitve
+  sv: stödtjänster
+  see: balancing energy, electricity grid
+
+grid frequency:
+  bg: честота на мрежата
+  cs: frekvence sítě
+  da: netfrekvens
+  de: Netzfrequenz
+  el: συχνότητα δικτύου
+  en: grid frequency
+  es: frecuencia de red
+  et: võrgusagedus
+  fi: verkon taajuus
+  fr: fréquence du réseau
+  ga: minicíocht eangaí
+  hr: frekvencija mreže
+  hu: hálózati frekvencia
+  it: frequenza di rete
+  lt: tinklo dažnis
+  lv: tīkla frekvence
+  mt: frekwenza tal-grilja
+  nl: netfrequentie
+  pl: częstotliwość sieci
+  pt: frequência da rede
+  ro: frecvența rețelei
+  sk: frekvencia siete
+  sl: omrežna frekvenca
+  sv: nätfrekvens
+  see: balancing energy, power quality
 
 energy forecast:
-  bg: прогноза за производство, прогноза за потребление на енергия
-  cs: predikce spotřeby energie, predikce výroby
-  da: energiprognose, produktionsprognose for vindkraft
-  de: Energieprognose, Lastprognose, Einspeiseprognose, Ertragsprognose
-  el: πρόβλεψη φορτίου, πρόβλεψη παραγωγής ΑΠΕ
-  en: energy forecast, load forecast, wind power forecast, solar forecast
-  es: previsión de demanda eléctrica, previsión eólica, previsión de producción
-  et: tarbimisprognoos, tootmisprognoos
-  fi: kulutusennuste, tuotantoennuste, tuulivoimaennuste
-  fr: prévision de consommation, prévision de production
+  bg: енергийна прогноза
+  cs: energetická prognóza
+  da: energiprognose
+  de: Energieprognose
+  el: ενεργειακή πρόβλεψη
+  en: energy forecast
+  es: previsión energética
+  et: energiaprognoos
+  fi: energiaennuste
+  fr: prévision énergétique
   ga: réamhaisnéis fuinnimh
-  hr: predviđanje potrošnje energije, prognoza proizvodnje
-  hu: energia-előrejelzés, terhelésbecslés
-  it: previsione dei consumi, previsione della produzione rinnovabile
-  lt: energijos poreikio prognozė, gamybos prognozė
-  lv: enerģijas patēriņa prognoze, ražošanas prognoze
+  hr: energetska prognoza
+  hu: energia-előrejelzés
+  it: previsione energetica
+  lt: energijos prognozė
+  lv: enerģijas prognoze
   mt: tbassir tal-enerġija
-  nl: energievoorspelling, belastingvoorspelling, opwekvoorspelling
-  pl: prognoza zapotrzebowania na energię, prognoza produkcji OZE
-  pt: previsão de consumo de energia, previsão de produção renovável
-  ro: prognoză de consum, prognoză de producție
-  sk: predikcia spotreby, predikcia výroby energie
-  sl: napoved porabe energije, napoved proizvodnje
-  sv: elprognos, förbrukningsprognos, vindkraftsprognos
-  see: electricity consumption, weather forecast, electricity generation
+  nl: energievoorspelling
+  pl: prognoza energetyczna
+  pt: previsão energética
+  ro: prognoză energetică
+  sk: energetická prognóza
+  sl: energetska napoved
+  sv: elprognos
+  see: load forecast, generation forecast, weather forecast, electricity consumption
+
+load forecast:
+  bg: прогноза за потребление на енергия
+  cs: predikce spotřeby energie
+  da: forbrugsprognose
+  de: Lastprognose
+  el: πρόβλεψη φορτίου
+  en: load forecast
+  es: previsión de demanda eléctrica
+  et: tarbimisprognoos
+  fi: kulutusennuste
+  fr: prévision de consommation
+  ga: réamhaisnéis ualaigh
+  hr: predviđanje potrošnje energije
+  hu: terhelésbecslés
+  it: previsione dei consumi
+  lt: energijos poreikio prognozė
+  lv: enerģijas patēriņa prognoze
+  mt: tbassir tat-tagħbija
+  nl: belastingvoorspelling
+  pl: prognoza zapotrzebowania na energię
+  pt: previsão de consumo de energia
+  ro: prognoză de consum
+  sk: predikcia spotreby
+  sl: napoved porabe energije
+  sv: förbrukningsprognos
+  see: energy forecast, electricity consumption, demand forecast
+
+generation forecast:
+  bg: прогноза за производство
+  cs: predikce výroby
+  da: produktionsprognose
+  de: Einspeiseprognose, Ertragsprognose, Erzeugungsprognose
+  el: πρόβλεψη παραγωγής ΑΠΕ
+  en: generation forecast, power production forecast
+  es: previsión de producción
+  et: tootmisprognoos
+  fi: tuotantoennuste
+  fr: prévision de production
+  ga: réamhaisnéis giniúna
+  hr: prognoza proizvodnje
+  hu: termelési előrejelzés
+  it: previsione della produzione rinnovabile
+  lt: gamybos prognozė
+  lv: ražošanas prognoze
+  mt: tbassir tal-ġenerazzjoni
+  nl: opwekvoorspelling
+  pl: prognoza produkcji OZE
+  pt: previsão de produção renovável
+  ro: prognoză de producție
+  sk: predikcia výroby energie
+  sl: napoved proizvodnje
+  sv: produktionsprognos
+  see: energy forecast, electricity generation, weather forecast
 
 guarantee of origin:
   bg: гаранция за произход
   cs: záruka původu
   da: oprindelsesgaranti
-  de: Stromkennzeichnung, Grünstromzertifikat, PPA, ?Herkunftsnachweis
+  de: Grünstromzertifikat, ?Herkunftsnachweis
   el: εγγύηση προέλευσης
-  en: guarantee of origin, renewable energy certificate, power purchase agreement, PPA
-  es: garantía de origen, contrato de compra de energía
+  en: guarantee of origin, renewable energy certificate
+  es: garantía de origen
   et: päritolutunnistus, päritolutunnistused
   fi: alkuperätakuu, sähkön alkuperä
-  fr: garantie d'origine, contrat d'achat d'électricité
+  fr: garantie d'origine
   ga: ráthaíocht tionscnaimh
   hr: jamstvo podrijetla
   hu: származási garancia, zöldáram-igazolás
   it: garanzia di origine
-  lt: kilmės garantija, PPA
+  lt: kilmės garantija
   lv: izcelsmes apliecinājums
   mt: garanzija tal-oriġini
-  nl: garantie van oorsprong, PPA, stroometikettering
-  pl: gwarancja pochodzenia, PPA
-  pt: garantia de origem, PPA
-  ro: garanție de origine, PPA
+  nl: garantie van oorsprong
+  pl: gwarancja pochodzenia
+  pt: garantia de origem
+  ro: garanție de origine
   sk: záruka pôvodu
-  sl: potrdilo o izvoru, PPA
-  sv: ursprungsgaranti, PPA
-  see: renewable energy, electricity market
+  sl: potrdilo o izvoru
+  sv: ursprungsgaranti
+  see: renewable energy, electricity market, power purchase agreement
+
+power purchase agreement:
+  bg: договор за изкупуване на електроенергия
+  cs: smlouva o nákupu elektřiny
+  da: elkøbsaftale, PPA
+  de: Stromabnahmevertrag, PPA
+  el: σύμβαση αγοράς ενέργειας
+  en: power purchase agreement, PPA
+  es: contrato de compra de energía
+  et: elektriostuleping
+  fi: sähkönostosopimus
+  fr: contrat d'achat d'électricité
+  ga: comhaontú ceannaigh cumhachta
+  hr: ugovor o kupnji električne energije
+  hu: áramvásárlási szerződés
+  it: accordo di acquisto di energia
+  lt: elektros pirkimo sutartis, PPA
+  lv: elektroenerģijas pirkuma līgums
+  mt: ftehim għax-xiri tal-enerġija
+  nl: stroomafnameovereenkomst, PPA
+  pl: umowa zakupu energii, PPA
+  pt: contrato de aquisição de energia, PPA
+  ro: contract de achiziție de energie, PPA
+  sk: zmluva o nákupe elektriny
+  sl: pogodba o nakupu električne energije, PPA
+  sv: elköpsavtal, PPA
+  see: guarantee of origin, electricity market
 
 emissions trading:
-  bg: търговия с емисии, въглеродни квоти, въглероден данък, ETS
-  cs: emisní povolenky, obchodování s emisemi, uhlíková daň, ETS, emisních povolenek
-  da: kvotehandel, CO2-kvoter, CO2-afgift, kvotesystem, CO2-pris
-  de: Emissionshandel, CO2-Preis, CO2-Steuer, Emissionszertifikate, CO2-Zertifikate, ETS
-  el: εμπορία ρύπων, δικαιώματα εκπομπών, φόρος άνθρακα, δικαιώματα CO2, ETS
-  en: emissions trading, ETS, carbon price, carbon credits, carbon market, carbon tax, emission allowances
-  es: comercio de emisiones, derechos de emisión, precio del carbono, mercado de carbono, créditos de carbono, impuesto al carbono
-  et: heitkogustega kauplemine, HKS, süsinikumaks, CO2 kvoot, kvoodihind, süsinikumaksu, kvoodihinna
-  fi: päästökauppa, päästöoikeus, hiilivero, päästöoikeudet, hiilidioksidin hinta, päästökauppajärjestelmä
-  fr: marché du carbone, quotas d'émission, taxe carbone, crédits carbone, droits à polluer, EU ETS, quota carbone
-  ga: trádáil astaíochtaí, cáin charbóin
-  hr: trgovanje emisijama, emisijske jedinice, porez na ugljik, ETS
-  hu: kibocsátáskereskedelem, kvótakereskedelem, karbonadó, kvótaár, CO2-kvóta, ETS, kibocsátáskereskedelmi
-  it: scambio di quote di emissione, crediti di carbonio, prezzo del carbonio, ETS, quote di CO2, mercato del carbonio
-  lt: apyvartiniai taršos leidimai, prekyba taršos leidimais, anglies mokestis
-  lv: emisiju tirdzniecība, emisijas kvotas, oglekļa nodoklis
-  mt: negozjar tal-emissjonijiet, taxxa fuq il-karbonju
-  nl: emissiehandel, emissierechten, CO2-heffing, CO2-prijs, ETS, emissiehandelssysteem, CO2-rechten
-  pl: handel emisjami, uprawnienia do emisji, podatek węglowy, ETS
-  pt: comércio de emissões, licenças de emissão, CELE, taxa de carbono, mercado de carbono, créditos de carbono, licenças de CO2
-  ro: comercializarea emisiilor, certificate de emisii, taxă pe carbon, certificate de CO2, piața carbonului
-  sk: obchodovanie s emisiami, emisné kvóty, uhlíková daň, ETS
-  sl: trgovanje z emisijami, emisijski kuponi, ogljični davek, ETS
-  sv: utsläppshandel, utsläppsrätter, koldioxidskatt, ETS, koldioxidpris
-  see: greenhouse gas, industrial emissions, climate neutrality
+  bg: търговия с емисии, въглеродни квоти, ETS
+  cs: emisní povolenky, obchodování s emisemi, ETS, emisních povolenek
+  da: kvotehandel, CO2-kvoter, kvotesystem
+  de: Emissionshandel, Emissionszertifikate, CO2-Zertifikate, ETS
+  el: εμπορία ρύπων, δικαιώματα εκπομπών, δικαιώματα CO2, ETS
+  en: emissions trading, ETS, carbon market, emission allowances
+  es: comercio de emisiones, derechos de emisión, mercado de carbono
+  et: heitkogustega kauplemine, HKS, CO2 kvoot
+  fi: päästökauppa, päästöoikeus, päästöoikeudet, päästökauppajärjestelmä
+  fr: marché du carbone, quotas d'émission, droits à polluer, EU ETS, quota carbone
+  ga: trádáil astaíochtaí
+  hr: trgovanje emisijama, emisijske jedinice, ETS
+  hu: kibocsátáskereskedelem, kvótakereskedelem, CO2-kvóta, ETS, kibocsátáskereskedelmi
+  it: scambio di quote di emissione, ETS, quote di CO2, mercato del carbonio
+  lt: apyvartiniai taršos leidimai, prekyba taršos leidimais
+  lv: emisiju tirdzniecība, emisijas kvotas
+  mt: negozjar tal-emissjonijiet
+  nl: emissiehandel, emissierechten, ETS, emissiehandelssysteem, CO2-rechten
+  pl: handel emisjami, uprawnienia do emisji, ETS
+  pt: comércio de emissões, licenças de emissão, CELE, mercado de carbono, licenças de CO2
+  ro: comercializarea emisiilor, certificate de emisii, certificate de CO2, piața carbonului
+  sk: obchodovanie s emisiami, emisné kvóty, ETS
+  sl: trgovanje z emisijami, emisijski kuponi, ETS
+  sv: utsläppshandel, utsläppsrätter, ETS
+  see: greenhouse gas, carbon price, carbon offset, carbon tax
+
+carbon price:
+  bg: цена на въглерода
+  cs: cena uhlíku
+  da: CO2-pris
+  de: CO2-Preis
+  el: τιμή άνθρακα
+  en: carbon price
+  es: precio del carbono
+  et: kvoodihind, kvoodihinna
+  fi: hiilidioksidin hinta
+  fr: prix du carbone
+  ga: praghas carbóin
+  hr: cijena ugljika
+  hu: kvótaár
+  it: prezzo del carbonio
+  lt: anglies dioksido kaina
+  lv: oglekļa cena
+  mt: prezz tal-karbonju
+  nl: CO2-prijs
+  pl: cena emisji CO2
+  pt: preço do carbono
+  ro: prețul carbonului
+  sk: cena uhlíka
+  sl: cena ogljika
+  sv: koldioxidpris
+  see: emissions trading, carbon tax
+
+carbon offset:
+  bg: въглеродни кредити
+  cs: uhlíkové kredity
+  da: klimakompensation
+  de: CO2-Kompensation
+  el: αντιστάθμιση άνθρακα
+  en: carbon offset, carbon credits
+  es: compensación de CO2, créditos de carbono
+  et: süsinikukrediit
+  fi: päästökompensaatio
+  fr: compensation carbone, crédits carbone
+  ga: fritháireamh carbóin
+  hr: ugljični krediti
+  hu: karbonkredit
+  it: compensazione CO2, crediti di carbonio
+  lt: anglies kreditai
+  lv: oglekļa kredīti
+  mt: krediti tal-karbonju
+  nl: CO2-compensatie
+  pl: kredyty węglowe
+  pt: compensação de carbono, créditos de carbono
+  ro: credite de carbon
+  sk: uhlíkové kredity
+  sl: ogljični krediti
+  sv: klimatkompensation
+  see: emissions trading, climate neutrality
 
 carbon intensity:
-  bg: емисии от електроенергия, емисионен фактор
+  bg: емисии от електроенергия
   cs: emisní faktor elektřiny, uhlíková intenzita elektřiny
-  da: CO2-udledning fra strøm, emissionsfaktor
-  de: CO2-Intensität des Stroms, Emissionsfaktor, Strom-CO2
-  el: ένταση άνθρακα, συντελεστής εκπομπών
-  en: carbon intensity of electricity, emission factor, grid carbon intensity
-  es: factor de emisión, intensidad de carbono de la electricidad
-  et: eriheitetegur, elektri süsinikumahukus
-  fi: sähkön päästökerroin, päästökerroin, päästökertoimen
-  fr: facteur d'émission, intensité carbone de l'électricité
-  ga: déine charbóin leictreachais, fachtóir astaíochta
-  hr: emisijski faktor, ugljični intenzitet struje
-  hu: kibocsátási tényező, áram karbonintenzitása
-  it: fattore di emissione, intensità di carbonio dell'elettricità
-  lt: taršos faktorius, elektros anglies intensyvumas
-  lv: emisijas faktors, elektroenerģijas oglekļa intensitāte
-  mt: fattur tal-emissjoni, intensità tal-karbonju
-  nl: emissiefactor, CO2-intensiteit stroom
-  pl: wskaźnik emisji, emisyjność energii elektrycznej
-  pt: fator de emissão, intensidade carbónica da eletricidade
-  ro: factor de emisie, intensitatea de carbon a energiei
-  sk: emisný faktor, uhlíková intenzita elektriny
-  sl: emisijski faktor, ogljična intenzivnost elektrike
-  sv: emissionsfaktor, elens klimatpåverkan
-  see: greenhouse gas, electricity generation, carbon footprint
+  da: CO2-udledning fra strøm
+  de: CO2-Intensität des Stroms, Strom-CO2
+  el: ένταση άνθρακα
+  en: carbon intensity of electricity, grid carbon intensity
+  es: intensidad de carbono de la electricidad
+  et: elektri süsinikumahukus
+  fi: sähkön päästökerroin
+  fr: intensité carbone de l'électricité
+  ga: déine charbóin leictreachais
+  hr: ugljični intenzitet struje
+  hu: áram karbonintenzitása
+  it: intensità di carbonio dell'elettricità
+  lt: elektros anglies intensyvumas
+  lv: elektroenerģijas oglekļa intensitāte
+  mt: intensità tal-karbonju
+  nl: CO2-intensiteit stroom
+  pl: emisyjność energii elektrycznej
+  pt: intensidade carbónica da eletricidade
+  ro: intensitatea de carbon a energiei
+  sk: uhlíková intenzita elektriny
+  sl: ogljična intenzivnost elektrike
+  sv: elens klimatpåverkan
+  see: greenhouse gas, electricity generation, carbon footprint, emission factor
+
+emission factor:
+  bg: емисионен фактор
+  cs: emisní faktor
+  da: emissionsfaktor
+  de: Emissionsfaktor
+  el: συντελεστής εκπομπών
+  en: emission factor
+  es: factor de emisión
+  et: eriheitetegur
+  fi: päästökerroin, päästökertoimen
+  fr: facteur d'émission
+  ga: fachtóir astaíochta
+  hr: emisijski faktor
+  hu: kibocsátási tényező
+  it: fattore di emissione
+  lt: taršos faktorius
+  lv: emisijas faktors
+  mt: fattur tal-emissjoni
+  nl: emissiefactor
+  pl: wskaźnik emisji
+  pt: fator de emissão
+  ro: factor de emisie
+  sk: emisný faktor
+  sl: emisijski faktor
+  sv: emissionsfaktor
+  see: carbon intensity, emission
 
 carbon capture:
   bg: улавяне на въглерод, съхранение на CO2
@@ -1545,323 +2544,647 @@ carbon capture:
   da: CO2-fangst, CO2-lagring, CCS
   de: CO2-Abscheidung, CO2-Speicherung, CCS
   el: δέσμευση άνθρακα, αποθήκευση CO2, CCS
-  en: carbon capture, carbon storage, CCS, carbon removal, carbon offset, carbon sink
-  es: captura de carbono, almacenamiento de CO2, ?CAC, captura de CO2, compensación de CO2
-  et: süsiniku püüdmine, süsiniku sidumine, CCS, süsiniku püüdmise, süsiniku sidumise
-  fi: hiilidioksidin talteenotto, hiilinielu, CCS
-  fr: captage du carbone, stockage du CO2, puits de carbone, captage de CO2, CCS, compensation carbone
+  en: carbon capture, carbon storage, CCS
+  es: captura de carbono, almacenamiento de CO2, ?CAC, captura de CO2
+  et: süsiniku püüdmine, CCS, süsiniku püüdmise
+  fi: hiilidioksidin talteenotto, CCS
+  fr: captage du carbone, stockage du CO2, captage de CO2, CCS
   ga: gabháil carbóin, stóráil carbóin
   hr: hvatanje ugljika, skladištenje ugljika, CCS
   hu: szén-dioxid-leválasztás, szén-dioxid-tárolás, CCS
-  it: cattura della CO2, stoccaggio della CO2, CCS, cattura del carbonio, compensazione CO2
+  it: cattura della CO2, stoccaggio della CO2, CCS, cattura del carbonio
   lt: anglies dioksido surinkimas, anglies dioksido saugojimas, CCS
   lv: oglekļa uztveršana, CO2 uzglabāšana, CCS
   mt: qbid tal-karbonju, ħżin tal-karbonju
   nl: CO2-afvang, koolstofopslag, CCS, CO2-opslag
   pl: wychwytywanie dwutlenku węgla, składowanie CO2, CCS
-  pt: captura de carbono, armazenamento de CO2, sumidouro de carbono, captura de CO2, compensação de carbono
+  pt: captura de carbono, armazenamento de CO2, captura de CO2
   ro: captarea carbonului, stocarea CO2, CCS
   sk: zachytávanie uhlíka, ukladanie CO2, CCS
   sl: zajemanje ogljika, shranjevanje CO2, CCS
-  sv: koldioxidinfångning, koldioxidlagring, kolsänka, CCS, koldioxidinlagring
-  see: greenhouse gas, climate neutrality
+  sv: koldioxidinfångning, koldioxidlagring, CCS, koldioxidinlagring
+  see: greenhouse gas, climate neutrality, carbon sink, carbon offset
 
 energy transition:
   bg: енергиен преход
   cs: energetická transformace, přechod na čistou energii
-  da: grøn omstilling, energiomstilling
-  de: Energiewende, Wärmewende
-  el: ενεργειακή μετάβαση, πράσινη μετάβαση
-  en: energy transition, green transition
-  es: transición energética, transición ecológica
-  et: energiapööre, rohepööre
-  fi: energiamurros, vihreä siirtymä, energiamurroksen
-  fr: transition énergétique, transition écologique, sortie du fossile
+  da: energiomstilling
+  de: Energiewende
+  el: ενεργειακή μετάβαση
+  en: energy transition
+  es: transición energética
+  et: energiapööre
+  fi: energiamurros, energiamurroksen
+  fr: transition énergétique, sortie du fossile
   ga: trasdul fuinnimh, aistriú fuinnimh
-  hr: energetska tranzicija, zelena tranzicija
-  hu: energetikai átállás, energiaátmenet, zöld átállás, energiaátmenetek
-  it: transizione energetica, transizione ecologica
-  lt: energetikos pertvarka, žaliasis kursas
-  lv: enerģētikas pārkārtošana, zaļais kurss
+  hr: energetska tranzicija
+  hu: energetikai átállás, energiaátmenet, energiaátmenetek
+  it: transizione energetica
+  lt: energetikos pertvarka
+  lv: enerģētikas pārkārtošana
   mt: tranżizzjoni tal-enerġija
   nl: energietransitie
-  pl: transformacja energetyczna, zielona transformacja
-  pt: transição energética, transição ecológica
-  ro: tranziție energetică, tranziție verde
-  sk: energetická transformácia, zelená transformácia
-  sl: energetski prehod, zeleni prehod
-  sv: energiomställning, grön omställning
-  see: renewable energy, climate neutrality
+  pl: transformacja energetyczna
+  pt: transição energética
+  ro: tranziție energetică
+  sk: energetická transformácia
+  sl: energetski prehod
+  sv: energiomställning
+  see: renewable energy, climate neutrality, green transition
+
+green transition:
+  bg: зелен преход
+  cs: zelená transformace
+  da: grøn omstilling
+  de: ökologischer Wandel
+  el: πράσινη μετάβαση
+  en: green transition
+  es: transición ecológica
+  et: rohepööre
+  fi: vihreä siirtymä
+  fr: transition écologique
+  ga: aistriú glas
+  hr: zelena tranzicija
+  hu: zöld átállás
+  it: transizione ecologica
+  lt: žalioji pertvarka
+  lv: zaļā pārkārtošanās
+  mt: tranżizzjoni ekoloġika
+  nl: groene transitie
+  pl: zielona transformacja
+  pt: transição ecológica
+  ro: tranziție verde
+  sk: zelená transformácia
+  sl: zeleni prehod
+  sv: grön omställning
+  see: energy transition, European Green Deal, sustainability
 
 energy community:
   bg: енергийна общност, енергийна кооперация
-  cs: energetické společenství, sdílení elektřiny, komunitní energetika
-  da: energifællesskab, energideling, solcellelaug, vindmøllelaug
-  de: Energiegemeinschaft, Bürgerenergie, Mieterstrom, Energy Sharing
+  cs: energetické společenství, komunitní energetika
+  da: energifællesskab
+  de: Energiegemeinschaft, Bürgerenergie
   el: ενεργειακή κοινότητα, ενεργειακός συνεταιρισμός
-  en: energy community, energy sharing, energy cooperative, community energy
-  es: comunidad energética, autoconsumo colectivo
+  en: energy community, energy cooperative, community energy
+  es: comunidad energética
   et: energiaühistu, energiakogukond, energiakogukonna
   fi: energiayhteisö
-  fr: communauté d'énergie, autoconsommation collective
+  fr: communauté d'énergie
   ga: pobal fuinnimh
   hr: energetska zajednica, energetska zadruga
   hu: energiaközösség
-  it: comunità energetica, ?CER, autoconsumo collettivo
+  it: comunità energetica, ?CER
   lt: energetikos bendrija, energijos bendruomenė, energetinės bendrijos
   lv: energokopiena, enerģijas kopiena
   mt: komunità tal-enerġija
-  nl: energiegemeenschap, energiecoöperatie, energiedelen, energiecoöperaties, buurtstroom
+  nl: energiegemeenschap, energiecoöperatie, energiecoöperaties, buurtstroom
   pl: społeczność energetyczna, spółdzielnia energetyczna, klaster energii
-  pt: comunidade de energia, autoconsumo coletivo
+  pt: comunidade de energia
   ro: comunitate de energie, cooperativă energetică
-  sk: energetické spoločenstvo, zdieľanie elektriny
+  sk: energetické spoločenstvo
   sl: energetska skupnost, samooskrbna skupnost, energetska zadruga
-  sv: energigemenskap, energidelning, solcellsförening
-  see: solar power, renewable energy, self-consumption
+  sv: energigemenskap
+  see: solar power, renewable energy, self-consumption, energy sharing
+
+energy sharing:
+  bg: споделяне на енергия
+  cs: sdílení elektřiny
+  da: energideling
+  de: Energy Sharing
+  el: κοινή χρήση ενέργειας
+  en: energy sharing
+  es: autoconsumo colectivo
+  et: energia jagamine
+  fi: energian jakaminen
+  fr: autoconsommation collective
+  ga: comhroinnt fuinnimh
+  hr: dijeljenje energije
+  hu: energiamegosztás
+  it: autoconsumo collettivo
+  lt: dalijimasis energija
+  lv: enerģijas kopīgošana
+  mt: kondiviżjoni tal-enerġija
+  nl: energiedelen
+  pl: dzielenie się energią
+  pt: autoconsumo coletivo
+  ro: partajarea energiei
+  sk: zdieľanie elektriny
+  sl: souporaba energije
+  sv: energidelning
+  see: energy community, self-consumption
 
 self-consumption:
-  bg: собствено потребление, просюмър
-  cs: samovýroba elektřiny, přetoky do sítě
-  da: egetforbrug af solstrøm, egenproduktion af strøm, sælge overskudsstrøm, nettoafregning, altansolceller
-  de: Eigenverbrauch, Balkonkraftwerk, Prosumer, Einspeisevergütung, Eigenstrom, Balkonsolar
-  el: αυτοκατανάλωση, net metering, ενεργειακός συμψηφισμός, net billing, αυτοπαραγωγή
-  en: self-consumption, prosumer, net metering, feed-in tariff, sell electricity, sell solar power
-  es: autoconsumo, excedentes solares, balance neto, placas solares autoconsumo, compensación de excedentes, vender excedentes
-  et: omatarbimine, väiketootja, mikrotootja, omatarbimise
-  fi: oma sähköntuotanto, pientuotanto, nettolaskutus, ylijäämäsähkö, parvekepaneeli, pientuotannon, nettolaskutuksen
-  fr: autoconsommation, tarif d'achat, injection réseau, autoproduction, vendre son électricité, revente d'électricité
-  ga: féintomhaltas, taraif fothaithe, féintomhaltais
-  hr: vlastita potrošnja, samoopskrba, neto mjerenje
-  hu: saját fogyasztás, háztartási méretű kiserőmű, szaldó, HMKE, visszatáplálás, erkélynapelem
-  it: autoconsumo, scambio sul posto, conto energia, vendere energia, autoproduzione, ritiro dedicato
+  bg: собствено потребление
+  cs: samovýroba elektřiny
+  da: egetforbrug af solstrøm, egenproduktion af strøm
+  de: Eigenverbrauch, Eigenstrom
+  el: αυτοκατανάλωση, αυτοπαραγωγή
+  en: self-consumption
+  es: autoconsumo
+  et: omatarbimine, omatarbimise
+  fi: oma sähköntuotanto
+  fr: autoconsommation, autoproduction
+  ga: féintomhaltas, féintomhaltais
+  hr: vlastita potrošnja, samoopskrba
+  hu: saját fogyasztás
+  it: autoconsumo, autoproduzione
+  lt: savos gamybos vartojimas
+  lv: pašpatēriņš
+  mt: konsum proprju
+  nl: zelfverbruik, eigen stroom
+  pl: autokonsumpcja
+  pt: autoconsumo
+  ro: autoconsum
+  sk: samospotreba
+  sl: samooskrba z elektriko, lastna raba, samooskrba
+  sv: egenanvändning, egenproducerad el
+  see: solar power, prosumer, feed-in tariff, balcony solar
+
+prosumer:
+  bg: просюмър
+  cs: prosumer
+  da: prosument
+  de: Prosumer
+  el: αυτοπαραγωγός
+  en: prosumer
+  es: prosumidor
+  et: väiketootja, mikrotootja
+  fi: pientuottaja
+  fr: prosommateur
+  ga: táirgeoir-thomhaltóir
+  hr: kupac s vlastitom proizvodnjom
+  hu: termelő-fogyasztó
+  it: prosumer
   lt: gaminantis vartotojas, prosumeris
-  lv: pašpatēriņš, neto norēķini, mikroģenerācija
-  mt: konsum proprju, feed-in tariff
-  nl: zelfverbruik, salderen, terugleveren, prosument, eigen stroom, terugleververgoeding, stekkerzonnepaneel
-  pl: prosument, autokonsumpcja, net-billing
-  pt: autoconsumo, UPAC, venda à rede, vender energia, venda de excedente, painéis para autoconsumo
-  ro: prosumator, autoconsum, vânzare energie în rețea
-  sk: lokálny zdroj, samospotreba, prosumer
-  sl: samooskrba z elektriko, neto meritve, lastna raba, samooskrba, net metering
-  sv: egenanvändning, mikroproducent, egenproducerad el, sälja överskottsel, balkongsolceller
-  see: solar power, energy community, smart meter
+  lv: ražotājlietotājs
+  mt: prosumatur
+  nl: prosument
+  pl: prosument
+  pt: prossumidor
+  ro: prosumator
+  sk: prosumer
+  sl: proizvajalec-odjemalec
+  sv: mikroproducent
+  see: self-consumption, solar power
+
+net metering:
+  bg: нетно отчитане
+  cs: net metering
+  da: nettoafregning
+  de: Net Metering
+  el: net metering, ενεργειακός συμψηφισμός
+  en: net metering
+  es: balance neto
+  et: netomõõtmine
+  fi: nettolaskutus, nettolaskutuksen
+  fr: facturation nette
+  ga: glanmhéadrú
+  hr: neto mjerenje
+  hu: szaldó
+  it: scambio sul posto
+  lt: dvipusė apskaita
+  lv: neto uzskaite
+  mt: net metering
+  nl: salderen
+  pl: net metering
+  pt: net metering
+  ro: contorizare netă
+  sk: net metering
+  sl: neto meritve, net metering
+  sv: nettodebitering
+  see: self-consumption, feed-in tariff, grid feed-in
 
 energy poverty:
   bg: енергийна бедност
   cs: energetická chudoba
   da: energifattigdom
-  de: Energiearmut, Stromsperre
+  de: Energiearmut
   el: ενεργειακή φτώχεια
-  en: energy poverty, fuel poverty, help with bills, energy bill support
-  es: pobreza energética, bono social eléctrico, bono social, ayuda para luz
+  en: energy poverty, fuel poverty
+  es: pobreza energética
   et: energiavaesus
   fi: energiaköyhyys, energiaköyhyyden
-  fr: précarité énergétique, chèque énergie, aide facture énergie, aide énergie
+  fr: précarité énergétique
   ga: bochtaineacht fuinnimh
   hr: energetsko siromaštvo
   hu: energiaszegénység
-  it: povertà energetica, bonus energia, bonus bollette, bonus sociale
+  it: povertà energetica
   lt: energijos nepriteklius, energetinis skurdas
   lv: enerģētiskā nabadzība
   mt: faqar enerġetiku
   nl: energiearmoede
   pl: ubóstwo energetyczne
-  pt: pobreza energética, tarifa social de energia, tarifa social, apoio à luz, vale eficiência
-  ro: sărăcie energetică, consumator vulnerabil, ajutor pentru facturi, ajutor energie
+  pt: pobreza energética
+  ro: sărăcie energetică
   sk: energetická chudoba
   sl: energetska revščina
   sv: energifattigdom
-  see: poverty, energy price
+  see: poverty, energy price, social tariff, heating allowance
 
 energy balance:
-  bg: енергиен баланс, енергийна статистика
-  cs: energetická bilance, energetická statistika
-  da: energibalance, energistatistik, energiregnskab
-  de: Energiebilanz, Energiestatistik, Primärenergie
-  el: ενεργειακό ισοζύγιο, ενεργειακές στατιστικές
-  en: energy balance, energy statistics, primary energy
-  es: balance energético, estadísticas energéticas, energía primaria
-  et: energiabilanss, energiastatistika
-  fi: energiatase, energiatilasto
-  fr: bilan énergétique, statistiques de l'énergie, énergie primaire
-  ga: cothromaíocht fuinnimh, staidreamh fuinnimh
-  hr: energetska bilanca, energetska statistika
-  hu: energiamérleg, energiastatisztika, energiastatisztikai
-  it: bilancio energetico, statistiche energetiche, energia primaria
-  lt: energijos balansas, energetikos statistika
-  lv: energobilance, enerģētikas statistika
+  bg: енергиен баланс
+  cs: energetická bilance
+  da: energibalance, energiregnskab
+  de: Energiebilanz
+  el: ενεργειακό ισοζύγιο
+  en: energy balance
+  es: balance energético
+  et: energiabilanss
+  fi: energiatase
+  fr: bilan énergétique
+  ga: cothromaíocht fuinnimh
+  hr: energetska bilanca
+  hu: energiamérleg
+  it: bilancio energetico
+  lt: energijos balansas
+  lv: energobilance
   mt: bilanċ tal-enerġija
-  nl: energiebalans, energiestatistiek
-  pl: bilans energetyczny, statystyka energii, energia pierwotna
-  pt: balanço energético, estatísticas de energia
-  ro: balanță energetică, statistica energiei
-  sk: energetická bilancia, energetická štatistika
-  sl: energetska bilanca, energetska statistika
-  sv: energibalans, energistatistik
-  see: energy, statistics, energy consumption
+  nl: energiebalans
+  pl: bilans energetyczny
+  pt: balanço energético
+  ro: balanță energetică
+  sk: energetická bilancia
+  sl: energetska bilanca
+  sv: energibalans
+  see: energy, energy statistics, energy consumption, primary energy
+
+energy statistics:
+  bg: енергийна статистика
+  cs: energetická statistika
+  da: energistatistik
+  de: Energiestatistik
+  el: ενεργειακές στατιστικές
+  en: energy statistics
+  es: estadísticas energéticas
+  et: energiastatistika
+  fi: energiatilasto
+  fr: statistiques de l'énergie
+  ga: staidreamh fuinnimh
+  hr: energetska statistika
+  hu: energiastatisztika, energiastatisztikai
+  it: statistiche energetiche
+  lt: energetikos statistika
+  lv: enerģētikas statistika
+  mt: statistika tal-enerġija
+  nl: energiestatistiek
+  pl: statystyka energii
+  pt: estatísticas de energia
+  ro: statistica energiei
+  sk: energetická štatistika
+  sl: energetska statistika
+  sv: energistatistik
+  see: energy balance, statistics, energy data
 
 energy policy:
   bg: енергийна политика, енергийна стратегия
   cs: energetická politika, energetická koncepce
-  da: energipolitik, energiaftale
-  de: Energiepolitik, Energiekonzept, Energierecht
-  el: ενεργειακή πολιτική, ΕΣΕΚ, εθνικό ενεργειακό σχέδιο
-  en: energy policy, energy strategy, energy regulation
-  es: política energética, PNIEC
+  da: energipolitik
+  de: Energiepolitik, Energiekonzept
+  el: ενεργειακή πολιτική, εθνικό ενεργειακό σχέδιο
+  en: energy policy, energy strategy
+  es: política energética
   et: energiapoliitika, energiamajanduse arengukava
   fi: energiapolitiikka, energiastrategia
-  fr: politique énergétique, programmation pluriannuelle de l'énergie, PCAET
+  fr: politique énergétique
   ga: beartas fuinnimh
   hr: energetska politika, energetska strategija
   hu: energiapolitika, energiastratégia, energiapolitikai, energiastratégiák
-  it: politica energetica, piano energetico, PNIEC
+  it: politica energetica, piano energetico
   lt: energetikos politika, energetikos strategija
   lv: enerģētikas politika, enerģētikas stratēģija
   mt: politika tal-enerġija
-  nl: energiebeleid, klimaatakkoord
+  nl: energiebeleid
   pl: polityka energetyczna, strategia energetyczna
-  pt: política energética, PNEC
-  ro: politică energetică, strategie energetică, ANRE
+  pt: política energética
+  ro: politică energetică, strategie energetică
   sk: energetická politika, energetická koncepcia
-  sl: energetska politika, energetski koncept, NEPN
+  sl: energetska politika, energetski koncept
   sv: energipolitik, energistrategi, energiplan
   see: energy transition, legislation
 
 energy subsidy:
-  bg: субсидии за енергийна ефективност, помощи за енергия, субсидия за фотоволтаик, безплатно саниране
-  cs: dotace na fotovoltaiku, Nová zelená úsporám, NZÚ, kotlíkové dotace
-  da: tilskud til varmepumpe, energitilskud, bygningspuljen, varmepumpepuljen, tilskud til solceller
-  de: Energieförderung, Heizungsförderung, Solarförderung, KfW-Förderung, BAFA
-  el: επιδότηση ενέργειας, Εξοικονομώ, επιδότηση ρεύματος, Εξοικονομώ κατ' οίκον, επίδομα θέρμανσης, επιδότηση φωτοβολταϊκών
-  en: energy subsidy, energy grant, heating grant, solar grant, insulation grant, heat pump grant
-  es: ayudas a la eficiencia energética, subvenciones placas solares, ayudas placas solares, subvención calefacción, plan renove
-  et: energiatoetus, renoveerimistoetus, KredEx toetus, elektritoetus, energiatoetused, renoveerimistoetused, elektritoetused
-  fi: energiatuki, energia-avustus, lämpöpumpputuki, öljylämmityksen tuki, sähkötuki, energiatuen, energia-avustuksen
-  fr: aides à la rénovation énergétique, MaPrimeRénov', certificats d'économies d'énergie, aide isolation, prime énergie, CEE, aide chauffage
-  ga: deontas fuinnimh, deontais SEAI, deontais fuinnimh, deontas painéal gréine
-  hr: poticaji za energetsku obnovu, sufinanciranje solarnih panela, poticaji za solare, FZOEU, sufinanciranje energetske obnove
-  hu: energetikai támogatás, napelem támogatás, otthonfelújítási támogatás, napelem pályázat, fűtéskorszerűsítési pályázat, otthonfelújítás
-  it: ecobonus, incentivi energetici, conto termico, superbonus, bonus casa, incentivi fotovoltaico, bonus caldaia
-  lt: energijos subsidijos, parama saulės elektrinėms, APVA, parama šildymui, kompensacija šildymui
-  lv: atbalsts energoefektivitātei, atbalsts saules paneļiem, ALTUM atbalsts, pabalsts apkurei
-  mt: għotja għall-pannelli solari, skema tal-enerġija, skema tal-pannelli solari, għotjiet tal-enerġija
-  nl: energiesubsidie, ISDE, SDE++, isolatiesubsidie, subsidie zonnepanelen, subsidie warmtepomp, premie isolatie
-  pl: dotacje na fotowoltaikę, Czyste Powietrze, Mój Prąd, dotacja na piec
-  pt: apoios à eficiência energética, incentivos energéticos, apoio painéis solares, Fundo Ambiental
-  ro: Casa Verde, subvenții pentru energie, ajutor pentru încălzire, Casa Verde Fotovoltaice, voucher energie, AFM
-  sk: dotácie na fotovoltiku, Zelená domácnostiam
-  sl: subvencije za energetsko prenovo, Eko sklad, subvencija za elektrarno, subvencija za fasado
-  sv: energibidrag, stöd för solceller, grön teknik avdrag, elstöd, solcellsbidrag, bidrag värmepump
-  see: subsidy, energy efficiency, solar power
+  bg: субсидии за енергийна ефективност, помощи за енергия
+  cs: energetické dotace
+  da: energitilskud
+  de: Energieförderung
+  el: επιδότηση ενέργειας
+  en: energy subsidy, energy grant
+  es: ayudas a la eficiencia energética
+  et: energiatoetus, energiatoetused
+  fi: energiatuki, energia-avustus, energiatuen, energia-avustuksen
+  fr: aides à la rénovation énergétique, prime énergie
+  ga: deontas fuinnimh, deontais fuinnimh
+  hr: poticaji za energetsku obnovu, sufinanciranje energetske obnove
+  hu: energetikai támogatás
+  it: incentivi energetici
+  lt: energijos subsidijos
+  lv: atbalsts energoefektivitātei
+  mt: skema tal-enerġija, għotjiet tal-enerġija
+  nl: energiesubsidie
+  pl: dotacje energetyczne
+  pt: apoios à eficiência energética, incentivos energéticos
+  ro: subvenții pentru energie
+  sk: energetické dotácie
+  sl: subvencije za energetsko prenovo
+  sv: energibidrag
+  see: subsidy, solar subsidy, renovation grant, energy efficiency
+
+heating grant:
+  bg: субсидия за смяна на отоплението
+  cs: kotlíkové dotace
+  da: tilskud til varmepumpe
+  de: Heizungsförderung
+  el: επιδότηση αντικατάστασης θέρμανσης
+  en: heating grant, heat pump grant
+  es: subvención calefacción
+  et: küttesüsteemi toetus
+  fi: lämpöpumpputuki
+  fr: aide chauffage
+  ga: deontas téimh
+  hr: poticaji za sustave grijanja
+  hu: fűtéskorszerűsítési pályázat
+  it: bonus caldaia
+  lt: parama katilams keisti
+  lv: atbalsts apkures maiņai
+  mt: għotja għat-tisħin
+  nl: subsidie warmtepomp
+  pl: dotacja na piec
+  pt: apoio ao aquecimento
+  ro: subvenție pentru centrală termică
+  sk: kotlíkové dotácie
+  sl: subvencija za ogrevalni sistem
+  sv: bidrag värmepump
+  see: energy subsidy, heating, boiler replacement
+
+solar subsidy:
+  bg: субсидия за фотоволтаик
+  cs: dotace na fotovoltaiku
+  da: tilskud til solceller
+  de: Solarförderung
+  el: επιδότηση φωτοβολταϊκών
+  en: solar grant, solar subsidy
+  es: subvenciones placas solares, ayudas placas solares
+  et: päikesepaneelide toetus
+  fi: aurinkosähkön tuki
+  fr: aide au photovoltaïque
+  ga: deontas painéal gréine
+  hr: sufinanciranje solarnih panela, poticaji za solare
+  hu: napelem támogatás, napelem pályázat
+  it: incentivi fotovoltaico
+  lt: parama saulės elektrinėms
+  lv: atbalsts saules paneļiem
+  mt: għotja għall-pannelli solari, skema tal-pannelli solari
+  nl: subsidie zonnepanelen
+  pl: dotacje na fotowoltaikę
+  pt: apoio painéis solares
+  ro: subvenții panouri fotovoltaice
+  sk: dotácie na fotovoltiku
+  sl: subvencija za sončno elektrarno
+  sv: stöd för solceller, solcellsbidrag
+  see: energy subsidy, solar power
 
 energy company:
-  bg: енергийна компания, електроразпределително дружество, ЕВН, ЧЕЗ, Електрохолд, Енерго-Про
-  cs: energetická společnost, energetická firma, ČEZ, E.ON
-  da: energiselskab, forsyningsselskab, forsyningsvirksomhed, Ørsted
+  bg: енергийна компания
+  cs: energetická společnost, energetická firma
+  da: energiselskab
   de: Energieversorger, Energieunternehmen, Energiekonzern
-  el: εταιρεία ενέργειας, ΔΕΗ, πάροχος ενέργειας, ενεργειακή εταιρεία
-  en: energy company, utility company, municipal utility, power company, utilities
-  es: empresa energética, compañía eléctrica, empresa de servicios públicos, Iberdrola, Endesa, ?eléctricas
-  et: energiaettevõte, energiafirma, Eesti Energia
-  fi: energiayhtiö, sähkölaitos, Fortum, sähkölaitoksen
-  fr: entreprise d'énergie, énergéticien, régie d'électricité
-  ga: comhlacht fuinnimh, fóntas, fóntais
-  hr: energetska tvrtka, elektroprivreda, HEP, elektra
-  hu: energetikai vállalat, közműszolgáltató, MVM, energiacég
-  it: azienda energetica, multiutility, ?municipalizzata, società energetica, Enel, gestore energia
-  lt: energetikos įmonė, komunalinių paslaugų įmonė, Ignitis grupė
-  lv: energouzņēmums, komunālo pakalpojumu uzņēmums
-  mt: kumpanija tal-enerġija, Enemalta
-  nl: energiebedrijf, nutsbedrijf, stroomleverancier, energiemaatschappij, energiebedrijven, nutsbedrijven
-  pl: przedsiębiorstwo energetyczne, zakład energetyczny, PGE, Tauron, ?Enea
-  pt: empresa de energia, empresa de serviços públicos, Galp, Endesa, elétricas
-  ro: companie de energie, companie de utilități, Enel
-  sk: energetická spoločnosť, energetický podnik, ZSE, SSE, VSE
-  sl: energetsko podjetje, elektropodjetje, Gen-I, Petrol, ECE, elektropodjetij
-  sv: energibolag, elbolag, kommunalt energibolag, elbolaget, energiföretag, Vattenfall
-  see: energy tariff, electricity grid
+  el: εταιρεία ενέργειας, πάροχος ενέργειας, ενεργειακή εταιρεία
+  en: energy company, power company
+  es: empresa energética, compañía eléctrica, ?eléctricas
+  et: energiaettevõte, energiafirma
+  fi: energiayhtiö, sähkölaitos, sähkölaitoksen
+  fr: entreprise d'énergie, énergéticien
+  ga: comhlacht fuinnimh
+  hr: energetska tvrtka, elektroprivreda
+  hu: energetikai vállalat, energiacég
+  it: azienda energetica, società energetica
+  lt: energetikos įmonė
+  lv: energouzņēmums
+  mt: kumpanija tal-enerġija
+  nl: energiebedrijf, energiemaatschappij, energiebedrijven
+  pl: przedsiębiorstwo energetyczne, zakład energetyczny
+  pt: empresa de energia, elétricas
+  ro: companie de energie
+  sk: energetická spoločnosť, energetický podnik
+  sl: energetsko podjetje, elektropodjetje, elektropodjetij
+  sv: energibolag, elbolag, elbolaget, energiföretag
+  see: energy supplier, public utilities, energy tariff, grid operator
 
 cross-border electricity:
-  bg: внос на електроенергия, износ на електроенергия
-  cs: dovoz elektřiny, vývoz elektřiny, přeshraniční toky
-  da: eludveksling, udlandsforbindelser, elimport
-  de: Stromaustausch, Stromimport, Stromexport, Interkonnektor, Stromhandel mit Ausland
-  el: διασύνδεση ηλεκτρικής ενέργειας, εισαγωγές ρεύματος
-  en: cross-border electricity, interconnector, electricity import, electricity export
-  es: interconexión eléctrica, intercambio eléctrico internacional
-  et: elektri import, elektri eksport, ühendusvõimsus, Estlink
-  fi: sähkön tuonti, sähkön vienti, rajasiirtoyhteys, rajasiirtoyhteyden
-  fr: interconnexion électrique, échanges transfrontaliers d'électricité
+  bg: трансграничен обмен на електроенергия
+  cs: přeshraniční toky
+  da: eludveksling
+  de: Stromaustausch, Stromhandel mit Ausland
+  el: διασυνοριακό εμπόριο ηλεκτρικής ενέργειας
+  en: cross-border electricity
+  es: intercambio eléctrico internacional
+  et: piiriülene elektrikaubandus
+  fi: rajat ylittävä sähkökauppa
+  fr: échanges transfrontaliers d'électricité
+  ga: trádáil leictreachais trasteorann
+  hr: prekogranična razmjena električne energije
+  hu: határkeresztező áramkereskedelem
+  it: scambi transfrontalieri di elettricità
+  lt: tarpvalstybinė prekyba elektra
+  lv: pārrobežu elektroenerģijas tirdzniecība
+  mt: kummerċ transkonfinali tal-elettriku
+  nl: stroomuitwisseling
+  pl: wymiana międzysystemowa
+  pt: trocas transfronteiriças de eletricidade
+  ro: schimburi transfrontaliere de energie
+  sk: cezhraničná výmena elektriny
+  sl: čezmejna izmenjava elektrike
+  sv: gränsöverskridande elhandel
+  see: electricity market, interconnector, electricity import, electricity export
+
+interconnector:
+  bg: междусистемен електропровод
+  cs: přeshraniční vedení
+  da: udlandsforbindelser
+  de: Interkonnektor
+  el: διασύνδεση ηλεκτρικής ενέργειας
+  en: interconnector
+  es: interconexión eléctrica
+  et: välisühendus
+  fi: rajasiirtoyhteys, rajasiirtoyhteyden
+  fr: interconnexion électrique
   ga: idirnascaire leictreachais
-  hr: prekogranična razmjena električne energije, uvoz električne energije
-  hu: határkeresztező kapacitás, áramimport, áramimportok
-  it: interconnessione elettrica, importazione di energia elettrica
-  lt: elektros jungtis, elektros importas, tarpsisteminė jungtis, elektros jungčių
-  lv: starpsavienojums, elektrības imports, elektrības eksports
-  mt: interkonnettur, importazzjoni tal-elettriku
-  nl: interconnector, stroomimport, stroomuitwisseling
-  pl: połączenie transgraniczne, import energii, wymiana międzysystemowa
-  pt: interligação elétrica, importação de eletricidade
-  ro: interconexiune electrică, import de energie
-  sk: cezhraničná výmena elektriny, dovoz elektriny
-  sl: čezmejna izmenjava elektrike, uvoz elektrike
-  sv: elimport, elexport, utlandsförbindelse el
-  see: electricity market, electricity grid
+  hr: interkonekcijski vod
+  hu: határkeresztező vezeték
+  it: interconnessione elettrica
+  lt: elektros jungtis, tarpsisteminė jungtis, elektros jungčių
+  lv: starpsavienojums
+  mt: interkonnettur
+  nl: interconnector
+  pl: połączenie transgraniczne
+  pt: interligação elétrica
+  ro: interconexiune electrică
+  sk: cezhraničné vedenie
+  sl: interkonekcijski vod
+  sv: utlandsförbindelse el
+  see: cross-border electricity, transmission grid
+
+electricity import:
+  bg: внос на електроенергия
+  cs: dovoz elektřiny
+  da: elimport
+  de: Stromimport
+  el: εισαγωγές ρεύματος
+  en: electricity import
+  es: importación de electricidad
+  et: elektri import
+  fi: sähkön tuonti
+  fr: importation d'électricité
+  ga: allmhairiú leictreachais
+  hr: uvoz električne energije
+  hu: áramimport, áramimportok
+  it: importazione di energia elettrica
+  lt: elektros importas
+  lv: elektrības imports
+  mt: importazzjoni tal-elettriku
+  nl: stroomimport
+  pl: import energii
+  pt: importação de eletricidade
+  ro: import de energie
+  sk: dovoz elektriny
+  sl: uvoz elektrike
+  sv: elimport
+  see: cross-border electricity, imports
+
+electricity export:
+  bg: износ на електроенергия
+  cs: vývoz elektřiny
+  da: eleksport
+  de: Stromexport
+  el: εξαγωγές ρεύματος
+  en: electricity export
+  es: exportación de electricidad
+  et: elektri eksport
+  fi: sähkön vienti
+  fr: exportation d'électricité
+  ga: onnmhairiú leictreachais
+  hr: izvoz električne energije
+  hu: áramexport
+  it: esportazione di energia elettrica
+  lt: elektros eksportas
+  lv: elektrības eksports
+  mt: esportazzjoni tal-elettriku
+  nl: stroomexport
+  pl: eksport energii
+  pt: exportação de eletricidade
+  ro: export de energie
+  sk: vývoz elektriny
+  sl: izvoz elektrike
+  sv: elexport
+  see: cross-border electricity, exports
 
 energy security:
-  bg: енергийна сигурност, газови запаси
-  cs: energetická bezpečnost, zásoby plynu
-  da: forsyningssikkerhed, gaslagre
-  de: Versorgungssicherheit, Gasspeicherfüllstand, Energiekrise
+  bg: енергийна сигурност
+  cs: energetická bezpečnost
+  da: forsyningssikkerhed
+  de: Versorgungssicherheit
   el: ενεργειακή ασφάλεια, ασφάλεια εφοδιασμού
-  en: energy security, security of supply, energy crisis
-  es: seguridad energética, seguridad de suministro, crisis energética
-  et: energiajulgeolek, varustuskindlus, energiakriis, energiakriisi
-  fi: energiaturvallisuus, toimitusvarmuus, energiakriisi, energiaturvallisuuden, toimitusvarmuuden
-  fr: sécurité d'approvisionnement énergétique, crise énergétique
+  en: energy security, security of supply
+  es: seguridad energética, seguridad de suministro
+  et: energiajulgeolek, varustuskindlus
+  fi: energiaturvallisuus, toimitusvarmuus, energiaturvallisuuden, toimitusvarmuuden
+  fr: sécurité d'approvisionnement énergétique
   ga: slándáil fuinnimh, slándáil soláthair
   hr: energetska sigurnost, sigurnost opskrbe
   hu: energiabiztonság, ellátásbiztonság
-  it: sicurezza energetica, sicurezza degli approvvigionamenti, crisi energetica
+  it: sicurezza energetica, sicurezza degli approvvigionamenti
   lt: energetinis saugumas, tiekimo saugumas
   lv: energodrošība, piegādes drošība
   mt: sigurtà enerġetika, sigurtà tal-provvista
-  nl: leveringszekerheid, energiezekerheid, energiecrisis
+  nl: leveringszekerheid, energiezekerheid
   pl: bezpieczeństwo energetyczne, bezpieczeństwo dostaw
   pt: segurança energética, segurança do abastecimento energético
-  ro: securitate energetică, criză energetică
+  ro: securitate energetică
   sk: energetická bezpečnosť, bezpečnosť dodávok
   sl: energetska varnost, zanesljivost oskrbe
-  sv: energisäkerhet, försörjningstrygghet, energikris
-  see: energy policy, natural gas, critical infrastructure
+  sv: energisäkerhet, försörjningstrygghet
+  see: energy policy, natural gas, critical infrastructure, energy crisis
+
+energy crisis:
+  bg: енергийна криза
+  cs: energetická krize
+  da: energikrise
+  de: Energiekrise
+  el: ενεργειακή κρίση
+  en: energy crisis
+  es: crisis energética
+  et: energiakriis, energiakriisi
+  fi: energiakriisi
+  fr: crise énergétique
+  ga: géarchéim fuinnimh
+  hr: energetska kriza
+  hu: energiaválság
+  it: crisi energetica
+  lt: energetikos krizė
+  lv: enerģētikas krīze
+  mt: kriżi tal-enerġija
+  nl: energiecrisis
+  pl: kryzys energetyczny
+  pt: crise energética
+  ro: criză energetică
+  sk: energetická kríza
+  sl: energetska kriza
+  sv: energikris
+  see: energy security, energy price
 
 energy data:
-  bg: енергийни данни, данни за потреблението
-  cs: energetická data, datové centrum elektroenergetiky
-  da: energidata, forbrugsdata
-  de: Energiedaten, Energiedatenraum, Smart-Meter-Daten, ?Verbrauchsdaten
-  el: ενεργειακά δεδομένα, δεδομένα μετρήσεων
-  en: energy data, energy data hub, energy data space, consumption data
-  es: datos energéticos, Datadis, espacio de datos de energía
-  et: energiaandmed, Estfeed, tarbimisandmed
-  fi: energiadata, Datahub, energiatiedot
+  bg: енергийни данни
+  cs: energetická data
+  da: energidata
+  de: Energiedaten
+  el: ενεργειακά δεδομένα
+  en: energy data
+  es: datos energéticos
+  et: energiaandmed
+  fi: energiadata, energiatiedot
   fr: données énergétiques, données de consommation d'énergie
   ga: sonraí fuinnimh
   hr: energetski podaci, podaci o potrošnji energije
-  hu: energiaadatok, fogyasztási adatok
+  hu: energiaadatok
   it: dati energetici, dati di consumo energetico
   lt: energetikos duomenys, energijos vartojimo duomenys
-  lv: enerģētikas dati, patēriņa dati
+  lv: enerģētikas dati
   mt: data dwar l-enerġija
-  nl: energiedata, ?meetdata, ?verbruiksgegevens
-  pl: dane energetyczne, CSIRE, dane o zużyciu energii
+  nl: energiedata
+  pl: dane energetyczne, dane o zużyciu energii
   pt: dados energéticos, dados de consumo de energia
-  ro: date energetice, date de consum
-  sk: energetické dáta, energetické dátové centrum
-  sl: energetski podatki, podatki o porabi
-  sv: energidata, mätvärden, förbrukningsdata
-  see: energy, smart meter, electricity consumption
+  ro: date energetice
+  sk: energetické dáta
+  sl: energetski podatki
+  sv: energidata
+  see: energy, smart meter, energy consumption, data space
+
+energy data space:
+  bg: пространство за енергийни данни
+  cs: energetický datový prostor
+  da: energidataområde
+  de: Energiedatenraum
+  el: χώρος ενεργειακών δεδομένων
+  en: energy data space
+  es: espacio de datos de energía
+  et: energia andmeruum
+  fi: energiadata-avaruus
+  fr: espace de données énergétiques
+  ga: spás sonraí fuinnimh
+  hr: energetski podatkovni prostor
+  hu: energiaügyi adattér
+  it: spazio dei dati energetici
+  lt: energetikos duomenų erdvė
+  lv: enerģētikas datu telpa
+  mt: spazju tad-data tal-enerġija
+  nl: energiedataruimte
+  pl: przestrzeń danych energetycznych
+  pt: espaço de dados de energia
+  ro: spațiu de date energetice
+  sk: energetický dátový priestor
+  sl: energetski podatkovni prostor
+  sv: dataområde för energi
+  see: energy data, data space
 
 offshore wind:
   bg: офшорна вятърна енергия, вятърен парк в морето
@@ -1870,7 +3193,7 @@ offshore wind:
   de: Offshore-Windpark, Offshore-Wind, Windkraft auf See
   el: υπεράκτια αιολικά, θαλάσσια αιολικά πάρκα
   en: offshore wind, offshore wind farm
-  es: eólica marina, parque eólico marino, eólica offshore, eólica flotante
+  es: eólica marina, parque eólico marino, eólica offshore
   et: meretuulepark, avamere tuulepark, meretuulepargi
   fi: merituulivoima, merituulipuisto
   fr: éolien en mer, parc éolien offshore, éolien offshore
@@ -1891,85 +3214,247 @@ offshore wind:
   see: wind power, marine environment
 
 ocean energy:
-  bg: енергия от вълни, приливна енергия
-  cs: energie moře, přílivová elektrárna, přílivových elektráren
-  da: bølgeenergi, tidevandsenergi
-  de: Meeresenergie, Gezeitenkraftwerk, Wellenenergie
-  el: κυματική ενέργεια, παλιρροϊκή ενέργεια
-  en: ocean energy, tidal energy, wave energy
-  es: energía marina, energía mareomotriz, energía undimotriz
-  et: laineenergia, mereenergia
-  fi: aaltoenergia, merienergia, vuorovesienergia
-  fr: énergies marines, énergie marémotrice, énergie des vagues
-  ga: fuinneamh aigéin, fuinneamh taoide, fuinneamh tonnta
-  hr: energija mora, energija valova, energija plime
-  hu: tengeri energia, árapály-erőmű, hullámenergia, árapály-erőművek, hullámenergiák
-  it: energia marina, energia mareomotrice, energia dal moto ondoso
-  lt: vandenyno energija, bangų energija
-  lv: okeāna enerģija, viļņu enerģija, paisuma enerģija
-  mt: enerġija tal-oċeani, enerġija tal-mewġ
-  nl: energie uit water, getijdenenergie, golfenergie
-  pl: energia oceaniczna, energia pływów, energia fal
-  pt: energia dos oceanos, energia das ondas, energia das marés
-  ro: energia oceanelor, energia valurilor, energia mareelor
-  sk: energia oceánov, prílivová energia
-  sl: energija morja, energija valov, energija plimovanja
-  sv: havsenergi, vågkraft, tidvattenkraft
-  see: renewable energy, sea level
+  bg: морска енергия
+  cs: energie moře
+  da: havenergi
+  de: Meeresenergie
+  el: θαλάσσια ενέργεια
+  en: ocean energy
+  es: energía marina
+  et: mereenergia
+  fi: merienergia
+  fr: énergies marines
+  ga: fuinneamh aigéin
+  hr: energija mora
+  hu: tengeri energia
+  it: energia marina
+  lt: vandenyno energija
+  lv: okeāna enerģija
+  mt: enerġija tal-oċeani
+  nl: energie uit water
+  pl: energia oceaniczna
+  pt: energia dos oceanos
+  ro: energia oceanelor
+  sk: energia oceánov
+  sl: energija morja
+  sv: havsenergi
+  see: renewable energy, sea level, tidal energy, wave energy
+
+tidal energy:
+  bg: приливна енергия
+  cs: přílivová energie, přílivová elektrárna, přílivových elektráren
+  da: tidevandsenergi
+  de: Gezeitenenergie, Gezeitenkraftwerk
+  el: παλιρροϊκή ενέργεια
+  en: tidal energy
+  es: energía mareomotriz
+  et: loodeteenergia
+  fi: vuorovesienergia
+  fr: énergie marémotrice
+  ga: fuinneamh taoide
+  hr: energija plime
+  hu: árapály-energia, árapály-erőmű, árapály-erőművek
+  it: energia mareomotrice
+  lt: potvynių energija
+  lv: paisuma enerģija
+  mt: enerġija mill-marea
+  nl: getijdenenergie
+  pl: energia pływów
+  pt: energia das marés
+  ro: energia mareelor
+  sk: prílivová energia
+  sl: energija plimovanja
+  sv: tidvattenkraft
+  see: ocean energy, tide
+
+wave energy:
+  bg: енергия от вълни
+  cs: energie vln
+  da: bølgeenergi
+  de: Wellenenergie
+  el: κυματική ενέργεια
+  en: wave energy
+  es: energía undimotriz
+  et: laineenergia
+  fi: aaltoenergia
+  fr: énergie des vagues
+  ga: fuinneamh tonnta
+  hr: energija valova
+  hu: hullámenergia, hullámenergiák
+  it: energia dal moto ondoso
+  lt: bangų energija
+  lv: viļņu enerģija
+  mt: enerġija tal-mewġ
+  nl: golfenergie
+  pl: energia fal
+  pt: energia das ondas
+  ro: energia valurilor
+  sk: energia vĺn
+  sl: energija valov
+  sv: vågkraft
+  see: ocean energy, sea wave
 
 biofuel:
-  bg: биогорива, биодизел, биоетанол
-  cs: biopaliva, bionafta, bioetanol
-  da: biobrændstof, biodiesel, bioethanol
-  de: Biokraftstoff, Biodiesel, Bioethanol, E-Fuels
-  el: βιοκαύσιμα, βιοντίζελ
-  en: biofuel, biodiesel, bioethanol, e-fuels
-  es: biocombustible, biodiésel, bioetanol, combustibles sintéticos, biocarburante
-  et: biokütus, biodiisel, bioetanool, biokütused
-  fi: biopolttoaine, biodiesel, bioetanoli, sähköpolttoaine
-  fr: biocarburant, biodiesel, bioéthanol, carburants de synthèse, éthanol, E85
-  ga: bithbhreosla, bithdhíosal, bitheatánól
-  hr: biogoriva, biodizel, bioetanol
-  hu: bioüzemanyag, biodízel, bioetanol
-  it: biocarburante, biodiesel, bioetanolo, biocombustibile
-  lt: biodegalai, biodyzelinas, bioetanolis
-  lv: biodegviela, biodīzeļdegviela, bioetanols
-  mt: bijofjuwil, bijodiżil
-  nl: biobrandstof, biodiesel, bio-ethanol
-  pl: biopaliwo, biodiesel, bioetanol
-  pt: biocombustível, biodiesel, bioetanol, biocombustíveis, biocarburante
-  ro: biocombustibil, biomotorină, bioetanol, biodiesel
-  sk: biopalivo, bionafta, bioetanol
-  sl: biogorivo, biodizel, bioetanol
-  sv: biodrivmedel, biodiesel, bioetanol, elektrobränsle
-  see: bioenergy, petrol station
+  bg: биогорива
+  cs: biopaliva
+  da: biobrændstof
+  de: Biokraftstoff
+  el: βιοκαύσιμα
+  en: biofuel
+  es: biocombustible, biocarburante
+  et: biokütus, biokütused
+  fi: biopolttoaine
+  fr: biocarburant
+  ga: bithbhreosla
+  hr: biogoriva
+  hu: bioüzemanyag
+  it: biocarburante, biocombustibile
+  lt: biodegalai
+  lv: biodegviela
+  mt: bijofjuwil
+  nl: biobrandstof
+  pl: biopaliwo
+  pt: biocombustível, biocombustíveis, biocarburante
+  ro: biocombustibil
+  sk: biopalivo
+  sl: biogorivo
+  sv: biodrivmedel
+  see: bioenergy, petrol station, biodiesel, bioethanol
+
+biodiesel:
+  bg: биодизел
+  cs: bionafta
+  da: biodiesel
+  de: Biodiesel
+  el: βιοντίζελ
+  en: biodiesel
+  es: biodiésel
+  et: biodiisel
+  fi: biodiesel
+  fr: biodiesel
+  ga: bithdhíosal
+  hr: biodizel
+  hu: biodízel
+  it: biodiesel
+  lt: biodyzelinas
+  lv: biodīzeļdegviela
+  mt: bijodiżil
+  nl: biodiesel
+  pl: biodiesel
+  pt: biodiesel
+  ro: biomotorină, biodiesel
+  sk: bionafta
+  sl: biodizel
+  sv: biodiesel
+  see: biofuel, diesel
+
+bioethanol:
+  bg: биоетанол
+  cs: bioetanol
+  da: bioethanol
+  de: Bioethanol
+  el: βιοαιθανόλη
+  en: bioethanol
+  es: bioetanol
+  et: bioetanool
+  fi: bioetanoli
+  fr: bioéthanol, éthanol, E85
+  ga: bitheatánól
+  hr: bioetanol
+  hu: bioetanol
+  it: bioetanolo
+  lt: bioetanolis
+  lv: bioetanols
+  mt: bijoetanol
+  nl: bio-ethanol
+  pl: bioetanol
+  pt: bioetanol
+  ro: bioetanol
+  sk: bioetanol
+  sl: bioetanol
+  sv: bioetanol
+  see: biofuel
+
+synthetic fuel:
+  bg: синтетични горива
+  cs: syntetická paliva
+  da: syntetisk brændstof
+  de: E-Fuels, synthetische Kraftstoffe
+  el: συνθετικά καύσιμα
+  en: e-fuels, synthetic fuel
+  es: combustibles sintéticos
+  et: sünteetiline kütus
+  fi: sähköpolttoaine
+  fr: carburants de synthèse
+  ga: breosla sintéiseach
+  hr: sintetička goriva
+  hu: szintetikus üzemanyag
+  it: carburanti sintetici
+  lt: sintetiniai degalai
+  lv: sintētiskā degviela
+  mt: fjuwil sintetiku
+  nl: synthetische brandstof
+  pl: paliwa syntetyczne
+  pt: combustíveis sintéticos
+  ro: combustibili sintetici
+  sk: syntetické palivá
+  sl: sintetična goriva
+  sv: elektrobränsle
+  see: biofuel, alternative fuel
 
 firewood:
-  bg: дърва за огрев, брикети
-  cs: palivové dřevo, palivové dříví, dřevo na topení, brikety
-  da: brænde, træflis, brændeflis, kævler, pejsebrænde
-  de: Brennholz, Hackschnitzel, Holzheizung, Kaminholz, Holz zum Heizen
+  bg: дърва за огрев
+  cs: palivové dřevo, palivové dříví, dřevo na topení
+  da: brænde, kævler, pejsebrænde
+  de: Brennholz, Kaminholz, Holz zum Heizen
   el: καυσόξυλα, ξύλα για τζάκι
-  en: firewood, wood chips, wood fuel, logs for fire, fire wood, pellets
-  es: leña, astillas de madera, pellet, leña de encina, comprar leña
-  et: küttepuud, hakkpuit, halupuud, puubrikett, hakkpuidu
-  fi: polttopuu, hake, klapi, hakkeen, klapin
-  fr: bois de chauffage, bois énergie, plaquettes forestières, granulés de bois, bûches
+  en: firewood, wood fuel, logs for fire, fire wood
+  es: leña, comprar leña
+  et: küttepuud, halupuud
+  fi: polttopuu, klapi, klapin
+  fr: bois de chauffage, bûches
   ga: connadh, brosna, adhmad tine
-  hr: ogrjevno drvo, drva za ogrjev, drvna sječka, briketi
-  hu: tűzifa, faapríték, tüzelő, hasított fa, tűzifavásárlás
-  it: legna da ardere, cippato, pellet di legna, legna per stufa, legna
-  lt: malkos, medienos skiedra, briketai
-  lv: malka, šķelda
+  hr: ogrjevno drvo, drva za ogrjev
+  hu: tűzifa, hasított fa, tűzifavásárlás
+  it: legna da ardere, legna per stufa, legna
+  lt: malkos
+  lv: malka
   mt: ħatab għan-nar
-  nl: brandhout, haardhout, houtsnippers, kachelhout, stookhout
-  pl: drewno opałowe, zrębka, drewno kominkowe, drewno na opał, opał
-  pt: lenha, estilha, pellet, comprar lenha, pellets de madeira
-  ro: lemne de foc, peleți lemn, brichete
-  sk: palivové drevo, drevná štiepka, drevo na kúrenie, brikety, drevných štiepok
-  sl: drva za kurjavo, lesni sekanci, drva, briketi
-  sv: brännved, flis, ?ved, vedklyv, köpa ved
-  see: bioenergy, heating, forest
+  nl: brandhout, haardhout, kachelhout, stookhout
+  pl: drewno opałowe, drewno kominkowe, drewno na opał
+  pt: lenha, comprar lenha
+  ro: lemne de foc
+  sk: palivové drevo, drevo na kúrenie
+  sl: drva za kurjavo, drva
+  sv: brännved, ?ved, köpa ved
+  see: bioenergy, wood chips, wood pellets, wood stove
+
+wood chips:
+  bg: дървесен чипс
+  cs: dřevní štěpka
+  da: træflis, brændeflis
+  de: Hackschnitzel
+  el: θρύμματα ξύλου
+  en: wood chips
+  es: astillas de madera
+  et: hakkpuit, hakkpuidu
+  fi: hake, hakkeen
+  fr: plaquettes forestières
+  ga: sliseanna adhmaid
+  hr: drvna sječka
+  hu: faapríték
+  it: cippato
+  lt: medienos skiedra
+  lv: šķelda
+  mt: laqx tal-injam
+  nl: houtsnippers
+  pl: zrębka
+  pt: estilha
+  ro: tocătură de lemn
+  sk: drevná štiepka, drevných štiepok
+  sl: lesni sekanci
+  sv: flis
+  see: firewood, biomass, wood pellets
 
 degree days:
   bg: денградуси
@@ -1977,7 +3462,7 @@ degree days:
   da: graddage
   de: Gradtagszahl, Heizgradtage
   el: βαθμοημέρες
-  en: degree days, heating degree days, cooling degree days
+  en: degree days, heating degree days
   es: grados día, grados-día de calefacción
   et: kraadpäevad
   fi: lämmitystarveluku, astepäiväluku, lämmitystarveluvun, astepäiväluvun
@@ -1999,85 +3484,193 @@ degree days:
   see: heating, temperature, energy consumption
 
 uninterruptible power supply:
-  bg: аварийно захранване, генератор, UPS, агрегат, генератор за ток
-  cs: záložní zdroj, UPS, dieselagregát, elektrocentrála, agregát, agregátu
-  da: nødstrøm, UPS, nødgenerator, generator, nødstrømsanlæg, dieselgenerator
-  de: Notstrom, USV, Notstromaggregat, unterbrechungsfreie Stromversorgung, Notstromversorgung, Stromgenerator, Generator
-  el: αδιάλειπτη παροχή ισχύος, ηλεκτρογεννήτρια, UPS, γεννήτρια, γεννήτριες
-  en: uninterruptible power supply, UPS, backup power, emergency generator, backup generator, diesel generator
-  es: sistema de alimentación ininterrumpida, SAI, grupo electrógeno, UPS, ?generador, ?generadores
-  et: katkematu toide, UPS, elektrigeneraator, varutoide, generaator
-  fi: varavoima, UPS, aggregaatti, häiriötön sähkönsyöttö, generaattori, varavirta, varavoimakone
-  fr: onduleur, alimentation sans interruption, groupe électrogène, alimentation de secours, ?générateur
-  ga: soláthar cumhachta dobhriste, gineadóir, gineadóirí, gineadóra
-  hr: besprekidno napajanje, UPS, agregat, generator struje
-  hu: szünetmentes tápegység, UPS, áramfejlesztő, tartalék áramforrás, aggregátor, generátor, szünetmentes
-  it: gruppo di continuità, UPS, gruppo elettrogeno, ?generatore, generatore di corrente
-  lt: nepertraukiamo maitinimo šaltinis, UPS, elektros generatorius, generatorius
-  lv: nepārtrauktās barošanas avots, UPS, elektroģenerators, ģenerators
-  mt: provvista tal-enerġija mingħajr interruzzjoni, ġeneratur, UPS, generators, generator
-  nl: noodstroomvoorziening, UPS, noodaggregaat, noodstroom, ?aggregaat, generator
-  pl: zasilanie awaryjne, UPS, agregat prądotwórczy, ?agregat
-  pt: fonte de alimentação ininterrupta, UPS, grupo gerador, gerador, nobreak
-  ro: sursă neîntreruptibilă, UPS, generator electric, ?generator, generator de curent
-  sk: záložný zdroj, UPS, elektrocentrála, generátor prúdu, agregát
-  sl: neprekinjeno napajanje, UPS, agregat, generator, diesel agregat
-  sv: reservkraft, avbrottsfri kraft, UPS, reservelverk, elverk för reservkraft, generator, dieselaggregat
-  see: power outage, battery, data centre
+  bg: UPS
+  cs: záložní zdroj, UPS
+  da: UPS
+  de: USV, unterbrechungsfreie Stromversorgung
+  el: αδιάλειπτη παροχή ισχύος, UPS
+  en: uninterruptible power supply, UPS
+  es: sistema de alimentación ininterrumpida, SAI, UPS
+  et: katkematu toide, UPS
+  fi: UPS, häiriötön sähkönsyöttö
+  fr: onduleur, alimentation sans interruption
+  ga: soláthar cumhachta dobhriste
+  hr: besprekidno napajanje, UPS
+  hu: szünetmentes tápegység, UPS, szünetmentes
+  it: gruppo di continuità, UPS
+  lt: nepertraukiamo maitinimo šaltinis, UPS
+  lv: nepārtrauktās barošanas avots, UPS
+  mt: provvista tal-enerġija mingħajr interruzzjoni, UPS
+  nl: UPS
+  pl: UPS
+  pt: fonte de alimentação ininterrupta, UPS, nobreak
+  ro: sursă neîntreruptibilă, UPS
+  sk: záložný zdroj, UPS
+  sl: neprekinjeno napajanje, UPS
+  sv: avbrottsfri kraft, UPS
+  see: backup power, power outage, battery, data centre
+
+power generator:
+  bg: генератор за ток, генератор, агрегат
+  cs: elektrocentrála, dieselagregát, agregát, agregátu
+  da: nødgenerator, generator, dieselgenerator
+  de: Notstromaggregat, Stromgenerator, Generator
+  el: ηλεκτρογεννήτρια, γεννήτρια, γεννήτριες
+  en: emergency generator, backup generator, diesel generator
+  es: grupo electrógeno, ?generador, ?generadores
+  et: elektrigeneraator, generaator
+  fi: aggregaatti, generaattori, varavoimakone
+  fr: groupe électrogène, ?générateur
+  ga: gineadóir, gineadóirí, gineadóra
+  hr: agregat, generator struje
+  hu: áramfejlesztő, aggregátor, generátor
+  it: gruppo elettrogeno, ?generatore, generatore di corrente
+  lt: elektros generatorius, generatorius
+  lv: elektroģenerators, ģenerators
+  mt: ġeneratur, generators, generator
+  nl: noodaggregaat, ?aggregaat, generator
+  pl: agregat prądotwórczy, ?agregat
+  pt: grupo gerador, gerador
+  ro: generator electric, ?generator, generator de curent
+  sk: elektrocentrála, generátor prúdu, agregát
+  sl: agregat, generator, diesel agregat
+  sv: reservelverk, elverk för reservkraft, generator, dieselaggregat
+  see: uninterruptible power supply, backup power
+
+backup power:
+  bg: аварийно захранване
+  cs: záložní napájení
+  da: nødstrøm, nødstrømsanlæg
+  de: Notstrom, Notstromversorgung
+  el: εφεδρική τροφοδοσία
+  en: backup power, emergency power
+  es: alimentación de emergencia
+  et: varutoide
+  fi: varavoima, varavirta
+  fr: alimentation de secours
+  ga: cumhacht chúltaca
+  hr: pričuvno napajanje
+  hu: tartalék áramforrás
+  it: alimentazione di emergenza
+  lt: atsarginis maitinimas
+  lv: rezerves barošana
+  mt: enerġija ta' riżerva
+  nl: noodstroomvoorziening, noodstroom
+  pl: zasilanie awaryjne
+  pt: energia de emergência
+  ro: alimentare de rezervă
+  sk: záložné napájanie
+  sl: rezervno napajanje
+  sv: reservkraft
+  see: uninterruptible power supply, power generator, power outage
 
 energy research:
-  bg: енергийни изследвания, термоядрен синтез
-  cs: energetický výzkum, jaderná fúze
-  da: energiforskning, fusionsenergi
-  de: Energieforschung, Kernfusion, Energietechnik
-  el: ενεργειακή έρευνα, πυρηνική σύντηξη
-  en: energy research, nuclear fusion, energy technology
-  es: investigación energética, fusión nuclear
-  et: energiauuringud, tuumasüntees
-  fi: energiatutkimus, fuusioenergia, energiatutkimuksen, ydinfuusio
-  fr: recherche énergétique, fusion nucléaire
-  ga: taighde fuinnimh, comhleá núicléach
-  hr: energetska istraživanja, nuklearna fuzija
-  hu: energetikai kutatás, magfúzió
-  it: ricerca energetica, fusione nucleare
-  lt: energetikos tyrimai, branduolių sintezė
-  lv: enerģētikas pētījumi, kodolsintēze
-  mt: riċerka dwar l-enerġija, fużjoni nukleari
-  nl: energieonderzoek, kernfusie
-  pl: badania energetyczne, fuzja jądrowa
-  pt: investigação em energia, fusão nuclear
-  ro: cercetare energetică, fuziune nucleară
-  sk: energetický výskum, jadrová fúzia
-  sl: energetske raziskave, jedrska fuzija
-  sv: energiforskning, fusionsenergi
-  see: energy, research
+  bg: енергийни изследвания
+  cs: energetický výzkum
+  da: energiforskning
+  de: Energieforschung
+  el: ενεργειακή έρευνα
+  en: energy research
+  es: investigación energética
+  et: energiauuringud
+  fi: energiatutkimus, energiatutkimuksen
+  fr: recherche énergétique
+  ga: taighde fuinnimh
+  hr: energetska istraživanja
+  hu: energetikai kutatás
+  it: ricerca energetica
+  lt: energetikos tyrimai
+  lv: enerģētikas pētījumi
+  mt: riċerka dwar l-enerġija
+  nl: energieonderzoek
+  pl: badania energetyczne
+  pt: investigação em energia
+  ro: cercetare energetică
+  sk: energetický výskum
+  sl: energetske raziskave
+  sv: energiforskning
+  see: energy, research, nuclear fusion
+
+nuclear fusion:
+  bg: термоядрен синтез
+  cs: jaderná fúze
+  da: fusionsenergi
+  de: Kernfusion
+  el: πυρηνική σύντηξη
+  en: nuclear fusion
+  es: fusión nuclear
+  et: tuumasüntees
+  fi: fuusioenergia, ydinfuusio
+  fr: fusion nucléaire
+  ga: comhleá núicléach
+  hr: nuklearna fuzija
+  hu: magfúzió
+  it: fusione nucleare
+  lt: branduolių sintezė
+  lv: kodolsintēze
+  mt: fużjoni nukleari
+  nl: kernfusie
+  pl: fuzja jądrowa
+  pt: fusão nuclear
+  ro: fuziune nucleară
+  sk: jadrová fúzia
+  sl: jedrska fuzija
+  sv: fusionsenergi
+  see: energy research, nuclear energy
 
 energy model:
-  bg: енергиен модел, енергийни сценарии
-  cs: energetický model, energetické scénáře
+  bg: енергиен модел
+  cs: energetický model
   da: energimodel, energisystemmodel
-  de: Energiesystemmodell, Energieszenario, Energiesystemanalyse
-  el: ενεργειακό μοντέλο, ενεργειακά σενάρια
-  en: energy model, energy scenario, energy system modelling
-  es: modelo energético, escenario energético, simulación energética
-  et: energiamudel, energiastsenaarium, energiamudeli
-  fi: energiajärjestelmämalli, energiaskenaario
-  fr: modèle énergétique, scénario énergétique, simulation énergétique
+  de: Energiesystemmodell, Energiesystemanalyse
+  el: ενεργειακό μοντέλο
+  en: energy model, energy system modelling
+  es: modelo energético, simulación energética
+  et: energiamudel, energiamudeli
+  fi: energiajärjestelmämalli
+  fr: modèle énergétique, simulation énergétique
   ga: samhail fuinnimh
-  hr: energetski model, energetski scenarij
+  hr: energetski model
   hu: energiamodell, energiarendszer-modellezés
-  it: modello energetico, scenario energetico
-  lt: energetikos modelis, energetikos scenarijai
-  lv: enerģētikas modelis, enerģētikas scenārijs
+  it: modello energetico
+  lt: energetikos modelis
+  lv: enerģētikas modelis
   mt: mudell tal-enerġija
-  nl: energiemodel, energiescenario
-  pl: model energetyczny, scenariusz energetyczny
-  pt: modelo energético, cenário energético
-  ro: model energetic, scenariu energetic
-  sk: energetický model, energetický scenár
-  sl: energetski model, energetski scenarij
-  sv: energisystemmodell, energiscenario
-  see: energy forecast, climate model
+  nl: energiemodel
+  pl: model energetyczny
+  pt: modelo energético
+  ro: model energetic
+  sk: energetický model
+  sl: energetski model
+  sv: energisystemmodell
+  see: energy forecast, climate model, energy scenario
+
+energy scenario:
+  bg: енергийни сценарии
+  cs: energetické scénáře
+  da: energiscenarie
+  de: Energieszenario
+  el: ενεργειακά σενάρια
+  en: energy scenario
+  es: escenario energético
+  et: energiastsenaarium
+  fi: energiaskenaario
+  fr: scénario énergétique
+  ga: cás fuinnimh
+  hr: energetski scenarij
+  hu: energetikai forgatókönyv
+  it: scenario energetico
+  lt: energetikos scenarijai
+  lv: enerģētikas scenārijs
+  mt: xenarju tal-enerġija
+  nl: energiescenario
+  pl: scenariusz energetyczny
+  pt: cenário energético
+  ro: scenariu energetic
+  sk: energetický scenár
+  sl: energetski scenarij
+  sv: energiscenario
+  see: energy model, energy forecast
 
 energy advice:
   bg: енергийни съвети, енергиен консултант
@@ -2089,271 +3682,433 @@ energy advice:
   es: asesoramiento energético, consultor energético
   et: energianõustamine, energiakonsultant, energianõustamise, energiakonsultandi
   fi: energianeuvonta
-  fr: conseil en énergie, conseiller France Rénov', espace conseil énergie
+  fr: conseil en énergie, espace conseil énergie
   ga: comhairle fuinnimh
   hr: energetsko savjetovanje
-  hu: energetikai tanácsadás, energetikus
+  hu: energetikai tanácsadás
   it: consulenza energetica, sportello energia, esperto energetico
   lt: energetikos konsultacijos, energijos taupymo konsultacijos
   lv: energokonsultants, konsultācijas energoefektivitātē
   mt: pariri dwar l-enerġija
-  nl: energieadvies, energiecoach, energieloket, energieadviseur, bespaartips
+  nl: energieadvies, energiecoach, energieloket, energieadviseur
   pl: doradztwo energetyczne, doradca energetyczny
   pt: aconselhamento energético, balcão da energia
   ro: consultanță energetică
   sk: energetické poradenstvo
-  sl: energetsko svetovanje, ENSVET
+  sl: energetsko svetovanje
   sv: energirådgivning, energi- och klimatrådgivning, energirådgivare, spartips el
   see: energy efficiency, insulation
 
 electrical installation:
-  bg: електрическа инсталация, ел инсталация, контакт за ток
-  cs: elektroinstalace, revize elektro, elektrické instalace, zásuvka, elektřina v domě, zásuvek
-  da: elinstallation, stikkontakt, eltavle, elarbejde
-  de: Elektroinstallation, Hausanschluss, Steckdose, Stromanschluss, Elektroinstallateur
+  bg: електрическа инсталация, ел инсталация
+  cs: elektroinstalace, elektrické instalace, elektřina v domě
+  da: elinstallation, elarbejde
+  de: Elektroinstallation
   el: ηλεκτρική εγκατάσταση, ηλεκτρολογικές εγκαταστάσεις
-  en: electrical installation, wiring, sockets, fuse box
-  es: instalación eléctrica, boletín eléctrico, instalaciones eléctricas, enchufe, cuadro eléctrico
-  et: elektripaigaldis, elektritööd, elektriprojekt, elektripaigaldised, elektriprojekti
-  fi: sähköasennus, pistorasia, sähköliittymä, sähkötyöt, sähköasennuksen
-  fr: installation électrique, Consuel, tableau électrique, prises électriques, mise aux normes
-  ga: suiteáil leictreach, leictreoirí, sreangú tí
-  hr: električna instalacija, utičnica, elektrika u kući
-  hu: villanyszerelés, konnektor, áram bekötése
-  it: impianto elettrico, quadro elettrico, presa di corrente
+  en: electrical installation, wiring
+  es: instalación eléctrica, instalaciones eléctricas
+  et: elektripaigaldis, elektritööd, elektripaigaldised
+  fi: sähköasennus, sähkötyöt, sähköasennuksen
+  fr: installation électrique
+  ga: suiteáil leictreach, sreangú tí
+  hr: električna instalacija, elektrika u kući
+  hu: villanyszerelés
+  it: impianto elettrico
   lt: elektros instaliacija, elektriko paslaugos, elektros darbai, elektros instaliavimas
   lv: elektroinstalācija, elektromontāža, elektriķa pakalpojumi, elektrodarbi
   mt: installazzjoni elettrika, wiring, xogħol tal-elettriku
-  nl: elektrische installatie, huisaansluiting, stopcontact, stroomaansluiting, meterkast
-  pl: instalacja elektryczna, gniazdko, gniazdek
-  pt: instalação elétrica, instalações elétricas, quadro elétrico, tomadas elétricas
-  ro: instalație electrică, instalații electrice, tablou electric, ?prize, siguranțe electrice
-  sk: elektroinštalácia, zásuvka, elektroinštalácií, zásuviek
-  sl: električna napeljava, elektroinštalacije, elektrika v hiši, vtičnica
-  sv: elinstallation, eluttag, elanslutning, eljobb
-  see: electricity, craftsman
+  nl: elektrische installatie
+  pl: instalacja elektryczna
+  pt: instalação elétrica, instalações elétricas
+  ro: instalație electrică, instalații electrice
+  sk: elektroinštalácia, elektroinštalácií
+  sl: električna napeljava, elektroinštalacije, elektrika v hiši
+  sv: elinstallation, eljobb
+  see: electricity, electrician, power socket, service connection
 
 inverter:
   bg: инвертор
   cs: střídač, měnič napětí, měnič
   da: inverter, vekselretter
-  de: Wechselrichter, Solarmodul, Solarpanel
+  de: Wechselrichter
   el: αντιστροφέας, μετατροπέας ισχύος, inverter, ινβέρτερ
-  en: inverter, solar module, power electronics
-  es: inversor solar, módulo fotovoltaico, inversor fotovoltaico
+  en: inverter
+  es: inversor solar, inversor fotovoltaico
   et: inverter, vaheldi
   fi: invertteri, vaihtosuuntaaja
-  fr: onduleur solaire, module photovoltaïque, micro-onduleur
+  fr: onduleur solaire, onduleur photovoltaïque
   ga: inbhéartóir, inbhéartóirí, inbhéartóra
   hr: izmjenjivač, inverter
-  hu: inverter, napelem modul
-  it: inverter fotovoltaico, modulo fotovoltaico, inverter
-  lt: inverteris, saulės modulis, inverteriai, keitiklis
+  hu: inverter
+  it: inverter fotovoltaico, inverter
+  lt: inverteris, inverteriai, keitiklis
   lv: invertors
   mt: inverter
-  nl: omvormer, zonnepaneelmodule
+  nl: omvormer
   pl: falownik, inwerter
-  pt: inversor solar, módulo fotovoltaico, ?inversor
+  pt: inversor solar, ?inversor
   ro: invertor solar, invertor, invertoare, invertor fotovoltaic
   sk: striedač, menič napätia, menič
   sl: razsmernik, inverter
-  sv: växelriktare, solcellsmodul, solcellsväxelriktare
-  see: solar power, electronics
+  sv: växelriktare, solcellsväxelriktare
+  see: solar power, electronics, solar panel
 
 microgrid:
-  bg: микромрежа, автономно захранване
-  cs: mikrosíť, ostrovní systém
-  da: mikronet, ødrift
-  de: Microgrid, Inselnetz, Arealnetz
+  bg: микромрежа
+  cs: mikrosíť
+  da: mikronet
+  de: Microgrid
   el: μικροδίκτυο
-  en: microgrid, off-grid power, island grid
-  es: microrred, sistema aislado
+  en: microgrid
+  es: microrred
   et: mikrovõrk, mikrovõrgu
-  fi: mikroverkko, saarekekäyttö
-  fr: micro-réseau, site isolé, réseau autonome
+  fi: mikroverkko
+  fr: micro-réseau
   ga: micreangach
-  hr: mikromreža, otočni sustav napajanja
-  hu: mikrohálózat, szigetüzem, mikrohálózatok, szigetüzemek
-  it: microrete, impianto a isola
+  hr: mikromreža
+  hu: mikrohálózat, mikrohálózatok
+  it: microrete
   lt: mikrotinklas
-  lv: mikrotīkls, autonoma elektroapgāde
+  lv: mikrotīkls
   mt: mikrogrilja
-  nl: microgrid, off-grid, eilandnet
-  pl: mikrosieć, instalacja off-grid
+  nl: microgrid
+  pl: mikrosieć
   pt: microrrede
-  ro: microrețea, sistem off-grid
-  sk: mikrosieť, ostrovný systém
-  sl: mikroomrežje, otočni sistem
-  sv: mikronät, ödrift, off-grid
-  see: smart grid, energy storage
+  ro: microrețea
+  sk: mikrosieť
+  sl: mikroomrežje
+  sv: mikronät
+  see: smart grid, energy storage, off-grid power
+
+off-grid power:
+  bg: автономно захранване
+  cs: ostrovní systém
+  da: ødrift
+  de: Inselnetz, Inselanlage
+  el: αυτόνομο σύστημα ηλεκτροδότησης
+  en: off-grid power, island grid
+  es: sistema aislado
+  et: võrguväline elektrisüsteem
+  fi: saarekekäyttö
+  fr: site isolé, réseau autonome
+  ga: cumhacht lasmuigh den eangach
+  hr: otočni sustav napajanja
+  hu: szigetüzem, szigetüzemek
+  it: impianto a isola
+  lt: autonominė elektros sistema
+  lv: autonoma elektroapgāde
+  mt: off-grid
+  nl: off-grid, eilandnet
+  pl: instalacja off-grid
+  pt: sistema off-grid
+  ro: sistem off-grid
+  sk: ostrovný systém
+  sl: otočni sistem
+  sv: ödrift, off-grid
+  see: microgrid
 
 energy performance contracting:
-  bg: бели сертификати, енергоспестяващи договори
+  bg: енергоспестяващи договори
   cs: energetické služby se zárukou, EPC projekt
-  da: energispareordning, energitjenester
-  de: Energie-Contracting, Einsparcontracting, Energiedienstleistung
-  el: λευκά πιστοποιητικά, συμβάσεις ενεργειακής απόδοσης
-  en: energy performance contracting, white certificates, energy services company
-  es: certificados de ahorro energético, empresa de servicios energéticos
-  et: energiateenus, ESCO, energiateenused
-  fi: energiapalvelu, ESCO-hanke
-  fr: contrat de performance énergétique, services énergétiques
-  ga: conradh feidhmíochta fuinnimh, ESCO
-  hr: ugovor o energetskom učinku, ESCO
-  hu: energiahatékonysági kötelezettségi rendszer, EKR, ESCO
-  it: certificati bianchi, contratto EPC, ESCO
-  lt: energijos taupymo paslaugos, ESCO
-  lv: energoefektivitātes pakalpojumi, ESKO
-  mt: servizzi tal-enerġija, ESCO
-  nl: energieprestatiecontract, ESCO
-  pl: białe certyfikaty, umowa o poprawę efektywności, ESCO
-  pt: contrato de desempenho energético, empresa de serviços energéticos
-  ro: contract de performanță energetică, ESCO
+  da: kontrakt om energimæssig ydeevne
+  de: Energie-Contracting, Einsparcontracting
+  el: συμβάσεις ενεργειακής απόδοσης
+  en: energy performance contracting
+  es: contrato de rendimiento energético
+  et: energiatõhususe leping
+  fi: ESCO-hanke
+  fr: contrat de performance énergétique
+  ga: conradh feidhmíochta fuinnimh
+  hr: ugovor o energetskom učinku
+  hu: energiahatékonysági szerződés
+  it: contratto EPC
+  lt: energijos taupymo paslaugos
+  lv: energoefektivitātes pakalpojumi
+  mt: kuntratt tal-prestazzjoni enerġetika
+  nl: energieprestatiecontract
+  pl: umowa o poprawę efektywności
+  pt: contrato de desempenho energético
+  ro: contract de performanță energetică
   sk: garantovaná energetická služba, GES
-  sl: energetsko pogodbeništvo, ESCO
-  sv: energitjänster, EPC-projekt
-  see: energy efficiency, energy management
+  sl: energetsko pogodbeništvo
+  sv: EPC-projekt
+  see: energy efficiency, energy management, white certificates, energy services company
+
+white certificates:
+  bg: бели сертификати
+  cs: bílé certifikáty
+  da: hvide certifikater
+  de: weiße Zertifikate
+  el: λευκά πιστοποιητικά
+  en: white certificates
+  es: certificados de ahorro energético
+  et: valged sertifikaadid
+  fi: valkoiset sertifikaatit
+  fr: certificats d'économies d'énergie, CEE
+  ga: deimhnithe bána
+  hr: bijeli certifikati
+  hu: fehér bizonyítvány
+  it: certificati bianchi
+  lt: baltieji sertifikatai
+  lv: baltie sertifikāti
+  mt: ċertifikati bojod
+  nl: witte certificaten
+  pl: białe certyfikaty
+  pt: certificados brancos
+  ro: certificate albe
+  sk: biele certifikáty
+  sl: beli certifikati
+  sv: vita certifikat
+  see: energy performance contracting, energy efficiency
+
+energy services company:
+  bg: ЕСКО
+  cs: ESCO
+  da: ESCO, energitjenester
+  de: Energiedienstleister, Energiedienstleistung
+  el: ESCO
+  en: energy services company
+  es: empresa de servicios energéticos
+  et: ESCO, energiateenus, energiateenused
+  fi: energiapalvelu
+  fr: services énergétiques
+  ga: ESCO
+  hr: ESCO
+  hu: ESCO
+  it: ESCO
+  lt: ESCO
+  lv: ESKO
+  mt: ESCO, servizzi tal-enerġija
+  nl: ESCO
+  pl: ESCO
+  pt: empresa de serviços energéticos
+  ro: ESCO
+  sk: ESCO
+  sl: ESCO
+  sv: energitjänster
+  see: energy performance contracting, energy company
 
 hydrogen infrastructure:
-  bg: водородна инфраструктура, електролизьор
-  cs: vodíková infrastruktura, elektrolyzér
-  da: brintinfrastruktur, brintrør, elektrolyseanlæg
-  de: Wasserstoffnetz, Wasserstoffkernnetz, Elektrolyseur
-  el: υποδομή υδρογόνου, ηλεκτρολύτης
-  en: hydrogen infrastructure, hydrogen network, electrolyser, hydrogen valley
-  es: infraestructura de hidrógeno, red de hidrógeno, electrolizador
-  et: vesinikutaristu, elektrolüüser
-  fi: vetyinfrastruktuuri, vetyverkko, elektrolyyseri
-  fr: infrastructure hydrogène, électrolyseur, réseau hydrogène
+  bg: водородна инфраструктура
+  cs: vodíková infrastruktura
+  da: brintinfrastruktur, brintrør
+  de: Wasserstoffnetz, Wasserstoffkernnetz
+  el: υποδομή υδρογόνου
+  en: hydrogen infrastructure, hydrogen network
+  es: infraestructura de hidrógeno, red de hidrógeno
+  et: vesinikutaristu
+  fi: vetyinfrastruktuuri, vetyverkko
+  fr: infrastructure hydrogène, réseau hydrogène
   ga: bonneagar hidrigine
-  hr: infrastruktura za vodik, elektrolizator
-  hu: hidrogén-infrastruktúra, elektrolizáló, hidrogén-infrastruktúrai
-  it: infrastruttura per l'idrogeno, elettrolizzatore
-  lt: vandenilio infrastruktūra, elektrolizeris
-  lv: ūdeņraža infrastruktūra, elektrolīzers
+  hr: infrastruktura za vodik
+  hu: hidrogén-infrastruktúra, hidrogén-infrastruktúrai
+  it: infrastruttura per l'idrogeno
+  lt: vandenilio infrastruktūra
+  lv: ūdeņraža infrastruktūra
   mt: infrastruttura tal-idroġenu
-  nl: waterstofnetwerk, waterstofinfrastructuur, elektrolyser
-  pl: infrastruktura wodorowa, elektrolizer, dolina wodorowa
-  pt: infraestrutura de hidrogénio, eletrolisador
-  ro: infrastructură pentru hidrogen, electrolizor
-  sk: vodíková infraštruktúra, elektrolyzér
-  sl: vodikova infrastruktura, elektrolizer
-  sv: vätgasinfrastruktur, elektrolysör
-  see: hydrogen, gas network
+  nl: waterstofnetwerk, waterstofinfrastructuur
+  pl: infrastruktura wodorowa
+  pt: infraestrutura de hidrogénio
+  ro: infrastructură pentru hidrogen
+  sk: vodíková infraštruktúra
+  sl: vodikova infrastruktura
+  sv: vätgasinfrastruktur
+  see: hydrogen, gas network, electrolyser
+
+electrolyser:
+  bg: електролизьор
+  cs: elektrolyzér
+  da: elektrolyseanlæg
+  de: Elektrolyseur, Elektrolyse
+  el: ηλεκτρόλυση
+  en: electrolyser, electrolysis
+  es: electrolizador
+  et: elektrolüüser
+  fi: elektrolyyseri
+  fr: électrolyseur
+  ga: leictrealóir
+  hr: elektrolizator
+  hu: elektrolizáló
+  it: elettrolizzatore
+  lt: elektrolizeris, elektrolizė
+  lv: elektrolīzers
+  mt: elettrolizzatur
+  nl: elektrolyser, elektrolyse
+  pl: elektrolizer
+  pt: eletrolisador
+  ro: electrolizor
+  sk: elektrolyzér
+  sl: elektrolizer
+  sv: elektrolysör
+  see: hydrogen infrastructure, hydrogen
 
 heating cost billing:
-  bg: топломер, топлинно счетоводство, сметка за парно
-  cs: rozúčtování tepla, měřič tepla, kalorimetr
-  da: varmeregnskab, varmemåler
-  de: Heizkostenabrechnung, Wärmezähler, Heizkostenverteiler
-  el: κατανομή δαπανών θέρμανσης, θερμιδομετρητής, κοινόχρηστα θέρμανσης
-  en: heating cost billing, heat meter, heat cost allocator
-  es: repartidor de costes de calefacción, contador de calor
-  et: soojusarvesti, küttekulude jaotus
-  fi: lämpömäärämittari, lämmityskustannusten jako
-  fr: répartition des frais de chauffage, compteur de chaleur, répartiteur de chauffage
+  bg: топлинно счетоводство, сметка за парно
+  cs: rozúčtování tepla
+  da: varmeregnskab
+  de: Heizkostenabrechnung
+  el: κατανομή δαπανών θέρμανσης, κοινόχρηστα θέρμανσης
+  en: heating cost billing
+  es: reparto de costes de calefacción
+  et: küttekulude jaotus
+  fi: lämmityskustannusten jako
+  fr: répartition des frais de chauffage
+  ga: billeáil costas téimh
+  hr: obračun topline
+  hu: fűtési költségmegosztás
+  it: ripartizione spese riscaldamento
+  lt: šildymo sąskaita
+  lv: apkures rēķins
+  mt: kont tat-tisħin
+  nl: stookkostenverdeling
+  pl: rozliczenie ogrzewania
+  pt: repartição de custos de aquecimento
+  ro: repartizarea costurilor de încălzire
+  sk: rozpočítanie tepla
+  sl: delitev stroškov ogrevanja
+  sv: individuell mätning och debitering
+  see: heating, heating costs, heat meter
+
+heat meter:
+  bg: топломер
+  cs: měřič tepla, kalorimetr
+  da: varmemåler
+  de: Wärmezähler
+  el: θερμιδομετρητής
+  en: heat meter
+  es: contador de calor
+  et: soojusarvesti
+  fi: lämpömäärämittari
+  fr: compteur de chaleur
   ga: méadar teasa
-  hr: razdjelnik topline, toplinsko brojilo, obračun topline
-  hu: hőmennyiségmérő, fűtési költségmegosztó
-  it: ripartizione spese riscaldamento, contabilizzatore di calore
-  lt: šilumos skaitiklis, šildymo sąskaita, daliklis
-  lv: siltuma skaitītājs, alokators, apkures rēķins
+  hr: toplinsko brojilo
+  hu: hőmennyiségmérő
+  it: contabilizzatore di calore
+  lt: šilumos skaitiklis
+  lv: siltuma skaitītājs
   mt: miter tas-sħana
-  nl: warmtemeter, stookkostenverdeling
-  pl: podzielnik ciepła, ciepłomierz, rozliczenie ogrzewania
-  pt: repartidor de custos de aquecimento, contador de calor
-  ro: repartitor de căldură, contor de energie termică
-  sk: rozpočítanie tepla, merač tepla
-  sl: delilnik stroškov ogrevanja, toplotni števec, kalorimeter
-  sv: värmemätare, individuell mätning och debitering
-  see: heating, energy price, smart meter
+  nl: warmtemeter
+  pl: ciepłomierz
+  pt: contador de calor
+  ro: contor de energie termică
+  sk: merač tepla
+  sl: toplotni števec, kalorimeter
+  sv: värmemätare
+  see: heating cost billing, heat consumption
 
 liquefied petroleum gas:
-  bg: пропан-бутан, газова бутилка, LPG, автогаз, газ пропан бутан
-  cs: LPG, propan-butan, plynová lahev, autoplyn
-  da: flaskegas, LPG, autogas, gasflaske, propan, campinggas
-  de: Flüssiggas, Propangas, Gasflasche, Autogas, LPG, Campinggas
-  el: υγραέριο, προπάνιο, LPG, φιάλη υγραερίου, βουτάνιο
-  en: liquefied petroleum gas, LPG, propane, gas cylinder, butane, gas bottle
-  es: gas licuado, GLP, butano, bombona, bombona de butano, propano
-  et: vedelgaas, propaan, gaasiballoon, vedelgaasi
-  fi: nestekaasu, propaani, kaasupullo, retkikaasu
-  fr: gaz de pétrole liquéfié, propane, bouteille de gaz, butane
+  bg: пропан-бутан, LPG, автогаз, газ пропан бутан
+  cs: LPG, propan-butan, autoplyn
+  da: flaskegas, LPG, autogas, propan
+  de: Flüssiggas, Propangas, Autogas, LPG
+  el: υγραέριο, προπάνιο, LPG
+  en: liquefied petroleum gas, LPG, propane
+  es: gas licuado, GLP, propano
+  et: vedelgaas, propaan, vedelgaasi
+  fi: nestekaasu, propaani
+  fr: gaz de pétrole liquéfié, propane
   ga: gás peitriliam leachtaithe, própán, própáin
-  hr: ukapljeni naftni plin, UNP, plinska boca, autoplin, LPG, butan
-  hu: PB-gáz, autógáz, gázpalack, gázpalackcsere, propán, gázpalackcserék
-  it: gas di petrolio liquefatto, bombola di gas, propano, butano
-  lt: suskystintos naftos dujos, SND, dujų balionas
-  lv: sašķidrinātā naftas gāze, propāns, gāzes balons, sašķidrinātā gāze
-  mt: LPG, ċilindru tal-gass, gass taċ-ċilindru
-  nl: lpg, propaan, gasfles, butaan, campinggas
-  pl: gaz płynny, LPG, butla gazowa, butla z gazem, autogaz
-  pt: gás de petróleo liquefeito, botija de gás, gás butano, propano
-  ro: gaz petrolier lichefiat, butelie de gaz, butelii, propan
-  sk: LPG, propán-bután, plynová fľaša, autoplyn
-  sl: utekočinjen naftni plin, UNP, plinska jeklenka, avtoplin, LPG, plin v jeklenki
-  sv: gasol, gasolflaska, fordonsgas, propan, campinggas
-  see: natural gas, oil
+  hr: ukapljeni naftni plin, UNP, autoplin, LPG
+  hu: PB-gáz, autógáz, propán
+  it: gas di petrolio liquefatto, propano
+  lt: suskystintos naftos dujos, SND
+  lv: sašķidrinātā naftas gāze, propāns, sašķidrinātā gāze
+  mt: LPG, gass taċ-ċilindru
+  nl: lpg, propaan
+  pl: gaz płynny, LPG, autogaz
+  pt: gás de petróleo liquefeito, propano
+  ro: gaz petrolier lichefiat, propan
+  sk: LPG, propán-bután, autoplyn
+  sl: utekočinjen naftni plin, UNP, avtoplin, LPG, plin v jeklenki
+  sv: gasol, propan
+  see: natural gas, oil, gas cylinder
+
+gas cylinder:
+  bg: газова бутилка
+  cs: plynová lahev
+  da: gasflaske
+  de: Gasflasche
+  el: φιάλη υγραερίου
+  en: gas cylinder, gas bottle
+  es: bombona, bombona de butano
+  et: gaasiballoon
+  fi: kaasupullo
+  fr: bouteille de gaz
+  ga: sorcóir gáis
+  hr: plinska boca
+  hu: gázpalack
+  it: bombola di gas
+  lt: dujų balionas
+  lv: gāzes balons
+  mt: ċilindru tal-gass
+  nl: gasfles
+  pl: butla gazowa, butla z gazem
+  pt: botija de gás
+  ro: butelie de gaz, butelii
+  sk: plynová fľaša
+  sl: plinska jeklenka
+  sv: gasolflaska
+  see: liquefied petroleum gas
 
 chimney sweep:
-  bg: коминочистач, комин, почистване на комин
-  cs: kominík, komín, revize komína, vyčištění komína, kominíci
-  da: skorstensfejer, skorsten, skorstensfejning
-  de: Schornsteinfeger, Kaminkehrer, Schornstein, Kehrbezirk, Rauchfangkehrer
-  el: καπνοδοχοκαθαριστής, καμινάδα, καθαρισμός καμινάδας
-  en: chimney sweep, chimney, flue inspection, chimney cleaning
+  bg: коминочистач, почистване на комин
+  cs: kominík, vyčištění komína, kominíci
+  da: skorstensfejer, skorstensfejning
+  de: Schornsteinfeger, Kaminkehrer, Rauchfangkehrer
+  el: καπνοδοχοκαθαριστής, καθαρισμός καμινάδας
+  en: chimney sweep, chimney cleaning
   es: deshollinador, limpieza de chimeneas
-  et: korstnapühkija, korsten, korstnapühkimine, korstnapühkimise
-  fi: nuohooja, nuohous, savupiippu, nuohota, hormi, nuohouksen
+  et: korstnapühkija, korstnapühkimine, korstnapühkimise
+  fi: nuohooja, nuohous, nuohota, nuohouksen
   fr: ramoneur, ramonage, ramonage cheminée
   ga: glantóir simléar
-  hr: dimnjačar, dimnjak, čišćenje dimnjaka, dimnjaci
-  hu: kéményseprő, ?kémény, kéményseprés
-  it: spazzacamino, canna fumaria, pulizia canna fumaria
-  lt: kaminkrėtys, kaminas, kaminkrėčio
-  lv: skursteņslauķis, skurstenis
+  hr: dimnjačar, čišćenje dimnjaka
+  hu: kéményseprő, kéményseprés
+  it: spazzacamino, pulizia canna fumaria
+  lt: kaminkrėtys, kaminkrėčio
+  lv: skursteņslauķis
   mt: tindif taċ-ċmieni
-  nl: schoorsteenveger, schoorsteen, schoorsteen vegen, schouwveger
-  pl: kominiarz, komin, czyszczenie komina
-  pt: limpa-chaminés, chaminé, limpeza de chaminés
-  ro: coșar, coș de fum, curățare coșuri, hornar
-  sk: kominár, komín, čistenie komína
-  sl: dimnikar, dimnikarska služba, dimnik
-  sv: skorstensfejare, sotare, skorsten, sotning
-  see: boiler, firewood
+  nl: schoorsteenveger, schoorsteen vegen, schouwveger
+  pl: kominiarz, czyszczenie komina
+  pt: limpa-chaminés, limpeza de chaminés
+  ro: coșar, curățare coșuri, hornar
+  sk: kominár, čistenie komína
+  sl: dimnikar, dimnikarska služba
+  sv: skorstensfejare, sotare, sotning
+  see: boiler, chimney, heating inspection
 
 thermography:
-  bg: термография, термовизионно заснемане, термокамера
-  cs: termovize, termovizní snímkování, termokamera
+  bg: термография, термовизионно заснемане
+  cs: termovize, termovizní snímkování
   da: termografi, termisk luftfoto
   de: Thermografie, Wärmebild, Thermalbefliegung
   el: θερμογραφία
   en: thermography, thermal image, thermal imaging
   es: termografía, imagen térmica
   et: termograafia, termopilt, termopildi, termopilte
-  fi: lämpökuvaus, lämpökamera, lämpökuvauksen
+  fi: lämpökuvaus, lämpökuvauksen
   fr: thermographie, image thermique, thermographie aérienne
   ga: teirmeagrafaíocht, íomhá theirmeach, teirmeagrafaíochta
-  hr: termografija, termovizija, termovizijska kamera
-  hu: termográfia, hőkamera, termográfiai, hőkamerák
+  hr: termografija, termovizija
+  hu: termográfia, termográfiai
   it: termografia, immagine termica
   lt: termografija, termovizija
-  lv: termogrāfija, termokamera
+  lv: termogrāfija
   mt: termografija
   nl: thermografie, warmtebeeld, warmtescan
-  pl: termowizja, termografia, kamera termowizyjna
+  pl: termowizja, termografia
   pt: termografia, imagem térmica
   ro: termografie, termoviziune
-  sk: termovízia, termografia, termokamera, termovízií
-  sl: termografija, toplotna slika, termokamera, termovizija
-  sv: termografering, värmekamera, termografi
+  sk: termovízia, termografia, termovízií
+  sl: termografija, toplotna slika, termovizija
+  sv: termografering, termografi
   see: insulation, aerial photo, heating
 
 wind atlas:
   bg: ветрови атлас, вятърен потенциал
   cs: větrný atlas, větrný potenciál, větrná mapa
   da: vindatlas, vindressourcer
-  de: Windatlas, Windpotenzial, Windvorranggebiet
+  de: Windatlas, Windpotenzial
   el: αιολικό δυναμικό, αιολικός χάρτης
   en: wind atlas, wind resource map, wind potential
   es: atlas eólico, potencial eólico, recurso eólico
@@ -2374,13 +4129,13 @@ wind atlas:
   sk: veterný atlas, veterný potenciál
   sl: atlas vetra, vetrni potencial
   sv: vindkartering, vindatlas, vindresurs
-  see: wind power, wind
+  see: wind power, wind, wind priority area
 
 grid fee:
   bg: мрежови такси, цена за пренос
   cs: distribuční poplatky, regulovaná složka ceny
   da: nettarif, netabonnement
-  de: Netzentgelt, Netznutzungsentgelt, Konzessionsabgabe
+  de: Netzentgelt, Netznutzungsentgelt
   el: χρεώσεις δικτύου, χρεώσεις χρήσης συστήματος
   en: grid fee, network charges, grid tariff
   es: peajes eléctricos, peaje de acceso
@@ -2390,7 +4145,7 @@ grid fee:
   ga: táillí líonra leictreachais
   hr: mrežarina, naknada za mrežu
   hu: rendszerhasználati díj, hálózati díj
-  it: oneri di rete, oneri di sistema
+  it: oneri di rete
   lt: tinklo paslaugų kaina, perdavimo paslaugos kaina
   lv: tīkla tarifs, sadales tarifs
   mt: tariffi tan-netwerk tal-elettriku
@@ -2400,40 +4155,67 @@ grid fee:
   ro: tarif de distribuție, tarif de rețea
   sk: distribučné poplatky, poplatky za sieť
   sl: omrežnina
-  sv: nätavgift, elnätsavgift, effekttariff
+  sv: nätavgift, elnätsavgift
   see: electricity grid, energy tariff
 
 vehicle-to-grid:
-  bg: двупосочно зареждане, интелигентно зареждане
-  cs: obousměrné nabíjení, chytré nabíjení, V2G
-  da: tovejsopladning, intelligent opladning, V2G
-  de: bidirektionales Laden, Vehicle-to-Grid, V2G, Lademanagement
+  bg: двупосочно зареждане
+  cs: obousměrné nabíjení, V2G
+  da: tovejsopladning, V2G
+  de: bidirektionales Laden, Vehicle-to-Grid, V2G
   el: αμφίδρομη φόρτιση, V2G
-  en: vehicle-to-grid, V2G, bidirectional charging, smart charging
-  es: carga bidireccional, V2G, carga inteligente
-  et: kahesuunaline laadimine, V2G, nutilaadimine, nutilaadimise
-  fi: kaksisuuntainen lataus, V2G, älylataus, älylatauksen
-  fr: recharge bidirectionnelle, V2G, recharge intelligente, smart charging
+  en: vehicle-to-grid, V2G, bidirectional charging
+  es: carga bidireccional, V2G
+  et: kahesuunaline laadimine, V2G
+  fi: kaksisuuntainen lataus, V2G
+  fr: recharge bidirectionnelle, V2G
   ga: luchtú déthreoch, V2G
-  hr: dvosmjerno punjenje, V2G, pametno punjenje
-  hu: kétirányú töltés, V2G, okostöltés
-  it: ricarica bidirezionale, V2G, ricarica intelligente
+  hr: dvosmjerno punjenje, V2G
+  hu: kétirányú töltés, V2G
+  it: ricarica bidirezionale, V2G
   lt: dvikryptis įkrovimas, V2G
   lv: divvirzienu uzlāde, V2G, divvirzienu uzlāžu
   mt: iċċarġjar bidirezzjonali, V2G
-  nl: bidirectioneel laden, V2G, slim laden
-  pl: ładowanie dwukierunkowe, V2G, inteligentne ładowanie
-  pt: carregamento bidirecional, V2G, carregamento inteligente
-  ro: încărcare bidirecțională, V2G, încărcare inteligentă
-  sk: obojsmerné nabíjanie, V2G, inteligentné nabíjanie
-  sl: dvosmerno polnjenje, V2G, pametno polnjenje
-  sv: dubbelriktad laddning, V2G, smart laddning
-  see: charging station, energy storage, smart grid
+  nl: bidirectioneel laden, V2G
+  pl: ładowanie dwukierunkowe, V2G
+  pt: carregamento bidirecional, V2G
+  ro: încărcare bidirecțională, V2G
+  sk: obojsmerné nabíjanie, V2G
+  sl: dvosmerno polnjenje, V2G
+  sv: dubbelriktad laddning, V2G
+  see: charging station, energy storage, smart grid, smart charging
+
+smart charging:
+  bg: интелигентно зареждане
+  cs: chytré nabíjení
+  da: intelligent opladning
+  de: Lademanagement, intelligentes Laden
+  el: έξυπνη φόρτιση
+  en: smart charging
+  es: carga inteligente
+  et: nutilaadimine, nutilaadimise
+  fi: älylataus, älylatauksen
+  fr: recharge intelligente, smart charging
+  ga: luchtú cliste
+  hr: pametno punjenje
+  hu: okostöltés
+  it: ricarica intelligente
+  lt: išmanusis įkrovimas
+  lv: viedā uzlāde
+  mt: iċċarġjar intelliġenti
+  nl: slim laden
+  pl: inteligentne ładowanie
+  pt: carregamento inteligente
+  ro: încărcare inteligentă
+  sk: inteligentné nabíjanie
+  sl: pametno polnjenje
+  sv: smart laddning
+  see: vehicle-to-grid, charging station
 
 heat storage:
   bg: акумулиране на топлина
   cs: akumulace tepla, zásobník tepla
-  da: varmelager, varmelagring, damvarmelager
+  da: varmelager, varmelagring
   de: Wärmespeicher, Pufferspeicher
   el: αποθήκευση θερμότητας, αποθήκευση θερμικής ενέργειας
   en: heat storage, thermal energy storage
@@ -2448,7 +4230,7 @@ heat storage:
   lt: šilumos akumuliacija, šilumos talpykla
   lv: siltuma akumulācija, siltuma uzkrāšana
   mt: ħżin tas-sħana
-  nl: warmteopslag, warmtebuffer, WKO
+  nl: warmteopslag, warmtebuffer
   pl: magazyn ciepła, magazynowanie ciepła
   pt: armazenamento térmico, armazenamento de calor
   ro: stocarea căldurii, stocare termică
@@ -2461,17 +4243,17 @@ solar park:
   bg: фотоволтаичен парк, соларен парк
   cs: solární park, solární elektrárna, solárních elektráren
   da: solcellepark, solpark
-  de: Solarpark, Freiflächenanlage, Agri-PV
+  de: Solarpark, Freiflächenanlage
   el: φωτοβολταϊκό πάρκο
-  en: solar park, solar farm, ground-mounted solar, agrivoltaics, solar plant
-  es: parque solar, planta fotovoltaica, huerto solar, agrovoltaica, parques solares, huertos solares, parque fotovoltaico
+  en: solar park, solar farm, ground-mounted solar, solar plant
+  es: parque solar, planta fotovoltaica, huerto solar, parques solares, huertos solares, parque fotovoltaico
   et: päikesepark, päikeseelektrijaam, päikesepargi
   fi: aurinkopuisto, aurinkovoimala
-  fr: parc solaire, centrale solaire au sol, agrivoltaïsme, ferme solaire, parc photovoltaïque
+  fr: parc solaire, centrale solaire au sol, ferme solaire, parc photovoltaïque
   ga: feirm ghréine
   hr: solarni park, solarna farma
   hu: naperőmű, napelempark, naperőművek
-  it: parco solare, parco fotovoltaico, agrivoltaico, campo fotovoltaico, fotovoltaico a terra
+  it: parco solare, parco fotovoltaico, campo fotovoltaico, fotovoltaico a terra
   lt: saulės parkas, saulės elektrinių parkas
   lv: saules parks, saules elektrostacija
   mt: park solari, razzett solari
@@ -2482,7 +4264,34 @@ solar park:
   sk: solárny park, solárna elektráreň
   sl: sončni park, velika sončna elektrarna
   sv: solpark, solcellspark
-  see: solar power, land use
+  see: solar power, land use, agrivoltaics
+
+agrivoltaics:
+  bg: агрофотоволтаици
+  cs: agrivoltaika
+  da: agrivoltaik
+  de: Agri-PV, Agri-Photovoltaik
+  el: αγροβολταϊκά
+  en: agrivoltaics
+  es: agrovoltaica
+  et: agri-PV
+  fi: agri-PV
+  fr: agrivoltaïsme
+  ga: agri-PV
+  hr: agrosolari
+  hu: agrofotovoltaika
+  it: agrivoltaico
+  lt: agrovoltaika
+  lv: agri-PV
+  mt: agrivoltajka
+  nl: agri-PV
+  pl: agrofotowoltaika
+  pt: agrovoltaico
+  ro: agrivoltaic
+  sk: agrovoltika
+  sl: agrovoltaika
+  sv: agrivoltaik
+  see: solar park, agriculture
 
 thermostat:
   bg: термостат, интелигентен термостат
@@ -2498,7 +4307,7 @@ thermostat:
   ga: teirmeastat, teirmeastat cliste
   hr: termostat, pametni termostat
   hu: termosztát, okostermosztát, termosztátok, okostermosztátok
-  it: termostato, termostato intelligente, cronotermostato, termovalvole
+  it: termostato, termostato intelligente, cronotermostato
   lt: termostatas, išmanusis termostatas
   lv: termostats, viedais termostats
   mt: termostat
@@ -2512,43 +4321,43 @@ thermostat:
   see: heating, smart home, building automation
 
 power quality:
-  bg: качество на електроенергията, напрежение
-  cs: kvalita elektrické energie, napětí, elektrické napětí
+  bg: качество на електроенергията
+  cs: kvalita elektrické energie
   da: spændingskvalitet, elkvalitet
-  de: Spannungsqualität, Netzqualität, Netzspannung
-  el: ποιότητα ισχύος, ηλεκτρική τάση
-  en: power quality, voltage, harmonics
-  es: calidad de la energía eléctrica, tensión eléctrica, voltaje
+  de: Spannungsqualität, Netzqualität
+  el: ποιότητα ισχύος
+  en: power quality
+  es: calidad de la energía eléctrica
   et: elektri kvaliteet, pingekvaliteet, pingekvaliteedi
-  fi: sähkön laatu, jännite
-  fr: qualité de l'électricité, tension électrique
-  ga: cáilíocht cumhachta, voltas, voltais
-  hr: kvaliteta električne energije, električni napon
+  fi: sähkön laatu
+  fr: qualité de l'électricité
+  ga: cáilíocht cumhachta
+  hr: kvaliteta električne energije
   hu: feszültségminőség, villamosenergia-minőség
-  it: qualità della tensione, tensione elettrica
-  lt: elektros kokybė, elektros įtampa
-  lv: elektroenerģijas kvalitāte, spriegums elektrotīklā
-  mt: kwalità tal-elettriku, vultaġġ
-  nl: spanningskwaliteit, netspanning, voltage
-  pl: jakość energii elektrycznej, napięcie elektryczne
-  pt: qualidade da energia elétrica, tensão elétrica, voltagem
-  ro: calitatea energiei electrice, tensiune electrică
-  sk: kvalita elektrickej energie, elektrické napätie
-  sl: kakovost električne energije, električna napetost
+  it: qualità della tensione
+  lt: elektros kokybė
+  lv: elektroenerģijas kvalitāte
+  mt: kwalità tal-elettriku
+  nl: spanningskwaliteit
+  pl: jakość energii elektrycznej
+  pt: qualidade da energia elétrica
+  ro: calitatea energiei electrice
+  sk: kvalita elektrickej energie
+  sl: kakovost električne energije
   sv: elkvalitet, spänningskvalitet
-  see: electricity grid, power outage
+  see: electricity grid, power outage, voltage
 
 energy infrastructure:
   bg: енергийна инфраструктура
   cs: energetická infrastruktura
   da: energiinfrastruktur, energianlæg
-  de: Energieinfrastruktur, Energieatlas, Energieleitungen
-  el: ενεργειακές υποδομές, ενεργειακός χάρτης
-  en: energy infrastructure, energy atlas, energy map
-  es: infraestructura energética, mapa energético
+  de: Energieinfrastruktur
+  el: ενεργειακές υποδομές
+  en: energy infrastructure
+  es: infraestructura energética
   et: energiataristu
   fi: energiainfrastruktuuri
-  fr: infrastructure énergétique, atlas de l'énergie
+  fr: infrastructure énergétique
   ga: bonneagar fuinnimh
   hr: energetska infrastruktura
   hu: energetikai infrastruktúra
@@ -2556,39 +4365,66 @@ energy infrastructure:
   lt: energetikos infrastruktūra
   lv: energoinfrastruktūra, enerģētikas infrastruktūra
   mt: infrastruttura tal-enerġija
-  nl: energie-infrastructuur, energieatlas
+  nl: energie-infrastructuur
   pl: infrastruktura energetyczna
-  pt: infraestrutura energética, mapa energético
+  pt: infraestrutura energética
   ro: infrastructură energetică
   sk: energetická infraštruktúra
   sl: energetska infrastruktura
-  sv: energiinfrastruktur, energikarta
-  see: energy, electricity grid, gas network
+  sv: energiinfrastruktur
+  see: energy, electricity grid, gas network, energy atlas
+
+energy atlas:
+  bg: енергиен атлас
+  cs: energetický atlas
+  da: energiatlas
+  de: Energieatlas
+  el: ενεργειακός χάρτης
+  en: energy atlas, energy map
+  es: mapa energético
+  et: energiaatlas
+  fi: energiakartta
+  fr: atlas de l'énergie
+  ga: atlas fuinnimh
+  hr: energetski atlas
+  hu: energiatérkép
+  it: atlante energetico
+  lt: energetikos žemėlapis
+  lv: enerģētikas karte
+  mt: mappa tal-enerġija
+  nl: energieatlas
+  pl: mapa energetyczna
+  pt: mapa energético
+  ro: hartă energetică
+  sk: energetický atlas
+  sl: energetski atlas
+  sv: energikarta
+  see: energy infrastructure, energy data
 
 electric heating:
-  bg: електрическо отопление, инфрачервено отопление, подово отопление, електрически радиатор
+  bg: електрическо отопление, електрически радиатор
   cs: elektrické vytápění, přímotop
   da: elvarme, elradiator
-  de: Elektroheizung, Nachtspeicherheizung, Infrarotheizung
-  el: ηλεκτρική θέρμανση, θερμοσυσσωρευτής, θερμάστρα, θερμοπομπός
-  en: electric heating, storage heater, infrared heating, electric heater, electric radiator
-  es: calefacción eléctrica, acumulador nocturno, radiador eléctrico, calefactor eléctrico, estufa eléctrica
+  de: Elektroheizung
+  el: ηλεκτρική θέρμανση, θερμοπομπός
+  en: electric heating, electric heater, electric radiator
+  es: calefacción eléctrica, radiador eléctrico, calefactor eléctrico, estufa eléctrica
   et: elektriküte, elektrikütte
   fi: sähkölämmitys, sähkölämmityksen
   fr: chauffage électrique, radiateur électrique, convecteur
   ga: téamh leictreach
-  hr: električno grijanje, podno grijanje, električni radijator
-  hu: elektromos fűtés, hőtárolós kályha, villanykályha, villanyradiátor
+  hr: električno grijanje, električni radijator
+  hu: elektromos fűtés, villanykályha, villanyradiátor
   it: riscaldamento elettrico, stufa elettrica, termoconvettore
   lt: elektrinis šildymas
   lv: elektriskā apkure
   mt: tisħin bl-elettriku
-  nl: elektrische verwarming, infraroodverwarming
-  pl: ogrzewanie elektryczne, grzejnik elektryczny, ogrzewanie podłogowe
-  pt: aquecimento elétrico, acumulador de calor, aquecedor elétrico, radiador elétrico
-  ro: încălzire electrică, radiator electric, calorifer electric, aeroterme
+  nl: elektrische verwarming
+  pl: ogrzewanie elektryczne, grzejnik elektryczny
+  pt: aquecimento elétrico, aquecedor elétrico, radiador elétrico
+  ro: încălzire electrică, radiator electric, calorifer electric
   sk: elektrické vykurovanie, elektrické kúrenie
-  sl: električno ogrevanje, talno ogrevanje, električni radiator
+  sl: električno ogrevanje, električni radiator
   sv: elvärme, eluppvärmning, direktel
   see: heating, electricity consumption
 
@@ -2623,34 +4459,61 @@ renewable energy auction:
   bg: търг за ВЕИ
   cs: aukce obnovitelných zdrojů
   da: udbud af vedvarende energi, VE-udbud
-  de: EEG-Ausschreibung, Marktprämie, Ausschreibung Windenergie
+  de: EEG-Ausschreibung
   el: διαγωνισμός ΑΠΕ
-  en: renewable energy auction, contracts for difference, renewable support scheme
-  es: subasta de renovables, retribución de renovables
-  et: taastuvenergia vähempakkumine, taastuvenergia toetus
-  fi: uusiutuvan energian tukijärjestelmä, syöttötariffi
-  fr: appel d'offres énergies renouvelables, complément de rémunération
-  ga: ceant in-athnuaite, RESS
-  hr: premijski model, poticaji za obnovljive izvore
-  hu: METÁR, megújuló tender
-  it: aste rinnovabili, incentivi alle rinnovabili, GSE
-  lt: AEI aukcionas, parama atsinaujinančiai energetikai
-  lv: atjaunojamās enerģijas atbalsts, obligātais iepirkums
+  en: renewable energy auction
+  es: subasta de renovables
+  et: taastuvenergia vähempakkumine
+  fi: uusiutuvan energian tarjouskilpailu
+  fr: appel d'offres énergies renouvelables
+  ga: ceant in-athnuaite
+  hr: dražba za obnovljive izvore
+  hu: megújuló tender
+  it: aste rinnovabili
+  lt: AEI aukcionas
+  lv: atjaunojamās enerģijas izsole
+  mt: irkant tal-enerġija rinnovabbli
+  nl: tender hernieuwbare energie
+  pl: aukcja OZE
+  pt: leilão de renováveis
+  ro: licitație pentru energie regenerabilă
+  sk: aukcia na obnoviteľné zdroje
+  sl: dražba za OVE
+  sv: auktion för förnybar el
+  see: renewable energy, energy subsidy, renewable support scheme
+
+renewable support scheme:
+  bg: схема за подпомагане на ВЕИ
+  cs: podpora obnovitelných zdrojů
+  da: støtte til vedvarende energi
+  de: EEG-Förderung, Förderung erneuerbarer Energien
+  el: καθεστώς στήριξης ΑΠΕ
+  en: renewable support scheme
+  es: retribución de renovables
+  et: taastuvenergia toetus
+  fi: uusiutuvan energian tukijärjestelmä
+  fr: soutien aux énergies renouvelables
+  ga: scéim tacaíochta in-athnuaite
+  hr: poticaji za obnovljive izvore
+  hu: megújuló támogatási rendszer, METÁR
+  it: incentivi alle rinnovabili
+  lt: parama atsinaujinančiai energetikai
+  lv: atjaunojamās enerģijas atbalsts
   mt: appoġġ għall-enerġija rinnovabbli
-  nl: subsidie hernieuwbare energie, tender wind op zee
-  pl: aukcja OZE, wsparcie OZE
-  pt: leilão de renováveis, leilão solar
-  ro: contracte pentru diferență, certificate verzi
-  sk: aukcia na obnoviteľné zdroje, podpora OZE
+  nl: subsidie hernieuwbare energie
+  pl: wsparcie OZE
+  pt: apoio às renováveis
+  ro: schemă de sprijin pentru regenerabile
+  sk: podpora OZE
   sl: podporna shema OVE
-  sv: stöd till förnybar el, elcertifikat
-  see: renewable energy, energy subsidy
+  sv: stöd till förnybar el
+  see: renewable energy auction, energy subsidy, feed-in tariff
 
 municipal energy consumption:
   bg: енергия в обществени сгради
   cs: spotřeba energie veřejných budov
   da: energiforbrug i offentlige bygninger, kommunale bygningers energiforbrug
-  de: Energiebericht, Energieverbrauch kommunaler Liegenschaften, kommunales Energiemanagement
+  de: Energieverbrauch kommunaler Liegenschaften
   el: κατανάλωση ενέργειας δημοσίων κτιρίων
   en: energy consumption of public buildings, municipal energy consumption
   es: consumo energético de edificios públicos, consumo energético municipal
@@ -2658,7 +4521,7 @@ municipal energy consumption:
   fi: julkisten rakennusten energiankulutus
   fr: consommation énergétique des bâtiments publics, patrimoine communal énergie
   ga: tomhaltas fuinnimh foirgneamh poiblí
-  hr: potrošnja energije u javnim zgradama, ISGE
+  hr: potrošnja energije u javnim zgradama
   hu: középületek energiafogyasztása
   it: consumi energetici degli edifici pubblici
   lt: viešųjų pastatų energijos suvartojimas

@@ -8,7 +8,7 @@ environment:
   el: περιβάλλον, περιβαλλοντικός, περιβάλλοντος
   en: environment, environmental data, environmental, green issues
   es: medio ambiente, medioambiente, medioambiental, ambiental, entorno natural
-  et: keskkond, keskkonna, keskkonnaalane, keskkonnaamet, keskkonnaalase, keskkonnaameti
+  et: keskkond, keskkonna, keskkonnaalane, keskkonnaalase
   fi: ympäristö, ympäristötiedot, ekologinen, ekologisen
   fr: environnement, environnemental
   ga: comhshaol, timpeallacht, comhshaoil, imshaol
@@ -17,7 +17,7 @@ environment:
   it: ambiente, ambientale
   lt: aplinka, aplinkosauginis
   lv: vide
-  mt: ambjent, ambjentali, ERA
+  mt: ambjent, ambjentali
   nl: milieu, leefmilieu, ?omgeving, ecologisch, milieugegevens
   pl: środowisko, środowisko naturalne, ekologiczny
   pt: ambiente, meio ambiente, ambiental
@@ -29,30 +29,57 @@ environment:
 
 environmental protection:
   bg: опазване на околната среда, екозащита
-  cs: ochrana životního prostředí, ochránci přírody, ekolog
-  da: miljøbeskyttelse, miljøvenlig, Miljøstyrelsen, miljøindsats
-  de: Umweltschutz, Umweltamt, Umweltbehörde, umweltfreundlich
+  cs: ochrana životního prostředí
+  da: miljøbeskyttelse, miljøindsats
+  de: Umweltschutz
   el: προστασία του περιβάλλοντος, περιβαλλοντική προστασία
-  en: environmental protection, environment agency, protect the environment, environmentalist, EPA
-  es: protección del medio ambiente, protección ambiental, protección medioambiental, proteger el medio ambiente, ecologista
+  en: environmental protection, protect the environment
+  es: protección del medio ambiente, protección ambiental, protección medioambiental, proteger el medio ambiente
   et: keskkonnakaitse, keskkonnahoid, keskkonnahoiu
-  fi: ympäristönsuojelu, suojella ympäristöä, ympäristöviranomainen, SYKE, ympäristöviranomaisen
+  fi: ympäristönsuojelu, suojella ympäristöä
   fr: protection de l'environnement, protéger l'environnement
   ga: cosaint an chomhshaoil
-  hr: zaštita okoliša, ekolog, zaštitar okoliša, ekolozi
-  hu: környezetvédelem, környezetbarát, környezetvédő, környezetvédelmi hatóság, környezetvédelmi
-  it: tutela dell'ambiente, protezione ambientale, tutela ambientale, difesa dell'ambiente, ARPA
+  hr: zaštita okoliša
+  hu: környezetvédelem, környezetvédelmi
+  it: tutela dell'ambiente, protezione ambientale, tutela ambientale, difesa dell'ambiente
   lt: aplinkos apsauga, aplinkosauga
   lv: vides aizsardzība
   mt: ħarsien tal-ambjent
-  nl: milieubescherming, milieudienst, milieuvriendelijk, omgevingsdienst
-  pl: ochrona środowiska, ekolodzy
-  pt: proteção do ambiente, proteção ambiental, proteger o ambiente, defesa do ambiente, APA, ambientalista
-  ro: protecția mediului, Garda de Mediu, protecție mediu, APM
+  nl: milieubescherming
+  pl: ochrona środowiska
+  pt: proteção do ambiente, proteção ambiental, proteger o ambiente, defesa do ambiente
+  ro: protecția mediului, protecție mediu
   sk: ochrana životného prostredia
-  sl: varstvo okolja, ekolog, okoljevarstvo
-  sv: miljöskydd, miljövård, miljövänlig, Naturvårdsverket, miljöarbete
-  see: environment, nature conservation, sustainability
+  sl: varstvo okolja, okoljevarstvo
+  sv: miljöskydd, miljövård, miljöarbete
+  see: environment, nature conservation, sustainability, environment agency
+
+environment agency:
+  bg: агенция по околна среда
+  cs: agentura pro životní prostředí
+  da: miljømyndighed, Miljøstyrelsen
+  de: Umweltamt, Umweltbehörde
+  el: οργανισμός περιβάλλοντος
+  en: environment agency, EPA
+  es: agencia de medio ambiente
+  et: keskkonnaamet, keskkonnaameti
+  fi: ympäristöviranomainen, ympäristöviranomaisen
+  fr: agence de l'environnement
+  ga: gníomhaireacht comhshaoil
+  hr: agencija za okoliš
+  hu: környezetvédelmi hatóság
+  it: agenzia per l'ambiente, ARPA
+  lt: aplinkos apsaugos agentūra
+  lv: vides aģentūra
+  mt: awtorità għall-ambjent
+  nl: milieudienst, omgevingsdienst
+  pl: agencja ochrony środowiska
+  pt: agência do ambiente, APA
+  ro: agenția pentru protecția mediului, APM
+  sk: agentúra životného prostredia
+  sl: agencija za okolje, ARSO
+  sv: miljömyndighet, Naturvårdsverket
+  see: environmental protection
 
 climate:
   bg: климат, климатични данни, климатичен, климата, климатични
@@ -84,13 +111,13 @@ climate:
 climate change:
   bg: изменение на климата, глобално затопляне, климатични промени, климатична криза, затопляне
   cs: změna klimatu, globální oteplování, klimatická změna, klimatická krize, oteplování
-  da: klimaforandringer, global opvarmning, klimakrise, drivhuseffekt
-  de: Klimawandel, Klimaschutz, Erderwärmung, Klimakrise, globale Erwärmung
+  da: klimaforandringer, global opvarmning, klimakrise
+  de: Klimawandel, Erderwärmung, Klimakrise, globale Erwärmung
   el: κλιματική αλλαγή, υπερθέρμανση του πλανήτη, κλιματική κρίση, υπερθέρμανση, παγκόσμια θέρμανση
-  en: climate change, global warming, climate action, climate crisis, climate emergency, global heating
+  en: climate change, global warming, climate crisis, climate emergency, global heating
   es: cambio climático, calentamiento global, crisis climática, emergencia climática
   et: kliimamuutus, kliimasoojenemine, kliimakriis, globaalne soojenemine, kliimamuutused, kliimasoojenemise, kliimakriisi
-  fi: ilmastonmuutos, ilmaston lämpeneminen, ilmastokriisi, ilmastotoimet, lämpeneminen, ilmastonmuutoksen, lämpenemisen
+  fi: ilmastonmuutos, ilmaston lämpeneminen, ilmastokriisi, lämpeneminen, ilmastonmuutoksen, lämpenemisen
   fr: changement climatique, réchauffement climatique, dérèglement climatique, réchauffement, crise climatique, dérèglement
   ga: athrú aeráide, téamh domhanda, téamh an domhain, géarchéim aeráide, athrú aeráide domhanda
   hr: klimatske promjene, globalno zatopljenje, globalno zagrijavanje, klimatska kriza
@@ -106,7 +133,34 @@ climate change:
   sk: zmena klímy, globálne otepľovanie, klimatická kríza, klimatické zmeny, otepľovanie, klimatických zmien
   sl: podnebne spremembe, globalno segrevanje, klimatske spremembe, segrevanje ozračja, podnebna kriza
   sv: klimatförändring, klimatförändringar, global uppvärmning, klimatkris
-  see: climate, greenhouse gas, climate adaptation
+  see: climate, greenhouse gas, climate adaptation, climate action
+
+climate action:
+  bg: действия в областта на климата
+  cs: ochrana klimatu
+  da: klimaindsats
+  de: Klimaschutz
+  el: δράση για το κλίμα
+  en: climate action, climate protection, climate change mitigation
+  es: acción climática
+  et: kliimameetmed
+  fi: ilmastotoimet
+  fr: action climatique
+  ga: gníomhú ar son na haeráide
+  hr: klimatsko djelovanje
+  hu: klímavédelem
+  it: azione per il clima
+  lt: klimato kaitos švelninimas
+  lv: klimata pārmaiņu mazināšana
+  mt: azzjoni klimatika
+  nl: klimaatactie, klimaatmitigatie
+  pl: ochrona klimatu
+  pt: ação climática
+  ro: acțiune climatică
+  sk: ochrana klímy
+  sl: podnebni ukrepi
+  sv: klimatåtgärder
+  see: climate change, climate neutrality, climate plan
 
 climate adaptation:
   bg: адаптация към изменението на климата
@@ -118,11 +172,11 @@ climate adaptation:
   es: adaptación al cambio climático
   et: kliimamuutustega kohanemine
   fi: ilmastonmuutokseen sopeutuminen
-  fr: adaptation au changement climatique, adaptation climatique, PNACC
+  fr: adaptation au changement climatique, adaptation climatique
   ga: oiriúnú don athrú aeráide
   hr: prilagodba klimatskim promjenama
   hu: alkalmazkodás az éghajlatváltozáshoz, klímaadaptáció
-  it: adattamento ai cambiamenti climatici, adattamento climatico, PNACC
+  it: adattamento ai cambiamenti climatici, adattamento climatico
   lt: prisitaikymas prie klimato kaitos
   lv: pielāgošanās klimata pārmaiņām
   mt: adattament għat-tibdil fil-klima
@@ -136,85 +190,220 @@ climate adaptation:
   see: climate change, heatwave, flood
 
 climate neutrality:
-  bg: климатична неутралност, декарбонизация, Зелена сделка, въглероден неутралитет
-  cs: klimatická neutralita, uhlíková neutralita, dekarbonizace, Green Deal, bezemisní
-  da: klimaneutralitet, CO2-neutral, klimaneutral, netto nul, dekarbonisering
-  de: Klimaneutralität, klimaneutral, Dekarbonisierung, CO2-neutral, Netto-Null, Kohlenstoffneutralität
-  el: κλιματική ουδετερότητα, απανθρακοποίηση, μηδενικές εκπομπές, net zero
-  en: climate neutrality, carbon neutral, net zero, decarbonisation, zero emissions
-  es: neutralidad climática, neutralidad de carbono, descarbonización, cero emisiones, emisiones netas cero, descarbonizar
+  bg: климатична неутралност, въглероден неутралитет
+  cs: klimatická neutralita, uhlíková neutralita, bezemisní
+  da: klimaneutralitet, CO2-neutral, klimaneutral, netto nul
+  de: Klimaneutralität, klimaneutral, CO2-neutral, Netto-Null, Kohlenstoffneutralität
+  el: κλιματική ουδετερότητα, μηδενικές εκπομπές, net zero
+  en: climate neutrality, carbon neutral, net zero, zero emissions
+  es: neutralidad climática, neutralidad de carbono, cero emisiones, emisiones netas cero
   et: kliimaneutraalsus, süsinikuneutraalsus, süsinikuneutraalne, kliimaneutraalne
   fi: hiilineutraalius, ilmastoneutraalius, hiilineutraali, nettonolla, ilmastoneutraali, hiilineutraaliuden, ilmastoneutraaliuden
-  fr: neutralité carbone, neutralité climatique, décarbonation, zéro émission, net zéro
+  fr: neutralité carbone, neutralité climatique, zéro émission, net zéro
   ga: neodracht aeráide, neodracht ó thaobh carbóin
-  hr: klimatska neutralnost, dekarbonizacija, Zeleni plan, ugljična neutralnost
-  hu: klímasemlegesség, karbonsemlegesség, dekarbonizáció, klímasemleges, karbonsemleges, nettó nulla
-  it: neutralità climatica, neutralità carbonica, decarbonizzazione, emissioni zero, carbon neutral, zero emissioni
-  lt: neutralumas klimatui, dekarbonizacija, klimatui neutralus
-  lv: klimatneitralitāte, dekarbonizācija, klimatneitrāls
-  mt: newtralità klimatika, dekarbonizzazzjoni, żero emissjonijiet
-  nl: klimaatneutraliteit, klimaatneutraal, decarbonisatie, CO2-neutraal, netto nul, nuluitstoot
-  pl: neutralność klimatyczna, dekarbonizacja, zeroemisyjność, bezemisyjny, Zielony Ład
-  pt: neutralidade climática, neutralidade carbónica, descarbonização, emissões zero, zero emissões, descarbonizar
-  ro: neutralitate climatică, decarbonizare, zero emisii, emisii zero, net zero
-  sk: klimatická neutralita, uhlíková neutralita, dekarbonizácia, Green Deal, bezemisný, dekarbonizácií
-  sl: podnebna nevtralnost, ogljična nevtralnost, razogljičenje, dekarbonizacija, brezogljičen, zeleni dogovor
-  sv: klimatneutralitet, klimatneutral, nettonoll, fossilfri, koldioxidneutral
-  see: climate change, greenhouse gas
+  hr: klimatska neutralnost, ugljična neutralnost
+  hu: klímasemlegesség, karbonsemlegesség, klímasemleges, karbonsemleges, nettó nulla
+  it: neutralità climatica, neutralità carbonica, emissioni zero, carbon neutral, zero emissioni
+  lt: neutralumas klimatui, klimatui neutralus
+  lv: klimatneitralitāte, klimatneitrāls
+  mt: newtralità klimatika, żero emissjonijiet
+  nl: klimaatneutraliteit, klimaatneutraal, CO2-neutraal, netto nul, nuluitstoot
+  pl: neutralność klimatyczna, zeroemisyjność, bezemisyjny
+  pt: neutralidade climática, neutralidade carbónica, emissões zero, zero emissões
+  ro: neutralitate climatică, zero emisii, emisii zero, net zero
+  sk: klimatická neutralita, uhlíková neutralita, bezemisný
+  sl: podnebna nevtralnost, ogljična nevtralnost, brezogljičen
+  sv: klimatneutralitet, klimatneutral, nettonoll, koldioxidneutral
+  see: climate change, greenhouse gas, decarbonisation, European Green Deal
+
+decarbonisation:
+  bg: декарбонизация
+  cs: dekarbonizace
+  da: dekarbonisering
+  de: Dekarbonisierung
+  el: απανθρακοποίηση
+  en: decarbonisation, decarbonization
+  es: descarbonización, descarbonizar
+  et: dekarboniseerimine
+  fi: hiilestä irtautuminen
+  fr: décarbonation
+  ga: dícharbónú
+  hr: dekarbonizacija
+  hu: dekarbonizáció
+  it: decarbonizzazione
+  lt: dekarbonizacija
+  lv: dekarbonizācija
+  mt: dekarbonizzazzjoni
+  nl: decarbonisatie
+  pl: dekarbonizacja
+  pt: descarbonização, descarbonizar
+  ro: decarbonizare
+  sk: dekarbonizácia, dekarbonizácií
+  sl: razogljičenje, dekarbonizacija
+  sv: utfasning av fossila bränslen
+  see: climate neutrality, energy transition
+
+European Green Deal:
+  bg: Зелена сделка
+  cs: Zelená dohoda, Green Deal
+  da: den grønne pagt, Green Deal
+  de: Grüner Deal, Green Deal
+  el: Πράσινη Συμφωνία
+  en: European Green Deal, Green Deal
+  es: Pacto Verde
+  et: roheline kokkulepe
+  fi: vihreän kehityksen ohjelma
+  fr: pacte vert
+  ga: Comhaontú Glas
+  hr: Zeleni plan
+  hu: zöld megállapodás
+  it: Green Deal
+  lt: žaliasis kursas
+  lv: zaļais kurss
+  mt: Patt Ekoloġiku
+  nl: Green Deal
+  pl: Zielony Ład
+  pt: Pacto Ecológico
+  ro: Pactul verde
+  sk: zelená dohoda, Green Deal
+  sl: zeleni dogovor
+  sv: gröna given
+  see: climate neutrality
 
 greenhouse gas:
-  bg: парникови газове, емисии на CO2, въглероден диоксид, CO2, емисии
-  cs: skleníkové plyny, emise CO2, oxid uhličitý, CO2, emise, skleníkový plyn
-  da: drivhusgas, CO2-udledning, kuldioxid, CO2, drivhusgasser, drivhusgasudledning, CO2-udslip, carbondioxid
-  de: Treibhausgas, CO2-Emissionen, Kohlendioxid, CO2, THG, Treibhausgasemissionen
-  el: αέρια του θερμοκηπίου, εκπομπές CO2, διοξείδιο του άνθρακα, CO2, αέριο του θερμοκηπίου, εκπομπές ρύπων
-  en: greenhouse gas, CO2 emissions, carbon dioxide, CO2, greenhouse gases, carbon emissions, GHG
-  es: gases de efecto invernadero, emisiones de CO2, dióxido de carbono, CO2, GEI, emisiones de carbono
-  et: kasvuhoonegaasid, CO2 heide, süsinikdioksiid, CO2, heitkogus
-  fi: kasvihuonekaasu, hiilidioksidipäästöt, päästöt, CO2, kasvihuonekaasupäästöt, CO2-päästöt
-  fr: gaz à effet de serre, émissions de CO2, dioxyde de carbone, CO2, GES, émissions de carbone, gaz carbonique
-  ga: gás ceaptha teasa, astaíochtaí CO2, dé-ocsaíd charbóin, CO2, gásanna ceaptha teasa, astaíochtaí carbóin
-  hr: staklenički plinovi, emisije CO2, ugljikov dioksid, CO2, emisije
-  hu: üvegházhatású gáz, CO2-kibocsátás, szén-dioxid, CO2, üvegházgáz, szén-dioxid-kibocsátás
-  it: gas serra, gas a effetto serra, emissioni di CO2, CO2, anidride carbonica, gas climalteranti, emissioni serra
-  lt: šiltnamio efektą sukeliančios dujos, CO2 emisijos, anglies dioksidas, CO2, šiltnamio dujos, ŠESD
-  lv: siltumnīcefekta gāzes, CO2 emisijas, oglekļa dioksīds, CO2, SEG emisijas
-  mt: gass serra, emissjonijiet ta' CO2, dijossidu tal-karbonju, CO2, emissjonijiet tal-karbonju
-  nl: broeikasgas, CO2-uitstoot, koolstofdioxide, CO2, broeikasgassen, broeikasgasemissies, CO2-emissie
-  pl: gazy cieplarniane, emisja CO2, dwutlenek węgla, CO2, emisja gazów, ?emisje
-  pt: gases com efeito de estufa, emissões de CO2, dióxido de carbono, CO2, GEE, gases de estufa, gás carbónico
-  ro: gaze cu efect de seră, emisii de CO2, dioxid de carbon, CO2, emisii de carbon, emisii
-  sk: skleníkové plyny, emisie CO2, oxid uhličitý, CO2, emisie, skleníkový plyn
-  sl: toplogredni plini, emisije CO2, ogljikov dioksid, CO2, emisije
-  sv: växthusgas, koldioxidutsläpp, koldioxid, CO2, växthusgaser, utsläpp av växthusgaser, klimatutsläpp
-  see: climate change, carbon footprint, emissions trading
+  bg: парникови газове
+  cs: skleníkové plyny, skleníkový plyn
+  da: drivhusgas, drivhusgasser, drivhusgasudledning
+  de: Treibhausgas, THG, Treibhausgasemissionen
+  el: αέρια του θερμοκηπίου, αέριο του θερμοκηπίου
+  en: greenhouse gas, greenhouse gases, GHG
+  es: gases de efecto invernadero, GEI
+  et: kasvuhoonegaasid
+  fi: kasvihuonekaasu, kasvihuonekaasupäästöt
+  fr: gaz à effet de serre, GES
+  ga: gás ceaptha teasa, gásanna ceaptha teasa
+  hr: staklenički plinovi
+  hu: üvegházhatású gáz, üvegházgáz
+  it: gas serra, gas a effetto serra, gas climalteranti, emissioni serra
+  lt: šiltnamio efektą sukeliančios dujos, šiltnamio dujos, ŠESD
+  lv: siltumnīcefekta gāzes, SEG emisijas
+  mt: gass serra
+  nl: broeikasgas, broeikasgassen, broeikasgasemissies
+  pl: gazy cieplarniane
+  pt: gases com efeito de estufa, GEE, gases de estufa
+  ro: gaze cu efect de seră
+  sk: skleníkové plyny, skleníkový plyn
+  sl: toplogredni plini
+  sv: växthusgas, växthusgaser, utsläpp av växthusgaser, klimatutsläpp
+  see: carbon dioxide, climate change, carbon footprint, emission
+
+carbon dioxide:
+  bg: въглероден диоксид, CO2, емисии на CO2
+  cs: oxid uhličitý, CO2, emise CO2
+  da: kuldioxid, CO2, carbondioxid, CO2-udledning, CO2-udslip
+  de: Kohlendioxid, CO2, CO2-Emissionen
+  el: διοξείδιο του άνθρακα, CO2, εκπομπές CO2
+  en: carbon dioxide, CO2, CO2 emissions, carbon emissions
+  es: dióxido de carbono, CO2, emisiones de CO2, emisiones de carbono
+  et: süsinikdioksiid, CO2, CO2 heide
+  fi: hiilidioksidi, CO2, hiilidioksidipäästöt, CO2-päästöt
+  fr: dioxyde de carbone, CO2, gaz carbonique, émissions de CO2, émissions de carbone
+  ga: dé-ocsaíd charbóin, CO2, astaíochtaí CO2, astaíochtaí carbóin
+  hr: ugljikov dioksid, CO2, emisije CO2
+  hu: szén-dioxid, CO2, CO2-kibocsátás, szén-dioxid-kibocsátás
+  it: anidride carbonica, CO2, emissioni di CO2
+  lt: anglies dioksidas, CO2, CO2 emisijos
+  lv: oglekļa dioksīds, CO2, CO2 emisijas
+  mt: dijossidu tal-karbonju, CO2, emissjonijiet ta' CO2, emissjonijiet tal-karbonju
+  nl: koolstofdioxide, CO2, CO2-uitstoot, CO2-emissie
+  pl: dwutlenek węgla, CO2, emisja CO2
+  pt: dióxido de carbono, CO2, gás carbónico, emissões de CO2
+  ro: dioxid de carbon, CO2, emisii de CO2, emisii de carbon
+  sk: oxid uhličitý, CO2, emisie CO2
+  sl: ogljikov dioksid, CO2, emisije CO2
+  sv: koldioxid, CO2, koldioxidutsläpp
+  see: greenhouse gas, climate change
 
 carbon footprint:
-  bg: въглероден отпечатък, екологичен отпечатък
-  cs: uhlíková stopa, ekologická stopa, uhlíkový otisk
-  da: CO2-aftryk, klimaaftryk, klimaregnskab, livscyklusanalyse, LCA, CO2-regnskab, CO2-beregner
-  de: CO2-Fußabdruck, CO2-Bilanz, ökologischer Fußabdruck, Ökobilanz, Klimabilanz, CO2-Rechner
-  el: αποτύπωμα άνθρακα, οικολογικό αποτύπωμα, ανθρακικό αποτύπωμα
-  en: carbon footprint, ecological footprint, life cycle assessment, LCA, CO2 footprint, carbon calculator
-  es: huella de carbono, huella ecológica, análisis de ciclo de vida, huella de CO2, calcular huella
-  et: süsiniku jalajälg, ökoloogiline jalajälg, CO2 jalajälg, süsinikujalajälg
-  fi: hiilijalanjälki, elinkaariarviointi, hiilijalanjälkilaskuri, päästölaskuri, LCA, ympäristöjalanjälki, hiilijalanjäljen
-  fr: empreinte carbone, bilan carbone, analyse du cycle de vie, bilan GES, empreinte CO2, calculer son empreinte, ACV
+  bg: въглероден отпечатък
+  cs: uhlíková stopa, uhlíkový otisk
+  da: CO2-aftryk, klimaaftryk, klimaregnskab, CO2-regnskab
+  de: CO2-Fußabdruck, CO2-Bilanz, Klimabilanz
+  el: αποτύπωμα άνθρακα, ανθρακικό αποτύπωμα
+  en: carbon footprint, CO2 footprint
+  es: huella de carbono, huella de CO2
+  et: süsiniku jalajälg, CO2 jalajälg, süsinikujalajälg
+  fi: hiilijalanjälki, hiilijalanjäljen
+  fr: empreinte carbone, bilan carbone, bilan GES, empreinte CO2
   ga: lorg carbóin
-  hr: ugljični otisak, ekološki otisak
-  hu: karbonlábnyom, ökológiai lábnyom, életciklus-elemzés, karbonkalkulátor, ökolábnyom, LCA, karbonlábnyomok
-  it: impronta di carbonio, impronta ecologica, analisi del ciclo di vita, carbon footprint, LCA
-  lt: anglies pėdsakas, ekologinis pėdsakas, CO2 pėdsakas
-  lv: oglekļa pēda, ekoloģiskā pēda, CO2 pēda
+  hr: ugljični otisak
+  hu: karbonlábnyom, karbonlábnyomok
+  it: impronta di carbonio, carbon footprint
+  lt: anglies pėdsakas, CO2 pėdsakas
+  lv: oglekļa pēda, CO2 pēda
   mt: impronta tal-karbonju
-  nl: koolstofvoetafdruk, CO2-voetafdruk, levenscyclusanalyse, ecologische voetafdruk, LCA, CO2-calculator
-  pl: ślad węglowy, ślad ekologiczny, ślad CO2
-  pt: pegada de carbono, pegada ecológica, análise do ciclo de vida, pegada de CO2, calcular pegada, ACV
-  ro: amprentă de carbon, amprentă ecologică, calcul amprentă carbon
-  sk: uhlíková stopa, ekologická stopa
-  sl: ogljični odtis, okoljski odtis
-  sv: koldioxidavtryck, klimatavtryck, livscykelanalys, klimatpåverkan, LCA, ekologiskt fotavtryck, klimatkalkylator
-  see: greenhouse gas, sustainability
+  nl: koolstofvoetafdruk, CO2-voetafdruk
+  pl: ślad węglowy, ślad CO2
+  pt: pegada de carbono, pegada de CO2
+  ro: amprentă de carbon, calcul amprentă carbon
+  sk: uhlíková stopa
+  sl: ogljični odtis
+  sv: koldioxidavtryck, klimatavtryck
+  see: greenhouse gas, sustainability, ecological footprint, life cycle assessment
+
+ecological footprint:
+  bg: екологичен отпечатък
+  cs: ekologická stopa
+  da: økologisk fodaftryk
+  de: ökologischer Fußabdruck
+  el: οικολογικό αποτύπωμα
+  en: ecological footprint
+  es: huella ecológica
+  et: ökoloogiline jalajälg
+  fi: ekologinen jalanjälki, ympäristöjalanjälki
+  fr: empreinte écologique
+  ga: lorg éiceolaíoch
+  hr: ekološki otisak
+  hu: ökológiai lábnyom, ökolábnyom
+  it: impronta ecologica
+  lt: ekologinis pėdsakas
+  lv: ekoloģiskā pēda
+  mt: impronta ekoloġika
+  nl: ecologische voetafdruk
+  pl: ślad ekologiczny
+  pt: pegada ecológica
+  ro: amprentă ecologică
+  sk: ekologická stopa
+  sl: okoljski odtis
+  sv: ekologiskt fotavtryck
+  see: carbon footprint, sustainability
+
+life cycle assessment:
+  bg: оценка на жизнения цикъл
+  cs: posuzování životního cyklu
+  da: livscyklusanalyse, LCA
+  de: Ökobilanz, Lebenszyklusanalyse
+  el: ανάλυση κύκλου ζωής
+  en: life cycle assessment, LCA
+  es: análisis de ciclo de vida
+  et: olelusringi hindamine
+  fi: elinkaariarviointi, LCA
+  fr: analyse du cycle de vie, ACV
+  ga: measúnú saolré
+  hr: procjena životnog ciklusa
+  hu: életciklus-elemzés, LCA
+  it: analisi del ciclo di vita, LCA
+  lt: gyvavimo ciklo vertinimas
+  lv: dzīves cikla novērtējums
+  mt: valutazzjoni taċ-ċiklu tal-ħajja
+  nl: levenscyclusanalyse, LCA
+  pl: ocena cyklu życia
+  pt: análise do ciclo de vida, ACV
+  ro: evaluarea ciclului de viață
+  sk: posudzovanie životného cyklu
+  sl: analiza življenjskega cikla
+  sv: livscykelanalys, LCA
+  see: carbon footprint, sustainability
 
 sustainability:
   bg: устойчиво развитие, устойчивост, устойчив
@@ -222,59 +411,86 @@ sustainability:
   da: bæredygtighed, bæredygtig udvikling
   de: Nachhaltigkeit, nachhaltige Entwicklung, nachhaltig, ökologische Nachhaltigkeit, ?grün
   el: βιωσιμότητα, αειφορία, βιώσιμη ανάπτυξη, βιώσιμος, αειφόρος ανάπτυξη
-  en: sustainability, sustainable development, SDG, sustainable living
-  es: sostenibilidad, desarrollo sostenible, ODS, sostenible, sustentable
+  en: sustainability, sustainable development
+  es: sostenibilidad, desarrollo sostenible, sostenible, sustentable
   et: kestlikkus, jätkusuutlikkus, säästev areng, jätkusuutlik, kestlik, säästlik
   fi: kestävyys, kestävä kehitys, kestävä, vastuullisuus, ekologisuus, kestävyyden, vastuullisuuden
-  fr: développement durable, durabilité, ODD, durable, développement soutenable
-  ga: inbhuanaitheacht, forbairt inbhuanaithe, inbhuanaithe, buanú, buanaithe
+  fr: développement durable, durabilité, durable, développement soutenable
+  ga: inbhuanaitheacht, forbairt inbhuanaithe, inbhuanaithe
   hr: održivost, održivi razvoj, održiv
   hu: fenntarthatóság, fenntartható fejlődés, fenntartható, ?zöld
   it: sostenibilità, sviluppo sostenibile, sostenibile, ecosostenibile, sostenibilità ambientale
   lt: tvarumas, darnus vystymasis, tvarus, darnumas
   lv: ilgtspēja, ilgtspējīga attīstība, ilgtspējīgs, ilgtspējība
   mt: sostenibbiltà, żvilupp sostenibbli, sostenibbli, sostenibilità
-  nl: duurzaamheid, duurzame ontwikkeling, verduurzaming, groener
+  nl: duurzaamheid, duurzame ontwikkeling, verduurzaming
   pl: zrównoważony rozwój, zrównoważony
   pt: sustentabilidade, desenvolvimento sustentável, sustentável, sustentáveis
   ro: sustenabilitate, dezvoltare durabilă, durabil
   sk: udržateľnosť, udržateľný rozvoj, udržateľný
   sl: trajnost, trajnostni razvoj, trajnosten, trajnostni, vzdržnost
   sv: hållbarhet, hållbar utveckling, hållbar, hållbart, hållbarhetsarbete
-  see: environmental protection, circular economy
+  see: environmental protection, circular economy, development goals
 
 weather:
-  bg: времето, метеорология, метеорологични данни, ?време, метеорологичен, НИМХ, синоптик
-  cs: počasí, meteorologie, meteorolog, ČHMÚ, meteorologický
-  da: vejr, meteorologi, vejrdata, DMI
-  de: Wetter, Meteorologie, Wetterdaten, Wetterdienst, DWD
-  el: καιρός, μετεωρολογία, καιρικές συνθήκες, μετεωρολογικά δεδομένα, ΕΜΥ
+  bg: времето, метеорология, метеорологични данни, ?време, метеорологичен
+  cs: počasí, meteorologie, meteorologický
+  da: vejr, meteorologi, vejrdata
+  de: Wetter, Meteorologie, Wetterdaten
+  el: καιρός, μετεωρολογία, καιρικές συνθήκες, μετεωρολογικά δεδομένα
   en: weather, meteorology, weather data, current weather, weather today
-  es: meteorología, tiempo meteorológico, datos meteorológicos, ?tiempo, meteo, AEMET, qué tiempo hace
-  et: ilm, ilmastikuandmed, meteoroloogia, ilmaandmed, ilmastik, ilmateenistus
-  fi: sää, säätiedot, meteorologia, säähavainnot, Ilmatieteen laitos, ilmat, säätila
-  fr: météo, météorologie, données météorologiques, Météo-France
-  ga: aimsir, meitéareolaíocht, aimsire, Met Éireann, meitéareolaíochta
-  hr: meteorologija, vremenske prilike, ?vrijeme, DHMZ, meteorolog, vremenski podaci, meteorolozi
-  hu: időjárás, meteorológia, időjárási adatok, OMSZ, HungaroMet, meteorológiai
+  es: meteorología, tiempo meteorológico, datos meteorológicos, ?tiempo, meteo, qué tiempo hace
+  et: ilm, ilmastikuandmed, meteoroloogia, ilmaandmed, ilmastik
+  fi: sää, säätiedot, meteorologia, säähavainnot, ilmat, säätila
+  fr: météo, météorologie, données météorologiques
+  ga: aimsir, meitéareolaíocht, aimsire, meitéareolaíochta
+  hr: meteorologija, vremenske prilike, ?vrijeme, vremenski podaci
+  hu: időjárás, meteorológia, időjárási adatok, meteorológiai
   it: meteorologia, dati meteo, meteo, ?tempo, che tempo fa, condizioni meteo
   lt: orai, meteorologija, oro sąlygos, meteorologinis
-  lv: laikapstākļi, meteoroloģija, laiks ārā, meteo, LVĢMC
+  lv: laikapstākļi, meteoroloģija, laiks ārā, meteo
   mt: temp, meteoroloġija, meteo
-  nl: ?weer, meteorologie, weergegevens, KNMI, KMI, weersomstandigheden
-  pl: pogoda, meteorologia, IMGW
-  pt: meteorologia, estado do tempo, dados meteorológicos, ?tempo, IPMA, tempo hoje, meteo
-  ro: meteorologie, vreme, date meteorologice, meteo, ANM, cum e vremea, vremea azi
-  sk: počasie, meteorológia, SHMÚ, meteorológií
-  sl: meteorologija, vremenski podatki, ?vreme, vremenski, ARSO, meteorolog
-  sv: väder, meteorologi, väderdata, vädret, SMHI, ?väderlek
-  see: weather forecast, climate, temperature
+  nl: ?weer, meteorologie, weergegevens, weersomstandigheden
+  pl: pogoda, meteorologia
+  pt: meteorologia, estado do tempo, dados meteorológicos, ?tempo, tempo hoje, meteo
+  ro: meteorologie, vreme, date meteorologice, meteo, cum e vremea, vremea azi
+  sk: počasie, meteorológia, meteorológií
+  sl: meteorologija, vremenski podatki, ?vreme, vremenski
+  sv: väder, meteorologi, väderdata, vädret, ?väderlek
+  see: weather forecast, climate, temperature, weather service
+
+weather service:
+  bg: метеорологична служба, НИМХ
+  cs: meteorologická služba, ČHMÚ
+  da: vejrtjeneste, DMI
+  de: Wetterdienst, DWD
+  el: μετεωρολογική υπηρεσία, ΕΜΥ
+  en: weather service, meteorological office
+  es: servicio meteorológico, AEMET
+  et: ilmateenistus
+  fi: Ilmatieteen laitos
+  fr: service météorologique, Météo-France
+  ga: seirbhís mheitéareolaíochta, Met Éireann
+  hr: meteorološka služba, DHMZ
+  hu: meteorológiai szolgálat, OMSZ, HungaroMet
+  it: servizio meteorologico
+  lt: meteorologijos tarnyba
+  lv: meteoroloģijas dienests, LVĢMC
+  mt: uffiċċju meteoroloġiku
+  nl: weerdienst, KNMI, KMI
+  pl: służba meteorologiczna, IMGW
+  pt: serviço meteorológico, IPMA
+  ro: serviciul meteorologic, ANM
+  sk: meteorologická služba, SHMÚ
+  sl: meteorološka služba
+  sv: vädertjänst, SMHI
+  see: weather, weather forecast
 
 weather forecast:
   bg: прогноза за времето, времето утре, прогноза времето
   cs: předpověď počasí, počasí na zítra, počasí na víkend
-  da: vejrudsigt, vejrprognose, vejret i morgen, vejrapp
-  de: Wettervorhersage, Wetterbericht, Wetterprognose, Wetter morgen, Wetter-App
+  da: vejrudsigt, vejrprognose, vejret i morgen
+  de: Wettervorhersage, Wetterbericht, Wetterprognose, Wetter morgen
   el: πρόγνωση καιρού, δελτίο καιρού, πρόβλεψη καιρού, καιρός αύριο
   en: weather forecast, weather prediction, weather tomorrow, forecast weather, weather outlook
   es: previsión meteorológica, pronóstico del tiempo, el tiempo mañana, predicción meteorológica, previsión del tiempo, pronóstico meteorológico
@@ -283,27 +499,27 @@ weather forecast:
   fr: prévisions météo, prévision météorologique, bulletin météo, météo demain
   ga: réamhaisnéis na haimsire, réamhaisnéis aimsire, aimsir amárach, tuar na haimsire
   hr: vremenska prognoza, prognoza vremena, vrijeme sutra
-  hu: időjárás-előrejelzés, holnapi időjárás, időkép, várható időjárás
+  hu: időjárás-előrejelzés, holnapi időjárás, várható időjárás
   it: previsioni meteo, previsioni del tempo, meteo domani, bollettino meteo
   lt: orų prognozė, oras rytoj
   lv: laika prognoze, laikapstākļu prognoze, laika ziņas, laiks rīt
   mt: tbassir tat-temp, it-temp għada
-  nl: weersverwachting, weersvoorspelling, weerbericht, weervoorspelling, weer morgen, weerapp
+  nl: weersverwachting, weersvoorspelling, weerbericht, weervoorspelling, weer morgen
   pl: prognoza pogody, pogoda na weekend
   pt: previsão do tempo, previsão meteorológica, tempo amanhã, previsões meteorológicas, boletim meteorológico
   ro: prognoză meteo, prognoza vremii, vremea mâine
   sk: predpoveď počasia, počasie na zajtra, počasie na víkend
   sl: vremenska napoved, vreme jutri, napoved vremena, vreme za vikend
-  sv: väderprognos, väderleksrapport, väderprognoser, vädret imorgon, väderapp, väderutsikter
+  sv: väderprognos, väderleksrapport, väderprognoser, vädret imorgon, väderutsikter
   see: weather, weather warning
 
 weather warning:
   bg: предупреждение за опасно време, жълт код, оранжев код, предупреждения за времето
-  cs: výstraha před počasím, meteorologická výstraha, výstraha, výstrahy ČHMÚ
-  da: vejrvarsel, varsel om farligt vejr, stormvarsel, skybrudsvarsel
-  de: Unwetterwarnung, Wetterwarnung, Unwetter, Sturmwarnung
-  el: έκτακτο δελτίο επιδείνωσης καιρού, προειδοποίηση καιρού, κακοκαιρία, έκτακτο δελτίο
-  en: weather warning, severe weather alert, storm warning, severe weather, weather alert
+  cs: výstraha před počasím, meteorologická výstraha, výstrahy ČHMÚ
+  da: vejrvarsel, varsel om farligt vejr, stormvarsel
+  de: Unwetterwarnung, Wetterwarnung, Sturmwarnung
+  el: έκτακτο δελτίο επιδείνωσης καιρού, προειδοποίηση καιρού
+  en: weather warning, severe weather alert, storm warning, weather alert
   es: aviso meteorológico, alerta meteorológica, alerta naranja, alerta roja, alerta amarilla
   et: ilmahoiatus, tormihoiatus, ilmahoiatused, tormihoiatused
   fi: säävaroitus, myrskyvaroitus, varoitukset säästä, säävaroituksen, myrskyvaroituksen
@@ -312,17 +528,17 @@ weather warning:
   hr: meteorološko upozorenje, meteoalarm, upozorenja DHMZ, upozorenje na nevrijeme
   hu: időjárási riasztás, viharjelzés, viharriasztás, narancs riasztás
   it: allerta meteo, allerta rossa, allerta arancione, allerta gialla
-  lt: įspėjimas apie orus, pavojingi meteorologiniai reiškiniai, audros įspėjimas
+  lt: įspėjimas apie orus, audros įspėjimas
   lv: laikapstākļu brīdinājums, vētras brīdinājums
   mt: twissija tat-temp, twissijiet tat-temp
-  nl: weerwaarschuwing, weeralarm, code rood, noodweer, code oranje
-  pl: ostrzeżenie meteorologiczne, alert pogodowy, ostrzeżenia pogodowe, alert RCB, ostrzeżenia IMGW
+  nl: weerwaarschuwing, weeralarm, code rood, code oranje
+  pl: ostrzeżenie meteorologiczne, alert pogodowy, ostrzeżenia pogodowe, ostrzeżenia IMGW
   pt: aviso meteorológico, alerta meteorológico, alerta laranja, alerta vermelho, alerta amarelo
   ro: avertizare meteo, cod portocaliu, cod roșu, cod galben, avertizări meteo, alertă meteo
-  sk: výstraha pred počasím, meteorologická výstraha, výstraha, výstrahy SHMÚ
+  sk: výstraha pred počasím, meteorologická výstraha, výstrahy SHMÚ
   sl: vremensko opozorilo, alarm za neurje
-  sv: vädervarning, klass 3-varning, oväder, stormvarning
-  see: weather forecast, storm, civil protection
+  sv: vädervarning, klass 3-varning, stormvarning
+  see: weather forecast, storm, civil protection, extreme weather
 
 weather station:
   bg: метеорологична станция, метеостанция
@@ -370,7 +586,7 @@ weather radar:
   lv: laikapstākļu radars, nokrišņu radars
   mt: radar tat-temp
   nl: buienradar, neerslagradar, weerradar
-  pl: radar pogodowy, radar opadów, radar burzowy, mapa burz
+  pl: radar pogodowy, radar opadów, radar burzowy
   pt: radar meteorológico, radar de chuva
   ro: radar meteorologic, radar meteo, radar ploaie
   sk: meteorologický radar, zrážkový radar, radar zrážok, búrkový radar
@@ -379,43 +595,43 @@ weather radar:
   see: weather, precipitation
 
 temperature:
-  bg: температура, температура на въздуха, градуси
-  cs: teplota, teplota vzduchu, stupně
-  da: temperatur, lufttemperatur, varmegrader, grader
-  de: Temperatur, Lufttemperatur, Außentemperatur, Grad Celsius, Temperaturverlauf
-  el: θερμοκρασία, θερμοκρασίες, ζέστη, βαθμοί Κελσίου
-  en: temperature, air temperature, ?degrees, ?warm
-  es: temperatura, ?grados, ?calor, termómetro
-  et: temperatuur, õhutemperatuur, soojakraad, külm
-  fi: lämpötila, ilman lämpötila, asteet, lämpömittari
-  fr: température, ?degrés, thermomètre
-  ga: teocht, fuacht, teochta, fuachta
-  hr: temperatura, temperatura zraka, stupnjevi
-  hu: hőmérséklet, léghőmérséklet, hőmérsékletek, hőfok, celsius, léghőmérsékletek
-  it: temperatura, ?gradi, ?caldo
-  lt: temperatūra, oro temperatūra, karštis, laipsniai, karščio
-  lv: temperatūra, gaisa temperatūra, karstums, grādi
-  mt: temperatura, sħana, kesħa
-  nl: temperatuur, luchttemperatuur, graden Celsius, ?graden
-  pl: temperatura, temperatura powietrza, ?stopnie
-  pt: temperatura, ?graus, ?calor
-  ro: temperatură, ?grade, termometru
-  sk: teplota, teplota vzduchu, stupne
-  sl: temperatura, temperatura zraka, stopinje
-  sv: temperatur, lufttemperatur, utetemperatur, grader
-  see: weather, heatwave
+  bg: температура, температура на въздуха
+  cs: teplota, teplota vzduchu
+  da: temperatur, lufttemperatur, varmegrader
+  de: Temperatur, Lufttemperatur, Außentemperatur, Temperaturverlauf
+  el: θερμοκρασία, θερμοκρασίες
+  en: temperature, air temperature
+  es: temperatura
+  et: temperatuur, õhutemperatuur, soojakraad
+  fi: lämpötila, ilman lämpötila
+  fr: température
+  ga: teocht, teochta
+  hr: temperatura, temperatura zraka
+  hu: hőmérséklet, léghőmérséklet, hőmérsékletek, hőfok, léghőmérsékletek
+  it: temperatura
+  lt: temperatūra, oro temperatūra
+  lv: temperatūra, gaisa temperatūra
+  mt: temperatura
+  nl: temperatuur, luchttemperatuur
+  pl: temperatura, temperatura powietrza
+  pt: temperatura
+  ro: temperatură
+  sk: teplota, teplota vzduchu
+  sl: temperatura, temperatura zraka
+  sv: temperatur, lufttemperatur, utetemperatur
+  see: weather, heatwave, air temperature
 
 precipitation:
   bg: валежи, дъжд, дъждовен, дъждовни
   cs: srážky, déšť, déšť a srážky, pršet
-  da: nedbør, regn, regnmængde, slud, regnvejr
-  de: Niederschlag, Regen, Starkregen, Regenmenge, regnen, Niederschlagsmenge
+  da: nedbør, regn, regnmængde, regnvejr
+  de: Niederschlag, Regen, Regenmenge, regnen, Niederschlagsmenge
   el: βροχόπτωση, υετός, βροχή
-  en: precipitation, rain, rainfall, ?showers, rainy
-  es: precipitación, precipitaciones, lluvia, llover, pluviometría, chubascos, lluvia acumulada
+  en: precipitation, rain, rainfall, rainy
+  es: precipitación, precipitaciones, lluvia, llover, pluviometría, lluvia acumulada
   et: sademed, vihm, vihmasadu, sadu
   fi: sademäärä, sade, sadanta, sataa, vesisade, sateet, vesisateen
-  fr: précipitations, pluie, pluviométrie, averses
+  fr: précipitations, pluie, pluviométrie
   ga: frasaíocht, báisteach, fearthainn, fliuchras, frasaíochta, fliuchrais
   hr: oborine, padaline, kiša, količina oborina
   hu: csapadék, eső, csapadékmennyiség, esőzés
@@ -423,122 +639,149 @@ precipitation:
   lt: krituliai, lietus, lyti
   lv: nokrišņi, lietus
   mt: preċipitazzjoni, xita
-  nl: neerslag, regen, regenval, regenen, buien, neerslagtekort
+  nl: neerslag, regen, regenval, regenen
   pl: opady, deszcz, opady deszczu, suma opadów
-  pt: precipitação, chuva, pluviosidade, chover, aguaceiros
-  ro: precipitații, ploaie, ploi, plouă, averse
+  pt: precipitação, chuva, pluviosidade, chover
+  ro: precipitații, ploaie, ploi, plouă
   sk: zrážky, dážď, pršať, prší
   sl: padavine, dež, deževje, dežja, deževno
-  sv: nederbörd, regn, regnmängd, skyfall
-  see: weather, flood, drought
+  sv: nederbörd, regn, regnmängd
+  see: weather, flood, drought, heavy rain
 
 snow:
   bg: сняг, снежна покривка, снеговалеж, снегове
   cs: sníh, sněhová pokrývka, sněžení, sněhu, sníh na horách, sněhových pokrývek
-  da: sne, snedybde, snefald, snevejr
-  de: Schnee, Schneehöhe, Schneedecke, Schneefall, schneien
+  da: sne, snefald, snevejr
+  de: Schnee, Schneedecke, Schneefall, schneien
   el: χιόνι, χιονόπτωση
-  en: snow, snow depth, snow cover, snowfall
-  es: nieve, espesor de nieve, nevada
+  en: snow, snow cover, snowfall
+  es: nieve, nevada
   et: lumi, lumikate, lumesadu
-  fi: lumi, lumensyvyys, lumisade, lumitilanne, lumen, lumensyvyyden
-  fr: neige, enneigement, hauteur de neige, chute de neige
+  fi: lumi, lumisade, lumitilanne, lumen
+  fr: neige, enneigement, chute de neige
   ga: sneachta
   hr: snijeg, snježni pokrivač, snijega, padanje snijega
-  hu: hó, hóvastagság, havazás, havas, hóhelyzet, hóhelyzetek
+  hu: hó, havazás, havas, hóhelyzet, hóhelyzetek
   it: neve, innevamento, nevicata, neve fresca
   lt: sniegas, sniego danga, snigti
-  lv: sniegs, sniega sega, sniegputenis
-  mt: borra, silġ
-  nl: sneeuw, sneeuwhoogte, sneeuwval
+  lv: sniegs, sniega sega
+  mt: borra
+  nl: sneeuw, sneeuwval
   pl: śnieg, pokrywa śnieżna, opady śniegu
   pt: neve, queda de neve, nevão
   ro: zăpadă, strat de zăpadă, ninsoare, ninsori, ninge, zăpezi
   sk: sneh, snehová pokrývka, sneženie, snehových pokrývok
   sl: sneg, snežna odeja, sneženje
-  sv: snö, snödjup, snöfall, snöa, snödjupet
-  see: weather, avalanche
+  sv: snö, snöfall, snöa
+  see: weather, avalanche, snow depth
 
 wind:
-  bg: вятър, скорост на вятъра, ветрове, сила на вятъра
-  cs: vítr, rychlost větru, větru, síla větru
-  da: vind, vindhastighed, vindstyrke, vindretning, blæst
-  de: Wind, Windgeschwindigkeit, Windstärke, Windrichtung
-  el: άνεμος, ταχύτητα ανέμου, μποφόρ
-  en: wind, wind speed, gusts, gale
-  es: viento, velocidad del viento, rachas de viento, vendaval
-  et: tuul, tuulekiirus, tuuled
-  fi: tuuli, tuulennopeus, tuulet, tuulen suunta, tuulinen, tuulennopeuden, tuulisen
-  fr: vent, vitesse du vent, rafales, vents
-  ga: gaoth, luas gaoithe, gaotha, gaoithe
-  hr: vjetar, brzina vjetra, bura, jugo, vjetra, jačina vjetra
-  hu: szélsebesség, szélirány, szél, széllökés, szeles, szélerősség
-  it: vento, velocità del vento, raffiche, anemometro
-  lt: vėjas, vėjo greitis
-  lv: vējš, vēja ātrums
-  mt: riħ, veloċità tar-riħ, irjieħ, rjieħ
-  nl: wind, windsnelheid, windrichting, windstoten
-  pl: wiatr, prędkość wiatru, siła wiatru
-  pt: vento, velocidade do vento, rajadas, ventania
-  ro: vânt, viteza vântului, vânturi, rafale
-  sk: vietor, rýchlosť vetra, vetra, sila vetra
-  sl: veter, hitrost vetra, vetra, burja, moč vetra
-  sv: vind, vindhastighet, vindstyrka, vindriktning, blåst, blåsigt
-  see: weather, storm, wind power
+  bg: вятър, ветрове
+  cs: vítr, větru
+  da: vind, blæst
+  de: Wind
+  el: άνεμος
+  en: wind
+  es: viento
+  et: tuul, tuuled
+  fi: tuuli, tuulet, tuulinen, tuulisen
+  fr: vent, vents
+  ga: gaoth, gaotha, gaoithe
+  hr: vjetar, vjetra
+  hu: szél, szeles
+  it: vento
+  lt: vėjas
+  lv: vējš
+  mt: riħ, irjieħ, rjieħ
+  nl: wind
+  pl: wiatr
+  pt: vento
+  ro: vânt, vânturi
+  sk: vietor, vetra
+  sl: veter, vetra
+  sv: vind, blåst, blåsigt
+  see: wind speed, wind direction, storm, wind power
 
 storm:
-  bg: буря, ураган, градушка, гръмотевична буря, гръмотевици, мълния, гръм
-  cs: bouřka, vichřice, krupobití, blesk, bouře, kroupy, vichr
-  da: storm, uvejr, tordenvejr, hagl, orkan, torden, lyn
-  de: Sturm, Gewitter, Hagel, ?Blitz, Orkan, Tornado
-  el: καταιγίδα, κεραυνός, χαλάζι, ανεμοστρόβιλος
-  en: storm, thunderstorm, hail, lightning, hurricane, tornado, thunder
-  es: tormenta, granizo, ?rayos, borrasca, tempestad, huracán, DANA, relámpago, trueno
-  et: torm, äike, rahe, äikesetorm, välk
-  fi: myrsky, ukkonen, raekuuro, salama, ukonilma, rajuilma, ukkosen, hirmumyrsky
-  fr: tempête, orage, grêle, foudre, ouragan, cyclone
-  ga: stoirm, stoirm thoirní, clocha sneachta, tintreach, stoirmeacha, spéirling
-  hr: oluja, nevrijeme, tuča, grmljavina, grom, olujni, grmljavinsko nevrijeme
-  hu: vihar, zivatar, jégeső, villámlás, villám, orkán, villámok
-  it: temporale, tempesta, grandine, fulmini, uragano, tromba d'aria, burrasca
-  lt: audra, perkūnija, kruša, žaibas, uraganas, viesulas
-  lv: vētra, negaiss, krusa, zibens, viesulis, pērkons
-  mt: maltempata, tempesta, silġ tax-xita, sajjetti, riefnu
-  nl: storm, onweer, hagel, bliksem, orkaan, wervelwind, windhoos
-  pl: burza, wichura, gradobicie, piorun, ?grad, orkan
-  pt: tempestade, trovoada, granizo, relâmpago, temporal, furacão, ?raios
-  ro: furtună, grindină, fulger, fulgere, uragan, tornadă, vijelie
-  sk: búrka, víchrica, krupobitie, blesk, krúpy, víchor, orkán
-  sl: nevihta, neurje, toča, strela, vihar, grom
-  sv: storm, åska, hagel, blixt, åskväder, orkan
-  see: weather warning, wind, disaster
+  bg: буря
+  cs: vichřice, bouře, vichr
+  da: storm, uvejr
+  de: Sturm, Unwetter
+  el: καταιγίδα, κακοκαιρία
+  en: storm
+  es: tormenta, borrasca, tempestad
+  et: torm
+  fi: myrsky, rajuilma
+  fr: tempête
+  ga: stoirm, stoirmeacha
+  hr: oluja, nevrijeme, olujni
+  hu: vihar
+  it: tempesta, burrasca
+  lt: audra
+  lv: vētra
+  mt: maltempata, tempesta
+  nl: storm, noodweer
+  pl: burza, wichura
+  pt: tempestade, temporal
+  ro: furtună, vijelie
+  sk: víchrica, víchor
+  sl: neurje, vihar
+  sv: storm, oväder
+  see: weather warning, thunderstorm, hail, hurricane
 
 fog:
-  bg: мъгла, видимост
-  cs: mlha, dohlednost
-  da: tåge, sigtbarhed
-  de: Nebel, Sichtweite
-  el: ομίχλη, ορατότητα
-  en: fog, mist, ?visibility
-  es: niebla, visibilidad meteorológica, neblina, bruma
-  et: udu, nähtavus
-  fi: sumu, näkyvyys, näkyvyyden
-  fr: brouillard, visibilité météorologique, brume
+  bg: мъгла
+  cs: mlha
+  da: tåge
+  de: Nebel
+  el: ομίχλη
+  en: fog, mist
+  es: niebla, neblina, bruma
+  et: udu
+  fi: sumu
+  fr: brouillard, brume
   ga: ceo
-  hr: magla, vidljivost
-  hu: köd, látótávolság
-  it: nebbia, visibilità atmosferica, foschia
-  lt: rūkas, matomumas
-  lv: migla, redzamība
-  mt: ċpar, viżibbiltà
-  nl: mist, zicht in mist
-  pl: mgła, widzialność, mgieł, ?widoczność
+  hr: magla
+  hu: köd
+  it: nebbia, foschia
+  lt: rūkas
+  lv: migla
+  mt: ċpar
+  nl: mist
+  pl: mgła, mgieł
   pt: nevoeiro, neblina, bruma
   ro: ceață, cețuri
-  sk: hmla, dohľadnosť
-  sl: megla, vidnost, megel
-  sv: dimma, siktförhållanden
-  see: weather
+  sk: hmla
+  sl: megla, megel
+  sv: dimma
+  see: weather, meteorological visibility
+
+meteorological visibility:
+  bg: видимост
+  cs: dohlednost
+  da: sigtbarhed
+  de: Sichtweite
+  el: ορατότητα
+  en: ?visibility, meteorological visibility
+  es: visibilidad meteorológica
+  et: nähtavus
+  fi: näkyvyys, näkyvyyden
+  fr: visibilité météorologique
+  ga: ?léargas
+  hr: vidljivost
+  hu: látótávolság
+  it: visibilità atmosferica
+  lt: matomumas
+  lv: redzamība
+  mt: viżibbiltà
+  nl: meteorologisch zicht
+  pl: widzialność, ?widoczność
+  pt: visibilidade meteorológica
+  ro: vizibilitate meteorologică
+  sk: dohľadnosť
+  sl: vidnost
+  sv: siktförhållanden
+  see: fog, weather
 
 cloud cover:
   bg: облачност, ?облак
@@ -568,124 +811,151 @@ cloud cover:
   see: weather, solar radiation
 
 humidity:
-  bg: влажност на въздуха, атмосферно налягане, влажност, влага, налягане
-  cs: vlhkost vzduchu, tlak vzduchu, vlhkost, tlak
-  da: luftfugtighed, lufttryk
-  de: Luftfeuchtigkeit, Luftdruck
-  el: υγρασία, ατμοσφαιρική πίεση
-  en: humidity, air pressure, atmospheric pressure
-  es: humedad del aire, humedad relativa, presión atmosférica, humedad, barómetro
-  et: õhuniiskus, õhurõhk, õhurõhu
-  fi: ilmankosteus, ilmanpaine, ilmankosteuden
-  fr: humidité de l'air, pression atmosphérique, humidité, baromètre
-  ga: bogthaise, brú an aeir
-  hr: vlažnost zraka, tlak zraka, vlaga, tlak, vlažnost
-  hu: páratartalom, légnyomás, páratartalmi
-  it: umidità, pressione atmosferica
-  lt: oro drėgmė, atmosferos slėgis
-  lv: gaisa mitrums, atmosfēras spiediens
-  mt: umdità, pressjoni atmosferika
-  nl: luchtvochtigheid, luchtdruk
-  pl: wilgotność powietrza, ciśnienie atmosferyczne, wilgotność, ?ciśnienie
-  pt: humidade do ar, pressão atmosférica
-  ro: umiditate, presiune atmosferică
-  sk: vlhkosť vzduchu, tlak vzduchu, vlhkosť, tlak
-  sl: vlažnost zraka, zračni tlak, vlaga, tlak, vlažnost
-  sv: luftfuktighet, lufttryck
-  see: weather, temperature
+  bg: влажност на въздуха, влажност, влага
+  cs: vlhkost vzduchu, vlhkost
+  da: luftfugtighed
+  de: Luftfeuchtigkeit
+  el: υγρασία
+  en: humidity
+  es: humedad del aire, humedad relativa, humedad
+  et: õhuniiskus
+  fi: ilmankosteus, ilmankosteuden
+  fr: humidité de l'air, humidité
+  ga: bogthaise
+  hr: vlažnost zraka, vlaga, vlažnost
+  hu: páratartalom, páratartalmi
+  it: umidità
+  lt: oro drėgmė
+  lv: gaisa mitrums
+  mt: umdità
+  nl: luchtvochtigheid
+  pl: wilgotność powietrza, wilgotność
+  pt: humidade do ar
+  ro: umiditate
+  sk: vlhkosť vzduchu, vlhkosť
+  sl: vlažnost zraka, vlaga, vlažnost
+  sv: luftfuktighet
+  see: weather, temperature, air pressure
 
 solar radiation:
-  bg: слънчева радиация, слънчево греене, UV индекс, слънце, UV лъчение, слънчев
-  cs: sluneční záření, sluneční svit, UV index, slunce, záření UV
-  da: solstråling, solskinstimer, UV-indeks
-  de: Sonnenstrahlung, Globalstrahlung, Sonnenscheindauer, UV-Index
-  el: ηλιακή ακτινοβολία, ηλιοφάνεια, δείκτης UV, ήλιος
-  en: solar radiation, irradiance, sunshine, UV index, sunlight, UV, sunshine hours
-  es: radiación solar, irradiancia, horas de sol, índice UV, ?sol, rayos UV, ultravioleta
-  et: päikesekiirgus, päikesepaiste, UV-indeks, UV kiirgus
-  fi: auringonsäteily, auringonpaiste, UV-indeksi
-  fr: rayonnement solaire, ensoleillement, indice UV, ?soleil, UV
-  ga: radaíocht ghréine, solas na gréine, grian
-  hr: sunčevo zračenje, osunčanost, UV indeks, sunce, UV zračenje
-  hu: napsugárzás, napsütés, UV-index
-  it: radiazione solare, irraggiamento, soleggiamento, indice UV, raggi UV, ore di sole, ?sole
-  lt: saulės spinduliuotė, saulės spindėjimas, UV indeksas, saulė, saulėtekis
-  lv: saules radiācija, saules starojums, UV indekss, saule, saullēkts
-  mt: radjazzjoni solari, indiċi UV, xemx
-  nl: zonnestraling, zonneschijn, uv-index, zonuren, zonkracht
-  pl: promieniowanie słoneczne, nasłonecznienie, indeks UV, słońce, usłonecznienie, promieniowanie UV
-  pt: radiação solar, insolação, índice UV, raios UV, ultravioleta, horas de sol, ?sol
-  ro: radiație solară, iradianță, indice UV, ?soare, raze UV, ore de soare
-  sk: slnečné žiarenie, slnečný svit, UV index, slnko, slnečný, UV žiarenie
-  sl: sončno sevanje, sončno obsevanje, UV-indeks, sonce, UV sevanje, sončno
-  sv: solinstrålning, solstrålning, UV-index, soltimmar, UV-strålning, solsken
-  see: weather, solar power
+  bg: слънчева радиация
+  cs: sluneční záření
+  da: solstråling
+  de: Sonnenstrahlung, Globalstrahlung
+  el: ηλιακή ακτινοβολία
+  en: solar radiation, irradiance, sunlight
+  es: radiación solar, irradiancia
+  et: päikesekiirgus
+  fi: auringonsäteily
+  fr: rayonnement solaire
+  ga: radaíocht ghréine, solas na gréine
+  hr: sunčevo zračenje
+  hu: napsugárzás
+  it: radiazione solare, irraggiamento
+  lt: saulės spinduliuotė
+  lv: saules radiācija, saules starojums
+  mt: radjazzjoni solari
+  nl: zonnestraling
+  pl: promieniowanie słoneczne, nasłonecznienie
+  pt: radiação solar
+  ro: radiație solară, iradianță
+  sk: slnečné žiarenie
+  sl: sončno sevanje, sončno obsevanje
+  sv: solinstrålning, solstrålning
+  see: weather, solar power, sunshine duration, ultraviolet
+
+UV index:
+  bg: UV индекс
+  cs: UV index
+  da: UV-indeks
+  de: UV-Index
+  el: δείκτης UV
+  en: UV index
+  es: índice UV
+  et: UV-indeks
+  fi: UV-indeksi
+  fr: indice UV
+  ga: innéacs UV
+  hr: UV indeks
+  hu: UV-index
+  it: indice UV
+  lt: UV indeksas
+  lv: UV indekss
+  mt: indiċi UV
+  nl: uv-index, zonkracht
+  pl: indeks UV
+  pt: índice UV
+  ro: indice UV
+  sk: UV index
+  sl: UV-indeks
+  sv: UV-index
+  see: solar radiation, ultraviolet
 
 frost:
-  bg: слана, поледица, заледяване, мраз, заледен път
-  cs: mráz, námraza, ledovka, náledí, mrazík, ledovek
-  da: frost, isglat, glatføre, frostgrader, islag
-  de: Frost, Glatteis, Eisglätte, Bodenfrost
-  el: παγετός, πάγος στο οδόστρωμα, παγωνιά, ολισθηρότητα
-  en: frost, black ice, ?ice, ?freezing, icy
-  es: helada, hielo en la calzada, ?hielo, escarcha
-  et: öökülm, jäide, kiilasjää, libedus
-  fi: halla, pakkanen, liukkaus, pakkaset, jäätyminen, liukkaat kelit, liukkauksen
-  fr: gel, gelée, verglas, gel tardif, ?froid
-  ga: sioc, oighear dubh
-  hr: mraz, poledica, led na cesti
-  hu: fagy, jegesedés, ónos eső, jeges út, síkosság
-  it: gelo, gelata, gelicidio, ?ghiaccio, brina
-  lt: šalna, plikledis, lijundra, plikšala, plikledžio
-  lv: sals, salna, apledojums, apledojis ceļš
+  bg: слана, мраз
+  cs: mráz, mrazík
+  da: frost, frostgrader
+  de: Frost, Bodenfrost
+  el: παγετός, παγωνιά
+  en: frost, ?freezing
+  es: helada, escarcha
+  et: öökülm
+  fi: halla, pakkanen, pakkaset
+  fr: gel, gelée, gel tardif
+  ga: sioc
+  hr: mraz
+  hu: fagy
+  it: gelo, gelata, brina
+  lt: šalna
+  lv: sals, salna
   mt: ġlata
-  nl: vorst, nachtvorst, ijzel, vriezen, gladheid, ijzelgevaar
-  pl: mróz, przymrozek, gołoledź, przymrozki
-  pt: geada, gelo na estrada, ?gelo, frio extremo
-  ro: îngheț, polei, brumă, ?ger, ?gheață, înghețuri
-  sk: mráz, námraza, poľadovica, mrazík
-  sl: pozeba, poledica, zmrzal, mraz, slana, žled
-  sv: frost, halka, frysa, isgata, ishalka, minusgrader
-  see: weather, snow
+  nl: vorst, nachtvorst, vriezen
+  pl: mróz, przymrozek, przymrozki
+  pt: geada
+  ro: îngheț, brumă, ?ger, înghețuri
+  sk: mráz, mrazík
+  sl: pozeba, zmrzal, mraz, slana
+  sv: frost, frysa, minusgrader
+  see: weather, snow, black ice, frost day
 
 heatwave:
   bg: гореща вълна, горещина, жега
   cs: vlna veder, horko, vedro, horek, veder
-  da: hedebølge, varmebølge, hedeslag, hede
-  de: Hitzewelle, Hitze, Hitzeaktionsplan, heiß, Hitzeschutz, Hitzetage
+  da: hedebølge, varmebølge, hede
+  de: Hitzewelle, Hitze
   el: καύσωνας
   en: heatwave, extreme heat, heat wave, hot weather
-  es: ola de calor, olas de calor, calor extremo, golpe de calor
+  es: ola de calor, olas de calor, calor extremo
   et: kuumalaine
   fi: helleaalto, helle, helteet, kuumuus, helleaallon, kuumuuden
-  fr: canicule, vague de chaleur, fortes chaleurs, plan canicule
+  fr: canicule, vague de chaleur, fortes chaleurs
   ga: tonn teasa
   hr: toplinski val, vrućina
-  hu: hőhullám, hőség, kánikula, forróság, hőségriadó, hőségriasztás, hőhullámok
-  it: ondata di calore, caldo estremo, bollino rosso caldo
+  hu: hőhullám, hőség, kánikula, forróság, hőhullámok
+  it: ondata di calore, caldo estremo
   lt: karščio banga
   lv: karstuma vilnis
   mt: mewġa tas-sħana
-  nl: hittegolf, hitte, hitteplan, tropische dagen
+  nl: hittegolf, hitte
   pl: fala upałów, upał, gorąco
   pt: onda de calor, ondas de calor, calor extremo, vaga de calor
   ro: val de căldură, caniculă, valuri de căldură, arșiță
-  sk: vlna horúčav, horúčavy, teplo vonku
+  sk: vlna horúčav, horúčavy
   sl: vročinski val, vročina, vročinski valovi
-  sv: värmebölja, hetta, värmevarning
-  see: temperature, urban heat island, drought
+  sv: värmebölja, hetta
+  see: temperature, urban heat island, drought, hot day
 
 urban heat island:
   bg: градски топлинен остров
   cs: městský tepelný ostrov, tepelný ostrov
   da: varmeø, urban heat island
-  de: Hitzeinsel, Stadtklima, Wärmeinsel, Hitzeinseln, Hitzestress, Klimakarte
+  de: Hitzeinsel, Wärmeinsel, Hitzeinseln
   el: αστική θερμική νησίδα, θερμική νησίδα
-  en: urban heat island, urban climate, cool places
-  es: isla de calor urbana, refugio climático, isla de calor
+  en: urban heat island
+  es: isla de calor urbana, isla de calor
   et: linna soojussaar
-  fi: lämpösaareke, kaupunki-ilmasto
-  fr: îlot de chaleur urbain, îlot de fraîcheur, îlots de chaleur
+  fi: lämpösaareke
+  fr: îlot de chaleur urbain, îlots de chaleur
   ga: oileán teasa uirbeach
   hr: gradski toplinski otok
   hu: városi hősziget
@@ -693,365 +963,635 @@ urban heat island:
   lt: miesto šilumos sala
   lv: pilsētas siltumsala
   mt: gżira tas-sħana urbana
-  nl: hitte-eiland, hittestress, stedelijk hitte-eiland, hittekaart
+  nl: hitte-eiland, stedelijk hitte-eiland
   pl: miejska wyspa ciepła, wyspy ciepła
   pt: ilha de calor urbana, ilhas de calor, ilha de calor
   ro: insulă de căldură urbană, insule de căldură
   sk: mestský tepelný ostrov
   sl: mestni toplotni otok
   sv: urban värmeö, värmeö
-  see: heatwave, climate adaptation
+  see: heatwave, urban climate, heat stress, cooling spot
+
+urban climate:
+  bg: градски климат
+  cs: městské klima
+  da: byklima
+  de: Stadtklima
+  el: αστικό κλίμα
+  en: urban climate
+  es: clima urbano
+  et: linnakliima
+  fi: kaupunki-ilmasto
+  fr: climat urbain
+  ga: aeráid uirbeach
+  hr: urbana klima
+  hu: városklíma
+  it: clima urbano
+  lt: miesto klimatas
+  lv: pilsētas klimats
+  mt: klima urbana
+  nl: stadsklimaat
+  pl: klimat miasta
+  pt: clima urbano
+  ro: climat urban
+  sk: mestská klíma
+  sl: mestno podnebje
+  sv: stadsklimat
+  see: urban heat island, climate
+
+heat stress:
+  bg: топлинен стрес
+  cs: tepelný stres
+  da: varmestress
+  de: Hitzestress, Hitzebelastung
+  el: θερμική καταπόνηση
+  en: heat stress
+  es: estrés térmico
+  et: kuumastress
+  fi: lämpökuormitus
+  fr: stress thermique
+  ga: strus teasa
+  hr: toplinski stres
+  hu: hőstressz
+  it: stress da calore
+  lt: šiluminis stresas
+  lv: karstuma stress
+  mt: stress mis-sħana
+  nl: hittestress
+  pl: stres cieplny
+  pt: stress térmico
+  ro: stres termic
+  sk: tepelný stres
+  sl: toplotna obremenitev
+  sv: värmestress
+  see: urban heat island, heatwave
 
 drought:
-  bg: суша, недостиг на вода, засушаване, безводие
-  cs: sucho, nedostatek vody, sucha, vyschnutí
-  da: tørke, vandmangel, tørt, vandingsforbud
-  de: Dürre, Trockenheit, Wassermangel, Niedrigwasser
-  el: ξηρασία, λειψυδρία, έλλειψη νερού, ανομβρία
-  en: drought, water scarcity, water shortage, hosepipe ban
-  es: sequía, escasez de agua, restricciones de agua, falta de agua
+  bg: суша, засушаване
+  cs: sucho, sucha
+  da: tørke
+  de: Dürre, Trockenheit
+  el: ξηρασία, ανομβρία
+  en: drought
+  es: sequía
   et: põud
   fi: kuivuus, kuivuudet, kuiva kausi
-  fr: sécheresse, pénurie d'eau, restrictions d'eau, manque d'eau
+  fr: sécheresse
   ga: triomach
-  hr: suša, nestašica vode
-  hu: aszály, szárazság, vízhiány, száraz, aszályos
-  it: siccità, carenza idrica, crisi idrica, mancanza d'acqua
+  hr: suša
+  hu: aszály, szárazság, aszályos
+  it: siccità
   lt: sausra
-  lv: sausums, ūdens trūkums
-  mt: nixfa, skarsezza tal-ilma
-  nl: droogte, watertekort, droog, laagwater
-  pl: susza, niedobór wody, brak wody
-  pt: seca, escassez de água, falta de água
-  ro: secetă, deficit de apă, lipsa apei
-  sk: sucho, nedostatok vody
-  sl: suša, pomanjkanje vode
-  sv: torka, vattenbrist, torrt, bevattningsförbud
-  see: precipitation, water consumption
+  lv: sausums
+  mt: nixfa
+  nl: droogte
+  pl: susza
+  pt: seca
+  ro: secetă
+  sk: sucho
+  sl: suša
+  sv: torka
+  see: precipitation, water scarcity, low water, water consumption
+
+water scarcity:
+  bg: недостиг на вода, безводие
+  cs: nedostatek vody
+  da: vandmangel
+  de: Wassermangel, Wasserknappheit
+  el: λειψυδρία, έλλειψη νερού
+  en: water scarcity, water shortage
+  es: escasez de agua, falta de agua
+  et: veepuudus
+  fi: vesipula
+  fr: pénurie d'eau, manque d'eau
+  ga: ganntanas uisce
+  hr: nestašica vode
+  hu: vízhiány
+  it: carenza idrica, crisi idrica, mancanza d'acqua
+  lt: vandens trūkumas
+  lv: ūdens trūkums
+  mt: skarsezza tal-ilma
+  nl: watertekort
+  pl: niedobór wody, brak wody
+  pt: escassez de água, falta de água
+  ro: deficit de apă, lipsa apei
+  sk: nedostatok vody
+  sl: pomanjkanje vode
+  sv: vattenbrist
+  see: drought, water supply
 
 flood:
   bg: наводнение, наводнения, потоп
   cs: povodeň, záplava, povodně, velká voda
-  da: oversvømmelse, stormflod, vand i kælderen, højvande, oversvømmelsesrisiko, oversvømmelsesrisici
-  de: Hochwasser, Überschwemmung, Flut, Überflutung, Hochwasserschutz, Hochwassergefahr, Überschwemmungsgebiet
-  el: πλημμύρα, πλημμυρικός κίνδυνος
-  en: flood, flooding, flood risk, floodplain, flood map
-  es: inundación, riada, crecida, inundaciones, zona inundable, gota fría, desbordamiento
+  da: oversvømmelse, højvande
+  de: Hochwasser, Überschwemmung, Flut, Überflutung
+  el: πλημμύρα
+  en: flood, flooding
+  es: inundación, riada, crecida, inundaciones, desbordamiento
   et: üleujutus, üleujutused, uputus
-  fi: tulva, tulvariski, tulvakartta
-  fr: inondation, crue, zone inondable, PPRI
+  fi: tulva
+  fr: inondation, crue
   ga: tuile, tuilte
-  hr: poplava, poplavno područje
-  hu: árvíz, belvíz, elöntés, árvízveszély, árvízvédelem, árvízvédelmi
-  it: alluvione, inondazione, esondazione, allagamento, piena fiume, rischio alluvioni
+  hr: poplava
+  hu: árvíz, belvíz, elöntés
+  it: alluvione, inondazione, esondazione, allagamento, piena fiume
   lt: potvynis, užliejimas
   lv: plūdi, applūšana
   mt: għargħar
-  nl: overstroming, hoogwater, overstromingsgevaar, waterschade, wateroverlast
+  nl: overstroming, hoogwater, wateroverlast
   pl: powódź, podtopienie, zalanie, powodzie, powodziowy
   pt: inundação, cheias, ?cheia, inundações, enchente, alagamento
-  ro: inundație, viitură, inundații, zone inundabile, risc de inundații
+  ro: inundație, viitură, inundații
   sk: povodeň, záplava, povodne
-  sl: poplava, poplavna nevarnost, poplavno območje
-  sv: översvämning, högt vatten, översvämningskarta, översvämningsrisk
-  see: disaster, water level, precipitation, river
+  sl: poplava
+  sv: översvämning, högt vatten
+  see: flood risk, floodplain, flood protection, water level
+
+flood mapping:
+  bg: карта на наводненията
+  cs: povodňová mapa
+  da: oversvømmelseskort
+  de: Hochwasserkarte
+  el: χάρτης πλημμυρών
+  en: flood map
+  es: mapa de inundaciones
+  et: üleujutuskaart
+  fi: tulvakartta
+  fr: carte des inondations
+  ga: léarscáil tuilte
+  hr: karta poplava
+  hu: árvíztérkép
+  it: mappa delle alluvioni
+  lt: potvynių žemėlapis
+  lv: plūdu karte
+  mt: mappa tal-għargħar
+  nl: overstromingskaart
+  pl: mapa powodziowa
+  pt: mapa de inundações
+  ro: hartă de inundații
+  sk: povodňová mapa
+  sl: poplavna karta
+  sv: översvämningskarta
+  see: flood, flood risk, hazard map
 
 wildfire:
   bg: горски пожар
   cs: lesní požár
-  da: skovbrand, naturbrand, afbrændingsforbud, markbrand
-  de: Waldbrand, Waldbrandgefahr, Flächenbrand, Waldbrandgefahrenstufe, Waldbrände
+  da: skovbrand, naturbrand, markbrand
+  de: Waldbrand, Flächenbrand, Waldbrände
   el: δασική πυρκαγιά, δασικές πυρκαγιές, πυρκαγιές δασών
   en: wildfire, forest fire, bushfire
   es: incendio forestal, fuego forestal
-  et: metsatulekahju, tuleoht, kulupõleng, metsapõleng
-  fi: metsäpalo, maastopalo, metsäpalovaroitus, ruohikkopalovaroitus, metsäpalovaroituksen, ruohikkopalovaroituksen
-  fr: feu de forêt, incendie de forêt, feux de forêt, débroussaillement
+  et: metsatulekahju, kulupõleng, metsapõleng
+  fi: metsäpalo, maastopalo
+  fr: feu de forêt, incendie de forêt, feux de forêt
   ga: falscaoil, tine foraoise, tine sléibhe, dóiteán foraoise
   hr: šumski požar, požari na otvorenom
-  hu: erdőtűz, tűzgyújtási tilalom, bozóttűz, tűzgyújtás
+  hu: erdőtűz, bozóttűz
   it: incendio boschivo, incendi boschivi
   lt: miško gaisras, gaisrai miške
-  lv: meža ugunsgrēks, kūlas dedzināšana
-  mt: nirien fil-foresti, nar fil-foresta, nirien
+  lv: meža ugunsgrēks
+  mt: nirien fil-foresti, nar fil-foresta
   nl: bosbrand, natuurbrand, heidebrand
-  pl: pożar lasu, zagrożenie pożarowe lasu
-  pt: incêndio florestal, incêndio rural, incêndios florestais, incêndios rurais, queimadas, fogo florestal
+  pl: pożar lasu
+  pt: incêndio florestal, incêndio rural, incêndios florestais, incêndios rurais, fogo florestal
   ro: incendiu de pădure, incendiu de vegetație, incendii de pădure, incendii de vegetație, incendiu forestier
   sk: lesný požiar
   sl: gozdni požar, požar v naravi
-  sv: skogsbrand, gräsbrand, eldningsförbud, brandrisk
-  see: disaster, fire brigade, forest
+  sv: skogsbrand, gräsbrand
+  see: disaster, fire brigade, forest, fire danger
 
 earthquake:
-  bg: земетресение, сеизмология, земетресения, трус
-  cs: zemětřesení, seismologie, zemětřesení v Česku, otřesy
-  da: jordskælv, seismologi, rystelser, jordrystelse
-  de: Erdbeben, Seismologie, Erdstoß, seismisch
-  el: σεισμός, σεισμολογία, σεισμικός
-  en: earthquake, seismology, seismic activity, seismic, tremor
-  es: terremoto, seísmo, sismología, sísmico, temblor
-  et: maavärin, seismoloogia
-  fi: maanjäristys, seismologia, maanjäristykset, järistys, järistyksen
-  fr: séisme, tremblement de terre, sismologie, sismique
-  ga: crith talún, seismeolaíocht, seismeolaíochta
-  hr: potres, seizmologija, seizmološki
-  hu: földrengés, szeizmológia, rengés, szeizmológiai
-  it: terremoto, sisma, sismologia, sismico, scossa, INGV
-  lt: žemės drebėjimas, seismologija
-  lv: zemestrīce, seismoloģija
-  mt: terremot, sismoloġija
-  nl: aardbeving, seismologie, aardschok, seismisch
-  pl: trzęsienie ziemi, sejsmologia, wstrząs, sejsmiczny
-  pt: sismo, terramoto, sismologia, tremor de terra, terremoto, sísmico
-  ro: cutremur, seism, seismologie, seismic, INFP, risc seismic
-  sk: zemetrasenie, seizmológia, otrasy, seizmológií
-  sl: potres, seizmologija, potresna varnost
-  sv: jordbävning, jordskalv, seismologi, skalv
-  see: disaster, volcano
+  bg: земетресение, земетресения, трус
+  cs: zemětřesení, otřesy
+  da: jordskælv, rystelser, jordrystelse
+  de: Erdbeben, Erdstoß, seismisch
+  el: σεισμός, σεισμικός
+  en: earthquake, seismic activity, seismic, tremor
+  es: terremoto, seísmo, sísmico, temblor
+  et: maavärin
+  fi: maanjäristys, maanjäristykset, järistys, järistyksen
+  fr: séisme, tremblement de terre, sismique
+  ga: crith talún
+  hr: potres
+  hu: földrengés, rengés
+  it: terremoto, sisma, sismico, scossa
+  lt: žemės drebėjimas
+  lv: zemestrīce
+  mt: terremot
+  nl: aardbeving, aardschok, seismisch
+  pl: trzęsienie ziemi, wstrząs, sejsmiczny
+  pt: sismo, terramoto, tremor de terra, terremoto, sísmico
+  ro: cutremur, seism, seismic
+  sk: zemetrasenie, otrasy
+  sl: potres
+  sv: jordbävning, jordskalv, skalv
+  see: disaster, volcano, seismology, seismic zone
+
+seismology:
+  bg: сеизмология
+  cs: seismologie
+  da: seismologi
+  de: Seismologie
+  el: σεισμολογία
+  en: seismology
+  es: sismología
+  et: seismoloogia
+  fi: seismologia
+  fr: sismologie
+  ga: seismeolaíocht, seismeolaíochta
+  hr: seizmologija, seizmološki
+  hu: szeizmológia, szeizmológiai
+  it: sismologia
+  lt: seismologija
+  lv: seismoloģija
+  mt: sismoloġija
+  nl: seismologie
+  pl: sejsmologia
+  pt: sismologia
+  ro: seismologie
+  sk: seizmológia, seizmológií
+  sl: seizmologija
+  sv: seismologi
+  see: earthquake, seismometer
 
 volcano:
-  bg: вулкан, вулканично изригване
+  bg: вулкан
   cs: sopka, vulkán, sopek
-  da: vulkan, vulkanudbrud
-  de: Vulkan, Vulkanausbruch
+  da: vulkan
+  de: Vulkan
   el: ηφαίστειο
-  en: volcano, volcanic eruption, volcanic, lava
-  es: volcán, erupción volcánica, volcanes, lava
+  en: volcano, volcanic
+  es: volcán, volcanes
   et: vulkaan
-  fi: tulivuori, tulivuorenpurkaus, tulivuorenpurkauksen
-  fr: volcan, éruption volcanique
+  fi: tulivuori
+  fr: volcan
   ga: bolcán, bolcáin
-  hr: vulkan, erupcija vulkana
+  hr: vulkan
   hu: vulkán, tűzhányó, vulkánok
-  it: vulcano, eruzione vulcanica, vulcani, Etna
+  it: vulcano, vulcani
   lt: ugnikalnis, vulkanas
   lv: vulkāns
   mt: vulkan
-  nl: vulkaan, vulkaanuitbarsting
-  pl: wulkan, erupcja
-  pt: vulcão, erupção vulcânica, vulcões, vulcânico, lava
-  ro: vulcan, erupție vulcanică
+  nl: vulkaan
+  pl: wulkan
+  pt: vulcão, vulcões, vulcânico
+  ro: vulcan
   sk: sopka, vulkán, sopiek
   sl: vulkan, ognjenik
-  sv: vulkan, vulkanutbrott
-  see: earthquake, disaster
+  sv: vulkan
+  see: earthquake, volcanic eruption, lava
 
 landslide:
   bg: свлачище, свлачища
   cs: sesuv půdy, sesuv
   da: jordskred, skred
-  de: Erdrutsch, Hangrutsch, Mure, Steinschlag, Bergsturz, Schlammlawine, Erdrutsche, Rutschung
+  de: Erdrutsch, Hangrutsch, Erdrutsche, Rutschung
   el: κατολίσθηση
-  en: landslide, rockfall, mudslide, rock fall
-  es: deslizamiento de tierra, corrimiento de tierras, deslizamientos, desprendimientos, derrumbe, movimientos de ladera
+  en: landslide
+  es: deslizamiento de tierra, corrimiento de tierras, deslizamientos, movimientos de ladera
   et: maalihe
   fi: maanvyöry, maanvyörymä
-  fr: glissement de terrain, éboulement, chute de pierres
+  fr: glissement de terrain
   ga: sciorradh talún
-  hr: klizište, odron
+  hr: klizište
   hu: földcsuszamlás
-  it: frana, dissesto idrogeologico, smottamento, rischio frane, frane, franoso, fenomeni franosi, vincolo idrogeologico, assetto idrogeologico, IFFI
+  it: frana, smottamento, rischio frane, frane, franoso, fenomeni franosi
   lt: nuošliauža
   lv: zemes nogruvums, noslīdenis
   mt: żerżiq tal-art
-  nl: aardverschuiving, modderstroom, grondverschuiving, aardverschuivingen
+  nl: aardverschuiving, grondverschuiving, aardverschuivingen
   pl: osuwisko, osuwiska
-  pt: deslizamento de terras, derrocada, deslizamentos, aluimento de terras, desabamento
+  pt: deslizamento de terras, derrocada, deslizamentos, aluimento de terras
   ro: alunecare de teren, alunecări de teren, surpare
   sk: zosuv pôdy, zosuv
   sl: zemeljski plaz, usad, plazovi zemlje
-  sv: jordskred, ?ras, ?skred, lerskred, slamström, ras och skred
-  see: disaster, avalanche
+  sv: jordskred, ?ras, ?skred, lerskred, ras och skred
+  see: disaster, avalanche, rockfall, debris flow
 
 avalanche:
-  bg: лавина, лавинна опасност
-  cs: lavina, lavinové nebezpečí
-  da: lavine, lavinefare
-  de: Lawine, Lawinenwarnung, Lawinenlagebericht, Lawinengefahr
+  bg: лавина
+  cs: lavina
+  da: lavine
+  de: Lawine
   el: χιονοστιβάδα
-  en: avalanche, avalanche bulletin, avalanche risk
-  es: alud, avalancha, peligro de aludes
+  en: avalanche
+  es: alud, avalancha
   et: laviin
   fi: lumivyöry
-  fr: avalanche, bulletin avalanche, risque d'avalanche
+  fr: avalanche
   ga: maidhm shneachta
   hr: lavina, snježna lavina
-  hu: lavina, lavinaveszély, lavinák
-  it: valanga, bollettino valanghe, rischio valanghe
+  hu: lavina, lavinák
+  it: valanga
   lt: sniego lavina, griūtis, griūčių
   lv: lavīna, sniega lavīna
   mt: valanga
-  nl: lawine, lawinegevaar
-  pl: lawina, zagrożenie lawinowe
+  nl: lawine
+  pl: lawina
   pt: avalanche
-  ro: avalanșă, risc de avalanșă, avalanșe
-  sk: lavína, lavínové nebezpečenstvo
+  ro: avalanșă, avalanșe
+  sk: lavína
   sl: snežni plaz, plazovi, lavina, snežni plazovi
-  sv: lavin, snölavin, lavinprognos, lavinfara
-  see: snow, disaster
+  sv: lavin, snölavin
+  see: snow, disaster, avalanche warning
+
+avalanche warning:
+  bg: лавинна опасност
+  cs: lavinové nebezpečí
+  da: lavinefare
+  de: Lawinenwarnung, Lawinenlagebericht, Lawinengefahr
+  el: κίνδυνος χιονοστιβάδας
+  en: avalanche warning, avalanche bulletin, avalanche risk
+  es: peligro de aludes
+  et: laviinioht
+  fi: lumivyöryvaara
+  fr: bulletin avalanche, risque d'avalanche
+  ga: baol maidhme sneachta
+  hr: opasnost od lavina
+  hu: lavinaveszély
+  it: bollettino valanghe, rischio valanghe
+  lt: lavinų pavojus
+  lv: lavīnu bīstamība
+  mt: periklu ta' valanga
+  nl: lawinegevaar
+  pl: zagrożenie lawinowe
+  pt: risco de avalanche
+  ro: risc de avalanșă
+  sk: lavínové nebezpečenstvo
+  sl: nevarnost snežnih plazov
+  sv: lavinprognos, lavinfara
+  see: avalanche, weather warning
 
 air quality:
-  bg: качество на въздуха, чистота на въздуха, въздух, чист въздух
-  cs: kvalita ovzduší, ovzduší, stav ovzduší, čistota ovzduší
+  bg: качество на въздуха, чистота на въздуха, чист въздух
+  cs: kvalita ovzduší, stav ovzduší, čistota ovzduší
   da: luftkvalitet, ren luft, luftmåling
-  de: Luftqualität, Luftgüte, Luftmessnetz, saubere Luft, AQI, Luft, Luftwerte, Luftmesswerte
+  de: Luftqualität, Luftgüte, saubere Luft, AQI, Luftwerte, Luftmesswerte
   el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας
   en: air quality, air quality index, clean air, air quality today
   es: calidad del aire, aire limpio, índice de calidad del aire
   et: õhukvaliteet, õhu kvaliteet, õhuseire, õhukvaliteedi
-  fi: ilmanlaatu, puhdas ilma, hengitysilma, ilmanlaadun
+  fi: ilmanlaatu, puhdas ilma, ilmanlaadun
   fr: qualité de l'air, indice ATMO
   ga: cáilíocht an aeir
-  hr: kvaliteta zraka, zrak, čistoća zraka
-  hu: levegőminőség, légszennyezettség, tiszta levegő, levegő
+  hr: kvaliteta zraka, čistoća zraka
+  hu: levegőminőség, légszennyezettség, tiszta levegő
   it: qualità dell'aria, aria pulita, indice qualità aria
-  lt: oro kokybė, oro užterštumas
+  lt: oro kokybė
   lv: gaisa kvalitāte, gaisa monitorings
   mt: kwalità tal-arja
   nl: luchtkwaliteit, schone lucht, luchtmeting, luchtkwaliteitsindex
-  pl: jakość powietrza, powietrze, stan powietrza, jakość powietrza dziś
+  pl: jakość powietrza, stan powietrza, jakość powietrza dziś
   pt: qualidade do ar, ar limpo
   ro: calitatea aerului, aer curat
-  sk: kvalita ovzdušia, ovzdušie, čistota ovzdušia
-  sl: kakovost zraka, zrak, čist zrak
+  sk: kvalita ovzdušia, čistota ovzdušia
+  sl: kakovost zraka, čist zrak
   sv: luftkvalitet, ren luft, luftmätning
-  see: air pollution, particulate matter
+  see: air pollution, particulate matter, air, air monitoring station
 
 air pollution:
-  bg: замърсяване на въздуха, смог, мръсен въздух, замърсен въздух
-  cs: znečištění ovzduší, smog, znečištění vzduchu
-  da: luftforurening, udstødningsgas, smog, beskidt luft
-  de: Luftverschmutzung, Luftschadstoffe, Smog, Feinstaubalarm, Abgase, schmutzige Luft
-  el: ατμοσφαιρική ρύπανση, ρύπανση του αέρα, αιθαλομίχλη, καυσαέριο, ατμοσφαιρικοί ρύποι
-  en: air pollution, air pollutants, smog
-  es: contaminación atmosférica, contaminación del aire, polución, contaminación aérea, esmog, polución del aire
+  bg: замърсяване на въздуха, мръсен въздух, замърсен въздух
+  cs: znečištění ovzduší, znečištění vzduchu
+  da: luftforurening, beskidt luft
+  de: Luftverschmutzung, Luftschadstoffe, schmutzige Luft
+  el: ατμοσφαιρική ρύπανση, ρύπανση του αέρα, ατμοσφαιρικοί ρύποι
+  en: air pollution, air pollutants
+  es: contaminación atmosférica, contaminación del aire, polución, contaminación aérea, polución del aire
   et: õhusaaste, õhureostus, saastatud õhk, saastatud õhu
-  fi: ilmansaasteet, ilman epäpuhtaudet, saastunut ilma, pakokaasut, savusumu
-  fr: pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution, smog
+  fi: ilmansaasteet, ilman epäpuhtaudet, saastunut ilma
+  fr: pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution
   ga: truailliú aeir
-  hr: onečišćenje zraka, smog, zagađenje zraka
-  hu: légszennyezés, szmog, kipufogógáz, füst, szennyezett levegő
-  it: inquinamento atmosferico, inquinamento dell'aria, smog, superamento PM10, smog città
-  lt: oro tarša, smogas
-  lv: gaisa piesārņojums, smogs, piesārņots gaiss
+  hr: onečišćenje zraka, zagađenje zraka
+  hu: légszennyezés, szennyezett levegő
+  it: inquinamento atmosferico, inquinamento dell'aria
+  lt: oro tarša, oro užterštumas
+  lv: gaisa piesārņojums, piesārņots gaiss
   mt: tniġġis tal-arja
-  nl: luchtverontreiniging, luchtvervuiling, smog, uitlaatgassen, vuile lucht
-  pl: zanieczyszczenie powietrza, smog, zanieczyszczone powietrze
-  pt: poluição atmosférica, poluição do ar, smog, ar poluído
-  ro: poluarea aerului, poluare atmosferică, smog, aer poluat
-  sk: znečistenie ovzdušia, smog
-  sl: onesnaženost zraka, onesnaženje zraka, smog, onesnažen zrak
-  sv: luftförorening, luftföroreningar, avgaser, smog, smutsig luft
-  see: air quality, nitrogen dioxide, pollution
+  nl: luchtverontreiniging, luchtvervuiling, vuile lucht
+  pl: zanieczyszczenie powietrza, zanieczyszczone powietrze
+  pt: poluição atmosférica, poluição do ar, ar poluído
+  ro: poluarea aerului, poluare atmosferică, aer poluat
+  sk: znečistenie ovzdušia
+  sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
+  sv: luftförorening, luftföroreningar, smutsig luft
+  see: air quality, nitrogen dioxide, pollution, smog
+
+smog:
+  bg: смог
+  cs: smog
+  da: smog
+  de: Smog
+  el: αιθαλομίχλη
+  en: smog
+  es: esmog
+  et: sudu
+  fi: savusumu
+  fr: smog
+  ga: toitcheo
+  hr: smog
+  hu: szmog
+  it: smog, smog città
+  lt: smogas
+  lv: smogs
+  mt: smog
+  nl: smog
+  pl: smog
+  pt: smog
+  ro: smog
+  sk: smog
+  sl: smog
+  sv: smog
+  see: air pollution, particulate matter
 
 particulate matter:
-  bg: фини прахови частици, ФПЧ, PM10, прах, PM2.5
-  cs: prachové částice, polétavý prach, PM10, prach, PM2.5, polétavý
-  da: partikelforurening, fine partikler, PM2.5, partikler, PM10
-  de: Feinstaub, PM10, PM2.5, Feinstaubwerte, Feinstaubbelastung
-  el: αιωρούμενα σωματίδια, μικροσωματίδια, PM10, μικροσωματίδια PM2.5, PM2.5
-  en: particulate matter, fine dust, PM10, PM2.5
-  es: partículas en suspensión, PM10, PM2.5, partículas finas, PM2, 5
-  et: peenosakesed, peentolm, PM10, PM2.5
-  fi: pienhiukkaset, hengitettävät hiukkaset, katupöly, PM2.5, hiukkaset
-  fr: particules fines, PM10, PM2.5, poussières fines
+  bg: фини прахови частици, ФПЧ, PM10
+  cs: prachové částice, polétavý prach, PM10
+  da: partikelforurening, fine partikler, partikler, PM10
+  de: Feinstaub, PM10, Feinstaubwerte, Feinstaubbelastung
+  el: αιωρούμενα σωματίδια, μικροσωματίδια, PM10
+  en: particulate matter, fine dust, PM10
+  es: partículas en suspensión, PM10, partículas finas
+  et: peenosakesed, peentolm, PM10
+  fi: pienhiukkaset, hengitettävät hiukkaset, hiukkaset
+  fr: particules fines, PM10, poussières fines
   ga: cáithníní mínchuir, ábhar cáithníneach, PM10
-  hr: lebdeće čestice, PM10, PM2.5, prašina, čestice
-  hu: szálló por, PM10, PM2.5
-  it: polveri sottili, particolato, PM10, PM2.5, PM 10, polveri fini
-  lt: kietosios dalelės, smulkiosios dalelės, KD10, KD2.5, PM2.5, PM10
-  lv: cietās daļiņas, smalkās daļiņas, PM10, PM2.5
+  hr: lebdeće čestice, PM10, čestice
+  hu: szálló por, PM10
+  it: polveri sottili, particolato, PM10, PM 10, polveri fini
+  lt: kietosios dalelės, smulkiosios dalelės, KD10, PM10
+  lv: cietās daļiņas, smalkās daļiņas, PM10
   mt: partikuli fini, materja partikolata, PM10
-  nl: fijnstof, PM10, PM2.5, fijn stof
-  pl: pył zawieszony, PM10, PM2.5, pył PM10, pyły
-  pt: partículas em suspensão, partículas finas, PM10, PM2.5, poeiras finas
-  ro: particule în suspensie, pulberi în suspensie, PM10, PM2.5, particule fine, praf în aer
-  sk: prachové častice, polietavý prach, PM10, prach, PM2.5
-  sl: trdni delci, prašni delci, PM10, prah, delci, PM2.5
-  sv: partiklar i luft, luftburna partiklar, PM10, PM2.5, partikelhalt
-  see: air quality, air pollution
+  nl: fijnstof, PM10, fijn stof
+  pl: pył zawieszony, PM10, pył PM10, pyły
+  pt: partículas em suspensão, partículas finas, PM10, poeiras finas
+  ro: particule în suspensie, pulberi în suspensie, PM10, particule fine, praf în aer
+  sk: prachové častice, polietavý prach, PM10
+  sl: trdni delci, prašni delci, PM10, delci
+  sv: partiklar i luft, luftburna partiklar, PM10, partikelhalt
+  see: air quality, air pollution, PM2.5
+
+PM2.5:
+  bg: PM2.5
+  cs: PM2.5
+  da: PM2.5
+  de: PM2.5
+  el: PM2.5
+  en: PM2.5
+  es: PM2.5
+  et: PM2.5
+  fi: PM2.5
+  fr: PM2.5
+  ga: PM2.5
+  hr: PM2.5
+  hu: PM2.5
+  it: PM2.5
+  lt: PM2.5
+  lv: PM2.5
+  mt: PM2.5
+  nl: PM2.5
+  pl: PM2.5
+  pt: PM2.5
+  ro: PM2.5
+  sk: PM2.5
+  sl: PM2.5
+  sv: PM2.5
+  see: particulate matter, air quality
 
 nitrogen dioxide:
-  bg: азотен диоксид, азотни оксиди, NO2
-  cs: oxid dusičitý, oxidy dusíku, NO2
-  da: kvælstofdioxid, kvælstofoxider, NO2
-  de: Stickstoffdioxid, Stickoxide, NO2
-  el: διοξείδιο του αζώτου, οξείδια του αζώτου, NO2
-  en: nitrogen dioxide, nitrogen oxides, NO2, NOx
-  es: dióxido de nitrógeno, óxidos de nitrógeno, NO2
-  et: lämmastikdioksiid, lämmastikoksiidid, NO2
-  fi: typpidioksidi, typen oksidit, NO2
-  fr: dioxyde d'azote, oxydes d'azote, NO2
+  bg: азотен диоксид, NO2
+  cs: oxid dusičitý, NO2
+  da: kvælstofdioxid, NO2
+  de: Stickstoffdioxid, NO2
+  el: διοξείδιο του αζώτου, NO2
+  en: nitrogen dioxide, NO2
+  es: dióxido de nitrógeno, NO2
+  et: lämmastikdioksiid, NO2
+  fi: typpidioksidi, NO2
+  fr: dioxyde d'azote, NO2
   ga: dé-ocsaíd nítrigine, NO2
-  hr: dušikov dioksid, dušikovi oksidi, NO2
-  hu: nitrogén-dioxid, nitrogén-oxidok, NO2
-  it: biossido di azoto, ossidi di azoto, NO2
-  lt: azoto dioksidas, azoto oksidai, NO2
-  lv: slāpekļa dioksīds, slāpekļa oksīdi, NO2
+  hr: dušikov dioksid, NO2
+  hu: nitrogén-dioxid, NO2
+  it: biossido di azoto, NO2
+  lt: azoto dioksidas, NO2
+  lv: slāpekļa dioksīds, NO2
   mt: dijossidu tan-nitroġenu, NO2
-  nl: stikstofdioxide, stikstofoxiden, NO2
-  pl: dwutlenek azotu, tlenki azotu, NO2
-  pt: dióxido de azoto, óxidos de azoto, NO2
-  ro: dioxid de azot, oxizi de azot, NO2
-  sk: oxid dusičitý, oxidy dusíka, NO2
-  sl: dušikov dioksid, dušikovi oksidi, NO2
-  sv: kvävedioxid, kväveoxider, NO2
-  see: air pollution, air quality
+  nl: stikstofdioxide, NO2
+  pl: dwutlenek azotu, NO2
+  pt: dióxido de azoto, NO2
+  ro: dioxid de azot, NO2
+  sk: oxid dusičitý, NO2
+  sl: dušikov dioksid, NO2
+  sv: kvävedioxid, NO2
+  see: air pollution, air quality, nitrogen oxides
+
+nitrogen oxides:
+  bg: азотни оксиди
+  cs: oxidy dusíku
+  da: kvælstofoxider
+  de: Stickoxide, NOx
+  el: οξείδια του αζώτου
+  en: nitrogen oxides, NOx
+  es: óxidos de nitrógeno
+  et: lämmastikoksiidid
+  fi: typen oksidit
+  fr: oxydes d'azote
+  ga: ocsaídí nítrigine
+  hr: dušikovi oksidi
+  hu: nitrogén-oxidok
+  it: ossidi di azoto
+  lt: azoto oksidai
+  lv: slāpekļa oksīdi
+  mt: ossidi tan-nitroġenu
+  nl: stikstofoxiden
+  pl: tlenki azotu
+  pt: óxidos de azoto
+  ro: oxizi de azot
+  sk: oxidy dusíka
+  sl: dušikovi oksidi
+  sv: kväveoxider
+  see: nitrogen dioxide, air pollution
 
 ozone:
-  bg: озон, озонов слой
+  bg: озон
   cs: ozon, přízemní ozon
-  da: ozon, ozonlaget
-  de: Ozon, Ozonschicht, bodennahes Ozon, Ozonwerte
-  el: όζον, στιβάδα του όζοντος
-  en: ozone, ozone layer, ground-level ozone
-  es: ozono, capa de ozono
-  et: osoon, osoonikiht
-  fi: otsoni, otsonikerros, otsonikerroksen
-  fr: ozone, couche d'ozone
+  da: ozon
+  de: Ozon, bodennahes Ozon, Ozonwerte
+  el: όζον
+  en: ozone, ground-level ozone
+  es: ozono
+  et: osoon
+  fi: otsoni
+  fr: ozone
   ga: ózón
-  hr: ozon, ozonski omotač, prizemni ozon
-  hu: ózon, ózonréteg
-  it: ozono, strato di ozono
-  lt: ozonas, ozono sluoksnis
-  lv: ozons, ozona slānis
-  mt: ożonu, saff tal-ożonu
-  nl: ozon, ozonlaag
-  pl: ozon, warstwa ozonowa
-  pt: ozono, camada de ozono
-  ro: ozon, strat de ozon
-  sk: ozón, ozónová vrstva
-  sl: ozon, ozonski plašč
-  sv: ozon, ozonskiktet, marknära ozon
-  see: air quality, air pollution
+  hr: ozon, prizemni ozon
+  hu: ózon
+  it: ozono
+  lt: ozonas
+  lv: ozons
+  mt: ożonu
+  nl: ozon
+  pl: ozon
+  pt: ozono
+  ro: ozon
+  sk: ozón
+  sl: ozon
+  sv: ozon, marknära ozon
+  see: air quality, air pollution, ozone layer
+
+ozone layer:
+  bg: озонов слой
+  cs: ozonová vrstva
+  da: ozonlaget
+  de: Ozonschicht
+  el: στιβάδα του όζοντος
+  en: ozone layer
+  es: capa de ozono
+  et: osoonikiht
+  fi: otsonikerros, otsonikerroksen
+  fr: couche d'ozone
+  ga: ciseal ózóin
+  hr: ozonski omotač
+  hu: ózonréteg
+  it: strato di ozono
+  lt: ozono sluoksnis
+  lv: ozona slānis
+  mt: saff tal-ożonu
+  nl: ozonlaag
+  pl: warstwa ozonowa
+  pt: camada de ozono
+  ro: strat de ozon
+  sk: ozónová vrstva
+  sl: ozonski plašč
+  sv: ozonskiktet
+  see: ozone, atmosphere
 
 pollen:
-  bg: полени, цветен прашец, поленов календар, алергия към полени
+  bg: полени, цветен прашец, поленов календар
   cs: pyl, pylová předpověď, pylový kalendář, pylové zpravodajství
-  da: pollen, pollental, høfeber, pollenvarsling, dagens pollental
-  de: Pollen, Pollenflug, Heuschnupfen, Pollenflugkalender
+  da: pollen, pollental, pollenvarsling, dagens pollental
+  de: Pollen, Pollenflug, Pollenflugkalender
   el: γύρη
   en: pollen, pollen count
   es: polen, niveles de polen
   et: õietolm
-  fi: siitepöly, siitepölytiedote, heinänuha
+  fi: siitepöly, siitepölytiedote
   fr: pollen, pollens
   ga: pailin
-  hr: pelud, peludna prognoza, peludni kalendar, alergija na pelud
-  hu: pollen, pollenjelentés, pollenallergia, szénanátha, parlagfűpollen, pollenallergiák
+  hr: pelud, peludna prognoza, peludni kalendar
+  hu: pollen, pollenjelentés
   it: polline, pollini, aerobiologico
   lt: žiedadulkės
   lv: ziedputekšņi, putekšņi
   mt: polline, trab tal-fjuri
-  nl: pollen, hooikoorts, pollenkalender, pollenverwachting
+  nl: pollen, pollenkalender, pollenverwachting
   pl: pyłki, pyłki roślin, pyłek, kalendarz pylenia, pylenie, pylenie roślin
   pt: pólen
   ro: polen
   sk: peľ, peľové spravodajstvo, peľová predpoveď, peľový kalendár
-  sl: cvetni prah, pelod, alergija na pelod, cvetni koledar
-  sv: pollen, pollenprognos, pollenhalt, hösnuva, pollenrapport
-  see: allergy, air quality
+  sl: cvetni prah, pelod, cvetni koledar
+  sv: pollen, pollenprognos, pollenhalt, pollenrapport
+  see: allergy, air quality, hay fever
 
 pollution:
   bg: замърсяване, замърсители, замърсен
@@ -1066,7 +1606,7 @@ pollution:
   fr: pollution, polluants
   ga: truailliú, truaillithe
   hr: onečišćenje, zagađenje, zagađivanje, zagađen, onečišćivanje
-  hu: környezetszennyezés, szennyezés, szennyezőanyag, szennyezett, környezetszennyező, méreganyag
+  hu: környezetszennyezés, szennyezés, szennyezőanyag, szennyezett, környezetszennyező
   it: inquinamento, inquinanti
   lt: tarša, teršalai, teršimas, užterštumas, teršti
   lv: piesārņojums, piesārņojošas vielas, piesārņošana, piesārņots
@@ -1081,67 +1621,175 @@ pollution:
   see: environment, air pollution, contaminated site
 
 industrial emissions:
-  bg: промишлени емисии, комплексно разрешително
-  cs: průmyslové emise, registr znečišťování, IPPC
-  da: industriel forurening, miljøgodkendelse
-  de: Industrieemissionen, Emissionen, Immissionsschutz, PRTR, Schornsteinabgase
+  bg: промишлени емисии
+  cs: průmyslové emise
+  da: industriel forurening
+  de: Industrieemissionen
   el: βιομηχανικές εκπομπές
-  en: industrial emissions, pollutant release register, PRTR, environmental permit
-  es: emisiones industriales, registro de emisiones, PRTR
-  et: tööstusheide, keskkonnaluba, heitkogused, keskkonnaloa
-  fi: teollisuuden päästöt, ympäristölupa, ympäristöluvan
-  fr: émissions industrielles, installations classées, ICPE, rejets industriels
+  en: industrial emissions
+  es: emisiones industriales
+  et: tööstusheide
+  fi: teollisuuden päästöt
+  fr: émissions industrielles, rejets industriels
   ga: astaíochtaí tionsclaíocha
-  hr: industrijske emisije, registar onečišćavanja okoliša
-  hu: ipari kibocsátás, egységes környezethasználati engedély
-  it: emissioni industriali, autorizzazione integrata ambientale, AIA
-  lt: pramoninės emisijos, TIPK leidimas, išmetamieji teršalai
-  lv: rūpnieciskās emisijas, piesārņojošas darbības atļauja
+  hr: industrijske emisije
+  hu: ipari kibocsátás
+  it: emissioni industriali
+  lt: pramoninės emisijos
+  lv: rūpnieciskās emisijas
   mt: emissjonijiet industrijali
-  nl: industriële emissies, omgevingsvergunning milieu, emissieregistratie
-  pl: emisje przemysłowe, pozwolenie zintegrowane
-  pt: emissões industriais, licenciamento ambiental, licença ambiental
-  ro: emisii industriale, autorizație de mediu
-  sk: priemyselné emisie, integrované povolenie, IPKZ
-  sl: industrijske emisije, okoljevarstveno dovoljenje
-  sv: industriutsläpp, miljötillstånd
-  see: pollution, greenhouse gas
+  nl: industriële emissies
+  pl: emisje przemysłowe
+  pt: emissões industriais
+  ro: emisii industriale
+  sk: priemyselné emisie
+  sl: industrijske emisije
+  sv: industriutsläpp
+  see: pollution, emission, environmental permit, pollutant release register
+
+pollutant release register:
+  bg: регистър на замърсителите, PRTR
+  cs: registr znečišťování, PRTR
+  da: PRTR
+  de: Schadstofffreisetzungsregister, PRTR
+  el: PRTR
+  en: pollutant release register, PRTR
+  es: registro de emisiones, PRTR
+  et: PRTR
+  fi: päästörekisteri, PRTR
+  fr: registre des émissions polluantes, PRTR
+  ga: PRTR
+  hr: registar onečišćavanja okoliša, PRTR
+  hu: PRTR
+  it: registro delle emissioni, PRTR
+  lt: PRTR
+  lv: PRTR
+  mt: PRTR
+  nl: emissieregistratie, PRTR
+  pl: PRTR
+  pt: PRTR
+  ro: PRTR
+  sk: PRTR
+  sl: PRTR
+  sv: utsläppsregister, PRTR
+  see: industrial emissions, emission inventory
 
 water:
-  bg: вода, води, управление на водите, воден, водни
-  cs: voda, vodní hospodářství, vodohospodářství, vodní
-  da: vand, vandforvaltning, vandressourcer, ferskvand
-  de: Wasser, Gewässer, Wasserwirtschaft
-  el: νερό, ύδατα, διαχείριση υδάτων, υδάτινοι πόροι, υδατικός
-  en: water, water management, water resources
-  es: agua, recursos hídricos, gestión del agua, hídrico, confederación hidrográfica
-  et: vesi, veemajandus, veed, veevaru
-  fi: vesi, vesihuolto, vesivarat, makea vesi, vedet, vesihuollon
-  fr: eau, ressources en eau, gestion de l'eau, ?hydraulique
-  ga: uisce, acmhainní uisce, uiscí
-  hr: voda, vodno gospodarstvo, vodni resursi, vodni
-  hu: víz, vízgazdálkodás, vízügy, édesvíz, vízkészlet, vízkészletek
-  it: acqua, acque, risorse idriche, idrico
-  lt: vanduo, vandens ištekliai
-  lv: ūdens, ūdens resursi
-  mt: ilma, riżorsi tal-ilma, Water Services
-  nl: water, waterbeheer, watersysteem, waterschap, oppervlaktewater
-  pl: woda, gospodarka wodna, wodny
-  pt: água, recursos hídricos, gestão da água, hídrico
-  ro: apă, ape, resurse de apă, hidric, Apele Române
-  sk: voda, vodné hospodárstvo, vodný
-  sl: voda, upravljanje voda, vodni
-  sv: vatten, vattenförvaltning, sötvatten, vattnet, vattenresurser
-  see: drinking water, water quality, water supply
+  bg: вода, води, воден, водни
+  cs: voda, vodní
+  da: vand
+  de: Wasser
+  el: νερό, ύδατα, υδατικός
+  en: water
+  es: agua, hídrico
+  et: vesi, veed
+  fi: vesi, vedet
+  fr: eau
+  ga: uisce, uiscí
+  hr: voda, vodni
+  hu: víz
+  it: acqua, acque, idrico
+  lt: vanduo
+  lv: ūdens
+  mt: ilma
+  nl: water
+  pl: woda, wodny
+  pt: água, hídrico
+  ro: apă, ape, hidric
+  sk: voda, vodný
+  sl: voda, vodni
+  sv: vatten, vattnet
+  see: drinking water, water management, water resources, water body
+
+water management:
+  bg: управление на водите
+  cs: vodní hospodářství, vodohospodářství
+  da: vandforvaltning
+  de: Wasserwirtschaft
+  el: διαχείριση υδάτων
+  en: water management
+  es: gestión del agua
+  et: veemajandus
+  fi: vesitalous
+  fr: gestion de l'eau
+  ga: bainistiú uisce
+  hr: vodno gospodarstvo
+  hu: vízgazdálkodás, vízügy
+  it: gestione delle acque
+  lt: vandentvarka
+  lv: ūdenssaimniecība
+  mt: ġestjoni tal-ilma
+  nl: waterbeheer
+  pl: gospodarka wodna
+  pt: gestão da água
+  ro: gospodărirea apelor
+  sk: vodné hospodárstvo
+  sl: upravljanje voda
+  sv: vattenförvaltning
+  see: water, river basin management, water board
+
+water resources:
+  bg: водни ресурси
+  cs: vodní zdroje
+  da: vandressourcer
+  de: Wasserressourcen
+  el: υδάτινοι πόροι
+  en: water resources
+  es: recursos hídricos
+  et: veevaru
+  fi: vesivarat
+  fr: ressources en eau
+  ga: acmhainní uisce
+  hr: vodni resursi
+  hu: vízkészlet, vízkészletek
+  it: risorse idriche
+  lt: vandens ištekliai
+  lv: ūdens resursi
+  mt: riżorsi tal-ilma
+  nl: watervoorraden
+  pl: zasoby wodne
+  pt: recursos hídricos
+  ro: resurse de apă
+  sk: vodné zdroje
+  sl: vodni viri
+  sv: vattenresurser
+  see: water, water management, fresh water
+
+water body:
+  bg: водни обекти
+  cs: vodní útvar, povrchové vody
+  da: overfladevand
+  de: Gewässer, Oberflächengewässer
+  el: επιφανειακά ύδατα
+  en: water body, surface water
+  es: masa de agua, aguas superficiales
+  et: veekogu
+  fi: vesistö
+  fr: masse d'eau, eaux de surface
+  ga: dobharlach
+  hr: vodno tijelo, površinske vode
+  hu: felszíni vizek, víztest
+  it: corpo idrico, acque superficiali
+  lt: vandens telkinys
+  lv: ūdensobjekts
+  mt: korp tal-ilma
+  nl: oppervlaktewater, waterlichaam
+  pl: wody powierzchniowe
+  pt: massa de água, águas superficiais
+  ro: corp de apă, ape de suprafață
+  sk: vodný útvar, povrchové vody
+  sl: vodno telo, površinske vode
+  sv: vattenförekomst, ytvatten
+  see: water, river, lake, hydrography
 
 water quality:
   bg: качество на водата, чиста вода
   cs: kvalita vody, jakost vody
-  da: vandkvalitet, rent vand, vandprøve
+  da: vandkvalitet, rent vand
   de: Wasserqualität, Gewässergüte, Wassergüte, sauberes Wasser, Wasseranalyse
   el: ποιότητα νερού, ποιότητα υδάτων
   en: water quality, water test, clean water
-  es: calidad del agua, análisis de agua, analítica de agua, calidad del agua del grifo
+  es: calidad del agua, análisis de agua, analítica de agua
   et: veekvaliteet, vee kvaliteet, vee analüüs, veekvaliteedi
   fi: vedenlaatu, veden laatu, vedenlaadun
   fr: qualité de l'eau, analyse d'eau
@@ -1158,233 +1806,422 @@ water quality:
   ro: calitatea apei, analiza apei, analize apă
   sk: kvalita vody
   sl: kakovost vode, kakovost voda
-  sv: vattenkvalitet, vattenprov, rent vatten
-  see: water, drinking water, bathing water
+  sv: vattenkvalitet, rent vatten
+  see: water, drinking water, bathing water, water sample
 
 drinking water:
   bg: питейна вода, чешмяна вода, вода за пиене
   cs: pitná voda, kohoutková voda, voda z kohoutku
-  da: drikkevand, vandværk, postevand, vandets hårdhed, hanevand
-  de: Trinkwasser, Wasserhärte, Leitungswasser, Wasserspender, Trinkwasserqualität
+  da: drikkevand, postevand, hanevand
+  de: Trinkwasser, Leitungswasser, Trinkwasserqualität
   el: πόσιμο νερό, νερό βρύσης, ποιότητα πόσιμου νερού
   en: drinking water, tap water, potable water, safe drinking water
   es: agua potable, agua de consumo, agua del grifo, agua para beber, agua de boca
-  et: joogivesi, kraanivesi, puhas vesi, joogivee, joogivett, kraanivee
-  fi: juomavesi, talousvesi, hanavesi, vesijohtovesi, veden kovuus, juomaveden, talousveden
+  et: joogivesi, kraanivesi, joogivee, joogivett, kraanivee
+  fi: juomavesi, talousvesi, hanavesi, vesijohtovesi, juomaveden, talousveden
   fr: eau potable, eau du robinet, eau de consommation, eau potable robinet
   ga: uisce óil, uisce sconna, uisce reatha
-  hr: pitka voda, voda za piće, voda iz slavine, česma
-  hu: ivóvíz, csapvíz, vízkeménység, vezetékes víz
+  hr: pitka voda, voda za piće, voda iz slavine
+  hu: ivóvíz, csapvíz, vezetékes víz
   it: acqua potabile, acqua del rubinetto, acqua da bere
-  lt: geriamasis vanduo, vanduo iš čiaupo, švarus vanduo
-  lv: dzeramais ūdens, tīrs ūdens, krāna ūdens
+  lt: geriamasis vanduo, vanduo iš čiaupo
+  lv: dzeramais ūdens, krāna ūdens
   mt: ilma tax-xorb, ilma tal-vit, ilma tajjeb għax-xorb
-  nl: drinkwater, kraanwater, leidingwater, waterhardheid
+  nl: drinkwater, kraanwater, leidingwater
   pl: woda pitna, woda z kranu, kranówka, woda do picia, kranówek
   pt: água potável, água para consumo humano, água da torneira, água para beber, água canalizada
   ro: apă potabilă, apă de la robinet, apă de băut
   sk: pitná voda, voda z vodovodu, voda z kohútika
   sl: pitna voda, voda iz pipe, kakovost pitne vode
-  sv: dricksvatten, kranvatten, vattenhårdhet, kommunalt vatten
-  see: water quality, water supply
+  sv: dricksvatten, kranvatten, kommunalt vatten
+  see: water quality, water supply, water hardness
 
 water supply:
-  bg: водоснабдяване, водопровод, ВиК, водоснабдителен
-  cs: vodovod, zásobování vodou, vodárna, vodovodní, vodáren
-  da: vandforsyning, vandledning, vandrør, vandselskab
-  de: Wasserversorgung, Wasserleitung, Wasserwerk, Wasseranschluss
-  el: ύδρευση, δίκτυο ύδρευσης, ΕΥΔΑΠ, ΔΕΥΑ, εταιρεία ύδρευσης
-  en: water supply, water utility, water mains, waterworks, water company, burst pipe, water pipes
-  es: abastecimiento de agua, suministro de agua, red de abastecimiento, corte de agua, red de agua, suministro hídrico
-  et: veevarustus, veevärk, vee-ettevõte, Tallinna Vesi, veetrass
-  fi: vedenjakelu, vesijohto, vesilaitos, vesijohtoverkko, vesiyhtiö, vesijohdot, vesiliittymä
-  fr: approvisionnement en eau, réseau d'eau, distribution d'eau, réseau d'eau potable, service des eaux, coupure d'eau
+  bg: водоснабдяване, водопровод, водоснабдителен
+  cs: vodovod, zásobování vodou, vodovodní
+  da: vandforsyning
+  de: Wasserversorgung
+  el: ύδρευση
+  en: water supply
+  es: abastecimiento de agua, suministro de agua, suministro hídrico
+  et: veevarustus, veevärk
+  fi: vedenjakelu, vesihuolto, vesihuollon
+  fr: approvisionnement en eau, distribution d'eau
   ga: soláthar uisce, scéim uisce, soláthar uisce poiblí
-  hr: vodoopskrba, vodovod, vodovodni, Vodoopskrba i odvodnja
-  hu: vízellátás, vízhálózat, vízmű, vízvezeték, vízművek, víziközmű, vízszolgáltató
-  it: approvvigionamento idrico, acquedotto, servizio idrico, rete idrica, fornitura d'acqua
-  lt: vandentiekis, vandens tiekimas, vandens tiekėjas, Vilniaus vandenys
-  lv: ūdensapgāde, ūdensvads, Rīgas ūdens, ūdens piegāde, ūdensapgāžu
-  mt: provvista tal-ilma, distribuzzjoni tal-ilma, Korporazzjoni għas-Servizzi, WSC
-  nl: watervoorziening, waterleiding, waterbedrijf, waterleidingbedrijf, wateraansluiting, waterbedrijven, waterleidingbedrijven
-  pl: wodociągi, zaopatrzenie w wodę, wodociąg, sieć wodociągowa
-  pt: abastecimento de água, rede de água, águas municipais, corte de água, companhia das águas
-  ro: alimentare cu apă, rețea de apă, întrerupere apă, apă oprită, Apa Nova, avarie apă, aducțiune apă
-  sk: vodovod, zásobovanie vodou, vodárne, vodovodný, vodárenský
-  sl: vodovod, oskrba z vodo, vodooskrba, vodovodni, komunala vodovod
-  sv: vattenförsörjning, vattenledning, vattenverk, vattenläcka, kommunalt VA
-  see: water, drinking water, sewerage
+  hr: vodoopskrba, vodovod, vodovodni
+  hu: vízellátás, víziközmű
+  it: approvvigionamento idrico, acquedotto, servizio idrico, fornitura d'acqua
+  lt: vandentiekis, vandens tiekimas
+  lv: ūdensapgāde, ūdens piegāde, ūdensapgāžu
+  mt: provvista tal-ilma, distribuzzjoni tal-ilma
+  nl: watervoorziening
+  pl: wodociągi, zaopatrzenie w wodę, wodociąg
+  pt: abastecimento de água
+  ro: alimentare cu apă
+  sk: vodovod, zásobovanie vodou, vodovodný, vodárenský
+  sl: vodovod, oskrba z vodo, vodooskrba, vodovodni
+  sv: vattenförsörjning
+  see: drinking water, water mains, water utility, waterworks
 
-water consumption:
-  bg: потребление на вода, водомер
-  cs: spotřeba vody, vodoměr, odběr vody
-  da: vandforbrug, vandmåler
-  de: Wasserverbrauch, Wasserzähler
-  el: κατανάλωση νερού, υδρόμετρο, μετρητής νερού
-  en: water consumption, water use, water meter, water bill, water usage
-  es: consumo de agua, contador de agua, factura del agua, gasto de agua
-  et: veetarbimine, veearvesti, veemõõtja, veenäit, veetarbimise, veenäidi
-  fi: vedenkulutus, vesimittari, vedenkulutuksen
-  fr: consommation d'eau, compteur d'eau, facture d'eau
-  ga: tomhaltas uisce, méadar uisce
-  hr: potrošnja vode, vodomjer, brojilo vode
-  hu: vízfogyasztás, vízóra, vízmérő, vízórák
-  it: consumo idrico, consumo di acqua, contatore dell'acqua, bolletta acqua
-  lt: vandens suvartojimas, vandens skaitiklis, vandens rodmenys
-  lv: ūdens patēriņš, ūdens skaitītājs, ūdens rādījumi
-  mt: konsum tal-ilma, miter tal-ilma
-  nl: waterverbruik, watermeter
-  pl: zużycie wody, wodomierz, licznik wody, pobór wody
-  pt: consumo de água, contador de água, conta da água, fatura da água, gasto de água
-  ro: consum de apă, apometru, contor de apă, factură la apă, contoare de apă, citire apometru, index apă
-  sk: spotreba vody, vodomer, odber vody
-  sl: poraba vode, vodomer, števec vode, vodni števec
-  sv: vattenförbrukning, vattenmätare
+water utility:
+  bg: ВиК, ВиК оператор
+  cs: vodárenská společnost
+  da: vandselskab
+  de: Wasserversorger
+  el: εταιρεία ύδρευσης, ΔΕΥΑ
+  en: water utility, water company
+  es: compañía de aguas
+  et: vee-ettevõte
+  fi: vesilaitos, vesiyhtiö
+  fr: service des eaux
+  ga: fóntas uisce
+  hr: isporučitelj vodnih usluga
+  hu: vízszolgáltató
+  it: gestore idrico
+  lt: vandens tiekėjas
+  lv: ūdensapgādes uzņēmums
+  mt: kumpanija tal-ilma
+  nl: waterbedrijf, waterleidingbedrijf, waterbedrijven, waterleidingbedrijven
+  pl: przedsiębiorstwo wodociągowe
+  pt: companhia das águas, águas municipais
+  ro: companie de apă
+  sk: vodárenská spoločnosť, vodárne
+  sl: vodovodno podjetje
+  sv: vattenbolag
+  see: water supply, public utilities
+
+waterworks:
+  bg: пречиствателна станция за питейни води
+  cs: vodárna, vodáren
+  da: vandværk
+  de: Wasserwerk
+  el: διυλιστήριο νερού
+  en: waterworks, drinking water treatment plant
+  es: potabilizadora
+  et: veetöötlusjaam
+  fi: vedenkäsittelylaitos
+  fr: usine d'eau potable
+  ga: oibreacha uisce
+  hr: vodocrpilište
+  hu: vízmű, vízművek
+  it: potabilizzatore
+  lt: vandenvietė
+  lv: ūdens sagatavošanas stacija
+  mt: impjant tal-ilma tax-xorb
+  nl: drinkwaterzuivering
+  pl: stacja uzdatniania wody
+  pt: estação de tratamento de água
+  ro: uzină de apă
+  sk: úpravňa vody
+  sl: vodarna
+  sv: vattenverk
   see: water supply, drinking water
 
+water mains:
+  bg: водопроводна мрежа
+  cs: vodovodní síť
+  da: vandledning, vandrør
+  de: Wasserleitung, Wassernetz
+  el: δίκτυο ύδρευσης
+  en: water mains, water pipes
+  es: red de abastecimiento, red de agua
+  et: veetrass
+  fi: vesijohto, vesijohtoverkko, vesijohdot
+  fr: réseau d'eau, réseau d'eau potable
+  ga: príomhphíobán uisce
+  hr: vodovodna mreža
+  hu: vízhálózat, vízvezeték
+  it: rete idrica
+  lt: vandentiekio tinklai
+  lv: ūdensvads
+  mt: pajpijiet tal-ilma
+  nl: waterleiding
+  pl: sieć wodociągowa
+  pt: rede de água
+  ro: rețea de apă, aducțiune apă
+  sk: vodovodná sieť
+  sl: vodovodno omrežje
+  sv: vattenledning
+  see: water supply, utility network, water leak
+
+water consumption:
+  bg: потребление на вода
+  cs: spotřeba vody, odběr vody
+  da: vandforbrug
+  de: Wasserverbrauch
+  el: κατανάλωση νερού
+  en: water consumption, water use, water usage
+  es: consumo de agua, gasto de agua
+  et: veetarbimine, veetarbimise
+  fi: vedenkulutus, vedenkulutuksen
+  fr: consommation d'eau
+  ga: tomhaltas uisce
+  hr: potrošnja vode
+  hu: vízfogyasztás
+  it: consumo idrico, consumo di acqua
+  lt: vandens suvartojimas
+  lv: ūdens patēriņš
+  mt: konsum tal-ilma
+  nl: waterverbruik
+  pl: zużycie wody, pobór wody
+  pt: consumo de água, gasto de água
+  ro: consum de apă
+  sk: spotreba vody, odber vody
+  sl: poraba vode
+  sv: vattenförbrukning
+  see: water supply, drinking water, water meter
+
+water meter:
+  bg: водомер
+  cs: vodoměr
+  da: vandmåler
+  de: Wasserzähler
+  el: υδρόμετρο, μετρητής νερού
+  en: water meter
+  es: contador de agua
+  et: veearvesti, veemõõtja
+  fi: vesimittari
+  fr: compteur d'eau
+  ga: méadar uisce
+  hr: vodomjer, brojilo vode
+  hu: vízóra, vízmérő, vízórák
+  it: contatore dell'acqua
+  lt: vandens skaitiklis
+  lv: ūdens skaitītājs
+  mt: miter tal-ilma
+  nl: watermeter
+  pl: wodomierz, licznik wody
+  pt: contador de água
+  ro: apometru, contor de apă, contoare de apă
+  sk: vodomer
+  sl: vodomer, števec vode, vodni števec
+  sv: vattenmätare
+  see: water consumption, meter reading
+
 groundwater:
-  bg: подземни води, подпочвени води, кладенец, сондаж за вода, сонда, кладенци
-  cs: podzemní voda, studna
-  da: grundvand, vandboring, grundvandsstand
-  de: Grundwasser, Grundwasserstand
-  el: υπόγεια ύδατα, υπόγεια νερά, υπόγειος υδροφορέας, γεώτρηση, πηγάδι
-  en: groundwater, aquifer, water well, ?well, ground water, wells, borehole
-  es: agua subterránea, aguas subterráneas, acuífero, pozo
-  et: põhjavesi, kaev, puurkaev, salvkaev, põhjavee, põhjavett
-  fi: pohjavesi, pohjavedet, kaivo, kaivovesi, kaivoveden
-  fr: eau souterraine, eaux souterraines, nappe phréatique, ?nappe, aquifère, forage d'eau
-  ga: screamhuisce, uiscíoch, tobar, toibreacha, uisce faoi thalamh
-  hr: podzemna voda, podzemne vode, bunar, zdenac
-  hu: talajvíz, felszín alatti víz, fúrt kút, talajvízszint, kút, talajvízszintek, kutak
-  it: acque sotterranee, falda acquifera, falde acquifere, falda, pozzi
-  lt: požeminis vanduo, gruntinis vanduo, šulinys
-  lv: pazemes ūdeņi, gruntsūdeņi, aka, dziļurbums
-  mt: ilma ta' taħt l-art, ilma tal-pjan, borehole, spiera, bir, bjar
-  nl: grondwater, grondwaterstand
-  pl: wody podziemne, wody gruntowe, studnia, studnia głębinowa
-  pt: águas subterrâneas, aquífero, furo de água, lençol freático, poço, poços
-  ro: ape subterane, pânză freatică, ?puț, fântână, foraj apă, puțuri
-  sk: podzemná voda, studňa, vrt na vodu
-  sl: podzemna voda, podtalnica, vodnjak na vrtu, vrtina za vodo
-  sv: grundvatten, grundvattennivå, grundvattennivåer, brunn
-  see: water, water level
+  bg: подземни води, подпочвени води
+  cs: podzemní voda
+  da: grundvand
+  de: Grundwasser
+  el: υπόγεια ύδατα, υπόγεια νερά
+  en: groundwater, ground water
+  es: agua subterránea, aguas subterráneas
+  et: põhjavesi, põhjavee, põhjavett
+  fi: pohjavesi, pohjavedet
+  fr: eau souterraine, eaux souterraines, nappe phréatique, ?nappe
+  ga: screamhuisce, uisce faoi thalamh
+  hr: podzemna voda, podzemne vode
+  hu: talajvíz, felszín alatti víz
+  it: acque sotterranee, falda
+  lt: požeminis vanduo, gruntinis vanduo
+  lv: pazemes ūdeņi, gruntsūdeņi
+  mt: ilma ta' taħt l-art, ilma tal-pjan
+  nl: grondwater
+  pl: wody podziemne, wody gruntowe
+  pt: águas subterrâneas, lençol freático
+  ro: ape subterane, pânză freatică
+  sk: podzemná voda
+  sl: podzemna voda, podtalnica
+  sv: grundvatten
+  see: water, groundwater level, aquifer, water well
 
 water level:
-  bg: ниво на водата, хидрология, воден отток, нива на реките
-  cs: hladina vody, vodní stav, průtok, hydrologie, stav řek, výška hladiny, stavy vodních toků
-  da: vandstand, vandføring, hydrologi, vandstandsmåling
-  de: Wasserstand, Pegel, Abfluss, Hydrologie, Pegelstand, Flusspegel
-  el: στάθμη νερού, υδρολογία, στάθμη ποταμού, στάθμη υδάτων
-  en: water level, river flow, river gauge, hydrology
-  es: nivel del agua, caudal, ?aforo, hidrología, nivel de los ríos
-  et: veetase, vooluhulk, hüdroloogia, veetasemed
-  fi: vedenkorkeus, virtaama, hydrologia, vedenpinta, vesitilanne, vedenkorkeudet, vesitilanteen
-  fr: niveau d'eau, débit des cours d'eau, hydrologie, hauteur d'eau, niveau des rivières, Vigicrues
-  ga: leibhéal uisce, hidreolaíocht, hidreolaíochta
-  hr: vodostaj, protok, hidrologija, razina rijeke
-  hu: vízállás, vízhozam, hidrológia, vízszint, vízállásjelentés, vízhozamok, hidrológiai
-  it: livello idrometrico, portata dei fiumi, idrologia, livello dei fiumi, livello dell'acqua, idrometro
-  lt: vandens lygis, debitas, hidrologija
-  lv: ūdens līmenis, caurplūdums, hidroloģija
-  mt: livell tal-ilma, idroloġija
-  nl: waterstand, waterpeil, rivierafvoer, hydrologie, ?peil, rivierstand
-  pl: stan wody, poziom wody, przepływ wody, hydrologia, poziom rzek, stan rzek, wodowskaz
-  pt: nível da água, caudal, hidrologia, nível dos rios, nível das barragens, caudais
-  ro: nivelul apei, debit, hidrologie, cota apelor, nivelul Dunării
-  sk: vodný stav, hladina vody, prietok, hydrológia, stav riek, hydrológií
-  sl: vodostaj, pretok, hidrologija, vodostaj rek
-  sv: vattenstånd, vattennivå, vattenföring, hydrologi, vattenstånden, vattenflöde, pegel
-  see: flood, water
+  bg: ниво на водата, нива на реките
+  cs: hladina vody, vodní stav, stav řek, výška hladiny, stavy vodních toků
+  da: vandstand, vandstandsmåling
+  de: Wasserstand, Pegel, Pegelstand, Flusspegel
+  el: στάθμη νερού, στάθμη ποταμού, στάθμη υδάτων
+  en: water level, river gauge
+  es: nivel del agua, nivel de los ríos
+  et: veetase, veetasemed
+  fi: vedenkorkeus, vedenpinta, vesitilanne, vedenkorkeudet, vesitilanteen
+  fr: niveau d'eau, hauteur d'eau, niveau des rivières
+  ga: leibhéal uisce
+  hr: vodostaj, razina rijeke
+  hu: vízállás, vízszint, vízállásjelentés
+  it: livello idrometrico, livello dei fiumi, livello dell'acqua, idrometro
+  lt: vandens lygis
+  lv: ūdens līmenis
+  mt: livell tal-ilma
+  nl: waterstand, waterpeil, ?peil, rivierstand
+  pl: stan wody, poziom wody, poziom rzek, stan rzek, wodowskaz
+  pt: nível da água, nível dos rios
+  ro: nivelul apei, cota apelor
+  sk: vodný stav, hladina vody, stav riek
+  sl: vodostaj, vodostaj rek
+  sv: vattenstånd, vattennivå, vattenstånden, pegel
+  see: flood, water, hydrology, river discharge
+
+hydrology:
+  bg: хидрология
+  cs: hydrologie
+  da: hydrologi
+  de: Hydrologie
+  el: υδρολογία
+  en: hydrology
+  es: hidrología
+  et: hüdroloogia
+  fi: hydrologia
+  fr: hydrologie
+  ga: hidreolaíocht, hidreolaíochta
+  hr: hidrologija
+  hu: hidrológia, hidrológiai
+  it: idrologia
+  lt: hidrologija
+  lv: hidroloģija
+  mt: idroloġija
+  nl: hydrologie
+  pl: hydrologia
+  pt: hidrologia
+  ro: hidrologie
+  sk: hydrológia, hydrológií
+  sl: hidrologija
+  sv: hydrologi
+  see: water level, river discharge, water
 
 wastewater:
-  bg: отпадъчни води, пречиствателна станция, пречистване на вода, септична яма
-  cs: odpadní voda, čistírna odpadních vod, ČOV, čistička, čistírna, septik, žumpa
-  da: spildevand, rensningsanlæg, spildevandsrensning, septiktank
-  de: Abwasser, Kläranlage, Klärschlamm, Klärwerk, Abwasserentsorgung
-  el: λύματα, επεξεργασία λυμάτων, βιολογικός καθαρισμός, αστικά λύματα, ΕΕΛ, επεξεργασία υγρών αποβλήτων
-  en: wastewater, sewage, sewage treatment plant, waste water, septic tank, sewage works
-  es: aguas residuales, depuradora, EDAR, aguas negras, fosa séptica
-  et: reovesi, reoveepuhasti, heitvesi, septik, biopuhasti, heitveed, reovee
-  fi: jätevesi, jätevedenpuhdistamo, viemärivesi, jätevedet, jäteveden puhdistus, viemäriveden
-  fr: eaux usées, station d'épuration, assainissement, eaux usées domestiques, épuration, fosse septique
-  ga: fuíolluisce, séarachas, umar seipteach, séarachais
-  hr: otpadne vode, pročistač otpadnih voda, pročišćivač, septička jama
-  hu: szennyvíz, szennyvíztisztító, szennyvízkezelés, emésztő
-  it: acque reflue, depuratore, depurazione, acque di scarico, fossa settica
-  lt: nuotekos, nuotekų valykla, valymo įrenginiai, septikas
-  lv: notekūdeņi, notekūdeņu attīrīšana, septiķis, attīrīšanas iekārtas, bioloģiskās attīrīšanas iekārtas
+  bg: отпадъчни води
+  cs: odpadní voda
+  da: spildevand
+  de: Abwasser
+  el: λύματα, αστικά λύματα
+  en: wastewater, sewage, waste water
+  es: aguas residuales, aguas negras
+  et: reovesi, heitvesi, heitveed, reovee
+  fi: jätevesi, viemärivesi, jätevedet, viemäriveden
+  fr: eaux usées, eaux usées domestiques
+  ga: fuíolluisce, séarachas, séarachais
+  hr: otpadne vode
+  hu: szennyvíz
+  it: acque reflue, acque di scarico
+  lt: nuotekos
+  lv: notekūdeņi
   mt: ilma mormi, dranaġġ, drenaġġ
-  nl: afvalwater, rioolwaterzuivering, waterzuivering, afvalwaterzuivering, rioolwater, zuiveringsinstallatie
-  pl: ścieki, oczyszczalnia ścieków, oczyszczalnia, szambo
-  pt: águas residuais, ETAR, estação de tratamento, fossa séptica, tratamento de esgotos, efluentes
-  ro: ape uzate, stație de epurare, ape reziduale, fosă septică
-  sk: odpadová voda, čistiareň odpadových vôd, ČOV, čistička, čistiareň, septik, žumpa
-  sl: odpadna voda, čistilna naprava, odplake, greznica
-  sv: avloppsvatten, avloppsreningsverk, reningsverk, spillvatten, avloppsrening, enskilt avlopp
-  see: sewerage, water
+  nl: afvalwater, rioolwater
+  pl: ścieki
+  pt: águas residuais, efluentes
+  ro: ape uzate, ape reziduale
+  sk: odpadová voda
+  sl: odpadna voda, odplake
+  sv: avloppsvatten, spillvatten
+  see: sewerage, wastewater treatment, sewage treatment plant, septic tank
+
+wastewater treatment:
+  bg: пречистване на отпадъчни води
+  cs: čištění odpadních vod
+  da: spildevandsrensning
+  de: Abwasserreinigung, Abwasserbehandlung, Abwasserentsorgung
+  el: επεξεργασία λυμάτων, επεξεργασία υγρών αποβλήτων, βιολογικός καθαρισμός
+  en: wastewater treatment, sewage treatment
+  es: depuración de aguas residuales
+  et: reoveepuhastus
+  fi: jäteveden puhdistus
+  fr: épuration, assainissement
+  ga: cóireáil fuíolluisce
+  hr: pročišćavanje otpadnih voda
+  hu: szennyvízkezelés, szennyvíztisztítás
+  it: depurazione
+  lt: nuotekų valymas
+  lv: notekūdeņu attīrīšana
+  mt: trattament tad-drenaġġ
+  nl: rioolwaterzuivering, afvalwaterzuivering, waterzuivering
+  pl: oczyszczanie ścieków
+  pt: tratamento de esgotos
+  ro: epurarea apelor uzate
+  sk: čistenie odpadových vôd
+  sl: čiščenje odpadnih voda
+  sv: avloppsrening
+  see: wastewater, sewage treatment plant
 
 sewerage:
   bg: канализация, канализационен, канал, канализационни
   cs: kanalizace, stoka, kanalizační, kanál
   da: kloak, afløb, kloakering, kloaknet
-  de: Kanalisation, Kanalnetz, Entwässerung, Stadtentwässerung, ?Kanal, Abwasserkanal, Gully
-  el: αποχέτευση, δίκτυο αποχέτευσης, υπόνομος, βόθρος
-  en: sewerage, sewer, drainage, ?drains, blocked drain
+  de: Kanalisation, Kanalnetz, Stadtentwässerung, ?Kanal, Abwasserkanal
+  el: αποχέτευση, δίκτυο αποχέτευσης, υπόνομος
+  en: sewerage, sewer, ?drains
   es: alcantarillado, red de saneamiento, saneamiento, cloacas, desagüe
-  et: kanalisatsioon, kanalisatsioonitrass, kanalisatsiooniühendus, kanalisatsiooniühendused
+  et: kanalisatsioon, kanalisatsioonitrass
   fi: viemäri, viemäriverkosto, viemäröinti, viemäröinnin
   fr: égout, réseau d'assainissement, ?canalisation
-  ga: séaraigh, draenáil, draenála
-  hr: kanalizacija, odvodnja, kanalizacijski, šaht
-  hu: csatorna, szennyvízcsatorna, csatornahálózat, csatornázás, csatornák, lefolyó, szennyvízcsatornák
-  it: fognatura, rete fognaria, fogna, allaccio fognatura
-  lt: kanalizacija, nuotekų tinklai, drenažas
+  ga: séaraigh
+  hr: kanalizacija, odvodnja, kanalizacijski
+  hu: csatorna, szennyvízcsatorna, csatornahálózat, csatornázás, csatornák, szennyvízcsatornák
+  it: fognatura, rete fognaria, fogna
+  lt: kanalizacija, nuotekų tinklai
   lv: kanalizācija
   mt: sistema tad-drenaġġ, katusi tad-drenaġġ
-  nl: riolering, riool, ?afvoer, rioolbuis, putdeksel
+  nl: riolering, riool, ?afvoer, rioolbuis
   pl: kanalizacja, kanalizacyjny, sieć kanalizacyjna, kanaliza
-  pt: saneamento, rede de esgotos, esgotos, saneamento básico, ligação ao saneamento, fossas, drenagem
-  ro: canalizare, ?canal, racordare la canalizare, canale de scurgere, canalizări
+  pt: saneamento, rede de esgotos, esgotos, saneamento básico
+  ro: canalizare, ?canal, canale de scurgere, canalizări
   sk: kanalizácia, stoková sieť, kanalizačný, kanalizácií
-  sl: kanalizacija, kanalizacijski, odtok
-  sv: avlopp, avloppsnät, vatten och avlopp, avloppsledning, VA-nät, avloppsrör, VA, kloak
-  see: wastewater, stormwater
+  sl: kanalizacija, kanalizacijski
+  sv: avlopp, avloppsnät, avloppsledning, VA-nät, avloppsrör, kloak
+  see: wastewater, stormwater, manhole
 
 stormwater:
-  bg: дъждовна вода, дъждовна канализация
-  cs: dešťová voda, srážková voda, dešťovka, nádrž na dešťovku, dešťová kanalizace, dešťovek
-  da: regnvand, skybrud, LAR, faskine, regnvandsbassin
-  de: Regenwasser, Starkregenvorsorge, Regenrückhaltebecken, Zisterne, Regenwassernutzung, Regenwasserkanal
+  bg: дъждовна вода
+  cs: dešťová voda, srážková voda, dešťovka, dešťovek
+  da: regnvand
+  de: Regenwasser, Niederschlagswasser
   el: όμβρια ύδατα, όμβρια, βρόχινο νερό
-  en: stormwater, rainwater, surface runoff, storm water, rainwater harvesting, runoff
-  es: aguas pluviales, agua de lluvia, recogida de lluvia
+  en: stormwater, rainwater, storm water
+  es: aguas pluviales, agua de lluvia
   et: sademevesi, vihmavesi, sademevee, sademevett, vihmavee, vihmavett
   fi: hulevesi, sadevesi, huleveden, sadeveden
-  fr: eaux pluviales, eau de pluie, ruissellement, récupérateur d'eau, récupération eau pluie
+  fr: eaux pluviales, eau de pluie
   ga: uisce stoirme, uisce báistí
-  hr: oborinske vode, kišnica, kišna kanalizacija, skupljanje kišnice
-  hu: csapadékvíz, esővíz, esővízgyűjtő
-  it: acque meteoriche, acqua piovana, recupero acqua piovana
+  hr: oborinske vode, kišnica
+  hu: csapadékvíz, esővíz
+  it: acque meteoriche, acqua piovana
   lt: lietaus vanduo, paviršinės nuotekos
-  lv: lietusūdeņi, lietus kanalizācija
+  lv: lietusūdeņi
   mt: ilma tax-xita
-  nl: hemelwater, regenwater, regenton, afkoppelen, regenwaterafvoer
-  pl: wody opadowe, deszczówka, wody deszczowe, zbiornik na deszczówkę, kanalizacja deszczowa, deszczówek
-  pt: águas pluviais, água da chuva, aproveitamento de água, captação de chuva, sarjeta
-  ro: ape pluviale, apă de ploaie, colectare apă de ploaie
-  sk: dažďová voda, zrážková voda, dažďovka, nádrž na dažďovku
+  nl: hemelwater, regenwater
+  pl: wody opadowe, deszczówka, wody deszczowe, deszczówek
+  pt: águas pluviais, água da chuva
+  ro: ape pluviale, apă de ploaie
+  sk: dažďová voda, zrážková voda, dažďovka
   sl: padavinska voda, meteorna voda, deževnica
   sv: dagvatten, regnvatten
-  see: sewerage, flood, precipitation
+  see: sewerage, precipitation, surface runoff, rainwater harvesting
+
+rainwater harvesting:
+  bg: събиране на дъждовна вода
+  cs: využití dešťové vody
+  da: regnvandsopsamling
+  de: Regenwassernutzung
+  el: συλλογή βρόχινου νερού
+  en: rainwater harvesting
+  es: recogida de lluvia
+  et: vihmavee kogumine
+  fi: sadeveden keräys
+  fr: récupération eau pluie
+  ga: bailiú uisce báistí
+  hr: skupljanje kišnice
+  hu: esővízgyűjtés
+  it: recupero acqua piovana
+  lt: lietaus vandens surinkimas
+  lv: lietusūdens savākšana
+  mt: ġbir tal-ilma tax-xita
+  nl: regenwateropvang
+  pl: zbieranie deszczówki
+  pt: captação de chuva
+  ro: colectare apă de ploaie
+  sk: využitie dažďovej vody
+  sl: zbiranje deževnice
+  sv: regnvatteninsamling
+  see: stormwater, cistern
 
 bathing water:
   bg: води за къпане
   cs: koupací voda
   da: badevand, badevandskvalitet
   de: Badegewässer, Badewasserqualität
-  el: ύδατα κολύμβησης, ποιότητα νερών κολύμβησης, ποιότητα θάλασσας
-  en: bathing water, swimming water, beach water quality, clean beaches, blue flag
-  es: aguas de baño, calidad de las playas, bandera azul
+  el: ύδατα κολύμβησης, ποιότητα νερών κολύμβησης
+  en: bathing water, swimming water, beach water quality
+  es: aguas de baño, calidad de las playas
   et: suplusvesi, suplusveekogu, suplusvee, suplusvett
   fi: uimavesi, uimavedet
   fr: eaux de baignade, qualité eau baignade, qualité des plages
@@ -1392,303 +2229,438 @@ bathing water:
   hr: voda za kupanje, more za kupanje, kakvoća mora
   hu: fürdővíz, strandvíz
   it: acque di balneazione, mare balneabile, balneabilità, qualità del mare
-  lt: maudyklų vanduo, maudyklos, maudynės
+  lt: maudyklų vanduo
   lv: peldūdeņi, peldvietu ūdens kvalitāte
   mt: ilma għall-għawm, kwalità tal-baħar, ilma tal-baħar nadif
   nl: zwemwater
   pl: jakość wody w kąpieliskach
-  pt: águas balneares, água balnear, qualidade das praias, bandeira azul, qualidade das águas balneares
+  pt: águas balneares, água balnear, qualidade das praias, qualidade das águas balneares
   ro: apă de îmbăiere, ape de îmbăiere, calitatea apei de îmbăiere
   sk: voda na kúpanie
   sl: kopalne vode
   sv: badvatten, badvattenkvalitet, badvattenprov
-  see: water quality, water
+  see: water quality, bathing place, blue flag
 
 reservoir:
   bg: язовир, водохранилище
-  cs: přehrada, vodní nádrž, retenční nádrž
-  da: dæmning, vandreservoir, opstemning
-  de: Stausee, Talsperre, Staudamm
-  el: φράγμα, ταμιευτήρας, υδατοδεξαμενή
-  en: reservoir, dam
-  es: embalse, ?presa, ?pantano, nivel de embalses, ?presas, agua embalsada
-  et: veehoidla, paisjärv, pais
-  fi: tekojärvi, pato, tekoallas, padot, patoallas, tekoaltaan, patoaltaan
-  fr: barrage, retenue d'eau, lac de retenue, ?retenue
-  ga: taiscumar, damba
-  hr: akumulacijsko jezero, brana, akumulacija
-  hu: víztározó, duzzasztógát, gát, tározó, duzzasztógátak
-  it: diga, invaso, bacino artificiale, dighe, bacino idrico
-  lt: vandens saugykla, tvenkinys, užtvanka
-  lv: ūdenskrātuve, aizsprosts
-  mt: ġibjun, diga
-  nl: stuwmeer, stuwdam, waterreservoir, stuwdammen
-  pl: zbiornik retencyjny, zapora wodna, tama, ?retencja, zalew
-  pt: barragem, albufeira, barragens, represa
-  ro: baraj, lac de acumulare, lacuri de acumulare
-  sk: priehrada, vodná nádrž, vodné dielo
-  sl: zadrževalnik, jez, akumulacijsko jezero, jezovi, zajezitev, vodni zbiralnik, zajezitve
-  sv: damm, vattenmagasin, fördämning, kraftdammar
-  see: hydropower, water level, lake
+  cs: přehrada, vodní nádrž
+  da: vandreservoir
+  de: Stausee, Talsperre
+  el: ταμιευτήρας
+  en: reservoir
+  es: embalse, ?pantano, nivel de embalses, agua embalsada
+  et: veehoidla, paisjärv
+  fi: tekojärvi, tekoallas, patoallas, tekoaltaan, patoaltaan
+  fr: retenue d'eau, lac de retenue, ?retenue
+  ga: taiscumar
+  hr: akumulacijsko jezero, akumulacija
+  hu: víztározó, tározó
+  it: invaso, bacino artificiale, bacino idrico
+  lt: vandens saugykla, tvenkinys
+  lv: ūdenskrātuve
+  mt: ġibjun
+  nl: stuwmeer, waterreservoir
+  pl: zbiornik retencyjny, zalew
+  pt: albufeira, represa
+  ro: lac de acumulare, lacuri de acumulare
+  sk: priehrada, vodná nádrž
+  sl: zadrževalnik, akumulacijsko jezero, zajezitev, vodni zbiralnik, zajezitve
+  sv: vattenmagasin
+  see: hydropower, water level, lake, dam
+
+dam:
+  bg: язовирна стена
+  cs: přehradní hráz
+  da: dæmning, opstemning
+  de: Staudamm, Staumauer
+  el: φράγμα
+  en: dam
+  es: ?presa, ?presas
+  et: pais
+  fi: pato, padot
+  fr: barrage
+  ga: damba
+  hr: brana
+  hu: duzzasztógát, gát, duzzasztógátak
+  it: diga, dighe
+  lt: užtvanka
+  lv: aizsprosts
+  mt: diga
+  nl: stuwdam, stuwdammen
+  pl: zapora wodna, tama
+  pt: barragem, barragens
+  ro: baraj
+  sk: priehradný múr
+  sl: jez, jezovi
+  sv: damm, fördämning, kraftdammar
+  see: reservoir, hydropower, weir, dam structure
 
 marine environment:
-  bg: морска среда, океанография
-  cs: mořské prostředí, oceánografie
-  da: havmiljø, oceanografi
-  de: Meeresumwelt, Meeresforschung, Ozeanographie
-  el: θαλάσσιο περιβάλλον, ωκεανογραφία
-  en: marine environment, oceanography, marine data
-  es: medio marino, oceanografía
-  et: merekeskkond, okeanograafia, merekeskkonna
-  fi: meriympäristö, merentutkimus, merentutkimuksen, meritiede, oseanografia
-  fr: milieu marin, océanographie
-  ga: muirthimpeallacht, aigéaneolaíocht, aigéaneolaíochta
-  hr: morski okoliš, oceanografija
-  hu: tengeri környezet, oceanográfia, oceanográfiai
-  it: ambiente marino, oceanografia
-  lt: jūrų aplinka, okeanografija
-  lv: jūras vide, okeanogrāfija
+  bg: морска среда
+  cs: mořské prostředí
+  da: havmiljø
+  de: Meeresumwelt
+  el: θαλάσσιο περιβάλλον
+  en: marine environment, marine data
+  es: medio marino
+  et: merekeskkond, merekeskkonna
+  fi: meriympäristö
+  fr: milieu marin
+  ga: muirthimpeallacht
+  hr: morski okoliš
+  hu: tengeri környezet
+  it: ambiente marino
+  lt: jūrų aplinka
+  lv: jūras vide
   mt: ambjent tal-baħar
-  nl: marien milieu, oceanografie
-  pl: środowisko morskie, oceanografia
-  pt: ambiente marinho, oceanografia
-  ro: mediul marin, oceanografie
-  sk: morské prostredie, oceánografia
-  sl: morsko okolje, oceanografija
-  sv: havsmiljö, ocean, oceanografi
-  see: sea level, bathing water, fishery, sea
+  nl: marien milieu
+  pl: środowisko morskie
+  pt: ambiente marinho
+  ro: mediul marin
+  sk: morské prostredie
+  sl: morsko okolje
+  sv: havsmiljö
+  see: sea, oceanography, sea level, fishery
+
+oceanography:
+  bg: океанография
+  cs: oceánografie
+  da: oceanografi
+  de: Ozeanographie, Meeresforschung
+  el: ωκεανογραφία
+  en: oceanography
+  es: oceanografía
+  et: okeanograafia
+  fi: merentutkimus, merentutkimuksen, meritiede, oseanografia
+  fr: océanographie
+  ga: aigéaneolaíocht, aigéaneolaíochta
+  hr: oceanografija
+  hu: oceanográfia, oceanográfiai
+  it: oceanografia
+  lt: okeanografija
+  lv: okeanogrāfija
+  mt: oċeanografija
+  nl: oceanografie
+  pl: oceanografia
+  pt: oceanografia
+  ro: oceanografie
+  sk: oceánografia
+  sl: oceanografija
+  sv: oceanografi
+  see: marine environment, sea
 
 sea level:
-  bg: морско равнище, приливи, височина на вълните
-  cs: hladina moře, příliv a odliv, výška vln
-  da: havniveau, tidevand, bølgehøjde, vandstigning, ebbe og flod, højvandsstand
-  de: Meeresspiegel, Gezeiten, Ebbe und Flut, Wellenhöhe, Ebbe, Tide, Gezeitenkalender
-  el: στάθμη της θάλασσας, παλίρροια, ύψος κύματος, κύματα
-  en: sea level, tide, wave height, tide times, ?waves
-  es: nivel del mar, marea, oleaje, tabla de mareas, olas, mareas
-  et: meretase, looded, lainekõrgus, lained, mere veetase
-  fi: merenpinta, meriveden korkeus, vuorovesi, aallonkorkeus, merivesi, merenpinnan nousu, vuoroveden
-  fr: niveau de la mer, marée, houle, horaires des marées, ?vagues
-  ga: leibhéal na farraige, taoide, taoidí
-  hr: razina mora, plima i oseka, visina valova
-  hu: tengerszint, árapály, hullámmagasság, apály, dagály, tengerszintek
-  it: livello del mare, marea, moto ondoso, acqua alta, ?onde
-  lt: jūros lygis, potvyniai ir atoslūgiai, bangų aukštis, bangų aukščio
-  lv: jūras līmenis, paisums un bēgums, viļņu augstums
-  mt: livell tal-baħar, marea, mewġ
-  nl: zeespiegel, getijden, golfhoogte, eb en vloed, getij, zeespiegelstijging
-  pl: poziom morza, pływy morskie, falowanie morza
-  pt: nível do mar, maré, agitação marítima, marés, tabela de marés, ondas
-  ro: nivelul mării, maree, valuri, ?val
-  sk: hladina mora, príliv a odliv
-  sl: gladina morja, morska gladina, plimovanje
-  sv: havsnivå, havsvattenstånd, tidvatten, våghöjd, vattennivå i havet, ebb och flod, havsnivåhöjning
-  see: marine environment, water level
+  bg: морско равнище
+  cs: hladina moře
+  da: havniveau
+  de: Meeresspiegel
+  el: στάθμη της θάλασσας
+  en: sea level
+  es: nivel del mar
+  et: meretase, mere veetase
+  fi: merenpinta, meriveden korkeus
+  fr: niveau de la mer
+  ga: leibhéal na farraige
+  hr: razina mora
+  hu: tengerszint, tengerszintek
+  it: livello del mare
+  lt: jūros lygis
+  lv: jūras līmenis
+  mt: livell tal-baħar
+  nl: zeespiegel
+  pl: poziom morza
+  pt: nível do mar
+  ro: nivelul mării
+  sk: hladina mora
+  sl: gladina morja, morska gladina
+  sv: havsnivå, havsvattenstånd, vattennivå i havet
+  see: water level, sea level rise, tide, sea wave
 
 coastal erosion:
   bg: брегова ерозия, ерозия на брега
-  cs: pobřežní eroze, eroze břehů
-  da: kysterosion, kystbeskyttelse, dige, kystsikring
-  de: Küstenerosion, Küstenschutz, Deich, Küstenabbruch
+  cs: pobřežní eroze
+  da: kysterosion
+  de: Küstenerosion, Küstenabbruch
   el: διάβρωση ακτών
-  en: coastal erosion, coastal protection, dyke, sea wall, flood defence
+  en: coastal erosion
   es: erosión costera, regresión de la costa, pérdida de playas, erosión del litoral
   et: rannikuerosioon
   fi: rannikkoeroosio
-  fr: érosion côtière, digue, érosion du littoral, recul du trait, submersion marine
+  fr: érosion côtière, érosion du littoral, recul du trait
   ga: creimeadh cósta
   hr: obalna erozija, erozija obale
   hu: parterózió, part menti erózió
-  it: erosione costiera, difesa della costa, erosione spiagge
+  it: erosione costiera, erosione spiagge
   lt: krantų erozija
   lv: krasta erozija
   mt: erożjoni kostali
-  nl: kusterosie, kustverdediging, dijk, waterkering, dijkverzwaring, duinen
-  pl: erozja wybrzeża, ochrona brzegów morskich
+  nl: kusterosie
+  pl: erozja wybrzeża
   pt: erosão costeira, erosão do litoral, recuo da costa, perda de praia
   ro: eroziune costieră, eroziunea plajelor
   sk: erózia pobrežia
   sl: obalna erozija
   sv: kusterosion, stranderosion
-  see: sea level, marine environment, coast
+  see: sea level, marine environment, coast, coastal protection
+
+coastal protection:
+  bg: брегозащита
+  cs: ochrana pobřeží
+  da: kystbeskyttelse, kystsikring
+  de: Küstenschutz
+  el: προστασία ακτών
+  en: coastal protection, coastal defence
+  es: protección costera
+  et: rannikukaitse
+  fi: rannikon suojaus
+  fr: protection du littoral
+  ga: cosaint chósta
+  hr: zaštita obale
+  hu: partvédelem
+  it: difesa della costa
+  lt: krantų apsauga
+  lv: krasta aizsardzība
+  mt: protezzjoni tal-kosta
+  nl: kustverdediging
+  pl: ochrona brzegów morskich
+  pt: proteção costeira
+  ro: protecție costieră
+  sk: ochrana pobrežia
+  sl: zaščita obale
+  sv: kustskydd
+  see: coastal erosion, dyke, flood protection
 
 glacier:
-  bg: ледник, вечна замръзналост, ледници
-  cs: ledovec, permafrost, ledovce
-  da: gletsjer, indlandsis, permafrost, isen i Grønland
-  de: Gletscher, Permafrost, Meereis, Gletscherschmelze
+  bg: ледник, ледници
+  cs: ledovec, ledovce
+  da: gletsjer
+  de: Gletscher
   el: παγετώνας
-  en: glacier, permafrost, sea ice, melting ice
-  es: glaciar, permafrost, hielo marino, glaciares, deshielo
-  et: liustik, igikelts, merejää
-  fi: jäätikkö, ikirouta, merijää
-  fr: glacier, pergélisol, banquise, fonte des glaces
+  en: glacier
+  es: glaciar, glaciares
+  et: liustik
+  fi: jäätikkö
+  fr: glacier
   ga: oighearshruth
-  hr: ledenjak, permafrost, ledenjaci
-  hu: gleccser, permafroszt, permafrosztok
-  it: ghiacciaio, permafrost, ghiacciai, scioglimento dei ghiacci
-  lt: ledynas, amžinasis įšalas
-  lv: ledājs, mūžīgais sasalums
+  hr: ledenjak, ledenjaci
+  hu: gleccser
+  it: ghiacciaio, ghiacciai
+  lt: ledynas
+  lv: ledājs
   mt: glaċier
-  nl: gletsjer, permafrost, zee-ijs, poolijs
-  pl: lodowiec, wieczna zmarzlina, lodowce
-  pt: glaciar, permafrost, gelo marinho, degelo
-  ro: ghețar, permafrost, topirea ghețarilor
-  sk: ľadovec, permafrost
-  sl: ledenik, permafrost
-  sv: glaciär, permafrost, havsis, glaciärer, isar
-  see: snow, climate change
+  nl: gletsjer
+  pl: lodowiec, lodowce
+  pt: glaciar
+  ro: ghețar
+  sk: ľadovec
+  sl: ledenik
+  sv: glaciär, glaciärer
+  see: snow, climate change, permafrost, sea ice
 
 waste:
-  bg: отпадъци, управление на отпадъците, боклук, смет, битови отпадъци, боклуци
-  cs: odpad, odpady, odpadové hospodářství, smetí, odpadky, odpadový
-  da: affald, affaldshåndtering, skrald, ?rod, affaldsplan
-  de: Abfall, Müll, Abfallwirtschaft, Entsorgung, Abfallentsorgung, Abfälle
-  el: απόβλητα, απορρίμματα, διαχείριση αποβλήτων, σκουπίδια, στερεά απόβλητα
-  en: waste, rubbish, garbage, waste management, trash, ?refuse
-  es: residuos, basura, gestión de residuos, desechos, desperdicios
-  et: jäätmed, prügi, jäätmekäitlus, jäätmemajandus, olmejäätmed
-  fi: jäte, jätehuolto, roskat, jätteet, jätteenkäsittely, roskien vienti, jätehuollon
-  fr: déchets, ordures ménagères, gestion des déchets, ordures, détritus
-  ga: dramhaíl, bruscar, bainistiú dramhaíola, truflais, dramhaíola, bruscair
-  hr: otpad, gospodarenje otpadom, smeće, smetlište, otpadni
-  hu: hulladék, szemét, hulladékgazdálkodás, hulladékok, hulladékkezelés
-  it: rifiuti, spazzatura, gestione dei rifiuti, immondizia, pattume, smaltimento rifiuti
-  lt: atliekos, šiukšlės, atliekų tvarkymas
-  lv: atkritumi, atkritumu apsaimniekošana, miskaste, miskasšu
-  mt: skart, ġestjoni tal-iskart, żibel, knis
-  nl: afval, vuilnis, afvalbeheer, afvalstoffen, ?vuil, huisvuil, restafval
-  pl: odpady, śmieci, gospodarka odpadami, śmieciowy
-  pt: resíduos, lixo, gestão de resíduos, desperdícios, detritos
-  ro: deșeuri, gunoi, gestionarea deșeurilor, deșeu, gunoaie, rebuturi
-  sk: odpad, odpadové hospodárstvo, smeti, odpadky, odpadový
-  sl: odpadki, smeti, ravnanje z odpadki, odpadek, smetišče
-  sv: avfall, sopor, avfallshantering, skräp, sophantering, avfallet, sopsortering hushåll
-  see: recycling, waste collection
+  bg: отпадъци, боклук, смет, боклуци
+  cs: odpad, odpady, smetí, odpadky, odpadový
+  da: affald, skrald
+  de: Abfall, Müll, Abfälle
+  el: απόβλητα, απορρίμματα, σκουπίδια, στερεά απόβλητα
+  en: waste, rubbish, garbage, trash, ?refuse
+  es: residuos, basura, desechos, desperdicios
+  et: jäätmed, prügi
+  fi: jäte, roskat, jätteet
+  fr: déchets, ordures, détritus
+  ga: dramhaíl, bruscar, truflais, dramhaíola, bruscair
+  hr: otpad, smeće, otpadni
+  hu: hulladék, szemét, hulladékok
+  it: rifiuti, spazzatura, immondizia, pattume
+  lt: atliekos, šiukšlės
+  lv: atkritumi
+  mt: skart, żibel, knis
+  nl: afval, vuilnis, afvalstoffen, ?vuil
+  pl: odpady, śmieci, śmieciowy
+  pt: resíduos, lixo, desperdícios, detritos
+  ro: deșeuri, gunoi, deșeu, gunoaie
+  sk: odpad, smeti, odpadky, odpadový
+  sl: odpadki, smeti, odpadek
+  sv: avfall, sopor, skräp, avfallet
+  see: waste management, waste collection, recycling, household waste
+
+waste management:
+  bg: управление на отпадъците
+  cs: odpadové hospodářství
+  da: affaldshåndtering
+  de: Abfallwirtschaft, Entsorgung, Abfallentsorgung
+  el: διαχείριση αποβλήτων
+  en: waste management, waste disposal
+  es: gestión de residuos
+  et: jäätmekäitlus, jäätmemajandus
+  fi: jätehuolto, jätehuollon, jätteenkäsittely
+  fr: gestion des déchets
+  ga: bainistiú dramhaíola
+  hr: gospodarenje otpadom
+  hu: hulladékgazdálkodás, hulladékkezelés
+  it: gestione dei rifiuti, smaltimento rifiuti
+  lt: atliekų tvarkymas
+  lv: atkritumu apsaimniekošana
+  mt: ġestjoni tal-iskart
+  nl: afvalbeheer
+  pl: gospodarka odpadami
+  pt: gestão de resíduos
+  ro: gestionarea deșeurilor
+  sk: odpadové hospodárstvo
+  sl: ravnanje z odpadki
+  sv: avfallshantering, sophantering
+  see: waste, waste collection, waste treatment
 
 waste collection:
-  bg: извозване на отпадъци, график за извозване, сметосъбиране, извозване на боклук, сметоизвозване
-  cs: svoz odpadu, harmonogram svozu, vývoz popelnic, popeláři, svoz popelnic, odvoz odpadu
-  da: dagrenovation, affaldsindsamling, tømningskalender, ?renovation, afhentning af affald, storskrald, skraldebil
-  de: Müllabfuhr, Abfallkalender, Abfuhrtermine, Abfallsammlung, Müllabholung, Müllkalender, Sperrmüll
-  el: αποκομιδή απορριμμάτων, συλλογή απορριμμάτων, αποκομιδή, απορριμματοφόρο, αποκομιδή σκουπιδιών, ογκώδη απορρίμματα
-  en: waste collection, refuse collection, bin collection, collection calendar, rubbish collection, bin day, garbage collection
-  es: recogida de basuras, recogida de residuos, recogida de muebles, recogida de enseres, camión de basura
-  et: jäätmevedu, prügivedu, prügiauto, prügiveo graafik, prügivedaja, jäätmeveo
-  fi: jätteenkuljetus, jätteenkeräys, roska-auto, jätteiden nouto, tyhjennysväli, jätekuljetus, jätteenkuljetuksen
-  fr: collecte des déchets, ramassage des ordures, calendrier de collecte, ramassage des poubelles, encombrants, jour de collecte, éboueurs
+  bg: извозване на отпадъци, сметосъбиране, извозване на боклук, сметоизвозване
+  cs: svoz odpadu, vývoz popelnic, svoz popelnic, odvoz odpadu
+  da: dagrenovation, affaldsindsamling, ?renovation, afhentning af affald
+  de: Müllabfuhr, Abfallsammlung, Müllabholung
+  el: αποκομιδή απορριμμάτων, συλλογή απορριμμάτων, αποκομιδή, αποκομιδή σκουπιδιών
+  en: waste collection, refuse collection, bin collection, rubbish collection, garbage collection
+  es: recogida de basuras, recogida de residuos
+  et: jäätmevedu, prügivedu, jäätmeveo
+  fi: jätteenkuljetus, jätteenkeräys, jätteiden nouto, jätekuljetus, jätteenkuljetuksen
+  fr: collecte des déchets, ramassage des ordures, ramassage des poubelles
   ga: bailiú dramhaíola, bailiú bruscair
-  hr: odvoz otpada, prikupljanje otpada, raspored odvoza, odvoz smeća, smetlari, odvoz glomaznog otpada
-  hu: hulladékszállítás, szemétszállítás, hulladéknaptár, lomtalanítás, szemétszállító, kukaürítés, szemétszállítási naptár
-  it: raccolta rifiuti, raccolta differenziata, calendario raccolta, ritiro ingombranti, porta a porta, nettezza urbana, raccolta spazzatura
-  lt: atliekų surinkimas, šiukšlių išvežimas, šiukšlių vežimas, šiukšliavežė, atliekų išvežimo grafikas
-  lv: atkritumu izvešana, atkritumu savākšana, atkritumu izvešanas grafiks, lielgabarīta atkritumi
-  mt: ġbir tal-iskart, ġabra taż-żibel, skeda tal-iskart, WasteServ, żibel bulky refuse
-  nl: afvalinzameling, huisvuilophaling, afvalkalender, ophaalkalender, grofvuil, afval ophalen, vuilnisophaling
-  pl: wywóz śmieci, odbiór odpadów, harmonogram odbioru odpadów, harmonogram wywozu śmieci, wywóz odpadów, śmieciarka, śmieciarek
-  pt: recolha de resíduos, recolha de lixo, recolha de monos, recolha de monstros, camião do lixo, coleta de lixo
-  ro: colectarea deșeurilor, ridicarea gunoiului, salubritate, ridicare gunoi, program ridicare gunoi, salubrizare gunoi, ridicare moloz
-  sk: vývoz odpadu, zber odpadu, harmonogram vývozu, vývoz smetí, smetiari, odvoz odpadu
-  sl: odvoz odpadkov, zbiranje odpadkov, urnik odvoza, odvoz smeti, smetarji, komunala odpadki
-  sv: sophämtning, avfallsinsamling, hämtning av sopor, sophämtningsschema, sopbil, hämtschema, grovsopor
-  see: waste, waste container
+  hr: odvoz otpada, prikupljanje otpada, odvoz smeća
+  hu: hulladékszállítás, szemétszállítás, kukaürítés
+  it: raccolta rifiuti, porta a porta, nettezza urbana, raccolta spazzatura
+  lt: atliekų surinkimas, šiukšlių išvežimas, šiukšlių vežimas
+  lv: atkritumu izvešana, atkritumu savākšana
+  mt: ġbir tal-iskart, ġabra taż-żibel
+  nl: afvalinzameling, huisvuilophaling, afval ophalen, vuilnisophaling
+  pl: wywóz śmieci, odbiór odpadów, wywóz odpadów
+  pt: recolha de resíduos, recolha de lixo, coleta de lixo
+  ro: colectarea deșeurilor, ridicarea gunoiului, salubritate, ridicare gunoi, salubrizare gunoi
+  sk: vývoz odpadu, zber odpadu, vývoz smetí, odvoz odpadu
+  sl: odvoz odpadkov, zbiranje odpadkov, odvoz smeti
+  sv: sophämtning, avfallsinsamling, hämtning av sopor
+  see: waste, waste container, waste collection calendar, bulky waste
 
 waste container:
   bg: контейнер за отпадъци, кош за боклук, кофа за боклук, контейнер за боклук, кошче
   cs: kontejner na odpad, popelnice, odpadkový koš, koš, odpadkové koše
-  da: affaldscontainer, skraldespand, affaldsspand, skraldebøtte, affaldsbeholder, papirkurv
-  de: Mülltonne, Abfallbehälter, Papierkorb, Altglascontainer, Mülleimer, Restmülltonne, Müllcontainer
-  el: κάδος απορριμμάτων, κάδος ανακύκλωσης, σκουπιδοτενεκές, μπλε κάδος, ?κάδος
-  en: waste container, litter bin, dustbin, bottle bank, ?bin, wheelie bin
-  es: contenedor de basura, papelera, contenedor de reciclaje, cubo de basura, contenedor amarillo
-  et: prügikast, jäätmekonteiner, prügikastid, prügikonteiner, pakendikonteiner, prügiurn
+  da: affaldscontainer, skraldespand, affaldsspand, skraldebøtte, affaldsbeholder
+  de: Mülltonne, Abfallbehälter, Mülleimer, Müllcontainer
+  el: κάδος απορριμμάτων, σκουπιδοτενεκές, ?κάδος
+  en: waste container, dustbin, ?bin, wheelie bin
+  es: contenedor de basura, cubo de basura
+  et: prügikast, jäätmekonteiner, prügikastid, prügikonteiner, prügiurn
   fi: jäteastia, roska-astia, roskakori, roskis, roskikset, jäteastiat, roska-astiat
-  fr: poubelle, conteneur à déchets, corbeille de rue, colonne à verre, bac poubelle, bac jaune, conteneur à verre
-  ga: bosca bruscair, coimeádán dramhaíola, boscaí bruscair, araid bruscair, bosca donn
+  fr: poubelle, conteneur à déchets, bac poubelle
+  ga: bosca bruscair, coimeádán dramhaíola, boscaí bruscair, araid bruscair
   hr: kontejner za otpad, kanta za smeće, kontejner za smeće, koš za smeće
-  hu: hulladékgyűjtő, szemetes, kuka, szelektív gyűjtősziget, kukák, szemeteskuka, hulladéktároló
-  it: cassonetto, cestino, contenitore per rifiuti, ?bidone, pattumiera, campana del vetro
-  lt: šiukšliadėžė, atliekų konteineris, konteineriai atliekoms, rūšiavimo konteineriai, konteineris šiukšlėms
-  lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem, šķirošanas konteineri
+  hu: hulladékgyűjtő, szemetes, kuka, kukák, szemeteskuka, hulladéktároló
+  it: cassonetto, contenitore per rifiuti, ?bidone, pattumiera
+  lt: šiukšliadėžė, atliekų konteineris, konteineriai atliekoms, konteineris šiukšlėms
+  lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem
   mt: kontenitur tal-iskart, landa taż-żibel, landa tal-iskart, barmil taż-żibel, skips
-  nl: vuilnisbak, afvalcontainer, prullenbak, glasbak, kliko, vuilniszak, ondergrondse container
+  nl: vuilnisbak, afvalcontainer, prullenbak, kliko
   pl: kosz na śmieci, kontener na odpady, pojemnik na odpady, śmietnik, kubeł, pojemniki na śmieci, kubła, kontenery na śmieci
-  pt: contentor do lixo, caixote do lixo, ecoponto, papeleira, vidrão, contentor amarelo
+  pt: contentor do lixo, caixote do lixo
   ro: container de gunoi, coș de gunoi, pubelă, tomberon, tomberoane, pubele, coșuri de gunoi
   sk: kontajner na odpad, smetný kôš, smetná nádoba, smetiak, kôš, popolnica
-  sl: zabojnik za odpadke, koš za smeti, ekološki otok, smetnjak, smeti koš, zabojniki, koš
-  sv: soptunna, papperskorg, avfallskärl, avfallsbehållare, sopkärl
-  see: waste collection, recycling
+  sl: zabojnik za odpadke, koš za smeti, smetnjak, smeti koš, zabojniki, koš
+  sv: soptunna, avfallskärl, avfallsbehållare, sopkärl
+  see: waste collection, litter bin, bottle bank, underground container
 
 recycling:
-  bg: рециклиране, разделно събиране, рециклирам, вторични суровини
-  cs: recyklace, třídění odpadu, recyklovat, třídit odpad, třídění
-  da: genbrug, genanvendelse, affaldssortering, genanvende, sortere affald, ?sortering, glascontainer
-  de: Recycling, Mülltrennung, Wiederverwertung, recyceln, Abfalltrennung, Altpapier, gelber Sack
+  bg: рециклиране, рециклирам
+  cs: recyklace, recyklovat
+  da: genbrug, genanvendelse, genanvende
+  de: Recycling, Wiederverwertung, recyceln
   el: ανακύκλωση, ανακυκλώνω, ανακυκλώσιμα
-  en: recycling, recycle, waste sorting, sort waste
-  es: reciclaje, reciclar, recogida selectiva, separar residuos
-  et: ringlussevõtt, taaskasutus, jäätmete sortimine, sorteerimine, prügi sortimine, ümbertöötlemine, taaskasutused
-  fi: kierrätys, lajittelu, kierrättää, kierrättäminen, kierrätyspiste, jätteiden lajittelu, lajitella
-  fr: recyclage, tri sélectif, recycler, tri des déchets, ?trier
+  en: recycling, recycle
+  es: reciclaje, reciclar
+  et: ringlussevõtt, taaskasutus, ümbertöötlemine, taaskasutused
+  fi: kierrätys, kierrättää, kierrättäminen
+  fr: recyclage, recycler
   ga: athchúrsáil, athchúrsála
-  hr: recikliranje, reciklaža, odvojeno prikupljanje, razvrstavanje, reciklirati, odvajanje otpada, razvrstavanje otpada
-  hu: újrahasznosítás, szelektív hulladékgyűjtés, szelektív, szelektív gyűjtés, újrahasznosítani, papírgyűjtés, újrahasznosított
-  it: riciclo, riciclaggio, riciclare, differenziata
-  lt: perdirbimas, rūšiavimas, antrinės žaliavos
-  lv: otrreizējā pārstrāde, atkritumu šķirošana, šķirošana, šķirot atkritumus, pārstrāde, otrreizējās izejvielas, pārstrāžu
-  mt: riċiklaġġ, separazzjoni tal-iskart, irriċikla, recycling, borża ħadra, riċiklar
-  nl: recycling, afvalscheiding, recyclen, recycleren, afval scheiden, oud papier, pmd
-  pl: recykling, segregacja odpadów, sortowanie śmieci, segregacja śmieci, segregować, surowce wtórne
-  pt: reciclagem, reciclar, recolha seletiva, reciclável, separar o lixo, coleta seletiva
-  ro: reciclare, colectare selectivă, a recicla, sortarea deșeurilor
-  sk: recyklácia, triedenie odpadu, triedený zber, triediť odpad, triedenie, recyklovať, recyklácií
-  sl: recikliranje, ločevanje odpadkov, ločeno zbiranje, ločevanje, reciklaža, reciklirati, ločevati smeti
-  sv: återvinning, källsortering, återvinna, sopsortering, sortera sopor, pappersåtervinning, återanvända
-  see: waste, circular economy, recycling centre
+  hr: recikliranje, reciklaža, reciklirati
+  hu: újrahasznosítás, újrahasznosítani, újrahasznosított
+  it: riciclo, riciclaggio, riciclare
+  lt: perdirbimas
+  lv: otrreizējā pārstrāde, pārstrāde, pārstrāžu
+  mt: riċiklaġġ, irriċikla, recycling, riċiklar
+  nl: recycling, recyclen, recycleren
+  pl: recykling
+  pt: reciclagem, reciclar, reciclável
+  ro: reciclare, a recicla
+  sk: recyklácia, recyklovať, recyklácií
+  sl: recikliranje, reciklaža, reciklirati
+  sv: återvinning, återvinna
+  see: waste, circular economy, recycling centre, waste sorting
+
+waste sorting:
+  bg: сортиране на отпадъци, разделно събиране
+  cs: třídění odpadu, třídit odpad
+  da: affaldssortering, sortere affald
+  de: Mülltrennung, Abfalltrennung
+  el: διαλογή απορριμμάτων
+  en: waste sorting, sort waste
+  es: separar residuos
+  et: jäätmete sortimine, prügi sortimine
+  fi: jätteiden lajittelu
+  fr: tri des déchets, tri sélectif
+  ga: sórtáil dramhaíola
+  hr: odvajanje otpada, razvrstavanje otpada
+  hu: szelektív hulladékgyűjtés, szelektív gyűjtés
+  it: raccolta differenziata, differenziata
+  lt: atliekų rūšiavimas
+  lv: atkritumu šķirošana, šķirot atkritumus
+  mt: separazzjoni tal-iskart
+  nl: afvalscheiding, afval scheiden
+  pl: segregacja odpadów, sortowanie śmieci, segregacja śmieci
+  pt: separar o lixo, recolha seletiva, coleta seletiva
+  ro: sortarea deșeurilor, colectare selectivă
+  sk: triedenie odpadu, triedený zber, triediť odpad
+  sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti
+  sv: källsortering, sopsortering, sortera sopor
+  see: recycling, separate collection
 
 recycling centre:
   bg: пункт за рециклиране, депо за рециклиране
   cs: sběrný dvůr, sběrné dvory, sběrna, sběren
-  da: genbrugsplads, genbrugsstation, genbrugspladser, containerplads, lossepladsen
-  de: Recyclinghof, Wertstoffhof, Altstoffsammelzentrum, ?Bauhof, ?Sammelstelle
+  da: genbrugsplads, genbrugsstation, genbrugspladser, containerplads
+  de: Recyclinghof, Wertstoffhof, Altstoffsammelzentrum, ?Sammelstelle
   el: πράσινο σημείο, κέντρο ανακύκλωσης
-  en: recycling centre, civic amenity site, household waste site, recycling center, ?tip, recycling yard, ?dump
+  en: recycling centre, civic amenity site, household waste site, recycling center, ?tip, recycling yard
   es: punto limpio, ecoparque
   et: jäätmejaam
   fi: jäteasema, kierrätyskeskus, sorttiasema, kierrätyskeskuksen
-  fr: déchetterie, décheterie, parc à conteneurs, horaires déchetterie
+  fr: déchetterie, décheterie, parc à conteneurs
   ga: ionad athchúrsála, ionaid athchúrsála, lárionad athchúrsála
-  hr: reciklažno dvorište, mobilno reciklažno dvorište
-  hu: hulladékudvar, lomudvar, gyűjtőpont, gyűjtőpontok
+  hr: reciklažno dvorište
+  hu: hulladékudvar, lomudvar
   it: centro di raccolta, isola ecologica, ecocentro, discarica comunale, piattaforma ecologica
-  lt: didelių gabaritų atliekų aikštelė, atliekų surinkimo aikštelė, didelių gabaritų atliekos
+  lt: didelių gabaritų atliekų aikštelė, atliekų surinkimo aikštelė
   lv: atkritumu šķirošanas laukums, šķirošanas laukums, EKO laukums
-  mt: sit għall-iskart goff, civic amenity site, bring-in sites, bulky refuse
-  nl: milieustraat, recyclagepark, containerpark, afvalbrengstation, ?stort, gemeentewerf, afvalpunt
+  mt: sit għall-iskart goff, civic amenity site
+  nl: milieustraat, recyclagepark, containerpark, afvalbrengstation, gemeentewerf, afvalpunt
   pl: PSZOK, punkt selektywnej zbiórki
   pt: ecocentro, centro de recolha de resíduos
   ro: centru de colectare, centru de reciclare, centre de colectare, centru de colectare deșeuri, centre de reciclare
   sk: zberný dvor
   sl: zbirni center, zbirni centri, smetarski center
-  sv: återvinningscentral, återvinningsstation, sopstation, tippen, ÅVC
+  sv: återvinningscentral, tippen, ÅVC
   see: recycling, waste
 
 hazardous waste:
-  bg: опасни отпадъци, болнични отпадъци
+  bg: опасни отпадъци
   cs: nebezpečný odpad
-  da: farligt affald, miljøboks, kemikalieaffald, malingrester, giftaffald
-  de: Sondermüll, Schadstoffmobil, gefährliche Abfälle, Sonderabfall, Problemstoffe, Giftmüll
+  da: farligt affald, kemikalieaffald, giftaffald
+  de: Sondermüll, gefährliche Abfälle, Sonderabfall, Problemstoffe, Giftmüll
   el: επικίνδυνα απόβλητα
   en: hazardous waste, toxic waste
   es: residuos peligrosos
-  et: ohtlikud jäätmed, ohtlik jääde, ohtlike jäätmete kogumine
+  et: ohtlikud jäätmed, ohtlik jääde
   fi: vaarallinen jäte, ongelmajäte, vaaralliset jätteet
-  fr: déchets dangereux, produits toxiques
+  fr: déchets dangereux
   ga: dramhaíl ghuaiseach
   hr: opasni otpad
-  hu: veszélyes hulladék, veszélyes hulladékok, festékmaradék
-  it: rifiuti pericolosi, rifiuti speciali
+  hu: veszélyes hulladék, veszélyes hulladékok
+  it: rifiuti pericolosi
   lt: pavojingosios atliekos
   lv: bīstamie atkritumi
   mt: skart perikoluż
@@ -1698,119 +2670,146 @@ hazardous waste:
   ro: deșeuri periculoase, deșeuri toxice
   sk: nebezpečný odpad
   sl: nevarni odpadki
-  sv: farligt avfall, miljöstation, färgrester, kemikalieavfall
+  sv: farligt avfall, kemikalieavfall
   see: waste, hazardous substances
 
 electronic waste:
-  bg: електронни отпадъци, ИУЕЕО, батерии, стари уреди, стара техника
-  cs: elektroodpad, elektrozařízení, starý spotřebič, vysloužilé spotřebiče
-  da: elektronikaffald, elektronikskrot, elektronisk affald, gamle batterier, elskrot
-  de: Elektroschrott, Elektroaltgeräte, Altbatterien, Altgeräte, Batterien entsorgen
+  bg: електронни отпадъци, ИУЕЕО, стари уреди, стара техника
+  cs: elektroodpad, starý spotřebič, vysloužilé spotřebiče
+  da: elektronikaffald, elektronikskrot, elektronisk affald, elskrot
+  de: Elektroschrott, Elektroaltgeräte, Altgeräte
   el: ηλεκτρονικά απόβλητα, ΑΗΗΕ, ανακύκλωση συσκευών
   en: electronic waste, e-waste, WEEE, old electronics, recycle electronics
   es: residuos electrónicos, chatarra electrónica, RAEE, basura electrónica, reciclar electrodomésticos, residuos eléctricos
   et: elektroonikajäätmed, elektroonikaromu, vana elektroonika
-  fi: sähkö- ja elektroniikkaromu, SER-jäte, elektroniikkajäte, SER, vanhat akut, elektroniikkaromu, SER-jätteen
+  fi: sähkö- ja elektroniikkaromu, SER-jäte, elektroniikkajäte, SER, elektroniikkaromu, SER-jätteen
   fr: déchets électroniques, DEEE, D3E, e-déchets, recyclage électronique
   ga: dramhaíl leictreonach
   hr: elektronički otpad, e-otpad, EE otpad, stari uređaji, stara bijela tehnika
-  hu: elektronikai hulladék, e-hulladék, használt elem, régi elektronika, elemgyűjtés
+  hu: elektronikai hulladék, e-hulladék, régi elektronika
   it: rifiuti elettronici, RAEE, rifiuti elettrici, smaltimento elettrodomestici
   lt: elektronikos atliekos, elektronikos įrangos atliekos, senų prietaisų surinkimas
   lv: elektroniskie atkritumi, nolietotas elektroiekārtas, vecā sadzīves tehnika
   mt: skart elettroniku
-  nl: elektronisch afval, elektronisch schroot, AEEA, e-waste, lege batterijen, afgedankte apparaten
-  pl: elektrośmieci, elektroodpady, ZSEE, stary telewizor, zużyty sprzęt elektryczny
+  nl: elektronisch afval, elektronisch schroot, AEEA, e-waste, afgedankte apparaten
+  pl: elektrośmieci, elektroodpady, ZSEE, zużyty sprzęt elektryczny
   pt: resíduos eletrónicos, REEE, lixo eletrónico, reciclar eletrodomésticos
   ro: deșeuri electronice, DEEE, electronice vechi, electrocasnice vechi
   sk: elektroodpad, elektronický odpad, starý spotrebič
   sl: elektronski odpadki, e-odpadki, stari aparati, odpadna elektronika
-  sv: elektronikavfall, elavfall, elskrot, gamla batterier, batteriholk
-  see: waste, recycling
+  sv: elektronikavfall, elavfall, elskrot
+  see: waste, recycling, used batteries
 
 plastic waste:
-  bg: пластмасови отпадъци, микропластмаси, пластмаса в морето
-  cs: plastový odpad, mikroplasty, plasty v moři
-  da: plastaffald, mikroplast, plastik i havet, plastikaffald
-  de: Plastikmüll, Mikroplastik, Plastikabfall, Kunststoffabfall
-  el: πλαστικά απόβλητα, μικροπλαστικά, πλαστικά μιας χρήσης
-  en: plastic waste, microplastics, single-use plastic, plastic pollution
-  es: residuos plásticos, microplásticos, basura plástica
-  et: plastijäätmed, mikroplast, mikroplasti
-  fi: muovijäte, mikromuovi
-  fr: déchets plastiques, microplastiques
-  ga: dramhaíl phlaisteach, micreaphlaistigh
-  hr: plastični otpad, mikroplastika, plastika u moru
-  hu: műanyaghulladék, mikroműanyag
-  it: rifiuti di plastica, microplastiche
-  lt: plastiko atliekos, mikroplastikas
-  lv: plastmasas atkritumi, mikroplastmasa
-  mt: skart tal-plastik, mikroplastik
-  nl: plasticafval, microplastics, plastic soep, zwerfplastic
-  pl: odpady plastikowe, mikroplastik, plastik w oceanach
-  pt: resíduos de plástico, microplásticos, lixo plástico
-  ro: deșeuri de plastic, microplastice
-  sk: plastový odpad, mikroplasty, plasty v mori
-  sl: plastični odpadki, mikroplastika, plastika v morju
-  sv: plastavfall, mikroplast, plast i havet, plastskräp
-  see: plastic, packaging waste, recycling
+  bg: пластмасови отпадъци
+  cs: plastový odpad
+  da: plastaffald, plastikaffald
+  de: Plastikmüll, Plastikabfall, Kunststoffabfall
+  el: πλαστικά απόβλητα
+  en: plastic waste, plastic pollution
+  es: residuos plásticos, basura plástica
+  et: plastijäätmed
+  fi: muovijäte
+  fr: déchets plastiques
+  ga: dramhaíl phlaisteach
+  hr: plastični otpad
+  hu: műanyaghulladék
+  it: rifiuti di plastica
+  lt: plastiko atliekos
+  lv: plastmasas atkritumi
+  mt: skart tal-plastik
+  nl: plasticafval
+  pl: odpady plastikowe
+  pt: resíduos de plástico, lixo plástico
+  ro: deșeuri de plastic
+  sk: plastový odpad
+  sl: plastični odpadki
+  sv: plastavfall, plastskräp
+  see: plastic, packaging waste, microplastics, marine litter
 
 packaging waste:
-  bg: отпадъци от опаковки, депозитна система, пластмасови бутилки, амбалаж
-  cs: obaly, obalový odpad, zálohy na PET, vratné lahve
-  da: emballageaffald, pant, pantflasker, flaskepant, pantautomat
-  de: Verpackungsmüll, ?Pfand, Mehrweg, Pfandflaschen, Leergut, Pfandsystem
+  bg: отпадъци от опаковки
+  cs: obalový odpad
+  da: emballageaffald
+  de: Verpackungsmüll
   el: απορρίμματα συσκευασίας, συσκευασίες προς ανακύκλωση
-  en: packaging waste, deposit return, bottle deposit, deposit scheme, returnable bottles
-  es: envases, residuos de envases, retorno de envases, envases reciclables, SDDR
-  et: pakendijäätmed, pant, taara, taaraautomaat, pudelid, pandi, taaraautomaadi
-  fi: pakkausjäte, pantti, pullonpalautus, palautuspullot, pantillinen, pullonpalautuksen, pantillisen, pullopantti
-  fr: déchets d'emballages, consigne, emballages recyclables
-  ga: dramhaíl phacáistíochta, scéim taisce buidéal, buidéil
-  hr: ambalažni otpad, povratna naknada, povrat boca, plastične boce
-  hu: csomagolási hulladék, betétdíj, palackvisszaváltás, visszaváltható palack, REpont, DRS
-  it: imballaggi, rifiuti di imballaggio, vuoto a rendere, imballaggi usati
-  lt: pakuotės, pakuočių atliekos, užstatas už tarą, taromatas, tara, buteliai, pakuočių
-  lv: izlietotais iepakojums, depozīta sistēma, depozīts, tara, taromāts
-  mt: skart mill-imballaġġ, fliexken, BCRS
-  nl: verpakkingsafval, statiegeld, lege flessen, statiegeldfles
-  pl: odpady opakowaniowe, kaucja za butelki, butelkomat, system kaucyjny
-  pt: embalagens, resíduos de embalagens, depósito de embalagens, embalagens usadas, tara recuperável
-  ro: deșeuri de ambalaje, garanție returnare, SGR, RetuRO, returnare ambalaje, returnare sticle
-  sk: obaly, obalový odpad, zálohy na fľaše, PET fľaše
-  sl: odpadna embalaža, embalaža odpadki, kavcija za plastenke
-  sv: förpackningsavfall, pant, pantburkar, pantflaskor, returförpackningar
-  see: packaging, plastic waste, recycling
+  en: packaging waste
+  es: residuos de envases
+  et: pakendijäätmed
+  fi: pakkausjäte
+  fr: déchets d'emballages
+  ga: dramhaíl phacáistíochta
+  hr: ambalažni otpad
+  hu: csomagolási hulladék
+  it: rifiuti di imballaggio, imballaggi usati
+  lt: pakuočių atliekos
+  lv: izlietotais iepakojums
+  mt: skart mill-imballaġġ
+  nl: verpakkingsafval
+  pl: odpady opakowaniowe
+  pt: resíduos de embalagens, embalagens usadas
+  ro: deșeuri de ambalaje
+  sk: obalový odpad
+  sl: odpadna embalaža, embalaža odpadki
+  sv: förpackningsavfall
+  see: packaging, plastic waste, recycling, bottle deposit
+
+deposit return:
+  bg: депозитна система
+  cs: zálohový systém, zálohy na PET
+  da: pant, flaskepant
+  de: ?Pfand, Pfandsystem
+  el: σύστημα επιστροφής εγγύησης
+  en: deposit return, deposit scheme
+  es: SDDR, retorno de envases
+  et: pandisüsteem, pant, pandi
+  fi: pantti, pullopantti, pullonpalautus
+  fr: consigne
+  ga: scéim taisce buidéal
+  hr: povratna naknada, povrat boca
+  hu: betétdíj, palackvisszaváltás, DRS
+  it: vuoto a rendere
+  lt: užstatas už tarą
+  lv: depozīta sistēma
+  mt: BCRS
+  nl: statiegeld
+  pl: system kaucyjny, kaucja za butelki
+  pt: depósito de embalagens
+  ro: garanție returnare, SGR
+  sk: zálohy na fľaše
+  sl: kavcija za plastenke
+  sv: pant
+  see: packaging waste, bottle deposit, recycling
 
 biowaste:
-  bg: биоотпадъци, компост, компостиране, компостер
-  cs: bioodpad, kompost, kompostování, kompostér, hnědá popelnice
-  da: madaffald, bioaffald, kompost, haveaffald, grønt affald, bioposer
-  de: Bioabfall, Biomüll, Kompost, Biotonne, Grünabfall, kompostieren, Grünschnitt
-  el: βιοαπόβλητα, κομποστοποίηση, κομπόστ, οργανικά απόβλητα, καφέ κάδος
-  en: biowaste, organic waste, compost, food scraps, garden waste, green waste
-  es: biorresiduos, compost, residuo orgánico, compostaje, compostera, basura orgánica, contenedor marrón
-  et: biojäätmed, kompost, toidujäätmed, biolagunevad jäätmed, kompostimine, kompostikast, komposti
-  fi: biojäte, komposti, ruokajäte, kompostori, kompostoida, puutarhajäte
-  fr: biodéchets, compost, déchets verts, composteur, compostage, déchets alimentaires
-  ga: bithdhramhaíl, múirín, dramhaíl bhia, bithdhramhaíola
-  hr: biootpad, kompost, kompostiranje, komposter
-  hu: biohulladék, komposzt, zöldhulladék, komposztálás, komposztálni, kerti hulladék, komposztáló
-  it: rifiuti organici, compost, ?umido, rifiuto umido, compostaggio, compostiera, ?organico
-  lt: biologinės atliekos, kompostas, maisto atliekos, kompostavimas, kompostinė, žaliosios atliekos
-  lv: bioloģiskie atkritumi, komposts, kompostēšana, zaļie atkritumi
-  mt: skart organiku, kompost, skart tal-ikel, borża bajda
-  nl: gft, groente- fruit- en tuinafval, compost, groenafval, gft-bak, composteren, tuinafval
-  pl: bioodpady, kompost, odpady zielone, kompostownik, odpady bio, odpady kuchenne
-  pt: biorresíduos, compostagem, resíduos orgânicos, compostor, ?composto, lixo orgânico
-  ro: biodeșeuri, compost, compostor, resturi alimentare
-  sk: bioodpad, kompost, kompostovanie, kompostér, hnedá nádoba
-  sl: biološki odpadki, kompost, kompostiranje, kompostnik, biološke smeti
-  sv: matavfall, bioavfall, kompost, kompostera, trädgårdsavfall, matavfallspåse, biologiskt avfall
-  see: waste, recycling
+  bg: биоотпадъци
+  cs: bioodpad
+  da: madaffald, bioaffald
+  de: Bioabfall, Biomüll
+  el: βιοαπόβλητα, οργανικά απόβλητα
+  en: biowaste, organic waste
+  es: biorresiduos, residuo orgánico, basura orgánica
+  et: biojäätmed, biolagunevad jäätmed
+  fi: biojäte
+  fr: biodéchets
+  ga: bithdhramhaíl, bithdhramhaíola
+  hr: biootpad
+  hu: biohulladék
+  it: rifiuti organici, ?umido, rifiuto umido, ?organico
+  lt: biologinės atliekos
+  lv: bioloģiskie atkritumi
+  mt: skart organiku
+  nl: gft, groente- fruit- en tuinafval
+  pl: bioodpady, odpady bio
+  pt: biorresíduos, resíduos orgânicos, lixo orgânico
+  ro: biodeșeuri
+  sk: bioodpad
+  sl: biološki odpadki, biološke smeti
+  sv: matavfall, bioavfall, biologiskt avfall
+  see: waste, composting, garden waste, food waste
 
 landfill:
-  bg: депо за отпадъци, сметище, депо
+  bg: депо за отпадъци, сметище
   cs: skládka, skládka odpadu, skládek
   da: losseplads, deponi, deponere, affaldsdepot, deponeringsplads
   de: Deponie, Mülldeponie, Müllkippe
@@ -1821,13 +2820,13 @@ landfill:
   fi: kaatopaikka
   fr: décharge, enfouissement des déchets, décharge publique
   ga: láithreán líonta talún
-  hr: odlagalište otpada, deponij, odlagališta, Jakuševec
+  hr: odlagalište otpada, deponij, odlagališta
   hu: hulladéklerakó, szeméttelep, szemétlerakó, hulladéklerakók
   it: discarica
   lt: sąvartynas
-  lv: atkritumu poligons, izgāztuve, poligons
-  mt: miżbla, landfill, Magħtab
-  nl: stortplaats, vuilnisbelt, vuilstort, afvalberg
+  lv: atkritumu poligons, izgāztuve
+  mt: miżbla, landfill
+  nl: stortplaats, vuilnisbelt, vuilstort
   pl: składowisko odpadów, wysypisko, wysypisko śmieci, składowisko
   pt: aterro sanitário, lixeira, ?aterros
   ro: groapă de gunoi, depozit de deșeuri, gropi de gunoi, rampă de gunoi
@@ -1866,56 +2865,83 @@ waste incineration:
 circular economy:
   bg: кръгова икономика
   cs: oběhové hospodářství, cirkulární ekonomika
-  da: cirkulær økonomi, cirkulær, genbrug af materialer
-  de: Kreislaufwirtschaft, Wiederverwendung, Wiederverwenden, Kreislaufwirtschaftsgesetz
-  el: κυκλική οικονομία, επαναχρησιμοποίηση προϊόντων, επαναχρησιμοποίηση
+  da: cirkulær økonomi, cirkulær
+  de: Kreislaufwirtschaft
+  el: κυκλική οικονομία
   en: circular economy, circularity
-  es: economía circular, reutilización de productos
-  et: ringmajandus, korduskasutamine, taaskasutuskeskus, korduskasutamise
+  es: economía circular
+  et: ringmajandus
   fi: kiertotalous, kiertotalouden
   fr: économie circulaire
   ga: geilleagar ciorclach
   hr: kružno gospodarstvo, kružna ekonomija
   hu: körforgásos gazdaság
   it: economia circolare
-  lt: žiedinė ekonomika, pakartotinis daiktų naudojimas
-  lv: aprites ekonomika, atkārtota izmantošana, lietu apmaiņa
+  lt: žiedinė ekonomika
+  lv: aprites ekonomika
   mt: ekonomija ċirkolari
-  nl: circulaire economie, kringloopeconomie, circulair, hergebruik van materialen
+  nl: circulaire economie, kringloopeconomie, circulair
   pl: gospodarka o obiegu zamkniętym, gospodarka cyrkularna, GOZ
   pt: economia circular
   ro: economie circulară
   sk: obehové hospodárstvo, cirkulárna ekonomika
   sl: krožno gospodarstvo
-  sv: cirkulär ekonomi, cirkulär, cirkularitet, återbruk av material
-  see: recycling, sustainability
+  sv: cirkulär ekonomi, cirkulär, cirkularitet
+  see: recycling, sustainability, product reuse
+
+product reuse:
+  bg: повторна употреба на продукти
+  cs: opětovné použití výrobků
+  da: genbrug af materialer
+  de: Wiederverwendung, Wiederverwenden
+  el: επαναχρησιμοποίηση προϊόντων
+  en: product reuse
+  es: reutilización de productos
+  et: korduskasutamine, korduskasutamise
+  fi: tuotteiden uudelleenkäyttö
+  fr: réemploi des produits
+  ga: athúsáid táirgí
+  hr: ponovna uporaba proizvoda
+  hu: újrahasználat
+  it: riuso dei prodotti
+  lt: pakartotinis daiktų naudojimas
+  lv: atkārtota izmantošana
+  mt: użu mill-ġdid tal-prodotti
+  nl: hergebruik van materialen
+  pl: ponowne użycie produktów
+  pt: reutilização de produtos
+  ro: reutilizarea produselor
+  sk: opätovné použitie výrobkov
+  sl: ponovna uporaba izdelkov
+  sv: återbruk av material
+  see: circular economy, second-hand goods
 
 illegal dumping:
   bg: незаконно сметище, нерегламентирано сметище, сметища край пътя
-  cs: černá skládka, nepořádek, skládka v lese, černých skládek
-  da: ulovlig affaldsdumpning, henkastet affald, skrald i naturen, affaldsindsamling i naturen
+  cs: černá skládka, skládka v lese, černých skládek
+  da: ulovlig affaldsdumpning, henkastet affald, skrald i naturen
   de: wilde Müllablagerung, illegale Müllentsorgung, Müll im Wald, wilder Müll, wilde Müllkippe
   el: παράνομη απόρριψη απορριμμάτων, παράνομη χωματερή
-  en: illegal dumping, fly-tipping, litter, dumped rubbish, flytipping
+  en: illegal dumping, fly-tipping, dumped rubbish, flytipping
   es: vertido ilegal, vertedero ilegal, vertederos incontrolados, basura abandonada, escombrera ilegal
-  et: ebaseaduslik prügi, prügistamine, prügi metsas, prügistamise
-  fi: roskaaminen, luvaton kaatopaikka, roskaantuminen, roskien keruu, roskaamisen, roskaantumisen
+  et: ebaseaduslik prügi, prügi metsas
+  fi: luvaton kaatopaikka
   fr: dépôt sauvage, décharge sauvage, déchets abandonnés
   ga: dumpáil mhídhleathach
   hr: divlje odlagalište, odbačeni otpad, ilegalno smetlište, divlji deponij
-  hu: illegális hulladéklerakás, illegális szemétlerakó, szemetelés, illegális szemét, szemétszedés
+  hu: illegális hulladéklerakás, illegális szemétlerakó, illegális szemét
   it: discarica abusiva, abbandono di rifiuti, rifiuti abbandonati
-  lt: nelegalus sąvartynas, šiukšlinimas
+  lt: nelegalus sąvartynas
   lv: nelegāla izgāztuve, piesārņošana ar atkritumiem
   mt: rimi illegali tal-iskart
-  nl: zwerfafval, illegale stort, sluikstort, afvaldumping, afval dumpen, bijplaatsingen
+  nl: illegale stort, sluikstort, afvaldumping, afval dumpen, bijplaatsingen
   pl: dzikie wysypisko, nielegalne wysypisko, dzikie wysypisko śmieci
   pt: deposição ilegal de resíduos, lixeira ilegal, lixo abandonado, despejo ilegal, entulho ilegal
   ro: depozitare ilegală de deșeuri, gunoi aruncat, gunoi abandonat, aruncare gunoi
   sk: čierna skládka, nelegálna skládka, čiernych skládok
   sl: divje odlagališče, črno odlagališče
-  sv: nedskräpning, olaglig dumpning, skräpplockning, dumpade sopor
-  see: waste, defect report
+  sv: olaglig dumpning, dumpade sopor
+  see: waste, defect report, litter
 
 hazardous substances:
   bg: опасни вещества, опасни химикали
@@ -1924,25 +2950,52 @@ hazardous substances:
   de: Gefahrstoffe, gefährliche Stoffe, Giftstoffe
   el: επικίνδυνες ουσίες
   en: hazardous substances, toxic substances, dangerous substances, toxic chemicals
-  es: sustancias peligrosas, sustancias tóxicas, productos tóxicos, REACH
+  es: sustancias peligrosas, sustancias tóxicas, productos tóxicos
   et: ohtlikud ained
-  fi: vaaralliset aineet, myrkyllinen, myrkyllisen
-  fr: substances dangereuses, produits dangereux, REACH
+  fi: vaaralliset aineet
+  fr: substances dangereuses, produits dangereux
   ga: substaintí guaiseacha
   hr: opasne tvari
   hu: veszélyes anyag, veszélyes anyagok
-  it: sostanze pericolose, sostanze tossiche, sostanze chimiche pericolose, REACH
+  it: sostanze pericolose, sostanze tossiche, sostanze chimiche pericolose
   lt: pavojingos medžiagos
   lv: bīstamas vielas
   mt: sustanzi perikolużi
   nl: gevaarlijke stoffen, giftige stoffen
   pl: substancje niebezpieczne
-  pt: substâncias perigosas, substância tóxica, produtos tóxicos, produtos perigosos, REACH
-  ro: substanțe periculoase, substanță toxică, REACH
+  pt: substâncias perigosas, substância tóxica, produtos tóxicos, produtos perigosos
+  ro: substanțe periculoase, substanță toxică
   sk: nebezpečné látky
   sl: nevarne snovi
   sv: farliga ämnen, giftiga ämnen
-  see: chemical industry, pollution, poisoning
+  see: chemical industry, pollution, poisoning, REACH regulation
+
+REACH regulation:
+  bg: регламент REACH
+  cs: nařízení REACH
+  da: REACH-forordningen
+  de: REACH-Verordnung
+  el: κανονισμός REACH
+  en: REACH regulation
+  es: reglamento REACH, REACH
+  et: REACH-määrus
+  fi: REACH-asetus
+  fr: règlement REACH, REACH
+  ga: rialachán REACH
+  hr: uredba REACH
+  hu: REACH-rendelet
+  it: regolamento REACH, REACH
+  lt: REACH reglamentas
+  lv: REACH regula
+  mt: regolament REACH
+  nl: REACH-verordening
+  pl: rozporządzenie REACH
+  pt: regulamento REACH, REACH
+  ro: regulamentul REACH, REACH
+  sk: nariadenie REACH
+  sl: uredba REACH
+  sv: Reach-förordningen
+  see: hazardous substances, chemical industry
 
 PFAS:
   bg: ПФАС, вечни химикали
@@ -1972,116 +3025,170 @@ PFAS:
   see: chemical industry, drinking water
 
 heavy metals:
-  bg: тежки метали, олово, живак
-  cs: těžké kovy, olovo, rtuť
-  da: tungmetaller, bly, kviksølv
-  de: Schwermetalle, Blei, Quecksilber
-  el: βαρέα μέταλλα, μόλυβδος, υδράργυρος
-  en: heavy metals, lead pollution, mercury, cadmium, arsenic, lead poisoning
-  es: metales pesados, plomo, mercurio, cadmio, arsénico
-  et: raskmetallid, plii, elavhõbe
-  fi: raskasmetallit, lyijy, elohopea
-  fr: métaux lourds, plomb, mercure, cadmium, arsenic
-  ga: miotail throma, luaidhe
-  hr: teški metali, olovo, ?živa
-  hu: nehézfém, ólom, higany, nehézfémek
-  it: metalli pesanti, piombo, mercurio, cadmio, arsenico
-  lt: sunkieji metalai, švinas, gyvsidabris
-  lv: smagie metāli, svins, dzīvsudrabs
-  mt: metalli tqal, ċomb, merkurju
-  nl: zware metalen, kwik, lood, cadmium
-  pl: metale ciężkie, ołów, rtęć
-  pt: metais pesados, chumbo, mercúrio, cádmio, arsénio, metal pesado
-  ro: metale grele, plumb, mercur, cadmiu, arsen, metal greu
-  sk: ťažké kovy, olovo, ortuť
-  sl: težke kovine, svinec, živo srebro, svinca
-  sv: tungmetaller, kvicksilver, bly, kadmium
-  see: pollution, contaminated site
+  bg: тежки метали
+  cs: těžké kovy
+  da: tungmetaller
+  de: Schwermetalle
+  el: βαρέα μέταλλα
+  en: heavy metals
+  es: metales pesados
+  et: raskmetallid
+  fi: raskasmetallit
+  fr: métaux lourds
+  ga: miotail throma
+  hr: teški metali
+  hu: nehézfém, nehézfémek
+  it: metalli pesanti
+  lt: sunkieji metalai
+  lv: smagie metāli
+  mt: metalli tqal
+  nl: zware metalen
+  pl: metale ciężkie
+  pt: metais pesados, metal pesado
+  ro: metale grele, metal greu
+  sk: ťažké kovy
+  sl: težke kovine
+  sv: tungmetaller
+  see: pollution, lead metal, mercury, cadmium
 
 contaminated site:
   bg: замърсени терени, замърсена почва
   cs: kontaminované místo, stará ekologická zátěž
-  da: forurenet jord, jordforurening, forurenet grund, jordrensning
+  da: forurenet jord, jordforurening, forurenet grund
   de: Altlasten, Altlastenkataster, Bodenverunreinigung, kontaminierter Boden, Bodenbelastung
   el: ρυπασμένος χώρος, ρύπανση εδάφους
-  en: contaminated site, contaminated land, soil pollution, polluted soil, land remediation
-  es: suelo contaminado, suelos contaminados, descontaminación de suelos, terreno contaminado
+  en: contaminated site, contaminated land, soil pollution, polluted soil
+  es: suelo contaminado, suelos contaminados, terreno contaminado
   et: saastunud pinnas, jääkreostus
   fi: pilaantunut maa, maaperän pilaantuminen
-  fr: sites et sols pollués, sol pollué, friche polluée, pollution des sols, dépollution, BASOL
+  fr: sites et sols pollués, sol pollué, friche polluée, pollution des sols
   ga: talamh éillithe
   hr: onečišćeno tlo, onečišćena lokacija
   hu: szennyezett terület, talajszennyezés
-  it: siti contaminati, sito contaminato, ?bonifica, bonifiche, bonifica ambientale, terreno inquinato, siti inquinati, siti da bonificare
+  it: siti contaminati, sito contaminato, terreno inquinato, siti inquinati, siti da bonificare
   lt: užterštos teritorijos, užterštas dirvožemis
   lv: piesārņota vieta, piesārņota augsne
   mt: sit ikkontaminat, art ikkontaminata
-  nl: bodemverontreiniging, bodemsanering, vervuilde grond, bodemvervuiling, verontreinigde grond
+  nl: bodemverontreiniging, vervuilde grond, bodemvervuiling, verontreinigde grond
   pl: tereny zanieczyszczone, skażona gleba, skażone tereny
-  pt: solos contaminados, local contaminado, ?descontaminação, terreno contaminado
-  ro: situri contaminate, sol contaminat, sol poluat, decontaminare
+  pt: solos contaminados, local contaminado, terreno contaminado
+  ro: situri contaminate, sol contaminat, sol poluat
   sk: environmentálna záťaž, kontaminovaná pôda
   sl: onesnažena tla
-  sv: förorenad mark, förorenade områden, marksanering, EBH, sanera mark
-  see: pollution, soil, landfill
+  sv: förorenad mark, förorenade områden
+  see: pollution, soil, landfill, soil remediation
 
 asbestos:
   bg: азбест, етернит
-  cs: azbest, eternit, likvidace azbestu
+  cs: azbest, eternit
   da: asbest
-  de: Asbest, Asbestdach, Asbestdächer
+  de: Asbest
   el: αμίαντος
   en: asbestos
-  es: amianto, fibrocemento, uralita, retirada de amianto, tejados de uralita
+  es: amianto, uralita
   et: asbest, eterniit, asbesti, eterniidi
   fi: asbesti
-  fr: amiante, désamiantage, diagnostic amiante
+  fr: amiante
   ga: aispeist
-  hr: azbest, salonit ploče, azbestni krov
+  hr: azbest, salonit ploče
   hu: azbeszt
-  it: amianto, eternit, smaltimento amianto, rimozione amianto
-  lt: asbestas, šiferis
-  lv: azbests, šīferis
+  it: amianto, eternit
+  lt: asbestas
+  lv: azbests
   mt: asbestos
-  nl: asbest, asbestdaken
-  pl: azbest, eternit, usuwanie azbestu, dachy azbestowe
-  pt: amianto, fibrocimento, remoção de amianto, telhado de amianto, lusalite
+  nl: asbest
+  pl: azbest, eternit
+  pt: amianto, lusalite
   ro: azbest, plăci de azbest, azbociment
-  sk: azbest, eternit, likvidácia azbestu
-  sl: azbest, salonitne plošče, azbestna streha
+  sk: azbest, eternit
+  sl: azbest, salonitne plošče
   sv: asbest
-  see: hazardous substances, renovation, demolition
+  see: hazardous substances, renovation, demolition, asbestos removal
+
+asbestos removal:
+  bg: премахване на азбест
+  cs: likvidace azbestu
+  da: asbestsanering
+  de: Asbestsanierung
+  el: αφαίρεση αμιάντου
+  en: asbestos removal
+  es: retirada de amianto
+  et: asbesti eemaldamine
+  fi: asbestipurku
+  fr: désamiantage
+  ga: baint aispeiste
+  hr: uklanjanje azbesta
+  hu: azbesztmentesítés
+  it: rimozione amianto, smaltimento amianto
+  lt: asbesto šalinimas
+  lv: azbesta demontāža
+  mt: tneħħija tal-asbestos
+  nl: asbestsanering
+  pl: usuwanie azbestu
+  pt: remoção de amianto
+  ro: îndepărtarea azbestului
+  sk: likvidácia azbestu
+  sl: odstranjevanje azbesta
+  sv: asbestsanering
+  see: asbestos, renovation
 
 radiation:
-  bg: радиация, радиоактивност, радон, радиоактивен, облъчване, радиоактивни
-  cs: záření, radioaktivita, radon, radioaktivní
-  da: stråling, radioaktivitet, radon, radioaktiv, strålebeskyttelse
-  de: Strahlung, Radioaktivität, Strahlenschutz, Radon, radioaktiv, Strahlenbelastung
-  el: ραδιενέργεια, ιονίζουσα ακτινοβολία, ραδόνιο
-  en: radiation, radioactivity, radon, gamma dose rate, radiation protection
-  es: radiactividad, radiación ionizante, radón, protección radiológica, radiaciones
-  et: kiirgus, radioaktiivsus, radoon
-  fi: säteily, radioaktiivisuus, radon, säteilyturvallisuus, STUK, radioaktiivinen, radioaktiivisuuden
-  fr: radioactivité, rayonnements ionisants, radon, radioprotection, radioactif, radiations
-  ga: radaíocht, radaighníomhaíocht, radón, radaíochta, radaighníomhaíochta
-  hr: zračenje, radioaktivnost, radon, radioaktivan
-  hu: sugárzás, radioaktivitás, radon, sugárvédelem, radioaktív, sugárzásmérés, sugárvédelmi
-  it: radioattività, radiazioni ionizzanti, radon, radioattivo, radiazioni, radioprotezione
-  lt: jonizuojančioji spinduliuotė, radioaktyvumas, radonas, radiacija
-  lv: radiācija, radioaktivitāte, radons, jonizējošais starojums
-  mt: radjazzjoni, radjuattività, radon
-  nl: straling, radioactiviteit, radon, radioactief, stralingsmeting
-  pl: promieniowanie jonizujące, radioaktywność, radon, promieniowanie, radioaktywny, radiacja
-  pt: radioatividade, radiação ionizante, radão, radiação, proteção radiológica
-  ro: radioactivitate, radiații, radon, radioprotecție
-  sk: žiarenie, rádioaktivita, radón, rádioaktívny
-  sl: sevanje, radioaktivnost, radon, radioaktiven, jedrsko sevanje
-  sv: strålning, radioaktivitet, radon, radioaktiv, strålskydd, strålsäkerhet
-  see: nuclear energy, electromagnetic field
+  bg: радиация, радиоактивност, радиоактивен, облъчване, радиоактивни
+  cs: záření, radioaktivita, radioaktivní
+  da: stråling, radioaktivitet, radioaktiv
+  de: Strahlung, Radioaktivität, radioaktiv, Strahlenbelastung
+  el: ραδιενέργεια, ιονίζουσα ακτινοβολία
+  en: radiation, radioactivity, gamma dose rate
+  es: radiactividad, radiación ionizante, radiaciones
+  et: kiirgus, radioaktiivsus
+  fi: säteily, radioaktiivisuus, radioaktiivinen, radioaktiivisuuden
+  fr: radioactivité, rayonnements ionisants, radioactif, radiations
+  ga: radaíocht, radaighníomhaíocht, radaíochta, radaighníomhaíochta
+  hr: zračenje, radioaktivnost, radioaktivan
+  hu: sugárzás, radioaktivitás, radioaktív, sugárzásmérés
+  it: radioattività, radiazioni ionizzanti, radioattivo, radiazioni
+  lt: jonizuojančioji spinduliuotė, radioaktyvumas, radiacija
+  lv: radiācija, radioaktivitāte, jonizējošais starojums
+  mt: radjazzjoni, radjuattività
+  nl: straling, radioactiviteit, radioactief, stralingsmeting
+  pl: promieniowanie jonizujące, radioaktywność, promieniowanie, radioaktywny, radiacja
+  pt: radioatividade, radiação ionizante, radiação
+  ro: radioactivitate, radiații
+  sk: žiarenie, rádioaktivita, rádioaktívny
+  sl: sevanje, radioaktivnost, radioaktiven, jedrsko sevanje
+  sv: strålning, radioaktivitet, radioaktiv
+  see: nuclear energy, electromagnetic field, radiation protection, radon
+
+radiation protection:
+  bg: радиационна защита
+  cs: radiační ochrana
+  da: strålebeskyttelse
+  de: Strahlenschutz
+  el: ακτινοπροστασία
+  en: radiation protection
+  es: protección radiológica
+  et: kiirguskaitse
+  fi: säteilyturvallisuus
+  fr: radioprotection
+  ga: cosaint ar radaíocht
+  hr: zaštita od zračenja
+  hu: sugárvédelem, sugárvédelmi
+  it: radioprotezione
+  lt: radiacinė sauga
+  lv: radiācijas drošība
+  mt: protezzjoni mir-radjazzjoni
+  nl: stralingsbescherming
+  pl: ochrona radiologiczna
+  pt: proteção radiológica
+  ro: radioprotecție
+  sk: radiačná ochrana
+  sl: varstvo pred sevanji
+  sv: strålskydd, strålsäkerhet
+  see: radiation, nuclear emergency
 
 electromagnetic field:
-  bg: електромагнитно поле, електросмог, 5G излъчване
-  cs: elektromagnetické pole, elektrosmog, záření 5G
+  bg: електромагнитно поле, електросмог
+  cs: elektromagnetické pole, elektrosmog
   da: elektromagnetisk felt, mobilstråling
   de: elektromagnetisches Feld, Elektrosmog, Mobilfunkstrahlung
   el: ηλεκτρομαγνητικό πεδίο, ηλεκτρομαγνητική ακτινοβολία
@@ -2089,49 +3196,130 @@ electromagnetic field:
   es: campo electromagnético, contaminación electromagnética, ondas electromagnéticas, radiación electromagnética
   et: elektromagnetväli
   fi: sähkömagneettinen kenttä
-  fr: champ électromagnétique, ondes électromagnétiques, électrosensibilité, ?ondes
+  fr: champ électromagnétique, ondes électromagnétiques, ?ondes
   ga: réimse leictreamaighnéadach
-  hr: elektromagnetsko polje, neionizirajuće zračenje, 5G zračenje
+  hr: elektromagnetsko polje, neionizirajuće zračenje
   hu: elektromágneses tér, elektroszmog
   it: campi elettromagnetici, elettrosmog, onde elettromagnetiche, elettromagnetismo
   lt: elektromagnetinis laukas
   lv: elektromagnētiskais lauks
   mt: kamp elettromanjetiku
   nl: elektromagnetisch veld, zendmaststraling
-  pl: pole elektromagnetyczne, PEM, promieniowanie 5G
+  pl: pole elektromagnetyczne, PEM
   pt: campo eletromagnético, radiação eletromagnética, ondas eletromagnéticas, radiações eletromagnéticas
   ro: câmp electromagnetic, radiații electromagnetice
-  sk: elektromagnetické pole, elektrosmog, žiarenie 5G
-  sl: elektromagnetno sevanje, elektromagnetno polje, sevanje 5G, elektrosmog
+  sk: elektromagnetické pole, elektrosmog
+  sl: elektromagnetno sevanje, elektromagnetno polje, elektrosmog
   sv: elektromagnetiskt fält, elektromagnetiska fält
   see: radiation
 
 noise:
-  bg: шум, шумово замърсяване, шумова карта, шумен, шумни
-  cs: hluk, hluková mapa, hlukové znečištění, hlučnost, hlukový, hlasitý
-  da: støj, støjkort, trafikstøj, larm, støjmåling, støjgener, larmende naboer
-  de: Lärm, Lärmkarte, Verkehrslärm, Lärmschutz, Lärmbelästigung, Umgebungslärm, Ruhestörung, Lärmmessung, Lärmbeschwerden
-  el: θόρυβος, ηχορύπανση, χάρτης θορύβου, φασαρία, ντεσιμπέλ
-  en: noise, noise pollution, noise map, noise level, noisy, noisy neighbours, noise complaint
-  es: ruido, contaminación acústica, mapa de ruido, ruido de vecinos, molestias por ruido, acústico
-  et: müra, mürakaart, lärm, müratase, mürataseme mõõtmine, mürakaardi
-  fi: melu, meluselvitys, meluhaitta, meluaminen, häiritsevä melu, äänekäs naapuri, melutaso
-  fr: bruit, pollution sonore, carte de bruit, nuisances sonores, tapage nocturne
+  bg: шум, шумово замърсяване, шумен, шумни
+  cs: hluk, hlukové znečištění, hlučnost, hlukový
+  da: støj, larm, støjgener
+  de: Lärm, Lärmbelästigung, Umgebungslärm
+  el: θόρυβος, ηχορύπανση, φασαρία
+  en: noise, noise pollution, noise level, noisy
+  es: ruido, contaminación acústica, molestias por ruido, acústico
+  et: müra, lärm, müratase
+  fi: melu, meluhaitta, häiritsevä melu, melutaso
+  fr: bruit, pollution sonore, nuisances sonores
   ga: torann, truailliú torainn, fothram, callán, calláin
-  hr: buka, karta buke, bučan
-  hu: zaj, zajtérkép, zajszennyezés, lárma, hangos szomszéd, zajmérés, csendrendelet
-  it: rumore, inquinamento acustico, mappa acustica, schiamazzi, rumori molesti, acustico
-  lt: triukšmas, triukšmo žemėlapis
-  lv: troksnis, trokšņa karte
-  mt: storbju, tniġġis akustiku, ħsejjes, ħoss għoli
-  nl: geluidsoverlast, lawaai, geluidskaart, geluidhinder, geluidsniveau, burenlawaai, geluid meten, omgevingslawaai, geluidshinder
-  pl: hałas, mapa akustyczna, mapa hałasu, poziom hałasu, głośno
-  pt: ruído, poluição sonora, mapa de ruído, barulho, vizinhos barulhentos
-  ro: zgomot, poluare fonică, hartă de zgomot, gălăgie, vecini gălăgioși
-  sk: hluk, hluková mapa, hlučnosť, hlukový
-  sl: hrup, karta hrupa, glasen, hrupnost
-  sv: buller, bullerkarta, trafikbuller, oljud, bullermätning, ljudnivå, störande grannar
-  see: environment, pollution
+  hr: buka, bučan
+  hu: zaj, zajszennyezés, lárma
+  it: rumore, inquinamento acustico, rumori molesti, acustico
+  lt: triukšmas
+  lv: troksnis
+  mt: storbju, tniġġis akustiku, ħsejjes
+  nl: geluidsoverlast, lawaai, geluidhinder, geluidsniveau, omgevingslawaai, geluidshinder
+  pl: hałas, poziom hałasu
+  pt: ruído, poluição sonora, barulho
+  ro: zgomot, poluare fonică, gălăgie
+  sk: hluk, hlučnosť, hlukový
+  sl: hrup, hrupnost
+  sv: buller, oljud, ljudnivå
+  see: noise map, road noise, noise measurement, noise protection
+
+noise measurement:
+  bg: измерване на шума
+  cs: měření hluku
+  da: støjmåling
+  de: Lärmmessung
+  el: μέτρηση θορύβου
+  en: noise measurement
+  es: medición de ruido
+  et: mürataseme mõõtmine
+  fi: melumittaus
+  fr: mesure du bruit
+  ga: tomhas torainn
+  hr: mjerenje buke
+  hu: zajmérés
+  it: misurazione del rumore
+  lt: triukšmo matavimas
+  lv: trokšņa mērījumi
+  mt: kejl tal-istorbju
+  nl: geluidsmeting, geluid meten
+  pl: pomiar hałasu
+  pt: medição de ruído
+  ro: măsurarea zgomotului
+  sk: meranie hluku
+  sl: meritve hrupa
+  sv: bullermätning
+  see: noise, noise sensor
+
+noise protection:
+  bg: защита от шум
+  cs: ochrana proti hluku
+  da: støjbekæmpelse
+  de: Lärmschutz
+  el: ηχοπροστασία
+  en: noise protection, noise abatement
+  es: protección contra el ruido
+  et: müratõrje
+  fi: meluntorjunta
+  fr: lutte contre le bruit
+  ga: laghdú torainn
+  hr: zaštita od buke
+  hu: zajvédelem
+  it: protezione dal rumore
+  lt: apsauga nuo triukšmo
+  lv: aizsardzība pret troksni
+  mt: protezzjoni mill-istorbju
+  nl: geluidbestrijding
+  pl: ochrona przed hałasem
+  pt: proteção contra o ruído
+  ro: protecție împotriva zgomotului
+  sk: ochrana pred hlukom
+  sl: varstvo pred hrupom
+  sv: bullerskydd
+  see: noise, noise barrier, noise action plan
+
+noise complaint:
+  bg: жалба за шум
+  cs: stížnost na hluk
+  da: støjklage
+  de: Lärmbeschwerden, Ruhestörung
+  el: καταγγελία για θόρυβο
+  en: noise complaint
+  es: quejas por ruido
+  et: mürakaebus
+  fi: meluvalitus
+  fr: plainte pour bruit
+  ga: gearán torainn
+  hr: pritužba na buku
+  hu: zajpanasz
+  it: esposto per rumore
+  lt: skundas dėl triukšmo
+  lv: sūdzība par troksni
+  mt: ilment dwar storbju
+  nl: geluidsklacht
+  pl: skarga na hałas
+  pt: queixa de ruído
+  ro: reclamație de zgomot
+  sk: sťažnosť na hluk
+  sl: pritožba zaradi hrupa
+  sv: bullerklagomål
+  see: noise, complaint
 
 odour:
   bg: миризма, неприятни миризми, мирише, смрад, воня
@@ -2166,7 +3354,7 @@ light pollution:
   da: lysforurening
   de: Lichtverschmutzung
   el: φωτορύπανση
-  en: light pollution, night sky
+  en: light pollution
   es: contaminación lumínica
   et: valgusreostus
   fi: valosaaste
@@ -2190,13 +3378,13 @@ light pollution:
 nature:
   bg: природа, природен, природни
   cs: příroda, přírodní
-  da: natur, naturområde
+  da: natur
   de: Natur, naturnah
   el: φύση, φυσικό περιβάλλον
   en: nature, natural environment, wild nature
   es: naturaleza, medio natural, ?natural
-  et: loodus, looduslik, loodusmaastik
-  fi: luonto, luontokohde, luonnon, luontokohteen
+  et: loodus, looduslik
+  fi: luonto, luonnon
   fr: nature, milieu naturel
   ga: nádúr, dúlra, nádúrtha, nádúir
   hr: priroda, prirodni
@@ -2210,95 +3398,149 @@ nature:
   pt: natureza, ?natural, meio natural
   ro: natură, ?natural
   sk: príroda, prírodný
-  sl: narava, naravni, naravoslovje
-  sv: natur, naturområde
+  sl: narava, naravni
+  sv: natur
   see: environment, nature conservation, biodiversity
 
 nature conservation:
   bg: защита на природата, опазване на природата
   cs: ochrana přírody
-  da: naturbeskyttelse, naturfredning, Danmarks Naturfredningsforening, fredning, naturpleje
-  de: Naturschutz, Landschaftspflege, NABU
+  da: naturbeskyttelse, naturfredning, naturpleje
+  de: Naturschutz
   el: προστασία της φύσης
   en: nature conservation, nature protection
   es: conservación de la naturaleza, protección de la naturaleza, proteger la naturaleza
   et: looduskaitse
-  fi: luonnonsuojelu, luonnonsuojeluliitto, luonnonhoito, luonnonhoidon
-  fr: protection de la nature, conservation de la nature, conservatoire d'espaces naturels
+  fi: luonnonsuojelu, luonnonhoito, luonnonhoidon
+  fr: protection de la nature, conservation de la nature
   ga: caomhnú an dúlra
   hr: zaštita prirode
-  hu: természetvédelem, természetvédő, természetvédelmi őr, természetvédelmi
+  hu: természetvédelem, természetvédelmi
   it: protezione della natura, conservazione della natura, tutela della natura, salvaguardia della natura
   lt: gamtosauga, gamtos apsauga
   lv: dabas aizsardzība
   mt: konservazzjoni tan-natura, ħarsien tan-natura
-  nl: natuurbescherming, natuurbehoud, natuurbeheer, Natuurmonumenten, natuurorganisatie
+  nl: natuurbescherming, natuurbehoud, natuurbeheer
   pl: ochrona przyrody
   pt: conservação da natureza, proteção da natureza
   ro: conservarea naturii, protecția naturii
   sk: ochrana prírody
   sl: varstvo narave, ohranjanje narave
-  sv: naturvård, naturskydd, naturskyddsföreningen
+  sv: naturvård, naturskydd
   see: nature, protected area, biodiversity
 
 protected area:
-  bg: защитена територия, защитена зона, Натура 2000, резерват
-  cs: chráněné území, Natura 2000, přírodní rezervace
-  da: fredet område, Natura 2000, naturreservat, fredede områder, beskyttet natur, §3-område
-  de: Naturschutzgebiet, Schutzgebiet, Natura 2000, FFH-Gebiet, Landschaftsschutzgebiet, Naturschutzfläche
-  el: προστατευόμενη περιοχή, Natura 2000, NATURA
-  en: protected area, nature reserve, Natura 2000, conservation area
-  es: espacio protegido, área protegida, Natura 2000, reserva natural, espacios naturales
-  et: kaitseala, looduskaitseala, Natura 2000, hoiuala
-  fi: suojelualue, luonnonsuojelualue, Natura 2000
-  fr: aire protégée, réserve naturelle, Natura 2000, espace protégé, ZNIEFF
-  ga: limistéar cosanta, anaclann dúlra, Natura 2000, limistéir chosanta, tearmann dúlra
-  hr: zaštićeno područje, Natura 2000, rezervat prirode, rezervat
-  hu: védett terület, természetvédelmi terület, Natura 2000, védett területek, természetvédelmi területek, tájvédelmi körzet
-  it: area protetta, riserva naturale, Natura 2000, oasi naturale
-  lt: saugoma teritorija, draustinis, Natura 2000, rezervatas
-  lv: aizsargājama teritorija, dabas liegums, Natura 2000, dabas rezervāts
-  mt: żona protetta, riżerva naturali, Natura 2000, Natura Trust
-  nl: beschermd gebied, natuurgebied, Natura 2000, natuurreservaat
-  pl: obszar chroniony, rezerwat przyrody, Natura 2000, rezerwat, użytki ekologiczne
-  pt: área protegida, reserva natural, Rede Natura 2000, Natura 2000, reservas naturais
-  ro: arie protejată, rezervație naturală, Natura 2000, arii protejate, rezervații naturale, ANANP, sit Natura 2000
-  sk: chránené územie, Natura 2000, prírodná rezervácia, rezervácia prírodná, chránená oblasť
-  sl: zavarovano območje, naravni rezervat, Natura 2000, rezervat, naravni park
-  sv: skyddat område, naturreservat, Natura 2000, naturreservaten, naturskyddsområde, skyddad natur, reservat
-  see: nature conservation, national park, habitat
+  bg: защитена територия, защитена зона
+  cs: chráněné území
+  da: fredet område, fredede områder, beskyttet natur
+  de: Schutzgebiet
+  el: προστατευόμενη περιοχή
+  en: protected area
+  es: espacio protegido, área protegida
+  et: kaitseala
+  fi: suojelualue
+  fr: aire protégée, espace protégé
+  ga: limistéar cosanta, limistéir chosanta
+  hr: zaštićeno područje
+  hu: védett terület, védett területek
+  it: area protetta
+  lt: saugoma teritorija
+  lv: aizsargājama teritorija
+  mt: żona protetta
+  nl: beschermd gebied
+  pl: obszar chroniony
+  pt: área protegida
+  ro: arie protejată, arii protejate
+  sk: chránené územie, chránená oblasť
+  sl: zavarovano območje
+  sv: skyddat område, naturskyddsområde, skyddad natur
+  see: nature reserve, national park, Natura 2000, nature conservation
+
+protected landscape:
+  bg: защитена местност
+  cs: chráněná krajinná oblast, CHKO
+  da: beskyttet landskab
+  de: Landschaftsschutzgebiet
+  el: προστατευόμενο τοπίο
+  en: protected landscape
+  es: paisaje protegido
+  et: maastikukaitseala
+  fi: maisemansuojelualue
+  fr: paysage protégé
+  ga: tírdhreach cosanta
+  hr: značajni krajobraz
+  hu: tájvédelmi körzet
+  it: paesaggio protetto
+  lt: kraštovaizdžio draustinis
+  lv: aizsargājamo ainavu apvidus
+  mt: pajsaġġ protett
+  nl: beschermd landschap
+  pl: obszar chronionego krajobrazu
+  pt: paisagem protegida
+  ro: peisaj protejat
+  sk: chránená krajinná oblasť, CHKO
+  sl: krajinski park
+  sv: landskapsskyddsområde
+  see: protected area, landscape, nature park
+
+nature reserve:
+  bg: резерват
+  cs: přírodní rezervace
+  da: naturreservat
+  de: Naturschutzgebiet, Naturschutzfläche
+  el: φυσικό καταφύγιο
+  en: nature reserve
+  es: reserva natural
+  et: looduskaitseala
+  fi: luonnonsuojelualue, luonnonpuisto
+  fr: réserve naturelle
+  ga: anaclann dúlra, tearmann dúlra
+  hr: rezervat prirode, rezervat
+  hu: természetvédelmi terület, természetvédelmi területek
+  it: riserva naturale, oasi naturale
+  lt: draustinis, rezervatas
+  lv: dabas liegums, dabas rezervāts
+  mt: riżerva naturali
+  nl: natuurreservaat, natuurgebied
+  pl: rezerwat przyrody, rezerwat
+  pt: reserva natural, reservas naturais
+  ro: rezervație naturală, rezervații naturale
+  sk: prírodná rezervácia, rezervácia prírodná
+  sl: naravni rezervat, rezervat
+  sv: naturreservat, naturreservaten, reservat
+  see: protected area, national park, nature conservation
 
 national park:
-  bg: национален парк, природен парк, национални паркове, Рила, Пирин
-  cs: národní park, přírodní park, CHKO, KRNAP
-  da: nationalpark, naturpark
-  de: Nationalpark, Naturpark, Biosphärenreservat
+  bg: национален парк, национални паркове
+  cs: národní park
+  da: nationalpark
+  de: Nationalpark
   el: εθνικός δρυμός, εθνικό πάρκο
-  en: national park, nature park, biosphere reserve
-  es: parque nacional, parque natural, reserva de la biosfera
-  et: rahvuspark, looduspark, rahvuspargid, looduspargi
-  fi: kansallispuisto, luonnonpuisto, Metsähallitus
-  fr: parc national, parc naturel régional, réserve de biosphère, parcs naturels, PNR
+  en: national park
+  es: parque nacional
+  et: rahvuspark, rahvuspargid
+  fi: kansallispuisto
+  fr: parc national
   ga: páirc náisiúnta, páirceanna náisiúnta
-  hr: nacionalni park, park prirode, Plitvička jezera, Krka
-  hu: nemzeti park, natúrpark, nemzeti parkok
-  it: parco nazionale, parco naturale, parchi regionali
-  lt: nacionalinis parkas, regioninis parkas
-  lv: nacionālais parks, dabas parks, nacionālie parki
-  mt: park nazzjonali, park naturali, parks nazzjonali, Majjistral
-  nl: nationaal park, natuurpark
-  pl: park narodowy, park krajobrazowy
-  pt: parque nacional, parque natural, parques nacionais, parques naturais, Gerês
-  ro: parc național, parc natural, parcuri naționale, parcuri naturale, Delta Dunării
-  sk: národný park, chránená krajinná oblasť, CHKO, TANAP
-  sl: narodni park, regijski park, Triglavski narodni park, TNP
-  sv: nationalpark, biosfärområde
-  see: protected area, nature
+  hr: nacionalni park
+  hu: nemzeti park, nemzeti parkok
+  it: parco nazionale
+  lt: nacionalinis parkas
+  lv: nacionālais parks, nacionālie parki
+  mt: park nazzjonali, parks nazzjonali
+  nl: nationaal park
+  pl: park narodowy
+  pt: parque nacional, parques nacionais
+  ro: parc național, parcuri naționale
+  sk: národný park
+  sl: narodni park
+  sv: nationalpark
+  see: protected area, nature, nature park, biosphere reserve
 
 biodiversity:
   bg: биологично разнообразие, биоразнообразие
   cs: biodiverzita, biologická rozmanitost
-  da: biodiversitet, artsrigdom, vild natur, biologisk mangfoldighed
+  da: biodiversitet, artsrigdom, biologisk mangfoldighed
   de: Biodiversität, Artenvielfalt, biologische Vielfalt
   el: βιοποικιλότητα
   en: biodiversity
@@ -2323,64 +3565,145 @@ biodiversity:
   see: nature, species, habitat
 
 species:
-  bg: биологичен вид, защитени видове, Червена книга, видове животни, видове растения, застрашени видове
-  cs: živočišný druh, ohrožené druhy, výskyt druhů, červený seznam, druhy zvířat, druhy rostlin, chráněné druhy
-  da: dyreart, artsfund, truede arter, rødliste, arter, fredede arter
-  de: Tierart, Artenschutz, Rote Liste, Artenvorkommen, bedrohte Arten, geschützte Arten, ?Arten
-  el: απειλούμενα είδη, προστατευόμενα είδη, ?είδος, είδη φυτών, είδη ζώων
-  en: species, endangered species, red list, species occurrence, endangered animals, protected species
-  es: especies amenazadas, especie protegida, lista roja, ?especie, especies, peligro de extinción
-  et: liigikaitse, ohustatud liigid, punane nimestik, ?liik, liigid
-  fi: eliölaji, uhanalaiset lajit, lajihavainnot, punainen lista, eläinlajit, lajit, rauhoitetut lajit
-  fr: espèces menacées, espèce protégée, liste rouge, ?espèce
-  ga: speiceas, speicis faoi bhagairt, speicis
-  hr: ugrožene vrste, zaštićene vrste, crveni popis, ?vrsta, životinjske vrste, biljne vrste, vrste životinja
-  hu: védett faj, veszélyeztetett fajok, vörös lista, ?faj, állatfaj, védett állatok
-  it: specie protette, specie minacciate, lista rossa, ?specie, specie in pericolo, specie animali
-  lt: saugomos rūšys, raudonoji knyga, ?rūšis, augalų rūšys, gyvūnų rūšys
-  lv: aizsargājamas sugas, apdraudētas sugas, sarkanā grāmata, ?suga, augu sugas, dzīvnieku sugas
-  mt: speċi, speċi mhedda, speċi protetti
-  nl: diersoort, beschermde soorten, bedreigde soorten, rode lijst, ?soorten, flora- en faunawet
-  pl: gatunki chronione, gatunki zagrożone, czerwona księga, ?gatunek, gatunki, gatunki roślin, gatunki zwierząt
-  pt: espécies ameaçadas, espécies protegidas, lista vermelha, ?espécie, espécies, espécies em extinção, animais em extinção
-  ro: specii protejate, specii amenințate, lista roșie, ?specie, specii pe cale de dispariție
-  sk: chránené druhy, ohrozené druhy, červený zoznam, ?druh, živočíšne druhy, druhy rastlín
-  sl: ogrožene vrste, zavarovane vrste, rdeči seznam, ?vrsta, živalske vrste, rastlinske vrste
-  sv: artobservation, hotade arter, rödlista, artskydd, djurarter, fridlysta arter, arter
-  see: biodiversity, wildlife, plant
+  bg: биологичен вид, видове животни, видове растения
+  cs: živočišný druh, druhy zvířat, druhy rostlin
+  da: dyreart, arter
+  de: Tierart, ?Arten
+  el: ?είδος, είδη φυτών, είδη ζώων
+  en: species
+  es: ?especie, especies
+  et: ?liik, liigid
+  fi: eliölaji, eläinlajit, lajit
+  fr: ?espèce
+  ga: speiceas, speicis
+  hr: ?vrsta, životinjske vrste, biljne vrste, vrste životinja
+  hu: ?faj, állatfaj
+  it: ?specie, specie animali
+  lt: ?rūšis, augalų rūšys, gyvūnų rūšys
+  lv: ?suga, augu sugas, dzīvnieku sugas
+  mt: speċi
+  nl: diersoort, ?soorten
+  pl: ?gatunek, gatunki, gatunki roślin, gatunki zwierząt
+  pt: ?espécie, espécies
+  ro: ?specie
+  sk: ?druh, živočíšne druhy, druhy rastlín
+  sl: ?vrsta, živalske vrste, rastlinske vrste
+  sv: djurarter, arter
+  see: biodiversity, endangered species, protected species, species occurrence
+
+species protection:
+  bg: опазване на видовете
+  cs: druhová ochrana
+  da: artsbeskyttelse
+  de: Artenschutz
+  el: προστασία ειδών
+  en: species protection, species conservation
+  es: protección de especies
+  et: liigikaitse
+  fi: lajisuojelu
+  fr: protection des espèces
+  ga: cosaint speiceas
+  hr: zaštita vrsta
+  hu: fajvédelem
+  it: tutela delle specie
+  lt: rūšių apsauga
+  lv: sugu aizsardzība
+  mt: protezzjoni tal-ispeċi
+  nl: soortenbescherming
+  pl: ochrona gatunkowa
+  pt: proteção de espécies
+  ro: protecția speciilor
+  sk: druhová ochrana
+  sl: varstvo vrst
+  sv: artskydd
+  see: species, protected species, nature conservation
+
+red list:
+  bg: Червена книга
+  cs: červený seznam
+  da: rødliste
+  de: Rote Liste
+  el: κόκκινος κατάλογος
+  en: red list
+  es: lista roja
+  et: punane nimestik
+  fi: punainen lista
+  fr: liste rouge
+  ga: liosta dearg
+  hr: crveni popis
+  hu: vörös lista
+  it: lista rossa
+  lt: raudonoji knyga
+  lv: sarkanā grāmata
+  mt: lista ħamra
+  nl: rode lijst
+  pl: czerwona księga, czerwona lista
+  pt: lista vermelha
+  ro: lista roșie
+  sk: červený zoznam
+  sl: rdeči seznam
+  sv: rödlista
+  see: species, endangered species
+
+species occurrence:
+  bg: разпространение на видовете
+  cs: výskyt druhů
+  da: artsfund
+  de: Artenvorkommen
+  el: εξάπλωση ειδών
+  en: species occurrence, species distribution
+  es: distribución de especies
+  et: liikide levik
+  fi: lajihavainnot
+  fr: répartition des espèces
+  ga: dáileadh speiceas
+  hr: rasprostranjenost vrsta
+  hu: fajok elterjedése
+  it: distribuzione delle specie
+  lt: rūšių paplitimas
+  lv: sugu izplatība
+  mt: distribuzzjoni tal-ispeċi
+  nl: soortenverspreiding
+  pl: występowanie gatunków
+  pt: distribuição de espécies
+  ro: distribuția speciilor
+  sk: výskyt druhov
+  sl: razširjenost vrst
+  sv: artobservation
+  see: species, sighting
 
 invasive species:
   bg: инвазивни видове
   cs: invazní druh, invazní druhy
-  da: invasiv art, invasive arter, kæmpebjørneklo, mårhund
+  da: invasiv art, invasive arter
   de: invasive Arten, Neophyten, gebietsfremde Arten
   el: χωροκατακτητικά είδη, ξενικά είδη
-  en: invasive species, alien species, invasive plants, Asian hornet
-  es: especie invasora, especies exóticas invasoras, avispa asiática, cotorra argentina
-  et: invasiivne võõrliik, võõrliigid, karuputk, võõrliik
-  fi: vieraslaji, haitallinen vieraslaji, lupiini, jättiputki, jättipalsami
-  fr: espèce invasive, espèces exotiques envahissantes, frelon asiatique, plante invasive
+  en: invasive species, alien species, invasive plants
+  es: especie invasora, especies exóticas invasoras
+  et: invasiivne võõrliik, võõrliigid, võõrliik
+  fi: vieraslaji, haitallinen vieraslaji
+  fr: espèce invasive, espèces exotiques envahissantes, plante invasive
   ga: speicis ionracha
   hr: invazivna vrsta, invazivne strane vrste
-  hu: inváziós faj, özönfaj, selyemkóró, özönnövény
-  it: specie invasive, specie aliene, granchio blu, cimice asiatica
-  lt: invazinės rūšys, invazinė rūšis, Sosnovskio barštis, Sosnovskio barščio
+  hu: inváziós faj, özönfaj, özönnövény
+  it: specie invasive, specie aliene
+  lt: invazinės rūšys, invazinė rūšis
   lv: invazīva suga, invazīvās sugas
   mt: speċi invażivi
-  nl: invasieve exoten, exoten, invasieve soort, Japanse duizendknoop, Aziatische hoornaar
+  nl: invasieve exoten, exoten, invasieve soort
   pl: gatunki inwazyjne, gatunki obce
-  pt: espécies invasoras, espécie exótica, vespa asiática, acácias
+  pt: espécies invasoras, espécie exótica
   ro: specii invazive
   sk: invázne druhy, invázny druh
   sl: invazivne vrste, tujerodne vrste
-  sv: invasiva arter, främmande arter, jätteloka, parkslide, invasiv
-  see: species, biodiversity
+  sv: invasiva arter, främmande arter, invasiv
+  see: species, biodiversity, giant hogweed, knotweed
 
 habitat:
-  bg: местообитание, биотоп, ареал
+  bg: местообитание, биотоп
   cs: biotop, stanoviště
   da: levested, naturtype, biotop
-  de: Lebensraum, Biotop, Biotopkartierung
+  de: Lebensraum, Biotop
   el: οικότοπος, βιότοπος
   en: habitat, biotope
   es: hábitat, biotopo
@@ -2404,37 +3727,91 @@ habitat:
   see: biodiversity, ecosystem, protected area
 
 ecosystem:
-  bg: екология, ?екосистема
-  cs: ekologie, ?ekosystém
-  da: økosystemtjenester, ?økologi, ?økosystem
-  de: Ökologie, ?Ökosystem, ökologisches System
-  el: οικολογία, ?οικοσύστημα, οικολογικός
-  en: ecology, ecosystem services, ?ecosystem
-  es: ecología, ?ecosistema
-  et: ökoloogia, ?ökosüsteem, ökoloogiline, ökoloogilise
-  fi: ekologia, ekosysteemipalvelut, ?ekosysteemi
-  fr: écologie, ?écosystème
-  ga: éiceolaíocht, ?éiceachóras, éiceolaíochta, ?éiceachórais
-  hr: ekologija, ?ekosustav
-  hu: ökológia, ?ökoszisztéma
-  it: ecologia, ?ecosistema
-  lt: ekologija, ?ekosistema, ekologinis
-  lv: ekoloģija, ?ekosistēma, ekoloģisks
-  mt: ekoloġija, ?ekosistema
-  nl: ecologie, ?ecosysteem, ecologisch systeem
-  pl: ekologia, ?ekosystem, ekosystemy
-  pt: ecologia, ?ecossistema
-  ro: ecologie, ?ecosistem
-  sk: ekológia, ?ekosystém, ekológií
-  sl: ekologija, ?ekosistem
-  sv: ekologi, ?ekosystem, ekologiskt system
-  see: habitat, nature
+  bg: ?екосистема
+  cs: ?ekosystém
+  da: ?økosystem
+  de: ?Ökosystem, ökologisches System
+  el: ?οικοσύστημα
+  en: ?ecosystem
+  es: ?ecosistema
+  et: ?ökosüsteem
+  fi: ?ekosysteemi
+  fr: ?écosystème
+  ga: ?éiceachóras, ?éiceachórais
+  hr: ?ekosustav
+  hu: ?ökoszisztéma
+  it: ?ecosistema
+  lt: ?ekosistema
+  lv: ?ekosistēma
+  mt: ?ekosistema
+  nl: ?ecosysteem, ecologisch systeem
+  pl: ?ekosystem, ekosystemy
+  pt: ?ecossistema
+  ro: ?ecosistem
+  sk: ?ekosystém
+  sl: ?ekosistem
+  sv: ?ekosystem, ekologiskt system
+  see: habitat, nature, ecology, ecosystem services
+
+ecology:
+  bg: екология
+  cs: ekologie
+  da: ?økologi
+  de: Ökologie
+  el: οικολογία, οικολογικός
+  en: ecology
+  es: ecología
+  et: ökoloogia, ökoloogiline, ökoloogilise
+  fi: ekologia
+  fr: écologie
+  ga: éiceolaíocht, éiceolaíochta
+  hr: ekologija
+  hu: ökológia
+  it: ecologia
+  lt: ekologija, ekologinis
+  lv: ekoloģija, ekoloģisks
+  mt: ekoloġija
+  nl: ecologie
+  pl: ekologia
+  pt: ecologia
+  ro: ecologie
+  sk: ekológia, ekológií
+  sl: ekologija
+  sv: ekologi
+  see: ecosystem, nature, environment
+
+ecosystem services:
+  bg: екосистемни услуги
+  cs: ekosystémové služby
+  da: økosystemtjenester
+  de: Ökosystemleistungen
+  el: οικοσυστημικές υπηρεσίες
+  en: ecosystem services
+  es: servicios ecosistémicos
+  et: ökosüsteemiteenused
+  fi: ekosysteemipalvelut
+  fr: services écosystémiques
+  ga: seirbhísí éiceachórais
+  hr: usluge ekosustava
+  hu: ökoszisztéma-szolgáltatások
+  it: servizi ecosistemici
+  lt: ekosisteminės paslaugos
+  lv: ekosistēmu pakalpojumi
+  mt: servizzi tal-ekosistema
+  nl: ecosysteemdiensten
+  pl: usługi ekosystemowe
+  pt: serviços dos ecossistemas
+  ro: servicii ecosistemice
+  sk: ekosystémové služby
+  sl: ekosistemske storitve
+  sv: ekosystemtjänster
+  see: ecosystem
 
 nature restoration:
-  bg: възстановяване на природата, залесяване
+  bg: възстановяване на природата
   cs: obnova přírody, revitalizace krajiny, renaturace
   da: naturgenopretning
-  de: Renaturierung, Wiederherstellung der Natur, Ausgleichsfläche
+  de: Renaturierung, Wiederherstellung der Natur
   el: αποκατάσταση της φύσης
   en: nature restoration, rewilding, ecological restoration
   es: restauración ecológica, restauración de la naturaleza
@@ -2455,412 +3832,655 @@ nature restoration:
   sk: obnova prírody, revitalizácia krajiny
   sl: obnova narave, renaturacija
   sv: naturrestaurering, restaurering av natur
-  see: nature conservation, biodiversity
+  see: nature conservation, biodiversity, afforestation
 
 wetland:
-  bg: влажна зона, блато, торфище
-  cs: mokřad, rašeliniště
-  da: vådområde, mose, tørvejord, kær
-  de: Feuchtgebiet, Moor, Torf, Sumpf
-  el: υγρότοπος, έλος, υγροβιότοπος
-  en: wetland, peatland, bog, marsh, swamp, peat
-  es: humedal, turbera, marisma, ?pantano
-  et: märgala, soo, turbamaa, raba
-  fi: kosteikko, suo, turvemaa, suot, räme, suon
-  fr: zone humide, tourbière, marais
-  ga: bogach, portach, portaigh, bogaigh, móinteach
-  hr: močvara, vlažno stanište, treset
-  hu: vizes élőhely, mocsár, láp, tőzeg, nádas
-  it: zona umida, palude, torbiera
-  lt: šlapynė, pelkė, durpynas
-  lv: mitrājs, purvs, kūdrājs
-  mt: art mistagħdra, għadajjar
-  nl: veengebied, moeras, wetland, veen, moerassen, drasland
-  pl: mokradło, bagno, torfowisko, mokradeł, bagien
-  pt: zona húmida, pântano, turfeira, sapal
-  ro: zonă umedă, mlaștină, turbărie, deltă
-  sk: mokraď, rašelinisko
-  sl: mokrišče, barje, močvirje
-  sv: våtmark, torvmark, myr, mossar, kärr, sumpmark
-  see: habitat, nature
+  bg: влажна зона
+  cs: mokřad
+  da: vådområde
+  de: Feuchtgebiet
+  el: υγρότοπος, υγροβιότοπος
+  en: wetland
+  es: humedal
+  et: märgala
+  fi: kosteikko
+  fr: zone humide
+  ga: bogach, bogaigh
+  hr: močvara, vlažno stanište
+  hu: vizes élőhely
+  it: zona umida
+  lt: šlapynė
+  lv: mitrājs
+  mt: art mistagħdra
+  nl: wetland, drasland
+  pl: mokradło, mokradeł
+  pt: zona húmida
+  ro: zonă umedă
+  sk: mokraď
+  sl: mokrišče
+  sv: våtmark
+  see: habitat, nature, bog, marsh
 
 wildlife:
-  bg: диви животни, животни, фауна, глиган, дива свиня, сърна
-  cs: živočichové, zvířata, fauna, zvíře, divočák, zvěř, srnec
-  da: dyreliv, vilde dyr, fauna, dyr, vildt, hjorte, rådyr
-  de: Wildtiere, Tiere, Fauna, wilde Tiere, Rehe, Wildschwein
-  el: ζώα, άγρια ζώα, πανίδα
-  en: wildlife, animals, fauna, ?animal, wild animals, wild boar
-  es: fauna, animales, animales silvestres, animales salvajes, fauna silvestre, jabalíes
-  et: loomad, metsloomad, loomastik, metssiga, põder
-  fi: eläimet, villieläimet, eläimistö, eläin, villieläin, hirvi, peura
-  fr: faune, animaux, animaux sauvages, faune sauvage
-  ga: fiadhúlra, ainmhithe, ainmhí, fiabheatha
-  hr: životinje, divlje životinje, fauna, divljač, divlja svinja, srna
-  hu: állatok, vadállatok, állatvilág, vadállat, vaddisznó, szarvas, állat
-  it: fauna, animali, animali selvatici, cinghiali, fauna selvatica
-  lt: gyvūnai, laukiniai gyvūnai, gyvūnija, žvėrys, šernai
-  lv: dzīvnieki, savvaļas dzīvnieki, fauna, savvaļa, mežacūka, alnis
-  mt: annimali, annimali selvaġġi, fawna
-  nl: dieren, wilde dieren, fauna, herten, everzwijn, wild zwijn
-  pl: zwierzęta, dzikie zwierzęta, fauna, zwierzę, zwierząt, dzik, sarna
-  pt: animais, fauna, animais selvagens, ?animal, animal selvagem, javalis, fauna selvagem
-  ro: animale, animale sălbatice, faună
-  sk: zvieratá, živočíchy, fauna, zviera, diviak, zver, srnec
-  sl: živali, divje živali, favna, divjad, srna, divji prašič
-  sv: djur, vilda djur, fauna, vilt, rådjur, vildsvin, älg
-  see: species, birds, nature
+  bg: диви животни, фауна
+  cs: živočichové, fauna, zvěř
+  da: dyreliv, vilde dyr, fauna, vildt
+  de: Wildtiere, Fauna, wilde Tiere
+  el: άγρια ζώα, πανίδα
+  en: wildlife, fauna, wild animals
+  es: fauna, animales silvestres, animales salvajes, fauna silvestre
+  et: metsloomad, loomastik
+  fi: villieläimet, eläimistö, villieläin
+  fr: faune, animaux sauvages, faune sauvage
+  ga: fiadhúlra, fiabheatha
+  hr: divlje životinje, fauna, divljač
+  hu: vadállatok, állatvilág, vadállat
+  it: fauna, animali selvatici, fauna selvatica
+  lt: laukiniai gyvūnai, gyvūnija, žvėrys
+  lv: savvaļas dzīvnieki, fauna
+  mt: annimali selvaġġi, fawna
+  nl: wilde dieren, fauna
+  pl: dzikie zwierzęta, fauna
+  pt: fauna, animais selvagens, animal selvagem, fauna selvagem
+  ro: animale sălbatice, faună
+  sk: živočíchy, fauna, zver
+  sl: divje živali, favna, divjad
+  sv: vilda djur, fauna, vilt
+  see: animal, species, birds, wild boar
 
 birds:
-  bg: птици, орнитология, щъркел, птичи
-  cs: ptáci, ornitologie, pták, čáp
-  da: fugle, ornitologi, fugletælling, ynglefugle, fuglearter, DOF
-  de: Vögel, Vogelschutz, Ornithologie, Brutvögel, Vogelarten, Storch
+  bg: птици, птичи
+  cs: ptáci, pták
+  da: fugle, fuglearter
+  de: Vögel, Vogelarten
   el: πουλιά, πτηνά, ορνιθοπανίδα
-  en: birds, birdwatching, ornithology, bird watching, bird migration
-  es: aves, pájaros, ornitología, avistamiento de aves
-  et: linnud, lind, ornitoloogia, linnuliigid, linnuvaatlus
-  fi: linnut, lintu, lintuhavainnot, lintulaji, lintuharrastus, pesivät linnut, joutsen
-  fr: oiseaux, ornithologie, LPO, migration des oiseaux
-  ga: éanlaith, éaneolaíocht, éan, éin, éaneolaíochta
-  hr: ptice, ornitologija, roda
-  hu: madarak, ornitológia, gólya, madármegfigyelés, madárles, madárfajok, ornitológiai
-  it: uccelli, ornitologia, avifauna, birdwatching
+  en: birds
+  es: aves, pájaros
+  et: linnud, lind, linnuliigid
+  fi: linnut, lintu, lintulaji
+  fr: oiseaux
+  ga: éanlaith, éan, éin
+  hr: ptice
+  hu: madarak, madárfajok
+  it: uccelli, avifauna
   lt: paukščiai, paukštis
-  lv: putni, putns, ornitoloģija
+  lv: putni, putns
   mt: għasafar, għasfur
-  nl: vogels, vogel, broedvogels, vogelsoorten, vogelbescherming, ganzen, weidevogels
-  pl: ptaki, ptak, ornitologia, ptactwo, bocian
-  pt: aves, pássaros, ornitologia, observação de aves, ave
-  ro: păsări, ornitologie, barză, observarea păsărilor
-  sk: vtáky, vtáctvo, ornitológia, vtáčí, bocian, ornitológií
-  sl: ptice, ptiči, ornitologija, štorklja
-  sv: fåglar, fågel, ornitologi, fågelskådning, häckande fåglar, fågelarter, örn
-  see: wildlife, species
+  nl: vogels, vogel, vogelsoorten
+  pl: ptaki, ptak, ptactwo
+  pt: aves, pássaros, ave
+  ro: păsări
+  sk: vtáky, vtáctvo, vtáčí
+  sl: ptice, ptiči
+  sv: fåglar, fågel, fågelarter
+  see: wildlife, ornithology, breeding bird, birdwatching
+
+ornithology:
+  bg: орнитология
+  cs: ornitologie
+  da: ornitologi
+  de: Ornithologie, Vogelkunde
+  el: ορνιθολογία
+  en: ornithology
+  es: ornitología
+  et: ornitoloogia
+  fi: lintutiede
+  fr: ornithologie
+  ga: éaneolaíocht, éaneolaíochta
+  hr: ornitologija
+  hu: ornitológia, ornitológiai
+  it: ornitologia
+  lt: ornitologija
+  lv: ornitoloģija
+  mt: ornitoloġija
+  nl: ornithologie
+  pl: ornitologia
+  pt: ornitologia
+  ro: ornitologie
+  sk: ornitológia, ornitológií
+  sl: ornitologija
+  sv: ornitologi
+  see: birds, birdwatching
 
 insects:
-  bg: насекоми, пеперуди, мравки, оси
-  cs: hmyz, motýli, mravenci, vosy, brouci
-  da: insekter, sommerfugle, hvepse, bestøvere
-  de: Insekten, Insektensterben, Schmetterlinge, Wildbienen, Käfer, Ameisen
-  el: έντομα, πεταλούδες
-  en: insects, butterflies, pollinators, wasps
-  es: insectos, mariposas, polinizadores, avispas
-  et: putukad, liblikad, tolmeldajad
-  fi: hyönteiset, perhoset, pölyttäjät, hyönteinen, perhonen, muurahainen, ampiaiset
-  fr: insectes, papillons, pollinisateurs, frelons
-  ga: feithidí, féileacáin, pailneoirí, feithid
-  hr: kukci, leptiri, oprašivači, mravi, ose, stjenice, insekti
-  hu: rovarok, lepkék, beporzók, pillangó, lepke, hangya, darázs
-  it: insetti, farfalle, impollinatori, vespe, calabroni
-  lt: vabzdžiai, drugeliai, vabzdys
-  lv: kukaiņi, tauriņi, apputeksnētāji
-  mt: insetti, friefet, farfett
-  nl: insecten, vlinders, bestuivers, kevers, wespen
-  pl: owady, motyle, zapylacze, mrówki, osy, mrówek
-  pt: insetos, borboletas, polinizadores, vespas
-  ro: insecte, fluturi, polenizatori, viespi
-  sk: hmyz, motýle, opeľovače, mravce, osy, chrobáky
-  sl: žuželke, metulji, opraševalci, mravlje, ose
-  sv: insekter, fjärilar, pollinatörer, skalbaggar, getingar
-  see: wildlife, beekeeping, mosquito
+  bg: насекоми
+  cs: hmyz
+  da: insekter
+  de: Insekten
+  el: έντομα
+  en: insects
+  es: insectos
+  et: putukad
+  fi: hyönteiset, hyönteinen
+  fr: insectes
+  ga: feithidí, feithid
+  hr: kukci, insekti
+  hu: rovarok
+  it: insetti
+  lt: vabzdžiai, vabzdys
+  lv: kukaiņi
+  mt: insetti
+  nl: insecten
+  pl: owady
+  pt: insetos
+  ro: insecte
+  sk: hmyz
+  sl: žuželke
+  sv: insekter
+  see: wildlife, butterfly, pollinator, mosquito
 
 mosquito:
-  bg: комар, тигров комар, пръскане срещу комари
-  cs: komár, komáři, postřik komárů
-  da: myg, stikmyg, myggestik, mitter
-  de: Stechmücken, Tigermücke, Mücken, Schnaken, Gelsen
+  bg: комар
+  cs: komár, komáři
+  da: myg, stikmyg
+  de: Stechmücken, Mücken, Schnaken, Gelsen
   el: κουνούπι, κουνούπια, κώνωπας
-  en: mosquito, tiger mosquito, dengue, mosquito bite
-  es: mosquito, mosquito tigre, dengue, picadura de mosquito
+  en: mosquito
+  es: mosquito
   et: sääsk, sääsed, pistesääsk, pistesääse
-  fi: hyttynen, hyttyset, itikka, mäkärä
-  fr: moustique, moustique tigre, chikungunya
+  fi: hyttynen, hyttyset, itikka
+  fr: moustique
   ga: muiscít, corrmhíol
-  hr: komarac, komarci, tigrasti komarac, prskanje komaraca
-  hu: szúnyog, szúnyoggyérítés, szúnyogirtás
-  it: zanzara, zanzara tigre, zanzare, dengue
+  hr: komarac, komarci
+  hu: szúnyog
+  it: zanzara, zanzare
   lt: uodas, uodai
   lv: ods, odi
   mt: nemusa
-  nl: mug, muggen, tijgermug, steekmug, muskiet
-  pl: komar, komary, kleszcze i komary, odkomarzanie
-  pt: mosquito, mosquitos, dengue, picada de mosquito
-  ro: țânțar, țânțari, dezinsecție țânțari, tigru asiatic
-  sk: komár, komáre, postrek komárov
-  sl: komar, komarji, tigrasti komar, piki komarjev
-  sv: mygga, myggor, stickmyggor, knott, myggmedel
-  see: insects, pest control, infectious disease
+  nl: mug, muggen, steekmug, muskiet
+  pl: komar, komary
+  pt: mosquito, mosquitos
+  ro: țânțar, țânțari
+  sk: komár, komáre
+  sl: komar, komarji
+  sv: mygga, myggor, stickmyggor
+  see: insects, pest control, infectious disease, tiger mosquito
 
 wolf:
-  bg: вълк, мечка, едри хищници, вълци
-  cs: vlk, medvěd, velké šelmy, vlci
-  da: ulv, ulve, bjørn, ulvetælling
-  de: Wolf, Bär, Luchs, Wolfsmonitoring, Luchse, Wölfe, Wolfsrisse
-  el: λύκος, αρκούδα
-  en: wolf, bear, lynx, large carnivores, wolves
-  es: lobo, oso, lince, grandes carnívoros, osos
-  et: hunt, karu, ilves, suurkiskjad, hundid
-  fi: susi, karhu, ilves, suurpedot, sudet, ahma
-  fr: loup, ours, lynx, grands prédateurs, attaque de loup
-  ga: mac tíre, béar, mic tíre
-  hr: vuk, medvjed, ris, velike zvijeri
-  hu: farkas, medve, hiúz, nagyragadozók, medveriasztás
-  it: lupo, orso, lince, grandi carnivori, orsi
-  lt: vilkas, lokys, lūšis
-  lv: vilks, lācis, lūsis
-  mt: lupu, ors
-  nl: wolf, wolven, ?beer, lynx, wolvenroedel
-  pl: wilk, niedźwiedź, ryś
-  pt: lobo, lobo-ibérico, lince, lobos, urso
-  ro: lup, urs, râs, carnivore mari, urși, atac de urs
-  sk: vlk, medveď, rys, veľké šelmy
-  sl: volk, medved, ris, velike zveri, volkovi, medvedje
-  sv: varg, björn, lodjur, stora rovdjur, lo, järv
-  see: wildlife, hunting and angling
+  bg: вълк, вълци
+  cs: vlk, vlci
+  da: ulv, ulve
+  de: Wolf, Wölfe
+  el: λύκος
+  en: wolf, wolves
+  es: lobo
+  et: hunt, hundid
+  fi: susi, sudet
+  fr: loup
+  ga: mac tíre, mic tíre
+  hr: vuk
+  hu: farkas
+  it: lupo
+  lt: vilkas
+  lv: vilks
+  mt: lupu
+  nl: wolf, wolven
+  pl: wilk
+  pt: lobo, lobo-ibérico, lobos
+  ro: lup
+  sk: vlk
+  sl: volk, volkovi
+  sv: varg
+  see: wildlife, large carnivores, brown bear, lynx
+
+large carnivores:
+  bg: едри хищници
+  cs: velké šelmy
+  da: store rovdyr
+  de: Großraubtiere, große Beutegreifer
+  el: μεγάλα σαρκοφάγα
+  en: large carnivores
+  es: grandes carnívoros
+  et: suurkiskjad
+  fi: suurpedot
+  fr: grands prédateurs
+  ga: feoiliteoirí móra
+  hr: velike zvijeri
+  hu: nagyragadozók
+  it: grandi carnivori
+  lt: stambieji plėšrūnai
+  lv: lielie plēsēji
+  mt: karnivori kbar
+  nl: grote roofdieren
+  pl: duże drapieżniki
+  pt: grandes carnívoros
+  ro: carnivore mari
+  sk: veľké šelmy
+  sl: velike zveri
+  sv: stora rovdjur
+  see: wolf, brown bear, lynx, predator
 
 marine mammals:
-  bg: морски бозайници, делфин, кит
-  cs: mořští savci, velryba, delfín
-  da: havpattedyr, hval, sæl, marsvin, delfin
-  de: Meeressäuger, Wal, Schweinswal, Robbe, Delfin
-  el: θαλάσσια θηλαστικά, φάλαινα, δελφίνι, φώκια, θαλάσσια χελώνα
-  en: marine mammals, whale, dolphin, seal
-  es: mamíferos marinos, ballena, delfín, cetáceos, foca
-  et: mereimetajad, hüljes, vaal, hülged, vaali
-  fi: merinisäkkäät, valas, hylje, valaat, hylkeet, norppa, delfiini
-  fr: mammifères marins, baleine, dauphin, phoque
-  ga: míol mór, deilf, rón, míolta móra, rónta, deilfeanna
-  hr: morski sisavci, kit, dupin
-  hu: tengeri emlősök, bálna, delfin, bálnák, fóka
-  it: mammiferi marini, balena, delfino, cetacei, foca monaca
-  lt: jūrų žinduoliai, banginis, delfinas, ruonis
-  lv: jūras zīdītāji, valis, delfīns, ronis
-  mt: mammiferi tal-baħar, baliena, delfin, delfini, fekruna, fkieren
-  nl: zeezoogdieren, walvis, dolfijn, zeehond, walvissen, bruinvis
-  pl: ssaki morskie, wieloryb, delfin, foka
-  pt: mamíferos marinhos, baleia, golfinho, cetáceos, foca
-  ro: mamifere marine, balenă, delfin
-  sk: morské cicavce, veľryba, delfín
-  sl: morski sesalci, kit, delfin
-  sv: marina däggdjur, säl, tumlare, val i havet, delfin
-  see: marine environment, wildlife
+  bg: морски бозайници
+  cs: mořští savci
+  da: havpattedyr
+  de: Meeressäuger
+  el: θαλάσσια θηλαστικά
+  en: marine mammals
+  es: mamíferos marinos
+  et: mereimetajad
+  fi: merinisäkkäät
+  fr: mammifères marins
+  ga: mamaigh mhara
+  hr: morski sisavci
+  hu: tengeri emlősök
+  it: mammiferi marini
+  lt: jūrų žinduoliai
+  lv: jūras zīdītāji
+  mt: mammiferi tal-baħar
+  nl: zeezoogdieren
+  pl: ssaki morskie
+  pt: mamíferos marinhos
+  ro: mamifere marine
+  sk: morské cicavce
+  sl: morski sesalci
+  sv: marina däggdjur
+  see: marine environment, whale, dolphin, harbour seal
 
 amphibians and reptiles:
-  bg: земноводни, влечуги, змии, жаба, костенурка
-  cs: obojživelníci, plazi, žáby, hadi, želva
-  da: padder, krybdyr, frøer, slange, hugorm, tudser
-  de: Amphibien, Reptilien, Krötenwanderung, Schlangen, Frösche
-  el: αμφίβια, ερπετά, φίδια, φίδι, βάτραχοι, σαύρες
-  en: amphibians, reptiles, frogs, snakes, turtle, lizard
-  es: anfibios, reptiles, ranas, serpientes, tortugas, culebra
-  et: kahepaiksed, roomajad, konnad, uss, rästik
-  fi: sammakkoeläimet, matelijat, sammakot, käärme, kyy
-  fr: amphibiens, reptiles, grenouilles, serpents, tortue
-  ga: amfaibiaigh, reiptílí, froganna, frog, earc
-  hr: vodozemci, gmazovi, žabe, zmije, kornjača
-  hu: kétéltűek, hüllők, békák, kígyók, teknős
-  it: anfibi, rettili, rane, serpenti, tartarughe, vipera
-  lt: varliagyviai, ropliai, varlės, gyvatė, gyvačių
-  lv: abinieki, rāpuļi, ?vardes, čūska, ?varžu
-  mt: anfibji, rettili, żrinġijiet, serp, sriep, gremxul
-  nl: amfibieën, reptielen, paddentrek, slangen, kikker, padden
-  pl: płazy, gady, żaby, wąż, żółw, węży
-  pt: anfíbios, répteis, rãs, cobras, cobra, tartaruga
-  ro: amfibieni, reptile, broaște, șerpi, broască, șarpe, viperă
-  sk: obojživelníky, plazy, žaby, had, korytnačka, korytnačiek
-  sl: dvoživke, plazilci, žabe, kače, želva
-  sv: groddjur, kräldjur, grodor, ormar, huggorm, paddor
-  see: wildlife, species
+  bg: земноводни
+  cs: obojživelníci
+  da: padder
+  de: Amphibien, Lurche
+  el: αμφίβια
+  en: amphibians
+  es: anfibios
+  et: kahepaiksed
+  fi: sammakkoeläimet
+  fr: amphibiens
+  ga: amfaibiaigh
+  hr: vodozemci
+  hu: kétéltűek
+  it: anfibi
+  lt: varliagyviai
+  lv: abinieki
+  mt: anfibji
+  nl: amfibieën
+  pl: płazy
+  pt: anfíbios
+  ro: amfibieni
+  sk: obojživelníky
+  sl: dvoživke
+  sv: groddjur
+  see: wildlife, reptiles, frog, toad
+
+reptiles:
+  bg: влечуги
+  cs: plazi
+  da: krybdyr
+  de: Reptilien, Kriechtiere
+  el: ερπετά
+  en: reptiles
+  es: reptiles
+  et: roomajad
+  fi: matelijat
+  fr: reptiles
+  ga: reiptílí
+  hr: gmazovi
+  hu: hüllők
+  it: rettili
+  lt: ropliai
+  lv: rāpuļi
+  mt: rettili
+  nl: reptielen
+  pl: gady
+  pt: répteis
+  ro: reptile
+  sk: plazy
+  sl: plazilci
+  sv: kräldjur
+  see: amphibians and reptiles, snake, lizard, turtle
 
 plant:
-  bg: растения, флора, растителност, растение, ботаника, растителен, растителни
-  cs: rostlina, rostliny, flóra, vegetace, botanika, květena, rostlinný
-  da: planter, flora, vegetation, buske, plantearter
-  de: Pflanzen, Pflanzenarten, Flora, Vegetation, botanisch
+  bg: растения, флора, растителност, растение, растителен, растителни
+  cs: rostlina, rostliny, flóra, vegetace, květena, rostlinný
+  da: planter, flora, vegetation, plantearter
+  de: Pflanzen, Pflanzenarten, Flora, Vegetation
   el: φυτά, χλωρίδα, βλάστηση
-  en: plants, flora, vegetation, botany, plant species, shrubs, botanical
-  es: flora, vegetación, botánica, ?planta, vegetal, arbustos
-  et: taimed, taimestik, botaanika, taimeliik, taimeliigi
-  fi: kasvit, kasvillisuus, kasvisto, pensas, kasvilajit, kasvillisuuden, pensaan
-  fr: plantes, flore, végétation, botanique, végétal, herbier
-  ga: plandaí, flóra, fásra, planda, luibh
-  hr: biljke, flora, vegetacija, botanika, biljni
-  hu: növények, növényzet, flóra, növényfaj, bokor, cserje, növényzeti
-  it: piante, flora, vegetazione, botanica, vegetale
+  en: plants, flora, vegetation, plant species
+  es: flora, vegetación, ?planta, vegetal
+  et: taimed, taimestik, taimeliik, taimeliigi
+  fi: kasvit, kasvillisuus, kasvisto, kasvilajit, kasvillisuuden
+  fr: plantes, flore, végétation, végétal
+  ga: plandaí, flóra, fásra, planda
+  hr: biljke, flora, vegetacija, biljni
+  hu: növények, növényzet, flóra, növényfaj, növényzeti
+  it: piante, flora, vegetazione, vegetale
   lt: augalai, augalija, flora
   lv: augi, flora, veģetācija
   mt: pjanti, flora, veġetazzjoni
-  nl: planten, flora, vegetatie, plantensoorten, struiken, begroeiing
-  pl: rośliny, roślinność, flora, roślinny, botanika
-  pt: plantas, flora, vegetação, botânica, arbustos
-  ro: plante, floră, vegetație, botanic, arbuști
-  sk: rastliny, flóra, vegetácia, botanika, rastlinný, vegetácií
-  sl: rastline, rastlinstvo, flora, botanika, rastlinski
-  sv: växter, flora, vegetation, växtarter, buskar
-  see: tree, species
+  nl: planten, flora, vegetatie, plantensoorten, begroeiing
+  pl: rośliny, roślinność, flora, roślinny
+  pt: plantas, flora, vegetação
+  ro: plante, floră, vegetație
+  sk: rastliny, flóra, vegetácia, rastlinný, vegetácií
+  sl: rastline, rastlinstvo, flora, rastlinski
+  sv: växter, flora, vegetation, växtarter
+  see: tree, species, botany, shrub
+
+botany:
+  bg: ботаника
+  cs: botanika
+  da: botanik
+  de: Botanik, botanisch
+  el: βοτανική
+  en: botany, botanical
+  es: botánica
+  et: botaanika
+  fi: kasvitiede
+  fr: botanique
+  ga: luibheolaíocht
+  hr: botanika
+  hu: növénytan, botanika
+  it: botanica
+  lt: botanika
+  lv: botānika
+  mt: botanika
+  nl: plantkunde
+  pl: botanika
+  pt: botânica
+  ro: botanică, botanic
+  sk: botanika
+  sl: botanika
+  sv: botanik
+  see: plant, herbarium
 
 tree:
-  bg: дърво, градски дървета, кадастър на дърветата, засаждане на дървета, рязане на дървета
-  cs: strom, stromy, pasport zeleně, výsadba stromů, dřevina
-  da: træ i byen, bytræer, ?træ, træer, fælde træ, træfældning, gadetræer
-  de: Baum, Bäume, Baumkataster, Straßenbäume, Bäume pflanzen, Baumbestand, Baumfällung
-  el: δέντρο, δέντρα, δένδρα, δεντροφύτευση, κλάδεμα δέντρων
-  en: tree, street trees, tree inventory, tree felling, plant a tree, tree planting
-  es: árbol, arbolado, arbolado urbano, poda, plantar árboles, árboles
-  et: puud, puude register, ?puu, raie linnas
-  fi: katupuut, puurekisteri, ?puu, puut, puiden kaato, puunkaato, puunkaadon
-  fr: arbre, arbres d'alignement, patrimoine arboré, plantation d'arbres, abattage d'arbre, élagage
+  bg: дърво, дървета
+  cs: strom, stromy, dřevina
+  da: ?træ, træer
+  de: Baum, Bäume, Baumbestand
+  el: δέντρο, δέντρα, δένδρα
+  en: tree
+  es: árbol, arbolado, árboles
+  et: puud, ?puu
+  fi: ?puu, puut
+  fr: arbre, patrimoine arboré
   ga: crann, crainn
-  hr: stablo, stabla, drveće, sadnja stabala, sječa stabla, stablo u gradu, stabala
-  hu: fák, fakataszter, ?fa, fakivágási engedély, faültetés, fasor
-  it: albero, alberi, alberature, piantare alberi, potatura, abbattimento alberi
-  lt: medis, medžiai, želdiniai
-  lv: koks, koki, koku inventarizācija
+  hr: stablo, stabla, drveće, stabala
+  hu: fák, ?fa
+  it: albero, alberi, alberature
+  lt: medis, medžiai
+  lv: koks, koki
   mt: siġra, siġar
-  nl: boom, bomen, straatbomen, kapvergunning, bomenkap, boomsoorten
-  pl: drzewo, drzewa, drzewostan miejski, sadzenie drzew
-  pt: árvore, árvores, arvoredo urbano, poda, plantar árvores, corte de árvores
-  ro: arbore, arbori, copac, copaci, pom, plantare copaci, toaletare copaci
-  sk: strom, stromy, výsadba stromov
-  sl: drevo, drevesa, kataster dreves, sajenje dreves
-  sv: träd, gatuträd, stadsträd, trädfällning, fälla träd, trädinventering
-  see: green space, plant, forest
+  nl: boom, bomen
+  pl: drzewo, drzewa
+  pt: árvore, árvores
+  ro: arbore, arbori, copac, copaci, pom
+  sk: strom, stromy
+  sl: drevo, drevesa
+  sv: träd
+  see: tree inventory, street tree, green space, forest
 
 green space:
-  bg: зелени площи, озеленяване, зеленина, косене на трева
-  cs: veřejná zeleň, městská zeleň, zeleň, trávník, sečení trávy
+  bg: зелени площи, озеленяване, зеленина
+  cs: veřejná zeleň, městská zeleň, zeleň
   da: grønne områder, grønt areal, grønt område, grønne arealer
   de: Grünfläche, Stadtgrün, begrünt, Stadtbegrünung
   el: χώροι πρασίνου, αστικό πράσινο, πράσινο, πράσινοι χώροι
-  en: green space, urban green, open space
-  es: zona verde, zonas verdes, jardines públicos, espacios verdes, áreas verdes, zona ajardinada, parques y jardines
+  en: green space, urban green
+  es: zona verde, zonas verdes, espacios verdes, áreas verdes, zona ajardinada
   et: haljasala, haljastus
-  fi: viheralue, viherrakentaminen, nurmikko, viherrakentamisen
-  fr: parc public, espaces verts, espace vert
-  ga: spás glas, páirc, spásanna glasa, páirce
-  hr: zelena površina, zelene površine, zelenilo, travnjaci, košnja trave
+  fi: viheralue
+  fr: espaces verts, espace vert
+  ga: spás glas, spásanna glasa
+  hr: zelena površina, zelene površine, zelenilo
   hu: zöldterület, zöldfelület, zöldterületek, zöldfelületek
-  it: parco pubblico, verde pubblico, verde urbano, aree verdi, spazi verdi
-  lt: žalioji zona, žaliosios erdvės, želdynai, parkai ir skverai
+  it: verde pubblico, verde urbano, aree verdi, spazi verdi
+  lt: žalioji zona, žaliosios erdvės, želdynai
   lv: zaļā zona, apstādījumi, apzaļumošana
-  mt: żona ħadra, spazju miftuħ aħdar, żoni ħodor, ġonna
-  nl: groen, openbaar groen, groenvoorziening, groenbeheer, stadsgroen, groenzone, groenvakken, hoofdgroenstructuur, groenstructuur, groenobjecten
-  pl: tereny zielone, zieleń miejska, zieleń, trawnik
+  mt: żona ħadra, spazju miftuħ aħdar, żoni ħodor
+  nl: groen, openbaar groen, groenvoorziening, stadsgroen, groenzone, groenvakken, hoofdgroenstructuur, groenstructuur, groenobjecten
+  pl: tereny zielone, zieleń miejska, zieleń
   pt: espaço verde, áreas verdes, zona verde
-  ro: spațiu verde, spații verzi, spațiul verde, zone verzi, parcuri și grădini
-  sk: mestská zeleň, verejná zeleň, zeleň, trávnik, kosenie
-  sl: zelena površina, zelene površine, zelenica, trava, park in zelenice
+  ro: spațiu verde, spații verzi, spațiul verde, zone verzi
+  sk: mestská zeleň, verejná zeleň, zeleň
+  sl: zelena površina, zelene površine, zelenica
   sv: grönområde, grönyta, grönområden, parkmark
-  see: tree, garden, public space
+  see: park, tree, garden, public space
 
 animal shelter:
-  bg: приют за животни, бездомни кучета, приют, осиновяване на куче, улични кучета
-  cs: útulek pro zvířata, psí útulek, útulek, adopce psa, toulaví psi, útulku
-  da: dyreinternat, internat for dyr, kattehjem, bortløben kat, omplacering af dyr
-  de: Tierheim, Fundtiere, Tiervermittlung, Tierasyl, entlaufene Katze
-  el: καταφύγιο ζώων, αδέσποτα ζώα, αδέσποτα, φιλοζωική, αδέσποτος σκύλος
-  en: animal shelter, stray animals, animal adoption, adopt a dog, adopt a pet, dog pound, rescue dog
-  es: refugio de animales, protectora de animales, perrera, adoptar perro, perro perdido, protectora, animales abandonados
-  et: loomade varjupaik, hulkuvad loomad, kodutud loomad, varjupaik, loomakaitseselts, loomakaitseseltsi
-  fi: löytöeläimet, eläinsuojelukoti, löytöeläinkoti, löytökissa, karannut koira, eläinten turvakoti, eläinsuojelukodin
-  fr: refuge pour animaux, fourrière animale, animaux errants, SPA, adopter un animal, chien perdu
-  ga: scáthlann ainmhithe, madraí strae, ISPCA, ainmhithe strae
-  hr: sklonište za životinje, azil za pse, udomljavanje pasa, napušteni psi
-  hu: állatmenhely, kóbor állatok, menhely, elveszett kutya, kóbor kutya, gazdikereső
-  it: canile, gattile, rifugio per animali, randagismo, adottare un cane, cane smarrito
-  lt: gyvūnų prieglauda, beglobiai gyvūnai, prieglauda gyvūnams, beglobis
-  lv: dzīvnieku patversme, klaiņojoši dzīvnieki, klaiņojoši suņi, bezsaimnieka dzīvnieki, patversme dzīvniekiem
-  mt: santwarju tal-annimali, klieb abbandunati, annimali abbandunati, qtates tat-triq
-  nl: dierenasiel, dierenopvang, zwerfdieren, vermiste kat, zwerfkat
-  pl: schronisko dla zwierząt, bezdomne zwierzęta, ?schronisko, adopcja psa, bezpański pies
-  pt: canil, gatil, abrigo de animais, canis, adotar cão, adoção de animais, cão perdido
-  ro: adăpost pentru animale, câini fără stăpân, adăposturi de animale, adopție câini, câini comunitari, adopție animale, câine pierdut
-  sk: útulok pre zvieratá, karanténna stanica, útulok, adopcia psa, túlavé psy, útulku
-  sl: zavetišče za živali, zapuščene živali, zavetišče, posvojitev psa, potepuški psi
-  sv: djurhem, hittedjur, katthem, hittekatt, bortsprungen katt
-  see: pet, animal welfare
+  bg: приют за животни, приют
+  cs: útulek pro zvířata, psí útulek, útulek, útulku
+  da: dyreinternat, internat for dyr, kattehjem
+  de: Tierheim, Tierasyl
+  el: καταφύγιο ζώων
+  en: animal shelter, dog pound
+  es: refugio de animales, protectora de animales, perrera, protectora
+  et: loomade varjupaik, varjupaik
+  fi: eläinsuojelukoti, löytöeläinkoti, eläinten turvakoti, eläinsuojelukodin
+  fr: refuge pour animaux, fourrière animale
+  ga: scáthlann ainmhithe
+  hr: sklonište za životinje, azil za pse
+  hu: állatmenhely, menhely
+  it: canile, gattile, rifugio per animali
+  lt: gyvūnų prieglauda, prieglauda gyvūnams
+  lv: dzīvnieku patversme, patversme dzīvniekiem
+  mt: santwarju tal-annimali
+  nl: dierenasiel, dierenopvang
+  pl: schronisko dla zwierząt, ?schronisko
+  pt: canil, gatil, abrigo de animais, canis
+  ro: adăpost pentru animale, adăposturi de animale
+  sk: útulok pre zvieratá, útulok, útulku
+  sl: zavetišče za živali, zavetišče
+  sv: djurhem, katthem
+  see: pet, animal welfare, stray animals, pet adoption
 
 animal welfare:
-  bg: хуманно отношение към животните, защита на животните, права на животните, насилие над животни
-  cs: ochrana zvířat, dobré životní podmínky zvířat, welfare zvířat, týrání zvířat, práva zvířat
-  da: dyrevelfærd, dyrebeskyttelse, dyremishandling, dyreetik, Dyrenes Beskyttelse
-  de: Tierschutz, Tierwohl, Tierversuche, Tierquälerei, Tierrechte
-  el: καλή διαβίωση των ζώων, προστασία των ζώων, ευζωία ζώων, ευζωία, κακοποίηση ζώων
-  en: animal welfare, animal protection, animal testing, animal cruelty, animal rights
-  es: bienestar animal, protección animal, maltrato animal, derechos de los animales
-  et: loomade heaolu, loomakaitse, loomade väärkohtlemine, loomade väärkohtlemise
-  fi: eläinten hyvinvointi, eläinsuojelu, eläinkokeet, eläinrääkkäys, eläinoikeudet, SEY, eläinrääkkäyksen
-  fr: bien-être animal, protection animale, maltraitance animale
-  ga: leas ainmhithe, cruálacht ainmhithe
-  hr: dobrobit životinja, zaštita životinja, zlostavljanje životinja, prava životinja
-  hu: állatjólét, állatvédelem, állatkínzás, állatvédő, állatjólétek, állatvédelmi
-  it: benessere animale, protezione degli animali, maltrattamento animali, diritti degli animali
+  bg: хуманно отношение към животните, защита на животните, права на животните
+  cs: ochrana zvířat, dobré životní podmínky zvířat, welfare zvířat, práva zvířat
+  da: dyrevelfærd, dyrebeskyttelse
+  de: Tierschutz, Tierwohl, Tierrechte
+  el: καλή διαβίωση των ζώων, προστασία των ζώων, ευζωία ζώων, ευζωία
+  en: animal welfare, animal protection, animal rights
+  es: bienestar animal, protección animal, derechos de los animales
+  et: loomade heaolu, loomakaitse
+  fi: eläinten hyvinvointi, eläinsuojelu, eläinoikeudet
+  fr: bien-être animal, protection animale
+  ga: leas ainmhithe
+  hr: dobrobit životinja, zaštita životinja, prava životinja
+  hu: állatjólét, állatvédelem, állatjólétek, állatvédelmi
+  it: benessere animale, protezione degli animali, diritti degli animali
   lt: gyvūnų gerovė, gyvūnų apsauga
-  lv: dzīvnieku labturība, dzīvnieku aizsardzība, cietsirdība pret dzīvniekiem
-  mt: benesseri tal-annimali, trattament xieraq tal-annimali, moħqrija tal-annimali
-  nl: dierenwelzijn, dierenbescherming, dierproeven, dierenmishandeling, dierenrechten
-  pl: dobrostan zwierząt, ochrona zwierząt, prawa zwierząt, znęcanie nad zwierzętami
-  pt: bem-estar animal, proteção animal, maus-tratos a animais, direitos dos animais
-  ro: bunăstarea animalelor, protecția animalelor, cruzime față de animale, drepturile animalelor
-  sk: ochrana zvierat, dobré životné podmienky zvierat, týranie zvierat, práva zvierat
-  sl: dobrobit živali, zaščita živali, mučenje živali, pravice živali
-  sv: djurskydd, djurvälfärd, djurförsök, djurplågeri, djurens rätt
-  see: livestock, animal shelter
+  lv: dzīvnieku labturība, dzīvnieku aizsardzība
+  mt: benesseri tal-annimali, trattament xieraq tal-annimali
+  nl: dierenwelzijn, dierenbescherming, dierenrechten
+  pl: dobrostan zwierząt, ochrona zwierząt, prawa zwierząt
+  pt: bem-estar animal, proteção animal, direitos dos animais
+  ro: bunăstarea animalelor, protecția animalelor, drepturile animalelor
+  sk: ochrana zvierat, dobré životné podmienky zvierat, práva zvierat
+  sl: dobrobit živali, zaščita živali, pravice živali
+  sv: djurskydd, djurvälfärd, djurens rätt
+  see: livestock, animal shelter, animal cruelty, animal experiments
+
+animal cruelty:
+  bg: насилие над животни
+  cs: týrání zvířat
+  da: dyremishandling
+  de: Tierquälerei
+  el: κακοποίηση ζώων
+  en: animal cruelty
+  es: maltrato animal
+  et: loomade väärkohtlemine, loomade väärkohtlemise
+  fi: eläinrääkkäys, eläinrääkkäyksen
+  fr: maltraitance animale
+  ga: cruálacht ainmhithe
+  hr: zlostavljanje životinja
+  hu: állatkínzás
+  it: maltrattamento animali
+  lt: žiaurus elgesys su gyvūnais
+  lv: cietsirdība pret dzīvniekiem
+  mt: moħqrija tal-annimali
+  nl: dierenmishandeling
+  pl: znęcanie nad zwierzętami
+  pt: maus-tratos a animais
+  ro: cruzime față de animale
+  sk: týranie zvierat
+  sl: mučenje živali
+  sv: djurplågeri
+  see: animal welfare
+
+animal experiments:
+  bg: опити с животни
+  cs: pokusy na zvířatech
+  da: dyreforsøg
+  de: Tierversuche
+  el: πειράματα σε ζώα
+  en: animal testing, animal experiments
+  es: experimentación animal
+  et: loomkatsed
+  fi: eläinkokeet
+  fr: expérimentation animale
+  ga: tástáil ar ainmhithe
+  hr: pokusi na životinjama
+  hu: állatkísérletek
+  it: sperimentazione animale
+  lt: bandymai su gyvūnais
+  lv: izmēģinājumi ar dzīvniekiem
+  mt: ittestjar fuq l-annimali
+  nl: dierproeven
+  pl: doświadczenia na zwierzętach
+  pt: experimentação animal
+  ro: testare pe animale
+  sk: pokusy na zvieratách
+  sl: poskusi na živalih
+  sv: djurförsök
+  see: animal welfare, laboratory
 
 pest control:
-  bg: борба с вредители, дератизация, дезинсекция, хлебарки, дървеници, плъхове, мишки у дома
-  cs: deratizace, hubení škůdců, potkani, štěnice, švábi, dezinsekce
-  da: skadedyrsbekæmpelse, rotter, rotteanmeldelse, skadedyr, rottefænger, væggelus, anmeld rotter
-  de: Schädlingsbekämpfung, Ratten, Kammerjäger, Schädlinge, Bettwanzen, Ungeziefer, Rattenbekämpfung
-  el: απεντόμωση, μυοκτονία, καταπολέμηση παρασίτων, κατσαρίδες, ποντίκια
-  en: pest control, rats, vermin, mice, cockroaches, bed bugs, exterminator
-  es: control de plagas, desratización, ratas, cucarachas, fumigación, chinches, fumigar
-  et: kahjuritõrje, rotid, prussakad, lutikad, hiired, deratisatsioon
-  fi: tuholaistorjunta, rotat, tuholaiset, hiiret, rotta, lutikat
-  fr: lutte contre les nuisibles, dératisation, rats, dératiseur, punaises de lit, cafards, nuisibles
-  ga: rialú lotnaidí, francaigh, luchóga, lotnaidí
-  hr: deratizacija, dezinsekcija, suzbijanje štetnika, štakori, žohari
-  hu: kártevőirtás, rágcsálóirtás, patkány, rovarirtás, poloska, patkányirtás, poloskák
-  it: disinfestazione, derattizzazione, ratti, ?topi, scarafaggi, blatte, cimici dei letti
-  lt: kenkėjų kontrolė, deratizacija, žiurkės, dezinsekcija, tarakonai, blakės
-  lv: kaitēkļu apkarošana, deratizācija, žurkas, dezinsekcija, prusaki, peles, blaktis
-  mt: kontroll tal-pesti, firien, wirdien, ġrieden, pest control
-  nl: ongediertebestrijding, plaagdierbeheersing, ratten, ongedierte, muizen, rattenbestrijding, kakkerlakken
-  pl: zwalczanie szkodników, deratyzacja, szczury, dezynsekcja, karaluchy, pluskwy
-  pt: controlo de pragas, desratização, ratos, desinfestação, ratazanas, percevejos, pragas urbanas
-  ro: deratizare, dezinsecție, combaterea dăunătorilor, șobolani, gândaci, ploșnițe, deratizări
-  sk: deratizácia, dezinsekcia, potkany, myši v dome, ploštice, šváby, deratizácií
-  sl: deratizacija, zatiranje škodljivcev, podgane, miši, stenice, ščurki, dezinsekcija
-  sv: skadedjursbekämpning, skadedjur, råttor, ohyra, vägglöss, Anticimex
-  see: hygiene, mosquito
+  bg: борба с вредители
+  cs: hubení škůdců
+  da: skadedyrsbekæmpelse
+  de: Schädlingsbekämpfung, Kammerjäger
+  el: απεντόμωση, καταπολέμηση παρασίτων
+  en: pest control, exterminator
+  es: control de plagas, fumigación, fumigar
+  et: kahjuritõrje
+  fi: tuholaistorjunta
+  fr: lutte contre les nuisibles
+  ga: rialú lotnaidí
+  hr: suzbijanje štetnika
+  hu: kártevőirtás
+  it: disinfestazione
+  lt: kenkėjų kontrolė
+  lv: kaitēkļu apkarošana
+  mt: kontroll tal-pesti, pest control
+  nl: ongediertebestrijding, plaagdierbeheersing
+  pl: zwalczanie szkodników
+  pt: controlo de pragas, desinfestação
+  ro: combaterea dăunătorilor
+  sk: ničenie škodcov
+  sl: zatiranje škodljivcev
+  sv: skadedjursbekämpning
+  see: hygiene, mosquito, rodent control, vermin
+
+rodent control:
+  bg: дератизация
+  cs: deratizace
+  da: rottebekæmpelse
+  de: Rattenbekämpfung
+  el: μυοκτονία
+  en: rodent control, rat control
+  es: desratización
+  et: deratisatsioon
+  fi: jyrsijätorjunta
+  fr: dératisation, dératiseur
+  ga: rialú creimirí
+  hr: deratizacija
+  hu: rágcsálóirtás, patkányirtás
+  it: derattizzazione
+  lt: deratizacija
+  lv: deratizācija
+  mt: kontroll tal-firien
+  nl: rattenbestrijding
+  pl: deratyzacja
+  pt: desratização
+  ro: deratizare, deratizări
+  sk: deratizácia, deratizácií
+  sl: deratizacija
+  sv: råttbekämpning
+  see: pest control, rat, rodent
+
+vermin:
+  bg: домашни вредители
+  cs: škůdci v domácnosti
+  da: skadedyr
+  de: Ungeziefer, Schädlinge
+  el: οικιακά παράσιτα
+  en: vermin
+  es: plagas urbanas
+  et: kahjurid
+  fi: tuholaiset
+  fr: nuisibles
+  ga: lotnaidí
+  hr: gamad
+  hu: kártevők
+  it: animali infestanti
+  lt: kenkėjai
+  lv: kaitēkļi
+  mt: pesti
+  nl: ongedierte
+  pl: robactwo
+  pt: pragas urbanas
+  ro: dăunători casnici
+  sk: škodcovia v domácnosti
+  sl: mrčes
+  sv: skadedjur, ohyra
+  see: pest control, rat, cockroach, bedbug
 
 algae:
-  bg: водорасли, цъфтеж на водата
-  cs: řasy, sinice, vodní květ
-  da: alger, blågrønalger, algeopblomstring
-  de: Algen, Blaualgen, Algenblüte
-  el: φύκη, φύκια, κυανοβακτήρια
-  en: algae, algal bloom, blue-green algae, seaweed
-  es: algas, cianobacterias, floración de algas, alga, sargazo
-  et: vetikad, sinivetikad
-  fi: levät, sinilevä, levätilanne, sinilevätilanne, levätilanteen, sinilevätilanteen, leväkukinta
-  fr: algues, cyanobactéries, algues vertes
-  ga: algaí, feamainn
-  hr: alge, cvjetanje mora, cijanobakterije
-  hu: alga, kékalga, algavirágzás
-  it: alghe, cianobatteri, fioritura algale, alga, mucillagine
-  lt: dumbliai, melsvabakterės
-  lv: aļģes, zilaļģes, ūdens ziedēšana
+  bg: водорасли
+  cs: řasy
+  da: alger
+  de: Algen
+  el: φύκη, φύκια
+  en: algae
+  es: algas, alga
+  et: vetikad
+  fi: levät
+  fr: algues
+  ga: algaí
+  hr: alge
+  hu: alga
+  it: alghe, alga
+  lt: dumbliai
+  lv: aļģes
   mt: alka, alga
-  nl: algen, blauwalg
-  pl: glony, sinice, zakwit sinic, wodorosty
-  pt: algas, cianobactérias, alga, sargaço
-  ro: alge, cianobacterii, înflorire algală
-  sk: riasy, sinice, vodný kvet
-  sl: alge, modrozelene alge, cvetenje morja
-  sv: alger, algblomning, cyanobakterier
-  see: bathing water, water quality
+  nl: algen
+  pl: glony
+  pt: algas, alga
+  ro: alge
+  sk: riasy
+  sl: alge
+  sv: alger
+  see: water quality, blue-green algae, seaweed, algal bloom
+
+algal bloom:
+  bg: цъфтеж на водата
+  cs: vodní květ
+  da: algeopblomstring
+  de: Algenblüte
+  el: άνθιση φυκών
+  en: algal bloom
+  es: floración de algas
+  et: veeõitseng
+  fi: leväkukinta
+  fr: efflorescence algale
+  ga: blás algach
+  hr: cvjetanje mora
+  hu: algavirágzás
+  it: fioritura algale
+  lt: vandens žydėjimas
+  lv: ūdens ziedēšana
+  mt: proliferazzjoni tal-alka
+  nl: algenbloei
+  pl: zakwit glonów
+  pt: proliferação de algas
+  ro: înflorire algală
+  sk: vodný kvet
+  sl: cvetenje morja
+  sv: algblomning
+  see: algae, blue-green algae, bathing water
 
 water temperature:
   bg: температура на водата
@@ -2890,73 +4510,127 @@ water temperature:
   see: bathing water, temperature
 
 environmental monitoring:
-  bg: мониторинг на околната среда, измервателна станция
-  cs: monitoring životního prostředí, měřicí stanice
-  da: miljøovervågning, målestation, miljømåling
-  de: Umweltmonitoring, Umweltüberwachung, Messstation, Messnetz, Umweltmessung
-  el: περιβαλλοντική παρακολούθηση, σταθμός μέτρησης
-  en: environmental monitoring, monitoring station, environmental sensor
-  es: vigilancia ambiental, estación de medición, control ambiental
-  et: keskkonnaseire, seirejaam
-  fi: ympäristön seuranta, mittausasema
-  fr: surveillance de l'environnement, station de mesure
+  bg: мониторинг на околната среда
+  cs: monitoring životního prostředí
+  da: miljøovervågning, miljømåling
+  de: Umweltmonitoring, Umweltüberwachung, Umweltmessung
+  el: περιβαλλοντική παρακολούθηση
+  en: environmental monitoring
+  es: vigilancia ambiental, control ambiental
+  et: keskkonnaseire
+  fi: ympäristön seuranta
+  fr: surveillance de l'environnement
   ga: monatóireacht comhshaoil
-  hr: praćenje stanja okoliša, mjerna postaja
-  hu: környezeti monitoring, mérőállomás
-  it: monitoraggio ambientale, centralina di monitoraggio, rilevamento ambientale
-  lt: aplinkos monitoringas, matavimo stotis, matavimo stočių
-  lv: vides monitorings, novērojumu stacija
+  hr: praćenje stanja okoliša
+  hu: környezeti monitoring
+  it: monitoraggio ambientale, rilevamento ambientale
+  lt: aplinkos monitoringas
+  lv: vides monitorings
   mt: monitoraġġ ambjentali
-  nl: milieumonitoring, meetstation, meetnet, milieumeting
-  pl: monitoring środowiska, stacja pomiarowa
-  pt: monitorização ambiental, estação de medição, estações de medição, monitoramento ambiental
-  ro: monitorizarea mediului, stație de măsurare
-  sk: monitorovanie životného prostredia, meracia stanica
-  sl: monitoring okolja, merilna postaja
-  sv: miljöövervakning, mätstation, miljömätning
-  see: environment, air quality, weather station
+  nl: milieumonitoring, milieumeting
+  pl: monitoring środowiska
+  pt: monitorização ambiental, monitoramento ambiental
+  ro: monitorizarea mediului
+  sk: monitorovanie životného prostredia
+  sl: monitoring okolja
+  sv: miljöövervakning, miljömätning
+  see: environment, air quality, monitoring station, sensor
 
 environmental impact assessment:
   bg: оценка на въздействието върху околната среда, ОВОС
   cs: posuzování vlivů na životní prostředí, EIA
   da: miljøkonsekvensvurdering, VVM
   de: Umweltverträglichkeitsprüfung, UVP, Umweltprüfung
-  el: μελέτη περιβαλλοντικών επιπτώσεων, ΜΠΕ, περιβαλλοντική αδειοδότηση, περιβαλλοντικές επιπτώσεις
-  en: environmental impact assessment, EIA, strategic environmental assessment, environmental impact, impact study
-  es: evaluación de impacto ambiental, impacto ambiental, EIA, estudio de impacto ambiental, evaluación ambiental
-  et: keskkonnamõju hindamine, KMH, keskkonnamõju
+  el: μελέτη περιβαλλοντικών επιπτώσεων, ΜΠΕ
+  en: environmental impact assessment, EIA, impact study
+  es: evaluación de impacto ambiental, EIA, estudio de impacto ambiental, evaluación ambiental
+  et: keskkonnamõju hindamine, KMH
   fi: ympäristövaikutusten arviointi, YVA
-  fr: évaluation environnementale, étude d'impact, impact environnemental
+  fr: évaluation environnementale, étude d'impact
   ga: measúnacht tionchair timpeallachta
   hr: procjena utjecaja na okoliš, PUO
   hu: környezeti hatásvizsgálat, KHV
-  it: valutazione di impatto ambientale, VAS, VIA ambientale, studio di impatto ambientale, impatto ambientale
+  it: valutazione di impatto ambientale, VIA ambientale, studio di impatto ambientale
   lt: poveikio aplinkai vertinimas, PAV
   lv: ietekmes uz vidi novērtējums, IVN
   mt: valutazzjoni tal-impatt ambjentali, EIA
   nl: milieueffectrapportage, milieueffectrapport, m.e.r.
   pl: ocena oddziaływania na środowisko, OOŚ
-  pt: avaliação de impacte ambiental, AIA, impacto ambiental, estudo de impacto ambiental
-  ro: evaluarea impactului asupra mediului, EIM, impact asupra mediului, studiu de impact, acord de mediu
+  pt: avaliação de impacte ambiental, AIA, estudo de impacto ambiental
+  ro: evaluarea impactului asupra mediului, EIM, studiu de impact
   sk: posudzovanie vplyvov na životné prostredie, EIA
   sl: presoja vplivov na okolje, PVO
   sv: miljökonsekvensbeskrivning, MKB
-  see: environmental protection, industrial emissions
+  see: environmental protection, industrial emissions, environmental impact, strategic environmental assessment
+
+environmental impact:
+  bg: въздействие върху околната среда
+  cs: dopad na životní prostředí
+  da: miljøpåvirkning
+  de: Umweltauswirkungen
+  el: περιβαλλοντικές επιπτώσεις
+  en: environmental impact
+  es: impacto ambiental
+  et: keskkonnamõju
+  fi: ympäristövaikutukset
+  fr: impact environnemental
+  ga: tionchar timpeallachta
+  hr: utjecaj na okoliš
+  hu: környezeti hatás
+  it: impatto ambientale
+  lt: poveikis aplinkai
+  lv: ietekme uz vidi
+  mt: impatt ambjentali
+  nl: milieueffecten
+  pl: wpływ na środowisko
+  pt: impacto ambiental
+  ro: impact asupra mediului
+  sk: vplyv na životné prostredie
+  sl: vpliv na okolje
+  sv: miljöpåverkan
+  see: environmental impact assessment, environment
+
+strategic environmental assessment:
+  bg: стратегическа екологична оценка
+  cs: strategické posuzování vlivů
+  da: strategisk miljøvurdering
+  de: Strategische Umweltprüfung
+  el: στρατηγική περιβαλλοντική εκτίμηση
+  en: strategic environmental assessment
+  es: evaluación ambiental estratégica
+  et: keskkonnamõju strateegiline hindamine
+  fi: strateginen ympäristöarviointi
+  fr: évaluation environnementale stratégique
+  ga: measúnacht straitéiseach timpeallachta
+  hr: strateška procjena utjecaja
+  hu: stratégiai környezeti vizsgálat
+  it: valutazione ambientale strategica, VAS
+  lt: strateginis pasekmių aplinkai vertinimas
+  lv: stratēģiskais ietekmes novērtējums
+  mt: valutazzjoni ambjentali strateġika
+  nl: plan-MER
+  pl: strategiczna ocena oddziaływania
+  pt: avaliação ambiental estratégica
+  ro: evaluare strategică de mediu
+  sk: strategické environmentálne hodnotenie
+  sl: celovita presoja vplivov
+  sv: strategisk miljöbedömning
+  see: environmental impact assessment
 
 eco-label:
   bg: екомаркировка, екознак
-  cs: ekoznačka, ekologicky šetrný výrobek, ekoznaček
-  da: miljømærke, svanemærket
-  de: Umweltzeichen, Blauer Engel, EU-Umweltzeichen
+  cs: ekoznačka, ekoznaček
+  da: miljømærke
+  de: Umweltzeichen, EU-Umweltzeichen
   el: οικολογικό σήμα, οικολογική ετικέτα, Ecolabel
   en: eco-label, EU Ecolabel
   es: etiqueta ecológica, ecoetiqueta, ecolabel, sello ecológico
   et: ökomärgis, keskkonnamärgis, ökomärgised, keskkonnamärgised
-  fi: ympäristömerkki, joutsenmerkki
+  fi: ympäristömerkki
   fr: écolabel, label écologique, Ecolabel européen
   ga: éicilipéad
   hr: znak zaštite okoliša, ekooznaka
-  hu: ökocímke, környezetbarát termék, ökocímkék
+  hu: ökocímke, ökocímkék
   it: ecolabel, marchio ecologico, etichetta ecologica
   lt: ekologinis ženklas, ekologinis ženklinimas
   lv: ekomarķējums
@@ -2967,16 +4641,16 @@ eco-label:
   ro: etichetă ecologică, ecolabel
   sk: environmentálna značka, ekoznačka, environmentálnych značiek
   sl: znak za okolje, ekološki znak
-  sv: miljömärkning, svanenmärkt
+  sv: miljömärkning
   see: sustainability, carbon footprint
 
 environmental education:
   bg: екологично образование, екологично възпитание
   cs: ekologická výchova, environmentální výchova, ekovýchova
   da: miljøundervisning, naturvejledning
-  de: Umweltbildung, Bildung für nachhaltige Entwicklung
+  de: Umweltbildung
   el: περιβαλλοντική εκπαίδευση
-  en: environmental education, climate education
+  en: environmental education
   es: educación ambiental
   et: keskkonnaharidus
   fi: ympäristökasvatus, ympäristökasvatuksen
@@ -2998,85 +4672,220 @@ environmental education:
   see: environment, sustainability
 
 green roof:
-  bg: зелен покрив, зелена фасада
+  bg: зелен покрив
   cs: zelená střecha
   da: grønt tag, grønne tage
-  de: Dachbegrünung, Gründach, Fassadenbegrünung, Entsiegelung
+  de: Dachbegrünung, Gründach
   el: πράσινη στέγη, φυτεμένο δώμα
-  en: green roof, green facade, green infrastructure, living wall
-  es: cubierta verde, infraestructura verde, tejado verde, techo verde, jardín vertical, azotea verde
+  en: green roof
+  es: cubierta verde, tejado verde, techo verde, azotea verde
   et: haljaskatus, murukatus
   fi: viherkatto
-  fr: toiture végétalisée, végétalisation, infrastructure verte, toit végétalisé, toits verts
+  fr: toiture végétalisée, toit végétalisé, toits verts
   ga: díon glas
-  hr: zeleni krov, zelena infrastruktura
-  hu: zöldtető, zöldinfrastruktúra, zöldinfrastruktúrai
-  it: tetto verde, infrastruttura verde, verde pensile
+  hr: zeleni krov
+  hu: zöldtető
+  it: tetto verde, verde pensile
   lt: žaliasis stogas
   lv: zaļais jumts
   mt: bejt aħdar
-  nl: groendak, groen dak, groene gevel
-  pl: zielony dach, zielona infrastruktura
-  pt: cobertura verde, infraestrutura verde, telhado verde, jardim vertical
-  ro: acoperiș verde, infrastructură verde, acoperișuri verzi
+  nl: groendak, groen dak
+  pl: zielony dach
+  pt: cobertura verde, telhado verde
+  ro: acoperiș verde, acoperișuri verzi
   sk: zelená strecha
   sl: zelena streha
   sv: grönt tak, gröna tak
-  see: green space, climate adaptation, stormwater
+  see: green infrastructure, green wall, climate adaptation, stormwater
+
+green infrastructure:
+  bg: зелена инфраструктура
+  cs: zelená infrastruktura
+  da: grøn infrastruktur
+  de: grüne Infrastruktur
+  el: πράσινες υποδομές
+  en: green infrastructure
+  es: infraestructura verde
+  et: rohetaristu
+  fi: vihreä infrastruktuuri
+  fr: infrastructure verte
+  ga: bonneagar glas
+  hr: zelena infrastruktura
+  hu: zöldinfrastruktúra, zöldinfrastruktúrai
+  it: infrastruttura verde
+  lt: žalioji infrastruktūra
+  lv: zaļā infrastruktūra
+  mt: infrastruttura ekoloġika
+  nl: groene infrastructuur
+  pl: zielona infrastruktura
+  pt: infraestrutura verde
+  ro: infrastructură verde
+  sk: zelená infraštruktúra
+  sl: zelena infrastruktura
+  sv: grön infrastruktur
+  see: green roof, green space, green corridor
 
 indoor air:
-  bg: въздух в помещенията, микроклимат, мухъл, мухъл в дома
-  cs: vnitřní ovzduší, kvalita vnitřního vzduchu, plíseň, plísně v bytě, plísně
-  da: indeklima, skimmelsvamp, luftrenser, skimmel, ventilere
-  de: Raumluft, Innenraumluft, CO2-Ampel, Schimmel, Luftreiniger, Raumklima
-  el: ποιότητα εσωτερικού αέρα, μούχλα, αερισμός χώρων
-  en: indoor air quality, indoor climate, mould, mold, damp, indoor air
-  es: calidad del aire interior, moho, aire interior, humedad en casa, ventilación interior
-  et: siseõhk, sisekliima, hallitus, siseõhu
-  fi: sisäilma, sisäilmaongelma, homevaurio, ilmanpuhdistin, home, homekoulu, ilmanpuhdistimen
-  fr: air intérieur, qualité de l'air intérieur, moisissures, aération
-  ga: aer laistigh, múscán, múscáin
-  hr: kvaliteta zraka u zatvorenom, plijesan, plijesan u stanu
-  hu: beltéri levegőminőség, penész, légtisztító, szellőztetés
-  it: qualità dell'aria indoor, aria interna, muffa, aria in casa, qualità aria interna
-  lt: patalpų oras, mikroklimatas, pelėsis
-  lv: iekštelpu gaisa kvalitāte, iekštelpu gaiss, pelējums
-  mt: arja ta' ġewwa, moffa
-  nl: binnenklimaat, binnenlucht, schimmel, luchtreiniger, ventileren, binnenluchtkwaliteit
-  pl: jakość powietrza wewnętrznego, pleśń, grzyb na ścianie
-  pt: qualidade do ar interior, bolor, ar interior, humidade em casa, mofo
-  ro: calitatea aerului interior, mucegai, mucegai în casă, aer în casă, igrasie
-  sk: kvalita vnútorného vzduchu, pleseň, pleseň v byte, plesne
-  sl: kakovost notranjega zraka, plesen, plesen v stanovanju
-  sv: inomhusmiljö, inomhusluft, mögel, luftrenare, inneklimat, OVK
-  see: air quality, air conditioning
+  bg: въздух в помещенията
+  cs: vnitřní ovzduší, kvalita vnitřního vzduchu
+  da: indeklima
+  de: Raumluft, Innenraumluft, Raumklima
+  el: ποιότητα εσωτερικού αέρα
+  en: indoor air quality, indoor climate, indoor air
+  es: calidad del aire interior, aire interior
+  et: siseõhk, sisekliima, siseõhu
+  fi: sisäilma
+  fr: air intérieur, qualité de l'air intérieur
+  ga: aer laistigh
+  hr: kvaliteta zraka u zatvorenom
+  hu: beltéri levegőminőség
+  it: qualità dell'aria indoor, aria interna, aria in casa, qualità aria interna
+  lt: patalpų oras
+  lv: iekštelpu gaisa kvalitāte, iekštelpu gaiss
+  mt: arja ta' ġewwa
+  nl: binnenklimaat, binnenlucht, binnenluchtkwaliteit
+  pl: jakość powietrza wewnętrznego
+  pt: qualidade do ar interior, ar interior
+  ro: calitatea aerului interior, aer în casă
+  sk: kvalita vnútorného vzduchu
+  sl: kakovost notranjega zraka
+  sv: inomhusmiljö, inomhusluft, inneklimat
+  see: air quality, air conditioning, mould, ventilation
+
+air purifier:
+  bg: пречиствател на въздух
+  cs: čistička vzduchu
+  da: luftrenser
+  de: Luftreiniger
+  el: καθαριστής αέρα
+  en: air purifier
+  es: purificador de aire
+  et: õhupuhasti
+  fi: ilmanpuhdistin, ilmanpuhdistimen
+  fr: purificateur d'air
+  ga: íonaitheoir aeir
+  hr: pročišćivač zraka
+  hu: légtisztító
+  it: purificatore d'aria
+  lt: oro valytuvas
+  lv: gaisa attīrītājs
+  mt: purifikatur tal-arja
+  nl: luchtreiniger
+  pl: oczyszczacz powietrza
+  pt: purificador de ar
+  ro: purificator de aer
+  sk: čistička vzduchu
+  sl: čistilec zraka
+  sv: luftrenare
+  see: indoor air
+
+mould:
+  bg: мухъл, мухъл в дома
+  cs: plíseň, plísně, plísně v bytě
+  da: skimmelsvamp, skimmel
+  de: Schimmel
+  el: μούχλα
+  en: mould, mold
+  es: moho
+  et: hallitus
+  fi: home, homevaurio
+  fr: moisissures
+  ga: múscán, múscáin
+  hr: plijesan, plijesan u stanu
+  hu: penész
+  it: muffa
+  lt: pelėsis
+  lv: pelējums
+  mt: moffa
+  nl: schimmel
+  pl: pleśń, grzyb na ścianie
+  pt: bolor, mofo
+  ro: mucegai, mucegai în casă
+  sk: pleseň, plesne, pleseň v byte
+  sl: plesen, plesen v stanovanju
+  sv: mögel
+  see: indoor air
 
 climate model:
-  bg: климатичен модел, климатични сценарии
-  cs: klimatický model, klimatický scénář
-  da: klimamodel, klimascenarie, klimaatlas
-  de: Klimamodell, Klimaszenario, Klimaprojektion
-  el: κλιματικό μοντέλο, κλιματικό σενάριο
-  en: climate model, climate projection, climate scenario, reanalysis
-  es: modelo climático, proyección climática, escenario climático
-  et: kliimamudel, kliimastsenaarium, kliimamudeli
-  fi: ilmastomalli, ilmastoskenaario
-  fr: modèle climatique, projections climatiques, scénario climatique
+  bg: климатичен модел
+  cs: klimatický model
+  da: klimamodel
+  de: Klimamodell
+  el: κλιματικό μοντέλο
+  en: climate model
+  es: modelo climático
+  et: kliimamudel, kliimamudeli
+  fi: ilmastomalli
+  fr: modèle climatique
   ga: samhail aeráide
-  hr: klimatski model, klimatski scenarij
-  hu: éghajlati modell, klímamodell, klímaforgatókönyv
-  it: modello climatico, scenari climatici, proiezioni climatiche
-  lt: klimato modelis, klimato scenarijus
-  lv: klimata modelis, klimata scenārijs
+  hr: klimatski model
+  hu: éghajlati modell, klímamodell
+  it: modello climatico
+  lt: klimato modelis
+  lv: klimata modelis
   mt: mudell klimatiku
-  nl: klimaatmodel, klimaatscenario
-  pl: model klimatyczny, scenariusz klimatyczny
-  pt: modelo climático, cenário climático, projeções climáticas
-  ro: model climatic, scenariu climatic
-  sk: klimatický model, klimatický scenár
-  sl: podnebni model, podnebni scenarij
-  sv: klimatmodell, klimatscenario
-  see: climate change, climate
+  nl: klimaatmodel
+  pl: model klimatyczny
+  pt: modelo climático
+  ro: model climatic
+  sk: klimatický model
+  sl: podnebni model
+  sv: klimatmodell
+  see: climate change, climate, climate projection, reanalysis
+
+reanalysis:
+  bg: реанализ
+  cs: reanalýza
+  da: reanalyse
+  de: Reanalyse
+  el: επανανάλυση
+  en: reanalysis
+  es: reanálisis
+  et: järelanalüüs
+  fi: uusanalyysi
+  fr: réanalyse
+  ga: athanailís
+  hr: reanaliza
+  hu: reanalízis
+  it: rianalisi
+  lt: reanalizė
+  lv: reanalīze
+  mt: analiżi mill-ġdid
+  nl: heranalyse
+  pl: reanaliza
+  pt: reanálise
+  ro: reanaliză
+  sk: reanalýza
+  sl: reanaliza
+  sv: återanalys
+  see: climate model, weather
+
+climate projection:
+  bg: климатични сценарии
+  cs: klimatický scénář
+  da: klimascenarie
+  de: Klimaprojektion, Klimaszenario
+  el: κλιματικό σενάριο
+  en: climate projection, climate scenario
+  es: proyección climática, escenario climático
+  et: kliimastsenaarium
+  fi: ilmastoskenaario
+  fr: projections climatiques, scénario climatique
+  ga: réamh-mheastachán aeráide
+  hr: klimatski scenarij
+  hu: klímaforgatókönyv
+  it: scenari climatici, proiezioni climatiche
+  lt: klimato scenarijus
+  lv: klimata scenārijs
+  mt: xenarju klimatiku
+  nl: klimaatscenario
+  pl: scenariusz klimatyczny
+  pt: cenário climático, projeções climáticas
+  ro: scenariu climatic
+  sk: klimatický scenár
+  sl: podnebni scenarij
+  sv: klimatscenario
+  see: climate model, climate change
 
 water protection area:
   bg: санитарно-охранителна зона
@@ -3088,7 +4897,7 @@ water protection area:
   es: perímetro de protección de captaciones, zona de protección de aguas
   et: veekaitsevöönd, sanitaarkaitseala
   fi: pohjavesialue, vedenottamon suoja-alue
-  fr: périmètre de protection de captage, aire d'alimentation de captage
+  fr: périmètre de protection de captage
   ga: limistéar cosanta uisce
   hr: vodozaštitno područje, zona sanitarne zaštite
   hu: vízbázisvédelmi terület, vízvédelmi terület
@@ -3106,85 +4915,139 @@ water protection area:
   see: groundwater, drinking water, protected area
 
 river basin management:
-  bg: управление на речните басейни, Рамкова директива за водите
-  cs: plán povodí, rámcová směrnice o vodách
-  da: vandområdeplan, vandrammedirektivet
-  de: Flussgebiet, Wasserrahmenrichtlinie, Bewirtschaftungsplan
+  bg: управление на речните басейни
+  cs: plán povodí
+  da: vandområdeplan
+  de: Bewirtschaftungsplan, Flussgebietsmanagement
   el: σχέδιο διαχείρισης υδάτων
-  en: river basin management, catchment area, water framework directive
-  es: plan hidrológico, directiva marco del agua
-  et: veemajanduskava, vesikond, vesikonna
-  fi: vesienhoito, vesipuitedirektiivi, vesienhoidon
-  fr: SDAGE, directive-cadre sur l'eau
+  en: river basin management
+  es: plan hidrológico
+  et: veemajanduskava
+  fi: vesienhoito, vesienhoidon
+  fr: SDAGE
   ga: plean bainistíochta abhantraí
-  hr: slivno područje, plan upravljanja vodnim područjima
-  hu: vízgyűjtő-gazdálkodási terv, víz keretirányelv
-  it: piano di gestione delle acque, direttiva quadro acque
-  lt: upės baseinas, upių baseinų valdymas
+  hr: plan upravljanja vodnim područjima
+  hu: vízgyűjtő-gazdálkodási terv
+  it: piano di gestione delle acque
+  lt: upių baseinų valdymas
   lv: upju baseinu apsaimniekošana
-  mt: baċir tax-xmara, ġestjoni tal-baċiri
-  nl: stroomgebiedbeheerplan, kaderrichtlijn water
-  pl: dorzecze, plan gospodarowania wodami
-  pt: plano de gestão de região hidrográfica, diretiva-quadro da água
+  mt: ġestjoni tal-baċiri
+  nl: stroomgebiedbeheerplan
+  pl: plan gospodarowania wodami
+  pt: plano de gestão de região hidrográfica
   ro: plan de management bazinal
   sk: plán manažmentu povodí
-  sl: povodje, načrt upravljanja voda
-  sv: vattendirektivet, åtgärdsprogram för vatten
-  see: water, river, water quality
+  sl: načrt upravljanja voda
+  sv: åtgärdsprogram för vatten
+  see: water management, catchment, water quality, Water Framework Directive
+
+Water Framework Directive:
+  bg: Рамкова директива за водите
+  cs: rámcová směrnice o vodách
+  da: vandrammedirektivet
+  de: Wasserrahmenrichtlinie, WRRL
+  el: οδηγία πλαίσιο για τα ύδατα
+  en: water framework directive
+  es: directiva marco del agua
+  et: veepoliitika raamdirektiiv
+  fi: vesipuitedirektiivi
+  fr: directive-cadre sur l'eau
+  ga: Creat-Treoir Uisce
+  hr: Okvirna direktiva o vodama
+  hu: víz keretirányelv
+  it: direttiva quadro acque
+  lt: Vandens pagrindų direktyva
+  lv: Ūdens pamatdirektīva
+  mt: Direttiva Qafas dwar l-Ilma
+  nl: kaderrichtlijn water
+  pl: ramowa dyrektywa wodna
+  pt: diretiva-quadro da água
+  ro: Directiva-cadru privind apa
+  sk: rámcová smernica o vode
+  sl: okvirna direktiva o vodah
+  sv: vattendirektivet
+  see: river basin management, ecological status
 
 methane:
-  bg: метан, амоняк
-  cs: metan, amoniak, čpavek, čpavku
-  da: metan, ammoniak
-  de: Methan, Ammoniak, Lachgas
-  el: μεθάνιο, αμμωνία, μεθανίου
-  en: methane, ammonia, nitrous oxide
-  es: metano, amoníaco
-  et: metaan, ammoniaak
-  fi: metaani, ammoniakki, ammoniakin
-  fr: méthane, ammoniac
-  ga: meatán, amóinia, meatáin
-  hr: metan, amonijak
-  hu: metán, ammónia, ammóniák
-  it: emissioni di metano, ammoniaca
-  lt: metanas, amoniakas
-  lv: metāns, amonjaks
-  mt: metan, ammonijaka
-  nl: methaan, ammoniak
-  pl: metan, amoniak
-  pt: metano, amoníaco, amónia
-  ro: metan, amoniac
-  sk: metán, amoniak, čpavok, čpavku
-  sl: metan, amonijak
-  sv: metan, ammoniak
-  see: greenhouse gas, livestock, natural gas
+  bg: метан
+  cs: metan
+  da: metan
+  de: Methan
+  el: μεθάνιο, μεθανίου
+  en: methane
+  es: metano
+  et: metaan
+  fi: metaani
+  fr: méthane
+  ga: meatán, meatáin
+  hr: metan
+  hu: metán
+  it: emissioni di metano
+  lt: metanas
+  lv: metāns
+  mt: metan
+  nl: methaan
+  pl: metan
+  pt: metano
+  ro: metan
+  sk: metán
+  sl: metan
+  sv: metan
+  see: greenhouse gas, natural gas, ammonia, nitrous oxide
 
 environmental crime:
   bg: екологични престъпления, екологични нарушения
-  cs: ekologická trestná činnost, ekologická havárie
-  da: miljøkriminalitet, miljøuheld
-  de: Umweltkriminalität, Umweltunfall, Umweltdelikt
+  cs: ekologická trestná činnost
+  da: miljøkriminalitet
+  de: Umweltkriminalität, Umweltdelikt
   el: περιβαλλοντικό έγκλημα, περιβαλλοντική παράβαση
-  en: environmental crime, environmental accident, environmental inspection
+  en: environmental crime
   es: delito ambiental, infracción ambiental
   et: keskkonnakuritegu, keskkonnarikkumine, keskkonnarikkumise
-  fi: ympäristörikos, ympäristövahinko, ympäristörikoksen, ympäristövahingon
-  fr: criminalité environnementale, infraction environnementale, accident industriel
+  fi: ympäristörikos, ympäristörikoksen
+  fr: criminalité environnementale, infraction environnementale
   ga: coir chomhshaoil
-  hr: kazneno djelo protiv okoliša, ekološki incident
-  hu: környezeti bűncselekmény, környezeti kár
-  it: reati ambientali, ecomafia, danno ambientale, inquinamento doloso, terra dei fuochi
+  hr: kazneno djelo protiv okoliša
+  hu: környezeti bűncselekmény
+  it: reati ambientali, inquinamento doloso
   lt: aplinkosaugos pažeidimai, nusikaltimai aplinkai
   lv: vides noziegums, vides pārkāpumi
   mt: reati ambjentali
-  nl: milieucriminaliteit, milieudelict, milieu-incident
-  pl: przestępstwa przeciwko środowisku, szkoda w środowisku
+  nl: milieucriminaliteit, milieudelict
+  pl: przestępstwa przeciwko środowisku
   pt: crime ambiental, infração ambiental
-  ro: infracțiuni de mediu, accident de mediu
-  sk: environmentálna kriminalita, environmentálna havária
-  sl: okoljska kriminaliteta, okoljska nesreča
-  sv: miljöbrott, miljöolycka
-  see: environmental protection, crime
+  ro: infracțiuni de mediu
+  sk: environmentálna kriminalita
+  sl: okoljska kriminaliteta
+  sv: miljöbrott
+  see: environmental protection, crime, environmental accident
+
+environmental accident:
+  bg: екологична авария
+  cs: ekologická havárie
+  da: miljøuheld
+  de: Umweltunfall
+  el: περιβαλλοντικό ατύχημα
+  en: environmental accident
+  es: accidente ambiental
+  et: keskkonnaõnnetus
+  fi: ympäristöonnettomuus
+  fr: accident environnemental
+  ga: timpiste chomhshaoil
+  hr: ekološki incident
+  hu: környezeti baleset
+  it: incidente ambientale
+  lt: ekologinė avarija
+  lv: vides avārija
+  mt: inċident ambjentali
+  nl: milieu-incident
+  pl: awaria ekologiczna
+  pt: acidente ambiental
+  ro: accident de mediu
+  sk: environmentálna havária
+  sl: okoljska nesreča
+  sv: miljöolycka
+  see: environmental crime, industrial accident, pollution
 
 wastewater monitoring:
   bg: мониторинг на вируси в отпадъчни води
@@ -3196,7 +5059,7 @@ wastewater monitoring:
   es: vigilancia de aguas residuales
   et: reoveeseire
   fi: jätevesiseuranta
-  fr: surveillance des eaux usées, SUM'EAU
+  fr: surveillance des eaux usées
   ga: faireachas fuíolluisce
   hr: praćenje otpadnih voda
   hu: szennyvízvizsgálat, szennyvíz-monitoring, szennyvízvizsgálatok
@@ -3214,28 +5077,109 @@ wastewater monitoring:
   see: wastewater, epidemiology
 
 sustainable consumption:
-  bg: устойчиво потребление, екологични продукти, zero waste, еко продукти
-  cs: udržitelná spotřeba, ekologické výrobky, zero waste, ekologické produkty
-  da: bæredygtigt forbrug, grønne produkter
-  de: nachhaltiger Konsum, umweltfreundliche Produkte, Unverpackt
-  el: βιώσιμη κατανάλωση, οικολογικά προϊόντα, οικολογικός τρόπος ζωής
-  en: sustainable consumption, green products, eco-friendly, green shopping, ethical consumption, zero waste
-  es: consumo sostenible, productos ecosostenibles, consumo responsable, productos sostenibles, consumo ecológico, vida sostenible
-  et: säästev tarbimine, keskkonnasõbralikud tooted
-  fi: kestävä kulutus, ympäristöystävällinen, ympäristöystävällisen
-  fr: consommation responsable, produits écologiques, consommation durable, produits durables, zéro déchet
+  bg: устойчиво потребление
+  cs: udržitelná spotřeba
+  da: bæredygtigt forbrug
+  de: nachhaltiger Konsum
+  el: βιώσιμη κατανάλωση
+  en: sustainable consumption, green shopping, ethical consumption
+  es: consumo sostenible, consumo responsable, consumo ecológico
+  et: säästev tarbimine
+  fi: kestävä kulutus
+  fr: consommation responsable, consommation durable
   ga: tomhaltas inbhuanaithe
-  hr: održiva potrošnja, ekološki prihvatljivi proizvodi, zero waste
-  hu: fenntartható fogyasztás, környezetbarát termékek
-  it: consumo sostenibile, prodotti ecosostenibili, prodotti ecologici, vivere sostenibile, consumo responsabile
-  lt: tvarus vartojimas, aplinkai draugiški gaminiai
-  lv: ilgtspējīgs patēriņš, videi draudzīgi produkti
+  hr: održiva potrošnja
+  hu: fenntartható fogyasztás
+  it: consumo sostenibile, consumo responsabile
+  lt: tvarus vartojimas
+  lv: ilgtspējīgs patēriņš
   mt: konsum sostenibbli
-  nl: duurzame consumptie, milieuvriendelijke producten
-  pl: zrównoważona konsumpcja, produkty ekologiczne, produkty eko, zero waste, ekologiczne produkty
-  pt: consumo sustentável, produtos amigos do ambiente, produtos ecológicos, consumo responsável, vida sustentável
-  ro: consum durabil, consum responsabil, produse ecologice durabile, viață sustenabilă
-  sk: udržateľná spotreba, ekologické výrobky, zero waste, eko výrobky
-  sl: trajnostna potrošnja, okolju prijazni izdelki, zero waste, eko izdelki
-  sv: hållbar konsumtion, miljövänliga produkter
-  see: sustainability, eco-label
+  nl: duurzame consumptie
+  pl: zrównoważona konsumpcja
+  pt: consumo sustentável, consumo responsável
+  ro: consum durabil, consum responsabil
+  sk: udržateľná spotreba
+  sl: trajnostna potrošnja
+  sv: hållbar konsumtion
+  see: sustainability, eco-label, green products, eco-friendly
+
+green products:
+  bg: екологични продукти, еко продукти
+  cs: ekologické výrobky, ekologické produkty
+  da: grønne produkter
+  de: umweltfreundliche Produkte
+  el: οικολογικά προϊόντα
+  en: green products, eco-friendly products
+  es: productos ecosostenibles, productos sostenibles
+  et: keskkonnasõbralikud tooted
+  fi: ympäristöystävälliset tuotteet
+  fr: produits écologiques, produits durables
+  ga: táirgí glasa
+  hr: ekološki prihvatljivi proizvodi
+  hu: környezetbarát termékek
+  it: prodotti ecosostenibili, prodotti ecologici
+  lt: aplinkai draugiški gaminiai
+  lv: videi draudzīgi produkti
+  mt: prodotti ekoloġiċi
+  nl: milieuvriendelijke producten
+  pl: produkty ekologiczne, produkty eko
+  pt: produtos amigos do ambiente, produtos ecológicos
+  ro: produse ecologice durabile
+  sk: ekologické výrobky, eko výrobky
+  sl: okolju prijazni izdelki, eko izdelki
+  sv: miljövänliga produkter
+  see: sustainable consumption, eco-label
+
+eco-friendly:
+  bg: екологосъобразен
+  cs: šetrný k životnímu prostředí
+  da: miljøvenlig
+  de: umweltfreundlich
+  el: φιλικός προς το περιβάλλον
+  en: eco-friendly, environmentally friendly
+  es: respetuoso con el medio ambiente
+  et: keskkonnasõbralik
+  fi: ympäristöystävällinen, ympäristöystävällisen
+  fr: respectueux de l'environnement
+  ga: neamhdhíobhálach don chomhshaol
+  hr: ekološki prihvatljiv
+  hu: környezetbarát
+  it: ecocompatibile
+  lt: draugiškas aplinkai
+  lv: videi draudzīgs
+  mt: favur l-ambjent
+  nl: milieuvriendelijk
+  pl: przyjazny dla środowiska
+  pt: amigo do ambiente
+  ro: prietenos cu mediul
+  sk: šetrný k životnému prostrediu
+  sl: okolju prijazen
+  sv: miljövänlig
+  see: sustainable consumption, environmental protection, sustainability
+
+zero waste:
+  bg: нулеви отпадъци, zero waste
+  cs: zero waste
+  da: zero waste
+  de: Zero Waste
+  el: μηδενικά απόβλητα
+  en: zero waste
+  es: residuo cero
+  et: nullkulu
+  fi: nollahukka
+  fr: zéro déchet
+  ga: dramhaíl nialasach
+  hr: zero waste
+  hu: nulla hulladék
+  it: rifiuti zero
+  lt: zero waste
+  lv: bezatkritumu
+  mt: żero skart
+  nl: zero waste
+  pl: zero waste
+  pt: desperdício zero
+  ro: zero deșeuri
+  sk: zero waste
+  sl: zero waste
+  sv: zero waste
+  see: sustainable consumption, circular economy

@@ -19,7 +19,7 @@ geodata:
   lv: ģeotelpiskie dati, ģeodati, telpiskie dati, ģeotelpisks, ĢIS dati
   mt: data ġeospazjali, data ġeografika, data spazjali, informazzjoni ġeografika
   nl: geodata, geo-informatie, ruimtelijke gegevens, GIS-data, geografische data, geo-data
-  pl: dane przestrzenne, geodane, dane geoprzestrzenne, informacja przestrzenna, mapy cyfrowe
+  pl: dane przestrzenne, geodane, dane geoprzestrzenne, informacja przestrzenna
   pt: dados geográficos, dados geoespaciais, informação geográfica, dados espaciais, dados SIG, dados cartográficos, geodados
   ro: date geospațiale, date geografice, date spațiale, date cartografice, date GIS
   sk: priestorové údaje, geopriestorové údaje, geodáta, GIS dáta, mapové dáta
@@ -32,7 +32,7 @@ geography:
   cs: geografie, zeměpis, geografický
   da: geografi, geografisk
   de: Geografie, Geographie, Erdkunde, geografisch
-  el: γεωγραφία, γεωγραφικός, γεωγραφικός χώρος
+  el: γεωγραφία, γεωγραφικός
   en: geography, geographic, geospatial
   es: geografía, geográfico
   et: geograafia, geograafiline, geograafilise
@@ -42,7 +42,7 @@ geography:
   hr: geografija, zemljopis, geografski
   hu: földrajz, földrajzi
   it: geografia, geografico
-  lt: geografija, geografinis, geografas
+  lt: geografija, geografinis
   lv: ģeogrāfija, ģeogrāfisks
   mt: ġeografija, ġeografiku
   nl: geografie, aardrijkskunde, geografisch
@@ -56,85 +56,193 @@ geography:
 
 map:
   general: true
-  bg: ?карта, ?карти, картография, карта на града, картографски
-  cs: mapa, mapy, kartografie, plán města, mapový, mapka, mapek
-  da: ?kort, landkort, kortlægning, kortmateriale, Google Maps, bykort, kartografi
-  de: Karte, Landkarte, Kartografie, Karten, Karten und Pläne, Google Maps
-  el: χάρτης, χάρτες, χαρτογραφία, χαρτογράφηση, χαρτογραφικός
-  en: map, maps, mapping, cartography, city map, street map
-  es: mapa, mapas, cartografía, cartográfico, plano de la ciudad, mapas digitales
-  et: kaart, kaardid, kaardistamine, kartograafia, kaardistama, maakaart
-  fi: kartta, kartat, kartoitus, karttoja, Google Maps, opaskartta, kartoituksen
-  fr: carte géographique, cartographie, plan de ville, cartes, carte, ?plan
-  ga: léarscáil, léarscáileanna, cartagrafaíocht, mapa, mapaí, léarscáile
-  hr: ?karta, zemljovid, kartografija, plan grada, mapa grada, kartografski
-  hu: térkép, térképek, térképészet, Google Maps, atlasztérkép, térképészeti
-  it: mappa, carta geografica, cartografia, cartina, piantina, pianta della città
-  lt: žemėlapis, žemėlapiai, kartografija, kartografavimas
-  lv: ?karte, ?kartes, kartogrāfija, kartes Latvija, Latvijas karte, kartēšana, ?karšu
-  mt: mappa, mapep, kartografija, map
-  nl: kaart, landkaart, cartografie, plattegrond, Google Maps, kaartmateriaal
-  pl: mapa, mapy, kartografia, plan miasta, mapka, kartograficzny, mapek
-  pt: mapa, mapas, cartografia, mapa da cidade, planta da cidade, mapas digitais
-  ro: hartă, hărți, cartografie, hartă oraș
-  sk: mapa, mapy, kartografia, plán mesta, mapový, kartografií
-  sl: zemljevid, ?karta, kartografija, karta mesta, kartografski
-  sv: karta, kartor, kartografi, Google Maps, kartbild, kartan
-  see: geodata, interactive map, topographic map
+  bg: ?карта, ?карти
+  cs: mapa, mapy, mapový, mapka, mapek
+  da: ?kort, landkort, kortmateriale
+  de: Karte, Landkarte, Karten, Karten und Pläne
+  el: χάρτης, χάρτες
+  en: map, maps
+  es: mapa, mapas, mapas digitales
+  et: kaart, kaardid, maakaart
+  fi: kartta, kartat, karttoja
+  fr: carte géographique, cartes, carte, ?plan
+  ga: léarscáil, léarscáileanna, mapa, mapaí, léarscáile
+  hr: ?karta, zemljovid
+  hu: térkép, térképek
+  it: mappa, carta geografica, cartina, piantina
+  lt: žemėlapis, žemėlapiai
+  lv: ?karte, ?kartes, ?karšu
+  mt: mappa, mapep, map
+  nl: kaart, landkaart, plattegrond, kaartmateriaal
+  pl: mapa, mapy, mapka, mapek
+  pt: mapa, mapas, mapas digitais
+  ro: hartă, hărți
+  sk: mapa, mapy, mapový
+  sl: zemljevid, ?karta
+  sv: karta, kartor, kartbild, kartan
+  see: geodata, interactive map, cartography, city map
+
+cartography:
+  bg: картография, картографски
+  cs: kartografie
+  da: kartografi, kortlægning
+  de: Kartografie, Kartographie
+  el: χαρτογραφία, χαρτογράφηση, χαρτογραφικός
+  en: cartography, mapping
+  es: cartografía, cartográfico
+  et: kartograafia, kaardistamine, kaardistama
+  fi: kartografia, kartoitus, kartoituksen
+  fr: cartographie
+  ga: cartagrafaíocht
+  hr: kartografija, kartografski
+  hu: térképészet, térképészeti
+  it: cartografia
+  lt: kartografija, kartografavimas
+  lv: kartogrāfija, kartēšana
+  mt: kartografija
+  nl: cartografie
+  pl: kartografia, kartograficzny
+  pt: cartografia
+  ro: cartografie
+  sk: kartografia, kartografií
+  sl: kartografija, kartografski
+  sv: kartografi
+  see: map, geodata
 
 interactive map:
-  bg: интерактивна карта, онлайн карта, Google Maps, карта онлайн
-  cs: interaktivní mapa, online mapa, mapový portál, mapy online, Google Maps, Mapy.cz
+  bg: интерактивна карта, онлайн карта, карта онлайн
+  cs: interaktivní mapa, online mapa, mapový portál, mapy online
   da: interaktivt kort, onlinekort, webkort, digitalt kort, kortviser, kort på nettet
   de: interaktive Karte, Onlinekarte, Webkarte, Kartenviewer, Webmap, Online-Karten, digitale Karte
-  el: διαδραστικός χάρτης, διαδικτυακός χάρτης, online χάρτης, ψηφιακός χάρτης, Google Maps
-  en: interactive map, web map, online map, map viewer, Google Maps
-  es: mapa interactivo, visor cartográfico, visor de mapas, Google Maps
-  et: interaktiivne kaart, kaardirakendus, veebikaart, online kaart, Google Maps, kaardirakendused, veebikaardi
+  el: διαδραστικός χάρτης, διαδικτυακός χάρτης, online χάρτης, ψηφιακός χάρτης
+  en: interactive map, web map, online map, map viewer
+  es: mapa interactivo, visor cartográfico, visor de mapas
+  et: interaktiivne kaart, kaardirakendus, veebikaart, online kaart, kaardirakendused, veebikaardi
   fi: interaktiivinen kartta, karttapalvelu, verkkokartta, digitaalinen kartta, nettikartta
-  fr: carte interactive, carte en ligne, visualiseur cartographique, Google Maps
-  ga: léarscáil idirghníomhach, léarscáil ar líne, Google Maps, léarscáileanna ar líne
-  hr: interaktivna karta, internetska karta, preglednik karata, Google Maps, karta online
+  fr: carte interactive, carte en ligne, visualiseur cartographique
+  ga: léarscáil idirghníomhach, léarscáil ar líne, léarscáileanna ar líne
+  hr: interaktivna karta, internetska karta, preglednik karata, karta online
   hu: interaktív térkép, online térkép, webtérkép, digitális térkép, térképnézegető
-  it: mappa interattiva, mappa online, visualizzatore cartografico, Google Maps
-  lt: interaktyvus žemėlapis, internetinis žemėlapis, žemėlapių naršyklė, žemėlapis internete, Google žemėlapiai
-  lv: interaktīvā karte, tiešsaistes karte, karšu pārlūks, karte internetā, Google Maps, Balticmaps, tiešsaistes karšu
-  mt: mappa interattiva, mappa online, Google Maps, mapep onlajn
-  nl: interactieve kaart, online kaart, kaartviewer, digitale kaart, webkaart, ?viewer
-  pl: mapa interaktywna, mapa internetowa, przeglądarka map, mapy online, Google Maps
-  pt: mapa interativo, visualizador de mapas, webmap, Google Maps
-  ro: hartă interactivă, hartă online, Google Maps
-  sk: interaktívna mapa, online mapa, mapový prehliadač, Google Maps, mapy online
-  sl: interaktivni zemljevid, spletni zemljevid, pregledovalnik kart, Google Maps, spletna karta
+  it: mappa interattiva, mappa online, visualizzatore cartografico
+  lt: interaktyvus žemėlapis, internetinis žemėlapis, žemėlapių naršyklė, žemėlapis internete
+  lv: interaktīvā karte, tiešsaistes karte, karšu pārlūks, karte internetā, tiešsaistes karšu
+  mt: mappa interattiva, mappa online, mapep onlajn
+  nl: interactieve kaart, online kaart, kaartviewer, digitale kaart, webkaart
+  pl: mapa interaktywna, mapa internetowa, przeglądarka map, mapy online
+  pt: mapa interativo, visualizador de mapas, webmap
+  ro: hartă interactivă, hartă online
+  sk: interaktívna mapa, online mapa, mapový prehliadač, mapy online
+  sl: interaktivni zemljevid, spletni zemljevid, pregledovalnik kart, spletna karta
   sv: interaktiv karta, webbkarta, karttjänst, karttittare, digital karta, kartor på nätet, kartvisare
-  see: map, map service, geoportal
+  see: map, map service, geoportal, Google Maps
+
+Google Maps:
+  bg: Google Maps
+  cs: Google Maps
+  da: Google Maps
+  de: Google Maps
+  el: Google Maps
+  en: Google Maps
+  es: Google Maps
+  et: Google Maps
+  fi: Google Maps
+  fr: Google Maps
+  ga: Google Maps
+  hr: Google Maps
+  hu: Google Maps, Google Térkép
+  it: Google Maps
+  lt: Google Maps, Google žemėlapiai
+  lv: Google Maps
+  mt: Google Maps
+  nl: Google Maps
+  pl: Google Maps
+  pt: Google Maps
+  ro: Google Maps
+  sk: Google Maps
+  sl: Google Maps
+  sv: Google Maps
+  see: interactive map, map
 
 topographic map:
   bg: топографска карта
   cs: topografická mapa, základní mapa
-  da: topografisk kort, Danmarkskort, vandrekort, topografi
-  de: topografische Karte, Topografie, Landeskarte, Wanderkarten, topographische Karte
-  el: τοπογραφικός χάρτης, τοπογραφία, τοπογραφικό διάγραμμα
-  en: topographic map, topography, ordnance survey map
-  es: mapa topográfico, topografía, mapa IGN
-  et: topograafiline kaart, topograafia, põhikaart, põhikaardi
-  fi: topografinen kartta, maastokartta, peruskartta, retkeilykartta, ulkoilukartta
-  fr: carte topographique, topographie, carte IGN, IGN TOP25, Géoportail IGN
-  ga: léarscáil thopagrafach, topagrafaíocht, topagrafaíochta
-  hr: topografska karta, topografija
-  hu: topográfiai térkép, domborzati térkép, turistatérkép, túratérkép
-  it: carta topografica, topografia, carta tecnica regionale, CTR, mappa topografica
-  lt: topografinis žemėlapis, topografija
-  lv: topogrāfiskā karte, topogrāfija
-  mt: mappa topografika, topografija
-  nl: topografische kaart, topografie, wandelkaart, topokaart
-  pl: mapa topograficzna, topografia
-  pt: carta topográfica, carta militar, topografia, mapa topográfico
-  ro: hartă topografică, topografie, plan topografic
-  sk: topografická mapa, topografia, základná mapa, topografií
-  sl: topografska karta, topografija, državna topografska karta
-  sv: topografisk karta, topografi, terrängkarta, fjällkarta, vandringskarta, orienteringskarta
-  see: map, elevation
+  da: topografisk kort
+  de: topografische Karte, Landeskarte, topographische Karte
+  el: τοπογραφικός χάρτης
+  en: topographic map, ordnance survey map
+  es: mapa topográfico, mapa IGN
+  et: topograafiline kaart, põhikaart, põhikaardi
+  fi: topografinen kartta, maastokartta, peruskartta
+  fr: carte topographique, carte IGN, IGN TOP25
+  ga: léarscáil thopagrafach
+  hr: topografska karta
+  hu: topográfiai térkép
+  it: carta topografica, carta tecnica regionale, CTR, mappa topografica
+  lt: topografinis žemėlapis
+  lv: topogrāfiskā karte
+  mt: mappa topografika
+  nl: topografische kaart, topokaart
+  pl: mapa topograficzna
+  pt: carta topográfica, carta militar, mapa topográfico
+  ro: hartă topografică, plan topografic
+  sk: topografická mapa, základná mapa
+  sl: topografska karta, državna topografska karta
+  sv: topografisk karta, terrängkarta
+  see: map, elevation, topography, hiking map
+
+topography:
+  bg: топография
+  cs: topografie
+  da: topografi
+  de: Topografie, Topographie
+  el: τοπογραφία
+  en: topography
+  es: topografía
+  et: topograafia
+  fi: topografia
+  fr: topographie
+  ga: topagrafaíocht, topagrafaíochta
+  hr: topografija
+  hu: topográfia
+  it: topografia
+  lt: topografija
+  lv: topogrāfija
+  mt: topografija
+  nl: topografie
+  pl: topografia
+  pt: topografia
+  ro: topografie
+  sk: topografia, topografií
+  sl: topografija
+  sv: topografi
+  see: topographic map, terrain, elevation
+
+hiking map:
+  bg: туристическа карта
+  cs: turistická mapa
+  da: vandrekort
+  de: Wanderkarten
+  el: πεζοπορικός χάρτης
+  en: hiking map
+  es: mapa de senderismo
+  et: matkakaart
+  fi: retkeilykartta, ulkoilukartta
+  fr: carte de randonnée
+  ga: léarscáil siúlóide
+  hr: planinarska karta
+  hu: turistatérkép, túratérkép
+  it: carta escursionistica
+  lt: žygių žemėlapis
+  lv: pārgājienu karte
+  mt: mappa tal-mixi
+  nl: wandelkaart
+  pl: mapa turystyczna
+  pt: mapa de trilhos
+  ro: hartă de drumeții
+  sk: turistická mapa
+  sl: planinska karta
+  sv: vandringskarta, fjällkarta
+  see: topographic map, hiking
 
 base map:
   bg: базова карта, подложка
@@ -164,31 +272,58 @@ base map:
   see: map, map service
 
 thematic map:
-  bg: тематична карта, атлас
-  cs: tematická mapa, atlas
-  da: temakort, atlas
-  de: thematische Karte, Themenkarte, Atlas
-  el: θεματικός χάρτης, άτλας
-  en: thematic map, atlas, choropleth map
-  es: mapa temático, atlas, mapa coroplético
-  et: teemakaart, atlas, teemakaardi
-  fi: teemakartta, kartasto, atlas, atlaksen
-  fr: carte thématique, atlas, carte choroplèthe
-  ga: léarscáil théamach, atlas, atlais
-  hr: tematska karta, atlas
-  hu: tematikus térkép, atlasz
-  it: carta tematica, mappa tematica, atlante
-  lt: teminis žemėlapis, atlasas
-  lv: tematiskā karte, atlants
-  mt: mappa tematika, atlas
-  nl: thematische kaart, themakaart, atlas
-  pl: mapa tematyczna, atlas, kartogram
-  pt: mapa temático, carta temática, atlas
-  ro: hartă tematică, atlas
-  sk: tematická mapa, atlas
-  sl: tematska karta, atlas
-  sv: temakarta, tematisk karta, atlas
-  see: map, visualisation
+  bg: тематична карта
+  cs: tematická mapa
+  da: temakort
+  de: thematische Karte, Themenkarte
+  el: θεματικός χάρτης
+  en: thematic map
+  es: mapa temático
+  et: teemakaart, teemakaardi
+  fi: teemakartta
+  fr: carte thématique
+  ga: léarscáil théamach
+  hr: tematska karta
+  hu: tematikus térkép
+  it: carta tematica, mappa tematica
+  lt: teminis žemėlapis
+  lv: tematiskā karte
+  mt: mappa tematika
+  nl: thematische kaart, themakaart
+  pl: mapa tematyczna
+  pt: mapa temático, carta temática
+  ro: hartă tematică
+  sk: tematická mapa
+  sl: tematska karta
+  sv: temakarta, tematisk karta
+  see: map, visualisation, atlas
+
+atlas:
+  bg: атлас
+  cs: atlas
+  da: atlas
+  de: Atlas
+  el: άτλας
+  en: atlas
+  es: atlas
+  et: atlas
+  fi: kartasto, atlas, atlaksen
+  fr: atlas
+  ga: atlas, atlais
+  hr: atlas
+  hu: atlasz
+  it: atlante
+  lt: atlasas
+  lv: atlants
+  mt: atlas
+  nl: atlas
+  pl: atlas
+  pt: atlas
+  ro: atlas
+  sk: atlas
+  sl: atlas
+  sv: atlas
+  see: thematic map, map
 
 historical map:
   bg: историческа карта, стари карти
@@ -218,85 +353,247 @@ historical map:
   see: map, history
 
 geographic information system:
-  bg: географска информационна система, ГИС, GIS, QGIS, ArcGIS
-  cs: geografický informační systém, GIS, QGIS, ArcGIS, geoinformatika
-  da: geografisk informationssystem, GIS, QGIS, ArcGIS, GIS-program
-  de: Geoinformationssystem, GIS, Geoinformatik, QGIS, ArcGIS, GIS-Software
-  el: γεωγραφικό σύστημα πληροφοριών, GIS, ΓΣΠ, QGIS, ArcGIS
-  en: geographic information system, GIS, GIS software, QGIS, ArcGIS
-  es: sistema de información geográfica, SIG, GIS, QGIS, ArcGIS
-  et: geoinfosüsteem, GIS, QGIS, ArcGIS
-  fi: paikkatietojärjestelmä, GIS, paikkatieto-ohjelmisto, QGIS, ArcGIS
-  fr: système d'information géographique, SIG, géomatique, QGIS, ArcGIS, logiciel SIG
+  bg: географска информационна система, ГИС, GIS
+  cs: geografický informační systém, GIS
+  da: geografisk informationssystem, GIS, GIS-program
+  de: Geoinformationssystem, GIS, GIS-Software
+  el: γεωγραφικό σύστημα πληροφοριών, GIS, ΓΣΠ
+  en: geographic information system, GIS, GIS software
+  es: sistema de información geográfica, SIG, GIS
+  et: geoinfosüsteem, GIS
+  fi: paikkatietojärjestelmä, GIS, paikkatieto-ohjelmisto
+  fr: système d'information géographique, SIG, logiciel SIG
   ga: córas faisnéise geografaí, GIS
-  hr: geografski informacijski sustav, GIS, geoinformatika, QGIS, ArcGIS
-  hu: térinformatika, geoinformációs rendszer, GIS, térinformatikai rendszer, QGIS, ArcGIS, térinformatikai
-  it: sistema informativo geografico, sistema informativo territoriale, GIS, SIT, QGIS, ArcGIS, software GIS
-  lt: geografinė informacinė sistema, GIS, QGIS, ArcGIS
-  lv: ģeogrāfiskā informācijas sistēma, ĢIS, QGIS, ArcGIS
-  mt: sistema ta' informazzjoni ġeografika, GIS, QGIS, ArcGIS
-  nl: geografisch informatiesysteem, GIS, QGIS, ArcGIS, GIS-software
-  pl: system informacji geograficznej, GIS, geoinformatyka, oprogramowanie GIS, QGIS, ArcGIS
-  pt: sistema de informação geográfica, SIG, QGIS, ArcGIS, GIS
-  ro: sistem informatic geografic, GIS, QGIS, ArcGIS, SIG
-  sk: geografický informačný systém, GIS, QGIS, ArcGIS
-  sl: geografski informacijski sistem, GIS, QGIS, ArcGIS, geoinformatika
-  sv: geografiskt informationssystem, GIS, QGIS, ArcGIS, GIS-program
-  see: geodata, spatial analysis, map
+  hr: geografski informacijski sustav, GIS
+  hu: térinformatika, geoinformációs rendszer, GIS, térinformatikai rendszer, térinformatikai
+  it: sistema informativo geografico, sistema informativo territoriale, GIS, SIT, software GIS
+  lt: geografinė informacinė sistema, GIS
+  lv: ģeogrāfiskā informācijas sistēma, ĢIS
+  mt: sistema ta' informazzjoni ġeografika, GIS
+  nl: geografisch informatiesysteem, GIS, GIS-software
+  pl: system informacji geograficznej, GIS, oprogramowanie GIS
+  pt: sistema de informação geográfica, SIG, GIS
+  ro: sistem informatic geografic, GIS, SIG
+  sk: geografický informačný systém, GIS
+  sl: geografski informacijski sistem, GIS
+  sv: geografiskt informationssystem, GIS, GIS-program
+  see: geodata, spatial analysis, QGIS, ArcGIS
+
+QGIS:
+  bg: QGIS
+  cs: QGIS
+  da: QGIS
+  de: QGIS
+  el: QGIS
+  en: QGIS
+  es: QGIS
+  et: QGIS
+  fi: QGIS
+  fr: QGIS
+  ga: QGIS
+  hr: QGIS
+  hu: QGIS
+  it: QGIS
+  lt: QGIS
+  lv: QGIS
+  mt: QGIS
+  nl: QGIS
+  pl: QGIS
+  pt: QGIS
+  ro: QGIS
+  sk: QGIS
+  sl: QGIS
+  sv: QGIS
+  see: geographic information system
+
+ArcGIS:
+  bg: ArcGIS
+  cs: ArcGIS
+  da: ArcGIS
+  de: ArcGIS
+  el: ArcGIS
+  en: ArcGIS
+  es: ArcGIS
+  et: ArcGIS
+  fi: ArcGIS
+  fr: ArcGIS
+  ga: ArcGIS
+  hr: ArcGIS
+  hu: ArcGIS
+  it: ArcGIS
+  lt: ArcGIS
+  lv: ArcGIS
+  mt: ArcGIS
+  nl: ArcGIS
+  pl: ArcGIS
+  pt: ArcGIS
+  ro: ArcGIS
+  sk: ArcGIS
+  sl: ArcGIS
+  sv: ArcGIS
+  see: geographic information system
+
+geoinformatics:
+  bg: геоинформатика
+  cs: geoinformatika
+  da: geoinformatik
+  de: Geoinformatik
+  el: γεωπληροφορική
+  en: geoinformatics, geomatics
+  es: geomática
+  et: geoinformaatika
+  fi: geoinformatiikka
+  fr: géomatique
+  ga: geo-fhaisnéisíocht
+  hr: geoinformatika
+  hu: geoinformatika
+  it: geomatica
+  lt: geoinformatika
+  lv: ģeoinformātika
+  mt: ġeoinformatika
+  nl: geo-informatica
+  pl: geoinformatyka
+  pt: geomática
+  ro: geoinformatică
+  sk: geoinformatika
+  sl: geoinformatika
+  sv: geoinformatik
+  see: geographic information system, geodata
 
 geoportal:
-  bg: геопортал, инфраструктура за пространствена информация
-  cs: geoportál, infrastruktura prostorových dat, INSPIRE
-  da: geoportal, infrastruktur for geografisk information, INSPIRE
-  de: Geoportal, Geodateninfrastruktur, GDI, INSPIRE
-  el: γεωπύλη, υποδομή γεωχωρικών πληροφοριών, INSPIRE, geodata.gov.gr
-  en: geoportal, spatial data infrastructure, SDI, INSPIRE
-  es: geoportal, infraestructura de datos espaciales, INSPIRE, visor SIG
-  et: geoportaal, ruumiandmete taristu, INSPIRE, geoportaali
-  fi: paikkatietoinfrastruktuuri, paikkatietoikkuna, geoportaali, INSPIRE
-  fr: géoportail, infrastructure de données géographiques, INSPIRE, portail cartographique, portail SIG, directive INSPIRE
-  ga: geothairseach, bonneagar sonraí spásúla, INSPIRE
-  hr: geoportal, infrastruktura prostornih podataka, INSPIRE
-  hu: geoportál, téradat-infrastruktúra, INSPIRE, téradat-infrastruktúrai
-  it: geoportale, infrastruttura dati territoriali, INSPIRE, portale cartografico
-  lt: geoportalas, erdvinės informacijos infrastruktūra, INSPIRE
-  lv: ģeoportāls, telpiskās informācijas infrastruktūra, INSPIRE
-  mt: ġeoportal, infrastruttura ta' data spazjali, INSPIRE
-  nl: geoportaal, geodata-infrastructuur, INSPIRE
-  pl: geoportal, infrastruktura informacji przestrzennej, INSPIRE
-  pt: geoportal, infraestrutura de dados espaciais, INSPIRE, SNIG, portal de mapas, geoportais
-  ro: geoportal, infrastructură de date spațiale, INSPIRE, geoportalul ANCPI, portal de hărți
-  sk: geoportál, infraštruktúra priestorových informácií, INSPIRE
-  sl: geoportal, infrastruktura za prostorske informacije, INSPIRE
-  sv: geodataportal, infrastruktur för rumslig information, INSPIRE
-  see: geodata, interactive map, data portal
+  bg: геопортал
+  cs: geoportál
+  da: geoportal
+  de: Geoportal
+  el: γεωπύλη
+  en: geoportal
+  es: geoportal
+  et: geoportaal, geoportaali
+  fi: paikkatietoikkuna, geoportaali
+  fr: géoportail, portail cartographique, portail SIG
+  ga: geothairseach
+  hr: geoportal
+  hu: geoportál
+  it: geoportale, portale cartografico
+  lt: geoportalas
+  lv: ģeoportāls
+  mt: ġeoportal
+  nl: geoportaal
+  pl: geoportal
+  pt: geoportal, portal de mapas, geoportais
+  ro: geoportal, portal de hărți
+  sk: geoportál
+  sl: geoportal
+  sv: geodataportal
+  see: geodata, interactive map, spatial data infrastructure, data portal
+
+spatial data infrastructure:
+  bg: инфраструктура за пространствена информация
+  cs: infrastruktura prostorových dat
+  da: infrastruktur for geografisk information
+  de: Geodateninfrastruktur, GDI
+  el: υποδομή γεωχωρικών πληροφοριών
+  en: spatial data infrastructure, SDI
+  es: infraestructura de datos espaciales
+  et: ruumiandmete taristu
+  fi: paikkatietoinfrastruktuuri
+  fr: infrastructure de données géographiques
+  ga: bonneagar sonraí spásúla
+  hr: infrastruktura prostornih podataka
+  hu: téradat-infrastruktúra, téradat-infrastruktúrai
+  it: infrastruttura dati territoriali
+  lt: erdvinės informacijos infrastruktūra
+  lv: telpiskās informācijas infrastruktūra
+  mt: infrastruttura ta' data spazjali
+  nl: geodata-infrastructuur
+  pl: infrastruktura informacji przestrzennej
+  pt: infraestrutura de dados espaciais, SNIG
+  ro: infrastructură de date spațiale
+  sk: infraštruktúra priestorových informácií
+  sl: infrastruktura za prostorske informacije
+  sv: infrastruktur för rumslig information
+  see: geoportal, INSPIRE, geodata
+
+INSPIRE:
+  bg: INSPIRE
+  cs: INSPIRE
+  da: INSPIRE
+  de: INSPIRE
+  el: INSPIRE
+  en: INSPIRE
+  es: INSPIRE
+  et: INSPIRE
+  fi: INSPIRE
+  fr: INSPIRE, directive INSPIRE
+  ga: INSPIRE
+  hr: INSPIRE
+  hu: INSPIRE
+  it: INSPIRE
+  lt: INSPIRE
+  lv: INSPIRE
+  mt: INSPIRE
+  nl: INSPIRE
+  pl: INSPIRE
+  pt: INSPIRE
+  ro: INSPIRE
+  sk: INSPIRE
+  sl: INSPIRE
+  sv: INSPIRE
+  see: geoportal, spatial data infrastructure, geodata
 
 map service:
   bg: картографска услуга, WMS
-  cs: mapová služba, WMS, WMTS, mapových služeb
-  da: korttjeneste, WMS, WMTS
-  de: Kartendienst, Geodienst, Darstellungsdienst, WMS
+  cs: mapová služba, WMS, mapových služeb
+  da: korttjeneste, WMS
+  de: Kartendienst, Darstellungsdienst, WMS
   el: υπηρεσία χαρτών, υπηρεσία απεικόνισης, WMS
-  en: map service, web map service, ?WMS, map tiles
+  en: map service, web map service, ?WMS
   es: servicio de mapas, servicio de visualización, WMS
-  et: kaarditeenus, vaatamisteenus, WMS, kaardikiht, kaarditeenused, vaatamisteenused
+  et: kaarditeenus, vaatamisteenus, WMS, kaarditeenused, vaatamisteenused
   fi: karttarajapinta, katselupalvelu, WMS
-  fr: service de cartes, service de visualisation, flux WMS, WMTS, WMS, tuiles cartographiques
+  fr: service de cartes, service de visualisation, flux WMS, WMS
   ga: seirbhís léarscáile, WMS
   hr: usluga pregleda karata, kartografski servis, WMS
   hu: térképszolgáltatás, megjelenítő szolgáltatás, WMS
-  it: servizio di mappe, servizio di visualizzazione, WMS, servizi WMS, WMTS
+  it: servizio di mappe, servizio di visualizzazione, WMS, servizi WMS
   lt: žemėlapių paslauga, peržiūros paslauga, WMS
   lv: karšu pakalpojums, skatīšanās pakalpojums, WMS
   mt: servizz tal-mapep, WMS
   nl: kaartdienst, kaartservice, viewservice, WMS
-  pl: usługa mapowa, usługa przeglądania, WMS, WMTS
+  pl: usługa mapowa, usługa przeglądania, WMS
   pt: serviço de mapas, serviço de visualização, WMS
   ro: serviciu de hărți, serviciu de vizualizare, WMS
   sk: mapová služba, zobrazovacia služba, WMS, mapových služieb
   sl: kartografska storitev, storitev pregledovanja, WMS, kartografske storitve
-  sv: visningstjänst, kartvisningstjänst, WMS, WMTS
-  see: interactive map, feature service, base map
+  sv: visningstjänst, kartvisningstjänst, WMS
+  see: interactive map, feature service, base map, tile service
+
+tile service:
+  bg: WMTS
+  cs: WMTS
+  da: WMTS
+  de: WMTS, Kartenkacheln
+  el: WMTS
+  en: WMTS, map tiles
+  es: WMTS
+  et: WMTS
+  fi: WMTS
+  fr: WMTS, tuiles cartographiques
+  ga: WMTS
+  hr: WMTS
+  hu: WMTS
+  it: WMTS
+  lt: WMTS
+  lv: WMTS
+  mt: WMTS
+  nl: WMTS
+  pl: WMTS
+  pt: WMTS
+  ro: WMTS
+  sk: WMTS
+  sl: WMTS
+  sv: WMTS
+  see: map service, base map
 
 feature service:
   bg: услуга за изтегляне на пространствени данни, WFS
@@ -304,80 +601,134 @@ feature service:
   da: geodatatjeneste, WFS, objekttjeneste
   de: Downloaddienst für Geodaten, WFS, Featuredienst
   el: υπηρεσία τηλεφόρτωσης γεωχωρικών δεδομένων, WFS
-  en: feature service, web feature service, WFS, vector data
-  es: servicio de descarga de datos espaciales, WFS, datos vectoriales
-  et: ruumiandmete allalaadimisteenus, WFS, vektorandmed, ruumiandmete allalaadimisteenused
-  fi: paikkatiedon latauspalvelu, WFS, vektoriaineisto
-  fr: service de téléchargement géographique, flux WFS, données vectorielles, WFS
+  en: feature service, web feature service, WFS
+  es: servicio de descarga de datos espaciales, WFS
+  et: ruumiandmete allalaadimisteenus, WFS, ruumiandmete allalaadimisteenused
+  fi: paikkatiedon latauspalvelu, WFS
+  fr: service de téléchargement géographique, flux WFS, WFS
   ga: seirbhís gnéithe, WFS
-  hr: usluga preuzimanja prostornih podataka, WFS, vektorski podaci
-  hu: letöltő szolgáltatás téradatokhoz, WFS, vektoros adatok
-  it: servizio di scaricamento dati territoriali, WFS, dati vettoriali
-  lt: erdvinių duomenų atsisiuntimo paslauga, WFS, vektoriniai duomenys
-  lv: telpisko datu lejupielādes pakalpojums, WFS, vektordati
+  hr: usluga preuzimanja prostornih podataka, WFS
+  hu: letöltő szolgáltatás téradatokhoz, WFS
+  it: servizio di scaricamento dati territoriali, WFS
+  lt: erdvinių duomenų atsisiuntimo paslauga, WFS
+  lv: telpisko datu lejupielādes pakalpojums, WFS
   mt: servizz tat-tniżżil ta' data spazjali, WFS
-  nl: downloadservice geodata, WFS, vectordata
-  pl: usługa pobierania danych przestrzennych, WFS, dane wektorowe
-  pt: serviço de descarregamento de dados geográficos, WFS, dados vetoriais
-  ro: serviciu de descărcare date spațiale, WFS, date vectoriale
-  sk: sťahovacia služba priestorových údajov, WFS, vektorové údaje
-  sl: storitev prenosa prostorskih podatkov, WFS, vektorski podatki
-  sv: nedladdningstjänst för geodata, WFS, vektordata
-  see: map service, geodata, application programming interface
+  nl: downloadservice geodata, WFS
+  pl: usługa pobierania danych przestrzennych, WFS
+  pt: serviço de descarregamento de dados geográficos, WFS
+  ro: serviciu de descărcare date spațiale, WFS
+  sk: sťahovacia služba priestorových údajov, WFS
+  sl: storitev prenosa prostorskih podatkov, WFS
+  sv: nedladdningstjänst för geodata, WFS
+  see: map service, geodata, application programming interface, vector data
+
+vector data:
+  bg: векторни данни
+  cs: vektorová data
+  da: vektordata
+  de: Vektordaten
+  el: διανυσματικά δεδομένα
+  en: vector data
+  es: datos vectoriales
+  et: vektorandmed
+  fi: vektoriaineisto
+  fr: données vectorielles
+  ga: sonraí veicteora
+  hr: vektorski podaci
+  hu: vektoros adatok
+  it: dati vettoriali
+  lt: vektoriniai duomenys
+  lv: vektordati
+  mt: data vettorjali
+  nl: vectordata
+  pl: dane wektorowe
+  pt: dados vetoriais
+  ro: date vectoriale
+  sk: vektorové údaje
+  sl: vektorski podatki
+  sv: vektordata
+  see: feature service, geodata, raster data
 
 spatial analysis:
   bg: пространствен анализ, геоанализ
   cs: prostorová analýza, geoprostorová analýza
   da: rumlig analyse, geografisk analyse
-  de: räumliche Analyse, Standortanalyse, Geoanalyse
+  de: räumliche Analyse, Geoanalyse
   el: χωρική ανάλυση, γεωχωρική ανάλυση
-  en: spatial analysis, geospatial analysis, location intelligence
-  es: análisis espacial, análisis geoespacial, inteligencia de ubicación
+  en: spatial analysis, geospatial analysis
+  es: análisis espacial, análisis geoespacial
   et: ruumianalüüs, ruumiline analüüs, ruumianalüüsi
   fi: paikkatietoanalyysi, spatiaalinen analyysi
-  fr: analyse spatiale, géomarketing, analyse géospatiale
+  fr: analyse spatiale, analyse géospatiale
   ga: anailís spásúil, anailís gheospásúil
   hr: prostorna analiza, geoprostorna analiza
   hu: térbeli elemzés, térinformatikai elemzés
-  it: analisi spaziale, analisi geospaziale, geomarketing
+  it: analisi spaziale, analisi geospaziale
   lt: erdvinė analizė, geoerdvinė analizė
   lv: telpiskā analīze, ģeotelpiskā analīze
   mt: analiżi spazjali
-  nl: ruimtelijke analyse, locatieanalyse
-  pl: analiza przestrzenna, analizy lokalizacji, geomarketing
+  nl: ruimtelijke analyse
+  pl: analiza przestrzenna
   pt: análise espacial, análise geoespacial
   ro: analiză spațială, analiză geospațială
   sk: priestorová analýza, geopriestorová analýza
   sl: prostorska analiza, geoprostorska analiza
   sv: rumslig analys, geografisk analys, GIS-analys
-  see: geographic information system, data analysis
+  see: geographic information system, data analysis, geomarketing
+
+geomarketing:
+  bg: геомаркетинг
+  cs: geomarketing
+  da: geomarketing
+  de: Geomarketing, Standortanalyse
+  el: γεωμάρκετινγκ
+  en: geomarketing, location intelligence
+  es: geomarketing, inteligencia de ubicación
+  et: geoturundus
+  fi: geomarkkinointi
+  fr: géomarketing
+  ga: geomhargaíocht
+  hr: geomarketing
+  hu: geomarketing
+  it: geomarketing
+  lt: geomarketingas
+  lv: ģeomārketings
+  mt: geomarketing
+  nl: geomarketing, locatieanalyse
+  pl: geomarketing, analizy lokalizacji
+  pt: geomarketing
+  ro: geomarketing
+  sk: geomarketing
+  sl: geomarketing
+  sv: geomarketing
+  see: spatial analysis, marketing
 
 address:
   bg: адрес, адреси, адресен регистър, адресен, адресни
-  cs: adresa, adresy, adresní místo, RÚIAN, adresní
-  da: adresse, adresseregister, ?DAR, adresseliste, bopæl, adressedata, adresseregistre
+  cs: adresa, adresy, adresní místo, adresní
+  da: adresse, adresseregister, ?DAR, adresseliste, adressedata, adresseregistre
   de: Adresse, Anschrift, Adressdaten, Hauskoordinaten, Wohnadresse
   el: διεύθυνση, διευθύνσεις, ταχυδρομική διεύθυνση, οδός και αριθμός
   en: address, addresses, postal address, address register
-  es: dirección postal, direcciones, callejero, ?domicilio
-  et: aadress, aadressid, aadressiandmed, aadressiotsing kaardil
+  es: dirección postal, direcciones, ?domicilio
+  et: aadress, aadressid, aadressiandmed
   fi: osoite, osoitteet, osoiterekisteri, kotiosoite, osoitetiedot
   fr: adresse, adresses, base adresse nationale, base adresse
   ga: seoladh, seoltaí, seoladh poist
   hr: adresa, adrese, registar adresa, adresni
   hu: ?cím, ?címek, postai cím, címjegyzék, lakcímek, címadatok
-  it: indirizzo, indirizzi, numeri civici, stradario, ?vie, ANNCSU
+  it: indirizzo, indirizzi, numeri civici, ANNCSU
   lt: adresas, adresai, adresų registras
   lv: adrese, adreses, adrešu reģistrs
   mt: indirizz, indirizzi
-  nl: adres, adressen, basisregistratie adressen, BAG, woonadres, adresgegevens, adressenbestand
+  nl: adres, adressen, basisregistratie adressen, woonadres, adresgegevens, adressenbestand
   pl: adres, adresy, punkt adresowy
   pt: endereço, endereços, morada, moradas, direção postal
-  ro: adresă, adrese, nomenclator stradal, străzi și numere
+  ro: adresă, adrese, străzi și numere
   sk: adresa, adresy, register adries, adresný, adries
   sl: ?naslov, ?naslovi, register naslovov, hišni naslov
   sv: adress, adresser, adressregister, hemadress, adresslista, adressdata
-  see: postcode, street name, geocoding
+  see: postcode, street name, geocoding, house number
 
 postcode:
   bg: пощенски код
@@ -407,31 +758,31 @@ postcode:
   see: address
 
 street name:
-  bg: име на улица, наименование на улица, списък на улиците, списък улици, номер на къща
-  cs: název ulice, seznam ulic, názvy ulic, ulice města, číslo popisné, čísla domů
-  da: vejnavn, gadenavn, vejnavne, husnummer, husnumre, vejnavneliste
-  de: Straßenname, Straßenverzeichnis, Straßennamen, Hausnummer, Straßennamenverzeichnis, Straßenliste
+  bg: име на улица, наименование на улица
+  cs: název ulice, názvy ulic
+  da: vejnavn, gadenavn, vejnavne
+  de: Straßenname, Straßennamen
   el: όνομα οδού, ονοματοδοσία οδών, οδωνύμια, ονόματα δρόμων, ονομασίες οδών
-  en: street name, street directory, house number, street index, road names, list of streets
-  es: nombre de calle, callejero municipal, número de portal, número de calle
-  et: tänavanimi, tänavanimed, majanumber, tänavate nimed, majanumbri
-  fi: kadunnimi, kadunnimet, talonumero, katuosoite
-  fr: nom de rue, noms de rues, numéro de rue, odonymie, numéros de rue, dénomination des voies
-  ga: sráidainm, ainmneacha sráide, uimhir tí
-  hr: naziv ulice, imena ulica, kućni broj, ulice u gradu, popis ulica
-  hu: utcanév, utcanevek, utcajegyzék, házszám, utcajegyzékek, közterületnév, házszámok
-  it: nome della via, toponomastica stradale, elenco vie, numero civico, nomi delle vie, nomi delle strade, stradario vie, toponomastica
-  lt: gatvės pavadinimas, gatvių pavadinimai, namo numeris, gatvių sąrašas
-  lv: ielas nosaukums, ielu nosaukumi, mājas numurs, ielu saraksts
+  en: street name, road names
+  es: nombre de calle
+  et: tänavanimi, tänavanimed, tänavate nimed
+  fi: kadunnimi, kadunnimet
+  fr: nom de rue, noms de rues, odonymie, dénomination des voies
+  ga: sráidainm, ainmneacha sráide
+  hr: naziv ulice, imena ulica
+  hu: utcanév, utcanevek, közterületnév
+  it: nome della via, toponomastica stradale, nomi delle vie, nomi delle strade, toponomastica
+  lt: gatvės pavadinimas, gatvių pavadinimai
+  lv: ielas nosaukums, ielu nosaukumi
   mt: isem it-triq, ismijiet tat-toroq
-  nl: straatnaam, straatnamen, huisnummer, stratenregister
-  pl: nazwa ulicy, nazwy ulic, wykaz ulic, numer domu, ulice miasta, nazewnictwo ulic, numeracja domów
-  pt: nome de rua, toponímia urbana, número de porta, nomes de ruas
-  ro: denumire stradă, nume de străzi, număr poștal, denumiri de străzi, nume de stradă, nomenclator străzi
-  sk: názov ulice, názvy ulíc, zoznam ulíc, súpisné číslo, ulice mesta, číslo domu, orientačné číslo
-  sl: ime ulice, imena ulic, hišna številka, ulice v mestu, seznam ulic
-  sv: gatunamn, gatuadress, husnummer, husnumret, gator
-  see: address, road
+  nl: straatnaam, straatnamen
+  pl: nazwa ulicy, nazwy ulic, nazewnictwo ulic
+  pt: nome de rua, toponímia urbana, nomes de ruas
+  ro: denumire stradă, nume de străzi, denumiri de străzi, nume de stradă
+  sk: názov ulice, názvy ulíc
+  sl: ime ulice, imena ulic
+  sv: gatunamn
+  see: address, street directory, house number, road
 
 place name:
   bg: географско име, географски имена, топоним
@@ -443,7 +794,7 @@ place name:
   es: topónimo, topónimos, nombres geográficos, nomenclátor geográfico, nombres de lugares, nombre de lugar, toponimia
   et: kohanimi, kohanimed, kohanimeregister
   fi: paikannimi, paikannimet, nimistö
-  fr: toponyme, toponymie, noms de lieux, nom de lieu, lieu-dit, lieux-dits
+  fr: toponyme, toponymie, noms de lieux, nom de lieu
   ga: logainm, logainmneacha, áitainmneacha
   hr: geografsko ime, toponim, geografska imena
   hu: földrajzi név, helységnév, helynév
@@ -466,15 +817,15 @@ geocoding:
   da: geokodning, adressesøgning
   de: Geokodierung, Geocoding, Adresssuche
   el: γεωκωδικοποίηση, αναζήτηση διεύθυνσης, geocoding
-  en: geocoding, geocoder, address search, address validation
-  es: geocodificación, geolocalización de direcciones, validación de direcciones, geocodificar, buscador de direcciones, geolocalizar direcciones
+  en: geocoding, geocoder, address search
+  es: geocodificación, geolocalización de direcciones, geocodificar, buscador de direcciones, geolocalizar direcciones
   et: geokodeerimine, aadressiotsing, geokodeerimise
   fi: geokoodaus, osoitehaku, geokoodauksen, osoitehaun
-  fr: géocodage, géocodeur, recherche d'adresse, géocoder, géolocaliser une adresse, autocomplétion d'adresse
+  fr: géocodage, géocodeur, recherche d'adresse, géocoder, géolocaliser une adresse
   ga: geochódú, cuardach seoltaí, geochódaithe
   hr: geokodiranje, pretraživanje adresa
   hu: geokódolás, címkeresés
-  it: geocodifica, ricerca indirizzi, geocoding, georeferenziazione, geolocalizzare indirizzo
+  it: geocodifica, ricerca indirizzi, geocoding, geolocalizzare indirizzo
   lt: geokodavimas, adresų paieška
   lv: ģeokodēšana, adrešu meklēšana
   mt: ġeokodifikazzjoni, tfittxija ta' indirizzi
@@ -488,235 +839,586 @@ geocoding:
   see: address, coordinates, place
 
 coordinates:
-  bg: координати, географски координати, географска дължина, GPS координати, географска ширина
-  cs: souřadnice, zeměpisné souřadnice, zeměpisná šířka, GPS souřadnice, zeměpisná délka, zeměpisných šířek, zeměpisných délek
-  da: koordinater, breddegrad, længdegrad, GPS-koordinater
-  de: Koordinaten, Breitengrad, Längengrad, geografische Koordinaten, GPS-Koordinaten, Breiten- und Längengrad
-  el: συντεταγμένες, γεωγραφικό πλάτος, γεωγραφικό μήκος, γεωγραφικές συντεταγμένες
-  en: coordinates, latitude, longitude, GPS coordinates
-  es: coordenadas, latitud, longitud geográfica, coordenadas GPS, longitud y latitud
-  et: koordinaadid, laiuskraad, pikkuskraad, koordinaat
-  fi: koordinaatit, leveysaste, pituusaste, GPS-koordinaatit
-  fr: coordonnées géographiques, latitude, longitude, coordonnées GPS
-  ga: comhordanáidí, domhanleithead, domhanfhad
-  hr: koordinate, geografska širina, geografska dužina, GPS koordinate
-  hu: koordináták, szélességi fok, hosszúsági fok, GPS-koordináta
-  it: coordinate geografiche, latitudine, longitudine, coordinate, coordinate GPS
-  lt: koordinatės, geografinė platuma, geografinė ilguma, koordinatė, koordinačių
-  lv: koordinātas, ģeogrāfiskais platums, ģeogrāfiskais garums
-  mt: koordinati, latitudni, lonġitudni
-  nl: coördinaten, breedtegraad, lengtegraad, GPS-coördinaten, XY-coördinaten
-  pl: współrzędne geograficzne, współrzędne, szerokość geograficzna, długość geograficzna, koordynaty, współrzędne GPS
-  pt: coordenadas, latitude, longitude, coordenadas GPS, coordenadas geográficas
-  ro: coordonate, latitudine, longitudine, coordonate GPS
-  sk: súradnice, zemepisné súradnice, zemepisná šírka, GPS súradnice, zemepisná dĺžka, zemepisných šírok
-  sl: koordinate, zemljepisna širina, zemljepisna dolžina, GPS koordinate
-  sv: koordinater, latitud, longitud, GPS-koordinater, koordinat, longitud och latitud
-  see: coordinate reference system, place, satellite navigation
+  bg: координати, географски координати, GPS координати
+  cs: souřadnice, zeměpisné souřadnice, GPS souřadnice
+  da: koordinater, GPS-koordinater
+  de: Koordinaten, geografische Koordinaten, GPS-Koordinaten, Breiten- und Längengrad
+  el: συντεταγμένες, γεωγραφικές συντεταγμένες
+  en: coordinates, GPS coordinates, latitude and longitude
+  es: coordenadas, coordenadas GPS, longitud y latitud
+  et: koordinaadid, koordinaat
+  fi: koordinaatit, GPS-koordinaatit
+  fr: coordonnées géographiques, coordonnées GPS
+  ga: comhordanáidí
+  hr: koordinate, GPS koordinate
+  hu: koordináták, GPS-koordináta
+  it: coordinate geografiche, coordinate, coordinate GPS
+  lt: koordinatės, koordinatė, koordinačių
+  lv: koordinātas
+  mt: koordinati
+  nl: coördinaten, GPS-coördinaten, XY-coördinaten
+  pl: współrzędne geograficzne, współrzędne, koordynaty, współrzędne GPS
+  pt: coordenadas, coordenadas GPS, coordenadas geográficas
+  ro: coordonate, coordonate GPS
+  sk: súradnice, zemepisné súradnice, GPS súradnice
+  sl: koordinate, GPS koordinate
+  sv: koordinater, GPS-koordinater, koordinat, longitud och latitud
+  see: coordinate reference system, place, latitude, longitude
+
+latitude:
+  bg: географска ширина
+  cs: zeměpisná šířka, zeměpisných šířek
+  da: breddegrad
+  de: Breitengrad
+  el: γεωγραφικό πλάτος
+  en: latitude
+  es: latitud
+  et: laiuskraad
+  fi: leveysaste
+  fr: latitude
+  ga: domhanleithead
+  hr: geografska širina
+  hu: szélességi fok
+  it: latitudine
+  lt: geografinė platuma
+  lv: ģeogrāfiskais platums
+  mt: latitudni
+  nl: breedtegraad
+  pl: szerokość geograficzna
+  pt: latitude
+  ro: latitudine
+  sk: zemepisná šírka, zemepisných šírok
+  sl: zemljepisna širina
+  sv: latitud
+  see: coordinates, longitude
+
+longitude:
+  bg: географска дължина
+  cs: zeměpisná délka, zeměpisných délek
+  da: længdegrad
+  de: Längengrad
+  el: γεωγραφικό μήκος
+  en: longitude
+  es: longitud geográfica
+  et: pikkuskraad
+  fi: pituusaste
+  fr: longitude
+  ga: domhanfhad
+  hr: geografska dužina
+  hu: hosszúsági fok
+  it: longitudine
+  lt: geografinė ilguma
+  lv: ģeogrāfiskais garums
+  mt: lonġitudni
+  nl: lengtegraad
+  pl: długość geograficzna
+  pt: longitude
+  ro: longitudine
+  sk: zemepisná dĺžka
+  sl: zemljepisna dolžina
+  sv: longitud
+  see: coordinates, latitude
 
 coordinate reference system:
-  bg: координатна система, картна проекция
-  cs: souřadnicový systém, kartografické zobrazení, S-JTSK, ETRS89
-  da: koordinatsystem, kortprojektion, ETRS89, UTM, WGS84
-  de: Koordinatenreferenzsystem, Koordinatensystem, Kartenprojektion, ETRS89, UTM, WGS84
-  el: σύστημα αναφοράς συντεταγμένων, χαρτογραφική προβολή, ΕΓΣΑ87, WGS84
-  en: coordinate reference system, map projection, EPSG, ETRS89
-  es: sistema de referencia de coordenadas, proyección cartográfica, ETRS89, UTM, WGS84
-  et: koordinaatsüsteem, kaardiprojektsioon, L-EST97
-  fi: koordinaattijärjestelmä, karttaprojektio, ETRS-TM35FIN
-  fr: système de coordonnées, projection cartographique, Lambert 93, WGS84, système géodésique
-  ga: córas tagartha comhordanáidí, teilgean léarscáile
-  hr: koordinatni sustav, kartografska projekcija, HTRS96
-  hu: koordináta-rendszer, térképi vetület, EOV
-  it: sistema di riferimento, proiezione cartografica, sistema di coordinate, WGS84, Gauss-Boaga
-  lt: koordinačių sistema, kartografinė projekcija, LKS-94
-  lv: koordinātu sistēma, kartogrāfiskā projekcija, LKS-92
-  mt: sistema ta' referenza ta' koordinati, projezzjoni tal-mappa
-  nl: coördinatenstelsel, kaartprojectie, rijksdriehoekstelsel, RD-coördinaten, Lambert 72, WGS84
-  pl: układ współrzędnych, odwzorowanie kartograficzne, PUWG 1992
-  pt: sistema de coordenadas, projeção cartográfica, PT-TM06, WGS84, sistema de referência, UTM
-  ro: sistem de coordonate, proiecție cartografică, Stereo 70
-  sk: súradnicový systém, kartografické zobrazenie, S-JTSK
-  sl: koordinatni sistem, kartografska projekcija, D96
-  sv: koordinatsystem, kartprojektion, referenssystem, SWEREF 99, koordinatsystemet, WGS84
-  see: coordinates, surveying
+  bg: координатна система
+  cs: souřadnicový systém
+  da: koordinatsystem
+  de: Koordinatenreferenzsystem, Koordinatensystem
+  el: σύστημα αναφοράς συντεταγμένων
+  en: coordinate reference system, coordinate system
+  es: sistema de referencia de coordenadas
+  et: koordinaatsüsteem
+  fi: koordinaattijärjestelmä
+  fr: système de coordonnées, système géodésique
+  ga: córas tagartha comhordanáidí
+  hr: koordinatni sustav
+  hu: koordináta-rendszer
+  it: sistema di riferimento, sistema di coordinate
+  lt: koordinačių sistema
+  lv: koordinātu sistēma
+  mt: sistema ta' referenza ta' koordinati
+  nl: coördinatenstelsel
+  pl: układ współrzędnych
+  pt: sistema de coordenadas, sistema de referência
+  ro: sistem de coordonate
+  sk: súradnicový systém
+  sl: koordinatni sistem
+  sv: koordinatsystem, referenssystem, koordinatsystemet
+  see: coordinates, map projection, ETRS89, WGS84
+
+Universal Transverse Mercator:
+  bg: UTM
+  cs: Universal Transverse Mercator
+  da: UTM
+  de: UTM
+  el: UTM
+  en: UTM, Universal Transverse Mercator
+  es: UTM
+  et: UTM
+  fi: UTM
+  fr: UTM
+  ga: UTM
+  hr: UTM
+  hu: UTM
+  it: UTM
+  lt: UTM
+  lv: UTM
+  mt: UTM
+  nl: UTM
+  pl: Universal Transverse Mercator
+  pt: UTM
+  ro: UTM
+  sk: Universal Transverse Mercator
+  sl: UTM
+  sv: UTM
+  see: coordinate reference system, map projection
+
+EPSG:
+  bg: EPSG
+  cs: EPSG
+  da: EPSG
+  de: EPSG
+  el: EPSG
+  en: EPSG
+  es: EPSG
+  et: EPSG
+  fi: EPSG
+  fr: EPSG
+  ga: EPSG
+  hr: EPSG
+  hu: EPSG
+  it: EPSG
+  lt: EPSG
+  lv: EPSG
+  mt: EPSG
+  nl: EPSG
+  pl: EPSG
+  pt: EPSG
+  ro: EPSG
+  sk: EPSG
+  sl: EPSG
+  sv: EPSG
+  see: coordinate reference system
+
+map projection:
+  bg: картна проекция
+  cs: kartografické zobrazení
+  da: kortprojektion
+  de: Kartenprojektion
+  el: χαρτογραφική προβολή
+  en: map projection
+  es: proyección cartográfica
+  et: kaardiprojektsioon
+  fi: karttaprojektio
+  fr: projection cartographique
+  ga: teilgean léarscáile
+  hr: kartografska projekcija
+  hu: térképi vetület
+  it: proiezione cartografica
+  lt: kartografinė projekcija
+  lv: kartogrāfiskā projekcija
+  mt: projezzjoni tal-mappa
+  nl: kaartprojectie
+  pl: odwzorowanie kartograficzne
+  pt: projeção cartográfica
+  ro: proiecție cartografică
+  sk: kartografické zobrazenie
+  sl: kartografska projekcija
+  sv: kartprojektion
+  see: coordinate reference system
+
+ETRS89:
+  bg: ETRS89
+  cs: ETRS89
+  da: ETRS89
+  de: ETRS89
+  el: ETRS89
+  en: ETRS89
+  es: ETRS89
+  et: ETRS89
+  fi: ETRS89
+  fr: ETRS89
+  ga: ETRS89
+  hr: ETRS89
+  hu: ETRS89
+  it: ETRS89
+  lt: ETRS89
+  lv: ETRS89
+  mt: ETRS89
+  nl: ETRS89
+  pl: ETRS89
+  pt: ETRS89
+  ro: ETRS89
+  sk: ETRS89
+  sl: ETRS89
+  sv: ETRS89
+  see: coordinate reference system
+
+WGS84:
+  bg: WGS84
+  cs: WGS84
+  da: WGS84
+  de: WGS84
+  el: WGS84
+  en: WGS84
+  es: WGS84
+  et: WGS84
+  fi: WGS84
+  fr: WGS84
+  ga: WGS84
+  hr: WGS84
+  hu: WGS84
+  it: WGS84
+  lt: WGS84
+  lv: WGS84
+  mt: WGS84
+  nl: WGS84
+  pl: WGS84
+  pt: WGS84
+  ro: WGS84
+  sk: WGS84
+  sl: WGS84
+  sv: WGS84
+  see: coordinate reference system
 
 cadastre:
-  bg: кадастър, кадастрална карта, кадастрален, КАИС, скица на имот, кадастри, кадастрални
-  cs: katastr nemovitostí, katastr, katastrální mapa, katastrální, nahlížení do katastru
-  da: matrikel, matrikelkort, matrikler, ejendomsoplysninger
-  de: Liegenschaftskataster, Kataster, Katasteramt, ALKIS, Katasterplan, Katasterkarte, Katasterauszug
-  el: κτηματολόγιο, κτηματολογικό διάγραμμα, κτηματολογικός, εθνικό κτηματολόγιο, ΚΑΕΚ
-  en: cadastre, cadastral map, cadastral data
-  es: catastro, mapa catastral, catastral, referencia catastral, sede del catastro, parcelario
-  et: maakataster, kataster, katastrikaart, katastritunnus, maaregister, katastrikaardi
-  fi: kiinteistörekisteri, kiinteistöjaotus, kiinteistörekisterikartta, kiinteistötunnus, kiinteistötiedot, kiinteistörekisteriote, kiinteistöjaotuksen
-  fr: cadastre, plan cadastral, cadastral
-  ga: cadastar, léarscáil chadastrach
-  hr: katastar, katastarski plan, katastar nekretnina, katastarski, uređena zemlja, izvod iz katastra
-  hu: kataszter, kataszteri térkép, ingatlan-nyilvántartási térkép, helyrajziszám-térkép, ingatlantérkép
-  it: catasto, mappa catastale, catastale, catasto terreni, catasto fabbricati
-  lt: nekilnojamojo turto kadastras, kadastras, kadastro žemėlapis, kadastriniai matavimai
-  lv: kadastrs, kadastra karte, nekustamā īpašuma kadastrs
-  mt: katast, mappa katastali
-  nl: kadaster, kadastrale kaart, kadastrale gegevens, kadasterkaart, kadastraal
-  pl: kataster, ewidencja gruntów, ewidencja gruntów i budynków, mapa ewidencyjna, katastralny, EGiB, katastru
-  pt: cadastro predial, carta cadastral, cadastro, BUPi, cadastral, cadastro do território
-  ro: cadastru, plan cadastral, cadastral, număr cadastral, cadastru general, intabulare
-  sk: kataster nehnuteľností, kataster, katastrálna mapa, katastrálny, kataster online, ZBGIS, katastru
-  sl: kataster nepremičnin, kataster, zemljiški kataster, katastrski, kataster online, prostorski portal
-  sv: fastighetsregister, fastighetskarta, fastighetsindelning, fastighetsbeteckning, fastighetsinformation, fastighetsregistret
-  see: land parcel, land registry, real estate
+  bg: кадастър, кадастрален, КАИС, кадастри, кадастрални
+  cs: katastr nemovitostí, katastr, katastrální, nahlížení do katastru
+  da: matrikel, matrikler
+  de: Liegenschaftskataster, Kataster, ALKIS
+  el: κτηματολόγιο, κτηματολογικός, εθνικό κτηματολόγιο
+  en: cadastre, cadastral data
+  es: catastro, catastral, parcelario
+  et: maakataster, kataster, maaregister
+  fi: kiinteistörekisteri, kiinteistöjaotus, kiinteistötiedot, kiinteistöjaotuksen
+  fr: cadastre, cadastral
+  ga: cadastar
+  hr: katastar, katastar nekretnina, katastarski
+  hu: kataszter
+  it: catasto, catastale, catasto terreni, catasto fabbricati
+  lt: nekilnojamojo turto kadastras, kadastras
+  lv: kadastrs, nekustamā īpašuma kadastrs
+  mt: katast
+  nl: kadaster, kadastrale gegevens, kadastraal
+  pl: kataster, ewidencja gruntów, ewidencja gruntów i budynków, katastralny, EGiB, katastru
+  pt: cadastro predial, cadastro, cadastral, cadastro do território
+  ro: cadastru, cadastral, cadastru general
+  sk: kataster nehnuteľností, kataster, katastrálny, kataster online, katastru
+  sl: kataster nepremičnin, kataster, zemljiški kataster, katastrski, kataster online
+  sv: fastighetsregister, fastighetsindelning, fastighetsinformation, fastighetsregistret
+  see: land parcel, cadastral map, land registry, real estate
 
 land parcel:
   bg: поземлен имот, парцел, парцели, номер на имот, УПИ
   cs: parcela, pozemek, pozemky, číslo parcely, parcelní
-  da: jordstykke, matrikelnummer, ?grund, grundstykke, matrikelnumre, skel
-  de: Flurstück, Grundstück, Parzelle, Flurkarte, Flurstücksnummer
-  el: οικόπεδο, γεωτεμάχιο, αγροτεμάχια, γεωτεμάχια
-  en: land parcel, parcel of land, ?plot, property boundary, plot of land, piece of land
+  da: jordstykke, matrikelnummer, ?grund, grundstykke, matrikelnumre
+  de: Flurstück, Grundstück, Parzelle, Flurstücksnummer
+  el: οικόπεδο, γεωτεμάχιο, γεωτεμάχια
+  en: land parcel, parcel of land, ?plot, plot of land, piece of land
   es: parcela, parcela catastral, terreno, finca
   et: katastriüksus, maatükk, krunt, krundid, maatükid, katastriüksused
-  fi: tontti, palsta, kiinteistöraja, maa-alue, tontin rajat, kiinteistön rajat
+  fi: tontti, palsta, maa-alue
   fr: parcelle, parcelle cadastrale, terrain
-  ga: dáileacht talún, píosa talún, suíomh tí, suímh
+  ga: dáileacht talún, píosa talún
   hr: katastarska čestica, zemljište, parcela, broj čestice
-  hu: telek, földrészlet, helyrajzi szám, parcella, telkek, telekhatár, földterület
+  hu: telek, földrészlet, helyrajzi szám, parcella, telkek, földterület
   it: particella catastale, terreno, lotto di terreno, mappale, particelle, ?lotto, foglio e mappale, particella
   lt: žemės sklypas, sklypas
-  lv: zemes vienība, zemesgabals, zemes gabals, zemes robežas
-  mt: biċċa art, plott, plots, għalqa għall-bejgħ
-  nl: perceel, kadastraal perceel, kavel, percelen, perceelgrens, stuk grond, perceelnummer
-  pl: działka, działka ewidencyjna, ?grunt, działki, parcela, działek, granice działki
+  lv: zemes vienība, zemesgabals, zemes gabals
+  mt: biċċa art, plott, plots
+  nl: perceel, kadastraal perceel, kavel, percelen, stuk grond, perceelnummer
+  pl: działka, działka ewidencyjna, ?grunt, działki, parcela, działek
   pt: parcela, ?terreno, lote de terreno, artigo matricial, prédio rústico, lote, lotes
   ro: parcelă, teren, lot de teren, terenuri, ?lot, loturi de teren, tarla
   sk: parcela, pozemok, pozemky, číslo parcely, parcelný, parciel
   sl: parcela, zemljišče, zemljiška parcela, številka parcele
-  sv: tomt, markområde, fastighetsgräns, fastighetsgränser, markbit
-  see: cadastre, land registry
+  sv: tomt, markområde, markbit
+  see: cadastre, land registry, property boundary
 
 land registry:
-  bg: имотен регистър, собственост върху земята, нотариален акт, собственост на имот
-  cs: vlastnictví nemovitostí, pozemková kniha, list vlastnictví, výpis z katastru
-  da: tingbog, tinglysning, ejerskab af jord, tinglyst, ejeroplysninger, skøde
-  de: Grundbuch, Grundeigentum, Grundbuchamt, Grundbuchauszug
-  el: υποθηκοφυλακείο, ιδιοκτησία γης
-  en: land registry, land register, land ownership, title register, who owns land, land title
-  es: registro de la propiedad, titularidad de fincas, nota simple
-  et: kinnistusraamat, maaomand, kinnistusraamatu
-  fi: lainhuuto, kiinteistöjen omistus, lainhuuto- ja kiinnitysrekisteri, kiinteistön omistaja, lainhuutotodistus, maanomistus, lainhuudon, maarekisteri
-  fr: publicité foncière, livre foncier, propriété foncière, conservation des hypothèques, cadastre propriétaire, registre foncier
-  ga: clárlann na talún, úinéireacht talún
-  hr: zemljišna knjiga, gruntovnica, vlasništvo nekretnina, ZK izvadak, vlasnički list, izvadak iz gruntovnice
-  hu: földhivatal, ingatlan-nyilvántartás, tulajdoni lap, ingatlan tulajdonosa, TAKARNET
-  it: conservatoria, registro immobiliare, visura catastale, proprietà fondiaria, visura ipotecaria, proprietari terreni
-  lt: nekilnojamojo turto registras, žemės nuosavybė, Registrų centras, NTR išrašas
-  lv: zemesgrāmata, zemes īpašums
-  mt: reġistru tal-artijiet, sjieda tal-art
-  nl: grondeigendom, eigendomsakte, kadastrale eigendomsinformatie
-  pl: księga wieczysta, księgi wieczyste, własność gruntów, numer księgi wieczystej, EKW, ksiąg wieczystych
-  pt: registo predial, propriedade fundiária, caderneta do terreno, conservatória do registo predial, certidão predial, registo de imóveis, conservatória
-  ro: carte funciară, extras de carte funciară, proprietate funciară, extras CF, intabulare teren, OCPI
-  sk: list vlastníctva, pozemková kniha, vlastníctvo pôdy, výpis z katastra
-  sl: zemljiška knjiga, lastništvo zemljišč, zemljiškoknjižni izpisek, ZK izpisek
-  sv: lagfart, markägande, inskrivningsregister, fastighetsägare, ägarbyte fastighet
-  see: cadastre, real estate, land parcel
+  bg: имотен регистър
+  cs: pozemková kniha, list vlastnictví, výpis z katastru
+  da: tingbog, tinglysning, tinglyst
+  de: Grundbuch, Grundbuchamt, Grundbuchauszug
+  el: υποθηκοφυλακείο
+  en: land registry, land register, title register
+  es: registro de la propiedad, nota simple
+  et: kinnistusraamat, kinnistusraamatu
+  fi: lainhuuto, lainhuuto- ja kiinnitysrekisteri, lainhuutotodistus, lainhuudon, maarekisteri
+  fr: publicité foncière, livre foncier, conservation des hypothèques, registre foncier
+  ga: clárlann na talún
+  hr: zemljišna knjiga, gruntovnica, ZK izvadak, vlasnički list, izvadak iz gruntovnice
+  hu: földhivatal, ingatlan-nyilvántartás, tulajdoni lap
+  it: conservatoria, registro immobiliare, visura ipotecaria
+  lt: nekilnojamojo turto registras, NTR išrašas
+  lv: zemesgrāmata
+  mt: reġistru tal-artijiet
+  nl: kadastrale eigendomsinformatie, eigendomsregister
+  pl: księga wieczysta, księgi wieczyste, numer księgi wieczystej, EKW, ksiąg wieczystych
+  pt: registo predial, conservatória do registo predial, certidão predial, registo de imóveis
+  ro: carte funciară, extras de carte funciară, extras CF, intabulare teren, OCPI
+  sk: list vlastníctva, pozemková kniha, výpis z katastra
+  sl: zemljiška knjiga, zemljiškoknjižni izpisek, ZK izpisek
+  sv: lagfart, inskrivningsregister
+  see: cadastre, land ownership, title deed, land parcel
+
+land ownership:
+  bg: собственост върху земята, собственост на имот
+  cs: vlastnictví nemovitostí
+  da: ejerskab af jord
+  de: Grundeigentum
+  el: ιδιοκτησία γης
+  en: land ownership, who owns land
+  es: titularidad de fincas
+  et: maaomand
+  fi: maanomistus, kiinteistöjen omistus
+  fr: propriété foncière
+  ga: úinéireacht talún
+  hr: vlasništvo nekretnina
+  hu: földtulajdon
+  it: proprietà fondiaria
+  lt: žemės nuosavybė
+  lv: zemes īpašums
+  mt: sjieda tal-art
+  nl: grondeigendom
+  pl: własność gruntów
+  pt: propriedade fundiária
+  ro: proprietate funciară
+  sk: vlastníctvo pôdy
+  sl: lastništvo zemljišč
+  sv: markägande
+  see: land registry, landowner, ownership
 
 boundary:
-  bg: ?граница, административна граница, административно деление, държавна граница, граници на общини
-  cs: ?hranice, správní hranice, administrativní členění, hranice obce, hranice krajů
-  da: ?grænse, administrativ inddeling, kommunegrænser, regionsgrænser
-  de: ?Grenze, Verwaltungsgrenzen, Gemeindegrenzen, Verwaltungsgebiete, Stadtgrenze, Landesgrenze, Grenzverlauf
-  el: ?όρια, διοικητικά όρια, διοικητική διαίρεση, σύνορα, όρια δήμων
-  en: boundary, administrative boundaries, administrative division, borders, municipal boundaries
-  es: límites administrativos, división administrativa, términos municipales, frontera, límites municipales, deslinde
-  et: ?piir, halduspiirid, haldusjaotus, vallapiir
-  fi: hallinnolliset rajat, kuntarajat, hallinnollinen aluejako, ?raja, maakuntarajat
-  fr: limites administratives, contours des communes, découpage administratif, frontière, limites communales, contours, périmètre communal
-  ga: teorainn, teorainneacha riaracháin, roinnt riaracháin
-  hr: ?granica, administrativne granice, administrativna podjela, državna granica, granice općina
-  hu: ?határ, közigazgatási határok, közigazgatási beosztás, megyehatár, településhatár
-  it: confini amministrativi, confine, limiti amministrativi, suddivisione amministrativa, confini comunali, limite comunale
-  lt: ?ribos, administracinės ribos, administracinis suskirstymas, savivaldybių ribos, valstybės siena
-  lv: robeža, administratīvās robežas, administratīvais iedalījums
+  bg: ?граница, административна граница
+  cs: ?hranice, správní hranice
+  da: ?grænse
+  de: ?Grenze, Verwaltungsgrenzen, Grenzverlauf
+  el: ?όρια, διοικητικά όρια, σύνορα
+  en: boundary, administrative boundaries, borders
+  es: límites administrativos, frontera
+  et: ?piir, halduspiirid
+  fi: hallinnolliset rajat, ?raja
+  fr: limites administratives, frontière
+  ga: teorainn, teorainneacha riaracháin
+  hr: ?granica, administrativne granice
+  hu: ?határ, közigazgatási határok
+  it: confini amministrativi, confine, limiti amministrativi
+  lt: ?ribos, administracinės ribos
+  lv: robeža, administratīvās robežas
   mt: konfini, konfini amministrattivi, fruntiera
-  nl: ?grens, bestuurlijke grenzen, gemeentegrenzen, provinciegrenzen, landsgrens
-  pl: ?granica, granice administracyjne, podział administracyjny, granica państwa, granice gmin
-  pt: limites administrativos, divisão administrativa, CAOP, fronteira, limites de concelho, limites dos municípios, limites de freguesias
-  ro: limite administrative, graniță, diviziune administrativă, frontieră
-  sk: ?hranica, správne hranice, administratívne členenie, hranice obce, hranice krajov
-  sl: ?meja, upravne meje, občinske meje, državna meja, meje občin
-  sv: ?gräns, administrativa gränser, kommungränser, administrativ indelning, kommungräns, gränser, länsgräns
-  see: region, municipality
+  nl: ?grens, bestuurlijke grenzen
+  pl: ?granica, granice administracyjne
+  pt: limites administrativos, CAOP, fronteira
+  ro: limite administrative, graniță, frontieră
+  sk: ?hranica, správne hranice
+  sl: ?meja, upravne meje
+  sv: ?gräns, administrativa gränser, gränser
+  see: municipal boundaries, administrative division, national border, region
+
+administrative division:
+  bg: административно деление
+  cs: administrativní členění
+  da: administrativ inddeling
+  de: Verwaltungsgebiete, Verwaltungsgliederung
+  el: διοικητική διαίρεση
+  en: administrative division, administrative units
+  es: división administrativa
+  et: haldusjaotus
+  fi: hallinnollinen aluejako
+  fr: découpage administratif
+  ga: roinnt riaracháin
+  hr: administrativna podjela
+  hu: közigazgatási beosztás
+  it: suddivisione amministrativa
+  lt: administracinis suskirstymas
+  lv: administratīvais iedalījums
+  mt: diviżjoni amministrattiva
+  nl: bestuurlijke indeling
+  pl: podział administracyjny
+  pt: divisão administrativa
+  ro: diviziune administrativă
+  sk: administratívne členenie
+  sl: upravna delitev
+  sv: administrativ indelning
+  see: boundary, administrative boundary, municipality
+
+municipal boundaries:
+  bg: граници на общини
+  cs: hranice obce
+  da: kommunegrænser
+  de: Gemeindegrenzen, Stadtgrenze
+  el: όρια δήμων
+  en: municipal boundaries
+  es: límites municipales, términos municipales
+  et: vallapiir
+  fi: kuntarajat
+  fr: limites communales, contours des communes, périmètre communal
+  ga: teorainn bhardasach
+  hr: granice općina
+  hu: településhatár
+  it: confini comunali, limite comunale
+  lt: savivaldybių ribos
+  lv: pašvaldību robežas
+  mt: konfini tal-lokalitajiet
+  nl: gemeentegrenzen
+  pl: granice gmin
+  pt: limites de concelho, limites dos municípios
+  ro: limitele comunelor
+  sk: hranice obce
+  sl: občinske meje, meje občin
+  sv: kommungränser, kommungräns
+  see: boundary, administrative boundary, municipality
 
 region:
   bg: регион, област, регионален, областен, регионални, областни
   cs: region, ?kraj, regionální, krajský
   da: region, landsdel, regional, ?område
-  de: Region, Regierungsbezirk, regional, ?Gebiet, ?Gegend
+  de: Region, regional, ?Gebiet, ?Gegend
   el: περιφέρεια, περιφερειακός, διαμέρισμα χώρας
-  en: region, regional, NUTS region, federal state
+  en: region, regional, NUTS region
   es: región, comunidad autónoma, regional, CCAA, autonómico
-  et: piirkond, regioon, maakond, piirkondlik, maakonnad, piirkonnad
+  et: piirkond, regioon, piirkondlik, piirkonnad
   fi: maakunta, seutukunta, alueellinen, ?alue, seutu, alueellisen, seudun
   fr: région, régional
   ga: réigiún, réigiúnach, réigiúin
-  hr: regija, regionalni, županija, županijski
-  hu: régió, regionális, vármegye, megye, régiók, ?terület, ?területek
+  hr: regija, regionalni
+  hu: régió, regionális, régiók, ?terület, ?területek
   it: regione, regionale
-  lt: regionas, regioninis, apskritis, apskričių
+  lt: regionas, regioninis
   lv: reģions, reģionāls, plānošanas reģions
   mt: reġjun, reġjonali
   nl: regio, gewest, regionaal, regio's, streek, ?gebied
   pl: region, województwo, regionalny
   pt: região, regional, regiões, regionais
-  ro: regiune, regional, regiune de dezvoltare, Transilvania
+  ro: regiune, regional, regiune de dezvoltare
   sk: región, ?kraj, regionálny, VÚC, krajský
   sl: regija, statistična regija, regionalni
   sv: region, regional, ?landskap, ?område, ?områden
-  see: province, boundary, country
+  see: province, county, federal state, boundary
+
+federal state:
+  bg: федерална провинция
+  cs: spolková země
+  da: delstat
+  de: Bundesland, Bundesländer
+  el: ομόσπονδο κρατίδιο
+  en: federal state
+  es: estado federado
+  et: liidumaa
+  fi: osavaltio
+  fr: État fédéré
+  ga: stát cónaidhme
+  hr: savezna država
+  hu: szövetségi tartomány
+  it: stato federato
+  lt: federalinė žemė
+  lv: federālā zeme
+  mt: stat federat
+  nl: deelstaat
+  pl: kraj związkowy
+  pt: estado federado
+  ro: stat federat
+  sk: spolková krajina
+  sl: zvezna dežela
+  sv: delstat
+  see: region, province
 
 province:
-  bg: окръг, провинция, област административна
-  cs: okres, provincie, okresní
-  da: ?amt, provins, distrikt, provinser
-  de: Landkreis, Provinz, ?Bezirk, Bundesland, Kanton, ?Kreis
-  el: ?νομός, επαρχία, περιφερειακή ενότητα
-  en: province, county, district
-  es: provincia, comarca, diputación, provincial
-  et: provints, ringkond, ringkonna
+  bg: провинция, област административна
+  cs: provincie
+  da: provins, provinser
+  de: Provinz
+  el: επαρχία
+  en: province
+  es: provincia, provincial
+  et: provints
   fi: lääni, provinssi
-  fr: ?département, province, arrondissement, départemental, ?canton
-  ga: contae, cúige, ceantar, contaetha, cúigí, ceantair
-  hr: kotar, provincija
-  hu: ?járás, tartomány
-  it: provincia, città metropolitana, circondario, provinciale
-  lt: rajonas, provincija
-  lv: rajons, province, apriņķis
-  mt: provinċja, distrett
-  nl: provincie, district, provincies, provinciaal, arrondissement
-  pl: powiat, ?prowincja, powiatowy
-  pt: distrito, província, concelho
-  ro: județ, provincie, județean, județene
-  sk: okres, provincia, okresný, provincií
-  sl: okraj, pokrajina, provinca, okrožje
-  sv: ?län, provins, distrikt, landsting, provinser
-  see: region, municipality, boundary
+  fr: province
+  ga: cúige, cúigí
+  hr: provincija
+  hu: tartomány
+  it: provincia, provinciale
+  lt: provincija
+  lv: province
+  mt: provinċja
+  nl: provincie, provincies, provinciaal
+  pl: ?prowincja
+  pt: província
+  ro: provincie
+  sk: provincia, provincií
+  sl: pokrajina, provinca
+  sv: provins, provinser
+  see: region, county, district, municipality
+
+county:
+  bg: окръг
+  cs: okres, okresní
+  da: ?amt
+  de: Landkreis, ?Kreis
+  el: ?νομός, περιφερειακή ενότητα
+  en: county
+  es: condado, comarca
+  et: maakond, maakonnad
+  fi: piirikunta
+  fr: ?département, départemental
+  ga: contae, contaetha
+  hr: županija, županijski
+  hu: vármegye, megye
+  it: contea, circondario
+  lt: apskritis, apskričių
+  lv: apriņķis
+  mt: kontea
+  nl: graafschap
+  pl: powiat, powiatowy
+  pt: condado
+  ro: județ, județean, județene
+  sk: okres, okresný
+  sl: okrožje
+  sv: ?län
+  see: province, region, county administration
+
+district:
+  bg: район
+  cs: správní obvod
+  da: distrikt
+  de: ?Bezirk
+  el: διοικητικό διαμέρισμα
+  en: district
+  es: distrito
+  et: ringkond, ringkonna
+  fi: ?piiri
+  fr: arrondissement
+  ga: ceantar, ceantair
+  hr: kotar
+  hu: ?járás
+  it: distretto
+  lt: rajonas
+  lv: rajons
+  mt: distrett
+  nl: district, arrondissement
+  pl: dystrykt
+  pt: distrito
+  ro: district
+  sk: obvod
+  sl: okraj
+  sv: distrikt
+  see: province, city district
 
 country:
   bg: ?държава, страна, държави
   cs: ?stát, ?země, státy
   da: land, lande, stat, nation
   de: ?Land, Staat, ?Länder, Staaten, Nation
-  el: χώρα, κράτος, χώρες, έθνος
+  el: χώρα, κράτος, χώρες
   en: country, countries, nation, ?state
   es: país, países, ?estado, naciones
-  et: riik, riigid, ?maa, kodumaa
-  fi: ?maa, valtio, maat, kansakunta
+  et: riik, riigid, ?maa
+  fi: ?maa, valtio, maat
   fr: pays, ?état, nation
   ga: tír, tíortha, ?stát, náisiún, tíre, náisiúin
   hr: država, ?zemlja, države
-  hu: ország, országok, állam, nemzet, államok, nemzetek
+  hu: ország, országok, állam, államok
   it: paese, ?stato, paesi, nazione
   lt: ?šalis, valstybė, šalys
   lv: valsts, valstis, ?zeme, ?zemju
@@ -731,140 +1433,194 @@ country:
   see: European Union, region
 
 Europe:
-  bg: Европа, европейски, континент
-  cs: Evropa, evropský, kontinent, evropské země
-  da: Europa, europæisk, kontinent, EU-lande, europæiske lande
-  de: Europa, europäisch, Kontinent, europaweit, EU-weit
-  el: Ευρώπη, ευρωπαϊκός, ήπειρος, ευρωπαϊκές χώρες
-  en: Europe, European, continent
-  es: Europa, europeo, continente, continental
-  et: Euroopa, manner, euroopalik
-  fi: Eurooppa, eurooppalainen, maanosa, EU-maat, eurooppalaisen
-  fr: Europe, européen, continent, UE 27
-  ga: an Eoraip, Eorpach, mór-roinn
-  hr: Europa, europski, kontinent
-  hu: Európa, európai, kontinens, EU-országok, európai országok
-  it: Europa, europeo, continente, continentale
-  lt: Europa, europinis, žemynas, europietiškas
-  lv: Eiropa, Eiropas, kontinents, eiropeisks
-  mt: Ewropa, Ewropew, kontinent
-  nl: Europa, Europees, continent, Europese landen, EU-landen
-  pl: Europa, europejski, kontynent, unijny, europejskiego
-  pt: Europa, europeu, continente, europeus, continental
-  ro: Europa, european, continent, europeni
-  sk: Európa, európsky, kontinent
-  sl: Evropa, evropski, celina
-  sv: Europa, europeisk, kontinent, världsdel, EU-länder
-  see: European Union, country
+  bg: Европа, европейски
+  cs: Evropa, evropský, evropské země
+  da: Europa, europæisk, europæiske lande
+  de: Europa, europäisch, europaweit
+  el: Ευρώπη, ευρωπαϊκός, ευρωπαϊκές χώρες
+  en: Europe, European
+  es: Europa, europeo
+  et: Euroopa, euroopalik
+  fi: Eurooppa, eurooppalainen, eurooppalaisen
+  fr: Europe, européen
+  ga: an Eoraip, Eorpach
+  hr: Europa, europski
+  hu: Európa, európai, európai országok
+  it: Europa, europeo
+  lt: Europa, europinis, europietiškas
+  lv: Eiropa, Eiropas, eiropeisks
+  mt: Ewropa, Ewropew
+  nl: Europa, Europees, Europese landen
+  pl: Europa, europejski, europejskiego
+  pt: Europa, europeu, europeus
+  ro: Europa, european, europeni
+  sk: Európa, európsky
+  sl: Evropa, evropski
+  sv: Europa, europeisk
+  see: European Union, country, continent
+
+continent:
+  bg: континент
+  cs: kontinent
+  da: kontinent
+  de: Kontinent
+  el: ήπειρος
+  en: continent
+  es: continente, continental
+  et: manner
+  fi: maanosa
+  fr: continent
+  ga: mór-roinn
+  hr: kontinent
+  hu: kontinens
+  it: continente, continentale
+  lt: žemynas
+  lv: kontinents
+  mt: kontinent
+  nl: continent
+  pl: kontynent
+  pt: continente, continental
+  ro: continent
+  sk: kontinent
+  sl: celina
+  sv: kontinent, världsdel
+  see: Europe
 
 city:
   general: true
-  bg: град, градски, градове, столица, градче, мегаполис
-  cs: město, městský, města, hlavní město, městečko, velkoměsto, městeček
-  da: ?by, byer, hovedstad, købstad, storby, bymidte, centrum
-  de: Stadt, Städte, städtisch, Hauptstadt, Großstadt, Innenstadt, ?Zentrum
-  el: πόλη, πόλεις, αστικός, πρωτεύουσα, κωμόπολη
-  en: city, town, urban, capital city, town centre, city centre
-  es: ciudad, ciudades, capital de provincia, urbano, urbana, centro ciudad, capitales
-  et: linn, linnad, pealinn, linnaline, linnalise
-  fi: kaupunki, kaupungit, pääkaupunki, ?keskusta, kaupunkikeskusta, suurkaupunki, pääkaupungin
-  fr: ville, villes, urbain, capitale, citadin, villes moyennes
+  bg: град, градски, градове, градче
+  cs: město, městský, města, městečko, velkoměsto, městeček
+  da: ?by, byer, købstad, storby
+  de: Stadt, Städte, städtisch, Großstadt
+  el: πόλη, πόλεις, αστικός, κωμόπολη
+  en: city, town, urban
+  es: ciudad, ciudades, urbano, urbana
+  et: linn, linnad, linnaline, linnalise
+  fi: kaupunki, kaupungit, suurkaupunki
+  fr: ville, villes, urbain, citadin
   ga: cathair, baile mór, cathracha, uirbeach, bailte, cathrach
-  hr: grad, gradovi, gradski, glavni grad, gradić, metropola, velegrad
-  hu: város, főváros, nagyváros, belváros, városközpont, ?központ, városközpontok
-  it: città, urbano, ?capitale, capoluogo, metropoli, centro storico
-  lt: miestas, miestai, miesto, sostinė, miestelis
-  lv: pilsēta, pilsētas, galvaspilsēta, pilsētiņa
-  mt: belt, bliet, urban, kapitali, ibliet
-  nl: stad, steden, stedelijk, hoofdstad, binnenstad, ?centrum, hoofdsteden
-  pl: miasto, miasta, miejski, stolica, miasteczko, mieście, metropolia
-  pt: cidade, cidades, urbano, capital do país, urbana, centro da cidade, capitais
-  ro: oraș, orașe, urban, capitală, centrul orașului, ?centru vechi, municipii
-  sk: mesto, mestá, mestský, hlavné mesto, mestečko, veľkomesto, hlavných miest
-  sl: mesto, mesta, mestni, glavno mesto, mestece, velemesto
-  sv: stad, tätort, huvudstad, storstad, ?centrum, innerstad, storstäder
-  see: municipality, city district, metropolitan area
+  hr: grad, gradovi, gradski, gradić, velegrad
+  hu: város, nagyváros
+  it: città, urbano
+  lt: miestas, miestai, miesto, miestelis
+  lv: pilsēta, pilsētas, pilsētiņa
+  mt: belt, bliet, urban, ibliet
+  nl: stad, steden, stedelijk
+  pl: miasto, miasta, miejski, miasteczko, mieście
+  pt: cidade, cidades, urbano, urbana
+  ro: oraș, orașe, urban, municipii
+  sk: mesto, mestá, mestský, mestečko, veľkomesto
+  sl: mesto, mesta, mestni, mestece, velemesto
+  sv: stad, tätort, storstad, storstäder
+  see: municipality, city district, city centre, capital city
 
 city district:
-  bg: квартал, градски район, квартали, микрорайон, жилищен комплекс
-  cs: městská část, čtvrť, městský obvod, sídliště
-  da: bydel, kvarter, bydele, boligområde
+  bg: квартал, градски район, квартали, микрорайон
+  cs: městská část, čtvrť, městský obvod
+  da: bydel, kvarter, bydele
   de: Stadtteil, Stadtbezirk, Ortsteil, ?Quartier, Stadtviertel, Viertel, Kiez
   el: συνοικία, γειτονιά, δημοτική ενότητα, γειτονιές, συνοικίες
   en: city district, neighbourhood, borough, ?quarter, neighborhood, city quarter
   es: barrio, distrito municipal, barrios, distritos, vecindario
   et: linnaosa, asum, linnaosad, linnajagu
-  fi: kaupunginosa, kaupunginosat, asuinalue, lähiö, kortteli
+  fi: kaupunginosa, kaupunginosat
   fr: quartier, quartiers, arrondissement municipal
   ga: comharsanacht, ceantar cathrach, comharsanachtaí
   hr: gradska četvrt, kvart, mjesni odbor, četvrt
-  hu: városrész, kerület, városnegyed, kerületek, lakótelep, városnegyedek
-  it: quartiere, rione, quartieri, circoscrizione, municipi di Roma, zone della città, NIL, nuclei di identità locale
+  hu: városrész, kerület, városnegyed, kerületek, városnegyedek
+  it: quartiere, rione, quartieri, circoscrizione, zone della città, NIL, nuclei di identità locale
   lt: seniūnija, mikrorajonas, miesto rajonas, kvartalas
   lv: apkaime, pilsētas rajons, mikrorajons
   mt: kwartier, viċinat, viċinati, lokalità, lokalitajiet
-  nl: wijk, ?buurt, stadsdeel, wijken, stadswijk, deelgemeente, buurtindeling, wijkindeling, buurtgrenzen
+  nl: wijk, ?buurt, stadsdeel, wijken, stadswijk, deelgemeente, buurtindeling, wijkindeling
   pl: dzielnica, osiedle, dzielnice, ?rejon
   pt: bairro, freguesia, bairros, vizinhança, zona da cidade
   ro: cartier, ?sector, cartiere, sectoare, zonă din oraș
-  sk: mestská časť, štvrť, mestské časti, sídlisko
+  sk: mestská časť, štvrť, mestské časti
   sl: mestna četrt, četrtna skupnost, soseska, krajevna skupnost, četrt, naselje v mestu
-  sv: stadsdel, stadsdelar, ?kvarter, stadsområde, bostadsområde
-  see: city, municipality
+  sv: stadsdel, stadsdelar, ?kvarter, stadsområde
+  see: city, municipality, district boundary, residential area
 
 village:
-  bg: село, села, населено място, селце, селски район
-  cs: vesnice, vesnický, osada, ves
-  da: landsby, landsbyer, lille by, småby
-  de: Dorf, Dörfer, Ortschaft, ?Siedlung, ländlicher Ort
-  el: χωριό, χωριά, οικισμός, κοινότητα χωριού
-  en: village, villages, settlement, hamlet
-  es: ?pueblo, aldea, núcleo de población, pedanía
-  et: küla, külad, asula, alevik
-  fi: kylä, kylät, taajama, kirkonkylä
-  fr: village, villages, hameau, bourg, villageois, villages de France
-  ga: sráidbhaile, sráidbhailte, lonnaíocht, bailte fearainn, lonnaíochta
-  hr: selo, sela, naselje, seoski
+  bg: село, села, селце
+  cs: vesnice, vesnický, ves
+  da: landsby, landsbyer
+  de: Dorf, Dörfer, ländlicher Ort
+  el: χωριό, χωριά, κοινότητα χωριού
+  en: village, villages
+  es: ?pueblo, aldea, pedanía
+  et: küla, külad, alevik
+  fi: kylä, kylät, kirkonkylä
+  fr: village, villages, bourg
+  ga: sráidbhaile, sráidbhailte
+  hr: selo, sela, seoski
   hu: falu, falvak, község, falusi
   it: villaggio, borgo, ?frazione, borghi, paesino
-  lt: kaimas, kaimai, gyvenvietė, kaimelis, gyvenviečių
-  lv: ciems, ciemi, apdzīvota vieta, ciemats, pagasts
+  lt: kaimas, kaimai, kaimelis
+  lv: ciems, ciemi, ciemats
   mt: raħal, irħula
-  nl: dorp, dorpen, ?kern, dorpskern, gehucht
-  pl: wieś, wsie, miejscowość, wioska, sołectwo, wiosek
-  pt: aldeia, aldeias, ?vila, ?lugar, lugarejo, aldeamento, povoação
-  ro: sat, sate, localitate, sătesc, localități, sătean, comune
-  sk: dedina, dediny, osada, dedinský, obce a dediny
-  sl: ?vas, vasi, naselje, vaški, vasica
+  nl: dorp, dorpen, ?kern, dorpskern
+  pl: wieś, wsie, wioska, wiosek
+  pt: aldeia, aldeias, ?vila, ?lugar
+  ro: sat, sate, sătesc
+  sk: dedina, dediny, dedinský
+  sl: ?vas, vasi, vaški, vasica
   sv: ?by, byar, småort, samhälle på landet, landsbygdsort
-  see: rural development, city, municipality
+  see: rural area, hamlet, settlement, municipality
+
+settlement:
+  bg: населено място
+  cs: ?sídlo
+  da: bosættelse
+  de: ?Siedlung, Ortschaft
+  el: οικισμός
+  en: settlement
+  es: núcleo de población
+  et: asula
+  fi: taajama
+  fr: localité
+  ga: lonnaíocht, lonnaíochta
+  hr: naselje
+  hu: lakott terület
+  it: centro abitato
+  lt: gyvenvietė, gyvenviečių
+  lv: apdzīvota vieta
+  mt: insedjament
+  nl: nederzetting, woonkern
+  pl: miejscowość
+  pt: povoação
+  ro: localitate, localități
+  sk: ?sídlo
+  sl: naselje
+  sv: bosättning
+  see: village, city, built-up area
 
 metropolitan area:
-  bg: агломерация, метрополен район, крайградска зона
-  cs: aglomerace, metropolitní oblast, příměstská oblast, předměstí
-  da: hovedstadsområde, storbyområde, byområde, forstad
+  bg: агломерация, метрополен район
+  cs: aglomerace, metropolitní oblast
+  da: hovedstadsområde, storbyområde, byområde
   de: Metropolregion, Ballungsraum, Agglomeration, Stadtregion
-  el: μητροπολιτική περιοχή, πολεοδομικό συγκρότημα, προάστιο, προάστια
-  en: metropolitan area, urban area, conurbation, suburb, outskirts, metropolis
-  es: área metropolitana, aglomeración urbana, conurbación, metropolitano, afueras, periferia, extrarradio
-  et: linnastu, linnapiirkond, eeslinn, äärelinn, linnapiirkonna
-  fi: metropolialue, pääkaupunkiseutu, kaupunkiseutu, esikaupunki, pääkaupunkiseudun, kaupunkiseudun
-  fr: métropole, agglomération, aire urbaine, banlieue, agglo, intercommunalité, EPCI
-  ga: ceantar cathrach mór, limistéar uirbeach, bruachbhaile
-  hr: aglomeracija, urbano područje, predgrađe
-  hu: agglomeráció, nagyvárosi térség, külváros
-  it: area metropolitana, area urbana, conurbazione, periferia, hinterland, periferie
-  lt: aglomeracija, metropolinis regionas, priemiestis, priemiesčiai
-  lv: aglomerācija, metropoles areāls, priekšpilsēta, Pierīga, piepilsēta
-  mt: żona metropolitana, żona urbana, subborg
-  nl: grootstedelijk gebied, agglomeratie, stadsregio, voorstad, voorsteden
-  pl: obszar metropolitalny, aglomeracja, przedmieście
-  pt: área metropolitana, área urbana, subúrbio, arredores, periferia
-  ro: zonă metropolitană, aglomerare urbană, suburbie, periferie
-  sk: aglomerácia, metropolitná oblasť, predmestie, aglomerácií
-  sl: metropolitansko območje, mestno območje, predmestje, predmestij
-  sv: storstadsområde, storstadsregion, förort, förstad
-  see: city, region
+  el: μητροπολιτική περιοχή, πολεοδομικό συγκρότημα
+  en: metropolitan area, urban area, conurbation, metropolis
+  es: área metropolitana, aglomeración urbana, conurbación, metropolitano
+  et: linnastu, linnapiirkond, linnapiirkonna
+  fi: metropolialue, pääkaupunkiseutu, kaupunkiseutu, pääkaupunkiseudun, kaupunkiseudun
+  fr: métropole, agglomération, aire urbaine, agglo
+  ga: ceantar cathrach mór, limistéar uirbeach
+  hr: aglomeracija, urbano područje
+  hu: agglomeráció, nagyvárosi térség
+  it: area metropolitana, area urbana, conurbazione, città metropolitana
+  lt: aglomeracija, metropolinis regionas
+  lv: aglomerācija, metropoles areāls
+  mt: żona metropolitana, żona urbana
+  nl: grootstedelijk gebied, agglomeratie, stadsregio
+  pl: obszar metropolitalny, aglomeracja
+  pt: área metropolitana, área urbana
+  ro: zonă metropolitană, aglomerare urbană
+  sk: aglomerácia, metropolitná oblasť, aglomerácií
+  sl: metropolitansko območje, mestno območje
+  sv: storstadsområde, storstadsregion
+  see: city, region, suburb
 
 place:
   general: true
@@ -880,7 +1636,7 @@ place:
   fr: ?lieu, emplacement, localisation, endroit, ?lieux
   ga: ?áit, suíomh, láthair, suíomhanna, áiteanna, ionad
   hr: mjesto, lokacija, ?položaj, gdje je
-  hu: ?hely, helyszín, helymeghatározás, ?fekvés
+  hu: ?hely, helyszín, ?fekvés
   it: luogo, ?posizione, località, ubicazione, ?posto
   lt: ?vieta, vietovė, buvimo vieta, lokacija
   lv: ?vieta, atrašanās vieta, lokācija, atrašanās
@@ -922,112 +1678,247 @@ point of interest:
   see: place, sights, opening hours
 
 distance:
-  bg: разстояние, дължина, близост, километри, ?близо, ?далеч
-  cs: vzdálenost, ?délka, nejbližší, kilometry, ?daleko, ?blízko
-  da: afstand, ?længde, nærmeste, kilometer, tæt på
-  de: Entfernung, Distanz, nächstgelegen, Umkreis, ?Kilometer, in meiner Nähe, ?Umgebung
-  el: απόσταση, εγγύτητα, πλησιέστερος, κοντινότερος, χιλιόμετρα
-  en: distance, nearest, proximity, near me
-  es: distancia, cercanía, cerca de mí, kilometraje
-  et: kaugus, vahemaa, lähim, kilomeeter, kaugused
-  fi: etäisyys, välimatka, lähin, lähellä minua, kilometri, matkan pituus, etäisyydet
-  fr: distance, proximité, à proximité, kilométrage, ?proche
-  ga: achar, fad slí, cóngaracht, gar dom, ciliméadar, míle slí
-  hr: udaljenost, blizina, najbliži, kilometri, blizu, daleko
-  hu: távolság, közelség, legközelebbi, hozzám közel, környéken, kilométer
-  it: distanza, vicinanza, più vicino, chilometraggio
-  lt: atstumas, artimiausias, nuotolis, arčiausiai, kilometrai
-  lv: attālums, tuvums, tuvākais, kilometri, tuvu man
-  mt: distanza, viċinanza, kilometri
-  nl: afstand, nabijheid, dichtstbijzijnde, in mijn buurt, dichtbij, kilometer
-  pl: odległość, dystans, najbliższy, kilometry, ?blisko, ?daleko
-  pt: distância, proximidade, perto de mim, ?perto, quilómetros de distância
-  ro: distanță, proximitate, cel mai apropiat, ?aproape, kilometri distanță
-  sk: vzdialenosť, dĺžka trasy, najbližší, kilometre, ?ďaleko, ?blízko
-  sl: razdalja, oddaljenost, najbližji, kilometri, daljava, blizu
-  sv: avstånd, närhet, närmaste, nära mig, kilometer, ?omgivning
-  see: place, route planning
+  bg: разстояние
+  cs: vzdálenost
+  da: afstand
+  de: Entfernung, Distanz
+  el: απόσταση
+  en: distance
+  es: distancia
+  et: kaugus, vahemaa, kaugused
+  fi: etäisyys, välimatka, matkan pituus, etäisyydet
+  fr: distance
+  ga: achar, fad slí
+  hr: udaljenost
+  hu: távolság
+  it: distanza
+  lt: atstumas, nuotolis
+  lv: attālums
+  mt: distanza
+  nl: afstand
+  pl: odległość, dystans
+  pt: distância, quilómetros de distância
+  ro: distanță, kilometri distanță
+  sk: vzdialenosť, dĺžka trasy
+  sl: razdalja, oddaljenost, daljava
+  sv: avstånd
+  see: place, route planning, proximity
+
+proximity:
+  bg: близост, ?близо
+  cs: nejbližší, ?blízko
+  da: nærmeste, tæt på
+  de: nächstgelegen, Umkreis, in meiner Nähe
+  el: εγγύτητα, πλησιέστερος, κοντινότερος
+  en: nearest, proximity, near me
+  es: cercanía, cerca de mí
+  et: lähim
+  fi: lähin, lähellä minua
+  fr: proximité, à proximité, ?proche
+  ga: cóngaracht, gar dom
+  hr: blizina, najbliži, blizu
+  hu: közelség, legközelebbi, hozzám közel, környéken
+  it: vicinanza, più vicino
+  lt: artimiausias, arčiausiai
+  lv: tuvums, tuvākais, tuvu man
+  mt: viċinanza
+  nl: nabijheid, dichtstbijzijnde, in mijn buurt, dichtbij
+  pl: najbliższy, ?blisko
+  pt: proximidade, perto de mim, ?perto
+  ro: proximitate, cel mai apropiat, ?aproape
+  sk: najbližší, ?blízko
+  sl: najbližji, blizu
+  sv: närhet, närmaste, nära mig
+  see: distance, nearby
 
 surface area:
-  bg: площ, повърхност, квадратни метри, квадратура, декари, хектар
-  cs: rozloha, ?plocha, výměra, metry čtvereční, hektar, plocha pozemku
-  da: areal, fladeareal, kvadratmeter, hektar, kvadratkilometer, m2
-  de: ?Fläche, Flächengröße, Quadratkilometer, Hektar, Quadratmeter, Flächenberechnung
-  el: έκταση, εμβαδόν, επιφάνεια, τετραγωνικά μέτρα, στρέμματα, εκτάρια
-  en: surface area, land area, square kilometres, hectares, square metres, acres
-  es: superficie, extensión territorial, hectáreas, hectárea, metros cuadrados, m2
-  et: pindala, hektar, ruutmeeter
-  fi: pinta-ala, hehtaari, neliömetri, neliökilometri, neliöt
-  fr: superficie, surface, hectares, mètres carrés, m2, ha
-  ga: achar dromchla, achar talún, heicteár, acra, heicteáir, méadar cearnach
-  hr: ?površina, hektar, kvadratni metri, kvadratura
-  hu: terület nagysága, területnagyság, hektár, négyzetméter, négyzetkilométer, alapterület, alapterületek
-  it: superficie, ?estensione, ettari, metri quadri, mq
-  lt: plotas, plotas hektarais, kvadratiniai metrai, hektarai
-  lv: platība, platība hektāros, hektāri, kvadrātmetri
-  mt: erja tas-superfiċje, ettari, metri kwadri, tomna
-  nl: oppervlakte, hectare, vierkante kilometer, vierkante meter, m2, oppervlak
-  pl: powierzchnia, pole powierzchni, hektary, metraż, metr kwadratowy, ?obszar
-  pt: superfície, área em hectares, extensão territorial, hectares, metros quadrados, m2, ?áreas
-  ro: suprafață, hectare, întindere, suprafețe, metri pătrați, hectar, mp
-  sk: rozloha, výmera, ?plocha, metre štvorcové, hektár
-  sl: ?površina, površina ozemlja, hektar, kvadratni metri, kvadratura
-  sv: areal, landareal, ytareal, hektar, ?yta, kvadratmeter, kvadratkilometer
-  see: land parcel, land use
+  bg: площ, повърхност, квадратура
+  cs: rozloha, ?plocha, výměra, plocha pozemku
+  da: areal, fladeareal
+  de: ?Fläche, Flächengröße
+  el: έκταση, εμβαδόν, επιφάνεια
+  en: surface area, land area
+  es: superficie, extensión territorial
+  et: pindala
+  fi: pinta-ala
+  fr: superficie, surface
+  ga: achar dromchla, achar talún
+  hr: ?površina, kvadratura
+  hu: terület nagysága, területnagyság, alapterület, alapterületek
+  it: superficie, ?estensione
+  lt: plotas
+  lv: platība
+  mt: erja tas-superfiċje
+  nl: oppervlakte, oppervlak
+  pl: powierzchnia, pole powierzchni, metraż, ?obszar
+  pt: superfície, extensão territorial, ?áreas
+  ro: suprafață, întindere, suprafețe
+  sk: rozloha, výmera, ?plocha
+  sl: ?površina, površina ozemlja, kvadratura
+  sv: areal, landareal, ytareal, ?yta
+  see: land parcel, land use, square metre, hectare
+
+square kilometre:
+  bg: квадратни километри
+  cs: kilometry čtvereční
+  da: kvadratkilometer
+  de: Quadratkilometer
+  el: τετραγωνικά χιλιόμετρα
+  en: square kilometres
+  es: kilómetros cuadrados
+  et: ruutkilomeeter
+  fi: neliökilometri
+  fr: kilomètres carrés
+  ga: ciliméadar cearnach
+  hr: kvadratni kilometri
+  hu: négyzetkilométer
+  it: chilometri quadrati
+  lt: kvadratiniai kilometrai
+  lv: kvadrātkilometri
+  mt: kilometri kwadri
+  nl: vierkante kilometer
+  pl: kilometr kwadratowy
+  pt: quilómetros quadrados
+  ro: kilometri pătrați
+  sk: kilometre štvorcové
+  sl: kvadratni kilometri
+  sv: kvadratkilometer
+  see: surface area, hectare
+
+square metre:
+  bg: квадратни метри
+  cs: metry čtvereční
+  da: kvadratmeter, m2
+  de: Quadratmeter
+  el: τετραγωνικά μέτρα
+  en: square metres
+  es: metros cuadrados, m2
+  et: ruutmeeter
+  fi: neliömetri, neliöt
+  fr: mètres carrés, m2
+  ga: méadar cearnach
+  hr: kvadratni metri
+  hu: négyzetméter
+  it: metri quadri, mq
+  lt: kvadratiniai metrai
+  lv: kvadrātmetri
+  mt: metri kwadri
+  nl: vierkante meter, m2
+  pl: metr kwadratowy
+  pt: metros quadrados, m2
+  ro: metri pătrați, mp
+  sk: metre štvorcové
+  sl: kvadratni metri
+  sv: kvadratmeter
+  see: surface area, hectare
 
 elevation:
-  bg: надморска височина, височина, релеф
-  cs: nadmořská výška, výškopis, reliéf, nadmořská, výška nad mořem, nadmořských výšek
-  da: ?højde, terrænhøjde, højdedata, meter over havet, højdepunkt
-  de: ?Höhe, Höhendaten, Geländehöhe, Relief, Meereshöhe, Höhenmeter, ?hoch
-  el: υψόμετρο, υψομετρία, ανάγλυφο, ύψος εδάφους
-  en: elevation, altitude, height above sea level, terrain, ?height, ascent
-  es: altitud, elevación, altimetría, relieve, ?altura, metros de altitud, desnivel
-  et: kõrgus merepinnast, kõrgusandmed, reljeef, kõrgus
+  bg: надморска височина, височина
+  cs: nadmořská výška, výškopis, nadmořská, výška nad mořem, nadmořských výšek
+  da: ?højde, terrænhøjde, højdedata, meter over havet
+  de: ?Höhe, Höhendaten, Geländehöhe, Meereshöhe
+  el: υψόμετρο, υψομετρία, ύψος εδάφους
+  en: elevation, altitude, height above sea level, ?height
+  es: altitud, elevación, altimetría, ?altura, metros de altitud
+  et: kõrgus merepinnast, kõrgusandmed, kõrgus
   fi: ?korkeus, maaston korkeus, korkeustiedot, metriä merenpinnasta, korkeustieto, ?korkeuden
-  fr: altitude, altimétrie, relief, dénivelé, profil altimétrique
-  ga: airde, ingearchló, tír-raon
-  hr: nadmorska visina, visina terena, reljef
-  hu: tengerszint feletti magasság, domborzat, magasság, domborzati
-  it: altitudine, quota altimetrica, altimetria, ?rilievo, ?quota, altezza sul mare, dislivello
-  lt: aukštis virš jūros lygio, altitudė, reljefas, aukštis, altitudžių, aukščio
-  lv: augstums virs jūras līmeņa, reljefs, augstuma dati, augstums
+  fr: altitude, altimétrie
+  ga: airde, ingearchló
+  hr: nadmorska visina, visina terena
+  hu: tengerszint feletti magasság, magasság
+  it: altitudine, quota altimetrica, altimetria, ?quota, altezza sul mare
+  lt: aukštis virš jūros lygio, altitudė, aukštis, altitudžių, aukščio
+  lv: augstums virs jūras līmeņa, augstuma dati, augstums
   mt: ?għoli, elevazzjoni, altitudni
-  nl: ?hoogte, hoogtegegevens, reliëf, AHN, hoogteligging, NAP-hoogte, zeeniveau
-  pl: wysokość nad poziomem morza, ukształtowanie terenu, rzeźba terenu, wysokość, n.p.m
-  pt: altitude, altimetria, relevo, ?altura, desnível
-  ro: altitudine, elevație, relief, ?înălțime
-  sk: nadmorská výška, výškopis, reliéf, nadmorských výšok
-  sl: nadmorska višina, višina terena, relief
-  sv: höjd över havet, höjddata, terräng, ?höjd, meter över havet
-  see: digital terrain model, topographic map, mountain
+  nl: ?hoogte, hoogtegegevens, AHN, hoogteligging, NAP-hoogte
+  pl: wysokość nad poziomem morza, wysokość, n.p.m
+  pt: altitude, altimetria, ?altura
+  ro: altitudine, elevație, ?înălțime
+  sk: nadmorská výška, výškopis, nadmorských výšok
+  sl: nadmorska višina, višina terena
+  sv: höjd över havet, höjddata, ?höjd, meter över havet
+  see: digital terrain model, terrain, topographic map, mountain
+
+landform:
+  bg: релеф
+  cs: reliéf
+  da: terrænform
+  de: Relief
+  el: ανάγλυφο
+  en: landform, terrain relief
+  es: relieve
+  et: reljeef
+  fi: pinnanmuodot
+  fr: relief
+  ga: tír-raon
+  hr: reljef
+  hu: domborzat, domborzati
+  it: ?rilievo
+  lt: reljefas
+  lv: reljefs
+  mt: riljiev
+  nl: reliëf
+  pl: ukształtowanie terenu, rzeźba terenu
+  pt: relevo
+  ro: relief
+  sk: reliéf
+  sl: relief
+  sv: terräng
+  see: elevation, terrain, topography
 
 digital terrain model:
   bg: цифров модел на терена, цифров модел на релефа
   cs: digitální model terénu, digitální model reliéfu, DMR, výškový model
   da: digital terrænmodel, højdemodel, danmarks højdemodel, DHM
-  de: digitales Geländemodell, DGM, Höhenmodell, digitales Oberflächenmodell
+  de: digitales Geländemodell, DGM, Höhenmodell
   el: ψηφιακό μοντέλο εδάφους, ψηφιακό υψομετρικό μοντέλο, DEM, DTM, ψηφιακό μοντέλο υψομέτρων
-  en: digital terrain model, digital elevation model, DEM, digital surface model
-  es: modelo digital del terreno, modelo digital de elevaciones, MDT, MDE, MDS, modelo del terreno
+  en: digital terrain model, digital elevation model, DEM
+  es: modelo digital del terreno, modelo digital de elevaciones, MDT, MDE, modelo del terreno
   et: kõrgusmudel, maapinna kõrgusmudel, digitaalne kõrgusmudel, kõrgusmudeli
   fi: korkeusmalli, maastomalli, digitaalinen korkeusmalli
-  fr: modèle numérique de terrain, MNT, modèle numérique d'élévation, MNS, MNE, modèle de terrain, RGE ALTI
+  fr: modèle numérique de terrain, MNT, modèle numérique d'élévation, MNE, modèle de terrain, RGE ALTI
   ga: samhail dhigiteach tír-raoin, samhail dhigiteach airde
   hr: digitalni model reljefa, digitalni model terena, DMR
   hu: digitális domborzatmodell, digitális terepmodell, DDM
-  it: modello digitale del terreno, DTM, modello digitale di elevazione, DSM, modello del terreno
-  lt: skaitmeninis reljefo modelis, skaitmeninis paviršiaus modelis
-  lv: digitālais reljefa modelis, digitālais augstuma modelis, digitālais virsmas modelis
+  it: modello digitale del terreno, DTM, modello digitale di elevazione, modello del terreno
+  lt: skaitmeninis reljefo modelis
+  lv: digitālais reljefa modelis, digitālais augstuma modelis
   mt: mudell diġitali tat-terren, mudell diġitali tal-elevazzjoni
   nl: hoogtemodel, digitaal terreinmodel, actueel hoogtebestand nederland
-  pl: numeryczny model terenu, NMT, numeryczny model pokrycia terenu
-  pt: modelo digital do terreno, modelo digital de elevação, MDT, MDE, MDS, modelo do terreno
+  pl: numeryczny model terenu, NMT
+  pt: modelo digital do terreno, modelo digital de elevação, MDT, MDE, modelo do terreno
   ro: model digital al terenului, model digital de elevație, MDT, modelul terenului, MNT
   sk: digitálny model reliéfu, digitálny model terénu, DMR
   sl: digitalni model višin, digitalni model reliefa, DMV
   sv: höjdmodell, terrängmodell, digital höjdmodell, markhöjdmodell
-  see: elevation, laser scanning
+  see: elevation, laser scanning, surface model, digital surface model
+
+digital surface model:
+  bg: цифров модел на повърхността
+  cs: digitální model povrchu
+  da: digital overflademodel
+  de: digitales Oberflächenmodell
+  el: ψηφιακό μοντέλο επιφάνειας
+  en: digital surface model
+  es: modelo digital de superficie, MDS
+  et: digitaalne pinnamudel
+  fi: pintamalli
+  fr: modèle numérique de surface, MNS
+  ga: samhail dhigiteach dromchla
+  hr: digitalni model površine
+  hu: digitális felszínmodell
+  it: modello digitale di superficie, DSM
+  lt: skaitmeninis paviršiaus modelis
+  lv: digitālais virsmas modelis
+  mt: mudell diġitali tal-wiċċ
+  nl: digitaal oppervlaktemodel
+  pl: numeryczny model pokrycia terenu
+  pt: modelo digital de superfície, MDS
+  ro: model digital al suprafeței
+  sk: digitálny model povrchu
+  sl: digitalni model površja
+  sv: ytmodell
+  see: digital terrain model, surface model
 
 contour lines:
   bg: хоризонтали, изохипси
@@ -1035,11 +1926,11 @@ contour lines:
   da: højdekurver, højdekurve
   de: Höhenlinien, Isohypsen
   el: ισοϋψείς καμπύλες, ισοϋψείς
-  en: contour lines, contours, isolines
-  es: curvas de nivel, isolíneas
+  en: contour lines, contours
+  es: curvas de nivel
   et: samakõrgusjooned, kõrgusjooned
   fi: korkeuskäyrät, korkeuskäyrä
-  fr: courbes de niveau, isolignes
+  fr: courbes de niveau
   ga: línte comhairde
   hr: slojnice, izohipse
   hu: szintvonalak, szintvonal
@@ -1047,9 +1938,9 @@ contour lines:
   lt: horizontalės, izohipsės
   lv: horizontāles, augstumlīknes
   mt: linji tal-kontorn
-  nl: hoogtelijnen, isolijnen
+  nl: hoogtelijnen
   pl: poziomice, warstwice
-  pt: curvas de nível, isolinhas
+  pt: curvas de nível
   ro: curbe de nivel, izohipse
   sk: vrstevnice, vrstevnica
   sl: plastnice, izohipse
@@ -1057,165 +1948,327 @@ contour lines:
   see: elevation, topographic map
 
 laser scanning:
-  bg: лазерно сканиране, облак от точки, лидар
-  cs: laserové skenování, mračno bodů, lidar
-  da: laserscanning, punktsky, lidar
-  de: Laserscanning, Punktwolke, LiDAR, Airborne Laserscanning
-  el: σάρωση λέιζερ, νέφος σημείων, lidar, 3D σάρωση, σάρωση laser
-  en: lidar, laser scanning, point cloud
-  es: lidar, escaneo láser, nube de puntos, escáner láser
-  et: laserskaneerimine, punktipilv, lidar, aerolaserskaneerimine, laserskaneerimise, aerolaserskaneerimise
-  fi: laserkeilaus, pistepilvi, lidar, laserkeilauksen
-  fr: lidar, nuage de points, balayage laser, lidar HD, scanner laser
-  ga: lidar, scanadh léasair, néal pointí
-  hr: lasersko skeniranje, oblak točaka, lidar
-  hu: lézerszkennelés, pontfelhő, lidar
-  it: lidar, scansione laser, nuvola di punti, laser scanner
-  lt: lazerinis skenavimas, taškų debesis, lidar
-  lv: lāzerskenēšana, punktu mākonis, lidar
+  bg: лазерно сканиране, лидар
+  cs: laserové skenování, lidar
+  da: laserscanning, lidar
+  de: Laserscanning, LiDAR, Airborne Laserscanning
+  el: σάρωση λέιζερ, lidar, σάρωση laser
+  en: lidar, laser scanning
+  es: lidar, escaneo láser, escáner láser
+  et: laserskaneerimine, lidar, aerolaserskaneerimine, laserskaneerimise, aerolaserskaneerimise
+  fi: laserkeilaus, lidar, laserkeilauksen
+  fr: lidar, balayage laser, lidar HD, scanner laser
+  ga: lidar, scanadh léasair
+  hr: lasersko skeniranje, lidar
+  hu: lézerszkennelés, lidar
+  it: lidar, scansione laser, laser scanner
+  lt: lazerinis skenavimas, lidar
+  lv: lāzerskenēšana, lidar
   mt: lidar, skennjar bil-lejżer
-  nl: laserscanning, puntenwolk, lidar, laseraltimetrie
-  pl: skaning laserowy, chmura punktów, lidar, skaner laserowy
-  pt: lidar, varrimento laser, nuvem de pontos, scanner laser, nuvens de pontos
-  ro: scanare laser, nor de puncte, lidar
-  sk: laserové skenovanie, mračno bodov, lidar
-  sl: lasersko skeniranje, oblak točk, lidar
-  sv: laserskanning, punktmoln, lidar, laserdata
-  see: digital terrain model, remote sensing, 3D city model
+  nl: laserscanning, lidar, laseraltimetrie
+  pl: skaning laserowy, lidar, skaner laserowy
+  pt: lidar, varrimento laser, scanner laser
+  ro: scanare laser, lidar
+  sk: laserové skenovanie, lidar
+  sl: lasersko skeniranje, lidar
+  sv: laserskanning, lidar, laserdata
+  see: digital terrain model, remote sensing, 3D city model, point cloud
+
+point cloud:
+  bg: облак от точки
+  cs: mračno bodů
+  da: punktsky
+  de: Punktwolke
+  el: νέφος σημείων
+  en: point cloud
+  es: nube de puntos
+  et: punktipilv
+  fi: pistepilvi
+  fr: nuage de points
+  ga: néal pointí
+  hr: oblak točaka
+  hu: pontfelhő
+  it: nuvola di punti
+  lt: taškų debesis
+  lv: punktu mākonis
+  mt: point cloud
+  nl: puntenwolk
+  pl: chmura punktów
+  pt: nuvem de pontos, nuvens de pontos
+  ro: nor de puncte
+  sk: mračno bodov
+  sl: oblak točk
+  sv: punktmoln
+  see: laser scanning, 3D model
 
 3D city model:
-  bg: 3D модел на град, триизмерен модел
-  cs: 3D model města, 3D model budov, trojrozměrný model
-  da: 3D-bymodel, 3D-model
-  de: 3D-Stadtmodell, 3D-Gebäudemodell, CityGML, 3D-Modell
-  el: τρισδιάστατο μοντέλο πόλης, τρισδιάστατο μοντέλο, 3D χάρτης
-  en: 3D city model, 3D building model, 3D model, CityGML
-  es: modelo 3D de ciudad, modelo 3D, edificios 3D
-  et: 3D linnamudel, kolmemõõtmeline mudel, hoonete 3D mudelid
-  fi: 3D-kaupunkimalli, kaupunkimalli, 3D-malli
-  fr: maquette 3D de ville, modèle 3D, bâtiments 3D
-  ga: samhail 3T cathrach, samhail 3T
-  hr: 3D model grada, 3D model zgrada, trodimenzionalni model
-  hu: 3D városmodell, háromdimenziós modell, 3D épületmodell
-  it: modello 3D della città, modello 3D, edifici 3D
-  lt: 3D miesto modelis, trimatis modelis
-  lv: 3D pilsētas modelis, trīsdimensiju modelis
-  mt: mudell 3D tal-belt, mudell 3D
-  nl: 3D-stadsmodel, 3D BAG, 3D-model
-  pl: model 3D miasta, model 3D budynków, model trójwymiarowy
-  pt: modelo 3D da cidade, modelo 3D, edifícios 3D
-  ro: model 3D al orașului, model 3D
-  sk: 3D model mesta, trojrozmerný model
-  sl: 3D model mesta, trirazsežni model
-  sv: 3D-stadsmodell, 3D-modell, stadsmodell
-  see: building, digital twin, laser scanning
+  bg: 3D модел на град
+  cs: 3D model města, 3D model budov
+  da: 3D-bymodel
+  de: 3D-Stadtmodell, 3D-Gebäudemodell
+  el: τρισδιάστατο μοντέλο πόλης
+  en: 3D city model, 3D building model
+  es: modelo 3D de ciudad, edificios 3D
+  et: 3D linnamudel, hoonete 3D mudelid
+  fi: 3D-kaupunkimalli, kaupunkimalli
+  fr: maquette 3D de ville, bâtiments 3D
+  ga: samhail 3T cathrach
+  hr: 3D model grada, 3D model zgrada
+  hu: 3D városmodell, 3D épületmodell
+  it: modello 3D della città, edifici 3D
+  lt: 3D miesto modelis
+  lv: 3D pilsētas modelis
+  mt: mudell 3D tal-belt
+  nl: 3D-stadsmodel, 3D BAG
+  pl: model 3D miasta, model 3D budynków
+  pt: modelo 3D da cidade, edifícios 3D
+  ro: model 3D al orașului
+  sk: 3D model mesta
+  sl: 3D model mesta
+  sv: 3D-stadsmodell, stadsmodell
+  see: building, digital twin, laser scanning, 3D model
+
+CityGML:
+  bg: CityGML
+  cs: CityGML
+  da: CityGML
+  de: CityGML
+  el: CityGML
+  en: CityGML
+  es: CityGML
+  et: CityGML
+  fi: CityGML
+  fr: CityGML
+  ga: CityGML
+  hr: CityGML
+  hu: CityGML
+  it: CityGML
+  lt: CityGML
+  lv: CityGML
+  mt: CityGML
+  nl: CityGML
+  pl: CityGML
+  pt: CityGML
+  ro: CityGML
+  sk: CityGML
+  sl: CityGML
+  sv: CityGML
+  see: 3D city model, GML
+
+3D model:
+  bg: триизмерен модел
+  cs: trojrozměrný model
+  da: 3D-model
+  de: 3D-Modell
+  el: τρισδιάστατο μοντέλο
+  en: 3D model
+  es: modelo 3D
+  et: kolmemõõtmeline mudel
+  fi: 3D-malli
+  fr: modèle 3D
+  ga: samhail 3T
+  hr: trodimenzionalni model
+  hu: háromdimenziós modell
+  it: modello 3D
+  lt: trimatis modelis
+  lv: trīsdimensiju modelis
+  mt: mudell 3D
+  nl: 3D-model
+  pl: model trójwymiarowy
+  pt: modelo 3D
+  ro: model 3D
+  sk: trojrozmerný model
+  sl: trirazsežni model
+  sv: 3D-modell
+  see: 3D city model
 
 building:
   bg: сграда, сгради, сграден фонд, ?обект, постройка
   cs: budova, budovy, stavby a budovy
-  da: bygning, bygninger, BBR, bygningsregister, bygningsdata, bygningsregistre
-  de: Gebäude, Gebäudedaten, Hausumringe, Bauwerk, Bauten
+  da: bygning, bygninger, bygningsdata
+  de: Gebäude, Gebäudedaten, Bauwerk, Bauten
   el: κτίριο, κτίρια, κτήριο, κτηρίων, οικοδόμημα
-  en: building, buildings, building footprints, building register, edifice, block of flats
-  es: edificio, edificios, inmuebles construidos, edificaciones, edificación, bloque de pisos
-  et: hoone, hooned, ehitis, ehitisregister, ehitised, EHR
-  fi: rakennus, rakennukset, rakennustiedot, rakennuskanta, rakennusrekisteri
+  en: building, buildings, edifice
+  es: edificio, edificios, inmuebles construidos, edificaciones, edificación
+  et: hoone, hooned, ehitis, ehitised
+  fi: rakennus, rakennukset, rakennustiedot, rakennuskanta
   fr: bâtiment, bâtiments, bâti, immeuble, édifice
   ga: foirgneamh, foirgnimh
   hr: zgrada, zgrade, građevina, objekt
   hu: épület, épületek, építmény, épületadatok
-  it: edificio, edifici, fabbricato, palazzo, costruzione edificio
+  it: edificio, edifici, fabbricato, palazzo
   lt: pastatas, pastatai, statinys
   lv: ēka, ēkas, ?būve
-  mt: ?bini, binjiet, bini residenzjali, blokka
-  nl: gebouw, gebouwen, ?pand, ?panden, gebouwde omgeving, bouwwerk, bebouwing
+  mt: ?bini, binjiet
+  nl: gebouw, gebouwen, ?pand, ?panden, bouwwerk, bebouwing
   pl: budynek, budynki, budowla, gmach, ?obiekt
   pt: edifício, edifícios, prédio, edificado, imóveis construídos
-  ro: clădire, clădiri, construcții existente, imobile, ?bloc, blocuri, imobil
+  ro: clădire, clădiri, construcții existente, imobile, imobil
   sk: budova, budovy
-  sl: stavba, stavbe, zgradba, kataster stavb, objekt
+  sl: stavba, stavbe, zgradba, objekt
   sv: byggnad, byggnader, byggnadsdata, bebyggelse, byggnadsverk
-  see: house, construction, public building
+  see: house, building footprint, building register, public building
 
 aerial photo:
-  bg: въздушна снимка, ортофото, аерофотоснимка, снимки от дрон, снимки от въздуха, аерофото
-  cs: letecký snímek, ortofoto, letecké snímky, letecké fotky, fotky z dronu, leteckých fotek
-  da: luftfoto, ortofoto, skråfoto, dronefoto, luftbillede
-  de: Luftbild, Orthofoto, Luftbilder, Schrägluftbild, Luftaufnahme, Drohnenbilder
-  el: αεροφωτογραφία, ορθοφωτοχάρτης, ορθοφωτογραφία, αεροφωτογραφίες, ορθοφωτογραφίες
-  en: aerial photo, aerial imagery, orthophoto, orthoimagery, air photo
-  es: fotografía aérea, ortofoto, ortofotografía, PNOA, foto aérea, fotos aéreas, vista aérea, vuelo fotogramétrico
-  et: aerofoto, ortofoto, aerofotod, droonifoto
-  fi: ilmakuva, ortokuva, ilmakuvat, dronekuva, ilmavalokuva
-  fr: photo aérienne, orthophoto, photographie aérienne, orthophotographie, vue aérienne, photos aériennes, prises de vue
-  ga: aerghrianghraf, íomháineacht ón aer, ortafótó
-  hr: zračna snimka, ortofoto, digitalni ortofoto, slike iz zraka, snimke dronom
-  hu: légifelvétel, ortofotó, légi fotó, légi felvétel, drónfelvétel, légifotó
-  it: foto aerea, ortofoto, fotografia aerea, ortofoto digitale, vista aerea
-  lt: aerofotografija, ortofotografija, ortofoto žemėlapis, ortofoto, aerofoto
-  lv: aerofotogrāfija, ortofoto, ortofotokarte, aerofoto, ortofotokaršu
-  mt: ritratt mill-ajru, ortofoto, ritratti bid-dron
-  nl: luchtfoto, orthofoto, luchtfoto's, luchtfoto maken, dronefoto, luchtopname
-  pl: zdjęcie lotnicze, ortofotomapa, zdjęcia lotnicze, ortofoto, zdjęcia z drona
-  pt: fotografia aérea, ortofoto, ortofotomapa, foto aérea, vista aérea
-  ro: fotografie aeriană, ortofotoplan, imagini aeriene, poze aeriene, vedere aeriană, fotografii aeriene, ortofotoplanuri
-  sk: letecká snímka, ortofoto, ortofotomozaika, letecké fotky, fotky z dronu, leteckých snímok, leteckých fotiek
-  sl: letalski posnetek, ortofoto, aeroposnetek, posnetki z dronom, letalski posnetki, posnetki iz zraka, aeroposnetka
-  sv: flygfoto, ortofoto, flygbild, flygbilder, drönarbild, flygfoton
-  see: satellite image, map, drone
+  bg: въздушна снимка, аерофотоснимка, снимки от въздуха, аерофото
+  cs: letecký snímek, letecké snímky, letecké fotky, leteckých fotek
+  da: luftfoto, luftbillede
+  de: Luftbild, Luftbilder, Luftaufnahme
+  el: αεροφωτογραφία, αεροφωτογραφίες
+  en: aerial photo, aerial imagery, air photo
+  es: fotografía aérea, foto aérea, fotos aéreas, vista aérea
+  et: aerofoto, aerofotod
+  fi: ilmakuva, ilmakuvat, ilmavalokuva
+  fr: photo aérienne, photographie aérienne, vue aérienne, photos aériennes
+  ga: aerghrianghraf, íomháineacht ón aer
+  hr: zračna snimka, slike iz zraka
+  hu: légifelvétel, légi fotó, légi felvétel, légifotó
+  it: foto aerea, fotografia aerea, vista aerea
+  lt: aerofotografija, aerofoto
+  lv: aerofotogrāfija, aerofoto
+  mt: ritratt mill-ajru
+  nl: luchtfoto, luchtfoto's, luchtfoto maken, luchtopname
+  pl: zdjęcie lotnicze, zdjęcia lotnicze
+  pt: fotografia aérea, foto aérea, vista aérea
+  ro: fotografie aeriană, imagini aeriene, poze aeriene, vedere aeriană, fotografii aeriene
+  sk: letecká snímka, letecké fotky, leteckých snímok, leteckých fotiek
+  sl: letalski posnetek, aeroposnetek, letalski posnetki, posnetki iz zraka, aeroposnetka
+  sv: flygfoto, flygbild, flygbilder, flygfoton
+  see: satellite image, orthophoto, drone image, map
+
+drone image:
+  bg: снимки от дрон
+  cs: fotky z dronu
+  da: dronefoto
+  de: Drohnenbilder
+  el: εικόνες από drone
+  en: drone imagery
+  es: imágenes de dron
+  et: droonifoto
+  fi: dronekuva
+  fr: images de drone
+  ga: íomhánna dróin
+  hr: snimke dronom
+  hu: drónfelvétel
+  it: immagini da drone
+  lt: drono nuotraukos
+  lv: drona attēli
+  mt: ritratti bid-dron
+  nl: dronefoto
+  pl: zdjęcia z drona
+  pt: imagens de drone
+  ro: imagini din dronă
+  sk: fotky z dronu
+  sl: posnetki z dronom
+  sv: drönarbild
+  see: aerial photo, drone
+
+orthophoto:
+  bg: ортофото
+  cs: ortofoto
+  da: ortofoto
+  de: Orthofoto, Orthophoto
+  el: ορθοφωτογραφία, ορθοφωτοχάρτης, ορθοφωτογραφίες
+  en: orthophoto, orthoimagery
+  es: ortofoto, ortofotografía, PNOA
+  et: ortofoto
+  fi: ortokuva
+  fr: orthophoto, orthophotographie
+  ga: ortafótó
+  hr: ortofoto, digitalni ortofoto
+  hu: ortofotó
+  it: ortofoto, ortofoto digitale
+  lt: ortofotografija, ortofoto žemėlapis, ortofoto
+  lv: ortofoto, ortofotokarte, ortofotokaršu
+  mt: ortofoto
+  nl: orthofoto
+  pl: ortofotomapa, ortofoto
+  pt: ortofoto, ortofotomapa
+  ro: ortofotoplan, ortofotoplanuri
+  sk: ortofoto, ortofotomozaika
+  sl: ortofoto
+  sv: ortofoto
+  see: aerial photo, satellite image
 
 street view:
-  bg: панорамни снимки на улици, панорама, Google Street View, улична панорама
-  cs: panoramatické snímky, pohled do ulice, panorama, Google Street View, panoramatu, panoram
-  da: gadefoto, panoramabilleder, gadebilleder, Google Street View
-  de: Straßenpanorama, Panoramabilder, Straßenbefahrung, Google Street View
-  el: πανοραμικές εικόνες δρόμων, πανόραμα, Street View
-  en: street view, street-level imagery, panoramic images
-  es: imágenes a pie de calle, imágenes panorámicas, vista de calle, Google Street View, fotos de calles
-  et: tänavavaade, panoraamfotod, tänavapanoraam, Google Street View
-  fi: katunäkymä, panoraamakuvat, katukuva, Google Street View
-  fr: vue de rue, images panoramiques, vues immersives, Panoramax, Google Street View, photos de rue
-  ga: radharc sráide, íomhánna panorámacha
-  hr: panoramske snimke, pogled na ulicu, Google Street View
-  hu: utcakép, panorámaképek, utcanézet, Google Street View, utcanézetek
-  it: immagini a livello stradale, vista stradale, immagini panoramiche, Google Street View
-  lt: gatvės vaizdas, panoraminiai vaizdai, Google Street View
-  lv: ielas skats, panorāmas attēli, Google Street View
-  mt: veduta tat-triq, stampi panoramiċi, Google Street View
-  nl: straatbeeld, panoramabeelden, cyclorama, Google Street View
-  pl: widok ulicy, panoramy uliczne, zdjęcia panoramiczne, Google Street View
-  pt: vista de rua, imagens panorâmicas, Google Street View, fotos de ruas
-  ro: imagini stradale panoramice, vedere stradală, Google Street View
-  sk: pohľad na ulicu, panoramatické snímky, Google Street View, panoramatických snímok
-  sl: pogled ulice, panoramski posnetki, Google Street View
-  sv: gatuvy, gatubilder, panoramabilder, Google Street View
-  see: aerial photo, road
+  bg: панорамни снимки на улици, улична панорама
+  cs: pohled do ulice
+  da: gadefoto, gadebilleder
+  de: Straßenpanorama, Straßenbefahrung
+  el: πανοραμικές εικόνες δρόμων, Street View
+  en: street view, street-level imagery
+  es: imágenes a pie de calle, vista de calle, fotos de calles
+  et: tänavavaade, tänavapanoraam
+  fi: katunäkymä, katukuva
+  fr: vue de rue, vues immersives, photos de rue
+  ga: radharc sráide
+  hr: pogled na ulicu
+  hu: utcakép, utcanézet, utcanézetek
+  it: immagini a livello stradale, vista stradale
+  lt: gatvės vaizdas
+  lv: ielas skats
+  mt: veduta tat-triq
+  nl: straatbeeld, cyclorama
+  pl: widok ulicy, panoramy uliczne
+  pt: vista de rua, fotos de ruas
+  ro: imagini stradale panoramice, vedere stradală
+  sk: pohľad na ulicu
+  sl: pogled ulice
+  sv: gatuvy, gatubilder
+  see: aerial photo, road, panoramic image
+
+panoramic image:
+  bg: панорама
+  cs: panoramatické snímky, panorama
+  da: panoramabilleder
+  de: Panoramabilder
+  el: πανόραμα
+  en: panoramic images
+  es: imágenes panorámicas
+  et: panoraamfotod
+  fi: panoraamakuvat
+  fr: images panoramiques
+  ga: íomhánna panorámacha
+  hr: panoramske snimke
+  hu: panorámaképek
+  it: immagini panoramiche
+  lt: panoraminiai vaizdai
+  lv: panorāmas attēli
+  mt: stampi panoramiċi
+  nl: panoramabeelden
+  pl: zdjęcia panoramiczne
+  pt: imagens panorâmicas
+  ro: imagini panoramice
+  sk: panoramatické snímky, panoramatických snímok
+  sl: panoramski posnetki
+  sv: panoramabilder
+  see: street view, photo
 
 satellite image:
   bg: сателитна снимка, сателитни изображения
   cs: satelitní snímek, družicový snímek, satelitní snímky
   da: satellitbillede, satellitbilleder, satellitfoto
-  de: Satellitenbild, Satellitenbilder, Satellitendaten, Sentinel, Satellitenaufnahmen, Satellitenfoto
+  de: Satellitenbild, Satellitenbilder, Satellitendaten, Satellitenaufnahmen, Satellitenfoto
   el: δορυφορική εικόνα, δορυφορικές εικόνες, δορυφορική φωτογραφία
-  en: satellite image, satellite imagery, satellite data, Sentinel, satellite photo, satellite view, satellite pictures
-  es: imagen de satélite, imágenes satelitales, Sentinel, foto satélite, imágenes de satélite, vista satélite
+  en: satellite image, satellite imagery, satellite data, satellite photo, satellite view, satellite pictures
+  es: imagen de satélite, imágenes satelitales, foto satélite, imágenes de satélite, vista satélite
   et: satelliidipilt, satelliidipildid, satelliidiandmed, satelliidipilte
   fi: satelliittikuva, satelliittikuvat, satelliittidata
-  fr: image satellite, imagerie satellitaire, images satellites, Sentinel, photo satellite, vue satellite, photos satellites
+  fr: image satellite, imagerie satellitaire, images satellites, photo satellite, vue satellite, photos satellites
   ga: íomhá satailíte, íomháineacht satailíte
   hr: satelitska snimka, satelitske snimke
   hu: műholdkép, műholdfelvétel, műholdas adatok
-  it: immagine satellitare, immagini satellitari, Sentinel, foto satellitari, foto satellite, vista satellite
+  it: immagine satellitare, immagini satellitari, foto satellitari, foto satellite, vista satellite
   lt: palydovinis vaizdas, palydovinės nuotraukos, palydoviniai duomenys
   lv: satelītattēls, satelītattēli, satelītdati
   mt: stampa satellitari, immaġni satellitari
   nl: satellietbeeld, satellietbeelden, satellietdata, satellietfoto, satellietfoto's
   pl: zdjęcie satelitarne, zobrazowania satelitarne, dane satelitarne, obrazy satelitarne
-  pt: imagem de satélite, imagens de satélite, Sentinel, foto de satélite, vista de satélite
+  pt: imagem de satélite, imagens de satélite, foto de satélite, vista de satélite
   ro: imagine satelitară, imagini satelitare, imagini din satelit, poze din satelit, vedere din satelit, hartă din satelit
   sk: satelitná snímka, družicová snímka, satelitné snímky, satelitných snímok, družicových snímok
   sl: satelitski posnetek, satelitski posnetki, satelitski podatki
-  sv: satellitbild, satellitbilder, satellitdata, satellitfoto, Sentinel
+  sv: satellitbild, satellitbilder, satellitdata, satellitfoto
   see: earth observation, satellite, aerial photo
 
 satellite:
@@ -1246,31 +2299,85 @@ satellite:
   see: satellite image, satellite navigation, earth observation
 
 earth observation:
-  bg: наблюдение на земята, Коперник
-  cs: pozorování země, Copernicus
-  da: jordobservation, Copernicus
-  de: Erdbeobachtung, Copernicus
-  el: παρατήρηση της γης, Copernicus, γεωσκόπηση, δορυφορική παρατήρηση, Sentinel
-  en: earth observation, EO data, Copernicus
-  es: observación de la tierra, Copernicus
-  et: maa seire, kaugseireandmed, Copernicus, Sentinel, satelliitseire
-  fi: kaukohavainnointi, maan havainnointi, Copernicus, kaukohavainnoinnin
-  fr: observation de la terre, Copernicus
-  ga: faire na cruinne, Copernicus
-  hr: promatranje zemlje, Copernicus
-  hu: földmegfigyelés, Copernicus
-  it: osservazione della terra, Copernicus
-  lt: žemės stebėjimas, Copernicus, Sentinel, palydovinis stebėjimas
-  lv: zemes novērošana, Copernicus, Sentinel
-  mt: osservazzjoni tad-dinja, Copernicus
-  nl: aardobservatie, Copernicus
-  pl: obserwacja ziemi, Copernicus
-  pt: observação da terra, Copernicus
-  ro: observarea pământului, Copernicus
-  sk: pozorovanie zeme, Copernicus
-  sl: opazovanje zemlje, Copernicus
-  sv: jordobservation, Copernicus
-  see: satellite image, remote sensing, environmental monitoring
+  bg: наблюдение на земята
+  cs: pozorování země
+  da: jordobservation
+  de: Erdbeobachtung
+  el: παρατήρηση της γης, γεωσκόπηση, δορυφορική παρατήρηση
+  en: earth observation, EO data
+  es: observación de la tierra
+  et: maa seire, kaugseireandmed, satelliitseire
+  fi: kaukohavainnointi, maan havainnointi, kaukohavainnoinnin
+  fr: observation de la terre
+  ga: faire na cruinne
+  hr: promatranje zemlje
+  hu: földmegfigyelés
+  it: osservazione della terra
+  lt: žemės stebėjimas, palydovinis stebėjimas
+  lv: zemes novērošana
+  mt: osservazzjoni tad-dinja
+  nl: aardobservatie
+  pl: obserwacja ziemi
+  pt: observação da terra
+  ro: observarea pământului
+  sk: pozorovanie zeme
+  sl: opazovanje zemlje
+  sv: jordobservation
+  see: satellite image, remote sensing, Copernicus, Sentinel
+
+Copernicus:
+  bg: Коперник, Copernicus
+  cs: Copernicus
+  da: Copernicus
+  de: Copernicus
+  el: Copernicus
+  en: Copernicus
+  es: Copernicus
+  et: Copernicus
+  fi: Copernicus
+  fr: Copernicus
+  ga: Copernicus
+  hr: Copernicus
+  hu: Copernicus
+  it: Copernicus
+  lt: Copernicus
+  lv: Copernicus
+  mt: Copernicus
+  nl: Copernicus
+  pl: Copernicus
+  pt: Copernicus
+  ro: Copernicus
+  sk: Copernicus
+  sl: Copernicus
+  sv: Copernicus
+  see: earth observation, satellite image, Sentinel
+
+Sentinel:
+  bg: Sentinel
+  cs: Sentinel
+  da: Sentinel
+  de: Sentinel
+  el: Sentinel
+  en: Sentinel
+  es: Sentinel
+  et: Sentinel
+  fi: Sentinel
+  fr: Sentinel
+  ga: Sentinel
+  hr: Sentinel
+  hu: Sentinel
+  it: Sentinel
+  lt: Sentinel
+  lv: Sentinel
+  mt: Sentinel
+  nl: Sentinel
+  pl: Sentinel
+  pt: Sentinel
+  ro: Sentinel
+  sk: Sentinel
+  sl: Sentinel
+  sv: Sentinel
+  see: earth observation, satellite image, Copernicus
 
 remote sensing:
   bg: дистанционни изследвания, дистанционно сондиране
@@ -1278,7 +2385,7 @@ remote sensing:
   da: fjernmåling, remote sensing
   de: Fernerkundung, Fernerkundungsdaten
   el: τηλεπισκόπηση
-  en: remote sensing, multispectral, radar imagery
+  en: remote sensing
   es: teledetección, percepción remota
   et: kaugseire
   fi: kaukokartoitus, kaukokartoituksen
@@ -1291,121 +2398,229 @@ remote sensing:
   lv: tālizpēte, tālizpēšu
   mt: telerilevament
   nl: remote sensing, teledetectie
-  pl: teledetekcja, fotogrametria
+  pl: teledetekcja
   pt: deteção remota, sensoriamento remoto
   ro: teledetecție
   sk: diaľkový prieskum zeme, DPZ
   sl: daljinsko zaznavanje
   sv: fjärranalys
-  see: earth observation, satellite image, laser scanning
+  see: earth observation, satellite image, laser scanning, photogrammetry
 
 satellite navigation:
-  bg: сателитна навигация, позициониране, Галилео, GPS, GNSS
-  cs: satelitní navigace, určování polohy, GPS, Galileo, GNSS, GPS navigace
-  da: satellitnavigation, positionering, GPS, GNSS, Galileo, stedbestemmelse
-  de: Satellitennavigation, ?Positionierung, GPS, Galileo, Standortbestimmung, GNSS
-  el: δορυφορική πλοήγηση, εντοπισμός θέσης, GPS, στίγμα, Galileo, GNSS
-  en: satellite navigation, GPS, GNSS, Galileo, satnav, positioning
-  es: navegación por satélite, ?posicionamiento, GPS, GNSS, Galileo, señal GPS
-  et: satelliitnavigatsioon, positsioneerimine, GPS, GNSS, asukoha määramine, Galileo, positsioneerimise
-  fi: satelliittipaikannus, paikannus, GPS, GNSS, Galileo, satelliittipaikannuksen, paikannuksen
-  fr: navigation par satellite, positionnement, GPS, GNSS, Galileo, signal GPS, géopositionnement
-  ga: loingseoireacht satailíte, suíomhú, GPS, Galileo, suíomhaithe
-  hr: satelitska navigacija, pozicioniranje, GPS, CROPOS, Galileo, GPS navigacija
-  hu: műholdas navigáció, műholdas helymeghatározás, GPS, GNSS, Galileo
-  it: posizionamento, GPS, GNSS, Galileo, segnale GPS, navigazione satellitare GNSS
-  lt: palydovinė navigacija, padėties nustatymas, GPS, LitPOS, Galileo, GNSS
-  lv: satelītnavigācija, pozicionēšana, GPS, LatPos, Galileo, GNSS
-  mt: navigazzjoni bis-satellita, pożizzjonament, GPS, Galileo, navigatur
-  nl: satellietnavigatie, plaatsbepaling, GPS, GNSS, Galileo, locatie bepalen
-  pl: nawigacja satelitarna, ?pozycjonowanie, GPS, GNSS, lokalizacja GPS, Galileo
-  pt: navegação por satélite, posicionamento, GPS, GNSS, Galileo, sinal GPS
-  ro: navigație prin satelit, poziționare, GPS, ROMPOS
-  sk: satelitná navigácia, určovanie polohy, GPS, GNSS, Galileo
-  sl: satelitska navigacija, določanje položaja, GPS, GNSS, Galileo, GPS navigacija
-  sv: satellitnavigering, satellitpositionering, GPS, GNSS, positionering, Galileo
-  see: satellite, coordinates, navigation system
+  bg: сателитна навигация, GPS, GNSS
+  cs: satelitní navigace, GPS, GNSS, GPS navigace
+  da: satellitnavigation, GPS, GNSS
+  de: Satellitennavigation, GPS, GNSS
+  el: δορυφορική πλοήγηση, GPS, GNSS
+  en: satellite navigation, GPS, GNSS, satnav
+  es: navegación por satélite, GPS, GNSS, señal GPS
+  et: satelliitnavigatsioon, GPS, GNSS
+  fi: satelliittipaikannus, GPS, GNSS, satelliittipaikannuksen
+  fr: navigation par satellite, GPS, GNSS, signal GPS
+  ga: loingseoireacht satailíte, GPS
+  hr: satelitska navigacija, GPS, GPS navigacija
+  hu: műholdas navigáció, műholdas helymeghatározás, GPS, GNSS
+  it: GPS, GNSS, segnale GPS, navigazione satellitare GNSS
+  lt: palydovinė navigacija, GPS, GNSS
+  lv: satelītnavigācija, GPS, GNSS
+  mt: navigazzjoni bis-satellita, GPS
+  nl: satellietnavigatie, GPS, GNSS
+  pl: nawigacja satelitarna, GPS, GNSS, lokalizacja GPS
+  pt: navegação por satélite, GPS, GNSS, sinal GPS
+  ro: navigație prin satelit, GPS
+  sk: satelitná navigácia, GPS, GNSS
+  sl: satelitska navigacija, GPS, GNSS, GPS navigacija
+  sv: satellitnavigering, satellitpositionering, GPS, GNSS
+  see: positioning, Galileo, coordinates, navigation system
+
+Galileo:
+  bg: Галилео, Galileo
+  cs: Galileo
+  da: Galileo
+  de: Galileo
+  el: Galileo
+  en: Galileo
+  es: Galileo
+  et: Galileo
+  fi: Galileo
+  fr: Galileo
+  ga: Galileo
+  hr: Galileo
+  hu: Galileo
+  it: Galileo
+  lt: Galileo
+  lv: Galileo
+  mt: Galileo
+  nl: Galileo
+  pl: Galileo
+  pt: Galileo
+  ro: Galileo
+  sk: Galileo
+  sl: Galileo
+  sv: Galileo
+  see: satellite navigation
+
+positioning:
+  bg: позициониране
+  cs: určování polohy
+  da: positionering, stedbestemmelse
+  de: ?Positionierung, Standortbestimmung
+  el: εντοπισμός θέσης
+  en: positioning
+  es: ?posicionamiento
+  et: positsioneerimine, asukoha määramine, positsioneerimise
+  fi: paikannus, paikannuksen
+  fr: positionnement, géopositionnement
+  ga: suíomhú, suíomhaithe
+  hr: pozicioniranje
+  hu: helymeghatározás
+  it: posizionamento
+  lt: padėties nustatymas
+  lv: pozicionēšana
+  mt: pożizzjonament
+  nl: plaatsbepaling, locatie bepalen
+  pl: ?pozycjonowanie
+  pt: posicionamento
+  ro: poziționare
+  sk: určovanie polohy
+  sl: določanje položaja
+  sv: positionering
+  see: satellite navigation, geolocation, indoor positioning
 
 indoor positioning:
-  bg: позициониране на закрито, план на сградата
+  bg: позициониране на закрито
   cs: vnitřní lokalizace, navigace v budovách
-  da: indendørs positionering, indendørs kort
-  de: Indoor-Navigation, Indoor-Ortung, Gebäudeplan
+  da: indendørs positionering
+  de: Indoor-Navigation, Indoor-Ortung
   el: εντοπισμός θέσης σε εσωτερικό χώρο, εσωτερική πλοήγηση
-  en: indoor positioning, indoor map, indoor navigation, floor plan
-  es: posicionamiento en interiores, plano de planta
+  en: indoor positioning, indoor navigation
+  es: posicionamiento en interiores
   et: siseruumi positsioneerimine, sisenavigatsioon
-  fi: sisätilapaikannus, sisäkartta, pohjapiirros, sisätilapaikannuksen, pohjapiirroksen
-  fr: localisation en intérieur, plan d'étage
-  ga: suíomhú laistigh, plean urláir
+  fi: sisätilapaikannus, sisätilapaikannuksen
+  fr: localisation en intérieur
+  ga: suíomhú laistigh
   hr: pozicioniranje u zatvorenom, unutarnja navigacija
-  hu: beltéri helymeghatározás, beltéri navigáció, alaprajz
-  it: posizionamento indoor, navigazione indoor, planimetria
-  lt: padėties nustatymas patalpose, patalpų planas
-  lv: pozicionēšana iekštelpās, telpu plāns
-  mt: pożizzjonament fuq ġewwa, pjanta tas-sulari
-  nl: indoorpositionering, indoornavigatie, plattegrond gebouw
-  pl: lokalizacja wewnątrz budynków, nawigacja wewnętrzna, plan piętra
-  pt: posicionamento interior, navegação interior, planta de piso
-  ro: poziționare în interior, navigație interioară, plan de etaj
+  hu: beltéri helymeghatározás, beltéri navigáció
+  it: posizionamento indoor, navigazione indoor
+  lt: padėties nustatymas patalpose
+  lv: pozicionēšana iekštelpās
+  mt: pożizzjonament fuq ġewwa
+  nl: indoorpositionering, indoornavigatie
+  pl: lokalizacja wewnątrz budynków, nawigacja wewnętrzna
+  pt: posicionamento interior, navegação interior
+  ro: poziționare în interior, navigație interioară
   sk: lokalizácia v interiéri, vnútorná navigácia
-  sl: notranje pozicioniranje, notranja navigacija, tloris
-  sv: inomhuspositionering, inomhusnavigering, planritning
-  see: satellite navigation, building
+  sl: notranje pozicioniranje, notranja navigacija
+  sv: inomhuspositionering, inomhusnavigering
+  see: positioning, building, floor plan
 
 surveying:
-  bg: геодезия, геодезически измервания, геодезическа мрежа, геодезист, геодезически, трасиране на имот
-  cs: geodézie, zeměměřictví, zaměření, geodet, zeměměřič, vytyčení pozemku
-  da: landmåling, opmåling, geodæsi, fikspunkt, landinspektør, landmåler, afsætning af hus
-  de: ?Vermessung, Geodäsie, Vermessungsamt, Festpunkt, Vermessungsbüro, Landvermessung
-  el: τοπογράφηση, γεωδαισία, τοπογράφος, τοπογράφος μηχανικός, αποτύπωση
-  en: surveying, land survey, geodesy, geodetic control points, surveyor, land surveyor
-  es: agrimensura, geodesia, levantamiento topográfico, vértices geodésicos, topógrafo
-  et: geodeesia, maamõõtmine, geodeetiline võrk, maamõõtja, geodeet, mõõdistamine, geodeetiline mõõdistus
-  fi: maanmittaus, geodesia, kiintopiste, maanmittari, mittausryhmä, lohkominen, maanmittauksen
-  fr: géodésie, arpentage, géomètre, relevé topographique, géomètre-expert, bornage
-  ga: suirbhéireacht talún, geodasaíocht, suirbhéir, suirbhéirí, geodasaíochta
-  hr: geodezija, izmjera zemljišta, geodetska izmjera, geodet, iskolčenje, geodetski
-  hu: geodézia, földmérés, alappontok, földmérő, geodéta, telekkitűzés, geodéziai
-  it: geodesia, rilievo topografico, geometra, rete geodetica, agrimensura
-  lt: geodezija, žemės matavimai, geodeziniai matavimai, matininkas, geodezininkas, topografinė nuotrauka
-  lv: ģeodēzija, mērniecība, uzmērīšana, mērnieks, ģeodēzists, topogrāfiskais plāns
-  mt: kejl tal-art, ġeodesija, land surveyor, kejjiel tal-art
-  nl: landmeetkunde, landmeten, geodesie, landmeter
-  pl: geodezja, pomiary geodezyjne, geodeta, osnowa geodezyjna, geodeci, geodezyjny, pomiar działki
-  pt: geodesia, levantamento topográfico, topógrafo, vértices geodésicos, topógrafos, topografia de terrenos, agrimensura
-  ro: geodezie, măsurători topografice, ridicare topografică, măsurătoare teren, ridicări topografice, cadastrist
-  sk: geodézia, geodetické merania, zememeračstvo, geodet, vytýčenie pozemku, geodézií
-  sl: geodezija, geodetska izmera, geodet, geodetski, zakoličba, meritev parcele
-  sv: lantmäteri, geodesi, inmätning, stompunkt, mätningsingenjör, lantmätare, utstakning
-  see: cadastre, coordinate reference system
+  bg: геодезия, геодезически измервания, геодезически
+  cs: geodézie, zeměměřictví, zaměření
+  da: landmåling, opmåling, geodæsi
+  de: ?Vermessung, Geodäsie, Landvermessung
+  el: τοπογράφηση, γεωδαισία, αποτύπωση
+  en: surveying, land survey, geodesy
+  es: agrimensura, geodesia, levantamiento topográfico
+  et: geodeesia, maamõõtmine, mõõdistamine, geodeetiline mõõdistus
+  fi: maanmittaus, geodesia, maanmittauksen
+  fr: géodésie, arpentage, relevé topographique
+  ga: suirbhéireacht talún, geodasaíocht, geodasaíochta
+  hr: geodezija, izmjera zemljišta, geodetska izmjera, geodetski
+  hu: geodézia, földmérés, geodéziai
+  it: geodesia, rilievo topografico, agrimensura
+  lt: geodezija, žemės matavimai, geodeziniai matavimai, topografinė nuotrauka
+  lv: ģeodēzija, mērniecība, uzmērīšana
+  mt: kejl tal-art, ġeodesija
+  nl: landmeetkunde, landmeten, geodesie
+  pl: geodezja, pomiary geodezyjne, geodezyjny, pomiar działki
+  pt: geodesia, levantamento topográfico, topografia de terrenos, agrimensura
+  ro: geodezie, măsurători topografice, ridicare topografică, măsurătoare teren, ridicări topografice
+  sk: geodézia, geodetické merania, zememeračstvo, geodézií
+  sl: geodezija, geodetska izmera, geodetski, meritev parcele
+  sv: lantmäteri, geodesi, inmätning
+  see: cadastre, coordinate reference system, land surveyor, survey marker
+
+land surveyor:
+  bg: геодезист
+  cs: geodet, zeměměřič
+  da: landinspektør, landmåler
+  de: Vermesser, Vermessungsbüro
+  el: τοπογράφος, τοπογράφος μηχανικός
+  en: surveyor, land surveyor
+  es: topógrafo
+  et: maamõõtja, geodeet
+  fi: maanmittari
+  fr: géomètre, géomètre-expert
+  ga: suirbhéir, suirbhéirí
+  hr: geodet
+  hu: földmérő, geodéta
+  it: geometra
+  lt: matininkas, geodezininkas
+  lv: mērnieks, ģeodēzists
+  mt: land surveyor, kejjiel tal-art
+  nl: landmeter
+  pl: geodeta, geodeci
+  pt: topógrafo, topógrafos
+  ro: topograf, cadastrist
+  sk: geodet
+  sl: geodet
+  sv: lantmätare, mätningsingenjör
+  see: surveying
 
 land cover:
-  bg: земно покритие, CORINE
-  cs: krajinný pokryv, pokryv území, CORINE
-  da: arealdække, CORINE
-  de: Bodenbedeckung, Landbedeckung, CORINE, Versiegelung
-  el: κάλυψη γης, CORINE
-  en: land cover, CORINE, imperviousness
-  es: cobertura del suelo, ocupación del suelo, CORINE
-  et: maakate, CORINE
-  fi: maanpeite, CORINE
-  fr: occupation du sol, couverture du sol, CORINE, artificialisation, imperméabilisation
-  ga: clúdach talún, CORINE
-  hr: pokrov zemljišta, CORINE
-  hu: felszínborítás, felszínborítottság, CORINE
-  it: copertura del suolo, consumo di suolo, CORINE, impermeabilizzazione del suolo
-  lt: žemės danga, CORINE
-  lv: zemes pārklājums, zemes segums, CORINE
-  mt: kopertura tal-art, CORINE
-  nl: bodembedekking, landbedekking, CORINE
-  pl: pokrycie terenu, CORINE
-  pt: ocupação do solo, COS, CORINE, cobertura do solo, impermeabilização do solo
-  ro: acoperirea terenului, CORINE
-  sk: krajinná pokrývka, pokrytie územia, CORINE, krajinných pokrývok
-  sl: pokrovnost tal, CORINE
-  sv: marktäcke, CORINE
-  see: land use, earth observation
+  bg: земно покритие
+  cs: krajinný pokryv, pokryv území
+  da: arealdække
+  de: Bodenbedeckung, Landbedeckung
+  el: κάλυψη γης
+  en: land cover
+  es: cobertura del suelo, ocupación del suelo
+  et: maakate
+  fi: maanpeite
+  fr: occupation du sol, couverture du sol
+  ga: clúdach talún
+  hr: pokrov zemljišta
+  hu: felszínborítás, felszínborítottság
+  it: copertura del suolo
+  lt: žemės danga
+  lv: zemes pārklājums, zemes segums
+  mt: kopertura tal-art
+  nl: bodembedekking, landbedekking
+  pl: pokrycie terenu
+  pt: ocupação do solo, COS, cobertura do solo
+  ro: acoperirea terenului
+  sk: krajinná pokrývka, pokrytie územia, krajinných pokrývok
+  sl: pokrovnost tal
+  sv: marktäcke
+  see: land use, earth observation, CORINE, soil sealing
+
+CORINE:
+  bg: CORINE
+  cs: CORINE
+  da: CORINE
+  de: CORINE
+  el: CORINE
+  en: CORINE
+  es: CORINE
+  et: CORINE
+  fi: CORINE
+  fr: CORINE
+  ga: CORINE
+  hr: CORINE
+  hu: CORINE
+  it: CORINE
+  lt: CORINE
+  lv: CORINE
+  mt: CORINE
+  nl: CORINE
+  pl: CORINE
+  pt: CORINE
+  ro: CORINE
+  sk: CORINE
+  sl: CORINE
+  sv: CORINE
+  see: land cover
 
 land use:
   bg: земеползване, предназначение на земята
@@ -1413,7 +2628,7 @@ land use:
   da: arealanvendelse, arealbrug
   de: Flächennutzung, Landnutzung, Bodennutzung
   el: χρήση γης, χρήσεις γης
-  en: land use, land-use planning
+  en: land use
   es: uso del suelo, usos del suelo
   et: maakasutus, maa sihtotstarve, maakasutused
   fi: maankäyttö
@@ -1436,84 +2651,165 @@ land use:
 
 urban planning:
   bg: градоустройство, градско планиране, устройство на територията, градоустройствен, урбанизъм
-  cs: územní plánování, urbanismus, rozvoj města, urbanista, rozvoj obce
-  da: byplanlægning, byudvikling, planlægning af byer, byplan, byplanlægger, byudviklingsprojekt
-  de: Stadtplanung, Stadtentwicklung, Städtebau
+  cs: územní plánování, urbanismus
+  da: byplanlægning, planlægning af byer, byplan
+  de: Stadtplanung, Städtebau
   el: πολεοδομία, πολεοδομικός σχεδιασμός, αστικός σχεδιασμός, πολεοδόμηση, πολεοδομικός, χωροταξία πόλης
-  en: urban planning, town planning, urban development, city planning, urban planner, town planner, urban design
-  es: urbanismo, planificación urbana, planeamiento urbanístico, desarrollo urbano, urbanístico, urbanista, plan urbanístico
-  et: linnaplaneerimine, linnaehitus, linnaarendus, linna planeerimine, linnaplaneerija, linnaplaneerimise, linnaehitused
-  fi: kaupunkisuunnittelu, yhdyskuntasuunnittelu, kaupunkikehitys, kaupunkisuunnittelija, kaupunkirakentaminen, kaupunkikehityksen, kaupunkirakentamisen
-  fr: urbanisme, aménagement urbain, planification urbaine, certificat d'urbanisme, urbanistique
-  ga: pleanáil uirbeach, pleanáil baile, forbairt uirbeach, pleanálaí baile
-  hr: urbanizam, urbanističko planiranje, prostorno uređenje, urbanist, urbanistički
-  hu: várostervezés, városfejlesztés, urbanisztika, városrendezés, városépítés, urbanisztikai
-  it: urbanistica, pianificazione urbana, sviluppo urbano, pianificazione urbanistica
-  lt: miestų planavimas, urbanistika, miesto plėtra, urbanistinis
-  lv: pilsētplānošana, pilsētbūvniecība, pilsētattīstība, pilsētas plānošana, urbānā plānošana
-  mt: ippjanar urban, żvilupp urban, ippjanar
-  nl: stedenbouw, stadsplanning, stadsontwikkeling, stedenbouwkundig, stadsplanner
-  pl: urbanistyka, planowanie miasta, rozwój miasta, architektura miasta, planista, urbanista, planiści
-  pt: urbanismo, planeamento urbano, desenvolvimento urbano, urbanístico, urbanista, planejamento urbano, planos urbanísticos
-  ro: urbanism, planificare urbană, dezvoltare urbană, certificat de urbanism
-  sk: urbanizmus, rozvoj mesta, územný rozvoj, urbanista, mestské plánovanie
-  sl: urbanizem, urbanistično načrtovanje, razvoj mesta, urbanist, mestno načrtovanje
-  sv: stadsplanering, stadsutveckling, samhällsplanering, stadsbyggnad, stadsplan, stadsbyggnadskontoret, stadsplanerare
-  see: zoning plan, spatial planning, building permit
+  en: urban planning, town planning, city planning
+  es: urbanismo, planificación urbana, planeamiento urbanístico, urbanístico
+  et: linnaplaneerimine, linnaehitus, linna planeerimine, linnaplaneerimise, linnaehitused
+  fi: kaupunkisuunnittelu, yhdyskuntasuunnittelu, kaupunkirakentaminen, kaupunkirakentamisen
+  fr: urbanisme, aménagement urbain, planification urbaine, urbanistique
+  ga: pleanáil uirbeach, pleanáil baile
+  hr: urbanizam, urbanističko planiranje, prostorno uređenje, urbanistički
+  hu: várostervezés, urbanisztika, városrendezés, városépítés, urbanisztikai
+  it: urbanistica, pianificazione urbana, pianificazione urbanistica
+  lt: miestų planavimas, urbanistika, urbanistinis
+  lv: pilsētplānošana, pilsētbūvniecība, pilsētas plānošana, urbānā plānošana
+  mt: ippjanar urban
+  nl: stedenbouw, stadsplanning, stedenbouwkundig
+  pl: urbanistyka, planowanie miasta
+  pt: urbanismo, planeamento urbano, urbanístico, planejamento urbano
+  ro: urbanism, planificare urbană
+  sk: urbanizmus, mestské plánovanie
+  sl: urbanizem, urbanistično načrtovanje, mestno načrtovanje
+  sv: stadsplanering, samhällsplanering, stadsbyggnad, stadsplan
+  see: zoning plan, spatial planning, building permit, urban development
+
+urban development:
+  bg: градско развитие
+  cs: rozvoj města
+  da: byudvikling, byudviklingsprojekt
+  de: Stadtentwicklung
+  el: αστική ανάπτυξη
+  en: urban development
+  es: desarrollo urbano
+  et: linnaarendus
+  fi: kaupunkikehitys, kaupunkikehityksen
+  fr: développement urbain
+  ga: forbairt uirbeach
+  hr: urbani razvoj
+  hu: városfejlesztés
+  it: sviluppo urbano
+  lt: miesto plėtra
+  lv: pilsētattīstība
+  mt: żvilupp urban
+  nl: stadsontwikkeling
+  pl: rozwój miasta
+  pt: desenvolvimento urbano
+  ro: dezvoltare urbană
+  sk: rozvoj mesta
+  sl: razvoj mesta
+  sv: stadsutveckling
+  see: urban planning, urban regeneration
 
 zoning plan:
-  bg: подробен устройствен план, общ устройствен план, ПУП, устройствен план, ОУП, виза за проектиране
-  cs: územní plán, regulační plán
-  da: lokalplan, kommuneplan, kommuneplanramme, zonestatus
-  de: Bebauungsplan, Flächennutzungsplan, Bauleitplan, Bauland, B-Plan, Flächenwidmungsplan, Baugebiet
-  el: πολεοδομικό σχέδιο, ρυμοτομικό σχέδιο, όροι δόμησης, σχέδιο πόλης, συντελεστής δόμησης, πολεοδομικά σχέδια
-  en: zoning plan, development plan, local plan, building regulations plan, zoning map
-  es: plan general de ordenación urbana, PGOU, zonificación, plan parcial, ?plan general, PGOM, calificación urbanística, calificación del suelo, plan general urbano, planeamiento
-  et: detailplaneering, üldplaneering, planeeringud
-  fi: asemakaava, yleiskaava, kaavoitus, kaava, kaavamuutos, osayleiskaava, kaavoituksen
-  fr: plan local d'urbanisme, PLU, zonage d'urbanisme, zonage, POS, zone constructible
+  bg: подробен устройствен план, ПУП, устройствен план
+  cs: regulační plán
+  da: lokalplan
+  de: Bebauungsplan, Bauleitplan, B-Plan
+  el: πολεοδομικό σχέδιο, ρυμοτομικό σχέδιο, σχέδιο πόλης, πολεοδομικά σχέδια
+  en: zoning plan, development plan, local plan, zoning map
+  es: zonificación, plan parcial, calificación urbanística, calificación del suelo, planeamiento
+  et: detailplaneering, planeeringud
+  fi: asemakaava, kaavoitus, kaava, kaavoituksen
+  fr: plan local d'urbanisme, PLU, zonage d'urbanisme, zonage
   ga: plean forbartha, criosú, plean forbartha contae, pleananna forbartha, criosaithe
-  hr: prostorni plan, urbanistički plan uređenja, detaljni plan uređenja, GUP, UPU, lokacijska informacija
-  hu: szabályozási terv, településrendezési terv, építési szabályzat, HÉSZ, helyi építési szabályzat, rendezési terv
-  it: piano regolatore, piano regolatore generale, PRG, piano urbanistico, PGT, PUG, zonizzazione, PUC, piano di governo del territorio
-  lt: detalusis planas, bendrasis planas, detalieji planai
-  lv: detālplānojums, teritorijas plānojums, zonējums, apbūves noteikumi
+  hr: prostorni plan, urbanistički plan uređenja, detaljni plan uređenja, UPU
+  hu: szabályozási terv, településrendezési terv, HÉSZ, helyi építési szabályzat, rendezési terv
+  it: piano regolatore, piano urbanistico, PGT, PUG, zonizzazione, PUC, piano di governo del territorio
+  lt: detalusis planas, detalieji planai
+  lv: detālplānojums, zonējums
   mt: pjan lokali, żonazzjoni
-  nl: bestemmingsplan, omgevingsplan, ruimtelijk uitvoeringsplan, bestemmingsplannen, RUP, gewestplan, BPA, bijzonder plan van aanleg
-  pl: miejscowy plan zagospodarowania, plan miejscowy, MPZP, plan ogólny, plan zagospodarowania, plan zagospodarowania przestrzennego, ?WZ
-  pt: plano diretor municipal, PDM, plano de pormenor, zonamento, planta de ordenamento, plano de urbanização
-  ro: plan urbanistic general, PUG, plan urbanistic zonal, PUZ, planuri urbanistice, zonare, PUD
-  sk: územný plán, územný plán obce, regulatívy
-  sl: občinski prostorski načrt, OPN, podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN, lokacijska informacija
-  sv: detaljplan, översiktsplan, detaljplaner, planändring, planbesked
-  see: urban planning, land use, building permit
+  nl: bestemmingsplan, omgevingsplan, ruimtelijk uitvoeringsplan, bestemmingsplannen, RUP, BPA, bijzonder plan van aanleg
+  pl: miejscowy plan zagospodarowania, plan miejscowy, MPZP, plan zagospodarowania, plan zagospodarowania przestrzennego
+  pt: plano de pormenor, zonamento, planta de ordenamento, plano de urbanização
+  ro: plan urbanistic zonal, PUZ, planuri urbanistice, zonare, PUD
+  sk: územný plán
+  sl: podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN
+  sv: detaljplan, detaljplaner
+  see: urban planning, land-use plan, land use, building permit
+
+land-use plan:
+  bg: общ устройствен план, ОУП
+  cs: územní plán
+  da: kommuneplan
+  de: Flächennutzungsplan, Flächenwidmungsplan
+  el: γενικό πολεοδομικό σχέδιο
+  en: land-use plan
+  es: plan general de ordenación urbana, PGOU, ?plan general, PGOM, plan general urbano
+  et: üldplaneering
+  fi: yleiskaava, osayleiskaava
+  fr: plan d'occupation des sols, POS
+  ga: plean úsáide talún
+  hr: generalni urbanistički plan, GUP
+  hu: településszerkezeti terv
+  it: piano regolatore generale, PRG
+  lt: bendrasis planas
+  lv: teritorijas plānojums
+  mt: pjan tal-użu tal-art
+  nl: gewestplan
+  pl: plan ogólny
+  pt: plano diretor municipal, PDM
+  ro: plan urbanistic general, PUG
+  sk: územný plán obce
+  sl: občinski prostorski načrt, OPN
+  sv: översiktsplan
+  see: zoning plan, master plan, land use
 
 spatial planning:
-  bg: пространствено планиране, регионално планиране, регионално развитие
-  cs: prostorové plánování, regionální rozvoj, zásady územního rozvoje
-  da: fysisk planlægning, regionalplan, regional udvikling
+  bg: пространствено планиране, регионално планиране
+  cs: prostorové plánování
+  da: fysisk planlægning
   de: Raumordnung, Regionalplanung, Landesplanung, Raumplanung
-  el: χωροταξία, χωροταξικός σχεδιασμός, περιφερειακή ανάπτυξη, χωροταξικό σχέδιο
-  en: spatial planning, regional planning, regional development
-  es: ordenación del territorio, planificación territorial, desarrollo regional, planeamiento territorial, ordenación territorial
-  et: ruumiline planeerimine, regionaalareng, maakonnaplaneering
-  fi: aluesuunnittelu, aluekehitys, maakuntakaava, aluekehityksen
-  fr: aménagement du territoire, planification territoriale, développement régional, SCoT, aménagement régional, schéma régional
-  ga: pleanáil spásúil, pleanáil réigiúnach, forbairt réigiúnach
-  hr: prostorno planiranje, regionalni razvoj
-  hu: területrendezés, területfejlesztés, regionális fejlesztés
-  it: pianificazione territoriale, governo del territorio, sviluppo regionale, pianificazione del territorio, assetto del territorio
-  lt: teritorijų planavimas, regioninė plėtra, TPDRIS
-  lv: telpiskā plānošana, teritorijas plānošana, reģionālā attīstība
-  mt: ippjanar spazjali, żvilupp reġjonali
-  nl: ruimtelijke ordening, ruimtelijke planning, regionale ontwikkeling
-  pl: planowanie przestrzenne, zagospodarowanie przestrzenne, rozwój regionalny
-  pt: ordenamento do território, planeamento regional, desenvolvimento regional, ordenamento territorial, planejamento territorial
-  ro: amenajarea teritoriului, planificare spațială, dezvoltare regională
-  sk: územné plánovanie, priestorové plánovanie, regionálny rozvoj
-  sl: prostorsko načrtovanje, prostorsko planiranje, regionalni razvoj
-  sv: fysisk planering, regionplanering, regional utveckling
-  see: urban planning, region
+  el: χωροταξία, χωροταξικός σχεδιασμός
+  en: spatial planning, regional planning
+  es: ordenación del territorio, planificación territorial, planeamiento territorial, ordenación territorial
+  et: ruumiline planeerimine
+  fi: aluesuunnittelu
+  fr: aménagement du territoire, planification territoriale, aménagement régional
+  ga: pleanáil spásúil, pleanáil réigiúnach
+  hr: prostorno planiranje
+  hu: területrendezés
+  it: pianificazione territoriale, governo del territorio, pianificazione del territorio, assetto del territorio
+  lt: teritorijų planavimas
+  lv: telpiskā plānošana, teritorijas plānošana
+  mt: ippjanar spazjali
+  nl: ruimtelijke ordening, ruimtelijke planning
+  pl: planowanie przestrzenne, zagospodarowanie przestrzenne
+  pt: ordenamento do território, planeamento regional, ordenamento territorial, planejamento territorial
+  ro: amenajarea teritoriului, planificare spațială
+  sk: územné plánovanie, priestorové plánovanie
+  sl: prostorsko načrtovanje, prostorsko planiranje
+  sv: fysisk planering, regionplanering
+  see: urban planning, region, regional development, regional plan
+
+regional development:
+  bg: регионално развитие
+  cs: regionální rozvoj
+  da: regional udvikling
+  de: Regionalentwicklung
+  el: περιφερειακή ανάπτυξη
+  en: regional development
+  es: desarrollo regional
+  et: regionaalareng
+  fi: aluekehitys, aluekehityksen
+  fr: développement régional
+  ga: forbairt réigiúnach
+  hr: regionalni razvoj
+  hu: regionális fejlesztés, területfejlesztés
+  it: sviluppo regionale
+  lt: regioninė plėtra
+  lv: reģionālā attīstība
+  mt: żvilupp reġjonali
+  nl: regionale ontwikkeling
+  pl: rozwój regionalny
+  pt: desenvolvimento regional
+  ro: dezvoltare regională
+  sk: regionálny rozvoj
+  sl: regionalni razvoj
+  sv: regional utveckling
+  see: spatial planning, region
 
 utility network:
   bg: подземни съоръжения, подземен кадастър, инженерни мрежи
@@ -1522,170 +2818,197 @@ utility network:
   de: Leitungskataster, Leitungsauskunft, Versorgungsleitungen
   el: δίκτυα κοινής ωφέλειας, υπόγεια δίκτυα, δίκτυα ΟΚΩ
   en: utility network, underground utilities, pipelines and cables
-  es: redes de servicios, servicios afectados, infraestructuras subterráneas, tuberías, redes subterráneas, canalizaciones
+  es: redes de servicios, servicios afectados, infraestructuras subterráneas, redes subterráneas, canalizaciones
   et: tehnovõrgud, maa-alused kommunikatsioonid
   fi: johtotiedot, johtokartta, kunnallistekniikka
-  fr: réseaux enterrés, réseaux de canalisations, plan de récolement, DT-DICT
+  fr: réseaux enterrés, réseaux de canalisations
   ga: líonra fóntais, fóntais faoi thalamh
   hr: katastar infrastrukture, katastar vodova, podzemne instalacije
   hu: közmű, közművek, közműnyilvántartás, e-közmű, e-közművek
-  it: sottoservizi, reti tecnologiche, catasto del sottosuolo, reti interrate, tubature, reti dei sottoservizi
+  it: sottoservizi, reti tecnologiche, catasto del sottosuolo, reti interrate, reti dei sottoservizi
   lt: inžineriniai tinklai, požeminės komunikacijos
   lv: inženierkomunikācijas, inženiertīkli, pazemes komunikācijas
   mt: servizzi taħt l-art, netwerk tal-utilitajiet
   nl: kabels en leidingen, KLIC, ondergrondse infrastructuur
   pl: uzbrojenie terenu, sieci uzbrojenia terenu, GESUT
-  pt: infraestruturas subterrâneas, redes de infraestruturas, ?condutas, redes subterrâneas, tubagens
-  ro: rețele edilitare, rețele subterane, utilități subterane, conducte subterane, aviz utilități
+  pt: infraestruturas subterrâneas, redes de infraestruturas, redes subterrâneas
+  ro: rețele edilitare, rețele subterane, utilități subterane, conducte subterane
   sk: inžinierske siete, technická infraštruktúra
   sl: gospodarska javna infrastruktura, komunalni vodi, kataster infrastrukture, GJI, komunalna infrastruktura
   sv: ledningsnät, ledningskarta, ledningskollen
   see: water supply, electricity grid
 
 geology:
-  bg: геология, геоложка карта, скали, геоложки, сондаж
-  cs: geologie, geologická mapa, vrty, horniny, geolog, geologický
-  da: geologi, geologisk kort, boringer, bjergart, geolog, undergrund
-  de: Geologie, geologische Karte, Bohrungen, Gestein, Geologe
-  el: γεωλογία, γεωλογικός χάρτης, πετρώματα
-  en: geology, geological map, boreholes, rocks, geologist
-  es: geología, mapa geológico, sondeos geológicos, geológico, subsuelo
-  et: geoloogia, geoloogiline kaart, puuraugud, geoloog, kivimid, puurauk
-  fi: geologia, geologinen kartta, kallioperä, kivilaji
-  fr: géologie, carte géologique, forages, BRGM, géologue
-  ga: geolaíocht, léarscáil gheolaíoch, carraigeacha, geolaíochta
-  hr: geologija, geološka karta, bušotine, geolog, geolozi
-  hu: földtan, geológia, földtani térkép, fúrások, kőzet, geológus, kőzetek
-  it: geologia, carta geologica, sondaggi geologici
-  lt: geologija, geologinis žemėlapis, gręžiniai, geologas, uolienos, geologiniai tyrimai
-  lv: ģeoloģija, ģeoloģiskā karte, urbumi, ģeologs, ieži, ģeoloģiskā izpēte
-  mt: ġeoloġija, mappa ġeoloġika
-  nl: geologie, geologische kaart, boringen, ?ondergrond, gesteente, geoloog
-  pl: geologia, mapa geologiczna, otwory wiertnicze, geologiczny, odwiert
-  pt: geologia, carta geológica, furos de sondagem, ?sondagens
-  ro: geologie, hartă geologică, foraje
-  sk: geológia, geologická mapa, vrty, hornina, geológií
-  sl: geologija, geološka karta, vrtine, geolog
-  sv: geologi, geologisk karta, berggrund, jordartskarta, bergart, geolog, borrhål
-  see: mining, soil, groundwater
+  bg: геология, геоложки
+  cs: geologie, geologický
+  da: geologi
+  de: Geologie
+  el: γεωλογία
+  en: geology
+  es: geología, geológico
+  et: geoloogia
+  fi: geologia
+  fr: géologie
+  ga: geolaíocht, geolaíochta
+  hr: geologija
+  hu: földtan, geológia
+  it: geologia
+  lt: geologija
+  lv: ģeoloģija
+  mt: ġeoloġija
+  nl: geologie
+  pl: geologia, geologiczny
+  pt: geologia
+  ro: geologie
+  sk: geológia, geológií
+  sl: geologija
+  sv: geologi
+  see: geological map, borehole, rock, soil
+
+geologist:
+  bg: геолог
+  cs: geolog
+  da: geolog
+  de: Geologe
+  el: γεωλόγος
+  en: geologist
+  es: geólogo
+  et: geoloog
+  fi: geologi
+  fr: géologue
+  ga: geolaí
+  hr: geolog, geolozi
+  hu: geológus
+  it: geologo
+  lt: geologas
+  lv: ģeologs
+  mt: ġeologu
+  nl: geoloog
+  pl: geolog
+  pt: geólogo
+  ro: geolog
+  sk: geológ
+  sl: geolog
+  sv: geolog
+  see: geology
 
 mountain:
-  bg: планина, планини, ?връх, планински, Витоша, Стара планина, хълм
-  cs: hora, hory, pohoří, vrchol, horský, Krkonoše, kopec
-  da: bjerg, bjerge, ?bakke, bjergtop, bjergkæde
-  de: Berg, Berge, Gebirge, Gipfel, Alpen, Hügel
-  el: βουνό, βουνά, ?όρος, κορυφή, βουνοκορφή, οροσειρά
-  en: mountain, mountains, ?peak, mountain range, ?hill, alps, mountain hut
-  es: montaña, montañas, ?sierra, ?cumbre, cordillera, ?pico, Pirineos
-  et: mägi, mäed, mäestik, ?tipp, mägine
-  fi: vuori, vuoristo, tunturi, ?huippu, vuoret, mäki, mäen
-  fr: montagne, montagnes, massif, sommet, Alpes, Pyrénées, refuge de montagne
-  ga: sliabh, sléibhte, beann, cnoc, cnoic, sléibhe
-  hr: planina, planine, gora, ?vrh, brdo, Velebit, planinski
-  hu: hegy, hegység, hegycsúcs, dombok
-  it: montagna, montagne, monti, vetta, Alpi, Appennini, rifugio alpino
-  lt: kalnas, kalnai, kalnynas, viršukalnė, piliakalnis
-  lv: kalns, kalni, kalnu grēda, pilskalns, virsotne
-  mt: muntanja, muntanji, għolja
-  nl: berg, ?bergen, gebergte, bergtop, Alpen, heuvel
-  pl: góra, góry, ?szczyt, górski, Tatry, Karpaty, wzgórze
-  pt: montanha, montanhas, serra, cume, cordilheira, refúgio de montanha, monte
-  ro: munte, munți, vârf montan, Carpați, cabană montană, ?vârf, montan
-  sk: hora, hory, pohorie, vrch, horský, Tatry, kopec
-  sl: gora, gore, gorovje, ?vrh, hrib, Triglav, planina
-  sv: berg, fjäll, bergskedja, bergstopp, kullar
-  see: elevation, hiking, winter sports
+  bg: планина, планини, планински
+  cs: hora, hory, pohoří, horský
+  da: bjerg, bjerge, bjergkæde
+  de: Berg, Berge, Gebirge
+  el: βουνό, βουνά, ?όρος, οροσειρά
+  en: mountain, mountains, mountain range
+  es: montaña, montañas, ?sierra, cordillera
+  et: mägi, mäed, mäestik, mägine
+  fi: vuori, vuoristo, tunturi, vuoret
+  fr: montagne, montagnes, massif
+  ga: sliabh, sléibhte, sléibhe
+  hr: planina, planine, gora, planinski
+  hu: hegy, hegység
+  it: montagna, montagne, monti
+  lt: kalnas, kalnai, kalnynas
+  lv: kalns, kalni, kalnu grēda
+  mt: muntanja, muntanji
+  nl: berg, ?bergen, gebergte
+  pl: góra, góry, górski
+  pt: montanha, montanhas, serra, cordilheira, monte
+  ro: munte, munți, montan
+  sk: hora, hory, pohorie, vrch, horský
+  sl: gora, gore, gorovje
+  sv: berg, fjäll, bergskedja
+  see: elevation, mountain peak, hill, Alps
 
 river:
-  bg: река, реки, речна мрежа, воден басейн, речен, Дунав, Марица
-  cs: řeka, řeky, vodní tok, povodí, potok, říční, Vltava
-  da: ?å, flod, vandløb, vandløb og åer, åer, bæk
-  de: Fluss, Flüsse, Gewässernetz, ?Einzugsgebiet, Bach, Rhein, Donau
-  el: ποταμός, ποτάμι, υδρογραφικό δίκτυο, λεκάνη απορροής, ρέμα
-  en: river, rivers, ?stream, watercourse, creek, brook, riverbank
-  es: río, ríos, cuenca hidrográfica, red hidrográfica, fluvial, arroyo, cauce
-  et: jõgi, jõed, vooluveekogu, valgala, oja, kraav
-  fi: joki, joet, valuma-alue, vesistö, puro, jokien, joen
-  fr: rivière, fleuve, cours d'eau, bassin versant, ruisseau, ?canal
-  ga: abhainn, aibhneacha, abhantrach, ?sruth, aibhne, abhann, sruthán
-  hr: rijeka, rijeke, vodotok, sliv, potok, riječni, Sava
-  hu: folyó, vízfolyás, vízgyűjtő, Duna, Tisza, patakok, patak
-  it: fiume, fiumi, corso d'acqua, bacino idrografico, fiumi e torrenti, torrente, ?canali
-  lt: upė, upės, upelis, upių baseinas
-  lv: upe, upes, ūdenstece, sateces baseins, upju, strauts
-  mt: xmara, xmajjar, wied, widien, fluss tal-ilma
-  nl: rivier, rivieren, waterloop, stroomgebied, beek, Rijn
-  pl: rzeka, rzeki, ciek wodny, zlewnia, Wisła, Odra rzeka, strumień
-  pt: rio, rios, curso de água, bacia hidrográfica, ribeira, riacho, ?canal
-  ro: râu, râuri, curs de apă, bazin hidrografic, Dunăre, râul, fluviu
-  sk: rieka, rieky, vodný tok, povodie, potok, riečny, Dunaj
-  sl: reka, reke, vodotok, porečje, potok, rečni, Sava
-  sv: älv, flod, vattendrag, avrinningsområde, ?å, bäck
-  see: lake, water level, flood
+  bg: река, реки, речен
+  cs: řeka, řeky, říční
+  da: ?å, flod, åer
+  de: Fluss, Flüsse
+  el: ποταμός, ποτάμι
+  en: river, rivers
+  es: río, ríos, fluvial
+  et: jõgi, jõed
+  fi: joki, joet, jokien, joen
+  fr: rivière, fleuve
+  ga: abhainn, aibhneacha, aibhne, abhann
+  hr: rijeka, rijeke, riječni
+  hu: folyó
+  it: fiume, fiumi, fiumi e torrenti
+  lt: upė, upės
+  lv: upe, upes, upju
+  mt: xmara, xmajjar
+  nl: rivier, rivieren
+  pl: rzeka, rzeki
+  pt: rio, rios
+  ro: râu, râuri, râul, fluviu
+  sk: rieka, rieky, riečny
+  sl: reka, reke, rečni
+  sv: älv, flod, ?å
+  see: watercourse, brook, catchment, water level
 
 lake:
-  bg: езеро, езера, водни обекти, езерен, езерни
-  cs: jezero, jezera, rybník, vodní plocha
-  da: ?sø, søer, søerne, skovsø, indsø
-  de: ?See, ?Seen, Teich, Stillgewässer, Bodensee
+  bg: езеро, езера, езерен, езерни
+  cs: jezero, jezera
+  da: ?sø, søer, søerne, indsø
+  de: ?See, ?Seen
   el: λίμνη, λίμνες
-  en: lake, lakes, pond, water body
-  es: lago, lagos, laguna, masa de agua, estanque, lacustre
-  et: järv, järved, tiik, veekogu, tiigid
-  fi: järvi, järvet, lampi, lammet, lammikko
-  fr: lac, lacs, étang, plan d'eau
-  ga: loch, lochanna, lochán, locha
-  hr: jezero, jezera, vodno tijelo, jezerski
-  hu: ?tó, tavak, víztest, Balaton, tavacska, állóvíz, víztestek
-  it: lago, laghi, stagno, corpo idrico, laghetto, lacustre, specchio d'acqua
+  en: lake, lakes
+  es: lago, lagos, lacustre
+  et: järv, järved
+  fi: järvi, järvet
+  fr: lac, lacs
+  ga: loch, lochanna, locha
+  hr: jezero, jezera, jezerski
+  hu: ?tó, tavak
+  it: lago, laghi, lacustre
   lt: ežeras, ežerai
-  lv: ezers, ezeri, dīķis, ūdenstilpe, ūdenstilpju
-  mt: lag, lagi, għadira, għadajjar tal-ilma
-  nl: ?meer, ?meren, ?plas, vijver, meertje, plassen
-  pl: jezioro, jeziora, ?staw, zbiornik wodny, Mazury, jeziorny
-  pt: lago, lagos, lagoa, massa de água, charca, espelho de água
-  ro: lac, lacuri, iaz, corp de apă, iazuri, ?baltă
-  sk: jazero, jazerá, rybník, vodná plocha, jazier, pleso, plies
-  sl: jezero, jezera, ribnik, Blejsko jezero, jezerski
-  sv: sjö, sjöar, insjö, Vänern, Mälaren
-  see: river, water quality, bathing place
+  lv: ezers, ezeri
+  mt: lag, lagi
+  nl: ?meer, ?meren, ?plas, meertje, plassen
+  pl: jezioro, jeziora, jeziorny
+  pt: lago, lagos, lagoa
+  ro: lac, lacuri
+  sk: jazero, jazerá, jazier, pleso, plies
+  sl: jezero, jezera, jezerski
+  sv: sjö, sjöar, insjö
+  see: river, pond, water body, bathing place
 
 sea:
-  bg: море, морета, океан, морски, Черно море
+  bg: море, морета, океан, морски
   cs: moře, oceán, mořský
-  da: hav, havet, verdenshav, Østersøen, Nordsøen, Vesterhavet, oceaner
-  de: Meer, Ozean, Ostsee, Nordsee
+  da: hav, havet, verdenshav, oceaner
+  de: Meer, Ozean
   el: θάλασσα, ωκεανός, θαλάσσιος, πέλαγος
-  en: sea, ocean, North Sea, Baltic Sea, marine
+  en: sea, ocean, marine
   es: mar, océano, marino, marítimo
   et: meri, ookean, mereala
-  fi: meri, valtameri, merialue, Itämeri, meret
+  fi: meri, valtameri, merialue, meret
   fr: mer, océan, maritime
   ga: farraige, muir, aigéan, farraigí, mara
-  hr: more, ocean, morski, Jadran
+  hr: more, ocean, morski
   hu: tenger, óceán, óceánok
   it: mare, oceano, marino, oceani
   lt: jūra, vandenynas
   lv: jūra, okeāns
   mt: baħar, oċean, ibħra
-  nl: zee, oceaan, Noordzee, oceanen, Waddenzee
-  pl: morze, ocean, Bałtyk, morski, morskiego
+  nl: zee, oceaan, oceanen
+  pl: morze, ocean, morski, morskiego
   pt: mar, oceano, marinho, marítimo
-  ro: ?mare, ocean, Marea Neagră, marin
+  ro: ?mare, ocean, marin
   sk: more, oceán, morský
-  sl: morje, ocean, morski, Jadran
-  sv: hav, havsområde, Östersjön, Västerhavet
+  sl: morje, ocean, morski
+  sv: hav, havsområde
   see: marine environment, coast, maritime transport
 
 coast:
   bg: крайбрежие, бряг, брегова линия, морски бряг, морско крайбрежие
   cs: pobřeží, pobřežní čára, mořský břeh
   da: kyst, kystlinje, kystområde, strandlinje
-  de: Küste, Küstenlinie, Ufer, Meeresküste
+  de: Küste, Küstenlinie, Meeresküste
   el: ακτή, ακτογραμμή, αιγιαλός, παράκτιος
   en: coast, coastline, shore, coastal, seaside, shoreline
   es: costa, litoral, línea de costa, costero, costas, borde costero
-  et: rannik, rannajoon, kallas, rannikuala, kaldajoon
+  et: rannik, rannajoon, rannikuala, kaldajoon
   fi: rannikko, rantaviiva
   fr: littoral, trait de côte, côtes, côtier, côtière
   ga: cósta, imeallbhord, cladach, cóstaí, cois farraige
@@ -1695,13 +3018,13 @@ coast:
   lt: pakrantė, kranto linija, pajūris, krantas, pakrančių
   lv: piekraste, krasts, krasta līnija, jūrmala, piekrasšu
   mt: kosta, xatt, xtut, kostali, xtajtiet
-  nl: kust, kustlijn, oever, kustgebied
-  pl: wybrzeże, linia brzegowa, brzeg, brzeg morza, nadmorski, nadmorskiego
+  nl: kust, kustlijn, kustgebied
+  pl: wybrzeże, linia brzegowa, brzeg morza, nadmorski, nadmorskiego
   pt: costa, litoral, linha de costa, orla costeira, costeiro, litorais, orla marítima
-  ro: coastă, litoral, linia țărmului, țărm, faleză
-  sk: pobrežie, breh, morské pobrežie
-  sl: obala, obalna črta, obrežje, obalni, morska obala
-  sv: kust, kustlinje, strandlinje, kustområde, skärgårdskust
+  ro: coastă, litoral, linia țărmului, țărm
+  sk: pobrežie, morské pobrežie
+  sl: obala, obalna črta, obalni, morska obala
+  sv: kust, kustlinje, strandlinje, kustområde
   see: sea, bathing place, coastal erosion
 
 island:
@@ -1710,123 +3033,150 @@ island:
   da: ø, øer
   de: Insel, Inseln
   el: νησί, νησιά, νησιωτικός
-  en: island, islands, isle, archipelago
-  es: isla, islas, insular, archipiélago, islote, insulares
-  et: saar, saared, Saaremaa, Hiiumaa
-  fi: saari, saaristo
-  fr: île, îles, archipel, insulaire, presqu'île
+  en: island, islands, isle
+  es: isla, islas, insular, islote, insulares
+  et: saar, saared
+  fi: saari
+  fr: île, îles, insulaire
   ga: oileán, oileáin, oileánda
   hr: otok, otoci, otočni
   hu: sziget, szigetek
-  it: isola, isole, insulare, arcipelago, isolotto
+  it: isola, isole, insulare, isolotto
   lt: sala, salos
   lv: sala, salas
-  mt: gżira, gżejjer, Għawdex, Kemmuna, Għawdxi
+  mt: gżira, gżejjer
   nl: eiland, eilanden
   pl: wyspa, wyspy
-  pt: ilha, ilhas, arquipélago, ilhéu, Açores
+  pt: ilha, ilhas, ilhéu
   ro: insulă, insule, insular
-  sk: ostrov, ostrovy, ostrovy a polostrovy
+  sk: ostrov, ostrovy
   sl: otok, otoki
-  sv: ö, öar, skärgård
-  see: coast, sea
+  sv: ö, öar
+  see: coast, sea, archipelago, peninsula
 
 seabed:
-  bg: морско дъно, батиметрия
-  cs: mořské dno, batymetrie, hloubka moře
-  da: havbund, dybdekort, havdybde
-  de: Meeresboden, Bathymetrie, Wassertiefe
-  el: βυθός, βαθυμετρία
-  en: seabed, bathymetry, sea depth
-  es: fondo marino, batimetría
-  et: merepõhi, batümeetria, mere sügavus
-  fi: merenpohja, syvyystiedot, batymetria
-  fr: fond marin, bathymétrie, profondeur de la mer
-  ga: grinneall na farraige, batamáadracht
-  hr: morsko dno, batimetrija
-  hu: tengerfenék, batimetria, vízmélység, batimetriák
-  it: fondale marino, batimetria
-  lt: jūros dugnas, batimetrija
-  lv: jūras dibens, batimetrija
-  mt: qiegħ il-baħar, batimetrija
-  nl: zeebodem, bathymetrie, waterdiepte
-  pl: dno morskie, batymetria
-  pt: fundo do mar, batimetria
-  ro: fundul mării, batimetrie
-  sk: morské dno, batymetria
-  sl: morsko dno, batimetrija
-  sv: havsbotten, djupdata, batymetri
-  see: sea, nautical chart, elevation
+  bg: морско дъно
+  cs: mořské dno
+  da: havbund
+  de: Meeresboden
+  el: βυθός
+  en: seabed
+  es: fondo marino
+  et: merepõhi
+  fi: merenpohja
+  fr: fond marin
+  ga: grinneall na farraige
+  hr: morsko dno
+  hu: tengerfenék
+  it: fondale marino
+  lt: jūros dugnas
+  lv: jūras dibens
+  mt: qiegħ il-baħar
+  nl: zeebodem
+  pl: dno morskie
+  pt: fundo do mar
+  ro: fundul mării
+  sk: morské dno
+  sl: morsko dno
+  sv: havsbotten
+  see: sea, bathymetry, nautical chart
 
 landscape:
   bg: ландшафт, пейзаж
   cs: krajina, krajinný ráz
   da: landskab, landskabskarakter
-  de: Landschaft, Landschaftsplan, Kulturlandschaft
-  el: τοπίο, θέα
+  de: Landschaft
+  el: τοπίο
   en: landscape, landscape character
   es: paisaje, unidades de paisaje, paisajístico
-  et: maastik, maastikukaitse
+  et: maastik
   fi: maisema, maisema-alue
-  fr: paysage, atlas des paysages
+  fr: paysage
   ga: tírdhreach
   hr: krajolik, krajobraz
-  hu: táj, tájvédelem, tájvédelmi
-  it: paesaggio, piano paesaggistico, paesaggistico, vincolo paesaggistico
+  hu: táj
+  it: paesaggio, paesaggistico
   lt: kraštovaizdis, peizažas, kraštovaizdžio
-  lv: ainava, ainavu aizsardzība
+  lv: ainava
   mt: pajsaġġ
   nl: landschap, landschapstype
-  pl: krajobraz, audyt krajobrazowy
-  pt: paisagem, unidades de paisagem, paisagens, paisagístico, arquitetura paisagista
-  ro: peisaj, peisagistică
+  pl: krajobraz
+  pt: paisagem, unidades de paisagem, paisagens, paisagístico
+  ro: peisaj
   sk: krajinný obraz, krajinná štruktúra, krajinný ráz
-  sl: krajina, krajinski park
-  sv: landskapsbild, landskapstyp, kulturlandskap
-  see: nature, land cover
+  sl: krajina
+  sv: landskapsbild, landskapstyp
+  see: nature, land cover, cultural landscape, landscape plan
 
 building land:
-  bg: терен за застрояване, урегулиран поземлен имот, парцел за строеж, УПИ за строеж, парцел за продажба
-  cs: stavební pozemek, rozvojové plochy, stavební parcela, parcela na prodej, pozemek na stavbu
-  da: byggegrund, byggegrunde, erhvervsgrunde, grund til salg, parcelhusgrund, byggemodning
-  de: Baugrundstück, Baulücke, Brachfläche, Bauplatz
+  bg: терен за застрояване, урегулиран поземлен имот, парцел за строеж, УПИ за строеж
+  cs: stavební pozemek, rozvojové plochy, stavební parcela, pozemek na stavbu
+  da: byggegrund, byggegrunde, parcelhusgrund
+  de: Baugrundstück, Bauplatz, Bauland
   el: οικοδομήσιμη γη, οικόπεδο προς δόμηση, άρτιο και οικοδομήσιμο
-  en: building land, development site, vacant land, plots for sale, land for sale, building plot
-  es: suelo edificable, ?solar, suelo vacante, suelo industrial, terreno urbano, ?solares, parcela urbana
+  en: building land, development site, building plot
+  es: suelo edificable, ?solar, terreno urbano, ?solares, parcela urbana
   et: elamukrunt, hoonestatav maa, arendusala, elamumaa, krundid ehituseks, elamukrundi
-  fi: rakennuspaikka, tonttivaranto, tonttihaku, tontteja myynnissä, myytävät tontit, omakotitontti, rakennustontti
-  fr: terrain à bâtir, friche, foncier disponible, terrain constructible, terrain à vendre, terrain viabilisé
-  ga: talamh tógála, láithreán athfhorbraíochta, láithreán folamh, láithreán tógála tí, suíomh tógála
-  hr: građevinsko zemljište, građevinska čestica, brownfield, građevinska parcela, zemljište na prodaju
-  hu: építési telek, barnamező, beépítetlen terület, eladó telek, építési telkek, építkezési telek
-  it: area edificabile, lotto edificabile, area dismessa, terreno edificabile, terreno in vendita
-  lt: statybos sklypas, laisvas sklypas, apleista teritorija, sklypas statybai
-  lv: apbūves gabals, apbūves zeme, degradētā teritorija, zeme apbūvei, apbūves zemju
+  fi: rakennuspaikka, tonttivaranto, omakotitontti, rakennustontti
+  fr: terrain à bâtir, foncier disponible, terrain constructible, terrain viabilisé
+  ga: talamh tógála, láithreán tógála tí, suíomh tógála
+  hr: građevinsko zemljište, građevinska čestica, građevinska parcela
+  hu: építési telek, építési telkek, építkezési telek
+  it: area edificabile, lotto edificabile, terreno edificabile
+  lt: statybos sklypas, sklypas statybai
+  lv: apbūves gabals, apbūves zeme, zeme apbūvei, apbūves zemju
   mt: art għall-iżvilupp, sit għall-bini, art għall-bini, plot għall-bini
-  nl: bouwkavel, bouwgrond, bedrijfskavel, bouwperceel, kavel kopen, bouwterrein
-  pl: działka budowlana, tereny inwestycyjne, teren poprzemysłowy, działka pod budowę, działka na sprzedaż, działek budowlanych
-  pt: terreno para construção, solo urbanizável, terreno devoluto, terreno urbano, terreno à venda, lote de construção
-  ro: teren construibil, teren de construcții, teren viran, teren intravilan, intravilan, terenuri de vânzare, teren de vânzare
-  sk: stavebný pozemok, brownfield, rozvojové územie, stavebná parcela, pozemok na predaj, stavebné pozemky, stavebných parciel
-  sl: zazidljivo zemljišče, stavbno zemljišče, degradirano območje, gradbena parcela, parcela na prodaj, zazidljiva parcela
-  sv: tomtmark, byggklar mark, ledig industrimark, tomt till salu, byggtomt, villatomt, lediga tomter, byggnadstomt
-  see: land parcel, zoning plan, industrial estate
+  nl: bouwkavel, bouwgrond, bouwperceel, bouwterrein
+  pl: działka budowlana, tereny inwestycyjne, działka pod budowę, działek budowlanych
+  pt: terreno para construção, solo urbanizável, terreno urbano, lote de construção
+  ro: teren construibil, teren de construcții, teren intravilan, intravilan
+  sk: stavebný pozemok, rozvojové územie, stavebná parcela, stavebné pozemky, stavebných parciel
+  sl: zazidljivo zemljišče, stavbno zemljišče, gradbena parcela, zazidljiva parcela
+  sv: tomtmark, byggklar mark, byggtomt, villatomt, lediga tomter, byggnadstomt
+  see: land parcel, zoning plan, undeveloped land, brownfield
+
+land for sale:
+  bg: парцел за продажба
+  cs: parcela na prodej
+  da: grund til salg
+  de: Grundstück zu verkaufen
+  el: πωλείται οικόπεδο
+  en: land for sale, plots for sale
+  es: terreno en venta
+  et: krunt müügiks
+  fi: myytävät tontit, tontteja myynnissä
+  fr: terrain à vendre
+  ga: talamh ar díol
+  hr: zemljište na prodaju
+  hu: eladó telek
+  it: terreno in vendita
+  lt: parduodamas sklypas
+  lv: zeme pārdošanā
+  mt: art għall-bejgħ
+  nl: kavel kopen
+  pl: działka na sprzedaż
+  pt: terreno à venda
+  ro: teren de vânzare, terenuri de vânzare
+  sk: pozemok na predaj
+  sl: parcela na prodaj
+  sv: tomt till salu
+  see: building land, land sale
 
 urban regeneration:
   bg: градско обновяване, саниране на квартали
   cs: regenerace města, revitalizace sídlišť
   da: byfornyelse, områdefornyelse
-  de: Stadterneuerung, Stadtsanierung, Sanierungsgebiet, Städtebauförderung
+  de: Stadterneuerung, Stadtsanierung, Sanierungsgebiet
   el: αστική ανάπλαση, ανάπλαση
   en: urban regeneration, urban renewal, redevelopment
-  es: regeneración urbana, rehabilitación urbana, renovación urbana, ecobarrio, rehabilitación de barrios
+  es: regeneración urbana, rehabilitación urbana, renovación urbana, rehabilitación de barrios
   et: linnaruumi uuendamine, linnauuendus, linnauuendused
-  fi: kaupunkiuudistus, lähiöiden kehittäminen, täydennysrakentaminen, kaupunkiuudistuksen, täydennysrakentamisen
-  fr: rénovation urbaine, renouvellement urbain, politique de la ville, ANRU, éco-quartier, écoquartier
+  fi: kaupunkiuudistus, lähiöiden kehittäminen, kaupunkiuudistuksen
+  fr: rénovation urbaine, renouvellement urbain
   ga: athghiniúint uirbeach, athnuachan uirbeach
   hr: urbana obnova, urbana regeneracija
   hu: városrehabilitáció, városmegújítás
-  it: rigenerazione urbana, riqualificazione urbana, riqualificare, recupero urbano
+  it: rigenerazione urbana, riqualificazione urbana, recupero urbano
   lt: miesto atnaujinimas, kvartalinė renovacija
   lv: pilsētas atjaunošana, revitalizācija, degradēto teritoriju atjaunošana
   mt: riġenerazzjoni urbana
@@ -1836,40 +3186,67 @@ urban regeneration:
   ro: regenerare urbană, reabilitare urbană, reabilitarea centrului vechi
   sk: obnova mesta, revitalizácia sídlisk
   sl: urbana prenova, prenova mesta
-  sv: stadsförnyelse, förtätning, områdesutveckling
+  sv: stadsförnyelse, områdesutveckling
   see: urban planning, renovation
 
 border region:
-  bg: трансгранично сътрудничество, граничен регион
-  cs: příhraniční oblast, přeshraniční spolupráce, euroregion
-  da: grænseregion, grænseoverskridende samarbejde
-  de: grenzüberschreitende Zusammenarbeit, Euregio, Interreg
-  el: παραμεθόρια περιοχή, διασυνοριακή συνεργασία
-  en: cross-border cooperation, Interreg
-  es: cooperación transfronteriza, Interreg
-  et: piiriala, piiriülene koostöö
-  fi: raja-alue, rajat ylittävä yhteistyö
-  fr: région frontalière, coopération transfrontalière, Interreg, frontalier, travailleur frontalier
-  ga: réigiún teorann, comhar trasteorann
-  hr: pogranično područje, prekogranična suradnja, Interreg
-  hu: határ menti térség, határon átnyúló együttműködés
-  it: regione di confine, cooperazione transfrontaliera, Interreg, frontaliero
-  lt: pasienio regionas, tarpvalstybinis bendradarbiavimas
-  lv: pierobeža, pārrobežu sadarbība
-  mt: reġjun tal-fruntiera, kooperazzjoni transkonfinali
-  nl: grensoverschrijdende samenwerking, Interreg
-  pl: region przygraniczny, współpraca transgraniczna, euroregion
-  pt: região fronteiriça, cooperação transfronteiriça, Interreg
-  ro: regiune de frontieră, cooperare transfrontalieră
-  sk: prihraničná oblasť, cezhraničná spolupráca, euroregión
-  sl: obmejno območje, čezmejno sodelovanje, Interreg
-  sv: gränsöverskridande samarbete, Interreg
-  see: boundary, region
+  bg: граничен регион
+  cs: příhraniční oblast
+  da: grænseregion
+  de: Grenzraum
+  el: παραμεθόρια περιοχή
+  en: border area
+  es: zona fronteriza
+  et: piiriala
+  fi: raja-alue
+  fr: région frontalière
+  ga: réigiún teorann
+  hr: pogranično područje
+  hu: határ menti térség
+  it: regione di confine
+  lt: pasienio regionas
+  lv: pierobeža
+  mt: reġjun tal-fruntiera
+  nl: grensstreek
+  pl: region przygraniczny
+  pt: região fronteiriça
+  ro: regiune de frontieră
+  sk: prihraničná oblasť
+  sl: obmejno območje
+  sv: gränstrakt
+  see: boundary, region, cross-border cooperation
+
+cross-border cooperation:
+  bg: трансгранично сътрудничество
+  cs: přeshraniční spolupráce
+  da: grænseoverskridende samarbejde
+  de: grenzüberschreitende Zusammenarbeit
+  el: διασυνοριακή συνεργασία
+  en: cross-border cooperation
+  es: cooperación transfronteriza
+  et: piiriülene koostöö
+  fi: rajat ylittävä yhteistyö
+  fr: coopération transfrontalière
+  ga: comhar trasteorann
+  hr: prekogranična suradnja
+  hu: határon átnyúló együttműködés
+  it: cooperazione transfrontaliera
+  lt: tarpvalstybinis bendradarbiavimas
+  lv: pārrobežu sadarbība
+  mt: kooperazzjoni transkonfinali
+  nl: grensoverschrijdende samenwerking
+  pl: współpraca transgraniczna
+  pt: cooperação transfronteiriça
+  ro: cooperare transfrontalieră
+  sk: cezhraničná spolupráca
+  sl: čezmejno sodelovanje
+  sv: gränsöverskridande samarbete
+  see: border region, Interreg, cross-border
 
 mapping agency:
   bg: агенция по геодезия, картография и кадастър, АГКК
   cs: zeměměřický úřad, ČÚZK
-  da: Klimadatastyrelsen, Geodatastyrelsen, Kortforsyningen
+  da: Klimadatastyrelsen, Geodatastyrelsen
   de: Landesvermessungsamt, BKG, Landesvermessung
   el: Ελληνικό Κτηματολόγιο, Γεωγραφική Υπηρεσία Στρατού, ΓΥΣ
   en: mapping agency, Ordnance Survey, national mapping
@@ -1883,8 +3260,8 @@ mapping agency:
   it: Istituto Geografico Militare, IGM
   lt: Nacionalinė žemės tarnyba, geodezijos tarnyba, NŽT
   lv: Latvijas Ģeotelpiskās informācijas aģentūra, LĢIA, Valsts zemes dienests
-  mt: aġenzija tal-immappjar, Planning Authority mapserver
-  nl: PDOK, Topografische Dienst, Nationaal Geografisch Instituut
+  mt: aġenzija tal-immappjar
+  nl: Topografische Dienst, Nationaal Geografisch Instituut
   pl: Główny Urząd Geodezji i Kartografii, GUGiK
   pt: Direção-Geral do Território, DGT
   ro: Agenția Națională de Cadastru, ANCPI
@@ -1894,31 +3271,58 @@ mapping agency:
   see: map, surveying, cadastre
 
 raster data:
-  bg: растерни данни, GeoTIFF
-  cs: rastrová data, GeoTIFF
-  da: rasterdata, GeoTIFF
-  de: Rasterdaten, GeoTIFF, Rasterkarte
-  el: δεδομένα ράστερ, ψηφιδωτά δεδομένα, GeoTIFF
-  en: raster data, GeoTIFF, gridded data, coverage
-  es: datos ráster, GeoTIFF, datos en malla
-  et: rasterandmed, GeoTIFF
-  fi: rasteriaineisto, rasteridata, GeoTIFF
-  fr: données raster, GeoTIFF, données maillées
-  ga: sonraí rastair, GeoTIFF
-  hr: rasterski podaci, GeoTIFF
-  hu: raszteres adatok, GeoTIFF
-  it: dati raster, GeoTIFF
-  lt: rastriniai duomenys, GeoTIFF
-  lv: rastra dati, GeoTIFF
-  mt: data raster, GeoTIFF
-  nl: rasterdata, rastergegevens, GeoTIFF
-  pl: dane rastrowe, GeoTIFF
-  pt: dados matriciais, GeoTIFF, dados raster
-  ro: date raster, GeoTIFF
-  sk: rastrové údaje, GeoTIFF
-  sl: rastrski podatki, GeoTIFF
-  sv: rasterdata, GeoTIFF
-  see: geodata, aerial photo, satellite image
+  bg: растерни данни
+  cs: rastrová data
+  da: rasterdata
+  de: Rasterdaten, Rasterkarte
+  el: δεδομένα ράστερ, ψηφιδωτά δεδομένα
+  en: raster data, gridded data
+  es: datos ráster, datos en malla
+  et: rasterandmed
+  fi: rasteriaineisto, rasteridata
+  fr: données raster, données maillées
+  ga: sonraí rastair
+  hr: rasterski podaci
+  hu: raszteres adatok
+  it: dati raster
+  lt: rastriniai duomenys
+  lv: rastra dati
+  mt: data raster
+  nl: rasterdata, rastergegevens
+  pl: dane rastrowe
+  pt: dados matriciais, dados raster
+  ro: date raster
+  sk: rastrové údaje
+  sl: rastrski podatki
+  sv: rasterdata
+  see: geodata, aerial photo, satellite image, GeoTIFF
+
+GeoTIFF:
+  bg: GeoTIFF
+  cs: GeoTIFF
+  da: GeoTIFF
+  de: GeoTIFF
+  el: GeoTIFF
+  en: GeoTIFF
+  es: GeoTIFF
+  et: GeoTIFF
+  fi: GeoTIFF
+  fr: GeoTIFF
+  ga: GeoTIFF
+  hr: GeoTIFF
+  hu: GeoTIFF
+  it: GeoTIFF
+  lt: GeoTIFF
+  lv: GeoTIFF
+  mt: GeoTIFF
+  nl: GeoTIFF
+  pl: GeoTIFF
+  pt: GeoTIFF
+  ro: GeoTIFF
+  sk: GeoTIFF
+  sl: GeoTIFF
+  sv: GeoTIFF
+  see: raster data, image file
 
 statistical grid:
   bg: статистическа мрежа, гридова мрежа
@@ -1948,85 +3352,193 @@ statistical grid:
   see: population density, regional statistics
 
 ground motion:
-  bg: слягане на терена, движение на земната повърхност
-  cs: pohyby zemského povrchu, poddolované území, sedání terénu
-  da: landsænkning, jordbevægelse
-  de: Bodenbewegung, Bodensenkung, Bergsenkung
-  el: καθίζηση εδάφους, εδαφικές μετακινήσεις
-  en: ground motion, land subsidence, InSAR
-  es: movimiento del terreno, subsidencia, InSAR, hundimiento, hundimientos del terreno, socavón
-  et: maapinna vajumine, maapinna liikumine
-  fi: maanpinnan liike, maannousu, maanpainuma
-  fr: mouvement de terrain, affaissement du sol, retrait-gonflement des argiles, retrait-gonflement, fissures maison, cavités souterraines, subsidence
-  ga: gluaiseacht talún, turnamh talún
-  hr: slijeganje tla, pomicanje tla
-  hu: felszínmozgás, talajsüllyedés
-  it: subsidenza, movimenti del suolo, InSAR, cedimento del terreno, sprofondamento, sinkhole
-  lt: žemės paviršiaus judesiai, grunto sėdimas
-  lv: zemes virsmas kustības, grunts sēšanās
-  mt: ċaqliq tal-art, subsidenza
-  nl: bodemdaling, bodembeweging
-  pl: osiadanie terenu, ruchy powierzchni terenu, szkody górnicze
-  pt: movimentos do terreno, subsidência, abatimento de terras, afundamento do solo
+  bg: движение на земната повърхност
+  cs: pohyby zemského povrchu
+  da: jordbevægelse
+  de: Bodenbewegung
+  el: εδαφικές μετακινήσεις
+  en: ground motion
+  es: movimiento del terreno
+  et: maapinna liikumine
+  fi: maanpinnan liike
+  fr: mouvement de terrain
+  ga: gluaiseacht talún
+  hr: pomicanje tla
+  hu: felszínmozgás
+  it: movimenti del suolo
+  lt: žemės paviršiaus judesiai
+  lv: zemes virsmas kustības
+  mt: ċaqliq tal-art
+  nl: bodembeweging
+  pl: ruchy powierzchni terenu
+  pt: movimentos do terreno
+  ro: mișcări ale terenului
+  sk: pohyby zemského povrchu
+  sl: premiki tal
+  sv: markrörelser
+  see: landslide, earthquake, earth observation, land subsidence
+
+InSAR:
+  bg: InSAR
+  cs: InSAR
+  da: InSAR
+  de: InSAR
+  el: InSAR
+  en: InSAR
+  es: InSAR
+  et: InSAR
+  fi: InSAR
+  fr: InSAR
+  ga: InSAR
+  hr: InSAR
+  hu: InSAR
+  it: InSAR
+  lt: InSAR
+  lv: InSAR
+  mt: InSAR
+  nl: InSAR
+  pl: InSAR
+  pt: InSAR
+  ro: InSAR
+  sk: InSAR
+  sl: InSAR
+  sv: InSAR
+  see: ground motion, remote sensing
+
+land subsidence:
+  bg: слягане на терена
+  cs: sedání terénu
+  da: landsænkning
+  de: Bodensenkung, Bergsenkung
+  el: καθίζηση εδάφους
+  en: land subsidence
+  es: subsidencia, hundimiento, hundimientos del terreno
+  et: maapinna vajumine
+  fi: maanpainuma
+  fr: affaissement du sol, subsidence
+  ga: turnamh talún
+  hr: slijeganje tla
+  hu: talajsüllyedés
+  it: subsidenza, cedimento del terreno
+  lt: grunto sėdimas
+  lv: grunts sēšanās
+  mt: subsidenza
+  nl: bodemdaling
+  pl: osiadanie terenu
+  pt: subsidência, abatimento de terras, afundamento do solo
   ro: tasarea terenului, subsidență
-  sk: pohyby zemského povrchu, poklesy terénu
-  sl: pogrezanje tal, premiki tal
-  sv: marksättningar, landhöjning, markrörelser
-  see: landslide, earthquake, earth observation
+  sk: poklesy terénu
+  sl: pogrezanje tal
+  sv: marksättningar
+  see: ground motion, sinkhole
 
 emergency mapping:
-  bg: картографиране при бедствия, карта на риска
-  cs: krizové mapování, mapa rizik
-  da: kriseskortlægning, risikokort
-  de: Krisenkartierung, Gefahrenkarte, Risikokarte
-  el: χαρτογράφηση έκτακτης ανάγκης, χάρτης επικινδυνότητας
-  en: emergency mapping, rapid mapping, hazard map, risk map
-  es: cartografía de emergencias, mapa de riesgos, mapa de peligrosidad
-  et: riskikaart, ohukaart, kriisikaardistamine, üleujutusohuga alad, riskikaardi, ohukaardi, kriisikaardistamise
-  fi: riskikartta, vaarakartta, kriisikartoitus, kriisikartoituksen
-  fr: cartographie d'urgence, carte des risques, carte d'aléas
-  ga: mapáil éigeandála, léarscáil riosca
-  hr: karta rizika, karta opasnosti, krizno kartiranje
-  hu: veszélytérkép, kockázati térkép
-  it: mappatura di emergenza, mappa del rischio, carta della pericolosità
-  lt: rizikos žemėlapis, pavojų žemėlapis
-  lv: riska karte, apdraudējuma karte
-  mt: mappa tar-riskju, immappjar ta' emerġenza
-  nl: risicokaart, gevarenkaart, noodkartering
-  pl: mapa ryzyka, mapa zagrożenia, kartowanie kryzysowe
-  pt: cartografia de risco, mapa de risco, cartografia de emergência
-  ro: hartă de risc, hartă de hazard
-  sk: mapa rizík, mapa ohrozenia, krízové mapovanie
-  sl: karta tveganja, karta nevarnosti
-  sv: riskkarta, farokarta, räddningskarta
-  see: civil protection, flood, map
+  bg: картографиране при бедствия
+  cs: krizové mapování
+  da: kriseskortlægning
+  de: Krisenkartierung
+  el: χαρτογράφηση έκτακτης ανάγκης
+  en: emergency mapping, rapid mapping
+  es: cartografía de emergencias
+  et: kriisikaardistamine, kriisikaardistamise
+  fi: kriisikartoitus, kriisikartoituksen
+  fr: cartographie d'urgence
+  ga: mapáil éigeandála
+  hr: krizno kartiranje
+  hu: katasztrófatérképezés
+  it: mappatura di emergenza
+  lt: ekstremaliųjų situacijų kartografavimas
+  lv: ārkārtas kartēšana
+  mt: immappjar ta' emerġenza
+  nl: noodkartering
+  pl: kartowanie kryzysowe
+  pt: cartografia de emergência
+  ro: cartografiere de urgență
+  sk: krízové mapovanie
+  sl: krizno kartiranje
+  sv: kriskartering
+  see: civil protection, hazard map, map
 
 location-based service:
-  bg: геолокация, местоположение на устройство
-  cs: služby založené na poloze, geolokace, geofencing
-  da: lokationsbaserede tjenester, geolokation
-  de: standortbezogene Dienste, Geolokalisierung, Geofencing
-  el: υπηρεσίες βάσει τοποθεσίας, γεωεντοπισμός, τοποθεσία χρήστη
-  en: location-based service, geolocation, geofencing, locate
-  es: servicios basados en la localización, geolocalización, geovallado, localización móvil, geolocalizar, ubicación en tiempo real
-  et: asukohapõhised teenused, geolokatsioon
-  fi: sijaintipohjaiset palvelut, geopaikannus, geoaitaus, geopaikannuksen, geoaitauksen
-  fr: services de géolocalisation, géolocalisation, géorepérage, geofencing
-  ga: seirbhísí suímh, geosuíomh, geosuímh, geosuíomhanna
-  hr: lokacijske usluge, geolokacija
-  hu: helyalapú szolgáltatás, geolokáció
-  it: servizi basati sulla posizione, geolocalizzazione, posizione GPS, localizzazione
-  lt: vietos nustatymo paslaugos, geolokacija
-  lv: atrašanās vietas pakalpojumi, ģeolokācija
-  mt: servizzi bbażati fuq il-post, ġeolokazzjoni
-  nl: locatiegebonden diensten, geolocatie
-  pl: usługi lokalizacyjne, geolokalizacja
-  pt: serviços baseados na localização, geolocalização, localizar, localização em tempo real
-  ro: servicii bazate pe locație, geolocalizare, localizare, localizare telefon
-  sk: lokalizačné služby, geolokácia, lokalizačných služieb
-  sl: lokacijske storitve, geolokacija
-  sv: platsbaserade tjänster, geolokalisering
-  see: place, satellite navigation
+  bg: услуги по местоположение
+  cs: služby založené na poloze
+  da: lokationsbaserede tjenester
+  de: standortbezogene Dienste
+  el: υπηρεσίες βάσει τοποθεσίας
+  en: location-based service
+  es: servicios basados en la localización
+  et: asukohapõhised teenused
+  fi: sijaintipohjaiset palvelut
+  fr: services de géolocalisation
+  ga: seirbhísí suímh
+  hr: lokacijske usluge
+  hu: helyalapú szolgáltatás
+  it: servizi basati sulla posizione
+  lt: vietos nustatymo paslaugos
+  lv: atrašanās vietas pakalpojumi
+  mt: servizzi bbażati fuq il-post
+  nl: locatiegebonden diensten
+  pl: usługi lokalizacyjne
+  pt: serviços baseados na localização
+  ro: servicii bazate pe locație
+  sk: lokalizačné služby, lokalizačných služieb
+  sl: lokacijske storitve
+  sv: platsbaserade tjänster
+  see: place, satellite navigation, geolocation, geofencing
+
+geolocation:
+  bg: геолокация
+  cs: geolokace
+  da: geolokation
+  de: Geolokalisierung
+  el: γεωεντοπισμός
+  en: geolocation
+  es: geolocalización, geolocalizar
+  et: geolokatsioon
+  fi: geopaikannus, geopaikannuksen
+  fr: géolocalisation
+  ga: geosuíomh, geosuímh, geosuíomhanna
+  hr: geolokacija
+  hu: geolokáció
+  it: geolocalizzazione
+  lt: geolokacija
+  lv: ģeolokācija
+  mt: ġeolokazzjoni
+  nl: geolocatie
+  pl: geolokalizacja
+  pt: geolocalização
+  ro: geolocalizare
+  sk: geolokácia
+  sl: geolokacija
+  sv: geolokalisering
+  see: location-based service, positioning, place
+
+geofencing:
+  bg: geofencing
+  cs: geofencing
+  da: geofencing
+  de: Geofencing
+  el: geofencing
+  en: geofencing
+  es: geovallado, geofencing
+  et: geofencing
+  fi: geoaitaus, geoaitauksen
+  fr: géorepérage, geofencing
+  ga: geofencing
+  hr: geofencing
+  hu: geofencing
+  it: geofencing
+  lt: geofencing
+  lv: geofencing
+  mt: geofencing
+  nl: geofencing
+  pl: geofencing
+  pt: geofencing
+  ro: geofencing
+  sk: geofencing
+  sl: geofencing
+  sv: geofencing
+  see: location-based service, geolocation
 
 OpenStreetMap:
   bg: OpenStreetMap, OSM
@@ -2056,38 +3568,65 @@ OpenStreetMap:
   see: map, base map
 
 time zone:
-  bg: часова зона, лятно часово време, смяна на времето, зимно часово време
-  cs: časové pásmo, letní čas, změna času, zimní čas
-  da: tidszone, sommertid, vintertid, stille uret, klokkeslæt
-  de: Zeitzone, Sommerzeit, Uhrzeit, Zeitumstellung
-  el: ζώνη ώρας, θερινή ώρα, ώρα Ελλάδας, χειμερινή ώρα
-  en: time zone, daylight saving time, time difference, summer time
-  es: zona horaria, huso horario, horario de verano, cambio de hora, horario de invierno, diferencia horaria
-  et: ajavöönd, suveaeg, kellaaeg, talveaeg, suveaja, talveaja
-  fi: aikavyöhyke, kesäaika, talviaika, kellojen siirto, kellonaika, kesäajan, talviajan
-  fr: fuseau horaire, heure d'été, décalage horaire, changement d'heure, heure d'hiver
-  ga: crios ama, am samhraidh
-  hr: vremenska zona, ljetno računanje vremena, pomicanje sata, zimsko vrijeme, vremenska razlika
-  hu: időzóna, nyári időszámítás, óraátállítás, téli időszámítás, pontos idő, időzónák
-  it: fuso orario, ora legale, ora solare, cambio dell'ora
-  lt: laiko juosta, vasaros laikas, žiemos laikas, laiko zona
-  lv: laika josla, vasaras laiks, ziemas laiks, pulksteņa laiks
-  mt: żona tal-ħin, ħin tas-sajf
-  nl: tijdzone, zomertijd, wintertijd, klok verzetten
-  pl: strefa czasowa, czas letni, zmiana czasu
-  pt: fuso horário, hora de verão, hora de inverno, mudança da hora, diferença horária
-  ro: fus orar, ora de vară, ora de iarnă, schimbarea orei, fusuri orare, diferență de fus orar
-  sk: časové pásmo, letný čas, zmena času, zimný čas
-  sl: časovni pas, poletni čas, premik ure, zimski čas
-  sv: tidszon, sommartid, vintertid, ställa om klockan, klockslag
-  see: calendar
+  bg: часова зона
+  cs: časové pásmo
+  da: tidszone
+  de: Zeitzone
+  el: ζώνη ώρας
+  en: time zone
+  es: zona horaria, huso horario
+  et: ajavöönd
+  fi: aikavyöhyke
+  fr: fuseau horaire
+  ga: crios ama
+  hr: vremenska zona
+  hu: időzóna, időzónák
+  it: fuso orario
+  lt: laiko juosta, laiko zona
+  lv: laika josla
+  mt: żona tal-ħin
+  nl: tijdzone
+  pl: strefa czasowa
+  pt: fuso horário
+  ro: fus orar, fusuri orare
+  sk: časové pásmo
+  sl: časovni pas
+  sv: tidszon
+  see: calendar, daylight saving time
+
+daylight saving time:
+  bg: лятно часово време
+  cs: letní čas
+  da: sommertid
+  de: Sommerzeit, Zeitumstellung
+  el: θερινή ώρα
+  en: daylight saving time, summer time
+  es: horario de verano, cambio de hora
+  et: suveaeg, suveaja
+  fi: kesäaika, kesäajan, kellojen siirto
+  fr: heure d'été, changement d'heure
+  ga: am samhraidh
+  hr: ljetno računanje vremena, pomicanje sata
+  hu: nyári időszámítás, óraátállítás
+  it: ora legale, cambio dell'ora
+  lt: vasaros laikas
+  lv: vasaras laiks
+  mt: ħin tas-sajf
+  nl: zomertijd, klok verzetten
+  pl: czas letni, zmiana czasu
+  pt: hora de verão, mudança da hora
+  ro: ora de vară, schimbarea orei
+  sk: letný čas, zmena času
+  sl: poletni čas
+  sv: sommartid
+  see: time zone
 
 Germany:
   bg: Германия, ФРГ
   cs: Německo, SRN
   da: Tyskland
   de: Deutschland, Bundesrepublik, BRD
-  el: Γερμανία, γερμανικές εταιρείες
+  el: Γερμανία
   en: Germany, Federal Republic of Germany
   es: Alemania, República Federal Alemana
   et: Saksamaa, Saksa
@@ -2097,13 +3636,13 @@ Germany:
   hr: Njemačka
   hu: Németország
   it: Germania, Repubblica Federale Tedesca
-  lt: Vokietija, vokiečių
+  lt: Vokietija
   lv: Vācija
   mt: Ġermanja
   nl: Duitsland
   pl: Niemcy, RFN, Niemiec, Niemczech
   pt: Alemanha, República Federal Alemã
-  ro: Germania, german, germani, nemți
+  ro: Germania, german
   sk: Nemecko, NSR
   sl: Nemčija
   sv: Tyskland
@@ -2146,11 +3685,11 @@ Switzerland:
   es: Suiza, Confederación Suiza
   et: Šveits
   fi: Sveitsi
-  fr: Suisse, suisse romande, helvétique, confédération helvétique
+  fr: Suisse, helvétique, confédération helvétique
   ga: an Eilvéis, Eilvéis, an Eilbhéis
   hr: Švicarska
   hu: Svájc
-  it: Svizzera, Confederazione elvetica, Ticino
+  it: Svizzera, Confederazione elvetica
   lt: Šveicarija
   lv: Šveice
   mt: Żvizzera
@@ -2173,7 +3712,7 @@ France:
   es: Francia
   et: Prantsusmaa
   fi: Ranska
-  fr: France, française, Hexagone, métropole et outre-mer
+  fr: France, française, Hexagone
   ga: an Fhrainc, Frainc
   hr: Francuska
   hu: Franciaország
@@ -2237,7 +3776,7 @@ Spain:
   mt: Spanja
   nl: Spanje
   pl: Hiszpania
-  pt: Espanha, espanhóis
+  pt: Espanha
   ro: Spania
   sk: Španielsko
   sl: Španija
@@ -2278,10 +3817,10 @@ Belgium:
   de: Belgien
   el: Βέλγιο, βελγικός
   en: Belgium
-  es: Bélgica, belga, Flandes, Valonia
+  es: Bélgica, belga
   et: Belgia
   fi: Belgia
-  fr: Belgique, belge, Wallonie, Flandre
+  fr: Belgique, belge
   ga: an Bheilg, Beilg
   hr: Belgija
   hu: Belgium
@@ -2291,12 +3830,66 @@ Belgium:
   mt: Belġju
   nl: België, Belgische
   pl: Belgia
-  pt: Bélgica, belga, Flandres
+  pt: Bélgica, belga
   ro: Belgia
   sk: Belgicko
   sl: Belgija
   sv: Belgien
   see: country, Europe
+
+Flanders:
+  bg: Фландрия
+  cs: Flandry
+  da: Flandern
+  de: Flandern
+  el: Φλάνδρα
+  en: Flanders
+  es: Flandes
+  et: Flandria
+  fi: Flanderi
+  fr: Flandre
+  ga: Flóndras
+  hr: Flandrija
+  hu: Flandria
+  it: Fiandre
+  lt: Flandrija
+  lv: Flandrija
+  mt: Fjandri
+  nl: Vlaanderen
+  pl: Flandria
+  pt: Flandres
+  ro: Flandra
+  sk: Flámsko
+  sl: Flandrija
+  sv: Flandern
+  see: Belgium
+
+Wallonia:
+  bg: Валония
+  cs: Valonsko
+  da: Vallonien
+  de: Wallonien
+  el: Βαλλονία
+  en: Wallonia
+  es: Valonia
+  et: Valloonia
+  fi: Vallonia
+  fr: Wallonie
+  ga: an Vallúin
+  hr: Valonija
+  hu: Vallónia
+  it: Vallonia
+  lt: Valonija
+  lv: Valonija
+  mt: Wallonja
+  nl: Wallonië
+  pl: Walonia
+  pt: Valónia
+  ro: Valonia
+  sk: Valónsko
+  sl: Valonija
+  sv: Vallonien
+  see: Belgium
 
 Netherlands:
   bg: Нидерландия, Холандия
@@ -2318,7 +3911,7 @@ Netherlands:
   mt: Netherlands, Olanda
   nl: Nederland, Holland
   pl: Niderlandy, Holandia
-  pt: Países Baixos, Holanda, holandeses
+  pt: Países Baixos, Holanda
   ro: Țările de Jos, Olanda
   sk: Holandsko
   sl: Nizozemska, Holandija
@@ -2597,7 +4190,7 @@ Poland:
 
 Czechia:
   bg: Чехия
-  cs: Česko, Česká republika, ČR, Čechy, Morava
+  cs: Česko, Česká republika, ČR
   da: Tjekkiet
   de: Tschechien, Tschechische Republik
   el: Τσεχία
@@ -2617,7 +4210,7 @@ Czechia:
   pl: Czechy, Republika Czeska
   pt: Chéquia, República Checa, República Tcheca, Tchéquia
   ro: Cehia, Republica Cehă
-  sk: Česko, Česká republika, ČR, Čechy, Morava
+  sk: Česko, Česká republika, ČR
   sl: Češka, Češka republika
   sv: Tjeckien, Tjeckiska republiken
   see: country, Europe
@@ -2635,7 +4228,7 @@ Slovakia:
   fr: Slovaquie
   ga: an tSlóvaic, Slóvaic
   hr: Slovačka
-  hu: Szlovákia, Felvidék
+  hu: Szlovákia
   it: Slovacchia
   lt: Slovakija
   lv: Slovākija
@@ -2816,7 +4409,7 @@ Cyprus:
   cs: Kypr
   da: Cypern
   de: Zypern
-  el: Κύπρος, κυπριακός, Λευκωσία
+  el: Κύπρος, κυπριακός
   en: Cyprus
   es: Chipre
   et: Küpros
@@ -2893,31 +4486,85 @@ Ireland:
   see: country, Europe
 
 United Kingdom:
-  bg: Обединено кралство, Великобритания, Англия, Британия, Шотландия
-  cs: Spojené království, Velká Británie, Anglie, Británie, Skotsko
-  da: Storbritannien, Det Forenede Kongerige, England, UK
-  de: Vereinigtes Königreich, Großbritannien, England, UK
+  bg: Обединено кралство, Великобритания, Британия
+  cs: Spojené království, Velká Británie, Británie
+  da: Storbritannien, Det Forenede Kongerige, UK
+  de: Vereinigtes Königreich, Großbritannien, UK
   el: Ηνωμένο Βασίλειο, Μεγάλη Βρετανία, Βρετανία, ΗΒ
-  en: United Kingdom, UK, Great Britain, England, Britain, Scotland
-  es: Reino Unido, Gran Bretaña, Inglaterra, británico, Escocia
-  et: Ühendkuningriik, Suurbritannia, Inglismaa
+  en: United Kingdom, UK, Great Britain, Britain
+  es: Reino Unido, Gran Bretaña, británico
+  et: Ühendkuningriik, Suurbritannia
   fi: Yhdistynyt kuningaskunta, Iso-Britannia, Britannia
-  fr: Royaume-Uni, Grande-Bretagne, Angleterre, britannique, Écosse
-  ga: an Ríocht Aontaithe, an Bhreatain Mhór, Sasana, Breatain, RA
-  hr: Ujedinjeno Kraljevstvo, Velika Britanija, Škotska, Britanija
-  hu: Egyesült Királyság, Nagy-Britannia, Anglia, brit, UK
-  it: Regno Unito, Gran Bretagna, Inghilterra, britannico, Scozia
-  lt: Jungtinė Karalystė, Didžioji Britanija, Anglija, Britanija, JK
-  lv: Apvienotā Karaliste, Lielbritānija, Anglija, Britānija
-  mt: Renju Unit, Gran Brittanja, Ingilterra, Brittanja, UK
-  nl: Verenigd Koninkrijk, Groot-Brittannië, Engeland, VK
-  pl: Wielka Brytania, Zjednoczone Królestwo, Anglia, UK, Szkocja
-  pt: Reino Unido, Grã-Bretanha, Inglaterra, britânico, Escócia
-  ro: Regatul Unit, Marea Britanie, Anglia, britanic, Scoția
-  sk: Spojené kráľovstvo, Veľká Británia, Británia, Škótsko
-  sl: Združeno kraljestvo, Velika Britanija, Anglija, Škotska, Britanija
-  sv: Storbritannien, Förenade kungariket, England, UK
+  fr: Royaume-Uni, Grande-Bretagne, britannique
+  ga: an Ríocht Aontaithe, an Bhreatain Mhór, Breatain, RA
+  hr: Ujedinjeno Kraljevstvo, Velika Britanija, Britanija
+  hu: Egyesült Királyság, Nagy-Britannia, brit, UK
+  it: Regno Unito, Gran Bretagna, britannico
+  lt: Jungtinė Karalystė, Didžioji Britanija, Britanija, JK
+  lv: Apvienotā Karaliste, Lielbritānija, Britānija
+  mt: Renju Unit, Gran Brittanja, Brittanja, UK
+  nl: Verenigd Koninkrijk, Groot-Brittannië, VK
+  pl: Wielka Brytania, Zjednoczone Królestwo, UK
+  pt: Reino Unido, Grã-Bretanha, britânico
+  ro: Regatul Unit, Marea Britanie, britanic
+  sk: Spojené kráľovstvo, Veľká Británia, Británia
+  sl: Združeno kraljestvo, Velika Britanija, Britanija
+  sv: Storbritannien, Förenade kungariket, UK
   see: country, Europe
+
+England:
+  bg: Англия
+  cs: Anglie
+  da: England
+  de: England
+  el: Αγγλία
+  en: England
+  es: Inglaterra
+  et: Inglismaa
+  fi: Englannissa
+  fr: Angleterre
+  ga: Sasana
+  hr: Engleska
+  hu: Anglia
+  it: Inghilterra
+  lt: Anglija
+  lv: Anglija
+  mt: Ingilterra
+  nl: Engeland
+  pl: Anglia
+  pt: Inglaterra
+  ro: Anglia
+  sk: Anglicko
+  sl: Anglija
+  sv: England
+  see: United Kingdom
+
+Scotland:
+  bg: Шотландия
+  cs: Skotsko
+  da: Skotland
+  de: Schottland
+  el: Σκωτία
+  en: Scotland
+  es: Escocia
+  et: Šotimaa
+  fi: Skotlanti
+  fr: Écosse
+  ga: Albain
+  hr: Škotska
+  hu: Skócia
+  it: Scozia
+  lt: Škotija
+  lv: Skotija
+  mt: Skozja
+  nl: Schotland
+  pl: Szkocja
+  pt: Escócia
+  ro: Scoția
+  sk: Škótsko
+  sl: Škotska
+  sv: Skottland
+  see: United Kingdom
 
 Ukraine:
   bg: Украйна
@@ -3064,7 +4711,7 @@ Paris:
   es: París
   et: Pariis
   fi: Pariisi
-  fr: Paris, parisien, Île-de-France
+  fr: Paris, parisien
   ga: Páras
   hr: Pariz
   hu: Párizs
@@ -3464,7 +5111,7 @@ Athens:
   cs: Atény
   da: Athen
   de: Athen
-  el: Αθήνα, Αττική
+  el: Αθήνα
   en: Athens
   es: Atenas
   et: Ateena
@@ -3587,7 +5234,7 @@ Moldova:
   nl: Moldavië
   pl: Mołdawia
   pt: Moldávia, Moldova
-  ro: Republica Moldova, Moldova, Basarabia
+  ro: Republica Moldova, Moldova
   sk: Moldavsko
   sl: Moldavija
   sv: Moldavien
@@ -3840,7 +5487,7 @@ Monaco:
   ga: Monacó
   hr: Monako
   hu: Monaco
-  it: Monaco, Montecarlo, Principato di Monaco
+  it: Monaco, Principato di Monaco
   lt: Monakas
   lv: Monako
   mt: Monaco
