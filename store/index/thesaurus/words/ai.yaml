@@ -3,14 +3,14 @@
 artificial intelligence:
   bg: изкуствен интелект, ИИ, AI
   cs: umělá inteligence, AI, UI, artificial intelligence
-  da: kunstig intelligens, AI, KI, AI-løsninger
+  da: kunstig intelligens, AI, KI
   de: Künstliche Intelligenz, KI, AI, A.I.
   el: τεχνητή νοημοσύνη, ΤΝ, AI
-  en: artificial intelligence, AI, AI tools
-  es: inteligencia artificial, IA, AI, herramientas de IA
+  en: artificial intelligence, AI
+  es: inteligencia artificial, IA, AI
   et: tehisintellekt, tehisaru, TI, AI, tehisintellekti
-  fi: tekoäly, AI, keinoäly, tekoälyratkaisu, tekoälysovellus, tekoälysovelluksen
-  fr: intelligence artificielle, IA, AI, outils d'IA
+  fi: tekoäly, AI, keinoäly
+  fr: intelligence artificielle, IA, AI
   ga: intleacht shaorga, AI, IS, hintleacht shaorga
   hr: umjetna inteligencija, AI, ?UI, artificial intelligence
   hu: mesterséges intelligencia, AI, ?MI, mesterséges intelligenciák, A.I.
@@ -18,9 +18,9 @@ artificial intelligence:
   lt: dirbtinis intelektas, DI, AI
   lv: mākslīgais intelekts, MI, AI, mākslīgā intelekta
   mt: intelliġenza artifiċjali, IA, AI, artificial intelligence
-  nl: kunstmatige intelligentie, artificiële intelligentie, AI, KI, slimme software, artificial intelligence
+  nl: kunstmatige intelligentie, artificiële intelligentie, AI, KI, artificial intelligence
   pl: sztuczna inteligencja, AI, ?SI, artificial intelligence
-  pt: inteligência artificial, IA, AI, ferramentas de IA
+  pt: inteligência artificial, IA, AI
   ro: inteligență artificială, IA
   sk: umelá inteligencia, AI, UI, artificial intelligence
   sl: umetna inteligenca, AI, ?UI, artificial intelligence
@@ -109,50 +109,131 @@ neural network:
   see: deep learning, machine learning
 
 language model:
-  bg: езиков модел, голям езиков модел, LLM, GPT
-  cs: jazykový model, velký jazykový model, LLM, GPT
-  da: sprogmodel, stor sprogmodel, LLM, GPT
-  de: Sprachmodell, großes Sprachmodell, LLM, LLMs, GPT, Large Language Model
-  el: γλωσσικό μοντέλο, μεγάλο γλωσσικό μοντέλο, LLM, GPT
-  en: language model, large language model, LLM, GPT, ChatGPT, Mistral AI
-  es: modelo de lenguaje, modelo lingüístico, LLM, ChatGPT, GPT, gran modelo lingüístico
-  et: keelemudel, suur keelemudel, LLM, GPT, keelemudeli
-  fi: kielimalli, suuri kielimalli, LLM, GPT
-  fr: modèle de langage, modèle de langue, grand modèle de langage, LLM, ChatGPT, Mistral
-  ga: samhail teanga, mórshamhail teanga, LLM, samhlacha teanga, GPT
-  hr: jezični model, veliki jezični model, LLM, GPT
-  hu: nyelvi modell, nagy nyelvi modell, LLM, GPT, nyelvmodell
-  it: modello linguistico, modello linguistico di grandi dimensioni, LLM, ChatGPT, large language model
-  lt: kalbos modelis, didysis kalbos modelis, LLM, GPT
-  lv: valodas modelis, lielais valodas modelis, LLM, GPT
-  mt: mudell lingwistiku, mudell tal-lingwa, LLM, mudelli lingwistiċi, GPT
-  nl: taalmodel, groot taalmodel, LLM, GPT, large language model, taalmodellen
-  pl: model językowy, duży model językowy, LLM, GPT
-  pt: modelo de linguagem, modelo linguístico, LLM, ChatGPT, GPT, grande modelo linguístico
-  ro: model lingvistic, model de limbaj, LLM, ChatGPT, modele lingvistice, GPT
-  sk: jazykový model, veľký jazykový model, LLM, GPT
-  sl: jezikovni model, velik jezikovni model, LLM, GPT
-  sv: språkmodell, stor språkmodell, LLM, GPT
+  bg: езиков модел, голям езиков модел, LLM
+  cs: jazykový model, velký jazykový model, LLM
+  da: sprogmodel, stor sprogmodel, LLM
+  de: Sprachmodell, großes Sprachmodell, LLM, LLMs, Large Language Model
+  el: γλωσσικό μοντέλο, μεγάλο γλωσσικό μοντέλο, LLM
+  en: language model, large language model, LLM
+  es: modelo de lenguaje, modelo lingüístico, LLM, gran modelo lingüístico
+  et: keelemudel, suur keelemudel, LLM, keelemudeli
+  fi: kielimalli, suuri kielimalli, LLM
+  fr: modèle de langage, modèle de langue, grand modèle de langage, LLM
+  ga: samhail teanga, mórshamhail teanga, LLM, samhlacha teanga
+  hr: jezični model, veliki jezični model, LLM
+  hu: nyelvi modell, nagy nyelvi modell, LLM, nyelvmodell
+  it: modello linguistico, modello linguistico di grandi dimensioni, LLM, large language model
+  lt: kalbos modelis, didysis kalbos modelis, LLM
+  lv: valodas modelis, lielais valodas modelis, LLM
+  mt: mudell lingwistiku, mudell tal-lingwa, LLM, mudelli lingwistiċi
+  nl: taalmodel, groot taalmodel, LLM, large language model, taalmodellen
+  pl: model językowy, duży model językowy, LLM
+  pt: modelo de linguagem, modelo linguístico, LLM, grande modelo linguístico
+  ro: model lingvistic, model de limbaj, LLM, modele lingvistice
+  sk: jazykový model, veľký jazykový model, LLM
+  sl: jezikovni model, velik jezikovni model, LLM
+  sv: språkmodell, stor språkmodell, LLM
   see: generative AI, natural language processing, chatbot, AI model
+
+ChatGPT:
+  bg: ChatGPT
+  cs: ChatGPT
+  da: ChatGPT
+  de: ChatGPT
+  el: ChatGPT
+  en: ChatGPT
+  es: ChatGPT
+  et: ChatGPT
+  fi: ChatGPT
+  fr: ChatGPT
+  ga: ChatGPT
+  hr: ChatGPT
+  hu: ChatGPT
+  it: ChatGPT
+  lt: ChatGPT
+  lv: ChatGPT
+  mt: ChatGPT
+  nl: ChatGPT
+  pl: ChatGPT
+  pt: ChatGPT
+  ro: ChatGPT
+  sk: ChatGPT
+  sl: ChatGPT
+  sv: ChatGPT
+  see: language model, chatbot, generative AI
+
+GPT:
+  bg: GPT
+  cs: GPT
+  da: GPT
+  de: GPT
+  el: GPT
+  en: GPT
+  es: GPT
+  et: GPT
+  fi: GPT
+  fr: GPT
+  ga: GPT
+  hr: GPT
+  hu: GPT
+  it: GPT
+  lt: GPT
+  lv: GPT
+  mt: GPT
+  nl: GPT
+  pl: GPT
+  pt: GPT
+  ro: GPT
+  sk: GPT
+  sl: GPT
+  sv: GPT
+  see: language model, ChatGPT
+
+Mistral AI:
+  bg: Mistral AI
+  cs: Mistral AI
+  da: Mistral AI
+  de: Mistral AI
+  el: Mistral AI
+  en: Mistral AI
+  es: Mistral AI
+  et: Mistral AI
+  fi: Mistral AI
+  fr: Mistral AI
+  ga: Mistral AI
+  hr: Mistral AI
+  hu: Mistral AI
+  it: Mistral AI
+  lt: Mistral AI
+  lv: Mistral AI
+  mt: Mistral AI
+  nl: Mistral AI
+  pl: Mistral AI
+  pt: Mistral AI
+  ro: Mistral AI
+  sk: Mistral AI
+  sl: Mistral AI
+  sv: Mistral AI
+  see: language model
 
 generative AI:
   bg: генеративен изкуствен интелект, генеративен ИИ, GenAI, генеративен AI
   cs: generativní umělá inteligence, generativní AI, GenAI, generativní modely
   da: generativ kunstig intelligens, generativ AI, genAI
   de: generative KI, generative Künstliche Intelligenz, GenAI
-  el: παραγωγική τεχνητή νοημοσύνη, γενετική τεχνητή νοημοσύνη, γεννητική τεχνητή νοημοσύνη, generative AI, ChatGPT
+  el: παραγωγική τεχνητή νοημοσύνη, γενετική τεχνητή νοημοσύνη, γεννητική τεχνητή νοημοσύνη, generative AI
   en: generative AI, generative artificial intelligence, GenAI, gen AI, AI generator
   es: inteligencia artificial generativa, IA generativa, GenAI, IAG
-  et: generatiivne tehisintellekt, genereeriv tehisintellekt, genereeriv AI, ChatGPT, generatiivne AI
+  et: generatiivne tehisintellekt, genereeriv tehisintellekt, genereeriv AI, generatiivne AI
   fi: generatiivinen tekoäly, genAI
   fr: intelligence artificielle générative, IA générative, GenAI, IA gen, IAG
-  ga: intleacht shaorga ghiniúnach, AI giniúnach, ChatGPT
+  ga: intleacht shaorga ghiniúnach, AI giniúnach
   hr: generativna umjetna inteligencija, generativna UI, GenAI, generativni AI
   hu: generatív mesterséges intelligencia, generatív MI, generatív AI
-  it: intelligenza artificiale generativa, IA generativa, GPT, GenAI
-  lt: generatyvinis dirbtinis intelektas, generatyvinis DI, ChatGPT
-  lv: ģeneratīvais mākslīgais intelekts, ģeneratīvais MI, ChatGPT
-  mt: intelliġenza artifiċjali ġenerattiva, IA ġenerattiva, ChatGPT, generative AI
+  it: intelligenza artificiale generativa, IA generativa, GenAI
+  lt: generatyvinis dirbtinis intelektas, generatyvinis DI
+  lv: ģeneratīvais mākslīgais intelekts, ģeneratīvais MI
+  mt: intelliġenza artifiċjali ġenerattiva, IA ġenerattiva, generative AI
   nl: generatieve AI, generatieve kunstmatige intelligentie, genAI, generatieve modellen
   pl: generatywna sztuczna inteligencja, generatywna AI, GenAI
   pt: inteligência artificial generativa, IA generativa, GenAI
@@ -163,58 +244,112 @@ generative AI:
   see: artificial intelligence, language model, image generation
 
 chatbot:
-  bg: чатбот, чат бот, ChatGPT, бот
-  cs: chatbot, ChatGPT, bot
-  da: chatbot, chatrobot, ChatGPT, bot
-  de: Chatbot, Dialogsystem, ChatGPT, Bot
-  el: chatbot, διαλογικό ρομπότ, τσατμπότ, ψηφιακός βοηθός, bot
+  bg: чатбот, чат бот, ?бот
+  cs: chatbot, ?bot
+  da: chatbot, chatrobot, ?bot
+  de: Chatbot, Dialogsystem, ?Bot
+  el: chatbot, διαλογικό ρομπότ, τσατμπότ, ?bot
   en: chatbot, conversational AI, chat bot, AI chat, ?bot
   es: chatbot, bot conversacional, chat bot, asistente conversacional
-  et: juturobot, vestlusrobot, chatbot, bot, vestlusbot, juturobotid, vestlusroboti
-  fi: chatbotti, keskustelurobotti, botti, ChatGPT, chatbot, keskustelubotti
+  et: juturobot, vestlusrobot, chatbot, ?bot, vestlusbot, juturobotid, vestlusroboti
+  fi: chatbotti, keskustelurobotti, ?botti, chatbot, keskustelubotti
   fr: chatbot, agent conversationnel, dialogueur, robot conversationnel, chat bot, bot conversationnel
-  ga: comhráróbat, róbat comhrá, chatbot, bota comhrá, comhráróbait, bot
-  hr: chatbot, razgovorni robot, ChatGPT, bot
-  hu: csevegőrobot, chatbot, ChatGPT, bot, csetbot
+  ga: comhráróbat, róbat comhrá, chatbot, bota comhrá, comhráróbait, ?bot
+  hr: chatbot, razgovorni robot, ?bot
+  hu: csevegőrobot, chatbot, ?bot, csetbot
   it: chatbot, agente conversazionale, chat bot, assistente chat
-  lt: pokalbių robotas, čatbotas, chatbot, botas
-  lv: tērzēšanas robots, tērzbots, čatbots, chatbot, bots, virtuālais konsultants
-  mt: chatbot, bot tat-taħdit, chatbots, bot
-  nl: chatbot, ChatGPT, digitale gesprekspartner
-  pl: chatbot, czatbot, bot, ChatGPT, wirtualny konsultant
+  lt: pokalbių robotas, čatbotas, chatbot, ?botas
+  lv: tērzēšanas robots, tērzbots, čatbots, chatbot, ?bots, virtuālais konsultants
+  mt: chatbot, bot tat-taħdit, chatbots, ?bot
+  nl: chatbot, digitale gesprekspartner
+  pl: chatbot, czatbot, ?bot, wirtualny konsultant
   pt: chatbot, agente de conversação, chat bot, robô de conversação, chatbots
   ro: chatbot, robot conversațional, chat bot
-  sk: chatbot, ChatGPT, bot
-  sl: klepetalni robot, pogovorni robot, chatbot, ChatGPT, klepetalni boti, bot
-  sv: chattbot, chattrobot, chatbot, ChatGPT
-  see: virtual assistant, language model
+  sk: chatbot, ?bot
+  sl: klepetalni robot, pogovorni robot, chatbot, klepetalni boti, ?bot
+  sv: chattbot, chattrobot, chatbot
+  see: virtual assistant, language model, ChatGPT
 
 virtual assistant:
-  bg: виртуален асистент, гласов асистент, асистент, дигитален асистент, AI асистент
-  cs: virtuální asistent, hlasový asistent, asistent, digitální asistent, AI asistent
-  da: virtuel assistent, stemmeassistent, digital assistent, Copilot
-  de: virtueller Assistent, Sprachassistent, KI-Assistent, ?Assistent, digitaler Assistent, Copilot
-  el: εικονικός βοηθός, φωνητικός βοηθός
-  en: virtual assistant, voice assistant, AI assistant, digital assistant, AI helper
-  es: asistente virtual, asistente de voz, asistente de IA, copiloto de IA, asistente digital
-  et: virtuaalassistent, häälassistent, digiassistent, Siri, virtuaalassistendi, häälassistendi, digiassistendi
-  fi: virtuaaliavustaja, puheavustaja, digitaalinen avustaja, Copilot
-  fr: assistant virtuel, assistant vocal, assistant IA, assistant intelligent, copilote
-  ga: cúntóir fíorúil, cúntóir gutha, cúntóir digiteach
-  hr: virtualni asistent, glasovni asistent, asistent, digitalni asistent, AI asistent
-  hu: virtuális asszisztens, hangasszisztens, digitális asszisztens, Copilot
-  it: assistente virtuale, assistente vocale, copilot, assistente digitale
-  lt: virtualusis asistentas, balso asistentas, virtualus asistentas, balso pagalbininkas
-  lv: virtuālais asistents, balss asistents, balss palīgs
-  mt: assistent virtwali, assistent tal-vuċi, assistent diġitali
-  nl: virtuele assistent, spraakassistent, digitale assistent, Copilot
-  pl: asystent wirtualny, wirtualny asystent, asystent głosowy, asystent, asystent AI, asystent cyfrowy, asystenci
-  pt: assistente virtual, assistente de voz, assistente de IA, assistente digital, copiloto de IA
-  ro: asistent virtual, asistent vocal, asistent digital
-  sk: virtuálny asistent, hlasový asistent, asistent, digitálny asistent, AI asistent
-  sl: virtualni pomočnik, glasovni pomočnik, pomočnik, digitalni asistent, digitalni pomočnik
-  sv: virtuell assistent, röstassistent, digital assistent, Copilot
-  see: chatbot, AI agent
+  bg: виртуален асистент, дигитален асистент, AI асистент
+  cs: virtuální asistent, digitální asistent, AI asistent
+  da: virtuel assistent, digital assistent
+  de: virtueller Assistent, KI-Assistent, digitaler Assistent
+  el: εικονικός βοηθός
+  en: virtual assistant, AI assistant, digital assistant, AI helper
+  es: asistente virtual, asistente de IA, copiloto de IA, asistente digital
+  et: virtuaalassistent, digiassistent, virtuaalassistendi, digiassistendi
+  fi: virtuaaliavustaja, digitaalinen avustaja
+  fr: assistant virtuel, assistant IA, assistant intelligent
+  ga: cúntóir fíorúil, cúntóir digiteach
+  hr: virtualni asistent, digitalni asistent, AI asistent
+  hu: virtuális asszisztens, digitális asszisztens
+  it: assistente virtuale, assistente digitale
+  lt: virtualusis asistentas, virtualus asistentas
+  lv: virtuālais asistents
+  mt: assistent virtwali, assistent diġitali
+  nl: virtuele assistent, digitale assistent
+  pl: asystent wirtualny, wirtualny asystent, asystent AI, asystent cyfrowy
+  pt: assistente virtual, assistente de IA, assistente digital, copiloto de IA
+  ro: asistent virtual, asistent digital
+  sk: virtuálny asistent, digitálny asistent, AI asistent
+  sl: virtualni pomočnik, digitalni asistent, digitalni pomočnik
+  sv: virtuell assistent, digital assistent
+  see: chatbot, AI agent, voice assistant, Copilot
+
+voice assistant:
+  bg: гласов асистент
+  cs: hlasový asistent
+  da: stemmeassistent
+  de: Sprachassistent
+  el: φωνητικός βοηθός
+  en: voice assistant
+  es: asistente de voz
+  et: häälassistent, häälassistendi
+  fi: puheavustaja
+  fr: assistant vocal
+  ga: cúntóir gutha
+  hr: glasovni asistent
+  hu: hangasszisztens
+  it: assistente vocale
+  lt: balso asistentas, balso pagalbininkas
+  lv: balss asistents, balss palīgs
+  mt: assistent tal-vuċi
+  nl: spraakassistent
+  pl: asystent głosowy
+  pt: assistente de voz
+  ro: asistent vocal
+  sk: hlasový asistent
+  sl: glasovni pomočnik
+  sv: röstassistent
+  see: virtual assistant, speech recognition, smart speaker
+
+Copilot:
+  bg: Copilot
+  cs: Copilot
+  da: Copilot
+  de: Copilot
+  el: Copilot
+  en: Copilot
+  es: Copilot
+  et: Copilot
+  fi: Copilot
+  fr: Copilot
+  ga: Copilot
+  hr: Copilot
+  hu: Copilot
+  it: Copilot
+  lt: Copilot
+  lv: Copilot
+  mt: Copilot
+  nl: Copilot
+  pl: Copilot
+  pt: Copilot
+  ro: Copilot
+  sk: Copilot
+  sl: Copilot
+  sv: Copilot
+  see: virtual assistant, coding assistant
 
 AI agent:
   bg: агент с изкуствен интелект, интелигентен агент, AI агент
@@ -245,57 +380,138 @@ AI agent:
 
 AI model:
   bg: модел с изкуствен интелект, модел за машинно обучение, AI модел
-  cs: model umělé inteligence, AI model, předtrénovaný model
-  da: AI-model, fortrænet model
-  de: KI-Modell, vortrainiertes Modell, Foundation Model
-  el: μοντέλο τεχνητής νοημοσύνης, προεκπαιδευμένο μοντέλο, μοντέλο AI
-  en: AI model, machine learning model, pretrained model, foundation model
-  es: modelo de IA, modelo preentrenado, modelo fundacional
-  et: tehisintellekti mudel, eeltreenitud mudel, AI mudel, eeltreenitud mudeli
-  fi: tekoälymalli, esikoulutettu malli
-  fr: modèle d'IA, modèle préentraîné, modèle de fondation
-  ga: samhail intleachta saorga, samhail réamhoilte, samhail AI
-  hr: model umjetne inteligencije, prethodno uvježban model, AI model
-  hu: MI-modell, előtanított modell, alapmodell, AI-modell
-  it: modello di IA, modello preaddestrato, modello di base, foundation model
+  cs: model umělé inteligence, AI model
+  da: AI-model
+  de: KI-Modell
+  el: μοντέλο τεχνητής νοημοσύνης, μοντέλο AI
+  en: AI model, machine learning model
+  es: modelo de IA
+  et: tehisintellekti mudel, AI mudel
+  fi: tekoälymalli
+  fr: modèle d'IA
+  ga: samhail intleachta saorga, samhail AI
+  hr: model umjetne inteligencije, AI model
+  hu: MI-modell, AI-modell
+  it: modello di IA
   lt: dirbtinio intelekto modelis, DI modelis, AI modelis
   lv: mākslīgā intelekta modelis, MI modelis, AI modelis
   mt: mudell tal-IA, mudell tal-intelliġenza artifiċjali, mudell AI
-  nl: AI-model, voorgetraind model, basismodel
-  pl: model AI, model sztucznej inteligencji, model bazowy
-  pt: modelo de IA, modelo pré-treinado, modelo fundacional
-  ro: model de IA, model preantrenat, modele de IA
-  sk: model umelej inteligencie, AI model, predtrénovaný model
-  sl: model umetne inteligence, predhodno naučen model, AI model, modeli UI
-  sv: AI-modell, förtränad modell, grundmodell
-  see: machine learning, language model, inference
+  nl: AI-model
+  pl: model AI, model sztucznej inteligencji
+  pt: modelo de IA
+  ro: model de IA, modele de IA
+  sk: model umelej inteligencie, AI model
+  sl: model umetne inteligence, AI model, modeli UI
+  sv: AI-modell
+  see: machine learning, language model, inference, foundation model
+
+foundation model:
+  bg: базов модел, предварително обучен модел
+  cs: předtrénovaný model
+  da: fortrænet model
+  de: vortrainiertes Modell, Foundation Model
+  el: προεκπαιδευμένο μοντέλο
+  en: pretrained model, foundation model
+  es: modelo preentrenado, modelo fundacional
+  et: eeltreenitud mudel, eeltreenitud mudeli
+  fi: esikoulutettu malli
+  fr: modèle préentraîné, modèle de fondation
+  ga: samhail réamhoilte
+  hr: prethodno uvježban model
+  hu: előtanított modell, alapmodell
+  it: modello preaddestrato, modello di base, foundation model
+  lt: iš anksto apmokytas modelis
+  lv: iepriekš apmācīts modelis
+  mt: foundation model
+  nl: voorgetraind model, basismodel
+  pl: model bazowy
+  pt: modelo pré-treinado, modelo fundacional
+  ro: model preantrenat
+  sk: predtrénovaný model
+  sl: predhodno naučen model
+  sv: förtränad modell, grundmodell
+  see: AI model, language model
 
 AI service:
-  bg: услуга с изкуствен интелект, платформа за изкуствен интелект, AI инструменти, AI услуга
-  cs: služba umělé inteligence, AI platforma, AI nástroje, nástroje umělé inteligence
-  da: AI-tjeneste, AI-platform, AI-værktøj
-  de: KI-Dienst, KI-Plattform, KI als Dienst, KI-Anwendung, KI-Lösung, KI-Tool
-  el: υπηρεσία τεχνητής νοημοσύνης, πλατφόρμα τεχνητής νοημοσύνης, υπηρεσίες AI, εργαλεία AI, λύσεις AI
-  en: AI service, AI platform, AI as a service, AI API, AI solution
-  es: servicio de IA, plataforma de IA, soluciones de IA, API de IA
-  et: tehisintellekti teenus, tehisintellekti platvorm, AI teenus, AI lahendus, AI tööriist, TI lahendused
-  fi: tekoälypalvelu, tekoälyalusta, tekoälytyökalu
-  fr: service d'IA, plateforme d'IA, solution IA, API d'IA
-  ga: seirbhís intleachta saorga, ardán intleachta saorga, uirlisí AI, seirbhísí AI, uirlis AI
-  hr: usluga umjetne inteligencije, platforma umjetne inteligencije, AI alati, alati umjetne inteligencije
-  hu: MI-szolgáltatás, MI-platform, AI-eszköz, MI-megoldás, AI-szolgáltatás
-  it: servizio di IA, piattaforma di IA
-  lt: dirbtinio intelekto paslauga, DI platforma, DI įrankiai, AI įrankiai, DI sprendimai, AI paslaugos
-  lv: mākslīgā intelekta pakalpojums, MI platforma, MI rīki, AI rīki, MI risinājumi, AI pakalpojumi
-  mt: servizz tal-IA, pjattaforma tal-IA, għodod tal-IA, servizzi tal-AI, soluzzjonijiet tal-IA, għodda tal-AI
-  nl: AI-dienst, AI-platform, AI-tool, AI-toepassing, AI-oplossing
-  pl: usługa AI, platforma AI, narzędzia AI, AI jako usługa
-  pt: serviço de IA, plataforma de IA, soluções de IA
-  ro: serviciu de IA, platformă de IA, servicii de IA, soluții IA
-  sk: služba umelej inteligencie, AI platforma, AI nástroje
-  sl: storitev umetne inteligence, platforma umetne inteligence, AI orodja, orodja UI
-  sv: AI-tjänst, AI-plattform, AI-verktyg, AI-lösning, AI-tillämpning
-  see: artificial intelligence, AI model
+  bg: услуга с изкуствен интелект, AI услуга
+  cs: služba umělé inteligence
+  da: AI-tjeneste, AI-løsninger
+  de: KI-Dienst, KI als Dienst, KI-Anwendung, KI-Lösung
+  el: υπηρεσία τεχνητής νοημοσύνης, υπηρεσίες AI, λύσεις AI
+  en: AI service, AI as a service, AI API, AI solution
+  es: servicio de IA, soluciones de IA, API de IA
+  et: tehisintellekti teenus, AI teenus, AI lahendus, TI lahendused
+  fi: tekoälypalvelu, tekoälyratkaisu, tekoälysovellus, tekoälysovelluksen
+  fr: service d'IA, solution IA, API d'IA
+  ga: seirbhís intleachta saorga, seirbhísí AI
+  hr: usluga umjetne inteligencije
+  hu: MI-szolgáltatás, MI-megoldás, AI-szolgáltatás
+  it: servizio di IA
+  lt: dirbtinio intelekto paslauga, DI sprendimai, AI paslaugos
+  lv: mākslīgā intelekta pakalpojums, MI risinājumi, AI pakalpojumi
+  mt: servizz tal-IA, servizzi tal-AI, soluzzjonijiet tal-IA
+  nl: AI-dienst, AI-toepassing, AI-oplossing
+  pl: usługa AI, AI jako usługa
+  pt: serviço de IA, soluções de IA
+  ro: serviciu de IA, servicii de IA, soluții IA
+  sk: služba umelej inteligencie
+  sl: storitev umetne inteligence
+  sv: AI-tjänst, AI-lösning, AI-tillämpning
+  see: artificial intelligence, AI model, AI platform, AI tool
+
+AI platform:
+  bg: платформа за изкуствен интелект
+  cs: AI platforma
+  da: AI-platform
+  de: KI-Plattform
+  el: πλατφόρμα τεχνητής νοημοσύνης
+  en: AI platform
+  es: plataforma de IA
+  et: tehisintellekti platvorm
+  fi: tekoälyalusta
+  fr: plateforme d'IA
+  ga: ardán intleachta saorga
+  hr: platforma umjetne inteligencije
+  hu: MI-platform
+  it: piattaforma di IA
+  lt: DI platforma
+  lv: MI platforma
+  mt: pjattaforma tal-IA
+  nl: AI-platform
+  pl: platforma AI
+  pt: plataforma de IA
+  ro: platformă de IA
+  sk: AI platforma
+  sl: platforma umetne inteligence
+  sv: AI-plattform
+  see: AI service, MLOps
+
+AI tool:
+  bg: AI инструменти
+  cs: AI nástroje, nástroje umělé inteligence
+  da: AI-værktøj
+  de: KI-Tool
+  el: εργαλεία AI
+  en: AI tools
+  es: herramientas de IA
+  et: AI tööriist
+  fi: tekoälytyökalu
+  fr: outils d'IA
+  ga: uirlisí AI, uirlis AI
+  hr: AI alati, alati umjetne inteligencije
+  hu: AI-eszköz
+  it: strumenti di IA
+  lt: DI įrankiai, AI įrankiai
+  lv: MI rīki, AI rīki
+  mt: għodod tal-IA, għodda tal-AI
+  nl: AI-tool
+  pl: narzędzia AI
+  pt: ferramentas de IA
+  ro: instrumente IA
+  sk: AI nástroje
+  sl: AI orodja, orodja UI
+  sv: AI-verktyg
+  see: AI service, artificial intelligence
 
 training data:
   bg: данни за обучение, обучаващи данни
@@ -330,7 +546,7 @@ data annotation:
   da: dataannotering, mærkning af data, annotering, annotere, mærke data
   de: Datenannotation, Annotation, Labeling, Datenkennzeichnung, Daten annotieren
   el: επισημείωση δεδομένων, σχολιασμός δεδομένων, επισημείωση, σήμανση δεδομένων, annotation
-  en: data annotation, data labelling, data labeling, annotation, image annotation
+  en: data annotation, data labelling, data labeling, annotation
   es: anotación de datos, etiquetado de datos, ?etiquetado, anotar datos
   et: andmete märgendamine, annoteerimine, märgendamine, sildistamine, annoteerimise, märgendamise
   fi: datan annotointi, annotointi, annotoinnin
@@ -345,38 +561,65 @@ data annotation:
   nl: data-annotatie, labelen van data, annotatie, annoteren, labelen
   pl: anotacja danych, etykietowanie danych, adnotacja danych, oznaczanie danych
   pt: anotação de dados, rotulagem de dados, rotular dados, etiquetagem de dados, ?anotação
-  ro: adnotarea datelor, etichetarea datelor, ?adnotare, adnotarea imaginilor
+  ro: adnotarea datelor, etichetarea datelor, ?adnotare
   sk: anotácia dát, označovanie dát
   sl: označevanje podatkov, anotacija podatkov
   sv: dataannotering, datamärkning, annotering, annotera, märka data
   see: training data, machine learning
 
 model training:
-  bg: обучение на модел, дообучение, фино настройване, трениране на модел
-  cs: trénování modelu, dolaďování modelu, fine-tuning
-  da: modeltræning, finjustering, træne AI, træne model, fine-tuning
-  de: Modelltraining, KI-Training, Fine-Tuning, Feinabstimmung, KI trainieren, Modell trainieren
-  el: εκπαίδευση μοντέλου, λεπτομερής ρύθμιση, fine-tuning, εκπαίδευση μοντέλων AI
-  en: model training, AI training, fine-tuning, finetuning, train a model
-  es: entrenamiento de modelos, ajuste fino, fine-tuning, entrenamiento de IA
-  et: mudeli treenimine, peenhäälestus, fine-tuning, mudeli õpetamine
-  fi: mallin koulutus, hienosäätö, tekoälyn kouluttaminen, mallin opettaminen, hienosäädön
-  fr: entraînement de modèles, réglage fin, fine tuning, entraînement
-  ga: oiliúint samhla, mionchoigeartú, traenáil samhla, mionchoigeartaithe
-  hr: treniranje modela, fino podešavanje, fine-tuning
-  hu: modelltanítás, finomhangolás, modell betanítása, fine-tuning
-  it: addestramento di modelli, messa a punto, fine-tuning, ?addestramento, ?training
-  lt: modelio mokymas, modelio derinimas, modelio apmokymas, fine-tuning
-  lv: modeļa apmācība, precizēšana, fine-tuning, modeļa trenēšana
-  mt: taħriġ tal-mudell, irfinar tal-mudell, fine-tuning
-  nl: modeltraining, finetuning, AI trainen, model trainen, fine-tuning
-  pl: trenowanie modelu, dostrajanie modelu, uczenie modelu, fine-tuning, trening modelu
-  pt: treino de modelos, treinamento de modelos, ajuste fino, fine-tuning, treino de IA
-  ro: antrenarea modelelor, ajustare fină, fine-tuning
-  sk: trénovanie modelu, dolaďovanie modelu, fine-tuning
-  sl: učenje modela, fino uglaševanje, fine-tuning, treniranje modela
-  sv: modellträning, finjustering, träna AI, träna modell, fine-tuning
-  see: training data, AI model, machine learning
+  bg: обучение на модел, трениране на модел
+  cs: trénování modelu
+  da: modeltræning, træne AI, træne model
+  de: Modelltraining, KI-Training, KI trainieren, Modell trainieren
+  el: εκπαίδευση μοντέλου, εκπαίδευση μοντέλων AI
+  en: model training, AI training, train a model
+  es: entrenamiento de modelos, entrenamiento de IA
+  et: mudeli treenimine, mudeli õpetamine
+  fi: mallin koulutus, tekoälyn kouluttaminen, mallin opettaminen
+  fr: entraînement de modèles, entraînement
+  ga: oiliúint samhla, traenáil samhla
+  hr: treniranje modela
+  hu: modelltanítás, modell betanítása
+  it: addestramento di modelli, ?addestramento, ?training
+  lt: modelio mokymas, modelio apmokymas
+  lv: modeļa apmācība, modeļa trenēšana
+  mt: taħriġ tal-mudell
+  nl: modeltraining, AI trainen, model trainen
+  pl: trenowanie modelu, uczenie modelu, trening modelu
+  pt: treino de modelos, treinamento de modelos, treino de IA
+  ro: antrenarea modelelor
+  sk: trénovanie modelu
+  sl: učenje modela, treniranje modela
+  sv: modellträning, träna AI, träna modell
+  see: training data, AI model, machine learning, fine-tuning
+
+fine-tuning:
+  bg: дообучение, фино настройване
+  cs: dolaďování modelu, fine-tuning
+  da: finjustering, fine-tuning
+  de: Fine-Tuning, Feinabstimmung
+  el: λεπτομερής ρύθμιση, fine-tuning
+  en: fine-tuning, finetuning
+  es: ajuste fino, fine-tuning
+  et: peenhäälestus, fine-tuning
+  fi: hienosäätö, hienosäädön
+  fr: réglage fin, fine tuning
+  ga: mionchoigeartú, mionchoigeartaithe
+  hr: fino podešavanje, fine-tuning
+  hu: finomhangolás, fine-tuning
+  it: messa a punto, fine-tuning
+  lt: modelio derinimas, fine-tuning
+  lv: precizēšana, fine-tuning
+  mt: irfinar tal-mudell, fine-tuning
+  nl: finetuning, fine-tuning
+  pl: dostrajanie modelu, fine-tuning
+  pt: ajuste fino, fine-tuning
+  ro: ajustare fină, fine-tuning
+  sk: dolaďovanie modelu, fine-tuning
+  sl: fino uglaševanje, fine-tuning
+  sv: finjustering, fine-tuning
+  see: model training, language model
 
 inference:
   bg: инференция, извод на модел
@@ -388,11 +631,11 @@ inference:
   es: inferencia, inferencia de modelos
   et: järeldamine, inferents, järeldamise
   fi: inferenssi, mallin päättely
-  fr: inférence, inférence de modèles, API d'inférence, serveur d'inférence
+  fr: inférence, inférence de modèles
   ga: infeireas, infeiris
   hr: inferencija, zaključivanje modela
   hu: inferencia, következtetés, inferenciák
-  it: inferenza, API di inferenza
+  it: inferenza
   lt: išvedimas, modelio išvada
   lv: inference, secināšana
   mt: inferenza
@@ -406,12 +649,12 @@ inference:
   see: AI model, AI service
 
 natural language processing:
-  bg: обработка на естествен език, езикови технологии, NLP, обработка на текст
-  cs: zpracování přirozeného jazyka, jazykové technologie, NLP, zpracování textu
+  bg: обработка на естествен език, езикови технологии, NLP
+  cs: zpracování přirozeného jazyka, jazykové technologie, NLP
   da: naturlig sprogbehandling, sprogteknologi, NLP, sprogbehandling
   de: Verarbeitung natürlicher Sprache, Sprachverarbeitung, Computerlinguistik, NLP
   el: επεξεργασία φυσικής γλώσσας, γλωσσική τεχνολογία, NLP, γλωσσικά εργαλεία
-  en: natural language processing, NLP, language technology, computational linguistics, text processing
+  en: natural language processing, NLP, language technology, computational linguistics
   es: procesamiento del lenguaje natural, PLN, tecnologías del lenguaje, procesamiento de lenguaje, NLP, lenguaje natural
   et: loomuliku keele töötlus, keeletehnoloogia, NLP, keeletöötlus
   fi: luonnollisen kielen käsittely, kieliteknologia, NLP, kielenkäsittely
@@ -423,68 +666,122 @@ natural language processing:
   lt: natūraliosios kalbos apdorojimas, kalbos technologijos, NLP, kalbos apdorojimas
   lv: dabiskās valodas apstrāde, valodu tehnoloģijas, NLP, valodas apstrāde, valodas apstrāžu
   mt: ipproċessar tal-lingwa naturali, teknoloġija tal-lingwa
-  nl: natuurlijke taalverwerking, taaltechnologie, NLP, taalverwerking, tekstbegrip
-  pl: przetwarzanie języka naturalnego, technologie językowe, NLP, przetwarzanie tekstu
+  nl: natuurlijke taalverwerking, taaltechnologie, NLP, taalverwerking
+  pl: przetwarzanie języka naturalnego, technologie językowe, NLP
   pt: processamento de linguagem natural, PLN, tecnologias da linguagem, NLP, linguagem natural
   ro: prelucrarea limbajului natural, procesarea limbajului natural, NLP, limbaj natural
-  sk: spracovanie prirodzeného jazyka, jazykové technológie, NLP, spracovanie textu
-  sl: obdelava naravnega jezika, jezikovne tehnologije, NLP, obdelava besedil
+  sk: spracovanie prirodzeného jazyka, jazykové technológie, NLP
+  sl: obdelava naravnega jezika, jezikovne tehnologije, NLP
   sv: naturlig språkbehandling, språkteknologi, NLP, språkbehandling
   see: language model, text mining, machine translation, speech recognition
 
 machine translation:
-  bg: машинен превод, автоматичен превод, преводач онлайн, онлайн преводач, Google преводач
-  cs: strojový překlad, automatický překlad, překladač, online překladač, DeepL
-  da: maskinoversættelse, automatisk oversættelse, DeepL, Google Translate
-  de: maschinelle Übersetzung, automatische Übersetzung, DeepL, Übersetzungsprogramm, Maschinenübersetzung
+  bg: машинен превод, автоматичен превод, преводач онлайн, онлайн преводач
+  cs: strojový překlad, automatický překlad, překladač, online překladač
+  da: maskinoversættelse, automatisk oversættelse
+  de: maschinelle Übersetzung, automatische Übersetzung, Übersetzungsprogramm, Maschinenübersetzung
   el: μηχανική μετάφραση, αυτόματη μετάφραση, αυτόματος μεταφραστής, μεταφραστικό εργαλείο
-  en: machine translation, automatic translation, DeepL, translation tool, translate online
-  es: traducción automática, traductor automático, DeepL, traductor online
-  et: masintõlge, automaattõlge, Google Translate, tõlkemootor
-  fi: konekäännös, konekääntäminen, automaattinen käännös, Google Translate, DeepL, konekäännöksen, konekääntämisen
-  fr: traduction automatique, DeepL, traduction IA, traduction instantanée
-  ga: meaisínaistriúchán, aistriúchán uathoibríoch, Google Translate, uirlis aistriúcháin, aistritheoir uathoibríoch, meaisínaistriúcháin
-  hr: strojno prevođenje, automatsko prevođenje, prevoditelj online, Google prevoditelj, online prijevod
-  hu: gépi fordítás, fordítóprogram, DeepL, Google Fordító, fordítóprogramok
-  it: traduzione automatica, traduttore automatico, DeepL
-  lt: mašininis vertimas, automatinis vertimas, Google vertėjas, automatinis vertėjas
-  lv: mašīntulkošana, mašīntulkojums, Google tulkotājs, automātiskā tulkošana, tulkošanas rīks
-  mt: traduzzjoni awtomatika, Google Translate, għodda tat-traduzzjoni
-  nl: machinevertaling, automatische vertaling, vertaalmachine, DeepL
+  en: machine translation, automatic translation, translation tool, translate online
+  es: traducción automática, traductor automático, traductor online
+  et: masintõlge, automaattõlge, tõlkemootor
+  fi: konekäännös, konekääntäminen, automaattinen käännös, konekäännöksen, konekääntämisen
+  fr: traduction automatique, traduction IA, traduction instantanée
+  ga: meaisínaistriúchán, aistriúchán uathoibríoch, uirlis aistriúcháin, aistritheoir uathoibríoch, meaisínaistriúcháin
+  hr: strojno prevođenje, automatsko prevođenje, prevoditelj online, online prijevod
+  hu: gépi fordítás, fordítóprogram, fordítóprogramok
+  it: traduzione automatica, traduttore automatico
+  lt: mašininis vertimas, automatinis vertimas, automatinis vertėjas
+  lv: mašīntulkošana, mašīntulkojums, automātiskā tulkošana, tulkošanas rīks
+  mt: traduzzjoni awtomatika, għodda tat-traduzzjoni
+  nl: machinevertaling, automatische vertaling, vertaalmachine
   pl: tłumaczenie maszynowe, tłumaczenie automatyczne, tłumacz online, translator, tłumaczenie AI
-  pt: tradução automática, tradutor automático, DeepL, tradutor online
-  ro: traducere automată, DeepL, traducere online
-  sk: strojový preklad, automatický preklad, prekladač, online prekladač, DeepL
-  sl: strojno prevajanje, strojni prevod, prevajalnik, spletni prevajalnik, Google prevajalnik
-  sv: maskinöversättning, automatisk översättning, översättningsmaskin, DeepL, Google Translate
-  see: translation, natural language processing
+  pt: tradução automática, tradutor automático, tradutor online
+  ro: traducere automată, traducere online
+  sk: strojový preklad, automatický preklad, prekladač, online prekladač
+  sl: strojno prevajanje, strojni prevod, prevajalnik, spletni prevajalnik
+  sv: maskinöversättning, automatisk översättning, översättningsmaskin
+  see: translation, natural language processing, DeepL, Google Translate
+
+DeepL:
+  bg: DeepL
+  cs: DeepL
+  da: DeepL
+  de: DeepL
+  el: DeepL
+  en: DeepL
+  es: DeepL
+  et: DeepL
+  fi: DeepL
+  fr: DeepL
+  ga: DeepL
+  hr: DeepL
+  hu: DeepL
+  it: DeepL
+  lt: DeepL
+  lv: DeepL
+  mt: DeepL
+  nl: DeepL
+  pl: DeepL
+  pt: DeepL
+  ro: DeepL
+  sk: DeepL
+  sl: DeepL
+  sv: DeepL
+  see: machine translation
+
+Google Translate:
+  bg: Google преводач, Google Translate
+  cs: Google Translate
+  da: Google Translate
+  de: Google Übersetzer, Google Translate
+  el: Google Translate
+  en: Google Translate
+  es: Google Translate
+  et: Google Translate
+  fi: Google Translate
+  fr: Google Traduction, Google Translate
+  ga: Google Translate
+  hr: Google prevoditelj, Google Translate
+  hu: Google Fordító, Google Translate
+  it: Google Translate
+  lt: Google vertėjas, Google Translate
+  lv: Google tulkotājs, Google Translate
+  mt: Google Translate
+  nl: Google Translate
+  pl: Google Translate
+  pt: Google Translate
+  ro: Google Translate
+  sk: Google Translate
+  sl: Google prevajalnik, Google Translate
+  sv: Google Translate
+  see: machine translation
 
 translation:
-  bg: превод, преводач, превеждам, превеждане, заклет преводач
-  cs: překlad, překladatel, přeložit, soudní překladatel
-  da: oversættelse, oversætter, oversættelsesbureau, translatør
+  bg: превод, преводач, превеждам, превеждане
+  cs: překlad, překladatel, přeložit
+  da: oversættelse, oversætter, oversættelsesbureau
   de: Übersetzung, Übersetzer, übersetzen, Übersetzungsbüro, Übersetzungsdienst
   el: μετάφραση, μεταφραστής, μεταφράζω, μεταφραστικό γραφείο, μεταφραστικές υπηρεσίες
-  en: translation, translator, translate, sworn translation, certified translation, translation agency
-  es: traducción, traductor, traducir, traducción jurada, traductor jurado, agencia de traducción
+  en: translation, translator, translate, translation agency
+  es: traducción, traductor, traducir, agencia de traducción
   et: tõlge, tõlkija, tõlkimine, tõlkima, tõlkebüroo, tõlketeenus, tõlkimise
   fi: käännös, kääntäjä, kääntää, käännöstoimisto, käännöspalvelu, käännöksen
-  fr: traduction, traducteur, traduire, agence de traduction, traductrice, traduction assermentée
+  fr: traduction, traducteur, traduire, agence de traduction, traductrice
   ga: aistriúchán, aistritheoir, aistrigh, aistritheoirí, aistriúcháin, aistritheora
-  hr: prijevod, prevoditelj, prevođenje, prevesti, prevoditi, sudski tumač
-  hu: fordítás, fordító, fordítani, fordítóiroda, szakfordítás
-  it: traduzione, traduttore, tradurre, traduzione giurata, agenzia di traduzione
+  hr: prijevod, prevoditelj, prevođenje, prevesti, prevoditi
+  hu: fordítás, fordító, fordítani, fordítóiroda
+  it: traduzione, traduttore, tradurre, agenzia di traduzione
   lt: vertimas, vertėjas, versti
   lv: tulkojums, tulkošana, tulkotājs, tulkot
   mt: traduzzjoni, traduttur, ittraduċi
-  nl: vertaling, vertaler, vertalen, vertaalbureau, beëdigd vertaler
-  pl: tłumaczenie, tłumacz, przekład, tłumaczyć, przetłumaczyć, tłumacz przysięgły
-  pt: tradução, tradutor, traduzir, traduções, tradução certificada, tradutor ajuramentado, agência de tradução
-  ro: traducere, traducător, traduceri, traducător autorizat, traduceri legalizate, birou de traduceri
-  sk: preklad, prekladateľ, preložiť, prekladať, súdny prekladateľ
-  sl: prevod, prevajalec, prevajanje, prevesti, prevajati, sodni tolmač, prevajalca
+  nl: vertaling, vertaler, vertalen, vertaalbureau
+  pl: tłumaczenie, tłumacz, przekład, tłumaczyć, przetłumaczyć
+  pt: tradução, tradutor, traduzir, traduções, agência de tradução
+  ro: traducere, traducător, traduceri, birou de traduceri
+  sk: preklad, prekladateľ, preložiť, prekladať
+  sl: prevod, prevajalec, prevajanje, prevesti, prevajati, prevajalca
   sv: översättning, översättare, översättningsbyrå, översättningstjänst
-  see: machine translation, terminology
+  see: machine translation, terminology, sworn translator, interpreting
 
 speech recognition:
   bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка
@@ -492,25 +789,25 @@ speech recognition:
   da: talegenkendelse, stemmegenkendelse, tale til tekst, diktering, speech-to-text
   de: Spracherkennung, Speech-to-Text, Diktieren, Diktat, Spracheingabe, Diktiersoftware
   el: αναγνώριση ομιλίας, αναγνώριση φωνής, φωνή σε κείμενο, speech to text, υπαγόρευση
-  en: speech recognition, speech to text, voice recognition, dictation, voice control
-  es: reconocimiento de voz, reconocimiento del habla, voz a texto, dictado por voz, comandos de voz, speech to text
+  en: speech recognition, speech to text, voice recognition, dictation
+  es: reconocimiento de voz, reconocimiento del habla, voz a texto, dictado por voz, speech to text
   et: kõnetuvastus, kõne tekstiks, dikteerimine, kõnetuvastaja, dikteerimise
   fi: puheentunnistus, puhe tekstiksi, sanelu, speech-to-text, puheentunnistuksen
-  fr: reconnaissance vocale, reconnaissance de la parole, dictée vocale, speech to text, commande vocale
+  fr: reconnaissance vocale, reconnaissance de la parole, dictée vocale, speech to text
   ga: aithint cainte, aithint urlabhra, caint go téacs, deachtú, deachtaithe
   hr: prepoznavanje govora, prepoznavanje glasa, pretvaranje govora, diktiranje, speech to text
-  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, hangvezérlés, speech-to-text
-  it: riconoscimento vocale, riconoscimento del parlato, dettatura vocale, speech to text, comandi vocali
+  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, speech-to-text
+  it: riconoscimento vocale, riconoscimento del parlato, dettatura vocale, speech to text
   lt: kalbos atpažinimas, balso atpažinimas, balso vertimas tekstu, diktavimas, kalba į tekstą
   lv: runas atpazīšana, balss atpazīšana, runa tekstā, diktēšana, balss tekstā
   mt: għarfien tad-diskors, rikonoxximent tal-vuċi, vuċi għal test, speech to text, dettatura
-  nl: spraakherkenning, spraak naar tekst, dicteren, speech-to-text, spraakgestuurd
+  nl: spraakherkenning, spraak naar tekst, dicteren, speech-to-text
   pl: rozpoznawanie mowy, rozpoznawanie głosu, speech to text, dyktowanie
-  pt: reconhecimento de voz, reconhecimento de fala, ditado por voz, speech to text, voz para texto, comandos de voz
-  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text, comandă vocală
+  pt: reconhecimento de voz, reconhecimento de fala, ditado por voz, speech to text, voz para texto
+  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text
   sk: rozpoznávanie reči, rozpoznávanie hlasu, diktovanie, speech to text
   sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text
-  sv: taligenkänning, röstigenkänning, tal till text, diktering, röststyrning, speech-to-text
+  sv: taligenkänning, röstigenkänning, tal till text, diktering, speech-to-text
   see: transcription, speech synthesis, natural language processing
 
 speech synthesis:
@@ -532,7 +829,7 @@ speech synthesis:
   lv: runas sintēze, teksts runā, TTS, teksta ierunāšana
   mt: sintesi tad-diskors, test għal diskors, text to speech, TTS
   nl: spraaksynthese, tekst naar spraak, voorleessoftware, voorlezen, text-to-speech
-  pl: synteza mowy, tekst na mowę, syntezator mowy, text to speech, TTS, lektor
+  pl: synteza mowy, tekst na mowę, syntezator mowy, text to speech, TTS
   pt: síntese de voz, síntese de fala, texto para voz, text to speech, TTS, leitor de voz
   ro: sinteză vocală, sinteza vorbirii, text to speech, TTS, citire text cu voce
   sk: syntéza reči, prevod textu na reč, text to speech, TTS, predčítanie
@@ -544,28 +841,55 @@ text recognition:
   bg: оптично разпознаване на символи, разпознаване на текст, OCR, сканиране на текст
   cs: optické rozpoznávání znaků, rozpoznávání textu, OCR, převod na text
   da: optisk tegngenkendelse, tekstgenkendelse, OCR, aflæse tekst, OCR-scanning
-  de: Texterkennung, OCR, Handschrifterkennung, Zeichenerkennung, Text erkennen
+  de: Texterkennung, OCR, Zeichenerkennung, Text erkennen
   el: οπτική αναγνώριση χαρακτήρων, αναγνώριση κειμένου, OCR, σάρωση κειμένου
-  en: text recognition, OCR, optical character recognition, handwriting recognition, scan to text, read text from images
+  en: text recognition, OCR, optical character recognition, scan to text, read text from images
   es: reconocimiento óptico de caracteres, reconocimiento de texto, OCR, escaneo OCR
   et: tekstituvastus, optiline märgituvastus, OCR, teksti skannimine
-  fi: tekstintunnistus, käsialantunnistus, OCR, tekstin tunnistus, optinen lukeminen, tekstintunnistuksen, käsialantunnistuksen
+  fi: tekstintunnistus, OCR, tekstin tunnistus, optinen lukeminen, tekstintunnistuksen
   fr: reconnaissance optique de caractères, reconnaissance de texte, ROC, OCR, océrisation, lecture automatique, numérisation OCR
   ga: aithint optúil carachtar, aithint téacs, OCR
   hr: optičko prepoznavanje znakova, prepoznavanje teksta, OCR, čitanje teksta
-  hu: optikai karakterfelismerés, szövegfelismerés, OCR, kézírás-felismerés, karakterfelismerés
+  hu: optikai karakterfelismerés, szövegfelismerés, OCR, karakterfelismerés
   it: riconoscimento ottico dei caratteri, riconoscimento del testo, OCR, lettura OCR
   lt: optinis simbolių atpažinimas, teksto atpažinimas, OCR, teksto skenavimas
   lv: optiskā rakstzīmju atpazīšana, teksta atpazīšana, OCR, teksta skenēšana
   mt: rikonoxximent ottiku tal-karattri, rikonoxximent tat-test, OCR
-  nl: tekstherkenning, optische tekenherkenning, handschriftherkenning, OCR, tekst herkennen, handschrift lezen
+  nl: tekstherkenning, optische tekenherkenning, OCR, tekst herkennen
   pl: rozpoznawanie tekstu, optyczne rozpoznawanie znaków, OCR, odczyt tekstu
   pt: reconhecimento ótico de caracteres, reconhecimento de texto, OCR, digitalização OCR
   ro: recunoaștere optică a caracterelor, recunoașterea textului, OCR, scanare OCR
   sk: optické rozpoznávanie znakov, rozpoznávanie textu, OCR, prevod na text
   sl: optično prepoznavanje znakov, prepoznavanje besedila, OCR
-  sv: textigenkänning, optisk teckenigenkänning, handskriftsigenkänning, OCR, läsa av text, OCR-tolkning
-  see: document processing, image recognition
+  sv: textigenkänning, optisk teckenigenkänning, OCR, läsa av text, OCR-tolkning
+  see: document processing, image recognition, handwriting recognition
+
+handwriting recognition:
+  bg: разпознаване на ръкописен текст
+  cs: rozpoznávání rukopisu
+  da: håndskriftsgenkendelse
+  de: Handschrifterkennung
+  el: αναγνώριση χειρογράφου
+  en: handwriting recognition
+  es: reconocimiento de escritura a mano
+  et: käekirjatuvastus
+  fi: käsialantunnistus, käsialantunnistuksen
+  fr: reconnaissance de l'écriture manuscrite
+  ga: aithint lámhscríbhneoireachta
+  hr: prepoznavanje rukopisa
+  hu: kézírás-felismerés
+  it: riconoscimento della scrittura
+  lt: rašysenos atpažinimas
+  lv: rokraksta atpazīšana
+  mt: rikonoxximent tal-kitba
+  nl: handschriftherkenning, handschrift lezen
+  pl: rozpoznawanie pisma odręcznego
+  pt: reconhecimento de escrita manual
+  ro: recunoașterea scrisului de mână
+  sk: rozpoznávanie rukopisu
+  sl: prepoznavanje rokopisa
+  sv: handskriftsigenkänning
+  see: text recognition
 
 image recognition:
   bg: разпознаване на изображения, класификация на изображения
@@ -622,31 +946,58 @@ computer vision:
   see: image recognition, image processing, video analysis
 
 image processing:
-  bg: обработка на изображения, анализ на изображения
-  cs: zpracování obrazu, analýza obrazu, úprava obrázků
-  da: billedbehandling, billedanalyse, fotoredigering, Photoshop, redigere billeder
-  de: Bildverarbeitung, Bildanalyse, Bildbearbeitung, Photoshop, Bilder bearbeiten, Fotobearbeitung
-  el: επεξεργασία εικόνας, ανάλυση εικόνας
-  en: image processing, image analysis, image editing, image enhancement
-  es: procesamiento de imágenes, tratamiento de imágenes, análisis de imágenes, edición de fotos, editar imágenes
-  et: pilditöötlus, pildianalüüs, pildi töötlemine, pildianalüüsi
-  fi: kuvankäsittely, kuva-analyysi, kuvien muokkaus, kuvanmuokkaus, Photoshop, kuvanmuokkauksen
-  fr: traitement d'images, analyse d'images, Photoshop
-  ga: próiseáil íomhánna, anailís íomhánna
-  hr: obrada slike, obrada slika, analiza slike
-  hu: képfeldolgozás, képelemzés, fényképek szerkesztése, Photoshop
-  it: elaborazione delle immagini, analisi delle immagini, ritocco foto
-  lt: vaizdų apdorojimas, vaizdų analizė
-  lv: attēlu apstrāde, attēlu analīze, attēlu apstrāžu
-  mt: ipproċessar tal-immaġni, analiżi tal-immaġni
-  nl: beeldverwerking, beeldanalyse, beeldbewerking, Photoshop, foto's bewerken
-  pl: przetwarzanie obrazów, analiza obrazu, obróbka zdjęć, edycja obrazu
-  pt: processamento de imagem, análise de imagem, processamento de imagens, tratamento de imagem, análise de imagens
-  ro: prelucrarea imaginilor, procesarea imaginilor, analiza imaginilor
-  sk: spracovanie obrazu, analýza obrazu, úprava obrázkov
-  sl: obdelava slik, analiza slik, urejanje fotografije
-  sv: bildbehandling, bildanalys, fotoredigering, Photoshop, redigera bilder
-  see: computer vision, image recognition
+  bg: обработка на изображения
+  cs: zpracování obrazu
+  da: billedbehandling
+  de: Bildverarbeitung
+  el: επεξεργασία εικόνας
+  en: image processing
+  es: procesamiento de imágenes, tratamiento de imágenes
+  et: pilditöötlus, pildi töötlemine
+  fi: kuvankäsittely
+  fr: traitement d'images
+  ga: próiseáil íomhánna
+  hr: obrada slike, obrada slika
+  hu: képfeldolgozás
+  it: elaborazione delle immagini
+  lt: vaizdų apdorojimas
+  lv: attēlu apstrāde, attēlu apstrāžu
+  mt: ipproċessar tal-immaġni
+  nl: beeldverwerking
+  pl: przetwarzanie obrazów
+  pt: processamento de imagem, processamento de imagens, tratamento de imagem
+  ro: prelucrarea imaginilor, procesarea imaginilor
+  sk: spracovanie obrazu
+  sl: obdelava slik
+  sv: bildbehandling
+  see: computer vision, image recognition, graphic design, image analysis
+
+image analysis:
+  bg: анализ на изображения
+  cs: analýza obrazu
+  da: billedanalyse
+  de: Bildanalyse
+  el: ανάλυση εικόνας
+  en: image analysis
+  es: análisis de imágenes
+  et: pildianalüüs, pildianalüüsi
+  fi: kuva-analyysi
+  fr: analyse d'images
+  ga: anailís íomhánna
+  hr: analiza slike
+  hu: képelemzés
+  it: analisi delle immagini
+  lt: vaizdų analizė
+  lv: attēlu analīze
+  mt: analiżi tal-immaġni
+  nl: beeldanalyse
+  pl: analiza obrazu
+  pt: análise de imagem, análise de imagens
+  ro: analiza imaginilor
+  sk: analýza obrazu
+  sl: analiza slik
+  sv: bildanalys
+  see: image processing, image recognition
 
 face recognition:
   bg: лицево разпознаване, разпознаване на лица
@@ -654,11 +1005,11 @@ face recognition:
   da: ansigtsgenkendelse, genkende ansigter
   de: Gesichtserkennung, Gesichter erkennen, Gesichtsscan
   el: αναγνώριση προσώπου
-  en: face recognition, facial recognition, facial ID, face ID
+  en: face recognition, facial recognition
   es: reconocimiento facial, identificación facial, reconocimiento de caras
   et: näotuvastus, näo tuvastamine
   fi: kasvojentunnistus, kasvontunnistus, kasvojen tunnistus, kasvojentunnistuksen, kasvontunnistuksen
-  fr: reconnaissance faciale, identification faciale, visage
+  fr: reconnaissance faciale, identification faciale
   ga: aithint aghaidhe
   hr: prepoznavanje lica
   hu: arcfelismerés, arcazonosítás
@@ -681,7 +1032,7 @@ object detection:
   da: objektdetektion, objektgenkendelse
   de: Objekterkennung, Objektdetektion
   el: ανίχνευση αντικειμένων, αναγνώριση αντικειμένων, εντοπισμός αντικειμένων
-  en: object detection, object recognition, object tracking
+  en: object detection, object recognition
   es: detección de objetos, reconocimiento de objetos
   et: objektituvastus, objektide tuvastamine, objektide tuvastamise
   fi: kohteentunnistus, esineentunnistus, kohteentunnistuksen, esineentunnistuksen
@@ -720,14 +1071,14 @@ number plate recognition:
   lt: valstybinių numerių atpažinimas, numerių atpažinimas
   lv: numura zīmju atpazīšana, numurzīmju atpazīšana
   mt: rikonoxximent tal-pjanċi, rikonoxximent tan-numri tar-reġistrazzjoni
-  nl: kentekenherkenning, nummerplaatherkenning, ANPR, kentekencamera, ANPR-camera
+  nl: kentekenherkenning, nummerplaatherkenning, ANPR
   pl: rozpoznawanie tablic rejestracyjnych, odczyt tablic rejestracyjnych, ANPR
   pt: reconhecimento de matrículas, reconhecimento de placas, leitura de matrículas, ANPR
   ro: recunoașterea numerelor de înmatriculare, citire numere auto, recunoaștere numere auto, ANPR
   sk: rozpoznávanie evidenčných čísel, rozpoznávanie ŠPZ
   sl: prepoznavanje registrskih tablic, prepoznava tablic, ANPR
   sv: registreringsskyltavläsning, nummerplåtsigenkänning, ANPR
-  see: text recognition, object detection, video surveillance
+  see: text recognition, object detection, video surveillance, number plate camera
 
 video analysis:
   bg: видеоанализ, анализ на видео
@@ -739,7 +1090,7 @@ video analysis:
   es: análisis de vídeo, videoanálisis, analítica de vídeo
   et: videoanalüüs, videoanalüütika, videoanalüüsi
   fi: videoanalyysi, videoanalytiikka
-  fr: analyse vidéo, analyse de vidéos, vidéo intelligente, vidéosurveillance algorithmique
+  fr: analyse vidéo, analyse de vidéos, vidéo intelligente
   ga: anailís físe
   hr: analiza videozapisa, videoanaliza
   hu: videóelemzés, videoanalitika, videoanalitikai
@@ -811,43 +1162,70 @@ deepfake:
   see: disinformation, image generation
 
 automatic summarisation:
-  bg: автоматично резюмиране, обобщаване на текст, резюме, резюмиране
-  cs: automatická sumarizace, shrnutí textu, shrnutí, sumarizace
-  da: automatisk resumé, tekstresumé, resumé, opsummere, sammenfatte
-  de: Textzusammenfassung, automatische Zusammenfassung, Zusammenfassung
-  el: αυτόματη περίληψη, σύνοψη κειμένου, περίληψη, σύνοψη, περίληψη κειμένων
-  en: automatic summarisation, text summarization, summarisation, ?summary, summarize
+  bg: автоматично резюмиране, обобщаване на текст, резюмиране
+  cs: automatická sumarizace, shrnutí textu, sumarizace
+  da: automatisk resumé, tekstresumé, opsummere, sammenfatte
+  de: Textzusammenfassung, automatische Zusammenfassung
+  el: αυτόματη περίληψη, σύνοψη κειμένου, περίληψη κειμένων
+  en: automatic summarisation, text summarization, summarisation, summarize
   es: resumen automático, resumen de textos, resumir
-  et: automaatne kokkuvõte, teksti kokkuvõtmine, kokkuvõte, kokkuvõtte tegemine, kokkuvõtte tegemise
-  fi: automaattinen tiivistäminen, tekstin tiivistäminen, tiivistelmä, yhteenveto, tiivistää, yhteenvedon
+  et: automaatne kokkuvõte, teksti kokkuvõtmine, kokkuvõtte tegemine, kokkuvõtte tegemise
+  fi: automaattinen tiivistäminen, tekstin tiivistäminen, tiivistää
   fr: résumé automatique, synthèse de texte, résumer, résumé de texte, synthèse automatique
-  ga: achoimriú uathoibríoch, achoimriú téacs, achoimre, achoimriú, achoimrithe
-  hr: automatsko sažimanje, sažimanje teksta, sažetak, sažeci, sažeti tekst
-  hu: automatikus összefoglalás, szövegösszefoglalás, összefoglaló, összefoglalás
-  it: riassunto automatico, sintesi di testi, riassumere, riassunto, sintesi automatica
-  lt: automatinis santraukų sudarymas, teksto santrauka, santrauka
-  lv: automātisks kopsavilkums, teksta kopsavilkums, kopsavilkums
-  mt: sommarju awtomatiku, sommarju tat-test, sommarju, fil-qosor
+  ga: achoimriú uathoibríoch, achoimriú téacs, achoimriú, achoimrithe
+  hr: automatsko sažimanje, sažimanje teksta, sažeti tekst
+  hu: automatikus összefoglalás, szövegösszefoglalás, összefoglalás
+  it: riassunto automatico, sintesi di testi, riassumere, sintesi automatica
+  lt: automatinis santraukų sudarymas, teksto santrauka
+  lv: automātisks kopsavilkums, teksta kopsavilkums
+  mt: sommarju awtomatiku, sommarju tat-test
   nl: automatische samenvatting, tekstsamenvatting, samenvatten
-  pl: automatyczne streszczanie, streszczenie tekstu, streszczenie, streszczać, podsumowanie tekstu
+  pl: automatyczne streszczanie, streszczenie tekstu, streszczać, podsumowanie tekstu
   pt: resumo automático, sumarização de texto, resumir texto, resumir
-  ro: rezumare automată, rezumarea textelor, ?rezumat
-  sk: automatická sumarizácia, zhrnutie textu, zhrnutie, sumarizácia
-  sl: samodejno povzemanje, povzemanje besedil, povzetek, povzetki, povzeti besedilo
-  sv: automatisk sammanfattning, textsammanfattning, sammanfatta, sammanfattning
-  see: natural language processing, text mining
+  ro: rezumare automată, rezumarea textelor
+  sk: automatická sumarizácia, zhrnutie textu, sumarizácia
+  sl: samodejno povzemanje, povzemanje besedil, povzeti besedilo
+  sv: automatisk sammanfattning, textsammanfattning, sammanfatta
+  see: natural language processing, text mining, text summary
+
+text summary:
+  bg: резюме
+  cs: shrnutí
+  da: resumé
+  de: Zusammenfassung
+  el: περίληψη, σύνοψη
+  en: ?summary
+  es: ?resumen
+  et: kokkuvõte
+  fi: tiivistelmä, yhteenveto, yhteenvedon
+  fr: ?résumé
+  ga: achoimre
+  hr: sažetak, sažeci
+  hu: összefoglaló
+  it: riassunto
+  lt: santrauka
+  lv: kopsavilkums
+  mt: sommarju
+  nl: samenvatting
+  pl: streszczenie
+  pt: ?resumo
+  ro: ?rezumat
+  sk: zhrnutie
+  sl: povzetek, povzetki
+  sv: sammanfattning
+  see: automatic summarisation
 
 text mining:
-  bg: анализ на текст, извличане на информация от текст
+  bg: анализ на текст
   cs: analýza textu, dolování z textu, vytěžování textu
   da: tekstanalyse, text mining
   de: Textanalyse, Text Mining, Textauswertung, Textmining
   el: ανάλυση κειμένου, εξόρυξη κειμένου, text mining
-  en: text mining, text analysis, text analytics, information extraction
-  es: análisis de textos, minería de textos, extracción de información, text mining, análisis textual
+  en: text mining, text analysis, text analytics
+  es: análisis de textos, minería de textos, text mining, análisis textual
   et: tekstianalüüs, tekstikaeve, tekstianalüüsi
   fi: tekstianalyysi, tekstinlouhinta
-  fr: analyse de texte, fouille de textes, extraction d'information, text mining, analyse textuelle
+  fr: analyse de texte, fouille de textes, text mining, analyse textuelle
   ga: anailís téacs, mianadóireacht téacs
   hr: analiza teksta, rudarenje teksta
   hu: szövegelemzés, szövegbányászat, szövegbányászati
@@ -919,31 +1297,58 @@ entity recognition:
   see: text mining, natural language processing
 
 data classification:
-  bg: автоматична класификация, класификация на текст
-  cs: klasifikace dat, klasifikace textu
-  da: dataklassificering, tekstklassificering
-  de: Datenklassifikation, Textklassifikation, Klassifikator, Klassifizierung, Klassifikation, klassifizieren
-  el: ταξινόμηση δεδομένων, ταξινόμηση κειμένου, κατηγοριοποίηση δεδομένων, κατηγοριοποίηση
-  en: data classification, text classification, classifier, categorisation, document classification
-  es: clasificación de datos, clasificación de textos, clasificación automática, categorización
-  et: andmete liigitamine, teksti liigitamine, klassifitseerimine, andmete liigitamise, klassifitseerimise
-  fi: datan luokittelu, tekstin luokittelu
-  fr: classification de données, classification de textes, classification automatique, catégorisation, classer des données
-  ga: aicmiú sonraí, aicmiú téacs
-  hr: klasifikacija podataka, klasifikacija teksta
-  hu: adatosztályozás, szövegosztályozás
-  it: classificazione dei dati, classificazione di testi, classificazione automatica, categorizzazione
-  lt: duomenų klasifikavimas, teksto klasifikavimas
-  lv: datu klasifikācija, teksta klasifikācija
-  mt: klassifikazzjoni tad-data, klassifikazzjoni tat-test
-  nl: dataclassificatie, tekstclassificatie
-  pl: klasyfikacja danych, klasyfikacja tekstu
-  pt: classificação de dados, classificação de textos, classificação automática, categorização
-  ro: clasificarea datelor, clasificarea textelor, clasificare automată, categorizare
-  sk: klasifikácia údajov, klasifikácia textu
-  sl: razvrščanje podatkov, razvrščanje besedil
-  sv: dataklassificering, textklassificering
-  see: machine learning, cluster analysis
+  bg: автоматична класификация
+  cs: klasifikace dat
+  da: dataklassificering
+  de: Datenklassifikation, Klassifikator, ?Klassifizierung, ?Klassifikation, klassifizieren
+  el: ταξινόμηση δεδομένων, κατηγοριοποίηση δεδομένων, κατηγοριοποίηση
+  en: data classification, classifier, categorisation
+  es: clasificación de datos, clasificación automática, categorización
+  et: andmete liigitamine, klassifitseerimine, andmete liigitamise, klassifitseerimise
+  fi: datan luokittelu
+  fr: classification de données, classification automatique, catégorisation, classer des données
+  ga: aicmiú sonraí
+  hr: klasifikacija podataka
+  hu: adatosztályozás
+  it: classificazione dei dati, classificazione automatica, categorizzazione
+  lt: duomenų klasifikavimas
+  lv: datu klasifikācija
+  mt: klassifikazzjoni tad-data
+  nl: dataclassificatie
+  pl: klasyfikacja danych
+  pt: classificação de dados, classificação automática, categorização
+  ro: clasificarea datelor, clasificare automată, categorizare
+  sk: klasifikácia údajov
+  sl: razvrščanje podatkov
+  sv: dataklassificering
+  see: machine learning, cluster analysis, text classification
+
+text classification:
+  bg: класификация на текст
+  cs: klasifikace textu
+  da: tekstklassificering
+  de: Textklassifikation
+  el: ταξινόμηση κειμένου
+  en: text classification, document classification
+  es: clasificación de textos
+  et: teksti liigitamine
+  fi: tekstin luokittelu
+  fr: classification de textes
+  ga: aicmiú téacs
+  hr: klasifikacija teksta
+  hu: szövegosztályozás
+  it: classificazione di testi
+  lt: teksto klasifikavimas
+  lv: teksta klasifikācija
+  mt: klassifikazzjoni tat-test
+  nl: tekstclassificatie
+  pl: klasyfikacja tekstu
+  pt: classificação de textos
+  ro: clasificarea textelor
+  sk: klasifikácia textu
+  sl: razvrščanje besedil
+  sv: textklassificering
+  see: data classification, text mining
 
 language detection:
   bg: разпознаване на език, определяне на език
@@ -973,58 +1378,85 @@ language detection:
   see: natural language processing, machine translation
 
 search engine:
-  bg: търсачка, търсеща машина, търсене в интернет, Google, търся
-  cs: vyhledávač, fulltextové vyhledávání, vyhledávání, hledat, Google, Seznam, hledání
-  da: søgemaskine, fritekstsøgning, søgefunktion, Google
-  de: Suchmaschine, Suchdienst, Volltextsuche, Suchfunktion, ?Suche, Google
-  el: μηχανή αναζήτησης, αναζήτηση κειμένου, Google
-  en: search engine, full-text search, enterprise search, search engines, Google
-  es: buscador, motor de búsqueda, Google
-  et: otsingumootor, otsimootor, otsing, Google
-  fi: hakukone, tekstihaku, hakutoiminto, Google, ?haku, tekstihaun, hakutoiminnon
-  fr: moteur de recherche, recherche plein texte, Google, Qwant, référencement naturel
-  ga: inneall cuardaigh, cuardach gréasáin, Google
-  hr: tražilica, pretraživač, pretraživanje, tražiti, Google, pretraživati
-  hu: keresőmotor, keresőgép, keresőprogram, kereső, Google, keresni, keresőprogramok
-  it: motore di ricerca, Google, ricerca full text
-  lt: paieškos sistema, paieškos variklis, Google, paieška internete
-  lv: meklētājprogramma, meklētājs, Google, meklēšana internetā
-  mt: magna tat-tiftix, search engine, Google, tiftix fl-internet
-  nl: zoekmachine, Google, zoekfunctie, doorzoeken
-  pl: wyszukiwarka, wyszukiwarka internetowa, szukanie, szukać, wyszukiwanie, wyszukiwarek, Google
-  pt: motor de busca, motor de pesquisa, buscador, Google
-  ro: motor de căutare, motoare de căutare, Google
-  sk: vyhľadávač, fulltextové vyhľadávanie, vyhľadávanie, hľadať, Google, hľadanie
-  sl: iskalnik, spletni iskalnik, iskanje, iskati, Google, poišči
-  sv: sökmotor, söktjänst, fritextsökning, sökfunktion, Google, fritextsök
-  see: semantic search
+  bg: търсачка, търсеща машина, търсене в интернет
+  cs: vyhledávač, ?vyhledávání
+  da: søgemaskine, søgefunktion
+  de: Suchmaschine, Suchdienst, Suchfunktion, ?Suche
+  el: μηχανή αναζήτησης
+  en: search engine, search engines
+  es: buscador, motor de búsqueda
+  et: otsingumootor, otsimootor, ?otsing
+  fi: hakukone, hakutoiminto, ?haku, hakutoiminnon
+  fr: moteur de recherche
+  ga: inneall cuardaigh, cuardach gréasáin
+  hr: tražilica, pretraživač, ?pretraživanje
+  hu: keresőmotor, keresőgép, keresőprogram, kereső, keresőprogramok
+  it: motore di ricerca
+  lt: paieškos sistema, paieškos variklis, paieška internete
+  lv: meklētājprogramma, meklētājs, meklēšana internetā
+  mt: magna tat-tiftix, search engine, tiftix fl-internet
+  nl: zoekmachine, zoekfunctie
+  pl: wyszukiwarka, wyszukiwarka internetowa, ?wyszukiwanie, wyszukiwarek
+  pt: motor de busca, motor de pesquisa, buscador
+  ro: motor de căutare, motoare de căutare
+  sk: vyhľadávač, ?vyhľadávanie
+  sl: iskalnik, spletni iskalnik, ?iskanje
+  sv: sökmotor, söktjänst, sökfunktion
+  see: semantic search, full-text search
+
+full-text search:
+  bg: пълнотекстово търсене
+  cs: fulltextové vyhledávání
+  da: fritekstsøgning
+  de: Volltextsuche
+  el: αναζήτηση κειμένου
+  en: full-text search
+  es: búsqueda de texto completo
+  et: täistekstiotsing
+  fi: tekstihaku, tekstihaun
+  fr: recherche plein texte
+  ga: cuardach lántéacs
+  hr: pretraživanje punog teksta
+  hu: teljes szöveges keresés
+  it: ricerca full text
+  lt: viso teksto paieška
+  lv: pilnteksta meklēšana
+  mt: full-text search
+  nl: full-text zoeken
+  pl: wyszukiwanie pełnotekstowe
+  pt: pesquisa de texto integral
+  ro: căutare full-text
+  sk: fulltextové vyhľadávanie
+  sl: iskanje po celotnem besedilu
+  sv: fritextsökning, fritextsök
+  see: search engine, search index, document search
 
 semantic search:
   bg: семантично търсене, смислово търсене
   cs: sémantické vyhledávání
   da: semantisk søgning, intelligent søgning
-  de: semantische Suche, Vektorsuche, intelligente Suche
+  de: semantische Suche, intelligente Suche
   el: σημασιολογική αναζήτηση, έξυπνη αναζήτηση
-  en: semantic search, vector search
-  es: búsqueda semántica, búsqueda vectorial
+  en: semantic search
+  es: búsqueda semántica
   et: semantiline otsing, tähenduspõhine otsing
   fi: semanttinen haku, älykäs haku
-  fr: recherche sémantique, recherche vectorielle
+  fr: recherche sémantique
   ga: cuardach séimeantach
   hr: semantičko pretraživanje
   hu: szemantikus keresés, okos keresés
-  it: ricerca semantica, ricerca vettoriale
+  it: ricerca semantica
   lt: semantinė paieška
   lv: semantiskā meklēšana
   mt: tiftix semantiku
-  nl: semantisch zoeken, vectorzoekmachine, slim zoeken
+  nl: semantisch zoeken, slim zoeken
   pl: wyszukiwanie semantyczne, wyszukiwanie znaczeniowe
   pt: pesquisa semântica, busca semântica
   ro: căutare semantică
   sk: sémantické vyhľadávanie
   sl: semantično iskanje
   sv: semantisk sökning, smart sökning
-  see: search engine, retrieval-augmented generation, text embedding
+  see: search engine, retrieval-augmented generation, text embedding, vector database
 
 retrieval-augmented generation:
   bg: генериране с извличане на информация, RAG
@@ -1083,24 +1515,24 @@ text embedding:
 recommendation system:
   bg: препоръчваща система, система за препоръки, препоръки за продукти
   cs: doporučovací systém, doporučování, doporučení produktů
-  da: anbefalingssystem, anbefalinger
-  de: Empfehlungssystem, Empfehlungsdienst, Empfehlungen, Recommender
+  da: anbefalingssystem
+  de: Empfehlungssystem, Empfehlungsdienst, Recommender
   el: σύστημα συστάσεων, προτάσεις προϊόντων, εξατομικευμένες προτάσεις
-  en: recommendation system, recommender system, recommendation engine, ?recommendations, personalised recommendations
+  en: recommendation system, recommender system, recommendation engine, personalised recommendations
   es: sistema de recomendación, recomendador, recomendaciones personalizadas, recomendación de productos
-  et: soovitussüsteem, soovitused
-  fi: suosittelujärjestelmä, suosittelu, suositukset
+  et: soovitussüsteem
+  fi: suosittelujärjestelmä, suosittelu
   fr: système de recommandation, moteur de recommandation, suggestions personnalisées, recommandation de produits
-  ga: córas moltaí, moltaí
+  ga: córas moltaí
   hr: sustav za preporuke, sustav preporuka, preporuke proizvoda
   hu: ajánlórendszer
   it: sistema di raccomandazione, suggerimenti personalizzati, consigli personalizzati
   lt: rekomendacijų sistema, rekomendavimo sistema
   lv: ieteikumu sistēma, ieteikumi produktiem
   mt: sistema ta' rakkomandazzjoni
-  nl: aanbevelingssysteem, aanbevelingen
-  pl: system rekomendacji, system rekomendacyjny, rekomendacje, polecanie produktów, silnik rekomendacji
-  pt: sistema de recomendação, recomendação, recomendações personalizadas, recomendação de produtos
+  nl: aanbevelingssysteem
+  pl: system rekomendacji, system rekomendacyjny, polecanie produktów, silnik rekomendacji
+  pt: sistema de recomendação, recomendações personalizadas, recomendação de produtos
   ro: sistem de recomandare, recomandări personalizate, sisteme de recomandare
   sk: odporúčací systém, odporúčania produktov
   sl: priporočilni sistem, priporočila izdelkov
@@ -1162,58 +1594,112 @@ ontology:
   see: knowledge graph, terminology
 
 terminology:
-  bg: терминология, терминологичен речник, термини, специализирани думи
-  cs: terminologie, názvosloví, odborné výrazy, pojmy
-  da: terminologi, termbase
-  de: Terminologie, Fachwortschatz, Terminologiedatenbank, Fachbegriffe, Begriffe
-  el: ορολογία, βάση ορολογίας, θησαυρός όρων
-  en: terminology, term base, termbase
-  es: terminología, base terminológica
-  et: terminoloogia, terminibaas, terminid, oskussõnad, terminibaasi
-  fi: terminologia, termipankki, termistö, termipankin
-  fr: terminologie, base terminologique
-  ga: téarmaíocht, bunachar téarmaíochta, téarmaí, téarma, téarmaíochta
+  bg: терминология, термини, специализирани думи
+  cs: terminologie, názvosloví, odborné výrazy
+  da: terminologi
+  de: Terminologie, Fachwortschatz, Fachbegriffe
+  el: ορολογία
+  en: terminology
+  es: terminología
+  et: terminoloogia, terminid, oskussõnad
+  fi: terminologia, termistö
+  fr: terminologie
+  ga: téarmaíocht, téarmaí, téarma, téarmaíochta
   hr: nazivlje, terminologija, stručni izrazi
   hu: terminológia, szakszókincs, terminológiai
-  it: terminologia, base terminologica
-  lt: terminija, terminų bankas, terminologija, terminas žodynas
-  lv: terminoloģija, terminu datubāze
+  it: terminologia
+  lt: terminija, terminologija
+  lv: terminoloģija
   mt: terminoloġija, termini
-  nl: terminologie, terminologiebank
-  pl: terminologia, baza terminologiczna, słownictwo, terminy fachowe
-  pt: terminologia, base terminológica
-  ro: terminologie, bază terminologică
-  sk: terminológia, názvoslovie, odborné výrazy, pojmy, terminológií
-  sl: terminologija, terminološka zbirka, strokovni izrazi, izrazje
-  sv: terminologi, termbank
-  see: dictionary, translation, ontology
+  nl: terminologie
+  pl: terminologia, terminy fachowe
+  pt: terminologia
+  ro: terminologie
+  sk: terminológia, názvoslovie, odborné výrazy, terminológií
+  sl: terminologija, strokovni izrazi, izrazje
+  sv: terminologi
+  see: dictionary, translation, ontology, term base
+
+term base:
+  bg: терминологичен речник
+  cs: terminologická databáze
+  da: termbase
+  de: Terminologiedatenbank
+  el: βάση ορολογίας
+  en: term base, termbase
+  es: base terminológica
+  et: terminibaas, terminibaasi
+  fi: termipankki, termipankin
+  fr: base terminologique
+  ga: bunachar téarmaíochta
+  hr: terminološka baza
+  hu: terminológiai adatbázis
+  it: base terminologica
+  lt: terminų bankas
+  lv: terminu datubāze
+  mt: bażi tad-data terminoloġika
+  nl: terminologiebank
+  pl: baza terminologiczna
+  pt: base terminológica
+  ro: bază terminologică
+  sk: terminologická databáza
+  sl: terminološka zbirka
+  sv: termbank
+  see: terminology, dictionary
 
 dictionary:
-  bg: речник, глосар, речници, тълковен речник
-  cs: slovník, glosář, tezaurus, tezauru
-  da: ordbog, ordliste, glossar, leksikon, Den Danske Ordbog
-  de: Wörterbuch, Glossar, Wortschatz, Lexikon, Duden
-  el: λεξικό, γλωσσάρι, γλωσσάριο
-  en: dictionary, glossary, vocabulary, lexicon, ?definition, thesaurus
-  es: diccionario, glosario, vocabulario, definición de palabras, tesauro
+  bg: речник, речници, тълковен речник
+  cs: slovník
+  da: ordbog
+  de: Wörterbuch
+  el: λεξικό
+  en: dictionary, lexicon
+  es: diccionario
   et: sõnastik, sõnaraamat, sõnaraamatud
-  fi: sanakirja, sanasto, sanaluettelo
-  fr: dictionnaire, glossaire, lexique, ?définition, vocabulaire, thésaurus
-  ga: foclóir, gluais, foclóirí, foclóra
-  hr: rječnik, pojmovnik, rječnici, tezaurus, pojmovnici, leksikon
-  hu: szótár, szójegyzék, szókincs, lexikon
-  it: dizionario, glossario, vocabolario, significato delle parole, thesaurus
-  lt: žodynas, žodynėlis
-  lv: vārdnīca, glosārijs
-  mt: dizzjunarju, glossarju, kelma Maltija
-  nl: woordenboek, woordenlijst, Van Dale, woordenschat, glossarium
-  pl: słownik, glosariusz, tezaurus
-  pt: dicionário, glossário, vocabulário, significado de palavras, tesauro
-  ro: dicționar, glosar, dicționare, DEX, vocabular, ?definiții
-  sk: slovník, glosár
-  sl: slovar, glosar, slovarji, tezaver, SSKJ
-  sv: ordbok, ordlista, lexikon, ordböcker, SAOL
-  see: terminology, text corpus
+  fi: sanakirja
+  fr: dictionnaire
+  ga: foclóir, foclóirí, foclóra
+  hr: rječnik, rječnici
+  hu: szótár
+  it: dizionario, vocabolario
+  lt: žodynas
+  lv: vārdnīca
+  mt: dizzjunarju
+  nl: woordenboek
+  pl: słownik
+  pt: dicionário
+  ro: dicționar, dicționare
+  sk: slovník
+  sl: slovar, slovarji
+  sv: ordbok, lexikon, ordböcker
+  see: terminology, text corpus, glossary, controlled vocabulary
+
+glossary:
+  bg: глосар
+  cs: glosář
+  da: ordliste, glossar
+  de: Glossar
+  el: γλωσσάρι, γλωσσάριο
+  en: glossary
+  es: glosario
+  et: seletav sõnastik
+  fi: sanasto, sanaluettelo
+  fr: glossaire, lexique
+  ga: gluais
+  hr: pojmovnik, pojmovnici
+  hu: szójegyzék
+  it: glossario
+  lt: žodynėlis
+  lv: glosārijs
+  mt: glossarju
+  nl: woordenlijst, glossarium
+  pl: glosariusz
+  pt: glossário
+  ro: glosar
+  sk: glosár
+  sl: glosar
+  sv: ordlista
+  see: dictionary, terminology, controlled vocabulary
 
 text corpus:
   bg: езиков корпус, текстов корпус
@@ -1221,7 +1707,7 @@ text corpus:
   da: tekstkorpus, sprogkorpus
   de: Textkorpus, Korpus, Sprachkorpus
   el: σώμα κειμένων, κειμενικό σώμα
-  en: text corpus, corpus, corpora, parallel corpus
+  en: text corpus, corpus, corpora
   es: corpus lingüístico, corpus textual, corpus
   et: tekstikorpus, keelekorpus
   fi: tekstikorpus, korpus, tekstiaineisto, tekstikorpuksen, korpuksen
@@ -1252,13 +1738,13 @@ transcription:
   es: transcripción, transcribir, transcribir audio
   et: transkriptsioon, transkribeerimine, helifail tekstiks, üleskirjutus, transkribeerimise
   fi: litterointi, puheen tekstiksi muuttaminen, litteroida, puhtaaksikirjoitus, litteroinnin, puhtaaksikirjoituksen
-  fr: transcription, retranscription, transcrire, retranscrire, prise de notes
+  fr: transcription, retranscription, transcrire, retranscrire
   ga: tras-scríobh, trascríobh, tras-scríbhinn
   hr: transkripcija, prijepis, prijepis razgovora, pretipkavanje, transkribirati
   hu: leiratozás, hanganyag leirata, leirat, hangból szöveg, legépelés, leiratok
   it: trascrizione, sbobinatura, trascrivere, trascrizione audio
-  lt: transkribavimas, transkripcija, iššifravimas
-  lv: transkripcija, transkribēšana, audio pārvēršana tekstā, atšifrēšana
+  lt: transkribavimas, transkripcija
+  lv: transkripcija, transkribēšana, audio pārvēršana tekstā
   mt: traskrizzjoni
   nl: transcriptie, transcriberen, uitschrijven, uittypen
   pl: transkrypcja, przepisywanie nagrań, spisywanie nagrań, zapis rozmowy, transkrybować
@@ -1281,7 +1767,7 @@ subtitles:
   fi: tekstitys, tekstitykset, tekstittää, tekstittäminen, tekstittämisen
   fr: sous-titres, sous-titrage
   ga: fotheidil, fotheideal, fotheidealú, fotheidealaithe
-  hr: titlovi, podnaslovi, prijevod filma
+  hr: titlovi, podnaslovi
   hu: felirat, feliratozás, feliratok
   it: sottotitoli, sottotitolazione
   lt: subtitrai, titrai, subtitravimas
@@ -1297,101 +1783,209 @@ subtitles:
   see: transcription, translation
 
 spell checking:
-  bg: проверка на правописа, правописна проверка, правопис, коректор, граматика
-  cs: kontrola pravopisu, pravopis, korektura, gramatika
-  da: stavekontrol, grammatikkontrol, korrekturlæsning, stave, stavning, korrektur
-  de: Rechtschreibprüfung, Grammatikprüfung, Korrektorat, Korrekturlesen, Lektorat, Rechtschreibung
-  el: ορθογραφικός έλεγχος, γραμματικός έλεγχος, ορθογραφία, διόρθωση κειμένου, διορθωτής κειμένου
-  en: spell checking, spell checker, grammar checker, proofreading, spellcheck, spelling, grammar
-  es: corrector ortográfico, corrección ortográfica, ortografía, faltas de ortografía, gramática
-  et: õigekirjakontroll, speller, grammatikakontroll, keelekorrektuur, õigekiri, õigekirja
-  fi: oikeinkirjoituksen tarkistus, oikoluku, oikolukija, kielentarkistus, kielenhuolto, kielioppi, oikoluvun
-  fr: correcteur orthographique, correction orthographique, orthographe, correcteur, grammaire, fautes d'orthographe
-  ga: seiceálaí litrithe, seiceáil litrithe, gramadach, litriú, GaelSpell, litrithe
-  hr: provjera pravopisa, pravopis, lektura, lektor, gramatika
-  hu: helyesírás-ellenőrzés, helyesírás, nyelvtani ellenőrzés, korrektúra, korrektúrák
-  it: correttore ortografico, controllo ortografico, ortografia, grammatica, errori di ortografia
-  lt: rašybos tikrinimas, gramatikos tikrinimas, rašybos klaidos, teksto taisymas
-  lv: pareizrakstības pārbaude, gramatikas pārbaude, pareizrakstība, korektūra, gramatikas pārbaužu
-  mt: kontroll tal-ortografija, ortografija, grammatika, spell checker
-  nl: spellingcontrole, spellingchecker, spelling, grammaticacontrole, proeflezen, taalcontrole
-  pl: sprawdzanie pisowni, korekta tekstu, korekta, sprawdzanie gramatyki, autokorekta, poprawność językowa
-  pt: corretor ortográfico, verificação ortográfica, ortografia, erros ortográficos, gramática, ?corretor
-  ro: corector ortografic, verificarea ortografiei, ortografie, gramatică, greșeli de scriere
-  sk: kontrola pravopisu, pravopis, korektúra, gramatika
-  sl: črkovalnik, preverjanje črkovanja, pravopis, lektoriranje, slovnica, lektor
-  sv: stavningskontroll, rättstavning, korrekturläsning, stavning, språkgranskning, grammatikkontroll
-  see: natural language processing, dictionary
+  bg: проверка на правописа, правописна проверка
+  cs: kontrola pravopisu
+  da: stavekontrol
+  de: Rechtschreibprüfung
+  el: ορθογραφικός έλεγχος
+  en: spell checking, spell checker, spellcheck
+  es: corrector ortográfico, corrección ortográfica
+  et: õigekirjakontroll, speller
+  fi: oikeinkirjoituksen tarkistus, oikoluku, oikolukija
+  fr: correcteur orthographique, correction orthographique
+  ga: seiceálaí litrithe, seiceáil litrithe
+  hr: provjera pravopisa
+  hu: helyesírás-ellenőrzés
+  it: correttore ortografico, controllo ortografico
+  lt: rašybos tikrinimas
+  lv: pareizrakstības pārbaude
+  mt: kontroll tal-ortografija, spell checker
+  nl: spellingcontrole, spellingchecker
+  pl: sprawdzanie pisowni, autokorekta
+  pt: corretor ortográfico, verificação ortográfica
+  ro: corector ortografic, verificarea ortografiei
+  sk: kontrola pravopisu
+  sl: črkovalnik, preverjanje črkovanja
+  sv: stavningskontroll, rättstavning
+  see: natural language processing, dictionary, proofreading, grammar checker
+
+proofreading:
+  bg: корекция на текст
+  cs: korektura
+  da: korrekturlæsning, korrektur
+  de: Korrektorat, Korrekturlesen
+  el: διόρθωση κειμένου
+  en: proofreading
+  es: corrección de pruebas
+  et: keelekorrektuur
+  fi: kielentarkistus, kielenhuolto
+  fr: relecture, correction d'épreuves
+  ga: léamh profaí
+  hr: lektura, lektor
+  hu: korrektúra, korrektúrák
+  it: correzione di bozze
+  lt: teksto taisymas
+  lv: korektūra
+  mt: qari tal-provi
+  nl: proeflezen
+  pl: korekta tekstu
+  pt: revisão de texto
+  ro: corectură
+  sk: korektúra
+  sl: lektoriranje, lektor
+  sv: korrekturläsning, språkgranskning
+  see: spell checking, translation
+
+grammar checker:
+  bg: проверка на граматиката
+  cs: kontrola gramatiky
+  da: grammatikkontrol
+  de: Grammatikprüfung
+  el: γραμματικός έλεγχος
+  en: grammar checker
+  es: corrector gramatical
+  et: grammatikakontroll
+  fi: kieliopin tarkistus
+  fr: correcteur grammatical
+  ga: seiceálaí gramadaí
+  hr: provjera gramatike
+  hu: nyelvtani ellenőrzés
+  it: controllo grammaticale
+  lt: gramatikos tikrinimas
+  lv: gramatikas pārbaude, gramatikas pārbaužu
+  mt: kontroll tal-grammatika
+  nl: grammaticacontrole
+  pl: sprawdzanie gramatyki
+  pt: corretor gramatical
+  ro: corector gramatical
+  sk: kontrola gramatiky
+  sl: preverjanje slovnice
+  sv: grammatikkontroll
+  see: spell checking
 
 document processing:
-  bg: обработка на документи, цифровизация на документи
+  bg: обработка на документи
   cs: zpracování dokumentů, vytěžování dokumentů
-  da: dokumentbehandling, dokumentscanning, aflæse dokumenter
+  da: dokumentbehandling, aflæse dokumenter
   de: Dokumentenverarbeitung, Dokumentenerkennung, Dokumentenanalyse, Dokumente auslesen, IDP
-  el: επεξεργασία εγγράφων, ψηφιοποίηση εγγράφων, αυτόματη επεξεργασία εγγράφων
+  el: επεξεργασία εγγράφων, αυτόματη επεξεργασία εγγράφων
   en: document processing, document analysis, document understanding, intelligent document processing
-  es: procesamiento de documentos, digitalización de documentos, captura de documentos
+  es: procesamiento de documentos, captura de documentos
   et: dokumenditöötlus, dokumentide töötlemine, dokumentide automaattöötlus, dokumentide töötlemise
   fi: asiakirjojen käsittely, dokumenttien käsittely
-  fr: traitement de documents, analyse de documents, numérisation de documents, extraction de documents, LAD, traitement documentaire
+  fr: traitement de documents, analyse de documents, extraction de documents, LAD, traitement documentaire
   ga: próiseáil doiciméad
-  hr: obrada dokumenata, digitalizacija dokumenata
+  hr: obrada dokumenata
   hu: dokumentumfeldolgozás, dokumentumok feldolgozása, iratfeldolgozás
-  it: elaborazione dei documenti, digitalizzazione documenti, acquisizione documenti, estrazione da documenti
-  lt: dokumentų apdorojimas, dokumentų skaitmeninimas
-  lv: dokumentu apstrāde, dokumentu digitalizācija, dokumentu apstrāžu
+  it: elaborazione dei documenti, acquisizione documenti, estrazione da documenti
+  lt: dokumentų apdorojimas
+  lv: dokumentu apstrāde, dokumentu apstrāžu
   mt: ipproċessar tad-dokumenti
   nl: documentverwerking, documentherkenning, documenten verwerken, documenten uitlezen
-  pl: przetwarzanie dokumentów, digitalizacja dokumentów, obróbka dokumentów
-  pt: processamento de documentos, digitalização de documentos, captura de documentos
-  ro: procesarea documentelor, digitalizarea documentelor
+  pl: przetwarzanie dokumentów, obróbka dokumentów
+  pt: processamento de documentos, captura de documentos
+  ro: procesarea documentelor
   sk: spracovanie dokumentov, vyťažovanie dokumentov
-  sl: obdelava dokumentov, digitalizacija dokumentov
+  sl: obdelava dokumentov
   sv: dokumenttolkning, dokumentbearbetning, dokumenthantering med AI, läsa av dokument
-  see: text recognition, workflow
+  see: text recognition, workflow, document digitisation
 
 knowledge base:
-  bg: база знания, база от знания, управление на знания, уики
-  cs: znalostní báze, báze znalostí, znalostní management, wiki
-  da: vidensbase, vidensdeling, vidensstyring, wiki, ?viden, vidensdatabase
-  de: Wissensdatenbank, Wissensbasis, Wissensmanagement, Wiki, Wikis, ?Wissen
-  el: βάση γνώσεων, διαχείριση γνώσης, wiki
-  en: knowledge base, knowledge management, wiki, knowledgebase
-  es: base de conocimientos, gestión del conocimiento, wiki, knowledge management
-  et: teadmusbaas, teabebaas, teadmusjuhtimine, wiki, teadmusbaasid, teadmiste baas, teabebaasi
-  fi: tietämyskanta, tietopankki, tietämyksenhallinta, wiki, tietopohja, tietopankin
-  fr: base de connaissances, gestion des connaissances, wiki, knowledge management
-  ga: bonn eolais, bainistíocht eolais, vicí
-  hr: baza znanja, upravljanje znanjem, wiki
-  hu: tudásbázis, tudásmenedzsment, wiki, ?tudás, tudástár
-  it: base di conoscenza, gestione della conoscenza, wiki, knowledge base, knowledge management
-  lt: žinių bazė, žinių valdymas, wiki
-  lv: zināšanu bāze, zināšanu pārvaldība, wiki, zināšanu datubāze
-  mt: bażi tal-għarfien, ġestjoni tal-għarfien
-  nl: kennisbank, kennisbeheer, kennismanagement, wiki, kennisdatabank, kennisdeling
-  pl: baza wiedzy, zarządzanie wiedzą, wiki
-  pt: base de conhecimento, gestão do conhecimento, wiki
-  ro: bază de cunoștințe, managementul cunoștințelor, wiki
-  sk: znalostná báza, databáza znalostí, manažment znalostí, wiki
-  sl: baza znanja, upravljanje znanja, wiki
-  sv: kunskapsbas, kunskapsbank, kunskapshantering, wiki, kunskapsdatabas, ?kunskap
-  see: knowledge graph
+  bg: база знания, база от знания
+  cs: znalostní báze, báze znalostí
+  da: vidensbase, vidensdatabase
+  de: Wissensdatenbank, Wissensbasis
+  el: βάση γνώσεων
+  en: knowledge base, knowledgebase
+  es: base de conocimientos
+  et: teadmusbaas, teabebaas, teadmusbaasid, teadmiste baas, teabebaasi
+  fi: tietämyskanta, tietopankki, tietopohja, tietopankin
+  fr: base de connaissances
+  ga: bonn eolais
+  hr: baza znanja
+  hu: tudásbázis, tudástár
+  it: base di conoscenza, knowledge base
+  lt: žinių bazė
+  lv: zināšanu bāze, zināšanu datubāze
+  mt: bażi tal-għarfien
+  nl: kennisbank, kennisdatabank
+  pl: baza wiedzy
+  pt: base de conhecimento
+  ro: bază de cunoștințe
+  sk: znalostná báza, databáza znalostí
+  sl: baza znanja
+  sv: kunskapsbas, kunskapsbank, kunskapsdatabas
+  see: knowledge graph, knowledge management, wiki
+
+knowledge management:
+  bg: управление на знания
+  cs: znalostní management
+  da: vidensstyring
+  de: Wissensmanagement
+  el: διαχείριση γνώσης
+  en: knowledge management
+  es: gestión del conocimiento, knowledge management
+  et: teadmusjuhtimine
+  fi: tietämyksenhallinta
+  fr: gestion des connaissances, knowledge management
+  ga: bainistíocht eolais
+  hr: upravljanje znanjem
+  hu: tudásmenedzsment
+  it: gestione della conoscenza, knowledge management
+  lt: žinių valdymas
+  lv: zināšanu pārvaldība
+  mt: ġestjoni tal-għarfien
+  nl: kennisbeheer, kennismanagement
+  pl: zarządzanie wiedzą
+  pt: gestão do conhecimento
+  ro: managementul cunoștințelor
+  sk: manažment znalostí
+  sl: upravljanje znanja
+  sv: kunskapshantering
+  see: knowledge base
+
+wiki:
+  bg: уики, wiki
+  cs: wiki
+  da: wiki
+  de: Wiki, Wikis
+  el: wiki
+  en: wiki
+  es: wiki
+  et: wiki, viki
+  fi: wiki
+  fr: wiki
+  ga: vicí, wiki
+  hr: wiki
+  hu: wiki
+  it: wiki
+  lt: wiki
+  lv: wiki
+  mt: wiki
+  nl: wiki
+  pl: wiki
+  pt: wiki
+  ro: wiki
+  sk: wiki
+  sl: wiki
+  sv: wiki
+  see: knowledge base, collaboration software
 
 expert system:
   bg: експертна система
   cs: expertní systém
   da: ekspertsystem
-  de: Expertensystem, Regelmaschine, wissensbasiertes System
+  de: Expertensystem, wissensbasiertes System
   el: έμπειρο σύστημα
-  en: expert system, rule engine, knowledge-based system
-  es: sistema experto, motor de reglas
+  en: expert system, knowledge-based system
+  es: sistema experto
   et: ekspertsüsteem
   fi: asiantuntijajärjestelmä
-  fr: système expert, moteur de règles
+  fr: système expert
   ga: saineolaschóras, córas saineolach, saineolaschórais
   hr: ekspertni sustav
   hu: szakértői rendszer
-  it: sistema esperto, motore di regole
+  it: sistema esperto
   lt: ekspertinė sistema
   lv: ekspertsistēma, ekspertu sistēma
   mt: sistema esperta
@@ -1401,116 +1995,197 @@ expert system:
   ro: sistem expert
   sk: expertný systém
   sl: ekspertni sistem
-  sv: expertsystem, regelmotor
+  sv: expertsystem
   see: decision support, artificial intelligence
 
 decision support:
-  bg: подпомагане вземането на решения, вземане на решения, решения за управление
-  cs: podpora rozhodování, rozhodování, ?rozhodnutí
+  bg: подпомагане вземането на решения
+  cs: podpora rozhodování
   da: beslutningsstøtte
   de: Entscheidungsunterstützung, Entscheidungshilfe
-  el: υποστήριξη αποφάσεων, λήψη αποφάσεων, σύστημα υποστήριξης αποφάσεων
-  en: decision support, decision making, ?decisions
-  es: apoyo a la decisión, toma de decisiones, ayuda a la decisión
-  et: otsustustugi, otsustamine, otsustustoe, otsustamise
-  fi: päätöksenteon tuki, päätöksenteko
-  fr: aide à la décision, prise de décision, outil décisionnel, aide décisionnelle
-  ga: tacaíocht cinnteoireachta, cinnteoireacht
-  hr: potpora odlučivanju, podrška odlučivanju, donošenje odluka, ?odlučivanje
-  hu: döntéstámogatás, döntéshozatal
-  it: supporto alle decisioni, processo decisionale, DSS, decisioni
-  lt: sprendimų priėmimas, sprendimų parama
-  lv: lēmumu atbalsts, lēmumu pieņemšana
-  mt: appoġġ għad-deċiżjonijiet, teħid ta' deċiżjonijiet
-  nl: beslissingsondersteuning, besluitvorming
-  pl: wspomaganie decyzji, podejmowanie decyzji, ?decyzja
-  pt: apoio à decisão, tomada de decisões, tomada de decisão
-  ro: sprijinirea deciziilor, luarea deciziilor, ?decizii
-  sk: podpora rozhodovania, rozhodovanie, ?rozhodnutie
-  sl: podpora odločanju, odločanje, ?odločitev, odločitve
-  sv: beslutsstöd, beslutsfattande
-  see: business intelligence, expert system
+  el: υποστήριξη αποφάσεων, σύστημα υποστήριξης αποφάσεων
+  en: decision support
+  es: apoyo a la decisión, ayuda a la decisión
+  et: otsustustugi, otsustustoe
+  fi: päätöksenteon tuki
+  fr: aide à la décision, outil décisionnel, aide décisionnelle
+  ga: tacaíocht cinnteoireachta
+  hr: potpora odlučivanju, podrška odlučivanju
+  hu: döntéstámogatás
+  it: supporto alle decisioni, DSS
+  lt: sprendimų parama
+  lv: lēmumu atbalsts
+  mt: appoġġ għad-deċiżjonijiet
+  nl: beslissingsondersteuning
+  pl: wspomaganie decyzji
+  pt: apoio à decisão
+  ro: sprijinirea deciziilor
+  sk: podpora rozhodovania
+  sl: podpora odločanju
+  sv: beslutsstöd
+  see: business intelligence, expert system, decision making
+
+decision making:
+  bg: вземане на решения
+  cs: rozhodování
+  da: beslutningstagning
+  de: Entscheidungsfindung
+  el: λήψη αποφάσεων
+  en: decision making
+  es: toma de decisiones
+  et: otsustamine, otsustamise
+  fi: päätöksenteko
+  fr: prise de décision
+  ga: cinnteoireacht
+  hr: donošenje odluka, ?odlučivanje
+  hu: döntéshozatal
+  it: processo decisionale
+  lt: sprendimų priėmimas
+  lv: lēmumu pieņemšana
+  mt: teħid ta' deċiżjonijiet
+  nl: besluitvorming
+  pl: podejmowanie decyzji
+  pt: tomada de decisões, tomada de decisão
+  ro: luarea deciziilor
+  sk: rozhodovanie
+  sl: odločanje
+  sv: beslutsfattande
+  see: decision support
 
 data analysis:
-  bg: анализ на данни, анализ на информация, анализатор, анализ, аналитика на данни, анализирам данни
+  bg: анализ на данни, анализ на информация, ?анализ, аналитика на данни, анализирам данни
   cs: analýza dat, datová analýza, analytika, analyzovat data
-  da: dataanalyse, analyse, analysere data, analyseværktøj, data analytics
+  da: dataanalyse, ?analyse, analysere data, data analytics
   de: Datenanalyse, Datenauswertung, Analytik, Analytics, Daten auswerten, Daten analysieren, Data Analytics
   el: ανάλυση δεδομένων, αναλυτική δεδομένων, data analytics, analytics
   en: data analysis, data analytics, analytics, analyse data, analyze data
   es: análisis de datos, analítica de datos, analítica, analizar datos, data analytics, analytics
-  et: andmeanalüüs, andmeanalüütika, analüütika, andmete analüüsimine, analüüs, andmeanalüüsi
-  fi: data-analyysi, data-analytiikka, analytiikka, analysoida, analysointi, analyysi, data analytics
-  fr: analyse de données, analytique, analyse des données, analytics, data analytics, analyse statistique descriptive
-  ga: anailís sonraí, anailísíocht sonraí, anailís, anailísíocht, anailíse, anailísí, anailísíochta
-  hr: analiza podataka, analitika podataka, analitika, analitičar, analizirati podatke
-  hu: adatelemzés, adatanalitika, elemezni, elemzés, analitika, adatanalitikai, analitikai
+  et: andmeanalüüs, andmeanalüütika, analüütika, andmete analüüsimine, ?analüüs, andmeanalüüsi
+  fi: data-analyysi, data-analytiikka, analytiikka, analysoida, analysointi, ?analyysi, data analytics
+  fr: analyse de données, analytique, analyse des données, analytics, data analytics
+  ga: anailís sonraí, anailísíocht sonraí, ?anailís, anailísíocht, ?anailíse, ?anailísí, anailísíochta
+  hr: analiza podataka, analitika podataka, analitika, analizirati podatke
+  hu: adatelemzés, adatanalitika, elemezni, ?elemzés, analitika, adatanalitikai, analitikai
   it: analisi dei dati, analisi dati, analitica, analizzare dati, data analytics, analytics
-  lt: duomenų analizė, duomenų analitika, duomenų analizavimas, analitika, analizė
-  lv: datu analīze, datu analītika, analītika, datu analizēšana, analīze
-  mt: analiżi tad-data, analitika tad-data, analiżi, analitika
+  lt: duomenų analizė, duomenų analitika, duomenų analizavimas, analitika, ?analizė
+  lv: datu analīze, datu analītika, analītika, datu analizēšana, ?analīze
+  mt: analiżi tad-data, analitika tad-data, ?analiżi, analitika
   nl: data-analyse, gegevensanalyse, analytics, gegevens analyseren, data analyseren, data analytics
-  pl: analiza danych, analityka danych, analityka, analizować dane, dane analityczne
+  pl: analiza danych, analityka danych, analityka, analizować dane
   pt: análise de dados, analítica de dados, data analytics, analytics
   ro: analiza datelor, analiză de date, analitică, data analytics
   sk: analýza údajov, analýza dát, dátová analytika, analytika, analyzovať dáta
   sl: analiza podatkov, podatkovna analitika, analitika, analizirati podatke
-  sv: dataanalys, analys, analytik, analysera data, analysverktyg, data analytics
+  sv: dataanalys, ?analys, analytik, analysera data, data analytics
   see: data science, business intelligence, big data, visualisation
 
 data science:
-  bg: наука за данните, data science, data scientist
-  cs: datová věda, data science, data scientist
-  da: datavidenskab, data science, data scientist
-  de: Data Science, Datenwissenschaft, Data Scientist
+  bg: наука за данните, data science
+  cs: datová věda, data science
+  da: datavidenskab, data science
+  de: Data Science, Datenwissenschaft
   el: επιστήμη δεδομένων, data science
-  en: data science, data scientist
-  es: ciencia de datos, científico de datos, data science, data scientist
-  et: andmeteadus, data science, andmeteadlane, andmeteadlase
-  fi: datatiede, data science, datatieteilijä, datatieteen
-  fr: science des données, data science, data scientist
-  ga: eolaíocht sonraí, eolaí sonraí, data science
-  hr: znanost o podacima, podatkovna znanost, data science, data scientist, podatkovni znanstvenik
-  hu: adattudomány, data science, adattudós
-  it: scienza dei dati, data science, data scientist
-  lt: duomenų mokslas, duomenų mokslininkas, data science
-  lv: datu zinātne, data science, datu zinātnieks
+  en: data science
+  es: ciencia de datos, data science
+  et: andmeteadus, data science
+  fi: datatiede, data science, datatieteen
+  fr: science des données, data science
+  ga: eolaíocht sonraí, data science
+  hr: znanost o podacima, podatkovna znanost, data science
+  hu: adattudomány, data science
+  it: scienza dei dati, data science
+  lt: duomenų mokslas, data science
+  lv: datu zinātne, data science
   mt: xjenza tad-data, data science
-  nl: datawetenschap, data science, data scientist, datawetenschapper
-  pl: nauka o danych, data science, data scientist
-  pt: ciência de dados, cientista de dados, data scientist, data science
-  ro: știința datelor, data science, data scientist
-  sk: dátová veda, veda o údajoch, data science, data scientist, dátových vied
-  sl: podatkovna znanost, podatkovna veda, data science, podatkovni znanstvenik
-  sv: data science, datavetenskap, data scientist
-  see: data analysis, machine learning, big data
+  nl: datawetenschap, data science
+  pl: nauka o danych, data science
+  pt: ciência de dados, data science
+  ro: știința datelor, data science
+  sk: dátová veda, veda o údajoch, data science, dátových vied
+  sl: podatkovna znanost, podatkovna veda, data science
+  sv: data science, datavetenskap
+  see: data analysis, machine learning, big data, data scientist
+
+data scientist:
+  bg: data scientist
+  cs: data scientist
+  da: data scientist
+  de: data scientist
+  el: data scientist
+  en: data scientist
+  es: científico de datos, data scientist
+  et: andmeteadlane, andmeteadlase
+  fi: datatieteilijä
+  fr: data scientist
+  ga: eolaí sonraí
+  hr: data scientist, podatkovni znanstvenik
+  hu: adattudós
+  it: data scientist
+  lt: duomenų mokslininkas
+  lv: datu zinātnieks
+  mt: data scientist
+  nl: data scientist, datawetenschapper
+  pl: data scientist
+  pt: cientista de dados, data scientist
+  ro: data scientist
+  sk: data scientist
+  sl: podatkovni znanstvenik
+  sv: data scientist
+  see: data science
 
 business intelligence:
-  bg: бизнес анализ, бизнес разузнаване, BI, Power BI
-  cs: business intelligence, obchodní analytika, BI, Power BI
-  da: business intelligence, forretningsanalyse, Power BI, Tableau, BI-værktøj, ?BI
-  de: Business Intelligence, Geschäftsanalyse, ?BI, Power BI, Tableau, BI-Tool
-  el: επιχειρηματική ευφυΐα, επιχειρηματική ανάλυση, BI, business intelligence, Power BI
-  en: business intelligence, business analytics, ?BI, Power BI, BI tool
-  es: inteligencia empresarial, inteligencia de negocio, business intelligence, BI, Power BI
+  bg: бизнес анализ, бизнес разузнаване, BI
+  cs: business intelligence, obchodní analytika, BI
+  da: business intelligence, forretningsanalyse, BI-værktøj, ?BI
+  de: Business Intelligence, Geschäftsanalyse, ?BI, BI-Tool
+  el: επιχειρηματική ευφυΐα, επιχειρηματική ανάλυση, BI, business intelligence
+  en: business intelligence, business analytics, ?BI, BI tool
+  es: inteligencia empresarial, inteligencia de negocio, business intelligence, BI
   et: ärianalüüs, ärianalüütika, äriteave, BI, äriaruandlus, ärianalüüsi
-  fi: liiketoimintatiedon hallinta, liiketoiminta-analytiikka, business intelligence, Power BI, Tableau, BI-työkalu, ?BI
-  fr: informatique décisionnelle, business intelligence, intelligence d'affaires, BI, Power BI, décisionnel
-  ga: faisnéis ghnó, anailísíocht ghnó, Power BI, BI
-  hr: poslovna inteligencija, poslovna analitika, Power BI
-  hu: üzleti intelligencia, üzleti elemzés, Power BI, Tableau, BI-eszköz, ?BI
-  it: business intelligence, analisi aziendale, BI, Power BI
+  fi: liiketoimintatiedon hallinta, liiketoiminta-analytiikka, business intelligence, BI-työkalu, ?BI
+  fr: informatique décisionnelle, business intelligence, intelligence d'affaires, BI, décisionnel
+  ga: faisnéis ghnó, anailísíocht ghnó, BI
+  hr: poslovna inteligencija, poslovna analitika
+  hu: üzleti intelligencia, üzleti elemzés, BI-eszköz, ?BI
+  it: business intelligence, analisi aziendale, BI
   lt: verslo analitika, verslo analizė, BI, business intelligence
   lv: biznesa analītika, biznesa inteliģence, BI, business intelligence
-  mt: intelliġenza tan-negozju, analitika tan-negozju, BI, Power BI
-  nl: business intelligence, bedrijfsanalyse, Power BI, Tableau, BI-tool, ?BI
-  pl: business intelligence, analityka biznesowa, analiza biznesowa, BI, Power BI
-  pt: inteligência empresarial, business intelligence, inteligência de negócios, BI, Power BI
-  ro: informații pentru afaceri, analiză de afaceri, business intelligence, BI, Power BI
-  sk: business intelligence, obchodná analytika, BI, Power BI
-  sl: poslovna inteligenca, poslovna analitika, poslovno obveščanje, Power BI
-  sv: business intelligence, beslutsanalys, affärsanalys, BI-verktyg, Power BI, Tableau, ?BI
-  see: data analysis, dashboard, reporting
+  mt: intelliġenza tan-negozju, analitika tan-negozju, BI
+  nl: business intelligence, bedrijfsanalyse, BI-tool, ?BI
+  pl: business intelligence, analityka biznesowa, analiza biznesowa, BI
+  pt: inteligência empresarial, business intelligence, inteligência de negócios, BI
+  ro: informații pentru afaceri, analiză de afaceri, business intelligence, BI
+  sk: business intelligence, obchodná analytika, BI
+  sl: poslovna inteligenca, poslovna analitika, poslovno obveščanje
+  sv: business intelligence, beslutsanalys, affärsanalys, BI-verktyg, ?BI
+  see: data analysis, dashboard, reporting, Power BI
+
+Power BI:
+  bg: Power BI
+  cs: Power BI
+  da: Power BI
+  de: Power BI
+  el: Power BI
+  en: Power BI
+  es: Power BI
+  et: Power BI
+  fi: Power BI
+  fr: Power BI
+  ga: Power BI
+  hr: Power BI
+  hu: Power BI
+  it: Power BI
+  lt: Power BI
+  lv: Power BI
+  mt: Power BI
+  nl: Power BI
+  pl: Power BI
+  pt: Power BI
+  ro: Power BI
+  sk: Power BI
+  sl: Power BI
+  sv: Power BI
+  see: business intelligence, dashboard
 
 big data:
   bg: големи данни, големи масиви от данни, big data
@@ -1543,7 +2218,7 @@ data mining:
   bg: извличане на данни, извличане на закономерности, data mining
   cs: dolování dat, vytěžování dat, data mining
   da: datamining, data mining
-  de: Data-Mining, Datengewinnung, Wissensentdeckung
+  de: Data-Mining, Wissensentdeckung
   el: εξόρυξη δεδομένων, data mining
   en: data mining, knowledge discovery
   es: minería de datos
@@ -1567,46 +2242,73 @@ data mining:
   see: data analysis, text mining
 
 prediction:
-  bg: прогнозен анализ, предсказване, прогноза, прогнозиране
-  cs: prediktivní analýza, předpověď, prognóza, predikce
-  da: prognose, forudsigelse, prædiktiv analyse, forudsige, forecast, fremskrivning
-  de: Vorhersage, Prognose, Predictive Analytics, Forecast, prognostizieren
-  el: πρόβλεψη, προγνωστική ανάλυση, προβλέπω
-  en: prediction, forecast, forecasting, predictive analytics
-  es: predicción, pronóstico, análisis predictivo, previsión, predecir, predictivo, pronosticar
-  et: prognoos, ennustamine, ennustav analüütika, ennustus, prognoosid, prognoosimine, ennustamise
-  fi: ennuste, ennustaminen, ennakoiva analytiikka, ennakointi, forecast, ennustamisen, ennakoinnin
-  fr: prévision, prédiction, analyse prédictive, prédire, pronostic
-  ga: réamhaisnéis, tuar, anailísíocht thuarthach, tuartha, réamhaisnéisí
-  hr: predviđanje, prognoza, prediktivna analitika, predikcija
-  hu: előrejelzés, prediktív elemzés, prognózis, előre jelezni, jóslás, forecast
-  it: previsione, previsioni, analisi predittiva, predire, prevedere, predizione, predittivo
-  lt: prognozė, prognozavimas, nuspėjamoji analizė, spėjimas
-  lv: prognoze, prognozēšana, paredzošā analīze, prognozēt
-  mt: tbassir, previżjoni, analiżi predittiva
-  nl: voorspelling, prognose, voorspellende analyse, forecast, prognosemodel, vooruitzicht
-  pl: prognoza, prognozowanie, analityka predykcyjna, przewidywanie, predykcja
-  pt: previsão, predição, análise preditiva, previsões, prever, preditivo
-  ro: previziune, prognoză, analiză predictivă, predicție
-  sk: predpoveď, prognóza, prediktívna analýza, predikcia, predikcií
-  sl: napoved, napovedovanje, napovedna analitika, prognoza
-  sv: prognos, förutsägelse, prediktiv analys, förutse, prediktion, prognosticera, forecast
-  see: time series, machine learning, simulation
+  bg: предсказване, прогноза, прогнозиране
+  cs: předpověď, prognóza, predikce
+  da: prognose, forudsigelse, forudsige, forecast, fremskrivning
+  de: Vorhersage, Prognose, Forecast, prognostizieren
+  el: πρόβλεψη, προβλέπω
+  en: prediction, forecast, forecasting
+  es: predicción, pronóstico, previsión, predecir, predictivo, pronosticar
+  et: prognoos, ennustamine, ennustus, prognoosid, prognoosimine, ennustamise
+  fi: ennuste, ennustaminen, ennakointi, forecast, ennustamisen, ennakoinnin
+  fr: prévision, prédiction, prédire, pronostic
+  ga: réamhaisnéis, tuar, tuartha, réamhaisnéisí
+  hr: predviđanje, prognoza, predikcija
+  hu: előrejelzés, prognózis, előre jelezni, forecast
+  it: previsione, previsioni, predire, prevedere, predizione, predittivo
+  lt: prognozė, prognozavimas
+  lv: prognoze, prognozēšana, prognozēt
+  mt: tbassir, previżjoni
+  nl: voorspelling, prognose, forecast, prognosemodel
+  pl: prognoza, prognozowanie, przewidywanie, predykcja
+  pt: previsão, predição, previsões, prever, preditivo
+  ro: previziune, prognoză, predicție
+  sk: predpoveď, prognóza, predikcia, predikcií
+  sl: napoved, napovedovanje, prognoza
+  sv: prognos, förutsägelse, förutse, prediktion, prognosticera, forecast
+  see: time series, machine learning, simulation, predictive analytics
+
+predictive analytics:
+  bg: прогнозен анализ
+  cs: prediktivní analýza
+  da: prædiktiv analyse
+  de: Predictive Analytics
+  el: προγνωστική ανάλυση
+  en: predictive analytics
+  es: análisis predictivo
+  et: ennustav analüütika
+  fi: ennakoiva analytiikka
+  fr: analyse prédictive
+  ga: anailísíocht thuarthach
+  hr: prediktivna analitika
+  hu: prediktív elemzés
+  it: analisi predittiva
+  lt: nuspėjamoji analizė
+  lv: paredzošā analīze
+  mt: analiżi predittiva
+  nl: voorspellende analyse
+  pl: analityka predykcyjna
+  pt: análise preditiva
+  ro: analiză predictivă
+  sk: prediktívna analýza
+  sl: napovedna analitika
+  sv: prediktiv analys
+  see: prediction, data analysis, machine learning
 
 time series:
   bg: времеви ред, времеви редове, динамичен ред
   cs: časová řada, časové řady
   da: tidsserie, tidsserier
-  de: Zeitreihe, Zeitreihenanalyse
+  de: Zeitreihe
   el: χρονοσειρά, χρονοσειρές, χρονολογική σειρά
-  en: time series, historical data, time series analysis
+  en: time series
   es: serie temporal, series temporales, serie histórica, series cronológicas
   et: aegrida, aegread
   fi: aikasarja, aikasarjat
   fr: série temporelle, série chronologique, séries temporelles
   ga: amshraith, sraith ama
   hr: vremenski niz, vremenska serija
-  hu: idősor, idősorelemzés
+  hu: idősor
   it: serie temporale, serie storica
   lt: laiko eilutė, laiko eilutės
   lv: laikrinda, laika rinda, laikrindas
@@ -1618,33 +2320,33 @@ time series:
   sk: časový rad, časové rady
   sl: časovna vrsta, časovne vrste
   sv: tidsserie, tidsserier
-  see: prediction, data analysis
+  see: prediction, data analysis, historical data
 
 anomaly detection:
   bg: откриване на аномалии
   cs: detekce anomálií, odhalení odchylek
   da: anomalidetektion, afvigelsesdetektion
-  de: Anomalieerkennung, Ausreißererkennung, Anomalien
+  de: Anomalieerkennung, Ausreißererkennung
   el: ανίχνευση ανωμαλιών, εντοπισμός ανωμαλιών
-  en: anomaly detection, outlier detection, anomalies, outliers
-  es: detección de anomalías, anomalías, valores atípicos
+  en: anomaly detection, outlier detection
+  es: detección de anomalías
   et: anomaaliate tuvastamine, anomaaliate tuvastamise
-  fi: poikkeamien havaitseminen, poikkeavuuksien tunnistus, poikkeamat
-  fr: détection d'anomalies, anomalie, valeurs aberrantes
+  fi: poikkeamien havaitseminen, poikkeavuuksien tunnistus
+  fr: détection d'anomalies
   ga: brath aimhrialtachtaí
   hr: otkrivanje anomalija, detekcija anomalija
   hu: anomáliaészlelés, rendellenességek észlelése
-  it: rilevamento delle anomalie, rilevamento anomalie, anomalie, anomaly detection, valori anomali
+  it: rilevamento delle anomalie, rilevamento anomalie, anomaly detection
   lt: anomalijų aptikimas
   lv: anomāliju noteikšana, anomāliju atklāšana
   mt: sejbien ta' anomaliji
-  nl: anomaliedetectie, detectie van afwijkingen, afwijkingen opsporen, uitschieters
+  nl: anomaliedetectie, detectie van afwijkingen, afwijkingen opsporen
   pl: wykrywanie anomalii, wykrywanie nieprawidłowości
-  pt: deteção de anomalias, detecção de anomalias, anomalias, valores atípicos
-  ro: detectarea anomaliilor, anomalii
+  pt: deteção de anomalias, detecção de anomalias
+  ro: detectarea anomaliilor
   sk: detekcia anomálií, odhaľovanie anomálií
   sl: zaznavanje anomalij, odkrivanje anomalij
-  sv: avvikelsedetektering, anomalidetektering, avvikelser
+  sv: avvikelsedetektering, anomalidetektering
   see: intrusion detection, data analysis, machine learning
 
 pattern recognition:
@@ -1653,7 +2355,7 @@ pattern recognition:
   da: mønstergenkendelse
   de: Mustererkennung
   el: αναγνώριση προτύπων
-  en: pattern recognition, pattern matching
+  en: pattern recognition
   es: reconocimiento de patrones
   et: mustrituvastus
   fi: hahmontunnistus, hahmontunnistuksen
@@ -1677,65 +2379,65 @@ pattern recognition:
 cluster analysis:
   bg: клъстерен анализ, клъстеризация
   cs: shluková analýza, shlukování
-  da: klyngeanalyse, segmentering
-  de: Clusteranalyse, Segmentierung, Clustering, Cluster-Analyse
+  da: klyngeanalyse
+  de: Clusteranalyse, Clustering, Cluster-Analyse
   el: ανάλυση συστάδων, ομαδοποίηση δεδομένων, συσταδοποίηση
-  en: cluster analysis, clustering, segmentation
-  es: análisis de conglomerados, agrupamiento de datos, segmentación, clustering, agrupación de datos
+  en: cluster analysis, clustering
+  es: análisis de conglomerados, agrupamiento de datos, clustering, agrupación de datos
   et: klasteranalüüs, klasterdamine, klasteranalüüsi, klasterdamise
   fi: klusterianalyysi, klusterointi, ryhmittelyanalyysi, klusteroinnin
-  fr: partitionnement de données, analyse de grappes, segmentation, clustering, analyse de clusters
+  fr: partitionnement de données, analyse de grappes, clustering, analyse de clusters
   ga: anailís bhraisle, braisliú, braislithe
   hr: klasterska analiza, grupiranje podataka
   hu: klaszteranalízis, klaszterezés
-  it: analisi dei cluster, raggruppamento di dati, segmentazione, clustering
+  it: analisi dei cluster, raggruppamento di dati, clustering
   lt: klasterinė analizė, klasterizavimas
   lv: klasteru analīze, klasterizācija
-  mt: analiżi tal-clusters, segmentazzjoni
-  nl: clusteranalyse, segmentatie
-  pl: analiza skupień, grupowanie danych, segmentacja, klasteryzacja, klastrowanie
-  pt: análise de agrupamentos, agrupamento de dados, segmentação, clustering, análise de clusters
-  ro: analiza clusterelor, gruparea datelor, segmentare
-  sk: zhluková analýza, zhlukovanie, segmentácia, segmentácií
+  mt: analiżi tal-clusters
+  nl: clusteranalyse
+  pl: analiza skupień, grupowanie danych, klasteryzacja, klastrowanie
+  pt: análise de agrupamentos, agrupamento de dados, clustering, análise de clusters
+  ro: analiza clusterelor, gruparea datelor
+  sk: zhluková analýza, zhlukovanie
   sl: analiza skupin, gručenje, razvrščanje v skupine
-  sv: klusteranalys, klustring, segmentering
+  sv: klusteranalys, klustring
   see: data classification, data mining
 
 graph analysis:
   bg: анализ на графи, мрежов анализ
-  cs: analýza grafů, analýza sociálních sítí
+  cs: analýza grafů
   da: grafanalyse, netværksanalyse
-  de: Graphanalyse, soziale Netzwerkanalyse, Netzwerkanalyse
-  el: ανάλυση γράφων, ανάλυση κοινωνικών δικτύων
-  en: graph analysis, graph analytics, social network analysis
-  es: análisis de grafos, análisis de redes sociales
+  de: Graphanalyse, Netzwerkanalyse
+  el: ανάλυση γράφων
+  en: graph analysis, graph analytics
+  es: análisis de grafos
   et: graafianalüüs, võrgustikuanalüüs, graafianalüüsi, võrgustikuanalüüsi
   fi: graafianalyysi, verkostoanalyysi
-  fr: analyse de graphes, analyse des réseaux sociaux
-  ga: anailís ghraif, anailís líonra shóisialta
-  hr: analiza grafova, analiza društvenih mreža
+  fr: analyse de graphes
+  ga: anailís ghraif
+  hr: analiza grafova
   hu: gráfelemzés, hálózatelemzés
-  it: analisi dei grafi, analisi delle reti sociali
+  it: analisi dei grafi
   lt: grafų analizė, tinklų analizė
   lv: grafu analīze, tīklu analīze
   mt: analiżi tal-graffs
   nl: grafenanalyse, netwerkanalyse
-  pl: analiza grafów, analiza sieci społecznych
-  pt: análise de grafos, análise de redes sociais
-  ro: analiza grafurilor, analiza rețelelor sociale
-  sk: analýza grafov, analýza sociálnych sietí
+  pl: analiza grafów
+  pt: análise de grafos
+  ro: analiza grafurilor
+  sk: analýza grafov
   sl: analiza grafov, analiza omrežij
   sv: grafanalys, nätverksanalys
   see: knowledge graph, data analysis
 
 algorithm:
-  bg: алгоритъм, алгоритми, алгоритъм за търсене
+  bg: алгоритъм, алгоритми
   cs: algoritmus, algoritmy
   da: algoritme, algoritmer
   de: Algorithmus, Algorithmen
   el: αλγόριθμος
-  en: algorithm, algorithm register
-  es: algoritmo, registro de algoritmos
+  en: algorithm
+  es: algoritmo
   et: algoritm
   fi: algoritmi
   fr: algorithme
@@ -1746,7 +2448,7 @@ algorithm:
   lt: algoritmas
   lv: algoritms
   mt: algoritmu
-  nl: algoritme, algoritmeregister
+  nl: algoritme
   pl: algorytm
   pt: algoritmo
   ro: algoritm
@@ -1758,60 +2460,60 @@ algorithm:
 optimisation:
   bg: оптимизация, оптимизиране, оптимизирам
   cs: optimalizace, optimalizovat
-  da: optimering, optimere, forbedring
+  da: optimering, optimere
   de: Optimierung, optimieren
   el: βελτιστοποίηση, βελτιστοποιώ
-  en: optimisation, optimization, optimizer, operations research
-  es: optimización, optimizar, investigación operativa
+  en: optimisation, optimization, optimizer
+  es: optimización, optimizar
   et: optimeerimine, optimeerima, optimeerimise
   fi: optimointi, optimoida, optimoinnin
-  fr: optimisation, recherche opérationnelle
+  fr: optimisation
   ga: optamú, barrfheabhsú, optamaithe, barrfheabhsaithe
   hr: optimizacija, optimizirati
   hu: optimalizálás, optimalizálni
-  it: ottimizzazione, ricerca operativa
+  it: ottimizzazione
   lt: optimizavimas, optimizuoti
   lv: optimizācija, optimizēt, optimizēšana
   mt: ottimizzazzjoni
   nl: optimalisatie, optimalisering
   pl: optymalizacja, optymalizować
-  pt: otimização, otimizar, investigação operacional
-  ro: optimizare, optimizări, cercetări operaționale
+  pt: otimização, otimizar
+  ro: optimizare, optimizări
   sk: optimalizácia, optimalizovať, optimalizácií
   sl: optimizacija, optimizirati
   sv: optimering, optimera
   see: algorithm, simulation
 
 simulation:
-  bg: симулация, моделиране и симулация, симулатор, моделиране
-  cs: simulace, simulátor, simulovat, modelování
+  bg: симулация, моделиране и симулация, симулатор
+  cs: simulace, simulátor, simulovat
   da: simulering, simulation, simulere, simulator
   de: Simulation, Simulator, simulieren
-  el: προσομοίωση, προσομοιωτής, μοντελοποίηση
+  el: προσομοίωση, προσομοιωτής
   en: simulation, simulator, modelling and simulation
   es: simulación, simulador
-  et: simulatsioon, simuleerimine, simulaator, modelleerimine, simuleerimise, modelleerimise
+  et: simulatsioon, simuleerimine, simulaator, simuleerimise
   fi: simulointi, simulaatio, simuloida, simulaattori, simuloinnin
   fr: simulation, simulateur, modélisation numérique
-  ga: insamhladh, ionsamhladh, insamhlóir, samhaltú, insamhlóirí, insamhlóra, samhaltaithe
-  hr: simulacija, simulator, simulirati, modeliranje
+  ga: insamhladh, ionsamhladh, insamhlóir, insamhlóirí, insamhlóra
+  hr: simulacija, simulator, simulirati
   hu: szimuláció, szimulátor, szimulálni
   it: simulazione, simulatore
   lt: modeliavimas, simuliacija, simuliatorius
-  lv: simulācija, simulēšana, simulators, modelēšana
+  lv: simulācija, simulēšana, simulators
   mt: simulazzjoni, simulatur
   nl: simulatie, simulator, simuleren, simulatiemodel
   pl: symulacja, symulator, symulować
   pt: simulação, simulador, simulações
   ro: simulare, simulator, simulări
-  sk: simulácia, simulátor, simulovať, modelovanie, simulácií
-  sl: simulacija, simulator, simulirati, modeliranje
+  sk: simulácia, simulátor, simulovať, simulácií
+  sl: simulacija, simulator, simulirati
   sv: simulering, simulator, simulera
   see: digital twin, prediction, optimisation
 
 automation:
   bg: автоматизация, автоматизиране, автоматичен, автоматика, автоматични
-  cs: automatizace, automatizovat, automat, automatu
+  cs: automatizace, automatizovat
   da: automatisering, automatisere
   de: Automatisierung, automatisieren, Automation
   el: αυτοματοποίηση, αυτοματισμός, αυτόματος
@@ -1821,18 +2523,18 @@ automation:
   fi: automaatio, automatisointi, automatisoida, automaattinen, automatisoinnin, automaattisen
   fr: automatisation, automatiser, automatisé, automatiques
   ga: uathoibriú, uathoibríoch, uathoibrithe
-  hr: automatizacija, automatizirati, automat, automatika
+  hr: automatizacija, automatizirati, automatika
   hu: automatizálás, automatizálni, automatizált, automatizáció
   it: automazione, automatizzazione, automatico
   lt: automatizavimas, automatizacija, automatinis, automatika, automatizuoti
   lv: automatizācija, automatizēšana, automatizēts, automātika
   mt: awtomazzjoni, awtomatizzazzjoni, awtomatiku, awtomatizzat
-  nl: automatisering, geautomatiseerd, robotisering
-  pl: automatyzacja, automatyzować, automat, automatyka
+  nl: automatisering, geautomatiseerd
+  pl: automatyzacja, automatyzować, automatyka
   pt: automatização, automação, automatizar, automático
-  ro: automatizare, automatizări, ?automat
-  sk: automatizácia, automatizovať, automat, automatizácií
-  sl: avtomatizacija, avtomatizirati, avtomat, avtomatika
+  ro: automatizare, automatizări
+  sk: automatizácia, automatizovať, automatizácií
+  sl: avtomatizacija, avtomatizirati, avtomatika
   sv: automatisering, automation, automatisera
   see: workflow, robot
 
@@ -1920,10 +2622,10 @@ visualisation:
 dashboard:
   bg: табло за управление, информационно табло, dashboard, дашборд, табло с показатели
   cs: dashboard, řídicí panel, přehledový panel, ?panel, přehled ukazatelů
-  da: dashboard, kontrolpanel, cockpit, ledelsesoverblik
-  de: Dashboard, Übersichtstafel, ?Cockpit, ?Übersicht
+  da: dashboard, cockpit, ledelsesoverblik
+  de: Dashboard, Übersichtstafel, ?Cockpit
   el: πίνακας ελέγχου, ταμπλό, dashboard, πίνακας δεικτών
-  en: dashboard, control panel, scorecard, management cockpit
+  en: dashboard, management cockpit
   es: cuadro de mando, panel de control, tablero de control, dashboard, panel de indicadores
   et: töölaud, armatuurlaud, näidikulaud, dashboard, mõõdikulaud, töölaua, armatuurlaua
   fi: mittaristo, kojelauta, koontinäyttö, dashboard, raportointinäkymä
@@ -1932,71 +2634,125 @@ dashboard:
   hr: nadzorna ploča, kontrolna ploča, dashboard, ploča s pokazateljima
   hu: irányítópult, műszerfal, vezérlőpult, dashboard, vezetői műszerfal, irányítópultok, vezérlőpultok
   it: cruscotto, pannello di controllo, dashboard, dashboard interattiva
-  lt: suvestinė, valdymo skydelis, prietaisų skydelis, dashboard, švieslentė, švieslenčių
+  lt: valdymo skydelis, prietaisų skydelis, dashboard, švieslentė, švieslenčių
   lv: informācijas panelis, vadības panelis, dashboard, infopanelis
   mt: dashboard, pannell tal-kontroll
-  nl: dashboard, controlepaneel, cockpit, managementdashboard
-  pl: pulpit menedżerski, kokpit, dashboard, panel sterowania, pulpit nawigacyjny, tablica wskaźników, ?panel
+  nl: dashboard, cockpit, managementdashboard
+  pl: pulpit menedżerski, kokpit, dashboard, pulpit nawigacyjny, tablica wskaźników, ?panel
   pt: painel de controlo, painel de controle, painel de indicadores, dashboard, painéis de indicadores, tableau de bord, painel de gestão
   ro: tablou de bord, panou de control, dashboard, tablouri de bord, panouri de control
-  sk: dashboard, ovládací panel, informačný panel, ?panel
+  sk: dashboard, informačný panel, ?panel
   sl: nadzorna plošča, kontrolna plošča, dashboard, plošča kazalnikov
-  sv: instrumentpanel, dashboard, kontrollpanel, översiktspanel, cockpit
-  see: visualisation, business intelligence, reporting
+  sv: instrumentpanel, dashboard, översiktspanel, cockpit
+  see: visualisation, business intelligence, reporting, admin panel
 
 chart:
-  bg: графика, диаграма, инфографика, кръгова диаграма
-  cs: graf, diagram, infografika, koláčový graf
-  da: diagram, infografik, graf, søjlediagram, lagkagediagram
-  de: Diagramm, Infografik, Schaubild, Grafik
+  bg: графика, диаграма
+  cs: graf, diagram
+  da: diagram, graf
+  de: Diagramm, Schaubild, Grafik
   el: γράφημα, διάγραμμα, γραφική παράσταση
-  en: chart, diagram, infographic, ?graph, pie chart
-  es: gráfico, diagrama, infografía
-  et: diagramm, graafik, infograafika
-  fi: kaavio, diagrammi, infografiikka, graafi, pylväskaavio, kuvaaja
-  fr: graphique, diagramme, infographie, courbe, camembert
-  ga: cairt, léaráid, grafaic faisnéise, graf, cairteacha, graif
-  hr: grafikon, dijagram, infografika, graf
-  hu: diagram, grafikon, infografika, ábra, oszlopdiagram, kördiagram, diagramok
-  it: grafico, diagramma, infografica, grafici, grafico a torta
-  lt: diagrama, grafikas, infografikas
-  lv: diagramma, grafiks, infografika
+  en: chart, diagram, ?graph
+  es: gráfico, diagrama
+  et: diagramm, graafik
+  fi: kaavio, diagrammi, graafi, kuvaaja
+  fr: graphique, diagramme
+  ga: cairt, léaráid, graf, cairteacha, graif
+  hr: grafikon, dijagram, graf
+  hu: diagram, grafikon, diagramok
+  it: grafico, diagramma, grafici
+  lt: diagrama, grafikas
+  lv: diagramma, grafiks
   mt: grafika, dijagramma, graffs, ċart
-  nl: grafiek, diagram, infographic, staafdiagram, taartdiagram
-  pl: wykres, diagram, infografika, wykres kołowy
-  pt: gráfico, diagrama, infografia
-  ro: grafic, diagramă, infografic
-  sk: graf, diagram, infografika, koláčový graf, diagramu
-  sl: grafikon, diagram, infografika, graf, tortni diagram
-  sv: diagram, infografik, graf, stapeldiagram, cirkeldiagram
-  see: visualisation
+  nl: grafiek, diagram
+  pl: wykres, diagram
+  pt: gráfico, diagrama
+  ro: grafic, diagramă
+  sk: graf, diagram, diagramu
+  sl: grafikon, diagram, graf
+  sv: diagram, graf
+  see: visualisation, infographic
+
+infographic:
+  bg: инфографика
+  cs: infografika
+  da: infografik
+  de: Infografik
+  el: ινφογράφημα, infographic
+  en: infographic
+  es: infografía
+  et: infograafika
+  fi: infografiikka
+  fr: infographie
+  ga: grafaic faisnéise
+  hr: infografika
+  hu: infografika
+  it: infografica
+  lt: infografikas
+  lv: infografika
+  mt: infografika
+  nl: infographic
+  pl: infografika
+  pt: infografia
+  ro: infografic
+  sk: infografika
+  sl: infografika
+  sv: infografik
+  see: chart, visualisation
 
 reporting:
-  bg: отчет, доклад, докладване, справка
-  cs: reporting, zpráva, výkaz, report, zprávy a výkazy
-  da: rapport, rapportering, afrapportering
-  de: Bericht, Berichtswesen, Reporting, Auswertung, Report
-  el: αναφορά, έκθεση, υποβολή εκθέσεων, report
-  en: reporting, report, reports
-  es: informe, informes, generación de informes, reporte, reporting, memoria anual de actividad
-  et: aruanne, aruandlus, raport, aruanded, raportid, aruande
-  fi: raportti, raportointi, raportoida, selvitys, raportoinnin, selvityksen
-  fr: rapport, rapports, compte-rendu, reporting, comptes rendus
-  ga: tuarascáil, tuairisciú, tuarascálacha, tuairisc, tuairiscí, tuarascála, tuairiscithe
-  hr: izvješće, izvješćivanje, izvještaj, izvještavanje
-  hu: jelentés, beszámoló, jelentéskészítés, riport, riportkészítés, riportok
-  it: relazione, rapporto, reportistica, report, reporting, rendiconto
-  lt: ataskaita, ataskaitų teikimas, raportas
-  lv: pārskats, ziņojums, ziņošana, atskaite, atskaišu
-  mt: rapport, rappurtar, report
-  nl: rapport, rapportage, verslag, rapporteren, reporting
-  pl: raport, raportowanie, sprawozdanie, sprawozdawczość
-  pt: relatório, relatórios, comunicação de informações, reporting, reporte, relatório de gestão
-  ro: raport, raportare, rapoarte, raportări, dare de seamă
-  sk: správa, výkaz, podávanie správ, reporting, report, výkazníctvo
-  sl: poročilo, poročanje
-  sv: rapport, rapportering, redogörelse, rapportera, reporting, redovisa
-  see: dashboard, data analysis
+  bg: докладване
+  cs: reporting
+  da: rapportering, afrapportering
+  de: Berichtswesen, Reporting
+  el: υποβολή εκθέσεων
+  en: reporting
+  es: generación de informes, reporting
+  et: aruandlus
+  fi: raportointi, raportoida, raportoinnin
+  fr: reporting
+  ga: tuairisciú, tuairiscithe
+  hr: izvješćivanje, izvještavanje
+  hu: jelentéskészítés, riportkészítés
+  it: reportistica, reporting
+  lt: ataskaitų teikimas
+  lv: ziņošana
+  mt: rappurtar
+  nl: rapportage, rapporteren, reporting
+  pl: raportowanie, sprawozdawczość
+  pt: comunicação de informações, reporting, reporte
+  ro: raportare, raportări
+  sk: podávanie správ, reporting, výkazníctvo
+  sl: poročanje
+  sv: rapportering, rapportera, reporting, redovisa
+  see: dashboard, data analysis, report
+
+report:
+  bg: отчет, доклад
+  cs: zpráva, výkaz, report, zprávy a výkazy
+  da: rapport
+  de: Bericht, Report
+  el: αναφορά, έκθεση, report
+  en: report, reports
+  es: informe, informes, reporte
+  et: aruanne, raport, aruanded, raportid, aruande
+  fi: raportti, selvitys, selvityksen
+  fr: rapport, rapports
+  ga: tuarascáil, tuarascálacha, tuairisc, tuairiscí, tuarascála
+  hr: izvješće, izvještaj
+  hu: jelentés, beszámoló, riport, riportok
+  it: relazione, rapporto, report
+  lt: ataskaita, raportas
+  lv: pārskats, ziņojums, atskaite, atskaišu
+  mt: rapport, report
+  nl: rapport, verslag
+  pl: raport, sprawozdanie
+  pt: relatório, relatórios
+  ro: raport, rapoarte, dare de seamă
+  sk: správa, výkaz, report
+  sl: poročilo
+  sv: rapport, redogörelse
+  see: reporting, publication
 
 digital twin:
   bg: цифров близнак, дигитален двойник, цифров двойник
@@ -2026,93 +2782,174 @@ digital twin:
   see: simulation, virtual reality
 
 virtual reality:
-  bg: виртуална реалност, метавселена, VR, виртуална разходка, VR очила
-  cs: virtuální realita, VR, metaverzum, virtuální prohlídka, brýle VR, virtuálních prohlídek
-  da: virtuel virkelighed, virtual reality, VR, VR-briller, metavers
-  de: virtuelle Realität, Virtual Reality, VR, Metaverse, VR-Brille, Metaversum
-  el: εικονική πραγματικότητα, μετασύμπαν, VR, γυαλιά VR, metaverse
-  en: virtual reality, VR, metaverse, extended reality, VR headset, immersive
-  es: realidad virtual, metaverso, realidad extendida, gafas VR, VR, gafas de realidad virtual
-  et: virtuaalreaalsus, metaversum, VR, virtuaalprillid
-  fi: virtuaalitodellisuus, metaversumi, VR, VR-lasit, virtual reality, virtuaalitodellisuuden
-  fr: réalité virtuelle, métavers, réalité étendue, VR, casque VR, réalité immersive
-  ga: réaltacht fhíorúil, meiteavars, VR
-  hr: virtualna stvarnost, metaverzum, VR, virtualna šetnja, VR naočale
-  hu: virtuális valóság, metaverzum, VR, VR-szemüveg, virtual reality, metaverzumok
-  it: realtà virtuale, metaverso, VR, visore VR, realtà immersiva
-  lt: virtualioji realybė, virtuali realybė, metavisata, VR
-  lv: virtuālā realitāte, metaverss, VR
-  mt: realtà virtwali, metaverse, VR
-  nl: virtuele realiteit, virtual reality, VR, metaverse, VR-bril, virtuele wereld
-  pl: rzeczywistość wirtualna, wirtualna rzeczywistość, metawersum, VR, gogle VR, wirtualny spacer
-  pt: realidade virtual, metaverso, VR, óculos VR, óculos de realidade
-  ro: realitate virtuală, metavers, VR, ochelari VR
-  sk: virtuálna realita, metaverzum, VR, virtuálna prehliadka, virtuálnych prehliadok
-  sl: virtualna resničnost, navidezna resničnost, metaverzum, VR, navidezni sprehod, VR očala
-  sv: virtuell verklighet, virtual reality, VR, metaversum, VR-glasögon, virtuell värld, metaverse
-  see: augmented reality, digital twin
+  bg: виртуална реалност, VR
+  cs: virtuální realita, VR
+  da: virtuel virkelighed, virtual reality, VR
+  de: virtuelle Realität, Virtual Reality, VR
+  el: εικονική πραγματικότητα, VR
+  en: virtual reality, VR
+  es: realidad virtual, VR
+  et: virtuaalreaalsus, VR
+  fi: virtuaalitodellisuus, VR, virtual reality, virtuaalitodellisuuden
+  fr: réalité virtuelle, VR, réalité immersive
+  ga: réaltacht fhíorúil, VR
+  hr: virtualna stvarnost, VR
+  hu: virtuális valóság, VR, virtual reality
+  it: realtà virtuale, VR, realtà immersiva
+  lt: virtualioji realybė, virtuali realybė, VR
+  lv: virtuālā realitāte, VR
+  mt: realtà virtwali, VR
+  nl: virtuele realiteit, virtual reality, VR
+  pl: rzeczywistość wirtualna, wirtualna rzeczywistość, VR
+  pt: realidade virtual, VR
+  ro: realitate virtuală, VR
+  sk: virtuálna realita, VR
+  sl: virtualna resničnost, navidezna resničnost, VR
+  sv: virtuell verklighet, virtual reality, VR
+  see: augmented reality, digital twin, metaverse, VR headset
+
+metaverse:
+  bg: метавселена
+  cs: metaverzum
+  da: metavers
+  de: Metaverse, Metaversum
+  el: μετασύμπαν, metaverse
+  en: metaverse
+  es: metaverso
+  et: metaversum
+  fi: metaversumi
+  fr: métavers
+  ga: meiteavars
+  hr: metaverzum
+  hu: metaverzum, metaverzumok
+  it: metaverso
+  lt: metavisata
+  lv: metaverss
+  mt: metaverse
+  nl: metaverse
+  pl: metawersum
+  pt: metaverso
+  ro: metavers
+  sk: metaverzum
+  sl: metaverzum
+  sv: metaversum, metaverse
+  see: virtual reality
+
+VR headset:
+  bg: VR очила
+  cs: brýle VR
+  da: VR-briller
+  de: VR-Brille
+  el: γυαλιά VR
+  en: VR headset
+  es: gafas VR, gafas de realidad virtual
+  et: virtuaalprillid
+  fi: VR-lasit
+  fr: casque VR
+  ga: gléas cinn VR
+  hr: VR naočale
+  hu: VR-szemüveg
+  it: visore VR
+  lt: VR akiniai
+  lv: VR brilles
+  mt: headset VR
+  nl: VR-bril
+  pl: gogle VR
+  pt: óculos VR
+  ro: ochelari VR
+  sk: VR okuliare
+  sl: VR očala
+  sv: VR-glasögon
+  see: virtual reality
 
 augmented reality:
   bg: добавена реалност, разширена реалност, AR
   cs: rozšířená realita, ?AR
-  da: augmented reality, udvidet virkelighed, AR-briller, mixed reality
-  de: Augmented Reality, erweiterte Realität, Mixed Reality, AR-Brille
-  el: επαυξημένη πραγματικότητα, μεικτή πραγματικότητα, AR
-  en: augmented reality, mixed reality, AR glasses, XR
-  es: realidad aumentada, realidad mixta, AR, RA
+  da: augmented reality, udvidet virkelighed
+  de: Augmented Reality, erweiterte Realität
+  el: επαυξημένη πραγματικότητα, AR
+  en: augmented reality
+  es: realidad aumentada, AR, RA
   et: liitreaalsus, AR, laiendatud reaalsus
-  fi: lisätty todellisuus, AR-lasit, mixed reality
-  fr: réalité augmentée, réalité mixte, AR, RA
+  fi: lisätty todellisuus
+  fr: réalité augmentée, AR, RA
   ga: réaltacht bhreisithe, réaltacht fhorlíonta
-  hr: proširena stvarnost, miješana stvarnost, ?AR
-  hu: kiterjesztett valóság, kevert valóság, AR-szemüveg, kibővített valóság
-  it: realtà aumentata, realtà mista, AR, occhiali AR
+  hr: proširena stvarnost, ?AR
+  hu: kiterjesztett valóság, kibővített valóság
+  it: realtà aumentata, AR
   lt: papildytoji realybė, papildyta realybė, AR
   lv: papildinātā realitāte, paplašinātā realitāte, AR
   mt: realtà awmentata, realtà miżjuda, AR
-  nl: augmented reality, toegevoegde realiteit, verrijkte realiteit, mixed reality, AR-bril
-  pl: rzeczywistość rozszerzona, rzeczywistość mieszana, ?AR
-  pt: realidade aumentada, realidade mista, ?AR, ?RA
-  ro: realitate augmentată, realitate mixtă, realitate augumentată
-  sk: rozšírená realita, zmiešaná realita, ?AR
+  nl: augmented reality, toegevoegde realiteit, verrijkte realiteit
+  pl: rzeczywistość rozszerzona, ?AR
+  pt: realidade aumentada, ?AR, ?RA
+  ro: realitate augmentată, realitate augumentată
+  sk: rozšírená realita, ?AR
   sl: obogatena resničnost, razširjena resničnost, ?AR
-  sv: förstärkt verklighet, augmenterad verklighet, blandad verklighet, AR-glasögon, augmented reality, mixed reality
-  see: virtual reality
+  sv: förstärkt verklighet, augmenterad verklighet, augmented reality
+  see: virtual reality, mixed reality
+
+mixed reality:
+  bg: смесена реалност
+  cs: smíšená realita
+  da: mixed reality
+  de: Mixed Reality
+  el: μεικτή πραγματικότητα
+  en: mixed reality
+  es: realidad mixta
+  et: segareaalsus
+  fi: mixed reality
+  fr: réalité mixte
+  ga: réaltacht mheasctha
+  hr: miješana stvarnost
+  hu: kevert valóság
+  it: realtà mista
+  lt: mišrioji realybė
+  lv: jauktā realitāte
+  mt: realtà mħallta
+  nl: mixed reality
+  pl: rzeczywistość mieszana
+  pt: realidade mista
+  ro: realitate mixtă
+  sk: zmiešaná realita
+  sl: mešana resničnost
+  sv: blandad verklighet, mixed reality
+  see: augmented reality, virtual reality
 
 synthetic data:
   bg: синтетични данни
   cs: syntetická data
   da: syntetiske data
-  de: synthetische Daten, Testdaten
+  de: synthetische Daten
   el: συνθετικά δεδομένα
-  en: synthetic data, artificial data, test data
-  es: datos sintéticos, datos de prueba
-  et: sünteetilised andmed, tehisandmed, testandmed
-  fi: synteettinen data, testidata
-  fr: données synthétiques, données de test
+  en: synthetic data, artificial data
+  es: datos sintéticos
+  et: sünteetilised andmed, tehisandmed
+  fi: synteettinen data
+  fr: données synthétiques
   ga: sonraí sintéiseacha
   hr: sintetički podaci
-  hu: szintetikus adatok, tesztadatok
-  it: dati sintetici, dati di prova
+  hu: szintetikus adatok
+  it: dati sintetici
   lt: sintetiniai duomenys
   lv: sintētiskie dati, sintētiski dati
   mt: data sintetika
-  nl: synthetische data, synthetische gegevens, testdata
-  pl: dane syntetyczne, dane testowe
-  pt: dados sintéticos, dados de teste
+  nl: synthetische data, synthetische gegevens
+  pl: dane syntetyczne
+  pt: dados sintéticos
   ro: date sintetice, date artificiale
   sk: syntetické údaje, syntetické dáta
-  sl: sintetični podatki, testni podatki
-  sv: syntetiska data, testdata
-  see: training data, anonymisation
+  sl: sintetični podatki
+  sv: syntetiska data
+  see: training data, anonymisation, sample data
 
 federated learning:
   bg: федеративно обучение
   cs: federované učení
   da: fødereret læring
-  de: föderiertes Lernen, Federated Learning, verteiltes Lernen
+  de: föderiertes Lernen, Federated Learning
   el: ομοσπονδιακή μάθηση
-  en: federated learning, distributed learning
+  en: federated learning
   es: aprendizaje federado
   et: liitõpe, föderatiivne õpe, liitõppe
   fi: yhdistetty oppiminen, federoitu oppiminen
@@ -2188,112 +3025,274 @@ explainable AI:
   see: trustworthy AI, algorithm
 
 trustworthy AI:
-  bg: надежден изкуствен интелект, етика на изкуствения интелект
-  cs: důvěryhodná umělá inteligence, etika umělé inteligence
-  da: troværdig AI, ansvarlig AI, dataetik, etisk AI
-  de: vertrauenswürdige KI, KI-Ethik, verantwortungsvolle KI, ethische KI, Ethik
-  el: αξιόπιστη τεχνητή νοημοσύνη, ηθική της τεχνητής νοημοσύνης, ηθική AI, υπεύθυνη τεχνητή νοημοσύνη
-  en: trustworthy AI, AI ethics, responsible AI, algorithmic bias
-  es: IA fiable, IA responsable, ética de la IA, sesgo algorítmico, IA ética, IA de confianza, IA confiable
-  et: usaldusväärne tehisintellekt, tehisintellekti eetika
-  fi: luotettava tekoäly, tekoälyn etiikka, vastuullinen tekoäly, eettinen tekoäly, etiikka
-  fr: IA digne de confiance, IA de confiance, éthique de l'IA, IA responsable, IA éthique, biais algorithmiques
-  ga: intleacht shaorga iontaofa, eitic na hintleachta saorga
-  hr: pouzdana umjetna inteligencija, etika umjetne inteligencije
-  hu: megbízható mesterséges intelligencia, MI-etika, etikus MI, etika, etikai
-  it: IA affidabile, etica dell'IA, IA responsabile, pregiudizi algoritmici
-  lt: patikimas dirbtinis intelektas, dirbtinio intelekto etika
-  lv: uzticams mākslīgais intelekts, mākslīgā intelekta ētika
-  mt: IA affidabbli, etika tal-IA
-  nl: betrouwbare AI, AI-ethiek, verantwoorde AI, ethische AI, ethiek
-  pl: godna zaufania sztuczna inteligencja, etyka AI, odpowiedzialna AI
-  pt: IA de confiança, IA responsável, ética da IA, IA ética, IA confiável
-  ro: IA de încredere, IA fiabilă, etica IA
-  sk: dôveryhodná umelá inteligencia, etika umelej inteligencie
-  sl: zaupanja vredna umetna inteligenca, etika umetne inteligence
-  sv: tillförlitlig AI, AI-etik, ansvarsfull AI, etisk AI, etik
-  see: AI regulation, explainable AI, artificial intelligence
+  bg: надежден изкуствен интелект
+  cs: důvěryhodná umělá inteligence
+  da: troværdig AI, ansvarlig AI
+  de: vertrauenswürdige KI, verantwortungsvolle KI
+  el: αξιόπιστη τεχνητή νοημοσύνη, υπεύθυνη τεχνητή νοημοσύνη
+  en: trustworthy AI, responsible AI
+  es: IA fiable, IA responsable, IA de confianza, IA confiable
+  et: usaldusväärne tehisintellekt
+  fi: luotettava tekoäly, vastuullinen tekoäly
+  fr: IA digne de confiance, IA de confiance, IA responsable
+  ga: intleacht shaorga iontaofa
+  hr: pouzdana umjetna inteligencija
+  hu: megbízható mesterséges intelligencia
+  it: IA affidabile, IA responsabile
+  lt: patikimas dirbtinis intelektas
+  lv: uzticams mākslīgais intelekts
+  mt: IA affidabbli
+  nl: betrouwbare AI, verantwoorde AI
+  pl: godna zaufania sztuczna inteligencja, odpowiedzialna AI
+  pt: IA de confiança, IA responsável, IA confiável
+  ro: IA de încredere, IA fiabilă
+  sk: dôveryhodná umelá inteligencia
+  sl: zaupanja vredna umetna inteligenca
+  sv: tillförlitlig AI, ansvarsfull AI
+  see: AI regulation, explainable AI, artificial intelligence, AI ethics
+
+AI ethics:
+  bg: етика на изкуствения интелект
+  cs: etika umělé inteligence
+  da: etisk AI
+  de: KI-Ethik, ethische KI
+  el: ηθική της τεχνητής νοημοσύνης, ηθική AI
+  en: AI ethics
+  es: ética de la IA, IA ética
+  et: tehisintellekti eetika
+  fi: tekoälyn etiikka, eettinen tekoäly
+  fr: éthique de l'IA, IA éthique
+  ga: eitic na hintleachta saorga
+  hr: etika umjetne inteligencije
+  hu: MI-etika, etikus MI
+  it: etica dell'IA
+  lt: dirbtinio intelekto etika
+  lv: mākslīgā intelekta ētika
+  mt: etika tal-IA
+  nl: AI-ethiek, ethische AI
+  pl: etyka AI
+  pt: ética da IA, IA ética
+  ro: etica IA
+  sk: etika umelej inteligencie
+  sl: etika umetne inteligence
+  sv: AI-etik, etisk AI
+  see: trustworthy AI, data ethics
 
 customer analysis:
-  bg: анализ на клиенти, поведение на потребителите, сегментиране на клиенти
-  cs: analýza zákazníků, chování zákazníků, segmentace zákazníků
-  da: kundeanalyse, forbrugeradfærd
-  de: Kundenanalyse, Kundenverhalten, Konsumverhalten
-  el: ανάλυση πελατών, συμπεριφορά καταναλωτών, ανάλυση πελατολογίου
-  en: customer analysis, customer analytics, consumer behaviour, customer insights, customer segmentation, customer loyalty
-  es: análisis de clientes, comportamiento del consumidor, segmentación de clientes, fidelización, conocimiento del cliente
-  et: kliendianalüüs, tarbijakäitumine, kliendianalüütika, kliendianalüüsi, tarbijakäitumise
-  fi: asiakasanalyysi, asiakasanalytiikka, kuluttajakäyttäytyminen, kuluttajakäyttäytymisen
-  fr: analyse de la clientèle, connaissance client, comportement des consommateurs, comportement client, segmentation client, fidélité client
-  ga: anailís custaiméirí, iompar tomhaltóirí
-  hr: analiza kupaca, ponašanje potrošača, segmentacija kupaca
-  hu: ügyfélelemzés, vásárlói magatartás, fogyasztói magatartás
-  it: analisi dei clienti, comportamento dei consumatori, profilazione clienti, customer insight, fidelizzazione
-  lt: klientų analizė, vartotojų elgsena
-  lv: klientu analīze, patērētāju uzvedība
-  mt: analiżi tal-klijenti, imġiba tal-konsumatur
-  nl: klantanalyse, consumentengedrag
-  pl: analiza klientów, zachowania konsumentów, segmentacja klientów
-  pt: análise de clientes, comportamento do consumidor, segmentação de clientes, fidelização de clientes
-  ro: analiza clienților, comportamentul consumatorului
-  sk: analýza zákazníkov, správanie spotrebiteľov, segmentácia zákazníkov
-  sl: analiza strank, vedenje potrošnikov, segmentacija strank
-  sv: kundanalys, konsumentbeteende
-  see: data analysis, recommendation system
+  bg: анализ на клиенти
+  cs: analýza zákazníků
+  da: kundeanalyse
+  de: Kundenanalyse
+  el: ανάλυση πελατών, ανάλυση πελατολογίου
+  en: customer analysis, customer analytics, customer insights
+  es: análisis de clientes, conocimiento del cliente
+  et: kliendianalüüs, kliendianalüütika, kliendianalüüsi
+  fi: asiakasanalyysi, asiakasanalytiikka
+  fr: analyse de la clientèle, connaissance client
+  ga: anailís custaiméirí
+  hr: analiza kupaca
+  hu: ügyfélelemzés
+  it: analisi dei clienti, customer insight
+  lt: klientų analizė
+  lv: klientu analīze
+  mt: analiżi tal-klijenti
+  nl: klantanalyse
+  pl: analiza klientów
+  pt: análise de clientes
+  ro: analiza clienților
+  sk: analýza zákazníkov
+  sl: analiza strank
+  sv: kundanalys
+  see: data analysis, recommendation system, consumer behaviour
+
+consumer behaviour:
+  bg: поведение на потребителите
+  cs: chování zákazníků
+  da: forbrugeradfærd
+  de: Kundenverhalten, Konsumverhalten
+  el: συμπεριφορά καταναλωτών
+  en: consumer behaviour
+  es: comportamiento del consumidor
+  et: tarbijakäitumine, tarbijakäitumise
+  fi: kuluttajakäyttäytyminen, kuluttajakäyttäytymisen
+  fr: comportement des consommateurs, comportement client
+  ga: iompar tomhaltóirí
+  hr: ponašanje potrošača
+  hu: vásárlói magatartás, fogyasztói magatartás
+  it: comportamento dei consumatori
+  lt: vartotojų elgsena
+  lv: patērētāju uzvedība
+  mt: imġiba tal-konsumatur
+  nl: consumentengedrag
+  pl: zachowania konsumentów
+  pt: comportamento do consumidor
+  ro: comportamentul consumatorului
+  sk: správanie spotrebiteľov
+  sl: vedenje potrošnikov
+  sv: konsumentbeteende
+  see: customer analysis, market research
 
 web analytics:
-  bg: уеб анализ, статистика на посещенията, Google Analytics, посещения на сайта
-  cs: webová analytika, návštěvnost webu, Google Analytics, statistiky webu
-  da: webanalyse, webstatistik, webtrafik, Google Analytics, Matomo, besøgsstatistik, sidevisninger
-  de: Webanalyse, Webstatistik, Besucherstatistik, Zugriffszahlen, Google Analytics, Matomo, Seitenaufrufe
-  el: ανάλυση ιστού, στατιστικά επισκεψιμότητας, Google Analytics, επισκέψεις ιστοσελίδας, web analytics
-  en: web analytics, website statistics, page views, web traffic, Google Analytics, Matomo, website visitors
-  es: analítica web, tráfico web, visitas a la web, Google Analytics, estadísticas web, Matomo
-  et: veebianalüütika, veebistatistika, Google Analytics, külastusstatistika
-  fi: verkkoanalytiikka, web-analytiikka, kävijätilastot, Google Analytics, Matomo, kävijäseuranta
-  fr: analyse d'audience, statistiques de fréquentation web, web analytique, Google Analytics, Matomo, statistiques de site, analytics web
-  ga: anailísíocht gréasáin, staitisticí suímh, Google Analytics
-  hr: web analitika, posjećenost web-stranica, Google Analytics, statistika posjeta
-  hu: webanalitika, látogatottság, látogatottsági statisztika, Google Analytics, Matomo, oldalletöltések, látogatószám weboldalon
-  it: analisi web, statistiche del sito, traffico web, Google Analytics, Matomo, web analytics, visite al sito
-  lt: žiniatinklio analitika, svetainės lankomumas, Google Analytics, lankomumo statistika
-  lv: tīmekļa analītika, vietnes apmeklējums, Google Analytics, apmeklējumu statistika
-  mt: analitika tal-web, statistika tas-sit, Google Analytics
-  nl: webanalyse, webstatistieken, bezoekersstatistieken, Google Analytics, Matomo, webanalytics, bezoekcijfers
-  pl: analityka internetowa, statystyki odwiedzin, ruch na stronie, Google Analytics, statystyki strony, analityka stron
-  pt: análise web, tráfego web, estatísticas do site, Google Analytics, Matomo, visitas ao site
-  ro: analiză web, trafic web, Google Analytics, statistici site, vizite pe site
-  sk: webová analytika, návštevnosť webu, Google Analytics, štatistiky webu
-  sl: spletna analitika, obiskanost spletne strani, Google Analytics, statistika obiska
-  sv: webbanalys, webbstatistik, besöksstatistik, Google Analytics, Matomo, sidvisningar
-  see: data analysis, cookie
+  bg: уеб анализ, статистика на посещенията
+  cs: webová analytika, statistiky webu
+  da: webanalyse, webstatistik, besøgsstatistik
+  de: Webanalyse, Webstatistik, Besucherstatistik
+  el: ανάλυση ιστού, στατιστικά επισκεψιμότητας, web analytics
+  en: web analytics, website statistics
+  es: analítica web, estadísticas web
+  et: veebianalüütika, veebistatistika, külastusstatistika
+  fi: verkkoanalytiikka, web-analytiikka, kävijätilastot, kävijäseuranta
+  fr: analyse d'audience, statistiques de fréquentation web, web analytique, statistiques de site, analytics web
+  ga: anailísíocht gréasáin, staitisticí suímh
+  hr: web analitika, statistika posjeta
+  hu: webanalitika, látogatottsági statisztika
+  it: analisi web, statistiche del sito, web analytics
+  lt: žiniatinklio analitika, lankomumo statistika
+  lv: tīmekļa analītika, apmeklējumu statistika
+  mt: analitika tal-web, statistika tas-sit
+  nl: webanalyse, webstatistieken, bezoekersstatistieken, webanalytics
+  pl: analityka internetowa, statystyki odwiedzin, statystyki strony, analityka stron
+  pt: análise web, estatísticas do site
+  ro: analiză web, statistici site
+  sk: webová analytika, štatistiky webu
+  sl: spletna analitika, statistika obiska
+  sv: webbanalys, webbstatistik, besöksstatistik
+  see: data analysis, website visits, Google Analytics, Matomo
+
+Google Analytics:
+  bg: Google Analytics
+  cs: Google Analytics
+  da: Google Analytics
+  de: Google Analytics
+  el: Google Analytics
+  en: Google Analytics
+  es: Google Analytics
+  et: Google Analytics
+  fi: Google Analytics
+  fr: Google Analytics
+  ga: Google Analytics
+  hr: Google Analytics
+  hu: Google Analytics
+  it: Google Analytics
+  lt: Google Analytics
+  lv: Google Analytics
+  mt: Google Analytics
+  nl: Google Analytics
+  pl: Google Analytics
+  pt: Google Analytics
+  ro: Google Analytics
+  sk: Google Analytics
+  sl: Google Analytics
+  sv: Google Analytics
+  see: web analytics
+
+Matomo:
+  bg: Matomo
+  cs: Matomo
+  da: Matomo
+  de: Matomo
+  el: Matomo
+  en: Matomo
+  es: Matomo
+  et: Matomo
+  fi: Matomo
+  fr: Matomo
+  ga: Matomo
+  hr: Matomo
+  hu: Matomo
+  it: Matomo
+  lt: Matomo
+  lv: Matomo
+  mt: Matomo
+  nl: Matomo
+  pl: Matomo
+  pt: Matomo
+  ro: Matomo
+  sk: Matomo
+  sl: Matomo
+  sv: Matomo
+  see: web analytics
 
 media monitoring:
-  bg: медиен мониторинг, мониторинг на социални мрежи
-  cs: monitoring médií, monitoring sociálních sítí
-  da: medieovervågning, presseklip, medieanalyse
-  de: Medienbeobachtung, Social-Media-Monitoring, Medienanalyse, Pressespiegel
+  bg: медиен мониторинг
+  cs: monitoring médií
+  da: medieovervågning
+  de: Medienbeobachtung
   el: παρακολούθηση μέσων ενημέρωσης, αποδελτίωση, media monitoring
-  en: media monitoring, social media monitoring, social listening, press clippings, press review
-  es: seguimiento de medios, monitorización de redes sociales, resumen de prensa, reputación online, clipping
+  en: media monitoring
+  es: seguimiento de medios
   et: meediamonitooring, meediaseire
-  fi: mediaseuranta, some-seuranta, mediakatsaus, mediakatsauksen
-  fr: veille médiatique, surveillance des médias, veille, revue de presse, veille média, e-réputation
+  fi: mediaseuranta
+  fr: veille médiatique, surveillance des médias, veille média
   ga: monatóireacht meán
-  hr: praćenje medija, praćenje društvenih mreža
-  hu: médiafigyelés, sajtófigyelés, sajtószemle
-  it: monitoraggio dei media, rassegna stampa, reputazione online, monitoraggio stampa
+  hr: praćenje medija
+  hu: médiafigyelés, sajtófigyelés
+  it: monitoraggio dei media, monitoraggio stampa
   lt: žiniasklaidos stebėsena, žiniasklaidos monitoringas
   lv: mediju monitorings
   mt: monitoraġġ tal-midja
-  nl: mediamonitoring, socialemediamonitoring, knipselkrant, mediaberichten volgen
-  pl: monitoring mediów, monitoring mediów społecznościowych, monitoring internetu
-  pt: monitorização dos media, clipping, monitoramento de mídia, revista de imprensa, reputação online
-  ro: monitorizarea presei, monitorizare media, revista presei, revistă de presă
-  sk: monitoring médií, monitoring sociálnych sietí
+  nl: mediamonitoring, mediaberichten volgen
+  pl: monitoring mediów
+  pt: monitorização dos media, clipping, monitoramento de mídia
+  ro: monitorizarea presei, monitorizare media
+  sk: monitoring médií
   sl: spremljanje medijev, kliping
-  sv: mediebevakning, omvärldsbevakning, pressklipp, medieanalys
-  see: text mining, sentiment analysis
+  sv: mediebevakning
+  see: text mining, sentiment analysis, social media monitoring, press review
+
+social media monitoring:
+  bg: мониторинг на социални мрежи
+  cs: monitoring sociálních sítí
+  da: overvågning af sociale medier
+  de: Social-Media-Monitoring
+  el: παρακολούθηση κοινωνικών δικτύων
+  en: social media monitoring, social listening
+  es: monitorización de redes sociales
+  et: sotsiaalmeedia monitooring
+  fi: some-seuranta
+  fr: veille des réseaux sociaux
+  ga: monatóireacht meán sóisialta
+  hr: praćenje društvenih mreža
+  hu: közösségimédia-figyelés
+  it: monitoraggio dei social media
+  lt: socialinių tinklų stebėsena
+  lv: sociālo mediju monitorings
+  mt: monitoraġġ tal-midja soċjali
+  nl: socialemediamonitoring
+  pl: monitoring mediów społecznościowych
+  pt: monitorização de redes sociais
+  ro: monitorizare social media
+  sk: monitoring sociálnych sietí
+  sl: spremljanje družbenih omrežij
+  sv: bevakning av sociala medier
+  see: media monitoring, social media
+
+press review:
+  bg: преглед на печата
+  cs: přehled tisku
+  da: presseklip
+  de: Pressespiegel
+  el: επισκόπηση τύπου
+  en: press clippings, press review
+  es: resumen de prensa
+  et: pressiülevaade
+  fi: mediakatsaus, mediakatsauksen
+  fr: revue de presse
+  ga: gearrthóga nuachtáin
+  hr: pregled tiska
+  hu: sajtószemle
+  it: rassegna stampa
+  lt: spaudos apžvalga
+  lv: preses apskats
+  mt: rassenja tal-istampa
+  nl: knipselkrant
+  pl: przegląd prasy
+  pt: revista de imprensa
+  ro: revista presei, revistă de presă
+  sk: prehľad tlače
+  sl: pregled tiska
+  sv: pressklipp
+  see: media monitoring, news
 
 emotion recognition:
   bg: разпознаване на емоции
@@ -2323,31 +3322,58 @@ emotion recognition:
   see: face recognition, sentiment analysis
 
 gesture recognition:
-  bg: разпознаване на жестове, анализ на движението
-  cs: rozpoznávání gest, snímání pohybu
-  da: gestusgenkendelse, bevægelsesgenkendelse
-  de: Gestenerkennung, Bewegungserkennung, Motion Capture
-  el: αναγνώριση χειρονομιών, καταγραφή κίνησης
-  en: gesture recognition, motion capture, pose estimation
-  es: reconocimiento de gestos, captura de movimiento
-  et: viipetuvastus, žestituvastus, liikumistuvastus
-  fi: eleentunnistus, liikkeenkaappaus, eleentunnistuksen, liikkeenkaappauksen
-  fr: reconnaissance gestuelle, reconnaissance de gestes, capture de mouvement
+  bg: разпознаване на жестове
+  cs: rozpoznávání gest
+  da: gestusgenkendelse
+  de: Gestenerkennung
+  el: αναγνώριση χειρονομιών
+  en: gesture recognition
+  es: reconocimiento de gestos
+  et: viipetuvastus, žestituvastus
+  fi: eleentunnistus, eleentunnistuksen
+  fr: reconnaissance gestuelle, reconnaissance de gestes
   ga: aithint gothaí
-  hr: prepoznavanje gesta, snimanje pokreta
-  hu: gesztusfelismerés, mozgásfelismerés
-  it: riconoscimento dei gesti, cattura del movimento
-  lt: gestų atpažinimas, judesio atpažinimas
-  lv: žestu atpazīšana, kustību atpazīšana
+  hr: prepoznavanje gesta
+  hu: gesztusfelismerés
+  it: riconoscimento dei gesti
+  lt: gestų atpažinimas
+  lv: žestu atpazīšana
   mt: rikonoxximent tal-ġesti
-  nl: gebarenherkenning, bewegingsherkenning
-  pl: rozpoznawanie gestów, przechwytywanie ruchu
-  pt: reconhecimento de gestos, captura de movimento
-  ro: recunoașterea gesturilor, captarea mișcării
-  sk: rozpoznávanie gest, snímanie pohybu
-  sl: prepoznavanje kretenj, zajem gibanja
-  sv: gestigenkänning, rörelseigenkänning
-  see: computer vision
+  nl: gebarenherkenning
+  pl: rozpoznawanie gestów
+  pt: reconhecimento de gestos
+  ro: recunoașterea gesturilor
+  sk: rozpoznávanie gest
+  sl: prepoznavanje kretenj
+  sv: gestigenkänning
+  see: computer vision, motion capture
+
+motion capture:
+  bg: заснемане на движение
+  cs: snímání pohybu
+  da: motion capture
+  de: Motion Capture
+  el: καταγραφή κίνησης
+  en: motion capture
+  es: captura de movimiento
+  et: liikumishõive
+  fi: liikkeenkaappaus, liikkeenkaappauksen
+  fr: capture de mouvement
+  ga: gabháil gluaisne
+  hr: snimanje pokreta
+  hu: mozgásrögzítés
+  it: cattura del movimento
+  lt: judesio fiksavimas
+  lv: kustību tveršana
+  mt: motion capture
+  nl: motion capture
+  pl: przechwytywanie ruchu
+  pt: captura de movimento
+  ro: captarea mișcării
+  sk: snímanie pohybu
+  sl: zajem gibanja
+  sv: motion capture
+  see: gesture recognition
 
 data processing:
   bg: обработка на данни, обработване на данни
@@ -2377,58 +3403,85 @@ data processing:
   see: data analysis, data cleaning
 
 data cleaning:
-  bg: почистване на данни, подготовка на данни
-  cs: čištění dat, příprava dat, vyčistit data
-  da: datarensning, dataforberedelse, datavask, rense data, datavaskning
-  de: Datenbereinigung, Datenaufbereitung, Dublettenprüfung, Daten bereinigen, Datenpflege
-  el: καθαρισμός δεδομένων, προετοιμασία δεδομένων, εκκαθάριση δεδομένων
-  en: data cleaning, data cleansing, data preparation, data wrangling
-  es: limpieza de datos, depuración de datos, preparación de datos, limpiar datos, data cleaning
-  et: andmete puhastamine, andmete ettevalmistamine, andmete puhastamise, andmete ettevalmistamise
-  fi: datan puhdistus, datan siivous, datan esikäsittely
-  fr: nettoyage de données, préparation de données, redressement de données, nettoyer des données, data cleaning, fiabilisation des données
-  ga: glanadh sonraí, ullmhú sonraí
-  hr: čišćenje podataka, priprema podataka
-  hu: adattisztítás, adat-előkészítés, adatok tisztítása
-  it: pulizia dei dati, bonifica dei dati, preparazione dei dati, data cleaning, pulire i dati
-  lt: duomenų valymas, duomenų parengimas
-  lv: datu tīrīšana, datu sagatavošana
-  mt: tindif tad-data, tħejjija tad-data
-  nl: dataopschoning, datavoorbereiding, opschonen van gegevens, data opschonen, data cleaning, gegevens opschonen
-  pl: czyszczenie danych, przygotowanie danych, poprawianie danych
-  pt: limpeza de dados, preparação de dados, limpar dados, data cleaning
-  ro: curățarea datelor, pregătirea datelor
-  sk: čistenie dát, čistenie údajov, príprava dát
-  sl: čiščenje podatkov, priprava podatkov
-  sv: datatvätt, datarensning, dataförberedelse, tvätta data, rensa data, data cleaning
-  see: data quality, data processing
+  bg: почистване на данни
+  cs: čištění dat, vyčistit data
+  da: datarensning, datavask, rense data, datavaskning
+  de: Datenbereinigung, Daten bereinigen
+  el: καθαρισμός δεδομένων, εκκαθάριση δεδομένων
+  en: data cleaning, data cleansing
+  es: limpieza de datos, depuración de datos, limpiar datos, data cleaning
+  et: andmete puhastamine, andmete puhastamise
+  fi: datan puhdistus, datan siivous
+  fr: nettoyage de données, redressement de données, nettoyer des données, data cleaning, fiabilisation des données
+  ga: glanadh sonraí
+  hr: čišćenje podataka
+  hu: adattisztítás, adatok tisztítása
+  it: pulizia dei dati, bonifica dei dati, data cleaning, pulire i dati
+  lt: duomenų valymas
+  lv: datu tīrīšana
+  mt: tindif tad-data
+  nl: dataopschoning, opschonen van gegevens, data opschonen, data cleaning, gegevens opschonen
+  pl: czyszczenie danych, poprawianie danych
+  pt: limpeza de dados, limpar dados, data cleaning
+  ro: curățarea datelor
+  sk: čistenie dát, čistenie údajov
+  sl: čiščenje podatkov
+  sv: datatvätt, datarensning, tvätta data, rensa data, data cleaning
+  see: data quality, data processing, data preparation
+
+data preparation:
+  bg: подготовка на данни
+  cs: příprava dat
+  da: dataforberedelse
+  de: Datenaufbereitung
+  el: προετοιμασία δεδομένων
+  en: data preparation, data wrangling
+  es: preparación de datos
+  et: andmete ettevalmistamine, andmete ettevalmistamise
+  fi: datan esikäsittely
+  fr: préparation de données
+  ga: ullmhú sonraí
+  hr: priprema podataka
+  hu: adat-előkészítés
+  it: preparazione dei dati
+  lt: duomenų parengimas
+  lv: datu sagatavošana
+  mt: tħejjija tad-data
+  nl: datavoorbereiding
+  pl: przygotowanie danych
+  pt: preparação de dados
+  ro: pregătirea datelor
+  sk: príprava dát
+  sl: priprava podatkov
+  sv: dataförberedelse
+  see: data cleaning, data processing
 
 data enrichment:
-  bg: обогатяване на данни, свързване на записи
-  cs: obohacování dat, propojování záznamů
-  da: databerigelse, datakobling
-  de: Datenanreicherung, Datenverknüpfung, Datenabgleich
-  el: εμπλουτισμός δεδομένων, διασύνδεση εγγραφών
-  en: data enrichment, record linkage, data matching
-  es: enriquecimiento de datos, vinculación de registros, cruce de datos
-  et: andmete rikastamine, andmete linkimine, andmete rikastamise, andmete linkimise
-  fi: datan rikastaminen, aineistojen yhdistäminen
-  fr: enrichissement de données, appariement de données, croisement de données, données enrichies
-  ga: saibhriú sonraí, nascadh taifead
-  hr: obogaćivanje podataka, povezivanje zapisa
-  hu: adatgazdagítás, adatok összekapcsolása
-  it: arricchimento dei dati, incrocio dei dati
-  lt: duomenų papildymas, duomenų sąsaja
-  lv: datu bagātināšana, datu sasaiste, datu sasaisšu
+  bg: обогатяване на данни
+  cs: obohacování dat
+  da: databerigelse
+  de: Datenanreicherung
+  el: εμπλουτισμός δεδομένων
+  en: data enrichment
+  es: enriquecimiento de datos
+  et: andmete rikastamine, andmete rikastamise
+  fi: datan rikastaminen
+  fr: enrichissement de données, données enrichies
+  ga: saibhriú sonraí
+  hr: obogaćivanje podataka
+  hu: adatgazdagítás
+  it: arricchimento dei dati
+  lt: duomenų papildymas
+  lv: datu bagātināšana
   mt: arrikkiment tad-data
-  nl: dataverrijking, gegevensverrijking, datakoppeling
-  pl: wzbogacanie danych, łączenie rekordów
-  pt: enriquecimento de dados, cruzamento de dados
-  ro: îmbogățirea datelor, corelarea datelor
-  sk: obohacovanie dát, obohacovanie údajov, prepájanie záznamov
-  sl: obogatitev podatkov, bogatenje podatkov, povezovanje zapisov
-  sv: databerikning, datamatchning
-  see: data cleaning, data processing
+  nl: dataverrijking, gegevensverrijking
+  pl: wzbogacanie danych
+  pt: enriquecimento de dados
+  ro: îmbogățirea datelor
+  sk: obohacovanie dát, obohacovanie údajov
+  sl: obogatitev podatkov, bogatenje podatkov
+  sv: databerikning
+  see: data cleaning, data processing, record linkage
 
 real-time analytics:
   bg: анализ в реално време
@@ -2458,42 +3511,69 @@ real-time analytics:
   see: data analysis, real-time data
 
 photo:
-  bg: снимка, изображение, фотография, картинка, фото, изображения
-  cs: fotografie, obrázek, snímek, fotka, foto, obrázky, snímku
-  da: foto, billede, fotografi, billedarkiv
-  de: Foto, Bild, Fotografie, Bilder, Fotos, Bildarchiv, Aufnahmen
-  el: φωτογραφία, εικόνα, φωτογραφίες
-  en: photo, image, picture, photograph, pics
-  es: fotografía, foto, imagen, imágenes
-  et: foto, pilt, pildid, fotograafiline, fotograafilise
-  fi: valokuva, kuva, kuva-arkisto
-  fr: photo, photographie, image, photos, photographies, cliché
-  ga: grianghraf, íomhá, pictiúr, grianghraif, íomhánna, pictiúir, ceamara
-  hr: fotografija, foto, fotke, ?slika
-  hu: fénykép, kép, fotó, fényképezni
-  it: foto, fotografia, immagine, fotografie, fotografiche, scatto
-  lt: nuotrauka, vaizdas, fotografija, paveikslėlis
-  lv: fotoattēls, attēls, fotogrāfija, bilde, foto, bilžu
-  mt: ritratt, stampa, immaġni, foto
-  nl: foto, afbeelding, beeld, beeldmateriaal, plaatjes, fotoarchief, fotoarchieven
-  pl: zdjęcie, fotografia, obraz, obrazek, fotka, obrazka, fotek
-  pt: fotografia, foto, imagem, fotografias, imagens, fotográfico
-  ro: fotografie, imagine, poză, foto, fotografii
-  sk: fotografia, obrázok, snímka, fotka, foto, snímok, fotografií
-  sl: fotografija, slika, foto, posnetek
-  sv: foto, bild, fotografi, fotografera, bildarkiv
-  see: image processing, video
+  bg: снимка, фотография, фото
+  cs: fotografie, snímek, fotka, foto, snímku
+  da: foto, fotografi
+  de: Foto, Fotografie, Fotos, Aufnahmen
+  el: φωτογραφία, φωτογραφίες
+  en: photo, photograph
+  es: fotografía, foto
+  et: foto, fotograafiline, fotograafilise
+  fi: valokuva
+  fr: photo, photographie, photos, photographies, cliché
+  ga: grianghraf, grianghraif
+  hr: fotografija, foto, fotke
+  hu: fénykép, fotó, fényképezni
+  it: foto, fotografia, fotografie, fotografiche, scatto
+  lt: nuotrauka, fotografija
+  lv: fotoattēls, fotogrāfija, foto
+  mt: ritratt, foto
+  nl: foto
+  pl: zdjęcie, fotografia, fotka, fotek
+  pt: fotografia, foto, fotografias, fotográfico
+  ro: fotografie, poză, foto, fotografii
+  sk: fotografia, snímka, fotka, foto, snímok, fotografií
+  sl: fotografija, foto, posnetek
+  sv: foto, fotografi, fotografera
+  see: image processing, video, picture
+
+picture:
+  bg: изображение, картинка, изображения
+  cs: obrázek, obrázky
+  da: billede
+  de: Bild, Bilder
+  el: εικόνα
+  en: image, picture, pics
+  es: imagen, imágenes
+  et: pilt, pildid
+  fi: kuva
+  fr: image
+  ga: íomhá, pictiúr, íomhánna, pictiúir
+  hr: ?slika
+  hu: kép
+  it: immagine
+  lt: vaizdas, paveikslėlis
+  lv: attēls, bilde, bilžu
+  mt: stampa, immaġni
+  nl: afbeelding, beeld, beeldmateriaal, plaatjes
+  pl: obraz, obrazek, obrazka
+  pt: imagem, imagens
+  ro: imagine
+  sk: obrázok
+  sl: slika
+  sv: bild
+  see: photo, image file, illustration
 
 video:
   bg: видео, видеозапис, видеоклип, клип
   cs: video, videozáznam, klip
-  da: video, film, videoklip, videooptagelse
+  da: video, videoklip, videooptagelse
   de: Video, Videoaufnahme, Videoclip, Videos, Filmaufnahmen
   el: βίντεο, βιντεοσκόπηση, βίντεο κλιπ, video
   en: video, video recording, footage, clip
   es: video, grabación de vídeo, grabar vídeo
   et: video, videosalvestis, videosalvestised
-  fi: video, videotallenne, videokuva, filmi, videotallenteen
+  fi: video, videotallenne, videokuva, videotallenteen
   fr: vidéo, enregistrement vidéo, vidéos, clip, film vidéo
   ga: físeán, físthaifeadadh, físeáin
   hr: video, videozapis, snimka, filmić, klip
@@ -2518,10 +3598,10 @@ audio:
   de: Audio, Tonaufnahme, Klang, Tonaufzeichnung, ?Ton
   el: ήχος, ηχογράφηση, αρχείο ήχου, ηχητικό, μαγνητοφώνηση
   en: audio, sound, sound recording, voice recording, ?recording
-  es: audio, sonido, grabación de voz, grabación de audio, sonoro, grabadora
+  es: audio, sonido, grabación de voz, grabación de audio, sonoro
   et: heli, helisalvestis, audio, audiofail, salvestis, helisalvestised, audiofaili
   fi: ääni, äänite, äänitallenne, äänitys, äänet, äänitallenteen, äänityksen
-  fr: audio, ?son, enregistrement sonore, enregistrement audio, enregistreur
+  fr: audio, ?son, enregistrement sonore, enregistrement audio
   ga: fuaim, fuaimthaifeadadh, closábhar, taifeadadh fuaime
   hr: zvuk, zvučni zapis, audiozapis, snimanje zvuka, audio
   hu: hang, hangfelvétel, hanganyag, hangrögzítés
@@ -2531,51 +3611,105 @@ audio:
   mt: awdjo, ħoss, reġistrazzjoni awdjo, recording
   nl: geluid, audio, geluidsopname, geluidsfragment
   pl: dźwięk, nagranie dźwiękowe, audio, nagrywanie dźwięku
-  pt: áudio, ?som, gravação de voz, gravação de som, gravador, sonoro
-  ro: audio, sunet, înregistrare audio, reportofon
+  pt: áudio, ?som, gravação de voz, gravação de som, sonoro
+  ro: audio, sunet, înregistrare audio
   sk: zvuk, zvuková nahrávka, audio, nahrávka, zvukový záznam, zvukových nahrávok, nahrávok
   sl: zvok, zvočni posnetek, avdio, avdio posnetek, snemanje zvoka, audio
   sv: ljud, ljudinspelning, ljudfil, ljudupptagning, inspelning
   see: speech recognition, video
 
 coding assistant:
-  bg: асистент за програмиране, генериране на код, Copilot
-  cs: asistent pro programování, generování kódu, Copilot
-  da: kodeassistent, kodegenerering, GitHub Copilot, AI-kodning
-  de: Programmierassistent, Codegenerierung, KI-Programmierhilfe, Code-Assistent, GitHub Copilot
-  el: βοηθός προγραμματισμού, παραγωγή κώδικα, Copilot
-  en: coding assistant, code generation, copilot, AI coding, AI for programming
-  es: asistente de programación, generación de código, Copilot, IA para programar
-  et: programmeerimisabiline, koodi genereerimine, Copilot, programmeerimisabilise
-  fi: koodausavustaja, koodin generointi, GitHub Copilot, koodiavustaja
-  fr: assistant de programmation, génération de code, copilote de code, IA pour coder
-  ga: cúntóir ríomhchláraithe, giniúint cóid
-  hr: asistent za programiranje, generiranje koda, Copilot
-  hu: programozási asszisztens, kódgenerálás, GitHub Copilot
-  it: assistente di programmazione, generazione di codice, GitHub Copilot
-  lt: programavimo asistentas, kodo generavimas, Copilot
-  lv: programmēšanas asistents, koda ģenerēšana, Copilot
-  mt: assistent tal-ipprogrammar, ġenerazzjoni tal-kodiċi
-  nl: programmeerassistent, codegeneratie, codeassistent, GitHub Copilot, AI-codehulp
-  pl: asystent programowania, generowanie kodu, Copilot, AI dla programistów
-  pt: assistente de programação, geração de código, Copilot, IA para programar
-  ro: asistent de programare, generare de cod, Copilot
-  sk: asistent programovania, generovanie kódu, Copilot
-  sl: pomočnik za programiranje, generiranje kode, Copilot
-  sv: kodassistent, kodgenerering, GitHub Copilot, AI-kodning
-  see: generative AI, AI agent
+  bg: асистент за програмиране
+  cs: asistent pro programování
+  da: kodeassistent, AI-kodning
+  de: Programmierassistent, KI-Programmierhilfe, Code-Assistent
+  el: βοηθός προγραμματισμού
+  en: coding assistant, AI coding, AI for programming
+  es: asistente de programación, IA para programar
+  et: programmeerimisabiline, programmeerimisabilise
+  fi: koodausavustaja, koodiavustaja
+  fr: assistant de programmation, copilote de code, IA pour coder
+  ga: cúntóir ríomhchláraithe
+  hr: asistent za programiranje
+  hu: programozási asszisztens
+  it: assistente di programmazione
+  lt: programavimo asistentas
+  lv: programmēšanas asistents
+  mt: assistent tal-ipprogrammar
+  nl: programmeerassistent, codeassistent, AI-codehulp
+  pl: asystent programowania, AI dla programistów
+  pt: assistente de programação, IA para programar
+  ro: asistent de programare
+  sk: asistent programovania
+  sl: pomočnik za programiranje
+  sv: kodassistent, AI-kodning
+  see: generative AI, AI agent, GitHub Copilot, code generation
+
+GitHub Copilot:
+  bg: GitHub Copilot
+  cs: GitHub Copilot
+  da: GitHub Copilot
+  de: GitHub Copilot
+  el: GitHub Copilot
+  en: GitHub Copilot
+  es: GitHub Copilot
+  et: GitHub Copilot
+  fi: GitHub Copilot
+  fr: GitHub Copilot
+  ga: GitHub Copilot
+  hr: GitHub Copilot
+  hu: GitHub Copilot
+  it: GitHub Copilot
+  lt: GitHub Copilot
+  lv: GitHub Copilot
+  mt: GitHub Copilot
+  nl: GitHub Copilot
+  pl: GitHub Copilot
+  pt: GitHub Copilot
+  ro: GitHub Copilot
+  sk: GitHub Copilot
+  sl: GitHub Copilot
+  sv: GitHub Copilot
+  see: coding assistant, Copilot
+
+code generation:
+  bg: генериране на код
+  cs: generování kódu
+  da: kodegenerering
+  de: Codegenerierung
+  el: παραγωγή κώδικα
+  en: code generation
+  es: generación de código
+  et: koodi genereerimine
+  fi: koodin generointi
+  fr: génération de code
+  ga: giniúint cóid
+  hr: generiranje koda
+  hu: kódgenerálás
+  it: generazione di codice
+  lt: kodo generavimas
+  lv: koda ģenerēšana
+  mt: ġenerazzjoni tal-kodiċi
+  nl: codegeneratie
+  pl: generowanie kodu
+  pt: geração de código
+  ro: generare de cod
+  sk: generovanie kódu
+  sl: generiranje kode
+  sv: kodgenerering
+  see: coding assistant, programming
 
 MLOps:
-  bg: MLOps, внедряване на модели
-  cs: MLOps, nasazení modelu
+  bg: MLOps
+  cs: MLOps
   da: MLOps, modeldrift
-  de: MLOps, Modellbetrieb, Modellbereitstellung
+  de: MLOps, Modellbetrieb
   el: MLOps, διαχείριση μοντέλων
-  en: MLOps, model deployment, model management, model registry
-  es: MLOps, despliegue de modelos
+  en: MLOps, model management
+  es: MLOps
   et: MLOps, mudelite haldus
   fi: MLOps, mallien hallinta
-  fr: MLOps, déploiement de modèles, gestion de modèles
+  fr: MLOps, gestion de modèles
   ga: MLOps, bainistíocht samhlacha
   hr: MLOps, upravljanje modelima
   hu: MLOps, modellkezelés
@@ -2584,391 +3718,688 @@ MLOps:
   lv: MLOps, modeļu pārvaldība
   mt: MLOps, ġestjoni tal-mudelli
   nl: MLOps, modelbeheer
-  pl: MLOps, wdrażanie modeli, zarządzanie modelami
-  pt: MLOps, gestão de modelos, implantação de modelos
+  pl: MLOps, zarządzanie modelami
+  pt: MLOps, gestão de modelos
   ro: MLOps, gestionarea modelelor
-  sk: MLOps, nasadenie modelu
+  sk: MLOps
   sl: MLOps, upravljanje modelov
   sv: MLOps, modellhantering, modelldrift
-  see: AI model, machine learning
+  see: AI model, machine learning, inference
 
 prompt:
   bg: промпт, подкана
-  cs: prompt, promptování, zadání pro AI
-  da: prompt, promptdesign
-  de: Prompt, Prompting, Eingabeaufforderung, Prompt Engineering
-  el: προτροπή, μηχανική προτροπών, prompt, prompts
-  en: ?prompt, prompt engineering, prompting
-  es: instrucción para IA, ingeniería de instrucciones, prompt, prompts, prompt engineering
-  et: viip, viibakujundus, prompt
-  fi: kehote, kehotesuunnittelu
-  fr: invite, requête d'IA, rédactique, prompt, prompt engineering
-  ga: leid, innealtóireacht leideanna
+  cs: prompt, zadání pro AI
+  da: prompt
+  de: Prompt
+  el: προτροπή, prompt, prompts
+  en: ?prompt
+  es: instrucción para IA, prompt, prompts
+  et: viip, prompt
+  fi: kehote
+  fr: invite, requête d'IA, prompt
+  ga: leid
   hr: upit za umjetnu inteligenciju, prompt
-  hu: prompt, promptolás
-  it: prompt, istruzione per l'IA, prompt engineering
+  hu: prompt
+  it: prompt, istruzione per l'IA
   lt: užklausa dirbtiniam intelektui, raginimas
-  lv: uzvedne, uzvedņu veidošana
-  mt: prompt, inġinerija tal-prompts
-  nl: prompt, promptontwerp, prompts schrijven, prompt engineering
-  pl: prompt, inżynieria promptów, polecenie dla AI
-  pt: prompt, engenharia de prompts, prompts, comando para IA
-  ro: prompt, ingineria prompturilor, prompturi, prompt engineering
-  sk: prompt, promptovanie
-  sl: poziv, pozivno inženirstvo, prompt
-  sv: prompt, promptdesign, promptteknik
-  see: language model, generative AI
+  lv: uzvedne
+  mt: prompt
+  nl: prompt
+  pl: prompt, polecenie dla AI
+  pt: prompt, prompts, comando para IA
+  ro: prompt, prompturi
+  sk: prompt
+  sl: poziv, prompt
+  sv: prompt
+  see: language model, generative AI, prompt engineering
+
+prompt engineering:
+  bg: prompt engineering
+  cs: promptování
+  da: promptdesign
+  de: Prompting, Prompt Engineering
+  el: μηχανική προτροπών
+  en: prompt engineering, prompting
+  es: ingeniería de instrucciones, prompt engineering
+  et: viibakujundus
+  fi: kehotesuunnittelu
+  fr: rédactique, prompt engineering
+  ga: innealtóireacht leideanna
+  hr: prompt engineering
+  hu: promptolás
+  it: prompt engineering
+  lt: prompt engineering
+  lv: uzvedņu veidošana
+  mt: inġinerija tal-prompts
+  nl: promptontwerp, prompts schrijven, prompt engineering
+  pl: inżynieria promptów
+  pt: engenharia de prompts
+  ro: ingineria prompturilor, prompt engineering
+  sk: promptovanie
+  sl: pozivno inženirstvo
+  sv: promptdesign, promptteknik
+  see: prompt, language model
 
 AI literacy:
-  bg: обучение по изкуствен интелект, грамотност в областта на ИИ, курс по AI
-  cs: gramotnost v oblasti AI, školení AI, kurz AI
-  da: AI-færdigheder, AI-kursus
-  de: KI-Kompetenz, KI-Schulung, KI-Weiterbildung, KI-Kurs
-  el: γραμματισμός στην τεχνητή νοημοσύνη, εκπαίδευση στην τεχνητή νοημοσύνη
-  en: AI literacy, AI course, AI skills, learn AI, AI training course
-  es: alfabetización en IA, formación en IA, curso de IA, curso de inteligencia artificial, aprender IA
-  et: tehisintellektipädevus, tehisintellekti koolitus
-  fi: tekoälylukutaito, tekoälykoulutus, tekoälylukutaidon, tekoälykoulutuksen
-  fr: maîtrise de l'IA, formation à l'IA, apprendre l'IA, acculturation à l'IA
+  bg: грамотност в областта на ИИ
+  cs: gramotnost v oblasti AI
+  da: AI-færdigheder
+  de: KI-Kompetenz
+  el: γραμματισμός στην τεχνητή νοημοσύνη
+  en: AI literacy, AI skills
+  es: alfabetización en IA
+  et: tehisintellektipädevus
+  fi: tekoälylukutaito, tekoälylukutaidon
+  fr: maîtrise de l'IA, acculturation à l'IA
   ga: litearthacht intleachta saorga
-  hr: pismenost u području umjetne inteligencije, tečaj umjetne inteligencije, AI tečaj
-  hu: MI-jártasság, MI-képzés
-  it: alfabetizzazione in materia di IA, formazione sull'IA, corso intelligenza artificiale
-  lt: dirbtinio intelekto raštingumas, DI mokymai
-  lv: MI pratība, mākslīgā intelekta apmācība
-  mt: litteriżmu fl-IA, taħriġ fl-IA
-  nl: AI-geletterdheid, AI-cursus
-  pl: kompetencje w zakresie AI, szkolenie AI, kurs AI
-  pt: literacia em IA, formação em IA, curso de IA, aprender IA, curso de inteligência artificial
-  ro: alfabetizare în domeniul IA, cursuri de IA, curs IA, curs de inteligență artificială
-  sk: gramotnosť v oblasti AI, školenie AI, kurz AI
-  sl: pismenost na področju umetne inteligence, usposabljanje za umetno inteligenco, tečaj umetne inteligence, AI delavnica
-  sv: AI-kunnighet, AI-utbildning, AI-kurs
-  see: artificial intelligence, AI regulation
+  hr: pismenost u području umjetne inteligencije
+  hu: MI-jártasság
+  it: alfabetizzazione in materia di IA
+  lt: dirbtinio intelekto raštingumas
+  lv: MI pratība
+  mt: litteriżmu fl-IA
+  nl: AI-geletterdheid
+  pl: kompetencje w zakresie AI
+  pt: literacia em IA
+  ro: alfabetizare în domeniul IA
+  sk: gramotnosť v oblasti AI
+  sl: pismenost na področju umetne inteligence
+  sv: AI-kunnighet
+  see: artificial intelligence, AI regulation, AI course
+
+AI course:
+  bg: обучение по изкуствен интелект, курс по AI
+  cs: školení AI, kurz AI
+  da: AI-kursus
+  de: KI-Schulung, KI-Weiterbildung, KI-Kurs
+  el: εκπαίδευση στην τεχνητή νοημοσύνη
+  en: AI course, AI training course
+  es: formación en IA, curso de IA, curso de inteligencia artificial
+  et: tehisintellekti koolitus
+  fi: tekoälykoulutus, tekoälykoulutuksen
+  fr: formation à l'IA
+  ga: cúrsa intleachta saorga
+  hr: tečaj umjetne inteligencije, AI tečaj
+  hu: MI-képzés
+  it: formazione sull'IA, corso intelligenza artificiale
+  lt: DI mokymai
+  lv: mākslīgā intelekta apmācība
+  mt: taħriġ fl-IA
+  nl: AI-cursus
+  pl: szkolenie AI, kurs AI
+  pt: formação em IA, curso de IA, curso de inteligência artificial
+  ro: cursuri de IA, curs IA, curs de inteligență artificială
+  sk: školenie AI, kurz AI
+  sl: usposabljanje za umetno inteligenco, tečaj umetne inteligence, AI delavnica
+  sv: AI-utbildning, AI-kurs
+  see: AI literacy, course
 
 AI benchmark:
-  bg: сравнителен тест, оценка на модели
-  cs: srovnávací test, hodnocení modelů
-  da: benchmark, modelevaluering
-  de: Benchmark, Modellbewertung, Vergleichstest
-  el: συγκριτική αξιολόγηση, αξιολόγηση μοντέλων, benchmark
-  en: AI benchmark, benchmark, model evaluation, leaderboard
-  es: evaluación comparativa, evaluación de modelos, benchmark
-  et: võrdlustest, mudelite hindamine, benchmark, võrdlustesti, mudelite hindamise
-  fi: vertailutesti, mallien arviointi
-  fr: banc d'essai, évaluation de modèles, évaluation comparative, benchmark, comparaison de modèles
-  ga: tagarmharc, meastóireacht samhlacha
-  hr: usporedno ispitivanje, vrednovanje modela
-  hu: teljesítményteszt, modellértékelés, benchmark, teljesítménytesztek
-  it: valutazione comparativa, valutazione dei modelli, benchmark, confronto modelli IA
-  lt: lyginamasis vertinimas, modelių vertinimas, benchmark
+  bg: оценка на модели
+  cs: hodnocení modelů
+  da: modelevaluering
+  de: Modellbewertung
+  el: αξιολόγηση μοντέλων
+  en: AI benchmark, model evaluation
+  es: evaluación de modelos
+  et: mudelite hindamine, mudelite hindamise
+  fi: mallien arviointi
+  fr: évaluation de modèles, comparaison de modèles
+  ga: meastóireacht samhlacha
+  hr: vrednovanje modela
+  hu: modellértékelés
+  it: valutazione dei modelli, confronto modelli IA
+  lt: modelių vertinimas
+  lv: modeļu novērtēšana
+  mt: evalwazzjoni tal-mudelli
+  nl: modelevaluatie
+  pl: ewaluacja modeli
+  pt: avaliação de modelos
+  ro: evaluarea modelelor
+  sk: hodnotenie modelov
+  sl: vrednotenje modelov
+  sv: modellutvärdering
+  see: AI model, performance test, benchmark
+
+benchmark:
+  bg: сравнителен тест
+  cs: srovnávací test
+  da: benchmark
+  de: Benchmark, Vergleichstest
+  el: συγκριτική αξιολόγηση, benchmark
+  en: benchmark
+  es: evaluación comparativa, benchmark
+  et: võrdlustest, benchmark, võrdlustesti
+  fi: vertailutesti
+  fr: banc d'essai, évaluation comparative, benchmark
+  ga: tagarmharc
+  hr: usporedno ispitivanje
+  hu: teljesítményteszt, benchmark, teljesítménytesztek
+  it: valutazione comparativa, benchmark
+  lt: lyginamasis vertinimas, benchmark
   lv: salīdzinošā novērtēšana, etalontests, benchmark
-  mt: valutazzjoni komparattiva, evalwazzjoni tal-mudelli
-  nl: benchmark, modelevaluatie, vergelijkende test
-  pl: test porównawczy, ewaluacja modeli, benchmark
-  pt: avaliação comparativa, avaliação de modelos, benchmark
-  ro: evaluare comparativă, evaluarea modelelor
-  sk: porovnávací test, hodnotenie modelov
-  sl: primerjalni test, vrednotenje modelov
-  sv: prestandatest, modellutvärdering, jämförande test, benchmark
-  see: AI model, performance test
+  mt: valutazzjoni komparattiva
+  nl: benchmark, vergelijkende test
+  pl: test porównawczy, benchmark
+  pt: avaliação comparativa, benchmark
+  ro: evaluare comparativă
+  sk: porovnávací test
+  sl: primerjalni test
+  sv: prestandatest, jämförande test, benchmark
+  see: AI benchmark, performance test
 
 data notebook:
-  bg: интерактивен бележник, Jupyter
-  cs: interaktivní notebook, Jupyter
-  da: Jupyter, interaktiv notesbog
-  de: Jupyter, Analyse-Notebook, interaktives Notizbuch, Jupyter Notebook
-  el: Jupyter, διαδραστικό σημειωματάριο, notebook
-  en: data notebook, Jupyter, Jupyter notebook, analysis environment
-  es: cuaderno interactivo, Jupyter, ?notebook, cuaderno de datos
-  et: Jupyter, interaktiivne märkmik
-  fi: Jupyter, muistikirjaympäristö
-  fr: carnet interactif, Jupyter, notebook Jupyter, notebook
-  ga: Jupyter, leabhar nótaí idirghníomhach
-  hr: Jupyter, interaktivna bilježnica
-  hu: Jupyter, interaktív jegyzetfüzet
-  it: Jupyter, taccuino interattivo, notebook Jupyter, notebook dati
-  lt: Jupyter, interaktyvioji užrašinė
-  lv: Jupyter, interaktīvā piezīmju grāmatiņa
-  mt: Jupyter, notebook interattiv
-  nl: Jupyter, interactief notitieboek
-  pl: Jupyter, notatnik interaktywny
-  pt: Jupyter, caderno interativo, notebook Jupyter, notebook de dados
-  ro: Jupyter, caiet interactiv, notebook Jupyter
-  sk: Jupyter, interaktívny zápisník
-  sl: Jupyter, interaktivni zvezek
-  sv: Jupyter, interaktiv anteckningsbok
-  see: data science, data analysis
+  bg: интерактивен бележник
+  cs: interaktivní notebook
+  da: interaktiv notesbog
+  de: Analyse-Notebook, interaktives Notizbuch
+  el: διαδραστικό σημειωματάριο, notebook
+  en: data notebook
+  es: cuaderno interactivo, ?notebook, cuaderno de datos
+  et: interaktiivne märkmik
+  fi: muistikirjaympäristö
+  fr: carnet interactif, notebook
+  ga: leabhar nótaí idirghníomhach
+  hr: interaktivna bilježnica
+  hu: interaktív jegyzetfüzet
+  it: taccuino interattivo, notebook dati
+  lt: interaktyvioji užrašinė
+  lv: interaktīvā piezīmju grāmatiņa
+  mt: notebook interattiv
+  nl: interactief notitieboek
+  pl: notatnik interaktywny
+  pt: caderno interativo, notebook de dados
+  ro: caiet interactiv
+  sk: interaktívny zápisník
+  sl: interaktivni zvezek
+  sv: interaktiv anteckningsbok
+  see: data science, data analysis, Jupyter
+
+Jupyter:
+  bg: Jupyter
+  cs: Jupyter
+  da: Jupyter
+  de: Jupyter
+  el: Jupyter
+  en: Jupyter
+  es: Jupyter
+  et: Jupyter
+  fi: Jupyter
+  fr: Jupyter
+  ga: Jupyter
+  hr: Jupyter
+  hu: Jupyter
+  it: Jupyter
+  lt: Jupyter
+  lv: Jupyter
+  mt: Jupyter
+  nl: Jupyter
+  pl: Jupyter
+  pt: Jupyter
+  ro: Jupyter
+  sk: Jupyter
+  sl: Jupyter
+  sv: Jupyter
+  see: data notebook, data science
 
 translation memory:
-  bg: преводна памет, CAT инструмент
-  cs: překladová paměť, CAT nástroj
+  bg: преводна памет
+  cs: překladová paměť
   da: oversættelseshukommelse
   de: Übersetzungsspeicher, Translation Memory
   el: μεταφραστική μνήμη
-  en: translation memory, translation memories, TMX
+  en: translation memory, translation memories
   es: memoria de traducción, memorias de traducción
   et: tõlkemälu
   fi: käännösmuisti
   fr: mémoire de traduction, mémoires de traduction
   ga: cuimhne aistriúcháin
-  hr: prijevodna memorija, CAT alat
+  hr: prijevodna memorija
   hu: fordítómemória, fordítási memória, fordítómemóriák
   it: memoria di traduzione, memorie di traduzione
   lt: vertimo atmintis, vertimų atmintis, vertimo atminčių
   lv: tulkošanas atmiņa
   mt: memorja tat-traduzzjoni
   nl: vertaalgeheugen
-  pl: pamięć tłumaczeniowa, TM, CAT
+  pl: pamięć tłumaczeniowa, TM
   pt: memória de tradução, memórias de tradução
   ro: memorie de traducere
-  sk: prekladová pamäť, CAT nástroj
-  sl: pomnilnik prevodov, prevajalski spomin, CAT orodje
+  sk: prekladová pamäť
+  sl: pomnilnik prevodov, prevajalski spomin
   sv: översättningsminne
   see: translation, text corpus
 
 sign language:
-  bg: жестов език, жестомимичен език, преводач на жестомимичен
-  cs: znakový jazyk, znaková řeč, znakovka, tlumočník znakového jazyka
+  bg: жестов език, жестомимичен език
+  cs: znakový jazyk, znaková řeč, znakovka
   da: tegnsprog
-  de: Gebärdensprache, Gebärdendolmetscher, DGS
+  de: Gebärdensprache
   el: νοηματική γλώσσα
-  en: sign language, sign language interpreter, sign interpreter, BSL
-  es: lengua de signos, lenguaje de signos, LSE, intérprete de signos, lengua de señas
+  en: sign language
+  es: lengua de signos, lenguaje de signos, lengua de señas
   et: viipekeel, viipekeeled
   fi: viittomakieli
-  fr: langue des signes, LSF, interprète LSF, langage des signes
+  fr: langue des signes, langage des signes
   ga: teanga chomharthaíochta
-  hr: znakovni jezik, tumač znakovnog jezika
-  hu: jelnyelv, jeltolmács, jelbeszéd
-  it: lingua dei segni, LIS, interprete LIS, linguaggio dei segni
+  hr: znakovni jezik
+  hu: jelnyelv, jelbeszéd
+  it: lingua dei segni, linguaggio dei segni
   lt: gestų kalba
   lv: zīmju valoda
   mt: lingwa tas-sinjali
   nl: gebarentaal
-  pl: język migowy, PJM, tłumacz migowy, migać
-  pt: língua gestual, língua de sinais, LGP, Libras, intérprete de língua gestual
-  ro: limbajul semnelor, limbaj mimico-gestual, interpret mimico-gestual
-  sk: posunkový jazyk, posunková reč, tlmočník posunkového jazyka
-  sl: znakovni jezik, tolmač znakovnega jezika, gluhi jezik
+  pl: język migowy, migać
+  pt: língua gestual, língua de sinais
+  ro: limbajul semnelor, limbaj mimico-gestual
+  sk: posunkový jazyk, posunková reč
+  sl: znakovni jezik
   sv: teckenspråk
-  see: translation, accessibility
+  see: translation, accessibility, interpreting
 
 plain language:
-  bg: лесен език, опростен език, лесен за четене текст
-  cs: srozumitelný jazyk, snadné čtení, srozumitelně, jednoduchá čeština
-  da: letlæst, klart sprog
-  de: Leichte Sprache, einfache Sprache
-  el: απλή γλώσσα, κείμενο εύκολο στην ανάγνωση, εύκολη ανάγνωση
-  en: plain language, easy read, easy language, readability, plain English, simple language
-  es: lectura fácil, lenguaje claro, lenguaje sencillo, lenguaje llano
-  et: lihtne keel, selge keel
-  fi: selkokieli, selkeä kieli
-  fr: langage clair, facile à lire, FALC, langage simple, simplification administrative
-  ga: gnáthchaint, teanga shoiléir, téacs soléite
-  hr: jednostavan jezik, lako čitljiv tekst, razumljiv jezik
-  hu: közérthető nyelv, könnyen érthető kommunikáció
-  it: linguaggio semplice, lettura facile, linguaggio chiaro, easy to read
-  lt: lengvai suprantama kalba, paprasta kalba, lengvai skaitomas tekstas
-  lv: vieglā valoda, vienkārša valoda
+  bg: лесен език, опростен език
+  cs: srozumitelný jazyk, srozumitelně, jednoduchá čeština
+  da: klart sprog
+  de: einfache Sprache
+  el: απλή γλώσσα
+  en: plain language, plain English, simple language
+  es: lenguaje claro, lenguaje sencillo, lenguaje llano
+  et: selge keel
+  fi: selkeä kieli
+  fr: langage clair, langage simple
+  ga: gnáthchaint, teanga shoiléir
+  hr: jednostavan jezik, razumljiv jezik
+  hu: közérthető nyelv
+  it: linguaggio semplice, linguaggio chiaro
+  lt: paprasta kalba
+  lv: vienkārša valoda
   mt: lingwaġġ ċar, lingwaġġ sempliċi
-  nl: duidelijke taal, eenvoudige taal, klare taal, B1-taalniveau, begrijpelijke taal
-  pl: prosty język, tekst łatwy do czytania, tekst łatwy, ETR, prosta polszczyzna
-  pt: linguagem clara, linguagem simples, leitura fácil, linguagem fácil
-  ro: limbaj clar, limbaj ușor de înțeles, limbaj simplu
-  sk: zrozumiteľný jazyk, ľahko čitateľný text, jednoduchá slovenčina
-  sl: lahko branje, preprost jezik, enostavno besedilo, razumljiv jezik
-  sv: lättläst, klarspråk, lätt svenska
-  see: accessibility, spell checking
+  nl: duidelijke taal, eenvoudige taal, klare taal, begrijpelijke taal
+  pl: prosty język, prosta polszczyzna
+  pt: linguagem clara, linguagem simples
+  ro: limbaj clar, limbaj simplu
+  sk: zrozumiteľný jazyk, jednoduchá slovenčina
+  sl: preprost jezik, enostavno besedilo, razumljiv jezik
+  sv: klarspråk
+  see: accessibility, spell checking, easy read
+
+easy read:
+  bg: лесен за четене текст
+  cs: snadné čtení
+  da: letlæst
+  de: Leichte Sprache
+  el: κείμενο εύκολο στην ανάγνωση, εύκολη ανάγνωση
+  en: easy read, easy language
+  es: lectura fácil
+  et: lihtne keel
+  fi: selkokieli
+  fr: facile à lire, FALC
+  ga: téacs soléite
+  hr: lako čitljiv tekst
+  hu: könnyen érthető kommunikáció
+  it: lettura facile, easy to read
+  lt: lengvai suprantama kalba, lengvai skaitomas tekstas
+  lv: vieglā valoda
+  mt: faċli biex taqra
+  nl: makkelijk lezen
+  pl: tekst łatwy do czytania, tekst łatwy, ETR
+  pt: leitura fácil, linguagem fácil
+  ro: limbaj ușor de înțeles
+  sk: ľahko čitateľný text
+  sl: lahko branje
+  sv: lättläst, lätt svenska
+  see: plain language, accessibility
 
 keyword extraction:
-  bg: извличане на ключови думи, автоматично индексиране
-  cs: extrakce klíčových slov, automatické indexování
-  da: nøgleordsudtræk, emneordsindeksering
-  de: Schlagwortextraktion, Verschlagwortung, automatische Indexierung
-  el: εξαγωγή λέξεων-κλειδιών, ευρετηρίαση, λέξεις-κλειδιά
-  en: keyword extraction, subject indexing, automatic tagging, topic modelling
-  es: extracción de palabras clave, indización automática, palabras clave
-  et: märksõnastamine, märksõnade leidmine, märksõnastamise, märksõnade leidmise
-  fi: avainsanojen poiminta, asiasanoitus, automaattinen sisällönkuvailu, asiasanoituksen
-  fr: extraction de mots-clés, indexation automatique, mot-clé
-  ga: asbhaint eochairfhocal, innéacsú uathoibríoch
-  hr: izdvajanje ključnih riječi, automatsko indeksiranje
-  hu: kulcsszókinyerés, tárgyszavazás
-  it: estrazione di parole chiave, indicizzazione automatica, parole chiave
-  lt: raktažodžių išskyrimas, automatinis indeksavimas
-  lv: atslēgvārdu izgūšana, automātiskā indeksēšana
-  mt: estrazzjoni ta' kliem ewlieni, indiċizzazzjoni awtomatika
-  nl: trefwoordextractie, automatische indexering
-  pl: ekstrakcja słów kluczowych, automatyczne indeksowanie
-  pt: extração de palavras-chave, indexação automática, palavra-chave
-  ro: extragerea cuvintelor-cheie, indexare automată, cuvinte-cheie, cuvânt cheie
-  sk: extrakcia kľúčových slov, automatické indexovanie
-  sl: luščenje ključnih besed, samodejno indeksiranje
-  sv: nyckelordsextraktion, ämnesordsindexering
-  see: text mining, data classification
+  bg: извличане на ключови думи
+  cs: extrakce klíčových slov
+  da: nøgleordsudtræk
+  de: Schlagwortextraktion
+  el: εξαγωγή λέξεων-κλειδιών
+  en: keyword extraction
+  es: extracción de palabras clave
+  et: märksõnade leidmine, märksõnade leidmise
+  fi: avainsanojen poiminta
+  fr: extraction de mots-clés
+  ga: asbhaint eochairfhocal
+  hr: izdvajanje ključnih riječi
+  hu: kulcsszókinyerés
+  it: estrazione di parole chiave
+  lt: raktažodžių išskyrimas
+  lv: atslēgvārdu izgūšana
+  mt: estrazzjoni ta' kliem ewlieni
+  nl: trefwoordextractie
+  pl: ekstrakcja słów kluczowych
+  pt: extração de palavras-chave
+  ro: extragerea cuvintelor-cheie
+  sk: extrakcia kľúčových slov
+  sl: luščenje ključnih besed
+  sv: nyckelordsextraktion
+  see: text mining, data classification, subject indexing
+
+subject indexing:
+  bg: автоматично индексиране
+  cs: automatické indexování
+  da: emneordsindeksering
+  de: Verschlagwortung, automatische Indexierung
+  el: ευρετηρίαση
+  en: subject indexing, automatic tagging
+  es: indización automática
+  et: märksõnastamine, märksõnastamise
+  fi: asiasanoitus, automaattinen sisällönkuvailu, asiasanoituksen
+  fr: indexation automatique
+  ga: innéacsú uathoibríoch
+  hr: automatsko indeksiranje
+  hu: tárgyszavazás
+  it: indicizzazione automatica
+  lt: automatinis indeksavimas
+  lv: automātiskā indeksēšana
+  mt: indiċizzazzjoni awtomatika
+  nl: automatische indexering
+  pl: automatyczne indeksowanie
+  pt: indexação automática
+  ro: indexare automată
+  sk: automatické indexovanie
+  sl: samodejno indeksiranje
+  sv: ämnesordsindexering
+  see: keyword extraction, metadata
 
 question answering:
-  bg: отговаряне на въпроси, въпроси и отговори, FAQ, често задавани въпроси, ?въпроси
-  cs: odpovídání na otázky, otázky a odpovědi, FAQ, časté dotazy, časté otázky, ?otázky, častých otázek
-  da: spørgsmål og svar, spørgsmålsbesvarelse, FAQ, ofte stillede spørgsmål
-  de: Fragebeantwortung, Fragen und Antworten, FAQ, häufige Fragen
-  el: απάντηση ερωτήσεων, συχνές ερωτήσεις, FAQ, ερωτήσεις και απαντήσεις
-  en: question answering, FAQ, questions and answers, Q&A, frequently asked questions, common questions
-  es: preguntas frecuentes, preguntas y respuestas, FAQ, dudas frecuentes
-  et: küsimustele vastamine, korduvad küsimused, KKK, sagedased küsimused
-  fi: kysymyksiin vastaaminen, usein kysytyt kysymykset, UKK, FAQ, kysymykset ja vastaukset
-  fr: questions-réponses, foire aux questions, FAQ, questions fréquentes, réponses aux questions
-  ga: ceisteanna coitianta, ceisteanna agus freagraí, ceist agus freagra
-  hr: odgovaranje na pitanja, česta pitanja, FAQ, ?pitanja, pitanja i odgovori
-  hu: kérdésmegválaszolás, gyakori kérdések, GYIK, FAQ, kérdések és válaszok
-  it: domande frequenti, domande e risposte, FAQ, domande comuni
-  lt: atsakymai į klausimus, dažniausiai užduodami klausimai, DUK, klausimai ir atsakymai, D.U.K.
-  lv: atbildes uz jautājumiem, biežāk uzdotie jautājumi, BUJ, jautājumi un atbildes
-  mt: mistoqsijiet frekwenti, mistoqsijiet u tweġibiet, FAQ
-  nl: veelgestelde vragen, vraag en antwoord, FAQ, FAQ's
-  pl: odpowiadanie na pytania, często zadawane pytania, pytania i odpowiedzi, FAQ, ?pytania
-  pt: perguntas frequentes, perguntas e respostas, FAQ, dúvidas frequentes
-  ro: întrebări frecvente, întrebări și răspunsuri, FAQ, întrebări uzuale
-  sk: odpovedanie na otázky, často kladené otázky, otázky a odpovede, FAQ, časté otázky, ?otázky, častých otázok
-  sl: pogosta vprašanja, odgovarjanje na vprašanja, FAQ, ?vprašanja, vprašanja in odgovori
-  sv: frågor och svar, vanliga frågor, automatiska svar, FAQ, frågor svar
-  see: chatbot, knowledge base
+  bg: отговаряне на въпроси, въпроси и отговори
+  cs: odpovídání na otázky, otázky a odpovědi
+  da: spørgsmål og svar, spørgsmålsbesvarelse
+  de: Fragebeantwortung, Fragen und Antworten
+  el: απάντηση ερωτήσεων, ερωτήσεις και απαντήσεις
+  en: question answering, questions and answers, Q&A
+  es: preguntas y respuestas
+  et: küsimustele vastamine
+  fi: kysymyksiin vastaaminen, kysymykset ja vastaukset
+  fr: questions-réponses, réponses aux questions
+  ga: ceisteanna agus freagraí, ceist agus freagra
+  hr: odgovaranje na pitanja, pitanja i odgovori
+  hu: kérdésmegválaszolás, kérdések és válaszok
+  it: domande e risposte
+  lt: atsakymai į klausimus, klausimai ir atsakymai
+  lv: atbildes uz jautājumiem, jautājumi un atbildes
+  mt: mistoqsijiet u tweġibiet
+  nl: vraag en antwoord
+  pl: odpowiadanie na pytania, pytania i odpowiedzi
+  pt: perguntas e respostas
+  ro: întrebări și răspunsuri
+  sk: odpovedanie na otázky, otázky a odpovede
+  sl: odgovarjanje na vprašanja, vprašanja in odgovori
+  sv: frågor och svar, automatiska svar, frågor svar
+  see: chatbot, knowledge base, frequently asked questions
+
+frequently asked questions:
+  bg: FAQ, често задавани въпроси
+  cs: FAQ, časté dotazy, časté otázky, častých otázek
+  da: FAQ, ofte stillede spørgsmål
+  de: FAQ, häufige Fragen
+  el: συχνές ερωτήσεις, FAQ
+  en: FAQ, frequently asked questions, common questions
+  es: preguntas frecuentes, FAQ, dudas frecuentes
+  et: korduvad küsimused, KKK, sagedased küsimused
+  fi: usein kysytyt kysymykset, UKK, FAQ
+  fr: foire aux questions, FAQ, questions fréquentes
+  ga: ceisteanna coitianta
+  hr: česta pitanja, FAQ
+  hu: gyakori kérdések, GYIK, FAQ
+  it: domande frequenti, FAQ, domande comuni
+  lt: dažniausiai užduodami klausimai, DUK, D.U.K.
+  lv: biežāk uzdotie jautājumi, BUJ
+  mt: mistoqsijiet frekwenti, FAQ
+  nl: veelgestelde vragen, FAQ, FAQ's
+  pl: często zadawane pytania, FAQ
+  pt: perguntas frequentes, FAQ, dúvidas frequentes
+  ro: întrebări frecvente, FAQ, întrebări uzuale
+  sk: často kladené otázky, FAQ, časté otázky, častých otázok
+  sl: pogosta vprašanja, FAQ
+  sv: vanliga frågor, FAQ
+  see: question answering, technical support
 
 hackathon:
-  bg: хакатон, състезание с данни
-  cs: hackathon, datová soutěž, programátorská soutěž
-  da: hackathon, datakonkurrence, innovationskonkurrence
-  de: Hackathon, Datenwettbewerb, Innovationswettbewerb
+  bg: хакатон
+  cs: hackathon
+  da: hackathon
+  de: Hackathon
   el: χακαθόν, μαραθώνιος καινοτομίας, hackathon
-  en: hackathon, data challenge, data competition, coding competition, innovation contest
-  es: hackatón, concurso de datos, reto de datos, hackathon, concurso de innovación
-  et: häkaton, andmevõistlus, andmevõistlused
-  fi: hackathon, datahaaste
-  fr: hackathon, défi de données, concours de données, concours d'innovation, datathon
-  ga: hacathón, dúshlán sonraí
+  en: hackathon
+  es: hackatón, hackathon
+  et: häkaton
+  fi: hackathon
+  fr: hackathon
+  ga: hacathón
   hr: hackathon, hakaton
-  hu: hackathon, adatverseny
-  it: hackathon, sfida sui dati, maratona di programmazione, contest di innovazione
-  lt: hakatonas, duomenų konkursas
-  lv: hakatons, datu konkurss
+  hu: hackathon
+  it: hackathon, maratona di programmazione
+  lt: hakatonas
+  lv: hakatons
   mt: hackathon
-  nl: hackathon, datawedstrijd
-  pl: hackathon, hakaton, konkurs danych, maraton programistyczny
-  pt: hackathon, maratona de programação, desafio de dados, hackathons, concurso de inovação
-  ro: hackathon, concurs de date, hackatoane, concurs de inovare
-  sk: hackathon, dátová súťaž, programátorská súťaž
-  sl: hekaton, podatkovni izziv, hackathon, tekmovanje programerjev
-  sv: hackathon, datatävling, innovationstävling
-  see: data science, open data
+  nl: hackathon
+  pl: hackathon, hakaton, maraton programistyczny
+  pt: hackathon, maratona de programação, hackathons
+  ro: hackathon, hackatoane
+  sk: hackathon
+  sl: hekaton, hackathon
+  sv: hackathon
+  see: data science, open data, data challenge
+
+data challenge:
+  bg: състезание с данни
+  cs: datová soutěž
+  da: datakonkurrence
+  de: Datenwettbewerb
+  el: διαγωνισμός δεδομένων
+  en: data challenge, data competition
+  es: concurso de datos, reto de datos
+  et: andmevõistlus, andmevõistlused
+  fi: datahaaste
+  fr: défi de données, concours de données, datathon
+  ga: dúshlán sonraí
+  hr: podatkovni izazov
+  hu: adatverseny
+  it: sfida sui dati
+  lt: duomenų konkursas
+  lv: datu konkurss
+  mt: sfida tad-data
+  nl: datawedstrijd
+  pl: konkurs danych
+  pt: desafio de dados
+  ro: concurs de date
+  sk: dátová súťaž
+  sl: podatkovni izziv
+  sv: datatävling
+  see: hackathon, open data
 
 AI research:
-  bg: изследвания в областта на изкуствения интелект, лаборатория за изкуствен интелект
-  cs: výzkum umělé inteligence, laboratoř umělé inteligence
-  da: AI-forskning, AI-laboratorium, AI-laboratorier
-  de: KI-Forschung, KI-Labor, KI-Fabrik
-  el: έρευνα τεχνητής νοημοσύνης, εργαστήριο τεχνητής νοημοσύνης
-  en: AI research, AI lab, AI factory
-  es: investigación en IA, laboratorio de IA, fábrica de IA
-  et: tehisintellekti uuringud, tehisintellekti labor
-  fi: tekoälytutkimus, tekoälylaboratorio, tekoälytehdas, tekoälytutkimuksen, tekoälytehtaan
-  fr: recherche en IA, laboratoire d'IA, usine d'IA, labo IA
+  bg: изследвания в областта на изкуствения интелект
+  cs: výzkum umělé inteligence
+  da: AI-forskning
+  de: KI-Forschung
+  el: έρευνα τεχνητής νοημοσύνης
+  en: AI research
+  es: investigación en IA
+  et: tehisintellekti uuringud
+  fi: tekoälytutkimus, tekoälytutkimuksen
+  fr: recherche en IA
   ga: taighde intleachta saorga
-  hr: istraživanje umjetne inteligencije, tvornica umjetne inteligencije
-  hu: MI-kutatás, MI-laboratórium, MI-gyár
-  it: ricerca sull'IA, laboratorio di IA, fabbrica di IA
-  lt: dirbtinio intelekto tyrimai, dirbtinio intelekto gamykla
-  lv: mākslīgā intelekta pētniecība, MI rūpnīca
-  mt: riċerka fl-IA, fabbrika tal-IA
-  nl: AI-onderzoek, AI-lab, AI-fabriek
-  pl: badania nad AI, laboratorium AI, fabryka AI
-  pt: investigação em IA, laboratório de IA, fábrica de IA, pesquisa em IA, centro de IA
-  ro: cercetare în IA, fabrică de IA
-  sk: výskum umelej inteligencie, AI laboratórium
-  sl: raziskave umetne inteligence, tovarna umetne inteligence
-  sv: AI-forskning, AI-labb, AI-fabrik
-  see: artificial intelligence
+  hr: istraživanje umjetne inteligencije
+  hu: MI-kutatás
+  it: ricerca sull'IA
+  lt: dirbtinio intelekto tyrimai
+  lv: mākslīgā intelekta pētniecība
+  mt: riċerka fl-IA
+  nl: AI-onderzoek
+  pl: badania nad AI
+  pt: investigação em IA, pesquisa em IA
+  ro: cercetare în IA
+  sk: výskum umelej inteligencie
+  sl: raziskave umetne inteligence
+  sv: AI-forskning
+  see: artificial intelligence, AI factory
+
+AI factory:
+  bg: фабрика за изкуствен интелект
+  cs: továrna na umělou inteligenci
+  da: AI-fabrik
+  de: KI-Fabrik
+  el: εργοστάσιο τεχνητής νοημοσύνης
+  en: AI factory
+  es: fábrica de IA
+  et: tehisintellektitehas
+  fi: tekoälytehdas, tekoälytehtaan
+  fr: usine d'IA
+  ga: monarcha intleachta saorga
+  hr: tvornica umjetne inteligencije
+  hu: MI-gyár
+  it: fabbrica di IA
+  lt: dirbtinio intelekto gamykla
+  lv: MI rūpnīca
+  mt: fabbrika tal-IA
+  nl: AI-fabriek
+  pl: fabryka AI
+  pt: fábrica de IA
+  ro: fabrică de IA
+  sk: továreň na umelú inteligenciu
+  sl: tovarna umetne inteligence
+  sv: AI-fabrik
+  see: AI research, high-performance computing
 
 text generation:
-  bg: генериране на текст, асистент за писане, писане на текстове, копирайтинг, генератор на текст
-  cs: generování textu, asistent psaní, psaní textů, generátor textu, copywriting
-  da: tekstgenerering, skriveassistent, skrive tekster, AI-tekster
-  de: Textgenerierung, Schreibassistent, KI-Texte, Texte schreiben, Textgenerator, Texte erstellen
-  el: παραγωγή κειμένου, βοηθός συγγραφής, συγγραφή κειμένων, δημιουργία κειμένου
-  en: text generation, writing assistant, content generation, copywriting, AI writing
-  es: generación de texto, asistente de escritura, escribir textos, generador de textos, redacción automática
-  et: tekstiloome, teksti genereerimine, teksti kirjutamine
-  fi: tekstin tuottaminen, kirjoitusavustaja, tekstigeneraattori
-  fr: génération de texte, assistant de rédaction, rédaction automatique, rédiger un texte, rédaction web
-  ga: giniúint téacs, cúntóir scríbhneoireachta
-  hr: generiranje teksta, pomoćnik za pisanje, pisanje tekstova, copywriting, generator teksta
-  hu: szöveggenerálás, írássegéd, szövegírás, szövegíró, írássegédek
-  it: generazione di testo, assistente di scrittura, scrivere testi, copywriting
-  lt: teksto generavimas, rašymo asistentas
-  lv: teksta ģenerēšana, rakstīšanas palīgs
+  bg: генериране на текст, генератор на текст
+  cs: generování textu, generátor textu
+  da: tekstgenerering, AI-tekster
+  de: Textgenerierung, KI-Texte, Textgenerator
+  el: παραγωγή κειμένου, δημιουργία κειμένου
+  en: text generation, content generation, AI writing
+  es: generación de texto, generador de textos, redacción automática
+  et: tekstiloome, teksti genereerimine
+  fi: tekstin tuottaminen, tekstigeneraattori
+  fr: génération de texte, rédaction automatique
+  ga: giniúint téacs
+  hr: generiranje teksta, generator teksta
+  hu: szöveggenerálás
+  it: generazione di testo
+  lt: teksto generavimas
+  lv: teksta ģenerēšana
   mt: ġenerazzjoni tat-test
-  nl: tekstgeneratie, schrijfhulp, teksten schrijven, AI-teksten
-  pl: generowanie tekstu, asystent pisania, pisanie tekstów, generator tekstu, copywriting
-  pt: geração de texto, assistente de escrita, gerador de texto, escrever textos, redação automática
-  ro: generare de text, asistent de scriere, scriere automată
-  sk: generovanie textu, asistent písania, písanie textov, generátor textu, copywriting
-  sl: ustvarjanje besedil, generiranje besedila, pisanje besedil, copywriting, generator besedila
-  sv: textgenerering, skrivassistent, skriva texter, AI-texter
-  see: generative AI, language model
+  nl: tekstgeneratie, AI-teksten
+  pl: generowanie tekstu, generator tekstu
+  pt: geração de texto, gerador de texto, redação automática
+  ro: generare de text, scriere automată
+  sk: generovanie textu, generátor textu
+  sl: ustvarjanje besedil, generiranje besedila, generator besedila
+  sv: textgenerering, AI-texter
+  see: generative AI, language model, writing assistant
+
+writing assistant:
+  bg: асистент за писане
+  cs: asistent psaní
+  da: skriveassistent
+  de: Schreibassistent
+  el: βοηθός συγγραφής
+  en: writing assistant
+  es: asistente de escritura
+  et: kirjutamisassistent
+  fi: kirjoitusavustaja
+  fr: assistant de rédaction
+  ga: cúntóir scríbhneoireachta
+  hr: pomoćnik za pisanje
+  hu: írássegéd, írássegédek
+  it: assistente di scrittura
+  lt: rašymo asistentas
+  lv: rakstīšanas palīgs
+  mt: assistent tal-kitba
+  nl: schrijfhulp
+  pl: asystent pisania
+  pt: assistente de escrita
+  ro: asistent de scriere
+  sk: asistent písania
+  sl: pomočnik za pisanje
+  sv: skrivassistent
+  see: text generation, spell checking
 
 plagiarism detection:
-  bg: проверка за плагиатство, плагиатство, плагиат
-  cs: odhalování plagiátů, kontrola plagiátů, plagiát, plagiátorství, plagiátu
-  da: plagiatkontrol, plagiat
+  bg: проверка за плагиатство
+  cs: odhalování plagiátů, kontrola plagiátů
+  da: plagiatkontrol
   de: Plagiatsprüfung, Plagiatserkennung, Plagiatscheck
-  el: έλεγχος λογοκλοπής, λογοκλοπή
-  en: plagiarism detection, plagiarism checker, plagiarism, plagiarism check, copy check
-  es: detección de plagio, plagio, antiplagio, detector de plagio
-  et: plagiaadituvastus, plagiaat, plagiaadi
-  fi: plagiaatintunnistus, plagiointi, plagiaatintunnistuksen, plagioinnin
+  el: έλεγχος λογοκλοπής
+  en: plagiarism detection, plagiarism checker, plagiarism check, copy check
+  es: detección de plagio, antiplagio, detector de plagio
+  et: plagiaadituvastus
+  fi: plagiaatintunnistus, plagiaatintunnistuksen
   fr: détection de plagiat, logiciel anti-plagiat, anti-plagiat, détecteur de plagiat, antiplagiat
-  ga: brath bradaíola, bradaíl liteartha
-  hr: otkrivanje plagijata, plagijat, provjera izvornosti
-  hu: plágiumkeresés, plágium, plágiumok
-  it: rilevamento del plagio, plagio, antiplagio, controllo plagio
-  lt: plagiato patikra, plagiatas
-  lv: plaģiāta pārbaude, plaģiāts
-  mt: sejbien tal-plaġjariżmu, plaġjariżmu
-  nl: plagiaatcontrole, plagiaatdetectie, plagiaat, plagiaatscanner
-  pl: wykrywanie plagiatów, program antyplagiatowy, plagiat, antyplagiat
-  pt: deteção de plágio, plágio, detetor de plágio, antiplágio, detecção de plágio
-  ro: detectarea plagiatului, plagiat, antiplagiat, verificare plagiat, verificare antiplagiat
-  sk: odhaľovanie plagiátov, kontrola originality, plagiát, plagiátorstvo
-  sl: odkrivanje plagiatov, plagiat, plagiatorstvo, preverjanje podobnosti
-  sv: plagiatkontroll, plagiering, plagiat
-  see: copyright, text mining
+  ga: brath bradaíola
+  hr: otkrivanje plagijata, provjera izvornosti
+  hu: plágiumkeresés
+  it: rilevamento del plagio, antiplagio, controllo plagio
+  lt: plagiato patikra
+  lv: plaģiāta pārbaude
+  mt: sejbien tal-plaġjariżmu
+  nl: plagiaatcontrole, plagiaatdetectie, plagiaatscanner
+  pl: wykrywanie plagiatów, program antyplagiatowy, antyplagiat
+  pt: deteção de plágio, detetor de plágio, antiplágio, detecção de plágio
+  ro: detectarea plagiatului, antiplagiat, verificare plagiat, verificare antiplagiat
+  sk: odhaľovanie plagiátov, kontrola originality
+  sl: odkrivanje plagiatov, preverjanje podobnosti
+  sv: plagiatkontroll
+  see: copyright, text mining, plagiarism
 
 demand forecast:
   bg: прогноза за търсенето
   cs: předpověď poptávky, prognóza poptávky
   da: efterspørgselsprognose
-  de: Nachfrageprognose, Absatzprognose, Bedarfsprognose
+  de: Nachfrageprognose, Bedarfsprognose
   el: πρόβλεψη ζήτησης
-  en: demand forecast, demand forecasting, sales forecast
-  es: previsión de la demanda, previsión de ventas, prever la demanda, pronóstico de ventas
-  et: nõudluse prognoos, müügiprognoos
-  fi: kysyntäennuste, myyntiennuste
-  fr: prévision de la demande, prévision des ventes
+  en: demand forecast, demand forecasting
+  es: previsión de la demanda, prever la demanda
+  et: nõudluse prognoos
+  fi: kysyntäennuste
+  fr: prévision de la demande
   ga: réamhaisnéis éilimh
-  hr: predviđanje potražnje, prognoza prodaje
-  hu: kereslet-előrejelzés, értékesítési előrejelzés
-  it: previsione della domanda, previsione delle vendite
-  lt: paklausos prognozė, pardavimų prognozė
+  hr: predviđanje potražnje
+  hu: kereslet-előrejelzés
+  it: previsione della domanda
+  lt: paklausos prognozė
   lv: pieprasījuma prognoze
   mt: previżjoni tad-domanda
-  nl: vraagvoorspelling, verkoopprognose
-  pl: prognoza popytu, prognoza sprzedaży
-  pt: previsão da procura, previsão de vendas, previsão da demanda
-  ro: previziunea cererii, prognoza vânzărilor
+  nl: vraagvoorspelling
+  pl: prognoza popytu
+  pt: previsão da procura, previsão da demanda
+  ro: previziunea cererii
   sk: prognóza dopytu, predpoveď dopytu
-  sl: napoved povpraševanja, napoved prodaje
-  sv: efterfrågeprognos, försäljningsprognos
-  see: prediction, sales
+  sl: napoved povpraševanja
+  sv: efterfrågeprognos
+  see: prediction, sales, sales forecast
+
+sales forecast:
+  bg: прогноза за продажбите
+  cs: prognóza prodeje
+  da: salgsprognose
+  de: Absatzprognose
+  el: πρόβλεψη πωλήσεων
+  en: sales forecast
+  es: previsión de ventas, pronóstico de ventas
+  et: müügiprognoos
+  fi: myyntiennuste
+  fr: prévision des ventes
+  ga: réamhaisnéis díolachán
+  hr: prognoza prodaje
+  hu: értékesítési előrejelzés
+  it: previsione delle vendite
+  lt: pardavimų prognozė
+  lv: pārdošanas prognoze
+  mt: previżjoni tal-bejgħ
+  nl: verkoopprognose
+  pl: prognoza sprzedaży
+  pt: previsão de vendas
+  ro: prognoza vânzărilor
+  sk: prognóza predaja
+  sl: napoved prodaje
+  sv: försäljningsprognos
+  see: demand forecast, sales
 
 interpreting:
   bg: устен превод, симултанен превод, преводач на конференция, симултанен преводач
@@ -2982,7 +4413,7 @@ interpreting:
   fi: tulkkaus, tulkki, tulkkauspalvelu, tulkkauksen
   fr: interprétation simultanée, interprète, interprétariat, interprète de conférence
   ga: ateangaireacht, ateangaire, ateangairí, aistriúchán comhuaineach
-  hr: usmeno prevođenje, tumač, simultano prevođenje, tumačenje, sudski tumač usmeno, prevoditelj na konferenciji
+  hr: usmeno prevođenje, tumač, simultano prevođenje, tumačenje, prevoditelj na konferenciji
   hu: tolmácsolás, tolmács, tolmácsolni, tolmácsszolgálat, tolmácsszolgálatok
   it: interpretariato, interprete, interpreti, traduzione simultanea, interpretazione simultanea
   lt: vertimas žodžiu, sinchroninis vertimas, vertėjas žodžiu, sinchroninis vertėjas
