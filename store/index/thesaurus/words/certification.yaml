@@ -1,58 +1,85 @@
 # Certification: certificates, standards, audits, labels, conformity, quality, sovereignty.
 
 certification:
-  bg: сертифициране, сертификация, сертификат, удостоверение за качество
+  bg: сертифициране, сертификация, сертификат
   cs: certifikace, certifikát, osvědčení, certifikovaný, atest, certifikátu
-  da: certificering, certifikat, certificeret, attest
-  de: Zertifizierung, Zertifikat, zertifiziert, Bescheinigung, zertifizieren
+  da: certificering, certifikat, certificeret, ?attest
+  de: Zertifizierung, Zertifikat, zertifiziert, ?Bescheinigung, zertifizieren
   el: πιστοποίηση, πιστοποιητικό, πιστοποιημένος
   en: certification, certificate, certified
-  es: certificación, certificado, acreditar conocimientos, certificaciones
-  et: sertifitseerimine, sertifikaat, sertifitseeritud, sertifitseerima, tunnistus, sertifitseerimise, sertifikaadi
-  fi: sertifiointi, sertifikaatti, sertifioitu, sertifioida, todistus, sertifioinnin, sertifioidun
+  es: certificación, certificado, certificaciones
+  et: sertifitseerimine, sertifikaat, sertifitseeritud, sertifitseerima, ?tunnistus, sertifitseerimise, sertifikaadi
+  fi: sertifiointi, sertifikaatti, sertifioitu, sertifioida, ?todistus, sertifioinnin, sertifioidun
   fr: certification, certificat, certifié, certifier, certifiée
   ga: deimhniú, deimhniúchán, deimhnithe, teastas, teastais, deimhniúcháin
-  hr: certifikacija, certifikat, certificiran, certificirati, potvrda kvalitete, atest
-  hu: tanúsítás, tanúsítvány, tanúsított, tanúsítani, minősítés, igazolás
+  hr: certifikacija, certifikat, certificiran, certificirati, atest
+  hu: tanúsítás, tanúsítvány, tanúsított, tanúsítani, minősítés, ?igazolás
   it: certificazione, certificato, attestato
-  lt: sertifikavimas, sertifikatas, sertifikuotas, pažymėjimas
-  lv: sertifikācija, sertifikāts, sertificēts, apliecība
+  lt: sertifikavimas, sertifikatas, sertifikuotas, ?pažymėjimas
+  lv: sertifikācija, sertifikāts, sertificēts, ?apliecība
   mt: ċertifikazzjoni, ċertifikat, ċertifikati, iċċertifikat
-  nl: certificering, certificaat, gecertificeerd, attest
+  nl: certificering, certificaat, gecertificeerd, ?attest
   pl: certyfikacja, certyfikat, certyfikowany, atest, certyfikować, ?świadectwo
   pt: certificação, certificado, certificações
   ro: certificare, certificat, certificări, atestat
   sk: certifikácia, certifikát, osvedčenie, certifikovaný, atest, certifikácií
-  sl: certificiranje, certifikat, potrdilo, certificirati, certificiran, spričevalo kakovosti
-  sv: certifiering, certifikat, certifierad, intyg
+  sl: certificiranje, certifikat, ?potrdilo, certificirati, certificiran
+  sv: certifiering, certifikat, certifierad, ?intyg
   see: audit, conformity assessment, standard
 
 standard:
-  bg: стандарт, стандартизация, БДС, норма
-  cs: norma, technická norma, normalizace, standard, ČSN, standardizace, norem
-  da: standard, standardisering, norm
-  de: Norm, Standard, Normung, Standardisierung, Industrienorm
-  el: πρότυπο, τυποποίηση, τυποποιημένος
-  en: standard, standards, standardisation, technical standard, ?norm
-  es: norma técnica, estándar, normalización, norma UNE, estándares, norma ISO
-  et: standard, standardimine, norm, standardid, EVS, standardimise
-  fi: standardi, standardointi, normi, standardoinnin
-  fr: norme, standard, normalisation, norme technique
-  ga: caighdeán, caighdeánú, caighdeáin, NSAI, caighdeánaithe
-  hr: norma, standard, normizacija, standardizacija
-  hu: szabvány, szabványosítás, norma
-  it: norma tecnica, standard, normazione, norma ISO, norma UNI
-  lt: standartas, standartizacija, norma
-  lv: standarts, standartizācija, norma, LVS
-  mt: standard, standardizzazzjoni, standards, MCCAA
-  nl: norm, standaard, normalisatie, standaardisatie
-  pl: norma, standard, normalizacja, normatyw, standaryzacja
-  pt: norma técnica, padrão técnico, normalização, norma ISO, ?padrões, ?norma
-  ro: standard, standardizare, norme tehnice
-  sk: norma, technická norma, štandard, normalizácia, STN, štandardizácia, normalizácií
-  sl: standard, standardizacija, norma, normativ
-  sv: standard, standardisering, norm
-  see: certification, open standard
+  bg: стандарт, норма
+  cs: norma, technická norma, standard, norem
+  da: standard, norm
+  de: Norm, Standard, Industrienorm
+  el: πρότυπο, τυποποιημένος
+  en: standard, standards, technical standard, ?norm
+  es: norma técnica, estándar, estándares
+  et: standard, norm, standardid
+  fi: standardi, normi
+  fr: norme, standard, norme technique
+  ga: caighdeán, caighdeáin
+  hr: norma, standard
+  hu: szabvány, norma
+  it: norma tecnica, standard
+  lt: standartas, norma
+  lv: standarts, norma
+  mt: standard, standards
+  nl: norm, standaard
+  pl: norma, standard, normatyw
+  pt: norma técnica, padrão técnico, ?padrões, ?norma
+  ro: standard, norme tehnice
+  sk: norma, technická norma, štandard
+  sl: standard, norma, normativ
+  sv: standard, norm
+  see: certification, open standard, standardisation
+
+standardisation:
+  bg: стандартизация
+  cs: normalizace, standardizace
+  da: standardisering
+  de: Normung, Standardisierung
+  el: τυποποίηση
+  en: standardisation
+  es: normalización
+  et: standardimine, standardimise
+  fi: standardointi, standardoinnin
+  fr: normalisation
+  ga: caighdeánú, caighdeánaithe
+  hr: normizacija, standardizacija
+  hu: szabványosítás
+  it: normazione
+  lt: standartizacija
+  lv: standartizācija
+  mt: standardizzazzjoni
+  nl: normalisatie, standaardisatie
+  pl: normalizacja, standaryzacja
+  pt: normalização
+  ro: standardizare
+  sk: normalizácia, štandardizácia, normalizácií
+  sl: standardizacija
+  sv: standardisering
+  see: standard, standardisation body
 
 open standard:
   bg: отворен стандарт, отворени стандарти
@@ -82,83 +109,137 @@ open standard:
   see: interoperability, standard, vendor lock-in
 
 audit:
-  bg: одит, одитен доклад, проверка от одитор, одитор, одитирам
-  cs: audit, auditor, auditní zpráva, auditovat
+  bg: одит, проверка от одитор, одитор, одитирам
+  cs: audit, auditor, auditovat
   da: audit, revision
-  de: Audit, Auditor, Prüfbericht, auditieren
-  el: ελεγκτής, ελεγκτική έκθεση, έλεγχος συμμόρφωσης, ?έλεγχος, audit, επιθεώρηση συμμόρφωσης
-  en: audit, auditor, audit report, auditing
-  es: auditoría, auditor, informe de auditoría, auditar
+  de: Audit, Auditor, auditieren
+  el: ελεγκτής, έλεγχος συμμόρφωσης, ?έλεγχος, audit, επιθεώρηση συμμόρφωσης
+  en: audit, auditor, auditing
+  es: auditoría, auditor, auditar
   et: audit, audiitor, auditeerimine, auditid, auditeerima, auditeerimise
-  fi: auditointi, auditoija, auditointiraportti, auditoida, audit, auditoinnin
-  fr: audit, auditeur, rapport d'audit, audits, auditer
+  fi: auditointi, auditoija, auditoida, audit, auditoinnin
+  fr: audit, auditeur, audits, auditer
   ga: iniúchadh, iniúchóir, iniúchóirí, iniúchtaí, iniúchóra
-  hr: revizija, revizor, revizijsko izvješće, revizijski, interni audit, audit
+  hr: revizija, revizor, revizijski, audit
   hu: audit, auditor, auditálás, auditálni, átvilágítás, auditok
   it: audit, ?revisione, revisore, auditor, verifica ispettiva
-  lt: auditas, auditorius, audito ataskaita
+  lt: auditas, auditorius
   lv: revīzija, audits, revidents, auditors, auditēt
   mt: awditjar, awditur, verifika, audit
-  nl: audit, auditor, auditrapport, auditeren, doorlichting
-  pl: audyt, audytor, raport z audytu, audytować
-  pt: auditoria, auditor, relatório de auditoria, auditar
-  ro: audit, auditor, raport de audit, audituri
-  sk: audit, audítor, audítorská správa, auditovať
+  nl: audit, auditor, auditeren, doorlichting
+  pl: audyt, audytor, audytować
+  pt: auditoria, auditor, auditar
+  ro: audit, auditor, audituri
+  sk: audit, audítor, auditovať
   sl: revizija, presoja, revizor, revidirati, audit, presojevalec, presojevalca
   sv: revision, revisor, granskning, revidera, audit
-  see: security audit, certification, compliance
+  see: security audit, certification, compliance, audit report
+
+audit report:
+  bg: одитен доклад
+  cs: auditní zpráva
+  da: auditrapport
+  de: Prüfbericht, Auditbericht
+  el: ελεγκτική έκθεση
+  en: audit report
+  es: informe de auditoría
+  et: auditiaruanne
+  fi: auditointiraportti
+  fr: rapport d'audit
+  ga: tuarascáil iniúchta
+  hr: revizijsko izvješće
+  hu: auditjelentés
+  it: rapporto di audit
+  lt: audito ataskaita
+  lv: audita ziņojums
+  mt: rapport tal-awditjar
+  nl: auditrapport
+  pl: raport z audytu
+  pt: relatório de auditoria
+  ro: raport de audit
+  sk: audítorská správa
+  sl: revizijsko poročilo
+  sv: granskningsrapport
+  see: audit, report
 
 security audit:
   bg: одит на сигурността, одит на информационната сигурност
-  cs: bezpečnostní audit, audit kybernetické bezpečnosti, audit IT
-  da: sikkerhedsaudit, it-revision
-  de: Sicherheitsaudit, IT-Audit, Sicherheitsprüfung
+  cs: bezpečnostní audit, audit kybernetické bezpečnosti
+  da: sikkerhedsaudit
+  de: Sicherheitsaudit, Sicherheitsprüfung
   el: έλεγχος ασφάλειας πληροφοριών, επιθεώρηση ασφάλειας
-  en: security audit, IT audit, security assessment, cybersecurity audit, security review
-  es: auditoría de seguridad, auditoría informática, auditoría de ciberseguridad, auditoría ENS
-  et: turvaaudit, infoturbe audit, IT-audit, turvaauditid, infoturbeaudit, infoturbeauditi
+  en: security audit, security assessment, cybersecurity audit, security review
+  es: auditoría de seguridad, auditoría de ciberseguridad
+  et: turvaaudit, infoturbe audit, turvaauditid, infoturbeaudit, infoturbeauditi
   fi: tietoturva-auditointi, tietoturvan arviointi, tietoturva-auditoinnin
-  fr: audit de sécurité, audit informatique, audit de cybersécurité, audit SSI, diagnostic cyber
+  fr: audit de sécurité, audit de cybersécurité, audit SSI, diagnostic cyber
   ga: iniúchadh slándála
-  hr: revizija sigurnosti, revizija informacijskih sustava, sigurnosni audit
-  hu: biztonsági audit, informatikai audit
-  it: audit di sicurezza, verifica di sicurezza, audit informatico, vulnerability assessment
-  lt: saugumo auditas, informacinių sistemų auditas
-  lv: drošības audits, IT audits
+  hr: revizija sigurnosti, sigurnosni audit
+  hu: biztonsági audit
+  it: audit di sicurezza, verifica di sicurezza
+  lt: saugumo auditas
+  lv: drošības audits
   mt: awditjar tas-sigurtà
-  nl: beveiligingsaudit, IT-audit
-  pl: audyt bezpieczeństwa, audyt informatyczny, audyt IT, audyt cyberbezpieczeństwa
-  pt: auditoria de segurança, auditoria informática, auditoria de cibersegurança
-  ro: audit de securitate, audit informatic, audit de securitate cibernetică, audit IT
+  nl: beveiligingsaudit
+  pl: audyt bezpieczeństwa, audyt cyberbezpieczeństwa
+  pt: auditoria de segurança, auditoria de cibersegurança
+  ro: audit de securitate, audit de securitate cibernetică
   sk: bezpečnostný audit, audit kybernetickej bezpečnosti
-  sl: varnostni pregled, revizija informacijskih sistemov, varnostna revizija
-  sv: säkerhetsrevision, it-revision, säkerhetsgranskning
-  see: audit, penetration test, ISO 27001
+  sl: varnostni pregled, varnostna revizija
+  sv: säkerhetsrevision, säkerhetsgranskning
+  see: audit, penetration test, ISO 27001, IT audit
+
+IT audit:
+  bg: ИТ одит
+  cs: audit IT
+  da: it-revision
+  de: IT-Audit
+  el: έλεγχος πληροφοριακών συστημάτων
+  en: IT audit
+  es: auditoría informática
+  et: IT-audit
+  fi: IT-tarkastus
+  fr: audit informatique
+  ga: iniúchadh TF
+  hr: revizija informacijskih sustava
+  hu: informatikai audit
+  it: audit informatico
+  lt: informacinių sistemų auditas
+  lv: IT audits
+  mt: awditjar tal-IT
+  nl: IT-audit
+  pl: audyt informatyczny, audyt IT
+  pt: auditoria informática
+  ro: audit informatic, audit IT
+  sk: IT audit
+  sl: revizija informacijskih sistemov
+  sv: it-revision
+  see: security audit, audit
 
 ISO 27001:
-  bg: ISO 27001, стандарт за информационна сигурност, 27001, сертификат ISO 27001
-  cs: ISO 27001, norma bezpečnosti informací, 27001, certifikace ISO 27001
+  bg: ISO 27001, 27001, сертификат ISO 27001
+  cs: ISO 27001, 27001, certifikace ISO 27001
   da: ISO 27001, ISO 27001-certificering, ISO27001
   de: ISO 27001, ISO-27001-Zertifizierung
   el: ISO 27001, πιστοποίηση ISO 27001
   en: ISO 27001, ISO 27001 certification
   es: ISO 27001, certificación ISO 27001, ISO27001, norma ISO 27001
-  et: ISO 27001, infoturbe standard
-  fi: ISO 27001, tietoturvastandardi, ISO27001
+  et: ISO 27001
+  fi: ISO 27001, ISO27001
   fr: ISO 27001, certification ISO 27001, ISO27001, ISO/CEI 27001, norme 27001
-  ga: ISO 27001, caighdeán slándála faisnéise
-  hr: ISO 27001, norma informacijske sigurnosti, 27001, certifikat ISO 27001
-  hu: ISO 27001, információbiztonsági szabvány, ISO27001
+  ga: ISO 27001
+  hr: ISO 27001, 27001, certifikat ISO 27001
+  hu: ISO 27001, ISO27001
   it: ISO 27001, certificazione ISO 27001, ISO27001, norma ISO 27001
-  lt: ISO 27001, informacijos saugumo standartas
-  lv: ISO 27001, informācijas drošības standarts
-  mt: ISO 27001, standard tas-sigurtà tal-informazzjoni
+  lt: ISO 27001
+  lv: ISO 27001
+  mt: ISO 27001
   nl: ISO 27001, ISO 27001-certificering, ISO27001
   pl: ISO 27001, certyfikat ISO 27001, 27001, norma ISO 27001
   pt: ISO 27001, certificação ISO 27001, ISO27001, norma ISO 27001
   ro: ISO 27001, certificare ISO 27001, ISO27001
-  sk: ISO 27001, norma informačnej bezpečnosti, 27001
-  sl: ISO 27001, standard informacijske varnosti, 27001, certifikat ISO 27001
+  sk: ISO 27001, 27001
+  sl: ISO 27001, 27001, certifikat ISO 27001
   sv: ISO 27001, ISO 27001-certifiering, ISO27001
   see: information security management system, security audit, cloud security certification
 
@@ -167,7 +248,7 @@ information security management system:
   cs: systém řízení bezpečnosti informací, ISMS
   da: ledelsessystem for informationssikkerhed, ISMS
   de: Informationssicherheits-Managementsystem, ISMS, Informationssicherheitsmanagement
-  el: σύστημα διαχείρισης ασφάλειας πληροφοριών, ΣΔΑΠ, ISMS, ασφάλεια πληροφοριών ISO
+  el: σύστημα διαχείρισης ασφάλειας πληροφοριών, ΣΔΑΠ, ISMS
   en: information security management system, ISMS, information security management
   es: sistema de gestión de seguridad de la información, SGSI
   et: infoturbe halduse süsteem, infoturbehaldus, ISMS
@@ -190,43 +271,178 @@ information security management system:
   see: ISO 27001, security policy
 
 cloud security certification:
-  bg: сертифициране на облачни услуги, EUCS
-  cs: certifikace cloudových služeb, EUCS
-  da: certificering af cloudtjenester, EUCS
-  de: Cloud-Zertifizierung, C5, C5-Testat, EUCS, BSI C5
-  el: πιστοποίηση υπηρεσιών υπολογιστικού νέφους, EUCS
-  en: cloud security certification, EUCS, C5, SecNumCloud, CSA STAR
-  es: certificación de servicios en la nube, ENS, Esquema Nacional de Seguridad, EUCS, ENS alto, certificado ENS
-  et: pilveteenuste sertifitseerimine, EUCS, pilveteenuste sertifitseerimise
-  fi: pilvipalvelujen sertifiointi, PiTuKri, EUCS
-  fr: SecNumCloud, certification des services cloud, qualification ANSSI, EUCS, C5, hébergeur SecNumCloud
-  ga: deimhniú seirbhísí néalríomhaireachta, EUCS
-  hr: certifikacija usluga u oblaku, EUCS
-  hu: felhőszolgáltatások tanúsítása, EUCS
-  it: certificazione dei servizi cloud, qualificazione ACN, EUCS, qualificazione AgID, marketplace cloud PA
-  lt: debesijos paslaugų sertifikavimas, EUCS
-  lv: mākoņpakalpojumu sertifikācija, EUCS
-  mt: ċertifikazzjoni tas-servizzi tal-cloud, EUCS
-  nl: certificering van clouddiensten, EUCS
-  pl: certyfikacja usług chmurowych, EUCS
-  pt: certificação de serviços em nuvem, EUCS
-  ro: certificarea serviciilor cloud, EUCS
-  sk: certifikácia cloudových služieb, EUCS
-  sl: certificiranje storitev v oblaku, EUCS
-  sv: certifiering av molntjänster, EUCS
-  see: ISO 27001, cloud security, Gaia-X label
+  bg: сертифициране на облачни услуги
+  cs: certifikace cloudových služeb
+  da: certificering af cloudtjenester
+  de: Cloud-Zertifizierung
+  el: πιστοποίηση υπηρεσιών υπολογιστικού νέφους
+  en: cloud security certification, cloud certification
+  es: certificación de servicios en la nube
+  et: pilveteenuste sertifitseerimine, pilveteenuste sertifitseerimise
+  fi: pilvipalvelujen sertifiointi
+  fr: certification des services cloud
+  ga: deimhniú seirbhísí néalríomhaireachta
+  hr: certifikacija usluga u oblaku
+  hu: felhőszolgáltatások tanúsítása
+  it: certificazione dei servizi cloud
+  lt: debesijos paslaugų sertifikavimas
+  lv: mākoņpakalpojumu sertifikācija
+  mt: ċertifikazzjoni tas-servizzi tal-cloud
+  nl: certificering van clouddiensten
+  pl: certyfikacja usług chmurowych
+  pt: certificação de serviços em nuvem
+  ro: certificarea serviciilor cloud
+  sk: certifikácia cloudových služieb
+  sl: certificiranje storitev v oblaku
+  sv: certifiering av molntjänster
+  see: ISO 27001, C5, SecNumCloud, EUCS
+
+EUCS:
+  bg: EUCS
+  cs: EUCS
+  da: EUCS
+  de: EUCS
+  el: EUCS
+  en: EUCS
+  es: EUCS
+  et: EUCS
+  fi: EUCS
+  fr: EUCS
+  ga: EUCS
+  hr: EUCS
+  hu: EUCS
+  it: EUCS
+  lt: EUCS
+  lv: EUCS
+  mt: EUCS
+  nl: EUCS
+  pl: EUCS
+  pt: EUCS
+  ro: EUCS
+  sk: EUCS
+  sl: EUCS
+  sv: EUCS
+  see: cloud security certification
+
+C5:
+  bg: C5
+  cs: C5
+  da: C5
+  de: C5, C5-Testat, BSI C5
+  el: C5
+  en: C5, BSI C5
+  es: C5
+  et: C5
+  fi: C5
+  fr: C5
+  ga: C5
+  hr: C5
+  hu: C5
+  it: C5
+  lt: C5
+  lv: C5
+  mt: C5
+  nl: C5
+  pl: C5
+  pt: C5
+  ro: C5
+  sk: C5
+  sl: C5
+  sv: C5
+  see: cloud security certification, BSI
+
+SecNumCloud:
+  bg: SecNumCloud
+  cs: SecNumCloud
+  da: SecNumCloud
+  de: SecNumCloud
+  el: SecNumCloud
+  en: SecNumCloud
+  es: SecNumCloud
+  et: SecNumCloud
+  fi: SecNumCloud
+  fr: SecNumCloud
+  ga: SecNumCloud
+  hr: SecNumCloud
+  hu: SecNumCloud
+  it: SecNumCloud
+  lt: SecNumCloud
+  lv: SecNumCloud
+  mt: SecNumCloud
+  nl: SecNumCloud
+  pl: SecNumCloud
+  pt: SecNumCloud
+  ro: SecNumCloud
+  sk: SecNumCloud
+  sl: SecNumCloud
+  sv: SecNumCloud
+  see: cloud security certification, ANSSI, sovereign cloud
+
+CSA STAR:
+  bg: CSA STAR
+  cs: CSA STAR
+  da: CSA STAR
+  de: CSA STAR
+  el: CSA STAR
+  en: CSA STAR
+  es: CSA STAR
+  et: CSA STAR
+  fi: CSA STAR
+  fr: CSA STAR
+  ga: CSA STAR
+  hr: CSA STAR
+  hu: CSA STAR
+  it: CSA STAR
+  lt: CSA STAR
+  lv: CSA STAR
+  mt: CSA STAR
+  nl: CSA STAR
+  pl: CSA STAR
+  pt: CSA STAR
+  ro: CSA STAR
+  sk: CSA STAR
+  sl: CSA STAR
+  sv: CSA STAR
+  see: cloud security certification
+
+Esquema Nacional de Seguridad:
+  bg: Esquema Nacional de Seguridad
+  cs: Esquema Nacional de Seguridad
+  da: Esquema Nacional de Seguridad
+  de: Esquema Nacional de Seguridad
+  el: Esquema Nacional de Seguridad
+  en: Esquema Nacional de Seguridad
+  es: Esquema Nacional de Seguridad
+  et: Esquema Nacional de Seguridad
+  fi: Esquema Nacional de Seguridad
+  fr: Esquema Nacional de Seguridad
+  ga: Esquema Nacional de Seguridad
+  hr: Esquema Nacional de Seguridad
+  hu: Esquema Nacional de Seguridad
+  it: Esquema Nacional de Seguridad
+  lt: Esquema Nacional de Seguridad
+  lv: Esquema Nacional de Seguridad
+  mt: Esquema Nacional de Seguridad
+  nl: Esquema Nacional de Seguridad
+  pl: Esquema Nacional de Seguridad
+  pt: Esquema Nacional de Seguridad
+  ro: Esquema Nacional de Seguridad
+  sk: Esquema Nacional de Seguridad
+  sl: Esquema Nacional de Seguridad
+  sv: Esquema Nacional de Seguridad
+  see: cloud security certification, IT baseline protection
 
 IT baseline protection:
   bg: минимални мерки за сигурност, базова защита
   cs: minimální bezpečnostní standard, základní ochrana IT
-  da: minimumskrav til it-sikkerhed, D-mærket
-  de: IT-Grundschutz, BSI-Grundschutz, Mindeststandard, Grundschutz
+  da: minimumskrav til it-sikkerhed
+  de: Mindestsicherheitsanforderungen, IT-Basisschutz
   el: βασική προστασία πληροφοριακών συστημάτων, ελάχιστα μέτρα ασφάλειας
-  en: IT baseline protection, minimum security requirements, cyber essentials, security baseline
+  en: IT baseline protection, minimum security requirements, security baseline
   es: medidas mínimas de seguridad, requisitos básicos de seguridad
-  et: Eesti infoturbestandard, E-ITS, etalonturve, etalonturbe
-  fi: tietoturvan vähimmäisvaatimukset, Katakri, Julkri
-  fr: exigences minimales de sécurité, référentiel général de sécurité, RGS, hygiène informatique, socle de sécurité
+  et: etalonturve, etalonturbe
+  fi: tietoturvan vähimmäisvaatimukset
+  fr: exigences minimales de sécurité, socle de sécurité
   ga: riachtanais íosta slándála
   hr: minimalne sigurnosne mjere, osnovna zaštita
   hu: minimális biztonsági követelmények, alapvédelem, alapvédelmi
@@ -234,122 +450,284 @@ IT baseline protection:
   lt: minimalūs saugumo reikalavimai
   lv: minimālās drošības prasības
   mt: rekwiżiti minimi tas-sigurtà
-  nl: Baseline Informatiebeveiliging Overheid, BIO, basisbeveiliging
-  pl: minimalne wymagania bezpieczeństwa, Krajowe Ramy Interoperacyjności, KRI
-  pt: requisitos mínimos de segurança, quadro nacional de cibersegurança
+  nl: basisbeveiliging
+  pl: minimalne wymagania bezpieczeństwa
+  pt: requisitos mínimos de segurança
   ro: cerințe minime de securitate
   sk: minimálne bezpečnostné opatrenia, základná ochrana IT
   sl: minimalne varnostne zahteve, osnovna zaščita
   sv: grundläggande säkerhetskrav, basnivå för informationssäkerhet
-  see: ISO 27001, security policy
+  see: ISO 27001, security policy, BSI, IT-Grundschutz
+
+IT-Grundschutz:
+  bg: IT-Grundschutz
+  cs: IT-Grundschutz
+  da: IT-Grundschutz
+  de: IT-Grundschutz, BSI-Grundschutz, Grundschutz
+  el: IT-Grundschutz
+  en: IT-Grundschutz
+  es: IT-Grundschutz
+  et: IT-Grundschutz
+  fi: IT-Grundschutz
+  fr: IT-Grundschutz
+  ga: IT-Grundschutz
+  hr: IT-Grundschutz
+  hu: IT-Grundschutz
+  it: IT-Grundschutz
+  lt: IT-Grundschutz
+  lv: IT-Grundschutz
+  mt: IT-Grundschutz
+  nl: IT-Grundschutz
+  pl: IT-Grundschutz
+  pt: IT-Grundschutz
+  ro: IT-Grundschutz
+  sk: IT-Grundschutz
+  sl: IT-Grundschutz
+  sv: IT-Grundschutz
+  see: IT baseline protection, BSI, ISO 27001
 
 SOC 2 report:
-  bg: SOC 2, ISAE 3402
-  cs: SOC 2, ISAE 3402
-  da: SOC 2, ISAE 3402, revisorerklæring
-  de: SOC 2, ISAE 3402, SOC-2-Bericht
-  el: SOC 2, ISAE 3402
-  en: SOC 2 report, SOC 2, ISAE 3402, SOC 1
-  es: SOC 2, ISAE 3402, informe SOC 2
-  et: SOC 2, ISAE 3402
-  fi: SOC 2, ISAE 3402
-  fr: SOC 2, ISAE 3402, rapport SOC 2, SOC2
-  ga: SOC 2, ISAE 3402
-  hr: SOC 2, ISAE 3402
-  hu: SOC 2, ISAE 3402
-  it: SOC 2, ISAE 3402
-  lt: SOC 2, ISAE 3402
-  lv: SOC 2, ISAE 3402
-  mt: SOC 2, ISAE 3402
-  nl: SOC 2, ISAE 3402, SOC 2-rapport
-  pl: SOC 2, ISAE 3402, raport SOC 2
-  pt: SOC 2, ISAE 3402
-  ro: SOC 2, ISAE 3402
-  sk: SOC 2, ISAE 3402
-  sl: SOC 2, ISAE 3402
-  sv: SOC 2, ISAE 3402
-  see: audit, ISO 27001
+  bg: SOC 2
+  cs: SOC 2
+  da: SOC 2
+  de: SOC 2, SOC-2-Bericht
+  el: SOC 2
+  en: SOC 2 report, SOC 2
+  es: SOC 2, informe SOC 2
+  et: SOC 2
+  fi: SOC 2
+  fr: SOC 2, rapport SOC 2, SOC2
+  ga: SOC 2
+  hr: SOC 2
+  hu: SOC 2
+  it: SOC 2
+  lt: SOC 2
+  lv: SOC 2
+  mt: SOC 2
+  nl: SOC 2, SOC 2-rapport
+  pl: SOC 2, raport SOC 2
+  pt: SOC 2
+  ro: SOC 2
+  sk: SOC 2
+  sl: SOC 2
+  sv: SOC 2
+  see: audit, ISO 27001, ISAE 3402
+
+ISAE 3402:
+  bg: ISAE 3402
+  cs: ISAE 3402
+  da: ISAE 3402
+  de: ISAE 3402
+  el: ISAE 3402
+  en: ISAE 3402
+  es: ISAE 3402
+  et: ISAE 3402
+  fi: ISAE 3402
+  fr: ISAE 3402
+  ga: ISAE 3402
+  hr: ISAE 3402
+  hu: ISAE 3402
+  it: ISAE 3402
+  lt: ISAE 3402
+  lv: ISAE 3402
+  mt: ISAE 3402
+  nl: ISAE 3402
+  pl: ISAE 3402
+  pt: ISAE 3402
+  ro: ISAE 3402
+  sk: ISAE 3402
+  sl: ISAE 3402
+  sv: ISAE 3402
+  see: SOC 2 report, audit
 
 common criteria:
-  bg: общи критерии, Common Criteria, EUCC
-  cs: společná kritéria, Common Criteria, EUCC
-  da: Common Criteria, EUCC, produktcertificering
-  de: Common Criteria, EUCC, Produktzertifizierung
-  el: Common Criteria, κοινά κριτήρια, EUCC
-  en: Common Criteria, EUCC, product certification, evaluation assurance level
-  es: Common Criteria, criterios comunes, EUCC
-  et: Common Criteria, ühiskriteeriumid, EUCC
-  fi: Common Criteria, tuotesertifiointi, EUCC, tuotesertifioinnin
-  fr: critères communs, Common Criteria, EUCC
-  ga: Common Criteria, critéir choiteanna, EUCC
-  hr: Common Criteria, zajednički kriteriji, EUCC
-  hu: Common Criteria, közös követelmények, EUCC
-  it: Common Criteria, criteri comuni, EUCC
-  lt: Common Criteria, bendrieji kriterijai, EUCC
-  lv: Common Criteria, kopējie kritēriji, EUCC
-  mt: Common Criteria, kriterji komuni, EUCC
-  nl: Common Criteria, productcertificering, EUCC
-  pl: Common Criteria, wspólne kryteria, EUCC
-  pt: Common Criteria, critérios comuns, EUCC
-  ro: Common Criteria, criterii comune, EUCC
-  sk: Common Criteria, spoločné kritériá, EUCC
-  sl: Common Criteria, skupna merila, EUCC
-  sv: Common Criteria, produktcertifiering, EUCC
-  see: certification, hardware security module
+  bg: общи критерии, Common Criteria
+  cs: společná kritéria, Common Criteria
+  da: Common Criteria
+  de: Common Criteria
+  el: Common Criteria, κοινά κριτήρια
+  en: Common Criteria
+  es: Common Criteria, criterios comunes
+  et: Common Criteria, ühiskriteeriumid
+  fi: Common Criteria
+  fr: critères communs, Common Criteria
+  ga: Common Criteria, critéir choiteanna
+  hr: Common Criteria, zajednički kriteriji
+  hu: Common Criteria, közös követelmények
+  it: Common Criteria, criteri comuni
+  lt: Common Criteria, bendrieji kriterijai
+  lv: Common Criteria, kopējie kritēriji
+  mt: Common Criteria, kriterji komuni
+  nl: Common Criteria
+  pl: Common Criteria, wspólne kryteria
+  pt: Common Criteria, critérios comuns
+  ro: Common Criteria, criterii comune
+  sk: Common Criteria, spoločné kritériá
+  sl: Common Criteria, skupna merila
+  sv: Common Criteria
+  see: certification, hardware security module, EUCC, product certification
+
+EUCC:
+  bg: EUCC
+  cs: EUCC
+  da: EUCC
+  de: EUCC
+  el: EUCC
+  en: EUCC
+  es: EUCC
+  et: EUCC
+  fi: EUCC
+  fr: EUCC
+  ga: EUCC
+  hr: EUCC
+  hu: EUCC
+  it: EUCC
+  lt: EUCC
+  lv: EUCC
+  mt: EUCC
+  nl: EUCC
+  pl: EUCC
+  pt: EUCC
+  ro: EUCC
+  sk: EUCC
+  sl: EUCC
+  sv: EUCC
+  see: common criteria, EUCS
+
+product certification:
+  bg: сертифициране на продукти
+  cs: certifikace výrobků
+  da: produktcertificering
+  de: Produktzertifizierung
+  el: πιστοποίηση προϊόντων
+  en: product certification
+  es: certificado de producto
+  et: toote sertifitseerimine
+  fi: tuotesertifiointi, tuotesertifioinnin
+  fr: certification de produits
+  ga: deimhniú táirgí
+  hr: certifikacija proizvoda
+  hu: terméktanúsítás
+  it: certificazione di prodotto
+  lt: produktų sertifikavimas
+  lv: produktu sertifikācija
+  mt: ċertifikazzjoni tal-prodotti
+  nl: productcertificering
+  pl: certyfikacja wyrobów
+  pt: certificado de produto
+  ro: certificat de produs
+  sk: certifikácia výrobkov
+  sl: certificiranje proizvodov
+  sv: produktcertifiering
+  see: common criteria, certification, conformity assessment
 
 payment card security:
-  bg: PCI DSS, сигурност на картови плащания, PCI
-  cs: PCI DSS, bezpečnost platebních karet, PCI
-  da: PCI DSS, betalingskortsikkerhed
-  de: PCI DSS, Kreditkartensicherheit, PCI-Zertifizierung, PCI
-  el: PCI DSS, ασφάλεια καρτών πληρωμής
-  en: PCI DSS, payment card security, PCI compliance
-  es: PCI DSS, seguridad de tarjetas de pago
-  et: PCI DSS, maksekaartide turvalisus
-  fi: PCI DSS, maksukorttien tietoturva
-  fr: PCI DSS, sécurité des cartes de paiement, norme PCI
-  ga: PCI DSS, slándáil cártaí íocaíochta
-  hr: PCI DSS, sigurnost platnih kartica, PCI
-  hu: PCI DSS, bankkártya-biztonság
-  it: PCI DSS, sicurezza delle carte di pagamento
-  lt: PCI DSS, mokėjimo kortelių saugumas
-  lv: PCI DSS, maksājumu karšu drošība
-  mt: PCI DSS, sigurtà tal-karti tal-ħlas
-  nl: PCI DSS, betaalkaartbeveiliging
-  pl: PCI DSS, bezpieczeństwo kart płatniczych, PCI
-  pt: PCI DSS, segurança de cartões de pagamento
-  ro: PCI DSS, securitatea cardurilor de plată
-  sk: PCI DSS, bezpečnosť platobných kariet, PCI
-  sl: PCI DSS, varnost plačilnih kartic, PCI
-  sv: PCI DSS, kortsäkerhet
-  see: payment, security audit
+  bg: сигурност на картови плащания
+  cs: bezpečnost platebních karet
+  da: betalingskortsikkerhed
+  de: Kreditkartensicherheit
+  el: ασφάλεια καρτών πληρωμής
+  en: payment card security
+  es: seguridad de tarjetas de pago
+  et: maksekaartide turvalisus
+  fi: maksukorttien tietoturva
+  fr: sécurité des cartes de paiement
+  ga: slándáil cártaí íocaíochta
+  hr: sigurnost platnih kartica
+  hu: bankkártya-biztonság
+  it: sicurezza delle carte di pagamento
+  lt: mokėjimo kortelių saugumas
+  lv: maksājumu karšu drošība
+  mt: sigurtà tal-karti tal-ħlas
+  nl: betaalkaartbeveiliging
+  pl: bezpieczeństwo kart płatniczych
+  pt: segurança de cartões de pagamento
+  ro: securitatea cardurilor de plată
+  sk: bezpečnosť platobných kariet
+  sl: varnost plačilnih kartic
+  sv: kortsäkerhet
+  see: payment, security audit, PCI DSS
+
+PCI DSS:
+  bg: PCI DSS, PCI
+  cs: PCI DSS, PCI
+  da: PCI DSS
+  de: PCI DSS, PCI-Zertifizierung, PCI
+  el: PCI DSS
+  en: PCI DSS, PCI compliance
+  es: PCI DSS
+  et: PCI DSS
+  fi: PCI DSS
+  fr: PCI DSS, norme PCI
+  ga: PCI DSS
+  hr: PCI DSS, PCI
+  hu: PCI DSS
+  it: PCI DSS
+  lt: PCI DSS
+  lv: PCI DSS
+  mt: PCI DSS
+  nl: PCI DSS
+  pl: PCI DSS, PCI
+  pt: PCI DSS
+  ro: PCI DSS
+  sk: PCI DSS, PCI
+  sl: PCI DSS, PCI
+  sv: PCI DSS
+  see: payment card security, payment card, security audit
 
 Gaia-X:
-  bg: Gaia-X, европейска инфраструктура за данни
-  cs: Gaia-X, evropská datová infrastruktura
-  da: Gaia-X, europæisk datainfrastruktur
-  de: Gaia-X, europäische Dateninfrastruktur, GXFS
-  el: Gaia-X, ευρωπαϊκή υποδομή δεδομένων
-  en: Gaia-X, European data infrastructure, GXDCH
-  es: Gaia-X, infraestructura europea de datos
-  et: Gaia-X, Euroopa andmetaristu
-  fi: Gaia-X, eurooppalainen datainfrastruktuuri
-  fr: Gaia X, infrastructure européenne de données, GaiaX
-  ga: Gaia-X, bonneagar sonraí Eorpach
-  hr: Gaia-X, europska podatkovna infrastruktura
-  hu: Gaia-X, európai adatinfrastruktúra
-  it: Gaia-X, infrastruttura europea dei dati
-  lt: Gaia-X, Europos duomenų infrastruktūra
-  lv: Gaia-X, Eiropas datu infrastruktūra
-  mt: Gaia-X, infrastruttura Ewropea tad-data
-  nl: Gaia-X, Europese data-infrastructuur
-  pl: Gaia-X, europejska infrastruktura danych
-  pt: Gaia-X, infraestrutura europeia de dados
-  ro: Gaia-X, infrastructură europeană de date
-  sk: Gaia-X, európska dátová infraštruktúra
-  sl: Gaia-X, evropska podatkovna infrastruktura
-  sv: Gaia-X, europeisk datainfrastruktur
-  see: data space, Gaia-X label, self-description
+  bg: Gaia-X
+  cs: Gaia-X
+  da: Gaia-X
+  de: Gaia-X
+  el: Gaia-X
+  en: Gaia-X
+  es: Gaia-X
+  et: Gaia-X
+  fi: Gaia-X
+  fr: Gaia X, GaiaX
+  ga: Gaia-X
+  hr: Gaia-X
+  hu: Gaia-X
+  it: Gaia-X
+  lt: Gaia-X
+  lv: Gaia-X
+  mt: Gaia-X
+  nl: Gaia-X
+  pl: Gaia-X
+  pt: Gaia-X
+  ro: Gaia-X
+  sk: Gaia-X
+  sl: Gaia-X
+  sv: Gaia-X
+  see: data space, Gaia-X label, self-description, European data infrastructure
+
+European data infrastructure:
+  bg: европейска инфраструктура за данни
+  cs: evropská datová infrastruktura
+  da: europæisk datainfrastruktur
+  de: europäische Dateninfrastruktur
+  el: ευρωπαϊκή υποδομή δεδομένων
+  en: European data infrastructure
+  es: infraestructura europea de datos
+  et: Euroopa andmetaristu
+  fi: eurooppalainen datainfrastruktuuri
+  fr: infrastructure européenne de données
+  ga: bonneagar sonraí Eorpach
+  hr: europska podatkovna infrastruktura
+  hu: európai adatinfrastruktúra
+  it: infrastruttura europea dei dati
+  lt: Europos duomenų infrastruktūra
+  lv: Eiropas datu infrastruktūra
+  mt: infrastruttura Ewropea tad-data
+  nl: Europese data-infrastructuur
+  pl: europejska infrastruktura danych
+  pt: infraestrutura europeia de dados
+  ro: infrastructură europeană de date
+  sk: európska dátová infraštruktúra
+  sl: evropska podatkovna infrastruktura
+  sv: europeisk datainfrastruktur
+  see: Gaia-X, data infrastructure, data space
 
 Gaia-X label:
   bg: етикет Gaia-X, съответствие с Gaia-X
@@ -379,174 +757,336 @@ Gaia-X label:
   see: Gaia-X, certification, sovereign cloud
 
 self-description:
-  bg: самоописание, описание на услугата
-  cs: vlastní popis, popis služby
-  da: selvbeskrivelse, tjenestebeskrivelse
-  de: Selbstbeschreibung, Dienstbeschreibung, Self-Description
-  el: αυτοπεριγραφή, περιγραφή υπηρεσίας, περιγραφή παρόχου
-  en: self-description, service description, Gaia-X credential
-  es: autodescripción, descripción del servicio
-  et: enesekirjeldus, teenuse kirjeldus, enesekirjeldused, teenuse kirjeldused
-  fi: itsekuvaus, palvelukuvaus, itsekuvauksen, palvelukuvauksen
-  fr: auto-description, description de service
-  ga: féinchur síos, cur síos ar sheirbhís
-  hr: samoopis, opis usluge
-  hu: önleírás, szolgáltatásleírás
-  it: autodescrizione, descrizione del servizio
-  lt: savęs aprašymas, paslaugos aprašymas
-  lv: pašapraksts, pakalpojuma apraksts
-  mt: awtodeskrizzjoni, deskrizzjoni tas-servizz
-  nl: zelfbeschrijving, dienstbeschrijving
-  pl: samoopis, opis usługi
-  pt: autodescrição, descrição do serviço
-  ro: autodescriere, descrierea serviciului
-  sk: vlastný opis, opis služby
-  sl: samoopis, opis storitve
-  sv: självbeskrivning, tjänstebeskrivning
-  see: Gaia-X, verifiable credential, metadata
+  bg: самоописание
+  cs: vlastní popis
+  da: selvbeskrivelse
+  de: Selbstbeschreibung, Self-Description
+  el: αυτοπεριγραφή
+  en: self-description
+  es: autodescripción
+  et: enesekirjeldus, enesekirjeldused
+  fi: itsekuvaus, itsekuvauksen
+  fr: auto-description
+  ga: féinchur síos
+  hr: samoopis
+  hu: önleírás
+  it: autodescrizione
+  lt: savęs aprašymas
+  lv: pašapraksts
+  mt: awtodeskrizzjoni
+  nl: zelfbeschrijving
+  pl: samoopis
+  pt: autodescrição
+  ro: autodescriere
+  sk: vlastný opis
+  sl: samoopis
+  sv: självbeskrivning
+  see: Gaia-X, verifiable credential, metadata, service description
+
+service description:
+  bg: описание на услугата
+  cs: popis služby
+  da: tjenestebeskrivelse
+  de: Dienstbeschreibung
+  el: περιγραφή υπηρεσίας
+  en: service description
+  es: descripción del servicio
+  et: teenuse kirjeldus, teenuse kirjeldused
+  fi: palvelukuvaus, palvelukuvauksen
+  fr: description de service
+  ga: cur síos ar sheirbhís
+  hr: opis usluge
+  hu: szolgáltatásleírás
+  it: descrizione del servizio
+  lt: paslaugos aprašymas
+  lv: pakalpojuma apraksts
+  mt: deskrizzjoni tas-servizz
+  nl: dienstbeschrijving
+  pl: opis usługi
+  pt: descrição do serviço
+  ro: descrierea serviciului
+  sk: opis služby
+  sl: opis storitve
+  sv: tjänstebeskrivning
+  see: self-description, service catalogue
 
 trust service:
-  bg: удостоверителна услуга, доставчик на удостоверителни услуги, eIDAS
-  cs: služba vytvářející důvěru, eIDAS, kvalifikovaný poskytovatel
-  da: tillidstjeneste, eIDAS
-  de: Vertrauensdienst, Vertrauensdiensteanbieter, eIDAS, qualifizierter Vertrauensdienst
-  el: υπηρεσία εμπιστοσύνης, πάροχος υπηρεσιών εμπιστοσύνης, eIDAS
-  en: trust service, trust service provider, eIDAS, trusted list
-  es: servicio de confianza, prestador de servicios de confianza, eIDAS
-  et: usaldusteenus, usaldusteenuse osutaja, eIDAS, usaldusteenused
-  fi: luottamuspalvelu, luottamuspalvelujen tarjoaja, eIDAS
-  fr: service de confiance, prestataire de services de confiance, tiers de confiance, eIDAS, PSCo, confiance qualifiée
-  ga: seirbhís iontaoibhe, eIDAS
-  hr: usluga povjerenja, pružatelj usluga povjerenja, eIDAS
-  hu: bizalmi szolgáltatás, bizalmi szolgáltató, eIDAS
-  it: servizio fiduciario, prestatore di servizi fiduciari, eIDAS, QTSP
-  lt: patikimumo užtikrinimo paslauga, eIDAS
-  lv: uzticamības pakalpojums, eIDAS
-  mt: servizz fiduċjarju, eIDAS
-  nl: vertrouwensdienst, verlener van vertrouwensdiensten, eIDAS
-  pl: usługa zaufania, dostawca usług zaufania, eIDAS, kwalifikowany dostawca usług
-  pt: serviço de confiança, prestador de serviços de confiança, eIDAS
-  ro: serviciu de încredere, prestator de servicii de încredere, eIDAS, servicii de încredere
-  sk: dôveryhodná služba, poskytovateľ dôveryhodných služieb, eIDAS, dôveryhodných služieb
-  sl: storitev zaupanja, ponudnik storitev zaupanja, eIDAS
-  sv: betrodd tjänst, tillhandahållare av betrodda tjänster, eIDAS
-  see: electronic signature, digital identity, trust framework
+  bg: удостоверителна услуга, доставчик на удостоверителни услуги
+  cs: služba vytvářející důvěru, kvalifikovaný poskytovatel
+  da: tillidstjeneste
+  de: Vertrauensdienst, Vertrauensdiensteanbieter, qualifizierter Vertrauensdienst
+  el: υπηρεσία εμπιστοσύνης, πάροχος υπηρεσιών εμπιστοσύνης
+  en: trust service, trust service provider
+  es: servicio de confianza, prestador de servicios de confianza
+  et: usaldusteenus, usaldusteenuse osutaja, usaldusteenused
+  fi: luottamuspalvelu, luottamuspalvelujen tarjoaja
+  fr: service de confiance, prestataire de services de confiance, PSCo, confiance qualifiée
+  ga: seirbhís iontaoibhe
+  hr: usluga povjerenja, pružatelj usluga povjerenja
+  hu: bizalmi szolgáltatás, bizalmi szolgáltató
+  it: servizio fiduciario, prestatore di servizi fiduciari, QTSP
+  lt: patikimumo užtikrinimo paslauga
+  lv: uzticamības pakalpojums
+  mt: servizz fiduċjarju
+  nl: vertrouwensdienst, verlener van vertrouwensdiensten
+  pl: usługa zaufania, dostawca usług zaufania, kwalifikowany dostawca usług
+  pt: serviço de confiança, prestador de serviços de confiança
+  ro: serviciu de încredere, prestator de servicii de încredere, servicii de încredere
+  sk: dôveryhodná služba, poskytovateľ dôveryhodných služieb, dôveryhodných služieb
+  sl: storitev zaupanja, ponudnik storitev zaupanja
+  sv: betrodd tjänst, tillhandahållare av betrodda tjänster
+  see: electronic signature, digital identity, trust framework, eIDAS
+
+eIDAS:
+  bg: eIDAS
+  cs: eIDAS
+  da: eIDAS
+  de: eIDAS
+  el: eIDAS
+  en: eIDAS
+  es: eIDAS
+  et: eIDAS
+  fi: eIDAS
+  fr: eIDAS
+  ga: eIDAS
+  hr: eIDAS
+  hu: eIDAS
+  it: eIDAS
+  lt: eIDAS
+  lv: eIDAS
+  mt: eIDAS
+  nl: eIDAS
+  pl: eIDAS
+  pt: eIDAS
+  ro: eIDAS
+  sk: eIDAS
+  sl: eIDAS
+  sv: eIDAS
+  see: trust service, electronic signature, digital identity
 
 trust framework:
-  bg: рамка за доверие, доверие
-  cs: rámec důvěry, důvěryhodnost
-  da: tillidsramme, tillid
-  de: Vertrauensrahmen, Vertrauensanker, Vertrauenswürdigkeit
-  el: πλαίσιο εμπιστοσύνης, εμπιστοσύνη
-  en: trust framework, trust anchor, trust, trustworthiness
-  es: marco de confianza, ancla de confianza, confianza digital
-  et: usaldusraamistik, usaldusankur
-  fi: luottamuskehys, luottamusankkuri, luottamusverkosto, luottamuskehyksen
-  fr: cadre de confiance, ancre de confiance, confiance numérique
-  ga: creat iontaoibhe, iontaoibh
-  hr: okvir povjerenja, digitalno povjerenje
-  hu: bizalmi keretrendszer, bizalmi horgony
-  it: quadro di fiducia, ancora di fiducia, fiducia digitale
-  lt: pasitikėjimo sistema, patikimumas
-  lv: uzticamības ietvars, uzticamība
-  mt: qafas ta' fiduċja, fiduċja
-  nl: vertrouwenskader, vertrouwensanker, digitaal vertrouwen
-  pl: ramy zaufania, kotwica zaufania, zaufanie cyfrowe
-  pt: quadro de confiança, âncora de confiança, confiança digital
-  ro: cadru de încredere, ancoră de încredere
-  sk: rámec dôvery, dôveryhodnosť
-  sl: okvir zaupanja, sidro zaupanja
-  sv: tillitsramverk, tillitsankare, digital tillit
-  see: Gaia-X, trust service
+  bg: рамка за доверие
+  cs: rámec důvěry
+  da: tillidsramme
+  de: Vertrauensrahmen
+  el: πλαίσιο εμπιστοσύνης
+  en: trust framework
+  es: marco de confianza
+  et: usaldusraamistik
+  fi: luottamuskehys, luottamuskehyksen
+  fr: cadre de confiance
+  ga: creat iontaoibhe
+  hr: okvir povjerenja
+  hu: bizalmi keretrendszer
+  it: quadro di fiducia
+  lt: pasitikėjimo sistema
+  lv: uzticamības ietvars
+  mt: qafas ta' fiduċja
+  nl: vertrouwenskader
+  pl: ramy zaufania
+  pt: quadro de confiança
+  ro: cadru de încredere
+  sk: rámec dôvery
+  sl: okvir zaupanja
+  sv: tillitsramverk
+  see: Gaia-X, trust service, trust anchor, trust
+
+trust anchor:
+  bg: котва на доверие
+  cs: kotva důvěry
+  da: tillidsanker
+  de: Vertrauensanker
+  el: άγκυρα εμπιστοσύνης
+  en: trust anchor
+  es: ancla de confianza
+  et: usaldusankur
+  fi: luottamusankkuri
+  fr: ancre de confiance
+  ga: trust anchor
+  hr: sidro povjerenja
+  hu: bizalmi horgony
+  it: ancora di fiducia
+  lt: trust anchor
+  lv: uzticamības enkurs
+  mt: trust anchor
+  nl: vertrouwensanker
+  pl: kotwica zaufania
+  pt: âncora de confiança
+  ro: ancoră de încredere
+  sk: kotva dôvery
+  sl: sidro zaupanja
+  sv: tillitsankare
+  see: trust framework, certificate authority
 
 accreditation:
-  bg: акредитация, орган по акредитация, БСА, акредитиран
-  cs: akreditace, akreditační orgán, ČIA
+  bg: акредитация, акредитиран
+  cs: akreditace
   da: akkreditering, akkrediteret
-  de: Akkreditierung, akkreditiert, Akkreditierungsstelle
-  el: διαπίστευση, οργανισμός διαπίστευσης, διαπιστευμένος, ΕΣΥΔ
-  en: accreditation, accredited, accreditation body, accredited lab
-  es: acreditación, organismo de acreditación, ENAC, acreditado
+  de: Akkreditierung, akkreditiert
+  el: διαπίστευση, διαπιστευμένος
+  en: accreditation, accredited
+  es: acreditación, acreditado
   et: akrediteerimine, akrediteeritud, akrediteerimise
   fi: akkreditointi, akkreditoitu, akkreditoinnin, akkreditoidun
-  fr: accréditation, accrédité, organisme d'accréditation, COFRAC, agrément
-  ga: creidiúnú, comhlacht creidiúnúcháin, creidiúnaithe
-  hr: akreditacija, akreditacijsko tijelo, HAA, akreditirani
+  fr: accréditation, accrédité
+  ga: creidiúnú, creidiúnaithe
+  hr: akreditacija, akreditirani
   hu: akkreditáció, akkreditálás, akkreditált
-  it: accreditamento, organismo di accreditamento, Accredia
+  it: accreditamento
   lt: akreditacija, akreditavimas, akredituotas
   lv: akreditācija, akreditēts
   mt: akkreditazzjoni, akkreditament
   nl: accreditatie, geaccrediteerd
-  pl: akredytacja, jednostka akredytująca, akredytowany, PCA
-  pt: acreditação, organismo de acreditação, IPAC, acreditado, credenciação, credenciamento, acreditações
-  ro: acreditare, organism de acreditare, acreditări, RENAR
-  sk: akreditácia, akreditačný orgán, SNAS, akreditácií
-  sl: akreditacija, akreditacijski organ, Slovenska akreditacija, akreditiran
+  pl: akredytacja, akredytowany
+  pt: acreditação, acreditado, credenciação, credenciamento, acreditações
+  ro: acreditare, acreditări
+  sk: akreditácia, akreditácií
+  sl: akreditacija, akreditiran
   sv: ackreditering, ackrediterad
-  see: certification, conformity assessment
+  see: certification, conformity assessment, accreditation body
+
+accreditation body:
+  bg: орган по акредитация
+  cs: akreditační orgán
+  da: akkrediteringsorgan
+  de: Akkreditierungsstelle
+  el: οργανισμός διαπίστευσης
+  en: accreditation body
+  es: organismo de acreditación
+  et: akrediteerimisasutus
+  fi: akkreditointielin
+  fr: organisme d'accréditation
+  ga: comhlacht creidiúnúcháin
+  hr: akreditacijsko tijelo
+  hu: akkreditáló testület
+  it: organismo di accreditamento
+  lt: akreditacijos įstaiga
+  lv: akreditācijas iestāde
+  mt: korp ta' akkreditazzjoni
+  nl: accreditatie-instantie
+  pl: jednostka akredytująca
+  pt: organismo de acreditação
+  ro: organism de acreditare
+  sk: akreditačný orgán
+  sl: akreditacijski organ
+  sv: ackrediteringsorgan
+  see: accreditation
 
 conformity assessment:
-  bg: оценяване на съответствието, нотифициран орган
-  cs: posuzování shody, notifikovaná osoba, oznámený subjekt
-  da: overensstemmelsesvurdering, bemyndiget organ
-  de: Konformitätsbewertung, Konformität, benannte Stelle
-  el: αξιολόγηση της συμμόρφωσης, κοινοποιημένος οργανισμός
-  en: conformity assessment, conformity, notified body
-  es: evaluación de la conformidad, organismo notificado
-  et: vastavushindamine, teavitatud asutus, vastavuse hindamine, vastavushindamise, teavitatud asutused
-  fi: vaatimustenmukaisuuden arviointi, ilmoitettu laitos
-  fr: évaluation de la conformité, organisme notifié
-  ga: measúnú comhréireachta, comhlacht dá dtugtar fógra
-  hr: ocjenjivanje sukladnosti, prijavljeno tijelo
-  hu: megfelelőségértékelés, bejelentett szervezet
-  it: valutazione della conformità, organismo notificato
-  lt: atitikties vertinimas, notifikuotoji įstaiga
-  lv: atbilstības novērtēšana, paziņotā struktūra, atbilstības novērtējums
-  mt: valutazzjoni tal-konformità, korp notifikat
-  nl: conformiteitsbeoordeling, aangemelde instantie
-  pl: ocena zgodności, jednostka notyfikowana
-  pt: avaliação da conformidade, organismo notificado
-  ro: evaluarea conformității, organism notificat
-  sk: posudzovanie zhody, notifikovaná osoba
-  sl: ugotavljanje skladnosti, priglašeni organ
-  sv: bedömning av överensstämmelse, anmält organ
-  see: CE marking, certification, accreditation
+  bg: оценяване на съответствието
+  cs: posuzování shody
+  da: overensstemmelsesvurdering
+  de: Konformitätsbewertung
+  el: αξιολόγηση της συμμόρφωσης
+  en: conformity assessment
+  es: evaluación de la conformidad
+  et: vastavushindamine, vastavuse hindamine, vastavushindamise
+  fi: vaatimustenmukaisuuden arviointi
+  fr: évaluation de la conformité
+  ga: measúnú comhréireachta
+  hr: ocjenjivanje sukladnosti
+  hu: megfelelőségértékelés
+  it: valutazione della conformità
+  lt: atitikties vertinimas
+  lv: atbilstības novērtēšana, atbilstības novērtējums
+  mt: valutazzjoni tal-konformità
+  nl: conformiteitsbeoordeling
+  pl: ocena zgodności
+  pt: avaliação da conformidade
+  ro: evaluarea conformității
+  sk: posudzovanie zhody
+  sl: ugotavljanje skladnosti
+  sv: bedömning av överensstämmelse
+  see: CE marking, certification, accreditation, notified body
+
+notified body:
+  bg: нотифициран орган
+  cs: notifikovaná osoba, oznámený subjekt
+  da: bemyndiget organ
+  de: benannte Stelle
+  el: κοινοποιημένος οργανισμός
+  en: notified body
+  es: organismo notificado
+  et: teavitatud asutus, teavitatud asutused
+  fi: ilmoitettu laitos
+  fr: organisme notifié
+  ga: comhlacht dá dtugtar fógra
+  hr: prijavljeno tijelo
+  hu: bejelentett szervezet
+  it: organismo notificato
+  lt: notifikuotoji įstaiga
+  lv: paziņotā struktūra
+  mt: korp notifikat
+  nl: aangemelde instantie
+  pl: jednostka notyfikowana
+  pt: organismo notificado
+  ro: organism notificat
+  sk: notifikovaná osoba
+  sl: priglašeni organ
+  sv: anmält organ
+  see: conformity assessment, CE marking
 
 CE marking:
-  bg: маркировка CE, CE маркировка, декларация за съответствие, CE знак, CE сертификат
-  cs: označení CE, prohlášení o shodě, certifikát CE
-  da: CE-mærkning, CE-mærke, overensstemmelseserklæring
-  de: CE-Kennzeichnung, CE-Zeichen, Konformitätserklärung
-  el: σήμανση CE, δήλωση συμμόρφωσης, CE
-  en: CE marking, CE mark, declaration of conformity, CE certificate
-  es: marcado CE, declaración de conformidad, certificado CE
-  et: CE-märgis, vastavusdeklaratsioon, CE märk
-  fi: CE-merkintä, vaatimustenmukaisuusvakuutus, vaatimustenmukaisuusvakuutuksen
-  fr: marquage CE, déclaration de conformité
-  ga: marcáil CE, dearbhú comhréireachta
-  hr: oznaka CE, izjava o sukladnosti, CE certifikat, CE znak
-  hu: CE-jelölés, megfelelőségi nyilatkozat
-  it: marcatura CE, dichiarazione di conformità, marchio CE, certificazione CE
-  lt: CE ženklas, CE ženklinimas, atitikties deklaracija, CE
-  lv: CE zīme, CE marķējums, atbilstības deklarācija, CE
-  mt: marka CE, dikjarazzjoni ta' konformità, CE
-  nl: CE-markering, conformiteitsverklaring
-  pl: oznakowanie CE, znak CE, deklaracja zgodności, certyfikat CE
-  pt: marcação CE, declaração de conformidade, marca CE, certificado CE
-  ro: marcaj CE, declarație de conformitate
-  sk: označenie CE, vyhlásenie o zhode, certifikát CE
-  sl: oznaka CE, izjava o skladnosti, CE certifikat
-  sv: CE-märkning, försäkran om överensstämmelse
-  see: conformity assessment, product safety
+  bg: маркировка CE, CE маркировка, CE знак, CE сертификат
+  cs: označení CE, certifikát CE
+  da: CE-mærkning, CE-mærke
+  de: CE-Kennzeichnung, CE-Zeichen
+  el: σήμανση CE, CE
+  en: CE marking, CE mark, CE certificate
+  es: marcado CE, certificado CE
+  et: CE-märgis, CE märk
+  fi: CE-merkintä
+  fr: marquage CE
+  ga: marcáil CE
+  hr: oznaka CE, CE certifikat, CE znak
+  hu: CE-jelölés
+  it: marcatura CE, marchio CE, certificazione CE
+  lt: CE ženklas, CE ženklinimas, CE
+  lv: CE zīme, CE marķējums, CE
+  mt: marka CE, CE
+  nl: CE-markering
+  pl: oznakowanie CE, znak CE, certyfikat CE
+  pt: marcação CE, marca CE, certificado CE
+  ro: marcaj CE
+  sk: označenie CE, certifikát CE
+  sl: oznaka CE, CE certifikat
+  sv: CE-märkning
+  see: conformity assessment, product safety, declaration of conformity
+
+declaration of conformity:
+  bg: декларация за съответствие
+  cs: prohlášení o shodě
+  da: overensstemmelseserklæring
+  de: Konformitätserklärung
+  el: δήλωση συμμόρφωσης
+  en: declaration of conformity
+  es: declaración de conformidad
+  et: vastavusdeklaratsioon
+  fi: vaatimustenmukaisuusvakuutus, vaatimustenmukaisuusvakuutuksen
+  fr: déclaration de conformité
+  ga: dearbhú comhréireachta
+  hr: izjava o sukladnosti
+  hu: megfelelőségi nyilatkozat
+  it: dichiarazione di conformità
+  lt: atitikties deklaracija
+  lv: atbilstības deklarācija
+  mt: dikjarazzjoni ta' konformità
+  nl: conformiteitsverklaring
+  pl: deklaracja zgodności
+  pt: declaração de conformidade
+  ro: declarație de conformitate
+  sk: vyhlásenie o zhode
+  sl: izjava o skladnosti
+  sv: försäkran om överensstämmelse
+  see: CE marking, conformity assessment
 
 compliance:
   bg: съответствие, нормативно съответствие, спазване на закона
   cs: compliance, dodržování předpisů, soulad s předpisy, soulad, shoda s předpisy
   da: compliance, overholdelse af regler, regeloverholdelse, overholde regler, regelefterlevelse
   de: Compliance, Regelkonformität, Regeleinhaltung, konform, Vorschriften einhalten
-  el: συμμόρφωση, κανονιστική συμμόρφωση, συμμορφώνομαι, κανονιστικές απαιτήσεις, compliance
-  en: compliance, regulatory compliance, compliant, comply, regulatory requirements
+  el: συμμόρφωση, κανονιστική συμμόρφωση, συμμορφώνομαι, compliance
+  en: compliance, regulatory compliance, compliant, comply
   es: cumplimiento normativo, conformidad normativa, compliance, cumplimiento, cumplimiento legal, ?conformidad
   et: vastavus nõuetele, nõuetele vastavus, vastavuskontroll, compliance
   fi: vaatimustenmukaisuus, säännösten noudattaminen, compliance, sääntöjen noudattaminen, vaatimustenmukaisuuden
@@ -568,93 +1108,120 @@ compliance:
   see: audit, governance, legal obligation
 
 governance:
-  bg: управление на организацията, корпоративно управление
+  bg: управление на организацията
   cs: správa a řízení, governance
-  da: governance, god selskabsledelse, god ledelse, ?styring
-  de: Governance, Unternehmensführung, IT-Governance, ?Steuerung
-  el: διακυβέρνηση, εταιρική διακυβέρνηση, χρηστή διακυβέρνηση
-  en: governance, corporate governance, IT governance, ?board, steering committee
-  es: gobernanza, gobierno corporativo, buen gobierno
-  et: juhtimistava, ühingujuhtimine, valitsemistava, ühingujuhtimise
+  da: governance, god ledelse, ?styring
+  de: Governance, ?Steuerung
+  el: διακυβέρνηση, χρηστή διακυβέρνηση
+  en: governance
+  es: gobernanza, buen gobierno
+  et: juhtimistava, valitsemistava
   fi: hallintotapa, hallintomalli, governance, hallinnointi, hallintotavan, hallinnoinnin
-  fr: gouvernance, gouvernance d'entreprise, instances de gouvernance, comité de pilotage
-  ga: rialachas, rialachas corparáideach, rialachais
-  hr: korporativno upravljanje, upravljanje organizacijom
-  hu: vállalatirányítás, irányítási rendszer
-  it: governance, governo societario, corporate governance, cabina di regia
-  lt: valdysena, bendrovių valdymas
-  lv: korporatīvā pārvaldība, pārvaldības modelis
-  mt: governanza, governanza korporattiva
-  nl: governance, deugdelijk bestuur, bestuursmodel, bestuur, goed bestuur
-  pl: ład korporacyjny, zarządzanie organizacją, ład organizacyjny, governance
-  pt: governação, governança, governo das sociedades, governança corporativa, bom governo
-  ro: guvernanță, guvernanță corporativă
-  sk: správa a riadenie, riadenie spoločností
+  fr: gouvernance
+  ga: rialachas, rialachais
+  hr: upravljanje organizacijom
+  hu: szervezetirányítás
+  it: governance
+  lt: valdysena
+  lv: pārvaldības modelis
+  mt: governanza
+  nl: governance, deugdelijk bestuur, bestuursmodel, goed bestuur
+  pl: zarządzanie organizacją, ład organizacyjny, governance
+  pt: governação, governança, bom governo
+  ro: guvernanță
+  sk: správa a riadenie
+  sl: upravljanje organizacije
+  sv: styrning, styrmodell, governance, ledning och styrning
+  see: compliance, data governance, corporate governance
+
+corporate governance:
+  bg: корпоративно управление
+  cs: správa a řízení společností
+  da: god selskabsledelse
+  de: Unternehmensführung
+  el: εταιρική διακυβέρνηση
+  en: corporate governance
+  es: gobierno corporativo
+  et: ühingujuhtimine, ühingujuhtimise
+  fi: hyvä hallintotapa
+  fr: gouvernance d'entreprise
+  ga: rialachas corparáideach
+  hr: korporativno upravljanje
+  hu: vállalatirányítás
+  it: governo societario, corporate governance
+  lt: bendrovių valdymas
+  lv: korporatīvā pārvaldība
+  mt: governanza korporattiva
+  nl: corporate governance
+  pl: ład korporacyjny
+  pt: governo das sociedades, governança corporativa
+  ro: guvernanță corporativă
+  sk: riadenie spoločností
   sl: korporativno upravljanje, upravljanje podjetij
-  sv: bolagsstyrning, styrning, styrmodell, governance, ledning och styrning, styrelse
-  see: compliance, data governance
+  sv: bolagsstyrning
+  see: governance, company
 
 data governance:
-  bg: управление на данните, стратегия за данни
+  bg: управление на данните
   cs: správa dat, řízení dat, data governance
   da: datastyring, datagovernance, dataforvaltning, data governance
-  de: Data Governance, Datenmanagement, Datenstrategie, Datensteuerung
+  de: Data Governance, Datensteuerung
   el: διακυβέρνηση δεδομένων, data governance
-  en: data governance, data management, data stewardship, data strategy
-  es: gobernanza de datos, gobierno del dato, gestión de datos
+  en: data governance
+  es: gobernanza de datos, gobierno del dato
   et: andmehaldus, andmete valitsemine, andmejuhtimine, andmete valitsemise, andmejuhtimise
   fi: datan hallinta, tiedonhallinta, datahallinto, datahallinnon
-  fr: gouvernance des données, gestion des données
+  fr: gouvernance des données
   ga: rialachas sonraí
   hr: podatkovno upravljanje, data governance
-  hu: adatkormányzás, adatgazdálkodás, adatkezelési stratégia
-  it: governance dei dati, gestione dei dati
+  hu: adatkormányzás, adatgazdálkodás
+  it: governance dei dati
   lt: duomenų valdysena
   lv: datu pārvaldība
   mt: governanza tad-data
-  nl: datagovernance, data governance, gegevensbeleid
+  nl: datagovernance, data governance
   pl: ład danych, data governance, nadzór nad danymi
   pt: governação de dados, governança de dados
   ro: guvernanța datelor
   sk: správa údajov, riadenie údajov, správa dát, data governance
   sl: upravljanje podatkov, upravljanje s podatki, data governance
-  sv: datastyrning, datahantering, dataförvaltning, data governance
-  see: data quality, governance, Data Governance Act
+  sv: datastyrning, dataförvaltning, data governance
+  see: data quality, governance, data management, data strategy
 
 quality label:
   bg: знак за качество, маркировка за качество
-  cs: značka kvality, pečeť kvality, známka kvality, pečeť, značka jakosti
-  da: kvalitetsmærke, mærkningsordning, mærkning, kvalitetsstempel
-  de: Gütesiegel, Qualitätssiegel, Prüfsiegel, Label, Gütezeichen, Siegel
-  el: σήμα ποιότητας, σήμα εμπιστοσύνης, σήμα, σφραγίδα ποιότητας
+  cs: značka kvality, pečeť kvality, známka kvality, ?pečeť, značka jakosti
+  da: kvalitetsmærke, mærkningsordning, ?mærkning, kvalitetsstempel
+  de: Gütesiegel, Qualitätssiegel, Prüfsiegel, ?Label, Gütezeichen, ?Siegel
+  el: σήμα ποιότητας, σήμα εμπιστοσύνης, ?σήμα, σφραγίδα ποιότητας
   en: quality label, seal of approval, trust mark, quality mark, seal of quality
-  es: sello de calidad, distintivo de calidad, etiqueta de calidad, certificado de producto, marca de calidad
+  es: sello de calidad, distintivo de calidad, etiqueta de calidad, marca de calidad
   et: kvaliteedimärk, kvaliteedimärgis, kvaliteedimärgised
   fi: laatumerkki, laatuleima
-  fr: label de qualité, label, signe de qualité, label rouge
+  fr: label de qualité, ?label, signe de qualité
   ga: lipéad cáilíochta, marc cáilíochta, séala cáilíochta
   hr: znak kvalitete, oznaka kvalitete
   hu: minőségi védjegy, minősítő védjegy, minőségi pecsét
-  it: marchio di qualità, sigillo di qualità, etichetta di qualità, bollino di qualità, certificazione di qualità prodotto
+  it: marchio di qualità, sigillo di qualità, etichetta di qualità, bollino di qualità
   lt: kokybės ženklas
   lv: kvalitātes zīme, kvalitātes marķējums
   mt: marka tal-kwalità, tikketta tal-kwalità
-  nl: keurmerk, kwaliteitslabel, kwaliteitskeurmerk, kwaliteitszegel, kwaliteitsmerk, label
-  pl: znak jakości, znak zaufania, znak jakości Q
-  pt: selo de qualidade, rótulo de qualidade, marca de qualidade, certificado de produto
-  ro: marcă de calitate, etichetă de calitate, certificat de produs
+  nl: keurmerk, kwaliteitslabel, kwaliteitskeurmerk, kwaliteitszegel, kwaliteitsmerk, ?label
+  pl: znak jakości, znak zaufania
+  pt: selo de qualidade, rótulo de qualidade, marca de qualidade
+  ro: marcă de calitate, etichetă de calitate
   sk: značka kvality, pečať kvality
   sl: znak kakovosti, oznaka kakovosti
-  sv: kvalitetsmärkning, kvalitetsmärke, kvalitetsstämpel, märkning, sigill
+  sv: kvalitetsmärkning, kvalitetsmärke, kvalitetsstämpel, ?märkning, ?sigill
   see: certification, eco-label, quality control
 
 data quality:
   bg: качество на данните
   cs: kvalita dat, kvalita údajů
-  da: datakvalitet, dårlige data, kvalitet af data
-  de: Datenqualität, schlechte Daten, Qualität der Daten
-  el: ποιότητα δεδομένων, αξιοπιστία δεδομένων
-  en: data quality, data accuracy, data completeness
+  da: datakvalitet, kvalitet af data
+  de: Datenqualität, Qualität der Daten
+  el: ποιότητα δεδομένων
+  en: data quality
   es: calidad de los datos, calidad de datos
   et: andmekvaliteet, andmete kvaliteet, andmekvaliteedi, andmete kvaliteedi
   fi: datan laatu, tiedon laatu
@@ -667,19 +1234,19 @@ data quality:
   lv: datu kvalitāte
   mt: kwalità tad-data
   nl: datakwaliteit, gegevenskwaliteit
-  pl: jakość danych, dobre dane
+  pl: jakość danych
   pt: qualidade dos dados, qualidade de dados
   ro: calitatea datelor
   sk: kvalita údajov, kvalita dát
   sl: kakovost podatkov
-  sv: datakvalitet, dålig data
+  sv: datakvalitet
   see: data governance, data cleaning, FAIR data
 
 data sovereignty:
   bg: суверенитет на данните, контрол върху данните
   cs: datová suverenita, suverenita dat
-  da: datasuverænitet, kontrol over data, ejerskab over data
-  de: Datensouveränität, Datenhoheit, Souveränität, Kontrolle über Daten
+  da: datasuverænitet, kontrol over data
+  de: Datensouveränität, Datenhoheit, Kontrolle über Daten
   el: κυριαρχία των δεδομένων, κυριαρχία επί των δεδομένων
   en: data sovereignty, data control
   es: soberanía de los datos, soberanía de datos
@@ -700,169 +1267,385 @@ data sovereignty:
   sk: dátová suverenita, suverenita údajov
   sl: suverenost podatkov, podatkovna suverenost
   sv: datasuveränitet, kontroll över data, rådighet över data
-  see: digital sovereignty, data residency, data space
+  see: digital sovereignty, data residency, data space, data ownership
 
 data residency:
-  bg: съхранение на данни в ЕС, местоположение на данните, сървър в България, данни в България, сървъри в ЕС
-  cs: umístění dat, data v EU, lokalizace dat, data v Česku, servery v Česku, servery v EU
-  da: datalagring i EU, dataplacering, data i EU, data i Danmark, dansk datacenter, lagring i Danmark
-  de: Datenstandort, Datenspeicherung in der EU, Datenhaltung, Daten in Deutschland, Serverstandort Deutschland, Datenspeicherung in Deutschland
-  el: τοποθεσία δεδομένων, αποθήκευση δεδομένων στην ΕΕ, φιλοξενία στην Ελλάδα, δεδομένα στην Ευρώπη
-  en: data residency, data location, data localisation, EU data storage, data in Europe, EU hosting, hosted in Europe
-  es: residencia de datos, ubicación de los datos, datos en la UE, datos en España, servidores en España, servidores en Europa, datos en Europa
-  et: andmete asukoht, andmed Euroopa Liidus, andmete asukohti
-  fi: datan sijainti, tiedot EU-alueella, data EU:ssa, data Suomessa, suomalainen datakeskus, tiedot Suomessa
-  fr: localisation des données, résidence des données, hébergement en Europe, hébergé en France, données en France, données en Europe
-  ga: suíomh sonraí, sonraí san Aontas
-  hr: lokacija podataka, pohrana podataka u EU, podaci u Hrvatskoj, server u Hrvatskoj, serveri u EU
-  hu: adatok tárolási helye, adattárolás az EU-ban, adatok az EU-ban, adatok Magyarországon, magyar adatközpont, hazai adattárolás
-  it: residenza dei dati, localizzazione dei dati, dati in Europa, dati in Italia, server in Italia, server in Europa
-  lt: duomenų buvimo vieta, duomenų laikymas ES
-  lv: datu atrašanās vieta, datu glabāšana ES
+  bg: местоположение на данните
+  cs: umístění dat, lokalizace dat
+  da: dataplacering
+  de: Datenstandort, Datenhaltung
+  el: τοποθεσία δεδομένων
+  en: data residency, data location, data localisation
+  es: residencia de datos, ubicación de los datos
+  et: andmete asukoht, andmete asukohti
+  fi: datan sijainti
+  fr: localisation des données, résidence des données
+  ga: suíomh sonraí
+  hr: lokacija podataka
+  hu: adatok tárolási helye
+  it: residenza dei dati, localizzazione dei dati
+  lt: duomenų buvimo vieta
+  lv: datu atrašanās vieta
   mt: residenza tad-data, lokalizzazzjoni tad-data
-  nl: datalocatie, dataopslag in de EU, datalokalisatie, data in Europa, data in Nederland, datacenter in Nederland, opslag in Europa
-  pl: lokalizacja danych, rezydencja danych, dane w UE, serwer w Polsce, serwery w UE, dane w Polsce
-  pt: localização dos dados, residência de dados, dados na UE, dados em Portugal, dados na Europa, servidores em Portugal, servidores na Europa
-  ro: localizarea datelor, rezidența datelor, stocarea datelor în UE, date în România, servere în România, date stocate în Europa, servere în Europa
-  sk: umiestnenie údajov, údaje v EÚ, lokalizácia údajov, dáta na Slovensku, servery na Slovensku, servery v EÚ
-  sl: lokacija podatkov, hramba podatkov v EU, strežnik v Sloveniji, podatki v Sloveniji, strežniki v EU
-  sv: datalokalisering, datalagring inom EU, datans plats, data inom EU, data i Sverige, lagring i Sverige, svenskt datacenter
-  see: data sovereignty, international data transfer, cloud region
+  nl: datalocatie, datalokalisatie
+  pl: lokalizacja danych, rezydencja danych
+  pt: localização dos dados, residência de dados
+  ro: localizarea datelor, rezidența datelor
+  sk: umiestnenie údajov, lokalizácia údajov
+  sl: lokacija podatkov
+  sv: datalokalisering, datans plats
+  see: data sovereignty, international data transfer, cloud region, data storage in the EU
+
+data storage in the EU:
+  bg: съхранение на данни в ЕС, сървъри в ЕС
+  cs: data v EU, servery v EU
+  da: datalagring i EU, data i EU
+  de: Datenspeicherung in der EU
+  el: αποθήκευση δεδομένων στην ΕΕ, δεδομένα στην Ευρώπη
+  en: EU data storage, data in Europe, EU hosting, hosted in Europe
+  es: datos en la UE, servidores en Europa, datos en Europa
+  et: andmed Euroopa Liidus
+  fi: tiedot EU-alueella, data EU:ssa
+  fr: hébergement en Europe, données en Europe
+  ga: sonraí san Aontas
+  hr: pohrana podataka u EU, serveri u EU
+  hu: adattárolás az EU-ban, adatok az EU-ban
+  it: dati in Europa, server in Europa
+  lt: duomenų laikymas ES
+  lv: datu glabāšana ES
+  mt: ħażna tad-data fl-UE
+  nl: dataopslag in de EU, data in Europa, opslag in Europa
+  pl: dane w UE, serwery w UE
+  pt: dados na UE, dados na Europa, servidores na Europa
+  ro: stocarea datelor în UE, date stocate în Europa, servere în Europa
+  sk: údaje v EÚ, servery v EÚ
+  sl: hramba podatkov v EU, strežniki v EU
+  sv: datalagring inom EU, data inom EU
+  see: data residency, European provider, data sovereignty
 
 European provider:
-  bg: европейски доставчик, доставчик от ЕС, български доставчик, европейска компания
-  cs: evropský poskytovatel, poskytovatel z EU, český poskytovatel, evropská firma
-  da: europæisk udbyder, europæisk leverandør, dansk udbyder, dansk leverandør, europæisk alternativ, dansk alternativ
-  de: europäischer Anbieter, EU-Anbieter, Made in Europe, deutscher Anbieter, Anbieter aus Europa, Made in Germany, aus Deutschland
-  el: ευρωπαϊκός πάροχος, πάροχος από την ΕΕ, ευρωπαϊκή εταιρεία, ευρωπαϊκή εναλλακτική
-  en: European provider, EU provider, European alternative, made in Europe, European company, EU company
-  es: proveedor europeo, alternativa europea, empresa europea, hecho en Europa
-  et: Euroopa teenusepakkuja, Euroopa pakkuja, Euroopa alternatiiv, Euroopa ettevõte
-  fi: eurooppalainen palveluntarjoaja, eurooppalainen toimittaja, suomalainen toimittaja, kotimainen palveluntarjoaja, suomalainen pilvipalvelu, kotimainen, kotimaisen
-  fr: fournisseur européen, alternative européenne, made in Europe, alternative aux GAFAM, entreprise européenne
+  bg: европейски доставчик, доставчик от ЕС, европейска компания
+  cs: evropský poskytovatel, poskytovatel z EU, evropská firma
+  da: europæisk udbyder, europæisk leverandør
+  de: europäischer Anbieter, EU-Anbieter, Anbieter aus Europa
+  el: ευρωπαϊκός πάροχος, πάροχος από την ΕΕ, ευρωπαϊκή εταιρεία
+  en: European provider, EU provider, European company, EU company
+  es: proveedor europeo, empresa europea
+  et: Euroopa teenusepakkuja, Euroopa pakkuja, Euroopa ettevõte
+  fi: eurooppalainen palveluntarjoaja, eurooppalainen toimittaja
+  fr: fournisseur européen, entreprise européenne
   ga: soláthraí Eorpach
-  hr: europski pružatelj, europski dobavljač, hrvatski pružatelj, europska tvrtka
-  hu: európai szolgáltató, európai alternatíva, magyar szolgáltató, hazai szolgáltató, magyar felhő, EU-s szolgáltató
-  it: fornitore europeo, alternativa europea, azienda europea, made in Europe
-  lt: Europos tiekėjas, Europos paslaugų teikėjas, europietiška alternatyva, Europos įmonė
-  lv: Eiropas pakalpojumu sniedzējs, Eiropas piegādātājs, Eiropas alternatīva, Eiropas uzņēmums
+  hr: europski pružatelj, europski dobavljač, europska tvrtka
+  hu: európai szolgáltató, EU-s szolgáltató
+  it: fornitore europeo, azienda europea
+  lt: Europos tiekėjas, Europos paslaugų teikėjas, Europos įmonė
+  lv: Eiropas pakalpojumu sniedzējs, Eiropas piegādātājs, Eiropas uzņēmums
   mt: fornitur Ewropew
-  nl: Europese aanbieder, Europese leverancier, Europees alternatief, Nederlandse aanbieder, Nederlandse cloud, Belgische aanbieder, aanbieder uit Europa
-  pl: europejski dostawca, europejska alternatywa, polski dostawca, dostawca z UE, europejska firma
-  pt: fornecedor europeu, alternativa europeia, fornecedores europeus, empresa europeia, feito na Europa
-  ro: furnizor european, alternativă europeană, furnizori europeni, firmă europeană
-  sk: európsky poskytovateľ, európsky dodávateľ, slovenský poskytovateľ, európska firma
-  sl: evropski ponudnik, evropska alternativa, slovenski ponudnik, evropsko podjetje
-  sv: europeisk leverantör, europeiskt alternativ, svensk leverantör, svensk molntjänst, leverantör inom EU, svenskt alternativ
-  see: digital sovereignty, cloud provider
+  nl: Europese aanbieder, Europese leverancier, aanbieder uit Europa
+  pl: europejski dostawca, dostawca z UE, europejska firma
+  pt: fornecedor europeu, fornecedores europeus, empresa europeia
+  ro: furnizor european, furnizori europeni, firmă europeană
+  sk: európsky poskytovateľ, európsky dodávateľ, európska firma
+  sl: evropski ponudnik, evropsko podjetje
+  sv: europeisk leverantör, leverantör inom EU
+  see: digital sovereignty, cloud provider, European alternative, data storage in the EU
+
+European alternative:
+  bg: алтернатива от Европа
+  cs: evropská alternativa
+  da: europæisk alternativ
+  de: Alternative aus Europa
+  el: ευρωπαϊκή εναλλακτική
+  en: European alternative
+  es: alternativa europea
+  et: Euroopa alternatiiv
+  fi: vaihtoehto Euroopasta
+  fr: alternative européenne, alternative aux GAFAM
+  ga: rogha Eorpach
+  hr: europska alternativa
+  hu: európai alternatíva
+  it: alternativa europea
+  lt: europietiška alternatyva
+  lv: Eiropas alternatīva
+  mt: alternattiva Ewropea
+  nl: Europees alternatief
+  pl: europejska alternatywa
+  pt: alternativa europeia
+  ro: alternativă europeană
+  sk: európska alternatíva
+  sl: evropska alternativa
+  sv: europeiskt alternativ
+  see: European provider, digital sovereignty, alternative
 
 extraterritorial access:
   bg: извънтериториален достъп, достъп на чужди власти
-  cs: extrateritoriální přístup, přístup cizích úřadů, CLOUD Act
-  da: ekstraterritorial adgang, CLOUD Act, Patriot Act, amerikansk adgang
-  de: extraterritorialer Zugriff, Zugriff durch Drittstaaten, CLOUD Act, US-Zugriff, Patriot Act
-  el: εξωεδαφική πρόσβαση, CLOUD Act
-  en: extraterritorial access, foreign government access, CLOUD Act, third-country access, Patriot Act, FISA
-  es: acceso extraterritorial, Cloud Act, Patriot Act
-  et: eksterritoriaalne juurdepääs, CLOUD Act
-  fi: ekstraterritoriaalinen pääsy, CLOUD Act, Patriot Act
-  fr: accès extraterritorial, lois extraterritoriales, Cloud Act, Patriot Act, FISA
-  ga: rochtain eischríochach, CLOUD Act
-  hr: izvanteritorijalni pristup, CLOUD Act
-  hu: extraterritoriális hozzáférés, CLOUD Act, Patriot Act, amerikai hozzáférés
-  it: accesso extraterritoriale, Cloud Act, Patriot Act
-  lt: eksteritoriali prieiga, CLOUD Act
-  lv: eksteritoriāla piekļuve, CLOUD Act
-  mt: aċċess extraterritorjali, CLOUD Act
-  nl: extraterritoriale toegang, CLOUD Act, Patriot Act, Amerikaanse toegang
-  pl: dostęp eksterytorialny, CLOUD Act, Patriot Act
-  pt: acesso extraterritorial, Cloud Act, Patriot Act
-  ro: acces extrateritorial, CLOUD Act, Patriot Act
-  sk: extrateritoriálny prístup, CLOUD Act
-  sl: ekstrateritorialni dostop, CLOUD Act
-  sv: extraterritoriell åtkomst, CLOUD Act, Patriot Act, amerikansk åtkomst
-  see: digital sovereignty, international data transfer
+  cs: extrateritoriální přístup, přístup cizích úřadů
+  da: ekstraterritorial adgang
+  de: extraterritorialer Zugriff, Zugriff durch Drittstaaten
+  el: εξωεδαφική πρόσβαση
+  en: extraterritorial access, foreign government access, third-country access
+  es: acceso extraterritorial
+  et: eksterritoriaalne juurdepääs
+  fi: ekstraterritoriaalinen pääsy
+  fr: accès extraterritorial, lois extraterritoriales
+  ga: rochtain eischríochach
+  hr: izvanteritorijalni pristup
+  hu: extraterritoriális hozzáférés
+  it: accesso extraterritoriale
+  lt: eksteritoriali prieiga
+  lv: eksteritoriāla piekļuve
+  mt: aċċess extraterritorjali
+  nl: extraterritoriale toegang
+  pl: dostęp eksterytorialny
+  pt: acesso extraterritorial
+  ro: acces extrateritorial
+  sk: extrateritoriálny prístup
+  sl: ekstrateritorialni dostop
+  sv: extraterritoriell åtkomst
+  see: digital sovereignty, international data transfer, CLOUD Act, Patriot Act
+
+CLOUD Act:
+  bg: CLOUD Act
+  cs: CLOUD Act
+  da: CLOUD Act
+  de: CLOUD Act
+  el: CLOUD Act
+  en: CLOUD Act
+  es: CLOUD Act
+  et: CLOUD Act
+  fi: CLOUD Act
+  fr: CLOUD Act
+  ga: CLOUD Act
+  hr: CLOUD Act
+  hu: CLOUD Act
+  it: CLOUD Act
+  lt: CLOUD Act
+  lv: CLOUD Act
+  mt: CLOUD Act
+  nl: CLOUD Act
+  pl: CLOUD Act
+  pt: CLOUD Act
+  ro: CLOUD Act
+  sk: CLOUD Act
+  sl: CLOUD Act
+  sv: CLOUD Act
+  see: extraterritorial access, digital sovereignty, Patriot Act
+
+Patriot Act:
+  bg: Patriot Act
+  cs: Patriot Act
+  da: Patriot Act
+  de: Patriot Act
+  el: Patriot Act
+  en: Patriot Act
+  es: Patriot Act
+  et: Patriot Act
+  fi: Patriot Act
+  fr: Patriot Act
+  ga: Patriot Act
+  hr: Patriot Act
+  hu: Patriot Act
+  it: Patriot Act
+  lt: Patriot Act
+  lv: Patriot Act
+  mt: Patriot Act
+  nl: Patriot Act
+  pl: Patriot Act
+  pt: Patriot Act
+  ro: Patriot Act
+  sk: Patriot Act
+  sl: Patriot Act
+  sv: Patriot Act
+  see: extraterritorial access, CLOUD Act
 
 ISO 9001:
-  bg: ISO 9001, сертификат за качество
-  cs: ISO 9001, certifikát kvality, řízení kvality ISO
-  da: ISO 9001, kvalitetscertificering
-  de: ISO 9001, Qualitätszertifikat
-  el: ISO 9001, πιστοποίηση ποιότητας
-  en: ISO 9001, quality certification, ISO9001, quality management certificate
-  es: ISO 9001, certificado de calidad, ISO9001, norma ISO 9001, sistema de calidad
-  et: ISO 9001, kvaliteedisertifikaat, kvaliteedisertifikaadi
-  fi: ISO 9001, laatusertifikaatti
-  fr: ISO 9001, certification qualité, ISO9001, norme qualité
-  ga: ISO 9001, deimhniú cáilíochta
-  hr: ISO 9001, certifikat kvalitete, upravljanje kvalitetom ISO
-  hu: ISO 9001, minőségtanúsítás
-  it: ISO 9001, certificazione di qualità, ISO9001, certificazione ISO 9001, sistema qualità
-  lt: ISO 9001, kokybės sertifikatas
-  lv: ISO 9001, kvalitātes sertifikāts
-  mt: ISO 9001, ċertifikazzjoni tal-kwalità
-  nl: ISO 9001, kwaliteitscertificaat, ISO9001
-  pl: ISO 9001, certyfikat jakości, zarządzanie jakością ISO
-  pt: ISO 9001, certificado de qualidade, ISO9001, norma ISO 9001, sistema da qualidade
-  ro: ISO 9001, certificat de calitate, ISO9001, certificare ISO 9001, sistem de calitate
-  sk: ISO 9001, certifikát kvality
-  sl: ISO 9001, certifikat kakovosti, vodenje kakovosti ISO
-  sv: ISO 9001, kvalitetscertifiering
-  see: quality control, certification
+  bg: ISO 9001
+  cs: ISO 9001
+  da: ISO 9001
+  de: ISO 9001
+  el: ISO 9001
+  en: ISO 9001, ISO9001
+  es: ISO 9001, ISO9001, norma ISO 9001
+  et: ISO 9001
+  fi: ISO 9001
+  fr: ISO 9001, ISO9001
+  ga: ISO 9001
+  hr: ISO 9001
+  hu: ISO 9001
+  it: ISO 9001, ISO9001, certificazione ISO 9001
+  lt: ISO 9001
+  lv: ISO 9001
+  mt: ISO 9001
+  nl: ISO 9001, ISO9001
+  pl: ISO 9001
+  pt: ISO 9001, ISO9001, norma ISO 9001
+  ro: ISO 9001, ISO9001, certificare ISO 9001
+  sk: ISO 9001
+  sl: ISO 9001
+  sv: ISO 9001
+  see: quality control, certification, quality certification, quality management
+
+quality certification:
+  bg: сертификат за качество
+  cs: certifikát kvality
+  da: kvalitetscertificering
+  de: Qualitätszertifikat
+  el: πιστοποίηση ποιότητας
+  en: quality certification, quality management certificate
+  es: certificado de calidad
+  et: kvaliteedisertifikaat, kvaliteedisertifikaadi
+  fi: laatusertifikaatti
+  fr: certification qualité
+  ga: deimhniú cáilíochta
+  hr: certifikat kvalitete
+  hu: minőségtanúsítás
+  it: certificazione di qualità
+  lt: kokybės sertifikatas
+  lv: kvalitātes sertifikāts
+  mt: ċertifikazzjoni tal-kwalità
+  nl: kwaliteitscertificaat
+  pl: certyfikat jakości
+  pt: certificado de qualidade
+  ro: certificat de calitate
+  sk: certifikát kvality
+  sl: certifikat kakovosti
+  sv: kvalitetscertifiering
+  see: ISO 9001, quality management, quality label
 
 environmental management system:
-  bg: система за управление на околната среда, ISO 14001, EMAS
-  cs: systém environmentálního managementu, ISO 14001, EMAS
-  da: miljøledelse, miljøledelsessystem, ISO 14001, EMAS
-  de: Umweltmanagement, Umweltmanagementsystem, ISO 14001, EMAS
-  el: σύστημα περιβαλλοντικής διαχείρισης, ISO 14001, EMAS
-  en: environmental management system, ISO 14001, EMAS, ISO14001, environmental certificate
-  es: sistema de gestión ambiental, gestión medioambiental, ISO 14001, EMAS, certificado ambiental, ISO14001
-  et: keskkonnajuhtimissüsteem, ISO 14001, EMAS
-  fi: ympäristöjärjestelmä, ympäristöjohtaminen, ISO 14001, EMAS, ympäristöjohtamisen
-  fr: système de management environnemental, management environnemental, ISO 14001, EMAS, ISO14001, SME environnement
-  ga: córas bainistíochta comhshaoil, ISO 14001, EMAS
-  hr: sustav upravljanja okolišem, ISO 14001, EMAS
-  hu: környezetközpontú irányítási rendszer, környezetirányítás, ISO 14001, EMAS
-  it: sistema di gestione ambientale, ISO 14001, EMAS, ISO14001, certificazione ambientale
-  lt: aplinkos vadybos sistema, aplinkosaugos vadyba, ISO 14001, EMAS
-  lv: vides pārvaldības sistēma, ISO 14001, EMAS
-  mt: sistema ta' ġestjoni ambjentali, ISO 14001, EMAS
-  nl: milieumanagement, milieubeheersysteem, ISO 14001, EMAS
-  pl: system zarządzania środowiskowego, ISO 14001, EMAS, zarządzanie środowiskowe
-  pt: sistema de gestão ambiental, ISO 14001, EMAS, ISO14001, certificação ambiental
-  ro: sistem de management de mediu, ISO 14001, EMAS, ISO14001, certificare de mediu
-  sk: systém environmentálneho manažérstva, ISO 14001, EMAS
-  sl: sistem ravnanja z okoljem, ISO 14001, EMAS
-  sv: miljöledningssystem, miljöledning, ISO 14001, EMAS
-  see: eco-label, certification
+  bg: система за управление на околната среда
+  cs: systém environmentálního managementu
+  da: miljøledelse, miljøledelsessystem
+  de: Umweltmanagement, Umweltmanagementsystem
+  el: σύστημα περιβαλλοντικής διαχείρισης
+  en: environmental management system
+  es: sistema de gestión ambiental, gestión medioambiental
+  et: keskkonnajuhtimissüsteem
+  fi: ympäristöjärjestelmä, ympäristöjohtaminen, ympäristöjohtamisen
+  fr: système de management environnemental, management environnemental, SME environnement
+  ga: córas bainistíochta comhshaoil
+  hr: sustav upravljanja okolišem
+  hu: környezetközpontú irányítási rendszer, környezetirányítás
+  it: sistema di gestione ambientale
+  lt: aplinkos vadybos sistema, aplinkosaugos vadyba
+  lv: vides pārvaldības sistēma
+  mt: sistema ta' ġestjoni ambjentali
+  nl: milieumanagement, milieubeheersysteem
+  pl: system zarządzania środowiskowego, zarządzanie środowiskowe
+  pt: sistema de gestão ambiental
+  ro: sistem de management de mediu
+  sk: systém environmentálneho manažérstva
+  sl: sistem ravnanja z okoljem
+  sv: miljöledningssystem, miljöledning
+  see: eco-label, certification, ISO 14001, EMAS
+
+ISO 14001:
+  bg: ISO 14001, ISO14001
+  cs: ISO 14001, ISO14001
+  da: ISO 14001, ISO14001
+  de: ISO 14001, ISO14001
+  el: ISO 14001, ISO14001
+  en: ISO 14001, ISO14001
+  es: ISO 14001, ISO14001
+  et: ISO 14001, ISO14001
+  fi: ISO 14001, ISO14001
+  fr: ISO 14001, ISO14001
+  ga: ISO 14001, ISO14001
+  hr: ISO 14001, ISO14001
+  hu: ISO 14001, ISO14001
+  it: ISO 14001, ISO14001
+  lt: ISO 14001, ISO14001
+  lv: ISO 14001, ISO14001
+  mt: ISO 14001, ISO14001
+  nl: ISO 14001, ISO14001
+  pl: ISO 14001, ISO14001
+  pt: ISO 14001, ISO14001
+  ro: ISO 14001, ISO14001
+  sk: ISO 14001, ISO14001
+  sl: ISO 14001, ISO14001
+  sv: ISO 14001, ISO14001
+  see: environmental management system, EMAS
+
+EMAS:
+  bg: EMAS
+  cs: EMAS
+  da: EMAS
+  de: EMAS
+  el: EMAS
+  en: EMAS
+  es: EMAS
+  et: EMAS
+  fi: EMAS
+  fr: EMAS
+  ga: EMAS
+  hr: EMAS
+  hu: EMAS
+  it: EMAS
+  lt: EMAS
+  lv: EMAS
+  mt: EMAS
+  nl: EMAS
+  pl: EMAS
+  pt: EMAS
+  ro: EMAS
+  sk: EMAS
+  sl: EMAS
+  sv: EMAS
+  see: environmental management system, ISO 14001
 
 data protection certification:
-  bg: сертифициране за защита на данните, ISO 27701
-  cs: osvědčení o ochraně údajů, ISO 27701
-  da: databeskyttelsescertificering, ISO 27701
-  de: Datenschutz-Zertifizierung, Datenschutzsiegel, ISO 27701
-  el: πιστοποίηση προστασίας δεδομένων, ISO 27701
-  en: data protection certification, GDPR certification, privacy seal, Europrivacy, ISO 27701
-  es: certificación de protección de datos, ISO 27701
-  et: andmekaitsesertifikaat, ISO 27701, andmekaitsesertifikaadi
-  fi: tietosuojasertifiointi, ISO 27701, tietosuojasertifioinnin
-  fr: certification RGPD, certification de protection des données, ISO 27701, label RGPD
-  ga: deimhniú cosanta sonraí, ISO 27701
-  hr: certifikat za zaštitu podataka, ISO 27701
-  hu: adatvédelmi tanúsítás, ISO 27701
-  it: certificazione della protezione dei dati, certificazione GDPR, ISO 27701
-  lt: duomenų apsaugos sertifikavimas, ISO 27701
-  lv: datu aizsardzības sertifikācija, ISO 27701
-  mt: ċertifikazzjoni tal-protezzjoni tad-data, ISO 27701
-  nl: AVG-certificering, AVG-keurmerk, ISO 27701
-  pl: certyfikacja ochrony danych, certyfikat RODO, ISO 27701
-  pt: certificação de proteção de dados, certificação RGPD, ISO 27701
-  ro: certificare privind protecția datelor, ISO 27701
-  sk: certifikácia ochrany údajov, ISO 27701
-  sl: certifikat za varstvo podatkov, ISO 27701
-  sv: dataskyddscertifiering, GDPR-certifiering, ISO 27701
-  see: data protection, GDPR, certification
+  bg: сертифициране за защита на данните
+  cs: osvědčení o ochraně údajů
+  da: databeskyttelsescertificering
+  de: Datenschutz-Zertifizierung, Datenschutzsiegel
+  el: πιστοποίηση προστασίας δεδομένων
+  en: data protection certification, GDPR certification, privacy seal
+  es: certificación de protección de datos
+  et: andmekaitsesertifikaat, andmekaitsesertifikaadi
+  fi: tietosuojasertifiointi, tietosuojasertifioinnin
+  fr: certification RGPD, certification de protection des données, label RGPD
+  ga: deimhniú cosanta sonraí
+  hr: certifikat za zaštitu podataka
+  hu: adatvédelmi tanúsítás
+  it: certificazione della protezione dei dati, certificazione GDPR
+  lt: duomenų apsaugos sertifikavimas
+  lv: datu aizsardzības sertifikācija
+  mt: ċertifikazzjoni tal-protezzjoni tad-data
+  nl: AVG-certificering, AVG-keurmerk
+  pl: certyfikacja ochrony danych, certyfikat RODO
+  pt: certificação de proteção de dados, certificação RGPD
+  ro: certificare privind protecția datelor
+  sk: certifikácia ochrany údajov
+  sl: certifikat za varstvo podatkov
+  sv: dataskyddscertifiering, GDPR-certifiering
+  see: data protection, GDPR, certification, ISO 27701
+
+ISO 27701:
+  bg: ISO 27701
+  cs: ISO 27701
+  da: ISO 27701
+  de: ISO 27701
+  el: ISO 27701
+  en: ISO 27701
+  es: ISO 27701
+  et: ISO 27701
+  fi: ISO 27701
+  fr: ISO 27701
+  ga: ISO 27701
+  hr: ISO 27701
+  hu: ISO 27701
+  it: ISO 27701
+  lt: ISO 27701
+  lv: ISO 27701
+  mt: ISO 27701
+  nl: ISO 27701
+  pl: ISO 27701
+  pt: ISO 27701
+  ro: ISO 27701
+  sk: ISO 27701
+  sl: ISO 27701
+  sv: ISO 27701
+  see: data protection certification, ISO 27001
 
 health data hosting certification:
   bg: сертифициран хостинг на здравни данни
@@ -870,7 +1653,7 @@ health data hosting certification:
   da: certificeret hosting af sundhedsdata
   de: Gesundheitsdaten-Hosting, zertifiziertes Gesundheitsdaten-Hosting, HDS
   el: πιστοποιημένη φιλοξενία δεδομένων υγείας
-  en: health data hosting certification, health data hosting, HDS, healthcare cloud
+  en: health data hosting certification, health data hosting, HDS
   es: alojamiento certificado de datos sanitarios, HDS
   et: terviseandmete sertifitseeritud majutus
   fi: terveystietojen sertifioitu ylläpito
@@ -882,7 +1665,7 @@ health data hosting certification:
   lt: sertifikuotas sveikatos duomenų talpinimas
   lv: sertificēta veselības datu mitināšana
   mt: hosting iċċertifikat tad-data tas-saħħa
-  nl: gecertificeerde hosting van zorgdata, NEN 7510
+  nl: gecertificeerde hosting van zorgdata
   pl: certyfikowany hosting danych medycznych
   pt: alojamento certificado de dados de saúde
   ro: găzduire certificată a datelor medicale
@@ -895,7 +1678,7 @@ automotive information security:
   bg: TISAX, информационна сигурност в автомобилната индустрия
   cs: TISAX, bezpečnost informací v automobilovém průmyslu
   da: TISAX
-  de: TISAX, Informationssicherheit Automobilindustrie, VDA ISA
+  de: TISAX, Informationssicherheit Automobilindustrie
   el: TISAX
   en: automotive information security, TISAX
   es: TISAX, seguridad de la información en automoción
@@ -922,134 +1705,215 @@ code of conduct:
   bg: кодекс за поведение, етичен кодекс, правила за поведение
   cs: kodex chování, etický kodex, pravidla chování
   da: adfærdskodeks, etisk kodeks
-  de: Verhaltenskodex, Verhaltensregeln, EU Cloud Code of Conduct
+  de: Verhaltenskodex, Verhaltensregeln
   el: κώδικας δεοντολογίας, κώδικας συμπεριφοράς, κώδικας ηθικής
-  en: code of conduct, code of ethics, EU Cloud Code of Conduct, CISPE, ethics code, conduct rules
-  es: código de conducta, código ético, código deontológico, normas de conducta, deontología
+  en: code of conduct, code of ethics, ethics code, conduct rules
+  es: código de conducta, código ético, código deontológico, normas de conducta
   et: käitumisjuhend, eetikakoodeks
   fi: käytännesäännöt, eettiset ohjeet
-  fr: code de conduite, charte éthique, code de déontologie, charte, déontologie, règles de conduite
+  fr: code de conduite, charte éthique, code de déontologie, règles de conduite
   ga: cód iompair, cód eitice
   hr: kodeks ponašanja, etički kodeks, pravila ponašanja
   hu: magatartási kódex, etikai kódex
-  it: codice di condotta, codice etico, codice deontologico, codice di comportamento, deontologia
+  it: codice di condotta, codice etico, codice deontologico, codice di comportamento
   lt: elgesio kodeksas, etikos kodeksas
   lv: rīcības kodekss, ētikas kodekss
   mt: kodiċi ta' kondotta, kodiċi ta' etika
   nl: gedragscode, ethische code
   pl: kodeks postępowania, kodeks etyki, kodeks etyczny, zasady postępowania
-  pt: código de conduta, código de ética, código deontológico, deontologia
-  ro: cod de conduită, cod de etică, cod deontologic, deontologie
+  pt: código de conduta, código de ética, código deontológico
+  ro: cod de conduită, cod de etică, cod deontologic
   sk: kódex správania, etický kódex, pravidlá správania
   sl: kodeks ravnanja, etični kodeks, pravila vedenja
   sv: uppförandekod, etisk kod
-  see: compliance, GDPR
+  see: compliance, GDPR, EU Cloud Code of Conduct
+
+EU Cloud Code of Conduct:
+  bg: EU Cloud Code of Conduct
+  cs: EU Cloud Code of Conduct
+  da: EU Cloud Code of Conduct
+  de: EU Cloud Code of Conduct
+  el: EU Cloud Code of Conduct
+  en: EU Cloud Code of Conduct
+  es: EU Cloud Code of Conduct
+  et: EU Cloud Code of Conduct
+  fi: EU Cloud Code of Conduct
+  fr: EU Cloud Code of Conduct
+  ga: EU Cloud Code of Conduct
+  hr: EU Cloud Code of Conduct
+  hu: EU Cloud Code of Conduct
+  it: EU Cloud Code of Conduct
+  lt: EU Cloud Code of Conduct
+  lv: EU Cloud Code of Conduct
+  mt: EU Cloud Code of Conduct
+  nl: EU Cloud Code of Conduct
+  pl: EU Cloud Code of Conduct
+  pt: EU Cloud Code of Conduct
+  ro: EU Cloud Code of Conduct
+  sk: EU Cloud Code of Conduct
+  sl: EU Cloud Code of Conduct
+  sv: EU Cloud Code of Conduct
+  see: code of conduct, GDPR, data protection certification
 
 guideline:
-  bg: насоки, ръководство, добра практика, добри практики, указания, упътване, препоръки
-  cs: pokyny, doporučení, osvědčené postupy, metodika, příručka, směrnice pro, příruček
-  da: retningslinjer, vejledning, god praksis, guide, gode råd, best practice
-  de: Leitlinie, Leitfaden, Handlungsempfehlung, Best Practice, Richtlinien, Ratgeber, Merkblatt
-  el: κατευθυντήριες γραμμές, οδηγός εφαρμογής, βέλτιστη πρακτική, οδηγίες, καλές πρακτικές, κατευθυντήρια γραμμή
-  en: guideline, guidelines, guidance, best practice, how-to, handbook, ?recommendations
-  es: directrices, guía práctica, recomendaciones, buenas prácticas, ?guías, manual de buenas prácticas, pautas
-  et: suunis, juhend, parim tava, hea tava, juhised, juhis, juhendid
-  fi: suuntaviivat, suositus, hyvä käytäntö, ohjeistus, ohje, ?opas, käsikirja
-  fr: lignes directrices, guide pratique, recommandations, bonnes pratiques, guide méthodologique, ?guide
-  ga: treoirlínte, treoir phraiticiúil, dea-chleachtas, treoir, treoracha, treoirleabhar, treoirlíne
-  hr: smjernice, preporuke, dobra praksa
-  hu: iránymutatás, útmutató, ajánlás, bevált gyakorlat, irányelvek, segédlet, kalauz
-  it: linee guida, raccomandazioni, buone pratiche, vademecum, guida pratica
-  lt: gairės, rekomendacijos, geroji patirtis, metodika
-  lv: vadlīnijas, ieteikumi, labā prakse, rokasgrāmata, metodika, rekomendācijas, ceļvedis
-  mt: linji gwida, prattika tajba, gwida, istruzzjonijiet
-  nl: richtsnoer, richtlijnen, handreiking, goede praktijk, leidraad, best practice
-  pl: wytyczne, zalecenia, dobre praktyki, poradnik
-  pt: orientações, linhas de orientação, boas práticas, diretrizes, ?guia, recomendações, guia prático
-  ro: ghid practic, orientări, bune practici, ?ghid, ghiduri, ?recomandări, îndrumar
-  sk: usmernenie, usmernenia, odporúčania, osvedčené postupy, metodika, príručka, pokyny
-  sl: smernice, priporočila, dobra praksa, ?navodila, priročnik
-  sv: riktlinjer, vägledning, rekommendationer, god praxis, guide, handledning, best practice
-  see: standard, compliance
+  bg: насоки, ръководство, указания, препоръки
+  cs: pokyny, doporučení, metodika, směrnice pro
+  da: retningslinjer, vejledning, guide
+  de: Leitlinie, Leitfaden, Handlungsempfehlung, Richtlinien
+  el: κατευθυντήριες γραμμές, οδηγός εφαρμογής, οδηγίες, κατευθυντήρια γραμμή
+  en: guideline, guidelines, guidance, ?recommendations
+  es: directrices, recomendaciones, pautas, guía práctica
+  et: suunis, juhend, juhised, juhis, juhendid
+  fi: suuntaviivat, suositus, ohjeistus, ohje
+  fr: lignes directrices, guide pratique, recommandations, guide méthodologique
+  ga: treoirlínte, treoir phraiticiúil, treoir, treoracha, treoirlíne
+  hr: smjernice, preporuke
+  hu: iránymutatás, útmutató, ajánlás, irányelvek
+  it: linee guida, raccomandazioni, vademecum
+  lt: gairės, rekomendacijos, metodika
+  lv: vadlīnijas, ieteikumi, metodika, rekomendācijas
+  mt: linji gwida, gwida
+  nl: richtsnoer, richtlijnen, handreiking, leidraad
+  pl: wytyczne, zalecenia
+  pt: orientações, linhas de orientação, diretrizes, ?guia, recomendações
+  ro: ghid practic, orientări, ?recomandări, îndrumar
+  sk: usmernenie, usmernenia, odporúčania, metodika, pokyny
+  sl: smernice, priporočila
+  sv: riktlinjer, vägledning, rekommendationer
+  see: standard, compliance, best practice
+
+best practice:
+  bg: добра практика, добри практики
+  cs: osvědčené postupy
+  da: god praksis, best practice
+  de: Best Practice
+  el: βέλτιστη πρακτική, καλές πρακτικές
+  en: best practice
+  es: buenas prácticas
+  et: parim tava, hea tava
+  fi: hyvä käytäntö
+  fr: bonnes pratiques
+  ga: dea-chleachtas
+  hr: dobra praksa
+  hu: bevált gyakorlat
+  it: buone pratiche
+  lt: geroji patirtis
+  lv: labā prakse
+  mt: prattika tajba
+  nl: goede praktijk, best practice
+  pl: dobre praktyki
+  pt: boas práticas
+  ro: bune practici
+  sk: osvedčené postupy
+  sl: dobra praksa
+  sv: god praxis, best practice
+  see: guideline
 
 service level agreement:
   bg: споразумение за ниво на обслужване, SLA, гарантирано ниво
-  cs: dohoda o úrovni služeb, SLA, garance dostupnosti
-  da: serviceniveauaftale, serviceaftale, SLA, SLA-aftale, garanteret oppetid
-  de: Dienstgütevereinbarung, Service-Level-Agreement, Servicelevel, SLA, SLAs, garantierte Verfügbarkeit
+  cs: dohoda o úrovni služeb, SLA
+  da: serviceniveauaftale, SLA, SLA-aftale
+  de: Dienstgütevereinbarung, Service-Level-Agreement, Servicelevel, SLA, SLAs
   el: συμφωνία επιπέδου υπηρεσιών, SLA, επίπεδο υπηρεσιών
-  en: service level agreement, SLA, service level, SLAs, guaranteed uptime, uptime guarantee
-  es: acuerdo de nivel de servicio, ANS, SLA, nivel de servicio, garantía de disponibilidad
+  en: service level agreement, SLA, service level, SLAs
+  es: acuerdo de nivel de servicio, ANS, SLA, nivel de servicio
   et: teenustaseme leping, teenustasemelepe, SLA
   fi: palvelutasosopimus, palvelutaso, SLA, SLA-sopimus, palvelutasosopimuksen, SLA-sopimuksen
-  fr: accord de niveau de service, niveau de service, contrat de niveau de service, SLA, engagement de service, garantie de disponibilité, GTR
+  fr: accord de niveau de service, niveau de service, contrat de niveau de service, SLA, engagement de service
   ga: comhaontú leibhéal seirbhíse, SLA
   hr: ugovor o razini usluge, sporazum o razini usluga, SLA, razina usluge
-  hu: szolgáltatási szint megállapodás, szolgáltatásiszint-megállapodás, SLA, SLA-szerződés, garantált rendelkezésre állás
-  it: accordo sul livello di servizio, livello di servizio, SLA, garanzia di disponibilità
+  hu: szolgáltatási szint megállapodás, szolgáltatásiszint-megállapodás, SLA, SLA-szerződés
+  it: accordo sul livello di servizio, livello di servizio, SLA
   lt: paslaugų lygio susitarimas, paslaugos lygio sutartis, SLA
   lv: pakalpojuma līmeņa vienošanās, pakalpojumu līmeņa līgums, SLA
   mt: ftehim dwar il-livell tas-servizz, SLA
   nl: dienstverleningsovereenkomst, serviceniveauovereenkomst, SLA, service level agreement, dienstenniveauovereenkomst
-  pl: umowa o gwarantowanym poziomie świadczenia usług, umowa SLA, SLA, poziom usług, gwarancja dostępności
-  pt: acordo de nível de serviço, SLA, nível de serviço, garantia de disponibilidade, ANS
-  ro: acord privind nivelul serviciilor, SLA, nivel de servicii, disponibilitate garantată
-  sk: dohoda o úrovni služieb, SLA, garancia dostupnosti
+  pl: umowa o gwarantowanym poziomie świadczenia usług, umowa SLA, SLA, poziom usług
+  pt: acordo de nível de serviço, SLA, nível de serviço, ANS
+  ro: acord privind nivelul serviciilor, SLA, nivel de servicii
+  sk: dohoda o úrovni služieb, SLA
   sl: sporazum o ravni storitev, pogodba o ravni storitev, SLA, raven storitev
-  sv: servicenivåavtal, tjänstenivåavtal, SLA, garanterad tillgänglighet, SLA-avtal
+  sv: servicenivåavtal, tjänstenivåavtal, SLA, SLA-avtal
   see: availability, contract
 
 testing laboratory:
-  bg: изпитвателна лаборатория, изпитване на продукти, протокол от изпитване
-  cs: zkušební laboratoř, zkoušení výrobků, zkušebna, zkušeben
-  da: prøvningslaboratorium, produkttest, testlaboratorium, produktprøvning, prøvningslaboratorier, testlaboratorier
-  de: Prüflabor, Prüfstelle, Produktprüfung, Labortest
-  el: εργαστήριο δοκιμών, δοκιμή προϊόντων, εργαστηριακός έλεγχος, εργαστήριο ελέγχου
-  en: testing laboratory, test laboratory, product testing, test report, test lab
-  es: laboratorio de ensayos, ensayo de productos, laboratorio de pruebas, laboratorio acreditado
-  et: katselabor, toodete katsetamine, toodete katsetamise
-  fi: testauslaboratorio, tuotetestaus, testaus, testilaboratorio, tuotetestit, tuotetestauksen, testauksen
-  fr: laboratoire d'essais, essais de produits, rapport d'essai, labo d'essai
-  ga: saotharlann tástála, tástáil táirgí
-  hr: ispitni laboratorij, ispitivanje proizvoda
-  hu: vizsgálólaboratórium, termékvizsgálat, bevizsgálás, vizsgálólabor, vizsgálólaboratóriumok, termékvizsgálatok
-  it: laboratorio di prova, prove sui prodotti, laboratori di prova
-  lt: bandymų laboratorija, gaminių bandymai
-  lv: testēšanas laboratorija, izstrādājumu testēšana
-  mt: laboratorju tal-ittestjar, ittestjar tal-prodotti
-  nl: testlaboratorium, keuringsinstantie, producttest, keuring, testlab, keuringsdienst, testlaboratoria
-  pl: laboratorium badawcze, badanie wyrobów, badania laboratoryjne
-  pt: laboratório de ensaios, ensaio de produtos, laboratório de testes, laboratório acreditado
-  ro: laborator de încercări, testarea produselor, laborator de testare
-  sk: skúšobné laboratórium, skúšobňa, skúšanie výrobkov
-  sl: preskusni laboratorij, preskušanje izdelkov
-  sv: provningslaboratorium, provning, produktprovning, provlaboratorium, testlabb, provningslaboratorier, provlaboratorier
-  see: accreditation, conformity assessment
+  bg: изпитвателна лаборатория
+  cs: zkušební laboratoř, zkušebna, zkušeben
+  da: prøvningslaboratorium, testlaboratorium, prøvningslaboratorier, testlaboratorier
+  de: Prüflabor, Prüfstelle
+  el: εργαστήριο δοκιμών, εργαστήριο ελέγχου
+  en: testing laboratory, test laboratory, test lab
+  es: laboratorio de ensayos, laboratorio de pruebas
+  et: katselabor
+  fi: testauslaboratorio, testilaboratorio
+  fr: laboratoire d'essais, labo d'essai
+  ga: saotharlann tástála
+  hr: ispitni laboratorij
+  hu: vizsgálólaboratórium, vizsgálólabor, vizsgálólaboratóriumok
+  it: laboratorio di prova, laboratori di prova
+  lt: bandymų laboratorija
+  lv: testēšanas laboratorija
+  mt: laboratorju tal-ittestjar
+  nl: testlaboratorium, testlab, testlaboratoria
+  pl: laboratorium badawcze
+  pt: laboratório de ensaios, laboratório de testes
+  ro: laborator de încercări, laborator de testare
+  sk: skúšobné laboratórium, skúšobňa
+  sl: preskusni laboratorij
+  sv: provningslaboratorium, provlaboratorium, testlabb, provningslaboratorier, provlaboratorier
+  see: accreditation, conformity assessment, product testing
+
+product testing:
+  bg: изпитване на продукти
+  cs: zkoušení výrobků
+  da: produktprøvning
+  de: Produktprüfung
+  el: δοκιμή προϊόντων
+  en: product testing
+  es: ensayo de productos
+  et: toodete katsetamine, toodete katsetamise
+  fi: tuotetestaus, tuotetestauksen
+  fr: essais de produits
+  ga: tástáil táirgí
+  hr: ispitivanje proizvoda
+  hu: termékvizsgálat, termékvizsgálatok
+  it: prove sui prodotti
+  lt: gaminių bandymai
+  lv: izstrādājumu testēšana
+  mt: ittestjar tal-prodotti
+  nl: productkeuring
+  pl: badanie wyrobów
+  pt: ensaio de produtos
+  ro: testarea produselor
+  sk: skúšanie výrobkov
+  sl: preskušanje izdelkov
+  sv: produktprovning
+  see: testing laboratory, product test, product certification
 
 inspection:
-  bg: инспекция, проверка на място, контролен орган, проверка, ?контрол, инспектор
-  cs: inspekce, kontrola, kontrolní zpráva, inspektor
+  bg: инспекция, проверка на място, проверка, ?контрол, инспектор
+  cs: inspekce, kontrola, inspektor
   da: inspektion, tilsyn, kontrolbesøg, ?kontrol, inspicere, besigtigelse, eftersyn
-  de: Inspektion, Kontrolle, Kontrollbericht, Begehung, prüfen, Überprüfung
+  de: Inspektion, Kontrolle, Begehung, prüfen, Überprüfung
   el: επιθεώρηση, επιθεωρητής, επιτόπιος έλεγχος
-  en: inspection, inspector, inspection report
-  es: inspección, inspector, inspecciones, revisión técnica
+  en: inspection, inspector
+  es: inspección, inspector, inspecciones
   et: inspekteerimine, kontrollkäik, järelevalvekontroll, inspekteerija, kontrollimine, inspektor, inspekteerimise
-  fi: tarkastus, tarkastaja, tarkastuskertomus, tarkastaa, tarkastukset, tarkistus, tarkastuskertomuksen
-  fr: inspection, inspecteur, rapport d'inspection, contrôle réglementaire, visite de contrôle
-  ga: cigireacht, cigire, tuarascáil chigireachta, cigirí, cigireachtaí, HIQA
-  hr: inspekcija, inspektor, inspekcijski nadzor, inspektorat, ?nadzor, ?kontrola, ?pregled
+  fi: tarkastus, tarkastaja, tarkastaa, tarkastukset, tarkistus
+  fr: inspection, inspecteur, contrôle réglementaire, visite de contrôle
+  ga: cigireacht, cigire, cigirí, cigireachtaí
+  hr: inspekcija, inspektor, inspekcijski nadzor, ?nadzor, ?kontrola, ?pregled
   hu: ellenőrzés, felügyeleti ellenőrzés, helyszíni ellenőrzés, ellenőrizni, szemle, ?vizsgálat, ?vizsgálatok
   it: ispezione, ispettore, controllo ispettivo, sopralluogo
   lt: patikrinimas, inspektavimas, inspektorius, patikra, tikrinimas, inspekcija
   lv: inspekcija, pārbaude, inspektors, apsekošana, pārbaužu
   mt: spezzjoni, spettur, spezzjonijiet, spezzjonar
-  nl: inspectie, inspecteur, inspectierapport, controle, keuren, inspecteren, controleren
+  nl: inspectie, inspecteur, controle, keuren, inspecteren, controleren
   pl: inspekcja, kontrola, inspektor, kontroler, ?przegląd
   pt: inspeção, inspetor, fiscalização, inspeções, vistoria, inspecionar
   ro: inspecție, inspector, control la fața locului, verificare la fața locului
   sk: inšpekcia, kontrola, inšpektor, revízia, inšpekcií, revízií
-  sl: inšpekcija, inšpektor, inšpekcijski nadzor, inšpektorat, ?nadzor, ?pregled, ?kontrola
+  sl: inšpekcija, inšpektor, inšpekcijski nadzor, ?nadzor, ?pregled, ?kontrola
   sv: inspektion, tillsyn, inspektör, ?kontroll, inspektera, besiktning
   see: audit, supervisory authority
 
@@ -1108,328 +1972,652 @@ data provenance:
   see: data quality, data governance
 
 data centre certification:
-  bg: сертифициране на центрове за данни, EN 50600
-  cs: certifikace datových center, Tier III, EN 50600
-  da: certificering af datacentre, EN 50600
-  de: Rechenzentrumszertifizierung, Tier III, EN 50600
-  el: πιστοποίηση κέντρων δεδομένων, EN 50600
-  en: data centre certification, Tier III, EN 50600, Uptime Institute
-  es: certificación de centros de datos, Tier III, EN 50600, Tier IV, Uptime Institute
-  et: andmekeskuse sertifitseerimine, EN 50600, andmekeskuse sertifitseerimise
-  fi: konesalin sertifiointi, EN 50600
-  fr: certification des centres de données, Tier III, EN 50600, Tier IV, Tier 3, Uptime Institute
-  ga: deimhniú ionaid sonraí, EN 50600
-  hr: certifikacija podatkovnih centara, EN 50600
-  hu: adatközpont-tanúsítás, EN 50600
-  it: certificazione dei data center, Tier III, EN 50600, Tier IV, Uptime Institute
-  lt: duomenų centrų sertifikavimas, EN 50600
-  lv: datu centru sertifikācija, EN 50600
-  mt: ċertifikazzjoni taċ-ċentri tad-data, EN 50600
-  nl: datacentercertificering, Tier III, EN 50600
-  pl: certyfikacja centrów danych, Tier III, EN 50600
-  pt: certificação de centros de dados, Tier III, EN 50600, Tier IV, Uptime Institute
-  ro: certificarea centrelor de date, EN 50600, Tier III, Tier IV
-  sk: certifikácia dátových centier, EN 50600
-  sl: certificiranje podatkovnih centrov, EN 50600
-  sv: certifiering av datacenter, EN 50600
-  see: data centre, certification
+  bg: сертифициране на центрове за данни
+  cs: certifikace datových center
+  da: certificering af datacentre
+  de: Rechenzentrumszertifizierung
+  el: πιστοποίηση κέντρων δεδομένων
+  en: data centre certification
+  es: certificación de centros de datos
+  et: andmekeskuse sertifitseerimine, andmekeskuse sertifitseerimise
+  fi: konesalin sertifiointi
+  fr: certification des centres de données
+  ga: deimhniú ionaid sonraí
+  hr: certifikacija podatkovnih centara
+  hu: adatközpont-tanúsítás
+  it: certificazione dei data center
+  lt: duomenų centrų sertifikavimas
+  lv: datu centru sertifikācija
+  mt: ċertifikazzjoni taċ-ċentri tad-data
+  nl: datacentercertificering
+  pl: certyfikacja centrów danych
+  pt: certificação de centros de dados
+  ro: certificarea centrelor de date
+  sk: certifikácia dátových centier
+  sl: certificiranje podatkovnih centrov
+  sv: certifiering av datacenter
+  see: data centre, certification, EN 50600, Tier III
+
+EN 50600:
+  bg: EN 50600
+  cs: EN 50600
+  da: EN 50600
+  de: EN 50600
+  el: EN 50600
+  en: EN 50600
+  es: EN 50600
+  et: EN 50600
+  fi: EN 50600
+  fr: EN 50600
+  ga: EN 50600
+  hr: EN 50600
+  hu: EN 50600
+  it: EN 50600
+  lt: EN 50600
+  lv: EN 50600
+  mt: EN 50600
+  nl: EN 50600
+  pl: EN 50600
+  pt: EN 50600
+  ro: EN 50600
+  sk: EN 50600
+  sl: EN 50600
+  sv: EN 50600
+  see: data centre certification, data centre
+
+Tier III:
+  bg: Tier III, Tier 3
+  cs: Tier III, Tier 3
+  da: Tier III, Tier 3
+  de: Tier III, Tier 3
+  el: Tier III, Tier 3
+  en: Tier III, Tier 3
+  es: Tier III, Tier 3
+  et: Tier III, Tier 3
+  fi: Tier III, Tier 3
+  fr: Tier III, Tier 3
+  ga: Tier III, Tier 3
+  hr: Tier III, Tier 3
+  hu: Tier III, Tier 3
+  it: Tier III, Tier 3
+  lt: Tier III, Tier 3
+  lv: Tier III, Tier 3
+  mt: Tier III, Tier 3
+  nl: Tier III, Tier 3
+  pl: Tier III, Tier 3
+  pt: Tier III, Tier 3
+  ro: Tier III, Tier 3
+  sk: Tier III, Tier 3
+  sl: Tier III, Tier 3
+  sv: Tier III, Tier 3
+  see: data centre certification, data centre, Tier IV
+
+Tier IV:
+  bg: Tier IV, Tier 4
+  cs: Tier IV, Tier 4
+  da: Tier IV, Tier 4
+  de: Tier IV, Tier 4
+  el: Tier IV, Tier 4
+  en: Tier IV, Tier 4
+  es: Tier IV, Tier 4
+  et: Tier IV, Tier 4
+  fi: Tier IV, Tier 4
+  fr: Tier IV, Tier 4
+  ga: Tier IV, Tier 4
+  hr: Tier IV, Tier 4
+  hu: Tier IV, Tier 4
+  it: Tier IV, Tier 4
+  lt: Tier IV, Tier 4
+  lv: Tier IV, Tier 4
+  mt: Tier IV, Tier 4
+  nl: Tier IV, Tier 4
+  pl: Tier IV, Tier 4
+  pt: Tier IV, Tier 4
+  ro: Tier IV, Tier 4
+  sk: Tier IV, Tier 4
+  sl: Tier IV, Tier 4
+  sv: Tier IV, Tier 4
+  see: data centre certification, data centre, Tier III
 
 standardisation body:
-  bg: организация за стандартизация, ISO, CEN, БИС
-  cs: normalizační organizace, ISO, CEN, ÚNMZ
-  da: standardiseringsorganisation, Dansk Standard, ISO, CEN
-  de: Normungsorganisation, DIN, ISO, CEN
-  el: οργανισμός τυποποίησης, ΕΛΟΤ, ISO, CEN
-  en: standardisation body, standards organisation, ISO, CEN, ETSI
-  es: organismo de normalización, UNE, ISO, CEN
-  et: standardiorganisatsioon, ISO, CEN
-  fi: standardointijärjestö, SFS, ?ISO, CEN
-  fr: organisme de normalisation, AFNOR, ISO, CEN, comité de normalisation
-  ga: comhlacht caighdeánaithe, ISO, CEN
-  hr: normizacijsko tijelo, ISO, CEN, HZN
-  hu: szabványügyi szervezet, ISO, CEN
-  it: ente di normazione, UNI, ISO, CEN, ente normatore
-  lt: standartizacijos organizacija, ISO, CEN
-  lv: standartizācijas organizācija, ISO, CEN
-  mt: korp ta' standardizzazzjoni, ISO, CEN
-  nl: normalisatie-instituut, NEN, ISO, CEN
-  pl: organizacja normalizacyjna, PKN, ISO, CEN, Polski Komitet Normalizacyjny
-  pt: organismo de normalização, ISO, CEN, IPQ, ABNT, organismo de normas
-  ro: organism de standardizare, ASRO, ISO, CEN
-  sk: normalizačná organizácia, ISO, CEN, ÚNMS
-  sl: organizacija za standardizacijo, SIST, ISO, CEN
-  sv: standardiseringsorgan, SIS, ISO, CEN
-  see: standard
+  bg: организация за стандартизация
+  cs: normalizační organizace
+  da: standardiseringsorganisation
+  de: Normungsorganisation
+  el: οργανισμός τυποποίησης
+  en: standardisation body, standards organisation
+  es: organismo de normalización
+  et: standardiorganisatsioon
+  fi: standardointijärjestö
+  fr: organisme de normalisation
+  ga: comhlacht caighdeánaithe
+  hr: normizacijsko tijelo
+  hu: szabványügyi szervezet
+  it: ente di normazione, ente normatore
+  lt: standartizacijos organizacija
+  lv: standartizācijas organizācija
+  mt: korp ta' standardizzazzjoni
+  nl: normalisatie-instituut
+  pl: organizacja normalizacyjna
+  pt: organismo de normalização, organismo de normas
+  ro: organism de standardizare
+  sk: normalizačná organizácia
+  sl: organizacija za standardizacijo
+  sv: standardiseringsorgan
+  see: standard, ISO
+
+ISO:
+  bg: ISO
+  cs: ISO
+  da: ISO
+  de: ISO
+  el: ISO
+  en: ISO
+  es: ISO
+  et: ISO
+  fi: ?ISO
+  fr: ISO
+  ga: ISO
+  hr: ISO
+  hu: ISO
+  it: ISO
+  lt: ISO
+  lv: ISO
+  mt: ISO
+  nl: ISO
+  pl: ISO
+  pt: ISO
+  ro: ISO
+  sk: ISO
+  sl: ISO
+  sv: ISO
+  see: standardisation body, standard
 
 cloud privacy standard:
-  bg: ISO 27017, ISO 27018
-  cs: ISO 27017, ISO 27018
-  da: ISO 27017, ISO 27018
-  de: ISO 27017, ISO 27018
-  el: ISO 27017, ISO 27018
-  en: cloud privacy standard, ISO 27017, ISO 27018
-  es: ISO 27017, ISO 27018
-  et: ISO 27017, ISO 27018
-  fi: ISO 27017, ISO 27018
-  fr: ISO 27017, ISO 27018
-  ga: ISO 27017, ISO 27018
-  hr: ISO 27017, ISO 27018
-  hu: ISO 27017, ISO 27018
-  it: ISO 27017, ISO 27018
-  lt: ISO 27017, ISO 27018
-  lv: ISO 27017, ISO 27018
-  mt: ISO 27017, ISO 27018
-  nl: ISO 27017, ISO 27018
-  pl: ISO 27017, ISO 27018
-  pt: ISO 27017, ISO 27018
-  ro: ISO 27017, ISO 27018
-  sk: ISO 27017, ISO 27018
-  sl: ISO 27017, ISO 27018
-  sv: ISO 27017, ISO 27018
-  see: ISO 27001, cloud security certification, data protection certification
+  bg: ISO 27018
+  cs: ISO 27018
+  da: ISO 27018
+  de: ISO 27018
+  el: ISO 27018
+  en: ISO 27018
+  es: ISO 27018
+  et: ISO 27018
+  fi: ISO 27018
+  fr: ISO 27018
+  ga: ISO 27018
+  hr: ISO 27018
+  hu: ISO 27018
+  it: ISO 27018
+  lt: ISO 27018
+  lv: ISO 27018
+  mt: ISO 27018
+  nl: ISO 27018
+  pl: ISO 27018
+  pt: ISO 27018
+  ro: ISO 27018
+  sk: ISO 27018
+  sl: ISO 27018
+  sv: ISO 27018
+  see: ISO 27001, cloud security certification, data protection certification, ISO 27017
+
+ISO 27017:
+  bg: ISO 27017
+  cs: ISO 27017
+  da: ISO 27017
+  de: ISO 27017
+  el: ISO 27017
+  en: ISO 27017
+  es: ISO 27017
+  et: ISO 27017
+  fi: ISO 27017
+  fr: ISO 27017
+  ga: ISO 27017
+  hr: ISO 27017
+  hu: ISO 27017
+  it: ISO 27017
+  lt: ISO 27017
+  lv: ISO 27017
+  mt: ISO 27017
+  nl: ISO 27017
+  pl: ISO 27017
+  pt: ISO 27017
+  ro: ISO 27017
+  sk: ISO 27017
+  sl: ISO 27017
+  sv: ISO 27017
+  see: cloud privacy standard, ISO 27001, cloud security certification
 
 cybersecurity framework:
-  bg: рамка за киберсигурност, NIST
-  cs: rámec kybernetické bezpečnosti, NIST
-  da: cybersikkerhedsramme, NIST, CIS18
-  de: Cybersicherheitsrahmen, NIST, CIS Controls
-  el: πλαίσιο κυβερνοασφάλειας, NIST
-  en: cybersecurity framework, NIST, CIS controls, security controls
-  es: marco de ciberseguridad, NIST, controles de seguridad
-  et: küberturvalisuse raamistik, NIST
-  fi: kyberturvallisuuden viitekehys, Kybermittari, NIST
-  fr: cadre de cybersécurité, NIST, mesures de sécurité
-  ga: creat cibearshlándála, NIST
-  hr: okvir kibernetičke sigurnosti, NIST
-  hu: kiberbiztonsági keretrendszer, NIST
-  it: framework nazionale per la cybersecurity, quadro di cibersicurezza, NIST
-  lt: kibernetinio saugumo sistema, NIST
-  lv: kiberdrošības ietvars, NIST
-  mt: qafas taċ-ċibersigurtà, NIST
-  nl: cyberbeveiligingskader, NIST, CyberFundamentals
-  pl: ramy cyberbezpieczeństwa, NIST
-  pt: quadro de cibersegurança, NIST
-  ro: cadru de securitate cibernetică, NIST
-  sk: rámec kybernetickej bezpečnosti, NIST
-  sl: okvir kibernetske varnosti, NIST
-  sv: ramverk för cybersäkerhet, NIST
-  see: IT baseline protection, ISO 27001
+  bg: рамка за киберсигурност
+  cs: rámec kybernetické bezpečnosti
+  da: cybersikkerhedsramme
+  de: Cybersicherheitsrahmen
+  el: πλαίσιο κυβερνοασφάλειας
+  en: cybersecurity framework
+  es: marco de ciberseguridad
+  et: küberturvalisuse raamistik
+  fi: kyberturvallisuuden viitekehys
+  fr: cadre de cybersécurité
+  ga: creat cibearshlándála
+  hr: okvir kibernetičke sigurnosti
+  hu: kiberbiztonsági keretrendszer
+  it: quadro di cibersicurezza
+  lt: kibernetinio saugumo sistema
+  lv: kiberdrošības ietvars
+  mt: qafas taċ-ċibersigurtà
+  nl: cyberbeveiligingskader
+  pl: ramy cyberbezpieczeństwa
+  pt: quadro de cibersegurança
+  ro: cadru de securitate cibernetică
+  sk: rámec kybernetickej bezpečnosti
+  sl: okvir kibernetske varnosti
+  sv: ramverk för cybersäkerhet
+  see: IT baseline protection, ISO 27001, NIST
+
+NIST:
+  bg: NIST
+  cs: NIST
+  da: NIST
+  de: NIST
+  el: NIST
+  en: NIST
+  es: NIST
+  et: NIST
+  fi: NIST
+  fr: NIST
+  ga: NIST
+  hr: NIST
+  hu: NIST
+  it: NIST
+  lt: NIST
+  lv: NIST
+  mt: NIST
+  nl: NIST
+  pl: NIST
+  pt: NIST
+  ro: NIST
+  sk: NIST
+  sl: NIST
+  sv: NIST
+  see: cybersecurity framework
 
 provider switching:
   bg: смяна на доставчик, смяна на доставчика на облачни услуги
-  cs: změna poskytovatele, přechod k jinému poskytovateli, změnit dodavatele, exit plán
-  da: leverandørskift, skift af udbyder, skifte leverandør, skifte udbyder, exitstrategi, exitplan
-  de: Anbieterwechsel, Cloud-Wechsel, Exit-Strategie, Anbieter wechseln, ?Wechsel, Cloud wechseln
+  cs: změna poskytovatele, přechod k jinému poskytovateli, změnit dodavatele
+  da: leverandørskift, skift af udbyder, skifte leverandør, skifte udbyder
+  de: Anbieterwechsel, Cloud-Wechsel, Anbieter wechseln, ?Wechsel, Cloud wechseln
   el: αλλαγή παρόχου, μεταφορά σε πάροχο, αλλάζω πάροχο
-  en: provider switching, switching provider, cloud exit, exit strategy, change provider, migrate provider, switch supplier
-  es: cambiar de proveedor, cambio de compañía, plan de salida
+  en: provider switching, switching provider, cloud exit, change provider, migrate provider, switch supplier
+  es: cambiar de proveedor, cambio de compañía
   et: teenusepakkuja vahetamine, pakkuja vahetus
-  fi: palveluntarjoajan vaihto, toimittajan vaihto, toimittajan vaihtaminen, vaihtaa palveluntarjoajaa, exit-suunnitelma
+  fi: palveluntarjoajan vaihto, toimittajan vaihto, toimittajan vaihtaminen, vaihtaa palveluntarjoajaa
   fr: changement de fournisseur, changement de prestataire, changer d'opérateur, changer d'hébergeur
   ga: athrú soláthraí
   hr: promjena pružatelja usluga, promjena operatora, zamjena dobavljača
-  hu: szolgáltatóváltás, szolgáltató váltása, szolgáltatót váltani, kilépési stratégia
-  it: cambio di fornitore, strategia di uscita, cambiare gestore
+  hu: szolgáltatóváltás, szolgáltató váltása, szolgáltatót váltani
+  it: cambio di fornitore, cambiare gestore
   lt: tiekėjo keitimas, paslaugų teikėjo keitimas, keisti tiekėją
   lv: pakalpojumu sniedzēja maiņa, mainīt operatoru, mainīt pakalpojumu sniedzēju
   mt: bidla ta' fornitur
-  nl: overstappen van aanbieder, overstappen van provider, exitstrategie, overstappen, wisselen van leverancier, exitplan
-  pl: zmiana dostawcy, strategia wyjścia, exit plan, zmienić dostawcę
-  pt: mudança de fornecedor, estratégia de saída, mudar de fornecedor, mudar de operador, trocar de fornecedor
+  nl: overstappen van aanbieder, overstappen van provider, overstappen, wisselen van leverancier
+  pl: zmiana dostawcy, zmienić dostawcę
+  pt: mudança de fornecedor, mudar de fornecedor, mudar de operador, trocar de fornecedor
   ro: schimbarea furnizorului
   sk: zmena poskytovateľa, zmena dodávateľa
   sl: menjava ponudnika, zamenjava ponudnika
-  sv: leverantörsbyte, byte av leverantör, exitstrategi, byta leverantör, byta molntjänst, exitplan
-  see: vendor lock-in, data portability, Data Act
+  sv: leverantörsbyte, byte av leverantör, byta leverantör, byta molntjänst
+  see: vendor lock-in, data portability, Data Act, exit strategy
+
+exit strategy:
+  bg: стратегия за изход
+  cs: exit plán
+  da: exitstrategi, exitplan
+  de: Exit-Strategie
+  el: στρατηγική εξόδου
+  en: exit strategy
+  es: plan de salida
+  et: väljumisstrateegia
+  fi: exit-suunnitelma
+  fr: stratégie de sortie
+  ga: straitéis imeachta
+  hr: izlazna strategija
+  hu: kilépési stratégia
+  it: strategia di uscita
+  lt: pasitraukimo strategija
+  lv: izejas stratēģija
+  mt: strateġija ta' ħruġ
+  nl: exitstrategie, exitplan
+  pl: strategia wyjścia, exit plan
+  pt: estratégia de saída
+  ro: strategie de ieșire
+  sk: stratégia ukončenia
+  sl: izhodna strategija
+  sv: exitstrategi, exitplan
+  see: provider switching, vendor lock-in
 
 customer review:
-  bg: отзиви на клиенти, потребителски отзиви, оценка, отзиви, мнения, ревюта, ревю
-  cs: recenze, hodnocení zákazníků, hodnocení, recenze zákazníků, zkušenosti, názory
-  da: anmeldelse, kundeanmeldelse, brugeranmeldelse, Trustpilot, erfaringer, bedømmelse
-  de: Kundenbewertung, Bewertung, Rezension, Testbericht, Erfahrungen, Erfahrungsberichte, Kundenmeinungen
-  el: κριτική πελατών, αξιολόγηση πελατών, κριτικές, αξιολογήσεις χρηστών, σχόλια πελατών, ανατροφοδότηση
-  en: customer review, rating, review, testimonials, customer feedback, ?feedback
-  es: opinión de clientes, reseña, valoración, ?opiniones, valoraciones, comentarios de clientes
-  et: kliendi arvustus, hinnang, arvustus, arvustused, klientide tagasiside
-  fi: asiakasarvio, arvostelu, arviot, kokemuksia, asiakaskokemus, käyttäjäarviot, asiakaskokemuksen
-  fr: avis clients, évaluation client, notation, commentaires clients, avis en ligne, note client, ?avis
+  bg: отзиви на клиенти, потребителски отзиви, ?оценка, отзиви, ?мнения, ревюта, ревю
+  cs: recenze, hodnocení zákazníků, ?hodnocení, recenze zákazníků, ?zkušenosti, ?názory
+  da: anmeldelse, kundeanmeldelse, brugeranmeldelse, ?erfaringer, ?bedømmelse
+  de: Kundenbewertung, ?Bewertung, Rezension, ?Erfahrungen, Erfahrungsberichte, Kundenmeinungen
+  el: κριτική πελατών, αξιολόγηση πελατών, κριτικές, αξιολογήσεις χρηστών, σχόλια πελατών
+  en: customer review, ?rating, review, testimonials, customer feedback
+  es: opinión de clientes, reseña, ?valoración, ?opiniones, valoraciones, comentarios de clientes
+  et: kliendi arvustus, ?hinnang, arvustus, arvustused, klientide tagasiside
+  fi: asiakasarvio, arvostelu, arviot, ?kokemuksia, käyttäjäarviot
+  fr: avis clients, évaluation client, ?notation, commentaires clients, avis en ligne, note client, ?avis
   ga: léirmheas custaiméara, rátáil, léirmheas, léirmheasanna, tuairimí custaiméirí, rátála, léirmhis
-  hr: recenzija, ocjena korisnika, iskustva korisnika, mišljenja, ?ocjene
-  hu: vásárlói vélemény, ügyfélértékelés, vélemények, tapasztalatok, felhasználói vélemények, értékelések
-  it: recensione, recensioni dei clienti, valutazione, opinioni dei clienti, ?feedback
-  lt: klientų atsiliepimai, atsiliepimas, apžvalga, įvertinimai, grįžtamasis ryšys
+  hr: recenzija, ocjena korisnika, iskustva korisnika, ?mišljenja, ?ocjene
+  hu: vásárlói vélemény, ügyfélértékelés, vélemények, ?tapasztalatok, felhasználói vélemények, értékelések
+  it: recensione, recensioni dei clienti, ?valutazione, opinioni dei clienti
+  lt: klientų atsiliepimai, atsiliepimas, įvertinimai
   lv: klientu atsauksmes, atsauksme, vērtējumi
   mt: reċensjoni, valutazzjoni tal-klijenti, reviews, opinjonijiet tal-klijenti
-  nl: klantbeoordeling, recensie, beoordeling, reviews, ervaringen, klantervaringen, recensies
-  pl: opinia klienta, opinie klientów, recenzja, ?oceny, opinie, komentarze klientów, informacja zwrotna
+  nl: klantbeoordeling, recensie, ?beoordeling, reviews, ?ervaringen, klantervaringen, recensies
+  pl: opinia klienta, opinie klientów, recenzja, ?oceny, opinie, komentarze klientów
   pt: avaliação de clientes, opinião de clientes, crítica, ?avaliações, comentários de clientes, ?opiniões, ?opinião
   ro: recenzie, părerea clienților, evaluarea clienților, păreri, review, opinii clienți
-  sk: recenzia, hodnotenie zákazníkov, hodnotenie, skúsenosti, názory zákazníkov, recenzií
-  sl: mnenje strank, ocena strank, ocena uporabnikov, mnenja, recenzija, izkušnje strank
-  sv: kundomdöme, recension, omdöme, kundbetyg, erfarenheter, betyg från kunder
+  sk: recenzia, hodnotenie zákazníkov, ?hodnotenie, ?skúsenosti, názory zákazníkov, recenzií
+  sl: mnenje strank, ocena strank, ocena uporabnikov, ?mnenja, recenzija, izkušnje strank
+  sv: kundomdöme, recension, omdöme, kundbetyg, ?erfarenheter, betyg från kunder
   see: quality label, customer satisfaction
 
 customer satisfaction:
-  bg: удовлетвореност на клиентите, проучване на удовлетвореността, доволни клиенти, NPS
-  cs: spokojenost zákazníků, průzkum spokojenosti, spokojenost, NPS
-  da: kundetilfredshed, brugertilfredshed, tilfredshedsundersøgelse, tilfredse kunder, NPS
-  de: Kundenzufriedenheit, Zufriedenheitsumfrage
-  el: ικανοποίηση πελατών, έρευνα ικανοποίησης, ικανοποιημένοι πελάτες
-  en: customer satisfaction, satisfaction survey, user satisfaction, NPS, happy customers, ?satisfaction
-  es: satisfacción del cliente, encuesta de satisfacción, ?satisfacción, NPS, satisfacción de usuarios
-  et: kliendirahulolu, rahulolu-uuring, rahulolu, kliendiküsitlus, kliendiküsitlused
-  fi: asiakastyytyväisyys, tyytyväisyyskysely, tyytyväiset asiakkaat, NPS, asiakastyytyväisyyden
-  fr: satisfaction client, enquête de satisfaction, satisfaction des usagers, satisfaction, NPS
-  ga: sástacht custaiméirí, suirbhé sástachta
-  hr: zadovoljstvo korisnika, anketa o zadovoljstvu, zadovoljstvo, NPS, zadovoljstvo kupaca
-  hu: ügyfél-elégedettség, elégedettségi felmérés, elégedett ügyfelek, NPS
-  it: soddisfazione del cliente, indagine di soddisfazione, soddisfazione degli utenti, customer satisfaction, NPS
-  lt: klientų pasitenkinimas, pasitenkinimo apklausa, klientų apklausa
-  lv: klientu apmierinātība, apmierinātības aptauja, klientu aptauja
+  bg: удовлетвореност на клиентите, доволни клиенти
+  cs: spokojenost zákazníků, spokojenost
+  da: kundetilfredshed, brugertilfredshed, tilfredse kunder
+  de: Kundenzufriedenheit
+  el: ικανοποίηση πελατών, ικανοποιημένοι πελάτες
+  en: customer satisfaction, user satisfaction, happy customers, ?satisfaction
+  es: satisfacción del cliente, ?satisfacción, satisfacción de usuarios
+  et: kliendirahulolu, rahulolu
+  fi: asiakastyytyväisyys, tyytyväiset asiakkaat, asiakastyytyväisyyden
+  fr: satisfaction client, satisfaction des usagers, satisfaction
+  ga: sástacht custaiméirí
+  hr: zadovoljstvo korisnika, zadovoljstvo, zadovoljstvo kupaca
+  hu: ügyfél-elégedettség, elégedett ügyfelek
+  it: soddisfazione del cliente, soddisfazione degli utenti, customer satisfaction
+  lt: klientų pasitenkinimas
+  lv: klientu apmierinātība
   mt: sodisfazzjon tal-klijenti
-  nl: klanttevredenheid, tevredenheidsonderzoek, tevreden klanten, NPS
-  pl: satysfakcja klienta, badanie satysfakcji, zadowolenie klienta, NPS
-  pt: satisfação do cliente, inquérito de satisfação, ?satisfação, NPS, pesquisa de satisfação
-  ro: satisfacția clienților, sondaj de satisfacție, ?satisfacție, clienți mulțumiți, NPS
-  sk: spokojnosť zákazníkov, prieskum spokojnosti, spokojnosť, NPS
-  sl: zadovoljstvo strank, anketa o zadovoljstvu, zadovoljstvo, NPS
-  sv: kundnöjdhet, nöjdhetsundersökning, brukarundersökning, nöjda kunder, NKI
-  see: customer review, survey
+  nl: klanttevredenheid, tevreden klanten
+  pl: satysfakcja klienta, zadowolenie klienta
+  pt: satisfação do cliente, ?satisfação
+  ro: satisfacția clienților, ?satisfacție, clienți mulțumiți
+  sk: spokojnosť zákazníkov, spokojnosť
+  sl: zadovoljstvo strank, zadovoljstvo
+  sv: kundnöjdhet, nöjda kunder
+  see: customer review, survey, satisfaction survey
+
+satisfaction survey:
+  bg: проучване на удовлетвореността
+  cs: průzkum spokojenosti
+  da: tilfredshedsundersøgelse
+  de: Zufriedenheitsumfrage
+  el: έρευνα ικανοποίησης
+  en: satisfaction survey
+  es: encuesta de satisfacción
+  et: rahulolu-uuring
+  fi: tyytyväisyyskysely
+  fr: enquête de satisfaction
+  ga: suirbhé sástachta
+  hr: anketa o zadovoljstvu
+  hu: elégedettségi felmérés
+  it: indagine di soddisfazione
+  lt: pasitenkinimo apklausa
+  lv: apmierinātības aptauja
+  mt: stħarriġ dwar is-sodisfazzjon
+  nl: tevredenheidsonderzoek
+  pl: badanie satysfakcji
+  pt: inquérito de satisfação, pesquisa de satisfação
+  ro: sondaj de satisfacție
+  sk: prieskum spokojnosti
+  sl: anketa o zadovoljstvu
+  sv: nöjdhetsundersökning, brukarundersökning
+  see: customer satisfaction, survey
 
 ranking:
-  bg: класация, ранглиста, сравнение на доставчици, топ 10, най-добрите, класиране
-  cs: žebříček, srovnání poskytovatelů, pořadí, srovnání firem, nejlepší, žebříčku, hodnocení firem
-  da: rangliste, sammenligning af udbydere, topliste, ranking, ?bedst
-  de: Rangliste, Ranking, Anbietervergleich, Top 10, Bestenliste, ?beste
-  el: κατάταξη, σύγκριση παρόχων, βαθμολόγηση, λίστα κατάταξης
-  en: ranking, league table, provider comparison, top 10
-  es: clasificación de proveedores, ranking, comparativa, clasificaciones, top 10, comparativas
-  et: edetabel, pakkujate võrdlus, pingerida, edetabelid, reiting
-  fi: ranking, sijoituslista, palveluntarjoajien vertailu, ?paras, top 10, rankinglista
-  fr: classement, palmarès, comparatif, top 10, comparatifs, ?meilleur
-  ga: rangú, comparáid soláthraithe, rangaithe
-  hr: rang-lista, usporedba pružatelja, rangiranje, ljestvica, najbolji
-  hu: rangsor, szolgáltatók összehasonlítása, toplista, ranglista, ?legjobb
-  it: graduatoria, classifica, confronto tra fornitori, ?migliori, top 10
-  lt: reitingas, tiekėjų palyginimas, topas, geriausių sąrašas
-  lv: rangs, reitings, piedāvātāju salīdzinājums, tops
-  mt: klassifika, tqabbil ta' fornituri
-  nl: ranglijst, vergelijking van aanbieders, top 10, ranking, ?beste
-  pl: ranking, porównanie dostawców, zestawienie, lista najlepszych
-  pt: ranking, comparação de fornecedores, rankings, ?classificação, top 10
-  ro: clasament, compararea furnizorilor, top 10
-  sk: rebríček, porovnanie poskytovateľov, poradie, najlepší
-  sl: lestvica, primerjava ponudnikov, rangiranje, najboljši
-  sv: rankning, leverantörsjämförelse, topplista, ranking, ?bäst
-  see: customer review
+  bg: класация, ранглиста, класиране
+  cs: žebříček, pořadí, žebříčku
+  da: rangliste, topliste, ranking
+  de: Rangliste, Ranking, Bestenliste
+  el: κατάταξη, λίστα κατάταξης
+  en: ranking, league table
+  es: ranking, clasificaciones
+  et: edetabel, pingerida, edetabelid
+  fi: ranking, sijoituslista, rankinglista
+  fr: classement, palmarès
+  ga: rangú, rangaithe
+  hr: rang-lista, rangiranje, ljestvica
+  hu: rangsor, toplista, ranglista
+  it: graduatoria, classifica
+  lt: reitingas, topas, geriausių sąrašas
+  lv: rangs, reitings, tops
+  mt: klassifika
+  nl: ranglijst, ranking
+  pl: ranking, lista najlepszych
+  pt: ranking, rankings, ?classificação
+  ro: clasament
+  sk: rebríček, poradie
+  sl: lestvica, rangiranje
+  sv: rankning, topplista, ranking
+  see: customer review, provider comparison
+
+provider comparison:
+  bg: сравнение на доставчици
+  cs: srovnání poskytovatelů
+  da: sammenligning af udbydere
+  de: Anbietervergleich
+  el: σύγκριση παρόχων
+  en: provider comparison
+  es: comparativa de proveedores
+  et: pakkujate võrdlus
+  fi: palveluntarjoajien vertailu
+  fr: comparatif de fournisseurs
+  ga: comparáid soláthraithe
+  hr: usporedba pružatelja
+  hu: szolgáltatók összehasonlítása
+  it: confronto tra fornitori
+  lt: tiekėjų palyginimas
+  lv: piedāvātāju salīdzinājums
+  mt: tqabbil ta' fornituri
+  nl: vergelijking van aanbieders
+  pl: porównanie dostawców
+  pt: comparação de fornecedores
+  ro: compararea furnizorilor
+  sk: porovnanie poskytovateľov
+  sl: primerjava ponudnikov
+  sv: leverantörsjämförelse
+  see: ranking, comparison, price comparison
 
 award:
-  bg: награда, отличие, конкурс за награда, победител, медал, отличия
-  cs: ocenění, cena za inovace, vyznamenání, vítěz soutěže, medaile
-  da: udmærkelse, hædersbevisning, prisuddeling, prisvinder
-  de: Auszeichnung, Preisträger, Ehrung, Awards, Preisverleihung
+  bg: награда, отличие, отличия
+  cs: ocenění, vyznamenání
+  da: udmærkelse, hædersbevisning
+  de: Auszeichnung, Ehrung, Awards
   el: βραβείο, διάκριση, βράβευση, διακρίσεις βραβείων
-  en: award, prize, prize winner, competition prize
-  es: premio, galardón, premios, concurso con premio
+  en: award, prize
+  es: premio, galardón, premios
   et: auhind, tunnustus, auhinnad, preemia, auhindu
-  fi: palkinto, tunnustuspalkinto, palkinnot, palkitseminen, voittaja, tunnustuspalkinnon, palkitsemisen
-  fr: récompense, prix et distinctions, lauréat, trophée, ?concours, médaille
+  fi: palkinto, tunnustuspalkinto, palkinnot, tunnustuspalkinnon
+  fr: récompense, prix et distinctions
   ga: gradam, duais, gradaim, duaiseanna
-  hr: nagrada, priznanje, pobjednik, medalja, pobjednici
-  hu: díj, kitüntetés, elismerés, díjazott, díjátadó
-  it: premio, premi, riconoscimento, ?concorso a premi, premiazione, vincitore
+  hr: nagrada, priznanje
+  hu: díj, kitüntetés, elismerés
+  it: premio, premi, riconoscimento
   lt: apdovanojimas, premija, prizas
   lv: balva, apbalvojums, godalga
   mt: premju, unur
-  nl: onderscheiding, prijswinnaar, award, prijsuitreiking
-  pl: nagroda, wyróżnienie, laureat, wygrana, medal, laureaci
-  pt: prêmio, galardão, distinção, ?concurso, vencedores
-  ro: premiu, distincție, premii, concurs cu premii
-  sk: ocenenie, vyznamenanie, laureát, víťaz súťaže, medaila
-  sl: nagrada, priznanje, zmagovalec, medalja, zmagovalca
-  sv: utmärkelse, pristagare, prisutdelning, vinnare
+  nl: onderscheiding, award
+  pl: nagroda, wyróżnienie
+  pt: prêmio, galardão, distinção
+  ro: premiu, distincție, premii
+  sk: ocenenie, vyznamenanie
+  sl: nagrada, priznanje
+  sv: utmärkelse
   see: quality label
 
 maturity model:
-  bg: модел на зрялост, самооценка
-  cs: model zralosti, sebehodnocení, kontrolní seznam, checklist
-  da: modenhedsmodel, selvevaluering, tjekliste, selvtest
-  de: Reifegradmodell, Reifegrad, Selbstbewertung, Checkliste, Selbsttest
-  el: μοντέλο ωριμότητας, αυτοαξιολόγηση, checklist, ψηφιακή ωριμότητα
-  en: maturity model, maturity assessment, self-assessment, checklist
-  es: modelo de madurez, autoevaluación, lista de verificación, checklist, autodiagnóstico, lista de comprobación
-  et: küpsusmudel, enesehindamine, kontrollnimekiri, digiküpsus, checklist, küpsusmudeli, enesehindamise
-  fi: kypsyysmalli, itsearviointi, tarkistuslista, tarkastuslista, itsetesti, checklist, itsearvioinnin
-  fr: modèle de maturité, auto-évaluation, liste de contrôle, checklist, check-list, autodiagnostic
-  ga: samhail aibíochta, féinmheasúnú, seicliosta, féinmheasúnaithe
-  hr: model zrelosti, samoprocjena, kontrolna lista
-  hu: érettségi modell, önértékelés, ellenőrző lista, ellenőrzőlista, checklist, önteszt, öntesztek
-  it: modello di maturità, autovalutazione, lista di controllo, checklist, check list
-  lt: brandos modelis, savęs vertinimas, kontrolinis sąrašas
-  lv: brieduma modelis, pašnovērtējums, kontrolsaraksts
-  mt: mudell ta' maturità, awtovalutazzjoni, lista ta' kontroll
-  nl: volwassenheidsmodel, zelfevaluatie, checklist, zelftest, maturiteitsmodel
-  pl: model dojrzałości, samoocena, lista kontrolna, checklista
-  pt: modelo de maturidade, autoavaliação, lista de verificação, checklist, autodiagnóstico, lista de controlo
-  ro: model de maturitate, autoevaluare, listă de verificare, checklist, listă de control
-  sk: model zrelosti, sebahodnotenie, kontrolný zoznam
-  sl: model zrelosti, samoocena, kontrolni seznam
-  sv: mognadsmodell, självutvärdering, checklista, självtest, mognadsmätning
-  see: audit, governance
+  bg: модел на зрялост
+  cs: model zralosti
+  da: modenhedsmodel
+  de: Reifegradmodell, Reifegrad
+  el: μοντέλο ωριμότητας
+  en: maturity model, maturity assessment
+  es: modelo de madurez
+  et: küpsusmudel, küpsusmudeli
+  fi: kypsyysmalli
+  fr: modèle de maturité
+  ga: samhail aibíochta
+  hr: model zrelosti
+  hu: érettségi modell
+  it: modello di maturità
+  lt: brandos modelis
+  lv: brieduma modelis
+  mt: mudell ta' maturità
+  nl: volwassenheidsmodel, maturiteitsmodel
+  pl: model dojrzałości
+  pt: modelo de maturidade
+  ro: model de maturitate
+  sk: model zrelosti
+  sl: model zrelosti
+  sv: mognadsmodell, mognadsmätning
+  see: audit, governance, self-assessment, checklist
+
+self-assessment:
+  bg: самооценка
+  cs: sebehodnocení
+  da: selvevaluering, selvtest
+  de: Selbstbewertung, Selbsttest
+  el: αυτοαξιολόγηση
+  en: self-assessment
+  es: autoevaluación, autodiagnóstico
+  et: enesehindamine, enesehindamise
+  fi: itsearviointi, itsetesti, itsearvioinnin
+  fr: auto-évaluation, autodiagnostic
+  ga: féinmheasúnú, féinmheasúnaithe
+  hr: samoprocjena
+  hu: önértékelés, önteszt, öntesztek
+  it: autovalutazione
+  lt: savęs vertinimas
+  lv: pašnovērtējums
+  mt: awtovalutazzjoni
+  nl: zelfevaluatie, zelftest
+  pl: samoocena
+  pt: autoavaliação, autodiagnóstico
+  ro: autoevaluare
+  sk: sebahodnotenie
+  sl: samoocena
+  sv: självutvärdering, självtest
+  see: maturity model, checklist
+
+checklist:
+  bg: контролен списък
+  cs: kontrolní seznam, checklist
+  da: tjekliste
+  de: Checkliste
+  el: checklist
+  en: checklist
+  es: lista de verificación, checklist, lista de comprobación
+  et: kontrollnimekiri, checklist
+  fi: tarkistuslista, tarkastuslista, checklist
+  fr: liste de contrôle, checklist, check-list
+  ga: seicliosta
+  hr: kontrolna lista
+  hu: ellenőrző lista, ellenőrzőlista, checklist
+  it: lista di controllo, checklist, check list
+  lt: kontrolinis sąrašas
+  lv: kontrolsaraksts
+  mt: lista ta' kontroll
+  nl: checklist
+  pl: lista kontrolna, checklista
+  pt: lista de verificação, checklist, lista de controlo
+  ro: listă de verificare, checklist, listă de control
+  sk: kontrolný zoznam
+  sl: kontrolni seznam
+  sv: checklista
+  see: maturity model, guideline
 
 recognition of qualifications:
-  bg: признаване на квалификации, професионална квалификация, признаване на диплома, легализация на диплома
-  cs: uznávání kvalifikací, odborná kvalifikace, nostrifikace, uznání diplomu, uznání vzdělání
-  da: anerkendelse af kvalifikationer, faglig kvalifikation, anerkendelse af eksamen, udenlandsk uddannelse, autorisation
-  de: Anerkennung von Abschlüssen, Berufsqualifikation, Personenzertifizierung, Anerkennung, Anerkennung ausländischer Abschlüsse
-  el: αναγνώριση προσόντων, ΔΟΑΤΑΠ, αναγνώριση πτυχίων
-  en: recognition of qualifications, professional qualification, diploma recognition, foreign diploma, degree recognition, recognised qualifications
-  es: reconocimiento de cualificaciones, homologación de títulos, cualificación profesional, homologar título, convalidación, títulos extranjeros, equivalencia de títulos
-  et: kutsekvalifikatsiooni tunnustamine, kutsetunnistus, diplomi tunnustamine, kutsetunnistused
-  fi: ammattipätevyyden tunnustaminen, ammattipätevyys, ammattipätevyyden
-  fr: reconnaissance des qualifications, reconnaissance des diplômes, équivalence de diplôme, diplôme étranger, ENIC-NARIC
-  ga: aitheantas cáilíochtaí, cáilíocht ghairmiúil, aitheantas céimeanna, QQI
-  hr: priznavanje kvalifikacija, stručna kvalifikacija, nostrifikacija, priznavanje diplome
-  hu: képesítések elismerése, szakmai képesítés, diploma elismertetése, honosítás, külföldi diploma
-  it: riconoscimento delle qualifiche, riconoscimento dei titoli, equipollenza titoli, titoli esteri, CIMEA
-  lt: kvalifikacijų pripažinimas, profesinė kvalifikacija, diplomo pripažinimas, SKVC
-  lv: kvalifikācijas atzīšana, profesionālā kvalifikācija, diploma atzīšana, AIC
-  mt: rikonoxximent tal-kwalifiki, kwalifika professjonali, MQRIC
-  nl: erkenning van diploma's, beroepskwalificatie, diplomawaardering, diploma erkennen, buitenlands diploma
-  pl: uznawanie kwalifikacji, kwalifikacje zawodowe, nostryfikacja, uznanie dyplomu, uznanie kwalifikacji
-  pt: reconhecimento de qualificações, reconhecimento de diplomas, equivalência de diplomas, diploma estrangeiro, reconhecimento de graus, validação de diploma
-  ro: recunoașterea calificărilor, echivalare diplomă, recunoaștere diplomă, echivalare studii, CNRED, diplomă străină
-  sk: uznávanie kvalifikácií, odborná kvalifikácia, uznanie diplomu, nostrifikácia, nostrifikácií
-  sl: priznavanje kvalifikacij, poklicna kvalifikacija, nostrifikacija, priznanje diplome
-  sv: erkännande av kvalifikationer, yrkeskvalifikation, validera utländsk examen, UHR, utländsk utbildning
-  see: profession, vocational training
+  bg: признаване на квалификации, признаване на диплома, легализация на диплома
+  cs: uznávání kvalifikací, nostrifikace, uznání diplomu, uznání vzdělání
+  da: anerkendelse af kvalifikationer, anerkendelse af eksamen
+  de: Anerkennung von Abschlüssen, Anerkennung ausländischer Abschlüsse
+  el: αναγνώριση προσόντων, αναγνώριση πτυχίων
+  en: recognition of qualifications, diploma recognition, degree recognition, recognised qualifications
+  es: reconocimiento de cualificaciones, homologación de títulos, homologar título, convalidación, equivalencia de títulos
+  et: kutsekvalifikatsiooni tunnustamine, diplomi tunnustamine
+  fi: ammattipätevyyden tunnustaminen
+  fr: reconnaissance des qualifications, reconnaissance des diplômes, équivalence de diplôme
+  ga: aitheantas cáilíochtaí, aitheantas céimeanna
+  hr: priznavanje kvalifikacija, nostrifikacija, priznavanje diplome
+  hu: képesítések elismerése, diploma elismertetése, honosítás
+  it: riconoscimento delle qualifiche, riconoscimento dei titoli, equipollenza titoli
+  lt: kvalifikacijų pripažinimas, diplomo pripažinimas
+  lv: kvalifikācijas atzīšana, diploma atzīšana
+  mt: rikonoxximent tal-kwalifiki
+  nl: erkenning van diploma's, diplomawaardering, diploma erkennen
+  pl: uznawanie kwalifikacji, nostryfikacja, uznanie dyplomu, uznanie kwalifikacji
+  pt: reconhecimento de qualificações, reconhecimento de diplomas, equivalência de diplomas, reconhecimento de graus, validação de diploma
+  ro: recunoașterea calificărilor, echivalare diplomă, recunoaștere diplomă, echivalare studii
+  sk: uznávanie kvalifikácií, uznanie diplomu, nostrifikácia, nostrifikácií
+  sl: priznavanje kvalifikacij, nostrifikacija, priznanje diplome
+  sv: erkännande av kvalifikationer, validera utländsk examen
+  see: profession, vocational training, skills
 
 conformance test:
-  bg: тест за съответствие, валидатор, валидиране
-  cs: test shody, validátor, validace
-  da: overensstemmelsestest, validator, validering
-  de: Konformitätstest, Validator, Validierung
-  el: δοκιμή συμμόρφωσης, επικύρωση, εργαλείο επικύρωσης
-  en: conformance test, validator, validation, conformity test
-  es: prueba de conformidad, validador, validación
-  et: vastavustest, valideerimine, validaator, vastavustesti, valideerimise
-  fi: vaatimustenmukaisuustesti, validointi, validaattori, validoinnin
-  fr: test de conformité, validateur, validation
-  ga: tástáil comhréireachta, bailíochtú, bailíochtóir, bailíochtaithe, bailíochtóirí, bailíochtóra
-  hr: ispitivanje sukladnosti, validacija, validator
-  hu: megfelelőségi teszt, validálás, validátor
-  it: test di conformità, validatore, validazione
-  lt: atitikties testas, validavimas, patvirtinimo priemonė
-  lv: atbilstības tests, validēšana, validators
-  mt: test ta' konformità, validazzjoni, validatur
-  nl: conformiteitstest, validatie, validator
-  pl: test zgodności, walidacja, walidator
-  pt: teste de conformidade, validação, validador, validações
-  ro: test de conformitate, validare, validator
-  sk: test zhody, validácia, validátor, validácií
-  sl: preskus skladnosti, validacija, validator
-  sv: konformitetstest, validering, valideringsverktyg
-  see: interoperability, conformity assessment
+  bg: тест за съответствие
+  cs: test shody
+  da: overensstemmelsestest
+  de: Konformitätstest
+  el: δοκιμή συμμόρφωσης
+  en: conformance test, conformity test
+  es: prueba de conformidad
+  et: vastavustest, vastavustesti
+  fi: vaatimustenmukaisuustesti
+  fr: test de conformité
+  ga: tástáil comhréireachta
+  hr: ispitivanje sukladnosti
+  hu: megfelelőségi teszt
+  it: test di conformità
+  lt: atitikties testas
+  lv: atbilstības tests
+  mt: test ta' konformità
+  nl: conformiteitstest
+  pl: test zgodności
+  pt: teste de conformidade
+  ro: test de conformitate
+  sk: test zhody
+  sl: preskus skladnosti
+  sv: konformitetstest
+  see: interoperability, conformity assessment, validation
+
+validation:
+  bg: валидатор, валидиране
+  cs: validátor, validace
+  da: validator, validering
+  de: Validator, Validierung
+  el: επικύρωση, εργαλείο επικύρωσης
+  en: validator, validation
+  es: validador, validación
+  et: valideerimine, validaator, valideerimise
+  fi: validointi, validaattori, validoinnin
+  fr: validateur, validation
+  ga: bailíochtú, bailíochtóir, bailíochtaithe, bailíochtóirí, bailíochtóra
+  hr: validacija, validator
+  hu: validálás, validátor
+  it: validatore, validazione
+  lt: validavimas
+  lv: validēšana, validators
+  mt: validazzjoni, validatur
+  nl: validatie, validator
+  pl: walidacja, walidator
+  pt: validação, validador, validações
+  ro: validare, validator
+  sk: validácia, validátor, validácií
+  sl: validacija, validator
+  sv: validering, valideringsverktyg
+  see: conformance test, data validation
 
 type approval:
   bg: одобряване на типа, хомологация
@@ -1459,43 +2647,124 @@ type approval:
   see: conformity assessment, vehicle registration
 
 green building certification:
-  bg: сертифициране на сгради, зелена сграда, BREEAM, LEED
-  cs: certifikace budov, zelená budova, BREEAM, LEED
-  da: bygningscertificering, bæredygtigt byggeri
-  de: Gebäudezertifizierung, DGNB, nachhaltiges Bauen
-  el: πιστοποίηση κτιρίων, πράσινο κτίριο, LEED, BREEAM
-  en: green building certification, LEED, BREEAM, sustainable building
-  es: certificación de edificios, edificio sostenible, LEED, BREEAM, edificios verdes, construcción sostenible
+  bg: сертифициране на сгради
+  cs: certifikace budov
+  da: bygningscertificering
+  de: Gebäudezertifizierung
+  el: πιστοποίηση κτιρίων
+  en: green building certification
+  es: certificación de edificios
   et: hoone sertifitseerimine, rohemärgis hoonele
-  fi: rakennuksen ympäristösertifiointi, kestävä rakentaminen
-  fr: certification des bâtiments, HQE, bâtiment durable, BREEAM, LEED, bâtiment HQE
-  ga: deimhniú foirgneamh glas, foirgneamh inbhuanaithe
-  hr: certifikacija zgrada, zelena gradnja, BREEAM, LEED, održiva gradnja
-  hu: épületminősítés, zöld épület
-  it: certificazione degli edifici, edilizia sostenibile, LEED, BREEAM, Casaclima, bioedilizia
-  lt: pastatų tvarumo sertifikavimas, tvarus pastatas
-  lv: ēku ilgtspējas sertifikācija, zaļā ēka
-  mt: ċertifikazzjoni tal-bini, bini sostenibbli
-  nl: gebouwcertificering, duurzaam bouwen, BREEAM
-  pl: certyfikacja budynków, zielone budownictwo, BREEAM, LEED
-  pt: certificação de edifícios, construção sustentável, LEED, BREEAM, edifícios sustentáveis
-  ro: certificarea clădirilor, clădire verde, LEED, BREEAM, clădiri verzi
-  sk: certifikácia budov, zelená budova, BREEAM, LEED
-  sl: certificiranje stavb, trajnostna gradnja, BREEAM, LEED
-  sv: miljöcertifierad byggnad, Miljöbyggnad, hållbart byggande
-  see: construction, eco-label
+  fi: rakennuksen ympäristösertifiointi
+  fr: certification des bâtiments
+  ga: deimhniú foirgneamh glas
+  hr: certifikacija zgrada
+  hu: épületminősítés
+  it: certificazione degli edifici
+  lt: pastatų tvarumo sertifikavimas
+  lv: ēku ilgtspējas sertifikācija
+  mt: ċertifikazzjoni tal-bini
+  nl: gebouwcertificering
+  pl: certyfikacja budynków
+  pt: certificação de edifícios
+  ro: certificarea clădirilor
+  sk: certifikácia budov
+  sl: certificiranje stavb
+  sv: miljöcertifierad byggnad
+  see: sustainable building, eco-label, LEED, BREEAM
+
+sustainable building:
+  bg: зелена сграда
+  cs: zelená budova
+  da: bæredygtigt byggeri
+  de: nachhaltiges Bauen
+  el: πράσινο κτίριο
+  en: sustainable building, green building
+  es: edificio sostenible, edificios verdes, construcción sostenible
+  et: säästev ehitus
+  fi: kestävä rakentaminen
+  fr: bâtiment durable
+  ga: foirgneamh inbhuanaithe
+  hr: zelena gradnja, održiva gradnja
+  hu: zöld épület
+  it: edilizia sostenibile, bioedilizia
+  lt: tvarus pastatas
+  lv: zaļā ēka
+  mt: bini sostenibbli
+  nl: duurzaam bouwen
+  pl: zielone budownictwo
+  pt: construção sustentável, edifícios sustentáveis
+  ro: clădire verde, clădiri verzi
+  sk: zelená budova
+  sl: trajnostna gradnja
+  sv: hållbart byggande
+  see: green building certification, construction, sustainability
+
+LEED:
+  bg: LEED
+  cs: LEED
+  da: LEED
+  de: LEED
+  el: LEED
+  en: LEED
+  es: LEED
+  et: LEED
+  fi: LEED
+  fr: LEED
+  ga: LEED
+  hr: LEED
+  hu: LEED
+  it: LEED
+  lt: LEED
+  lv: LEED
+  mt: LEED
+  nl: LEED
+  pl: LEED
+  pt: LEED
+  ro: LEED
+  sk: LEED
+  sl: LEED
+  sv: LEED
+  see: green building certification, BREEAM
+
+BREEAM:
+  bg: BREEAM
+  cs: BREEAM
+  da: BREEAM
+  de: BREEAM
+  el: BREEAM
+  en: BREEAM
+  es: BREEAM
+  et: BREEAM
+  fi: BREEAM
+  fr: BREEAM
+  ga: BREEAM
+  hr: BREEAM
+  hu: BREEAM
+  it: BREEAM
+  lt: BREEAM
+  lv: BREEAM
+  mt: BREEAM
+  nl: BREEAM
+  pl: BREEAM
+  pt: BREEAM
+  ro: BREEAM
+  sk: BREEAM
+  sl: BREEAM
+  sv: BREEAM
+  see: green building certification, LEED
 
 corporate social responsibility:
   bg: корпоративна социална отговорност, КСО, социална отговорност
   cs: společenská odpovědnost firem, CSR, společenská odpovědnost
   da: samfundsansvar, virksomheders samfundsansvar, CSR
   de: gesellschaftliche Verantwortung, Unternehmensverantwortung, CSR, soziale Verantwortung
-  el: εταιρική κοινωνική ευθύνη, ΕΚΕ, κοινωνική ευθύνη, ESG
-  en: corporate social responsibility, CSR, social responsibility, sustainable company, corporate citizenship
+  el: εταιρική κοινωνική ευθύνη, ΕΚΕ, κοινωνική ευθύνη
+  en: corporate social responsibility, CSR, social responsibility, corporate citizenship
   es: responsabilidad social corporativa, responsabilidad social, RSC, RSE, responsabilidad corporativa
-  et: ettevõtte ühiskondlik vastutus, vastutustundlik ettevõtlus, vastutustundlikkus
+  et: ettevõtte ühiskondlik vastutus, vastutustundlik ettevõtlus
   fi: yritysvastuu, yhteiskuntavastuu
-  fr: responsabilité sociétale des entreprises, responsabilité sociale, RSE, politique RSE, mécénat d'entreprise, entreprise responsable
+  fr: responsabilité sociétale des entreprises, responsabilité sociale, RSE, politique RSE, entreprise responsable
   ga: freagracht shóisialta chorparáideach
   hr: društveno odgovorno poslovanje, DOP, CSR
   hu: vállalati társadalmi felelősségvállalás, CSR
@@ -1513,45 +2782,99 @@ corporate social responsibility:
   see: sustainability reporting, supply chain due diligence
 
 IT service management:
-  bg: управление на ИТ услуги, ITIL, ISO 20000
-  cs: řízení IT služeb, ITIL, ISO 20000
-  da: it-servicestyring, ITIL, ISO 20000
-  de: IT-Servicemanagement, ITIL, ISO 20000, IT-Service
-  el: διαχείριση υπηρεσιών πληροφορικής, ITIL, ISO 20000
-  en: IT service management, ITIL, ISO 20000
-  es: gestión de servicios de TI, ITIL, ISO 20000
-  et: IT-teenuste juhtimine, ITIL, ISO 20000
-  fi: IT-palvelunhallinta, ITIL, ISO 20000
-  fr: gestion des services informatiques, ITIL, ISO 20000
-  ga: bainistíocht seirbhísí TF, ITIL, ISO 20000
-  hr: upravljanje IT uslugama, ITIL, ISO 20000
-  hu: IT-szolgáltatásmenedzsment, ITIL, ISO 20000
-  it: gestione dei servizi IT, ITIL, ISO 20000
-  lt: IT paslaugų valdymas, ITIL, ISO 20000
-  lv: IT pakalpojumu pārvaldība, ITIL, ISO 20000
-  mt: ġestjoni tas-servizzi tal-IT, ITIL, ISO 20000
-  nl: IT-servicemanagement, ITIL, ISO 20000
-  pl: zarządzanie usługami IT, ITIL, ISO 20000, obsługa IT
-  pt: gestão de serviços de TI, ITIL, ISO 20000
-  ro: managementul serviciilor IT, ITIL, ISO 20000
-  sk: riadenie IT služieb, ITIL, ISO 20000
-  sl: upravljanje storitev IT, ITIL, ISO 20000
-  sv: IT-tjänstehantering, ITIL, ISO 20000
-  see: IT operations, service level agreement
+  bg: управление на ИТ услуги
+  cs: řízení IT služeb
+  da: it-servicestyring
+  de: IT-Servicemanagement
+  el: διαχείριση υπηρεσιών πληροφορικής
+  en: IT service management
+  es: gestión de servicios de TI
+  et: IT-teenuste juhtimine
+  fi: IT-palvelunhallinta
+  fr: gestion des services informatiques
+  ga: bainistíocht seirbhísí TF
+  hr: upravljanje IT uslugama
+  hu: IT-szolgáltatásmenedzsment
+  it: gestione dei servizi IT
+  lt: IT paslaugų valdymas
+  lv: IT pakalpojumu pārvaldība
+  mt: ġestjoni tas-servizzi tal-IT
+  nl: IT-servicemanagement
+  pl: zarządzanie usługami IT
+  pt: gestão de serviços de TI
+  ro: managementul serviciilor IT
+  sk: riadenie IT služieb
+  sl: upravljanje storitev IT
+  sv: IT-tjänstehantering
+  see: IT operations, service level agreement, ITIL, ISO 20000
+
+ITIL:
+  bg: ITIL
+  cs: ITIL
+  da: ITIL
+  de: ITIL
+  el: ITIL
+  en: ITIL
+  es: ITIL
+  et: ITIL
+  fi: ITIL
+  fr: ITIL
+  ga: ITIL
+  hr: ITIL
+  hu: ITIL
+  it: ITIL
+  lt: ITIL
+  lv: ITIL
+  mt: ITIL
+  nl: ITIL
+  pl: ITIL
+  pt: ITIL
+  ro: ITIL
+  sk: ITIL
+  sl: ITIL
+  sv: ITIL
+  see: IT service management, ISO 20000
+
+ISO 20000:
+  bg: ISO 20000
+  cs: ISO 20000
+  da: ISO 20000
+  de: ISO 20000
+  el: ISO 20000
+  en: ISO 20000
+  es: ISO 20000
+  et: ISO 20000
+  fi: ISO 20000
+  fr: ISO 20000
+  ga: ISO 20000
+  hr: ISO 20000
+  hu: ISO 20000
+  it: ISO 20000
+  lt: ISO 20000
+  lv: ISO 20000
+  mt: ISO 20000
+  nl: ISO 20000
+  pl: ISO 20000
+  pt: ISO 20000
+  ro: ISO 20000
+  sk: ISO 20000
+  sl: ISO 20000
+  sv: ISO 20000
+  see: IT service management, ITIL
 
 supplier assessment:
   bg: оценка на доставчици, квалификация на доставчици
   cs: hodnocení dodavatelů, kvalifikace dodavatelů
-  da: leverandørvurdering, leverandørstyring
-  de: Lieferantenbewertung, Präqualifikation, Dienstleistersteuerung, Lieferantenaudit
-  el: αξιολόγηση προμηθευτών, προεπιλογή προμηθευτών
-  en: supplier assessment, vendor assessment, prequalification, third-party risk, supplier evaluation, supplier audit
-  es: evaluación de proveedores, clasificación de contratistas, riesgo de terceros, homologación de proveedores, evaluar proveedores
+  da: leverandørvurdering
+  de: Lieferantenbewertung
+  el: αξιολόγηση προμηθευτών
+  en: supplier assessment, vendor assessment, supplier evaluation
+  es: evaluación de proveedores, homologación de proveedores, evaluar proveedores
   et: tarnijate hindamine, hankijate hindamine, tarnijate hindamise, hankijate hindamise
-  fi: toimittajien arviointi, toimittajariski
-  fr: évaluation des fournisseurs, qualification des fournisseurs, risque tiers, audit fournisseur
-  ga: measúnú soláthraithe, réamhcháiliú, réamhcháilithe
-  hr: ocjena dobavljača, pretkvalifikacija
+  fi: toimittajien arviointi
+  fr: évaluation des fournisseurs, qualification des fournisseurs
+  ga: measúnú soláthraithe
+  hr: ocjena dobavljača
   hu: beszállítóértékelés, beszállítói minősítés
   it: valutazione dei fornitori, qualificazione dei fornitori
   lt: tiekėjų vertinimas, tiekėjų kvalifikacija
@@ -1594,139 +2917,247 @@ transparency report:
   see: transparency, Digital Services Act
 
 strategic autonomy:
-  bg: стратегическа автономия, технологична независимост
-  cs: strategická autonomie, technologická nezávislost
-  da: strategisk autonomi, teknologisk uafhængighed
-  de: strategische Autonomie, technologische Souveränität, Unabhängigkeit, Autonomie
-  el: στρατηγική αυτονομία, τεχνολογική ανεξαρτησία, ανεξαρτησία από ΗΠΑ
-  en: strategic autonomy, independence, technological independence
-  es: autonomía estratégica, independencia tecnológica, autonomía digital
-  et: strateegiline autonoomia, tehnoloogiline sõltumatus
-  fi: strateginen autonomia, teknologinen riippumattomuus
-  fr: autonomie stratégique, souveraineté technologique, indépendance technologique, indépendance numérique, indépendance stratégique
-  ga: neamhspleáchas straitéiseach, ceannasacht theicneolaíoch
-  hr: strateška autonomija, tehnološka neovisnost
-  hu: stratégiai autonómia, technológiai szuverenitás
-  it: autonomia strategica, sovranità tecnologica, indipendenza tecnologica, autonomia digitale
-  lt: strateginis savarankiškumas, technologinė nepriklausomybė
-  lv: stratēģiskā autonomija, tehnoloģiskā neatkarība
-  mt: awtonomija strateġika, sovranità teknoloġika
-  nl: strategische autonomie, technologische soevereiniteit
-  pl: autonomia strategiczna, suwerenność technologiczna
-  pt: autonomia estratégica, soberania tecnológica, independência tecnológica
-  ro: autonomie strategică, suveranitate tehnologică, independență tehnologică
-  sk: strategická autonómia, technologická nezávislosť
-  sl: strateška avtonomija, tehnološka neodvisnost
-  sv: strategiskt oberoende, teknisk suveränitet
-  see: digital sovereignty, European provider
+  bg: стратегическа автономия
+  cs: strategická autonomie
+  da: strategisk autonomi
+  de: strategische Autonomie
+  el: στρατηγική αυτονομία
+  en: strategic autonomy
+  es: autonomía estratégica
+  et: strateegiline autonoomia
+  fi: strateginen autonomia
+  fr: autonomie stratégique, indépendance stratégique
+  ga: neamhspleáchas straitéiseach
+  hr: strateška autonomija
+  hu: stratégiai autonómia
+  it: autonomia strategica
+  lt: strateginis savarankiškumas
+  lv: stratēģiskā autonomija
+  mt: awtonomija strateġika
+  nl: strategische autonomie
+  pl: autonomia strategiczna
+  pt: autonomia estratégica
+  ro: autonomie strategică
+  sk: strategická autonómia
+  sl: strateška avtonomija
+  sv: strategiskt oberoende
+  see: digital sovereignty, European provider, technological independence
+
+technological independence:
+  bg: технологична независимост
+  cs: technologická nezávislost
+  da: teknologisk uafhængighed
+  de: technologische Souveränität
+  el: τεχνολογική ανεξαρτησία
+  en: technological independence
+  es: independencia tecnológica
+  et: tehnoloogiline sõltumatus
+  fi: teknologinen riippumattomuus
+  fr: souveraineté technologique, indépendance technologique
+  ga: ceannasacht theicneolaíoch
+  hr: tehnološka neovisnost
+  hu: technológiai szuverenitás
+  it: sovranità tecnologica, indipendenza tecnologica
+  lt: technologinė nepriklausomybė
+  lv: tehnoloģiskā neatkarība
+  mt: sovranità teknoloġika
+  nl: technologische soevereiniteit
+  pl: suwerenność technologiczna
+  pt: soberania tecnológica, independência tecnológica
+  ro: suveranitate tehnologică, independență tehnologică
+  sk: technologická nezávislosť
+  sl: tehnološka neodvisnost
+  sv: teknisk suveränitet
+  see: strategic autonomy, digital sovereignty
 
 age rating:
-  bg: възрастова категория, възрастово ограничение, PEGI
-  cs: věkové hodnocení, věkové omezení, PEGI
+  bg: възрастова категория, възрастово ограничение
+  cs: věkové hodnocení, věkové omezení
   da: aldersmærkning, aldersgrænse
-  de: Altersfreigabe, USK, FSK
-  el: ηλικιακή διαβάθμιση, σήμανση καταλληλότητας, ακατάλληλο για ανηλίκους
-  en: age rating, PEGI, content rating
-  es: clasificación por edades, PEGI, apto para menores, edad recomendada
+  de: Altersfreigabe
+  el: ηλικιακή διαβάθμιση, σήμανση καταλληλότητας
+  en: age rating, content rating
+  es: clasificación por edades, edad recomendada
   et: vanusepiirang, vanusemärgis, vanusemärgised
   fi: ikäraja, ikärajamerkintä
-  fr: classification par âge, PEGI, limite d'âge, interdit aux mineurs
+  fr: classification par âge, limite d'âge
   ga: aoisrátáil, rátáil aoise, aoisrátála
-  hr: dobna oznaka, dobno ograničenje, PEGI
+  hr: dobna oznaka, dobno ograničenje
   hu: korhatár, korhatár-besorolás
-  it: classificazione per età, PEGI, vietato ai minori
+  it: classificazione per età
   lt: amžiaus cenzas, amžiaus ribojimas
   lv: vecuma marķējums, vecuma ierobežojums
   mt: klassifikazzjoni skont l-età
-  nl: leeftijdsclassificatie, Kijkwijzer, PEGI
-  pl: kategoria wiekowa, klasyfikacja wiekowa, PEGI, od 18 lat
-  pt: classificação etária, PEGI, idade recomendada, maiores de 18
-  ro: clasificare pe vârste, limită de vârstă, PEGI, interzis minorilor
-  sk: vekové obmedzenie, veková klasifikácia, PEGI
-  sl: starostna omejitev, starostna oznaka, PEGI, starostne omejitve
+  nl: leeftijdsclassificatie
+  pl: kategoria wiekowa, klasyfikacja wiekowa
+  pt: classificação etária, idade recomendada
+  ro: clasificare pe vârste, limită de vârstă
+  sk: vekové obmedzenie, veková klasifikácia
+  sl: starostna omejitev, starostna oznaka, starostne omejitve
   sv: åldersmärkning, åldersgräns
   see: age verification
 
 certificate of origin:
-  bg: сертификат за произход, произход на стоката, произведено в България
-  cs: osvědčení o původu, země původu, vyrobeno v Česku
-  da: oprindelsescertifikat, oprindelsesland
-  de: Ursprungszeugnis, Ursprungsland
-  el: πιστοποιητικό καταγωγής, χώρα καταγωγής
-  en: certificate of origin, country of origin, proof of origin, origin certificate
-  es: certificado de origen, país de origen, hecho en España, made in Spain, origen español
-  et: päritolusertifikaat, päritoluriik, päritolusertifikaadi, päritoluriigi
-  fi: alkuperätodistus, alkuperämaa, alkuperätodistuksen
-  fr: certificat d'origine, pays d'origine, fabriqué en France, made in France
-  ga: deimhniú tionscnaimh, tír thionscnaimh
-  hr: potvrda o podrijetlu, zemlja podrijetla, hrvatsko podrijetlo, izvorno hrvatsko
-  hu: származási bizonyítvány, származási ország
-  it: certificato di origine, paese di origine, made in Italy, prodotto in Italia
-  lt: kilmės sertifikatas, kilmės šalis
-  lv: izcelsmes sertifikāts, izcelsmes valsts
-  mt: ċertifikat tal-oriġini, pajjiż tal-oriġini
-  nl: certificaat van oorsprong, land van oorsprong
-  pl: świadectwo pochodzenia, kraj pochodzenia, Made in Poland
-  pt: certificado de origem, país de origem, feito em Portugal, produto português, made in Portugal
-  ro: certificat de origine, țară de origine, fabricat în România, produs în România, made in Romania
-  sk: osvedčenie o pôvode, krajina pôvodu, vyrobené na Slovensku
-  sl: potrdilo o poreklu, država porekla, slovensko poreklo, narejeno v Sloveniji
-  sv: ursprungsintyg, ursprungsland
-  see: customs, traceability
+  bg: сертификат за произход
+  cs: osvědčení o původu
+  da: oprindelsescertifikat
+  de: Ursprungszeugnis
+  el: πιστοποιητικό καταγωγής
+  en: certificate of origin, proof of origin, origin certificate
+  es: certificado de origen
+  et: päritolusertifikaat, päritolusertifikaadi
+  fi: alkuperätodistus, alkuperätodistuksen
+  fr: certificat d'origine
+  ga: deimhniú tionscnaimh
+  hr: potvrda o podrijetlu
+  hu: származási bizonyítvány
+  it: certificato di origine
+  lt: kilmės sertifikatas
+  lv: izcelsmes sertifikāts
+  mt: ċertifikat tal-oriġini
+  nl: certificaat van oorsprong
+  pl: świadectwo pochodzenia
+  pt: certificado de origem
+  ro: certificat de origine
+  sk: osvedčenie o pôvode
+  sl: potrdilo o poreklu
+  sv: ursprungsintyg
+  see: customs, traceability, product origin
+
+product origin:
+  bg: страна на произход
+  cs: země původu
+  da: oprindelsesland
+  de: Ursprungsland
+  el: χώρα καταγωγής
+  en: country of origin
+  es: país de origen
+  et: päritoluriik, päritoluriigi
+  fi: alkuperämaa
+  fr: pays d'origine
+  ga: tír thionscnaimh
+  hr: zemlja podrijetla
+  hu: származási ország
+  it: paese di origine
+  lt: kilmės šalis
+  lv: izcelsmes valsts
+  mt: pajjiż tal-oriġini
+  nl: land van oorsprong
+  pl: kraj pochodzenia
+  pt: país de origem
+  ro: țară de origine
+  sk: krajina pôvodu
+  sl: država porekla
+  sv: ursprungsland
+  see: certificate of origin, traceability
 
 internal control:
   bg: вътрешен контрол
-  cs: vnitřní kontrola, interní audit
-  da: intern kontrol, intern revision
-  de: interne Revision, internes Kontrollsystem, IKS, Innenrevision
+  cs: vnitřní kontrola
+  da: intern kontrol
+  de: internes Kontrollsystem, IKS
   el: σύστημα εσωτερικού ελέγχου
   en: internal control, internal control system
   es: control interno
   et: sisekontroll
   fi: sisäinen valvonta
   fr: contrôle interne
-  ga: rialú inmheánach, iniúchadh inmheánach
+  ga: rialú inmheánach
   hr: unutarnja kontrola
   hu: belső kontroll
-  it: controllo interno, audit interno
+  it: controllo interno
   lt: vidaus kontrolė
   lv: iekšējā kontrole
-  mt: kontroll intern, awditjar intern
+  mt: kontroll intern
   nl: interne controle
   pl: kontrola wewnętrzna, kontrola zarządcza
   pt: controlo interno
   ro: control intern
-  sk: vnútorná kontrola, vnútorný audit
+  sk: vnútorná kontrola
   sl: notranja kontrola
   sv: intern kontroll
-  see: audit, compliance, governance
+  see: audit, compliance, governance, internal audit
 
 compliance software:
-  bg: софтуер за съответствие, GRC
-  cs: software pro compliance, GRC
-  da: compliancesoftware, GRC
-  de: Compliance-Software, Compliance-Management, GRC
-  el: λογισμικό συμμόρφωσης, GRC
-  en: compliance software, compliance management, compliance monitoring, GRC
-  es: software de cumplimiento, gestión del cumplimiento, GRC
-  et: vastavuskontrolli tarkvara, GRC
-  fi: vaatimustenmukaisuuden hallinta, GRC
-  fr: logiciel de conformité, gestion de la conformité, outil de conformité, logiciel GRC
-  ga: bogearraí comhlíonta, GRC
-  hr: softver za usklađenost, GRC
-  hu: megfelelőségkezelés, GRC
-  it: software di conformità, gestione della conformità, GRC
-  lt: atitikties valdymas, GRC
-  lv: atbilstības pārvaldība, GRC
-  mt: softwer tal-konformità, GRC
-  nl: compliancesoftware, compliancebeheer, GRC
-  pl: zarządzanie zgodnością, oprogramowanie compliance, GRC
-  pt: software de conformidade, gestão da conformidade, GRC
-  ro: software de conformitate, managementul conformității, GRC
-  sk: softvér pre compliance, riadenie súladu, GRC
-  sl: upravljanje skladnosti, GRC
-  sv: efterlevnadshantering, GRC
-  see: compliance, risk management
+  bg: софтуер за съответствие
+  cs: software pro compliance
+  da: compliancesoftware
+  de: Compliance-Software
+  el: λογισμικό συμμόρφωσης
+  en: compliance software, compliance tool
+  es: software de cumplimiento
+  et: vastavuskontrolli tarkvara
+  fi: compliance-ohjelmisto
+  fr: logiciel de conformité, outil de conformité, logiciel GRC
+  ga: bogearraí comhlíonta
+  hr: softver za usklađenost
+  hu: megfelelőségi szoftver
+  it: software di conformità
+  lt: atitikties programinė įranga
+  lv: atbilstības programmatūra
+  mt: softwer tal-konformità
+  nl: compliancesoftware
+  pl: oprogramowanie compliance
+  pt: software de conformidade
+  ro: software de conformitate
+  sk: softvér pre compliance
+  sl: programska oprema za skladnost
+  sv: complianceverktyg
+  see: compliance, risk management, compliance management
+
+compliance management:
+  bg: управление на съответствието
+  cs: řízení shody
+  da: compliancestyring
+  de: Compliance-Management
+  el: διαχείριση συμμόρφωσης
+  en: compliance management
+  es: gestión del cumplimiento
+  et: vastavushaldus
+  fi: vaatimustenmukaisuuden hallinta
+  fr: gestion de la conformité
+  ga: bainistíocht comhlíonta
+  hr: upravljanje usklađenošću
+  hu: megfelelőségkezelés
+  it: gestione della conformità
+  lt: atitikties valdymas
+  lv: atbilstības pārvaldība
+  mt: ġestjoni tal-konformità
+  nl: compliancebeheer
+  pl: zarządzanie zgodnością
+  pt: gestão da conformidade
+  ro: managementul conformității
+  sk: riadenie súladu
+  sl: upravljanje skladnosti
+  sv: efterlevnadshantering
+  see: compliance software, compliance, risk management, GRC
+
+GRC:
+  bg: GRC
+  cs: GRC
+  da: GRC
+  de: GRC
+  el: GRC
+  en: GRC
+  es: GRC
+  et: GRC
+  fi: GRC
+  fr: gouvernance risques conformité
+  ga: GRC
+  hr: GRC
+  hu: GRC
+  it: GRC
+  lt: GRC
+  lv: GRC
+  mt: GRC
+  nl: GRC
+  pl: GRC
+  pt: GRC
+  ro: GRC
+  sk: GRC
+  sl: GRC
+  sv: GRC
+  see: compliance management, compliance software, risk management, governance
 
 fair trade:
   bg: справедлива търговия
@@ -1734,11 +3165,11 @@ fair trade:
   da: fairtrade, fair handel
   de: fairer Handel, Fairtrade
   el: δίκαιο εμπόριο
-  en: fair trade, fairtrade, ethical trade
-  es: comercio justo, comercio ético, fairtrade
+  en: fair trade, fairtrade
+  es: comercio justo, fairtrade
   et: õiglane kaubandus
   fi: reilu kauppa
-  fr: commerce équitable, Max Havelaar
+  fr: commerce équitable
   ga: cothrom trádála
   hr: pravedna trgovina
   hu: méltányos kereskedelem
@@ -1748,7 +3179,7 @@ fair trade:
   mt: kummerċ ġust
   nl: eerlijke handel, fair trade
   pl: sprawiedliwy handel
-  pt: comércio justo, comércio ético, fairtrade
+  pt: comércio justo, fairtrade
   ro: comerț echitabil, fairtrade
   sk: spravodlivý obchod, férový obchod
   sl: pravična trgovina
@@ -1757,57 +3188,111 @@ fair trade:
 
 peer review:
   bg: партньорска проверка, рецензиране
-  cs: recenzní řízení, vzájemné hodnocení, oponentní posudek
+  cs: recenzní řízení, vzájemné hodnocení
   da: fagfællebedømmelse, peer review
-  de: Peer-Review, Begutachtung, Gutachten
+  de: Peer-Review, Begutachtung
   el: αξιολόγηση από ομοτίμους, αξιολόγηση από ομότιμους
-  en: peer review, expert review, expert opinion
-  es: revisión por pares, evaluación por pares, dictamen pericial
-  et: eelretsenseerimine, vastastikune hindamine, eksperdihinnang, eelretsenseerimise
-  fi: vertaisarviointi, asiantuntija-arvio, vertaisarvioinnin
-  fr: évaluation par les pairs, expertise
+  en: peer review
+  es: revisión por pares, evaluación por pares
+  et: eelretsenseerimine, vastastikune hindamine, eelretsenseerimise
+  fi: vertaisarviointi, vertaisarvioinnin
+  fr: évaluation par les pairs
   ga: piar-athbhreithniú, piarmheasúnú, piar-athbhreithnithe, piarmheasúnaithe
-  hr: istorazinska recenzija, stručno mišljenje
-  hu: szakmai lektorálás, szakvélemény
-  it: revisione tra pari, perizia
-  lt: tarpusavio vertinimas, ekspertų vertinimas
-  lv: salīdzinošā izvērtēšana, ekspertu atzinums
+  hr: istorazinska recenzija
+  hu: szakmai lektorálás
+  it: revisione tra pari
+  lt: tarpusavio vertinimas
+  lv: salīdzinošā izvērtēšana
   mt: evalwazzjoni bejn il-pari
-  nl: peerreview, collegiale toetsing, deskundigenoordeel
-  pl: recenzja naukowa, wzajemna ocena, ekspertyza, recenzent, recenzowanie, recenzenci
-  pt: revisão por pares, parecer técnico
-  ro: evaluare inter pares, expertiză
-  sk: partnerské preskúmanie, odborný posudok
-  sl: strokovna recenzija, strokovno mnenje
-  sv: kollegial granskning, sakkunnigutlåtande
-  see: scientific publication, quality control
+  nl: peerreview, collegiale toetsing
+  pl: recenzja naukowa, wzajemna ocena, recenzowanie
+  pt: revisão por pares
+  ro: evaluare inter pares
+  sk: partnerské preskúmanie
+  sl: strokovna recenzija
+  sv: kollegial granskning
+  see: scientific publication, quality control, expert opinion
+
+expert opinion:
+  bg: експертно становище
+  cs: odborný posudek
+  da: ekspertudtalelse
+  de: Gutachten
+  el: γνωμοδότηση εμπειρογνώμονα
+  en: expert review, expert opinion
+  es: dictamen pericial
+  et: eksperdihinnang
+  fi: asiantuntija-arvio
+  fr: expertise
+  ga: tuairim shaineolach
+  hr: stručno mišljenje
+  hu: szakvélemény
+  it: perizia
+  lt: ekspertų vertinimas
+  lv: ekspertu atzinums
+  mt: opinjoni esperta
+  nl: deskundigenoordeel
+  pl: ekspertyza
+  pt: parecer técnico
+  ro: expertiză
+  sk: odborný posudok
+  sl: strokovno mnenje
+  sv: sakkunnigutlåtande
+  see: peer review, court expert
 
 evaluation:
-  bg: оценяване на политики, оценка на въздействието, оценяване
-  cs: evaluace, hodnocení dopadů, vyhodnocení
-  da: evaluering, konsekvensanalyse, evaluere, effektmåling
-  de: Evaluation, Evaluierung, Folgenabschätzung, Wirkungsanalyse, evaluieren, Wirksamkeit
-  el: αξιολόγηση, εκτίμηση επιπτώσεων, αξιολογώ, αποτίμηση
-  en: evaluation, impact assessment, programme evaluation, ?assessment
-  es: evaluación, evaluación de impacto, evaluar, evaluación de políticas
-  et: mõjuhindamine, programmi hindamine, hindamine, mõjuhindamise, hindamise
-  fi: arviointi, vaikutustenarviointi, arvioida, arvioinnit, vaikutustenarvioinnin
-  fr: évaluation, évaluation des politiques, bilan d'évaluation
-  ga: meastóireacht, measúnú tionchair, measúnú, meastóireachtaí, measúnaithe
-  hr: vrednovanje, procjena učinka, evaluacija, ocjenjivanje
-  hu: értékelés, hatásvizsgálat, értékelni, kiértékelés, hatásvizsgálatok
-  it: valutazione d'impatto, valutazione delle politiche, monitoraggio e valutazione
-  lt: vertinimas, poveikio vertinimas, vertinti
-  lv: izvērtējums, ietekmes novērtējums, novērtēšana, izvērtēšana
-  mt: evalwazzjoni, valutazzjoni tal-impatt, valutazzjoni
-  nl: evaluatie, effectbeoordeling, evalueren, impactanalyse, gevolgenonderzoek
-  pl: ewaluacja, ocena skutków, oceniać, ocenianie
-  pt: avaliação, avaliação de impacto, avaliar, avaliação de políticas
-  ro: evaluare, evaluarea impactului, evaluări, evaluarea politicilor
-  sk: evaluácia, hodnotenie vplyvu, posudzovanie vplyvov, vyhodnotenie
-  sl: vrednotenje, presoja učinkov, evalvacija, ocenjevanje
-  sv: utvärdering, konsekvensbedömning, utvärdera, effektutvärdering, uppföljning
-  see: reporting, strategy
+  bg: оценяване
+  cs: evaluace, vyhodnocení
+  da: evaluering, evaluere
+  de: Evaluation, Evaluierung, evaluieren
+  el: αξιολόγηση, αξιολογώ, αποτίμηση
+  en: evaluation, ?assessment
+  es: evaluación, evaluar
+  et: hindamine, hindamise
+  fi: arviointi, arvioida, arvioinnit
+  fr: évaluation
+  ga: meastóireacht, measúnú, meastóireachtaí, measúnaithe
+  hr: vrednovanje, evaluacija, ocjenjivanje
+  hu: értékelés, értékelni, kiértékelés
+  it: valutazione delle politiche
+  lt: vertinimas, vertinti
+  lv: izvērtējums, novērtēšana, izvērtēšana
+  mt: evalwazzjoni, valutazzjoni
+  nl: evaluatie, evalueren
+  pl: ewaluacja, oceniać, ocenianie
+  pt: avaliação, avaliar
+  ro: evaluare, evaluări
+  sk: evaluácia, vyhodnotenie
+  sl: vrednotenje, evalvacija, ocenjevanje
+  sv: utvärdering, utvärdera
+  see: reporting, strategy, impact assessment
+
+impact assessment:
+  bg: оценка на въздействието
+  cs: hodnocení dopadů
+  da: konsekvensanalyse, effektmåling
+  de: Folgenabschätzung, Wirkungsanalyse
+  el: εκτίμηση επιπτώσεων
+  en: impact assessment
+  es: evaluación de impacto
+  et: mõjuhindamine, mõjuhindamise
+  fi: vaikutustenarviointi, vaikutustenarvioinnin
+  fr: analyse d'impact
+  ga: measúnú tionchair
+  hr: procjena učinka
+  hu: hatásvizsgálat, hatásvizsgálatok
+  it: valutazione d'impatto
+  lt: poveikio vertinimas
+  lv: ietekmes novērtējums
+  mt: valutazzjoni tal-impatt
+  nl: effectbeoordeling, impactanalyse, gevolgenonderzoek
+  pl: ocena skutków
+  pt: avaliação de impacto
+  ro: evaluarea impactului
+  sk: hodnotenie vplyvu, posudzovanie vplyvov
+  sl: presoja učinkov
+  sv: konsekvensbedömning, effektutvärdering
+  see: evaluation, regulatory impact assessment, environmental impact assessment
 
 level of assurance:
   bg: ниво на осигуреност, ниво на сигурност на идентификацията
@@ -1839,99 +3324,153 @@ level of assurance:
 document authenticity:
   bg: проверка на автентичността, истинност на документ
   cs: pravost dokumentu, ověření pravosti
-  da: dokumentægthed, ægthedskontrol, falske dokumenter
-  de: Echtheitsprüfung, Echtheit, Dokumentenprüfung, gefälschte Dokumente
-  el: γνησιότητα εγγράφου, έλεγχος γνησιότητας, πιστό αντίγραφο
-  en: document authenticity, authenticity check, document verification, forged documents, fake documents
-  es: autenticidad de documentos, código seguro de verificación, CSV de autenticidad, documentos falsos, verificar documento, código CSV
+  da: dokumentægthed, ægthedskontrol
+  de: Echtheitsprüfung, Echtheit, Dokumentenprüfung
+  el: γνησιότητα εγγράφου, έλεγχος γνησιότητας
+  en: document authenticity, authenticity check, document verification
+  es: autenticidad de documentos, verificar documento
   et: dokumendi ehtsus, ehtsuse kontroll
   fi: asiakirjan aitous, aitouden tarkistus
-  fr: authenticité des documents, vérification de documents, document authentique, faux documents, document falsifié
+  fr: authenticité des documents, vérification de documents, document authentique
   ga: barántúlacht doiciméad
   hr: autentičnost dokumenta, provjera vjerodostojnosti
-  hu: okmányellenőrzés, eredetiségvizsgálat, hamis irat, eredetiségvizsgálatok
-  it: autenticità dei documenti, verifica dei documenti, documenti falsi, autentica di documenti
+  hu: okmányellenőrzés, eredetiségvizsgálat, eredetiségvizsgálatok
+  it: autenticità dei documenti, verifica dei documenti
   lt: dokumento autentiškumas, dokumentų tikrinimas
   lv: dokumenta autentiskums, dokumentu pārbaude, dokumentu pārbaužu
   mt: awtentiċità tad-dokumenti
-  nl: echtheid van documenten, documentcontrole, vals document, echtheidscontrole
+  nl: echtheid van documenten, documentcontrole, echtheidscontrole
   pl: autentyczność dokumentu, weryfikacja dokumentów
-  pt: autenticidade de documentos, verificação de documentos, documento falso, verificar documento
-  ro: autenticitatea documentelor, verificarea documentelor, documente false, acte false, verificare acte
+  pt: autenticidade de documentos, verificação de documentos, verificar documento
+  ro: autenticitatea documentelor, verificarea documentelor, verificare acte
   sk: pravosť dokumentu, overenie pravosti
   sl: pristnost dokumenta, preverjanje pristnosti listin
-  sv: dokumentäkthet, äkthetskontroll, äkta dokument, falska dokument
-  see: electronic signature, identity verification
+  sv: dokumentäkthet, äkthetskontroll, äkta dokument
+  see: electronic signature, identity verification, forgery
 
 digital badge:
-  bg: цифрова значка, микроквалификация
-  cs: digitální odznak, mikrocertifikát
-  da: digitalt badge, mikrokvalifikation
-  de: digitales Abzeichen, Open Badge, Microcredential, digitales Zeugnis
-  el: ψηφιακό σήμα, μικροδιαπιστευτήριο
-  en: digital badge, open badge, micro-credential, digital diploma
-  es: insignia digital, microcredencial, open badge
-  et: digitaalne õpimärk, mikrokraad
-  fi: osaamismerkki, pieni osaamiskokonaisuus
-  fr: badge numérique, microcertification, open badge, attestation de formation
-  ga: suaitheantas digiteach, micridhintiúr, micridhintiúir
-  hr: digitalna značka, mikrokvalifikacija
-  hu: digitális jelvény, mikrotanúsítvány
-  it: badge digitale, microcredenziale, open badge, attestato digitale
-  lt: skaitmeninis ženklelis, mikrokredencialas
-  lv: digitālā nozīmīte, mikrokvalifikācija
-  mt: badge diġitali, mikrokredenzjali
-  nl: digitale badge, microcredential, edubadge
-  pl: cyfrowa odznaka, mikropoświadczenie
-  pt: crachá digital, microcredencial, microcredenciais, open badge
-  ro: insignă digitală, microcertificare
-  sk: digitálny odznak, mikroosvedčenie
-  sl: digitalna značka, mikrodokazilo
-  sv: digitalt märke, mikromeritering
-  see: verifiable credential, recognition of qualifications
+  bg: цифрова значка
+  cs: digitální odznak
+  da: digitalt badge
+  de: digitales Abzeichen, Open Badge
+  el: ψηφιακό σήμα
+  en: digital badge, open badge
+  es: insignia digital, open badge
+  et: digitaalne õpimärk
+  fi: osaamismerkki
+  fr: badge numérique, open badge
+  ga: suaitheantas digiteach
+  hr: digitalna značka
+  hu: digitális jelvény
+  it: badge digitale, open badge
+  lt: skaitmeninis ženklelis
+  lv: digitālā nozīmīte
+  mt: badge diġitali
+  nl: digitale badge, edubadge
+  pl: cyfrowa odznaka
+  pt: crachá digital, open badge
+  ro: insignă digitală
+  sk: digitálny odznak
+  sl: digitalna značka
+  sv: digitalt märke
+  see: verifiable credential, recognition of qualifications, micro-credential
+
+micro-credential:
+  bg: микроквалификация
+  cs: mikrocertifikát
+  da: mikrokvalifikation
+  de: Microcredential
+  el: μικροδιαπιστευτήριο
+  en: micro-credential
+  es: microcredencial
+  et: mikrokraad
+  fi: pieni osaamiskokonaisuus
+  fr: microcertification
+  ga: micridhintiúr, micridhintiúir
+  hr: mikrokvalifikacija
+  hu: mikrotanúsítvány
+  it: microcredenziale
+  lt: mikrokredencialas
+  lv: mikrokvalifikācija
+  mt: mikrokredenzjali
+  nl: microcredential
+  pl: mikropoświadczenie
+  pt: microcredencial, microcredenciais
+  ro: microcertificare
+  sk: mikroosvedčenie
+  sl: mikrodokazilo
+  sv: mikromeritering
+  see: digital badge, skills
 
 repository certification:
-  bg: сертифицирано хранилище, CoreTrustSeal
-  cs: certifikovaný repozitář, CoreTrustSeal
-  da: certificeret datarepositorium, CoreTrustSeal
-  de: zertifiziertes Repositorium, CoreTrustSeal
-  el: πιστοποιημένο αποθετήριο, CoreTrustSeal
-  en: repository certification, trustworthy repository, CoreTrustSeal
-  es: repositorio certificado, CoreTrustSeal
-  et: sertifitseeritud repositoorium, CoreTrustSeal
-  fi: sertifioitu data-arkisto, CoreTrustSeal
-  fr: entrepôt de données certifié, CoreTrustSeal
-  ga: stór deimhnithe, CoreTrustSeal
-  hr: certificirani repozitorij, CoreTrustSeal
-  hu: minősített repozitórium, CoreTrustSeal
-  it: archivio dati certificato, CoreTrustSeal
-  lt: sertifikuota saugykla, CoreTrustSeal
-  lv: sertificēts repozitorijs, CoreTrustSeal
-  mt: repożitorju ċċertifikat, CoreTrustSeal
-  nl: gecertificeerd datarepository, CoreTrustSeal
-  pl: certyfikowane repozytorium, CoreTrustSeal
-  pt: repositório certificado, CoreTrustSeal
-  ro: depozit digital certificat, CoreTrustSeal
-  sk: certifikovaný repozitár, CoreTrustSeal
-  sl: certificiran repozitorij, CoreTrustSeal
-  sv: certifierat datarepositorium, CoreTrustSeal
-  see: data repository, FAIR data
+  bg: сертифицирано хранилище
+  cs: certifikovaný repozitář
+  da: certificeret datarepositorium
+  de: zertifiziertes Repositorium
+  el: πιστοποιημένο αποθετήριο
+  en: repository certification, trustworthy repository
+  es: repositorio certificado
+  et: sertifitseeritud repositoorium
+  fi: sertifioitu data-arkisto
+  fr: entrepôt de données certifié
+  ga: stór deimhnithe
+  hr: certificirani repozitorij
+  hu: minősített repozitórium
+  it: archivio dati certificato
+  lt: sertifikuota saugykla
+  lv: sertificēts repozitorijs
+  mt: repożitorju ċċertifikat
+  nl: gecertificeerd datarepository
+  pl: certyfikowane repozytorium
+  pt: repositório certificado
+  ro: depozit digital certificat
+  sk: certifikovaný repozitár
+  sl: certificiran repozitorij
+  sv: certifierat datarepositorium
+  see: data repository, FAIR data, CoreTrustSeal
+
+CoreTrustSeal:
+  bg: CoreTrustSeal
+  cs: CoreTrustSeal
+  da: CoreTrustSeal
+  de: CoreTrustSeal
+  el: CoreTrustSeal
+  en: CoreTrustSeal
+  es: CoreTrustSeal
+  et: CoreTrustSeal
+  fi: CoreTrustSeal
+  fr: CoreTrustSeal
+  ga: CoreTrustSeal
+  hr: CoreTrustSeal
+  hu: CoreTrustSeal
+  it: CoreTrustSeal
+  lt: CoreTrustSeal
+  lv: CoreTrustSeal
+  mt: CoreTrustSeal
+  nl: CoreTrustSeal
+  pl: CoreTrustSeal
+  pt: CoreTrustSeal
+  ro: CoreTrustSeal
+  sk: CoreTrustSeal
+  sl: CoreTrustSeal
+  sv: CoreTrustSeal
+  see: repository certification, data repository
 
 interoperability framework:
   bg: рамка за оперативна съвместимост
-  cs: rámec interoperability, evropský rámec interoperability
+  cs: rámec interoperability
   da: interoperabilitetsramme
-  de: Interoperabilitätsrahmen, XÖV
+  de: Interoperabilitätsrahmen
   el: πλαίσιο διαλειτουργικότητας
-  en: interoperability framework, European Interoperability Framework, EIF
-  es: marco de interoperabilidad, Esquema Nacional de Interoperabilidad, ENI
+  en: interoperability framework
+  es: marco de interoperabilidad
   et: koosvõime raamistik
-  fi: yhteentoimivuuskehys, yhteentoimivuusalusta, yhteentoimivuuskehyksen
-  fr: cadre d'interopérabilité, référentiel général d'interopérabilité, RGI
+  fi: yhteentoimivuuskehys, yhteentoimivuuskehyksen
+  fr: cadre d'interopérabilité
   ga: creat idir-inoibritheachta
   hr: okvir za interoperabilnost
   hu: interoperabilitási keret
-  it: quadro di interoperabilità, PDND
+  it: quadro di interoperabilità
   lt: sąveikumo sistema
   lv: sadarbspējas satvars
   mt: qafas ta' interoperabbiltà
@@ -1946,57 +3485,84 @@ interoperability framework:
 
 product test:
   bg: тест на продукти, сравнителен тест на продукти
-  cs: test výrobků, spotřebitelský test, dTest
-  da: forbrugertest, bedst i test, testvinder, Forbrugerrådet Tænk
-  de: Warentest, Produkttest, Stiftung Warentest, Testergebnisse, Testsieger
+  cs: test výrobků, spotřebitelský test
+  da: forbrugertest
+  de: Warentest, Produkttest
   el: δοκιμή καταναλωτικών προϊόντων, τεστ προϊόντων, συγκριτικές δοκιμές
-  en: product test, consumer test, product comparison test, product comparison
-  es: análisis comparativo de productos, prueba de productos, comparativa de productos
+  en: product test, consumer test, product comparison test
+  es: análisis comparativo de productos, prueba de productos
   et: tootetest, tarbijatest, tooteteest, tootetesti, tarbijatesti, tooteteesti
-  fi: tuotetesti, tuotevertailu, testivoittaja, vertailutestit
+  fi: tuotetesti, vertailutestit
   fr: test de produits, essai comparatif, essais comparatifs, banc d'essai produit
   ga: triail táirgí, tástáil tomhaltóirí
   hr: test proizvoda, usporedni test proizvoda
-  hu: terméktesztelés, termékteszt, tesztgyőztes, teszteredmény, terméktesztek
+  hu: terméktesztelés, termékteszt, terméktesztek
   it: test comparativo, prova sui prodotti di consumo, test prodotti
   lt: produktų testas, vartotojų testas
   lv: produktu tests, patērētāju tests
   mt: test tal-prodotti
-  nl: consumententest, productvergelijking, testwinnaar, Consumentenbond, Test-Aankoop
+  nl: consumententest
   pl: test konsumencki, test produktów, test porównawczy produktów
-  pt: teste comparativo de produtos, testes de produtos, comparar produtos, Deco Proteste
+  pt: teste comparativo de produtos, testes de produtos
   ro: test de produse, test comparativ de produse, teste de produse
   sk: test výrobkov, spotrebiteľský test
   sl: test izdelkov, primerjalni test izdelkov
-  sv: produkttest, konsumenttest, bäst i test, testvinnare, Råd och Rön
+  sv: produkttest, konsumenttest
   see: testing laboratory, consumer protection
 
 occupational safety management:
-  bg: система за здраве и безопасност при работа, ISO 45001
-  cs: systém BOZP, ISO 45001
-  da: arbejdsmiljøledelse, ISO 45001
-  de: Arbeitsschutzmanagement, ISO 45001
-  el: σύστημα διαχείρισης υγείας και ασφάλειας, ISO 45001
-  en: occupational safety management, ISO 45001
-  es: gestión de la seguridad laboral, ISO 45001
-  et: töötervishoiu juhtimissüsteem, ISO 45001
-  fi: työturvallisuusjohtaminen, ISO 45001, työturvallisuusjohtamisen
-  fr: management de la santé et sécurité au travail, ISO 45001
-  ga: bainistíocht sábháilteachta ceirde, ISO 45001
-  hr: upravljanje zaštitom na radu, ISO 45001
-  hu: munkavédelmi irányítási rendszer, ISO 45001
-  it: gestione della sicurezza sul lavoro, ISO 45001
-  lt: darbuotojų saugos vadyba, ISO 45001
-  lv: darba drošības pārvaldība, ISO 45001
-  mt: ġestjoni tas-saħħa u s-sigurtà okkupazzjonali, ISO 45001
-  nl: arbomanagement, ISO 45001
-  pl: system zarządzania BHP, ISO 45001, BHP w firmie
-  pt: gestão da segurança no trabalho, ISO 45001
-  ro: managementul securității în muncă, ISO 45001
-  sk: systém riadenia BOZP, ISO 45001
-  sl: vodenje varnosti pri delu, ISO 45001
-  sv: arbetsmiljöledning, ISO 45001
-  see: occupational health, certification
+  bg: система за здраве и безопасност при работа
+  cs: systém BOZP
+  da: arbejdsmiljøledelse
+  de: Arbeitsschutzmanagement
+  el: σύστημα διαχείρισης υγείας και ασφάλειας
+  en: occupational safety management
+  es: gestión de la seguridad laboral
+  et: töötervishoiu juhtimissüsteem
+  fi: työturvallisuusjohtaminen, työturvallisuusjohtamisen
+  fr: management de la santé et sécurité au travail
+  ga: bainistíocht sábháilteachta ceirde
+  hr: upravljanje zaštitom na radu
+  hu: munkavédelmi irányítási rendszer
+  it: gestione della sicurezza sul lavoro
+  lt: darbuotojų saugos vadyba
+  lv: darba drošības pārvaldība
+  mt: ġestjoni tas-saħħa u s-sigurtà okkupazzjonali
+  nl: arbomanagement
+  pl: system zarządzania BHP
+  pt: gestão da segurança no trabalho
+  ro: managementul securității în muncă
+  sk: systém riadenia BOZP
+  sl: vodenje varnosti pri delu
+  sv: arbetsmiljöledning
+  see: occupational health, certification, ISO 45001
+
+ISO 45001:
+  bg: ISO 45001
+  cs: ISO 45001
+  da: ISO 45001
+  de: ISO 45001
+  el: ISO 45001
+  en: ISO 45001
+  es: ISO 45001
+  et: ISO 45001
+  fi: ISO 45001
+  fr: ISO 45001
+  ga: ISO 45001
+  hr: ISO 45001
+  hu: ISO 45001
+  it: ISO 45001
+  lt: ISO 45001
+  lv: ISO 45001
+  mt: ISO 45001
+  nl: ISO 45001
+  pl: ISO 45001
+  pt: ISO 45001
+  ro: ISO 45001
+  sk: ISO 45001
+  sl: ISO 45001
+  sv: ISO 45001
+  see: occupational safety management
 
 business continuity certification:
   bg: ISO 22301
@@ -2029,9 +3595,9 @@ good manufacturing practice:
   bg: добра производствена практика, GMP
   cs: správná výrobní praxe, SVP, GMP
   da: god fremstillingspraksis, GMP
-  de: gute Herstellungspraxis, GMP, GxP
+  de: gute Herstellungspraxis, GMP
   el: ορθή παρασκευαστική πρακτική, GMP
-  en: good manufacturing practice, GMP, GxP
+  en: good manufacturing practice, GMP
   es: prácticas correctas de fabricación, NCF, GMP
   et: hea tootmistava, GMP
   fi: hyvät tuotantotavat, GMP
@@ -2056,9 +3622,9 @@ International Data Spaces:
   bg: International Data Spaces, IDSA
   cs: International Data Spaces, IDSA
   da: International Data Spaces, IDSA
-  de: International Data Spaces, IDS-Zertifizierung, IDSA
+  de: International Data Spaces, IDSA
   el: International Data Spaces, IDSA
-  en: International Data Spaces, IDS certification, IDSA
+  en: International Data Spaces, IDSA
   es: International Data Spaces, IDSA
   et: International Data Spaces, IDSA
   fi: International Data Spaces, IDSA
@@ -2085,11 +3651,11 @@ IT security label:
   da: cybersikkerhedsmærke
   de: IT-Sicherheitskennzeichen, IT-Sicherheitslabel
   el: σήμα κυβερνοασφάλειας
-  en: IT security label, cybersecurity label, cyber trust mark
+  en: IT security label, cybersecurity label
   es: etiqueta de ciberseguridad, sello de ciberseguridad
   et: küberturvalisuse märgis, küberturvalisuse märgised
   fi: Tietoturvamerkki, kyberturvallisuusmerkki
-  fr: label de cybersécurité, cyberscore
+  fr: label de cybersécurité
   ga: lipéad cibearshlándála
   hr: oznaka kibernetičke sigurnosti
   hu: kiberbiztonsági címke
@@ -2099,7 +3665,7 @@ IT security label:
   mt: tikketta taċ-ċibersigurtà
   nl: cyberbeveiligingslabel, keurmerk cybersecurity
   pl: znak cyberbezpieczeństwa, etykieta cyberbezpieczeństwa
-  pt: selo de cibersegurança, selo de maturidade digital
+  pt: selo de cibersegurança
   ro: etichetă de securitate cibernetică
   sk: označenie kybernetickej bezpečnosti
   sl: oznaka kibernetske varnosti
@@ -2107,55 +3673,163 @@ IT security label:
   see: common criteria, quality label, cybersecurity
 
 forest certification:
-  bg: сертифициране на гори, FSC, PEFC
-  cs: certifikace lesů, FSC, PEFC
-  da: skovcertificering, FSC, PEFC
-  de: Waldzertifizierung, FSC, PEFC
-  el: πιστοποίηση δασών, FSC, PEFC
-  en: forest certification, FSC, PEFC, certified wood
-  es: certificación forestal, FSC, PEFC
-  et: metsasertifikaat, metsade sertifitseerimine, FSC, PEFC, metsasertifikaadi
-  fi: metsäsertifiointi, FSC, PEFC, metsäsertifioinnin
-  fr: certification forestière, FSC, PEFC
-  ga: deimhniú foraoise, FSC, PEFC
-  hr: certifikacija šuma, FSC, PEFC
-  hu: erdőtanúsítás, FSC, PEFC
-  it: certificazione forestale, FSC, PEFC
-  lt: miškų sertifikavimas, FSC, PEFC
-  lv: mežu sertifikācija, FSC, PEFC
-  mt: ċertifikazzjoni tal-foresti, FSC, PEFC
-  nl: boscertificering, FSC, PEFC
-  pl: certyfikacja lasów, FSC, PEFC
-  pt: certificação florestal, FSC, PEFC
-  ro: certificarea pădurilor, FSC, PEFC
-  sk: certifikácia lesov, FSC, PEFC
-  sl: certificiranje gozdov, FSC, PEFC
-  sv: skogscertifiering, FSC, PEFC
-  see: forestry, eco-label, wood
+  bg: сертифициране на гори
+  cs: certifikace lesů
+  da: skovcertificering
+  de: Waldzertifizierung
+  el: πιστοποίηση δασών
+  en: forest certification
+  es: certificación forestal
+  et: metsasertifikaat, metsade sertifitseerimine, metsasertifikaadi
+  fi: metsäsertifiointi, metsäsertifioinnin
+  fr: certification forestière
+  ga: deimhniú foraoise
+  hr: certifikacija šuma
+  hu: erdőtanúsítás
+  it: certificazione forestale
+  lt: miškų sertifikavimas
+  lv: mežu sertifikācija
+  mt: ċertifikazzjoni tal-foresti
+  nl: boscertificering
+  pl: certyfikacja lasów
+  pt: certificação florestal
+  ro: certificarea pădurilor
+  sk: certifikácia lesov
+  sl: certificiranje gozdov
+  sv: skogscertifiering
+  see: forestry, eco-label, FSC, PEFC
+
+FSC:
+  bg: FSC
+  cs: FSC
+  da: FSC
+  de: FSC
+  el: FSC
+  en: FSC
+  es: FSC
+  et: FSC
+  fi: FSC
+  fr: FSC
+  ga: FSC
+  hr: FSC
+  hu: FSC
+  it: FSC
+  lt: FSC
+  lv: FSC
+  mt: FSC
+  nl: FSC
+  pl: FSC
+  pt: FSC
+  ro: FSC
+  sk: FSC
+  sl: FSC
+  sv: FSC
+  see: forest certification, PEFC
+
+PEFC:
+  bg: PEFC
+  cs: PEFC
+  da: PEFC
+  de: PEFC
+  el: PEFC
+  en: PEFC
+  es: PEFC
+  et: PEFC
+  fi: PEFC
+  fr: PEFC
+  ga: PEFC
+  hr: PEFC
+  hu: PEFC
+  it: PEFC
+  lt: PEFC
+  lv: PEFC
+  mt: PEFC
+  nl: PEFC
+  pl: PEFC
+  pt: PEFC
+  ro: PEFC
+  sk: PEFC
+  sl: PEFC
+  sv: PEFC
+  see: forest certification, FSC
 
 food safety certification:
-  bg: HACCP, ISO 22000, сертификат за безопасност на храните
-  cs: HACCP, ISO 22000, certifikace bezpečnosti potravin
-  da: egenkontrol, HACCP, ISO 22000
-  de: HACCP, ISO 22000, IFS, Lebensmittelzertifizierung
-  el: HACCP, ISO 22000, πιστοποίηση τροφίμων, ασφάλεια τροφίμων ISO
-  en: food safety certification, HACCP, ISO 22000
-  es: APPCC, ISO 22000, certificación de seguridad alimentaria
-  et: HACCP, ISO 22000, toiduohutuse sertifikaat, toiduohutuse sertifikaadi
-  fi: omavalvonta, HACCP, ISO 22000
-  fr: HACCP, ISO 22000, certification alimentaire
-  ga: HACCP, ISO 22000
-  hr: HACCP, ISO 22000, certifikat sigurnosti hrane
-  hu: HACCP, ISO 22000, élelmiszer-biztonsági tanúsítás
-  it: HACCP, ISO 22000, certificazione alimentare
-  lt: RVASVT, HACCP, ISO 22000
-  lv: HACCP, ISO 22000, pārtikas drošības sertifikācija
-  mt: HACCP, ISO 22000
-  nl: HACCP, ISO 22000, voedselveiligheidscertificaat
-  pl: HACCP, ISO 22000, certyfikat bezpieczeństwa żywności
-  pt: HACCP, ISO 22000, certificação alimentar
-  ro: HACCP, ISO 22000, certificare alimentară
-  sk: HACCP, ISO 22000, certifikácia potravín
-  sl: HACCP, ISO 22000, certifikat za živila
-  sv: HACCP, ISO 22000, livsmedelscertifiering
-  see: food safety, certification
+  bg: сертификат за безопасност на храните
+  cs: certifikace bezpečnosti potravin
+  da: fødevaresikkerhedscertificering
+  de: Lebensmittelzertifizierung
+  el: πιστοποίηση τροφίμων
+  en: food safety certification
+  es: certificación de seguridad alimentaria
+  et: toiduohutuse sertifikaat, toiduohutuse sertifikaadi
+  fi: elintarviketurvallisuuden sertifiointi
+  fr: certification alimentaire
+  ga: deimhniú sábháilteachta bia
+  hr: certifikat sigurnosti hrane
+  hu: élelmiszer-biztonsági tanúsítás
+  it: certificazione alimentare
+  lt: maisto saugos sertifikavimas
+  lv: pārtikas drošības sertifikācija
+  mt: ċertifikazzjoni tas-sikurezza tal-ikel
+  nl: voedselveiligheidscertificaat
+  pl: certyfikat bezpieczeństwa żywności
+  pt: certificação alimentar
+  ro: certificare alimentară
+  sk: certifikácia potravín
+  sl: certifikat za živila
+  sv: livsmedelscertifiering
+  see: food safety, certification, HACCP, ISO 22000
+
+HACCP:
+  bg: HACCP
+  cs: HACCP
+  da: HACCP
+  de: HACCP
+  el: HACCP
+  en: HACCP
+  es: APPCC, HACCP
+  et: HACCP
+  fi: HACCP
+  fr: HACCP
+  ga: HACCP
+  hr: HACCP
+  hu: HACCP
+  it: HACCP
+  lt: RVASVT, HACCP
+  lv: HACCP
+  mt: HACCP
+  nl: HACCP
+  pl: HACCP
+  pt: HACCP
+  ro: HACCP
+  sk: HACCP
+  sl: HACCP
+  sv: HACCP
+  see: food safety certification, food safety
+
+ISO 22000:
+  bg: ISO 22000
+  cs: ISO 22000
+  da: ISO 22000
+  de: ISO 22000
+  el: ISO 22000
+  en: ISO 22000
+  es: ISO 22000
+  et: ISO 22000
+  fi: ISO 22000
+  fr: ISO 22000
+  ga: ISO 22000
+  hr: ISO 22000
+  hu: ISO 22000
+  it: ISO 22000
+  lt: ISO 22000
+  lv: ISO 22000
+  mt: ISO 22000
+  nl: ISO 22000
+  pl: ISO 22000
+  pt: ISO 22000
+  ro: ISO 22000
+  sk: ISO 22000
+  sl: ISO 22000
+  sv: ISO 22000
+  see: food safety certification, food safety

@@ -3,40 +3,40 @@
 industry:
   bg: промишленост, индустрия, индустриален, промишлен, индустриални
   cs: průmysl, průmyslový
-  da: industri, industriel, industrivirksomhed
-  de: Industrie, industriell, Industriebetrieb
+  da: industri, industriel
+  de: Industrie, industriell
   el: βιομηχανία, βιομηχανίες, βιομηχανικός
   en: industry, industrial, industrial sector
   es: industria, industrial
-  et: tööstus, tööstuslik, tööstused, tööstusettevõte
-  fi: teollisuus, teollinen, teollisuusyritys, teollisuuden, teollisen
+  et: tööstus, tööstuslik, tööstused
+  fi: teollisuus, teollinen, teollisuuden, teollisen
   fr: industrie, industriel
   ga: tionscal, tionsclaíocht, tionscail, tionsclaíoch, tionsclaíochta
   hr: industrija, industrijski
-  hu: ipar, iparvállalat, iparvállalatok
+  hu: ipar
   it: industria, industriale
   lt: pramonė, pramoninis
   lv: rūpniecība, industrija, rūpniecisks, ražošanas nozare
   mt: industrija, industrijali
-  nl: industrie, nijverheid, industrieel, industriebedrijven
+  nl: industrie, nijverheid, industrieel
   pl: przemysł
   pt: indústria, industrial, industriais
   ro: industrie, industrial
   sk: priemysel, priemyselný, priemyslu
   sl: industrija, industrijski
-  sv: industri, industriell, industriföretag
+  sv: industri, industriell
   see: manufacturing, factory, industry 4.0
 
 manufacturing:
   bg: производство, преработваща промишленост, произвеждам, производствен
   cs: výroba, zpracovatelský průmysl, vyrábět, výrobní
-  da: fremstilling, fremstillingsindustri, produktion, producere, fremstille, produktionsvirksomhed
+  da: fremstilling, fremstillingsindustri, produktion, producere, fremstille
   de: Fertigung, Produktion, Herstellung, verarbeitendes Gewerbe, produzieren
   el: μεταποίηση, παραγωγή, κατασκευή προϊόντων, μεταποιητικός
   en: manufacturing, industrial production, manufacture
   es: fabricación, manufactura, producción industrial, ?producción, manufacturero
-  et: tootmine, töötlev tööstus, tootma, toodang, valmistamine, tootmisettevõte, tootmise
-  fi: valmistus, tuotanto, valmistava teollisuus, valmistaa, tuottaa, tuotantoyritys, valmistuksen
+  et: tootmine, töötlev tööstus, tootma, valmistamine, tootmise
+  fi: valmistus, tuotanto, valmistava teollisuus, valmistaa, tuottaa, valmistuksen
   fr: fabrication, industrie manufacturière, production industrielle, ?production, manufacture
   ga: déantúsaíocht, monaraíocht, déanamh, táirgeadh, déantús, déantúsaíochta, monaraíochta
   hr: proizvodnja, prerađivačka industrija, proizvoditi, proizvodni
@@ -48,7 +48,7 @@ manufacturing:
   nl: fabricage, productie, maakindustrie, produceren, fabriceren, vervaardigen
   pl: produkcja, wytwarzanie, przetwórstwo przemysłowe, produkować, produkcyjny, wytwórczość
   pt: fabrico, manufatura, produção industrial, fabricar, ?produção, manufatureira, fabricação
-  ro: producție, fabricație, industria prelucrătoare, producător industrial, fabricare
+  ro: producție, fabricație, industria prelucrătoare, fabricare
   sk: výroba, spracovateľský priemysel, vyrábať, výrobný
   sl: proizvodnja, predelovalna industrija, proizvajati, izdelava, proizvodni
   sv: tillverkning, produktion, tillverkningsindustri, producera, framställning, tillverka
@@ -58,9 +58,9 @@ factory:
   bg: завод, фабрика, ?цех
   cs: továrna, výrobní závod, fabrika, závod výrobní, továren
   da: fabrik, produktionsanlæg, fabrikshal
-  de: Fabrik, ?Werk, Produktionsanlage, Betriebsstätte, Produktionsstätte
+  de: Fabrik, ?Werk, Produktionsanlage, Produktionsstätte
   el: εργοστάσιο, βιομηχανική εγκατάσταση, εργοστάσια, εργοστασιακός, βιοτεχνία παραγωγής
-  en: factory, production plant, shop floor, manufacturing plant, production site
+  en: factory, production plant, manufacturing plant, production site
   es: fábrica, planta de producción, planta industrial, fábricas, planta de fabricación, fabril
   et: tehas, tootmishoone, tehased, vabrik
   fi: tehdas, tuotantolaitos, tehtaat, tuotantolaitokset, tehtaan
@@ -73,12 +73,12 @@ factory:
   lv: rūpnīca, fabrika, ražotne, cehs
   mt: fabbrika
   nl: fabriek, productielocatie, productiebedrijf, productiehal, productiebedrijven
-  pl: fabryka, zakład produkcyjny, hala produkcyjna, ?zakłady, ?hala, zakład pracy
+  pl: fabryka, zakład produkcyjny, hala produkcyjna, ?zakłady
   pt: fábrica, unidade fabril, fábricas, unidade de produção, unidades fabris
   ro: fabrică, uzină, fabrici, unitate de producție
   sk: továreň, výrobný závod, fabrika, závod, továrne
   sl: tovarna, proizvodni obrat, tovarniški, obrat
-  sv: fabrik, produktionsanläggning, bruk, industrilokal
+  sv: fabrik, produktionsanläggning, bruk
   see: manufacturing, industrial estate, machine
 
 industry 4.0:
@@ -95,7 +95,7 @@ industry 4.0:
   ga: tionscal 4.0, déantúsaíocht chliste
   hr: industrija 4.0, pametna tvornica
   hu: ipar 4.0, okosgyár, intelligens gyártás
-  it: industria 4.0, fabbrica intelligente, transizione 4.0, smart factory, transizione 5.0
+  it: industria 4.0, fabbrica intelligente, transizione 4.0, smart factory
   lt: pramonė 4.0, išmanioji gamykla
   lv: industrija 4.0, viedā ražošana, viedā rūpnīca
   mt: industrija 4.0, manifattura intelliġenti
@@ -112,9 +112,9 @@ industrial data:
   bg: индустриални данни, производствени данни
   cs: průmyslová data, výrobní data
   da: industridata, produktionsdata
-  de: Industriedaten, Produktionsdaten, Manufacturing-X, Catena-X
+  de: Industriedaten, Produktionsdaten
   el: βιομηχανικά δεδομένα, δεδομένα παραγωγής
-  en: industrial data, production data, manufacturing data, Catena-X
+  en: industrial data, production data, manufacturing data
   es: datos industriales, datos de producción
   et: tööstusandmed, tootmisandmed
   fi: teollisuusdata, tuotantodata
@@ -133,43 +133,124 @@ industrial data:
   sk: priemyselné dáta, výrobné údaje
   sl: industrijski podatki, proizvodni podatki
   sv: industridata, produktionsdata
-  see: industry 4.0, manufacturing, machine data
+  see: industry 4.0, manufacturing, machine data, Catena-X
+
+Catena-X:
+  bg: Catena-X
+  cs: Catena-X
+  da: Catena-X
+  de: Catena-X
+  el: Catena-X
+  en: Catena-X
+  es: Catena-X
+  et: Catena-X
+  fi: Catena-X
+  fr: Catena-X
+  ga: Catena-X
+  hr: Catena-X
+  hu: Catena-X
+  it: Catena-X
+  lt: Catena-X
+  lv: Catena-X
+  mt: Catena-X
+  nl: Catena-X
+  pl: Catena-X
+  pt: Catena-X
+  ro: Catena-X
+  sk: Catena-X
+  sl: Catena-X
+  sv: Catena-X
+  see: industrial data, automotive industry, data space
+
+Manufacturing-X:
+  bg: Manufacturing-X
+  cs: Manufacturing-X
+  da: Manufacturing-X
+  de: Manufacturing-X
+  el: Manufacturing-X
+  en: Manufacturing-X
+  es: Manufacturing-X
+  et: Manufacturing-X
+  fi: Manufacturing-X
+  fr: Manufacturing-X
+  ga: Manufacturing-X
+  hr: Manufacturing-X
+  hu: Manufacturing-X
+  it: Manufacturing-X
+  lt: Manufacturing-X
+  lv: Manufacturing-X
+  mt: Manufacturing-X
+  nl: Manufacturing-X
+  pl: Manufacturing-X
+  pt: Manufacturing-X
+  ro: Manufacturing-X
+  sk: Manufacturing-X
+  sl: Manufacturing-X
+  sv: Manufacturing-X
+  see: industrial data, Catena-X, data space
 
 machine:
-  bg: машина, машиностроене, машинен, съоръжение, машинни, съоръжения
-  cs: stroj, strojírenství, strojní, strojírenský, ?zařízení
-  da: maskine, maskinindustri, maskinfabrik
-  de: Maschine, Maschinenbau, ?Anlage
-  el: μηχάνημα, μηχανήματα, ?μηχανή, μηχανολογικός εξοπλισμός
-  en: machine, machinery, mechanical engineering, industrial machines
-  es: máquina, maquinaria, ingeniería mecánica
-  et: masin, masinaehitus, tööstusseade, seadmed, masinatööstus, masinaehitused, tööstusseadme
-  fi: kone, konepaja, koneenrakennus, ?laite, ?laitteet, koneenrakennuksen
-  fr: machine, génie mécanique, construction mécanique, engins, construction de machines
+  bg: машина, машинен, машинни
+  cs: stroj, strojní
+  da: maskine
+  de: Maschine
+  el: μηχάνημα, μηχανήματα, ?μηχανή
+  en: machine, machinery, industrial machines
+  es: máquina, maquinaria
+  et: masin, tööstusseade, tööstusseadme
+  fi: kone
+  fr: machine, engins
   ga: meaisín, innealra, meaisíní
-  hr: stroj, strojarstvo, strojevi, strojni, ?uređaj
-  hu: gép, gépipar, gépgyártás, gépgyártó
-  it: macchinario, ingegneria meccanica, meccanica, macchine industriali
-  lt: įrenginys, staklės, mašinų gamyba, įranga
-  lv: mašīna, mašīnbūve, iekārta, tehnika
+  hr: stroj, strojevi, strojni
+  hu: gép
+  it: macchinario, macchine industriali
+  lt: įrenginys
+  lv: mašīna, iekārta
   mt: magna, makkinarju
-  nl: machine, machinebouw, werktuigbouwkunde, machines, machinebouwer, werktuigen
-  pl: maszyna, przemysł maszynowy, budowa maszyn, ?urządzenie
-  pt: máquina, maquinaria, engenharia mecânica, máquinas industriais, mecânica industrial
-  ro: mașină industrială, utilaj, construcții de mașini, mașinărie
-  sk: stroj, strojárstvo, strojový, strojársky
-  sl: stroj, strojništvo, strojegradnja, strojni, ?naprava
-  sv: maskin, maskinteknik, verkstadsindustri, maskinbyggare
-  see: machine tool, machine data, maintenance
+  nl: machine, machines
+  pl: maszyna
+  pt: máquina, maquinaria, máquinas industriais
+  ro: mașină industrială, utilaj, mașinărie
+  sk: stroj, strojový
+  sl: stroj, strojni
+  sv: maskin
+  see: machine tool, machine data, maintenance, mechanical engineering
+
+mechanical engineering:
+  bg: машиностроене
+  cs: strojírenství, strojírenský
+  da: maskinindustri, maskinfabrik
+  de: Maschinenbau
+  el: μηχανολογία
+  en: mechanical engineering
+  es: ingeniería mecánica
+  et: masinaehitus, masinatööstus, masinaehitused
+  fi: konepaja, koneenrakennus, koneenrakennuksen
+  fr: génie mécanique, construction mécanique, construction de machines
+  ga: innealtóireacht mheicniúil
+  hr: strojarstvo
+  hu: gépipar, gépgyártás, gépgyártó
+  it: ingegneria meccanica, meccanica
+  lt: mašinų gamyba
+  lv: mašīnbūve
+  mt: inġinerija mekkanika
+  nl: machinebouw, werktuigbouwkunde, machinebouwer
+  pl: przemysł maszynowy, budowa maszyn
+  pt: engenharia mecânica, mecânica industrial
+  ro: construcții de mașini
+  sk: strojárstvo, strojársky
+  sl: strojništvo, strojegradnja
+  sv: maskinteknik, verkstadsindustri, maskinbyggare
+  see: machine, engineering
 
 machine data:
   bg: машинни данни, данни от машини
   cs: strojová data, data ze strojů
   da: maskindata
-  de: Maschinendaten, Betriebsdatenerfassung, Maschinenanbindung, BDE, MDE
+  de: Maschinendaten, MDE
   el: δεδομένα μηχανημάτων
-  en: machine data, machine monitoring, equipment data
-  es: datos de máquina, monitorización de máquinas
+  en: machine data, equipment data
+  es: datos de máquina
   et: masinaandmed, seadmete andmed
   fi: konedata, laitedata
   fr: données machine, données d'équipement
@@ -180,174 +261,498 @@ machine data:
   lt: įrenginių duomenys, mašinų duomenys
   lv: iekārtu dati, mašīnu dati
   mt: data tal-magni
-  nl: machinedata, machinemonitoring
-  pl: dane maszynowe, monitoring maszyn
-  pt: dados de máquina, monitorização de máquinas
-  ro: date de la mașini, monitorizarea utilajelor
+  nl: machinedata
+  pl: dane maszynowe
+  pt: dados de máquina
+  ro: date de la mașini
   sk: strojové dáta, údaje zo strojov
   sl: podatki strojev, strojni podatki
-  sv: maskindata, maskinövervakning
+  sv: maskindata
   see: machine, condition monitoring, industrial data
 
 machine tool:
-  bg: металорежеща машина, фрезоване, машина с ЦПУ, CNC, струг, фреза
-  cs: obráběcí stroj, frézování, CNC obrábění, CNC, soustruh, frézka, frézek
-  da: værktøjsmaskine, fræsning, CNC-bearbejdning, drejebænk, CNC, fræser
-  de: Werkzeugmaschine, CNC-Fräsen, Zerspanung, Drehmaschine, Drehbank, CNC, Fräse
-  el: εργαλειομηχανή, κατεργασία CNC, τόρνος, CNC
-  en: machine tool, CNC machining, milling, ?turning, lathe, CNC
-  es: máquina herramienta, mecanizado, fresado CNC, ?torno, CNC, fresadora
-  et: tööpink, metallitöötluspink, CNC töötlus, freesimine, CNC, treipink, treimine
-  fi: työstökone, koneistus, jyrsintä, sorvi, CNC, CNC-koneistus, koneistuksen
-  fr: machine-outil, usinage, fraisage CNC, tour numérique, fraiseuse, CNC
-  ga: meaisín-uirlis, meaisíniú, meaisín-uirlise, meaisín-uirlisí, meaisínithe
-  hr: alatni stroj, CNC obrada, glodanje, CNC, tokarilica, glodalica, alatni strojevi
-  hu: szerszámgép, CNC megmunkálás, marás, eszterga, CNC, marógép
-  it: macchina utensile, fresatura, lavorazione CNC, tornio, CNC, fresatrice, torneria
-  lt: metalo apdirbimo staklės, CNC frezavimas, frezavimas, CNC, tekinimas
-  lv: darbgalds, CNC apstrāde, frēzēšana, CNC, virpošana, virpa
-  mt: għodda tal-magna, CNC
-  nl: werktuigmachine, verspaning, CNC-frezen, draaibank, freesmachine, CNC
-  pl: obrabiarka, obróbka CNC, frezowanie, CNC, tokarka, frezarka, obrabiarek
-  pt: máquina-ferramenta, maquinagem CNC, fresagem, torno, CNC, fresadora, maquinagem
-  ro: mașină-unealtă, prelucrare CNC, frezare, strung, CNC, mașini-unelte, strungărie
-  sk: obrábací stroj, CNC obrábanie, frézovanie, CNC, sústruh, fréza
-  sl: obdelovalni stroj, CNC obdelava, rezkanje, CNC, stružnica, rezkalni stroj
-  sv: verktygsmaskin, CNC-bearbetning, fräsning, skärande bearbetning, svarv, CNC, fräsmaskin
-  see: machine, metalworking, tool
+  bg: металорежеща машина
+  cs: obráběcí stroj
+  da: værktøjsmaskine
+  de: Werkzeugmaschine
+  el: εργαλειομηχανή
+  en: machine tool
+  es: máquina herramienta
+  et: tööpink, metallitöötluspink
+  fi: työstökone
+  fr: machine-outil
+  ga: meaisín-uirlis, meaisín-uirlise, meaisín-uirlisí
+  hr: alatni stroj, alatni strojevi
+  hu: szerszámgép
+  it: macchina utensile
+  lt: metalo apdirbimo staklės
+  lv: darbgalds
+  mt: għodda tal-magna
+  nl: werktuigmachine
+  pl: obrabiarka, obrabiarek
+  pt: máquina-ferramenta
+  ro: mașină-unealtă, mașini-unelte
+  sk: obrábací stroj
+  sl: obdelovalni stroj
+  sv: verktygsmaskin
+  see: machine, metalworking, machining, CNC
+
+machining:
+  bg: механична обработка
+  cs: obrábění, CNC obrábění
+  da: spåntagning, CNC-bearbejdning
+  de: Zerspanung
+  el: κατεργασία CNC
+  en: machining, CNC machining
+  es: mecanizado
+  et: CNC töötlus
+  fi: koneistus, CNC-koneistus, koneistuksen
+  fr: usinage
+  ga: meaisíniú, meaisínithe
+  hr: CNC obrada
+  hu: CNC megmunkálás
+  it: lavorazione CNC
+  lt: mechaninis apdirbimas
+  lv: CNC apstrāde
+  mt: immaxinjar
+  nl: verspaning
+  pl: obróbka CNC
+  pt: maquinagem CNC, maquinagem
+  ro: prelucrare CNC
+  sk: CNC obrábanie
+  sl: CNC obdelava
+  sv: CNC-bearbetning, skärande bearbetning
+  see: machine tool, CNC, metalworking
+
+CNC:
+  bg: CNC
+  cs: CNC
+  da: CNC
+  de: CNC
+  el: CNC
+  en: CNC
+  es: CNC
+  et: CNC
+  fi: CNC
+  fr: CNC
+  ga: CNC
+  hr: CNC
+  hu: CNC
+  it: CNC
+  lt: CNC
+  lv: CNC
+  mt: CNC
+  nl: CNC
+  pl: CNC
+  pt: CNC
+  ro: CNC
+  sk: CNC
+  sl: CNC
+  sv: CNC
+  see: machine tool, machining
+
+milling:
+  bg: фрезоване
+  cs: frézování
+  da: fræsning
+  de: CNC-Fräsen, Fräsen
+  el: φρεζάρισμα
+  en: milling
+  es: fresado CNC
+  et: freesimine
+  fi: jyrsintä
+  fr: fraisage CNC
+  ga: muilleáil
+  hr: glodanje
+  hu: marás
+  it: fresatura
+  lt: CNC frezavimas, frezavimas
+  lv: frēzēšana
+  mt: milling
+  nl: CNC-frezen
+  pl: frezowanie
+  pt: fresagem
+  ro: frezare
+  sk: frézovanie
+  sl: rezkanje
+  sv: fräsning
+  see: machine tool, machining
+
+lathe:
+  bg: струг
+  cs: soustruh
+  da: drejebænk
+  de: Drehmaschine, Drehbank
+  el: τόρνος
+  en: lathe
+  es: ?torno
+  et: treipink
+  fi: sorvi
+  fr: tour numérique
+  ga: deil
+  hr: tokarilica
+  hu: eszterga
+  it: tornio
+  lt: tekinimo staklės
+  lv: virpa
+  mt: torn
+  nl: draaibank
+  pl: tokarka
+  pt: torno
+  ro: strung
+  sk: sústruh
+  sl: stružnica
+  sv: svarv
+  see: machine tool, machining
 
 tool:
-  bg: инструмент, ръчни инструменти, бормашина, чук, отвертка
-  cs: nářadí, ruční nářadí, nástroj, vrtačka, kladivo, šroubovák, vrtaček
-  da: håndværktøj, elværktøj, boremaskine, skruemaskine, ?værktøj
-  de: Werkzeug, Elektrowerkzeug, Bohrmaschine, Akkuschrauber
-  el: εργαλείο χειρός, ηλεκτρικό εργαλείο, εργαλεία, τρυπάνι
-  en: hand tool, power tool, ?tools, ?drill
-  es: herramienta manual, herramienta eléctrica, herramientas, taladro
-  et: tööriist, elektritööriist, tööriistad, tööriistarent, akutrell, elektritööriista, tööriistarendi
-  fi: käsityökalu, sähkötyökalu, porakone, akkuporakone, ?työkalut
-  fr: outillage, outil à main, outil électrique, perceuse, outils de bricolage, ?outils
-  ga: uirlis láimhe, uirlisí, uirlis, druilire, uirlise
-  hr: ručni alat, električni alat, alat, bušilica, čekić, odvijač
-  hu: szerszám, kéziszerszám, szerszámok, fúrógép, csavarhúzó, kéziszerszámok
-  it: utensile, elettroutensile, attrezzi, trapano, attrezzatura
-  lt: rankinis įrankis, elektrinis įrankis, įrankiai, gręžtuvas
-  lv: darbarīks, instrumenti, elektroinstruments, urbjmašīna
-  mt: għodda tal-idejn, għodda, għodod, drill
-  nl: gereedschap, handgereedschap, gereedschappen, boormachine, schroevendraaier
-  pl: elektronarzędzie, narzędzie ręczne, narzędzia, wiertarka, młotek, wiertarek, młotka
-  pt: ferramenta manual, ferramenta elétrica, ferramentas, berbequim
-  ro: unealtă, scule, sculă electrică, unelte, bormașină
-  sk: náradie, ručné náradie, nástroj, vŕtačka, kladivo, skrutkovač, vŕtačiek
-  sl: ročno orodje, električno orodje, orodje, vrtalnik, kladivo, izvijač, orodij
-  sv: handverktyg, elverktyg, borrmaskin, skruvdragare, ?verktyg
-  see: machine tool, machine
+  bg: инструмент
+  cs: nářadí, nástroj
+  da: ?værktøj
+  de: Werkzeug
+  el: εργαλεία
+  en: ?tools
+  es: herramientas
+  et: tööriist, tööriistad
+  fi: ?työkalut
+  fr: outillage, ?outils
+  ga: uirlisí, uirlis, uirlise
+  hr: alat
+  hu: szerszám, szerszámok
+  it: utensile, attrezzi
+  lt: įrankiai
+  lv: darbarīks, instrumenti
+  mt: għodda, għodod
+  nl: gereedschap, gereedschappen
+  pl: narzędzia
+  pt: ferramentas
+  ro: unealtă, scule, unelte
+  sk: náradie, nástroj
+  sl: orodje, orodij
+  sv: ?verktyg
+  see: machine tool, machine, hand tool, power tool
+
+hand tool:
+  bg: ръчни инструменти
+  cs: ruční nářadí
+  da: håndværktøj
+  de: Handwerkzeug
+  el: εργαλείο χειρός
+  en: hand tool
+  es: herramienta manual
+  et: käsitööriist
+  fi: käsityökalu
+  fr: outil à main
+  ga: uirlis láimhe
+  hr: ručni alat
+  hu: kéziszerszám, kéziszerszámok
+  it: utensile manuale
+  lt: rankinis įrankis
+  lv: rokas instruments
+  mt: għodda tal-idejn
+  nl: handgereedschap
+  pl: narzędzie ręczne
+  pt: ferramenta manual
+  ro: sculă de mână
+  sk: ručné náradie
+  sl: ročno orodje
+  sv: handverktyg
+  see: tool, power tool
+
+power tool:
+  bg: електроинструмент
+  cs: elektrické nářadí
+  da: elværktøj
+  de: Elektrowerkzeug
+  el: ηλεκτρικό εργαλείο
+  en: power tool
+  es: herramienta eléctrica
+  et: elektritööriist, elektritööriista
+  fi: sähkötyökalu
+  fr: outil électrique
+  ga: uirlis chumhachta
+  hr: električni alat
+  hu: elektromos szerszám
+  it: elettroutensile
+  lt: elektrinis įrankis
+  lv: elektroinstruments
+  mt: għodda elettrika
+  nl: elektrisch gereedschap
+  pl: elektronarzędzie
+  pt: ferramenta elétrica
+  ro: sculă electrică
+  sk: elektrické náradie
+  sl: električno orodje
+  sv: elverktyg
+  see: tool, hand tool
 
 industrial control system:
-  bg: система за управление на производството, промишлена автоматизация, ПЛК, SCADA, PLC
-  cs: průmyslový řídicí systém, průmyslová automatizace, PLC, SCADA
-  da: industriel styring, industriautomation, PLC, SCADA, styringsanlæg, SRO
-  de: Industriesteuerung, Steuerungstechnik, SPS, Leitsystem, SCADA, speicherprogrammierbare Steuerung
-  el: σύστημα βιομηχανικού ελέγχου, βιομηχανικός αυτοματισμός, PLC, SCADA
-  en: industrial control system, PLC, SCADA, operational technology, programmable logic controller, industrial automation
-  es: sistema de control industrial, automatización industrial, autómata programable, SCADA, PLC
-  et: tööstusautomaatika, tööstuslik juhtimissüsteem, PLC, SCADA
-  fi: teollisuusautomaatio, ohjausjärjestelmä, ohjelmoitava logiikka, PLC, SCADA, ohjauslogiikka
-  fr: contrôle-commande, automate programmable, système de contrôle industriel, automatisme industriel, SCADA, API industriel, automaticien
+  bg: система за управление на производството
+  cs: průmyslový řídicí systém
+  da: industriel styring, styringsanlæg
+  de: Industriesteuerung, Steuerungstechnik, Leitsystem
+  el: σύστημα βιομηχανικού ελέγχου
+  en: industrial control system, operational technology
+  es: sistema de control industrial
+  et: tööstuslik juhtimissüsteem
+  fi: ohjausjärjestelmä
+  fr: contrôle-commande, système de contrôle industriel
   ga: córas rialaithe thionsclaíoch
-  hr: industrijski upravljački sustav, industrijska automatizacija, SCADA, PLC
-  hu: ipari vezérlőrendszer, ipari automatizálás, PLC, SCADA, vezérléstechnika, vezérléstechnikai
-  it: sistema di controllo industriale, automazione industriale, PLC, SCADA
-  lt: pramoninė valdymo sistema, pramoninė automatika, PLC, SCADA
-  lv: rūpnieciskā vadības sistēma, rūpnieciskā automatizācija, PLC, SCADA
+  hr: industrijski upravljački sustav
+  hu: ipari vezérlőrendszer, vezérléstechnika, vezérléstechnikai
+  it: sistema di controllo industriale
+  lt: pramoninė valdymo sistema
+  lv: rūpnieciskā vadības sistēma
   mt: sistema ta' kontroll industrijali
-  nl: industrieel besturingssysteem, industriële automatisering, besturingstechniek, PLC, SCADA
-  pl: przemysłowy system sterowania, automatyka przemysłowa, sterownik PLC, SCADA, sterownik, PLC
-  pt: sistema de controlo industrial, automação industrial, autómato programável, PLC, SCADA, controle industrial
-  ro: sistem de control industrial, automatizare industrială, automat programabil, PLC, SCADA, automatizări industriale
-  sk: priemyselný riadiaci systém, priemyselná automatizácia, PLC, SCADA
-  sl: industrijski krmilni sistem, industrijska avtomatizacija, krmilnik, SCADA, PLC
-  sv: industriellt styrsystem, industriautomation, styrsystem, PLC, SCADA, styr- och övervakningssystem
-  see: automation, machine, industry 4.0
+  nl: industrieel besturingssysteem, besturingstechniek
+  pl: przemysłowy system sterowania
+  pt: sistema de controlo industrial, controle industrial
+  ro: sistem de control industrial
+  sk: priemyselný riadiaci systém
+  sl: industrijski krmilni sistem
+  sv: industriellt styrsystem, styrsystem
+  see: industrial automation, programmable logic controller, SCADA, industry 4.0
+
+industrial automation:
+  bg: промишлена автоматизация
+  cs: průmyslová automatizace
+  da: industriautomation
+  de: Industrieautomation, Automatisierungstechnik
+  el: βιομηχανικός αυτοματισμός
+  en: industrial automation
+  es: automatización industrial
+  et: tööstusautomaatika
+  fi: teollisuusautomaatio
+  fr: automatisme industriel
+  ga: uathoibriú tionsclaíoch
+  hr: industrijska automatizacija
+  hu: ipari automatizálás
+  it: automazione industriale
+  lt: pramoninė automatika
+  lv: rūpnieciskā automatizācija
+  mt: awtomazzjoni industrijali
+  nl: industriële automatisering
+  pl: automatyka przemysłowa
+  pt: automação industrial
+  ro: automatizare industrială, automatizări industriale
+  sk: priemyselná automatizácia
+  sl: industrijska avtomatizacija
+  sv: industriautomation
+  see: industrial control system, automation
+
+programmable logic controller:
+  bg: ПЛК, PLC
+  cs: PLC
+  da: PLC
+  de: SPS, speicherprogrammierbare Steuerung, PLC
+  el: PLC
+  en: PLC, programmable logic controller
+  es: autómata programable, PLC
+  et: PLC
+  fi: ohjelmoitava logiikka, PLC, ohjauslogiikka
+  fr: automate programmable, API industriel
+  ga: PLC
+  hr: PLC
+  hu: PLC
+  it: PLC
+  lt: PLC
+  lv: PLC
+  mt: PLC
+  nl: PLC
+  pl: sterownik PLC, PLC
+  pt: autómato programável, PLC
+  ro: automat programabil, PLC
+  sk: PLC
+  sl: PLC
+  sv: PLC
+  see: industrial control system, SCADA
+
+SCADA:
+  bg: SCADA
+  cs: SCADA
+  da: SCADA
+  de: SCADA
+  el: SCADA
+  en: SCADA
+  es: SCADA
+  et: SCADA
+  fi: SCADA
+  fr: SCADA
+  ga: SCADA
+  hr: SCADA
+  hu: SCADA
+  it: SCADA
+  lt: SCADA
+  lv: SCADA
+  mt: SCADA
+  nl: SCADA
+  pl: SCADA
+  pt: SCADA
+  ro: SCADA
+  sk: SCADA
+  sl: SCADA
+  sv: SCADA
+  see: industrial control system, programmable logic controller
 
 industrial robot:
-  bg: индустриален робот, роботизирана ръка, индустриални роботи
-  cs: průmyslový robot, kolaborativní robot, průmysloví roboti, cobot
-  da: industrirobot, cobot
-  de: Industrieroboter, Roboterarm, Cobot
-  el: βιομηχανικό ρομπότ, ρομποτικός βραχίονας, cobot
-  en: industrial robot, robot arm, cobot
-  es: robot industrial, brazo robótico, cobot, robots industriales, cobots
-  et: tööstusrobot, robotkäsi, tööstusroboti
-  fi: teollisuusrobotti, robottikäsi, robottikäden
-  fr: robot industriel, bras robotisé, cobot
+  bg: индустриален робот, индустриални роботи
+  cs: průmyslový robot, průmysloví roboti
+  da: industrirobot
+  de: Industrieroboter
+  el: βιομηχανικό ρομπότ
+  en: industrial robot
+  es: robot industrial, robots industriales
+  et: tööstusrobot, tööstusroboti
+  fi: teollisuusrobotti
+  fr: robot industriel
   ga: róbat tionsclaíoch
-  hr: industrijski robot, robotska ruka, cobot
-  hu: ipari robot, robotkar
-  it: robot industriale, braccio robotico, cobot
-  lt: pramoninis robotas, roboto ranka
-  lv: rūpnieciskais robots, robotroka
+  hr: industrijski robot
+  hu: ipari robot
+  it: robot industriale
+  lt: pramoninis robotas
+  lv: rūpnieciskais robots
   mt: robot industrijali
-  nl: industriële robot, robotarm, cobot
-  pl: robot przemysłowy, ramię robota, cobot
-  pt: robô industrial, braço robótico, cobot, robôs industriais, cobots
-  ro: robot industrial, braț robotic, cobot
-  sk: priemyselný robot, robotické rameno, cobot
-  sl: industrijski robot, robotska roka, cobot
-  sv: industrirobot, robotarm, cobot
-  see: robot, automation, machine
+  nl: industriële robot
+  pl: robot przemysłowy
+  pt: robô industrial, robôs industriais
+  ro: robot industrial
+  sk: priemyselný robot
+  sl: industrijski robot
+  sv: industrirobot
+  see: robot, automation, machine, robot arm
+
+robot arm:
+  bg: роботизирана ръка
+  cs: robotické rameno
+  da: robotarm
+  de: Roboterarm
+  el: ρομποτικός βραχίονας
+  en: robot arm
+  es: brazo robótico
+  et: robotkäsi
+  fi: robottikäsi, robottikäden
+  fr: bras robotisé
+  ga: géag róbatach
+  hr: robotska ruka
+  hu: robotkar
+  it: braccio robotico
+  lt: roboto ranka
+  lv: robotroka
+  mt: driegħ robotiku
+  nl: robotarm
+  pl: ramię robota
+  pt: braço robótico
+  ro: braț robotic
+  sk: robotické rameno
+  sl: robotska roka
+  sv: robotarm
+  see: industrial robot, robot
+
+cobot:
+  bg: cobot
+  cs: cobot
+  da: cobot
+  de: cobot
+  el: cobot
+  en: cobot
+  es: cobot
+  et: cobot
+  fi: cobot
+  fr: cobot
+  ga: cobot
+  hr: cobot
+  hu: cobot
+  it: cobot
+  lt: cobot
+  lv: cobot
+  mt: cobot
+  nl: cobot
+  pl: cobot
+  pt: cobot
+  ro: cobot
+  sk: cobot
+  sl: cobot
+  sv: cobot
+  see: industrial robot, robot
 
 production planning:
   bg: планиране на производството, управление на производството
-  cs: plánování výroby, řízení výroby, MES
+  cs: plánování výroby, řízení výroby
   da: produktionsplanlægning, produktionsstyring
-  de: Produktionsplanung, Fertigungssteuerung, MES
-  el: προγραμματισμός παραγωγής, διαχείριση παραγωγής, MES, πλάνο παραγωγής
-  en: production planning, production scheduling, MES, manufacturing execution system
-  es: planificación de la producción, control de la producción, planificar producción, gestión de producción, software MES
+  de: Produktionsplanung, Fertigungssteuerung
+  el: προγραμματισμός παραγωγής, διαχείριση παραγωγής, πλάνο παραγωγής
+  en: production planning, production scheduling
+  es: planificación de la producción, control de la producción, planificar producción, gestión de producción
   et: tootmise planeerimine, tootmise juhtimine, tootmise planeerimise, tootmise juhtimise
   fi: tuotannonsuunnittelu, tuotannonohjaus, tuotannonohjauksen
-  fr: planification de la production, ordonnancement, gestion de production, GPAO, planning de production
+  fr: planification de la production, ordonnancement, gestion de production, planning de production
   ga: pleanáil táirgthe
   hr: planiranje proizvodnje, upravljanje proizvodnjom
   hu: termeléstervezés, gyártásirányítás, termelésirányítás
-  it: pianificazione della produzione, gestione della produzione, programmazione produzione, software produzione, software MES
+  it: pianificazione della produzione, gestione della produzione, programmazione produzione
   lt: gamybos planavimas, gamybos valdymas
   lv: ražošanas plānošana, ražošanas vadība
   mt: ippjanar tal-produzzjoni
   nl: productieplanning, productiebesturing
-  pl: planowanie produkcji, zarządzanie produkcją, sterowanie produkcją, MES
+  pl: planowanie produkcji, zarządzanie produkcją, sterowanie produkcją
   pt: planeamento da produção, gestão da produção, planejamento da produção, planear produção
-  ro: planificarea producției, managementul producției, software MES
+  ro: planificarea producției, managementul producției
   sk: plánovanie výroby, riadenie výroby
   sl: načrtovanje proizvodnje, vodenje proizvodnje
   sv: produktionsplanering, produktionsstyrning
-  see: manufacturing, business software
+  see: manufacturing, business software, manufacturing execution system
+
+manufacturing execution system:
+  bg: manufacturing execution system
+  cs: manufacturing execution system, MES
+  da: manufacturing execution system
+  de: manufacturing execution system, MES
+  el: manufacturing execution system, MES
+  en: manufacturing execution system, MES
+  es: manufacturing execution system, software MES
+  et: manufacturing execution system
+  fi: manufacturing execution system
+  fr: manufacturing execution system
+  ga: manufacturing execution system
+  hr: manufacturing execution system
+  hu: manufacturing execution system
+  it: manufacturing execution system, software MES
+  lt: manufacturing execution system
+  lv: manufacturing execution system
+  mt: manufacturing execution system
+  nl: manufacturing execution system
+  pl: manufacturing execution system, MES
+  pt: manufacturing execution system
+  ro: manufacturing execution system, software MES
+  sk: manufacturing execution system
+  sl: manufacturing execution system
+  sv: manufacturing execution system
+  see: production planning, business software
 
 maintenance:
   bg: поддръжка на съоръжения, техническо обслужване, ?поддръжка, ?сервиз, профилактика на машини
-  cs: údržba strojů, údržba zařízení, servis strojů, údržba, údržbář, ?servis
+  cs: údržba strojů, údržba zařízení, servis strojů, údržba, ?servis
   da: vedligeholdelse, vedligehold, serviceeftersyn
   de: Instandhaltung, Anlagenwartung, Maschinenwartung, instand halten, Wartung
-  el: συντήρηση εξοπλισμού, τεχνική συντήρηση, συντήρηση, συντηρητής, service
-  en: equipment maintenance, plant maintenance, maintenance, servicing, maintenance engineer, maintain equipment, upkeep
-  es: mantenimiento industrial, mantenimiento de equipos, mantenimiento, mantenedor, técnico de mantenimiento, GMAO
+  el: συντήρηση εξοπλισμού, τεχνική συντήρηση, συντήρηση, service
+  en: equipment maintenance, plant maintenance, maintenance, servicing, maintain equipment, upkeep
+  es: mantenimiento industrial, mantenimiento de equipos, mantenimiento
   et: seadmete hooldus, tehniline hooldus, hooldustööd, hooldama
   fi: kunnossapito, laitehuolto, huolto, huoltaa, huollot, kunnossapidon, laitehuollon
-  fr: maintenance industrielle, entretien des équipements, GMAO, ?entretien, mainteneur, technicien de maintenance
+  fr: maintenance industrielle, entretien des équipements, ?entretien
   ga: cothabháil trealaimh, cothabháil, cothabhála
-  hr: održavanje strojeva, održavanje opreme, održavanje, serviser, ?servis
-  hu: gépkarbantartás, üzemfenntartás, berendezések karbantartása, karbantartás, karbantartani, karbantartó
-  it: manutenzione industriale, manutenzione impianti, manutenzione macchinari, manutenzione, manutentore
+  hr: održavanje strojeva, održavanje opreme, održavanje, ?servis
+  hu: gépkarbantartás, üzemfenntartás, berendezések karbantartása, karbantartás, karbantartani
+  it: manutenzione industriale, manutenzione impianti, manutenzione macchinari, manutenzione
   lt: įrangos priežiūra, įrenginių techninė priežiūra, priežiūra, techninis aptarnavimas, įrangos aptarnavimas
   lv: iekārtu apkope, tehniskā apkope, apkope, tehniskā uzturēšana, apkopju
   mt: manutenzjoni tat-tagħmir, manutenzjoni, servicing
   nl: machineonderhoud, industrieel onderhoud, technisch onderhoud, onderhoud, onderhoudsdienst
-  pl: utrzymanie ruchu, konserwacja maszyn, serwis maszyn, konserwacja, ?konserwator, przegląd maszyn, konserwować
-  pt: manutenção industrial, manutenção de equipamentos, manutenção, técnico de manutenção, manutenções
+  pl: utrzymanie ruchu, konserwacja maszyn, serwis maszyn, konserwacja, przegląd maszyn, konserwować
+  pt: manutenção industrial, manutenção de equipamentos, manutenção, manutenções
   ro: mentenanță, întreținerea echipamentelor, ?întreținere, întreținere utilaje, mentenanță industrială
-  sk: údržba strojov, údržba zariadení, údržba, údržbár, ?servis
-  sl: vzdrževanje strojev, vzdrževanje opreme, vzdrževanje, vzdrževalec, ?servis, vzdrževalca
+  sk: údržba strojov, údržba zariadení, údržba, ?servis
+  sl: vzdrževanje strojev, vzdrževanje opreme, vzdrževanje, ?servis
   sv: maskinunderhåll, industriellt underhåll, driftunderhåll, underhåll
   see: predictive maintenance, repair, spare part
 
@@ -356,105 +761,159 @@ predictive maintenance:
   cs: prediktivní údržba
   da: prædiktiv vedligeholdelse, forudsigende vedligeholdelse
   de: vorausschauende Wartung, vorausschauende Instandhaltung, Predictive Maintenance
-  el: προγνωστική συντήρηση, προληπτική συντήρηση
-  en: predictive maintenance, preventive maintenance
-  es: mantenimiento predictivo, mantenimiento preventivo
-  et: ennustav hooldus, ennetav hooldus
+  el: προγνωστική συντήρηση
+  en: predictive maintenance
+  es: mantenimiento predictivo
+  et: ennustav hooldus
   fi: ennakoiva kunnossapito, ennakoiva huolto
-  fr: maintenance prédictive, maintenance préventive
+  fr: maintenance prédictive
   ga: cothabháil thuarthach
-  hr: prediktivno održavanje, preventivno održavanje
-  hu: prediktív karbantartás, megelőző karbantartás
-  it: manutenzione predittiva, manutenzione preventiva
-  lt: nuspėjamoji priežiūra, prognozuojamoji priežiūra, prevencinė priežiūra
+  hr: prediktivno održavanje
+  hu: prediktív karbantartás
+  it: manutenzione predittiva
+  lt: nuspėjamoji priežiūra, prognozuojamoji priežiūra
   lv: prognozējošā apkope, paredzošā apkope
   mt: manutenzjoni predittiva
-  nl: voorspellend onderhoud, preventief onderhoud
-  pl: konserwacja predykcyjna, predykcyjne utrzymanie ruchu, konserwacja zapobiegawcza
-  pt: manutenção preditiva, manutenção preventiva
-  ro: mentenanță predictivă, mentenanță preventivă
-  sk: prediktívna údržba, preventívna údržba
+  nl: voorspellend onderhoud
+  pl: konserwacja predykcyjna, predykcyjne utrzymanie ruchu
+  pt: manutenção preditiva
+  ro: mentenanță predictivă
+  sk: prediktívna údržba
   sl: prediktivno vzdrževanje, napovedno vzdrževanje
-  sv: prediktivt underhåll, förebyggande underhåll
-  see: maintenance, condition monitoring, anomaly detection
+  sv: prediktivt underhåll
+  see: maintenance, condition monitoring, anomaly detection, preventive maintenance
+
+preventive maintenance:
+  bg: превантивна поддръжка
+  cs: preventivní údržba
+  da: forebyggende vedligeholdelse
+  de: vorbeugende Instandhaltung, vorbeugende Wartung
+  el: προληπτική συντήρηση
+  en: preventive maintenance
+  es: mantenimiento preventivo
+  et: ennetav hooldus
+  fi: ehkäisevä kunnossapito
+  fr: maintenance préventive
+  ga: cothabháil choisctheach
+  hr: preventivno održavanje
+  hu: megelőző karbantartás
+  it: manutenzione preventiva
+  lt: prevencinė priežiūra
+  lv: profilaktiskā apkope
+  mt: manutenzjoni preventiva
+  nl: preventief onderhoud
+  pl: konserwacja zapobiegawcza
+  pt: manutenção preventiva
+  ro: mentenanță preventivă
+  sk: preventívna údržba
+  sl: preventivno vzdrževanje
+  sv: förebyggande underhåll
+  see: predictive maintenance, maintenance
 
 condition monitoring:
-  bg: мониторинг на състоянието, вибродиагностика
-  cs: monitorování stavu strojů, vibrodiagnostika
+  bg: мониторинг на състоянието
+  cs: monitorování stavu strojů
   da: tilstandsovervågning
-  de: Zustandsüberwachung, Condition Monitoring, Schwingungsanalyse
+  de: Zustandsüberwachung, Condition Monitoring
   el: παρακολούθηση κατάστασης εξοπλισμού
-  en: condition monitoring, vibration analysis
-  es: monitorización de condición, monitorización del estado, análisis de vibraciones
-  et: seisukorra seire, vibratsiooniseire
-  fi: kunnonvalvonta, värähtelymittaus, värähtelymittauksen
-  fr: surveillance d'état, surveillance vibratoire, analyse vibratoire
+  en: condition monitoring
+  es: monitorización de condición, monitorización del estado
+  et: seisukorra seire
+  fi: kunnonvalvonta
+  fr: surveillance d'état
   ga: monatóireacht riochta
-  hr: nadzor stanja strojeva, vibrodijagnostika
-  hu: állapotfelügyelet, rezgésdiagnosztika, állapotfelügyeleti, rezgésdiagnosztikai
-  it: monitoraggio delle condizioni, analisi vibrazionale
-  lt: įrenginių būklės stebėsena, vibracijos analizė
+  hr: nadzor stanja strojeva
+  hu: állapotfelügyelet, állapotfelügyeleti
+  it: monitoraggio delle condizioni
+  lt: įrenginių būklės stebėsena
   lv: iekārtu stāvokļa uzraudzība
   mt: monitoraġġ tal-kundizzjoni
-  nl: conditiebewaking, toestandsbewaking, trillingsanalyse
-  pl: monitorowanie stanu maszyn, diagnostyka drganiowa
-  pt: monitorização de condição, análise de vibrações
-  ro: monitorizarea stării, analiza vibrațiilor
-  sk: monitorovanie stavu strojov, vibrodiagnostika
+  nl: conditiebewaking, toestandsbewaking
+  pl: monitorowanie stanu maszyn
+  pt: monitorização de condição
+  ro: monitorizarea stării
+  sk: monitorovanie stavu strojov
   sl: spremljanje stanja strojev, nadzor stanja
-  sv: tillståndsövervakning, vibrationsanalys
-  see: predictive maintenance, machine data
+  sv: tillståndsövervakning
+  see: predictive maintenance, machine data, vibration analysis
+
+vibration analysis:
+  bg: вибродиагностика
+  cs: vibrodiagnostika
+  da: vibrationsanalyse
+  de: Schwingungsanalyse
+  el: ανάλυση κραδασμών
+  en: vibration analysis
+  es: análisis de vibraciones
+  et: vibratsiooniseire
+  fi: värähtelymittaus, värähtelymittauksen
+  fr: surveillance vibratoire, analyse vibratoire
+  ga: anailís creatha
+  hr: vibrodijagnostika
+  hu: rezgésdiagnosztika, rezgésdiagnosztikai
+  it: analisi vibrazionale
+  lt: vibracijos analizė
+  lv: vibrāciju analīze
+  mt: analiżi tal-vibrazzjoni
+  nl: trillingsanalyse
+  pl: diagnostyka drganiowa
+  pt: análise de vibrações
+  ro: analiza vibrațiilor
+  sk: vibrodiagnostika
+  sl: analiza vibracij
+  sv: vibrationsanalys
+  see: condition monitoring, vibration sensor
 
 repair:
-  bg: ремонт, поправка, ремонтирам, майстор за ремонт, поправям
+  bg: ремонт, поправка, ремонтирам, поправям
   cs: oprava, opravna, opravit, opravář, spravit, opraven
-  da: reparation, reparatør, reparere, i stykker, ødelagt, fikse
-  de: Reparatur, Reparaturdienst, reparieren, Repair-Café, kaputt
+  da: reparation, reparatør, reparere, fikse
+  de: Reparatur, Reparaturdienst, reparieren
   el: επισκευή, επισκευές, επισκευάζω, service επισκευή, επιδιόρθωση
-  en: repair, repair shop, repairs, ?fix, mend, repair cafe
+  en: repair, repair shop, repairs, ?fix, mend
   es: reparación, taller de reparación, arreglar, reparar, reparaciones
   et: remont, parandus, parandama, remontima, remonditööd, remondi
-  fi: korjaus, korjaaminen, korjata, korjaukset, rikki, korjaamo, korjaamisen
-  fr: réparation, réparabilité, dépannage, Repair Café
+  fi: korjaus, korjaaminen, korjata, korjaukset, korjaamo, korjaamisen
+  fr: réparation, dépannage
   ga: deisiú, deisiúchán, deisigh, deisiúcháin, deisitheoir, deisithe, deisitheoirí
   hr: popravak, popraviti, popravci, servisiranje
-  hu: javítás, szerelő, megjavítani, szerviz, elromlott, javítani
+  hu: javítás, megjavítani, szerviz, javítani
   it: riparazione, aggiustare
   lt: taisymas, remontas, taisyti, taisykla
   lv: remonts, labošana, labot, remontēt, remontdarbi, salabot
   mt: tiswija, tiswijiet, issewwi, isewwi
-  nl: reparatie, herstelling, reparateur, kapot, repair café, repareren
+  nl: reparatie, herstelling, reparateur, repareren
   pl: naprawa, punkt napraw, naprawiać, naprawić, ?serwis, serwis napraw
   pt: reparação, conserto, arranjar, reparações, reparar
   ro: reparație, reparații
   sk: oprava, opravovňa, opraviť, opravár
   sl: popravilo, popraviti, serviser, servisiranje
-  sv: reparation, reparera, lagning, trasig, reparatör, ?laga
-  see: maintenance, spare part, car repair
+  sv: reparation, reparera, lagning, reparatör, ?laga
+  see: maintenance, spare part, car repair, repair cafe
 
 spare part:
-  bg: резервна част, резервни части, части, резервна
+  bg: резервна част, резервни части
   cs: náhradní díl, náhradní díly, náhradní součástka, náhradních součástek
   da: reservedel
   de: Ersatzteil, Ersatzteile
-  el: ανταλλακτικό, ανταλλακτικά, ανταλλακτικών κατάστημα, κομμάτια
+  el: ανταλλακτικό, ανταλλακτικά
   en: spare part, replacement part, ?spares
   es: pieza de repuesto, recambio, repuesto, piezas de recambio
   et: varuosa, varuosad, tagavaraosa
   fi: varaosa
   fr: pièce de rechange, pièce détachée
   ga: páirt bhreise, páirt spártha
-  hr: rezervni dio, rezervni dijelovi, dijelovi, rezervni
-  hu: pótalkatrész, alkatrészellátás
+  hr: rezervni dio, rezervni dijelovi
+  hu: pótalkatrész
   it: pezzo di ricambio, ricambio, parti di ricambio
-  lt: atsarginė dalis, atsarginės dalys, dalys
+  lt: atsarginė dalis, atsarginės dalys
   lv: rezerves daļa, rezerves daļas
-  mt: parti ta' riżerva, spare parts, partijiet
+  mt: parti ta' riżerva, spare parts
   nl: reserveonderdeel, vervangingsonderdeel, wisselstuk
-  pl: część zamienna, części zamienne, ?część, części zapasowe
+  pl: część zamienna, części zamienne, części zapasowe
   pt: peça sobressalente, peça de substituição, peças de reposição, sobresselentes
-  ro: piesă de schimb, piese de schimb, ?piese, ?piesă
-  sk: náhradný diel, náhradné diely, diely, náhradná súčiastka, náhradných súčiastok
+  ro: piesă de schimb, piese de schimb
+  sk: náhradný diel, náhradné diely, náhradná súčiastka, náhradných súčiastok
   sl: rezervni del, nadomestni del
   sv: reservdel
   see: repair, maintenance, component
@@ -463,62 +922,143 @@ component:
   bg: компонент, детайл, машинна част
   cs: součástka, díl, strojní součást, komponent, součástek
   da: komponent, maskindel, ?del
-  de: Bauteil, Komponente, Einzelteil, Stückliste
-  el: εξάρτημα, μηχανολογικό εξάρτημα, ρουλεμάν, βίδες
-  en: component, machine part, bill of materials, BOM, ?parts
-  es: componente, pieza mecánica, lista de materiales, ?pieza
-  et: komponent, masinaosa, detail, detailid, komponendid, laager, kruvid
-  fi: komponentti, koneenosa, osaluettelo, ?osa
-  fr: composant, pièce mécanique, nomenclature produit
+  de: Bauteil, Komponente, Einzelteil
+  el: εξάρτημα, μηχανολογικό εξάρτημα
+  en: component, machine part, ?parts
+  es: componente, pieza mecánica, ?pieza
+  et: komponent, masinaosa, detail, detailid, komponendid
+  fi: komponentti, koneenosa, ?osa
+  fr: composant, pièce mécanique
   ga: comhpháirt, comhchodanna
-  hr: komponenta, strojni dio, sastavnica, strojni dijelovi
-  hu: alkatrész, gépalkatrész, darabjegyzék, komponens
-  it: componente, parte meccanica, distinta base, componentistica
-  lt: komponentas, mašinų detalė, guoliai, varžtai
-  lv: sastāvdaļa, detaļa, mašīnu daļa, gultņi, skrūves
+  hr: komponenta, strojni dio, strojni dijelovi
+  hu: alkatrész, gépalkatrész, komponens
+  it: componente, parte meccanica, componentistica
+  lt: komponentas, mašinų detalė
+  lv: sastāvdaļa, detaļa, mašīnu daļa
   mt: komponent, parti ta' magna
-  nl: onderdeel, component, stuklijst
+  nl: onderdeel, component
   pl: podzespół, część maszyny, komponent
-  pt: componente, peça mecânica, lista de materiais, ?peça
-  ro: componentă, piesă mecanică, listă de materiale, componente mecanice
-  sk: súčiastka, komponent, kusovník, diel stroja, súčiastok
-  sl: sestavni del, komponenta, kosovnica
-  sv: komponent, maskindel, stycklista, ?delar
-  see: product, spare part, supplier
+  pt: componente, peça mecânica, ?peça
+  ro: componentă, piesă mecanică, componente mecanice
+  sk: súčiastka, komponent, diel stroja, súčiastok
+  sl: sestavni del, komponenta
+  sv: komponent, maskindel, ?delar
+  see: product, spare part, supplier, bill of materials
+
+bill of materials:
+  bg: спецификация на материалите
+  cs: kusovník
+  da: stykliste
+  de: Stückliste
+  el: κατάλογος υλικών
+  en: bill of materials, BOM
+  es: lista de materiales
+  et: materjalide loend
+  fi: osaluettelo
+  fr: nomenclature produit
+  ga: bille ábhar
+  hr: sastavnica
+  hu: darabjegyzék
+  it: distinta base
+  lt: medžiagų žiniaraštis
+  lv: materiālu saraksts
+  mt: lista tal-materjali
+  nl: stuklijst
+  pl: zestawienie materiałowe
+  pt: lista de materiais
+  ro: listă de materiale
+  sk: kusovník
+  sl: kosovnica
+  sv: stycklista
+  see: component, production planning
 
 quality control:
-  bg: контрол на качеството, управление на качеството, качество
-  cs: kontrola kvality, řízení jakosti, řízení kvality, kvalita, jakost, kvalitář
-  da: kvalitetskontrol, kvalitetsstyring, ?kvalitet, kvalitetssikring, kvalitetsledelse
-  de: Qualitätskontrolle, Qualitätssicherung, Qualitätsmanagement, Prüfprotokoll, ?Qualität, QM, Qualitätsprüfung
-  el: ποιοτικός έλεγχος, διαχείριση ποιότητας, έλεγχος ποιότητας, QA
-  en: quality control, quality assurance, quality management, product inspection, ?quality, QC, quality inspection
-  es: control de calidad, gestión de la calidad, aseguramiento de la calidad
-  et: kvaliteedikontroll, kvaliteedijuhtimine, kvaliteet, kvaliteedijuht, kvaliteedijuhtimise, kvaliteedi
-  fi: laadunvalvonta, laadunhallinta, laatujärjestelmä, laatu, laadunvarmistus, laadun, laadunvarmistuksen
-  fr: contrôle qualité, assurance qualité, management de la qualité, ?qualité, qualiticien
-  ga: rialú cáilíochta, dearbhú cáilíochta, cáilíocht táirgí
-  hr: kontrola kvalitete, upravljanje kvalitetom, kvaliteta, kontrolor kvalitete
-  hu: minőségellenőrzés, minőségbiztosítás, minőségirányítás, ?minőség, minőségellenőr
-  it: controllo qualità, gestione della qualità, assicurazione qualità
-  lt: kokybės kontrolė, kokybės valdymas, kokybė
-  lv: kvalitātes kontrole, kvalitātes vadība, kvalitāte
-  mt: kontroll tal-kwalità, assigurazzjoni tal-kwalità, kwalità, quality control
-  nl: kwaliteitscontrole, kwaliteitsborging, kwaliteitszorg, ?kwaliteit, kwaliteitsmanagement
-  pl: kontrola jakości, zarządzanie jakością, kontroler jakości, ?jakość
-  pt: controlo de qualidade, gestão da qualidade, garantia da qualidade, ?qualidade, sistema de gestão da qualidade
-  ro: controlul calității, managementul calității, asigurarea calității, ?calitate
-  sk: kontrola kvality, riadenie kvality, manažérstvo kvality, kvalita, kvalitár
-  sl: nadzor kakovosti, vodenje kakovosti, kontrola kakovosti, kakovost, kontrolor kakovosti
-  sv: kvalitetskontroll, kvalitetssäkring, kvalitetsledning, ?kvalitet, kvalitetsarbete, kvalitetsledningssystem
-  see: manufacturing, certification, product safety
+  bg: контрол на качеството
+  cs: kontrola kvality
+  da: kvalitetskontrol
+  de: Qualitätskontrolle, Qualitätsprüfung
+  el: ποιοτικός έλεγχος, έλεγχος ποιότητας
+  en: quality control, product inspection, QC, quality inspection
+  es: control de calidad
+  et: kvaliteedikontroll
+  fi: laadunvalvonta
+  fr: contrôle qualité
+  ga: rialú cáilíochta
+  hr: kontrola kvalitete
+  hu: minőségellenőrzés
+  it: controllo qualità
+  lt: kokybės kontrolė
+  lv: kvalitātes kontrole
+  mt: kontroll tal-kwalità, quality control
+  nl: kwaliteitscontrole
+  pl: kontrola jakości
+  pt: controlo de qualidade
+  ro: controlul calității
+  sk: kontrola kvality
+  sl: nadzor kakovosti, kontrola kakovosti
+  sv: kvalitetskontroll
+  see: quality management, quality assurance, manufacturing, product safety
+
+quality management:
+  bg: управление на качеството
+  cs: řízení jakosti, řízení kvality
+  da: kvalitetsstyring, kvalitetsledelse
+  de: Qualitätsmanagement, QM
+  el: διαχείριση ποιότητας
+  en: quality management
+  es: gestión de la calidad
+  et: kvaliteedijuhtimine, kvaliteedijuhtimise
+  fi: laadunhallinta, laatujärjestelmä
+  fr: management de la qualité
+  ga: bainistíocht cáilíochta
+  hr: upravljanje kvalitetom
+  hu: minőségirányítás
+  it: gestione della qualità
+  lt: kokybės valdymas
+  lv: kvalitātes vadība
+  mt: ġestjoni tal-kwalità
+  nl: kwaliteitszorg, kwaliteitsmanagement
+  pl: zarządzanie jakością
+  pt: gestão da qualidade, sistema de gestão da qualidade
+  ro: managementul calității
+  sk: riadenie kvality, manažérstvo kvality
+  sl: vodenje kakovosti
+  sv: kvalitetsledning, kvalitetsarbete, kvalitetsledningssystem
+  see: quality control, ISO 9001
+
+quality assurance:
+  bg: осигуряване на качеството
+  cs: zajištění kvality
+  da: kvalitetssikring
+  de: Qualitätssicherung
+  el: διασφάλιση ποιότητας
+  en: quality assurance
+  es: aseguramiento de la calidad
+  et: kvaliteedi tagamine
+  fi: laadunvarmistus, laadunvarmistuksen
+  fr: assurance qualité
+  ga: dearbhú cáilíochta
+  hr: osiguranje kvalitete
+  hu: minőségbiztosítás
+  it: assicurazione qualità
+  lt: kokybės užtikrinimas
+  lv: kvalitātes nodrošināšana
+  mt: assigurazzjoni tal-kwalità
+  nl: kwaliteitsborging
+  pl: zapewnienie jakości
+  pt: garantia da qualidade
+  ro: asigurarea calității
+  sk: zabezpečenie kvality
+  sl: zagotavljanje kakovosti
+  sv: kvalitetssäkring
+  see: quality control, quality management
 
 product:
   bg: продукт, изделие, стока, изделия, артикул
   cs: výrobek, produkt, zboží, výrobky, artikl
-  da: produkt, vare, artikel, varenummer, artikler, varenumre
-  de: Produkt, ?Ware, ?Artikel, Erzeugnis, ?Güter, Artikelnummer
-  el: προϊόν, προϊόντα, είδος προϊόντος, εμπόρευμα
+  da: produkt, vare, artikel, artikler
+  de: Produkt, ?Ware, ?Artikel, Erzeugnis, ?Güter
+  el: προϊόν, προϊόντα, εμπόρευμα
   en: product, goods, merchandise, products, ?item
   es: producto, mercancía, productos, ?artículo
   et: toode, kaup, kaubad
@@ -541,43 +1081,70 @@ product:
   see: product catalogue, product safety, component
 
 product catalogue:
-  bg: продуктов каталог, данни за продукти
-  cs: katalog výrobků, produktová data, katalog produktů
-  da: produktkatalog, produktdata, varekatalog
-  de: Produktkatalog, Produktdaten, Artikelstammdaten, Produktdatenbank
-  el: κατάλογος προϊόντων, δεδομένα προϊόντων
-  en: product catalogue, product data, product information, PIM
-  es: catálogo de productos, datos de producto, información de producto, ficha de producto
-  et: tootekataloog, tooteandmed
-  fi: tuoteluettelo, tuotetiedot, tuotedata
-  fr: catalogue de produits, données produit, fiche produit
-  ga: catalóg táirgí, sonraí táirge
-  hr: katalog proizvoda, podaci o proizvodima
-  hu: termékkatalógus, termékadatok
-  it: catalogo prodotti, dati di prodotto, scheda prodotto
-  lt: produktų katalogas, prekių katalogas, gaminio duomenys
-  lv: produktu katalogs, preču katalogs, produktu dati
-  mt: katalogu tal-prodotti, data tal-prodotti
-  nl: productcatalogus, productgegevens, artikelgegevens
-  pl: katalog produktów, dane produktowe, karta produktu
-  pt: catálogo de produtos, dados de produto, ficha de produto
-  ro: catalog de produse, date despre produse, cataloage de produse, fișă de produs
-  sk: katalóg výrobkov, katalóg produktov, produktové údaje
-  sl: katalog izdelkov, podatki o izdelkih
-  sv: produktkatalog, produktdata, artikeldata
-  see: product, barcode, online shop
+  bg: продуктов каталог
+  cs: katalog výrobků, katalog produktů
+  da: produktkatalog, varekatalog
+  de: Produktkatalog
+  el: κατάλογος προϊόντων
+  en: product catalogue
+  es: catálogo de productos
+  et: tootekataloog
+  fi: tuoteluettelo
+  fr: catalogue de produits
+  ga: catalóg táirgí
+  hr: katalog proizvoda
+  hu: termékkatalógus
+  it: catalogo prodotti
+  lt: produktų katalogas, prekių katalogas
+  lv: produktu katalogs, preču katalogs
+  mt: katalogu tal-prodotti
+  nl: productcatalogus
+  pl: katalog produktów
+  pt: catálogo de produtos
+  ro: catalog de produse, cataloage de produse
+  sk: katalóg výrobkov, katalóg produktov
+  sl: katalog izdelkov
+  sv: produktkatalog
+  see: product, barcode, online shop, product data
+
+product data:
+  bg: данни за продукти
+  cs: produktová data
+  da: produktdata
+  de: Produktdaten, Artikelstammdaten
+  el: δεδομένα προϊόντων
+  en: product data, product information
+  es: datos de producto, información de producto, ficha de producto
+  et: tooteandmed
+  fi: tuotetiedot, tuotedata
+  fr: données produit, fiche produit
+  ga: sonraí táirge
+  hr: podaci o proizvodima
+  hu: termékadatok
+  it: dati di prodotto, scheda prodotto
+  lt: gaminio duomenys
+  lv: produktu dati
+  mt: data tal-prodotti
+  nl: productgegevens, artikelgegevens
+  pl: dane produktowe, karta produktu
+  pt: dados de produto, ficha de produto
+  ro: date despre produse, fișă de produs
+  sk: produktové údaje
+  sl: podatki o izdelkih
+  sv: produktdata, artikeldata
+  see: product catalogue, product information management
 
 digital product passport:
   bg: цифров продуктов паспорт
   cs: digitální pas výrobku, digitální produktový pas
   da: digitalt produktpas
-  de: digitaler Produktpass, DPP, Batteriepass
+  de: digitaler Produktpass, DPP
   el: ψηφιακό διαβατήριο προϊόντος
-  en: digital product passport, DPP, battery passport
-  es: pasaporte digital de producto, pasaporte de baterías
+  en: digital product passport, DPP
+  es: pasaporte digital de producto
   et: digitaalne tootepass
-  fi: digitaalinen tuotepassi, akkupassi
-  fr: passeport numérique de produit, passeport produit numérique, passeport batterie
+  fi: digitaalinen tuotepassi
+  fr: passeport numérique de produit, passeport produit numérique
   ga: pas digiteach táirge
   hr: digitalna putovnica proizvoda
   hu: digitális termékútlevél
@@ -585,797 +1152,1742 @@ digital product passport:
   lt: skaitmeninis gaminio pasas, skaitmeninis produkto pasas
   lv: digitālā produkta pase, digitālā ražojuma pase
   mt: passaport diġitali tal-prodott
-  nl: digitaal productpaspoort, batterijpaspoort
+  nl: digitaal productpaspoort
   pl: cyfrowy paszport produktu
   pt: passaporte digital do produto
   ro: pașaport digital al produsului
   sk: digitálny pas výrobku, digitálny produktový pas
   sl: digitalni potni list izdelka
-  sv: digitalt produktpass, batteripass
-  see: product, traceability, circular economy
+  sv: digitalt produktpass
+  see: product, traceability, circular economy, battery passport
+
+battery passport:
+  bg: паспорт на батерията
+  cs: pas baterie
+  da: batteripas
+  de: Batteriepass
+  el: διαβατήριο μπαταρίας
+  en: battery passport
+  es: pasaporte de baterías
+  et: akupass
+  fi: akkupassi
+  fr: passeport batterie
+  ga: pas ceallra
+  hr: putovnica za baterije
+  hu: akkumulátor-útlevél
+  it: passaporto della batteria
+  lt: baterijos pasas
+  lv: baterijas pase
+  mt: passaport tal-batterija
+  nl: batterijpaspoort
+  pl: paszport baterii
+  pt: passaporte de bateria
+  ro: pașaportul bateriei
+  sk: pas batérie
+  sl: potni list baterije
+  sv: batteripass
+  see: digital product passport, battery
 
 traceability:
-  bg: проследимост, произход на продукта
-  cs: sledovatelnost, dohledatelnost, původ výrobku
-  da: sporbarhed, produktoprindelse, ?oprindelse
-  de: Rückverfolgbarkeit, ?Herkunftsnachweis, Chargenverfolgung, ?Herkunft
+  bg: проследимост
+  cs: sledovatelnost, dohledatelnost
+  da: sporbarhed
+  de: Rückverfolgbarkeit, Chargenverfolgung
   el: ιχνηλασιμότητα
-  en: traceability, product origin, provenance tracking, batch tracking
-  es: trazabilidad, origen del producto
+  en: traceability, provenance tracking, batch tracking
+  es: trazabilidad
   et: jälgitavus, päritolu jälgimine
-  fi: jäljitettävyys, tuotteen alkuperä, alkuperä, jäljittää, jäljitettävyyden
-  fr: traçabilité, origine des produits
+  fi: jäljitettävyys, jäljittää, jäljitettävyyden
+  fr: traçabilité
   ga: inrianaitheacht
-  hr: sljedivost, podrijetlo proizvoda
-  hu: nyomonkövethetőség, termékeredet, nyomon követhető, ?eredet, termékeredetek, ?eredetek
-  it: tracciabilità, rintracciabilità, origine del prodotto
-  lt: atsekamumas, produkto kilmė
-  lv: izsekojamība, produkta izcelsme
+  hr: sljedivost
+  hu: nyomonkövethetőség, nyomon követhető
+  it: tracciabilità, rintracciabilità
+  lt: atsekamumas
+  lv: izsekojamība
   mt: traċċabbiltà
-  nl: traceerbaarheid, herkomst producten, ?herkomst
-  pl: identyfikowalność, śledzenie pochodzenia, pochodzenie produktu
-  pt: rastreabilidade, origem do produto, rastreamento de produtos
-  ro: trasabilitate, originea produsului
-  sk: vysledovateľnosť, sledovateľnosť, pôvod výrobku
-  sl: sledljivost, poreklo izdelka
-  sv: spårbarhet, produktursprung, spåra produkter, ?ursprung
-  see: supply chain, digital product passport, barcode
+  nl: traceerbaarheid
+  pl: identyfikowalność, śledzenie pochodzenia
+  pt: rastreabilidade, rastreamento de produtos
+  ro: trasabilitate
+  sk: vysledovateľnosť, sledovateľnosť
+  sl: sledljivost
+  sv: spårbarhet, spåra produkter
+  see: supply chain, digital product passport, barcode, product origin
 
 supply chain:
   bg: верига за доставки, верига на доставките
   cs: dodavatelský řetězec, dodavatelské řetězce
-  da: forsyningskæde, leverandørkæde, supply chain, værdikæde
-  de: Lieferkette, Wertschöpfungskette, Supply Chain
+  da: forsyningskæde, leverandørkæde, supply chain
+  de: Lieferkette, Supply Chain
   el: εφοδιαστική αλυσίδα, αλυσίδα εφοδιασμού, προμηθευτική αλυσίδα, supply chain
-  en: supply chain, value chain, SCM, logistics chain
-  es: cadena de suministro, cadena de valor, supply chain, cadena logística
-  et: tarneahel, väärtusahel, tarneahelad, supply chain
-  fi: toimitusketju, hankintaketju, arvoketju, supply chain
-  fr: chaîne d'approvisionnement, chaîne logistique, supply-chain, chaîne de valeur, filière d'approvisionnement
-  ga: slabhra soláthair, slabhra luacha
+  en: supply chain, logistics chain
+  es: cadena de suministro, supply chain, cadena logística
+  et: tarneahel, tarneahelad, supply chain
+  fi: toimitusketju, hankintaketju, supply chain
+  fr: chaîne d'approvisionnement, chaîne logistique, supply-chain, filière d'approvisionnement
+  ga: slabhra soláthair
   hr: lanac opskrbe, opskrbni lanac, lanci opskrbe, dobavni lanac
-  hu: ellátási lánc, beszállítói lánc, értéklánc, supply chain, szállítói lánc
-  it: catena di fornitura, filiera, catena di approvvigionamento, supply chain, catena del valore, filiere
-  lt: tiekimo grandinė, vertės grandinė, supply chain
-  lv: piegādes ķēde, vērtības ķēde, supply chain, piegādes ķēžu, vērtības ķēžu
+  hu: ellátási lánc, beszállítói lánc, supply chain, szállítói lánc
+  it: catena di fornitura, filiera, catena di approvvigionamento, supply chain, filiere
+  lt: tiekimo grandinė, supply chain
+  lv: piegādes ķēde, supply chain, piegādes ķēžu
   mt: katina tal-provvista, ktajjen tal-provvista, supply chain
-  nl: toeleveringsketen, bevoorradingsketen, supply chain, toeleveringsketens, keten, aanvoerketen
-  pl: łańcuch dostaw, łańcuch wartości
+  nl: toeleveringsketen, bevoorradingsketen, supply chain, toeleveringsketens, aanvoerketen
+  pl: łańcuch dostaw
   pt: cadeia de abastecimento, cadeia de fornecimento, cadeia logística, supply chain, cadeia de suprimentos
-  ro: lanț de aprovizionare, lanț valoric, lanțuri de aprovizionare, supply chain, lanț logistic
-  sk: dodávateľský reťazec, hodnotový reťazec
+  ro: lanț de aprovizionare, lanțuri de aprovizionare, supply chain, lanț logistic
+  sk: dodávateľský reťazec
   sl: dobavna veriga, oskrbovalna veriga
-  sv: leveranskedja, försörjningskedja, värdekedja, supply chain, varuförsörjning
+  sv: leveranskedja, försörjningskedja, supply chain
   see: supplier, logistics, traceability, supply chain due diligence
+
+value chain:
+  bg: верига на стойността
+  cs: hodnotový řetězec
+  da: værdikæde
+  de: Wertschöpfungskette
+  el: αλυσίδα αξίας
+  en: value chain
+  es: cadena de valor
+  et: väärtusahel
+  fi: arvoketju
+  fr: chaîne de valeur
+  ga: slabhra luacha
+  hr: lanac vrijednosti
+  hu: értéklánc
+  it: catena del valore
+  lt: vertės grandinė
+  lv: vērtības ķēde, vērtības ķēžu
+  mt: katina tal-valur
+  nl: waardeketen
+  pl: łańcuch wartości
+  pt: cadeia de valor
+  ro: lanț valoric
+  sk: hodnotový reťazec
+  sl: vrednostna veriga
+  sv: värdekedja
+  see: supply chain
 
 supply chain due diligence:
   bg: надлежна проверка на веригата на доставки, дължима грижа за устойчивост
   cs: náležitá péče v dodavatelském řetězci
   da: due diligence i forsyningskæden, leverandøransvar
-  de: Lieferkettengesetz, Sorgfaltspflichten, LkSG
+  de: Lieferkettengesetz, ?Sorgfaltspflichten
   el: δέουσα επιμέλεια εφοδιαστικής αλυσίδας
-  en: supply chain due diligence, responsible sourcing, CSDDD
-  es: diligencia debida en la cadena de suministro, abastecimiento responsable
+  en: supply chain due diligence
+  es: diligencia debida en la cadena de suministro
   et: tarneahela hoolsuskohustus
-  fi: yritysvastuu toimitusketjussa, vastuullinen hankinta
-  fr: devoir de vigilance, achats responsables
+  fi: yritysvastuu toimitusketjussa
+  fr: devoir de vigilance
   ga: dícheall cuí slabhra soláthair
   hr: dužna pažnja u lancu opskrbe
   hu: ellátási lánc átvilágítás, kellő gondosság
-  it: dovuta diligenza nella catena di fornitura, approvvigionamento responsabile
-  lt: tiekimo grandinės išsamus patikrinimas, atsakingas tiekimas
+  it: dovuta diligenza nella catena di fornitura
+  lt: tiekimo grandinės išsamus patikrinimas
   lv: piegādes ķēdes pienācīga rūpība
   mt: diliġenza dovuta fil-katina tal-provvista
-  nl: ketenzorgplicht, zorgvuldigheidsplicht, verantwoorde inkoop
+  nl: ketenzorgplicht, zorgvuldigheidsplicht
   pl: należyta staranność w łańcuchu dostaw
-  pt: dever de diligência na cadeia de abastecimento, compras responsáveis
+  pt: dever de diligência na cadeia de abastecimento
   ro: diligență necesară în lanțul de aprovizionare
   sk: náležitá starostlivosť v dodávateľskom reťazci
   sl: skrbni pregled dobavne verige
-  sv: tillbörlig aktsamhet i leveranskedjan, ansvarsfulla inköp
+  sv: tillbörlig aktsamhet i leveranskedjan
   see: supply chain, fundamental rights
 
 supplier:
-  bg: доставчик, снабдител, доставчици, подизпълнител
+  bg: доставчик, снабдител, доставчици
   cs: dodavatel, subdodavatel, dodavatelský
   da: leverandør, underleverandør
   de: Lieferant, Zulieferer, Zulieferbetrieb
-  el: προμηθευτής, προμηθεύτρια, υπεργολάβος
-  en: supplier, subcontractor, vendor
-  es: proveedor, subcontratista, suministrador
-  et: tarnija, allhankija
-  fi: tavarantoimittaja, alihankkija, ?toimittaja, alihankinta
-  fr: fournisseur, sous-traitant, fournisseur industriel, sous-traitants
+  el: προμηθευτής, προμηθεύτρια
+  en: supplier, vendor
+  es: proveedor, suministrador
+  et: tarnija
+  fi: tavarantoimittaja, ?toimittaja
+  fr: fournisseur, fournisseur industriel
   ga: soláthraí, soláthróir, soláthraithe, soláthróirí, soláthróra
-  hr: dobavljač, podizvođač, kooperant, isporučitelj
-  hu: beszállító, szállító, alvállalkozó
-  it: fornitore, subfornitore, terzista, subappalto
-  lt: tiekėjas, subrangovas
-  lv: piegādātājs, apakšuzņēmējs
-  mt: fornitur, sottokuntrattur, supplier
-  nl: leverancier, toeleverancier, onderaannemer
-  pl: dostawca, poddostawca, podwykonawca, kooperant, kooperanci
-  pt: fornecedor, subcontratado, subempreiteiro
-  ro: furnizor, subcontractant, subcontractor
+  hr: dobavljač, isporučitelj
+  hu: beszállító, szállító
+  it: fornitore, subfornitore
+  lt: tiekėjas
+  lv: piegādātājs
+  mt: fornitur, supplier
+  nl: leverancier, toeleverancier
+  pl: dostawca, poddostawca
+  pt: fornecedor
+  ro: furnizor
   sk: dodávateľ, subdodávateľ, dodávateľský
-  sl: dobavitelj, podizvajalec, kooperant, podizvajalca
+  sl: dobavitelj
   sv: leverantör, underleverantör, leverantörer, underleverantörer
-  see: supply chain, purchasing
+  see: supply chain, purchasing, subcontractor
 
 purchasing:
   bg: снабдяване, отдел покупки, покупки за фирмата
-  cs: podnikový nákup, zásobování, nákupčí, nákup materiálu
+  cs: podnikový nákup, zásobování, nákup materiálu
   da: indkøb, indkøbsafdeling
   de: Einkauf, Einkaufsabteilung
   el: προμήθειες, τμήμα προμηθειών, αγορές επιχείρησης, procurement
-  en: purchasing, sourcing, e-procurement, purchase order, buying department, procurement department
-  es: compras de empresa, aprovisionamiento, orden de compra, comprador profesional, departamento de compras, central de compras
-  et: sisseost, ostujuhtimine, hankimine, sisseostja, ostujuht, sisseostu, ostujuhtimise
-  fi: yrityksen hankinnat, osto-osasto, ostotilaus, hankintapäällikkö, ostotilauksen, ostomääräys
-  fr: achats d'entreprise, approvisionnement, bon de commande, acheteur professionnel, e-achat
-  ga: ceannach corparáideach, ordú ceannaigh
-  hr: nabava, narudžbenica, nabavni, nabavljač
-  hu: beszerzés, megrendelőlap, beszerző, beszerezni
-  it: approvvigionamento, ufficio acquisti, ordine di acquisto, procurement, buyer
-  lt: įmonės pirkimai, tiekimas, pirkimų skyrius, pirkimų vadybininkas
-  lv: uzņēmuma iepirkumi, apgāde, iepirkumu speciālists, iepirkumu daļa, apgāžu
-  mt: akkwist, ordni tax-xiri, procurement, xiri tal-kumpanija
-  nl: inkoop, bedrijfsinkoop, inkooporder, inkoper, aankoopdienst
-  pl: zaopatrzenie, dział zakupów, zamówienie zakupu, zakupy firmowe, kupiec, kupcy
-  pt: aprovisionamento, compras empresariais, ordem de compra, departamento de compras, ordens de compra, central de compras
-  ro: aprovizionare, comandă de achiziție, achiziții firmă, departament achiziții, comenzi de achiziție
-  sk: podnikový nákup, zásobovanie, nákupca
-  sl: nabava, naročilnica, nabavni, nabavnik
-  sv: företagsinköp, inköpsorder, inköpsavdelning, köpa in, inköpschef
-  see: supplier, public procurement, to buy
+  en: purchasing, sourcing, buying department, procurement department
+  es: compras de empresa, aprovisionamiento, departamento de compras
+  et: sisseost, ostujuhtimine, hankimine, sisseostu, ostujuhtimise
+  fi: yrityksen hankinnat, osto-osasto
+  fr: achats d'entreprise, approvisionnement
+  ga: ceannach corparáideach
+  hr: nabava, nabavni
+  hu: beszerzés, beszerezni
+  it: approvvigionamento, ufficio acquisti, procurement
+  lt: įmonės pirkimai, tiekimas, pirkimų skyrius
+  lv: uzņēmuma iepirkumi, apgāde, iepirkumu daļa, apgāžu
+  mt: akkwist, procurement, xiri tal-kumpanija
+  nl: inkoop, bedrijfsinkoop, aankoopdienst
+  pl: zaopatrzenie, dział zakupów, zakupy firmowe
+  pt: aprovisionamento, compras empresariais, departamento de compras
+  ro: aprovizionare, achiziții firmă, departament achiziții
+  sk: podnikový nákup, zásobovanie
+  sl: nabava, nabavni
+  sv: företagsinköp, inköpsavdelning, köpa in
+  see: supplier, public procurement, to buy, purchase order
+
+purchase order:
+  bg: поръчка за покупка
+  cs: nákupní objednávka
+  da: indkøbsordre
+  de: Einkaufsbestellung
+  el: εντολή αγοράς
+  en: purchase order
+  es: orden de compra
+  et: ostutellimus
+  fi: ostotilaus, ostotilauksen, ostomääräys
+  fr: bon de commande
+  ga: ordú ceannaigh
+  hr: narudžbenica
+  hu: megrendelőlap
+  it: ordine di acquisto
+  lt: pirkimo užsakymas
+  lv: pirkuma pasūtījums
+  mt: ordni tax-xiri
+  nl: inkooporder
+  pl: zamówienie zakupu
+  pt: ordem de compra, ordens de compra
+  ro: comandă de achiziție, comenzi de achiziție
+  sk: nákupná objednávka
+  sl: naročilnica
+  sv: inköpsorder
+  see: purchasing, order
 
 inventory:
-  bg: складови наличности, инвентаризация, стокови запаси, инвентар, ревизия на склад
-  cs: zásoby, skladové zásoby, inventura
-  da: varebeholdning, lagerbeholdning, lagerstatus, lager, lagervarer, lagerføring, lagerantal
-  de: Lagerbestand, Bestand, Inventur, Vorräte, auf Lager, Warenbestand, ?Lager
-  el: απόθεμα, αποθέματα, απογραφή αποθεμάτων, αποθέματα αποθήκης, stock, στοκ
-  en: inventory, stock level, stocktaking, ?stocks, ?stock
-  es: existencias, nivel de stock, gestión de inventario, stock, inventario, control de stock
-  et: laoseis, laovaru, inventuur, laojääk, kaubavaru, varud
-  fi: varastosaldo, varastotilanne, inventaario, varastotuotteet, inventointi, varastotilanteen
-  fr: stock de marchandises, gestion des stocks, état des stocks, ?inventaire, stocks
+  bg: складови наличности, стокови запаси
+  cs: zásoby, skladové zásoby
+  da: varebeholdning, lagerbeholdning, lagerstatus, lager, lagerantal
+  de: Lagerbestand, Bestand, Vorräte, auf Lager, Warenbestand, ?Lager
+  el: απόθεμα, αποθέματα, αποθέματα αποθήκης, stock, στοκ
+  en: inventory, stock level, ?stocks, ?stock
+  es: existencias, nivel de stock, stock, inventario
+  et: laoseis, laovaru, laojääk, kaubavaru, varud
+  fi: varastosaldo, varastotilanne, varastotuotteet, varastotilanteen
+  fr: stock de marchandises, état des stocks, ?inventaire, stocks
   ga: fardal, stoc earraí
-  hr: zalihe, stanje skladišta, inventura, popis robe
-  hu: készlet, raktárkészlet, leltár, készletek, raktári készlet, leltározás, raktárkészletek
-  it: giacenza, scorte di magazzino, gestione scorte, inventario, scorte, gestione magazzino scorte
-  lt: atsargos, prekių likutis, inventorizacija, sandėlio likučiai, inventorius, prekių likučio
-  lv: krājumi, preču atlikumi, inventarizācija
+  hr: zalihe, stanje skladišta
+  hu: készlet, raktárkészlet, készletek, raktári készlet
+  it: giacenza, scorte di magazzino, inventario, scorte
+  lt: atsargos, prekių likutis, sandėlio likučiai, prekių likučio
+  lv: krājumi, preču atlikumi
   mt: inventarju, stokk, ħażniet, stock
-  nl: voorraad, voorraadbeheer, voorraadniveau, magazijnvoorraad, stock, inventaris
-  pl: stan magazynowy, zapasy, inwentaryzacja, remanent
-  pt: inventário, existências, gestão de stocks, ?stock, stocks, controlo de stocks, estoque
-  ro: inventar, stocuri de marfă, gestiune stocuri, ?stocuri, ?stoc, inventariere
-  sk: zásoby, skladové zásoby, inventúra
-  sl: zaloge, stanje zalog, inventura, popis zalog
-  sv: lagersaldo, lagerstatus, inventering, lagerhållning, lagerartiklar, ?lager
-  see: warehouse, product, purchasing
+  nl: voorraad, voorraadniveau, magazijnvoorraad, stock
+  pl: stan magazynowy, zapasy
+  pt: inventário, existências, ?stock, stocks, estoque
+  ro: inventar, stocuri de marfă, ?stocuri, ?stoc
+  sk: zásoby, skladové zásoby
+  sl: zaloge, stanje zalog
+  sv: lagersaldo, lagerstatus, lagerartiklar, ?lager
+  see: warehouse, inventory software, stocktaking, purchasing
+
+stocktaking:
+  bg: инвентаризация, ревизия на склад
+  cs: inventura
+  da: lageroptælling
+  de: Inventur
+  el: απογραφή αποθεμάτων
+  en: stocktaking
+  es: recuento de inventario
+  et: inventuur
+  fi: inventaario, inventointi
+  fr: inventaire physique
+  ga: stocáireamh
+  hr: inventura, popis robe
+  hu: leltár, leltározás
+  it: inventario fisico
+  lt: inventorizacija
+  lv: inventarizācija
+  mt: stocktaking
+  nl: inventarisatie
+  pl: inwentaryzacja, remanent
+  pt: inventariação
+  ro: inventariere
+  sk: inventúra
+  sl: inventura, popis zalog
+  sv: inventering
+  see: inventory, inventory software
 
 asset management:
   bg: управление на дълготрайни активи, управление на съоръжения
-  cs: správa majetku, evidence majetku, majetek firmy, dlouhodobý majetek
+  cs: správa majetku
   da: anlægsforvaltning, aktivstyring
-  de: Anlagenmanagement, Anlagenverwaltung, Verwaltungsschale
+  de: Anlagenmanagement, Anlagenverwaltung
   el: διαχείριση παγίων, διαχείριση εξοπλισμού
-  en: equipment register, asset tracking, physical asset management, ?asset management
-  es: gestión de activos físicos, gestión de equipos, seguimiento de activos
-  et: varahaldus, seadmete register
-  fi: omaisuudenhallinta, laiterekisteri
-  fr: gestion des équipements, gestion du patrimoine technique, suivi des actifs
+  en: physical asset management, ?asset management
+  es: gestión de activos físicos, gestión de equipos
+  et: varahaldus
+  fi: omaisuudenhallinta
+  fr: gestion des équipements, gestion du patrimoine technique
   ga: bainistíocht sócmhainní fisiceacha
-  hr: upravljanje imovinom, evidencija opreme, osnovna sredstva, dugotrajna imovina
-  hu: eszközgazdálkodás, eszköznyilvántartás
-  it: gestione degli asset, gestione attrezzature, registro cespiti
-  lt: turto valdymas, įrangos apskaita
-  lv: aktīvu pārvaldība, iekārtu uzskaite, iekārtu uzskaišu
+  hr: upravljanje imovinom
+  hu: eszközgazdálkodás
+  it: gestione degli asset, gestione attrezzature
+  lt: turto valdymas
+  lv: aktīvu pārvaldība
   mt: ġestjoni tal-assi fiżiċi
   nl: assetbeheer, assetmanagement, materieelbeheer
-  pl: zarządzanie majątkiem, ewidencja środków trwałych, środki trwałe, majątek firmy
+  pl: zarządzanie majątkiem
   pt: gestão de ativos físicos, gestão de equipamentos
-  ro: gestiunea activelor, evidența echipamentelor
-  sk: správa majetku, evidencia majetku, majetok firmy, dlhodobý majetok
-  sl: upravljanje sredstev, evidenca opreme, osnovna sredstva, premoženje podjetja
-  sv: anläggningsförvaltning, utrustningsregister
-  see: maintenance, facility management
+  ro: gestiunea activelor
+  sk: správa majetku
+  sl: upravljanje sredstev
+  sv: anläggningsförvaltning
+  see: maintenance, facility management, asset tracking
 
 engineering:
-  bg: инженерство, инженерингови услуги, инженер, проектант, инженерен, инженерни
-  cs: inženýrství, projekční kancelář, inženýr, konstruktér, projektant
-  da: ingeniørarbejde, rådgivende ingeniør, ingeniør, rådgivende ingeniørfirma, ingeniørfirma
-  de: Ingenieurwesen, Ingenieurbüro, Konstruktionsbüro, Ingenieur, Engineering, Konstruktion, Ingenieurwissenschaften
-  el: μηχανικός, ?μηχανική, τεχνικό γραφείο, μελετητής, μηχανολόγος
-  en: engineering, engineer, engineering office, engineers, engineering firm
-  es: ingeniería, ingeniero, oficina técnica
-  et: insenertehnika, insener, projekteerimisbüroo, inseneribüroo, projekteerimine, projekteerija, projekteerimise
-  fi: insinööritoimisto, insinööri, konetekniikka, suunnittelutoimisto
-  fr: ingénierie, bureau d'études, ingénieur, ingénierie industrielle
-  ga: innealtóireacht, innealtóir, innealtóirí, innealtóra
-  hr: inženjerstvo, inženjer, projektant, projektni ured, inženjering
-  hu: mérnöki szolgáltatás, mérnök, mérnökiroda, mérnökök, mérnöki iroda, tervezőiroda
-  it: ingegneria, ingegnere, studio di ingegneria, ?progettazione
-  lt: inžinerija, inžinierius, inžinieriai, inžinerinis, projektavimas
-  lv: inženierija, inženieris, inženiertehnisks, projektēšana
-  mt: inġinerija, inġinier, engineer
-  nl: techniek, ingenieursbureau, ingenieur, engineering, technisch bureau
-  pl: inżynieria, inżynier, biuro projektowe, inżynierowie, inżynieryjny, konstruktor
-  pt: engenharia, engenheiro, gabinete de engenharia
-  ro: inginerie, inginer, birou de proiectare
-  sk: inžinierstvo, inžinier, projekčná kancelária, konštruktér, projektant
-  sl: inženiring, inženir, inženirstvo, inženirji, projektant, konstruktor, projektivni biro
-  sv: ingenjörskonst, ingenjör, teknikkonsult, ingenjörer, teknisk konsult, konstruktör
-  see: product development, computer-aided design, civil engineering
+  bg: инженерство, инженерингови услуги, инженерен, инженерни
+  cs: inženýrství
+  da: ingeniørarbejde
+  de: Ingenieurwesen, Engineering, Ingenieurwissenschaften
+  el: ?μηχανική
+  en: engineering, engineering services
+  es: ingeniería
+  et: insenertehnika
+  fi: insinööritieteet
+  fr: ingénierie, ingénierie industrielle
+  ga: innealtóireacht
+  hr: inženjerstvo, inženjering
+  hu: mérnöki szolgáltatás
+  it: ingegneria
+  lt: inžinerija, inžinerinis
+  lv: inženierija, inženiertehnisks
+  mt: inġinerija
+  nl: techniek, engineering
+  pl: inżynieria, inżynieryjny
+  pt: engenharia
+  ro: inginerie
+  sk: inžinierstvo
+  sl: inženiring, inženirstvo
+  sv: ingenjörskonst
+  see: product development, engineer, civil engineering, engineering office
+
+engineering office:
+  bg: инженерно бюро
+  cs: projekční kancelář
+  da: rådgivende ingeniørfirma, ingeniørfirma
+  de: Ingenieurbüro, Konstruktionsbüro
+  el: τεχνικό γραφείο
+  en: engineering office, engineering firm
+  es: oficina técnica
+  et: projekteerimisbüroo, inseneribüroo
+  fi: insinööritoimisto, suunnittelutoimisto
+  fr: bureau d'études
+  ga: gnólacht innealtóireachta
+  hr: projektni ured
+  hu: mérnökiroda, mérnöki iroda, tervezőiroda
+  it: studio di ingegneria
+  lt: inžinerijos biuras
+  lv: inženieru birojs
+  mt: ditta tal-inġinerija
+  nl: ingenieursbureau, technisch bureau
+  pl: biuro projektowe
+  pt: gabinete de engenharia
+  ro: birou de proiectare
+  sk: projekčná kancelária
+  sl: projektivni biro
+  sv: teknikkonsult, teknisk konsult
+  see: engineering, engineer
 
 product development:
-  bg: разработване на продукти, продуктов дизайн, прототип, дизайн на продукт
-  cs: vývoj výrobků, vývoj produktu, průmyslový design, prototyp, designér
-  da: produktudvikling, industrielt design, prototype
-  de: Produktentwicklung, Produktdesign, Prototyp, PLM
-  el: ανάπτυξη προϊόντων, βιομηχανικός σχεδιασμός, πρωτότυπο προϊόντος, σχεδιασμός προϊόντων
-  en: product development, product design, prototype, PLM
-  es: desarrollo de producto, diseño industrial, prototipo, diseño de producto, PLM
-  et: tootearendus, tootedisain, prototüüp, prototüübid, tootearendaja
-  fi: tuotekehitys, teollinen muotoilu, prototyyppi, tuotekehityksen
-  fr: développement produit, conception de produits, design industriel, prototype, design produit, prototypage, PLM
-  ga: forbairt táirgí, dearadh táirgí, fréamhshamhail
-  hr: razvoj proizvoda, industrijski dizajn, prototip
-  hu: termékfejlesztés, terméktervezés, prototípus
-  it: sviluppo prodotto, design industriale, prototipo, progettazione prodotto, PLM, design di prodotto
-  lt: produktų kūrimas, gaminių projektavimas, prototipas, produkto dizainas
-  lv: produktu izstrāde, produktu dizains, prototips, produktu izstrāžu
-  mt: żvilupp tal-prodott, disinn tal-prodott, prototip
-  nl: productontwikkeling, productontwerp, prototype, productontwerper, prototypes
-  pl: rozwój produktu, wzornictwo przemysłowe, prototyp, projektowanie produktu
-  pt: desenvolvimento de produto, design industrial, protótipo, design de produto, PLM
-  ro: dezvoltare de produs, design industrial, prototip, prototipuri, design de produs
-  sk: vývoj výrobkov, vývoj produktu, priemyselný dizajn, prototyp, dizajnér výrobkov
-  sl: razvoj izdelkov, industrijsko oblikovanje, prototip
-  sv: produktutveckling, industridesign, prototyp
-  see: innovation, engineering, product
+  bg: разработване на продукти
+  cs: vývoj výrobků, vývoj produktu
+  da: produktudvikling
+  de: Produktentwicklung
+  el: ανάπτυξη προϊόντων
+  en: product development
+  es: desarrollo de producto
+  et: tootearendus
+  fi: tuotekehitys, tuotekehityksen
+  fr: développement produit
+  ga: forbairt táirgí
+  hr: razvoj proizvoda
+  hu: termékfejlesztés
+  it: sviluppo prodotto
+  lt: produktų kūrimas
+  lv: produktu izstrāde, produktu izstrāžu
+  mt: żvilupp tal-prodott
+  nl: productontwikkeling
+  pl: rozwój produktu
+  pt: desenvolvimento de produto
+  ro: dezvoltare de produs
+  sk: vývoj výrobkov, vývoj produktu
+  sl: razvoj izdelkov
+  sv: produktutveckling
+  see: innovation, engineering, product design, prototype
+
+product design:
+  bg: продуктов дизайн, дизайн на продукт
+  cs: průmyslový design
+  da: industrielt design
+  de: Produktdesign
+  el: βιομηχανικός σχεδιασμός, σχεδιασμός προϊόντων
+  en: product design
+  es: diseño industrial, diseño de producto
+  et: tootedisain
+  fi: teollinen muotoilu
+  fr: conception de produits, design industriel, design produit
+  ga: dearadh táirgí
+  hr: industrijski dizajn
+  hu: terméktervezés
+  it: design industriale, progettazione prodotto, design di prodotto
+  lt: gaminių projektavimas, produkto dizainas
+  lv: produktu dizains
+  mt: disinn tal-prodott
+  nl: productontwerp
+  pl: wzornictwo przemysłowe, projektowanie produktu
+  pt: design industrial, design de produto
+  ro: design industrial, design de produs
+  sk: priemyselný dizajn
+  sl: industrijsko oblikovanje
+  sv: industridesign
+  see: product development, computer-aided design
+
+prototype:
+  bg: прототип
+  cs: prototyp
+  da: prototype
+  de: Prototyp
+  el: πρωτότυπο προϊόντος
+  en: prototype
+  es: prototipo
+  et: prototüüp, prototüübid
+  fi: prototyyppi
+  fr: prototype, prototypage
+  ga: fréamhshamhail
+  hr: prototip
+  hu: prototípus
+  it: prototipo
+  lt: prototipas
+  lv: prototips
+  mt: prototip
+  nl: prototype, prototypes
+  pl: prototyp
+  pt: protótipo
+  ro: prototip, prototipuri
+  sk: prototyp
+  sl: prototip
+  sv: prototyp
+  see: product development, proof of concept
+
+product lifecycle management:
+  bg: PLM, product lifecycle management
+  cs: PLM, product lifecycle management
+  da: PLM, product lifecycle management
+  de: PLM, product lifecycle management
+  el: PLM, product lifecycle management
+  en: PLM, product lifecycle management
+  es: PLM, product lifecycle management
+  et: PLM, product lifecycle management
+  fi: PLM, product lifecycle management
+  fr: PLM, product lifecycle management
+  ga: PLM, product lifecycle management
+  hr: PLM, product lifecycle management
+  hu: PLM, product lifecycle management
+  it: PLM, product lifecycle management
+  lt: PLM, product lifecycle management
+  lv: PLM, product lifecycle management
+  mt: PLM, product lifecycle management
+  nl: PLM, product lifecycle management
+  pl: PLM, product lifecycle management
+  pt: PLM, product lifecycle management
+  ro: PLM, product lifecycle management
+  sk: PLM, product lifecycle management
+  sl: PLM, product lifecycle management
+  sv: PLM, product lifecycle management
+  see: product development, product data
 
 3D printing:
-  bg: 3D печат, триизмерен печат, адитивно производство, 3D принтер, 3D принтиране
-  cs: 3D tisk, aditivní výroba, 3D tiskárna, tisk 3D, 3D tiskáren
+  bg: 3D печат, триизмерен печат, адитивно производство, 3D принтиране
+  cs: 3D tisk, aditivní výroba, tisk 3D
   da: 3D-print, additiv fremstilling, 3D-printing
   de: 3D-Druck, additive Fertigung
-  el: τρισδιάστατη εκτύπωση, προσθετική κατασκευή, 3D printing, 3D εκτυπωτής, 3D εκτύπωση
-  en: 3D printing, additive manufacturing, 3D printer
-  es: impresión 3D, fabricación aditiva, impresora 3D, imprimir en 3D
-  et: 3D printimine, kihtlisandustootmine, 3D printer, 3D-print, 3D prindi teenus, kihtlisandustootmise
-  fi: 3D-tulostus, ainetta lisäävä valmistus, 3D-tulostin, 3D-tulostuksen, 3D-tulostimen
-  fr: impression 3D, fabrication additive, imprimante 3D
-  ga: priontáil 3D, priontáil 3T, déantúsaíocht bhreiseáin, printéir 3T, clódóireacht 3T
-  hr: 3D ispis, aditivna proizvodnja, 3D printer, 3D print, 3D printanje
-  hu: 3D nyomtatás, additív gyártás, 3D nyomtató
-  it: stampa 3D, manifattura additiva, stampante 3D
-  lt: 3D spausdinimas, adityvioji gamyba, 3D spausdintuvas, 3D printeris, 3D spauda
-  lv: 3D drukāšana, 3D druka, aditīvā ražošana, 3D printeris, 3D printēšana
-  mt: stampar 3D, manifattura addittiva, 3D printer, 3D printing, printer 3D
-  nl: 3D-printen, additieve productie, 3D-printer
-  pl: druk 3D, wytwarzanie przyrostowe, drukarka 3D
-  pt: impressão 3D, fabrico aditivo, impressora 3D, imprimir em 3D
+  el: τρισδιάστατη εκτύπωση, προσθετική κατασκευή, 3D printing, 3D εκτύπωση
+  en: 3D printing, additive manufacturing
+  es: impresión 3D, fabricación aditiva, imprimir en 3D
+  et: 3D printimine, kihtlisandustootmine, 3D-print, 3D prindi teenus, kihtlisandustootmise
+  fi: 3D-tulostus, ainetta lisäävä valmistus, 3D-tulostuksen
+  fr: impression 3D, fabrication additive
+  ga: priontáil 3D, priontáil 3T, déantúsaíocht bhreiseáin, clódóireacht 3T
+  hr: 3D ispis, aditivna proizvodnja, 3D print, 3D printanje
+  hu: 3D nyomtatás, additív gyártás
+  it: stampa 3D, manifattura additiva
+  lt: 3D spausdinimas, adityvioji gamyba, 3D spauda
+  lv: 3D drukāšana, 3D druka, aditīvā ražošana, 3D printēšana
+  mt: stampar 3D, manifattura addittiva, 3D printing
+  nl: 3D-printen, additieve productie
+  pl: druk 3D, wytwarzanie przyrostowe
+  pt: impressão 3D, fabrico aditivo, imprimir em 3D
   ro: imprimare 3D, printare 3D, fabricație aditivă
-  sk: 3D tlač, aditívna výroba, 3D tlačiareň
-  sl: 3D tisk, aditivna proizvodnja, 3D tiskalnik, 3D print
-  sv: 3D-utskrift, 3D-skrivare, additiv tillverkning, 3D-printer, 3D-printing
-  see: manufacturing, computer-aided design
+  sk: 3D tlač, aditívna výroba
+  sl: 3D tisk, aditivna proizvodnja, 3D print
+  sv: 3D-utskrift, additiv tillverkning, 3D-printing
+  see: manufacturing, computer-aided design, 3D printer
+
+3D printer:
+  bg: 3D принтер
+  cs: 3D tiskárna, 3D tiskáren
+  da: 3D-printer
+  de: 3D-Drucker
+  el: 3D εκτυπωτής
+  en: 3D printer
+  es: impresora 3D
+  et: 3D printer
+  fi: 3D-tulostin, 3D-tulostimen
+  fr: imprimante 3D
+  ga: printéir 3T
+  hr: 3D printer
+  hu: 3D nyomtató
+  it: stampante 3D
+  lt: 3D spausdintuvas, 3D printeris
+  lv: 3D printeris
+  mt: 3D printer, printer 3D
+  nl: 3D-printer
+  pl: drukarka 3D
+  pt: impressora 3D
+  ro: imprimantă 3D
+  sk: 3D tlačiareň
+  sl: 3D tiskalnik
+  sv: 3D-skrivare, 3D-printer
+  see: 3D printing
 
 material:
-  bg: материал, свойства на материалите, материалознание
-  cs: materiál, materiálové vlastnosti, materiálový výzkum, materiálový
-  da: materiale, materialeegenskaber
-  de: Werkstoff, Material, Werkstoffdaten, Materialforschung, Materialien
-  el: υλικά, επιστήμη υλικών, ιδιότητες υλικών, υλικό κατασκευής
-  en: material, materials, material properties, materials science
-  es: material, materiales, ciencia de materiales, composites, materiales compuestos
-  et: materjal, materjaliteadus, materjalid
-  fi: materiaali, materiaalitiede, materiaalitieteen
-  fr: matériau, matériaux, science des matériaux, composites, matériaux composites
-  ga: ábhar déantúsaíochta, eolaíocht na n-ábhar, ábhair déantúsaíochta
-  hr: materijal, znanost o materijalima
-  hu: anyagtudomány, anyagjellemzők, alapanyag, anyagok
-  it: materiale, materiali, scienza dei materiali
-  lt: medžiaga, medžiagotyra, medžiagų savybės
-  lv: materiāls, materiālzinātne
-  mt: materjal, xjenza tal-materjali
-  nl: materiaal, materiaalkunde, materiaaleigenschappen, materialen
-  pl: materiał, materiałoznawstwo, właściwości materiałów
-  pt: material, materiais, ciência dos materiais
-  ro: material, materiale, știința materialelor
-  sk: materiál, materiálové vlastnosti, materiálový
-  sl: material, materiali, znanost o materialih
-  sv: material, materialvetenskap, materialegenskaper
-  see: raw material, metal, plastic
+  bg: материал
+  cs: materiál, materiálový
+  da: materiale
+  de: Werkstoff, Material, Materialien
+  el: υλικά, υλικό κατασκευής
+  en: material, materials
+  es: material, materiales
+  et: materjal, materjalid
+  fi: materiaali
+  fr: matériau, matériaux
+  ga: ábhar déantúsaíochta, ábhair déantúsaíochta
+  hr: materijal
+  hu: anyagok
+  it: materiale, materiali
+  lt: medžiaga
+  lv: materiāls
+  mt: materjal
+  nl: materiaal, materialen
+  pl: materiał
+  pt: material, materiais
+  ro: material, materiale
+  sk: materiál, materiálový
+  sl: material, materiali
+  sv: material
+  see: raw material, metal, plastic, materials science
+
+materials science:
+  bg: материалознание
+  cs: materiálový výzkum
+  da: materialevidenskab
+  de: Materialforschung, Materialwissenschaft
+  el: επιστήμη υλικών
+  en: materials science
+  es: ciencia de materiales
+  et: materjaliteadus
+  fi: materiaalitiede, materiaalitieteen
+  fr: science des matériaux
+  ga: eolaíocht na n-ábhar
+  hr: znanost o materijalima
+  hu: anyagtudomány
+  it: scienza dei materiali
+  lt: medžiagotyra
+  lv: materiālzinātne
+  mt: xjenza tal-materjali
+  nl: materiaalkunde
+  pl: materiałoznawstwo
+  pt: ciência dos materiais
+  ro: știința materialelor
+  sk: náuka o materiáloch
+  sl: znanost o materialih
+  sv: materialvetenskap
+  see: material, research
 
 raw material:
-  bg: суровина, суровини, критични суровини
-  cs: surovina, suroviny, kritické suroviny, surovinový
+  bg: суровина, суровини
+  cs: surovina, suroviny, surovinový
   da: råstof, råmateriale, råvare
-  de: Rohstoff, Rohstoffe, kritische Rohstoffe, seltene Erden
-  el: πρώτη ύλη, πρώτες ύλες, σπάνιες γαίες, λίθιο
-  en: raw material, critical raw materials, rare earths, commodity, lithium, critical minerals
-  es: materia prima, materias primas, tierras raras, litio, minerales críticos
-  et: tooraine, toore, haruldased muldmetallid, toormaterjal, toormaterjali
-  fi: raaka-aine, kriittiset raaka-aineet, harvinaiset maametallit
-  fr: matière première, matières premières critiques, terres rares, lithium, métaux rares
+  de: Rohstoff, Rohstoffe
+  el: πρώτη ύλη, πρώτες ύλες
+  en: raw material, commodity
+  es: materia prima, materias primas
+  et: tooraine, toore, toormaterjal, toormaterjali
+  fi: raaka-aine
+  fr: matière première
   ga: amhábhar, amhábhair
-  hr: sirovina, sirovine, kritične sirovine, sirovinski
-  hu: nyersanyag, kritikus nyersanyagok, ritkaföldfémek
-  it: materia prima, materie prime, terre rare, litio, minerali critici, materiali critici
-  lt: žaliava, žaliavos, retieji žemės elementai
-  lv: izejviela, izejvielas, retzemju metāli
-  mt: materja prima, materja prima kritika
-  nl: grondstof, grondstoffen, zeldzame aardmetalen
-  pl: surowiec, surowce krytyczne, metale ziem rzadkich, surowce
-  pt: matéria-prima, matérias primas, terras raras, lítio, minerais críticos
-  ro: materie primă, materii prime, pământuri rare, litiu
-  sk: surovina, suroviny, kritické suroviny, surovinový
-  sl: surovina, surovine, redke zemlje
-  sv: råvara, råmaterial, sällsynta jordartsmetaller
-  see: mining, material, metal
+  hr: sirovina, sirovine, sirovinski
+  hu: nyersanyag
+  it: materia prima, materie prime
+  lt: žaliava, žaliavos
+  lv: izejviela, izejvielas
+  mt: materja prima
+  nl: grondstof, grondstoffen
+  pl: surowiec, surowce
+  pt: matéria-prima, matérias primas
+  ro: materie primă, materii prime
+  sk: surovina, suroviny, surovinový
+  sl: surovina, surovine
+  sv: råvara, råmaterial
+  see: mining, material, metal, critical raw materials
+
+critical raw materials:
+  bg: критични суровини
+  cs: kritické suroviny
+  da: kritiske råstoffer
+  de: kritische Rohstoffe
+  el: κρίσιμες πρώτες ύλες
+  en: critical raw materials, critical minerals
+  es: minerales críticos
+  et: kriitilised toorained
+  fi: kriittiset raaka-aineet
+  fr: matières premières critiques
+  ga: amhábhair chriticiúla
+  hr: kritične sirovine
+  hu: kritikus nyersanyagok
+  it: minerali critici, materiali critici
+  lt: svarbiausios žaliavos
+  lv: kritiski svarīgās izejvielas
+  mt: materja prima kritika
+  nl: kritieke grondstoffen
+  pl: surowce krytyczne
+  pt: minerais críticos
+  ro: materii prime critice
+  sk: kritické suroviny
+  sl: kritične surovine
+  sv: kritiska råvaror
+  see: raw material, rare earths, supply shortage
+
+rare earths:
+  bg: редкоземни елементи
+  cs: vzácné zeminy
+  da: sjældne jordarter
+  de: seltene Erden
+  el: σπάνιες γαίες
+  en: rare earths
+  es: tierras raras
+  et: haruldased muldmetallid
+  fi: harvinaiset maametallit
+  fr: terres rares
+  ga: tearc-chréanna
+  hr: rijetki zemni elementi
+  hu: ritkaföldfémek
+  it: terre rare
+  lt: retieji žemės elementai
+  lv: retzemju metāli
+  mt: materjali tal-art rari
+  nl: zeldzame aardmetalen
+  pl: metale ziem rzadkich
+  pt: terras raras
+  ro: pământuri rare
+  sk: vzácne zeminy
+  sl: redke zemlje
+  sv: sällsynta jordartsmetaller
+  see: raw material, critical raw materials
+
+lithium:
+  bg: литий
+  cs: lithium
+  da: litium
+  de: Lithium
+  el: λίθιο
+  en: lithium
+  es: litio
+  et: liitium
+  fi: litium
+  fr: lithium
+  ga: litiam
+  hr: litij
+  hu: lítium
+  it: litio
+  lt: litis
+  lv: litijs
+  mt: litju
+  nl: lithium
+  pl: ?lit
+  pt: lítio
+  ro: litiu
+  sk: lítium
+  sl: litij
+  sv: litium
+  see: raw material, critical raw materials, battery
 
 metal:
-  bg: метал, алуминий, цветни метали, ?мед, метален, сребро, мед и алуминий
-  cs: kov, hliník, měď, kovový, stříbro, stříber
-  da: metal, aluminium, kobber, guld, sølv
-  de: Metall, Aluminium, Kupfer, Metalllegierung, Gold, Silber
-  el: μέταλλο, αλουμίνιο, χαλκός, χρυσός και ασήμι, μεταλλικός
-  en: metal, aluminium, copper, zinc
-  es: metal, aluminio, cobre, cinc
-  et: metall, alumiinium, vask, metallid, hõbe, vanametall, vanametalli
-  fi: metalli, alumiini, kupari, kulta, hopea
-  fr: métal, aluminium, cuivre, métallique, zinc
-  ga: miotal, alúmanam, copar, miotail, ór
-  hr: metal, aluminij, bakar, metalni, zlato, srebro
-  hu: fém, alumínium, réz, ezüst
-  it: metallo, alluminio, rame, zinco
-  lt: metalas, aliuminis, varis, auksas, sidabras
-  lv: metāls, alumīnijs, varš, zelts, sudrabs, metāllūžņi
-  mt: metall, aluminju, ram, deheb, fidda
-  nl: metaal, aluminium, koper, goud, zilver
-  pl: metal, aluminium, miedź, złoto, srebro
-  pt: metal, alumínio, cobre, zinco
-  ro: metal, aluminiu, cupru, zinc
-  sk: kov, hliník, meď, kovový, zlato, striebro
-  sl: kovina, aluminij, baker, kovinski, zlato, srebro
-  sv: metall, aluminium, koppar, guld, silver, legering
-  see: steel, metalworking, raw material
+  bg: метал, метален
+  cs: kov, kovový
+  da: metal
+  de: Metall
+  el: μέταλλο, μεταλλικός
+  en: metal
+  es: metal
+  et: metall, metallid
+  fi: metalli
+  fr: métal, métallique
+  ga: miotal, miotail
+  hr: metal, metalni
+  hu: fém
+  it: metallo
+  lt: metalas
+  lv: metāls
+  mt: metall
+  nl: metaal
+  pl: metal
+  pt: metal
+  ro: metal
+  sk: kov, kovový
+  sl: kovina, kovinski
+  sv: metall
+  see: steel, metalworking, aluminium, copper
+
+aluminium:
+  bg: алуминий
+  cs: hliník
+  da: aluminium
+  de: Aluminium
+  el: αλουμίνιο
+  en: aluminium
+  es: aluminio
+  et: alumiinium
+  fi: alumiini
+  fr: aluminium
+  ga: alúmanam
+  hr: aluminij
+  hu: alumínium
+  it: alluminio
+  lt: aliuminis
+  lv: alumīnijs
+  mt: aluminju
+  nl: aluminium
+  pl: aluminium
+  pt: alumínio
+  ro: aluminiu
+  sk: hliník
+  sl: aluminij
+  sv: aluminium
+  see: metal
 
 steel:
-  bg: стомана, желязо, черна металургия, стоманен, железен
-  cs: ocel, železo, hutnictví, ocelový, železný, hutě, ocelárna
-  da: stål, jern, stålværk, stålindustri, jernvarer
-  de: Stahl, Eisen, Stahlwerk
-  el: χάλυβας, σίδηρος, ατσάλι, σίδερο, ανοξείδωτο, χαλυβουργία
-  en: steel, iron, steelworks, stainless steel, steel mill
-  es: acero, hierro, siderurgia, aceros, acería, inoxidable, siderúrgico
-  et: teras, terasetööstus, raud, teraskonstruktsioon
-  fi: teräs, rauta, terästeollisuus, terästehdas, rautatuotteet, teräksen, terästeollisuuden
-  fr: acier, sidérurgie, aciérie, ?fer, inox
-  ga: cruach, iarann, iarainn
-  hr: čelik, željezo, čelični, čeličana, željezara
-  hu: acél, vas, acélipar, vasmű, acélszerkezet, vasművek, acélszerkezetek
-  it: acciaio, ferro, siderurgia, acciaieria, inox
-  lt: plienas, geležis
-  lv: tērauds, dzelzs
-  mt: azzar, ħadid, stainless steel
-  nl: staal, ijzer, staalfabriek, staalindustrie
-  pl: stal, żelazo, hutnictwo, huta, żelazny
-  pt: aço, siderurgia, ?ferro, aços, inox
-  ro: oțel, siderurgie, fier, oțeluri, inox, combinat siderurgic
-  sk: oceľ, železo, hutníctvo, oceľový, železný, U.S. Steel, hutníctvo železa
-  sl: jeklo, železo, jeklen, jeklarna, železarna, jekel
-  sv: stål, järn, stålverk, stålindustri, järnverk
-  see: metal, metalworking
+  bg: стомана, стоманен
+  cs: ocel, ocelový
+  da: stål
+  de: Stahl
+  el: χάλυβας, ατσάλι
+  en: steel
+  es: acero, aceros
+  et: teras
+  fi: teräs, teräksen
+  fr: acier
+  ga: cruach
+  hr: čelik, čelični
+  hu: acél
+  it: acciaio
+  lt: plienas
+  lv: tērauds
+  mt: azzar
+  nl: staal
+  pl: stal
+  pt: aço, aços
+  ro: oțel, oțeluri
+  sk: oceľ, oceľový
+  sl: jeklo, jeklen, jekel
+  sv: stål
+  see: metal, metalworking, iron, steel industry
+
+iron:
+  bg: желязо, железен
+  cs: železo, železný
+  da: jern
+  de: Eisen
+  el: σίδηρος, σίδερο
+  en: iron
+  es: hierro
+  et: raud
+  fi: rauta
+  fr: ?fer
+  ga: iarann, iarainn
+  hr: željezo
+  hu: vas
+  it: ferro
+  lt: geležis
+  lv: dzelzs
+  mt: ħadid
+  nl: ijzer
+  pl: żelazo, żelazny
+  pt: ?ferro
+  ro: fier
+  sk: železo, železný
+  sl: železo
+  sv: järn
+  see: steel, metal, iron ore
+
+steel industry:
+  bg: черна металургия
+  cs: hutnictví, hutě, ocelárna
+  da: stålværk, stålindustri
+  de: Stahlwerk, Stahlindustrie
+  el: χαλυβουργία
+  en: steelworks, steel mill, steel industry
+  es: siderurgia, acería, siderúrgico
+  et: terasetööstus
+  fi: terästeollisuus, terästehdas, terästeollisuuden
+  fr: sidérurgie, aciérie
+  ga: tionscal cruach
+  hr: čeličana, željezara
+  hu: acélipar, vasmű, vasművek
+  it: siderurgia, acciaieria
+  lt: plieno pramonė
+  lv: tērauda rūpniecība
+  mt: industrija tal-azzar
+  nl: staalfabriek, staalindustrie
+  pl: hutnictwo, huta
+  pt: siderurgia
+  ro: siderurgie, combinat siderurgic
+  sk: hutníctvo, hutníctvo železa
+  sl: jeklarna, železarna
+  sv: stålverk, stålindustri, järnverk
+  see: steel, industry
 
 metalworking:
-  bg: металообработка, заваряване, леене, заварчик, шлосер, ковач, заварки
-  cs: kovovýroba, svařování, slévárna, svářeč, svařovat, zámečník, kovář
-  da: metalbearbejdning, svejsning, støberi, svejse, smed, smedje
-  de: Metallverarbeitung, Schweißen, Gießerei, Blechbearbeitung, Schlosserei, Schlosser
-  el: μεταλλουργία, συγκόλληση, χυτήριο, μηχανουργείο, μεταλλικές κατασκευές
-  en: metalworking, welding, foundry, metal fabrication, welder, sheet metal, blacksmith
-  es: metalurgia, soldadura, fundición, soldador, cerrajería, calderería, metalúrgico
-  et: metallitöötlus, keevitamine, keevitaja, keevitus, metallitööd, sepp, keevitamise
-  fi: metalliteollisuus, hitsaus, valimo, hitsata, hitsaaja, peltiseppä, seppä
-  fr: métallurgie, soudage, fonderie, chaudronnerie, soudeur, soudure, ferronnerie
-  ga: miotalóireacht, táthú, táthaire, gabha, táthaithe
-  hr: metaloprerada, zavarivanje, ljevaonica, zavarivač, bravar, variti, kovač
-  hu: fémmegmunkálás, hegesztés, öntöde, lakatos, hegeszteni, hegesztő, kovács
-  it: metalmeccanica, saldatura, fonderia, carpenteria metallica, saldatore, metallurgia, fabbro
-  lt: metalo apdirbimas, suvirinimas, liejykla, suvirintojas, metalo gaminiai, kalvis, metalo konstrukcijos
-  lv: metālapstrāde, metināšana, lietuve, metinātājs, metālizstrādājumi, metāla konstrukcijas, kalējs
-  mt: xogħol tal-metall, iwweldjar, welder, ħaddied, xogħol tal-ħadid
-  nl: metaalbewerking, lassen, gieterij, lasser, smid, metaalbewerker
-  pl: obróbka metali, spawanie, odlewnia, spawacz, ślusarz, spawarka, odlewy
-  pt: metalomecânica, soldadura, fundição, soldador, serralharia, serralheiro, metalurgia
-  ro: prelucrarea metalelor, sudură, turnătorie, sudor, lăcătuș, fierar, confecții metalice
-  sk: kovospracovanie, zváranie, zlievareň, zvárač, zvárať, zámočník, kováč
-  sl: kovinarstvo, varjenje, livarna, varilec, ključavničar, variti, kovač
-  sv: metallbearbetning, svetsning, gjuteri, svetsa, plåtslagare, smide
-  see: metal, steel, machine tool
+  bg: металообработка
+  cs: kovovýroba
+  da: metalbearbejdning
+  de: Metallverarbeitung
+  el: μηχανουργείο, μεταλλικές κατασκευές, κατεργασία μετάλλων
+  en: metalworking, metal fabrication
+  es: metalistería, transformación de metales
+  et: metallitöötlus, metallitööd
+  fi: metalliteollisuus
+  fr: travail des métaux
+  ga: miotalóireacht
+  hr: metaloprerada
+  hu: fémmegmunkálás
+  it: metalmeccanica, carpenteria metallica, lavorazione dei metalli
+  lt: metalo apdirbimas
+  lv: metālapstrāde
+  mt: xogħol tal-metall, xogħol tal-ħadid
+  nl: metaalbewerking
+  pl: obróbka metali
+  pt: metalomecânica
+  ro: prelucrarea metalelor, confecții metalice
+  sk: kovospracovanie
+  sl: kovinarstvo
+  sv: metallbearbetning
+  see: metal, steel, machine tool, welding
+
+metallurgy:
+  bg: металургия
+  cs: metalurgie
+  da: metallurgi
+  de: Metallurgie
+  el: μεταλλουργία
+  en: metallurgy
+  es: metalurgia, metalúrgico
+  et: metallurgia
+  fi: metallurgia
+  fr: métallurgie
+  ga: miotaleolaíocht
+  hr: metalurgija
+  hu: kohászat
+  it: metallurgia
+  lt: metalurgija
+  lv: metalurģija
+  mt: metallurġija
+  nl: metallurgie
+  pl: metalurgia
+  pt: metalurgia
+  ro: metalurgie
+  sk: metalurgia
+  sl: metalurgija
+  sv: metallurgi
+  see: metalworking, metal, steel industry
+
+welding:
+  bg: заваряване, заварки
+  cs: svařování, svařovat
+  da: svejsning, svejse
+  de: Schweißen
+  el: συγκόλληση
+  en: welding
+  es: soldadura
+  et: keevitamine, keevitus, keevitamise
+  fi: hitsaus, hitsata
+  fr: soudage, soudure
+  ga: táthú, táthaithe
+  hr: zavarivanje, variti
+  hu: hegesztés, hegeszteni
+  it: saldatura
+  lt: suvirinimas
+  lv: metināšana
+  mt: iwweldjar
+  nl: lassen
+  pl: spawanie
+  pt: soldadura
+  ro: sudură
+  sk: zváranie, zvárať
+  sl: varjenje, variti
+  sv: svetsning, svetsa
+  see: metalworking, welder
 
 plastic:
-  bg: пластмаса, пластмасови изделия, полимер, пластмасов, найлон, фолио
-  cs: plast, plasty, vstřikování plastů, plastový, umělá hmota, fólie
-  da: plast, plastindustri, sprøjtestøbning, plastik, plastmaterialer
-  de: Kunststoff, Plastik, Spritzguss, Polymer
-  el: πλαστικό, πλαστικά, πολυμερές, πλαστικός
-  en: plastic, plastics, polymer, injection moulding, rubber, PVC, plastic products
-  es: plástico, polímero, inyección de plástico, caucho, PVC, goma
-  et: plast, plastmass, survevalu, plastid, kile, plastikust
-  fi: muovi, muoviteollisuus, ruiskuvalu, muovituotteet, muoviteollisuuden
-  fr: plastique, matière plastique, plasturgie, injection plastique, caoutchouc, PVC
-  ga: plaisteach, polaiméir, polaiméirí
-  hr: plastika, polimer, plastičan, folija, plastični
-  hu: műanyag, fröccsöntés, polimer, műanyagipar
-  it: plastica, materie plastiche, stampaggio plastica, materiale plastico, gomma, PVC
-  lt: plastikas, plastmasė, polimeras, plastikinis
-  lv: plastmasa, polimērs, plastika
-  mt: plastik, polimeru, plastiks
-  nl: kunststof, plastic, spuitgieten, kunststoffen, polymeer
-  pl: tworzywo sztuczne, plastik, tworzywa sztuczne, tworzywa, folia
-  pt: plástico, polímero, injeção de plástico, borracha, PVC
-  ro: plastic, mase plastice, polimer, materiale plastice, cauciuc, PVC
-  sk: plast, plasty, vstrekovanie plastov, plastový, umelá hmota, fólia, fólií
-  sl: plastika, plastična masa, polimer, plastičen, folija, umetna masa
-  sv: plast, plastindustri, formsprutning, plastdetaljer
-  see: material, packaging, chemical industry
+  bg: пластмаса, пластмасови изделия
+  cs: plast, plasty, plastový, umělá hmota
+  da: plast, plastik, plastmaterialer
+  de: Kunststoff, Plastik
+  el: πλαστικό, πλαστικά, πλαστικός
+  en: plastic, plastics, plastic products
+  es: plástico
+  et: plast, plastmass, plastid, plastikust
+  fi: muovi, muovituotteet
+  fr: plastique, matière plastique
+  ga: plaisteach
+  hr: plastika, plastičan, plastični
+  hu: műanyag
+  it: plastica, materie plastiche, materiale plastico
+  lt: plastikas, plastmasė, plastikinis
+  lv: plastmasa, plastika
+  mt: plastik, plastiks
+  nl: kunststof, plastic, kunststoffen
+  pl: tworzywo sztuczne, tworzywa sztuczne, tworzywa, plastik
+  pt: plástico
+  ro: plastic, mase plastice, materiale plastice
+  sk: plast, plasty, plastový, umelá hmota
+  sl: plastika, plastična masa, plastičen, umetna masa
+  sv: plast, plastdetaljer
+  see: material, packaging, chemical industry, polymer
+
+polymer:
+  bg: полимер
+  cs: polymer
+  da: polymer
+  de: Polymer
+  el: πολυμερές
+  en: polymer
+  es: polímero
+  et: polümeer
+  fi: polymeeri
+  fr: polymère
+  ga: polaiméir, polaiméirí
+  hr: polimer
+  hu: polimer
+  it: polimero
+  lt: polimeras
+  lv: polimērs
+  mt: polimeru
+  nl: polymeer
+  pl: polimer
+  pt: polímero
+  ro: polimer
+  sk: polymér
+  sl: polimer
+  sv: polymer
+  see: plastic, chemistry
+
+injection moulding:
+  bg: шприцване
+  cs: vstřikování plastů
+  da: sprøjtestøbning
+  de: Spritzguss
+  el: χύτευση με έγχυση
+  en: injection moulding
+  es: inyección de plástico
+  et: survevalu
+  fi: ruiskuvalu
+  fr: injection plastique
+  ga: múnlú insteallta
+  hr: injekcijsko prešanje
+  hu: fröccsöntés
+  it: stampaggio plastica
+  lt: liejimas slėgiu
+  lv: spiedliešana
+  mt: injection moulding
+  nl: spuitgieten
+  pl: formowanie wtryskowe
+  pt: injeção de plástico
+  ro: injecție mase plastice
+  sk: vstrekovanie plastov
+  sl: brizganje plastike
+  sv: formsprutning
+  see: plastic, manufacturing
 
 wood:
-  bg: дървен материал, дървообработване, дървесина, дървен, дъски, талпи
-  cs: dřevo, řezivo, dřevozpracující průmysl, dřevěný, prkna, pila na dřevo
-  da: tømmer, ?træ, træindustri, brædder, planker, snedker, savværk
-  de: Holz, Schnittholz, Sägewerk, Holzwirtschaft, Bauholz, Bretter, Tischler
-  el: ξύλο, ξυλεία, ξύλινος, ξυλουργός, πριστήριο
-  en: wood, timber, sawmill, carpenter, joinery, carpentry, lumber
-  es: madera, aserradero, carpintería, carpintero, tablones
-  et: puit, puidutööstus, saeveski, puidu, saematerjal, tisler, saetööstus
-  fi: puutavara, puuteollisuus, saha, lankku, lauta, sahatavara, puuseppä
-  fr: filière bois, bois d'œuvre, scierie, ?bois, menuiserie, menuisier, charpente
-  ga: adhmad, muileann sábhadóireachta, adhmaid, siúinéir, siúinéirí
-  hr: drvna industrija, drvna građa, pilana, ?drvo, drvo za gradnju, daske, drveni
-  hu: faanyag, faipar, fűrészüzem, deszka, faáru, asztalos, fűrészáru
-  it: legno, legname, segheria, falegname, falegnameria, tavole di legno
-  lt: mediena, medienos pramonė, lentpjūvė, medis statybai, lentos, stalius
-  lv: koksne, kokapstrāde, kokzāģētava, zāģmateriāli, galdnieks, dēļi, kokmateriāli
-  mt: injam, mastrudaxxa, carpenter, twavel
-  nl: hout, houtindustrie, houtzagerij, planken, timmerman, timmerhout
-  pl: drewno, przemysł drzewny, tartak, drewniany, drzewny, deski, drewien
-  pt: madeira, serração, carpintaria, carpinteiro, marceneiro
-  ro: lemn, cherestea, industria lemnului, tâmplărie, scândură, lemne de construcție
-  sk: drevo, rezivo, drevospracujúci priemysel, píla, drevený, dosky
-  sl: les, lesna industrija, žaga, lesen, deske, mizarski les
-  sv: trävara, virke, sågverk, träindustri, trä, plankor, timmer
-  see: forestry, furniture, building material
+  bg: дървен материал, дървесина, дървен
+  cs: dřevo, řezivo, dřevěný
+  da: tømmer, ?træ
+  de: Holz, Schnittholz, Bauholz
+  el: ξύλο, ξυλεία, ξύλινος
+  en: wood, timber, lumber
+  es: madera
+  et: puit, puidu, saematerjal
+  fi: puutavara, sahatavara
+  fr: bois d'œuvre, ?bois
+  ga: adhmad, adhmaid
+  hr: drvna građa, ?drvo, drvo za gradnju, drveni
+  hu: faanyag, faáru, fűrészáru
+  it: legno, legname
+  lt: mediena, medis statybai
+  lv: koksne, zāģmateriāli, kokmateriāli
+  mt: injam
+  nl: hout, timmerhout
+  pl: drewno, drewniany, drzewny
+  pt: madeira
+  ro: lemn, cherestea, lemne de construcție
+  sk: drevo, rezivo, drevený
+  sl: les, lesen, mizarski les
+  sv: trävara, virke, trä, timmer
+  see: forestry, furniture, building material, wood industry
+
+wood industry:
+  bg: дървообработване
+  cs: dřevozpracující průmysl
+  da: træindustri
+  de: Holzwirtschaft
+  el: βιομηχανία ξύλου
+  en: wood industry, timber industry
+  es: industria maderera
+  et: puidutööstus
+  fi: puuteollisuus
+  fr: filière bois
+  ga: tionscal adhmaid
+  hr: drvna industrija
+  hu: faipar
+  it: industria del legno
+  lt: medienos pramonė
+  lv: kokapstrāde
+  mt: industrija tal-injam
+  nl: houtindustrie
+  pl: przemysł drzewny
+  pt: indústria da madeira
+  ro: industria lemnului
+  sk: drevospracujúci priemysel
+  sl: lesna industrija
+  sv: träindustri
+  see: wood, sawmill, carpenter
 
 paper:
-  bg: хартия, целулоза, хартиена промишленост, хартиен, картон, велпапе
-  cs: papír, celulóza, papírenský průmysl, papírový, karton, lepenka, lepenek
-  da: papir, papirindustri, papmasse, pap, papirfabrik
-  de: Papier, Zellstoff, Pappe, Papierindustrie, Karton
-  el: χαρτί, χαρτοβιομηχανία, χάρτινος, χαρτόνι
-  en: paper industry, paper, pulp, cardboard, stationery, paper mill
-  es: papel, celulosa, industria papelera, cartón, papelería
-  et: paber, tselluloos, paberitööstus, papp, kartong
-  fi: paperi, sellu, paperiteollisuus, pahvi, kartonki, paperitehdas, paperiteollisuuden
-  fr: papier, pâte à papier, industrie papetière, carton, papeterie
-  ga: páipéar, laíon, cairtchlár
-  hr: papir, celuloza, papirna industrija, karton za kutije, papirnat
-  hu: papír, cellulóz, papíripar, karton, papírgyár
-  it: cellulosa, ?carta, industria cartaria, cartiera, cartone, cartoleria
-  lt: popierius, celiuliozė, kartonas
-  lv: papīrs, celuloze, papīra ražošana, kartons
-  mt: industrija tal-karta, karta u kartun, karti, ?kartun
-  nl: papier, papierindustrie, karton, kartonnen
-  pl: papier, celuloza, przemysł papierniczy, papierniczy, karton, tektura
-  pt: papel, pasta de papel, indústria papeleira, cartão canelado
-  ro: hârtie, celuloză, industria hârtiei, ?carton, papetărie
-  sk: papier, celulóza, papierenský priemysel, papierový, kartón, lepenka, lepeniek
-  sl: papir, celuloza, papirna industrija, papirnica, papirnat
-  sv: papper, pappersmassa, pappersindustri, kartong, pappersbruk
-  see: wood, packaging, printing
+  bg: хартия, хартиен
+  cs: papír, papírový
+  da: papir
+  de: Papier
+  el: χαρτί, χάρτινος
+  en: paper
+  es: papel
+  et: paber
+  fi: paperi
+  fr: papier
+  ga: páipéar
+  hr: papir, papirnat
+  hu: papír
+  it: ?carta
+  lt: popierius
+  lv: papīrs
+  mt: karti
+  nl: papier
+  pl: papier
+  pt: papel
+  ro: hârtie
+  sk: papier, papierový
+  sl: papir, papirnat
+  sv: papper
+  see: paper industry, paperboard, pulp, printing
+
+paper industry:
+  bg: хартиена промишленост
+  cs: papírenský průmysl
+  da: papirindustri, papirfabrik
+  de: Papierindustrie
+  el: χαρτοβιομηχανία
+  en: paper industry, paper mill
+  es: industria papelera
+  et: paberitööstus
+  fi: paperiteollisuus, paperitehdas, paperiteollisuuden
+  fr: industrie papetière
+  ga: tionscal páipéir
+  hr: papirna industrija
+  hu: papíripar, papírgyár
+  it: industria cartaria, cartiera
+  lt: popieriaus pramonė
+  lv: papīra ražošana
+  mt: industrija tal-karta
+  nl: papierindustrie
+  pl: przemysł papierniczy, papierniczy
+  pt: indústria papeleira
+  ro: industria hârtiei
+  sk: papierenský priemysel
+  sl: papirna industrija, papirnica
+  sv: pappersindustri, pappersbruk
+  see: paper, industry
+
+paperboard:
+  bg: картон, велпапе
+  cs: karton, lepenka, lepenek
+  da: pap
+  de: Pappe, Karton
+  el: χαρτόνι
+  en: cardboard
+  es: cartón
+  et: papp, kartong
+  fi: pahvi, kartonki
+  fr: carton
+  ga: cairtchlár
+  hr: karton za kutije
+  hu: karton
+  it: cartone
+  lt: kartonas
+  lv: kartons
+  mt: ?kartun
+  nl: karton, kartonnen
+  pl: karton, tektura
+  pt: cartão canelado
+  ro: ?carton
+  sk: kartón, lepenka, lepeniek
+  sl: lepenka
+  sv: kartong
+  see: paper, packaging
+
+pulp:
+  bg: целулоза
+  cs: celulóza
+  da: papmasse
+  de: Zellstoff
+  el: χαρτοπολτός
+  en: pulp
+  es: celulosa
+  et: tselluloos
+  fi: sellu
+  fr: pâte à papier
+  ga: laíon
+  hr: celuloza
+  hu: cellulóz
+  it: cellulosa
+  lt: celiuliozė
+  lv: celuloze
+  mt: polpa tal-karta
+  nl: papierpulp
+  pl: celuloza
+  pt: pasta de papel
+  ro: celuloză
+  sk: celulóza
+  sl: celuloza
+  sv: pappersmassa
+  see: paper, wood
 
 glass:
-  bg: стъкло, керамика, порцелан, стъклен, стъклар
-  cs: sklo, keramika, sklářství, skleněný, sklenář, sklárna, skel
-  da: glas, keramik, glasplade, porcelæn
-  de: Glas, Keramik, Glasindustrie, Porzellan
-  el: ?γυαλί, κεραμικά, υαλουργία, τζάμι, υαλικά, πλακάκια
-  en: glass, ceramics, glazier, window glass
-  es: vidrio, cerámica, ?cristal, cristalería, cristalero
-  et: klaas, keraamika, klaasid, keraamiline, plaadid, keraamilise
-  fi: lasi, keramiikka, lasiteollisuus, lasitus, posliini, lasiteollisuuden, lasituksen
-  fr: verre, céramique, industrie du verre, verrerie, vitrage
-  ga: gloine, ceirmeach, tíleanna, cré-earraí
-  hr: staklo, keramika, staklar, stakleni, stakala
-  hu: üveg, kerámia, üvegipar, porcelán, üveges, kerámiák, porcelánok
-  it: vetro, ceramica, industria del vetro, vetreria, vetraio
-  lt: stiklas, keramika, plytelės, keraminis
-  lv: stikls, keramika, flīzes
-  mt: ħġieġ, ċeramika, madum, fuħħar
-  nl: glas, keramiek, glasindustrie, glazen, porselein
-  pl: szkło, ceramika, szklany, szyba, szklarz, szkieł
-  pt: vidro, cerâmica, vidraceiro
-  ro: sticlă, ceramică, ?geam, ?geamuri, sticlărie
-  sk: sklo, keramika, sklárstvo, sklenený, sklenár
-  sl: steklo, keramika, steklen, steklar, stekel
-  sv: glas, keramik, glasindustri, glasruta, porslin, glasbruk
-  see: material, building material
+  bg: стъкло, стъклен
+  cs: sklo, skleněný, skel
+  da: glas
+  de: Glas
+  el: ?γυαλί
+  en: glass
+  es: vidrio, ?cristal
+  et: klaas, klaasid
+  fi: lasi
+  fr: verre
+  ga: gloine
+  hr: staklo, stakleni, stakala
+  hu: üveg
+  it: vetro
+  lt: stiklas
+  lv: stikls
+  mt: ħġieġ
+  nl: glas, glazen
+  pl: szkło, szklany, szkieł
+  pt: vidro
+  ro: sticlă
+  sk: sklo, sklenený
+  sl: steklo, steklen, stekel
+  sv: glas
+  see: material, building material, ceramics, glazier
 
 textile:
-  bg: текстил, плат, текстилна промишленост, текстилен, тъкани, текстилни
-  cs: textil, ?látka, textilní průmysl, textilní, tkanina
-  da: tekstil, ?stof, tekstilindustri, uld, garn
-  de: Textil, ?Stoffe, Textilindustrie, Gewebe, Textilien, Wolle
-  el: ύφασμα, κλωστοϋφαντουργία, υφαντουργία, κλωστές
-  en: textile, fabric, textile industry, yarn, cloth
-  es: textil, tejido textil, industria textil, ?telas, hilatura, tejidos
-  et: tekstiil, kangas, tekstiilitööstus, tekstiilid, õmblus, õmblemine, õmblemise
-  fi: tekstiili, kangas, tekstiiliteollisuus, kankaat, villa, lanka, kankaan
-  fr: textile, tissu, industrie textile, tissus, filature
-  ga: teicstíl, fabraic, olann, éadach, fuáil, teicstílí, teicstíola
-  hr: tekstil, tkanina, tekstilna industrija, platno, tekstilni
-  hu: textil, szövet, textilipar, kelme, gyapjú, szövetek
-  it: tessile, tessuto, industria tessile, stoffa
-  lt: tekstilė, audinys, tekstilės pramonė, siuvimas, siuvykla, siuvėja
-  lv: tekstils, audums, tekstilrūpniecība, šūšana, šuvējs
-  mt: tessuti, industrija tat-tessuti, drapp, ħjata, ħajjata
-  nl: textiel, ?stof, textielindustrie, wol, weefsel, ?stoffen
-  pl: tekstylia, tkanina, przemysł włókienniczy, tekstylny, włókiennictwo, materiał na ubrania
-  pt: têxtil, tecido, indústria têxtil, fiação, têxteis, malhas
-  ro: textile, țesătură, industria textilă, material textil, stofă, croitorie
-  sk: textil, textilný priemysel, tkanina, látka na šitie, textilný, látky
-  sl: tekstil, tkanina, tekstilna industrija, blago za šivanje, tekstilni
-  sv: textil, tyg, textilindustri, ull
-  see: clothing, material
+  bg: текстил, плат, текстилен, тъкани, текстилни
+  cs: textil, ?látka, textilní, tkanina
+  da: tekstil, ?stof
+  de: Textil, ?Stoffe, Gewebe, Textilien
+  el: ύφασμα
+  en: textile, fabric, cloth
+  es: textil, tejido textil, ?telas, tejidos
+  et: tekstiil, kangas, tekstiilid
+  fi: tekstiili, kangas, kankaat, kankaan
+  fr: textile, tissu, tissus
+  ga: teicstíl, fabraic, éadach, teicstílí, teicstíola
+  hr: tekstil, tkanina, platno, tekstilni
+  hu: textil, szövet, kelme, szövetek
+  it: tessile, tessuto, stoffa
+  lt: tekstilė, audinys
+  lv: tekstils, audums
+  mt: tessuti, drapp
+  nl: textiel, ?stof, weefsel, ?stoffen
+  pl: tekstylia, tkanina, tekstylny
+  pt: têxtil, tecido, têxteis
+  ro: textile, țesătură, material textil, stofă
+  sk: textil, tkanina, látka na šitie, textilný, látky
+  sl: tekstil, tkanina, blago za šivanje, tekstilni
+  sv: textil, tyg
+  see: clothing, material, textile industry
+
+textile industry:
+  bg: текстилна промишленост
+  cs: textilní průmysl
+  da: tekstilindustri
+  de: Textilindustrie
+  el: κλωστοϋφαντουργία, υφαντουργία
+  en: textile industry
+  es: industria textil
+  et: tekstiilitööstus
+  fi: tekstiiliteollisuus
+  fr: industrie textile
+  ga: tionscal teicstíle
+  hr: tekstilna industrija
+  hu: textilipar
+  it: industria tessile
+  lt: tekstilės pramonė
+  lv: tekstilrūpniecība
+  mt: industrija tat-tessuti
+  nl: textielindustrie
+  pl: przemysł włókienniczy, włókiennictwo
+  pt: indústria têxtil
+  ro: industria textilă
+  sk: textilný priemysel
+  sl: tekstilna industrija
+  sv: textilindustri
+  see: textile, industry
 
 clothing:
-  bg: облекло, дрехи, обувки, мода, рокля, детски дрехи
-  cs: oblečení, oděvy, obuv, móda, oblečení pro děti, šaty, hadry
-  da: tøj, beklædning, sko, mode, bukser, jakke, tøjbutik
-  de: Kleidung, Bekleidung, Schuhe, Mode, Klamotten, Kleider, Hosen
-  el: ρούχα, ένδυση, υποδήματα, μόδα, ενδύματα, παπούτσια
-  en: clothing, fashion, shoes, apparel, garments, ?dress
-  es: ropa, moda, calzado, zapatos, prendas, ropa de trabajo, vestir
-  et: rõivad, riided, jalatsid, mood, kingad, rõivapood, jalanõud
-  fi: vaatteet, muoti, kengät, vaatetus, vaate, kenkä, housut
-  fr: vêtements, habillement, chaussures, ?mode, fringues, prêt-à-porter
-  ga: éadaí, faisean, bróga, bróg, éide, geansaí
-  hr: odjeća, moda, obuća, cipele, haljina, odjeća za djecu, roba za obući
-  hu: ruházat, ruha, divat, cipő, kabát, nadrág, ruhabolt
-  it: abbigliamento, moda, calzature, scarpe, vestiti, sartoria, capi di abbigliamento
-  lt: drabužiai, apranga, avalynė, mada, rūbai, batai
-  lv: apģērbs, apavi, mode, drēbes, kurpes, zābaki
-  mt: ħwejjeġ, ilbies, moda, żraben, libsa, qomos, żarbuna
-  nl: kleding, mode, schoenen, kleren, jas, broek, kledij
-  pl: odzież, ubrania, obuwie, moda, buty, ciuchy, sukienka
-  pt: vestuário, roupa, moda, calçado, sapatos, confeção, fatos
-  ro: îmbrăcăminte, haine, modă, încălțăminte, pantofi, confecții
-  sk: oblečenie, odevy, obuv, móda, topánky, šaty, oblečenie pre deti
-  sl: oblačila, moda, obutev, obleka, čevlji, oblačila za otroke, oblačilni
-  sv: kläder, mode, skor, klädesplagg, sko, byxor, jackor
-  see: textile, shop
+  bg: облекло, дрехи
+  cs: oblečení, oděvy, hadry
+  da: tøj, beklædning
+  de: Kleidung, Bekleidung, Klamotten, Kleider
+  el: ρούχα, ένδυση, ενδύματα
+  en: clothing, apparel, garments
+  es: ropa, prendas
+  et: rõivad, riided
+  fi: vaatteet, vaatetus, vaate
+  fr: vêtements, habillement, fringues, prêt-à-porter
+  ga: éadaí
+  hr: odjeća, roba za obući
+  hu: ruházat, ruha
+  it: abbigliamento, vestiti, capi di abbigliamento
+  lt: drabužiai, apranga, rūbai
+  lv: apģērbs, drēbes
+  mt: ħwejjeġ, ilbies
+  nl: kleding, kleren, kledij
+  pl: odzież, ubrania, ciuchy
+  pt: vestuário, roupa, confeção
+  ro: îmbrăcăminte, haine, confecții
+  sk: oblečenie, odevy
+  sl: oblačila, obleka, oblačilni
+  sv: kläder, klädesplagg
+  see: textile, shop, shoes, fashion industry
+
+shoes:
+  bg: обувки
+  cs: obuv
+  da: sko
+  de: Schuhe
+  el: υποδήματα, παπούτσια
+  en: shoes, footwear
+  es: calzado, zapatos
+  et: jalatsid, kingad, jalanõud
+  fi: kengät, kenkä
+  fr: chaussures
+  ga: bróga, bróg
+  hr: obuća, cipele
+  hu: cipő
+  it: calzature, scarpe
+  lt: avalynė, batai
+  lv: apavi, kurpes, zābaki
+  mt: żraben, żarbuna
+  nl: schoenen
+  pl: obuwie, buty
+  pt: calçado, sapatos
+  ro: încălțăminte, pantofi
+  sk: obuv, topánky
+  sl: obutev, čevlji
+  sv: skor, sko
+  see: clothing, shoe shop
+
+fashion industry:
+  bg: мода
+  cs: móda
+  da: mode
+  de: Mode
+  el: μόδα
+  en: fashion, fashion industry
+  es: moda
+  et: mood
+  fi: muoti
+  fr: ?mode
+  ga: faisean
+  hr: moda
+  hu: divat
+  it: moda
+  lt: mada
+  lv: mode
+  mt: moda
+  nl: mode
+  pl: moda
+  pt: moda
+  ro: modă
+  sk: móda
+  sl: moda
+  sv: mode
+  see: clothing, textile industry
 
 furniture:
-  bg: мебели, обзавеждане, легло, шкаф, диван, маса
-  cs: nábytek, vybavení interiéru, nábytkový, skříň, postel, sedačka, stůl
-  da: møbler, møbel, indretning, sofa, stol, bord, kontormøbler
-  de: Möbel, Einrichtung, Möbelindustrie, Sofa, Tisch, Stühle, Büromöbel
-  el: έπιπλα, έπιπλο, επίπλωση, καναπές, έπιπλα γραφείου
-  en: furniture, furnishing, chairs, ?tables, office furniture, ?desk
-  es: muebles, mobiliario, sillas, muebles de oficina, mesas, mesa
-  et: mööbel, sisustus, diivan, mööblipood, köögimööbel, kontorimööbel, mööbli
-  fi: huonekalut, kalusteet, sisustus, sohva, pöytä, tuoli, toimistokalusteet
-  fr: meuble, mobilier, ameublement, ?chaise, ?table, bureau meuble
-  ga: troscán, cathaoir, tolg, bord cistine, troscáin
-  hr: namještaj, ormar, krevet, kauč, stol, salon namještaja
-  hu: bútor, lakberendezés, asztal, szék, kanapé, irodabútor
-  it: mobili, arredamento, mobile d'arredo, ?mobile, ?tavoli, mobilificio, sedie
-  lt: baldai, sofa
-  lv: mēbeles, dīvāns
-  mt: għamara, sufan, furniture, mejda, siġġijiet
-  nl: meubels, meubilair, tafel, stoelen, kantoormeubilair, ?kast, bureaustoel
-  pl: meble, umeblowanie, mebel, kanapa, szafa, biurko, biurek
-  pt: móveis, mobiliário, ?móvel, cadeiras, mesa, mesas, mobília
-  ro: mobilă, mobilier, ?mobile, scaune, mobilă la comandă, mese, masă
-  sk: nábytok, zariadenie interiéru, nábytkový, skriňa, posteľ, stôl, sedačka
-  sl: pohištvo, notranja oprema, pohištven, omara, postelja, kavč, miza
-  sv: möbler, inredning, möbel, möblera, stol, soffa, kontorsmöbler
-  see: wood, shop
+  bg: мебели, обзавеждане
+  cs: nábytek, nábytkový
+  da: møbler, møbel
+  de: Möbel
+  el: έπιπλα, έπιπλο, επίπλωση
+  en: furniture, furnishing
+  es: muebles, mobiliario
+  et: mööbel, mööbli
+  fi: huonekalut, kalusteet
+  fr: meuble, mobilier, ameublement
+  ga: troscán, troscáin
+  hr: namještaj
+  hu: bútor
+  it: mobili, arredamento, mobile d'arredo, ?mobile
+  lt: baldai
+  lv: mēbeles
+  mt: għamara, furniture
+  nl: meubels, meubilair
+  pl: meble, umeblowanie, mebel
+  pt: móveis, mobiliário, ?móvel, mobília
+  ro: mobilă, mobilier, ?mobile
+  sk: nábytok, nábytkový
+  sl: pohištvo, pohištven
+  sv: möbler, möbel
+  see: wood, shop, furniture shop
 
 chemical industry:
-  bg: химическа промишленост, химикали, химични вещества, химически вещества
-  cs: chemický průmysl, chemikálie, chemické látky, chemických látek
-  da: kemisk industri, kemikalier
-  de: chemische Industrie, Chemikalien, Chemieindustrie, REACH
-  el: χημική βιομηχανία, χημικές ουσίες, χημικά, χημική ουσία, REACH
-  en: chemical industry, chemicals, chemical substance, REACH, chemical company, chemical plant
-  es: industria química, productos químicos, sustancias químicas, química industrial
-  et: keemiatööstus, kemikaal, kemikaalid, keemiatooted, REACH
-  fi: kemianteollisuus, kemikaali, kemialliset aineet, kemianteollisuuden
-  fr: industrie chimique, produits chimiques, substance chimique, chimie industrielle, usine chimique
-  ga: tionscal ceimiceach, ceimiceáin
-  hr: kemijska industrija, kemikalije, kemijske tvari
-  hu: vegyipar, vegyi anyag, vegyszer
-  it: industria chimica, prodotti chimici, sostanze chimiche, aziende chimiche, chimica industriale
-  lt: chemijos pramonė, cheminės medžiagos, chemikalai
-  lv: ķīmiskā rūpniecība, ķimikālijas, ķīmiskās vielas
-  mt: industrija kimika, sustanzi kimiċi
-  nl: chemische industrie, chemicaliën, chemische stoffen
-  pl: przemysł chemiczny, chemikalia, substancje chemiczne, chemiczne substancje, chemikalium
-  pt: indústria química, produtos químicos, substâncias químicas
-  ro: industria chimică, substanțe chimice, produse chimice, combinat chimic, produs chimic
-  sk: chemický priemysel, chemikálie, chemické látky, chemických látok
-  sl: kemijska industrija, kemikalije, kemične snovi
-  sv: kemisk industri, kemikalier, kemiska ämnen
-  see: chemistry, plastic, industry
+  bg: химическа промишленост
+  cs: chemický průmysl
+  da: kemisk industri
+  de: chemische Industrie, Chemieindustrie
+  el: χημική βιομηχανία
+  en: chemical industry, chemical company
+  es: industria química, química industrial
+  et: keemiatööstus
+  fi: kemianteollisuus, kemianteollisuuden
+  fr: industrie chimique, chimie industrielle
+  ga: tionscal ceimiceach
+  hr: kemijska industrija
+  hu: vegyipar
+  it: industria chimica, aziende chimiche, chimica industriale
+  lt: chemijos pramonė
+  lv: ķīmiskā rūpniecība
+  mt: industrija kimika
+  nl: chemische industrie
+  pl: przemysł chemiczny
+  pt: indústria química
+  ro: industria chimică
+  sk: chemický priemysel
+  sl: kemijska industrija
+  sv: kemisk industri
+  see: chemistry, plastic, industry, chemicals
+
+chemicals:
+  bg: химикали, химични вещества, химически вещества
+  cs: chemikálie, chemické látky, chemických látek
+  da: kemikalier
+  de: Chemikalien
+  el: χημικές ουσίες, χημικά, χημική ουσία
+  en: chemicals, chemical substance
+  es: productos químicos, sustancias químicas
+  et: kemikaal, kemikaalid, keemiatooted
+  fi: kemikaali, kemialliset aineet
+  fr: produits chimiques, substance chimique
+  ga: ceimiceáin
+  hr: kemikalije, kemijske tvari
+  hu: vegyi anyag, vegyszer
+  it: prodotti chimici, sostanze chimiche
+  lt: cheminės medžiagos, chemikalai
+  lv: ķimikālijas, ķīmiskās vielas
+  mt: sustanzi kimiċi
+  nl: chemicaliën, chemische stoffen
+  pl: chemikalia, substancje chemiczne, chemiczne substancje, chemikalium
+  pt: produtos químicos, substâncias químicas
+  ro: substanțe chimice, produse chimice, produs chimic
+  sk: chemikálie, chemické látky, chemických látok
+  sl: kemikalije, kemične snovi
+  sv: kemikalier, kemiska ämnen
+  see: chemical industry, hazardous substances, chemistry
 
 electronics:
-  bg: електроника, електронни компоненти, електронен, електронна платка, електронни части, електронни
-  cs: elektronika, elektronické součástky, elektronický, elektro, plošný spoj, elektronických součástek
-  da: elektronik, elektroniske komponenter, elektronisk, printplade
-  de: Elektronik, Elektrotechnik, Leiterplatte, elektronische Bauteile
-  el: ηλεκτρονικά, ηλεκτρονικά εξαρτήματα, ηλεκτρονικός
-  en: electronics, electronic components, circuit board
-  es: electrónica, componentes electrónicos, circuitos impresos
-  et: elektroonika, elektroonikakomponendid, elektroonikapood, elektroonikaseadmed, elektroonikapoe, elektroonikapoodi
-  fi: elektroniikka, elektroniikkakomponentit, piirilevy, elektroninen, elektronisen
-  fr: électronique, composants électroniques, circuit imprimé
+  bg: електроника, електронен, електронни
+  cs: elektronika, elektronický
+  da: elektronik, elektronisk
+  de: Elektronik
+  el: ηλεκτρονικά, ηλεκτρονικός
+  en: electronics
+  es: electrónica
+  et: elektroonika, elektroonikaseadmed
+  fi: elektroniikka, elektroninen, elektronisen
+  fr: électronique
   ga: leictreonaic, leictreonach
-  hr: elektronika, elektroničke komponente, elektronički, elektroničar, tiskana pločica
-  hu: elektronika, elektronikai alkatrészek, elektronikus, nyomtatott áramkör, elektronikai
-  it: elettronica, componenti elettronici, circuiti stampati, schede elettroniche
-  lt: elektronika, elektronikos komponentai, elektroninis įrenginys
-  lv: elektronika, elektroniskās komponentes, elektronisks
+  hr: elektronika, elektronički
+  hu: elektronika, elektronikus, elektronikai
+  it: elettronica
+  lt: elektronika, elektroninis įrenginys
+  lv: elektronika, elektronisks
   mt: elettronika
-  nl: elektronica, printplaat, elektrotechniek, elektronisch
-  pl: elektronika, podzespoły elektroniczne, elektroniczny, płytka drukowana, płytek drukowanych
-  pt: eletrônica, componentes eletrónicos, circuitos impressos
-  ro: electronică, componente electronice, circuite, circuite imprimate
-  sk: elektronika, elektronické súčiastky, elektronický, elektro, plošný spoj, elektronických súčiastok
-  sl: elektronika, elektronske komponente, elektronski, tiskano vezje
-  sv: elektronik, elektronikkomponenter, kretskort, elektronisk, elektronikprodukter
-  see: semiconductor, sensor, component
+  nl: elektronica, elektronisch
+  pl: elektronika, elektroniczny
+  pt: eletrônica
+  ro: electronică
+  sk: elektronika, elektronický
+  sl: elektronika, elektronski
+  sv: elektronik, elektronisk, elektronikprodukter
+  see: semiconductor, sensor, electronic components, circuit board
+
+electronic components:
+  bg: електронни компоненти, електронни части
+  cs: elektronické součástky, elektronických součástek
+  da: elektroniske komponenter
+  de: elektronische Bauteile
+  el: ηλεκτρονικά εξαρτήματα
+  en: electronic components
+  es: componentes electrónicos
+  et: elektroonikakomponendid
+  fi: elektroniikkakomponentit
+  fr: composants électroniques
+  ga: comhpháirteanna leictreonacha
+  hr: elektroničke komponente
+  hu: elektronikai alkatrészek
+  it: componenti elettronici
+  lt: elektronikos komponentai
+  lv: elektroniskās komponentes
+  mt: komponenti elettroniċi
+  nl: elektronische componenten
+  pl: podzespoły elektroniczne
+  pt: componentes eletrónicos
+  ro: componente electronice
+  sk: elektronické súčiastky, elektronických súčiastok
+  sl: elektronske komponente
+  sv: elektronikkomponenter
+  see: electronics, semiconductor
+
+circuit board:
+  bg: електронна платка
+  cs: plošný spoj
+  da: printplade
+  de: Leiterplatte
+  el: τυπωμένο κύκλωμα
+  en: circuit board
+  es: circuitos impresos
+  et: trükkplaat
+  fi: piirilevy
+  fr: circuit imprimé
+  ga: clár ciorcad
+  hr: tiskana pločica
+  hu: nyomtatott áramkör
+  it: circuiti stampati, schede elettroniche
+  lt: spausdintinė plokštė
+  lv: iespiedshēmas plate
+  mt: bord taċ-ċirkwit
+  nl: printplaat
+  pl: płytka drukowana, płytek drukowanych
+  pt: circuitos impressos
+  ro: circuite imprimate
+  sk: plošný spoj
+  sl: tiskano vezje
+  sv: kretskort
+  see: electronics, electronic components
 
 semiconductor:
-  bg: полупроводник, микрочип, чипове, полупроводници
-  cs: polovodič, čip, mikročip
-  da: halvleder, mikrochip, chip, computerchip
-  de: Halbleiter, Mikrochip, Mikroelektronik, Chips, Mikrochips, Chip
-  el: ημιαγωγός, μικροτσίπ, μικροηλεκτρονική, τσιπ, chip
-  en: semiconductor, microchip, microelectronics, chips
-  es: semiconductor, microchip, microelectrónica, chips, microchips
-  et: pooljuht, kiip, mikroelektroonika, kiibid, mikrokiip
-  fi: puolijohde, mikrosiru, mikroelektroniikka, siru, puolijohteet
-  fr: semi-conducteur, puce électronique, microélectronique, semiconducteur
-  ga: leathsheoltóir, micrishlis, sliseanna, micrishliseanna, leathsheoltóirí, leathsheoltóra
-  hr: poluvodič, mikročip, čip
-  hu: félvezető, mikrocsip, csip, chip
-  it: semiconduttore, microchip, microelettronica, ?chip, microprocessori industria
-  lt: puslaidininkis, lustas, mikroschema
-  lv: pusvadītājs, mikroshēma, čips, mikročipi
-  mt: semikonduttur, mikroċippa, ċippa, ċipep
-  nl: halfgeleider, microchip, micro-elektronica, chip
-  pl: półprzewodnik, mikroukład, mikroelektronika, chip, czip, układ scalony
-  pt: semicondutor, microeletrónica, chips, microchip
-  ro: semiconductor, microcip, microelectronică, cipuri, cip, semiconductoare
-  sk: polovodič, mikročip, čip
-  sl: polprevodnik, mikročip, mikroelektronika, čip
-  sv: halvledare, mikrochip, mikroelektronik, chip, chipp, datorchip
-  see: electronics, processor
+  bg: полупроводник, полупроводници
+  cs: polovodič
+  da: halvleder
+  de: Halbleiter
+  el: ημιαγωγός
+  en: semiconductor
+  es: semiconductor
+  et: pooljuht
+  fi: puolijohde, puolijohteet
+  fr: semi-conducteur, semiconducteur
+  ga: leathsheoltóir, leathsheoltóirí, leathsheoltóra
+  hr: poluvodič
+  hu: félvezető
+  it: semiconduttore
+  lt: puslaidininkis
+  lv: pusvadītājs
+  mt: semikonduttur
+  nl: halfgeleider
+  pl: półprzewodnik
+  pt: semicondutor
+  ro: semiconductor, semiconductoare
+  sk: polovodič
+  sl: polprevodnik
+  sv: halvledare
+  see: electronics, processor, microchip, microelectronics
+
+microchip:
+  bg: микрочип, чипове
+  cs: čip, mikročip
+  da: mikrochip, chip, computerchip
+  de: Mikrochip, Chips, Mikrochips, Chip
+  el: μικροτσίπ, τσιπ, chip
+  en: microchip, chips
+  es: microchip, chips, microchips
+  et: kiip, kiibid, mikrokiip
+  fi: mikrosiru, siru
+  fr: puce électronique
+  ga: micrishlis, sliseanna, micrishliseanna
+  hr: mikročip, čip
+  hu: mikrocsip, csip, chip
+  it: microchip, ?chip
+  lt: lustas, mikroschema
+  lv: mikroshēma, čips, mikročipi
+  mt: mikroċippa, ċippa, ċipep
+  nl: microchip, chip
+  pl: mikroukład, chip, czip, układ scalony
+  pt: chips, microchip
+  ro: microcip, cipuri, cip
+  sk: mikročip, čip
+  sl: mikročip, čip
+  sv: mikrochip, chip, chipp, datorchip
+  see: semiconductor, processor
+
+microelectronics:
+  bg: микроелектроника
+  cs: mikroelektronika
+  da: mikroelektronik
+  de: Mikroelektronik
+  el: μικροηλεκτρονική
+  en: microelectronics
+  es: microelectrónica
+  et: mikroelektroonika
+  fi: mikroelektroniikka
+  fr: microélectronique
+  ga: micrileictreonaic
+  hr: mikroelektronika
+  hu: mikroelektronika
+  it: microelettronica
+  lt: mikroelektronika
+  lv: mikroelektronika
+  mt: mikroelettronika
+  nl: micro-elektronica
+  pl: mikroelektronika
+  pt: microeletrónica
+  ro: microelectronică
+  sk: mikroelektronika
+  sl: mikroelektronika
+  sv: mikroelektronik
+  see: semiconductor, electronics, microchip
 
 mining:
-  bg: добив на полезни изкопаеми, мина, каменоломна, миньор, рудник, кариера, рудници
-  cs: těžba nerostů, hornictví, důl, lom, doly, horník, těžba
-  da: minedrift, råstofindvinding, grusgrav, råstofgrav
-  de: Bergbau, Bergwerk, Steinbruch, Kiesgrube, Mine
-  el: εξόρυξη, ορυχείο, λατομείο, μεταλλείο
-  en: mining, mine, quarry, mineral extraction, miner
-  es: minería, mina, cantera, explotación minera, minero, áridos
-  et: kaevandamine, kaevandus, ?karjäär, kaevandused, kaevandama, kaevandamise
-  fi: kaivostoiminta, kaivos, louhos, kaivokset, malmi, malminetsintä, louhoksen
-  fr: exploitation minière, mine, industrie extractive, ?carrière, minier, granulats
-  ga: mianadóireacht, mianach, cairéal, cairéil
-  hr: rudarstvo, rudnik, kamenolom, rudar, rudnici, kamenolomi
-  hu: bányászat, bánya, kőfejtő, kavicsbánya, bányászati
-  it: attività estrattiva, miniera, cava, miniere, minerario
-  lt: kasyba, kasykla, karjeras
-  lv: ieguves rūpniecība, karjers, derīgo izrakteņu ieguve, raktuves
-  mt: estrazzjoni tal-minerali, minjiera, barriera
-  nl: mijnbouw, steengroeve, ontginning, ?mijn, groeve
-  pl: górnictwo, kopalnia, kamieniołom, górnik, górniczy, wydobycie, kamieniołomu
-  pt: exploração mineira, pedreira, indústria extrativa, minas, mineiro, mineração
-  ro: minerit, mină, carieră de piatră, industria extractivă, ?cariere, balastieră
-  sk: baníctvo, baňa, kameňolom, ťažba nerastov, baník, ťažba, lom
-  sl: rudarstvo, rudnik, kamnolom, rudar, kamnolomi
-  sv: gruvdrift, gruva, stenbrott, gruvindustri, malm, gruvbolag
-  see: raw material, geology
+  bg: добив на полезни изкопаеми, мина, рудник, рудници
+  cs: těžba nerostů, hornictví, důl, doly, těžba
+  da: minedrift, råstofindvinding
+  de: Bergbau, Bergwerk, Mine
+  el: εξόρυξη, ορυχείο, μεταλλείο
+  en: mining, mine, mineral extraction
+  es: minería, mina, explotación minera
+  et: kaevandamine, kaevandus, kaevandused, kaevandama, kaevandamise
+  fi: kaivostoiminta, kaivos, kaivokset
+  fr: exploitation minière, mine, industrie extractive, minier
+  ga: mianadóireacht, mianach
+  hr: rudarstvo, rudnik, rudnici
+  hu: bányászat, bánya, bányászati
+  it: attività estrattiva, miniera, miniere, minerario
+  lt: kasyba, kasykla
+  lv: ieguves rūpniecība, derīgo izrakteņu ieguve, raktuves
+  mt: estrazzjoni tal-minerali, minjiera
+  nl: mijnbouw, ontginning, ?mijn
+  pl: górnictwo, kopalnia, górniczy, wydobycie
+  pt: exploração mineira, indústria extrativa, minas, mineração
+  ro: minerit, mină, industria extractivă
+  sk: baníctvo, baňa, ťažba nerastov, ťažba
+  sl: rudarstvo, rudnik
+  sv: gruvdrift, gruva, gruvindustri
+  see: raw material, geology, quarry, miner
 
 construction:
-  bg: строителство, строеж, строителен, строя, строителна фирма, строителни
-  cs: stavebnictví, ?stavba, stavební, stavět, stavebník, stavební firma
-  da: byggeri, byggebranche, bygge og anlæg, byggefirma, entreprenør, nybyggeri, bygge
-  de: Bauwesen, Bauwirtschaft, Baugewerbe, Bau, Bauunternehmen, Baufirma, Neubau
-  el: κατασκευές, οικοδομή, κατασκευαστικός κλάδος, οικοδομικές εργασίες, κατασκευαστική εταιρεία, χτίζω, εργολάβος
-  en: construction, building industry, builder, construction company, building contractor
-  es: construcción, sector de la construcción, construir, constructora, ?obras, albañilería, empresa constructora
-  et: ehitus, ehitamine, ehitaja, ehitama, ehitusfirma, ehitusettevõte, ehitustööd
-  fi: rakentaminen, rakennusala, rakentaa, rakennusliike, rakennusyritys, uudisrakentaminen, urakoitsija
-  fr: construction, BTP, secteur du bâtiment, construire, ?travaux, entreprise de construction, constructions neuves
-  ga: foirgníocht, tógáil, tógálaí, tógálaithe, comhlacht tógála, conraitheoir, foirgníochta
-  hr: građevinarstvo, gradnja, građevinski, graditi, građevina radovi, građevinska tvrtka
-  hu: építőipar, építkezés, építkezni, építés, kivitelező, építőipari cég
-  it: edilizia, costruzioni, costruire, edile, impresa edile, lavori edili
-  lt: statyba, statybos, statybininkas, statyti, rangovas
-  lv: būvniecība, celtniecība, celtnieks, būvēt, būvfirma, būvnieks, būvdarbi
-  mt: kostruzzjoni, bennej, bini ġdid, kuntrattur, bennejja
-  nl: bouw, bouwsector, bouwnijverheid, aannemer, bouwbedrijf, nieuwbouw, bouwbedrijven
-  pl: budownictwo, budowa, budowlany, budować, budowlaniec, firma budowlana, budowlańcy
-  pt: construção, construção civil, construir, construtora, empreiteiro, ?obras, empresa de construção
-  ro: construcții, industria construcțiilor, firmă de construcții, constructor, construiesc
-  sk: stavebníctvo, ?stavba, stavebný, stavať, stavebná firma
-  sl: gradbeništvo, gradnja, graditi, gradbeni, gradbinec, gradbeno podjetje, gradbinca
-  sv: byggande, byggbransch, byggnation, byggföretag, byggfirma, nybyggnation
-  see: construction site, building material, civil engineering, building permit
+  bg: строителство, строеж, строителен, строя, строителни
+  cs: stavebnictví, ?stavba, stavební, stavět
+  da: byggeri, byggebranche, bygge og anlæg, bygge
+  de: Bauwesen, Bauwirtschaft, Baugewerbe, Bau
+  el: κατασκευές, οικοδομή, κατασκευαστικός κλάδος, οικοδομικές εργασίες, χτίζω
+  en: construction, building industry
+  es: construcción, sector de la construcción, construir, ?obras
+  et: ehitus, ehitamine, ehitama, ehitustööd
+  fi: rakentaminen, rakennusala, rakentaa
+  fr: construction, BTP, secteur du bâtiment, construire, ?travaux
+  ga: foirgníocht, tógáil, foirgníochta
+  hr: građevinarstvo, gradnja, građevinski, graditi
+  hu: építőipar, építkezés, építkezni, építés
+  it: edilizia, costruzioni, costruire, edile
+  lt: statyba, statybos, statyti
+  lv: būvniecība, celtniecība, būvēt, būvdarbi
+  mt: kostruzzjoni
+  nl: bouw, bouwsector, bouwnijverheid
+  pl: budownictwo, budowa, budowlany, budować
+  pt: construção, construção civil, construir, ?obras
+  ro: construcții, industria construcțiilor, construiesc
+  sk: stavebníctvo, ?stavba, stavebný, stavať
+  sl: gradbeništvo, gradnja, graditi, gradbeni
+  sv: byggande, byggbransch, byggnation
+  see: construction site, building material, construction company, building permit
+
+construction company:
+  bg: строителна фирма
+  cs: stavební firma
+  da: byggefirma, entreprenør
+  de: Bauunternehmen, Baufirma
+  el: κατασκευαστική εταιρεία, εργολάβος
+  en: builder, construction company, building contractor
+  es: constructora, empresa constructora
+  et: ehitaja, ehitusfirma, ehitusettevõte
+  fi: rakennusliike, rakennusyritys, urakoitsija
+  fr: entreprise de construction
+  ga: tógálaí, tógálaithe, comhlacht tógála, conraitheoir
+  hr: građevinska tvrtka
+  hu: kivitelező, építőipari cég
+  it: impresa edile
+  lt: statybininkas, rangovas
+  lv: celtnieks, būvfirma, būvnieks
+  mt: bennej, kuntrattur, bennejja
+  nl: aannemer, bouwbedrijf, bouwbedrijven
+  pl: budowlaniec, firma budowlana, budowlańcy
+  pt: construtora, empreiteiro, empresa de construção
+  ro: firmă de construcții, constructor
+  sk: stavebná firma
+  sl: gradbinec, gradbeno podjetje, gradbinca
+  sv: byggföretag, byggfirma
+  see: construction, civil engineering
 
 construction site:
   bg: строителна площадка, строителен обект
-  cs: staveniště, stavbyvedoucí
-  da: byggeplads, byggepladser, byggeprojekt, byggeleder
-  de: Baustellenmanagement, Bauprojekt, Bauleitung
+  cs: staveniště
+  da: byggeplads, byggepladser
+  de: Hochbaustelle
   el: εργοτάξιο, εργοτάξια
-  en: construction site, construction project, building site
-  es: obra de construcción, proyecto de construcción, ?obra, obras en curso, obras de construcción
+  en: construction site, building site
+  es: obra de construcción, ?obra, obras en curso, obras de construcción
   et: ehitusplats, ehitusobjekt, ehitusplatsid, ehitusobjekti
-  fi: rakennustyömaa, rakennushanke, työmaa
-  fr: chantier de construction, projet de construction, chantier, travaux en cours
+  fi: rakennustyömaa, työmaa
+  fr: chantier de construction, chantier, travaux en cours
   ga: láithreán tógála
   hr: gradilište
-  hu: építési terület, építési projekt, építésvezető
+  hu: építési terület
   it: cantiere edile, cantiere, cantieri, cantieri edili
   lt: statybvietė, statybų aikštelė, statybviečių
   lv: būvlaukums, būvobjekts
   mt: sit tal-kostruzzjoni
-  nl: bouwplaats, bouwproject, bouwwerf, werf, bouwplaatsen
-  pl: plac budowy, inwestycja budowlana, budowy w mieście, kierownik budowy
-  pt: estaleiro de obras, projeto de construção, ?obra, estaleiro, obra em curso
+  nl: bouwplaats, bouwwerf, werf, bouwplaatsen
+  pl: plac budowy, budowy w mieście
+  pt: estaleiro de obras, ?obra, estaleiro, obra em curso
   ro: șantier, șantier de construcții, lucrări în curs
-  sk: stavenisko, stavbyvedúci
+  sk: stavenisko
   sl: gradbišče
-  sv: byggarbetsplats, byggprojekt, byggplats, bygge
-  see: construction, construction machinery, road works
+  sv: byggarbetsplats, byggplats, bygge
+  see: construction, construction machinery, road works, building project
 
 building material:
-  bg: строителни материали, бетон, цимент, тухли, строителен материал, керемиди
-  cs: stavební materiál, beton, cement, cihly, betonový, materiál na stavbu
-  da: byggemateriale, byggematerialer, beton, cement
-  de: Baustoff, Baumaterial, Beton, Zement
-  el: δομικά υλικά, σκυρόδεμα, τσιμέντο, οικοδομικά υλικά, τούβλα, μπετόν
-  en: building material, construction product, concrete, cement, bricks, building supplies
-  es: material de construcción, hormigón, cemento, ladrillos
-  et: ehitusmaterjal, betoon, tsement, ehitusmaterjalid, kipsplaat, tellis, tsemendi
-  fi: rakennusmateriaali, rakennustuote, betoni, sementti, rakennustarvikkeet, tiili, rakennusaineet
-  fr: matériau de construction, produit de construction, béton, ciment, matériaux de construction, briques, béton armé
-  ga: ábhar tógála, coincréit, suimint, ábhair thógála, brící
-  hr: građevinski materijal, beton, cement, cigla, betonski, građevni materijal
-  hu: építőanyag, beton, cement, tégla, homok, tüzép, cementek
-  it: materiale da costruzione, calcestruzzo, cemento, materiali edili, mattoni
-  lt: statybinės medžiagos, betonas, cementas, plytos, blokeliai, gipskartonis
-  lv: būvmateriāli, betons, cements, ķieģeļi, ģipškartons
-  mt: materjal tal-bini, konkos, siment, bricks, ġebel
-  nl: bouwmateriaal, bouwproduct, beton, cement, bouwmaterialen, bakstenen, zand
-  pl: materiały budowlane, beton, cement, cegła, pustaki, cegieł
-  pt: material de construção, betão, cimento, materiais de construção, tijolos, concreto
-  ro: materiale de construcții, beton, ciment, cărămizi, cărămidă, BCA
-  sk: stavebný materiál, betón, cement, tehla, betónový
-  sl: gradbeni material, beton, cement, opeka, betonski
-  sv: byggmaterial, byggprodukt, betong, cement
-  see: construction, wood, glass
+  bg: строителни материали, строителен материал
+  cs: stavební materiál, materiál na stavbu
+  da: byggemateriale, byggematerialer
+  de: Baustoff, Baumaterial
+  el: δομικά υλικά, οικοδομικά υλικά
+  en: building material, construction product, building supplies
+  es: material de construcción
+  et: ehitusmaterjal, ehitusmaterjalid
+  fi: rakennusmateriaali, rakennustuote, rakennustarvikkeet, rakennusaineet
+  fr: matériau de construction, produit de construction, matériaux de construction
+  ga: ábhar tógála, ábhair thógála
+  hr: građevinski materijal, građevni materijal
+  hu: építőanyag
+  it: materiale da costruzione, materiali edili
+  lt: statybinės medžiagos
+  lv: būvmateriāli
+  mt: materjal tal-bini
+  nl: bouwmateriaal, bouwproduct, bouwmaterialen
+  pl: materiały budowlane
+  pt: material de construção, materiais de construção
+  ro: materiale de construcții
+  sk: stavebný materiál
+  sl: gradbeni material
+  sv: byggmaterial, byggprodukt
+  see: construction, concrete, cement, bricks
+
+concrete:
+  bg: бетон
+  cs: beton, betonový
+  da: beton
+  de: Beton
+  el: σκυρόδεμα, μπετόν
+  en: concrete
+  es: hormigón
+  et: betoon
+  fi: betoni
+  fr: béton
+  ga: coincréit
+  hr: beton, betonski
+  hu: beton
+  it: calcestruzzo
+  lt: betonas
+  lv: betons
+  mt: konkos
+  nl: beton
+  pl: beton
+  pt: betão, concreto
+  ro: beton
+  sk: betón, betónový
+  sl: beton, betonski
+  sv: betong
+  see: building material, cement
+
+cement:
+  bg: цимент
+  cs: cement
+  da: cement
+  de: Zement
+  el: τσιμέντο
+  en: cement
+  es: cemento
+  et: tsement, tsemendi
+  fi: sementti
+  fr: ciment
+  ga: suimint
+  hr: cement
+  hu: cement, cementek
+  it: cemento
+  lt: cementas
+  lv: cements
+  mt: siment
+  nl: cement
+  pl: cement
+  pt: cimento
+  ro: ciment
+  sk: cement
+  sl: cement
+  sv: cement
+  see: building material, concrete
 
 building information modelling:
   bg: BIM, строително информационно моделиране
@@ -1383,15 +2895,15 @@ building information modelling:
   da: BIM, bygningsinformationsmodel
   de: BIM, Bauwerksdatenmodellierung, digitales Bauwerksmodell, Building Information Modeling
   el: BIM, μοντελοποίηση κτιριακών πληροφοριών
-  en: building information modelling, BIM, IFC model
+  en: building information modelling, BIM
   es: BIM, modelado de información de construcción
   et: BIM, ehitusinfo modelleerimine, mudelprojekteerimine, mudelprojekteerimise
   fi: BIM, rakennuksen tietomalli, tietomallinnus, tietomallinnuksen
-  fr: BIM, maquette numérique du bâtiment, modélisation des données du bâtiment, maquette BIM, IFC
+  fr: BIM, maquette numérique du bâtiment, modélisation des données du bâtiment, maquette BIM
   ga: BIM, samhaltú faisnéise foirgneamh
   hr: BIM, informacijsko modeliranje građevina
   hu: BIM, épületinformációs modellezés
-  it: BIM, modellazione informativa delle costruzioni, modello BIM, IFC
+  it: BIM, modellazione informativa delle costruzioni, modello BIM
   lt: BIM, statinio informacinis modeliavimas
   lv: BIM, būves informācijas modelēšana
   mt: BIM, immudellar tal-informazzjoni tal-bini
@@ -1407,471 +2919,876 @@ building information modelling:
 civil engineering:
   bg: строително инженерство, инженерни съоръжения
   cs: stavební inženýrství, inženýrské stavby, inženýrských staveb
-  da: anlægsarbejde, bygningsingeniør, anlægsteknik, kloakarbejde
-  de: Tiefbau, Bauingenieurwesen, Ingenieurbau, Statik, Bauingenieur
+  da: anlægsarbejde, bygningsingeniør, anlægsteknik
+  de: Tiefbau, Bauingenieurwesen, Ingenieurbau, Bauingenieur
   el: πολιτικός μηχανικός, έργα πολιτικού μηχανικού, τεχνικά έργα
-  en: civil engineering, structural engineering, public works
-  es: ingeniería civil, obra civil, obras públicas, ingeniero de caminos, obras civiles
+  en: civil engineering
+  es: ingeniería civil, obra civil, ingeniero de caminos, obras civiles
   et: rajatiste ehitus, taristuehitus, ehitusinsener, rajatiste ehitused, taristuehitused
   fi: maarakennus, infrarakentaminen, rakennustekniikka, maarakennuksen, infrarakentamisen
   fr: génie civil, travaux publics, TP, ouvrages de génie civil
   ga: innealtóireacht shibhialta
   hr: niskogradnja, građevinsko inženjerstvo
   hu: mélyépítés, építőmérnök
-  it: ingegneria civile, opere civili, lavori pubblici, genio civile, opere pubbliche, infrastrutture civili
+  it: ingegneria civile, opere civili, genio civile, infrastrutture civili
   lt: civilinė inžinerija, inžineriniai statiniai
   lv: inženierbūves, būvinženierija
   mt: inġinerija ċivili
-  nl: civiele techniek, grond- weg- en waterbouw, GWW, civiel ingenieur, constructeur, weg- en waterbouw
-  pl: inżynieria lądowa, roboty ziemne
-  pt: engenharia civil, obras públicas, engenheiro civil, obra pública
-  ro: inginerie civilă, lucrări civile, inginer constructor, lucrări publice
+  nl: civiele techniek, grond- weg- en waterbouw, GWW, civiel ingenieur, weg- en waterbouw
+  pl: inżynieria lądowa
+  pt: engenharia civil, engenheiro civil
+  ro: inginerie civilă, lucrări civile, inginer constructor
   sk: inžinierske stavby, stavebné inžinierstvo, inžinierskych stavieb
   sl: gradbeni inženiring, nizke gradnje, inženirski objekti
-  sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, anläggningsentreprenör, väg- och vattenbyggnad, markarbete
+  sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, väg- och vattenbyggnad
   see: construction, bridge, engineering
 
 architect:
-  bg: архитект, архитектура, архитектурен, архитектурни
-  cs: architekt, architektura, architektonický
-  da: arkitekt, arkitektur, arkitektfirma, tegnestue
-  de: Architekt, Architektur, Architekturbüro, Architektin, Architekturbüros
-  el: αρχιτέκτονας, αρχιτεκτονική
-  en: architect, building design, ?architecture, architect's office
-  es: arquitecto, arquitectura, arquitectónico, estudio de arquitectura
-  et: arhitekt, arhitektuur, arhitektid, arhitektuuribüroo, sisearhitekt, sisearhitekti
-  fi: arkkitehti, arkkitehtuuri, arkkitehdit, arkkitehtitoimisto
-  fr: architecte, architecture, cabinet d'architecture, architectural
-  ga: ailtire, ailtireacht, ailtirí
-  hr: arhitekt, arhitektura, arhitektonski
-  hu: építész, építészet, építésziroda, építészmérnök, építészeti
-  it: architetto, architettura, architetto progettista, architettonico
-  lt: architektas, architektūra, interjero dizaineris
-  lv: arhitekts, arhitektūra, interjera dizains
-  mt: perit, arkitettura, arkitett, interior designer
-  nl: architect, architectuur, architectenbureau
-  pl: architekt, architektura, architekci, architektoniczny
-  pt: arquiteto, arquitetura, gabinete de arquitetura, arquitetónico
-  ro: arhitect, arhitectură, birou de arhitectură
-  sk: architekt, architektúra, architektonický
-  sl: arhitekt, arhitektura, arhitekturni
-  sv: arkitekt, arkitektur, arkitektkontor, arkitektbyrå
-  see: construction, urban planning
+  bg: архитект
+  cs: architekt
+  da: arkitekt, arkitektfirma, tegnestue
+  de: Architekt, Architekturbüro, Architektin, Architekturbüros
+  el: αρχιτέκτονας
+  en: architect, architect's office
+  es: arquitecto, estudio de arquitectura
+  et: arhitekt, arhitektid, arhitektuuribüroo
+  fi: arkkitehti, arkkitehdit, arkkitehtitoimisto
+  fr: architecte, cabinet d'architecture
+  ga: ailtire, ailtirí
+  hr: arhitekt
+  hu: építész, építésziroda, építészmérnök
+  it: architetto, architetto progettista
+  lt: architektas
+  lv: arhitekts
+  mt: perit, arkitett
+  nl: architect, architectenbureau
+  pl: architekt, architekci
+  pt: arquiteto, gabinete de arquitetura
+  ro: arhitect, birou de arhitectură
+  sk: architekt
+  sl: arhitekt
+  sv: arkitekt, arkitektkontor, arkitektbyrå
+  see: construction, urban planning, architecture
+
+architecture:
+  bg: архитектура, архитектурен, архитектурни
+  cs: architektura, architektonický
+  da: arkitektur
+  de: Architektur
+  el: αρχιτεκτονική
+  en: building design, ?architecture
+  es: arquitectura, arquitectónico
+  et: arhitektuur
+  fi: arkkitehtuuri
+  fr: architecture, architectural
+  ga: ailtireacht
+  hr: arhitektura, arhitektonski
+  hu: építészet, építészeti
+  it: architettura, architettonico
+  lt: architektūra
+  lv: arhitektūra
+  mt: arkitettura
+  nl: architectuur
+  pl: architektura, architektoniczny
+  pt: arquitetura, arquitetónico
+  ro: arhitectură
+  sk: architektúra, architektonický
+  sl: arhitektura, arhitekturni
+  sv: arkitektur
+  see: architect, building, urban planning
 
 renovation:
   bg: саниране, ремонт на сгради, обновяване на сгради, ремонт на апартамент, ремонт на къща, реновиране
   cs: rekonstrukce budov, renovace, modernizace budov, rekonstrukce, rekonstrukce bytu, opravy domu, rekonstruovat
   da: renovering, istandsættelse, bygningsrenovering, renovere, ombygning
-  de: Renovierung, Gebäudesanierung, Modernisierung, Sanierung, renovieren, sanieren, Umbau, Umbauten
+  de: Renovierung, Gebäudesanierung, ?Modernisierung, Sanierung, renovieren, sanieren, Umbau, Umbauten
   el: ανακαίνιση, ανακαίνιση κτιρίων, ανακαινίσεις, ανακαίνιση σπιτιού
   en: renovation, building refurbishment, retrofit, refurbishment, home improvement
-  es: rehabilitación de edificios, reforma de vivienda, renovación de edificios, ?reformas, reforma integral, rehabilitar, rehabilitación de fachadas
-  et: renoveerimine, hoone rekonstrueerimine, renoveerima, remont korteris, korteri remont, siseviimistlus, renoveerimise
-  fi: peruskorjaus, remontti, korjausrakentaminen, remontoida, putkiremontti, saneeraus, peruskorjauksen
+  es: rehabilitación de edificios, reforma de vivienda, renovación de edificios, ?reformas, reforma integral, rehabilitar
+  et: renoveerimine, hoone rekonstrueerimine, renoveerima, remont korteris, korteri remont, renoveerimise
+  fi: peruskorjaus, remontti, korjausrakentaminen, remontoida, saneeraus, peruskorjauksen
   fr: rénovation, réhabilitation de bâtiments, travaux de rénovation, travaux maison, réhabilitation
   ga: athchóiriú, athchóiriú foirgneamh, athchóirithe
   hr: obnova zgrada, renovacija, adaptacija, obnova, obnova kuće, renoviranje, renoviranje stana
-  hu: felújítás, épületfelújítás, korszerűsítés, felújítani, lakásfelújítás, tatarozás
-  it: ristrutturazione, riqualificazione edilizia, ristrutturazione casa, restauro
-  lt: renovacija, pastatų modernizavimas, remontas bute, buto remontas, apdaila
-  lv: renovācija, ēku atjaunošana, dzīvokļa remonts, remontdarbi dzīvoklī, apdare
+  hu: felújítás, épületfelújítás, ?korszerűsítés, felújítani, lakásfelújítás, tatarozás
+  it: ristrutturazione, riqualificazione edilizia, ristrutturazione casa
+  lt: renovacija, pastatų modernizavimas, remontas bute, buto remontas
+  lv: renovācija, ēku atjaunošana, dzīvokļa remonts, remontdarbi dzīvoklī
   mt: rinnovazzjoni, tiġdid tal-bini, tiġdid tad-dar, rinnovar, xogħlijiet fid-dar
   nl: renovatie, verbouwing, woningrenovatie, renoveren, opknappen
-  pl: remont budynku, renowacja, termomodernizacja, remont, remont mieszkania, remontować
+  pl: remont budynku, renowacja, remont, remont mieszkania, remontować
   pt: reabilitação de edifícios, renovação, remodelação, remodelar, remodelações, renovar a casa, obras em casa
-  ro: renovare, reabilitare clădiri, renovări, renovare apartament, amenajări interioare, renovare casă, amenajări
+  ro: renovare, reabilitare clădiri, renovări, renovare apartament, renovare casă
   sk: rekonštrukcia budov, renovácia, obnova budov, rekonštrukcia, rekonštrukcia bytu, oprava domu, rekonštruovať
   sl: prenova stavb, obnova stavb, adaptacija, prenova, obnova hiše, prenova stanovanja, prenoviti
-  sv: renovering, ombyggnad, byggnadsrenovering, renovera, bygga om, stambyte
+  sv: renovering, ombyggnad, byggnadsrenovering, renovera, bygga om
   see: construction, building, energy efficiency
 
 demolition:
-  bg: събаряне, разрушаване на сгради, строителни отпадъци
-  cs: demolice, bourání, zbourat, bourací práce, suť
-  da: nedrivning, bygningsaffald, rive ned, nedrive, nedbrydning
-  de: Abriss, Abbruch, Rückbau, Bauschutt, abreißen, Abbrucharbeiten
-  el: κατεδάφιση, μπάζα, κατεδαφίσεις, γκρέμισμα
-  en: demolition, construction waste, rubble, demolish, tear down
-  es: demolición, derribo, escombros, demoler, residuos de obra
-  et: lammutamine, ehitusjäätmed, lammutustööd, lammutamise
-  fi: purkutyö, rakennusjäte, purkaa, purkaminen, purkulupa, purkamisen, purkuluvan
-  fr: démolition, déconstruction, déchets de chantier, gravats, démolir
+  bg: събаряне, разрушаване на сгради
+  cs: demolice, bourání, zbourat, bourací práce
+  da: nedrivning, rive ned, nedrive, nedbrydning
+  de: Abriss, Abbruch, Rückbau, abreißen, Abbrucharbeiten
+  el: κατεδάφιση, κατεδαφίσεις, γκρέμισμα
+  en: demolition, demolish, tear down
+  es: demolición, derribo, demoler
+  et: lammutamine, lammutustööd, lammutamise
+  fi: purkutyö, purkaa, purkaminen, purkamisen
+  fr: démolition, déconstruction, démolir
   ga: scartáil foirgneamh
-  hr: rušenje zgrada, građevinski otpad, rušenje, šuta
-  hu: épületbontás, bontás, építési törmelék, bontani, lebontás, sitt
-  it: demolizione, macerie, demolire, calcinacci
-  lt: griovimas, pastatų griovimas, statybinės atliekos
-  lv: ēku nojaukšana, būvgruži, demontāža, nojaukšana
-  mt: twaqqigħ ta' bini, skart tal-kostruzzjoni, twaqqigħ
-  nl: sloop, sloopwerken, bouwafval, puin, afbraak, afbreken
-  pl: rozbiórka, wyburzenie, gruz budowlany, gruz, rozbiórek
-  pt: demolição, entulho, demolir, demolições, resíduos de construção, RCD
-  ro: demolare, deșeuri din construcții, demolări, moloz
-  sk: demolácia, búranie, stavebný odpad, zbúrať, búracie práce, suť, demolácií
-  sl: rušenje stavb, gradbeni odpadki, rušenje, podiranje, gradbeni material odpad
-  sv: rivning, byggavfall, riva, rivningslov, riva hus
-  see: construction, waste
+  hr: rušenje zgrada, rušenje
+  hu: épületbontás, bontás, bontani, lebontás
+  it: demolizione, demolire
+  lt: griovimas, pastatų griovimas
+  lv: ēku nojaukšana, demontāža, nojaukšana
+  mt: twaqqigħ ta' bini, twaqqigħ
+  nl: sloop, sloopwerken, afbraak, afbreken
+  pl: rozbiórka, wyburzenie, rozbiórek
+  pt: demolição, demolir, demolições
+  ro: demolare, demolări
+  sk: demolácia, búranie, zbúrať, búracie práce, demolácií
+  sl: rušenje stavb, rušenje, podiranje
+  sv: rivning, riva, riva hus
+  see: construction, waste, demolition waste, demolition permit
+
+demolition waste:
+  bg: строителни отпадъци
+  cs: suť, stavební odpad
+  da: bygningsaffald
+  de: Bauschutt
+  el: μπάζα
+  en: construction waste, rubble
+  es: escombros, residuos de obra
+  et: ehitusjäätmed
+  fi: rakennusjäte
+  fr: déchets de chantier, gravats
+  ga: dramhaíl tógála
+  hr: građevinski otpad, šuta
+  hu: építési törmelék, sitt
+  it: macerie, calcinacci
+  lt: statybinės atliekos
+  lv: būvgruži
+  mt: skart tal-kostruzzjoni
+  nl: bouwafval, puin
+  pl: gruz budowlany, gruz
+  pt: entulho, resíduos de construção, RCD
+  ro: deșeuri din construcții, moloz
+  sk: stavebný odpad, suť
+  sl: gradbeni odpadki
+  sv: byggavfall
+  see: demolition, waste
 
 construction machinery:
-  bg: строителна техника, багер, кран, мотокар, бобкат
-  cs: stavební stroj, bagr, jeřáb, vysokozdvižný vozík
-  da: entreprenørmaskine, gravemaskine, byggekran, kran, truck, gaffeltruck
-  de: Baumaschine, Bagger, Kran, Gabelstapler, Stapler
-  el: μηχανήματα έργου, εκσκαφέας, γερανός, μπουλντόζα, χωματουργικά
-  en: construction machinery, excavator, crane, forklift, digger, excavators, scaffolding
-  es: maquinaria de construcción, excavadora, grúa, carretilla elevadora, hormigonera, andamios
-  et: ehitusmasin, ekskavaator, kraana, tõstuk, kopp
-  fi: työkone, kaivinkone, nosturi, trukki, kaivuri
-  fr: engin de chantier, pelleteuse, grue de chantier, chariot élévateur, grue, tractopelle, nacelle
-  ga: innealra tógála, tochaltóir, crann tógála, tochaltóirí, tochaltóra
-  hr: građevinski strojevi, bager, dizalica, viličar, kran, valjak
-  hu: munkagép, kotrógép, daru, targonca, kotró, markoló, daruk
-  it: macchine movimento terra, escavatore, gru, carrello elevatore, betoniera, ruspa, muletto
-  lt: statybinė technika, ekskavatorius, kranas, krautuvas, statybinės technikos nuoma
-  lv: būvtehnika, ekskavators, celtnis, iekrāvējs
-  mt: makkinarju tal-kostruzzjoni, gaffa, krejn, gafef, excavator
-  nl: bouwmachine, graafmachine, bouwkraan, heftruck, bouwmachines, graver, hijskraan
-  pl: maszyny budowlane, koparka, dźwig, wózek widłowy, żuraw, koparek, widlak
-  pt: máquinas de construção, escavadora, grua, empilhador, retroescavadora, betoneira, andaimes, guindaste
-  ro: utilaje de construcții, excavator, macara, stivuitor, macarale, buldozer, schelă
-  sk: stavebný stroj, bager, žeriav, vysokozdvižný vozík, bagre, ješterka
-  sl: gradbena mehanizacija, bager, žerjav, viličar, bagri, dvigalo gradbeno, valjar
-  sv: entreprenadmaskin, grävmaskin, byggkran, gaffeltruck, lyftkran, truck, kranar
-  see: construction site, machine
+  bg: строителна техника
+  cs: stavební stroj
+  da: entreprenørmaskine
+  de: Baumaschine
+  el: μηχανήματα έργου
+  en: construction machinery
+  es: maquinaria de construcción
+  et: ehitusmasin
+  fi: työkone
+  fr: engin de chantier
+  ga: innealra tógála
+  hr: građevinski strojevi
+  hu: munkagép
+  it: macchine movimento terra
+  lt: statybinė technika
+  lv: būvtehnika
+  mt: makkinarju tal-kostruzzjoni
+  nl: bouwmachine, bouwmachines
+  pl: maszyny budowlane
+  pt: máquinas de construção
+  ro: utilaje de construcții
+  sk: stavebný stroj
+  sl: gradbena mehanizacija
+  sv: entreprenadmaskin
+  see: construction site, machine, excavator, crane
+
+excavator:
+  bg: багер
+  cs: bagr
+  da: gravemaskine
+  de: Bagger
+  el: εκσκαφέας
+  en: excavator, digger, excavators
+  es: excavadora
+  et: ekskavaator, kopp
+  fi: kaivinkone, kaivuri
+  fr: pelleteuse
+  ga: tochaltóir, tochaltóirí, tochaltóra
+  hr: bager
+  hu: kotrógép, kotró, markoló
+  it: escavatore
+  lt: ekskavatorius
+  lv: ekskavators
+  mt: gaffa, gafef, excavator
+  nl: graafmachine, graver
+  pl: koparka, koparek
+  pt: escavadora
+  ro: excavator
+  sk: bager, bagre
+  sl: bager, bagri
+  sv: grävmaskin
+  see: construction machinery
+
+crane:
+  bg: кран
+  cs: jeřáb
+  da: byggekran, kran
+  de: Kran
+  el: γερανός
+  en: crane
+  es: grúa
+  et: kraana
+  fi: nosturi
+  fr: grue de chantier, grue
+  ga: crann tógála
+  hr: dizalica, kran
+  hu: daru, daruk
+  it: gru
+  lt: kranas
+  lv: celtnis
+  mt: krejn
+  nl: bouwkraan, hijskraan
+  pl: dźwig, żuraw
+  pt: grua, guindaste
+  ro: macara, macarale
+  sk: žeriav
+  sl: žerjav
+  sv: byggkran, lyftkran, kranar
+  see: construction machinery, tower crane
+
+forklift:
+  bg: мотокар
+  cs: vysokozdvižný vozík
+  da: truck, gaffeltruck
+  de: Gabelstapler, Stapler
+  el: περονοφόρο
+  en: forklift
+  es: carretilla elevadora
+  et: tõstuk
+  fi: trukki
+  fr: chariot élévateur
+  ga: trucail ardaithe
+  hr: viličar
+  hu: targonca
+  it: carrello elevatore, muletto
+  lt: krautuvas
+  lv: iekrāvējs
+  mt: forklift
+  nl: heftruck
+  pl: wózek widłowy, widlak
+  pt: empilhador
+  ro: stivuitor
+  sk: vysokozdvižný vozík, ješterka
+  sl: viličar
+  sv: gaffeltruck, truck
+  see: construction machinery, warehouse
 
 craftsman:
-  bg: занаятчия, занаяти, водопроводчик, електротехник, майстор, дърводелец, зидар
-  cs: řemeslník, řemeslo, instalatér, elektrikář, řemeslníci, truhlář, zedník
-  da: håndværker, elektriker, blikkenslager, VVS, murer, tømrer, altmuligmand
-  de: Handwerker, Klempner, Elektriker, Handwerksbetrieb, Installateur, Maler, Maurer
-  el: τεχνίτης, βιοτεχνία, υδραυλικός, ηλεκτρολόγος, μάστορας, μαραγκός, τεχνικός
-  en: craftsman, skilled trades, plumber, electrician, tradesman, handyman, craftsmen
-  es: artesano, fontanero, electricista, oficios, artesanía, albañil, cerrajero
-  et: käsitööline, käsitöö, torulukksepp, elektrik, torumees, santehnik, töömees
-  fi: käsityöläinen, käsityö, putkimies, sähköasentaja, putkiasentaja, maalari, remonttimies
-  fr: artisan, artisanat, plombier, électricien, artisanal, plomberie, maçon
-  ga: ceardaí, ceardaíocht, pluiméir, leictreoir, ceardaithe, pluiméirí
-  hr: obrtnik, obrt, vodoinstalater, električar, majstor, stolar, zidar
-  hu: kézműves, iparos, vízvezeték-szerelő, villanyszerelő, mesterember, szobafestő, kőműves
-  it: artigiano, artigianato, idraulico, elettricista, muratore, fabbro artigiano, tuttofare
-  lt: amatininkas, amatai, santechnikas, elektrikas, meistras, vyras valandai
-  lv: amatnieks, amatniecība, santehniķis, elektriķis, meistars, vīrs uz stundu
-  mt: artiġjan, artiġjanat, plamer, elettrixin, plumber, electrician, bajjad
-  nl: vakman, ambacht, loodgieter, elektricien, klusjesman, schilder, metselaar
-  pl: rzemieślnik, rzemiosło, hydraulik, elektryk, rzemieślnicy, fachowiec, majster
-  pt: artesão, artesanato, canalizador, eletricista, biscates, encanador
-  ro: meșteșugar, meșter, instalator sanitar, electrician, meseriaș, zidar, zugrav
-  sk: remeselník, remeslo, inštalatér, elektrikár, remeselníci, stolár, murár, truhlár
-  sl: obrtnik, obrt, vodovodar, električar, mizar, zidar, pleskar
-  sv: hantverkare, rörmokare, elektriker, murare, VVS, rörläggare
-  see: construction, repair, small business
+  bg: занаятчия, занаяти, майстор
+  cs: řemeslník, řemeslo, řemeslníci
+  da: håndværker
+  de: Handwerker, Handwerksbetrieb
+  el: τεχνίτης, μάστορας
+  en: craftsman, skilled trades, tradesman, craftsmen
+  es: artesano, oficios
+  et: käsitööline
+  fi: käsityöläinen
+  fr: artisan, artisanal
+  ga: ceardaí, ceardaithe
+  hr: obrtnik, obrt, majstor
+  hu: kézműves, mesterember, iparos
+  it: artigiano
+  lt: amatininkas, meistras
+  lv: amatnieks, meistars
+  mt: artiġjan
+  nl: vakman, ambacht
+  pl: rzemieślnik, rzemiosło, rzemieślnicy, fachowiec, majster
+  pt: artesão
+  ro: meșteșugar, meșter, meseriaș
+  sk: remeselník, remeslo, remeselníci
+  sl: obrtnik, obrt
+  sv: hantverkare
+  see: construction, repair, small business, craft business
 
 facility management:
   bg: управление на сгради, фасилити мениджмънт
   cs: správa budov, facility management, facility
-  da: ejendomsdrift, facility management, bygningsdrift, vicevært, pedel, ejendomsservice
-  de: Gebäudemanagement, Facility-Management, Hausmeister, Gebäudeverwaltung, Hauswart, Hausmeisterdienst
-  el: διαχείριση εγκαταστάσεων, διαχείριση κτιρίων, facility management, διαχειριστής κτιρίου
-  en: facility management, building management, caretaker, building maintenance, janitor
-  es: gestión de instalaciones, gestión de edificios, conserje, facility management, servicios generales, conserjería, mantenimiento de edificios
-  et: kinnisvarahooldus, hoonehaldus, majahooldus, haldusfirma, kojamees, kojamehe
-  fi: kiinteistöhuolto, kiinteistönhoito, kiinteistönhallinta, talonmies, huoltoyhtiö, kiinteistönhoitaja, kiinteistöhuollon
-  fr: gestion des bâtiments, gestion technique du bâtiment, facility management, services généraux, gestion d'immeubles, ?concierge
+  da: ejendomsdrift, facility management, bygningsdrift, ejendomsservice
+  de: Gebäudemanagement, Facility-Management, Gebäudeverwaltung
+  el: διαχείριση εγκαταστάσεων, διαχείριση κτιρίων, facility management
+  en: facility management, building management
+  es: gestión de instalaciones, gestión de edificios, facility management, servicios generales
+  et: kinnisvarahooldus, hoonehaldus, majahooldus
+  fi: kiinteistöhuolto, kiinteistönhoito, kiinteistönhallinta
+  fr: gestion des bâtiments, services généraux, gestion d'immeubles, facility management
   ga: bainistíocht saoráidí
   hr: upravljanje zgradama, upravljanje objektima
-  hu: létesítménygazdálkodás, épületüzemeltetés, gondnok, házmester
-  it: facility management, gestione degli edifici, gestione immobili, manutenzione edifici
-  lt: pastatų priežiūra, pastatų valdymas, pastato administratorius, pastatų ūkio priežiūra, kiemsargis
-  lv: ēku apsaimniekošana, ēku pārvaldība, namu pārvaldnieks, apsaimniekošana, sētnieks
+  hu: létesítménygazdálkodás, épületüzemeltetés
+  it: facility management, gestione degli edifici, gestione immobili
+  lt: pastatų priežiūra, pastatų valdymas
+  lv: ēku apsaimniekošana, ēku pārvaldība, apsaimniekošana
   mt: ġestjoni tal-faċilitajiet
-  nl: facilitair beheer, gebouwbeheer, facilitymanagement, gebouwenbeheer, conciërge, huismeester
+  nl: facilitair beheer, gebouwbeheer, facilitymanagement, gebouwenbeheer
   pl: zarządzanie budynkami, zarządzanie obiektami, facility management
-  pt: gestão de instalações, gestão de edifícios, facility management, manutenção de edifícios, porteiro
-  ro: administrarea clădirilor, managementul facilităților, administrator clădire
+  pt: gestão de instalações, gestão de edifícios, facility management
+  ro: administrarea clădirilor, managementul facilităților
   sk: správa budov, facility management
-  sl: upravljanje stavb, upravljanje objektov, hišnik
-  sv: fastighetsförvaltning, fastighetsskötsel, lokalvård, vaktmästare, fastighetsskötare, fastighetsförvaltare
-  see: building, cleaning service, maintenance
+  sl: upravljanje stavb, upravljanje objektov
+  sv: fastighetsförvaltning, fastighetsskötsel
+  see: building, cleaning service, maintenance, caretaker
 
 cleaning service:
-  bg: почистване, фирма за почистване, чистачка, чистене, пералня, химическо чистене
-  cs: úklid, úklidová firma, uklízečka, uklízet, prádelna, čistírna oděvů, mytí oken
-  da: rengøring, rengøringsfirma, gøre rent, rengøringshjælp, rengøringsassistent, vinduespudser
-  de: Reinigung, Gebäudereinigung, Reinigungsdienst, Putzfrau, Reinigungskraft, putzen, Reinigungsfirma
-  el: υπηρεσίες καθαρισμού, συνεργείο καθαρισμού, καθαρισμός, καθαρίστρια, καθαρισμός γραφείων
-  en: cleaning service, office cleaning, cleaner, ?cleaning, house cleaning, cleaning company
-  es: servicio de limpieza, limpieza de edificios, ?limpieza, limpiadora, empleada de hogar, empresa de limpieza, limpiar
-  et: puhastusteenus, koristusteenus, koristus, koristaja, puhastus, koristamine, aknapesu
-  fi: siivouspalvelu, siivous, siivooja, siivota, kotisiivous, ikkunanpesu, siivouksen
-  fr: service de nettoyage, nettoyage de locaux, entreprise de nettoyage, nettoyage, femme de ménage, ménage à domicile, agent d'entretien
-  ga: seirbhís ghlantacháin, glantóir, glantóirí, glanadh, glantachán oifige, glantóra
-  hr: usluge čišćenja, čišćenje prostora, čistačica, čistiti, praonica, kemijska čistionica, čišćenje
-  hu: takarítás, takarító cég, takarítani, takarítónő, takarítók, ablaktisztítás
-  it: servizio di pulizia, impresa di pulizie, pulizie, donna delle pulizie, colf
-  lt: valymo paslaugos, patalpų valymas, valymas, valytoja, namų tvarkymas
-  lv: uzkopšanas pakalpojumi, telpu uzkopšana, uzkopšana, apkopēja, tīrīšana, logu mazgāšana
-  mt: servizz tat-tindif, tindif, cleaner
-  nl: schoonmaak, schoonmaakbedrijf, schoonmaker, poetshulp, poetsen, glazenwasser, schoonmaakbedrijven
-  pl: sprzątanie, usługi sprzątania, firma sprzątająca, sprzątaczka, sprzątać, pranie, pralnia
-  pt: serviço de limpeza, limpeza de edifícios, ?limpeza, empregada de limpeza, empresa de limpezas, diarista
-  ro: servicii de curățenie, firmă de curățenie, ?curățenie, menajeră, femeie de serviciu, curățenie la domiciliu
-  sk: upratovanie, upratovacie služby, upratovačka, upratovať, práčovňa, čistiareň odevov, umývanie okien
-  sl: čiščenje prostorov, čistilni servis, čistilka, čistiti, pralnica, čiščenje, kemična čistilnica
-  sv: städning, städfirma, städhjälp, hemstädning, fönsterputs, städa, städare
-  see: facility management
+  bg: почистване, фирма за почистване, чистене
+  cs: úklid, úklidová firma, uklízet
+  da: rengøring, rengøringsfirma, gøre rent
+  de: Reinigung, Gebäudereinigung, Reinigungsdienst, putzen, Reinigungsfirma
+  el: υπηρεσίες καθαρισμού, συνεργείο καθαρισμού, καθαρισμός, καθαρισμός γραφείων
+  en: cleaning service, office cleaning, ?cleaning, cleaning company
+  es: servicio de limpieza, limpieza de edificios, ?limpieza, empresa de limpieza, limpiar
+  et: puhastusteenus, koristusteenus, koristus, puhastus, koristamine
+  fi: siivouspalvelu, siivous, siivota, siivouksen
+  fr: service de nettoyage, nettoyage de locaux, entreprise de nettoyage, nettoyage
+  ga: seirbhís ghlantacháin, glanadh, glantachán oifige
+  hr: usluge čišćenja, čišćenje prostora, čistiti, čišćenje
+  hu: takarítás, takarító cég, takarítani
+  it: servizio di pulizia, impresa di pulizie, pulizie
+  lt: valymo paslaugos, patalpų valymas, valymas
+  lv: uzkopšanas pakalpojumi, telpu uzkopšana, uzkopšana, tīrīšana
+  mt: servizz tat-tindif, tindif
+  nl: schoonmaak, schoonmaakbedrijf, poetsen, schoonmaakbedrijven
+  pl: sprzątanie, usługi sprzątania, firma sprzątająca, sprzątać
+  pt: serviço de limpeza, limpeza de edifícios, ?limpeza, empresa de limpezas
+  ro: servicii de curățenie, firmă de curățenie, ?curățenie
+  sk: upratovanie, upratovacie služby, upratovať
+  sl: čiščenje prostorov, čistilni servis, čistiti, čiščenje
+  sv: städning, städfirma, städhjälp, städa
+  see: facility management, cleaner, laundry
 
 lift:
-  bg: асансьор, ескалатор, стълби
-  cs: výtah, eskalátor, schody, zdviž
-  da: elevator, rulletrappe, trappelift
-  de: Aufzug, Fahrstuhl, Rolltreppe, Lift, Treppenlift
-  el: ανελκυστήρας, ασανσέρ, κυλιόμενες σκάλες, συντήρηση ανελκυστήρα
-  en: elevator, escalator, ?lift, elevators, stairlift
-  es: ascensor, escalera mecánica, elevador, montacargas
-  et: lift, eskalaator, liftid, liftihooldus
-  fi: hissi, liukuportaat, rullaportaat, porrashissi
-  fr: ascenseur, escalier mécanique, escalator, monte-charge, ascensoriste
-  ga: ardaitheoir, staighre beo, ardaitheoirí, ardaitheora
-  hr: dizalo, pokretne stepenice, lift, stepenice
-  hu: felvonó, lift, mozgólépcső, liftek
-  it: ascensore, scala mobile, montacarichi
-  lt: liftas, eskalatorius, keltuvas
-  lv: lifts, eskalators, pacēlājs
-  mt: lift, eskalejter, lifts
-  nl: lift, roltrap, roltrappen, traplift
-  pl: winda, schody ruchome, schody, dźwig osobowy
-  pt: elevador, escada rolante, ascensor, monta-cargas
-  ro: lift, ascensor, scară rulantă, lifturi, ascensoare
-  sk: výťah, eskalátor, schody
-  sl: dvigalo, tekoče stopnice, lift, stopnice
-  sv: hiss, rulltrappa, trapphiss
-  see: accessibility, building
+  bg: асансьор
+  cs: výtah, zdviž
+  da: elevator
+  de: Aufzug, Fahrstuhl, Lift
+  el: ανελκυστήρας, ασανσέρ
+  en: elevator, ?lift, elevators
+  es: ascensor, elevador
+  et: lift, liftid
+  fi: hissi
+  fr: ascenseur
+  ga: ardaitheoir, ardaitheoirí, ardaitheora
+  hr: dizalo, lift
+  hu: felvonó, lift, liftek
+  it: ascensore
+  lt: liftas
+  lv: lifts
+  mt: lift, lifts
+  nl: lift
+  pl: winda, dźwig osobowy
+  pt: elevador, ascensor
+  ro: lift, ascensor, lifturi, ascensoare
+  sk: výťah
+  sl: dvigalo, lift
+  sv: hiss
+  see: accessibility, building, escalator
 
 industrial estate:
   bg: индустриална зона, бизнес парк, промишлена зона
-  cs: průmyslová zóna, průmyslový areál, brownfield
+  cs: průmyslová zóna, průmyslový areál
   da: erhvervsområde, industriområde, erhvervspark, industrikvarter
-  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche, freie Gewerbeflächen
+  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche
   el: βιομηχανική περιοχή, επιχειρηματικό πάρκο, ΒΙΠΕ, βιοτεχνικό πάρκο
-  en: industrial estate, business park, industrial zone, brownfield, industrial park, industrial unit
-  es: polígono industrial, parque empresarial, zona industrial, nave industrial, parque industrial, polígono
+  en: industrial estate, business park, industrial zone, industrial park
+  es: polígono industrial, parque empresarial, zona industrial, parque industrial, polígono
   et: tööstuspark, tööstusala, ettevõtluspark, tööstuspargid, ettevõtluspargi
-  fi: teollisuusalue, yritysalue, yritystontti, teollisuustontti, yrityspuisto
-  fr: zone industrielle, zone d'activités, parc d'activités, friche industrielle, ZAC, ZI, pépinière d'entreprises
+  fi: teollisuusalue, yritysalue, yrityspuisto
+  fr: zone industrielle, zone d'activités, parc d'activités, ZI
   ga: eastát tionsclaíoch, páirc ghnó
   hr: industrijska zona, poslovna zona, poduzetnička zona
-  hu: ipari park, ipari terület, ipari övezet, ipari parkok, ipari telephely, telephely
-  it: zona industriale, area industriale, parco industriale, capannone, distretto industriale, zone artigianali, aree produttive, insediamenti produttivi
-  lt: pramonės zona, pramonės parkas, verslo parkas, LEZ, laisvoji ekonominė zona
+  hu: ipari park, ipari terület, ipari övezet, ipari parkok
+  it: zona industriale, area industriale, parco industriale, zone artigianali, aree produttive, insediamenti produttivi
+  lt: pramonės zona, pramonės parkas, verslo parkas
   lv: industriālais parks, rūpniecības zona, industriālā zona
   mt: żona industrijali, qasam industrijali
-  nl: bedrijventerrein, industrieterrein, bedrijvenpark, industriezone, bedrijfsruimte, bedrijvenzone, KMO-zone, werklocaties
-  pl: strefa przemysłowa, park przemysłowy, teren inwestycyjny, strefa ekonomiczna, SSE
-  pt: zona industrial, parque industrial, parque empresarial, parques industriais, zonas industriais, pavilhão industrial, loteamento industrial
-  ro: zonă industrială, parc industrial, parcuri industriale, hală industrială
+  nl: bedrijventerrein, industrieterrein, bedrijvenpark, industriezone, bedrijvenzone, KMO-zone, werklocaties
+  pl: strefa przemysłowa, park przemysłowy
+  pt: zona industrial, parque industrial, parque empresarial, parques industriais, zonas industriais, loteamento industrial
+  ro: zonă industrială, parc industrial, parcuri industriale
   sk: priemyselná zóna, priemyselný park
   sl: industrijska cona, poslovna cona, obrtna cona
   sv: industriområde, företagspark, verksamhetsområde, industrimark, industriområden, företagsområde
   see: factory, company, land use
 
 packaging:
-  bg: опаковка, опаковки, етикет, кутия, кашон, палет
-  cs: obal, balení výrobků, etiketa, paleta, krabice, krabička, krabiček
-  da: emballage, etiket, palle, emballere, etiketter, papkasser, pakke ind
-  de: Verpackung, Etikett, Palette
-  el: συσκευασία, ετικέτα προϊόντος, παλέτα, συσκευασίες, κουτιά, ετικέτες
-  en: packaging, product label, pallet, ?boxes, ?packing, cardboard boxes
-  es: embalaje, envase, etiqueta de producto, palé, packaging, cajas de cartón, empaquetado
-  et: pakend, pakendamine, kaubaalus, pakendid, karp, karbid, kilekott
-  fi: pakkaus, pakkausmateriaali, kuormalava, pakata, pakkaukset, laatikko, etiketti
-  fr: emballage, conditionnement, étiquette produit, palette, emballer, packaging, ?étiquettes
-  ga: pacáistíocht, lipéad táirge, boscaí, bosca cairtchláir, lipéid, pacáistíochta
-  hr: ambalaža, pakiranje, paleta, kutija
-  hu: csomagolás, csomagolóanyag, termékcímke, raklap, csomagolni, doboz, címke
-  it: imballaggio, confezione, etichetta prodotto, pallet, packaging, ?scatole, ?etichette
-  lt: pakuotė, padėklas, prekės etiketė, pakavimas, dėžės, etiketės
-  lv: iepakojums, palete, iepakošana, kastes, etiķetes, palešu
-  mt: imballaġġ, tikketta tal-prodott, kaxxi, tikketti, packaging
-  nl: verpakking, productetiket, pallet, dozen, etiket
-  pl: opakowanie, opakowania, etykieta, paleta, pudełko, karton do wysyłki, pudełek
-  pt: embalagem, rótulo de produto, palete, embalar, caixas de cartão, rótulos
-  ro: ambalaj, ambalaje, etichetă produs, palet, ambalare, cutii de carton, etichete
-  sk: obal, balenie výrobkov, etiketa, paleta, krabica, krabička, obalový
-  sl: embalaža, pakiranje, nalepka izdelka, paleta, škatla, karton za pošiljanje, škatel
-  sv: förpackning, emballage, lastpall, packa, etikett
-  see: product, recycling, barcode
+  bg: опаковка, опаковки
+  cs: obal, balení výrobků
+  da: emballage, emballere, pakke ind
+  de: Verpackung
+  el: συσκευασία, συσκευασίες
+  en: packaging, ?packing
+  es: embalaje, envase, packaging, empaquetado
+  et: pakend, pakendamine, pakendid
+  fi: pakkaus, pakkausmateriaali, pakata, pakkaukset
+  fr: emballage, conditionnement, emballer, packaging
+  ga: pacáistíocht, pacáistíochta
+  hr: ambalaža, pakiranje
+  hu: csomagolás, csomagolóanyag, csomagolni
+  it: imballaggio, confezione, packaging
+  lt: pakuotė, pakavimas
+  lv: iepakojums, iepakošana
+  mt: imballaġġ, packaging
+  nl: verpakking
+  pl: opakowanie, opakowania
+  pt: embalagem, embalar
+  ro: ambalaj, ambalaje, ambalare
+  sk: obal, balenie výrobkov, obalový
+  sl: embalaža, pakiranje
+  sv: förpackning, emballage, packa
+  see: product, recycling, barcode, product label
+
+product label:
+  bg: етикет
+  cs: etiketa
+  da: etiket, etiketter
+  de: Etikett
+  el: ετικέτα προϊόντος, ετικέτες
+  en: product label
+  es: etiqueta de producto
+  et: tooteetikett
+  fi: etiketti
+  fr: étiquette produit, ?étiquettes
+  ga: lipéad táirge, lipéid
+  hr: etiketa proizvoda
+  hu: termékcímke
+  it: etichetta prodotto, ?etichette
+  lt: prekės etiketė, etiketės
+  lv: etiķetes
+  mt: tikketta tal-prodott, tikketti
+  nl: productetiket, etiket
+  pl: etykieta
+  pt: rótulo de produto, rótulos
+  ro: etichetă produs, etichete
+  sk: etiketa
+  sl: nalepka izdelka
+  sv: etikett
+  see: packaging, barcode, food labelling
+
+pallet:
+  bg: палет
+  cs: paleta
+  da: palle
+  de: Palette
+  el: παλέτα
+  en: pallet
+  es: palé
+  et: kaubaalus
+  fi: kuormalava
+  fr: palette
+  ga: pailléad
+  hr: paleta
+  hu: raklap
+  it: pallet
+  lt: padėklas
+  lv: palete, palešu
+  mt: pallet
+  nl: pallet
+  pl: paleta
+  pt: palete
+  ro: palet
+  sk: paleta
+  sl: paleta
+  sv: lastpall
+  see: packaging, logistics
 
 printing:
-  bg: печатница, печатни услуги, полиграфия, отпечатване, печат на листовки, печатар
-  cs: polygrafie, tiskařské služby, tisk letáků, tiskař, tisk knih, tiskařských služeb
-  da: trykkeri, trykning, trykke, visitkort, tryksager
-  de: Druckerei, Drucksachen, Druckindustrie, gedruckt, Visitenkarten, Copyshop
-  el: τυπογραφείο, ?εκτυπώσεις, τυπογράφος, φωτοτυπίες
-  en: printing, print shop, print house, flyers printing
-  es: imprenta, impresión, serigrafía, artes gráficas
-  et: trükikoda, trükkimine, trükk, trükitööd, trükiteenus, trükikojad, koopiad
-  fi: painotalo, painopalvelu, painaa, käyntikortit, painotuotteet
-  fr: imprimerie, impression, imprimeur, sérigraphie
-  ga: priontáil, clódóir, fótachóip, priontála, clódóirí, clódóra
-  hr: tiskara, tiskanje, tiskati, tisak letaka
-  hu: nyomda, nyomtatás, névjegykártya, szórólapnyomtatás
-  it: tipografia, stampa tipografica, ?stampa, stampatore, serigrafia
-  lt: spaustuvė, spausdinimas, spauda popieriuje, kopijavimas
-  lv: tipogrāfija, druka, kopēšana, izdruka
+  bg: печатница, печатни услуги, полиграфия, отпечатване, печатар
+  cs: polygrafie, tiskařské služby, tiskař, tiskařských služeb
+  da: trykkeri, trykning, trykke, tryksager
+  de: Druckerei, Drucksachen, Druckindustrie, gedruckt
+  el: τυπογραφείο, ?εκτυπώσεις, τυπογράφος
+  en: printing, print shop, print house
+  es: imprenta, impresión, artes gráficas
+  et: trükikoda, trükkimine, trükk, trükitööd, trükiteenus, trükikojad
+  fi: painotalo, painopalvelu, painaa, painotuotteet
+  fr: imprimerie, impression, imprimeur
+  ga: priontáil, clódóir, priontála, clódóirí, clódóra
+  hr: tiskara, tiskanje, tiskati
+  hu: nyomda, nyomtatás
+  it: tipografia, stampa tipografica, ?stampa, stampatore
+  lt: spaustuvė, spausdinimas, spauda popieriuje
+  lv: tipogrāfija, druka, izdruka
   mt: stamperija, stampar, stampa ta' dokumenti, printing press
-  nl: drukkerij, drukwerk, drukker, visitekaartjes, drukken
-  pl: drukarnia, poligrafia, wydruk, drukować, druk ulotek
-  pt: tipografia, impressão, serigrafia, gráfica, gráficas
-  ro: tipografie, tipar, serigrafie, imprimare
-  sk: polygrafia, tlačiarenské služby, tlač letákov, tlačiar, tlač kníh, polygrafií, tlačiarenských služieb
-  sl: tiskarna, tiskanje, tiskati, tisk letakov
-  sv: tryckeri, tryckning, trycka, visitkort
-  see: paper, 3D printing
+  nl: drukkerij, drukwerk, drukker, drukken
+  pl: drukarnia, poligrafia, wydruk, drukować
+  pt: tipografia, impressão, gráfica, gráficas
+  ro: tipografie, tipar, imprimare
+  sk: polygrafia, tlačiarenské služby, tlačiar, polygrafií, tlačiarenských služieb
+  sl: tiskarna, tiskanje, tiskati
+  sv: tryckeri, tryckning, trycka
+  see: paper, 3D printing, copy shop
 
 barcode:
-  bg: баркод, QR код, радиочестотна идентификация, QR, EAN
-  cs: čárový kód, QR kód, RFID, čárové kódy, QR, EAN, čtečka kódů
-  da: stregkode, QR-kode, RFID, EAN
-  de: Barcode, Strichcode, QR-Code, RFID
-  el: γραμμωτός κώδικας, barcode, κωδικός QR, QR code, QR, barcode scanner, γραμμοκώδικας
-  en: barcode, QR code, RFID, GTIN, bar code
-  es: código de barras, código QR, RFID, QR
-  et: ribakood, triipkood, QR-kood, QR, triipkoodi lugeja, vöötkood, ribakoodi
-  fi: viivakoodi, QR-koodi, RFID, EAN-koodi
-  fr: code-barres, code QR, RFID, QR-code
-  ga: barrachód, cód QR, cóid QR
-  hr: barkod, crtični kod, QR kod, QR, EAN
-  hu: vonalkód, QR-kód, RFID, vonalkódok, EAN-kód
-  it: codice a barre, codice QR, RFID, QR code, barcode
-  lt: brūkšninis kodas, QR kodas, barkodas, QR, brūkšninių kodų skaitytuvas
-  lv: svītrkods, QR kods, svītru kods, QR
-  mt: barcode, kodiċi QR, QR
-  nl: streepjescode, barcode, QR-code, RFID, barcodes, QR-codes, barcodescanner
-  pl: kod kreskowy, kod QR, RFID, QR, skaner kodów, EAN
-  pt: código de barras, código QR, RFID, QR code, QR
-  ro: cod de bare, cod QR, RFID, coduri de bare, QR, coduri QR
-  sk: čiarový kód, QR kód, RFID, QR, EAN, čítačka kódov
-  sl: črtna koda, koda QR, RFID, QR koda, QR, EAN
-  sv: streckkod, QR-kod, RFID, barcode
-  see: product, traceability, inventory
+  bg: баркод
+  cs: čárový kód, čárové kódy
+  da: stregkode
+  de: Barcode, Strichcode
+  el: γραμμωτός κώδικας, barcode, γραμμοκώδικας
+  en: barcode, bar code
+  es: código de barras
+  et: ribakood, triipkood, vöötkood, ribakoodi
+  fi: viivakoodi
+  fr: code-barres
+  ga: barrachód
+  hr: barkod, crtični kod
+  hu: vonalkód, vonalkódok
+  it: codice a barre, barcode
+  lt: brūkšninis kodas, barkodas
+  lv: svītrkods, svītru kods
+  mt: barcode
+  nl: streepjescode, barcode, barcodes
+  pl: kod kreskowy
+  pt: código de barras
+  ro: cod de bare, coduri de bare
+  sk: čiarový kód
+  sl: črtna koda
+  sv: streckkod, barcode
+  see: product, QR code, RFID, GTIN
+
+QR code:
+  bg: QR код, QR
+  cs: QR kód, QR
+  da: QR-kode
+  de: QR-Code
+  el: κωδικός QR, QR code, QR
+  en: QR code
+  es: código QR, QR
+  et: QR-kood, QR
+  fi: QR-koodi
+  fr: code QR, QR-code
+  ga: cód QR, cóid QR
+  hr: QR kod, QR
+  hu: QR-kód
+  it: codice QR, QR code
+  lt: QR kodas, QR
+  lv: QR kods, QR
+  mt: kodiċi QR, QR
+  nl: QR-code, QR-codes
+  pl: kod QR, QR
+  pt: código QR, QR code, QR
+  ro: cod QR, QR, coduri QR
+  sk: QR kód, QR
+  sl: koda QR, QR koda, QR
+  sv: QR-kod
+  see: barcode
+
+GTIN:
+  bg: GTIN, EAN
+  cs: GTIN, EAN
+  da: GTIN, EAN
+  de: GTIN, EAN
+  el: GTIN, EAN
+  en: GTIN, EAN
+  es: GTIN, EAN
+  et: GTIN, EAN
+  fi: GTIN, EAN
+  fr: GTIN, EAN
+  ga: GTIN
+  hr: GTIN, EAN
+  hu: GTIN, EAN
+  it: GTIN, EAN
+  lt: GTIN, EAN
+  lv: GTIN, EAN
+  mt: GTIN, EAN
+  nl: GTIN, EAN
+  pl: GTIN, EAN
+  pt: GTIN, EAN
+  ro: GTIN, EAN
+  sk: GTIN, EAN
+  sl: GTIN, EAN
+  sv: GTIN, EAN
+  see: barcode, product data
 
 product safety:
-  bg: безопасност на продуктите, изтегляне на продукт, опасни продукти
-  cs: bezpečnost výrobků, stažení výrobku, nebezpečný výrobek
-  da: produktsikkerhed, tilbagekaldelse, farlige produkter, tilbagekaldte produkter
-  de: Produktsicherheit, Produktrückruf, Rückruf, Marktüberwachung, Produktwarnung
-  el: ασφάλεια προϊόντων, ανάκληση προϊόντος
-  en: product safety, product recall, market surveillance, dangerous products, unsafe product
-  es: seguridad de los productos, retirada de producto, vigilancia del mercado, producto peligroso, productos defectuosos, alerta de producto
-  et: tooteohutus, toote tagasikutsumine, turujärelevalve, toodete tagasikutsumine, toote tagasikutsumise
-  fi: tuoteturvallisuus, takaisinveto, markkinavalvonta, vaaralliset tuotteet, takaisinvedot, Tukes, tuoteturvallisuuden
-  fr: sécurité des produits, rappel de produit, rappel conso
-  ga: sábháilteacht táirgí, aisghairm táirge
-  hr: sigurnost proizvoda, opoziv proizvoda
-  hu: termékbiztonság, termékvisszahívás, piacfelügyelet, visszahívott termék, piacfelügyeleti
-  it: sicurezza dei prodotti, richiamo prodotto, sorveglianza del mercato, prodotti difettosi, prodotto pericoloso
-  lt: gaminių sauga, produktų sauga, prekių atšaukimas
-  lv: produktu drošums, preču drošums, preces atsaukšana
-  mt: sikurezza tal-prodotti, sejħa lura ta' prodott
-  nl: productveiligheid, terugroepactie, markttoezicht, terugroepen, veiligheidswaarschuwing product
-  pl: bezpieczeństwo produktów, wycofanie produktu, nadzór rynku, niebezpieczny produkt
-  pt: segurança dos produtos, recolha de produtos, fiscalização do mercado, produtos defeituosos, recall
-  ro: siguranța produselor, rechemarea produselor, supravegherea pieței, produse periculoase, produs periculos, retragere produs
-  sk: bezpečnosť výrobkov, stiahnutie výrobku, nebezpečné výrobky
-  sl: varnost proizvodov, odpoklic izdelka, nadzor trga
-  sv: produktsäkerhet, återkallelse, marknadskontroll, återkalla produkt, farliga produkter
-  see: product, consumer protection
+  bg: безопасност на продуктите
+  cs: bezpečnost výrobků
+  da: produktsikkerhed
+  de: Produktsicherheit
+  el: ασφάλεια προϊόντων
+  en: product safety
+  es: seguridad de los productos
+  et: tooteohutus
+  fi: tuoteturvallisuus, tuoteturvallisuuden
+  fr: sécurité des produits
+  ga: sábháilteacht táirgí
+  hr: sigurnost proizvoda
+  hu: termékbiztonság
+  it: sicurezza dei prodotti
+  lt: gaminių sauga, produktų sauga
+  lv: produktu drošums, preču drošums
+  mt: sikurezza tal-prodotti
+  nl: productveiligheid
+  pl: bezpieczeństwo produktów
+  pt: segurança dos produtos
+  ro: siguranța produselor
+  sk: bezpečnosť výrobkov
+  sl: varnost proizvodov
+  sv: produktsäkerhet
+  see: product, consumer protection, product recall, market surveillance
+
+product recall:
+  bg: изтегляне на продукт
+  cs: stažení výrobku
+  da: tilbagekaldelse, tilbagekaldte produkter
+  de: Produktrückruf, Rückruf
+  el: ανάκληση προϊόντος
+  en: product recall
+  es: retirada de producto
+  et: toote tagasikutsumine, toodete tagasikutsumine, toote tagasikutsumise
+  fi: takaisinveto, takaisinvedot
+  fr: rappel de produit, rappel conso
+  ga: aisghairm táirge
+  hr: opoziv proizvoda
+  hu: termékvisszahívás, visszahívott termék
+  it: richiamo prodotto
+  lt: prekių atšaukimas
+  lv: preces atsaukšana
+  mt: sejħa lura ta' prodott
+  nl: terugroepactie, terugroepen
+  pl: wycofanie produktu
+  pt: recolha de produtos, recall
+  ro: rechemarea produselor, retragere produs
+  sk: stiahnutie výrobku
+  sl: odpoklic izdelka
+  sv: återkallelse, återkalla produkt
+  see: product safety, consumer protection
+
+market surveillance:
+  bg: надзор на пазара
+  cs: dozor nad trhem
+  da: markedsovervågning
+  de: Marktüberwachung
+  el: εποπτεία της αγοράς
+  en: market surveillance
+  es: vigilancia del mercado
+  et: turujärelevalve
+  fi: markkinavalvonta
+  fr: surveillance du marché
+  ga: faireachas margaidh
+  hr: nadzor tržišta
+  hu: piacfelügyelet, piacfelügyeleti
+  it: sorveglianza del mercato
+  lt: rinkos priežiūra
+  lv: tirgus uzraudzība
+  mt: sorveljanza tas-suq
+  nl: markttoezicht
+  pl: nadzór rynku
+  pt: fiscalização do mercado
+  ro: supravegherea pieței
+  sk: dohľad nad trhom
+  sl: nadzor trga
+  sv: marknadskontroll
+  see: product safety, consumer protection
 
 trade:
-  bg: търговия, търговски, търгувам, търговец, търговци
+  bg: търговия, търговски, търгувам
   cs: obchodování, ?obchod, obchodovat, obchodní
-  da: handel, handle, handelsvirksomhed
-  de: Handel, Handelsunternehmen, handeln, Händler
-  el: εμπόριο, εμπορικός, έμπορος
-  en: trade, commerce, merchant, trader, commercial
+  da: handel, handle
+  de: Handel, handeln
+  el: εμπόριο, εμπορικός
+  en: trade, commerce, commercial
   es: comercio, comercial
-  et: kaubandus, kaubavahetus, kaubandusettevõte, kauplemine, kaubanduslik, kauplemise
-  fi: kauppa, kaupankäynti, kauppias, käydä kauppaa, kaupan, kaupankäynnin
+  et: kaubandus, kaubavahetus, kauplemine, kaubanduslik, kauplemise
+  fi: kauppa, kaupankäynti, käydä kauppaa, kaupan, kaupankäynnin
   fr: commerce, négoce, commercial, échanges commerciaux
-  ga: trádáil, tráchtáil, trádálaí, tráchtálaí, trádála, tráchtála
-  hr: trgovina, trgovinski, trgovati, trgovac, trgovca
-  hu: kereskedelem, kereskedő, kereskedni, kereskedelmi
-  it: commercio, commerciale, commercianti, commerciante, commerciali
-  lt: prekyba, prekybinis, prekybininkas
-  lv: tirdzniecība, tirgotājs, tirgoties, komercija
-  mt: kummerċ, kummerċjant, kummerċjali
-  nl: handel, handelaar, handelsbedrijf, handelsbedrijven
+  ga: trádáil, tráchtáil, trádála, tráchtála
+  hr: trgovina, trgovinski, trgovati
+  hu: kereskedelem, kereskedni, kereskedelmi
+  it: commercio, commerciale, commerciali
+  lt: prekyba, prekybinis
+  lv: tirdzniecība, tirgoties, komercija
+  mt: kummerċ, kummerċjali
+  nl: handel
   pl: handel, handlowy, handlować
-  pt: comércio, comercial, comerciante, ?negócio
-  ro: comerț, comerciant, comerciale
+  pt: comércio, comercial
+  ro: comerț, comerciale
   sk: obchodovanie, ?obchod, obchodovať, obchodný
   sl: trgovanje, ?trgovina, trgovinski, trgovati
-  sv: handel, handla, handelsföretag, näringshandel
-  see: foreign trade, retail, wholesale
+  sv: handel, handla, näringshandel
+  see: foreign trade, retail, wholesale, merchant
 
 foreign trade:
-  bg: външна търговия, внос, износ, вносител, износител, експорт, импорт
-  cs: zahraniční obchod, dovoz, vývoz, export, import, exportovat, vyvážet
-  da: udenrigshandel, import, eksport
-  de: Außenhandel, Import, Export, Ausfuhr, importieren, exportieren, Einfuhr, Warenverkehr
-  el: εξωτερικό εμπόριο, εισαγωγές, εξαγωγές, εισαγωγή και εξαγωγή, εξαγωγικός, εισαγωγέας
-  en: foreign trade, import, export, international trade
-  es: comercio exterior, importación, exportación, exportar, importar, ICEX
-  et: väliskaubandus, import, eksport, importija, eksportima, sissevedu, väljavedu
-  fi: ulkomaankauppa, tuonti, vienti, viedä ulkomaille, tuoda maahan, maahantuonti, maahantuoja
-  fr: commerce extérieur, importation, exportation, import-export
-  ga: trádáil eachtrach, allmhairiú, onnmhairiú, easpórtáil, onnmhairí, allmhairí, allmhairithe
-  hr: vanjska trgovina, uvoz, izvoz, izvoznik, uvoznik, izvoziti, uvoziti
-  hu: külkereskedelem, import, export, exportálni, importálni, behozatal, kivitel
-  it: commercio estero, importazione, esportazione, export, internazionalizzazione, interscambio commerciale
-  lt: užsienio prekyba, importas, eksportas
-  lv: ārējā tirdzniecība, imports, eksports, importēt, eksportēt, importētājs, eksportētājs
-  mt: kummerċ barrani, importazzjoni, esportazzjoni, importatur, esportatur, importa, esporta
-  nl: buitenlandse handel, import, export, ?uitvoer, exporteren, importeren, ?invoer
-  pl: handel zagraniczny, import, eksport, eksportować, importer, eksporter, importować
-  pt: comércio externo, importação, exportação, exportar, importar, exportações, importações
-  ro: comerț exterior, import, export, exporturi, importuri
-  sk: zahraničný obchod, dovoz, vývoz, import, export, exportovať, vyvážať
-  sl: zunanja trgovina, uvoz, izvoz, uvoznik, izvoznik, izvoziti, uvoziti
-  sv: utrikeshandel, import, export, exportera, importera, utlandshandel
-  see: trade, customs
+  bg: външна търговия
+  cs: zahraniční obchod
+  da: udenrigshandel
+  de: Außenhandel
+  el: εξωτερικό εμπόριο, εισαγωγή και εξαγωγή
+  en: foreign trade, international trade
+  es: comercio exterior
+  et: väliskaubandus
+  fi: ulkomaankauppa
+  fr: commerce extérieur, import-export
+  ga: trádáil eachtrach
+  hr: vanjska trgovina
+  hu: külkereskedelem
+  it: commercio estero, interscambio commerciale
+  lt: užsienio prekyba
+  lv: ārējā tirdzniecība
+  mt: kummerċ barrani
+  nl: buitenlandse handel
+  pl: handel zagraniczny
+  pt: comércio externo
+  ro: comerț exterior
+  sk: zahraničný obchod
+  sl: zunanja trgovina
+  sv: utrikeshandel, utlandshandel
+  see: trade, customs, export, import
+
+export:
+  bg: износ, експорт
+  cs: vývoz, export, exportovat, vyvážet
+  da: eksport
+  de: Export, Ausfuhr, exportieren
+  el: εξαγωγές, εξαγωγικός
+  en: export
+  es: exportación, exportar
+  et: eksport, eksportima, väljavedu
+  fi: vienti, viedä ulkomaille
+  fr: exportation
+  ga: onnmhairiú, easpórtáil, onnmhairí
+  hr: izvoz, izvoziti
+  hu: export, exportálni, kivitel
+  it: esportazione, export
+  lt: eksportas
+  lv: eksports, eksportēt
+  mt: esportazzjoni, esporta
+  nl: export, ?uitvoer, exporteren
+  pl: eksport, eksportować
+  pt: exportação, exportar, exportações
+  ro: export, exporturi
+  sk: vývoz, export, exportovať, vyvážať
+  sl: izvoz, izvoziti
+  sv: export, exportera
+  see: foreign trade, import, exporter
+
+import:
+  bg: внос, импорт
+  cs: dovoz, import
+  da: import
+  de: Import, importieren, Einfuhr
+  el: εισαγωγές
+  en: import
+  es: importación, importar
+  et: import, sissevedu
+  fi: tuonti, tuoda maahan, maahantuonti
+  fr: importation
+  ga: allmhairiú, allmhairí, allmhairithe
+  hr: uvoz, uvoziti
+  hu: import, importálni, behozatal
+  it: importazione
+  lt: importas
+  lv: imports, importēt
+  mt: importazzjoni, importa
+  nl: import, importeren, ?invoer
+  pl: import, importować
+  pt: importação, importar, importações
+  ro: import, importuri
+  sk: dovoz, import
+  sl: uvoz, uvoziti
+  sv: import, importera
+  see: foreign trade, export, importer
 
 customs:
-  bg: митница, митническа декларация, мито, митнически, митничар
-  cs: clo, celní správa, celní prohlášení, celní, cla, proclení, celník
-  da: told, toldangivelse, toldtarif, fortolde, toldvæsen, toldbehandling, toldafgift
-  de: Zoll, Zollanmeldung, Zolltarif, verzollen, Zollamt, Zollgebühren
-  el: τελωνείο, τελωνειακή διασάφηση, δασμός, εκτελωνισμός
-  en: customs, customs declaration, tariff code, customs duty, ?tariffs, customs clearance, import duty
-  es: aduana, aduanas, declaración aduanera, arancel, aduanero, despacho de aduanas, DUA
-  et: toll, tollideklaratsioon, tollimaks, tollideklareerimine, tollimaksud, tolliagent, tollideklareerimise
-  fi: tulli, tulli-ilmoitus, tullitariffi, tullaus, tullimaksu, tullausarvo, tulli-ilmoituksen
-  fr: douane, déclaration en douane, droits de douane, tarif douanier, dédouanement, douanier
-  ga: custam, dearbhú custaim
-  hr: carina, carinska deklaracija, carinski, carinjenje
-  hu: vám, vámnyilatkozat, vámtarifa, elvámolás, vámkezelés, vámhivatal, vámnyilatkozatok
-  it: dogana, dichiarazione doganale, dazio, doganale, sdoganamento
-  lt: muitinė, muitinės deklaracija, muitas
-  lv: muita, muitas deklarācija, muitas nodoklis, muitošana
-  mt: dwana, dikjarazzjoni doganali, dazju doganali, customs, dazji
-  nl: douane, douaneaangifte, invoerrechten, inklaren, douanekantoor, douanerechten
-  pl: cło, odprawa celna, zgłoszenie celne, taryfa celna, celny, cła, urząd celny
-  pt: alfândega, declaração aduaneira, direitos aduaneiros, aduaneiro, aduana, desalfandegar, despachante
-  ro: vamă, declarație vamală, vamal, vămuire, vameș
-  sk: clo, colné vyhlásenie, colná správa, colný, preclenie, colník
-  sl: carina, carinska deklaracija, carinski, carinjenje
-  sv: tull, tulldeklaration, tulltaxa, förtulla, tullverket, tullavgift
-  see: foreign trade, tax, border control
+  bg: митница, митнически
+  cs: celní správa, celní, proclení
+  da: told, fortolde, toldvæsen, toldbehandling
+  de: Zoll, verzollen, Zollamt
+  el: τελωνείο, εκτελωνισμός
+  en: customs, customs clearance
+  es: aduana, aduanas, aduanero, despacho de aduanas
+  et: toll
+  fi: tulli, tullaus
+  fr: douane, dédouanement, douanier
+  ga: custam
+  hr: carina, carinski, carinjenje
+  hu: vám, elvámolás, vámkezelés, vámhivatal
+  it: dogana, doganale, sdoganamento
+  lt: muitinė
+  lv: muita, muitošana
+  mt: dwana, customs
+  nl: douane, inklaren, douanekantoor
+  pl: odprawa celna, celny, urząd celny
+  pt: alfândega, aduaneiro, aduana, desalfandegar
+  ro: vamă, vamal, vămuire
+  sk: colná správa, colný, preclenie
+  sl: carina, carinski, carinjenje
+  sv: tull, förtulla, tullverket
+  see: foreign trade, tax, border control, customs declaration
+
+customs declaration:
+  bg: митническа декларация
+  cs: celní prohlášení
+  da: toldangivelse
+  de: Zollanmeldung
+  el: τελωνειακή διασάφηση
+  en: customs declaration
+  es: declaración aduanera, DUA
+  et: tollideklaratsioon, tollideklareerimise
+  fi: tulli-ilmoitus, tulli-ilmoituksen
+  fr: déclaration en douane
+  ga: dearbhú custaim
+  hr: carinska deklaracija
+  hu: vámnyilatkozat, vámnyilatkozatok
+  it: dichiarazione doganale
+  lt: muitinės deklaracija
+  lv: muitas deklarācija
+  mt: dikjarazzjoni doganali
+  nl: douaneaangifte
+  pl: zgłoszenie celne
+  pt: declaração aduaneira
+  ro: declarație vamală
+  sk: colné vyhlásenie
+  sl: carinska deklaracija
+  sv: tulldeklaration
+  see: customs, import, export
+
+customs tariff:
+  bg: мито
+  cs: clo, cla
+  da: toldtarif, toldafgift
+  de: Zolltarif, Zollgebühren
+  el: δασμός
+  en: customs duty, ?tariffs, import duty
+  es: arancel
+  et: tollimaks, tollimaksud
+  fi: tullitariffi, tullimaksu
+  fr: droits de douane, tarif douanier
+  ga: dleacht chustaim
+  hr: carinska pristojba
+  hu: vámtarifa
+  it: dazio
+  lt: muitas
+  lv: muitas nodoklis
+  mt: dazju doganali, dazji
+  nl: invoerrechten, douanerechten
+  pl: cło, taryfa celna, cła
+  pt: direitos aduaneiros
+  ro: taxe vamale
+  sk: clo
+  sl: carinska dajatev
+  sv: tulltaxa, tullavgift
+  see: customs, foreign trade, product classification
 
 wholesale:
-  bg: търговия на едро, склад на едро, дистрибутор, едро, търговец на едро, борса за стоки
-  cs: velkoobchod, distributor, velkoobchodní, velkosklad
+  bg: търговия на едро, едро, търговец на едро
+  cs: velkoobchod, velkoobchodní
   da: engroshandel, grossist, engros
   de: Großhandel, Großhändler, en gros
   el: χονδρικό εμπόριο, χονδρική πώληση, χονδρική, χοντρική, χονδρέμπορος
-  en: wholesale, wholesaler, distributor, cash and carry
+  en: wholesale, wholesaler
   es: comercio mayorista, mayorista, venta al por mayor, mayoristas
-  et: hulgimüük, hulgikaubandus, hulgifirma, hulgiladu, hulgimüügi, hulgilao
+  et: hulgimüük, hulgikaubandus, hulgifirma, hulgimüügi
   fi: tukkukauppa, tukkuliike, tukku
   fr: commerce de gros, grossiste, vente en gros
   ga: mórdhíol, mórdhíoltóir, mórdhíoltóirí, mórdhíoltóra
@@ -1885,118 +3802,145 @@ wholesale:
   pl: handel hurtowy, hurtownia, hurt, hurtownik, hurtownicy, dystrybutor hurtowy
   pt: comércio por grosso, grossista, atacado, atacadista
   ro: comerț cu ridicata, angro, en gros, engros, angrosist
-  sk: veľkoobchod, distribútor, veľkosklad, veľkoobchodný
+  sk: veľkoobchod, veľkoobchodný
   sl: veleprodaja, trgovina na debelo, grosist, veletrgovina
   sv: partihandel, grossist, grosshandel
   see: trade, retail
 
 retail:
-  bg: търговия на дребно, дребно, търговска верига
+  bg: търговия на дребно, дребно
   cs: maloobchod, maloobchodní prodej, maloobchodní
-  da: detailhandel, detail, detailkæde, butikskæde
-  de: Einzelhandel, Einzelhändler, Einzelhandelsgeschäft, Verkaufsfläche, Innenstadthandel, Einzelhandelsumsatz
+  da: detailhandel, detail
+  de: Einzelhandel, Einzelhändler
   el: λιανικό εμπόριο, λιανική πώληση, λιανική, λιανεμπόριο
-  en: retail, retailer, retail trade, high street retail
+  en: retail, retailer, retail trade
   es: comercio minorista, venta al por menor, minorista, retail, venta al detalle
   et: jaekaubandus, jaemüük, jaemüüja, jaemüügi
-  fi: vähittäiskauppa, kauppaketju
-  fr: commerce de détail, vente au détail, détaillant, magasin de détail
+  fi: vähittäiskauppa
+  fr: commerce de détail, vente au détail, détaillant
   ga: miondíol, miondíoltóir, miondíoltóirí, miondíoltóra
-  hr: maloprodaja, trgovina na malo, maloprodajni, trgovački lanac
-  hu: kiskereskedelem, kisker, kiskereskedő, bolthálózat, üzletlánc, kiskereskedelmi, bolthálózatok
-  it: commercio al dettaglio, vendita al dettaglio, negozio al dettaglio, retail, dettagliante
+  hr: maloprodaja, trgovina na malo, maloprodajni
+  hu: kiskereskedelem, kisker, kiskereskedő, kiskereskedelmi
+  it: commercio al dettaglio, vendita al dettaglio, retail, dettagliante
   lt: mažmeninė prekyba, mažmena, mažmenininkas
   lv: mazumtirdzniecība, mazumtirgotājs
   mt: bejgħ bl-imnut, imnut
-  nl: detailhandel, kleinhandel, winkelier, winkelketen, retail
-  pl: handel detaliczny, sprzedaż detaliczna, detaliczny, sieć sklepów
+  nl: detailhandel, kleinhandel, winkelier, retail
+  pl: handel detaliczny, sprzedaż detaliczna, detaliczny
   pt: comércio a retalho, retalho, varejo, venda a retalho
   ro: comerț cu amănuntul, retail, en-detail, vânzare cu amănuntul
   sk: maloobchod, maloobchodný predaj, maloobchodný
   sl: maloprodaja, trgovina na drobno, maloprodajni, trgovec, trgovca
-  sv: detaljhandel, återförsäljare, butikskedja, detaljhandeln, handelskedja
-  see: shop, trade, online shop
+  sv: detaljhandel, detaljhandeln
+  see: shop, trade, online shop, chain store
 
 shop:
   bg: магазин, търговски обект, дюкян
   cs: prodejna, ?obchod, krám, prodejen
   da: butik, forretning, shop
-  de: Geschäft, ?Laden, Ladengeschäft, Shop, einkaufen gehen, Läden, Ladengeschäfte
-  el: κατάστημα, μαγαζί, ψώνια
-  en: shop, store, local shops, corner shop, small shops
+  de: Geschäft, ?Laden, Ladengeschäft, Shop, Läden, Ladengeschäfte
+  el: κατάστημα, μαγαζί
+  en: shop, store, local shops, small shops
   es: tienda, comercio local, comercio de proximidad, pequeño comercio, comercios, establecimientos comerciales
-  et: kauplus, pood, poed, kauplused, poodi, ostlemine, ostlemise
+  et: kauplus, pood, poed, kauplused, poodi
   fi: myymälä, liike, kivijalkamyymälä, kaupat, putiikki, ?liikkeet, puoti
   fr: magasin, boutique, commerce de proximité, petits commerces
-  ga: siopa, siopaí, siopadóireacht
+  ga: siopa, siopaí
   hr: prodavaonica, dućan
-  hu: bolt, üzlet, boltok, üzletek, áruház, shop
+  hu: bolt, üzlet, boltok, üzletek, shop
   it: negozio, bottega, esercizio commerciale, ?shop, negozi, esercizi commerciali, attività commerciali, punti vendita, esercizi di vicinato
-  lt: parduotuvė, apsipirkimas
-  lv: veikals, bode, iepirkšanās, božu
-  mt: ħanut, ħwienet, shop, tax-xiri, shopping
+  lt: parduotuvė
+  lv: veikals, bode, božu
+  mt: ħanut, ħwienet, shop
   nl: winkel, winkels, shop, winkelzaak, handelszaak, handelszaken, verkooppunten
   pl: sklep, punkt handlowy, placówki handlowe
-  pt: loja, estabelecimento comercial, comércio local, lojista, pequeno comércio, comércio tradicional
+  pt: loja, estabelecimento comercial, comércio local, pequeno comércio, comércio tradicional
   ro: magazin, punct comercial, prăvălie, magazin de cartier, butic, shop
   sk: predajňa, ?obchod, obchodík
   sl: prodajalna, ?trgovina
-  sv: butik, affär, affärer, shoppa, shop
+  sv: butik, affär, affärer, shop
   see: retail, supermarket, shopping centre, opening hours
 
 supermarket:
-  bg: супермаркет, хранителен магазин, Кауфланд, Лидл, Билла
-  cs: supermarket, hypermarket, obchod s potravinami, Kaufland, Lidl, Albert, potraviny obchod
-  da: supermarked, dagligvarebutik, Netto, købmand, købmænd
-  de: Supermarkt, Lebensmittelgeschäft, Discounter, Aldi, Rewe, Supermärkte
-  el: σουπερμάρκετ, παντοπωλείο, σούπερ μάρκετ, μίνι μάρκετ
-  en: supermarket, grocery store, grocer, hypermarket
-  es: supermercado, tienda de alimentación, ?súper, hipermercado, ultramarinos, Mercadona
-  et: supermarket, toidupood, toidupoed, Selver, Maxima, Rimi, supermarketi
-  fi: supermarket, ruokakauppa, päivittäistavarakauppa, lähikauppa, marketti, Prisma, K-kauppa
-  fr: supermarché, épicerie, grande surface, hypermarché, ?courses
-  ga: ollmhargadh, siopa grósaera, ollmhargaí, siopaí grósaera
-  hr: supermarket, trgovina hranom, Konzum, Lidl, Kaufland, trgovina živežnim
-  hu: szupermarket, élelmiszerbolt, élelmiszerboltok, hipermarket, Tesco, Lidl, szupermarketek
-  it: supermercato, negozio di alimentari, ipermercato, spesa online, ?alimentari
-  lt: maisto prekių parduotuvė, prekybos tinklas, Maxima, Lidl, supermarketas
-  lv: lielveikals, pārtikas veikals, Rimi, Maxima
-  mt: supermarket, ħanut tal-merċa, supermarkets, grocer, Lidl
-  nl: supermarkt, kruidenier, Albert Heijn, buurtwinkel, ?boodschappen
-  pl: supermarket, sklep spożywczy, ?market, Biedronka, Lidl, hipermarket
-  pt: supermercado, mercearia, hipermercado, Pingo Doce
-  ro: supermarket, băcănie, magazin alimentar, supermarketuri, hipermarket, Kaufland, Lidl
-  sk: supermarket, potraviny, Kaufland, Lidl, Tesco
-  sl: supermarket, živilska trgovina, Mercator, Spar, Lidl, trgovina z živili
-  sv: matbutik, livsmedelsbutik, stormarknad, mataffär, ICA, Coop
-  see: shop, food
+  bg: супермаркет
+  cs: supermarket
+  da: supermarked
+  de: Supermarkt, Supermärkte
+  el: σουπερμάρκετ, σούπερ μάρκετ
+  en: supermarket
+  es: supermercado, ?súper
+  et: supermarket, supermarketi
+  fi: supermarket, marketti
+  fr: supermarché, grande surface
+  ga: ollmhargadh, ollmhargaí
+  hr: supermarket
+  hu: szupermarket, szupermarketek
+  it: supermercato
+  lt: supermarketas
+  lv: lielveikals
+  mt: supermarket, supermarkets
+  nl: supermarkt
+  pl: supermarket, ?market
+  pt: supermercado
+  ro: supermarket, supermarketuri
+  sk: supermarket
+  sl: supermarket
+  sv: stormarknad
+  see: shop, grocery store, hypermarket, discount store
+
+grocery store:
+  bg: хранителен магазин
+  cs: obchod s potravinami, potraviny obchod
+  da: dagligvarebutik, købmand, købmænd
+  de: Lebensmittelgeschäft
+  el: παντοπωλείο
+  en: grocery store, grocer
+  es: tienda de alimentación, ultramarinos
+  et: toidupood, toidupoed
+  fi: ruokakauppa, päivittäistavarakauppa
+  fr: épicerie
+  ga: siopa grósaera, siopaí grósaera
+  hr: trgovina hranom, trgovina živežnim
+  hu: élelmiszerbolt, élelmiszerboltok
+  it: negozio di alimentari, ?alimentari
+  lt: maisto prekių parduotuvė
+  lv: pārtikas veikals
+  mt: ħanut tal-merċa, grocer
+  nl: kruidenier
+  pl: sklep spożywczy
+  pt: mercearia
+  ro: băcănie, magazin alimentar
+  sk: potraviny
+  sl: živilska trgovina, trgovina z živili
+  sv: matbutik, livsmedelsbutik, mataffär
+  see: supermarket, food, shop
 
 shopping centre:
   bg: търговски център, мол, търговски центрове
-  cs: nákupní centrum, obchodní centrum, obchoďák, obchodní dům
-  da: indkøbscenter, storcenter, butikscenter, indkøbscentre, gågade, shoppingcenter, storcentre
-  de: Einkaufszentrum, Shoppingcenter, Einkaufsstraße, Einkaufszentren, Einkaufscenter, shoppen
+  cs: nákupní centrum, obchodní centrum, obchoďák
+  da: indkøbscenter, storcenter, butikscenter, indkøbscentre, shoppingcenter, storcentre
+  de: Einkaufszentrum, Shoppingcenter, Einkaufszentren, Einkaufscenter
   el: εμπορικό κέντρο, mall
-  en: shopping centre, mall, shopping street, shopping center, shopping mall, high street, shopping
-  es: centro comercial, calle comercial, ir de compras, galería comercial
-  et: kaubanduskeskus, ostukeskus, kaubanduskeskused, kaubamaja
-  fi: kauppakeskus, ostoskeskus, ostari, kauppakeskukset, ostosparatiisi, ostoskeskuksen
-  fr: centre commercial, galerie marchande, rue commerçante, shopping, centre-ville commerçant
+  en: shopping centre, mall, shopping center, shopping mall
+  es: centro comercial, galería comercial
+  et: kaubanduskeskus, ostukeskus, kaubanduskeskused
+  fi: kauppakeskus, ostoskeskus, ostari, kauppakeskukset, ostoskeskuksen
+  fr: centre commercial, galerie marchande
   ga: ionad siopadóireachta, ionaid siopadóireachta
-  hr: trgovački centar, šoping centar, šoping, trgovački centri, shopping centar
-  hu: bevásárlóközpont, pláza, bevásárlóközpontok, üzletház, shopping, üzletközpont
-  it: centro commerciale, via dello shopping, outlet, shopping
-  lt: prekybos centras, Akropolis
+  hr: trgovački centar, šoping centar, trgovački centri, shopping centar
+  hu: bevásárlóközpont, pláza, bevásárlóközpontok, üzletház, üzletközpont
+  it: centro commerciale
+  lt: prekybos centras
   lv: tirdzniecības centrs, iepirkšanās centrs
   mt: ċentru tax-xiri, ċentru kummerċjali, shopping centre, mall
-  nl: winkelcentrum, winkelstraat, winkelcentra, shoppingcenter
+  nl: winkelcentrum, winkelcentra, shoppingcenter
   pl: centrum handlowe, galeria handlowa, centra handlowe
-  pt: centro comercial, rua comercial, shopping, centros comerciais, ir às compras
-  ro: centru comercial, mall, mall-uri, centre comerciale, cumpărături mall, shopping
-  sk: nákupné centrum, obchodné centrum, obchoďák, nákupné centrá, obchodný dom
-  sl: nakupovalno središče, trgovsko središče, nakupovalni center, trgovski center, BTC
-  sv: köpcentrum, galleria, handelsområde, shoppingcenter, shopping, shoppingcentrum
-  see: shop, retail
+  pt: centro comercial, shopping, centros comerciais
+  ro: centru comercial, mall, mall-uri, centre comerciale
+  sk: nákupné centrum, obchodné centrum, obchoďák, nákupné centrá
+  sl: nakupovalno središče, trgovsko središče, nakupovalni center, trgovski center
+  sv: köpcentrum, galleria, shoppingcenter, shoppingcentrum
+  see: shop, retail, shopping street, department store
 
 customer:
   bg: клиент, купувач, клиентски
@@ -2026,66 +3970,120 @@ customer:
   see: call centre, sales, customer analysis
 
 sales:
-  bg: продажби, търговски отдел, търговски представител, продавач, оборот
-  cs: prodej, odbyt, tržby, obchodník, obchodní zástupce, obrat, obchodníci
-  da: salg, salgstal, omsætning, salgsafdeling, afsætning, sælger
-  de: Verkauf, Vertrieb, Umsatz, ?Absatz, Verkaufszahlen
-  el: πωλήσεις, τζίρος, πώληση προϊόντων, πωλητής, κύκλος εργασιών
-  en: sales, sales figures, turnover, salesperson, sales rep
-  es: ventas, cifra de ventas, vendedor, fuerza de ventas, agente comercial
-  et: müük, müügitulu, müügimees, käive, müüja, müügimehe
-  fi: myynti, liikevaihto, myyntiluvut, myyjä, myynnin, liikevaihdon
-  fr: ventes, chiffre d'affaires, force de vente, vendeur, ?CA
-  ga: díolacháin, láimhdeachas, díoltóir, díoltóirí, láimhdeachais, díoltóra
-  hr: prodaja, prodajni, prodavač, komercijalist, promet tvrtke
-  hu: értékesítés, eladás, árbevétel, értékesíteni, értékesítő
-  it: vendite, fatturato, venditore, agente di commercio, forza vendita, ?rappresentante
-  lt: pardavimai, apyvarta, pardavėjas
-  lv: pārdošana, apgrozījums, realizācija, pārdevējs
-  mt: bejgħ, fatturat, bejjiegħ, salesman
-  nl: verkoop, omzet, afzet, verkoper, verkoopcijfers, sales
-  pl: sprzedaż, obroty, handlowiec, przedstawiciel handlowy, handlowcy
-  pt: vendas, volume de negócios, vendedor, força de vendas, faturamento
-  ro: vânzări, cifră de afaceri, vânzător, agent de vânzări
-  sk: predaj, odbyt, tržby, obchodník, obchodný zástupca, obrat, obchodníci
-  sl: prodaja, prihodki od prodaje, prodajni, prodajalec, komercialist, promet podjetja, prodajalca
-  sv: försäljning, omsättning, försäljningssiffror, säljstatistik, sälj, säljare
-  see: retail, marketing, customer
+  bg: продажби
+  cs: prodej, odbyt
+  da: salg, salgstal, salgsafdeling, afsætning
+  de: Verkauf, Vertrieb, ?Absatz, Verkaufszahlen
+  el: πωλήσεις, πώληση προϊόντων
+  en: sales, sales figures
+  es: ventas, cifra de ventas
+  et: müük
+  fi: myynti, myyntiluvut, myynnin
+  fr: ventes
+  ga: díolacháin
+  hr: prodaja, prodajni
+  hu: értékesítés, eladás, értékesíteni
+  it: vendite
+  lt: pardavimai
+  lv: pārdošana, realizācija
+  mt: bejgħ
+  nl: verkoop, afzet, verkoopcijfers, sales
+  pl: sprzedaż
+  pt: vendas
+  ro: vânzări
+  sk: predaj, odbyt
+  sl: prodaja, prodajni
+  sv: försäljning, försäljningssiffror, säljstatistik, sälj
+  see: retail, marketing, turnover, sales representative
+
+turnover:
+  bg: оборот
+  cs: tržby, obrat
+  da: omsætning
+  de: Umsatz
+  el: τζίρος, κύκλος εργασιών
+  en: turnover
+  es: volumen de negocios
+  et: müügitulu, käive
+  fi: liikevaihto, liikevaihdon
+  fr: chiffre d'affaires, ?CA
+  ga: láimhdeachas, láimhdeachais
+  hr: promet tvrtke
+  hu: árbevétel
+  it: fatturato
+  lt: apyvarta
+  lv: apgrozījums
+  mt: fatturat
+  nl: omzet
+  pl: obroty
+  pt: volume de negócios, faturamento
+  ro: cifră de afaceri
+  sk: tržby, obrat
+  sl: prihodki od prodaje, promet podjetja
+  sv: omsättning
+  see: sales, profit
 
 marketing:
-  bg: маркетинг, реклама, рекламен, рекламирам, промоциране, рекламни
-  cs: marketing, reklama, reklamní, propagace, inzerce, reklam
-  da: markedsføring, reklame, annoncering, annonce, reklamebureau
-  de: Marketing, Werbung, ?Anzeige, Reklame, ?werben, Werbeagentur
-  el: μάρκετινγκ, διαφήμιση, διαφημίσεις, διαφημιστικός, marketing, διαφημιστική εταιρεία
-  en: marketing, advertising, advertising agency, ?ads
-  es: marketing, publicidad, mercadotecnia, ?anuncio, publicitario, campaña publicitaria
-  et: turundus, reklaam, reklaamibüroo, reklaamima, turundamine, marketing, turundamise
-  fi: markkinointi, mainonta, mainos, mainostoimisto, mainostaa, mainokset, markkinoinnin
-  fr: marketing, publicité, publicitaire, ?pub, campagne publicitaire
-  ga: margaíocht, fógraíocht, fógra tráchtála, margaíochta, fógraíochta
-  hr: marketing, oglašavanje, reklama, reklame, oglas, promocija
-  hu: marketing, reklám, hirdetés, reklámok, hirdetni, reklámügynökség
-  it: marketing, pubblicità, pubblicitario, ?spot, campagna pubblicitaria
-  lt: rinkodara, reklama, marketingas
-  lv: mārketings, reklāma, reklamēt
-  mt: marketing, reklamar, kummerċjalizzazzjoni, reklam
-  nl: marketing, reclame, adverteren, advertentie, reclamebureau, advertenties
-  pl: marketing, reklama, reklamować, kampania reklamowa
-  pt: marketing, publicidade, publicitário, anúncio, campanha publicitária
-  ro: marketing, publicitate, reclamă, publicitar, ?promovare, campanie publicitară
-  sk: marketing, reklama, reklamný, propagácia, inzercia, propagácií, inzercií
-  sl: trženje, marketing, oglaševanje, reklama, oglas, reklamni
-  sv: marknadsföring, reklam, annonsering, annons, annonser, reklambyrå, annonsera
-  see: sales, market research, customer analysis
+  bg: маркетинг
+  cs: marketing
+  da: markedsføring
+  de: Marketing
+  el: μάρκετινγκ, marketing
+  en: marketing
+  es: marketing, mercadotecnia
+  et: turundus, turundamine, marketing, turundamise
+  fi: markkinointi, markkinoinnin
+  fr: marketing
+  ga: margaíocht, margaíochta
+  hr: marketing
+  hu: marketing
+  it: marketing
+  lt: rinkodara, marketingas
+  lv: mārketings
+  mt: marketing, kummerċjalizzazzjoni
+  nl: marketing
+  pl: marketing
+  pt: marketing
+  ro: marketing
+  sk: marketing
+  sl: trženje, marketing
+  sv: marknadsföring
+  see: sales, market research, customer analysis, advertisement
+
+advertisement:
+  bg: реклама, рекламен, рекламирам, рекламни
+  cs: reklama, reklamní, propagace, inzerce, reklam
+  da: reklame, annoncering, annonce
+  de: Werbung, ?Anzeige, Reklame, ?werben
+  el: διαφήμιση, διαφημίσεις, διαφημιστικός
+  en: advertising, ?ads, advertisement
+  es: publicidad, ?anuncio, publicitario, campaña publicitaria
+  et: reklaam, reklaamima
+  fi: mainonta, mainos, mainostaa, mainokset
+  fr: publicité, publicitaire, ?pub, campagne publicitaire
+  ga: fógraíocht, fógra tráchtála, fógraíochta
+  hr: oglašavanje, reklama, reklame, oglas
+  hu: reklám, hirdetés, reklámok, hirdetni
+  it: pubblicità, pubblicitario, ?spot, campagna pubblicitaria
+  lt: reklama
+  lv: reklāma, reklamēt
+  mt: reklamar, reklam
+  nl: reclame, adverteren, advertentie, advertenties
+  pl: reklama, reklamować, kampania reklamowa
+  pt: publicidade, publicitário, anúncio, campanha publicitária
+  ro: publicitate, reclamă, publicitar, campanie publicitară
+  sk: reklama, reklamný, propagácia, inzercia, propagácií, inzercií
+  sl: oglaševanje, reklama, oglas, reklamni
+  sv: reklam, annonsering, annons, annonser, annonsera
+  see: marketing, outdoor advertising
 
 market research:
   bg: пазарно проучване, пазарен анализ
   cs: průzkum trhu, analýza trhu, průzkumy trhu
   da: markedsundersøgelse, markedsanalyse
-  de: Marktforschung, Marktanalyse, Marktdaten
+  de: Marktforschung, Marktanalyse
   el: έρευνα αγοράς, ανάλυση αγοράς
-  en: market research, market analysis, market data, market study, consumer research
+  en: market research, market analysis, market study, consumer research
   es: estudio de mercado, investigación de mercado, análisis de mercado, encuesta de mercado
   et: turu-uuring, turuanalüüs, turuanalüüsi
   fi: markkinatutkimus, markkina-analyysi, markkinatutkimuksen
@@ -2107,58 +4105,139 @@ market research:
   see: marketing, survey
 
 company:
-  bg: фирма, предприятие, дружество, компания, предприятия, ЕООД, фирмен
-  cs: firma, podnik, obchodní společnost, ?společnost, firem, s.r.o, firemní
-  da: virksomhed, firma, selskab, ApS, aktieselskab
-  de: Unternehmen, Firma, ?Betrieb, ?Gesellschaft, Firmen, GmbH, Gewerbebetriebe, ?Gewerbe
+  bg: фирма, предприятие, дружество, компания, предприятия, фирмен
+  cs: firma, podnik, obchodní společnost, ?společnost, firem, firemní
+  da: virksomhed, firma, selskab
+  de: Unternehmen, Firma, ?Betrieb, ?Gesellschaft, Firmen, Gewerbebetriebe, ?Gewerbe
   el: επιχείρηση, εταιρεία, φίρμα, ?εταιρία
   en: company, enterprise, firm, business, corporate
-  es: empresa, sociedad mercantil, compañía, ?negocio, sociedad limitada
-  et: ettevõte, firma, äriühing, ettevõtted, OÜ, ettevõtja, äri
-  fi: yritys, yhtiö, firma, osakeyhtiö, oy, yritykset
+  es: empresa, sociedad mercantil, compañía, ?negocio
+  et: ettevõte, firma, äriühing, ettevõtted, äri
+  fi: yritys, yhtiö, firma, yritykset
   fr: entreprise, société commerciale, ?société, ?firme
   ga: cuideachta, fiontar, gnólacht, cuideachtaí, comhlacht, comhlachtaí, gnó
-  hr: tvrtka, poduzeće, trgovačko društvo, firma, d.o.o
-  hu: vállalat, cég, vállalkozás, vállalatok, kft, ?társaság
+  hr: tvrtka, poduzeće, trgovačko društvo, firma
+  hu: vállalat, cég, vállalkozás, vállalatok, ?társaság
   it: impresa, azienda, ditta, ?società, aziendale
-  lt: įmonė, bendrovė, firma, kompanija, UAB
-  lv: uzņēmums, firma, kompānija, bizness, SIA, uzņēmējs
+  lt: įmonė, bendrovė, firma, kompanija
+  lv: uzņēmums, firma, kompānija, bizness
   mt: kumpanija, intrapriża, negozju, ditta
-  nl: bedrijf, onderneming, firma, bedrijven, bv, vennootschap
+  nl: bedrijf, onderneming, firma, bedrijven, vennootschap
   pl: firma, przedsiębiorstwo, spółka, spółek, podmioty gospodarcze
   pt: empresa, sociedade comercial, ?sociedade, firma
-  ro: întreprindere, firmă, companie, societate comercială, întreprinderi, SRL
-  sk: firma, podnik, obchodná spoločnosť, ?spoločnosť, s.r.o, firemný
-  sl: podjetje, gospodarska družba, firma, podjetij, d.o.o
-  sv: företag, bolag, firma, aktiebolag, AB
-  see: company register, small business, startup
+  ro: întreprindere, firmă, companie, societate comercială, întreprinderi
+  sk: firma, podnik, obchodná spoločnosť, ?spoločnosť, firemný
+  sl: podjetje, gospodarska družba, firma, podjetij
+  sv: företag, bolag, firma
+  see: company register, small business, startup, limited company
 
 startup:
-  bg: стартъп, стартираща фирма, бизнес инкубатор, инкубатор, startup
-  cs: startup, začínající firma, podnikatelský inkubátor, inkubátor, nová firma
-  da: startup, iværksætter, nystartet virksomhed, starte virksomhed, start-up, starte firma, iværksætteri
-  de: Start-up, Existenzgründung, ?Gründer, Gründerzentrum, Startup, Firma gründen, ?Gründung
-  el: νεοφυής επιχείρηση, νεοφυής εταιρεία, θερμοκοιτίδα επιχειρήσεων, startup, startups, θερμοκοιτίδα
-  en: startup, start-up, entrepreneurship, business incubator, start a business, start-ups, entrepreneur
-  es: startup, empresa emergente, emprendimiento, emprendedor, start-up, startups, montar una empresa
-  et: iduettevõte, idufirma, ettevõtlusinkubaator, startup, inkubaator, start-up
-  fi: startup, kasvuyritys, startup-yritys, yrityshautomo, perustaa yritys, yrittäjä, yrittäjyys
-  fr: startup, jeune pousse, création d'entreprise, incubateur, start-up, créer son entreprise
-  ga: gnólacht nuathionscanta, fiontraíocht, gnó nua, fiontraí, fiontraithe, oifig fiontair áitiúil, fiontraíochta
-  hr: startup, novoosnovano poduzeće, poduzetnički inkubator, start-up, inkubator
-  hu: startup, induló vállalkozás, inkubátorház, céget alapítani, cégalapítás, vállalkozást indítani, vállalkozó
-  it: startup, impresa innovativa, imprenditorialità, incubatore d'impresa, start up, aprire un'azienda, incubatori
-  lt: startuolis, pradedantis verslas, verslo inkubatorius, startup, naujas verslas
-  lv: jaunuzņēmums, biznesa inkubators, startup, startapi
-  mt: negozju ġdid, startup, intraprenditorija, startups, negozju ġdid żgħir, imprenditur
-  nl: start-up, startende onderneming, ondernemerschap, startups, ondernemer, bedrijf starten, starter
-  pl: startup, start-up, inkubator przedsiębiorczości, nowa firma, inkubator
-  pt: startup, empresa emergente, empreendedorismo, incubadora de empresas, start-up, startups, criar empresa
-  ro: startup, întreprindere nou-înființată, incubator de afaceri, start-up, startup-uri, deschid firmă, înființare firmă
-  sk: startup, začínajúca firma, podnikateľský inkubátor, inkubátor, nová firma
-  sl: startup, zagonsko podjetje, podjetniški inkubator, start-up, inkubator
-  sv: startup, nystartat företag, företagsinkubator, starta företag, entreprenör, start-up, nyföretagande
-  see: company, innovation, venture capital
+  bg: стартъп, стартираща фирма, startup
+  cs: startup, začínající firma, nová firma
+  da: startup, nystartet virksomhed, start-up
+  de: Start-up, Startup
+  el: νεοφυής επιχείρηση, νεοφυής εταιρεία, startup, startups
+  en: startup, start-up, start-ups
+  es: startup, empresa emergente, start-up, startups
+  et: iduettevõte, idufirma, startup, start-up
+  fi: startup, startup-yritys
+  fr: startup, jeune pousse, start-up
+  ga: gnólacht nuathionscanta
+  hr: startup, novoosnovano poduzeće, start-up
+  hu: startup, induló vállalkozás
+  it: startup, start up
+  lt: startuolis, pradedantis verslas, naujas verslas, startup
+  lv: jaunuzņēmums, startup, startapi
+  mt: negozju ġdid, startup, startups, negozju ġdid żgħir
+  nl: start-up, startende onderneming, startups
+  pl: startup, start-up, nowa firma
+  pt: startup, empresa emergente, start-up, startups
+  ro: startup, întreprindere nou-înființată, start-up, startup-uri
+  sk: startup, začínajúca firma, nová firma
+  sl: startup, zagonsko podjetje, start-up
+  sv: startup, nystartat företag, start-up
+  see: startup incubator, entrepreneurship, starting a business, venture capital
+
+startup incubator:
+  bg: бизнес инкубатор, инкубатор
+  cs: podnikatelský inkubátor, inkubátor
+  da: virksomhedsinkubator
+  de: Gründerzentrum
+  el: θερμοκοιτίδα επιχειρήσεων, θερμοκοιτίδα
+  en: business incubator
+  es: incubadora de empresas
+  et: ettevõtlusinkubaator, inkubaator
+  fi: yrityshautomo
+  fr: incubateur
+  ga: gorlann gnó
+  hr: poduzetnički inkubator, inkubator
+  hu: inkubátorház
+  it: incubatore d'impresa, incubatori
+  lt: verslo inkubatorius
+  lv: biznesa inkubators
+  mt: inkubatur tan-negozju
+  nl: incubator
+  pl: inkubator przedsiębiorczości, inkubator
+  pt: incubadora de empresas
+  ro: incubator de afaceri
+  sk: podnikateľský inkubátor, inkubátor
+  sl: podjetniški inkubator, inkubator
+  sv: företagsinkubator
+  see: startup, innovation
+
+entrepreneurship:
+  bg: предприемачество
+  cs: podnikavost
+  da: iværksætteri
+  de: Unternehmertum
+  el: επιχειρηματικότητα
+  en: entrepreneurship
+  es: emprendimiento
+  et: ettevõtlus
+  fi: yrittäjyys
+  fr: entrepreneuriat
+  ga: fiontraíocht, fiontraíochta
+  hr: poduzetništvo
+  hu: vállalkozói lét
+  it: imprenditorialità
+  lt: verslumas
+  lv: uzņēmējdarbība
+  mt: intraprenditorija
+  nl: ondernemerschap
+  pl: przedsiębiorczość
+  pt: empreendedorismo
+  ro: antreprenoriat
+  sk: podnikavosť
+  sl: podjetništvo
+  sv: entreprenörskap
+  see: startup, entrepreneur, company
+
+starting a business:
+  bg: създаване на фирма
+  cs: zahájení podnikání
+  da: starte virksomhed, starte firma
+  de: Existenzgründung, Firma gründen, ?Gründung
+  el: ίδρυση επιχείρησης
+  en: start a business
+  es: montar una empresa
+  et: ettevõtte asutamine
+  fi: perustaa yritys
+  fr: création d'entreprise, créer son entreprise
+  ga: gnó a bhunú
+  hr: pokretanje posla
+  hu: céget alapítani, cégalapítás, vállalkozást indítani
+  it: aprire un'azienda
+  lt: verslo steigimas
+  lv: uzņēmējdarbības uzsākšana
+  mt: ftuħ ta' negozju
+  nl: bedrijf starten
+  pl: zakładanie firmy
+  pt: criar empresa
+  ro: deschid firmă, înființare firmă
+  sk: začatie podnikania
+  sl: zagon podjetja
+  sv: starta företag, nyföretagande
+  see: startup, entrepreneurship, new businesses
 
 manufacturer:
   bg: производител
@@ -2166,7 +4245,7 @@ manufacturer:
   da: producent, fabrikant
   de: Hersteller, Produzent
   el: κατασκευαστής, παραγωγός προϊόντων, κατασκευάστρια εταιρεία
-  en: manufacturer, OEM, manufacturers, producer, maker
+  en: manufacturer, manufacturers, producer, maker
   es: fabricante, fabricantes, productor
   et: tootja, valmistaja
   fi: valmistaja, tuottaja
@@ -2188,107 +4267,188 @@ manufacturer:
   see: manufacturing, company, supplier
 
 chamber of commerce:
-  bg: търговска камара, бизнес асоциация, стопанска камара
-  cs: hospodářská komora, podnikatelská asociace, obchodní komora
-  da: handelskammer, brancheforening, erhvervsfremme
-  de: Industrie- und Handelskammer, IHK, Handwerkskammer, Wirtschaftsförderung
-  el: εμπορικό επιμελητήριο, επιμελητήριο, ΕΒΕΑ, επιμελητήρια
-  en: chamber of commerce, business association, trade association
-  es: cámara de comercio, asociación empresarial, patronal, CEOE
-  et: kaubandus-tööstuskoda, kaubanduskoda, erialaliit, erialaliidu
-  fi: kauppakamari, toimialajärjestö
-  fr: chambre de commerce, CCI, fédération professionnelle, chambre de métiers, CMA, MEDEF
+  bg: търговска камара, стопанска камара
+  cs: hospodářská komora, obchodní komora
+  da: handelskammer
+  de: Industrie- und Handelskammer, IHK
+  el: εμπορικό επιμελητήριο, επιμελητήριο, επιμελητήρια
+  en: chamber of commerce
+  es: cámara de comercio
+  et: kaubandus-tööstuskoda, kaubanduskoda
+  fi: kauppakamari
+  fr: chambre de commerce, CCI
   ga: cumann tráchtála
-  hr: gospodarska komora, obrtnička komora
-  hu: kereskedelmi és iparkamara, iparkamara, szakmai szövetség, iparkamarák
-  it: camera di commercio, associazione di categoria, CCIAA, camere di commercio, Confindustria
-  lt: prekybos rūmai, pramonės ir amatų rūmai, verslo asociacija
-  lv: tirdzniecības kamera, nozares asociācija, LTRK
-  mt: kamra tal-kummerċ, Malta Chamber
-  nl: kamer van koophandel, KvK, brancheorganisatie
-  pl: izba gospodarcza, izba handlowa, organizacja branżowa
-  pt: câmara de comércio, associação empresarial, CIP, associações empresariais
-  ro: cameră de comerț, asociație patronală, CCIR, patronat
-  sk: obchodná komora, priemyselná komora, podnikateľské združenie
-  sl: gospodarska zbornica, trgovinska zbornica, obrtna zbornica
-  sv: handelskammare, branschorganisation
-  see: company, trade
+  hr: gospodarska komora
+  hu: kereskedelmi és iparkamara, iparkamara, iparkamarák
+  it: camera di commercio, CCIAA, camere di commercio
+  lt: prekybos rūmai, pramonės ir amatų rūmai
+  lv: tirdzniecības kamera
+  mt: kamra tal-kummerċ
+  nl: kamer van koophandel, KvK
+  pl: izba gospodarcza, izba handlowa
+  pt: câmara de comércio
+  ro: cameră de comerț
+  sk: obchodná komora, priemyselná komora
+  sl: gospodarska zbornica, trgovinska zbornica
+  sv: handelskammare
+  see: company, trade, business association
+
+business association:
+  bg: бизнес асоциация
+  cs: podnikatelská asociace
+  da: brancheforening
+  de: Wirtschaftsverband, Branchenverband
+  el: επιχειρηματικός σύνδεσμος
+  en: business association, trade association
+  es: asociación empresarial
+  et: erialaliit, erialaliidu
+  fi: toimialajärjestö
+  fr: fédération professionnelle
+  ga: comhlachas gnó
+  hr: poslovno udruženje
+  hu: szakmai szövetség
+  it: associazione di categoria
+  lt: verslo asociacija
+  lv: nozares asociācija
+  mt: assoċjazzjoni tan-negozju
+  nl: brancheorganisatie
+  pl: organizacja branżowa
+  pt: associação empresarial, associações empresariais
+  ro: asociație de afaceri
+  sk: podnikateľské združenie
+  sl: poslovno združenje
+  sv: branschorganisation
+  see: chamber of commerce, employers' association
 
 automotive industry:
   bg: автомобилна промишленост, автомобилостроене
-  cs: automobilový průmysl, automotive, automobilka, autoprůmysl, automobilek
+  cs: automobilový průmysl, automotive, autoprůmysl
   da: bilindustri
-  de: Automobilindustrie, Autohersteller, Automobilzulieferer, Autoindustrie
+  de: Automobilindustrie, Autoindustrie
   el: αυτοκινητοβιομηχανία
-  en: automotive industry, automotive, car manufacturer, car maker, carmakers, car industry
-  es: industria del automóvil, sector automoción, automoción, automovilístico, fabricante de coches, sector del automóvil
+  en: automotive industry, automotive, car industry
+  es: industria del automóvil, sector automoción, automoción, automovilístico, sector del automóvil
   et: autotööstus
   fi: autoteollisuus, autoteollisuuden
-  fr: industrie automobile, constructeur automobile, Renault, équipementier automobile
+  fr: industrie automobile
   ga: tionscal na ngluaisteán
   hr: automobilska industrija
-  hu: autóipar, járműipar, autógyár, autógyártó
-  it: industria automobilistica, settore automobilistico, casa automobilistica, automotive, Fiat
+  hu: autóipar, járműipar
+  it: industria automobilistica, settore automobilistico, automotive
   lt: automobilių pramonė
   lv: autobūve, autorūpniecība
   mt: industrija tal-karozzi, industrija awtomobilistika
-  nl: auto-industrie, automobielindustrie, autofabrikant, autobouwer
+  nl: auto-industrie, automobielindustrie
   pl: przemysł motoryzacyjny, motoryzacja, branża motoryzacyjna, automotive
-  pt: indústria automóvel, setor automóvel, Autoeuropa, fabricante de automóveis, indústria automobilística
-  ro: industria auto, industria automobilelor, Dacia, producător auto, constructor auto
-  sk: automobilový priemysel, automotive, automobilka, autopriemysel, automobiliek
+  pt: indústria automóvel, setor automóvel, indústria automobilística
+  ro: industria auto, industria automobilelor
+  sk: automobilový priemysel, automotive, autopriemysel
   sl: avtomobilska industrija
   sv: bilindustri, fordonsindustri
-  see: industry, car, manufacturing
+  see: industry, car, manufacturing, car manufacturer
+
+car manufacturer:
+  bg: производител на автомобили
+  cs: automobilka, automobilek
+  da: bilproducent
+  de: Autohersteller
+  el: κατασκευαστής αυτοκινήτων
+  en: car manufacturer, car maker, carmakers
+  es: fabricante de coches
+  et: autotootja
+  fi: autonvalmistaja
+  fr: constructeur automobile
+  ga: déantóir gluaisteán
+  hr: proizvođač automobila
+  hu: autógyár, autógyártó
+  it: casa automobilistica
+  lt: automobilių gamintojas
+  lv: autoražotājs
+  mt: manifattur tal-karozzi
+  nl: autofabrikant, autobouwer
+  pl: producent samochodów
+  pt: fabricante de automóveis
+  ro: producător auto, constructor auto
+  sk: automobilka, automobiliek
+  sl: proizvajalec avtomobilov
+  sv: biltillverkare
+  see: automotive industry, car make
 
 shipbuilding:
-  bg: корабостроене, корабостроителница
-  cs: loděnice, stavba lodí
-  da: skibsværft, skibsbygning, værft, bådebygger
-  de: Schiffbau, Werft
-  el: ναυπηγική, ναυπηγείο
-  en: shipbuilding, shipyard
-  es: construcción naval, astillero, constructor naval
-  et: laevaehitus, laevatehas, laevatehased, laevaehitused
-  fi: laivanrakennus, telakka, veneenrakennus, laivanrakennuksen, veneenrakennuksen
-  fr: construction navale, chantier naval, construire des bateaux
-  ga: longthógáil, longchlós, longthógála
-  hr: brodogradnja, brodogradilište
-  hu: hajóépítés, hajógyár
-  it: cantieristica navale, cantiere navale
-  lt: laivų statyba, laivų statykla
-  lv: kuģubūve, kuģu būvētava
-  mt: bini ta' vapuri, tarzna
-  nl: scheepsbouw, scheepswerf, scheepswerven, jachtbouw
-  pl: przemysł stoczniowy, stocznia
-  pt: construção naval, estaleiro naval, estaleiros navais
-  ro: construcții navale, șantier naval
-  sk: lodenica, stavba lodí
-  sl: ladjedelništvo, ladjedelnica
-  sv: skeppsbyggeri, varv, skeppsvarv, båtbyggeri
-  see: industry, ship
+  bg: корабостроене
+  cs: stavba lodí
+  da: skibsbygning
+  de: Schiffbau
+  el: ναυπηγική
+  en: shipbuilding
+  es: construcción naval, constructor naval
+  et: laevaehitus, laevaehitused
+  fi: laivanrakennus, laivanrakennuksen
+  fr: construction navale, construire des bateaux
+  ga: longthógáil, longthógála
+  hr: brodogradnja
+  hu: hajóépítés
+  it: cantieristica navale
+  lt: laivų statyba
+  lv: kuģubūve
+  mt: bini ta' vapuri
+  nl: scheepsbouw
+  pl: przemysł stoczniowy
+  pt: construção naval
+  ro: construcții navale
+  sk: stavba lodí
+  sl: ladjedelništvo
+  sv: skeppsbyggeri
+  see: industry, ship, shipyard
+
+shipyard:
+  bg: корабостроителница
+  cs: loděnice
+  da: skibsværft, værft
+  de: Werft
+  el: ναυπηγείο
+  en: shipyard
+  es: astillero
+  et: laevatehas, laevatehased
+  fi: telakka
+  fr: chantier naval
+  ga: longchlós
+  hr: brodogradilište
+  hu: hajógyár
+  it: cantiere navale
+  lt: laivų statykla
+  lv: kuģu būvētava
+  mt: tarzna
+  nl: scheepswerf, scheepswerven
+  pl: stocznia
+  pt: estaleiro naval, estaleiros navais
+  ro: șantier naval
+  sk: lodenica
+  sl: ladjedelnica
+  sv: varv, skeppsvarv
+  see: shipbuilding, dry dock
 
 food industry:
   bg: хранително-вкусова промишленост, производство на храни
   cs: potravinářský průmysl, potravinářství
   da: fødevareindustri, fødevareproduktion
-  de: Lebensmittelindustrie, Lebensmittelproduktion, Getränkeindustrie
+  de: Lebensmittelindustrie, Lebensmittelproduktion
   el: βιομηχανία τροφίμων, βιομηχανία τροφίμων και ποτών
-  en: food industry, food processing, beverage industry, food manufacturer, food company, food producers
-  es: industria alimentaria, industria de bebidas, agroalimentario, agroindustria
+  en: food industry, food processing, food manufacturer, food company, food producers
+  es: industria alimentaria, agroalimentario
   et: toiduainetööstus, toidutööstus
-  fi: elintarviketeollisuus, juomateollisuus, elintarviketeollisuuden, juomateollisuuden
+  fi: elintarviketeollisuus, elintarviketeollisuuden
   fr: industrie agroalimentaire, agroalimentaire, agro-alimentaire, IAA, transformation alimentaire
   ga: tionscal an bhia, próiseáil bia
   hr: prehrambena industrija
-  hu: élelmiszeripar, italgyártás
+  hu: élelmiszeripar
   it: industria alimentare, settore alimentare, agroalimentare, industrie alimentari, agroalimentari
   lt: maisto pramonė, maisto perdirbimas
   lv: pārtikas rūpniecība, pārtikas ražošana
   mt: industrija tal-ikel, ipproċessar tal-ikel
   nl: voedingsindustrie, voedingsmiddelenindustrie
   pl: przemysł spożywczy, przetwórstwo spożywcze
-  pt: indústria alimentar, indústria de bebidas, agroalimentar, indústria alimentícia
+  pt: indústria alimentar, agroalimentar, indústria alimentícia
   ro: industria alimentară, procesarea alimentelor, procesator alimentar
   sk: potravinársky priemysel, potravinárstvo
   sl: živilska industrija, živilskopredelovalna industrija
@@ -2299,514 +4459,919 @@ defence industry:
   bg: отбранителна промишленост, военна промишленост
   cs: obranný průmysl, zbrojní průmysl
   da: forsvarsindustri, våbenindustri
-  de: Rüstungsindustrie, Verteidigungsindustrie, Sicherheitsindustrie
+  de: Rüstungsindustrie, Verteidigungsindustrie
   el: αμυντική βιομηχανία
   en: defence industry, arms industry, arms manufacturer, defense industry
-  es: industria de defensa, industria armamentística, armamento, industria militar
+  es: industria de defensa, industria armamentística, industria militar
   et: kaitsetööstus
   fi: puolustusteollisuus, puolustusteollisuuden
-  fr: industrie de défense, armement
+  fr: industrie de défense
   ga: tionscal cosanta
   hr: obrambena industrija, vojna industrija
   hu: védelmi ipar, hadiipar
-  it: industria della difesa, industria degli armamenti, armamenti, industria bellica
+  it: industria della difesa, industria degli armamenti, industria bellica
   lt: gynybos pramonė, ginklų pramonė
   lv: aizsardzības rūpniecība, aizsardzības industrija
   mt: industrija tad-difiża
   nl: defensie-industrie, wapenindustrie
   pl: przemysł obronny, przemysł zbrojeniowy
-  pt: indústria de defesa, indústria de armamento, armamento, indústria militar
-  ro: industria de apărare, armament, Romarm
+  pt: indústria de defesa, indústria de armamento, indústria militar
+  ro: industria de apărare
   sk: obranný priemysel, zbrojársky priemysel
   sl: obrambna industrija, orožarska industrija
   sv: försvarsindustri, vapenindustri
   see: armed forces, industry
 
 engine:
-  bg: двигател, електродвигател, помпа, електромотор
-  cs: motor, elektromotor, čerpadlo, pumpa, čerpadel
-  da: motor, elmotor, forbrændingsmotor, pumpe, gearkasse
-  de: Motor, Elektromotor, Antrieb, Pumpe, Getriebe
-  el: κινητήρας, ηλεκτροκινητήρας, αντλία, μηχανή εσωτερικής καύσης, αντλίες, μοτέρ
-  en: engine, electric motor, drive system, pump, engines, ?motor
-  es: motor, motor eléctrico, motor de combustión, bomba hidráulica, ?bomba, turbina, bombas de agua
-  et: mootor, elektrimootor, pump, pumbad, diiselmootor
-  fi: moottori, sähkömoottori, pumppu, vaihteisto
-  fr: moteur électrique, moteur thermique, pompe hydraulique, ?moteur, ?pompe, turbine
-  ga: inneall, mótar leictreach, caidéal, innill, caidéil
-  hr: elektromotor, motor s unutarnjim izgaranjem, pumpa, ?motor, pogonski
-  hu: motor, villanymotor, szivattyú, szivattyúk, hajtómű, hajtóművek
-  it: motore, motore elettrico, motore a combustione, pompa
-  lt: variklis, elektros variklis, siurblys
-  lv: dzinējs, elektromotors, sūknis, motors
-  mt: magna tal-kombustjoni, mutur elettriku, pompa, muturi elettriċi, magna tal-karozza
-  nl: elektromotor, verbrandingsmotor, pomp, ?motor, aandrijving
-  pl: silnik, silnik elektryczny, pompa, napęd
-  pt: motor, motor elétrico, motor de combustão, bomba de água, motores, ?bomba, turbina
-  ro: motor, motor electric, motor cu ardere, pompă, motoare, turbină
-  sk: motor, elektromotor, čerpadlo, pumpa, čerpadiel
-  sl: elektromotor, motor z notranjim zgorevanjem, črpalka, ?motor, motorji, pogon
-  sv: motor, elmotor, förbränningsmotor, pump, motorer, drivlina, växellåda
-  see: machine, component, vehicle
+  bg: двигател
+  cs: motor
+  da: motor
+  de: Motor
+  el: κινητήρας, μοτέρ
+  en: engine, engines, ?motor
+  es: motor
+  et: mootor
+  fi: moottori
+  fr: ?moteur
+  ga: inneall, innill
+  hr: ?motor
+  hu: motor
+  it: motore
+  lt: variklis
+  lv: dzinējs, motors
+  mt: magna tal-karozza
+  nl: ?motor
+  pl: silnik
+  pt: motor, motores
+  ro: motor, motoare
+  sk: motor
+  sl: ?motor, motorji
+  sv: motor, motorer
+  see: machine, component, vehicle, electric motor
+
+electric motor:
+  bg: електродвигател, електромотор
+  cs: elektromotor
+  da: elmotor
+  de: Elektromotor
+  el: ηλεκτροκινητήρας
+  en: electric motor
+  es: motor eléctrico
+  et: elektrimootor
+  fi: sähkömoottori
+  fr: moteur électrique
+  ga: mótar leictreach
+  hr: elektromotor
+  hu: villanymotor
+  it: motore elettrico
+  lt: elektros variklis
+  lv: elektromotors
+  mt: mutur elettriku, muturi elettriċi
+  nl: elektromotor
+  pl: silnik elektryczny
+  pt: motor elétrico
+  ro: motor electric
+  sk: elektromotor
+  sl: elektromotor
+  sv: elmotor
+  see: engine
 
 measuring instrument:
-  bg: измервателен уред, калибриране, измерване, везна, уред за измерване, измервателни уреди
-  cs: měřicí přístroj, měření, kalibrace, měřák, měřidlo, váha, kalibrovat
-  da: måleinstrument, måleudstyr, kalibrering, ?vægt, måleapparat
-  de: Messgerät, Messtechnik, Kalibrierung, Waage, ?Messung, ?messen
-  el: όργανο μέτρησης, διακρίβωση, μετρολογία, μετρητικά όργανα, ζυγαριά, ζυγός
-  en: measuring instrument, metrology, calibration, weighing scale, measuring device, ?scales
-  es: instrumento de medida, metrología, calibración, báscula, calibrar, aparatos de medición, ?balanza
-  et: mõõteriist, mõõtevahend, kalibreerimine, mõõteriistad, kaal, kaalud, mõõdik
-  fi: mittalaite, mittaustekniikka, kalibrointi, mitata, mittaus, vaaka, kalibroinnin
-  fr: instrument de mesure, métrologie, étalonnage, ?balance, appareil de mesure, étalonner
-  ga: ionstraim thomhais, calabrú, calabraithe
-  hr: mjerni instrument, mjeriteljstvo, umjeravanje, vaga, mjerač, kalibracija
-  hu: mérőműszer, mérőeszköz, kalibrálás, mérés, műszer, mérni
-  it: strumento di misura, metrologia, taratura, ?bilancia, calibrazione
-  lt: matavimo prietaisas, metrologija, kalibravimas, matuoklis, svarstyklės
-  lv: mērinstruments, metroloģija, kalibrēšana, svari, mērītājs
-  mt: strument tal-kejl, kalibrazzjoni, miżien, mwieżen
-  nl: meetinstrument, meettechniek, kalibratie, ijking, ?meten, meetapparatuur, weegschaal
-  pl: przyrząd pomiarowy, metrologia, kalibracja, wzorcowanie, ?waga, miernik elektryczny, kalibrować
-  pt: instrumento de medição, metrologia, calibração, calibrar, aparelho de medida
-  ro: instrument de măsură, metrologie, calibrare, etalonare, aparate de măsură, cântar
-  sk: merací prístroj, meradlo, kalibrácia, merač, kalibrovať, meradiel, kalibrácií
-  sl: merilni instrument, merilna naprava, umerjanje, tehtnica, merilnik, kalibracija
-  sv: mätinstrument, mätteknik, kalibrering, mätningar, mäta, mätare
-  see: sensor, quality control
+  bg: измервателен уред, уред за измерване, измервателни уреди
+  cs: měřicí přístroj, měřák, měřidlo
+  da: måleinstrument, måleudstyr, måleapparat
+  de: Messgerät
+  el: όργανο μέτρησης, μετρητικά όργανα
+  en: measuring instrument, measuring device
+  es: instrumento de medida, aparatos de medición
+  et: mõõteriist, mõõtevahend, mõõteriistad, mõõdik
+  fi: mittalaite
+  fr: instrument de mesure, appareil de mesure
+  ga: ionstraim thomhais
+  hr: mjerni instrument, mjerač
+  hu: mérőműszer, mérőeszköz, műszer
+  it: strumento di misura
+  lt: matavimo prietaisas, matuoklis
+  lv: mērinstruments, mērītājs
+  mt: strument tal-kejl
+  nl: meetinstrument, meetapparatuur
+  pl: przyrząd pomiarowy, miernik elektryczny
+  pt: instrumento de medição, aparelho de medida
+  ro: instrument de măsură, aparate de măsură
+  sk: merací prístroj, meradlo, merač, meradiel
+  sl: merilni instrument, merilna naprava, merilnik
+  sv: mätinstrument, mätare
+  see: sensor, quality control, calibration, metrology
+
+calibration:
+  bg: калибриране
+  cs: kalibrace, kalibrovat
+  da: kalibrering
+  de: Kalibrierung
+  el: διακρίβωση
+  en: calibration
+  es: calibración, calibrar
+  et: kalibreerimine
+  fi: kalibrointi, kalibroinnin
+  fr: étalonnage, étalonner
+  ga: calabrú, calabraithe
+  hr: umjeravanje, kalibracija
+  hu: kalibrálás
+  it: taratura, calibrazione
+  lt: kalibravimas
+  lv: kalibrēšana
+  mt: kalibrazzjoni
+  nl: kalibratie
+  pl: kalibracja, wzorcowanie, kalibrować
+  pt: calibração, calibrar
+  ro: calibrare, etalonare
+  sk: kalibrácia, kalibrovať, kalibrácií
+  sl: umerjanje, kalibracija
+  sv: kalibrering
+  see: measuring instrument, metrology
+
+metrology:
+  bg: метрология
+  cs: metrologie
+  da: metrologi
+  de: Messtechnik, Metrologie
+  el: μετρολογία
+  en: metrology
+  es: metrología
+  et: metroloogia
+  fi: mittaustekniikka
+  fr: métrologie
+  ga: méadreolaíocht
+  hr: mjeriteljstvo
+  hu: metrológia
+  it: metrologia
+  lt: metrologija
+  lv: metroloģija
+  mt: metroloġija
+  nl: meettechniek
+  pl: metrologia
+  pt: metrologia
+  ro: metrologie
+  sk: metrológia
+  sl: meroslovje
+  sv: mätteknik
+  see: measuring instrument, calibration, legal metrology
 
 laser:
-  bg: лазер, оптика, фотоника
-  cs: laser, optika, fotonika
-  da: laser, optik, fotonik
-  de: Laser, Optik, Photonik, Lasertechnik
-  el: λέιζερ, οπτική, φωτονική
-  en: laser, optics, photonics
-  es: láser, fotónica, láseres, corte láser
-  et: laser, optika, fotoonika
-  fi: laser, optiikka, fotoniikka
-  fr: laser, optique, photonique, lasers, fibre laser
-  ga: léasar, optaic, fótónaic
-  hr: laser, optika, fotonika
-  hu: lézer, optika, fotonika, optikai, fotonikai
-  it: laser, ottica, fotonica, laser industriale, incisione laser
-  lt: lazeris, optika, fotonika
-  lv: lāzers, optika, fotonika
-  mt: lejżer, ottika, fotonika
-  nl: laser, optica, fotonica
-  pl: laser, optyka, fotonika
-  pt: laser, fotónica
-  ro: laser, optică, fotonică
-  sk: laser, optika, fotonika
-  sl: laser, optika, fotonika
-  sv: laser, optik, fotonik
-  see: machine tool, physics
+  bg: лазер
+  cs: laser
+  da: laser
+  de: Laser, Lasertechnik
+  el: λέιζερ
+  en: laser
+  es: láser, láseres
+  et: laser
+  fi: laser
+  fr: laser, lasers
+  ga: léasar
+  hr: laser
+  hu: lézer
+  it: laser
+  lt: lazeris
+  lv: lāzers
+  mt: lejżer
+  nl: laser
+  pl: laser
+  pt: laser
+  ro: laser
+  sk: laser
+  sl: laser
+  sv: laser
+  see: machine tool, physics, optics, photonics
+
+optics:
+  bg: оптика
+  cs: optika
+  da: optik
+  de: Optik
+  el: οπτική
+  en: optics
+  es: óptica física
+  et: optika
+  fi: optiikka
+  fr: optique
+  ga: optaic
+  hr: optika
+  hu: optika, optikai
+  it: ottica
+  lt: optika
+  lv: optika
+  mt: ottika
+  nl: optica
+  pl: optyka
+  pt: ótica física
+  ro: optică
+  sk: optika
+  sl: optika
+  sv: optik
+  see: laser, photonics
+
+photonics:
+  bg: фотоника
+  cs: fotonika
+  da: fotonik
+  de: Photonik
+  el: φωτονική
+  en: photonics
+  es: fotónica
+  et: fotoonika
+  fi: fotoniikka
+  fr: photonique
+  ga: fótónaic
+  hr: fotonika
+  hu: fotonika, fotonikai
+  it: fotonica
+  lt: fotonika
+  lv: fotonika
+  mt: fotonika
+  nl: fotonica
+  pl: fotonika
+  pt: fotónica
+  ro: fotonică
+  sk: fotonika
+  sl: fotonika
+  sv: fotonik
+  see: laser, optics
 
 household appliance:
-  bg: домакински уреди, битова техника, пералня уред, хладилник, съдомиялна, прахосмукачка, домакински електроуреди
-  cs: domácí spotřebič, elektrospotřebič, bílá technika, pračka, lednička, myčka, vysavač
-  da: husholdningsapparat, hvidevarer, vaskemaskine, køleskab, støvsuger, hårde hvidevarer, opvaskemaskine
-  de: Haushaltsgerät, Elektrogerät, Unterhaltungselektronik, Waschmaschine, Kühlschrank, Staubsauger
-  el: οικιακή συσκευή, ηλεκτρικές συσκευές, ψυγείο, πλυντήριο, κουζίνα
-  en: household appliance, white goods, consumer electronics, appliances, washing machine, fridge, dishwasher
-  es: electrodoméstico, electrodomésticos, aparato eléctrico, lavadora, frigorífico, lavavajillas, nevera, lavaplatos
-  et: kodumasin, kodutehnika, külmkapp, pesumasin, nõudepesumasin, pliidid
-  fi: kodinkone, kodinkoneet, kodinelektroniikka, pesukone, jääkaappi, pölynimuri, kodintekniikka
-  fr: électroménager, appareil électroménager, électronique grand public, appareils ménagers, machine à laver, frigo, réfrigérateur
-  ga: fearas tí, earraí leictreacha, cuisneoir, meaisín níocháin, miasniteoir, cuisneoirí, cuisneora
-  hr: kućanski aparat, bijela tehnika, perilica, hladnjak, perilica posuđa, usisavač, hladnjaci
-  hu: háztartási gép, háztartási készülék, szórakoztató elektronika, mosógép, hűtőszekrény, porszívó, hűtő
-  it: elettrodomestico, elettrodomestici, lavatrice, frigorifero, lavastoviglie, frigo
-  lt: buitinė technika, buitiniai prietaisai, šaldytuvas, skalbimo mašina, buitinės technikos parduotuvė, indaplovė
-  lv: sadzīves tehnika, mājsaimniecības ierīces, ledusskapis, veļas mašīna, sadzīves tehnikas veikals, trauku mašīna
-  mt: apparat domestiku, apparat elettriku tad-dar, friġġ, washing machine, fridge, magna tal-ħasil
-  nl: huishoudapparaat, huishoudelijke apparaten, witgoed, wasmachine, koelkast, stofzuiger, huishoudtoestel, afwasmachine, vaatwasser
-  pl: sprzęt AGD, AGD, urządzenia gospodarstwa domowego, pralka, lodówka, zmywarka, odkurzacz
-  pt: eletrodoméstico, eletrodomésticos, máquina de lavar, frigorífico, geladeira, máquina da loiça
-  ro: electrocasnice, aparat electrocasnic, mașină de spălat, frigider, mașină de spălat vase, aragaz
-  sk: domáci spotrebič, elektrospotrebič, biela technika, práčka, chladnička, umývačka, vysávač
-  sl: gospodinjski aparat, bela tehnika, pralni stroj, hladilnik, pomivalni stroj, sesalnik
-  sv: hushållsapparat, vitvaror, hemelektronik, tvättmaskin, kylskåp, dammsugare
-  see: electronics, energy label, product
+  bg: домакински уреди, битова техника, домакински електроуреди
+  cs: domácí spotřebič, elektrospotřebič, bílá technika
+  da: husholdningsapparat, hvidevarer, hårde hvidevarer
+  de: Haushaltsgerät, Elektrogerät
+  el: οικιακή συσκευή, ηλεκτρικές συσκευές
+  en: household appliance, white goods, appliances
+  es: electrodoméstico, electrodomésticos, aparato eléctrico
+  et: kodumasin, kodutehnika
+  fi: kodinkone, kodinkoneet, kodintekniikka
+  fr: électroménager, appareil électroménager, appareils ménagers
+  ga: fearas tí, earraí leictreacha
+  hr: kućanski aparat, bijela tehnika
+  hu: háztartási gép, háztartási készülék
+  it: elettrodomestico, elettrodomestici
+  lt: buitinė technika, buitiniai prietaisai
+  lv: sadzīves tehnika, mājsaimniecības ierīces
+  mt: apparat domestiku, apparat elettriku tad-dar
+  nl: huishoudapparaat, huishoudelijke apparaten, witgoed, huishoudtoestel
+  pl: sprzęt AGD, AGD, urządzenia gospodarstwa domowego
+  pt: eletrodoméstico, eletrodomésticos
+  ro: electrocasnice, aparat electrocasnic
+  sk: domáci spotrebič, elektrospotrebič, biela technika
+  sl: gospodinjski aparat, bela tehnika
+  sv: hushållsapparat, vitvaror
+  see: electronics, energy label, product, washing machine
 
 toy:
-  bg: играчки, детски стоки, лего, кукла
-  cs: hračka, hračky, hraček, stavebnice, panenka, lego, panenek
-  da: legetøj, legetøjsbutik, dukker, LEGO
-  de: Spielzeug, Spielwaren, Spielsachen, Puppe
-  el: παιχνίδι, παιχνίδια, παιχνιδάδικο
-  en: toy, toys, doll, toy shop
-  es: juguete, juguetes, juguetería, muñeca
-  et: mänguasi, mänguasjad, lelu, mänguasjapood, mänguasjapoe, mänguasjapoodi
-  fi: lelu, lelut, lelukauppa, nukke
-  fr: jouet, jouets, poupée, magasin de jouets
+  bg: играчки
+  cs: hračka, hračky, hraček
+  da: legetøj
+  de: Spielzeug, Spielwaren, Spielsachen
+  el: παιχνίδι, παιχνίδια
+  en: toy, toys
+  es: juguete, juguetes
+  et: mänguasi, mänguasjad, lelu
+  fi: lelu, lelut
+  fr: jouet, jouets
   ga: bréagán, bréagáin
-  hr: igračka, igračke, lego, lutka, igračaka
-  hu: játékszer, játékbolt, játékok gyerekeknek, játékbaba, játékboltok, játékbabák
-  it: giocattolo, giocattoli, giochi per bambini piccoli, bambola, negozio di giocattoli
+  hr: igračka, igračke, igračaka
+  hu: játékszer, játékok gyerekeknek
+  it: giocattolo, giocattoli
   lt: žaislas, žaislai
   lv: rotaļlieta, rotaļlietas
   mt: ġugarell, ġugarelli
-  nl: speelgoed, speelgoedwinkel, ?pop
-  pl: zabawka, zabawki, zabawek, zabawki dla dzieci, lalka, klocki, lalek
-  pt: brinquedo, brinquedos, boneca, loja de brinquedos
-  ro: jucărie, jucării, păpușă, magazin de jucării
-  sk: hračka, hračky, stavebnica, bábika, lego, hračiek
-  sl: igrača, igrače, kocke, punčka
-  sv: leksak, leksaker, leksaksaffär
-  see: product safety, product
+  nl: speelgoed
+  pl: zabawka, zabawki, zabawek, zabawki dla dzieci
+  pt: brinquedo, brinquedos
+  ro: jucărie, jucării
+  sk: hračka, hračky, hračiek
+  sl: igrača, igrače
+  sv: leksak, leksaker
+  see: product safety, product, toy shop
 
 cosmetics:
-  bg: козметика, козметични продукти, парфюм, крем, грим
-  cs: kosmetika, parfém, krém, make-up, kosmetický
-  da: kosmetik, plejeprodukter, makeup, shampoo, parfume, creme
-  de: Kosmetik, Körperpflegemittel, Shampoo, Schminke, Parfüm
-  el: καλλυντικά, άρωμα, μακιγιάζ
-  en: cosmetics, personal care products, makeup, perfume, beauty products
-  es: cosméticos, cosmética, maquillaje, perfume, productos de belleza
-  et: kosmeetika, kosmeetikatooted, parfüüm, meik, nahahooldus
-  fi: kosmetiikka, meikki, shampoo, hajuvesi, hajuveden
-  fr: cosmétique, produits cosmétiques, maquillage, parfum, produits de beauté
-  ga: cosmaidí, smideadh, cumhrán, cumhráin
-  hr: kozmetika, kozmetički proizvodi, parfem, krema, šminka
-  hu: kozmetikum, kozmetikai termék, smink, sampon, parfüm, kozmetikumok, parfümök
-  it: cosmetici, prodotti cosmetici, ?trucco, profumo, prodotti di bellezza
-  lt: kosmetika, kvepalai, makiažas
-  lv: kosmētika, smaržas, parfimērija
-  mt: kożmetiċi, makeup, fwieħa
-  nl: cosmetica, make-up, shampoo, parfum
-  pl: kosmetyki, perfumy, ?krem, makijaż
-  pt: cosméticos, produtos cosméticos, maquilhagem, perfume, maquiagem, produtos de beleza
-  ro: cosmetice, produse cosmetice, machiaj, parfum, farduri
-  sk: kozmetika, parfum, krém, kozmetický
-  sl: kozmetika, kozmetični izdelki, parfum, krema, ličila
-  sv: kosmetika, hygienprodukter, smink, schampo, parfym
-  see: product, chemical industry
+  bg: козметика, козметични продукти
+  cs: kosmetika, kosmetický
+  da: kosmetik
+  de: Kosmetik
+  el: καλλυντικά
+  en: cosmetics, beauty products
+  es: cosméticos, cosmética, productos de belleza
+  et: kosmeetika, kosmeetikatooted
+  fi: kosmetiikka
+  fr: cosmétique, produits cosmétiques, produits de beauté
+  ga: cosmaidí
+  hr: kozmetika, kozmetički proizvodi
+  hu: kozmetikum, kozmetikai termék, kozmetikumok
+  it: cosmetici, prodotti cosmetici, prodotti di bellezza
+  lt: kosmetika
+  lv: kosmētika
+  mt: kożmetiċi
+  nl: cosmetica
+  pl: kosmetyki
+  pt: cosméticos, produtos cosméticos, produtos de beleza
+  ro: cosmetice, produse cosmetice
+  sk: kozmetika, kozmetický
+  sl: kozmetika, kozmetični izdelki
+  sv: kosmetika
+  see: product, chemical industry, perfumery
 
 second-hand goods:
   bg: стоки втора употреба, втора ръка, втора употреба, употребявано, секънд хенд
-  cs: použité zboží, bazar, second hand, z druhé ruky, bazoš, použité, sekáč
-  da: brugte varer, genbrugsbutik, brugt, second hand, DBA, loppefund
-  de: Gebrauchtwaren, Secondhand, Secondhandladen, gebraucht, gebraucht kaufen, aus zweiter Hand, Kleinanzeigen
+  cs: použité zboží, second hand, z druhé ruky, použité
+  da: brugte varer, brugt, second hand
+  de: Gebrauchtwaren, Secondhand, gebraucht, gebraucht kaufen, aus zweiter Hand
   el: μεταχειρισμένα είδη, μεταχειρισμένα, δεύτερο χέρι
-  en: second-hand goods, used goods, thrift shop, ?reuse, second-hand, used items, pre-owned
-  es: artículos de segunda mano, productos usados, segunda mano, ?usado, rastro, rastrillo
-  et: kasutatud kaup, taaskasutuspood, korduskasutus, kasutatud, second hand, kaltsukas
-  fi: käytetty tavara, second hand, käytetty, kierrätystavara, Tori.fi
-  fr: produits d'occasion, seconde main, ressourcerie, réemploi, ?occasion, friperie, brocante
-  ga: earraí athláimhe, athúsáid, siopa carthanachta, éadaí athláimhe
+  en: second-hand goods, used goods, second-hand, used items, pre-owned
+  es: artículos de segunda mano, productos usados, segunda mano, ?usado
+  et: kasutatud kaup, kasutatud, second hand
+  fi: käytetty tavara, second hand, käytetty, kierrätystavara
+  fr: produits d'occasion, seconde main, ?occasion
+  ga: earraí athláimhe
   hr: rabljena roba, second hand, rabljeno, polovno, iz druge ruke
-  hu: használt cikk, használtcikk, turkáló, használt, használtruha, Jófogás, antikvárium
-  it: articoli usati, seconda mano, usato, mercatino dell'usato, oggetti usati
-  lt: naudoti daiktai, dėvėti drabužiai, naudotos prekės, dėvėti rūbai, padėvėti drabužiai, sendaikčiai
-  lv: lietotas preces, lietotu preču veikals, second hand, humpalas, lietots
+  hu: használt cikk, használtcikk, használt
+  it: articoli usati, seconda mano, usato, oggetti usati
+  lt: naudoti daiktai, naudotos prekės, sendaikčiai
+  lv: lietotas preces, second hand, lietots
   mt: oġġetti użati, second hand, użat, oġġetti second hand
-  nl: tweedehands, kringloopwinkel, ?hergebruik, tweedehandswinkel, ?gebruikt, ?kringloop, rommelwinkel
-  pl: rzeczy używane, towary używane, lumpeks, ?używane, z drugiej ręki, second hand, OLX
-  pt: artigos em segunda mão, produtos usados, segunda mão, usados, OLX, feira da ladra
-  ro: produse second hand, lucruri folosite, second-hand, la mâna a doua, folosit, OLX, talcioc
-  sk: použitý tovar, bazár, second hand, z druhej ruky, bazoš, použité
-  sl: rabljeno blago, rabljeni izdelki, ponovna uporaba, rabljeno, iz druge roke, second hand
-  sv: begagnade varor, second hand, återbruk, begagnat, loppis, secondhand, Blocket
-  see: used car, repair, circular economy
+  nl: tweedehands, ?gebruikt
+  pl: rzeczy używane, towary używane, ?używane, z drugiej ręki, second hand
+  pt: artigos em segunda mão, produtos usados, segunda mão, usados
+  ro: produse second hand, lucruri folosite, second-hand, la mâna a doua, folosit
+  sk: použitý tovar, second hand, z druhej ruky, použité
+  sl: rabljeno blago, rabljeni izdelki, rabljeno, iz druge roke, second hand
+  sv: begagnade varor, second hand, begagnat, secondhand
+  see: used car, repair, circular economy, charity shop
 
 trademark:
-  bg: търговска марка, промишлен дизайн, марка, защита на марка
-  cs: ochranná známka, průmyslový vzor, ?značka, ochranných známek
-  da: varemærke, designbeskyttelse, registrere varemærke, mærkevare
-  de: Marke, Markenschutz, Geschmacksmuster, Markenrecht, Markenanmeldung
-  el: εμπορικό σήμα, βιομηχανικό σχέδιο, μάρκα, brand
-  en: trademark, brand, registered design, register trademark, brand name
-  es: marca registrada, marca comercial, diseño industrial registrado, ?marcas, registrar una marca, OEPM
-  et: kaubamärk, tööstusdisainilahendus, kaubamärgid, bränd, tööstusdisainilahendused, brändi
-  fi: tavaramerkki, mallisuoja, brändi, rekisteröidä tavaramerkki, PRH
-  fr: marque commerciale, marque déposée, dessins et modèles, marques, dépôt de marque, INPI, déposer une marque
-  ga: trádmharc, branda, brandaí, trádmharcanna
-  hr: žig, zaštitni znak, robna marka, brend, ?marka, zaštita imena
-  hu: védjegy, márka, formatervezésiminta-oltalom, márkák, védjegyet bejegyezni, márkanév, formatervezésiminta-oltalmi
-  it: marchio, marchio registrato, disegni e modelli, registrare un marchio, ?brand, UIBM
-  lt: prekės ženklas, prekių ženklas, dizaino registracija, brendas
-  lv: preču zīme, zīmols, dizainparaugs, brends
-  mt: trademark, marka kummerċjali, brand, ditta kummerċjali
-  nl: handelsmerk, merk, modelbescherming, merkregistratie, merknaam
-  pl: znak towarowy, marka handlowa, wzór przemysłowy, ?marka, zastrzec nazwę, marek handlowych
-  pt: marca registada, marca comercial, desenho industrial registado, ?marcas, registar marca, INPI, ?marca
-  ro: marcă înregistrată, marcă comercială, brand, ?mărci, OSIM, înregistrare marcă, ?brand-uri
-  sk: ochranná známka, značka výrobku, priemyselný vzor, ?značka, ochranných známok
-  sl: blagovna znamka, registriran model, ?znamka, zaščita imena
-  sv: varumärke, mönsterskydd, registrera varumärke, PRV
-  see: patent, product
+  bg: търговска марка, защита на марка
+  cs: ochranná známka, ochranných známek
+  da: varemærke, registrere varemærke
+  de: Markenschutz, Markenanmeldung, ?Marke, Warenzeichen
+  el: εμπορικό σήμα
+  en: trademark, register trademark
+  es: marca registrada, marca comercial, registrar una marca
+  et: kaubamärk, kaubamärgid
+  fi: tavaramerkki, rekisteröidä tavaramerkki
+  fr: marque commerciale, marque déposée, dépôt de marque, déposer une marque
+  ga: trádmharc, trádmharcanna
+  hr: žig, zaštitni znak, zaštita imena
+  hu: védjegy, védjegyet bejegyezni
+  it: marchio, marchio registrato, registrare un marchio
+  lt: prekės ženklas, prekių ženklas
+  lv: preču zīme
+  mt: trademark, marka kummerċjali
+  nl: handelsmerk, merkregistratie, ?merk
+  pl: znak towarowy, marka handlowa, zastrzec nazwę, marek handlowych
+  pt: marca registada, marca comercial, registar marca
+  ro: marcă înregistrată, marcă comercială, înregistrare marcă
+  sk: ochranná známka, ochranných známok
+  sl: blagovna znamka, zaščita imena
+  sv: registrera varumärke, ?varumärke
+  see: patent, product, registered design, brand
+
+brand:
+  bg: марка
+  cs: ?značka
+  da: mærkevare
+  de: ?Marke
+  el: μάρκα, brand
+  en: brand, brand name
+  es: ?marcas
+  et: bränd, brändi
+  fi: brändi
+  fr: marques
+  ga: branda, brandaí
+  hr: robna marka, brend, ?marka
+  hu: márka, márkák, márkanév
+  it: ?brand
+  lt: brendas
+  lv: zīmols, brends
+  mt: brand
+  nl: ?merk, merknaam
+  pl: ?marka
+  pt: ?marcas, ?marca
+  ro: brand, ?mărci, ?brand-uri
+  sk: značka výrobku, ?značka
+  sl: ?znamka
+  sv: ?varumärke
+  see: trademark, marketing
+
+registered design:
+  bg: промишлен дизайн
+  cs: průmyslový vzor
+  da: designbeskyttelse
+  de: Geschmacksmuster
+  el: βιομηχανικό σχέδιο
+  en: registered design
+  es: diseño industrial registrado
+  et: tööstusdisainilahendus, tööstusdisainilahendused
+  fi: mallisuoja
+  fr: dessins et modèles
+  ga: dearadh cláraithe
+  hr: zaštita industrijskog dizajna
+  hu: formatervezésiminta-oltalom, formatervezésiminta-oltalmi
+  it: disegni e modelli
+  lt: dizaino registracija
+  lv: dizainparaugs
+  mt: disinn reġistrat
+  nl: modelbescherming
+  pl: wzór przemysłowy
+  pt: desenho industrial registado
+  ro: desen industrial înregistrat
+  sk: priemyselný vzor
+  sl: registriran model
+  sv: mönsterskydd
+  see: trademark, intellectual property, product design
 
 nanotechnology:
-  bg: нанотехнологии, наноматериали
-  cs: nanotechnologie, nanomateriály
-  da: nanoteknologi, nanomaterialer
-  de: Nanotechnologie, Nanomaterialien
-  el: νανοτεχνολογία, νανοϋλικά
-  en: nanotechnology, nanomaterials, advanced materials
-  es: nanotecnología, nanomateriales
-  et: nanotehnoloogia, nanomaterjalid
-  fi: nanoteknologia, nanomateriaalit
-  fr: nanotechnologie, nanomatériaux
-  ga: nanaitheicneolaíocht, nana-ábhair, nanaitheicneolaíochta
-  hr: nanotehnologija, nanomaterijali
-  hu: nanotechnológia, nanoanyagok, nanotechnológiai
-  it: nanotecnologia, nanomateriali
-  lt: nanotechnologija, nanomedžiagos
-  lv: nanotehnoloģija, nanomateriāli
-  mt: nanoteknoloġija, nanomaterjali
-  nl: nanotechnologie, nanomaterialen
-  pl: nanotechnologia, nanomateriały
-  pt: nanotecnologia, nanomateriais
-  ro: nanotehnologie, nanomateriale
-  sk: nanotechnológia, nanomateriály
-  sl: nanotehnologija, nanomateriali
-  sv: nanoteknik, nanomaterial
-  see: material, research
+  bg: нанотехнологии
+  cs: nanotechnologie
+  da: nanoteknologi
+  de: Nanotechnologie
+  el: νανοτεχνολογία
+  en: nanotechnology
+  es: nanotecnología
+  et: nanotehnoloogia
+  fi: nanoteknologia
+  fr: nanotechnologie
+  ga: nanaitheicneolaíocht, nanaitheicneolaíochta
+  hr: nanotehnologija
+  hu: nanotechnológia, nanotechnológiai
+  it: nanotecnologia
+  lt: nanotechnologija
+  lv: nanotehnoloģija
+  mt: nanoteknoloġija
+  nl: nanotechnologie
+  pl: nanotechnologia
+  pt: nanotecnologia
+  ro: nanotehnologie
+  sk: nanotechnológia
+  sl: nanotehnologija
+  sv: nanoteknik
+  see: material, research, nanomaterials
+
+nanomaterials:
+  bg: наноматериали
+  cs: nanomateriály
+  da: nanomaterialer
+  de: Nanomaterialien
+  el: νανοϋλικά
+  en: nanomaterials
+  es: nanomateriales
+  et: nanomaterjalid
+  fi: nanomateriaalit
+  fr: nanomatériaux
+  ga: nana-ábhair
+  hr: nanomaterijali
+  hu: nanoanyagok
+  it: nanomateriali
+  lt: nanomedžiagos
+  lv: nanomateriāli
+  mt: nanomaterjali
+  nl: nanomaterialen
+  pl: nanomateriały
+  pt: nanomateriais
+  ro: nanomateriale
+  sk: nanomateriály
+  sl: nanomateriali
+  sv: nanomaterial
+  see: nanotechnology, material
 
 business directory:
-  bg: фирмен каталог, бизнес указател, списък с фирми, фирми в България
+  bg: фирмен каталог, бизнес указател, списък с фирми
   cs: katalog firem, databáze firem, seznam firem
-  da: virksomhedsliste, firmakatalog, firmaliste, virksomhedsregistre, de gule sider, krak
+  da: virksomhedsliste, firmakatalog, firmaliste, de gule sider
   de: Branchenbuch, Firmenverzeichnis, Branchenverzeichnis, Gelbe Seiten, Firmenliste, Unternehmensverzeichnis, Firmensuche, Firmenadressen
-  el: επαγγελματικός κατάλογος, κατάλογος επιχειρήσεων, χρυσός οδηγός, επιχειρήσεις κοντά, λίστα εταιρειών
-  en: business directory, company directory, yellow pages, list of companies, local businesses
-  es: directorio de empresas, guía de empresas, Páginas Amarillas, listado de empresas, empresas por sector
+  el: επαγγελματικός κατάλογος, κατάλογος επιχειρήσεων, χρυσός οδηγός, λίστα εταιρειών
+  en: business directory, company directory, yellow pages, list of companies
+  es: directorio de empresas, guía de empresas, Páginas Amarillas, listado de empresas
   et: ettevõtete kataloog, firmakataloog, ettevõtete otsing, kollased lehed
-  fi: yrityshakemisto, yritysluettelo, yrityshaku, Fonecta, yrityshaun, keltaiset sivut
+  fi: yrityshakemisto, yritysluettelo, yrityshaku, yrityshaun, keltaiset sivut
   fr: annuaire d'entreprises, annuaire professionnel, Pages Jaunes, annuaire pro
   ga: eolaire gnó
   hr: imenik tvrtki, poslovni imenik, popis tvrtki, popis firmi
-  hu: cégkatalógus, céglista, szaknévsor, cégkereső, cégjegyzékek, aranyoldalak
-  it: elenco aziende, Pagine Gialle, elenco imprese, elenco attività, anagrafe delle imprese
-  lt: įmonių katalogas, verslo katalogas, įmonių paieška, Rekvizitai, įmonių sąrašas
-  lv: uzņēmumu katalogs, uzņēmumu saraksts, uzņēmumu meklēšana, firmas.lv, Lursoft
+  hu: cégkatalógus, céglista, szaknévsor, cégkereső, aranyoldalak
+  it: elenco aziende, Pagine Gialle, elenco imprese, elenco attività
+  lt: įmonių katalogas, verslo katalogas, įmonių paieška, įmonių sąrašas
+  lv: uzņēmumu katalogs, uzņēmumu saraksts, uzņēmumu meklēšana
   mt: direttorju tan-negozji, Yellow Pages, lista ta' kumpaniji
-  nl: bedrijvengids, bedrijvenlijst, gouden gids, bedrijvenregister, lijst van bedrijven
-  pl: katalog firm, baza firm, panorama firm, lista firm, spis firm
+  nl: bedrijvengids, bedrijvenlijst, gouden gids, lijst van bedrijven
+  pl: katalog firm, baza firm, lista firm, spis firm
   pt: diretório de empresas, Páginas Amarelas, lista de empresas
-  ro: catalog de firme, lista firmelor, firme din România, Pagini Aurii, căutare firme
+  ro: catalog de firme, lista firmelor, Pagini Aurii, căutare firme
   sk: katalóg firiem, databáza firiem, zoznam firiem
-  sl: poslovni imenik, seznam podjetij, Bizi, seznam firm
-  sv: företagskatalog, företagslista, branschregister, lista över företag, gula sidorna, allabolag, företagsregister sök
+  sl: poslovni imenik, seznam podjetij, seznam firm
+  sv: företagskatalog, företagslista, branschregister, lista över företag, gula sidorna
   see: company, company register
 
 returns:
-  bg: връщане на стока, рекламация, връщане, върна стока
-  cs: vrácení zboží, reklamace, vratka, reklamovat, vrátit zboží, vratek
-  da: returnering, returvare, reklamation, returnere, retur, bytte vare, sende tilbage
-  de: Retoure, Rücksendung, Reklamation, zurückgeben, ?Rückgabe, Umtausch, zurückschicken
+  bg: връщане на стока, връщане, върна стока
+  cs: vrácení zboží, vratka, vrátit zboží, vratek
+  da: returnering, returvare, returnere, retur, sende tilbage
+  de: Retoure, Rücksendung, zurückgeben, ?Rückgabe, zurückschicken
   el: επιστροφή προϊόντος, επιστροφές προϊόντων, επιστροφή
-  en: product return, returned goods, reverse logistics, ?returns, return an item, send back
-  es: devolución de productos, devoluciones, logística inversa, ?devolver, ?devolución, devolver un producto
+  en: product return, returned goods, ?returns, return an item, send back
+  es: devolución de productos, devoluciones, ?devolver, ?devolución, devolver un producto
   et: kauba tagastamine, tagastus, tagastamine, tagastused, tagastamise
-  fi: tuotepalautus, palautus, reklamaatio, palauttaa, palautukset, vaihto-oikeus, tuotepalautuksen
-  fr: retour produit, retour de marchandises, logistique inverse, ?retours, retourner un article
+  fi: tuotepalautus, palautus, palauttaa, palautukset, tuotepalautuksen
+  fr: retour produit, retour de marchandises, ?retours, retourner un article
   ga: earraí aischurtha, earraí a thabhairt, aischur
-  hr: povrat robe, reklamacija, vraćanje robe, povrat
-  hu: termékvisszaküldés, visszáru, reklamáció, visszaküldés, visszaküldeni, visszáruk, ?csere
-  it: reso prodotto, restituzione merce, logistica inversa, ?reso, restituire un prodotto, ?restituzione
+  hr: povrat robe, vraćanje robe, povrat
+  hu: termékvisszaküldés, visszáru, visszaküldés, visszaküldeni, visszáruk
+  it: reso prodotto, restituzione merce, ?reso, restituire un prodotto, ?restituzione
   lt: prekių grąžinimas, grąžinimas, grąžinti prekę
   lv: preču atgriešana, preces atdošana, atgriešana, atgriezt preci
-  mt: ritorn ta' prodotti, ritorn, refund ta' prodott
-  nl: retourzending, retourneren, ?retour, terugsturen, ruilen van aankoop
-  pl: zwrot towaru, reklamacja, ?zwroty, oddać towar
-  pt: devolução de produtos, logística inversa, devoluções, ?devolver, ?devolução, devolver um produto
+  mt: ritorn ta' prodotti, ritorn
+  nl: retourzending, retourneren, ?retour, terugsturen
+  pl: zwrot towaru, ?zwroty, oddać towar
+  pt: devolução de produtos, devoluções, ?devolver, ?devolução, devolver um produto
   ro: retur produse, returnarea produselor, retururi, ?retur, ?returnare, returnez produs
-  sk: vrátenie tovaru, reklamácia, reklamovať, vrátiť tovar, reklamácií
-  sl: vračilo blaga, reklamacija, vračila, vrniti blago, reklamirati
-  sv: produktretur, retur av varor, reklamation, returnera, retur, byta vara, lämna tillbaka
-  see: online shop, guarantee
+  sk: vrátenie tovaru, vrátiť tovar
+  sl: vračilo blaga, vračila, vrniti blago
+  sv: produktretur, retur av varor, returnera, retur, lämna tillbaka
+  see: online shop, guarantee, complaint
 
 order:
   bg: поръчка, поръчки, поръчвам, поръчай
   cs: objednávka, objednávky, objednat, objednávat, objednávek
   da: ordre, bestilling, bestille
-  de: Bestellung, Auftragsverwaltung, Auftragseingang, ?Aufträge
+  de: Bestellung, Auftragseingang, ?Aufträge
   el: παραγγελία, παραγγελίες, παραγγέλνω
-  en: order management, incoming orders, ?order, place an order
-  es: pedido, pedidos, gestión de pedidos, hacer un pedido, ?encargo
+  en: incoming orders, ?order, place an order
+  es: pedido, pedidos, hacer un pedido, ?encargo
   et: tellimus, tellimused, tellimine, tellimise
-  fi: tilaus, tilausten hallinta, tilaukset, tilata
-  fr: commande, gestion des commandes, carnet de commandes, passer commande
+  fi: tilaus, tilaukset, tilata
+  fr: commande, carnet de commandes, passer commande
   ga: ordú earraí, orduithe, ordú, ordaithe
   hr: narudžba, narudžbe, naručiti, naručivanje
-  hu: megrendelés, rendeléskezelés, ?rendelés, rendelni
-  it: ordinazione, gestione ordini, ?ordine, ?ordini, ?ordinare, effettuare un ordine
+  hu: megrendelés, ?rendelés, rendelni
+  it: ordinazione, ?ordine, ?ordini, ?ordinare, effettuare un ordine
   lt: užsakymas, užsakymai, užsakyti
   lv: pasūtījums, pasūtījumi, pasūtīt, pasūtīšana
-  mt: ordnijiet, ġestjoni tal-ordnijiet, tordna
-  nl: bestelling, orderbeheer, order
+  mt: ordnijiet, tordna
+  nl: bestelling, order
   pl: zamówienie, zamówienia klientów, zamawiać, zamówić, zamówienie online
-  pt: encomenda, gestão de encomendas, fazer encomenda
+  pt: encomenda, fazer encomenda
   ro: comandă, comenzi, comandă online
   sk: objednávka, objednávky, objednať, objednávok
   sl: naročilo, naročila, naročiti, naročati
-  sv: beställning, orderhantering, orderingång, beställa, order, ordrar
-  see: purchasing, online shop, invoice
+  sv: beställning, orderingång, beställa, order, ordrar
+  see: purchasing, online shop, invoice, order management
+
+order management:
+  bg: управление на поръчки
+  cs: správa objednávek
+  da: ordrestyring
+  de: Auftragsverwaltung
+  el: διαχείριση παραγγελιών
+  en: order management
+  es: gestión de pedidos
+  et: tellimuste haldus
+  fi: tilausten hallinta
+  fr: gestion des commandes
+  ga: bainistíocht orduithe
+  hr: upravljanje narudžbama
+  hu: rendeléskezelés
+  it: gestione ordini
+  lt: užsakymų valdymas
+  lv: pasūtījumu pārvaldība
+  mt: ġestjoni tal-ordnijiet
+  nl: orderbeheer
+  pl: zarządzanie zamówieniami
+  pt: gestão de encomendas
+  ro: gestionarea comenzilor
+  sk: správa objednávok
+  sl: upravljanje naročil
+  sv: orderhantering
+  see: order, enterprise resource planning
 
 competitiveness:
-  bg: конкурентоспособност, производителност на труда, конкуренция, конкурентен, конкурентни
-  cs: konkurenceschopnost, produktivita práce, konkurence, konkurenční, produktivita
-  da: konkurrenceevne, produktivitet
-  de: Wettbewerbsfähigkeit, Produktivität
-  el: ανταγωνιστικότητα, παραγωγικότητα
-  en: competitiveness, productivity
-  es: competitividad, productividad
-  et: konkurentsivõime, tootlikkus
-  fi: kilpailukyky, tuottavuus, tuottavuuden
-  fr: compétitivité, productivité
-  ga: iomaíochas, táirgiúlacht, iomaíochais
-  hr: konkurentnost, produktivnost, konkurencija, konkurentan
-  hu: versenyképesség, termelékenység
-  it: competitività, produttività
-  lt: konkurencingumas, darbo našumas
-  lv: konkurētspēja, produktivitāte
-  mt: kompetittività, produttività
-  nl: concurrentievermogen, productiviteit
-  pl: konkurencyjność, produktywność, wydajność pracy, konkurencyjny, ?konkurencja
-  pt: competitividade, produtividade
-  ro: competitivitate, productivitate
-  sk: konkurencieschopnosť, produktivita práce, konkurencia, produktivita, konkurencií
-  sl: konkurenčnost, produktivnost, konkurenca, konkurenčen
-  sv: konkurrenskraft, produktivitet
-  see: economy, company
+  bg: конкурентоспособност, конкурентен, конкурентни
+  cs: konkurenceschopnost, konkurenční
+  da: konkurrenceevne
+  de: Wettbewerbsfähigkeit
+  el: ανταγωνιστικότητα
+  en: competitiveness
+  es: competitividad
+  et: konkurentsivõime
+  fi: kilpailukyky
+  fr: compétitivité
+  ga: iomaíochas, iomaíochais
+  hr: konkurentnost, konkurentan
+  hu: versenyképesség
+  it: competitività
+  lt: konkurencingumas
+  lv: konkurētspēja
+  mt: kompetittività
+  nl: concurrentievermogen
+  pl: konkurencyjność, konkurencyjny
+  pt: competitividade
+  ro: competitivitate
+  sk: konkurencieschopnosť
+  sl: konkurenčnost, konkurenčen
+  sv: konkurrenskraft
+  see: economy, company, economic productivity
+
+economic productivity:
+  bg: производителност на труда
+  cs: produktivita práce, produktivita
+  da: produktivitet
+  de: Produktivität
+  el: παραγωγικότητα
+  en: productivity
+  es: productividad
+  et: tootlikkus
+  fi: tuottavuus, tuottavuuden
+  fr: productivité
+  ga: táirgiúlacht
+  hr: produktivnost
+  hu: termelékenység
+  it: produttività
+  lt: darbo našumas
+  lv: produktivitāte
+  mt: produttività
+  nl: productiviteit
+  pl: produktywność, wydajność pracy
+  pt: produtividade
+  ro: productivitate
+  sk: produktivita práce, produktivita
+  sl: produktivnost
+  sv: produktivitet
+  see: competitiveness, efficiency
 
 industrial internet of things:
-  bg: промишлен интернет на нещата, свързани машини
-  cs: průmyslový internet věcí, IIoT, propojené stroje
-  da: industrielt IoT, IIoT, forbundne maskiner
-  de: industrielles Internet der Dinge, IIoT, vernetzte Maschinen
+  bg: промишлен интернет на нещата
+  cs: průmyslový internet věcí, IIoT
+  da: industrielt IoT, IIoT
+  de: industrielles Internet der Dinge, IIoT
   el: βιομηχανικό διαδίκτυο των πραγμάτων, IIoT
-  en: industrial internet of things, industrial IoT, IIoT, connected machines
-  es: internet industrial de las cosas, IIoT, máquinas conectadas
+  en: industrial internet of things, industrial IoT, IIoT
+  es: internet industrial de las cosas, IIoT
   et: tööstuslik asjade internet, IIoT
-  fi: teollinen internet, IIoT, yhdistetyt koneet
-  fr: internet industriel des objets, IIoT, machines connectées
+  fi: teollinen internet, IIoT
+  fr: internet industriel des objets, IIoT
   ga: idirlíon tionsclaíoch na rudaí nithiúla, IIoT
   hr: industrijski internet stvari, IIoT
   hu: ipari IoT, dolgok ipari internete, IIoT
-  it: internet industriale delle cose, IIoT, macchine connesse
+  it: internet industriale delle cose, IIoT
   lt: pramoninis daiktų internetas, IIoT
   lv: rūpnieciskais lietu internets, IIoT
   mt: internet industrijali tal-oġġetti, IIoT
-  nl: industrieel internet der dingen, IIoT, verbonden machines
+  nl: industrieel internet der dingen, IIoT
   pl: przemysłowy internet rzeczy, IIoT
-  pt: internet industrial das coisas, IIoT, máquinas conectadas
+  pt: internet industrial das coisas, IIoT
   ro: internetul industrial al lucrurilor, IIoT
   sk: priemyselný internet vecí, IIoT
   sl: industrijski internet stvari, IIoT
-  sv: industriellt internet, IIoT, uppkopplade maskiner
+  sv: industriellt internet, IIoT
   see: Internet of Things, machine data, industry 4.0
 
 production downtime:
-  bg: престой на производството, авария на машина, ефективност на оборудването
-  cs: prostoj výroby, porucha stroje, OEE
+  bg: престой на производството
+  cs: prostoj výroby
   da: produktionsstop, maskinstop, nedetid på maskiner
-  de: Produktionsausfall, Maschinenstillstand, Anlageneffektivität, OEE
-  el: διακοπή παραγωγής, βλάβη μηχανήματος, βλάβη παραγωγής
-  en: production downtime, machine failure, OEE
-  es: parada de producción, avería de máquina, OEE
-  et: tootmisseisak, masinarike, OEE, masina rike
-  fi: tuotantokatkos, konerikko, OEE, tuotantokatkoksen
-  fr: arrêt de production, panne de machine, TRS
-  ga: aga neamhfhónaimh táirgthe, cliseadh meaisín
-  hr: zastoj proizvodnje, kvar stroja
-  hu: termelésleállás, géphiba, OEE, géphibák
-  it: fermo di produzione, guasto macchina, OEE
-  lt: gamybos prastova, įrenginio gedimas
-  lv: ražošanas dīkstāve, iekārtas bojājums
-  mt: waqfien tal-produzzjoni, ħsara fil-magna
-  nl: productiestilstand, machinestoring, OEE
-  pl: przestój produkcji, awaria maszyny, OEE
-  pt: paragem de produção, avaria de máquina, OEE
-  ro: oprirea producției, defecțiune utilaj, OEE
-  sk: prestoj výroby, porucha stroja, OEE
-  sl: zastoj proizvodnje, okvara stroja, OEE
-  sv: produktionsstopp, maskinhaveri, OEE
-  see: maintenance, machine data, predictive maintenance
+  de: Produktionsausfall, Maschinenstillstand
+  el: διακοπή παραγωγής
+  en: production downtime
+  es: parada de producción
+  et: tootmisseisak
+  fi: tuotantokatkos, tuotantokatkoksen
+  fr: arrêt de production
+  ga: aga neamhfhónaimh táirgthe
+  hr: zastoj proizvodnje
+  hu: termelésleállás
+  it: fermo di produzione
+  lt: gamybos prastova
+  lv: ražošanas dīkstāve
+  mt: waqfien tal-produzzjoni
+  nl: productiestilstand
+  pl: przestój produkcji
+  pt: paragem de produção
+  ro: oprirea producției
+  sk: prestoj výroby
+  sl: zastoj proizvodnje
+  sv: produktionsstopp
+  see: maintenance, machine failure, predictive maintenance, overall equipment effectiveness
+
+machine failure:
+  bg: авария на машина
+  cs: porucha stroje
+  da: maskinnedbrud
+  de: Maschinenausfall
+  el: βλάβη μηχανήματος
+  en: machine failure
+  es: avería de máquina
+  et: masinarike, masina rike
+  fi: konerikko
+  fr: panne de machine
+  ga: cliseadh meaisín
+  hr: kvar stroja
+  hu: géphiba, géphibák
+  it: guasto macchina
+  lt: įrenginio gedimas
+  lv: iekārtas bojājums
+  mt: ħsara fil-magna
+  nl: machinestoring
+  pl: awaria maszyny
+  pt: avaria de máquina
+  ro: defecțiune utilaj
+  sk: porucha stroja
+  sl: okvara stroja
+  sv: maskinhaveri
+  see: production downtime, maintenance
+
+overall equipment effectiveness:
+  bg: ефективност на оборудването, OEE
+  cs: OEE
+  da: OEE
+  de: Anlageneffektivität, OEE
+  el: OEE
+  en: OEE, overall equipment effectiveness
+  es: OEE
+  et: OEE
+  fi: OEE
+  fr: TRS, OEE
+  ga: OEE
+  hr: OEE
+  hu: OEE
+  it: OEE
+  lt: OEE
+  lv: OEE
+  mt: OEE
+  nl: OEE
+  pl: OEE
+  pt: OEE
+  ro: OEE
+  sk: OEE
+  sl: OEE
+  sv: OEE
+  see: production downtime
 
 supply shortage:
-  bg: недостиг на суровини, прекъсване на доставките, риск във веригата на доставки
-  cs: výpadek dodávek, nedostatek materiálu, riziko dodavatelského řetězce
-  da: leveranceproblemer, materialemangel, forsyningsrisiko, forsyningsrisici
-  de: Materialmangel, Lieferkettenrisiko
+  bg: недостиг на суровини, прекъсване на доставките
+  cs: výpadek dodávek, nedostatek materiálu
+  da: leveranceproblemer, materialemangel
+  de: Materialmangel
   el: έλλειψη προμηθειών, διαταραχή εφοδιαστικής αλυσίδας, ελλείψεις προϊόντων
-  en: supply shortage, supply chain disruption, supply chain risk, ?shortages
-  es: desabastecimiento, interrupción del suministro, riesgo de la cadena de suministro, ?escasez, falta de suministro
+  en: supply shortage, supply chain disruption, ?shortages
+  es: desabastecimiento, interrupción del suministro, ?escasez, falta de suministro
   et: tarnehäire, materjalipuudus, tarneraskused
   fi: toimitusvaikeudet, materiaalipula, toimitusketjun häiriö
-  fr: pénurie d'approvisionnement, rupture d'approvisionnement, risque fournisseur, ?pénurie
+  fr: pénurie d'approvisionnement, rupture d'approvisionnement, ?pénurie
   ga: ganntanas soláthair, cur isteach ar an slabhra soláthair
   hr: nestašica materijala, poremećaj opskrbe
-  hu: ellátási zavar, anyaghiány, ellátási kockázat
-  it: carenza di materiali, interruzione delle forniture, rischio di fornitura, carenza di componenti, ?carenze
+  hu: ellátási zavar, anyaghiány
+  it: carenza di materiali, interruzione delle forniture, carenza di componenti, ?carenze
   lt: tiekimo sutrikimai, žaliavų trūkumas
   lv: piegādes traucējumi, materiālu trūkums
   mt: nuqqas ta' provvista, tfixkil fil-provvista
   nl: leveringsproblemen, materiaaltekort, verstoring toeleveringsketen
-  pl: niedobór surowców, zakłócenia dostaw, ryzyko w łańcuchu dostaw
-  pt: escassez de abastecimento, rutura de abastecimento, risco de fornecimento, escassez, rutura de stock
-  ro: criză de materii prime, întreruperea aprovizionării, risc de aprovizionare, penurie, lipsă de stoc
-  sk: výpadok dodávok, nedostatok materiálu, riziko dodávateľského reťazca
+  pl: niedobór surowców, zakłócenia dostaw
+  pt: escassez de abastecimento, rutura de abastecimento, escassez, rutura de stock
+  ro: criză de materii prime, întreruperea aprovizionării, penurie, lipsă de stoc
+  sk: výpadok dodávok, nedostatok materiálu
   sl: pomanjkanje materiala, motnje v dobavi
-  sv: leveransstörning, materialbrist, försörjningsrisk
-  see: supply chain, raw material, supplier
+  sv: leveransstörning, materialbrist
+  see: supply chain, raw material, supplier, supply chain risk
+
+supply chain risk:
+  bg: риск във веригата на доставки
+  cs: riziko dodavatelského řetězce
+  da: forsyningsrisiko, forsyningsrisici
+  de: Lieferkettenrisiko
+  el: κίνδυνος εφοδιαστικής αλυσίδας
+  en: supply chain risk
+  es: riesgo de la cadena de suministro
+  et: tarneahela risk
+  fi: toimitusketjuriski
+  fr: risque fournisseur
+  ga: riosca slabhra soláthair
+  hr: rizik lanca opskrbe
+  hu: ellátási kockázat
+  it: rischio di fornitura
+  lt: tiekimo grandinės rizika
+  lv: piegādes ķēdes risks
+  mt: riskju fil-katina tal-provvista
+  nl: ketenrisico
+  pl: ryzyko w łańcuchu dostaw
+  pt: risco de fornecimento
+  ro: risc de aprovizionare
+  sk: riziko dodávateľského reťazca
+  sl: tveganje dobavne verige
+  sv: försörjningsrisk
+  see: supply shortage, supply chain, risk management
 
 export control:
-  bg: контрол на износа, стоки с двойна употреба
-  cs: kontrola vývozu, zboží dvojího užití
-  da: eksportkontrol, dual-use produkter
-  de: Exportkontrolle, Ausfuhrgenehmigung, Dual-Use-Güter
-  el: έλεγχος εξαγωγών, είδη διπλής χρήσης
-  en: export control, dual-use goods, export licence
-  es: control de exportaciones, productos de doble uso, licencia de exportación
-  et: ekspordikontroll, kahesuguse kasutusega kaup
-  fi: vientivalvonta, kaksikäyttötuotteet, vientilupa, vientiluvan
-  fr: contrôle des exportations, biens à double usage, licence d'exportation
-  ga: rialú onnmhairí, earraí dé-úsáide
-  hr: kontrola izvoza, roba s dvojnom namjenom
-  hu: exportellenőrzés, kettős felhasználású termékek, exportengedély
-  it: controllo delle esportazioni, beni a duplice uso, licenza di esportazione
-  lt: eksporto kontrolė, dvejopo naudojimo prekės
-  lv: eksporta kontrole, divējāda lietojuma preces
-  mt: kontroll tal-esportazzjoni, oġġetti b'użu doppju
-  nl: exportcontrole, goederen voor tweeërlei gebruik, exportvergunning
-  pl: kontrola eksportu, towary podwójnego zastosowania
-  pt: controlo das exportações, bens de dupla utilização
-  ro: controlul exporturilor, produse cu dublă utilizare
-  sk: kontrola vývozu, tovar s dvojakým použitím
-  sl: nadzor izvoza, blago z dvojno rabo
-  sv: exportkontroll, produkter med dubbla användningsområden
-  see: foreign trade, customs, sanctions
+  bg: контрол на износа
+  cs: kontrola vývozu
+  da: eksportkontrol
+  de: Exportkontrolle
+  el: έλεγχος εξαγωγών
+  en: export control
+  es: control de exportaciones
+  et: ekspordikontroll
+  fi: vientivalvonta
+  fr: contrôle des exportations
+  ga: rialú onnmhairí
+  hr: kontrola izvoza
+  hu: exportellenőrzés
+  it: controllo delle esportazioni
+  lt: eksporto kontrolė
+  lv: eksporta kontrole
+  mt: kontroll tal-esportazzjoni
+  nl: exportcontrole
+  pl: kontrola eksportu
+  pt: controlo das exportações
+  ro: controlul exporturilor
+  sk: kontrola vývozu
+  sl: nadzor izvoza
+  sv: exportkontroll
+  see: foreign trade, customs, sanctions, dual-use goods
+
+dual-use goods:
+  bg: стоки с двойна употреба
+  cs: zboží dvojího užití
+  da: dual-use produkter
+  de: Dual-Use-Güter
+  el: είδη διπλής χρήσης
+  en: dual-use goods
+  es: productos de doble uso
+  et: kahesuguse kasutusega kaup
+  fi: kaksikäyttötuotteet
+  fr: biens à double usage
+  ga: earraí dé-úsáide
+  hr: roba s dvojnom namjenom
+  hu: kettős felhasználású termékek
+  it: beni a duplice uso
+  lt: dvejopo naudojimo prekės
+  lv: divējāda lietojuma preces
+  mt: oġġetti b'użu doppju
+  nl: goederen voor tweeërlei gebruik
+  pl: towary podwójnego zastosowania
+  pt: bens de dupla utilização
+  ro: produse cu dublă utilizare
+  sk: tovar s dvojakým použitím
+  sl: blago z dvojno rabo
+  sv: produkter med dubbla användningsområden
+  see: export control, defence industry
 
 product classification:
-  bg: класификация на стоките, код по комбинираната номенклатура
-  cs: klasifikace zboží, celní kód, kombinovaná nomenklatura
-  da: varekode, toldtarifnummer, varenomenklatur, toldtarifnumre
-  de: Warennummer, Zolltarifnummer, Produktklassifikation, ECLASS, GTIN, EAN
-  el: ταξινόμηση εμπορευμάτων, δασμολογικός κωδικός, συνδυασμένη ονοματολογία
-  en: product classification, commodity code, HS code, combined nomenclature
-  es: clasificación de productos, código arancelario, nomenclatura combinada
-  et: kaubakood, toodete klassifikaator, kombineeritud nomenklatuur, kaubakoodi
-  fi: tavaranimikkeistö, nimikekoodi, tuoteluokitus, tuoteluokituksen
-  fr: classification des produits, code douanier, nomenclature combinée
-  ga: aicmiú táirgí, cód tráchtearra
-  hr: klasifikacija proizvoda, tarifna oznaka, kombinirana nomenklatura
-  hu: termékbesorolás, vámtarifaszám, kombinált nómenklatúra, vámtarifaszámok
-  it: classificazione dei prodotti, codice doganale, nomenclatura combinata
-  lt: prekių klasifikatorius, prekės kodas, kombinuotoji nomenklatūra
-  lv: preču klasifikācija, preču kods, kombinētā nomenklatūra
-  mt: klassifikazzjoni tal-prodotti, nomenklatura magħquda
-  nl: goederencode, productclassificatie, gecombineerde nomenclatuur
-  pl: klasyfikacja towarów, kod CN, nomenklatura scalona
-  pt: classificação de produtos, código pautal, nomenclatura combinada
-  ro: clasificarea produselor, cod vamal, nomenclatura combinată
-  sk: klasifikácia výrobkov, colný kód, kombinovaná nomenklatúra
-  sl: klasifikacija blaga, tarifna oznaka, kombinirana nomenklatura
-  sv: varukod, produktklassificering, kombinerade nomenklaturen
-  see: product, customs, statistical classification
+  bg: класификация на стоките
+  cs: klasifikace zboží
+  da: varenomenklatur
+  de: Produktklassifikation
+  el: ταξινόμηση εμπορευμάτων
+  en: product classification
+  es: clasificación de productos
+  et: toodete klassifikaator
+  fi: tavaranimikkeistö, tuoteluokitus, tuoteluokituksen
+  fr: classification des produits
+  ga: aicmiú táirgí
+  hr: klasifikacija proizvoda
+  hu: termékbesorolás
+  it: classificazione dei prodotti
+  lt: prekių klasifikatorius
+  lv: preču klasifikācija
+  mt: klassifikazzjoni tal-prodotti
+  nl: productclassificatie
+  pl: klasyfikacja towarów
+  pt: classificação de produtos
+  ro: clasificarea produselor
+  sk: klasifikácia výrobkov
+  sl: klasifikacija blaga
+  sv: produktklassificering
+  see: product, customs, statistical classification, commodity code
+
+commodity code:
+  bg: код по комбинираната номенклатура
+  cs: celní kód, kombinovaná nomenklatura
+  da: varekode, toldtarifnummer, toldtarifnumre
+  de: Warennummer, Zolltarifnummer
+  el: δασμολογικός κωδικός, συνδυασμένη ονοματολογία
+  en: commodity code, HS code, combined nomenclature
+  es: código arancelario, nomenclatura combinada
+  et: kaubakood, kombineeritud nomenklatuur, kaubakoodi
+  fi: nimikekoodi
+  fr: code douanier, nomenclature combinée
+  ga: cód tráchtearra
+  hr: tarifna oznaka, kombinirana nomenklatura
+  hu: vámtarifaszám, kombinált nómenklatúra, vámtarifaszámok
+  it: codice doganale, nomenclatura combinata
+  lt: prekės kodas, kombinuotoji nomenklatūra
+  lv: preču kods, kombinētā nomenklatūra
+  mt: nomenklatura magħquda
+  nl: goederencode, gecombineerde nomenclatuur
+  pl: kod CN, nomenklatura scalona
+  pt: código pautal, nomenclatura combinada
+  ro: cod vamal, nomenclatura combinată
+  sk: colný kód, kombinovaná nomenklatúra
+  sl: tarifna oznaka, kombinirana nomenklatura
+  sv: varukod, kombinerade nomenklaturen
+  see: product classification, customs tariff
 
 safety data sheet:
   bg: информационен лист за безопасност, MSDS
@@ -2837,216 +5402,324 @@ safety data sheet:
 
 machine safety:
   bg: безопасност на машините
-  cs: bezpečnost strojů, strojní zařízení
+  cs: bezpečnost strojů
   da: maskinsikkerhed
-  de: Maschinensicherheit, Maschinenrichtlinie, funktionale Sicherheit
+  de: Maschinensicherheit
   el: ασφάλεια μηχανών
-  en: machine safety, machinery regulation, functional safety
-  es: seguridad de las máquinas, seguridad funcional
-  et: masinaohutus, funktsionaalne ohutus, masina ohutus
-  fi: koneturvallisuus, toiminnallinen turvallisuus, koneturvallisuuden
-  fr: sécurité des machines, sécurité fonctionnelle
+  en: machine safety
+  es: seguridad de las máquinas
+  et: masinaohutus, masina ohutus
+  fi: koneturvallisuus, koneturvallisuuden
+  fr: sécurité des machines
   ga: sábháilteacht innealra
   hr: sigurnost strojeva
-  hu: gépbiztonság, funkcionális biztonság
-  it: sicurezza delle macchine, direttiva macchine
-  lt: mašinų sauga, funkcinė sauga
-  lv: mašīnu drošība, funkcionālā drošība
+  hu: gépbiztonság
+  it: sicurezza delle macchine
+  lt: mašinų sauga
+  lv: mašīnu drošība
   mt: sikurezza tal-makkinarju
-  nl: machineveiligheid, functionele veiligheid
-  pl: bezpieczeństwo maszyn, bezpieczeństwo funkcjonalne
-  pt: segurança de máquinas, segurança funcional
-  ro: securitatea mașinilor, siguranță funcțională
-  sk: bezpečnosť strojov, funkčná bezpečnosť
-  sl: varnost strojev, funkcionalna varnost
-  sv: maskinsäkerhet, funktionssäkerhet
-  see: machine, CE marking, occupational health
+  nl: machineveiligheid
+  pl: bezpieczeństwo maszyn
+  pt: segurança de máquinas
+  ro: securitatea mașinilor
+  sk: bezpečnosť strojov
+  sl: varnost strojev
+  sv: maskinsäkerhet
+  see: machine, CE marking, occupational health, functional safety
+
+functional safety:
+  bg: функционална безопасност
+  cs: funkční bezpečnost
+  da: funktionel sikkerhed
+  de: funktionale Sicherheit
+  el: λειτουργική ασφάλεια
+  en: functional safety
+  es: seguridad funcional
+  et: funktsionaalne ohutus
+  fi: toiminnallinen turvallisuus
+  fr: sécurité fonctionnelle
+  ga: sábháilteacht fheidhmiúil
+  hr: funkcionalna sigurnost
+  hu: funkcionális biztonság
+  it: sicurezza funzionale
+  lt: funkcinė sauga
+  lv: funkcionālā drošība
+  mt: sikurezza funzjonali
+  nl: functionele veiligheid
+  pl: bezpieczeństwo funkcjonalne
+  pt: segurança funcional
+  ro: siguranță funcțională
+  sk: funkčná bezpečnosť
+  sl: funkcionalna varnost
+  sv: funktionssäkerhet
+  see: machine safety
 
 hardware store:
-  bg: железария, магазин за строителни материали, Практикер, Баумакс, строителен магазин
-  cs: železářství, hobbymarket, stavebniny, Obi, Hornbach
-  da: byggemarked, isenkræmmer, Silvan, havecenter, trælast, havecentre
-  de: Baumarkt, Eisenwarenhandlung, Gartencenter, Eisenwaren
-  el: κατάστημα σιδηρικών, είδη κιγκαλερίας, χρωματοπωλείο, είδη σπιτιού
-  en: hardware store, DIY store, builders' merchant, garden centre, DIY, hardware shop, garden center
-  es: ferretería, tienda de bricolaje, centro de jardinería, bricolaje, Leroy Merlin
-  et: ehituspood, tööriistapood, aiakeskus, Bauhof, ehituspoed, rauapood, ehituspoodi
-  fi: rautakauppa, puutarhamyymälä, K-Rauta, Bauhaus
-  fr: magasin de bricolage, quincaillerie, jardinerie, bricolage, Leroy Merlin
-  ga: siopa crua-earraí, ionad garraíodóireachta, péint agus crua-earraí, DIY
-  hr: željezarija, trgovina građevinskim materijalom, Bauhaus, Pevex, građevinski centar
-  hu: barkácsáruház, vaskereskedés, kertészeti áruház, barkácsbolt, Obi, Praktiker, barkácsboltok
-  it: ferramenta, negozio fai da te, garden center, fai da te, bricolage, negozio di bricolage, ferramenta online
-  lt: statybinių prekių parduotuvė, ūkinių prekių parduotuvė, statybinės prekės, Senukai, ūkinės prekės
-  lv: būvmateriālu veikals, saimniecības preču veikals, Depo, būvniecības veikals
+  bg: железария, магазин за строителни материали, строителен магазин
+  cs: železářství, hobbymarket, stavebniny
+  da: byggemarked, isenkræmmer
+  de: Baumarkt, Eisenwarenhandlung
+  el: κατάστημα σιδηρικών, είδη κιγκαλερίας
+  en: hardware store, DIY store, builders' merchant, hardware shop
+  es: ferretería, tienda de bricolaje
+  et: ehituspood, tööriistapood, ehituspoed, rauapood, ehituspoodi
+  fi: rautakauppa
+  fr: magasin de bricolage, quincaillerie
+  ga: siopa crua-earraí
+  hr: željezarija, trgovina građevinskim materijalom, građevinski centar
+  hu: barkácsáruház, vaskereskedés, barkácsbolt, barkácsboltok
+  it: ferramenta, negozio fai da te, negozio di bricolage
+  lt: statybinių prekių parduotuvė, ūkinių prekių parduotuvė
+  lv: būvmateriālu veikals, saimniecības preču veikals, būvniecības veikals
   mt: ħanut tal-ħadid, ħanut tal-għodda, hardware store, ironmonger
-  nl: bouwmarkt, doe-het-zelfzaak, ijzerwinkel, tuincentrum, doe-het-zelf, Gamma, tuincentra
-  pl: sklep budowlany, market budowlany, sklep z narzędziami, castorama
-  pt: loja de ferragens, loja de bricolage, centro de jardinagem, bricolage, loja de ferramentas, Leroy Merlin, ferragens
-  ro: magazin de bricolaj, magazin de materiale de construcții, bricolaj, Dedeman, feronerie
-  sk: železiarstvo, hobbymarket, stavebniny, Obi, Hornbach
-  sl: trgovina z gradbenim materialom, železnina, Merkur, Bauhaus, OBI
-  sv: byggvaruhus, järnhandel, trädgårdscenter, bygghandel, Bauhaus, järnaffär, trädgårdscentrum
-  see: shop, tool, building material
+  nl: bouwmarkt, doe-het-zelfzaak, ijzerwinkel
+  pl: sklep budowlany, market budowlany, sklep z narzędziami
+  pt: loja de ferragens, loja de bricolage, loja de ferramentas
+  ro: magazin de bricolaj, magazin de materiale de construcții, feronerie
+  sk: železiarstvo, hobbymarket, stavebniny
+  sl: trgovina z gradbenim materialom, železnina
+  sv: byggvaruhus, järnhandel, bygghandel, järnaffär
+  see: shop, tool, building material, garden centre
 
 kiosk:
-  bg: будка, вендинг машина, павилион, кафемашина автомат, вендинг автомат
-  cs: stánek, trafika, prodejní automat, stánky, automat na kávu
-  da: kiosk, salgsautomat, 7-Eleven, nærbutik
-  de: Kiosk, Trafik, Verkaufsautomat, ?Automat, Späti
-  el: περίπτερο, αυτόματος πωλητής
-  en: kiosk, newsagent, vending machine, convenience store, tobacconist, newspaper stand, corner store
-  es: quiosco, estanco, máquina expendedora, kiosco
-  et: kiosk, müügiautomaat, müügiautomaadi
-  fi: kioski, myyntiautomaatti, R-kioski, automaatti
-  fr: kiosque, bureau de tabac, distributeur automatique, tabac presse, buraliste, kiosque à journaux
-  ga: both nuachtán, meaisín díola
-  hr: kiosk, trafika, prodajni automat, aparat za kavu, kiosci
-  hu: trafik, bódé, árusító automata, trafikok, újságos, ?automata
-  it: edicola, tabaccheria, distributore automatico, tabaccaio
-  lt: kioskas, prekybos automatas
-  lv: kiosks, tirdzniecības automāts, Narvesen
-  mt: kjosk, magna tal-bejgħ
-  nl: kiosk, verkoopautomaat, avondwinkel, nachtwinkel, krantenwinkel, automaat
-  pl: kiosk, automat sprzedający, automat z napojami
-  pt: quiosque, tabacaria, máquina de venda automática, tabacarias, máquinas de venda, papelaria e tabacaria
-  ro: chioșc, automat de vânzare, chioșcuri, tutungerie, chioșc de ziare
-  sk: stánok, trafika, predajný automat, automat na kávu, stánky
-  sl: kiosk, trafika, prodajni avtomat, avtomat za kavo
-  sv: kiosk, varuautomat, närbutik, pressbyrå, automat
-  see: shop, retail
+  bg: будка, павилион
+  cs: stánek, trafika, stánky
+  da: kiosk
+  de: Kiosk, Trafik, Späti
+  el: περίπτερο
+  en: kiosk, newspaper stand
+  es: quiosco, kiosco
+  et: kiosk
+  fi: kioski
+  fr: kiosque, kiosque à journaux
+  ga: both nuachtán
+  hr: kiosk, trafika, kiosci
+  hu: trafik, bódé, trafikok, újságos
+  it: edicola
+  lt: kioskas
+  lv: kiosks
+  mt: kjosk
+  nl: kiosk, krantenwinkel
+  pl: kiosk
+  pt: quiosque
+  ro: chioșc, chioșcuri, chioșc de ziare
+  sk: stánok, trafika, stánky
+  sl: kiosk, trafika
+  sv: kiosk
+  see: shop, vending machine, convenience store, tobacconist
 
 prefabricated building:
   bg: сглобяема къща, модулно строителство
-  cs: montovaný dům, modulární stavba, dřevostavba, modulárních staveb, dřevostaveb
+  cs: montovaný dům, modulární stavba, modulárních staveb
   da: præfabrikeret hus, modulbyggeri
-  de: Fertighaus, Modulbau, Fertigteil
+  de: Fertighaus, Modulbau
   el: προκατασκευασμένο σπίτι, προκάτ, προκατασκευασμένα
-  en: prefabricated building, modular construction, prefab house, modular house, prefab, tiny house, prefabricated house
+  en: prefabricated building, modular construction, prefab house, modular house, prefab, prefabricated house
   es: casa prefabricada, construcción modular, prefabricado, módulos prefabricados
-  et: moodulmaja, elementmaja, soojak
+  et: moodulmaja, elementmaja
   fi: elementtitalo, moduulirakentaminen, moduulirakentamisen
-  fr: maison préfabriquée, construction modulaire, construction hors site, préfabriqué, maison en kit, Algeco
+  fr: maison préfabriquée, construction modulaire, construction hors site, préfabriqué, maison en kit
   ga: foirgneamh réamhdhéanta, tógáil mhodúlach
   hr: montažna kuća, modularna gradnja
-  hu: készház, moduláris építés, könnyűszerkezetes ház
+  hu: készház, moduláris építés
   it: casa prefabbricata, edilizia modulare, prefabbricato, casette prefabbricate
-  lt: surenkamas namas, modulinis namas, skydinis namas, konteinerinis namelis
-  lv: saliekamā māja, moduļu māja, karkasa māja, koka mājas
+  lt: surenkamas namas, modulinis namas, skydinis namas
+  lv: saliekamā māja, moduļu māja
   mt: bini prefabbrikat
   nl: prefabwoning, modulair bouwen
   pl: dom prefabrykowany, budownictwo modułowe
   pt: casa pré-fabricada, construção modular, casa modular
-  ro: casă prefabricată, construcție modulară, casă modulară, case modulare, container locuit
+  ro: casă prefabricată, construcție modulară, casă modulară, case modulare
   sk: montovaný dom, modulárna stavba, modulárnych stavieb
   sl: montažna hiša, modularna gradnja
   sv: prefabricerat hus, modulbygge, monteringsfärdigt hus
   see: construction, house
 
 roof:
-  bg: покрив, фасада, прозорци и врати, прозорци, врати, дограма, майстор покриви
-  cs: střecha, fasáda, okna a dveře, okna, dveře, pokrývač, střech
-  da: tag, tagdækker, facade, vinduer, døre, tagsten, taglægger
-  de: Dach, ?Fassade, ?Fenster, Dachdecker, Dachziegel, ?Türen, Dächer, Dachfläche
-  el: στέγη, πρόσοψη κτιρίου, κουφώματα, σκεπή, ταράτσα, παράθυρα, κουφώματα αλουμινίου
-  en: roof, roofing, ?facade, ?windows and doors, roofer, ?window
-  es: tejado, ?cubierta, ?fachada, ?ventanas, ?techo
-  et: katus, fassaad, aknad, aken, katused, uksed, katusetööd
-  fi: katto, julkisivu, ikkunat, ikkuna, ovet, kattoremontti
-  fr: toiture, ?façade, ?fenêtres, couvreur, toit, ?tuiles
-  ga: díon tí, aghaidh foirgnimh, díonta, fuinneoga, doirse, díonadóir, díonadóirí
-  hr: krov, fasada, prozori i vrata, prozori, vrata, krovopokrivač
-  hu: tető, homlokzat, nyílászáró, tetőfedő, ablak, ablakok, ajtó
-  it: tetto, ?facciata, ?infissi, ?serramenti, ?finestre, tegole, copertura tetto, tetti
-  lt: stogas, fasadas, langai ir durys, langai, durys, stogdengys
-  lv: jumts, fasāde, logi un durvis, durvis, jumiķis, ?logi
-  mt: saqaf, faċċata, bejt, bibien, twieqi, aperturi
-  nl: dak, ?gevel, ?kozijnen, dakdekker, ?deuren, dakwerken, ?ramen, daken
-  pl: dach, ?elewacja, ?okna i drzwi, ?okna, ?drzwi, dekarz, dachy
-  pt: telhado, fachada, janelas e portas, ?janelas, ?cobertura
-  ro: acoperiș, fațadă, ferestre și uși, acoperișuri, țiglă, termopan, ?ferestre
-  sk: strecha, fasáda, okná a dvere, okná, dvere, pokrývač, dvier
-  sl: streha, fasada, okna in vrata, okna, vrata, krovec, krovca
-  sv: yttertak, fasad, fönster och dörrar, tak, fönster, dörrar, takläggare
-  see: construction, renovation
+  bg: покрив
+  cs: střecha, střech
+  da: tag
+  de: Dach, Dächer, Dachfläche
+  el: στέγη, σκεπή, ταράτσα
+  en: roof, roofing
+  es: tejado, ?cubierta, ?techo
+  et: katus, katused
+  fi: katto
+  fr: toiture, toit
+  ga: díon tí, díonta
+  hr: krov
+  hu: tető
+  it: tetto, copertura tetto, tetti
+  lt: stogas
+  lv: jumts
+  mt: saqaf, bejt
+  nl: dak, daken
+  pl: dach, dachy
+  pt: telhado, ?cobertura
+  ro: acoperiș, acoperișuri
+  sk: strecha
+  sl: streha
+  sv: yttertak, tak
+  see: construction, roofer, facade, window
 
 paint:
-  bg: бои и лакове, лепило, боя, бои, лак, боядисване
-  cs: barvy a laky, lepidlo, nátěr, barva, lak, malíř pokojů, lepidel
-  da: maling, lim, lak, farve, malerarbejde, ?male
-  de: Farben und Lacke, Klebstoff, Beschichtung, ?Farbe, Lack, ?streichen, Kleber
-  el: χρώματα και βερνίκια, κόλλα, επίστρωση, βαφή, μπογιά, μπογιατζής, ελαιοχρωματιστής
-  en: paint, coating, adhesive, varnish, paints, ?glue, painter and decorator
-  es: pintura industrial, barniz, adhesivo, revestimiento, ?pintor, pegamento, barnices
-  et: värvid ja lakid, liim, pinnakate, värv, maaler, värvimine, maalritööd
-  fi: maalit, liima, pinnoite, maalata, lakka, lakan
-  fr: peinture industrielle, vernis, colle, ?revêtement, peintre en bâtiment
-  ga: péint thionsclaíoch, greamachán, péint, péinteáil, greamacháin, péinteála
-  hr: boje i lakovi, ljepilo, premaz, boja, lak, bojanje zidova
-  hu: festék, lakk, ragasztó, bevonat, festeni, festékek, falfesték
-  it: vernici, adesivi, ?rivestimento, ?pittura, ?colla, imbianchino
-  lt: dažai ir lakai, klijai, danga, dažai, dažymas
-  lv: krāsas un lakas, līme, pārklājums, krāsa, krāsošana, krāsotājs
-  mt: żebgħa, kolla, kisi, pittur tad-dar
-  nl: verf, lijm, coating, verven, schilderwerk, lak
-  pl: farby i lakiery, klej, powłoka, farba, lakier, malarz pokojowy
-  pt: tintas e vernizes, cola, revestimento, ?tinta, pintor, verniz
-  ro: vopsele și lacuri, adeziv, acoperire, vopsea, lipici
-  sk: farby a laky, lepidlo, náter, farba, lak, maliar izieb, lepidiel
-  sl: barve in laki, lepilo, premaz, barva, lak, barvanje sten
-  sv: målarfärg, lim, lack, ytbeläggning, färg, måla
-  see: chemical industry, building material
+  bg: бои и лакове, боя, бои
+  cs: barvy a laky, nátěr, barva
+  da: maling, farve
+  de: Farben und Lacke, ?Farbe
+  el: χρώματα και βερνίκια, βαφή, μπογιά
+  en: paint, paints
+  es: pintura industrial, pinturas y barnices
+  et: värvid ja lakid, värv
+  fi: maalit
+  fr: peinture industrielle, peintures et vernis
+  ga: péint thionsclaíoch, péint
+  hr: boje i lakovi, boja
+  hu: festék, festékek, falfesték
+  it: vernici, ?pittura
+  lt: dažai ir lakai, dažai
+  lv: krāsas un lakas, krāsa
+  mt: żebgħa
+  nl: verf
+  pl: farby i lakiery, farba
+  pt: tintas e vernizes, ?tinta
+  ro: vopsele și lacuri, vopsea
+  sk: farby a laky, náter, farba
+  sl: barve in laki, barva
+  sv: målarfärg, färg
+  see: adhesive, coating, building material, house painter
+
+adhesive:
+  bg: лепило
+  cs: lepidlo, lepidel
+  da: lim
+  de: Klebstoff, Kleber
+  el: κόλλα
+  en: adhesive, ?glue
+  es: adhesivo, pegamento
+  et: liim
+  fi: liima
+  fr: colle
+  ga: greamachán, greamacháin
+  hr: ljepilo
+  hu: ragasztó
+  it: adesivi, ?colla
+  lt: klijai
+  lv: līme
+  mt: kolla
+  nl: lijm
+  pl: klej
+  pt: cola
+  ro: adeziv, lipici
+  sk: lepidlo, lepidiel
+  sl: lepilo
+  sv: lim
+  see: paint
+
+coating:
+  bg: покритие на повърхности
+  cs: povrchová úprava
+  da: overfladebelægning
+  de: Beschichtung
+  el: επίστρωση
+  en: coating
+  es: revestimiento
+  et: pinnakate
+  fi: pinnoite
+  fr: ?revêtement
+  ga: bratú
+  hr: premaz
+  hu: bevonat
+  it: ?rivestimento
+  lt: danga
+  lv: pārklājums
+  mt: kisi
+  nl: coating
+  pl: powłoka
+  pt: revestimento
+  ro: acoperire
+  sk: povrchová úprava
+  sl: premaz
+  sv: ytbeläggning
+  see: paint, material
 
 electric cable:
-  bg: електрически кабел, проводник, електроматериали, кабел, разклонител, проводници
-  cs: elektrický kabel, kabeláž, elektroinstalační materiál, kabely, drát, prodlužovačka
-  da: elkabel, ledning, kabel, kabler, forlængerledning, strømkabel
-  de: Elektrokabel, ?Leitung, Kabel, Stromkabel, Verlängerungskabel
-  el: ηλεκτρικό καλώδιο, ηλεκτρολογικό υλικό, καλώδια
-  en: electric cable, electrical equipment, switchgear
-  es: cable eléctrico, material eléctrico, cableado
-  et: elektrikaabel, elektriseadmed, juhtmestik, elektrikaablid, kaabel, pikendusjuhe, kaabli
-  fi: sähkökaapeli, sähkölaitteet, kaapeli, ?johto, jatkojohto, sähköjohto, ?johdon
-  fr: câble électrique, matériel électrique, câblage
-  ga: cábla leictreach, trealamh leictreach, cáblaí
-  hr: električni kabel, elektroinstalacije, elektromaterijal, kabel, žica, produžni kabel
-  hu: villamos kábel, villanyszerelési anyag, kábel, vezeték, hosszabbító
-  it: cavo elettrico, materiale elettrico, cablaggio, elettroforniture
-  lt: elektros kabelis, elektros įranga, laidai, kabelis, prailgintuvas
-  lv: elektrības kabelis, elektroiekārtas, vadi, kabelis, pagarinātājs
-  mt: kejbil elettriku, tagħmir elettriku, wajer, kejbils, extension
-  nl: elektriciteitskabel, elektrisch materiaal, bekabeling, kabel, snoer, verlengsnoer
-  pl: kabel elektryczny, osprzęt elektryczny, przewody, kable, kabel, przewód elektryczny
-  pt: cabo elétrico, material elétrico, cablagem, fios elétricos
-  ro: cablu electric, materiale electrice, cablaj, cabluri electrice, cablu, cabluri
-  sk: elektrický kábel, elektroinštalačný materiál, kabeláž, kábel, drôt, predlžovačka
-  sl: električni kabel, elektromaterial, napeljava, kabel, kabli, žica, podaljšek
-  sv: elkabel, elmaterial, kablage, kabel, kablar, sladd, förlängningssladd
-  see: electronics, component
+  bg: електрически кабел, проводник, кабел, проводници
+  cs: elektrický kabel, kabely
+  da: elkabel, ledning, kabel, kabler, strømkabel
+  de: Elektrokabel, ?Leitung, Kabel, Stromkabel
+  el: ηλεκτρικό καλώδιο, καλώδια
+  en: electric cable
+  es: cable eléctrico
+  et: elektrikaabel, elektrikaablid, kaabel, kaabli
+  fi: sähkökaapeli, kaapeli, ?johto, sähköjohto, ?johdon
+  fr: câble électrique
+  ga: cábla leictreach, cáblaí
+  hr: električni kabel, kabel
+  hu: villamos kábel, kábel, vezeték
+  it: cavo elettrico
+  lt: elektros kabelis, laidai, kabelis
+  lv: elektrības kabelis, vadi, kabelis
+  mt: kejbil elettriku, wajer, kejbils
+  nl: elektriciteitskabel, kabel, snoer
+  pl: kabel elektryczny, przewody, kable, kabel, przewód elektryczny
+  pt: cabo elétrico, fios elétricos
+  ro: cablu electric, cabluri electrice, cablu, cabluri
+  sk: elektrický kábel, kábel
+  sl: električni kabel, kabel, kabli
+  sv: elkabel, kabel, kablar, sladd
+  see: electronics, component, electrical equipment
+
+electrical equipment:
+  bg: електроматериали
+  cs: elektroinstalační materiál
+  da: elmateriel
+  de: Elektromaterial
+  el: ηλεκτρολογικό υλικό
+  en: electrical equipment
+  es: material eléctrico
+  et: elektriseadmed
+  fi: sähkölaitteet
+  fr: matériel électrique
+  ga: trealamh leictreach
+  hr: elektromaterijal
+  hu: villanyszerelési anyag
+  it: materiale elettrico, elettroforniture
+  lt: elektros įranga
+  lv: elektroiekārtas
+  mt: tagħmir elettriku
+  nl: elektrisch materiaal
+  pl: osprzęt elektryczny
+  pt: material elétrico
+  ro: materiale electrice
+  sk: elektroinštalačný materiál
+  sl: elektromaterial
+  sv: elmaterial
+  see: electric cable, electrical installation
 
 market:
-  bg: пазар, тържище, фермерски пазар, битпазар, базар
-  cs: tržiště, tržnice, farmářské trhy, bleší trh, trh, blešák
-  da: torvemarked, torvedag, loppemarked, ?marked, kræmmermarked, julemarked
-  de: Wochenmarkt, Markthalle, Flohmarkt, Weihnachtsmarkt, ?Markt, Wochenmärkte
-  el: λαϊκή αγορά, υπαίθρια αγορά, δημοτική αγορά, παζάρι, λαϊκή
-  en: market, street market, farmers' market, flea market, Christmas market, food market
-  es: mercadillo, mercado municipal, mercado de abastos, ?mercado, mercado de navidad
-  et: turuplats, taluturg, kirbuturg, ?turg, laat, laadad, turg Tallinnas
-  fi: tori, kauppahalli, kirpputori, kirppis, markkinat, joulumarkkinat
-  fr: marché hebdomadaire, ?halle, marché aux puces, ?marché, marché de Noël, jour de marché, marché couvert
-  ga: margadh sráide, margadh feirmeoirí, margadh, margaí, margaidh
-  hr: tržnica, plac, buvljak, plac Dolac, sajam antikviteta
-  hu: termelői piac, vásárcsarnok, bolhapiac, piac, karácsonyi vásár
-  it: mercato rionale, mercato settimanale, mercatino, mercatini di Natale, mercato delle pulci, ?mercato, ?mercati
-  lt: turgus, turgavietė, ūkininkų turgus, mugė, turgelis, turgaviečių
-  lv: tirgus laukums, zemnieku tirgus, krāmu tirgus, tirgi, gadatirgus, tirdziņš
+  bg: пазар, тържище, базар
+  cs: tržiště, tržnice, trh
+  da: torvemarked, torvedag, ?marked
+  de: Wochenmarkt, ?Markt, Wochenmärkte
+  el: λαϊκή αγορά, υπαίθρια αγορά, λαϊκή
+  en: market, street market
+  es: mercadillo, ?mercado
+  et: turuplats, ?turg
+  fi: tori, markkinat
+  fr: marché hebdomadaire, ?marché, jour de marché
+  ga: margadh sráide, margadh, margaí, margaidh
+  hr: tržnica, plac
+  hu: piac
+  it: mercato rionale, mercato settimanale, ?mercato, ?mercati
+  lt: turgus, turgavietė, turgelis
+  lv: tirgus laukums, tirgi
   mt: suq fit-triq, monti, suq, swieq
-  nl: weekmarkt, markthal, rommelmarkt, ?markt, vlooienmarkt, kerstmarkt
-  pl: targowisko, bazar, pchli targ, bazarek, rynek miejski, bazarku
-  pt: mercado municipal, feira semanal, mercado de rua, ?feira, praça do peixe, feira da cidade, ?mercado
-  ro: piață agroalimentară, târg, piață volantă, ?piețe, târguri, târg de Crăciun, ?piața
-  sk: trhovisko, tržnica, farmárske trhy, trh, burza vecí
-  sl: tržnica, kmečka tržnica, bolšji sejem, sejem, bolšjak
-  sv: torghandel, saluhall, loppmarknad, marknad, loppmarknader, julmarknad
-  see: shop, food, event
+  nl: weekmarkt, ?markt
+  pl: targowisko, bazar, bazarek, rynek miejski
+  pt: mercado municipal, feira semanal, mercado de rua, ?mercado
+  ro: piață agroalimentară, piață volantă, ?piețe, ?piața
+  sk: trhovisko, trh
+  sl: tržnica
+  sv: torghandel, marknad
+  see: shop, flea market, Christmas market, market hall

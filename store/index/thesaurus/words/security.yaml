@@ -2,30 +2,57 @@
 
 cybersecurity:
   bg: киберсигурност, информационна сигурност, cybersecurity, IT сигурност, кибер, кибер сигурност
-  cs: kybernetická bezpečnost, kyberbezpečnost, informační bezpečnost, kybernetický, cybersecurity, IT bezpečnost, kyber, bezpečnost, bezpečný
-  da: cybersikkerhed, it-sikkerhed, informationssikkerhed, cybersecurity, it-sikkerhedsløsning, computersikkerhed, sikkerhed, ?sikker
-  de: Cybersicherheit, IT-Sicherheit, Informationssicherheit, Cybersecurity, Cyber-Sicherheit, IT-Security, Cyberschutz, Sicherheit, sicher
-  el: κυβερνοασφάλεια, ασφάλεια πληροφοριών, cybersecurity, κυβερνοασφάλεια εταιρειών, ψηφιακή ασφάλεια, ασφάλεια πληροφορικής
-  en: cybersecurity, cyber security, IT security, information security, cyber, infosec, computer security, security, secure
-  es: ciberseguridad, seguridad informática, seguridad de la información, seguridad cibernética, ciber seguridad, seguridad digital, seguridad
-  et: küberturvalisus, küberturve, infoturve, küberkaitse teenus, cybersecurity, IT-turve, küberkaitse ettevõttele
-  fi: kyberturvallisuus, tietoturva, tietoturvallisuus, kyberturva, cybersecurity, IT-turvallisuus, kyberturvallisuuden, turvallisuus, turvallinen
-  fr: cybersécurité, sécurité informatique, sécurité de l'information, cyber sécurité, cyber, SSI, sécurité des données informatiques, sécurité, sécurisé
+  cs: kybernetická bezpečnost, kyberbezpečnost, informační bezpečnost, kybernetický, cybersecurity, IT bezpečnost, kyber
+  da: cybersikkerhed, it-sikkerhed, informationssikkerhed, cybersecurity, computersikkerhed
+  de: Cybersicherheit, IT-Sicherheit, Informationssicherheit, Cybersecurity, Cyber-Sicherheit, IT-Security, Cyberschutz
+  el: κυβερνοασφάλεια, ασφάλεια πληροφοριών, cybersecurity, ψηφιακή ασφάλεια, ασφάλεια πληροφορικής
+  en: cybersecurity, cyber security, IT security, information security, cyber, infosec, computer security
+  es: ciberseguridad, seguridad informática, seguridad de la información, seguridad cibernética, ciber seguridad, seguridad digital
+  et: küberturvalisus, küberturve, infoturve, cybersecurity, IT-turve
+  fi: kyberturvallisuus, tietoturva, tietoturvallisuus, kyberturva, cybersecurity, IT-turvallisuus, kyberturvallisuuden
+  fr: cybersécurité, sécurité informatique, sécurité de l'information, cyber sécurité, cyber, SSI, sécurité des données informatiques
   ga: cibearshlándáil, slándáil faisnéise, cibearshlándála, slándáil ríomhaireachta, cybersecurity, slándáil TF
   hr: kibersigurnost, kibernetička sigurnost, informacijska sigurnost, kibernetički, cybersecurity, IT sigurnost, cyber sigurnost
-  hu: kiberbiztonság, információbiztonság, informatikai biztonság, IT-biztonság, kibervédelmi megoldás, cybersecurity, biztonság, biztonságos
-  it: cibersicurezza, sicurezza informatica, cybersicurezza, sicurezza delle informazioni, cyber security, cybersecurity, sicurezza cibernetica, sicurezza, sicuro
+  hu: kiberbiztonság, információbiztonság, informatikai biztonság, IT-biztonság, cybersecurity
+  it: cibersicurezza, sicurezza informatica, cybersicurezza, sicurezza delle informazioni, cyber security, cybersecurity, sicurezza cibernetica
   lt: kibernetinis saugumas, informacijos saugumas, kibernetinė sauga, IT saugumas, kibersauga, cybersecurity
   lv: kiberdrošība, informācijas drošība, IT drošība, cybersecurity, datordrošība
   mt: ċibersigurtà, sigurtà tal-informazzjoni, cybersecurity, cyber security, sigurtà ċibernetika, sigurtà tal-IT
-  nl: cyberbeveiliging, cyberveiligheid, informatiebeveiliging, IT-beveiliging, cybersecurity, cyber security, IT-security, veilig, veiligheid
-  pl: cyberbezpieczeństwo, bezpieczeństwo informacji, bezpieczeństwo IT, cybersecurity, cyberochrona, zabezpieczenie IT, bezpieczeństwo w sieci, bezpieczeństwo, bezpieczny
-  pt: cibersegurança, segurança informática, segurança da informação, segurança digital, ciber segurança, cybersecurity, segurança cibernética, segurança
-  ro: securitate cibernetică, securitate informatică, securitatea informațiilor, cybersecurity, cyber security, securitate IT, cibernetic, securitate, securizat
+  nl: cyberbeveiliging, cyberveiligheid, informatiebeveiliging, IT-beveiliging, cybersecurity, cyber security, IT-security
+  pl: cyberbezpieczeństwo, bezpieczeństwo informacji, bezpieczeństwo IT, cybersecurity, cyberochrona, zabezpieczenie IT, bezpieczeństwo w sieci
+  pt: cibersegurança, segurança informática, segurança da informação, segurança digital, ciber segurança, cybersecurity, segurança cibernética
+  ro: securitate cibernetică, securitate informatică, securitatea informațiilor, cybersecurity, cyber security, securitate IT, cibernetic
   sk: kybernetická bezpečnosť, informačná bezpečnosť, kybernetický, cybersecurity, IT bezpečnosť, kyberbezpečnosť
   sl: kibernetska varnost, informacijska varnost, kibernetski, cybersecurity, IT varnost, kibervarnost
-  sv: cybersäkerhet, it-säkerhet, informationssäkerhet, cybersecurity, cyberskydd, it-säkerhetslösning, datorsäkerhet, säkerhet, säker
-  see: data security, network security, cyberattack
+  sv: cybersäkerhet, it-säkerhet, informationssäkerhet, cybersecurity, cyberskydd, datorsäkerhet
+  see: data security, network security, cyberattack, security
+
+security:
+  bg: сигурност
+  cs: bezpečnost, bezpečný
+  da: sikkerhed, ?sikker
+  de: Sicherheit, sicher
+  el: ?ασφάλεια
+  en: security, secure
+  es: seguridad
+  et: turvalisus
+  fi: turvallisuus, turvallinen
+  fr: sécurité, sécurisé
+  ga: slándáil
+  hr: sigurnost
+  hu: biztonság, biztonságos
+  it: sicurezza, sicuro
+  lt: saugumas
+  lv: drošība
+  mt: sigurtà
+  nl: veilig, veiligheid
+  pl: bezpieczeństwo, bezpieczny
+  pt: segurança
+  ro: securitate, securizat
+  sk: bezpečnosť
+  sl: varnost
+  sv: säkerhet, säker
+  see: cybersecurity, data security, public safety
 
 data security:
   bg: сигурност на данните, защита на информацията, защита на файлове, защитени данни
@@ -55,45 +82,72 @@ data security:
   see: cybersecurity, data protection, encryption
 
 encryption:
-  bg: криптиране, шифроване, криптография, шифър, криптирам, шифровам, криптографски
-  cs: šifrování, kryptografie, šifrovaný, šifrovat, šifra, zašifrovat, kryptografický
-  da: kryptering, krypteret, kryptografi, krypterede data, krypteringsprogram
-  de: Verschlüsselung, verschlüsselt, Kryptographie, Kryptografie, verschlüsseln, Verschlüsselungssoftware
-  el: κρυπτογράφηση, κρυπτογραφία, κρυπτογραφημένος
-  en: encryption, encrypted, cryptography, ?cipher
-  es: cifrado, encriptación, criptografía, encriptar, criptográfico
-  et: krüpteerimine, krüptimine, krüptograafia, krüpteerima, krüpteeritud, krüpteerimise, krüptimise
-  fi: salaus, salattu, kryptografia, salata, salakirjoitus, kryptaus, salausohjelma
-  fr: chiffrement, cryptage, chiffré, cryptographie, crypter
-  ga: criptiú, cripteagrafaíocht, criptithe, cripteagrafaíochta
-  hr: enkripcija, šifriranje, kriptografija, šifrirati, enkriptirati, šifra, kriptiranje
-  hu: titkosítás, kriptográfia, titkosított, titkosítani, titkosító, titkosító program, kriptográfiai
-  it: crittografia, cifratura, cifrato, crittografia dati, criptare, criptato
-  lt: šifravimas, kriptografija, užšifruoti, šifruotas
-  lv: šifrēšana, kriptogrāfija, šifrēt
-  mt: kriptaġġ, kriptografija, encryption, kriptat
-  nl: versleuteling, encryptie, versleuteld, cryptografie, encrypten
-  pl: szyfrowanie, kryptografia, szyfrowany, szyfrować, zaszyfrować, kryptograficzny, szyfr
-  pt: cifragem, encriptação, criptografia, criptografado, encriptar, cifrar
-  ro: criptare, criptografie, criptat, criptare date, cifrare
-  sk: šifrovanie, kryptografia, šifrovaný, šifrovať, šifra, zašifrovať, kryptografický
-  sl: šifriranje, kriptografija, šifrirati, enkripcija, šifra, kriptiranje, šifriran
-  sv: kryptering, krypterad, kryptografi, krypteringsprogram
-  see: data security, key management, end-to-end encryption
+  bg: криптиране, шифроване, шифър, криптирам, шифровам
+  cs: šifrování, šifrovaný, šifrovat, šifra, zašifrovat
+  da: kryptering, krypteret, krypterede data
+  de: Verschlüsselung, verschlüsselt, verschlüsseln
+  el: κρυπτογράφηση, κρυπτογραφημένος
+  en: encryption, encrypted, ?cipher
+  es: cifrado, encriptación, encriptar
+  et: krüpteerimine, krüptimine, krüpteerima, krüpteeritud, krüpteerimise, krüptimise
+  fi: salaus, salattu, salata, salakirjoitus, kryptaus
+  fr: chiffrement, cryptage, chiffré, crypter
+  ga: criptiú, criptithe
+  hr: enkripcija, šifriranje, šifrirati, enkriptirati, šifra, kriptiranje
+  hu: titkosítás, titkosított, titkosítani, titkosító
+  it: cifratura, cifrato, crittografia dati, criptare, criptato, ?crittografia
+  lt: šifravimas, užšifruoti, šifruotas
+  lv: šifrēšana, šifrēt
+  mt: kriptaġġ, encryption, kriptat
+  nl: versleuteling, encryptie, versleuteld, encrypten
+  pl: szyfrowanie, szyfrowany, szyfrować, zaszyfrować, szyfr
+  pt: cifragem, encriptação, criptografado, encriptar, cifrar, ?criptografia
+  ro: criptare, criptat, criptare date, cifrare
+  sk: šifrovanie, šifrovaný, šifrovať, šifra, zašifrovať
+  sl: šifriranje, šifrirati, enkripcija, šifra, kriptiranje, šifriran
+  sv: kryptering, krypterad
+  see: data security, key management, end-to-end encryption, cryptography
+
+cryptography:
+  bg: криптография, криптографски
+  cs: kryptografie, kryptografický
+  da: kryptografi
+  de: Kryptographie, Kryptografie
+  el: κρυπτογραφία
+  en: cryptography
+  es: criptografía, criptográfico
+  et: krüptograafia
+  fi: kryptografia
+  fr: cryptographie
+  ga: cripteagrafaíocht, cripteagrafaíochta
+  hr: kriptografija
+  hu: kriptográfia, kriptográfiai
+  it: ?crittografia
+  lt: kriptografija
+  lv: kriptogrāfija
+  mt: kriptografija
+  nl: cryptografie
+  pl: kryptografia, kryptograficzny
+  pt: ?criptografia
+  ro: criptografie
+  sk: kryptografia, kryptografický
+  sl: kriptografija
+  sv: kryptografi
+  see: encryption, post-quantum cryptography
 
 end-to-end encryption:
-  bg: криптиране от край до край, end-to-end, E2EE
-  cs: koncové šifrování, šifrování mezi koncovými body, end-to-end, E2EE
+  bg: криптиране от край до край, E2EE
+  cs: koncové šifrování, šifrování mezi koncovými body, E2EE
   da: end-to-end-kryptering
   de: Ende-zu-Ende-Verschlüsselung
   el: διατερματική κρυπτογράφηση
-  en: end-to-end encryption, E2EE, zero-knowledge encryption
+  en: end-to-end encryption, E2EE
   es: cifrado de extremo a extremo
   et: otspunktkrüpteerimine, läbivkrüpteerimine, otspunktkrüpteerimise, läbivkrüpteerimise
   fi: päästä päähän -salaus
   fr: chiffrement de bout en bout
   ga: criptiú ó cheann ceann, criptiú ceann go ceann
-  hr: šifriranje s kraja na kraj, end-to-end, E2EE
+  hr: šifriranje s kraja na kraj, E2EE
   hu: végpontok közötti titkosítás
   it: crittografia end-to-end, cifratura da punto a punto
   lt: ištisinis šifravimas
@@ -103,37 +157,91 @@ end-to-end encryption:
   pl: szyfrowanie end-to-end, szyfrowanie od końca do końca, E2EE
   pt: encriptação de ponta a ponta, criptografia de ponta a ponta
   ro: criptare de la un capăt la altul, criptare end-to-end
-  sk: šifrovanie medzi koncovými bodmi, end-to-end šifrovanie, end-to-end, E2EE
-  sl: šifriranje od konca do konca, end-to-end, E2EE
+  sk: šifrovanie medzi koncovými bodmi, end-to-end šifrovanie, E2EE
+  sl: šifriranje od konca do konca, E2EE
   sv: totalsträckskryptering, end-to-end-kryptering, end-to-end krypterad
   see: encryption, secure messaging
 
 key management:
-  bg: управление на ключове, ключ за криптиране
-  cs: správa klíčů, správa šifrovacích klíčů, šifrovací klíč, KMS
-  da: nøglehåndtering, krypteringsnøgle, nøglestyring, KMS, Vault
-  de: Schlüsselverwaltung, Schlüsselmanagement, KMS, Geheimnisverwaltung, Vault, Schlüssel verwalten
+  bg: управление на ключове
+  cs: správa klíčů, správa šifrovacích klíčů, KMS
+  da: nøglehåndtering, nøglestyring, KMS
+  de: Schlüsselverwaltung, Schlüsselmanagement, KMS, Schlüssel verwalten
   el: διαχείριση κλειδιών
-  en: key management, KMS, encryption key, secrets management
-  es: gestión de claves, clave de cifrado, gestión de secretos
-  et: võtmehaldus, krüptovõti, krüptovõtme
-  fi: avaintenhallinta, salausavain, avainten hallinta, KMS, Vault, salausavaimen
-  fr: gestion des clés, clé de chiffrement, gestion des secrets
+  en: key management, KMS
+  es: gestión de claves
+  et: võtmehaldus
+  fi: avaintenhallinta, avainten hallinta, KMS
+  fr: gestion des clés
   ga: bainistíocht eochracha
-  hr: upravljanje ključevima, ključ za šifriranje, KMS
-  hu: kulcskezelés, titkosítási kulcs, kulcsok kezelése, KMS, Vault
-  it: gestione delle chiavi, chiave di cifratura
-  lt: raktų valdymas, šifravimo raktas
-  lv: atslēgu pārvaldība, šifrēšanas atslēga
+  hr: upravljanje ključevima, KMS
+  hu: kulcskezelés, kulcsok kezelése, KMS
+  it: gestione delle chiavi
+  lt: raktų valdymas
+  lv: atslēgu pārvaldība
   mt: ġestjoni taċ-ċwievet
-  nl: sleutelbeheer, encryptiesleutel, sleutels beheren, KMS, Vault
-  pl: zarządzanie kluczami, klucz szyfrowania, klucze szyfrujące, KMS
+  nl: sleutelbeheer, sleutels beheren, KMS
+  pl: zarządzanie kluczami, KMS
   pt: gestão de chaves, gerenciamento de chaves
-  ro: gestionarea cheilor, cheie de criptare
-  sk: správa kľúčov, šifrovací kľúč, KMS
-  sl: upravljanje ključev, šifrirni ključ, KMS
-  sv: nyckelhantering, krypteringsnyckel, hantera nycklar, KMS, Vault, krypteringsnycklar
-  see: encryption, hardware security module
+  ro: gestionarea cheilor
+  sk: správa kľúčov, KMS
+  sl: upravljanje ključev, KMS
+  sv: nyckelhantering, hantera nycklar, KMS
+  see: encryption, hardware security module, encryption key, secrets management
+
+encryption key:
+  bg: ключ за криптиране
+  cs: šifrovací klíč
+  da: krypteringsnøgle
+  de: kryptografischer Schlüssel
+  el: κλειδί κρυπτογράφησης
+  en: encryption key
+  es: clave de cifrado
+  et: krüptovõti, krüptovõtme
+  fi: salausavain, salausavaimen
+  fr: clé de chiffrement
+  ga: eochair chriptiúcháin
+  hr: ključ za šifriranje
+  hu: titkosítási kulcs
+  it: chiave di cifratura
+  lt: šifravimo raktas
+  lv: šifrēšanas atslēga
+  mt: ċavetta tal-kriptaġġ
+  nl: encryptiesleutel
+  pl: klucz szyfrowania, klucze szyfrujące
+  pt: chave de encriptação
+  ro: cheie de criptare
+  sk: šifrovací kľúč
+  sl: šifrirni ključ
+  sv: krypteringsnyckel, krypteringsnycklar
+  see: key management, encryption
+
+secrets management:
+  bg: управление на тайни
+  cs: správa tajemství
+  da: secrets management
+  de: Geheimnisverwaltung, Secrets Management
+  el: διαχείριση μυστικών
+  en: secrets management
+  es: gestión de secretos
+  et: saladuste haldus
+  fi: salaisuuksien hallinta
+  fr: gestion des secrets
+  ga: bainistíocht rún
+  hr: upravljanje tajnama
+  hu: titokkezelés
+  it: gestione dei segreti
+  lt: paslapčių valdymas
+  lv: noslēpumu pārvaldība
+  mt: secrets management
+  nl: secrets management
+  pl: zarządzanie sekretami
+  pt: gestão de segredos
+  ro: gestionarea secretelor
+  sk: správa tajomstiev
+  sl: upravljanje skrivnosti
+  sv: hantering av hemligheter
+  see: key management, password manager
 
 hardware security module:
   bg: хардуерен модул за сигурност, HSM
@@ -141,7 +249,7 @@ hardware security module:
   da: hardwaresikkerhedsmodul, HSM
   de: Hardware-Sicherheitsmodul, HSM
   el: μονάδα ασφάλειας υλικού, HSM
-  en: hardware security module, HSM, TPM
+  en: hardware security module, HSM
   es: módulo de seguridad de hardware, HSM
   et: riistvaraline turvamoodul, HSM
   fi: laitteistoturvamoduuli, HSM
@@ -160,61 +268,115 @@ hardware security module:
   sk: hardvérový bezpečnostný modul, HSM
   sl: strojni varnostni modul, HSM
   sv: hårdvarusäkerhetsmodul, HSM
-  see: key management, encryption
+  see: key management, encryption, trusted platform module
+
+trusted platform module:
+  bg: TPM, Trusted Platform Module
+  cs: TPM, Trusted Platform Module
+  da: TPM, Trusted Platform Module
+  de: TPM, Trusted Platform Module
+  el: TPM, Trusted Platform Module
+  en: TPM, Trusted Platform Module
+  es: TPM, Trusted Platform Module
+  et: TPM, Trusted Platform Module
+  fi: TPM, Trusted Platform Module
+  fr: TPM, Trusted Platform Module
+  ga: TPM, Trusted Platform Module
+  hr: TPM, Trusted Platform Module
+  hu: TPM, Trusted Platform Module
+  it: TPM, Trusted Platform Module
+  lt: TPM, Trusted Platform Module
+  lv: TPM, Trusted Platform Module
+  mt: TPM, Trusted Platform Module
+  nl: TPM, Trusted Platform Module
+  pl: TPM, Trusted Platform Module
+  pt: TPM, Trusted Platform Module
+  ro: TPM, Trusted Platform Module
+  sk: TPM, Trusted Platform Module
+  sl: TPM, Trusted Platform Module
+  sv: TPM, Trusted Platform Module
+  see: hardware security module, secure boot
 
 post-quantum cryptography:
-  bg: постквантова криптография, квантова криптография
-  cs: postkvantová kryptografie, kvantová kryptografie
+  bg: постквантова криптография
+  cs: postkvantová kryptografie
   da: postkvantekryptografi, kvantesikker kryptering
-  de: Post-Quanten-Kryptographie, quantensichere Verschlüsselung, Quantenkryptographie
-  el: μετακβαντική κρυπτογραφία, κβαντική κρυπτογραφία
-  en: post-quantum cryptography, quantum-safe encryption, quantum cryptography, quantum key distribution
-  es: criptografía poscuántica, criptografía cuántica
+  de: Post-Quanten-Kryptographie, quantensichere Verschlüsselung
+  el: μετακβαντική κρυπτογραφία
+  en: post-quantum cryptography, quantum-safe encryption
+  es: criptografía poscuántica
   et: kvantkindel krüptograafia, postkvantkrüptograafia
-  fi: kvanttiturvallinen salaus, kvanttisalaus, kvanttisalauksen
-  fr: cryptographie post-quantique, cryptographie quantique
+  fi: kvanttiturvallinen salaus
+  fr: cryptographie post-quantique
   ga: cripteagrafaíocht iarchandamach
-  hr: postkvantna kriptografija, kvantna kriptografija
-  hu: posztkvantum-kriptográfia, kvantumkriptográfia, posztkvantum-kriptográfiai, kvantumkriptográfiai
-  it: crittografia post-quantistica, crittografia quantistica
-  lt: postkvantinė kriptografija, kvantinė kriptografija
-  lv: postkvantu kriptogrāfija, kvantu kriptogrāfija
+  hr: postkvantna kriptografija
+  hu: posztkvantum-kriptográfia, posztkvantum-kriptográfiai
+  it: crittografia post-quantistica
+  lt: postkvantinė kriptografija
+  lv: postkvantu kriptogrāfija
   mt: kriptografija postkwantistika
   nl: postkwantumcryptografie, kwantumveilige versleuteling
-  pl: kryptografia postkwantowa, kryptografia kwantowa
-  pt: criptografia pós-quântica, criptografia quântica
-  ro: criptografie postcuantică, criptografie cuantică
-  sk: postkvantová kryptografia, kvantová kryptografia
-  sl: postkvantna kriptografija, kvantna kriptografija
+  pl: kryptografia postkwantowa
+  pt: criptografia pós-quântica
+  ro: criptografie postcuantică
+  sk: postkvantová kryptografia
+  sl: postkvantna kriptografija
   sv: postkvantkryptografi, kvantsäker kryptering
-  see: encryption
+  see: encryption, quantum communication
 
 electronic signature:
-  bg: електронен подпис, цифров подпис, КЕП, подпис, е-подпис, подписвам, квалифициран подпис
-  cs: elektronický podpis, digitální podpis, podpis, podepsat, e-podpis, kvalifikovaný podpis, elektronicky podepsat
-  da: elektronisk signatur, digital signatur, elektronisk underskrift, underskrift, underskrive, digital underskrift, skrive under
-  de: elektronische Signatur, digitale Signatur, Unterschrift, QES, digital unterschreiben, E-Signatur, unterschreiben
-  el: ηλεκτρονική υπογραφή, ψηφιακή υπογραφή, υπογραφή εγγράφων, εγκεκριμένη υπογραφή
-  en: electronic signature, digital signature, e-signature, qualified signature, ?signature, sign documents, sign online
-  es: firma electrónica, firma digital, ?firma, firmar documentos, firma online, AutoFirma, portafirmas
-  et: digiallkiri, e-allkiri, elektrooniline allkiri, digiallkirjastamine, DigiDoc, allkirjastamine, digiallkirjad
-  fi: sähköinen allekirjoitus, digitaalinen allekirjoitus, allekirjoitus, allekirjoittaa, sähköallekirjoitus, e-allekirjoitus, allekirjoituksen
-  fr: signature électronique, signature numérique, signature, signer en ligne, e-signature, signer un document, parapheur électronique
+  bg: електронен подпис, цифров подпис, ?подпис, е-подпис, ?подписвам
+  cs: elektronický podpis, digitální podpis, ?podpis, ?podepsat, e-podpis, elektronicky podepsat
+  da: elektronisk signatur, digital signatur, elektronisk underskrift, ?underskrift, ?underskrive, digital underskrift, skrive under
+  de: elektronische Signatur, digitale Signatur, ?Unterschrift, digital unterschreiben, E-Signatur, ?unterschreiben
+  el: ηλεκτρονική υπογραφή, ψηφιακή υπογραφή, υπογραφή εγγράφων
+  en: electronic signature, digital signature, e-signature, ?signature, sign documents, sign online
+  es: firma electrónica, firma digital, ?firma, firmar documentos, firma online
+  et: digiallkiri, e-allkiri, elektrooniline allkiri, digiallkirjastamine, ?allkirjastamine, digiallkirjad
+  fi: sähköinen allekirjoitus, digitaalinen allekirjoitus, ?allekirjoitus, ?allekirjoittaa, sähköallekirjoitus, e-allekirjoitus, ?allekirjoituksen
+  fr: signature électronique, signature numérique, ?signature, signer en ligne, e-signature, signer un document
   ga: síniú leictreonach, síniú digiteach, ríomhshíniú, ríomhshínithe, sínigh doiciméad
-  hr: elektronički potpis, digitalni potpis, potpis, potpisati, e-potpis, digitalno potpisivanje, kvalificirani potpis
-  hu: elektronikus aláírás, digitális aláírás, aláírás, aláírni, e-aláírás, digitálisan aláírni, e-szignó
+  hr: elektronički potpis, digitalni potpis, ?potpis, ?potpisati, e-potpis, digitalno potpisivanje
+  hu: elektronikus aláírás, digitális aláírás, ?aláírás, ?aláírni, e-aláírás, digitálisan aláírni
   it: firma elettronica, firma digitale, ?firma, firmare online, firma remota, firmare documenti
   lt: elektroninis parašas, e. parašas, skaitmeninis parašas, el. parašas, pasirašyti elektroniniu būdu
   lv: elektroniskais paraksts, e-paraksts, digitālais paraksts, eParaksts, parakstīt elektroniski
-  mt: firma elettronika, firma diġitali, firma elettronika kwalifikata, iffirma dokumenti, e-signature
-  nl: elektronische handtekening, digitale handtekening, handtekening, digitaal ondertekenen, ondertekenen, e-signature
-  pl: podpis elektroniczny, podpis cyfrowy, podpis kwalifikowany, podpis, e-podpis, podpisać dokument online, podpisywanie
+  mt: firma elettronika, firma diġitali, iffirma dokumenti, e-signature
+  nl: elektronische handtekening, digitale handtekening, ?handtekening, digitaal ondertekenen, ?ondertekenen, e-signature
+  pl: podpis elektroniczny, podpis cyfrowy, ?podpis, e-podpis, podpisać dokument online, ?podpisywanie
   pt: assinatura eletrónica, assinatura digital, assinatura eletrônica, assinar documento, assinar online, assinar digitalmente, ?assinatura
-  ro: semnătură electronică, semnătură digitală, ?semnătură, semnez electronic, semnare documente, semnătură calificată
-  sk: elektronický podpis, digitálny podpis, KEP, podpis, podpísať, e-podpis, kvalifikovaný podpis
-  sl: elektronski podpis, e-podpis, digitalni podpis, podpis, podpisati, digitalno podpisovanje, podpis dokumenta
-  sv: elektronisk underskrift, elektronisk signatur, e-underskrift, digital signatur, signera, underskrift, e-signering
-  see: trust service, digital certificate, electronic seal
+  ro: semnătură electronică, semnătură digitală, ?semnătură, semnez electronic, semnare documente
+  sk: elektronický podpis, digitálny podpis, ?podpis, ?podpísať, e-podpis
+  sl: elektronski podpis, e-podpis, digitalni podpis, ?podpis, ?podpisati, digitalno podpisovanje, podpis dokumenta
+  sv: elektronisk underskrift, elektronisk signatur, e-underskrift, digital signatur, ?signera, ?underskrift, e-signering
+  see: trust service, digital certificate, electronic seal, qualified electronic signature
+
+qualified electronic signature:
+  bg: КЕП, квалифициран подпис
+  cs: kvalifikovaný podpis
+  da: kvalificeret elektronisk signatur
+  de: QES, qualifizierte elektronische Signatur
+  el: εγκεκριμένη υπογραφή
+  en: qualified signature, qualified electronic signature
+  es: firma electrónica cualificada
+  et: kvalifitseeritud e-allkiri
+  fi: hyväksytty sähköinen allekirjoitus
+  fr: signature électronique qualifiée
+  ga: ríomhshíniú cáilithe
+  hr: kvalificirani potpis
+  hu: minősített elektronikus aláírás
+  it: firma elettronica qualificata
+  lt: kvalifikuotas elektroninis parašas
+  lv: kvalificēts elektroniskais paraksts
+  mt: firma elettronika kwalifikata
+  nl: gekwalificeerde elektronische handtekening
+  pl: podpis kwalifikowany
+  pt: assinatura eletrónica qualificada
+  ro: semnătură calificată
+  sk: KEP, kvalifikovaný podpis
+  sl: kvalificirani elektronski podpis
+  sv: kvalificerad elektronisk underskrift
+  see: electronic signature, eIDAS, trust service
 
 electronic seal:
   bg: електронен печат, е-печат
@@ -235,7 +397,7 @@ electronic seal:
   lv: elektroniskais zīmogs, e-zīmogs
   mt: siġill elettroniku
   nl: elektronisch zegel
-  pl: pieczęć elektroniczna, e-pieczęć, pieczęć
+  pl: pieczęć elektroniczna, e-pieczęć
   pt: selo eletrónico
   ro: sigiliu electronic
   sk: elektronická pečať, e-pečať
@@ -271,120 +433,336 @@ time stamp:
   see: electronic signature, trust service
 
 digital certificate:
-  bg: цифров сертификат, удостоверение за електронен подпис, PKI, SSL сертификат, квалифицирано удостоверение, B-Trust
-  cs: digitální certifikát, infrastruktura veřejných klíčů, PKI, SSL certifikát, certifikát pro podpis, kvalifikovaný certifikát
-  da: digitalt certifikat, PKI, SSL-certifikat, SSL, TLS-certifikat, Let's Encrypt
-  de: digitales Zertifikat, TLS-Zertifikat, Zertifizierungsstelle, PKI, SSL-Zertifikat, SSL, Let's Encrypt
-  el: ψηφιακό πιστοποιητικό, υποδομή δημόσιου κλειδιού, PKI
-  en: digital certificate, TLS certificate, certificate authority, PKI, SSL certificate, certificate issuer
-  es: certificado digital, certificado electrónico, infraestructura de clave pública, PKI, certificado SSL, FNMT, certificado FNMT
-  et: digitaalne sertifikaat, avaliku võtme taristu, PKI
-  fi: digitaalinen varmenne, varmenne, PKI, SSL-sertifikaatti, SSL, TLS-varmenne, Let's Encrypt
-  fr: certificat numérique, certificat électronique, infrastructure à clés publiques, PKI, certificats SSL, Let's Encrypt
-  ga: teastas digiteach, bonneagar eochracha poiblí, PKI
-  hr: digitalni certifikat, elektronički certifikat, PKI, SSL certifikat, FINA certifikat, kvalificirani certifikat
-  hu: digitális tanúsítvány, nyilvános kulcsú infrastruktúra, PKI, SSL-tanúsítvány, SSL, TLS-tanúsítvány, Let's Encrypt
-  it: certificato digitale, infrastruttura a chiave pubblica, PKI, certificato SSL
-  lt: skaitmeninis sertifikatas, viešojo rakto infrastruktūra, PKI, SSL sertifikatas
-  lv: digitālais sertifikāts, publiskās atslēgas infrastruktūra, PKI
-  mt: ċertifikat diġitali, PKI
-  nl: digitaal certificaat, TLS-certificaat, PKI, SSL-certificaat, SSL, Let's Encrypt
-  pl: certyfikat cyfrowy, certyfikat kwalifikowany, infrastruktura klucza publicznego, PKI, certyfikat SSL
-  pt: certificado digital, infraestrutura de chaves públicas, PKI, certificados digitais, certificado SSL
-  ro: certificat digital, infrastructură de chei publice, PKI, certificat SSL
-  sk: digitálny certifikát, infraštruktúra verejných kľúčov, PKI, SSL certifikát, kvalifikovaný certifikát, certifikát pre podpis
-  sl: digitalno potrdilo, infrastruktura javnih ključev, PKI, certifikat SSL, SIGENCA, kvalificirano potrdilo, spletno potrdilo
-  sv: digitalt certifikat, certifikatutfärdare, PKI, SSL-certifikat, SSL, TLS-certifikat, Let's Encrypt
-  see: electronic signature, secure connection, trust service
+  bg: цифров сертификат
+  cs: digitální certifikát
+  da: digitalt certifikat
+  de: digitales Zertifikat
+  el: ψηφιακό πιστοποιητικό
+  en: digital certificate
+  es: certificado digital, certificado electrónico
+  et: digitaalne sertifikaat
+  fi: digitaalinen varmenne, varmenne
+  fr: certificat numérique, certificat électronique
+  ga: teastas digiteach
+  hr: digitalni certifikat, elektronički certifikat
+  hu: digitális tanúsítvány
+  it: certificato digitale
+  lt: skaitmeninis sertifikatas
+  lv: digitālais sertifikāts
+  mt: ċertifikat diġitali
+  nl: digitaal certificaat
+  pl: certyfikat cyfrowy
+  pt: certificado digital, certificados digitais
+  ro: certificat digital
+  sk: digitálny certifikát
+  sl: digitalno potrdilo, spletno potrdilo
+  sv: digitalt certifikat
+  see: electronic signature, TLS certificate, public key infrastructure, certificate authority
+
+public key infrastructure:
+  bg: PKI
+  cs: infrastruktura veřejných klíčů, PKI
+  da: PKI
+  de: PKI
+  el: υποδομή δημόσιου κλειδιού, PKI
+  en: PKI
+  es: infraestructura de clave pública, PKI
+  et: avaliku võtme taristu, PKI
+  fi: PKI
+  fr: infrastructure à clés publiques, PKI
+  ga: bonneagar eochracha poiblí, PKI
+  hr: PKI
+  hu: nyilvános kulcsú infrastruktúra, PKI
+  it: infrastruttura a chiave pubblica, PKI
+  lt: viešojo rakto infrastruktūra, PKI
+  lv: publiskās atslēgas infrastruktūra, PKI
+  mt: PKI
+  nl: PKI
+  pl: infrastruktura klucza publicznego, PKI
+  pt: infraestrutura de chaves públicas, PKI
+  ro: infrastructură de chei publice, PKI
+  sk: infraštruktúra verejných kľúčov, PKI
+  sl: infrastruktura javnih ključev, PKI
+  sv: PKI
+  see: digital certificate, certificate authority
+
+TLS certificate:
+  bg: SSL сертификат
+  cs: SSL certifikát
+  da: SSL-certifikat, TLS-certifikat
+  de: TLS-Zertifikat, SSL-Zertifikat
+  el: πιστοποιητικό SSL
+  en: TLS certificate, SSL certificate
+  es: certificado SSL
+  et: SSL-sertifikaat
+  fi: SSL-sertifikaatti, TLS-varmenne
+  fr: certificats SSL
+  ga: teastas SSL
+  hr: SSL certifikat
+  hu: SSL-tanúsítvány, TLS-tanúsítvány
+  it: certificato SSL
+  lt: SSL sertifikatas
+  lv: SSL sertifikāts
+  mt: ċertifikat SSL
+  nl: TLS-certificaat, SSL-certificaat
+  pl: certyfikat SSL
+  pt: certificado SSL
+  ro: certificat SSL
+  sk: SSL certifikát
+  sl: certifikat SSL
+  sv: SSL-certifikat, TLS-certifikat
+  see: digital certificate, secure connection
+
+certificate authority:
+  bg: удостоверяващ орган
+  cs: certifikační autorita
+  da: certifikatudsteder
+  de: Zertifizierungsstelle
+  el: αρχή πιστοποίησης
+  en: certificate authority, certificate issuer
+  es: autoridad de certificación
+  et: sertifitseerimiskeskus
+  fi: varmentaja
+  fr: autorité de certification
+  ga: údarás deimhniúcháin
+  hr: certifikacijsko tijelo
+  hu: hitelesítésszolgáltató
+  it: autorità di certificazione
+  lt: sertifikavimo centras
+  lv: sertificēšanas iestāde
+  mt: awtorità taċ-ċertifikazzjoni
+  nl: certificaatautoriteit
+  pl: urząd certyfikacji
+  pt: autoridade de certificação
+  ro: autoritate de certificare
+  sk: certifikačná autorita
+  sl: overitelj potrdil
+  sv: certifikatutfärdare
+  see: digital certificate, trust service
+
+Let's Encrypt:
+  bg: Let's Encrypt
+  cs: Let's Encrypt
+  da: Let's Encrypt
+  de: Let's Encrypt
+  el: Let's Encrypt
+  en: Let's Encrypt
+  es: Let's Encrypt
+  et: Let's Encrypt
+  fi: Let's Encrypt
+  fr: Let's Encrypt
+  ga: Let's Encrypt
+  hr: Let's Encrypt
+  hu: Let's Encrypt
+  it: Let's Encrypt
+  lt: Let's Encrypt
+  lv: Let's Encrypt
+  mt: Let's Encrypt
+  nl: Let's Encrypt
+  pl: Let's Encrypt
+  pt: Let's Encrypt
+  ro: Let's Encrypt
+  sk: Let's Encrypt
+  sl: Let's Encrypt
+  sv: Let's Encrypt
+  see: digital certificate, TLS certificate
 
 secure connection:
-  bg: защитена връзка, TLS, HTTPS, SSL, криптирана връзка
-  cs: zabezpečené připojení, šifrované spojení, TLS, HTTPS, SSL, šifrované připojení
-  da: sikker forbindelse, TLS, HTTPS
-  de: sichere Verbindung, verschlüsselte Verbindung, TLS, HTTPS, SSL-Verbindung
-  el: ασφαλής σύνδεση, TLS, HTTPS, πιστοποιητικό SSL, SSL
-  en: secure connection, TLS, SSL, HTTPS
-  es: conexión segura, TLS, SSL, HTTPS
-  et: turvaline ühendus, TLS, HTTPS, SSL
-  fi: suojattu yhteys, salattu yhteys, TLS, HTTPS
-  fr: connexion sécurisée, TLS, SSL, HTTPS
-  ga: nasc slán, TLS, HTTPS
-  hr: sigurna veza, TLS, HTTPS, SSL, šifrirana veza
-  hu: biztonságos kapcsolat, TLS, HTTPS
-  it: connessione sicura, TLS, SSL, HTTPS
-  lt: saugus ryšys, TLS, HTTPS, SSL
-  lv: drošs savienojums, TLS, HTTPS, SSL
-  mt: konnessjoni sigura, TLS, HTTPS, SSL
-  nl: beveiligde verbinding, TLS, HTTPS
-  pl: bezpieczne połączenie, TLS, SSL, HTTPS, połączenie szyfrowane
-  pt: ligação segura, conexão segura, TLS, HTTPS
-  ro: conexiune securizată, TLS, HTTPS
-  sk: zabezpečené pripojenie, TLS, HTTPS, SSL, šifrované pripojenie
-  sl: varna povezava, TLS, HTTPS, SSL, šifrirana povezava
-  sv: säker anslutning, krypterad anslutning, TLS, HTTPS
-  see: encryption, digital certificate
+  bg: защитена връзка, криптирана връзка
+  cs: zabezpečené připojení, šifrované spojení, šifrované připojení
+  da: sikker forbindelse
+  de: sichere Verbindung, verschlüsselte Verbindung, SSL-Verbindung
+  el: ασφαλής σύνδεση
+  en: secure connection
+  es: conexión segura
+  et: turvaline ühendus
+  fi: suojattu yhteys, salattu yhteys
+  fr: connexion sécurisée
+  ga: nasc slán
+  hr: sigurna veza, šifrirana veza
+  hu: biztonságos kapcsolat
+  it: connessione sicura
+  lt: saugus ryšys
+  lv: drošs savienojums
+  mt: konnessjoni sigura
+  nl: beveiligde verbinding
+  pl: bezpieczne połączenie, połączenie szyfrowane
+  pt: ligação segura, conexão segura
+  ro: conexiune securizată
+  sk: zabezpečené pripojenie, šifrované pripojenie
+  sl: varna povezava, šifrirana povezava
+  sv: säker anslutning, krypterad anslutning
+  see: encryption, digital certificate, TLS, HTTPS
+
+TLS:
+  bg: TLS, SSL
+  cs: TLS, SSL
+  da: TLS, SSL
+  de: TLS, SSL
+  el: TLS, SSL
+  en: TLS, SSL
+  es: TLS, SSL
+  et: TLS, SSL
+  fi: TLS, SSL
+  fr: TLS, SSL
+  ga: TLS, SSL
+  hr: TLS, SSL
+  hu: TLS, SSL
+  it: TLS, SSL
+  lt: TLS, SSL
+  lv: TLS, SSL
+  mt: TLS, SSL
+  nl: TLS, SSL
+  pl: TLS, SSL
+  pt: TLS, SSL
+  ro: TLS, SSL
+  sk: TLS, SSL
+  sl: TLS, SSL
+  sv: TLS, SSL
+  see: secure connection, TLS certificate, encryption, HTTPS
+
+HTTPS:
+  bg: HTTPS
+  cs: HTTPS
+  da: HTTPS
+  de: HTTPS
+  el: HTTPS
+  en: HTTPS
+  es: HTTPS
+  et: HTTPS
+  fi: HTTPS
+  fr: HTTPS
+  ga: HTTPS
+  hr: HTTPS
+  hu: HTTPS
+  it: HTTPS
+  lt: HTTPS
+  lv: HTTPS
+  mt: HTTPS
+  nl: HTTPS
+  pl: HTTPS
+  pt: HTTPS
+  ro: HTTPS
+  sk: HTTPS
+  sl: HTTPS
+  sv: HTTPS
+  see: TLS, secure connection, web security
 
 password:
-  bg: парола, управление на пароли, забравена парола, password
-  cs: heslo, správce hesel, hesel, zapomenuté heslo, zapomenutých hesel
-  da: adgangskode, kodeord, password, kodeordsmanager, glemt kodeord, pinkode, PIN
-  de: Passwort, Kennwort, Passwortmanager, Passwort vergessen, PIN
-  el: κωδικός πρόσβασης, διαχείριση κωδικών, password, συνθηματικό, διαχειριστής κωδικών
-  en: password, password manager, passphrase, passkey, forgot password
-  es: contraseña, gestor de contraseñas, ?clave, clave de acceso, olvidé la contraseña, password
-  et: parool, salasõna, paroolihaldur, paroolid
-  fi: salasana, salasanojen hallinta, salasanat, unohtunut salasana, PIN-koodi
-  fr: mot de passe, gestionnaire de mots de passe, mdp, mot de passe oublié
+  bg: парола, password
+  cs: heslo, hesel
+  da: adgangskode, kodeord, password
+  de: Passwort, Kennwort
+  el: κωδικός πρόσβασης, password, συνθηματικό
+  en: password, passphrase
+  es: contraseña, ?clave, clave de acceso, password
+  et: parool, salasõna, paroolid
+  fi: salasana, salasanat
+  fr: mot de passe, mdp
   ga: pasfhocal, focal faire, pasfhocail, password
-  hr: lozinka, zaporka, upravitelj lozinki, šifra za prijavu, zaboravljena lozinka, password
-  hu: jelszó, jelszókezelő, jelszavak, elfelejtett jelszó, PIN-kód
-  it: password, parola d'ordine, gestore di password, passwords, password dimenticata, password manager
-  lt: slaptažodis, slaptažodžių tvarkytuvė, slaptažodžiai
-  lv: parole, paroļu pārvaldnieks
+  hr: lozinka, zaporka, šifra za prijavu, password
+  hu: jelszó, jelszavak
+  it: password, parola d'ordine, passwords
+  lt: slaptažodis, slaptažodžiai
+  lv: parole
   mt: password, kelma sigrieta, passwords
-  nl: wachtwoord, wachtwoordbeheerder, paswoord, pincode, wachtwoordkluis, wachtwoord vergeten
-  pl: hasło, menedżer haseł, haseł, zapomniane hasło, manager haseł
-  pt: palavra passe, senha, gestor de palavras-passe, password, passwords, esqueci a senha
-  ro: parolă, manager de parole, am uitat parola, resetare parolă
-  sk: heslo, správca hesiel, zabudnuté heslo, hesiel, zabudnutých hesiel
-  sl: geslo, upravitelj gesel, pozabljeno geslo, gesel
-  sv: lösenord, lösenordshanterare, pinkod, glömt lösenord, kodord, PIN
-  see: authentication, two-factor authentication
+  nl: wachtwoord, paswoord
+  pl: hasło, haseł
+  pt: palavra passe, senha, password, passwords
+  ro: parolă
+  sk: heslo, hesiel
+  sl: geslo, gesel
+  sv: lösenord, kodord
+  see: authentication, two-factor authentication, password manager
+
+password manager:
+  bg: управление на пароли
+  cs: správce hesel
+  da: kodeordsmanager
+  de: Passwortmanager
+  el: διαχείριση κωδικών, διαχειριστής κωδικών
+  en: password manager
+  es: gestor de contraseñas
+  et: paroolihaldur
+  fi: salasanojen hallinta
+  fr: gestionnaire de mots de passe
+  ga: bainisteoir pasfhocal
+  hr: upravitelj lozinki
+  hu: jelszókezelő
+  it: gestore di password, password manager
+  lt: slaptažodžių tvarkytuvė
+  lv: paroļu pārvaldnieks
+  mt: password manager
+  nl: wachtwoordbeheerder, wachtwoordkluis
+  pl: menedżer haseł, manager haseł
+  pt: gestor de palavras-passe
+  ro: manager de parole
+  sk: správca hesiel
+  sl: upravitelj gesel
+  sv: lösenordshanterare
+  see: password, secrets management
 
 authentication:
-  bg: удостоверяване, автентикация, оторизация, аутентикация
-  cs: ověření totožnosti, autentizace, ověřování, autentifikace, ověřit, autorizace
-  da: autentificering, godkendelse af bruger, autentifikation, godkende bruger, verificering
+  bg: удостоверяване, автентикация, аутентикация
+  cs: ověření totožnosti, autentizace, autentifikace
+  da: autentificering, godkendelse af bruger, autentifikation, godkende bruger
   de: Authentifizierung, Authentisierung, authentifizieren, Anmeldeverfahren
   el: επαλήθευση ταυτότητας, αυθεντικοποίηση, έλεγχος ταυτότητας, ταυτοποίηση
   en: authentication, authenticate, authentification
-  es: autenticación, autenticar, autentificación, OAuth
+  es: autenticación, autenticar, autentificación
   et: autentimine, autentima, isiku tuvastamine, autentimise, isiku tuvastamise
   fi: todennus, todentaminen, tunnistautuminen, tunnistautua, autentikointi, todentaa, todennuksen
-  fr: authentification, s'authentifier, OAuth
+  fr: authentification, s'authentifier
   ga: fíordheimhniú, fíordheimhnithe
-  hr: autentifikacija, provjera autentičnosti, autorizacija, autentikacija
+  hr: autentifikacija, provjera autentičnosti, autentikacija
   hu: hitelesítés, felhasználóhitelesítés, azonosítás, autentikáció
-  it: autenticazione, autenticarsi, OAuth
+  it: autenticazione, autenticarsi
   lt: autentifikavimas, tapatumo nustatymas, autentifikacija, autentikavimas
   lv: autentifikācija, autentificēšana, autentificēties
   mt: awtentikazzjoni, authentication
-  nl: authenticatie, authenticeren, verificatie
-  pl: uwierzytelnianie, uwierzytelnienie, uwierzytelniać, autoryzacja, autentykacja, autentykacja użytkownika
-  pt: autenticação, autenticar, OAuth
-  ro: autentificare, autentific, autentificări, OAuth
-  sk: autentifikácia, autentizácia, overenie totožnosti, overiť, autorizácia, autentifikácií, autorizácií
-  sl: avtentikacija, overjanje pristnosti, avtorizacija, preverjanje pristnosti
-  sv: autentisering, autentisera, verifiering
-  see: two-factor authentication, single sign-on, identity management
+  nl: authenticatie, authenticeren
+  pl: uwierzytelnianie, uwierzytelnienie, uwierzytelniać, autentykacja, autentykacja użytkownika
+  pt: autenticação, autenticar
+  ro: autentificare, autentific, autentificări
+  sk: autentifikácia, autentizácia, overenie totožnosti, autentifikácií
+  sl: avtentikacija, overjanje pristnosti, preverjanje pristnosti
+  sv: autentisering, autentisera
+  see: two-factor authentication, single sign-on, identity management, OAuth
+
+OAuth:
+  bg: OAuth
+  cs: OAuth
+  da: OAuth
+  de: OAuth
+  el: OAuth
+  en: OAuth
+  es: OAuth
+  et: OAuth
+  fi: OAuth
+  fr: OAuth
+  ga: OAuth
+  hr: OAuth
+  hu: OAuth
+  it: OAuth
+  lt: OAuth
+  lv: OAuth
+  mt: OAuth
+  nl: OAuth
+  pl: OAuth
+  pt: OAuth
+  ro: OAuth
+  sk: OAuth
+  sl: OAuth
+  sv: OAuth
+  see: authentication, single sign-on, access token
 
 two-factor authentication:
   bg: двуфакторно удостоверяване, многофакторно удостоверяване, 2FA, MFA, двустепенна проверка, двуфакторна автентикация
   cs: dvoufázové ověření, dvoufaktorové ověření, vícefaktorové ověření, 2FA, MFA, dvoufázové přihlášení, druhý faktor
   da: tofaktorgodkendelse, multifaktorgodkendelse, 2FA, MFA, totrinsbekræftelse, to-faktor, tofaktor
-  de: Zwei-Faktor-Authentifizierung, Mehr-Faktor-Authentifizierung, 2FA, MFA, Zwei-Faktor, Zweifaktor-Authentifizierung, TAN
-  el: έλεγχος ταυτότητας δύο παραγόντων, πολυπαραγοντικός έλεγχος ταυτότητας, 2FA, MFA, ταυτοποίηση δύο παραγόντων, OTP
-  en: two-factor authentication, multi-factor authentication, 2FA, MFA, two-step verification, 2-factor, OTP
+  de: Zwei-Faktor-Authentifizierung, Mehr-Faktor-Authentifizierung, 2FA, MFA, Zwei-Faktor, Zweifaktor-Authentifizierung
+  el: έλεγχος ταυτότητας δύο παραγόντων, πολυπαραγοντικός έλεγχος ταυτότητας, 2FA, MFA, ταυτοποίηση δύο παραγόντων
+  en: two-factor authentication, multi-factor authentication, 2FA, MFA, two-step verification, 2-factor
   es: autenticación de dos factores, doble factor, autenticación multifactor, 2FA, MFA, verificación en dos pasos, doble autenticación
   et: kaheastmeline autentimine, mitmikautentimine, 2FA, kaheastmeline, MFA, mitmikautentimise, kaheastmelise
   fi: kaksivaiheinen tunnistautuminen, monivaiheinen tunnistautuminen, kaksivaiheinen todennus, 2FA, MFA, kaksivaiheinen, monivaiheinen todennus
@@ -392,7 +770,7 @@ two-factor authentication:
   ga: fíordheimhniú dhá fhachtóir, fíordheimhniú ilfhachtóirí, 2FA, MFA
   hr: dvofaktorska autentifikacija, višefaktorska autentifikacija, 2FA, MFA, dvostruka provjera
   hu: kétfaktoros hitelesítés, többtényezős hitelesítés, kétlépcsős azonosítás, 2FA, MFA, kétlépcsős
-  it: autenticazione a due fattori, autenticazione a più fattori, 2FA, MFA, doppia autenticazione, OTP
+  it: autenticazione a due fattori, autenticazione a più fattori, 2FA, MFA, doppia autenticazione
   lt: dviejų veiksnių autentifikavimas, kelių veiksnių autentifikavimas, 2FA, dviejų faktorių autentifikacija, dviejų lygių autentifikavimas, MFA
   lv: divfaktoru autentifikācija, daudzfaktoru autentifikācija, 2FA, divpakāpju autentifikācija, divu faktoru autentifikācija, MFA
   mt: awtentikazzjoni b'żewġ fatturi, awtentikazzjoni b'diversi fatturi, 2FA, MFA
@@ -403,34 +781,142 @@ two-factor authentication:
   sk: dvojfaktorové overenie, dvojfaktorová autentifikácia, viacfaktorová autentifikácia, 2FA, MFA, dvojfázové overenie, druhý faktor
   sl: dvofaktorska avtentikacija, dvostopenjsko preverjanje, večfaktorska avtentikacija, 2FA, MFA, dvofaktorska prijava, dvostopenjska prijava
   sv: tvåfaktorsautentisering, tvåstegsverifiering, multifaktorautentisering, 2FA, MFA, tvåfaktorsinloggning, tvåfaktor
-  see: authentication, security token
+  see: authentication, security token, one-time password
+
+one-time password:
+  bg: еднократна парола, OTP
+  cs: jednorázové heslo, OTP
+  da: engangskode, OTP
+  de: Einmalpasswort, OTP
+  el: κωδικός μίας χρήσης, OTP
+  en: one-time password, OTP
+  es: contraseña de un solo uso, OTP
+  et: ühekordne parool, OTP
+  fi: kertakäyttösalasana, OTP
+  fr: mot de passe à usage unique, OTP
+  ga: pasfhocal aonuaire, OTP
+  hr: jednokratna lozinka, OTP
+  hu: egyszer használatos jelszó, OTP
+  it: password monouso, OTP
+  lt: vienkartinis slaptažodis, OTP
+  lv: vienreizējā parole, OTP
+  mt: one-time password, OTP
+  nl: eenmalig wachtwoord, OTP
+  pl: hasło jednorazowe, OTP
+  pt: palavra-passe de uso único, OTP
+  ro: parolă de unică folosință, OTP
+  sk: jednorazové heslo, OTP
+  sl: enkratno geslo, OTP
+  sv: engångslösenord, OTP
+  see: two-factor authentication, password
 
 security token:
-  bg: хардуерен ключ за сигурност, смарт карта, токен, YubiKey
-  cs: bezpečnostní token, čipová karta, token, YubiKey
-  da: sikkerhedsnøgle, kodeviser, chipkort, YubiKey, token, passkey, nøglekort
-  de: Sicherheitsschlüssel, Chipkarte, Smartcard, YubiKey, Token, Passkey
-  el: κλειδί ασφαλείας, έξυπνη κάρτα
-  en: security token, security key, smart card, FIDO, tokens, YubiKey
-  es: llave de seguridad, tarjeta inteligente, ?token, YubiKey
-  et: turvavõti, kiipkaart, turvavõtme, kiipkaardi
-  fi: suojausavain, toimikortti, älykortti, YubiKey, token, passkey, tunnuslukulaite
-  fr: clé de sécurité, carte à puce, YubiKey
-  ga: eochair slándála, cárta cliste
-  hr: sigurnosni ključ, pametna kartica, token, YubiKey
-  hu: biztonsági kulcs, chipkártya, intelligens kártya, YubiKey, token, passkey
-  it: chiave di sicurezza, smart card, token di sicurezza, smartcard, ?token, YubiKey
-  lt: saugos raktas, lustinė kortelė
-  lv: drošības atslēga, viedkarte, viedkaršu
-  mt: ċavetta tas-sigurtà, smart card
-  nl: beveiligingssleutel, smartcard, chipkaart, YubiKey, token, passkey
-  pl: klucz bezpieczeństwa, karta elektroniczna, karta chipowa, token, YubiKey, karta inteligentna
-  pt: chave de segurança, cartão inteligente, ?token, cartões inteligentes, YubiKey
-  ro: cheie de securitate, card inteligent, ?token, carduri inteligente, YubiKey
-  sk: bezpečnostný kľúč, čipová karta, token, YubiKey
-  sl: varnostni ključ, pametna kartica, žeton, YubiKey
-  sv: säkerhetsnyckel, smartkort, säkerhetsdosa, YubiKey, bankdosa, token, passkey
-  see: two-factor authentication, identity card
+  bg: хардуерен ключ за сигурност, ?токен
+  cs: bezpečnostní token, ?token
+  da: sikkerhedsnøgle, kodeviser, ?token
+  de: Sicherheitsschlüssel, ?Token
+  el: κλειδί ασφαλείας
+  en: security token, security key, ?tokens
+  es: llave de seguridad, ?token
+  et: turvavõti, turvavõtme
+  fi: suojausavain, ?token, tunnuslukulaite
+  fr: clé de sécurité
+  ga: eochair slándála
+  hr: sigurnosni ključ, ?token
+  hu: biztonsági kulcs, ?token
+  it: chiave di sicurezza, token di sicurezza, ?token
+  lt: saugos raktas
+  lv: drošības atslēga
+  mt: ċavetta tas-sigurtà
+  nl: beveiligingssleutel, ?token
+  pl: klucz bezpieczeństwa, ?token
+  pt: chave de segurança, ?token
+  ro: cheie de securitate, ?token
+  sk: bezpečnostný kľúč, ?token
+  sl: varnostni ključ, ?žeton
+  sv: säkerhetsnyckel, säkerhetsdosa, bankdosa, ?token
+  see: two-factor authentication, identity card, smart card, passkey
+
+smart card:
+  bg: смарт карта
+  cs: čipová karta
+  da: chipkort
+  de: Chipkarte, Smartcard
+  el: έξυπνη κάρτα
+  en: smart card
+  es: tarjeta inteligente
+  et: kiipkaart, kiipkaardi
+  fi: toimikortti, älykortti
+  fr: carte à puce
+  ga: cárta cliste
+  hr: pametna kartica
+  hu: chipkártya, intelligens kártya
+  it: smart card, smartcard
+  lt: lustinė kortelė
+  lv: viedkarte, viedkaršu
+  mt: smart card
+  nl: smartcard, chipkaart
+  pl: karta elektroniczna, karta chipowa, karta inteligentna
+  pt: cartão inteligente, cartões inteligentes
+  ro: card inteligent, carduri inteligente
+  sk: čipová karta
+  sl: pametna kartica
+  sv: smartkort
+  see: security token, identity card
+
+passkey:
+  bg: passkey
+  cs: passkey
+  da: passkey
+  de: passkey
+  el: passkey
+  en: passkey
+  es: passkey
+  et: passkey
+  fi: passkey
+  fr: passkey
+  ga: passkey
+  hr: passkey
+  hu: passkey
+  it: passkey
+  lt: passkey
+  lv: passkey
+  mt: passkey
+  nl: passkey
+  pl: passkey
+  pt: passkey
+  ro: passkey
+  sk: passkey
+  sl: passkey
+  sv: passkey
+  see: security token, password, authentication
+
+YubiKey:
+  bg: YubiKey
+  cs: YubiKey
+  da: YubiKey
+  de: YubiKey
+  el: YubiKey
+  en: YubiKey
+  es: YubiKey
+  et: YubiKey
+  fi: YubiKey
+  fr: YubiKey
+  ga: YubiKey
+  hr: YubiKey
+  hu: YubiKey
+  it: YubiKey
+  lt: YubiKey
+  lv: YubiKey
+  mt: YubiKey
+  nl: YubiKey
+  pl: YubiKey
+  pt: YubiKey
+  ro: YubiKey
+  sk: YubiKey
+  sl: YubiKey
+  sv: YubiKey
+  see: security token
 
 single sign-on:
   bg: единен вход, еднократен вход, SSO
@@ -438,161 +924,566 @@ single sign-on:
   da: single sign-on, fælles login, SSO
   de: Single Sign-On, Einmalanmeldung, SSO
   el: ενιαία σύνδεση, SSO, single sign-on
-  en: single sign-on, SSO, OpenID Connect, SAML
-  es: inicio de sesión único, SSO, single sign-on, SAML
+  en: single sign-on, SSO
+  es: inicio de sesión único, SSO, single sign-on
   et: ühekordne sisselogimine, ühtne sisselogimine, SSO
   fi: kertakirjautuminen, SSO, kertakirjautumisen
-  fr: authentification unique, connexion unique, SSO, SAML, Keycloak
+  fr: authentification unique, connexion unique, SSO
   ga: síniú isteach aonair, SSO
   hr: jedinstvena prijava, SSO
   hu: egyszeri bejelentkezés, SSO
-  it: accesso unico, autenticazione unica, SSO, single sign-on, SAML
+  it: accesso unico, autenticazione unica, SSO, single sign-on
   lt: vienkartinis prisijungimas, vieningas prisijungimas, SSO
   lv: vienotā pieteikšanās, vienreizējā pierakstīšanās, SSO
   mt: dħul uniku, SSO
   nl: single sign-on, eenmalige aanmelding, SSO
   pl: jednokrotne logowanie, logowanie jednokrotne, SSO
-  pt: início de sessão único, login único, SSO, single sign-on, SAML
-  ro: autentificare unică, conectare unică, SSO, single sign-on, SAML
+  pt: início de sessão único, login único, SSO, single sign-on
+  ro: autentificare unică, conectare unică, SSO, single sign-on
   sk: jednotné prihlásenie, SSO
   sl: enotna prijava, SSO
   sv: enkel inloggning, samlad inloggning, SSO
-  see: authentication, identity management, login
+  see: authentication, identity management, login, SAML
+
+SAML:
+  bg: SAML
+  cs: SAML
+  da: SAML
+  de: SAML
+  el: SAML
+  en: SAML
+  es: SAML
+  et: SAML
+  fi: SAML
+  fr: SAML
+  ga: SAML
+  hr: SAML
+  hu: SAML
+  it: SAML
+  lt: SAML
+  lv: SAML
+  mt: SAML
+  nl: SAML
+  pl: SAML
+  pt: SAML
+  ro: SAML
+  sk: SAML
+  sl: SAML
+  sv: SAML
+  see: single sign-on, OpenID Connect
+
+OpenID Connect:
+  bg: OpenID Connect, OIDC
+  cs: OpenID Connect, OIDC
+  da: OpenID Connect, OIDC
+  de: OpenID Connect, OIDC
+  el: OpenID Connect, OIDC
+  en: OpenID Connect, OIDC
+  es: OpenID Connect, OIDC
+  et: OpenID Connect, OIDC
+  fi: OpenID Connect, OIDC
+  fr: OpenID Connect, OIDC
+  ga: OpenID Connect, OIDC
+  hr: OpenID Connect, OIDC
+  hu: OpenID Connect, OIDC
+  it: OpenID Connect, OIDC
+  lt: OpenID Connect, OIDC
+  lv: OpenID Connect, OIDC
+  mt: OpenID Connect, OIDC
+  nl: OpenID Connect, OIDC
+  pl: OpenID Connect, OIDC
+  pt: OpenID Connect, OIDC
+  ro: OpenID Connect, OIDC
+  sk: OpenID Connect, OIDC
+  sl: OpenID Connect, OIDC
+  sv: OpenID Connect, OIDC
+  see: single sign-on, OAuth
 
 login:
-  bg: вход в системата, потребителски профил, влизане, логин, влизам, вход с парола
-  cs: přihlášení, uživatelský účet, login, přihlásit, přihlašování, účet uživatele
-  da: login, log ind, brugerkonto, logge på, brugernavn
-  de: Anmeldung, Login, Benutzerkonto, Einloggen, Log-in, Account, Konto anmelden
-  el: είσοδος χρήστη, σύνδεση χρήστη, λογαριασμός χρήστη, login, σύνδεση λογαριασμού, είσοδος με taxisnet
-  en: login, sign in, user account, log in, logon, username, ?account
-  es: inicio de sesión, cuenta de usuario, iniciar sesión, login, acceso usuario, nombre de usuario, usuario y contraseña
-  et: sisselogimine, kasutajakonto, login, logimine sisse, logi sisse, kasutajatunnus, sisselogimise
-  fi: kirjautuminen, käyttäjätili, kirjaudu, kirjautua, login, käyttäjätunnus, sisäänkirjautuminen
-  fr: connexion utilisateur, compte utilisateur, ?identifiant, se connecter, connexion au compte
-  ga: logáil isteach, cuntas úsáideora, sínigh isteach, login
-  hr: prijava u sustav, korisnički račun, login, prijava na račun
-  hu: bejelentkezés, felhasználói fiók, belépés, belépni, bejelentkezni, login
-  it: accesso utente, account utente, login, ?accedi, ?account, nome utente, ?accesso
-  lt: prisijungimas, naudotojo paskyra, prisijungti, login, paskyra
-  lv: pieteikšanās, lietotāja konts, ielogoties, pieslēgties, login, pierakstīšanās kontā
-  mt: login, kont tal-utent, kont
-  nl: inloggen, aanmelden, gebruikersaccount, log in, account, itsme inloggen
-  pl: logowanie, konto użytkownika, zalogować się, logować się, login
-  pt: iniciar sessão, conta de utilizador, login, entrar na conta, ?utilizador, nome de utilizador, início de sessão
-  ro: conectare utilizator, cont de utilizator, login, logare, ?cont, ?conectare, intră în cont
-  sk: prihlásenie, používateľský účet, prihlásiť, prihlasovanie, login
-  sl: prijava v sistem, uporabniški račun, login, prijaviti v račun, prijava v račun
-  sv: inloggning, användarkonto, logga in, login
-  see: authentication, password
+  bg: вход в системата, влизане, логин, влизам, вход с парола
+  cs: přihlášení, login, přihlásit, přihlašování
+  da: login, log ind, logge på
+  de: Anmeldung, Login, Einloggen, Log-in, Konto anmelden
+  el: είσοδος χρήστη, σύνδεση χρήστη, login, σύνδεση λογαριασμού
+  en: login, sign in, log in, logon
+  es: inicio de sesión, iniciar sesión, login, acceso usuario
+  et: sisselogimine, login, logimine sisse, logi sisse, sisselogimise
+  fi: kirjautuminen, kirjaudu, kirjautua, login, sisäänkirjautuminen
+  fr: connexion utilisateur, se connecter, connexion au compte
+  ga: logáil isteach, sínigh isteach, login
+  hr: prijava u sustav, login, prijava na račun
+  hu: bejelentkezés, belépés, belépni, bejelentkezni, login
+  it: accesso utente, login, ?accedi, ?accesso
+  lt: prisijungimas, prisijungti, login
+  lv: pieteikšanās, ielogoties, pieslēgties, login, pierakstīšanās kontā
+  mt: login
+  nl: inloggen, aanmelden, log in
+  pl: logowanie, zalogować się, logować się, login
+  pt: iniciar sessão, login, entrar na conta, início de sessão
+  ro: conectare utilizator, login, logare, ?conectare, intră în cont
+  sk: prihlásenie, prihlásiť, prihlasovanie, login
+  sl: prijava v sistem, login, prijaviti v račun, prijava v račun
+  sv: inloggning, logga in, login
+  see: authentication, password, user account
+
+user account:
+  bg: потребителски профил
+  cs: uživatelský účet, účet uživatele
+  da: brugerkonto
+  de: Benutzerkonto, Account
+  el: λογαριασμός χρήστη
+  en: user account, ?account
+  es: cuenta de usuario
+  et: kasutajakonto
+  fi: käyttäjätili
+  fr: compte utilisateur
+  ga: cuntas úsáideora
+  hr: korisnički račun
+  hu: felhasználói fiók
+  it: account utente, ?account
+  lt: naudotojo paskyra, paskyra
+  lv: lietotāja konts
+  mt: kont tal-utent
+  nl: gebruikersaccount, account
+  pl: konto użytkownika
+  pt: conta de utilizador
+  ro: cont de utilizator, ?cont
+  sk: používateľský účet
+  sl: uporabniški račun
+  sv: användarkonto
+  see: login, identity management
 
 identity management:
-  bg: управление на самоличността, управление на достъпа, IAM, управление на потребители
-  cs: správa identit, řízení identit, IAM, správa uživatelů, správa účtů
-  da: identitetsstyring, brugerstyring, IAM, Keycloak, identity management, brugeradministration
-  de: Identitätsmanagement, Identitätsverwaltung, Benutzerverwaltung, IAM, Keycloak, Nutzerverwaltung
-  el: διαχείριση ταυτοτήτων, διαχείριση χρηστών
-  en: identity management, identity and access management, IAM, user management
-  es: gestión de identidades, gestión de usuarios, IAM
-  et: identiteedihaldus, kasutajahaldus
-  fi: identiteetinhallinta, käyttäjähallinta, IAM, Keycloak, identity management, käyttäjien hallinta
-  fr: gestion des identités, gestion des utilisateurs, IAM, gestion des accès, gestion identités accès
+  bg: управление на самоличността, IAM
+  cs: správa identit, řízení identit, IAM
+  da: identitetsstyring, IAM, identity management
+  de: Identitätsmanagement, Identitätsverwaltung, IAM
+  el: διαχείριση ταυτοτήτων
+  en: identity management, identity and access management, IAM
+  es: gestión de identidades, IAM
+  et: identiteedihaldus
+  fi: identiteetinhallinta, IAM, identity management
+  fr: gestion des identités, IAM, gestion identités accès
   ga: bainistíocht aitheantais
-  hr: upravljanje identitetima, upravljanje korisnicima, IAM, upravljanje računima
-  hu: személyazonosság-kezelés, jogosultságkezelés, felhasználókezelés, Keycloak, identity management
-  it: gestione delle identità, gestione utenti, IAM, identity management
-  lt: tapatybės valdymas, tapatybių valdymas, naudotojų valdymas
-  lv: identitātes pārvaldība, lietotāju pārvaldība
+  hr: upravljanje identitetima, IAM
+  hu: személyazonosság-kezelés, identity management
+  it: gestione delle identità, IAM, identity management
+  lt: tapatybės valdymas, tapatybių valdymas
+  lv: identitātes pārvaldība
   mt: ġestjoni tal-identità
-  nl: identiteitsbeheer, gebruikersbeheer, IAM, Keycloak, accounts beheren, identity management
-  pl: zarządzanie tożsamością, zarządzanie użytkownikami, IAM, zarządzanie dostępem, zarządzanie kontami
-  pt: gestão de identidades, gestão de identidade, IAM, gestão de acessos, gerenciamento de identidades
+  nl: identiteitsbeheer, IAM, identity management
+  pl: zarządzanie tożsamością, IAM
+  pt: gestão de identidades, gestão de identidade, IAM, gerenciamento de identidades
   ro: gestionarea identităților, managementul identității
-  sk: správa identít, správa používateľov, IAM, správa účtov
-  sl: upravljanje identitet, upravljanje uporabnikov, IAM, upravljanje računov
-  sv: identitetshantering, användarhantering, IAM, Keycloak, hantera användare, identity management
-  see: access control, directory service, single sign-on
+  sk: správa identít, IAM
+  sl: upravljanje identitet, IAM
+  sv: identitetshantering, IAM, identity management
+  see: access control, user management, single sign-on, directory service
+
+user management:
+  bg: управление на потребители
+  cs: správa uživatelů, správa účtů
+  da: brugerstyring, brugeradministration
+  de: Benutzerverwaltung, Nutzerverwaltung
+  el: διαχείριση χρηστών
+  en: user management
+  es: gestión de usuarios
+  et: kasutajahaldus
+  fi: käyttäjähallinta, käyttäjien hallinta
+  fr: gestion des utilisateurs
+  ga: bainistíocht úsáideoirí
+  hr: upravljanje korisnicima, upravljanje računima
+  hu: felhasználókezelés
+  it: gestione utenti
+  lt: naudotojų valdymas
+  lv: lietotāju pārvaldība
+  mt: ġestjoni tal-utenti
+  nl: gebruikersbeheer, accounts beheren
+  pl: zarządzanie użytkownikami, zarządzanie kontami
+  pt: gestão de utilizadores
+  ro: gestionarea utilizatorilor
+  sk: správa používateľov, správa účtov
+  sl: upravljanje uporabnikov, upravljanje računov
+  sv: användarhantering, hantera användare
+  see: identity management, user account
+
+Keycloak:
+  bg: Keycloak
+  cs: Keycloak
+  da: Keycloak
+  de: Keycloak
+  el: Keycloak
+  en: Keycloak
+  es: Keycloak
+  et: Keycloak
+  fi: Keycloak
+  fr: Keycloak
+  ga: Keycloak
+  hr: Keycloak
+  hu: Keycloak
+  it: Keycloak
+  lt: Keycloak
+  lv: Keycloak
+  mt: Keycloak
+  nl: Keycloak
+  pl: Keycloak
+  pt: Keycloak
+  ro: Keycloak
+  sk: Keycloak
+  sl: Keycloak
+  sv: Keycloak
+  see: identity management, single sign-on
 
 directory service:
-  bg: директорийна услуга, LDAP, Active Directory
-  cs: adresářová služba, LDAP, Active Directory, adresářových služeb
-  da: katalogtjeneste, LDAP, Active Directory
-  de: Verzeichnisdienst, LDAP, Active Directory, AD
-  el: υπηρεσία καταλόγου, LDAP, Active Directory
-  en: directory service, LDAP, Active Directory, user directory
-  es: servicio de directorio, LDAP, Active Directory
-  et: kataloogiteenus, LDAP, Active Directory, kataloogiteenused
-  fi: hakemistopalvelu, LDAP, Active Directory
-  fr: service d'annuaire, LDAP, Active Directory
-  ga: seirbhís eolaire, LDAP, Active Directory
-  hr: imenički servis, LDAP, Active Directory
-  hu: címtárszolgáltatás, LDAP, Active Directory
-  it: servizio di directory, LDAP, Active Directory
-  lt: katalogo tarnyba, LDAP, Active Directory
-  lv: direktoriju pakalpojums, LDAP, Active Directory
-  mt: servizz tad-direttorju, LDAP, Active Directory
-  nl: directoryservice, LDAP, Active Directory
-  pl: usługa katalogowa, LDAP, Active Directory
-  pt: serviço de diretório, LDAP, Active Directory
-  ro: serviciu de directoare, LDAP, Active Directory
-  sk: adresárová služba, LDAP, Active Directory, adresárových služieb
-  sl: imeniška storitev, LDAP, Active Directory, imeniške storitve
-  sv: katalogtjänst, LDAP, Active Directory
-  see: identity management
+  bg: директорийна услуга
+  cs: adresářová služba, adresářových služeb
+  da: katalogtjeneste
+  de: Verzeichnisdienst
+  el: υπηρεσία καταλόγου
+  en: directory service, user directory
+  es: servicio de directorio
+  et: kataloogiteenus, kataloogiteenused
+  fi: hakemistopalvelu
+  fr: service d'annuaire
+  ga: seirbhís eolaire
+  hr: imenički servis
+  hu: címtárszolgáltatás
+  it: servizio di directory
+  lt: katalogo tarnyba
+  lv: direktoriju pakalpojums
+  mt: servizz tad-direttorju
+  nl: directoryservice
+  pl: usługa katalogowa
+  pt: serviço de diretório
+  ro: serviciu de directoare
+  sk: adresárová služba, adresárových služieb
+  sl: imeniška storitev, imeniške storitve
+  sv: katalogtjänst
+  see: identity management, LDAP, Active Directory
+
+LDAP:
+  bg: LDAP
+  cs: LDAP
+  da: LDAP
+  de: LDAP
+  el: LDAP
+  en: LDAP
+  es: LDAP
+  et: LDAP
+  fi: LDAP
+  fr: LDAP
+  ga: LDAP
+  hr: LDAP
+  hu: LDAP
+  it: LDAP
+  lt: LDAP
+  lv: LDAP
+  mt: LDAP
+  nl: LDAP
+  pl: LDAP
+  pt: LDAP
+  ro: LDAP
+  sk: LDAP
+  sl: LDAP
+  sv: LDAP
+  see: directory service, Active Directory
+
+Active Directory:
+  bg: Active Directory
+  cs: Active Directory
+  da: Active Directory
+  de: Active Directory
+  el: Active Directory
+  en: Active Directory
+  es: Active Directory
+  et: Active Directory
+  fi: Active Directory
+  fr: Active Directory
+  ga: Active Directory
+  hr: Active Directory
+  hu: Active Directory
+  it: Active Directory
+  lt: Active Directory
+  lv: Active Directory
+  mt: Active Directory
+  nl: Active Directory
+  pl: Active Directory
+  pt: Active Directory
+  ro: Active Directory
+  sk: Active Directory
+  sl: Active Directory
+  sv: Active Directory
+  see: directory service, LDAP, identity management
 
 digital identity:
-  bg: цифрова самоличност, електронна идентификация, eID, е-лична карта, електронна самоличност, ПИК
-  cs: digitální identita, elektronická identita, elektronická identifikace, bankovní identita, BankID, eObčanka, eID
-  da: digital identitet, elektronisk identifikation, MitID, NemID, eID, digitalt id
-  de: digitale Identität, elektronische Identität, elektronische Identifizierung, eID, elektronischer Ausweis, ID Austria, BundID
+  bg: цифрова самоличност, електронна идентификация, eID, електронна самоличност
+  cs: digitální identita, elektronická identita, elektronická identifikace, eID
+  da: digital identitet, elektronisk identifikation, eID, digitalt id
+  de: digitale Identität, elektronische Identität, elektronische Identifizierung, eID, digitaler Ausweis
   el: ψηφιακή ταυτότητα, ηλεκτρονική ταυτοποίηση, eID
   en: digital identity, electronic identification, eID, electronic ID, digital ID, e-ID
-  es: identidad digital, identificación electrónica, Cl@ve, Cl@ve PIN, identidad electrónica, Clave PIN
-  et: digitaalne identiteet, e-identimine, mobiil-ID, eID, Smart-ID, ID-kaardi tarkvara, e-identiteet
-  fi: digitaalinen identiteetti, sähköinen tunnistaminen, vahva tunnistautuminen, mobiilivarmenne, pankkitunnukset, sähköinen henkilöllisyys, mobiilivarmenteen
-  fr: identité numérique, identification électronique, FranceConnect, France Identité, France Connect, identité en ligne, eID
-  ga: aitheantas digiteach, ríomhaitheantas, MyGovID cuntas, ríomhaitheantais
-  hr: digitalni identitet, elektronička identifikacija, eID, e-osobna, NIAS
-  hu: digitális személyazonosság, elektronikus azonosítás, Ügyfélkapu, DÁP, eSzemélyi, e-személyi
-  it: identità digitale, identificazione elettronica, SPID, identità SPID, CIE ID, accesso SPID, eID
-  lt: skaitmeninė tapatybė, elektroninė atpažintis, Smart-ID, Mobile-ID, elektroninė tapatybė, mobilus parašas
-  lv: digitālā identitāte, elektroniskā identifikācija, eID, Smart-ID
+  es: identidad digital, identificación electrónica, identidad electrónica
+  et: digitaalne identiteet, e-identimine, eID, e-identiteet
+  fi: digitaalinen identiteetti, sähköinen tunnistaminen, vahva tunnistautuminen, sähköinen henkilöllisyys
+  fr: identité numérique, identification électronique, identité en ligne, eID
+  ga: aitheantas digiteach, ríomhaitheantas, ríomhaitheantais
+  hr: digitalni identitet, elektronička identifikacija, eID
+  hu: digitális személyazonosság, elektronikus azonosítás
+  it: identità digitale, identificazione elettronica, eID
+  lt: skaitmeninė tapatybė, elektroninė atpažintis, elektroninė tapatybė
+  lv: digitālā identitāte, elektroniskā identifikācija, eID
   mt: identità diġitali, identifikazzjoni elettronika, e-ID, eID
-  nl: digitale identiteit, elektronische identificatie, DigiD, eHerkenning, digitaal ID
-  pl: tożsamość cyfrowa, identyfikacja elektroniczna, profil zaufany, e-dowód, eID, mojeID, węzeł krajowy
-  pt: identidade digital, identificação eletrónica, Chave Móvel Digital, CMD, autenticação.gov, id.gov, cartão de cidadão digital
-  ro: identitate digitală, identificare electronică, ROeID, identitate electronică, eID
-  sk: digitálna identita, elektronická identifikácia, eID, elektronický občiansky
-  sl: digitalna identiteta, elektronska identifikacija, SI-PASS, eID, e-osebna, smsPASS
-  sv: digital identitet, e-legitimation, BankID, Freja, e-leg, elektronisk identifiering
-  see: identity management, digital wallet, identity card
+  nl: digitale identiteit, elektronische identificatie, digitaal ID
+  pl: tożsamość cyfrowa, identyfikacja elektroniczna, eID
+  pt: identidade digital, identificação eletrónica
+  ro: identitate digitală, identificare electronică, identitate electronică, eID
+  sk: digitálna identita, elektronická identifikácia, eID
+  sl: digitalna identiteta, elektronska identifikacija, eID
+  sv: digital identitet, e-legitimation, e-leg, elektronisk identifiering
+  see: identity management, identity wallet, identity card, eIDAS
+
+BankID:
+  bg: BankID
+  cs: BankID
+  da: BankID
+  de: BankID
+  el: BankID
+  en: BankID
+  es: BankID
+  et: BankID
+  fi: BankID
+  fr: BankID
+  ga: BankID
+  hr: BankID
+  hu: BankID
+  it: BankID
+  lt: BankID
+  lv: BankID
+  mt: BankID
+  nl: BankID
+  pl: BankID
+  pt: BankID
+  ro: BankID
+  sk: BankID
+  sl: BankID
+  sv: BankID
+  see: digital identity
+
+BundID:
+  bg: BundID
+  cs: BundID
+  da: BundID
+  de: BundID
+  el: BundID
+  en: BundID
+  es: BundID
+  et: BundID
+  fi: BundID
+  fr: BundID
+  ga: BundID
+  hr: BundID
+  hu: BundID
+  it: BundID
+  lt: BundID
+  lv: BundID
+  mt: BundID
+  nl: BundID
+  pl: BundID
+  pt: BundID
+  ro: BundID
+  sk: BundID
+  sl: BundID
+  sv: BundID
+  see: digital identity
+
+DigiD:
+  bg: DigiD
+  cs: DigiD
+  da: DigiD
+  de: DigiD
+  el: DigiD
+  en: DigiD
+  es: DigiD
+  et: DigiD
+  fi: DigiD
+  fr: DigiD
+  ga: DigiD
+  hr: DigiD
+  hu: DigiD
+  it: DigiD
+  lt: DigiD
+  lv: DigiD
+  mt: DigiD
+  nl: DigiD
+  pl: DigiD
+  pt: DigiD
+  ro: DigiD
+  sk: DigiD
+  sl: DigiD
+  sv: DigiD
+  see: digital identity
+
+FranceConnect:
+  bg: FranceConnect
+  cs: FranceConnect
+  da: FranceConnect
+  de: FranceConnect
+  el: FranceConnect
+  en: FranceConnect
+  es: FranceConnect
+  et: FranceConnect
+  fi: FranceConnect
+  fr: FranceConnect
+  ga: FranceConnect
+  hr: FranceConnect
+  hu: FranceConnect
+  it: FranceConnect
+  lt: FranceConnect
+  lv: FranceConnect
+  mt: FranceConnect
+  nl: FranceConnect
+  pl: FranceConnect
+  pt: FranceConnect
+  ro: FranceConnect
+  sk: FranceConnect
+  sl: FranceConnect
+  sv: FranceConnect
+  see: digital identity
+
+MitID:
+  bg: MitID
+  cs: MitID
+  da: MitID
+  de: MitID
+  el: MitID
+  en: MitID
+  es: MitID
+  et: MitID
+  fi: MitID
+  fr: MitID
+  ga: MitID
+  hr: MitID
+  hu: MitID
+  it: MitID
+  lt: MitID
+  lv: MitID
+  mt: MitID
+  nl: MitID
+  pl: MitID
+  pt: MitID
+  ro: MitID
+  sk: MitID
+  sl: MitID
+  sv: MitID
+  see: digital identity
+
+SPID:
+  bg: SPID
+  cs: SPID
+  da: SPID
+  de: SPID
+  el: SPID
+  en: SPID
+  es: SPID
+  et: SPID
+  fi: SPID
+  fr: SPID
+  ga: SPID
+  hr: SPID
+  hu: SPID
+  it: SPID
+  lt: SPID
+  lv: SPID
+  mt: SPID
+  nl: SPID
+  pl: SPID
+  pt: SPID
+  ro: SPID
+  sk: SPID
+  sl: SPID
+  sv: SPID
+  see: digital identity
+
+Smart-ID:
+  bg: Smart-ID
+  cs: Smart-ID
+  da: Smart-ID
+  de: Smart-ID
+  el: Smart-ID
+  en: Smart-ID
+  es: Smart-ID
+  et: Smart-ID
+  fi: Smart-ID
+  fr: Smart-ID
+  ga: Smart-ID
+  hr: Smart-ID
+  hu: Smart-ID
+  it: Smart-ID
+  lt: Smart-ID
+  lv: Smart-ID
+  mt: Smart-ID
+  nl: Smart-ID
+  pl: Smart-ID
+  pt: Smart-ID
+  ro: Smart-ID
+  sk: Smart-ID
+  sl: Smart-ID
+  sv: Smart-ID
+  see: digital identity
 
 digital wallet:
-  bg: цифров портфейл, портфейл за цифрова самоличност, EUDI, портфейл в телефона
-  cs: digitální peněženka, peněženka digitální identity, eDoklady, EUDI, digitálních peněženek
-  da: digital tegnebog, identitetstegnebog, wallet, ID-tegnebog
-  de: digitale Brieftasche, EUDI-Wallet, Identitäts-Wallet, Wallet
-  el: ψηφιακό πορτοφόλι, πορτοφόλι ψηφιακής ταυτότητας, Gov.gr Wallet, wallet, πορτοφόλι κινητού
-  en: digital wallet, identity wallet, EUDI wallet, e-wallet, ?wallet, EU wallet
-  es: cartera digital, cartera de identidad digital, monedero digital, wallet, billetera digital, EUDI Wallet
-  et: digikukkur, identiteedikukkur, rahakott telefonis, digirahakott
-  fi: digitaalinen lompakko, digilompakko, identiteettilompakko, lompakkosovellus, wallet, lompakkosovelluksen
-  fr: portefeuille numérique, portefeuille d'identité numérique, EUDI Wallet, wallet, portefeuille électronique, porte-monnaie électronique
+  bg: цифров портфейл, портфейл в телефона
+  cs: digitální peněženka, digitálních peněženek
+  da: digital tegnebog, wallet
+  de: digitale Brieftasche, Wallet
+  el: ψηφιακό πορτοφόλι, wallet, πορτοφόλι κινητού
+  en: digital wallet, e-wallet, ?wallet
+  es: cartera digital, monedero digital, wallet, billetera digital
+  et: digikukkur, rahakott telefonis, digirahakott
+  fi: digitaalinen lompakko, digilompakko, lompakkosovellus, wallet, lompakkosovelluksen
+  fr: portefeuille numérique, wallet, portefeuille électronique
   ga: sparán digiteach, tiachóg digiteach
-  hr: digitalna lisnica, lisnica za digitalni identitet, EUDI, digitalni novčanik, mobilni novčanik
-  hu: digitális tárca, digitális személyiadat-tárca, wallet, e-tárca
-  it: portafoglio digitale, portafoglio di identità digitale, IT Wallet, wallet, EUDI Wallet
-  lt: skaitmeninė dėklė, skaitmeninės tapatybės dėklė, skaitmeninė piniginė, el. piniginė, piniginė telefone
-  lv: digitālais maks, digitālās identitātes maks, digitālais maciņš
-  mt: kartiera diġitali, kartiera tal-identità diġitali, wallet
-  nl: digitale portemonnee, identiteitsportemonnee, digitale portefeuille, wallet, ID-wallet
-  pl: portfel cyfrowy, portfel tożsamości cyfrowej, mObywatel, e-portfel, portfel elektroniczny, EUDI
-  pt: carteira digital, carteira de identidade digital, wallet, carteira eletrónica, EUDI Wallet
-  ro: portofel digital, portofel de identitate digitală, wallet, portofel electronic, EUDI Wallet
-  sk: digitálna peňaženka, peňaženka digitálnej identity, EUDI, doklady v mobile, digitálnych peňaženiek
-  sl: digitalna denarnica, denarnica za digitalno identiteto, EUDI, denarnica v telefonu
-  sv: digital plånbok, identitetsplånbok, wallet, EU-plånbok, identitetsplånböcker, EU-plånböcker
-  see: digital identity, verifiable credential
+  hr: digitalna lisnica, digitalni novčanik, mobilni novčanik
+  hu: digitális tárca, wallet, e-tárca
+  it: portafoglio digitale, wallet
+  lt: skaitmeninė dėklė, skaitmeninė piniginė, el. piniginė, piniginė telefone
+  lv: digitālais maks, digitālais maciņš
+  mt: kartiera diġitali, wallet
+  nl: digitale portemonnee, digitale portefeuille, wallet
+  pl: portfel cyfrowy, e-portfel, portfel elektroniczny
+  pt: carteira digital, wallet, carteira eletrónica
+  ro: portofel digital, wallet, portofel electronic
+  sk: digitálna peňaženka, digitálnych peňaženiek
+  sl: digitalna denarnica, denarnica v telefonu
+  sv: digital plånbok, wallet
+  see: digital identity, verifiable credential, identity wallet
+
+identity wallet:
+  bg: портфейл за цифрова самоличност, EUDI
+  cs: peněženka digitální identity, EUDI
+  da: identitetstegnebog, ID-tegnebog
+  de: EUDI-Wallet, Identitäts-Wallet
+  el: πορτοφόλι ψηφιακής ταυτότητας
+  en: identity wallet, EUDI wallet, EU wallet
+  es: cartera de identidad digital, EUDI Wallet
+  et: identiteedikukkur
+  fi: identiteettilompakko
+  fr: portefeuille d'identité numérique, EUDI Wallet
+  ga: sparán aitheantais digitigh
+  hr: lisnica za digitalni identitet, EUDI
+  hu: digitális személyiadat-tárca
+  it: portafoglio di identità digitale, EUDI Wallet
+  lt: skaitmeninės tapatybės dėklė
+  lv: digitālās identitātes maks
+  mt: kartiera tal-identità diġitali
+  nl: identiteitsportemonnee, ID-wallet
+  pl: portfel tożsamości cyfrowej, EUDI
+  pt: carteira de identidade digital, EUDI Wallet
+  ro: portofel de identitate digitală, EUDI Wallet
+  sk: peňaženka digitálnej identity, EUDI
+  sl: denarnica za digitalno identiteto, EUDI
+  sv: identitetsplånbok, EU-plånbok, identitetsplånböcker, EU-plånböcker
+  see: digital wallet, digital identity
 
 verifiable credential:
   bg: проверимо удостоверение, електронно удостоверение за атрибути
@@ -622,31 +1513,58 @@ verifiable credential:
   see: digital wallet, digital identity
 
 identity verification:
-  bg: проверка на самоличността, KYC, идентификация на клиент
-  cs: ověření identity, ověření klienta, KYC, prokázání totožnosti
-  da: identitetskontrol, identitetsverificering, identificere, legitimere, KYC
-  de: Identitätsprüfung, Identifizierung, Video-Ident, KYC, PostIdent, identifizieren, VideoIdent
-  el: εξακρίβωση ταυτότητας, ταυτοποίηση πελάτη, ταυτοποίηση χρήστη, KYC
-  en: identity verification, identity check, KYC, know your customer, ID check, ID verification, verify identity
-  es: verificación de identidad, comprobación de identidad, KYC, verificar identidad, identificación de clientes, acreditar identidad
+  bg: проверка на самоличността
+  cs: ověření identity, prokázání totožnosti
+  da: identitetskontrol, identitetsverificering, identificere, legitimere
+  de: Identitätsprüfung, Identifizierung, identifizieren
+  el: εξακρίβωση ταυτότητας, ταυτοποίηση χρήστη
+  en: identity verification, identity check, ID check, ID verification, verify identity
+  es: verificación de identidad, comprobación de identidad, verificar identidad, acreditar identidad
   et: isikusamasuse tuvastamine, isikutuvastus, isikusamasuse tuvastamise
-  fi: henkilöllisyyden varmistaminen, henkilöllisyyden todentaminen, tunnistaa henkilö, KYC, asiakkaan tunteminen
-  fr: vérification d'identité, contrôle d'identité, KYC, vérifier l'identité, pièce d'identité vérifiée
+  fi: henkilöllisyyden varmistaminen, henkilöllisyyden todentaminen, tunnistaa henkilö
+  fr: vérification d'identité, contrôle d'identité, vérifier l'identité, pièce d'identité vérifiée
   ga: fíorú aitheantais
-  hr: provjera identiteta, provjera klijenta, KYC, potvrda identiteta
-  hu: személyazonosság ellenőrzése, ügyfélazonosítás, ügyfél-átvilágítás, azonosítani, KYC, videós azonosítás
-  it: verifica dell'identità, identificazione del cliente, KYC, verificare identità, riconoscimento clienti
-  lt: tapatybės tikrinimas, kliento pažinimas
+  hr: provjera identiteta, potvrda identiteta
+  hu: személyazonosság ellenőrzése, azonosítani
+  it: verifica dell'identità, verificare identità
+  lt: tapatybės tikrinimas
   lv: identitātes pārbaude, identitātes verifikācija, identitātes pārbaužu
   mt: verifika tal-identità
-  nl: identiteitscontrole, identiteitsverificatie, KYC, legitimatie, identificeren, identificatie
-  pl: weryfikacja tożsamości, KYC, potwierdzenie tożsamości, sprawdzenie tożsamości
-  pt: verificação de identidade, KYC, verificar identidade, comprovar identidade, identificação de clientes
-  ro: verificarea identității, KYC, verific identitatea, identificare clienți
-  sk: overenie identity, overenie klienta, KYC
-  sl: preverjanje identitete, ugotavljanje istovetnosti, KYC
-  sv: identitetskontroll, identitetsverifiering, kundkännedom, identifiera, KYC, legitimering
-  see: digital identity, money laundering, age verification
+  nl: identiteitscontrole, identiteitsverificatie, legitimatie, identificeren, identificatie
+  pl: weryfikacja tożsamości, potwierdzenie tożsamości, sprawdzenie tożsamości
+  pt: verificação de identidade, verificar identidade, comprovar identidade
+  ro: verificarea identității, verific identitatea
+  sk: overenie identity
+  sl: preverjanje identitete, ugotavljanje istovetnosti
+  sv: identitetskontroll, identitetsverifiering, identifiera, legitimering
+  see: digital identity, money laundering, age verification, know your customer
+
+know your customer:
+  bg: KYC, идентификация на клиент
+  cs: ověření klienta, KYC
+  da: KYC
+  de: KYC
+  el: ταυτοποίηση πελάτη, KYC
+  en: KYC, know your customer
+  es: KYC, identificación de clientes
+  et: tunne oma klienti, KYC
+  fi: KYC, asiakkaan tunteminen
+  fr: KYC
+  ga: KYC
+  hr: provjera klijenta, KYC
+  hu: ügyfélazonosítás, ügyfél-átvilágítás, KYC
+  it: identificazione del cliente, KYC, riconoscimento clienti
+  lt: kliento pažinimas, KYC
+  lv: KYC
+  mt: KYC
+  nl: KYC
+  pl: KYC
+  pt: KYC, identificação de clientes
+  ro: KYC, identificare clienți
+  sk: overenie klienta, KYC
+  sl: KYC
+  sv: kundkännedom, KYC
+  see: identity verification, money laundering
 
 age verification:
   bg: проверка на възрастта
@@ -676,31 +1594,58 @@ age verification:
   see: identity verification, child protection online
 
 access control:
-  bg: контрол на достъпа, права за достъп, ?достъп
-  cs: řízení přístupu, přístupová práva, oprávnění, ?přístup, práva uživatelů
-  da: adgangskontrol, adgangsrettigheder, adgangsstyring, rettigheder til brugere, ?adgang, brugerrettigheder
-  de: Zugriffskontrolle, Zugriffsrechte, Berechtigung, Zugriffssteuerung, Zugriff
-  el: έλεγχος πρόσβασης, δικαιώματα πρόσβασης, εξουσιοδότηση
-  en: access control, access rights, permissions, authorization, user rights, user permissions
-  es: control de acceso, derechos de acceso, permisos de acceso, permisos de usuario, gestión de accesos
-  et: juurdepääsu kontroll, pääsuõigused, juurdepääsuõigus, juurdepääsuõigused
-  fi: pääsynhallinta, käyttöoikeudet, käyttövaltuus, käyttöoikeuksien hallinta, pääsyoikeus, käyttövaltuuden, pääsyoikeuden, pääsynvalvonta
-  fr: contrôle d'accès, droits d'accès, habilitation
-  ga: rialú rochtana, cearta rochtana
-  hr: kontrola pristupa, prava pristupa, ?pristup, ovlasti, dozvole pristupa
-  hu: hozzáférés-szabályozás, hozzáférési jogosultság, hozzáférés-vezérlés, jogosultság, hozzáférés
-  it: controllo degli accessi, diritti di accesso, controllo accessi, permessi di accesso, permessi utente
-  lt: prieigos kontrolė, prieigos teisės, vartotojų teisės sistemoje
-  lv: piekļuves kontrole, piekļuves tiesības
-  mt: kontroll tal-aċċess, drittijiet ta' aċċess
-  nl: toegangscontrole, toegangsrechten, toegangsbeheer, rechten beheren, autorisatie
-  pl: kontrola dostępu, uprawnienia dostępu, prawa dostępu, ?dostęp, uprawnienia
-  pt: controlo de acesso, controle de acesso, permissões de acesso, permissões de utilizador
-  ro: controlul accesului, drepturi de acces, permisiuni
-  sk: riadenie prístupu, prístupové práva, kontrola prístupu, ?prístup, oprávnenie
-  sl: nadzor dostopa, pravice dostopa, dostopne pravice, ?dostop, pravice uporabnikov
-  sv: åtkomstkontroll, åtkomsträttigheter, behörighetsstyrning, ?behörighet, åtkomst
-  see: identity management, authentication, privileged access
+  bg: контрол на достъпа, управление на достъпа
+  cs: řízení přístupu
+  da: adgangskontrol, adgangsstyring
+  de: Zugriffskontrolle, Zugriffssteuerung
+  el: έλεγχος πρόσβασης, εξουσιοδότηση
+  en: access control, authorization
+  es: control de acceso, gestión de accesos
+  et: juurdepääsu kontroll
+  fi: pääsynhallinta, käyttöoikeuksien hallinta, pääsynvalvonta
+  fr: contrôle d'accès, gestion des accès
+  ga: rialú rochtana
+  hr: kontrola pristupa
+  hu: hozzáférés-szabályozás, hozzáférés-vezérlés, jogosultságkezelés
+  it: controllo degli accessi, controllo accessi
+  lt: prieigos kontrolė
+  lv: piekļuves kontrole
+  mt: kontroll tal-aċċess
+  nl: toegangscontrole, toegangsbeheer, rechten beheren, autorisatie
+  pl: kontrola dostępu, zarządzanie dostępem
+  pt: controlo de acesso, controle de acesso, gestão de acessos
+  ro: controlul accesului
+  sk: riadenie prístupu, kontrola prístupu
+  sl: nadzor dostopa
+  sv: åtkomstkontroll, behörighetsstyrning
+  see: identity management, authentication, privileged access, access rights
+
+access rights:
+  bg: права за достъп
+  cs: přístupová práva, oprávnění, práva uživatelů
+  da: adgangsrettigheder, rettigheder til brugere, brugerrettigheder
+  de: Zugriffsrechte, Berechtigung
+  el: δικαιώματα πρόσβασης
+  en: access rights, permissions, user rights, user permissions
+  es: derechos de acceso, permisos de acceso, permisos de usuario
+  et: pääsuõigused, juurdepääsuõigus, juurdepääsuõigused
+  fi: käyttöoikeudet, käyttövaltuus, pääsyoikeus, käyttövaltuuden, pääsyoikeuden
+  fr: droits d'accès, habilitation
+  ga: cearta rochtana
+  hr: prava pristupa, ovlasti, dozvole pristupa
+  hu: hozzáférési jogosultság, jogosultság
+  it: diritti di accesso, permessi di accesso, permessi utente
+  lt: prieigos teisės, vartotojų teisės sistemoje
+  lv: piekļuves tiesības
+  mt: drittijiet ta' aċċess
+  nl: toegangsrechten
+  pl: uprawnienia dostępu, prawa dostępu, uprawnienia
+  pt: permissões de acesso, permissões de utilizador
+  ro: drepturi de acces, permisiuni
+  sk: prístupové práva, oprávnenie
+  sl: pravice dostopa, dostopne pravice, pravice uporabnikov
+  sv: åtkomsträttigheter, ?behörighet
+  see: access control, user management
 
 privileged access:
   bg: привилегирован достъп, администраторски достъп
@@ -712,7 +1657,7 @@ privileged access:
   es: acceso privilegiado, acceso de administrador
   et: privilegeeritud juurdepääs, administraatori juurdepääs
   fi: etuoikeutettu pääsy, pääkäyttäjäoikeudet
-  fr: accès à privilèges, comptes à privilèges, bastion d'administration
+  fr: accès à privilèges, comptes à privilèges
   ga: rochtain phribhléideach
   hr: povlašteni pristup, administratorski pristup
   hu: kiemelt hozzáférés, rendszergazdai hozzáférés
@@ -730,85 +1675,166 @@ privileged access:
   see: access control
 
 door access system:
-  bg: контрол на физическия достъп, система за достъп до сгради, карта за достъп, чип за вход
-  cs: přístupový systém, vstupní systém, vstupní karta, elektronický vrátný, turniket
-  da: adgangskontrolsystem, adgangskort, nøgle, nøglebrik, adgangsbrik
-  de: Zutrittskontrolle, Schließanlage, Zutrittssystem, ?Schlüssel, Türöffner, Zutritt, Schlüsselkarte
-  el: σύστημα ελέγχου εισόδου, κάρτα εισόδου
-  en: door access system, physical access control, key card, door lock, turnstile, door entry system, keycard
-  es: control de acceso físico, tarjeta de acceso, cerradura, torno de acceso
-  et: läbipääsusüsteem, uksekaart, ukselukk, uksekaardi, ukseluku
-  fi: kulunvalvonta, kulkukortti, lukitusjärjestelmä, avain, avaimet, lukko, kulkuavain
-  fr: contrôle d'accès physique, badge d'accès, serrure, ?badge, contrôle des entrées
-  ga: rialú rochtana fisicí, cárta rochtana, glas dorais
-  hr: sustav kontrole ulaza, pristupna kartica, kartica za vrata, kontrola ulaska
-  hu: beléptetőrendszer, beléptető rendszer, belépőkártya, kulcs, ?zár, beléptetés, beléptetőkártya
-  it: controllo accessi fisico, badge di accesso, serratura, ?badge, badges, ?tornello
+  bg: контрол на физическия достъп, система за достъп до сгради
+  cs: přístupový systém, vstupní systém
+  da: adgangskontrolsystem
+  de: Zutrittskontrolle, Zutrittssystem, Zutritt
+  el: σύστημα ελέγχου εισόδου
+  en: door access system, physical access control, door entry system
+  es: control de acceso físico
+  et: läbipääsusüsteem
+  fi: kulunvalvonta
+  fr: contrôle d'accès physique, contrôle des entrées
+  ga: rialú rochtana fisicí
+  hr: sustav kontrole ulaza, kontrola ulaska
+  hu: beléptetőrendszer, beléptető rendszer, beléptetés
+  it: controllo accessi fisico
   lt: įeigos kontrolė, praėjimo kontrolė
   lv: caurlaižu sistēma, ieejas kontrole
-  mt: kontroll tad-dħul, serratura
-  nl: toegangssysteem, toegangspas, deurslot, sleutel, toegangspoort, toegangspassen
-  pl: system kontroli wejścia, karta wejściowa, zamek do drzwi, karta dostępu, bramka wejściowa, bramek wejściowych
-  pt: controlo de entradas, cartão de acesso, fechadura, torniquete, cartões de acesso
-  ro: control acces fizic, cartelă de acces, încuietoare, cartele de acces, turnichet, încuietori
-  sk: prístupový systém, vstupná karta, vstupný systém
-  sl: sistem pristopne kontrole, pristopna kontrola, vstopna kartica, vstopni sistem, kartica za vrata
-  sv: passersystem, passerkort, dörrlås, nyckel, nycklar
-  see: alarm system, building security
+  mt: kontroll tad-dħul
+  nl: toegangssysteem
+  pl: system kontroli wejścia
+  pt: controlo de entradas
+  ro: control acces fizic
+  sk: prístupový systém, vstupný systém
+  sl: sistem pristopne kontrole, pristopna kontrola, vstopni sistem
+  sv: passersystem
+  see: alarm system, building security, key card, turnstile
+
+key card:
+  bg: карта за достъп, чип за вход
+  cs: vstupní karta
+  da: adgangskort, nøglebrik, adgangsbrik
+  de: Schlüsselkarte
+  el: κάρτα εισόδου
+  en: key card, keycard
+  es: tarjeta de acceso
+  et: uksekaart, uksekaardi
+  fi: kulkukortti, kulkuavain
+  fr: badge d'accès
+  ga: cárta rochtana
+  hr: pristupna kartica, kartica za vrata
+  hu: belépőkártya, beléptetőkártya
+  it: badge di accesso
+  lt: įeigos kortelė
+  lv: piekļuves karte
+  mt: karta tal-aċċess
+  nl: toegangspas, toegangspassen
+  pl: karta wejściowa, karta dostępu
+  pt: cartão de acesso, cartões de acesso
+  ro: cartelă de acces, cartele de acces
+  sk: vstupná karta
+  sl: vstopna kartica, kartica za vrata
+  sv: passerkort
+  see: door access system, smart card
 
 biometrics:
-  bg: биометрия, биометрични данни, пръстов отпечатък, пръстови отпечатъци, биометричен
-  cs: biometrie, biometrické údaje, otisk prstu, biometrický, snímání obličeje
-  da: biometri, biometriske data, fingeraftryk, fingeraftryksscanner, ansigtsscanning
-  de: Biometrie, biometrische Daten, Fingerabdruck, biometrisch
-  el: βιομετρία, βιομετρικά δεδομένα, δακτυλικό αποτύπωμα, βιομετρικός
-  en: biometrics, biometric data, fingerprint, iris scan
-  es: biometría, datos biométricos, huella dactilar, biométrico, huellas dactilares, huella digital
-  et: biomeetria, biomeetrilised andmed, sõrmejälg
-  fi: biometriikka, biometriset tiedot, sormenjälki, sormenjäljet, sormenjälkitunnistin, sormenjälkitunnistimen
-  fr: biométrie, données biométriques, empreinte digitale
-  ga: bithmhéadracht, sonraí bithmhéadracha, méarlorg
-  hr: biometrija, biometrijski podaci, otisak prsta, otisci prstiju, otisci, biometrijski
-  hu: biometria, biometrikus adatok, ujjlenyomat, ujjlenyomatok, ujjlenyomat-olvasó, biometriák
-  it: biometria, dati biometrici, impronta digitale
-  lt: biometrija, biometriniai duomenys, piršto atspaudas, pirštų antspaudai
-  lv: biometrija, biometriskie dati, pirkstu nospiedums
-  mt: bijometrija, data bijometrika, marka tas-swaba', fingerprint
-  nl: biometrie, biometrische gegevens, vingerafdruk, irisscan
-  pl: biometria, dane biometryczne, odcisk palca, biometryczny, skan twarzy
-  pt: biometria, dados biométricos, impressão digital, impressões digitais
-  ro: biometrie, date biometrice, amprentă digitală, amprente
-  sk: biometria, biometrické údaje, odtlačok prsta, odtlačky prstov, biometrický, biometrií
-  sl: biometrija, biometrični podatki, prstni odtis, biometrični
-  sv: biometri, biometriska uppgifter, fingeravtryck, irisavläsning
-  see: face recognition, authentication
+  bg: биометрия, биометрични данни, биометричен
+  cs: biometrie, biometrické údaje, biometrický
+  da: biometri, biometriske data
+  de: Biometrie, biometrische Daten, biometrisch
+  el: βιομετρία, βιομετρικά δεδομένα, βιομετρικός
+  en: biometrics, biometric data
+  es: biometría, datos biométricos, biométrico
+  et: biomeetria, biomeetrilised andmed
+  fi: biometriikka, biometriset tiedot
+  fr: biométrie, données biométriques
+  ga: bithmhéadracht, sonraí bithmhéadracha
+  hr: biometrija, biometrijski podaci, biometrijski
+  hu: biometria, biometrikus adatok, biometriák
+  it: biometria, dati biometrici
+  lt: biometrija, biometriniai duomenys
+  lv: biometrija, biometriskie dati
+  mt: bijometrija, data bijometrika
+  nl: biometrie, biometrische gegevens
+  pl: biometria, dane biometryczne, biometryczny
+  pt: biometria, dados biométricos
+  ro: biometrie, date biometrice
+  sk: biometria, biometrické údaje, biometrický, biometrií
+  sl: biometrija, biometrični podatki, biometrični
+  sv: biometri, biometriska uppgifter
+  see: face recognition, authentication, fingerprint
+
+fingerprint:
+  bg: пръстов отпечатък, пръстови отпечатъци
+  cs: otisk prstu
+  da: fingeraftryk
+  de: Fingerabdruck
+  el: δακτυλικό αποτύπωμα
+  en: fingerprint
+  es: huella dactilar, huellas dactilares, huella digital
+  et: sõrmejälg
+  fi: sormenjälki, sormenjäljet
+  fr: empreinte digitale
+  ga: méarlorg
+  hr: otisak prsta, otisci prstiju, otisci
+  hu: ujjlenyomat, ujjlenyomatok
+  it: impronta digitale
+  lt: piršto atspaudas, pirštų antspaudai
+  lv: pirkstu nospiedums
+  mt: marka tas-swaba', fingerprint
+  nl: vingerafdruk
+  pl: odcisk palca
+  pt: impressão digital, impressões digitais
+  ro: amprentă digitală, amprente
+  sk: odtlačok prsta, odtlačky prstov
+  sl: prstni odtis
+  sv: fingeravtryck
+  see: biometrics
 
 firewall:
   bg: защитна стена, файъруол, firewall
-  cs: firewall, brána firewall, UTM
+  cs: firewall, brána firewall
   da: firewall
-  de: Firewall, Web Application Firewall
+  de: Firewall
   el: τείχος προστασίας, firewall
-  en: firewall, web application firewall, WAF
-  es: cortafuegos, firewall, firewalls, WAF
+  en: firewall
+  es: cortafuegos, firewall, firewalls
   et: tulemüür, firewall, firewalli
   fi: palomuuri, firewall
-  fr: pare-feu, pare-feu applicatif, firewall, parefeu, WAF
+  fr: pare-feu, firewall, parefeu
   ga: balla dóiteáin, firewall
   hr: vatrozid, firewall
   hu: tűzfal, firewall
-  it: firewall, parete tagliafuoco, WAF, firewall aziendale
+  it: firewall, parete tagliafuoco, firewall aziendale
   lt: ugniasienė, užkarda, firewall
   lv: ugunsmūris, firewall
   mt: firewall, ħajt tan-nar
   nl: firewall
-  pl: zapora sieciowa, firewall, zapora ogniowa, ?zapora, UTM
-  pt: firewall, barreira de segurança, firewalls, WAF
-  ro: paravan de protecție, firewall, firewall-uri, WAF
-  sk: firewall, brána firewall, UTM
+  pl: zapora sieciowa, firewall, zapora ogniowa, ?zapora
+  pt: firewall, barreira de segurança, firewalls
+  ro: paravan de protecție, firewall, firewall-uri
+  sk: firewall, brána firewall
   sl: požarni zid, firewall, požarni zidovi
   sv: brandvägg, firewall
-  see: network security
+  see: network security, web application firewall
+
+web application firewall:
+  bg: web application firewall, WAF
+  cs: web application firewall, WAF
+  da: web application firewall, WAF
+  de: web application firewall, WAF
+  el: web application firewall, WAF
+  en: web application firewall, WAF
+  es: web application firewall, WAF
+  et: web application firewall, WAF
+  fi: web application firewall, WAF
+  fr: web application firewall, WAF
+  ga: web application firewall, WAF
+  hr: web application firewall, WAF
+  hu: web application firewall, WAF
+  it: web application firewall, WAF
+  lt: web application firewall, WAF
+  lv: web application firewall, WAF
+  mt: web application firewall, WAF
+  nl: web application firewall, WAF
+  pl: web application firewall, WAF
+  pt: web application firewall, WAF
+  ro: web application firewall, WAF
+  sk: web application firewall, WAF
+  sl: web application firewall, WAF
+  sv: web application firewall, WAF
+  see: firewall, web security
 
 network security:
   bg: мрежова сигурност, сигурност на мрежата
@@ -865,58 +1891,139 @@ cloud security:
   see: cybersecurity, cloud computing
 
 email security:
-  bg: защита на електронната поща, спам филтър, спам, нежелана поща, антиспам
-  cs: zabezpečení e-mailu, antispam, spam, spam filtr, nevyžádaná pošta
-  da: e-mailsikkerhed, spamfilter, spam, spammail, uønsket mail, junkmail, spamfiltre
-  de: E-Mail-Sicherheit, Spamfilter, Spam, Spam-Mails, Spamschutz
-  el: ασφάλεια ηλεκτρονικού ταχυδρομείου, φίλτρο ανεπιθύμητων, ανεπιθύμητη αλληλογραφία, spam
-  en: email security, spam filter, spam, junk mail, anti-spam, antispam
-  es: seguridad del correo electrónico, filtro antispam, correo no deseado, spam, antispam, correo basura
-  et: e-posti turvalisus, rämpspost, rämpspostifilter, spämm, spam, rämpsposti
-  fi: sähköpostin tietoturva, roskapostisuodatin, roskaposti, spam, roskapostit, roskapostisuodattimen
-  fr: sécurité de la messagerie, antispam, pourriel, spam, anti-spam, indésirables, filtre antispam
-  ga: slándáil ríomhphoist, turscar, scagaire turscair, spam
-  hr: sigurnost e-pošte, neželjena pošta, filtar neželjene pošte, spam, antispam
-  hu: e-mail biztonság, levélszemét, spamszűrő, spam, kéretlen levél
-  it: sicurezza della posta elettronica, antispam, spam, anti spam, posta indesiderata, filtro antispam
-  lt: el. pašto saugumas, brukalas, brukalo filtras, spam, šlamštas
-  lv: e-pasta drošība, surogātpasts, spams, mēstules
-  mt: sigurtà tal-email, spam
-  nl: e-mailbeveiliging, spamfilter, spam, spammail, ongewenste mail
-  pl: bezpieczeństwo poczty elektronicznej, filtr antyspamowy, spam, antyspam, filtr spamu, niechciane maile
-  pt: segurança de correio eletrónico, antispam, spam, anti-spam, correio não solicitado
-  ro: securitatea e-mailului, filtru antispam, spam, antispam, spamuri, mesaje nedorite
-  sk: zabezpečenie e-mailu, antispam, spam, spam filter, nevyžiadaná pošta
-  sl: varnost e-pošte, neželena pošta, filter neželene pošte, spam, antispam
-  sv: e-postsäkerhet, skräppost, skräppostfilter, spam, spamfilter, skräpmejl
-  see: phishing, email
+  bg: защита на електронната поща
+  cs: zabezpečení e-mailu
+  da: e-mailsikkerhed
+  de: E-Mail-Sicherheit
+  el: ασφάλεια ηλεκτρονικού ταχυδρομείου
+  en: email security
+  es: seguridad del correo electrónico
+  et: e-posti turvalisus
+  fi: sähköpostin tietoturva
+  fr: sécurité de la messagerie
+  ga: slándáil ríomhphoist
+  hr: sigurnost e-pošte
+  hu: e-mail biztonság
+  it: sicurezza della posta elettronica
+  lt: el. pašto saugumas
+  lv: e-pasta drošība
+  mt: sigurtà tal-email
+  nl: e-mailbeveiliging
+  pl: bezpieczeństwo poczty elektronicznej
+  pt: segurança de correio eletrónico
+  ro: securitatea e-mailului
+  sk: zabezpečenie e-mailu
+  sl: varnost e-pošte
+  sv: e-postsäkerhet
+  see: phishing, email, spam, spam filter
+
+spam:
+  bg: спам, нежелана поща
+  cs: spam, nevyžádaná pošta
+  da: spam, spammail, uønsket mail, junkmail
+  de: Spam, Spam-Mails
+  el: ανεπιθύμητη αλληλογραφία, spam
+  en: spam, junk mail
+  es: correo no deseado, spam, correo basura
+  et: rämpspost, spämm, spam
+  fi: roskaposti, spam, roskapostit
+  fr: pourriel, spam, indésirables
+  ga: turscar, spam
+  hr: neželjena pošta, spam
+  hu: levélszemét, spam, kéretlen levél
+  it: spam, posta indesiderata
+  lt: brukalas, spam, šlamštas
+  lv: surogātpasts, spams, mēstules
+  mt: spam
+  nl: spam, spammail, ongewenste mail
+  pl: spam, niechciane maile
+  pt: spam, correio não solicitado
+  ro: spam, spamuri, mesaje nedorite
+  sk: spam, nevyžiadaná pošta
+  sl: neželena pošta, spam
+  sv: skräppost, spam, skräpmejl
+  see: email security, spam filter
+
+spam filter:
+  bg: спам филтър, антиспам
+  cs: antispam, spam filtr
+  da: spamfilter, spamfiltre
+  de: Spamfilter, Spamschutz
+  el: φίλτρο ανεπιθύμητων
+  en: spam filter, anti-spam, antispam
+  es: filtro antispam, antispam
+  et: rämpspostifilter
+  fi: roskapostisuodatin, roskapostisuodattimen
+  fr: antispam, anti-spam, filtre antispam
+  ga: scagaire turscair
+  hr: filtar neželjene pošte, antispam
+  hu: spamszűrő
+  it: antispam, anti spam, filtro antispam
+  lt: brukalo filtras
+  lv: surogātpasta filtrs
+  mt: filtru tal-ispam
+  nl: spamfilter
+  pl: filtr antyspamowy, antyspam, filtr spamu
+  pt: antispam, anti-spam
+  ro: filtru antispam, antispam
+  sk: antispam, spam filter
+  sl: filter neželene pošte, antispam
+  sv: skräppostfilter, spamfilter
+  see: email security, spam
 
 endpoint security:
-  bg: защита на крайни устройства, EDR, защита на компютър
-  cs: ochrana koncových zařízení, zabezpečení koncových bodů, EDR, ochrana počítače
+  bg: защита на крайни устройства, защита на компютър
+  cs: ochrana koncových zařízení, zabezpečení koncových bodů, ochrana počítače
   da: endpointsikkerhed, enhedssikkerhed
   de: Endpoint-Security, Endgeräteschutz, Endpunktsicherheit
-  el: προστασία τερματικών συσκευών, ασφάλεια τερματικών, EDR
-  en: endpoint security, endpoint protection, EDR
-  es: seguridad de dispositivos, protección de endpoints, seguridad del puesto de trabajo, EDR, protección de equipos
+  el: προστασία τερματικών συσκευών, ασφάλεια τερματικών
+  en: endpoint security, endpoint protection
+  es: seguridad de dispositivos, protección de endpoints, seguridad del puesto de trabajo, protección de equipos
   et: lõppseadmete turve, lõppseadmete kaitse, lõppseadmete turbe
   fi: päätelaitteiden suojaus, päätelaiteturvallisuus, päätelaiteturvallisuuden
-  fr: sécurité des terminaux, protection des terminaux, EDR
+  fr: sécurité des terminaux, protection des terminaux
   ga: slándáil críochphointí
-  hr: zaštita krajnjih uređaja, zaštita krajnjih točaka, EDR, zaštita računala
+  hr: zaštita krajnjih uređaja, zaštita krajnjih točaka, zaštita računala
   hu: végpontvédelem, végpontbiztonság, végpontvédelmi
-  it: sicurezza degli endpoint, protezione dei dispositivi, EDR, sicurezza dispositivi
+  it: sicurezza degli endpoint, protezione dei dispositivi, sicurezza dispositivi
   lt: galinių įrenginių apsauga
   lv: galiekārtu aizsardzība, galapunktu drošība
   mt: sigurtà tal-apparat
   nl: endpointbeveiliging, apparaatbeveiliging
-  pl: ochrona punktów końcowych, ochrona urządzeń końcowych, EDR, ochrona komputera
-  pt: segurança de dispositivos, proteção de terminais, EDR, proteção de computadores
-  ro: securitatea dispozitivelor, protecția dispozitivelor finale, EDR, protecție calculatoare
-  sk: ochrana koncových zariadení, zabezpečenie koncových bodov, EDR, ochrana počítača
-  sl: zaščita končnih naprav, varnost končnih točk, EDR, zaščita računalnika
+  pl: ochrona punktów końcowych, ochrona urządzeń końcowych, ochrona komputera
+  pt: segurança de dispositivos, proteção de terminais, proteção de computadores
+  ro: securitatea dispozitivelor, protecția dispozitivelor finale, protecție calculatoare
+  sk: ochrana koncových zariadení, zabezpečenie koncových bodov, ochrana počítača
+  sl: zaščita končnih naprav, varnost končnih točk, zaščita računalnika
   sv: klientskydd, slutpunktsskydd, enhetssäkerhet
-  see: antivirus, cybersecurity
+  see: antivirus, cybersecurity, endpoint detection and response
+
+endpoint detection and response:
+  bg: endpoint detection and response, ?EDR
+  cs: endpoint detection and response, ?EDR
+  da: endpoint detection and response, ?EDR
+  de: endpoint detection and response, ?EDR
+  el: endpoint detection and response, ?EDR
+  en: endpoint detection and response, ?EDR
+  es: endpoint detection and response, ?EDR
+  et: endpoint detection and response, ?EDR
+  fi: endpoint detection and response, ?EDR
+  fr: endpoint detection and response, ?EDR
+  ga: endpoint detection and response, ?EDR
+  hr: endpoint detection and response, ?EDR
+  hu: endpoint detection and response, ?EDR
+  it: endpoint detection and response, ?EDR
+  lt: endpoint detection and response, ?EDR
+  lv: endpoint detection and response, ?EDR
+  mt: endpoint detection and response, ?EDR
+  nl: endpoint detection and response, ?EDR
+  pl: endpoint detection and response, ?EDR
+  pt: endpoint detection and response, ?EDR
+  ro: endpoint detection and response, ?EDR
+  sk: endpoint detection and response, ?EDR
+  sl: endpoint detection and response, ?EDR
+  sv: endpoint detection and response, ?EDR
+  see: endpoint security, intrusion detection
 
 antivirus:
   bg: антивирус, антивирусна програма, антивирусна защита, антивирусен, антивирусни
@@ -924,107 +2031,188 @@ antivirus:
   da: antivirus, antivirusprogram, virusbeskyttelse, virusprogram, virusscanner
   de: Virenschutz, Antivirus, Virenscanner, Antivirenprogramm, Virenschutzprogramm, Antivirensoftware, Virenscan
   el: πρόγραμμα προστασίας από ιούς, λογισμικό κατά των ιών, antivirus, αντιιικό, αντιικό, προστασία από ιούς
-  en: antivirus, virus scanner, virus protection, anti-malware, anti-virus, free antivirus
-  es: antivirus, programa antivirus, antivirus gratis, anti virus
+  en: antivirus, virus scanner, virus protection, anti-malware, anti-virus
+  es: antivirus, programa antivirus, anti virus
   et: viirusetõrje, viirusetõrjeprogramm, antiviirus, viirusekaitse
-  fi: virustorjunta, virustorjuntaohjelma, virusturva, antivirus, virustarkistus, F-Secure, antiviruksen
-  fr: antivirus, logiciel antivirus, anti-virus, antivirus gratuit
+  fi: virustorjunta, virustorjuntaohjelma, virusturva, antivirus, virustarkistus, antiviruksen
+  fr: antivirus, logiciel antivirus, anti-virus
   ga: frithvíreas, bogearraí frithvíreas, antaivíreas, frithvíris, antaivíris
   hr: antivirus, antivirusni program, antivirusna zaštita, zaštita od virusa
   hu: vírusirtó, víruskereső, vírusvédelem, antivírus, vírusirtó program, vírusvédelmi
-  it: antivirus, programma antivirus, antivirus gratis, anti-virus
+  it: antivirus, programma antivirus, anti-virus
   lt: antivirusinė programa, antivirusas, antivirusinė, apsauga nuo virusų
   lv: antivīruss, pretvīrusu programma
   mt: antivirus, anti-virus, protezzjoni kontra viruses
   nl: antivirus, virusscanner, virusbescherming, antivirussoftware, virusscan, antivirusprogramma
   pl: antywirus, program antywirusowy, ochrona antywirusowa
-  pt: antivírus, programa antivírus, antivírus grátis, anti-vírus
-  ro: antivirus, program antivirus, antivirus gratuit
+  pt: antivírus, programa antivírus, anti-vírus
+  ro: antivirus, program antivirus
   sk: antivírus, antivírusový program, antivir
   sl: protivirusni program, protivirusna zaščita, antivirus, antivirusni program, protivirusni
   sv: antivirus, virusskydd, antivirusprogram, virusprogram, antivirusprogrammet, viruskontroll
   see: malware, endpoint security
 
 malware:
-  bg: зловреден софтуер, злонамерен софтуер, компютърен вирус, malware, троянец, вирус в компютъра, троянци
-  cs: malware, škodlivý software, počítačový virus, viry v počítači, trojan, zavirovaný počítač
-  da: malware, skadelig software, computervirus, virus på computer, trojansk hest, trojaner
-  de: Schadsoftware, Malware, Computervirus, Trojaner, Schadprogramm, Computerviren
-  el: κακόβουλο λογισμικό, ιός υπολογιστών, malware, trojan
-  en: malware, malicious software, computer virus, trojan
-  es: programa malicioso, malware, virus informático, software malicioso, troyano, virus de ordenador, malware móvil
-  et: pahavara, kurivara, arvutiviirus, troojalane, troojalase
-  fi: haittaohjelma, tietokonevirus, troijalainen, virus tietokoneessa, malware, tietokoneviruksen, troijalaisen
-  fr: logiciel malveillant, maliciel, virus informatique, malware, cheval de Troie
-  ga: bogearraí mailíseacha, víreas ríomhaire, víris ríomhaire, mailísí
-  hr: zlonamjerni softver, računalni virus, zloćudni softver, malware, trojanac, virus na računalu, trojanca
-  hu: rosszindulatú szoftver, kártevő szoftver, számítógépes vírus, trójai, malware, vírus a gépen, kártevő
-  it: malware, software dannoso, virus informatico, trojan, virus computer, software malevolo
-  lt: kenkimo programa, kenkėjiška programa, kompiuterių virusas, virusai kompiuteryje, Trojos arklys
-  lv: ļaunprogrammatūra, ļaunatūra, datorvīruss, vīruss datorā, trojietis
-  mt: malware, softwer malizzjuż, virus tal-kompjuter, softwer malizzjuż virus, viruses tal-kompjuter, trojan
-  nl: malware, schadelijke software, computervirus, virussen op computer, trojan, virus computer
-  pl: złośliwe oprogramowanie, malware, wirus komputerowy, wirus w komputerze, trojan
-  pt: programa malicioso, malware, vírus informático, trojan, software malicioso, vírus no computador
-  ro: malware, program malițios, virus informatic, troian, virus calculator
-  sk: škodlivý softvér, malvér, počítačový vírus, malware, trojan, vírus v počítači
-  sl: zlonamerna programska oprema, zlonamerna koda, računalniški virus, malware, trojanec, virus v računalniku, virusi na računalniku
-  sv: skadlig programvara, skadlig kod, datavirus, sabotageprogram, trojan, datorvirus, malware
-  see: ransomware, antivirus, cyberattack
+  bg: зловреден софтуер, злонамерен софтуер, malware
+  cs: malware, škodlivý software
+  da: malware, skadelig software
+  de: Schadsoftware, Malware, Schadprogramm
+  el: κακόβουλο λογισμικό, malware
+  en: malware, malicious software
+  es: programa malicioso, malware, software malicioso
+  et: pahavara, kurivara
+  fi: haittaohjelma, malware
+  fr: logiciel malveillant, maliciel, malware
+  ga: bogearraí mailíseacha, mailísí
+  hr: zlonamjerni softver, zloćudni softver, malware
+  hu: rosszindulatú szoftver, kártevő szoftver, malware
+  it: malware, software dannoso, software malevolo
+  lt: kenkimo programa, kenkėjiška programa
+  lv: ļaunprogrammatūra, ļaunatūra
+  mt: malware, softwer malizzjuż
+  nl: malware, schadelijke software
+  pl: złośliwe oprogramowanie, malware
+  pt: programa malicioso, malware, software malicioso
+  ro: malware, program malițios
+  sk: škodlivý softvér, malvér, malware
+  sl: zlonamerna programska oprema, zlonamerna koda, malware
+  sv: skadlig programvara, skadlig kod, sabotageprogram, malware
+  see: ransomware, antivirus, cyberattack, computer virus
+
+computer virus:
+  bg: компютърен вирус, вирус в компютъра
+  cs: počítačový virus, viry v počítači, zavirovaný počítač
+  da: computervirus, virus på computer
+  de: Computervirus, Computerviren
+  el: ιός υπολογιστών
+  en: computer virus
+  es: virus informático, virus de ordenador
+  et: arvutiviirus
+  fi: tietokonevirus, virus tietokoneessa, tietokoneviruksen
+  fr: virus informatique
+  ga: víreas ríomhaire, víris ríomhaire
+  hr: računalni virus, virus na računalu
+  hu: számítógépes vírus, vírus a gépen
+  it: virus informatico, virus computer
+  lt: kompiuterių virusas, virusai kompiuteryje
+  lv: datorvīruss, vīruss datorā
+  mt: virus tal-kompjuter, viruses tal-kompjuter
+  nl: computervirus, virussen op computer, virus computer
+  pl: wirus komputerowy, wirus w komputerze
+  pt: vírus informático, vírus no computador
+  ro: virus informatic, virus calculator
+  sk: počítačový vírus, vírus v počítači
+  sl: računalniški virus, virus v računalniku, virusi na računalniku
+  sv: datavirus, datorvirus
+  see: malware, antivirus
+
+trojan:
+  bg: троянец, троянци
+  cs: trojan
+  da: trojansk hest, trojaner
+  de: Trojaner
+  el: trojan
+  en: trojan
+  es: troyano
+  et: troojalane, troojalase
+  fi: troijalainen, troijalaisen
+  fr: cheval de Troie
+  ga: capall Traíoch
+  hr: trojanac, trojanca
+  hu: trójai
+  it: trojan
+  lt: Trojos arklys
+  lv: trojietis
+  mt: trojan
+  nl: trojan
+  pl: trojan
+  pt: trojan
+  ro: troian
+  sk: trojan
+  sl: trojanec
+  sv: trojan
+  see: malware
 
 ransomware:
-  bg: софтуер за откуп, рансъмуер, криптовирус, ransomware, заключени файлове, откуп
-  cs: ransomware, vyděračský software, výkupné, zašifrované soubory
-  da: ransomware, afpresningssoftware, løsesum, løsepenge
-  de: Ransomware, Erpressungstrojaner, Lösegeldforderung, Erpressersoftware, Lösegeld, Verschlüsselungstrojaner
+  bg: софтуер за откуп, рансъмуер, криптовирус, ransomware
+  cs: ransomware, vyděračský software
+  da: ransomware, afpresningssoftware
+  de: Ransomware, Erpressungstrojaner, Erpressersoftware, Verschlüsselungstrojaner
   el: λυτρισμικό, ransomware
-  en: ransomware, ransom, data held hostage, ransom attack
-  es: ransomware, programa de secuestro, secuestro de datos, rescate de datos
+  en: ransomware, ransom attack
+  es: ransomware, programa de secuestro, secuestro de datos
   et: lunavara, ransomware
-  fi: kiristysohjelma, kiristyshaittaohjelma, lunnaat, ransomware, lunnasohjelma
-  fr: rançongiciel, ransomware, rançon informatique
+  fi: kiristysohjelma, kiristyshaittaohjelma, ransomware, lunnasohjelma
+  fr: rançongiciel, ransomware
   ga: bogearraí éirice, ransomware
-  hr: ucjenjivački softver, ransomware, otkupnina, zaključane datoteke
-  hu: zsarolóvírus, zsarolóprogram, váltságdíj, ransomware, zsarolóprogramok
-  it: ransomware, virus del riscatto, riscatto informatico, ransom
+  hr: ucjenjivački softver, ransomware
+  hu: zsarolóvírus, zsarolóprogram, ransomware, zsarolóprogramok
+  it: ransomware, virus del riscatto
   lt: išpirkos reikalaujanti programa, išpirkos virusas, ransomware
   lv: izspiedējvīruss, šifrējošais izspiedējvīruss, ransomware, izspiedējprogrammatūra
   mt: ransomware
-  nl: ransomware, gijzelsoftware, losgeld, gegijzelde bestanden
-  pl: ransomware, oprogramowanie wymuszające okup, zaszyfrowane pliki, okup
-  pt: ransomware, programa de resgate, sequestro de dados, resgate de dados
-  ro: ransomware, program de răscumpărare, date blocate, răscumpărare date
-  sk: ransomvér, vydieračský softvér, ransomware, výkupné
-  sl: izsiljevalska programska oprema, izsiljevalski virus, ransomware, odkupnina
-  sv: utpressningsprogram, gisslanprogram, ransomware, lösensumma, utpressningsvirus
+  nl: ransomware, gijzelsoftware
+  pl: ransomware, oprogramowanie wymuszające okup
+  pt: ransomware, programa de resgate, sequestro de dados
+  ro: ransomware, program de răscumpărare
+  sk: ransomvér, vydieračský softvér, ransomware
+  sl: izsiljevalska programska oprema, izsiljevalski virus, ransomware
+  sv: utpressningsprogram, gisslanprogram, ransomware, utpressningsvirus
   see: malware, cyberattack
 
 phishing:
-  bg: фишинг, phishing, фалшив имейл, фалшиви съобщения
-  cs: phishing, podvodný e-mail, podvodná SMS
-  da: phishing, svindelmail, falsk mail, phishingmail, falske sms'er, smishing
-  de: Phishing, Phishing-Mail, gefälschte Mails, Social Engineering
+  bg: фишинг, phishing, фалшив имейл
+  cs: phishing, podvodný e-mail
+  da: phishing, svindelmail, falsk mail, phishingmail
+  de: Phishing, Phishing-Mail, gefälschte Mails
   el: ηλεκτρονικό ψάρεμα, phishing, ψεύτικα email, απάτη μέσω email
-  en: phishing, smishing, phishing email, social engineering, fake email, fake SMS, suspicious email
-  es: phishing, suplantación de identidad, correo fraudulento, correo falso, SMS falso, smishing
+  en: phishing, phishing email, fake email, suspicious email
+  es: phishing, correo fraudulento, correo falso
   et: õngitsuskiri, andmepüük, õngitsemine, phishing, õngitsuskirjad, petukiri, õngitsemise
   fi: tietojenkalastelu, kalasteluviesti, huijausviesti, phishing, huijaussähköposti, kalasteluviestit
-  fr: hameçonnage, phishing, mail frauduleux, SMS frauduleux, tentative d'hameçonnage
+  fr: hameçonnage, phishing, mail frauduleux, tentative d'hameçonnage
   ga: fioscaireacht, phishing, ríomhphoist bhréige
-  hr: phishing, mrežna krađa identiteta, lažni mail, lažni SMS
+  hr: phishing, mrežna krađa identiteta, lažni mail
   hu: adathalászat, adathalász, adathalász levél, phishing, adathalász e-mail, adathalászati
-  it: phishing, email truffa, smishing, mail truffa, truffa via email, SMS truffa
+  it: phishing, email truffa, mail truffa, truffa via email
   lt: duomenų viliojimas, fišingas, sukčiavimo laiškas, phishing, apgaulingi laiškai
   lv: pikšķerēšana, phishing, krāpnieciski e-pasti, krāpnieciska vēstule
-  mt: phishing, emails foloz, messaġġ falz
+  mt: phishing, emails foloz
   nl: phishing, phishingmail, valse mail, nepmail
-  pl: phishing, wyłudzanie danych, wyłudzenie, fałszywy e-mail, fałszywy SMS
-  pt: phishing, mensagem fraudulenta, email falso, SMS falso, smishing, emails fraudulentos
-  ro: phishing, înșelăciune electronică, mesaje false, SMS fals, email fals, SMS-uri false, mail fals
-  sk: phishing, podvodný e-mail, podvodná SMS
-  sl: lažno predstavljanje, phishing, ribarjenje podatkov, lažna e-pošta, lažni SMS
-  sv: nätfiske, phishing, bluffmejl, nätfiskemejl, bluff-sms
-  see: online fraud, email security, identity theft
+  pl: phishing, wyłudzanie danych, fałszywy e-mail
+  pt: phishing, mensagem fraudulenta, email falso, emails fraudulentos
+  ro: phishing, înșelăciune electronică, email fals, mail fals
+  sk: phishing, podvodný e-mail
+  sl: lažno predstavljanje, phishing, ribarjenje podatkov, lažna e-pošta
+  sv: nätfiske, phishing, bluffmejl, nätfiskemejl
+  see: online fraud, email security, identity theft, social engineering
+
+social engineering:
+  bg: социално инженерство
+  cs: sociální inženýrství
+  da: social engineering
+  de: Social Engineering
+  el: κοινωνική μηχανική
+  en: social engineering
+  es: ingeniería social
+  et: sotsiaalne manipulatsioon
+  fi: sosiaalinen manipulointi
+  fr: ingénierie sociale
+  ga: innealtóireacht shóisialta
+  hr: socijalni inženjering
+  hu: pszichológiai manipuláció
+  it: ingegneria sociale
+  lt: socialinė inžinerija
+  lv: sociālā inženierija
+  mt: inġinerija soċjali
+  nl: social engineering
+  pl: socjotechnika
+  pt: engenharia social
+  ro: inginerie socială
+  sk: sociálne inžinierstvo
+  sl: socialni inženiring
+  sv: social manipulation
+  see: phishing, online fraud
 
 cyberattack:
   bg: кибератака, хакерска атака, хакване
@@ -1032,51 +2220,51 @@ cyberattack:
   da: cyberangreb, hackerangreb, it-angreb
   de: Cyberangriff, Hackerangriff, Cyberattacke, gehackt
   el: κυβερνοεπίθεση, επίθεση χάκερ, χακάρισμα
-  en: cyberattack, cyber attack, hacking, cyber threat, hacked account
-  es: ciberataque, ataque informático, ciberamenaza, ataque hacker, hackeo, hackeado
+  en: cyberattack, cyber attack, hacking
+  es: ciberataque, ataque informático, ataque hacker, hackeo, hackeado, hacking
   et: küberrünnak, küberrünne, küberründed, häkkimine, häkkimise
-  fi: kyberhyökkäys, tietomurto, hakkerointi, kyberhyökkäykset, tietomurrot, hyökkäys verkossa, hakkeroinnin
-  fr: cyberattaque, attaque informatique, piratage, cybermenace, piraté, piratage informatique
+  fi: kyberhyökkäys, tietomurto, hakkerointi, kyberhyökkäykset, tietomurrot, hyökkäys verkossa, hakkeroinnin, hakkeroida
+  fr: cyberattaque, attaque informatique, piratage, piraté, piratage informatique, hacking
   ga: cibirionsaí, cibearionsaí, haiceáil, ionsaí haicéirí, cibearionsaithe, haiceála
   hr: kibernapad, kibernetički napad, hakerski napad, hakirani, cyber napad
-  hu: kibertámadás, hackertámadás, feltörték, hackelés, feltörés
-  it: attacco informatico, attacco hacker, ciberattacco, cyberattacco
+  hu: kibertámadás, hackertámadás, feltörték, hackelés, feltörés, hackelni
+  it: attacco informatico, attacco hacker, ciberattacco, cyberattacco, hacking, hackeraggio
   lt: kibernetinė ataka, kibernetinis išpuolis, kiberataka, įsilaužimas, hakerių ataka
   lv: kiberuzbrukums, hakeru uzbrukums, uzlauzts
   mt: attakk ċibernetiku, ċiberattakk, attakk ċiber, attakki ċibernetiċi, hacking
   nl: cyberaanval, hackaanval, gehackt, hack, cyberaanvallen, hackaanvallen
-  pl: cyberatak, atak hakerski, atak, atak na firmę
-  pt: ciberataque, ataque informático, ataque hacker, ataque cibernético
-  ro: atac cibernetic, atac informatic, atacuri cibernetice, atacuri informatice, spart contul, hackuit
+  pl: cyberatak, atak hakerski
+  pt: ciberataque, ataque informático, ataque hacker, ataque cibernético, hacking
+  ro: atac cibernetic, atac informatic, atacuri cibernetice, atacuri informatice, hackuit, hacking
   sk: kybernetický útok, kyberútok, hackerský útok, útok hackerov
   sl: kibernetski napad, hekerski napad, napad hekerjev
-  sv: cyberattack, cyberangrepp, dataintrång, hackerattack, it-attack, intrång
+  sv: cyberattack, cyberangrepp, dataintrång, hackerattack, it-attack
   see: cybersecurity, malware, denial-of-service attack, cybercrime
 
 hacker:
-  bg: хакер, хакерски, хакнат профил
-  cs: hacker, hackerský, hacknutý účet
+  bg: хакер, хакерски
+  cs: hacker, hackerský
   da: hacker
   de: Hacker
   el: χάκερ, χάκερς, hacker
-  en: hacker, ethical hacker
-  es: pirata informático, hacker, hackers, hacking
+  en: hacker
+  es: pirata informático, hacker, hackers
   et: häkker
-  fi: hakkeri, hakkeroida
-  fr: pirate informatique, hacker, hackeur, hackers, hacking
+  fi: hakkeri
+  fr: pirate informatique, hacker, hackeur, hackers
   ga: haicéir, haicéirí
-  hr: haker, hakerski, hakiran račun
-  hu: hacker, hekker, hackelni
-  it: pirata informatico, hacker, hacking, hackeraggio
+  hr: haker, hakerski
+  hu: hacker, hekker
+  it: pirata informatico, hacker
   lt: programišius, įsilaužėlis, hakeris, hakeriai
   lv: hakeris
   mt: hacker, hackers
   nl: hacker
-  pl: haker, hakerzy, hakerski, włamanie na konto, hakerskiego
-  pt: pirata informático, hacker, hackers, hacking
-  ro: hacker, hacking, spărgător de coduri
+  pl: haker, hakerzy, hakerski, hakerskiego
+  pt: pirata informático, hacker, hackers
+  ro: hacker
   sk: hacker, hackerský
-  sl: heker, hekerji, hacker, hekerski, vdor v račun
+  sl: heker, hekerji, hacker, hekerski
   sv: hackare, hacker, hackers
   see: cyberattack, penetration test
 
@@ -1084,35 +2272,62 @@ denial-of-service attack:
   bg: отказ от услуга, DDoS атака, DDoS
   cs: útok DDoS, odepření služby, DDoS, DDoS útok
   da: overbelastningsangreb, DDoS-angreb, DDoS
-  de: Überlastungsangriff, DDoS-Angriff, DDoS-Schutz, DDoS
+  de: Überlastungsangriff, DDoS-Angriff, DDoS
   el: επίθεση άρνησης υπηρεσίας, DDoS, επίθεση DDoS
-  en: denial-of-service attack, DDoS, DDoS protection, denial of service, DDoS attack, DDoS mitigation, anti-DDoS
-  es: ataque de denegación de servicio, protección DDoS, DDoS, ataque DDoS, anti-DDoS
+  en: denial-of-service attack, DDoS, denial of service, DDoS attack
+  es: ataque de denegación de servicio, DDoS, ataque DDoS
   et: ummistusrünnak, teenusetõkestusrünne, DDoS
-  fi: palvelunestohyökkäys, DDoS, DDoS-hyökkäys, DDoS-suojaus, palvelunestohyökkäyksen
-  fr: attaque par déni de service, protection anti-DDoS, DDoS, attaque DDoS, anti-DDoS
+  fi: palvelunestohyökkäys, DDoS, DDoS-hyökkäys, palvelunestohyökkäyksen
+  fr: attaque par déni de service, DDoS, attaque DDoS
   ga: ionsaí diúltaithe seirbhíse, DDoS
   hr: napad uskraćivanjem usluge, DDoS napad, DDoS
-  hu: túlterheléses támadás, szolgáltatásmegtagadás, DDoS, DDoS-támadás, DDoS-védelem
-  it: attacco denial of service, protezione DDoS, DDoS, attacco DDoS
+  hu: túlterheléses támadás, szolgáltatásmegtagadás, DDoS, DDoS-támadás
+  it: attacco denial of service, DDoS, attacco DDoS
   lt: paslaugos trikdymo ataka, DDoS ataka, DDoS
   lv: pakalpojumatteices uzbrukums, DDoS uzbrukums, DDoS
   mt: attakk ta' ċaħda ta' servizz, DDoS
-  nl: DDoS-aanval, DDoS-bescherming, DDoS
-  pl: atak DDoS, odmowa usługi, ochrona przed DDoS, DDoS
-  pt: ataque de negação de serviço, proteção DDoS, DDoS, ataque DDoS, anti-DDoS
-  ro: atac de refuzare a serviciului, protecție DDoS, DDoS, atac DDoS, atacuri DDoS
+  nl: DDoS-aanval, DDoS
+  pl: atak DDoS, odmowa usługi, DDoS
+  pt: ataque de negação de serviço, DDoS, ataque DDoS
+  ro: atac de refuzare a serviciului, DDoS, atac DDoS, atacuri DDoS
   sk: útok DDoS, odmietnutie služby, DDoS, DDoS útok
   sl: napad z onemogočanjem storitve, napad DDoS, DDoS
-  sv: överbelastningsattack, DDoS-attack, DDoS-skydd, DDoS
-  see: cyberattack, network security
+  sv: överbelastningsattack, DDoS-attack, DDoS
+  see: cyberattack, network security, DDoS protection
+
+DDoS protection:
+  bg: защита от DDoS
+  cs: ochrana proti DDoS
+  da: DDoS-beskyttelse
+  de: DDoS-Schutz
+  el: προστασία DDoS
+  en: DDoS protection, DDoS mitigation, anti-DDoS
+  es: protección DDoS, anti-DDoS
+  et: DDoS-kaitse
+  fi: DDoS-suojaus
+  fr: protection anti-DDoS, anti-DDoS
+  ga: cosaint DDoS
+  hr: DDoS zaštita
+  hu: DDoS-védelem
+  it: protezione DDoS
+  lt: DDoS apsauga
+  lv: DDoS aizsardzība
+  mt: protezzjoni DDoS
+  nl: DDoS-bescherming
+  pl: ochrona przed DDoS
+  pt: proteção DDoS, anti-DDoS
+  ro: protecție DDoS
+  sk: ochrana pred DDoS
+  sl: zaščita pred DDoS
+  sv: DDoS-skydd
+  see: denial-of-service attack, web application firewall
 
 cybercrime:
   bg: киберпрестъпност, компютърни престъпления, компютърно престъпление
   cs: kyberkriminalita, kybernetická kriminalita, počítačová kriminalita, kybernetický zločin
   da: it-kriminalitet, cyberkriminalitet
   de: Cyberkriminalität, Cybercrime, Computerkriminalität
-  el: κυβερνοέγκλημα, ηλεκτρονικό έγκλημα, Δίωξη Ηλεκτρονικού Εγκλήματος
+  el: κυβερνοέγκλημα, ηλεκτρονικό έγκλημα
   en: cybercrime, computer crime
   es: ciberdelincuencia, ciberdelito, delito informático
   et: küberkuritegevus, arvutikuritegevus
@@ -1135,67 +2350,94 @@ cybercrime:
   see: cyberattack, crime, online fraud
 
 online fraud:
-  bg: онлайн измама, интернет измама, измама в интернет, фалшив магазин
-  cs: internetový podvod, podvodný e-shop, podvody na internetu, podvodné stránky, podvodných stránek
-  da: onlinesvindel, internetsvindel, netsvindel, falsk webshop, snydt på nettet, svindel på nettet
-  de: Online-Betrug, Internetbetrug, Fake-Shop, Fakeshop, Betrug im Internet
+  bg: онлайн измама, интернет измама, измама в интернет
+  cs: internetový podvod, podvody na internetu
+  da: onlinesvindel, internetsvindel, netsvindel, snydt på nettet, svindel på nettet
+  de: Online-Betrug, Internetbetrug, Betrug im Internet
   el: διαδικτυακή απάτη, ηλεκτρονική απάτη, απάτη στο ίντερνετ
-  en: online fraud, internet scam, scam, fake shop, scammers, online scam
+  en: online fraud, internet scam, online scam
   es: fraude en línea, estafa por internet, ciberestafa, estafas online, timo por internet, fraude online
-  et: internetipettus, netipettus, küberkelmus, petuskeem, petukõne, internetikelmus, internetipettused
-  fi: verkkohuijaus, nettihuijaus, nettipetos, huijauskauppa, valeverkkokauppa, nettihuijaukset, verkkohuijauksen
-  fr: fraude en ligne, arnaque sur internet, escroquerie en ligne, arnaque, arnaque en ligne, fraude internet
-  ga: calaois ar líne, camscéim ar líne, camscéimeanna, scam, caimiléireacht
-  hr: internetska prijevara, prijevara na internetu, internet prijevara, lažni webshop
-  hu: online csalás, internetes csalás, kamu webshop, netes csalás, internetes átverés
+  et: internetipettus, netipettus, küberkelmus, internetikelmus, internetipettused
+  fi: verkkohuijaus, nettihuijaus, nettipetos, nettihuijaukset, verkkohuijauksen
+  fr: fraude en ligne, arnaque sur internet, escroquerie en ligne, arnaque en ligne, fraude internet
+  ga: calaois ar líne, camscéim ar líne
+  hr: internetska prijevara, prijevara na internetu, internet prijevara
+  hu: online csalás, internetes csalás, netes csalás, internetes átverés
   it: frode online, truffa online, truffa su internet
-  lt: sukčiavimas internete, internetinis sukčiavimas, telefoniniai sukčiai, sukčiai internete, apgaulė internete
-  lv: krāpšana internetā, interneta krāpšana, telefonkrāpnieki, krāpnieciski zvani, krāpnieki internetā
-  mt: frodi online, scam, scams, frodi onlajn, truffa
-  nl: internetfraude, online oplichting, internetoplichting, nepwebshop, WhatsApp-fraude, bankhelpdeskfraude
-  pl: oszustwo internetowe, fałszywy sklep, oszustwo online, oszust internetowy
-  pt: fraude em linha, burla online, golpe na internet, burla na internet, fraude online, golpe online, burla MB Way
+  lt: sukčiavimas internete, internetinis sukčiavimas, sukčiai internete, apgaulė internete
+  lv: krāpšana internetā, interneta krāpšana, krāpnieki internetā
+  mt: frodi online, frodi onlajn
+  nl: internetfraude, online oplichting, internetoplichting
+  pl: oszustwo internetowe, oszustwo online, oszust internetowy
+  pt: fraude em linha, burla online, golpe na internet, burla na internet, fraude online, golpe online
   ro: fraudă online, înșelătorie online, înșelătorii online, țepe online, înșelat pe internet, țeapă online
-  sk: internetový podvod, online podvod, podvody na internete, falošný e-shop
-  sl: spletna prevara, spletna goljufija, lažna trgovina
-  sv: nätbedrägeri, internetbedrägeri, bluffbutik, bluffmakare, bedrägeri på nätet, falsk webbutik
+  sk: internetový podvod, online podvod, podvody na internete
+  sl: spletna prevara, spletna goljufija
+  sv: nätbedrägeri, internetbedrägeri, bedrägeri på nätet
   see: fraud, phishing, cybercrime
 
 fraud detection:
-  bg: разкриване на измами, предотвратяване на измами
-  cs: odhalování podvodů, prevence podvodů
-  da: svindeldetektion, svindelforebyggelse
-  de: Betrugserkennung, Betrugsprävention
-  el: ανίχνευση απάτης, πρόληψη απάτης
-  en: fraud detection, fraud prevention
-  es: detección de fraude, prevención del fraude
-  et: pettuste avastamine, pettuste ennetamine, pettuste avastamise, pettuste ennetamise
-  fi: petosten tunnistaminen, petosten torjunta
-  fr: détection de fraude, lutte contre la fraude
-  ga: brath calaoise, cosc calaoise
-  hr: otkrivanje prijevara, sprječavanje prijevara
-  hu: csalásfelderítés, csalásmegelőzés
-  it: rilevamento delle frodi, prevenzione delle frodi, antifrode
-  lt: sukčiavimo nustatymas, sukčiavimo prevencija
-  lv: krāpšanas atklāšana, krāpšanas novēršana
-  mt: sejbien tal-frodi, prevenzjoni tal-frodi
-  nl: fraudedetectie, fraudepreventie, fraudebestrijding
-  pl: wykrywanie oszustw, wykrywanie nadużyć, zapobieganie oszustwom
-  pt: deteção de fraude, prevenção de fraude
-  ro: detectarea fraudelor, prevenirea fraudei
-  sk: odhaľovanie podvodov, prevencia podvodov
-  sl: odkrivanje goljufij, preprečevanje goljufij
-  sv: bedrägeridetektering, bedrägeribekämpning
-  see: fraud, anomaly detection
+  bg: разкриване на измами
+  cs: odhalování podvodů
+  da: svindeldetektion
+  de: Betrugserkennung
+  el: ανίχνευση απάτης
+  en: fraud detection
+  es: detección de fraude
+  et: pettuste avastamine, pettuste avastamise
+  fi: petosten tunnistaminen
+  fr: détection de fraude
+  ga: brath calaoise
+  hr: otkrivanje prijevara
+  hu: csalásfelderítés
+  it: rilevamento delle frodi
+  lt: sukčiavimo nustatymas
+  lv: krāpšanas atklāšana
+  mt: sejbien tal-frodi
+  nl: fraudedetectie
+  pl: wykrywanie oszustw, wykrywanie nadużyć
+  pt: deteção de fraude
+  ro: detectarea fraudelor
+  sk: odhaľovanie podvodov
+  sl: odkrivanje goljufij
+  sv: bedrägeridetektering
+  see: fraud, anomaly detection, fraud prevention
+
+fraud prevention:
+  bg: предотвратяване на измами
+  cs: prevence podvodů
+  da: svindelforebyggelse
+  de: Betrugsprävention
+  el: πρόληψη απάτης
+  en: fraud prevention
+  es: prevención del fraude
+  et: pettuste ennetamine, pettuste ennetamise
+  fi: petosten torjunta
+  fr: lutte contre la fraude
+  ga: cosc calaoise
+  hr: sprječavanje prijevara
+  hu: csalásmegelőzés
+  it: prevenzione delle frodi, antifrode
+  lt: sukčiavimo prevencija
+  lv: krāpšanas novēršana
+  mt: prevenzjoni tal-frodi
+  nl: fraudepreventie, fraudebestrijding
+  pl: zapobieganie oszustwom
+  pt: prevenção de fraude
+  ro: prevenirea fraudei
+  sk: prevencia podvodov
+  sl: preprečevanje goljufij
+  sv: bedrägeribekämpning
+  see: fraud detection, fraud
 
 identity theft:
   bg: кражба на самоличност, открадната самоличност
-  cs: krádež identity, ukradená identita, zneužití údajů
+  cs: krádež identity, ukradená identita
   da: identitetstyveri
   de: Identitätsdiebstahl, Identitätsmissbrauch
   el: κλοπή ταυτότητας, υποκλοπή ταυτότητας
   en: identity theft, identity fraud, stolen identity
-  es: robo de identidad, usurpación de identidad, suplantar identidad, robo de datos personales
+  es: robo de identidad, usurpación de identidad, suplantar identidad
   et: identiteedivargus
   fi: identiteettivarkaus, identiteettivarkauksen
   fr: usurpation d'identité, vol d'identité, identité volée, usurpé
@@ -1207,132 +2449,240 @@ identity theft:
   lv: identitātes zādzība
   mt: serq tal-identità
   nl: identiteitsdiefstal, identiteitsfraude
-  pl: kradzież tożsamości, kradzież danych osobowych, zastrzec PESEL
-  pt: roubo de identidade, usurpação de identidade, identidade roubada, roubo de dados pessoais
-  ro: furt de identitate, identitate furată, furt de date personale
+  pl: kradzież tożsamości
+  pt: roubo de identidade, usurpação de identidade, identidade roubada
+  ro: furt de identitate, identitate furată
   sk: krádež identity, ukradnutá identita
   sl: kraja identitete, ukradena identiteta
   sv: identitetsstöld, id-kapning, identitetskapning
   see: phishing, data breach
 
 data breach:
-  bg: изтичане на данни, нарушение на сигурността на данните, теч на данни, откраднати данни, изтекли данни
-  cs: únik dat, únik osobních údajů, ukradená data
-  da: databrud, datalæk, lækkede data, stjålne data, datalækage
-  de: Datenpanne, Datenleck, Datenschutzverletzung, Datendiebstahl, gestohlene Daten
+  bg: изтичане на данни, нарушение на сигурността на данните, теч на данни, изтекли данни
+  cs: únik dat, únik osobních údajů
+  da: databrud, datalæk, lækkede data, datalækage
+  de: Datenpanne, Datenleck, Datenschutzverletzung
   el: διαρροή δεδομένων, παραβίαση δεδομένων
-  en: data breach, data leak, personal data breach, leaked data, stolen data
-  es: violación de datos, filtración de datos, brecha de seguridad, fuga de datos, datos robados, robo de datos, ?filtración
+  en: data breach, data leak, personal data breach, leaked data
+  es: violación de datos, filtración de datos, brecha de seguridad, fuga de datos, ?filtración
   et: andmeleke, andmelekked, isikuandmetega seotud rikkumine, lekkinud andmed
-  fi: tietovuoto, tietoturvaloukkaus, tietovuodot, vuotaneet tiedot, varastetut tiedot, tietoturvaloukkauksen
-  fr: violation de données, fuite de données, données volées, vol de données
+  fi: tietovuoto, tietoturvaloukkaus, tietovuodot, vuotaneet tiedot, tietoturvaloukkauksen
+  fr: violation de données, fuite de données
   ga: sárú sonraí, sceitheadh sonraí, sáruithe sonraí
-  hr: povreda podataka, curenje podataka, ukradeni podaci, krađa podataka
-  hu: adatszivárgás, adatvédelmi incidens, ellopott adatok, kiszivárgott adatok, adatlopás
-  it: violazione dei dati, fuga di dati, data breach, dati rubati, furto di dati, databreach
+  hr: povreda podataka, curenje podataka
+  hu: adatszivárgás, adatvédelmi incidens, kiszivárgott adatok
+  it: violazione dei dati, fuga di dati, data breach, databreach
   lt: duomenų nutekėjimas, duomenų saugumo pažeidimas, duomenų nutekinimas, nutekėję duomenys
   lv: datu noplūde, datu aizsardzības pārkāpums, datu noplūžu
   mt: ksur tad-data, tnixxija ta' data, data breach
-  nl: datalek, gegevenslek, gelekte gegevens, gestolen gegevens
-  pl: wyciek danych, naruszenie ochrony danych, wyciek, kradzież danych
-  pt: violação de dados, fuga de dados, vazamento de dados, dados roubados, roubo de dados
-  ro: încălcarea securității datelor, scurgere de date, date furate, scurgeri de date, furt de date
-  sk: únik údajov, únik dát, porušenie ochrany údajov, ukradnuté údaje
-  sl: kršitev varstva podatkov, uhajanje podatkov, odtekanje podatkov, odtekanje, ukradeni podatki, vdor v podatke
-  sv: dataläcka, personuppgiftsincident, dataläckage, läckta uppgifter, stulna uppgifter
-  see: data protection, security incident, cyberattack
+  nl: datalek, gegevenslek, gelekte gegevens
+  pl: wyciek danych, naruszenie ochrony danych
+  pt: violação de dados, fuga de dados, vazamento de dados
+  ro: încălcarea securității datelor, scurgere de date, scurgeri de date
+  sk: únik údajov, únik dát, porušenie ochrany údajov
+  sl: kršitev varstva podatkov, uhajanje podatkov, odtekanje podatkov, vdor v podatke
+  sv: dataläcka, personuppgiftsincident, dataläckage, läckta uppgifter
+  see: data protection, security incident, cyberattack, data theft
+
+data theft:
+  bg: кражба на данни, откраднати данни
+  cs: krádež dat, ukradená data
+  da: datatyveri, stjålne data
+  de: Datendiebstahl, gestohlene Daten
+  el: κλοπή δεδομένων
+  en: data theft, stolen data
+  es: robo de datos, datos robados
+  et: andmevargus
+  fi: tietovarkaus, varastetut tiedot
+  fr: vol de données, données volées
+  ga: goid sonraí
+  hr: krađa podataka, ukradeni podaci
+  hu: adatlopás, ellopott adatok
+  it: furto di dati, dati rubati
+  lt: duomenų vagystė
+  lv: datu zādzība
+  mt: serq ta' data
+  nl: datadiefstal, gestolen gegevens
+  pl: kradzież danych
+  pt: roubo de dados, dados roubados
+  ro: furt de date, date furate
+  sk: krádež údajov, ukradnuté údaje
+  sl: kraja podatkov, ukradeni podatki
+  sv: datastöld, stulna uppgifter
+  see: data breach, cybercrime
 
 data loss prevention:
   bg: предотвратяване на загуба на данни, DLP
   cs: ochrana před únikem dat, prevence ztráty dat, DLP
-  da: forebyggelse af datatab, datatab, DLP
-  de: Schutz vor Datenverlust, Datenverlust, DLP
-  el: πρόληψη απώλειας δεδομένων, απώλεια δεδομένων, DLP
-  en: data loss prevention, data loss, DLP
-  es: prevención de pérdida de datos, pérdida de datos, DLP
-  et: andmelekke tõkestus, andmekadu, DLP
-  fi: tietovuotojen esto, datan menetys, DLP
-  fr: prévention des pertes de données, perte de données, DLP
-  ga: cosc ar chailliúint sonraí, cailliúint sonraí, DLP
-  hr: sprječavanje gubitka podataka, gubitak podataka, DLP
-  hu: adatszivárgás megelőzése, adatvesztés, DLP
-  it: prevenzione della perdita di dati, perdita di dati, DLP
-  lt: duomenų praradimo prevencija, duomenų praradimas, DLP
-  lv: datu zuduma novēršana, datu zudums, DLP
-  mt: prevenzjoni tat-telf tad-data, telf ta' data, DLP
-  nl: preventie van gegevensverlies, gegevensverlies, DLP
-  pl: ochrona przed wyciekiem danych, utrata danych, DLP
-  pt: prevenção de perda de dados, perda de dados, DLP
-  ro: prevenirea pierderii datelor, pierderea datelor, DLP
-  sk: ochrana pred stratou dát, strata dát, DLP
-  sl: preprečevanje izgube podatkov, izguba podatkov, DLP
-  sv: skydd mot dataförlust, dataförlust, DLP
-  see: data security, data breach, backup
+  da: forebyggelse af datatab, DLP
+  de: Schutz vor Datenverlust, DLP
+  el: πρόληψη απώλειας δεδομένων, DLP
+  en: data loss prevention, DLP
+  es: prevención de pérdida de datos, DLP
+  et: andmelekke tõkestus, DLP
+  fi: tietovuotojen esto, DLP
+  fr: prévention des pertes de données, DLP
+  ga: cosc ar chailliúint sonraí, DLP
+  hr: sprječavanje gubitka podataka, DLP
+  hu: adatszivárgás megelőzése, DLP
+  it: prevenzione della perdita di dati, DLP
+  lt: duomenų praradimo prevencija, DLP
+  lv: datu zuduma novēršana, DLP
+  mt: prevenzjoni tat-telf tad-data, DLP
+  nl: preventie van gegevensverlies, DLP
+  pl: ochrona przed wyciekiem danych, DLP
+  pt: prevenção de perda de dados, DLP
+  ro: prevenirea pierderii datelor, DLP
+  sk: ochrana pred stratou dát, DLP
+  sl: preprečevanje izgube podatkov, DLP
+  sv: skydd mot dataförlust, DLP
+  see: data security, data breach, backup, data loss
+
+data loss:
+  bg: загуба на данни
+  cs: ztráta dat
+  da: datatab
+  de: Datenverlust
+  el: απώλεια δεδομένων
+  en: data loss
+  es: pérdida de datos
+  et: andmekadu
+  fi: datan menetys
+  fr: perte de données
+  ga: cailliúint sonraí
+  hr: gubitak podataka
+  hu: adatvesztés
+  it: perdita di dati
+  lt: duomenų praradimas
+  lv: datu zudums
+  mt: telf ta' data
+  nl: gegevensverlies
+  pl: utrata danych
+  pt: perda de dados
+  ro: pierderea datelor
+  sk: strata dát
+  sl: izguba podatkov
+  sv: dataförlust
+  see: data loss prevention, data recovery, backup
 
 data erasure:
   bg: заличаване на данни, изтриване на данни, изтрия данни, изтриване на диск
   cs: bezpečné mazání dat, likvidace dat, výmaz dat, smazat data, smazání dat, vymazat disk
-  da: datasletning, sletning af data, slette data, slette, slette harddisk
-  de: Datenlöschung, Datenvernichtung, Aktenvernichtung, löschen, Daten löschen, Festplatte löschen
+  da: datasletning, sletning af data, slette data, ?slette, slette harddisk
+  de: Datenlöschung, Datenvernichtung, ?löschen, Daten löschen, Festplatte löschen
   el: διαγραφή δεδομένων, καταστροφή δεδομένων
   en: data erasure, secure deletion, data destruction, delete data, wipe disk, wipe data
-  es: borrado seguro, borrado de datos, destrucción de datos, eliminar datos, formatear disco
+  es: borrado seguro, borrado de datos, destrucción de datos, eliminar datos
   et: andmete kustutamine, andmete hävitamine, andmete kustutamise, andmete hävitamise
   fi: tietojen poistaminen, tietojen tuhoaminen, poistaa tiedot, tyhjentää kovalevy, tuhota tiedot
   fr: effacement des données, suppression de données, destruction de données, effacer un disque, effacement sécurisé
   ga: léirscriosadh sonraí, scriosadh sonraí
   hr: brisanje podataka, uništavanje podataka, obrisati podatke, brisanje diska
-  hu: adattörlés, adatmegsemmisítés, törölni, merevlemez törlése
-  it: cancellazione dei dati, distruzione dei dati, eliminare dati, formattare disco
+  hu: adattörlés, adatmegsemmisítés, ?törölni, merevlemez törlése
+  it: cancellazione dei dati, distruzione dei dati, eliminare dati
   lt: duomenų ištrynimas, duomenų naikinimas
   lv: datu dzēšana, datu iznīcināšana
   mt: tħassir tad-data, qerda tad-data
-  nl: gegevenswissing, dataverwijdering, gegevensvernietiging, wissen, gegevens wissen, data verwijderen, harde schijf wissen
+  nl: gegevenswissing, dataverwijdering, gegevensvernietiging, ?wissen, gegevens wissen, data verwijderen, harde schijf wissen
   pl: usuwanie danych, niszczenie danych, kasowanie danych, skasować dane, usunąć dane, wymazywanie danych
-  pt: eliminação de dados, apagamento de dados, destruição de dados, eliminar dados, formatar disco
-  ro: ștergerea datelor, distrugerea datelor, formatare disc
+  pt: eliminação de dados, apagamento de dados, destruição de dados, eliminar dados
+  ro: ștergerea datelor, distrugerea datelor
   sk: vymazanie údajov, likvidácia údajov, zmazať dáta, vymazať disk, zmazanie údajov
   sl: izbris podatkov, uničenje podatkov, brisanje podatkov, izbrisati podatke, brisanje diska
-  sv: radering av data, dataradering, dataförstöring, radera, radera data, radera hårddisk, ta bort data
-  see: data security, right to erasure
+  sv: radering av data, dataradering, dataförstöring, ?radera, radera data, radera hårddisk, ta bort data
+  see: data security, right to erasure, document destruction
 
 vulnerability:
-  bg: уязвимост, уязвимости, уязвимост в сигурността, CVE, пробив в сигурността
-  cs: zranitelnost, bezpečnostní chyba, CVE, díra v zabezpečení, zranitelný, slabina
-  da: sårbarhed, sikkerhedshul, CVE
-  de: Sicherheitslücke, Schwachstelle, Schwachstellenscan, CVE
-  el: ευπάθεια, κενό ασφαλείας, ευπάθεια λογισμικού, CVE
-  en: vulnerability, security flaw, CVE, vulnerability scan, security hole
-  es: vulnerabilidad, fallo de seguridad, CVE, agujero de seguridad
-  et: turvanõrkus, turvaauk, haavatavus, turvanõrkused, turvaaugud, CVE
-  fi: haavoittuvuus, tietoturva-aukko, haavoittuvuudet, CVE
-  fr: vulnérabilité, faille de sécurité, CVE, failles
+  bg: уязвимост, уязвимости, уязвимост в сигурността
+  cs: zranitelnost, bezpečnostní chyba, díra v zabezpečení, zranitelný, slabina
+  da: sårbarhed, sikkerhedshul
+  de: Sicherheitslücke, Schwachstelle
+  el: ευπάθεια, κενό ασφαλείας, ευπάθεια λογισμικού
+  en: vulnerability, security flaw, security hole
+  es: vulnerabilidad, fallo de seguridad, agujero de seguridad
+  et: turvanõrkus, turvaauk, haavatavus, turvanõrkused, turvaaugud
+  fi: haavoittuvuus, tietoturva-aukko, haavoittuvuudet
+  fr: vulnérabilité, faille de sécurité, failles
   ga: leochaileacht, leochaileacht slándála
-  hr: ranjivost, sigurnosni propust, CVE, propust
-  hu: sérülékenység, biztonsági rés, sebezhetőség, biztonsági hiba, CVE
-  it: vulnerabilità, falla di sicurezza, CVE, vulnerabilità informatiche, falle
-  lt: pažeidžiamumas, saugumo spraga, CVE
-  lv: ievainojamība, drošības ievainojamība, drošības caurums, CVE
-  mt: vulnerabbiltà, vulnerabbiltajiet, CVE
-  nl: kwetsbaarheid, beveiligingslek, CVE
-  pl: podatność, luka w zabezpieczeniach, CVE, luka, dziura w zabezpieczeniach
-  pt: vulnerabilidade, falha de segurança, CVE, brecha de segurança
+  hr: ranjivost, sigurnosni propust
+  hu: sérülékenység, biztonsági rés, sebezhetőség, biztonsági hiba
+  it: vulnerabilità, falla di sicurezza, vulnerabilità informatiche, falle
+  lt: pažeidžiamumas, saugumo spraga
+  lv: ievainojamība, drošības ievainojamība, drošības caurums
+  mt: vulnerabbiltà, vulnerabbiltajiet
+  nl: kwetsbaarheid, beveiligingslek
+  pl: podatność, luka w zabezpieczeniach, luka, dziura w zabezpieczeniach
+  pt: vulnerabilidade, falha de segurança, brecha de segurança
   ro: vulnerabilitate, breșă de securitate, breșe de securitate
-  sk: zraniteľnosť, bezpečnostná chyba, CVE, diera v zabezpečení, slabina
-  sl: ranljivost, varnostna luknja, varnostna ranljivost, CVE
-  sv: sårbarhet, säkerhetshål, säkerhetsbrist, säkerhetsluckor, CVE
-  see: security update, penetration test, cyberattack
+  sk: zraniteľnosť, bezpečnostná chyba, diera v zabezpečení, slabina
+  sl: ranljivost, varnostna luknja, varnostna ranljivost
+  sv: sårbarhet, säkerhetshål, säkerhetsbrist, säkerhetsluckor
+  see: security update, vulnerability scan, cyberattack, CVE
+
+CVE:
+  bg: CVE
+  cs: CVE
+  da: CVE
+  de: CVE
+  el: CVE
+  en: CVE
+  es: CVE
+  et: CVE
+  fi: CVE
+  fr: CVE
+  ga: CVE
+  hr: CVE
+  hu: CVE
+  it: CVE
+  lt: CVE
+  lv: CVE
+  mt: CVE
+  nl: CVE
+  pl: CVE
+  pt: CVE
+  ro: CVE
+  sk: CVE
+  sl: CVE
+  sv: CVE
+  see: vulnerability
+
+vulnerability scan:
+  bg: сканиране за уязвимости
+  cs: skenování zranitelností
+  da: sårbarhedsscanning
+  de: Schwachstellenscan
+  el: σάρωση ευπαθειών
+  en: vulnerability scan, vulnerability assessment
+  es: escaneo de vulnerabilidades
+  et: turvanõrkuste skaneerimine
+  fi: haavoittuvuusskannaus
+  fr: scan de vulnérabilités
+  ga: scanadh leochaileachta
+  hr: skeniranje ranjivosti
+  hu: sérülékenységvizsgálat
+  it: scansione delle vulnerabilità, vulnerability assessment
+  lt: pažeidžiamumų skenavimas
+  lv: ievainojamību skenēšana
+  mt: skenn tal-vulnerabbiltajiet
+  nl: kwetsbaarheidsscan
+  pl: skanowanie podatności
+  pt: análise de vulnerabilidades
+  ro: scanare de vulnerabilități
+  sk: skenovanie zraniteľností
+  sl: pregled ranljivosti
+  sv: sårbarhetsskanning
+  see: vulnerability, penetration test
 
 security update:
   bg: актуализация на сигурността, софтуерна корекция, пач, кръпка
   cs: bezpečnostní aktualizace, záplata, patch, záplat
   da: sikkerhedsopdatering, patch, patchning
-  de: Sicherheitsupdate, Patch, Patchmanagement, Softwareaktualisierung
+  de: Sicherheitsupdate, Patch
   el: ενημέρωση ασφαλείας, διόρθωση ασφαλείας
-  en: security update, patch, patch management, software update, security patch
+  en: security update, patch, security patch
   es: actualización de seguridad, parche de seguridad
   et: turvauuendus, turvapaik, turvauuendused
-  fi: tietoturvapäivitys, ohjelmistopäivitys, patch, tietoturvapäivitykset, korjauspäivitys, ohjelmistopäivityksen, korjauspäivityksen
+  fi: tietoturvapäivitys, patch, tietoturvapäivitykset, korjauspäivitys, korjauspäivityksen
   fr: mise à jour de sécurité, correctif de sécurité
   ga: nuashonrú slándála, paiste slándála
   hr: sigurnosno ažuriranje, sigurnosna zakrpa, patch
@@ -1341,41 +2691,68 @@ security update:
   lt: saugumo naujinys, saugos naujinimas, pataisa
   lv: drošības atjauninājums, ielāps
   mt: aġġornament tas-sigurtà
-  nl: beveiligingsupdate, patchbeheer, software-update, patches
+  nl: beveiligingsupdate, patches
   pl: aktualizacja zabezpieczeń, poprawka bezpieczeństwa, łatka, poprawki, patch, łatek
   pt: atualização de segurança, correção de segurança
   ro: actualizare de securitate, corecție de securitate
   sk: bezpečnostná aktualizácia, záplata, patch
   sl: varnostna posodobitev, varnostni popravek, popravek, varnostni popravki, patch, varnostne posodobitve, popravka
-  sv: säkerhetsuppdatering, programuppdatering, säkerhetspatch, patch, patchning
-  see: vulnerability
+  sv: säkerhetsuppdatering, säkerhetspatch, patch, patchning
+  see: vulnerability, patch management, software update
+
+patch management:
+  bg: управление на корекции
+  cs: správa záplat
+  da: patch management
+  de: Patchmanagement
+  el: διαχείριση ενημερώσεων κώδικα
+  en: patch management
+  es: gestión de parches
+  et: paigahaldus
+  fi: päivitysten hallinta
+  fr: gestion des correctifs
+  ga: bainistíocht paistí
+  hr: upravljanje zakrpama
+  hu: javításkezelés
+  it: gestione delle patch
+  lt: pataisų valdymas
+  lv: ielāpu pārvaldība
+  mt: patch management
+  nl: patchbeheer
+  pl: zarządzanie poprawkami
+  pt: gestão de patches
+  ro: gestionarea patch-urilor
+  sk: správa záplat
+  sl: upravljanje popravkov
+  sv: patchhantering
+  see: security update, software update
 
 penetration test:
   bg: тест за проникване, пентест, pentest
-  cs: penetrační test, penetrační testování, pentest, testování bezpečnosti
-  da: penetrationstest, pentest, sikkerhedstest, etisk hacker
-  de: Penetrationstest, Pentest, Sicherheitstest
+  cs: penetrační test, penetrační testování, pentest
+  da: penetrationstest, pentest
+  de: Penetrationstest, Pentest
   el: δοκιμή διείσδυσης, έλεγχος διείσδυσης, penetration test, pentest
-  en: penetration test, pentest, penetration testing, security test, pen test
+  en: penetration test, pentest, penetration testing, pen test
   es: prueba de penetración, test de intrusión, pentest, pentesting, hacking ético, test de penetración
-  et: läbistustest, läbistustestimine, turvatestimine, pentest, penetratsioonitest, läbistustesti, läbistustestimise
-  fi: murtotestaus, tunkeutumistestaus, tietoturvatestaus, pentest, pentestaus, tunkeutumistesti, eettinen hakkerointi
-  fr: test d'intrusion, test de pénétration, pentest, pen test, hacker éthique
-  ga: tástáil treáite, tástáil slándála
+  et: läbistustest, läbistustestimine, pentest, penetratsioonitest, läbistustesti, läbistustestimise
+  fi: murtotestaus, tunkeutumistestaus, pentest, pentestaus, tunkeutumistesti, eettinen hakkerointi
+  fr: test d'intrusion, test de pénétration, pentest, pen test
+  ga: tástáil treáite
   hr: penetracijsko testiranje, penetracijski test, pentest, test probojnosti
-  hu: behatolásvizsgálat, behatolási teszt, sérülékenységvizsgálat, pentest, etikus hacker, etikus hackelés, behatolásvizsgálatok
-  it: test di penetrazione, penetration test, test di sicurezza, pentest, penetration testing, ethical hacker
-  lt: įsiskverbimo testavimas, įsilaužimo testas, saugumo testavimas, pentest, įsilaužimo testavimas
-  lv: ielaušanās tests, drošības testēšana, pentests, penetrācijas tests
+  hu: behatolásvizsgálat, behatolási teszt, pentest, etikus hackelés, behatolásvizsgálatok
+  it: test di penetrazione, penetration test, pentest, penetration testing
+  lt: įsiskverbimo testavimas, įsilaužimo testas, pentest, įsilaužimo testavimas
+  lv: ielaušanās tests, pentests, penetrācijas tests
   mt: test ta' penetrazzjoni, pentest, penetration testing
-  nl: penetratietest, pentest, beveiligingstest, pentester, ethisch hacker
-  pl: test penetracyjny, testy penetracyjne, pentest, testy bezpieczeństwa
+  nl: penetratietest, pentest, pentester
+  pl: test penetracyjny, testy penetracyjne, pentest
   pt: teste de penetração, teste de intrusão, pentest, hacking ético
   ro: test de penetrare, test de penetrație, pentest, hacking etic, penetration testing
-  sk: penetračný test, penetračné testovanie, pentest, testovanie bezpečnosti
-  sl: penetracijski test, vdorni test, varnostni test, pentest
-  sv: penetrationstest, intrångstest, säkerhetstest, pentest, etisk hackning
-  see: vulnerability, security audit
+  sk: penetračný test, penetračné testovanie, pentest
+  sl: penetracijski test, vdorni test, pentest
+  sv: penetrationstest, intrångstest, pentest, etisk hackning
+  see: vulnerability, security audit, vulnerability scan, hacker
 
 intrusion detection:
   bg: откриване на проникване, IDS
@@ -1383,15 +2760,15 @@ intrusion detection:
   da: indtrængningsdetektion, indbrudsdetektion, IDS
   de: Angriffserkennung, Einbruchserkennung, IDS
   el: ανίχνευση εισβολών, IDS
-  en: intrusion detection, intrusion prevention, IDS, threat detection
-  es: detección de intrusiones, detección de amenazas, IDS
+  en: intrusion detection, IDS
+  es: detección de intrusiones, IDS
   et: sissetungi tuvastus, ründetuvastus, IDS
   fi: tunkeutumisen havaitseminen, tunkeilijan havaitseminen, IDS
-  fr: détection d'intrusion, détection des menaces, IDS
+  fr: détection d'intrusion, IDS
   ga: brath ionraidh, IDS
   hr: otkrivanje upada, detekcija upada, IDS
   hu: behatolásérzékelés, behatolásészlelés, IDS
-  it: rilevamento delle intrusioni, rilevamento delle minacce, IDS
+  it: rilevamento delle intrusioni, IDS
   lt: įsibrovimų aptikimas, įsilaužimų aptikimas, IDS
   lv: ielaušanās atklāšana, ielaušanās noteikšana, IDS
   mt: sejbien ta' intrużjoni, IDS
@@ -1405,39 +2782,93 @@ intrusion detection:
   see: network security, security operations centre, anomaly detection
 
 security operations centre:
-  bg: център за операции по сигурността, SOC, SIEM
-  cs: bezpečnostní dohledové centrum, SOC, SIEM
-  da: sikkerhedsovervågning, SOC, SIEM
-  de: Sicherheitsbetriebszentrum, Security Operations Center, SOC, SIEM
-  el: κέντρο επιχειρήσεων ασφαλείας, SOC, SIEM, κέντρο ασφαλείας SOC
-  en: security operations centre, security monitoring, SOC, SIEM
-  es: centro de operaciones de seguridad, SOC, SIEM
-  et: turbekeskus, turvaseire, SOC, SIEM
-  fi: tietoturvavalvomo, tietoturvavalvonta, SOC, SIEM
-  fr: centre opérationnel de sécurité, supervision de la sécurité, SOC, SIEM
-  ga: lárionad oibríochtaí slándála, SOC, SIEM
-  hr: sigurnosno-operativni centar, SOC, SIEM
-  hu: biztonsági műveleti központ, SOC, SIEM
-  it: centro operativo di sicurezza, SOC, SIEM
-  lt: saugumo operacijų centras, SOC, SIEM
-  lv: drošības operāciju centrs, SOC, SIEM
-  mt: ċentru tal-operazzjonijiet tas-sigurtà, SOC, SIEM
-  nl: beveiligingscentrum, beveiligingsmonitoring, SOC, SIEM, beveiligingscentra
-  pl: centrum operacji bezpieczeństwa, monitorowanie bezpieczeństwa, SOC, SIEM
-  pt: centro de operações de segurança, SOC, SIEM
-  ro: centru de operațiuni de securitate, SOC, SIEM
-  sk: bezpečnostné operačné centrum, bezpečnostný dohľad, SOC, SIEM
-  sl: varnostno-operativni center, varnostno operativni center, SOC, SIEM
-  sv: säkerhetsövervakning, säkerhetscentral, SOC, SIEM
-  see: security incident, intrusion detection, threat intelligence
+  bg: център за операции по сигурността, SOC
+  cs: bezpečnostní dohledové centrum, SOC
+  da: SOC, sikkerhedsoperationscenter
+  de: Sicherheitsbetriebszentrum, Security Operations Center, SOC
+  el: κέντρο επιχειρήσεων ασφαλείας, SOC, κέντρο ασφαλείας SOC
+  en: security operations centre, SOC
+  es: centro de operaciones de seguridad, SOC
+  et: turbekeskus, SOC
+  fi: tietoturvavalvomo, SOC
+  fr: centre opérationnel de sécurité, SOC
+  ga: lárionad oibríochtaí slándála, SOC
+  hr: sigurnosno-operativni centar, SOC
+  hu: biztonsági műveleti központ, SOC
+  it: centro operativo di sicurezza, SOC
+  lt: saugumo operacijų centras, SOC
+  lv: drošības operāciju centrs, SOC
+  mt: ċentru tal-operazzjonijiet tas-sigurtà, SOC
+  nl: beveiligingscentrum, SOC, beveiligingscentra
+  pl: centrum operacji bezpieczeństwa, SOC
+  pt: centro de operações de segurança, SOC
+  ro: centru de operațiuni de securitate, SOC
+  sk: bezpečnostné operačné centrum, SOC
+  sl: varnostno-operativni center, varnostno operativni center, SOC
+  sv: säkerhetscentral, SOC
+  see: security incident, intrusion detection, SIEM, security monitoring
+
+SIEM:
+  bg: SIEM
+  cs: SIEM
+  da: SIEM
+  de: SIEM
+  el: SIEM
+  en: SIEM
+  es: SIEM
+  et: SIEM
+  fi: SIEM
+  fr: SIEM
+  ga: SIEM
+  hr: SIEM
+  hu: SIEM
+  it: SIEM
+  lt: SIEM
+  lv: SIEM
+  mt: SIEM
+  nl: SIEM
+  pl: SIEM
+  pt: SIEM
+  ro: SIEM
+  sk: SIEM
+  sl: SIEM
+  sv: SIEM
+  see: security operations centre, security monitoring, logging
+
+security monitoring:
+  bg: мониторинг на сигурността
+  cs: bezpečnostní monitoring
+  da: sikkerhedsovervågning
+  de: Sicherheitsüberwachung
+  el: παρακολούθηση ασφάλειας
+  en: security monitoring
+  es: monitorización de seguridad
+  et: turvaseire
+  fi: tietoturvavalvonta
+  fr: supervision de la sécurité
+  ga: monatóireacht slándála
+  hr: sigurnosni nadzor
+  hu: biztonsági monitorozás
+  it: monitoraggio della sicurezza
+  lt: saugumo stebėsena
+  lv: drošības uzraudzība
+  mt: monitoraġġ tas-sigurtà
+  nl: beveiligingsmonitoring
+  pl: monitorowanie bezpieczeństwa
+  pt: monitorização de segurança
+  ro: monitorizarea securității
+  sk: bezpečnostný dohľad
+  sl: varnostni nadzor
+  sv: säkerhetsövervakning
+  see: security operations centre, SIEM, IT monitoring
 
 threat intelligence:
   bg: разузнаване за заплахи, информация за киберзаплахи
-  cs: informace o hrozbách, kybernetické hrozby, kybernetických hrozeb
-  da: trusselsvurdering, trusselsefterretning, cybertrussel
-  de: Bedrohungsanalyse, Bedrohungslage, Threat Intelligence
+  cs: informace o hrozbách
+  da: trusselsvurdering, trusselsefterretning
+  de: Bedrohungsanalyse, Threat Intelligence
   el: πληροφορίες για απειλές, ανάλυση απειλών
-  en: threat intelligence, threat analysis, threat landscape, indicators of compromise
+  en: threat intelligence, threat analysis
   es: inteligencia de amenazas, análisis de amenazas
   et: ohuteave, ohuteadmus, ohuanalüüs, ohuanalüüsi
   fi: uhkatieto, uhkatiedustelu, uhka-analyysi, uhkatiedon
@@ -1449,41 +2880,95 @@ threat intelligence:
   lt: grėsmių žvalgyba, grėsmių analizė
   lv: draudu izlūkošana, draudu analīze
   mt: intelligence dwar it-theddid, analiżi tat-theddid
-  nl: dreigingsinformatie, dreigingsanalyse, dreigingsbeeld
+  nl: dreigingsinformatie, dreigingsanalyse
   pl: analiza zagrożeń, informacje o zagrożeniach
   pt: informação sobre ameaças, análise de ameaças
   ro: informații privind amenințările, analiza amenințărilor
   sk: informácie o hrozbách, analýza hrozieb
   sl: obveščanje o grožnjah, analiza groženj
-  sv: hotinformation, hotanalys, hotbild
-  see: cyberattack, security operations centre
+  sv: hotinformation, hotanalys
+  see: cyberattack, security operations centre, cyber threat
+
+cyber threat:
+  bg: киберзаплаха
+  cs: kybernetické hrozby, kybernetických hrozeb
+  da: cybertrussel
+  de: Cyberbedrohung
+  el: κυβερνοαπειλή
+  en: cyber threat
+  es: ciberamenaza
+  et: küberoht
+  fi: kyberuhka
+  fr: cybermenace
+  ga: cibearbhagairt
+  hr: kibernetička prijetnja
+  hu: kiberfenyegetés
+  it: minaccia informatica
+  lt: kibernetinė grėsmė
+  lv: kiberdraudi
+  mt: theddida ċibernetika
+  nl: cyberdreiging
+  pl: cyberzagrożenie
+  pt: ciberameaça
+  ro: amenințare cibernetică
+  sk: kybernetická hrozba
+  sl: kibernetska grožnja
+  sv: cyberhot
+  see: threat intelligence, cyberattack
 
 security incident:
-  bg: инцидент със сигурността, киберинцидент, инцидент
-  cs: bezpečnostní incident, kybernetický incident, incident
+  bg: инцидент със сигурността, киберинцидент
+  cs: bezpečnostní incident, kybernetický incident
   da: sikkerhedshændelse, cyberhændelse
-  de: Sicherheitsvorfall, IT-Notfall, Vorfallmanagement
+  de: Sicherheitsvorfall
   el: συμβάν ασφαλείας, περιστατικό ασφαλείας
-  en: security incident, incident response, cyber incident, incident management
-  es: incidente de seguridad, ciberincidente, respuesta a incidentes
+  en: security incident, cyber incident
+  es: incidente de seguridad, ciberincidente
   et: turvaintsident, küberintsident, turvaintsidendi, küberintsidendi
   fi: tietoturvapoikkeama, tietoturvahäiriö, kyberhäiriö
-  fr: incident de sécurité, réponse aux incidents, gestion des incidents, incident cyber
-  ga: teagmhas slándála, freagairt teagmhais
-  hr: sigurnosni incident, kiberincident, odgovor na incidente, incident
-  hu: biztonsági incidens, biztonsági esemény, incidenskezelés
-  it: incidente di sicurezza, risposta agli incidenti, incidenti informatici, gestione incidenti
+  fr: incident de sécurité, incident cyber
+  ga: teagmhas slándála
+  hr: sigurnosni incident, kiberincident
+  hu: biztonsági incidens, biztonsági esemény
+  it: incidente di sicurezza, incidenti informatici
   lt: saugumo incidentas, kibernetinis incidentas
   lv: drošības incidents, kiberincidents
   mt: inċident tas-sigurtà, inċident ċibernetiku
-  nl: beveiligingsincident, incidentafhandeling
-  pl: incydent bezpieczeństwa, cyberincydent, reagowanie na incydenty, incydent, zgłoszenie incydentu
-  pt: incidente de segurança, resposta a incidentes, incidente informático
-  ro: incident de securitate, răspuns la incidente, incidente cibernetice
-  sk: bezpečnostný incident, kybernetický incident, incident
-  sl: varnostni incident, kibernetski incident, odziv na incidente, incident
-  sv: säkerhetsincident, it-incident, incidenthantering
-  see: CERT, data breach, cyberattack
+  nl: beveiligingsincident
+  pl: incydent bezpieczeństwa, cyberincydent
+  pt: incidente de segurança, incidente informático
+  ro: incident de securitate, incidente cibernetice
+  sk: bezpečnostný incident, kybernetický incident
+  sl: varnostni incident, kibernetski incident
+  sv: säkerhetsincident, it-incident
+  see: CERT, data breach, cyberattack, incident response
+
+incident response:
+  bg: реагиране при инциденти
+  cs: reakce na incidenty
+  da: hændelseshåndtering
+  de: Vorfallmanagement, Incident Response
+  el: αντιμετώπιση περιστατικών
+  en: incident response, incident management
+  es: respuesta a incidentes
+  et: intsidentide lahendamine
+  fi: poikkeamien hallinta
+  fr: réponse aux incidents, gestion des incidents
+  ga: freagairt teagmhais
+  hr: odgovor na incidente
+  hu: incidenskezelés
+  it: risposta agli incidenti, gestione incidenti
+  lt: reagavimas į incidentus
+  lv: reaģēšana uz incidentiem
+  mt: rispons għall-inċidenti
+  nl: incidentafhandeling
+  pl: reagowanie na incydenty
+  pt: resposta a incidentes
+  ro: răspuns la incidente
+  sk: reakcia na incidenty
+  sl: odziv na incidente
+  sv: incidenthantering
+  see: security incident, CERT
 
 CERT:
   bg: екип за реагиране при инциденти, CERT, CSIRT
@@ -1494,7 +2979,7 @@ CERT:
   en: CERT, CSIRT, computer emergency response team
   es: equipo de respuesta a incidentes, CERT, CSIRT
   et: intsidentide lahendamise rühm, CERT, CSIRT
-  fi: kyberturvallisuuskeskus, CERT, CSIRT, kyberturvallisuuskeskuksen
+  fi: CERT, CSIRT
   fr: centre de réponse aux incidents, CERT, CSIRT
   ga: foireann freagartha teagmhais, CERT, CSIRT
   hr: tim za odgovor na incidente, CERT, CSIRT
@@ -1508,7 +2993,7 @@ CERT:
   pt: equipa de resposta a incidentes, CERT, CSIRT
   ro: echipă de răspuns la incidente, CERT, CSIRT
   sk: jednotka pre riešenie incidentov, CERT, CSIRT
-  sl: odzivni center, skupina za odzivanje na incidente, CERT, CSIRT, SI-CERT
+  sl: odzivni center, skupina za odzivanje na incidente, CERT, CSIRT
   sv: incidenthanteringsteam, CERT, CSIRT
   see: security incident, cybersecurity
 
@@ -1517,12 +3002,12 @@ digital forensics:
   cs: digitální forenzní analýza, počítačová forenzní analýza
   da: digital efterforskning, it-forensik
   de: IT-Forensik, digitale Forensik
-  el: ψηφιακή εγκληματολογία, ψηφιακά πειστήρια
-  en: digital forensics, computer forensics, forensics
+  el: ψηφιακή εγκληματολογία
+  en: digital forensics, computer forensics
   es: informática forense, análisis forense digital
   et: digikriminalistika, digitaalne ekspertiis
   fi: digitaalinen forensiikka, tietotekninen rikostutkinta
-  fr: criminalistique numérique, informatique légale, forensique
+  fr: criminalistique numérique, informatique légale
   ga: fóiréinsic dhigiteach
   hr: digitalna forenzika, računalna forenzika
   hu: digitális kriminalisztika, igazságügyi informatika
@@ -1545,7 +3030,7 @@ zero trust:
   da: zero trust, nul tillid
   de: Zero Trust, Zero-Trust-Architektur
   el: μηδενική εμπιστοσύνη, zero trust
-  en: zero trust, zero trust architecture, ZTNA
+  en: zero trust, zero trust architecture
   es: confianza cero, zero trust
   et: nullusaldus, täisumbusaldus, zero trust
   fi: nollaluottamus, zero trust, nollaluottamuksen
@@ -1567,121 +3052,256 @@ zero trust:
   see: access control, network security
 
 confidential computing:
-  bg: поверителни изчисления, доверена среда за изпълнение
-  cs: důvěrné výpočty, důvěryhodné prováděcí prostředí
+  bg: поверителни изчисления
+  cs: důvěrné výpočty
   da: fortrolig databehandling, confidential computing
-  de: Confidential Computing, vertrauliches Rechnen, sichere Enklave, vertrauenswürdige Ausführungsumgebung
+  de: Confidential Computing, vertrauliches Rechnen
   el: εμπιστευτική υπολογιστική, εμπιστευτικός υπολογισμός
-  en: confidential computing, trusted execution environment, secure enclave, TEE
-  es: computación confidencial, entorno de ejecución de confianza
+  en: confidential computing
+  es: computación confidencial
   et: konfidentsiaalarvutus, konfidentsiaalne andmetöötlus
   fi: luottamuksellinen laskenta
-  fr: informatique confidentielle, environnement d'exécution de confiance
+  fr: informatique confidentielle
   ga: ríomhaireacht faoi rún
   hr: povjerljivo računalstvo
-  hu: bizalmas számítástechnika, megbízható végrehajtási környezet
+  hu: bizalmas számítástechnika
   it: confidential computing, calcolo confidenziale, elaborazione riservata
-  lt: konfidencialioji kompiuterija, patikima vykdymo aplinka
+  lt: konfidencialioji kompiuterija
   lv: konfidenciālā skaitļošana, konfidenciālā datošana
   mt: computing kunfidenzjali
   nl: confidential computing, vertrouwelijke verwerking
-  pl: przetwarzanie poufne, zaufane środowisko wykonawcze
-  pt: computação confidencial, ambiente de execução confiável
-  ro: calcul confidențial, mediu de execuție de încredere
-  sk: dôverné výpočty, dôveryhodné vykonávacie prostredie
+  pl: przetwarzanie poufne
+  pt: computação confidencial
+  ro: calcul confidențial
+  sk: dôverné výpočty
   sl: zaupno računalništvo
-  sv: konfidentiell databehandling, betrodd exekveringsmiljö
-  see: encryption, privacy-enhancing technology, cloud security
+  sv: konfidentiell databehandling
+  see: encryption, privacy-enhancing technology, cloud security, trusted execution environment
+
+trusted execution environment:
+  bg: доверена среда за изпълнение
+  cs: důvěryhodné prováděcí prostředí
+  da: trusted execution environment
+  de: sichere Enklave, vertrauenswürdige Ausführungsumgebung
+  el: αξιόπιστο περιβάλλον εκτέλεσης
+  en: trusted execution environment, secure enclave, TEE
+  es: entorno de ejecución de confianza
+  et: usaldatav täitmiskeskkond
+  fi: luotettu suoritusympäristö
+  fr: environnement d'exécution de confiance
+  ga: trusted execution environment
+  hr: pouzdano izvršno okruženje
+  hu: megbízható végrehajtási környezet
+  it: trusted execution environment
+  lt: patikima vykdymo aplinka
+  lv: uzticama izpildes vide
+  mt: trusted execution environment
+  nl: trusted execution environment
+  pl: zaufane środowisko wykonawcze
+  pt: ambiente de execução confiável
+  ro: mediu de execuție de încredere
+  sk: dôveryhodné vykonávacie prostredie
+  sl: zaupanja vredno izvajalno okolje
+  sv: betrodd exekveringsmiljö
+  see: confidential computing
 
 application security:
-  bg: сигурност на приложенията, сигурно програмиране
-  cs: bezpečnost aplikací, bezpečný vývoj
-  da: applikationssikkerhed, sikker softwareudvikling, DevSecOps
-  de: Anwendungssicherheit, sichere Softwareentwicklung, DevSecOps
-  el: ασφάλεια εφαρμογών, ασφαλής ανάπτυξη λογισμικού
-  en: application security, secure software development, DevSecOps, secure coding
-  es: seguridad de aplicaciones, desarrollo seguro, DevSecOps
-  et: rakenduste turvalisus, turvaline tarkvaraarendus
-  fi: sovellusturvallisuus, turvallinen ohjelmistokehitys, sovellusturvallisuuden
-  fr: sécurité des applications, sécurité applicative, développement sécurisé
+  bg: сигурност на приложенията
+  cs: bezpečnost aplikací
+  da: applikationssikkerhed
+  de: Anwendungssicherheit
+  el: ασφάλεια εφαρμογών
+  en: application security
+  es: seguridad de aplicaciones
+  et: rakenduste turvalisus
+  fi: sovellusturvallisuus, sovellusturvallisuuden
+  fr: sécurité des applications, sécurité applicative
   ga: slándáil feidhmchlár
-  hr: sigurnost aplikacija, sigurni razvoj softvera
-  hu: alkalmazásbiztonság, biztonságos szoftverfejlesztés
-  it: sicurezza delle applicazioni, sviluppo sicuro
-  lt: programų saugumas, saugus programavimas
-  lv: lietojumprogrammu drošība, droša programmatūras izstrāde
+  hr: sigurnost aplikacija
+  hu: alkalmazásbiztonság
+  it: sicurezza delle applicazioni
+  lt: programų saugumas
+  lv: lietojumprogrammu drošība
   mt: sigurtà tal-applikazzjonijiet
-  nl: applicatiebeveiliging, veilige softwareontwikkeling
-  pl: bezpieczeństwo aplikacji, bezpieczne programowanie
-  pt: segurança de aplicações, desenvolvimento seguro
-  ro: securitatea aplicațiilor, dezvoltare securizată
-  sk: bezpečnosť aplikácií, bezpečný vývoj softvéru
-  sl: varnost aplikacij, varen razvoj programske opreme
-  sv: applikationssäkerhet, säker programutveckling
-  see: software supply chain, vulnerability, software development
+  nl: applicatiebeveiliging
+  pl: bezpieczeństwo aplikacji
+  pt: segurança de aplicações
+  ro: securitatea aplicațiilor
+  sk: bezpečnosť aplikácií
+  sl: varnost aplikacij
+  sv: applikationssäkerhet
+  see: software supply chain, vulnerability, software development, secure software development
+
+secure software development:
+  bg: сигурно програмиране
+  cs: bezpečný vývoj
+  da: sikker softwareudvikling
+  de: sichere Softwareentwicklung
+  el: ασφαλής ανάπτυξη λογισμικού
+  en: secure software development, secure coding
+  es: desarrollo seguro
+  et: turvaline tarkvaraarendus
+  fi: turvallinen ohjelmistokehitys
+  fr: développement sécurisé
+  ga: forbairt shlán bogearraí
+  hr: sigurni razvoj softvera
+  hu: biztonságos szoftverfejlesztés
+  it: sviluppo sicuro
+  lt: saugus programavimas
+  lv: droša programmatūras izstrāde
+  mt: żvilupp sigur tas-softwer
+  nl: veilige softwareontwikkeling
+  pl: bezpieczne programowanie
+  pt: desenvolvimento seguro
+  ro: dezvoltare securizată
+  sk: bezpečný vývoj softvéru
+  sl: varen razvoj programske opreme
+  sv: säker programutveckling
+  see: application security, software development
 
 software supply chain:
-  bg: верига за доставка на софтуер, списък на софтуерните компоненти
-  cs: softwarový dodavatelský řetězec, softwarový kusovník, SBOM
-  da: softwareforsyningskæde, softwarestykliste, SBOM
-  de: Software-Lieferkette, Software-Stückliste, SBOM
-  el: εφοδιαστική αλυσίδα λογισμικού, κατάλογος υλικών λογισμικού, SBOM
-  en: software supply chain, software bill of materials, SBOM
-  es: cadena de suministro de software, lista de materiales de software, SBOM
-  et: tarkvara tarneahel, tarkvara koostisosade loend, SBOM
-  fi: ohjelmiston toimitusketju, ohjelmiston osaluettelo, SBOM
-  fr: chaîne d'approvisionnement logicielle, nomenclature logicielle, SBOM
-  ga: slabhra soláthair bogearraí, SBOM
-  hr: lanac opskrbe softverom, popis sastavnih dijelova softvera, SBOM
-  hu: szoftverellátási lánc, szoftveranyagjegyzék, SBOM
-  it: catena di fornitura del software, distinta base del software, SBOM
-  lt: programinės įrangos tiekimo grandinė, programinės įrangos komplektavimo žiniaraštis, SBOM
-  lv: programmatūras piegādes ķēde, programmatūras materiālu saraksts, SBOM
-  mt: katina tal-provvista tas-softwer, SBOM
-  nl: softwaretoeleveringsketen, softwarestuklijst, SBOM
-  pl: łańcuch dostaw oprogramowania, zestawienie komponentów oprogramowania, SBOM
-  pt: cadeia de fornecimento de software, lista de materiais de software, SBOM
-  ro: lanț de aprovizionare software, lista componentelor software, SBOM
-  sk: dodávateľský reťazec softvéru, softvérový kusovník, SBOM
-  sl: dobavna veriga programske opreme, kosovnica programske opreme, SBOM
-  sv: programvaruleveranskedja, programvaruförteckning, SBOM
-  see: application security, vulnerability
+  bg: верига за доставка на софтуер
+  cs: softwarový dodavatelský řetězec
+  da: softwareforsyningskæde
+  de: Software-Lieferkette
+  el: εφοδιαστική αλυσίδα λογισμικού
+  en: software supply chain
+  es: cadena de suministro de software
+  et: tarkvara tarneahel
+  fi: ohjelmiston toimitusketju
+  fr: chaîne d'approvisionnement logicielle
+  ga: slabhra soláthair bogearraí
+  hr: lanac opskrbe softverom
+  hu: szoftverellátási lánc
+  it: catena di fornitura del software
+  lt: programinės įrangos tiekimo grandinė
+  lv: programmatūras piegādes ķēde
+  mt: katina tal-provvista tas-softwer
+  nl: softwaretoeleveringsketen
+  pl: łańcuch dostaw oprogramowania
+  pt: cadeia de fornecimento de software
+  ro: lanț de aprovizionare software
+  sk: dodávateľský reťazec softvéru
+  sl: dobavna veriga programske opreme
+  sv: programvaruleveranskedja
+  see: application security, vulnerability, software bill of materials
+
+software bill of materials:
+  bg: списък на софтуерните компоненти, SBOM
+  cs: softwarový kusovník, SBOM
+  da: softwarestykliste, SBOM
+  de: Software-Stückliste, SBOM
+  el: κατάλογος υλικών λογισμικού, SBOM
+  en: software bill of materials, SBOM
+  es: lista de materiales de software, SBOM
+  et: tarkvara koostisosade loend, SBOM
+  fi: ohjelmiston osaluettelo, SBOM
+  fr: nomenclature logicielle, SBOM
+  ga: SBOM
+  hr: popis sastavnih dijelova softvera, SBOM
+  hu: szoftveranyagjegyzék, SBOM
+  it: distinta base del software, SBOM
+  lt: programinės įrangos komplektavimo žiniaraštis, SBOM
+  lv: programmatūras materiālu saraksts, SBOM
+  mt: SBOM
+  nl: softwarestuklijst, SBOM
+  pl: zestawienie komponentów oprogramowania, SBOM
+  pt: lista de materiais de software, SBOM
+  ro: lista componentelor software, SBOM
+  sk: softvérový kusovník, SBOM
+  sl: kosovnica programske opreme, SBOM
+  sv: programvaruförteckning, SBOM
+  see: software supply chain, Cyber Resilience Act
 
 risk management:
-  bg: управление на риска, оценка на риска, анализ на риска, риск, заплаха
-  cs: řízení rizik, analýza rizik, hodnocení rizik, riziko, hrozba, hrozeb
-  da: risikostyring, risikovurdering, risikoanalyse, ?risiko, ?risici
-  de: Risikomanagement, Risikoanalyse, Risikobewertung, Risiko, Risiken
-  el: διαχείριση κινδύνων, εκτίμηση κινδύνου, ανάλυση κινδύνου, κίνδυνος, ρίσκο
-  en: risk management, risk assessment, risk analysis, ?risk, risk register
-  es: gestión de riesgos, evaluación de riesgos, análisis de riesgos, ?riesgo
-  et: riskijuhtimine, riskihindamine, riskianalüüs, riskid, riskijuhtimise, riskihindamise
-  fi: riskienhallinta, riskinarviointi, riskianalyysi, riski, riskinarvioinnin
-  fr: gestion des risques, évaluation des risques, analyse de risques, ?risque, matrice des risques
-  ga: bainistíocht riosca, measúnú riosca, riosca, rioscaí
-  hr: upravljanje rizicima, procjena rizika, analiza rizika, rizik, rizici, prijetnja
-  hu: kockázatkezelés, kockázatértékelés, kockázatelemzés, ?kockázat, ?kockázatok
-  it: gestione del rischio, valutazione del rischio, analisi dei rischi, ?rischio
-  lt: rizikos valdymas, rizikos vertinimas, rizikos analizė, rizika
-  lv: riska pārvaldība, riska novērtējums, riska analīze, risks
-  mt: ġestjoni tar-riskju, valutazzjoni tar-riskju, riskju
-  nl: risicobeheer, risicobeoordeling, risicoanalyse, risicomanagement, ?risico, risico's, risicomanager
-  pl: zarządzanie ryzykiem, ocena ryzyka, analiza ryzyka, ryzyko, zagrożenie
-  pt: gestão de riscos, avaliação de riscos, análise de riscos, ?risco, gerenciamento de riscos
-  ro: managementul riscurilor, evaluarea riscurilor, analiza riscurilor, ?risc, ?riscuri, evaluare de risc, analiză de risc
-  sk: riadenie rizík, hodnotenie rizík, analýza rizík, riziko, hrozba, hrozieb
-  sl: obvladovanje tveganj, ocena tveganja, analiza tveganj, tveganje, grožnja
-  sv: riskhantering, riskbedömning, riskanalys, ?risk, riskanalyser
-  see: business continuity, compliance
+  bg: управление на риска
+  cs: řízení rizik
+  da: risikostyring
+  de: Risikomanagement
+  el: διαχείριση κινδύνων
+  en: risk management
+  es: gestión de riesgos
+  et: riskijuhtimine, riskijuhtimise
+  fi: riskienhallinta
+  fr: gestion des risques
+  ga: bainistíocht riosca
+  hr: upravljanje rizicima
+  hu: kockázatkezelés
+  it: gestione del rischio
+  lt: rizikos valdymas
+  lv: riska pārvaldība
+  mt: ġestjoni tar-riskju
+  nl: risicobeheer, risicomanagement
+  pl: zarządzanie ryzykiem
+  pt: gestão de riscos, gerenciamento de riscos
+  ro: managementul riscurilor
+  sk: riadenie rizík
+  sl: obvladovanje tveganj
+  sv: riskhantering
+  see: business continuity, compliance, risk assessment, risk
+
+risk assessment:
+  bg: оценка на риска, анализ на риска
+  cs: analýza rizik, hodnocení rizik
+  da: risikovurdering, risikoanalyse
+  de: Risikoanalyse, Risikobewertung
+  el: εκτίμηση κινδύνου, ανάλυση κινδύνου
+  en: risk assessment, risk analysis
+  es: evaluación de riesgos, análisis de riesgos
+  et: riskihindamine, riskianalüüs, riskihindamise
+  fi: riskinarviointi, riskianalyysi, riskinarvioinnin
+  fr: évaluation des risques, analyse de risques
+  ga: measúnú riosca
+  hr: procjena rizika, analiza rizika
+  hu: kockázatértékelés, kockázatelemzés
+  it: valutazione del rischio, analisi dei rischi
+  lt: rizikos vertinimas, rizikos analizė
+  lv: riska novērtējums, riska analīze
+  mt: valutazzjoni tar-riskju
+  nl: risicobeoordeling, risicoanalyse
+  pl: ocena ryzyka, analiza ryzyka
+  pt: avaliação de riscos, análise de riscos
+  ro: evaluarea riscurilor, analiza riscurilor, evaluare de risc, analiză de risc
+  sk: hodnotenie rizík, analýza rizík
+  sl: ocena tveganja, analiza tveganj
+  sv: riskbedömning, riskanalys, riskanalyser
+  see: risk management, risk
+
+risk:
+  bg: риск
+  cs: riziko
+  da: ?risiko, ?risici
+  de: Risiko, Risiken
+  el: κίνδυνος, ρίσκο
+  en: ?risk
+  es: ?riesgo
+  et: riskid
+  fi: riski
+  fr: ?risque
+  ga: riosca, rioscaí
+  hr: rizik, rizici
+  hu: ?kockázat, ?kockázatok
+  it: ?rischio
+  lt: rizika
+  lv: risks
+  mt: riskju
+  nl: ?risico, risico's
+  pl: ryzyko
+  pt: ?risco
+  ro: ?risc, ?riscuri
+  sk: riziko
+  sl: tveganje
+  sv: ?risk
+  see: risk management, risk assessment
 
 business continuity:
   bg: непрекъснатост на дейността, непрекъсваемост на дейността
   cs: kontinuita činností, řízení kontinuity, plán kontinuity
   da: forretningskontinuitet, beredskabsplan for it, kontinuitetsplan, nødplan for it
-  de: Betriebskontinuität, Notfallmanagement, Business Continuity, Notfallplan, BCM
+  de: Betriebskontinuität, Notfallmanagement, Business Continuity, BCM
   el: επιχειρησιακή συνέχεια, επιχειρηματική συνέχεια
-  en: business continuity, continuity plan, contingency plan, ?continuity, business continuity plan, BCP
-  es: continuidad de negocio, continuidad del negocio, plan de contingencia, ?continuidad, plan de continuidad
+  en: business continuity, continuity plan, ?continuity, business continuity plan, BCP
+  es: continuidad de negocio, continuidad del negocio, ?continuidad, plan de continuidad
   et: talitluspidevus, toimepidevus
   fi: liiketoiminnan jatkuvuus, jatkuvuudenhallinta
   fr: continuité d'activité, plan de continuité, PCA
@@ -1694,39 +3314,66 @@ business continuity:
   mt: kontinwità tan-negozju
   nl: bedrijfscontinuïteit, continuïteitsplan, continuïteit, BCM, noodplan bedrijf
   pl: ciągłość działania, plan ciągłości działania
-  pt: continuidade de negócio, plano de contingência, ?continuidade, plano de continuidade
+  pt: continuidade de negócio, ?continuidade, plano de continuidade
   ro: continuitatea activității, continuitatea afacerii, plan de urgență IT, ?continuitate, plan de continuitate, planuri de continuitate
   sk: kontinuita činností, plán kontinuity, riadenie kontinuity
   sl: neprekinjeno poslovanje, načrt neprekinjenega poslovanja
-  sv: driftskontinuitet, kontinuitetshantering, kontinuitetsplan, kontinuitetsplanering, reservrutiner
-  see: disaster recovery, risk management, resilience
+  sv: driftskontinuitet, kontinuitetshantering, kontinuitetsplan, kontinuitetsplanering
+  see: disaster recovery, risk management, resilience, emergency plan
 
 resilience:
-  bg: устойчивост на кризи, оперативна устойчивост, киберустойчивост
-  cs: odolnost, kybernetická odolnost, odolnost vůči krizím
+  bg: устойчивост на кризи
+  cs: odolnost, odolnost vůči krizím
   da: modstandsdygtighed, robusthed, resiliens
-  de: Resilienz, Widerstandsfähigkeit, Ausfallsicherheit
-  el: ανθεκτικότητα, κυβερνοανθεκτικότητα
-  en: resilience, cyber resilience, operational resilience
-  es: resiliencia, ciberresiliencia, resiliencia operativa
-  et: vastupidavusvõime, kerksus, küberkerksus
-  fi: resilienssi, kriisinkestävyys, kyberkestävyys, kriisinkestävyyden, kyberkestävyyden
-  fr: résilience, cyberrésilience, résilience opérationnelle
-  ga: athléimneacht, cibear-athléimneacht
-  hr: otpornost, kiberotpornost, operativna otpornost
-  hu: reziliencia, kiberreziliencia, ellenálló képesség, rezilienciák, kiberrezilienciák
-  it: resilienza, ciberresilienza, resilienza operativa
-  lt: atsparumas, kibernetinis atsparumas, veiklos atsparumas
-  lv: noturība, kibernoturība, izturētspēja
-  mt: reżiljenza, ċiberreżiljenza
-  nl: weerbaarheid, veerkracht, cyberweerbaarheid
-  pl: odporność, cyberodporność, odporność operacyjna
-  pt: resiliência, ciber-resiliência, resiliência operacional
-  ro: reziliență, reziliență cibernetică
-  sk: odolnosť, kybernetická odolnosť, reziliencia
-  sl: odpornost, kibernetska odpornost
-  sv: motståndskraft, resiliens, cyberresiliens
-  see: critical infrastructure, business continuity
+  de: Resilienz, Widerstandsfähigkeit
+  el: ανθεκτικότητα
+  en: resilience
+  es: resiliencia
+  et: vastupidavusvõime, kerksus
+  fi: resilienssi, kriisinkestävyys, kriisinkestävyyden
+  fr: résilience
+  ga: athléimneacht
+  hr: otpornost
+  hu: reziliencia, ellenálló képesség, rezilienciák
+  it: resilienza
+  lt: atsparumas
+  lv: noturība, izturētspēja
+  mt: reżiljenza
+  nl: weerbaarheid, veerkracht
+  pl: odporność
+  pt: resiliência
+  ro: reziliență
+  sk: odolnosť, reziliencia
+  sl: odpornost
+  sv: motståndskraft, resiliens
+  see: critical infrastructure, business continuity, cyber resilience
+
+cyber resilience:
+  bg: киберустойчивост
+  cs: kybernetická odolnost
+  da: cyberrobusthed
+  de: Cyberresilienz
+  el: κυβερνοανθεκτικότητα
+  en: cyber resilience
+  es: ciberresiliencia
+  et: küberkerksus
+  fi: kyberkestävyys, kyberkestävyyden
+  fr: cyberrésilience
+  ga: cibear-athléimneacht
+  hr: kiberotpornost
+  hu: kiberreziliencia, kiberrezilienciák
+  it: ciberresilienza
+  lt: kibernetinis atsparumas
+  lv: kibernoturība
+  mt: ċiberreżiljenza
+  nl: cyberweerbaarheid
+  pl: cyberodporność
+  pt: ciber-resiliência
+  ro: reziliență cibernetică
+  sk: kybernetická odolnosť
+  sl: kibernetska odpornost
+  sv: cyberresiliens
+  see: resilience, cybersecurity, Cyber Resilience Act
 
 critical infrastructure:
   bg: критична инфраструктура
@@ -1737,7 +3384,7 @@ critical infrastructure:
   en: critical infrastructure, critical entities
   es: infraestructura crítica, infraestructuras críticas
   et: elutähtis taristu, kriitiline taristu
-  fi: kriittinen infrastruktuuri, huoltovarmuus, huoltovarmuuden
+  fi: kriittinen infrastruktuuri
   fr: infrastructure critique, infrastructures critiques, opérateur d'importance vitale
   ga: bonneagar criticiúil
   hr: kritična infrastruktura
@@ -1783,13 +3430,13 @@ security policy:
   see: cybersecurity, information security management system
 
 security awareness training:
-  bg: обучение по киберсигурност, повишаване на осведомеността
+  bg: обучение по киберсигурност
   cs: školení kybernetické bezpečnosti, bezpečnostní školení
   da: sikkerhedskursus, awareness-træning
   de: Sicherheitsschulung, Security-Awareness, IT-Sicherheitsschulung
   el: εκπαίδευση στην κυβερνοασφάλεια, ευαισθητοποίηση σε θέματα ασφάλειας
-  en: security awareness training, security awareness, cybersecurity training, phishing simulation, security training, cyber awareness
-  es: formación en ciberseguridad, concienciación en seguridad, curso de ciberseguridad, concienciación
+  en: security awareness training, security awareness, cybersecurity training, security training, cyber awareness
+  es: formación en ciberseguridad, concienciación en seguridad, curso de ciberseguridad
   et: küberturvalisuse koolitus, turvateadlikkus, küberturvalisuse koolitused
   fi: tietoturvakoulutus, tietoturvatietoisuus, tietoturvakoulutuksen, tietoturvatietoisuuden
   fr: formation à la cybersécurité, sensibilisation à la sécurité, sensibilisation cyber, sensibiliser au phishing, formation cyber
@@ -1802,7 +3449,7 @@ security awareness training:
   mt: taħriġ fiċ-ċibersigurtà
   nl: beveiligingstraining, beveiligingsbewustzijn, cybersecuritytraining
   pl: szkolenie z cyberbezpieczeństwa, świadomość bezpieczeństwa
-  pt: formação em cibersegurança, sensibilização para a segurança, curso de cibersegurança, ?sensibilização, formação em segurança
+  pt: formação em cibersegurança, sensibilização para a segurança, curso de cibersegurança, formação em segurança
   ro: instruire în securitate cibernetică, conștientizarea securității, curs securitate cibernetică, cursuri de cybersecurity
   sk: školenie kybernetickej bezpečnosti, bezpečnostné povedomie
   sl: usposabljanje za kibernetsko varnost, ozaveščanje o varnosti
@@ -1810,85 +3457,166 @@ security awareness training:
   see: phishing, cybersecurity
 
 cyber exercise:
-  bg: учение по киберсигурност, учение за бедствия
-  cs: kybernetické cvičení, krizové cvičení
-  da: beredskabsøvelse, cyberøvelse
-  de: Krisenübung, Notfallübung, Cyberübung
-  el: άσκηση κυβερνοασφάλειας, άσκηση ετοιμότητας
-  en: cyber exercise, emergency drill, crisis exercise, cyber range
-  es: ciberejercicio, simulacro de emergencia, simulacro
-  et: küberõppus, kriisiõppus
-  fi: kyberharjoitus, valmiusharjoitus, kyberharjoituksen, valmiusharjoituksen
-  fr: exercice de crise, exercice cyber, exercice d'évacuation
-  ga: cleachtadh éigeandála, cibearchleachtadh
-  hr: kibervježba, vježba civilne zaštite
-  hu: kibergyakorlat, katasztrófavédelmi gyakorlat, kibergyakorlatok
-  it: esercitazione di emergenza, esercitazione informatica
-  lt: kibernetinės pratybos, civilinės saugos pratybos
-  lv: kiberdrošības mācības, krīzes mācības
-  mt: eżerċizzju ċibernetiku, eżerċizzju ta' emerġenza
-  nl: cyberoefening, crisisoefening, rampenoefening
-  pl: ćwiczenia cyberbezpieczeństwa, ćwiczenia kryzysowe
-  pt: exercício de cibersegurança, simulacro
-  ro: exercițiu cibernetic, exercițiu de urgență
-  sk: kybernetické cvičenie, krízové cvičenie
-  sl: kibernetska vaja, vaja zaščite in reševanja
-  sv: cyberövning, krisövning, beredskapsövning
-  see: civil protection, security incident
+  bg: учение по киберсигурност
+  cs: kybernetické cvičení
+  da: cyberøvelse
+  de: Cyberübung
+  el: άσκηση κυβερνοασφάλειας
+  en: cyber exercise
+  es: ciberejercicio
+  et: küberõppus
+  fi: kyberharjoitus, kyberharjoituksen
+  fr: exercice cyber
+  ga: cibearchleachtadh
+  hr: kibervježba
+  hu: kibergyakorlat, kibergyakorlatok
+  it: esercitazione informatica
+  lt: kibernetinės pratybos
+  lv: kiberdrošības mācības
+  mt: eżerċizzju ċibernetiku
+  nl: cyberoefening
+  pl: ćwiczenia cyberbezpieczeństwa
+  pt: exercício de cibersegurança
+  ro: exercițiu cibernetic
+  sk: kybernetické cvičenie
+  sl: kibernetska vaja
+  sv: cyberövning
+  see: crisis exercise, security incident, security awareness training
+
+crisis exercise:
+  bg: учение за бедствия
+  cs: krizové cvičení
+  da: beredskabsøvelse
+  de: Krisenübung, Notfallübung
+  el: άσκηση ετοιμότητας
+  en: emergency drill, crisis exercise
+  es: simulacro de emergencia, simulacro
+  et: kriisiõppus
+  fi: valmiusharjoitus, valmiusharjoituksen
+  fr: exercice de crise
+  ga: cleachtadh éigeandála
+  hr: vježba civilne zaštite
+  hu: katasztrófavédelmi gyakorlat
+  it: esercitazione di emergenza
+  lt: civilinės saugos pratybos
+  lv: krīzes mācības
+  mt: eżerċizzju ta' emerġenza
+  nl: crisisoefening, rampenoefening
+  pl: ćwiczenia kryzysowe
+  pt: simulacro
+  ro: exercițiu de urgență
+  sk: krízové cvičenie
+  sl: vaja zaščite in reševanja
+  sv: krisövning, beredskapsövning
+  see: cyber exercise, civil protection, emergency plan
 
 bug bounty:
-  bg: програма за възнаграждения за уязвимости, докладване на уязвимости
-  cs: odměna za nalezení chyby, hlášení zranitelností
-  da: dusør for fejl, rapportering af sårbarheder
-  de: Bug-Bounty, Schwachstellenmeldung, Fehlerprämie
-  el: πρόγραμμα επιβράβευσης σφαλμάτων, αναφορά ευπαθειών
-  en: bug bounty, vulnerability disclosure, responsible disclosure, security.txt
-  es: recompensa por errores, divulgación de vulnerabilidades
-  et: veapreemia, turvanõrkusest teatamine
-  fi: haavoittuvuuspalkkio, haavoittuvuuksien ilmoittaminen, bug bounty
-  fr: prime aux bogues, chasse aux bogues, divulgation de vulnérabilités
-  ga: duais fabhtanna, nochtadh leochaileachta
-  hr: nagrada za pronalazak pogreške, prijava ranjivosti
-  hu: hibavadász program, sérülékenység bejelentése
-  it: bug bounty, segnalazione di vulnerabilità
-  lt: atlygis už rastas spragas, pranešimas apie spragas
-  lv: kļūdu medību programma, ziņošana par ievainojamībām
-  mt: żvelar ta' vulnerabbiltajiet, bug bounty
-  nl: bug bounty, kwetsbaarheid melden
-  pl: program nagród za błędy, zgłaszanie podatności, bug bounty
-  pt: recompensa por erros, divulgação de vulnerabilidades
-  ro: recompense pentru erori, raportarea vulnerabilităților
-  sk: odmena za nájdenie chyby, nahlasovanie zraniteľností
-  sl: nagrada za odkrite napake, prijava ranljivosti
-  sv: buggbelöning, sårbarhetsrapportering
-  see: vulnerability, penetration test
+  bg: програма за възнаграждения за уязвимости
+  cs: odměna za nalezení chyby
+  da: dusør for fejl
+  de: Bug-Bounty, Fehlerprämie
+  el: πρόγραμμα επιβράβευσης σφαλμάτων
+  en: bug bounty
+  es: recompensa por errores
+  et: veapreemia
+  fi: haavoittuvuuspalkkio, bug bounty
+  fr: prime aux bogues, chasse aux bogues
+  ga: duais fabhtanna
+  hr: nagrada za pronalazak pogreške
+  hu: hibavadász program
+  it: bug bounty
+  lt: atlygis už rastas spragas
+  lv: kļūdu medību programma
+  mt: bug bounty
+  nl: bug bounty
+  pl: program nagród za błędy, bug bounty
+  pt: recompensa por erros
+  ro: recompense pentru erori
+  sk: odmena za nájdenie chyby
+  sl: nagrada za odkrite napake
+  sv: buggbelöning
+  see: vulnerability, penetration test, vulnerability disclosure
+
+vulnerability disclosure:
+  bg: докладване на уязвимости
+  cs: hlášení zranitelností
+  da: rapportering af sårbarheder
+  de: Schwachstellenmeldung
+  el: αναφορά ευπαθειών
+  en: vulnerability disclosure, responsible disclosure
+  es: divulgación de vulnerabilidades
+  et: turvanõrkusest teatamine
+  fi: haavoittuvuuksien ilmoittaminen
+  fr: divulgation de vulnérabilités
+  ga: nochtadh leochaileachta
+  hr: prijava ranjivosti
+  hu: sérülékenység bejelentése
+  it: segnalazione di vulnerabilità
+  lt: pranešimas apie spragas
+  lv: ziņošana par ievainojamībām
+  mt: żvelar ta' vulnerabbiltajiet
+  nl: kwetsbaarheid melden
+  pl: zgłaszanie podatności
+  pt: divulgação de vulnerabilidades
+  ro: raportarea vulnerabilităților
+  sk: nahlasovanie zraniteľností
+  sl: prijava ranljivosti
+  sv: sårbarhetsrapportering
+  see: bug bounty, vulnerability
 
 industrial security:
-  bg: сигурност на промишлени системи, сигурност на интернет на нещата
-  cs: bezpečnost průmyslových systémů, zabezpečení internetu věcí
-  da: OT-sikkerhed, IoT-sikkerhed
-  de: OT-Sicherheit, industrielle Sicherheit, IoT-Sicherheit
-  el: ασφάλεια βιομηχανικών συστημάτων, ασφάλεια διαδικτύου των πραγμάτων
-  en: industrial security, OT security, ICS security, IoT security
-  es: ciberseguridad industrial, seguridad OT, seguridad del internet de las cosas
-  et: tööstusautomaatika turve, asjade interneti turve
-  fi: teollisuusautomaation tietoturva, IoT-tietoturva
-  fr: sécurité des systèmes industriels, cybersécurité industrielle, sécurité de l'internet des objets
-  ga: slándáil thionsclaíoch, slándáil idirlíon na rudaí
-  hr: sigurnost industrijskih sustava, sigurnost interneta stvari
-  hu: ipari kiberbiztonság, ipari rendszerek biztonsága, IoT-biztonság
-  it: sicurezza industriale, sicurezza OT, sicurezza IoT
-  lt: pramoninių sistemų saugumas, daiktų interneto saugumas
-  lv: rūpniecisko sistēmu drošība, lietu interneta drošība
-  mt: sigurtà industrijali, sigurtà tal-IoT
-  nl: industriële beveiliging, OT-beveiliging, IoT-beveiliging
-  pl: bezpieczeństwo systemów przemysłowych, bezpieczeństwo OT, bezpieczeństwo IoT
-  pt: segurança industrial, segurança OT, segurança da internet das coisas
-  ro: securitatea sistemelor industriale, securitatea internetului obiectelor
-  sk: bezpečnosť priemyselných systémov, bezpečnosť internetu vecí
-  sl: varnost industrijskih sistemov, varnost interneta stvari
-  sv: OT-säkerhet, säkerhet i styrsystem, IoT-säkerhet
-  see: industrial control system, cybersecurity
+  bg: сигурност на промишлени системи
+  cs: bezpečnost průmyslových systémů
+  da: OT-sikkerhed
+  de: OT-Sicherheit, industrielle Sicherheit
+  el: ασφάλεια βιομηχανικών συστημάτων
+  en: industrial security, OT security, ICS security
+  es: ciberseguridad industrial, seguridad OT
+  et: tööstusautomaatika turve
+  fi: teollisuusautomaation tietoturva
+  fr: sécurité des systèmes industriels, cybersécurité industrielle
+  ga: slándáil thionsclaíoch
+  hr: sigurnost industrijskih sustava
+  hu: ipari kiberbiztonság, ipari rendszerek biztonsága
+  it: sicurezza industriale, sicurezza OT
+  lt: pramoninių sistemų saugumas
+  lv: rūpniecisko sistēmu drošība
+  mt: sigurtà industrijali
+  nl: industriële beveiliging, OT-beveiliging
+  pl: bezpieczeństwo systemów przemysłowych, bezpieczeństwo OT
+  pt: segurança industrial, segurança OT
+  ro: securitatea sistemelor industriale
+  sk: bezpečnosť priemyselných systémov
+  sl: varnost industrijskih sistemov
+  sv: OT-säkerhet, säkerhet i styrsystem
+  see: industrial control system, cybersecurity, IoT security
+
+IoT security:
+  bg: сигурност на интернет на нещата
+  cs: zabezpečení internetu věcí
+  da: IoT-sikkerhed
+  de: IoT-Sicherheit
+  el: ασφάλεια διαδικτύου των πραγμάτων
+  en: IoT security
+  es: seguridad del internet de las cosas
+  et: asjade interneti turve
+  fi: IoT-tietoturva
+  fr: sécurité de l'internet des objets
+  ga: slándáil idirlíon na rudaí
+  hr: sigurnost interneta stvari
+  hu: IoT-biztonság
+  it: sicurezza IoT
+  lt: daiktų interneto saugumas
+  lv: lietu interneta drošība
+  mt: sigurtà tal-IoT
+  nl: IoT-beveiliging
+  pl: bezpieczeństwo IoT
+  pt: segurança da internet das coisas
+  ro: securitatea internetului obiectelor
+  sk: bezpečnosť internetu vecí
+  sl: varnost interneta stvari
+  sv: IoT-säkerhet
+  see: industrial security, Internet of Things
 
 secure messaging:
   bg: защитени съобщения, защитена комуникация
@@ -1908,7 +3636,7 @@ secure messaging:
   lt: saugus susirašinėjimas, saugus bendravimas
   lv: droša saziņa, šifrēta ziņapmaiņa
   mt: messaġġi siguri, komunikazzjoni sigura
-  nl: beveiligd berichtenverkeer, veilige communicatie, veilig mailen
+  nl: beveiligd berichtenverkeer, veilige communicatie
   pl: bezpieczna komunikacja, szyfrowany komunikator
   pt: mensagens seguras, comunicações seguras
   ro: mesagerie securizată, comunicații securizate
@@ -1921,13 +3649,13 @@ secure data exchange:
   bg: сигурен обмен на данни, защитен обмен на файлове
   cs: bezpečná výměna dat, bezpečný přenos souborů
   da: sikker dataudveksling, sikker filoverførsel
-  de: sicherer Datenaustausch, sichere Dateiübertragung, Datentresor
+  de: sicherer Datenaustausch, sichere Dateiübertragung
   el: ασφαλής ανταλλαγή δεδομένων, ασφαλής μεταφορά αρχείων
-  en: secure data exchange, secure file transfer, data vault, SFTP
+  en: secure data exchange, secure file transfer
   es: intercambio seguro de datos, transferencia segura de archivos
-  et: turvaline andmevahetus, X-tee
+  et: turvaline andmevahetus
   fi: turvallinen tiedonvaihto, turvallinen tiedonsiirto
-  fr: échange sécurisé de données, transfert sécurisé de fichiers, coffre-fort numérique, partage sécurisé, envoi sécurisé
+  fr: échange sécurisé de données, transfert sécurisé de fichiers, partage sécurisé, envoi sécurisé
   ga: malartú slán sonraí
   hr: sigurna razmjena podataka, siguran prijenos datoteka
   hu: biztonságos adatcsere, biztonságos fájlátvitel
@@ -1935,180 +3663,423 @@ secure data exchange:
   lt: saugus keitimasis duomenimis, saugus failų perdavimas
   lv: droša datu apmaiņa, droša failu pārsūtīšana
   mt: skambju sigur ta' data
-  nl: veilige gegevensuitwisseling, veilige bestandsoverdracht, digitale kluis
+  nl: veilige gegevensuitwisseling, veilige bestandsoverdracht
   pl: bezpieczna wymiana danych, bezpieczny transfer plików
   pt: troca segura de dados, transferência segura de ficheiros
   ro: schimb securizat de date, transfer securizat de fișiere
   sk: bezpečná výmena údajov, bezpečný prenos súborov
   sl: varna izmenjava podatkov, varen prenos datotek
   sv: säkert datautbyte, säker filöverföring
-  see: data sharing, encryption
+  see: data sharing, encryption, digital safe, file transfer
 
 privacy-enhancing technology:
-  bg: технологии за защита на личните данни, диференциална поверителност
-  cs: technologie zvyšující ochranu soukromí, diferenciální soukromí
-  da: privatlivsfremmende teknologi, differential privacy
-  de: datenschutzfördernde Technik, Differential Privacy, homomorphe Verschlüsselung
-  el: τεχνολογία ενίσχυσης της ιδιωτικότητας, διαφορική ιδιωτικότητα
-  en: privacy-enhancing technology, differential privacy, homomorphic encryption
-  es: tecnología de protección de la privacidad, privacidad diferencial, cifrado homomórfico
-  et: privaatsuskaitse tehnoloogia, diferentsiaalprivaatsus
-  fi: yksityisyyttä parantava teknologia, differentiaalinen yksityisyys
-  fr: technologie protectrice de la vie privée, confidentialité différentielle, chiffrement homomorphe
+  bg: технологии за защита на личните данни
+  cs: technologie zvyšující ochranu soukromí
+  da: privatlivsfremmende teknologi
+  de: datenschutzfördernde Technik
+  el: τεχνολογία ενίσχυσης της ιδιωτικότητας
+  en: privacy-enhancing technology
+  es: tecnología de protección de la privacidad
+  et: privaatsuskaitse tehnoloogia
+  fi: yksityisyyttä parantava teknologia
+  fr: technologie protectrice de la vie privée
   ga: teicneolaíocht feabhsaithe príobháideachais
-  hr: tehnologija za zaštitu privatnosti, diferencijalna privatnost
-  hu: adatvédelmet erősítő technológia, differenciális adatvédelem
-  it: tecnologia di tutela della privacy, privacy differenziale, crittografia omomorfica
-  lt: privatumą didinanti technologija, diferencinis privatumas
-  lv: privātuma uzlabošanas tehnoloģija, diferenciālais privātums
+  hr: tehnologija za zaštitu privatnosti
+  hu: adatvédelmet erősítő technológia
+  it: tecnologia di tutela della privacy
+  lt: privatumą didinanti technologija
+  lv: privātuma uzlabošanas tehnoloģija
   mt: teknoloġija li ttejjeb il-privatezza
-  nl: privacybevorderende technologie, privacyverhogende technologie, differentiële privacy
-  pl: technologia zwiększająca prywatność, prywatność różnicowa, szyfrowanie homomorficzne
-  pt: tecnologia de reforço da privacidade, privacidade diferencial
-  ro: tehnologie de protecție a vieții private, confidențialitate diferențială
-  sk: technológia na ochranu súkromia, diferenciálne súkromie
-  sl: tehnologija za večjo zasebnost, diferencialna zasebnost
-  sv: integritetshöjande teknik, differentiell integritet, homomorf kryptering
-  see: anonymisation, data protection, confidential computing
+  nl: privacybevorderende technologie, privacyverhogende technologie
+  pl: technologia zwiększająca prywatność
+  pt: tecnologia de reforço da privacidade
+  ro: tehnologie de protecție a vieții private
+  sk: technológia na ochranu súkromia
+  sl: tehnologija za večjo zasebnost
+  sv: integritetshöjande teknik
+  see: anonymisation, data protection, confidential computing, differential privacy
+
+differential privacy:
+  bg: диференциална поверителност
+  cs: diferenciální soukromí
+  da: differential privacy
+  de: Differential Privacy
+  el: διαφορική ιδιωτικότητα
+  en: differential privacy
+  es: privacidad diferencial
+  et: diferentsiaalprivaatsus
+  fi: differentiaalinen yksityisyys
+  fr: confidentialité différentielle
+  ga: príobháideachas difreálach
+  hr: diferencijalna privatnost
+  hu: differenciális adatvédelem
+  it: privacy differenziale
+  lt: diferencinis privatumas
+  lv: diferenciālais privātums
+  mt: privatezza differenzjali
+  nl: differentiële privacy
+  pl: prywatność różnicowa
+  pt: privacidade diferencial
+  ro: confidențialitate diferențială
+  sk: diferenciálne súkromie
+  sl: diferencialna zasebnost
+  sv: differentiell integritet
+  see: privacy-enhancing technology, anonymisation
+
+homomorphic encryption:
+  bg: хомоморфно криптиране
+  cs: homomorfní šifrování
+  da: homomorf kryptering
+  de: homomorphe Verschlüsselung
+  el: ομομορφική κρυπτογράφηση
+  en: homomorphic encryption
+  es: cifrado homomórfico
+  et: homomorfne krüpteerimine
+  fi: homomorfinen salaus
+  fr: chiffrement homomorphe
+  ga: criptiú homamorfach
+  hr: homomorfno šifriranje
+  hu: homomorf titkosítás
+  it: crittografia omomorfica
+  lt: homomorfinis šifravimas
+  lv: homomorfā šifrēšana
+  mt: kriptaġġ omomorfiku
+  nl: homomorfe encryptie
+  pl: szyfrowanie homomorficzne
+  pt: encriptação homomórfica
+  ro: criptare homomorfă
+  sk: homomorfné šifrovanie
+  sl: homomorfno šifriranje
+  sv: homomorf kryptering
+  see: privacy-enhancing technology, encryption
 
 bot protection:
-  bg: защита от ботове, CAPTCHA
-  cs: ochrana proti botům, CAPTCHA
-  da: botbeskyttelse, CAPTCHA
-  de: Bot-Schutz, CAPTCHA
-  el: προστασία από bots, CAPTCHA
-  en: bot protection, CAPTCHA, bot detection
-  es: protección contra bots, CAPTCHA, reCAPTCHA, antibots
-  et: robotilõks, CAPTCHA
-  fi: bottisuojaus, CAPTCHA, bottisuojauksen
-  fr: protection contre les robots, CAPTCHA, reCAPTCHA, anti-bot, anti-robot
-  ga: cosaint ar róbait, CAPTCHA
-  hr: zaštita od botova, CAPTCHA
-  hu: botvédelem, CAPTCHA, botvédelmi
-  it: protezione dai bot, CAPTCHA, reCAPTCHA, antibot
-  lt: apsauga nuo robotų, CAPTCHA
-  lv: aizsardzība pret robotiem, CAPTCHA
-  mt: protezzjoni kontra l-bots, CAPTCHA
-  nl: botbescherming, CAPTCHA
-  pl: ochrona przed botami, CAPTCHA
-  pt: proteção contra bots, CAPTCHA, reCAPTCHA, antibot
-  ro: protecție împotriva boților, CAPTCHA
-  sk: ochrana pred botmi, CAPTCHA
-  sl: zaščita pred boti, CAPTCHA
-  sv: botskydd, CAPTCHA
-  see: email security, authentication
+  bg: защита от ботове
+  cs: ochrana proti botům
+  da: botbeskyttelse
+  de: Bot-Schutz
+  el: προστασία από bots
+  en: bot protection, bot detection
+  es: protección contra bots, antibots
+  et: robotilõks
+  fi: bottisuojaus, bottisuojauksen
+  fr: protection contre les robots, anti-bot, anti-robot
+  ga: cosaint ar róbait
+  hr: zaštita od botova
+  hu: botvédelem, botvédelmi
+  it: protezione dai bot, antibot
+  lt: apsauga nuo robotų
+  lv: aizsardzība pret robotiem
+  mt: protezzjoni kontra l-bots
+  nl: botbescherming
+  pl: ochrona przed botami
+  pt: proteção contra bots, antibot
+  ro: protecție împotriva boților
+  sk: ochrana pred botmi
+  sl: zaščita pred boti
+  sv: botskydd
+  see: email security, authentication, CAPTCHA
+
+CAPTCHA:
+  bg: CAPTCHA
+  cs: CAPTCHA
+  da: CAPTCHA
+  de: CAPTCHA
+  el: CAPTCHA
+  en: CAPTCHA
+  es: CAPTCHA
+  et: CAPTCHA
+  fi: CAPTCHA
+  fr: CAPTCHA
+  ga: CAPTCHA
+  hr: CAPTCHA
+  hu: CAPTCHA
+  it: CAPTCHA
+  lt: CAPTCHA
+  lv: CAPTCHA
+  mt: CAPTCHA
+  nl: CAPTCHA
+  pl: CAPTCHA
+  pt: CAPTCHA
+  ro: CAPTCHA
+  sk: CAPTCHA
+  sl: CAPTCHA
+  sv: CAPTCHA
+  see: bot protection
 
 disinformation:
-  bg: дезинформация, фалшиви новини, фейк новини, fake news, пропаганда, проверка на факти
-  cs: dezinformace, falešné zprávy, hoax, fake news, propaganda, ověřování faktů
-  da: desinformation, falske nyheder, fake news, misinformation, faktatjek, propaganda
-  de: Desinformation, Falschmeldung, Fake News, Faktencheck, Falschnachrichten, Fakenews, Lügen im Netz
+  bg: дезинформация, фалшиви новини, фейк новини, fake news
+  cs: dezinformace, falešné zprávy, hoax, fake news
+  da: desinformation, falske nyheder, fake news, misinformation
+  de: Desinformation, Falschmeldung, Fake News, Falschnachrichten, Fakenews
   el: παραπληροφόρηση, ψευδείς ειδήσεις, fake news
-  en: disinformation, fake news, misinformation, fact-checking, conspiracy theories, propaganda
-  es: desinformación, noticias falsas, verificación de datos, bulos, fake news, verificadores, propaganda
-  et: desinformatsioon, väärinfo, valeuudised, libauudis, libauudised, propaganda, valeinfo
-  fi: disinformaatio, valeuutiset, faktantarkistus, fake news, misinformaatio, valeuutinen, faktantarkistuksen
-  fr: désinformation, infox, fausses nouvelles, vérification des faits, fake news, fausse information, fact-checking, propagande
+  en: disinformation, fake news, misinformation
+  es: desinformación, noticias falsas, bulos, fake news
+  et: desinformatsioon, väärinfo, valeuudised, libauudis, libauudised, valeinfo
+  fi: disinformaatio, valeuutiset, fake news, misinformaatio, valeuutinen
+  fr: désinformation, infox, fausses nouvelles, fake news, fausse information
   ga: bréagaisnéis, bréagnuacht, fake news, nuacht bhréige, bréagnuachta
-  hr: dezinformacija, lažne vijesti, fake news, propaganda, provjera činjenica
-  hu: dezinformáció, álhírek, fake news, tényellenőrzés
-  it: disinformazione, notizie false, verifica dei fatti, fake news, bufale, fact checking, propaganda
-  lt: dezinformacija, melagingos naujienos, melagienos, fake news, propaganda, netikros naujienos
-  lv: dezinformācija, viltus ziņas, fake news, propaganda
+  hr: dezinformacija, lažne vijesti, fake news
+  hu: dezinformáció, álhírek, fake news
+  it: disinformazione, notizie false, fake news, bufale
+  lt: dezinformacija, melagingos naujienos, melagienos, fake news, netikros naujienos
+  lv: dezinformācija, viltus ziņas, fake news
   mt: diżinformazzjoni, aħbarijiet foloz, fake news
-  nl: desinformatie, nepnieuws, factchecking, fake news, nepberichten, feitencontrole, propaganda
-  pl: dezinformacja, fałszywe wiadomości, weryfikacja faktów, fake news, fact-checking, propaganda
-  pt: desinformação, notícias falsas, verificação de factos, fake news, boatos, fact-checking, propaganda
-  ro: dezinformare, știri false, fake news, știre falsă, dezinformări, propagandă
-  sk: dezinformácia, falošné správy, hoax, fake news, propaganda, overovanie faktov, dezinformácií
-  sl: dezinformacije, lažne novice, fake news, propaganda, preverjanje dejstev
-  sv: desinformation, falska nyheter, faktagranskning, fake news, lögner på nätet, källkritik, propaganda
-  see: deepfake, content moderation
+  nl: desinformatie, nepnieuws, fake news, nepberichten
+  pl: dezinformacja, fałszywe wiadomości, fake news
+  pt: desinformação, notícias falsas, fake news, boatos
+  ro: dezinformare, știri false, fake news, știre falsă, dezinformări
+  sk: dezinformácia, falošné správy, hoax, fake news, dezinformácií
+  sl: dezinformacije, lažne novice, fake news
+  sv: desinformation, falska nyheter, fake news
+  see: deepfake, content moderation, fact-checking, propaganda
+
+fact-checking:
+  bg: проверка на факти
+  cs: ověřování faktů
+  da: faktatjek
+  de: Faktencheck
+  el: έλεγχος γεγονότων
+  en: fact-checking
+  es: verificación de datos, verificadores
+  et: faktikontroll
+  fi: faktantarkistus, faktantarkistuksen
+  fr: vérification des faits, fact-checking
+  ga: seiceáil fíricí
+  hr: provjera činjenica
+  hu: tényellenőrzés
+  it: verifica dei fatti, fact checking
+  lt: faktų tikrinimas
+  lv: faktu pārbaude
+  mt: verifika tal-fatti
+  nl: factchecking, feitencontrole
+  pl: weryfikacja faktów, fact-checking
+  pt: verificação de factos, fact-checking
+  ro: verificarea faptelor
+  sk: overovanie faktov
+  sl: preverjanje dejstev
+  sv: faktagranskning
+  see: disinformation, news
+
+propaganda:
+  bg: пропаганда
+  cs: propaganda
+  da: propaganda
+  de: Propaganda
+  el: προπαγάνδα
+  en: propaganda
+  es: propaganda
+  et: propaganda
+  fi: propaganda
+  fr: propagande
+  ga: bolscaireacht
+  hr: propaganda
+  hu: propaganda
+  it: propaganda
+  lt: propaganda
+  lv: propaganda
+  mt: propaganda
+  nl: propaganda
+  pl: propaganda
+  pt: propaganda
+  ro: propagandă
+  sk: propaganda
+  sl: propaganda
+  sv: propaganda
+  see: disinformation
 
 content moderation:
-  bg: модериране на съдържание, незаконно съдържание, реч на омразата, модерация, hate speech
-  cs: moderování obsahu, nezákonný obsah, nenávistné projevy, moderace, hate speech
-  da: indholdsmoderering, ulovligt indhold, hadtale, had på nettet, hadefulde kommentarer
-  de: Inhaltemoderation, illegale Inhalte, Hassrede, Hass im Netz, Hate Speech
-  el: εποπτεία περιεχομένου, παράνομο περιεχόμενο, ρητορική μίσους, ρητορική μίσους διαδίκτυο, λόγος μίσους
-  en: content moderation, illegal content, hate speech
-  es: moderación de contenidos, contenidos ilícitos, discurso de odio, odio en redes, mensajes de odio
-  et: sisu modereerimine, ebaseaduslik sisu, vihakõne
-  fi: sisällön moderointi, laiton sisältö, vihapuhe
-  fr: modération des contenus, contenus illicites, discours de haine, haine en ligne, modérer des commentaires
-  ga: modhnóireacht ábhair, ábhar neamhdhleathach, fuathchaint
-  hr: moderiranje sadržaja, nezakonit sadržaj, govor mržnje, moderacija, hate speech
-  hu: tartalommoderálás, jogellenes tartalom, gyűlöletbeszéd, gyűlöletbeszédek
-  it: moderazione dei contenuti, contenuti illegali, incitamento all'odio, odio online, hate speech
-  lt: turinio moderavimas, neteisėtas turinys, neapykantos kalba
-  lv: satura moderēšana, nelikumīgs saturs, naida runa
-  mt: moderazzjoni tal-kontenut, kontenut illegali, diskors ta' mibegħda
-  nl: contentmoderatie, illegale inhoud, haatzaaien, haatberichten, online haat
-  pl: moderowanie treści, nielegalne treści, mowa nienawiści, hejt, moderacja
-  pt: moderação de conteúdos, conteúdos ilegais, discurso de ódio, ódio online
-  ro: moderarea conținutului, conținut ilegal, discurs de ură, ură online, instigare la ură
-  sk: moderovanie obsahu, nezákonný obsah, nenávistné prejavy, moderácia, hate speech
-  sl: moderiranje vsebin, nezakonita vsebina, sovražni govor, moderiranje, hate speech
-  sv: innehållsmoderering, olagligt innehåll, hatpropaganda, näthat, hatbrott på nätet
-  see: disinformation, child protection online
+  bg: модериране на съдържание, модерация
+  cs: moderování obsahu, moderace
+  da: indholdsmoderering
+  de: Inhaltemoderation
+  el: εποπτεία περιεχομένου
+  en: content moderation
+  es: moderación de contenidos
+  et: sisu modereerimine
+  fi: sisällön moderointi
+  fr: modération des contenus, modérer des commentaires
+  ga: modhnóireacht ábhair
+  hr: moderiranje sadržaja, moderacija
+  hu: tartalommoderálás
+  it: moderazione dei contenuti
+  lt: turinio moderavimas
+  lv: satura moderēšana
+  mt: moderazzjoni tal-kontenut
+  nl: contentmoderatie
+  pl: moderowanie treści, moderacja
+  pt: moderação de conteúdos
+  ro: moderarea conținutului
+  sk: moderovanie obsahu, moderácia
+  sl: moderiranje vsebin, moderiranje
+  sv: innehållsmoderering
+  see: disinformation, child protection online, illegal content, online hate speech
+
+illegal content:
+  bg: незаконно съдържание
+  cs: nezákonný obsah
+  da: ulovligt indhold
+  de: illegale Inhalte
+  el: παράνομο περιεχόμενο
+  en: illegal content
+  es: contenidos ilícitos
+  et: ebaseaduslik sisu
+  fi: laiton sisältö
+  fr: contenus illicites
+  ga: ábhar neamhdhleathach
+  hr: nezakonit sadržaj
+  hu: jogellenes tartalom
+  it: contenuti illegali
+  lt: neteisėtas turinys
+  lv: nelikumīgs saturs
+  mt: kontenut illegali
+  nl: illegale inhoud
+  pl: nielegalne treści
+  pt: conteúdos ilegais
+  ro: conținut ilegal
+  sk: nezákonný obsah
+  sl: nezakonita vsebina
+  sv: olagligt innehåll
+  see: content moderation, Digital Services Act
+
+online hate speech:
+  bg: реч на омразата, hate speech
+  cs: nenávistné projevy, hate speech
+  da: hadtale, had på nettet, hadefulde kommentarer
+  de: Hassrede, Hass im Netz, Hate Speech
+  el: ρητορική μίσους, ρητορική μίσους διαδίκτυο, λόγος μίσους
+  en: hate speech, online hate
+  es: discurso de odio, odio en redes, mensajes de odio
+  et: vihakõne
+  fi: vihapuhe
+  fr: discours de haine, haine en ligne
+  ga: fuathchaint
+  hr: govor mržnje, hate speech
+  hu: gyűlöletbeszéd, gyűlöletbeszédek
+  it: incitamento all'odio, odio online, hate speech
+  lt: neapykantos kalba
+  lv: naida runa
+  mt: diskors ta' mibegħda
+  nl: haatzaaien, haatberichten, online haat
+  pl: mowa nienawiści, hejt
+  pt: discurso de ódio, ódio online
+  ro: discurs de ură, ură online, instigare la ură
+  sk: nenávistné prejavy, hate speech
+  sl: sovražni govor, hate speech
+  sv: hatpropaganda, näthat
+  see: content moderation, cyberbullying, discrimination
 
 child protection online:
-  bg: безопасност на децата онлайн, родителски контрол, кибертормоз, онлайн тормоз, безопасен интернет
-  cs: bezpečnost dětí na internetu, rodičovská kontrola, kyberšikana, šikana na internetu, bezpečný internet
-  da: børns sikkerhed på nettet, forældrekontrol, digital mobning, mobning, børnesikring, mobning på nettet
-  de: Jugendmedienschutz, Kindersicherung, Cybermobbing, Jugendschutz, Kinderschutz im Internet, Mobbing
-  el: ασφάλεια παιδιών στο διαδίκτυο, γονικός έλεγχος, διαδικτυακός εκφοβισμός, ασφαλές διαδίκτυο, cyberbullying, σχολικός εκφοβισμός
-  en: child protection online, child safety online, parental control, cyberbullying, online bullying, cyber bullying, kids online safety
-  es: protección de menores en internet, control parental, ciberacoso, ciberbullying, control de padres, acoso en internet
-  et: laste turvalisus internetis, vanemlik järelevalve, küberkiusamine, küberkiusamise
-  fi: lasten turvallisuus verkossa, lapsilukko, nettikiusaaminen, kiusaaminen, nettikiusaaminen koulussa, nettikiusaamisen, kiusaamisen
-  fr: protection des mineurs en ligne, contrôle parental, cyberharcèlement, contrôle des écrans, harcèlement en ligne, cyber-harcèlement
-  ga: sábháilteacht leanaí ar líne, cibearbhulaíocht, cibearbhulaíochta
-  hr: sigurnost djece na internetu, roditeljska kontrola, elektroničko nasilje, cyberbullying, siguran internet, nasilje na internetu
-  hu: gyermekek online védelme, szülői felügyelet, internetes zaklatás, zaklatás, gyerekzár, online zaklatás
-  it: protezione dei minori online, controllo parentale, cyberbullismo, parental control, bullismo online, cyber bullismo
-  lt: vaikų saugumas internete, tėvų kontrolė, elektroninės patyčios, patyčios internete, saugus internetas
-  lv: bērnu drošība internetā, vecāku kontrole, kiberhuligānisms, drošs internets, kibermobings
-  mt: sikurezza tat-tfal online, cyberbullying, bullying onlajn, BeSmartOnline
-  nl: online veiligheid van kinderen, ouderlijk toezicht, cyberpesten, pesten, kinderslot, veilig internetten
-  pl: bezpieczeństwo dzieci w internecie, kontrola rodzicielska, cyberprzemoc, hejt w szkole, bezpieczny internet
-  pt: proteção de menores em linha, controlo parental, ciberbullying, cyberbullying, bullying online
-  ro: siguranța copiilor pe internet, control parental, hărțuire cibernetică, cyberbullying, bullying online, hărțuire online
-  sk: bezpečnosť detí na internete, rodičovská kontrola, kyberšikana, šikana na internete, bezpečný internet
-  sl: varnost otrok na spletu, starševski nadzor, spletno nasilje, varna raba interneta, safe.si, ustrahovanje na spletu
-  sv: barns säkerhet på nätet, föräldrakontroll, nätmobbning, mobbning, barnlås, mobbning på nätet
-  see: age verification, content moderation, child protection
+  bg: безопасност на децата онлайн
+  cs: bezpečnost dětí na internetu
+  da: børns sikkerhed på nettet
+  de: Jugendmedienschutz, Kinderschutz im Internet
+  el: ασφάλεια παιδιών στο διαδίκτυο
+  en: child protection online, child safety online, kids online safety
+  es: protección de menores en internet
+  et: laste turvalisus internetis
+  fi: lasten turvallisuus verkossa
+  fr: protection des mineurs en ligne
+  ga: sábháilteacht leanaí ar líne
+  hr: sigurnost djece na internetu
+  hu: gyermekek online védelme
+  it: protezione dei minori online
+  lt: vaikų saugumas internete
+  lv: bērnu drošība internetā
+  mt: sikurezza tat-tfal online
+  nl: online veiligheid van kinderen
+  pl: bezpieczeństwo dzieci w internecie
+  pt: proteção de menores em linha
+  ro: siguranța copiilor pe internet
+  sk: bezpečnosť detí na internete
+  sl: varnost otrok na spletu
+  sv: barns säkerhet på nätet
+  see: age verification, parental control, cyberbullying, child protection
+
+parental control:
+  bg: родителски контрол
+  cs: rodičovská kontrola
+  da: forældrekontrol, børnesikring
+  de: Kindersicherung
+  el: γονικός έλεγχος
+  en: parental control
+  es: control parental, control de padres
+  et: vanemlik järelevalve
+  fi: lapsilukko
+  fr: contrôle parental
+  ga: rialú tuismitheoirí
+  hr: roditeljska kontrola
+  hu: szülői felügyelet, gyerekzár
+  it: controllo parentale, parental control
+  lt: tėvų kontrolė
+  lv: vecāku kontrole
+  mt: kontroll tal-ġenituri
+  nl: ouderlijk toezicht, kinderslot
+  pl: kontrola rodzicielska
+  pt: controlo parental
+  ro: control parental
+  sk: rodičovská kontrola
+  sl: starševski nadzor
+  sv: föräldrakontroll, barnlås
+  see: child protection online, web filter
+
+cyberbullying:
+  bg: кибертормоз, онлайн тормоз
+  cs: kyberšikana, šikana na internetu
+  da: digital mobning, mobning på nettet
+  de: Cybermobbing
+  el: διαδικτυακός εκφοβισμός, cyberbullying
+  en: cyberbullying, online bullying, cyber bullying
+  es: ciberacoso, ciberbullying, acoso en internet
+  et: küberkiusamine, küberkiusamise
+  fi: nettikiusaaminen, nettikiusaamisen
+  fr: cyberharcèlement, harcèlement en ligne, cyber-harcèlement
+  ga: cibearbhulaíocht, cibearbhulaíochta
+  hr: elektroničko nasilje, cyberbullying, nasilje na internetu
+  hu: internetes zaklatás, online zaklatás
+  it: cyberbullismo, bullismo online, cyber bullismo
+  lt: elektroninės patyčios, patyčios internete
+  lv: kiberhuligānisms, kibermobings
+  mt: cyberbullying, bullying onlajn
+  nl: cyberpesten
+  pl: cyberprzemoc
+  pt: ciberbullying, cyberbullying, bullying online
+  ro: hărțuire cibernetică, cyberbullying, bullying online, hărțuire online
+  sk: kyberšikana, šikana na internete
+  sl: spletno nasilje, ustrahovanje na spletu
+  sv: nätmobbning, mobbning på nätet
+  see: child protection online, online hate speech
 
 anonymity:
-  bg: анонимност, анонимен достъп, анонимен, анонимно
-  cs: anonymita, anonymní přístup, anonymní
-  da: anonymitet, anonym adgang
-  de: Anonymität, anonymes Surfen, Tor-Netzwerk
-  el: ανωνυμία, ανώνυμη περιήγηση, Tor
-  en: anonymity, anonymous browsing, Tor
-  es: anonimato, navegación anónima
+  bg: анонимност, анонимен, анонимно
+  cs: anonymita, anonymní
+  da: anonymitet
+  de: Anonymität
+  el: ανωνυμία
+  en: anonymity
+  es: anonimato
   et: anonüümsus
   fi: anonymiteetti, nimettömyys, nimettömyyden
-  fr: anonymat, navigation anonyme
+  fr: anonymat
   ga: anaithnideacht, ?gan ainm
   hr: anonimnost, anoniman, anonimno
   hu: anonimitás, névtelenség
-  it: anonimato, navigazione anonima
+  it: anonimato
   lt: anonimiškumas, anonimas
   lv: anonimitāte
   mt: anonimità
-  nl: anonimiteit, anoniem surfen
+  nl: anonimiteit
   pl: anonimowość, anonimowy, anonimowo
-  pt: anonimato, navegação anónima
+  pt: anonimato
   ro: anonimat
   sk: anonymita, anonymný
   sl: anonimnost, anonimen, anonimno
-  sv: anonymitet, anonym surfning
+  sv: anonymitet
   see: anonymisation, privacy
 
 video surveillance:
-  bg: видеонаблюдение, камера за наблюдение, ?камери, CCTV, охранителна камера, камера за дома
-  cs: kamerový systém, kamerový dohled, bezpečnostní kamera, CCTV, kamera na dům, kamerové systémy
+  bg: видеонаблюдение, камера за наблюдение, ?камери, CCTV, охранителна камера
+  cs: kamerový systém, kamerový dohled, bezpečnostní kamera, CCTV, kamerové systémy
   da: videoovervågning, tv-overvågning, overvågningskamera, CCTV, kameraovervågning
   de: Videoüberwachung, Überwachungskamera, Überwachungskameras, Kameraüberwachung, CCTV
   el: βιντεοεπιτήρηση, κάμερα ασφαλείας, κλειστό κύκλωμα τηλεόρασης, CCTV, ?κάμερες
@@ -2116,352 +4087,541 @@ video surveillance:
   es: videovigilancia, cámara de vigilancia, cámara de seguridad, ?cámaras, CCTV
   et: videovalve, valvekaamera, turvakaamera, CCTV
   fi: kameravalvonta, valvontakamera, videovalvonta, turvakamera
-  fr: vidéosurveillance, vidéoprotection, caméra de surveillance, caméra, vidéo-surveillance
+  fr: vidéosurveillance, vidéoprotection, caméra de surveillance, ?caméra, vidéo-surveillance
   ga: físfhaireachas, ceamara slándála, CCTV, ceamaraí slándála, físfhaireachais
-  hr: videonadzor, nadzorna kamera, CCTV, kamera za kuću, video nadzor, sigurnosna kamera
+  hr: videonadzor, nadzorna kamera, CCTV, video nadzor, sigurnosna kamera
   hu: térfigyelő kamera, kamerás megfigyelés, biztonsági kamera, térfigyelő kamerák, biztonsági kamerák, kamerarendszer, CCTV
-  it: videosorveglianza, telecamera di sorveglianza, telecamere, telecamera, telecamere di sicurezza, TVCC
-  lt: vaizdo stebėjimas, stebėjimo kamera, apsaugos kamera, vaizdo kameros, CCTV
-  lv: videonovērošana, novērošanas kamera, videokameras, drošības kamera, CCTV
-  mt: sorveljanza bil-vidjo, kamera tas-sigurtà, CCTV, kameras
+  it: videosorveglianza, telecamera di sorveglianza, ?telecamere, ?telecamera, telecamere di sicurezza, TVCC
+  lt: vaizdo stebėjimas, stebėjimo kamera, apsaugos kamera, ?vaizdo kameros, CCTV
+  lv: videonovērošana, novērošanas kamera, ?videokameras, drošības kamera, CCTV
+  mt: sorveljanza bil-vidjo, kamera tas-sigurtà, CCTV, ?kameras
   nl: cameratoezicht, bewakingscamera, camerabewaking, bewakingscamera's, beveiligingscamera, CCTV
-  pl: monitoring wizyjny, kamera monitoringu, kamera przemysłowa, monitoring miejski, CCTV, ?kamery, kamera do domu
+  pl: monitoring wizyjny, kamera monitoringu, kamera przemysłowa, monitoring miejski, CCTV, ?kamery
   pt: videovigilância, câmara de vigilância, videomonitoramento, ?câmaras, CCTV, câmera de segurança
   ro: supraveghere video, cameră de supraveghere, camere video, CCTV, ?camere
-  sk: kamerový systém, kamerový dohľad, bezpečnostná kamera, ?kamery, CCTV, kamera na dom, kamerové systémy
-  sl: videonadzor, nadzorna kamera, varnostna kamera, CCTV, kamera za hišo, videonadzorni
+  sk: kamerový systém, kamerový dohľad, bezpečnostná kamera, ?kamery, CCTV, kamerové systémy
+  sl: videonadzor, nadzorna kamera, varnostna kamera, CCTV, videonadzorni
   sv: kameraövervakning, övervakningskamera, kamerabevakning, säkerhetskamera, bevakningskamera, CCTV
   see: building security, video analysis, face recognition
 
 alarm system:
-  bg: алармена система, охранителна система, СОТ, аларма, аларма за дома
-  cs: poplašné zařízení, zabezpečovací systém, alarm, alarm do domu, EZS
-  da: alarmanlæg, tyverialarm, alarmsystem, alarm, husalarm
-  de: Alarmanlage, Einbruchmeldeanlage, Alarmsystem, Alarm, Einbruchalarm
+  bg: алармена система, охранителна система, СОТ, ?аларма, аларма за дома
+  cs: poplašné zařízení, zabezpečovací systém, ?alarm, alarm do domu, EZS
+  da: alarmanlæg, tyverialarm, alarmsystem, ?alarm, husalarm
+  de: Alarmanlage, Einbruchmeldeanlage, Alarmsystem, ?Alarm, Einbruchalarm
   el: σύστημα συναγερμού, συναγερμός, συναγερμός σπιτιού
-  en: alarm system, burglar alarm, intruder alarm, alarm, house alarm
-  es: sistema de alarma, alarma antirrobo, alarma, alarma para casa, alarma de hogar
-  et: valvesignalisatsioon, häiresüsteem, alarm, signalisatsioon, häire, koduvalve
-  fi: hälytysjärjestelmä, murtohälytin, hälytin, hälytys, hälyttimet, murtohälyttimet, kotihälytin
-  fr: système d'alarme, alarme anti-intrusion, alarme, alarme maison, télésurveillance
+  en: alarm system, burglar alarm, intruder alarm, ?alarm, house alarm
+  es: sistema de alarma, alarma antirrobo, ?alarma, alarma para casa, alarma de hogar
+  et: valvesignalisatsioon, häiresüsteem, ?alarm, signalisatsioon, koduvalve
+  fi: hälytysjärjestelmä, murtohälytin, hälytin, hälyttimet, murtohälyttimet, kotihälytin
+  fr: système d'alarme, alarme anti-intrusion, ?alarme, alarme maison
   ga: córas aláraim, aláram buirgléara, aláraim, aláram tí
-  hr: alarmni sustav, protuprovalni alarm, alarm, alarm za kuću, alarmni
-  hu: riasztórendszer, riasztó, betörésjelző, lakásriasztó, riasztás
-  it: sistema di allarme, antifurto, allarme, antifurto casa, impianto di allarme
+  hr: alarmni sustav, protuprovalni alarm, ?alarm, alarm za kuću, alarmni
+  hu: riasztórendszer, riasztó, betörésjelző, lakásriasztó
+  it: sistema di allarme, antifurto, ?allarme, antifurto casa, impianto di allarme
   lt: signalizacija, apsaugos sistema, aliarmo sistema
   lv: signalizācija, trauksmes sistēma
-  mt: sistema ta' allarm, allarm, alarms
-  nl: alarmsysteem, inbraakalarm, ?alarm, alarminstallatie, inbraakbeveiliging
-  pl: system alarmowy, alarm antywłamaniowy, alarm, alarm domowy
-  pt: sistema de alarme, alarme antirroubo, alarme, alarme para casa
-  ro: sistem de alarmă, alarmă antiefracție, alarmă, alarmă casă, sisteme de alarmă
-  sk: poplašné zariadenie, zabezpečovací systém, alarm, alarm do domu, EZS
-  sl: alarmni sistem, protivlomni alarm, alarm, alarm za hišo, alarmni
-  sv: larmsystem, inbrottslarm, larm, hemlarm, villalarm
+  mt: sistema ta' allarm, ?allarm, alarms
+  nl: alarmsysteem, inbraakalarm, ?alarm, alarminstallatie
+  pl: system alarmowy, alarm antywłamaniowy, ?alarm, alarm domowy
+  pt: sistema de alarme, alarme antirroubo, ?alarme, alarme para casa
+  ro: sistem de alarmă, alarmă antiefracție, ?alarmă, alarmă casă, sisteme de alarmă
+  sk: poplašné zariadenie, zabezpečovací systém, ?alarm, alarm do domu, EZS
+  sl: alarmni sistem, protivlomni alarm, ?alarm, alarm za hišo, alarmni
+  sv: larmsystem, inbrottslarm, ?larm, hemlarm, villalarm
   see: burglary, building security, fire alarm
 
 building security:
-  bg: физическа охрана, охрана на сгради, охранителна фирма, охрана, охранител, пазач
-  cs: ostraha objektů, fyzická ostraha, bezpečnostní agentura, ochranka, hlídač, ostraha, strážný
-  da: vagtselskab, bygningssikkerhed, vagt, sikkerhedsvagt, dørmand, bevogtning, dørmænd
-  de: Gebäudesicherheit, Wachschutz, Sicherheitsdienst, Objektschutz, Wachdienst, Security-Dienst, Türsteher
-  el: φύλαξη κτιρίων, εταιρεία φύλαξης, φυσική ασφάλεια, σεκιούριτι, security
-  en: building security, physical security, security guard, security company, watchman, ?guards, bouncer
-  es: seguridad física, vigilante de seguridad, seguridad privada, vigilantes, guardia de seguridad, ?portero
-  et: hoone valve, turvafirma, turvamees, füüsiline turve, turvateenus, turvamehed, G4S
-  fi: kiinteistöturvallisuus, vartiointi, vartija, fyysinen turvallisuus, järjestyksenvalvoja, turvallisuuspalvelu, vartiointiliike
-  fr: sécurité des bâtiments, gardiennage, sécurité privée, agent de sécurité, vigile, ?gardien, société de sécurité
-  ga: slándáil foirgneamh, garda slándála, gardaí slándála, comhlacht slándála
-  hr: zaštita objekata, tjelesna zaštita, zaštitar, čuvar, osiguranje objekta, zaštitarska tvrtka
-  hu: őrzés-védelem, vagyonvédelem, biztonsági őr, vagyonőr, portás, őr, őrzés-védelmi
-  it: sicurezza degli edifici, vigilanza privata, guardia giurata, sicurezza fisica, vigilantes, ?vigilanza, ?portiere
-  lt: pastatų apsauga, fizinė sauga, apsaugos darbuotojas, apsauga, saugos tarnyba, apsaugininkas
-  lv: ēku apsardze, apsardze, apsargs, fiziskā drošība
-  mt: sigurtà tal-bini, gwardjan tas-sigurtà, security
-  nl: gebouwbeveiliging, bewaking, beveiliger, fysieke beveiliging, beveiligingsbedrijf, bewaker, portier
-  pl: ochrona obiektów, ochrona fizyczna, ochroniarz, agencja ochrony, ochrona, ochrona mienia, stróż
-  pt: segurança de edifícios, segurança privada, vigilante, segurança física, segurança de prédio, empresa de segurança
-  ro: pază și protecție, securitatea clădirilor, agent de pază, securitate fizică, paznic, firmă de pază, bodyguard
-  sk: ochrana objektov, strážna služba, súkromná bezpečnostná služba, strážnik objektu, SBS, ochranka, strážnik
-  sl: varovanje objektov, varnostnik, fizično varovanje, varovanje, čuvaj, varnostna služba
-  sv: fastighetssäkerhet, bevakningsföretag, väktare, fysisk säkerhet, ordningsvakt, vaktbolag, bevakning
-  see: video surveillance, alarm system, door access system
+  bg: физическа охрана, охрана на сгради
+  cs: ostraha objektů, fyzická ostraha, ostraha
+  da: bygningssikkerhed, bevogtning
+  de: Gebäudesicherheit, Objektschutz
+  el: φύλαξη κτιρίων, φυσική ασφάλεια
+  en: building security, physical security
+  es: seguridad física
+  et: hoone valve, füüsiline turve
+  fi: kiinteistöturvallisuus, fyysinen turvallisuus
+  fr: sécurité des bâtiments
+  ga: slándáil foirgneamh
+  hr: zaštita objekata, tjelesna zaštita, osiguranje objekta
+  hu: őrzés-védelem, vagyonvédelem
+  it: sicurezza degli edifici, sicurezza fisica
+  lt: pastatų apsauga, fizinė sauga
+  lv: ēku apsardze, fiziskā drošība
+  mt: sigurtà tal-bini
+  nl: gebouwbeveiliging, fysieke beveiliging
+  pl: ochrona obiektów, ochrona fizyczna, ochrona mienia
+  pt: segurança de edifícios, segurança física, segurança de prédio
+  ro: pază și protecție, securitate fizică, securitatea clădirilor
+  sk: ochrana objektov
+  sl: varovanje objektov, fizično varovanje
+  sv: fastighetssäkerhet, fysisk säkerhet
+  see: video surveillance, alarm system, door access system, security service
+
+security service:
+  bg: охранителна фирма, охранител, пазач
+  cs: bezpečnostní agentura, ochranka, hlídač, strážný
+  da: vagtselskab, vagt, sikkerhedsvagt
+  de: Wachschutz, Sicherheitsdienst, Wachdienst, Security-Dienst
+  el: εταιρεία φύλαξης, σεκιούριτι
+  en: security guard, security company
+  es: vigilante de seguridad, seguridad privada, vigilantes, guardia de seguridad
+  et: turvafirma, turvamees, turvateenus, turvamehed
+  fi: vartiointi, vartija, turvallisuuspalvelu, vartiointiliike
+  fr: gardiennage, sécurité privée, agent de sécurité, vigile, société de sécurité
+  ga: garda slándála, gardaí slándála, comhlacht slándála
+  hr: zaštitar, čuvar, zaštitarska tvrtka
+  hu: biztonsági őr, vagyonőr
+  it: vigilanza privata, guardia giurata, vigilantes, ?vigilanza
+  lt: apsaugos darbuotojas, saugos tarnyba, apsaugininkas
+  lv: apsardze, apsargs
+  mt: gwardjan tas-sigurtà
+  nl: bewaking, beveiliger, beveiligingsbedrijf, bewaker
+  pl: ochroniarz, agencja ochrony, stróż
+  pt: segurança privada, vigilante, empresa de segurança
+  ro: agent de pază, paznic, firmă de pază
+  sk: strážna služba, súkromná bezpečnostná služba, strážnik objektu, SBS, strážnik
+  sl: varnostnik, čuvaj, varnostna služba
+  sv: bevakningsföretag, väktare, vaktbolag, bevakning
+  see: building security, security guard
 
 burglary:
-  bg: кражба, взлом, обир, крадец, крада, крадци
-  cs: vloupání, krádež, loupež, zloděj, krást, vloupat, lupič
-  da: indbrud, tyveri, røveri, tyv, stjålet, stjæle, indbrudstyv
-  de: Einbruch, Diebstahl, Raub, Dieb, gestohlen, stehlen, Wohnungseinbruch, Einbrüche
-  el: διάρρηξη, κλοπή, ληστεία, κλέφτης
-  en: burglary, theft, robbery, stolen goods, burglar, thief, stolen
-  es: robo, hurto, robo con fuerza, ladrones, atraco, robo en viviendas
-  et: sissemurdmine, vargus, röövimine, vargused, röövimised, sissemurdmise
-  fi: murto, varkaus, ryöstö, varas, varkaudet, varastettu, varastaa
-  fr: cambriolage, vol avec effraction, vols et cambriolages, cambrioleur, cambriolé
-  ga: buirgléireacht, gadaíocht, robáil, gadaí, goid, buirgléirí, gadaíochta
-  hr: provala, krađa, razbojništvo, lopov, ukrasti, provalnik, provalnici
-  hu: betörés, lopás, rablás, tolvaj, ellopták, betörő, ellopott
-  it: furto, furto con scasso, rapina, ladri, scippo, furti in abitazione
-  lt: vagystė, įsilaužimas į būstą, plėšimas, vagis, apvogė
-  lv: zādzība, ielaušanās mājoklī, laupīšana, zaglis, apzagts
+  bg: взлом
+  cs: vloupání, vloupat
+  da: indbrud, indbrudstyv
+  de: Einbruch, Wohnungseinbruch, Einbrüche
+  el: διάρρηξη
+  en: burglary, burglar
+  es: robo con fuerza, robo en viviendas
+  et: sissemurdmine, sissemurdmise
+  fi: murto, asuntomurto
+  fr: cambriolage, vol avec effraction, cambrioleur, cambriolé
+  ga: buirgléireacht, buirgléirí
+  hr: provala, provalnik, provalnici
+  hu: betörés, betörő
+  it: furto con scasso, furti in abitazione
+  lt: įsilaužimas į būstą
+  lv: ielaušanās mājoklī
+  mt: serq b'sgass
+  nl: inbraak, woninginbraak, inbreker, inbraken
+  pl: włamanie, włamania
+  pt: assalto a residência
+  ro: spargere
+  sk: vlámanie, vlámať
+  sl: vlom, vlomilec, vlomilca
+  sv: inbrott, inbrottstjuv
+  see: crime, alarm system, stealing, robbery
+
+stealing:
+  bg: кражба, крадец, крада, крадци
+  cs: krádež, zloděj, krást
+  da: tyveri, tyv, stjålet, stjæle
+  de: Diebstahl, Dieb, gestohlen, stehlen
+  el: κλοπή, κλέφτης
+  en: theft, thief, stolen
+  es: robo, hurto, ladrones
+  et: vargus, vargused
+  fi: varkaus, varas, varkaudet, varastettu, varastaa
+  fr: ?vol, voleur
+  ga: gadaíocht, gadaí, goid, gadaíochta
+  hr: krađa, lopov, ukrasti
+  hu: lopás, tolvaj, ellopták, ellopott
+  it: furto, ladri
+  lt: vagystė, vagis, apvogė
+  lv: zādzība, zaglis, apzagts
   mt: serq, serqa, ħalliel, ħallelin
-  nl: inbraak, diefstal, woninginbraak, inbreker, dief, gestolen, stelen, inbraken
-  pl: włamanie, kradzież, rozbój, złodziej, kraść, złodzieja, włamania
-  pt: furto, assalto, roubo, ladrão, ladrões
-  ro: furt, spargere, tâlhărie, furturi, hoț, spargeri
-  sk: vlámanie, krádež, lúpež, zlodej, kradnúť, vlámať, zlodeja
-  sl: vlom, tatvina, rop, tat, ukrasti, vlomilec, vlomilca
-  sv: inbrott, stöld, rån, tjuv, stulen, stjäla, inbrottstjuv
-  see: crime, alarm system
+  nl: diefstal, dief, gestolen, stelen
+  pl: kradzież, złodziej, kraść, złodzieja
+  pt: furto, ladrão, ladrões
+  ro: furt, furturi, hoț
+  sk: krádež, zlodej, kradnúť, zlodeja
+  sl: tatvina, tat, ukrasti
+  sv: stöld, tjuv, stulen, stjäla
+  see: burglary, robbery, crime
 
 public safety:
-  bg: обществена безопасност, обществен ред
-  cs: veřejná bezpečnost, veřejný pořádek
-  da: offentlig sikkerhed, offentlig orden, tryghed
-  de: öffentliche Sicherheit, innere Sicherheit, Ordnung und Sicherheit
-  el: δημόσια ασφάλεια, δημόσια τάξη, ασφάλεια πολιτών
-  en: public safety, public security, public order, homeland security
-  es: seguridad pública, seguridad ciudadana, orden público, inseguridad, seguridad en la calle
-  et: avalik kord, avalik julgeolek, siseturvalisus
-  fi: yleinen turvallisuus, yleinen järjestys, sisäinen turvallisuus
-  fr: sécurité publique, sécurité intérieure, ordre public, insécurité, maintien de l'ordre
+  bg: обществена безопасност
+  cs: veřejná bezpečnost
+  da: offentlig sikkerhed, tryghed
+  de: öffentliche Sicherheit, innere Sicherheit
+  el: δημόσια ασφάλεια, ασφάλεια πολιτών
+  en: public safety, public security
+  es: seguridad pública, seguridad ciudadana, seguridad en la calle
+  et: avalik julgeolek
+  fi: yleinen turvallisuus
+  fr: sécurité publique, sécurité intérieure
   ga: sábháilteacht phoiblí, slándáil phoiblí
-  hr: javna sigurnost, javni red
-  hu: közbiztonság, közrend
-  it: sicurezza pubblica, ordine pubblico, sicurezza urbana, sicurezza dei cittadini, sicurezza in città
-  lt: viešasis saugumas, viešoji tvarka
-  lv: sabiedriskā drošība, sabiedriskā kārtība
-  mt: sigurtà pubblika, ordni pubbliku
-  nl: openbare veiligheid, openbare orde, veiligheid op straat
-  pl: bezpieczeństwo publiczne, porządek publiczny
-  pt: segurança pública, ordem pública, insegurança, segurança na rua
-  ro: siguranță publică, ordine publică, siguranța cetățenilor, siguranță pe stradă
-  sk: verejná bezpečnosť, verejný poriadok
-  sl: javna varnost, javni red
-  sv: allmän säkerhet, allmän ordning, inre säkerhet
-  see: police, crime, civil protection
+  hr: javna sigurnost
+  hu: közbiztonság
+  it: sicurezza pubblica, sicurezza urbana, sicurezza dei cittadini, sicurezza in città
+  lt: viešasis saugumas
+  lv: sabiedriskā drošība
+  mt: sigurtà pubblika
+  nl: openbare veiligheid, veiligheid op straat
+  pl: bezpieczeństwo publiczne
+  pt: segurança pública, segurança na rua
+  ro: siguranță publică, siguranța cetățenilor, siguranță pe stradă
+  sk: verejná bezpečnosť
+  sl: javna varnost
+  sv: allmän säkerhet
+  see: police, crime, civil protection, public order
 
 fire:
-  bg: пожар, пожари, огън, запалване
+  bg: пожар, пожари, огън
   cs: požár, požáry, oheň, ohně
-  da: brand, ildebrand, ?ild, bygningsbrand, ?brænder
-  de: Brand, Feuer, Brandfall, Großbrand, brennt, Feuerwehreinsatz
-  el: πυρκαγιά, φωτιά, φωτιές, πυρκαγιές, εμπρησμός
-  en: fire, fires, fire incident, burn, house fire, blaze
-  es: incendio, incendios, fuego, quemar, arder
+  da: brand, ildebrand, ?ild, ?brænder
+  de: Brand, Feuer, Brandfall, brennt
+  el: πυρκαγιά, φωτιά, φωτιές, πυρκαγιές
+  en: fire, fires, fire incident, blaze
+  es: incendio, incendios, fuego, arder
   et: tulekahju, põleng
-  fi: tulipalo, palo, rakennuspalo, ?tuli, palaa
-  fr: incendie, incendies, feu, ?feux, brûler
+  fi: tulipalo, palo, ?tuli, palaa
+  fr: incendie, incendies, feu, ?feux
   ga: dóiteán, tine, dóiteáin, tinte
   hr: požar, požari, vatra
-  hu: tűzeset, tűz, lakástűz, tűzesetek
-  it: incendio, incendi, fuoco, bruciare
-  lt: gaisras, gaisrai, ugnis, liepsna
-  lv: ugunsgrēks, ugunsgrēki, uguns, liesmas
+  hu: tűzeset, tűz, tűzesetek
+  it: incendio, incendi, fuoco
+  lt: gaisras, gaisrai, ugnis
+  lv: ugunsgrēks, ugunsgrēki, uguns
   mt: nar, ħruq, nirien kbar, ħruqija
-  nl: brand, brandmelding, brandend, vuur
+  nl: brand, brandend, vuur
   pl: pożar, pożary, pali się, ogień
-  pt: incêndio, incêndios, fogo, arder, queimar
-  ro: incendiu, incendii, foc, focuri, foc în casă, arde
+  pt: incêndio, incêndios, fogo, arder
+  ro: incendiu, incendii, foc, focuri, arde
   sk: požiar, požiare, oheň
   sl: požar, požari, ogenj
-  sv: brand, eldsvåda, bränder, eld, brinner, villabrand, brandutryckning
-  see: fire brigade, fire protection, wildfire
+  sv: brand, eldsvåda, bränder, eld, brinner
+  see: fire brigade, fire protection, wildfire, building fire
 
 fire protection:
-  bg: противопожарна защита, пожарогасител, противопожарен, противопожарни
-  cs: požární ochrana, požární bezpečnost, hasicí přístroj, hasičák, požární
-  da: brandsikring, brandsikkerhed, brandslukker, ildslukker, brandtæppe, sprinkler
-  de: vorbeugender Brandschutz, Feuerlöscher, Löschanlage, Brandschutzverordnung, Sprinkler
-  el: πυροπροστασία, πυρασφάλεια, πυροσβεστήρας, πιστοποιητικό πυρασφάλειας
-  en: fire protection, fire safety, fire extinguisher, sprinkler, extinguisher, fire prevention
-  es: protección contra incendios, extintor, seguridad contra incendios
-  et: tuleohutus, tulekustuti, tuleohutuse nõuded
-  fi: paloturvallisuus, palontorjunta, sammutin, palosammutin, sammutuspeite, sammuttimet, sprinkleri
-  fr: protection incendie, sécurité incendie, extincteur, SSIAP
-  ga: sábháilteacht ó dhóiteán, cosaint ar dhóiteán, múchtóir dóiteáin, múchtóirí dóiteáin
-  hr: zaštita od požara, vatrogasni aparat, protupožarni, aparat za gašenje
-  hu: tűzvédelem, tűzbiztonság, tűzoltó készülék, tűzoltókészülék, poroltó, sprinkler, tűzvédelmi
-  it: protezione antincendio, sicurezza antincendio, estintore, antincendio, prevenzione incendi
-  lt: priešgaisrinė sauga, gaisrinė sauga, gesintuvas, priešgaisrinės priemonės
-  lv: ugunsdrošība, ugunsdzēsības aparāts, ugunsdzēšamie aparāti
-  mt: protezzjoni min-nar, sigurtà min-nar, fire extinguisher, apparat tat-tifi
-  nl: brandveiligheid, brandpreventie, brandblusser, blusdeken
-  pl: ochrona przeciwpożarowa, bezpieczeństwo pożarowe, gaśnica, ppoż, przeciwpożarowy
-  pt: proteção contra incêndios, segurança contra incêndios, extintor, prevenção de incêndios, SCIE
-  ro: protecție împotriva incendiilor, securitate la incendiu, extinctor, PSI, stingător, autorizație ISU, extinctoare
-  sk: požiarna ochrana, ochrana pred požiarmi, hasiaci prístroj, hasičák, požiarny
-  sl: požarna varnost, varstvo pred požarom, gasilni aparat, gasilniki, požarni
-  sv: brandskydd, brandsäkerhet, brandsläckare, brandfilt, sprinkler, brandskyddskontroll
-  see: fire, fire alarm, fire hydrant
+  bg: противопожарна защита, противопожарен, противопожарни
+  cs: požární ochrana, požární bezpečnost, požární
+  da: brandsikring, brandsikkerhed
+  de: vorbeugender Brandschutz
+  el: πυροπροστασία, πυρασφάλεια
+  en: fire protection, fire safety, fire prevention
+  es: protección contra incendios, seguridad contra incendios
+  et: tuleohutus
+  fi: paloturvallisuus, palontorjunta
+  fr: protection incendie, sécurité incendie
+  ga: sábháilteacht ó dhóiteán, cosaint ar dhóiteán
+  hr: zaštita od požara, protupožarni
+  hu: tűzvédelem, tűzbiztonság, tűzvédelmi
+  it: protezione antincendio, sicurezza antincendio, antincendio, prevenzione incendi
+  lt: priešgaisrinė sauga, gaisrinė sauga, priešgaisrinės priemonės
+  lv: ugunsdrošība
+  mt: protezzjoni min-nar, sigurtà min-nar
+  nl: brandveiligheid, brandpreventie
+  pl: ochrona przeciwpożarowa, bezpieczeństwo pożarowe, ppoż, przeciwpożarowy
+  pt: proteção contra incêndios, segurança contra incêndios, prevenção de incêndios, SCIE
+  ro: protecție împotriva incendiilor, securitate la incendiu, PSI
+  sk: požiarna ochrana, ochrana pred požiarmi, požiarny
+  sl: požarna varnost, varstvo pred požarom, požarni
+  sv: brandskydd, brandsäkerhet
+  see: fire, fire alarm, fire hydrant, extinguisher
+
+extinguisher:
+  bg: пожарогасител
+  cs: hasicí přístroj, hasičák
+  da: brandslukker, ildslukker
+  de: Feuerlöscher
+  el: πυροσβεστήρας
+  en: fire extinguisher, extinguisher
+  es: extintor
+  et: tulekustuti
+  fi: sammutin, palosammutin, sammuttimet
+  fr: extincteur
+  ga: múchtóir dóiteáin, múchtóirí dóiteáin
+  hr: vatrogasni aparat, aparat za gašenje
+  hu: tűzoltó készülék, tűzoltókészülék, poroltó
+  it: estintore
+  lt: gesintuvas
+  lv: ugunsdzēsības aparāts, ugunsdzēšamie aparāti
+  mt: fire extinguisher, apparat tat-tifi
+  nl: brandblusser
+  pl: gaśnica
+  pt: extintor
+  ro: extinctor, stingător, extinctoare
+  sk: hasiaci prístroj, hasičák
+  sl: gasilni aparat, gasilniki
+  sv: brandsläckare
+  see: fire protection
 
 fire alarm:
-  bg: пожароизвестяване, пожароизвестителна система, детектор за дим, димен датчик, датчик за дим
-  cs: požární hlásič, detektor kouře, elektrická požární signalizace, hlásič kouře, EPS, hlásič požáru
-  da: brandalarm, røgalarm, røgdetektor, brandmelder
-  de: Brandmeldeanlage, Rauchmelder, Feuermelder, Feueralarm, Brandmelder
-  el: πυρανίχνευση, ανιχνευτής καπνού, συναγερμός πυρκαγιάς
-  en: fire alarm, smoke detector, smoke alarm
-  es: alarma de incendios, detector de humo, alarma de humo
-  et: tulekahjusignalisatsioon, suitsuandur, vinguandur
-  fi: paloilmoitin, palovaroitin, savuilmaisin, palohälytin, palovaroittimet, häkävaroitin, palohälytys
-  fr: alarme incendie, détecteur de fumée, DAAF
-  ga: aláram dóiteáin, brathadóir deataigh, brathadóirí deataigh, aláram deataigh
-  hr: vatrodojava, detektor dima, dojava požara, detektor požara, dimni alarm
-  hu: tűzjelző, füstérzékelő, füstjelző, tűzriasztás, szén-monoxid-érzékelő
-  it: allarme antincendio, rilevatore di fumo, allarme incendio, sensore fumo
-  lt: gaisro signalizacija, dūmų detektorius, dūmų jutiklis
-  lv: ugunsgrēka signalizācija, dūmu detektors
-  mt: allarm tan-nar, ditekter tad-duħħan, smoke detector
-  nl: brandalarm, rookmelder, brandmeldinstallatie, brandmelder, koolmonoxidemelder
-  pl: alarm pożarowy, czujnik dymu, sygnalizacja pożarowa, czujnik czadu, czujka dymu
-  pt: alarme de incêndio, detetor de fumo, detector de fumaça
-  ro: alarmă de incendiu, detector de fum, detectoare de fum, senzor de fum
-  sk: požiarny hlásič, detektor dymu, požiarna signalizácia, hlásič dymu, EPS
-  sl: požarni alarm, javljalnik požara, detektor dima, dimni alarm, senzor dima
-  sv: brandlarm, brandvarnare, rökdetektor, rökvarnare
-  see: fire protection, alarm system
+  bg: пожароизвестяване, пожароизвестителна система
+  cs: požární hlásič, elektrická požární signalizace, EPS, hlásič požáru
+  da: brandalarm, brandmelder
+  de: Brandmeldeanlage, Feuermelder, Feueralarm, Brandmelder
+  el: πυρανίχνευση, συναγερμός πυρκαγιάς
+  en: fire alarm
+  es: alarma de incendios
+  et: tulekahjusignalisatsioon
+  fi: paloilmoitin, palohälytys
+  fr: alarme incendie
+  ga: aláram dóiteáin
+  hr: vatrodojava, dojava požara, detektor požara
+  hu: tűzjelző, tűzriasztás
+  it: allarme antincendio, allarme incendio
+  lt: gaisro signalizacija
+  lv: ugunsgrēka signalizācija
+  mt: allarm tan-nar
+  nl: brandalarm, brandmeldinstallatie, brandmelder
+  pl: alarm pożarowy, sygnalizacja pożarowa
+  pt: alarme de incêndio
+  ro: alarmă de incendiu
+  sk: požiarny hlásič, požiarna signalizácia, EPS
+  sl: požarni alarm, javljalnik požara
+  sv: brandlarm
+  see: fire protection, alarm system, smoke detector
+
+smoke detector:
+  bg: детектор за дим, димен датчик, датчик за дим
+  cs: detektor kouře, hlásič kouře
+  da: røgalarm, røgdetektor
+  de: Rauchmelder
+  el: ανιχνευτής καπνού
+  en: smoke detector, smoke alarm
+  es: detector de humo, alarma de humo
+  et: suitsuandur
+  fi: palovaroitin, savuilmaisin, palovaroittimet
+  fr: détecteur de fumée, DAAF
+  ga: brathadóir deataigh, brathadóirí deataigh, aláram deataigh
+  hr: detektor dima, dimni alarm
+  hu: füstérzékelő, füstjelző
+  it: rilevatore di fumo, sensore fumo
+  lt: dūmų detektorius, dūmų jutiklis
+  lv: dūmu detektors
+  mt: ditekter tad-duħħan, smoke detector
+  nl: rookmelder
+  pl: czujnik dymu, czujka dymu
+  pt: detetor de fumo, detector de fumaça
+  ro: detector de fum, detectoare de fum, senzor de fum
+  sk: detektor dymu, hlásič dymu
+  sl: detektor dima, dimni alarm, senzor dima
+  sv: brandvarnare, rökdetektor, rökvarnare
+  see: fire alarm, fire protection
 
 fire hydrant:
   bg: пожарен хидрант, хидрант
   cs: hydrant, požární hydrant
   da: brandhane, brandhydrant, hydrant
-  de: Hydrant, Löschwasser, Feuerlöschteich, Hydranten
+  de: Hydrant, Hydranten
   el: πυροσβεστικός κρουνός, υδροστόμιο
-  en: fire hydrant, hydrant, firefighting water
+  en: fire hydrant, hydrant
   es: hidrante, boca de incendio, boca de incendios
-  et: hüdrant, tuletõrjehüdrant, tuletõrje veevõtukoht, hüdrandid, tuletõrjehüdrandi
-  fi: paloposti, sammutusvesi, sammutusveden
+  et: hüdrant, tuletõrjehüdrant, hüdrandid, tuletõrjehüdrandi
+  fi: paloposti
   fr: borne incendie, bouche d'incendie, poteau d'incendie, hydrant, poteau incendie
   ga: hiodrant, hiodrant dóiteáin
   hr: hidrant, vatrogasni hidrant
-  hu: tűzcsap, oltóvíz
+  hu: tűzcsap
   it: idrante, idrante antincendio, idranti
   lt: gaisrinis hidrantas, hidrantas
   lv: ugunsdzēsības hidrants, hidrants
   mt: idrant, idrant tan-nar
-  nl: brandkraan, hydrant, bluswater
+  nl: brandkraan, hydrant
   pl: hydrant, hydrant przeciwpożarowy
   pt: boca de incêndio, hidrante, marco de incêndio
   ro: hidrant, hidrant de incendiu
   sk: hydrant, požiarny hydrant
   sl: hidrant, požarni hidrant
-  sv: brandpost, brandhydrant, släckvatten
-  see: fire brigade, fire protection
+  sv: brandpost, brandhydrant
+  see: fire brigade, fire protection, firefighting water
 
 disaster:
-  bg: бедствие, природно бедствие, авария, бедствия, природни бедствия
-  cs: katastrofa, živelní pohroma, mimořádná událost, pohroma, neštěstí
-  da: katastrofe, naturkatastrofe
-  de: Katastrophe, Naturkatastrophe, Unglück, Katastrophenfall
-  el: καταστροφή, φυσική καταστροφή
-  en: disaster, natural disaster, catastrophe, calamity
-  es: desastre, catástrofe, desastre natural, catástrofe natural, calamidad
-  et: katastroof, loodusõnnetus, suurõnnetus, õnnetused, loodusõnnetused, suurõnnetused
-  fi: katastrofi, luonnonkatastrofi, suuronnettomuus, onnettomuustilanne, suuronnettomuuden, onnettomuustilanteen
-  fr: catastrophe, catastrophe naturelle, sinistre
-  ga: tubaiste, tubaiste nádúrtha, tubaistí
-  hr: katastrofa, prirodna katastrofa, elementarna nepogoda, nepogoda
-  hu: katasztrófa, természeti katasztrófa
-  it: disastro, catastrofe, calamità naturale, calamità
-  lt: nelaimė, stichinė nelaimė, katastrofa
-  lv: katastrofa, dabas katastrofa, dabas stihija, nelaime
-  mt: diżastru, diżastru naturali
-  nl: natuurramp, ramp, catastrofe
-  pl: klęska żywiołowa, katastrofa, katastrofa naturalna, klęska, kataklizm
-  pt: catástrofe, desastre natural, calamidade, desastre, desastres naturais
-  ro: dezastru, dezastru natural, catastrofă, calamitate, dezastre, dezastre naturale
-  sk: katastrofa, živelná pohroma, prírodná katastrofa, pohroma, nešťastie
-  sl: naravna nesreča, katastrofa, ?nesreča, ujma
-  sv: katastrof, naturkatastrof
-  see: civil protection, evacuation, flood, earthquake
+  bg: бедствие, бедствия
+  cs: katastrofa, mimořádná událost, pohroma
+  da: katastrofe
+  de: Katastrophe, Katastrophenfall
+  el: καταστροφή
+  en: disaster, catastrophe, calamity
+  es: desastre, catástrofe, calamidad
+  et: katastroof, suurõnnetus, suurõnnetused
+  fi: katastrofi, suuronnettomuus, suuronnettomuuden
+  fr: catastrophe
+  ga: tubaiste, tubaistí
+  hr: katastrofa
+  hu: katasztrófa
+  it: disastro, catastrofe, calamità
+  lt: nelaimė, katastrofa
+  lv: katastrofa, nelaime
+  mt: diżastru
+  nl: ramp, catastrofe
+  pl: katastrofa, klęska, kataklizm
+  pt: catástrofe, calamidade, desastre
+  ro: dezastru, catastrofă, calamitate, dezastre
+  sk: katastrofa, pohroma
+  sl: katastrofa
+  sv: katastrof
+  see: civil protection, natural disaster, flood, earthquake
+
+natural disaster:
+  bg: природно бедствие, природни бедствия
+  cs: živelní pohroma
+  da: naturkatastrofe
+  de: Naturkatastrophe
+  el: φυσική καταστροφή
+  en: natural disaster
+  es: desastre natural, catástrofe natural
+  et: loodusõnnetus, loodusõnnetused
+  fi: luonnonkatastrofi
+  fr: catastrophe naturelle
+  ga: tubaiste nádúrtha
+  hr: prirodna katastrofa, elementarna nepogoda, nepogoda
+  hu: természeti katasztrófa
+  it: calamità naturale
+  lt: stichinė nelaimė
+  lv: dabas katastrofa, dabas stihija
+  mt: diżastru naturali
+  nl: natuurramp
+  pl: klęska żywiołowa, katastrofa naturalna
+  pt: desastre natural, desastres naturais
+  ro: dezastru natural, dezastre naturale
+  sk: živelná pohroma, prírodná katastrofa
+  sl: naravna nesreča, ujma
+  sv: naturkatastrof
+  see: disaster, flood, earthquake, storm
 
 emergency plan:
   bg: авариен план, план за действие при бедствия
   cs: havarijní plán, krizový plán, nouzový plán, krizové plány
   da: beredskabsplan, nødplan
-  de: Einsatzplan, Alarmplan, Krisenplan, Katastrophenplan, Katastrophenschutzplan, Notfallpläne
+  de: Alarmplan, Krisenplan, Katastrophenplan, Katastrophenschutzplan, Notfallpläne
   el: σχέδιο έκτακτης ανάγκης, σχέδιο αντιμετώπισης κρίσεων
-  en: emergency plan, crisis plan, emergency preparedness, preparedness
-  es: plan de emergencia, preparación para emergencias, plan de autoprotección
-  et: hädaolukorra plaan, kriisiplaan, kriisivalmidus, kriisideks valmistumine
+  en: emergency plan, crisis plan
+  es: plan de emergencia, plan de autoprotección
+  et: hädaolukorra plaan, kriisiplaan
   fi: valmiussuunnitelma, pelastussuunnitelma
-  fr: plan d'urgence, plan de secours, plan communal de sauvegarde, ORSEC
-  ga: plean éigeandála, ullmhacht éigeandála
+  fr: plan d'urgence, plan de secours, plan communal de sauvegarde
+  ga: plean éigeandála
   hr: plan zaštite i spašavanja, krizni plan, plan za izvanredne situacije
   hu: veszélyelhárítási terv, vészhelyzeti terv
-  it: piano di emergenza, piano di protezione civile, piano di evacuazione comunale
-  lt: ekstremaliųjų situacijų planas, pasirengimas ekstremalioms situacijoms
+  it: piano di emergenza, piano di protezione civile
+  lt: ekstremaliųjų situacijų planas
   lv: ārkārtas rīcības plāns, civilās aizsardzības plāns
   mt: pjan ta' emerġenza, pjan ta' kontinġenza
   nl: noodplan, rampenplan, crisisplan
-  pl: plan awaryjny, plan zarządzania kryzysowego, plan kryzysowy, plan kryzysowy firmy
-  pt: plano de emergência, preparação para emergências, plano municipal de emergência, medidas de autoproteção
+  pl: plan awaryjny, plan zarządzania kryzysowego, plan kryzysowy
+  pt: plano de emergência, plano municipal de emergência, medidas de autoproteção
   ro: plan de urgență, plan de intervenție, planuri de urgență, plan de apărare
   sk: havarijný plán, krízový plán, núdzový plán
   sl: načrt zaščite in reševanja, krizni načrt
   sv: beredskapsplan, krisplan
-  see: civil protection, evacuation
+  see: civil protection, evacuation, emergency preparedness
+
+emergency preparedness:
+  bg: готовност при бедствия
+  cs: krizová připravenost
+  da: kriseberedskab
+  de: Krisenvorsorge, Notfallvorsorge
+  el: ετοιμότητα έκτακτης ανάγκης
+  en: emergency preparedness, preparedness
+  es: preparación para emergencias
+  et: kriisivalmidus, kriisideks valmistumine
+  fi: häiriötilanteisiin varautuminen
+  fr: préparation aux urgences
+  ga: ullmhacht éigeandála
+  hr: pripravnost za krize
+  hu: vészhelyzeti felkészültség
+  it: preparazione alle emergenze
+  lt: pasirengimas ekstremalioms situacijoms
+  lv: gatavība ārkārtas situācijām
+  mt: tħejjija għall-emerġenzi
+  nl: crisisparaatheid
+  pl: gotowość kryzysowa
+  pt: preparação para emergências
+  ro: pregătire pentru urgențe
+  sk: krízová pripravenosť
+  sl: pripravljenost na nesreče
+  sv: hemberedskap
+  see: emergency plan, civil protection, emergency supplies
 
 evacuation:
-  bg: евакуация, евакуационен маршрут, евакуирам, евакуационен, евакуационни
-  cs: evakuace, úniková cesta, evakuovat, evakuační
-  da: evakuering, flugtvej, evakuere, samlingssted
-  de: Evakuierung, Fluchtweg, Sammelplatz, Rettungsweg, evakuieren
-  el: εκκένωση, οδός διαφυγής, χώρος συγκέντρωσης
-  en: evacuation, evacuation route, assembly point, escape route, muster point
-  es: evacuación, vía de evacuación, punto de encuentro, evacuar, vías de evacuación, ruta de evacuación
-  et: evakuatsioon, evakuatsioonitee
-  fi: evakuointi, poistumistie, kokoontumispaikka, evakuoida, hätäpoistuminen, evakuoinnin, poistumisteiden
-  fr: évacuation, issue de secours, point de rassemblement
-  ga: aslonnú, bealach éalaithe, aslonnaithe
-  hr: evakuacija, put za evakuaciju, evakuirati, evakuacijski
-  hu: kiürítés, evakuáció, menekülési útvonal, evakuálni, kimenekítés
-  it: evacuazione, via di fuga, punto di raccolta
-  lt: evakuacija, evakuacijos kelias
-  lv: evakuācija, evakuācijas ceļš
+  bg: евакуация, евакуирам, евакуационен, евакуационни
+  cs: evakuace, evakuovat, evakuační
+  da: evakuering, evakuere
+  de: Evakuierung, evakuieren
+  el: εκκένωση
+  en: evacuation
+  es: evacuación, evacuar
+  et: evakuatsioon
+  fi: evakuointi, evakuoida, evakuoinnin
+  fr: évacuation
+  ga: aslonnú, aslonnaithe
+  hr: evakuacija, evakuirati, evakuacijski
+  hu: kiürítés, evakuáció, evakuálni, kimenekítés
+  it: evacuazione
+  lt: evakuacija
+  lv: evakuācija
   mt: evakwazzjoni
-  nl: evacuatie, vluchtroute, verzamelplaats, evacueren, ontruiming, vluchtweg, vluchtroutes
-  pl: ewakuacja, droga ewakuacyjna, ewakuować, ewakuacyjny
-  pt: evacuação, saída de emergência, ponto de encontro, evacuar, via de evacuação
-  ro: evacuare, cale de evacuare, evacuări, căi de evacuare
-  sk: evakuácia, úniková cesta, evakuovať, evakuačný, evakuácií, únikových ciest
-  sl: evakuacija, evakuacijska pot, evakuirati, evakuacijski
-  sv: evakuering, utrymning, utrymningsväg, återsamlingsplats, evakuera, utrymma
-  see: disaster, emergency shelter, emergency plan
+  nl: evacuatie, evacueren, ontruiming
+  pl: ewakuacja, ewakuować, ewakuacyjny
+  pt: evacuação, evacuar
+  ro: evacuare, evacuări
+  sk: evakuácia, evakuovať, evakuačný, evakuácií
+  sl: evakuacija, evakuirati, evakuacijski
+  sv: evakuering, utrymning, evakuera, utrymma
+  see: disaster, emergency shelter, emergency plan, evacuation route
+
+evacuation route:
+  bg: евакуационен маршрут
+  cs: úniková cesta
+  da: flugtvej
+  de: Fluchtweg, Rettungsweg
+  el: οδός διαφυγής
+  en: evacuation route, escape route
+  es: vía de evacuación, vías de evacuación, ruta de evacuación
+  et: evakuatsioonitee
+  fi: poistumistie, poistumisteiden
+  fr: itinéraire d'évacuation
+  ga: bealach éalaithe
+  hr: put za evakuaciju
+  hu: menekülési útvonal
+  it: via di fuga
+  lt: evakuacijos kelias
+  lv: evakuācijas ceļš
+  mt: rotta ta' evakwazzjoni
+  nl: vluchtroute, vluchtweg, vluchtroutes
+  pl: droga ewakuacyjna
+  pt: via de evacuação
+  ro: cale de evacuare, căi de evacuare
+  sk: úniková cesta, únikových ciest
+  sl: evakuacijska pot
+  sv: utrymningsväg
+  see: evacuation, emergency exit, assembly point
 
 emergency shelter:
-  bg: бомбоубежище, скривалище, защитно съоръжение, бункер, скривалища, бомбоубежища
-  cs: protiletecký kryt, úkryt, civilní kryt, kryt, bunkr
-  da: beskyttelsesrum, bunker, sikringsrum
-  de: Schutzraum, Bunker, Luftschutzkeller, Notunterkunft, Bunkeranlage
+  bg: бомбоубежище, скривалище, защитно съоръжение, скривалища, бомбоубежища
+  cs: protiletecký kryt, úkryt, civilní kryt, kryt
+  da: beskyttelsesrum, sikringsrum
+  de: Schutzraum, Luftschutzkeller
   el: καταφύγιο, καταφύγιο πολιτικής άμυνας
-  en: emergency shelter, bomb shelter, air-raid shelter, bunker, nuclear shelter, ?shelters
-  es: refugio antiaéreo, refugio de emergencia, búnker, refugio nuclear, punto de evacuación
+  en: emergency shelter, bomb shelter, air-raid shelter, nuclear shelter, ?shelters
+  es: refugio antiaéreo, refugio de emergencia, refugio nuclear
   et: varjumiskoht, varjumiskohti
   fi: pommisuoja, sirpalesuoja
-  fr: abri antiaérien, abri d'urgence, bunker, abris, abri antiatomique
+  fr: abri antiaérien, abri d'urgence, abri antiatomique
   ga: foscadán éigeandála, foscadán aer-ruathair
-  hr: sklonište, zaklon, bunker
-  hu: óvóhely, bunker
-  it: rifugio antiaereo, bunker, ricovero di emergenza, rifugio antiatomico, aree di emergenza, aree di attesa
-  lt: slėptuvė, priedangos žemėlapis
+  hr: sklonište, zaklon
+  hu: óvóhely
+  it: rifugio antiaereo, ricovero di emergenza, rifugio antiatomico
+  lt: slėptuvė
   lv: bumbu patvertne
   mt: xelter, xelter tal-gwerra
-  nl: schuilkelder, noodopvang, bunker, schuilplaats
-  pl: schron, miejsce schronienia, bunkier, ukrycie, bunkry, miejsce ewakuacji
-  pt: abrigo antiaéreo, abrigo de emergência, bunker, abrigo nuclear
-  ro: adăpost antiaerian, adăpost de protecție civilă, buncăr, buncăre, adăposturi antiaeriene, adăposturi
-  sk: protiletecký kryt, úkryt civilnej ochrany, bunker, kryt, úkryt, bunkru
-  sl: zaklonišče, bunker, bunkerji
-  sv: bunker, bunkrar, skyddsrummen
-  see: civil protection, evacuation
+  nl: schuilkelder, schuilplaats
+  pl: schron, miejsce schronienia, ukrycie
+  pt: abrigo antiaéreo, abrigo de emergência, abrigo nuclear
+  ro: adăpost antiaerian, adăpost de protecție civilă, adăposturi antiaeriene
+  sk: protiletecký kryt, úkryt civilnej ochrany, kryt, úkryt
+  sl: zaklonišče
+  sv: skyddsrummen
+  see: civil protection, evacuation, bunker
 
 alert notification:
-  bg: известие, известяване, аларма за събитие, известия, уведомление, предупреждение, напомняне
-  cs: upozornění, notifikace, oznámení, upozornit, oznámit, připomínka, připomínek
-  da: notifikation, varsling, advisering, advarsel, besked ved alarm, sirenevarsel
-  de: Benachrichtigung, Alarmierung, Push-Nachricht, Alarmmeldung, Alert
+  bg: известие, известяване, аларма за събитие, известия, уведомление, предупреждение
+  cs: upozornění, notifikace, oznámení, upozornit, oznámit
+  da: notifikation, varsling, advisering, advarsel, besked ved alarm
+  de: Benachrichtigung, Alarmierung, Alarmmeldung, Alert
   el: ειδοποίηση, ειδοποιήσεις, alert, ενημέρωση με μήνυμα
   en: alert notification, notification, alerting
   es: notificación, notificaciones, aviso, ?alertas
@@ -2469,155 +4629,236 @@ alert notification:
   fi: ilmoitus, hälytysviesti, ilmoitukset, hälytysviestit, varoitus, notifikaatio, varoituksen
   fr: notification, alerte, notifications, ?prévenir
   ga: fógra, fógraí, foláireamh
-  hr: obavijest, upozorenje, obavješćivanje, podsjetnik, podsjetnici
+  hr: obavijest, upozorenje, obavješćivanje
   hu: értesítés, figyelmeztetés, riasztási értesítés
   it: notifica, avviso, notifiche, ?alert
   lt: pranešimas, įspėjimas
   lv: paziņojums, brīdinājums
   mt: notifika, twissija, alert
   nl: melding, notificatie, waarschuwing, notificaties, alert
-  pl: powiadomienie, powiadomienia, alert, alarmowanie, przypomnienie
+  pl: powiadomienie, powiadomienia, alert, alarmowanie
   pt: notificação, notificações, alerta, avisar
   ro: notificare, notificări, alertă, ?avertizare, ?avertizări
-  sk: upozornenie, notifikácia, oznámenie, upozorniť, oznámiť, pripomienka, pripomienok
-  sl: obvestilo, opozorilo, obveščanje, opomnik
+  sk: upozornenie, notifikácia, oznámenie, upozorniť, oznámiť
+  sl: obvestilo, opozorilo, obveščanje
   sv: notis, avisering, varning, larm-sms, notifikation
-  see: IT monitoring, public warning
+  see: IT monitoring, public warning, push notification
 
 emergency radio:
-  bg: радиовръзка за спешни служби, TETRA
-  cs: rádiová síť záchranných složek, TETRA
-  da: beredskabsradio, SINE, TETRA
-  de: Behördenfunk, Digitalfunk, BOS-Funk, TETRA
-  el: ραδιοεπικοινωνίες έκτακτης ανάγκης, TETRA
-  en: emergency radio, public safety radio, TETRA, mission-critical communication
-  es: radio de emergencias, red de emergencias, TETRA
-  et: operatiivraadioside, ESTER, TETRA
-  fi: viranomaisverkko, viranomaisradio, VIRVE, TETRA
-  fr: radio de secours, réseau radio du futur, TETRA
-  ga: raidió éigeandála, TETRA
-  hr: radiokomunikacija žurnih službi, TETRA
-  hu: egységes digitális rádiórendszer, EDR, TETRA
-  it: radio di emergenza, rete radio di emergenza, TETRA
-  lt: tarnybinis radijo ryšys, TETRA
-  lv: operatīvo dienestu radiosakari, TETRA
-  mt: radju ta' emerġenza, TETRA
-  nl: noodcommunicatie, C2000, TETRA
-  pl: łączność służb ratunkowych, łączność krytyczna, TETRA
-  pt: rádio de emergência, SIRESP, TETRA
-  ro: comunicații radio de urgență, TETRA
-  sk: rádiová sieť záchranných zložiek, TETRA
-  sl: radijske zveze reševalnih služb, TETRA
-  sv: blåljusradio, Rakel, TETRA
-  see: emergency services, civil protection
+  bg: радиовръзка за спешни служби
+  cs: rádiová síť záchranných složek
+  da: beredskabsradio
+  de: Behördenfunk, ?Digitalfunk, BOS-Funk
+  el: ραδιοεπικοινωνίες έκτακτης ανάγκης
+  en: emergency radio, public safety radio
+  es: radio de emergencias, red de emergencias
+  et: operatiivraadioside
+  fi: viranomaisverkko, viranomaisradio
+  fr: radio de secours
+  ga: raidió éigeandála
+  hr: radiokomunikacija žurnih službi
+  hu: egységes digitális rádiórendszer
+  it: radio di emergenza, rete radio di emergenza
+  lt: tarnybinis radijo ryšys
+  lv: operatīvo dienestu radiosakari
+  mt: radju ta' emerġenza
+  nl: noodcommunicatie
+  pl: łączność służb ratunkowych
+  pt: rádio de emergência
+  ro: comunicații radio de urgență
+  sk: rádiová sieť záchranných zložiek
+  sl: radijske zveze reševalnih služb
+  sv: blåljusradio
+  see: emergency services, civil protection, TETRA
+
+TETRA:
+  bg: TETRA
+  cs: TETRA
+  da: TETRA
+  de: TETRA
+  el: TETRA
+  en: TETRA
+  es: TETRA
+  et: TETRA
+  fi: TETRA
+  fr: TETRA
+  ga: TETRA
+  hr: TETRA
+  hu: TETRA
+  it: TETRA
+  lt: TETRA
+  lv: TETRA
+  mt: TETRA
+  nl: TETRA
+  pl: TETRA
+  pt: TETRA
+  ro: TETRA
+  sk: TETRA
+  sl: TETRA
+  sv: TETRA
+  see: emergency radio, two-way radio
 
 weapon:
-  bg: оръжие, огнестрелно оръжие, разрешително за оръжие, оръжия, пистолет, муниции, пушка
-  cs: zbraň, střelná zbraň, zbrojní průkaz, pistole, střelivo
-  da: våben, skydevåben, våbentilladelse, pistol, gevær, jagtvåben
-  de: Waffe, Schusswaffe, Waffenschein, Pistole, Waffenbesitzkarte
-  el: όπλο, πυροβόλο όπλο, οπλοφορία, άδεια οπλοφορίας
-  en: weapon, firearm, gun licence, gun, rifle
-  es: arma, arma de fuego, licencia de armas, armas, pistola, escopeta, armas de fuego
-  et: relv, tulirelv, relvaluba, püss, relvaloa
-  fi: ase, ampuma-ase, aselupa, pistooli, metsästysase, kivääri, aseluvan
-  fr: arme, arme à feu, permis de port d'arme, armes, fusil
-  ga: ?arm, arm tine, ceadúnas arm tine, gunna, gunnaí, airm tine
-  hr: oružje, vatreno oružje, oružni list, pištolj, streljivo, puška
-  hu: fegyver, lőfegyver, fegyvertartási engedély, pisztoly, puska, puskák
-  it: arma, arma da fuoco, porto d'armi, armi, pistola, fucile, armi da fuoco
-  lt: ginklas, šaunamasis ginklas, leidimas ginklui, šautuvas
-  lv: ierocis, šaujamierocis, ieroča atļauja, šautene
-  mt: ?arma, arma tan-nar, xkubetta, liċenzja tal-armi
-  nl: ?wapen, vuurwapen, wapenvergunning, wapens, pistool, geweer
-  pl: broń, broń palna, pozwolenie na broń, pistolet, amunicja, karabin
-  pt: arma, arma de fogo, licença de arma, armas, pistola, espingarda, armas de fogo
-  ro: armă, armă de foc, permis de armă, arme, pistol, pușcă, arme de foc
-  sk: zbraň, strelná zbraň, zbrojný preukaz, pištoľ, strelivo, puška
-  sl: orožje, strelno orožje, orožni list, pištola, strelivo, puška
-  sv: vapen, skjutvapen, vapenlicens, gevär, pistol, vapenlicenser
-  see: crime, armed forces
+  bg: оръжие, оръжия
+  cs: zbraň
+  da: våben
+  de: Waffe
+  el: όπλο
+  en: weapon
+  es: arma, armas
+  et: relv
+  fi: ase
+  fr: arme, armes
+  ga: ?arm
+  hr: oružje
+  hu: fegyver
+  it: arma, armi
+  lt: ginklas
+  lv: ierocis
+  mt: ?arma
+  nl: ?wapen, wapens
+  pl: broń
+  pt: arma, armas
+  ro: armă, arme
+  sk: zbraň
+  sl: orožje
+  sv: vapen
+  see: crime, armed forces, gun, firearms licence
+
+gun:
+  bg: огнестрелно оръжие
+  cs: střelná zbraň
+  da: skydevåben
+  de: Schusswaffe, Feuerwaffe
+  el: πυροβόλο όπλο
+  en: firearm, gun
+  es: arma de fuego, armas de fuego
+  et: tulirelv
+  fi: ampuma-ase
+  fr: arme à feu
+  ga: arm tine, gunna, gunnaí, airm tine
+  hr: vatreno oružje
+  hu: lőfegyver
+  it: arma da fuoco, armi da fuoco
+  lt: šaunamasis ginklas
+  lv: šaujamierocis
+  mt: arma tan-nar
+  nl: vuurwapen
+  pl: broń palna
+  pt: arma de fogo, armas de fogo
+  ro: armă de foc, arme de foc
+  sk: strelná zbraň
+  sl: strelno orožje
+  sv: skjutvapen
+  see: weapon, firearms licence, ammunition
 
 unexploded ordnance:
-  bg: невзривен боеприпас, взривни вещества, експлозив, бомба, сапьор
-  cs: nevybuchlá munice, výbušniny, pyrotechnik, bomba, munice, mina, pyrotechnici
-  da: ueksploderet ammunition, sprængstof, bombe
-  de: Kampfmittel, Blindgänger, Sprengstoff, Bombenfund
-  el: πυρομαχικά που δεν έχουν εκραγεί, εκρηκτικά, βόμβα, νάρκες
-  en: unexploded ordnance, explosives, bomb disposal, unexploded bomb, bomb, landmine
-  es: munición sin explotar, explosivos, artefacto explosivo, bomba sin explotar
-  et: lõhkemata lahingumoon, lõhkeaine, demineerimine, pomm, miinid, demineerija, demineerimise
-  fi: räjähtämätön ammus, räjähteet, raivaus räjähteistä
-  fr: munition non explosée, explosifs, déminage
-  ga: ordanás neamhphléasctha, pléascáin, buama, buamaí
-  hr: neeksplodirano ubojno sredstvo, eksploziv, razminiranje, bomba, mina, minski sumnjivo
-  hu: fel nem robbant lőszer, robbanóanyag, bombahatástalanítás
-  it: ordigno inesploso, esplosivi, bonifica bellica
-  lt: nesprogusi amunicija, sprogmenys, išminavimas, bomba, minos
-  lv: nesprāgusi munīcija, sprāgstvielas, atmīnēšana, bumba, mīnas, spridzeklis
-  mt: munizzjon mhux splodut, splussivi, bomba
-  nl: niet-ontplofte explosieven, explosieven, explosievenopruiming, niet gesprongen explosieven
-  pl: niewybuch, materiały wybuchowe, rozminowanie, bomba, saper, niewypał, mina
-  pt: engenho explosivo, explosivos, munições por explodir
-  ro: muniție neexplodată, explozivi, deminare
-  sk: nevybuchnutá munícia, výbušniny, pyrotechnik, bomba, munícia, mína, pyrotechnici
-  sl: neeksplodirana ubojna sredstva, eksploziv, razminiranje, bomba, mina, minsko polje
-  sv: oexploderad ammunition, sprängämne, röjning av ammunition
-  see: war, public safety
+  bg: невзривен боеприпас
+  cs: nevybuchlá munice
+  da: ueksploderet ammunition
+  de: Kampfmittel, Blindgänger, Bombenfund
+  el: πυρομαχικά που δεν έχουν εκραγεί
+  en: unexploded ordnance, unexploded bomb
+  es: munición sin explotar, bomba sin explotar
+  et: lõhkemata lahingumoon
+  fi: räjähtämätön ammus
+  fr: munition non explosée
+  ga: ordanás neamhphléasctha
+  hr: neeksplodirano ubojno sredstvo
+  hu: fel nem robbant lőszer
+  it: ordigno inesploso
+  lt: nesprogusi amunicija
+  lv: nesprāgusi munīcija
+  mt: munizzjon mhux splodut
+  nl: niet-ontplofte explosieven, niet gesprongen explosieven
+  pl: niewybuch, niewypał
+  pt: munições por explodir
+  ro: muniție neexplodată
+  sk: nevybuchnutá munícia
+  sl: neeksplodirana ubojna sredstva
+  sv: oexploderad ammunition
+  see: war, public safety, explosives, landmine
+
+explosives:
+  bg: взривни вещества, експлозив
+  cs: výbušniny
+  da: sprængstof
+  de: Sprengstoff
+  el: εκρηκτικά
+  en: explosives
+  es: explosivos
+  et: lõhkeaine
+  fi: räjähteet
+  fr: explosifs
+  ga: pléascáin
+  hr: eksploziv
+  hu: robbanóanyag
+  it: esplosivi
+  lt: sprogmenys
+  lv: sprāgstvielas
+  mt: splussivi
+  nl: explosieven
+  pl: materiały wybuchowe
+  pt: explosivos
+  ro: explozivi
+  sk: výbušniny
+  sl: eksploziv
+  sv: sprängämne
+  see: unexploded ordnance, dangerous goods
 
 missing person:
-  bg: изчезнало лице, издирване, изчезнал
-  cs: pohřešovaná osoba, pátrání po osobách, hledané osoby, pohřešovaní, ztracený člověk
-  da: savnet person, efterlysning, eftersøgt, forsvundet, savnede personer
-  de: vermisste Person, Vermisste, Fahndung
-  el: αγνοούμενος, εξαφανισμένο πρόσωπο, καταζητούμενος, εξαφάνιση, Silver Alert, Amber Alert
-  en: missing person, missing persons, wanted person, missing people, missing child, lost person
-  es: persona desaparecida, desaparecidos, persona buscada
-  et: kadunud isik, tagaotsitav, kadunud inimene, kadunud inimesed
-  fi: kadonnut henkilö, etsintäkuulutus, kadonnut, kadonneet, etsintäkuulutuksen
-  fr: personne disparue, avis de recherche, disparitions, disparu
+  bg: изчезнало лице, изчезнал
+  cs: pohřešovaná osoba, pohřešovaní, ztracený člověk
+  da: savnet person, forsvundet, savnede personer
+  de: vermisste Person, Vermisste
+  el: αγνοούμενος, εξαφανισμένο πρόσωπο, εξαφάνιση
+  en: missing person, missing persons, missing people, lost person
+  es: persona desaparecida, desaparecidos
+  et: kadunud isik, kadunud inimene, kadunud inimesed
+  fi: kadonnut henkilö, kadonnut, kadonneet
+  fr: personne disparue, disparitions, disparu
   ga: duine ar iarraidh, daoine ar iarraidh
-  hr: nestala osoba, potraga za osobama, nestao, nestali
-  hu: eltűnt személy, körözés, körözött személy, eltűnt, eltűntek
-  it: persona scomparsa, persone scomparse, ricercati, scomparso, scomparsi, persone smarrite
-  lt: dingęs asmuo, ieškomas asmuo, dingęs žmogus, dingę žmonės, ieškomi asmenys
-  lv: pazudusi persona, meklēšanā izsludināta persona, pazudis cilvēks, pazudis bērns, bezvēsts pazudušie, pazuduši cilvēki
+  hr: nestala osoba, nestao, nestali
+  hu: eltűnt személy, eltűnt, eltűntek
+  it: persona scomparsa, persone scomparse, scomparso, scomparsi, persone smarrite
+  lt: dingęs asmuo, dingęs žmogus, dingę žmonės
+  lv: pazudusi persona, pazudis cilvēks, bezvēsts pazudušie, pazuduši cilvēki
   mt: persuna nieqsa, nies neqsin
-  nl: vermiste persoon, vermissing, opsporing verzocht, vermist, vermiste kinderen
-  pl: osoba zaginiona, zaginieni, poszukiwani, zaginiony, zaginięcie, Itaka
+  nl: vermiste persoon, vermissing, vermist
+  pl: osoba zaginiona, zaginieni, zaginiony, zaginięcie
   pt: pessoa desaparecida, desaparecidos
-  ro: persoană dispărută, persoane dispărute, persoană urmărită, dispărut, persoane căutate, copil dispărut, copii dispăruți
-  sk: nezvestná osoba, hľadaná osoba, pátranie po osobách, nezvestný
-  sl: pogrešana oseba, iskana oseba, pogrešan
-  sv: försvunnen person, efterlysning, försvunna personer, försvunnen, Missing People, saknad
-  see: police, search and rescue
+  ro: persoană dispărută, persoane dispărute, dispărut
+  sk: nezvestná osoba, nezvestný
+  sl: pogrešana oseba, pogrešan
+  sv: försvunnen person, försvunna personer, försvunnen, saknad
+  see: police, search and rescue, wanted person
 
 mobile device management:
   bg: управление на мобилни устройства, MDM
   cs: správa mobilních zařízení, MDM
-  da: mobilenhedsadministration, enhedsstyring, MDM
-  de: Mobilgeräteverwaltung, Geräteverwaltung, MDM
+  da: mobilenhedsadministration, MDM
+  de: Mobilgeräteverwaltung, MDM
   el: διαχείριση κινητών συσκευών, MDM
-  en: mobile device management, MDM, device management
+  en: mobile device management, MDM
   es: gestión de dispositivos móviles, MDM
-  et: mobiilseadmete haldus, seadmehaldus, MDM
-  fi: mobiililaitteiden hallinta, laitehallinta, MDM
+  et: mobiilseadmete haldus, MDM
+  fi: mobiililaitteiden hallinta, MDM
   fr: gestion des appareils mobiles, gestion de terminaux mobiles, MDM
   ga: bainistíocht gléasanna soghluaiste, MDM
   hr: upravljanje mobilnim uređajima, MDM
-  hu: mobileszköz-kezelés, eszközkezelés, MDM
+  hu: mobileszköz-kezelés, MDM
   it: gestione dei dispositivi mobili, MDM
   lt: mobiliųjų įrenginių valdymas, MDM
   lv: mobilo ierīču pārvaldība, MDM
   mt: ġestjoni tal-apparat mobbli, MDM
-  nl: beheer van mobiele apparaten, apparaatbeheer, MDM
+  nl: beheer van mobiele apparaten, MDM
   pl: zarządzanie urządzeniami mobilnymi, MDM
   pt: gestão de dispositivos móveis, MDM
   ro: gestionarea dispozitivelor mobile, MDM
   sk: správa mobilných zariadení, MDM
   sl: upravljanje mobilnih naprav, MDM
-  sv: hantering av mobila enheter, enhetshantering, MDM
-  see: endpoint security
+  sv: hantering av mobila enheter, MDM
+  see: endpoint security, device management
 
 blocklist:
   bg: черен списък, списък за блокиране
@@ -2625,7 +4866,7 @@ blocklist:
   da: blokeringsliste, sortliste
   de: Sperrliste, schwarze Liste, Blockliste
   el: λίστα αποκλεισμού, μαύρη λίστα
-  en: blocklist, blacklist, IP reputation, block list
+  en: blocklist, blacklist, block list
   es: lista de bloqueo, lista negra
   et: blokeerimisloend, must nimekiri
   fi: estolista, musta lista
@@ -2647,42 +4888,69 @@ blocklist:
   see: threat intelligence, email security
 
 espionage:
-  bg: шпионаж, индустриален шпионаж, разузнаване, шпионин, ДАНС
-  cs: špionáž, průmyslová špionáž, zpravodajská služba, špion, tajná služba, rozvědka, zpravodajských služeb
-  da: spionage, industrispionage, efterretningstjeneste, spion, PET
-  de: Spionage, Wirtschaftsspionage, Nachrichtendienst, Spion, Geheimdienst, Verfassungsschutz
-  el: κατασκοπεία, βιομηχανική κατασκοπεία, μυστικές υπηρεσίες, κατάσκοπος, ΕΥΠ
-  en: espionage, industrial espionage, intelligence service, spy, secret service
-  es: espionaje, espionaje industrial, servicio de inteligencia, espía, servicios secretos, CNI
-  et: spionaaž, tööstusspionaaž, luureteenistus, luure, KAPO, spioon
-  fi: vakoilu, yritysvakoilu, tiedustelupalvelu, vakooja, Supo, vakoilla
-  fr: espionnage, espionnage industriel, service de renseignement, espion, services secrets, DGSE
-  ga: spiaireacht, spiaireacht thionsclaíoch, spiaireachta
-  hr: špijunaža, industrijska špijunaža, obavještajna služba, špijun, obavještajni
-  hu: kémkedés, ipari kémkedés, titkosszolgálat, kém, titkosszolgálatok
-  it: spionaggio, spionaggio industriale, servizi segreti, spia, servizi di intelligence
-  lt: šnipinėjimas, pramoninis šnipinėjimas, žvalgybos tarnyba, šnipas, VSD
-  lv: spiegošana, rūpnieciskā spiegošana, izlūkdienests, spiegs, VDD
-  mt: spjunaġġ, spjunaġġ industrijali
-  nl: spionage, bedrijfsspionage, inlichtingendienst, spion, AIVD, geheime dienst
-  pl: szpiegostwo, szpiegostwo przemysłowe, wywiad wojskowy, szpieg, wywiad, szpiegowski, szpiedzy
-  pt: espionagem, espionagem industrial, serviços secretos, espião, espiões, SIS
-  ro: spionaj, spionaj industrial, servicii secrete, spion, ?SRI, servicii de informații
-  sk: špionáž, priemyselná špionáž, spravodajská služba, špión, tajná služba, rozviedka, spravodajských služieb
-  sl: vohunjenje, industrijsko vohunjenje, obveščevalna služba, vohun, obveščevalci, vohunski
-  sv: spionage, industrispionage, underrättelsetjänst, spion, SÄPO
-  see: cyberattack, trade secret
+  bg: шпионаж, шпионин
+  cs: špionáž, špion
+  da: spionage, spion
+  de: Spionage, Spion
+  el: κατασκοπεία, κατάσκοπος
+  en: espionage, spy
+  es: espionaje, espía
+  et: spionaaž, spioon
+  fi: vakoilu, vakooja, vakoilla
+  fr: espionnage, espion
+  ga: spiaireacht, spiaireachta
+  hr: špijunaža, špijun
+  hu: kémkedés, kém
+  it: spionaggio, spia
+  lt: šnipinėjimas, šnipas
+  lv: spiegošana, spiegs
+  mt: spjunaġġ
+  nl: spionage, spion
+  pl: szpiegostwo, szpieg, szpiegowski, szpiedzy
+  pt: espionagem, espião, espiões
+  ro: spionaj, spion
+  sk: špionáž, špión
+  sl: vohunjenje, vohun, vohunski
+  sv: spionage, spion
+  see: cyberattack, trade secret, industrial espionage, intelligence service
+
+industrial espionage:
+  bg: индустриален шпионаж
+  cs: průmyslová špionáž
+  da: industrispionage
+  de: Wirtschaftsspionage
+  el: βιομηχανική κατασκοπεία
+  en: industrial espionage
+  es: espionaje industrial
+  et: tööstusspionaaž
+  fi: yritysvakoilu
+  fr: espionnage industriel
+  ga: spiaireacht thionsclaíoch
+  hr: industrijska špijunaža
+  hu: ipari kémkedés
+  it: spionaggio industriale
+  lt: pramoninis šnipinėjimas
+  lv: rūpnieciskā spiegošana
+  mt: spjunaġġ industrijali
+  nl: bedrijfsspionage
+  pl: szpiegostwo przemysłowe
+  pt: espionagem industrial
+  ro: spionaj industrial
+  sk: priemyselná špionáž
+  sl: industrijsko vohunjenje
+  sv: industrispionage
+  see: espionage, trade secret
 
 security classification:
   bg: класифицирана информация, ниво на секретност
   cs: utajované informace, stupeň utajení
   da: klassificerede oplysninger, klassifikation af oplysninger
-  de: Verschlusssache, Geheimhaltungsstufe, Schutzbedarf
+  de: Verschlusssache, Geheimhaltungsstufe
   el: διαβαθμισμένες πληροφορίες, βαθμός ασφαλείας
-  en: security classification, classified information, confidential information, security clearance
+  en: security classification, classified information
   es: información clasificada, clasificación de seguridad
   et: salastatud teave, riigisaladus
-  fi: turvallisuusluokitus, turvallisuusluokiteltu tieto, salassa pidettävä tieto, turvallisuusluokituksen
+  fi: turvallisuusluokitus, turvallisuusluokiteltu tieto, turvallisuusluokituksen
   fr: informations classifiées, secret défense, classification de sécurité
   ga: faisnéis rúnaicmithe, aicmiú slándála
   hr: klasificirani podaci, stupanj tajnosti
@@ -2697,62 +4965,170 @@ security classification:
   ro: informații clasificate, secret de stat
   sk: utajované skutočnosti, stupeň utajenia
   sl: tajni podatki, stopnja tajnosti
-  sv: säkerhetsskyddsklassificerade uppgifter, sekretess, informationsklassning
+  sv: säkerhetsskyddsklassificerade uppgifter, informationsklassning
   see: confidentiality, data security
 
 integrity check:
-  bg: проверка на целостта, контролна сума, хеш функция, хеш
-  cs: kontrola integrity, kontrolní součet, hashovací funkce, hash
-  da: integritetskontrol, kontrolsum, hashfunktion
-  de: Integritätsprüfung, Prüfsumme, Hashfunktion, Hashwert
-  el: έλεγχος ακεραιότητας, άθροισμα ελέγχου, συνάρτηση κατακερματισμού
-  en: integrity check, checksum, hash function, data integrity
-  es: integridad de los datos, suma de verificación, función hash
-  et: tervikluse kontroll, kontrollsumma, räsifunktsioon
-  fi: eheystarkistus, tarkistussumma, tiivistefunktio, eheystarkistuksen
-  fr: intégrité des données, somme de contrôle, fonction de hachage
-  ga: sláine sonraí, suim sheiceála
-  hr: provjera cjelovitosti, kontrolni zbroj, hash funkcija, hash
-  hu: sértetlenség ellenőrzése, ellenőrzőösszeg, hasítófüggvény
-  it: integrità dei dati, somma di controllo, funzione di hash
-  lt: vientisumo tikrinimas, kontrolinė suma, maišos funkcija
-  lv: integritātes pārbaude, kontrolsumma, jaucējfunkcija, integritātes pārbaužu
-  mt: integrità tad-data, checksum
-  nl: integriteitscontrole, controlegetal, hashfunctie, checksum
-  pl: integralność danych, suma kontrolna, funkcja skrótu, hash
-  pt: integridade dos dados, soma de verificação, função hash
-  ro: integritatea datelor, sumă de control, funcție hash
-  sk: integrita údajov, kontrolný súčet, hašovacia funkcia, hash
-  sl: celovitost podatkov, kontrolna vsota, zgoščevalna funkcija, hash
-  sv: integritetskontroll, kontrollsumma, hashfunktion
-  see: electronic signature, data security
+  bg: проверка на целостта
+  cs: kontrola integrity
+  da: integritetskontrol
+  de: Integritätsprüfung
+  el: έλεγχος ακεραιότητας
+  en: integrity check
+  es: comprobación de integridad
+  et: tervikluse kontroll
+  fi: eheystarkistus, eheystarkistuksen
+  fr: contrôle d'intégrité
+  ga: seiceáil sláine
+  hr: provjera cjelovitosti
+  hu: sértetlenség ellenőrzése
+  it: controllo di integrità
+  lt: vientisumo tikrinimas
+  lv: integritātes pārbaude, integritātes pārbaužu
+  mt: verifika tal-integrità
+  nl: integriteitscontrole
+  pl: kontrola integralności
+  pt: verificação de integridade
+  ro: verificarea integrității
+  sk: kontrola integrity
+  sl: preverjanje celovitosti
+  sv: integritetskontroll
+  see: electronic signature, data security, data integrity, checksum
+
+data integrity:
+  bg: цялост на данните
+  cs: integrita dat
+  da: dataintegritet
+  de: Datenintegrität
+  el: ακεραιότητα δεδομένων
+  en: data integrity
+  es: integridad de los datos
+  et: andmete terviklus
+  fi: tietojen eheys
+  fr: intégrité des données
+  ga: sláine sonraí
+  hr: cjelovitost podataka
+  hu: adatintegritás
+  it: integrità dei dati
+  lt: duomenų vientisumas
+  lv: datu integritāte
+  mt: integrità tad-data
+  nl: data-integriteit
+  pl: integralność danych
+  pt: integridade dos dados
+  ro: integritatea datelor
+  sk: integrita údajov
+  sl: celovitost podatkov
+  sv: dataintegritet
+  see: integrity check, data security
+
+checksum:
+  bg: контролна сума
+  cs: kontrolní součet
+  da: kontrolsum
+  de: Prüfsumme
+  el: άθροισμα ελέγχου
+  en: checksum
+  es: suma de verificación
+  et: kontrollsumma
+  fi: tarkistussumma
+  fr: somme de contrôle
+  ga: suim sheiceála
+  hr: kontrolni zbroj
+  hu: ellenőrzőösszeg
+  it: somma di controllo
+  lt: kontrolinė suma
+  lv: kontrolsumma
+  mt: checksum
+  nl: controlegetal, checksum
+  pl: suma kontrolna
+  pt: soma de verificação
+  ro: sumă de control
+  sk: kontrolný súčet
+  sl: kontrolna vsota
+  sv: kontrollsumma
+  see: integrity check, hash function
+
+hash function:
+  bg: хеш функция, хеш
+  cs: hashovací funkce, hash
+  da: hashfunktion
+  de: Hashfunktion
+  el: συνάρτηση κατακερματισμού
+  en: hash function
+  es: función hash
+  et: räsifunktsioon
+  fi: tiivistefunktio
+  fr: fonction de hachage
+  ga: haisfheidhm
+  hr: hash funkcija, hash
+  hu: hasítófüggvény
+  it: funzione di hash
+  lt: maišos funkcija
+  lv: jaucējfunkcija
+  mt: funzjoni hash
+  nl: hashfunctie
+  pl: funkcja skrótu, hash
+  pt: função hash
+  ro: funcție hash
+  sk: hašovacia funkcia, hash
+  sl: zgoščevalna funkcija, hash
+  sv: hashfunktion
+  see: integrity check, checksum, cryptography
 
 API key:
-  bg: API ключ, токен за достъп
-  cs: API klíč, přístupový token
-  da: API-nøgle, adgangstoken
-  de: API-Schlüssel, Zugriffstoken, API-Token
-  el: κλειδί API, διακριτικό πρόσβασης
-  en: API key, access token, OAuth, API token
-  es: clave de API, token de acceso
-  et: API-võti, pääsutõend
-  fi: API-avain, käyttöoikeustunnus, API-avaimen, käyttöoikeustunnuksen
-  fr: clé d'API, jeton d'accès
-  ga: eochair API, ceadchomhartha rochtana
-  hr: API ključ, pristupni token
-  hu: API-kulcs, hozzáférési token
-  it: chiave API, token di accesso
-  lt: API raktas, prieigos raktas
-  lv: API atslēga, piekļuves marķieris
-  mt: ċavetta tal-API, token tal-aċċess
-  nl: API-sleutel, toegangstoken
-  pl: klucz API, token dostępu
-  pt: chave de API, token de acesso
-  ro: cheie API, token de acces
-  sk: kľúč API, prístupový token
-  sl: ključ API, dostopni žeton
-  sv: API-nyckel, åtkomsttoken, API-nycklar
-  see: authentication, application programming interface
+  bg: API ключ
+  cs: API klíč
+  da: API-nøgle
+  de: API-Schlüssel, API-Token
+  el: κλειδί API
+  en: API key, API token
+  es: clave de API
+  et: API-võti
+  fi: API-avain, API-avaimen
+  fr: clé d'API
+  ga: eochair API
+  hr: API ključ
+  hu: API-kulcs
+  it: chiave API
+  lt: API raktas
+  lv: API atslēga
+  mt: ċavetta tal-API
+  nl: API-sleutel
+  pl: klucz API
+  pt: chave de API
+  ro: cheie API
+  sk: kľúč API
+  sl: ključ API
+  sv: API-nyckel, API-nycklar
+  see: authentication, application programming interface, access token
+
+access token:
+  bg: токен за достъп
+  cs: přístupový token
+  da: adgangstoken
+  de: Zugriffstoken
+  el: διακριτικό πρόσβασης
+  en: access token
+  es: token de acceso
+  et: pääsutõend
+  fi: käyttöoikeustunnus, käyttöoikeustunnuksen
+  fr: jeton d'accès
+  ga: ceadchomhartha rochtana
+  hr: pristupni token
+  hu: hozzáférési token
+  it: token di accesso
+  lt: prieigos raktas
+  lv: piekļuves marķieris
+  mt: token tal-aċċess
+  nl: toegangstoken
+  pl: token dostępu
+  pt: token de acesso
+  ro: token de acces
+  sk: prístupový token
+  sl: dostopni žeton
+  sv: åtkomsttoken
+  see: API key, OAuth
 
 web security:
   bg: сигурност на уебсайтове, защита на уебсайт
@@ -2760,7 +5136,7 @@ web security:
   da: hjemmesidesikkerhed, websikkerhed
   de: Websicherheit, Website-Sicherheit
   el: ασφάλεια ιστοσελίδων, ασφάλεια ιστού
-  en: web security, website security, DNSSEC
+  en: web security, website security
   es: seguridad web, seguridad de sitios web
   et: veebiturve, veebilehe turvalisus, veebiturbe
   fi: verkkosivujen tietoturva, verkkosivuston turvallisuus
@@ -2779,77 +5155,131 @@ web security:
   sk: bezpečnosť webu, zabezpečenie webových stránok
   sl: spletna varnost, varnost spletnih strani
   sv: webbsäkerhet, webbplatssäkerhet
-  see: application security, secure connection
+  see: application security, secure connection, web application firewall
 
 security service provider:
-  bg: доставчик на услуги за киберсигурност, консултации по киберсигурност
-  cs: poskytovatel bezpečnostních služeb, konzultace kybernetické bezpečnosti
-  da: it-sikkerhedsrådgivning, sikkerhedsleverandør
-  de: Sicherheitsberatung, IT-Sicherheitsdienstleister, Managed Security
-  el: πάροχος υπηρεσιών ασφαλείας, συμβουλευτική κυβερνοασφάλειας
-  en: security service provider, managed security service, MSSP, security consulting
-  es: consultoría de ciberseguridad, servicios gestionados de seguridad, MSSP
-  et: küberturbeteenus, turvanõustamine, küberturbeteenused, turvanõustamise
-  fi: tietoturvapalvelu, tietoturvakonsultointi, tietoturvakonsultoinnin
-  fr: prestataire de cybersécurité, conseil en cybersécurité, services de sécurité gérés
-  ga: seirbhís bhainistithe slándála, comhairleoireacht slándála
-  hr: pružatelj sigurnosnih usluga, savjetovanje o kibersigurnosti
-  hu: kiberbiztonsági szolgáltató, biztonsági tanácsadás
-  it: consulenza sulla sicurezza informatica, servizi di sicurezza gestiti
-  lt: saugumo paslaugų teikėjas, kibernetinio saugumo konsultacijos
-  lv: drošības pakalpojumu sniedzējs, kiberdrošības konsultācijas
+  bg: доставчик на услуги за киберсигурност
+  cs: poskytovatel bezpečnostních služeb
+  da: sikkerhedsleverandør
+  de: IT-Sicherheitsdienstleister, Managed Security
+  el: πάροχος υπηρεσιών ασφαλείας
+  en: security service provider, managed security service, MSSP
+  es: servicios gestionados de seguridad, MSSP
+  et: küberturbeteenus, küberturbeteenused
+  fi: tietoturvapalvelu
+  fr: prestataire de cybersécurité, services de sécurité gérés
+  ga: seirbhís bhainistithe slándála
+  hr: pružatelj sigurnosnih usluga
+  hu: kiberbiztonsági szolgáltató
+  it: servizi di sicurezza gestiti
+  lt: saugumo paslaugų teikėjas
+  lv: drošības pakalpojumu sniedzējs
   mt: fornitur ta' servizzi tas-sigurtà
-  nl: beveiligingsadvies, beheerde beveiligingsdienst
-  pl: dostawca usług bezpieczeństwa, doradztwo w zakresie cyberbezpieczeństwa
-  pt: consultoria em cibersegurança, serviços de segurança geridos
-  ro: servicii de securitate gestionate, consultanță în securitate cibernetică
-  sk: poskytovateľ bezpečnostných služieb, poradenstvo v kybernetickej bezpečnosti
-  sl: ponudnik varnostnih storitev, svetovanje o kibernetski varnosti
-  sv: säkerhetskonsult, säkerhetsleverantör, hanterade säkerhetstjänster
-  see: cybersecurity, security operations centre
+  nl: beheerde beveiligingsdienst
+  pl: dostawca usług bezpieczeństwa
+  pt: serviços de segurança geridos
+  ro: servicii de securitate gestionate
+  sk: poskytovateľ bezpečnostných služieb
+  sl: ponudnik varnostnih storitev
+  sv: säkerhetsleverantör, hanterade säkerhetstjänster
+  see: cybersecurity, security operations centre, security consulting
+
+security consulting:
+  bg: консултации по киберсигурност
+  cs: konzultace kybernetické bezpečnosti
+  da: it-sikkerhedsrådgivning
+  de: Sicherheitsberatung
+  el: συμβουλευτική κυβερνοασφάλειας
+  en: security consulting
+  es: consultoría de ciberseguridad
+  et: turvanõustamine, turvanõustamise
+  fi: tietoturvakonsultointi, tietoturvakonsultoinnin
+  fr: conseil en cybersécurité
+  ga: comhairleoireacht slándála
+  hr: savjetovanje o kibersigurnosti
+  hu: biztonsági tanácsadás
+  it: consulenza sulla sicurezza informatica
+  lt: kibernetinio saugumo konsultacijos
+  lv: kiberdrošības konsultācijas
+  mt: konsulenza dwar is-sigurtà
+  nl: beveiligingsadvies
+  pl: doradztwo w zakresie cyberbezpieczeństwa
+  pt: consultoria em cibersegurança
+  ro: consultanță în securitate cibernetică
+  sk: poradenstvo v kybernetickej bezpečnosti
+  sl: svetovanje o kibernetski varnosti
+  sv: säkerhetskonsult
+  see: security service provider, IT consulting
 
 public event safety:
-  bg: безопасност на масови прояви, управление на тълпи
-  cs: bezpečnost veřejných akcí, řízení davu
-  da: sikkerhed ved arrangementer, crowd management
-  de: Veranstaltungssicherheit, Besucherlenkung, Crowd Management
-  el: ασφάλεια εκδηλώσεων, διαχείριση πλήθους
-  en: public event safety, crowd management, event security
-  es: seguridad en eventos, control de multitudes
-  et: ürituste turvalisus, rahvahulga juhtimine
+  bg: безопасност на масови прояви
+  cs: bezpečnost veřejných akcí
+  da: sikkerhed ved arrangementer
+  de: Veranstaltungssicherheit
+  el: ασφάλεια εκδηλώσεων
+  en: public event safety, event security
+  es: seguridad en eventos
+  et: ürituste turvalisus
   fi: tapahtumaturvallisuus, yleisötilaisuuden turvallisuus, tapahtumaturvallisuuden
-  fr: sécurité des événements, gestion des foules
-  ga: sábháilteacht imeachtaí, bainistíocht slua
-  hr: sigurnost javnih okupljanja, upravljanje masom
-  hu: rendezvénybiztonság, rendezvénybiztosítás, tömegkezelés
-  it: sicurezza degli eventi, gestione della folla
-  lt: renginių saugumas, minios valdymas
-  lv: pasākumu drošība, pūļa pārvaldība
+  fr: sécurité des événements
+  ga: sábháilteacht imeachtaí
+  hr: sigurnost javnih okupljanja
+  hu: rendezvénybiztonság, rendezvénybiztosítás
+  it: sicurezza degli eventi
+  lt: renginių saugumas
+  lv: pasākumu drošība
   mt: sigurtà tal-avvenimenti
-  nl: evenementenveiligheid, crowdmanagement
-  pl: bezpieczeństwo imprez masowych, zarządzanie tłumem
-  pt: segurança de eventos, gestão de multidões
-  ro: siguranța evenimentelor, gestionarea mulțimilor
-  sk: bezpečnosť podujatí, riadenie davu
-  sl: varnost prireditev, upravljanje množic
+  nl: evenementenveiligheid
+  pl: bezpieczeństwo imprez masowych
+  pt: segurança de eventos
+  ro: siguranța evenimentelor
+  sk: bezpečnosť podujatí
+  sl: varnost prireditev
   sv: evenemangssäkerhet, publiksäkerhet
-  see: public safety, event
+  see: public safety, event, crowd management
+
+crowd management:
+  bg: управление на тълпи
+  cs: řízení davu
+  da: crowd management
+  de: Besucherlenkung, Crowd Management
+  el: διαχείριση πλήθους
+  en: crowd management
+  es: control de multitudes
+  et: rahvahulga juhtimine
+  fi: väkijoukkojen hallinta
+  fr: gestion des foules
+  ga: bainistíocht slua
+  hr: upravljanje masom
+  hu: tömegkezelés
+  it: gestione della folla
+  lt: minios valdymas
+  lv: pūļa pārvaldība
+  mt: ġestjoni tal-folol
+  nl: crowdmanagement
+  pl: zarządzanie tłumem
+  pt: gestão de multidões
+  ro: gestionarea mulțimilor
+  sk: riadenie davu
+  sl: upravljanje množic
+  sv: crowd management
+  see: public event safety
 
 security architecture:
-  bg: архитектура за сигурност, сигурна инфраструктура
+  bg: архитектура за сигурност
   cs: bezpečnostní architektura
   da: sikkerhedsarkitektur
-  de: Sicherheitsarchitektur, Security by Design
+  de: Sicherheitsarchitektur
   el: αρχιτεκτονική ασφαλείας
-  en: security architecture, security by design
-  es: arquitectura de seguridad, seguridad desde el diseño
+  en: security architecture
+  es: arquitectura de seguridad
   et: turvaarhitektuur
   fi: tietoturva-arkkitehtuuri
-  fr: architecture de sécurité, sécurité dès la conception
+  fr: architecture de sécurité
   ga: ailtireacht slándála
   hr: sigurnosna arhitektura
   hu: biztonsági architektúra
-  it: architettura di sicurezza, sicurezza fin dalla progettazione
+  it: architettura di sicurezza
   lt: saugumo architektūra
   lv: drošības arhitektūra
   mt: arkitettura tas-sigurtà
@@ -2860,7 +5290,34 @@ security architecture:
   sk: bezpečnostná architektúra
   sl: varnostna arhitektura
   sv: säkerhetsarkitektur
-  see: zero trust, cybersecurity
+  see: zero trust, cybersecurity, security by design
+
+security by design:
+  bg: security by design
+  cs: security by design
+  da: security by design
+  de: security by design
+  el: security by design
+  en: security by design
+  es: security by design
+  et: security by design
+  fi: security by design
+  fr: security by design
+  ga: security by design
+  hr: security by design
+  hu: security by design
+  it: security by design
+  lt: security by design
+  lv: security by design
+  mt: security by design
+  nl: security by design
+  pl: security by design
+  pt: security by design
+  ro: security by design
+  sk: security by design
+  sl: security by design
+  sv: security by design
+  see: security architecture, privacy by design, secure software development
 
 security solution:
   bg: решение за сигурност, софтуер за сигурност
@@ -2893,13 +5350,13 @@ spyware:
   bg: шпионски софтуер, софтуер за следене
   cs: spyware, špionážní software
   da: spyware, spionsoftware
-  de: Spyware, Spionagesoftware, Staatstrojaner
+  de: Spyware, Spionagesoftware
   el: λογισμικό κατασκοπείας, spyware
-  en: spyware, stalkerware, surveillance software
+  en: spyware, surveillance software
   es: programa espía, software espía, spyware
   et: nuhkvara
   fi: vakoiluohjelma
-  fr: logiciel espion, espiogiciel, Pegasus
+  fr: logiciel espion, espiogiciel
   ga: bogearraí spiaireachta
   hr: špijunski softver, spyware
   hu: kémprogram, kémszoftver, kémprogramok
@@ -2910,7 +5367,7 @@ spyware:
   nl: spyware, spionagesoftware
   pl: oprogramowanie szpiegujące, spyware
   pt: programa espião, software espião, spyware
-  ro: program spion, software spion, programe spion, Pegasus
+  ro: program spion, software spion, programe spion
   sk: spyvér, špionážny softvér, spyware
   sl: vohunska programska oprema, spyware
   sv: spionprogram, spionprogramvara
@@ -2944,16 +5401,16 @@ botnet:
   see: denial-of-service attack, malware
 
 secure boot:
-  bg: сигурно стартиране, доверена платформа
+  bg: сигурно стартиране
   cs: bezpečné spuštění, zabezpečené zavádění
   da: sikker opstart
-  de: sicherer Systemstart, Secure Boot, vertrauenswürdige Hardware
+  de: sicherer Systemstart, Secure Boot
   el: ασφαλής εκκίνηση
-  en: secure boot, trusted computing, remote attestation
-  es: arranque seguro, computación confiable
+  en: secure boot
+  es: arranque seguro
   et: turvaline alglaadimine
   fi: turvallinen käynnistys
-  fr: démarrage sécurisé, informatique de confiance
+  fr: démarrage sécurisé
   ga: tosú slán
   hr: sigurno pokretanje
   hu: biztonságos rendszerindítás
@@ -2968,235 +5425,451 @@ secure boot:
   sk: bezpečné spustenie
   sl: varni zagon
   sv: säker start
-  see: hardware security module, confidential computing
+  see: hardware security module, confidential computing, trusted platform module
 
 disk encryption:
-  bg: криптиране на диск, криптиране на данни в покой, BitLocker, VeraCrypt
-  cs: šifrování disku, šifrování uložených dat, BitLocker, VeraCrypt
+  bg: криптиране на диск
+  cs: šifrování disku
   da: diskkryptering
-  de: Festplattenverschlüsselung, Datenträgerverschlüsselung, Datenbankverschlüsselung
+  de: Festplattenverschlüsselung, Datenträgerverschlüsselung
   el: κρυπτογράφηση δίσκου
-  en: disk encryption, encryption at rest, database encryption
-  es: cifrado de disco, cifrado en reposo
+  en: disk encryption
+  es: cifrado de disco
   et: kettakrüpteerimine, kettakrüpteerimise
   fi: levyn salaus, levysalaus, levysalauksen
-  fr: chiffrement de disque, chiffrement au repos
+  fr: chiffrement de disque
   ga: criptiú diosca
-  hr: šifriranje diska, enkripcija diska, BitLocker, VeraCrypt
+  hr: šifriranje diska, enkripcija diska
   hu: lemeztitkosítás
-  it: crittografia del disco, cifratura a riposo
+  it: crittografia del disco
   lt: disko šifravimas
   lv: diska šifrēšana
   mt: kriptaġġ tad-disk
   nl: schijfversleuteling
-  pl: szyfrowanie dysku, BitLocker, VeraCrypt
+  pl: szyfrowanie dysku
   pt: encriptação de disco, criptografia de disco
   ro: criptarea discului
-  sk: šifrovanie disku, BitLocker, VeraCrypt
-  sl: šifriranje diska, BitLocker, VeraCrypt
+  sk: šifrovanie disku
+  sl: šifriranje diska
   sv: diskkryptering, hårddiskkryptering
-  see: encryption, data storage
+  see: encryption, data storage, encryption at rest
+
+encryption at rest:
+  bg: криптиране на данни в покой
+  cs: šifrování uložených dat
+  da: kryptering af lagrede data
+  de: Verschlüsselung ruhender Daten
+  el: κρυπτογράφηση αποθηκευμένων δεδομένων
+  en: encryption at rest
+  es: cifrado en reposo
+  et: jõudeolekus andmete krüpteerimine
+  fi: levossa olevan datan salaus
+  fr: chiffrement au repos
+  ga: criptiú sonraí stóráilte
+  hr: šifriranje podataka u mirovanju
+  hu: tárolt adatok titkosítása
+  it: cifratura a riposo
+  lt: saugomų duomenų šifravimas
+  lv: glabāto datu šifrēšana
+  mt: encryption at rest
+  nl: versleuteling in rust
+  pl: szyfrowanie danych w spoczynku
+  pt: encriptação em repouso
+  ro: criptare în repaus
+  sk: šifrovanie uložených údajov
+  sl: šifriranje mirujočih podatkov
+  sv: kryptering i vila
+  see: disk encryption, encryption
 
 emergency exit:
-  bg: табела за авариен изход, план за евакуация
-  cs: únikový východ, evakuační plán
-  da: nødudgang, evakueringsplan
-  de: Notausgang, Fluchtplan, Evakuierungsplan
-  el: έξοδος κινδύνου, σχέδιο εκκένωσης
-  en: emergency exit, fire exit, evacuation plan, fire escape
-  es: salida de emergencia, plan de evacuación, puerta de emergencia
-  et: avariiväljapääs, evakuatsiooniplaan
-  fi: hätäuloskäynti, evakuointisuunnitelma, varauloskäynti, hätäuloskäynnit, varauloskäynnin
-  fr: sortie de secours, plan d'évacuation
-  ga: slí éalaithe, plean aslonnaithe
-  hr: izlaz u nuždi, plan evakuacije
-  hu: vészkijárat, kiürítési terv, vészkijáratok
-  it: uscita di emergenza, piano di evacuazione, uscita di sicurezza
-  lt: avarinis išėjimas, evakuacijos planas
-  lv: avārijas izeja, evakuācijas plāns
-  mt: ħruġ ta' emerġenza, pjan ta' evakwazzjoni
-  nl: nooduitgang, ontruimingsplan, ontruimingsplannen
-  pl: wyjście ewakuacyjne, plan ewakuacji, wyjście awaryjne
-  pt: plano de evacuação, porta de emergência, saída de socorro
-  ro: ieșire de urgență, plan de evacuare, ieșire de siguranță
-  sk: núdzový východ, evakuačný plán
-  sl: zasilni izhod, načrt evakuacije
-  sv: nödutgång, utrymningsplan
-  see: evacuation, fire protection
+  bg: авариен изход
+  cs: únikový východ
+  da: nødudgang
+  de: Notausgang
+  el: έξοδος κινδύνου
+  en: emergency exit, fire exit
+  es: salida de emergencia, puerta de emergencia
+  et: avariiväljapääs
+  fi: hätäuloskäynti, varauloskäynti, hätäuloskäynnit, varauloskäynnin
+  fr: sortie de secours, issue de secours
+  ga: slí éalaithe
+  hr: izlaz u nuždi
+  hu: vészkijárat, vészkijáratok
+  it: uscita di emergenza, uscita di sicurezza
+  lt: avarinis išėjimas
+  lv: avārijas izeja
+  mt: ħruġ ta' emerġenza
+  nl: nooduitgang
+  pl: wyjście ewakuacyjne, wyjście awaryjne
+  pt: porta de emergência, saída de socorro, saída de emergência
+  ro: ieșire de urgență, ieșire de siguranță
+  sk: núdzový východ
+  sl: zasilni izhod
+  sv: nödutgång
+  see: evacuation, fire protection, evacuation plan
+
+evacuation plan:
+  bg: план за евакуация
+  cs: evakuační plán
+  da: evakueringsplan
+  de: Fluchtplan, Evakuierungsplan
+  el: σχέδιο εκκένωσης
+  en: evacuation plan
+  es: plan de evacuación
+  et: evakuatsiooniplaan
+  fi: evakuointisuunnitelma
+  fr: plan d'évacuation
+  ga: plean aslonnaithe
+  hr: plan evakuacije
+  hu: kiürítési terv
+  it: piano di evacuazione
+  lt: evakuacijos planas
+  lv: evakuācijas plāns
+  mt: pjan ta' evakwazzjoni
+  nl: ontruimingsplan, ontruimingsplannen
+  pl: plan ewakuacji
+  pt: plano de evacuação
+  ro: plan de evacuare
+  sk: evakuačný plán
+  sl: načrt evakuacije
+  sv: utrymningsplan
+  see: emergency exit, evacuation, emergency plan
 
 emergency supplies:
-  bg: държавен резерв, запаси за извънредни ситуации
-  cs: státní hmotné rezervy, nouzové zásoby, nouzové zásobování vodou
-  da: beredskabslager, nødforsyning, hjemmeberedskab, kriseberedskab, prepping
-  de: Notvorrat, Trinkwassernotversorgung, Notbrunnen, Krisenvorsorge
+  bg: запаси за извънредни ситуации
+  cs: nouzové zásoby
+  da: beredskabslager, nødforsyning
+  de: Notvorrat
   el: αποθέματα έκτακτης ανάγκης
-  en: emergency supplies, stockpile, emergency water supply, emergency kit, prepper
-  es: reservas estratégicas, kit de emergencia, suministro de emergencia
-  et: tegevusvaru, kriisivaru
-  fi: varmuusvarasto, kotivara, 72 tuntia, prepperi
-  fr: stocks stratégiques, kit d'urgence, approvisionnement d'urgence
+  en: emergency supplies, stockpile
+  es: suministro de emergencia
+  et: kriisivaru
+  fi: varmuusvarasto, kotivara
+  fr: approvisionnement d'urgence
   ga: soláthairtí éigeandála, cúlstoc éigeandála
-  hr: robne zalihe, zalihe za krizne situacije
-  hu: stratégiai készlet, vészhelyzeti készlet
-  it: scorte di emergenza, scorte strategiche
-  lt: valstybės rezervas, ekstremalių situacijų atsargos
-  lv: valsts materiālās rezerves, krīzes krājumi
+  hr: zalihe za krizne situacije
+  hu: vészhelyzeti készlet
+  it: scorte di emergenza
+  lt: ekstremalių situacijų atsargos
+  lv: krīzes krājumi
   mt: provvisti ta' emerġenza
-  nl: noodpakket, noodvoorraad, noodwatervoorziening
-  pl: rezerwy strategiczne, zapasy awaryjne
-  pt: reservas estratégicas, reservas de emergência
-  ro: rezerve de stat, provizii de urgență
-  sk: štátne hmotné rezervy, núdzové zásoby
-  sl: blagovne rezerve, zaloge za nujne primere
-  sv: beredskapslager, krislåda, nödvatten, hemberedskap, prepping, krisberedskap hemma
-  see: civil protection, emergency plan
+  nl: noodvoorraad
+  pl: zapasy awaryjne
+  pt: reservas de emergência
+  ro: provizii de urgență
+  sk: núdzové zásoby
+  sl: zaloge za nujne primere
+  sv: beredskapslager
+  see: civil protection, emergency plan, strategic reserve, emergency preparedness
+
+strategic reserve:
+  bg: държавен резерв
+  cs: státní hmotné rezervy
+  da: strategisk reserve
+  de: strategische Reserve
+  el: στρατηγικά αποθέματα
+  en: strategic reserve, strategic stockpile
+  es: reservas estratégicas
+  et: tegevusvaru
+  fi: valtion varmuusvarasto
+  fr: stocks stratégiques
+  ga: cúlchiste straitéiseach
+  hr: robne zalihe
+  hu: stratégiai készlet
+  it: scorte strategiche
+  lt: valstybės rezervas
+  lv: valsts materiālās rezerves
+  mt: riżerva strateġika
+  nl: strategische reserve
+  pl: rezerwy strategiczne
+  pt: reservas estratégicas
+  ro: rezerve de stat
+  sk: štátne hmotné rezervy
+  sl: blagovne rezerve
+  sv: strategisk reserv
+  see: emergency supplies, civil protection
 
 industrial accident:
-  bg: промишлена авария, химическа авария
-  cs: průmyslová havárie, havárie s únikem nebezpečných látek
-  da: industriulykke, kemikalieuheld
-  de: Industrieunfall, Störfall, Chemieunfall, Seveso-Betrieb
-  el: βιομηχανικό ατύχημα, Seveso
-  en: industrial accident, chemical accident, major accident hazard, Seveso site
-  es: accidente industrial, accidente químico, establecimiento Seveso
-  et: tööstusõnnetus, suurõnnetuse ohuga ettevõte, tööstusõnnetused
-  fi: teollisuusonnettomuus, kemikaalionnettomuus, Seveso-laitos, teollisuusonnettomuuden, kemikaalionnettomuuden
-  fr: risque technologique, site Seveso
-  ga: timpiste thionsclaíoch, suíomh Seveso
-  hr: industrijska nesreća, velika nesreća Seveso
-  hu: ipari baleset, veszélyes üzem, Seveso
-  it: incidente industriale, incidente rilevante, stabilimento Seveso
-  lt: pramoninė avarija, Seveso objektas
-  lv: rūpnieciskā avārija, Seveso objekts
-  mt: inċident industrijali, sit Seveso
-  nl: industrieel ongeval, chemisch ongeval, Seveso-bedrijf, Seveso-bedrijven
-  pl: awaria przemysłowa, zakład Seveso
-  pt: acidente industrial, estabelecimento Seveso
-  ro: accident industrial, obiectiv Seveso
-  sk: priemyselná havária, závažná priemyselná havária, Seveso
-  sl: industrijska nesreča, obrat Seveso
-  sv: industriolycka, kemikalieolycka, Sevesoanläggning
-  see: hazardous substances, disaster
+  bg: промишлена авария
+  cs: průmyslová havárie
+  da: industriulykke
+  de: Industrieunfall, Störfall
+  el: βιομηχανικό ατύχημα
+  en: industrial accident
+  es: accidente industrial
+  et: tööstusõnnetus, tööstusõnnetused
+  fi: teollisuusonnettomuus, teollisuusonnettomuuden
+  fr: accident technologique
+  ga: timpiste thionsclaíoch
+  hr: industrijska nesreća
+  hu: ipari baleset
+  it: incidente industriale, incidente rilevante
+  lt: pramoninė avarija
+  lv: rūpnieciskā avārija
+  mt: inċident industrijali
+  nl: industrieel ongeval
+  pl: awaria przemysłowa
+  pt: acidente industrial
+  ro: accident industrial
+  sk: priemyselná havária, závažná priemyselná havária
+  sl: industrijska nesreča
+  sv: industriolycka
+  see: hazardous substances, disaster, Seveso site
 
 nuclear emergency:
-  bg: ядрена авария, радиационна авария, йодни таблетки
-  cs: jaderná havárie, radiační havárie, jódové tablety
-  da: atomulykke, strålingsuheld, jodtabletter
-  de: Reaktorunfall, nuklearer Notfall, Jodtabletten
+  bg: ядрена авария, радиационна авария
+  cs: jaderná havárie, radiační havárie
+  da: atomulykke, strålingsuheld
+  de: Reaktorunfall, nuklearer Notfall
   el: πυρηνικό ατύχημα, ραδιολογική έκτακτη ανάγκη
-  en: nuclear emergency, nuclear accident, iodine tablets
-  es: accidente nuclear, emergencia radiológica, pastillas de yodo
-  et: tuumaõnnetus, kiirgusõnnetus, joodtabletid, tuumaõnnetused, kiirgusõnnetused
-  fi: ydinonnettomuus, säteilyvaara, joditabletit, ydinonnettomuuden
-  fr: accident nucléaire, urgence radiologique, comprimés d'iode
+  en: nuclear emergency, nuclear accident
+  es: accidente nuclear, emergencia radiológica
+  et: tuumaõnnetus, kiirgusõnnetus, tuumaõnnetused, kiirgusõnnetused
+  fi: ydinonnettomuus, säteilyvaara, ydinonnettomuuden
+  fr: accident nucléaire, urgence radiologique
   ga: timpiste núicléach, éigeandáil núicléach
-  hr: nuklearna nesreća, radiološka nesreća, jodne tablete
-  hu: nukleáris baleset, nukleárisbaleset-elhárítás, jódtabletta
-  it: incidente nucleare, emergenza radiologica, pastiglie di iodio
-  lt: branduolinė avarija, radiacinė avarija, jodo tabletės
-  lv: kodolavārija, radiācijas avārija, joda tabletes
+  hr: nuklearna nesreća, radiološka nesreća
+  hu: nukleáris baleset, nukleárisbaleset-elhárítás
+  it: incidente nucleare, emergenza radiologica
+  lt: branduolinė avarija, radiacinė avarija
+  lv: kodolavārija, radiācijas avārija
   mt: inċident nukleari, emerġenza nukleari
-  nl: kernongeval, nucleair ongeval, jodiumtabletten
-  pl: awaria jądrowa, zdarzenie radiacyjne, tabletki jodu
+  nl: kernongeval, nucleair ongeval
+  pl: awaria jądrowa, zdarzenie radiacyjne
   pt: acidente nuclear, emergência radiológica
-  ro: accident nuclear, urgență radiologică, pastile de iod
-  sk: jadrová havária, radiačná havária, jódové tablety, jódových tabliet
-  sl: jedrska nesreča, radiološka nesreča, jodove tablete
-  sv: kärnkraftsolycka, strålningsolycka, jodtabletter
-  see: radiation, disaster, public warning
+  ro: accident nuclear, urgență radiologică
+  sk: jadrová havária, radiačná havária
+  sl: jedrska nesreča, radiološka nesreča
+  sv: kärnkraftsolycka, strålningsolycka
+  see: radiation, disaster, public warning, iodine tablets
+
+iodine tablets:
+  bg: йодни таблетки
+  cs: jódové tablety
+  da: jodtabletter
+  de: Jodtabletten
+  el: δισκία ιωδίου
+  en: iodine tablets
+  es: pastillas de yodo
+  et: joodtabletid
+  fi: joditabletit
+  fr: comprimés d'iode
+  ga: táibléid iaidín
+  hr: jodne tablete
+  hu: jódtabletta
+  it: pastiglie di iodio
+  lt: jodo tabletės
+  lv: joda tabletes
+  mt: pilloli tal-jodju
+  nl: jodiumtabletten
+  pl: tabletki jodu
+  pt: comprimidos de iodo
+  ro: pastile de iod
+  sk: jódové tablety, jódových tabliet
+  sl: jodove tablete
+  sv: jodtabletter
+  see: nuclear emergency, radiation
 
 lifeguard:
-  bg: спасител на плажа, спасяване на давещи се, удавяне, спасители, удавник, удавници
-  cs: plavčík, utonutí, plavčíci, vodní záchranář, tonutí
-  da: livredder, drukneulykke, redningskrans
-  de: Rettungsschwimmer, Badeaufsicht, Ertrinken, Rettungsring
-  el: ναυαγοσώστης, πνιγμός
-  en: lifeguard, drowning, lifebuoy, water safety, lifesaver
-  es: socorrista, ahogamiento, salvavidas, playa vigilada
-  et: vetelpäästja, uppumine, päästerõngas, uppumised
-  fi: uimavalvoja, hukkuminen, pelastusrengas, hukkumisen, pelastusrenkaan
-  fr: maître-nageur sauveteur, surveillance de baignade, noyade, bouée de sauvetage, maître-nageur, sauveteur, plage surveillée
-  ga: garda tarrthála, bá daoine, fáinne tarrthála, gardaí tarrthála
-  hr: spasilac na plaži, utapanje, pojas za spašavanje, spasioci, utopiti se
-  hu: vízimentő, vízbefulladás, mentőöv
-  it: bagnino, annegamento, salvagente, spiaggia sorvegliata
-  lt: gelbėtojas paplūdimyje, skendimas, gelbėjimosi ratas, gelbėtojai
-  lv: glābējs peldvietā, slīkšana, glābšanas riņķis, glābēji, noslīkt
-  mt: lifeguard, għarqa fil-baħar, lifeguards
-  nl: strandwacht, verdrinking, reddingsboei
-  pl: ratownik wodny, utonięcie, koło ratunkowe, WOPR ratownik, ratownicy
-  pt: afogamento, boia de salvação, salva-vidas, praia vigiada
-  ro: înec, colac de salvare, plajă supravegheată
-  sk: vodný záchranár, plavčík, utopenie, plavčíci, topenie
-  sl: reševalec iz vode, utopitev, rešilni obroč, reševalci iz vode, utopitve
-  sv: badvakt, drunkning, livboj
-  see: search and rescue, bathing place
+  bg: спасител на плажа, спасители
+  cs: plavčík, plavčíci, vodní záchranář
+  da: livredder
+  de: Rettungsschwimmer, Badeaufsicht
+  el: ναυαγοσώστης
+  en: lifeguard, lifesaver
+  es: socorrista
+  et: vetelpäästja
+  fi: uimavalvoja
+  fr: maître-nageur sauveteur, surveillance de baignade, maître-nageur, sauveteur
+  ga: garda tarrthála, gardaí tarrthála
+  hr: spasilac na plaži, spasioci
+  hu: vízimentő
+  it: bagnino
+  lt: gelbėtojas paplūdimyje, gelbėtojai
+  lv: glābējs peldvietā, glābēji
+  mt: lifeguard, lifeguards
+  nl: strandwacht
+  pl: ratownik wodny, ratownicy
+  pt: salva-vidas
+  ro: salvamar pe plajă
+  sk: vodný záchranár, plavčík, plavčíci
+  sl: reševalec iz vode, reševalci iz vode
+  sv: badvakt
+  see: search and rescue, bathing place, drowning, life-saving equipment
 
 cybersecurity agency:
-  bg: агенция за киберсигурност, ENISA
-  cs: úřad pro kybernetickou bezpečnost, NÚKIB, ENISA
-  da: Center for Cybersikkerhed, cybersikkerhedsmyndighed, ENISA
-  de: Cybersicherheitsbehörde, BSI, ENISA
-  el: Εθνική Αρχή Κυβερνοασφάλειας, ENISA, ΕΑΚ κυβερνοασφάλεια
-  en: cybersecurity agency, national cyber security centre, ENISA
-  es: agencia de ciberseguridad, INCIBE, ENISA
-  et: küberturvalisuse keskus, RIA, ENISA
-  fi: kyberturvallisuusviranomainen, Traficom, ENISA, kyberturvallisuusviranomaisen
-  fr: agence de cybersécurité, ANSSI, ENISA
-  ga: an Lárionad Náisiúnta Cibearshlándála, ENISA
-  hr: agencija za kibernetičku sigurnost, ENISA
-  hu: kiberbiztonsági hatóság, Nemzeti Kibervédelmi Intézet, ENISA
-  it: Agenzia per la cybersicurezza nazionale, ACN, ENISA
-  lt: Nacionalinis kibernetinio saugumo centras, NKSC, ENISA
-  lv: Nacionālais kiberdrošības centrs, ENISA
-  mt: aġenzija taċ-ċibersigurtà, ENISA
-  nl: Nationaal Cyber Security Centrum, NCSC, ENISA
-  pl: agencja cyberbezpieczeństwa, NASK, ENISA
-  pt: Centro Nacional de Cibersegurança, CNCS, ENISA
-  ro: Directoratul Național de Securitate Cibernetică, DNSC, ENISA
-  sk: Národné centrum kybernetickej bezpečnosti, ENISA
-  sl: urad za informacijsko varnost, URSIV, ENISA
-  sv: Nationellt cybersäkerhetscenter, ENISA
-  see: CERT, cybersecurity
+  bg: агенция за киберсигурност
+  cs: úřad pro kybernetickou bezpečnost
+  da: Center for Cybersikkerhed, cybersikkerhedsmyndighed
+  de: Cybersicherheitsbehörde
+  el: Εθνική Αρχή Κυβερνοασφάλειας
+  en: cybersecurity agency, national cyber security centre
+  es: agencia de ciberseguridad
+  et: küberturvalisuse keskus
+  fi: kyberturvallisuusviranomainen, kyberturvallisuusviranomaisen, kyberturvallisuuskeskus, kyberturvallisuuskeskuksen
+  fr: agence de cybersécurité
+  ga: an Lárionad Náisiúnta Cibearshlándála
+  hr: agencija za kibernetičku sigurnost
+  hu: kiberbiztonsági hatóság, Nemzeti Kibervédelmi Intézet
+  it: Agenzia per la cybersicurezza nazionale
+  lt: Nacionalinis kibernetinio saugumo centras
+  lv: Nacionālais kiberdrošības centrs
+  mt: aġenzija taċ-ċibersigurtà
+  nl: Nationaal Cyber Security Centrum, NCSC
+  pl: agencja cyberbezpieczeństwa
+  pt: Centro Nacional de Cibersegurança
+  ro: Directoratul Național de Securitate Cibernetică
+  sk: Národné centrum kybernetickej bezpečnosti
+  sl: urad za informacijsko varnost
+  sv: Nationellt cybersäkerhetscenter
+  see: CERT, cybersecurity, ENISA, BSI
+
+ENISA:
+  bg: ENISA
+  cs: ENISA
+  da: ENISA
+  de: ENISA
+  el: ENISA
+  en: ENISA
+  es: ENISA
+  et: ENISA
+  fi: ENISA
+  fr: ENISA
+  ga: ENISA
+  hr: ENISA
+  hu: ENISA
+  it: ENISA
+  lt: ENISA
+  lv: ENISA
+  mt: ENISA
+  nl: ENISA
+  pl: ENISA
+  pt: ENISA
+  ro: ENISA
+  sk: ENISA
+  sl: ENISA
+  sv: ENISA
+  see: cybersecurity agency
+
+BSI:
+  bg: BSI
+  cs: BSI
+  da: BSI
+  de: BSI
+  el: BSI
+  en: BSI
+  es: BSI
+  et: BSI
+  fi: BSI
+  fr: BSI
+  ga: BSI
+  hr: BSI
+  hu: BSI
+  it: BSI
+  lt: BSI
+  lv: BSI
+  mt: BSI
+  nl: BSI
+  pl: BSI
+  pt: BSI
+  ro: BSI
+  sk: BSI
+  sl: BSI
+  sv: BSI
+  see: cybersecurity agency, IT baseline protection, C5
+
+ANSSI:
+  bg: ANSSI
+  cs: ANSSI
+  da: ANSSI
+  de: ANSSI
+  el: ANSSI
+  en: ANSSI
+  es: ANSSI
+  et: ANSSI
+  fi: ANSSI
+  fr: ANSSI
+  ga: ANSSI
+  hr: ANSSI
+  hu: ANSSI
+  it: ANSSI
+  lt: ANSSI
+  lv: ANSSI
+  mt: ANSSI
+  nl: ANSSI
+  pl: ANSSI
+  pt: ANSSI
+  ro: ANSSI
+  sk: ANSSI
+  sl: ANSSI
+  sv: ANSSI
+  see: cybersecurity agency, SecNumCloud
 
 email encryption:
-  bg: криптиране на електронна поща, PGP
-  cs: šifrování e-mailů, PGP
-  da: e-mailkryptering, PGP
-  de: E-Mail-Verschlüsselung, PGP
-  el: κρυπτογράφηση ηλεκτρονικού ταχυδρομείου, PGP
-  en: email encryption, encrypted email, PGP
-  es: cifrado de correo electrónico, correo cifrado, PGP
-  et: e-posti krüpteerimine, PGP
-  fi: sähköpostin salaus, salattu sähköposti, PGP
-  fr: chiffrement des courriels, messagerie chiffrée, PGP
-  ga: criptiú ríomhphoist, PGP
-  hr: šifriranje e-pošte, PGP
-  hu: e-mail titkosítás, titkosított levelezés, PGP
-  it: cifratura della posta elettronica, email cifrata, PGP
+  bg: криптиране на електронна поща
+  cs: šifrování e-mailů
+  da: e-mailkryptering
+  de: E-Mail-Verschlüsselung
+  el: κρυπτογράφηση ηλεκτρονικού ταχυδρομείου
+  en: email encryption, encrypted email
+  es: cifrado de correo electrónico, correo cifrado
+  et: e-posti krüpteerimine
+  fi: sähköpostin salaus, salattu sähköposti
+  fr: chiffrement des courriels, messagerie chiffrée
+  ga: criptiú ríomhphoist
+  hr: šifriranje e-pošte
+  hu: e-mail titkosítás, titkosított levelezés
+  it: cifratura della posta elettronica, email cifrata
   lt: el. pašto šifravimas
-  lv: e-pasta šifrēšana, PGP
-  mt: kriptaġġ tal-email, PGP
-  nl: e-mailversleuteling, versleutelde e-mail, PGP
-  pl: szyfrowanie poczty elektronicznej, szyfrowana poczta, PGP, szyfrowane maile
-  pt: encriptação de correio eletrónico, email cifrado, PGP
-  ro: criptarea e-mailului, PGP
-  sk: šifrovanie e-mailov, PGP
-  sl: šifriranje e-pošte, PGP
-  sv: e-postkryptering, krypterad e-post, PGP
-  see: email security, encryption, email
+  lv: e-pasta šifrēšana
+  mt: kriptaġġ tal-email
+  nl: e-mailversleuteling, versleutelde e-mail
+  pl: szyfrowanie poczty elektronicznej, szyfrowana poczta, szyfrowane maile
+  pt: encriptação de correio eletrónico, email cifrado
+  ro: criptarea e-mailului
+  sk: šifrovanie e-mailov
+  sl: šifriranje e-pošte
+  sv: e-postkryptering, krypterad e-post
+  see: email security, encryption, email, PGP
+
+PGP:
+  bg: PGP, OpenPGP
+  cs: PGP, OpenPGP
+  da: PGP, OpenPGP
+  de: PGP, OpenPGP
+  el: PGP, OpenPGP
+  en: PGP, OpenPGP
+  es: PGP, OpenPGP
+  et: PGP, OpenPGP
+  fi: PGP, OpenPGP
+  fr: PGP, OpenPGP
+  ga: PGP, OpenPGP
+  hr: PGP, OpenPGP
+  hu: PGP, OpenPGP
+  it: PGP, OpenPGP
+  lt: OpenPGP
+  lv: PGP, OpenPGP
+  mt: PGP, OpenPGP
+  nl: PGP, OpenPGP
+  pl: PGP, OpenPGP
+  pt: PGP, OpenPGP
+  ro: PGP, OpenPGP
+  sk: PGP, OpenPGP
+  sl: PGP, OpenPGP
+  sv: PGP, OpenPGP
+  see: email encryption, encryption
 
 web filter:
   bg: уеб филтър, филтриране на съдържание, блокиране на сайтове
   cs: webový filtr, filtrování obsahu, blokování stránek
   da: webfilter, indholdsfiltrering, webfiltre
-  de: Webfilter, Inhaltsfilter, Jugendschutzfilter, DNS-Filter
+  de: Webfilter, Inhaltsfilter
   el: φίλτρο περιεχομένου, φιλτράρισμα ιστού
-  en: web filter, content filter, DNS filtering
+  en: web filter, content filter
   es: filtro web, filtrado de contenidos
   et: veebifilter, sisufilter
   fi: verkkosuodatin, sisällönsuodatus, verkkosuodattimen, sisällönsuodatuksen
-  fr: filtrage web, filtre de contenu, filtrage DNS
+  fr: filtrage web, filtre de contenu
   ga: scagaire gréasáin, scagadh ábhair
   hr: web filtar, filtriranje sadržaja, blokiranje stranica
   hu: webszűrő, tartalomszűrés
@@ -3211,99 +5884,126 @@ web filter:
   sk: webový filter, filtrovanie obsahu, blokovanie stránok
   sl: spletni filter, filtriranje vsebin, blokiranje strani
   sv: webbfilter, innehållsfilter
-  see: child protection online, network security
+  see: child protection online, network security, parental control
 
 crime prevention:
   bg: превенция на престъпността
   cs: prevence kriminality
-  da: kriminalitetsforebyggelse, forebyggelse af indbrud
-  de: Kriminalprävention, Einbruchschutz
+  da: kriminalitetsforebyggelse
+  de: Kriminalprävention
   el: πρόληψη του εγκλήματος
-  en: crime prevention, burglary prevention, neighbourhood watch
+  en: crime prevention
   es: prevención del delito, prevención de la delincuencia
-  et: kuriteoennetus, naabrivalve
+  et: kuriteoennetus
   fi: rikostorjunta, rikosten ehkäisy
-  fr: prévention de la délinquance, prévention de la criminalité, voisins vigilants, participation citoyenne sécurité
-  ga: cosc ar choireacht, faire comharsanachta
+  fr: prévention de la délinquance, prévention de la criminalité
+  ga: cosc ar choireacht
   hr: prevencija kriminaliteta
-  hu: bűnmegelőzés, polgárőrség
-  it: prevenzione della criminalità, controllo di vicinato
-  lt: nusikaltimų prevencija, saugi kaimynystė
+  hu: bűnmegelőzés
+  it: prevenzione della criminalità
+  lt: nusikaltimų prevencija
   lv: noziedzības novēršana, noziegumu novēršana
   mt: prevenzjoni tal-kriminalità
-  nl: criminaliteitspreventie, inbraakpreventie, buurtpreventie
+  nl: criminaliteitspreventie
   pl: zapobieganie przestępczości, profilaktyka kryminalna
   pt: prevenção da criminalidade
   ro: prevenirea criminalității, prevenirea infracțiunilor
   sk: prevencia kriminality
   sl: preprečevanje kriminalitete, preventiva kriminalitete
-  sv: brottsförebyggande arbete, grannsamverkan
-  see: crime, public safety, burglary
+  sv: brottsförebyggande arbete
+  see: crime, public safety, burglary, neighbourhood watch
 
 travel warning:
   bg: предупреждение за пътуване, съвети за пътуващи
   cs: varování před cestami, cestovní doporučení
   da: rejsevejledning, Udenrigsministeriets rejseråd
-  de: Reisewarnung, Reisehinweise, Sicherheitshinweise, Auswärtiges Amt
+  de: Reisewarnung, Reisehinweise
   el: ταξιδιωτική οδηγία, ταξιδιωτικές οδηγίες
-  en: travel warning, travel advice, travel advisory, safe to travel, dangerous countries, travel safety
-  es: recomendaciones de viaje, alerta de viaje, países peligrosos
+  en: travel warning, travel advice, travel advisory, safe to travel
+  es: recomendaciones de viaje, alerta de viaje
   et: reisihoiatus, reisisoovitus, reisihoiatused
   fi: matkustustiedote, matkustusvaroitus, ulkoministeriön matkustusohje, matkustusvaroituksen
-  fr: conseils aux voyageurs, alerte voyageurs, pays à risque, voyager en sécurité
+  fr: conseils aux voyageurs, alerte voyageurs
   ga: comhairle taistil, rabhadh taistil
   hr: upozorenje za putovanje, savjeti za putovanje
-  hu: utazási figyelmeztetés, utazási tanácsok, konzuli tájékoztatás, biztonságos úti cél
-  it: avvisi ai viaggiatori, viaggiare sicuri, paesi a rischio, sicurezza in viaggio
+  hu: utazási figyelmeztetés, utazási tanácsok, konzuli tájékoztatás
+  it: avvisi ai viaggiatori, viaggiare sicuri
   lt: kelionių rekomendacijos, kelionių įspėjimai
   lv: ceļošanas brīdinājums, ieteikumi ceļotājiem
   mt: avviż dwar l-ivvjaġġar
-  nl: reisadvies, reiswaarschuwing, reisadviezen, veilig reizen
+  nl: reisadvies, reiswaarschuwing, reisadviezen
   pl: ostrzeżenie dla podróżujących, informacje dla podróżujących
-  pt: conselhos aos viajantes, aviso de viagem, países perigosos, segurança em viagem
-  ro: avertizare de călătorie, alertă de călătorie, țări periculoase
+  pt: conselhos aos viajantes, aviso de viagem
+  ro: avertizare de călătorie, alertă de călătorie
   sk: cestovné odporúčania, varovanie pred cestovaním
   sl: opozorilo za potovanje, varno na pot
   sv: reseavrådan, reseinformation, UD avråder, säkert att resa
   see: foreign affairs, tourism
 
 cyber defence:
-  bg: киберотбрана, хибридни заплахи, кибервойна
-  cs: kybernetická obrana, hybridní hrozby, hybridních hrozeb
-  da: cyberforsvar, hybride trusler, cyberkrig
-  de: Cyberabwehr, Cyberverteidigung, hybride Bedrohung, Cyberkrieg
-  el: κυβερνοάμυνα, υβριδικές απειλές
-  en: cyber defence, cyber warfare, hybrid threats
-  es: ciberdefensa, amenazas híbridas, ciberguerra
-  et: küberkaitse, hübriidohud
-  fi: kyberpuolustus, hybridiuhat, kyberpuolustuksen
-  fr: cyberdéfense, menaces hybrides, cyberguerre
-  ga: cibearchosaint, bagairtí hibrideacha
-  hr: kibernetička obrana, hibridne prijetnje
-  hu: kibervédelem, hibrid fenyegetések, kibervédelmi
-  it: difesa cibernetica, minacce ibride, cyberdifesa
-  lt: kibernetinė gynyba, hibridinės grėsmės
-  lv: kiberaizsardzība, hibrīddraudi
-  mt: ċiberdifiża, theddid ibridu
-  nl: cyberdefensie, hybride dreigingen
-  pl: cyberobrona, zagrożenia hybrydowe
-  pt: ciberdefesa, ameaças híbridas
-  ro: apărare cibernetică, amenințări hibride
-  sk: kybernetická obrana, hybridné hrozby, hybridných hrozieb
-  sl: kibernetska obramba, hibridne grožnje
-  sv: cyberförsvar, hybridhot
-  see: armed forces, cyberattack, disinformation
+  bg: киберотбрана
+  cs: kybernetická obrana
+  da: cyberforsvar
+  de: Cyberabwehr, Cyberverteidigung
+  el: κυβερνοάμυνα
+  en: cyber defence
+  es: ciberdefensa
+  et: küberkaitse
+  fi: kyberpuolustus, kyberpuolustuksen
+  fr: cyberdéfense
+  ga: cibearchosaint
+  hr: kibernetička obrana
+  hu: kibervédelem, kibervédelmi
+  it: difesa cibernetica, cyberdifesa
+  lt: kibernetinė gynyba
+  lv: kiberaizsardzība
+  mt: ċiberdifiża
+  nl: cyberdefensie
+  pl: cyberobrona
+  pt: ciberdefesa
+  ro: apărare cibernetică
+  sk: kybernetická obrana
+  sl: kibernetska obramba
+  sv: cyberförsvar
+  see: armed forces, cyberattack, disinformation, hybrid threats
+
+hybrid threats:
+  bg: хибридни заплахи
+  cs: hybridní hrozby, hybridních hrozeb
+  da: hybride trusler
+  de: hybride Bedrohung
+  el: υβριδικές απειλές
+  en: hybrid threats
+  es: amenazas híbridas
+  et: hübriidohud
+  fi: hybridiuhat
+  fr: menaces hybrides
+  ga: bagairtí hibrideacha
+  hr: hibridne prijetnje
+  hu: hibrid fenyegetések
+  it: minacce ibride
+  lt: hibridinės grėsmės
+  lv: hibrīddraudi
+  mt: theddid ibridu
+  nl: hybride dreigingen
+  pl: zagrożenia hybrydowe
+  pt: ameaças híbridas
+  ro: amenințări hibride
+  sk: hybridné hrozby, hybridných hrozieb
+  sl: hibridne grožnje
+  sv: hybridhot
+  see: cyber defence, disinformation
 
 audit trail:
-  bg: одитна следа, журнал на достъпа
+  bg: одитна следа
   cs: auditní stopa, auditní záznam
-  da: revisionsspor, adgangslog
-  de: Audit-Log, Prüfpfad, Revisionssicherheit
-  el: ίχνος ελέγχου, αρχείο καταγραφής πρόσβασης
-  en: audit trail, audit log, access log
+  da: revisionsspor
+  de: Audit-Log, Prüfpfad
+  el: ίχνος ελέγχου
+  en: audit trail, audit log
   es: registro de auditoría, pista de auditoría
   et: auditijälg, kontrolljälg
-  fi: kirjausketju, lokivalvonta, käyttöloki
+  fi: kirjausketju
   fr: piste d'audit, journal d'audit, traçabilité des accès
   ga: rian iniúchta, loga iniúchta
   hr: revizijski trag
