@@ -11,71 +11,108 @@ voter turnout:
   see: election, vote
 
 electoral roll:
-  de: Wahlberechtigte, Wählerverzeichnis
-  en: electoral roll, electorate
-  es: censo electoral, electores
+  de: Wählerverzeichnis
+  en: electoral roll
+  es: censo electoral
   fr: liste électorale
-  it: elettori, corpo elettorale, liste elettorali
-  nl: kiezerslijst, kiesgerechtigden
-  pl: spis wyborców, wyborcy
-  see: election
+  it: liste elettorali
+  nl: kiezerslijst
+  pl: spis wyborców
+  see: election, eligible voters
 
 electoral district:
-  de: Wahlbezirk, Wahlkreis, Stimmbezirk
+  de: Wahlkreis
   en: electoral district, constituency
-  es: sección electoral, distrito electoral
+  es: distrito electoral
   fr: circonscription électorale
-  it: sezione elettorale, collegio elettorale
-  nl: kiesdistrict, kieskring, stemdistrict, kieskanton
-  pl: okręg wyborczy, obwód głosowania, obwody wyborcze
+  it: collegio elettorale
+  nl: kiesdistrict, kieskring, kieskanton
+  pl: okręg wyborczy
   see: polling station
 
 council resolution:
   de: Ratsbeschluss, Ratsbeschlüsse, Beschluss, Beschlüsse
   en: council resolution, council decision
-  es: acuerdos del pleno, resolución municipal, acuerdos junta de gobierno
+  es: acuerdos del pleno, resolución municipal
   fr: délibération
-  it: delibera, deliberazione, ?determina, ?provvedimenti, delibere, deliberazioni
-  nl: raadsbesluit, collegebesluit, besluitenlijst, gemeenteraadsbesluit
+  it: delibera, deliberazione, delibere, deliberazioni
+  nl: raadsbesluit, besluitenlijst, gemeenteraadsbesluit
   pl: uchwała, uchwał, uchwały rady, uchwały rady miasta, uchwały rady gminy
-  see: city council
+  see: city council, administrative act
 
 staff:
-  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand, Gemeindeangestellte, Gemeindebedienstete
+  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand
   en: staff, personnel, employees
-  es: plantilla, empleados, ?personal, personal municipal, personal del ayuntamiento
+  es: plantilla, empleados, ?personal
   fr: personnel, ?effectifs
   it: personale, dipendenti, personale in servizio, organico
   nl: personeel, medewerkers, personeelsbestand, personeelsleden, personeelsbezetting
-  pl: pracownicy, personel, kadra, pracowników, pracownicy urzędu, pracownicy samorządowi
-  see: civil servant
+  pl: pracownicy, personel, kadra, pracowników
+  see: civil servant, municipal staff
+
+municipal staff:
+  de: Gemeindeangestellte, Gemeindebedienstete
+  en: municipal staff
+  es: personal municipal, personal del ayuntamiento
+  fr: personnel communal
+  it: dipendenti comunali
+  nl: gemeentepersoneel
+  pl: pracownicy urzędu, pracownicy samorządowi
+  see: staff
 
 absenteeism:
-  de: Fehlzeiten, Abwesenheitsquote, Krankheitstage, Fehltage
+  de: Fehlzeiten, Abwesenheitsquote, Fehltage
   en: absenteeism, absence rate
   es: absentismo, absentismo del personal, absentismo laboral
   fr: absentéisme
-  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, assenze e presenze, giorni di assenza
-  nl: verzuim, ?afwezigheid, ziekteverzuim, absenteïsme
+  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, giorni di assenza
+  nl: verzuim, ?afwezigheid, absenteïsme
   pl: absencja, nieobecności, absencja pracowników
-  see: sick leave
+  see: sick leave, sick days
+
+sick days:
+  de: Krankheitstage
+  en: sick days
+  es: días de baja
+  fr: jours de maladie
+  it: giorni di malattia
+  nl: ziektedagen
+  pl: dni chorobowe
+  see: absenteeism
 
 traffic fine:
-  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Bußgeldeinnahmen, Parkverstöße, Verkehrsbußgelder
-  en: traffic fine, parking fine
+  de: Bußgeld, Strafzettel, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Verkehrsbußgelder
+  en: traffic fine
   es: multa, multa de tráfico, sanciones de tráfico
   fr: amende, contravention, amendes routières
-  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada, infrazioni codice della strada, violazioni CdS
-  nl: boete, bekeuring, verkeersboete, parkeerboete, naheffingsaanslagen
+  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali
+  nl: boete, bekeuring, verkeersboete
   pl: mandat, mandaty, mandaty drogowe, wystawione mandaty
-  see: traffic offence
+  see: traffic offence, parking fine, highway code violation, illegal parking
+
+parking fine:
+  de: Knöllchen
+  en: parking fine
+  es: multa de aparcamiento, multas de aparcamiento
+  fr: amende de stationnement
+  it: multa per divieto di sosta
+  nl: parkeerboete, naheffingsaanslagen, naheffingsaanslag parkeren, parkeerretributie
+  pl: mandat za parkowanie
+  see: traffic fine, illegal parking
+
+highway code violation:
+  de: Verstoß gegen die Straßenverkehrsordnung
+  en: highway code violation
+  fr: infraction au code de la route
+  it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
+  see: traffic fine
 
 police station:
   de: Polizeiwache, Polizeirevier, Polizeistation, Polizeidienststelle, Polizeiinspektion, Polizeiposten
   en: police station
   es: comisaría
   fr: commissariat, poste de police
-  it: commissariato, stazione di polizia, questura, caserma dei carabinieri
+  it: commissariato, stazione di polizia, questura
   nl: politiekantoor, politiebureau, politiepost, politiekantoren
   pl: posterunek policji, komisariat, komenda policji, komisariaty
   see: police
@@ -161,14 +198,24 @@ European election:
   see: election
 
 election candidate:
-  de: Wahlkandidat, Wahlbewerber, Kandidatenliste
+  de: Wahlkandidat, Wahlbewerber
   en: election candidate
   es: candidaturas electorales, candidaturas
   fr: candidats aux élections
-  it: ?candidati, voti di preferenza, candidature, liste e candidati
-  nl: kandidatenlijst, voorkeurstemmen, kandidaten
+  it: ?candidati, candidature
+  nl: kandidaten
   pl: kandydaci w wyborach, kandydatów
-  see: election
+  see: election, preference votes, candidate list
+
+candidate list:
+  de: Kandidatenliste
+  en: candidate list
+  es: lista de candidatos
+  fr: liste de candidats
+  it: liste e candidati
+  nl: kandidatenlijst
+  pl: lista kandydatów
+  see: election candidate
 
 postal vote:
   de: Briefwahl
@@ -191,44 +238,84 @@ councillor:
   see: city council
 
 alderman:
-  de: Beigeordnete, Dezernent, Gemeindevorstand
+  de: Beigeordnete, Dezernent
   en: alderman, deputy mayor
-  es: teniente de alcalde, junta de gobierno, equipo de gobierno
+  es: teniente de alcalde
   fr: adjoint au maire, échevin
-  it: assessore, giunta comunale, assessori
-  nl: wethouder, schepencollege, ?schepen
-  pl: wiceburmistrz, zastępca prezydenta, zarząd miasta
-  see: mayor
+  it: assessore, assessori
+  nl: wethouder, ?schepen
+  pl: wiceburmistrz, zastępca prezydenta
+  see: mayor, municipal executive
+
+municipal executive:
+  de: Gemeindevorstand
+  en: municipal executive
+  es: junta de gobierno, equipo de gobierno
+  fr: exécutif municipal
+  it: giunta comunale
+  nl: schepencollege
+  pl: zarząd miasta
+  see: alderman
 
 council meeting:
-  de: Ratssitzung, Gemeinderatssitzung, Ratsprotokolle
-  en: council meeting, council minutes
-  es: pleno municipal, actas del pleno, plenos
+  de: Ratssitzung, Gemeinderatssitzung
+  en: council meeting
+  es: pleno municipal, plenos
   fr: séance du conseil
-  it: sedute del consiglio, sedute consiliari, verbali consiglio
-  nl: raadsvergadering, notulen gemeenteraad
-  pl: sesja rady, protokół z sesji
-  see: city council
+  it: sedute del consiglio, sedute consiliari
+  nl: raadsvergadering
+  pl: sesja rady
+  see: city council, council minutes
+
+council minutes:
+  de: Ratsprotokolle
+  en: council minutes
+  es: actas del pleno
+  fr: procès-verbal du conseil
+  it: verbali consiglio
+  nl: notulen gemeenteraad
+  pl: protokół z sesji
+  see: council meeting
 
 administrative procedure:
-  de: Verwaltungsverfahren, Dienstleistungskatalog
+  de: Verwaltungsverfahren
   en: administrative procedure
-  es: procedimiento administrativo, trámites, catálogo de procedimientos, catálogo de trámites
+  es: procedimiento administrativo, trámites
   fr: procédure administrative
   it: procedimento, procedimenti, procedimenti amministrativi
-  nl: administratieve procedure, productencatalogus
+  nl: administratieve procedure
   pl: postępowanie administracyjne, procedury urzędowe
-  see: administrative law, public service
+  see: administrative law, public service, catalogue of procedures
+
+catalogue of procedures:
+  de: Dienstleistungskatalog
+  en: catalogue of procedures
+  es: catálogo de procedimientos, catálogo de trámites
+  fr: catalogue des démarches
+  it: elenco dei procedimenti
+  nl: productencatalogus
+  pl: katalog spraw
+  see: administrative procedure
 
 administrative act:
-  de: Verwaltungsakt, Verwaltungsentscheidungen, Verordnungen Bürgermeister, Allgemeinverfügung
+  de: Verwaltungsakt, Verwaltungsentscheidungen, Allgemeinverfügung
   en: administrative act
-  es: acto administrativo, decretos de alcaldía, resoluciones de alcaldía, bandos, resoluciones administrativas
-  fr: acte administratif, arrêté municipal
-  it: atti amministrativi, ?ordinanze, determinazioni dirigenziali, determine, determinazioni, ordinanze sindacali, decreti sindacali, provvedimenti dirigenti
-  nl: bestuursbesluit, burgemeestersbesluit
-  pl: decyzja administracyjna, zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta, wydane decyzje
-  see: administrative law, council resolution
+  es: acto administrativo, resoluciones administrativas
+  fr: acte administratif
+  it: atti amministrativi, determinazioni dirigenziali, determine, determinazioni, provvedimenti dirigenti, ?determina, ?provvedimenti
+  nl: bestuursbesluit
+  pl: decyzja administracyjna, wydane decyzje
+  see: administrative law, council resolution, mayoral order
+
+mayoral order:
+  de: Verordnungen Bürgermeister
+  en: mayoral order
+  es: decretos de alcaldía, resoluciones de alcaldía, bandos
+  fr: arrêté municipal
+  it: ?ordinanze, ordinanze sindacali, decreti sindacali
+  nl: burgemeestersbesluit
+  pl: zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta
+  see: administrative act
 
 official notice board:
   de: amtliche Bekanntmachung, Amtstafel
@@ -247,13 +334,13 @@ mail register:
   fr: registre du courrier
   it: ?protocolli, registro di protocollo, documenti protocollati, protocollo generale
   nl: postregistratie
-  pl: dziennik podawczy, korespondencja przychodząca, korespondencja
+  pl: dziennik podawczy, korespondencja przychodząca
   see: archive
 
 civil service exam:
   de: Auswahlverfahren
   en: civil service exam
-  es: oposiciones, oferta de empleo público, procesos selectivos
+  es: oposiciones, procesos selectivos
   fr: concours administratif
   it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali
   nl: selectieprocedure, aanwervingsexamen
@@ -265,7 +352,7 @@ personnel costs:
   en: personnel costs, staff costs
   es: gastos de personal, coste de personal
   fr: dépenses de personnel
-  it: costo del personale, spese di personale, conto annuale, spesa per il personale
+  it: costo del personale, spese di personale, spesa per il personale
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
   see: labour costs, staff
@@ -291,7 +378,7 @@ administrative staff:
   see: staff
 
 staff training:
-  de: Mitarbeiterschulung, Personalentwicklung
+  de: Mitarbeiterschulung
   en: staff training
   es: formación del personal
   fr: formation du personnel
@@ -301,14 +388,24 @@ staff training:
   see: course, staff
 
 official travel:
-  de: Dienstreise, Reisekosten
+  de: Dienstreise
   en: official travel
   es: viajes oficiales
-  fr: frais de déplacement
-  it: spese di missione, spese di viaggio, missioni, trasferte, viaggi di servizio
-  nl: dienstreis, reiskosten
+  fr: déplacement professionnel
+  it: missioni, trasferte, viaggi di servizio
+  nl: dienstreis
   pl: podróże służbowe, delegacje służbowe, delegacje
-  see: expenditure
+  see: expenditure, travel expenses
+
+travel expenses:
+  de: Reisekosten, Fahrtkosten
+  en: travel expenses
+  es: gastos de viaje
+  fr: frais de déplacement
+  it: spese di missione, spese di viaggio
+  nl: reiskosten
+  pl: koszty podróży
+  see: official travel, transport costs
 
 official car:
   de: Dienstwagen, Dienstfahrzeug, Fuhrpark Stadt
@@ -325,7 +422,7 @@ declaration of assets:
   en: declaration of assets
   es: declaración de bienes, patrimonio de concejales
   fr: déclaration de patrimoine
-  it: dichiarazione patrimoniale, situazione patrimoniale, redditi amministratori
+  it: dichiarazione patrimoniale, situazione patrimoniale
   nl: vermogensaangifte
   pl: oświadczenie majątkowe
   see: transparency
@@ -341,7 +438,7 @@ patronage:
   see: subsidy
 
 petition:
-  de: Petition, Bürgerantrag
+  de: Petition
   en: petition
   es: recogida de firmas
   fr: pétition
@@ -356,7 +453,7 @@ participatory budget:
   es: presupuestos participativos
   fr: budget participatif
   it: bilancio partecipativo
-  nl: burgerbudget, burgerbegroting, wijkbudget
+  nl: burgerbudget, burgerbegroting
   pl: budżet obywatelski, budżet partycypacyjny
   see: citizen participation
 
@@ -371,34 +468,54 @@ ombudsman:
   see: complaint
 
 useful phone numbers:
-  de: wichtige Telefonnummern, Telefonverzeichnis, Rufnummern
+  de: wichtige Telefonnummern
   en: useful phone numbers
   es: teléfonos de interés, teléfonos útiles
   fr: numéros utiles
   it: numeri utili
-  nl: nuttige nummers, telefoongids
+  nl: nuttige nummers
   pl: ważne telefony
   see: public service
 
 website visits:
-  de: Seitenaufrufe, Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
+  de: Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
   en: website visits, web statistics
   es: visitas a la web, visitas al portal
   fr: fréquentation du site
-  it: accessi portale, accessi al sito, visite sito, statistiche sito, pagine visitate
-  nl: websitebezoek, paginaweergaven
-  pl: odsłony strony, statystyki odwiedzin, odwiedziny strony
-  see: web analytics, visitor numbers
+  it: accessi portale, accessi al sito, visite sito, statistiche sito
+  nl: websitebezoek
+  pl: statystyki odwiedzin, odwiedziny strony
+  see: web analytics, visitor numbers, page views
+
+page views:
+  de: Seitenaufrufe
+  en: page views
+  es: páginas vistas
+  fr: pages vues
+  it: pagine visitate
+  nl: paginaweergaven
+  pl: odsłony strony
+  see: website visits
 
 satisfaction:
-  de: Zufriedenheit, Bürgerzufriedenheit, Zufriedenheit Bürger
+  de: Zufriedenheit
   en: satisfaction
   es: satisfacción
   fr: satisfaction
   it: soddisfazione, gradimento
   nl: tevredenheid
   pl: zadowolenie, satysfakcja
-  see: customer satisfaction, survey
+  see: customer satisfaction, survey, citizen satisfaction
+
+citizen satisfaction:
+  de: Bürgerzufriedenheit, Zufriedenheit Bürger
+  en: citizen satisfaction
+  es: satisfacción ciudadana
+  fr: satisfaction des citoyens
+  it: soddisfazione dei cittadini
+  nl: burgertevredenheid
+  pl: zadowolenie mieszkańców
+  see: satisfaction
 
 municipal police:
   de: Ordnungsamt, Stadtpolizei, Gemeindepolizei
@@ -406,14 +523,14 @@ municipal police:
   es: policía local, policía municipal, guardia urbana
   fr: police municipale
   it: polizia municipale, polizia locale, vigili urbani
-  nl: lokale politie, gemeenschapswacht
+  nl: lokale politie
   pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
   see: police
 
 legal appeal:
   de: Rechtsbehelf, Widerspruchsverfahren, Widersprüche, Einsprüche
   en: legal appeal
-  es: recurso administrativo, recursos judiciales
+  es: recurso administrativo
   fr: ?recours
   it: ricorso, ricorsi
   nl: bezwaarschrift, beroepsprocedure
@@ -436,26 +553,36 @@ emergency route:
   es: ruta de evacuación
   fr: itinéraire d'évacuation
   it: vie di fuga
-  nl: urgentieroute, evacuatieroute
+  nl: evacuatieroute
   pl: droga ewakuacyjna
   see: evacuation, civil protection
 
 life-saving equipment:
-  de: Rettungsring, Rettungsmittel
-  en: life-saving equipment, lifebuoy
+  de: Rettungsmittel
+  en: life-saving equipment
+  es: material de salvamento
+  fr: matériel de sauvetage
+  it: mezzi di salvataggio
+  nl: reddingsmiddelen
+  pl: sprzęt ratunkowy
+  see: lifeguard, search and rescue, lifebuoy
+
+lifebuoy:
+  de: Rettungsring
+  en: lifebuoy
   es: salvavidas
   fr: bouée de sauvetage
   it: salvagente
-  nl: reddingsmiddelen, reddingsboei
-  pl: koło ratunkowe, sprzęt ratunkowy
-  see: lifeguard, search and rescue
+  nl: reddingsboei
+  pl: koło ratunkowe
+  see: life-saving equipment
 
 Seveso site:
   de: Störfallbetrieb, Seveso
   en: Seveso site
-  es: Seveso, accidentes graves
+  es: Seveso
   fr: Seveso
-  it: Seveso, incidente rilevante
+  it: Seveso
   nl: Seveso
   pl: Seveso, zakład dużego ryzyka
   see: hazardous substances

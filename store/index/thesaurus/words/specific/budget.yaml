@@ -1,44 +1,94 @@
 # Taxes, budgets and procurement: narrow subjects of open data portals. See ../../compile.c.
 
 revenue:
-  de: Einnahmen, Gemeindeeinnahmen, Steuereinnahmen, Einnahmen der Gemeinde
-  en: revenue, municipal revenue
-  es: ingresos, recaudación, ingresos municipales, ingresos del ayuntamiento
-  fr: recettes, recettes communales
+  de: Einnahmen
+  en: revenue
+  es: ingresos, recaudación
+  fr: recettes
   it: entrate, ?entrata, incassi
-  nl: ontvangsten, inkomsten, gemeentelijke inkomsten
-  pl: wpływy, przychody, dochody gminy, dochody budżetu, dochody miasta
-  see: public budget
+  nl: ontvangsten, inkomsten
+  pl: wpływy, przychody, dochody budżetu
+  see: public budget, tax revenue, local government revenue
+
+local government revenue:
+  de: Gemeindeeinnahmen, Einnahmen der Gemeinde
+  en: local government revenue, municipal revenue
+  es: ingresos municipales, ingresos del ayuntamiento
+  fr: recettes communales
+  it: entrate comunali
+  nl: gemeentelijke inkomsten
+  pl: dochody gminy, dochody miasta
+  see: revenue
 
 expenditure:
-  de: Ausgaben, Gemeindeausgaben, Ausgaben der Gemeinde
-  en: expenditure, spending, expenses, municipal spending
-  es: gastos, gasto, gastos municipales, gastos del ayuntamiento
-  fr: dépenses, dépenses communales
+  de: Ausgaben
+  en: expenditure, spending, expenses
+  es: gastos, gasto
+  fr: dépenses
   it: spese, spesa, ?uscite, ?uscita
-  nl: uitgaven, gemeentelijke uitgaven
-  pl: wydatki, wydatki gminy, wydatki miasta, wydatki budżetu
-  see: public spending, public budget
+  nl: uitgaven
+  pl: wydatki, wydatki budżetu
+  see: public spending, public budget, municipal spending
+
+municipal spending:
+  de: Gemeindeausgaben, Ausgaben der Gemeinde
+  en: municipal spending
+  es: gastos municipales, gastos del ayuntamiento
+  fr: dépenses communales
+  it: spese comunali
+  nl: gemeentelijke uitgaven
+  pl: wydatki gminy, wydatki miasta
+  see: expenditure
 
 municipal property:
-  de: Liegenschaften, städtisches Eigentum, städtische Immobilien, städtische Grundstücke, Gemeindeeigentum, Gemeindevermögen, Immobilienbesitz, städtische Gebäude, kommunale Immobilien
+  de: Liegenschaften, städtisches Eigentum, städtische Immobilien, Gemeindeeigentum, Gemeindevermögen, Immobilienbesitz, kommunale Immobilien
   en: municipal property, public property
-  es: patrimonio municipal, bienes inmuebles, inmuebles municipales, inventario de bienes, bienes municipales, edificios municipales
+  es: patrimonio municipal, inmuebles municipales, inventario de bienes, bienes municipales
   fr: patrimoine immobilier
-  it: patrimonio immobiliare, immobili comunali, immobili pubblici, beni immobili, immobili di proprietà, patrimonio comunale, inventario beni
-  nl: stadseigendom, eigendommen, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, stadsgebouwen, gemeentelijke eigendommen
-  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, mienie, nieruchomości miejskie, grunty gminne
-  see: real estate, public building
+  it: patrimonio immobiliare, immobili comunali, immobili pubblici, immobili di proprietà, patrimonio comunale, inventario beni
+  nl: stadseigendom, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, gemeentelijke eigendommen
+  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie
+  see: real estate, public building, municipal buildings, municipal land
+
+municipal buildings:
+  de: städtische Gebäude
+  en: municipal buildings
+  es: edificios municipales
+  fr: bâtiments communaux
+  it: edifici comunali
+  nl: stadsgebouwen
+  pl: budynki gminne
+  see: municipal property
+
+municipal land:
+  de: städtische Grundstücke
+  en: municipal land
+  es: suelo municipal
+  fr: terrains communaux
+  it: terreni comunali
+  nl: gemeentegrond
+  pl: grunty gminne
+  see: municipal property
 
 local tax:
   de: Gemeindesteuer, Kommunalsteuer, kommunale Steuern, Kommunalabgaben
   en: local tax, municipal tax
-  es: impuestos municipales, impuestos locales, tributos locales, tasas municipales
+  es: impuestos municipales, impuestos locales, tributos locales
   fr: impôts locaux, fiscalité locale
   it: tributi, tributi locali, imposte comunali, tasse comunali
   nl: stadsbelasting, gemeentebelasting, lokale belastingen
-  pl: podatki lokalne, opłaty lokalne
-  see: property tax, tax
+  pl: podatki lokalne
+  see: property tax, tax, local charges
+
+local charges:
+  de: kommunale Gebühren
+  en: local charges
+  es: tasas municipales
+  fr: redevances communales
+  it: tariffe comunali
+  nl: gemeentelijke retributies
+  pl: opłaty lokalne
+  see: local tax
 
 waste charge:
   de: Müllgebühr, Abfallgebühr
@@ -61,21 +111,31 @@ vehicle tax:
   see: excise duty, tax
 
 final accounts:
-  de: Haushaltsrechnung, Rechnungsabschluss, Jahresrechnung, Haushaltsvollzug
+  de: Haushaltsrechnung, Rechnungsabschluss, Jahresrechnung
   en: final accounts, budget outturn
-  es: liquidación del presupuesto, ejecución presupuestaria, cuenta general, gastos liquidados, ingresos liquidados
-  fr: compte administratif, exécution budgétaire
+  es: liquidación del presupuesto, cuenta general, gastos liquidados, ingresos liquidados
+  fr: compte administratif
   it: rendiconto, consuntivo, bilancio consuntivo
   nl: begrotingsrekening, jaarrekening
-  pl: wykonanie budżetu, sprawozdanie budżetowe
-  see: public budget, annual accounts
+  pl: sprawozdanie budżetowe
+  see: public budget, annual accounts, budget execution
+
+budget execution:
+  de: Haushaltsvollzug
+  en: budget execution
+  es: ejecución presupuestaria
+  fr: exécution budgétaire
+  it: esecuzione del bilancio
+  nl: begrotingsuitvoering
+  pl: wykonanie budżetu
+  see: final accounts
 
 balance sheet:
   de: Bilanz, Vermögensrechnung
   en: balance sheet
   es: balance de situación
   fr: bilan comptable
-  it: stato patrimoniale, bilancio di esercizio
+  it: stato patrimoniale
   nl: ?balans
   pl: bilans
   see: annual accounts
@@ -83,7 +143,7 @@ balance sheet:
 payment times:
   de: Zahlungsdauer, Zahlungsfristen, Zahlungsmoral
   en: payment times
-  es: periodo medio de pago, PMP, morosidad, plazo de pago proveedores
+  es: periodo medio de pago, PMP, plazo de pago proveedores
   fr: délai de paiement
   it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività, tempestività pagamenti, tempi medi di pagamento
   nl: betaaltermijn
@@ -101,14 +161,24 @@ grant recipient:
   see: subsidy
 
 recovery and resilience plan:
-  de: Aufbauplan, Wiederaufbaufonds
+  de: Aufbauplan
   en: recovery and resilience plan
-  es: fondos Next Generation, plan de recuperación, fondos de recuperación, Next Generation, NextGenerationEU
+  es: plan de recuperación
   fr: plan de relance
   it: PNRR, piano di ripresa e resilienza
   nl: relanceplan, herstelplan
   pl: KPO, krajowy plan odbudowy
-  see: EU funds
+  see: EU funds, NextGenerationEU
+
+NextGenerationEU:
+  de: Wiederaufbaufonds, NextGenerationEU
+  en: NextGenerationEU
+  es: fondos Next Generation, fondos de recuperación, Next Generation, NextGenerationEU
+  fr: NextGenerationEU
+  it: NextGenerationEU
+  nl: NextGenerationEU
+  pl: NextGenerationEU
+  see: recovery and resilience plan
 
 European Social Fund:
   de: Europäischer Sozialfonds, ESF
@@ -121,14 +191,24 @@ European Social Fund:
   see: EU funds
 
 minor contract:
-  de: Direktvergabe, freihändige Vergabe, Kleinaufträge
-  en: minor contract, direct award
-  es: contratos menores, adjudicación directa
+  de: Kleinaufträge
+  en: minor contract
+  es: contratos menores
+  fr: marché de faible montant
+  it: affidamenti in economia, cottimo fiduciario, sotto soglia
+  nl: opdracht van beperkte waarde
+  pl: zamówienia podprogowe
+  see: contract award, direct award
+
+direct award:
+  de: Direktvergabe, freihändige Vergabe
+  en: direct award
+  es: adjudicación directa
   fr: marché de gré à gré
-  it: affidamento diretto, affidamenti diretti, affidamenti in economia, cottimo fiduciario, sotto soglia
+  it: affidamento diretto, affidamenti diretti
   nl: onderhandse gunning
-  pl: zamówienie z wolnej ręki, zapytania ofertowe
-  see: contract award
+  pl: zamówienie z wolnej ręki
+  see: minor contract
 
 framework agreement:
   de: Rahmenvertrag, Rahmenvereinbarung
@@ -145,10 +225,20 @@ public works:
   en: public works
   es: obras públicas, obra pública, obras municipales
   fr: travaux publics
-  it: lavori pubblici, opere pubbliche, programma triennale lavori
+  it: lavori pubblici, opere pubbliche
   nl: openbare werken
-  pl: roboty publiczne, inwestycje publiczne, inwestycje miejskie
-  see: civil engineering, public procurement
+  pl: roboty publiczne
+  see: civil engineering, public procurement, public investment
+
+public investment:
+  de: öffentliche Investitionen
+  en: public investment
+  es: inversión pública
+  fr: investissement public
+  it: investimenti pubblici
+  nl: overheidsinvesteringen
+  pl: inwestycje publiczne, inwestycje miejskie
+  see: public works
 
 public concession:
   de: Konzession
@@ -161,24 +251,43 @@ public concession:
   see: public-private partnership, contract
 
 property auction:
-  de: Zwangsversteigerung, Immobilienversteigerung, Grundstücksverkauf
-  en: property auction, sale of public property
-  es: subasta de inmuebles, enajenación
+  de: Immobilienversteigerung
+  en: property auction
+  es: subasta de inmuebles
   fr: vente aux enchères immobilière
-  it: aste di vendita, aste immobiliari, alienazioni
+  it: aste di vendita, aste immobiliari
   nl: openbare verkoop
-  pl: licytacja nieruchomości, sprzedaż nieruchomości gminnych, przetargi na nieruchomości
-  see: auction, municipal property
+  pl: licytacja nieruchomości, przetargi na nieruchomości
+  see: auction, municipal property, foreclosure, land sale
+
+sale of public property:
+  de: Verkauf städtischer Immobilien
+  en: sale of public property
+  es: enajenación
+  fr: cession immobilière publique
+  it: alienazioni
+  nl: verkoop gemeentelijk vastgoed
+  pl: sprzedaż nieruchomości gminnych
+  see: property auction
 
 price list:
-  de: Preisliste, Preisverzeichnis, Baupreisliste
+  de: Preisliste, Preisverzeichnis
   en: price list
-  es: lista de precios, base de precios
-  fr: bordereau de prix
-  it: prezzario, elenco prezzi, listino, prezziario
+  es: lista de precios
+  fr: liste de prix
+  it: elenco prezzi, listino
   nl: prijslijst
-  pl: cennik, cennik robót budowlanych
-  see: price
+  pl: cennik
+  see: price, construction price list
+
+construction price list:
+  de: Baupreisliste
+  en: construction price list
+  es: base de precios
+  fr: bordereau de prix
+  it: prezzario, prezziario
+  pl: cennik robót budowlanych
+  see: price list
 
 wholesale price:
   de: Großhandelspreis

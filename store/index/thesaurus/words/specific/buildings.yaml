@@ -65,7 +65,7 @@ year of construction:
 
 living space:
   de: Wohnfläche, Wohnungsgröße, Wohnungsgrößen
-  en: living space, floor area
+  en: living space
   es: superficie útil
   fr: surface habitable
   it: superficie abitabile
@@ -135,6 +135,7 @@ home ownership:
   it: abitazione di proprietà
   nl: eigenwoningbezit, koopwoning
   pl: własność mieszkań
+  see: detached house
 
 overcrowding:
   de: Überbelegung
@@ -227,13 +228,24 @@ green belt:
   pl: zielony pierścień
 
 office building:
-  de: Bürogebäude, Bürofläche
-  en: office building, office space
+  de: Bürogebäude
+  en: office building
   es: edificio de oficinas
   fr: immeuble de bureaux
   it: edificio per uffici
-  nl: kantoorgebouw, kantoorruimte
+  nl: kantoorgebouw
   pl: biurowiec
+  see: office space
+
+office space:
+  de: Bürofläche
+  en: office space
+  es: superficie de oficinas
+  fr: surface de bureaux
+  it: spazi per uffici
+  nl: kantoorruimte
+  pl: powierzchnia biurowa
+  see: office building
 
 barracks:
   de: Kaserne
@@ -245,19 +257,30 @@ barracks:
   pl: koszary
 
 military area:
-  de: Truppenübungsplatz, Militärgelände
-  en: military area, military training area
+  de: Militärgelände
+  en: military area
   es: zona militar
   fr: terrain militaire
   it: zona militare
   nl: militair terrein
   pl: teren wojskowy
+  see: military training area
+
+military training area:
+  de: Truppenübungsplatz
+  en: military training area
+  es: campo de maniobras
+  fr: camp d'entraînement militaire
+  it: poligono militare
+  nl: militair oefenterrein
+  pl: poligon wojskowy
+  see: military area
 
 bell tower:
   de: Glockenturm, Kirchturm
   en: bell tower, belfry
   es: campanario
-  fr: clocher, beffroi
+  fr: clocher
   it: campanile
   nl: klokkentoren, kerktoren
   pl: dzwonnica
@@ -408,7 +431,7 @@ building collapse:
   fr: effondrement d'immeuble
   it: crollo di edifici
   nl: instorting
-  pl: katastrofa budowlana
+  pl: zawalenie budynku
 
 Roman aqueduct:
   de: Aquädukt

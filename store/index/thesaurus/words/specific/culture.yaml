@@ -30,12 +30,23 @@ diocese:
 
 priest:
   de: Priester, Pfarrer
-  en: priest, clergy
+  en: priest
   es: sacerdote
-  fr: prêtre, clergé
-  it: sacerdote, clero
+  fr: prêtre
+  it: sacerdote
   nl: priester
   pl: ksiądz, księża
+  see: clergy
+
+clergy:
+  de: Klerus
+  en: clergy
+  es: clero
+  fr: clergé
+  it: clero
+  nl: geestelijkheid
+  pl: duchowieństwo
+  see: priest
 
 Catholic:
   de: katholisch, Katholiken
@@ -47,22 +58,44 @@ Catholic:
   pl: katolicki, katolicy
 
 Muslim:
-  de: Muslime, Islam
-  en: Muslim, Islam
-  es: musulmán, islam
-  fr: musulman, islam
-  it: musulmano, islam
-  nl: moslim, islam
-  pl: muzułmanie, islam
+  de: Muslime
+  en: Muslim
+  es: musulmán
+  fr: musulman
+  it: musulmano
+  nl: moslim
+  pl: muzułmanie
+  see: Islam
+
+Islam:
+  de: Islam
+  en: Islam
+  es: islam
+  fr: islam
+  it: islam
+  nl: islam
+  pl: islam
+  see: Muslim
 
 Jewish:
-  de: jüdisch, Juden, Judentum
-  en: Jewish, Jews, Judaism
-  es: judaísmo
-  fr: juif, judaïsme
+  de: jüdisch, Juden
+  en: Jewish, Jews
+  es: judíos
+  fr: juif
   it: ebraico, ebrei
   nl: joods, joden
-  pl: żydowski, Żydzi, judaizm
+  pl: żydowski, Żydzi
+  see: Judaism
+
+Judaism:
+  de: Judentum
+  en: Judaism
+  es: judaísmo
+  fr: judaïsme
+  it: ebraismo
+  nl: jodendom
+  pl: judaizm
+  see: Jewish
 
 Buddhism:
   de: Buddhismus
@@ -97,8 +130,9 @@ church service:
   es: servicio religioso
   fr: office religieux
   it: funzione religiosa
-  nl: kerkdienst
+  nl: kerkdienst, erediensten, eredienst
   pl: nabożeństwo
+  see: religious community
 
 Christmas:
   de: Weihnachten
@@ -255,7 +289,7 @@ comic book:
 
 children's book:
   de: Kinderbuch
-  en: children's book
+  en: children's book, children's literature
   es: literatura infantil
   fr: littérature jeunesse
   it: libri per bambini
@@ -353,13 +387,24 @@ puppet theatre:
   pl: teatr lalek
 
 busker:
-  de: Straßenmusiker, Straßenkünstler
+  de: Straßenkünstler
   en: busker, street performer
   es: artista callejero
   fr: artiste de rue
   it: artista di strada
-  nl: straatmuzikant, straatartiest
+  nl: straatartiest
   pl: artysta uliczny
+  see: street musician
+
+street musician:
+  de: Straßenmusiker
+  en: street musician
+  es: músico callejero
+  fr: musicien de rue
+  it: musicista di strada
+  nl: straatmuzikant
+  pl: muzyk uliczny
+  see: busker
 
 film festival:
   de: Filmfestival
@@ -407,7 +452,7 @@ planetarium:
   pl: planetarium
 
 spectators:
-  de: Zuschauer, Theaterbesucher
+  de: Zuschauer
   en: spectators
   es: espectadores
   fr: spectateurs
@@ -479,13 +524,24 @@ amphitheatre:
   pl: amfiteatr
 
 megalith:
-  de: Hünengrab, Megalith
-  en: megalith, dolmen
-  es: dolmen, megalito
-  fr: dolmen, mégalithe
-  it: dolmen, megalite
-  nl: hunebed
+  de: Megalith
+  en: megalith
+  es: megalito
+  fr: mégalithe
+  it: megalite
+  nl: megaliet
   pl: megalit
+  see: dolmen
+
+dolmen:
+  de: Hünengrab, Dolmen
+  en: dolmen
+  es: dolmen
+  fr: dolmen
+  it: dolmen
+  nl: hunebed
+  pl: dolmen
+  see: megalith
 
 concentration camp:
   de: Konzentrationslager
@@ -542,11 +598,14 @@ library card:
   pl: karta biblioteczna
 
 reading room:
+  de: Lesesaal, Lesesäle, Leseplätze
   en: reading room
-  es: sala de lectura
+  es: sala de lectura, puestos de lectura
   fr: salle de lecture
-  it: sala di lettura
+  it: sala di lettura, posti lettura
   nl: leeszaal
+  pl: czytelnia
+  see: study room
 
 book club:
   de: Lesekreis

@@ -234,13 +234,24 @@ schizophrenia:
   pl: schizofrenia
 
 eating disorder:
-  de: Essstörung, Magersucht
-  en: eating disorder, anorexia
-  es: trastorno alimentario, anorexia
-  fr: anorexie
-  it: disturbi alimentari, anoressia
+  de: Essstörung
+  en: eating disorder
+  es: trastorno alimentario
+  fr: trouble alimentaire
+  it: disturbi alimentari
   nl: eetstoornis
-  pl: zaburzenia odżywiania, anoreksja
+  pl: zaburzenia odżywiania
+  see: anorexia
+
+anorexia:
+  de: Magersucht
+  en: anorexia
+  es: anorexia
+  fr: anorexie
+  it: anoressia
+  nl: anorexia
+  pl: anoreksja
+  see: eating disorder
 
 osteoporosis:
   de: Osteoporose
@@ -307,13 +318,24 @@ birth defect:
   pl: wady wrodzone
 
 overdose:
-  de: Überdosis, Drogentote
+  de: Überdosis
   en: overdose
   es: sobredosis
   fr: surdose
   it: overdose
   nl: overdosis
   pl: przedawkowanie
+  see: drug deaths
+
+drug deaths:
+  de: Drogentote
+  en: drug deaths
+  es: muertes por drogas
+  fr: décès liés aux drogues
+  it: morti per droga
+  nl: drugsdoden
+  pl: zgony narkotykowe
+  see: overdose
 
 heatstroke:
   de: Hitzschlag
@@ -380,14 +402,24 @@ curfew:
   pl: godzina policyjna
 
 rapid test:
-  de: Schnelltest, Antigentest
-  en: rapid test, antigen test
+  de: Schnelltest
+  en: rapid test
+  es: test rápido
+  fr: test rapide
+  it: tampone rapido, tamponi rapidi
+  nl: sneltest
+  pl: szybki test
+  see: COVID-19, antigen test
+
+antigen test:
+  de: Antigentest
+  en: antigen test
   es: test de antígenos
   fr: test antigénique
-  it: test antigenico, tampone rapido, tamponi rapidi
-  nl: sneltest
+  it: test antigenico
+  nl: antigeentest
   pl: test antygenowy
-  see: COVID-19
+  see: rapid test
 
 vaccination centre:
   de: Impfzentrum, Impfzentren
@@ -431,7 +463,7 @@ length of stay:
   en: length of stay
   es: estancia media
   fr: durée de séjour
-  it: permanenza media, degenza media, giornate di degenza
+  it: permanenza media, degenza media
   nl: verblijfsduur
   pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
 
@@ -482,7 +514,7 @@ geriatrics:
   pl: geriatria
 
 podiatrist:
-  de: Podologe, Fußpflege
+  de: Podologe
   en: podiatrist, chiropodist
   es: podólogo
   fr: podologue
@@ -536,13 +568,24 @@ pacemaker:
   pl: rozrusznik serca
 
 school health:
-  de: Schularzt, Schulgesundheit
-  en: school health, school doctor
+  de: Schulgesundheit
+  en: school health
   es: salud escolar
   fr: santé scolaire
   it: medicina scolastica
-  nl: schoolarts
+  nl: schoolgezondheidszorg
   pl: medycyna szkolna
+  see: school doctor
+
+school doctor:
+  de: Schularzt
+  en: school doctor
+  es: médico escolar
+  fr: médecin scolaire
+  it: medico scolastico
+  nl: schoolarts
+  pl: lekarz szkolny
+  see: school health
 
 anaemia:
   de: Anämie, Blutarmut
@@ -690,12 +733,23 @@ menopause:
 
 fertility treatment:
   de: künstliche Befruchtung
-  en: fertility treatment, IVF
+  en: fertility treatment
   es: reproducción asistida
   fr: procréation assistée
   it: procreazione assistita
   nl: vruchtbaarheidsbehandeling
+  pl: leczenie niepłodności
+  see: IVF
+
+IVF:
+  de: In-vitro-Fertilisation, IVF
+  en: IVF, in vitro fertilisation
+  es: fecundación in vitro
+  fr: fécondation in vitro, FIV
+  it: fecondazione in vitro
+  nl: ivf
   pl: zapłodnienie in vitro
+  see: fertility treatment
 
 euthanasia:
   de: Sterbehilfe
@@ -793,7 +847,7 @@ private hospital:
   en: private hospital
   es: hospital privado, clínicas concertadas, hospitales concertados
   fr: clinique privée
-  it: clinica privata, case di cura, casa di cura, strutture private accreditate
+  it: clinica privata, case di cura, casa di cura
   nl: privékliniek
   pl: szpital prywatny, prywatne kliniki, prywatne szpitale
   see: hospital
@@ -810,20 +864,30 @@ health card:
 health district:
   de: Gesundheitsregion
   en: health district
-  es: zona básica de salud, área sanitaria
+  es: zona básica de salud, área sanitaria, área de salud
   fr: territoire de santé
   it: distretto sanitario
   nl: zorgregio
   pl: okręg zdrowotny
+  see: health authority
 
 co-payment:
-  de: Zuzahlung, Zuzahlungsbefreiung
+  de: Zuzahlung
   en: co-payment
   es: copago
   fr: ticket modérateur
-  it: ticket sanitario, esenzioni ticket, esenzione per patologia, compartecipazione spesa sanitaria
+  it: ticket sanitario, compartecipazione spesa sanitaria
   nl: remgeld
   pl: dopłata pacjenta
+  see: co-payment exemption
+
+co-payment exemption:
+  de: Zuzahlungsbefreiung
+  en: co-payment exemption
+  es: exención de copago
+  fr: exonération du ticket modérateur
+  it: esenzioni ticket, esenzione per patologia
+  see: co-payment
 
 air ambulance:
   de: Rettungshubschrauber, Luftrettung

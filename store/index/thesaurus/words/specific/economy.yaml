@@ -31,14 +31,23 @@ short-time work:
   see: unemployment
 
 craft business:
-  de: Handwerksbetrieb, Handwerksunternehmen, Kunsthandwerk
+  de: Handwerksbetrieb, Handwerksunternehmen
   en: craft business, artisan
-  es: artesano, artesanía, empresas artesanas
+  es: artesano, empresas artesanas
   fr: artisan, entreprise artisanale
   it: imprese artigiane, artigiani, artigianato, impresa artigiana, attività artigianali
   nl: ambachtsman, ambacht
   pl: rzemieślnik, rzemieślnicy, rzemiosło, zakłady rzemieślnicze, firmy rzemieślnicze
-  see: craftsman
+  see: craftsman, handicrafts
+
+handicrafts:
+  de: Kunsthandwerk
+  en: handicrafts
+  es: artesanía
+  fr: artisanat d'art, métiers d'art
+  it: artigianato artistico
+  pl: rękodzieło, rzemiosło artystyczne
+  see: craft business, decorative arts
 
 entrepreneur:
   de: Unternehmer, Unternehmerin, Gewerbetreibende
@@ -86,19 +95,29 @@ street vendor:
   es: venta ambulante
   fr: commerce ambulant
   it: commercio ambulante, ambulanti, commercio su aree pubbliche, commercio su area pubblica, commercio itinerante
-  nl: straathandel, venters, ventvergunning, standplaatsvergunning
+  nl: straathandel, venters, ambulante handel
   pl: handel obwoźny, handel uliczny
   see: street market
 
 business centre:
-  de: Gründerzentrum, Gewerbezentrum, Gewerbehof
-  en: business centre, business incubator
-  es: vivero de empresas, centro de empresas, centro de negocios
+  de: Gewerbezentrum, Gewerbehof
+  en: business centre
+  es: centro de empresas, centro de negocios
+  fr: centre d'affaires
+  it: centro affari
+  nl: bedrijvencentrum, bedrijvencentra
+  pl: centrum biznesu
+  see: startup, business incubator
+
+business incubator:
+  de: Gründerzentrum
+  en: business incubator
+  es: vivero de empresas
   fr: pépinière d'entreprises
   it: incubatore di imprese
-  nl: bedrijvencentrum, bedrijvencentra
-  pl: inkubator przedsiębiorczości, centrum biznesu
-  see: startup
+  nl: bedrijfsincubator
+  pl: inkubator przedsiębiorczości
+  see: business centre
 
 coworking:
   de: Coworking
@@ -106,7 +125,7 @@ coworking:
   es: coworking
   fr: coworking
   it: coworking
-  nl: coworking, flexwerkplek
+  nl: coworking
   pl: coworking
   see: meeting room
 
@@ -115,7 +134,7 @@ new hires:
   en: new hires
   es: contratos laborales, contrataciones laborales, contratos registrados
   fr: embauches
-  it: assunzioni, avviamenti al lavoro, avviamenti, attivazioni, comunicazioni obbligatorie, assunti
+  it: assunzioni, avviamenti al lavoro, avviamenti, attivazioni, assunti
   nl: aanwervingen
   pl: przyjęcia do pracy
   see: recruitment, employment contract
@@ -127,7 +146,7 @@ dismissal:
   fr: licenciement
   it: licenziamenti, licenziati
   nl: ontslag, ontslagen
-  pl: zwolnienia grupowe, zwolnienia z pracy
+  pl: zwolnienia z pracy
   see: termination of employment, mass redundancy
 
 employment rate:
@@ -167,15 +186,15 @@ disability pension:
   fr: pension d'invalidité
   it: pensioni di invalidità
   nl: invaliditeitsuitkering
-  pl: renta inwalidzka, ?renty
-  see: pension, disability
+  pl: renta inwalidzka, ?renty, renciści
+  see: pension, disability, pensioner
 
 newsstand:
   de: Zeitungskiosk
   en: newsstand
   es: quiosco de prensa
   fr: kiosque à journaux
-  it: edicola, edicole, rivendite di giornali, giornali e riviste, quotidiani e periodici
+  it: edicola, edicole, rivendite di giornali
   nl: krantenwinkel, dagbladhandel
   pl: kiosk z prasą, kioski z gazetami
   see: kiosk
@@ -201,14 +220,24 @@ bookshop:
   see: book
 
 laundry:
-  de: Wäscherei, Waschsalon
-  en: laundry, launderette
+  de: Wäscherei
+  en: laundry
   es: lavandería
-  fr: laverie, blanchisserie
+  fr: blanchisserie
   it: lavanderia
-  nl: wasserette, wassalon
+  nl: wasserij
   pl: pralnia
-  see: cleaning service
+  see: cleaning service, launderette
+
+launderette:
+  de: Waschsalon
+  en: launderette, laundromat
+  es: lavandería autoservicio
+  fr: laverie
+  it: lavanderia a gettoni
+  nl: wasserette, wassalon
+  pl: pralnia samoobsługowa
+  see: laundry
 
 beauty salon:
   de: Kosmetikstudio, Schönheitssalon, Kosmetikstudios
@@ -251,14 +280,14 @@ Christmas market:
   see: market, street market
 
 pavement café:
-  de: Außengastronomie, Biergarten, Schanigarten, Schanigärten, Freisitze, Straßencafés, Straßencafé
+  de: Außengastronomie, Schanigarten, Schanigärten, Freisitze, Straßencafés, Straßencafé
   en: pavement café, outdoor seating
   es: terrazas de hostelería, veladores, terrazas de bares, ?terrazas
   fr: terrasse de café
   it: dehors, tavolini
-  nl: horecaterras, terrasvergunning, terrassen, horecaterrassen, terraszone
+  nl: horecaterras, terrassen, horecaterrassen, terraszone
   pl: ogródek gastronomiczny, ogródki gastronomiczne, ogródki letnie
-  see: restaurant
+  see: restaurant, beer garden
 
 slaughterhouse:
   de: Schlachthof
@@ -291,31 +320,41 @@ orchard:
   see: fruit
 
 local produce:
-  de: regionale Produkte, Spezialitäten
+  de: regionale Produkte
   en: local produce, typical products
   es: productos típicos, productos locales
   fr: produits du terroir
-  it: prodotti tipici, prodotti enogastronomici
+  it: prodotti tipici
   nl: streekproducten
   pl: produkty regionalne, produkty lokalne
   see: protected designation of origin, food
 
 quarry:
-  de: Steinbruch, Kiesgrube
+  de: Steinbruch
   en: quarry
-  es: cantera, graveras
+  es: cantera
   fr: carrière de pierre
-  it: attività estrattive, cave, piano cave
-  nl: steengroeve, groeve, ontginningsgebied
-  pl: kamieniołom, żwirownia, kamieniołomy
-  see: mining
+  it: cave
+  nl: steengroeve, groeve
+  pl: kamieniołom, kamieniołomy
+  see: mining, gravel pit
+
+gravel pit:
+  de: Kiesgrube
+  en: gravel pit
+  es: graveras, gravera
+  fr: gravière
+  it: cava di ghiaia
+  nl: grindgroeve
+  pl: żwirownia
+  see: quarry, gravel
 
 land value:
   de: Bodenrichtwert, Grundstückspreis, Bodenpreis
   en: land value
   es: valor del suelo, precio del suelo
   fr: valeur foncière, prix du foncier
-  it: valore dei terreni, valori agricoli
+  it: valore dei terreni
   nl: grondprijs, grondprijzen
   pl: ceny gruntów, ceny działek
   see: property price

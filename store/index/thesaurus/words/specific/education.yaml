@@ -1,54 +1,94 @@
 # Schools, universities and research: narrow subjects of open data portals. See ../../compile.c.
 
 graduate:
-  de: Absolvent, Absolventen, Hochschulabsolventen, Studienabschlüsse, Absolventinnen, Bachelorabsolventen, Masterabsolventen, Uniabsolventen, Absolventenzahlen, Studienabschluss
+  de: Absolvent, Absolventen, Hochschulabsolventen, Studienabschlüsse, Absolventinnen, Uniabsolventen, Absolventenzahlen, Studienabschluss
   en: graduate
   es: graduado, egresado, titulado, egresadas, graduadas, egresos
   fr: diplômé
-  it: laureato, laureati, diplomati, laureate
-  nl: afgestudeerde, gediplomeerden, afgestudeerden, behaalde diploma's
+  it: laureato, laureati, laureate
+  nl: afgestudeerde, gediplomeerden, afgestudeerden
   pl: absolwent, absolwenci, absolwentki, absolwentów
-  see: student, degree programme
+  see: student, degree programme, school leaver
 
 doctorate:
-  de: Doktorand, ?Promotion, Promotionsstudium, Promovierende, Doktorat, Doktorandinnen, Promotionsprogramm, Promotionsprogramme, Promotionsstudenten
+  de: ?Promotion, Promotionsstudium, Doktorat, Promotionsprogramm, Promotionsprogramme
   en: doctorate, PhD, doctoral
-  es: doctorado, doctorando, predoctoral, predoctorales, doctoral, doctorandos, doctorandas
-  fr: doctorat, doctorant
-  it: dottorato, dottorando, dottori di ricerca, dottorati, dottorandi
-  nl: doctoraat, promovendus, promovendi, doctorandi, doctoraatsstudenten
-  pl: doktorat, doktorant, doktoranci, studia doktoranckie, doktoranckie, doktorskie
-  see: research, student
+  es: doctorado, doctoral
+  fr: doctorat
+  it: dottorato, dottorati
+  nl: doctoraat
+  pl: doktorat, studia doktoranckie, doktoranckie, doktorskie
+  see: research, student, doctoral student, doctorates awarded
+
+doctoral student:
+  de: Doktorand, Promovierende, Doktorandinnen, Promotionsstudenten
+  en: doctoral student, PhD student
+  es: doctorando, doctorandos, doctorandas, contrato predoctoral, personal investigador en formación
+  fr: doctorant
+  it: dottorando, dottorandi
+  nl: promovendus, promovendi, doctorandi, doctoraatsstudenten
+  pl: doktorant, doktoranci
+  see: doctorate, research fellowship
 
 thesis:
-  de: Dissertation, Doktorarbeit, Abschlussarbeit
+  de: Abschlussarbeit
   en: thesis, ?theses, dissertation
   es: tesis
   fr: thèse
   it: tesi
-  nl: proefschrift, scriptie
-  pl: rozprawa doktorska, praca doktorska, praca dyplomowa
-  see: scientific publication
+  nl: scriptie
+  pl: praca dyplomowa
+  see: scientific publication, doctoral thesis, final project
+
+doctoral thesis:
+  de: Dissertation, Doktorarbeit
+  en: doctoral thesis, PhD thesis
+  es: tesis doctorales
+  fr: thèse de doctorat
+  it: tesi di dottorato
+  nl: proefschrift, proefschriften
+  pl: rozprawa doktorska, praca doktorska
+  see: thesis, doctorates awarded
 
 master's degree:
-  de: Masterstudiengang, Masterstudium, Masterstudenten, Masterstudierende, Masterstudiengänge, Masterabschluss, ?Master
+  de: Masterstudiengang, Masterstudium, Masterstudiengänge, Masterabschluss, ?Master
   en: master's degree
   es: máster, másteres
   fr: master
   it: laurea magistrale, lauree magistrali, ?master, laurea specialistica
-  nl: masteropleiding, masterstudenten, ?master
+  nl: masteropleiding, ?master
   pl: studia magisterskie, studia drugiego stopnia, studia II stopnia, magistrowie, magisterskie, studiów magisterskich
-  see: degree programme
+  see: degree programme, master's students
+
+master's students:
+  de: Masterstudenten, Masterstudierende
+  en: master's students
+  es: estudiantes de máster
+  fr: étudiants en master
+  it: studenti magistrali
+  nl: masterstudenten
+  pl: studenci studiów magisterskich
+  see: master's degree
 
 bachelor's degree:
-  de: Bachelor, Bachelorstudiengang, Bachelorstudenten, Bachelorstudierende, Bachelorstudium, Bachelorstudiengänge, Bachelorabschluss
+  de: Bachelor, Bachelorstudiengang, Bachelorstudium, Bachelorstudiengänge, Bachelorabschluss
   en: bachelor's degree, undergraduate
-  es: estudios de grado, ?grados, estudiantes de grado, titulaciones de grado, grado universitario, matriculados grado, matrícula grado, egresados grado
+  es: estudios de grado, ?grados, titulaciones de grado, grado universitario
   fr: licence universitaire
-  it: laurea triennale, lauree triennali, lauree di primo livello, laureati triennali
-  nl: bacheloropleiding, bachelor, bachelorstudenten
+  it: laurea triennale, lauree triennali, lauree di primo livello
+  nl: bacheloropleiding, bachelor
   pl: licencjat, studia licencjackie, studia pierwszego stopnia, studia I stopnia, licencjackie
-  see: degree programme
+  see: degree programme, bachelor's students
+
+bachelor's students:
+  de: Bachelorstudenten, Bachelorstudierende
+  en: bachelor's students, undergraduates
+  es: estudiantes de grado, matriculados grado, matrícula grado
+  fr: étudiants en licence
+  it: studenti triennali
+  nl: bachelorstudenten
+  pl: studenci studiów licencjackich
+  see: bachelor's degree
 
 enrolment:
   de: Einschreibung, Immatrikulation, eingeschrieben, Studierendenzahlen, Studierendenzahl, Studentenzahlen, Studierendenstatistik, Immatrikulierte, immatrikuliert
@@ -81,49 +121,79 @@ admission grade:
   see: student, exam
 
 student exchange:
-  de: Erasmus, Auslandssemester, Auslandsstudium, Austauschstudenten, Studierendenmobilität, Studentenaustausch, Austauschprogramm, Studentenmobilität, Auslandsaufenthalt, Erasmusstudenten
-  en: student exchange, Erasmus, student mobility
-  es: Erasmus, movilidad internacional, programas de movilidad, estudiantado movilidad, movilidad de estudiantes, estudiantes de intercambio, movilidad estudiantil
-  fr: Erasmus, mobilité étudiante
-  it: Erasmus, mobilità studentesca, mobilità internazionale, mobilità studenti
-  nl: Erasmus, uitwisselingsstudent, studentenmobiliteit
-  pl: Erasmus, wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą
+  de: Auslandssemester, Auslandsstudium, Austauschstudenten, Studierendenmobilität, Studentenaustausch, Austauschprogramm, Studentenmobilität
+  en: student exchange, student mobility
+  es: movilidad internacional, programas de movilidad, estudiantado movilidad, movilidad de estudiantes, estudiantes de intercambio, movilidad estudiantil
+  fr: mobilité étudiante
+  it: mobilità studentesca, mobilità internazionale, mobilità studenti
+  nl: uitwisselingsstudent, studentenmobiliteit
+  pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą
   see: student
 
 academic staff:
-  de: Professor, Professoren, Dozent, Hochschullehrer, Lehrpersonal, Professorinnen, Professur, Professuren, Dozentinnen, Lehrende, Hochschuldozenten
-  en: professor, lecturer, academic staff
-  es: profesorado, PDI, personal docente, catedrático, personal docente e investigador, profesores universitarios, profesoras
+  de: Dozent, Hochschullehrer, Lehrpersonal, Dozentinnen, Lehrende, Hochschuldozenten
+  en: lecturer, academic staff
+  es: profesorado, PDI, personal docente, personal docente e investigador, profesores universitarios, profesoras
   fr: enseignant-chercheur
-  it: docenti, professori, personale docente, corpo docente
-  nl: hoogleraar, docent, hoogleraren, academisch personeel
-  pl: wykładowca, wykładowcy, profesor, nauczyciele akademiccy, kadra akademicka, profesorowie, profesorów, wykładowców, kadra naukowa, wykładowcy akademiccy, kadra dydaktyczna
-  see: teacher, scientist
+  it: docenti, personale docente, corpo docente
+  nl: docent, academisch personeel
+  pl: wykładowca, wykładowcy, nauczyciele akademiccy, kadra akademicka, wykładowców, kadra naukowa, wykładowcy akademiccy, kadra dydaktyczna
+  see: teacher, scientist, professor
+
+professor:
+  de: Professor, Professoren, Professorinnen, Professur, Professuren
+  en: professor
+  es: catedrático
+  fr: professeur d'université
+  it: professori
+  nl: hoogleraar, hoogleraren
+  pl: profesor, profesorowie, profesorów
+  see: academic staff
 
 faculty:
   de: Fakultät, Fachbereich
   en: faculty
   es: facultad
   fr: faculté
-  it: facoltà, ?dipartimento
+  it: facoltà
   nl: faculteit
   pl: wydział
-  see: university
+  see: university, university department
 
 dropout:
-  de: Studienabbruch, Schulabbruch, Abbruchquote, Studienabbrecher, Schulabbrecher, Abbrecher, Abbrecherquote, Studienabbrüche
-  en: dropout, early school leavers
-  es: tasa de abandono, abandono escolar, abandono universitario, abandono de estudios, abandono educativo, fracaso escolar, abandono primer año
+  de: Abbruchquote, Abbrecher, Abbrecherquote
+  en: dropout
+  es: tasa de abandono, abandono de estudios
   fr: décrochage
-  it: abbandono scolastico, dispersione scolastica, abbandono degli studi, tasso di abbandono, abbandoni universitari, abbandoni scolastici
-  nl: schooluitval, schoolverlaters, vroegtijdig schoolverlaten, voortijdig schoolverlaters, studie-uitval, vsv, zonder startkwalificatie, ongekwalificeerde uitstroom
-  pl: porzucanie nauki, rezygnacja ze studiów, porzucanie studiów, przerwane studia
-  see: student
+  it: abbandono degli studi, tasso di abbandono
+  nl: uitvalpercentage
+  pl: porzucanie nauki
+  see: student, school dropout, university dropout, school leaver
+
+school dropout:
+  de: Schulabbruch, Schulabbrecher
+  en: school dropout, early school leavers
+  es: abandono escolar, abandono educativo
+  fr: décrochage scolaire
+  it: abbandono scolastico, dispersione scolastica, abbandoni scolastici
+  nl: schooluitval, vroegtijdig schoolverlaten, voortijdig schoolverlaters, vsv, zonder startkwalificatie, ongekwalificeerde uitstroom
+  pl: przedwczesne kończenie nauki
+  see: dropout
+
+university dropout:
+  de: Studienabbruch, Studienabbrecher, Studienabbrüche
+  en: university dropout
+  es: abandono universitario, abandono primer año
+  fr: abandon universitaire
+  it: abbandoni universitari
+  nl: studie-uitval
+  pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia
+  see: dropout
 
 tuition fee:
-  de: Studiengebühren, Semesterbeitrag, Studienbeiträge, Semestergebühren, Studienkosten
+  de: Studiengebühren, Studienbeiträge, Semestergebühren
   en: tuition fee
-  es: precios públicos, tasas de matrícula, tasas universitarias, precio del crédito, precios de matrícula
+  es: tasas de matrícula, tasas universitarias, precio del crédito, precios de matrícula
   fr: frais de scolarité, droits d'inscription
   it: tasse universitarie, contribuzione studentesca, contributi universitari, gettito contribuzione
   nl: collegegeld, studiegeld, inschrijvingsgeld
@@ -141,24 +211,44 @@ research funding:
   see: research project
 
 music school:
-  de: Musikschule, Konservatorium
-  en: music school, conservatory
-  es: escuela de música, conservatorio
-  fr: école de musique, conservatoire
-  it: scuola di musica, conservatorio
-  nl: muziekschool, kunstonderwijs
+  de: Musikschule
+  en: music school
+  es: escuela de música
+  fr: école de musique
+  it: scuola di musica
+  nl: muziekschool
   pl: szkoła muzyczna
-  see: school, music
+  see: school, music, conservatory
+
+conservatory:
+  de: Konservatorium, Musikhochschule
+  en: conservatory, conservatoire
+  es: conservatorio
+  fr: conservatoire
+  it: conservatorio
+  nl: conservatorium
+  pl: akademia muzyczna
+  see: music school
 
 library loan:
-  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen, Buchausleihen, Bücherausleihen, meistgeliehene, ausgeliehene Bücher
+  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen, Buchausleihen, Bücherausleihen, ausgeliehene Bücher
   en: library loan
-  es: préstamos bibliotecas, préstamo de libros, préstamos bibliotecarios, préstamo domiciliario, libros prestados, libros más prestados
+  es: préstamos bibliotecas, préstamo de libros, préstamos bibliotecarios, préstamo domiciliario, libros prestados
   fr: prêts bibliothèque
-  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati, prestiti librari, più prestati, prestito bibliotecario
+  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati, prestiti librari, prestito bibliotecario
   nl: uitleningen, ontleningen, uitgeleend
   pl: wypożyczenia
-  see: library
+  see: library, most borrowed books
+
+most borrowed books:
+  de: meistgeliehene
+  en: most borrowed books
+  es: libros más prestados
+  fr: livres les plus empruntés
+  it: più prestati
+  nl: meest uitgeleende boeken
+  pl: najczęściej wypożyczane
+  see: library loan
 
 class timetable:
   de: Stundenplan, Vorlesungsplan, Vorlesungszeiten
@@ -170,34 +260,64 @@ class timetable:
   see: course
 
 taught subject:
-  de: Lehrveranstaltung, Vorlesung, Vorlesungsverzeichnis, Studienfach, Schulfach, Unterrichtsfach, Studienfächer, Schulfächer, Unterrichtsfächer, Modulhandbuch, Lehrangebot
-  en: taught subject, ?lecture, school subject
+  de: Lehrveranstaltung, Studienfach, Schulfach, Unterrichtsfach, Studienfächer, Schulfächer, Unterrichtsfächer
+  en: taught subject, school subject
   es: asignatura
   fr: unité d'enseignement
   it: insegnamenti, attività formative, attività didattiche
-  nl: opleidingsonderdeel, hoorcollege, schoolvak, vakken
-  pl: wykład, przedmioty nauczania, zajęcia dydaktyczne, przedmioty na studiach, przedmioty szkolne, przedmioty studiów
-  see: course, degree programme
+  nl: opleidingsonderdeel, schoolvak, vakken
+  pl: przedmioty nauczania, zajęcia dydaktyczne, przedmioty na studiach, przedmioty szkolne, przedmioty studiów
+  see: course, degree programme, university lecture, course catalogue
+
+university lecture:
+  de: Vorlesung
+  en: ?lecture
+  es: clase magistral
+  fr: cours magistral
+  it: lezione universitaria
+  nl: hoorcollege
+  pl: wykład
+  see: taught subject
+
+course catalogue:
+  de: Vorlesungsverzeichnis, Modulhandbuch, Lehrangebot
+  en: course catalogue
+  es: catálogo de asignaturas
+  fr: catalogue des cours
+  it: catalogo degli insegnamenti
+  nl: studiegids
+  pl: katalog przedmiotów
+  see: taught subject
 
 curriculum:
   de: Lehrplan, Studienplan, ?Curriculum
-  en: curriculum, syllabus
-  es: plan de estudios, guía docente, planes de estudios
+  en: curriculum
+  es: plan de estudios, planes de estudios
   fr: programme d'études
   it: curricula, piano di studi
   nl: leerplan, ?curriculum
-  pl: program nauczania, sylabus, program studiów, plany studiów
+  pl: program nauczania, program studiów, plany studiów
   see: learning materials, degree programme
 
 academic performance:
-  de: Studienerfolg, Studienleistung, Erfolgsquote, Bestehensquote, Prüfungserfolg, Leistungsquote
-  en: academic performance, success rate
-  es: rendimiento académico, tasa de rendimiento, tasa de éxito, tasas académicas, resultados académicos, indicadores de rendimiento, rendimiento escolar
-  fr: taux de réussite
+  de: Studienerfolg, Studienleistung, Prüfungserfolg, Leistungsquote
+  en: academic performance
+  es: rendimiento académico, tasa de rendimiento, tasas académicas, resultados académicos, indicadores de rendimiento, rendimiento escolar
+  fr: résultats scolaires
   it: rendimento accademico, successo formativo, rendimento scolastico
-  nl: studierendement, studiesucces, slaagpercentage, slaagcijfers
-  pl: wyniki w nauce, zdawalność, wyniki studentów, oceny studentów, wyniki nauczania
-  see: exam
+  nl: studierendement, studiesucces
+  pl: wyniki w nauce, wyniki studentów, oceny studentów, wyniki nauczania
+  see: exam, pass rate
+
+pass rate:
+  de: Erfolgsquote, Bestehensquote
+  en: pass rate, success rate
+  es: tasa de éxito
+  fr: taux de réussite
+  it: tasso di successo
+  nl: slaagpercentage, slaagcijfers
+  pl: zdawalność
+  see: academic performance
 
 length of studies:
   de: Studiendauer
@@ -220,11 +340,11 @@ graduation rate:
   see: graduate
 
 graduate employment:
-  de: Absolventenverbleib, Berufseinstieg, Absolventenbefragung, Absolventenstudie
+  de: Absolventenverbleib, Berufseinstieg
   en: graduate employment
   es: inserción laboral, empleabilidad, inserción de egresados, empleo de titulados
   fr: insertion professionnelle
-  it: condizione occupazionale, AlmaLaurea, occupazione laureati, sbocchi occupazionali
+  it: condizione occupazionale, occupazione laureati, sbocchi occupazionali
   nl: arbeidsmarktintrede
   pl: losy absolwentów, zatrudnienie absolwentów, praca po studiach
   see: graduate, employment
@@ -234,7 +354,7 @@ international student:
   en: international student
   es: estudiantes extranjeros, alumnado extranjero, estudiantes internacionales
   fr: étudiants étrangers
-  it: studenti stranieri, studenti internazionali, iscritti stranieri, immatricolati stranieri, laureati stranieri
+  it: studenti stranieri, studenti internazionali, iscritti stranieri, immatricolati stranieri
   nl: buitenlandse studenten, internationale studenten
   pl: studenci zagraniczni, cudzoziemcy na studiach, studenci cudzoziemcy, zagraniczni studenci
   see: student, student exchange
@@ -270,24 +390,34 @@ field of study:
   see: degree programme
 
 classroom:
-  de: Hörsaal, Klassenzimmer, Hörsäle, Unterrichtsräume, Klassenräume, Vorlesungsräume
-  en: classroom, lecture hall
+  de: Klassenzimmer, Unterrichtsräume, Klassenräume
+  en: classroom
   es: ?aula, aulas, aulario, espacios docentes
-  fr: salle de classe, amphithéâtre
+  fr: salle de classe
   it: aule, spazi didattici
-  nl: klaslokaal, leslokaal, collegezaal, collegezalen, klaslokalen, leslokalen
-  pl: sala wykładowa, sala lekcyjna, sale wykładowe, sale lekcyjne, sale dydaktyczne, sal wykładowych
-  see: school
+  nl: klaslokaal, leslokaal, klaslokalen, leslokalen
+  pl: sala lekcyjna, sale lekcyjne, sale dydaktyczne
+  see: school, lecture hall
+
+lecture hall:
+  de: Hörsaal, Hörsäle, Vorlesungsräume
+  en: lecture hall
+  es: aula magna
+  fr: amphithéâtre
+  it: aula universitaria
+  nl: collegezaal, collegezalen
+  pl: sala wykładowa, sale wykładowe, sal wykładowych
+  see: classroom
 
 study room:
-  de: Lernraum, Lernplatz, Lesesaal, Lernräume, Lernplätze, Lesesäle, Leseplätze
+  de: Lernraum, Lernplatz, Lernräume, Lernplätze
   en: study room
-  es: sala de estudio, puestos de lectura
+  es: sala de estudio
   fr: salle d'étude
-  it: aule studio, sala studio, sale studio, posti lettura
+  it: aule studio, sala studio, sale studio
   nl: bloklocatie, studieplek, studeerplek, studieplaatsen bibliotheek, blokplek, studieruimte
-  pl: czytelnia, miejsce do nauki
-  see: library
+  pl: miejsce do nauki
+  see: library, reading room
 
 computer room:
   de: Computerraum, PC-Pool
@@ -309,7 +439,7 @@ campus:
   see: university
 
 school-leaving exam:
-  de: Abitur, Matura, Abiturienten, Abi, Abiturnoten, Abiturergebnisse
+  de: Abitur, Matura, Abiturienten, Abi
   en: school-leaving exam
   es: selectividad, EBAU, EvAU, PAU, PEvAU
   fr: baccalauréat
@@ -321,7 +451,7 @@ school-leaving exam:
 postgraduate course:
   de: Aufbaustudium, Weiterbildungsstudium
   en: postgraduate course
-  es: posgrado, títulos propios, estudios no oficiales, postgrado, enseñanzas propias, estudios propios
+  es: posgrado, títulos propios, postgrado, enseñanzas propias, estudios propios
   fr: troisième cycle
   it: post laurea, corsi di perfezionamento, master di primo livello, master di secondo livello
   nl: postgraduaat
@@ -353,7 +483,7 @@ art school:
   en: art school
   es: escuela de arte, enseñanzas artísticas
   fr: école d'art
-  it: accademia di belle arti, AFAM
+  it: accademia di belle arti
   nl: kunstacademie
   pl: szkoła artystyczna, szkoła plastyczna
   see: music school
@@ -368,24 +498,44 @@ after-school care:
   see: holiday camp, kindergarten
 
 school street:
-  de: Schulstraße, Schulweg
+  de: Schulstraße
   en: school street
-  es: camino escolar, calle escolar, caminos escolares
+  es: calle escolar
   fr: rue scolaire
   it: strada scolastica
-  nl: schoolstraat, schoolstraten, schoolroute, schoolomgeving
-  pl: ulica szkolna, droga do szkoły
-  see: road safety
+  nl: schoolstraat, schoolstraten
+  pl: ulica szkolna
+  see: road safety, route to school
+
+route to school:
+  de: Schulweg
+  en: route to school, school route
+  es: camino escolar, caminos escolares
+  fr: chemin de l'école
+  it: percorso casa-scuola
+  nl: schoolroute
+  pl: droga do szkoły
+  see: school street
 
 school building:
-  de: Schulgebäude, Schulsanierung, Schulbau
+  de: Schulgebäude, Schulbau
   en: school building
   es: edificio escolar
   fr: bâtiment scolaire
   it: edilizia scolastica, edifici scolastici
   nl: schoolgebouw, onderwijshuisvesting
   pl: budynek szkolny
-  see: school
+  see: school, school renovation
+
+school renovation:
+  de: Schulsanierung
+  en: school renovation
+  es: reforma de colegios
+  fr: rénovation des écoles
+  it: ristrutturazione scuole
+  nl: renovatie scholen
+  pl: remont szkół
+  see: school building
 
 textbook:
   de: Schulbuch, Lehrbuch

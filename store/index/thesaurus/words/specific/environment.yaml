@@ -6,17 +6,17 @@ noise map:
   es: mapa de ruido, mapa acústico
   fr: carte de bruit
   it: mappatura acustica, mappa del rumore, mappa acustica
-  nl: geluidskaart, geluidsbelastingskaart, geluidsbelasting, geluidkaart, geluidscontouren, geluidcontouren, Lden
+  nl: geluidskaart, geluidsbelastingskaart, geluidkaart, geluidscontouren, geluidcontouren
   pl: mapa hałasu, mapa akustyczna
-  see: noise
+  see: noise, noise exposure
 
 heat map:
-  de: Hitzekarte, Hitzebelastung
+  de: Hitzekarte
   en: heat stress map
   es: mapa de calor
   fr: carte de chaleur
   it: mappa del calore
-  nl: hittekaart, hittestress
+  nl: hittekaart
   pl: mapa ciepła
   see: urban heat island
 
@@ -33,42 +33,82 @@ sewage treatment plant:
 ditch:
   de: Graben, Gräben, Wassergraben
   en: ditch
-  es: acequia, cuneta
+  es: cuneta
   fr: fossé
   it: fosso, canale di scolo
-  nl: gracht, sloot, sloten
+  nl: sloot, sloten
   pl: rów melioracyjny
   see: river
 
 composting:
-  de: Kompost, Kompostierung
-  en: compost, composting
+  de: Kompostierung
+  en: composting
   es: compostaje
   fr: compostage
-  it: compostaggio, compostiere
-  nl: composteren, compost, compostvat, wormenhotel
-  pl: kompostowanie, kompostownik
-  see: biowaste
+  it: compostaggio
+  nl: composteren
+  pl: kompostowanie
+  see: biowaste, compost bin, compost
+
+compost:
+  de: Kompost
+  en: compost
+  es: compost
+  fr: compost
+  it: compost
+  nl: compost
+  pl: kompost
+  see: composting
+
+compost bin:
+  de: Komposter
+  en: compost bin
+  es: compostador
+  fr: composteur
+  it: compostiere
+  nl: compostvat
+  pl: kompostownik
+  see: composting
 
 allotment:
-  de: Kleingarten, Kleingärten, Schrebergarten, Schrebergärten, Gemeinschaftsgarten, Gemeinschaftsgärten
-  en: allotment, community garden
-  es: huerto urbano, huerto comunitario
-  fr: jardin partagé, jardins familiaux
-  it: orto urbano, orti urbani, orti comunali, orti sociali, orti condivisi
-  nl: volkstuin, samentuin, moestuin, buurttuin, buurtmoestuin, volkstuinpark, volkstuincomplex
-  pl: ogródki działkowe, ogrody działkowe, ogród społeczny
-  see: garden
+  de: Kleingarten, Kleingärten, Schrebergarten, Schrebergärten
+  en: allotment
+  es: huerto urbano
+  fr: jardins familiaux
+  it: orto urbano, orti urbani, orti comunali, orti sociali
+  nl: volkstuin, volkstuinpark, volkstuincomplex
+  pl: ogródki działkowe, ogrody działkowe
+  see: garden, community garden
+
+community garden:
+  de: Gemeinschaftsgarten, Gemeinschaftsgärten
+  en: community garden
+  es: huerto comunitario
+  fr: jardin partagé
+  it: orti condivisi
+  nl: samentuin, buurttuin, buurtmoestuin
+  pl: ogród społeczny
+  see: allotment
 
 soil sealing:
-  de: Flächenverbrauch, Bodenversiegelung, Versiegelung
-  en: soil sealing, land take
+  de: Bodenversiegelung, Versiegelung
+  en: soil sealing
   es: sellado del suelo
+  fr: imperméabilisation des sols
+  it: impermeabilizzazione del suolo
+  nl: verharding
+  pl: uszczelnienie gleby
+  see: land use, land take
+
+land take:
+  de: Flächenverbrauch
+  en: land take
+  es: ocupación de suelo natural
   fr: artificialisation des sols
   it: consumo di suolo, consumo del suolo
-  nl: verharding, ruimtebeslag
-  pl: uszczelnienie gleby
-  see: land use
+  nl: ruimtebeslag
+  pl: zajmowanie gruntów
+  see: soil sealing
 
 hail:
   de: Hagel
@@ -86,19 +126,29 @@ wind turbine:
   es: aerogenerador
   fr: éolienne
   it: pala eolica, aerogeneratore, impianto eolico
-  nl: windturbine, windmolen
-  pl: turbina wiatrowa, wiatrak, elektrownia wiatrowa
+  nl: windturbine, ?windmolen
+  pl: turbina wiatrowa, elektrownia wiatrowa, ?wiatrak
   see: wind power
 
 waste collection calendar:
-  de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine, Abfuhrbezirk
+  de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine
   en: waste collection calendar
   es: calendario de recogida
   fr: calendrier de collecte
   it: calendario raccolta, calendario rifiuti, giorni di raccolta, ecocalendario
-  nl: afvalkalender, inzamelkalender, ophaalkalender, ophaalroute, ophaalzone, inzameldagen, ophaaldagen, inzamelgebied, afvalwijzer
+  nl: afvalkalender, inzamelkalender, ophaalkalender, inzameldagen, ophaaldagen, afvalwijzer
   pl: harmonogram wywozu, harmonogram odbioru odpadów, harmonogram wywozu śmieci
-  see: waste collection
+  see: waste collection, waste collection zone
+
+waste collection zone:
+  de: Abfuhrbezirk
+  en: waste collection zone
+  es: zona de recogida
+  fr: secteur de collecte
+  it: zona di raccolta
+  nl: ophaalzone, inzamelgebied, ophaalroute
+  pl: rejon odbioru odpadów
+  see: waste collection calendar
 
 bulky waste:
   de: Sperrmüll
@@ -121,34 +171,64 @@ waste paper:
   see: recycling
 
 clothing bank:
-  de: Altkleidercontainer, Altkleider
+  de: Altkleidercontainer
   en: clothing bank
   es: contenedor de ropa
   fr: conteneur textile
-  it: indumenti usati, abiti usati, raccolta indumenti
+  it: raccolta indumenti
   nl: textielcontainer, kledingcontainer, textielbak, textielinzameling
   pl: kontener na odzież, pojemniki na odzież, kontenery na odzież
-  see: waste container
+  see: waste container, used clothing
+
+used clothing:
+  de: Altkleider
+  en: used clothing
+  es: ropa usada
+  fr: vêtements usagés
+  it: indumenti usati, abiti usati
+  nl: oude kleding
+  pl: odzież używana
+  see: clothing bank
 
 used cooking oil:
-  de: Altspeiseöl, Altöl
+  de: Altspeiseöl
   en: used cooking oil
+  es: aceite de cocina usado
+  fr: huiles alimentaires usagées
+  it: oli vegetali esausti
+  nl: frituurvet, frituurolie
+  pl: zużyty olej spożywczy
+  see: recycling, waste oil
+
+waste oil:
+  de: Altöl
+  en: waste oil
   es: aceite usado
   fr: huiles usagées
-  it: oli esausti, olio esausto, oli vegetali esausti, olio usato
-  nl: frituurvet, frituurolie
+  it: oli esausti, olio esausto, olio usato
+  nl: afgewerkte olie
   pl: zużyty olej
-  see: recycling
+  see: used cooking oil
 
 dog waste:
-  de: Hundekot, Hundekotbeutel
+  de: Hundekot
   en: dog waste
-  es: excrementos caninos, bolsas para excrementos, cacas de perro
+  es: excrementos caninos, cacas de perro
   fr: déjections canines
   it: deiezioni canine
   nl: hondenpoep
   pl: psie odchody
-  see: dog
+  see: dog, dog waste bags
+
+dog waste bags:
+  de: Hundekotbeutel, Hundekotbeutelspender
+  en: dog waste bags, poo bags, dog bag dispenser
+  es: bolsas para excrementos, dispensador de bolsas caninas
+  fr: sacs à déjections canines
+  it: sacchetti per deiezioni
+  nl: hondenpoepzakjes
+  pl: woreczki na psie odchody
+  see: dog waste, dog waste bin
 
 aircraft noise:
   de: Fluglärm, Flughafenlärm
@@ -191,14 +271,34 @@ noise barrier:
   see: noise
 
 soil map:
-  de: Bodenkarte, Bodenart, Bodentyp
+  de: Bodenkarte
   en: soil map
-  es: mapa de suelos, edafología
-  fr: carte des sols, pédologie
+  es: mapa de suelos
+  fr: carte des sols
   it: carta dei suoli, carta pedologica
-  nl: bodemkaart, bodemtype
+  nl: bodemkaart
   pl: mapa glebowa, mapa gleb
-  see: soil
+  see: soil, soil type, soil science
+
+soil type:
+  de: Bodenart, Bodentyp
+  en: soil type
+  es: tipo de suelo
+  fr: type de sol
+  it: tipo di suolo
+  nl: bodemtype
+  pl: typ gleby
+  see: soil map
+
+soil science:
+  de: Bodenkunde
+  en: soil science, pedology
+  es: edafología
+  fr: pédologie
+  it: pedologia
+  nl: bodemkunde
+  pl: gleboznawstwo
+  see: soil map
 
 infiltration:
   de: Versickerung
@@ -211,14 +311,24 @@ infiltration:
   see: groundwater
 
 hydrography:
-  de: Gewässer, Gewässernetz, Oberflächengewässer, Wasserfläche
-  en: hydrography, surface water
-  es: hidrografía, aguas superficiales, masas de agua
-  fr: hydrographie, eaux de surface
-  it: idrografia, acque superficiali, reticolo idrografico
-  nl: oppervlaktewater, wateroppervlakte, hydrografie
-  pl: hydrografia, wody powierzchniowe
-  see: river, lake
+  de: Gewässernetz, Hydrographie
+  en: hydrography
+  es: hidrografía
+  fr: hydrographie
+  it: idrografia, reticolo idrografico
+  nl: hydrografie
+  pl: hydrografia
+  see: river, lake, surface water
+
+surface water:
+  de: Gewässer, Oberflächengewässer, Wasserfläche
+  en: surface water
+  es: aguas superficiales, masas de agua
+  fr: eaux de surface
+  it: acque superficiali
+  nl: oppervlaktewater, wateroppervlakte
+  pl: wody powierzchniowe
+  see: hydrography
 
 pond:
   de: Teich, Weiher
@@ -246,9 +356,9 @@ water well:
   es: pozo, pozos
   fr: puits
   it: pozzi
-  nl: waterput, peilput
+  nl: waterput
   pl: studnia, studnie
-  see: groundwater
+  see: groundwater, piezometer
 
 dyke:
   de: Deich
@@ -275,7 +385,7 @@ land drainage:
   en: land drainage
   es: drenaje
   fr: drainage
-  it: bonifica idraulica, consorzio di bonifica
+  it: bonifica idraulica
   nl: afwatering, drainage
   pl: melioracja, odwodnienie
   see: ditch
@@ -286,7 +396,7 @@ river bank:
   es: ribera, orilla
   fr: berge
   it: sponde, fascia ripariale
-  nl: oever, oeverzone, waterrand, beschoeiing
+  nl: oever, oeverzone, waterrand
   pl: brzeg rzeki
   see: river
 
@@ -303,12 +413,22 @@ ecological status:
 coastal waters:
   de: Küstengewässer
   en: coastal waters
-  es: aguas costeras, aguas de transición
+  es: aguas costeras
   fr: eaux côtières
-  it: acque marino costiere, acque costiere, acque di transizione
+  it: acque marino costiere, acque costiere
   nl: kustwater
   pl: wody przybrzeżne
-  see: sea, coast
+  see: sea, coast, transitional waters
+
+transitional waters:
+  de: Übergangsgewässer
+  en: transitional waters
+  es: aguas de transición
+  fr: eaux de transition
+  it: acque di transizione
+  nl: overgangswater
+  pl: wody przejściowe
+  see: coastal waters
 
 bathymetry:
   de: Bathymetrie, Wassertiefe, Meerestiefe
@@ -346,7 +466,7 @@ hedge:
   es: seto
   fr: haie
   it: siepe, siepi
-  nl: ?hagen, houtkant, heg, heggen
+  nl: ?hagen, heg, heggen
   pl: żywopłot
   see: green space
 
@@ -356,19 +476,29 @@ meadow:
   es: pradera, ?prado
   fr: prairie
   it: ?prati
-  nl: grasland, weiland
+  nl: grasland
   pl: łąka
   see: pasture
 
 veteran tree:
-  de: Naturdenkmal, Baumdenkmal
+  de: Baumdenkmal
   en: veteran tree
   es: árboles singulares, árboles monumentales
   fr: arbre remarquable
   it: alberi monumentali, alberi di pregio, alberi secolari, piante monumentali
   nl: monumentale bomen, waardevolle bomen, bijzondere bomen, beschermde bomen, beschermwaardige bomen
+  pl: drzewa pomnikowe
+  see: tree, natural monument
+
+natural monument:
+  de: Naturdenkmal
+  en: natural monument
+  es: monumento natural
+  fr: monument naturel
+  it: monumento naturale
+  nl: natuurmonument
   pl: pomnik przyrody, pomniki przyrody
-  see: tree
+  see: veteran tree
 
 tree felling:
   de: Baumfällung, gefällte Bäume
@@ -376,9 +506,9 @@ tree felling:
   es: tala de árboles, árboles talados
   fr: abattage d'arbres
   it: abbattimento alberi, alberi abbattuti, abbattimenti
-  nl: kapvergunning, bomenkap, kapmachtiging, vellen, gekapte bomen, te kappen bomen, kaplijst, velling, houtopstand
+  nl: bomenkap, vellen, gekapte bomen, te kappen bomen, kaplijst, velling
   pl: wycinka drzew, wycięte drzewa
-  see: tree
+  see: tree, felling permit
 
 botanical garden:
   de: botanischer Garten
@@ -391,23 +521,33 @@ botanical garden:
   see: garden
 
 green corridor:
-  de: Grünzug, Grünkorridor, Biotopverbund
+  de: Grünzug, Grünkorridor
   en: green corridor
-  es: corredor verde, corredor ecológico
+  es: corredor verde
   fr: trame verte
-  it: rete ecologica, corridoio ecologico
+  it: corridoio verde
   nl: groenas, groenstructuur
+  pl: zielony korytarz
+  see: green space, ecological corridor
+
+ecological corridor:
+  de: Biotopverbund
+  en: ecological corridor, wildlife corridor
+  es: corredor ecológico
+  fr: corridor écologique
+  it: rete ecologica, corridoio ecologico
+  nl: ecologische verbindingszone
   pl: korytarz ekologiczny
-  see: green space
+  see: green corridor
 
 vegetation index:
-  de: Vegetationsindex, NDVI
+  de: Vegetationsindex
   en: vegetation index
-  es: índice de vegetación, NDVI
-  fr: indice de végétation, NDVI
-  it: indice di vegetazione, NDVI
-  nl: vegetatie-index, NDVI
-  pl: wskaźnik wegetacji, NDVI
+  es: índice de vegetación
+  fr: indice de végétation
+  it: indice di vegetazione
+  nl: vegetatie-index
+  pl: wskaźnik wegetacji
   see: crop monitoring, remote sensing, plant
 
 wild boar:
@@ -421,41 +561,101 @@ wild boar:
   see: wildlife
 
 stray animals:
-  de: Streuner, Fundtiere, streunende Katzen, streunende Hunde, Katzenkolonie, Straßenkatzen
+  de: Streuner
   en: stray animals
-  es: animales abandonados, colonias felinas
+  es: animales abandonados
   fr: animaux errants
-  it: randagismo, colonie feline, oasi feline, randagi, cani vaganti
-  nl: zwerfkatten, zwerfdieren, zwerfkattenbeleid
-  pl: bezdomne zwierzęta, bezdomne koty, bezdomne psy, koty wolno żyjące
-  see: animal shelter
+  it: randagismo, randagi
+  nl: zwerfdieren
+  pl: bezdomne zwierzęta
+  see: animal shelter, stray cats, stray dogs
+
+stray cats:
+  de: streunende Katzen, Katzenkolonie, Straßenkatzen
+  en: stray cats, feral cats
+  es: colonias felinas
+  fr: chats errants
+  it: colonie feline, oasi feline
+  nl: zwerfkatten, zwerfkattenbeleid
+  pl: bezdomne koty, koty wolno żyjące
+  see: stray animals
+
+stray dogs:
+  de: streunende Hunde
+  en: stray dogs
+  es: perros callejeros
+  fr: chiens errants
+  it: cani vaganti
+  nl: zwerfhonden
+  pl: bezdomne psy
+  see: stray animals
 
 hunting:
-  de: Jagd, Jagdrevier, Jagdgebiet, Jäger
+  de: Jagd
   en: hunting
-  es: caza, coto de caza, cazador, cinegético
-  fr: chasse, chasseur
-  it: caccia, venatorio, cacciatori, ambiti territoriali di caccia, faunistico venatorio
-  nl: jachtgebied, jagers, ?jacht, wildbeheereenheid, jachtterrein, jachtplan
-  pl: łowiectwo, polowanie, obwód łowiecki, myśliwi
-  see: hunting and angling
+  es: caza, cinegético
+  fr: chasse
+  it: caccia, venatorio, faunistico venatorio
+  nl: ?jacht
+  pl: łowiectwo, polowanie
+  see: hunting and angling, hunting ground, hunter
+
+hunter:
+  de: Jäger
+  en: hunter
+  es: cazador
+  fr: chasseur
+  it: cacciatori
+  nl: jagers
+  pl: myśliwi
+  see: hunting
+
+hunting ground:
+  de: Jagdrevier, Jagdgebiet
+  en: hunting ground, hunting area
+  es: coto de caza
+  fr: territoire de chasse
+  it: ambiti territoriali di caccia
+  nl: jachtgebied, jachtterrein, wildbeheereenheid
+  pl: obwód łowiecki
+  see: hunting
 
 angling:
-  de: Angeln, Angelplatz, Angelstelle, Angler, Angelgewässer, Angelplätze
-  en: angling, fishing spot
-  es: pesca deportiva, pesca recreativa, zonas de pesca, coto de pesca
+  de: Angeln, Angler
+  en: angling
+  es: pesca deportiva, pesca recreativa
   fr: pêche de loisir
   it: pesca sportiva
-  nl: hengelsport, vislocatie, visplaats, sportvisserij, hengelen, visstek, viswater, hengelplaats
-  pl: wędkarstwo, łowisko, wędkowanie
-  see: hunting and angling
+  nl: hengelsport, sportvisserij, hengelen
+  pl: wędkarstwo, wędkowanie
+  see: hunting and angling, fishing spot
+
+fishing spot:
+  de: Angelplatz, Angelstelle, Angelgewässer, Angelplätze
+  en: fishing spot
+  es: zonas de pesca, coto de pesca
+  fr: parcours de pêche
+  it: luoghi di pesca
+  nl: vislocatie, visplaats, visstek, viswater, hengelplaats
+  pl: łowisko
+  see: angling
 
 substation:
-  de: Umspannwerk, Trafostation
+  de: Umspannwerk
   en: substation
   es: subestación
   fr: poste électrique
-  it: cabina elettrica, sottostazione
+  it: sottostazione
   nl: hoogspanningsstation
+  pl: stacja elektroenergetyczna
+  see: power line, electricity grid, transformer station
+
+transformer station:
+  de: Trafostation
+  en: transformer station
+  es: centro de transformación
+  fr: poste de transformation
+  it: cabina elettrica
+  nl: transformatorhuisje
   pl: stacja transformatorowa
-  see: power line, electricity grid
+  see: substation

@@ -49,13 +49,24 @@ birth weight:
   pl: masa urodzeniowa
 
 date of birth:
-  de: Geburtsdatum, Geburtsjahr, Geburtsjahrgang
-  en: date of birth, year of birth
-  es: fecha de nacimiento, año de nacimiento
-  fr: date de naissance, année de naissance
-  it: data di nascita, anno di nascita
-  nl: geboortedatum, geboortejaar
-  pl: data urodzenia, rok urodzenia
+  de: Geburtsdatum
+  en: date of birth
+  es: fecha de nacimiento
+  fr: date de naissance
+  it: data di nascita
+  nl: geboortedatum
+  pl: data urodzenia
+  see: year of birth
+
+year of birth:
+  de: Geburtsjahr, Geburtsjahrgang
+  en: year of birth
+  es: año de nacimiento
+  fr: année de naissance
+  it: anno di nascita
+  nl: geboortejaar
+  pl: rok urodzenia
+  see: date of birth
 
 siblings:
   de: Geschwister
@@ -85,13 +96,23 @@ grandchild:
   pl: wnuk, wnuki
 
 spouse:
-  de: Ehepartner, Ehegatte, Ehepaar
-  en: spouse, married couple
+  de: Ehepartner, Ehegatte
+  en: spouse
   es: cónyuge
-  fr: époux, couple marié
+  fr: époux
   it: coniuge, coniugi
-  nl: echtgenoot, echtpaar
+  nl: echtgenoot
   pl: małżonek, małżonkowie
+  see: married couple
+
+married couple:
+  de: Ehepaar
+  en: married couple
+  fr: couple marié
+  it: coppia sposata
+  nl: echtpaar
+  pl: para małżeńska
+  see: spouse
 
 unmarried:
   de: Ledige, unverheiratet
@@ -108,7 +129,7 @@ cohabitation:
   en: cohabitation, unmarried couple
   es: pareja no casada
   fr: concubinage, union libre
-  it: coppia convivente, conviventi
+  it: coppia convivente, conviventi, convivenze di fatto, coppie di fatto
   nl: samenwonen, samenwonenden
   pl: konkubinat, związek nieformalny
   see: civil partnership
@@ -142,20 +163,29 @@ large family:
   see: household size
 
 child maintenance:
-  de: Kindesunterhalt, Unterhaltsvorschuss
-  en: child maintenance, alimony
+  de: Kindesunterhalt
+  en: child maintenance
   es: pensión alimenticia, pensión de alimentos
   fr: pension alimentaire
   it: assegno di mantenimento
   nl: alimentatie
-  pl: alimenty, fundusz alimentacyjny
+  pl: alimenty
+  see: maintenance advance
+
+maintenance advance:
+  de: Unterhaltsvorschuss
+  en: maintenance advance
+  es: anticipo de alimentos
+  fr: allocation de soutien familial
+  pl: fundusz alimentacyjny
+  see: child maintenance
 
 household type:
   de: Haushaltstyp, Haushaltsstruktur
   en: household type, household composition
   es: tipo de hogar, composición del hogar
   fr: type de ménage, composition des ménages
-  it: tipologia familiare
+  it: tipologia familiare, composizione famiglie
   nl: huishoudenstype, huishoudsamenstelling
   pl: typ gospodarstwa domowego
   see: household size
@@ -204,7 +234,7 @@ retirement age:
   fr: âge de la retraite
   it: età pensionabile
   nl: pensioenleeftijd
-  pl: wiek emerytalny, wiek poprodukcyjny
+  pl: wiek emerytalny
 
 natural increase:
   de: Geburtenüberschuss, Geburtensaldo
@@ -213,6 +243,7 @@ natural increase:
   fr: solde naturel, accroissement naturel
   it: saldo naturale
   nl: geboorteoverschot, natuurlijke aangroei
+  pl: przyrost naturalny
   see: population change
 
 internal migration:
@@ -235,7 +266,7 @@ depopulation:
   pl: wyludnianie, depopulacja
 
 migration background:
-  de: Migrationshintergrund, Migrantenanteil
+  de: Migrationshintergrund
   en: migration background
   es: origen inmigrante
   fr: origine immigrée
@@ -247,11 +278,12 @@ migration background:
 main residence:
   de: Hauptwohnsitz, Hauptwohnung
   en: main residence
-  es: residencia habitual, vivienda principal
+  es: residencia habitual, vivienda principal, viviendas principales
   fr: résidence principale
   it: abitazione principale
   nl: hoofdverblijfplaats
   pl: miejsce stałego pobytu
+  see: occupied dwellings
 
 place of residence:
   de: Wohnort, Wohnsitz
@@ -322,7 +354,7 @@ refugee shelter:
   en: refugee shelter, refugee accommodation
   es: centro de refugiados, centros de acogida, acogida de refugiados
   fr: centre pour réfugiés
-  it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, SPRAR, SIPROIMI, accoglienza migranti, accoglienza richiedenti asilo
+  it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, accoglienza migranti, accoglienza richiedenti asilo
   nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang
   pl: ośrodek dla uchodźców, ośrodki dla uchodźców, ośrodek dla cudzoziemców
   see: asylum seeker, refugee
@@ -493,29 +525,49 @@ social mobility:
   pl: mobilność społeczna
 
 columbarium:
-  de: Kolumbarium, Urnenwand, Urnengräber, Urnengrab
+  de: Kolumbarium, Urnenwand
   en: columbarium
   es: columbario
   fr: columbarium
-  it: colombario, ossari
+  it: colombario
   nl: columbarium, urnenmuur
   pl: kolumbarium
-  see: cemetery
+  see: cemetery, urn grave
+
+urn grave:
+  de: Urnengräber, Urnengrab
+  en: urn grave
+  fr: tombe cinéraire
+  nl: urnengraf
+  pl: grób urnowy
+  see: columbarium
 
 mortuary:
   de: Leichenhalle
   en: mortuary, morgue
-  fr: morgue, funérarium
+  es: depósito de cadáveres
+  fr: morgue
   it: obitorio
   nl: mortuarium
   pl: kostnica
+  see: funeral, funeral home
+
+funeral home:
+  de: Trauerhalle
+  en: funeral home
+  es: tanatorio
+  fr: funérarium
+  it: casa funeraria
+  nl: rouwcentrum
+  pl: dom pogrzebowy
+  see: mortuary
 
 exhumation:
   de: Exhumierung
   en: exhumation
   es: exhumación
   fr: exhumation
-  it: esumazione, estumulazioni
+  it: esumazione
   nl: ontgraving
   pl: ekshumacja
   see: cemetery

@@ -37,7 +37,7 @@ clover:
   pl: koniczyna
 
 hay:
-  de: Heuernte
+  de: Heu
   en: hay
   es: heno
   fr: foin
@@ -76,12 +76,23 @@ cover crop:
 
 tillage:
   de: Bodenbearbeitung
-  en: tillage, ploughing
+  en: tillage
   es: laboreo
   fr: travail du sol
-  it: aratura
+  it: lavorazione del terreno
   nl: grondbewerking
   pl: uprawa roli
+  see: ploughing
+
+ploughing:
+  de: Pflügen
+  en: ploughing
+  es: arado
+  fr: labour
+  it: aratura
+  nl: ploegen
+  pl: orka
+  see: tillage
 
 flower strip:
   de: Blühstreifen, Blühfläche
@@ -111,13 +122,22 @@ less-favoured area:
   pl: obszary ONW
 
 drove road:
+  de: Triftweg
+  en: drove road
+  es: vías pecuarias, vía pecuaria
+  fr: draille
+  it: tratturo
+  see: transhumance, footpath
+
+transhumance:
   de: Wanderschäferei
-  en: drove road, transhumance
-  es: trashumancia, vías pecuarias
+  en: transhumance
+  es: trashumancia
   fr: transhumance
-  it: tratturo, transumanza
+  it: transumanza
   nl: transhumance
   pl: redyk
+  see: drove road
 
 alpine pasture:
   de: Almweide, Almwirtschaft
@@ -251,7 +271,7 @@ oyster:
   de: Auster
   en: oyster
   es: ostra
-  fr: huître, ostréiculture
+  fr: huître
   it: ostrica, ostriche
   nl: oester
   pl: ostryga
@@ -271,7 +291,7 @@ lobster:
   en: lobster
   es: bogavante
   fr: homard
-  it: astice, aragosta
+  it: astice
   nl: zeekreeft
   pl: homar
 
@@ -539,13 +559,24 @@ pasta:
   pl: makaron
 
 ice cream:
-  de: Speiseeis, Eisdiele
+  de: Speiseeis
   en: ice cream
-  es: heladería
+  es: helado
   fr: crème glacée
+  it: gelato
+  nl: roomijs
+  pl: ?lody
+  see: ice cream parlour
+
+ice cream parlour:
+  de: Eisdiele
+  en: ice cream parlour
+  es: heladería
+  fr: glacier artisanal
   it: gelateria
-  nl: roomijs, ijssalon
+  nl: ijssalon
   pl: lodziarnia
+  see: ice cream
 
 marmalade:
   de: Marmelade, Konfitüre
@@ -593,13 +624,14 @@ frozen food:
   pl: mrożonki
 
 fast food:
-  de: Schnellrestaurant, Imbiss
+  de: Schnellrestaurant
   en: fast food
   es: comida rápida
   fr: restauration rapide
   it: fast food
-  nl: snackbar, fastfood
+  nl: fastfood
   pl: fast food
+  see: snack bar
 
 food truck:
   de: Imbisswagen, Foodtruck

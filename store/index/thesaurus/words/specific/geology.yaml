@@ -3,11 +3,12 @@
 gravel:
   de: Kies
   en: gravel
-  es: gravera
-  fr: gravier, gravière
+  es: grava
+  fr: gravier
   it: ghiaia
   nl: grind
   pl: żwir
+  see: gravel pit
 
 clay soil:
   de: Tonboden, Lehm
@@ -166,12 +167,12 @@ karst:
 sinkhole:
   de: Erdfall, Doline
   en: sinkhole
-  es: socavón
+  es: socavón, socavones
   fr: doline
   it: voragine
   nl: zinkgat
   pl: zapadlisko
-  see: ground motion
+  see: ground motion, pothole
 
 palaeontology:
   de: Paläontologie
@@ -180,7 +181,18 @@ palaeontology:
   fr: paléontologie
   it: paleontologia
   nl: paleontologie
-  pl: paleontologia, skamieniałości
+  pl: paleontologia
+  see: fossils
+
+fossils:
+  de: Fossilien
+  en: fossils
+  es: fósiles
+  fr: fossiles
+  it: fossili
+  nl: fossielen
+  pl: skamieniałości
+  see: palaeontology
 
 mineral deposit:
   de: Lagerstätte
@@ -351,10 +363,20 @@ survey marker:
   en: survey marker, geodetic control point
   es: vértice geodésico
   fr: repère de nivellement, point géodésique
-  it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, rete geodetica, vertici geodetici
-  nl: peilmerk, meetbouten, grondslagpunten
-  pl: osnowa geodezyjna, reper
-  see: surveying
+  it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, vertici geodetici
+  nl: peilmerk, grondslagpunten
+  pl: reper
+  see: surveying, geodetic network
+
+geodetic network:
+  de: Festpunktfeld
+  en: geodetic network
+  es: red geodésica
+  fr: réseau géodésique
+  it: rete geodetica
+  nl: geodetisch net
+  pl: osnowa geodezyjna
+  see: survey marker
 
 boundary stone:
   de: Grenzstein
@@ -452,8 +474,9 @@ piezometer:
   es: piezómetro
   fr: piézomètre
   it: piezometro
-  nl: peilbuis
+  nl: peilbuis, peilput
   pl: piezometr
+  see: water well
 
 tide gauge:
   de: Küstenpegel
@@ -520,13 +543,24 @@ chalk:
   pl: kreda pisząca
 
 rock salt:
-  de: Steinsalz, Salzbergwerk
-  en: rock salt, salt mine
-  es: sal gema, mina de sal
-  fr: sel gemme, mine de sel
+  de: Steinsalz
+  en: rock salt
+  es: sal gema
+  fr: sel gemme
   it: salgemma
-  nl: steenzout, zoutwinning
-  pl: sól kamienna, kopalnia soli
+  nl: steenzout
+  pl: sól kamienna
+  see: salt mine
+
+salt mine:
+  de: Salzbergwerk
+  en: salt mine
+  es: mina de sal
+  fr: mine de sel
+  it: miniera di sale
+  nl: zoutmijn, zoutwinning
+  pl: kopalnia soli
+  see: rock salt
 
 salt pan:
   de: Salzgarten
@@ -580,7 +614,7 @@ moraine:
   es: morrena
   fr: moraine
   it: morena
-  nl: morene, stuwwal
+  nl: morene
   pl: morena
 
 erratic boulder:
@@ -638,7 +672,7 @@ debris flow:
   pl: spływ gruzowy
 
 geotechnics:
-  de: Geotechnik, Baugrund
+  de: Geotechnik
   en: geotechnics, geotechnical
   es: geotecnia, geotécnico
   fr: géotechnique

@@ -5,7 +5,7 @@ outpatient clinic:
   en: outpatient clinic, polyclinic
   es: ambulatorio, policlínica, consultas externas, consultorios
   fr: polyclinique, consultations externes
-  it: ambulatorio, poliambulatorio, ambulatoriali
+  it: ambulatorio, poliambulatorio
   nl: polikliniek, polykliniek
   pl: poliklinika, ambulatorium, poradnie specjalistyczne
   see: health centre
@@ -21,13 +21,13 @@ out-of-hours doctor:
   see: general practitioner
 
 adult day care:
-  de: Tagespflege, Tagesstätte
+  de: Tagespflege
   en: adult day care
   es: centro de día
   fr: accueil de jour
   it: centro diurno, centri diurni
   nl: dagverzorging, dagverzorgingscentrum, dagopvang ouderen, dagverzorgingscentra, dagbesteding
-  pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu, środowiskowy dom samopomocy, środowiskowe domy samopomocy
+  pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu
   see: nursing care
 
 respite care:
@@ -51,44 +51,68 @@ assisted living:
   see: nursing home
 
 youth welfare:
-  de: Jugendhilfe, Jugendamt
+  de: Jugendhilfe
   en: youth welfare
-  es: protección de menores
   fr: aide à la jeunesse, aide sociale à l'enfance
-  it: tutela minori
   nl: jeugdzorg, jeugdhulp
-  pl: piecza zastępcza
-  see: child protection
+  pl: pomoc dla młodzieży
+  see: child protection, youth welfare office, foster care
+
+youth welfare office:
+  de: Jugendamt
+  en: youth welfare office
+  fr: service de l'enfance
+  see: youth welfare
 
 youth work:
-  de: Jugendarbeit, Jugendverband
+  de: Jugendarbeit
   en: youth work
-  es: asociaciones juveniles
+  es: trabajo con jóvenes
   fr: animation jeunesse
+  it: animazione giovanile
+  nl: jeugdwerk, jeugdwerking
+  pl: praca z młodzieżą
+  see: youth centre, youth organisation, youth policy
+
+youth policy:
+  de: Jugendpolitik
+  en: youth policy
+  es: política de juventud
+  fr: politique de la jeunesse
   it: politiche giovanili
-  nl: jeugdwerk, jeugdwerking, jeugdbeweging
-  pl: praca z młodzieżą, organizacje młodzieżowe
-  see: youth centre
+  nl: jeugdbeleid
+  pl: polityka młodzieżowa
+  see: youth work
 
 welfare office:
-  de: Sozialamt, Sozialzentrum, Sozialberatung
+  de: Sozialamt, Sozialzentrum
   en: welfare office
   es: centro de servicios sociales
   fr: centre d'action sociale, CCAS, CPAS
   it: segretariato sociale, sportello sociale
-  nl: OCMW, sociaal centrum, welzijnsbureau, welzijnswerk, sociaal huis, sociale huizen
+  nl: OCMW, sociaal centrum, welzijnsbureau, sociaal huis, sociale huizen
   pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS, ośrodki pomocy społecznej
   see: social services
 
 family centre:
-  de: Familienzentrum, Familienberatung, Familienzentren, Familienberatungsstellen
+  de: Familienzentrum, Familienzentren
   en: family centre
   es: centro de atención familiar, centros de familia, centro de apoyo a la familia
   fr: maison des familles
-  it: consultorio, consultori, centro per le famiglie, consultori familiari
+  it: centro per le famiglie
   nl: Huis van het Kind, Huizen van het Kind, Centrum voor Jeugd en Gezin
-  pl: poradnia rodzinna, centra rodziny, centrum rodziny
-  see: counselling, family
+  pl: centra rodziny, centrum rodziny
+  see: counselling, family, family counselling
+
+family counselling:
+  de: Familienberatung, Familienberatungsstellen
+  en: family counselling
+  es: orientación familiar
+  fr: conseil familial
+  it: consultorio, consultori, consultori familiari
+  nl: gezinsbegeleiding
+  pl: poradnia rodzinna
+  see: family centre
 
 soup kitchen:
   de: Suppenküche
@@ -96,42 +120,78 @@ soup kitchen:
   es: comedor social
   fr: soupe populaire
   it: mensa sociale, mense per poveri, mense sociali
-  nl: sociaal restaurant, sociale restaurants
   pl: jadłodajnia
   see: food bank
 
 drug addict:
-  de: Drogenabhängige, Drogensucht, Drogen
+  de: Drogenabhängige, Drogensucht
   en: drug addict, drug addiction
-  es: drogodependencia, toxicomanía, drogadicción, drogas, drogadictos, toxicómanos
+  es: drogodependencia, toxicomanía, drogadicción, drogadictos, toxicómanos
   fr: toxicomanie
   it: tossicodipendenti, tossicodipendenza
-  nl: drugsverslaving, drugsgebruik
-  pl: narkomania, narkomani, narkotyki
-  see: addiction
+  nl: drugsverslaving
+  pl: narkomania, narkomani
+  see: addiction, illegal drugs, drug use
+
+illegal drugs:
+  de: Drogen, Rauschgift
+  en: illegal drugs, narcotics
+  es: drogas
+  fr: drogues, stupéfiants
+  it: droghe, stupefacenti
+  nl: drugs
+  pl: narkotyki
+  see: drug addict
+
+drug use:
+  de: Drogenkonsum
+  en: drug use
+  es: consumo de drogas
+  fr: usage de drogues
+  it: consumo di droga
+  nl: drugsgebruik
+  pl: używanie narkotyków
+  see: drug addict
 
 face mask:
-  de: Maskenpflicht, Mundschutz, Schutzmaske
+  de: Mundschutz, Schutzmaske
   en: face mask
   es: mascarilla
-  fr: port du masque
+  fr: masque de protection
   it: mascherine
-  nl: mondmasker, mondmaskerplicht, mondkapje
+  nl: mondmasker, mondkapje
   pl: maseczka, maseczki
-  see: protective equipment
+  see: protective equipment, mask mandate
+
+mask mandate:
+  de: Maskenpflicht
+  en: mask mandate
+  es: mascarilla obligatoria
+  fr: port du masque
+  it: obbligo di mascherina
+  nl: mondmaskerplicht
+  pl: obowiązek noszenia maseczek
+  see: face mask
 
 health services provided:
   de: Gesundheitsleistungen, medizinische Leistungen
   en: health services provided
   es: prestaciones sanitarias
   fr: actes médicaux
-  it: prestazioni sanitarie, prestazioni specialistiche, specialistica ambulatoriale
+  it: prestazioni sanitarie
   nl: zorgprestaties
   pl: świadczenia zdrowotne, świadczenia medyczne
-  see: health care
+  see: health care, specialist outpatient care
+
+specialist outpatient care:
+  de: ambulante fachärztliche Versorgung
+  en: specialist outpatient care
+  it: prestazioni specialistiche, specialistica ambulatoriale
+  pl: ambulatoryjna opieka specjalistyczna
+  see: health services provided
 
 medical equipment:
-  de: medizinische Geräte, Großgeräte
+  de: medizinische Geräte
   en: medical equipment
   es: equipamiento sanitario, equipos médicos
   fr: équipement médical
@@ -143,11 +203,11 @@ medical equipment:
 health authority:
   de: Gesundheitsamt, Gesundheitsbehörde
   en: health authority
-  es: área de salud, autoridad sanitaria
+  es: autoridad sanitaria
   fr: agence régionale de santé
   it: azienda sanitaria, aziende sanitarie, ASL, AUSL, ULSS
   nl: GGD
-  see: public health
+  see: public health, health district
 
 sports medicine:
   de: Sportmedizin
@@ -170,14 +230,24 @@ avoidable mortality:
   see: cause of death
 
 visually impaired:
-  de: Blinde, Sehbehinderte
-  en: visually impaired, blind people
-  es: ciegos, invidentes, discapacidad visual
-  fr: malvoyants, aveugles
-  it: non vedenti, ipovedenti, ciechi
-  nl: blinden, slechtzienden
-  pl: niewidomi, niewidomych, niedowidzący
-  see: disability
+  de: Sehbehinderte
+  en: visually impaired
+  es: discapacidad visual
+  fr: malvoyants
+  it: ipovedenti
+  nl: slechtzienden
+  pl: niedowidzący
+  see: disability, blind people
+
+blind people:
+  de: Blinde
+  en: blind people
+  es: ciegos, invidentes
+  fr: aveugles
+  it: non vedenti, ciechi
+  nl: blinden
+  pl: niewidomi, niewidomych
+  see: visually impaired
 
 tactile paving:
   de: Blindenleitsystem, Blindenleitlinie, Leitstreifen

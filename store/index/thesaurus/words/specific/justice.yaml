@@ -47,12 +47,11 @@ invalid votes:
   pl: głosy nieważne
 
 abstention:
-  de: Stimmenthaltung, Nichtwähler
+  de: Nichtwähler
   en: abstention
   es: abstención
   fr: abstention
   it: astensione
-  nl: stemonthouding
   pl: absencja wyborcza
 
 preference votes:
@@ -60,9 +59,10 @@ preference votes:
   en: preference votes
   es: voto preferente, votos por candidato
   fr: votes préférentiels
+  it: preferenze, voti ai candidati, voti di preferenza
+  nl: naamstemmen, voorkeurstemmen
   pl: głosy preferencyjne, głosy na kandydatów
-  it: preferenze, voti ai candidati
-  nl: naamstemmen
+  see: election candidate
 
 distribution of seats:
   de: Sitzverteilung
@@ -219,12 +219,20 @@ volunteer fire brigade:
 
 robbery:
   de: Raubüberfall, Raub, Raubdelikt
-  en: robbery, mugging
+  en: robbery
   es: atraco, robo con violencia
   fr: braquage
   it: rapina
-  nl: beroving, overval, straatroof
+  nl: beroving, overval
   pl: rozbój
+  see: mugging
+
+mugging:
+  de: Straßenraub
+  en: mugging
+  es: atraco callejero
+  nl: straatroof
+  see: robbery
 
 pickpocketing:
   de: Taschendiebstahl
@@ -254,13 +262,24 @@ bodily harm:
   pl: uszkodzenie ciała
 
 sexual assault:
-  de: Vergewaltigung, sexuelle Gewalt, Sexualdelikt
-  en: sexual assault, sexual violence, ?rape
+  de: sexuelle Gewalt, Sexualdelikt
+  en: sexual assault, sexual violence
   es: agresión sexual, violencia sexual
   fr: agression sexuelle, violences sexuelles
-  it: violenza sessuale, stupro
-  nl: verkrachting, seksueel geweld, zedendelict, aanranding
-  pl: zgwałcenie, przemoc seksualna, gwałt
+  it: violenza sessuale
+  nl: seksueel geweld, zedendelict, aanranding
+  pl: przemoc seksualna
+  see: rape
+
+rape:
+  de: Vergewaltigung
+  en: ?rape
+  es: violación sexual
+  fr: viol
+  it: stupro
+  nl: verkrachting
+  pl: zgwałcenie, gwałt
+  see: sexual assault
 
 sexual harassment:
   de: sexuelle Belästigung
@@ -300,7 +319,7 @@ kidnapping:
 
 extortion:
   de: Erpressung
-  en: extortion, blackmail
+  en: extortion
   es: extorsión
   fr: extorsion
   it: estorsione
@@ -434,11 +453,14 @@ feeling of safety:
   pl: poczucie bezpieczeństwa
 
 eligible voters:
-  en: eligible voters
-  es: personas con derecho a voto
+  de: Wahlberechtigte
+  en: eligible voters, electorate
+  es: personas con derecho a voto, electores
   fr: électeurs inscrits
-  it: aventi diritto al voto
-  pl: uprawnieni do głosowania
+  it: aventi diritto al voto, elettori, corpo elettorale
+  nl: kiesgerechtigden
+  pl: uprawnieni do głosowania, wyborcy
+  see: electoral roll
 
 valid votes:
   de: gültige Stimmen
@@ -490,7 +512,7 @@ election poster:
   en: election poster
   es: cartel electoral
   fr: affichage électoral
-  it: manifesto elettorale, propaganda elettorale, tabelloni elettorali
+  it: manifesto elettorale, tabelloni elettorali
   nl: verkiezingsaffiche, verkiezingsborden, aanplakborden
   pl: plakat wyborczy
 
@@ -504,13 +526,24 @@ head of state:
   pl: głowa państwa
 
 monarchy:
-  de: Monarchie, Königshaus
-  en: monarchy, royal family
+  de: Monarchie
+  en: monarchy
   es: monarquía
   fr: monarchie
   it: monarchia
-  nl: monarchie, koningshuis
+  nl: monarchie
   pl: monarchia
+  see: royal family
+
+royal family:
+  de: Königshaus
+  en: royal family
+  es: casa real
+  fr: famille royale
+  it: famiglia reale
+  nl: koningshuis
+  pl: rodzina królewska
+  see: monarchy
 
 regional parliament:
   de: Landtag
@@ -572,8 +605,9 @@ bureaucracy:
   es: burocracia
   fr: bureaucratie
   it: burocrazia
-  nl: bureaucratie
+  nl: bureaucratie, regeldruk
   pl: biurokracja
+  see: administrative simplification
 
 disciplinary proceedings:
   de: Disziplinarverfahren
@@ -612,13 +646,22 @@ drug offence:
   pl: przestępstwa narkotykowe
 
 restraining order:
-  de: Kontaktverbot, Platzverweise
+  de: Kontaktverbot
   en: restraining order
   es: orden de alejamiento
   fr: ordonnance de protection
-  it: divieto di avvicinamento, daspo
-  nl: contactverbod, gebiedsverbod
+  it: divieto di avvicinamento
+  nl: contactverbod
   pl: zakaz zbliżania
+  see: exclusion order
+
+exclusion order:
+  de: Platzverweise
+  en: exclusion order
+  fr: interdiction de paraître
+  it: daspo
+  nl: gebiedsverbod
+  see: restraining order
 
 community service order:
   de: gemeinnützige Arbeit
@@ -639,13 +682,24 @@ death penalty:
   pl: kara śmierci
 
 amnesty:
-  de: Amnestie, Begnadigung
+  de: Amnestie
   en: amnesty
-  es: amnistía, indulto
+  es: amnistía
   fr: amnistie
-  it: amnistia, indulto
+  it: amnistia
   nl: amnestie
-  pl: amnestia, ułaskawienie
+  pl: amnestia
+  see: pardon
+
+pardon:
+  de: Begnadigung
+  en: pardon
+  es: indulto
+  fr: grâce présidentielle
+  it: indulto
+  nl: gratieverlening
+  pl: ułaskawienie
+  see: amnesty
 
 torture:
   de: Folter

@@ -21,14 +21,24 @@ built-up area:
   see: building footprint
 
 high-rise building:
-  de: Hochhaus, Hochhäuser, Wolkenkratzer
+  de: Hochhaus, Hochhäuser
   en: high-rise building
-  es: rascacielos, edificios en altura
-  fr: gratte-ciel
-  it: grattacielo
+  es: edificios en altura
+  fr: immeuble de grande hauteur
+  it: edificio alto
   nl: hoogbouw
   pl: wieżowiec, wysokościowiec
-  see: building height
+  see: building height, skyscraper
+
+skyscraper:
+  de: Wolkenkratzer
+  en: skyscraper
+  es: rascacielos
+  fr: gratte-ciel
+  it: grattacielo
+  nl: wolkenkrabber
+  pl: drapacz chmur
+  see: high-rise building
 
 historic centre:
   de: Altstadt
@@ -41,14 +51,24 @@ historic centre:
   see: city district
 
 administrative boundary:
-  de: Verwaltungsgrenze, Gemeindegrenze, Stadtgrenze
+  de: Verwaltungsgrenze
   en: administrative boundary
-  es: límites administrativos, límites municipales, término municipal
-  fr: limites administratives, limites communales
-  it: limiti amministrativi, confini comunali, confini amministrativi
-  nl: gemeentegrens, bestuurlijke grenzen, stadsgrens, gemeentegrenzen
-  pl: granice administracyjne, granice gmin, granice miasta
-  see: boundary
+  es: límites administrativos
+  fr: limites administratives
+  it: limiti amministrativi, confini amministrativi
+  nl: bestuurlijke grenzen
+  pl: granice administracyjne
+  see: boundary, municipal boundary
+
+municipal boundary:
+  de: Gemeindegrenze, Stadtgrenze
+  en: municipal boundary, city limits
+  es: límites municipales, término municipal
+  fr: limites communales
+  it: confini comunali
+  nl: gemeentegrens, stadsgrens, gemeentegrenzen
+  pl: granice gmin, granice miasta
+  see: administrative boundary
 
 cadastral map:
   de: Katasterkarte, Liegenschaftskarte
@@ -67,7 +87,7 @@ landscape plan:
   fr: plan de paysage
   it: piano paesaggistico, piano territoriale paesistico, PTPR
   nl: landschapsplan
-  pl: plan krajobrazowy, audyt krajobrazowy
+  pl: plan krajobrazowy
   see: landscape, spatial planning
 
 right of first refusal:
@@ -81,7 +101,7 @@ right of first refusal:
   see: real estate
 
 easement:
-  de: Dienstbarkeit, Wegerecht
+  de: Dienstbarkeit
   en: easement
   es: servidumbre
   fr: servitude
@@ -93,27 +113,27 @@ easement:
 brownfield:
   de: Brachfläche, Industriebrache
   en: brownfield
-  es: solares vacíos, terrenos abandonados
+  es: terrenos abandonados
   fr: friche
   it: aree dismesse, siti dismessi
-  nl: braakliggend terrein, brownfield
+  nl: brownfield
   pl: tereny poprzemysłowe
-  see: contaminated site, vacant property
+  see: contaminated site, vacant property, undeveloped land
 
 derelict building:
   de: Schrottimmobilie, verwahrloste Gebäude, baufällig
   en: derelict building
-  es: edificios en ruina, infravivienda
-  fr: immeuble insalubre
+  es: edificios en ruina
+  fr: immeuble délabré
   it: edifici degradati, edifici abbandonati
   nl: verwaarloosde, krot, verkrotting
   pl: zaniedbane budynki, rudera
-  see: vacant property
+  see: vacant property, unfit housing
 
 illegal building:
   de: Schwarzbau, Schwarzbauten, Bauverstoß, Bauverstöße, illegale Bauten
   en: illegal building
-  es: construcción ilegal, disciplina urbanística, obras ilegales, construcciones ilegales, infracciones urbanísticas
+  es: construcción ilegal, obras ilegales, construcciones ilegales, infracciones urbanísticas
   fr: construction illégale
   it: abusi edilizi, abusivismo, abuso edilizio, opere abusive, violazioni edilizie
   nl: bouwovertreding, bouwmisdrijf, stedenbouwkundige inbreuk, illegale bouw

@@ -27,7 +27,7 @@ youth centre:
   fr: maison des jeunes
   it: centro giovanile
   nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
-  pl: klub młodzieżowy, świetlica
+  pl: klub młodzieżowy
   see: young people
 
 place of worship:
@@ -41,14 +41,24 @@ place of worship:
   see: religion
 
 church:
-  de: Kirche, Pfarrei, Kirchengemeinde, Kirchengemeinden
-  en: church, parish
-  es: iglesia, parroquia
-  fr: église, paroisse
-  it: chiesa, chiese, parrocchia, parrocchie
-  nl: kerk, parochie
-  pl: kościół, kościoły, parafia
-  see: religion
+  de: Kirche
+  en: church
+  es: iglesia
+  fr: église
+  it: chiesa, chiese
+  nl: kerk
+  pl: kościół, kościoły
+  see: religion, parish
+
+parish:
+  de: Pfarrei, Kirchengemeinde, Kirchengemeinden
+  en: parish
+  es: parroquia
+  fr: paroisse
+  it: parrocchia, parrocchie
+  nl: parochie
+  pl: parafia
+  see: church
 
 mosque:
   de: Moschee
@@ -65,30 +75,30 @@ concert hall:
   en: concert hall
   es: sala de conciertos, auditorio
   fr: salle de concert
-  it: sala concerti, auditorium
+  it: sala concerti
   nl: concertzaal
   pl: sala koncertowa, filharmonia
   see: concert, music
 
 funfair:
-  de: Kirmes, Jahrmarkt, Volksfest, Rummel
+  de: Kirmes, Jahrmarkt, Rummel
   en: funfair
-  es: feria de atracciones, casetas de feria
+  es: feria de atracciones
   fr: fête foraine
   it: luna park
   nl: kermis, foor
-  pl: wesołe miasteczko, jarmarki, jarmark
+  pl: wesołe miasteczko
   see: festival
 
 street market:
   de: Wochenmarkt, Wochenmärkte, Straßenmarkt, Markttage
-  en: street market, weekly market, farmers' market
+  en: street market, weekly market
   es: mercadillo, mercado semanal, días de mercado
   fr: marché hebdomadaire, marché de plein air
   it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali, mercati su aree pubbliche, mercati comunali
-  nl: weekmarkt, openbare markt, ambulante handel, marktdagen, warenmarkt
+  nl: weekmarkt, openbare markt, marktdagen, warenmarkt
   pl: targowisko, bazar, dni targowe
-  see: market
+  see: market, producers' market, street vendor
 
 bakery:
   de: Bäckerei, Bäcker
@@ -111,13 +121,13 @@ butcher:
   see: meat, shop
 
 pub:
-  de: Kneipe, Café, Cafés, Kneipen
-  en: pub, café
-  es: cafetería, bares
-  fr: café, bistrot
-  it: caffetteria, bar
+  de: Kneipe, Kneipen
+  en: pub
+  es: bares
+  fr: bistrot
+  it: bar
   nl: café, cafés, kroeg
-  pl: kawiarnia, pub, knajpa, knajpy
+  pl: pub, knajpa, knajpy
   see: restaurant, nightlife
 
 shopping street:
@@ -151,14 +161,20 @@ play equipment:
   see: playground
 
 sports ground:
-  de: Sportplatz, Sportplätze, Bolzplatz
+  de: Sportplatz, Sportplätze
   en: sports ground, playing field
   es: campo de deportes, pista deportiva, cancha
   fr: terrain de sport
   it: campo sportivo, campi sportivi, campi da gioco, campetti
-  nl: sportterrein, sportveld, buurtsport, buurtsportterrein, trapveld, trapveldjes, sportveldjes
-  pl: boisko, boiska, orlik
-  see: sports facility
+  nl: sportterrein, sportveld, buurtsportterrein, sportveldjes
+  pl: boisko, boiska
+  see: sports facility, kickabout area
+
+kickabout area:
+  de: Bolzplatz
+  en: kickabout area
+  nl: trapveld, trapveldjes
+  see: sports ground
 
 stadium:
   de: Stadion, Stadien
@@ -171,24 +187,53 @@ stadium:
   see: sports facility
 
 outdoor gym:
-  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours, Calisthenics, Fitnessgeräte, Trimmgeräte
-  en: outdoor gym, fitness trail
-  es: circuito biosaludable, calistenia, aparatos biosaludables, biosaludables, circuitos biosaludables
+  de: Outdoor-Fitness, Trimmgeräte
+  en: outdoor gym
+  es: circuito biosaludable, aparatos biosaludables, biosaludables, circuitos biosaludables
+  fr: aire de fitness
+  it: palestra all'aperto, aree fitness
+  nl: buitenfitness, fitnesstoestellen
+  pl: siłownia plenerowa, siłownia zewnętrzna
+  see: gym, fitness trail, calisthenics
+
+calisthenics:
+  de: Calisthenics
+  en: calisthenics
+  es: calistenia
+  fr: callisthénie
+  it: calisthenics
+  nl: calisthenics
+  pl: kalistenika
+  see: outdoor gym
+
+fitness trail:
+  de: Trimm-dich-Pfad, Fitnessparcours
+  en: fitness trail
   fr: parcours de santé
-  it: percorso vita, palestra all'aperto, aree fitness
-  nl: trimpiste, fitometer, buitenfitness, fitnesstoestellen
-  pl: siłownia plenerowa, siłownia zewnętrzna, ścieżka zdrowia
-  see: gym
+  it: percorso vita
+  nl: trimpiste, fitometer
+  pl: ścieżka zdrowia
+  see: outdoor gym
 
 running route:
-  de: Laufstrecke, Joggingstrecke, Laufbahn
-  en: running route, running track
-  es: circuito de running, pista de atletismo
+  de: Laufstrecke, Joggingstrecke
+  en: running route
+  es: circuito de running
   fr: parcours de course
-  it: pista di atletica, percorsi running
-  nl: loopparcours, looproute, looppiste, loopfaciliteiten
-  pl: trasa biegowa, bieżnia, ścieżki biegowe, trasy biegowe
-  see: running
+  it: percorsi running
+  nl: loopparcours, looproute, looppiste
+  pl: trasa biegowa, ścieżki biegowe, trasy biegowe
+  see: running, running track
+
+running track:
+  de: Laufbahn
+  en: running track, athletics track
+  es: pista de atletismo
+  fr: piste d'athlétisme
+  it: pista di atletica
+  nl: atletiekbaan
+  pl: bieżnia
+  see: running route
 
 ice rink:
   de: Eisbahn, Eishalle
@@ -236,19 +281,29 @@ picnic area:
   es: merendero, área de picnic
   fr: aire de pique-nique
   it: area picnic
-  nl: picknickplaats, picknicktafel, picknickbank
+  nl: picknickplaats
   pl: miejsce piknikowe
-  see: barbecue area
+  see: barbecue area, picnic table
 
 viewpoint:
-  de: Aussichtspunkt, Aussichtsturm
+  de: Aussichtspunkt
   en: viewpoint
   es: mirador
   fr: belvédère
   it: punto panoramico, belvedere
-  nl: uitkijkpunt, uitkijktoren
+  nl: uitkijkpunt
   pl: punkt widokowy
-  see: sights
+  see: sights, observation tower
+
+observation tower:
+  de: Aussichtsturm
+  en: observation tower
+  es: torre mirador
+  fr: tour d'observation
+  it: torre panoramica
+  nl: uitkijktoren
+  pl: wieża widokowa
+  see: viewpoint
 
 mountain hut:
   de: Berghütte
@@ -275,10 +330,10 @@ guest house:
   en: guest house, bed and breakfast
   es: casa de huéspedes, hostal
   fr: chambre d'hôtes
-  it: affittacamere, extra alberghiere, bed and breakfast
+  it: affittacamere, bed and breakfast
   nl: gastenkamer, bed and breakfast
   pl: pensjonat, pokoje gościnne, kwatery prywatne
-  see: hotel
+  see: hotel, tourist accommodation
 
 tourist arrivals:
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
@@ -291,24 +346,44 @@ tourist arrivals:
   see: overnight stays
 
 cultural centre:
-  de: Kulturzentrum, Kulturzentren, Kulturhaus, Kulturstätten
+  de: Kulturzentrum, Kulturzentren, Kulturhaus
   en: cultural centre
   es: centro cultural, casa de cultura
   fr: centre culturel
-  it: centro culturale, luoghi della cultura
-  nl: cultuurcentrum, cultuurlocatie, cultureel centrum
-  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury, instytucje kultury
-  see: community centre
+  it: centro culturale
+  nl: cultuurcentrum, cultureel centrum
+  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury
+  see: community centre, cultural venue
+
+cultural venue:
+  de: Kulturstätten, Kultureinrichtung
+  en: cultural venue, cultural institution
+  es: equipamientos culturales
+  fr: équipement culturel
+  it: luoghi della cultura
+  nl: cultuurlocatie
+  pl: instytucje kultury
+  see: cultural centre
 
 party venue:
-  de: Festsaal, Partyraum, Veranstaltungsraum, Veranstaltungsort, Festsäle
+  de: Festsaal, Partyraum, Festsäle
   en: party venue, function room
-  es: sala de fiestas, salón de actos, espacios para eventos
+  es: sala de fiestas
   fr: salle des fêtes
-  it: luoghi per eventi, sala feste
+  it: sala feste
   nl: feestzaal, feestruimte, fuifruimte, fuifzaal
   pl: sala bankietowa, sala imprezowa
-  see: hall hire, meeting room
+  see: hall hire, meeting room, event venue
+
+event venue:
+  de: Veranstaltungsort, Veranstaltungsraum, Stadthalle
+  en: event venue
+  es: espacios para eventos, salón de actos
+  fr: lieu événementiel
+  it: luoghi per eventi
+  nl: evenementenzaal, evenementenhal
+  pl: miejsce wydarzeń
+  see: party venue, convention centre
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -316,59 +391,109 @@ rehearsal room:
   es: sala de ensayo, local de ensayo
   fr: salle de répétition
   it: sala prove
-  nl: repetitieruimte, repetitie
+  nl: repetitieruimte
   pl: sala prób
   see: music
 
 sculpture:
-  de: Skulptur, Statue, Standbild
-  en: sculpture, statue
-  es: escultura, estatua
-  fr: sculpture, statue
-  it: scultura, statua
-  nl: standbeeld, beeldhouwwerk, sculptuur
-  pl: rzeźba, posąg
+  de: Skulptur
+  en: sculpture
+  es: escultura
+  fr: sculpture
+  it: scultura
+  nl: beeldhouwwerk, sculptuur
+  pl: rzeźba
   see: public art
 
 war memorial:
-  de: Gedenkstätte, Gedenktafel, Kriegerdenkmal, Mahnmal, Gedenktafeln
-  en: war memorial, commemorative plaque
-  es: placa conmemorativa, ?memorial
-  fr: monument aux morts, plaque commémorative
-  it: monumento ai caduti, ?lapidi
-  nl: oorlogsmonument, gedenkplaat, gedenkteken
-  pl: miejsce pamięci, tablica pamiątkowa
-  see: monument
+  de: Kriegerdenkmal
+  en: war memorial
+  es: monumento a los caídos
+  fr: monument aux morts
+  it: monumento ai caduti
+  nl: oorlogsmonument
+  pl: pomnik poległych
+  see: monument, commemorative plaque, memorial site
+
+commemorative plaque:
+  de: Gedenktafel, Gedenktafeln
+  en: commemorative plaque
+  es: placa conmemorativa
+  fr: plaque commémorative
+  it: ?lapidi
+  nl: gedenkplaat
+  pl: tablica pamiątkowa
+  see: war memorial
+
+memorial site:
+  de: Gedenkstätte, Mahnmal
+  en: memorial site, memorial
+  es: ?memorial
+  fr: mémorial
+  it: memoriale
+  nl: gedenkteken
+  pl: miejsce pamięci
+  see: war memorial
 
 historic house:
-  de: historische Häuser, historische Gebäude, Herrenhaus
+  de: historische Häuser, historische Gebäude
   en: historic house
-  es: edificios históricos, casa señorial
+  es: edificios históricos
   fr: demeure historique
-  it: dimore storiche, ville storiche, edifici storici
-  nl: historische huizen, herenhuis, bouwkundig erfgoed
+  it: dimore storiche, edifici storici
+  nl: historische huizen
   pl: zabytkowe budynki
-  see: monument
+  see: monument, manor house
 
 windmill:
-  de: Windmühle, Wassermühle, Mühle
-  en: windmill, watermill
+  de: Windmühle
+  en: windmill
+  es: molino de viento
+  fr: moulin à vent
+  it: mulino a vento
+  nl: ?windmolen
+  pl: ?wiatrak
+  see: monument, watermill, mill
+
+watermill:
+  de: Wassermühle
+  en: watermill
+  es: molino de agua
+  fr: moulin à eau
+  it: mulino ad acqua
+  nl: watermolen
+  pl: młyn wodny
+  see: windmill
+
+mill:
+  de: Mühle
+  en: mill
   es: molino
   fr: moulin
   it: mulino
-  nl: watermolen, molen
+  nl: molen
   pl: młyn
-  see: monument
+  see: windmill
 
 city wall:
-  de: Stadtmauer, Festung
-  en: city wall, fortification
-  es: muralla, fortificación
-  fr: remparts, fortification
-  it: ?mura, fortificazioni
-  nl: stadsmuur, vesting
-  pl: mury miejskie, fortyfikacje, twierdza
-  see: castle
+  de: Stadtmauer
+  en: city wall
+  es: muralla
+  fr: remparts
+  it: ?mura
+  nl: stadsmuur
+  pl: mury miejskie
+  see: castle, fortification
+
+fortification:
+  de: Festung
+  en: fortification, fortress
+  es: fortificación
+  fr: fortification
+  it: fortificazioni
+  nl: vesting
+  pl: fortyfikacje, twierdza
+  see: city wall
 
 monastery:
   de: Kloster, Abtei, Klöster
@@ -397,8 +522,8 @@ chapel:
   fr: chapelle
   it: cappella
   nl: kapel
-  pl: kaplica, kapliczka
-  see: church
+  pl: kaplica
+  see: church, wayside cross
 
 circus:
   de: Zirkus
@@ -450,11 +575,19 @@ toy library:
   see: toy
 
 petting zoo:
-  de: Streichelzoo, Kinderbauernhof, Lehrbauernhof, Lehrbauernhöfe
+  de: Streichelzoo, Kinderbauernhof
   en: petting zoo, city farm
+  fr: mini-ferme
+  nl: kinderboerderij
+  pl: mini zoo
+  see: zoo, educational farm
+
+educational farm:
+  de: Lehrbauernhof, Lehrbauernhöfe
+  en: educational farm
   es: granja escuela
   fr: ferme pédagogique
   it: fattoria didattica, fattorie didattiche
-  nl: kinderboerderij
-  pl: mini zoo, zagroda edukacyjna
-  see: zoo
+  nl: educatieve boerderij
+  pl: zagroda edukacyjna
+  see: petting zoo

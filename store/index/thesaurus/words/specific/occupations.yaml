@@ -71,7 +71,7 @@ annual leave:
   fr: congés payés
   it: ferie retribuite
   nl: vakantiedagen
-  pl: urlop wypoczynkowy, urlopy
+  pl: urlop wypoczynkowy
 
 length of service:
   de: Dienstalter, Betriebszugehörigkeit
@@ -110,13 +110,14 @@ staffing plan:
   pl: plan etatów, etaty, etaty w urzędzie
 
 pay scale:
-  de: Gehaltstabelle, Entgeltgruppe
+  de: Gehaltstabelle
   en: pay scale
-  es: tabla salarial
-  fr: grille salariale
-  it: tabella stipendiale
-  nl: salarisschaal
+  es: tabla salarial, tablas salariales
+  fr: grille salariale, grille indiciaire
+  it: tabella stipendiale, stipendi tabellari
+  nl: salarisschaal, weddeschaal
   pl: tabela wynagrodzeń
+  see: pay grade
 
 severance pay:
   de: Abfindung
@@ -396,6 +397,8 @@ mass redundancy:
   fr: licenciement collectif
   it: licenziamento collettivo
   nl: collectief ontslag
+  pl: zwolnienia grupowe
+  see: dismissal
 
 wage subsidy:
   de: Lohnkostenzuschuss
@@ -425,13 +428,24 @@ child labour:
   pl: praca dzieci
 
 housework:
-  de: unbezahlte Arbeit
-  en: housework, unpaid work
+  de: Hausarbeit
+  en: housework
   es: tareas domésticas
   fr: tâches ménagères
   it: lavori domestici
   nl: huishoudelijk werk
   pl: prace domowe
+  see: unpaid work
+
+unpaid work:
+  de: unbezahlte Arbeit
+  en: unpaid work
+  es: trabajo no remunerado
+  fr: travail non rémunéré
+  it: lavoro non retribuito
+  nl: onbetaald werk
+  pl: praca nieodpłatna
+  see: housework
 
 housewife:
   de: Hausfrau
@@ -456,6 +470,6 @@ professional association:
   en: professional association, professional body
   es: colegio profesional
   fr: ordre professionnel
-  it: ordine professionale, albo professionale
+  it: ordine professionale
   nl: beroepsvereniging
   pl: samorząd zawodowy

@@ -1,14 +1,24 @@
 # Population and civil status: narrow subjects of open data portals. See ../../compile.c.
 
 divorce:
-  de: Scheidung, Ehescheidung, Scheidungsrate, Scheidungsquote
+  de: Scheidung, Ehescheidung
   en: divorce
   es: divorcio
   fr: divorce
   it: divorzio, divorzi
   nl: echtscheiding, echtscheidingen
   pl: rozwód, rozwody
-  see: marriage
+  see: marriage, divorce rate
+
+divorce rate:
+  de: Scheidungsrate, Scheidungsquote
+  en: divorce rate
+  es: tasa de divorcios
+  fr: taux de divorce
+  it: tasso di divorzio
+  nl: echtscheidingscijfer
+  pl: współczynnik rozwodów
+  see: divorce
 
 marriages:
   de: Eheschließung, Heirat, Ehe, Ehen, Hochzeiten, Trauungen
@@ -16,9 +26,9 @@ marriages:
   es: matrimonio, bodas
   fr: mariage
   it: matrimonio, matrimoni
-  nl: huwelijk, huwelijksakte
+  nl: huwelijk
   pl: małżeństwo, małżeństw, śluby, zawarte małżeństwa
-  see: wedding, marriage
+  see: wedding, marriage, marriage certificate
 
 surname:
   de: Nachname, Familienname
@@ -31,14 +41,20 @@ surname:
   see: given name
 
 emigrants:
-  de: Auswanderer, Auswanderung, Fortzüge, Wegzüge, Abwanderung, Weggezogene, Fortgezogene, Ausgewanderte
+  de: Auswanderer, Auswanderung, Ausgewanderte
   en: emigrant, emigration
   es: emigrante, emigración
   fr: émigré, émigration
   it: emigrati, emigrazione
   nl: emigrant, emigratie, uitwijking
   pl: emigranci, emigracja
-  see: migration, citizens abroad
+  see: migration, citizens abroad, out-migration
+
+out-migration:
+  de: Fortzüge, Wegzüge, Weggezogene, Fortgezogene, Abwanderung
+  en: out-migration
+  pl: odpływ ludności
+  see: emigrants
 
 nationality:
   de: Nationalität, Staatsangehörigkeit, Staatsbürgerschaft
@@ -75,10 +91,10 @@ civil partnership:
   en: civil partnership, civil union
   es: pareja de hecho
   fr: PACS, union civile
-  it: unione civile, unioni civili, convivenze di fatto, coppie di fatto
+  it: unione civile, unioni civili
   nl: wettelijke samenwoning, geregistreerd partnerschap
   pl: związek partnerski, związki partnerskie, związków partnerskich
-  see: marriage
+  see: marriage, cohabitation
 
 widow:
   de: Witwe, Witwer, verwitwet
@@ -91,11 +107,11 @@ widow:
   see: marriage
 
 single-person household:
-  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, Singles, allein lebend, Einpersonenhaushalte
+  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, allein lebend, Einpersonenhaushalte
   en: single-person household, living alone
   es: hogar unipersonal, viven solas, viven solos, vivir solo
   fr: ménage d'une personne
-  it: famiglie monocomponente, famiglie unipersonali, persone sole, anziani soli, monocomponente, unipersonali
+  it: famiglie monocomponente, famiglie unipersonali, persone sole, monocomponente, unipersonali
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
   pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
   see: household
@@ -103,32 +119,52 @@ single-person household:
 single parent:
   de: Alleinerziehende
   en: single parent, lone parent
-  es: familia monoparental, madres solteras, monoparentales, monomarentales
+  es: familia monoparental, monoparentales
   fr: famille monoparentale
   it: monogenitore, famiglie monogenitoriali, monogenitoriali, monoparentali
   nl: eenoudergezin, alleenstaande ouder
-  pl: samotny rodzic, samotne matki
-  see: family
+  pl: samotny rodzic
+  see: family, single mother
+
+single mother:
+  de: alleinerziehende Mutter
+  en: single mother
+  es: madres solteras, monomarentales
+  fr: mère isolée
+  it: madri sole
+  nl: alleenstaande moeder
+  pl: samotne matki
+  see: single parent
 
 household size:
   de: Haushaltsgröße, Familiengröße
   en: household size
   es: tamaño del hogar
   fr: taille des ménages
-  it: numero componenti, composizione famiglie, famiglie per numero componenti, famiglie per componenti, ampiezza famiglie
+  it: numero componenti, famiglie per numero componenti, famiglie per componenti, ampiezza famiglie
   nl: huishoudgrootte, gezinsgrootte, huishoudensgrootte
   pl: wielkość gospodarstwa domowego
-  see: household
+  see: household, household type
 
 age structure:
-  de: Altersstruktur, Altersgruppe, Altersverteilung, Alterspyramide, Bevölkerungspyramide
-  en: age structure, age group, population pyramid
-  es: pirámide de población, grupo de edad, estructura por edad
-  fr: pyramide des âges, tranche d'âge
-  it: classi di età, classe di età, fasce di età, piramide delle età
-  nl: leeftijdsgroep, leeftijdsklasse, leeftijdsopbouw, bevolkingspiramide
-  pl: struktura wieku, grupa wiekowa, piramida wieku
-  see: age, population
+  de: Altersstruktur, Altersverteilung, Alterspyramide, Bevölkerungspyramide
+  en: age structure, population pyramid
+  es: pirámide de población, estructura por edad
+  fr: pyramide des âges
+  it: piramide delle età, struttura per età
+  nl: leeftijdsopbouw, bevolkingspiramide
+  pl: struktura wieku, piramida wieku
+  see: age, population, age group
+
+age group:
+  de: Altersgruppe
+  en: age group
+  es: grupo de edad
+  fr: tranche d'âge
+  it: classi di età, classe di età, fasce di età
+  nl: leeftijdsgroep, leeftijdsklasse
+  pl: grupa wiekowa
+  see: age structure
 
 population change:
   de: Bevölkerungsentwicklung, Einwohnerentwicklung, Bevölkerungswachstum, Bevölkerungsbewegung
@@ -137,8 +173,8 @@ population change:
   fr: évolution de la population, croissance démographique
   it: andamento demografico, bilancio demografico, trend demografico, movimento anagrafico
   nl: bevolkingsgroei, bevolkingsevolutie, bevolkingsontwikkeling, loop van de bevolking
-  pl: przyrost naturalny, ruch naturalny, zmiany ludności
-  see: population, demography
+  pl: zmiany ludności
+  see: population, demography, natural increase
 
 centenarian:
   de: Hundertjährige
@@ -151,13 +187,13 @@ centenarian:
   see: older people, very old people
 
 citizens abroad:
-  de: Auslandsdeutsche, Bürger im Ausland, Italiener im Ausland, Deutsche im Ausland
+  de: Auslandsdeutsche, Bürger im Ausland, Deutsche im Ausland
   en: citizens abroad, expatriates
-  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero, CERA
+  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero
   fr: résidents à l'étranger, expatriés
-  pl: mieszkający za granicą, Polacy za granicą
   it: iscritti AIRE, italiani all'estero, residenti all'estero
   nl: Belgen in het buitenland, Nederlanders in het buitenland
+  pl: mieszkający za granicą, Polacy za granicą
   see: emigrants
 
 naturalisation:
@@ -181,14 +217,24 @@ residence permit:
   see: visa
 
 change of residence:
-  de: Zuzüge, Wanderungssaldo, Zugezogene
-  en: change of residence, net migration
-  es: cambio de domicilio, variaciones residenciales, saldo migratorio, altas y bajas padrón
+  de: Wohnortwechsel
+  en: change of residence
+  es: cambio de domicilio, variaciones residenciales, altas y bajas padrón
+  fr: changement de résidence
+  it: movimento migratorio, cambi di residenza, iscrizioni e cancellazioni, iscritti e cancellati, flussi migratori
+  nl: verhuisbewegingen, verhuizingen
+  pl: zmiana miejsca zamieszkania
+  see: migration, net migration, new residents, deregistration of residence
+
+net migration:
+  de: Wanderungssaldo
+  en: net migration
+  es: saldo migratorio
   fr: solde migratoire
-  it: movimento migratorio, cambi di residenza, saldo migratorio, iscrizioni e cancellazioni, iscritti e cancellati, flussi migratori
-  nl: verhuisbewegingen, migratiesaldo, verhuizingen
-  pl: saldo migracji, wymeldowania
-  see: migration
+  it: saldo migratorio
+  nl: migratiesaldo
+  pl: saldo migracji
+  see: change of residence
 
 fertility:
   de: ?Fruchtbarkeit, Fertilität, Geburtenziffer
@@ -221,14 +267,34 @@ statistical yearbook:
   see: annual data, statistics
 
 place of birth:
-  de: Herkunftsland, ?Herkunft, Geburtsland, Geburtsort
-  en: place of birth, country of birth
-  es: procedencia, lugar de nacimiento, país de origen
-  fr: pays d'origine, lieu de naissance
-  it: provenienza, luogo di nascita
-  nl: ?herkomst, geboorteland, geboorteplaats
-  pl: kraj pochodzenia, ?pochodzenie, miejsce urodzenia
-  see: certificate of origin, nationality
+  de: Geburtsort
+  en: place of birth
+  es: lugar de nacimiento
+  fr: lieu de naissance
+  it: luogo di nascita
+  nl: geboorteplaats
+  pl: miejsce urodzenia
+  see: certificate of origin, nationality, country of origin, country of birth
+
+country of origin:
+  de: Herkunftsland, ?Herkunft
+  en: country of origin
+  es: procedencia, país de origen
+  fr: pays d'origine
+  it: provenienza
+  nl: ?herkomst
+  pl: kraj pochodzenia, ?pochodzenie
+  see: place of birth
+
+country of birth:
+  de: Geburtsland
+  en: country of birth
+  es: país de nacimiento
+  fr: pays de naissance
+  it: paese di nascita
+  nl: geboorteland
+  pl: kraj urodzenia
+  see: place of birth
 
 adoption of children:
   de: Adoptionen, Adoptivkinder
@@ -241,31 +307,51 @@ adoption of children:
   see: child protection
 
 foundling:
-  de: Findelkind, Waise, Waisenkind
-  en: foundling, orphan
-  es: expósito, huérfano
-  fr: enfant trouvé, orphelin
-  it: trovatelli, orfani
-  nl: vondeling, weeskind
-  pl: podrzutek, sierota
-  see: child protection
+  de: Findelkind
+  en: foundling
+  es: expósito
+  fr: enfant trouvé
+  it: trovatelli
+  nl: vondeling
+  pl: podrzutek
+  see: child protection, orphan
+
+orphan:
+  de: Waise, Waisenkind
+  en: orphan
+  es: huérfano
+  fr: orphelin
+  it: orfani
+  nl: weeskind
+  pl: sierota
+  see: foundling
 
 cremation:
-  de: Krematorium, Einäscherung, Feuerbestattung
-  en: cremation, crematorium
-  es: crematorio, cremación, incineraciones
-  fr: crémation, crématorium
-  it: cremazione, crematorio
-  nl: crematie, crematorium
-  pl: kremacja, krematorium
-  see: cemetery
+  de: Einäscherung, Feuerbestattung
+  en: cremation
+  es: cremación, incineraciones
+  fr: crémation
+  it: cremazione
+  nl: crematie
+  pl: kremacja
+  see: cemetery, crematorium
+
+crematorium:
+  de: Krematorium
+  en: crematorium
+  es: crematorio
+  fr: crématorium
+  it: crematorio
+  nl: crematorium
+  pl: krematorium
+  see: cremation
 
 funeral:
-  de: Bestattung, Beerdigung, Bestatter
+  de: Bestattung, Beerdigung
   en: funeral, burial
-  es: entierro, funeraria, inhumación, tanatorio
-  fr: obsèques, inhumation, pompes funèbres
-  it: funerali, sepoltura, onoranze funebri, inumazioni, tumulazioni
+  es: entierro, inhumación
+  fr: obsèques, inhumation
+  it: funerali, sepoltura, inumazioni
   nl: begrafenis, uitvaart
   pl: pogrzeb, pochówek
-  see: cemetery
+  see: cemetery, mortuary

@@ -4,11 +4,20 @@
 private school:
   de: Privatschule
   en: private school
-  es: colegio privado, centro privado, colegio concertado, centros concertados, enseñanza concertada
+  es: colegio privado, centro privado
   fr: école privée
-  it: scuola privata, scuola paritaria, scuole paritarie, scuole non statali
+  it: scuola privata, scuole non statali
   nl: privéschool, particuliere school
   pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
+  see: charter school
+
+charter school:
+  de: Ersatzschule
+  en: charter school, state-subsidised private school
+  es: colegio concertado, centros concertados, enseñanza concertada
+  fr: école sous contrat
+  it: scuola paritaria, scuole paritarie
+  see: private school
 
 state school:
   de: öffentliche Schule
@@ -65,13 +74,14 @@ head teacher:
   pl: dyrektor szkoły
 
 school leaver:
-  de: Schulabgänger, Schulabschlüsse, Schulabsolventen
+  de: Schulabgänger, Schulabsolventen
   en: school leaver
   es: egresados escolares
   fr: sortants du système scolaire
-  it: studenti diplomati
-  nl: schoolverlater
+  it: studenti diplomati, diplomati
+  nl: schoolverlater, schoolverlaters
   pl: absolwenci szkół
+  see: graduate, dropout
 
 grade repetition:
   de: Klassenwiederholung, Sitzenbleiber, Klassenwiederholer, Wiederholer
@@ -79,7 +89,7 @@ grade repetition:
   es: repetición de curso, alumnos repetidores, alumnado repetidor
   fr: redoublement
   it: ripetenti, ripetenze
-  nl: zittenblijven, zittenblijvers, schoolse vertraging, schoolse achterstand, doubleren
+  nl: zittenblijven, zittenblijvers, schoolse vertraging, doubleren
   pl: drugoroczność, drugoroczni, powtarzanie klasy
 
 truancy:
@@ -218,7 +228,7 @@ entrance exam:
   pl: egzamin wstępny
 
 semester:
-  de: Semester, Wintersemester, Sommersemester
+  de: Semester
   en: semester
   es: semestre, cuatrimestre
   fr: semestre
@@ -236,9 +246,9 @@ academic credits:
   pl: punkty ECTS, ECTS
 
 university rector:
-  de: Rektor, Rektorat
+  de: Rektor
   en: university rector, vice-chancellor
-  es: rectorado, rector, rectora
+  es: rector, rectora
   fr: président d'université
   it: rettore
   nl: rector magnificus
@@ -416,13 +426,22 @@ university library:
   pl: biblioteka uniwersytecka, biblioteka uczelniana, biblioteka akademicka
 
 parents' association:
-  de: Elternverein, Elternbeirat
+  de: Elternverein
   en: parents' association
   es: asociación de padres, AMPA, AMPAS
   fr: parents d'élèves
+  it: associazione genitori
+  nl: oudervereniging
+  see: parents' council
+
+parents' council:
+  de: Elternbeirat
+  en: parents' council
+  fr: conseil des parents
   it: comitato genitori
-  nl: ouderraad, oudercomité, oudervereniging
+  nl: ouderraad, oudercomité
   pl: rada rodziców
+  see: parents' association
 
 school psychologist:
   de: Schulpsychologe
@@ -508,7 +527,7 @@ teaching load:
 teaching evaluation:
   de: Lehrevaluation, Lehrveranstaltungsevaluation, Dozentenbewertung
   en: teaching evaluation
-  es: evaluación docente, DOCENTIA, encuestas docentes, evaluación del profesorado
+  es: evaluación docente, encuestas docentes, evaluación del profesorado
   fr: évaluation des enseignements
   it: valutazione della didattica, opinioni degli studenti
   nl: onderwijsevaluatie

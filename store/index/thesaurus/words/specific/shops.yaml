@@ -2,13 +2,24 @@
 # See ../../compile.c.
 
 jeweller:
-  de: Juwelier, Schmuck
-  en: jeweller, jewellery
+  de: Juwelier
+  en: jeweller
   es: joyería
   fr: bijouterie
   it: gioielleria
-  nl: juwelier, sieraden
-  pl: jubiler, biżuteria
+  nl: juwelier
+  pl: jubiler
+  see: jewellery
+
+jewellery:
+  de: Schmuck
+  en: jewellery
+  es: joyas
+  fr: bijoux
+  it: gioielli
+  nl: sieraden
+  pl: biżuteria
+  see: jeweller
 
 greengrocer:
   de: Gemüseladen, Obstladen
@@ -20,22 +31,54 @@ greengrocer:
   pl: warzywniak
 
 pizzeria:
-  de: Pizzeria, Pizza
-  en: pizzeria, pizza
-  es: pizzería, pizza
-  fr: pizzeria, pizza
-  it: pizzeria, pizza
-  nl: pizzeria, pizza
-  pl: pizzeria, pizza
+  de: Pizzeria
+  en: pizzeria
+  es: pizzería
+  fr: pizzeria
+  it: pizzeria
+  nl: pizzeria
+  pl: pizzeria
+  see: pizza
+
+pizza:
+  de: Pizza
+  en: pizza
+  es: pizza
+  fr: pizza
+  it: pizza
+  nl: pizza
+  pl: pizza
+  see: pizzeria
 
 liquor store:
-  de: Spirituosengeschäft, Getränkemarkt, Getränkemärkte, Weinhandlung, Weinhandlungen
+  de: Spirituosengeschäft
   en: liquor store, off-licence
   es: licorería
-  fr: caviste
+  fr: magasin de spiritueux
   it: negozio di liquori
   nl: slijterij
   pl: sklep monopolowy
+  see: wine shop, drinks shop
+
+wine shop:
+  de: Weinhandlung, Weinhandlungen
+  en: wine shop
+  es: tienda de vinos
+  fr: caviste
+  it: negozio di vini
+  nl: wijnhandel
+  pl: sklep z winem
+  see: liquor store
+
+drinks shop:
+  de: Getränkemarkt, Getränkemärkte
+  en: drinks shop
+  es: tienda de bebidas
+  fr: magasin de boissons
+  it: negozio di bevande
+  nl: drankenhandel
+  pl: sklep z napojami
+  see: liquor store
 
 perfumery:
   de: Parfümerie
@@ -147,9 +190,9 @@ sales area:
   pl: powierzchnia sprzedaży, powierzchnia handlowa
 
 commercial premises:
-  de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale, Gewerbemieten
+  de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale
   en: commercial premises
-  es: local comercial, censo de locales
+  es: local comercial
   fr: local commercial, locaux commerciaux
   it: locale commerciale, locali commerciali
   nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
@@ -169,10 +212,10 @@ business closure:
   en: business closure
   es: cierre de empresas, sociedades disueltas, negocios cerrados
   fr: cessation d'activité
-  it: imprese cessate, cessazioni imprese, cessazioni di attività, mortalità delle imprese, ?nati-mortalità, ?iscrizioni e cessazioni
+  it: imprese cessate, cessazioni imprese, cessazioni di attività, mortalità delle imprese
   nl: bedrijfsbeëindiging, stopzettingen, opheffingen, stopgezette ondernemingen
   pl: likwidacja działalności, wykreślone firmy, zamknięte firmy, zamknięte sklepy
-  see: insolvency
+  see: insolvency, new businesses
 
 family business:
   de: Familienunternehmen
@@ -226,7 +269,7 @@ service sector:
   fr: secteur tertiaire
   it: settore terziario
   nl: dienstensector
-  pl: sektor usług, punkty usługowe, zakłady usługowe
+  pl: sektor usług
 
 trade balance:
   de: Handelsbilanz
@@ -265,13 +308,24 @@ free zone:
   pl: specjalna strefa ekonomiczna
 
 leather:
+  de: Leder
+  en: leather
+  es: cuero
+  fr: cuir
+  it: cuoio
+  nl: leder
+  pl: skóra wyprawiona
+  see: tannery
+
+tannery:
   de: Gerberei
-  en: leather, tannery
-  es: cuero, curtiduría
-  fr: tannerie, maroquinerie
-  it: conceria, cuoio
+  en: tannery
+  es: curtiduría
+  fr: tannerie
+  it: conceria
   nl: leerlooierij
   pl: garbarnia
+  see: leather
 
 slot machine:
   de: Spielautomat
@@ -328,13 +382,33 @@ souvenir shop:
   pl: sklep z pamiątkami
 
 health food shop:
-  de: Reformhaus, Bioladen
+  de: Reformhaus
   en: health food shop
-  es: herbolario
-  fr: magasin bio
-  it: erboristeria
+  es: tienda de dietética
+  fr: magasin diététique
   nl: natuurvoedingswinkel
+  pl: sklep ze zdrową żywnością
+  see: organic shop, herbalist
+
+organic shop:
+  de: Bioladen
+  en: organic shop
+  es: tienda ecológica
+  fr: magasin bio
+  it: negozio biologico
+  nl: biowinkel
+  pl: sklep ekologiczny
+  see: health food shop
+
+herbalist:
+  de: Kräuterladen
+  en: herbalist
+  es: herbolario
+  fr: herboristerie
+  it: erboristeria
+  nl: kruidenwinkel
   pl: sklep zielarski
+  see: health food shop
 
 discount store:
   de: Discounter

@@ -10,22 +10,54 @@ oak:
   pl: dąb szypułkowy, dęby
 
 beech:
-  de: Rotbuche, Buchenwald
+  de: Rotbuche
   en: beech
+  es: haya común
+  fr: hêtre commun
+  it: faggio
+  nl: beuk
+  pl: buk zwyczajny
+  see: beech forest
+
+beech forest:
+  de: Buchenwald
+  en: beech forest
   es: hayedo
-  fr: hêtraie, hêtre commun
-  it: faggio, faggeta
-  nl: beuk, beukenbos
-  pl: buczyna, buk zwyczajny
+  fr: hêtraie
+  it: faggeta
+  nl: beukenbos
+  pl: buczyna
+  see: beech
 
 pine tree:
-  de: Kiefernwald, Waldkiefer
-  en: pine tree, pine forest
-  es: pino silvestre, pinar
-  fr: pinède, pin sylvestre
-  it: pino, pineta
-  nl: dennenbos, grove den
+  de: Kiefernbaum
+  en: pine tree
+  es: pinos
+  fr: ?pins
+  it: pino
+  nl: dennenboom
   pl: sosna
+  see: pine forest, Scots pine
+
+Scots pine:
+  de: Waldkiefer
+  en: Scots pine
+  es: pino silvestre
+  fr: pin sylvestre
+  it: pino silvestre
+  nl: grove den
+  pl: sosna zwyczajna
+  see: pine tree
+
+pine forest:
+  de: Kiefernwald
+  en: pine forest
+  es: pinar
+  fr: pinède
+  it: pineta
+  nl: dennenbos
+  pl: bór sosnowy
+  see: pine tree
 
 spruce:
   de: Fichte
@@ -37,13 +69,23 @@ spruce:
   pl: świerk
 
 fir tree:
-  de: Tanne, Weißtanne
-  en: fir tree, silver fir
+  de: Tanne
+  en: fir tree
   es: abeto
   fr: sapin
+  it: abeti
+  pl: jodła
+  see: silver fir
+
+silver fir:
+  de: Weißtanne
+  en: silver fir
+  es: abeto blanco
+  fr: sapin pectiné
   it: abete bianco
   nl: zilverspar
-  pl: jodła
+  pl: jodła pospolita
+  see: fir tree
 
 birch:
   de: Birke
@@ -59,7 +101,7 @@ maple:
   en: maple
   es: arce
   fr: érable
-  it: acero campestre
+  it: acero
   nl: esdoorn
   pl: klon zwyczajny
 
@@ -82,12 +124,12 @@ poplar:
   pl: topola
 
 willow:
-  de: Weidenbaum, Kopfweide
+  de: Weidenbaum
   en: willow
-  es: sauce llorón, sauceda
+  es: sauceda, sauces
   fr: saule
   it: salice
-  nl: wilg, knotwilg
+  nl: wilg
   pl: wierzba
 
 elm:
@@ -163,22 +205,44 @@ eucalyptus:
   pl: eukaliptus
 
 conifer:
-  de: Nadelbaum, Nadelwald
-  en: conifer, coniferous forest
+  de: Nadelbaum
+  en: conifer
   es: conífera
   fr: conifère, résineux
   it: conifere
-  nl: naaldboom, naaldbos
-  pl: las iglasty, drzewa iglaste
+  nl: naaldboom
+  pl: drzewa iglaste
+  see: coniferous forest
+
+coniferous forest:
+  de: Nadelwald
+  en: coniferous forest
+  es: bosque de coníferas
+  fr: forêt de conifères
+  it: bosco di conifere
+  nl: naaldbos
+  pl: las iglasty
+  see: conifer
 
 broadleaved forest:
-  de: Laubbaum, Laubwald
-  en: broadleaved forest, deciduous tree
+  de: Laubwald
+  en: broadleaved forest
+  es: bosque de frondosas
+  fr: forêt de feuillus
+  it: bosco di latifoglie
+  nl: loofbos
+  pl: las liściasty
+  see: deciduous tree
+
+deciduous tree:
+  de: Laubbaum
+  en: deciduous tree, broadleaved tree
   es: frondosas
   fr: feuillus
   it: latifoglie
-  nl: loofboom, loofbos
-  pl: las liściasty, drzewa liściaste
+  nl: loofboom
+  pl: drzewa liściaste
+  see: broadleaved forest
 
 fruit tree:
   de: Obstbaum, Obstbäume
@@ -192,19 +256,30 @@ fruit tree:
 
 tree canopy:
   de: Baumkrone
-  en: tree canopy, canopy cover
-  es: cobertura arbórea, copas de los árboles
+  en: tree canopy
+  es: copas de los árboles
   fr: canopée
-  it: copertura arborea
+  it: chioma
   nl: boomkroon
   pl: korony drzew
+  see: canopy cover
+
+canopy cover:
+  de: Baumkronenbedeckung
+  en: canopy cover, tree cover
+  es: cobertura arbórea
+  fr: couvert arboré
+  it: copertura arborea
+  nl: kroonbedekking
+  pl: pokrycie koronami drzew
+  see: tree canopy
 
 tree planting:
   de: Baumpflanzung, Neupflanzung, Nachpflanzung
   en: tree planting
   es: plantación de árboles
   fr: plantation d'arbres
-  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora, bilancio arboreo
+  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora
   nl: boomaanplant, aanplant, herplant, nieuwe bomen, geplante bomen
   pl: nasadzenia drzew
   see: tree
@@ -230,12 +305,23 @@ pruning:
 
 afforestation:
   de: Aufforstung
-  en: afforestation, reforestation
+  en: afforestation
+  es: forestación
+  fr: boisement
+  it: rimboschimento
+  nl: bebossing
+  pl: zalesianie
+  see: reforestation
+
+reforestation:
+  de: Wiederaufforstung
+  en: reforestation
   es: reforestación, repoblación forestal
   fr: reboisement
-  it: rimboschimento
-  nl: bebossing, herbebossing
-  pl: zalesianie
+  it: riforestazione
+  nl: herbebossing
+  pl: odnowienie lasu
+  see: afforestation
 
 deadwood:
   de: Totholz
@@ -331,11 +417,20 @@ reed bed:
 seagrass:
   de: Seegras
   en: seagrass
-  es: pradera marina, posidonia
-  fr: herbier marin, posidonie
-  it: posidonia
+  es: pradera marina
+  fr: herbier marin
+  it: fanerogame marine
   nl: zeegras
   pl: trawa morska
+  see: Posidonia
+
+Posidonia:
+  de: Neptungras
+  en: Posidonia, Neptune grass
+  es: posidonia
+  fr: posidonie
+  it: posidonia
+  see: seagrass
 
 giant hogweed:
   de: Riesenbärenklau, Herkulesstaude
@@ -437,22 +532,32 @@ fox:
   pl: lis rudy, lisy
 
 badger:
-  de: Dachsbau
+  de: Dachse
   en: badger
   es: tejón
   fr: blaireau
   it: tasso europeo
-  nl: dassenburcht
   pl: borsuk
 
 deer:
-  de: Hirsch, Rotwild
+  de: Hirsch
   en: deer
   es: ciervo
-  fr: cerf élaphe, cervidés
+  fr: cervidés
   it: cervo
-  nl: hert, edelhert
+  nl: hert
   pl: jeleń
+  see: red deer
+
+red deer:
+  de: Rotwild, Rothirsch
+  en: red deer
+  es: ciervo rojo
+  fr: cerf élaphe
+  it: cervo nobile
+  nl: edelhert
+  pl: jeleń szlachetny
+  see: deer
 
 roe deer:
   de: Reh, Rehwild
@@ -474,7 +579,7 @@ moose:
   pl: łoś euroazjatycki
 
 reindeer:
-  de: Rentierzucht
+  de: Rentiere
   en: reindeer
   es: renos
   fr: renne sauvage
@@ -537,7 +642,7 @@ squirrel:
   pl: wiewiórka
 
 hamster:
-  de: Feldhamster, Hamster
+  de: Hamster
   en: hamster
   es: hámster
   fr: hamster
@@ -660,14 +765,14 @@ eagle:
   en: eagle
   es: águila
   fr: aigle
-  it: aquila reale
+  it: aquile
   nl: arend
   pl: orzeł, orły
 
 owl:
   de: Eule
   en: owl
-  es: búho, lechuza
+  es: búho
   fr: hibou, hiboux
   it: gufo
   nl: uil
@@ -679,8 +784,8 @@ vulture:
   es: buitre
   fr: vautour
   it: avvoltoio
-  nl: vale gier
-  pl: sęp płowy
+  nl: gieren
+  pl: sępy
 
 bird of prey:
   de: Greifvogel, Greifvögel
@@ -695,8 +800,8 @@ woodpecker:
   de: Specht
   en: woodpecker
   es: pájaro carpintero
-  fr: pic épeiche, picidés
-  it: picchio rosso
+  fr: picidés
+  it: picchi
   nl: specht
   pl: dzięcioł
 
@@ -756,14 +861,24 @@ breeding bird:
   see: birds
 
 migratory bird:
-  de: Zugvogel, Vogelzug
-  en: migratory bird, bird migration
+  de: Zugvogel
+  en: migratory bird
   es: aves migratorias
   fr: oiseaux migrateurs
   it: uccelli migratori
-  nl: trekvogel, vogeltrek
+  nl: trekvogel
   pl: ptaki wędrowne
-  see: birds
+  see: birds, bird migration
+
+bird migration:
+  de: Vogelzug
+  en: bird migration
+  es: migración de aves
+  fr: migration des oiseaux
+  it: migrazione degli uccelli
+  nl: vogeltrek
+  pl: migracja ptaków
+  see: migratory bird
 
 nest box:
   de: Nistkasten
@@ -780,18 +895,29 @@ toad:
   es: sapo común
   fr: crapaud
   it: rospo
-  nl: paddentrek, gewone pad
+  nl: gewone pad
   pl: ropucha
   see: amphibians and reptiles
 
 newt:
-  de: Molch, Kammmolch
+  de: Molch
   en: newt
   es: tritón
   fr: triton
   it: tritone
-  nl: watersalamander, kamsalamander
+  nl: watersalamander
   pl: traszka
+  see: crested newt
+
+crested newt:
+  de: Kammmolch
+  en: crested newt
+  es: tritón crestado
+  fr: triton crêté
+  it: tritone crestato
+  nl: kamsalamander
+  pl: traszka grzebieniasta
+  see: newt
 
 butterfly:
   de: Schmetterling, Tagfalter
@@ -833,11 +959,22 @@ processionary moth:
 hornet:
   de: Hornisse
   en: hornet
-  es: avispón, avispa asiática
+  es: avispón
   fr: frelon
-  it: calabrone, vespa velutina
+  it: calabrone
   nl: hoornaar
   pl: szerszeń
+  see: Asian hornet
+
+Asian hornet:
+  de: Asiatische Hornisse
+  en: Asian hornet
+  es: avispa asiática
+  fr: frelon asiatique
+  it: vespa velutina
+  nl: Aziatische hoornaar
+  pl: szerszeń azjatycki
+  see: hornet
 
 bumblebee:
   de: Hummel
@@ -868,12 +1005,23 @@ spiders:
 
 grasshopper:
   de: Heuschrecke
-  en: grasshopper, locust
+  en: grasshopper
   es: saltamontes
   fr: sauterelle, criquet
   it: cavalletta
   nl: sprinkhaan
-  pl: szarańcza, pasikonik
+  pl: pasikonik
+  see: locust
+
+locust:
+  de: Wanderheuschrecke
+  en: locust
+  es: langosta migratoria
+  fr: criquet migrateur
+  it: locusta
+  nl: treksprinkhaan
+  pl: szarańcza
+  see: grasshopper
 
 snail:
   de: Schnecke
@@ -912,22 +1060,44 @@ jellyfish:
   pl: meduza
 
 plankton:
-  de: Plankton, Phytoplankton
-  en: plankton, phytoplankton
-  es: plancton, fitoplancton
-  fr: plancton, phytoplancton
-  it: plancton, fitoplancton
-  nl: plankton, fytoplankton
-  pl: plankton, fitoplankton
+  de: Plankton
+  en: plankton
+  es: plancton
+  fr: plancton
+  it: plancton
+  nl: plankton
+  pl: plankton
+  see: phytoplankton
+
+phytoplankton:
+  de: Phytoplankton
+  en: phytoplankton
+  es: fitoplancton
+  fr: phytoplancton
+  it: fitoplancton
+  nl: fytoplankton
+  pl: fitoplankton
+  see: plankton
 
 coral:
   de: Koralle
   en: coral
-  es: arrecife de coral
+  es: corales
   fr: corail, coraux
   it: corallo
   nl: koraal
   pl: koralowiec
+  see: coral reef
+
+coral reef:
+  de: Korallenriff
+  en: coral reef
+  es: arrecife de coral
+  fr: récif corallien
+  it: barriera corallina
+  nl: koraalrif
+  pl: rafa koralowa
+  see: coral, reef
 
 shark:
   de: Haifisch
@@ -1056,13 +1226,24 @@ aquatic plant:
   pl: rośliny wodne, makrofity
 
 wildflower:
-  de: Wildblume, Blühwiese, Blumenwiese
+  de: Wildblume
   en: wildflower
   es: flores silvestres
   fr: fleurs sauvages
-  it: fiori selvatici, prati fioriti
-  nl: wilde bloemen, bloemenweide, bloemrijk grasland
+  it: fiori selvatici
+  nl: wilde bloemen
+  pl: dzikie kwiaty
+  see: wildflower meadow
+
+wildflower meadow:
+  de: Blühwiese, Blumenwiese
+  en: wildflower meadow
+  es: pradera florida
+  fr: prairie fleurie
+  it: prati fioriti
+  nl: bloemenweide, bloemrijk grasland
   pl: łąka kwietna
+  see: wildflower
 
 tree stump:
   de: Baumstumpf
@@ -1083,13 +1264,24 @@ tree pit:
   pl: misa drzewa
 
 fallen leaves:
-  de: Herbstlaub, Laubsammlung, Laubkorb, Laubkörbe
+  de: Herbstlaub
   en: fallen leaves, leaf litter
   es: hojarasca
   fr: feuilles mortes
   it: foglie secche
-  nl: bladafval, bladkorf
+  nl: bladafval
   pl: opadłe liście
+  see: leaf collection
+
+leaf collection:
+  de: Laubsammlung, Laubkorb, Laubkörbe
+  en: leaf collection
+  es: recogida de hojas
+  fr: ramassage des feuilles
+  it: raccolta foglie
+  nl: bladkorf
+  pl: zbiórka liści
+  see: fallen leaves
 
 rose garden:
   de: Rosengarten
@@ -1101,13 +1293,24 @@ rose garden:
   pl: ogród różany
 
 marten:
-  de: Steinmarder, Marder
+  de: Marder
   en: marten
+  es: ?marta
+  fr: martre
+  it: martora
+  nl: marter
+  pl: kuna
+  see: stone marten
+
+stone marten:
+  de: Steinmarder
+  en: stone marten
   es: garduña
-  fr: fouine, martre
-  it: martora, faina
-  nl: marter, steenmarter
-  pl: kuna domowa, kuna leśna
+  fr: fouine
+  it: faina
+  nl: steenmarter
+  pl: kuna domowa
+  see: marten
 
 mink:
   de: Nerz
@@ -1137,18 +1340,29 @@ marmot:
   pl: świstak
 
 dormouse:
-  de: Haselmaus, Siebenschläfer
+  de: Bilch
   en: dormouse
   es: lirón
-  fr: muscardin
+  fr: loir
   it: ghiro
-  nl: hazelmuis, slaapmuis
+  nl: slaapmuis
   pl: popielica
+  see: hazel dormouse
+
+hazel dormouse:
+  de: Haselmaus
+  en: hazel dormouse
+  es: muscardino
+  fr: muscardin
+  it: moscardino
+  nl: hazelmuis
+  pl: orzesznica
+  see: dormouse
 
 Alpine ibex:
   de: Alpensteinbock
   en: Alpine ibex
-  es: cabra montés
+  es: íbice
   fr: bouquetin
   it: stambecco
   nl: alpensteenbok
@@ -1183,13 +1397,34 @@ porpoise:
   see: marine mammals
 
 falcon:
-  de: Wanderfalke, Turmfalke
+  de: Falke
   en: falcon
   es: halcón
   fr: faucon
   it: falco
-  nl: slechtvalk, torenvalk
+  nl: valk
   pl: sokół
+  see: peregrine falcon, kestrel
+
+peregrine falcon:
+  de: Wanderfalke
+  en: peregrine falcon
+  es: halcón peregrino
+  fr: faucon pèlerin
+  it: falco pellegrino
+  nl: slechtvalk
+  pl: sokół wędrowny
+  see: falcon
+
+kestrel:
+  de: Turmfalke
+  en: kestrel
+  es: cernícalo
+  fr: faucon crécerelle
+  it: gheppio
+  nl: torenvalk
+  pl: pustułka
+  see: falcon
 
 red kite:
   de: Rotmilan
@@ -1264,13 +1499,23 @@ barn swallow:
   pl: jaskółka
 
 parakeet:
-  de: Papagei, Halsbandsittich
-  en: parakeet, parrot
+  de: Sittich
+  en: parakeet
   es: cotorra
-  fr: perruche, perroquet
-  it: pappagallo, parrocchetto
-  nl: parkiet, papegaai
+  fr: perruche
+  it: parrocchetto
+  nl: parkiet
+  see: parrot
+
+parrot:
+  de: Papagei
+  en: parrot
+  es: loro
+  fr: perroquet
+  it: pappagallo
+  nl: papegaai
   pl: papuga
+  see: parakeet
 
 flamingo:
   de: Flamingo
@@ -1291,13 +1536,24 @@ bird ringing:
   pl: obrączkowanie ptaków
 
 salamander:
-  de: Feuersalamander, Salamander
+  de: Salamander
   en: salamander
   es: salamandra
   fr: salamandre
   it: salamandra
-  nl: vuursalamander
+  nl: salamander
   pl: salamandra
+  see: fire salamander
+
+fire salamander:
+  de: Feuersalamander
+  en: fire salamander
+  es: salamandra común
+  fr: salamandre tachetée
+  it: salamandra pezzata
+  nl: vuursalamander
+  pl: salamandra plamista
+  see: salamander
 
 bedbug:
   de: Bettwanze

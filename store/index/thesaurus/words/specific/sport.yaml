@@ -2,13 +2,24 @@
 # See ../../compile.c.
 
 table tennis:
-  de: Tischtennis, Tischtennisplatte
+  de: Tischtennis
   en: table tennis, ping-pong
   es: tenis de mesa
   fr: tennis de table
   it: tennistavolo
-  nl: tafeltennis, pingpongtafel, tafeltennistafel
+  nl: tafeltennis
   pl: tenis stołowy
+  see: table tennis table
+
+table tennis table:
+  de: Tischtennisplatte
+  en: table tennis table
+  es: mesa de ping-pong
+  fr: table de ping-pong
+  it: tavolo da ping pong
+  nl: pingpongtafel, tafeltennistafel
+  pl: stół do ping-ponga
+  see: table tennis
 
 chess:
   de: Schach
@@ -20,22 +31,41 @@ chess:
   pl: szachy
 
 boules:
-  de: Boule, Bouleplatz
+  de: Boule
   en: boules, petanque
   es: petanca
-  fr: pétanque, boulodrome
-  it: bocciodromo, bocce
-  nl: petanque, jeu de boules, petanquebaan, petanqueveld
+  fr: pétanque
+  it: bocce
+  nl: petanque, jeu de boules
   pl: petanka
+  see: boules court
+
+boules court:
+  de: Bouleplatz
+  en: boules court
+  es: pista de petanca
+  fr: boulodrome
+  it: bocciodromo
+  nl: petanquebaan, petanqueveld
+  pl: bulodrom
+  see: boules
 
 bowling:
-  de: Bowling, Kegelbahn
+  de: Bowling
   en: bowling
   es: bolera
   fr: bowling
   it: bowling
   nl: bowlingbaan
   pl: kręgielnia
+  see: skittles
+
+skittles:
+  de: Kegelbahn, Kegeln
+  en: skittles
+  fr: jeu de quilles
+  nl: kegelbaan
+  see: bowling
 
 martial arts:
   de: Kampfsport
@@ -103,11 +133,22 @@ beach volleyball:
 padel:
   de: Padel
   en: padel
-  es: pádel, pistas de pádel, pista de pádel
+  es: pádel
   fr: padel
-  it: campo da padel
+  it: padel
   nl: padel
   pl: padel
+  see: padel court
+
+padel court:
+  de: Padelplatz
+  en: padel court
+  es: pistas de pádel, pista de pádel
+  fr: terrain de padel
+  it: campo da padel
+  nl: padelbaan
+  pl: kort do padla
+  see: padel
 
 archery:
   de: Bogenschießen
@@ -146,13 +187,24 @@ velodrome:
   pl: tor kolarski
 
 racecourse:
-  de: Pferderennbahn, Pferderennen
-  en: racecourse, horse racing
+  de: Pferderennbahn
+  en: racecourse
   es: hipódromo
   fr: hippodrome
   it: ippodromo
   nl: paardenrenbaan
+  pl: tor wyścigów konnych
+  see: horse racing
+
+horse racing:
+  de: Pferderennen
+  en: horse racing
+  es: carreras de caballos
+  fr: courses hippiques
+  it: corse ippiche
+  nl: paardenrennen
   pl: wyścigi konne
+  see: racecourse
 
 motorsport:
   de: Motorsport
@@ -164,13 +216,23 @@ motorsport:
   pl: sporty motorowe
 
 cross-country skiing:
-  de: Langlauf, Loipe
+  de: Langlauf
   en: cross-country skiing
   es: esquí de fondo
   fr: ski de fond
   it: sci di fondo
   nl: langlaufen
   pl: narciarstwo biegowe
+  see: cross-country ski trail
+
+cross-country ski trail:
+  de: Loipe
+  en: cross-country ski trail
+  es: pista de esquí de fondo
+  fr: piste de ski de fond
+  it: pista di fondo
+  nl: langlaufloipe
+  see: cross-country skiing
 
 sledging:
   de: Rodeln, Rodelbahn
@@ -281,13 +343,24 @@ doping:
   pl: doping
 
 Paralympics:
-  de: Behindertensport, Paralympics
-  en: Paralympics, disability sport
-  es: deporte adaptado, paralímpico
-  fr: handisport, paralympique
+  de: Paralympics
+  en: Paralympics
+  es: paralímpico
+  fr: paralympique
   it: paralimpico
-  nl: gehandicaptensport
+  nl: Paralympische Spelen
   pl: paraolimpiada
+  see: disability sport
+
+disability sport:
+  de: Behindertensport
+  en: disability sport
+  es: deporte adaptado
+  fr: handisport
+  it: sport per disabili
+  nl: gehandicaptensport
+  pl: sport niepełnosprawnych
+  see: Paralympics
 
 scouting movement:
   de: Pfadfinder
@@ -351,15 +424,27 @@ hotel beds:
   it: posti letto alberghieri
   nl: hotelbedden
   pl: miejsca noclegowe
+  see: tourist accommodation
 
 wine tourism:
-  de: Weintourismus, Weinstraße
-  en: wine tourism, wine route
+  de: Weintourismus
+  en: wine tourism
   es: enoturismo
   fr: œnotourisme
-  it: enoturismo, strada del vino
+  it: enoturismo
   nl: wijntoerisme
   pl: enoturystyka
+  see: wine route
+
+wine route:
+  de: Weinstraße
+  en: wine route
+  es: ruta del vino
+  fr: route des vins
+  it: strada del vino
+  nl: wijnroute
+  pl: szlak winny
+  see: wine tourism
 
 seaside resort:
   de: Seebad, Badeort
@@ -380,12 +465,14 @@ holiday village:
   pl: ośrodek wypoczynkowy
 
 beer garden:
+  de: Biergarten
   en: beer garden
   es: cervecería al aire libre
   fr: brasserie en plein air
   it: birreria all'aperto
   nl: biertuin
   pl: ogródek piwny, ogródki piwne
+  see: pavement café
 
 luggage storage:
   de: Gepäckaufbewahrung
@@ -434,7 +521,7 @@ orienteering race:
 
 billiards:
   de: Billard
-  en: billiards, snooker
+  en: billiards
   es: billar
   fr: billard
   it: biliardo
@@ -471,7 +558,7 @@ sports coach:
 club members:
   de: Vereinsmitglieder
   en: club members
-  es: socios de clubes, abonados
+  es: socios de clubes
   fr: licenciés sportifs
   it: tesserati
   nl: clubleden
@@ -480,11 +567,12 @@ club members:
 cruise passengers:
   de: Kreuzfahrtpassagiere
   en: cruise passengers
-  es: pasajeros de cruceros
+  es: pasajeros de cruceros, cruceristas
   fr: croisiéristes
   it: crocieristi
   nl: cruisepassagiers
   pl: pasażerowie wycieczkowców
+  see: cruise ship
 
 business tourism:
   de: Geschäftstourismus
@@ -519,5 +607,5 @@ nudist:
   es: nudismo, nudista
   fr: nudisme
   it: nudismo, nudista
-  nl: naaktstrand
+  nl: naturisme
   pl: naturyzm

@@ -146,13 +146,24 @@ capital expenditure:
   pl: wydatki majątkowe, wydatki inwestycyjne
 
 operating expenditure:
-  de: Betriebsausgaben, Betriebskosten, Verwaltungskosten
+  de: Betriebsausgaben, Betriebskosten
   en: operating expenditure, running costs
   es: gastos corrientes
   fr: dépenses de fonctionnement
   it: spese correnti, spese di funzionamento
   nl: exploitatiekosten
   pl: wydatki bieżące
+  see: administrative costs
+
+administrative costs:
+  de: Verwaltungskosten
+  en: administrative costs
+  es: gastos de administración
+  fr: frais d'administration
+  it: costi amministrativi
+  nl: administratiekosten
+  pl: koszty administracyjne
+  see: operating expenditure
 
 multiannual financial plan:
   de: mittelfristige Finanzplanung
@@ -288,13 +299,24 @@ privatisation:
   pl: prywatyzacja
 
 institutional advertising:
-  de: Regierungswerbung, Werbeausgaben
+  de: Regierungswerbung
   en: institutional advertising
-  es: publicidad institucional, gasto en publicidad, campañas institucionales
+  es: publicidad institucional, campañas institucionales
   fr: publicité institutionnelle
-  it: pubblicità istituzionale, comunicazione istituzionale, spese pubblicitarie
+  it: pubblicità istituzionale
   nl: overheidsreclame
-  pl: reklama rządowa, wydatki na promocję
+  pl: reklama rządowa
+  see: advertising spending
+
+advertising spending:
+  de: Werbeausgaben
+  en: advertising spending
+  es: gasto en publicidad
+  fr: dépenses publicitaires
+  it: spese pubblicitarie
+  nl: reclame-uitgaven
+  pl: wydatki na promocję
+  see: institutional advertising
 
 withholding tax:
   de: Quellensteuer
@@ -398,11 +420,12 @@ negotiated procedure:
 contract amendment:
   de: Vertragsänderung
   en: contract amendment
-  es: modificación de contrato, prórrogas de contratos, modificados
+  es: modificación de contrato, modificados
   fr: avenant au contrat
   it: modifica contrattuale, varianti in corso d'opera
   nl: contractwijziging
   pl: aneks do umowy
+  see: contract renewal
 
 contract value:
   de: Auftragswert

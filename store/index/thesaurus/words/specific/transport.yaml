@@ -15,7 +15,7 @@ stairs:
   es: escalera, escalinata
   fr: escalier
   it: scalinata, ?scale
-  nl: ?trap, buitentrap, trappenhuis, trappen
+  nl: ?trap, buitentrap, trappen
   pl: schody
 
 underpass:
@@ -38,7 +38,7 @@ footbridge:
   see: bridge
 
 drawbridge:
-  de: Klappbrücke, Zugbrücke
+  de: Klappbrücke
   en: drawbridge, movable bridge
   es: puente levadizo
   fr: pont mobile, pont levant
@@ -56,13 +56,24 @@ guardrail:
   pl: bariera drogowa, bariery ochronne, barierki
 
 handrail:
-  de: Handlauf, Geländer
+  de: Handlauf
   en: handrail
-  es: barandilla, pasamanos
-  fr: garde-corps
-  it: corrimano, ringhiera
+  es: pasamanos
+  fr: main courante
+  it: corrimano
   nl: trapleuning, leuning
-  pl: poręcz, balustrada
+  pl: poręcz
+  see: railing
+
+railing:
+  de: Geländer
+  en: railing
+  es: barandilla
+  fr: garde-corps
+  it: ringhiera
+  nl: balustrade
+  pl: balustrada
+  see: handrail
 
 retaining wall:
   de: Stützmauer, Stützwand
@@ -79,8 +90,9 @@ cobblestones:
   es: adoquín, adoquines
   fr: rue pavée, pavés
   it: acciottolato, sampietrini
-  nl: kasseien, kinderkopjes, klinkers
+  nl: kasseien, kinderkopjes
   pl: kostka brukowa
+  see: paving stone
 
 traffic island:
   de: Verkehrsinsel, Mittelinsel, Verkehrsinseln, Mittelinseln
@@ -103,20 +115,22 @@ cul-de-sac:
 carriageway:
   de: Fahrbahn
   en: carriageway, roadway
-  es: calzada, ancho de calzada
+  es: calzada
   fr: chaussée
   it: carreggiata
   nl: rijbaan
   pl: jezdnia
+  see: road width
 
 roadside verge:
   de: Straßenbegleitgrün, Straßenrand, Grünstreifen
   en: roadside verge, road verge
-  es: arcén
+  es: margen de carretera
   fr: accotement
   it: banchina stradale
   nl: wegberm, berm
   pl: pobocze
+  see: hard shoulder
 
 forest road:
   de: Waldweg, Forstweg, Forststraße
@@ -278,7 +292,7 @@ trolleybus:
   en: trolleybus
   es: trolebús
   fr: trolleybus
-  it: filobus, filovia
+  it: filobus
   nl: trolleybus
   pl: trolejbus
 
@@ -338,7 +352,7 @@ overhead contact line:
   pl: sieć trakcyjna
 
 railway siding:
-  de: Gleisanschluss, Abstellgleis
+  de: Abstellgleis
   en: railway siding
   es: apartadero
   fr: voie de garage
@@ -365,13 +379,24 @@ disused railway:
   pl: nieczynna linia kolejowa
 
 bus depot:
-  de: Busdepot, Straßenbahndepot, Betriebshof
-  en: bus depot, tram depot
+  de: Busdepot
+  en: bus depot
   es: cocheras de autobuses
   fr: dépôt de bus
   it: deposito autobus
-  nl: busremise, tramremise
+  nl: busremise
   pl: zajezdnia
+  see: tram depot
+
+tram depot:
+  de: Straßenbahndepot
+  en: tram depot
+  es: cocheras de tranvías
+  fr: dépôt de tramway
+  it: deposito tranviario
+  nl: tramremise
+  pl: zajezdnia tramwajowa
+  see: bus depot
 
 ticket machine:
   de: Fahrkartenautomat, Fahrscheinautomat
@@ -401,13 +426,24 @@ luggage:
   pl: bagaż
 
 mileage:
-  de: Fahrleistung, Kilometerstand
+  de: Fahrleistung
   en: mileage, vehicle kilometres
   es: kilometraje
   fr: kilométrage
   it: chilometraggio
-  nl: kilometerstand, voertuigkilometers
+  nl: voertuigkilometers
   pl: przebieg pojazdu
+  see: odometer reading
+
+odometer reading:
+  de: Kilometerstand
+  en: odometer reading
+  es: lectura del cuentakilómetros
+  fr: relevé kilométrique
+  it: lettura contachilometri
+  nl: kilometerstand
+  pl: stan licznika
+  see: mileage
 
 car wash:
   de: Waschanlage, Autowäsche, Autowaschanlagen
@@ -446,22 +482,44 @@ seat belt:
   pl: pasy bezpieczeństwa
 
 helmet:
-  de: Helm, Schutzhelm, Fahrradhelm
+  de: Helm, Schutzhelm
   en: helmet
   es: casco de protección, ?casco
-  fr: casque, casque de vélo
+  fr: casque
   it: casco protettivo, ?casco
-  nl: helm, fietshelm
+  nl: helm
   pl: kask
+  see: bicycle helmet
+
+bicycle helmet:
+  de: Fahrradhelm
+  en: bicycle helmet
+  es: casco de bicicleta
+  fr: casque de vélo
+  it: casco da bici
+  nl: fietshelm
+  pl: kask rowerowy
+  see: helmet
 
 drink driving:
-  de: Trunkenheit am Steuer, Alkoholunfall, Alkoholkontrollen
+  de: Trunkenheit am Steuer
   en: drink driving, drunk driving
-  es: alcoholemia, controles de alcoholemia
+  es: alcoholemia
   fr: alcool au volant
   it: guida in stato di ebbrezza
   nl: rijden onder invloed
   pl: nietrzeźwi kierujący, pijani kierowcy
+  see: breath test
+
+breath test:
+  de: Alkoholkontrollen
+  en: breath test
+  es: controles de alcoholemia
+  fr: contrôle d'alcoolémie
+  it: alcoltest
+  nl: alcoholcontrole
+  pl: kontrola trzeźwości
+  see: drink driving
 
 penalty points:
   de: Punkte in Flensburg
@@ -619,7 +677,7 @@ tugboat:
   pl: holownik
 
 dredging:
-  de: Nassbaggerung, Baggergut
+  de: Nassbaggerung
   en: dredging
   es: dragado
   fr: dragage
@@ -658,11 +716,12 @@ wheelchair ramp:
 hard shoulder:
   de: Standstreifen, Seitenstreifen
   en: hard shoulder, emergency lane
-  es: carril de emergencia
+  es: carril de emergencia, arcén
   fr: bande d'arrêt d'urgence
   it: corsia di emergenza
   nl: vluchtstrook, pechstrook
   pl: pas awaryjny
+  see: roadside verge
 
 central reservation:
   de: Mittelstreifen
@@ -680,7 +739,7 @@ slip road:
   fr: bretelle d'autoroute
   it: svincolo
   nl: afrit
-  pl: węzeł drogowy, zjazdy z autostrady
+  pl: zjazdy z autostrady
   see: motorway
 
 variable message sign:
@@ -688,9 +747,10 @@ variable message sign:
   en: variable message sign
   es: panel de mensaje variable
   fr: panneau à message variable
-  it: pannello a messaggio variabile
+  it: pannello a messaggio variabile, pannelli a messaggio variabile
   nl: matrixbord
   pl: znak zmiennej treści
+  see: information board
 
 emergency telephone:
   de: Notrufsäule
@@ -739,13 +799,24 @@ seafront promenade:
   pl: promenada
 
 wayside cross:
-  de: Wegkreuz, Bildstock
-  en: wayside cross, wayside shrine
+  de: Wegkreuz
+  en: wayside cross
   es: cruz de término
   fr: croix de chemin
-  it: edicola votiva
+  it: croce viaria
   nl: wegkruis
   pl: krzyż przydrożny
+  see: chapel, wayside shrine
+
+wayside shrine:
+  de: Bildstock
+  en: wayside shrine
+  es: humilladero
+  fr: oratoire
+  it: edicola votiva
+  nl: veldkapel
+  pl: kapliczka
+  see: wayside cross
 
 sundial:
   de: Sonnenuhr
@@ -857,14 +928,24 @@ accident black spot:
   pl: czarny punkt
 
 vehicle breakdown:
-  de: Pannenhilfe, Autopanne
-  en: vehicle breakdown, roadside assistance
+  de: Autopanne
+  en: vehicle breakdown
+  es: avería de vehículo
+  fr: panne de voiture
+  it: guasto al veicolo
+  nl: autopech
+  pl: awaria pojazdu
+  see: car repair, roadside assistance
+
+roadside assistance:
+  de: Pannenhilfe
+  en: roadside assistance
   es: asistencia en carretera
   fr: dépannage automobile
   it: soccorso stradale
   nl: pechhulp
   pl: pomoc drogowa
-  see: car repair
+  see: vehicle breakdown
 
 child car seat:
   de: Kindersitz
@@ -943,7 +1024,7 @@ oil tanker:
   en: oil tanker
   es: buque petrolero
   fr: navire pétrolier
-  it: nave cisterna
+  it: petroliera
   nl: olietanker
   pl: tankowiec
 

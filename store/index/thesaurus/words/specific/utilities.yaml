@@ -19,13 +19,24 @@ oil rig:
   pl: platforma wiertnicza
 
 shale gas:
-  de: Schiefergas, Fracking
-  en: shale gas, fracking
+  de: Schiefergas
+  en: shale gas
   es: gas de esquisto
   fr: gaz de schiste
   it: gas di scisto
   nl: schaliegas
   pl: gaz łupkowy
+  see: fracking
+
+fracking:
+  de: Fracking
+  en: fracking
+  es: fracturación hidráulica
+  fr: fracturation hydraulique
+  it: fratturazione idraulica
+  nl: fracking
+  pl: szczelinowanie
+  see: shale gas
 
 gas leak:
   de: Gasleck, Gasaustritt
@@ -344,7 +355,7 @@ assembly point:
   en: assembly point
   es: punto de reunión, puntos de encuentro emergencia
   fr: point de rassemblement
-  it: area di attesa, punto di raccolta emergenza, aree di attesa, aree di emergenza
+  it: area di attesa, punto di raccolta emergenza, aree di attesa
   nl: verzamelplaats
   pl: miejsce zbiórki
   see: evacuation
@@ -401,8 +412,9 @@ dog bite:
   es: mordedura de perro
   fr: morsure de chien
   it: morso di cane
-  nl: hondenbeet
+  nl: hondenbeet, bijtincidenten
   pl: pogryzienie przez psa
+  see: dangerous dog
 
 gas flaring:
   de: Gasfackel
@@ -461,13 +473,24 @@ mattress:
   pl: materac
 
 polycyclic aromatic hydrocarbons:
-  de: Benzopyren
-  en: polycyclic aromatic hydrocarbons, benzopyrene
-  es: benzopireno
+  de: polyzyklische aromatische Kohlenwasserstoffe
+  en: polycyclic aromatic hydrocarbons
+  es: hidrocarburos aromáticos policíclicos
   fr: hydrocarbures aromatiques polycycliques
+  it: idrocarburi policiclici aromatici
+  nl: polycyclische aromatische koolwaterstoffen
+  pl: wielopierścieniowe węglowodory aromatyczne
+  see: benzopyrene
+
+benzopyrene:
+  de: Benzopyren
+  en: benzopyrene
+  es: benzopireno
+  fr: benzopyrène
   it: benzopirene
   nl: benzopyreen
   pl: benzopiren
+  see: polycyclic aromatic hydrocarbons
 
 formaldehyde:
   de: Formaldehyd
@@ -516,11 +539,21 @@ life jacket:
   pl: kamizelka ratunkowa
 
 landmine:
-  de: Landmine, Minenräumung
-  en: landmine, demining
+  de: Landmine
+  en: landmine
+  es: mina terrestre
+  fr: mine terrestre
+  it: mina terrestre
+  nl: landmijn
+  pl: mina lądowa
+  see: unexploded ordnance, demining
+
+demining:
+  de: Minenräumung
+  en: demining
   es: desminado
   fr: déminage
   it: sminamento
-  nl: landmijn
+  nl: ontmijning
   pl: rozminowanie
-  see: unexploded ordnance
+  see: landmine

@@ -59,18 +59,29 @@ reef:
   en: reef
   es: arrecife
   fr: récif
-  it: barriera corallina
-  nl: koraalrif
+  nl: rif
   pl: rafa
+  see: coral reef
 
 mudflat:
-  de: Wattfläche, Wattenmeer
+  de: Wattfläche
   en: mudflat, tidal flat
   es: llanura mareal
   fr: vasière, estran
   it: piana di marea
   nl: wadplaat, slikken
   pl: równia pływowa
+  see: Wadden Sea
+
+Wadden Sea:
+  de: Wattenmeer
+  en: Wadden Sea
+  es: mar de Frisia
+  fr: mer des Wadden
+  it: mare dei Wadden
+  nl: Waddenzee
+  pl: Morze Wattowe
+  see: mudflat
 
 salt marsh:
   de: Salzwiese
@@ -103,12 +114,22 @@ oxbow lake:
 river discharge:
   de: Abflussmenge, Durchfluss
   en: river discharge, streamflow
-  es: caudal, aforos de ríos, estaciones de aforo
+  es: caudal, aforos de ríos
   fr: débit des cours d'eau
   it: portata fluviale
   nl: rivierafvoer, debiet
   pl: przepływ rzeki
-  see: water level
+  see: water level, gauging station
+
+gauging station:
+  de: Abflussmessstelle
+  en: gauging station
+  es: estaciones de aforo
+  fr: station hydrométrique
+  it: stazione idrometrica
+  nl: debietmeetstation
+  pl: stacja wodowskazowa
+  see: river discharge
 
 low water:
   de: Niedrigwasser
@@ -143,8 +164,18 @@ salinity:
   es: salinidad
   fr: salinité
   it: salinità
-  nl: zoutgehalte, verzilting
+  nl: zoutgehalte
   pl: zasolenie
+  see: salinisation
+
+salinisation:
+  de: Versalzung
+  en: salinisation
+  es: salinización
+  fr: salinisation
+  it: salinizzazione
+  nl: verzilting
+  see: salinity
 
 turbidity:
   de: Trübung
@@ -225,7 +256,7 @@ retention basin:
   es: tanque de tormentas
   fr: bassin de rétention
   it: vasca di laminazione, casse di espansione
-  nl: retentiebekken, wachtbekken, bufferbekken, waterberging, bergbezinkbassin
+  nl: retentiebekken, wachtbekken, bufferbekken, waterberging
   pl: zbiornik retencyjny
   see: stormwater
 
@@ -263,20 +294,40 @@ water abstraction:
   en: water abstraction
   es: captación de agua
   fr: prélèvement d'eau
-  it: prelievo idrico, derivazioni, captazioni, concessioni idriche
-  nl: wateronttrekking, grondwaterwinning, onttrekking
+  it: prelievo idrico, derivazioni, captazioni
+  nl: wateronttrekking, onttrekking
   pl: pobór wody, ujęcia wody
   see: water consumption
 
 water leak:
-  de: Wasserverlust, Rohrbruch
-  en: water leak, water loss, burst pipe
+  de: Wasserleck
+  en: water leak
   es: fuga de agua
   fr: fuite d'eau
-  it: perdite idriche
+  it: perdita d'acqua
   nl: waterlek
-  pl: straty wody, awaria wodociągowa
-  see: water supply
+  pl: wyciek wody
+  see: water supply, burst pipe, water loss
+
+water loss:
+  de: Wasserverlust
+  en: water loss
+  es: pérdidas de agua
+  fr: pertes d'eau
+  it: perdite idriche
+  nl: waterverlies
+  pl: straty wody
+  see: water leak
+
+burst pipe:
+  de: Rohrbruch
+  en: burst pipe
+  es: rotura de tubería
+  fr: rupture de canalisation
+  it: rottura tubazione
+  nl: leidingbreuk
+  pl: awaria wodociągowa
+  see: water leak
 
 dew point:
   de: Taupunkt
@@ -289,12 +340,23 @@ dew point:
 
 evaporation:
   de: Verdunstung
-  en: evaporation, evapotranspiration
-  es: evaporación, evapotranspiración
-  fr: évaporation, évapotranspiration
-  it: evaporazione, evapotraspirazione
+  en: evaporation
+  es: evaporación
+  fr: évaporation
+  it: evaporazione
   nl: verdamping
-  pl: ewapotranspiracja, parowanie
+  pl: parowanie
+  see: evapotranspiration
+
+evapotranspiration:
+  de: Evapotranspiration
+  en: evapotranspiration
+  es: evapotranspiración
+  fr: évapotranspiration
+  it: evapotraspirazione
+  nl: evapotranspiratie
+  pl: ewapotranspiracja
+  see: evaporation
 
 wind direction:
   de: Windrichtung
@@ -316,14 +378,20 @@ snowmelt:
   pl: roztopy
 
 heavy rain:
-  de: Starkregen, Starkregengefahr, Starkregenkarte, Starkregengefahrenkarte
+  de: Starkregen
   en: heavy rain, cloudburst
   es: lluvia torrencial
   fr: pluie intense
   it: nubifragio
   nl: wolkbreuk, hevige regen
   pl: ulewa, deszcz nawalny
-  see: precipitation
+  see: precipitation, heavy rain hazard map
+
+heavy rain hazard map:
+  de: Starkregenkarte, Starkregengefahrenkarte, Starkregengefahr
+  en: heavy rain hazard map
+  nl: wateroverlastkaart
+  see: heavy rain
 
 rain gauge:
   de: Regenmesser, Niederschlagsmesser
@@ -526,7 +594,7 @@ sewer overflow:
   pl: przelew burzowy
 
 rain garden:
-  de: Regengarten, Versickerungsmulde
+  de: Regengarten
   en: rain garden
   es: jardín de lluvia
   fr: jardin de pluie
@@ -544,14 +612,24 @@ hot spring:
   pl: gorące źródła
 
 black ice:
-  de: Eisregen, Blitzeis
-  en: black ice, freezing rain
+  de: Blitzeis, Glatteis
+  en: black ice
+  es: placas de hielo
+  fr: verglas
+  it: ghiaccio nero
+  nl: ijzel
+  pl: gołoledź
+  see: frost, freezing rain
+
+freezing rain:
+  de: Eisregen
+  en: freezing rain
   es: lluvia engelante
   fr: pluie verglaçante
   it: gelicidio
-  nl: ijzel
-  pl: gołoledź
-  see: frost
+  nl: ijsregen
+  pl: marznący deszcz
+  see: black ice
 
 sleet:
   de: Schneeregen

@@ -8,7 +8,7 @@ minimum income:
   fr: revenu minimum, minima sociaux, RSA
   it: reddito minimo, reddito di cittadinanza, assegno di inclusione, reddito di inclusione, RdC
   nl: leefloon, bijstandsuitkering, leefloners
-  pl: dochód minimalny, dochód gwarantowany, zasiłek stały
+  pl: dochód minimalny, dochód gwarantowany
   see: social benefits
 
 care allowance:
@@ -36,7 +36,7 @@ survivor's pension:
   en: survivor's pension, widow's pension
   es: pensión de viudedad
   fr: pension de réversion
-  it: pensione di reversibilità, superstiti, reversibilità
+  it: pensione di reversibilità, reversibilità
   nl: nabestaandenpensioen, overlevingspensioen, Anw
   pl: renta rodzinna
   see: pension
@@ -46,7 +46,7 @@ early retirement:
   en: early retirement
   es: jubilación anticipada, prejubilación
   fr: retraite anticipée, préretraite
-  it: prepensionamento, pensione anticipata, quota 100, pensioni di anzianità, opzione donna, APE sociale
+  it: prepensionamento, pensione anticipata, pensioni di anzianità
   nl: vervroegd pensioen, brugpensioen
   pl: wcześniejsza emerytura
   see: pension
@@ -74,7 +74,7 @@ overindebtedness:
 night shelter:
   de: Notschlafstelle, Notübernachtung
   en: night shelter
-  es: albergue nocturno, albergues sin techo
+  es: albergue nocturno
   fr: hébergement d'urgence
   it: dormitorio pubblico, dormitori
   nl: nachtopvang
@@ -104,16 +104,23 @@ telecare:
 sheltered workshop:
   de: Behindertenwerkstatt, geschützte Werkstätten
   en: sheltered workshop
-  es: centro especial de empleo, centros ocupacionales, centro ocupacional
+  es: centro especial de empleo
   fr: atelier protégé
   it: laboratorio protetto
   nl: beschutte werkplaats, maatwerkbedrijf
-  pl: zakład pracy chronionej, warsztaty terapii zajęciowej, zakład aktywności zawodowej
+  pl: zakład pracy chronionej, zakład aktywności zawodowej
+  see: occupational centre
+
+occupational centre:
+  en: occupational centre
+  es: centros ocupacionales, centro ocupacional
+  pl: warsztaty terapii zajęciowej
+  see: sheltered workshop
 
 children's home:
   de: Kinderheim, Waisenhaus, Heimerziehung
   en: children's home, orphanage
-  es: orfanato, centros de menores, centros de protección de menores
+  es: orfanato, centros de menores, centros de protección de menores, acogimiento residencial
   fr: orphelinat
   it: orfanotrofio, comunità per minori, strutture per minori, comunità educative
   nl: weeshuis, kindertehuis
@@ -121,7 +128,7 @@ children's home:
   see: children in care, foster care
 
 child abuse:
-  de: Kindesmisshandlung, Kindeswohlgefährdung
+  de: Kindesmisshandlung
   en: child abuse
   es: maltrato infantil
   fr: maltraitance infantile
@@ -149,13 +156,24 @@ intellectual disability:
   pl: niepełnosprawność intelektualna
 
 guide dog:
-  de: Blindenhund, Assistenzhund
-  en: guide dog, assistance dog
+  de: Blindenhund
+  en: guide dog
   es: perro guía
   fr: chien guide
   it: cane guida
   nl: geleidehond
   pl: pies przewodnik
+  see: assistance dog
+
+assistance dog:
+  de: Assistenzhund
+  en: assistance dog
+  es: perro de asistencia
+  fr: chien d'assistance
+  it: cane da assistenza
+  nl: hulphond
+  pl: pies asystujący
+  see: guide dog
 
 self-help group:
   de: Selbsthilfegruppe
@@ -167,13 +185,34 @@ self-help group:
   pl: grupa samopomocowa
 
 social enterprise:
-  de: Sozialunternehmen, Sozialwirtschaft
-  en: social enterprise, social economy
+  de: Sozialunternehmen
+  en: social enterprise
+  es: empresa social
+  fr: entreprise sociale
+  it: impresa sociale
+  nl: sociale onderneming
+  pl: przedsiębiorstwo społeczne
+  see: social economy, social cooperative
+
+social economy:
+  de: Sozialwirtschaft
+  en: social economy
   es: economía social
   fr: économie sociale
-  it: impresa sociale, cooperativa sociale
+  it: economia sociale
   nl: sociale economie
-  pl: ekonomia społeczna, spółdzielnia socjalna
+  pl: ekonomia społeczna
+  see: social enterprise
+
+social cooperative:
+  de: Sozialgenossenschaft
+  en: social cooperative
+  es: cooperativa social
+  fr: coopérative sociale
+  it: cooperativa sociale
+  nl: sociale coöperatie
+  pl: spółdzielnia socjalna
+  see: social enterprise
 
 social inclusion:
   de: soziale Teilhabe
@@ -266,7 +305,7 @@ basic income:
   pl: dochód podstawowy
 
 social grocery:
-  de: Sozialmarkt, Sozialkaufhaus
+  de: Sozialmarkt
   en: social grocery
   es: economato social
   fr: épicerie solidaire
@@ -356,7 +395,7 @@ university of the third age:
   pl: uniwersytet trzeciego wieku
 
 voluntary service:
-  de: Freiwilligendienst, Zivildienst
+  de: Freiwilligendienst
   en: voluntary service
   es: servicio de voluntariado
   fr: service civique
@@ -383,7 +422,7 @@ deprived neighbourhood:
   pl: obszar zdegradowany
 
 nursery fees:
-  de: Kitagebühren, Elternbeiträge, Kinderbetreuungskosten
+  de: Kitagebühren, Elternbeiträge
   en: nursery fees, childcare fees
   es: cuotas de guardería
   fr: tarifs de crèche

@@ -11,14 +11,24 @@ insurer:
   see: insurance
 
 insurance broker:
-  de: Versicherungsmakler, Versicherungsvermittler, Versicherungsvertreter
-  en: insurance broker, insurance agent
+  de: Versicherungsmakler, Versicherungsvermittler
+  en: insurance broker
   es: mediador de seguros, correduría de seguros
   fr: courtier en assurance
   it: intermediario assicurativo
   nl: verzekeringsmakelaar
-  pl: agent ubezpieczeniowy, broker ubezpieczeniowy
-  see: insurance
+  pl: broker ubezpieczeniowy
+  see: insurance, insurance agent
+
+insurance agent:
+  de: Versicherungsvertreter
+  en: insurance agent
+  es: agente de seguros
+  fr: agent d'assurance
+  it: agente assicurativo
+  nl: verzekeringsagent
+  pl: agent ubezpieczeniowy
+  see: insurance broker
 
 insurance premium:
   de: Versicherungsprämie, Versicherungsbeitrag
@@ -111,7 +121,7 @@ exchange rate:
 
 microcredit:
   de: Mikrokredit
-  en: microcredit, microfinance
+  en: microcredit
   es: microcrédito
   fr: microcrédit
   it: microcredito
@@ -224,13 +234,13 @@ value added:
   see: gross domestic product
 
 productivity:
-  de: Produktivität, Arbeitsproduktivität
+  de: Produktivität
   en: productivity
   es: productividad
   fr: productivité
   it: produttività
-  nl: productiviteit, arbeidsproductiviteit
-  pl: produktywność, wydajność pracy
+  nl: productiviteit
+  pl: produktywność
 
 purchasing power:
   de: Kaufkraft
@@ -271,13 +281,24 @@ consumer confidence:
   pl: koniunktura konsumencka, nastroje konsumentów
 
 business confidence:
-  de: Geschäftsklima, Konjunkturumfrage
+  de: Geschäftsklima
   en: business confidence, business climate
   es: confianza empresarial
   fr: climat des affaires
-  it: fiducia delle imprese, indagine congiunturale
-  nl: ondernemersvertrouwen, conjunctuurenquête
+  it: fiducia delle imprese
+  nl: ondernemersvertrouwen
   pl: klimat koniunktury
+  see: business tendency survey
+
+business tendency survey:
+  de: Konjunkturumfrage
+  en: business tendency survey
+  es: encuesta de coyuntura
+  fr: enquête de conjoncture
+  it: indagine congiunturale
+  nl: conjunctuurenquête
+  pl: badanie koniunktury
+  see: business confidence
 
 reimbursement:
   de: Erstattung, Rückerstattung
@@ -293,7 +314,7 @@ voucher:
   en: voucher
   es: ?vale, cupón, bonos comercio, bono consumo
   fr: bon d'achat
-  it: voucher, buono spesa
+  it: voucher
   nl: waardebon, cadeaubon
   pl: ?bon, voucher
 
@@ -301,7 +322,7 @@ sponsorship:
   de: Sponsoring, Sponsor
   en: sponsorship, sponsor
   es: patrocinador
-  fr: mécénat, sponsoring
+  fr: sponsoring
   it: sponsorizzazione
   nl: sponsoring
   pl: sponsoring
@@ -313,7 +334,7 @@ accountant:
   fr: expert-comptable
   it: ragioniere
   nl: boekhouder, accountant
-  pl: księgowy, biuro rachunkowe
+  pl: księgowy
   see: accounting
 
 tax adviser:
@@ -326,24 +347,34 @@ tax adviser:
   pl: doradca podatkowy
 
 new businesses:
-  de: Unternehmensgründungen, Gewerbeanmeldungen, Neugründungen, Firmengründungen, Existenzgründer, Existenzgründungen, neue Firmen
+  de: Unternehmensgründungen, Gewerbeanmeldungen, Neugründungen, Firmengründungen, Existenzgründungen, neue Firmen
   en: new businesses, business creation, business births
   es: creación de empresas, sociedades constituidas, empresas creadas, altas de empresas
   fr: créations d'entreprises
-  it: nuove imprese, imprese iscritte, natalità delle imprese, iscrizioni imprese, imprese nate, ?nati-mortalità, ?iscrizioni e cessazioni
+  it: nuove imprese, imprese iscritte, natalità delle imprese, iscrizioni imprese, imprese nate
   nl: oprichtingen, startende ondernemingen, starters, nieuwe bedrijven, opgerichte ondernemingen
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
-  see: startup
+  see: startup, business demography, business closure
+
+business demography:
+  de: Unternehmensdemografie
+  en: business demography
+  es: demografía empresarial
+  fr: démographie des entreprises
+  it: ?nati-mortalità, ?iscrizioni e cessazioni
+  nl: bedrijvendemografie
+  pl: demografia przedsiębiorstw
+  see: new businesses
 
 active businesses:
   de: aktive Unternehmen
   en: active businesses
   es: empresas activas, tejido empresarial
   fr: entreprises actives
-  it: imprese attive, imprese registrate, consistenza imprese, stock imprese
-  nl: actieve ondernemingen, actieve bedrijven, bedrijfsvestigingen, btw-plichtige ondernemingen
+  it: imprese attive, consistenza imprese, stock imprese
+  nl: actieve ondernemingen, actieve bedrijven
   pl: aktywne przedsiębiorstwa
-  see: business statistics, business directory
+  see: business statistics, business directory, local unit
 
 local unit:
   de: Betriebsstätte, örtliche Einheit
@@ -351,7 +382,7 @@ local unit:
   es: unidad local, establecimientos
   fr: unité locale
   it: unità locali
-  nl: vestiging, bedrijfsvestiging
+  nl: vestiging, bedrijfsvestiging, bedrijfsvestigingen
   pl: jednostka lokalna
   see: active businesses
 
@@ -360,10 +391,20 @@ foreign-owned business:
   en: foreign-owned business, foreign companies
   es: empresas extranjeras
   fr: entreprises étrangères
-  it: imprese straniere, imprenditori stranieri, imprenditoria straniera, imprese di stranieri
-  nl: buitenlandse bedrijven, buitenlandse ondernemingen, buitenlandse ondernemers
+  it: imprese straniere, imprese di stranieri
+  nl: buitenlandse bedrijven, buitenlandse ondernemingen
   pl: firmy zagraniczne
-  see: entrepreneur
+  see: entrepreneur, migrant entrepreneurs
+
+migrant entrepreneurs:
+  de: ausländische Unternehmer
+  en: migrant entrepreneurs, foreign entrepreneurs
+  es: empresarios extranjeros
+  fr: entrepreneurs étrangers
+  it: imprenditori stranieri, imprenditoria straniera
+  nl: buitenlandse ondernemers
+  pl: przedsiębiorcy cudzoziemcy
+  see: foreign-owned business
 
 multinational:
   de: multinationale Unternehmen
@@ -375,14 +416,24 @@ multinational:
   pl: korporacja międzynarodowa
 
 limited company:
-  de: GmbH, Kapitalgesellschaft
+  de: GmbH
   en: limited company
   es: sociedad limitada
   fr: SARL
-  it: società di capitali, srl
+  it: srl
   nl: besloten vennootschap
   pl: spółka z ograniczoną odpowiedzialnością
-  see: joint-stock company
+  see: joint-stock company, incorporated company
+
+incorporated company:
+  de: Kapitalgesellschaft
+  en: incorporated company
+  es: sociedad de capital
+  fr: société de capitaux
+  it: società di capitali
+  nl: kapitaalvennootschap
+  pl: spółka kapitałowa
+  see: limited company
 
 joint-stock company:
   de: Aktiengesellschaft
@@ -421,7 +472,7 @@ trade fair:
   fr: foire, salon professionnel
   it: fiera, fiere, manifestazioni fieristiche
   nl: vakbeurs, handelsbeurs
-  pl: targi, jarmark, jarmarki
+  pl: targi
 
 exporter:
   de: Exporteur, Exportfirmen
@@ -491,7 +542,7 @@ grocery shop:
   see: supermarket
 
 convenience store:
-  de: Nahversorger, Dorfladen, kleine Läden, Tante-Emma-Laden, Nahversorgung
+  de: Nahversorger, Dorfladen, kleine Läden, Tante-Emma-Laden
   en: convenience store, corner shop
   es: comercio de proximidad, tiendas de barrio, comercio de barrio
   fr: commerce de proximité, supérette
@@ -577,14 +628,21 @@ drugstore:
   pl: drogeria
 
 charity shop:
+  en: charity shop
+  es: tienda solidaria
+  fr: boutique solidaire
+  pl: sklep charytatywny
+  see: second-hand goods, second-hand shop
+
+second-hand shop:
   de: Secondhandladen, Gebrauchtwarenladen, Gebrauchtwarenläden
-  en: charity shop, thrift shop
+  en: second-hand shop, thrift shop
   es: tienda de segunda mano
   fr: friperie, ressourcerie
   it: negozio dell'usato
   nl: kringloopwinkel, kringwinkel
-  pl: lumpeks, sklep charytatywny
-  see: second-hand goods
+  pl: lumpeks
+  see: charity shop
 
 car dealer:
   de: Autohaus, Autohändler
@@ -626,13 +684,13 @@ nail salon:
 
 betting shop:
   de: Wettbüro
-  en: betting shop
-  es: casa de apuestas
+  en: betting shop, bookmaker
+  es: casa de apuestas, casas de apuestas
   fr: bureau de paris
   it: sala scommesse
   nl: wedkantoor
-  pl: zakład bukmacherski
-  see: gambling
+  pl: zakład bukmacherski, bukmacher
+  see: gambling, betting
 
 estate agent:
   de: Immobilienmakler, Makler
@@ -654,14 +712,31 @@ pastry shop:
   see: bakery
 
 snack bar:
-  de: Imbissbude, Imbissstand, Dönerladen, Dönerläden
-  en: snack bar, chip shop
-  es: bocatería, churrería
-  fr: friterie, snack
+  de: Imbissbude, Imbissstand, Imbiss
+  en: snack bar
+  es: bocatería
+  fr: snack
   it: tavola calda, paninoteca
-  nl: frituur, cafetaria
+  nl: cafetaria, snackbar
   pl: bar przekąskowy, budki z jedzeniem, mała gastronomia
-  see: fast food
+  see: fast food, kebab shop, chip shop
+
+chip shop:
+  de: Pommesbude
+  en: chip shop
+  fr: friterie
+  nl: frituur
+  see: snack bar
+
+kebab shop:
+  de: Dönerladen, Dönerläden
+  en: kebab shop
+  es: kebab
+  fr: kebab
+  it: kebab
+  nl: kebabzaak
+  pl: kebab
+  see: snack bar
 
 takeaway:
   de: zum Mitnehmen
@@ -704,10 +779,20 @@ hospitality industry:
   en: hospitality industry
   es: hostelería, hosteleros
   fr: hôtellerie-restauration
-  it: pubblici esercizi, esercizi pubblici, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
+  it: alloggio e ristorazione
   nl: horeca, horecazaken, horecabedrijven, horecagelegenheden
   pl: zakwaterowanie i gastronomia
-  see: restaurant, hotel
+  see: restaurant, hotel, food and drink establishments
+
+food and drink establishments:
+  de: Gastronomiebetriebe
+  en: food and drink establishments
+  es: establecimientos de restauración
+  fr: établissements de restauration
+  it: pubblici esercizi, esercizi pubblici, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
+  nl: eet- en drinkgelegenheden
+  pl: lokale gastronomiczne
+  see: hospitality industry
 
 menu:
   de: Speisekarte, Speiseplan
@@ -723,7 +808,7 @@ alcohol licence:
   en: alcohol licence
   es: licencia de alcohol
   fr: licence de débit de boissons
-  it: licenza alcolici, vendita di alcolici
+  it: licenza alcolici
   nl: drankvergunning, alcoholvergunning, drank- en horecavergunning
   pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu
   see: trade licence
@@ -740,7 +825,7 @@ closing time:
 
 producers' market:
   de: Bauernmarkt
-  en: producers' market
+  en: producers' market, farmers' market
   es: mercado de productores
   fr: marché de producteurs
   it: mercato contadino
@@ -749,21 +834,30 @@ producers' market:
   see: street market
 
 market trader:
-  de: Marktbeschicker, Markthändler, Schausteller
+  de: Marktbeschicker, Markthändler
   en: market trader
   es: vendedor ambulante
   fr: commerçant non sédentaire
   it: operatore mercatale
-  nl: marktkramer, marktkoopman, foorkramers
+  nl: marktkramer, marktkoopman
   pl: handlarz targowy
-  see: market stall, street market
+  see: market stall, street market, showman
+
+showman:
+  de: Schausteller
+  en: showman, fairground operator
+  es: feriante
+  fr: forain
+  it: giostraio
+  nl: foorkramers
+  see: market trader
 
 clearance sale:
   de: Schlussverkauf, Ausverkauf
   en: clearance sale
   es: rebajas
   fr: ?soldes
-  it: ?saldi, vendita di liquidazione
+  it: ?saldi
   nl: uitverkoop, solden
   pl: wyprzedaż
 
@@ -826,7 +920,7 @@ silver:
   pl: srebro
 
 ceramics:
-  de: Keramik, Töpferei
+  de: Keramik
   en: ceramics, pottery
   es: cerámica, alfarería
   fr: céramique, poterie
@@ -933,7 +1027,7 @@ unemployment benefit:
   en: unemployment benefit
   es: prestación por desempleo, subsidio de desempleo, cobrar el paro
   fr: allocation chômage, assurance chômage
-  it: indennità di disoccupazione, NASPI, disoccupazione agricola, ASpI
+  it: indennità di disoccupazione, NASPI, ASpI
   nl: werkloosheidsuitkering, WW-uitkering, WW
   pl: zasiłek dla bezrobotnych
   see: unemployment
@@ -941,7 +1035,7 @@ unemployment benefit:
 labour force:
   de: Erwerbspersonen, Erwerbsbevölkerung
   en: labour force, active population
-  es: población activa, ?EPA
+  es: población activa
   fr: population active
   it: forze di lavoro, forza lavoro, popolazione attiva
   nl: beroepsbevolking
@@ -963,7 +1057,7 @@ fixed-term contract:
   en: fixed-term contract, temporary contract
   es: contrato temporal
   fr: CDD, contrat à durée déterminée
-  it: tempo determinato, contratto a termine, lavoro flessibile, non a tempo indeterminato
+  it: tempo determinato, contratto a termine, non a tempo indeterminato
   nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
   see: temporary work
@@ -973,15 +1067,25 @@ agency work:
   en: agency work, temp agency
   es: empresa de trabajo temporal, ETT
   fr: intérim, intérimaire
-  it: lavoro interinale, lavoro somministrato, somministrazione di lavoro, agenzie per il lavoro
+  it: lavoro interinale, lavoro somministrato, somministrazione di lavoro
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
-  pl: agencja pracy tymczasowej, pracownicy tymczasowi, agencje pracy, agencje zatrudnienia
-  see: temporary work
+  pl: agencja pracy tymczasowej, pracownicy tymczasowi
+  see: temporary work, employment agency
+
+employment agency:
+  de: private Arbeitsvermittler
+  en: employment agency
+  es: agencia de colocación
+  fr: agence de placement
+  it: agenzie per il lavoro
+  nl: bemiddelingsbureau
+  pl: agencje pracy, agencje zatrudnienia
+  see: agency work
 
 seasonal work:
   de: Saisonarbeit, Saisonarbeiter
   en: seasonal work, seasonal worker
-  es: trabajo de temporada, temporero, fijos discontinuos
+  es: trabajo de temporada, temporero
   fr: travail saisonnier
   it: lavoro stagionale
   nl: seizoenswerk, seizoenarbeid
@@ -1052,18 +1156,29 @@ minimum wage:
   pl: płaca minimalna, minimalne wynagrodzenie
 
 collective agreement:
-  de: Tarifvertrag, Tarifverträge, Tarifbindung
-  en: collective agreement, collective bargaining
-  es: convenio colectivo, negociación colectiva
+  de: Tarifvertrag, Tarifverträge
+  en: collective agreement
+  es: convenio colectivo
   fr: convention collective
-  it: contratto collettivo, contrattazione collettiva, CCNL, contrattazione integrativa, contratti integrativi
+  it: contratto collettivo, CCNL, contratti integrativi
   nl: cao, collectieve arbeidsovereenkomst
   pl: układ zbiorowy
+  see: pay negotiations
+
+pay negotiations:
+  de: Tarifverhandlungen
+  en: pay negotiations, collective bargaining
+  es: negociación colectiva
+  fr: négociation collective
+  it: contrattazione collettiva, contrattazione integrativa
+  nl: cao-onderhandelingen
+  pl: rokowania zbiorowe
+  see: collective agreement
 
 social contributions:
   de: Sozialbeiträge, Sozialabgaben
   en: social contributions
-  es: cotizaciones sociales, bases de cotización
+  es: cotizaciones sociales
   fr: cotisations sociales
   it: contributi previdenziali
   nl: sociale bijdragen, sociale premies
@@ -1229,13 +1344,24 @@ electrician:
   pl: elektryk
 
 carpenter:
-  de: Tischler, Schreiner, Zimmermann
-  en: carpenter, joiner
+  de: Zimmermann
+  en: carpenter
   es: carpintero
-  fr: menuisier, charpentier
+  fr: charpentier
+  it: carpentiere
+  nl: timmerman
+  pl: cieśla
+  see: joiner
+
+joiner:
+  de: Tischler, Schreiner
+  en: joiner, cabinetmaker
+  es: ebanista
+  fr: menuisier
   it: falegname
-  nl: timmerman, schrijnwerker
-  pl: stolarz, cieśla
+  nl: schrijnwerker
+  pl: stolarz
+  see: carpenter
 
 roofer:
   de: Dachdecker
@@ -1406,13 +1532,14 @@ debt collection:
   see: debt
 
 instalment:
-  de: Ratenzahlung
+  de: Ratenzahlung, Ratenzahlung Steuern
   en: instalment, instalments
-  es: pago a plazos, pago fraccionado
+  es: pago a plazos, pago fraccionado, fraccionamientos
   fr: paiement échelonné
-  it: rateizzazione
-  nl: afbetaling
-  pl: raty
+  it: rateizzazione, rateizzazioni, rateazioni
+  nl: afbetaling, afbetalingsplan
+  pl: raty, rozłożenie na raty
+  see: payment deferral
 
 advance payment:
   de: Vorauszahlung, Vorschuss
@@ -1566,7 +1693,7 @@ unpaid leave:
 job creation:
   de: Schaffung von Arbeitsplätzen
   en: job creation
-  es: creación de empleo, planes de empleo
+  es: creación de empleo
   fr: création d'emplois
   it: creazione di posti di lavoro
   nl: banengroei, jobcreatie
@@ -1820,10 +1947,17 @@ large retail outlets:
   en: large retail outlets
   es: grandes superficies
   fr: grandes surfaces
-  it: grandi strutture di vendita, grande distribuzione, medie strutture di vendita, grandi strutture, medie strutture, GDO
-  nl: grootschalige detailhandel, baanwinkels
+  it: grandi strutture di vendita, grande distribuzione, grandi strutture, GDO
+  nl: grootschalige detailhandel
   pl: sklepy wielkopowierzchniowe
-  see: supermarket, shopping centre
+  see: supermarket, shopping centre, medium-sized retail outlets
+
+medium-sized retail outlets:
+  en: medium-sized retail outlets
+  es: medianas superficies
+  fr: moyennes surfaces
+  it: medie strutture di vendita, medie strutture
+  see: large retail outlets
 
 factory outlet:
   de: Fabrikverkauf, Outlet
@@ -1900,11 +2034,21 @@ haberdashery:
 internet cafe:
   de: Internetcafé
   en: internet cafe
-  es: cibercafé, locutorio
+  es: cibercafé
   fr: cybercafé
-  it: internet point, phone center
-  nl: internetcafé, belwinkel
+  it: internet point
+  nl: internetcafé
   pl: kafejka internetowa
+  see: call shop
+
+call shop:
+  de: Callshop
+  en: call shop
+  es: locutorio
+  fr: taxiphone
+  it: phone center
+  nl: belwinkel
+  see: internet cafe
 
 tanning salon:
   de: Sonnenstudio, Solarium
@@ -1993,7 +2137,7 @@ gold buyer:
   en: gold buyer, cash for gold
   es: compro oro
   fr: rachat d'or
-  it: compro oro, oggetti preziosi
+  it: compro oro
   nl: goudinkoop
   pl: skup złota
   see: jeweller, pawnshop
@@ -2004,7 +2148,7 @@ legal metrology:
   es: metrología legal
   fr: métrologie légale
   it: metrologia legale, ufficio metrico
-  nl: ijkwezen, metrologie
+  nl: ijkwezen
   pl: urząd miar, metrologia prawna
 
 service voucher:
@@ -2018,12 +2162,12 @@ service voucher:
   see: domestic worker
 
 disability employment:
-  de: Behindertenquote, Beschäftigung Schwerbehinderter
+  de: Beschäftigung Schwerbehinderter
   en: disability employment
   es: empleo de personas con discapacidad
   fr: emploi des personnes handicapées
-  it: collocamento mirato, categorie protette, collocamento obbligatorio
-  nl: arbeidshandicap, banenafspraak, arbeidsbeperking
+  it: collocamento mirato, collocamento obbligatorio
+  nl: werk voor arbeidsgehandicapten
   pl: zatrudnienie niepełnosprawnych
   see: sheltered workshop
 
@@ -2069,7 +2213,7 @@ consumer complaint:
   en: consumer complaint
   es: reclamaciones de consumo
   fr: réclamations des consommateurs
-  it: reclami dei consumatori, sportello del consumatore
+  it: reclami dei consumatori
   nl: consumentenklachten
   pl: skargi konsumentów
   see: consumer protection, complaint
@@ -2080,7 +2224,7 @@ business grants:
   es: ayudas a empresas, ayudas a pymes, subvenciones a empresas
   fr: aides aux entreprises
   it: contributi alle imprese, incentivi alle imprese, aiuti alle imprese, agevolazioni alle imprese
-  nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen, kmo-portefeuille
+  nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen
   pl: dotacje dla firm
   see: state aid, subsidy
 
@@ -2090,9 +2234,9 @@ top earners:
   es: rentas altas
   fr: hauts revenus
   it: redditi alti
-  nl: hoge inkomens
+  nl: hoge inkomens, topinkomens
   pl: najlepiej zarabiający
-  see: income bracket
+  see: income bracket, remuneration of officials
 
 business takeover:
   de: Unternehmensnachfolge, Geschäftsübernahme

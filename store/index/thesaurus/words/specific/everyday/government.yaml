@@ -15,7 +15,7 @@ organisational unit:
   en: organisational unit
   es: unidad orgánica, unidades administrativas, concejalías, áreas municipales
   fr: unité organisationnelle
-  it: unità organizzativa, articolazione degli uffici, elenco uffici
+  it: unità organizzativa, articolazione degli uffici
   nl: organisatie-eenheid, stadsdiensten
   pl: jednostka organizacyjna, komórka organizacyjna, wydziały urzędu
   see: organisation chart
@@ -78,13 +78,24 @@ prefecture:
   pl: urząd wojewódzki
 
 governor:
-  de: Gouverneur, Regierungspräsident
-  en: governor, prefect
+  de: Gouverneur
+  en: governor
   es: gobernador
-  fr: préfet, gouverneur
-  it: prefetto, governatore
+  fr: gouverneur
+  it: governatore
   nl: gouverneur
-  pl: wojewoda, gubernator
+  pl: gubernator
+  see: prefect
+
+prefect:
+  de: Regierungspräsident, Präfekt
+  en: prefect
+  es: delegado del gobierno
+  fr: préfet
+  it: prefetto
+  nl: prefect
+  pl: wojewoda
+  see: governor
 
 prime minister:
   de: Ministerpräsident, Bundeskanzler, Premierminister
@@ -117,24 +128,44 @@ member of parliament:
   see: parliament
 
 senate:
-  de: Senator, ?Senat
-  en: senate, senator
-  es: senado, senador
-  fr: sénat, sénateur
-  it: senato, senatore
-  nl: Eerste Kamer, senaat, senator
-  pl: senat, senator
-  see: parliament
+  de: ?Senat
+  en: senate
+  es: senado
+  fr: sénat
+  it: senato
+  nl: Eerste Kamer, senaat
+  pl: senat
+  see: parliament, senator
+
+senator:
+  de: Senator
+  en: senator
+  es: senador
+  fr: sénateur
+  it: senatore
+  nl: senator
+  pl: senator
+  see: senate
 
 European Parliament:
-  de: Europäisches Parlament, Europaabgeordnete
-  en: European Parliament, MEP
-  es: Parlamento Europeo, eurodiputado
-  fr: Parlement européen, eurodéputé
-  it: Parlamento europeo, eurodeputato
-  nl: Europees Parlement, Europarlementariër
-  pl: Parlament Europejski, europoseł
-  see: European Union
+  de: Europäisches Parlament
+  en: European Parliament
+  es: Parlamento Europeo
+  fr: Parlement européen
+  it: Parlamento europeo
+  nl: Europees Parlement
+  pl: Parlament Europejski
+  see: European Union, MEP
+
+MEP:
+  de: Europaabgeordnete
+  en: MEP, member of the European Parliament
+  es: eurodiputado
+  fr: eurodéputé
+  it: eurodeputato
+  nl: Europarlementariër
+  pl: europoseł
+  see: European Parliament
 
 member state:
   de: Mitgliedstaat
@@ -161,7 +192,7 @@ elected official:
   en: elected official, office holder
   es: cargos electos, cargo público, corporación municipal
   fr: élus
-  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico, anagrafe degli amministratori
+  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico
   nl: mandataris, mandatarissen, ambtsdrager
   pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
@@ -230,7 +261,6 @@ political adviser:
   fr: collaborateur de cabinet
   it: uffici di diretta collaborazione
   nl: kabinetsmedewerker
-  pl: gabinet polityczny
 
 committee:
   de: Ausschuss, Ausschüsse, Gremium, Gremien
@@ -281,14 +311,25 @@ meeting agenda:
   see: council meeting
 
 council information system:
-  de: Ratsinformationssystem, Beschlussvorlage, OParl
-  en: council information system, council papers
+  de: Ratsinformationssystem
+  en: council information system
+  nl: raadsinformatie
+  see: council resolution, council papers, OParl
+
+council papers:
+  de: Beschlussvorlage
+  en: council papers
   es: documentación del pleno
   fr: documents du conseil
   it: atti del consiglio
-  nl: raadsinformatie, raadsstukken, raadsvoorstel
+  nl: raadsstukken, raadsvoorstel
   pl: projekty uchwał
-  see: council resolution
+  see: council information system
+
+OParl:
+  de: OParl
+  en: OParl
+  see: council information system
 
 council motion:
   de: Fraktionsantrag, Ratsantrag
@@ -301,14 +342,24 @@ council motion:
   see: city council
 
 legislative amendment:
-  de: Änderungsantrag, Gesetzesänderung
+  de: Änderungsantrag
   en: legislative amendment
   es: enmienda
   fr: ?amendement
   it: emendamento
-  nl: amendement, wetswijziging
-  pl: nowelizacja, poprawka
-  see: draft law
+  nl: amendement
+  pl: poprawka
+  see: draft law, amendment of a law
+
+amendment of a law:
+  de: Gesetzesänderung
+  en: amendment of a law
+  es: modificación legislativa
+  fr: modification législative
+  it: modifica legislativa
+  nl: wetswijziging
+  pl: nowelizacja
+  see: legislative amendment
 
 coalition:
   de: Koalition
@@ -320,13 +371,24 @@ coalition:
   pl: koalicja
 
 coalition agreement:
-  de: Koalitionsvertrag, Regierungsprogramm
+  de: Koalitionsvertrag
   en: coalition agreement
-  es: programa de gobierno, plan de gobierno
+  es: acuerdo de coalición
   fr: accord de gouvernement
-  it: programma di mandato, programma di governo
+  it: accordo di coalizione
   nl: coalitieakkoord, regeerakkoord, bestuursakkoord
   pl: umowa koalicyjna
+  see: government programme
+
+government programme:
+  de: Regierungsprogramm
+  en: government programme
+  es: programa de gobierno, plan de gobierno
+  fr: programme de gouvernement
+  it: programma di mandato, programma di governo
+  nl: regeringsprogramma
+  pl: program rządu
+  see: coalition agreement
 
 opposition party:
   de: Opposition
@@ -339,13 +401,24 @@ opposition party:
   see: political party
 
 official diary:
-  de: Terminkalender des Bürgermeisters, Lobbytreffen
+  de: Terminkalender des Bürgermeisters
   en: official diary
   es: agenda institucional, agenda pública, agenda del alcalde
   fr: agenda des élus
   it: agenda degli incontri, agenda del sindaco
   nl: openbare agenda
   pl: kalendarz spotkań, kalendarz burmistrza
+  see: lobby meetings
+
+lobby meetings:
+  de: Lobbytreffen
+  en: lobby meetings
+  es: reuniones con lobbies
+  fr: rencontres avec les lobbyistes
+  it: incontri con i lobbisti
+  nl: lobbygesprekken
+  pl: spotkania z lobbystami
+  see: official diary
 
 public speech:
   de: Redebeitrag, Ansprache
@@ -359,12 +432,22 @@ public speech:
 parliamentary debate:
   de: Debatte, Plenardebatte
   en: parliamentary debate
-  es: debate parlamentario, diario de sesiones
+  es: debate parlamentario
   fr: débat parlementaire
   it: dibattito parlamentare
   nl: debat, Kamerdebat
-  pl: debata, stenogram
-  see: parliament
+  pl: debata
+  see: parliament, verbatim report
+
+verbatim report:
+  de: Plenarprotokoll
+  en: verbatim report, Hansard
+  es: diario de sesiones
+  fr: compte rendu intégral
+  it: resoconto stenografico
+  nl: woordelijk verslag
+  pl: stenogram
+  see: parliamentary debate
 
 appointment to office:
   de: Ernennung
@@ -613,11 +696,10 @@ citizen suggestions:
   fr: suggestions des citoyens
   it: suggerimenti, reclami e suggerimenti
   nl: suggesties
-  pl: skargi i wnioski
   see: complaint, defect report
 
 public consultation:
-  de: Öffentlichkeitsbeteiligung, Konsultation
+  de: Konsultation
   en: public consultation
   es: consulta pública
   fr: consultation publique, enquête publique
@@ -627,29 +709,39 @@ public consultation:
   see: citizen participation
 
 citizens' assembly:
-  de: Bürgerversammlung, Bürgerrat
+  de: Bürgerrat
   en: citizens' assembly
   es: asamblea ciudadana
   fr: convention citoyenne
   it: assemblea dei cittadini
-  nl: burgerberaad, burgerpanel
+  nl: burgerberaad
   pl: panel obywatelski
-  see: citizen participation
+  see: citizen participation, residents' meeting
+
+residents' meeting:
+  de: Bürgerversammlung
+  en: residents' meeting
+  es: asamblea vecinal
+  fr: réunion publique
+  it: assemblea pubblica
+  nl: bewonersavond
+  pl: zebranie mieszkańców
+  see: citizens' assembly
 
 freedom of information request:
   de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht, Auskunftsanträge, Informationsanfragen
   en: freedom of information request, FOI request
   es: acceso a la información pública, solicitudes de acceso, solicitudes de información, derecho de acceso a la información
   fr: accès aux documents administratifs
-  it: accesso civico, accesso agli atti, registro degli accessi, FOIA, richieste di accesso
+  it: accesso civico, accesso agli atti, FOIA, richieste di accesso
   nl: Woo-verzoek, Wob-verzoek, openbaarheid van bestuur
-  pl: wniosek o informację publiczną, informacja publiczna, wnioski o informację publiczną
+  pl: wniosek o informację publiczną, wnioski o informację publiczną
   see: transparency
 
 transparency portal:
   de: Transparenzportal
   en: transparency portal
-  es: portal de transparencia, publicidad activa
+  es: portal de transparencia
   fr: portail de la transparence
   it: amministrazione trasparente
   nl: transparantieportaal
@@ -661,7 +753,7 @@ conflict of interest:
   en: conflict of interest
   es: conflicto de intereses, incompatibilidades
   fr: conflit d'intérêts
-  it: conflitto di interessi, inconferibilità
+  it: conflitto di interessi
   nl: belangenconflict, belangenverstrengeling
   pl: konflikt interesów
 
@@ -687,7 +779,7 @@ outside activities:
 anti-corruption:
   de: Korruptionsbekämpfung, Korruptionsprävention
   en: anti-corruption
-  es: anticorrupción, antifraude
+  es: anticorrupción
   fr: anticorruption
   it: anticorruzione, prevenzione della corruzione
   nl: corruptiebestrijding
@@ -705,13 +797,13 @@ corruption:
   see: bribery
 
 external consultants:
-  de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten, Beratungsleistungen
+  de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten
   en: external consultants
   es: asesores externos
   fr: consultants externes
-  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali, incarichi conferiti
-  nl: externe inhuur, inhuur, inhuur derden
-  pl: doradcy zewnętrzni, zewnętrzni doradcy, usługi doradcze
+  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali
+  nl: externe inhuur, inhuur derden
+  pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
 
 curriculum vitae:
@@ -724,21 +816,41 @@ curriculum vitae:
   pl: życiorys
 
 remuneration of officials:
-  de: Amtsbezüge, Aufwandsentschädigung, Bürgermeistergehalt, Politikergehälter
+  de: Amtsbezüge, Aufwandsentschädigung, Politikergehälter
   en: remuneration of officials
-  es: retribuciones de altos cargos, sueldo del alcalde, salarios concejales, sueldos concejales
+  es: retribuciones de altos cargos
   fr: indemnités des élus
-  it: compensi amministratori, indennità di carica, compensi sindaco, indennità amministratori, indennità di funzione, compensi consiglieri
-  nl: bezoldiging, topinkomens
-  pl: uposażenie, pensja burmistrza, wynagrodzenie burmistrza, zarobki radnych
-  see: attendance allowance
+  it: compensi amministratori, indennità di carica, indennità amministratori, indennità di funzione
+  nl: bezoldiging
+  pl: uposażenie
+  see: attendance allowance, mayor's salary, councillors' pay, top earners
+
+mayor's salary:
+  de: Bürgermeistergehalt
+  en: mayor's salary
+  es: sueldo del alcalde
+  fr: indemnité du maire
+  it: compensi sindaco
+  nl: salaris burgemeester
+  pl: pensja burmistrza, wynagrodzenie burmistrza
+  see: remuneration of officials
+
+councillors' pay:
+  de: Vergütung Ratsmitglieder
+  en: councillors' pay
+  es: salarios concejales, sueldos concejales
+  fr: indemnités des conseillers
+  it: compensi consiglieri
+  nl: raadsvergoeding
+  pl: zarobki radnych
+  see: remuneration of officials
 
 performance plan:
   de: Zielvereinbarung
   en: performance plan
   es: plan de objetivos
   fr: contrat d'objectifs
-  it: piano della performance, PIAO
+  it: piano della performance
   nl: prestatieplan
   pl: plan działalności
 
@@ -764,7 +876,7 @@ activity report:
 internal audit:
   de: Innenrevision
   en: internal audit
-  es: auditoría interna, auditorías
+  es: auditoría interna
   fr: audit interne
   it: audit interno
   nl: interne audit
@@ -783,12 +895,21 @@ supervisory board:
 public shareholdings:
   de: Beteiligungsbericht, städtische Beteiligungen
   en: public shareholdings
-  es: sociedades participadas, entes dependientes, empresas participadas, empresas municipales
+  es: sociedades participadas, entes dependientes, empresas participadas
   fr: participations publiques
-  it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati, enti vigilati
+  it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati
   nl: verbonden partijen, deelnemingen
+  see: public enterprise, municipal company
+
+municipal company:
+  de: kommunale Unternehmen
+  en: municipal company
+  es: empresas municipales
+  fr: entreprise publique locale
+  it: aziende municipalizzate
+  nl: gemeentebedrijf
   pl: spółki komunalne, spółki miejskie
-  see: public enterprise
+  see: public shareholdings
 
 contract staff:
   de: Tarifbeschäftigte, Vertragsbedienstete
@@ -843,17 +964,17 @@ voter:
 election results:
   de: Wahlergebnis, Wahlergebnisse
   en: election results
-  es: resultados electorales, escrutinio
+  es: resultados electorales
   fr: résultats électoraux, résultats des élections
-  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni, risultati referendum
+  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni
   nl: verkiezingsuitslag, stemuitslag, uitslagen, verkiezingsresultaten
   pl: wyniki wyborów
-  see: election
+  see: election, vote count
 
 vote count:
   de: Stimmenauszählung, Auszählung
   en: vote count
-  es: recuento de votos
+  es: recuento de votos, escrutinio
   fr: dépouillement
   it: spoglio, scrutinio
   nl: stemmentelling
@@ -1037,18 +1158,28 @@ consolidated accounts:
   see: annual accounts
 
 treasury:
-  de: Stadtkasse, Kämmerei, Staatskasse, Kassenbestand
+  de: Stadtkasse, Staatskasse
   en: treasury
   es: tesorería
   fr: trésor public
-  it: tesoreria, fondo cassa
+  it: tesoreria
   nl: schatkist, thesaurie
-  pl: skarb państwa
+  see: cash balance
+
+cash balance:
+  de: Kassenbestand
+  en: cash balance
+  es: saldo de caja
+  fr: solde de trésorerie
+  it: fondo cassa
+  nl: kassaldo
+  pl: stan kasy
+  see: treasury
 
 financial reserves:
   de: Rücklage
   en: financial reserves
-  es: remanente de tesorería, fondo de contingencia
+  es: fondo de contingencia
   fr: réserves financières
   it: fondo di riserva
   nl: financiële reserves
@@ -1076,9 +1207,9 @@ carry-over:
 supplier payments:
   de: Lieferantenzahlungen, bezahlte Rechnungen
   en: supplier payments
-  es: pagos a proveedores, facturas pagadas, registro de facturas
+  es: pagos a proveedores, facturas pagadas
   fr: paiements aux fournisseurs
-  it: pagamenti ai fornitori, mandati di pagamento, dati sui pagamenti, fatture pagate, fatture liquidate, SIOPE
+  it: pagamenti ai fornitori, mandati di pagamento, dati sui pagamenti, fatture pagate, fatture liquidate
   nl: betalingen aan leveranciers, inkoopuitgaven, spenddata
   pl: płatności dla dostawców, faktury zapłacone, zapłacone faktury
   see: expenditure, invoice
@@ -1094,21 +1225,43 @@ petty cash:
 
 budget cuts:
   de: Haushaltskürzung, Sparmaßnahmen
-  en: budget cuts, austerity
-  es: recortes presupuestarios, austeridad
-  fr: coupes budgétaires, austérité
-  it: tagli alla spesa, austerità
+  en: budget cuts
+  es: recortes presupuestarios
+  fr: coupes budgétaires
+  it: tagli alla spesa
   nl: bezuiniging
   pl: cięcia budżetowe
+  see: austerity
+
+austerity:
+  de: Sparpolitik
+  en: austerity
+  es: austeridad
+  fr: austérité
+  it: austerità
+  nl: bezuinigingsbeleid
+  pl: polityka oszczędnościowa
+  see: budget cuts
 
 spending limit:
-  de: Schuldenbremse, Ausgabenobergrenze
+  de: Ausgabenobergrenze
   en: spending limit
   es: techo de gasto, regla de gasto
   fr: plafond de dépenses
   it: tetto di spesa
   nl: uitgavenplafond
   pl: reguła wydatkowa
+  see: debt brake
+
+debt brake:
+  de: Schuldenbremse
+  en: debt brake
+  es: freno de la deuda
+  fr: frein à l'endettement
+  it: freno al debito
+  nl: schuldenrem
+  pl: hamulec zadłużenia
+  see: spending limit
 
 investment programme:
   de: Investitionsprogramm, Investitionsplan
@@ -1132,7 +1285,8 @@ government transfers:
 
 government bond:
   de: Staatsanleihe
-  es: bonos del Estado, letras del Tesoro
+  en: government bond
+  es: bonos del Estado
   fr: obligations d'État
   it: titoli di Stato
   nl: staatsobligatie, staatslening
@@ -1177,7 +1331,7 @@ compensation for damage:
   pl: odszkodowanie
 
 tax revenue:
-  de: Steueraufkommen
+  de: Steueraufkommen, Steuereinnahmen
   en: tax revenue
   es: ingresos tributarios, recaudación tributaria
   fr: recettes fiscales
@@ -1216,23 +1370,34 @@ gift tax:
 
 wage tax:
   de: Lohnsteuer
-  en: wage tax, payroll tax
+  en: wage tax
   es: retenciones del trabajo
-  fr: taxe sur les salaires
   it: ritenute sul lavoro
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
   pl: podatek od wynagrodzeń
-  see: income tax
+  see: income tax, payroll tax
+
+payroll tax:
+  de: Lohnsummensteuer
+  en: payroll tax
+  es: impuesto sobre nóminas
+  fr: taxe sur les salaires
+  see: wage tax
 
 tax surcharge:
-  de: Steuerzuschlag, Solidaritätszuschlag, Einkommensteuerzuschlag
+  de: Steuerzuschlag, Einkommensteuerzuschlag
   en: tax surcharge
-  es: recargo tributario
   fr: centimes additionnels
   it: addizionale IRPEF, addizionale comunale
   nl: opcentiemen, opcenten, aanvullende personenbelasting
+  see: local tax, solidarity surcharge
+
+solidarity surcharge:
+  de: Solidaritätszuschlag
+  en: solidarity surcharge
+  it: contributo di solidarietà
   pl: danina solidarnościowa
-  see: local tax
+  see: tax surcharge
 
 second home tax:
   de: Zweitwohnungsteuer, Zweitwohnsitzsteuer
@@ -1271,14 +1436,24 @@ carbon tax:
   pl: podatek węglowy
 
 energy tax:
-  de: Energiesteuer, Stromsteuer
+  de: Energiesteuer
   en: energy tax
-  es: impuesto sobre la electricidad
+  es: impuestos energéticos
   fr: taxe sur l'énergie
   it: imposte sull'energia
   nl: energiebelasting
   pl: podatek energetyczny
-  see: excise duty
+  see: excise duty, electricity tax
+
+electricity tax:
+  de: Stromsteuer
+  en: electricity tax
+  es: impuesto sobre la electricidad
+  fr: taxe sur l'électricité
+  it: accisa sull'energia elettrica
+  nl: elektriciteitsbelasting
+  pl: akcyza na prąd
+  see: energy tax
 
 fuel tax:
   de: Mineralölsteuer
@@ -1301,7 +1476,7 @@ tobacco tax:
   see: excise duty
 
 gambling tax:
-  de: Glücksspielabgabe, Wettsteuer
+  de: Glücksspielabgabe
   en: gambling tax
   es: impuesto sobre el juego
   fr: taxe sur les jeux
@@ -1389,11 +1564,22 @@ tax assessment:
 tax collection:
   de: Steuererhebung
   en: tax collection
-  es: recaudación ejecutiva, gestión tributaria, vía ejecutiva
+  es: recaudación de impuestos
   fr: recouvrement de l'impôt
-  it: riscossione tributi, riscossione coattiva
+  it: riscossione tributi
   nl: belastinginning, invordering
   pl: pobór podatków
+  see: enforced collection
+
+enforced collection:
+  de: Steuervollstreckung
+  en: enforced collection
+  es: recaudación ejecutiva, vía ejecutiva
+  fr: recouvrement forcé
+  it: riscossione coattiva
+  nl: dwanginvordering
+  pl: egzekucja podatkowa
+  see: tax collection
 
 tax remission:
   de: Steuererlass
@@ -1406,14 +1592,23 @@ tax remission:
   see: tax relief
 
 tax deduction:
-  de: Steuerabzug, Freibetrag
+  de: Steuerabzug
   en: tax deduction
   es: desgravación
   fr: déduction fiscale
   it: detrazioni, deduzioni
   nl: aftrekpost, belastingaftrek
   pl: odliczenia podatkowe
-  see: tax relief
+  see: tax relief, tax-free allowance
+
+tax-free allowance:
+  de: Freibetrag
+  en: tax-free allowance
+  es: mínimo exento
+  fr: abattement fiscal
+  nl: belastingvrije som
+  pl: kwota wolna
+  see: tax deduction
 
 tax credit:
   de: Steuergutschrift
@@ -1443,7 +1638,7 @@ tax calendar:
   pl: terminy podatkowe
 
 tax bylaw:
-  de: Steuersatzung, Gebührensatzung
+  de: Steuersatzung
   en: tax bylaw
   es: ordenanzas fiscales
   fr: règlement-taxe
@@ -1493,7 +1688,7 @@ restricted procedure:
   see: call for tenders
 
 tender documents:
-  de: Vergabeunterlagen, Leistungsverzeichnis
+  de: Vergabeunterlagen
   en: tender documents
   es: pliegos, pliego de condiciones
   it: capitolato
@@ -1564,8 +1759,7 @@ e-procurement:
   de: E-Vergabe, Vergabeplattform
   en: e-procurement
   es: licitación electrónica
-  fr: profil d'acheteur
-  it: mercato elettronico, MEPA
+  it: mercato elettronico
   nl: elektronisch aanbesteden
   pl: e-zamówienia
   see: public procurement
@@ -1669,14 +1863,24 @@ EAFRD:
   see: EU funds, rural development
 
 cohesion policy:
-  de: Kohäsionspolitik, Kohäsionsfonds
-  en: cohesion policy, Cohesion Fund
-  es: política de cohesión, Fondo de Cohesión
+  de: Kohäsionspolitik
+  en: cohesion policy
+  es: política de cohesión
   fr: politique de cohésion
-  it: politiche di coesione, fondo di coesione
-  nl: cohesiebeleid, Cohesiefonds
-  pl: polityka spójności, Fundusz Spójności
-  see: EU funds
+  it: politiche di coesione
+  nl: cohesiebeleid
+  pl: polityka spójności
+  see: EU funds, Cohesion Fund
+
+Cohesion Fund:
+  de: Kohäsionsfonds
+  en: Cohesion Fund
+  es: Fondo de Cohesión
+  fr: Fonds de cohésion
+  it: fondo di coesione
+  nl: Cohesiefonds
+  pl: Fundusz Spójności
+  see: cohesion policy
 
 operational programme:
   de: operationelles Programm
@@ -1744,7 +1948,7 @@ demolition permit:
   es: licencia de derribo, licencia de demolición
   fr: permis de démolir
   it: permesso di demolizione
-  nl: sloopvergunning, sloopmelding
+  nl: sloopvergunning
   pl: pozwolenie na rozbiórkę
   see: demolition
 
@@ -1754,7 +1958,9 @@ felling permit:
   es: autorización de tala
   fr: autorisation d'abattage
   it: autorizzazione abbattimento alberi
+  nl: kapvergunning, kapmachtiging
   pl: zezwolenie na wycinkę
+  see: tree felling
 
 firearms licence:
   de: Waffenschein, Waffenbesitzkarte
@@ -1917,11 +2123,20 @@ tax court:
   de: Finanzgericht
   en: tax court
   es: tribunal económico-administrativo
-  fr: contentieux fiscal
-  it: commissione tributaria, contenzioso tributario
+  fr: juridiction fiscale
+  it: commissione tributaria
   nl: belastingrechter
+  see: court, tax litigation
+
+tax litigation:
+  de: Steuerstreit
+  en: tax litigation
+  es: litigios tributarios
+  fr: contentieux fiscal
+  it: contenzioso tributario
+  nl: belastinggeschil
   pl: spory podatkowe
-  see: court
+  see: tax court
 
 public prosecutor:
   de: Staatsanwalt, Staatsanwaltschaft
@@ -1945,7 +2160,7 @@ bailiff:
 legal aid:
   de: Prozesskostenhilfe, Beratungshilfe
   en: legal aid
-  es: justicia gratuita, asistencia jurídica gratuita, turno de oficio
+  es: justicia gratuita, asistencia jurídica gratuita
   fr: aide juridictionnelle
   it: gratuito patrocinio
   nl: gesubsidieerde rechtsbijstand, pro deo
@@ -2048,14 +2263,14 @@ arbitration:
   see: mediation
 
 foreclosure:
-  de: Hypothekenvollstreckung
+  de: Hypothekenvollstreckung, Zwangsversteigerung
   en: foreclosure
   es: ejecución hipotecaria
   fr: saisie immobilière
   it: esecuzioni immobiliari
   nl: executieverkoop
   pl: egzekucja z nieruchomości
-  see: debt enforcement
+  see: debt enforcement, property auction
 
 last will:
   de: Testament
@@ -2090,11 +2305,22 @@ prison sentence:
 probation:
   de: Bewährungshilfe, Bewährung
   en: probation
-  es: libertad condicional, libertad vigilada
-  fr: probation, libération conditionnelle
+  es: libertad vigilada
+  fr: probation
   it: messa alla prova, libertà vigilata
   nl: reclassering, probatie
   pl: kurator sądowy, dozór kuratora
+  see: parole
+
+parole:
+  de: bedingte Entlassung
+  en: parole, conditional release
+  es: libertad condicional
+  fr: libération conditionnelle
+  it: liberazione condizionale
+  nl: voorwaardelijke invrijheidstelling
+  pl: warunkowe zwolnienie
+  see: probation
 
 electronic tagging:
   de: elektronische Fußfessel
@@ -2129,7 +2355,7 @@ arrest:
   de: Festnahme, Verhaftung
   en: arrest, arrested
   es: detenciones, detenidos
-  fr: arrestation, garde à vue
+  fr: arrestation
   it: arresti, arrestati
   nl: arrestatie, aanhouding
   pl: aresztowanie, zatrzymani
@@ -2156,13 +2382,23 @@ crime victim:
 
 crime report:
   de: Strafanzeige
-  en: crime report, reported crime
+  en: crime report
   es: denuncias
   fr: dépôt de plainte
-  it: delitti denunciati, querela
-  nl: aangifte politie, geregistreerde misdrijven
+  it: querela
+  nl: aangifte politie
+  pl: zawiadomienie o przestępstwie
+  see: crime, reported crime
+
+reported crime:
+  de: erfasste Straftaten
+  en: reported crime, recorded crime
+  es: delitos conocidos
+  fr: faits constatés
+  it: delitti denunciati
+  nl: geregistreerde misdrijven
   pl: przestępstwa stwierdzone
-  see: crime
+  see: crime report
 
 wanted person:
   de: Fahndung
@@ -2174,13 +2410,13 @@ wanted person:
   pl: osoby poszukiwane, list gończy
 
 murder:
-  de: Mord, Tötungsdelikt, Totschlag
-  en: murder, homicide
-  es: homicidio, asesinato
-  fr: homicide, meurtre
-  it: omicidio
-  nl: moord, doodslag
-  pl: zabójstwo, morderstwo
+  de: Mord
+  en: murder
+  es: asesinato
+  fr: meurtre
+  it: assassinio
+  nl: moord
+  pl: morderstwo
   see: violent crime
 
 violence:
@@ -2290,14 +2526,24 @@ drug trafficking:
   see: drug offence
 
 antisocial behaviour:
-  de: Ruhestörung, Ordnungsstörung
+  de: Ordnungsstörung
   en: antisocial behaviour, public nuisance
-  es: incivismo, molestias vecinales
+  es: incivismo
   fr: incivilités
-  it: disturbo della quiete
+  it: comportamenti antisociali
   nl: overlast
   pl: zakłócanie porządku
-  see: public order
+  see: public order, disturbance of the peace
+
+disturbance of the peace:
+  de: Ruhestörung
+  en: disturbance of the peace
+  es: molestias vecinales
+  fr: tapage
+  it: disturbo della quiete
+  nl: burengerucht
+  pl: zakłócanie ciszy
+  see: antisocial behaviour
 
 riot:
   de: Krawall, Ausschreitungen
@@ -2321,12 +2567,22 @@ shooting incident:
 racism:
   de: Rassismus
   en: racism
-  es: racismo, xenofobia
+  es: racismo
   fr: racisme
   it: razzismo
   nl: racisme
   pl: rasizm
-  see: discrimination
+  see: discrimination, xenophobia
+
+xenophobia:
+  de: Fremdenfeindlichkeit
+  en: xenophobia
+  es: xenofobia
+  fr: xénophobie
+  it: xenofobia
+  nl: xenofobie
+  pl: ksenofobia
+  see: racism
 
 antisemitism:
   de: Antisemitismus
@@ -2339,14 +2595,24 @@ antisemitism:
   see: hate crime
 
 extremism:
-  de: Extremismus, Radikalisierung, Rechtsextremismus
-  en: extremism, radicalisation
-  es: extremismo, radicalización
-  fr: extrémisme, radicalisation
-  it: estremismo, radicalizzazione
-  nl: extremisme, radicalisering
-  pl: ekstremizm, radykalizacja
-  see: terrorism
+  de: Extremismus
+  en: extremism
+  es: extremismo
+  fr: extrémisme
+  it: estremismo
+  nl: extremisme
+  pl: ekstremizm
+  see: terrorism, right-wing extremism
+
+right-wing extremism:
+  de: Rechtsextremismus
+  en: right-wing extremism
+  es: extrema derecha
+  fr: extrême droite
+  it: estrema destra
+  nl: rechts-extremisme
+  pl: skrajna prawica
+  see: extremism
 
 press freedom:
   de: Pressefreiheit
@@ -2438,7 +2704,7 @@ patrol:
   pl: patrol
 
 intelligence service:
-  de: Geheimdienst, Verfassungsschutz
+  de: Geheimdienst
   en: intelligence service
   es: servicio de inteligencia
   fr: services de renseignement
@@ -2459,7 +2725,7 @@ neighbourhood watch:
 alcohol ban:
   de: Alkoholverbot, Alkoholverbotszonen
   en: alcohol ban
-  es: prohibición de alcohol, botellón
+  es: prohibición de alcohol
   fr: interdiction d'alcool
   it: divieto di alcol
   nl: alcoholverbod, alcoholverbodsgebied
@@ -2515,20 +2781,31 @@ dispatch centre:
   see: emergency services
 
 state of emergency:
-  de: Ausnahmezustand, Katastrophenfall
+  de: Ausnahmezustand
   en: state of emergency
   es: estado de alarma, estado de emergencia
   fr: état d'urgence
   it: stato di emergenza
   nl: noodtoestand
-  pl: stan wyjątkowy, stan klęski żywiołowej
+  pl: stan wyjątkowy
+  see: state of disaster
+
+state of disaster:
+  de: Katastrophenfall
+  en: state of disaster
+  es: zona catastrófica
+  fr: état de catastrophe naturelle
+  it: stato di calamità
+  nl: ramptoestand
+  pl: stan klęski żywiołowej
+  see: state of emergency
 
 head of department:
   de: Abteilungsleiter, Fachbereichsleiter
   en: head of department
   es: jefe de servicio
   fr: chef de service
-  it: responsabile del servizio, posizioni organizzative
+  it: responsabile del servizio
   nl: afdelingshoofd, diensthoofd
   pl: naczelnik wydziału
   see: senior official
@@ -2564,7 +2841,7 @@ directory of authorities:
   see: public administration
 
 equal opportunities plan:
-  de: Gleichstellungsplan, Frauenförderplan
+  de: Gleichstellungsplan
   en: equal opportunities plan
   es: plan de igualdad
   fr: plan égalité
@@ -2604,7 +2881,7 @@ customs office:
   see: customs
 
 business one-stop shop:
-  de: einheitlicher Ansprechpartner, Gewerbeanträge
+  de: einheitlicher Ansprechpartner
   en: business one-stop shop
   es: ventanilla única empresarial
   fr: guichet entreprises
@@ -2619,7 +2896,7 @@ administrative simplification:
   es: simplificación administrativa
   fr: simplification administrative
   it: semplificazione amministrativa
-  nl: administratieve vereenvoudiging, regeldruk
+  nl: administratieve vereenvoudiging
   pl: deregulacja
   see: bureaucracy
 
@@ -2649,7 +2926,7 @@ regional law:
   fr: législation régionale
   it: legge regionale, leggi regionali
   nl: Vlaamse codex, provinciale verordening
-  pl: prawo miejscowe
+  pl: prawo regionalne
   see: legislation
 
 legislative process:
@@ -2732,14 +3009,24 @@ no-confidence vote:
   pl: wotum nieufności
 
 council seats:
-  de: Ratssitze, Parlamentssitze
+  de: Ratssitze
   en: council seats
-  es: escaños
+  es: concejales electos
   fr: sièges au conseil
   it: seggi assegnati
-  nl: raadszetels, Kamerzetels
+  nl: raadszetels
   pl: mandaty radnych
-  see: distribution of seats
+  see: distribution of seats, parliamentary seats
+
+parliamentary seats:
+  de: Parlamentssitze
+  en: parliamentary seats
+  es: escaños
+  fr: sièges parlementaires
+  it: seggi parlamentari
+  nl: Kamerzetels
+  pl: mandaty poselskie
+  see: council seats
 
 electoral threshold:
   de: Sperrklausel
@@ -2838,7 +3125,7 @@ international organisation:
   pl: organizacja międzynarodowa
 
 peacekeeping:
-  de: Friedensmission, Auslandseinsatz
+  de: Friedensmission
   en: peacekeeping
   es: misiones de paz
   fr: maintien de la paix
@@ -2898,21 +3185,31 @@ knife crime:
   see: violent crime
 
 criminal gang:
-  de: Jugendbande, Bandenkriminalität
+  de: Bandenkriminalität
   en: criminal gang
-  es: bandas juveniles, pandillas
+  es: pandillas
   fr: bandes criminelles
-  it: baby gang, bande criminali
-  nl: bende, jeugdbende
+  it: bande criminali
+  nl: bende
   pl: gangi
-  see: organised crime
+  see: organised crime, youth gang
+
+youth gang:
+  de: Jugendbande
+  en: youth gang
+  es: bandas juveniles
+  fr: bandes de jeunes
+  it: baby gang
+  nl: jeugdbende
+  pl: gangi młodzieżowe
+  see: criminal gang
 
 mafia:
   de: Mafia
   en: mafia
   es: mafia
   fr: mafia
-  it: mafia, antimafia
+  it: mafia
   nl: maffia
   pl: mafia
   see: organised crime
@@ -2928,13 +3225,23 @@ terrorist attack:
   see: terrorism
 
 criminal threats:
-  de: Nötigung
+  de: Bedrohungsdelikt
   en: criminal threats
-  es: coacciones
+  es: delito de amenazas
   fr: menaces de mort
   it: minacce e intimidazioni
   nl: doodsbedreiging
   pl: groźby karalne
+  see: coercion
+
+coercion:
+  de: Nötigung
+  en: coercion
+  es: coacciones
+  fr: coercition
+  it: violenza privata
+  pl: zmuszanie
+  see: criminal threats
 
 handling stolen goods:
   de: Hehlerei
@@ -3016,24 +3323,41 @@ crime rate:
   see: crime
 
 crime hotspot:
-  de: Kriminalitätsschwerpunkt, Kriminalitätsatlas
+  de: Kriminalitätsschwerpunkt
   en: crime hotspot
+  es: puntos calientes de delincuencia
+  fr: points chauds de délinquance
+  nl: veiligheidsrisicogebied
+  see: crime, crime map
+
+crime map:
+  de: Kriminalitätsatlas
+  en: crime map
   es: mapa de delitos
   fr: carte de la délinquance
   it: mappa dei reati
-  nl: veiligheidsrisicogebied
+  nl: misdaadkaart
   pl: mapa zagrożeń
-  see: crime
+  see: crime hotspot
 
 police report:
-  de: Polizeibericht, Polizeimeldung
+  de: Polizeibericht
   en: police report
   es: atestado, parte policial
   fr: rapport de police
   it: rapporto di polizia
   nl: proces-verbaal, politierapport
+  see: police, police news
+
+police news:
+  de: Polizeimeldung
+  en: police news
+  es: sucesos policiales
+  fr: faits divers
+  it: cronaca nera
+  nl: politiebericht
   pl: kronika policyjna
-  see: police
+  see: police report
 
 police car:
   de: Streifenwagen, Polizeifahrzeug
@@ -3083,13 +3407,24 @@ body camera:
   pl: kamera nasobna
 
 house search:
-  de: Hausdurchsuchung, Razzia
+  de: Hausdurchsuchung
   en: house search
   es: registro domiciliario
   fr: perquisition
   it: perquisizione
   nl: huiszoeking
   pl: przeszukanie
+  see: police raid
+
+police raid:
+  de: Razzia
+  en: police raid
+  es: redada
+  fr: descente de police
+  it: retata
+  nl: politie-inval
+  pl: nalot policji
+  see: house search
 
 identity check:
   de: Personenkontrolle
@@ -3177,7 +3512,7 @@ case dismissal:
 lawsuit:
   de: Rechtsstreit, Klage, Rechtsstreitigkeiten, Klagen
   en: lawsuit, litigation
-  es: litigio, litigiosidad, demandas judiciales, demandas contra ayuntamiento
+  es: litigio, litigiosidad, demandas judiciales
   fr: litige, contentieux
   it: contenzioso, controversie
   nl: rechtszaak, rechtszaken, geschil
@@ -3243,14 +3578,22 @@ juvenile court:
   see: juvenile justice
 
 criminal court:
-  de: Strafgericht, Schwurgericht
+  de: Strafgericht
   en: criminal court
   es: juzgado de lo penal
-  fr: tribunal correctionnel, cour d'assises
-  it: tribunale penale, corte d'assise
+  fr: tribunal correctionnel
+  it: tribunale penale
   nl: strafrechter, correctionele rechtbank
   pl: sąd karny
-  see: court
+  see: court, assize court
+
+assize court:
+  de: Schwurgericht
+  en: assize court, jury court
+  fr: cour d'assises
+  it: corte d'assise
+  nl: hof van assisen
+  see: criminal court
 
 bar association:
   de: Rechtsanwaltskammer
@@ -3283,13 +3626,13 @@ notarial deed:
   see: notary
 
 legalisation of documents:
-  de: Beglaubigung, Apostille
-  en: legalisation of documents, apostille
-  es: compulsa, apostilla
-  fr: légalisation de signature, apostille
-  it: autenticazione di firma, apostille
-  nl: legalisatie, apostille
-  pl: poświadczenie podpisu, apostille
+  de: Beglaubigung
+  en: legalisation of documents
+  es: compulsa
+  fr: légalisation de signature
+  it: autenticazione di firma
+  nl: legalisatie
+  pl: poświadczenie podpisu
 
 insolvency administrator:
   de: Insolvenzverwalter
@@ -3321,21 +3664,31 @@ religious freedom:
   see: fundamental rights
 
 building fire:
-  de: Gebäudebrand, Wohnungsbrand
+  de: Gebäudebrand
   en: building fire
-  es: incendio en vivienda, incendios urbanos
+  es: incendio de edificio
+  fr: incendie de bâtiment
+  it: incendio di edificio
+  nl: gebouwbrand
+  pl: pożar budynku
+  see: fire, dwelling fire
+
+dwelling fire:
+  de: Wohnungsbrand
+  en: dwelling fire, house fire
+  es: incendio en vivienda
   fr: incendie d'habitation
   it: incendio in abitazione
-  nl: woningbrand, gebouwbrand
-  pl: pożar budynku
-  see: fire
+  nl: woningbrand
+  pl: pożar mieszkania
+  see: building fire
 
 fire inspection:
   de: Brandschau, Feuerbeschau
   en: fire inspection
   es: inspección contra incendios
   fr: commission de sécurité
-  it: certificato prevenzione incendi
+  it: controlli antincendio
   nl: brandveiligheidscontrole
   pl: kontrola przeciwpożarowa
   see: fire protection
@@ -3371,21 +3724,30 @@ emergency drill:
   see: civil protection
 
 disaster aid:
-  de: Katastrophenhilfe, Fluthilfe
+  de: Katastrophenhilfe
   en: disaster aid
   es: ayudas por catástrofes
   fr: aide aux sinistrés
   it: contributi calamità
   nl: rampenfonds
   pl: pomoc poszkodowanym
-  see: disaster
+  see: disaster, flood relief
+
+flood relief:
+  de: Fluthilfe
+  en: flood relief
+  es: ayudas por inundaciones
+  fr: aide aux inondés
+  it: contributi alluvione
+  pl: pomoc powodzianom
+  see: disaster aid
 
 municipal debt:
-  de: Kommunalschulden, Schuldenstand, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
+  de: Kommunalschulden, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
   en: municipal debt
   es: deuda viva, deuda municipal, préstamos ayuntamiento
-  fr: encours de dette
-  it: indebitamento degli enti, indebitamento, debito residuo
+  fr: dette communale
+  it: indebitamento degli enti
   nl: gemeenteschuld, gemeentelijke schuld
   pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
@@ -3431,13 +3793,24 @@ budget indicators:
   see: municipal finances
 
 balanced budget:
-  de: Haushaltsausgleich, Haushaltskonsolidierung
+  de: Haushaltsausgleich
   en: balanced budget
   es: estabilidad presupuestaria
   fr: équilibre budgétaire
   it: pareggio di bilancio
   nl: begrotingsevenwicht
   pl: równowaga budżetowa
+  see: fiscal consolidation
+
+fiscal consolidation:
+  de: Haushaltskonsolidierung
+  en: fiscal consolidation
+  es: consolidación fiscal
+  fr: assainissement budgétaire
+  it: risanamento di bilancio
+  nl: begrotingsconsolidatie
+  pl: konsolidacja fiskalna
+  see: balanced budget
 
 own revenue:
   de: eigene Einnahmen
@@ -3469,7 +3842,7 @@ tax capacity:
   pl: potencjał podatkowy
 
 tax bracket:
-  de: Steuerklasse, Tarifstufe
+  de: Tarifstufe
   en: tax bracket
   es: tramos del IRPF
   fr: tranche d'imposition
@@ -3481,7 +3854,7 @@ tax bracket:
 tax exemption:
   de: Steuerbefreiung
   en: tax exemption
-  es: exención fiscal, bonificaciones fiscales
+  es: exención fiscal
   fr: exonération fiscale
   it: esenzione fiscale
   nl: belastingvrijstelling
@@ -3507,13 +3880,24 @@ double taxation:
   pl: podwójne opodatkowanie
 
 flat tax:
-  de: Pauschalsteuer
+  de: Einheitssteuer
   en: flat tax
+  es: impuesto plano
+  fr: impôt à taux unique
+  it: flat tax
+  nl: vlaktaks
+  pl: podatek liniowy
+  see: lump-sum taxation
+
+lump-sum taxation:
+  de: Pauschalsteuer
+  en: lump-sum taxation
   es: estimación objetiva
   fr: imposition forfaitaire
   it: regime forfettario
-  nl: vlaktaks
-  pl: podatek liniowy, ryczałt
+  nl: forfaitaire belasting
+  pl: ryczałt
+  see: flat tax
 
 sugar tax:
   de: Zuckersteuer
@@ -3525,7 +3909,7 @@ sugar tax:
   pl: opłata cukrowa
 
 alcohol duty:
-  de: Alkoholsteuer, Biersteuer
+  de: Alkoholsteuer
   en: alcohol duty
   es: impuesto sobre el alcohol
   fr: droits sur les alcools
@@ -3631,7 +4015,7 @@ association grants:
   see: subsidy
 
 confiscated property:
-  de: beschlagnahmte Güter, Mafiagüter, beschlagnahmte Immobilien
+  de: beschlagnahmte Güter, beschlagnahmte Immobilien
   en: confiscated property
   es: bienes incautados, bienes decomisados, bienes confiscados
   fr: biens confisqués
@@ -3645,7 +4029,7 @@ unpaid invoices:
   en: unpaid invoices
   es: facturas pendientes, deuda comercial
   fr: factures impayées
-  it: ammontare complessivo dei debiti, debiti commerciali, stock del debito, imprese creditrici
+  it: ammontare complessivo dei debiti, debiti commerciali, stock del debito
   nl: openstaande facturen
   pl: niezapłacone faktury, niezapłacone zobowiązania, zobowiązania wymagalne
   see: payment times
@@ -3665,8 +4049,14 @@ tax designation:
   en: tax designation
   es: asignación tributaria
   fr: affectation de l'impôt
-  it: cinque per mille, 5 per mille, 5x1000, otto per mille, 8 per mille
+  it: cinque per mille, 5 per mille, 5x1000
   pl: odpis podatku, procent podatku
+  see: eight per thousand
+
+eight per thousand:
+  en: eight per thousand
+  it: otto per mille, 8 per mille
+  see: tax designation
 
 land value increase tax:
   de: Wertzuwachssteuer
@@ -3679,13 +4069,14 @@ land value increase tax:
   see: local tax
 
 payment deferral:
-  de: Stundung, Ratenzahlung Steuern
+  de: Stundung
   en: payment deferral
-  es: aplazamientos, fraccionamientos
+  es: aplazamientos
   fr: report de paiement
-  it: rateizzazioni, rateazioni, dilazioni
-  nl: betalingsregeling, afbetalingsplan
-  pl: rozłożenie na raty, odroczenie płatności
+  it: dilazioni
+  nl: betalingsregeling
+  pl: odroczenie płatności
+  see: instalment
 
 in-house contract:
   de: Inhouse-Vergabe
@@ -3722,27 +4113,36 @@ legal costs:
   en: legal costs
   es: gastos jurídicos, gastos de abogados
   fr: frais d'avocat
-  it: spese legali, incarichi legali
+  it: spese legali
   nl: advocatenkosten, juridische kosten
   pl: koszty prawników, obsługa prawna
   see: lawsuit
 
 citizen enquiries:
-  de: Bürgeranfragen, Bürgertelefon
+  de: Bürgeranfragen
   en: citizen enquiries
-  es: llamadas 010, atención telefónica
+  es: consultas ciudadanas
   fr: demandes des usagers
-  it: contact center, richieste dei cittadini, contatti URP
-  nl: klantcontacten, klantcontactcentrum
+  it: richieste dei cittadini, contatti URP
+  nl: klantcontacten
   pl: zapytania mieszkańców
-  see: citizen service office
+  see: citizen service office, citizen helpline
+
+citizen helpline:
+  de: Bürgertelefon
+  en: citizen helpline
+  es: llamadas 010, atención telefónica
+  it: contact center
+  nl: klantcontactcentrum
+  pl: infolinia miejska
+  see: citizen enquiries
 
 resident survey:
   de: Bürgerumfrage, Bürgerbefragung
   en: resident survey
   es: encuesta ciudadana, barómetro municipal
   fr: enquête auprès des habitants
-  it: indagine sui cittadini, customer satisfaction
+  it: indagine sui cittadini
   nl: burgerpeiling, inwonersenquête, stadsmonitor, omnibusenquête
   pl: ankieta mieszkańców, badanie opinii mieszkańców
   see: satisfaction
@@ -3768,14 +4168,13 @@ union leave:
   see: trade union
 
 pay grade:
-  de: Besoldungsgruppen, Entgeltgruppen
+  de: Besoldungsgruppen, Entgeltgruppen, Entgeltgruppe
   en: pay grade
-  es: grupos retributivos, tablas salariales
-  fr: grille indiciaire
-  it: categoria economica, posizione economica, stipendi tabellari
-  nl: weddeschaal
+  es: grupos retributivos
+  fr: échelon de rémunération
+  it: categoria economica, posizione economica
   pl: kategoria zaszeregowania
-  see: personnel costs
+  see: personnel costs, pay scale
 
 telephone costs:
   de: Telefonkosten
@@ -3800,8 +4199,8 @@ criminal offences:
   en: criminal offences
   es: infracciones penales, hechos delictivos
   fr: infractions pénales
-  it: reati, delitti, criminalità, delittuosità
-  nl: misdrijven, criminaliteit, delicten, strafbare feiten
+  it: reati, delitti, delittuosità
+  nl: misdrijven, delicten, strafbare feiten
   pl: czyny karalne
   see: crime
 
@@ -3837,7 +4236,7 @@ weapons ban zone:
 online applications:
   de: Onlineanträge
   en: online applications
-  es: solicitudes telemáticas, registro electrónico
+  es: solicitudes telemáticas
   fr: demandes en ligne
   it: istanze online, pratiche online, domande online
   nl: online aanvragen, digitale aanvragen

@@ -132,7 +132,7 @@ road length:
 road width:
   de: Straßenbreite, Fahrbahnbreite
   en: road width, street width
-  es: ancho de calle, anchura de vía
+  es: ancho de calle, anchura de vía, ancho de calzada
   fr: largeur de chaussée
   it: larghezza stradale
   nl: wegbreedte
@@ -200,14 +200,23 @@ traffic lane:
   see: carriageway
 
 viaduct:
-  de: Viadukt, Überführung, Talbrücke
-  en: viaduct, overpass, flyover
-  es: viaducto, paso elevado
+  de: Viadukt, Talbrücke
+  en: viaduct
+  es: viaducto
   fr: viaduc
-  it: viadotto, cavalcavia, sovrappasso
+  it: viadotto
   nl: viaduct
-  pl: wiadukt, estakada
-  see: bridge
+  pl: wiadukt
+  see: bridge, overpass
+
+overpass:
+  de: Überführung
+  en: overpass, flyover
+  es: paso elevado
+  fr: passage supérieur
+  it: cavalcavia, sovrappasso
+  pl: estakada
+  see: viaduct
 
 railway bridge:
   de: Eisenbahnbrücke
@@ -225,7 +234,7 @@ bridge opening:
   es: apertura de puente
   fr: levée de pont
   it: apertura del ponte
-  nl: brugopening, brugbediening
+  nl: brugopening
   pl: otwarcie mostu
   see: drawbridge
 
@@ -236,7 +245,7 @@ engineering structure:
   fr: ouvrage d'art
   it: opere d'arte stradali
   nl: civiele kunstwerken
-  pl: obiekty inżynierskie, obiekty mostowe
+  pl: obiekty inżynierskie
   see: bridge, tunnel
 
 infrastructure:
@@ -273,20 +282,30 @@ congestion charge:
   en: congestion charge
   es: peaje urbano
   fr: péage urbain
-  it: pedaggio urbano, Area C
+  it: pedaggio urbano
   nl: stadstol, congestieheffing
   pl: opłata za wjazd
   see: toll
 
 driving ban:
-  de: Fahrverbot, Durchfahrtsverbot, Lkw-Verbot, Lkw-Fahrverbot
+  de: Fahrverbot, Durchfahrtsverbot
   en: driving ban, traffic ban, traffic restriction
   es: restricciones de tráfico, prohibición de circular
   fr: interdiction de circuler, restriction de circulation
   it: divieto di transito, divieto di circolazione, limitazioni al traffico
   nl: rijverbod, inrijverbod, geslotenverklaring
   pl: zakaz wjazdu, zakaz ruchu
-  see: restricted traffic zone
+  see: restricted traffic zone, lorry ban
+
+lorry ban:
+  de: Lkw-Verbot, Lkw-Fahrverbot
+  en: lorry ban
+  es: restricciones a camiones
+  fr: interdiction poids lourds
+  it: divieto mezzi pesanti
+  nl: vrachtwagenverbod
+  pl: zakaz ruchu ciężarówek
+  see: driving ban
 
 traffic order:
   de: Verkehrsanordnung, verkehrsrechtliche Anordnung
@@ -307,13 +326,24 @@ right of way:
   pl: pierwszeństwo przejazdu
 
 overtaking:
-  de: Überholen, Überholverbot
+  de: Überholen
   en: overtaking
   es: adelantamiento
-  fr: interdiction de dépasser
+  fr: dépassement de véhicule
   it: sorpasso
-  nl: inhaalverbod, ?inhalen
+  nl: ?inhalen
   pl: wyprzedzanie
+  see: overtaking ban
+
+overtaking ban:
+  de: Überholverbot
+  en: overtaking ban
+  es: prohibido adelantar
+  fr: interdiction de dépasser
+  it: divieto di sorpasso
+  nl: inhaalverbod
+  pl: zakaz wyprzedzania
+  see: overtaking
 
 turn restriction:
   de: Abbiegeverbot
@@ -326,12 +356,22 @@ turn restriction:
 
 road bend:
   de: ?Kurve
-  en: road bend, hairpin bend
+  en: road bend
   es: ?curva
   fr: virage
-  it: tornante
+  it: curva stradale
   nl: bocht
   pl: zakręt
+  see: hairpin bend
+
+hairpin bend:
+  de: Haarnadelkurve
+  en: hairpin bend
+  es: curva de herradura
+  fr: virage en épingle
+  it: tornante
+  nl: haarspeldbocht
+  see: road bend
 
 through traffic:
   de: Durchgangsverkehr, Transitverkehr
@@ -339,7 +379,7 @@ through traffic:
   es: tráfico de paso
   fr: trafic de transit
   it: traffico di attraversamento
-  nl: doorgaand verkeer, sluipverkeer
+  nl: doorgaand verkeer
   pl: ruch tranzytowy
   see: traffic
 
@@ -369,7 +409,7 @@ counting station:
   es: estación de aforo, punto de aforo
   fr: poste de comptage, point de comptage
   it: postazione di conteggio
-  nl: telpunt, tellocatie, telpost, telraam
+  nl: telpunt, tellocatie, telpost
   pl: punkt pomiaru ruchu
   see: traffic count
 
@@ -456,8 +496,8 @@ traffic information:
   fr: info trafic, état du trafic
   it: infomobilità, eventi di traffico
   nl: verkeersinformatie, verkeershinder
-  pl: utrudnienia drogowe
-  see: traffic
+  pl: utrudnienia drogowe, utrudnienia w ruchu
+  see: traffic, road closure
 
 road death:
   de: Verkehrstote, Unfalltote
@@ -465,9 +505,9 @@ road death:
   es: muertos en carretera
   fr: mortalité routière, tués sur la route
   it: morti in incidenti stradali
-  nl: verkeersdoden, verkeersslachtoffers
-  pl: ofiary wypadków drogowych, śmiertelne ofiary wypadków
-  see: traffic accident
+  nl: verkeersdoden
+  pl: śmiertelne ofiary wypadków
+  see: traffic accident, road casualty
 
 cycling accident:
   de: Fahrradunfall, Fahrradunfälle, Radunfall
@@ -565,24 +605,44 @@ signboard:
   see: traffic sign
 
 snow plough:
-  de: Schneepflug, Streufahrzeug
-  en: snow plough, snowplow, gritter
-  es: máquina quitanieves
-  fr: chasse-neige, saleuse
-  it: spazzaneve, spargisale
-  nl: strooiwagen, sneeuwploeg
-  pl: pług śnieżny, piaskarka, pługopiaskarka
-  see: winter road service
+  de: Schneepflug
+  en: snow plough, snowplow
+  es: máquina quitanieves, quitanieves
+  fr: chasse-neige
+  it: spazzaneve
+  nl: sneeuwploeg
+  pl: pług śnieżny, pługopiaskarka
+  see: winter road service, gritter
+
+gritter:
+  de: Streufahrzeug
+  en: gritter
+  es: esparcidor de sal
+  fr: saleuse
+  it: spargisale
+  nl: strooiwagen
+  pl: piaskarka
+  see: snow plough
 
 cycle route:
-  de: Radroute, Fahrradroute, Radwanderweg, Radtour, Radfernweg
-  en: cycle route, bike route, cycling route, cycle tour
+  de: Radroute, Fahrradroute, Radwanderweg, Radfernweg
+  en: cycle route, bike route, cycling route
   es: ruta ciclista, ruta en bicicleta, ruta cicloturista, itinerario ciclista
   fr: itinéraire cyclable, véloroute, circuit vélo
   it: itinerario ciclabile, percorso ciclabile, ciclovia, percorsi cicloturistici
-  nl: fietsroute, fietstocht
+  nl: fietsroute
   pl: trasa rowerowa, szlak rowerowy
-  see: cycle path
+  see: cycle path, cycle tour
+
+cycle tour:
+  de: Radtour
+  en: cycle tour
+  es: excursión en bicicleta
+  fr: balade à vélo
+  it: gita in bicicletta
+  nl: fietstocht
+  pl: wycieczka rowerowa
+  see: cycle route
 
 cycle network:
   de: Radverkehrsnetz, Radwegenetz, Radnetz
@@ -610,7 +670,7 @@ cycle lane:
   es: ciclocarril
   fr: bande cyclable
   it: corsia ciclabile
-  nl: fietsstrook, fietsstroken, fietssuggestiestrook
+  nl: fietsstrook, fietsstroken
   pl: pas rowerowy, pasy rowerowe
   see: cycle path
 
@@ -648,8 +708,8 @@ bicycle traffic:
   en: bicycle traffic, cycle traffic
   es: tráfico ciclista, movilidad ciclista
   fr: trafic cycliste, fréquentation vélo
-  it: mobilità ciclistica, traffico ciclistico
-  nl: fietsverkeer, fietsgebruik
+  it: mobilità ciclistica, traffico ciclistico, flussi ciclabili
+  nl: fietsverkeer, fietsgebruik, fietsintensiteit
   pl: ruch rowerowy
   see: bicycle, bicycle counter
 
@@ -664,14 +724,32 @@ bicycle rack:
   see: bicycle parking
 
 bicycle locker:
-  de: Fahrradbox, Fahrradgarage, Fahrradparkhaus, Fahrradkeller
+  de: Fahrradbox
   en: bicycle locker, bike locker, bike hangar
   es: aparcamiento seguro de bicicletas
-  fr: box vélo, consigne vélo, abri vélo
+  fr: box vélo, consigne vélo
+  it: box bici
+  nl: fietskluis, fietskluizen, fietstrommel
+  pl: boks rowerowy
+  see: bicycle parking, bicycle garage, bicycle shelter
+
+bicycle garage:
+  de: Fahrradgarage, Fahrradparkhaus, Fahrradkeller
+  en: bicycle garage, cycle parking station
+  fr: vélostation
   it: velostazione, ciclostazione
-  nl: fietskluis, fietskluizen, fietstrommel, buurtstalling, buurtfietsenstalling
-  pl: boks rowerowy, wiata rowerowa
-  see: bicycle parking
+  nl: buurtstalling, buurtfietsenstalling
+  pl: garaż rowerowy
+  see: bicycle locker
+
+bicycle shelter:
+  de: Fahrradunterstand
+  en: bicycle shelter
+  fr: abri vélo
+  it: pensilina per biciclette
+  nl: overdekte fietsenstalling
+  pl: wiata rowerowa
+  see: bicycle locker
 
 bike share station:
   de: Leihradstation, Fahrradverleihstation, Fahrradverleih Stationen, Leihradstationen
@@ -689,7 +767,7 @@ abandoned bicycle:
   es: bicicleta abandonada
   fr: vélo épave
   it: biciclette abbandonate
-  nl: fietswrak, weesfiets, fietsdepot
+  nl: fietswrak, weesfiets
   pl: porzucony rower
 
 bicycle tunnel:
@@ -752,14 +830,24 @@ mobility hub:
   pl: hub mobilności
 
 scooter sharing:
-  de: Rollersharing, E-Scooter-Verleih, Rollerverleih, Leihroller, E-Scooter Abstellflächen
+  de: Rollersharing, E-Scooter-Verleih, Rollerverleih, Leihroller
   en: scooter sharing, scooter hire
-  es: motosharing, patinetes compartidos, motos compartidas
+  es: patinetes compartidos
   fr: trottinettes en libre-service
-  it: monopattini in sharing, scooter sharing
-  nl: deelstep, deelscooter, dropzone
+  it: monopattini in sharing
+  nl: deelstep
   pl: hulajnogi na minuty
-  see: electric scooter
+  see: electric scooter, moped sharing
+
+moped sharing:
+  de: Mopedsharing
+  en: moped sharing
+  es: motosharing, motos compartidas
+  fr: scooters en libre-service
+  it: scooter sharing
+  nl: deelscooter
+  pl: skutery na minuty
+  see: scooter sharing
 
 parking space:
   de: Stellplatz, Stellplätze, Parkstand, Parkbucht, Parkfläche
@@ -786,13 +874,13 @@ short-stay parking:
   en: short-stay parking
   es: aparcamiento de rotación
   fr: arrêt minute, stationnement de courte durée
-  it: sosta breve, disco orario, sosta a rotazione
+  it: sosta breve, sosta a rotazione
   nl: kortparkeren, kortparkeerplaats, shop en go
   pl: parkowanie krótkoterminowe
-  see: parking zone
+  see: parking zone, disc parking zone
 
 kiss and ride:
-  de: Elternhaltestelle, Kiss and Ride, Elterntaxi
+  de: Elternhaltestelle, Kiss and Ride
   en: kiss and ride, drop-off zone
   es: kiss and ride
   fr: dépose-minute
@@ -831,7 +919,7 @@ lorry parking:
   see: rest area
 
 parking pressure:
-  de: Parkdruck, Parkraumauslastung
+  de: Parkdruck
   en: parking pressure, parking demand
   es: demanda de aparcamiento
   fr: pression du stationnement
@@ -860,13 +948,24 @@ disabled parking permit:
   see: disabled parking
 
 parking warden:
-  de: Politesse, Verkehrsüberwachung
-  en: parking warden, traffic warden, parking enforcement
+  de: Politesse
+  en: parking warden, traffic warden
   es: controlador de estacionamiento
-  fr: contrôle du stationnement, ASVP
+  fr: ASVP
   it: ausiliari della sosta
-  nl: parkeerwachter, parkeercontrole, parkeerhandhaving
+  nl: parkeerwachter
+  pl: kontroler parkowania
+  see: parking enforcement
+
+parking enforcement:
+  de: Verkehrsüberwachung
+  en: parking enforcement
+  es: control de estacionamiento
+  fr: contrôle du stationnement
+  it: controllo della sosta
+  nl: parkeercontrole, parkeerhandhaving
   pl: kontrola parkowania
+  see: parking warden
 
 wheel clamp:
   de: Parkkralle
@@ -908,13 +1007,24 @@ commercial vehicle:
   see: truck, van
 
 vehicle trailer:
-  de: Anhänger, Auflieger
-  en: vehicle trailer, trailer, semi-trailer
-  es: remolque, semirremolque
-  fr: remorque, semi-remorque
-  it: rimorchio, semirimorchio
-  nl: aanhangwagen, oplegger
-  pl: przyczepa, naczepa
+  de: Anhänger
+  en: vehicle trailer, trailer
+  es: remolque
+  fr: remorque
+  it: rimorchio
+  nl: aanhangwagen
+  pl: przyczepa
+  see: semi-trailer
+
+semi-trailer:
+  de: Auflieger
+  en: semi-trailer
+  es: semirremolque
+  fr: semi-remorque
+  it: semirimorchio
+  nl: oplegger
+  pl: naczepa
+  see: vehicle trailer
 
 touring caravan:
   de: Wohnwagen
@@ -927,21 +1037,31 @@ touring caravan:
   see: camping
 
 moped:
-  de: Moped, Mofa, Kleinkraftrad, Motorroller
-  en: moped, motor scooter
+  de: Moped, Mofa, Kleinkraftrad
+  en: moped
   es: ciclomotor
   fr: cyclomoteur, mobylette
   it: ciclomotore, motorino
   nl: bromfiets, brommer, snorfiets
-  pl: motorower, skuter
-  see: motorcycle
+  pl: motorower
+  see: motorcycle, motor scooter
+
+motor scooter:
+  de: Motorroller
+  en: motor scooter
+  es: escúter
+  fr: ?scooter
+  it: ?scooter
+  nl: motorscooter
+  pl: skuter
+  see: moped
 
 quad bike:
   de: Quad
   en: quad bike
-  es: quad, cuadriciclo
-  fr: quad, quadricycle
-  it: quadriciclo, quad
+  es: quad
+  fr: quad
+  it: quad
   nl: quad
   pl: quad, czterokołowiec
 
@@ -967,12 +1087,22 @@ coach:
 long-distance bus:
   de: Fernbus
   en: long-distance bus, intercity bus
+  es: autobús de largo recorrido
+  fr: autocar longue distance
+  it: autobus a lunga percorrenza
+  nl: langeafstandsbus
+  pl: autobus dalekobieżny, autobus międzymiastowy
+  see: bus, regional bus
+
+regional bus:
+  de: Regionalbus, Überlandbus
+  en: regional bus
   es: autobús interurbano
   fr: car interurbain
   it: autobus extraurbano, autolinee extraurbane
-  nl: streekbus, langeafstandsbus
-  pl: autobus dalekobieżny, autobus międzymiastowy
-  see: bus
+  nl: streekbus
+  pl: autobus regionalny
+  see: long-distance bus
 
 city bus:
   de: Stadtbus
@@ -996,20 +1126,23 @@ minibus:
 
 express bus:
   de: Schnellbus, Expressbus
-  en: express bus, bus rapid transit
+  en: express bus
   es: autobús exprés
-  fr: bus express, BHNS
+  fr: bus express
   it: autobus espresso
   nl: snelbus
   pl: autobus pospieszny
-  see: bus
+  see: bus, bus rapid transit
+
+bus rapid transit:
+  en: bus rapid transit
+  fr: BHNS
+  see: express bus
 
 community bus:
   de: Bürgerbus
   en: community bus
   es: autobús comunitario
-  fr: transport solidaire
-  it: trasporto sociale
   nl: buurtbus
   pl: autobus gminny
   see: demand-responsive transport
@@ -1017,11 +1150,21 @@ community bus:
 disabled transport:
   de: Behindertenfahrdienst, Sonderfahrdienst
   en: disabled transport, paratransit
-  es: transporte adaptado, taxis adaptados, eurotaxi
+  es: transporte adaptado
   fr: transport adapté, transport PMR
   it: trasporto disabili
   nl: aangepast vervoer, doelgroepenvervoer
   pl: transport osób niepełnosprawnych, przewóz niepełnosprawnych
+  see: accessible taxi
+
+accessible taxi:
+  de: Rollstuhltaxi
+  en: accessible taxi
+  es: taxis adaptados, eurotaxi
+  fr: taxi PMR
+  it: taxi per disabili
+  nl: rolstoeltaxi
+  see: disabled transport
 
 new registrations:
   de: Neuzulassung, Neuwagen, Erstzulassung, Autozulassungen
@@ -1049,8 +1192,8 @@ car ownership:
   es: índice de motorización
   fr: taux de motorisation, équipement automobile
   it: tasso di motorizzazione
-  nl: wagenbezit, motorisatiegraad
-  pl: wskaźnik motoryzacji, liczba aut, liczba samochodów
+  nl: wagenbezit, motorisatiegraad, autobezit
+  pl: wskaźnik motoryzacji
   see: vehicle stock
 
 car make:
@@ -1094,12 +1237,22 @@ engine capacity:
 emission standard:
   de: Abgasnorm, Schadstoffklasse, Euronorm
   en: emission standard, Euro standard
-  es: norma Euro, distintivo ambiental, etiqueta ambiental coches
-  fr: norme Euro, Crit'Air
+  es: norma Euro
+  fr: norme Euro
   it: classe Euro
   nl: euronorm, emissieklasse
   pl: norma Euro, norma emisji spalin, norma spalin, normy emisji spalin
-  see: vehicle emissions
+  see: vehicle emissions, emissions sticker
+
+emissions sticker:
+  de: Umweltplakette
+  en: emissions sticker
+  es: distintivo ambiental, etiqueta ambiental coches
+  fr: Crit'Air
+  it: bollino ambientale
+  nl: milieusticker
+  pl: nalepka ekologiczna
+  see: emission standard
 
 fuel consumption:
   de: Kraftstoffverbrauch, Spritverbrauch
@@ -1121,13 +1274,34 @@ exhaust gas:
   see: vehicle emissions
 
 car scrapping:
-  de: Autoverwertung, Altfahrzeug, Schrottplatz, verschrottete Autos, verschrottet
-  en: car scrapping, end-of-life vehicle, scrapyard
-  es: desguace, vehículos fuera de uso
-  fr: casse automobile, véhicule hors d'usage, VHU
-  it: autodemolizione, autodemolitori, veicoli fuori uso, rottamazione auto
-  nl: autosloperij, sloopauto, afgedankte voertuigen
-  pl: stacja demontażu pojazdów, złomowanie
+  de: Autoverwertung, verschrottete Autos, verschrottet
+  en: car scrapping
+  es: achatarramiento
+  fr: mise à la casse
+  it: autodemolizione, rottamazione auto
+  nl: autosloop
+  pl: złomowanie
+  see: scrapyard, end-of-life vehicle
+
+scrapyard:
+  de: Schrottplatz
+  en: scrapyard
+  es: desguace
+  fr: casse automobile
+  it: autodemolitori
+  nl: autosloperij
+  pl: stacja demontażu pojazdów
+  see: car scrapping
+
+end-of-life vehicle:
+  de: Altfahrzeug
+  en: end-of-life vehicle
+  es: vehículos fuera de uso
+  fr: véhicule hors d'usage, VHU
+  it: veicoli fuori uso
+  nl: sloopauto, afgedankte voertuigen
+  pl: pojazdy wycofane z eksploatacji
+  see: car scrapping
 
 car parts:
   de: Autoteile, Kfz-Teile
@@ -1173,7 +1347,7 @@ licence withdrawal:
   en: licence withdrawal, driving disqualification
   es: retirada del carné
   fr: retrait de permis
-  it: ritiro patente, sospensione patente
+  it: ritiro patente
   nl: rijontzegging, intrekking rijbewijs
   pl: zatrzymane prawa jazdy
   see: driving licence
@@ -1210,7 +1384,7 @@ taxi licence:
 
 private hire:
   de: Mietwagen mit Fahrer
-  en: private hire, ride-hailing, minicab
+  en: private hire, minicab
   es: VTC, licencias VTC
   fr: VTC
   it: NCC, noleggio con conducente
@@ -1259,14 +1433,24 @@ metro station:
   see: metro
 
 metro line:
-  de: U-Bahn-Linie, U-Bahn-Netz
+  de: U-Bahn-Linie
   en: metro line, subway line
-  es: línea de metro, red de metro
+  es: línea de metro
   fr: ligne de métro
   it: linea metropolitana, linea metro
-  nl: metrolijn, metronet
+  nl: metrolijn
   pl: linia metra
-  see: metro
+  see: metro, metro network
+
+metro network:
+  de: U-Bahn-Netz
+  en: metro network
+  es: red de metro
+  fr: réseau de métro
+  it: rete metropolitana
+  nl: metronet
+  pl: sieć metra
+  see: metro line
 
 line:
   de: Linie
@@ -1285,7 +1469,7 @@ terminus:
   fr: terminus
   it: capolinea
   nl: eindhalte, eindstation
-  pl: przystanek końcowy, pętla autobusowa
+  pl: przystanek końcowy
 
 transport interchange:
   de: Umsteigeknoten, Umsteigepunkt, Verknüpfungspunkt
@@ -1307,13 +1491,13 @@ changing trains:
   pl: przesiadka
 
 departure:
-  de: Abfahrt, Abflug, Abflüge
+  de: Abfahrt
   en: departure, departure time
-  es: ?salidas, hora de salida, tiempos de espera autobús
+  es: ?salidas, hora de salida
   fr: départ
   it: partenza
   nl: ?vertrek, vertrektijd
-  pl: odjazd, odlot
+  pl: odjazd
   see: timetable
 
 arrival:
@@ -1323,17 +1507,27 @@ arrival:
   fr: arrivée
   it: arrivo, arrivi
   nl: aankomst, aankomsttijd
-  pl: przyjazd, przylot
+  pl: przyjazd
 
 departure board:
-  de: Abfahrtsmonitor, Fahrgastinformation, Abfahrtstafel
-  en: departure board, passenger information
+  de: Abfahrtsmonitor, Abfahrtstafel
+  en: departure board
+  es: panel de salidas
+  fr: prochains passages
+  it: paline elettroniche
+  nl: vertrekbord
+  pl: tablica odjazdów
+  see: timetable, passenger information
+
+passenger information:
+  de: Fahrgastinformation
+  en: passenger information
   es: información al viajero
-  fr: information voyageurs, prochains passages
-  it: paline elettroniche, informazioni ai viaggiatori
+  fr: information voyageurs
+  it: informazioni ai viaggiatori
   nl: reisinformatie, reizigersinformatie
-  pl: informacja pasażerska, tablica odjazdów
-  see: timetable
+  pl: informacja pasażerska
+  see: departure board
 
 service frequency:
   de: Takt, Taktung, Bedienungshäufigkeit
@@ -1474,13 +1668,24 @@ fare zone:
   pl: strefa biletowa, strefa taryfowa
 
 ticket validation:
-  de: Entwerter, Fahrscheinentwertung
-  en: ticket validation, ticket validator
-  es: validación de billetes, canceladora, validaciones
-  fr: validations de titres, valideur
-  it: obliteratrice, convalida biglietti
+  de: Fahrscheinentwertung
+  en: ticket validation
+  es: validación de billetes, validaciones
+  fr: validations de titres
+  it: convalida biglietti
   nl: inchecken
+  pl: kasowanie biletów
+  see: ticket validator
+
+ticket validator:
+  de: Entwerter
+  en: ticket validator
+  es: canceladora
+  fr: valideur
+  it: obliteratrice
+  nl: ontwaarder
   pl: kasownik
+  see: ticket validation
 
 ticket inspection:
   de: Fahrkartenkontrolle, Fahrscheinkontrolle
@@ -1531,14 +1736,24 @@ railway track:
   see: railway
 
 railway line:
-  de: Bahnstrecke, Bahnlinie, Eisenbahnstrecke, Schienennetz
-  en: railway line, rail network, train line
-  es: línea ferroviaria, red ferroviaria, línea de ferrocarril
-  fr: ligne ferroviaire, réseau ferré
-  it: linea ferroviaria, rete ferroviaria
-  nl: spoorlijn, spoorwegnet, spoornet
-  pl: linia kolejowa, sieć kolejowa
-  see: railway
+  de: Bahnstrecke, Bahnlinie, Eisenbahnstrecke
+  en: railway line, train line
+  es: línea ferroviaria, línea de ferrocarril
+  fr: ligne ferroviaire
+  it: linea ferroviaria
+  nl: spoorlijn
+  pl: linia kolejowa
+  see: railway, rail network
+
+rail network:
+  de: Schienennetz
+  en: rail network
+  es: red ferroviaria
+  fr: réseau ferré
+  it: rete ferroviaria
+  nl: spoorwegnet, spoornet
+  pl: sieć kolejowa
+  see: railway line
 
 tram track:
   de: Straßenbahngleis
@@ -1599,14 +1814,24 @@ locomotive:
   see: rolling stock
 
 railway wagon:
-  de: Waggon, Güterwagen
-  en: railway wagon, freight wagon, railway carriage
+  de: Waggon
+  en: railway wagon, railway carriage
   es: vagón
   fr: wagon
-  it: vagone, carri merci
-  nl: wagon, goederenwagon
+  it: vagone
+  nl: wagon
   pl: wagon
-  see: rolling stock
+  see: rolling stock, freight wagon
+
+freight wagon:
+  de: Güterwagen
+  en: freight wagon
+  es: vagón de mercancías
+  fr: wagon de marchandises
+  it: carri merci
+  nl: goederenwagon
+  pl: wagon towarowy
+  see: railway wagon
 
 heritage railway:
   de: Museumsbahn
@@ -1614,7 +1839,7 @@ heritage railway:
   es: tren turístico
   fr: train touristique
   it: ferrovia turistica, treno storico
-  nl: museumspoorlijn, stoomtrein
+  nl: museumspoorlijn
   pl: kolej turystyczna
 
 funicular:
@@ -1628,7 +1853,7 @@ funicular:
   see: cable car
 
 freight terminal:
-  de: Güterterminal, Güterverkehrszentrum, Güterbahnhof
+  de: Güterterminal, Güterbahnhof
   en: freight terminal, intermodal terminal
   es: terminal de mercancías, terminal intermodal
   fr: terminal de fret, plateforme multimodale
@@ -1648,11 +1873,11 @@ road haulage:
   see: freight transport
 
 cargo handling:
-  de: Güterumschlag, Hafenumschlag, Containerumschlag
+  de: Güterumschlag, Hafenumschlag
   en: cargo handling, transshipment, port throughput
   es: tráfico portuario, mercancías embarcadas
   fr: trafic portuaire, transbordement
-  it: movimentazione merci, traffico portuale, merci movimentate, traffico merci, merci imbarcate
+  it: movimentazione merci, traffico portuale, merci movimentate, merci imbarcate
   nl: overslag, goederenoverslag
   pl: przeładunek, przeładunki, obroty ładunkowe, przeładunki w portach
   see: seaport
@@ -1678,24 +1903,44 @@ container terminal:
   see: seaport
 
 cargo ship:
-  de: Frachtschiff, Frachter, Containerschiff
-  en: cargo ship, freighter, container ship
-  es: buque de carga, buque mercante, portacontenedores
-  fr: navire de commerce, porte-conteneurs
-  it: nave mercantile, portacontainer
-  nl: vrachtschip, containerschip, vrachtschepen
-  pl: statek towarowy, kontenerowiec
-  see: ship
+  de: Frachtschiff, Frachter
+  en: cargo ship, freighter
+  es: buque de carga, buque mercante
+  fr: navire de commerce
+  it: nave mercantile
+  nl: vrachtschip, vrachtschepen
+  pl: statek towarowy
+  see: ship, container ship
+
+container ship:
+  de: Containerschiff
+  en: container ship
+  es: portacontenedores
+  fr: porte-conteneurs
+  it: portacontainer
+  nl: containerschip
+  pl: kontenerowiec
+  see: cargo ship
 
 cruise ship:
-  de: Kreuzfahrtschiff, Kreuzfahrt
-  en: cruise ship, cruise
-  es: crucero, cruceristas
-  fr: croisière, paquebot
-  it: crociera, nave da crociera
-  nl: cruiseschip, cruise, cruiseschepen
+  de: Kreuzfahrtschiff
+  en: cruise ship
+  es: crucero
+  fr: paquebot
+  it: nave da crociera
+  nl: cruiseschip, cruiseschepen
   pl: wycieczkowiec, statek wycieczkowy, statki wycieczkowe
-  see: ship
+  see: ship, cruise passengers, cruise
+
+cruise:
+  de: Kreuzfahrt
+  en: cruise
+  es: viaje en crucero
+  fr: croisière
+  it: crociera
+  nl: cruise
+  pl: rejs wycieczkowcem
+  see: cruise ship
 
 barge:
   de: Binnenschiff, Lastkahn
@@ -1727,14 +1972,24 @@ recreational boating:
   see: boat, marina
 
 water bus:
-  de: Wasserbus, Wassertaxi
-  en: water bus, water taxi
+  de: Wasserbus
+  en: water bus
   es: autobús acuático
   fr: navette fluviale
-  it: vaporetto, taxi acqueo
-  nl: waterbus, watertaxi
+  it: vaporetto
+  nl: waterbus
   pl: tramwaj wodny
-  see: ferry
+  see: ferry, water taxi
+
+water taxi:
+  de: Wassertaxi
+  en: water taxi
+  es: taxi acuático
+  fr: bateau-taxi
+  it: taxi acqueo
+  nl: watertaxi
+  pl: taksówka wodna
+  see: water bus
 
 boat licence:
   de: Bootsführerschein, Sportbootführerschein
@@ -1746,14 +2001,24 @@ boat licence:
   pl: patent żeglarski
 
 ship register:
-  de: Schiffsregister, Handelsflotte
-  en: ship register, merchant fleet
-  es: registro de buques, flota mercante
-  fr: flotte de commerce, registre des navires
-  it: registro navale, flotta mercantile
-  nl: scheepsregister, koopvaardijvloot
-  pl: rejestr statków, flota handlowa
-  see: ship
+  de: Schiffsregister
+  en: ship register
+  es: registro de buques
+  fr: registre des navires
+  it: registro navale
+  nl: scheepsregister
+  pl: rejestr statków
+  see: ship, merchant fleet
+
+merchant fleet:
+  de: Handelsflotte
+  en: merchant fleet
+  es: flota mercante
+  fr: flotte de commerce
+  it: flotta mercantile
+  nl: koopvaardijvloot
+  pl: flota handlowa
+  see: ship register
 
 ship traffic:
   de: Schiffsverkehr, Schiffsbewegungen
@@ -1796,14 +2061,24 @@ port area:
   see: seaport
 
 port authority:
-  de: Hafenbehörde, Hafenmeister
-  en: port authority, harbour master
-  es: autoridad portuaria, capitanía marítima
-  fr: autorité portuaire, capitainerie
-  it: autorità portuale, capitaneria di porto
-  nl: havenbedrijf, havenmeester
-  pl: zarząd portu, kapitanat portu
-  see: seaport
+  de: Hafenbehörde
+  en: port authority
+  es: autoridad portuaria
+  fr: autorité portuaire
+  it: autorità portuale
+  nl: havenbedrijf
+  pl: zarząd portu
+  see: seaport, harbour master
+
+harbour master:
+  de: Hafenmeister
+  en: harbour master
+  es: capitanía marítima
+  fr: capitainerie
+  it: capitaneria di porto
+  nl: havenmeester
+  pl: kapitanat portu
+  see: port authority
 
 port dues:
   de: Hafengebühr, Liegegeld
@@ -1889,7 +2164,7 @@ air traffic:
   it: traffico aereo, movimenti aerei
   nl: vliegverkeer, luchtverkeer, vliegbewegingen
   pl: ruch lotniczy, operacje lotnicze
-  see: aviation, flight
+  see: aviation, flight, aircraft landing
 
 air passenger:
   de: Fluggast, Fluggäste, Flugpassagiere
@@ -1906,7 +2181,7 @@ airfield:
   en: airfield, aerodrome, airstrip
   es: aeródromo
   fr: aérodrome
-  it: aerodromo, aviosuperficie
+  it: aerodromo
   nl: vliegveld
   pl: lotnisko sportowe
   see: airport
@@ -1931,15 +2206,25 @@ no-fly zone:
   pl: strefa zakazu lotów
   see: airspace
 
-take-off and landing:
-  de: Starts und Landungen, Landung
-  en: take-off and landing, landings
-  es: aterrizaje, despegue
-  fr: atterrissage, décollage
-  it: atterraggio, decollo
+aircraft landing:
+  de: Landung
+  en: landings, aircraft landing
+  es: aterrizaje
+  fr: atterrissage
+  it: atterraggio
   nl: landingen
   pl: lądowanie
-  see: air traffic
+  see: air traffic, take-off
+
+take-off:
+  de: Flugzeugstart
+  en: take-off
+  es: despegue
+  fr: décollage
+  it: decollo
+  nl: opstijgen
+  pl: start samolotu
+  see: aircraft landing
 
 picnic table:
   de: Picknicktisch, Picknickbank
@@ -1947,18 +2232,27 @@ picnic table:
   es: mesa de picnic
   fr: table de pique-nique
   it: tavolo da picnic
+  nl: picknicktafel, picknickbank
   pl: stół piknikowy
-  see: bench
+  see: bench, picnic area
 
 dog waste bin:
-  de: Hundekotbeutelspender, Hundetoilette, Hundekotstation
-  en: dog waste bin, dog bag dispenser, poo bags
-  es: dispensador de bolsas caninas, sanecan
-  fr: canisette, sacs à déjections canines
+  de: Hundekotstation
+  en: dog waste bin
+  es: sanecan
+  fr: poubelle canine
   it: cestini per deiezioni canine
-  nl: hondenpoepbak, hondenpoepzakjes, hondentoilet
-  pl: kosze na psie odchody, woreczki na psie odchody
-  see: litter bin
+  nl: hondenpoepbak
+  pl: kosze na psie odchody
+  see: litter bin, dog waste bags, dog toilet
+
+dog toilet:
+  de: Hundetoilette
+  en: dog toilet
+  fr: canisette
+  nl: hondentoilet
+  pl: toaleta dla psów
+  see: dog waste bin
 
 letter box:
   de: Briefkasten
@@ -1981,14 +2275,24 @@ parcel shop:
   see: parcel locker
 
 boom barrier:
-  de: Schranke, Absperrung
+  de: Schranke
   en: boom barrier, barrier
   es: barrera
   fr: barrière
-  it: sbarra, transenna
-  nl: slagboom, slagbomen, dranghek
-  pl: szlaban, barierka
-  see: bollard
+  it: sbarra
+  nl: slagboom, slagbomen
+  pl: szlaban
+  see: bollard, crowd barrier
+
+crowd barrier:
+  de: Absperrung, Absperrgitter
+  en: crowd barrier
+  es: valla de contención
+  fr: barrière Vauban
+  it: transenna
+  nl: dranghek
+  pl: barierka
+  see: boom barrier
 
 retractable bollard:
   de: Senkpoller
@@ -2020,20 +2324,41 @@ ramp:
 
 pergola:
   de: Pergola
-  en: pergola, gazebo
+  en: pergola
   es: pérgola
   fr: pergola, tonnelle
-  it: pergolato, gazebo
-  nl: pergola, prieel
+  it: pergolato
+  nl: pergola
   pl: pergola
+  see: gazebo
+
+gazebo:
+  de: Gartenpavillon
+  en: gazebo
+  es: cenador
+  fr: gloriette
+  it: gazebo
+  nl: prieel
+  pl: altanka
+  see: pergola
 
 canopy shelter:
   de: Überdachung, Unterstand, Vordach
-  en: canopy shelter, awning
-  es: toldo
+  en: canopy shelter
   fr: auvent, préau
   nl: luifel, afdak, overkapping
   pl: wiata, zadaszenie
+  see: awning
+
+awning:
+  de: Markise
+  en: awning
+  es: toldo
+  fr: store banne
+  it: tenda da sole
+  nl: zonneluifel
+  pl: markiza
+  see: canopy shelter
 
 water pump:
   de: Wasserpumpe, Handpumpe, Schwengelpumpe
@@ -2066,7 +2391,7 @@ accessible toilet:
 outdoor advertising:
   de: Außenwerbung, Werbeanlage
   en: outdoor advertising
-  es: publicidad exterior, mupi, mupis
+  es: publicidad exterior
   fr: publicité extérieure
   it: pubblicità esterna, mezzi pubblicitari
   nl: buitenreclame
@@ -2078,7 +2403,7 @@ light fixture:
   en: light fixture, luminaire, lamp
   es: luminaria, lámpara
   fr: luminaire, lampe, point lumineux
-  it: lampada, corpo illuminante
+  it: lampada, corpo illuminante, corpi illuminanti
   nl: armatuur, armaturen, lamp, lichtpunt
   pl: oprawa oświetleniowa, lampa
   see: lamp post, street lighting
@@ -2124,13 +2449,24 @@ public utilities:
   see: energy company
 
 pipeline:
-  de: Rohrleitung, Pipeline, Rohr
-  en: pipeline, pipe
+  de: Rohrleitung, Pipeline
+  en: pipeline
   es: tubería, conducción de fluidos
-  fr: canalisation, pipeline, tuyau
+  fr: canalisation, pipeline
   it: condotta, tubazione, conduttura
   nl: pijpleiding, buisleiding, ?leiding
-  pl: rurociąg, rura
+  pl: rurociąg
+  see: pipe
+
+pipe:
+  de: Rohr
+  en: pipe
+  es: tubo
+  fr: tuyau
+  it: tubo
+  nl: buis
+  pl: rura
+  see: pipeline
 
 gas pipeline:
   de: Gasleitung, Gaspipeline, Erdgasleitung
@@ -2190,13 +2526,24 @@ valve:
   pl: zawór, zasuwa
 
 service connection:
-  de: Hausanschluss, Netzanschluss, Stromanschluss, Gasanschlüsse, Stromanschlüsse
-  en: service connection, grid connection
+  de: Hausanschluss
+  en: service connection
   es: acometida, punto de suministro
   fr: raccordement, branchement
   it: allacciamento, allaccio
-  nl: huisaansluiting, netaansluiting
+  nl: huisaansluiting
   pl: przyłącze
+  see: gas connection
+
+gas connection:
+  de: Gasanschlüsse
+  en: gas connection
+  es: acometida de gas
+  fr: raccordement au gaz
+  it: allaccio gas
+  nl: gasaansluiting
+  pl: przyłącze gazowe
+  see: service connection
 
 pylon:
   de: Strommast, Hochspannungsmast
@@ -2209,7 +2556,7 @@ pylon:
   see: power line
 
 high voltage:
-  de: Hochspannung, Höchstspannung
+  de: Hochspannung
   en: high voltage
   es: alta tensión
   fr: haute tension, HTB
@@ -2239,14 +2586,24 @@ low voltage:
   see: electricity grid
 
 grid operator:
-  de: Netzbetreiber, Verteilnetzbetreiber
-  en: grid operator, network operator, DSO
-  es: distribuidora eléctrica, gestor de la red
+  de: Netzbetreiber
+  en: grid operator, network operator
+  es: gestor de la red
   fr: gestionnaire de réseau
   it: gestore di rete
-  nl: netbeheerder, distributienetbeheerder
+  nl: netbeheerder
+  pl: operator sieci
+  see: electricity grid, distribution system operator
+
+distribution system operator:
+  de: Verteilnetzbetreiber
+  en: distribution system operator, DSO
+  es: distribuidora eléctrica
+  fr: gestionnaire de réseau de distribution
+  it: distributore di energia
+  nl: distributienetbeheerder
   pl: operator systemu dystrybucyjnego
-  see: electricity grid
+  see: grid operator
 
 grid losses:
   de: Netzverluste
@@ -2306,14 +2663,25 @@ load profile:
   see: electricity consumption
 
 kilowatt-hour:
-  de: Kilowattstunde, kWh, MWh
-  en: kilowatt-hour, kWh, MWh
-  es: kilovatio hora, kWh, MWh
-  fr: kilowattheure, kWh, MWh
-  it: chilowattora, kWh, MWh
-  nl: kilowattuur, kWh, MWh
-  pl: kilowatogodzina, kWh, MWh
+  de: Kilowattstunde, kWh
+  en: kilowatt-hour, kWh
+  es: kilovatio hora, kWh
+  fr: kilowattheure, kWh
+  it: chilowattora, kWh
+  nl: kilowattuur, kWh
+  pl: kilowatogodzina, kWh
   general: true
+  see: megawatt-hour
+
+megawatt-hour:
+  de: Megawattstunde, MWh
+  en: megawatt-hour, MWh
+  es: megavatio hora, MWh
+  fr: mégawattheure, MWh
+  it: megawattora, MWh
+  nl: megawattuur, MWh
+  pl: megawatogodzina, MWh
+  see: kilowatt-hour
 
 meter reading:
   de: Zählerstand, Zählerstände, Ablesung
@@ -2356,24 +2724,64 @@ prepayment meter:
   see: energy poverty
 
 energy bill:
-  de: Stromrechnung, Energierechnung, Gasrechnung
-  en: energy bill, electricity bill, utility bill
-  es: factura de la luz, factura energética, gasto energético
-  fr: facture d'énergie, facture d'électricité
+  de: Energierechnung
+  en: energy bill, utility bill
+  es: factura energética, gasto energético
+  fr: facture d'énergie
   it: bolletta
   nl: energierekening, energiefactuur
-  pl: rachunek za prąd, rachunki za prąd, rachunki za gaz, rachunki za energię
-  see: energy price
+  pl: rachunki za energię
+  see: energy price, electricity bill, gas bill
+
+electricity bill:
+  de: Stromrechnung
+  en: electricity bill
+  es: factura de la luz
+  fr: facture d'électricité
+  it: bolletta della luce
+  nl: elektriciteitsrekening
+  pl: rachunek za prąd, rachunki za prąd
+  see: energy bill
+
+gas bill:
+  de: Gasrechnung
+  en: gas bill
+  es: factura del gas
+  fr: facture de gaz
+  it: bolletta del gas
+  nl: gasrekening
+  pl: rachunki za gaz
+  see: energy bill
 
 energy supplier:
-  de: Stromanbieter, Stromversorger, Gasanbieter, Energielieferant
-  en: energy supplier, electricity supplier
+  de: Energielieferant
+  en: energy supplier
   es: comercializadora
-  fr: fournisseur d'énergie, fournisseur d'électricité
+  fr: fournisseur d'énergie
   it: fornitore di energia
-  nl: energieleverancier, stroomleverancier
-  pl: sprzedawca energii, dostawca prądu
-  see: energy company
+  nl: energieleverancier
+  pl: sprzedawca energii
+  see: energy company, electricity supplier, gas supplier
+
+electricity supplier:
+  de: Stromanbieter, Stromversorger
+  en: electricity supplier
+  es: comercializadora de electricidad
+  fr: fournisseur d'électricité
+  it: fornitore di elettricità
+  nl: stroomleverancier
+  pl: dostawca prądu
+  see: energy supplier
+
+gas supplier:
+  de: Gasanbieter
+  en: gas supplier
+  es: comercializadora de gas
+  fr: fournisseur de gaz
+  it: fornitore di gas
+  nl: gasleverancier
+  pl: dostawca gazu
+  see: energy supplier
 
 gas price:
   de: Gaspreis, Erdgaspreis
@@ -2416,14 +2824,23 @@ energy source:
   see: energy
 
 energy mix:
-  de: Energiemix, Strommix
-  en: energy mix, electricity mix
-  es: mix energético, mix eléctrico
+  de: Energiemix
+  en: energy mix
+  es: mix energético
   fr: mix énergétique
   it: mix energetico
   nl: energiemix, brandstofmix
   pl: miks energetyczny
-  see: electricity generation
+  see: electricity generation, electricity mix
+
+electricity mix:
+  de: Strommix
+  en: electricity mix
+  es: mix eléctrico
+  fr: mix électrique
+  it: mix elettrico
+  nl: stroommix
+  see: energy mix
 
 energy production:
   de: Energieerzeugung, Energieproduktion
@@ -2456,14 +2873,24 @@ energy renovation:
   see: insulation
 
 energy dependence:
-  de: Energieabhängigkeit, Energieimporte
-  en: energy dependence, energy imports
+  de: Energieabhängigkeit
+  en: energy dependence
   es: dependencia energética
   fr: dépendance énergétique
   it: dipendenza energetica
   nl: energieafhankelijkheid
   pl: zależność energetyczna
-  see: energy security
+  see: energy security, energy imports
+
+energy imports:
+  de: Energieimporte
+  en: energy imports
+  es: importaciones de energía
+  fr: importations d'énergie
+  it: importazioni di energia
+  nl: energie-invoer
+  pl: import energii
+  see: energy dependence
 
 fuel:
   de: Kraftstoff, Treibstoff, Brennstoff, Sprit
@@ -2497,13 +2924,23 @@ diesel:
 
 heating oil:
   de: Heizöl
-  en: heating oil, fuel oil
-  es: gasóleo de calefacción, fuelóleo
+  en: heating oil
+  es: gasóleo de calefacción
   fr: fioul, mazout
-  it: gasolio da riscaldamento, olio combustibile
+  it: gasolio da riscaldamento
   nl: stookolie, huisbrandolie, mazout
   pl: olej opałowy
-  see: oil
+  see: oil, fuel oil
+
+fuel oil:
+  de: Schweröl
+  en: fuel oil
+  es: fuelóleo
+  fr: fioul lourd
+  it: olio combustibile
+  nl: zware stookolie
+  pl: mazut
+  see: heating oil
 
 petroleum products:
   de: Mineralölprodukte, Mineralöl
@@ -2526,7 +2963,7 @@ liquefied natural gas:
   see: natural gas
 
 compressed natural gas:
-  de: CNG, Erdgastankstelle
+  de: CNG
   en: compressed natural gas, CNG
   es: GNC, gas natural comprimido
   fr: GNV
@@ -2536,14 +2973,23 @@ compressed natural gas:
   see: natural gas
 
 coal:
-  de: Kohle, Steinkohle
-  en: coal, hard coal
-  es: carbón, hulla
-  fr: charbon, houille
+  de: Kohle
+  en: coal
+  es: carbón
+  fr: charbon
   it: carbone
   nl: steenkool, kolen
-  pl: węgiel, węgla, węgiel kamienny
-  see: fossil fuels
+  pl: węgiel, węgla
+  see: fossil fuels, hard coal
+
+hard coal:
+  de: Steinkohle
+  en: hard coal
+  es: hulla
+  fr: houille
+  it: carbon fossile
+  pl: węgiel kamienny
+  see: coal
 
 lignite:
   de: Braunkohle
@@ -2556,14 +3002,24 @@ lignite:
   see: coal
 
 biogas:
-  de: Biogas, Biogasanlage, Biomethan
-  en: biogas, biomethane, biogas plant
-  es: biogás, biometano
-  fr: biogaz, méthanisation, biométhane, méthaniseur
-  it: biogas, biometano
-  nl: biogas, groen gas, vergister
-  pl: biogaz, biogazownia, biometan
-  see: bioenergy
+  de: Biogas
+  en: biogas
+  es: biogás
+  fr: biogaz
+  it: biogas
+  nl: biogas
+  pl: biogaz
+  see: bioenergy, biogas plant
+
+biogas plant:
+  de: Biogasanlage
+  en: biogas plant
+  es: planta de biogás
+  fr: méthaniseur
+  it: impianto a biogas
+  nl: vergister
+  pl: biogazownia
+  see: biogas
 
 wood pellets:
   de: Holzpellets, Pellets
@@ -2586,23 +3042,44 @@ gas storage:
   see: gas network
 
 gas extraction:
-  de: Erdgasförderung, Gasfeld
-  en: gas extraction, gas field
-  es: extracción de gas, yacimiento de gas
+  de: Erdgasförderung
+  en: gas extraction
+  es: extracción de gas
+  fr: extraction de gaz
+  it: estrazione di gas
+  nl: gaswinning
+  pl: wydobycie gazu
+  see: natural gas, gas field
+
+gas field:
+  de: Gasfeld
+  en: gas field
+  es: yacimiento de gas
   fr: gisement de gaz
-  it: estrazione di gas, giacimento di gas
-  nl: gaswinning, gasveld
-  pl: wydobycie gazu, złoże gazu
-  see: natural gas
+  it: giacimento di gas
+  nl: gasveld
+  pl: złoże gazu
+  see: gas extraction
 
 storage tank:
-  de: Lagertank, Öltank
-  en: storage tank, oil tank, fuel tank
+  de: Lagertank
+  en: storage tank
+  es: tanque de almacenamiento
+  fr: cuve
+  it: serbatoio di stoccaggio
+  nl: opslagtank
+  pl: zbiornik magazynowy
+  see: oil tank
+
+oil tank:
+  de: Öltank
+  en: oil tank, fuel tank
   es: depósito de combustible
-  fr: cuve, dépôt pétrolier
-  it: serbatoio carburante, deposito carburanti
-  nl: opslagtank, stookolietank, olietank
+  fr: cuve à fioul
+  it: serbatoio carburante
+  nl: stookolietank, olietank
   pl: zbiornik paliwa
+  see: storage tank
 
 gas-free:
   de: gasfrei
@@ -2655,12 +3132,12 @@ hydroelectric plant:
   see: hydropower
 
 nuclear power plant:
-  de: Kernkraftwerk, Atomkraftwerk, AKW, Kernreaktor
-  en: nuclear power plant, nuclear reactor
-  es: central nuclear, reactor nuclear
-  fr: centrale nucléaire, réacteur nucléaire
+  de: Kernkraftwerk, Atomkraftwerk, AKW
+  en: nuclear power plant
+  es: central nuclear
+  fr: centrale nucléaire
   it: centrale nucleare
-  nl: kerncentrale, kernreactor
+  nl: kerncentrale
   pl: elektrownia jądrowa, elektrownia atomowa
   see: nuclear energy
 
@@ -2675,34 +3152,63 @@ coal power plant:
   see: power plant
 
 thermal power plant:
-  de: Wärmekraftwerk, Gaskraftwerk
-  en: thermal power plant, gas power plant
-  es: central térmica, ciclo combinado
+  de: Wärmekraftwerk
+  en: thermal power plant
+  es: central térmica
   fr: centrale thermique
   it: centrale termoelettrica
-  nl: gascentrale, thermische centrale
-  pl: elektrownia cieplna, elektrownia gazowa
-  see: power plant
+  nl: thermische centrale
+  pl: elektrownia cieplna
+  see: power plant, gas power plant
+
+gas power plant:
+  de: Gaskraftwerk
+  en: gas power plant
+  es: ciclo combinado
+  fr: centrale à gaz
+  it: centrale a gas
+  nl: gascentrale
+  pl: elektrownia gazowa
+  see: thermal power plant
 
 heating plant:
   de: Heizwerk, Heizzentrale
-  en: heating plant, boiler house
-  es: sala de calderas
+  en: heating plant
+  es: central de calor
   fr: chaufferie
   it: centrale termica
-  nl: warmtecentrale, stookplaats
-  pl: ciepłownia, kotłownia
-  see: district heating
+  nl: warmtecentrale
+  pl: ciepłownia
+  see: district heating, boiler room
+
+boiler room:
+  de: Heizraum
+  en: boiler room, boiler house
+  es: sala de calderas
+  it: locale caldaia
+  nl: stookplaats
+  pl: kotłownia
+  see: heating plant
 
 heating system:
-  de: Heizungsanlage, Heizungsart, Zentralheizung
-  en: heating system, central heating
-  es: sistema de calefacción, calefacción central
-  fr: mode de chauffage, chauffage central
+  de: Heizungsanlage, Heizungsart
+  en: heating system
+  es: sistema de calefacción
+  fr: mode de chauffage
   it: impianto termico, impianto di riscaldamento
-  nl: verwarmingsinstallatie, centrale verwarming
-  pl: centralne ogrzewanie, źródło ciepła
-  see: heating, boiler
+  nl: verwarmingsinstallatie
+  pl: źródło ciepła, system grzewczy
+  see: heating, boiler, central heating
+
+central heating:
+  de: Zentralheizung
+  en: central heating
+  es: calefacción central
+  fr: chauffage central
+  it: riscaldamento centralizzato
+  nl: centrale verwarming
+  pl: centralne ogrzewanie
+  see: heating system
 
 heat demand:
   de: Wärmebedarf
@@ -2715,14 +3221,24 @@ heat demand:
   see: heat planning
 
 wood stove:
-  de: Kaminofen, Holzofen, Kamin
-  en: wood stove, stove, fireplace
+  de: Kaminofen, Holzofen
+  en: wood stove, stove
   es: estufa de leña, estufa
   fr: poêle à bois, poêle
-  it: stufa, caminetto
-  nl: houtkachel, kachel, open haard
-  pl: kominek, piec na drewno
-  see: boiler
+  it: stufa
+  nl: houtkachel, kachel
+  pl: piec na drewno
+  see: boiler, fireplace
+
+fireplace:
+  de: Kamin
+  en: fireplace
+  es: chimenea de leña
+  fr: foyer ouvert
+  it: caminetto
+  nl: open haard
+  pl: kominek
+  see: wood stove
 
 radiator:
   de: Heizkörper
@@ -2803,14 +3319,24 @@ dead zone:
   see: mobile coverage, broadband coverage
 
 broadcast transmitter:
-  de: Rundfunksender, Sendeanlage, Fernsehturm
+  de: Rundfunksender, Sendeanlage
   en: broadcast transmitter, TV transmitter, radio transmitter
   es: repetidor de televisión, centro emisor
   fr: émetteur TNT, émetteur radio
   it: impianti radiotelevisivi, ripetitore TV
   nl: omroepzender, zendstation
   pl: nadajnik, stacja nadawcza
-  see: antenna
+  see: antenna, television tower
+
+television tower:
+  de: Fernsehturm
+  en: television tower
+  es: torre de televisión
+  fr: tour de télévision
+  it: torre della televisione
+  nl: televisietoren
+  pl: wieża telewizyjna
+  see: broadcast transmitter
 
 radio link:
   de: Richtfunk
@@ -2851,12 +3377,12 @@ phone call:
   see: telephone
 
 road section:
-  de: Streckenabschnitt, Straßenstück
+  de: Streckenabschnitt, Straßenstück, Straßenabschnitt
   en: road section, road segment
-  es: tramo de carretera, tramo de vía
+  es: tramo de carretera, tramo de vía, tramos de calle
   fr: tronçon de route, tronçon de voie
-  it: tratto stradale, tratta stradale
-  nl: wegdeel, wegvakonderdeel
+  it: tratto stradale, tratta stradale, archi stradali, elementi stradali
+  nl: wegdeel, wegvakonderdeel, wegsegment, wegvak, wegvakken
   pl: odcinek drogi
   see: road network
 
@@ -2890,14 +3416,20 @@ road damage:
   see: road condition, pothole
 
 paving stone:
-  de: Pflasterstein, Gehwegplatte
-  en: paving stone, paving slab
+  de: Pflasterstein
+  en: paving stone
+  it: lastricato
+  nl: straatsteen, klinkers
+  see: road surface, cobblestones, paving slab
+
+paving slab:
+  de: Gehwegplatte
+  en: paving slab
   es: baldosa, losa
   fr: dalle de trottoir
-  it: lastricato
-  nl: stoeptegel, straatsteen
+  nl: stoeptegel
   pl: płyta chodnikowa
-  see: road surface
+  see: paving stone
 
 street gutter:
   de: Rinnstein
@@ -3007,10 +3539,10 @@ pedestrian traffic:
   en: pedestrian traffic, foot traffic
   es: tráfico peatonal, movilidad peatonal
   fr: trafic piéton
-  it: traffico pedonale, mobilità pedonale
+  it: traffico pedonale, mobilità pedonale, circolazione pedonale
   nl: voetgangersverkeer
   pl: ruch pieszy
-  see: pedestrian, footfall
+  see: pedestrian, footfall, pedestrian zone
 
 walking distance:
   de: Gehdistanz, Gehzeit, fußläufig
@@ -3042,13 +3574,14 @@ trip purpose:
   see: travel behaviour
 
 transport costs:
-  de: Transportkosten, Fahrtkosten
+  de: Transportkosten
   en: transport costs
   es: costes de transporte
   fr: coûts de transport
   it: costi di trasporto
   nl: vervoerskosten, transportkosten
   pl: koszty transportu
+  see: travel expenses
 
 free public transport:
   de: kostenloser Nahverkehr
@@ -3061,24 +3594,40 @@ free public transport:
   see: fare
 
 concessionary fare:
-  de: Sozialticket, ermäßigte Fahrkarte
+  de: ermäßigte Fahrkarte
   en: concessionary fare, reduced fare
   es: tarifa reducida de transporte
-  fr: tarification solidaire
+  fr: tarif réduit transport
   it: agevolazioni tariffarie, agevolazioni tariffarie trasporto
   nl: kortingskaart openbaar vervoer
   pl: bilet ulgowy, ulgi na przejazdy, ulgi przejazdowe
-  see: fare
+  see: fare, social transit ticket
+
+social transit ticket:
+  de: Sozialticket
+  en: social transit ticket
+  fr: tarification solidaire
+  see: concessionary fare
 
 student travel pass:
-  de: Semesterticket, Schülerticket
+  de: Semesterticket
   en: student travel pass
-  es: abono joven
-  fr: abonnement scolaire
+  es: abono de estudiante
+  fr: abonnement étudiant
   it: abbonamento studenti
-  nl: studentenreisproduct, schoolabonnement
+  nl: studentenreisproduct
   pl: bilet semestralny
-  see: season ticket
+  see: season ticket, school travel pass
+
+school travel pass:
+  de: Schülerticket
+  en: school travel pass
+  es: abono escolar
+  fr: abonnement scolaire
+  it: abbonamento scolastico
+  nl: schoolabonnement
+  pl: bilet szkolny
+  see: student travel pass
 
 day ticket:
   de: Tageskarte, Tagesticket
@@ -3238,14 +3787,24 @@ two-wheeler:
   see: motorcycle, bicycle
 
 off-road vehicle:
-  de: Geländewagen, SUV
-  en: off-road vehicle, SUV
+  de: Geländewagen
+  en: off-road vehicle
   es: todoterreno
-  fr: tout-terrain, SUV
-  it: fuoristrada, SUV
-  nl: terreinwagen, SUV
-  pl: samochód terenowy, SUV
-  see: car
+  fr: tout-terrain
+  it: fuoristrada
+  nl: terreinwagen
+  pl: samochód terenowy
+  see: car, SUV
+
+SUV:
+  de: SUV
+  en: SUV
+  es: SUV
+  fr: SUV
+  it: SUV
+  nl: SUV
+  pl: SUV
+  see: off-road vehicle
 
 diesel car:
   de: Dieselfahrzeug, Diesel-Pkw, Dieselautos
@@ -3268,7 +3827,7 @@ fuel type:
   see: fuel
 
 alternative fuel:
-  de: alternative Kraftstoffe, alternative Antriebe
+  de: alternative Kraftstoffe
   en: alternative fuel
   es: combustibles alternativos
   fr: carburants alternatifs
@@ -3485,7 +4044,7 @@ energy audit:
   see: energy management
 
 ground source heat:
-  de: Erdwärmesonde, Erdwärmekollektor
+  de: Erdwärmesonde
   en: ground source heat, borehole heat exchanger
   es: sonda geotérmica
   fr: sonde géothermique
@@ -3495,14 +4054,24 @@ ground source heat:
   see: geothermal energy, heat pump
 
 gas heating:
-  de: Gasheizung, Gastherme
-  en: gas heating, gas boiler
-  es: calefacción de gas, caldera de gas
-  fr: chauffage au gaz, chaudière gaz
+  de: Gasheizung
+  en: gas heating
+  es: calefacción de gas
+  fr: chauffage au gaz
+  it: riscaldamento a gas
+  nl: gasverwarming
+  pl: ogrzewanie gazowe
+  see: boiler, gas boiler
+
+gas boiler:
+  de: Gastherme
+  en: gas boiler
+  es: caldera de gas
+  fr: chaudière gaz
   it: caldaia a gas
-  nl: gasketel, gasverwarming
-  pl: ogrzewanie gazowe, kocioł gazowy
-  see: boiler
+  nl: gasketel
+  pl: kocioł gazowy
+  see: gas heating
 
 oil heating:
   de: Ölheizung
@@ -3642,12 +4211,12 @@ satellite dish:
 illegal parking:
   de: Falschparker, Falschparken, Parkverstoß, Parkverstöße
   en: illegal parking, parking violation
-  es: estacionamiento indebido, coches mal aparcados, mal aparcados, multas de aparcamiento
+  es: estacionamiento indebido, coches mal aparcados, mal aparcados
   fr: stationnement gênant, stationnement illégal
   it: sosta vietata, sosta irregolare, violazioni sosta
-  nl: foutparkeren, foutparkeerder, parkeerovertreding, naheffingsaanslag parkeren, parkeerretributie
+  nl: foutparkeren, foutparkeerder, parkeerovertreding
   pl: nieprawidłowe parkowanie, źle zaparkowane auta, źle zaparkowane
-  see: traffic fine, traffic offence
+  see: traffic fine, traffic offence, parking fine
 
 pay-by-phone parking:
   de: Handyparken
@@ -3662,22 +4231,38 @@ pay-by-phone parking:
 transit ticket outlet:
   de: Fahrkartenverkaufsstelle, Fahrkartenschalter
   en: ticket outlet
-  es: recarga tarjeta bus, recarga tarjeta transporte, puntos de venta de billetes
+  es: puntos de venta de billetes
   fr: points de vente de titres de transport
   it: rivendite biglietti, rivendite titoli di viaggio, punti vendita biglietti, biglietterie
   nl: voorverkooppunt, Lijnwinkel, verkooppunten vervoerbewijzen
   pl: punkty sprzedaży biletów, kasy biletowe
-  see: ticket machine, travel ticket
+  see: ticket machine, travel ticket, travel card top-up
+
+travel card top-up:
+  en: travel card top-up
+  es: recarga tarjeta bus, recarga tarjeta transporte
+  pl: doładowanie karty miejskiej
+  see: transit ticket outlet
 
 bridge condition:
-  de: Brückenzustand, Brückenprüfung, marode Brücken
-  en: bridge condition, bridge inspection
-  es: estado de los puentes, inspección de puentes
+  de: Brückenzustand, marode Brücken
+  en: bridge condition
+  es: estado de los puentes
   fr: état des ponts
-  it: stato dei ponti, ispezioni ponti, monitoraggio ponti
-  nl: bruginspectie, toestand bruggen
+  it: stato dei ponti
+  nl: toestand bruggen
   pl: stan mostów, stan techniczny mostów
-  see: bridge, engineering structure
+  see: bridge, engineering structure, bridge inspection
+
+bridge inspection:
+  de: Brückenprüfung
+  en: bridge inspection
+  es: inspección de puentes
+  fr: inspection des ponts
+  it: ispezioni ponti, monitoraggio ponti
+  nl: bruginspectie
+  pl: przegląd mostów
+  see: bridge condition
 
 heating inspection:
   de: Heizungskontrolle, Heizungsprüfung, Feuerstättenschau
@@ -3690,13 +4275,13 @@ heating inspection:
   see: heating system, boiler
 
 road casualty:
-  de: Verunglückte, Verkehrsopfer, Unfallopfer
+  de: Verunglückte, Verkehrsopfer
   en: road casualties
   es: heridos en accidentes, víctimas de accidentes de tráfico, víctimas de tráfico
   fr: victimes de la route, blessés de la route
   it: feriti in incidenti stradali, morti e feriti, vittime della strada, persone infortunate
-  nl: verkeersslachtoffer, verkeersgewonden, letselongevallen
-  pl: ofiary wypadków, ranni w wypadkach
+  nl: verkeersslachtoffer, verkeersgewonden, verkeersslachtoffers
+  pl: ofiary wypadków, ranni w wypadkach, ofiary wypadków drogowych
   see: traffic accident, road death
 
 traffic calming:
@@ -3705,6 +4290,6 @@ traffic calming:
   es: calmado de tráfico, templado de tráfico
   fr: apaisement de la circulation
   it: moderazione del traffico
-  nl: snelheidsremmende maatregelen, verkeersremmer
+  nl: snelheidsremmende maatregelen, verkeersremmer, snelheidsremmer
   pl: uspokojenie ruchu
   see: speed bump, 30 km/h zone, home zone

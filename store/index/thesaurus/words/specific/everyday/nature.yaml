@@ -50,13 +50,24 @@ nitrogen:
   see: nitrate
 
 phosphorus:
-  de: Phosphor, Phosphat
-  en: phosphorus, phosphate
-  es: fósforo, fosfato
-  fr: phosphore, phosphate
-  it: fosforo, fosfati
-  nl: fosfor, fosfaat
-  pl: fosfor, fosforany
+  de: Phosphor
+  en: phosphorus
+  es: fósforo
+  fr: phosphore
+  it: fosforo
+  nl: fosfor
+  pl: fosfor
+  see: phosphate
+
+phosphate:
+  de: Phosphat
+  en: phosphate
+  es: fosfato
+  fr: phosphate
+  it: fosfati
+  nl: fosfaat
+  pl: fosforany
+  see: phosphorus
 
 mercury:
   de: Quecksilber
@@ -178,13 +189,24 @@ microplastics:
   see: plastic waste
 
 coliform bacteria:
-  de: Kolibakterien, E. coli
-  en: coliform bacteria, E. coli
-  es: coliformes, E. coli
-  fr: coliformes, E. coli
-  it: coliformi, Escherichia coli
-  nl: colibacteriën, E. coli
-  pl: bakterie coli, E. coli
+  de: Kolibakterien
+  en: coliform bacteria
+  es: coliformes
+  fr: coliformes
+  it: coliformi
+  nl: colibacteriën
+  pl: bakterie coli
+  see: E. coli
+
+E. coli:
+  de: E. coli
+  en: E. coli, Escherichia coli
+  es: E. coli
+  fr: E. coli
+  it: Escherichia coli
+  nl: E. coli
+  pl: E. coli
+  see: coliform bacteria
 
 blue-green algae:
   de: Blaualgen, Cyanobakterien
@@ -306,13 +328,13 @@ sunshine duration:
   see: solar radiation
 
 ultraviolet:
-  de: UV-Strahlung, UV-Index
-  en: ultraviolet, UV index, UV
-  es: radiación ultravioleta, índice UV
-  fr: ultraviolet, indice UV
-  it: raggi UV, indice UV, ultravioletta
-  nl: uv-straling, uv-index, zonkracht
-  pl: promieniowanie UV, indeks UV
+  de: UV-Strahlung
+  en: ultraviolet, UV
+  es: radiación ultravioleta
+  fr: ultraviolet
+  it: raggi UV, ultravioletta
+  nl: uv-straling
+  pl: promieniowanie UV
 
 sun:
   de: Sonne
@@ -428,13 +450,24 @@ tide:
   see: tide gauge, sea level
 
 sea wave:
-  de: Wellenhöhe, Seegang, Wellen
-  en: sea wave, ?waves, wave height
+  de: Seegang, Wellen
+  en: sea wave, ?waves
   es: oleaje, olas
   fr: houle, ?vagues
   it: moto ondoso, ?onde, ondametrico
-  nl: golfhoogte, golven
-  pl: falowanie, wysokość fal, ?fale
+  nl: golven
+  pl: falowanie, ?fale
+  see: wave height
+
+wave height:
+  de: Wellenhöhe
+  en: wave height
+  es: altura de ola
+  fr: hauteur des vagues
+  it: altezza d'onda
+  nl: golfhoogte
+  pl: wysokość fal
+  see: sea wave
 
 bay:
   de: Bucht
@@ -557,7 +590,7 @@ Meuse:
 brook:
   de: Bach, Bäche
   en: brook, creek, ?stream
-  es: arroyo, ramblas
+  es: arroyo
   fr: ruisseau
   it: torrente, ruscello
   nl: beek, beken
@@ -588,10 +621,20 @@ floodplain:
   en: floodplain, flood zone
   es: zona inundable, llanura de inundación
   fr: zone inondable
-  it: aree inondabili, aree allagabili, golena, fasce fluviali, aree esondabili, aree alluvionate
-  nl: overstromingsgebied, uiterwaard, overstromingsgevoelig, overstroombaar, overstroomde gebieden
+  it: aree inondabili, aree allagabili, golena, fasce fluviali, aree esondabili
+  nl: overstromingsgebied, uiterwaard, overstromingsgevoelig, overstroombaar
   pl: teren zalewowy, obszar zalewowy
-  see: flood
+  see: flood, flooded areas
+
+flooded areas:
+  de: überflutete Flächen
+  en: flooded areas
+  es: zonas inundadas
+  fr: zones inondées
+  it: aree alluvionate
+  nl: overstroomde gebieden
+  pl: tereny zalane
+  see: floodplain
 
 flood protection:
   de: Hochwasserschutz, Hochwasserschutzanlage
@@ -641,16 +684,27 @@ groundwater level:
   see: groundwater, piezometer
 
 mud:
-  de: Schlamm, Schlick
-  en: mud, silt
+  de: Schlamm
+  en: mud
   es: lodo, fango
   fr: boue
   it: fango, fanghi
-  nl: slib, modder
-  pl: muł, błoto
+  nl: modder
+  pl: błoto
+  see: silt
+
+silt:
+  de: Schlick, Schluff
+  en: silt
+  es: limo
+  fr: limon
+  it: limo
+  nl: slib
+  pl: muł
+  see: mud
 
 septic tank:
-  de: Klärgrube, Kleinkläranlage
+  de: Klärgrube
   en: septic tank
   es: fosa séptica
   fr: fosse septique
@@ -739,7 +793,7 @@ terrain:
   es: ?terreno
   fr: ?terrain
   it: ?terreno
-  nl: ?terrein, maaiveld
+  nl: ?terrein
   pl: ?teren
   see: elevation
 
@@ -806,10 +860,28 @@ seismic zone:
   en: seismic zone
   es: zona sísmica
   fr: zonage sismique
-  it: zona sismica, classificazione sismica, microzonazione sismica, microzonazione, pericolosità sismica
+  it: zona sismica, classificazione sismica
   nl: aardbevingszone
   pl: strefa sejsmiczna
-  see: earthquake
+  see: earthquake, seismic microzonation, seismic hazard
+
+seismic microzonation:
+  de: seismische Mikrozonierung
+  en: seismic microzonation
+  es: microzonificación sísmica
+  fr: microzonage sismique
+  it: microzonazione sismica, microzonazione
+  see: seismic zone
+
+seismic hazard:
+  de: Erdbebengefährdung
+  en: seismic hazard
+  es: peligrosidad sísmica
+  fr: aléa sismique
+  it: pericolosità sismica
+  nl: aardbevingsgevaar
+  pl: zagrożenie sejsmiczne
+  see: seismic zone
 
 natural hazard:
   de: Naturgefahr
@@ -851,14 +923,24 @@ storm damage:
   see: storm
 
 household waste:
-  de: Hausmüll, Siedlungsabfälle, Haushaltsabfälle
-  en: household waste, municipal waste
-  es: residuos urbanos, residuos domésticos, residuos municipales
+  de: Hausmüll, Haushaltsabfälle
+  en: household waste
+  es: residuos domésticos
   fr: déchets ménagers, ordures ménagères
-  it: rifiuti urbani, rifiuti domestici
+  it: rifiuti domestici
   nl: huishoudelijk afval, huisvuil
+  pl: odpady domowe
+  see: waste, municipal waste
+
+municipal waste:
+  de: Siedlungsabfälle
+  en: municipal waste
+  es: residuos urbanos, residuos municipales
+  fr: déchets municipaux
+  it: rifiuti urbani
+  nl: stedelijk afval
   pl: odpady komunalne
-  see: waste
+  see: household waste
 
 residual waste:
   de: Restmüll, Restabfall
@@ -890,13 +972,23 @@ construction waste:
   pl: gruz, odpady budowlane
 
 industrial waste:
-  de: Industrieabfälle, Gewerbeabfall
+  de: Industrieabfälle
   en: industrial waste
   es: residuos industriales
   fr: déchets industriels
-  it: rifiuti industriali, rifiuti speciali
-  nl: bedrijfsafval, industrieel afval
+  it: rifiuti industriali
+  nl: industrieel afval
   pl: odpady przemysłowe
+  see: commercial waste
+
+commercial waste:
+  de: Gewerbeabfall
+  en: commercial waste
+  es: residuos comerciales
+  fr: déchets professionnels
+  it: rifiuti commerciali
+  nl: bedrijfsafval
+  see: industrial waste
 
 underground container:
   de: Unterflurcontainer
@@ -931,11 +1023,22 @@ separate collection:
 used batteries:
   de: Altbatterien
   en: used batteries
-  es: pilas usadas, contenedores de pilas
+  es: pilas usadas
   fr: piles usagées
   it: pile esauste
   nl: lege batterijen
-  pl: zużyte baterie, pojemniki na baterie
+  pl: zużyte baterie
+  see: battery bank
+
+battery bank:
+  de: Batteriesammelstelle
+  en: battery bank, battery collection point
+  es: contenedores de pilas
+  fr: collecte des piles
+  it: contenitori pile
+  nl: batterijeninzameling
+  pl: pojemniki na baterie
+  see: used batteries
 
 waste tyres:
   de: Altreifen
@@ -957,19 +1060,29 @@ cardboard:
   see: waste paper
 
 decibel:
-  de: Lärmpegel, Schallpegel, Dezibel
-  en: decibel, sound level, noise level
-  es: nivel de ruido, nivel sonoro, decibelios
-  fr: niveau sonore, décibel
-  it: livello sonoro, decibel
-  nl: geluidsniveau, decibel
-  pl: poziom hałasu, decybel
-  see: noise
+  de: Dezibel
+  en: decibel
+  es: decibelios
+  fr: décibel
+  it: decibel
+  nl: decibel
+  pl: decybel
+  see: noise, noise level
+
+noise level:
+  de: Lärmpegel, Schallpegel
+  en: noise level, sound level
+  es: nivel de ruido, nivel sonoro
+  fr: niveau sonore
+  it: livello sonoro
+  nl: geluidsniveau
+  pl: poziom hałasu
+  see: decibel
 
 noise zoning:
   de: Lärmschutzzone, Lärmschutzbereich, Lärmzone
   en: noise zoning
-  es: zonificación acústica, zonas acústicamente saturadas
+  es: zonificación acústica
   fr: classement sonore
   it: zonizzazione acustica, classificazione acustica, classi acustiche
   nl: geluidszone, geluidzone
@@ -1016,14 +1129,24 @@ biosphere reserve:
   see: protected area
 
 Natura 2000:
-  de: Natura 2000, FFH-Gebiet
+  de: Natura 2000
   en: Natura 2000
-  es: Natura 2000, ?LIC, ZEC
-  fr: Natura 2000, ZSC
-  it: Natura 2000, ?SIC, ZSC
-  nl: Natura 2000, habitatrichtlijngebied
+  es: Natura 2000
+  fr: Natura 2000
+  it: Natura 2000
+  nl: Natura 2000
   pl: Natura 2000
-  see: protected area
+  see: protected area, special area of conservation
+
+special area of conservation:
+  de: FFH-Gebiet
+  en: special area of conservation
+  es: ?LIC, ZEC
+  fr: ZSC
+  it: ?SIC, ZSC
+  nl: habitatrichtlijngebied
+  pl: obszar siedliskowy
+  see: Natura 2000
 
 bird sanctuary:
   de: Vogelschutzgebiet
@@ -1046,13 +1169,13 @@ marine protected area:
   see: protected area
 
 endangered species:
-  de: Rote Liste, bedrohte Arten, gefährdete Arten
-  en: endangered species, red list, threatened species
-  es: especies amenazadas, lista roja
-  fr: espèces menacées, liste rouge
-  it: specie minacciate, lista rossa
-  nl: rode lijst, bedreigde soorten
-  pl: gatunki zagrożone, czerwona lista
+  de: bedrohte Arten, gefährdete Arten
+  en: endangered species, threatened species
+  es: especies amenazadas
+  fr: espèces menacées
+  it: specie minacciate
+  nl: bedreigde soorten
+  pl: gatunki zagrożone
   see: species
 
 animal:
@@ -1077,13 +1200,23 @@ nest:
 
 birdwatching:
   de: Vogelbeobachtung
-  en: birdwatching, bird hide
-  es: observación de aves, observatorio de aves
+  en: birdwatching
+  es: observación de aves
   fr: observation des oiseaux
   it: birdwatching
-  nl: vogelkijkhut, vogels kijken
+  nl: vogels kijken
   pl: obserwacja ptaków
-  see: birds
+  see: birds, bird hide
+
+bird hide:
+  de: Vogelbeobachtungshütte
+  en: bird hide
+  es: observatorio de aves
+  fr: observatoire ornithologique
+  it: capanno di osservazione
+  nl: vogelkijkhut
+  pl: czatownia
+  see: birdwatching
 
 hunting licence:
   de: Jagdschein
@@ -1145,14 +1278,24 @@ tree species:
   see: tree
 
 tree inventory:
-  de: Baumkataster, Baumbestand, Baumstandorte, Stadtbäume
+  de: Baumkataster, Baumbestand, Baumstandorte
   en: tree inventory, tree register
   es: inventario de arbolado
   fr: inventaire des arbres, patrimoine arboré
-  it: censimento alberi, censimento arboreo, patrimonio arboreo, alberi
-  nl: bomenbestand, bomeninventaris, bomenkaart, bomen
+  it: censimento alberi, censimento arboreo, patrimonio arboreo
+  nl: bomenbestand, bomeninventaris, bomenkaart
   pl: inwentaryzacja drzew
-  see: tree
+  see: tree, urban trees
+
+urban trees:
+  de: Stadtbäume
+  en: urban trees
+  es: arbolado urbano
+  fr: arbres urbains
+  it: alberi urbani
+  nl: stadsbomen
+  pl: drzewa miejskie
+  see: tree inventory
 
 street tree:
   de: Straßenbaum, Straßenbäume
@@ -1179,7 +1322,7 @@ depaving:
   es: despavimentación
   fr: désimperméabilisation
   it: depavimentazione
-  nl: ontharding, tegelwippen
+  nl: ontharding
   pl: odbetonowanie
   see: soil sealing
 
@@ -1241,14 +1384,24 @@ dolphin:
   see: marine mammals
 
 harbour seal:
-  de: Robbe, Seehund
-  en: harbour seal, ?seals
+  de: Seehund
+  en: harbour seal
+  es: foca común
+  fr: phoque veau-marin
+  it: foca comune
+  nl: gewone zeehond
+  pl: foka pospolita
+  see: marine mammals, pinniped
+
+pinniped:
+  de: Robbe
+  en: pinniped, ?seals
   es: foca
   fr: phoque
   it: foca
   nl: zeehond
   pl: foka
-  see: marine mammals
+  see: harbour seal
 
 frog:
   de: Frosch, Frösche
@@ -1320,14 +1473,24 @@ wasp:
   see: hornet
 
 bee:
-  de: Biene, Wildbiene
+  de: Biene
   en: bee
   es: abeja
   fr: abeille
   it: ?ape, ?api
   nl: bijen
   pl: pszczoła, pszczół
-  see: beekeeping
+  see: beekeeping, wild bee
+
+wild bee:
+  de: Wildbiene
+  en: wild bee
+  es: abejas silvestres
+  fr: abeilles sauvages
+  it: api selvatiche
+  nl: wilde bijen
+  pl: dzikie pszczoły
+  see: bee
 
 pollinator:
   de: Bestäuber
@@ -1340,14 +1503,34 @@ pollinator:
   see: bee
 
 beehive:
-  de: Bienenstock, Bienenvolk, Bienenvölker
+  de: Bienenstock
   en: beehive
   es: colmena
   fr: ruche
-  it: alveare, arnia, apiari
-  nl: bijenkast, bijenvolk, bijenstand
-  pl: ule, rodziny pszczele
-  see: beekeeping
+  it: alveare, arnia
+  nl: bijenkast
+  pl: ule
+  see: beekeeping, apiary, bee colony
+
+bee colony:
+  de: Bienenvolk, Bienenvölker
+  en: bee colony
+  es: colonia de abejas
+  fr: colonie d'abeilles
+  it: colonia di api
+  nl: bijenvolk
+  pl: rodziny pszczele
+  see: beehive
+
+apiary:
+  de: Bienenstand
+  en: apiary
+  es: colmenar
+  fr: rucher
+  it: apiari
+  nl: bijenstand
+  pl: pasieka
+  see: beehive
 
 insect hotel:
   de: Insektenhotel
@@ -1397,14 +1580,24 @@ goat:
   see: sheep and goats
 
 dairy cow:
-  de: Milchkuh, Milchkühe, Milchvieh, Milchbauern, Milchviehbetrieb
+  de: Milchkuh, Milchkühe, Milchvieh
   en: dairy cow
   es: vaca lechera
   fr: vache laitière
   it: vacche da latte
   nl: melkkoeien, melkvee
   pl: krowy mleczne
-  see: cattle
+  see: cattle, dairy farm
+
+dairy farm:
+  de: Milchbauern, Milchviehbetrieb
+  en: dairy farm
+  es: explotación lechera
+  fr: exploitation laitière
+  it: allevamento da latte
+  nl: melkveebedrijf
+  pl: gospodarstwo mleczne
+  see: dairy cow
 
 calf:
   de: Kalb, Kälber
@@ -1417,14 +1610,34 @@ calf:
   see: cattle
 
 chicken:
-  de: Huhn, Hühner, Hähnchen, Legehennen
+  de: Huhn, Hühner, Hähnchen
   en: chicken, hen
   es: pollo, gallina
   fr: poulet, poule
   it: pollo, galline
-  nl: kip, kippen, leghennen, vleeskuikens
-  pl: kura, kurczak, brojlery
-  see: poultry
+  nl: kip, kippen
+  pl: kura, kurczak
+  see: poultry, laying hens, broiler
+
+laying hens:
+  de: Legehennen
+  en: laying hens
+  es: gallinas ponedoras
+  fr: poules pondeuses
+  it: galline ovaiole
+  nl: leghennen
+  pl: kury nioski
+  see: chicken
+
+broiler:
+  de: Masthähnchen
+  en: broiler
+  es: pollos de engorde
+  fr: poulets de chair
+  it: polli da carne
+  nl: vleeskuikens
+  pl: brojlery
+  see: chicken
 
 turkey bird:
   de: Pute, Truthahn
@@ -1472,8 +1685,18 @@ swine fever:
   fr: peste porcine
   it: peste suina
   nl: varkenspest
-  pl: pomór świń, ASF
-  see: animal disease
+  pl: pomór świń
+  see: animal disease, African swine fever
+
+African swine fever:
+  de: Afrikanische Schweinepest
+  en: African swine fever
+  es: peste porcina africana
+  fr: peste porcine africaine
+  it: peste suina africana
+  nl: Afrikaanse varkenspest
+  pl: ASF, afrykański pomór świń
+  see: swine fever
 
 grazing:
   de: Beweidung
@@ -1486,14 +1709,33 @@ grazing:
   see: pasture
 
 manure:
-  de: Gülle, Wirtschaftsdünger, ?Mist, Gülleausbringung
-  en: manure, slurry
-  es: estiércol, purines
-  fr: fumier, lisier
-  it: letame, liquami, effluenti zootecnici, effluenti di allevamento, reflui zootecnici, spandimento
-  nl: mest, drijfmest
-  pl: obornik, gnojowica
-  see: fertiliser
+  de: Wirtschaftsdünger, ?Mist
+  en: manure
+  es: estiércol
+  fr: fumier
+  it: letame, effluenti zootecnici, effluenti di allevamento, reflui zootecnici
+  nl: mest
+  pl: obornik
+  see: fertiliser, slurry, manure spreading
+
+slurry:
+  de: Gülle
+  en: slurry
+  es: purines
+  fr: lisier
+  it: liquami
+  nl: drijfmest
+  pl: gnojowica
+  see: manure
+
+manure spreading:
+  de: Gülleausbringung
+  en: manure spreading
+  es: aplicación de purines
+  fr: épandage
+  it: spandimento
+  nl: mest uitrijden
+  see: manure
 
 straw:
   de: Stroh
@@ -1526,7 +1768,7 @@ horticulture:
   de: Gartenbau
   en: horticulture
   es: horticultura
-  fr: horticulture, maraîchage
+  fr: horticulture
   it: orticoltura
   nl: tuinbouw
   pl: ogrodnictwo
@@ -1781,7 +2023,7 @@ apple:
   fr: pomme
   it: mela, mele
   nl: appel
-  pl: jabłko, jabłek, jabłoń
+  pl: jabłko, jabłek
   see: fruit
 
 pear:
@@ -1976,11 +2218,21 @@ sausage:
   de: Wurst
   en: sausage
   es: embutido, salchicha
-  fr: saucisse, charcuterie
-  it: salsiccia, salumi
+  fr: saucisse
+  it: salsiccia
   nl: worst
-  pl: kiełbasa, wędliny
-  see: meat
+  pl: kiełbasa
+  see: meat, cured meats
+
+cured meats:
+  de: Wurstwaren
+  en: cured meats, cold cuts
+  es: charcutería
+  fr: charcuterie
+  it: salumi
+  nl: vleeswaren
+  pl: wędliny
+  see: sausage
 
 ham:
   de: Schinken
@@ -2086,42 +2338,70 @@ tuna:
   see: fish
 
 mussel:
-  de: Miesmuschel, Muschel
+  de: Miesmuschel
   en: mussel
   es: mejillón
   fr: moule
   it: cozze, mitili
   nl: mossel
-  pl: małże, omułek
+  pl: omułek
 
 seafood:
   de: Meeresfrüchte
-  en: seafood, shellfish
+  en: seafood
   es: marisco
-  fr: fruits de mer, coquillages
+  fr: fruits de mer
   it: frutti di mare
-  nl: zeevruchten, schelpdieren
+  nl: zeevruchten
   pl: owoce morza
+  see: shellfish
+
+shellfish:
+  de: Schalentiere
+  en: shellfish
+  fr: coquillages
+  nl: schelpdieren
+  see: seafood
 
 fishing vessel:
-  de: Fischereiflotte, Fischkutter, Fischereifahrzeug
-  en: fishing vessel, fishing fleet
-  es: flota pesquera, buque pesquero
-  fr: navire de pêche, flotte de pêche
-  it: peschereccio, flotta peschereccia
-  nl: vissersvaartuig, vissersvloot
-  pl: statek rybacki, flota rybacka
-  see: fishery
+  de: Fischkutter, Fischereifahrzeug
+  en: fishing vessel
+  es: buque pesquero
+  fr: navire de pêche
+  it: peschereccio
+  nl: vissersvaartuig
+  pl: statek rybacki
+  see: fishery, fishing fleet
+
+fishing fleet:
+  de: Fischereiflotte
+  en: fishing fleet
+  es: flota pesquera
+  fr: flotte de pêche
+  it: flotta peschereccia
+  nl: vissersvloot
+  pl: flota rybacka
+  see: fishing vessel
 
 fish landings:
-  de: Anlandungen, Fangmenge
+  de: Anlandungen
   en: fish landings
-  es: desembarques, capturas pesqueras
+  es: desembarques
   fr: débarquements
-  it: pescato, sbarchi di pesce
+  it: sbarchi di pesce
   nl: visaanvoer, aanlandingen
-  pl: wyładunki ryb, połowy
-  see: fishery
+  pl: wyładunki ryb
+  see: fishery, fish catch
+
+fish catch:
+  de: Fangmenge
+  en: fish catch
+  es: capturas pesqueras
+  fr: captures de pêche
+  it: pescato
+  nl: visvangst
+  pl: połowy
+  see: fish landings
 
 fish auction:
   de: Fischauktion
@@ -2283,7 +2563,7 @@ climate plan:
   en: climate plan
   es: plan climático, PACES
   fr: plan climat, PCAET
-  it: piano clima, PAESC, PAES
+  it: piano clima, PAESC
   nl: klimaatplan, klimaatactieplan
   pl: plan klimatyczny
   see: climate change
@@ -2303,7 +2583,7 @@ carbon sink:
   es: sumidero de carbono
   fr: puits de carbone
   it: assorbimento di carbonio
-  nl: koolstofopslag, koolstofvastlegging
+  nl: koolstofvastlegging
   pl: pochłanianie CO2
 
 smoke:
@@ -2316,13 +2596,23 @@ smoke:
   pl: dym
 
 wood smoke:
-  de: Holzfeuerung, Holzrauch
-  en: wood smoke, wood burning
+  de: Holzrauch
+  en: wood smoke
+  es: humo de leña
+  fr: fumée de bois
+  it: fumo di legna
+  nl: houtrook
+  see: wood burning
+
+wood burning:
+  de: Holzfeuerung
+  en: wood burning
   es: quema de leña
   fr: chauffage au bois
   it: combustione di legna
-  nl: houtstook, houtrook
+  nl: houtstook
   pl: spalanie drewna
+  see: wood smoke
 
 nitrogen deposition:
   de: Stickstoffdeposition, Stickstoffeintrag
@@ -2360,7 +2650,7 @@ soil quality:
   es: calidad del suelo
   fr: qualité des sols
   it: qualità del suolo
-  nl: bodemkwaliteit, bodemkwaliteitskaart
+  nl: bodemkwaliteit
   pl: jakość gleby, bonitacja
   see: soil analysis
 
@@ -2507,12 +2797,12 @@ flash flood:
   see: flood, heavy rain
 
 flood risk:
-  de: Hochwasserrisiko, Hochwassergefahr, Hochwasserkarte
+  de: Hochwasserrisiko, Hochwassergefahr
   en: flood risk
   es: riesgo de inundación
   fr: risque d'inondation
-  it: rischio idraulico, rischio alluvioni, pericolosità idraulica, PGRA
-  nl: overstromingsrisico, overstromingsgevaar, watertoets
+  it: rischio idraulico, rischio alluvioni, pericolosità idraulica
+  nl: overstromingsrisico, overstromingsgevaar
   pl: ryzyko powodziowe, zagrożenie powodziowe
   see: flood
 
@@ -2811,14 +3101,24 @@ trunk circumference:
   see: tree inventory
 
 tree care:
-  de: Baumpflege, Baumkontrolle, Baumschäden
+  de: Baumpflege
   en: tree care
   es: mantenimiento del arbolado
   fr: entretien des arbres
   it: manutenzione alberature
   nl: boomonderhoud, boomverzorging
   pl: pielęgnacja drzew
-  see: pruning
+  see: pruning, tree inspection
+
+tree inspection:
+  de: Baumkontrolle
+  en: tree inspection
+  es: inspección del arbolado
+  fr: diagnostic des arbres
+  it: controllo stabilità alberi
+  nl: boominspectie
+  pl: przegląd drzew
+  see: tree care
 
 green maintenance:
   de: Grünpflege, Grünflächenpflege
@@ -2869,11 +3169,11 @@ seedling:
 
 flowering:
   de: Blüte, Blütezeit
-  en: flowering, blossom
+  en: flowering
   es: floración
   fr: floraison
   it: fioritura
-  nl: bloei, bloesem
+  nl: bloei
   pl: kwitnienie
   see: plant phenology
 
@@ -3280,7 +3580,7 @@ hunting season:
   en: hunting season
   es: temporada de caza
   fr: saison de chasse
-  it: calendario venatorio, stagione venatoria
+  it: stagione venatoria
   nl: jachtseizoen
   pl: sezon łowiecki
   see: hunting
@@ -3499,10 +3799,20 @@ fish stock:
   en: fish stock
   es: poblaciones de peces
   fr: stock halieutique
-  it: stock ittici, fauna ittica
+  it: stock ittici
   nl: visbestand, visstand
-  pl: zasoby ryb, ichtiofauna
-  see: fish
+  pl: zasoby ryb
+  see: fish, fish fauna
+
+fish fauna:
+  de: Fischfauna
+  en: fish fauna
+  es: ictiofauna
+  fr: faune piscicole
+  it: fauna ittica
+  nl: visfauna
+  pl: ichtiofauna
+  see: fish stock
 
 trawling:
   de: Schleppnetz
@@ -3510,7 +3820,7 @@ trawling:
   es: pesca de arrastre
   fr: chalutage, chalut
   it: strascico
-  nl: sleepnet, boomkor
+  nl: sleepnet
   pl: trałowanie
   see: fishing gear
 
@@ -3568,9 +3878,19 @@ lamb:
   es: cordero
   fr: agneau
   it: agnello
-  nl: lammeren, lamsvlees
-  pl: jagnię, jagnięcina
-  see: sheep
+  nl: lammeren
+  pl: jagnię
+  see: sheep, lamb meat
+
+lamb meat:
+  de: Lammfleisch
+  en: lamb meat
+  es: carne de cordero
+  fr: viande d'agneau
+  it: carne di agnello
+  nl: lamsvlees
+  pl: jagnięcina
+  see: lamb
 
 piglet:
   de: Ferkel
@@ -3598,7 +3918,7 @@ factory farming:
   es: ganadería intensiva, macrogranja
   fr: élevage intensif
   it: allevamento intensivo
-  nl: intensieve veehouderij, megastal
+  nl: intensieve veehouderij
   pl: ferma przemysłowa
   see: livestock
 
@@ -3632,24 +3952,41 @@ foot-and-mouth disease:
   see: animal disease
 
 dairy plant:
-  de: Molkerei, Käserei
+  de: Molkerei
   en: dairy plant, creamery
   es: industria láctea
   fr: laiterie
-  it: caseificio, latteria
-  nl: zuivelfabriek, kaasmakerij
-  pl: mleczarnia, serowarnia
-  see: milk
+  it: latteria
+  nl: zuivelfabriek
+  pl: mleczarnia
+  see: milk, cheese dairy
+
+cheese dairy:
+  de: Käserei
+  en: cheese dairy
+  es: fábrica de quesos
+  fr: fabrique de fromage
+  it: caseificio
+  nl: kaasmakerij
+  pl: serowarnia
+  see: dairy plant
 
 oil mill:
-  de: Ölmühle, Olivenölmühle
+  de: Ölmühle
   en: oil mill
-  es: almazara
+  es: molino de aceite
   fr: moulin à huile
-  it: frantoio, frantoi
+  it: oleificio
   nl: oliemolen
   pl: olejarnia
-  see: olive oil
+  see: olive oil, olive mill
+
+olive mill:
+  de: Olivenölmühle
+  en: olive mill
+  es: almazara
+  it: frantoio, frantoi
+  see: oil mill
 
 olive grove:
   de: Olivenhain
@@ -3692,14 +4029,24 @@ sparkling wine:
   see: wine
 
 crop yield:
-  de: Hektarertrag, Ernteertrag, Erntemenge
+  de: Hektarertrag, Ernteertrag
   en: crop yield
   es: rendimiento de cultivos
   fr: rendement agricole
   it: resa agricola, resa per ettaro
   nl: gewasopbrengst, hectareopbrengst
   pl: plony
-  see: harvest
+  see: harvest, crop production
+
+crop production:
+  de: Erntemenge
+  en: crop production
+  es: producción de cultivos
+  fr: production végétale
+  it: produzione raccolta
+  nl: oogsthoeveelheid
+  pl: zbiory upraw
+  see: crop yield
 
 cultivated area:
   de: Anbaufläche
@@ -3836,13 +4183,23 @@ margarine:
   pl: margaryna
 
 cake:
-  de: Kuchen, Gebäck
-  en: cake, pastry
+  de: Kuchen
+  en: cake
   es: pastel, tarta
   fr: gâteau
   it: ?torta
   nl: gebak, taart
   pl: ciasto
+  see: pastry
+
+pastry:
+  de: Gebäck
+  en: pastry
+  es: bollería
+  fr: viennoiserie
+  it: pasticcini
+  pl: wypieki
+  see: cake
 
 biscuit:
   de: Keks
@@ -3917,7 +4274,7 @@ celery:
   pl: seler
 
 radish:
-  de: Radieschen, Rettich
+  de: Radieschen
   en: radish
   es: rábano
   fr: radis
@@ -3939,7 +4296,7 @@ chicory:
   en: chicory
   es: achicoria
   fr: chicorée, endive
-  it: cicoria, radicchio
+  it: cicoria
   nl: witloof, witlof, cichorei
   pl: cykoria
 
@@ -4010,11 +4367,21 @@ mandarin orange:
   de: Mandarine
   en: mandarin orange, tangerine
   es: mandarina
-  fr: mandarine, clémentine
-  it: mandarino, clementine
+  fr: mandarine
+  it: mandarino
   nl: mandarijn
   pl: mandarynka
-  see: citrus fruit
+  see: citrus fruit, clementine
+
+clementine:
+  de: Clementine
+  en: clementine
+  es: clementina
+  fr: clémentine
+  it: clementine
+  nl: clementine
+  pl: klementynka
+  see: mandarin orange
 
 pineapple:
   de: Ananas
@@ -4069,10 +4436,20 @@ waste generation:
   en: waste generation
   es: generación de residuos, toneladas de basura, toneladas de residuos
   fr: production de déchets
-  it: produzione di rifiuti, produzione rifiuti, rifiuti prodotti, rifiuti raccolti
-  nl: afvalproductie, hoeveelheid afval, ingezameld afval, afvalcijfers
+  it: produzione di rifiuti, produzione rifiuti, rifiuti prodotti
+  nl: afvalproductie, hoeveelheid afval, afvalcijfers
   pl: ilość odpadów, odpady wytworzone
-  see: waste
+  see: waste, waste collected
+
+waste collected:
+  de: gesammelte Abfälle
+  en: waste collected
+  es: residuos recogidos
+  fr: déchets collectés
+  it: rifiuti raccolti
+  nl: ingezameld afval
+  pl: odpady zebrane
+  see: waste generation
 
 waste treatment:
   de: Abfallbehandlung
@@ -4129,7 +4506,7 @@ noise exposure:
   es: exposición al ruido
   fr: exposition au bruit
   it: esposizione al rumore
-  nl: geluidbelasting, geluidsblootstelling
+  nl: geluidbelasting, geluidsblootstelling, geluidsbelasting
   pl: narażenie na hałas
   see: noise map, noise
 
@@ -4354,23 +4731,54 @@ cat animal:
   see: pet, stray animals
 
 dog register:
-  de: Hunderegister, registrierte Hunde, gemeldete Hunde, Hundebestand
+  de: Hunderegister, registrierte Hunde, gemeldete Hunde
   en: dog register, registered dogs
-  es: censo canino, censo de perros, perros censados, censo de animales
+  es: censo canino, censo de perros, perros censados
   fr: chiens identifiés
-  it: anagrafe canina, cani registrati, cani iscritti, popolazione canina, anagrafe animali d'affezione
-  nl: geregistreerde honden, hondenregistratie, aantal honden
-  pl: rejestr psów, zarejestrowane psy, czipowanie psów
-  see: dog, pet
+  it: anagrafe canina, cani registrati, cani iscritti
+  nl: geregistreerde honden, hondenregistratie
+  pl: rejestr psów, zarejestrowane psy
+  see: dog, pet, pet register, dog population
+
+dog population:
+  de: Hundebestand
+  en: dog population
+  es: población canina
+  fr: population canine
+  it: popolazione canina
+  nl: aantal honden
+  pl: liczba psów
+  see: dog register
+
+pet register:
+  de: Haustierregister
+  en: pet register
+  es: censo de animales
+  fr: fichier des animaux domestiques
+  it: anagrafe animali d'affezione
+  nl: huisdierenregistratie
+  pl: rejestr zwierząt domowych
+  see: dog register
 
 animal breed:
-  de: Rasse, Hunderasse
-  en: breed, dog breed
+  de: Rasse
+  en: breed
   es: raza, razas
-  fr: race de chien
+  fr: race animale
   it: razza, razze
-  nl: hondenras, rassen
+  nl: rassen
   pl: rasa, rasy
+  see: dog breed
+
+dog breed:
+  de: Hunderasse
+  en: dog breed
+  es: raza de perro
+  fr: race de chien
+  it: razza canina
+  nl: hondenras
+  pl: rasa psa
+  see: animal breed
 
 dangerous dog:
   de: Kampfhund, Listenhund, gefährliche Hunde
@@ -4378,29 +4786,49 @@ dangerous dog:
   es: perros peligrosos, perros potencialmente peligrosos
   fr: chiens dangereux
   it: cani pericolosi, cani morsicatori
-  nl: gevaarlijke honden, bijtincidenten
+  nl: gevaarlijke honden
   pl: agresywne psy, niebezpieczne psy
-  see: dog
+  see: dog, dog bite
 
 neutering:
   de: Kastration
   en: neutering
-  es: castración, esterilización de gatos, esterilización de animales
-  fr: stérilisation des chats
-  it: sterilizzazione gatti, sterilizzazioni
+  es: castración, esterilización de animales
+  fr: stérilisation des animaux
+  it: sterilizzazioni
   nl: castratie, sterilisatie
-  pl: kastracja, sterylizacja kotów, sterylizacja psów
-  see: stray animals
+  pl: kastracja
+  see: stray animals, cat neutering
+
+cat neutering:
+  de: Katzenkastration
+  en: cat neutering
+  es: esterilización de gatos
+  fr: stérilisation des chats
+  it: sterilizzazione gatti
+  nl: sterilisatie katten
+  pl: sterylizacja kotów
+  see: neutering
 
 pet adoption:
   de: Tiervermittlung
   en: pet adoption
-  es: adopción de animales, adopción de perros, animales adoptados
+  es: adopción de animales, animales adoptados
   fr: adoption d'animaux
-  it: adozioni cani, cani adottati, adozione animali
+  it: adozione animali
   nl: dierenadoptie
-  pl: adopcja zwierząt, adopcje psów
-  see: animal shelter
+  pl: adopcja zwierząt
+  see: animal shelter, dog adoption
+
+dog adoption:
+  de: Hundevermittlung
+  en: dog adoption
+  es: adopción de perros
+  fr: adoption de chiens
+  it: adozioni cani, cani adottati
+  nl: hond adopteren
+  pl: adopcje psów
+  see: pet adoption
 
 pet cemetery:
   de: Tierfriedhof, Tierfriedhöfe
@@ -4422,14 +4850,22 @@ air monitoring station:
   see: air quality, monitoring station
 
 green adoption:
-  de: Baumpatenschaft, Grünpatenschaft, Beetpatenschaft
-  en: adopt a tree
-  es: apadrinar un árbol
+  de: Grünpatenschaft, Beetpatenschaft
+  en: green space adoption
   fr: permis de végétaliser
   it: adozione aree verdi, adotta un'aiuola, aree verdi in adozione
   nl: adoptiegroen, groenadoptie, zelfbeheer groen
+  see: tree pit, tree sponsorship
+
+tree sponsorship:
+  de: Baumpatenschaft
+  en: tree sponsorship, adopt a tree
+  es: apadrinar un árbol
+  fr: parrainage d'arbre
+  it: adotta un albero
+  nl: boomadoptie
   pl: adopcja drzew
-  see: tree pit
+  see: green adoption
 
 waste collection point:
   de: Sammelstelle, Müllsammelstelle, Containerstandort, Containerstandplatz

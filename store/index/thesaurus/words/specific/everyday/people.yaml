@@ -42,13 +42,23 @@ infant:
 
 toddler:
   de: Kleinkind, Kleinkinder
-  en: toddler, early childhood
+  en: toddler
+  es: niños pequeños
+  fr: tout-petits
+  it: bambini piccoli
+  nl: peuter, jonge kinderen
+  pl: małe dzieci
+  see: child, early childhood
+
+early childhood:
+  de: frühe Kindheit
+  en: early childhood
   es: primera infancia
   fr: petite enfance
   it: prima infanzia
-  nl: peuter, jonge kinderen
-  pl: małe dzieci
-  see: child
+  nl: vroege kindertijd
+  pl: wczesne dzieciństwo
+  see: toddler
 
 minors:
   de: Minderjährige, minderjährig
@@ -132,7 +142,7 @@ civil wedding:
   de: standesamtliche Trauung, Ziviltrauung
   en: civil wedding, civil marriage
   es: matrimonio civil, boda civil
-  it: rito civile, matrimoni per rito
+  it: rito civile
   nl: burgerlijk huwelijk
   pl: ślub cywilny
   see: marriages
@@ -249,16 +259,16 @@ marriage certificate:
   es: certificado de matrimonio
   fr: acte de mariage
   it: certificato di matrimonio, atti di matrimonio
-  nl: trouwakte
+  nl: trouwakte, huwelijksakte
   pl: akt małżeństwa
-  see: civil registry
+  see: civil registry, marriages
 
 residence certificate:
   de: Meldebescheinigung, Meldebestätigung
   en: residence certificate, proof of residence
   es: certificado de empadronamiento, volante de empadronamiento
   fr: certificat de résidence
-  it: certificato di residenza, certificati anagrafici
+  it: certificato di residenza
   nl: attest van woonst, uittreksel BRP
   pl: zaświadczenie o zameldowaniu
   see: civil registry
@@ -270,7 +280,7 @@ population register:
   fr: registre de la population
   it: anagrafe della popolazione, ?anagrafe, ANPR
   nl: bevolkingsregister, rijksregister, basisregistratie personen
-  pl: ewidencja ludności, rejestr mieszkańców, PESEL
+  pl: ewidencja ludności, rejestr mieszkańców
   see: population, civil registry
 
 residence registration:
@@ -279,9 +289,9 @@ residence registration:
   es: empadronamiento, empadronados, altas padrón, altas padronales, altas en el padrón
   fr: déclaration de domicile
   it: iscrizioni anagrafiche, iscritti in anagrafe
-  nl: adreswijziging, domiciliëring
+  nl: domiciliëring
   pl: zameldowanie, meldunek, zameldowani, meldunki
-  see: change of residence
+  see: change of residence, moving house
 
 deregistration of residence:
   de: Wohnsitzabmeldung
@@ -290,7 +300,8 @@ deregistration of residence:
   fr: radiation du registre
   it: cancellazioni anagrafiche, cancellati dall'anagrafe
   nl: ambtshalve schrapping
-  see: emigrants
+  pl: wymeldowania
+  see: emigrants, change of residence
 
 moving house:
   de: Umzug, Umzüge
@@ -298,9 +309,9 @@ moving house:
   es: movilidad residencial
   fr: mobilité résidentielle
   it: trasferimenti di residenza, cambi di indirizzo, cambi di abitazione
-  nl: verhuizing, verhuisde personen
+  nl: verhuizing, verhuisde personen, adreswijziging
   pl: przeprowadzki
-  see: change of residence
+  see: change of residence, residence registration
 
 immigrants:
   de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
@@ -353,14 +364,24 @@ third-country nationals:
   see: foreign population
 
 asylum application:
-  de: Asylantrag, Asylanträge, Asylverfahren
-  en: asylum application, asylum claim, international protection
-  es: solicitud de asilo, protección internacional
-  fr: demande d'asile, protection internationale
-  it: richieste di asilo, protezione internazionale
+  de: Asylantrag, Asylanträge
+  en: asylum application, asylum claim
+  es: solicitud de asilo
+  fr: demande d'asile
+  it: richieste di asilo
   nl: asielaanvraag, asielaanvragen, asielverzoek
-  pl: wniosek o azyl, ochrona międzynarodowa, wnioski o azyl
-  see: refugee
+  pl: wniosek o azyl, wnioski o azyl
+  see: refugee, international protection
+
+international protection:
+  de: internationaler Schutz
+  en: international protection
+  es: protección internacional
+  fr: protection internationale
+  it: protezione internazionale
+  nl: internationale bescherming
+  pl: ochrona międzynarodowa
+  see: asylum application
 
 asylum seeker:
   de: Asylbewerber, Asylsuchende, Asylwerber
@@ -412,22 +433,42 @@ temporary residence:
   see: residence permit
 
 ethnic minority:
-  de: ethnische Minderheit, Minderheiten
-  en: ethnic minority, minorities, ethnicity
-  es: minoría étnica, etnia
+  de: ethnische Minderheit
+  en: ethnic minority
+  es: minoría étnica
   fr: minorité ethnique
-  it: minoranze, etnia
-  nl: etnische minderheid, minderheden, etniciteit
+  it: minoranza etnica
+  nl: etnische minderheid
   pl: mniejszości narodowe, mniejszość etniczna
+  see: ethnicity, minority
+
+ethnicity:
+  de: Ethnie
+  en: ethnicity
+  es: etnia
+  fr: ethnie
+  it: etnia
+  nl: etniciteit
+  pl: etniczność
+  see: ethnic minority
 
 Roma people:
   de: Sinti und Roma
   en: Roma people, Romani people
   es: gitanos, población gitana
-  fr: gens du voyage
-  it: rom e sinti, nomadi
-  nl: woonwagenbewoners
+  fr: Roms
+  it: rom e sinti
+  nl: Roma en Sinti
   pl: Romowie
+  see: itinerant communities
+
+itinerant communities:
+  de: Fahrende
+  en: itinerant communities
+  fr: gens du voyage
+  it: nomadi
+  nl: woonwagenbewoners
+  see: Roma people
 
 age at death:
   de: Sterbealter
@@ -536,24 +577,44 @@ parenting:
   pl: rodzicielstwo
 
 parenting support:
-  de: Erziehungsberatung, Familienhilfe
-  en: parenting support, family support
-  es: apoyo familiar
+  de: Erziehungsberatung
+  en: parenting support
+  es: apoyo a la crianza
   fr: soutien à la parentalité
   it: sostegno alla genitorialità
-  nl: opvoedingsondersteuning, gezinsondersteuning
-  pl: wspieranie rodziny, asystent rodziny
-  see: family centre
+  nl: opvoedingsondersteuning
+  pl: wsparcie rodzicielskie
+  see: family centre, family support
+
+family support:
+  de: Familienhilfe
+  en: family support
+  es: apoyo familiar
+  fr: aide aux familles
+  it: sostegno alle famiglie
+  nl: gezinsondersteuning
+  pl: wspieranie rodziny
+  see: parenting support
 
 child custody:
   de: Sorgerecht
   en: child custody, custody of children
-  es: custodia de hijos, custodia compartida
-  fr: garde alternée, autorité parentale
+  es: custodia de hijos
+  fr: autorité parentale
   it: affidamento dei figli
-  nl: ouderlijk gezag, co-ouderschap
+  nl: ouderlijk gezag
   pl: władza rodzicielska
-  see: family law
+  see: family law, shared custody
+
+shared custody:
+  de: Wechselmodell
+  en: shared custody
+  es: custodia compartida
+  fr: garde alternée
+  it: affido condiviso
+  nl: co-ouderschap
+  pl: opieka naprzemienna
+  see: child custody
 
 foster care:
   de: Pflegefamilie, Pflegekinder, Pflegeeltern, Vollzeitpflege
@@ -562,7 +623,7 @@ foster care:
   fr: famille d'accueil, placement familial
   it: affido, affidamento familiare
   nl: pleegzorg, pleeggezin, pleegkinderen
-  pl: rodzina zastępcza, rodziny zastępcze
+  pl: rodzina zastępcza, rodziny zastępcze, piecza zastępcza
   see: youth welfare
 
 childminder:
@@ -580,8 +641,8 @@ crèche:
   en: crèche, day nursery
   es: escuela infantil, guarderías
   fr: crèche, halte-garderie, multi-accueil
-  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi, micronidi, servizi prima infanzia, sezioni primavera
-  nl: kinderdagverblijf, kinderdagverblijven, crèche, groepsopvang, kinderopvang
+  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi, micronidi, servizi prima infanzia
+  nl: kinderdagverblijf, kinderdagverblijven, crèche, groepsopvang
   pl: żłobek, żłobki, klub dziecięcy
   see: kindergarten
 
@@ -626,7 +687,7 @@ baby clinic:
 parental leave:
   de: Elternzeit, Elternkarenz, Elternurlaub
   en: parental leave
-  es: permiso parental, excedencia por cuidado
+  es: permiso parental
   fr: congé parental
   it: congedo parentale
   nl: ouderschapsverlof
@@ -680,8 +741,8 @@ pensioner:
   fr: retraités
   it: pensionati
   nl: gepensioneerden
-  pl: emeryt, emeryci, renciści
-  see: pension
+  pl: emeryt, emeryci
+  see: pension, disability pension
 
 old-age pension:
   de: Altersrente, Alterspension
@@ -694,21 +755,30 @@ old-age pension:
   see: pension
 
 minimum pension:
-  de: Mindestrente, Grundrente, Grundsicherung im Alter
-  en: minimum pension, social pension
-  es: pensión mínima, pensión no contributiva
+  de: Mindestrente, Grundrente
+  en: minimum pension
+  es: pensión mínima
+  fr: pension minimale
+  it: pensione minima
+  nl: minimumpensioen
+  pl: emerytura minimalna
+  see: pension, social pension
+
+social pension:
+  de: Grundsicherung im Alter
+  en: social pension
+  es: pensión no contributiva
   fr: minimum vieillesse
-  it: pensione minima, assegno sociale, pensione sociale
-  nl: minimumpensioen, inkomensgarantie voor ouderen
-  pl: emerytura minimalna, renta socjalna
-  see: pension
+  it: assegno sociale, pensione sociale
+  nl: inkomensgarantie voor ouderen
+  see: minimum pension
 
 pension amount:
   de: Rentenhöhe, Durchschnittsrente
   en: pension amount, average pension
   es: pensión media, importe de las pensiones, cuantía de pensiones, importe de pensiones
   fr: montant des pensions
-  it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni, reddito pensionistico, classi di importo
+  it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
   see: pension
@@ -763,13 +833,24 @@ emergency financial aid:
   see: social benefits
 
 food aid:
-  de: Lebensmittelhilfe, Lebensmittelgutschein
-  en: food aid, food vouchers
+  de: Lebensmittelhilfe
+  en: food aid
   es: ayuda alimentaria
   fr: aide alimentaire
-  it: buoni spesa, aiuti alimentari, buono spesa, solidarietà alimentare, pacchi alimentari
+  it: aiuti alimentari, solidarietà alimentare, pacchi alimentari
   nl: voedselhulp
-  pl: pomoc żywnościowa, dożywianie, bony żywnościowe
+  pl: pomoc żywnościowa, dożywianie
+  see: food vouchers
+
+food vouchers:
+  de: Lebensmittelgutschein
+  en: food vouchers
+  es: vales de alimentos
+  fr: chèque alimentaire
+  it: buoni spesa, buono spesa
+  nl: voedselbonnen
+  pl: bony żywnościowe
+  see: food aid
 
 means test:
   de: Bedürftigkeitsprüfung
@@ -783,7 +864,7 @@ means test:
 poverty risk:
   de: Armutsgefährdung, Armutsrisiko, Armutsgefährdungsquote, Armutsquote
   en: poverty risk, at risk of poverty
-  es: riesgo de pobreza, AROPE
+  es: riesgo de pobreza
   fr: risque de pauvreté
   it: rischio di povertà
   nl: armoederisico
@@ -873,7 +954,7 @@ crisis intervention:
   es: intervención en crisis
   fr: intervention de crise
   it: pronto intervento sociale
-  nl: crisishulp, crisisopvang
+  nl: crisishulp
   pl: interwencja kryzysowa
 
 women's shelter:
@@ -881,14 +962,21 @@ women's shelter:
   en: women's shelter, women's refuge
   es: casa de acogida
   fr: refuge pour femmes
-  it: casa rifugio, centri antiviolenza
+  it: casa rifugio
   nl: vrouwenopvang, vluchthuis
   pl: schronisko dla kobiet
+  see: anti-violence centre
+
+anti-violence centre:
+  de: Gewaltschutzzentrum
+  en: anti-violence centre
+  it: centri antiviolenza
+  see: women's shelter
 
 homeless shelter:
   de: Obdachlosenunterkunft, Obdachlosenheim
   en: homeless shelter
-  es: albergue para personas sin hogar
+  es: albergue para personas sin hogar, albergues sin techo
   fr: centre d'hébergement
   it: accoglienza senza dimora, strutture senza dimora
   nl: daklozenopvang, maatschappelijke opvang
@@ -955,24 +1043,43 @@ physical disability:
   see: disability
 
 deaf:
-  de: Gehörlose, gehörlos, Schwerhörige, Hörbehinderung
-  en: deaf, deafness, hard of hearing
-  es: sordos, sordera, discapacidad auditiva
-  fr: sourds, malentendants, surdité
+  de: Gehörlose, gehörlos
+  en: deaf, deafness
+  es: sordos, sordera
+  fr: sourds, surdité
   it: sordi, non udenti, sordità
-  nl: doven, slechthorenden
+  nl: doven
   pl: głusi, niesłyszący
-  see: hearing
+  see: hearing, hard of hearing
+
+hard of hearing:
+  de: Schwerhörige, Hörbehinderung
+  en: hard of hearing, hearing impairment
+  es: discapacidad auditiva
+  fr: malentendants
+  it: ipoudenti
+  nl: slechthorenden
+  pl: niedosłyszący
+  see: deaf
 
 wheelchair:
-  de: Rollstuhl, Rollstuhlfahrer
-  en: wheelchair, wheelchair user
+  de: Rollstuhl
+  en: wheelchair
   es: silla de ruedas
   fr: fauteuil roulant
   it: sedia a rotelle, carrozzina
   nl: rolstoel
   pl: wózek inwalidzki, wózki inwalidzkie
-  see: reduced mobility
+  see: reduced mobility, wheelchair user
+
+wheelchair user:
+  de: Rollstuhlfahrer
+  en: wheelchair user
+  es: usuario de silla de ruedas
+  fr: usager en fauteuil roulant
+  nl: rolstoelgebruiker
+  pl: osoby na wózkach
+  see: wheelchair
 
 seniors' council:
   de: Seniorenbeirat, Seniorenvertretung
@@ -1116,8 +1223,8 @@ doctor's visit:
   en: doctor's visit, medical consultation
   es: consulta médica
   fr: consultation médicale
-  it: visita medica, visite specialistiche
-  nl: doktersbezoek, huisartsbezoek
+  it: visita medica
+  nl: doktersbezoek
   pl: porada lekarska, wizyta lekarska
 
 primary care:
@@ -1136,7 +1243,7 @@ doctor shortage:
   es: falta de médicos
   fr: désert médical
   it: carenza di medici
-  nl: artsentekort, huisartsentekort
+  nl: artsentekort
   pl: niedobór lekarzy
 
 junior doctor:
@@ -1172,7 +1279,7 @@ medical error:
   en: medical error, malpractice
   es: negligencia médica
   fr: erreur médicale
-  it: malasanità, errore medico, sinistri sanitari, malpractice, responsabilità sanitaria
+  it: malasanità, errore medico, malpractice
   nl: medische fout
   pl: błąd medyczny, błędy medyczne
 
@@ -1196,13 +1303,23 @@ living will:
 
 health status:
   de: Gesundheitszustand
-  en: health status, self-rated health
-  es: estado de salud, salud percibida
+  en: health status
+  es: estado de salud
   fr: état de santé
   it: stato di salute
-  nl: gezondheidstoestand, ervaren gezondheid
+  nl: gezondheidstoestand
   pl: stan zdrowia
-  see: health
+  see: health, self-rated health
+
+self-rated health:
+  de: subjektive Gesundheit
+  en: self-rated health
+  es: salud percibida
+  fr: santé perçue
+  it: salute percepita
+  nl: ervaren gezondheid
+  pl: samoocena zdrowia
+  see: health status
 
 healthy life years:
   de: gesunde Lebensjahre
@@ -1214,13 +1331,24 @@ healthy life years:
   see: life expectancy
 
 lifestyle:
-  de: Lebensstil, Gesundheitsverhalten
+  de: Lebensstil
   en: lifestyle
   es: estilo de vida, hábitos de vida
   fr: mode de vie
   it: stili di vita
   nl: leefstijl, levensstijl
   pl: styl życia
+  see: health behaviour
+
+health behaviour:
+  de: Gesundheitsverhalten
+  en: health behaviour
+  es: conductas de salud
+  fr: comportements de santé
+  it: comportamenti di salute
+  nl: gezondheidsgedrag
+  pl: zachowania zdrowotne
+  see: lifestyle
 
 sedentary lifestyle:
   de: Bewegungsmangel
@@ -1261,13 +1389,24 @@ underweight:
   pl: niedowaga
 
 breastfeeding:
-  de: ?Stillen, Muttermilch
-  en: breastfeeding, breast milk
+  de: ?Stillen
+  en: breastfeeding
   es: lactancia materna, lactancia
   fr: allaitement
   it: allattamento
   nl: borstvoeding
   pl: karmienie piersią
+  see: breast milk
+
+breast milk:
+  de: Muttermilch
+  en: breast milk
+  es: leche materna
+  fr: lait maternel
+  it: latte materno
+  nl: moedermelk
+  pl: mleko matki
+  see: breastfeeding
 
 abortion:
   de: Schwangerschaftsabbruch, Schwangerschaftsabbrüche, Abtreibung
@@ -1299,24 +1438,44 @@ home birth:
   see: childbirth
 
 maternity ward:
-  de: Geburtsklinik, Kreißsaal, Entbindungsstation, Kreißsäle
+  de: Geburtsklinik, Entbindungsstation
   en: maternity ward, maternity hospital
-  es: paritorio, sala de partos
+  es: unidad de maternidad
   fr: ?maternité
   it: punto nascita
   nl: kraamafdeling, materniteit
   pl: porodówka, oddział położniczy
-  see: childbirth
+  see: childbirth, delivery room
+
+delivery room:
+  de: Kreißsaal, Kreißsäle
+  en: delivery room
+  es: paritorio, sala de partos
+  fr: salle d'accouchement
+  it: sala parto
+  nl: verloskamer
+  pl: sala porodowa
+  see: maternity ward
 
 perinatal mortality:
   de: perinatale Sterblichkeit
-  en: perinatal mortality, neonatal mortality
+  en: perinatal mortality
   es: mortalidad perinatal
   fr: mortalité périnatale
   it: mortalità perinatale
   nl: perinatale sterfte
   pl: umieralność okołoporodowa
-  see: infant mortality
+  see: infant mortality, neonatal mortality
+
+neonatal mortality:
+  de: Neugeborenensterblichkeit
+  en: neonatal mortality
+  es: mortalidad neonatal
+  fr: mortalité néonatale
+  it: mortalità neonatale
+  nl: neonatale sterfte
+  pl: umieralność noworodków
+  see: perinatal mortality
 
 premature mortality:
   de: vorzeitige Sterblichkeit
@@ -1446,24 +1605,44 @@ breast cancer:
   see: cancer
 
 skin cancer:
-  de: Hautkrebs, Melanom
-  en: skin cancer, melanoma
-  es: cáncer de piel, melanoma
-  fr: cancer de la peau, mélanome
-  it: melanoma, tumore della pelle
-  nl: huidkanker, melanoom
-  pl: czerniak, rak skóry
-  see: cancer
+  de: Hautkrebs
+  en: skin cancer
+  es: cáncer de piel
+  fr: cancer de la peau
+  it: tumore della pelle
+  nl: huidkanker
+  pl: rak skóry
+  see: cancer, melanoma
+
+melanoma:
+  de: Melanom
+  en: melanoma
+  es: melanoma
+  fr: mélanome
+  it: melanoma
+  nl: melanoom
+  pl: czerniak
+  see: skin cancer
 
 mammography:
-  de: Mammographie, Mammografie, Brustkrebsvorsorge
-  en: mammography, mammogram, breast screening
+  de: Mammographie, Mammografie
+  en: mammography, mammogram
   es: mamografía
   fr: mammographie
-  it: mammografia, screening mammografico
-  nl: mammografie, borstkankerscreening
+  it: mammografia
+  nl: mammografie
   pl: mammografia
-  see: screening
+  see: screening, breast cancer screening
+
+breast cancer screening:
+  de: Brustkrebsvorsorge
+  en: breast cancer screening, breast screening
+  es: cribado de cáncer de mama
+  fr: dépistage du cancer du sein
+  it: screening mammografico
+  nl: borstkankerscreening
+  pl: profilaktyka raka piersi
+  see: mammography
 
 HPV:
   de: HPV, Papillomaviren
@@ -1562,13 +1741,13 @@ cough:
   pl: kaszel
 
 headache:
-  de: Kopfschmerzen, Migräne
-  en: headache, migraine
-  es: dolor de cabeza, migraña, cefalea
-  fr: mal de tête, migraine
-  it: mal di testa, emicrania, cefalea
-  nl: hoofdpijn, migraine
-  pl: ból głowy, migrena
+  de: Kopfschmerzen
+  en: headache
+  es: dolor de cabeza, cefalea
+  fr: mal de tête
+  it: mal di testa, cefalea
+  nl: hoofdpijn
+  pl: ból głowy
 
 back pain:
   de: Rückenschmerzen
@@ -1580,13 +1759,34 @@ back pain:
   pl: ból pleców
 
 arthritis:
-  de: Arthritis, Arthrose, Rheuma
-  en: arthritis, osteoarthritis, rheumatism
-  es: artritis, artrosis, reuma
-  fr: arthrite, arthrose, rhumatisme
-  it: artrite, artrosi
-  nl: artrose, artritis, reuma
-  pl: zapalenie stawów, reumatyzm
+  de: Arthritis
+  en: arthritis
+  es: artritis
+  fr: arthrite
+  it: artrite
+  nl: artritis
+  pl: zapalenie stawów
+  see: osteoarthritis, rheumatism
+
+osteoarthritis:
+  de: Arthrose
+  en: osteoarthritis
+  es: artrosis
+  fr: arthrose
+  it: artrosi
+  nl: artrose
+  pl: choroba zwyrodnieniowa stawów
+  see: arthritis
+
+rheumatism:
+  de: Rheuma
+  en: rheumatism
+  es: reuma
+  fr: rhumatisme
+  it: reumatismi
+  nl: reuma
+  pl: reumatyzm
+  see: arthritis
 
 epilepsy:
   de: Epilepsie
@@ -1702,13 +1902,24 @@ home accident:
   see: injury
 
 accidental falls:
-  de: Stürze, Sturzprävention
-  en: accidental falls, fall prevention
+  de: Stürze
+  en: accidental falls
   es: caídas accidentales
   fr: chutes accidentelles
   it: cadute accidentali
-  nl: valongeval, valpreventie
+  nl: valongeval
   pl: upadki
+  see: fall prevention
+
+fall prevention:
+  de: Sturzprävention
+  en: fall prevention
+  es: prevención de caídas
+  fr: prévention des chutes
+  it: prevenzione delle cadute
+  nl: valpreventie
+  pl: zapobieganie upadkom
+  see: accidental falls
 
 dialysis:
   de: Dialyse, Dialysepatienten
@@ -1759,13 +1970,34 @@ blood:
   pl: krew, krwi
 
 digestive disease:
-  de: Krankheiten des Verdauungssystems, Gastroenterologie
-  en: digestive disease, gastroenterology
-  es: aparato digestivo, gastroenterología
-  fr: appareil digestif, gastro-entérologie
-  it: apparato digerente, gastroenterologia
+  de: Krankheiten des Verdauungssystems
+  en: digestive disease
+  es: enfermedades digestivas
+  fr: maladies digestives
+  it: malattie dell'apparato digerente
+  nl: spijsverteringsziekten
+  pl: choroby układu pokarmowego
+  see: gastroenterology, digestive system
+
+gastroenterology:
+  de: Gastroenterologie
+  en: gastroenterology
+  es: gastroenterología
+  fr: gastro-entérologie
+  it: gastroenterologia
+  nl: gastro-enterologie
+  pl: gastroenterologia
+  see: digestive disease
+
+digestive system:
+  de: Verdauungssystem
+  en: digestive system
+  es: aparato digestivo
+  fr: appareil digestif
+  it: apparato digerente
   nl: spijsverteringsstelsel
-  pl: układ pokarmowy, gastroenterologia
+  pl: układ pokarmowy
+  see: digestive disease
 
 blood transfusion:
   de: Bluttransfusion
@@ -1797,7 +2029,7 @@ radiotherapy:
   pl: radioterapia
 
 MRI:
-  de: MRT, Kernspintomographie, MRT Geräte
+  de: MRT, Kernspintomographie
   en: MRI, MRI scan
   es: resonancia magnética, resonancias
   fr: IRM
@@ -1858,13 +2090,23 @@ paediatrician:
 
 optician:
   de: Optiker, Augenoptiker
-  en: optician, optometrist
-  es: ?óptica, optometrista
+  en: optician
+  es: ?óptica
   fr: opticien
-  it: ?ottico, optometrista
+  it: ?ottico
   nl: opticien
   pl: optyk
-  see: eye care
+  see: eye care, optometrist
+
+optometrist:
+  de: Optometrist
+  en: optometrist
+  es: optometrista
+  fr: optométriste
+  it: optometrista
+  nl: optometrist
+  pl: optometrysta
+  see: optician
 
 orthodontist:
   de: Kieferorthopäde, Kieferorthopädie
@@ -1882,7 +2124,7 @@ oral health:
   es: salud bucodental
   fr: santé bucco-dentaire
   it: salute orale
-  nl: mondgezondheid, mondzorg
+  nl: mondgezondheid
   pl: zdrowie jamy ustnej
   see: dentist
 
@@ -2013,14 +2255,20 @@ methadone:
   see: drug addict
 
 addiction treatment:
-  de: Suchtberatung, Suchthilfe, Drogenberatung
+  de: Suchthilfe
   en: addiction treatment, addiction services
   es: tratamiento de adicciones
   fr: addictologie
-  it: servizi per le dipendenze, SERT, SerD, dipendenze patologiche
+  it: servizi per le dipendenze, SERT, SerD
   nl: verslavingszorg, drughulpverlening
   pl: leczenie uzależnień, odwyk
-  see: addiction
+  see: addiction, addiction counselling
+
+addiction counselling:
+  de: Suchtberatung, Drogenberatung
+  en: addiction counselling
+  pl: poradnia uzależnień
+  see: addiction treatment
 
 smoking ban:
   de: Rauchverbot, rauchfrei
@@ -2078,15 +2326,16 @@ foreign pupils:
   es: alumnos extranjeros
   fr: élèves étrangers
   it: alunni stranieri
-  nl: anderstalige nieuwkomers, buitenlandse leerlingen
+  nl: buitenlandse leerlingen
   pl: uczniowie cudzoziemcy
+  see: newcomer class
 
 school starters:
   de: Schulanfänger, Einschulung, Erstklässler
   en: school starters, first graders
   es: alumnos de primero de primaria
   fr: élèves de CP
-  it: iscritti alla prima classe
+  it: alunni di prima elementare
   nl: eersteklassers
   pl: pierwszoklasiści
 
@@ -2132,10 +2381,10 @@ comprehensive school:
 vocational school:
   de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
   en: vocational school, trade school
-  es: centro de formación profesional, ciclos formativos, grado medio
+  es: centro de formación profesional
   fr: lycée professionnel
   it: istituto professionale
-  nl: beroepsschool, mbo, beroepssecundair onderwijs
+  nl: beroepsschool, beroepssecundair onderwijs
   pl: szkoła zawodowa, szkoła branżowa
   see: vocational training
 
@@ -2170,12 +2419,23 @@ international school:
 
 faith school:
   de: Bekenntnisschule, kirchliche Schule
-  en: faith school, Catholic school
+  en: faith school
   es: colegio religioso
   fr: école confessionnelle
+  it: scuola confessionale
+  nl: bijzonder onderwijs
+  pl: szkoła wyznaniowa
+  see: Catholic school
+
+Catholic school:
+  de: katholische Schule
+  en: Catholic school
+  es: colegio católico
+  fr: école catholique
   it: scuola cattolica
-  nl: katholieke school, bijzonder onderwijs
+  nl: katholieke school
   pl: szkoła katolicka
+  see: faith school
 
 evening school:
   de: Abendschule
@@ -2207,13 +2467,22 @@ language school:
   see: language course
 
 school authority:
-  de: Schulträger, Schulamt
+  de: Schulträger
   en: school authority, school board
   es: titularidad del centro
   fr: pouvoir organisateur
-  it: ufficio scolastico
   nl: schoolbestuur, inrichtende macht
-  pl: organ prowadzący, kuratorium oświaty
+  pl: organ prowadzący
+  see: education office
+
+education office:
+  de: Schulamt
+  en: education office
+  es: delegación de educación
+  fr: rectorat
+  it: ufficio scolastico
+  pl: kuratorium oświaty
+  see: school authority
 
 school closure:
   de: Schulschließung
@@ -2245,14 +2514,24 @@ teacher shortage:
   see: teacher
 
 support teacher:
-  de: Förderlehrer, Schulbegleiter
-  en: support teacher, teaching assistant
+  de: Förderlehrer
+  en: support teacher
   es: profesor de apoyo
-  fr: accompagnant d'élèves
+  fr: enseignant spécialisé
   it: insegnante di sostegno
-  nl: onderwijsassistent, zorgleerkracht
+  nl: zorgleerkracht
   pl: nauczyciel wspomagający
-  see: special needs education
+  see: special needs education, teaching assistant
+
+teaching assistant:
+  de: Schulbegleiter
+  en: teaching assistant
+  es: auxiliar educativo
+  fr: accompagnant d'élèves
+  it: assistente educativo
+  nl: onderwijsassistent
+  pl: asystent nauczyciela
+  see: support teacher
 
 lesson:
   de: Unterrichtsstunde, Schulstunde
@@ -2264,23 +2543,44 @@ lesson:
   pl: lekcja, godziny lekcyjne
 
 homework:
-  de: Hausaufgaben, Hausaufgabenhilfe
+  de: Hausaufgaben
   en: homework
   es: deberes escolares
-  fr: aide aux devoirs
+  fr: devoirs scolaires
   it: compiti a casa
-  nl: huiswerk, huiswerkbegeleiding
+  nl: huiswerk
   pl: praca domowa
+  see: homework help
+
+homework help:
+  de: Hausaufgabenhilfe
+  en: homework help
+  es: ayuda con los deberes
+  fr: aide aux devoirs
+  it: aiuto compiti
+  nl: huiswerkbegeleiding
+  pl: pomoc w lekcjach
+  see: homework
 
 school marks:
-  de: Schulnoten, Notendurchschnitt, ?Noten, Notenverteilung
-  en: school marks, grades, grade point average
-  es: calificaciones, nota media
+  de: Schulnoten, ?Noten, Notenverteilung
+  en: school marks, grades
+  es: calificaciones
   fr: notes scolaires
-  it: voti scolastici, media voti
+  it: voti scolastici
   nl: schoolcijfers, examencijfers
-  pl: oceny szkolne, średnia ocen
-  see: exam results
+  pl: oceny szkolne
+  see: exam results, grade point average
+
+grade point average:
+  de: Notendurchschnitt
+  en: grade point average
+  es: nota media
+  fr: moyenne générale
+  it: media voti
+  nl: gemiddeld cijfer
+  pl: średnia ocen
+  see: school marks
 
 exam results:
   de: Prüfungsergebnisse
@@ -2299,7 +2599,7 @@ exam dates:
   fr: calendrier des examens
   it: appelli d'esame, calendario esami
   nl: examenrooster
-  pl: terminy egzaminów, sesja egzaminacyjna
+  pl: terminy egzaminów
   see: exam
 
 standardised test:
@@ -2325,11 +2625,19 @@ learning difficulties:
 educational disadvantage:
   de: Bildungsbenachteiligung
   en: educational disadvantage
-  es: educación compensatoria
-  fr: éducation prioritaire
+  es: desventaja educativa
+  fr: désavantage scolaire
   it: povertà educativa
   nl: onderwijsachterstand, onderwijskansarmoede, indicatorleerlingen, achterstandsleerlingen
   pl: nierówności edukacyjne
+  see: compensatory education
+
+compensatory education:
+  de: kompensatorische Erziehung
+  en: compensatory education
+  es: educación compensatoria
+  fr: éducation prioritaire
+  see: educational disadvantage
 
 enrolment rate:
   de: Bildungsbeteiligung, Schulbesuchsquote
@@ -2389,11 +2697,11 @@ distance learning:
 apprentice:
   de: Auszubildende, Azubi, Lehrling
   en: apprentice, apprenticeship
-  es: aprendiz, FP dual
+  es: aprendiz
   fr: apprenti
   it: apprendista, apprendistato
-  nl: leerjongen, leercontract, duaal leren
-  pl: młodociany pracownik, praktyczna nauka zawodu
+  nl: leerjongen, leercontract
+  pl: praktyczna nauka zawodu
   see: vocational training
 
 training place:
@@ -2495,23 +2803,34 @@ business school:
   pl: szkoła biznesu
 
 university department:
-  de: Hochschulinstitut, Lehrstuhl
+  de: Hochschulinstitut
   en: university department, academic department
   es: departamento universitario
   fr: département universitaire
-  it: dipartimenti universitari
+  it: dipartimenti universitari, ?dipartimento
   nl: vakgroep
   pl: ?katedra, katedry uczelni
   see: faculty
 
 dean:
-  de: Dekan, Dekanat
+  de: Dekan
   en: dean
-  es: decano, decanato
+  es: decano
   fr: doyen
   it: preside di facoltà
   nl: decaan
-  pl: dziekan, dziekanat
+  pl: dziekan
+  see: dean's office
+
+dean's office:
+  de: Dekanat
+  en: dean's office
+  es: decanato
+  fr: décanat
+  it: presidenza di facoltà
+  nl: decanaat
+  pl: dziekanat
+  see: dean
 
 academic senate:
   de: akademischer Senat
@@ -2553,13 +2872,23 @@ associate professor:
   see: academic staff
 
 visiting professor:
-  de: Gastprofessor, Gastwissenschaftler
-  en: visiting professor, visiting researcher
+  de: Gastprofessor
+  en: visiting professor
   es: profesor visitante
   fr: professeur invité
   it: visiting professor
   nl: gasthoogleraar, gastdocent
   pl: profesor wizytujący
+  see: visiting researcher
+
+visiting researcher:
+  de: Gastwissenschaftler
+  en: visiting researcher
+  es: investigador visitante
+  fr: chercheur invité
+  it: ricercatore ospite
+  nl: gastonderzoeker
+  see: visiting professor
 
 adjunct lecturer:
   de: Lehrbeauftragte
@@ -2592,12 +2921,12 @@ habilitation:
 research fellowship:
   de: Forschungsstipendium
   en: research fellowship, research fellow
-  es: beca de investigación, contrato predoctoral, personal investigador en formación
+  es: beca de investigación
   fr: bourse de recherche
   it: assegni di ricerca, assegnisti
   nl: onderzoeksbeurs
   pl: stypendium naukowe
-  see: research funding
+  see: research funding, doctoral student
 
 staff mobility:
   de: Dozentenmobilität, Personalmobilität
@@ -2641,12 +2970,12 @@ partner university:
 university applicants:
   de: Studienbewerber, Studienbewerbungen, Studienplatzbewerber, Bewerber Uni
   en: university applicants, university applications
-  es: preinscripción, demanda universitaria, preinscritos, solicitudes de preinscripción
-  fr: candidatures étudiantes, Parcoursup
+  es: preinscripción, demanda universitaria, preinscritos, solicitudes de preinscripción, solicitudes de admisión, preinscripción universitaria
+  fr: candidatures étudiantes
   it: preiscrizioni, domande di ammissione
   nl: studieaanmeldingen
   pl: kandydaci na studia, rekrutacja na studia, kandydatów na studia, chętni na studia
-  see: school enrolment
+  see: school enrolment, university admission
 
 part-time study:
   de: Teilzeitstudium, berufsbegleitendes Studium
@@ -2677,13 +3006,23 @@ long-term students:
   see: length of studies
 
 change of course:
-  de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Hochschulwechsel, Studienwechsel
+  de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Studienwechsel
   en: change of course
-  es: cambio de estudio, traslado de expediente
+  es: cambio de estudio
   fr: réorientation
   it: passaggi di corso
   nl: studieswitch
   pl: zmiana kierunku studiów, zmiana kierunku
+  see: university transfer
+
+university transfer:
+  de: Hochschulwechsel
+  en: university transfer
+  es: traslado de expediente
+  fr: transfert universitaire
+  it: trasferimento di ateneo
+  pl: zmiana uczelni
+  see: change of course
 
 elective course:
   de: Wahlfach, Wahlpflichtfach
@@ -2696,14 +3035,33 @@ elective course:
   see: taught subject
 
 final project:
-  de: Bachelorarbeit, Masterarbeit
-  en: final project, bachelor's thesis, master's thesis
-  es: trabajo fin de grado, trabajo fin de máster, TFG, TFM
+  de: Studienabschlussarbeit
+  en: final project
+  es: trabajo fin de estudios
   fr: mémoire de fin d'études
   it: tesi di laurea
-  nl: masterproef, bachelorproef
-  pl: praca magisterska, praca licencjacka
-  see: thesis
+  nl: afstudeerscriptie
+  see: thesis, bachelor's thesis, master's thesis
+
+bachelor's thesis:
+  de: Bachelorarbeit
+  en: bachelor's thesis
+  es: trabajo fin de grado, TFG
+  fr: mémoire de licence
+  it: tesi triennale
+  nl: bachelorproef
+  pl: praca licencjacka
+  see: final project
+
+master's thesis:
+  de: Masterarbeit
+  en: master's thesis
+  es: trabajo fin de máster, TFM
+  fr: mémoire de master
+  it: tesi magistrale
+  nl: masterproef
+  pl: praca magisterska
+  see: final project
 
 thesis supervisor:
   de: Doktorvater
@@ -2745,24 +3103,43 @@ alumni:
   see: graduate
 
 student satisfaction:
-  de: Studierendenzufriedenheit, Studierendenbefragung, Studentenzufriedenheit, Studentenbefragung
-  en: student satisfaction, student survey
+  de: Studierendenzufriedenheit, Studentenzufriedenheit
+  en: student satisfaction
   es: satisfacción del alumnado, satisfacción de los estudiantes
   fr: satisfaction des étudiants
   it: opinione degli studenti, soddisfazione studenti
-  nl: studenttevredenheid, studentenenquête
+  nl: studenttevredenheid
   pl: satysfakcja studentów, zadowolenie studentów
-  see: teaching evaluation
+  see: teaching evaluation, student survey
+
+student survey:
+  de: Studierendenbefragung, Studentenbefragung
+  en: student survey
+  es: encuesta a estudiantes
+  fr: enquête étudiante
+  it: questionari studenti
+  nl: studentenenquête
+  pl: ankieta studencka
+  see: student satisfaction
 
 student loan:
   de: Studienkredit, Studiendarlehen
-  en: student loan, student debt
+  en: student loan
   es: préstamo estudiantil
   fr: prêt étudiant
   it: prestito d'onore
-  nl: studielening, studieschuld
+  nl: studielening
   pl: kredyt studencki
-  see: scholarship
+  see: scholarship, student debt
+
+student debt:
+  de: Studienschulden
+  en: student debt
+  es: deuda estudiantil
+  fr: dette étudiante
+  it: debito studentesco
+  nl: studieschuld
+  see: student loan
 
 scholarship holder:
   de: Stipendiat
@@ -2801,7 +3178,7 @@ student association:
   fr: association étudiante
   it: associazioni studentesche
   nl: studentenvereniging
-  pl: organizacja studencka, koło naukowe
+  pl: organizacja studencka
 
 student card:
   de: Studierendenausweis, Studentenausweis
@@ -2840,13 +3217,22 @@ university ranking:
   pl: ranking uczelni
 
 academic calendar:
-  de: Semestertermine, Semesterferien, Vorlesungszeit
+  de: Semestertermine, Vorlesungszeit
   en: academic calendar
   es: calendario académico
   fr: calendrier universitaire
   it: calendario accademico
   nl: academische kalender
   pl: kalendarz akademicki
+  see: semester break
+
+semester break:
+  de: Semesterferien
+  en: semester break
+  es: vacaciones universitarias
+  fr: vacances universitaires
+  pl: przerwa semestralna
+  see: academic calendar
 
 plagiarism:
   de: Plagiat
@@ -2898,7 +3284,7 @@ research contract:
 research evaluation:
   de: Forschungsevaluation
   en: research evaluation, research assessment
-  es: evaluación de la investigación, sexenios
+  es: evaluación de la investigación
   fr: évaluation de la recherche
   it: valutazione della ricerca, VQR
   nl: onderzoeksevaluatie
@@ -2975,7 +3361,7 @@ health sciences:
   en: health sciences
   es: ciencias de la salud
   fr: sciences de la santé
-  it: professioni sanitarie
+  it: scienze della salute
   nl: gezondheidswetenschappen
   pl: nauki o zdrowiu
 
@@ -3039,12 +3425,23 @@ birthday:
 
 wedding anniversary:
   de: Ehejubiläum, Ehejubiläen
-  en: wedding anniversary, golden wedding
+  en: wedding anniversary
+  es: aniversario de boda
+  fr: anniversaire de mariage
+  it: anniversario di matrimonio
+  nl: huwelijksjubileum
+  pl: jubileusz małżeński
+  see: golden wedding
+
+golden wedding:
+  de: goldene Hochzeit
+  en: golden wedding
   es: bodas de oro
   fr: noces d'or
   it: nozze d'oro
-  nl: huwelijksjubileum
-  pl: jubileusz małżeński
+  nl: gouden bruiloft
+  pl: złote gody
+  see: wedding anniversary
 
 remarriage:
   de: Wiederheirat
@@ -3066,13 +3463,24 @@ forced marriage:
   pl: przymusowe małżeństwo
 
 marital property regime:
-  de: Güterstand, Ehevertrag
-  en: marital property regime, prenuptial agreement
+  de: Güterstand
+  en: marital property regime
   es: régimen económico matrimonial
   fr: régime matrimonial
   it: regime patrimoniale
-  nl: huwelijksvermogensstelsel, huwelijkscontract
+  nl: huwelijksvermogensstelsel
+  pl: ustrój majątkowy małżeński
+  see: prenuptial agreement
+
+prenuptial agreement:
+  de: Ehevertrag
+  en: prenuptial agreement
+  es: capitulaciones matrimoniales
+  fr: contrat de mariage
+  it: convenzione matrimoniale
+  nl: huwelijkscontract
   pl: intercyza
+  see: marital property regime
 
 same-sex couple:
   de: gleichgeschlechtliche Paare
@@ -3133,7 +3541,7 @@ second generation:
   see: migration background
 
 new residents:
-  de: Neubürger
+  de: Neubürger, Zuzüge, Zugezogene
   en: new residents
   es: nuevos residentes
   fr: nouveaux arrivants
@@ -3327,7 +3735,7 @@ cot death:
   see: infant mortality
 
 bereavement:
-  de: Trauerbegleitung, Trauer
+  de: Trauer
   en: bereavement, grief
   es: ?duelo
   fr: deuil
@@ -3338,11 +3746,21 @@ bereavement:
 family mediation:
   de: Familienmediation
   en: family mediation
-  es: mediación familiar, punto de encuentro familiar, puntos de encuentro familiar
+  es: mediación familiar
   fr: médiation familiale
   it: mediazione familiare
   nl: familiebemiddeling
   pl: mediacja rodzinna
+  see: child contact centre
+
+child contact centre:
+  de: begleiteter Umgang
+  en: child contact centre
+  es: punto de encuentro familiar, puntos de encuentro familiar
+  fr: espace de rencontre
+  it: spazio neutro
+  nl: omgangshuis
+  see: family mediation
 
 marriage counselling:
   de: Eheberatung, Paarberatung
@@ -3376,7 +3794,7 @@ intercountry adoption:
 children in care:
   de: Inobhutnahme, Fremdunterbringung
   en: children in care, looked-after children
-  es: menores tutelados, acogimiento residencial
+  es: menores tutelados
   fr: enfants placés
   it: minori fuori famiglia
   nl: uithuisplaatsing
@@ -3450,13 +3868,21 @@ frailty:
   pl: zespół kruchości
 
 intergenerational:
-  de: generationenübergreifend, Mehrgenerationenhaus
+  de: generationenübergreifend
   en: intergenerational
   es: intergeneracional
   fr: intergénérationnel
   it: intergenerazionale
   nl: intergenerationeel
   pl: międzypokoleniowy
+  see: multigenerational centre
+
+multigenerational centre:
+  de: Mehrgenerationenhaus
+  en: multigenerational centre
+  es: centro intergeneracional
+  fr: maison intergénérationnelle
+  see: intergenerational
 
 care advice:
   de: Pflegeberatung, Pflegestützpunkt
@@ -3482,7 +3908,7 @@ disability benefit:
   en: disability benefit, disability allowance
   es: prestación por discapacidad
   fr: allocation adultes handicapés, AAH
-  it: assegno di invalidità, invalidi civili, invalidità civile
+  it: assegno di invalidità
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
   see: disability
@@ -3576,8 +4002,8 @@ deprivation index:
 
 food insecurity:
   de: Ernährungsarmut
-  en: food insecurity, hunger
-  es: inseguridad alimentaria, hambre
+  en: food insecurity
+  es: inseguridad alimentaria
   fr: précarité alimentaire
   it: povertà alimentare
   nl: voedselonzekerheid
@@ -3708,14 +4134,24 @@ heart surgery:
   see: surgery
 
 plastic surgery:
-  de: plastische Chirurgie, Schönheitsoperation
-  en: plastic surgery, cosmetic surgery
-  es: cirugía plástica, cirugía estética
-  fr: chirurgie esthétique
+  de: plastische Chirurgie
+  en: plastic surgery
+  es: cirugía plástica
+  fr: chirurgie plastique
   it: chirurgia plastica
   nl: plastische chirurgie
   pl: chirurgia plastyczna
-  see: surgery
+  see: surgery, cosmetic surgery
+
+cosmetic surgery:
+  de: Schönheitsoperation
+  en: cosmetic surgery
+  es: cirugía estética
+  fr: chirurgie esthétique
+  it: chirurgia estetica
+  nl: cosmetische chirurgie
+  pl: chirurgia estetyczna
+  see: plastic surgery
 
 neurosurgery:
   de: Neurochirurgie
@@ -3842,23 +4278,44 @@ prosthesis:
   see: assistive device
 
 ventilator:
-  de: Beatmungsgerät, Beatmung
-  en: ventilator, mechanical ventilation
-  es: respirador, ventilación mecánica
+  de: Beatmungsgerät
+  en: ventilator
+  es: respirador
   fr: respirateur
   it: ventilatore polmonare
-  nl: beademing
+  nl: beademingsapparaat
   pl: respirator
-  see: intensive care
+  see: intensive care, mechanical ventilation
+
+mechanical ventilation:
+  de: Beatmung
+  en: mechanical ventilation
+  es: ventilación mecánica
+  fr: ventilation mécanique
+  it: ventilazione meccanica
+  nl: beademing
+  pl: wentylacja mechaniczna
+  see: ventilator
 
 syringe:
-  de: Spritze, Spritzentausch
-  en: syringe, needle exchange
+  de: Spritze
+  en: syringe
   es: jeringuilla
   fr: seringue
   it: siringa, siringhe
-  nl: injectiespuit, spuitenruil
+  nl: injectiespuit
   pl: strzykawka
+  see: needle exchange
+
+needle exchange:
+  de: Spritzentausch
+  en: needle exchange
+  es: intercambio de jeringuillas
+  fr: échange de seringues
+  it: scambio siringhe
+  nl: spuitenruil
+  pl: wymiana igieł
+  see: syringe
 
 drug consumption room:
   de: Drogenkonsumraum
@@ -3872,21 +4329,43 @@ drug consumption room:
 
 amphetamine:
   de: Amphetamin
-  en: amphetamine, ecstasy
+  en: amphetamine
   es: anfetamina
   fr: amphétamine
   it: anfetamina
-  nl: amfetamine, xtc
+  nl: amfetamine
   pl: amfetamina
+  see: ecstasy
+
+ecstasy:
+  de: Ecstasy
+  en: ecstasy, MDMA
+  es: éxtasis
+  fr: ecstasy
+  it: ecstasy
+  nl: xtc
+  pl: ecstasy
+  see: amphetamine
 
 sedatives:
-  de: Beruhigungsmittel, Schlafmittel
-  en: sedatives, sleeping pills
-  es: hipnosedantes, somníferos
-  fr: somnifères, anxiolytiques
-  it: sedativi, sonniferi
-  nl: slaapmiddelen, kalmeermiddelen
+  de: Beruhigungsmittel
+  en: sedatives
+  es: hipnosedantes
+  fr: anxiolytiques
+  it: sedativi
+  nl: kalmeermiddelen
+  pl: leki uspokajające
+  see: sleeping pills
+
+sleeping pills:
+  de: Schlafmittel
+  en: sleeping pills
+  es: somníferos
+  fr: somnifères
+  it: sonniferi
+  nl: slaapmiddelen
   pl: leki nasenne
+  see: sedatives
 
 insulin:
   de: Insulin
@@ -3900,12 +4379,23 @@ insulin:
 
 antibodies:
   de: Antikörper
-  en: antibodies, seroprevalence
-  es: anticuerpos, seroprevalencia
+  en: antibodies
+  es: anticuerpos
   fr: anticorps
   it: anticorpi
   nl: antistoffen, antilichamen
   pl: przeciwciała
+  see: seroprevalence
+
+seroprevalence:
+  de: Seroprävalenz
+  en: seroprevalence
+  es: seroprevalencia
+  fr: séroprévalence
+  it: sieroprevalenza
+  nl: seroprevalentie
+  pl: seroprewalencja
+  see: antibodies
 
 virus variant:
   de: Virusvariante
@@ -4130,13 +4620,23 @@ amputation:
 
 head injury:
   de: Schädel-Hirn-Trauma
-  en: head injury, brain injury
-  es: traumatismo craneal, daño cerebral
+  en: head injury
+  es: traumatismo craneal
   fr: traumatisme crânien
   it: trauma cranico
-  nl: hersenletsel
+  nl: hoofdletsel
   pl: uraz głowy
-  see: injury
+  see: injury, brain injury
+
+brain injury:
+  de: Hirnschädigung
+  en: brain injury
+  es: daño cerebral
+  fr: lésion cérébrale
+  it: lesione cerebrale
+  nl: hersenletsel
+  pl: uszkodzenie mózgu
+  see: head injury
 
 lead poisoning:
   de: Bleivergiftung
@@ -4169,24 +4669,44 @@ newborn screening:
   see: screening
 
 prenatal care:
-  de: Schwangerenvorsorge, Pränataldiagnostik
+  de: Schwangerenvorsorge
   en: prenatal care, antenatal care
   es: atención prenatal
   fr: suivi prénatal
-  it: diagnosi prenatale
+  it: assistenza prenatale
   nl: prenatale zorg
+  pl: opieka prenatalna
+  see: pregnancy, prenatal diagnosis
+
+prenatal diagnosis:
+  de: Pränataldiagnostik
+  en: prenatal diagnosis
+  es: diagnóstico prenatal
+  fr: diagnostic prénatal
+  it: diagnosi prenatale
+  nl: prenatale diagnostiek
   pl: badania prenatalne
-  see: pregnancy
+  see: prenatal care
 
 health education:
-  de: Gesundheitserziehung, Gesundheitskompetenz
-  en: health education, health literacy
+  de: Gesundheitserziehung
+  en: health education
   es: educación para la salud
   fr: éducation à la santé
   it: educazione alla salute
   nl: gezondheidsvoorlichting
   pl: edukacja zdrowotna
-  see: prevention
+  see: prevention, health literacy
+
+health literacy:
+  de: Gesundheitskompetenz
+  en: health literacy
+  es: alfabetización en salud
+  fr: littératie en santé
+  it: alfabetizzazione sanitaria
+  nl: gezondheidsvaardigheden
+  pl: kompetencje zdrowotne
+  see: health education
 
 screen time:
   de: Bildschirmzeit
@@ -4231,7 +4751,7 @@ school social work:
   es: trabajo social escolar
   fr: service social scolaire
   it: servizio sociale scolastico
-  nl: schoolmaatschappelijk werk, leerlingenbegeleiding
+  nl: schoolmaatschappelijk werk
   pl: pedagog szkolny
 
 school garden:
@@ -4253,13 +4773,24 @@ school uniform:
   pl: mundurek szkolny
 
 school milk:
-  de: Schulmilch, Schulobst
-  en: school milk, school fruit
-  es: leche escolar, fruta escolar
+  de: Schulmilch
+  en: school milk
+  es: leche escolar
   fr: lait à l'école
-  it: frutta nelle scuole
-  nl: schoolmelk, schoolfruit
+  it: latte nelle scuole
+  nl: schoolmelk
   pl: mleko w szkole
+  see: school fruit
+
+school fruit:
+  de: Schulobst
+  en: school fruit
+  es: fruta escolar
+  fr: fruits à l'école
+  it: frutta nelle scuole
+  nl: schoolfruit
+  pl: owoce w szkole
+  see: school milk
 
 school fees:
   de: Schulgeld
@@ -4300,7 +4831,7 @@ school choice:
   see: school enrolment
 
 school recommendation:
-  de: Schullaufbahnempfehlung, Übergangsquote, Schulempfehlung, Grundschulempfehlung
+  de: Schullaufbahnempfehlung, Schulempfehlung, Grundschulempfehlung
   en: school recommendation
   es: consejo orientador
   fr: avis d'orientation
@@ -4420,7 +4951,7 @@ preparatory course:
   de: Vorkurs, Studienkolleg
   en: preparatory course, foundation year
   es: curso preparatorio
-  fr: classe préparatoire, CPGE
+  fr: classe préparatoire
   it: corso propedeutico
   nl: schakeljaar, voorbereidend jaar
   pl: kurs przygotowawczy
@@ -4511,14 +5042,24 @@ impact factor:
   see: bibliometrics
 
 conference paper:
-  de: Konferenzbeitrag, Tagungsband
-  en: conference paper, conference proceedings
-  es: actas de congresos, ponencia
+  de: Konferenzbeitrag
+  en: conference paper
+  es: ponencia
+  fr: communication scientifique
+  it: contributo a convegno
+  nl: congresbijdrage
+  pl: referat konferencyjny
+  see: scientific publication, conference proceedings
+
+conference proceedings:
+  de: Tagungsband
+  en: conference proceedings
+  es: actas de congresos
   fr: actes de colloque
   it: atti di convegno
-  nl: congresbijdrage
+  nl: congresbundel
   pl: materiały konferencyjne
-  see: scientific publication
+  see: conference paper
 
 university press:
   de: Universitätsverlag
@@ -4591,19 +5132,28 @@ compulsory treatment:
 private medical practice:
   de: Privatbehandlung, Privatpatienten
   en: private patients
-  es: consultas privadas, sanidad privada
+  es: consultas privadas
   fr: activité libérale à l'hôpital
   it: intramoenia, libera professione intramuraria
-  nl: particuliere zorg
   pl: prywatne wizyty lekarskie
-  see: private hospital
+  see: private hospital, private healthcare
+
+private healthcare:
+  de: private Gesundheitsversorgung
+  en: private healthcare
+  es: sanidad privada
+  fr: santé privée
+  it: sanità privata
+  nl: particuliere zorg
+  pl: prywatna opieka zdrowotna
+  see: private medical practice
 
 medical appointment:
   de: Arzttermin, Arzttermine
   en: doctor's appointment
   es: cita médica, citas médicas
   fr: rendez-vous médical
-  it: prenotazione visite, centro unico di prenotazione, sportelli CUP, prenotazioni CUP
+  it: prenotazione visite, prenotazioni CUP
   nl: doktersafspraak
   pl: rejestracja do lekarza
   see: waiting list
@@ -4623,7 +5173,7 @@ medicine prices:
   en: drug prices, medicine prices
   es: precio de medicamentos, precios de los medicamentos
   fr: prix des médicaments
-  it: prezzi dei farmaci, prezzo farmaci, liste di trasparenza
+  it: prezzi dei farmaci, prezzo farmaci
   nl: geneesmiddelenprijzen, medicijnprijzen
   pl: ceny leków
   see: pharmaceutical spending, reimbursed medicines

@@ -99,7 +99,7 @@ capacity:
   fr: capacité
   it: capacità, capienza
   nl: capaciteit
-  pl: pojemność, przepustowość
+  pl: pojemność
 
 density:
   de: Dichte
@@ -173,7 +173,7 @@ historic:
   fr: historique
   it: storico, storici, storiche
   nl: historisch
-  pl: historyczny, zabytkowy
+  pl: historyczny
 
 regional:
   general: true
@@ -753,13 +753,24 @@ mixed:
 
 popular:
   general: true
-  de: beliebt, beliebteste, meistverkaufte
+  de: beliebt, beliebteste
   en: popular
   es: popular
   fr: populaire
   it: più diffusi
   nl: populair, populairste
   pl: popularny, najpopularniejsze
+  see: best-selling
+
+best-selling:
+  de: meistverkaufte
+  en: best-selling
+  es: más vendidos
+  fr: plus vendus
+  it: più venduti
+  nl: bestverkochte
+  pl: najlepiej sprzedające się
+  see: popular
 
 rare:
   general: true
@@ -1080,13 +1091,23 @@ seat:
 
 member:
   general: true
-  de: Mitglied, Mitgliedschaft
-  en: member, membership
+  de: Mitglied
+  en: member
   es: miembro
   fr: membre, adhérent
   it: membro, ?soci
-  nl: lid, leden, lidmaatschap
+  nl: lid, leden
   pl: członek, członkowie
+  see: membership
+
+membership:
+  de: Mitgliedschaft
+  en: membership
+  es: membresía
+  fr: adhésion
+  nl: lidmaatschap
+  pl: członkostwo
+  see: member
 
 participant:
   general: true
@@ -1472,12 +1493,23 @@ description:
 overview:
   general: true
   de: Übersicht, Überblick
-  en: overview, summary
+  en: overview
+  es: visión general
+  fr: aperçu
+  it: panoramica
+  nl: overzicht
+  pl: zestawienie
+  see: summary
+
+summary:
+  de: Zusammenfassung
+  en: summary
   es: resumen
-  fr: aperçu, synthèse
+  fr: synthèse
   it: riepilogo, sintesi
-  nl: overzicht, samenvatting
-  pl: zestawienie, podsumowanie
+  nl: samenvatting
+  pl: podsumowanie
+  see: overview
 
 list:
   general: true

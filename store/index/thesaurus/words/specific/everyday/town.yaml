@@ -57,7 +57,7 @@ barn:
 farmhouse:
   de: Bauernhaus, Bauernhäuser
   en: farmhouse
-  es: masía, caserío, cortijo
+  es: masía, cortijo
   fr: corps de ferme
   it: cascina, masseria, casale
   nl: hoeve, woonboerderij
@@ -161,7 +161,7 @@ housing starts:
   see: housing completions
 
 semi-detached house:
-  de: Doppelhaus, Doppelhaushälfte, Zweifamilienhaus
+  de: Doppelhaus, Doppelhaushälfte
   en: semi-detached house
   es: vivienda pareada
   fr: maison jumelée
@@ -171,14 +171,14 @@ semi-detached house:
   see: house
 
 detached house:
-  de: Einfamilienhaus, Einfamilienhäuser, Eigenheim
+  de: Einfamilienhaus, Einfamilienhäuser
   en: detached house, single-family house
-  es: vivienda unifamiliar, chalet
+  es: vivienda unifamiliar
   fr: maison individuelle
   it: casa unifamiliare, villetta
   nl: eengezinswoning, vrijstaande woning
   pl: dom jednorodzinny
-  see: house
+  see: house, home ownership
 
 tenement:
   de: Mietshaus, Mietshäuser, Zinshaus
@@ -241,14 +241,14 @@ building inspection:
   see: building permit
 
 building application:
-  de: Bauantrag, Bauanträge, Baugesuch, Bauanzeige, Bauanzeigen
+  de: Bauantrag, Bauanträge, Baugesuch
   en: building application, planning application
   es: solicitud de licencia de obras
   fr: demande de permis de construire
-  it: pratiche edilizie, istanze edilizie, titoli abilitativi, titoli edilizi
+  it: pratiche edilizie, istanze edilizie
   nl: bouwaanvraag, bouwaanvragen
   pl: wniosek o pozwolenie na budowę
-  see: building permit
+  see: building permit, minor building works
 
 building project:
   de: Bauprojekt, Bauvorhaben
@@ -311,7 +311,7 @@ rent arrears:
 rent control:
   de: Mietpreisbremse, Mietendeckel
   en: rent control
-  es: límite de alquiler, zona tensionada
+  es: límite de alquiler
   fr: encadrement des loyers
   it: canone concordato
   nl: huurregulering
@@ -389,9 +389,10 @@ housing tenure:
   see: home ownership
 
 unfit housing:
-  de: unbewohnbar
+  de: unbewohnbar, unbewohnbare Wohnung
   en: unfit housing, substandard housing
-  fr: habitat indigne, logement insalubre
+  es: infravivienda
+  fr: habitat indigne, logement insalubre, immeuble insalubre
   it: inagibile, inagibilità
   nl: onbewoonbaar
   pl: mieszkania substandardowe
@@ -400,12 +401,12 @@ unfit housing:
 occupied dwellings:
   de: bewohnte Wohnungen
   en: occupied dwellings
-  es: viviendas ocupadas, viviendas principales
+  es: viviendas ocupadas
   fr: logements occupés
   it: abitazioni occupate
   nl: bewoonde woningen
   pl: mieszkania zamieszkane
-  see: housing stock
+  see: housing stock, main residence
 
 senior housing:
   de: Seniorenwohnung, Altenwohnung
@@ -433,19 +434,29 @@ cadastral value:
   es: valor catastral
   fr: valeur locative cadastrale
   it: rendita catastale
-  nl: kadastraal inkomen, WOZ-waarde, WOZ
+  nl: kadastraal inkomen, WOZ-waarde
   pl: wartość katastralna
   see: property price
 
 property valuation:
-  de: Immobilienbewertung, Wertermittlung, Verkehrswert
+  de: Immobilienbewertung, Wertermittlung
   en: property valuation
   es: tasación
   fr: expertise immobilière
   it: stima immobiliare
   nl: taxatie
   pl: wycena nieruchomości
-  see: property price
+  see: property price, market value
+
+market value:
+  de: Verkehrswert
+  en: market value
+  es: valor de mercado
+  fr: valeur vénale
+  it: valore di mercato
+  nl: marktwaarde
+  pl: wartość rynkowa
+  see: property valuation
 
 landowner:
   de: Grundeigentümer, Grundbesitzer, Grundstückseigentümer
@@ -453,7 +464,7 @@ landowner:
   es: propietario del suelo
   fr: propriétaire foncier
   it: proprietario terriero
-  nl: grondeigenaar, grondbezit
+  nl: grondeigenaar
   pl: właściciel gruntu
   see: land registry
 
@@ -498,12 +509,12 @@ cadastral district:
 undeveloped land:
   de: unbebaut, unbebaute Grundstücke
   en: undeveloped land
-  es: sin edificar, suelo vacante
+  es: sin edificar, suelo vacante, solares vacíos
   fr: non bâti
   it: inedificato
-  nl: onbebouwd, onbebouwde percelen
+  nl: onbebouwd, onbebouwde percelen, braakliggend terrein
   pl: niezabudowany
-  see: building land
+  see: building land, brownfield
 
 residential area:
   de: Wohngebiet, Wohnbaufläche
@@ -551,7 +562,7 @@ master plan:
   es: plan director
   fr: schéma directeur, plan guide
   it: masterplan, piano strutturale
-  nl: masterplan, structuurvisie, structuurplan, omgevingsvisie
+  nl: masterplan, structuurvisie, structuurplan
   pl: studium uwarunkowań
   see: urban planning
 
@@ -617,7 +628,7 @@ townscape:
   es: paisaje urbano
   fr: paysage urbain
   it: paesaggio urbano
-  nl: stadsbeeld, beeldkwaliteit, welstandsnota, welstandsgebied
+  nl: stadsbeeld, beeldkwaliteit
   pl: krajobraz miejski
 
 conservation area:
@@ -664,18 +675,40 @@ small town:
   en: small town
   es: pequeña ciudad
   fr: petite ville
-  it: cittadina, piccoli comuni
+  it: cittadina
   nl: kleine stad
   pl: miasteczko, małe miasta
+  see: small municipalities
+
+small municipalities:
+  de: kleine Gemeinden
+  en: small municipalities
+  es: municipios pequeños
+  fr: petites communes
+  it: piccoli comuni
+  nl: kleine gemeenten
+  pl: małe gminy
+  see: small town
 
 capital city:
-  de: Hauptstadt, Landeshauptstadt
+  de: Hauptstadt
   en: capital city
-  es: capital de provincia
-  fr: chef-lieu, ?capitale
-  it: capoluogo, ?capitale
+  es: ciudad capital
+  fr: ?capitale
+  it: ?capitale
   nl: hoofdstad, hoofdsteden
   pl: stolica
+  see: regional capital
+
+regional capital:
+  de: Landeshauptstadt
+  en: regional capital
+  es: capital de provincia
+  fr: chef-lieu
+  it: capoluogo
+  nl: provinciehoofdstad
+  pl: miasto wojewódzkie
+  see: capital city
 
 neighbours:
   de: Nachbarn, Nachbarschaft
@@ -706,38 +739,58 @@ neighbourhood management:
   pl: zarządzanie dzielnicą
 
 liveability:
-  de: Wohnumfeld
   en: liveability, livability
   es: habitabilidad urbana
-  fr: cadre de vie
+  fr: vivabilité
   it: vivibilità
-  nl: leefbaarheid, woonomgeving
+  nl: leefbaarheid
   pl: warunki zamieszkania
+  see: living environment
+
+living environment:
+  de: Wohnumfeld
+  en: living environment
+  es: entorno residencial
+  fr: cadre de vie
+  it: ambiente di vita
+  nl: woonomgeving
+  pl: otoczenie mieszkaniowe
+  see: liveability
 
 street renaming:
-  de: Straßenumbenennung, Straßenbenennung
+  de: Straßenumbenennung
   en: street renaming
   es: cambio de nombre de calles
-  fr: dénomination des voies
-  it: intitolazione strade
+  fr: changement de nom de rue
+  it: ridenominazione strade
   nl: straatnaamwijziging
   pl: zmiana nazwy ulicy
-  see: street name
+  see: street name, street naming
+
+street naming:
+  de: Straßenbenennung
+  en: street naming
+  es: denominación de calles
+  fr: dénomination des voies
+  it: intitolazione strade
+  nl: straatnaamgeving
+  pl: nadawanie nazw ulicom
+  see: street renaming
 
 palace:
   de: Palast, Palais, ?Schloss, Schlösser
   en: palace
   es: palacio
   fr: palais
-  it: reggia, palazzo storico
+  it: reggia
   nl: paleis, paleizen
   pl: pałac
   see: castle
 
 manor house:
-  de: Gutshaus, Gutshof, Rittergut
+  de: Gutshaus, Rittergut, Herrenhaus
   en: manor house, stately home, country estate
-  es: pazo
+  es: pazo, casa señorial
   fr: manoir
   it: villa padronale
   nl: landgoed, buitenplaats, landhuis
@@ -745,13 +798,24 @@ manor house:
   see: historic house
 
 bunker:
-  de: Bunker, Luftschutzbunker
-  en: bunker, air-raid shelter
-  es: búnker, ?refugio antiaéreo
+  de: Bunker
+  en: bunker
+  es: búnker
   fr: blockhaus, bunker
-  it: bunker, ?rifugio antiaereo
-  nl: bunker, ?schuilkelder
-  pl: ?schron, bunkier
+  it: bunker
+  nl: bunker
+  pl: bunkier
+  see: air-raid shelter
+
+air-raid shelter:
+  de: Luftschutzbunker
+  en: air-raid shelter
+  es: ?refugio antiaéreo
+  fr: abri antiaérien
+  it: ?rifugio antiaereo
+  nl: ?schuilkelder
+  pl: ?schron
+  see: bunker
 
 moat:
   de: Burggraben, Stadtgraben
@@ -859,31 +923,64 @@ stumbling stones:
   see: war memorial
 
 commemoration:
-  de: Gedenken, Erinnerungskultur
+  de: Gedenken
   en: commemoration, remembrance
-  es: conmemoración, memoria histórica, memoria democrática
+  es: conmemoración
   fr: commémoration
   it: commemorazione
   nl: herdenking
   pl: upamiętnienie
+  see: historical memory
+
+historical memory:
+  de: Erinnerungskultur
+  en: historical memory
+  es: memoria histórica, memoria democrática
+  fr: mémoire historique
+  it: memoria storica
+  nl: herinneringscultuur
+  pl: pamięć historyczna
+  see: commemoration
 
 war victims:
   de: Kriegsopfer, Kriegstote
   en: war victims
   es: víctimas de guerra
-  fr: victimes de guerre, morts pour la France
+  fr: victimes de guerre
+  it: vittime di guerra
+  nl: oorlogsslachtoffers
+  pl: ofiary wojny
+  see: fallen soldiers
+
+fallen soldiers:
+  de: Gefallene
+  en: fallen soldiers, war dead
+  es: caídos en guerra
+  fr: morts pour la France
   it: caduti in guerra
-  nl: oorlogsslachtoffers, gesneuvelden
-  pl: ofiary wojny, polegli
+  nl: gesneuvelden
+  pl: polegli
+  see: war victims
 
 coat of arms:
-  de: Wappen, Heraldik
-  en: coat of arms, heraldry
-  es: escudo heráldico, heráldica
+  de: Wappen
+  en: coat of arms
+  es: escudo heráldico
   fr: blason, armoiries
-  it: stemma, araldica
-  nl: wapenschild, heraldiek, gemeentewapen
-  pl: herb, heraldyka
+  it: stemma
+  nl: wapenschild, gemeentewapen
+  pl: herb
+  see: heraldry
+
+heraldry:
+  de: Heraldik
+  en: heraldry
+  es: heráldica
+  fr: héraldique
+  it: araldica
+  nl: heraldiek
+  pl: heraldyka
+  see: coat of arms
 
 flag:
   de: Flagge, Fahne
@@ -933,14 +1030,24 @@ oral history:
   pl: historia mówiona
 
 historical photos:
-  de: historische Fotos, Bildarchiv, Fotoarchiv
+  de: historische Fotos
   en: historical photos, old photographs
-  es: fotografías antiguas, fototeca, archivo fotográfico
-  fr: photothèque, photographies anciennes
-  it: foto storiche, archivio fotografico, fototeca
-  nl: beeldbank, oude foto's, fotoarchief
+  es: fotografías antiguas
+  fr: photographies anciennes
+  it: foto storiche
+  nl: oude foto's
   pl: stare zdjęcia, fotografie archiwalne
-  see: photo
+  see: photo, photo archive
+
+photo archive:
+  de: Bildarchiv, Fotoarchiv
+  en: photo archive
+  es: fototeca, archivo fotográfico
+  fr: photothèque
+  it: archivio fotografico, fototeca
+  nl: beeldbank, fotoarchief
+  pl: archiwum fotograficzne
+  see: historical photos
 
 parish register:
   de: Kirchenbuch, Kirchenbücher
@@ -948,7 +1055,7 @@ parish register:
   es: libros parroquiales
   fr: registres paroissiaux
   it: registri parrocchiali
-  nl: parochieregister, doopboek
+  nl: parochieregister
   pl: księgi metrykalne
   see: genealogy
 
@@ -1019,14 +1126,34 @@ antiquity:
   pl: starożytność
 
 Stone Age:
-  de: Steinzeit, Neolithikum
+  de: Steinzeit
   en: Stone Age
-  es: neolítico, paleolítico
-  fr: néolithique, paléolithique
-  it: neolitico, paleolitico
+  es: edad de piedra
+  fr: âge de pierre
+  it: età della pietra
   nl: steentijd
-  pl: epoka kamienia, neolit
-  see: prehistory
+  pl: epoka kamienia
+  see: prehistory, Neolithic, Palaeolithic
+
+Neolithic:
+  de: Neolithikum, Jungsteinzeit
+  en: Neolithic
+  es: neolítico
+  fr: néolithique
+  it: neolitico
+  nl: neolithicum
+  pl: neolit
+  see: Stone Age
+
+Palaeolithic:
+  de: Altsteinzeit
+  en: Palaeolithic
+  es: paleolítico
+  fr: paléolithique
+  it: paleolitico
+  nl: paleolithicum
+  pl: paleolit
+  see: Stone Age
 
 Bronze Age:
   de: Bronzezeit
@@ -1163,14 +1290,24 @@ art collection:
   see: art, museum
 
 art gallery:
-  de: Kunstgalerie, Galerie, Kunsthalle, Ausstellungsraum, Ausstellungsräume
+  de: Kunstgalerie, Galerie, Kunsthalle
   en: art gallery
-  es: galería de arte, sala de exposiciones
+  es: galería de arte
   fr: galerie d'art
   it: galleria d'arte
   nl: kunstgalerie, galerie
   pl: galeria sztuki
-  see: exhibition
+  see: exhibition, exhibition space
+
+exhibition space:
+  de: Ausstellungsraum, Ausstellungsräume
+  en: exhibition space
+  es: sala de exposiciones
+  fr: salle d'exposition
+  it: spazio espositivo
+  nl: tentoonstellingsruimte
+  pl: sala wystawowa
+  see: art gallery
 
 artist:
   de: Künstler, Künstlerin
@@ -1229,13 +1366,14 @@ poster:
   pl: plakat, afisz
 
 fresco:
-  de: Fresko, Wandmalerei
+  de: Fresko
   en: fresco
   es: pintura al fresco
   fr: fresque
   it: affresco, affreschi
   nl: fresco
-  pl: fresk, polichromia
+  pl: fresk
+  see: mural
 
 mosaic art:
   de: ?Mosaik
@@ -1286,24 +1424,44 @@ writer:
   see: literature
 
 poetry:
-  de: Lyrik, Gedicht, Dichter
-  en: poetry, poem, poet
-  es: poesía, poema, poeta
-  fr: poésie, poème, poète
-  it: poesia, poeta
-  nl: poëzie, gedicht, ?dichter
-  pl: poezja, ?wiersz, poeta
-  see: literature
+  de: Lyrik, Gedicht
+  en: poetry, poem
+  es: poesía, poema
+  fr: poésie, poème
+  it: poesia
+  nl: poëzie, gedicht
+  pl: poezja, ?wiersz
+  see: literature, poet
+
+poet:
+  de: Dichter
+  en: poet
+  es: poeta
+  fr: poète
+  it: poeta
+  nl: ?dichter
+  pl: poeta
+  see: poetry
 
 fiction:
-  de: Belletristik, Roman
-  en: fiction, ?novel
-  es: novela, narrativa
-  fr: ?roman, fiction
-  it: romanzo, narrativa
-  nl: roman, fictie
-  pl: powieść, beletrystyka
-  see: book
+  de: Belletristik
+  en: fiction
+  es: narrativa
+  fr: fiction
+  it: narrativa
+  nl: fictie
+  pl: beletrystyka
+  see: book, novel
+
+novel:
+  de: Roman
+  en: ?novel
+  es: novela
+  fr: ?roman
+  it: romanzo
+  nl: roman
+  pl: powieść
+  see: fiction
 
 non-fiction:
   de: Sachbuch, Sachbücher
@@ -1320,7 +1478,7 @@ publishing house:
   en: publishing house
   es: ?editorial
   fr: maison d'édition
-  it: casa editrice, editoria
+  it: casa editrice
   nl: uitgeverij
   pl: wydawnictwo
   see: book
@@ -1337,12 +1495,22 @@ magazine:
 newspaper:
   de: Zeitung, Tageszeitung
   en: newspaper
-  es: periódico, hemeroteca
+  es: periódico
   fr: ?journal, presse quotidienne
-  it: giornale, quotidiani, emeroteca
+  it: giornale, quotidiani
   nl: krant, dagblad
   pl: gazeta
-  see: news
+  see: news, newspaper library
+
+newspaper library:
+  de: Zeitungsarchiv
+  en: newspaper library
+  es: hemeroteca
+  fr: hémérothèque
+  it: emeroteca
+  nl: krantenarchief
+  pl: archiwum prasy
+  see: newspaper
 
 radio station:
   de: Radiosender, Hörfunk, Radio
@@ -1382,7 +1550,7 @@ reading habits:
   pl: czytelnictwo
 
 library users:
-  de: Bibliotheksnutzer, Bibliotheksbesucher
+  de: Bibliotheksnutzer
   en: library users
   es: usuarios de bibliotecas, socios biblioteca, socios de bibliotecas
   fr: usagers des bibliothèques
@@ -1402,23 +1570,44 @@ library holdings:
   see: library
 
 rare books:
-  de: alte Drucke, Inkunabeln
+  de: alte Drucke
   en: rare books, early printed books
-  es: fondo antiguo, incunables
-  fr: livres anciens, incunables
-  it: libri antichi, incunaboli
+  es: fondo antiguo
+  fr: livres anciens
+  it: libri antichi
   nl: oude drukken
   pl: starodruki
+  see: incunabula
+
+incunabula:
+  de: Inkunabeln
+  en: incunabula
+  es: incunables
+  fr: incunables
+  it: incunaboli
+  nl: incunabelen
+  pl: inkunabuły
+  see: rare books
 
 singing:
-  de: Gesang, Sänger
-  en: singing, singer
-  es: canto, cantante
-  fr: chant, chanteur
-  it: canto, cantante
-  nl: zang, zanger
-  pl: śpiew, wokalista
-  see: music
+  de: Gesang
+  en: singing
+  es: canto
+  fr: chant
+  it: canto
+  nl: zang
+  pl: śpiew
+  see: music, singer
+
+singer:
+  de: Sänger
+  en: singer
+  es: cantante
+  fr: chanteur
+  it: cantante
+  nl: zanger
+  pl: wokalista
+  see: singing
 
 musician:
   de: Musiker
@@ -1450,14 +1639,24 @@ folk music:
   see: music
 
 pop music:
-  de: Popmusik, Rockmusik
-  en: pop music, rock music
+  de: Popmusik
+  en: pop music
   es: música pop
-  fr: musiques actuelles
+  fr: musique pop
   it: musica leggera
   nl: popmuziek
   pl: muzyka rozrywkowa
-  see: music
+  see: music, rock music
+
+rock music:
+  de: Rockmusik
+  en: rock music
+  es: música rock
+  fr: musique rock
+  it: musica rock
+  nl: rockmuziek
+  pl: muzyka rockowa
+  see: pop music
 
 music festival:
   de: Musikfestival
@@ -1480,14 +1679,24 @@ dance:
   see: opera and ballet
 
 dance school:
-  de: Tanzschule, Tanzkurs
+  de: Tanzschule
   en: dance school
   es: escuela de danza
   fr: école de danse
   it: scuola di danza
-  nl: dansschool, dansles
+  nl: dansschool
   pl: szkoła tańca
-  see: dance
+  see: dance, dance class
+
+dance class:
+  de: Tanzkurs
+  en: dance class
+  es: clases de baile
+  fr: cours de danse
+  it: corso di danza
+  nl: dansles
+  pl: kurs tańca
+  see: dance school
 
 actor:
   de: Schauspieler
@@ -1519,13 +1728,23 @@ theatre company:
 
 cabaret:
   de: Kabarett, Kleinkunst
-  en: cabaret, stand-up comedy
+  en: cabaret
   es: cabaret
   fr: cabaret
   it: cabaret
   nl: cabaret, kleinkunst
   pl: kabaret
-  see: theatre
+  see: theatre, stand-up comedy
+
+stand-up comedy:
+  de: Stand-up-Comedy
+  en: stand-up comedy
+  es: monólogos de humor
+  fr: stand-up
+  it: stand-up comedy
+  nl: stand-upcomedy
+  pl: stand-up
+  see: cabaret
 
 live performance:
   de: Aufführung
@@ -1588,14 +1807,24 @@ cultural association:
   see: association
 
 cultural event:
-  de: Kulturveranstaltung, Kulturprogramm
+  de: Kulturveranstaltung
   en: cultural event
-  es: evento cultural, actividades culturales, agenda cultural
-  fr: événement culturel, agenda culturel
+  es: evento cultural, actividades culturales
+  fr: événement culturel
   it: eventi culturali, manifestazioni culturali
-  nl: cultureel evenement, cultuuragenda, uitagenda
+  nl: cultureel evenement
   pl: wydarzenie kulturalne, impreza kulturalna
-  see: event
+  see: event, cultural calendar
+
+cultural calendar:
+  de: Kulturprogramm, Kulturkalender
+  en: cultural calendar
+  es: agenda cultural
+  fr: agenda culturel
+  it: agenda culturale
+  nl: cultuuragenda, uitagenda
+  pl: kalendarz kulturalny
+  see: cultural event
 
 arts education:
   de: kulturelle Bildung
@@ -1635,14 +1864,24 @@ exhibitor:
   see: trade fair
 
 convention centre:
-  de: Kongresszentrum, Messegelände, Stadthalle
-  en: convention centre, exhibition centre
-  es: palacio de congresos, recinto ferial
-  fr: palais des congrès, parc des expositions
-  it: centro congressi, quartiere fieristico
-  nl: congrescentrum, evenementenhal
+  de: Kongresszentrum
+  en: convention centre
+  es: palacio de congresos
+  fr: palais des congrès
+  it: centro congressi
+  nl: congrescentrum
   pl: centrum kongresowe
-  see: conference
+  see: conference, exhibition centre, event venue
+
+exhibition centre:
+  de: Messegelände
+  en: exhibition centre
+  es: recinto ferial
+  fr: parc des expositions
+  it: quartiere fieristico
+  nl: beursgebouw
+  pl: tereny targowe
+  see: convention centre
 
 event site:
   de: Festplatz, Veranstaltungsfläche
@@ -1739,13 +1978,29 @@ organiser:
   pl: organizator
 
 bonfire:
-  de: Osterfeuer, Lagerfeuer
+  de: Freudenfeuer
   en: bonfire
   es: hoguera
   fr: feu de joie
   it: falò
-  nl: vreugdevuur, kampvuur, paasvuur
+  nl: vreugdevuur
   pl: ?ognisko
+  see: campfire, Easter bonfire
+
+campfire:
+  de: Lagerfeuer
+  en: campfire
+  es: fogata
+  fr: feu de camp
+  it: fuoco da campo
+  nl: kampvuur
+  see: bonfire
+
+Easter bonfire:
+  de: Osterfeuer
+  en: Easter bonfire
+  nl: paasvuur
+  see: bonfire
 
 free admission:
   de: freier Eintritt
@@ -1777,14 +2032,24 @@ Hinduism:
   pl: hinduizm
 
 atheism:
-  de: konfessionslos, Atheismus
-  en: atheism, non-religious
+  de: Atheismus
+  en: atheism
   es: ateo, ateísmo
-  fr: athée, sans religion
+  fr: athée
   it: ateismo
-  nl: onkerkelijk, atheïsme
+  nl: atheïsme
   pl: ateizm, niewierzący
-  see: religious affiliation
+  see: religious affiliation, non-religious
+
+non-religious:
+  de: konfessionslos
+  en: non-religious
+  es: sin religión
+  fr: sans religion
+  it: senza religione
+  nl: onkerkelijk
+  pl: bezwyznaniowy
+  see: atheism
 
 religious community:
   de: Religionsgemeinschaft, Glaubensgemeinschaft
@@ -1792,9 +2057,9 @@ religious community:
   es: entidad religiosa
   fr: association cultuelle
   it: comunità religiosa
-  nl: geloofsgemeenschap, kerkgenootschap, erediensten, eredienst
+  nl: geloofsgemeenschap, kerkgenootschap
   pl: związek wyznaniowy, związki wyznaniowe
-  see: religion
+  see: religion, church service
 
 shrine:
   de: Wallfahrtskirche, Wallfahrtsort
@@ -1808,21 +2073,43 @@ shrine:
 
 altar:
   de: Altar
-  en: altar, altarpiece
-  es: retablo, altar
-  fr: retable, autel
+  en: altar
+  es: altar
+  fr: autel
   it: altare
-  nl: altaar, retabel
+  nl: altaar
   pl: ołtarz
+  see: altarpiece
+
+altarpiece:
+  de: Altarbild
+  en: altarpiece
+  es: retablo
+  fr: retable
+  it: pala d'altare
+  nl: retabel
+  pl: retabulum
+  see: altar
 
 church bell:
-  de: Glocke, Glockenspiel
-  en: church bell, carillon
-  es: campanas, carillón
-  fr: cloche, carillon
-  it: ?campane, carillon
-  nl: kerkklok, beiaard, carillon
-  pl: dzwon, carillon
+  de: Glocke
+  en: church bell
+  es: campanas
+  fr: cloche
+  it: ?campane
+  nl: kerkklok
+  pl: dzwon
+  see: carillon
+
+carillon:
+  de: Glockenspiel
+  en: carillon
+  es: carillón
+  fr: carillon
+  it: carillon
+  nl: beiaard, carillon
+  pl: carillon
+  see: church bell
 
 bishop:
   de: Bischof
@@ -1835,13 +2122,24 @@ bishop:
   see: diocese
 
 monk:
-  de: Mönch, Nonne
-  en: monk, nun
-  es: monje, monja
+  de: Mönch
+  en: monk
+  es: monje
   fr: moine
-  it: monaci, suore
+  it: monaci
   nl: monnik, kloosterling
-  pl: zakonnik, zakonnica
+  pl: zakonnik
+  see: nun
+
+nun:
+  de: Nonne
+  en: nun
+  es: monja
+  fr: moniale
+  it: suore
+  nl: kloosterzuster
+  pl: zakonnica
+  see: monk
 
 rectory:
   de: Pfarrhaus
@@ -2003,14 +2301,34 @@ athletics:
   see: running route
 
 marathon:
-  de: Marathon, Halbmarathon, Stadtlauf
+  de: Marathon
   en: marathon
-  es: maratón, carrera popular
-  fr: marathon, semi-marathon
+  es: maratón
+  fr: marathon
   it: maratona
-  nl: marathon, stratenloop
-  pl: maraton, półmaraton
-  see: running
+  nl: marathon
+  pl: maraton
+  see: running, half marathon, road race
+
+half marathon:
+  de: Halbmarathon
+  en: half marathon
+  es: media maratón
+  fr: semi-marathon
+  it: mezza maratona
+  nl: halve marathon
+  pl: półmaraton
+  see: marathon
+
+road race:
+  de: Stadtlauf, Volkslauf
+  en: road race, fun run
+  es: carrera popular
+  fr: course sur route
+  it: corsa podistica
+  nl: stratenloop
+  pl: bieg uliczny
+  see: marathon
 
 cycle racing:
   de: Radsport, Radrennen
@@ -2068,18 +2386,47 @@ canoeing:
   fr: canoë, kayak
   it: canoa, kayak
   nl: kano, kajak, kanoën
-  pl: kajakarstwo, kajak, spływ kajakowy, szlak kajakowy
-  see: water sports
+  pl: kajakarstwo, kajak, spływ kajakowy
+  see: water sports, canoe route
+
+canoe route:
+  de: Wasserwanderweg
+  en: canoe route
+  es: ruta en kayak
+  fr: parcours canoë
+  nl: kanoroute
+  pl: szlak kajakowy
+  see: canoeing
 
 surfing:
-  de: Surfen, Windsurfen, Kitesurfen
+  de: Surfen
   en: surfing
-  es: surf, windsurf
-  fr: surf, planche à voile
-  it: surf, windsurf
-  nl: surfen, kitesurfen
-  pl: surfing, windsurfing
-  see: water sports
+  es: surf
+  fr: surf
+  it: surf
+  nl: surfen
+  pl: surfing
+  see: water sports, windsurfing, kitesurfing
+
+windsurfing:
+  de: Windsurfen
+  en: windsurfing
+  es: windsurf
+  fr: planche à voile
+  it: windsurf
+  nl: windsurfen
+  pl: windsurfing
+  see: surfing
+
+kitesurfing:
+  de: Kitesurfen
+  en: kitesurfing
+  es: kitesurf
+  fr: kitesurf
+  it: kitesurf
+  nl: kitesurfen
+  pl: kitesurfing
+  see: surfing
 
 scuba diving:
   de: Tauchen, Tauchsport
@@ -2112,24 +2459,44 @@ roller skating:
   see: skate park
 
 ski resort:
-  de: Skigebiet, Skipiste, Skifahren, Ski
-  en: ski resort, ski slope, skiing
-  es: estación de esquí, pista de esquí, esquí
-  fr: station de ski, domaine skiable, piste de ski, ski
-  it: pista da sci, comprensorio sciistico, sci
-  nl: skigebied, skipiste, skiën
-  pl: stok narciarski, ośrodek narciarski, narciarstwo, narty
-  see: winter sports
+  de: Skigebiet
+  en: ski resort
+  es: estación de esquí
+  fr: station de ski, domaine skiable
+  it: comprensorio sciistico
+  nl: skigebied
+  pl: ośrodek narciarski
+  see: winter sports, ski slope
+
+ski slope:
+  de: Skipiste
+  en: ski slope
+  es: pista de esquí
+  fr: piste de ski
+  it: pista da sci
+  nl: skipiste
+  pl: stok narciarski
+  see: ski resort
 
 ski lift:
-  de: Skilift, Sessellift
+  de: Skilift
   en: ski lift
-  es: telesilla, remonte
-  fr: remontées mécaniques, télésiège
-  it: impianti di risalita, seggiovia
+  es: remonte
+  fr: remontées mécaniques
+  it: impianti di risalita
   nl: skilift
   pl: wyciąg narciarski
-  see: winter sports
+  see: winter sports, chairlift
+
+chairlift:
+  de: Sessellift
+  en: chairlift
+  es: telesilla
+  fr: télésiège
+  it: seggiovia
+  nl: stoeltjeslift
+  pl: wyciąg krzesełkowy
+  see: ski lift
 
 football pitch:
   de: Fußballplatz, Fußballplätze, Fußballfeld
@@ -2182,14 +2549,32 @@ swimming lessons:
   see: swimming pool
 
 beach club:
-  de: Strandbad, Strandkonzession
+  de: Strandbad
   en: beach club
-  es: chiringuito, concesiones de playa
+  es: club de playa
+  fr: club de plage
+  it: stabilimento balneare
+  nl: strandclub
+  see: bathing place, beach concession, beach bar, state land
+
+beach concession:
+  de: Strandkonzession
+  en: beach concession
+  es: concesiones de playa
   fr: concession de plage
-  it: stabilimento balneare, concessioni demaniali marittime, concessioni balneari, demanio marittimo
+  it: concessioni demaniali marittime, concessioni balneari
+  nl: strandconcessie
+  see: beach club
+
+beach bar:
+  de: Strandbar
+  en: beach bar
+  es: chiringuito
+  fr: bar de plage
+  it: bar sulla spiaggia
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
-  see: bathing place
+  see: beach club
 
 blue flag:
   de: Blaue Flagge
@@ -2260,18 +2645,29 @@ sports licence:
   see: club members
 
 sports funding:
-  de: Sportförderung, Sportgutschein, Sportgutscheine
+  de: Sportförderung
   en: sports funding
   es: ayudas al deporte, subvenciones deportivas
   fr: subventions sportives
-  it: contributi allo sport, voucher sport, dote sport
+  it: contributi allo sport
   nl: sportsubsidie
   pl: dotacje na sport
+  see: sports voucher
+
+sports voucher:
+  de: Sportgutschein, Sportgutscheine
+  en: sports voucher
+  es: bono deporte
+  fr: coupon sport
+  it: voucher sport, dote sport
+  nl: sportcheque
+  pl: bon sportowy
+  see: sports funding
 
 sports courses:
   de: Sportkurse, Sportangebot
   en: sports courses
-  es: actividades deportivas, escuelas deportivas
+  es: actividades deportivas
   fr: activités sportives
   it: corsi sportivi
   nl: sportaanbod, sportlessen
@@ -2355,13 +2751,13 @@ membership fee:
   pl: składka członkowska
 
 youth organisation:
-  de: Jugendorganisation
+  de: Jugendorganisation, Jugendverband
   en: youth organisation
-  es: asociación juvenil
+  es: asociación juvenil, asociaciones juveniles
   fr: association de jeunesse, mouvement de jeunesse
   it: associazione giovanile
-  nl: jeugdvereniging
-  pl: organizacja młodzieżowa
+  nl: jeugdvereniging, jeugdbeweging
+  pl: organizacja młodzieżowa, organizacje młodzieżowe
   see: youth work
 
 playground swing:
@@ -2424,14 +2820,21 @@ water playground:
   see: playground
 
 adventure playground:
-  de: Abenteuerspielplatz, Naturspielplatz, Spielwald, Spielwälder
+  de: Abenteuerspielplatz
   en: adventure playground
   es: parque de aventuras
   fr: terrain d'aventure
   it: parco giochi avventura
+  nl: avonturenspeeltuin
+  see: playground, nature playground
+
+nature playground:
+  de: Naturspielplatz, Spielwald, Spielwälder
+  en: nature playground
+  fr: aire de jeux naturelle
   nl: natuurspeeltuin, speelbos, speelbossen
   pl: naturalny plac zabaw
-  see: playground
+  see: adventure playground
 
 indoor playground:
   de: Indoorspielplatz
@@ -2493,13 +2896,13 @@ casino:
 
 betting:
   de: Sportwetten
-  en: betting, bookmaker
-  es: apuestas, casas de apuestas
+  en: betting
+  es: apuestas
   fr: paris sportifs
   it: scommesse
   nl: weddenschap
-  pl: zakłady bukmacherskie, bukmacher
-  see: gambling
+  pl: zakłady bukmacherskie
+  see: gambling, betting shop
 
 aquarium:
   de: Aquarium
@@ -2576,7 +2979,7 @@ tour guide:
   en: tour guide
   es: guía turístico, guías de turismo
   fr: guide-conférencier, guide touristique
-  it: guida turistica, accompagnatore turistico
+  it: guida turistica
   nl: stadsgids, toeristische gids
   pl: przewodnik turystyczny
   see: guided tour
@@ -2586,19 +2989,27 @@ tourist accommodation:
   en: tourist accommodation
   es: alojamiento turístico, alojamientos
   fr: hébergement touristique
-  it: strutture ricettive, esercizi ricettivi, ricettività, extralberghiere, extralberghieri, capacità ricettiva
+  it: strutture ricettive, esercizi ricettivi, ricettività
   nl: logies, logiesaccommodatie, toeristische accommodatie
   pl: obiekty noclegowe, baza noclegowa, nocleg
-  see: hotel, guest house
+  see: hotel, guest house, non-hotel accommodation, hotel beds
+
+non-hotel accommodation:
+  de: Parahotellerie
+  en: non-hotel accommodation
+  es: alojamientos extrahoteleros
+  it: extralberghiere, extralberghieri, extra alberghiere
+  see: tourist accommodation
 
 rural tourism:
   de: Landtourismus
   en: rural tourism
-  es: turismo rural, casa rural
+  es: turismo rural
   fr: tourisme rural
   it: turismo rurale
   nl: ?plattelandstoerisme
   pl: turystyka wiejska
+  see: holiday home
 
 hotel occupancy:
   de: Bettenauslastung, Hotelauslastung
@@ -2719,23 +3130,44 @@ active tourism:
   see: tourism
 
 overtourism:
-  de: Massentourismus
-  en: overtourism, mass tourism
+  de: Übertourismus
+  en: overtourism
   es: masificación turística
   fr: surtourisme
+  it: sovraffollamento turistico
+  nl: overtoerisme
+  pl: nadmierna turystyka
+  see: mass tourism
+
+mass tourism:
+  de: Massentourismus
+  en: mass tourism
+  es: turismo de masas
+  fr: tourisme de masse
   it: turismo di massa
   nl: massatoerisme
   pl: turystyka masowa
+  see: overtourism
 
 tourism promotion:
-  de: Tourismusmarketing, Tourismusförderung, Stadtmarketing
+  de: Tourismusmarketing, Tourismusförderung
   en: tourism promotion
   es: promoción turística
   fr: promotion touristique
   it: promozione turistica
-  nl: citymarketing, toeristische promotie
+  nl: toeristische promotie
   pl: promocja turystyki
-  see: tourism
+  see: tourism, city marketing
+
+city marketing:
+  de: Stadtmarketing
+  en: city marketing
+  es: marketing urbano
+  fr: marketing territorial
+  it: marketing territoriale
+  nl: citymarketing
+  pl: marketing miejski
+  see: tourism promotion
 
 amateur:
   de: Amateur
@@ -2831,7 +3263,7 @@ front garden:
   es: jardín delantero
   fr: jardin de devant
   it: giardino anteriore
-  nl: voortuin, geveltuin
+  nl: voortuin
   pl: przedogródek
   see: garden
 
@@ -2902,13 +3334,24 @@ timber building:
   pl: budownictwo drewniane, architektura drewniana
 
 passive house:
-  de: Passivhaus, Niedrigenergiehaus
+  de: Passivhaus
   en: passive house
   es: casa pasiva
   fr: maison passive
   it: casa passiva
   nl: passiefhuis
   pl: dom pasywny
+  see: low-energy house
+
+low-energy house:
+  de: Niedrigenergiehaus
+  en: low-energy house
+  es: casa de bajo consumo
+  fr: maison basse consommation
+  it: casa a basso consumo
+  nl: lage-energiewoning
+  pl: dom energooszczędny
+  see: passive house
 
 tiny house:
   de: Minihaus, Tiny House
@@ -2920,7 +3363,7 @@ tiny house:
   pl: mikrodom
 
 self-build:
-  de: Selbstbau, Baugemeinschaft
+  de: Selbstbau
   en: self-build
   es: autoconstrucción
   fr: autoconstruction
@@ -2929,13 +3372,23 @@ self-build:
   pl: budownictwo indywidualne
 
 building extension:
-  de: Gebäudeerweiterung, Aufstockung
+  de: Gebäudeerweiterung
   en: building extension
   es: ampliación de edificio
-  fr: surélévation
+  fr: extension de bâtiment
   it: ampliamento edilizio
   nl: bijbouwen
-  pl: rozbudowa budynku, nadbudowa
+  pl: rozbudowa budynku
+  see: upward extension
+
+upward extension:
+  de: Aufstockung
+  en: upward extension
+  fr: surélévation
+  it: sopraelevazione
+  nl: optoppen
+  pl: nadbudowa
+  see: building extension
 
 industrial building:
   de: Industriegebäude, Industriebau
@@ -2997,7 +3450,7 @@ building register:
   see: building footprint
 
 housing census:
-  de: Wohnungszählung, Gebäudezählung
+  de: Wohnungszählung
   en: housing census
   es: censo de viviendas
   fr: recensement des logements
@@ -3103,23 +3556,24 @@ commercial property:
   see: commercial premises
 
 land sale:
-  de: Grundstücksverkäufe
+  de: Grundstücksverkäufe, Grundstücksverkauf
   en: land sale
   es: venta de suelo, venta de parcelas
   fr: vente de terrains
   it: vendita terreni
   nl: gronduitgifte, grondverkoop
   pl: sprzedaż gruntów, sprzedaż działek
-  see: property sales
+  see: property sales, property auction
 
 state land:
   de: Staatsland
   en: state land
   es: ?dominio público
   fr: domaine public
-  it: demanio, demaniale
+  it: demanio, demaniale, demanio marittimo
   nl: staatsgrond
   pl: grunty Skarbu Państwa
+  see: beach club
 
 usufruct:
   de: Nießbrauch
@@ -3519,13 +3973,24 @@ diary:
   pl: pamiętnik
 
 legend:
-  de: Mythos, ?Sagen
-  en: legend, myth
-  es: ?leyenda, mito
-  fr: ?légende, mythe
-  it: ?leggenda, mito
-  nl: volksverhaal, mythe
-  pl: mit, podania ludowe
+  de: ?Sagen
+  en: legend
+  es: ?leyenda
+  fr: ?légende
+  it: ?leggenda
+  nl: volksverhaal
+  pl: podania ludowe
+  see: myth
+
+myth:
+  de: Mythos
+  en: myth
+  es: mito
+  fr: mythe
+  it: mito
+  nl: mythe
+  pl: mit
+  see: legend
 
 proverb:
   de: Sprichwort
@@ -3589,10 +4054,11 @@ decorative arts:
   de: Kunstgewerbe
   en: decorative arts
   es: artes decorativas
-  fr: métiers d'art, arts décoratifs
-  it: artigianato artistico
+  fr: arts décoratifs
+  it: arti decorative
   nl: toegepaste kunst
-  pl: rękodzieło, rzemiosło artystyczne
+  pl: sztuka użytkowa
+  see: handicrafts
 
 lacemaking:
   de: Klöppeln
@@ -3641,14 +4107,24 @@ museum night:
   pl: noc muzeów
 
 science museum:
-  de: Technikmuseum, Wissenschaftsmuseum
+  de: Wissenschaftsmuseum
   en: science museum
   es: museo de la ciencia
   fr: musée des sciences
   it: museo della scienza
   nl: wetenschapsmuseum
-  pl: centrum nauki, muzeum techniki
-  see: museum
+  pl: centrum nauki
+  see: museum, technology museum
+
+technology museum:
+  de: Technikmuseum
+  en: technology museum
+  es: museo de la técnica
+  fr: musée des techniques
+  it: museo della tecnica
+  nl: techniekmuseum
+  pl: muzeum techniki
+  see: science museum
 
 archaeological museum:
   de: archäologisches Museum
@@ -3716,13 +4192,22 @@ cultural policy:
   see: culture
 
 amateur arts:
-  de: Laienkunst, Amateurtheater
+  de: Laienkunst
   en: amateur arts
-  es: teatro aficionado
   fr: pratiques amateurs
-  it: teatro amatoriale
   nl: amateurkunst
   pl: amatorski ruch artystyczny
+  see: amateur theatre
+
+amateur theatre:
+  de: Amateurtheater
+  en: amateur theatre
+  es: teatro aficionado
+  fr: théâtre amateur
+  it: teatro amatoriale
+  nl: amateurtoneel
+  pl: teatr amatorski
+  see: amateur arts
 
 opera house:
   de: Opernhaus
@@ -3948,13 +4433,24 @@ nativity scene:
   pl: szopka bożonarodzeniowa
 
 Santa Claus:
-  de: Weihnachtsmann, Nikolaus
+  de: Weihnachtsmann
   en: Santa Claus
   es: Papá Noel
   fr: père Noël
   it: Babbo Natale
-  nl: Sinterklaas, kerstman
+  nl: kerstman
   pl: Święty Mikołaj
+  see: Saint Nicholas
+
+Saint Nicholas:
+  de: Nikolaus
+  en: Saint Nicholas
+  es: San Nicolás
+  fr: Saint-Nicolas
+  it: San Nicola
+  nl: Sinterklaas
+  pl: mikołajki
+  see: Santa Claus
 
 harvest festival:
   de: Erntedankfest, Erntefest
@@ -3977,13 +4473,24 @@ wine festival:
   see: festival
 
 historical reenactment:
-  de: Mittelaltermarkt
+  de: Reenactment
   en: historical reenactment
   es: recreación histórica
   fr: reconstitution historique
   it: rievocazione storica
   nl: historische stoet
   pl: rekonstrukcja historyczna
+  see: medieval market
+
+medieval market:
+  de: Mittelaltermarkt
+  en: medieval market
+  es: mercado medieval
+  fr: marché médiéval
+  it: mercato medievale
+  nl: middeleeuwse markt
+  pl: jarmark średniowieczny
+  see: historical reenactment
 
 first communion:
   de: Erstkommunion
@@ -4043,7 +4550,7 @@ darts:
 pelota:
   de: Pelota
   en: pelota
-  es: frontón, pelota vasca
+  es: pelota vasca
   fr: pelote basque
   it: pelota basca
   nl: pelota
@@ -4059,7 +4566,7 @@ parkour:
   pl: parkour
 
 BMX:
-  de: BMX, Dirtpark
+  de: BMX
   en: BMX
   es: BMX
   fr: BMX
@@ -4137,16 +4644,26 @@ canyoning:
   pl: kanioning
 
 rafting:
-  de: Rafting, Wildwasser
+  de: Rafting
   en: rafting
-  es: rafting, aguas bravas
-  fr: rafting, eaux vives
+  es: rafting
+  fr: rafting
   it: rafting
   nl: raften
   pl: rafting
+  see: whitewater
+
+whitewater:
+  de: Wildwasser
+  en: whitewater
+  es: aguas bravas
+  fr: eaux vives
+  it: acque bianche
+  nl: wildwater
+  see: rafting
 
 climbing wall:
-  de: Kletterwand, Kletterhalle, Boulderhalle
+  de: Kletterwand, Kletterhalle
   en: climbing wall
   es: rocódromo
   fr: mur d'escalade
@@ -4462,9 +4979,20 @@ health tourism:
   en: health tourism
   es: turismo de salud
   fr: tourisme de santé
-  it: turismo termale
+  it: turismo della salute
   nl: gezondheidstoerisme
   pl: turystyka zdrowotna
+  see: spa tourism
+
+spa tourism:
+  de: Kurtourismus
+  en: spa tourism
+  es: turismo termal
+  fr: thermalisme
+  it: turismo termale
+  nl: kuurtoerisme
+  pl: turystyka uzdrowiskowa
+  see: health tourism
 
 food tourism:
   de: kulinarischer Tourismus
@@ -4534,17 +5062,27 @@ building amnesty:
   see: illegal building
 
 hall hire:
-  de: Saalvermietung, Raumvermietung, Gemeindesaal, Gemeindesäle, Saal mieten, Räume mieten
+  de: Saalvermietung, Raumvermietung, Saal mieten, Räume mieten
   en: hall hire, room hire
   es: cesión de locales, cesión de espacios, alquiler de salas
-  fr: location de salles, salle municipale
-  it: sale civiche, sale comunali, concessione sale, affitto sale
+  fr: location de salles
+  it: concessione sale, affitto sale
   nl: zaalverhuur, zalenverhuur, zaal huren, zaalhuur
   pl: wynajem sal, wynajem sali
-  see: meeting room, party venue
+  see: meeting room, party venue, municipal hall
+
+municipal hall:
+  de: Gemeindesaal, Gemeindesäle
+  en: municipal hall
+  es: sala municipal
+  fr: salle municipale
+  it: sale civiche, sale comunali
+  nl: gemeentezaal
+  pl: sala gminna
+  see: hall hire
 
 minor building works:
-  de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben
+  de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben, Bauanzeige, Bauanzeigen
   en: minor building works
   es: obra menor, obras menores
   fr: déclaration préalable de travaux
@@ -4564,14 +5102,24 @@ renovation grant:
   see: renovation, housing subsidy
 
 rent paid:
-  de: Mietausgaben, angemietete, Anmietungen, Mietaufwand, gezahlte Mieten
-  en: rent paid, leased premises
-  es: inmuebles arrendados, gastos de alquiler, alquileres pagados
+  de: Mietausgaben, Mietaufwand, gezahlte Mieten
+  en: rent paid
+  es: gastos de alquiler, alquileres pagados
   fr: loyers versés
-  it: fitti passivi, locazioni passive, canoni passivi, canoni versati, canoni di locazione
-  nl: huuruitgaven, gehuurde panden
+  it: fitti passivi, locazioni passive, canoni passivi, canoni versati
+  nl: huuruitgaven
   pl: wydatki na najem, czynsze płacone
-  see: rent
+  see: rent, leased premises
+
+leased premises:
+  de: angemietete, Anmietungen
+  en: leased premises
+  es: inmuebles arrendados
+  fr: locaux pris en location
+  it: immobili in locazione
+  nl: gehuurde panden
+  pl: wynajmowane lokale
+  see: rent paid
 
 origin of tourists:
   de: Herkunft Touristen, Herkunft der Gäste, Gästeherkunft
@@ -4588,20 +5136,30 @@ sports facility booking:
   en: court booking, sports facility booking
   es: reservas de pistas, reserva de instalaciones deportivas
   fr: réservation des équipements sportifs
-  it: prenotazione impianti sportivi, utilizzo impianti sportivi, assegnazione palestre
+  it: prenotazione impianti sportivi, utilizzo impianti sportivi
   nl: bezetting sporthallen, verhuur sportaccommodaties
   pl: rezerwacja boisk
   see: sports facility
 
 heritage register:
-  de: Denkmalliste, Denkmalverzeichnis, denkmalgeschützte Gebäude
-  en: heritage register, listed buildings
-  es: edificios protegidos, edificios catalogados, catálogo de edificios, bienes catalogados
+  de: Denkmalliste, Denkmalverzeichnis
+  en: heritage register
+  es: catálogo de edificios
+  fr: liste des monuments historiques
+  it: elenco dei beni vincolati
+  nl: monumentenlijst
+  pl: rejestr zabytków, ewidencja zabytków
+  see: monument, historic house, listed buildings
+
+listed buildings:
+  de: denkmalgeschützte Gebäude
+  en: listed buildings
+  es: edificios protegidos, edificios catalogados, bienes catalogados
   fr: monuments classés, immeubles protégés
-  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni architettonici, beni tutelati
-  nl: monumentenlijst, monumenten, rijksmonument, onroerend erfgoed
-  pl: rejestr zabytków, ewidencja zabytków, obiekty zabytkowe, zabytków
-  see: monument, historic house
+  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni tutelati
+  nl: rijksmonument
+  pl: obiekty zabytkowe
+  see: heritage register
 
 grave:
   de: Gräber, Grabstätte, Grabstätten
@@ -4609,16 +5167,35 @@ grave:
   es: tumbas, sepulturas
   fr: tombes, sépultures
   it: tombe, sepolture, loculi
-  nl: grafconcessie, begraafplaats graven
+  nl: begraafplaats graven
   pl: groby, grobów
-  see: cemetery
+  see: cemetery, burial plot concession
+
+burial plot concession:
+  de: Grabnutzungsrecht
+  en: burial plot concession
+  es: concesión funeraria
+  fr: concession funéraire
+  it: concessione cimiteriale
+  nl: grafconcessie
+  see: grave
 
 basketball court:
-  de: Basketballplatz, Basketballplätze, Basketballkorb, Basketballkörbe
+  de: Basketballplatz, Basketballplätze
   en: basketball court
-  es: cancha de baloncesto, pistas de baloncesto, canastas
+  es: cancha de baloncesto, pistas de baloncesto
   fr: terrain de basket
-  it: campo da basket, campi da basket, pallacanestro
-  nl: basketbalveld, basketbalplein, basketbal
+  it: campo da basket, campi da basket
+  nl: basketbalveld, basketbalplein
   pl: boisko do koszykówki, boiska do koszykówki
-  see: sports ground
+  see: sports ground, basketball hoop
+
+basketball hoop:
+  de: Basketballkorb, Basketballkörbe
+  en: basketball hoop
+  es: canastas
+  fr: panier de basket
+  it: canestro
+  nl: basketbalring
+  pl: kosz do koszykówki
+  see: basketball court

@@ -3,7 +3,7 @@
 university admission:
   de: Hochschulzulassung, Studienzulassung, Zulassung zum Studium, Hochschulzugang, zugelassene Studenten, Studienplatzvergabe
   en: university admission, admitted students
-  es: admisión universitaria, acceso a la universidad, estudiantes admitidos, admisión a grado, solicitudes de admisión, preinscripción universitaria
+  es: admisión universitaria, acceso a la universidad, estudiantes admitidos, admisión a grado
   fr: admission à l'université
   it: ammissione all'università, studenti ammessi, ammissione ai corsi
   nl: toelating hoger onderwijs, toegelaten studenten
@@ -11,14 +11,22 @@ university admission:
   see: university applicants, first-year student
 
 entry route:
-  de: Hochschulzugangsberechtigung, Hochschulreife, Zugangsweg
-  en: entry route, entry qualification
-  es: vía de acceso, forma de acceso, forma de admisión, estudios de acceso
+  de: Zugangsweg
+  en: entry route
+  es: vía de acceso, forma de acceso, forma de admisión
   fr: voie d'accès
+  it: modalità di accesso
+  pl: tryb przyjęcia
+  see: first-year student, university admission, entry qualification
+
+entry qualification:
+  de: Hochschulzugangsberechtigung, Hochschulreife
+  en: entry qualification
+  es: estudios de acceso
+  fr: diplôme d'accès
   it: titolo di accesso, diploma di provenienza, tipo di diploma
   nl: vooropleiding
-  pl: tryb przyjęcia
-  see: first-year student, university admission
+  see: entry route
 
 restricted admission:
   de: Zulassungsbeschränkung, zulassungsbeschränkt
@@ -53,12 +61,19 @@ leave from studies:
 standard period of study:
   de: Regelstudienzeit
   en: standard period of study
-  es: duración teórica, tasa de idoneidad
+  es: duración teórica
   fr: durée théorique des études
-  it: durata normale, laureati in corso, studenti regolari
+  it: durata normale
   nl: nominale studieduur, modeltraject
   pl: nominalny czas studiów
-  see: length of studies, graduation rate
+  see: length of studies, graduation rate, on-time graduates
+
+on-time graduates:
+  de: Absolventen in Regelstudienzeit
+  en: on-time graduates
+  es: tasa de idoneidad
+  it: laureati in corso
+  see: standard period of study
 
 credits earned:
   de: erworbene Leistungspunkte, bestandene Prüfungen
@@ -181,7 +196,7 @@ assistant professor:
   see: academic staff
 
 non-academic staff:
-  de: nichtwissenschaftliches Personal, Hochschulverwaltung
+  de: nichtwissenschaftliches Personal
   en: non-academic staff, non-teaching staff
   es: personal no docente
   fr: personnel non enseignant, BIATSS
@@ -213,12 +228,12 @@ teaching merit:
 doctorates awarded:
   de: Promotionen, Promovierte, abgeschlossene Promotionen, Doktortitel
   en: doctorates awarded
-  es: tesis leídas, tesis defendidas, tesis doctorales, doctores, egresados doctorado
+  es: tesis leídas, tesis defendidas, doctores, egresados doctorado
   fr: doctorats délivrés
-  it: dottorati conseguiti, tesi di dottorato
-  nl: doctoraten, gepromoveerden, proefschriften
+  it: dottorati conseguiti, dottori di ricerca
+  nl: doctoraten, gepromoveerden
   pl: obronione doktoraty, stopień doktora, doktorzy
-  see: doctorate, thesis
+  see: doctorate, thesis, doctoral thesis
 
 affiliated college:
   de: An-Institut
@@ -242,9 +257,9 @@ endowed chair:
 student origin:
   de: Herkunft der Studierenden, Herkunft Studenten, Studierende Herkunft
   en: student origin
-  es: procedencia estudiantes, procedencia alumnado, residencia familiar, lugar de procedencia
+  es: procedencia estudiantes, procedencia alumnado, residencia familiar
   fr: origine des étudiants
-  it: provenienza studenti, provenienza geografica, residenza studenti, iscritti per residenza, fuori sede
+  it: provenienza studenti, residenza studenti, iscritti per residenza
   nl: herkomst studenten, woonplaats studenten
   pl: pochodzenie studentów
   see: international student, enrolment
@@ -260,14 +275,24 @@ domestic student exchange:
   see: student exchange
 
 room use:
-  de: Raumbelegung, Raumauslastung, Hörsaalbelegung, Raumbuchung
-  en: room occupancy, room booking
-  es: ocupación de aulas, reserva de aulas, reserva de espacios, ocupación de espacios
+  de: Raumbelegung, Raumauslastung, Hörsaalbelegung
+  en: room occupancy
+  es: ocupación de aulas, ocupación de espacios
   fr: occupation des salles
-  it: occupazione aule, prenotazione aule
-  nl: zaalbezetting, lokaalbezetting, zaalreservering
-  pl: obłożenie sal, rezerwacja sal
-  see: classroom
+  it: occupazione aule
+  nl: zaalbezetting, lokaalbezetting
+  pl: obłożenie sal
+  see: classroom, room booking
+
+room booking:
+  de: Raumbuchung
+  en: room booking
+  es: reserva de aulas, reserva de espacios
+  fr: réservation de salles
+  it: prenotazione aule
+  nl: zaalreservering
+  pl: rezerwacja sal
+  see: room use
 
 university budget:
   de: Hochschulhaushalt, Universitätshaushalt, Unihaushalt, Hochschulausgaben
@@ -360,7 +385,7 @@ newcomer class:
   see: foreign pupils
 
 school counselling:
-  de: Schulberatung, schulpsychologischer Dienst
+  de: Schulberatung
   en: school counselling
   es: orientación educativa, equipos de orientación
   fr: orientation scolaire
@@ -370,12 +395,11 @@ school counselling:
   see: school psychologist
 
 community school:
-  de: Stadtteilschule
   en: community school
   es: escuela comunitaria
   fr: école communautaire
   it: scuole aperte
-  nl: brede school, brede scholen, kindcentrum
+  nl: brede school, brede scholen
   pl: szkoła środowiskowa
 
 higher vocational education:
@@ -391,22 +415,42 @@ higher vocational education:
 medical students:
   de: Medizinstudenten, Medizinstudierende
   en: medical students
-  es: estudiantes de medicina, grado en medicina
+  es: estudiantes de medicina
   fr: étudiants en médecine
-  it: studenti di medicina, medicina e chirurgia
+  it: studenti di medicina
   nl: geneeskundestudenten, studenten geneeskunde
-  pl: studenci medycyny, kierunek lekarski
-  see: medical education
+  pl: studenci medycyny
+  see: medical education, medical degree
+
+medical degree:
+  de: Studiengang Medizin
+  en: medical degree
+  es: grado en medicina
+  fr: cursus de médecine
+  it: medicina e chirurgia
+  nl: opleiding geneeskunde
+  pl: kierunek lekarski
+  see: medical students
 
 electronic resources:
-  de: elektronische Ressourcen, E-Medien, E-Journals
+  de: elektronische Ressourcen, E-Medien
   en: electronic resources
-  es: recursos electrónicos, revistas electrónicas
+  es: recursos electrónicos
   fr: ressources électroniques
-  it: risorse elettroniche, periodici elettronici
+  it: risorse elettroniche
   nl: elektronische bronnen
   pl: zasoby elektroniczne
-  see: e-book, library holdings
+  see: e-book, library holdings, electronic journals
+
+electronic journals:
+  de: E-Journals
+  en: electronic journals
+  es: revistas electrónicas
+  fr: revues électroniques
+  it: periodici elettronici
+  nl: elektronische tijdschriften
+  pl: czasopisma elektroniczne
+  see: electronic resources
 
 research institute:
   de: Forschungsinstitut, Forschungszentrum, Forschungseinrichtung
@@ -414,7 +458,7 @@ research institute:
   es: instituto de investigación, centro de investigación, institutos universitarios
   fr: institut de recherche
   it: istituto di ricerca, centro di ricerca, enti di ricerca
-  nl: onderzoeksinstituut, onderzoekscentrum, kennisinstelling
+  nl: onderzoeksinstituut, onderzoekscentrum
   pl: instytut badawczy, instytuty naukowe, ośrodek badawczy
   see: research group
 
@@ -448,34 +492,72 @@ guest auditor:
   pl: wolny słuchacz
 
 student services:
-  de: Studentenwerk, Studierendenwerk, Studierendensekretariat
+  de: Studentenwerk, Studierendenwerk
   en: student services
   es: servicios al estudiante, atención al estudiante
   fr: CROUS
-  it: servizi agli studenti, segreteria studenti
+  it: servizi agli studenti
   nl: studentenvoorzieningen
   pl: obsługa studentów
-  see: student housing, university canteen
+  see: student housing, university canteen, student office
+
+student office:
+  de: Studierendensekretariat
+  en: student office
+  es: secretaría de estudiantes
+  fr: service de scolarité
+  it: segreteria studenti
+  nl: studentenadministratie
+  see: student services
 
 university election:
   de: Hochschulwahlen, Gremienwahlen
   en: university election
-  es: elecciones universitarias, elecciones a rector
+  es: elecciones universitarias
   fr: élections universitaires
+  it: elezioni universitarie
+  nl: universitaire verkiezingen
+  pl: wybory uczelniane
+  see: student union, student election, rector election
+
+student election:
+  de: Studierendenwahlen
+  en: student election
+  es: elecciones estudiantiles
+  fr: élections étudiantes
   it: elezioni studentesche
   nl: studentenverkiezingen
+  pl: wybory studenckie
+  see: university election
+
+rector election:
+  de: Rektorwahl
+  en: rector election
+  es: elecciones a rector
+  it: elezione del rettore
+  nl: rectorverkiezing
   pl: wybory rektora
-  see: student union
+  see: university election
 
 mobility grant:
-  de: Auslandsstipendium, Erasmusstipendium, Mobilitätsstipendium
+  de: Auslandsstipendium, Mobilitätsstipendium
   en: mobility grant
-  es: becas de movilidad, ayudas de movilidad, becas Erasmus
+  es: becas de movilidad, ayudas de movilidad
   fr: bourse de mobilité
-  it: borse di mobilità, borse Erasmus
-  nl: Erasmusbeurs, mobiliteitsbeurs
-  pl: stypendium Erasmus, stypendia zagraniczne
-  see: student exchange, scholarship
+  it: borse di mobilità
+  nl: mobiliteitsbeurs
+  pl: stypendia zagraniczne
+  see: student exchange, scholarship, Erasmus grant
+
+Erasmus grant:
+  de: Erasmusstipendium
+  en: Erasmus grant
+  es: becas Erasmus
+  fr: bourse Erasmus
+  it: borse Erasmus
+  nl: Erasmusbeurs
+  pl: stypendium Erasmus
+  see: mobility grant
 
 internship abroad:
   de: Auslandspraktikum, Auslandspraktika
