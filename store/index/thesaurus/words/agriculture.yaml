@@ -167,7 +167,7 @@ agricultural parcel:
   cs: zemědělský pozemek, půdní blok, LPIS
   da: markblok
   de: Feldblock
-  el: αγροτεμάχιο
+  el: αγροτεμάχιο, αγροτεμάχια
   en: agricultural parcel, field parcel, LPIS
   es: parcela agrícola, SIGPAC, recinto SIGPAC
   et: põllumassiiv
@@ -336,7 +336,7 @@ cereals:
   fi: vilja, viljan viljely
   fr: céréales, ?grains
   ga: gránach, arbhar, grán
-  hr: žitarice
+  hr: žitarice, žito
   hu: gabona
   it: cereali
   lt: javai, grūdai
@@ -920,7 +920,7 @@ greenhouse:
 
 harvest:
   bg: реколта, жътва
-  cs: sklizeň, žně, sklízet, sklizně
+  cs: sklizeň, žně, sklízet, sklizně, úroda
   da: høst
   de: Ernte
   el: συγκομιδή, σοδειά
@@ -1001,7 +1001,7 @@ plant variety:
 
 plant breeding:
   bg: селекция на растенията
-  cs: šlechtění rostlin
+  cs: šlechtění rostlin, šlechtění
   da: planteforædling
   de: Pflanzenzüchtung
   el: βελτίωση φυτών
@@ -1013,7 +1013,7 @@ plant breeding:
   ga: pórú plandaí
   hr: oplemenjivanje bilja
   hu: növénynemesítés
-  it: miglioramento genetico vegetale
+  it: miglioramento genetico vegetale, miglioramento genetico
   lt: augalų selekcija
   lv: augu selekcija
   mt: tnissil tal-pjanti
@@ -2362,7 +2362,7 @@ grain prices:
   fr: cours des céréales, prix des céréales
   ga: praghsanna gráin
   hr: cijene žitarica
-  hu: gabonaárak
+  hu: gabonaárak, búzaár
   it: quotazioni cereali, prezzo dei cereali
   lt: grūdų kainos
   lv: graudu cenas
@@ -2890,7 +2890,7 @@ rural development:
   see: rural area, agricultural subsidies, local action group, village renewal
 
 rural area:
-  bg: селски райони, селски
+  bg: селски райони, селски, селски район
   cs: venkov, venkovský
   da: landdistrikter, på landet
   de: ländlicher Raum, ländliche Gebiete
@@ -3429,7 +3429,7 @@ nuts:
   sv: nötter
   see: fruit, almond, walnut, hazelnut
 
-spices and herbs:
+spices:
   bg: подправки
   cs: koření
   da: krydderier
@@ -3481,7 +3481,7 @@ herbs:
   sk: bylinky, bylina
   sl: zelišča
   sv: örter
-  see: spices and herbs, medicinal plant, plant
+  see: spices, medicinal plant, plant
 
 fibre crops:
   bg: влакнодайни култури

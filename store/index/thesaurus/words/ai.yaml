@@ -3594,12 +3594,12 @@ video:
 audio:
   bg: звук, аудио, звукозапис, аудиозапис, запис на звук
   cs: zvuk, zvuková nahrávka, audio, nahrávka, zvukový záznam, zvukových nahrávek, nahrávek
-  da: lyd, lydoptagelse, lydfil, lydklip, optagelse af lyd
+  da: lyd, lydoptagelse, lydklip, optagelse af lyd
   de: Audio, Tonaufnahme, Klang, Tonaufzeichnung, ?Ton
-  el: ήχος, ηχογράφηση, αρχείο ήχου, ηχητικό, μαγνητοφώνηση
+  el: ήχος, ηχογράφηση, ηχητικό, μαγνητοφώνηση
   en: audio, sound, sound recording, voice recording, ?recording
   es: audio, sonido, grabación de voz, grabación de audio, sonoro
-  et: heli, helisalvestis, audio, audiofail, salvestis, helisalvestised, audiofaili
+  et: heli, helisalvestis, audio, salvestis, helisalvestised
   fi: ääni, äänite, äänitallenne, äänitys, äänet, äänitallenteen, äänityksen
   fr: audio, ?son, enregistrement sonore, enregistrement audio
   ga: fuaim, fuaimthaifeadadh, closábhar, taifeadadh fuaime
@@ -3615,7 +3615,7 @@ audio:
   ro: audio, sunet, înregistrare audio
   sk: zvuk, zvuková nahrávka, audio, nahrávka, zvukový záznam, zvukových nahrávok, nahrávok
   sl: zvok, zvočni posnetek, avdio, avdio posnetek, snemanje zvoka, audio
-  sv: ljud, ljudinspelning, ljudfil, ljudupptagning, inspelning
+  sv: ljud, ljudinspelning, ljudupptagning, inspelning
   see: speech recognition, video
 
 coding assistant:
@@ -3919,24 +3919,24 @@ Jupyter:
   bg: Jupyter
   cs: Jupyter
   da: Jupyter
-  de: Jupyter
+  de: Jupyter, Jupyter Notebook
   el: Jupyter
-  en: Jupyter
+  en: Jupyter, Jupyter notebook
   es: Jupyter
   et: Jupyter
   fi: Jupyter
-  fr: Jupyter
+  fr: Jupyter, notebook Jupyter
   ga: Jupyter
   hr: Jupyter
   hu: Jupyter
-  it: Jupyter
+  it: Jupyter, notebook Jupyter
   lt: Jupyter
   lv: Jupyter
   mt: Jupyter
   nl: Jupyter
   pl: Jupyter
-  pt: Jupyter
-  ro: Jupyter
+  pt: Jupyter, notebook Jupyter
+  ro: Jupyter, notebook Jupyter
   sk: Jupyter
   sl: Jupyter
   sv: Jupyter

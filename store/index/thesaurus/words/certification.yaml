@@ -1351,15 +1351,15 @@ European provider:
   see: digital sovereignty, cloud provider, European alternative, data storage in the EU
 
 European alternative:
-  bg: алтернатива от Европа
+  bg: европейска алтернатива
   cs: evropská alternativa
   da: europæisk alternativ
-  de: Alternative aus Europa
+  de: europäische Alternative
   el: ευρωπαϊκή εναλλακτική
   en: European alternative
   es: alternativa europea
   et: Euroopa alternatiiv
-  fi: vaihtoehto Euroopasta
+  fi: eurooppalainen vaihtoehto
   fr: alternative européenne, alternative aux GAFAM
   ga: rogha Eorpach
   hr: europska alternativa
@@ -1923,7 +1923,7 @@ FAIR data:
   da: FAIR-principper, FAIR-data
   de: FAIR-Prinzipien, FAIR-Daten
   el: αρχές FAIR, δεδομένα FAIR
-  en: FAIR principles
+  en: FAIR principles, FAIR data
   es: datos FAIR, principios FAIR
   et: FAIR-andmed, FAIR-põhimõtted
   fi: FAIR-periaatteet, FAIR-data
@@ -2247,7 +2247,7 @@ provider switching:
   da: leverandørskift, skift af udbyder, skifte leverandør, skifte udbyder
   de: Anbieterwechsel, Cloud-Wechsel, Anbieter wechseln, ?Wechsel, Cloud wechseln
   el: αλλαγή παρόχου, μεταφορά σε πάροχο, αλλάζω πάροχο
-  en: provider switching, switching provider, cloud exit, change provider, migrate provider, switch supplier
+  en: provider switching, switching provider, cloud exit, change provider, migrate provider, switch supplier, cloud switching
   es: cambiar de proveedor, cambio de compañía
   et: teenusepakkuja vahetamine, pakkuja vahetus
   fi: palveluntarjoajan vaihto, toimittajan vaihto, toimittajan vaihtaminen, vaihtaa palveluntarjoajaa
@@ -2782,30 +2782,30 @@ corporate social responsibility:
   see: sustainability reporting, supply chain due diligence
 
 IT service management:
-  bg: управление на ИТ услуги
-  cs: řízení IT služeb
-  da: it-servicestyring
-  de: IT-Servicemanagement
-  el: διαχείριση υπηρεσιών πληροφορικής
-  en: IT service management
-  es: gestión de servicios de TI
-  et: IT-teenuste juhtimine
-  fi: IT-palvelunhallinta
-  fr: gestion des services informatiques
-  ga: bainistíocht seirbhísí TF
-  hr: upravljanje IT uslugama
-  hu: IT-szolgáltatásmenedzsment
-  it: gestione dei servizi IT
-  lt: IT paslaugų valdymas
-  lv: IT pakalpojumu pārvaldība
-  mt: ġestjoni tas-servizzi tal-IT
-  nl: IT-servicemanagement
-  pl: zarządzanie usługami IT
-  pt: gestão de serviços de TI
-  ro: managementul serviciilor IT
-  sk: riadenie IT služieb
-  sl: upravljanje storitev IT
-  sv: IT-tjänstehantering
+  bg: управление на ИТ услуги, ITSM
+  cs: řízení IT služeb, ITSM
+  da: it-servicestyring, ITSM
+  de: IT-Servicemanagement, ITSM
+  el: διαχείριση υπηρεσιών πληροφορικής, ITSM
+  en: IT service management, ITSM
+  es: gestión de servicios de TI, ITSM
+  et: IT-teenuste juhtimine, ITSM
+  fi: IT-palvelunhallinta, ITSM
+  fr: gestion des services informatiques, ITSM
+  ga: bainistíocht seirbhísí TF, ITSM
+  hr: upravljanje IT uslugama, ITSM
+  hu: IT-szolgáltatásmenedzsment, ITSM
+  it: gestione dei servizi IT, ITSM
+  lt: IT paslaugų valdymas, ITSM
+  lv: IT pakalpojumu pārvaldība, ITSM
+  mt: ġestjoni tas-servizzi tal-IT, ITSM
+  nl: IT-servicemanagement, ITSM
+  pl: zarządzanie usługami IT, ITSM
+  pt: gestão de serviços de TI, ITSM
+  ro: managementul serviciilor IT, ITSM
+  sk: riadenie IT služieb, ITSM
+  sl: upravljanje storitev IT, ITSM
+  sv: IT-tjänstehantering, ITSM
   see: IT operations, service level agreement, ITIL, ISO 20000
 
 ITIL:
@@ -3025,30 +3025,30 @@ certificate of origin:
   see: customs, traceability, product origin
 
 product origin:
-  bg: страна на произход
-  cs: země původu
-  da: oprindelsesland
+  bg: страна на произход, произход на продукта
+  cs: země původu, původ výrobku
+  da: oprindelsesland, produktoprindelse
   de: Ursprungsland
   el: χώρα καταγωγής
-  en: country of origin
-  es: país de origen
+  en: country of origin, product origin
+  es: país de origen, origen del producto
   et: päritoluriik, päritoluriigi
-  fi: alkuperämaa
-  fr: pays d'origine
+  fi: alkuperämaa, tuotteen alkuperä
+  fr: pays d'origine, origine des produits
   ga: tír thionscnaimh
-  hr: zemlja podrijetla
-  hu: származási ország
-  it: paese di origine
-  lt: kilmės šalis
-  lv: izcelsmes valsts
+  hr: zemlja podrijetla, podrijetlo proizvoda
+  hu: származási ország, termékeredet, termékeredetek
+  it: paese di origine, origine del prodotto
+  lt: kilmės šalis, produkto kilmė
+  lv: izcelsmes valsts, produkta izcelsme
   mt: pajjiż tal-oriġini
-  nl: land van oorsprong
-  pl: kraj pochodzenia
-  pt: país de origem
-  ro: țară de origine
-  sk: krajina pôvodu
-  sl: država porekla
-  sv: ursprungsland
+  nl: land van oorsprong, herkomst producten
+  pl: kraj pochodzenia, pochodzenie produktu
+  pt: país de origem, origem do produto
+  ro: țară de origine, originea produsului
+  sk: krajina pôvodu, pôvod výrobku
+  sl: država porekla, poreklo izdelka
+  sv: ursprungsland, produktursprung
   see: certificate of origin, traceability
 
 internal control:
@@ -3238,7 +3238,7 @@ expert opinion:
   sk: odborný posudok
   sl: strokovno mnenje
   sv: sakkunnigutlåtande
-  see: peer review, court expert
+  see: peer review, expert witness
 
 evaluation:
   bg: оценяване

@@ -678,28 +678,28 @@ software container:
 Docker:
   bg: Docker
   cs: Docker
-  da: Docker
-  de: Docker
+  da: Docker, Docker-container
+  de: Docker, Docker-Container
   el: Docker
   en: Docker
-  es: Docker
+  es: Docker, contenedores Docker
   et: Docker
-  fi: Docker
-  fr: Docker
+  fi: Docker, Docker-kontti
+  fr: Docker, conteneurs Docker
   ga: Docker
   hr: Docker
-  hu: Docker
+  hu: Docker, Docker-konténer
   it: Docker
   lt: Docker
   lv: Docker
   mt: Docker
-  nl: Docker
+  nl: Docker, Docker-container
   pl: Docker
   pt: Docker
   ro: Docker
   sk: Docker
   sl: Docker
-  sv: Docker
+  sv: Docker, Docker-container
   see: software container
 
 Podman:
@@ -874,7 +874,7 @@ colocation:
   es: colocation, coubicación, housing, alojamiento en rack, housing de servidores
   et: serveriruumi rent, kolokatsioon
   fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka
-  fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie
+  fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie, hébergement de serveurs
   ga: comhlonnú, comhshuíomh freastalaithe, comhlonnaithe
   hr: kolokacija, smještaj poslužitelja, smještaj servera, najam racka
   hu: szerverelhelyezés, kolokáció, rackbérlés, szerverhely
@@ -1887,7 +1887,7 @@ software developer:
   ro: programator, dezvoltator software, developer
   sk: programátor, vývojár, developer, programátorka, programátoriek
   sl: programer, razvijalec programske opreme, programerka, developer, razvijalec, razvijalci
-  sv: programmerare, programvaruutvecklare, systemutvecklare, utvecklare, developer
+  sv: programmerare, programvaruutvecklare, systemutvecklare, utvecklare, developer, mjukvaruutvecklare
   see: software development, programming
 
 web design:
@@ -2596,12 +2596,12 @@ software update:
   bg: актуализация на софтуер, обновяване на софтуер, ?надграждане, ъпдейт, ?актуализация, ?обновяване, ?обновление
   cs: aktualizace softwaru, upgrade, nová verze, ?aktualizace, update, ?aktualizovat
   da: softwareopdatering, opgradering, ?opdatering, ?opdatere
-  de: Software-Update, Upgrade, Updates, ?Aktualisierung, ?aktualisieren
+  de: Software-Update, Upgrade, Updates, ?Aktualisierung, ?aktualisieren, Softwareaktualisierung
   el: ενημέρωση λογισμικού, αναβάθμιση λογισμικού, ?αναβάθμιση, νέα έκδοση
-  en: upgrade, new version, update, updates
+  en: upgrade, new version, update, updates, software update
   es: actualización de software, parche, ?actualización, upgrade, actualizar, actualizaciones
   et: tarkvarauuendus, tarkvara uuendamine, versiooniuuendus, update, tarkvarauuendused, versiooniuuendused
-  fi: ?päivitys, ?päivitykset, versiopäivitys, ?päivittää, versiopäivityksen
+  fi: ?päivitys, ?päivitykset, versiopäivitys, ?päivittää, versiopäivityksen, ohjelmistopäivitys, ohjelmistopäivityksen
   fr: mise à jour logicielle, mise à niveau, correctif, ?mise à jour, patch, upgrade
   ga: nuashonrú bogearraí, uasghrádú, ?paiste, ?nuashonrú, ?nuashonruithe, uasghrádaithe
   hr: ažuriranje softvera, nadogradnja, zakrpa, ?ažuriranje, ?ažurirati, update
@@ -2610,13 +2610,13 @@ software update:
   lt: programinės įrangos atnaujinimas, naujinimas, atnaujinimai, nauja versija
   lv: programmatūras atjauninājums, jauninājums, atjauninājumi, programmas atjaunināšana, jaunā versija
   mt: aġġornament tas-software, ?aġġornament, update
-  nl: upgrade, patch, updates, updaten, ?bijwerken
+  nl: upgrade, patch, updates, updaten, ?bijwerken, software-update
   pl: aktualizacja oprogramowania, ?aktualizacja, update, zaktualizować program
   pt: atualização de software, ?atualização, ?atualizações, upgrade, patch, atualizar
   ro: actualizare software, upgrade, ?update, actualizări software, ?actualizare, ?actualizări
   sk: aktualizácia softvéru, upgrade, ?aktualizácia, update, ?aktualizovať, ?aktualizácií
   sl: posodobitev programske opreme, nadgradnja, ?posodobitev, ?posodobitve, update
-  sv: programvaruuppdatering, uppgradering, ?uppdatering, ?uppdatera
+  sv: programvaruuppdatering, uppgradering, ?uppdatering, ?uppdatera, programuppdatering
   see: IT maintenance, software deployment, security update
 
 cloud migration:
@@ -2867,23 +2867,23 @@ IT maintenance:
   cs: údržba softwaru, údržba IT
   da: softwarevedligeholdelse, it-vedligeholdelse, systemvedligehold, vedligehold af it
   de: Softwarewartung, Softwarepflege, IT-Wartung
-  el: συντήρηση λογισμικού, συντήρηση συστημάτων
-  en: IT maintenance, software maintenance, system maintenance
+  el: συντήρηση λογισμικού, συντήρηση συστημάτων, συντήρηση υπολογιστών
+  en: IT maintenance, software maintenance, system maintenance, computer maintenance
   es: mantenimiento informático, mantenimiento de software
-  et: tarkvara hooldus, süsteemihooldus, IT hooldus
+  et: tarkvara hooldus, süsteemihooldus, IT hooldus, arvutihooldus
   fi: ohjelmiston ylläpito, järjestelmähuolto, IT-huolto, järjestelmähuollon, IT-huollon
   fr: maintenance informatique, maintenance logicielle, maintenance applicative, TMA
   ga: cothabháil bogearraí, cothabháil TF
   hr: održavanje softvera, održavanje sustava
   hu: szoftverkarbantartás, rendszerkarbantartás, szoftverkövetés, informatikai karbantartás
   it: manutenzione software, manutenzione informatica
-  lt: programinės įrangos priežiūra, sistemų priežiūra, IT priežiūra
-  lv: programmatūras uzturēšana, sistēmu uzturēšana, IT apkope
+  lt: programinės įrangos priežiūra, sistemų priežiūra, IT priežiūra, kompiuterių priežiūra
+  lv: programmatūras uzturēšana, sistēmu uzturēšana, IT apkope, datoru apkope, datoru apkopju
   mt: manutenzjoni tas-software, manutenzjoni tal-IT
   nl: softwareonderhoud, systeemonderhoud, IT-onderhoud
   pl: konserwacja oprogramowania, utrzymanie oprogramowania
   pt: manutenção de software, manutenção informática
-  ro: mentenanță software, mentenanță IT, întreținere software
+  ro: mentenanță software, mentenanță IT, întreținere software, întreținere calculatoare, mentenanță calculatoare
   sk: údržba softvéru, údržba IT
   sl: vzdrževanje programske opreme, vzdrževanje sistemov
   sv: programvaruunderhåll, systemunderhåll, systemförvaltning, it-underhåll
@@ -2998,7 +2998,7 @@ technical documentation:
   see: technical support, user manual
 
 user manual:
-  bg: ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба
+  bg: ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба, упътване
   cs: uživatelská příručka, návod k použití, návod, manuál, uživatelských příruček
   da: brugervejledning, manual, brugsanvisning, instruktionsbog
   de: Benutzerhandbuch, Anleitung, Handbuch, Bedienungsanleitung, Gebrauchsanweisung
@@ -4302,17 +4302,17 @@ task management:
   en: task management
   es: gestión de tareas
   et: ülesannete haldus
-  fi: tehtävienhallinta
+  fi: tehtävienhallinta, tehtävälista
   fr: gestion des tâches
   ga: bainistíocht tascanna
   hr: upravljanje zadacima
-  hu: feladatkezelés
+  hu: feladatkezelés, teendőlista
   it: gestione attività
   lt: užduočių valdymas, užduočių programa
-  lv: uzdevumu pārvaldība
+  lv: uzdevumu pārvaldība, uzdevumu saraksts
   mt: ġestjoni tal-kompiti
-  nl: taakbeheer
-  pl: zarządzanie zadaniami
+  nl: taakbeheer, takenlijst
+  pl: zarządzanie zadaniami, lista zadań
   pt: gestão de tarefas
   ro: gestionarea sarcinilor
   sk: správa úloh
@@ -4861,8 +4861,8 @@ search engine optimisation:
   see: marketing software, online marketing
 
 online marketing:
-  bg: дигитален маркетинг
-  cs: digitální marketing, online marketing
+  bg: дигитален маркетинг, онлайн реклама
+  cs: digitální marketing, online marketing, reklama na internetu
   da: digital markedsføring, online markedsføring
   de: Online-Marketing, digitales Marketing
   el: ψηφιακό μάρκετινγκ, digital marketing
@@ -4872,18 +4872,18 @@ online marketing:
   fi: digitaalinen markkinointi
   fr: marketing numérique, marketing digital
   ga: margaíocht dhigiteach, margaíocht ar líne
-  hr: digitalni marketing, internet marketing
+  hr: digitalni marketing, internet marketing, oglašavanje na internetu
   hu: digitális marketing
   it: marketing digitale, web marketing
   lt: skaitmeninė rinkodara, skaitmeninis marketingas, interneto marketingas
-  lv: digitālais mārketings, interneta mārketings
-  mt: marketing diġitali, digital marketing
+  lv: digitālais mārketings, interneta mārketings, digitālā reklāma
+  mt: marketing diġitali, digital marketing, reklami onlajn
   nl: digitale marketing, onlinemarketing
-  pl: marketing cyfrowy, marketing internetowy
+  pl: marketing cyfrowy, marketing internetowy, reklama internetowa
   pt: marketing digital
   ro: marketing digital, promovare online
-  sk: digitálny marketing, online marketing
-  sl: digitalno trženje, digitalni marketing
+  sk: digitálny marketing, online marketing, reklama na internete
+  sl: digitalno trženje, digitalni marketing, oglaševanje na spletu, spletno oglaševanje
   sv: digital marknadsföring, onlinemarknadsföring
   see: marketing software, marketing, search engine optimisation
 
@@ -5186,29 +5186,29 @@ user interface:
 
 user experience:
   bg: UX, потребителско изживяване
-  cs: UX, uživatelská zkušenost
+  cs: UX, uživatelská zkušenost, použitelnost
   da: UX, brugeroplevelse
   de: UX, Benutzererlebnis
-  el: UX, εμπειρία χρήστη
-  en: UX, user experience
-  es: UX, experiencia de usuario
-  et: UX, kasutajakogemus
-  fi: UX, käyttäjäkokemus, käyttäjäkokemuksen
-  fr: UX, expérience utilisateur
+  el: UX, εμπειρία χρήστη, χρηστικότητα
+  en: UX, user experience, usability
+  es: UX, experiencia de usuario, usabilidad
+  et: UX, kasutajakogemus, kasutatavus
+  fi: UX, käyttäjäkokemus, käyttäjäkokemuksen, käytettävyys
+  fr: UX, expérience utilisateur, ergonomie logicielle
   ga: UX, taithí úsáideora
-  hr: UX, korisničko iskustvo
-  hu: UX, felhasználói élmény
-  it: UX, esperienza utente
+  hr: UX, korisničko iskustvo, upotrebljivost
+  hu: UX, felhasználói élmény, használhatóság
+  it: UX, esperienza utente, usabilità
   lt: UX, naudotojo patirtis
-  lv: UX, lietotāja pieredze
+  lv: UX, lietotāja pieredze, lietojamība
   mt: UX, esperjenza tal-utent
-  nl: UX, gebruikerservaring
+  nl: UX, gebruikerservaring, gebruiksvriendelijkheid
   pl: UX, doświadczenie użytkownika
-  pt: UX, experiência do utilizador
+  pt: UX, experiência do utilizador, usabilidade
   ro: UX, experiența utilizatorului
-  sk: UX, používateľská skúsenosť
-  sl: UX, uporabniška izkušnja
-  sv: UX, användarupplevelse
+  sk: UX, používateľská skúsenosť, použiteľnosť
+  sl: UX, uporabniška izkušnja, uporabnost
+  sv: UX, användarupplevelse, användbarhet
   see: user interface, easy to use
 
 digital marketplace:
@@ -5483,29 +5483,29 @@ graphic design:
 
 photo editing:
   bg: обработка на снимки, редактиране на изображения
-  cs: úprava fotografií, úprava fotek
-  da: billedredigering
-  de: Fotoretusche
+  cs: úprava fotografií, úprava fotek, úprava obrázků
+  da: billedredigering, fotoredigering, redigere billeder
+  de: Fotoretusche, Bildbearbeitung, Bilder bearbeiten, Fotobearbeitung
   el: επεξεργασία φωτογραφιών
-  en: photo editing, photo editor, edit photos, photo retouching
-  es: edición de imágenes, retoque fotográfico
+  en: photo editing, photo editor, edit photos, photo retouching, image editing
+  es: edición de imágenes, retoque fotográfico, edición de fotos, editar imágenes
   et: fototöötlus
-  fi: valokuvien muokkaus
+  fi: valokuvien muokkaus, kuvien muokkaus, kuvanmuokkaus, kuvanmuokkauksen
   fr: retouche photo, édition d'images
   ga: eagarthóireacht íomhánna
   hr: uređivanje slika, obrada fotografija
-  hu: képszerkesztés, fotószerkesztés
-  it: fotoritocco, modifica immagini
+  hu: képszerkesztés, fotószerkesztés, fényképek szerkesztése
+  it: fotoritocco, modifica immagini, ritocco foto
   lt: nuotraukų redagavimas, vaizdų redagavimas
   lv: attēlu rediģēšana, fotoattēlu apstrāde, fotoattēlu apstrāžu
   mt: editjar tal-immaġnijiet
-  nl: fotobewerking
-  pl: edycja zdjęć
+  nl: fotobewerking, beeldbewerking, foto's bewerken
+  pl: edycja zdjęć, obróbka zdjęć, edycja obrazu
   pt: edição de imagem, edição de fotografias, editar fotos, editor de imagem
   ro: editare foto, editare de imagini, editare poze
-  sk: úprava fotografií, úprava fotiek
-  sl: urejanje slik, obdelava fotografij
-  sv: bildredigering
+  sk: úprava fotografií, úprava fotiek, úprava obrázkov
+  sl: urejanje slik, obdelava fotografij, urejanje fotografije
+  sv: bildredigering, fotoredigering, redigera bilder
   see: graphic design, image processing
 
 video editing:
@@ -6346,30 +6346,30 @@ Nginx:
   see: web server
 
 Apache HTTP Server:
-  bg: Apache HTTP Server
-  cs: Apache HTTP Server
-  da: Apache HTTP Server
-  de: Apache HTTP Server
-  el: Apache HTTP Server
-  en: Apache HTTP Server
-  es: Apache HTTP Server
-  et: Apache HTTP Server
-  fi: Apache HTTP Server
-  fr: Apache HTTP Server
-  ga: Apache HTTP Server
-  hr: Apache HTTP Server
-  hu: Apache HTTP Server
-  it: Apache HTTP Server
-  lt: Apache HTTP Server
-  lv: Apache HTTP Server
-  mt: Apache HTTP Server
-  nl: Apache HTTP Server
-  pl: Apache HTTP Server
-  pt: Apache HTTP Server
-  ro: Apache HTTP Server
-  sk: Apache HTTP Server
-  sl: Apache HTTP Server
-  sv: Apache HTTP Server
+  bg: Apache HTTP Server, Apache
+  cs: Apache HTTP Server, Apache
+  da: Apache HTTP Server, Apache
+  de: Apache HTTP Server, Apache
+  el: Apache HTTP Server, Apache
+  en: Apache HTTP Server, Apache
+  es: Apache HTTP Server, Apache
+  et: Apache HTTP Server, Apache
+  fi: Apache HTTP Server, Apache
+  fr: Apache HTTP Server, Apache
+  ga: Apache HTTP Server, Apache
+  hr: Apache HTTP Server, Apache
+  hu: Apache HTTP Server, Apache
+  it: Apache HTTP Server, Apache
+  lt: Apache HTTP Server, Apache
+  lv: Apache HTTP Server, Apache
+  mt: Apache HTTP Server, Apache
+  nl: Apache HTTP Server, Apache
+  pl: Apache HTTP Server, Apache
+  pt: Apache HTTP Server, Apache
+  ro: Apache HTTP Server, Apache
+  sk: Apache HTTP Server, Apache
+  sl: Apache HTTP Server, Apache
+  sv: Apache HTTP Server, Apache
   see: web server
 
 software localisation:
@@ -6418,12 +6418,12 @@ digital accessibility:
   lv: digitālā piekļūstamība, tīmekļa piekļūstamība
   mt: aċċessibbiltà diġitali, aċċessibbiltà tal-web
   nl: digitale toegankelijkheid, webtoegankelijkheid, toegankelijke website, digitoegankelijk
-  pl: dostępność stron internetowych, strona dla niewidomych, dostępność stron
+  pl: dostępność stron internetowych, strona dla niewidomych, dostępność stron, dostępność cyfrowa
   pt: acessibilidade digital, acessibilidade web, site acessível, sites acessíveis
   ro: accesibilitate digitală, accesibilitate web, site accesibil
   sk: digitálna prístupnosť, prístupnosť webu, web pre nevidiacich
   sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
-  sv: digital tillgänglighet, tillgänglig webbplats
+  sv: digital tillgänglighet, tillgänglig webbplats, webbtillgänglighet
   see: user interface, website, WCAG
 
 WCAG:
@@ -6835,7 +6835,7 @@ server rack:
   bg: сървърен шкаф, рак шкаф
   cs: rack, rackový, serverová skříň
   da: rack, serverrack, serverskab
-  de: Rack, Serverrack
+  de: Rack, Serverrack, Serverschrank
   el: rack, καμπίνα rack, ικρίωμα
   en: server rack, racks, server cabinet
   es: armario rack, rack, racks
@@ -7617,28 +7617,28 @@ property management software:
 hotel software:
   bg: хотелски софтуер
   cs: hotelový software
-  da: hotelsystem
-  de: Hotelsoftware
+  da: hotelsystem, hotelbookingsystem
+  de: Hotelsoftware, Hotelbuchungssystem
   el: λογισμικό ξενοδοχείων, PMS ξενοδοχείου, ξενοδοχειακό πρόγραμμα
   en: hotel software, hotel PMS
   es: software hotelero, programa para hoteles, PMS hotelero
   et: hotellitarkvara
-  fi: hotellijärjestelmä
+  fi: hotellijärjestelmä, hotellivarausjärjestelmä
   fr: logiciel hôtelier, PMS hôtelier, logiciel hôtel
   ga: bogearraí óstáin
   hr: hotelski softver
-  hu: szállodai szoftver
+  hu: szállodai szoftver, szállásfoglaló rendszer
   it: software per hotel, gestionale alberghiero, gestionale hotel
   lt: viešbučių programa
   lv: viesnīcu programmatūra
   mt: software għal-lukandi
-  nl: hotelsoftware
+  nl: hotelsoftware, hotelboekingssysteem
   pl: program hotelowy
   pt: software hoteleiro, software para hotéis, software de hotelaria
   ro: software hotelier, program hotel
   sk: hotelový softvér
   sl: hotelska programska oprema
-  sv: hotellsystem
+  sv: hotellsystem, hotellbokningssystem
   see: booking system, hotel, restaurant, restaurant software
 
 restaurant software:
@@ -7647,25 +7647,25 @@ restaurant software:
   da: restaurantsystem
   de: Gastronomiesoftware, Restaurantsoftware
   el: λογισμικό εστιατορίων, πρόγραμμα εστιατορίου
-  en: restaurant software
-  es: software para restaurantes
-  et: restoranitarkvara
-  fi: ravintolajärjestelmä
-  fr: logiciel de restauration
+  en: restaurant software, restaurant till
+  es: software para restaurantes, TPV restaurante
+  et: restoranitarkvara, restorani kassasüsteem
+  fi: ravintolajärjestelmä, ravintolakassa
+  fr: logiciel de restauration, caisse restaurant
   ga: bogearraí bialainne
   hr: softver za ugostiteljstvo
   hu: éttermi szoftver, vendéglátó szoftver
   it: gestionale ristorante, software ristorante
-  lt: restoranų programa
+  lt: restoranų programa, restorano kasos sistema
   lv: restorānu programmatūra
-  mt: software għar-ristoranti
+  mt: software għar-ristoranti, POS tar-ristorant
   nl: horecasoftware, restaurantsoftware
   pl: program dla gastronomii
   pt: software para restaurantes, software de restauração
   ro: software pentru restaurante, program restaurant, soft restaurant
   sk: softvér pre reštaurácie
   sl: programska oprema za gostinstvo
-  sv: restaurangsystem
+  sv: restaurangsystem, kassasystem restaurang
   see: hotel software, restaurant, point of sale
 
 school management software:
@@ -7828,19 +7828,19 @@ digital signage:
   sk: digital signage, informačná obrazovka, informačných obrazoviek
   sl: digitalni prikazovalnik, informacijski zaslon, digitalni zaslon, reklamni zaslon
   sv: digital skyltning, informationsskärm
-  see: marketing, content management system, interactive kiosk
+  see: marketing, content management system, information kiosk
 
-interactive kiosk:
+information kiosk:
   bg: информационен киоск
   cs: informační kiosek
   da: informationsstander
-  de: Informationsterminal
+  de: Informationsterminal, Infosäule, Infostele, Infoterminal
   el: infokiosk
   en: information kiosk
-  es: quiosco interactivo
+  es: quiosco interactivo, tótem informativo
   et: infokiosk
   fi: infokioski
-  fr: borne interactive, borne tactile
+  fr: borne interactive, borne tactile, borne d'information
   ga: both faisnéise
   hr: info kiosk
   hu: információs kioszk
@@ -7848,14 +7848,14 @@ interactive kiosk:
   lt: informacinis kioskas
   lv: informācijas kiosks
   mt: kjosk tal-informazzjoni
-  nl: informatiezuil
+  nl: informatiezuil, infozuil
   pl: infokiosk
   pt: quiosque interativo
   ro: infochioșc
   sk: informačný kiosk
   sl: informacijski kiosk
   sv: informationskiosk
-  see: digital signage
+  see: digital signage, information board
 
 proof of concept:
   bg: доказване на концепция, PoC
@@ -7941,7 +7941,7 @@ remote work:
 software vendor:
   bg: софтуерна компания, производител на софтуер
   cs: softwarová firma, dodavatel softwaru
-  da: softwareleverandør, softwarevirksomhed, softwarefirma, softwareselskab
+  da: softwareleverandør, softwarevirksomhed, softwarefirma, softwareselskab, softwarehus
   de: Softwarehersteller, Softwareanbieter, Softwarehaus, Softwarefirma, Softwareunternehmen
   el: εταιρεία λογισμικού, προμηθευτής λογισμικού, software house
   en: software vendor, software company, ISV, software provider, software supplier
@@ -7957,7 +7957,7 @@ software vendor:
   lv: programmatūras ražotājs, programmatūras uzņēmums, IT izstrādātājs
   mt: fornitur tas-software, kumpanija tas-software
   nl: softwareleverancier, softwarebedrijf, softwarehuis, softwaremaker, softwarebedrijven, softwarehuizen
-  pl: producent oprogramowania, dostawca oprogramowania
+  pl: producent oprogramowania, dostawca oprogramowania, software house
   pt: fornecedor de software, empresa de software, casa de software, software house, produtor de software
   ro: furnizor de software, companie de software, firmă de software, producător de software
   sk: dodávateľ softvéru, softvérová firma
@@ -7993,7 +7993,7 @@ IT specialist:
   see: IT service provider, digital skills, system administrator
 
 system administrator:
-  bg: системен администратор, системни администратори
+  bg: системен администратор, системни администратори, сисадмин
   cs: správce systému, správce sítě
   da: systemadministrator
   de: Systemadministrator, Admin
@@ -8001,21 +8001,21 @@ system administrator:
   en: system administrator, sysadmin
   es: administrador de sistemas, administrador informático, sysadmin
   et: süsteemiadministraator, admin, süsteemiadmin
-  fi: järjestelmänvalvoja
-  fr: administrateur système, admin système, sysadmin
+  fi: järjestelmänvalvoja, sysadmin
+  fr: administrateur système, admin système, sysadmin, administrateur systèmes
   ga: riarthóir córais, riarthóir TF
-  hr: administrator sustava, sistem administrator
+  hr: administrator sustava, sistem administrator, sistemac
   hu: rendszergazda
-  it: amministratore di sistema, amministratori di sistema
+  it: amministratore di sistema, amministratori di sistema, sistemista
   lt: sistemų administratorius, sisadminas
   lv: sistēmadministrators
   mt: amministratur tas-sistemi, IT administrator
   nl: systeembeheerder, ?beheerder
   pl: administrator systemów, admin
   pt: administrador de sistemas, sysadmin
-  ro: administrator de sistem, administratori de sistem
+  ro: administrator de sistem, administratori de sistem, sysadmin
   sk: správca systému, správca siete
-  sl: sistemski skrbnik, admin
+  sl: sistemski skrbnik, admin, sysadmin
   sv: systemadministratör
   see: IT specialist, IT operations
 
@@ -8212,9 +8212,9 @@ medical practice software:
   bg: софтуер за лекарски практики
   cs: software pro ordinace, ambulantní software
   da: lægesystem, lægepraksissystem
-  de: Arztsoftware
+  de: Arztsoftware, Praxissoftware, Praxisverwaltungssystem, Arztpraxissoftware
   el: λογισμικό ιατρείου, πρόγραμμα ιατρείου
-  en: medical practice software, GP software, practice software
+  en: medical practice software, GP software, practice software, practice management software
   es: software para consultas médicas, software clínica, programa para clínicas
   et: perearstitarkvara
   fi: vastaanotto-ohjelmisto
@@ -8226,7 +8226,7 @@ medical practice software:
   lt: gydytojo kabineto programa
   lv: ārsta prakses programmatūra
   mt: software mediku
-  nl: praktijksoftware, huisartseninformatiesysteem, software voor huisartsen
+  nl: praktijksoftware, huisartseninformatiesysteem, software voor huisartsen, huisartsinformatiesysteem
   pl: program dla lekarzy, oprogramowanie medyczne, program do gabinetu
   pt: software para clínicas, software médico para clínicas, programa para clínicas
   ro: software medical, program pentru cabinete medicale, soft medical
@@ -8459,14 +8459,14 @@ public computer:
   el: δημόσιος υπολογιστής
   en: public computer
   es: ordenador público
-  et: avalik arvuti
+  et: avalik arvuti, avalik internetipunkt
   fi: asiakaskone, yleisökone
   fr: ordinateur public, accès ordinateur
   ga: ríomhaire poiblí
   hr: javno računalo
   hu: nyilvános számítógép
   it: computer pubblico
-  lt: viešasis kompiuteris
+  lt: viešasis kompiuteris, viešoji interneto prieiga
   lv: publiskais dators
   mt: kompjuter pubbliku
   nl: openbare computer
@@ -8474,17 +8474,17 @@ public computer:
   pt: computador público
   ro: calculator public
   sk: verejný počítač
-  sl: javni računalnik
+  sl: javni računalnik, e-točka
   sv: allmän dator, publik dator, låna dator
-  see: public wifi, library, digital divide, internet café
+  see: public wifi, library, digital divide, internet cafe
 
-internet café:
+internet cafe:
   bg: интернет клуб
   cs: internetová kavárna, internetových kaváren
   da: internetcafé
   de: Internetcafé
   el: ίντερνετ καφέ
-  en: internet café
+  en: internet café, internet cafe
   es: cibercafé
   et: internetikohvik
   fi: nettikahvila
@@ -8497,13 +8497,13 @@ internet café:
   lv: interneta kafejnīca
   mt: internet café
   nl: internetcafé
-  pl: kawiarenka internetowa, kawiarenek internetowych
+  pl: kawiarenka internetowa, kawiarenek internetowych, kafejka internetowa
   pt: cibercafé
   ro: internet café
   sk: internetová kaviareň
   sl: internetna kavarna
   sv: internetkafé
-  see: public computer
+  see: public computer, call shop
 
 website builder:
   bg: конструктор на сайтове, направи си сайт

@@ -841,7 +841,7 @@ grid expansion:
   bg: разширяване на електрическата мрежа
   cs: rozvoj elektrické sítě
   da: udbygning af elnettet
-  de: Stromnetzausbau
+  de: Stromnetzausbau, Netzausbau
   el: επέκταση ηλεκτρικού δικτύου
   en: grid expansion
   es: ampliación de la red eléctrica
@@ -1510,9 +1510,9 @@ boiler:
   sk: kotol, kotly
   sl: kotel, kotli
   sv: värmepanna, panna
-  see: heating, gas-fired boiler, oil heating, wood stove
+  see: heating, gas boiler, oil heating, wood stove
 
-gas-fired boiler:
+gas boiler:
   bg: газов котел
   cs: plynový kotel
   da: gasfyr
@@ -1522,7 +1522,7 @@ gas-fired boiler:
   es: caldera de gas
   et: gaasikatel
   fi: kaasukattila
-  fr: chaudière à gaz
+  fr: chaudière à gaz, chaudière gaz
   ga: coirí gáis
   hr: plinski bojler
   hu: gázkazán, cirkó
@@ -1531,7 +1531,7 @@ gas-fired boiler:
   lv: gāzes katls
   mt: bojler tal-gass
   nl: gasketel
-  pl: piec gazowy
+  pl: piec gazowy, kocioł gazowy
   pt: caldeira a gás
   ro: centrală pe gaz
   sk: plynový kotol
@@ -1539,11 +1539,11 @@ gas-fired boiler:
   sv: gaspanna
   see: boiler, gas heating
 
-open fireplace:
+fireplace:
   bg: камина
   cs: krb
   da: pejs
-  de: offener Kamin
+  de: offener Kamin, Kamin
   el: τζάκι
   en: fireplace
   es: chimenea de leña
@@ -1553,7 +1553,7 @@ open fireplace:
   ga: tinteán
   hr: kamin
   hu: kandalló
-  it: caminetto
+  it: caminetto, ?camino
   lt: židinys
   lv: kamīns
   mt: fuklar
@@ -1893,7 +1893,7 @@ zero-energy building:
 building automation:
   bg: сградна автоматизация
   cs: automatizace budov, řízení budov
-  da: bygningsautomation, CTS-anlæg
+  da: bygningsautomation, CTS-anlæg, bygningsautomatik
   de: Gebäudeautomation, Gebäudeleittechnik
   el: αυτοματισμός κτιρίων, BMS
   en: building automation, building management system, BMS
@@ -1907,14 +1907,14 @@ building automation:
   it: automazione degli edifici, building automation, BACS
   lt: pastatų automatika, pastatų valdymo sistema
   lv: ēku automatizācija
-  mt: awtomatizzazzjoni tal-bini
+  mt: awtomatizzazzjoni tal-bini, awtomazzjoni tal-bini
   nl: gebouwautomatisering, gebouwbeheersysteem
   pl: automatyka budynkowa, BMS
   pt: automação de edifícios, gestão técnica centralizada, domótica de edifícios, GTC
   ro: automatizarea clădirilor, BMS
   sk: automatizácia budov
   sl: avtomatizacija stavb
-  sv: fastighetsautomation
+  sv: fastighetsautomation, byggnadsautomation
   see: building energy, smart building, smart home, energy management
 
 energy label:
@@ -2743,7 +2743,7 @@ net metering:
   hu: szaldó
   it: scambio sul posto
   lt: dvipusė apskaita
-  lv: neto uzskaite
+  lv: neto uzskaite, neto norēķini
   mt: net metering
   nl: salderen
   pl: net metering
@@ -3863,28 +3863,28 @@ white certificates:
 
 energy services company:
   bg: ЕСКО
-  cs: ESCO
-  da: ESCO, energitjenester
+  cs: ?ESCO
+  da: ?ESCO, energitjenester
   de: Energiedienstleister, Energiedienstleistung
-  el: ESCO
+  el: ?ESCO
   en: energy services company
   es: empresa de servicios energéticos
-  et: ESCO, energiateenus, energiateenused
+  et: ?ESCO, energiateenus, energiateenused
   fi: energiapalvelu
   fr: services énergétiques
-  ga: ESCO
-  hr: ESCO
-  hu: ESCO
-  it: ESCO
-  lt: ESCO
+  ga: ?ESCO
+  hr: ?ESCO
+  hu: ?ESCO
+  it: ?ESCO
+  lt: ?ESCO
   lv: ESKO
-  mt: ESCO, servizzi tal-enerġija
-  nl: ESCO
-  pl: ESCO
+  mt: ?ESCO, servizzi tal-enerġija
+  nl: ?ESCO
+  pl: ?ESCO
   pt: empresa de serviços energéticos
-  ro: ESCO
-  sk: ESCO
-  sl: ESCO
+  ro: ?ESCO
+  sk: ?ESCO
+  sl: ?ESCO
   sv: energitjänster
   see: energy performance contracting, energy company
 
@@ -3920,7 +3920,7 @@ electrolyser:
   cs: elektrolyzér
   da: elektrolyseanlæg
   de: Elektrolyseur, Elektrolyse
-  el: ηλεκτρόλυση
+  el: ηλεκτρόλυση, ηλεκτρολύτης
   en: electrolyser, electrolysis
   es: electrolizador
   et: elektrolüüser

@@ -1436,7 +1436,7 @@ PM2.5:
   cs: PM2.5
   da: PM2.5
   de: PM2.5
-  el: PM2.5
+  el: PM2.5, μικροσωματίδια PM2.5
   en: PM2.5
   es: PM2.5
   et: PM2.5
@@ -1446,7 +1446,7 @@ PM2.5:
   hr: PM2.5
   hu: PM2.5
   it: PM2.5
-  lt: PM2.5
+  lt: PM2.5, KD2.5
   lv: PM2.5
   mt: PM2.5
   nl: PM2.5
@@ -1768,10 +1768,10 @@ water body:
   fr: masse d'eau, eaux de surface
   ga: dobharlach
   hr: vodno tijelo, površinske vode
-  hu: felszíni vizek, víztest
+  hu: felszíni vizek, víztest, víztestek
   it: corpo idrico, acque superficiali
   lt: vandens telkinys
-  lv: ūdensobjekts
+  lv: ūdensobjekts, ūdenstilpe, ūdenstilpju
   mt: korp tal-ilma
   nl: oppervlaktewater, waterlichaam
   pl: wody powierzchniowe
@@ -2197,7 +2197,7 @@ rainwater harvesting:
   es: recogida de lluvia
   et: vihmavee kogumine
   fi: sadeveden keräys
-  fr: récupération eau pluie
+  fr: récupération eau pluie, récupérateur d'eau
   ga: bailiú uisce báistí
   hr: skupljanje kišnice
   hu: esővízgyűjtés
@@ -2237,7 +2237,7 @@ bathing water:
   pt: águas balneares, água balnear, qualidade das praias, qualidade das águas balneares
   ro: apă de îmbăiere, ape de îmbăiere, calitatea apei de îmbăiere
   sk: voda na kúpanie
-  sl: kopalne vode
+  sl: kopalne vode, kopalna voda
   sv: badvatten, badvattenkvalitet, badvattenprov
   see: water quality, bathing place, blue flag
 
@@ -2272,10 +2272,10 @@ dam:
   bg: язовирна стена
   cs: přehradní hráz
   da: dæmning, opstemning
-  de: Staudamm, Staumauer
+  de: Staudamm, Staumauer, Staudämme
   el: φράγμα
   en: dam
-  es: ?presa, ?presas
+  es: ?presa, ?presas, represa
   et: pais
   fi: pato, padot
   fr: barrage
@@ -2287,13 +2287,13 @@ dam:
   lv: aizsprosts
   mt: diga
   nl: stuwdam, stuwdammen
-  pl: zapora wodna, tama
+  pl: zapora wodna, tama, zapory
   pt: barragem, barragens
   ro: baraj
   sk: priehradný múr
   sl: jez, jezovi
   sv: damm, fördämning, kraftdammar
-  see: reservoir, hydropower, weir, dam structure
+  see: reservoir, hydropower, weir
 
 marine environment:
   bg: морска среда
@@ -2594,30 +2594,30 @@ recycling:
 
 waste sorting:
   bg: сортиране на отпадъци, разделно събиране
-  cs: třídění odpadu, třídit odpad
-  da: affaldssortering, sortere affald
-  de: Mülltrennung, Abfalltrennung
+  cs: třídění odpadu, třídit odpad, třídění
+  da: affaldssortering, sortere affald, ?sortering
+  de: Mülltrennung, Abfalltrennung, Getrenntsammlung
   el: διαλογή απορριμμάτων
-  en: waste sorting, sort waste
-  es: separar residuos
-  et: jäätmete sortimine, prügi sortimine
-  fi: jätteiden lajittelu
-  fr: tri des déchets, tri sélectif
+  en: waste sorting, sort waste, separate collection
+  es: separar residuos, recogida selectiva
+  et: jäätmete sortimine, prügi sortimine, sorteerimine
+  fi: jätteiden lajittelu, lajittelu, lajitella
+  fr: tri des déchets, tri sélectif, ?trier, collecte sélective
   ga: sórtáil dramhaíola
-  hr: odvajanje otpada, razvrstavanje otpada
+  hr: odvajanje otpada, razvrstavanje otpada, razvrstavanje, odvojeno prikupljanje
   hu: szelektív hulladékgyűjtés, szelektív gyűjtés
   it: raccolta differenziata, differenziata
-  lt: atliekų rūšiavimas
-  lv: atkritumu šķirošana, šķirot atkritumus
+  lt: atliekų rūšiavimas, rūšiavimas
+  lv: atkritumu šķirošana, šķirot atkritumus, šķirošana
   mt: separazzjoni tal-iskart
-  nl: afvalscheiding, afval scheiden
-  pl: segregacja odpadów, sortowanie śmieci, segregacja śmieci
+  nl: afvalscheiding, afval scheiden, gescheiden inzameling, selectieve inzameling
+  pl: segregacja odpadów, sortowanie śmieci, segregacja śmieci, segregować, selektywna zbiórka
   pt: separar o lixo, recolha seletiva, coleta seletiva
   ro: sortarea deșeurilor, colectare selectivă
-  sk: triedenie odpadu, triedený zber, triediť odpad
-  sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti
+  sk: triedenie odpadu, triedený zber, triediť odpad, triedenie
+  sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti, ločevanje
   sv: källsortering, sopsortering, sortera sopor
-  see: recycling, separate collection
+  see: recycling
 
 recycling centre:
   bg: пункт за рециклиране, депо за рециклиране
@@ -2894,26 +2894,26 @@ product reuse:
   cs: opětovné použití výrobků
   da: genbrug af materialer
   de: Wiederverwendung, Wiederverwenden
-  el: επαναχρησιμοποίηση προϊόντων
-  en: product reuse
+  el: επαναχρησιμοποίηση προϊόντων, επαναχρησιμοποίηση
+  en: product reuse, ?reuse
   es: reutilización de productos
-  et: korduskasutamine, korduskasutamise
+  et: korduskasutamine, korduskasutamise, korduskasutus
   fi: tuotteiden uudelleenkäyttö
-  fr: réemploi des produits
-  ga: athúsáid táirgí
+  fr: réemploi des produits, réemploi
+  ga: athúsáid táirgí, athúsáid
   hr: ponovna uporaba proizvoda
   hu: újrahasználat
   it: riuso dei prodotti
   lt: pakartotinis daiktų naudojimas
   lv: atkārtota izmantošana
   mt: użu mill-ġdid tal-prodotti
-  nl: hergebruik van materialen
+  nl: hergebruik van materialen, ?hergebruik
   pl: ponowne użycie produktów
   pt: reutilização de produtos
   ro: reutilizarea produselor
   sk: opätovné použitie výrobkov
-  sl: ponovna uporaba izdelkov
-  sv: återbruk av material
+  sl: ponovna uporaba izdelkov, ponovna uporaba
+  sv: återbruk av material, återbruk
   see: circular economy, second-hand goods
 
 illegal dumping:
@@ -4077,7 +4077,7 @@ marine mammals:
   sv: marina däggdjur
   see: marine environment, whale, dolphin, harbour seal
 
-amphibians and reptiles:
+amphibians:
   bg: земноводни
   cs: obojživelníci
   da: padder
@@ -4129,7 +4129,7 @@ reptiles:
   sk: plazy
   sl: plazilci
   sv: kräldjur
-  see: amphibians and reptiles, snake, lizard, turtle
+  see: amphibians, snake, lizard, turtle
 
 plant:
   bg: растения, флора, растителност, растение, растителен, растителни
@@ -4291,7 +4291,7 @@ animal welfare:
   sk: ochrana zvierat, dobré životné podmienky zvierat, práva zvierat
   sl: dobrobit živali, zaščita živali, pravice živali
   sv: djurskydd, djurvälfärd, djurens rätt
-  see: livestock, animal shelter, animal cruelty, animal experiments
+  see: livestock, animal shelter, animal cruelty, animal testing
 
 animal cruelty:
   bg: насилие над животни
@@ -4320,11 +4320,11 @@ animal cruelty:
   sv: djurplågeri
   see: animal welfare
 
-animal experiments:
+animal testing:
   bg: опити с животни
   cs: pokusy na zvířatech
   da: dyreforsøg
-  de: Tierversuche
+  de: Tierversuche, Tierversuch
   el: πειράματα σε ζώα
   en: animal testing, animal experiments
   es: experimentación animal
@@ -5105,7 +5105,7 @@ sustainable consumption:
 
 green products:
   bg: екологични продукти, еко продукти
-  cs: ekologické výrobky, ekologické produkty
+  cs: ekologické výrobky, ekologické produkty, ekologicky šetrný výrobek
   da: grønne produkter
   de: umweltfreundliche Produkte
   el: οικολογικά προϊόντα
@@ -5116,13 +5116,13 @@ green products:
   fr: produits écologiques, produits durables
   ga: táirgí glasa
   hr: ekološki prihvatljivi proizvodi
-  hu: környezetbarát termékek
+  hu: környezetbarát termékek, környezetbarát termék
   it: prodotti ecosostenibili, prodotti ecologici
   lt: aplinkai draugiški gaminiai
   lv: videi draudzīgi produkti
   mt: prodotti ekoloġiċi
   nl: milieuvriendelijke producten
-  pl: produkty ekologiczne, produkty eko
+  pl: produkty ekologiczne, produkty eko, ekologiczne produkty
   pt: produtos amigos do ambiente, produtos ecológicos
   ro: produse ecologice durabile
   sk: ekologické výrobky, eko výrobky

@@ -349,7 +349,7 @@ bank transfer:
   sk: bankový prevod, prevod peňazí, poslať peniaze
   sl: bančno nakazilo, nakazilo, nakazati denar
   sv: banköverföring, överföring av pengar, föra över pengar, girering
-  see: payment, bank account, direct debit payment, instant payment
+  see: payment, bank account, direct debit, instant payment
 
 standing order:
   bg: периодичен превод
@@ -378,7 +378,7 @@ standing order:
   sv: stående överföring
   see: bank transfer
 
-direct debit payment:
+direct debit:
   bg: директен дебит
   cs: inkaso
   da: betalingsservice
@@ -565,9 +565,9 @@ cash machine:
   sk: bankomat, výber peňazí, výber hotovosti
   sl: bankomat, dvig gotovine, dvig denarja
   sv: bankomat, uttagsautomat, ta ut pengar, bankomater, kontantuttag
-  see: bank, payment, cash money
+  see: bank, payment, cash
 
-cash money:
+cash:
   bg: пари в брой
   cs: hotovost
   da: kontanter
@@ -619,7 +619,7 @@ currency:
   sk: mena
   sl: valuta
   sv: valuta
-  see: central bank, financial market data, currency exchange rate, currency exchange
+  see: central bank, financial market data, exchange rate, currency exchange
 
 euro currency:
   bg: евро
@@ -638,7 +638,7 @@ euro currency:
   it: ?euro
   lt: euras
   lv: eiro
-  mt: ewro
+  mt: ewro, euro
   nl: ?euro
   pl: ?euro
   pt: ?euro
@@ -648,11 +648,11 @@ euro currency:
   sv: ?euro
   see: currency
 
-currency exchange rate:
+exchange rate:
   bg: обменен курс, валутен курс, курс на еврото, валутни курсове, курс на лева
   cs: směnný kurz, devizový kurz, kurz eura, kurzy měn, kurz koruny
   da: valutakurs, vekselkurs
-  de: Wechselkurs
+  de: Wechselkurs, Devisenkurs
   el: συναλλαγματική ισοτιμία, ισοτιμίες
   en: exchange rate
   es: tipo de cambio
@@ -1078,9 +1078,9 @@ debt:
   sk: dlh, zadlženie
   sl: dolg, dolgovi, zadolženost
   sv: skuld, skuldsatt
-  see: loan, public debt, insolvency, collection of debts
+  see: loan, public debt, insolvency, debt collection
 
-collection of debts:
+debt collection:
   bg: събиране на вземания
   cs: vymáhání pohledávek
   da: inkasso
@@ -1098,7 +1098,7 @@ collection of debts:
   lt: skolų išieškojimas
   lv: parādu piedziņa
   mt: ġbir ta' dejn
-  nl: ?incasso
+  nl: ?incasso, incassobureau
   pl: windykacja
   pt: cobrança de dívidas
   ro: recuperare creanțe
@@ -1107,7 +1107,7 @@ collection of debts:
   sv: inkasso, inkassobolag
   see: debt
 
-indebted party:
+debtor:
   bg: длъжник, длъжници
   cs: dlužník, dlužníci
   da: skyldner
@@ -1321,7 +1321,7 @@ share:
   sk: akcie, akcia firmy
   sl: delnica
   sv: aktie
-  see: stock exchange, securities, share dividend, shareholder
+  see: stock exchange, securities, dividend, shareholder
 
 securities:
   bg: ценни книжа
@@ -1350,7 +1350,7 @@ securities:
   sv: värdepapper, värdepappren
   see: share
 
-share dividend:
+dividend:
   bg: дивидент
   cs: dividenda
   da: udbytte
@@ -1402,7 +1402,7 @@ bond:
   sk: dlhopis
   sl: obveznica
   sv: obligation, ränteobligation
-  see: sovereign bond, corporate bond, green bond, securities
+  see: government bond, corporate bond, green bond, securities
 
 corporate bond:
   bg: корпоративни облигации
@@ -1458,17 +1458,17 @@ green bond:
   sv: grön obligation
   see: bond
 
-sovereign bond:
+government bond:
   bg: държавни ценни книжа
   cs: státní dluhopis
   da: statsobligation
   de: Staatsanleihe
   el: κρατικά ομόλογα
   en: government bond, sovereign bond
-  es: bono del Estado, obligaciones del Estado
+  es: bono del Estado, obligaciones del Estado, bonos del Estado
   et: riigivõlakiri
   fi: valtion obligaatio
-  fr: obligation d'État, OAT
+  fr: obligation d'État, OAT, obligations d'État
   ga: banna rialtais
   hr: državna obveznica
   hu: államkötvény, állampapír
@@ -1483,7 +1483,7 @@ sovereign bond:
   sk: štátny dlhopis
   sl: državna obveznica
   sv: statsobligation
-  see: bond
+  see: bond, public debt
 
 investment fund:
   bg: инвестиционен фонд, взаимен фонд, взаимни фондове
@@ -1969,28 +1969,28 @@ insurance:
   sk: poistenie, poistka, poistiť, poistný, poistiek
   sl: zavarovanje, polica, zavarovati, zavarovalni
   sv: försäkring, försäkra
-  see: insurance company, health insurance, car insurance, insurance claim
+  see: insurer, health insurance, car insurance, insurance claim
 
-insurance company:
+insurer:
   bg: застраховател
   cs: pojišťovna, pojišťoven
   da: forsikringsselskab
-  de: Versicherungsgesellschaft
+  de: Versicherungsgesellschaft, Versicherer, Versicherungsunternehmen
   el: ασφαλιστική εταιρεία, ασφαλιστής
   en: insurance company, insurer
-  es: aseguradora, compañía de seguros
+  es: aseguradora, compañía de seguros, entidad aseguradora
   et: kindlustusselts, kindlustusfirma, kindlustusseltsi
   fi: vakuutusyhtiö
-  fr: assureur
+  fr: assureur, compagnie d'assurance
   ga: árachóir, árachóirí, árachóra
   hr: osiguravatelj, osiguravajuće društvo
   hu: biztosító
-  it: compagnia assicurativa
+  it: compagnia assicurativa, imprese di assicurazione, assicuratore
   lt: draudimo bendrovė, draudikas
   lv: apdrošinātājs
   mt: kumpanija tal-assigurazzjoni
-  nl: verzekeraar
-  pl: ubezpieczyciel
+  nl: verzekeraar, verzekeringsmaatschappij, verzekeringsonderneming
+  pl: ubezpieczyciel, zakład ubezpieczeń
   pt: seguradora
   ro: asigurător
   sk: poisťovňa
@@ -2053,7 +2053,7 @@ comprehensive car insurance:
   see: car insurance
 
 motor liability insurance:
-  bg: гражданска отговорност
+  bg: гражданска отговорност, гражданска
   cs: povinné ručení, povinko
   da: ansvarsforsikring til bil
   de: Kfz-Haftpflicht
@@ -2320,15 +2320,15 @@ income tax:
   sk: daň z príjmov, zdanenie príjmu
   sl: dohodnina, davek od dohodkov, dohodninski
   sv: inkomstskatt
-  see: tax, tax return, income, corporate tax
+  see: tax, tax return, income, corporation tax
 
-corporate tax:
+corporation tax:
   bg: корпоративен данък, данък печалба
   cs: daň z příjmů právnických osob
   da: selskabsskat
   de: Körperschaftsteuer
   el: φόρος εταιρειών
-  en: corporate tax
+  en: corporate tax, corporation tax
   es: impuesto de sociedades
   et: ettevõtte tulumaks
   fi: yhteisövero
@@ -2336,12 +2336,12 @@ corporate tax:
   ga: cáin chorparáideach
   hr: porez na dobit
   hu: társasági adó, TAO
-  it: IRES
+  it: IRES, imposta sulle società
   lt: pelno mokestis, pelno mokesčio
   lv: uzņēmumu ienākuma nodoklis
   mt: taxxa fuq il-kumpaniji
   nl: vennootschapsbelasting
-  pl: CIT, podatek CIT
+  pl: CIT, podatek CIT, podatek od osób prawnych
   pt: IRC
   ro: impozit pe profit
   sk: daň z príjmov právnických osôb
@@ -2374,34 +2374,34 @@ property tax:
   sk: daň z nehnuteľností
   sl: davek na nepremičnine, NUSZ
   sv: fastighetsskatt, fastighetsavgift
-  see: tax, real estate, property transfer tax, local taxes
+  see: tax, real estate, property transfer tax, local tax
 
-local taxes:
+local tax:
   bg: местни данъци
   cs: místní poplatky
   da: kommunale skatter
-  de: Gemeindesteuern
+  de: Gemeindesteuern, Gemeindesteuer, Kommunalsteuer, kommunale Steuern, Kommunalabgaben
   el: δημοτικοί φόροι
-  en: local tax
-  es: tasas municipales
+  en: local tax, municipal tax
+  es: tasas municipales, impuestos municipales, impuestos locales, tributos locales
   et: kohalikud maksud
   fi: kunnallisvero
-  fr: impôts locaux
+  fr: impôts locaux, fiscalité locale
   ga: cánacha áitiúla
   hr: lokalni porezi
   hu: helyi adó
-  it: tributi locali
+  it: tributi locali, imposte comunali, tasse comunali
   lt: vietiniai mokesčiai
   lv: vietējie nodokļi
   mt: taxxi lokali
-  nl: lokale belastingen
+  nl: lokale belastingen, stadsbelasting, gemeentebelasting
   pl: podatki lokalne
   pt: impostos locais
   ro: impozite locale, taxe locale
   sk: miestne dane
   sl: lokalni davki
   sv: lokala skatter
-  see: property tax
+  see: property tax, tax, local charges
 
 excise duty:
   bg: акциз
@@ -2428,34 +2428,34 @@ excise duty:
   sk: spotrebná daň
   sl: trošarina, trošarine
   sv: punktskatt, accis
-  see: tax, customs, environmental tax, motor vehicle tax
+  see: tax, customs, environmental tax, vehicle tax
 
-motor vehicle tax:
+vehicle tax:
   bg: данък за кола, данък МПС
   cs: silniční daň
   da: bilafgift, grøn ejerafgift
-  de: Kfz-Steuer
+  de: Kfz-Steuer, Kraftfahrzeugsteuer
   el: τέλη κυκλοφορίας
   en: vehicle tax
-  es: impuesto de circulación, impuesto de vehículos
+  es: impuesto de circulación, impuesto de vehículos, IVTM
   et: automaks, automaksu
   fi: ajoneuvovero, autovero
   fr: taxe sur les véhicules
   ga: mótarcháin
   hr: porez na motorna vozila
   hu: gépjárműadó
-  it: bollo auto
+  it: bollo auto, tassa automobilistica, tasse automobilistiche, tassa auto
   lt: transporto priemonių mokestis
   lv: transportlīdzekļa ekspluatācijas nodoklis
   mt: taxxa fuq il-vetturi
   nl: motorrijtuigenbelasting, wegenbelasting, verkeersbelasting
-  pl: podatek od środków transportowych
+  pl: podatek od środków transportowych, podatek od samochodów
   pt: IUC, imposto de circulação, selo do carro, imposto automóvel
   ro: impozit auto, impozit mașină, taxă auto
   sk: daň z motorových vozidiel
   sl: davek na motorna vozila
   sv: fordonsskatt, bilskatt
-  see: excise duty
+  see: excise duty, tax
 
 tax return:
   bg: данъчна декларация, подаване на декларация, годишна данъчна декларация
@@ -2482,9 +2482,9 @@ tax return:
   sk: daňové priznanie, podať daňové, podanie daní
   sl: davčna napoved, davčni obračun, napoved za odmero dohodnine, napoved dohodnine
   sv: inkomstdeklaration, skattedeklaration, deklaration, deklarera
-  see: tax, income tax, tax consultant, tax refund
+  see: tax, income tax, tax adviser, tax refund
 
-tax consultant:
+tax adviser:
   bg: данъчен консултант
   cs: daňový poradce
   da: skatterådgiver
@@ -2520,7 +2520,7 @@ tax office:
   en: tax office, tax authority, revenue service, taxman, inland revenue, tax administration
   es: Agencia Tributaria, hacienda, administración tributaria, AEAT, oficina de hacienda
   et: maksuamet, maksu- ja tolliamet, EMTA, maksuameti
-  fi: verovirasto, verohallinto, verotoimisto, verottajan toimisto, verohallinnon
+  fi: verovirasto, verohallinto, verotoimisto, verottajan toimisto, verohallinnon, verottaja
   fr: service des impôts, administration fiscale, centre des impôts, trésor public, DGFiP
   ga: oifig cánach, na Coimisinéirí Ioncaim, Revenue
   hr: porezna uprava, porezni ured
@@ -2563,7 +2563,7 @@ tax evasion:
   sk: daňový únik, daňový podvod
   sl: davčna utaja, davčna goljufija
   sv: skatteflykt, skattefusk, skattebrott, skattesmitning
-  see: tax, tax avoidance, offshore tax haven, fraud
+  see: tax, tax avoidance, tax haven, fraud
 
 tax avoidance:
   bg: избягване на данъци
@@ -2592,7 +2592,7 @@ tax avoidance:
   sv: aggressiv skatteplanering
   see: tax evasion
 
-offshore tax haven:
+tax haven:
   bg: данъчен рай
   cs: daňový ráj
   da: skattely
@@ -2833,13 +2833,13 @@ annual accounts:
   sk: účtovná závierka, účtovných závierok
   sl: letni računovodski izkazi
   sv: årsredovisning, bokslut, årsbokslut
-  see: accounting, financial audit, annual report, statement of financial position
+  see: accounting, financial audit, annual report, balance sheet
 
-statement of financial position:
+balance sheet:
   bg: счетоводен баланс
   cs: rozvaha
   da: ?balance
-  de: ?Bilanz
+  de: ?Bilanz, Vermögensrechnung
   el: ισολογισμός, ετήσιος ισολογισμός
   en: balance sheet
   es: balance contable, ?balance, balance de situación
@@ -2914,34 +2914,34 @@ financial audit:
   sk: finančný audit, účtovný audit
   sl: finančna revizija, revizija letnih izkazov
   sv: ekonomisk revision, räkenskapsrevision
-  see: annual accounts, public audit, internal auditing
+  see: annual accounts, public audit, internal audit
 
-internal auditing:
+internal audit:
   bg: вътрешен одит
-  cs: vnitřní audit
-  da: intern audit
-  de: internes Audit
+  cs: vnitřní audit, interní audit
+  da: intern audit, intern revision
+  de: internes Audit, interne Revision, Innenrevision
   el: εσωτερικός έλεγχος
   en: internal audit
   es: auditoría interna
   et: siseaudit, siseauditi
   fi: sisäinen tarkastus
   fr: audit interne
-  ga: iniúchóireacht inmheánach
-  hr: unutarnja revizija
+  ga: iniúchóireacht inmheánach, iniúchadh inmheánach
+  hr: unutarnja revizija, interni audit
   hu: belső ellenőrzés
-  it: revisione interna
+  it: revisione interna, audit interno
   lt: vidaus auditas
   lv: iekšējais audits
-  mt: verifika interna
+  mt: verifika interna, awditjar intern
   nl: interne audit
   pl: audyt wewnętrzny
   pt: auditoria interna
   ro: audit intern
-  sk: interný audit
+  sk: interný audit, vnútorný audit
   sl: notranja revizija
   sv: internrevision
-  see: financial audit
+  see: financial audit, internal control
 
 profit:
   bg: печалба
@@ -2968,7 +2968,7 @@ profit:
   sk: zisk
   sl: dobiček, dobička
   sv: vinst
-  see: business revenue, business profitability, cost, annual accounts
+  see: business revenue, profitability, cost, annual accounts
 
 business revenue:
   bg: приходи
@@ -2997,7 +2997,7 @@ business revenue:
   sv: intäkter
   see: profit
 
-business profitability:
+profitability:
   bg: рентабилност
   cs: ziskovost
   da: rentabilitet
@@ -3015,7 +3015,7 @@ business profitability:
   lt: pelningumas
   lv: rentabilitāte
   mt: profittabbiltà
-  nl: winstgevendheid
+  nl: winstgevendheid, rendabiliteit
   pl: rentowność
   pt: rentabilidade, rentável
   ro: rentabilitate
@@ -3049,15 +3049,15 @@ rate of return:
   sk: výnosnosť
   sl: donos naložbe
   sv: avkastning
-  see: business profitability
+  see: profitability
 
 payroll:
   bg: ведомост за заплати, ТРЗ
   cs: mzdové účetnictví
   da: lønadministration, lønkørsel
-  de: Gehaltsabrechnung, Lohnbuchhaltung
+  de: Gehaltsabrechnung, Lohnbuchhaltung, Lohnabrechnung
   el: μισθοδοσία, πληρωμή μισθών
-  en: payroll accounting, payrolls
+  en: payroll accounting, payrolls, payroll
   es: nómina
   et: palgaarvestus
   fi: palkanlaskenta, palkkahallinto, palkanmaksu, palkkahallinnon
@@ -3071,7 +3071,7 @@ payroll:
   mt: payroll
   nl: loonadministratie, salarisadministratie
   pl: lista płac
-  pt: processamento salarial, folha de salários
+  pt: processamento salarial, folha de salários, processamento de salários, folha de pagamento
   ro: salarizare, stat de plată
   sk: mzdové účtovníctvo
   sl: obračun plač
@@ -3211,28 +3211,28 @@ public budget:
   sk: rozpočet, rozpočtový
   sl: proračun, proračunski
   sv: budget, offentliga finanser
-  see: municipal budget, national budget, public spending, public debt
+  see: municipal budget, state budget, public spending, public debt
 
-national budget:
+state budget:
   bg: държавен бюджет
   cs: státní rozpočet
   da: finanslov
   de: Bundeshaushalt, Staatshaushalt
   el: κρατικός προϋπολογισμός
   en: state budget, national budget
-  es: presupuestos generales
+  es: presupuestos generales, presupuestos generales del Estado
   et: riigieelarve
   fi: valtion talousarvio, valtion budjetti
-  fr: budget de l'État
+  fr: budget de l'État, loi de finances
   ga: buiséad an stáit
   hr: državni proračun
   hu: állami költségvetés
-  it: legge di bilancio, manovra finanziaria
+  it: legge di bilancio, manovra finanziaria, bilancio dello Stato
   lt: valstybės biudžetas
   lv: valsts budžets
   mt: baġit nazzjonali
   nl: rijksbegroting, miljoenennota
-  pl: budżet państwa
+  pl: budżet państwa, ustawa budżetowa
   pt: orçamento do Estado, OE
   ro: buget de stat
   sk: štátny rozpočet
@@ -3319,28 +3319,28 @@ public debt:
   sk: štátny dlh, verejný dlh
   sl: javni dolg
   sv: statsskuld, offentlig skuld
-  see: public budget, bond, debt, government deficit
+  see: public budget, bond, debt, budget deficit
 
-government deficit:
+budget deficit:
   bg: бюджетен дефицит
   cs: schodek rozpočtu
   da: budgetunderskud
-  de: Haushaltsdefizit
+  de: Haushaltsdefizit, Fehlbetrag
   el: δημοσιονομικό έλλειμμα, έλλειμμα
   en: budget deficit, government deficit
-  es: déficit público
+  es: déficit público, déficit presupuestario
   et: eelarvepuudujääk
   fi: budjettialijäämä
-  fr: déficit public
+  fr: déficit public, déficit budgétaire
   ga: easnamh buiséid
   hr: proračunski manjak
   hu: költségvetési hiány
-  it: deficit pubblico
+  it: deficit pubblico, disavanzo
   lt: biudžeto deficitas
   lv: budžeta deficīts
   mt: defiċit tal-baġit
-  nl: begrotingstekort
-  pl: deficyt budżetowy
+  nl: begrotingstekort, overheidstekort
+  pl: deficyt budżetowy, deficyt
   pt: défice orçamental
   ro: deficit bugetar, deficit
   sk: rozpočtový deficit
@@ -3400,9 +3400,9 @@ state aid:
   sk: štátna pomoc
   sl: državna pomoč
   sv: statligt stöd
-  see: subsidy, competition law, de minimis support
+  see: subsidy, competition law, de minimis aid
 
-de minimis support:
+de minimis aid:
   bg: помощ de minimis, де минимис
   cs: podpora de minimis, de minimis
   da: de minimis-støtte
@@ -3416,7 +3416,7 @@ de minimis support:
   ga: cabhair de minimis
   hr: de minimis, potpora male vrijednosti
   hu: de minimis támogatás
-  it: de minimis
+  it: de minimis, aiuti de minimis
   lt: de minimis pagalba
   lv: de minimis atbalsts
   mt: għajnuna de minimis
@@ -3486,8 +3486,8 @@ structural funds:
 Horizon Europe:
   bg: Хоризонт Европа
   cs: Horizont Evropa
-  da: Horisont Europa
-  de: Horizont Europa
+  da: Horisont Europa, Horizon Europe
+  de: Horizont Europa, Horizon Europe
   el: Ορίζων Ευρώπη
   en: Horizon Europe
   es: Horizonte Europa
@@ -3501,14 +3501,14 @@ Horizon Europe:
   lt: Europos horizontas
   lv: Apvārsnis Eiropa
   mt: Orizzont Ewropa
-  nl: Horizon Europa
+  nl: Horizon Europa, Horizon Europe
   pl: Horyzont Europa
   pt: Horizonte Europa
   ro: Orizont Europa
   sk: Horizont Európa
   sl: Obzorje Evropa
   sv: Horisont Europa
-  see: research grant, research project, EU funds
+  see: research funding, research project, EU funds
 
 donation:
   bg: дарение, дарения, дарявам
@@ -3697,7 +3697,7 @@ fraud:
   sk: podvod, finančný podvod, podvodník
   sl: goljufija, finančna goljufija, prevara, prevarant, goljuf
   sv: bedrägeri, bedragare, lura, svindel, bluff
-  see: fraud detection, money laundering, crime, corrupt practices
+  see: fraud detection, money laundering, crime, corruption
 
 beneficial owner:
   bg: действителен собственик, действителни собственици
@@ -3805,9 +3805,9 @@ income:
   sk: príjem, príjmy domácností, príjmy, zárobok, zárobku
   sl: dohodek, dohodek gospodinjstev, dohodki, zaslužki
   sv: inkomst, hushållsinkomst, disponibel inkomst
-  see: salary, poverty, income tax, consumer purchasing power
+  see: salary, poverty, income tax, purchasing power
 
-consumer purchasing power:
+purchasing power:
   bg: покупателна способност
   cs: kupní síla
   da: købekraft
@@ -3913,9 +3913,9 @@ financial planning:
   sk: finančné plánovanie
   sl: finančno načrtovanje
   sv: finansiell planering, budgetering, ekonomisk planering, budgetplanering
-  see: cost, flow of cash, financial liquidity, business plan
+  see: cost, cash flow, liquidity, business plan
 
-flow of cash:
+cash flow:
   bg: паричен поток, кеш флоу
   cs: peněžní tok, cash flow
   da: pengestrøm, cashflow
@@ -3942,7 +3942,7 @@ flow of cash:
   sv: kassaflöde, cashflow
   see: financial planning
 
-financial liquidity:
+liquidity:
   bg: ликвидност
   cs: likvidita
   da: likviditet
@@ -4027,7 +4027,7 @@ savings account:
   bg: спестовна сметка, депозит, влог
   cs: spořicí účet, vklad
   da: opsparingskonto, indlån
-  de: Sparkonto, Sparbuch
+  de: Sparkonto, Sparbuch, Tagesgeld
   el: καταθέσεις, κατάθεση χρημάτων
   en: savings account, bank deposit
   es: cuenta de ahorro, depósito bancario
@@ -4114,7 +4114,7 @@ merger:
   es: fusión de empresas, adquisición de empresas, traspaso de negocio, fusiones y adquisiciones, ?fusión
   et: ühinemine, omandamine, ettevõtte müük, ühinemise, omandamise
   fi: yrityskauppa, fuusio, yritysosto, yrityksen myynti, yrityksen ostaminen
-  fr: fusion-acquisition, reprise d'entreprise, cession d'entreprise, fusion, acquisition d'entreprise, racheter une entreprise, M&A
+  fr: fusion-acquisition, cession d'entreprise, fusion, acquisition d'entreprise, racheter une entreprise, M&A
   ga: cumasc, éadáil gnó, táthcheangal
   hr: spajanje i preuzimanje, preuzimanje poduzeća, prodaja tvrtke, kupnja tvrtke
   hu: fúzió, felvásárlás, cégfelvásárlás, cégeladás, cégvásárlás
@@ -4135,22 +4135,22 @@ business succession:
   bg: приемственост в бизнеса
   cs: nástupnictví ve firmě
   da: generationsskifte
-  de: Unternehmensnachfolge
+  de: Unternehmensnachfolge, ?Nachfolge, Geschäftsübernahme
   el: διαδοχή επιχείρησης
   en: business succession
-  es: sucesión empresarial
+  es: sucesión empresarial, traspaso de negocios, relevo empresarial
   et: ettevõtte üleandmine
   fi: sukupolvenvaihdos, sukupolvenvaihdoksen
-  fr: transmission d'entreprise
+  fr: transmission d'entreprise, reprise d'entreprise
   ga: comharbas gnó
   hr: prijenos poslovanja
   hu: generációváltás
-  it: passaggio generazionale
+  it: passaggio generazionale, subingresso, subingressi
   lt: verslo perdavimas
   lv: uzņēmuma pēctecība
   mt: suċċessjoni tan-negozju
   nl: bedrijfsopvolging
-  pl: sukcesja firmy
+  pl: sukcesja firmy, sukcesja firm
   pt: sucessão empresarial
   ro: succesiune în afaceri
   sk: nástupníctvo vo firme
@@ -4507,16 +4507,16 @@ inheritance tax:
   sk: dedičská daň, daň z dedičstva
   sl: davek na dediščine in darila, davek na dediščino
   sv: arvsskatt
-  see: tax, property tax, wealth tax, tax on gifts
+  see: tax, property tax, wealth tax, gift tax
 
-tax on gifts:
+gift tax:
   bg: данък върху дарения, данък дарение
   cs: darovací daň, daň z daru
   da: gaveafgift
   de: Schenkungsteuer
-  el: φόρος δωρεάς
+  el: φόρος δωρεάς, φόρος γονικής παροχής
   en: gift tax
-  es: impuesto sobre donaciones
+  es: impuesto sobre donaciones, impuesto de donaciones
   et: kinkemaks, kinkemaksu
   fi: lahjavero
   fr: droits de donation
@@ -4528,7 +4528,7 @@ tax on gifts:
   lv: dāvinājuma nodoklis
   mt: taxxa fuq id-donazzjonijiet
   nl: schenkbelasting
-  pl: podatek od darowizny
+  pl: podatek od darowizny, podatek od darowizn
   pt: imposto sobre doações
   ro: impozit pe donații
   sk: darovacia daň, daň z daru
@@ -4623,15 +4623,15 @@ concession contract:
   da: koncession
   de: ?Konzession
   el: παραχώρηση, συμβάσεις παραχώρησης
-  en: concession contract
-  es: concesión administrativa
+  en: concession contract, public concession
+  es: concesión administrativa, concesiones
   et: kontsessioon
   fi: käyttöoikeussopimus, käyttöoikeussopimuksen
-  fr: concession de service public
+  fr: concession de service public, délégation de service public
   ga: lamháltas, lamháltais
   hr: koncesija
   hu: koncesszió
-  it: concessione pubblica
+  it: concessione pubblica, concessioni
   lt: koncesija
   lv: koncesija
   mt: konċessjoni
@@ -4642,7 +4642,7 @@ concession contract:
   sk: koncesia, koncesií
   sl: koncesija
   sv: koncession
-  see: public-private partnership
+  see: public-private partnership, contract
 
 late payment:
   bg: просрочено плащане, неплатена фактура, просрочие
@@ -4831,9 +4831,9 @@ natural hazard insurance:
   sk: poistenie proti živelným pohromám
   sl: zavarovanje pred naravnimi nesrečami
   sv: naturskadeförsäkring
-  see: insurance, flood, financial risk, reinsurance cover
+  see: insurance, flood, financial risk, reinsurance
 
-reinsurance cover:
+reinsurance:
   bg: презастраховане
   cs: zajištění rizik
   da: genforsikring
@@ -4858,7 +4858,7 @@ reinsurance cover:
   sk: zaistenie rizík
   sl: pozavarovanje
   sv: återförsäkring
-  see: natural hazard insurance
+  see: natural hazard insurance, insurance
 
 tax number:
   bg: данъчен номер, идентификационен номер на данъкоплатеца
@@ -5182,13 +5182,13 @@ grant application:
   sk: žiadosť o dotáciu, ako získať dotáciu
   sl: vloga za sofinanciranje, kako do subvencije, vloga za subvencijo
   sv: bidragsansökan, ansökan om bidrag, söka stöd, söka projektmedel, söka bidrag
-  see: subsidy, EU funds, application form, funding call
+  see: subsidy, EU funds, application form, call for proposals
 
-funding call:
+call for proposals:
   bg: покана за проекти
   cs: výzva k podávání projektů, dotační výzva, dotačních výzev
   da: puljeopslag
-  de: Förderaufruf
+  de: Förderaufruf, Projektaufruf
   el: πρόσκληση υποβολής προτάσεων, προσκλήσεις χρηματοδότησης
   en: call for proposals, funding opportunities, open calls
   es: convocatoria de ayudas, convocatoria de subvenciones
@@ -5198,12 +5198,12 @@ funding call:
   ga: glao ar thograí
   hr: poziv na dostavu projektnih prijedloga, natječaj za potpore
   hu: pályázati felhívás, pályázati lehetőség
-  it: invito a presentare proposte, bandi di finanziamento, bando di finanziamento
+  it: invito a presentare proposte, bandi di finanziamento, bando di finanziamento, bando contributi
   lt: kvietimas teikti paraiškas
   lv: projektu konkurss
   mt: sejħa għal proposti
-  nl: oproep tot voorstellen, subsidieoproep
-  pl: nabór wniosków, ?nabory
+  nl: oproep tot voorstellen, subsidieoproep, projectoproep
+  pl: nabór wniosków, ?nabory, konkurs ofert
   pt: aviso de abertura de candidaturas, convite à apresentação de propostas, avisos de candidatura
   ro: apel de proiecte
   sk: výzva na predkladanie projektov, výzva na dotáciu
@@ -5236,16 +5236,16 @@ municipal finances:
   sk: hospodárenie obcí
   sl: finance občin
   sv: kommunal ekonomi, kommunalekonomi
-  see: municipal budget, public budget, municipal revenue, fiscal equalisation
+  see: municipal budget, public budget, local government revenue, fiscal equalisation
 
-municipal revenue:
+local government revenue:
   bg: местни приходи
   cs: příjmy obcí
   da: kommunale indtægter
-  de: kommunale Einnahmen
+  de: kommunale Einnahmen, Gemeindeeinnahmen, Einnahmen der Gemeinde
   el: έσοδα δήμων
   en: local government revenue, municipal revenue
-  es: ingresos municipales
+  es: ingresos municipales, ingresos del ayuntamiento
   et: omavalitsuse tulud
   fi: kuntien tulot
   fr: recettes communales
@@ -5257,10 +5257,10 @@ municipal revenue:
   lv: pašvaldības ieņēmumi
   mt: dħul tal-kunsilli lokali
   nl: gemeentelijke inkomsten
-  pl: dochody gmin
+  pl: dochody gmin, dochody gminy, dochody miasta
   pt: receitas municipais
   ro: venituri locale
   sk: príjmy obcí
   sl: prihodki občin
   sv: kommunala intäkter
-  see: municipal finances
+  see: municipal finances, revenue

@@ -297,21 +297,21 @@ brochure:
   sv: broschyr, folder
   see: publication
 
-periodical:
+magazine:
   bg: списание
   cs: časopis
   da: tidsskrift
   de: Zeitschrift
   el: ?περιοδικό
-  en: magazine
+  en: magazine, periodical
   es: ?revista
   et: ajakiri
   fi: aikakauslehti
-  fr: magazine
+  fr: magazine, revue
   ga: iris, irisí
   hr: časopis
   hu: folyóirat
-  it: rivista
+  it: rivista, periodici
   lt: žurnalas
   lv: žurnāls
   mt: rivista
@@ -376,15 +376,15 @@ minutes of meeting:
   sk: zápisnica
   sl: zapisnik, zapisnik seje
   sv: mötesprotokoll, protokoll, mötesanteckningar, nämndprotokoll
-  see: city council, parliament, document, agenda of a meeting
+  see: city council, parliament, document, meeting agenda
 
-agenda of a meeting:
+meeting agenda:
   bg: дневен ред
   cs: program jednání
   da: dagsorden
-  de: Tagesordnung
+  de: Tagesordnung, Tagesordnungspunkt
   el: ημερήσια διάταξη
-  en: agenda
+  en: agenda, meeting agenda
   es: orden del día
   et: päevakord, päevakorra
   fi: esityslista
@@ -396,41 +396,41 @@ agenda of a meeting:
   lt: darbotvarkė
   lv: darba kārtība
   mt: aġenda
-  nl: agenda vergadering
+  nl: agenda vergadering, agendapunt, dagorde
   pl: porządek obrad
   pt: ordem de trabalhos
   ro: ordine de zi
   sk: program zasadnutia
   sl: dnevni red
   sv: dagordning, föredragningslista
-  see: minutes of meeting
+  see: minutes of meeting, council meeting
 
-council decision:
-  bg: решение на общинския съвет
+council resolution:
+  bg: решение на общинския съвет, решения на общинския съвет
   cs: usnesení, usnesení zastupitelstva
   da: byrådsbeslutning
-  de: Beschluss, Ratsbeschluss
+  de: Beschluss, Ratsbeschluss, Ratsbeschlüsse, Beschlüsse
   el: απόφαση δημοτικού συμβουλίου
-  en: council resolution, ?resolution
-  es: acuerdo del pleno
+  en: council resolution, ?resolution, council decision
+  es: acuerdo del pleno, acuerdos del pleno, resolución municipal
   et: volikogu otsus
   fi: valtuuston päätös
-  fr: délibération, délibérations du conseil
+  fr: délibération, délibérations du conseil, délibérations
   ga: rún comhairle
   hr: zaključak sjednice
   hu: határozat, határozatok
-  it: delibera, delibere
-  lt: tarybos sprendimas
+  it: delibera, delibere, deliberazione, deliberazioni
+  lt: tarybos sprendimas, savivaldybės sprendimas
   lv: domes lēmums
   mt: riżoluzzjoni tal-kunsill
-  nl: raadsbesluit
-  pl: uchwała
+  nl: raadsbesluit, gemeenteraadsbesluit
+  pl: uchwała, uchwał, uchwały rady, uchwały rady miasta, uchwały rady gminy, uchwała rady gminy
   pt: deliberação, deliberações
-  ro: hotărâre de consiliu, hotărâri de consiliu
+  ro: hotărâre de consiliu, hotărâri de consiliu, hotărâre de consiliu local, HCL, hotărâri de consiliu local, hotărârea consiliului local
   sk: uznesenie, uznesenie zastupiteľstva
   sl: sklep seje, ?sklepi
   sv: fullmäktigebeslut
-  see: minutes of meeting, city council
+  see: minutes of meeting, city council, administrative act
 
 illustration:
   bg: илюстрация
@@ -457,9 +457,9 @@ illustration:
   sk: ilustrácia, ilustrácií
   sl: ilustracija
   sv: illustration
-  see: chart, visualisation, printed poster
+  see: chart, visualisation, poster
 
-printed poster:
+poster:
   bg: плакат
   cs: plakát, plakáty
   da: plakat
@@ -473,12 +473,12 @@ printed poster:
   ga: póstaer, póstaeir
   hr: plakat
   hu: plakát, plakátok, poszter
-  it: ?poster, locandina
+  it: ?poster, locandina, ?manifesto
   lt: plakatas
   lv: plakāts
   mt: poster, posters
   nl: poster, affiche
-  pl: plakat
+  pl: plakat, afisz
   pt: poster, cartaz
   ro: afiș, afișe
   sk: plagát
@@ -511,16 +511,16 @@ logo:
   sk: logo, logotyp
   sl: logotip
   sv: logotyp, logo
-  see: image file, heraldic arms, flag as emblem, pictogram
+  see: image file, coat of arms, flag, pictogram
 
-heraldic arms:
+coat of arms:
   bg: герб
   cs: znak města, erb
   da: byvåben
   de: Wappen
   el: οικόσημο
   en: coat of arms
-  es: escudo
+  es: escudo, escudo heráldico
   et: vapp
   fi: vaakuna
   fr: blason, armoiries
@@ -531,20 +531,20 @@ heraldic arms:
   lt: herbas
   lv: ģerbonis
   mt: ?arma
-  nl: ?wapen
+  nl: ?wapen, wapenschild, gemeentewapen
   pl: herb, godło
   pt: brasão, brasões
   ro: stemă
   sk: erb
   sl: grb
   sv: kommunvapen
-  see: logo
+  see: logo, heraldry
 
-flag as emblem:
+flag:
   bg: знаме, знамена
   cs: vlajka, vlajek
   da: flag
-  de: Flagge
+  de: Flagge, Fahne
   el: σημαία
   en: flag
   es: bandera
@@ -582,7 +582,7 @@ pictogram:
   hr: piktogram
   hu: piktogram, ikon, piktogramok
   it: ?icona, pittogramma
-  lt: piktograma
+  lt: piktograma, piktogramos
   lv: piktogramma
   mt: pittogramma
   nl: pictogram, icoon
@@ -652,7 +652,7 @@ PNG:
   bg: PNG
   cs: PNG
   da: PNG
-  de: PNG
+  de: PNG, PNG-Datei
   el: PNG
   en: PNG
   es: PNG
@@ -943,7 +943,7 @@ e-book:
   sk: elektronická kniha, e-kniha, ebook
   sl: e-knjiga, elektronska knjiga, ebook
   sv: e-bok, e-böcker, ebok
-  see: book, library, EPUB, audio book
+  see: book, library, EPUB, audiobook
 
 EPUB:
   bg: EPUB
@@ -972,11 +972,11 @@ EPUB:
   sv: EPUB
   see: e-book
 
-audio book:
+audiobook:
   bg: аудиокнига, аудио книга
   cs: audiokniha
   da: lydbog
-  de: Hörbuch
+  de: Hörbuch, Hörbücher
   el: audiobook, ακουστικό βιβλίο
   en: audiobook, audio book
   es: audiolibro
@@ -1893,28 +1893,28 @@ Parquet:
 RSS feed:
   bg: RSS, RSS емисия
   cs: RSS, RSS kanál
-  da: RSS, RSS-feed
-  de: RSS, RSS-Feed
+  da: RSS, RSS-feed, nyhedsfeed
+  de: RSS, RSS-Feed, Newsfeed
   el: RSS, ροή RSS
-  en: RSS, RSS feed
+  en: RSS, RSS feed, news feed
   es: RSS, canal RSS, fuente RSS
   et: RSS, RSS-voog
-  fi: RSS, RSS-syöte, RSS-syötteen
+  fi: RSS, RSS-syöte, RSS-syötteen, uutissyöte
   fr: RSS, flux RSS
   ga: RSS, fotha RSS
   hr: RSS, RSS kanal
-  hu: RSS, RSS-hírfolyam
+  hu: RSS, RSS-hírfolyam, hírcsatorna
   it: RSS, feed RSS
   lt: RSS, RSS kanalas
   lv: RSS, RSS plūsma
   mt: RSS, fil RSS
-  nl: RSS, RSS-feed
+  nl: RSS, RSS-feed, nieuwsfeed
   pl: RSS, kanał RSS
   pt: RSS, feed RSS
   ro: RSS, flux RSS
   sk: RSS, RSS kanál
   sl: RSS, vir RSS
-  sv: RSS, RSS-flöde
+  sv: RSS, RSS-flöde, nyhetsflöde
   see: news, newsletter
 
 GraphQL:
@@ -2188,30 +2188,30 @@ WAV:
   see: audio file
 
 audio file:
-  bg: аудио файл
+  bg: аудио файл, звуков файл
   cs: zvukový soubor
-  da: audiofil
+  da: audiofil, lydfil
   de: Audiodatei, Tondatei
-  el: ηχητικό αρχείο
+  el: ηχητικό αρχείο, αρχείο ήχου
   en: audio file, sound file
   es: archivo de audio
-  et: helifail, helifaili
+  et: helifail, helifaili, audiofail, audiofaili
   fi: äänitiedosto
   fr: fichier audio
   ga: comhad fuaime
-  hr: zvučna datoteka
+  hr: zvučna datoteka, audio datoteka
   hu: hangfájl
   it: file audio
   lt: garso failas
-  lv: audio fails
+  lv: audio fails, audiofails
   mt: fajl awdjo
   nl: audiobestand, geluidsbestand
-  pl: plik dźwiękowy
+  pl: plik dźwiękowy, plik audio
   pt: ficheiro de áudio
   ro: fișier audio
   sk: zvukový súbor
   sl: zvočna datoteka
-  sv: audiofil
+  sv: audiofil, ljudfil
   see: MP3, audio, WAV
 
 MP4:

@@ -1214,7 +1214,7 @@ boundary:
   sk: ?hranica, správne hranice
   sl: ?meja, upravne meje
   sv: ?gräns, administrativa gränser, gränser
-  see: municipal boundaries, administrative division, national border, region
+  see: municipal boundary, administrative division, national border, region
 
 administrative division:
   bg: административно деление
@@ -1243,14 +1243,14 @@ administrative division:
   sv: administrativ indelning
   see: boundary, administrative boundary, municipality
 
-municipal boundaries:
+municipal boundary:
   bg: граници на общини
   cs: hranice obce
   da: kommunegrænser
-  de: Gemeindegrenzen, Stadtgrenze
+  de: Gemeindegrenzen, Stadtgrenze, Gemeindegrenze
   el: όρια δήμων
-  en: municipal boundaries
-  es: límites municipales, términos municipales
+  en: municipal boundaries, municipal boundary, city limits
+  es: límites municipales, términos municipales, término municipal
   et: vallapiir
   fi: kuntarajat
   fr: limites communales, contours des communes, périmètre communal
@@ -1261,8 +1261,8 @@ municipal boundaries:
   lt: savivaldybių ribos
   lv: pašvaldību robežas
   mt: konfini tal-lokalitajiet
-  nl: gemeentegrenzen
-  pl: granice gmin
+  nl: gemeentegrenzen, gemeentegrens, stadsgrens
+  pl: granice gmin, granice miasta
   pt: limites de concelho, limites dos municípios
   ro: limitele comunelor
   sk: hranice obce
@@ -1891,16 +1891,16 @@ digital terrain model:
   sk: digitálny model reliéfu, digitálny model terénu, DMR
   sl: digitalni model višin, digitalni model reliefa, DMV
   sv: höjdmodell, terrängmodell, digital höjdmodell, markhöjdmodell
-  see: elevation, laser scanning, surface model, digital surface model
+  see: elevation, laser scanning, digital surface model
 
 digital surface model:
   bg: цифров модел на повърхността
   cs: digitální model povrchu
   da: digital overflademodel
-  de: digitales Oberflächenmodell
+  de: digitales Oberflächenmodell, Oberflächenmodell
   el: ψηφιακό μοντέλο επιφάνειας
-  en: digital surface model
-  es: modelo digital de superficie, MDS
+  en: digital surface model, surface model
+  es: modelo digital de superficie, MDS, modelo digital de superficies
   et: digitaalne pinnamudel
   fi: pintamalli
   fr: modèle numérique de surface, MNS
@@ -1911,14 +1911,14 @@ digital surface model:
   lt: skaitmeninis paviršiaus modelis
   lv: digitālais virsmas modelis
   mt: mudell diġitali tal-wiċċ
-  nl: digitaal oppervlaktemodel
-  pl: numeryczny model pokrycia terenu
+  nl: digitaal oppervlaktemodel, oppervlaktemodel, DSM
+  pl: numeryczny model pokrycia terenu, model pokrycia terenu
   pt: modelo digital de superfície, MDS
   ro: model digital al suprafeței
   sk: digitálny model povrchu
   sl: digitalni model površja
   sv: ytmodell
-  see: digital terrain model, surface model
+  see: digital terrain model
 
 contour lines:
   bg: хоризонтали, изохипси
@@ -2056,8 +2056,8 @@ CityGML:
   see: 3D city model, GML
 
 3D model:
-  bg: триизмерен модел
-  cs: trojrozměrný model
+  bg: триизмерен модел, 3D модел
+  cs: trojrozměrný model, 3D model
   da: 3D-model
   de: 3D-Modell
   el: τρισδιάστατο μοντέλο
@@ -2067,7 +2067,7 @@ CityGML:
   fi: 3D-malli
   fr: modèle 3D
   ga: samhail 3T
-  hr: trodimenzionalni model
+  hr: trodimenzionalni model, 3D model
   hu: háromdimenziós modell
   it: modello 3D
   lt: trimatis modelis
@@ -2077,8 +2077,8 @@ CityGML:
   pl: model trójwymiarowy
   pt: modelo 3D
   ro: model 3D
-  sk: trojrozmerný model
-  sl: trirazsežni model
+  sk: trojrozmerný model, 3D model
+  sl: trirazsežni model, 3D model
   sv: 3D-modell
   see: 3D city model
 
@@ -2763,7 +2763,7 @@ spatial planning:
   da: fysisk planlægning
   de: Raumordnung, Regionalplanung, Landesplanung, Raumplanung
   el: χωροταξία, χωροταξικός σχεδιασμός
-  en: spatial planning, regional planning
+  en: spatial planning, regional planning, land-use planning
   es: ordenación del territorio, planificación territorial, planeamiento territorial, ordenación territorial
   et: ruumiline planeerimine
   fi: aluesuunnittelu
@@ -3193,12 +3193,12 @@ border region:
   bg: граничен регион
   cs: příhraniční oblast
   da: grænseregion
-  de: Grenzraum
+  de: Grenzraum, Grenzregion
   el: παραμεθόρια περιοχή
-  en: border area
-  es: zona fronteriza
+  en: border area, border region
+  es: zona fronteriza, región fronteriza
   et: piiriala
-  fi: raja-alue
+  fi: raja-alue, rajaseutu, rajaseudun
   fr: région frontalière
   ga: réigiún teorann
   hr: pogranično područje
@@ -3207,13 +3207,13 @@ border region:
   lt: pasienio regionas
   lv: pierobeža
   mt: reġjun tal-fruntiera
-  nl: grensstreek
+  nl: grensstreek, grensregio
   pl: region przygraniczny
   pt: região fronteiriça
   ro: regiune de frontieră
   sk: prihraničná oblasť
   sl: obmejno območje
-  sv: gränstrakt
+  sv: gränstrakt, gränsregion
   see: boundary, region, cross-border cooperation
 
 cross-border cooperation:
@@ -3595,9 +3595,9 @@ time zone:
   see: calendar, daylight saving time
 
 daylight saving time:
-  bg: лятно часово време
-  cs: letní čas
-  da: sommertid
+  bg: лятно часово време, смяна на времето
+  cs: letní čas, změna času
+  da: sommertid, stille uret
   de: Sommerzeit, Zeitumstellung
   el: θερινή ώρα
   en: daylight saving time, summer time
@@ -3617,8 +3617,8 @@ daylight saving time:
   pt: hora de verão, mudança da hora
   ro: ora de vară, schimbarea orei
   sk: letný čas, zmena času
-  sl: poletni čas
-  sv: sommartid
+  sl: poletni čas, premik ure
+  sv: sommartid, ställa om klockan
   see: time zone
 
 Germany:

@@ -59,22 +59,22 @@ head of government:
   bg: премиер
   cs: premiér
   da: statsminister
-  de: Kanzler, Regierungschef
+  de: Kanzler, Regierungschef, Ministerpräsident, Bundeskanzler, Premierminister
   el: πρωθυπουργός
   en: prime minister
-  es: presidente del gobierno
+  es: presidente del gobierno, primer ministro
   et: peaminister
   fi: pääministeri
   fr: premier ministre
   ga: Taoiseach
   hr: premijer
   hu: miniszterelnök
-  it: presidente del consiglio
+  it: presidente del consiglio, primo ministro
   lt: premjeras
   lv: premjers
   mt: prim ministru
-  nl: premier
-  pl: premier
+  nl: premier, minister-president, eerste minister
+  pl: premier, prezes rady ministrów
   pt: primeiro-ministro
   ro: prim-ministru
   sk: premiér
@@ -171,7 +171,7 @@ city council:
   de: Gemeinderat, Stadtrat, Stadtverordnetenversammlung, Gemeindevertretung
   el: δημοτικό συμβούλιο
   en: city council, town council
-  es: pleno municipal, consejo municipal
+  es: consejo municipal
   et: volikogu, linnavolikogu, vallavolikogu
   fi: kunnanvaltuusto, kaupunginvaltuusto, valtuusto
   fr: conseil municipal
@@ -189,28 +189,28 @@ city council:
   sk: mestské zastupiteľstvo, obecné zastupiteľstvo, zastupiteľstvo
   sl: občinski svet, mestni svet
   sv: kommunfullmäktige, stadsfullmäktige, fullmäktige
-  see: municipality, mayor, local councillor, council session
+  see: municipality, mayor, councillor, council meeting
 
-local councillor:
+councillor:
   bg: общински съветник, общински съветници
   cs: zastupitel, radní
   da: byrådsmedlem, kommunalpolitiker
-  de: Ratsmitglied
+  de: Ratsmitglied, Stadtverordnete, Gemeinderatsmitglied, Stadträte
   el: δημοτικοί σύμβουλοι
-  en: councillor, local councillor
-  es: concejal
+  en: councillor, local councillor, council member
+  es: concejal, concejales
   et: volikogu liige
   fi: valtuutettu
   fr: conseiller municipal, conseillers municipaux, élu municipal
   ga: comhairleoir, comhairleoirí, comhairleora
   hr: vijećnik
   hu: önkormányzati képviselő
-  it: consigliere comunale, consiglieri comunali
+  it: consigliere comunale, consiglieri comunali, consigliere, consiglieri, incarichi politici, composizione consiglio
   lt: tarybos nariai
   lv: domes deputāti
   mt: kunsillier
-  nl: raadslid, gemeenteraadslid, raadsleden
-  pl: radny
+  nl: raadslid, gemeenteraadslid, raadsleden, gemeenteraadsleden
+  pl: radny, radni, radnych, skład rady
   pt: vereador
   ro: consilier local
   sk: poslanec zastupiteľstva, poslanci mesta
@@ -218,21 +218,21 @@ local councillor:
   sv: kommunpolitiker
   see: city council
 
-council session:
+council meeting:
   bg: сесия на съвета
   cs: zasedání zastupitelstva
   da: byrådsmøde
-  de: Ratssitzung
+  de: Ratssitzung, Gemeinderatssitzung
   el: συνεδρίαση δημοτικού συμβουλίου
   en: council meeting
-  es: ?plenos
+  es: ?plenos, pleno municipal
   et: volikogu istung
   fi: valtuuston kokous
-  fr: séance du conseil municipal
+  fr: séance du conseil municipal, séance du conseil
   ga: cruinniú comhairle
   hr: sjednica vijeća
   hu: képviselő-testületi ülés, testületi ülés
-  it: seduta del consiglio comunale
+  it: seduta del consiglio comunale, sedute del consiglio, sedute consiliari
   lt: tarybos posėdis, tarybos posėdžio
   lv: domes sēde, novada domes sēde, domes sēžu
   mt: laqgħa tal-kunsill
@@ -243,7 +243,7 @@ council session:
   sk: zasadnutie zastupiteľstva
   sl: seja občinskega sveta
   sv: fullmäktigemöte
-  see: city council
+  see: city council, council minutes
 
 mayor:
   bg: кмет, кметски
@@ -297,13 +297,13 @@ parliament:
   sk: parlament, národná rada, NR SR, parlamentný
   sl: parlament, državni zbor, parlamentarni
   sv: parlament, riksdag
-  see: parliamentarian, government, senate, regional parliament
+  see: member of parliament, government, senate, regional parliament
 
-parliamentarian:
+member of parliament:
   bg: народен представител, депутат
   cs: poslanec, poslanci
   da: folketingsmedlem
-  de: Abgeordneter
+  de: Abgeordneter, Abgeordnete, Parlamentarier
   el: βουλευτής
   en: member of parliament, MP, MPs
   es: diputado
@@ -317,8 +317,8 @@ parliamentarian:
   lt: seimo narys
   lv: deputāts
   mt: membru parlamentari, deputat
-  nl: kamerlid, parlementslid, Kamerleden
-  pl: poseł, posła, posłowie
+  nl: kamerlid, parlementslid, Kamerleden, parlementsleden, volksvertegenwoordiger
+  pl: poseł, posła, posłowie, posłów
   pt: deputado
   ro: deputat
   sk: poslanec, poslanci
@@ -351,42 +351,42 @@ election:
   sk: voľby, volebný, volieb
   sl: volitve, volilni, volitev
   sv: ?val, valet
-  see: election result, parliamentary election, local election, vote
+  see: election results, general election, municipal election, vote
 
-election result:
+election results:
   bg: изборен резултат
   cs: výsledky voleb
   da: valgresultat
-  de: Wahlergebnis
+  de: Wahlergebnis, Wahlergebnisse
   el: εκλογικά αποτελέσματα
   en: election results
   es: resultados electorales
   et: valimistulemused, valimistulemus
   fi: vaalitulos, vaalitulokset
-  fr: résultats électoraux
+  fr: résultats électoraux, résultats des élections
   ga: torthaí toghcháin
   hr: izborni rezultati
   hu: választási eredmény
-  it: risultati elettorali
+  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni
   lt: rinkimų rezultatai
   lv: vēlēšanu rezultāti
   mt: riżultati elettorali
-  nl: verkiezingsuitslag
+  nl: verkiezingsuitslag, stemuitslag, verkiezingsresultaten
   pl: wyniki wyborów, wyniki głosowania
   pt: resultados eleitorais
   ro: rezultate alegeri
   sk: výsledky volieb
   sl: volilni izidi
   sv: valresultat, valresultaten
-  see: election
+  see: election, vote count
 
-parliamentary election:
+general election:
   bg: парламентарни избори
   cs: volby do sněmovny
   da: folketingsvalg
-  de: Bundestagswahl, Parlamentswahl
+  de: Bundestagswahl, Parlamentswahl, Nationalratswahl
   el: βουλευτικές εκλογές
-  en: parliamentary election
+  en: parliamentary election, general election
   es: elecciones generales
   et: riigikogu valimised
   fi: eduskuntavaalit
@@ -394,12 +394,12 @@ parliamentary election:
   ga: olltoghchán, olltoghcháin
   hr: parlamentarni izbori
   hu: országgyűlési választás
-  it: elezioni politiche
+  it: elezioni politiche, elezioni Camera
   lt: Seimo rinkimai
   lv: Saeimas vēlēšanas
   mt: elezzjoni ġenerali
-  nl: Kamerverkiezingen
-  pl: wybory parlamentarne
+  nl: Kamerverkiezingen, Tweede Kamerverkiezing, federale verkiezingen, parlementsverkiezing, verkiezingen Tweede Kamer, Tweede Kamer verkiezing
+  pl: wybory parlamentarne, wybory do sejmu
   pt: legislativas
   ro: alegeri parlamentare
   sk: parlamentné voľby
@@ -407,26 +407,26 @@ parliamentary election:
   sv: riksdagsval
   see: election
 
-local election:
+municipal election:
   bg: местни избори
   cs: komunální volby
   da: kommunalvalg
-  de: Kommunalwahl
+  de: Kommunalwahl, Gemeinderatswahl, Stadtratswahl
   el: δημοτικές εκλογές
-  en: local election
-  es: elecciones municipales
+  en: local election, municipal election
+  es: elecciones municipales, elecciones locales
   et: kohalikud valimised
   fi: kuntavaalit
   fr: élections municipales
   ga: toghcháin áitiúla
   hr: lokalni izbori
   hu: önkormányzati választás
-  it: elezioni comunali
+  it: elezioni comunali, elezioni amministrative, elezioni consiglio comunale, elezione sindaco
   lt: savivaldybių rinkimai
   lv: pašvaldību vēlēšanas
   mt: elezzjonijiet lokali
-  nl: gemeenteraadsverkiezingen
-  pl: wybory samorządowe
+  nl: gemeenteraadsverkiezingen, gemeenteraadsverkiezing, lokale verkiezingen, verkiezingen gemeenteraad
+  pl: wybory samorządowe, wybory lokalne
   pt: eleições autárquicas
   ro: alegeri locale
   sk: komunálne voľby
@@ -459,9 +459,9 @@ vote:
   sk: hlasovanie, hlasovať, ?hlas
   sl: glasovanje, glasovati, ?glas, glasovi
   sv: ?röst, rösta, omröstning, röstning
-  see: election, referendum, electoral roll, elector
+  see: election, referendum, electoral roll, voter
 
-elector:
+voter:
   bg: гласоподавател
   cs: volič
   da: vælger
@@ -471,22 +471,22 @@ elector:
   es: votante, elector
   et: valija
   fi: äänestäjä
-  fr: électeur
+  fr: électeur, votant
   ga: vótálaí
   hr: glasač, birač
   hu: választópolgár, választók
-  it: elettore
+  it: elettore, votanti
   lt: rinkėjas
   lv: vēlētājs
   mt: votant
   nl: kiezer
-  pl: wyborca
+  pl: wyborca, wyborców
   pt: eleitor
   ro: alegător
   sk: volič
   sl: volivec, volivci
   sv: väljare
-  see: vote
+  see: vote, electoral roll
 
 polling station:
   bg: избирателна секция, къде гласувам
@@ -513,16 +513,16 @@ polling station:
   sk: volebná miestnosť, kde voliť
   sl: volišče, kje volim
   sv: vallokal, röstningslokal, röstlokal
-  see: election, vote, constituency, polling district
+  see: election, vote, electoral district, polling district
 
-constituency:
+electoral district:
   bg: избирателен район
   cs: volební obvod
   da: valgkreds
   de: Wahlkreis
   el: εκλογική περιφέρεια
   en: constituency, electoral district
-  es: circunscripción electoral
+  es: circunscripción electoral, distrito electoral
   et: valimisringkond, valimisringkonna
   fi: vaalipiiri
   fr: circonscription électorale, ?circonscription
@@ -533,7 +533,7 @@ constituency:
   lt: rinkimų apygarda
   lv: vēlēšanu apgabals
   mt: distrett elettorali
-  nl: kieskring
+  nl: kieskring, kiesdistrict, kieskanton
   pl: okręg wyborczy
   pt: círculo eleitoral
   ro: circumscripție electorală
@@ -561,7 +561,7 @@ polling district:
   lv: vēlēšanu iecirkņa teritorija
   mt: żona tal-votazzjoni
   nl: stemdistrict
-  pl: obwód głosowania
+  pl: obwód głosowania, obwody wyborcze
   pt: secção de voto
   ro: arondare secții de votare
   sk: volebný okrsok
@@ -972,15 +972,15 @@ identity card:
   sk: občiansky preukaz, občiansky, doklad totožnosti
   sl: osebna izkaznica, osebna, osebni dokument
   sv: id-kort, identitetskort, legitimation, leg
-  see: civil registry, citizenship, travel passport
+  see: civil registry, citizenship, passport
 
-travel passport:
+passport:
   bg: паспорт, международен паспорт
   cs: cestovní pas, pas
   da: ?pas, nyt pas
-  de: Reisepass, ?Pass
+  de: Reisepass, ?Pass, Reisepässe
   el: διαβατήριο, διαβατήρια
-  en: passport, renew passport
+  en: passport, renew passport, passports
   es: pasaporte
   et: ?pass, passi taotlemine
   fi: passi, hakea passia
@@ -992,7 +992,7 @@ travel passport:
   lt: ?pasas, paso keitimas
   lv: pase
   mt: passaport
-  nl: paspoort, paspoort aanvragen
+  nl: paspoort, paspoort aanvragen, reispas
   pl: paszport, wyrobić paszport
   pt: passaporte
   ro: pașaport, pașapoarte
@@ -1026,42 +1026,42 @@ civil registry:
   sk: matrika, matričný úrad
   sl: matični register
   sv: civilståndsregister
-  see: register of residents, certificate of birth, address registration, identity card
+  see: population register, birth certificate, residence registration, identity card
 
-register of residents:
+population register:
   bg: регистър на населението, ЕСГРАОН
   cs: evidence obyvatel
   da: folkeregister, CPR, folkeregistre
-  de: Melderegister, Einwohnermeldeamt, Meldeamt
+  de: Melderegister, Einwohnermeldeamt, Meldeamt, Einwohnerregister, Bevölkerungsregister
   el: μητρώο πολιτών
-  en: population register
-  es: padrón municipal, padrón
+  en: population register, residents register
+  es: padrón municipal, padrón, padrón de habitantes
   et: rahvastikuregister
   fi: väestörekisteri, väestötietojärjestelmä
-  fr: registre de population
+  fr: registre de population, registre de la population
   ga: clár daonra
   hr: registar stanovništva
   hu: népesség-nyilvántartás
-  it: registro della popolazione, anagrafe della popolazione, ?anagrafe
+  it: registro della popolazione, anagrafe della popolazione, ?anagrafe, ANPR
   lt: gyventojų registras
   lv: iedzīvotāju reģistrs
   mt: reġistru tal-popolazzjoni
-  nl: bevolkingsregister, basisregistratie personen, BRP
-  pl: ewidencja ludności
+  nl: bevolkingsregister, basisregistratie personen, BRP, rijksregister
+  pl: ewidencja ludności, rejestr mieszkańców
   pt: registo da população
   ro: evidența populației, evidența persoanelor
   sk: register obyvateľov
   sl: register prebivalstva
   sv: folkbokföring, befolkningsregister
-  see: civil registry
+  see: civil registry, population
 
-certificate of birth:
+birth certificate:
   bg: акт за раждане
   cs: rodný list
   da: fødselsattest
-  de: Geburtsschein, Geburtsurkunden
+  de: Geburtsschein, Geburtsurkunden, Geburtsurkunde
   el: πιστοποιητικό γέννησης
-  en: birth certificate
+  en: birth certificate, birth record
   es: certificado de nacimiento, partida de nacimiento
   et: sünnitunnistus, sünnitunnistused
   fi: syntymätodistus
@@ -1069,11 +1069,11 @@ certificate of birth:
   ga: teastas breithe, teastais bhreithe
   hr: rodni list
   hu: születési anyakönyvi kivonat
-  it: certificato di nascita
+  it: certificato di nascita, atti di nascita
   lt: gimimo liudijimas
   lv: dzimšanas apliecība
   mt: ċertifikat tat-twelid, ċertifikati tat-twelid
-  nl: geboortecertificaat, geboorteaktes
+  nl: geboortecertificaat, geboorteaktes, geboorteakte
   pl: akt urodzenia
   pt: certidão de nascimento, assento de nascimento
   ro: certificat de naștere
@@ -1082,32 +1082,32 @@ certificate of birth:
   sv: födelseattest
   see: civil registry
 
-address registration:
+residence registration:
   bg: адресна регистрация
   cs: přihlášení k pobytu
   da: flytning af adresse, melde flytning
-  de: Wohnsitz anmelden
+  de: Wohnsitz anmelden, Wohnsitzanmeldung, Ummeldung
   el: δήλωση κατοικίας
-  en: address registration
-  es: empadronamiento
+  en: address registration, residence registration, registered residents
+  es: empadronamiento, empadronados, altas padrón, altas padronales, altas en el padrón
   et: elukoha registreerimine
   fi: muuttoilmoitus
   fr: déclaration de domicile
   ga: clárú seolta
   hr: prijava prebivališta
   hu: lakcímbejelentés
-  it: cambio di residenza
+  it: cambio di residenza, iscrizioni anagrafiche, iscritti in anagrafe
   lt: deklaruoti gyvenamąją vietą
   lv: deklarēt dzīvesvietu
   mt: reġistrazzjoni tal-indirizz
-  nl: adreswijziging, inschrijven gemeente
-  pl: meldunek, zameldowanie
+  nl: adreswijziging, inschrijven gemeente, domiciliëring
+  pl: meldunek, zameldowanie, zameldowani, meldunki
   pt: alteração de morada
   ro: schimbare domiciliu
   sk: prihlásenie na pobyt
   sl: prijava prebivališča
   sv: flyttanmälan, anmäla flytt
-  see: civil registry
+  see: civil registry, change of residence, moving house
 
 citizenship:
   bg: гражданство
@@ -1188,16 +1188,16 @@ citizen participation:
   sk: účasť občanov, zapojenie občanov
   sl: sodelovanje javnosti
   sv: medborgardialog, medborgarinflytande, delaktighet
-  see: public petition, participatory budgeting, consultation of the public, municipality
+  see: petition, participatory budget, public consultation, municipality
 
-public petition:
+petition:
   bg: петиция
   cs: petice
   da: underskriftindsamling
   de: Petition
   el: συλλογή υπογραφών
   en: petition
-  es: petición ciudadana
+  es: petición ciudadana, recogida de firmas
   et: petitsioon
   fi: vetoomus
   fr: pétition
@@ -1208,7 +1208,7 @@ public petition:
   lt: peticija
   lv: petīcija
   mt: petizzjoni
-  nl: petitie
+  nl: petitie, verzoekschrift
   pl: petycja
   pt: petição, petições
   ro: petiții
@@ -1217,11 +1217,11 @@ public petition:
   sv: namninsamling
   see: citizen participation
 
-participatory budgeting:
+participatory budget:
   bg: граждански бюджет
   cs: participativní rozpočet
   da: borgerbudget
-  de: Bürgerhaushalt
+  de: Bürgerhaushalt, Bürgerbudget
   el: συμμετοχικός προϋπολογισμός
   en: participatory budget
   es: presupuestos participativos
@@ -1235,8 +1235,8 @@ participatory budgeting:
   lt: dalyvaujamasis biudžetas
   lv: līdzdalības budžets
   mt: baġit parteċipattiv
-  nl: burgerbegroting
-  pl: budżet obywatelski
+  nl: burgerbegroting, burgerbudget
+  pl: budżet obywatelski, budżet partycypacyjny
   pt: orçamento participativo
   ro: bugetare participativă
   sk: participatívny rozpočet
@@ -1244,11 +1244,11 @@ participatory budgeting:
   sv: medborgarbudget
   see: citizen participation
 
-consultation of the public:
+public consultation:
   bg: обществено обсъждане, обществени консултации
   cs: veřejná diskuse
   da: høring
-  de: öffentliche Konsultation
+  de: öffentliche Konsultation, Konsultation
   el: δημόσια διαβούλευση, διαβούλευση
   en: public consultation, ?consultation
   es: consulta pública, consultas ciudadanas
@@ -1262,7 +1262,7 @@ consultation of the public:
   lt: viešoji konsultacija, konsultacijos su visuomene
   lv: sabiedriskā apspriešana
   mt: konsultazzjoni pubblika
-  nl: inspraak
+  nl: inspraak, openbaar onderzoek, internetconsultatie
   pl: konsultacje społeczne, ?konsultacje
   pt: consulta pública
   ro: consultare publică, dezbatere publică, consultări publice
@@ -1432,28 +1432,28 @@ police:
   sk: polícia, policajný, policajti, polícií
   sl: policija, policist, policijski
   sv: polis
-  see: crime, police post, municipal police, gendarmerie
+  see: crime, police station, municipal police, gendarmerie
 
-police post:
+police station:
   bg: полицейско управление, участък
   cs: policejní stanice
   da: politistation
-  de: Polizeirevier, Polizeiwache
+  de: Polizeirevier, Polizeiwache, Polizeistation, Polizeidienststelle, Polizeiinspektion, Polizeiposten
   el: αστυνομικό τμήμα
   en: police station
   es: comisaría
   et: politseijaoskond, politseijaoskonnad
   fi: poliisiasema
-  fr: commissariat
+  fr: commissariat, poste de police
   ga: stáisiún gardaí
   hr: policijska postaja
   hu: rendőrkapitányság
-  it: questura
+  it: questura, commissariato, stazione di polizia
   lt: policijos komisariatas
   lv: policijas iecirknis
   mt: għassa tal-pulizija, għases
-  nl: politiebureau, politiekantoor
-  pl: komisariat, komenda
+  nl: politiebureau, politiekantoor, politiepost, politiekantoren
+  pl: komisariat, komenda, posterunek policji, komenda policji, komisariaty
   pt: esquadra
   ro: secție de poliție
   sk: policajná stanica
@@ -1513,28 +1513,28 @@ fire brigade:
   sk: hasiči, hasičský zbor, hasičský, požiarnici, HaZZ
   sl: gasilci, gasilska brigada, gasilec, gasilski
   sv: brandkår, brandman, räddningstjänst
-  see: firehouse, civil protection, volunteer fire brigade, fire protection
+  see: fire station, civil protection, volunteer fire brigade, fire protection
 
-firehouse:
+fire station:
   bg: пожарна станция
   cs: požární stanice
   da: brandstation
-  de: Feuerwache, Feuerwehrhaus
+  de: Feuerwache, Feuerwehrhaus, Feuerwehrwache, Feuerwehrgerätehaus, Feuerwehrhäuser, Feuerwehrstandort
   el: πυροσβεστικός σταθμός
   en: fire station
-  es: parque de bomberos
+  es: parque de bomberos, estación de bomberos
   et: päästekomando
   fi: paloasema
-  fr: caserne de pompiers, caserne
+  fr: caserne de pompiers, caserne, centre de secours
   ga: stáisiún dóiteáin
   hr: vatrogasni dom
   hu: tűzoltólaktanya
-  it: caserma dei vigili del fuoco
+  it: caserma dei vigili del fuoco, caserma dei pompieri, caserma vigili del fuoco
   lt: gaisrinė
   lv: ugunsdzēsēju depo
   mt: stazzjon tat-tifi tan-nar
   nl: brandweerkazerne, brandweerpost
-  pl: remiza
+  pl: remiza, remiza strażacka, strażnica
   pt: quartel de bombeiros, quartéis de bombeiros
   ro: stație de pompieri
   sk: hasičská stanica
@@ -1675,28 +1675,28 @@ embassy:
   sk: veľvyslanectvo, ambasáda
   sl: veleposlaništvo, ambasada
   sv: ambassad, ambassader
-  see: foreign affairs, government, consular post, diplomacy
+  see: foreign affairs, government, consulate, diplomacy
 
-consular post:
+consulate:
   bg: консулство, консулски, консул
   cs: konzulát, konzuláty
   da: konsulat
   de: Konsulat
   el: προξενείο
   en: consulate, consular
-  es: consulado
+  es: consulado, consular
   et: konsulaat, konsul, konsulaadi
   fi: konsulaatti
   fr: consulat, consulaire
   ga: consalacht
   hr: konzulat, konzul, konzularni
   hu: konzulátus, konzul
-  it: consolato
+  it: consolato, consolare
   lt: konsulatas, konsulas
   lv: konsulāts, konsuls
   mt: konsolat, konslu
-  nl: consulaat
-  pl: konsulat, konsul
+  nl: consulaat, consulaten
+  pl: konsulat, konsul, konsularny
   pt: consulado
   ro: consulat, consular
   sk: konzulát, konzul
@@ -1810,9 +1810,9 @@ development aid:
   sk: rozvojová pomoc, rozvojová spolupráca
   sl: razvojna pomoč, razvojno sodelovanje
   sv: utvecklingsbistånd, bistånd, u-hjälp, biståndsprojekt
-  see: foreign affairs, humanitarian assistance
+  see: foreign affairs, humanitarian aid
 
-humanitarian assistance:
+humanitarian aid:
   bg: хуманитарна помощ
   cs: humanitární pomoc
   da: nødhjælp, humanitær bistand
@@ -1830,7 +1830,7 @@ humanitarian assistance:
   lt: humanitarinė pagalba
   lv: humānā palīdzība
   mt: għajnuna umanitarja
-  nl: humanitaire hulp
+  nl: humanitaire hulp, noodhulp
   pl: pomoc humanitarna
   pt: ajuda humanitária, humanitário
   ro: ajutor umanitar, umanitar, ajutoare umanitare
@@ -1864,9 +1864,9 @@ European Union:
   sk: Európska únia, EÚ
   sl: Evropska unija, EU
   sv: Europeiska unionen, EU, unionen
-  see: foreign affairs, government, European Parliament, EU Commission
+  see: foreign affairs, government, European Parliament, European Commission
 
-EU Commission:
+European Commission:
   bg: Европейска комисия
   cs: Evropská komise
   da: Europa-Kommissionen, EU-Kommissionen
@@ -2067,7 +2067,7 @@ drinking fountain:
   fi: juomavesipiste, vesipiste
   fr: fontaine à boire, point d'eau potable, point d'eau, fontaine à eau
   ga: fuarán uisce
-  hr: javna česma, slavina u gradu
+  hr: javna česma, slavina u gradu, česma
   hu: ivókút, ivókutak, közkút, közkutak
   it: fontanella, casa dell'acqua, vedovelle, nasoni
   lt: geriamojo vandens kolonėlė
@@ -2080,13 +2080,13 @@ drinking fountain:
   sk: pitná fontánka, pitných fontánok
   sl: pitnik
   sv: dricksvattenfontän, dricksvattenpost, vattenpost
-  see: public space, ornamental fountain
+  see: public space, fountain
 
-ornamental fountain:
+fountain:
   bg: фонтан
   cs: kašna, fontána, kašen
   da: springvand
-  de: Springbrunnen, ?Brunnen
+  de: Springbrunnen, ?Brunnen, Zierbrunnen
   el: σιντριβάνι, συντριβάνι
   en: fountain
   es: fuente ornamental, ?fuentes
@@ -2100,7 +2100,7 @@ ornamental fountain:
   lt: fontanas
   lv: strūklaka
   mt: funtana
-  nl: fontein
+  nl: fontein, sierfontein
   pl: fontanna
   pt: ?fonte
   ro: fântână arteziană
@@ -2255,19 +2255,19 @@ appointment:
   et: aja broneerimine, vastuvõtuaeg, broneeri aeg, ajabroneering, vastuvõtuaja
   fi: ajanvaraus, varaa aika, aikavaraus, ajan varaaminen, ajanvarauksen, aikavarauksen
   fr: rendez vous, prise de rendez-vous, rdv, prendre rendez-vous, rendez-vous en ligne
-  ga: coinne, coinne a dhéanamh, coinní
+  ga: coinne, coinne a dhéanamh, coinní, coinne a chur in áirithe, coinní ar líne
   hr: naručivanje termina, zakazivanje termina, naručiti se, termin, rezervirati termin
   hu: időpontfoglalás, időpont, időpontot foglalni, online időpont, időpontok
-  it: appuntamento, prenotazione appuntamento, prenotare appuntamento, prenota appuntamento
-  lt: išankstinė registracija, registracija vizitui, vizitas, susitikimo laikas
-  lv: pieraksts, pierakstīties, vizīte, vizīšu
-  mt: appuntament
+  it: appuntamento, prenotazione appuntamento, prenotare appuntamento, prenota appuntamento, prenotazione appuntamenti
+  lt: išankstinė registracija, registracija vizitui, vizitas, susitikimo laikas, vizito rezervavimas
+  lv: pieraksts, pierakstīties, vizīte, vizīšu, vizītes pieteikšana
+  mt: appuntament, appuntament onlajn
   nl: afspraak, afspraak maken, online afspraak, afspraak gemeente
   pl: umawianie wizyt, rezerwacja wizyty, umówić wizytę, wizyta, rezerwacja terminu
   pt: marcação, agendamento, ?marcar, ?marcações, marcar atendimento
   ro: programare online, programări, programări online, fac programare
   sk: objednanie termínu, rezervácia termínu, objednať sa, objednanie na úrad
-  sl: naročanje, rezervacija termina, naročiti se, termin, rezervirati termin
+  sl: naročanje, rezervacija termina, naročiti se, termin, rezervirati termin, naročanje na termin
   sv: tidsbokning, boka tid, boka möte, tidsbeställning
   see: citizen service office
 
@@ -2302,22 +2302,22 @@ public square:
   bg: площад
   cs: náměstí
   da: torv, plads i byen
-  de: öffentlicher Platz
+  de: öffentlicher Platz, Stadtplatz, Stadtplätze, ?Platz, ?Plätze
   el: πλατεία
-  en: ?square, plaza, public square
-  es: plaza
+  en: ?square, plaza, public square, town square
+  es: plaza, plaza pública
   et: väljak
   fi: aukio
   fr: place publique
   ga: cearnóg, cearnóga, cearnóige
   hr: ?trg
   hu: ?tér
-  it: ?piazza
+  it: ?piazza, piazze
   lt: aikštė, aikščių
   lv: ?laukums
   mt: pjazza, pjazez
-  nl: ?plein
-  pl: plac miejski, rynek miasta
+  nl: ?plein, pleinen
+  pl: plac miejski, rynek miasta, ?plac
   pt: praça, ?largo
   ro: piață publică, piețe publice, scuar
   sk: námestie
@@ -2350,28 +2350,28 @@ street furniture:
   sk: mestský mobiliár
   sl: urbana oprema
   sv: gatumöbler
-  see: public space, public bench
+  see: public space, bench
 
-public bench:
+bench:
   bg: пейка
   cs: lavička, laviček
   da: bænk, siddebænk, parkbænk
-  de: Sitzbank, Parkbank
+  de: Sitzbank, Parkbank, Sitzbänke, Parkbänke, ?Bänke, Ruhebank
   el: παγκάκι
-  en: bench, public bench
-  es: banco público, bancos de calle
+  en: bench, public bench, benches
+  es: banco público, bancos de calle, bancos públicos, ?bancos, bancos para sentarse, bancos de la calle
   et: ?pink, pingid
   fi: ?penkki, puistonpenkki, ?penkin, puistonpenkin
-  fr: banc public, banc
+  fr: banc public, banc, bancs
   ga: binse sráide
   hr: ?klupa, klupa u parku
   hu: ?pad, utcai pad
-  it: panchina
+  it: panchina, panchine
   lt: suoliukas
   lv: soliņš
   mt: bank tal-ġnien
-  nl: bankje, bankjes, zitbank
-  pl: ławka, ławek
+  nl: bankje, bankjes, zitbank, zitmeubilair, ?banken, rustbank, straatbank
+  pl: ławka, ławek, ławki, ławeczki
   pt: banco de jardim
   ro: bancă stradală, bancă în parc, ?bănci
   sk: lavička, lavičky v parku, lavičiek
@@ -2485,19 +2485,19 @@ border control:
   sk: hraničná kontrola
   sl: mejna kontrola
   sv: gränskontroll
-  see: migration, visa, border crossing point, Schengen
+  see: migration, visa, border crossing, Schengen
 
-border crossing point:
+border crossing:
   bg: гранично преминаване, граничен пункт, КПП
   cs: hraniční přechod
   da: grænseovergang
-  de: Grenzübergang
+  de: Grenzübergang, Grenzübergänge
   el: συνοριακή διέλευση
   en: border crossing
   es: paso fronterizo
   et: piiripunkt
   fi: rajanylitys, rajanylityksen
-  fr: poste frontière
+  fr: poste frontière, poste-frontière
   ga: trasnú teorann
   hr: granični prijelaz
   hu: határátkelő
@@ -2566,9 +2566,9 @@ visa:
   sk: vízum, víza
   sl: vizum, vize
   sv: visum, ?visa, inresetillstånd
-  see: migration, border control, work permit, residence card
+  see: migration, border control, work permit, residence permit
 
-residence card:
+residence permit:
   bg: разрешение за пребиваване
   cs: povolení k pobytu
   da: opholdstilladelse
@@ -2647,13 +2647,13 @@ asylum:
   sk: azyl, azylový
   sl: azil, azilni
   sv: asyl, asylansökan
-  see: refugee, asylum applicant
+  see: refugee, asylum seeker
 
-asylum applicant:
+asylum seeker:
   bg: търсещ убежище
   cs: žadatel o azyl
   da: asylansøger
-  de: Asylbewerber
+  de: Asylbewerber, Asylsuchende, Asylwerber
   el: αιτών άσυλο, αιτούντες άσυλο
   en: asylum seeker
   es: solicitante de asilo
@@ -2663,18 +2663,18 @@ asylum applicant:
   ga: iarrthóir tearmainn, iarrthóirí tearmainn
   hr: tražitelj azila
   hu: menedékkérő
-  it: richiedente asilo
+  it: richiedente asilo, richiedenti asilo
   lt: prieglobsčio prašytojas
   lv: patvēruma meklētājs
   mt: persuna li tfittex ażil
   nl: asielzoeker
-  pl: osoba ubiegająca się o azyl
+  pl: osoba ubiegająca się o azyl, osoby ubiegające się o azyl
   pt: requerente de asilo
   ro: solicitant de azil
   sk: žiadateľ o azyl
   sl: prosilec za azil
   sv: asylsökande
-  see: asylum, refugee, migration
+  see: asylum, refugee, migration, asylum application
 
 integration of immigrants:
   bg: интеграция на мигранти, интеграция на чужденци
@@ -2899,7 +2899,7 @@ vocational training:
   de: Berufsausbildung, Ausbildung
   el: επαγγελματική κατάρτιση, επαγγελματική εκπαίδευση, κατάρτιση
   en: vocational training, vocational education, VET programme
-  es: formación profesional, FP, ciclos formativos, módulos de FP
+  es: formación profesional, FP, ciclos formativos, módulos de FP, grado medio
   et: kutseharidus, kutseõpe, kutseõppe
   fi: ammatillinen koulutus
   fr: formation professionnelle
@@ -2917,7 +2917,7 @@ vocational training:
   sk: odborné vzdelávanie, odborná príprava
   sl: poklicno izobraževanje
   sv: yrkesutbildning, yrkesprogram
-  see: apprenticeship, trade school, skills, adult education
+  see: apprenticeship, vocational school, skills, adult education
 
 apprenticeship:
   bg: чиракуване, чирак
@@ -2946,11 +2946,11 @@ apprenticeship:
   sv: lärlingsutbildning, lärling
   see: vocational training
 
-trade school:
+vocational school:
   bg: професионална гимназия, техникум
   cs: učiliště, učňák, SOU
   da: erhvervsskole
-  de: Berufsschule
+  de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
   el: επαγγελματικές σχολές, ΙΕΚ, ΣΑΕΚ
   en: vocational school, trade school
   es: centro de formación profesional
@@ -2964,8 +2964,8 @@ trade school:
   lt: profesinė mokykla
   lv: arodskola, tehnikums, profesionālās skolas, profesionālā vidusskola
   mt: skola vokazzjonali
-  nl: vakschool
-  pl: szkoła zawodowa, technikum, zawodówka
+  nl: vakschool, beroepsschool, beroepssecundair onderwijs
+  pl: szkoła zawodowa, technikum, zawodówka, szkoła branżowa
   pt: escola profissional
   ro: școală profesională
   sk: učilište, SOU, učňovka
@@ -3106,61 +3106,61 @@ degree programme:
   sk: študijný program, študijný odbor, štúdium, študovať, štúdia
   sl: študijski program, študij, študirati, bolonjski študij
   sv: utbildningsprogram, program på högskola, studera
-  see: university, bachelor programme, master programme, academic degree
+  see: university, bachelor's degree, master's degree, academic degree
 
-bachelor programme:
+bachelor's degree:
   bg: бакалавър, бакалаври
   cs: bakalář
   da: bachelor, bacheloruddannelse
-  de: Bachelor
+  de: Bachelor, Bachelorstudiengang, Bachelorstudium, Bachelorstudiengänge, Bachelorabschluss
   el: προπτυχιακό
-  en: bachelor
-  es: grado universitario, ?grado
+  en: bachelor, bachelor's degree, undergraduate
+  es: grado universitario, ?grado, estudios de grado, ?grados, titulaciones de grado
   et: bakalaureus
   fi: kandidaatti
   fr: licence universitaire
   ga: céim bhaitsiléara
   hr: preddiplomski studij
   hu: alapképzés, alapszak
-  it: laurea triennale
+  it: laurea triennale, lauree triennali, lauree di primo livello
   lt: bakalauras
   lv: bakalaurs
   mt: baċellerat
   nl: bacheloropleiding, bachelor
-  pl: licencjat
+  pl: licencjat, studia licencjackie, studia pierwszego stopnia, studia I stopnia, licencjackie
   pt: licenciatura
   ro: licență universitară, licență facultate
   sk: bakalár
   sl: dodiplomski študij
   sv: kandidatprogram, kandidatexamen
-  see: degree programme
+  see: degree programme, bachelor's students
 
-master programme:
+master's degree:
   bg: магистър, магистратура, магистри
   cs: magistr
   da: kandidatuddannelse, kandidat, master
-  de: Master
+  de: Master, Masterstudiengang, Masterstudium, Masterstudiengänge, Masterabschluss
   el: μεταπτυχιακό, μάστερ
   en: master's degree, masters
-  es: máster
+  es: máster, másteres
   et: magistriõpe, magister
   fi: maisteri
   fr: master
   ga: máistreacht, máistreachta
   hr: diplomski, magisterij
   hu: mesterképzés, mesterszak
-  it: ?master, laurea magistrale
+  it: ?master, laurea magistrale, lauree magistrali, laurea specialistica
   lt: magistrantūra, magistras
   lv: maģistrs, maģistrantūra
   mt: masters
   nl: masteropleiding, master
-  pl: magister
+  pl: magister, studia magisterskie, studia drugiego stopnia, studia II stopnia, magistrowie, magisterskie, studiów magisterskich
   pt: mestrado
   ro: masterat
   sk: magister
   sl: magisterij
   sv: masterprogram
-  see: degree programme
+  see: degree programme, master's students
 
 academic degree:
   bg: образователна степен
@@ -3214,28 +3214,28 @@ exam:
   sk: skúška, testovanie žiakov, písomka, skúšok, písomiek
   sl: izpit, preizkus znanja, testi v šoli
   sv: ?prov, tentamen, tentor
-  see: final school exam, school grades, exam results, entrance exam
+  see: school-leaving exam, school grades, exam results, entrance exam
 
-final school exam:
+school-leaving exam:
   bg: матура
   cs: maturita, maturitní
   da: studentereksamen
-  de: Abitur, Matura
+  de: Abitur, Matura, Abiturienten, Abi
   el: πανελλαδικές εξετάσεις, πανελλήνιες
   en: school-leaving exam
-  es: selectividad, EBAU
+  es: selectividad, EBAU, EvAU, PAU, PEvAU
   et: riigieksam
   fi: ylioppilastutkinto, ylioppilaskirjoitukset
   fr: baccalauréat, ?bac
   ga: ardteistiméireacht, ardteist
   hr: državna matura, matura
   hu: érettségi, érettségi vizsga
-  it: esame di maturità, esame di stato, maturità
+  it: esame di maturità, esame di stato, maturità, maturandi
   lt: brandos egzaminas, VBE
   lv: centralizētie eksāmeni
   mt: MATSEC
   nl: eindexamen, eindexamens
-  pl: matura
+  pl: matura, egzamin maturalny, maturzyści, maturzystów, matury
   pt: exames nacionais
   ro: bacalaureat
   sk: maturita
@@ -3247,9 +3247,9 @@ school grades:
   bg: ?оценки
   cs: školní známky
   da: ?karakterer
-  de: Schulnoten
+  de: Schulnoten, ?Noten, Notenverteilung
   el: βαθμολογία, βαθμοί
-  en: school grades, ?grades
+  en: school grades, ?grades, school marks
   es: calificaciones, ?notas
   et: ?hinded
   fi: arvosanat
@@ -3261,14 +3261,14 @@ school grades:
   lt: pažymiai
   lv: atzīmes
   mt: marki tal-iskola
-  nl: schoolcijfers
+  nl: schoolcijfers, examencijfers
   pl: oceny szkolne
   pt: ?notas
   ro: note școlare
   sk: školské známky
   sl: ?ocene
   sv: ?betyg
-  see: exam
+  see: exam, exam results, grade point average
 
 scholarship:
   bg: стипендия
@@ -3835,28 +3835,28 @@ research project:
   sk: výskumný projekt
   sl: raziskovalni projekt
   sv: forskningsprojekt
-  see: research, research grant, Horizon Europe
+  see: research, research funding, Horizon Europe
 
-research grant:
+research funding:
   bg: финансиране на научни изследвания
   cs: financování výzkumu
   da: forskningsmidler, forskningsbevilling
-  de: Forschungsförderung, Drittmittel
+  de: Forschungsförderung, Drittmittel, Forschungsgelder, Drittmittelprojekte, Drittmitteleinnahmen, Forschungsmittel
   el: χρηματοδότηση έρευνας
   en: research grant, research funding
-  es: ayudas a la investigación
+  es: ayudas a la investigación, financiación de la investigación, recursos captados, fondos de investigación, proyectos competitivos
   et: teadusrahastus
   fi: tutkimusrahoitus, tutkimusrahoituksen
   fr: financement de la recherche
   ga: maoiniú taighde
   hr: financiranje istraživanja
   hu: kutatási pályázat
-  it: finanziamento della ricerca
+  it: finanziamento della ricerca, finanziamenti alla ricerca, fondi di ricerca, progetti finanziati ricerca
   lt: mokslo finansavimas
   lv: pētniecības finansējums
   mt: finanzjament tar-riċerka
   nl: onderzoeksfinanciering
-  pl: grant badawczy
+  pl: grant badawczy, finansowanie badań, granty badawcze, granty naukowe
   pt: financiamento da investigação
   ro: grant de cercetare, granturi de cercetare
   sk: výskumný grant
@@ -4564,28 +4564,28 @@ social benefits:
   sk: sociálne dávky, sociálna pomoc, dávky, sociálna podpora, sociálnych dávok
   sl: socialni prejemki, socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
   sv: socialbidrag, bidrag från kommunen, soc-bidrag
-  see: social services, social security, poverty, minimum income benefit
+  see: social services, social security, poverty, minimum income
 
-minimum income benefit:
+minimum income:
   bg: гарантиран минимален доход
   cs: příspěvek na živobytí
   da: kontanthjælp, bistandshjælp
-  de: Bürgergeld, Grundsicherung, Hartz IV
+  de: Bürgergeld, Grundsicherung, Hartz IV, Mindestsicherung, Bürgergeldempfänger
   el: ελάχιστο εγγυημένο εισόδημα, ΚΕΑ
-  en: income support, minimum income benefit
-  es: renta mínima, ingreso mínimo vital, IMV
+  en: income support, minimum income benefit, minimum income, basic income support
+  es: renta mínima, ingreso mínimo vital, IMV, renta garantizada
   et: toimetulekutoetus, toimetulekutoetused
   fi: toimeentulotuki
-  fr: RSA, minima sociaux
+  fr: RSA, minima sociaux, revenu minimum
   ga: tacaíocht ioncaim
   hr: zajamčena minimalna naknada, ZMN
   hu: minimumjövedelem
-  it: reddito minimo, reddito di cittadinanza, assegno di inclusione
+  it: reddito minimo, reddito di cittadinanza, assegno di inclusione, reddito di inclusione, RdC
   lt: socialinė pašalpa
   lv: GMI
   mt: introjtu minimu
-  nl: bijstand, bijstandsuitkering, leefloon
-  pl: dochód minimalny
+  nl: bijstand, bijstandsuitkering, leefloon, leefloners
+  pl: dochód minimalny, dochód gwarantowany
   pt: rendimento social de inserção, RSI
   ro: venit minim, VMI
   sk: dávka v hmotnej núdzi
@@ -4645,34 +4645,34 @@ pension:
   sk: dôchodok, penzia, dôchodku, starobný dôchodok
   sl: pokojnina, upokojitev, starostna pokojnina, upokojitve
   sv: pension, ålderspension, gå i pension
-  see: social security, older people, retirement age, retiree
+  see: social security, older people, retirement age, pensioner
 
-retiree:
+pensioner:
   bg: пенсионер
   cs: důchodce
   da: pensionist
-  de: Rentner, Rentnerinnen
+  de: Rentner, Rentnerinnen, Rentnerin, Pensionisten, Rentenempfänger, Rentnerzahl
   el: συνταξιούχος
-  en: pensioner, retiree
+  en: pensioner, retiree, retired people
   es: pensionista, jubilado
   et: pensionär
   fi: eläkeläinen, eläkeläisen
-  fr: personne retraitée
+  fr: personne retraitée, retraités
   ga: pinsinéir, pinsinéirí
   hr: umirovljenik, umirovljenici
   hu: nyugdíjas
-  it: pensionato
+  it: pensionato, pensionati
   lt: pensininkas
   lv: pensionārs
   mt: pensjonant
-  nl: gepensioneerde
+  nl: gepensioneerde, gepensioneerden
   pl: emeryt, emeryci
   pt: pensionista
   ro: pensionar
   sk: dôchodca, dôchodcovia
   sl: upokojenec, upokojenci
   sv: pensionär, pensionärer
-  see: pension
+  see: pension, disability pension
 
 disability:
   bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, инвалиден
@@ -4780,34 +4780,34 @@ homelessness:
   sk: bezdomovectvo, ľudia bez domova, bezdomovec, bezdomovci
   sl: brezdomstvo, brezdomci, brezdomec
   sv: hemlöshet, hemlösa, hemlös, uteliggare, bostadslösa
-  see: poverty, social housing, shelter for the homeless
+  see: poverty, social housing, homeless shelter
 
-shelter for the homeless:
+homeless shelter:
   bg: приют за бездомни
   cs: azylový dům, noclehárna, nocleháren
   da: herberg, hjemløseherberg
-  de: Obdachlosenunterkunft
+  de: Obdachlosenunterkunft, Obdachlosenheim
   el: υπνωτήριο
   en: homeless shelter
-  es: albergue social
+  es: albergue social, albergue para personas sin hogar, albergues sin techo
   et: öömaja
   fi: ensisuoja
-  fr: hébergement d'urgence
+  fr: hébergement d'urgence, centre d'hébergement
   ga: brú do dhaoine gan dídean
   hr: prihvatilište
   hu: hajléktalanszálló
-  it: ?dormitorio
+  it: ?dormitorio, accoglienza senza dimora, strutture senza dimora
   lt: nakvynės namai
   lv: patversme, naktspatversme
   mt: shelter għal persuni
-  nl: daklozenopvang
-  pl: noclegownia
+  nl: daklozenopvang, maatschappelijke opvang
+  pl: noclegownia, schronisko dla bezdomnych
   pt: albergue para sem-abrigo
   ro: adăpost de noapte
   sk: nocľaháreň, nocľahárne
   sl: zavetišče za brezdomce
   sv: härbärge
-  see: homelessness
+  see: homelessness, night shelter
 
 child protection:
   bg: закрила на детето
@@ -4834,19 +4834,19 @@ child protection:
   sk: ochrana detí
   sl: zaščita otrok
   sv: barnskydd
-  see: social services, fostering, child adoption, children's home
+  see: social services, foster care, child adoption, children's home
 
-fostering:
+foster care:
   bg: приемна грижа, приемно семейство
   cs: pěstounská péče, pěstouni
   da: plejefamilie, plejebarn, plejebørn
-  de: Pflegefamilie, Pflegekinder
+  de: Pflegefamilie, Pflegekinder, Pflegeeltern, Vollzeitpflege
   el: αναδοχή, αναδοχή παιδιών
-  en: foster care, foster parents
+  en: foster care, foster parents, foster family, foster children
   es: acogimiento familiar, familia de acogida, acogida de menores
   et: hoolduspere, kasupere
   fi: sijaishuolto, sijaisperhe, sijaishuollon
-  fr: famille d'accueil
+  fr: famille d'accueil, placement familial
   ga: cúram altrama
   hr: udomiteljstvo, udomitelji
   hu: nevelőszülő
@@ -4855,13 +4855,13 @@ fostering:
   lv: audžuģimene
   mt: fostering, fosters, foster care
   nl: pleegzorg, pleegkinderen, pleeggezin
-  pl: piecza zastępcza, rodzina zastępcza
+  pl: piecza zastępcza, rodzina zastępcza, rodziny zastępcze
   pt: acolhimento familiar, família de acolhimento
   ro: asistență maternală, ?plasament
   sk: pestúnska starostlivosť, pestúni
   sl: rejništvo, rejnik
   sv: familjehem, fosterhem, fosterbarn
-  see: child protection
+  see: child protection, youth welfare
 
 child adoption:
   bg: осиновяване, осиновявам
@@ -5104,9 +5104,9 @@ discrimination:
   sk: diskriminácia, diskriminačný, diskriminácií
   sl: diskriminacija, diskriminirati
   sv: diskriminering, diskriminera
-  see: gender equality, minority, racial discrimination
+  see: gender equality, minority, racism
 
-racial discrimination:
+racism:
   bg: расизъм, расист
   cs: rasismus, rasista
   da: racisme, racist
@@ -5131,15 +5131,15 @@ racial discrimination:
   sk: rasizmus, rasista
   sl: rasizem, rasist
   sv: rasism, rasist
-  see: discrimination
+  see: discrimination, xenophobia
 
 minority:
   bg: малцинство
   cs: národnostní menšina, menšina, národnostní
   da: mindretal, minoritet, etnisk minoritet
-  de: Minderheit
+  de: Minderheit, Minderheiten
   el: μειονότητα
-  en: minority, ethnic minorities
+  en: minority, ethnic minorities, minorities
   es: minoría, minoría étnica
   et: vähemusrahvus, rahvusvähemus
   fi: vähemmistö
@@ -5151,7 +5151,7 @@ minority:
   lt: tautinė mažuma, mažuma
   lv: minoritāte, mazākumtautība
   mt: minoranza
-  nl: minderheid
+  nl: minderheid, minderheden
   pl: mniejszość narodowa, mniejszość etniczna, mniejszość
   pt: minoria, minoria étnica
   ro: minoritate, minorități naționale, minorități etnice
@@ -5218,9 +5218,9 @@ violence against women:
   bg: насилие над жени
   cs: násilí na ženách
   da: vold mod kvinder
-  de: Gewalt gegen Frauen
+  de: Gewalt gegen Frauen, geschlechtsspezifische Gewalt
   el: έμφυλη βία, κακοποίηση γυναικών
-  en: violence against women, gender-based violence, abused women
+  en: violence against women, gender-based violence, abused women, gender violence
   es: violencia de género, violencia machista, violencia contra la mujer, mujeres maltratadas
   et: naistevastane vägivald
   fi: naisiin kohdistuva väkivalta
@@ -5232,7 +5232,7 @@ violence against women:
   lt: smurtas prieš moteris
   lv: vardarbība pret sievietēm
   mt: vjolenza fuq in-nisa
-  nl: geweld tegen vrouwen
+  nl: geweld tegen vrouwen, gendergerelateerd geweld
   pl: przemoc wobec kobiet
   pt: violência de género, violência contra mulheres
   ro: violență împotriva femeilor, femei abuzate
@@ -5266,19 +5266,19 @@ prison:
   sk: väzenie, väznica, basa, väzenský
   sl: zapor, kaznilnica
   sv: fängelse, kriminalvård, anstalt, häkte
-  see: crime, police, prison inmate
+  see: crime, police, prisoner
 
-prison inmate:
+prisoner:
   bg: затворник, затворници
   cs: vězeň, vězni
   da: ?indsat, fange
-  de: Häftling, Gefangene
+  de: Häftling, Gefangene, Strafgefangene
   el: κρατούμενος
-  en: prisoner, inmates
-  es: preso, presos, reclusos
+  en: prisoner, inmates, inmate
+  es: preso, presos, reclusos, recluso, población reclusa
   et: kinnipeetav, vang
   fi: vanki, vangit
-  fr: détenu, prisonnier, détenus
+  fr: détenu, prisonnier, détenus, population carcérale
   ga: príosúnach, príosúnaigh
   hr: zatvorenik, zatvorenici
   hu: fogvatartott, rab
@@ -5287,7 +5287,7 @@ prison inmate:
   lv: ieslodzītais, ieslodzītie
   mt: priġunier
   nl: gedetineerde, gevangenen
-  pl: więzień, więźniowie, więźnia
+  pl: więzień, więźniowie, więźnia, osadzeni
   pt: recluso, presos
   ro: deținut
   sk: väzeň, väzni
@@ -5482,34 +5482,34 @@ research infrastructure:
   sk: výskumná infraštruktúra
   sl: raziskovalna infrastruktura
   sv: forskningsinfrastruktur, forskningsanläggning
-  see: research, laboratory, university, research centre
+  see: research, laboratory, university, research institute
 
-research centre:
+research institute:
   bg: изследователски център, научен институт
   cs: výzkumný ústav, výzkumné centrum
   da: forskningsinstitut
-  de: Forschungsinstitut, Forschungseinrichtung
+  de: Forschungsinstitut, Forschungseinrichtung, Forschungszentrum
   el: ερευνητικό κέντρο, ερευνητικό ινστιτούτο
   en: research institute, research centre
-  es: instituto de investigación, centro de investigación
+  es: instituto de investigación, centro de investigación, institutos universitarios
   et: teadusasutus, uurimisinstituut, teaduskeskus, teadusasutused, uurimisinstituudi
   fi: tutkimuslaitos, tutkimuslaitoksen
   fr: institut de recherche, centre de recherche
   ga: institiúid taighde, institiúidí taighde, lárionad taighde
   hr: znanstveni institut
   hu: kutatóintézet, kutatóközpont, kutatóintézetek, kutatóközpontok
-  it: istituto di ricerca, centro di ricerca
+  it: istituto di ricerca, centro di ricerca, enti di ricerca
   lt: mokslo institutas
   lv: pētniecības institūts, zinātniskais institūts
   mt: istitut tar-riċerka
-  nl: onderzoeksinstituut
-  pl: instytut badawczy
+  nl: onderzoeksinstituut, onderzoekscentrum
+  pl: instytut badawczy, instytuty naukowe, ośrodek badawczy
   pt: instituto de investigação, centro de investigação
   ro: institut de cercetare, centru de cercetare, centre de cercetare
   sk: výskumný ústav
   sl: raziskovalni inštitut
   sv: forskningsinstitut
-  see: research infrastructure
+  see: research infrastructure, research group
 
 technology transfer:
   bg: трансфер на технологии, трансфер на знания
@@ -5566,8 +5566,8 @@ biology:
   see: science, chemistry, life sciences
 
 life sciences:
-  bg: бионауки
-  cs: vědy o živé přírodě
+  bg: бионауки, науки за живота
+  cs: vědy o živé přírodě, biologické vědy
   da: biovidenskab
   de: Lebenswissenschaften
   el: βιοεπιστήμες
@@ -5575,8 +5575,8 @@ life sciences:
   es: ciencias de la vida
   et: eluteadused
   fi: biotieteet
-  fr: sciences de la vie
-  ga: bith-eolaíochtaí
+  fr: sciences de la vie, sciences du vivant
+  ga: bith-eolaíochtaí, eolaíochtaí beatha
   hr: znanosti o životu
   hu: élettudományok
   it: scienze della vita
@@ -5598,7 +5598,7 @@ counselling:
   da: rådgivning til borgere
   de: Beratungsstelle, Sozialberatung
   el: συμβουλευτική, συμβουλευτικό κέντρο
-  en: advice centre, counseling
+  en: advice centre, counseling, counselling
   es: orientación social, centro de orientación, orientador
   et: nõustamine, nõustamiskeskus, nõustaja, nõustamise
   fi: neuvontapalvelu
@@ -5698,23 +5698,23 @@ public warning:
   sk: varovanie obyvateľstva
   sl: obveščanje in alarmiranje
   sv: viktigt meddelande, VMA
-  see: civil protection, alarm siren, early warning
+  see: civil protection, warning siren, early warning
 
-alarm siren:
+warning siren:
   bg: сирена
   cs: siréna
   da: sirene
-  de: Sirene
+  de: Sirene, Warnsirenen
   el: σειρήνα
-  en: siren
-  es: sirena
+  en: siren, warning siren
+  es: sirena, sirena de alerta, sirenas de aviso
   et: sireen
   fi: väestöhälytin, väestöhälyttimen
-  fr: sirène, sirènes
+  fr: sirène, sirènes, sirène d'alerte
   ga: bonnán
   hr: sirena
   hu: sziréna, szirénák
-  it: sirena
+  it: sirena, sirena di allarme
   lt: sirena
   lv: sirēna
   mt: sirena
@@ -5779,9 +5779,9 @@ terrorism:
   sk: terorizmus, terorista, atentát, teroristický
   sl: terorizem, terorist, teroristični, atentat
   sv: terrorism
-  see: crime, armed forces, political extremism, radicalisation
+  see: crime, armed forces, extremism, radicalisation
 
-political extremism:
+extremism:
   bg: екстремизъм
   cs: extremismus
   da: ekstremisme
@@ -5806,7 +5806,7 @@ political extremism:
   sk: extrémizmus
   sl: ekstremizem
   sv: extremism
-  see: terrorism
+  see: terrorism, right-wing extremism
 
 radicalisation:
   bg: радикализация
@@ -5887,9 +5887,9 @@ party financing:
   sk: financovanie strán
   sl: financiranje strank
   sv: partistöd, partifinansiering
-  see: political party, election, electoral campaign
+  see: political party, election, election campaign
 
-electoral campaign:
+election campaign:
   bg: предизборна кампания
   cs: volební kampaň
   da: valgkamp
@@ -6049,9 +6049,9 @@ electronic voting:
   sk: elektronické hlasovanie
   sl: elektronsko glasovanje
   sv: elektronisk röstning, e-röstning
-  see: vote, election, e-government, voting by post
+  see: vote, election, e-government, postal vote
 
-voting by post:
+postal vote:
   bg: гласуване по пощата
   cs: korespondenční volba, korespondenčních voleb
   da: brevstemme
@@ -6069,14 +6069,14 @@ voting by post:
   lt: balsavimas paštu
   lv: balsošana pa pastu
   mt: vot bil-posta
-  nl: stemmen per post
+  nl: stemmen per post, briefstem, stemmen per brief
   pl: głosowanie korespondencyjne
   pt: voto por correspondência, voto por correio
   ro: vot prin corespondență, vot prin poștă
   sk: voľba poštou
   sl: glasovanje po pošti
   sv: brevröst
-  see: electronic voting
+  see: electronic voting, vote
 
 trade licence:
   bg: регистрация на търговска дейност, разрешение за търговия
@@ -6184,34 +6184,34 @@ school enrolment:
   sk: zápis do školy, prihláška na školu, prihláška do školy
   sl: vpis v šolo, vpis v srednjo
   sv: skolval, skolplacering, gymnasieantagning, söka skola, skolansökan, gymnasieval, söka gymnasium
-  see: school, school catchment area, university, admission to university
+  see: school, school catchment area, university, university admission
 
-admission to university:
+university admission:
   bg: прием в университет
   cs: přijímací řízení na vysokou školu
   da: optagelse på uddannelse
-  de: Studienplatz, Hochschulzulassung
+  de: Studienplatz, Hochschulzulassung, Studienzulassung, Zulassung zum Studium, Hochschulzugang, zugelassene Studenten, Studienplatzvergabe
   el: εισαγωγή στα πανεπιστήμια
-  en: university admission
-  es: acceso a la universidad
+  en: university admission, admitted students
+  es: acceso a la universidad, admisión universitaria, estudiantes admitidos, admisión a grado
   et: ülikooli vastuvõtt
   fi: opiskelijavalinta, opiskelupaikka
-  fr: admission universitaire
+  fr: admission universitaire, admission à l'université
   ga: iontráil ollscoile
   hr: upisi na fakultet
   hu: felsőoktatási felvételi
-  it: ammissione all'università
+  it: ammissione all'università, studenti ammessi, ammissione ai corsi
   lt: stojimas, bendrasis priėmimas
   lv: uzņemšana augstskolā, uzņemšana universitātē
   mt: dħul fl-università
-  nl: toelating tot de universiteit
-  pl: rekrutacja na studia
+  nl: toelating tot de universiteit, toelating hoger onderwijs, toegelaten studenten
+  pl: rekrutacja na studia, przyjęci na studia, przyjęcia na studia
   pt: acesso ao ensino superior, candidatura à universidade
   ro: admitere la facultate
   sk: prijímanie na vysokú školu
   sl: vpis na fakulteto
   sv: antagning till högskola
-  see: school enrolment
+  see: school enrolment, university applicants, first-year student
 
 twin town:
   bg: побратимени градове

@@ -72,7 +72,7 @@ health:
   lt: sveikata, sveikas
   lv: veselība, vesels
   mt: saħħa, b'saħħtu
-  nl: gezondheid, gezondheidstoestand
+  nl: gezondheid
   pl: zdrowie, zdrowy, zdrowotność
   pt: saúde, saudável
   ro: sănătate, sanitar
@@ -160,16 +160,16 @@ doctor:
   sk: lekár, doktor, lekárka, doktorka, lekársky, lekárok, doktoriek
   sl: zdravnik, zdravnica, doktor, zdravniški
   sv: läkare, läkarmottagning, doktor
-  see: general practitioner, health professional, specialist doctor
+  see: general practitioner, health professional, medical specialist
 
-specialist doctor:
+medical specialist:
   bg: лекар специалист
   cs: odborný lékař
   da: speciallæge
-  de: Facharzt
+  de: Facharzt, Fachärzte
   el: ειδικός ιατρός
-  en: medical specialist
-  es: especialista médico
+  en: medical specialist, specialist doctor
+  es: especialista médico, médico especialista, ?especialista
   et: eriarst, eriarsti
   fi: erikoislääkäri
   fr: spécialiste médical, médecin spécialiste
@@ -180,7 +180,7 @@ specialist doctor:
   lt: gydytojas specialistas
   lv: ārsts speciālists
   mt: tabib speċjalista
-  nl: medisch specialist
+  nl: medisch specialist, arts-specialist
   pl: lekarz specjalista
   pt: médico especialista
   ro: medic specialist
@@ -295,15 +295,15 @@ pharmacy:
   sk: lekáreň, lekárne, lekárnik, lekárnici
   sl: lekarna, farmacevt, lekarniški
   sv: apotek, apoteket
-  see: medicine, prescription, on-call pharmacy, drugstore
+  see: medicine, prescription, duty pharmacy, drugstore
 
-on-call pharmacy:
+duty pharmacy:
   bg: денонощна аптека
   cs: lékárenská pohotovost
   da: døgnapotek
-  de: Notapotheke
+  de: Notapotheke, Notdienstapotheke, Apothekennotdienst
   el: εφημερεύοντα φαρμακεία
-  en: duty pharmacy
+  en: duty pharmacy, night pharmacy
   es: farmacia de guardia
   et: valveapteek, valveapteegi
   fi: päivystävä apteekki
@@ -311,12 +311,12 @@ on-call pharmacy:
   ga: cógaslann ar dualgas
   hr: dežurna ljekarna
   hu: ügyeletes patika
-  it: farmacia di turno
+  it: farmacia di turno, turni farmacie
   lt: budinti vaistinė
   lv: dežūraptieka
   mt: spiżerija tal-għassa
-  nl: dienstapotheek, apotheek van wacht
-  pl: apteka całodobowa
+  nl: dienstapotheek, apotheek van wacht, wachtapotheek
+  pl: apteka całodobowa, apteka dyżurna, dyżury aptek
   pt: farmácia de serviço
   ro: farmacie non-stop, farmacie de gardă
   sk: pohotovostná lekáreň
@@ -754,7 +754,7 @@ cardiovascular disease:
   sk: kardiovaskulárne ochorenie, choroba srdca
   sl: bolezen srca in ožilja, srčno-žilna bolezen
   sv: hjärt-kärlsjukdom, hjärtsjukdom
-  see: disease, cardiology, myocardial infarction, heart
+  see: disease, cardiology, heart attack, heart
 
 cardiology:
   bg: кардиология
@@ -783,21 +783,21 @@ cardiology:
   sv: kardiologi
   see: cardiovascular disease
 
-myocardial infarction:
+heart attack:
   bg: инфаркт, инфаркт на миокарда
   cs: srdeční infarkt, infarkt
   da: hjerteanfald
-  de: Herzinfarkt
+  de: Herzinfarkt, Myokardinfarkt
   el: έμφραγμα
   en: heart attack, myocardial infarction
-  es: infarto, ataque al corazón
+  es: infarto, ataque al corazón, infarto de miocardio
   et: infarkt, südameinfarkt
   fi: sydänkohtaus, sydäninfarkti
   fr: infarctus, crise cardiaque
   ga: taom croí
   hr: infarkt, srčani udar
   hu: infarktus, szívinfarktus, szívroham
-  it: infarto
+  it: infarto, infarto miocardico
   lt: infarktas
   lv: infarkts, sirdslēkme
   mt: attakk tal-qalb
@@ -1111,22 +1111,22 @@ emergency number:
   bg: телефон 112, 112
   cs: tísňová linka, 112
   da: 112, nødopkald, alarm 112, ringe 112
-  de: Notruf, 112 Notruf
+  de: Notruf, 112 Notruf, Notfallnummer
   el: αριθμός έκτακτης ανάγκης, τηλέφωνα έκτακτης ανάγκης
-  en: emergency call, 112, emergency number
+  en: emergency call, 112, emergency number, 999
   es: 112, llamada de emergencia, emergencias 112, teléfono de emergencias
-  et: 112 hädaabinumber
+  et: 112 hädaabinumber, 112
   fi: hätänumero, 112, hätäpuhelu
   fr: numéro d'urgence, numéros d'urgence, 112, appel d'urgence
-  ga: 112
+  ga: 112, 999
   hr: 112, broj za hitne
   hu: segélyhívó, segélyhívás, 112, segélyhívó szám, vészhívó
   it: numero di emergenza, 112, chiamata di emergenza
   lt: 112
   lv: 112
-  mt: 112 emerġenza
+  mt: 112 emerġenza, 112
   nl: noodnummer, 112, alarmnummer, 112 bellen
-  pl: numer alarmowy, 112
+  pl: numer alarmowy, 112, 999
   pt: número de emergência, 112, emergência 112, chamada de emergência
   ro: număr de urgență, 112, apel de urgență, numărul 112, telefon de urgență
   sk: tiesňová linka, 112, tiesňové volanie
@@ -1483,7 +1483,7 @@ medical imaging:
   sk: medicínske zobrazovanie, rádiológia
   sl: medicinsko slikanje, radiologija
   sv: bilddiagnostik, radiologi
-  see: diagnosis, X-ray, magnetic resonance imaging, ultrasonography
+  see: diagnosis, X-ray, MRI, ultrasound scan
 
 X-ray:
   bg: рентген, рентгенова снимка
@@ -1512,14 +1512,14 @@ X-ray:
   sv: röntgen
   see: medical imaging
 
-magnetic resonance imaging:
+MRI:
   bg: ЯМР
   cs: magnetická rezonance
   da: MR-scanning
-  de: MRT
+  de: MRT, Kernspintomographie
   el: μαγνητική τομογραφία
-  en: MRI, magnetic resonance imaging
-  es: resonancia magnética, ?resonancia
+  en: MRI, magnetic resonance imaging, MRI scan
+  es: resonancia magnética, ?resonancia, resonancias
   et: MRT
   fi: magneettikuvaus
   fr: IRM
@@ -1530,7 +1530,7 @@ magnetic resonance imaging:
   lt: magnetinis rezonansas, MRT
   lv: magnētiskā rezonanse
   mt: MRI
-  nl: MRI-scan
+  nl: MRI-scan, MRI
   pl: rezonans magnetyczny
   pt: ressonância magnética, ressonância
   ro: RMN
@@ -1539,13 +1539,13 @@ magnetic resonance imaging:
   sv: magnetkamera, MR
   see: medical imaging
 
-ultrasonography:
+ultrasound scan:
   bg: ехография
   cs: ultrazvuk, sono
   da: ultralyd
-  de: Ultraschall
+  de: Ultraschall, Ultraschalluntersuchung, Sonographie
   el: υπέρηχος
-  en: ultrasound
+  en: ultrasound, ultrasound scan
   es: ecografía
   et: ultraheli
   fi: ultraääni
@@ -2140,20 +2140,20 @@ massage:
   de: Massage
   el: μασάζ
   en: massage
-  es: masaje terapéutico, masaje
+  es: masaje terapéutico, masaje, masajes
   et: massaaž
   fi: hieronta, hieroja
   fr: massage
   ga: suathaireacht
   hr: masaža, maser
   hu: masszázs, masszőr
-  it: massaggio terapeutico, massaggio
+  it: massaggio terapeutico, massaggio, massaggi
   lt: masažas
   lv: masāža, masieris
   mt: massaġġi
   nl: massage
   pl: masaż, masażysta, masażyści
-  pt: massagem terapêutica, massagem
+  pt: massagem terapêutica, massagem, massagens
   ro: masaj terapeutic, masaj
   sk: masáž, masér
   sl: masaža, maser
@@ -2239,34 +2239,34 @@ childbirth:
   sk: pôrod, rodiť, pôrodný
   sl: porod, roditi, porodni
   sv: förlossning, barnafödande, föda barn
-  see: pregnancy, maternity unit, obstetrics, caesarean
+  see: pregnancy, maternity ward, obstetrics, caesarean
 
-maternity unit:
+maternity ward:
   bg: родилно отделение, родилен дом
   cs: porodnice
   da: fødeafdeling, fødegang
-  de: Geburtsklinik, Kreißsaal
+  de: Geburtsklinik, Entbindungsstation
   el: μαιευτήριο, μαιευτήρια
   en: maternity ward, maternity hospital, labour ward
-  es: sala de partos
+  es: unidad de maternidad
   et: sünnitusmaja, sünnitusosakond, sünnitusosakonna
   fi: synnytyssairaala
   fr: maternité
   ga: ospidéal máithreachais
   hr: rodilište
-  hu: szülészet, szülőszoba, szülőszobák
+  hu: szülészet
   it: punto nascita, reparto maternità
   lt: gimdymo namai
   lv: dzemdību nams
   mt: sala tal-maternità
-  nl: kraamafdeling, verloskamer
+  nl: kraamafdeling, materniteit
   pl: porodówka, oddział położniczy, porodówek
-  pt: maternidade, sala de partos
+  pt: maternidade
   ro: maternitate
   sk: pôrodnica
   sl: porodnišnica
   sv: förlossningsvård, BB
-  see: childbirth
+  see: childbirth, delivery room
 
 obstetrics:
   bg: акушерство
@@ -2428,19 +2428,19 @@ reproductive health:
   sk: reprodukčné zdravie
   sl: reproduktivno zdravje
   sv: reproduktiv hälsa
-  see: infertility, birth control, termination of pregnancy, assisted reproduction
+  see: infertility, contraception, abortion, assisted reproduction
 
-birth control:
+contraception:
   bg: контрацепция
   cs: antikoncepce
   da: prævention
-  de: Verhütung
+  de: Verhütung, Verhütungsmittel
   el: αντισύλληψη, αντισυλληπτικά
-  en: contraception, birth control
+  en: contraception, birth control, contraceptive
   es: anticoncepción, anticonceptivos
   et: rasestumisvastased vahendid, rasestumisvastane
   fi: ehkäisy
-  fr: contraception
+  fr: contraception, contraceptif
   ga: frithghiniúint
   hr: kontracepcija
   hu: fogamzásgátlás, fogamzásgátló
@@ -2455,28 +2455,28 @@ birth control:
   sk: antikoncepcia
   sl: kontracepcija
   sv: preventivmedel
-  see: reproductive health
+  see: reproductive health, family planning
 
-termination of pregnancy:
+abortion:
   bg: аборт
   cs: potrat, interrupce
   da: abort
-  de: Schwangerschaftsabbruch, Abtreibung
+  de: Schwangerschaftsabbruch, Abtreibung, Schwangerschaftsabbrüche
   el: άμβλωση
-  en: abortion
-  es: aborto
+  en: abortion, termination of pregnancy
+  es: aborto, interrupción voluntaria del embarazo
   et: abort, abordi
   fi: abortti
   fr: avortement, IVG
   ga: ginmhilleadh
   hr: pobačaj, abortus
   hu: abortusz
-  it: aborto, IVG, interruzione di gravidanza
+  it: aborto, IVG, interruzione di gravidanza, interruzione volontaria di gravidanza
   lt: abortas
   lv: aborts
   mt: abort
-  nl: abortus
-  pl: aborcja
+  nl: abortus, zwangerschapsafbreking
+  pl: aborcja, przerywanie ciąży
   pt: aborto, IVG, interrupção da gravidez
   ro: avort, avorturi
   sk: potrat, interrupcia
@@ -2490,26 +2490,26 @@ assisted reproduction:
   da: fertilitetsbehandling, IVF
   de: Künstliche Befruchtung
   el: εξωσωματική, εξωσωματική γονιμοποίηση
-  en: IVF, assisted reproduction
+  en: IVF, assisted reproduction, fertility treatment
   es: reproducción asistida, fecundación in vitro, FIV
   et: kunstlik viljastamine
   fi: hedelmöityshoito, hedelmöityshoidot
-  fr: procréation médicalement assistée, PMA
+  fr: procréation médicalement assistée, PMA, procréation assistée
   ga: atáirgeadh cuidithe
   hr: medicinska oplodnja, umjetna oplodnja
   hu: meddőségi kezelés, lombik
-  it: fecondazione assistita
+  it: fecondazione assistita, procreazione assistita
   lt: pagalbinis apvaisinimas, dirbtinis apvaisinimas
   lv: mākslīgā apaugļošana
   mt: IVF
   nl: vruchtbaarheidsbehandeling, ivf
-  pl: in vitro
+  pl: in vitro, leczenie niepłodności
   pt: procriação medicamente assistida
   ro: fertilizare in vitro, FIV
   sk: asistovaná reprodukcia
   sl: oploditev z biomedicinsko pomočjo, umetna oploditev
   sv: assisterad befruktning, IVF
-  see: reproductive health
+  see: reproductive health, IVF
 
 obesity:
   bg: затлъстяване, наднормено тегло, затлъстял
@@ -2626,9 +2626,9 @@ nutritional value:
   de: Nährwert
   el: διατροφική αξία
   en: nutritional value
-  es: valor nutricional
+  es: valor nutricional, información nutricional
   et: toiteväärtus
-  fi: ravintoarvo
+  fi: ravintoarvo, ravintosisältö, ravintosisällön
   fr: valeur nutritionnelle
   ga: luach cothaitheach
   hr: nutritivna vrijednost
@@ -2639,8 +2639,8 @@ nutritional value:
   mt: valur nutrittiv
   nl: voedingswaarde
   pl: wartość odżywcza
-  pt: valor nutricional
-  ro: valoare nutritivă
+  pt: valor nutricional, informação nutricional
+  ro: valoare nutritivă, valori nutriționale
   sk: výživové hodnoty
   sl: hranilna vrednost
   sv: näringsvärde
@@ -2665,7 +2665,7 @@ calories:
   lv: kalorijas
   mt: kaloriji
   nl: calorieën
-  pl: kaloryczność
+  pl: kaloryczność, kalorie
   pt: calorias
   ro: calorii
   sk: kalórie
@@ -2779,34 +2779,34 @@ addiction:
   sk: drogová závislosť, ?závislosť, narkoman
   sl: zasvojenost, ?odvisnost, zasvojen, narkoman
   sv: missbruk, ?beroende, drogberoende
-  see: alcohol, smoking, addiction treatment, illicit drugs
+  see: alcohol, smoking, addiction treatment, illegal drugs
 
-illicit drugs:
+illegal drugs:
   bg: наркотици, дрога, наркотичен, наркотични
   cs: drogy, drogový
   da: narkotika
-  de: Drogen
+  de: Drogen, Rauschgift
   el: ναρκωτικά
-  en: illicit drugs, drug use
+  en: illicit drugs, illegal drugs, narcotics
   es: drogas
   et: narkootikumid, uimastid, narko
   fi: päihteet, huumeet
-  fr: drogue, stupéfiants
+  fr: drogue, stupéfiants, drogues
   ga: drugaí
   hr: droge
   hu: kábítószer, drog
-  it: droga, stupefacenti
+  it: droga, stupefacenti, droghe
   lt: narkotikai
   lv: narkotikas
   mt: drogi
-  nl: drugs, drugsgebruik
+  nl: drugs
   pl: narkotyki
   pt: droga, estupefacientes
   ro: droguri, drog, narcotice
   sk: drogy
   sl: droge, mamila
   sv: narkotika, droger, knark
-  see: addiction
+  see: addiction, drug addict
 
 suicide:
   bg: самоубийство
@@ -2914,9 +2914,9 @@ respiratory disease:
   sk: respiračné ochorenie, pľúcna choroba
   sl: bolezen dihal, pljučna bolezen
   sv: luftvägssjukdom, lungsjukdom
-  see: disease, bronchial asthma, COPD, lung
+  see: disease, asthma, COPD, lung
 
-bronchial asthma:
+asthma:
   bg: астма
   cs: astma, astmatik
   da: astma
@@ -2968,16 +2968,16 @@ HIV:
   sk: HIV, AIDS
   sl: HIV, AIDS
   sv: hiv, aids
-  see: infectious disease, reproductive health, sexually transmitted disease
+  see: infectious disease, reproductive health, sexually transmitted infection
 
-sexually transmitted disease:
+sexually transmitted infection:
   bg: полово предавани инфекции, венерически болести
   cs: pohlavně přenosná nemoc, pohlavní nemoci
   da: kønssygdom
-  de: Geschlechtskrankheit
+  de: Geschlechtskrankheit, sexuell übertragbare Infektion
   el: σεξουαλικώς μεταδιδόμενα νοσήματα, αφροδίσια
   en: sexually transmitted infection, STI, STD
-  es: enfermedad de transmisión sexual, ?ETS, ?ITS
+  es: enfermedad de transmisión sexual, ?ETS, ?ITS, infección de transmisión sexual
   et: sugulisel teel leviv haigus, suguhaigus, sugulisel teel, suguhaigused
   fi: sukupuolitauti, sukupuolitaudit
   fr: infection sexuellement transmissible, MST, IST
@@ -2988,7 +2988,7 @@ sexually transmitted disease:
   lt: lytiškai plintanti infekcija, lytinės ligos
   lv: seksuāli transmisīva slimība, venerisks
   mt: infezzjoni trażmessa sesswalment
-  nl: soa, seksueel overdraagbare aandoening
+  nl: soa, seksueel overdraagbare aandoening, geslachtsziekte
   pl: choroba przenoszona drogą płciową, choroby weneryczne
   pt: infeção sexualmente transmissível, DST
   ro: boală cu transmitere sexuală, BTS, boli cu transmitere sexuală
@@ -3049,9 +3049,9 @@ measles:
   sk: osýpky
   sl: ošpice
   sv: mässling
-  see: infectious disease, vaccination, German measles
+  see: infectious disease, vaccination, rubella
 
-German measles:
+rubella:
   bg: рубеола
   cs: zarděnky
   da: røde hunde
@@ -3069,7 +3069,7 @@ German measles:
   lt: raudonukė
   lv: masaliņas
   mt: rubella
-  nl: rodehond
+  nl: rodehond, rubella
   pl: różyczka, różyczek
   pt: rubéola
   ro: rubeolă
@@ -3211,9 +3211,9 @@ antibiotics:
   sk: antibiotiká, antibiotikum
   sl: antibiotiki
   sv: antibiotika
-  see: medicine, bacteria, antimicrobial resistance
+  see: medicine, bacteria, antibiotic resistance
 
-antimicrobial resistance:
+antibiotic resistance:
   bg: антимикробна резистентност
   cs: antimikrobiální rezistence
   da: antibiotikaresistens
@@ -3400,9 +3400,9 @@ screening:
   sk: skríning, preventívna prehliadka, preventívnych prehliadok
   sl: presejalni program, preventivni pregled, presejanje
   sv: hälsokontroll, ?screening, hälsoundersökning
-  see: cancer, diagnosis, breast screening
+  see: cancer, diagnosis, mammography
 
-breast screening:
+mammography:
   bg: мамография
   cs: mamograf
   da: mammografi
@@ -3420,14 +3420,14 @@ breast screening:
   lt: mamografija
   lv: mammogrāfija
   mt: mammogram
-  nl: borstonderzoek
+  nl: borstonderzoek, mammografie
   pl: mammografia
   pt: mamografia
   ro: mamografie
   sk: mamografia, mamografií
   sl: mamografija
   sv: mammografi
-  see: screening
+  see: screening, breast cancer screening
 
 waiting list:
   bg: листа на чакащи, време за изчакване, чакане за преглед
@@ -3816,7 +3816,7 @@ chronic disease:
   en: chronic disease, long-term condition
   es: enfermedad crónica, enfermedades crónicas, enfermo crónico, ?crónico
   et: krooniline haigus
-  fi: krooninen sairaus, pitkäaikaissairaus, pitkäaikaissairauden
+  fi: krooninen sairaus, pitkäaikaissairaus, pitkäaikaissairauden, pitkäaikainen sairaus
   fr: maladie chronique, affection de longue durée, ALD
   ga: galar ainsealach
   hr: kronična bolest
@@ -3859,28 +3859,28 @@ kidney disease:
   sk: ochorenie obličiek
   sl: ledvična bolezen
   sv: njursjukdom
-  see: disease, organ transplant, renal dialysis
+  see: disease, organ transplant, dialysis
 
-renal dialysis:
+dialysis:
   bg: диализа
   cs: dialýza
   da: dialyse
-  de: Dialyse
+  de: Dialyse, Dialysepatienten
   el: αιμοκάθαρση
-  en: dialysis
-  es: diálisis
+  en: dialysis, haemodialysis
+  es: diálisis, hemodiálisis
   et: dialüüs
   fi: dialyysi
   fr: dialyse
   ga: scagdhealú, scagdhealaithe
   hr: dijaliza
   hu: dialízis
-  it: dialisi
+  it: dialisi, emodialisi
   lt: dializė
   lv: dialīze
   mt: dijalisi
   nl: dialyse
-  pl: dializa
+  pl: dializa, dializy
   pt: diálise, hemodiálise
   ro: dializă
   sk: dialýza
@@ -3940,15 +3940,15 @@ tick-borne disease:
   sk: choroby prenášané kliešťami
   sl: klopne bolezni
   sv: fästingburna sjukdomar
-  see: infectious disease, Lyme borreliosis, tick-borne encephalitis, ticks
+  see: infectious disease, Lyme disease, tick-borne encephalitis, ticks
 
-Lyme borreliosis:
+Lyme disease:
   bg: лаймска болест
   cs: borelióza, borelie
   da: borreliose
   de: Borreliose
   el: νόσος του Lyme
-  en: Lyme disease, Lyme
+  en: Lyme disease, Lyme, borreliosis
   es: enfermedad de Lyme, Lyme
   et: borrelioos
   fi: borrelioosi
@@ -4078,30 +4078,30 @@ spectacles:
   see: eye care, optician
 
 hearing:
-  bg: глух, загуба на слуха
-  cs: neslyšící, porucha sluchu
-  da: døv, hørehæmmet
+  bg: глух, загуба на слуха, слух
+  cs: neslyšící, porucha sluchu, sluch
+  da: døv, hørehæmmet, hørelse
   de: Schwerhörigkeit, gehörlos, taub
-  el: βαρηκοΐα, κωφός
+  el: βαρηκοΐα, κωφός, ακοή
   en: hearing loss, deaf, hearing impaired
   es: pérdida auditiva, sordera, sordo
-  et: kuulmislangus, kurt
-  fi: kuulovamma, kuuro
-  fr: surdité, sourd
+  et: kuulmislangus, kurt, kuulmine, kuulmise
+  fi: kuulovamma, kuuro, kuulo
+  fr: surdité, sourd, ?audition
   ga: bodhaire, bodhar
-  hr: oštećenje sluha, gluhoća, gluh
+  hr: oštećenje sluha, gluhoća, gluh, sluh
   hu: halláskárosodás, siket
-  it: sordità, ipoacusia
-  lt: klausos sutrikimas, kurtumas, kurčias
-  lv: dzirdes traucējumi, nedzirdīgs
-  mt: telf tas-smigħ, truxija, trux
+  it: sordità, ipoacusia, udito
+  lt: klausos sutrikimas, kurtumas, kurčias, klausa
+  lv: dzirdes traucējumi, nedzirdīgs, dzirde
+  mt: telf tas-smigħ, truxija, trux, smigħ
   nl: slechthorend, gehoorverlies, doof
-  pl: niedosłuch, głuchota
-  pt: surdez, perda auditiva, surdo
-  ro: pierderea auzului, surditate, surd
-  sk: porucha sluchu, nepočujúci
+  pl: niedosłuch, głuchota, słuch
+  pt: surdez, perda auditiva, surdo, audição
+  ro: pierderea auzului, surditate, surd, auz
+  sk: porucha sluchu, nepočujúci, sluch
   sl: izguba sluha, gluhost, gluh, naglušen
-  sv: hörselnedsättning, döv, hörselskadad
+  sv: hörselnedsättning, döv, hörselskadad, hörsel
   see: assistive device, disability, hearing aid, ear nose throat
 
 hearing aid:
@@ -4159,7 +4159,7 @@ orthopaedics:
   see: surgery, rheumatology, bone fracture, back pain
 
 rheumatology:
-  bg: ревматология
+  bg: ревматология, ревматолог
   cs: revmatologie
   da: reumatologi
   de: Rheumatologie
@@ -4183,16 +4183,16 @@ rheumatology:
   sk: reumatológia
   sl: revmatologija
   sv: reumatologi
-  see: orthopaedics, rheumatic disease
+  see: orthopaedics, rheumatism
 
-rheumatic disease:
+rheumatism:
   bg: ревматизъм
   cs: revma
   da: gigt
   de: Rheuma
   el: ρευματισμοί
   en: rheumatism
-  es: reumatismo
+  es: reumatismo, reuma
   et: reuma
   fi: reuma
   fr: rhumatisme
@@ -4291,7 +4291,7 @@ neurology:
   sk: neurológia, neurológií
   sl: nevrologija, nevrolog
   sv: neurologi, neurolog
-  see: disease, brain, epileptic disorder, Parkinson's disease
+  see: disease, brain, epilepsy, Parkinson's disease
 
 brain:
   bg: мозък, мозъци
@@ -4320,7 +4320,7 @@ brain:
   sv: hjärna
   see: neurology
 
-epileptic disorder:
+epilepsy:
   bg: епилепсия
   cs: epilepsie
   da: epilepsi
@@ -4372,15 +4372,15 @@ depression:
   sk: depresia, depresií
   sl: depresija
   sv: depression, deprimerad, nedstämd
-  see: mental health, anxiety disorder, stress, burnout
+  see: mental health, anxiety, stress, burnout
 
-anxiety disorder:
+anxiety:
   bg: тревожност
   cs: úzkost
   da: angst
   de: Angststörung, Angst
   el: άγχος, αγχώδης διαταραχή
-  en: anxiety, anxious
+  en: anxiety, anxious, anxiety disorder
   es: ansiedad
   et: ärevus, ärevushäire
   fi: ahdistus, ahdistunut
@@ -4453,9 +4453,9 @@ autism:
   sk: autizmus, autista
   sl: avtizem, avtist, spekter avtizma
   sv: autism
-  see: mental health, disability, attention deficit disorder
+  see: mental health, disability, ADHD
 
-attention deficit disorder:
+ADHD:
   bg: СДВХ
   cs: ADHD
   da: ADHD
@@ -4561,23 +4561,23 @@ pain:
   sk: bolesť, bolí
   sl: bolečina, boli
   sv: smärta, värk, ?ont
-  see: therapy, analgesic, migraine headache, headache
+  see: therapy, painkiller, migraine headache, headache
 
-analgesic:
+painkiller:
   bg: обезболяващо
   cs: analgetikum
   da: smertestillende
   de: Schmerzmittel
   el: αναλγητικό, παυσίπονο
-  en: painkiller
+  en: painkiller, analgesic
   es: analgésico
   et: valuvaigisti
-  fi: kipulääke
+  fi: kipulääke, särkylääke
   fr: antidouleur, antalgique
   ga: pianmhúchán, pianmhúcháin
   hr: lijek protiv bolova
   hu: fájdalomcsillapító
-  it: antidolorifico
+  it: antidolorifico, analgesico
   lt: vaistai nuo skausmo
   lv: pretsāpju līdzeklis, pretsāpju zāles
   mt: painkiller
@@ -4723,34 +4723,34 @@ protective equipment:
   sk: ochranné pomôcky, ochranných pomôcok
   sl: osebna varovalna oprema
   sv: skyddsutrustning, skyddskläder
-  see: hygiene, occupational health, protective mask
+  see: hygiene, occupational health, face mask
 
-protective mask:
+face mask:
   bg: маска, предпазна маска
   cs: rouška, respirátor, roušek
   da: mundbind, maske
-  de: Atemschutzmaske, ?Maske, FFP2
+  de: Atemschutzmaske, ?Maske, FFP2, Mundschutz, Schutzmaske
   el: μάσκα προσώπου, μάσκες
   en: face mask
   es: mascarilla, FFP2
   et: kaitsemask, maskid, respiraator
   fi: hengityssuojain, kasvomaski
-  fr: masque chirurgical, masques, masque FFP2
+  fr: masque chirurgical, masques, masque FFP2, masque de protection
   ga: masc aghaidhe, maisc
   hr: zaštitna maska, maske
   hu: szájmaszk, maszk
-  it: mascherina, FFP2
+  it: mascherina, FFP2, mascherine
   lt: apsauginė kaukė, kaukės, respiratorius
   lv: sejas maska, maskas, respirators
   mt: maskra
   nl: mondkapje, mondmasker
-  pl: maseczka, maseczek
+  pl: maseczka, maseczek, maseczki
   pt: máscara cirúrgica, máscaras
   ro: mască de protecție, ?măști, ?mască, măști FFP2
   sk: rúško, respirátor
   sl: zaščitna maska, maske
   sv: munskydd, ansiktsmask
-  see: protective equipment
+  see: protective equipment, mask mandate
 
 side effect:
   bg: нежелана лекарствена реакция, странични ефекти, странична реакция, нежелани реакции
@@ -4885,9 +4885,9 @@ alternative medicine:
   sk: alternatívna medicína
   sl: alternativna medicina, naravno zdravljenje
   sv: alternativmedicin
-  see: therapy, medicinal plant, homeopathic medicine, acupuncture
+  see: therapy, medicinal plant, homeopathy, acupuncture
 
-homeopathic medicine:
+homeopathy:
   bg: хомеопатия
   cs: homeopatie
   da: homøopati
@@ -4966,7 +4966,7 @@ cannabis:
   sk: marihuana
   sl: konoplja, marihuana, kanabis
   sv: cannabis, marijuana
-  see: medical cannabis, illicit drugs
+  see: medical cannabis, illegal drugs
 
 assistive device:
   bg: помощни средства
@@ -5695,13 +5695,13 @@ blood pressure:
   sk: krvný tlak
   sl: krvni tlak, krvni pritisk
   sv: blodtryck
-  see: cardiovascular disease, diagnosis, high blood pressure, blood cholesterol
+  see: cardiovascular disease, diagnosis, hypertension, cholesterol
 
-high blood pressure:
+hypertension:
   bg: хипертония, високо кръвно
   cs: hypertenze, vysoký tlak
   da: forhøjet blodtryk
-  de: Bluthochdruck, hoher Blutdruck
+  de: Bluthochdruck, hoher Blutdruck, Hypertonie
   el: υπέρταση, υπέρταση πίεση
   en: hypertension, high blood pressure
   es: hipertensión, tensión alta, hipertenso, presión alta
@@ -5715,7 +5715,7 @@ high blood pressure:
   lt: hipertenzija
   lv: hipertensija
   mt: pressjoni għolja
-  nl: hoge bloeddruk
+  nl: hoge bloeddruk, hypertensie
   pl: nadciśnienie
   pt: hipertensão, tensão alta, pressão alta, hipertenso
   ro: hipertensiune, hipertensiv, tensiune mare
@@ -5724,7 +5724,7 @@ high blood pressure:
   sv: högt blodtryck
   see: blood pressure
 
-blood cholesterol:
+cholesterol:
   bg: холестерол
   cs: cholesterol
   da: kolesterol
@@ -5803,9 +5803,9 @@ chemotherapy:
   sk: chemoterapia, chemoterapií
   sl: kemoterapija
   sv: cytostatika, cellgifter
-  see: cancer, therapy, nuclear medicine, radiation therapy
+  see: cancer, therapy, nuclear medicine, radiotherapy
 
-radiation therapy:
+radiotherapy:
   bg: лъчетерапия, облъчване при рак
   cs: radioterapie, ozařování, ozáření
   da: strålebehandling
@@ -6073,9 +6073,9 @@ health survey:
   sk: zisťovanie o zdraví
   sl: anketa o zdravju
   sv: folkhälsoenkät, hälsoenkät
-  see: public health, survey, population health status
+  see: public health, survey, health status
 
-population health status:
+health status:
   bg: здравен статус на населението
   cs: zdravotní stav obyvatel
   da: befolkningens sundhedstilstand
@@ -6085,7 +6085,7 @@ population health status:
   es: estado de salud
   et: terviseseisund
   fi: väestön terveys
-  fr: état de santé de la population
+  fr: état de santé de la population, état de santé
   ga: stádas sláinte
   hr: zdravstveno stanje stanovništva
   hu: egészségi állapot
@@ -6093,11 +6093,11 @@ population health status:
   lt: gyventojų sveikata
   lv: iedzīvotāju veselība
   mt: stat tas-saħħa
-  nl: gezondheidstoestand van de bevolking
-  pl: stan zdrowia ludności
+  nl: gezondheidstoestand van de bevolking, gezondheidstoestand
+  pl: stan zdrowia ludności, stan zdrowia
   pt: estado de saúde
   ro: starea de sănătate a populației
   sk: zdravotný stav obyvateľstva
   sl: zdravstveno stanje prebivalstva
   sv: hälsotillstånd
-  see: health survey, health
+  see: health survey, health, self-rated health

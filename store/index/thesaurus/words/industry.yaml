@@ -353,29 +353,29 @@ CNC:
 
 milling:
   bg: фрезоване
-  cs: frézování
-  da: fræsning
-  de: CNC-Fräsen, Fräsen
+  cs: frézování, frézka
+  da: fræsning, fræser
+  de: CNC-Fräsen, Fräsen, Fräse
   el: φρεζάρισμα
   en: milling
-  es: fresado CNC
+  es: fresado CNC, fresadora
   et: freesimine
   fi: jyrsintä
-  fr: fraisage CNC
+  fr: fraisage CNC, fraiseuse
   ga: muilleáil
-  hr: glodanje
-  hu: marás
-  it: fresatura
+  hr: glodanje, glodalica
+  hu: marás, marógép
+  it: fresatura, fresatrice
   lt: CNC frezavimas, frezavimas
   lv: frēzēšana
   mt: milling
-  nl: CNC-frezen
-  pl: frezowanie
-  pt: fresagem
+  nl: CNC-frezen, freesmachine
+  pl: frezowanie, frezarka
+  pt: fresagem, fresadora
   ro: frezare
   sk: frézovanie
-  sl: rezkanje
-  sv: fräsning
+  sl: rezkanje, rezkalni stroj
+  sv: fräsning, fräsmaskin
   see: machine tool, machining
 
 lathe:
@@ -1114,20 +1114,20 @@ product data:
   de: Produktdaten, Artikelstammdaten
   el: δεδομένα προϊόντων
   en: product data, product information
-  es: datos de producto, información de producto, ficha de producto
+  es: datos de producto, información de producto, ficha de producto, datos de productos
   et: tooteandmed
   fi: tuotetiedot, tuotedata
-  fr: données produit, fiche produit
-  ga: sonraí táirge
+  fr: données produit, fiche produit, données produits
+  ga: sonraí táirge, sonraí táirgí
   hr: podaci o proizvodima
   hu: termékadatok
   it: dati di prodotto, scheda prodotto
-  lt: gaminio duomenys
+  lt: gaminio duomenys, produktų duomenys
   lv: produktu dati
   mt: data tal-prodotti
   nl: productgegevens, artikelgegevens
   pl: dane produktowe, karta produktu
-  pt: dados de produto, ficha de produto
+  pt: dados de produto, ficha de produto, dados de produtos
   ro: date despre produse, fișă de produs
   sk: produktové údaje
   sl: podatki o izdelkih
@@ -2212,7 +2212,7 @@ paper:
   sk: papier, papierový
   sl: papir, papirnat
   sv: papper
-  see: paper industry, paperboard, pulp, printing
+  see: paper industry, cardboard, pulp, printing
 
 paper industry:
   bg: хартиена промишленост
@@ -2241,7 +2241,7 @@ paper industry:
   sv: pappersindustri, pappersbruk
   see: paper, industry
 
-paperboard:
+cardboard:
   bg: картон, велпапе
   cs: karton, lepenka, lepenek
   da: pap
@@ -2266,7 +2266,7 @@ paperboard:
   sk: kartón, lepenka, lepeniek
   sl: lepenka
   sv: kartong
-  see: paper, packaging
+  see: paper, packaging, waste paper
 
 pulp:
   bg: целулоза
@@ -2401,9 +2401,9 @@ clothing:
   sk: oblečenie, odevy
   sl: oblačila, obleka, oblačilni
   sv: kläder, klädesplagg
-  see: textile, shop, shoes, fashion industry
+  see: textile, shop, footwear, fashion
 
-shoes:
+footwear:
   bg: обувки
   cs: obuv
   da: sko
@@ -2421,7 +2421,7 @@ shoes:
   lt: avalynė, batai
   lv: apavi, kurpes, zābaki
   mt: żraben, żarbuna
-  nl: schoenen
+  nl: schoenen, schoeisel
   pl: obuwie, buty
   pt: calçado, sapatos
   ro: încălțăminte, pantofi
@@ -2430,7 +2430,7 @@ shoes:
   sv: skor, sko
   see: clothing, shoe shop
 
-fashion industry:
+fashion:
   bg: мода
   cs: móda
   da: mode
@@ -2758,13 +2758,13 @@ construction company:
   bg: строителна фирма
   cs: stavební firma
   da: byggefirma, entreprenør
-  de: Bauunternehmen, Baufirma
+  de: Bauunternehmen, Baufirma, Baufirmen
   el: κατασκευαστική εταιρεία, εργολάβος
   en: builder, construction company, building contractor
   es: constructora, empresa constructora
   et: ehitaja, ehitusfirma, ehitusettevõte
   fi: rakennusliike, rakennusyritys, urakoitsija
-  fr: entreprise de construction
+  fr: entreprise de construction, entreprise du bâtiment
   ga: tógálaí, tógálaithe, comhlacht tógála, conraitheoir
   hr: građevinska tvrtka
   hu: kivitelező, építőipari cég
@@ -2785,7 +2785,7 @@ construction site:
   bg: строителна площадка, строителен обект
   cs: staveniště
   da: byggeplads, byggepladser
-  de: Hochbaustelle
+  de: Baustelle
   el: εργοτάξιο, εργοτάξια
   en: construction site, building site
   es: obra de construcción, ?obra, obras en curso, obras de construcción
@@ -3049,28 +3049,28 @@ demolition:
   sk: demolácia, búranie, zbúrať, búracie práce, demolácií
   sl: rušenje stavb, rušenje, podiranje
   sv: rivning, riva, riva hus
-  see: construction, waste, demolition waste, demolition permit
+  see: construction, waste, construction waste, demolition permit
 
-demolition waste:
+construction waste:
   bg: строителни отпадъци
   cs: suť, stavební odpad
   da: bygningsaffald
-  de: Bauschutt
+  de: Bauschutt, Bauabfälle
   el: μπάζα
   en: construction waste, rubble
-  es: escombros, residuos de obra
+  es: escombros, residuos de obra, residuos de construcción
   et: ehitusjäätmed
   fi: rakennusjäte
   fr: déchets de chantier, gravats
   ga: dramhaíl tógála
   hr: građevinski otpad, šuta
   hu: építési törmelék, sitt
-  it: macerie, calcinacci
+  it: macerie, calcinacci, rifiuti inerti
   lt: statybinės atliekos
   lv: būvgruži
   mt: skart tal-kostruzzjoni
-  nl: bouwafval, puin
-  pl: gruz budowlany, gruz
+  nl: bouwafval, puin, sloopafval
+  pl: gruz budowlany, gruz, odpady budowlane
   pt: entulho, resíduos de construção, RCD
   ro: deșeuri din construcții, moloz
   sk: stavebný odpad, suť
@@ -3643,61 +3643,61 @@ foreign trade:
   sk: zahraničný obchod
   sl: zunanja trgovina
   sv: utrikeshandel, utlandshandel
-  see: trade, customs, export, import
+  see: trade, customs, exports, imports
 
-export:
+exports:
   bg: износ, експорт
   cs: vývoz, export, exportovat, vyvážet
   da: eksport
-  de: Export, Ausfuhr, exportieren
+  de: Export, Ausfuhr, exportieren, Ausfuhren, Exporte, Warenausfuhr
   el: εξαγωγές, εξαγωγικός
-  en: export
-  es: exportación, exportar
+  en: export, exports
+  es: exportación, exportar, exportaciones
   et: eksport, eksportima, väljavedu
   fi: vienti, viedä ulkomaille
-  fr: exportation
+  fr: exportation, exportations
   ga: onnmhairiú, easpórtáil, onnmhairí
   hr: izvoz, izvoziti
   hu: export, exportálni, kivitel
-  it: esportazione, export
+  it: esportazione, export, esportazioni, esportati
   lt: eksportas
   lv: eksports, eksportēt
   mt: esportazzjoni, esporta
-  nl: export, ?uitvoer, exporteren
+  nl: export, ?uitvoer, exporteren, goederenuitvoer
   pl: eksport, eksportować
   pt: exportação, exportar, exportações
   ro: export, exporturi
   sk: vývoz, export, exportovať, vyvážať
   sl: izvoz, izvoziti
   sv: export, exportera
-  see: foreign trade, import, exporter
+  see: foreign trade, imports, exporter
 
-import:
+imports:
   bg: внос, импорт
   cs: dovoz, import
   da: import
-  de: Import, importieren, Einfuhr
+  de: Import, importieren, Einfuhr, Einfuhren, Importe, Wareneinfuhr
   el: εισαγωγές
-  en: import
-  es: importación, importar
+  en: import, imports
+  es: importación, importar, importaciones
   et: import, sissevedu
   fi: tuonti, tuoda maahan, maahantuonti
-  fr: importation
+  fr: importation, importations
   ga: allmhairiú, allmhairí, allmhairithe
   hr: uvoz, uvoziti
   hu: import, importálni, behozatal
-  it: importazione
+  it: importazione, importazioni, ?importati
   lt: importas
   lv: imports, importēt
   mt: importazzjoni, importa
-  nl: import, importeren, ?invoer
-  pl: import, importować
+  nl: import, importeren, ?invoer, goedereninvoer
+  pl: import, importować, import towarów
   pt: importação, importar, importações
   ro: import, importuri
   sk: dovoz, import
   sl: uvoz, uvoziti
   sv: import, importera
-  see: foreign trade, export, importer
+  see: foreign trade, exports, importer
 
 customs:
   bg: митница, митнически
@@ -3734,7 +3734,7 @@ customs declaration:
   el: τελωνειακή διασάφηση
   en: customs declaration
   es: declaración aduanera, DUA
-  et: tollideklaratsioon, tollideklareerimise
+  et: tollideklaratsioon, tollideklareerimise, tollideklareerimine
   fi: tulli-ilmoitus, tulli-ilmoituksen
   fr: déclaration en douane
   ga: dearbhú custaim
@@ -3751,13 +3751,13 @@ customs declaration:
   sk: colné vyhlásenie
   sl: carinska deklaracija
   sv: tulldeklaration
-  see: customs, import, export
+  see: customs, imports, exports
 
-customs tariff:
+customs duty:
   bg: мито
   cs: clo, cla
   da: toldtarif, toldafgift
-  de: Zolltarif, Zollgebühren
+  de: Zolltarif, Zollgebühren, Einfuhrzoll, Zölle
   el: δασμός
   en: customs duty, ?tariffs, import duty
   es: arancel
@@ -3767,7 +3767,7 @@ customs tariff:
   ga: dleacht chustaim
   hr: carinska pristojba
   hu: vámtarifa
-  it: dazio
+  it: dazio, dazi
   lt: muitas
   lv: muitas nodoklis
   mt: dazju doganali, dazji
@@ -3892,13 +3892,13 @@ grocery store:
   bg: хранителен магазин
   cs: obchod s potravinami, potraviny obchod
   da: dagligvarebutik, købmand, købmænd
-  de: Lebensmittelgeschäft
+  de: Lebensmittelgeschäft, Lebensmittelladen
   el: παντοπωλείο
-  en: grocery store, grocer
+  en: grocery store, grocer, grocery shop
   es: tienda de alimentación, ultramarinos
   et: toidupood, toidupoed
   fi: ruokakauppa, päivittäistavarakauppa
-  fr: épicerie
+  fr: épicerie, commerce alimentaire
   ga: siopa grósaera, siopaí grósaera
   hr: trgovina hranom, trgovina živežnim
   hu: élelmiszerbolt, élelmiszerboltok
@@ -3906,7 +3906,7 @@ grocery store:
   lt: maisto prekių parduotuvė
   lv: pārtikas veikals
   mt: ħanut tal-merċa, grocer
-  nl: kruidenier
+  nl: kruidenier, voedingswinkel
   pl: sklep spożywczy
   pt: mercearia
   ro: băcănie, magazin alimentar
@@ -3997,25 +3997,25 @@ sales:
   see: retail, marketing, turnover, sales representative
 
 turnover:
-  bg: оборот
-  cs: tržby, obrat
+  bg: оборот, оборот на предприятията
+  cs: tržby, obrat, tržby podniků
   da: omsætning
-  de: Umsatz
+  de: Umsatz, Umsätze
   el: τζίρος, κύκλος εργασιών
-  en: turnover
-  es: volumen de negocios
+  en: turnover, business turnover
+  es: volumen de negocios, cifra de negocios, volumen de negocio
   et: müügitulu, käive
   fi: liikevaihto, liikevaihdon
   fr: chiffre d'affaires, ?CA
   ga: láimhdeachas, láimhdeachais
   hr: promet tvrtke
   hu: árbevétel
-  it: fatturato
+  it: fatturato, volume d'affari
   lt: apyvarta
   lv: apgrozījums
   mt: fatturat
   nl: omzet
-  pl: obroty
+  pl: obroty, przychody ze sprzedaży
   pt: volume de negócios, faturamento
   ro: cifră de afaceri
   sk: tržby, obrat
@@ -4048,9 +4048,9 @@ marketing:
   sk: marketing
   sl: trženje, marketing
   sv: marknadsföring
-  see: sales, market research, customer analysis, advertisement
+  see: sales, market research, customer analysis, advertising
 
-advertisement:
+advertising:
   bg: реклама, рекламен, рекламирам, рекламни
   cs: reklama, reklamní, propagace, inzerce, reklam
   da: reklame, annoncering, annonce
@@ -4156,34 +4156,34 @@ startup:
   sk: startup, začínajúca firma, nová firma
   sl: startup, zagonsko podjetje, start-up
   sv: startup, nystartat företag, start-up
-  see: startup incubator, entrepreneurship, starting a business, venture capital
+  see: business incubator, entrepreneurship, starting a business, venture capital
 
-startup incubator:
+business incubator:
   bg: бизнес инкубатор, инкубатор
   cs: podnikatelský inkubátor, inkubátor
   da: virksomhedsinkubator
   de: Gründerzentrum
   el: θερμοκοιτίδα επιχειρήσεων, θερμοκοιτίδα
   en: business incubator
-  es: incubadora de empresas
+  es: incubadora de empresas, vivero de empresas
   et: ettevõtlusinkubaator, inkubaator
   fi: yrityshautomo
-  fr: incubateur
+  fr: incubateur, pépinière d'entreprises
   ga: gorlann gnó
   hr: poduzetnički inkubator, inkubator
   hu: inkubátorház
-  it: incubatore d'impresa, incubatori
+  it: incubatore d'impresa, incubatori, incubatore di imprese
   lt: verslo inkubatorius
   lv: biznesa inkubators
   mt: inkubatur tan-negozju
-  nl: incubator
+  nl: incubator, bedrijfsincubator
   pl: inkubator przedsiębiorczości, inkubator
   pt: incubadora de empresas
   ro: incubator de afaceri
   sk: podnikateľský inkubátor, inkubátor
   sl: podjetniški inkubator, inkubator
   sv: företagsinkubator
-  see: startup, innovation
+  see: startup, innovation, business centre
 
 entrepreneurship:
   bg: предприемачество
@@ -4608,7 +4608,7 @@ metrology:
   lt: metrologija
   lv: metroloģija
   mt: metroloġija
-  nl: meettechniek
+  nl: meettechniek, metrologie
   pl: metrologia
   pt: metrologia
   ro: metrologie
@@ -5074,11 +5074,11 @@ competitiveness:
   sk: konkurencieschopnosť
   sl: konkurenčnost, konkurenčen
   sv: konkurrenskraft
-  see: economy, company, economic productivity
+  see: economy, company, productivity
 
-economic productivity:
-  bg: производителност на труда
-  cs: produktivita práce, produktivita
+productivity:
+  bg: производителност
+  cs: produktivita
   da: produktivitet
   de: Produktivität
   el: παραγωγικότητα
@@ -5091,14 +5091,14 @@ economic productivity:
   hr: produktivnost
   hu: termelékenység
   it: produttività
-  lt: darbo našumas
+  lt: produktyvumas
   lv: produktivitāte
   mt: produttività
   nl: productiviteit
-  pl: produktywność, wydajność pracy
+  pl: produktywność
   pt: produtividade
   ro: productivitate
-  sk: produktivita práce, produktivita
+  sk: produktivita
   sl: produktivnost
   sv: produktivitet
   see: competitiveness, efficiency
@@ -5352,7 +5352,7 @@ commodity code:
   da: varekode, toldtarifnummer, toldtarifnumre
   de: Warennummer, Zolltarifnummer
   el: δασμολογικός κωδικός, συνδυασμένη ονοματολογία
-  en: commodity code, HS code, combined nomenclature
+  en: commodity code, HS code, combined nomenclature, tariff code
   es: código arancelario, nomenclatura combinada
   et: kaubakood, kombineeritud nomenklatuur, kaubakoodi
   fi: nimikekoodi
@@ -5371,7 +5371,7 @@ commodity code:
   sk: colný kód, kombinovaná nomenklatúra
   sl: tarifna oznaka, kombinirana nomenklatura
   sv: varukod, kombinerade nomenklaturen
-  see: product classification, customs tariff
+  see: product classification, customs duty
 
 safety data sheet:
   bg: информационен лист за безопасност, MSDS

@@ -169,14 +169,14 @@ pseudonymisation:
   de: Pseudonymisierung, pseudonymisieren
   el: ψευδωνυμοποίηση
   en: pseudonymisation, pseudonymous
-  es: seudonimización
+  es: seudonimización, seudónimos
   et: pseudonüümimine, pseudonüümimise
   fi: pseudonymisointi
   fr: pseudonymisation
   ga: bréagainmniú, bréagainmnithe
   hr: pseudonimizacija
   hu: álnevesítés
-  it: pseudonimizzazione
+  it: pseudonimizzazione, pseudonimi
   lt: pseudonimizavimas
   lv: pseidonimizācija
   mt: psewdonimizzazzjoni
@@ -1003,10 +1003,10 @@ damages:
   bg: обезщетение за вреди
   cs: náhrada škody, odškodnění
   da: erstatning
-  de: Schadensersatz, Schadenersatz
+  de: Schadensersatz, Schadenersatz, Entschädigung, Schadenersatzforderungen
   el: αποζημίωση
   en: compensation for damages, compensation for damage
-  es: daños y perjuicios, indemnización, indemnizaciones
+  es: daños y perjuicios, indemnización, indemnizaciones, responsabilidad patrimonial
   et: kahjuhüvitis, kahju hüvitis, kahjutasu, kahju hüvitamine
   fi: vahingonkorvaus, vahingonkorvauksen
   fr: dommages et intérêts, indemnisation
@@ -1431,7 +1431,7 @@ legislation:
   sv: lagstiftning, författning, rättsakt
   see: law, parliament, regulation, official gazette
 
-legislative bill:
+draft law:
   bg: законопроект
   cs: návrh zákona
   da: lovforslag
@@ -1449,7 +1449,7 @@ legislative bill:
   lt: įstatymo projektas
   lv: likumprojekts
   mt: abbozz ta' liġi
-  nl: wetsvoorstel
+  nl: wetsvoorstel, wetsontwerp
   pl: projekt ustawy
   pt: projeto de lei
   ro: proiect de lege
@@ -1483,9 +1483,9 @@ regulation:
   sk: nariadenie, vyhláška, regulácia, regulačný, vyhlášok, regulácií
   sl: uredba, pravilnik, odlok, regulacija
   sv: förordning, föreskrift, reglering, regler, regelverk
-  see: legislation, law, EU law, government decree
+  see: legislation, law, EU law, decree
 
-government decree:
+decree:
   bg: указ, постановление
   cs: dekret
   da: dekret
@@ -1503,7 +1503,7 @@ government decree:
   lt: potvarkis, įsakymas
   lv: dekrēts
   mt: digriet
-  nl: ?besluit
+  nl: ?besluit, decreet, koninklijk besluit
   pl: dekret
   pt: decreto, portaria, portarias
   ro: decret
@@ -1861,16 +1861,16 @@ legal advice:
   sk: právne poradenstvo, právna pomoc, právna poradňa, právnik online, právna rada
   sl: pravno svetovanje, pravna pomoč, pravni nasvet, pravnik online
   sv: juridisk rådgivning, juridisk hjälp, juristhjälp
-  see: lawyer, free legal aid
+  see: lawyer, legal aid
 
-free legal aid:
+legal aid:
   bg: безплатна правна помощ
   cs: bezplatná právní pomoc
   da: retshjælp, gratis advokat
-  de: Prozesskostenhilfe
+  de: Prozesskostenhilfe, Beratungshilfe
   el: νομική βοήθεια
   en: legal aid, free lawyer
-  es: justicia gratuita, abogado de oficio
+  es: justicia gratuita, abogado de oficio, asistencia jurídica gratuita
   et: riigi õigusabi
   fi: oikeusapu, oikeusavun, oikeusavustaja
   fr: aide juridictionnelle, avocat gratuit
@@ -1881,8 +1881,8 @@ free legal aid:
   lt: nemokama teisinė pagalba
   lv: valsts nodrošinātā juridiskā palīdzība
   mt: għajnuna legali, legal aid
-  nl: gesubsidieerde rechtsbijstand
-  pl: bezpłatna pomoc prawna
+  nl: gesubsidieerde rechtsbijstand, pro deo
+  pl: bezpłatna pomoc prawna, nieodpłatna pomoc prawna
   pt: apoio judiciário, advogado oficioso
   ro: avocat gratuit, avocat din oficiu
   sk: bezplatná právna pomoc
@@ -2050,16 +2050,16 @@ mediation:
   sk: mediácia, mediátor
   sl: mediacija, mediator
   sv: medling, medlare
-  see: legal proceedings, complaint, arbitration proceedings, dispute resolution
+  see: legal proceedings, complaint, arbitration, dispute resolution
 
-arbitration proceedings:
+arbitration:
   bg: арбитраж
   cs: rozhodčí řízení
   da: voldgift, voldgiftsret
   de: Schiedsverfahren, Schiedsgericht
   el: διαιτησία
   en: arbitration
-  es: arbitraje, arbitral
+  es: arbitraje, arbitral, junta arbitral
   et: vahekohus, vahekohtu
   fi: välimiesmenettely
   fr: arbitrage
@@ -2071,7 +2071,7 @@ arbitration proceedings:
   lv: šķīrējtiesa
   mt: arbitraġġ
   nl: arbitrage
-  pl: arbitraż
+  pl: arbitraż, sąd polubowny
   pt: arbitragem
   ro: arbitraj
   sk: rozhodcovské konanie
@@ -2131,13 +2131,13 @@ complaint:
   sk: sťažovať sa, sťažnosť
   sl: pritožba, pritožiti se
   sv: klaga, reklamera, klagomål
-  see: appeal, ombudsperson, consumer protection, defect report
+  see: appeal, ombudsman, consumer protection, defect report
 
-ombudsperson:
+ombudsman:
   bg: омбудсман
   cs: ombudsman
   da: ombudsmand
-  de: Ombudsmann
+  de: Ombudsmann, Bürgerbeauftragter
   el: συνήγορος του πολίτη
   en: ombudsman, ombudsperson
   es: defensor del pueblo
@@ -2151,7 +2151,7 @@ ombudsperson:
   lt: ombudsmenas
   lv: tiesībsargs
   mt: ombudsman
-  nl: ombudsman
+  nl: ombudsman, ombudsdienst
   pl: rzecznik praw obywatelskich, RPO
   pt: provedor de justiça, ?provedor
   ro: avocatul poporului
@@ -2164,9 +2164,9 @@ appeal:
   bg: обжалване, обжалвам, възражение
   cs: odvolání, odvolat se, námitka, námitek
   da: anke, indsigelse, klageadgang
-  de: ?Widerspruch, Einspruch
+  de: ?Widerspruch, Einspruch, Rechtsbehelf, Widerspruchsverfahren, Widersprüche, Einsprüche
   el: ένσταση
-  en: appeal
+  en: appeal, legal appeal
   es: recurso administrativo, ?recurso
   et: vaie
   fi: muutoksenhaku
@@ -2174,18 +2174,18 @@ appeal:
   ga: achomharc
   hr: žalba
   hu: fellebbezés, jogorvoslat, jogorvoslatok
-  it: ricorso, fare ricorso
+  it: ricorso, fare ricorso, ricorsi
   lt: apskundimas, skundas teismui
   lv: apelācija
   mt: appell
-  nl: bezwaarschrift, beroep instellen, bezwaar maken, bezwaar
-  pl: odwołanie, odwołać się
+  nl: bezwaarschrift, beroep instellen, bezwaar maken, bezwaar, beroepsprocedure
+  pl: odwołanie, odwołać się, odwołanie od decyzji, ?odwołania
   pt: recurso administrativo, ?recurso
   ro: contestație, contestații, plângere prealabilă
   sk: odvolanie, odvolať sa, námietka, námietok
   sl: ugovor
   sv: överklagande, besvär
-  see: complaint
+  see: complaint, legal proceedings
 
 consumer protection:
   bg: защита на потребителите, права на потребителите
@@ -2239,7 +2239,7 @@ competition law:
   sk: súťažné právo, ochrana hospodárskej súťaže
   sl: konkurenčno pravo, varstvo konkurence
   sv: konkurrensrätt, konkurrenslagstiftning
-  see: cartel, market monopoly, Digital Markets Act, state aid
+  see: cartel, monopoly, Digital Markets Act, state aid
 
 unfair competition:
   bg: нелоялна конкуренция
@@ -2295,7 +2295,7 @@ cartel:
   sv: kartell
   see: competition law
 
-market monopoly:
+monopoly:
   bg: монопол
   cs: monopol
   da: monopol
@@ -2347,13 +2347,13 @@ labour law:
   sk: pracovné právo, zákonník práce
   sl: delovno pravo, ZDR
   sv: arbetsrätt
-  see: employment, trade union, contract of employment, dismissal from work
+  see: employment, trade union, employment contract, dismissal
 
-contract of employment:
+employment contract:
   bg: трудов договор
   cs: pracovní smlouva
   da: ansættelseskontrakt, ansættelsesaftale
-  de: Arbeitsvertrag
+  de: Arbeitsvertrag, Arbeitsverträge
   el: σύμβαση εργασίας
   en: employment contract
   es: contrato de trabajo
@@ -2363,7 +2363,7 @@ contract of employment:
   ga: conradh fostaíochta, conradh oibre
   hr: ugovor o radu
   hu: munkaszerződés
-  it: contratto di lavoro
+  it: contratto di lavoro, rapporti di lavoro
   lt: darbo sutartis
   lv: darba līgums
   mt: kuntratt tax-xogħol
@@ -2374,13 +2374,13 @@ contract of employment:
   sk: pracovná zmluva
   sl: pogodba o zaposlitvi, pogodba za delo
   sv: anställningsavtal, anställningskontrakt
-  see: labour law
+  see: labour law, new hires
 
-dismissal from work:
+dismissal:
   bg: уволнение
   cs: výpověď z práce
   da: afskedigelse, fyring
-  de: Entlassung
+  de: Entlassung, Entlassungen
   el: απόλυση
   en: dismissal, ?redundancy
   es: despido
@@ -2390,18 +2390,18 @@ dismissal from work:
   ga: dífhostú
   hr: otkaz
   hu: felmondás munkahelyen, elbocsátás
-  it: licenziamento
+  it: licenziamento, licenziamenti, licenziati
   lt: atleidimas iš darbo
   lv: atlaišana no darba
   mt: tkeċċija mix-xogħol
-  nl: ontslag
-  pl: wypowiedzenie pracy
+  nl: ontslag, ontslagen
+  pl: wypowiedzenie pracy, zwolnienia z pracy
   pt: despedimento
   ro: concediere
   sk: výpoveď z práce
   sl: odpoved delovnega razmerja
   sv: uppsägning av anställd, avskedande
-  see: labour law
+  see: labour law, termination of employment, mass redundancy
 
 tenancy law:
   bg: наемно право, права на наемателя
@@ -2428,16 +2428,16 @@ tenancy law:
   sk: nájomné právo, práva nájomcu
   sl: najemno pravo, pravice najemnika
   sv: hyreslagen
-  see: rent, housing, rental contract, tenant eviction
+  see: rent, housing, tenancy agreement, eviction
 
-rental contract:
+tenancy agreement:
   bg: договор за наем
   cs: nájemní smlouva, smlouva o nájmu
   da: lejekontrakt, lejeaftale
-  de: Mietvertrag
+  de: Mietvertrag, Mietverträge
   el: μισθωτήριο, σύμβαση μίσθωσης, συμβόλαιο ενοικίασης
   en: rental contract, tenancy agreement, lease agreement
-  es: contrato de alquiler
+  es: contrato de alquiler, contrato de arrendamiento
   et: üürileping
   fi: vuokrasopimus, vuokrasopimukset
   fr: bail d'habitation, contrat de location, bail, baux
@@ -2455,9 +2455,9 @@ rental contract:
   sk: nájomná zmluva, zmluva o nájme
   sl: najemna pogodba, pogodba o najemu
   sv: hyreskontrakt, hyresavtal
-  see: tenancy law
+  see: tenancy law, rent
 
-tenant eviction:
+eviction:
   bg: принудително извеждане от жилище
   cs: vystěhování
   da: udsættelse af lejer
@@ -2471,11 +2471,11 @@ tenant eviction:
   ga: díshealbhú tionónta
   hr: iseljenje
   hu: kilakoltatás
-  it: sfratto
+  it: sfratto, sfratti
   lt: iškeldinimas
   lv: izlikšana no dzīvokļa
   mt: żgumbrament
-  nl: huisuitzetting
+  nl: huisuitzetting, uithuiszetting
   pl: eksmisja
   pt: despejo
   ro: evacuare chiriaș
@@ -2509,7 +2509,7 @@ family law:
   sk: rodinné právo
   sl: družinsko pravo
   sv: familjerätt
-  see: divorce, alimony, custody of children, guardianship
+  see: divorce, alimony, child custody, guardianship
 
 alimony:
   bg: издръжка, алименти
@@ -2538,14 +2538,14 @@ alimony:
   sv: underhållsbidrag
   see: family law
 
-custody of children:
+child custody:
   bg: родителски права
   cs: svěření do péče
   da: forældremyndighed
   de: Sorgerecht
   el: επιμέλεια παιδιού
-  en: child custody, custody
-  es: custodia de los hijos
+  en: child custody, custody, custody of children
+  es: custodia de los hijos, custodia de hijos
   et: hooldusõigus, hooldusõigused
   fi: huoltajuus, lapsen huolto
   fr: autorité parentale
@@ -2563,7 +2563,7 @@ custody of children:
   sk: zverenie do starostlivosti
   sl: skrbništvo nad otrokom
   sv: vårdnad av barn, vårdnadstvist
-  see: family law
+  see: family law, shared custody
 
 inheritance:
   bg: наследство, наследяване, наследявам, наследствен
@@ -2625,7 +2625,7 @@ testament:
   da: testamente
   de: Testament
   el: διαθήκη
-  en: ?will, last will and testament
+  en: ?will, last will and testament, last will
   es: testamento
   et: testament, testamendi
   fi: testamentti
@@ -2671,16 +2671,16 @@ criminal law:
   sk: trestné právo, trestný zákon, trestný
   sl: kazensko pravo, kazenski zakonik, kazenski
   sv: straffrätt, brottsbalken
-  see: crime, prosecution service, criminal proceedings, punishment
+  see: crime, public prosecutor, criminal proceedings, punishment
 
-prosecution service:
+public prosecutor:
   bg: прокуратура, прокурор
   cs: státní zastupitelství, prokurátor, státní zástupce
   da: anklagemyndighed, anklager
   de: Staatsanwaltschaft, Staatsanwalt
   el: εισαγγελία, εισαγγελέας
   en: prosecution, public prosecutor, prosecutor
-  es: fiscalía
+  es: fiscalía, ministerio fiscal
   et: prokuratuur, prokurör
   fi: syyttäjä
   fr: procureur, parquet judiciaire
@@ -2887,9 +2887,9 @@ freedom of expression:
   sk: sloboda prejavu
   sl: svoboda izražanja
   sv: yttrandefrihet
-  see: fundamental rights, content moderation, freedom of the press, censorship
+  see: fundamental rights, content moderation, press freedom, censorship
 
-freedom of the press:
+press freedom:
   bg: свобода на печата
   cs: svoboda tisku
   da: pressefrihed
@@ -3022,16 +3022,16 @@ bribery:
   sk: úplatok, úplatkárstvo, úplatky
   sl: podkupnina, podkupovanje
   sv: mutor, muta tjänsteman
-  see: corrupt practices, conflicts of interest, anti-corruption, whistleblowing
+  see: corruption, conflict of interest, anti-corruption, whistleblowing
 
-conflicts of interest:
+conflict of interest:
   bg: конфликт на интереси
   cs: střet zájmů
   da: interessekonflikt
   de: Interessenkonflikt
   el: σύγκρουση συμφερόντων
   en: conflict of interest
-  es: conflicto de intereses
+  es: conflicto de intereses, incompatibilidades
   et: huvide konflikt
   fi: eturistiriita
   fr: conflit d'intérêts, conflits d'intérêts
@@ -3042,7 +3042,7 @@ conflicts of interest:
   lt: interesų konfliktas
   lv: interešu konflikts
   mt: kunflitt ta' interess
-  nl: belangenconflict
+  nl: belangenconflict, belangenverstrengeling
   pl: konflikt interesów
   pt: conflito de interesses
   ro: conflict de interese
@@ -3051,11 +3051,11 @@ conflicts of interest:
   sv: intressekonflikt
   see: bribery
 
-corrupt practices:
+corruption:
   bg: корупция, корупционен
   cs: korupce, korupční
   da: korruption
-  de: Korruption
+  de: Korruption, Korruptionsfälle
   el: διαφθορά
   en: corruption
   es: corrupción, corrupto
@@ -3454,9 +3454,9 @@ debt enforcement:
   sk: exekučný, exekúcia, exekúcií
   sl: izvršba, rubež
   sv: utmätning, löneutmätning
-  see: debt, enforcement officer, foreclosure, collection of debts
+  see: debt, bailiff, foreclosure, debt collection
 
-enforcement officer:
+bailiff:
   bg: съдебен изпълнител, ЧСИ, съдебни изпълнители
   cs: exekutor
   da: foged
@@ -3508,9 +3508,9 @@ evidence:
   sk: dôkaz
   sl: dokaz
   sv: bevis, bevisning, bevismaterial
-  see: court, digital forensics, court witness, expert witness
+  see: court, digital forensics, witness, expert witness
 
-court witness:
+witness:
   bg: свидетел
   cs: svědek, svědci, svědku, svědectví
   da: vidne
@@ -3541,9 +3541,9 @@ expert witness:
   bg: вещо лице
   cs: soudní znalec, znalec
   da: skønsmand, skønsmænd
-  de: Sachverständiger, Gutachter
+  de: Sachverständiger, Gutachter, Gerichtssachverständige, Gerichtsgutachter
   el: πραγματογνώμονας
-  en: expert witness
+  en: expert witness, court expert
   es: perito judicial
   et: kohtuekspert, kohtueksperdi
   fi: asiantuntijatodistaja
@@ -3551,12 +3551,12 @@ expert witness:
   ga: finné saineolach
   hr: sudski vještak, vještak
   hu: igazságügyi szakértő
-  it: perito del tribunale
+  it: perito del tribunale, consulente tecnico d'ufficio
   lt: teismo ekspertas
   lv: tiesu eksperts
   mt: espert tal-qorti
   nl: gerechtsdeskundige
-  pl: biegły sądowy, biegły
+  pl: biegły sądowy, biegły, biegli
   pt: perito judicial
   ro: expert judiciar
   sk: súdny znalec
@@ -3589,19 +3589,19 @@ victim support:
   sk: pomoc obetiam
   sl: pomoč žrtvam
   sv: brottsofferstöd, brottsofferjour
-  see: crime, domestic violence, victim of crime
+  see: crime, domestic violence, crime victim
 
-victim of crime:
+crime victim:
   bg: жертва на престъпление, жертва, пострадал
   cs: oběť trestného činu, oběť
   da: kriminalitetsoffer
-  de: Kriminalitätsopfer
+  de: Kriminalitätsopfer, Viktimisierung
   el: θύμα εγκλήματος, θύματα
-  en: victims of crime, crime victim, ?victim
-  es: víctima de delito, ?víctima
+  en: victims of crime, crime victim, ?victim, victimisation
+  es: víctima de delito, ?víctima, víctimas de delitos, victimización
   et: kuriteoohver
   fi: rikoksen uhri
-  fr: victime d'infraction, victimes
+  fr: victime d'infraction, victimes, victimation
   ga: íospartach coireachta
   hr: žrtva kaznenog djela, žrtva, oštećenik, žrtava, oštećenici
   hu: bűncselekmény áldozata
@@ -3609,8 +3609,8 @@ victim of crime:
   lt: nusikaltimo auka
   lv: noziegumā cietušais
   mt: vittma ta' reat
-  nl: slachtoffer van misdrijf
-  pl: pokrzywdzony, ofiara, ofiary przestępstw, poszkodowany
+  nl: slachtoffer van misdrijf, slachtofferschap
+  pl: pokrzywdzony, ofiara, ofiary przestępstw, poszkodowany, pokrzywdzeni
   pt: vítimas de crime, ?vítima
   ro: victimele infracțiunilor, ?victime
   sk: obeť trestného činu, obeť
@@ -3643,28 +3643,28 @@ criminal investigation:
   sk: vyšetrovanie
   sl: kriminalistična preiskava, preiskava
   sv: brottsutredning, förundersökning, utreda brott, spaning
-  see: police, law enforcement, criminal police, police arrest
+  see: police, law enforcement, criminal police, arrest
 
-police arrest:
+arrest:
   bg: арест, арестуван
   cs: zatčení
   da: anholdelse
-  de: Festnahme, verhaftet
+  de: Festnahme, verhaftet, Verhaftung
   el: σύλληψη
-  en: arrest
-  es: detención policial, detenidos
+  en: arrest, arrested
+  es: detención policial, detenidos, detenciones
   et: vahistamine, vahistamise
   fi: pidätys, pidätetty, pidätyksen
   fr: arrestation
   ga: gabháil, gabhála
   hr: uhićenje
   hu: letartóztatás, letartóztatott
-  it: arresto
+  it: arresto, arresti, arrestati
   lt: suėmimas
   lv: arests
   mt: arrest
-  nl: arrestatie, arresteren
-  pl: aresztowanie
+  nl: arrestatie, arresteren, aanhouding
+  pl: aresztowanie, zatrzymani
   pt: detenção, detido, detenções
   ro: arestare, arestări
   sk: zatknutie
@@ -3724,9 +3724,9 @@ organised crime:
   sk: organizovaný zločin, mafia, mafií
   sl: organizirani kriminal, mafija
   sv: organiserad brottslighet
-  see: crime, money laundering, illegal drug trade, trafficking in human beings
+  see: crime, money laundering, drug trafficking, human trafficking
 
-illegal drug trade:
+drug trafficking:
   bg: трафик на наркотици
   cs: obchod s drogami
   da: narkohandel, narkotikakriminalitet
@@ -3740,7 +3740,7 @@ illegal drug trade:
   ga: gáinneáil ar dhrugaí
   hr: trgovina drogom
   hu: kábítószer-kereskedelem, kábítószer-kereskedelmi
-  it: narcotraffico, spaccio di droga
+  it: narcotraffico, spaccio di droga, spaccio
   lt: prekyba narkotikais
   lv: narkotiku tirdzniecība
   mt: traffikar tad-droga
@@ -3751,16 +3751,16 @@ illegal drug trade:
   sk: obchod s drogami
   sl: trgovina z drogami
   sv: narkotikahandel, narkotikabrott
-  see: organised crime
+  see: organised crime, drug offence
 
-trafficking in human beings:
+human trafficking:
   bg: трафик на хора
   cs: obchod s lidmi
   da: menneskehandel
   de: Menschenhandel
   el: εμπορία ανθρώπων, trafficking
   en: human trafficking
-  es: trata de personas, ?trata
+  es: trata de personas, ?trata, trata de seres humanos
   et: inimkaubandus
   fi: ihmiskauppa
   fr: traite des êtres humains, traite humaine
@@ -3821,7 +3821,7 @@ homicide:
   ga: dúnbhású, dúnmharú, dúnmharaithe, dúnbhásaithe
   hr: ubojstvo
   hu: emberölés, gyilkosság
-  it: omicidio
+  it: omicidio, assassinio
   lt: nužudymas, žmogžudystė
   lv: slepkavība
   mt: omiċidju, qtil
@@ -3893,7 +3893,7 @@ graffiti:
   cs: graffiti
   da: graffiti
   de: Graffiti
-  el: γκράφιτι
+  el: γκράφιτι, γκράφιτι στους τοίχους
   en: graffiti
   es: grafiti, pintadas, grafitis
   et: grafiti
@@ -4318,9 +4318,9 @@ international law:
   sk: medzinárodné právo
   sl: mednarodno pravo
   sv: folkrätt, internationell rätt
-  see: foreign affairs, law, United Nations, international treaty
+  see: foreign affairs, law, United Nations, treaty
 
-international treaty:
+treaty:
   bg: международен договор, международни договори
   cs: mezinárodní smlouva
   da: international traktat
@@ -4330,7 +4330,7 @@ international treaty:
   es: tratado internacional, ?tratados, ?tratado
   et: välisleping
   fi: valtiosopimus, valtiosopimuksen
-  fr: ?traité, convention internationale, ?traités
+  fr: ?traité, convention internationale, ?traités, traité international
   ga: conradh idirnáisiúnta
   hr: međunarodni ugovor
   hu: nemzetközi szerződés
@@ -4372,7 +4372,7 @@ judicial cooperation:
   sk: justičná spolupráca
   sl: pravosodno sodelovanje
   sv: rättsligt samarbete
-  see: criminal investigation, court, European arrest warrant, extradition of suspects
+  see: criminal investigation, court, European arrest warrant, extradition
 
 European arrest warrant:
   bg: европейска заповед за арест
@@ -4401,11 +4401,11 @@ European arrest warrant:
   sv: europeisk arresteringsorder
   see: judicial cooperation
 
-extradition of suspects:
+extradition:
   bg: екстрадиция
   cs: vydání osob, extradice
   da: udlevering
-  de: ?Auslieferung
+  de: ?Auslieferung, Auslieferungsersuchen
   el: έκδοση υπόπτων
   en: extradition
   es: extradición
@@ -4463,7 +4463,7 @@ tax law:
   el: φορολογικό δίκαιο, φορολογική νομοθεσία
   en: tax law, tax legislation, tax code
   es: derecho tributario, derecho fiscal
-  et: maksuõigus, maksuseadused, maksuõigused
+  et: maksuõigus, maksuseadused, maksuõigused, maksuseadus
   fi: vero-oikeus, verolainsäädäntö, vero-oikeuden, verolainsäädännön
   fr: droit fiscal, code général des impôts
   ga: dlí cánach, reachtaíocht chánach
@@ -4495,10 +4495,10 @@ building regulations:
   fr: règles de construction, code de la construction
   ga: rialacháin tógála, cód tógála
   hr: građevinski propisi, zakon o gradnji
-  hu: építésügyi előírások, építési jog
+  hu: építésügyi előírások, építési jog, építési szabályzat
   it: regolamento edilizio, normativa edilizia, norme edilizie
   lt: statybos reglamentas, statybos teisė
-  lv: būvnormatīvi, būvnormatīvs, būvniecības likums
+  lv: būvnormatīvi, būvnormatīvs, būvniecības likums, apbūves noteikumi
   mt: regolamenti tal-bini
   nl: bouwregelgeving, bouwbesluit, bouwvoorschriften, bouwregels
   pl: prawo budowlane, przepisy budowlane, warunki techniczne budynków
@@ -4627,7 +4627,7 @@ repairability:
   es: reparabilidad
   et: parandatavus
   fi: korjattavuus, korjattavuuden
-  fr: indice de réparabilité
+  fr: indice de réparabilité, réparabilité
   ga: indeisitheacht
   hr: popravljivost
   hu: javíthatóság
@@ -4723,16 +4723,16 @@ image rights:
   sk: právo na podobu
   sl: pravica do lastne podobe
   sv: rätten till egen bild
-  see: copyright, privacy, libel, personality rights
+  see: copyright, privacy, defamation, personality rights
 
-libel:
+defamation:
   bg: клевета
   cs: pomluva
   da: injurier
-  de: Verleumdung
+  de: Verleumdung, üble Nachrede
   el: συκοφαντική δυσφήμιση
   en: defamation, libel
-  es: difamación
+  es: difamación, calumnia
   et: laim
   fi: kunnianloukkaus, kunnianloukkauksen
   fr: diffamation
@@ -4743,7 +4743,7 @@ libel:
   lt: šmeižtas
   lv: neslavas celšana
   mt: malafama
-  nl: smaad
+  nl: smaad, laster
   pl: zniesławienie
   pt: difamação
   ro: defăimare
@@ -5236,9 +5236,9 @@ European Court of Justice:
   sk: Súdny dvor EÚ
   sl: Sodišče EU
   sv: EU-domstolen
-  see: court, EU law, highest court, constitutional tribunal
+  see: court, EU law, supreme court, constitutional court
 
-highest court:
+supreme court:
   bg: Върховен касационен съд
   cs: nejvyšší soud
   da: højesteret
@@ -5256,16 +5256,16 @@ highest court:
   lt: Aukščiausiasis Teismas
   lv: Augstākā tiesa
   mt: Qorti Suprema
-  nl: Hoge Raad
+  nl: Hoge Raad, Hof van Cassatie
   pl: Sąd Najwyższy
   pt: Supremo Tribunal
   ro: Înalta Curte de Casație
   sk: Najvyšší súd
   sl: Vrhovno sodišče
   sv: Högsta domstolen
-  see: European Court of Justice
+  see: European Court of Justice, court
 
-constitutional tribunal:
+constitutional court:
   bg: Конституционен съд
   cs: ústavní soud
   da: forfatningsdomstol
@@ -5290,7 +5290,7 @@ constitutional tribunal:
   sk: Ústavný súd
   sl: Ustavno sodišče
   sv: författningsdomstol
-  see: European Court of Justice
+  see: European Court of Justice, court
 
 European Court of Human Rights:
   bg: Европейски съд по правата на човека, ЕСПЧ
@@ -5458,7 +5458,7 @@ works council:
   bg: работнически съвет, представители на работниците
   cs: podniková rada, rada zaměstnanců
   da: samarbejdsudvalg
-  de: Personalrat, Betriebsräte
+  de: Personalrat, Betriebsräte, Betriebsrat
   el: συμβούλιο εργαζομένων
   en: works council, employee representation, staff committee
   es: comité de empresa, representantes de los trabajadores

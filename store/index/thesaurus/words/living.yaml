@@ -160,13 +160,13 @@ rent:
   sk: nájom, nájomné, prenájom bytu, byt na prenájom, prenájom domu
   sl: najemnina, najem stanovanja, oddaja stanovanja, stanovanje za najem
   sv: hyra, hyresrätt, hyreslägenhet, hyran, hyresnivå
-  see: housing, renter, rent index, landlord
+  see: housing, tenant, rent index, landlord
 
-renter:
+tenant:
   bg: наемател
   cs: nájemník, nájemce
   da: lejer
-  de: Mieter
+  de: Mieter, Mieterhaushalt, Mietpartei
   el: ενοικιαστής
   en: tenant
   es: inquilino, arrendatario
@@ -176,12 +176,12 @@ renter:
   ga: tionónta, tionóntaí
   hr: podstanar
   hu: bérlő
-  it: inquilino
+  it: inquilino, locatario
   lt: nuomininkas
   lv: īrnieks
   mt: kerrej, inkwilin
   nl: huurder
-  pl: najemca
+  pl: najemca, lokator
   pt: inquilino
   ro: chiriaș
   sk: nájomník, nájomca
@@ -276,8 +276,8 @@ real estate agency:
   da: ejendomsmægler
   de: Makler, Immobilienmakler
   el: μεσιτικό γραφείο, μεσίτης, κτηματομεσίτης
-  en: estate agent, realtor
-  es: inmobiliaria, agente inmobiliario
+  en: estate agent, realtor, real estate agency
+  es: inmobiliaria, agente inmobiliario, agencia inmobiliaria
   et: maakler, kinnisvarabüroo, kinnisvaramaakler
   fi: kiinteistönvälitys, kiinteistönvälittäjä
   fr: agence immobilière, agent immobilier
@@ -288,8 +288,8 @@ real estate agency:
   lt: NT brokeris, nekilnojamojo turto agentūra, NT agentūra
   lv: mākleris, nekustamo īpašumu aģentūra
   mt: sensar, estate agent
-  nl: makelaar
-  pl: agencja nieruchomości, biuro nieruchomości, pośrednik nieruchomości
+  nl: makelaar, vastgoedmakelaar
+  pl: agencja nieruchomości, biuro nieruchomości, pośrednik nieruchomości, pośrednicy nieruchomości
   pt: imobiliária, agente imobiliário
   ro: agenție imobiliară
   sk: realitka, realitná kancelária, maklér
@@ -519,8 +519,8 @@ memorial:
   da: mindesmærke
   de: Gedenkstätte, Mahnmal
   el: μνημείο πεσόντων
-  en: memorial
-  es: monumento conmemorativo
+  en: memorial, memorial site
+  es: monumento conmemorativo, ?memorial
   et: mälestusmärk
   fi: muistomerkki, monumentti
   fr: mémorial
@@ -532,7 +532,7 @@ memorial:
   lv: piemiņas vieta
   mt: mafkar
   nl: gedenkteken, gedenkplaats
-  pl: pomnik
+  pl: pomnik, miejsce pamięci
   pt: memorial
   ro: monument comemorativ, memorial
   sk: pomník, pamätník, pamätníci
@@ -619,34 +619,34 @@ exhibition:
   sk: výstava, expozícia, expozícií
   sl: razstava
   sv: utställning, ställa ut
-  see: museum, art, event, gallery
+  see: museum, art, event, art gallery
 
-gallery:
+art gallery:
   bg: художествена галерия, галерия
   cs: galerie
   da: galleri, kunsthal
-  de: Galerie, Kunsthalle
+  de: Galerie, Kunsthalle, Kunstgalerie
   el: πινακοθήκη, γκαλερί, γκαλερί τέχνης
   en: gallery, art gallery
   es: galería, sala de exposiciones, galería de arte
-  et: galerii
+  et: galerii, kunstigalerii
   fi: galleria, galleriat
   fr: galerie, salle d'exposition, galerie d'art
   ga: gailearaí, dánlann, gailearaithe, dánlainne, dánlanna
   hr: galerija
   hu: galéria, galériák, műcsarnok
-  it: ?galleria, pinacoteca, gallerie d'arte
+  it: ?galleria, pinacoteca, gallerie d'arte, galleria d'arte
   lt: galerija
   lv: galerija
   mt: gallerija
-  nl: galerie, galeries
-  pl: ?galeria
+  nl: galerie, galeries, kunstgalerie
+  pl: ?galeria, galeria sztuki
   pt: galeria, galeria de arte
   ro: galerie de artă, ?galerie
   sk: galéria, galérií
   sl: galerija
   sv: galleri, konsthall
-  see: exhibition
+  see: exhibition, exhibition space
 
 art:
   bg: изкуство, художествен
@@ -673,9 +673,9 @@ art:
   sk: umenie, umelecké dielo, umelecký
   sl: umetnost, umetniško delo, umetniški
   sv: konst, konstverk
-  see: museum, exhibition, artists, painting
+  see: museum, exhibition, artist, painting
 
-artists:
+artist:
   bg: художник, художници
   cs: umělec, umělci
   da: kunstner
@@ -693,7 +693,7 @@ artists:
   lt: menininkas, dailininkas
   lv: mākslinieks
   mt: artist
-  nl: kunstenaar
+  nl: kunstenaar, artiest
   pl: artysta, artyści
   pt: artista
   ro: artist
@@ -727,9 +727,9 @@ public art:
   sk: umenie vo verejnom priestore
   sl: javna plastika
   sv: offentlig konst
-  see: art, monument, street art, statue
+  see: art, monument, street art, sculpture
 
-statue:
+sculpture:
   bg: скулптура, статуя
   cs: socha
   da: skulptur, statue
@@ -808,19 +808,19 @@ book:
   sk: kniha, knihy, knižka, knižiek
   sl: knjiga, knjige, knjižni
   sv: bok, böcker
-  see: library, book publisher, bookstore, fiction
+  see: library, publishing house, bookshop, fiction
 
-book publisher:
+publishing house:
   bg: издателство
   cs: nakladatelství
   da: forlag
   de: Verlag
   el: εκδότης, εκδόσεις βιβλίων, εκδοτικός οίκος
-  en: publisher
+  en: publisher, publishing house
   es: editorial
   et: kirjastus
   fi: kustantaja, kustantamo
-  fr: édition de livres, ?édition
+  fr: édition de livres, ?édition, maison d'édition
   ga: foilsitheoir leabhar, foilsitheoir, foilsitheoirí
   hr: nakladnik, nakladništvo
   hu: könyvkiadó
@@ -837,7 +837,7 @@ book publisher:
   sv: bokförlag, förlag
   see: book
 
-bookstore:
+bookshop:
   bg: книжарница
   cs: knihkupectví
   da: boghandel, boghandler
@@ -889,28 +889,28 @@ literature:
   sk: literatúra, literárny
   sl: književnost, literaren
   sv: litteratur
-  see: book, fiction, literary author, poems
+  see: book, fiction, writer, poetry
 
-literary author:
+writer:
   bg: писател
   cs: spisovatel
   da: forfatter
   de: Schriftsteller, Autor, Schriftstellerin
   el: συγγραφέας, συγγραφείς
   en: writer
-  es: escritor
+  es: escritor, ?autor
   et: kirjanik
   fi: kirjailija
-  fr: écrivain
+  fr: écrivain, ?auteur
   ga: scríbhneoir
   hr: ?pisac, pisci
   hu: író
-  it: scrittore
+  it: scrittore, ?autore
   lt: rašytojas
   lv: rakstnieks
   mt: kittieb
   nl: schrijver, auteur
-  pl: pisarz
+  pl: pisarz, ?autor
   pt: escritor
   ro: scriitor
   sk: spisovateľ
@@ -918,17 +918,17 @@ literary author:
   sv: författare, författarinna
   see: literature
 
-poems:
+poetry:
   bg: поезия, стихове, стихотворение
   cs: poezie, básně, báseň
   da: digt, poesi
-  de: Dichtung, Gedichte
+  de: Dichtung, Gedichte, Lyrik, Gedicht
   el: ποίηση, ποίημα
   en: poetry, poem
-  es: poesía
+  es: poesía, poema
   et: luule, luuletus
   fi: runous, runo, runouksen
-  fr: poésie
+  fr: poésie, poème
   ga: filíocht, dán
   hr: poezija
   hu: költészet, vers
@@ -943,7 +943,7 @@ poems:
   sk: poézia, básne, báseň, poézií
   sl: poezija
   sv: poesi, dikter
-  see: literature
+  see: literature, poet
 
 bibliographic data:
   bg: библиографски данни, библиография
@@ -1215,11 +1215,11 @@ performing arts:
   sv: scenkonst
   see: theatre
 
-opera and ballet:
+opera:
   bg: опера
   cs: opera
   da: opera
-  de: Oper, Opernhaus, Opern
+  de: Oper, Opern
   el: όπερα
   en: opera
   es: ópera
@@ -1228,7 +1228,7 @@ opera and ballet:
   fr: opéra
   ga: ceoldráma
   hr: opera
-  hu: opera, operaház
+  hu: opera
   it: opera lirica, lirica
   lt: opera
   lv: opera
@@ -1240,7 +1240,7 @@ opera and ballet:
   sk: opera
   sl: opera
   sv: opera
-  see: theatre, ballet, dancing, dance school
+  see: theatre, opera house, ballet
 
 ballet:
   bg: балет
@@ -1267,16 +1267,16 @@ ballet:
   sk: balet
   sl: balet
   sv: balett
-  see: opera and ballet, dancing
+  see: opera, dance
 
-dancing:
+dance:
   bg: танц, танцов, танцувам
   cs: tanec, taneční, tančit
   da: dans, danse
-  de: Tanz
+  de: Tanz, Tanzen
   el: χορός
-  en: dance
-  es: danza, bailar
+  en: dance, dancing
+  es: danza, bailar, baile
   et: tants, tantsimine, tantsu
   fi: tanssi
   fr: danse
@@ -1288,13 +1288,13 @@ dancing:
   lv: deja, dejošana
   mt: żfin
   nl: dans, dansen
-  pl: taniec, tańca, tańczyć
+  pl: taniec, tańca, tańczyć, taneczny
   pt: dança
   ro: dans, dansuri
   sk: tanec, tanečný, tancovať
   sl: ples, plesni, plesati
   sv: dans, dansa
-  see: opera and ballet, dance school
+  see: ballet, dance school
 
 concert:
   bg: концерт, концертен, концертни
@@ -1321,34 +1321,34 @@ concert:
   sk: koncert, koncertný
   sl: koncert, koncertni
   sv: konsert, livemusik, spelning
-  see: music, event, concert venue
+  see: music, event, concert hall
 
-concert venue:
+concert hall:
   bg: концертна зала
   cs: koncertní sál
   da: koncertsal, spillested
-  de: Konzerthalle, Konzertsaal
+  de: Konzerthalle, Konzertsaal, Konzerthaus, Konzertsäle
   el: αίθουσα συναυλιών
   en: concert hall
-  es: sala de conciertos
+  es: sala de conciertos, auditorio
   et: kontserdisaal, kontserdisaali
   fi: konserttitalo
   fr: salle de concert
   ga: ceoláras, ceolárais
   hr: koncertna dvorana
   hu: koncertterem, koncerttermek
-  it: sala da concerto
+  it: sala da concerto, sala concerti
   lt: koncertų salė
   lv: koncertzāle
   mt: sala tal-kunċerti
   nl: concertzaal
-  pl: sala koncertowa
+  pl: sala koncertowa, filharmonia
   pt: sala de concertos
   ro: sală de concerte
   sk: koncertná sála
   sl: koncertna dvorana
   sv: konserthus
-  see: concert
+  see: concert, music
 
 music:
   bg: музика, музикален, музикални
@@ -1375,7 +1375,7 @@ music:
   sk: hudba
   sl: glasba, glasbeni
   sv: musik
-  see: concert, song, school of music, choir
+  see: concert, song, music school, choir
 
 song:
   bg: песен, песни
@@ -1404,7 +1404,7 @@ song:
   sv: sång, ?låt
   see: music
 
-school of music:
+music school:
   bg: музикално училище
   cs: hudební škola
   da: musikskole
@@ -1429,7 +1429,7 @@ school of music:
   sk: hudobná škola
   sl: glasbena šola
   sv: musikskola
-  see: music
+  see: music, school, conservatory
 
 cinema:
   bg: кино, кинотеатър, киносалон, кинотеатри
@@ -1461,13 +1461,13 @@ cinema:
 film:
   bg: филм, филми, филмов
   cs: film, kinematografie, filmový
-  da: spillefilm, biograffilm
+  da: spillefilm, biograffilm, film
   de: Film, Spielfilm
   el: ταινία, σινεμά ταινίες, ταινίες
   en: film, movie
   es: película, cinematográfico
   et: film, filmid, kinofilm
-  fi: elokuva, elokuvat, leffa
+  fi: elokuva, elokuvat, leffa, filmi
   fr: film
   ga: scannán, scannáin
   hr: film, filmovi, filmski
@@ -1591,19 +1591,19 @@ news:
   sk: ?správy, spravodajstvo, novinky
   sl: novice, aktualno
   sv: nyheter
-  see: television, newspapers, mass media, journalism
+  see: television, newspaper, mass media, journalism
 
-newspapers:
+newspaper:
   bg: вестник, ?преса, вестници
   cs: noviny, ?tisk
   da: avis, ?presse, dagblad
-  de: Zeitung, ?Presse
+  de: Zeitung, ?Presse, Tageszeitung
   el: εφημερίδα, ?τύπος
   en: newspaper, ?press
   es: periódico, ?prensa, periódicos
   et: ajaleht, ajakirjandus, päevaleht
   fi: sanomalehti, lehdistö, ?lehti, ?lehdet
-  fr: ?journal, ?presse
+  fr: ?journal, ?presse, presse quotidienne
   ga: nuachtán
   hr: novine, ?tisak
   hu: újság, sajtó, napilap
@@ -1611,14 +1611,14 @@ newspapers:
   lt: laikraštis, ?spauda, laikraščiai
   lv: avīze, prese, laikraksts
   mt: gazzetta, ġurnali
-  nl: krant, ?pers
+  nl: krant, ?pers, dagblad
   pl: gazeta, prasa
   pt: jornal, ?imprensa, jornais
   ro: ziar, presă
   sk: noviny, ?tlač
   sl: časopis, ?tisk, časnik
   sv: tidning, ?press, dagstidning
-  see: news
+  see: news, newspaper library
 
 mass media:
   bg: медии
@@ -1729,7 +1729,7 @@ Facebook:
   see: social media
 
 Instagram:
-  bg: Instagram
+  bg: Instagram, Инстаграм
   cs: Instagram
   da: Instagram
   de: Instagram
@@ -1807,9 +1807,9 @@ religion:
   sk: náboženstvo
   sl: religija
   sv: religion, tro
-  see: monastery, mosque, place of worship, church building
+  see: monastery, mosque, place of worship, church
 
-church building:
+church:
   bg: църква, храм, църковен
   cs: kostel
   da: kirke
@@ -1823,18 +1823,18 @@ church building:
   ga: eaglais, séipéal, eaglaisí
   hr: crkva, crkava
   hu: templom, templomok
-  it: chiesa
+  it: chiesa, chiese
   lt: bažnyčia
   lv: baznīca
   mt: knisja, knejjes
   nl: kerk
-  pl: kościół, kościelny
+  pl: kościół, kościelny, kościoły
   pt: igreja
   ro: biserică
   sk: kostol
   sl: cerkev, cerkve
   sv: kyrka
-  see: religion
+  see: religion, parish
 
 castle:
   bg: замък, замъци
@@ -2158,15 +2158,15 @@ camping:
   sk: kemping, táborisko, kempy, stanovanie
   sl: kamp, kampiranje, kampirati
   sv: campingplats, camping, campingplatser
-  see: hotel, motorhome site, touring caravan, motorhome
+  see: hotel, motorhome site, touring caravan, campervan
 
-motorhome:
+campervan:
   bg: кемпер
   cs: obytný vůz
   da: autocamper
   de: Wohnmobil
   el: αυτοκινούμενο
-  en: motorhome, camper van
+  en: motorhome, camper van, campervan
   es: autocaravana
   et: matkaauto
   fi: matkailuajoneuvo, asuntoauto
@@ -2178,14 +2178,14 @@ motorhome:
   lt: kemperis, kempervanas
   lv: kemperis
   mt: camper
-  nl: camper
-  pl: kamper
+  nl: camper, kampeerauto, mobilhome
+  pl: kamper, kampery
   pt: autocaravana
   ro: autorulotă
   sk: obytné auto
   sl: avtodom, avtodomi
   sv: husbil
-  see: camping
+  see: camping, motorhome site
 
 overnight stays:
   bg: нощувки, пренощували лица
@@ -2245,9 +2245,9 @@ vacation:
   bg: почивка
   cs: dovolená
   da: ferierejse
-  de: Urlaub
+  de: Urlaub, Urlaubsreise
   el: διακοπές
-  en: holiday trip, vacation
+  en: holiday trip, vacation, ?holidays
   es: vacaciones
   et: puhkusereis, puhkus
   fi: lomamatka
@@ -2259,14 +2259,14 @@ vacation:
   lt: poilsinė kelionė, atostogos
   lv: atvaļinājuma ceļojums
   mt: vaganza
-  nl: vakantiereis
-  pl: wczasy
+  nl: vakantiereis, vakantie
+  pl: wczasy, urlop
   pt: férias
   ro: vacanță, ?sejur
   sk: dovolenka
-  sl: počitnice
+  sl: počitnice, dopust
   sv: semester
-  see: travel agency
+  see: travel agency, tourism
 
 guided tour:
   bg: екскурзия с екскурзовод, обиколка, пешеходна обиколка
@@ -2326,13 +2326,13 @@ café:
   bg: кафене
   cs: kavárna, kaváren
   da: café
-  de: Café
+  de: Café, Cafés
   el: καφετέρια, καφενείο
   en: café
   es: cafetería, café bar
   et: kohvik
   fi: kahvila
-  fr: salon de thé
+  fr: salon de thé, café
   ga: teach caifé
   hr: kafić
   hu: kávézó
@@ -2482,9 +2482,9 @@ sports facility:
   sk: športovisko
   sl: športni objekt
   sv: idrottsanläggning
-  see: sports ground, sports stadium, indoor sports hall, playing field
+  see: sports ground, stadium, sports hall
 
-sports stadium:
+stadium:
   bg: стадион
   cs: stadion
   da: stadion
@@ -2511,26 +2511,26 @@ sports stadium:
   sv: arena
   see: sports facility
 
-indoor sports hall:
+sports hall:
   bg: спортна зала, физкултурен салон
   cs: sportovní hala, hala, tělocvična, tělocvičen
   da: idrætshal, sportshal, gymnastiksal
   de: Sporthalle, Turnhalle
   el: γυμναστήριο, γυμναστήρια
   en: sports hall
-  es: pabellón deportivo
+  es: pabellón deportivo, pabellones deportivos
   et: spordihall, võimla, spordisaal
   fi: liikuntahalli, liikuntasali, urheiluhalli
   fr: gymnase
   ga: halla spóirt, hallaí spóirt
   hr: sportska dvorana, dvorana
   hu: sportcsarnok, tornaterem, sportcsarnokok
-  it: palestra, palazzetto dello sport
+  it: palestra, palazzetto dello sport, palestra comunale
   lt: sporto salė
   lv: sporta halle, sporta zāle
   mt: sala tal-isport
   nl: sporthal, sporthallen, gymzaal, sportzaal
-  pl: hala sportowa
+  pl: hala sportowa, sala gimnastyczna, sale gimnastyczne, sal gimnastycznych
   pt: pavilhão desportivo, pavilhões desportivos, pavilhão
   ro: sală de sport, sală polivalentă
   sk: športová hala, ?hala, telocvičňa
@@ -2538,32 +2538,32 @@ indoor sports hall:
   sv: sporthall, gymnastiksal
   see: sports facility
 
-playing field:
+sports ground:
   bg: игрище, спортна площадка
   cs: hřiště
   da: sportsplads
-  de: Sportplatz
+  de: Sportplatz, Sportplätze
   el: γήπεδο
-  en: sports ground, sports field
-  es: pista deportiva
+  en: sports ground, sports field, playing field
+  es: pista deportiva, campo de deportes, cancha
   et: spordiväljak
   fi: urheilukenttä
   fr: terrain de sport
   ga: páirc imeartha, páirceanna imeartha
   hr: sportsko igralište, igralište sportsko
   hu: sportpálya
-  it: campo sportivo
+  it: campo sportivo, campi sportivi, campi da gioco, campetti
   lt: sporto aikštynas
   lv: sporta laukums
   mt: grawnd, pitch, grawnds
-  nl: sportveld, sportterrein
-  pl: boisko
+  nl: sportveld, sportterrein, buurtsportterrein, sportveldjes
+  pl: boisko, boiska
   pt: campo desportivo
   ro: teren de sport, terenuri de sport
   sk: ihrisko
   sl: športno igrišče, igrišče
   sv: idrottsplats, idrottsplatser
-  see: sports facility
+  see: sports facility, kickabout area
 
 sports club:
   bg: спортен клуб, спортно дружество, спортни клубове
@@ -2644,19 +2644,19 @@ sports results:
   sk: športové výsledky
   sl: športni rezultati
   sv: sportresultat, matchresultat
-  see: sport, football, Olympics, sports competition
+  see: sport, football, Olympic Games, sports competition
 
-Olympics:
+Olympic Games:
   bg: олимпийски игри, олимпиада
   cs: olympijské hry, olympiáda
   da: olympiske lege
-  de: Olympische Spiele, Olympia
+  de: Olympische Spiele, Olympia, olympisch
   el: ολυμπιακοί αγώνες, ολυμπιάδα
   en: olympic games, Olympics
-  es: juegos olímpicos, olimpiadas
+  es: juegos olímpicos, olimpiadas, olímpico
   et: olümpiamängud, olümpia
   fi: olympialaiset
-  fr: jeux olympiques
+  fr: jeux olympiques, olympique
   ga: cluichí oilimpeacha
   hr: olimpijske igre, olimpijada
   hu: olimpiai játékok
@@ -2665,7 +2665,7 @@ Olympics:
   lv: olimpiskās spēles, olimpiāde
   mt: logħob olimpiku
   nl: olympische spelen, Olympisch
-  pl: igrzyska olimpijskie, olimpiada
+  pl: igrzyska olimpijskie, olimpiada, olimpijski
   pt: jogos olímpicos, olimpíadas
   ro: jocuri olimpice, olimpiadă
   sk: olympijské hry, olympiáda
@@ -2769,7 +2769,7 @@ bathing place:
   hr: kupalište, kupanje, kupati se
   hu: fürdőhely, természetes fürdőhely, fürdeni, szabadstrand, strandolás, szabadstrandok
   it: balneazione, fare il bagno, luogo di balneazione
-  lt: maudykla, maudymosi vieta
+  lt: maudykla, maudymosi vieta, maudyklos
   lv: peldvieta
   mt: xtajta tal-għawm, post tal-għawm
   nl: zwemplek, zwemlocatie, recreatieplas
@@ -2860,7 +2860,7 @@ winter sports:
   sk: zimné športy
   sl: zimski športi
   sv: vintersport
-  see: sport, skiing, skating rink, ice skating
+  see: sport, skiing, ice rink, ice skating
 
 skiing:
   bg: ски
@@ -2887,16 +2887,16 @@ skiing:
   sk: lyžovanie, lyže, lyžovať
   sl: smučanje, smuči, smučati
   sv: skidåkning, skidor, åka skidor
-  see: winter sports, ski resort, ski piste
+  see: winter sports, ski resort, ski slope
 
-ski piste:
+ski slope:
   bg: ски писта
   cs: sjezdovka
   da: skipiste
   de: Skipiste
   el: πίστα σκι
   en: ski slope
-  es: pistas de esquí
+  es: pistas de esquí, pista de esquí
   et: suusanõlv
   fi: laskettelurinne
   fr: piste de ski
@@ -2916,11 +2916,11 @@ ski piste:
   sv: skidbacke
   see: skiing, ski resort
 
-skating rink:
+ice rink:
   bg: пързалка
   cs: kluziště
   da: skøjtebane
-  de: Eisbahn
+  de: Eisbahn, Eishalle
   el: παγοδρόμιο
   en: ice rink
   es: pista de hielo
@@ -2934,7 +2934,7 @@ skating rink:
   lt: čiuožykla, ledo arena
   lv: slidotava
   mt: korsa tas-silġ
-  nl: ijsbaan
+  nl: ijsbaan, schaatsbaan
   pl: lodowisko
   pt: pista de gelo
   ro: patinoar
@@ -3049,13 +3049,13 @@ game:
   sk: počítačová hra, videohra, počítačové hry, počítačových hier
   sl: videoigra, računalniška igra, gaming, videoiger
   sv: datorspel, tv-spel, dataspel, gaming
-  see: leisure, board games
+  see: leisure, board game
 
-board games:
+board game:
   bg: настолна игра
   cs: desková hra, deskové hry
   da: brætspil
-  de: Brettspiel
+  de: Brettspiel, Gesellschaftsspiel
   el: επιτραπέζιο παιχνίδι, επιτραπέζια
   en: board game
   es: juego de mesa
@@ -3069,7 +3069,7 @@ board games:
   lt: stalo žaidimas
   lv: galda spēle
   mt: board games
-  nl: bordspel
+  nl: bordspel, gezelschapsspel
   pl: gra planszowa
   pt: jogo de tabuleiro
   ro: joc de societate, jocuri de societate
@@ -3103,9 +3103,9 @@ gambling:
   sk: hazardné hry, hazard
   sl: igre na srečo
   sv: spel om pengar
-  see: leisure, casino, lotteries, bets
+  see: leisure, casino, lottery, betting
 
-lotteries:
+lottery:
   bg: лотария, тото
   cs: loterie
   da: lotteri, Lotto
@@ -3119,11 +3119,11 @@ lotteries:
   ga: crannchur, lató
   hr: lutrija, loto
   hu: lottó
-  it: lotteria
+  it: lotteria, ?lotto
   lt: loterija
   lv: loterija
   mt: lotterija, lottu
-  nl: loterij
+  nl: loterij, lotto
   pl: loteria, lotto
   pt: lotaria
   ro: loterie, loto
@@ -3132,7 +3132,7 @@ lotteries:
   sv: lotteri, Lotto
   see: gambling
 
-bets:
+betting:
   bg: залози, залагания, букмейкър
   cs: sázky, sázení
   da: odds, betting
@@ -3157,7 +3157,7 @@ bets:
   sk: stávky, tipovanie
   sl: stave, športne stave
   sv: vadslagning, odds, betting
-  see: gambling
+  see: gambling, betting shop
 
 event:
   bg: събитие, културен календар, мероприятие, събития, мероприятия, какво да правя, ивент
@@ -3211,9 +3211,9 @@ festival:
   sk: festival, slávnosti, hody
   sl: festival, ljudska veselica, veselica
   sv: festival, stadsfest, fest
-  see: event, concert, funfair, carnival festivities
+  see: event, concert, funfair, carnival
 
-carnival festivities:
+carnival:
   bg: карнавал
   cs: karneval
   da: karneval
@@ -3265,27 +3265,27 @@ conference:
   sk: konferencia, kongres, konferenčný, zjazd, konferencií
   sl: konferenca, kongres, konferenčni
   sv: konferens, kongress, konferenser, symposium
-  see: event, meeting room, convention centre, trade show
+  see: event, meeting room, convention centre, trade fair
 
-trade show:
+trade fair:
   bg: панаир, изложение, изложения
   cs: veletrh
   da: ?messe
-  de: ?Messe
+  de: ?Messe, Fachmesse
   el: εμπορική έκθεση
   en: trade fair, trade show
-  es: feria de muestras
+  es: feria de muestras, feria comercial
   et: ?mess, messid, näitusemess
   fi: messut
   fr: salon professionnel, foire
   ga: aonach trádála
   hr: ?sajam
   hu: szakvásár
-  it: ?fiera
+  it: ?fiera, fiere, manifestazioni fieristiche
   lt: verslo mugė
   lv: tirdzniecības izstāde
   mt: fiera
-  nl: vakbeurs, vakbeurzen
+  nl: vakbeurs, vakbeurzen, handelsbeurs
   pl: ?targi
   pt: feira comercial, feiras profissionais
   ro: târg comercial, târguri comerciale
@@ -3319,34 +3319,34 @@ meeting room:
   sk: zasadacia miestnosť, zasadačka, zasadačiek
   sl: sejna soba, konferenčna dvorana
   sv: möteslokal, mötesrum, konferensrum
-  see: conference, community centre, room hire
+  see: conference, community centre, hall hire
 
-room hire:
+hall hire:
   bg: зала под наем, наем на зала
   cs: pronájem sálu, pronájem prostor
   da: lokaleudlejning, leje lokale
-  de: Raumvermietung, Raum mieten
+  de: Raumvermietung, Raum mieten, Saalvermietung, Saal mieten, Räume mieten
   el: ενοικίαση αίθουσας
-  en: room hire, hire a room
-  es: alquiler de salas
+  en: room hire, hire a room, hall hire
+  es: alquiler de salas, cesión de locales, cesión de espacios
   et: ruumide rent, saali rent, saalirent, saalirendi
   fi: tilavaraus, vuokrata tila, kokoustilan vuokraus, tilavarauksen
-  fr: location de salle, louer une salle, salle à louer
+  fr: location de salle, louer une salle, salle à louer, location de salles
   ga: halla ar cíos
   hr: najam dvorane, najam prostora
   hu: terembérlés, terem bérlése
-  it: affitto sale
+  it: affitto sale, concessione sale
   lt: salės nuoma
   lv: telpu noma, zāles noma
   mt: sala għall-kiri
-  nl: zaalverhuur, zaal huren, ruimte huren
-  pl: wynajem sal
+  nl: zaalverhuur, zaal huren, ruimte huren, zalenverhuur, zaalhuur
+  pl: wynajem sal, wynajem sali
   pt: aluguer de salas, alugar sala, alugar salão
   ro: închiriere săli
   sk: prenájom sály, prenájom priestorov
   sl: najem dvorane, dvorana za najem, najem prostora
   sv: boka lokal, hyra lokal, hyra rum
-  see: meeting room, hall hire, function room
+  see: meeting room, function room, party venue, municipal hall
 
 function room:
   bg: зала за събития
@@ -3373,7 +3373,7 @@ function room:
   sk: kultúrna sála
   sl: prireditveni prostor
   sv: samlingslokal
-  see: room hire, meeting room
+  see: hall hire, meeting room
 
 community centre:
   bg: читалище, обществен център, читалища
@@ -3381,13 +3381,13 @@ community centre:
   da: forsamlingshus, medborgerhus, beboerhus
   de: Bürgerhaus, Gemeinschaftshaus, Nachbarschaftszentrum, Gemeindezentrum, Nachbarschaftszentren, Stadtteilzentren
   el: κέντρο κοινότητας
-  en: community centre, neighbourhood centre, village hall
+  en: community centre, neighbourhood centre, village hall, community hall
   es: centro cívico, centro social, casal, locales sociales, centros vecinales
   et: kogukonnakeskus, rahvamaja, seltsimaja
   fi: monitoimitalo, asukastalo, seurantalo
   fr: centre social, maison de quartier, maison des associations
-  ga: ionad pobail, ionaid phobail, halla paróiste
-  hr: centar zajednice
+  ga: ionad pobail, ionaid phobail, halla paróiste, halla pobail
+  hr: centar zajednice, društveni dom
   hu: közösségi ház, faluház
   it: centro civico, centro sociale, casa di quartiere
   lt: bendruomenės centras
@@ -3400,13 +3400,13 @@ community centre:
   sk: komunitné centrum
   sl: dom krajanov
   sv: medborgarhus, allaktivitetshus, bygdegård, folkets hus, samlingspunkt
-  see: meeting room, culture, house of culture, youth centre
+  see: meeting room, culture, cultural centre, youth centre
 
-house of culture:
+cultural centre:
   bg: културен дом
   cs: kulturní dům, kulturní středisko, kulturák, kulturní domy, kulturních středisek
   da: kulturhus
-  de: Kulturzentrum, Kulturzentren
+  de: Kulturzentrum, Kulturzentren, Kulturhaus
   el: πολιτιστικό κέντρο
   en: cultural centre
   es: centro cultural, casa de cultura
@@ -3420,14 +3420,14 @@ house of culture:
   lt: kultūros centras, kultūros namai
   lv: kultūras centrs, kultūras nams
   mt: ċentru kulturali
-  nl: cultureel centrum
-  pl: dom kultury, centrum kultury, MDK, GOK, ośrodek kultury
+  nl: cultureel centrum, cultuurcentrum
+  pl: dom kultury, centrum kultury, MDK, GOK, ośrodek kultury, domy kultury
   pt: centro cultural, centros culturais
   ro: cămin cultural, casă de cultură
   sk: kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
   sl: kulturni dom, kulturni center, kulturni domovi
   sv: kulturhus
-  see: community centre
+  see: community centre, cultural venue
 
 ticket sales:
   bg: продажба на билети, билет за събитие, билети за концерт, билети за театър
@@ -3616,28 +3616,28 @@ job search:
   sk: hľadanie práce, hľadám prácu, hľadať prácu
   sl: iskanje zaposlitve, iščem delo, iskanje dela
   sv: arbetssökande, söka jobb, söka arbete, jobbsökare
-  see: job vacancy, unemployment, employment office, CV
+  see: job vacancy, unemployment, employment office, curriculum vitae
 
 employment office:
   bg: бюро по труда, бюро труда
   cs: úřad práce, pracák
   da: jobcenter
-  de: Arbeitsvermittlung, Arbeitsamt, AMS
+  de: Arbeitsvermittlung, Arbeitsamt, AMS, Arbeitsagentur, Jobcenter, Agentur für Arbeit
   el: γραφείο ευρέσεως εργασίας, ΔΥΠΑ, ΟΑΕΔ
-  en: employment agency, job centre
-  es: oficina de empleo
+  en: job centre, employment office
+  es: oficina de empleo, oficinas del paro
   et: töötukassa
   fi: työvoimatoimisto
   fr: agence pour l'emploi, France Travail, Pôle emploi
   ga: seirbhís fostaíochta
   hr: zavod za zapošljavanje, zavod, burza rada
   hu: munkaközvetítés, munkaügyi központ
-  it: centro per l'impiego
+  it: centro per l'impiego, centri per l'impiego
   lt: užimtumo tarnyba
   lv: nodarbinātības dienests, NVA
   mt: jobsplus
-  nl: arbeidsbemiddeling
-  pl: urząd pracy, pośrednictwo pracy
+  nl: arbeidsbemiddeling, werkwinkel, arbeidsbureau, VDAB, UWV
+  pl: urząd pracy, pośrednictwo pracy, urzędy pracy
   pt: centro de emprego
   ro: agenție de ocupare, AJOFM, ANOFM
   sk: úrad práce
@@ -3645,13 +3645,13 @@ employment office:
   sv: arbetsförmedling
   see: job search
 
-CV:
+curriculum vitae:
   bg: CV, автобиография
   cs: životopis, CV
   da: CV
   de: Lebenslauf
   el: βιογραφικό σημείωμα, βιογραφικό
-  en: CV, resume
+  en: CV, resume, curriculum vitae
   es: currículum, CV
   et: elulookirjeldus, CV
   fi: ansioluettelo
@@ -3659,11 +3659,11 @@ CV:
   ga: curriculum vitae, CV
   hr: životopis, CV
   hu: önéletrajz
-  it: curriculum, CV
+  it: curriculum, CV, curriculum vitae
   lt: gyvenimo aprašymas, CV, gyvenimo aprašymo pavyzdys
   lv: CV
   mt: CV, CVs
-  nl: cv
+  nl: cv, curriculum vitae
   pl: CV, życiorys
   pt: currículo profissional, CV, currículo
   ro: curriculum vitae, CV
@@ -3703,21 +3703,21 @@ human resources:
   bg: човешки ресурси, HR
   cs: personalistika, lidské zdroje, ?HR, personalista, personální
   da: personaleadministration, HR
-  de: Personalwesen
+  de: Personalwesen, Personalmanagement, HR
   el: ανθρώπινο δυναμικό, διαχείριση προσωπικού, HR
   en: human resources, HR
   es: recursos humanos, RRHH
   et: personalijuhtimine, personalitöö, HR
-  fi: henkilöstöhallinto, HR-palvelu
+  fi: henkilöstöhallinto, HR-palvelu, HR
   fr: ressources humaines, RH
   ga: acmhainní daonna, HR
   hr: ljudski resursi, upravljanje kadrovima, kadrovska, kadrovik
   hu: humán erőforrás, HR
-  it: risorse umane, HR
+  it: risorse umane, HR, gestione personale
   lt: žmogiškieji ištekliai, personalo valdymas, HR
   lv: cilvēkresursi, personāla vadība, HR
   mt: riżorsi umani, HR, human resources
-  nl: personeelszaken, hrm
+  nl: personeelszaken, hrm, HR
   pl: zasoby ludzkie, kadry, HR
   pt: recursos humanos, gestão de pessoal, RH
   ro: resurse umane, HR
@@ -3835,30 +3835,30 @@ qualification:
   see: skills
 
 ESCO:
-  bg: класификация ESCO
-  cs: klasifikace ESCO
-  da: ESCO-klassifikation
-  de: ESCO-Klassifikation
-  el: ταξινόμηση ESCO
+  bg: класификация ESCO, ESCO
+  cs: klasifikace ESCO, ?ESCO
+  da: ESCO-klassifikation, ?ESCO
+  de: ESCO-Klassifikation, ESCO
+  el: ταξινόμηση ESCO, ?ESCO
   en: ESCO, ESCO classification
-  es: clasificación ESCO
-  et: ESCO klassifikaator
-  fi: ESCO-luokitus
-  fr: classification ESCO
-  ga: aicmiú ESCO
-  hr: klasifikacija ESCO
-  hu: ESCO osztályozás
-  it: classificazione ESCO
-  lt: ESCO klasifikatorius
-  lv: ESCO klasifikācija
-  mt: klassifikazzjoni ESCO
-  nl: ESCO-classificatie
-  pl: klasyfikacja ESCO
-  pt: classificação ESCO
-  ro: clasificarea ESCO
-  sk: klasifikácia ESCO
-  sl: klasifikacija ESCO
-  sv: ESCO-klassificering
+  es: clasificación ESCO, ESCO
+  et: ESCO klassifikaator, ?ESCO
+  fi: ESCO-luokitus, ESCO
+  fr: classification ESCO, ESCO
+  ga: aicmiú ESCO, ?ESCO
+  hr: klasifikacija ESCO, ?ESCO
+  hu: ESCO osztályozás, ?ESCO
+  it: classificazione ESCO, ?ESCO
+  lt: ESCO klasifikatorius, ?ESCO
+  lv: ESCO klasifikācija, ESCO
+  mt: klassifikazzjoni ESCO, ?ESCO
+  nl: ESCO-classificatie, ?ESCO
+  pl: klasyfikacja ESCO, ?ESCO
+  pt: classificação ESCO, ESCO
+  ro: clasificarea ESCO, ?ESCO
+  sk: klasifikácia ESCO, ?ESCO
+  sl: klasifikacija ESCO, ?ESCO
+  sv: ESCO-klassificering, ESCO
   see: skills, classification of occupations
 
 internship:
@@ -3913,13 +3913,13 @@ trade union:
   sk: odbory, odborová organizácia, odborár
   sl: sindikat
   sv: fackförening, fackförbund, facket, ?fack
-  see: employment, working time, labour strike, collective bargaining
+  see: employment, working time, strike, collective agreement
 
-labour strike:
+strike:
   bg: стачка
   cs: stávka, stávkovat, stávek
   da: strejke
-  de: Streik
+  de: Streik, Streiks
   el: απεργία, απεργίες
   en: ?strike
   es: huelga
@@ -3942,12 +3942,12 @@ labour strike:
   sv: strejk
   see: trade union
 
-collective bargaining:
-  bg: колективно трудово договаряне
-  cs: kolektivní vyjednávání
+collective agreement:
+  bg: колективен трудов договор
+  cs: kolektivní smlouva
   da: overenskomst
-  de: Tarifvertrag
-  el: συλλογική σύμβαση εργασίας
+  de: Tarifvertrag, Tarifverträge
+  el: συλλογική σύμβαση εργασίας, συλλογική σύμβαση
   en: collective agreement
   es: convenio colectivo
   et: kollektiivleping
@@ -3956,18 +3956,18 @@ collective bargaining:
   ga: comhaontú comhchoiteann
   hr: kolektivni ugovor
   hu: kollektív szerződés
-  it: contratto collettivo, CCNL
+  it: contratto collettivo, CCNL, contratti integrativi
   lt: kolektyvinė sutartis
   lv: koplīgums
   mt: ftehim kollettiv
-  nl: cao
+  nl: cao, collectieve arbeidsovereenkomst
   pl: układ zbiorowy
-  pt: contrato coletivo
+  pt: contrato coletivo, convenção coletiva
   ro: contract colectiv
   sk: kolektívna zmluva
   sl: kolektivna pogodba
   sv: kollektivavtal
-  see: trade union
+  see: trade union, pay negotiations
 
 family:
   bg: семейство, семеен, семейни
@@ -3994,19 +3994,19 @@ family:
   sk: rodina, rodinný
   sl: družina, družinski
   sv: familj, barnfamilj
-  see: child, parent, mother, father
+  see: child, parents, mother, father
 
-parent:
+parents:
   bg: родители
   cs: rodiče
   da: forældre
-  de: Eltern
+  de: Eltern, Elternteil
   el: γονείς, γονιός
-  en: parents
-  es: padres
+  en: parents, parent, parental
+  es: padres, progenitores
   et: vanemad, lapsevanem
   fi: vanhemmat
-  fr: parents
+  fr: parents, parental
   ga: tuismitheoirí, tuismitheoir, tuismitheora
   hr: roditelji
   hu: szülők
@@ -4015,7 +4015,7 @@ parent:
   lv: vecāki
   mt: ġenituri
   nl: ouders
-  pl: rodzice
+  pl: rodzice, rodzic
   pt: ?pais, parental
   ro: părinți
   sk: rodičia
@@ -4054,22 +4054,22 @@ baby:
   bg: бебе
   cs: mimino, miminko, kojenec, miminek
   da: baby, spædbarn, spædbørn
-  de: Baby, Babys
+  de: Baby, Babys, Säugling
   el: μωρό, βρέφος
-  en: baby
-  es: bebé
+  en: baby, infant, babies
+  es: bebé, lactante
   et: beebi, imik
   fi: vauva
-  fr: bébés
+  fr: bébés, nourrisson, bébé
   ga: naíonán, naíonáin
   hr: beba, dojenče
   hu: csecsemő, ?baba
-  it: neonato
+  it: neonato, lattanti, bebè
   lt: kūdikis
   lv: mazulis, zīdainis
   mt: tarbija, trabi
-  nl: baby, baby's
-  pl: niemowlę, niemowlęta
+  nl: baby, baby's, zuigeling
+  pl: niemowlę, niemowlęta, niemowląt
   pt: bebé
   ro: bebeluș
   sk: bábätko, dojča, dojčat
@@ -4102,18 +4102,18 @@ young people:
   sk: mládež, mladí ľudia, tínedžer, mladí, dospievajúci, tínedžra
   sl: mladi, mladina, mladostnik, najstnik, mladinski
   sv: ungdomar, unga, ungdom, tonåring
-  see: child, school, youth club
+  see: child, school, youth centre
 
-youth club:
-  bg: младежки център
+youth centre:
+  bg: младежки център, младежки дом
   cs: klub mládeže
   da: ungdomsklub, ungdomshus
-  de: Jugendzentrum, Jugendclub
+  de: Jugendzentrum, Jugendclub, Jugendzentren, Jugendhaus, Jugendtreff
   el: κέντρο νεότητας
-  en: youth centre
-  es: centro juvenil
+  en: youth centre, youth club
+  es: centro juvenil, casa de la juventud
   et: noortekeskus, noortekeskused
-  fi: nuorisotila
+  fi: nuorisotila, nuorisotalo
   fr: maison des jeunes
   ga: ionad óige, ógchlub
   hr: centar za mlade
@@ -4122,7 +4122,7 @@ youth club:
   lt: jaunimo centras
   lv: jauniešu centrs
   mt: ċentru taż-żgħażagħ
-  nl: jongerencentrum, jeugdhuis, jongerencentra
+  nl: jongerencentrum, jeugdhuis, jongerencentra, jeugdcentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
   pl: klub młodzieżowy
   pt: centro de juventude
   ro: centru de tineret
@@ -4156,28 +4156,28 @@ kindergarten:
   sk: materská škola, škôlka, MŠ, škôlok
   sl: vrtec, otroški vrtec, predšolska vzgoja, vrtci, varstvo v vrtcu
   sv: förskola, dagis, barnomsorg, förskolor, förskoleplats, daghem, barndaghem, förskoleplatser
-  see: child, primary school, crèche, day nursery
+  see: child, primary school, crèche
 
-day nursery:
+crèche:
   bg: ясла, детски ясли
   cs: jesle
   da: vuggestue
-  de: ?Krippe
+  de: ?Krippe, Kinderkrippe, Krabbelstube, Kinderkrippen
   el: βρεφονηπιακός σταθμός
   en: crèche, day nursery
-  es: guardería, plaza de guardería
+  es: guardería, plaza de guardería, guarderías
   et: lastesõim, sõim
   fi: lastenseimi
-  fr: crèche, place en crèche
+  fr: crèche, place en crèche, halte-garderie, multi-accueil
   ga: naíolann, crèche
   hr: jaslice, jaslički
   hu: bölcsőde, bölcsi
-  it: asilo nido, nido
+  it: asilo nido, nido, asili nido, nidi d'infanzia, nidi, micronidi, servizi prima infanzia
   lt: lopšelis
   lv: mazbērnu novietne
   mt: ċentru tal-childcare
-  nl: crèche
-  pl: żłobek, żłobki
+  nl: crèche, groepsopvang
+  pl: żłobek, żłobki, klub dziecięcy
   pt: creche, vaga em creche
   ro: creșă, creșe, înscriere creșă
   sk: jasle
@@ -4237,13 +4237,13 @@ family benefits:
   sk: prídavok na dieťa, prídavky
   sl: otroški dodatek, družinski prejemki, otroški dodatki
   sv: barnbidrag, barnbidraget
-  see: family, social benefits, leave for parents
+  see: family, social benefits, parental leave
 
-leave for parents:
+parental leave:
   bg: родителски отпуск
   cs: rodičák, rodičovská dovolená
   da: forældreorlov
-  de: Elternzeit
+  de: Elternzeit, Elternkarenz, Elternurlaub
   el: γονική άδεια
   en: parental leave
   es: permiso parental
@@ -4258,13 +4258,13 @@ leave for parents:
   lv: bērna kopšanas atvaļinājums
   mt: leave tal-ġenituri
   nl: ouderschapsverlof
-  pl: urlop rodzicielski
+  pl: urlop rodzicielski, urlop wychowawczy
   pt: licença parental
   ro: concediu parental
   sk: rodičovská
   sl: starševski dopust
   sv: föräldraledighet
-  see: family benefits, parental allowance, leave for mothers
+  see: family benefits, parental allowance, maternity leave
 
 parental allowance:
   bg: обезщетение за отглеждане на дете
@@ -4291,19 +4291,19 @@ parental allowance:
   sk: rodičovský príspevok
   sl: starševsko nadomestilo
   sv: föräldrapenning
-  see: leave for parents, family benefits, maternity benefit
+  see: parental leave, family benefits, maternity benefit
 
-leave for mothers:
+maternity leave:
   bg: майчинство, майчински, отпуск по майчинство
   cs: mateřská dovolená, mateřská
   da: barsel, barselsorlov
   de: Mutterschutz, Mutterschaftsurlaub
   el: άδεια μητρότητας
   en: maternity leave
-  es: permiso de maternidad, baja de maternidad
+  es: permiso de maternidad, baja de maternidad, baja maternal, baja por maternidad, bajas por maternidad
   et: emapuhkus
   fi: äitiysloma
-  fr: congé maternité
+  fr: congé maternité, congé de maternité
   ga: saoire mháithreachais
   hr: rodiljni dopust, rodiljni, porodiljni
   hu: szülési szabadság
@@ -4311,14 +4311,14 @@ leave for mothers:
   lt: motinystės atostogos
   lv: dzemdību atvaļinājums
   mt: leave tal-maternità, maternity leave
-  nl: zwangerschapsverlof
-  pl: macierzyński
+  nl: zwangerschapsverlof, moederschapsverlof
+  pl: macierzyński, urlop macierzyński
   pt: licença de maternidade
   ro: concediu de maternitate
   sk: materská dovolenka, materská
   sl: porodniška, materinski dopust, porodniški dopust
   sv: mammaledig
-  see: leave for parents, paternity leave
+  see: parental leave, paternity leave
 
 playground:
   bg: детска площадка, площадка за игра
@@ -4426,9 +4426,9 @@ given name:
   sk: krstné meno, mená detí
   sl: osebno ime, imena otrok, ?ime, imena
   sv: förnamn, tilltalsnamn, namnstatistik, babynamn, vanligaste namnen
-  see: birth, civil registry, family name, name
+  see: birth, civil registry, surname, name
 
-family name:
+surname:
   bg: фамилно име, фамилия
   cs: příjmení
   da: efternavn
@@ -4486,28 +4486,28 @@ cat:
   bg: котка, котешки
   cs: kočka, koček
   da: kat
-  de: Katze
+  de: Katze, Katzen
   el: γάτα
-  en: cat
-  es: gato
+  en: cat, cats
+  es: gato, gatos, felino
   et: kass
   fi: kissa
-  fr: ?chat
+  fr: ?chat, chats
   ga: cat, cait
   hr: mačka, mačak
   hu: macska, macskák, cica
-  it: gatto
+  it: gatto, gatti, felino, feline
   lt: katė, kačių
   lv: kaķis
   mt: qattus, qtates
-  nl: kat, poes
-  pl: kot
+  nl: kat, poes, katten
+  pl: kot, koty, kotów
   pt: gato
   ro: pisică
   sk: mačka, mačiek
   sl: mačka, maček
   sv: katt
-  see: pet
+  see: pet, stray animals
 
 dog:
   bg: куче, кучета, кучешки, кучето, пес
@@ -4534,34 +4534,34 @@ dog:
   sk: pes, psy, psa, psov, šteňa
   sl: pes, psi, psa, psov, kuža
   sv: hund, hundar, valp
-  see: pet, dog tax, dog register, dog run
+  see: pet, dog tax, dog register, dog park
 
-dog run:
+dog park:
   bg: площадка за кучета
   cs: psí hřiště
   da: hundeskov
-  de: Hundewiese
+  de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf, Hundeauslauffläche, Hundeauslaufflächen, Hundefreilauffläche
   el: πάρκο σκύλων
-  en: dog park
-  es: pipicán, parque canino
+  en: dog park, off-leash area
+  es: pipicán, parque canino, área canina, parque para perros, pipicanes
   et: koerte jalutusväljak, koerapark, koertepark, koerapargi
   fi: koirapuisto
-  fr: espace canin, canisite, parc à chiens
+  fr: espace canin, canisite, parc à chiens, parc canin, caniparc
   ga: páirc madraí
   hr: park za pse
   hu: kutyafuttató
-  it: area cani
+  it: area cani, area sgambamento, sgambamento, sgambatura, aree per cani
   lt: šunų vedžiojimo aikštelė
   lv: suņu pastaigu laukums
   mt: ġnien tal-klieb, dog park
-  nl: hondenlosloopgebied
-  pl: wybieg dla psów
+  nl: hondenlosloopgebied, hondenloopzone, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide, uitlaatplaats, uitrengebied
+  pl: wybieg dla psów, psie parki, psi park
   pt: parque canino
   ro: parc pentru câini, parcuri pentru câini
   sk: výbeh pre psov
   sl: pasji park
   sv: hundrastgård
-  see: dog
+  see: dog, park
 
 zoo:
   bg: зоопарк, зоологическа градина
@@ -4588,9 +4588,9 @@ zoo:
   sk: zoologická záhrada, zoo
   sl: živalski vrt, živalski vrtovi, ZOO
   sv: djurpark, zoo
-  see: sights, park, public aquarium
+  see: sights, park, aquarium
 
-public aquarium:
+aquarium:
   bg: аквариум
   cs: akvárium
   da: akvarium
@@ -4609,7 +4609,7 @@ public aquarium:
   lv: akvārijs
   mt: akkwarju
   nl: aquarium
-  pl: oceanarium, oceanaria
+  pl: oceanarium, oceanaria, akwarium
   pt: aquário, oceanário
   ro: acvariu, acvarii
   sk: akvárium, akvárií
@@ -4627,11 +4627,11 @@ park:
   es: parque, parque público, jardín público, ?jardines
   et: park, linnapark, pargid, pargiala, linnapargi
   fi: puisto, puistot, kaupunkipuisto
-  fr: parc, jardin public, parcs et jardins, square
+  fr: parc, jardin public, parcs et jardins, square, parc public
   ga: páirc phoiblí, gairdín poiblí
   hr: park, perivoj, gradski park
   hu: park, közpark, városliget, parkok, közparkok
-  it: parco, giardino pubblico, villa comunale
+  it: parco, giardino pubblico, villa comunale, parco pubblico
   lt: parkas, skveras, miesto parkas
   lv: parks, skvērs, pilsētas parks
   mt: ġnien pubbliku, park, parks
@@ -4669,9 +4669,9 @@ garden:
   sk: záhrada, záhradka
   sl: vrt, vrtovi
   sv: trädgård
-  see: park, plant, botanic garden, allotment garden
+  see: park, plant, botanical garden, allotment
 
-botanic garden:
+botanical garden:
   bg: ботаническа градина
   cs: botanická zahrada
   da: botanisk have
@@ -4685,11 +4685,11 @@ botanic garden:
   ga: gairdín luibheolaíoch
   hr: botanički vrt
   hu: botanikus kert
-  it: orto botanico
+  it: orto botanico, giardino botanico
   lt: botanikos sodas
   lv: botāniskais dārzs
   mt: ġnien botaniku, ġonna botaniċi
-  nl: botanische tuin
+  nl: botanische tuin, plantentuin
   pl: ogród botaniczny
   pt: jardim botânico
   ro: grădină botanică
@@ -4698,32 +4698,32 @@ botanic garden:
   sv: botanisk trädgård
   see: garden
 
-allotment garden:
+allotment:
   bg: градска зеленчукова градина
-  cs: zahrádkářská kolonie, komunitní zahrada
+  cs: zahrádkářská kolonie
   da: kolonihave
-  de: Kleingarten, Gemeinschaftsgarten, Schrebergarten
+  de: Kleingarten, Schrebergarten, Kleingärten, Schrebergärten
   el: δημοτικός λαχανόκηπος
-  en: allotment, community garden, garden plot
+  en: allotment, garden plot
   es: huerto urbano
-  et: kogukonnaaed
+  et: aianduskrunt
   fi: siirtolapuutarha, viljelypalsta
-  fr: jardin partagé, jardins familiaux, jardins ouvriers
+  fr: jardins familiaux, jardins ouvriers
   ga: cuibhrinn
   hr: gradski vrtovi
-  hu: közösségi kert
-  it: orto urbano, orti
-  lt: bendruomenės daržas
-  lv: mazdārziņš, kopienas dārzs
-  mt: ġnien komunitarju
-  nl: volkstuin, buurttuin
-  pl: rodzinny ogród działkowy, ogród społeczny, działkowcy
-  pt: horta urbana, horta comunitária
-  ro: grădină comunitară
-  sk: komunitná záhrada, záhradkárska osada
-  sl: vrtički, skupnostni vrt, vrtičkar
+  hu: kiskert
+  it: orto urbano, orti, orti urbani, orti comunali, orti sociali
+  lt: kolektyvinis sodas
+  lv: mazdārziņš
+  mt: ġnien urban
+  nl: volkstuin, volkstuinpark, volkstuincomplex
+  pl: rodzinny ogród działkowy, działkowcy, ogródki działkowe, ogrody działkowe
+  pt: horta urbana
+  ro: grădină urbană
+  sk: záhradkárska osada
+  sl: vrtički, vrtičkar
   sv: koloniträdgård, odlingslott, kolonilott
-  see: garden
+  see: garden, community garden
 
 barbecue area:
   bg: място за барбекю, ?огнище, барбекю, скара
@@ -4750,16 +4750,16 @@ barbecue area:
   sk: ohnisko, miesto na grilovanie, gril, grilovanie, opekačka
   sl: kurišče, žar, roštilj
   sv: grillplats, eldplats, grilla, grillplatser
-  see: park, hiking, picnic site, hikers' shelter
+  see: park, hiking, picnic area, hikers' shelter
 
-picnic site:
+picnic area:
   bg: място за пикник, пикник, пикници
   cs: piknikové místo
   da: picnicplads
   de: Picknickplatz
   el: χώρος πικνίκ
   en: picnic area, picnic, picnic spots
-  es: merendero, zona de picnic, picnic, mesas de picnic
+  es: merendero, zona de picnic, picnic, mesas de picnic, área de picnic
   et: piknikukoht, piknikukohti
   fi: piknikpaikka
   fr: aire de pique-nique, pique-nique
@@ -4777,7 +4777,7 @@ picnic site:
   sk: piknikové miesto
   sl: prostor za piknik, piknik
   sv: picknick
-  see: barbecue area
+  see: barbecue area, picnic table
 
 amusement park:
   bg: увеселителен парк, лунапарк
@@ -4804,9 +4804,9 @@ amusement park:
   sk: zábavný park, lunapark
   sl: zabaviščni park, tematski park
   sv: nöjespark, temapark, tivoli
-  see: leisure, sights, circus show, water park
+  see: leisure, sights, circus, water park
 
-circus show:
+circus:
   bg: цирк
   cs: cirkus
   da: cirkus
@@ -4831,7 +4831,7 @@ circus show:
   sk: cirkus
   sl: cirkus
   sv: cirkus
-  see: amusement park
+  see: amusement park, funfair
 
 spa:
   bg: спа, спа център, минерални бани, уелнес
@@ -4858,9 +4858,9 @@ spa:
   sk: kúpele, wellness, termálne kúpalisko, kúpeľný, termál
   sl: toplice, zdravilišče, termalno kopališče, terme, wellness
   sv: spa, kurort, varmbad
-  see: swimming pool, tourism, sauna bath
+  see: swimming pool, tourism, sauna
 
-sauna bath:
+sauna:
   bg: сауна
   cs: sauna
   da: sauna
@@ -4912,9 +4912,9 @@ running:
   sk: beh, behať, bežec, jogging
   sl: ?tek, tekači, teči, jogging
   sv: löpning, löpa, springa, jogga
-  see: sport, running route, marathon race, track and field
+  see: sport, running route, marathon, athletics
 
-marathon race:
+marathon:
   bg: маратон
   cs: maraton
   da: maraton
@@ -4939,15 +4939,15 @@ marathon race:
   sk: maratón
   sl: maraton
   sv: maraton
-  see: running
+  see: running, half marathon, road race
 
-track and field:
+athletics:
   bg: лека атлетика
   cs: atletika
   da: atletik
   de: Leichtathletik
   el: στίβος
-  en: athletics
+  en: athletics, track and field
   es: atletismo
   et: kergejõustik
   fi: yleisurheilu
@@ -4960,13 +4960,13 @@ track and field:
   lv: vieglatlētika
   mt: atletika
   nl: atletiek
-  pl: lekkoatletyka
+  pl: lekkoatletyka, lekkoatletyczny
   pt: atletismo
   ro: atletism
   sk: atletika
   sl: atletika
   sv: friidrott
-  see: running
+  see: running, running route
 
 basketball game:
   bg: баскетбол, баскетболен
@@ -4993,36 +4993,36 @@ basketball game:
   sk: basketbal, basket
   sl: košarka, košarkarski
   sv: basket, basketboll
-  see: lawn tennis, volleyball game, team handball, ball sports
+  see: tennis, volleyball, handball, ball sports
 
-lawn tennis:
-  bg: тенис, тенис корт
-  cs: tenis, tenisový kurt
-  da: tennis, tennisbane
+tennis:
+  bg: тенис
+  cs: tenis
+  da: tennis
   de: Tennis
   el: τένις, τέννις
-  en: tennis, tennis court
-  es: tenis, pista de tenis
+  en: tennis
+  es: tenis
   et: tennis
   fi: tennis
-  fr: tennis, terrain de tennis
+  fr: tennis
   ga: leadóg
-  hr: tenis, teniski teren
-  hu: tenisz, teniszpálya
+  hr: tenis
+  hu: tenisz
   it: tennis
   lt: tenisas
   lv: teniss
   mt: tennis
   nl: tennis
-  pl: tenis, kort tenisowy
+  pl: tenis
   pt: ténis
-  ro: tenis, teren de tenis
-  sk: tenis, tenisový kurt
-  sl: tenis, tenis igrišče
+  ro: tenis
+  sk: tenis
+  sl: tenis
   sv: tennis
-  see: basketball game
+  see: basketball game, tennis court
 
-volleyball game:
+volleyball:
   bg: волейбол
   cs: volejbal
   da: volleyball
@@ -5032,7 +5032,7 @@ volleyball game:
   es: voleibol
   et: võrkpall
   fi: lentopallo
-  fr: volley
+  fr: volley, volley-ball
   ga: eitpheil
   hr: odbojka
   hu: röplabda
@@ -5049,7 +5049,7 @@ volleyball game:
   sv: volleyboll
   see: basketball game
 
-team handball:
+handball:
   bg: хандбал
   cs: házená
   da: håndbold
@@ -5101,7 +5101,7 @@ ball sports:
   sk: loptové športy
   sl: športi z žogo
   sv: bollsport
-  see: basketball game, football, lawn tennis, volleyball game
+  see: basketball game, football, tennis, volleyball
 
 water sports:
   bg: водни спортове
@@ -5128,15 +5128,15 @@ water sports:
   sk: vodné športy
   sl: vodni športi
   sv: vattensport
-  see: surfing, rowing, kayaking, sailing sport
+  see: surfing, rowing, canoeing, sailing
 
-kayaking:
+canoeing:
   bg: каяк, каяци
   cs: vodáctví, kanoe, loďka, kajak
   da: kajak, kano
-  de: Kanu, Kajak
+  de: Kanu, Kajak, Paddeln
   el: καγιάκ
-  en: kayak, canoe
+  en: kayak, canoe, canoeing
   es: piragüismo, kayak
   et: süsta, kajak, kanuu
   fi: melonta, kajakki
@@ -5148,34 +5148,34 @@ kayaking:
   lt: baidarė
   lv: laivošana, kajaks
   mt: kajakk, kayak
-  nl: kanoën, kano
-  pl: kajakarstwo, spływ kajakowy, kajaki
+  nl: kanoën, kano, kajak
+  pl: kajakarstwo, spływ kajakowy, kajaki, kajak
   pt: canoagem
   ro: caiac
   sk: vodáctvo, kanoe, kajak, splav
   sl: kajak, kajakaštvo
   sv: kanot, paddling, kajak
-  see: water sports
+  see: water sports, canoe route
 
-sailing sport:
+sailing:
   bg: ветроходство, яхтинг
   cs: jachting
   da: sejlsport, sejle
-  de: Segeln
+  de: Segeln, Segelsport
   el: ιστιοπλοΐα, ιστιοπλοΐα αγώνες
   en: sailing
-  es: vela deportiva
+  es: vela deportiva, ?vela
   et: purjetamine, purjekas
   fi: purjehdus
   fr: ?voile
   ga: seoltóireacht
   hr: jedrenje, jedriti
   hu: vitorlázás, vitorlázni
-  it: vela sportiva
+  it: vela sportiva, ?vela
   lt: buriavimas
   lv: burāšana
   mt: tbaħħir bil-qlugħ, sailing
-  nl: zeilen
+  nl: zeilen, zeilsport
   pl: żeglarstwo, żeglarz
   pt: ?vela
   ro: navigație cu vele
@@ -5209,9 +5209,9 @@ climbing:
   sk: lezenie, liezť
   sl: plezanje, plezati, plezalec
   sv: klättring, bergsklättring
-  see: sport, hiking, alpinism, climbing wall
+  see: sport, hiking, mountaineering, climbing wall
 
-alpinism:
+mountaineering:
   bg: алпинизъм, алпинист
   cs: horolezectví, horolezec, alpinismus
   da: bjergbestigning
@@ -5229,7 +5229,7 @@ alpinism:
   lt: alpinizmas
   lv: alpīnisms
   mt: alpiniżmu
-  nl: bergsport
+  nl: bergsport, alpinisme, bergbeklimmen
   pl: alpinizm
   pt: montanhismo, alpinismo
   ro: alpinism
@@ -5265,14 +5265,14 @@ skate park:
   sv: skatepark, skateboard
   see: playground, sports facility, pump track, roller skating
 
-hunting and angling:
+angling:
   bg: спортен риболов, рибар любител
-  cs: sportovní rybolov
+  cs: sportovní rybolov, rybaření
   da: lystfiskeri, fiske fra kyst
   de: Angeln, angeln gehen, Angler
   el: ερασιτεχνική αλιεία, ψάρεμα, ψαρεύω
   en: angling, recreational fishing, angler
-  es: pesca deportiva
+  es: pesca deportiva, pesca recreativa
   et: harrastuskalapüük, kalastamine
   fi: virkistyskalastus, onkiminen
   fr: pêche de loisir, pêche à la ligne
@@ -5283,41 +5283,41 @@ hunting and angling:
   lt: mėgėjų žvejyba, žvejyba mėgėjams, meškeriojimas
   lv: makšķerēšana, copes, makšķernieks
   mt: sajd rikreattiv, sajd bil-qasba
-  nl: sportvisserij, hengelsport, sportvissen
-  pl: wędkarstwo, ryby łowić, wędkarz
+  nl: sportvisserij, hengelsport, sportvissen, hengelen
+  pl: wędkarstwo, ryby łowić, wędkarz, wędkowanie
   pt: pesca desportiva
   ro: pescuit sportiv, pescuiesc
   sk: rybárstvo
   sl: športni ribolov
   sv: sportfiske
-  see: leisure, fishery, fishing licence, game hunting
+  see: leisure, fishery, fishing licence, fishing spot
 
-game hunting:
-  bg: лов, ловец, ловен
-  cs: myslivost, honitba, myslivec, lov
-  da: jagt, jæger, jage
-  de: Jagd, Jagdrevier, Jäger
+hunting:
+  bg: лов, ловен
+  cs: myslivost, lov
+  da: jagt, jage
+  de: Jagd
   el: κυνήγι
-  en: hunting, hunter
-  es: caza, coto de caza, cazador
-  et: jahipidamine, jahindus, jahimees
-  fi: metsästys, metsästäjä, metsästää
-  fr: chasse, chasseur
+  en: hunting
+  es: caza, cinegético
+  et: jahipidamine, jahindus
+  fi: metsästys, metsästää
+  fr: chasse
   ga: ?fiach, fiaigh
-  hr: lov, lovište, lovac
-  hu: vadászat, vadászterület
-  it: caccia, ambito territoriale di caccia, cacciatore
-  lt: medžioklė, medžiotojas
-  lv: medības, mednieks
-  mt: kaċċa, kaċċatur
-  nl: ?jacht, ?jager, jagen
-  pl: łowiectwo, obwód łowiecki, polowanie
-  pt: caça, zona de caça, caçador
+  hr: lov
+  hu: vadászat
+  it: caccia, venatorio, faunistico venatorio
+  lt: medžioklė
+  lv: medības
+  mt: kaċċa
+  nl: ?jacht, jagen
+  pl: łowiectwo, polowanie
+  pt: caça
   ro: vânătoare
-  sk: poľovníctvo, poľovný revír, poľovník, lov
-  sl: lov, lovišče, lovec
+  sk: poľovníctvo, lov
+  sl: lov
   sv: jakt, jaga
-  see: hunting and angling, hunting licence
+  see: leisure, hunting licence, hunting ground, hunter
 
 world heritage:
   bg: световно наследство
@@ -5587,27 +5587,27 @@ hairdresser:
   sk: kaderníctvo, holičstvo, kaderník, holič, barber
   sl: frizer, frizerski salon, frizerka, brivec
   sv: frisör, barberare, frisörer, frisersalong, klippa håret
-  see: shop, beautician, nail salon
+  see: shop, beauty salon, nail salon
 
-beautician:
+beauty salon:
   bg: козметичен салон, салон за красота
   cs: kosmetický salon
   da: skønhedssalon, skønhedsklinik
-  de: Kosmetiksalon
+  de: Kosmetiksalon, Kosmetikstudio, Schönheitssalon, Kosmetikstudios
   el: ινστιτούτο αισθητικής
   en: beauty salon, beautician
-  es: salón de belleza, ?estética
+  es: salón de belleza, ?estética, centro de estética
   et: ilusalong, kosmeetik
   fi: kauneushoitola
   fr: institut de beauté, esthéticienne
   ga: salón áilleachta
   hr: kozmetički salon, kozmetičarka
   hu: kozmetika, szépségszalon, kozmetikus
-  it: centro estetico, estetista
+  it: centro estetico, estetista, estetisti, estetiste, centri estetici
   lt: grožio salonas
   lv: skaistumkopšanas salons, skaistumkopšana
   mt: salon tas-sbuħija, beauty salon
-  nl: schoonheidssalon
+  nl: schoonheidssalon, schoonheidsspecialist
   pl: salon kosmetyczny, kosmetyczka
   pt: salão de beleza, esteticista
   ro: salon de înfrumusețare, saloane de înfrumusețare
@@ -6023,7 +6023,7 @@ men:
 
 housing benefit:
   bg: помощ за наем, помощ за жилище
-  cs: příspěvek na nájem, doplatek na bydlení
+  cs: příspěvek na nájem, doplatek na bydlení, příspěvek na bydlení
   da: boligstøtte, boligsikring
   de: Wohngeld, Mietzuschuss, Wohnbeihilfe, Mietbeihilfe
   el: επίδομα στέγασης, επίδομα ενοικίου, επιδότηση ενοικίου
@@ -6194,7 +6194,7 @@ photo camera:
   et: fotoaparaat
   fi: kamera
   fr: appareil photo
-  ga: ceamara grianghraf
+  ga: ceamara grianghraf, ceamara
   hr: fotoaparat
   hu: fényképezőgép
   it: macchina fotografica

@@ -274,7 +274,7 @@ road works:
   bg: пътни ремонти, ремонт на пътя, ремонт на улица
   cs: práce na silnici, oprava silnice
   da: vejarbejde
-  de: Baustelle, Straßenbauarbeiten, Straßenarbeiten, Straßenbaustelle
+  de: Baustellen, Straßenbauarbeiten, Straßenarbeiten, Straßenbaustelle
   el: οδικά έργα, έργα οδοποιίας, έργα στον δρόμο
   en: road works, road construction, roadworks
   es: obras viales, obras en la vía pública, obras en la carretera, obras en la calle
@@ -295,43 +295,43 @@ road works:
   sk: práce na ceste, oprava cesty
   sl: delo na cesti
   sv: vägarbete, gatuarbete
-  see: road, closed road, traffic diversion, road closure
+  see: road, road closure, detour
 
-closed road:
+road closure:
   bg: затворен път, затворена улица
   cs: uzavírka, uzavírky silnic, uzavírek
   da: vejspærring, lukket vej
-  de: Straßensperrung, ?gesperrt
+  de: Straßensperrung, ?gesperrt, ?Sperrung
   el: κλειστός δρόμος
   en: road closure, road closed, closed roads
-  es: corte de calle, calle cortada, cortes de tráfico
+  es: corte de calle, calle cortada, cortes de tráfico, corte de tráfico, cortes de calles, calles cortadas, carreteras cortadas
   et: tee sulgemine
   fi: tie suljettu
-  fr: rue barrée, route fermée
+  fr: rue barrée, route fermée, route barrée
   ga: dúnadh bóthair
   hr: zatvorena cesta
   hu: útlezárás, lezárt út
-  it: chiusura strada, strada chiusa
+  it: chiusura strada, strada chiusa, chiusura strade, strade chiuse, chiusure stradali, chiusura al traffico, interruzioni stradali
   lt: kelio uždarymas
   lv: ceļa slēgšana
   mt: toroq magħluqa
-  nl: wegafsluiting, afgesloten weg
-  pl: zamknięta ulica
+  nl: wegafsluiting, afgesloten weg, afgesloten straten, stremming
+  pl: zamknięta ulica, zamknięcie drogi, zamknięte ulice, zamknięcia dróg, zamknięcia ulic
   pt: rua cortada, estrada cortada, cortes de trânsito
   ro: stradă închisă, drum închis, străzi închise
   sk: uzávierka cesty
   sl: zapora ceste
   sv: avstängd väg, vägavstängning
-  see: road works
+  see: road works, detour, traffic information
 
-traffic diversion:
+detour:
   bg: обходен маршрут
   cs: objížďka
   da: omkørsel
   de: Umleitung
   el: παράκαμψη
   en: ?diversion, detour
-  es: desvío de tráfico
+  es: desvío de tráfico, ?desvío
   et: ümbersõit
   fi: kiertotie, kiertoteiden
   fr: déviation
@@ -342,14 +342,14 @@ traffic diversion:
   lt: apylanka
   lv: apbraucamais ceļš
   mt: devjazzjoni
-  nl: wegomleiding
+  nl: wegomleiding, omleiding
   pl: objazd
   pt: desvio de trânsito
   ro: rută ocolitoare
   sk: obchádzka, obchádzok
   sl: obvoz
   sv: omledning
-  see: road works, closed road
+  see: road works, road closure
 
 parking:
   bg: паркиране, паркинг, паркомясто, паркирам, места за паркиране, паркоместа
@@ -484,28 +484,28 @@ vehicle registration:
   sk: evidencia vozidiel, registrácia vozidiel, prihlásenie vozidla, technický preukaz
   sl: registracija vozil, registracija avta, prometno dovoljenje, podaljšanje registracije
   sv: fordonsregister, fordonsregistrering, bilregister
-  see: vehicle, driving licence, licence plate
+  see: vehicle, driving licence, number plate
 
-licence plate:
+number plate:
   bg: регистрационен номер, номер на кола
   cs: SPZ, značka auta, RZ
   da: nummerplade
-  de: ?Kennzeichen, Nummernschild
+  de: ?Kennzeichen, Nummernschild, Kfz-Kennzeichen, Autokennzeichen
   el: πινακίδα κυκλοφορίας, πινακίδες αυτοκινήτου, πινακίδες
   en: number plate, licence plate, registration plate, license plate
-  es: matrícula de vehículo, matrículas de coche
+  es: matrícula de vehículo, matrículas de coche, placa de matrícula
   et: numbrimärk, numbrimärgid
   fi: rekisterikilpi, rekisterinumero, rekisterikilven
   fr: plaque d'immatriculation
   ga: uimhirphláta
   hr: registarska oznaka, registarske tablice
   hu: rendszám, rendszámok, rendszámtábla
-  it: targa
+  it: targa, targhe
   lt: valstybinis numeris, automobilio numeriai
   lv: numura zīme, auto numuri
   mt: pjanċa tar-reġistrazzjoni, number plate
   nl: kenteken, nummerplaat
-  pl: tablica rejestracyjna
+  pl: tablica rejestracyjna, numer rejestracyjny
   pt: matrícula automóvel, matrícula do carro
   ro: număr de înmatriculare, numere de înmatriculare
   sk: EČV, ŠPZ
@@ -835,28 +835,28 @@ travel ticket:
   sk: cestovný lístok, lístok, lístok na autobus, lístky
   sl: vozovnica, karta za avtobus, avtobusna karta
   sv: biljett, färdbiljett, bussbiljett, enkelbiljett
-  see: public transport, passenger, transport fare
+  see: public transport, passenger, fare
 
-transport fare:
+fare:
   bg: цена на билета
   cs: jízdné
   da: billetpris
-  de: Fahrpreis
+  de: Fahrpreis, Beförderungstarif, Ticketpreise, Fahrkartenpreise
   el: κόμιστρο
-  en: fare
-  es: tarifa de transporte
+  en: fare, ticket price
+  es: tarifa de transporte, precio del billete
   et: piletihind, piletihinna
   fi: matkalipun hinta
-  fr: tarif de transport
+  fr: tarif de transport, prix du billet, tarif des transports
   ga: táille taistil, táillí taistil
   hr: cijena vozne karte
   hu: jegyár
-  it: tariffa di trasporto
+  it: tariffa di trasporto, prezzo del biglietto, tariffe trasporto
   lt: bilietų kainos
   lv: biļešu cenas, braukšanas maksa
   mt: nol tal-linja
-  nl: ritprijs
-  pl: opłata za przejazd
+  nl: ritprijs, vervoertarief
+  pl: opłata za przejazd, cena biletu
   pt: tarifa de transporte
   ro: tarif de călătorie
   sk: cestovné
@@ -1051,16 +1051,16 @@ car sharing:
   sk: zdieľanie áut, carsharing
   sl: souporaba avtomobilov, car sharing, deljenje avtomobila
   sv: bilpool, bildelning, dela bil
-  see: car, bike sharing, car rental, ride sharing
+  see: car, bike sharing, car rental, carpooling
 
-ride sharing:
+carpooling:
   bg: споделено пътуване
   cs: spolujízda
   da: samkørsel
   de: Mitfahrgelegenheit, Fahrgemeinschaft, Mitfahrzentrale
   el: συνεπιβατισμός, carpooling
   en: carpooling, ride sharing, lift share
-  es: compartir coche
+  es: compartir coche, viaje compartido
   et: sõidujagamine, sõidujagamise
   fi: kimppakyyti, kimppakyydit
   fr: covoiturage, co-voiturage
@@ -1071,14 +1071,14 @@ ride sharing:
   lt: kelionių bendrakeleiviai, pavėžėjimas
   lv: kopbraukšana
   mt: carpooling
-  nl: carpoolen, meerijden
-  pl: wspólne przejazdy
+  nl: carpoolen, meerijden, carpool
+  pl: wspólne przejazdy, carpooling
   pt: boleia partilhada, carona, boleia
   ro: ridesharing, carpooling
   sk: spolujazda
   sl: sopotništvo
   sv: samåkning, samåka
-  see: car sharing
+  see: car sharing, carpool car park
 
 car rental:
   bg: коли под наем, рент а кар, rent a car, наем на кола, автомобил под наем
@@ -1402,13 +1402,13 @@ postal service:
   sk: pošta, poštové služby, poštový, poštových služieb
   sl: poštne storitve, pošta, poštni
   sv: posttjänst, post
-  see: parcel, letter box, postal branch, postage stamp
+  see: parcel, letter box, post office, postage stamp
 
-postal branch:
+post office:
   bg: пощенски клон
   cs: pobočka pošty
   da: posthus
-  de: Postfiliale, Postamt
+  de: Postfiliale, Postamt, Postämter
   el: ταχυδρομικό κατάστημα
   en: post office
   es: oficina de correos
@@ -1422,8 +1422,8 @@ postal branch:
   lt: pašto skyrius
   lv: pasta nodaļa
   mt: uffiċċju postali
-  nl: postkantoor
-  pl: urząd pocztowy
+  nl: postkantoor, postpunt
+  pl: urząd pocztowy, urzędy pocztowe, placówka pocztowa
   pt: estação de correios
   ro: oficiu poștal, oficii poștale
   sk: poštový úrad
@@ -1834,28 +1834,28 @@ aviation:
   sk: letectvo, letecká doprava, letecký
   sl: letalstvo, zračni promet, letalski
   sv: luftfart, flygtrafik, flygindustri
-  see: airport, flight, aeroplane, air carrier
+  see: airport, flight, aircraft, airline
 
-aeroplane:
+aircraft:
   bg: самолет
   cs: letadlo, letadel
   da: fly, flyvemaskine
-  de: Flugzeug
+  de: Flugzeug, Luftfahrzeug
   el: αεροσκάφος, αεροπλάνο
-  en: aircraft, plane, airplane
-  es: avión
+  en: aircraft, plane, airplane, aeroplane
+  es: avión, aeronave
   et: lennuk
   fi: lentokone
-  fr: avion
+  fr: avion, aéronef
   ga: aerárthach, eitleán, eitleáin
   hr: zrakoplov, avion
   hu: repülőgép
-  it: ?aereo
+  it: ?aereo, aeromobile, aeroplano
   lt: lėktuvas, orlaivis
   lv: lidmašīna
   mt: ajruplan
-  nl: vliegtuig
-  pl: samolot
+  nl: vliegtuig, luchtvaartuig
+  pl: samolot, statek powietrzny
   pt: avião, aviões
   ro: avion, avioane
   sk: lietadlo, lietadiel
@@ -1863,13 +1863,13 @@ aeroplane:
   sv: flygplan
   see: aviation
 
-air carrier:
+airline:
   bg: авиокомпания
   cs: aerolinky
   da: flyselskab
   de: Fluggesellschaft, Airline
   el: αεροπορική εταιρεία
-  en: airline
+  en: airline, air carrier
   es: aerolínea, aerolíneas, compañía aérea
   et: lennufirma, lennukompanii, lennundusettevõte
   fi: lentoyhtiö
@@ -1877,12 +1877,12 @@ air carrier:
   ga: aerlíne
   hr: aviokompanija
   hu: légitársaság
-  it: compagnia aerea, linee aeree
+  it: compagnia aerea, linee aeree, vettore aereo
   lt: oro linijos, avialinijos
   lv: aviokompānija
   mt: linja tal-ajru
   nl: luchtvaartmaatschappij
-  pl: linie lotnicze
+  pl: linie lotnicze, przewoźnik lotniczy
   pt: companhia aérea
   ro: companie aeriană, companii aeriene
   sk: aerolinky
@@ -2104,34 +2104,34 @@ speed limit:
   sk: rýchlostný limit, obmedzenie rýchlosti, rýchlosť na ceste
   sl: omejitev hitrosti, hitrost na cesti, omejitve
   sv: hastighetsgräns, hastighetsbegränsning
-  see: road safety, traffic sign, 30 km/h zone, speed enforcement camera
+  see: road safety, traffic sign, 30 km/h zone, speed camera
 
-speed enforcement camera:
+speed camera:
   bg: камера за скорост, радар
   cs: radar měření rychlosti, radar, měření rychlosti
   da: fartkontrol, fotovogn
   de: Blitzer, geblitzt, Radarfalle
   el: κάμερα ταχύτητας, ραντάρ ταχύτητας
   en: speed camera
-  es: radar de velocidad, radares, radar de tráfico
+  es: radar de velocidad, radares, radar de tráfico, radares fijos, cinemómetro
   et: kiiruskaamera
   fi: nopeuskamera, peltipoliisi, nopeusvalvonta
   fr: radar routier, radars, radar automatique
   ga: ceamara luais
   hr: nadzorna kamera brzine, radar, kamere za brzinu
   hu: traffipax, sebességmérés
-  it: autovelox fissi
+  it: autovelox fissi, autovelox, velox, rilevatori di velocità, misuratori di velocità
   lt: greičio matuoklis, greičio kamera
   lv: fotoradars, radars
   mt: kamera tal-veloċità, speed camera, speed cameras
-  nl: flitspaal, flitser, snelheidscontrole
+  nl: flitspaal, flitser, snelheidscontrole, flitspalen, snelheidscamera, flitslocatie
   pl: fotoradar, odcinkowy pomiar prędkości
   pt: radar de velocidade, radares
   ro: radar de viteză, ?radare
   sk: rýchlostný radar, radar, meranie rýchlosti
   sl: merilnik hitrosti, radar, radarji
   sv: fartkamera, hastighetskamera, fortkörningskamera
-  see: speed limit
+  see: speed limit, speed check, average speed check
 
 toll:
   bg: пътна такса, тол такса, винетка, тол система, е-винетка
@@ -2455,13 +2455,13 @@ pedestrian:
   sk: chodec, chodci
   sl: pešec, pešci
   sv: fotgängare, gående, gångtrafikant
-  see: road, pedestrian zone, sidewalk, crosswalk
+  see: road, pedestrian zone, pavement, pedestrian crossing
 
-sidewalk:
+pavement:
   bg: тротоар
   cs: chodník
   da: fortov
-  de: Gehweg, Bürgersteig
+  de: Gehweg, Bürgersteig, Gehsteig, Trottoir
   el: πεζοδρόμιο, πεζοδρόμια
   en: pavement, sidewalk
   es: acera, aceras
@@ -2475,8 +2475,8 @@ sidewalk:
   lt: šaligatvis
   lv: ietve, trotuārs
   mt: bankina
-  nl: trottoir, stoep
-  pl: chodnik
+  nl: trottoir, stoep, voetpad, voetpaden
+  pl: chodnik, chodniki
   pt: passeio pedonal, ?passeios
   ro: trotuar, trotuare
   sk: chodník
@@ -2484,25 +2484,25 @@ sidewalk:
   sv: trottoar, gångbana
   see: pedestrian
 
-crosswalk:
+pedestrian crossing:
   bg: пешеходна пътека, зебра
   cs: přechod pro chodce, přechod
   da: fodgængerfelt
-  de: Zebrastreifen
+  de: Zebrastreifen, Fußgängerüberweg
   el: διάβαση πεζών
-  en: pedestrian crossing, zebra crossing
-  es: paso de peatones, paso de cebra
+  en: pedestrian crossing, zebra crossing, crosswalk
+  es: paso de peatones, paso de cebra, pasos de peatones
   et: ülekäigurada, ülekäigurajad
   fi: suojatie, suojateiden
   fr: passage piéton
   ga: trasrian
   hr: pješački prijelaz, ?zebra
   hu: gyalogátkelőhely, ?zebra
-  it: attraversamento pedonale, strisce pedonali
+  it: attraversamento pedonale, strisce pedonali, passaggi pedonali
   lt: pėsčiųjų perėja, perėja
   lv: gājēju pāreja
   mt: zebra crossing
-  nl: zebrapad
+  nl: zebrapad, oversteekplaats, voetgangersoversteek, zebrapaden
   pl: przejście dla pieszych, ?pasy
   pt: passadeira
   ro: trecere de pietoni, zebră
@@ -2536,19 +2536,19 @@ motorcycle:
   sk: motocykel, motorka, motoriek
   sl: motorno kolo, motocikel, ?motor
   sv: motorcykel, motorcyklar, MC
-  see: vehicle, electric scooter, light moped, moped
+  see: vehicle, electric scooter, moped
 
-light moped:
+moped:
   bg: мотопед
   cs: moped
   da: knallert
-  de: Moped, Mofa
+  de: Moped, Mofa, Kleinkraftrad
   el: μοτοποδήλατο, ?μηχανάκι
   en: moped
   es: ciclomotor
   et: mopeed, mopo
   fi: mopo
-  fr: cyclomoteur
+  fr: cyclomoteur, mobylette
   ga: móipéid
   hr: moped
   hu: moped, mopedek
@@ -2563,7 +2563,7 @@ light moped:
   sk: moped
   sl: moped
   sv: moped
-  see: motorcycle
+  see: motorcycle, motor scooter
 
 electric scooter:
   bg: електрическа тротинетка, тротинетка
@@ -2806,15 +2806,15 @@ travel behaviour:
   sk: dopravné správanie
   sl: potovalne navade
   sv: resvanor
-  see: commuting, mobility, modal share, travel survey
+  see: commuting, mobility, modal split, travel survey
 
-modal share:
+modal split:
   bg: модално разпределение
   cs: dělba přepravní práce
   da: transportmiddelfordeling
   de: Modal Split, Verkehrsmittelwahl
   el: κατανομή στα μέσα μεταφοράς
-  en: modal split
+  en: modal split, modal share
   es: reparto modal
   et: liikumisviiside jaotus
   fi: kulkutapajakauma
@@ -2826,7 +2826,7 @@ modal share:
   lt: modalinis pasiskirstymas
   lv: modālais sadalījums
   mt: qsim modali
-  nl: modal split
+  nl: modal split, modale verdeling
   pl: podział modalny
   pt: repartição modal
   ro: repartiție modală
@@ -3049,9 +3049,9 @@ intersection:
   sk: križovatka, križovatiek
   sl: križišče
   sv: korsning, vägkorsning
-  see: road, traffic light, traffic circle
+  see: road, traffic light, roundabout
 
-traffic circle:
+roundabout:
   bg: кръгово кръстовище, кръгово движение
   cs: kruhový objezd, kruháč
   da: rundkørsel, rundkørsler
@@ -3065,12 +3065,12 @@ traffic circle:
   ga: timpeallán
   hr: kružni tok, rotor
   hu: körforgalom, körforgalmak
-  it: rotatoria, rotonda stradale, rotonda
+  it: rotatoria, rotonda stradale, rotonda, rotatorie
   lt: žiedinė sankryža, žiedas kelyje
   lv: rotācijas aplis, aplis
   mt: roundabout, roundabouts
   nl: rotonde, rotondes
-  pl: rondo
+  pl: rondo, ?ronda
   pt: rotunda, rotatória
   ro: sens giratoriu, giratoriu, sensuri giratorii
   sk: kruhový objazd, kruháč
@@ -3103,34 +3103,34 @@ road condition:
   sk: stav vozovky, zjazdnosť ciest
   sl: stanje cest, stanje vozišča
   sv: väglag, vägens skick
-  see: road, road surface, potholes, carriageway
+  see: road, road surface, pothole, carriageway
 
-potholes:
+pothole:
   bg: дупки по пътя, дупка, дупка на пътя
   cs: výtluk, díra v silnici
   da: hul i vejen, slaghul
-  de: Schlagloch
+  de: Schlagloch, Schlaglöcher
   el: λακκούβα
   en: pothole
-  es: bache
+  es: bache, baches
   et: teeauk, löökauk
   fi: kuoppa tiessä, kuopat tiessä, reikä tiessä
   fr: nid-de-poule, trou dans chaussée
-  ga: poll bóthair
+  ga: poll bóthair, poll sa bhóthar
   hr: udarna rupa, rupa na cesti
   hu: kátyú, kátyúk
   it: buca stradale, ?buche, buche stradali, ?buca
   lt: duobė kelyje, duobės
   lv: bedre ceļā, bedres
-  mt: ħofra fit-triq, ħofor
-  nl: gat in de weg, ?kuil, gaten in weg
-  pl: dziura w jezdni, dziury w drodze, ?dziura
-  pt: buraco na estrada, ?buracos
-  ro: groapă în asfalt, gropi, gropi în asfalt, groapă
+  mt: ħofra fit-triq, ħofor, ħofor fit-triq
+  nl: gat in de weg, ?kuil, gaten in weg, putten in de weg, gaten in de weg
+  pl: dziura w jezdni, dziury w drodze, ?dziura, dziury w jezdni, ubytki nawierzchni
+  pt: buraco na estrada, ?buracos, buraco na rua
+  ro: groapă în asfalt, gropi, gropi în asfalt, groapă, groapă în stradă
   sk: výtlk, diera na ceste
   sl: udarna jama, luknja na cesti
   sv: potthål, potthål i gatan, gropar i vägen
-  see: road condition
+  see: road condition, sinkhole
 
 road maintenance:
   bg: поддръжка на пътищата
@@ -3163,9 +3163,9 @@ winter maintenance:
   bg: зимно поддържане, снегопочистване, почистване на сняг, опесъчаване
   cs: zimní údržba, úklid sněhu, posyp, odklízení sněhu, sypání
   da: vintertjeneste, snerydning, saltning, snerydde
-  de: Winterdienst, Räumdienst, Räum- und Streudienst, Schneeräumung
+  de: Winterdienst, Räumdienst, Räum- und Streudienst, Schneeräumung, Streudienst
   el: αποχιονισμός, αλάτι στους δρόμους
-  en: winter service, snow clearing, gritting
+  en: winter service, snow clearing, gritting, winter road service
   es: vialidad invernal
   et: lumekoristus, talihoole, lumetõrje, lumekoristusteenus
   fi: talvikunnossapito, lumenauraus, auraus, hiekoitus, lumityöt, suolaus
@@ -3173,18 +3173,18 @@ winter maintenance:
   ga: gritáil bóithre
   hr: zimska služba, čišćenje snijega, posipanje soli
   hu: hóeltakarítás, sózás, útszórás
-  it: piano neve, sgombero neve
+  it: piano neve, sgombero neve, spargimento sale
   lt: sniego valymas, gatvių barstymas
   lv: sniega tīrīšana, ielu kaisīšana, sniega izvešana
   mt: tneħħija tal-borra
-  nl: gladheidsbestrijding, strooiroute, ?strooien, sneeuwruimen
-  pl: zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, posypywanie
+  nl: gladheidsbestrijding, strooiroute, ?strooien, sneeuwruimen, winterdienst
+  pl: zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, posypywanie, odśnieżanie dróg
   pt: limpeza de neve
   ro: deszăpezire
   sk: zimná údržba, odpratávanie snehu, posyp, odhŕňanie snehu
   sl: zimska služba, pluženje snega, pluženje, posipanje, čiščenje snega
   sv: vinterväghållning, snöröjning, plogning, snöplogning, halkbekämpning, sandning
-  see: road maintenance, snow plough
+  see: road maintenance, snow plough, gritting route
 
 traffic offence:
   bg: пътно нарушение
@@ -3211,34 +3211,34 @@ traffic offence:
   sk: dopravný priestupok, priestupky
   sl: prometni prekršek, prekrški, prometni prekrški
   sv: trafikförseelse
-  see: parking, speeding, motoring fine, penalty points
+  see: parking, speeding, traffic fine, penalty points
 
-motoring fine:
-  bg: глоба, фиш за паркиране, фиш, глоба за скорост
-  cs: pokuta za parkování, pokuta za rychlost
-  da: parkeringsbøde, parkeringsafgift, p-bøde, p-afgift
-  de: Strafzettel, Bußgeld, Strafzettel bezahlen, Knöllchen, Parkstrafe
+traffic fine:
+  bg: глоба, фиш, глоба за скорост
+  cs: pokuta za rychlost, dopravní pokuta
+  da: færdselsbøde
+  de: Strafzettel, Bußgeld, Strafzettel bezahlen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Verkehrsbußgelder
   el: κλήση τροχαίας, ?κλήση, τροχαία κλήση
-  en: parking fine, traffic fine, parking ticket, speeding ticket
-  es: multa de tráfico, multa por aparcar
-  et: parkimistrahv, viivistasu, kiirusetrahv, parkimise trahv
-  fi: pysäköintivirhemaksu, parkkisakko
-  fr: PV de stationnement, amende routière, amende stationnement
-  ga: fíneáil pháirceála, fíneáil luais
-  hr: kazna za parkiranje, kazna za brzinu
-  hu: parkolási bírság, parkolási büntetés, mikuláscsomag, közlekedési bírság, gyorshajtásért bírság
-  it: multa stradale, multa per divieto, verbale multa
-  lt: bauda už parkavimą, baudos už greitį, parkavimo bauda
-  lv: stāvvietas sods, sods par ātrumu, sods par stāvvietu
-  mt: multa tat-traffiku, multa tal-parkeġġ
-  nl: verkeersboete, parkeerboete, verkeersboetes, parkeerboetes
-  pl: mandat drogowy, mandat za prędkość
-  pt: multa de trânsito, coima de trânsito, multa de estacionamento, multa de carro
-  ro: amendă de circulație, amenzi de circulație, amendă de parcare, amendă radar, amenzi auto
-  sk: pokuta za parkovanie, pokuta za rýchlosť
-  sl: kazen za parkiranje, kazen za hitrost
-  sv: parkeringsbot, p-bot, fortkörningsböter
-  see: traffic offence
+  en: traffic fine, speeding ticket
+  es: multa de tráfico, sanciones de tráfico
+  et: kiirusetrahv, liiklustrahv
+  fi: liikennesakko
+  fr: amende routière, amendes routières
+  ga: fíneáil luais, fíneáil tráchta
+  hr: kazna za brzinu, prometna kazna
+  hu: közlekedési bírság, gyorshajtásért bírság
+  it: multa stradale, verbale multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali
+  lt: baudos už greitį, bauda už KET pažeidimą
+  lv: sods par ātrumu, ceļu satiksmes sods
+  mt: multa tat-traffiku
+  nl: verkeersboete, verkeersboetes
+  pl: mandat drogowy, mandat za prędkość, mandaty, mandaty drogowe, wystawione mandaty
+  pt: multa de trânsito, coima de trânsito, multa de carro
+  ro: amendă de circulație, amenzi de circulație, amendă radar, amenzi auto
+  sk: pokuta za rýchlosť, dopravná pokuta
+  sl: kazen za hitrost, prometna kazen
+  sv: fortkörningsböter, trafikböter
+  see: traffic offence, parking fine, highway code violation, illegal parking
 
 parking permit:
   bg: абонамент за паркиране
@@ -3265,34 +3265,34 @@ parking permit:
   sk: parkovacia karta, rezidentské parkovanie, rezident
   sl: parkirna dovolilnica, abonma za parkiranje
   sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
-  see: parking, parking meter, controlled parking zone
+  see: parking, parking meter, parking zone
 
-controlled parking zone:
+parking zone:
   bg: синя зона, зона за платено паркиране, зелена зона, платено паркиране
   cs: parkovací zóna, modré zóny
   da: parkeringszone, betalingsparkering
-  de: Parkzone
+  de: Parkzone, Parkraumbewirtschaftung, Parkgebührenzone
   el: ελεγχόμενη στάθμευση
   en: parking zone
-  es: zona azul, zona verde aparcamiento, zona ORA
+  es: zona azul, zona verde aparcamiento, zona ORA, estacionamiento regulado
   et: parkimistsoon
   fi: pysäköintivyöhyke
-  fr: zone de stationnement, zone bleue
+  fr: zone de stationnement, zone bleue, stationnement payant
   ga: crios páirceála
   hr: parkirna zona, naplata parkiranja
   hu: parkolási zóna
-  it: strisce blu
+  it: strisce blu, sosta a pagamento, sosta tariffata, sosta regolamentata, zone di sosta, ambiti di sosta, parcheggi a pagamento
   lt: rinkliavos zona
   lv: maksas stāvvietu zona
   mt: żona ta' parkeġġ
-  nl: blauwe zone, parkeerzone, betaald parkeren
-  pl: strefa płatnego parkowania, płatne parkowanie, strefa parkowania, SPP
+  nl: blauwe zone, parkeerzone, betaald parkeren, parkeertariefzone, tariefzone parkeren, parkeerregime, parkeergebied
+  pl: strefa płatnego parkowania, płatne parkowanie, strefa parkowania, SPP, płatne parkingi
   pt: zona de estacionamento, zona azul
   ro: zonă de parcare
   sk: parkovacia zóna
   sl: modra cona, bele cone
   sv: parkeringszon, betalparkering
-  see: parking permit
+  see: parking permit, parking fee, parking, disc parking zone
 
 park and ride:
   bg: буферен паркинг, паркирай и пътувай, P+R
@@ -3508,9 +3508,9 @@ used car:
   sk: ojazdené auto, jazdené auto, ojazdenina
   sl: rabljen avto, rabljeno vozilo, rabljeni avtomobili
   sv: begagnad bil, bytbil
-  see: car, vehicle inspection, car dealership, new registrations
+  see: car, vehicle inspection, car dealer, new registrations
 
-car dealership:
+car dealer:
   bg: автокъща
   cs: autobazar, bazar aut
   da: bilforhandler
@@ -3524,7 +3524,7 @@ car dealership:
   ga: déileálaí carranna
   hr: autosalon
   hu: autókereskedés
-  it: concessionaria auto, ?concessionario
+  it: concessionaria auto, ?concessionario, autosalone
   lt: automobilių salonas
   lv: autosalons, auto tirdzniecība
   mt: bejjiegħ tal-karozzi
@@ -3589,19 +3589,19 @@ car repair:
   sk: autoservis, oprava áut, automechanik, servis áut
   sl: avtoservis, avtomehanična delavnica, avtomehanik, servis avtomobila
   sv: bilverkstad, bilreparation, bilverkstäder, bilmekaniker, verkstad, laga bilen
-  see: car, vehicle inspection, vehicle breakdown, auto parts
+  see: car, vehicle inspection, vehicle breakdown, car parts
 
-auto parts:
+car parts:
   bg: авточасти, части за кола
   cs: autodíly, díly na auto
   da: autodele
-  de: Autoteile
+  de: Autoteile, Kfz-Teile
   el: ανταλλακτικά αυτοκινήτων
-  en: car parts
+  en: car parts, auto parts
   es: recambios de coche
   et: autovaruosad
   fi: autonosat, varaosat autoon
-  fr: pièces auto, pièces détachées auto
+  fr: pièces auto, pièces détachées auto, pièces automobiles
   ga: páirteanna cairr
   hr: autodijelovi
   hu: autóalkatrész
@@ -3697,23 +3697,23 @@ driving school:
   sk: autoškola
   sl: avtošola, vožnja v avtošoli
   sv: körskola, trafikskola, körkortsutbildning, körlektion, övningskörning
-  see: driving licence, driver, driving exam
+  see: driving licence, driver, driving test
 
-driving exam:
+driving test:
   bg: изпит за книжка
   cs: řidičák zkouška
   da: køreprøve
-  de: Fahrprüfung
+  de: Fahrprüfung, Führerscheinprüfung, Fahrerlaubnisprüfung
   el: εξετάσεις οδήγησης
-  en: driving test
+  en: driving test, driving exam
   es: examen de conducir, examen práctico
   et: sõidueksam
   fi: ajokoe, inssiajo, ajokokeen
-  fr: passer le permis
+  fr: passer le permis, examen du permis
   ga: triail tiomána
   hr: vozački ispit, polaganje vozačkog
   hu: forgalmi vizsga
-  it: esame patente
+  it: esame patente, esame di guida
   lt: vairavimo egzaminas
   lv: braukšanas eksāmens
   mt: test tas-sewqan, test tat-teorija
@@ -3825,7 +3825,7 @@ public transport disruption:
   lt: eismo sutrikimas, maršruto pakeitimas
   lv: satiksmes traucējumi, izmaiņas kustībā
   mt: tfixkil fit-trasport
-  nl: verstoring openbaar vervoer, treinstoring, omleiding, geen treinen
+  nl: verstoring openbaar vervoer, treinstoring, geen treinen
   pl: utrudnienia w ruchu, utrudnienia w komunikacji, utrudnienia, zmiana trasy autobusu
   pt: perturbação no serviço de transporte, interrupção de linha, metro parado, supressão de comboios, perturbações
   ro: perturbări de trafic, deviere de traseu, trenuri anulate, tramvaie deviate
@@ -3940,34 +3940,34 @@ cable car:
   sk: lanovka, lanová dráha, lanoviek
   sl: žičnica, gondolska žičnica, gondola
   sv: linbana, kabinbana, gondol
-  see: public transport, funicular, lift for skiers
+  see: public transport, funicular, ski lift
 
-lift for skiers:
+ski lift:
   bg: ски влек
   cs: vlek, lyžařský vlek
   da: skilift
-  de: Skilift, Sessellift
+  de: Skilift
   el: αναβατήρας σκι
-  en: chairlift, ski lift
-  es: telesilla
+  en: ski lift
+  es: remonte
   et: suusatõstuk
   fi: hiihtohissi
-  fr: remontées mécaniques, télésiège
+  fr: remontées mécaniques
   ga: ardaitheoir sciála
   hr: vučnica
-  hu: libegő, sílift, síliftek
-  it: seggiovia, skilift, impianti di risalita
+  hu: sílift, síliftek
+  it: skilift, impianti di risalita
   lt: slidininkų keltuvas
   lv: slēpotāju pacēlājs
   mt: lift tal-iskijar
   nl: skilift
   pl: wyciąg narciarski, ?wyciąg
-  pt: telecadeira
-  ro: telescaun, teleschi
+  pt: telesqui
+  ro: teleschi
   sk: vlek, lyžiarsky vlek
   sl: vlečnica, smučarske žičnice
   sv: skidlift
-  see: cable car, skiing
+  see: cable car, skiing, winter sports, chairlift
 
 nautical chart:
   bg: морска карта, навигационни карти
@@ -3994,19 +3994,19 @@ nautical chart:
   sk: námorná mapa
   sl: pomorska karta, navtična karta
   sv: sjökort
-  see: maritime transport, ship, lighthouses, buoy
+  see: maritime transport, ship, lighthouse, buoy
 
-lighthouses:
+lighthouse:
   bg: морски фар
   cs: maják
   da: fyrtårn
   de: Leuchtturm
   el: φάρος
   en: lighthouse
-  es: faro marítimo, ?faros
+  es: faro marítimo, ?faros, ?faro
   et: tuletorn
   fi: majakka
-  fr: phare maritime, phares
+  fr: phare maritime, phares, phare
   ga: teach solais
   hr: svjetionik, svjetionici
   hu: világítótorony
@@ -4159,13 +4159,13 @@ space industry:
   see: aviation, rocket
 
 rocket:
-  bg: ракета носител
+  bg: ракета носител, ракети
   cs: nosná raketa, raketa
   da: rumraket
   de: Trägerrakete
   el: πύραυλος
   en: rockets, rocket launch, launch vehicle
-  es: cohetes
+  es: cohetes, cohete espacial
   et: kanderakett
   fi: kantoraketti
   fr: fusée, lanceur spatial
@@ -4179,8 +4179,8 @@ rocket:
   nl: draagraket
   pl: rakieta
   pt: foguetão, foguete
-  ro: rachetă
-  sk: raketa
+  ro: rachetă, rachetă spațială
+  sk: raketa, rakiet
   sl: raketa
   sv: bärraket
   see: space industry
@@ -4318,13 +4318,13 @@ rest area:
   sk: odpočívadlo, odpočívadiel
   sl: počivališče
   sv: rastplats, rastplatser
-  see: motorway, truck, parking, truck parking
+  see: motorway, truck, parking, lorry parking
 
-truck parking:
+lorry parking:
   bg: паркинг за камиони
   cs: parkoviště pro kamiony
   da: lastbilparkering
-  de: Lkw-Parkplatz
+  de: Lkw-Parkplatz, Lkw-Parkplätze
   el: στάθμευση φορτηγών
   en: truck parking, lorry parking
   es: aparcamiento de camiones
@@ -4334,11 +4334,11 @@ truck parking:
   ga: páirceáil leoraithe
   hr: parkiralište za kamione
   hu: kamionparkoló
-  it: parcheggio camion
+  it: parcheggio camion, autoporto
   lt: sunkvežimių stovėjimo aikštelė
   lv: kravas auto stāvvieta
   mt: parkeġġ għat-trakkijiet
-  nl: vrachtwagenparking, truckparking
+  nl: vrachtwagenparking, truckparking, vrachtwagenparkeerplaats
   pl: parking dla ciężarówek
   pt: parque de camiões
   ro: parcare de camioane, parcări pentru tiruri
@@ -4480,15 +4480,15 @@ traffic sensor:
   sk: dopravný senzor
   sl: prometni senzor
   sv: trafiksensor, trafiksensorer
-  see: traffic count, traffic management, road camera, induction loop
+  see: traffic count, traffic management, traffic camera, induction loop
 
-road camera:
+traffic camera:
   bg: камера за трафик
   cs: dopravní kamera
   da: trafikkamera
   de: Verkehrskamera
   el: κάμερα κυκλοφορίας
-  en: traffic camera
+  en: traffic camera, traffic webcam
   es: cámara de tráfico
   et: liikluskaamera
   fi: liikennekamera, kelikamera
@@ -4507,7 +4507,7 @@ road camera:
   sk: dopravná kamera
   sl: prometna kamera
   sv: trafikkamera, vägkamera
-  see: traffic sensor
+  see: traffic sensor, webcam
 
 mobility data:
   bg: данни за мобилност, транспортни данни
@@ -4723,16 +4723,16 @@ vehicle emissions:
   sk: emisie vozidiel, výfuk
   sl: emisije vozil, izpuh
   sv: fordonsutsläpp, bilutsläpp
-  see: car, low-emission zone, emission standard, fuel economy
+  see: car, low-emission zone, emission standard, fuel consumption
 
-fuel economy:
+fuel consumption:
   bg: разход на гориво, разход на кола
   cs: spotřeba paliva, spotřeba auta
   da: brændstofforbrug, benzinforbrug
   de: Kraftstoffverbrauch, Spritverbrauch
   el: κατανάλωση καυσίμου
   en: fuel consumption
-  es: consumo de combustible, consumo del coche
+  es: consumo de combustible, consumo del coche, consumo de carburantes
   et: kütusekulu
   fi: polttoaineenkulutus, polttoaineenkulutuksen
   fr: consommation de carburant
@@ -4804,28 +4804,28 @@ abandoned vehicle:
   sk: opustené vozidlo, opustených vozidiel
   sl: zapuščeno vozilo
   sv: övergivet fordon
-  see: vehicle, vehicle towing, scrap vehicle, car scrapping
+  see: vehicle, vehicle towing, end-of-life vehicle, car scrapping
 
-scrap vehicle:
+end-of-life vehicle:
   bg: излязло от употреба превозно средство
   cs: autovrak, vrak
   da: skrotbil
-  de: Schrottfahrzeug, Altauto
+  de: Schrottfahrzeug, Altauto, Altfahrzeug
   el: όχημα τέλους κύκλου ζωής
   en: end-of-life vehicle, scrap car
-  es: vehículo fuera de uso
+  es: vehículo fuera de uso, vehículos fuera de uso
   et: romusõiduk
   fi: romuajoneuvo
-  fr: épave automobile, épave
+  fr: épave automobile, épave, véhicule hors d'usage, VHU
   ga: feithicil atá as feidhm
   hr: otpadno vozilo, olupina
   hu: roncsautó
-  it: veicolo fuori uso, rottamazione auto
+  it: veicolo fuori uso, rottamazione auto, veicoli fuori uso
   lt: eksploatuoti netinkama transporto priemonė
   lv: nolietots transportlīdzeklis
   mt: vettura skrappjata
-  nl: autowrak
-  pl: wrak samochodu, ?wrak
+  nl: autowrak, sloopauto, afgedankte voertuigen
+  pl: wrak samochodu, ?wrak, pojazdy wycofane z eksploatacji
   pt: veículo em fim de vida, abate de veículos
   ro: vehicul scos din uz, casare auto
   sk: vrak vozidla, vrak

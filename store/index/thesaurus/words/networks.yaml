@@ -33,9 +33,9 @@ telecom operator:
   da: teleselskab, teleudbyder
   de: Telekommunikationsanbieter
   el: πάροχος τηλεπικοινωνιών
-  en: telecom operator, network operator, phone company, telephone company
+  en: telecom operator, network operator, phone company, telephone company, telco
   es: operador de telecomunicaciones, ?operadora, compañía telefónica, ?operadores, ?operadoras
-  et: sideettevõtja, telekommunikatsiooniettevõte
+  et: sideettevõtja, telekommunikatsiooniettevõte, sidefirma
   fi: teleoperaattori, ?operaattori, teleyritys, teleyrityksen
   fr: opérateur télécom, opérateur de télécommunications
   ga: oibreoir teileachumarsáide, oibreoir líonra
@@ -352,7 +352,7 @@ satellite internet:
   see: satellite communication, broadband, Starlink
 
 Starlink:
-  bg: Starlink
+  bg: Starlink, Старлинк
   cs: Starlink
   da: Starlink
   de: Starlink
@@ -565,9 +565,9 @@ mobile network:
   sk: 5G, sieť 5G
   sl: 5G, omrežje 5G
   sv: 5G, 5G-nät
-  see: mobile network, LTE, private mobile network, mobile coverage
+  see: mobile network, 4G, private mobile network, mobile coverage
 
-LTE:
+4G:
   bg: LTE, 4G
   cs: LTE, 4G
   da: LTE, 4G
@@ -970,28 +970,28 @@ telephone:
   sk: telefón, telefónia, telefónny
   sl: telefon, telefonija, telefonski
   sv: telefon, telefoni
-  see: internet telephony, telephone number, smartphone, fixed-line telephone
+  see: internet telephony, telephone number, smartphone, landline
 
-fixed-line telephone:
+landline:
   bg: стационарен телефон
   cs: pevná linka, pevných linek
   da: fastnettelefon, fastnet
-  de: Festnetz, Festnetztelefon
+  de: Festnetz, Festnetztelefon, Festnetzanschluss
   el: σταθερή τηλεφωνία
   en: landline, fixed line, landline phone
-  es: teléfono fijo
+  es: teléfono fijo, telefonía fija
   et: lauatelefon
   fi: lankapuhelin, lankapuhelimet
-  fr: ligne fixe, téléphone fixe
+  fr: ligne fixe, téléphone fixe, téléphonie fixe
   ga: líne talún
   hr: fiksna linija, fiksni telefon
   hu: vezetékes telefon
-  it: telefono fisso
+  it: telefono fisso, telefonia fissa, rete fissa
   lt: fiksuotasis telefonas
   lv: fiksētais tālrunis
   mt: linja fissa
-  nl: vaste lijn, vaste telefoon
-  pl: telefon stacjonarny, telefon domowy
+  nl: vaste lijn, vaste telefoon, vaste telefonie
+  pl: telefon stacjonarny, telefon domowy, telefonia stacjonarna
   pt: telefone fixo
   ro: telefon fix
   sk: pevná linka, pevných liniek
@@ -999,13 +999,13 @@ fixed-line telephone:
   sv: fast telefoni, fast telefon
   see: telephone
 
-telephone call:
+phone call:
   bg: обаждам се
   cs: volat, telefonovat
   da: ringe, telefonopkald
-  de: Anruf
+  de: Anruf, Telefonat
   el: τηλεφωνική κλήση
-  en: phone call, call
+  en: phone call, call, telephone call
   es: llamar por teléfono, ?llamada
   et: helistamine, telefonikõne, helistamise
   fi: puhelu, soittaa
@@ -1017,8 +1017,8 @@ telephone call:
   lt: skambinti, skambutis, skambučio
   lv: zvanīt, zvans
   mt: ċempel, telefonata
-  nl: bellen, telefoneren
-  pl: dzwonić
+  nl: bellen, telefoneren, telefoongesprek, telefoonoproep
+  pl: dzwonić, połączenie telefoniczne, rozmowa telefoniczna
   pt: ?chamada, telefonema
   ro: ?apel, ?apeluri, ?sun
   sk: volať, telefonovať
@@ -1051,13 +1051,13 @@ telephone number:
   sk: telefónne číslo, číslo telefónu, telefónny kontakt, telefónnych čísiel
   sl: telefonska številka, številka telefona
   sv: telefonnummer, telefonnumret, mobilnummer, ?nummer
-  see: telephone, telephone directory, dialling code
+  see: telephone, telephone directory, area code
 
 telephone directory:
   bg: телефонен указател
   cs: telefonní seznam
   da: telefonbog, nummeroplysning
-  de: Telefonbuch
+  de: Telefonbuch, Telefonverzeichnis
   el: τηλεφωνικός κατάλογος
   en: phone directory, telephone directory, phone book
   es: guía telefónica, listín telefónico
@@ -1071,7 +1071,7 @@ telephone directory:
   lt: telefonų knyga, kieno numeris
   lv: tālruņu katalogs, kam pieder numurs
   mt: direttorju tat-telefon
-  nl: telefoonboek
+  nl: telefoonboek, telefoongids
   pl: książka telefoniczna, książek telefonicznych
   pt: lista telefónica
   ro: carte de telefon, agendă telefonică
@@ -1080,11 +1080,11 @@ telephone directory:
   sv: telefonkatalog, nummerupplysning
   see: telephone number
 
-dialling code:
+area code:
   bg: код за избиране, телефонни кодове
   cs: předvolba
   da: områdenummer
-  de: Vorwahl
+  de: Vorwahl, Ortsnetzkennzahl
   el: τηλεφωνικός κωδικός
   en: area code, dialling code
   es: prefijo telefónico, ?prefijo
@@ -1098,7 +1098,7 @@ dialling code:
   lt: telefono kodas
   lv: tālruņa kods
   mt: kodiċi tat-telefon
-  nl: netnummer
+  nl: netnummer, zonenummer
   pl: numer kierunkowy
   pt: indicativo telefónico
   ro: prefix telefonic, ?prefix
@@ -1192,7 +1192,7 @@ push notification:
   bg: push известие, известия на телефона
   cs: push notifikace, upozornění na mobil, notifikace do mobilu
   da: pushbesked, pushnotifikation
-  de: Push-Benachrichtigung
+  de: Push-Benachrichtigung, Push-Nachricht
   el: ειδοποίηση push
   en: push notifications, push messages
   es: notificación push, notificaciones push
@@ -1649,11 +1649,11 @@ mailing list:
 
 email marketing:
   bg: имейл маркетинг
-  cs: e-mailový marketing
+  cs: e-mailový marketing, hromadné e-maily
   da: e-mailmarkedsføring
   de: E-Mail-Marketing
   el: email marketing
-  en: email marketing
+  en: email marketing, bulk email
   es: email marketing
   et: e-posti turundus
   fi: sähköpostimarkkinointi, sähköpostimarkkinoinnin
@@ -1669,9 +1669,9 @@ email marketing:
   pl: email marketing
   pt: email marketing
   ro: email marketing
-  sk: email marketing
+  sk: email marketing, hromadné e-maily
   sl: email marketing
-  sv: e-postmarknadsföring
+  sv: e-postmarknadsföring, e-postutskick, mailutskick
   see: newsletter, online marketing
 
 domain name:
@@ -2374,15 +2374,15 @@ backbone network:
   sk: chrbticová sieť
   sl: hrbtenično omrežje
   sv: stomnät för data, kärnnät
-  see: fibre optic, network interconnection, undersea cable
+  see: fibre optic, network interconnection, submarine cable
 
-undersea cable:
+submarine cable:
   bg: подводен кабел
   cs: podmořský kabel
   da: søkabel
-  de: Seekabel
+  de: Seekabel, Unterseekabel
   el: υποβρύχιο καλώδιο
-  en: submarine cable
+  en: submarine cable, undersea cable
   es: cable submarino
   et: merekaabel, merekaabli
   fi: merikaapeli
@@ -2752,19 +2752,19 @@ telecom infrastructure:
   sk: telekomunikačná infraštruktúra
   sl: telekomunikacijska infrastruktura
   sv: teleinfrastruktur
-  see: fibre optic, mobile mast, utility network, cable conduit
+  see: fibre optic, mobile mast, utility network, cable duct
 
-cable conduit:
+cable duct:
   bg: кабелна канална мрежа
   cs: kabelovod, chránička, chrániček
   da: kabelrør, tomrør
   de: Leerrohr, Kabelkanal
   el: σωληνώσεις καλωδίων
   en: cable duct, conduit
-  es: canalización de cables
+  es: canalización de cables, canalización de telecomunicaciones
   et: kaablikanalisatsioon
   fi: kaapelikanava
-  fr: fourreaux télécom
+  fr: fourreaux télécom, fourreau
   ga: ducht cábla
   hr: kabelska kanalizacija
   hu: kábelcsatorna, kábelcsatornák
@@ -2772,8 +2772,8 @@ cable conduit:
   lt: ryšių kabelių kanalai
   lv: kabeļu kanalizācija
   mt: kanal tal-kejbils
-  nl: kabelgoot, mantelbuis
-  pl: kanalizacja kablowa
+  nl: kabelgoot, mantelbuis, wachtbuis
+  pl: kanalizacja kablowa, kanał technologiczny
   pt: condutas de cabos
   ro: canalizație pentru cabluri
   sk: káblovod
@@ -2872,15 +2872,15 @@ digital divide:
   es: brecha digital, exclusión digital
   et: digilõhe
   fi: digitaalinen kuilu, digikuilu
-  fr: exclusion numérique
+  fr: exclusion numérique, fracture numérique
   ga: deighilt dhigiteach
   hr: digitalni jaz
   hu: digitális szakadék
-  it: divario tecnologico, esclusione digitale, digital divide
+  it: divario tecnologico, esclusione digitale, digital divide, divario digitale
   lt: skaitmeninė atskirtis
   lv: digitālā plaisa
   mt: distakk diġitali
-  nl: digitale uitsluiting
+  nl: digitale uitsluiting, digitale kloof
   pl: wykluczenie cyfrowe
   pt: fosso digital, exclusão digital
   ro: decalaj digital, excluziune digitală
@@ -3274,21 +3274,21 @@ thermometer:
   de: Thermometer
   el: θερμόμετρο
   en: thermometer
-  es: termómetro digital
+  es: termómetro
   et: termomeeter, kraadiklaas
-  fi: digitaalinen lämpömittari
-  fr: thermomètre numérique
+  fi: lämpömittari
+  fr: thermomètre
   ga: teirmiméadar
   hr: termometar, toplomjer
   hu: hőmérő
-  it: termometro digitale, termometro
+  it: termometro
   lt: termometras
   lv: termometrs
   mt: termometru
   nl: thermometer
   pl: termometr
   pt: termómetro
-  ro: termometru digital
+  ro: termometru
   sk: teplomer
   sl: termometer
   sv: termometer
@@ -3538,30 +3538,30 @@ Zigbee:
   see: smart home, IoT protocol
 
 RFID:
-  bg: RFID, RFID етикет
-  cs: radiofrekvenční identifikace, RFID čip
-  da: radiofrekvensidentifikation, RFID-tag
-  de: Funketikett, RFID-Chip, RFID-Tag
+  bg: RFID, RFID етикет, радиочестотна идентификация
+  cs: radiofrekvenční identifikace, RFID čip, RFID
+  da: radiofrekvensidentifikation, RFID-tag, RFID
+  de: Funketikett, RFID-Chip, RFID-Tag, RFID
   el: RFID, ραδιοσυχνική αναγνώριση, ετικέτα RFID
-  en: radio-frequency identification, RFID tag
-  es: identificación por radiofrecuencia, etiqueta RFID
+  en: radio-frequency identification, RFID tag, RFID
+  es: identificación por radiofrecuencia, etiqueta RFID, RFID
   et: RFID, raadiosagedustuvastus, RFID-kiip
-  fi: radiotaajuinen etätunnistus, RFID-tunniste
-  fr: radio-identification, étiquette RFID
+  fi: radiotaajuinen etätunnistus, RFID-tunniste, RFID
+  fr: radio-identification, étiquette RFID, RFID
   ga: RFID, aithint radaimhinicíochta
   hr: RFID, radiofrekvencijska identifikacija, RFID oznaka
-  hu: rádiófrekvenciás azonosítás, RFID-címke
-  it: identificazione a radiofrequenza, etichetta RFID
+  hu: rádiófrekvenciás azonosítás, RFID-címke, RFID
+  it: identificazione a radiofrequenza, etichetta RFID, RFID
   lt: RFID, radijo dažninis atpažinimas, RFID žyma
   lv: RFID, radiofrekvences identifikācija, RFID birka
   mt: RFID, identifikazzjoni bil-frekwenza tar-radju
-  nl: radiofrequentie-identificatie, RFID-tag
-  pl: identyfikacja radiowa, znacznik RFID
-  pt: identificação por radiofrequência, etiqueta RFID
-  ro: identificare prin radiofrecvență, etichetă RFID
-  sk: rádiofrekvenčná identifikácia, RFID čip
-  sl: radiofrekvenčna identifikacija, oznaka RFID
-  sv: radiofrekvensidentifiering, RFID-tagg
+  nl: radiofrequentie-identificatie, RFID-tag, RFID
+  pl: identyfikacja radiowa, znacznik RFID, RFID
+  pt: identificação por radiofrequência, etiqueta RFID, RFID
+  ro: identificare prin radiofrecvență, etichetă RFID, RFID
+  sk: rádiofrekvenčná identifikácia, RFID čip, RFID
+  sl: radiofrekvenčna identifikacija, oznaka RFID, RFID
+  sv: radiofrekvensidentifiering, RFID-tagg, RFID
   see: barcode, asset tracking, Bluetooth
 
 MQTT:
@@ -4029,11 +4029,11 @@ asset tracking:
   da: sporing af aktiver
   de: Asset-Tracking
   el: παρακολούθηση περιουσιακών στοιχείων
-  en: track equipment, asset location tracking
-  es: seguimiento de activos GPS
+  en: track equipment, asset location tracking, asset tracking
+  es: seguimiento de activos GPS, seguimiento de activos
   et: varade jälgimine, varade jälgimise
   fi: omaisuuden paikannus
-  fr: suivi d'actifs
+  fr: suivi d'actifs, suivi des actifs
   ga: rianú sócmhainní
   hr: praćenje imovine
   hu: eszközkövetés
@@ -4107,28 +4107,28 @@ webcam:
 device management:
   bg: управление на устройства, отдалечено управление на устройства
   cs: správa zařízení, vzdálená správa zařízení
-  da: enhedsadministration
-  de: Gerätemanagement
+  da: enhedsadministration, enhedsstyring
+  de: Gerätemanagement, Geräteverwaltung
   el: διαχείριση συσκευών
-  en: remote device management
+  en: remote device management, device management
   es: gestión de dispositivos
-  et: seadmete haldus
-  fi: päätelaitehallinta
+  et: seadmete haldus, seadmehaldus
+  fi: päätelaitehallinta, laitehallinta
   fr: gestion des appareils, gestion de flotte d'appareils, gestion des terminaux
   ga: bainistíocht gléasanna
   hr: upravljanje uređajima
-  hu: eszközfelügyelet, készülékkezelés, eszközfelügyeleti
+  hu: eszközfelügyelet, készülékkezelés, eszközfelügyeleti, eszközkezelés
   it: gestione dei dispositivi, gestione dispositivi
   lt: įrenginių valdymas
   lv: ierīču pārvaldība
   mt: ġestjoni tal-apparat
-  nl: devicebeheer
+  nl: devicebeheer, apparaatbeheer
   pl: zarządzanie urządzeniami
   pt: gestão de dispositivos, gerenciamento de dispositivos
   ro: gestionarea dispozitivelor, managementul dispozitivelor
   sk: správa zariadení
   sl: upravljanje naprav
-  sv: fjärrhantering av enheter
+  sv: fjärrhantering av enheter, enhetshantering
   see: mobile device management, IoT platform, IT asset management
 
 audiovisual equipment:
@@ -4372,36 +4372,36 @@ address book:
   sk: adresár kontaktov, zoznam kontaktov
   sl: imenik stikov, seznam stikov
   sv: adressbok, kontaktlista, adressböcker
-  see: email, directory service, email address, contact information
+  see: email, directory service, email address, contact details
 
 email address:
   bg: имейл адрес
   cs: e-mailová adresa
   da: e-mailadresse, mailadresse
   de: E-Mail-Adresse, Mailadresse
-  el: διεύθυνση email
+  el: διεύθυνση email, ηλεκτρονική διεύθυνση
   en: email address
   es: dirección de correo
-  et: e-posti aadress
+  et: e-posti aadress, meiliaadress
   fi: sähköpostiosoite
   fr: adresse e-mail
   ga: seoladh ríomhphoist
   hr: adresa e-pošte
   hu: e-mail-cím, e-mail-címek
-  it: indirizzo email
+  it: indirizzo email, indirizzo di posta
   lt: el. pašto adresas
   lv: e-pasta adrese
-  mt: indirizz tal-email
+  mt: indirizz tal-email, indirizz elettroniku
   nl: e-mailadres, mailadres
   pl: adres e-mail
   pt: endereço de e-mail
-  ro: adresă de e-mail
+  ro: adresă de e-mail, adresă mail
   sk: e-mailová adresa
   sl: e-poštni naslov
   sv: e-postadress, mejladress
   see: address book, email
 
-contact information:
+contact details:
   bg: контакти, данни за контакт
   cs: kontakty, kontaktní údaje
   da: kontakter, kontaktoplysninger
@@ -4420,7 +4420,7 @@ contact information:
   lv: kontakti, kontaktinformācija
   mt: dettalji ta' kuntatt
   nl: contacten, contactgegevens
-  pl: kontakty, dane kontaktowe
+  pl: kontakty, dane kontaktowe, dane teleadresowe
   pt: ?contactos, contatos, dados de contacto
   ro: ?contacte, date de contact
   sk: kontakt, kontaktné údaje
@@ -4699,21 +4699,21 @@ unified communications:
   see: video conferencing, telephone system, instant messaging
 
 smart building:
-  bg: умна сграда
+  bg: умна сграда, интелигентна сграда
   cs: inteligentní budova, chytrá budova
-  da: smart bygning
-  de: intelligentes Gebäude
+  da: smart bygning, intelligent bygning
+  de: intelligentes Gebäude, Smart Building
   el: έξυπνο κτίριο, έξυπνα κτίρια
   en: smart building
-  es: edificio smart, inmótica
-  et: nutihoone
-  fi: älykiinteistö
+  es: edificio smart, inmótica, edificio inteligente
+  et: nutihoone, nutikas hoone
+  fi: älykiinteistö, älyrakennus, älyrakennuksen
   fr: bâtiment intelligent
   ga: foirgneamh cliste
   hr: pametna zgrada
   hu: okosépület, okosépületek
-  it: edificio smart
-  lt: protingas pastatas
+  it: edificio smart, edificio intelligente
+  lt: protingas pastatas, išmanusis pastatas
   lv: viedā ēka
   mt: bini intelliġenti
   nl: slim gebouw
@@ -4722,7 +4722,7 @@ smart building:
   ro: clădire inteligentă
   sk: inteligentná budova
   sl: pametna stavba
-  sv: smart byggnad
+  sv: smart byggnad, smarta byggnader
   see: building automation, facility management, sensor
 
 smart street lighting:
@@ -4782,7 +4782,7 @@ smart lighting:
 number portability:
   bg: преносимост на номера
   cs: přenos telefonního čísla, přenositelnost čísla
-  da: nummerportabilitet, flytning af telefonnummer
+  da: nummerportabilitet, flytning af telefonnummer, nummerportering
   de: Rufnummernmitnahme, Rufnummernportierung
   el: φορητότητα αριθμού
   en: number portability, keep phone number
@@ -5239,29 +5239,29 @@ quantum communication:
   see: quantum computing, encryption, quantum key distribution
 
 quantum key distribution:
-  bg: разпределение на квантови ключове, QKD
-  cs: kvantová distribuce klíčů, QKD
+  bg: разпределение на квантови ключове, QKD, квантова криптография
+  cs: kvantová distribuce klíčů, QKD, kvantová kryptografie
   da: QKD
-  de: Quantenschlüsselaustausch, QKD
-  el: QKD
-  en: QKD
-  es: distribución cuántica de claves, QKD
+  de: Quantenschlüsselaustausch, QKD, Quantenkryptographie
+  el: QKD, κβαντική κρυπτογραφία
+  en: QKD, quantum cryptography, quantum key distribution
+  es: distribución cuántica de claves, QKD, criptografía cuántica
   et: QKD
-  fi: QKD
-  fr: distribution quantique de clés, QKD
+  fi: QKD, kvanttisalaus, kvanttisalauksen
+  fr: distribution quantique de clés, QKD, cryptographie quantique
   ga: QKD
-  hr: QKD
-  hu: QKD
-  it: QKD
-  lt: QKD
-  lv: QKD
+  hr: QKD, kvantna kriptografija
+  hu: QKD, kvantumkriptográfia, kvantumkriptográfiai
+  it: QKD, crittografia quantistica, distribuzione quantistica delle chiavi
+  lt: QKD, kvantinė kriptografija
+  lv: QKD, kvantu kriptogrāfija
   mt: QKD
-  nl: QKD
-  pl: QKD
-  pt: QKD
-  ro: QKD
-  sk: QKD
-  sl: QKD
+  nl: QKD, kwantumsleuteldistributie
+  pl: QKD, kryptografia kwantowa, kwantowa dystrybucja klucza
+  pt: QKD, criptografia quântica, distribuição quântica de chaves
+  ro: QKD, criptografie cuantică
+  sk: QKD, kvantová kryptografia
+  sl: QKD, kvantna kriptografija
   sv: QKD
   see: quantum communication, encryption
 
@@ -5536,30 +5536,30 @@ noise sensor:
   see: sensor, noise
 
 Bluetooth beacon:
-  bg: Bluetooth маяк
-  cs: Bluetooth maják
-  da: beacon
-  de: Beacon
-  el: beacon
-  en: Bluetooth beacon
-  es: baliza Bluetooth
-  et: Bluetooth-majakas
-  fi: Bluetooth-majakka
-  fr: balise Bluetooth
-  ga: rabhchán Bluetooth
-  hr: Bluetooth odašiljač
-  hu: Bluetooth-jeladó
-  it: beacon Bluetooth
-  lt: Bluetooth švyturėlis
-  lv: Bluetooth bāka
-  mt: beacon
-  nl: bluetoothbeacon
-  pl: beacon, nadajnik Bluetooth
-  pt: baliza Bluetooth
-  ro: baliză Bluetooth
-  sk: Bluetooth maják
-  sl: oddajnik Bluetooth
-  sv: Bluetooth-fyr
+  bg: Bluetooth маяк, iBeacon
+  cs: Bluetooth maják, iBeacon
+  da: beacon, iBeacon
+  de: Beacon, iBeacon
+  el: beacon, iBeacon
+  en: Bluetooth beacon, iBeacon
+  es: baliza Bluetooth, iBeacon
+  et: Bluetooth-majakas, iBeacon
+  fi: Bluetooth-majakka, iBeacon
+  fr: balise Bluetooth, iBeacon
+  ga: rabhchán Bluetooth, iBeacon
+  hr: Bluetooth odašiljač, iBeacon
+  hu: Bluetooth-jeladó, iBeacon
+  it: beacon Bluetooth, iBeacon
+  lt: Bluetooth švyturėlis, iBeacon
+  lv: Bluetooth bāka, iBeacon
+  mt: beacon, iBeacon
+  nl: bluetoothbeacon, iBeacon
+  pl: beacon, nadajnik Bluetooth, iBeacon
+  pt: baliza Bluetooth, iBeacon
+  ro: baliză Bluetooth, iBeacon
+  sk: Bluetooth maják, iBeacon
+  sl: oddajnik Bluetooth, iBeacon
+  sv: Bluetooth-fyr, iBeacon
   see: indoor positioning, Bluetooth
 
 smart lock:

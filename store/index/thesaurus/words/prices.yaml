@@ -222,15 +222,15 @@ data monetisation:
   da: salg af data, datahandel
   de: Datenverkauf, Datenhandel, Datenmonetarisierung
   el: πώληση δεδομένων, εμπορία δεδομένων
-  en: selling data, buying data, data trading, data monetization
-  es: venta de datos
+  en: selling data, buying data, data trading, data monetization, data monetisation
+  es: venta de datos, monetización de datos
   et: andmete müük, andmekaubandus, andmete müügi
   fi: datan myynti, datan kaupallistaminen
-  fr: monétisation des données, vente de données, achat de données
+  fr: monétisation des données, vente de données, achat de données, valorisation des données
   ga: díol sonraí, trádáil sonraí
   hr: prodaja podataka, monetizacija podataka
   hu: adatértékesítés, adatkereskedelem, adatkereskedelmi
-  it: monetizzazione dei dati, vendita di dati, acquisto dati
+  it: monetizzazione dei dati, vendita di dati, acquisto dati, valorizzazione dei dati
   lt: duomenų pardavimas, prekyba duomenimis
   lv: datu pārdošana, datu tirdzniecība
   mt: bejgħ ta' data, kummerċ tad-data
@@ -673,13 +673,13 @@ contract:
   sk: zmluva, zmluvy, zmluvný, kontrakt
   sl: pogodba, pogodbeni
   sv: avtal, kontrakt
-  see: terms of use, service level agreement, cancellation, framework contract
+  see: terms of use, service level agreement, cancellation, framework agreement
 
-framework contract:
+framework agreement:
   bg: рамков договор
   cs: rámcová smlouva
   da: rammeaftale
-  de: Rahmenvertrag
+  de: Rahmenvertrag, Rahmenvereinbarung
   el: συμφωνία-πλαίσιο
   en: framework agreement, framework contract
   es: acuerdo marco
@@ -693,14 +693,14 @@ framework contract:
   lt: preliminarioji sutartis
   lv: vispārīgā vienošanās
   mt: ftehim qafas
-  nl: raamovereenkomst
+  nl: raamovereenkomst, raamcontract
   pl: umowa ramowa
   pt: acordo-quadro
   ro: acord-cadru
   sk: rámcová zmluva
   sl: okvirni sporazum
   sv: ramavtal
-  see: contract
+  see: contract, public procurement
 
 contract term:
   bg: срок на договора
@@ -811,7 +811,7 @@ cancellation:
   see: contract, notice period, refund, right of withdrawal
 
 notice period:
-  bg: срок на предизвестие
+  bg: срок на предизвестие, предизвестие
   cs: výpovědní lhůta
   da: opsigelsesvarsel
   de: Kündigungsfrist
@@ -841,9 +841,9 @@ refund:
   bg: връщане на пари
   cs: vrácení peněz
   da: tilbagebetaling
-  de: Rückerstattung
+  de: Rückerstattung, Erstattung
   el: επιστροφή χρημάτων
-  en: refund
+  en: refund, reimbursement
   es: reembolso
   et: raha tagastamine
   fi: rahojen palautus
@@ -856,7 +856,7 @@ refund:
   lv: atmaksa
   mt: rifużjoni, rifond, refund
   nl: terugbetaling
-  pl: zwrot pieniędzy
+  pl: zwrot pieniędzy, refundacja, zwrot kosztów
   pt: reembolso, devolução do dinheiro
   ro: rambursare, banii înapoi
   sk: vrátenie peňazí
@@ -1192,9 +1192,9 @@ small business:
   sk: malá firma, malé a stredné podniky, MSP, drobný podnikateľ, malý podnikateľ
   sl: malo podjetje, mala in srednja podjetja, MSP, mali podjetnik
   sv: småföretag, små och medelstora företag, litet företag, små företag, SMF, mindre företag
-  see: company, startup, craftsman, micro business
+  see: company, startup, craftsman, microenterprise
 
-micro business:
+microenterprise:
   bg: микропредприятие
   cs: mikropodnik
   da: mikrovirksomhed
@@ -1246,13 +1246,13 @@ large company:
   sk: veľký podnik, korporácia, veľká firma, korporácií
   sl: veliko podjetje, korporacija, velika firma
   sv: storföretag, stora företag, enterprise, storbolag
-  see: company, small business, multinational company, corporate group
+  see: company, small business, multinational, corporate group
 
-multinational company:
+multinational:
   bg: международна компания
   cs: nadnárodní společnost
   da: multinational virksomhed
-  de: multinationales Unternehmen
+  de: multinationales Unternehmen, multinationale Unternehmen
   el: πολυεθνική εταιρεία, πολυεθνική
   en: multinational
   es: multinacional
@@ -1279,22 +1279,22 @@ corporate group:
   bg: концерн
   cs: koncern
   da: koncern
-  de: Konzern, Konzerne
+  de: Konzern, Konzerne, Unternehmensgruppe
   el: όμιλος εταιρειών
-  en: corporate group
+  en: corporate group, business group
   es: grupo empresarial
   et: kontsern
   fi: konserni, konsernit
-  fr: groupe industriel
+  fr: groupe industriel, groupe d'entreprises
   ga: grúpa cuideachtaí
   hr: koncern
   hu: konszern
-  it: gruppo aziendale
+  it: gruppo aziendale, gruppo di imprese
   lt: koncernas
   lv: koncerns
   mt: grupp ta' kumpaniji
   nl: concern
-  pl: koncern
+  pl: koncern, grupa kapitałowa
   pt: grupo empresarial
   ro: grup de firme
   sk: koncern
@@ -2274,13 +2274,13 @@ private individual:
   sk: súkromná osoba, súkromník, pre súkromné osoby, súkromníci
   sl: fizična oseba, zasebnik
   sv: privatperson, privatkund
-  see: consumer protection, customer, end consumer
+  see: consumer protection, customer, consumer
 
-end consumer:
+consumer:
   bg: потребител
   cs: spotřebitel
   da: forbruger
-  de: Verbraucher
+  de: Verbraucher, Konsument
   el: καταναλωτής
   en: consumer
   es: consumidor
@@ -2328,16 +2328,16 @@ cost of living:
   sk: životné náklady, drahota
   sl: življenjski stroški, draginja
   sv: levnadskostnader, levnadskostnad, dyrt att leva
-  see: inflation, consumer price, household spending, shopping basket
+  see: inflation, consumer prices, household spending, shopping basket
 
-consumer price:
+consumer prices:
   bg: потребителски цени
   cs: spotřebitelské ceny
   da: forbrugerpriser
   de: Verbraucherpreise
   el: τιμές καταναλωτή
   en: consumer prices
-  es: precios al consumo
+  es: precios al consumo, precios de consumo
   et: tarbijahinnad
   fi: kuluttajahinnat
   fr: prix à la consommation
@@ -2348,8 +2348,8 @@ consumer price:
   lt: vartotojų kainos
   lv: patēriņa cenas
   mt: prezzijiet tal-konsumatur
-  nl: consumentenprijzen
-  pl: ceny konsumpcyjne
+  nl: consumentenprijzen, consumptieprijzen
+  pl: ceny konsumpcyjne, ceny detaliczne
   pt: preços no consumidor
   ro: prețuri de consum
   sk: spotrebiteľské ceny, spotrebiteľských cien
@@ -2382,7 +2382,7 @@ consumer price index:
   sk: index spotrebiteľských cien
   sl: indeks cen življenjskih potrebščin
   sv: konsumentprisindex
-  see: consumer price
+  see: consumer prices
 
 fuel price:
   bg: цена на горивата
@@ -3227,7 +3227,7 @@ price index:
   cs: cenový index
   da: prisindeks
   de: Preisindex
-  el: τιμάριθμος
+  el: τιμάριθμος, δείκτης τιμών
   en: price index
   es: índice de precios
   et: hinnaindeks, hinnaindeksi
@@ -3841,7 +3841,7 @@ household bills:
   sk: poplatky za bývanie, inkaso za byt, poplatky za byt
   sl: položnice
   sv: hushållsräkningar
-  see: cost of living, electricity price, water price, waste collection fee
+  see: cost of living, electricity price, water price, waste charge
 
 water price:
   bg: цена на водата
@@ -3870,17 +3870,17 @@ water price:
   sv: vattenpris, vattenräkning, VA-taxa
   see: household bills
 
-waste collection fee:
+waste charge:
   bg: такса смет
   cs: poplatek za odpad
   da: renovationsgebyr, affaldsgebyr
-  de: Müllgebühr
+  de: Müllgebühr, Abfallgebühr
   el: τέλη καθαριότητας
-  en: waste charges
+  en: waste charges, waste charge
   es: tasa de basuras
   et: prügiveo hind
   fi: jätemaksu
-  fr: taxe d'ordures ménagères
+  fr: taxe d'ordures ménagères, taxe d'enlèvement des ordures
   ga: táillí dramhaíola
   hr: naknada za odvoz otpada
   hu: szemétdíj
@@ -3889,13 +3889,13 @@ waste collection fee:
   lv: maksa par atkritumiem
   mt: tariffa tal-iskart
   nl: afvalstoffenheffing
-  pl: opłata za śmieci
+  pl: opłata za śmieci, opłata śmieciowa
   pt: taxa de resíduos
   ro: taxă de salubritate
   sk: poplatok za odpad
   sl: cena odvoza odpadkov
   sv: sophämtningsavgift, sopavgift
-  see: household bills
+  see: household bills, fee, waste collection
 
 contract renewal:
   bg: подновяване на договор
@@ -4030,4 +4030,4 @@ inflation:
   sk: inflácia, miera inflácie, zdražovanie, inflácií
   sl: inflacija, stopnja inflacije, podražitve, draženje
   sv: inflation, inflationstakt, prisökning
-  see: price index, cost of living, economy, consumer price
+  see: price index, cost of living, economy, consumer prices

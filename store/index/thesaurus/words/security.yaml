@@ -3913,7 +3913,7 @@ content moderation:
   sk: moderovanie obsahu, moderácia
   sl: moderiranje vsebin, moderiranje
   sv: innehållsmoderering
-  see: disinformation, child protection online, illegal content, online hate speech
+  see: disinformation, child protection online, illegal content, hate speech
 
 illegal content:
   bg: незаконно съдържание
@@ -3942,11 +3942,11 @@ illegal content:
   sv: olagligt innehåll
   see: content moderation, Digital Services Act
 
-online hate speech:
+hate speech:
   bg: реч на омразата, hate speech
   cs: nenávistné projevy, hate speech
   da: hadtale, had på nettet, hadefulde kommentarer
-  de: Hassrede, Hass im Netz, Hate Speech
+  de: Hassrede, Hass im Netz, Hate Speech, Volksverhetzung
   el: ρητορική μίσους, ρητορική μίσους διαδίκτυο, λόγος μίσους
   en: hate speech, online hate
   es: discurso de odio, odio en redes, mensajes de odio
@@ -3960,14 +3960,14 @@ online hate speech:
   lt: neapykantos kalba
   lv: naida runa
   mt: diskors ta' mibegħda
-  nl: haatzaaien, haatberichten, online haat
+  nl: haatzaaien, haatberichten, online haat, haatspraak
   pl: mowa nienawiści, hejt
   pt: discurso de ódio, ódio online
   ro: discurs de ură, ură online, instigare la ură
   sk: nenávistné prejavy, hate speech
   sl: sovražni govor, hate speech
   sv: hatpropaganda, näthat
-  see: content moderation, cyberbullying, discrimination
+  see: content moderation, cyberbullying, discrimination, hate crime
 
 child protection online:
   bg: безопасност на децата онлайн
@@ -4048,7 +4048,7 @@ cyberbullying:
   sk: kyberšikana, šikana na internete
   sl: spletno nasilje, ustrahovanje na spletu
   sv: nätmobbning, mobbning på nätet
-  see: child protection online, online hate speech
+  see: child protection online, hate speech
 
 anonymity:
   bg: анонимност, анонимен, анонимно
@@ -4210,13 +4210,13 @@ burglary:
   sk: vlámanie, vlámať
   sl: vlom, vlomilec, vlomilca
   sv: inbrott, inbrottstjuv
-  see: crime, alarm system, stealing, robbery
+  see: crime, alarm system, theft, robbery
 
-stealing:
+theft:
   bg: кражба, крадец, крада, крадци
   cs: krádež, zloděj, krást
   da: tyveri, tyv, stjålet, stjæle
-  de: Diebstahl, Dieb, gestohlen, stehlen
+  de: Diebstahl, Dieb, gestohlen, stehlen, Diebstähle
   el: κλοπή, κλέφτης
   en: theft, thief, stolen
   es: robo, hurto, ladrones
@@ -4226,7 +4226,7 @@ stealing:
   ga: gadaíocht, gadaí, goid, gadaíochta
   hr: krađa, lopov, ukrasti
   hu: lopás, tolvaj, ellopták, ellopott
-  it: furto, ladri
+  it: furto, ladri, furti
   lt: vagystė, vagis, apvogė
   lv: zādzība, zaglis, apzagts
   mt: serq, serqa, ħalliel, ħallelin
@@ -4294,10 +4294,10 @@ fire:
   see: fire brigade, fire protection, wildfire, building fire
 
 fire protection:
-  bg: противопожарна защита, противопожарен, противопожарни
+  bg: противопожарна защита, противопожарен, противопожарни, пожарна безопасност
   cs: požární ochrana, požární bezpečnost, požární
   da: brandsikring, brandsikkerhed
-  de: vorbeugender Brandschutz
+  de: vorbeugender Brandschutz, Brandschutz
   el: πυροπροστασία, πυρασφάλεια
   en: fire protection, fire safety, fire prevention
   es: protección contra incendios, seguridad contra incendios
@@ -4318,9 +4318,9 @@ fire protection:
   sk: požiarna ochrana, ochrana pred požiarmi, požiarny
   sl: požarna varnost, varstvo pred požarom, požarni
   sv: brandskydd, brandsäkerhet
-  see: fire, fire alarm, fire hydrant, extinguisher
+  see: fire, fire alarm, fire hydrant, fire extinguisher
 
-extinguisher:
+fire extinguisher:
   bg: пожарогасител
   cs: hasicí přístroj, hasičák
   da: brandslukker, ildslukker
@@ -4486,10 +4486,10 @@ emergency plan:
   bg: авариен план, план за действие при бедствия
   cs: havarijní plán, krizový plán, nouzový plán, krizové plány
   da: beredskabsplan, nødplan
-  de: Alarmplan, Krisenplan, Katastrophenplan, Katastrophenschutzplan, Notfallpläne
+  de: Alarmplan, Krisenplan, Katastrophenplan, Katastrophenschutzplan, Notfallpläne, Notfallplan
   el: σχέδιο έκτακτης ανάγκης, σχέδιο αντιμετώπισης κρίσεων
-  en: emergency plan, crisis plan
-  es: plan de emergencia, plan de autoprotección
+  en: emergency plan, crisis plan, contingency plan
+  es: plan de emergencia, plan de autoprotección, plan de contingencia
   et: hädaolukorra plaan, kriisiplaan
   fi: valmiussuunnitelma, pelastussuunnitelma
   fr: plan d'urgence, plan de secours, plan communal de sauvegarde
@@ -4502,7 +4502,7 @@ emergency plan:
   mt: pjan ta' emerġenza, pjan ta' kontinġenza
   nl: noodplan, rampenplan, crisisplan
   pl: plan awaryjny, plan zarządzania kryzysowego, plan kryzysowy
-  pt: plano de emergência, plano municipal de emergência, medidas de autoproteção
+  pt: plano de emergência, plano municipal de emergência, medidas de autoproteção, plano de contingência
   ro: plan de urgență, plan de intervenție, planuri de urgență, plan de apărare
   sk: havarijný plán, krízový plán, núdzový plán
   sl: načrt zaščite in reševanja, krizni načrt
@@ -4567,9 +4567,9 @@ evacuation route:
   bg: евакуационен маршрут
   cs: úniková cesta
   da: flugtvej
-  de: Fluchtweg, Rettungsweg
+  de: Fluchtweg, Rettungsweg, Evakuierungsroute, Evakuierungswege
   el: οδός διαφυγής
-  en: evacuation route, escape route
+  en: evacuation route, escape route, emergency route
   es: vía de evacuación, vías de evacuación, ruta de evacuación
   et: evakuatsioonitee
   fi: poistumistie, poistumisteiden
@@ -4577,18 +4577,18 @@ evacuation route:
   ga: bealach éalaithe
   hr: put za evakuaciju
   hu: menekülési útvonal
-  it: via di fuga
+  it: via di fuga, vie di fuga
   lt: evakuacijos kelias
   lv: evakuācijas ceļš
   mt: rotta ta' evakwazzjoni
-  nl: vluchtroute, vluchtweg, vluchtroutes
+  nl: vluchtroute, vluchtweg, vluchtroutes, evacuatieroute
   pl: droga ewakuacyjna
   pt: via de evacuação
   ro: cale de evacuare, căi de evacuare
   sk: úniková cesta, únikových ciest
   sl: evakuacijska pot
   sv: utrymningsväg
-  see: evacuation, emergency exit, assembly point
+  see: evacuation, emergency exit, assembly point, civil protection
 
 emergency shelter:
   bg: бомбоубежище, скривалище, защитно съоръжение, скривалища, бомбоубежища
@@ -4723,9 +4723,9 @@ weapon:
   sk: zbraň
   sl: orožje
   sv: vapen
-  see: crime, armed forces, gun, firearms licence
+  see: crime, armed forces, firearm, firearms licence
 
-gun:
+firearm:
   bg: огнестрелно оръжие
   cs: střelná zbraň
   da: skydevåben
@@ -5026,7 +5026,7 @@ checksum:
   bg: контролна сума
   cs: kontrolní součet
   da: kontrolsum
-  de: Prüfsumme
+  de: Prüfsumme, Hashwert
   el: άθροισμα ελέγχου
   en: checksum
   es: suma de verificación
@@ -5299,14 +5299,14 @@ security by design:
   de: security by design
   el: security by design
   en: security by design
-  es: security by design
+  es: security by design, seguridad desde el diseño
   et: security by design
   fi: security by design
-  fr: security by design
+  fr: security by design, sécurité dès la conception
   ga: security by design
   hr: security by design
   hu: security by design
-  it: security by design
+  it: security by design, sicurezza fin dalla progettazione
   lt: security by design
   lv: security by design
   mt: security by design
@@ -5690,7 +5690,7 @@ lifeguard:
   mt: lifeguard, lifeguards
   nl: strandwacht
   pl: ratownik wodny, ratownicy
-  pt: salva-vidas
+  pt: salva-vidas, nadador-salvador
   ro: salvamar pe plajă
   sk: vodný záchranár, plavčík, plavčíci
   sl: reševalec iz vode, reševalci iz vode

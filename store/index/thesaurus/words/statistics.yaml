@@ -377,34 +377,34 @@ marriage:
   sk: sobáše, manželstvo
   sl: sklenitve zakonskih zvez, zakonska zveza
   sv: äktenskap, giftermål
-  see: wedding, demography, marital status, divorces
+  see: wedding, demography, marital status, divorce
 
-divorces:
-  bg: разводи
-  cs: rozvod, rozvodovost
-  da: skilsmisse, ?skilt
-  de: Scheidung, geschieden
+divorce:
+  bg: разводи, развод
+  cs: rozvod, rozvést se, rozvod manželství
+  da: skilsmisse
+  de: Scheidung, Ehescheidung
   el: διαζύγιο, διαζύγια
   en: divorce
   es: divorcio
-  et: lahutus, abielulahutused, lahutused
-  fi: avioero, eronnut
+  et: lahutus, abielulahutused, lahutused, abielulahutus
+  fi: avioero
   fr: divorce
-  ga: colscaradh, colscartha
-  hr: razvod
-  hu: válás, elvált
-  it: divorzio
+  ga: colscaradh
+  hr: razvod, razvod braka, razvesti se
+  hu: válás
+  it: divorzio, divorzi
   lt: ?skyrybos, ištuokos, skyrybų skaičius
-  lv: šķiršanās
+  lv: šķiršanās, laulības šķiršana, šķirties
   mt: divorzju
-  nl: echtscheiding, gescheiden, ?scheiding
-  pl: rozwody
-  pt: divórcio, divorciados
+  nl: echtscheiding, ?scheiding, echtscheidingen
+  pl: rozwody, rozwieść się, rozwód
+  pt: divórcio
   ro: divorț, divorțuri
-  sk: rozvod, rozvodovosť
-  sl: razveza, ločitve
-  sv: skilsmässa, skild
-  see: marriage
+  sk: rozvod, rozvod manželstva
+  sl: razveza, ločitve, razveza zakonske zveze, ločitev, ločiti se
+  sv: skilsmässa
+  see: marriage, divorce rate
 
 migration:
   bg: миграция, мигранти
@@ -647,9 +647,9 @@ national accounts:
   sk: národné účty
   sl: nacionalni računi
   sv: nationalräkenskaper
-  see: gross domestic product, economy, international payments balance
+  see: gross domestic product, economy, balance of payments
 
-international payments balance:
+balance of payments:
   bg: платежен баланс
   cs: platební bilance
   da: betalingsbalance
@@ -701,7 +701,7 @@ economic indicator:
   sk: ekonomický ukazovateľ
   sl: gospodarski kazalnik
   sv: ekonomisk indikator
-  see: economy, indicator, business climate, consumer sentiment
+  see: economy, indicator, business climate, consumer confidence
 
 business climate:
   bg: бизнес климат
@@ -709,15 +709,15 @@ business climate:
   da: konjunkturbarometer
   de: Geschäftsklima
   el: οικονομικό κλίμα
-  en: business climate
-  es: clima empresarial
+  en: business climate, business confidence
+  es: clima empresarial, confianza empresarial
   et: konjunktuuribaromeeter
   fi: suhdannebarometri
   fr: climat des affaires
   ga: muinín ghnó
   hr: poslovna klima
   hu: üzleti hangulat
-  it: clima di fiducia
+  it: clima di fiducia, fiducia delle imprese
   lt: verslo pasitikėjimas
   lv: uzņēmējdarbības klimats
   mt: fiduċja tan-negozju
@@ -728,13 +728,13 @@ business climate:
   sk: konjunkturálny prieskum
   sl: gospodarska klima
   sv: konjunkturbarometer
-  see: economic indicator
+  see: economic indicator, business tendency survey
 
-consumer sentiment:
+consumer confidence:
   bg: доверие на потребителите
   cs: důvěra spotřebitelů
   da: forbrugertillid
-  de: Verbrauchervertrauen
+  de: Verbrauchervertrauen, Konsumklima
   el: καταναλωτική εμπιστοσύνη
   en: consumer confidence
   es: confianza del consumidor
@@ -749,7 +749,7 @@ consumer sentiment:
   lv: patērētāju konfidence
   mt: fiduċja tal-konsumatur
   nl: consumentenvertrouwen
-  pl: koniunktura konsumencka
+  pl: koniunktura konsumencka, nastroje konsumentów
   pt: confiança dos consumidores
   ro: încrederea consumatorilor
   sk: spotrebiteľská dôvera
@@ -782,9 +782,9 @@ average wage:
   sk: priemerná mzda, priemerný plat
   sl: povprečna plača
   sv: medellön, lönestatistik, genomsnittslön, snittlön
-  see: income, employment, statutory minimum wage, median wage
+  see: income, employment, minimum wage, median wage
 
-statutory minimum wage:
+minimum wage:
   bg: минимална заплата, минималка, МРЗ
   cs: minimální mzda, minimálka
   da: mindsteløn
@@ -803,7 +803,7 @@ statutory minimum wage:
   lv: minimālā alga, minimālā darba samaksa
   mt: paga minima, minimum wage, paga minima nazzjonali
   nl: minimumloon
-  pl: płaca minimalna, najniższa krajowa, minimalna krajowa
+  pl: płaca minimalna, najniższa krajowa, minimalna krajowa, minimalne wynagrodzenie
   pt: salário mínimo, salário mínimo nacional
   ro: salariu minim, salariu minim pe economie, salariul minim
   sk: minimálna mzda, minimálny plat
@@ -890,9 +890,9 @@ poverty:
   sk: chudoba, riziko chudoby, chudobný, bieda
   sl: revščina, tveganje revščine, reven, revni, revež
   sv: fattigdom, ekonomisk utsatthet, fattig
-  see: income, child poverty, social marginalisation, poverty line
+  see: income, child poverty, social exclusion, poverty line
 
-social marginalisation:
+social exclusion:
   bg: социално изключване
   cs: sociální vyloučení
   da: social udstødelse
@@ -906,7 +906,7 @@ social marginalisation:
   ga: eisiamh sóisialta
   hr: socijalna isključenost
   hu: társadalmi kirekesztés
-  it: esclusione sociale
+  it: esclusione sociale, emarginazione
   lt: socialinė atskirtis
   lv: sociālā atstumtība
   mt: esklużjoni soċjali
@@ -917,7 +917,7 @@ social marginalisation:
   sk: sociálne vylúčenie
   sl: socialna izključenost
   sv: social utestängning
-  see: poverty
+  see: poverty, social inclusion
 
 inequality:
   bg: неравенство, подоходно неравенство
@@ -1052,15 +1052,15 @@ labour market:
   sk: trh práce
   sl: trg dela
   sv: arbetsmarknad
-  see: employment, unemployment, active population, employment rate
+  see: employment, unemployment, labour force, employment rate
 
-active population:
+labour force:
   bg: работна сила
   cs: pracovní síla
   da: arbejdsstyrke
-  de: Erwerbspersonen, Arbeitskräfte
+  de: Erwerbspersonen, Arbeitskräfte, Erwerbsbevölkerung
   el: εργατικό δυναμικό
-  en: labour force, workforce, labor force
+  en: labour force, workforce, labor force, active population
   es: población activa
   et: tööjõud
   fi: työvoima
@@ -1068,12 +1068,12 @@ active population:
   ga: lucht saothair
   hr: radna snaga
   hu: munkaerő
-  it: forza lavoro
+  it: forza lavoro, forze di lavoro, popolazione attiva
   lt: darbo jėga
   lv: darbaspēks
   mt: forza tax-xogħol
   nl: beroepsbevolking
-  pl: siła robocza, aktywność zawodowa
+  pl: siła robocza, aktywność zawodowa, aktywni zawodowo
   pt: população ativa, força de trabalho
   ro: forță de muncă, populație activă
   sk: pracovná sila
@@ -1160,27 +1160,27 @@ unemployment:
   sk: nezamestnanosť, nezamestnaní, miera nezamestnanosti, bez práce
   sl: brezposelnost, brezposelni, stopnja brezposelnosti, brez dela
   sv: arbetslöshet, arbetslösa, arbetslös, arbetslöshetssiffror, utan jobb
-  see: labour market, employment, job search, unemployment allowance
+  see: labour market, employment, job search, unemployment benefit
 
-unemployment allowance:
+unemployment benefit:
   bg: обезщетение за безработица
   cs: podpora v nezaměstnanosti
   da: dagpenge
   de: Arbeitslosengeld
   el: επίδομα ανεργίας, ταμείο ανεργίας
   en: unemployment benefit
-  es: cobrar el paro
+  es: cobrar el paro, prestación por desempleo, subsidio de desempleo
   et: töötushüvitis
   fi: työttömyyskorvaus, työttömyyspäiväraha
   fr: allocation chômage, assurance chômage
   ga: liúntas cuardaitheora poist, dól
   hr: naknada za nezaposlene
   hu: munkanélküli segély, álláskeresési járadék
-  it: NASPI, indennità di disoccupazione
+  it: NASPI, indennità di disoccupazione, ASpI
   lt: nedarbo išmoka
   lv: bezdarbnieka pabalsts
   mt: benefiċċju tal-qgħad
-  nl: ?WW, werkloosheidsuitkering
+  nl: ?WW, werkloosheidsuitkering, WW-uitkering
   pl: zasiłek dla bezrobotnych
   pt: subsídio de desemprego, fundo de desemprego, seguro-desemprego
   ro: ajutor de șomaj, indemnizație de șomaj
@@ -1214,16 +1214,16 @@ working time:
   sk: pracovný čas, úväzok, úväzku
   sl: delovne ure, opravljene ure
   sv: arbetstid, arbetade timmar
-  see: employment, part-time work, overtime work, full-time
+  see: employment, part-time, overtime, full-time
 
-part-time work:
+part-time:
   bg: непълно работно време, половин работен ден
   cs: zkrácený úvazek, poloviční úvazek, částečný úvazek
   da: deltidsarbejde, deltid
-  de: Teilzeit
+  de: Teilzeit, Teilzeitbeschäftigte
   el: μερική απασχόληση
-  en: part-time work, part time
-  es: tiempo parcial, media jornada
+  en: part-time work, part time, part-time
+  es: tiempo parcial, media jornada, jornada parcial
   et: osaline tööaeg
   fi: osa-aikatyö, osa-aikainen, osa-aikaisen
   fr: temps partiel
@@ -1234,8 +1234,8 @@ part-time work:
   lt: ne visas darbo laikas, pusė etato
   lv: nepilns darba laiks, pusslodze
   mt: xogħol part-time, part-time
-  nl: deeltijdwerk, deeltijd, parttime
-  pl: niepełny etat, pół etatu, część etatu
+  nl: deeltijdwerk, deeltijd, parttime, deeltijds
+  pl: niepełny etat, pół etatu, część etatu, niepełnozatrudnieni
   pt: tempo parcial, part-time
   ro: normă parțială, part-time
   sk: čiastočný úväzok, polovičný úväzok
@@ -1243,11 +1243,11 @@ part-time work:
   sv: deltid, deltidsarbete
   see: working time
 
-overtime work:
+overtime:
   bg: извънреден труд, извънреден, извънредни
   cs: přesčas
   da: overarbejde
-  de: Überstunden
+  de: Überstunden, Mehrarbeit
   el: υπερωρίες, υπερωρία
   en: overtime
   es: horas extraordinarias, horas extra
@@ -1257,12 +1257,12 @@ overtime work:
   ga: ragobair
   hr: prekovremeni rad, prekovremeni
   hu: túlóra, túlórák
-  it: ?straordinario
+  it: ?straordinario, lavoro straordinario
   lt: viršvalandžiai
   lv: virsstundas
   mt: sahra, overtime
-  nl: overwerk
-  pl: nadgodziny
+  nl: overwerk, overuren
+  pl: nadgodziny, godziny nadliczbowe
   pt: horas extraordinárias, horas extra
   ro: ore suplimentare
   sk: nadčas
@@ -1272,12 +1272,12 @@ overtime work:
 
 self-employment:
   bg: самонаети лица, свободна практика, фрийлансър, самоосигуряващ се, самоосигуряващ, свободна професия
-  cs: osoba samostatně výdělečně činná, OSVČ, živnostník, freelancer, na volné noze
+  cs: osoba samostatně výdělečně činná, OSVČ, živnostník, freelancer, na volné noze, živnostníci
   da: selvstændige, freelancer, selvstændig erhvervsdrivende, egen virksomhed
   de: Selbstständige, Freiberufler, Freelancer, Selbstständigkeit, Freelancerin, selbständig, freiberuflich
   el: αυτοαπασχολούμενοι, ελεύθερος επαγγελματίας, μπλοκάκι, αυτοαπασχόληση
   en: self-employment, self-employed, freelancer, sole trader, work for yourself
-  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, altas de autónomos
+  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, altas de autónomos, autónomo
   et: füüsilisest isikust ettevõtja, FIE, vabakutseline, vabakutselised
   fi: yksinyrittäjä, freelancer, itsensätyöllistäjä, freelance, kevytyrittäjä
   fr: travailleur indépendant, ?indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entrepreneur
@@ -1352,8 +1352,8 @@ labour costs:
   see: economy, average wage, labour productivity
 
 labour productivity:
-  bg: трудова производителност
-  cs: pracovní produktivita
+  bg: производителност на труда
+  cs: produktivita práce
   da: arbejdsproduktivitet
   de: Arbeitsproduktivität
   el: παραγωγικότητα της εργασίας
@@ -1366,14 +1366,14 @@ labour productivity:
   hr: produktivnost rada
   hu: munkatermelékenység
   it: produttività del lavoro
-  lt: darbo produktyvumas
+  lt: darbo produktyvumas, darbo našumas
   lv: darba ražīgums
   mt: produttività tax-xogħol
   nl: arbeidsproductiviteit
-  pl: produktywność pracy
+  pl: produktywność pracy, wydajność pracy
   pt: produtividade do trabalho
   ro: productivitatea muncii
-  sk: pracovná produktivita
+  sk: produktivita práce
   sl: produktivnost dela
   sv: arbetsproduktivitet
   see: labour costs
@@ -1545,7 +1545,7 @@ opinion poll:
   cs: průzkum veřejného mínění, veřejné mínění
   da: meningsmåling, holdningsundersøgelse
   de: Meinungsumfrage, öffentliche Meinung
-  el: δημοσκόπηση, κοινή γνώμη, γκάλοπ
+  el: δημοσκόπηση, κοινή γνώμη, γκάλοπ, έρευνα γνώμης, δημοσκοπική έρευνα
   en: opinion poll, public opinion
   es: sondeo de opinión, opinión pública, barómetro de opinión
   et: arvamusküsitlus, avalik arvamus, arvamusuuring, arvamusküsitlused
@@ -1560,7 +1560,7 @@ opinion poll:
   mt: stħarriġ tal-opinjoni, opinjoni pubblika, sondaġġ
   nl: opiniepeiling, publieke opinie
   pl: badanie opinii publicznej, opinia publiczna
-  pt: sondagem de opinião, opinião pública
+  pt: sondagem de opinião, opinião pública, pesquisa de opinião
   ro: sondaj de opinie, opinie publică
   sk: prieskum verejnej mienky, verejná mienka
   sl: javnomnenjska raziskava, javno mnenje
@@ -1573,7 +1573,7 @@ election poll:
   da: valgmåling
   de: Wahlumfrage, Sonntagsfrage, Wahlprognose
   el: πρόθεση ψήφου
-  en: election poll
+  en: election poll, voting intention
   es: encuesta electoral, sondeos electorales, intención de voto
   et: erakondade reiting
   fi: kannatusmittaus, puolueiden kannatus, kannatusmittauksen
@@ -1581,7 +1581,7 @@ election poll:
   ga: pobalbhreith toghcháin
   hr: izborne ankete
   hu: pártpreferencia, pártpreferenciák
-  it: sondaggi politici, sondaggi elettorali
+  it: sondaggi politici, sondaggi elettorali, intenzioni di voto
   lt: apklausa prieš rinkimus, partijų reitingai
   lv: partiju reitingi
   mt: surveys politiċi
@@ -1740,7 +1740,7 @@ standard of living:
   es: condiciones de vida
   et: elatustase
   fi: elinolot
-  fr: conditions de vie
+  fr: conditions de vie, niveau de vie
   ga: dálaí maireachtála
   hr: životni standard
   hu: életszínvonal, életkörülmények
@@ -2032,13 +2032,12 @@ trend:
   see: time series, prediction
 
 historical data:
-  general: true
   bg: исторически данни, архивни данни
   cs: historická data, archivní data
   da: historiske data, arkivdata
   de: historische Daten, Langzeitdaten, Archivdaten
   el: ιστορικά δεδομένα, ιστορικά στοιχεία, παλαιότερα δεδομένα
-  en: historic data, long-term data, past data
+  en: historic data, long-term data, past data, historical data
   es: datos históricos, datos pasados, datos antiguos, histórico de datos
   et: ajaloolised andmed, varasemad andmed
   fi: historiatiedot, historiadata
@@ -2057,6 +2056,7 @@ historical data:
   sk: historické údaje, historické dáta
   sl: zgodovinski podatki
   sv: historiska data, historisk statistik
+  general: true
   see: time series, trend
 
 annual data:
@@ -2391,11 +2391,11 @@ development goals:
   da: verdensmålene, verdensmål, SDG
   de: Nachhaltigkeitsziele, SDG, Agenda 2030
   el: στόχοι βιώσιμης ανάπτυξης, ατζέντα 2030
-  en: sustainable development goals, agenda 2030
-  es: objetivos de desarrollo sostenible, agenda 2030
+  en: sustainable development goals, agenda 2030, SDG
+  es: objetivos de desarrollo sostenible, agenda 2030, ODS
   et: säästva arengu eesmärgid, kestliku arengu eesmärgid
   fi: kestävän kehityksen tavoitteet, agenda 2030
-  fr: objectifs de développement durable, agenda 2030, objectifs mondiaux
+  fr: objectifs de développement durable, agenda 2030, objectifs mondiaux, ODD
   ga: spriocanna forbartha inbhuanaithe, SDG
   hr: ciljevi održivog razvoja, agenda 2030
   hu: fenntartható fejlődési célok, SDG
@@ -2442,7 +2442,7 @@ digital economy:
 internet usage:
   bg: използване на интернет
   cs: využívání internetu
-  da: it-anvendelse
+  da: it-anvendelse, internetbrug
   de: Internetnutzung
   el: χρήση διαδικτύου
   en: internet usage
@@ -2450,7 +2450,7 @@ internet usage:
   et: internetikasutus, internetikasutused
   fi: internetin käyttö
   fr: usage d'internet
-  ga: úsáid an idirlín
+  ga: úsáid an idirlín, úsáid idirlín
   hr: korištenje interneta
   hu: internethasználat, internethasználatok
   it: uso di internet
@@ -2461,13 +2461,13 @@ internet usage:
   pl: korzystanie z internetu
   pt: utilização da internet
   ro: utilizarea internetului
-  sk: využívanie internetu
+  sk: využívanie internetu, používanie internetu
   sl: uporaba interneta
   sv: internetanvändning
   see: digital economy
 
 DESI:
-  bg: DESI
+  bg: DESI, ДЕСИ
   cs: DESI
   da: DESI
   de: DESI
@@ -2626,16 +2626,16 @@ temporary work:
   sk: dočasná práca
   sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
   sv: tidsbegränsad anställning, visstidsanställning, vikariat
-  see: employment, agency work, seasonal employment, Minijob
+  see: employment, agency work, seasonal work, Minijob
 
-seasonal employment:
+seasonal work:
   bg: сезонна работа
   cs: sezónní práce
   da: sæsonarbejde
-  de: Saisonarbeit
+  de: Saisonarbeit, Saisonarbeiter
   el: εποχική εργασία
-  en: seasonal work
-  es: trabajo de temporada
+  en: seasonal work, seasonal worker
+  es: trabajo de temporada, temporero
   et: hooajatöö
   fi: kausityö
   fr: travail saisonnier, contrat saisonnier
@@ -2680,7 +2680,7 @@ Minijob:
   sk: Minijob
   sl: Minijob
   sv: Minijob
-  see: temporary work, part-time work
+  see: temporary work, part-time
 
 undeclared work:
   bg: недеклариран труд

@@ -344,7 +344,7 @@ external drive:
   mt: diska esterna
   nl: externe schijf, externe harde schijf
   pl: dysk zewnętrzny
-  pt: disco portátil
+  pt: disco portátil, disco externo
   ro: hard disk extern
   sk: externý disk
   sl: zunanji disk
@@ -676,29 +676,29 @@ digital preservation:
   see: data archiving, archive, document digitisation
 
 document digitisation:
-  bg: сканиране на документи, дигитализация на документи, сканирам, сканиране
+  bg: сканиране на документи, дигитализация на документи, сканирам, сканиране, цифровизация на документи
   cs: skenování dokumentů, digitalizace dokumentů, skenovat, skenování, naskenovat
-  da: scanning af dokumenter, digitalisering af dokumenter, skanne, indscanning, scanne dokumenter
+  da: scanning af dokumenter, digitalisering af dokumenter, skanne, indscanning, scanne dokumenter, dokumentscanning
   de: Dokumentendigitalisierung, Scandienstleistung, Scannen, einscannen, Scans, Akten scannen
-  el: σάρωση εγγράφων, σκανάρισμα, ψηφιοποίηση αρχείου
+  el: σάρωση εγγράφων, σκανάρισμα, ψηφιοποίηση αρχείου, ψηφιοποίηση εγγράφων
   en: document digitisation, document scanning, scan documents, digitise documents, ?scan
-  es: escaneado de documentos, digitalizar documentos
+  es: escaneado de documentos, digitalizar documentos, digitalización de documentos
   et: dokumentide digiteerimine, skannimine, skaneerimine, digiteerimine, skannimise, skaneerimise
   fi: asiakirjojen digitointi, skannaus, skannata, digitoida, digitointipalvelu, asiakirjojen skannaus
-  fr: dématérialisation, scan, numériser
+  fr: dématérialisation, scan, numériser, numérisation de documents
   ga: scanadh doiciméad, digitiú doiciméad, scanadh
-  hr: skeniranje dokumenata, skenirati, skeniranje, digitalizacija arhive
+  hr: skeniranje dokumenata, skenirati, skeniranje, digitalizacija arhive, digitalizacija dokumenata
   hu: iratok digitalizálása, szkennelés, dokumentumszkennelés, szkennelni, beszkennelés
-  it: scansione documenti, dematerializzazione, scansionare
-  lt: dokumentų skenavimas, skenavimas, dokumentų skaitmenizavimas
-  lv: dokumentu skenēšana, skenēšana, skenēt, dokumentu digitalizēšana
+  it: scansione documenti, dematerializzazione, scansionare, digitalizzazione documenti
+  lt: dokumentų skenavimas, skenavimas, dokumentų skaitmenizavimas, dokumentų skaitmeninimas
+  lv: dokumentu skenēšana, skenēšana, skenēt, dokumentu digitalizēšana, dokumentu digitalizācija
   mt: diġitalizzazzjoni tad-dokumenti, skennjar tad-dokumenti, scanning, skennjar
   nl: documenten scannen, digitalisering van documenten, scannen, inscannen, digitaliseren van archieven, archief digitaliseren
-  pl: skanowanie dokumentów, skanować, skanowanie, digitalizować
-  pt: desmaterialização, digitalizar documentos, scan, digitalizar, escanear
-  ro: digitizarea documentelor, scanare documente, scanare, digitizare, scanare acte
+  pl: skanowanie dokumentów, skanować, skanowanie, digitalizować, digitalizacja dokumentów
+  pt: desmaterialização, digitalizar documentos, scan, digitalizar, escanear, digitalização de documentos
+  ro: digitizarea documentelor, scanare documente, scanare, digitizare, scanare acte, digitalizarea documentelor
   sk: digitalizácia dokumentov, skenovanie dokumentov, skenovať, naskenovať
-  sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva
+  sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva, digitalizacija dokumentov
   sv: dokumentdigitalisering, skanning av dokument, scanna, skanna dokument, digitalisera arkiv
   see: document management, text recognition, document scanner
 
@@ -924,7 +924,7 @@ SFTP:
   da: SFTP
   de: SFTP
   el: SFTP
-  en: SSH file transfer protocol
+  en: SSH file transfer protocol, SFTP
   es: SFTP
   et: SFTP
   fi: SFTP
@@ -1733,17 +1733,17 @@ data management:
   bg: управление на данни, data management, боравене с данни
   cs: data management, hospodaření s daty
   da: datahåndtering
-  de: Datenverwaltung, Daten verwalten
+  de: Datenverwaltung, Daten verwalten, Datenmanagement
   el: διαχείριση δεδομένων, data management, διαχειρίζομαι δεδομένα
-  en: manage data, data administration
-  es: data management, administración de datos
+  en: manage data, data administration, data management
+  es: data management, administración de datos, gestión de datos
   et: andmete haldamine, andmete haldamise
   fi: datanhallinta
-  fr: gestion de données, gérer des données, data management
+  fr: gestion de données, gérer des données, data management, gestion des données
   ga: bainistíocht sonraí
   hr: upravljanje podacima, data management
   hu: adatmenedzsment
-  it: gestione dati, data management, gestire dati
+  it: gestione dati, data management, gestire dati, gestione dei dati
   lt: duomenų valdymas
   lv: datu vadība
   mt: ġestjoni tad-data
@@ -1753,16 +1753,16 @@ data management:
   ro: gestionarea datelor, managementul datelor, gestiunea datelor, data management
   sk: riadenie dát, data management, manažment dát, manažment údajov
   sl: ravnanje s podatki, data management
-  sv: informationshantering
+  sv: informationshantering, datahantering
   see: data governance, data quality, data lifecycle
 
 data strategy:
-  bg: стратегия за данните
+  bg: стратегия за данните, стратегия за данни
   cs: datová strategie, strategie pro data
   da: datastrategi
-  de: Strategie für Daten
+  de: Datenstrategie
   el: στρατηγική δεδομένων
-  en: strategy for data
+  en: data strategy
   es: estrategia de datos
   et: andmestrateegia
   fi: datastrategia, tietostrategia
@@ -1801,7 +1801,7 @@ data policy:
   lt: duomenų politika
   lv: datu politika
   mt: politika tad-data
-  nl: databeleid
+  nl: databeleid, gegevensbeleid
   pl: polityka danych
   pt: política de dados
   ro: politica datelor
@@ -2378,30 +2378,30 @@ data space connector:
   see: data space, data exchange
 
 data intermediary:
-  bg: услуга за посредничество на данни, посредник на данни
-  cs: zprostředkovatel dat
-  da: dataformidler, dataformidlingstjeneste
-  de: Datenvermittler
-  el: διαμεσολαβητής δεδομένων, υπηρεσίες διαμεσολάβησης δεδομένων
-  en: data intermediation service
-  es: intermediario de datos, servicio de intermediación de datos
-  et: andmevahendaja
-  fi: datan välittäjä
-  fr: intermédiaire de données, tiers de confiance des données
-  ga: idirghabhálaí sonraí, seirbhís idirghabhála sonraí
-  hr: posrednik podataka
-  hu: adatközvetítő
-  it: intermediario di dati, servizio di intermediazione dei dati
-  lt: duomenų tarpininkas, duomenų tarpininkavimo paslauga
-  lv: datu starpnieks, datu starpniecības pakalpojums
-  mt: intermedjarju tad-data, servizz ta' intermedjazzjoni tad-data
-  nl: databemiddelaar, gegevensmakelaar
-  pl: pośrednik danych, usługa pośrednictwa danych
-  pt: intermediário de dados, serviço de intermediação de dados
-  ro: intermediar de date, serviciu de intermediere de date
+  bg: услуга за посредничество на данни, посредник на данни, посредник при споделяне на данни
+  cs: zprostředkovatel dat, zprostředkování dat
+  da: dataformidler, dataformidlingstjeneste, dataformidling
+  de: Datenvermittler, Datenvermittlungsdienst, Datentreuhänder, Datentreuhand
+  el: διαμεσολαβητής δεδομένων, υπηρεσίες διαμεσολάβησης δεδομένων, διαμεσολάβηση δεδομένων
+  en: data intermediation service, data intermediary, data trustee, data trust
+  es: intermediario de datos, servicio de intermediación de datos, intermediación de datos
+  et: andmevahendaja, andmevahendusteenus, andmevahendusteenused
+  fi: datan välittäjä, datanvälityspalvelu
+  fr: intermédiaire de données, tiers de confiance des données, intermédiation de données
+  ga: idirghabhálaí sonraí, seirbhís idirghabhála sonraí, idirghabháil sonraí
+  hr: posrednik podataka, usluga podatkovnog posredovanja
+  hu: adatközvetítő, adatközvetítő szolgáltatás
+  it: intermediario di dati, servizio di intermediazione dei dati, intermediazione dei dati
+  lt: duomenų tarpininkas, duomenų tarpininkavimo paslauga, duomenų tarpininkavimas
+  lv: datu starpnieks, datu starpniecības pakalpojums, datu starpniecība
+  mt: intermedjarju tad-data, servizz ta' intermedjazzjoni tad-data, intermedjazzjoni tad-data
+  nl: databemiddelaar, gegevensmakelaar, databemiddelingsdienst
+  pl: pośrednik danych, usługa pośrednictwa danych, pośrednictwo danych, powiernik danych
+  pt: intermediário de dados, serviço de intermediação de dados, intermediação de dados
+  ro: intermediar de date, serviciu de intermediere de date, intermediere de date
   sk: sprostredkovateľ údajov, sprostredkovanie údajov
-  sl: podatkovni posrednik, storitev podatkovnega posredovanja
-  sv: dataförmedlare
+  sl: podatkovni posrednik, storitev podatkovnega posredovanja, podatkovno posredovanje
+  sv: dataförmedlare, dataförmedlingstjänst
   see: data sharing, data marketplace
 
 data marketplace:
@@ -2572,19 +2572,19 @@ data altruism:
   da: dataaltruisme, datadonation
   de: Datenaltruismus, Datenspende
   el: αλτρουισμός δεδομένων, δωρεά δεδομένων
-  en: data donation
-  es: cesión altruista de datos, donación de datos
+  en: data donation, data altruism
+  es: cesión altruista de datos, donación de datos, altruismo de datos
   et: andmealtruism, andmete annetamine, andmete annetamise
   fi: data-altruismi, datan luovutus
-  fr: altruisme en matière de données, don de données
+  fr: altruisme en matière de données, don de données, altruisme des données
   ga: altrúchas sonraí, bronnadh sonraí
   hr: podatkovni altruizam, darivanje podataka
   hu: adataltruizmus, adatadományozás
-  it: donazione di dati
+  it: donazione di dati, altruismo dei dati
   lt: duomenų altruizmas, duomenų dovanojimas
   lv: datu altruisms, datu ziedošana
   mt: altruwiżmu tad-data, donazzjoni tad-data
-  nl: datadonatie
+  nl: datadonatie, data-altruïsme
   pl: altruizm danych, dobrowolne udostępnianie danych
   pt: altruísmo de dados, doação de dados
   ro: altruism în materie de date, donare de date
@@ -2891,30 +2891,30 @@ data deduplication:
   see: data cleaning, data enrichment, backup
 
 record linkage:
-  bg: свързване на данни
-  cs: propojování dat, párování záznamů
-  da: datasamkøring, sammenkobling af data
-  de: Datensatzverknüpfung
-  el: διασύνδεση δεδομένων, σύζευξη εγγραφών
-  en: data linkage, entity resolution
-  es: vinculación de datos, enlace de registros
-  et: andmete sidumine, kirjete sidumine, andmete sidumise, kirjete sidumise
-  fi: tietojen yhdistäminen, tietueiden yhdistäminen, rekisteritietojen yhdistely
-  fr: rapprochement de données, croisement de fichiers
-  ga: nascadh sonraí
-  hr: povezivanje skupova podataka
-  hu: adat-összekapcsolás, rekordösszekapcsolás
-  it: collegamento di record, incrocio di dati
-  lt: duomenų susiejimas, įrašų susiejimas
-  lv: ierakstu sasaiste, ierakstu sasaisšu
+  bg: свързване на данни, свързване на записи
+  cs: propojování dat, párování záznamů, propojování záznamů
+  da: datasamkøring, sammenkobling af data, datakobling
+  de: Datensatzverknüpfung, Datenverknüpfung, Datenabgleich
+  el: διασύνδεση δεδομένων, σύζευξη εγγραφών, διασύνδεση εγγραφών
+  en: data linkage, entity resolution, record linkage, data matching
+  es: vinculación de datos, enlace de registros, vinculación de registros, cruce de datos
+  et: andmete sidumine, kirjete sidumine, andmete sidumise, kirjete sidumise, andmete linkimine, andmete linkimise
+  fi: tietojen yhdistäminen, tietueiden yhdistäminen, rekisteritietojen yhdistely, aineistojen yhdistäminen
+  fr: rapprochement de données, croisement de fichiers, appariement de données, croisement de données
+  ga: nascadh sonraí, nascadh taifead
+  hr: povezivanje skupova podataka, povezivanje zapisa
+  hu: adat-összekapcsolás, rekordösszekapcsolás, adatok összekapcsolása
+  it: collegamento di record, incrocio di dati, incrocio dei dati
+  lt: duomenų susiejimas, įrašų susiejimas, duomenų sąsaja
+  lv: ierakstu sasaiste, ierakstu sasaisšu, datu sasaiste, datu sasaisšu
   mt: tqabbil tar-rekords, konnessjoni tad-data
-  nl: gegevenskoppeling, koppelen van bestanden
-  pl: łączenie danych
-  pt: ligação de registos
-  ro: corelarea înregistrărilor
-  sk: prepájanie údajov, párovanie záznamov
-  sl: povezovanje podatkovnih zbirk
-  sv: datalänkning, registerlänkning, samkörning av register
+  nl: gegevenskoppeling, koppelen van bestanden, datakoppeling
+  pl: łączenie danych, łączenie rekordów
+  pt: ligação de registos, cruzamento de dados
+  ro: corelarea înregistrărilor, corelarea datelor
+  sk: prepájanie údajov, párovanie záznamov, prepájanie záznamov
+  sl: povezovanje podatkovnih zbirk, povezovanje zapisov
+  sv: datalänkning, registerlänkning, samkörning av register, datamatchning
   see: data integration, data deduplication
 
 data compression:
@@ -2974,7 +2974,7 @@ ZIP:
 data conversion:
   bg: конвертиране на данни, преобразуване на данни, ?конвертор, конвертиране, ?преобразуване, ?конвертирам
   cs: převod dat, konverze dat, transformace dat, ?převést, konvertovat, ?převodník, převod souborů
-  da: konvertering af data, datatransformation, konvertere, konvertere fil, omdanne fil, ?konvertering
+  da: konvertering af data, datatransformation, konvertere, konvertere fil, omdanne fil, ?konvertering, datakonvertering
   de: Datenkonvertierung, Datenumwandlung, Datentransformation, konvertieren, Datei umwandeln, ?Konverter, ?Converter
   el: μετατροπή δεδομένων, μετασχηματισμός δεδομένων
   en: data conversion, file conversion, data transformation, convert files, convert data, ?converter, file converter
@@ -3139,7 +3139,7 @@ data repository:
   da: datarepositorium, forskningsdatalager
   de: Datenrepositorium, Repositorium
   el: αποθετήριο δεδομένων
-  en: research repository
+  en: research repository, data repository
   es: repositorio de datos
   et: andmerepositoorium, andmehoidla, repositoorium
   fi: data-arkisto, datarepositorio
@@ -3158,13 +3158,13 @@ data repository:
   sk: repozitár údajov, dátový repozitár
   sl: podatkovni repozitorij, repozitorij podatkov
   sv: datarepositorium, forskningsdataarkiv
-  see: research data, data archiving, digital preservation, institutional publication repository
+  see: research data, data archiving, digital preservation, institutional repository
 
-institutional publication repository:
+institutional repository:
   bg: институционално хранилище
   cs: institucionální repozitář
   da: institutionelt repository
-  de: institutionelles Repositorium
+  de: institutionelles Repositorium, Hochschulschriftenserver, Publikationsserver
   el: ιδρυματικό αποθετήριο
   en: institutional repository
   es: repositorio institucional
@@ -3352,7 +3352,7 @@ data sharing agreement:
 data ownership:
   bg: собственост върху данните
   cs: vlastnictví dat
-  da: dataejerskab
+  da: dataejerskab, ejerskab over data
   de: Dateneigentum
   el: κυριότητα δεδομένων
   en: data ownership
@@ -3623,13 +3623,13 @@ digital safe:
   bg: цифров сейф, електронен сейф
   cs: digitální trezor, digitální sejf
   da: digital boks, digitalt pengeskab
-  de: digitaler Tresor, digitales Schließfach
+  de: digitaler Tresor, digitales Schließfach, Datentresor
   el: ψηφιακή θυρίδα, ψηφιακό χρηματοκιβώτιο
-  en: digital safe, digital vault, secure document storage
+  en: digital safe, digital vault, secure document storage, data vault
   es: caja fuerte digital, bóveda digital
   et: digitaalne seif, digiseif
   fi: digitaalinen tallelokero, digitaalinen kassakaappi
-  fr: coffre-fort électronique
+  fr: coffre-fort électronique, coffre-fort numérique
   ga: taisceadán digiteach
   hr: digitalni sef, digitalni trezor
   hu: digitális széf, dokumentumszéf
@@ -3637,7 +3637,7 @@ digital safe:
   lt: skaitmeninis seifas
   lv: digitālais seifs
   mt: sejf diġitali, kaxxaforti diġitali
-  nl: digitale datakluis
+  nl: digitale datakluis, digitale kluis
   pl: cyfrowy sejf, elektroniczny sejf
   pt: cofre digital, cofre eletrónico
   ro: seif digital
@@ -3920,7 +3920,7 @@ document destruction:
   bg: унищожаване на документи, нарязване на документи
   cs: skartace dokumentů, skartace, skartovat
   da: makulering, dokumentdestruktion
-  de: Akten vernichten
+  de: Akten vernichten, Aktenvernichtung
   el: καταστροφή εγγράφων, καταστροφή αρχείων
   en: document destruction, document shredding
   es: destrucción de documentos
@@ -4057,7 +4057,7 @@ sensitive data:
   da: følsomme data, fortrolige data
   de: sensible Daten, vertrauliche Daten
   el: ευαίσθητα δεδομένα, εμπιστευτικά δεδομένα
-  en: confidential data
+  en: confidential data, sensitive data
   es: datos sensibles, datos confidenciales
   et: tundlikud andmed, konfidentsiaalsed andmed
   fi: arkaluonteiset tiedot, luottamukselliset tiedot
@@ -4065,13 +4065,13 @@ sensitive data:
   ga: sonraí íogaire, sonraí rúnda
   hr: osjetljivi podaci, povjerljivi podaci
   hu: érzékeny adatok, bizalmas adatok
-  it: dati riservati
+  it: dati riservati, dati sensibili
   lt: neskelbtini duomenys, konfidencialūs duomenys, jautrūs duomenys
   lv: sensitīvi dati, konfidenciāli dati
   mt: data sensittiva, data kunfidenzjali
   nl: gevoelige gegevens, vertrouwelijke gegevens
-  pl: dane wrażliwe, dane poufne, wrażliwe dane
-  pt: dados confidenciais
+  pl: dane wrażliwe, dane poufne, wrażliwe dane, dane szczególnych kategorii
+  pt: dados confidenciais, dados sensíveis
   ro: date sensibile, date confidențiale
   sk: citlivé údaje, dôverné údaje
   sl: občutljivi podatki, zaupni podatki
@@ -5164,7 +5164,7 @@ data mapping:
   da: datamapping, feltmapping
   de: Datenmapping, Datenzuordnung
   el: αντιστοίχιση δεδομένων
-  en: data mapping, schema mapping, crosswalk
+  en: data mapping, schema mapping
   es: correspondencia de datos, mapeo de datos
   et: andmete vastendamine, andmevastendus, andmete vastendamise
   fi: tietojen kartoitus, skeemakartoitus, skeemakartoituksen
@@ -5215,13 +5215,13 @@ transaction data:
 administrative data:
   bg: административни данни, данни от регистри
   cs: administrativní data, data z registrů
-  da: administrative data
-  de: Verwaltungsdaten
+  da: administrative data, registerdata
+  de: Verwaltungsdaten, Registerdaten
   el: διοικητικά δεδομένα, δεδομένα μητρώων
-  en: administrative data
+  en: administrative data, register data
   es: datos administrativos, datos de registros
-  et: haldusandmed
-  fi: hallinnolliset tiedot, rekisteritiedot
+  et: haldusandmed, registriandmed
+  fi: hallinnolliset tiedot, rekisteritiedot, rekisteriaineisto
   fr: données administratives, données de registres
   ga: sonraí riaracháin
   hr: administrativni podaci, podaci iz registara
@@ -5230,13 +5230,13 @@ administrative data:
   lt: administraciniai duomenys, registrų duomenys
   lv: administratīvie dati, reģistru dati
   mt: data amministrattiva
-  nl: administratieve gegevens, registergegevens
+  nl: administratieve gegevens, registergegevens, registerdata
   pl: dane administracyjne, dane rejestrowe
   pt: dados administrativos, dados de registos
   ro: date administrative, date din registre
   sk: administratívne údaje, údaje z registrov
   sl: administrativni podatki, registrski podatki
-  sv: administrativa data
+  sv: administrativa data, registerdata
   see: base register, public administration, statistics
 
 open science cloud:

@@ -15,39 +15,30 @@ electoral roll:
   en: electoral roll
   es: censo electoral
   fr: liste électorale
+  ga: clár toghthóirí
   it: liste elettorali
   nl: kiezerslijst
   pl: spis wyborców
+  pt: recenseamento eleitoral
   see: election, eligible voters
 
-electoral district:
-  de: Wahlkreis
-  en: electoral district, constituency
-  es: distrito electoral
-  fr: circonscription électorale
-  it: collegio elettorale
-  nl: kiesdistrict, kieskring, kieskanton
-  pl: okręg wyborczy
-  see: polling station
-
-council resolution:
-  de: Ratsbeschluss, Ratsbeschlüsse, Beschluss, Beschlüsse
-  en: council resolution, council decision
-  es: acuerdos del pleno, resolución municipal
-  fr: délibération
-  it: delibera, deliberazione, delibere, deliberazioni
-  nl: raadsbesluit, besluitenlijst, gemeenteraadsbesluit
-  pl: uchwała, uchwał, uchwały rady, uchwały rady miasta, uchwały rady gminy
-  see: city council, administrative act
-
 staff:
+  da: personale
   de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand
+  el: προσωπικό
   en: staff, personnel, employees
   es: plantilla, empleados, ?personal
+  et: personal
+  fi: henkilöstö
   fr: personnel, ?effectifs
+  ga: foireann
   it: personale, dipendenti, personale in servizio, organico
+  lt: personalas
+  lv: personāls
   nl: personeel, medewerkers, personeelsbestand, personeelsleden, personeelsbezetting
   pl: pracownicy, personel, kadra, pracowników
+  sl: kadri
+  sv: personal
   see: civil servant, municipal staff
 
 municipal staff:
@@ -80,24 +71,30 @@ sick days:
   pl: dni chorobowe
   see: absenteeism
 
-traffic fine:
-  de: Bußgeld, Strafzettel, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Verkehrsbußgelder
-  en: traffic fine
-  es: multa, multa de tráfico, sanciones de tráfico
-  fr: amende, contravention, amendes routières
-  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali
-  nl: boete, bekeuring, verkeersboete
-  pl: mandat, mandaty, mandaty drogowe, wystawione mandaty
-  see: traffic offence, parking fine, highway code violation, illegal parking
-
 parking fine:
-  de: Knöllchen
-  en: parking fine
-  es: multa de aparcamiento, multas de aparcamiento
-  fr: amende de stationnement
-  it: multa per divieto di sosta
-  nl: parkeerboete, naheffingsaanslagen, naheffingsaanslag parkeren, parkeerretributie
+  bg: фиш за паркиране
+  cs: pokuta za parkování
+  da: parkeringsbøde, parkeringsafgift, p-bøde, p-afgift
+  de: Knöllchen, Parkstrafe
+  en: parking fine, parking ticket
+  es: multa de aparcamiento, multas de aparcamiento, multa por aparcar
+  et: parkimistrahv, viivistasu, parkimise trahv
+  fi: pysäköintivirhemaksu, parkkisakko
+  fr: amende de stationnement, PV de stationnement, amende stationnement
+  ga: fíneáil pháirceála
+  hr: kazna za parkiranje
+  hu: parkolási bírság, parkolási büntetés, mikuláscsomag
+  it: multa per divieto di sosta, multa per divieto
+  lt: bauda už parkavimą, parkavimo bauda
+  lv: stāvvietas sods, sods par stāvvietu
+  mt: multa tal-parkeġġ
+  nl: parkeerboete, naheffingsaanslagen, naheffingsaanslag parkeren, parkeerretributie, parkeerboetes
   pl: mandat za parkowanie
+  pt: multa de estacionamento
+  ro: amendă de parcare
+  sk: pokuta za parkovanie
+  sl: kazen za parkiranje
+  sv: parkeringsbot, p-bot
   see: traffic fine, illegal parking
 
 highway code violation:
@@ -106,36 +103,6 @@ highway code violation:
   fr: infraction au code de la route
   it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
   see: traffic fine
-
-police station:
-  de: Polizeiwache, Polizeirevier, Polizeistation, Polizeidienststelle, Polizeiinspektion, Polizeiposten
-  en: police station
-  es: comisaría
-  fr: commissariat, poste de police
-  it: commissariato, stazione di polizia, questura
-  nl: politiekantoor, politiebureau, politiepost, politiekantoren
-  pl: posterunek policji, komisariat, komenda policji, komisariaty
-  see: police
-
-fire station:
-  de: Feuerwache, Feuerwehrwache, Feuerwehrhaus, Feuerwehrgerätehaus, Feuerwehrhäuser, Feuerwehrstandort
-  en: fire station
-  es: parque de bomberos, estación de bomberos
-  fr: caserne de pompiers, centre de secours
-  it: caserma dei pompieri, caserma vigili del fuoco
-  nl: brandweerkazerne, brandweerpost
-  pl: remiza, remiza strażacka, strażnica
-  see: fire brigade
-
-post office:
-  de: Postamt, Postämter, Postfiliale
-  en: post office
-  es: oficina de correos
-  fr: bureau de poste
-  it: ufficio postale
-  nl: postkantoor, postpunt
-  pl: urząd pocztowy, urzędy pocztowe, placówka pocztowa
-  see: postal service
 
 security camera:
   de: Überwachungskamera, Videoüberwachung
@@ -147,26 +114,6 @@ security camera:
   pl: monitoring wizyjny, monitoring miejski
   see: police
 
-European Commission:
-  de: Europäische Kommission, EU-Kommission
-  en: European Commission
-  es: Comisión Europea
-  fr: Commission européenne
-  it: Commissione europea
-  nl: Europese Commissie
-  pl: Komisja Europejska
-  see: European Union
-
-municipal election:
-  de: Kommunalwahl, Gemeinderatswahl, Stadtratswahl
-  en: municipal election, local election
-  es: elecciones municipales, elecciones locales
-  fr: élections municipales
-  it: elezioni comunali, elezioni amministrative, elezioni consiglio comunale, elezione sindaco
-  nl: gemeenteraadsverkiezing, lokale verkiezingen, verkiezingen gemeenteraad
-  pl: wybory samorządowe, wybory lokalne
-  see: election
-
 regional election:
   de: Landtagswahl, Regionalwahl
   en: regional election
@@ -177,17 +124,8 @@ regional election:
   pl: wybory do sejmiku, wybory regionalne
   see: election
 
-general election:
-  de: Bundestagswahl, Parlamentswahl, Nationalratswahl
-  en: general election, parliamentary election
-  es: elecciones generales
-  fr: élections législatives
-  it: elezioni politiche, elezioni Camera
-  nl: Tweede Kamerverkiezing, federale verkiezingen, parlementsverkiezing, verkiezingen Tweede Kamer, Tweede Kamer verkiezing
-  pl: wybory parlamentarne, wybory do sejmu
-  see: election
-
 European election:
+  da: EU-valg
   de: Europawahl
   en: European election
   es: elecciones europeas
@@ -195,16 +133,20 @@ European election:
   it: elezioni europee, elezioni Parlamento europeo
   nl: Europese verkiezingen, verkiezingen Europees Parlement
   pl: wybory europejskie, eurowybory, wybory do parlamentu europejskiego
+  sv: EU-val
   see: election
 
 election candidate:
   de: Wahlkandidat, Wahlbewerber
+  el: υποψήφιος, υποψήφιοι
   en: election candidate
-  es: candidaturas electorales, candidaturas
+  es: candidaturas electorales, candidaturas, ?candidatos
   fr: candidats aux élections
   it: ?candidati, candidature
   nl: kandidaten
   pl: kandydaci w wyborach, kandydatów
+  pt: candidatos
+  ro: candidați
   see: election, preference votes, candidate list
 
 candidate list:
@@ -212,60 +154,34 @@ candidate list:
   en: candidate list
   es: lista de candidatos
   fr: liste de candidats
+  hu: pártlista
   it: liste e candidati
   nl: kandidatenlijst
   pl: lista kandydatów
   see: election candidate
 
-postal vote:
-  de: Briefwahl
-  en: postal vote
-  es: voto por correo
-  fr: vote par correspondance
-  it: voto per corrispondenza
-  nl: briefstem, stemmen per brief
-  pl: głosowanie korespondencyjne
-  see: electronic voting, vote
-
-councillor:
-  de: Ratsmitglied, Stadtverordnete, Gemeinderatsmitglied, Stadträte
-  en: councillor, council member
-  es: concejal, concejales
-  fr: conseiller municipal
-  it: consigliere, consiglieri, incarichi politici, composizione consiglio
-  nl: raadslid, raadsleden, gemeenteraadsleden
-  pl: radny, radni, radnych, skład rady
-  see: city council
-
 alderman:
   de: Beigeordnete, Dezernent
   en: alderman, deputy mayor
   es: teniente de alcalde
-  fr: adjoint au maire, échevin
+  fr: adjoint au maire, échevin, maire adjoint
   it: assessore, assessori
   nl: wethouder, ?schepen
   pl: wiceburmistrz, zastępca prezydenta
   see: mayor, municipal executive
 
 municipal executive:
+  cs: rada města
   de: Gemeindevorstand
   en: municipal executive
   es: junta de gobierno, equipo de gobierno
+  fi: kunnanhallitus, kaupunginhallitus, kunnanhallituksen
   fr: exécutif municipal
-  it: giunta comunale
+  it: giunta comunale, ?giunta
   nl: schepencollege
   pl: zarząd miasta
+  sv: kommunstyrelse
   see: alderman
-
-council meeting:
-  de: Ratssitzung, Gemeinderatssitzung
-  en: council meeting
-  es: pleno municipal, plenos
-  fr: séance du conseil
-  it: sedute del consiglio, sedute consiliari
-  nl: raadsvergadering
-  pl: sesja rady
-  see: city council, council minutes
 
 council minutes:
   de: Ratsprotokolle
@@ -278,13 +194,19 @@ council minutes:
   see: council meeting
 
 administrative procedure:
+  cs: správní řízení
   de: Verwaltungsverfahren
   en: administrative procedure
-  es: procedimiento administrativo, trámites
+  es: procedimiento administrativo, trámites, trámite
+  et: haldusmenetlus
   fr: procédure administrative
+  hr: upravni postupak
+  hu: közigazgatási eljárás
   it: procedimento, procedimenti, procedimenti amministrativi
   nl: administratieve procedure
   pl: postępowanie administracyjne, procedury urzędowe
+  sk: správne konanie
+  sl: upravni postopek
   see: administrative law, public service, catalogue of procedures
 
 catalogue of procedures:
@@ -298,13 +220,21 @@ catalogue of procedures:
   see: administrative procedure
 
 administrative act:
+  bg: административен акт
   de: Verwaltungsakt, Verwaltungsentscheidungen, Allgemeinverfügung
-  en: administrative act
+  el: διοικητική πράξη
+  en: administrative act, administrative decision
   es: acto administrativo, resoluciones administrativas
+  fi: hallintopäätös, hallintopäätöksen
   fr: acte administratif
-  it: atti amministrativi, determinazioni dirigenziali, determine, determinazioni, provvedimenti dirigenti, ?determina, ?provvedimenti
+  ga: cinneadh riaracháin
+  it: atti amministrativi, determinazioni dirigenziali, determine, determinazioni, provvedimenti dirigenti, ?determina, ?provvedimenti, atto amministrativo
+  lt: administracinis sprendimas
+  lv: administratīvais akts
   nl: bestuursbesluit
   pl: decyzja administracyjna, wydane decyzje
+  pt: ato administrativo
+  ro: act administrativ
   see: administrative law, council resolution, mayoral order
 
 mayoral order:
@@ -342,9 +272,11 @@ civil service exam:
   en: civil service exam
   es: oposiciones, procesos selectivos
   fr: concours administratif
-  it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali
+  it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali, concorsi pubblici
   nl: selectieprocedure, aanwervingsexamen
   pl: nabór na stanowisko
+  pt: concurso para função pública
+  ro: concurs funcție publică
   see: recruitment, civil servant
 
 personnel costs:
@@ -437,36 +369,6 @@ patronage:
   pl: patronat
   see: subsidy
 
-petition:
-  de: Petition
-  en: petition
-  es: recogida de firmas
-  fr: pétition
-  it: petizione
-  nl: petitie, verzoekschrift
-  pl: petycja
-  see: citizen participation
-
-participatory budget:
-  de: Bürgerhaushalt, Bürgerbudget
-  en: participatory budget
-  es: presupuestos participativos
-  fr: budget participatif
-  it: bilancio partecipativo
-  nl: burgerbudget, burgerbegroting
-  pl: budżet obywatelski, budżet partycypacyjny
-  see: citizen participation
-
-ombudsman:
-  de: Bürgerbeauftragter, Ombudsmann
-  en: ombudsman
-  es: defensor del pueblo
-  fr: médiateur de la République
-  it: difensore civico
-  nl: ombudsman, ombudsdienst
-  pl: rzecznik praw obywatelskich
-  see: complaint
-
 useful phone numbers:
   de: wichtige Telefonnummern
   en: useful phone numbers
@@ -478,23 +380,36 @@ useful phone numbers:
   see: public service
 
 website visits:
+  bg: посещения на сайта
+  cs: návštěvnost webu
   de: Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
-  en: website visits, web statistics
-  es: visitas a la web, visitas al portal
+  el: επισκέψεις ιστοσελίδας
+  en: website visits, web statistics, web traffic, website visitors
+  es: visitas a la web, visitas al portal, tráfico web
   fr: fréquentation du site
-  it: accessi portale, accessi al sito, visite sito, statistiche sito
+  hr: posjećenost web-stranica
+  it: accessi portale, accessi al sito, visite sito, statistiche sito, traffico web, visite al sito
+  lt: svetainės lankomumas
+  lv: vietnes apmeklējums
   nl: websitebezoek
-  pl: statystyki odwiedzin, odwiedziny strony
+  pl: statystyki odwiedzin, odwiedziny strony, ruch na stronie
+  pt: tráfego web, visitas ao site
+  ro: trafic web, vizite pe site
+  sk: návštevnosť webu
+  sl: obiskanost spletne strani
   see: web analytics, visitor numbers, page views
 
 page views:
+  da: sidevisninger
   de: Seitenaufrufe
   en: page views
   es: páginas vistas
   fr: pages vues
+  hu: oldalletöltések
   it: pagine visitate
   nl: paginaweergaven
   pl: odsłony strony
+  sv: sidvisningar
   see: website visits
 
 satisfaction:
@@ -525,37 +440,20 @@ municipal police:
   it: polizia municipale, polizia locale, vigili urbani
   nl: lokale politie
   pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
+  pt: polícia municipal
+  ro: poliția locală
   see: police
-
-legal appeal:
-  de: Rechtsbehelf, Widerspruchsverfahren, Widersprüche, Einsprüche
-  en: legal appeal
-  es: recurso administrativo
-  fr: ?recours
-  it: ricorso, ricorsi
-  nl: bezwaarschrift, beroepsprocedure
-  pl: odwołanie od decyzji, ?odwołania
-  see: complaint, legal proceedings
 
 administrative court:
   de: Verwaltungsgericht
   en: administrative court
   es: juzgado contencioso
+  et: halduskohus
   fr: tribunal administratif
   it: tribunale amministrativo, ?TAR
   nl: bestuursrechter
   pl: sąd administracyjny
   see: court
-
-emergency route:
-  de: Rettungsweg, Fluchtweg, Evakuierungsroute, Evakuierungswege
-  en: emergency route, evacuation route
-  es: ruta de evacuación
-  fr: itinéraire d'évacuation
-  it: vie di fuga
-  nl: evacuatieroute
-  pl: droga ewakuacyjna
-  see: evacuation, civil protection
 
 life-saving equipment:
   de: Rettungsmittel
@@ -568,21 +466,44 @@ life-saving equipment:
   see: lifeguard, search and rescue, lifebuoy
 
 lifebuoy:
+  da: redningskrans
   de: Rettungsring
   en: lifebuoy
   es: salvavidas
+  et: päästerõngas
+  fi: pelastusrengas, pelastusrenkaan
   fr: bouée de sauvetage
+  ga: fáinne tarrthála
+  hr: pojas za spašavanje
+  hu: mentőöv
   it: salvagente
+  lt: gelbėjimosi ratas
+  lv: glābšanas riņķis
   nl: reddingsboei
   pl: koło ratunkowe
+  pt: boia de salvação
+  ro: colac de salvare
+  sl: rešilni obroč
+  sv: livboj
   see: life-saving equipment
 
 Seveso site:
-  de: Störfallbetrieb, Seveso
+  de: Störfallbetrieb, Seveso, Seveso-Betrieb
   en: Seveso site
-  es: Seveso
-  fr: Seveso
-  it: Seveso
-  nl: Seveso
-  pl: Seveso, zakład dużego ryzyka
+  es: Seveso, establecimiento Seveso
+  et: suurõnnetuse ohuga ettevõte
+  fi: Seveso-laitos
+  fr: Seveso, site Seveso
+  ga: suíomh Seveso
+  hu: veszélyes üzem
+  it: Seveso, stabilimento Seveso
+  lt: Seveso objektas
+  lv: Seveso objekts
+  mt: sit Seveso
+  nl: Seveso, Seveso-bedrijf, Seveso-bedrijven
+  pl: Seveso, zakład dużego ryzyka, zakład Seveso
+  pt: estabelecimento Seveso
+  ro: obiectiv Seveso
+  sl: obrat Seveso
+  sv: Sevesoanläggning
   see: hazardous substances

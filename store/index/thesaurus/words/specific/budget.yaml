@@ -10,16 +10,6 @@ revenue:
   pl: wpływy, przychody, dochody budżetu
   see: public budget, tax revenue, local government revenue
 
-local government revenue:
-  de: Gemeindeeinnahmen, Einnahmen der Gemeinde
-  en: local government revenue, municipal revenue
-  es: ingresos municipales, ingresos del ayuntamiento
-  fr: recettes communales
-  it: entrate comunali
-  nl: gemeentelijke inkomsten
-  pl: dochody gminy, dochody miasta
-  see: revenue
-
 expenditure:
   de: Ausgaben
   en: expenditure, spending, expenses
@@ -70,16 +60,6 @@ municipal land:
   pl: grunty gminne
   see: municipal property
 
-local tax:
-  de: Gemeindesteuer, Kommunalsteuer, kommunale Steuern, Kommunalabgaben
-  en: local tax, municipal tax
-  es: impuestos municipales, impuestos locales, tributos locales
-  fr: impôts locaux, fiscalité locale
-  it: tributi, tributi locali, imposte comunali, tasse comunali
-  nl: stadsbelasting, gemeentebelasting, lokale belastingen
-  pl: podatki lokalne
-  see: property tax, tax, local charges
-
 local charges:
   de: kommunale Gebühren
   en: local charges
@@ -89,26 +69,6 @@ local charges:
   nl: gemeentelijke retributies
   pl: opłaty lokalne
   see: local tax
-
-waste charge:
-  de: Müllgebühr, Abfallgebühr
-  en: waste charge
-  es: tasa de basuras
-  fr: taxe d'enlèvement des ordures
-  it: TARI, tassa rifiuti
-  nl: afvalstoffenheffing
-  pl: opłata za śmieci, opłata śmieciowa
-  see: household bills, fee, waste collection
-
-vehicle tax:
-  de: Kfz-Steuer, Kraftfahrzeugsteuer
-  en: vehicle tax
-  es: impuesto de circulación, IVTM, impuesto de vehículos
-  fr: taxe sur les véhicules
-  it: bollo auto, tassa automobilistica, tasse automobilistiche, tassa auto
-  nl: verkeersbelasting, wegenbelasting, motorrijtuigenbelasting
-  pl: podatek od środków transportowych, podatek od samochodów
-  see: excise duty, tax
 
 final accounts:
   de: Haushaltsrechnung, Rechnungsabschluss, Jahresrechnung
@@ -129,16 +89,6 @@ budget execution:
   nl: begrotingsuitvoering
   pl: wykonanie budżetu
   see: final accounts
-
-balance sheet:
-  de: Bilanz, Vermögensrechnung
-  en: balance sheet
-  es: balance de situación
-  fr: bilan comptable
-  it: stato patrimoniale
-  nl: ?balans
-  pl: bilans
-  see: annual accounts
 
 payment times:
   de: Zahlungsdauer, Zahlungsfristen, Zahlungsmoral
@@ -161,13 +111,18 @@ grant recipient:
   see: subsidy
 
 recovery and resilience plan:
+  bg: ПВУ
   de: Aufbauplan
   en: recovery and resilience plan
   es: plan de recuperación
   fr: plan de relance
+  hr: NPOO
   it: PNRR, piano di ripresa e resilienza
   nl: relanceplan, herstelplan
   pl: KPO, krajowy plan odbudowy
+  pt: PRR
+  ro: PNRR
+  sk: plán obnovy
   see: EU funds, NextGenerationEU
 
 NextGenerationEU:
@@ -181,6 +136,7 @@ NextGenerationEU:
   see: recovery and resilience plan
 
 European Social Fund:
+  da: Socialfonden
   de: Europäischer Sozialfonds, ESF
   en: European Social Fund
   es: Fondo Social Europeo, ?FSE
@@ -188,12 +144,14 @@ European Social Fund:
   it: Fondo sociale europeo, ?FSE
   nl: Europees Sociaal Fonds, ESF
   pl: Europejski Fundusz Społeczny, EFS
+  pt: fundo social europeu, FSE
+  sv: ESF
   see: EU funds
 
 minor contract:
   de: Kleinaufträge
   en: minor contract
-  es: contratos menores
+  es: contratos menores, contrato menor
   fr: marché de faible montant
   it: affidamenti in economia, cottimo fiduciario, sotto soglia
   nl: opdracht van beperkte waarde
@@ -202,23 +160,16 @@ minor contract:
 
 direct award:
   de: Direktvergabe, freihändige Vergabe
+  el: απευθείας ανάθεση
   en: direct award
   es: adjudicación directa
   fr: marché de gré à gré
   it: affidamento diretto, affidamenti diretti
   nl: onderhandse gunning
   pl: zamówienie z wolnej ręki
+  pt: ajuste direto
+  ro: achiziție directă
   see: minor contract
-
-framework agreement:
-  de: Rahmenvertrag, Rahmenvereinbarung
-  en: framework agreement
-  es: acuerdo marco
-  fr: accord-cadre
-  it: accordo quadro
-  nl: raamovereenkomst, raamcontract
-  pl: umowa ramowa
-  see: contract, public procurement
 
 public works:
   de: öffentliche Bauvorhaben, öffentliche Bauarbeiten
@@ -228,6 +179,8 @@ public works:
   it: lavori pubblici, opere pubbliche
   nl: openbare werken
   pl: roboty publiczne
+  pt: obras públicas, obra pública
+  ro: lucrări publice
   see: civil engineering, public procurement, public investment
 
 public investment:
@@ -239,16 +192,6 @@ public investment:
   nl: overheidsinvesteringen
   pl: inwestycje publiczne, inwestycje miejskie
   see: public works
-
-public concession:
-  de: Konzession
-  en: public concession
-  es: concesión administrativa, concesiones
-  fr: délégation de service public
-  it: concessioni
-  nl: concessie
-  pl: koncesja
-  see: public-private partnership, contract
 
 property auction:
   de: Immobilienversteigerung

@@ -82,34 +82,49 @@ bedroom:
   pl: sypialnia
 
 terraced house:
+  da: rækkehus
   de: Reihenhaus, Reihenhäuser
   en: terraced house, row house
-  es: vivienda adosada
+  es: vivienda adosada, chalet adosado, adosado
+  et: ridaelamu
+  fi: rivitalo
   fr: maison mitoyenne
-  it: casa a schiera
+  hu: sorház
+  it: casa a schiera, villetta a schiera
+  mt: terraced house
   nl: rijtjeshuis, rijwoning, tussenwoning
   pl: dom szeregowy
   see: house
 
 apartment building:
   de: Mehrfamilienhaus, Wohnblock, Mehrfamilienhäuser
+  el: πολυκατοικία
   en: apartment building, block of flats
-  es: bloque de viviendas
+  es: bloque de viviendas, bloque de pisos
   fr: immeuble collectif
   it: edificio plurifamiliare
+  lt: daugiabutis namas
+  lv: daudzdzīvokļu māja
   nl: flatgebouw, meergezinswoning, appartementsgebouw
   pl: budynek wielorodzinny
+  ro: bloc de apartamente
 
 housing estate:
+  bg: жилищен комплекс
+  cs: sídliště
   de: Wohnsiedlung, Großsiedlung
   en: housing estate
   es: polígono residencial
   fr: ensemble résidentiel
+  hu: lakótelep
   it: complesso residenziale
   nl: woonwijk
   pl: osiedle mieszkaniowe
+  sk: sídlisko
 
 housing cooperative:
+  cs: družstvo bytové, bytové družstvo, bytových družstev
+  da: andelsboligforening
   de: Wohnungsgenossenschaft
   en: housing cooperative
   es: cooperativa de viviendas
@@ -117,6 +132,7 @@ housing cooperative:
   it: cooperativa edilizia
   nl: wooncoöperatie
   pl: spółdzielnia mieszkaniowa
+  sk: bytové družstvo
 
 housing completions:
   de: Baufertigstellungen
@@ -177,10 +193,12 @@ densification:
   de: Nachverdichtung
   en: densification, infill development
   es: densificación
+  fi: täydennysrakentaminen, täydennysrakentamisen
   fr: densification
   it: densificazione
   nl: inbreiding
   pl: dogęszczanie zabudowy
+  sv: förtätning
 
 scaffolding:
   de: Baugerüst, Gerüste
@@ -190,6 +208,8 @@ scaffolding:
   it: ponteggio, impalcatura
   nl: bouwsteiger
   pl: rusztowanie
+  pt: andaimes
+  ro: schelă
 
 tower crane:
   de: Baukran
@@ -295,13 +315,28 @@ ruins:
   pl: ruiny
 
 bricks:
+  bg: тухли
+  cs: cihly
   de: Ziegel, Backstein
+  el: τούβλα
   en: bricks
-  es: ladrillo
-  fr: brique
+  es: ladrillo, ladrillos
+  et: tellis
+  fi: tiili
+  fr: brique, briques
+  ga: brící
+  hr: cigla
+  hu: tégla
   it: mattoni, laterizi
-  nl: baksteen
-  pl: cegła
+  lt: plytos
+  lv: ķieģeļi
+  mt: bricks
+  nl: baksteen, bakstenen
+  pl: cegła, cegieł
+  pt: tijolos
+  ro: cărămizi, cărămidă
+  sk: tehla
+  sl: opeka
   see: building material
 
 housing stock:
@@ -315,13 +350,17 @@ housing stock:
   see: housing
 
 housing shortage:
+  da: boligmangel
   de: Wohnungsnot, Wohnungsmangel
   en: housing shortage
   es: escasez de vivienda
+  fi: asuntopula
   fr: pénurie de logements
+  hu: lakáshiány
   it: emergenza abitativa
   nl: woningtekort, woningnood
   pl: deficyt mieszkaniowy
+  sv: bostadsbrist
   see: housing
 
 number of rooms:
@@ -357,7 +396,7 @@ squatting:
   es: okupa, okupación
   fr: squat
   it: occupazione abusiva
-  nl: kraakpand
+  nl: kraakpand, ?kraken
   pl: squat
 
 mobile home:
@@ -379,13 +418,15 @@ half-timbered house:
   pl: dom szachulcowy, mur pruski
 
 green wall:
+  bg: зелена фасада
   de: Fassadenbegrünung
-  en: green wall, green facade
+  en: green wall, green facade, living wall
   es: jardín vertical
   fr: mur végétalisé
   it: parete verde
   nl: gevelgroen, groene gevel
   pl: zielona ściana
+  pt: jardim vertical
 
 double glazing:
   de: Doppelverglasung, Isolierglas
@@ -408,6 +449,7 @@ change of use:
 
 floor area ratio:
   de: Geschossflächenzahl
+  el: συντελεστής δόμησης
   en: floor area ratio
   es: coeficiente de edificabilidad
   fr: coefficient d'occupation des sols
@@ -423,6 +465,7 @@ occupancy permit:
   it: agibilità
   nl: gebruiksvergunning
   pl: pozwolenie na użytkowanie
+  pt: licença de habitação
 
 building collapse:
   de: Gebäudeeinsturz

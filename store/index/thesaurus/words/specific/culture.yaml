@@ -36,6 +36,7 @@ priest:
   it: sacerdote
   nl: priester
   pl: ksiądz, księża
+  ro: preot
   see: clergy
 
 clergy:
@@ -125,32 +126,63 @@ baptism:
   pl: chrzest, chrzty
 
 church service:
+  bg: литургия
+  cs: mše, bohoslužba
+  da: gudstjeneste
   de: Gottesdienst
   en: church service
   es: servicio religioso
-  fr: office religieux
+  et: jumalateenistus
+  fi: jumalanpalvelus
+  fr: office religieux, ?messe
+  ga: aifreann
+  hu: mise, istentisztelet
   it: funzione religiosa
+  lt: pamaldos
+  lv: dievkalpojums
+  mt: quddies
   nl: kerkdienst, erediensten, eredienst
   pl: nabożeństwo
+  pt: missa
+  sk: omša, bohoslužba
+  sl: maša
+  sv: gudstjänst
   see: religious community
 
 Christmas:
+  da: jul
   de: Weihnachten
+  el: Χριστούγεννα
   en: Christmas
   es: Navidad
+  et: jõulud
+  fi: joulu
   fr: Noël
+  ga: Nollaig
+  hu: karácsony
   it: feste natalizie, ?Natale
+  lt: Kalėdos
+  lv: Ziemassvētki
+  mt: Milied
   nl: Kerstmis, kerst
   pl: Boże Narodzenie
+  sv: jul
 
 Easter:
+  da: påske
   de: Osterfest, Ostern
+  el: Πάσχα
   en: Easter
   es: Semana Santa, Pascua
+  fi: pääsiäinen
   fr: Pâques
+  ga: Cáisc
+  hu: húsvét
   it: Pasqua
+  lv: Lieldienas
   nl: paasfeest, ?Pasen
   pl: Wielkanoc
+  sv: påsk
 
 New Year's Eve:
   de: Silvester
@@ -261,13 +293,19 @@ postcard:
   pl: pocztówka
 
 postage stamp:
+  da: frimærke
   de: Briefmarke
-  en: postage stamp
-  es: sello postal
-  fr: timbre-poste
+  en: postage stamp, ?stamps
+  es: sello postal, sello de correos
+  fi: postimerkki
+  fr: timbre-poste, timbre
+  hu: bélyeg
   it: francobollo
   nl: postzegel
   pl: znaczek pocztowy
+  pt: selos
+  ro: timbre
+  sv: frimärke
 
 numismatics:
   de: Numismatik
@@ -324,22 +362,31 @@ biography:
   pl: biografia
 
 choir:
+  da: kor
   de: Chor, Chöre
   en: choir
   es: agrupación coral
+  et: koor
+  fi: kuoro
   fr: chorale
+  hu: kórus
   it: coro musicale, coro
+  lt: choras
+  lv: koris
   nl: zangkoor, koor
   pl: zespół chóralny, ?chór
 
 orchestra:
+  da: orkester
   de: Orchester
   en: orchestra
   es: orquesta
+  fi: orkesteri
   fr: orchestre
   it: orchestra
   nl: orkest
   pl: orkiestra
+  sv: orkester
 
 brass band:
   de: Blaskapelle, Blasmusik
@@ -347,6 +394,7 @@ brass band:
   es: banda de música
   fr: fanfare
   it: banda musicale
+  mt: banda, baned
   nl: fanfare
   pl: orkiestra dęta
 
@@ -443,13 +491,17 @@ open-air museum:
   pl: skansen
 
 planetarium:
+  bg: планетариум
+  cs: planetárium
   de: Planetarium
   en: planetarium
-  es: planetario astronómico
+  es: planetario astronómico, planetario
   fr: planétarium
   it: planetario astronomico
   nl: planetarium
   pl: planetarium
+  pt: planetário
+  sk: planetárium
 
 spectators:
   de: Zuschauer
@@ -592,6 +644,7 @@ library card:
   de: Bibliotheksausweis
   en: library card
   es: carné de biblioteca
+  fi: kirjastokortti
   fr: carte de bibliothèque
   it: tessera della biblioteca
   nl: bibliotheekpas

@@ -9,8 +9,10 @@ heart failure:
   it: scompenso cardiaco
   nl: hartfalen
   pl: niewydolność serca
+  sv: hjärtsvikt
 
 cardiac arrest:
+  da: hjertestop
   de: Herzstillstand
   en: cardiac arrest
   es: parada cardíaca
@@ -63,24 +65,38 @@ leukaemia:
   it: leucemia
   nl: leukemie
   pl: białaczka
+  pt: leucemia
+  ro: leucemie
 
 pneumonia:
+  da: lungebetændelse
   de: Lungenentzündung
+  el: πνευμονία
   en: pneumonia
   es: neumonía
+  et: kopsupõletik
+  fi: keuhkokuume
   fr: pneumonie
+  hu: tüdőgyulladás
   it: polmonite
+  lt: plaučių uždegimas
+  lv: pneimonija
+  mt: pnewmonja
   nl: longontsteking
   pl: zapalenie płuc
+  sv: lunginflammation
 
 bronchitis:
   de: Bronchitis
+  el: βρογχίτιδα
   en: bronchitis
   es: bronquitis
   fr: bronchite
   it: bronchite
   nl: bronchitis
   pl: zapalenie oskrzeli
+  pt: bronquite
+  ro: bronșită
 
 chickenpox:
   de: Windpocken
@@ -153,22 +169,37 @@ cholera:
   pl: cholera
 
 rabies:
+  bg: бяс
+  cs: vzteklina
   de: Tollwut
   en: rabies
   es: virus de la rabia
+  et: marutaud
   fr: virus de la rage
+  hr: bjesnoća
   it: virus della rabbia
   nl: hondsdolheid
   pl: wścieklizna
+  sk: besnota
+  sl: steklina
 
 salmonella:
+  bg: салмонела
+  cs: salmonela
+  da: salmonella
   de: Salmonellen
   en: salmonella, salmonellosis
   es: salmonelosis
+  fi: salmonella
   fr: salmonellose
+  hr: salmonela
+  hu: szalmonella
   it: salmonellosi
   nl: salmonella
-  pl: salmonelloza
+  pl: salmonelloza, salmonella
+  sk: salmonela
+  sl: salmonela
+  sv: salmonella
 
 legionella:
   de: Legionellen
@@ -178,6 +209,8 @@ legionella:
   it: legionella, legionellosi
   nl: legionella
   pl: legionella, legionelloza
+  pt: legionela
+  ro: legionella
 
 mpox:
   de: Affenpocken
@@ -223,6 +256,8 @@ multiple sclerosis:
   it: sclerosi multipla
   nl: multiple sclerose
   pl: stwardnienie rozsiane
+  pt: esclerose múltipla
+  ro: scleroză multiplă
 
 schizophrenia:
   de: Schizophrenie
@@ -255,6 +290,7 @@ anorexia:
 
 osteoporosis:
   de: Osteoporose
+  el: οστεοπόρωση
   en: osteoporosis
   es: osteoporosis
   fr: ostéoporose
@@ -263,13 +299,27 @@ osteoporosis:
   pl: osteoporoza
 
 bone fracture:
+  cs: zlomenina
+  da: knoglebrud
   de: Knochenbruch
-  en: bone fracture
-  es: fractura ósea
-  fr: fracture osseuse
-  it: frattura ossea
+  el: κάταγμα
+  en: bone fracture, fracture, broken bone
+  es: fractura ósea, fractura
+  et: luumurd
+  fi: luunmurtuma, murtunut jalka
+  fr: fracture osseuse, fracture, os cassé
+  hr: prijelom kosti
+  hu: csonttörés
+  it: frattura ossea, frattura
+  lt: kaulo lūžis
+  lv: kaula lūzums
   nl: botbreuk
-  pl: złamanie kości
+  pl: złamanie kości, złamanie
+  pt: fratura, osso partido
+  ro: fractură, os rupt
+  sk: zlomenina
+  sl: zlom kosti
+  sv: benbrott
 
 coeliac disease:
   de: Zöliakie
@@ -338,6 +388,7 @@ drug deaths:
   see: overdose
 
 heatstroke:
+  da: hedeslag
   de: Hitzschlag
   en: heatstroke
   es: golpe de calor
@@ -347,13 +398,18 @@ heatstroke:
   pl: udar cieplny
 
 caesarean:
+  da: kejsersnit
   de: Kaiserschnitt
   en: caesarean, cesarean
   es: cesárea, cesáreas
+  fi: keisarileikkaus, keisarileikkauksen
   fr: césarienne
+  hu: császármetszés
   it: parto cesareo, parti cesarei, tagli cesarei
   nl: keizersnede
   pl: cesarskie cięcie
+  ro: cezariană
+  sv: kejsarsnitt
   see: childbirth
 
 miscarriage:
@@ -366,13 +422,21 @@ miscarriage:
   pl: poronienie
 
 infertility:
+  bg: безплодие
+  cs: neplodnost
   de: Unfruchtbarkeit
+  el: υπογονιμότητα
   en: infertility
   es: infertilidad
+  et: viljatus
   fr: infertilité
+  hr: neplodnost
   it: infertilità
+  lt: nevaisingumas
+  lv: neauglība
   nl: onvruchtbaarheid
   pl: niepłodność
+  sl: neplodnost
 
 quarantine:
   de: Quarantäne
@@ -403,6 +467,7 @@ curfew:
 
 rapid test:
   de: Schnelltest
+  el: rapid test
   en: rapid test
   es: test rápido
   fr: test rapide
@@ -475,16 +540,8 @@ operating theatre:
   it: sala operatoria
   nl: operatiekamer
   pl: sala operacyjna
-
-duty pharmacy:
-  de: Notdienstapotheke, Apothekennotdienst
-  en: duty pharmacy, night pharmacy
-  es: farmacia de guardia
-  fr: pharmacie de garde
-  it: farmacia di turno, turni farmacie
-  nl: apotheek van wacht, dienstapotheek, wachtapotheek
-  pl: apteka dyżurna, dyżury aptek
-  see: pharmacy
+  pt: bloco operatório
+  ro: sală de operație
 
 generic drug:
   de: Generika, Generikum
@@ -532,13 +589,30 @@ occupational therapy:
   pl: terapia zajęciowa
 
 dietitian:
+  bg: диетолог
+  cs: nutriční poradce
+  da: diætist
   de: Ernährungsberater
+  el: διατροφολόγος, διαιτολόγος
   en: dietitian, nutritionist
   es: dietista
-  fr: diététicien
-  it: dietista
+  et: toitumisnõustaja
+  fi: ravitsemusterapeutti
+  fr: diététicien, nutritionniste
+  ga: cothaitheoir
+  hr: nutricionist
+  hu: dietetikus
+  it: dietista, dietologo
+  lt: dietologas
+  lv: dietologs
+  mt: dietista, nutrizzjonist
   nl: diëtist
-  pl: dietetyk
+  pl: dietetyk, dietetycy
+  pt: nutricionista
+  ro: nutriționist
+  sk: výživový poradca
+  sl: dietetik
+  sv: dietist
 
 autopsy:
   de: Obduktion, Autopsie
@@ -553,10 +627,11 @@ health resort:
   de: Kurort, Heilbad
   en: health resort, spa town
   es: estación termal
+  et: sanatoorium
   fr: station thermale
   it: località termale
   nl: kuuroord
-  pl: uzdrowisko
+  pl: uzdrowisko, sanatorium, sanatoria
 
 pacemaker:
   de: Herzschrittmacher
@@ -694,6 +769,7 @@ dengue:
   it: dengue
   nl: knokkelkoorts
   pl: gorączka denga
+  pt: dengue
 
 gonorrhoea:
   de: Gonorrhö
@@ -731,16 +807,6 @@ menopause:
   nl: menopauze
   pl: menopauza
 
-fertility treatment:
-  de: künstliche Befruchtung
-  en: fertility treatment
-  es: reproducción asistida
-  fr: procréation assistée
-  it: procreazione assistita
-  nl: vruchtbaarheidsbehandeling
-  pl: leczenie niepłodności
-  see: IVF
-
 IVF:
   de: In-vitro-Fertilisation, IVF
   en: IVF, in vitro fertilisation
@@ -749,7 +815,7 @@ IVF:
   it: fecondazione in vitro
   nl: ivf
   pl: zapłodnienie in vitro
-  see: fertility treatment
+  see: assisted reproduction
 
 euthanasia:
   de: Sterbehilfe
@@ -759,15 +825,21 @@ euthanasia:
   it: eutanasia
   nl: euthanasie
   pl: eutanazja
+  pt: eutanásia
 
 colonoscopy:
+  bg: колоноскопия
+  cs: kolonoskopie
   de: Darmspiegelung
   en: colonoscopy
   es: colonoscopia
   fr: coloscopie
+  hr: kolonoskopija
   it: colonscopia
   nl: coloscopie
   pl: kolonoskopia
+  sk: kolonoskopia
+  sl: kolonoskopija
 
 hip replacement:
   de: Hüftprothese
@@ -779,6 +851,7 @@ hip replacement:
   pl: endoproteza biodra
 
 bone marrow:
+  cs: kostní dřeň
   de: Knochenmark
   en: bone marrow
   es: médula ósea
@@ -795,6 +868,8 @@ blood group:
   it: gruppo sanguigno
   nl: bloedgroep
   pl: grupa krwi
+  pt: grupo sanguíneo
+  ro: grupă de sânge, grupe sanguine
 
 cocaine:
   de: Kokain
@@ -806,12 +881,18 @@ cocaine:
   pl: kokaina
 
 e-cigarette:
+  da: vape
   de: E-Zigarette
+  el: ηλεκτρονικό τσιγάρο
   en: e-cigarette, vaping
   es: cigarrillo electrónico
+  fi: sähkötupakka
   fr: vapotage
+  ga: vapáil
+  hu: e-cigaretta
   it: sigaretta elettronica
-  nl: e-sigaret
+  mt: vaping
+  nl: e-sigaret, vapen
   pl: e-papieros
 
 gambling addiction:
@@ -825,13 +906,17 @@ gambling addiction:
   see: addiction
 
 condom:
+  da: kondom
   de: Kondom
   en: condom
   es: condón
+  fi: kondomi
   fr: préservatif masculin
+  hu: óvszer
   it: profilattico
   nl: condoom
   pl: prezerwatywa
+  sv: kondom
 
 day hospital:
   de: Tagesklinik
@@ -853,10 +938,13 @@ private hospital:
   see: hospital
 
 health card:
+  da: sygesikringskort, gult kort, sygesikringsbevis
   de: Gesundheitskarte
   en: health card
   es: tarjeta sanitaria
+  fi: Kela-kortti
   fr: carte vitale
+  hu: TAJ-kártya
   it: tessera sanitaria
   nl: zorgpas
   pl: karta ubezpieczenia zdrowotnego
@@ -906,6 +994,8 @@ patient transport:
   it: trasporto sanitario
   nl: ziekenvervoer
   pl: transport sanitarny
+  pt: transporte de doentes
+  sv: sjuktransport
 
 contact tracing:
   de: Kontaktnachverfolgung

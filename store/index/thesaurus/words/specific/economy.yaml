@@ -1,25 +1,5 @@
 # Businesses, work and farming: narrow subjects of open data portals. See ../../compile.c.
 
-exports:
-  de: Export, Ausfuhr, Ausfuhren, Exporte, Warenausfuhr
-  en: exports
-  es: exportación, exportaciones
-  fr: exportations
-  it: esportazioni, esportati, export
-  nl: export, ?uitvoer, goederenuitvoer
-  pl: eksport
-  see: foreign trade
-
-imports:
-  de: Einfuhr, Einfuhren, Importe, Import, Wareneinfuhr
-  en: imports
-  es: importación, importaciones
-  fr: importations
-  it: importazioni, ?importati
-  nl: import, goedereninvoer, ?invoer
-  pl: import towarów, import
-  see: foreign trade
-
 short-time work:
   de: Kurzarbeit, Kurzarbeitergeld
   en: short-time work, furlough
@@ -44,19 +24,33 @@ handicrafts:
   de: Kunsthandwerk
   en: handicrafts
   es: artesanía
-  fr: artisanat d'art, métiers d'art
+  et: käsitöö
+  fi: käsityö
+  fr: artisanat d'art, métiers d'art, artisanat
+  ga: ceardaíocht
   it: artigianato artistico
+  lv: amatniecība
+  mt: artiġjanat
   pl: rękodzieło, rzemiosło artystyczne
+  pt: artesanato
   see: craft business, decorative arts
 
 entrepreneur:
+  da: iværksætter
   de: Unternehmer, Unternehmerin, Gewerbetreibende
   en: entrepreneur
   es: empresario, emprendedor
+  et: ettevõtja
+  fi: yrittäjä
   fr: entrepreneur, chef d'entreprise
+  ga: fiontraí, fiontraithe
+  hu: vállalkozó
   it: imprenditori, imprenditore
+  lv: uzņēmējs
+  mt: imprenditur
   nl: ondernemer
   pl: przedsiębiorca, przedsiębiorcy
+  sv: entreprenör
   see: startup, self-employment
 
 women-owned business:
@@ -80,13 +74,23 @@ young entrepreneurs:
   see: startup
 
 merchant:
+  bg: търговец, търговци
   de: ?Händler, Kaufleute, Einzelhändler
-  en: merchant, shopkeeper
+  el: έμπορος
+  en: merchant, shopkeeper, trader
   es: comerciante
+  fi: kauppias
   fr: commerçant
+  hr: trgovac, trgovca
+  hu: kereskedő
   it: commercianti, commerciante
+  lt: prekybininkas
+  lv: tirgotājs
+  mt: kummerċjant
   nl: handelaar, winkelier
   pl: kupcy, sklepikarze
+  pt: comerciante
+  ro: comerciant
   see: retail
 
 street vendor:
@@ -109,16 +113,6 @@ business centre:
   pl: centrum biznesu
   see: startup, business incubator
 
-business incubator:
-  de: Gründerzentrum
-  en: business incubator
-  es: vivero de empresas
-  fr: pépinière d'entreprises
-  it: incubatore di imprese
-  nl: bedrijfsincubator
-  pl: inkubator przedsiębiorczości
-  see: business centre
-
 coworking:
   de: Coworking
   en: coworking
@@ -139,16 +133,6 @@ new hires:
   pl: przyjęcia do pracy
   see: recruitment, employment contract
 
-dismissal:
-  de: Entlassung, Entlassungen
-  en: dismissal
-  es: despido
-  fr: licenciement
-  it: licenziamenti, licenziati
-  nl: ontslag, ontslagen
-  pl: zwolnienia z pracy
-  see: termination of employment, mass redundancy
-
 employment rate:
   de: Erwerbstätigenquote, Beschäftigungsquote
   en: employment rate
@@ -159,39 +143,23 @@ employment rate:
   pl: wskaźnik zatrudnienia, stopa zatrudnienia
   see: employment
 
-job centre:
-  de: Arbeitsamt, Arbeitsagentur, Jobcenter, Agentur für Arbeit
-  en: job centre
-  es: oficina de empleo, oficinas del paro
-  fr: agence pour l'emploi
-  it: centro per l'impiego, centri per l'impiego
-  nl: werkwinkel, arbeidsbureau, VDAB, UWV
-  pl: urząd pracy, urzędy pracy
-  see: job search
-
-strike:
-  de: Streik, Streiks
-  en: strike
-  es: huelga
-  fr: grève
-  it: sciopero
-  nl: staking
-  pl: strajk
-  see: trade union
-
 disability pension:
+  da: førtidspension
   de: Erwerbsminderungsrente, Invalidenrente, Invaliditätsrente
   en: disability pension
   es: pensión de invalidez, pensión de incapacidad, incapacidad permanente
   fr: pension d'invalidité
+  hr: invalidska mirovina
   it: pensioni di invalidità
   nl: invaliditeitsuitkering
   pl: renta inwalidzka, ?renty, renciści
+  sk: invalidný dôchodok
+  sl: invalidska pokojnina
   see: pension, disability, pensioner
 
 newsstand:
   de: Zeitungskiosk
-  en: newsstand
+  en: newsstand, newsagent
   es: quiosco de prensa
   fr: kiosque à journaux
   it: edicola, edicole, rivendite di giornali
@@ -203,30 +171,27 @@ tobacconist:
   de: Tabakladen, ?Trafik
   en: tobacconist
   es: estanco
-  fr: bureau de tabac
-  it: tabaccheria, tabaccai
+  fr: bureau de tabac, buraliste
+  it: tabaccheria, tabaccai, tabaccaio
   nl: tabakswinkel
   pl: sklep tytoniowy
+  pt: tabacaria, tabacarias
+  ro: tutungerie
   see: kiosk
 
-bookshop:
-  de: Buchhandlung, Buchladen
-  en: bookshop
-  es: librería
-  fr: librairie
-  it: libreria
-  nl: boekhandel, boekwinkel
-  pl: księgarnia
-  see: book
-
 laundry:
+  bg: пералня
+  cs: prádelna
   de: Wäscherei
   en: laundry
   es: lavandería
   fr: blanchisserie
+  hr: praonica
   it: lavanderia
   nl: wasserij
   pl: pralnia
+  sk: práčovňa
+  sl: pralnica
   see: cleaning service, launderette
 
 launderette:
@@ -239,20 +204,11 @@ launderette:
   pl: pralnia samoobsługowa
   see: laundry
 
-beauty salon:
-  de: Kosmetikstudio, Schönheitssalon, Kosmetikstudios
-  en: beauty salon
-  es: centro de estética
-  fr: institut de beauté
-  it: estetisti, centro estetico, estetiste, estetista, centri estetici
-  nl: schoonheidssalon, schoonheidsspecialist
-  pl: salon kosmetyczny
-  see: hairdresser
-
 fishmonger:
   de: Fischgeschäft
   en: fishmonger
   es: pescadería
+  et: kalapood
   fr: poissonnerie
   it: pescheria
   nl: viswinkel
@@ -260,23 +216,40 @@ fishmonger:
   see: fish
 
 flea market:
+  bg: битпазар
+  cs: bleší trh, blešák
+  da: loppemarked
   de: Flohmarkt, Trödelmarkt, Flohmärkte
   en: flea market
-  es: rastrillo, mercado de pulgas, rastros
+  es: rastrillo, mercado de pulgas, rastros, rastro
+  et: kirbuturg
+  fi: kirpputori, kirppis
   fr: marché aux puces, ?brocante
-  it: mercatino dell'usato
+  hr: buvljak
+  hu: bolhapiac
+  it: mercatino dell'usato, mercato delle pulci
+  lv: krāmu tirgus
   nl: rommelmarkt, vlooienmarkt
   pl: pchli targ
+  pt: feira da ladra
+  ro: talcioc
+  sl: bolšji sejem, bolšjak
+  sv: loppis, loppmarknad, loppmarknader
   see: second-hand goods, market, street market
 
 Christmas market:
+  da: julemarked
   de: Weihnachtsmarkt, Weihnachtsmärkte, Christkindlmarkt
   en: Christmas market
-  es: mercado navideño
+  es: mercado navideño, mercado de navidad
+  fi: joulumarkkinat
   fr: marché de Noël
+  hu: karácsonyi vásár
   it: mercatini di Natale
   nl: kerstmarkt
   pl: jarmark bożonarodzeniowy
+  ro: târg de Crăciun
+  sv: julmarknad
   see: market, street market
 
 pavement café:
@@ -287,66 +260,143 @@ pavement café:
   it: dehors, tavolini
   nl: horecaterras, terrassen, horecaterrassen, terraszone
   pl: ogródek gastronomiczny, ogródki gastronomiczne, ogródki letnie
+  sv: uteservering
   see: restaurant, beer garden
 
 slaughterhouse:
+  bg: кланица
+  cs: jatka
+  da: slagteri
   de: Schlachthof
-  en: slaughterhouse
+  el: σφαγείο
+  en: slaughterhouse, abattoir
   es: matadero
+  et: tapamaja
+  fi: teurastamo
   fr: abattoir
+  ga: seamlas, seamlais
+  hr: klaonica
+  hu: vágóhíd
   it: macello, mattatoio
-  nl: slachthuis
+  lt: skerdykla
+  lv: kautuve
+  mt: biċċerija
+  nl: slachthuis, slachthuizen
   pl: ubojnia, rzeźnia
+  pt: matadouro
+  ro: abator
+  sk: bitúnok
+  sl: klavnica
+  sv: slakteri
   see: meat
 
 vineyard:
+  bg: лозя
+  cs: vinice
+  da: vinmark
   de: Weinberg, Rebfläche
+  el: αμπελώνας
   en: vineyard
   es: viñedo
+  fi: viinitarha
   fr: vignoble
+  ga: fíonghort, fíonghoirt
+  hr: vinograd
+  hu: szőlőültetvény
   it: vigneto, vigneti
+  lt: vynuogynas
+  lv: vīna dārzs
   nl: wijngaard
   pl: winnica
+  pt: vinha
+  ro: podgorie
+  sk: vinohrad
+  sl: vinograd
+  sv: vingård
   see: wine
 
 orchard:
+  bg: овощни градини
+  cs: ovocný sad
   de: Obstgarten, Streuobstwiese
   en: orchard
   es: huerto frutal
-  fr: verger
+  et: viljapuuaed, viljapuuaia, viljapuuaedu
+  fr: verger, vergers
+  ga: úllord
+  hr: voćnjak, voćnjaci
+  hu: gyümölcsös
   it: frutteto
+  lt: vaismedžių sodas
   nl: boomgaard
   pl: sad owocowy, sady
+  pt: pomar
+  ro: livadă, livezi
+  sk: ovocné sady
+  sl: sadovnjak
   see: fruit
 
 local produce:
-  de: regionale Produkte
-  en: local produce, typical products
-  es: productos típicos, productos locales
-  fr: produits du terroir
-  it: prodotti tipici
+  cs: regionální potraviny, regionální produkt
+  da: lokale fødevarer, regionale fødevarer, lokale råvarer
+  de: regionale Produkte, regionale Lebensmittel
+  el: τοπικά προϊόντα
+  en: local produce, typical products, regional food, local food
+  es: productos típicos, productos locales, productos de proximidad, kilómetro cero, km 0
+  et: kohalik toit
+  fi: lähiruoka, lähiruoan
+  fr: produits du terroir, produits régionaux, produits locaux
+  ga: bia áitiúil, táirgí áitiúla
+  hu: helyi termék
+  it: prodotti tipici, km zero, prodotti a km0, chilometro zero
+  lv: vietējie produkti
+  mt: prodotti lokali
   nl: streekproducten
-  pl: produkty regionalne, produkty lokalne
+  pl: produkty regionalne, produkty lokalne, produkt regionalny
+  pt: produtos regionais, produtos locais, km zero
+  ro: produse locale
+  sk: regionálne potraviny, lokálne potraviny
+  sl: lokalna hrana
+  sv: närproducerad mat, lokalproducerat
   see: protected designation of origin, food
 
 quarry:
+  bg: каменоломна
+  cs: lom
   de: Steinbruch
+  el: λατομείο
   en: quarry
   es: cantera
+  et: ?karjäär
+  fi: louhos, louhoksen
   fr: carrière de pierre
-  it: cave
+  ga: cairéal, cairéil
+  hr: kamenolom, kamenolomi
+  hu: kőfejtő
+  it: cave, cava
+  lt: karjeras
+  lv: karjers
+  mt: barriera
   nl: steengroeve, groeve
-  pl: kamieniołom, kamieniołomy
+  pl: kamieniołom, kamieniołomy, kamieniołomu
+  pt: pedreira
+  ro: carieră de piatră
+  sk: kameňolom, lom
+  sl: kamnolom, kamnolomi
+  sv: stenbrott
   see: mining, gravel pit
 
 gravel pit:
+  da: grusgrav
   de: Kiesgrube
   en: gravel pit
   es: graveras, gravera
   fr: gravière
+  hu: kavicsbánya
   it: cava di ghiaia
   nl: grindgroeve
   pl: żwirownia
+  ro: balastieră
   see: quarry, gravel
 
 land value:

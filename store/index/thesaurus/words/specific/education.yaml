@@ -11,13 +11,22 @@ graduate:
   see: student, degree programme, school leaver
 
 doctorate:
+  bg: докторат
   de: ?Promotion, Promotionsstudium, Doktorat, Promotionsprogramm, Promotionsprogramme
+  el: διδακτορικό
   en: doctorate, PhD, doctoral
   es: doctorado, doctoral
+  et: doktorantuur
   fr: doctorat
+  hr: doktorat
   it: dottorato, dottorati
+  lv: doktorantūra
+  mt: dottorat
   nl: doctoraat
   pl: doktorat, studia doktoranckie, doktoranckie, doktorskie
+  pt: doutoramento
+  ro: doctorat
+  sl: doktorat
   see: research, student, doctoral student, doctorates awarded
 
 doctoral student:
@@ -31,13 +40,20 @@ doctoral student:
   see: doctorate, research fellowship
 
 thesis:
+  bg: дипломна работа
+  cs: diplomka, diplomová práce
   de: Abschlussarbeit
   en: thesis, ?theses, dissertation
   es: tesis
+  fi: opinnäytetyö
   fr: thèse
+  hr: diplomski rad
+  hu: szakdolgozat
   it: tesi
   nl: scriptie
   pl: praca dyplomowa
+  sk: diplomovka, diplomová práca, diplomoviek
+  sl: diplomsko delo
   see: scientific publication, doctoral thesis, final project
 
 doctoral thesis:
@@ -50,16 +66,6 @@ doctoral thesis:
   pl: rozprawa doktorska, praca doktorska
   see: thesis, doctorates awarded
 
-master's degree:
-  de: Masterstudiengang, Masterstudium, Masterstudiengänge, Masterabschluss, ?Master
-  en: master's degree
-  es: máster, másteres
-  fr: master
-  it: laurea magistrale, lauree magistrali, ?master, laurea specialistica
-  nl: masteropleiding, ?master
-  pl: studia magisterskie, studia drugiego stopnia, studia II stopnia, magistrowie, magisterskie, studiów magisterskich
-  see: degree programme, master's students
-
 master's students:
   de: Masterstudenten, Masterstudierende
   en: master's students
@@ -69,16 +75,6 @@ master's students:
   nl: masterstudenten
   pl: studenci studiów magisterskich
   see: master's degree
-
-bachelor's degree:
-  de: Bachelor, Bachelorstudiengang, Bachelorstudium, Bachelorstudiengänge, Bachelorabschluss
-  en: bachelor's degree, undergraduate
-  es: estudios de grado, ?grados, titulaciones de grado, grado universitario
-  fr: licence universitaire
-  it: laurea triennale, lauree triennali, lauree di primo livello
-  nl: bacheloropleiding, bachelor
-  pl: licencjat, studia licencjackie, studia pierwszego stopnia, studia I stopnia, licencjackie
-  see: degree programme, bachelor's students
 
 bachelor's students:
   de: Bachelorstudenten, Bachelorstudierende
@@ -118,6 +114,7 @@ admission grade:
   it: voto di ammissione, punteggio minimo
   nl: toelatingscijfer
   pl: próg punktowy, progi punktowe
+  pt: média de entrada
   see: student, exam
 
 student exchange:
@@ -151,13 +148,20 @@ professor:
   see: academic staff
 
 faculty:
+  bg: факултет
+  cs: fakulta
+  da: fakultet
   de: Fakultät, Fachbereich
   en: faculty
-  es: facultad
+  es: facultad, facultades
+  fi: tiedekunta
   fr: faculté
+  hu: ?kar
   it: facoltà
   nl: faculteit
   pl: wydział
+  sk: fakulta
+  sv: fakultet
   see: university, university department
 
 dropout:
@@ -172,12 +176,15 @@ dropout:
 
 school dropout:
   de: Schulabbruch, Schulabbrecher
-  en: school dropout, early school leavers
+  en: school dropout, early school leavers, school dropouts
   es: abandono escolar, abandono educativo
   fr: décrochage scolaire
   it: abbandono scolastico, dispersione scolastica, abbandoni scolastici
-  nl: schooluitval, vroegtijdig schoolverlaten, voortijdig schoolverlaters, vsv, zonder startkwalificatie, ongekwalificeerde uitstroom
+  mt: tluq bikri mill-iskola
+  nl: schooluitval, vroegtijdig schoolverlaten, voortijdig schoolverlaters, vsv, zonder startkwalificatie, ongekwalificeerde uitstroom, voortijdig schoolverlaten
   pl: przedwczesne kończenie nauki
+  pt: abandono escolar
+  ro: abandon școlar
   see: dropout
 
 university dropout:
@@ -192,33 +199,14 @@ university dropout:
 
 tuition fee:
   de: Studiengebühren, Studienbeiträge, Semestergebühren
-  en: tuition fee
+  en: tuition fee, tuition fees
   es: tasas de matrícula, tasas universitarias, precio del crédito, precios de matrícula
   fr: frais de scolarité, droits d'inscription
   it: tasse universitarie, contribuzione studentesca, contributi universitari, gettito contribuzione
   nl: collegegeld, studiegeld, inschrijvingsgeld
   pl: czesne, opłaty za studia, koszt studiów
+  pt: propinas
   see: student
-
-research funding:
-  de: Forschungsförderung, Drittmittel, Forschungsgelder, Drittmittelprojekte, Drittmitteleinnahmen, Forschungsmittel
-  en: research funding, research grant
-  es: financiación de la investigación, recursos captados, ayudas a la investigación, fondos de investigación, proyectos competitivos
-  fr: financement de la recherche
-  it: finanziamenti alla ricerca, fondi di ricerca, progetti finanziati ricerca
-  nl: onderzoeksfinanciering
-  pl: finansowanie badań, granty badawcze, granty naukowe
-  see: research project
-
-music school:
-  de: Musikschule
-  en: music school
-  es: escuela de música
-  fr: école de musique
-  it: scuola di musica
-  nl: muziekschool
-  pl: szkoła muzyczna
-  see: school, music, conservatory
 
 conservatory:
   de: Konservatorium, Musikhochschule
@@ -231,13 +219,24 @@ conservatory:
   see: music school
 
 library loan:
-  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen, Buchausleihen, Bücherausleihen, ausgeliehene Bücher
-  en: library loan
+  bg: вземане на книги
+  cs: půjčit knihu
+  da: låne bøger
+  de: Ausleihe, Ausleihen, Buchausleihe, Entleihungen, Ausleihzahlen, Buchausleihen, Bücherausleihen, ausgeliehene Bücher, Bücher ausleihen
+  en: library loan, borrow books
   es: préstamos bibliotecas, préstamo de libros, préstamos bibliotecarios, préstamo domiciliario, libros prestados
-  fr: prêts bibliothèque
-  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati, prestiti librari, prestito bibliotecario
-  nl: uitleningen, ontleningen, uitgeleend
-  pl: wypożyczenia
+  fi: lainata kirja
+  fr: prêts bibliothèque, emprunter un livre
+  hr: posudba knjiga
+  hu: könyvkölcsönzés
+  it: prestiti biblioteche, biblioteche prestiti, prestito librario, libri prestati, prestiti librari, prestito bibliotecario, prestito libri
+  nl: uitleningen, ontleningen, uitgeleend, boeken lenen
+  pl: wypożyczenia, wypożyczyć książkę
+  pt: empréstimo de livros
+  ro: împrumut cărți
+  sk: požičať knihu
+  sl: izposoja knjig
+  sv: låna böcker
   see: library, most borrowed books
 
 most borrowed books:
@@ -270,13 +269,21 @@ taught subject:
   see: course, degree programme, university lecture, course catalogue
 
 university lecture:
+  bg: лекция
+  cs: přednáška, přednášek
   de: Vorlesung
   en: ?lecture
   es: clase magistral
+  fi: luento
   fr: cours magistral
+  hr: predavanje
   it: lezione universitaria
+  lv: lekcija
   nl: hoorcollege
   pl: wykład
+  sk: prednáška, prednášok
+  sl: predavanje
+  sv: föreläsning
   see: taught subject
 
 course catalogue:
@@ -436,17 +443,8 @@ campus:
   it: campus
   nl: campus
   pl: kampus
+  pt: campus
   see: university
-
-school-leaving exam:
-  de: Abitur, Matura, Abiturienten, Abi
-  en: school-leaving exam
-  es: selectividad, EBAU, EvAU, PAU, PEvAU
-  fr: baccalauréat
-  it: esame di maturità, maturandi
-  nl: eindexamen
-  pl: matura, egzamin maturalny, maturzyści, maturzystów, matury
-  see: exam
 
 postgraduate course:
   de: Aufbaustudium, Weiterbildungsstudium
@@ -456,6 +454,7 @@ postgraduate course:
   it: post laurea, corsi di perfezionamento, master di primo livello, master di secondo livello
   nl: postgraduaat
   pl: studia podyplomowe, podyplomowe, podyplomówka
+  pt: pós-graduação
   see: master's degree
 
 language skills:
@@ -489,12 +488,24 @@ art school:
   see: music school
 
 after-school care:
+  bg: занималня
   de: Hort, Nachmittagsbetreuung, Ganztagsbetreuung, Horte, Hortplätze, Schulkindbetreuung, Hortplatz
-  en: after-school care
-  fr: périscolaire
+  en: after-school care, after-school club
+  fi: iltapäiväkerho
+  fr: périscolaire, garderie périscolaire
+  ga: club iarscoile
+  hr: produženi boravak
+  hu: napközi
   it: doposcuola, post scuola
+  lt: pailginta dienos grupė
+  lv: pagarinātā dienas grupa
+  mt: klabb wara l-iskola
   nl: buitenschoolse opvang, naschoolse opvang, BSO
   pl: świetlica szkolna, świetlice szkolne
+  ro: after school, afterschool
+  sk: školský klub detí
+  sl: podaljšano bivanje
+  sv: fritidshem
   see: holiday camp, kindergarten
 
 school street:
@@ -508,9 +519,11 @@ school street:
   see: road safety, route to school
 
 route to school:
+  da: skolevej
   de: Schulweg
   en: route to school, school route
   es: camino escolar, caminos escolares
+  fi: koulumatka
   fr: chemin de l'école
   it: percorso casa-scuola
   nl: schoolroute

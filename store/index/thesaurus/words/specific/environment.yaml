@@ -1,13 +1,27 @@
 # Waste, noise, water and nature: narrow subjects of open data portals. See ../../compile.c.
 
 noise map:
+  bg: шумова карта
+  cs: hluková mapa
+  da: støjkort
   de: Lärmkarte, Lärmkartierung
+  el: χάρτης θορύβου
   en: noise map
   es: mapa de ruido, mapa acústico
+  et: mürakaart, mürakaardi
   fr: carte de bruit
+  hr: karta buke
+  hu: zajtérkép
   it: mappatura acustica, mappa del rumore, mappa acustica
+  lt: triukšmo žemėlapis
+  lv: trokšņa karte
   nl: geluidskaart, geluidsbelastingskaart, geluidkaart, geluidscontouren, geluidcontouren
   pl: mapa hałasu, mapa akustyczna
+  pt: mapa de ruído
+  ro: hartă de zgomot
+  sk: hluková mapa
+  sl: karta hrupa
+  sv: bullerkarta
   see: noise, noise exposure
 
 heat map:
@@ -21,19 +35,34 @@ heat map:
   see: urban heat island
 
 sewage treatment plant:
+  bg: пречиствателна станция
+  cs: čistírna odpadních vod, ČOV, čistička
+  da: rensningsanlæg
   de: Kläranlage, Klärwerk
-  en: sewage treatment plant, wastewater treatment plant
+  el: ΕΕΛ
+  en: sewage treatment plant, wastewater treatment plant, sewage works
   es: depuradora, EDAR
+  et: reoveepuhasti
+  fi: jätevedenpuhdistamo
   fr: station d'épuration
+  hr: pročistač otpadnih voda
+  hu: szennyvíztisztító
   it: depuratore, impianto di depurazione
-  nl: rwzi, waterzuiveringsinstallatie, rioolwaterzuivering
+  lt: nuotekų valykla
+  nl: rwzi, waterzuiveringsinstallatie, rioolwaterzuivering, zuiveringsinstallatie
   pl: oczyszczalnia, oczyszczalnia ścieków
+  pt: ETAR
+  ro: stație de epurare
+  sk: čistiareň odpadových vôd, ČOV
+  sl: čistilna naprava
+  sv: avloppsreningsverk, reningsverk
   see: wastewater
 
 ditch:
   de: Graben, Gräben, Wassergraben
   en: ditch
   es: cuneta
+  et: kraav
   fr: fossé
   it: fosso, canale di scolo
   nl: sloot, sloten
@@ -41,103 +70,191 @@ ditch:
   see: river
 
 composting:
-  de: Kompostierung
+  bg: компостиране
+  cs: kompostování
+  de: Kompostierung, kompostieren
+  el: κομποστοποίηση
   en: composting
   es: compostaje
+  et: kompostimine
+  fi: kompostoida
   fr: compostage
+  hr: kompostiranje
+  hu: komposztálás, komposztálni
   it: compostaggio
+  lt: kompostavimas
+  lv: kompostēšana
   nl: composteren
   pl: kompostowanie
+  pt: compostagem
+  sk: kompostovanie
+  sl: kompostiranje
+  sv: kompostera
   see: biowaste, compost bin, compost
 
 compost:
+  bg: компост
+  cs: kompost
+  da: kompost
   de: Kompost
+  el: κομπόστ
   en: compost
   es: compost
+  et: kompost
+  fi: komposti
   fr: compost
+  ga: múirín
+  hr: kompost
+  hu: komposzt
   it: compost
+  lt: kompostas
+  lv: komposts
+  mt: kompost
   nl: compost
   pl: kompost
+  pt: ?composto
+  ro: compost
+  sk: kompost
+  sl: kompost
+  sv: kompost
   see: composting
 
 compost bin:
+  bg: компостер
+  cs: kompostér
   de: Komposter
   en: compost bin
-  es: compostador
+  es: compostador, compostera
+  et: kompostikast
+  fi: kompostori
   fr: composteur
-  it: compostiere
+  hr: komposter
+  hu: komposztáló
+  it: compostiere, compostiera
+  lt: kompostinė
   nl: compostvat
   pl: kompostownik
+  pt: compostor
+  ro: compostor
+  sk: kompostér
+  sl: kompostnik
   see: composting
 
-allotment:
-  de: Kleingarten, Kleingärten, Schrebergarten, Schrebergärten
-  en: allotment
-  es: huerto urbano
-  fr: jardins familiaux
-  it: orto urbano, orti urbani, orti comunali, orti sociali
-  nl: volkstuin, volkstuinpark, volkstuincomplex
-  pl: ogródki działkowe, ogrody działkowe
-  see: garden, community garden
-
 community garden:
+  cs: komunitní zahrada
   de: Gemeinschaftsgarten, Gemeinschaftsgärten
   en: community garden
   es: huerto comunitario
+  et: kogukonnaaed
   fr: jardin partagé
+  hu: közösségi kert
   it: orti condivisi
+  lt: bendruomenės daržas
+  lv: kopienas dārzs
+  mt: ġnien komunitarju
   nl: samentuin, buurttuin, buurtmoestuin
   pl: ogród społeczny
+  pt: horta comunitária
+  ro: grădină comunitară
+  sk: komunitná záhrada
+  sl: skupnostni vrt
   see: allotment
 
 soil sealing:
   de: Bodenversiegelung, Versiegelung
-  en: soil sealing
+  en: soil sealing, imperviousness
   es: sellado del suelo
-  fr: imperméabilisation des sols
+  fr: imperméabilisation des sols, imperméabilisation
   it: impermeabilizzazione del suolo
   nl: verharding
   pl: uszczelnienie gleby
+  pt: impermeabilização do solo
   see: land use, land take
 
 land take:
   de: Flächenverbrauch
   en: land take
   es: ocupación de suelo natural
-  fr: artificialisation des sols
+  fr: artificialisation des sols, artificialisation
   it: consumo di suolo, consumo del suolo
   nl: ruimtebeslag
   pl: zajmowanie gruntów
   see: soil sealing
 
 hail:
+  bg: градушка
+  cs: krupobití, kroupy
+  da: hagl
   de: Hagel
+  el: χαλάζι
   en: hail
   es: granizo
+  et: rahe
+  fi: raekuuro
   fr: grêle
+  ga: clocha sneachta
+  hr: tuča
+  hu: jégeső
   it: grandine
+  lt: kruša
+  lv: krusa
   nl: hagel
   pl: gradobicie
+  pt: granizo
+  ro: grindină
+  sk: krupobitie, krúpy
+  sl: toča
+  sv: hagel
   see: storm
 
 wind turbine:
+  bg: вятърна турбина, ветрогенератор
+  cs: větrná elektrárna
+  da: vindmølle
   de: Windrad, Windräder, Windkraftanlage, Windenergieanlage
+  el: ανεμογεννήτρια, ανεμογεννήτριες
   en: wind turbine
   es: aerogenerador
+  et: tuulik, tuulegeneraator
+  fi: tuulivoimala
   fr: éolienne
-  it: pala eolica, aerogeneratore, impianto eolico
-  nl: windturbine, ?windmolen
+  ga: tuirbín gaoithe, tuirbíní gaoithe
+  hr: vjetroturbina
+  hu: szélturbina, szélkerék, szélkerekek, szélerőmű, szélerőművek
+  it: pala eolica, aerogeneratore, impianto eolico, turbine eoliche
+  lt: vėjo elektrinė, vėjo jėgainė
+  lv: vēja turbīna, vēja ģeneratori
+  mt: turbina tar-riħ
+  nl: windturbine, ?windmolen, windmolens, windturbines
   pl: turbina wiatrowa, elektrownia wiatrowa, ?wiatrak
+  pt: aerogerador
+  ro: turbină eoliană, turbine eoliene, eoliene
+  sk: veterná elektráreň, veterná turbína
+  sl: vetrna elektrarna, vetrnica, vetrna turbina
+  sv: vindkraftverk, vindsnurra
   see: wind power
 
 waste collection calendar:
+  bg: график за извозване
+  cs: harmonogram svozu
+  da: tømningskalender
   de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine
-  en: waste collection calendar
+  en: waste collection calendar, collection calendar, bin day
   es: calendario de recogida
-  fr: calendrier de collecte
+  et: prügiveo graafik
+  fr: calendrier de collecte, jour de collecte
+  hr: raspored odvoza
+  hu: hulladéknaptár, szemétszállítási naptár
   it: calendario raccolta, calendario rifiuti, giorni di raccolta, ecocalendario
+  lt: atliekų išvežimo grafikas
+  lv: atkritumu izvešanas grafiks
+  mt: skeda tal-iskart
   nl: afvalkalender, inzamelkalender, ophaalkalender, inzameldagen, ophaaldagen, afvalwijzer
   pl: harmonogram wywozu, harmonogram odbioru odpadów, harmonogram wywozu śmieci
+  ro: program ridicare gunoi
+  sk: harmonogram vývozu
+  sl: urnik odvoza
+  sv: sophämtningsschema, hämtschema
   see: waste collection, waste collection zone
 
 waste collection zone:
@@ -151,13 +268,22 @@ waste collection zone:
   see: waste collection calendar
 
 bulky waste:
+  da: storskrald
   de: Sperrmüll
+  el: ογκώδη απορρίμματα
   en: bulky waste
   es: residuos voluminosos, recogida de enseres
   fr: encombrants
-  it: ingombranti
+  hr: odvoz glomaznog otpada
+  hu: lomtalanítás
+  it: ingombranti, ritiro ingombranti
+  lt: didelių gabaritų atliekos
+  lv: lielgabarīta atkritumi
+  mt: bulky refuse
   nl: grofvuil, grof afval
   pl: odpady wielkogabarytowe, gabaryty
+  pt: recolha de monos, recolha de monstros
+  sv: grovsopor
   see: waste collection
 
 waste paper:
@@ -212,12 +338,13 @@ waste oil:
 
 dog waste:
   de: Hundekot
-  en: dog waste
-  es: excrementos caninos, cacas de perro
-  fr: déjections canines
+  en: dog waste, dog poo
+  es: excrementos caninos, cacas de perro, excrementos de perro
+  fr: déjections canines, crottes de chien
   it: deiezioni canine
   nl: hondenpoep
   pl: psie odchody
+  pt: dejetos caninos
   see: dog, dog waste bags
 
 dog waste bags:
@@ -251,6 +378,7 @@ railway noise:
   see: noise
 
 road noise:
+  da: trafikstøj
   de: Straßenlärm, Verkehrslärm, Straßenverkehrslärm
   en: road noise, traffic noise
   es: ruido del tráfico
@@ -258,6 +386,7 @@ road noise:
   it: rumore stradale, rumore del traffico
   nl: verkeerslawaai, geluid wegverkeer
   pl: hałas drogowy, hałas komunikacyjny
+  sv: trafikbuller
   see: noise
 
 noise barrier:
@@ -271,13 +400,28 @@ noise barrier:
   see: noise
 
 soil map:
+  bg: почвена карта
+  cs: půdní mapa
+  da: jordbundskort
   de: Bodenkarte
+  el: εδαφολογικός χάρτης
   en: soil map
   es: mapa de suelos
+  et: mullakaart, mullakaardi
+  fi: maaperäkartta
   fr: carte des sols
+  ga: mapa ithreach
+  hr: pedološka karta
+  hu: talajtérkép
   it: carta dei suoli, carta pedologica
+  lv: augsnes karte
+  mt: mappa tal-ħamrija
   nl: bodemkaart
   pl: mapa glebowa, mapa gleb
+  pt: carta de solos
+  ro: hartă de soluri
+  sk: pôdna mapa
+  sl: pedološka karta, talna karta
   see: soil, soil type, soil science
 
 soil type:
@@ -311,9 +455,11 @@ infiltration:
   see: groundwater
 
 hydrography:
+  bg: речна мрежа
   de: Gewässernetz, Hydrographie
+  el: υδρογραφικό δίκτυο
   en: hydrography
-  es: hidrografía
+  es: hidrografía, red hidrográfica
   fr: hydrographie
   it: idrografia, reticolo idrografico
   nl: hydrografie
@@ -331,13 +477,23 @@ surface water:
   see: hydrography
 
 pond:
+  cs: rybník
   de: Teich, Weiher
   en: pond
   es: estanque, charca
+  et: tiik, tiigid
+  fi: lampi, lammet, lammikko
   fr: étang
+  ga: lochán
+  hu: tavacska
   it: stagno, laghetto
+  lv: dīķis
   nl: vijver, poel
   pl: ?staw, ?stawy
+  pt: charca
+  ro: iaz, iazuri
+  sk: rybník
+  sl: ribnik
   see: lake
 
 water spring:
@@ -351,16 +507,32 @@ water spring:
   see: groundwater
 
 water well:
+  bg: кладенец, кладенци
+  cs: studna
   de: Grundwasserbrunnen, Bohrbrunnen
-  en: water well
+  el: πηγάδι
+  en: water well, ?well, wells
   es: pozo, pozos
+  et: kaev
+  fi: kaivo
   fr: puits
+  ga: tobar, toibreacha
+  hr: bunar, zdenac
+  hu: fúrt kút, kút, kutak
   it: pozzi
+  lt: šulinys
+  lv: aka
+  mt: spiera, bir, bjar
   nl: waterput
-  pl: studnia, studnie
+  pl: studnia, studnie, studnia głębinowa
+  pt: furo de água, poço, poços
+  ro: ?puț, fântână, puțuri
+  sk: studňa
+  sv: brunn
   see: groundwater, piezometer
 
 dyke:
+  da: dige
   de: Deich
   en: dyke, levee
   es: dique
@@ -392,7 +564,7 @@ land drainage:
 
 river bank:
   de: Ufer, Uferzone
-  en: river bank
+  en: river bank, riverbank
   es: ribera, orilla
   fr: berge
   it: sponde, fascia ripariale
@@ -431,13 +603,30 @@ transitional waters:
   see: coastal waters
 
 bathymetry:
+  bg: батиметрия
+  cs: batymetrie, hloubka moře
+  da: dybdekort, havdybde
   de: Bathymetrie, Wassertiefe, Meerestiefe
-  en: bathymetry
+  el: βαθυμετρία
+  en: bathymetry, sea depth
   es: batimetría
-  fr: bathymétrie
+  et: batümeetria, mere sügavus
+  fi: syvyystiedot, batymetria
+  fr: bathymétrie, profondeur de la mer
+  ga: batamáadracht
+  hr: batimetrija
+  hu: batimetria, batimetriák
   it: batimetria
+  lt: batimetrija
+  lv: batimetrija
+  mt: batimetrija
   nl: bathymetrie, waterdiepte
   pl: batymetria, głębokość morza
+  pt: batimetria
+  ro: batimetrie
+  sk: batymetria
+  sl: batimetrija
+  sv: djupdata, batymetri
   see: seabed
 
 dune:
@@ -446,7 +635,7 @@ dune:
   es: duna
   fr: dune
   it: dune
-  nl: duin
+  nl: duin, duinen
   pl: wydma
   see: coast
 
@@ -462,22 +651,37 @@ cave:
 
 hedge:
   de: Hecke
-  en: hedge, hedgerow
+  en: hedge, hedgerow, hedges
   es: seto
-  fr: haie
+  fr: haie, haies
   it: siepe, siepi
   nl: ?hagen, heg, heggen
   pl: żywopłot
+  pt: ?sebes
   see: green space
 
 meadow:
+  bg: ливади
+  cs: louka
+  da: eng
   de: Wiese, Grünland
+  el: λιβάδι
   en: meadow, grassland
   es: pradera, ?prado
+  et: niit, heinamaa, niidi
+  fi: niitty
   fr: prairie
-  it: ?prati
+  ga: móinéar, móinéir, móinéirí
+  hr: livada
+  hu: rét, kaszáló
+  it: ?prati, ?prato
+  lv: pļavas
   nl: grasland
   pl: łąka
+  ro: fâneață, fânețe
+  sk: lúky
+  sl: travnik
+  sv: äng
   see: pasture
 
 veteran tree:
@@ -501,24 +705,24 @@ natural monument:
   see: veteran tree
 
 tree felling:
+  cs: kácení stromů
+  da: fælde træ, træfældning
   de: Baumfällung, gefällte Bäume
   en: tree felling
   es: tala de árboles, árboles talados
-  fr: abattage d'arbres
+  fi: puiden kaato, puunkaato, puunkaadon
+  fr: abattage d'arbres, abattage d'arbre
+  hr: sječa stabala, sječa stabla
+  hu: favágás, fakivágás
   it: abbattimento alberi, alberi abbattuti, abbattimenti
   nl: bomenkap, vellen, gekapte bomen, te kappen bomen, kaplijst, velling
   pl: wycinka drzew, wycięte drzewa
+  pt: abate de árvores, corte de árvores
+  ro: tăieri de copaci
+  sk: výrub stromov
+  sl: posek dreves
+  sv: trädfällning, fälla träd
   see: tree, felling permit
-
-botanical garden:
-  de: botanischer Garten
-  en: botanical garden
-  es: jardín botánico
-  fr: jardin botanique
-  it: orto botanico, giardino botanico
-  nl: plantentuin, botanische tuin
-  pl: ogród botaniczny
-  see: garden
 
 green corridor:
   de: Grünzug, Grünkorridor
@@ -541,33 +745,65 @@ ecological corridor:
   see: green corridor
 
 vegetation index:
+  cs: vegetační index
   de: Vegetationsindex
+  el: δείκτης βλάστησης
   en: vegetation index
   es: índice de vegetación
+  et: taimkatteindeks, taimkatteindeksi
+  fi: kasvillisuusindeksi
   fr: indice de végétation
+  hr: vegetacijski indeks
+  hu: vegetációs index
   it: indice di vegetazione
+  lt: augmenijos indeksas
+  lv: veģetācijas indekss
   nl: vegetatie-index
   pl: wskaźnik wegetacji
+  pt: índice de vegetação
+  ro: indice de vegetație
+  sk: vegetačný index
+  sl: vegetacijski indeks
+  sv: vegetationsindex
   see: crop monitoring, remote sensing, plant
 
 wild boar:
+  bg: глиган, дива свиня
+  cs: divočák
   de: Wildschwein
   en: wild boar
-  es: jabalí
+  es: jabalí, jabalíes
+  et: metssiga
   fr: sanglier
+  hr: divlja svinja
+  hu: vaddisznó
   it: cinghiale, cinghiali
+  lt: šernai
+  lv: mežacūka
   nl: everzwijn, wild zwijn
-  pl: ?dziki, dzików
+  pl: ?dziki, dzików, dzik
+  pt: javalis
+  sk: diviak
+  sl: divji prašič
+  sv: vildsvin
   see: wildlife
 
 stray animals:
   de: Streuner
+  el: αδέσποτα ζώα, αδέσποτα
   en: stray animals
   es: animales abandonados
+  et: hulkuvad loomad, kodutud loomad
   fr: animaux errants
+  ga: ainmhithe strae
+  hu: kóbor állatok
   it: randagismo, randagi
+  lt: beglobiai gyvūnai
+  lv: klaiņojoši dzīvnieki, bezsaimnieka dzīvnieki
+  mt: annimali abbandunati
   nl: zwerfdieren
   pl: bezdomne zwierzęta
+  sl: zapuščene živali
   see: animal shelter, stray cats, stray dogs
 
 stray cats:
@@ -576,61 +812,72 @@ stray cats:
   es: colonias felinas
   fr: chats errants
   it: colonie feline, oasi feline
-  nl: zwerfkatten, zwerfkattenbeleid
+  mt: qtates tat-triq
+  nl: zwerfkatten, zwerfkattenbeleid, zwerfkat
   pl: bezdomne koty, koty wolno żyjące
   see: stray animals
 
 stray dogs:
+  bg: бездомни кучета, улични кучета
+  cs: toulaví psi
   de: streunende Hunde
+  el: αδέσποτος σκύλος
   en: stray dogs
   es: perros callejeros
   fr: chiens errants
+  ga: madraí strae
+  hr: napušteni psi
+  hu: kóbor kutya
   it: cani vaganti
+  lv: klaiņojoši suņi
+  mt: klieb abbandunati
   nl: zwerfhonden
-  pl: bezdomne psy
+  pl: bezdomne psy, bezpański pies
+  ro: câini fără stăpân, câini comunitari
+  sk: túlavé psy
+  sl: potepuški psi
   see: stray animals
 
-hunting:
-  de: Jagd
-  en: hunting
-  es: caza, cinegético
-  fr: chasse
-  it: caccia, venatorio, faunistico venatorio
-  nl: ?jacht
-  pl: łowiectwo, polowanie
-  see: hunting and angling, hunting ground, hunter
-
 hunter:
+  bg: ловец
+  cs: myslivec
+  da: jæger
   de: Jäger
   en: hunter
   es: cazador
+  et: jahimees
+  fi: metsästäjä
   fr: chasseur
-  it: cacciatori
-  nl: jagers
+  hr: lovac
+  it: cacciatori, cacciatore
+  lt: medžiotojas
+  lv: mednieks
+  mt: kaċċatur
+  nl: jagers, ?jager
   pl: myśliwi
+  pt: caçador
+  sk: poľovník
+  sl: lovec
   see: hunting
 
 hunting ground:
+  cs: honitba
   de: Jagdrevier, Jagdgebiet
   en: hunting ground, hunting area
   es: coto de caza
   fr: territoire de chasse
-  it: ambiti territoriali di caccia
+  hr: lovište
+  hu: vadászterület
+  it: ambiti territoriali di caccia, ambito territoriale di caccia
   nl: jachtgebied, jachtterrein, wildbeheereenheid
   pl: obwód łowiecki
+  pt: zona de caça
+  sk: poľovný revír
+  sl: lovišče
   see: hunting
 
-angling:
-  de: Angeln, Angler
-  en: angling
-  es: pesca deportiva, pesca recreativa
-  fr: pêche de loisir
-  it: pesca sportiva
-  nl: hengelsport, sportvisserij, hengelen
-  pl: wędkarstwo, wędkowanie
-  see: hunting and angling, fishing spot
-
 fishing spot:
+  cs: rybářský revír
   de: Angelplatz, Angelstelle, Angelgewässer, Angelplätze
   en: fishing spot
   es: zonas de pesca, coto de pesca
@@ -638,24 +885,50 @@ fishing spot:
   it: luoghi di pesca
   nl: vislocatie, visplaats, visstek, viswater, hengelplaats
   pl: łowisko
+  sk: rybársky revír
   see: angling
 
 substation:
+  bg: подстанция
+  cs: rozvodna, rozvoden
   de: Umspannwerk
+  el: υποσταθμός
   en: substation
   es: subestación
+  et: alajaam
+  fi: sähköasema
   fr: poste électrique
+  ga: fostáisiún, fostáisiúin
+  hu: alállomás
   it: sottostazione
+  lt: pastotė, pastočių
+  lv: apakšstacija
+  mt: sottostazzjon
   nl: hoogspanningsstation
   pl: stacja elektroenergetyczna
+  pt: subestação, subestações
+  sk: rozvodňa
+  sl: razdelilna transformatorska postaja
+  sv: ställverk
   see: power line, electricity grid, transformer station
 
 transformer station:
+  cs: trafostanice
+  da: transformerstation
   de: Trafostation
   en: transformer station
   es: centro de transformación
+  fi: muuntamo
   fr: poste de transformation
+  hr: trafostanica
+  hu: transzformátorállomás
   it: cabina elettrica
-  nl: transformatorhuisje
+  lt: transformatorinė
+  nl: transformatorhuisje, transformatorstation
   pl: stacja transformatorowa
+  pt: posto de transformação
+  ro: stație de transformare
+  sk: trafostanica
+  sl: transformatorska postaja
+  sv: transformatorstation
   see: substation

@@ -49,19 +49,23 @@ birth weight:
   pl: masa urodzeniowa
 
 date of birth:
+  da: fødselsdato
   de: Geburtsdatum
   en: date of birth
   es: fecha de nacimiento
   fr: date de naissance
+  hu: születési dátum
   it: data di nascita
   nl: geboortedatum
   pl: data urodzenia
+  sv: födelsedatum
   see: year of birth
 
 year of birth:
   de: Geburtsjahr, Geburtsjahrgang
   en: year of birth
   es: año de nacimiento
+  et: sünniaasta
   fr: année de naissance
   it: anno di nascita
   nl: geboortejaar
@@ -100,9 +104,11 @@ spouse:
   en: spouse
   es: cónyuge
   fr: époux
+  hr: supružnik, supružnici
   it: coniuge, coniugi
   nl: echtgenoot
   pl: małżonek, małżonkowie
+  sl: zakonec
   see: married couple
 
 married couple:
@@ -132,6 +138,8 @@ cohabitation:
   it: coppia convivente, conviventi, convivenze di fatto, coppie di fatto
   nl: samenwonen, samenwonenden
   pl: konkubinat, związek nieformalny
+  pt: uniões de facto
+  sv: sambo
   see: civil partnership
 
 same-sex marriage:
@@ -154,6 +162,7 @@ childless:
 
 large family:
   de: kinderreiche Familie, Mehrkindfamilie, kinderreich, Kinderreiche
+  el: πολύτεκνοι
   en: large family
   es: familia numerosa
   fr: famille nombreuse
@@ -188,6 +197,7 @@ household type:
   it: tipologia familiare, composizione famiglie
   nl: huishoudenstype, huishoudsamenstelling
   pl: typ gospodarstwa domowego
+  sv: hushållstyp
   see: household size
 
 head of household:
@@ -228,13 +238,24 @@ working age:
   pl: wiek produkcyjny, wieku produkcyjnym
 
 retirement age:
+  bg: пенсионна възраст
+  cs: důchodový věk
+  da: pensionsalder
   de: Rentenalter, Renteneintrittsalter
   en: retirement age
   es: edad de jubilación
-  fr: âge de la retraite
+  et: pensioniiga
+  fi: eläkeikä, eläkeiän
+  fr: âge de la retraite, âge de retraite
+  hu: nyugdíjkorhatár
   it: età pensionabile
+  lt: pensinis amžius
   nl: pensioenleeftijd
   pl: wiek emerytalny
+  pt: idade da reforma
+  ro: vârstă de pensionare
+  sk: dôchodkový vek
+  sv: pensionsålder
 
 natural increase:
   de: Geburtenüberschuss, Geburtensaldo
@@ -243,7 +264,7 @@ natural increase:
   fr: solde naturel, accroissement naturel
   it: saldo naturale
   nl: geboorteoverschot, natuurlijke aangroei
-  pl: przyrost naturalny
+  pl: przyrost naturalny, ruch naturalny
   see: population change
 
 internal migration:
@@ -264,15 +285,19 @@ depopulation:
   it: spopolamento
   nl: ontvolking, bevolkingskrimp
   pl: wyludnianie, depopulacja
+  pt: despovoamento
 
 migration background:
   de: Migrationshintergrund
   en: migration background
   es: origen inmigrante
+  et: välispäritolu rahvastik
+  fi: ulkomaalaistaustaiset
   fr: origine immigrée
   it: background migratorio
   nl: migratieachtergrond
   pl: pochodzenie migracyjne
+  sv: utländsk bakgrund
   see: foreign population, place of birth
 
 main residence:
@@ -289,10 +314,15 @@ place of residence:
   de: Wohnort, Wohnsitz
   en: place of residence
   es: lugar de residencia
+  et: elukoht
   fr: lieu de résidence
-  it: luogo di residenza
+  hr: prebivalište
+  it: luogo di residenza, ?residenza
+  lt: gyvenamoji vieta
+  lv: dzīvesvieta
   nl: ?woonplaats
   pl: miejsce zamieszkania
+  ro: domiciliu
 
 length of residence:
   de: Wohndauer
@@ -350,13 +380,17 @@ unaccompanied minor:
   see: asylum seeker
 
 refugee shelter:
+  da: asylcenter, asylcentre
   de: Flüchtlingsunterkunft, Asylunterkunft, Flüchtlingsheim, Asylbewerberheime, Asylheime
   en: refugee shelter, refugee accommodation
   es: centro de refugiados, centros de acogida, acogida de refugiados
+  fi: vastaanottokeskus, vastaanottokeskuksen
   fr: centre pour réfugiés
+  hu: menekülttábor
   it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, accoglienza migranti, accoglienza richiedenti asilo
-  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang
+  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang, asielzoekerscentra
   pl: ośrodek dla uchodźców, ośrodki dla uchodźców, ośrodek dla cudzoziemców
+  sv: asylboende
   see: asylum seeker, refugee
 
 loneliness:
@@ -436,7 +470,8 @@ legal separation:
   en: legal separation
   es: separación matrimonial, separaciones matrimoniales
   fr: séparation de corps
-  it: separazione legale, separazioni, separazioni consensuali
+  it: separazione legale, separazioni, separazioni consensuali, ?separazione
+  mt: separazzjoni
   nl: scheiding van tafel en bed
   pl: separacja prawna
   see: divorce

@@ -37,13 +37,25 @@ clover:
   pl: koniczyna
 
 hay:
+  bg: сено
+  cs: seno
   de: Heu
+  el: σανός
   en: hay
   es: heno
+  et: hein
   fr: foin
+  ga: féar tirim
+  hr: sijeno
   it: fieno
+  lt: šienas
+  lv: siens
   nl: hooi
   pl: siano
+  pt: feno
+  ro: ?fân
+  sk: seno
+  sl: seno
   see: animal feed
 
 fallow land:
@@ -56,13 +68,15 @@ fallow land:
   pl: ugór, ugory
 
 crop rotation:
+  cs: osevní postup
   de: Fruchtfolge
   en: crop rotation
   es: rotación de cultivos
   fr: rotation des cultures, assolement
-  it: rotazione colturale
+  it: rotazione colturale, rotazione delle colture
   nl: vruchtwisseling
   pl: płodozmian
+  ro: rotația culturilor
   see: crop
 
 cover crop:
@@ -153,6 +167,7 @@ shepherd:
   en: shepherd
   es: pastor de ovejas
   fr: berger de moutons
+  hr: ovčar
   it: pecoraio
   nl: schaapherder
   pl: pasterz
@@ -176,6 +191,7 @@ fur farm:
   pl: zwierzęta futerkowe
 
 cod:
+  da: torsk
   de: Kabeljau, Dorsch
   en: cod
   es: bacalao
@@ -183,15 +199,21 @@ cod:
   it: merluzzo
   nl: kabeljauw
   pl: dorsz
+  pt: bacalhau
+  sv: torsk
 
 herring:
+  da: sild
   de: Hering
   en: herring
   es: arenque
+  et: räim
+  fi: silakka
   fr: hareng
   it: aringa
   nl: haring
-  pl: śledź atlantycki
+  pl: śledź atlantycki, śledź
+  sv: sill
   see: fish
 
 mackerel:
@@ -208,9 +230,11 @@ sardine:
   en: sardine
   es: sardina
   fr: sardine
+  hr: srdela
   it: sardina
   nl: sardine
   pl: sardynka
+  pt: sardinha
 
 anchovy:
   de: Sardelle
@@ -232,6 +256,7 @@ hake:
   see: fish
 
 trout:
+  da: ørred
   de: Forelle
   en: trout
   es: trucha
@@ -239,15 +264,22 @@ trout:
   it: trota
   nl: forel
   pl: pstrąg
+  ro: păstrăv
 
 carp:
+  bg: шаран
+  cs: kapr
   de: Karpfen
   en: carp
   es: carpa común
   fr: carpe
+  hu: ponty
   it: carpa
   nl: karper
   pl: karp
+  ro: ?crap
+  sk: kapor
+  sl: krap
 
 eel:
   de: Aal
@@ -271,13 +303,14 @@ oyster:
   de: Auster
   en: oyster
   es: ostra
-  fr: huître
+  fr: huître, huîtres
   it: ostrica, ostriche
   nl: oester
   pl: ostryga
   see: aquaculture
 
 shrimp:
+  da: rejer
   de: Garnele
   en: shrimp, prawn
   es: langostino
@@ -285,6 +318,7 @@ shrimp:
   it: gambero
   nl: garnaal, garnalen
   pl: krewetka
+  sv: räkor
 
 lobster:
   de: Hummer
@@ -368,6 +402,8 @@ spawning ground:
   pl: tarlisko
 
 onion:
+  bg: лук
+  cs: cibule
   de: Zwiebel
   en: onion
   es: cebolla
@@ -375,13 +411,17 @@ onion:
   it: cipolla
   nl: uien
   pl: cebula
+  sk: cibuľa
+  sl: čebula
   see: vegetables
 
 cabbage:
+  da: kål
   de: Weißkohl, Kopfkohl
   en: cabbage
   es: repollo
   fr: chou, choux
+  ga: cabáiste
   it: cavolo
   nl: sluitkool, witte kool
   pl: kapusta
@@ -405,13 +445,26 @@ broccoli:
   pl: brokuł
 
 cucumber:
-  de: Gurke
+  bg: краставици
+  cs: okurky
+  da: agurk
+  de: Gurke, Gurken
   en: cucumber
   es: pepino
+  et: kurk
+  fi: kurkku
   fr: concombre
+  hr: krastavci
+  hu: uborka
   it: cetriolo
+  lt: agurkai
+  lv: gurķi
   nl: komkommer
   pl: ogórek, ogórki
+  ro: castraveți
+  sk: uhorky
+  sl: kumare
+  sv: gurka
   see: vegetables
 
 asparagus:
@@ -478,13 +531,18 @@ artichoke:
   pl: karczoch
 
 plum:
+  bg: сливи
+  cs: švestky
   de: Pflaume, Zwetschge
   en: plum
   es: ciruela
   fr: prune
+  hr: šljive
   it: susina, prugna
   nl: pruim
   pl: śliwka
+  sk: slivky
+  sl: slive
 
 apricot:
   de: Aprikose, Marille
@@ -559,13 +617,26 @@ pasta:
   pl: makaron
 
 ice cream:
-  de: Speiseeis
+  bg: сладолед
+  cs: zmrzlina
+  de: Speiseeis, ?Eis
+  el: παγωτό
   en: ice cream
   es: helado
+  et: jäätis
+  fi: jäätelö
   fr: crème glacée
+  ga: uachtar reoite
+  hr: sladoled
+  hu: fagylalt, fagylaltok
   it: gelato
-  nl: roomijs
+  lv: saldējums
+  mt: ġelat
+  nl: roomijs, ?ijs
   pl: ?lody
+  sk: zmrzlina
+  sl: sladoled
+  sv: glass
   see: ice cream parlour
 
 ice cream parlour:
@@ -687,7 +758,7 @@ saffron:
   it: zafferano
   nl: saffraan
   pl: szafran
-  see: spices and herbs
+  see: spices
 
 sugar cane:
   de: Zuckerrohr
@@ -697,6 +768,7 @@ sugar cane:
   it: canna da zucchero
   nl: suikerriet
   pl: trzcina cukrowa
+  pt: cana-de-açúcar
   see: sugar
 
 common land:
@@ -750,6 +822,7 @@ swordfish:
   es: pez espada
   fr: espadon
   it: pesce spada
+  mt: pixxispad
   nl: zwaardvis
   pl: miecznik
 
@@ -757,6 +830,7 @@ pike:
   de: Hecht
   en: pike
   es: lucio europeo
+  fi: hauki
   fr: brochet
   it: luccio
   nl: snoek

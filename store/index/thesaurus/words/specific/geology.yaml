@@ -77,8 +77,15 @@ peat:
   de: Torf
   en: peat
   es: turba
+  et: turvas
+  fi: turve
   fr: tourbe
+  ga: móin
+  hr: treset
+  hu: tőzeg
   it: torba
+  lt: durpės
+  lv: kūdra
   nl: veengrond
   pl: torf
   see: wetland
@@ -96,10 +103,12 @@ bedrock:
   de: Festgestein, Grundgebirge
   en: bedrock
   es: roca madre
+  fi: kallioperä
   fr: substratum rocheux
   it: substrato roccioso
   nl: vast gesteente
   pl: podłoże skalne
+  sv: berggrund
 
 lithology:
   de: Lithologie
@@ -222,13 +231,30 @@ spoil heap:
   pl: hałda
 
 copper:
+  bg: ?мед
+  cs: měď
+  da: kobber
   de: Kupfer
+  el: χαλκός
   en: copper
-  es: mineral de cobre
+  es: mineral de cobre, cobre
+  et: vask
+  fi: kupari
   fr: cuivre
-  it: minerale di rame
-  nl: kopererts
-  pl: ruda miedzi
+  ga: copar
+  hr: bakar
+  hu: réz
+  it: minerale di rame, rame
+  lt: varis
+  lv: varš
+  mt: ram
+  nl: kopererts, koper
+  pl: ruda miedzi, miedź
+  pt: cobre
+  ro: cupru
+  sk: meď
+  sl: baker
+  sv: koppar
   see: metal
 
 iron ore:
@@ -322,13 +348,26 @@ polder:
   pl: polder
 
 humus:
+  bg: хумус
+  cs: humus
+  da: humus
   de: Humus
   en: humus, soil organic matter
   es: humus
+  et: huumus
+  fi: humus, humuksen
   fr: humus
+  hr: humus
+  hu: humusz
   it: humus
+  lt: humusas
+  lv: humuss
   nl: humus
-  pl: próchnica gleby
+  pl: próchnica gleby, próchnica
+  ro: humus
+  sk: humus
+  sl: humus
+  sv: mull
   see: soil analysis
 
 soil compaction:
@@ -359,19 +398,26 @@ hillshade:
   pl: cieniowanie rzeźby
 
 survey marker:
+  da: fikspunkt
   de: Festpunkt, Höhenfestpunkt, Vermessungspunkt
-  en: survey marker, geodetic control point
-  es: vértice geodésico
+  en: survey marker, geodetic control point, geodetic control points
+  es: vértice geodésico, vértices geodésicos
+  fi: kiintopiste
   fr: repère de nivellement, point géodésique
+  hu: alappontok
   it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, vertici geodetici
   nl: peilmerk, grondslagpunten
   pl: reper
+  pt: vértices geodésicos
+  sv: stompunkt
   see: surveying, geodetic network
 
 geodetic network:
+  bg: геодезическа мрежа
   de: Festpunktfeld
   en: geodetic network
   es: red geodésica
+  et: geodeetiline võrk
   fr: réseau géodésique
   it: rete geodetica
   nl: geodetisch net
@@ -442,13 +488,24 @@ photogrammetry:
   pl: fotogrametria
 
 floor plan:
-  de: Grundriss
+  bg: план на сградата
+  de: Grundriss, Gebäudeplan
   en: floor plan
   es: plano de planta
+  fi: pohjapiirros, pohjapiirroksen
   fr: plan d'étage
-  it: planimetria dei locali
+  ga: plean urláir
+  hu: alaprajz
+  it: planimetria dei locali, planimetria
+  lt: patalpų planas
+  lv: telpu plāns
+  mt: pjanta tas-sulari
   nl: plattegrond gebouw
-  pl: rzut kondygnacji
+  pl: rzut kondygnacji, plan piętra
+  pt: planta de piso
+  ro: plan de etaj
+  sl: tloris
+  sv: planritning
 
 biogeographical region:
   de: biogeografische Region
@@ -583,11 +640,13 @@ sand extraction:
 zinc:
   de: Zink
   en: zinc
-  es: zinc
+  es: zinc, cinc
   fr: zinc
   it: zinco
   nl: zink
   pl: cynk
+  pt: zinco
+  ro: zinc
   see: metal
 
 nickel:
@@ -663,13 +722,14 @@ alluvium:
   pl: aluwia
 
 debris flow:
-  de: Murgang
-  en: debris flow
+  de: Murgang, Mure, Schlammlawine
+  en: debris flow, mudslide
   es: flujo de detritos
   fr: lave torrentielle
   it: colata detritica
-  nl: puinstroom
+  nl: puinstroom, modderstroom
   pl: spływ gruzowy
+  sv: slamström
 
 geotechnics:
   de: Geotechnik

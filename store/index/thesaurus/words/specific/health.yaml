@@ -14,20 +14,26 @@ out-of-hours doctor:
   de: ärztlicher Bereitschaftsdienst, Bereitschaftspraxis, Notfallpraxis
   en: out-of-hours doctor
   es: médico de guardia
+  et: valvearst, valvearsti
   fr: médecin de garde
   it: guardia medica, continuità assistenziale
   nl: huisartsenwachtpost, huisartsenpost, ?wachtpost
   pl: nocna pomoc lekarska, dyżur lekarski
+  sl: dežurni zdravnik
   see: general practitioner
 
 adult day care:
+  bg: дневен център за възрастни
   de: Tagespflege
-  en: adult day care
+  en: adult day care, day centre
   es: centro de día
   fr: accueil de jour
-  it: centro diurno, centri diurni
+  ga: ionad lae
+  it: centro diurno, centri diurni, centro diurno anziani
   nl: dagverzorging, dagverzorgingscentrum, dagopvang ouderen, dagverzorgingscentra, dagbesteding
   pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu
+  pt: centro de dia
+  sv: dagverksamhet
   see: nursing care
 
 respite care:
@@ -44,10 +50,12 @@ assisted living:
   de: betreutes Wohnen
   en: assisted living
   es: viviendas tuteladas, pisos tutelados, apartamentos tutelados
+  fi: palvelutalo, palveluasuminen
   fr: résidence autonomie
   it: alloggi protetti, mini alloggi anziani
   nl: assistentiewoning, serviceflat, aanleunwoning
   pl: mieszkanie chronione, mieszkania wspomagane
+  sv: serviceboende
   see: nursing home
 
 youth welfare:
@@ -68,9 +76,10 @@ youth work:
   de: Jugendarbeit
   en: youth work
   es: trabajo con jóvenes
+  et: noorsootöö
   fr: animation jeunesse
   it: animazione giovanile
-  nl: jeugdwerk, jeugdwerking
+  nl: jeugdwerk, jeugdwerking, jongerenwerk
   pl: praca z młodzieżą
   see: youth centre, youth organisation, youth policy
 
@@ -105,6 +114,7 @@ family centre:
   see: counselling, family, family counselling
 
 family counselling:
+  da: familierådgivning
   de: Familienberatung, Familienberatungsstellen
   en: family counselling
   es: orientación familiar
@@ -116,11 +126,14 @@ family counselling:
 
 soup kitchen:
   de: Suppenküche
+  el: συσσίτιο
   en: soup kitchen
   es: comedor social
   fr: soupe populaire
-  it: mensa sociale, mense per poveri, mense sociali
+  it: mensa sociale, mense per poveri, mense sociali, mensa dei poveri
+  lt: labdaros valgykla
   pl: jadłodajnia
+  ro: cantină socială
   see: food bank
 
 drug addict:
@@ -133,16 +146,6 @@ drug addict:
   pl: narkomania, narkomani
   see: addiction, illegal drugs, drug use
 
-illegal drugs:
-  de: Drogen, Rauschgift
-  en: illegal drugs, narcotics
-  es: drogas
-  fr: drogues, stupéfiants
-  it: droghe, stupefacenti
-  nl: drugs
-  pl: narkotyki
-  see: drug addict
-
 drug use:
   de: Drogenkonsum
   en: drug use
@@ -152,16 +155,6 @@ drug use:
   nl: drugsgebruik
   pl: używanie narkotyków
   see: drug addict
-
-face mask:
-  de: Mundschutz, Schutzmaske
-  en: face mask
-  es: mascarilla
-  fr: masque de protection
-  it: mascherine
-  nl: mondmasker, mondkapje
-  pl: maseczka, maseczki
-  see: protective equipment, mask mandate
 
 mask mandate:
   de: Maskenpflicht

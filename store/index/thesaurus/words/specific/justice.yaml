@@ -5,10 +5,12 @@ presidential election:
   de: Präsidentschaftswahl, Bundespräsidentenwahl
   en: presidential election
   es: elecciones presidenciales
+  fi: presidentinvaalit
   fr: élection présidentielle
   it: elezioni presidenziali
   nl: presidentsverkiezing
   pl: wybory prezydenckie
+  ro: alegeri prezidențiale
 
 mayoral election:
   de: Bürgermeisterwahl, Oberbürgermeisterwahl
@@ -29,10 +31,12 @@ runoff election:
   pl: druga tura, druga tura wyborów
 
 ballot paper:
+  da: stemmeseddel, stemmesedler
   de: Stimmzettel
   en: ballot paper
   es: papeleta electoral
   fr: bulletin de vote
+  hu: szavazólap
   it: scheda elettorale
   nl: stembiljet
   pl: karta do głosowania
@@ -83,6 +87,7 @@ poll worker:
   pl: członek komisji wyborczej, członkowie komisji wyborczych
 
 electoral commission:
+  cs: volební komise
   de: Wahlausschuss, Wahlkommission
   en: electoral commission
   es: junta electoral
@@ -90,11 +95,13 @@ electoral commission:
   it: commissione elettorale
   nl: kiesraad
   pl: komisja wyborcza
+  sk: volebná komisia
 
 parliamentary group:
   de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
   en: parliamentary group
   es: grupo parlamentario, grupo municipal, grupos políticos, grupos municipales
+  fi: eduskuntaryhmä
   fr: groupe parlementaire
   it: gruppo consiliare, gruppo parlamentare, gruppi consiliari
   nl: raadsfractie, kamerfractie, ?fractie
@@ -109,15 +116,6 @@ parliamentary question:
   nl: kamervraag, parlementaire vraag, raadsvragen, schriftelijke vragen
   pl: interpelacja
 
-draft law:
-  de: Gesetzentwurf
-  en: draft law
-  es: proyecto de ley
-  fr: projet de loi
-  it: disegno di legge
-  nl: wetsvoorstel, wetsontwerp
-  pl: projekt ustawy
-
 term of office:
   de: Amtszeit, Wahlperiode
   en: term of office
@@ -128,7 +126,7 @@ term of office:
   pl: kadencja
 
 plenary session:
-  de: Plenarsitzung
+  de: Plenarsitzung, Plenum
   en: plenary session
   es: sesión plenaria
   fr: séance plénière
@@ -200,31 +198,58 @@ processing time:
   pl: czas załatwienia sprawy
 
 conscription:
+  da: værnepligt
   de: Wehrpflicht, Wehrdienst
+  el: στρατιωτική θητεία
   en: conscription, military service
   es: servicio militar
+  et: ajateenistus
+  fi: asevelvollisuus
   fr: service militaire
   it: servizio militare
+  lv: valsts aizsardzības dienests
   nl: dienstplicht
   pl: służba wojskowa
+  sv: värnplikt
 
 volunteer fire brigade:
+  cs: SDH
   de: Freiwillige Feuerwehr
   en: volunteer fire brigade
   es: bomberos voluntarios
+  fi: VPK
   fr: pompiers volontaires
+  hr: DVD vatrogasci
   it: vigili del fuoco volontari
   nl: vrijwillige brandweer
   pl: ochotnicza straż pożarna, OSP
+  pt: bombeiros voluntários
+  sl: PGD
 
 robbery:
+  bg: обир
+  cs: loupež
+  da: røveri
   de: Raubüberfall, Raub, Raubdelikt
+  el: ληστεία
   en: robbery
   es: atraco, robo con violencia
+  et: röövimine, röövimised
+  fi: ryöstö
   fr: braquage
+  ga: robáil
+  hr: razbojništvo
+  hu: rablás
   it: rapina
+  lt: plėšimas
+  lv: laupīšana
   nl: beroving, overval
   pl: rozbój
+  pt: assalto
+  ro: tâlhărie
+  sk: lúpež
+  sl: rop
+  sv: rån
   see: mugging
 
 mugging:
@@ -253,13 +278,16 @@ shoplifting:
   pl: kradzież sklepowa
 
 bodily harm:
+  bg: побой
   de: Körperverletzung
-  en: bodily harm
+  en: bodily harm, assault
   es: delito de lesiones
+  fi: pahoinpitely
   fr: coups et blessures
   it: lesioni personali
   nl: slagen en verwondingen, mishandeling
-  pl: uszkodzenie ciała
+  pl: uszkodzenie ciała, pobicie
+  sv: misshandel
 
 sexual assault:
   de: sexuelle Gewalt, Sexualdelikt
@@ -345,10 +373,12 @@ crime suspect:
   pl: podejrzani
 
 convicted:
+  da: dømt
   de: Verurteilte, Verurteilung
   en: convicted, criminal conviction
   es: condenados
   fr: condamnés, condamnation
+  hu: elítélt
   it: condannati
   nl: veroordeelden, veroordeling
   pl: skazani
@@ -378,7 +408,7 @@ pre-trial detention:
   fr: détention provisoire
   it: custodia cautelare
   nl: voorlopige hechtenis
-  pl: tymczasowe aresztowanie
+  pl: tymczasowe aresztowanie, areszt tymczasowy
 
 clear-up rate:
   de: Aufklärungsquote
@@ -427,12 +457,16 @@ labour court:
 
 court of appeal:
   de: Berufungsgericht, Oberlandesgericht
+  el: εφετείο
   en: court of appeal
   es: tribunal de apelación
+  fi: hovioikeus
   fr: cour d'appel
   it: corte d'appello
   nl: hof van beroep, gerechtshof
   pl: sąd apelacyjny
+  ro: curte de apel
+  sv: hovrätt
 
 administrative offence:
   de: Ordnungswidrigkeit
@@ -442,6 +476,7 @@ administrative offence:
   it: illecito amministrativo
   nl: bestuurlijke overtreding
   pl: wykroczenie
+  ro: contravenție
 
 feeling of safety:
   de: Sicherheitsgefühl
@@ -490,13 +525,18 @@ roll-call vote:
   pl: głosowanie imienne
 
 citizens' initiative:
+  da: borgerforslag
   de: Bürgerbegehren, Volksbegehren
   en: citizens' initiative
-  es: iniciativa popular
+  es: iniciativa popular, iniciativa ciudadana
+  et: rahvaalgatus
+  fi: kansalaisaloite
   fr: initiative citoyenne
+  hu: népi kezdeményezés
   it: iniziativa popolare
   nl: burgerinitiatief
   pl: inicjatywa obywatelska
+  sv: medborgarförslag
 
 election manifesto:
   de: Wahlprogramm
@@ -577,6 +617,7 @@ public hearing:
   en: public hearing
   es: audiencia pública
   fr: audition publique
+  hu: közmeghallgatás
   it: audizione pubblica
   nl: hoorzitting
   pl: wysłuchanie publiczne
@@ -619,13 +660,29 @@ disciplinary proceedings:
   pl: postępowanie dyscyplinarne
 
 public order:
+  bg: обществен ред
+  cs: veřejný pořádek
+  da: offentlig orden
   de: öffentliche Ordnung
+  el: δημόσια τάξη
   en: public order
   es: orden público
+  et: avalik kord
+  fi: yleinen järjestys
   fr: ordre public
+  hr: javni red
+  hu: közrend
   it: ordine pubblico
+  lt: viešoji tvarka
+  lv: sabiedriskā kārtība
+  mt: ordni pubbliku
   nl: openbare orde
   pl: porządek publiczny
+  pt: ordem pública
+  ro: ordine publică
+  sk: verejný poriadok
+  sl: javni red
+  sv: allmän ordning
 
 police operation:
   de: Polizeieinsatz
@@ -653,6 +710,7 @@ restraining order:
   it: divieto di avvicinamento
   nl: contactverbod
   pl: zakaz zbliżania
+  ro: ordin de protecție
   see: exclusion order
 
 exclusion order:

@@ -4,6 +4,7 @@ building block:
   de: Baublock, Häuserblock, Häuserblöcke
   en: building block, city block
   es: manzana urbana, manzanas catastrales
+  fi: kortteli
   fr: îlot urbain
   it: ?isolato, ?isolati
   nl: bouwblok
@@ -48,6 +49,7 @@ historic centre:
   it: centro storico
   nl: historisch centrum, historische binnenstad
   pl: stare miasto, starówka
+  ro: ?centru vechi
   see: city district
 
 administrative boundary:
@@ -60,24 +62,30 @@ administrative boundary:
   pl: granice administracyjne
   see: boundary, municipal boundary
 
-municipal boundary:
-  de: Gemeindegrenze, Stadtgrenze
-  en: municipal boundary, city limits
-  es: límites municipales, término municipal
-  fr: limites communales
-  it: confini comunali
-  nl: gemeentegrens, stadsgrens, gemeentegrenzen
-  pl: granice gmin, granice miasta
-  see: administrative boundary
-
 cadastral map:
-  de: Katasterkarte, Liegenschaftskarte
+  bg: кадастрална карта
+  cs: katastrální mapa
+  da: matrikelkort
+  de: Katasterkarte, Liegenschaftskarte, Katasterplan, Flurkarte
+  el: κτηματολογικό διάγραμμα
   en: cadastral map
   es: mapa catastral, cartografía catastral
+  et: katastrikaart, katastrikaardi
+  fi: kiinteistörekisterikartta
   fr: plan cadastral
+  ga: léarscáil chadastrach
+  hr: katastarski plan
+  hu: kataszteri térkép, ingatlan-nyilvántartási térkép
   it: carta catastale, mappa catastale
+  lt: kadastro žemėlapis
+  lv: kadastra karte
+  mt: mappa katastali
   nl: kadastrale kaart, kadasterkaart
   pl: mapa katastralna, mapa ewidencyjna
+  pt: carta cadastral
+  ro: plan cadastral
+  sk: katastrálna mapa
+  sv: fastighetskarta
   see: cadastre
 
 landscape plan:
@@ -111,27 +119,37 @@ easement:
   see: land registry
 
 brownfield:
+  cs: brownfield
   de: Brachfläche, Industriebrache
   en: brownfield
   es: terrenos abandonados
-  fr: friche
-  it: aree dismesse, siti dismessi
+  fr: friche, friche industrielle
+  ga: láithreán athfhorbraíochta
+  hr: brownfield
+  hu: barnamező
+  it: aree dismesse, siti dismessi, area dismessa
+  lv: degradētā teritorija
   nl: brownfield
-  pl: tereny poprzemysłowe
+  pl: tereny poprzemysłowe, teren poprzemysłowy
+  sk: brownfield
+  sl: degradirano območje
   see: contaminated site, vacant property, undeveloped land
 
 derelict building:
   de: Schrottimmobilie, verwahrloste Gebäude, baufällig
-  en: derelict building
-  es: edificios en ruina
+  en: derelict building, abandoned house
+  es: edificios en ruina, edificio abandonado, casa abandonada
   fr: immeuble délabré
-  it: edifici degradati, edifici abbandonati
+  it: edifici degradati, edifici abbandonati, case abbandonate
   nl: verwaarloosde, krot, verkrotting
   pl: zaniedbane budynki, rudera
+  pt: casa abandonada
+  ro: case părăsite, case abandonate, clădire abandonată, clădiri abandonate
   see: vacant property, unfit housing
 
 illegal building:
   de: Schwarzbau, Schwarzbauten, Bauverstoß, Bauverstöße, illegale Bauten
+  el: αυθαίρετα
   en: illegal building
   es: construcción ilegal, obras ilegales, construcciones ilegales, infracciones urbanísticas
   fr: construction illégale
@@ -140,22 +158,12 @@ illegal building:
   pl: samowola budowlana
   see: building regulations
 
-eviction:
-  de: Zwangsräumung
-  en: eviction
-  es: desahucio
-  fr: expulsion locative
-  it: sfratto, sfratti
-  nl: uithuiszetting
-  pl: eksmisja
-  see: tenancy law
-
 second home:
   de: Zweitwohnung, Zweitwohnsitz
   en: second home
   es: segunda residencia
   fr: résidence secondaire
-  it: seconde case
+  it: seconde case, seconda casa
   nl: tweede verblijf, tweede woning, tweede verblijven
   pl: drugi dom
   see: holiday home

@@ -1,35 +1,5 @@
 # Sport, tourism and culture: narrow subjects of open data portals. See ../../compile.c.
 
-dog park:
-  de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf, Hundeauslauffläche, Hundeauslaufflächen, Hundefreilauffläche
-  en: dog park, off-leash area
-  es: área canina, parque para perros, pipicán, pipicanes
-  fr: parc canin, caniparc
-  it: area cani, area sgambamento, sgambamento, sgambatura, aree per cani
-  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide, uitlaatplaats, uitrengebied
-  pl: wybieg dla psów, psie parki, psi park
-  see: dog, park
-
-sports hall:
-  de: Sporthalle, Turnhalle
-  en: sports hall
-  es: pabellón deportivo, polideportivo, pabellones deportivos
-  fr: gymnase, salle de sport
-  it: palazzetto dello sport, palestra comunale
-  nl: sporthal, sportzaal, gymzaal, sporthallen
-  pl: hala sportowa, sala gimnastyczna, sale gimnastyczne, sal gimnastycznych
-  see: sports facility
-
-youth centre:
-  de: Jugendzentrum, Jugendzentren, Jugendhaus, Jugendclub, Jugendtreff
-  en: youth centre, youth club
-  es: centro juvenil, casa de la juventud
-  fr: maison des jeunes
-  it: centro giovanile
-  nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
-  pl: klub młodzieżowy
-  see: young people
-
 place of worship:
   de: Gotteshaus, Gotteshäuser, Gebetshaus
   en: place of worship
@@ -38,47 +8,44 @@ place of worship:
   it: luogo di culto
   nl: gebedshuis, gebedshuizen
   pl: miejsce kultu, świątynia
+  pt: local de culto
+  ro: lăcaș de cult
   see: religion
 
-church:
-  de: Kirche
-  en: church
-  es: iglesia
-  fr: église
-  it: chiesa, chiese
-  nl: kerk
-  pl: kościół, kościoły
-  see: religion, parish
-
 parish:
+  cs: farnost
+  da: sogn
   de: Pfarrei, Kirchengemeinde, Kirchengemeinden
   en: parish
   es: parroquia
+  et: kogudus
+  fi: seurakunta
   fr: paroisse
+  hr: župa
   it: parrocchia, parrocchie
+  lt: parapija
+  lv: draudze
+  mt: parroċċa
   nl: parochie
   pl: parafia
+  sk: farnosť
+  sl: župnija
   see: church
 
 mosque:
+  da: moské
   de: Moschee
   en: mosque
   es: mezquita
+  fi: moskeija
   fr: mosquée
   it: moschea
   nl: moskee
   pl: meczet
+  pt: mesquita
+  ro: moschee
+  sv: moské
   see: religion
-
-concert hall:
-  de: Konzertsaal, Konzerthaus, Konzertsäle
-  en: concert hall
-  es: sala de conciertos, auditorio
-  fr: salle de concert
-  it: sala concerti
-  nl: concertzaal
-  pl: sala koncertowa, filharmonia
-  see: concert, music
 
 funfair:
   de: Kirmes, Jahrmarkt, Rummel
@@ -101,23 +68,55 @@ street market:
   see: market, producers' market, street vendor
 
 bakery:
+  bg: пекарна, хлебар, хлебарница
+  cs: pekárna, pekař, pekařství
+  da: bageri, bager
   de: Bäckerei, Bäcker
-  en: bakery
-  es: panadería
-  fr: boulangerie
-  it: panificio, panetteria
+  el: αρτοποιείο, φούρνος
+  en: bakery, baker
+  es: panadería, panadero
+  et: pagar, pagariäri
+  fi: leipomo, leipuri
+  fr: boulangerie, boulanger
+  ga: bácús, báicéir
+  hr: pekarnica, pekara
+  hu: pékség, pék
+  it: panificio, panetteria, fornaio, panifici
+  lt: kepykla, kepėjas
+  lv: maiznīca, maiznieks
+  mt: furnar
   nl: bakker, bakkerij
-  pl: piekarnia
+  pl: piekarnia, piekarz
+  pt: padaria, padeiro
+  ro: brutărie
+  sk: pekáreň, pekár, pekárstvo
+  sl: pekarna, pek
+  sv: bageri, bagare
   see: bread, shop
 
 butcher:
+  cs: řeznictví
+  da: slagter
   de: Metzgerei, Fleischerei, Metzger
+  el: κρεοπωλείο, χασάπικο
   en: butcher
   es: carnicería
-  fr: boucherie
-  it: macelleria
+  et: lihapood, lihapoe
+  fi: lihakauppa
+  fr: boucherie, boucher
+  ga: búistéir, búistéirí
+  hr: mesnica
+  hu: hentes, húsbolt
+  it: macelleria, macellaio
+  lt: mėsinė
+  mt: biċċier
   nl: slager, slagerij
   pl: sklep mięsny, rzeźnik
+  pt: talho, açougue
+  ro: măcelărie
+  sk: mäsiarstvo
+  sl: mesnica
+  sv: köttbutik, slaktare
   see: meat, shop
 
 pub:
@@ -135,9 +134,10 @@ shopping street:
   en: shopping street, high street
   es: calle comercial
   fr: rue commerçante
-  it: via commerciale
+  it: via commerciale, via dello shopping
   nl: winkelstraat
   pl: ulica handlowa
+  pt: rua comercial
   see: shop, retail
 
 sandpit:
@@ -147,7 +147,7 @@ sandpit:
   fr: ?bac à sable
   it: sabbiera
   nl: zandbak
-  pl: ?piaskownica, piaskownice
+  pl: ?piaskownica, piaskownice, piaskownica dla dzieci
   see: playground
 
 play equipment:
@@ -158,17 +158,8 @@ play equipment:
   it: attrezzature ludiche
   nl: speeltoestel, speelobject
   pl: urządzenia zabawowe
+  sl: igrala
   see: playground
-
-sports ground:
-  de: Sportplatz, Sportplätze
-  en: sports ground, playing field
-  es: campo de deportes, pista deportiva, cancha
-  fr: terrain de sport
-  it: campo sportivo, campi sportivi, campi da gioco, campetti
-  nl: sportterrein, sportveld, buurtsportterrein, sportveldjes
-  pl: boisko, boiska
-  see: sports facility, kickabout area
 
 kickabout area:
   de: Bolzplatz
@@ -176,24 +167,27 @@ kickabout area:
   nl: trapveld, trapveldjes
   see: sports ground
 
-stadium:
-  de: Stadion, Stadien
-  en: stadium
-  es: estadio
-  fr: ?stade
-  it: ?stadio
-  nl: stadion
-  pl: stadion
-  see: sports facility
-
 outdoor gym:
+  bg: фитнес на открито
+  cs: venkovní posilovna
+  da: udendørs fitness
   de: Outdoor-Fitness, Trimmgeräte
+  el: υπαίθριο γυμναστήριο
   en: outdoor gym
   es: circuito biosaludable, aparatos biosaludables, biosaludables, circuitos biosaludables
+  et: välijõusaal, välijõusaali
+  fi: ulkokuntosali
   fr: aire de fitness
+  hr: vanjska teretana
+  hu: szabadtéri fitneszpark
   it: palestra all'aperto, aree fitness
-  nl: buitenfitness, fitnesstoestellen
+  lt: lauko treniruokliai
+  lv: āra trenažieri
+  nl: buitenfitness, fitnesstoestellen, beweegtuin
   pl: siłownia plenerowa, siłownia zewnętrzna
+  sk: vonkajšia posilňovňa
+  sl: zunanji fitnes
+  sv: utegym
   see: gym, fitness trail, calisthenics
 
 calisthenics:
@@ -216,13 +210,20 @@ fitness trail:
   see: outdoor gym
 
 running route:
+  cs: běžecká trasa
+  da: løberute
   de: Laufstrecke, Joggingstrecke
   en: running route
   es: circuito de running
+  et: jooksurada
   fr: parcours de course
+  hu: futópálya
   it: percorsi running
-  nl: loopparcours, looproute, looppiste
+  nl: loopparcours, looproute, looppiste, hardlooproute
   pl: trasa biegowa, ścieżki biegowe, trasy biegowe
+  sk: bežecká trať
+  sl: tekaška pot
+  sv: motionsspår
   see: running, running track
 
 running track:
@@ -235,24 +236,22 @@ running track:
   pl: bieżnia
   see: running route
 
-ice rink:
-  de: Eisbahn, Eishalle
-  en: ice rink
-  es: pista de hielo
-  fr: patinoire
-  it: pista di pattinaggio
-  nl: ijsbaan, schaatsbaan
-  pl: lodowisko
-  see: winter sports
-
 tennis court:
+  bg: тенис корт
+  cs: tenisový kurt
+  da: tennisbane
   de: Tennisplatz, Tennisplätze
   en: tennis court
   es: pista de tenis
-  fr: court de tennis
+  fr: court de tennis, terrain de tennis
+  hr: teniski teren
+  hu: teniszpálya
   it: campo da tennis
   nl: tennisveld, tennisbaan
   pl: kort tenisowy, korty, kort
+  ro: teren de tenis
+  sk: tenisový kurt
+  sl: tenis igrišče
   see: ball sports
 
 golf course:
@@ -266,24 +265,19 @@ golf course:
   see: sports facility
 
 riding school:
+  cs: jízdárna, jízdáren
+  da: rideskole, ridecenter, ridecentre
   de: Reitschule
   en: riding school
   es: centro ecuestre, escuela de equitación, picadero
+  fi: ratsastuskoulu
   fr: centre équestre
+  hu: lovarda
   it: maneggio
   nl: manege
   pl: stadnina
+  sv: ridskola
   see: horse
-
-picnic area:
-  de: Picknickplatz
-  en: picnic area
-  es: merendero, área de picnic
-  fr: aire de pique-nique
-  it: area picnic
-  nl: picknickplaats
-  pl: miejsce piknikowe
-  see: barbecue area, picnic table
 
 viewpoint:
   de: Aussichtspunkt
@@ -313,6 +307,8 @@ mountain hut:
   it: rifugio alpino, rifugi
   nl: berghut
   pl: schronisko górskie
+  pt: refúgio de montanha
+  ro: cabană montană
   see: mountain, hiking
 
 youth hostel:
@@ -326,34 +322,46 @@ youth hostel:
   see: hotel
 
 guest house:
+  bg: къща за гости
+  cs: penzion
+  da: bed and breakfast
   de: Gästezimmer, Gästehaus, Privatzimmer
-  en: guest house, bed and breakfast
+  el: ξενώνας
+  en: guest house, bed and breakfast, B&B
   es: casa de huéspedes, hostal
+  fi: aamiaismajoitus
   fr: chambre d'hôtes
-  it: affittacamere, bed and breakfast
-  nl: gastenkamer, bed and breakfast
+  ga: leaba agus bricfeasta
+  hr: pansion
+  hu: panzió, vendégház
+  it: affittacamere, bed and breakfast, B&B
+  lt: svečių namai
+  lv: viesu nams, viesu māja
+  mt: guest house
+  nl: gastenkamer, bed and breakfast, ?pension
   pl: pensjonat, pokoje gościnne, kwatery prywatne
+  pt: ?pensão
+  ro: pensiune turistică, pensiuni
+  sk: penzión
+  sl: penzion
+  sv: bed and breakfast
   see: hotel, tourist accommodation
 
 tourist arrivals:
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
+  el: αφίξεις τουριστών
   en: tourist arrivals
-  es: llegadas de turistas, número de turistas
-  fr: fréquentation touristique
+  es: llegadas de turistas, número de turistas, viajeros alojados
+  fr: fréquentation touristique, arrivées touristiques
+  hr: dolasci turista
   it: movimenti turistici, flussi turistici, arrivi turistici
+  lt: apgyvendinti turistai
+  mt: wasliet ta' turisti
   nl: toeristische aankomsten
   pl: ruch turystyczny, liczba turystów
+  ro: sosiri turiști
+  sl: prihodi turistov
   see: overnight stays
-
-cultural centre:
-  de: Kulturzentrum, Kulturzentren, Kulturhaus
-  en: cultural centre
-  es: centro cultural, casa de cultura
-  fr: centre culturel
-  it: centro culturale
-  nl: cultuurcentrum, cultureel centrum
-  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury
-  see: community centre, cultural venue
 
 cultural venue:
   de: Kulturstätten, Kultureinrichtung
@@ -395,16 +403,6 @@ rehearsal room:
   pl: sala prób
   see: music
 
-sculpture:
-  de: Skulptur
-  en: sculpture
-  es: escultura
-  fr: sculpture
-  it: scultura
-  nl: beeldhouwwerk, sculptuur
-  pl: rzeźba
-  see: public art
-
 war memorial:
   de: Kriegerdenkmal
   en: war memorial
@@ -413,7 +411,7 @@ war memorial:
   it: monumento ai caduti
   nl: oorlogsmonument
   pl: pomnik poległych
-  see: monument, commemorative plaque, memorial site
+  see: monument, commemorative plaque, memorial
 
 commemorative plaque:
   de: Gedenktafel, Gedenktafeln
@@ -423,16 +421,6 @@ commemorative plaque:
   it: ?lapidi
   nl: gedenkplaat
   pl: tablica pamiątkowa
-  see: war memorial
-
-memorial site:
-  de: Gedenkstätte, Mahnmal
-  en: memorial site, memorial
-  es: ?memorial
-  fr: mémorial
-  it: memoriale
-  nl: gedenkteken
-  pl: miejsce pamięci
   see: war memorial
 
 historic house:
@@ -496,13 +484,30 @@ fortification:
   see: city wall
 
 monastery:
+  bg: манастир
+  cs: klášter
+  da: kloster
   de: Kloster, Abtei, Klöster
+  el: μοναστήρι, μονή
   en: monastery, abbey
   es: monasterio, convento, abadía
+  et: klooster
+  fi: luostari
   fr: monastère, abbaye
+  ga: mainistir
+  hr: samostan
+  hu: kolostor
   it: monastero, abbazia, convento
+  lt: vienuolynas
+  lv: klosteris
+  mt: monasteru
   nl: klooster, abdij
   pl: klasztor, opactwo
+  pt: mosteiro
+  ro: mănăstire, mănăstiri
+  sk: kláštor
+  sl: samostan
+  sv: kloster
   see: religion, place of worship
 
 synagogue:
@@ -521,29 +526,10 @@ chapel:
   es: capilla, ermita
   fr: chapelle
   it: cappella
+  mt: kappella
   nl: kapel
   pl: kaplica
   see: church, wayside cross
-
-circus:
-  de: Zirkus
-  en: circus
-  es: circo
-  fr: cirque
-  it: circo
-  nl: circus
-  pl: cyrk
-  see: funfair
-
-carnival:
-  de: Karneval, Fasching
-  en: carnival
-  es: carnaval
-  fr: carnaval
-  it: carnevale
-  nl: carnaval
-  pl: karnawał
-  see: festival
 
 fireworks:
   de: Feuerwerk
@@ -590,4 +576,5 @@ educational farm:
   it: fattoria didattica, fattorie didattiche
   nl: educatieve boerderij
   pl: zagroda edukacyjna
+  pt: quinta pedagógica
   see: petting zoo

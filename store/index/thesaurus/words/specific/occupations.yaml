@@ -57,12 +57,16 @@ permanent contract:
 
 shift work:
   de: Schichtarbeit
-  en: shift work
-  es: trabajo a turnos
+  el: βάρδιες
+  en: shift work, ?shifts
+  es: trabajo a turnos, ?turnos, turnos de trabajo
   fr: travail posté
-  it: lavoro a turni
+  hr: smjene
+  it: lavoro a turni, ?turni
+  lt: pamainos
   nl: ploegenarbeid, ploegendienst
   pl: praca zmianowa
+  pt: ?turnos
 
 annual leave:
   de: Jahresurlaub, Urlaubstage
@@ -70,6 +74,7 @@ annual leave:
   es: vacaciones pagadas
   fr: congés payés
   it: ferie retribuite
+  lv: atvaļinājums
   nl: vakantiedagen
   pl: urlop wypoczynkowy
 
@@ -160,7 +165,7 @@ cross-border worker:
   en: cross-border worker
   es: trabajador transfronterizo
   fr: travailleur frontalier
-  it: frontalieri
+  it: frontalieri, frontaliero
   nl: grensarbeider
   pl: pracownik przygraniczny
 
@@ -183,13 +188,20 @@ domestic worker:
   pl: pomoc domowa
 
 retraining:
+  bg: преквалификация
+  cs: rekvalifikace
+  da: omskoling
   de: Umschulung
   en: retraining
-  es: recualificación
-  fr: reconversion professionnelle
+  es: recualificación, reciclaje profesional
+  fr: reconversion professionnelle, reconversion
+  hr: prekvalifikacija
+  hu: átképzés
   it: riqualificazione professionale
   nl: omscholing
   pl: przekwalifikowanie
+  ro: reconversie profesională
+  sk: rekvalifikácia, rekvalifikácií
 
 work-life balance:
   de: Vereinbarkeit von Familie und Beruf
@@ -210,22 +222,39 @@ liberal professions:
   pl: wolne zawody
 
 bricklayer:
+  bg: зидар
+  cs: zedník
+  da: murer
   de: Maurer
   en: bricklayer
   es: albañil
   fr: maçon
+  hr: zidar
+  hu: kőműves
   it: muratore
   nl: metselaar
   pl: murarz
+  ro: zidar
+  sk: murár
+  sl: zidar
+  sv: murare
 
 locksmith:
-  de: Schlüsseldienst
+  bg: шлосер
+  cs: zámečník
+  de: Schlüsseldienst, Schlosser
   en: locksmith
   es: cerrajero
   fr: serrurier
+  hr: bravar
+  hu: lakatos
   it: fabbro
   nl: slotenmaker
   pl: ślusarz
+  pt: serralheiro
+  ro: lăcătuș
+  sk: zámočník
+  sl: ključavničar
 
 waiter:
   de: Kellner
@@ -242,6 +271,9 @@ dressmaker:
   es: sastre
   fr: couturière
   it: sartoria
+  lt: siuvėja
+  lv: šuvējs
+  mt: ħajjata
   nl: kleermaker
   pl: krawiec, krawcowa
 
@@ -264,13 +296,19 @@ watchmaker:
   pl: zegarmistrz
 
 postman:
+  bg: пощальон
+  cs: pošťák
+  da: postbud
   de: Briefträger
   en: postman
   es: repartidor de correos
   fr: facteur postal
+  hr: poštar
   it: portalettere
   nl: postbode
   pl: listonosz
+  sk: poštár
+  sl: poštar
 
 cashier:
   de: Kassierer
@@ -282,13 +320,17 @@ cashier:
   pl: kasjer
 
 shop assistant:
+  bg: продавач
   de: Verkaufspersonal, Verkäuferinnen
   en: shop assistant
   es: dependiente de comercio
+  et: müüja
   fr: vendeur en magasin
+  hr: prodavač
   it: addetto alle vendite
   nl: winkelbediende
   pl: ekspedient
+  sl: prodajalec
 
 blue-collar worker:
   de: Arbeiterschaft
@@ -300,10 +342,11 @@ blue-collar worker:
   pl: robotnicy
 
 skilled worker:
-  de: Facharbeiter
+  de: Facharbeiter, Fachkräfte
   en: skilled worker
   es: trabajador cualificado
   fr: ouvrier qualifié
+  hu: szakmunkás
   it: operaio specializzato
   nl: geschoolde arbeider
   pl: pracownik wykwalifikowany
@@ -318,13 +361,18 @@ low pay:
   pl: niskie płace
 
 hourly wage:
+  da: timeløn
   de: Stundenlohn
   en: hourly wage
   es: salario por hora
+  fi: tuntipalkka
   fr: salaire horaire
-  it: retribuzione oraria
+  hu: órabér
+  it: retribuzione oraria, paga oraria
+  lt: valandinis atlygis
   nl: uurloon
   pl: płaca godzinowa
+  sv: timlön
 
 gross pay:
   de: Bruttolohn, Bruttoverdienst
@@ -359,6 +407,7 @@ working conditions:
   es: condiciones de trabajo
   fr: conditions de travail
   it: condizioni di lavoro
+  mt: kundizzjonijiet tax-xogħol
   nl: arbeidsomstandigheden
   pl: warunki pracy
 
@@ -458,9 +507,10 @@ housewife:
 
 security guard:
   de: Wachmann, Wachdienst
-  en: security guard
+  en: security guard, watchman, ?guards
   es: vigilante de seguridad
   fr: agent de sécurité
+  hu: őr
   it: guardia giurata
   nl: bewakingsagent
   pl: ochroniarz

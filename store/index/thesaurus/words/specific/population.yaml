@@ -1,16 +1,7 @@
 # Population and civil status: narrow subjects of open data portals. See ../../compile.c.
 
-divorce:
-  de: Scheidung, Ehescheidung
-  en: divorce
-  es: divorcio
-  fr: divorce
-  it: divorzio, divorzi
-  nl: echtscheiding, echtscheidingen
-  pl: rozwód, rozwody
-  see: marriage, divorce rate
-
 divorce rate:
+  cs: rozvodovost
   de: Scheidungsrate, Scheidungsquote
   en: divorce rate
   es: tasa de divorcios
@@ -18,6 +9,7 @@ divorce rate:
   it: tasso di divorzio
   nl: echtscheidingscijfer
   pl: współczynnik rozwodów
+  sk: rozvodovosť
   see: divorce
 
 marriages:
@@ -29,16 +21,6 @@ marriages:
   nl: huwelijk
   pl: małżeństwo, małżeństw, śluby, zawarte małżeństwa
   see: wedding, marriage, marriage certificate
-
-surname:
-  de: Nachname, Familienname
-  en: surname, family name, last name
-  es: apellido
-  fr: nom de famille
-  it: cognome
-  nl: achternaam, familienaam
-  pl: nazwisko
-  see: given name
 
 emigrants:
   de: Auswanderer, Auswanderung, Ausgewanderte
@@ -77,20 +59,29 @@ sex:
   see: women, men
 
 marital status:
+  da: civilstand
   de: Familienstand
+  el: οικογενειακή κατάσταση
   en: marital status, civil status
   es: estado civil
+  fi: siviilisääty, siviilisäädyn
   fr: état matrimonial, situation matrimoniale
+  ga: stádas pósta
+  hu: családi állapot
   it: stato civile
   nl: burgerlijke staat
   pl: stan cywilny, stanu cywilnego
+  pt: estado civil
+  sv: civilstånd
   see: marriage
 
 civil partnership:
+  cs: registrované partnerství
   de: Lebenspartnerschaft
   en: civil partnership, civil union
   es: pareja de hecho
   fr: PACS, union civile
+  hr: životno partnerstvo
   it: unione civile, unioni civili
   nl: wettelijke samenwoning, geregistreerd partnerschap
   pl: związek partnerski, związki partnerskie, związków partnerskich
@@ -117,13 +108,17 @@ single-person household:
   see: household
 
 single parent:
+  da: enlig forsørger
   de: Alleinerziehende
   en: single parent, lone parent
   es: familia monoparental, monoparentales
+  fi: yksinhuoltaja
   fr: famille monoparentale
+  hu: egyedülálló szülő
   it: monogenitore, famiglie monogenitoriali, monogenitoriali, monoparentali
   nl: eenoudergezin, alleenstaande ouder
   pl: samotny rodzic
+  sv: ensamstående förälder
   see: family, single mother
 
 single mother:
@@ -149,11 +144,14 @@ household size:
 age structure:
   de: Altersstruktur, Altersverteilung, Alterspyramide, Bevölkerungspyramide
   en: age structure, population pyramid
-  es: pirámide de población, estructura por edad
+  es: pirámide de población, estructura por edad, pirámide de edad
   fr: pyramide des âges
+  hu: korfa
   it: piramide delle età, struttura per età
   nl: leeftijdsopbouw, bevolkingspiramide
   pl: struktura wieku, piramida wieku
+  pt: pirâmide etária
+  ro: piramida vârstelor
   see: age, population, age group
 
 age group:
@@ -194,27 +192,23 @@ citizens abroad:
   it: iscritti AIRE, italiani all'estero, residenti all'estero
   nl: Belgen in het buitenland, Nederlanders in het buitenland
   pl: mieszkający za granicą, Polacy za granicą
+  ro: diasporă
   see: emigrants
 
 naturalisation:
-  de: Einbürgerung, Eingebürgerte, eingebürgert
+  de: Einbürgerung, Eingebürgerte, eingebürgert, einbürgern
+  el: πολιτογράφηση
   en: naturalisation
   es: nacionalización, adquisición de nacionalidad, nacionalizados, nacionalizaciones, adquisiciones de nacionalidad
   fr: naturalisation
+  ga: eadóirseacht
   it: acquisizione cittadinanza, naturalizzazione, cittadinanze concesse, nuovi cittadini italiani
+  lv: naturalizācija
   nl: naturalisatie, nationaliteitswijziging, nationaliteitsverwerving
   pl: naturalizacja, nadanie obywatelstwa
+  pt: naturalização
+  sv: bli svensk medborgare
   see: citizenship
-
-residence permit:
-  de: Aufenthaltstitel, Aufenthaltserlaubnis
-  en: residence permit
-  es: permiso de residencia
-  fr: titre de séjour
-  it: permesso di soggiorno
-  nl: verblijfsvergunning
-  pl: zezwolenie na pobyt, karta pobytu
-  see: visa
 
 change of residence:
   de: Wohnortwechsel
@@ -238,12 +232,14 @@ net migration:
 
 fertility:
   de: ?Fruchtbarkeit, Fertilität, Geburtenziffer
-  en: fertility
+  en: fertility, fertility rate
   es: fecundidad, tasa de fecundidad
-  fr: fécondité
+  fr: fécondité, taux de fécondité
   it: fecondità
   nl: ?vruchtbaarheid
   pl: dzietność, płodność
+  pt: taxa de fecundidade
+  sv: fruktsamhet
   see: birth
 
 census tract:
@@ -257,13 +253,30 @@ census tract:
   see: census
 
 statistical yearbook:
+  bg: статистически годишник
+  cs: statistická ročenka, statistických ročenek
+  da: statistisk årbog
   de: statistisches Jahrbuch
+  el: στατιστική επετηρίδα
   en: statistical yearbook
   es: anuario estadístico
+  et: statistika aastaraamat
+  fi: tilastollinen vuosikirja
   fr: annuaire statistique
+  ga: bliainiris staidrimh
+  hr: statistički ljetopis
+  hu: statisztikai évkönyv
   it: annuario statistico
+  lt: statistikos metraštis, statistikos metraščio
+  lv: statistikas gadagrāmata
+  mt: ktieb annwali tal-istatistika
   nl: statistisch jaarboek
   pl: rocznik statystyczny
+  pt: anuário estatístico
+  ro: anuar statistic
+  sk: štatistická ročenka, štatistických ročeniek
+  sl: statistični letopis
+  sv: statistisk årsbok
   see: annual data, statistics
 
 place of birth:
@@ -334,16 +347,22 @@ cremation:
   it: cremazione
   nl: crematie
   pl: kremacja
+  pt: cremação
+  sl: upepelitev, upepelitve
   see: cemetery, crematorium
 
 crematorium:
+  bg: крематориум
+  cs: krematorium
   de: Krematorium
   en: crematorium
   es: crematorio
   fr: crématorium
+  hr: krematorij
   it: crematorio
   nl: crematorium
   pl: krematorium
+  sk: krematórium
   see: cremation
 
 funeral:

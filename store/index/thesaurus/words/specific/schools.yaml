@@ -2,21 +2,26 @@
 # See ../../compile.c.
 
 private school:
+  da: privatskole
   de: Privatschule
   en: private school
   es: colegio privado, centro privado
+  fi: yksityiskoulu
   fr: école privée
+  hu: magániskola
   it: scuola privata, scuole non statali
   nl: privéschool, particuliere school
   pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
   see: charter school
 
 charter school:
+  da: friskole
   de: Ersatzschule
   en: charter school, state-subsidised private school
   es: colegio concertado, centros concertados, enseñanza concertada
   fr: école sous contrat
   it: scuola paritaria, scuole paritarie
+  sv: friskola
   see: private school
 
 state school:
@@ -111,13 +116,17 @@ compulsory education:
   pl: obowiązek szkolny
 
 bullying:
+  da: mobning
   de: Mobbing
+  el: σχολικός εκφοβισμός
   en: bullying
   es: acoso escolar
+  fi: kiusaaminen, kiusaamisen
   fr: harcèlement scolaire
   it: bullismo
   nl: pestgedrag, ?pesten
   pl: nękanie w szkole
+  sv: mobbning
 
 schoolyard:
   de: Schulhof
@@ -145,6 +154,8 @@ school supplies:
   it: materiale scolastico
   nl: schoolbenodigdheden
   pl: przybory szkolne, wyprawka szkolna
+  pt: material escolar
+  ro: rechizite
 
 school inspection:
   de: Schulaufsicht, Schulinspektion
@@ -178,6 +189,7 @@ physical education:
   en: physical education
   es: educación física
   fr: éducation physique
+  ga: corpoideachas, corpoideachais
   it: educazione fisica
   nl: lichamelijke opvoeding
   pl: wychowanie fizyczne
@@ -204,6 +216,7 @@ teacher training:
   de: Lehrerbildung, Lehramt
   en: teacher training
   es: formación del profesorado
+  et: õpetajakoolitus, õpetajakoolitused
   fr: formation des enseignants
   it: formazione dei docenti
   nl: lerarenopleiding
@@ -219,13 +232,15 @@ education spending:
   pl: wydatki na oświatę
 
 entrance exam:
+  cs: přijímací zkoušky, přijímačky
   de: Aufnahmeprüfung
   en: entrance exam
-  es: prueba de acceso
-  fr: examen d'entrée
-  it: test di ammissione
+  es: prueba de acceso, pruebas de acceso
+  fr: examen d'entrée, concours d'entrée
+  it: test di ammissione, test d'ingresso
   nl: toelatingsexamen
   pl: egzamin wstępny
+  sk: prijímačky
 
 semester:
   de: Semester
@@ -309,6 +324,7 @@ science park:
   pl: park technologiczny
 
 citizen science:
+  bg: гражданска наука
   de: Bürgerwissenschaft
   en: citizen science
   es: ciencia ciudadana
@@ -317,23 +333,16 @@ citizen science:
   nl: burgerwetenschap
   pl: nauka obywatelska
 
-animal testing:
-  de: Tierversuch
-  en: animal testing
-  es: experimentación animal
-  fr: expérimentation animale
-  it: sperimentazione animale
-  nl: dierproeven
-  pl: doświadczenia na zwierzętach
-
 linguistics:
   de: Sprachwissenschaft, Linguistik
+  el: γλωσσολογία
   en: linguistics
   es: lingüística
   fr: sciences du langage
   it: glottologia
   nl: taalkunde
   pl: językoznawstwo
+  sv: språkvetenskap
 
 philology:
   de: Philologie
@@ -343,6 +352,7 @@ philology:
   it: filologia
   nl: filologie
   pl: filologia
+  ro: filologie
 
 theology:
   de: Theologie
@@ -370,6 +380,7 @@ pedagogy:
   it: pedagogia
   nl: pedagogiek
   pl: pedagogika
+  ro: pedagogie
 
 dialect:
   de: Dialekt, Mundart
@@ -388,6 +399,7 @@ middle school:
   it: scuola media, secondaria di primo grado
   nl: middenschool
   pl: gimnazjum
+  ro: școală gimnazială, școli gimnaziale, gimnaziu
 
 school class:
   de: Schulklasse
@@ -444,7 +456,7 @@ parents' council:
   see: parents' association
 
 school psychologist:
-  de: Schulpsychologe
+  de: Schulpsychologe, schulpsychologischer Dienst
   en: school psychologist
   es: psicólogo escolar
   fr: psychologue scolaire
@@ -455,7 +467,7 @@ school psychologist:
 extracurricular activities:
   de: außerschulische Angebote
   en: extracurricular activities
-  es: actividades extraescolares
+  es: actividades extraescolares, extraescolares
   fr: activités extrascolaires
   it: attività extrascolastiche
   nl: buitenschoolse activiteiten
@@ -481,6 +493,7 @@ gifted pupils:
 
 substitute teacher:
   de: Vertretungslehrer
+  el: αναπληρωτές
   en: substitute teacher, supply teacher
   es: profesor sustituto
   fr: enseignant remplaçant

@@ -24,20 +24,33 @@ jewellery:
 greengrocer:
   de: Gemüseladen, Obstladen
   en: greengrocer
-  es: verdulería
+  es: verdulería, frutería
   fr: marchand de primeurs
+  hu: zöldséges
   it: fruttivendolo
   nl: groenteboer
   pl: warzywniak
 
 pizzeria:
+  bg: пицария
+  cs: pizzerie
+  da: pizzeria
   de: Pizzeria
   en: pizzeria
   es: pizzería
+  fi: pizzeria
   fr: pizzeria
+  hr: pizzeria
+  hu: pizzéria
   it: pizzeria
+  lt: picerija
+  lv: picērija
   nl: pizzeria
   pl: pizzeria
+  ro: pizzerie
+  sk: pizzeria
+  sl: picerija
+  sv: pizzeria
   see: pizza
 
 pizza:
@@ -64,7 +77,9 @@ wine shop:
   de: Weinhandlung, Weinhandlungen
   en: wine shop
   es: tienda de vinos
+  et: veinipood, veinipoe, veinipoodi
   fr: caviste
+  ga: siopa fíona
   it: negozio di vini
   nl: wijnhandel
   pl: sklep z winem
@@ -97,6 +112,7 @@ stationery:
   it: cartoleria
   nl: kantoorboekhandel
   pl: artykuły papiernicze
+  ro: papetărie
 
 shoe shop:
   de: Schuhgeschäft
@@ -117,13 +133,16 @@ antique shop:
   pl: antyki
 
 department store:
+  cs: obchodní dům
   de: Kaufhaus, Warenhaus, Kaufhäuser
   en: department store
   es: grandes almacenes
+  et: kaubamaja
   fr: grand magasin
   it: grandi magazzini
   nl: warenhuis, warenhuizen
   pl: dom towarowy
+  sk: obchodný dom
 
 night shop:
   de: Spätkauf, Spätverkauf, Späti, Spätis
@@ -156,10 +175,14 @@ market hall:
   de: Markthalle
   en: market hall, covered market
   es: mercado de abastos
-  fr: marché couvert
+  fi: kauppahalli
+  fr: marché couvert, ?halle
+  hu: vásárcsarnok
   it: mercato coperto
   nl: markthal
   pl: hala targowa
+  sk: tržnica
+  sv: saluhall
 
 market stall:
   de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
@@ -205,7 +228,7 @@ Sunday shopping:
   fr: ouverture dominicale
   it: apertura domenicale
   nl: koopzondag
-  pl: niedziela handlowa
+  pl: niedziela handlowa, niedziele handlowe
 
 business closure:
   de: Gewerbeabmeldung, Betriebsschließung, Firmenschließungen, Geschäftsaufgaben, geschlossene Geschäfte
@@ -226,15 +249,6 @@ family business:
   nl: familiebedrijf
   pl: firma rodzinna
 
-microenterprise:
-  de: Kleinstunternehmen, Kleingewerbe
-  en: microenterprise
-  es: microempresa
-  fr: microentreprise
-  it: microimpresa
-  nl: micro-onderneming
-  pl: mikroprzedsiębiorstwo
-
 company size:
   de: Unternehmensgröße, Betriebsgröße
   en: company size
@@ -254,13 +268,25 @@ headquarters:
   pl: siedziba firmy
 
 cooperative society:
+  bg: кооперация
+  cs: družstvo, družstev
+  da: andelsselskab
   de: Genossenschaft
+  el: συνεταιρισμός
   en: cooperative society
   es: sociedad cooperativa
+  et: ühistu
   fr: société coopérative
+  ga: comharchumann, comharchumainn
+  hr: zadruga
   it: società cooperativa
+  lt: kooperatyvas
+  lv: kooperatīvs
+  mt: koperattiva
   nl: coöperatie
   pl: spółdzielnia
+  sk: družstvo
+  sl: zadruga
 
 service sector:
   de: Dienstleistungssektor
@@ -304,6 +330,7 @@ free zone:
   es: zona franca
   fr: zone franche
   it: zona franca
+  lt: laisvoji ekonominė zona
   nl: vrijhandelszone
   pl: specjalna strefa ekonomiczna
 
@@ -332,8 +359,9 @@ slot machine:
   en: slot machine
   es: tragaperras
   fr: machine à sous
+  hu: nyerőgép
   it: slot machine
-  nl: gokautomaat, speelautomaat
+  nl: gokautomaat, speelautomaat, gokkast
   pl: automat do gier
 
 amusement arcade:
@@ -420,13 +448,17 @@ discount store:
   pl: dyskont spożywczy, dyskonty
 
 hypermarket:
+  cs: hypermarket
   de: Verbrauchermarkt
   en: hypermarket
   es: hipermercado
   fr: hypermarché
+  hu: hipermarket
   it: ipermercato
   nl: hypermarkt
   pl: hipermarket
+  pt: hipermercado
+  ro: hipermarket
 
 franchise:
   de: Franchise

@@ -245,13 +245,19 @@ deciduous tree:
   see: broadleaved forest
 
 fruit tree:
+  da: frugttræer
   de: Obstbaum, Obstbäume
+  el: οπωροφόρα
   en: fruit tree
-  es: árbol frutal, frutales
+  es: árbol frutal, frutales, árboles frutales
+  fi: hedelmäpuut
   fr: arbre fruitier
+  hu: gyümölcsfa
   it: albero da frutto
-  nl: fruitboom
+  nl: fruitboom, fruitbomen
   pl: drzewa owocowe
+  pt: árvores de fruto
+  sv: fruktträd
   see: fruit
 
 tree canopy:
@@ -275,13 +281,22 @@ canopy cover:
   see: tree canopy
 
 tree planting:
-  de: Baumpflanzung, Neupflanzung, Nachpflanzung
-  en: tree planting
-  es: plantación de árboles
+  bg: засаждане на дървета
+  cs: výsadba stromů
+  de: Baumpflanzung, Neupflanzung, Nachpflanzung, Bäume pflanzen
+  el: δεντροφύτευση
+  en: tree planting, plant a tree
+  es: plantación de árboles, plantar árboles
   fr: plantation d'arbres
-  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora
+  hr: sadnja stabala
+  hu: faültetés
+  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora, piantare alberi
   nl: boomaanplant, aanplant, herplant, nieuwe bomen, geplante bomen
-  pl: nasadzenia drzew
+  pl: nasadzenia drzew, sadzenie drzew
+  pt: plantar árvores
+  ro: plantare copaci
+  sk: výsadba stromov
+  sl: sajenje dreves
   see: tree
 
 tree nursery:
@@ -295,15 +310,19 @@ tree nursery:
 
 pruning:
   de: Baumschnitt, Gehölzschnitt
+  el: κλάδεμα δέντρων
   en: pruning
-  es: poda de árboles, podas
+  es: poda de árboles, podas, poda
   fr: élagage
   it: potatura, potature
   nl: snoeien
   pl: przycinanie drzew
+  pt: poda
+  ro: toaletare copaci
   see: tree
 
 afforestation:
+  bg: залесяване
   de: Aufforstung
   en: afforestation
   es: forestación
@@ -351,23 +370,31 @@ riparian forest:
   pl: las łęgowy
 
 lawn:
+  cs: trávník
   de: Rasenfläche
   en: lawn
   es: césped
+  fi: nurmikko
   fr: pelouse, gazon
+  hr: travnjaci
   it: tappeto erboso
   nl: gazon, grasveld
   pl: trawnik
+  sk: trávnik
   see: green space
 
 mowing:
+  bg: косене на трева
+  cs: sečení trávy
   de: Mahd, Mähplan, Mähflächen
   en: mowing
   es: siega
   fr: fauchage
+  hr: košnja trave
   it: sfalcio, sfalci, taglio erba
   nl: maaien, maaibeheer, maaiplan, maaikaart, maaischema
   pl: koszenie
+  sk: kosenie
 
 moss:
   de: Moose
@@ -410,6 +437,7 @@ reed bed:
   en: reed bed, reeds
   es: carrizal
   fr: roselière
+  hu: nádas
   it: canneto
   nl: rietland
   pl: trzcinowisko, szuwary
@@ -433,13 +461,19 @@ Posidonia:
   see: seagrass
 
 giant hogweed:
+  da: kæmpebjørneklo
   de: Riesenbärenklau, Herkulesstaude
   en: giant hogweed
   es: perejil gigante
+  et: karuputk
+  fi: jättiputki
   fr: berce du Caucase
   it: panace di Mantegazza
+  lt: Sosnovskio barštis, Sosnovskio barščio
+  lv: latvānis
   nl: reuzenberenklauw
   pl: barszcz Sosnowskiego
+  sv: jätteloka
 
 knotweed:
   de: Staudenknöterich
@@ -447,17 +481,21 @@ knotweed:
   es: hierba nudosa
   fr: renouée du Japon
   it: poligono del Giappone
-  nl: duizendknoop
+  nl: duizendknoop, Japanse duizendknoop
   pl: rdestowiec
+  sv: parkslide
 
 tulip:
+  da: tulipaner
   de: Tulpe
   en: tulip
   es: tulipán
   fr: tulipe
+  hu: tulipán
   it: tulipano
-  nl: tulp
+  nl: tulp, tulpen
   pl: tulipan
+  sv: tulpaner
 
 lavender:
   de: Lavendel
@@ -469,19 +507,30 @@ lavender:
   pl: lawenda
 
 medicinal plant:
+  bg: лечебни растения
+  cs: léčivé rostliny, léčivé byliny
   de: Heilpflanze, Arzneipflanze
   en: medicinal plant
-  es: planta medicinal
-  fr: plante médicinale
+  es: planta medicinal, plantas medicinales
+  et: ravimtaimed
+  fr: plante médicinale, plantes médicinales
+  hr: ljekovito bilje
+  hu: gyógynövény
   it: piante officinali
-  nl: geneeskrachtige plant
-  pl: rośliny lecznicze
+  lt: vaistažolės
+  lv: ārstniecības augi
+  nl: geneeskrachtige plant, geneeskrachtige kruiden
+  pl: rośliny lecznicze, zioła lecznicze
+  pt: plantas medicinais
+  ro: plante medicinale
+  sk: liečivé rastliny
+  sl: zdravilne rastline
 
 herbarium:
   de: Herbarium
   en: herbarium
   es: herbario
-  fr: herbier botanique
+  fr: herbier botanique, herbier
   it: erbario
   nl: herbarium
   pl: zielnik
@@ -540,12 +589,14 @@ badger:
   pl: borsuk
 
 deer:
+  da: hjorte
   de: Hirsch
   en: deer
   es: ciervo
   fr: cervidés
+  hu: szarvas
   it: cervo
-  nl: hert
+  nl: hert, herten
   pl: jeleń
   see: red deer
 
@@ -560,23 +611,34 @@ red deer:
   see: deer
 
 roe deer:
-  de: Reh, Rehwild
+  bg: сърна
+  cs: srnec
+  da: rådyr
+  de: Reh, Rehwild, Rehe
   en: roe deer
   es: corzo
   fr: chevreuil
+  hr: srna
   it: capriolo
   nl: reeën
   pl: sarna
+  sk: srnec
+  sl: srna
+  sv: rådjur
   see: wildlife
 
 moose:
   de: Elch
   en: moose
   es: alce
+  et: põder
+  fi: hirvi
   fr: élan d'Europe
   it: alce
+  lv: alnis
   nl: eland
   pl: łoś euroazjatycki
+  sv: älg
 
 reindeer:
   de: Rentiere
@@ -610,18 +672,27 @@ hare:
   en: hare
   es: liebre
   fr: lièvre
+  hr: zec
   it: lepre
   nl: haas
   pl: zając szarak
+  sl: zajec, zajca
 
 rabbit:
+  bg: заек
+  cs: králík
+  da: kanin
   de: Kaninchen
   en: rabbit
   es: conejo
+  fi: kani
   fr: lapin
   it: coniglio, conigli
+  mt: fniek, fenek
   nl: konijn
   pl: królik
+  sk: králik
+  sv: kanin
 
 hedgehog:
   de: Igel
@@ -669,13 +740,30 @@ wildcat:
   pl: żbik
 
 brown bear:
-  de: Braunbär
-  en: brown bear
-  es: oso pardo
-  fr: ours brun
-  it: orso, orso bruno
-  nl: bruine beer
+  bg: мечка
+  cs: medvěd
+  da: bjørn
+  de: Braunbär, Bär
+  el: αρκούδα
+  en: brown bear, bear
+  es: oso pardo, oso, osos
+  et: karu
+  fi: karhu
+  fr: ours brun, ours
+  ga: béar
+  hr: medvjed
+  hu: medve
+  it: orso, orso bruno, orsi
+  lt: lokys
+  lv: lācis
+  mt: ors
+  nl: bruine beer, ?beer
   pl: niedźwiedź
+  pt: urso
+  ro: urs, urși
+  sk: medveď
+  sl: medved, medvedje
+  sv: björn
 
 rodent:
   de: Nagetier
@@ -723,19 +811,27 @@ gull:
   pl: mewa
 
 stork:
+  bg: щъркел
+  cs: čáp
   de: Storch, Störche, Weißstorch
   en: stork
   es: cigüeña
   fr: cigogne
+  hr: roda
+  hu: gólya
   it: cicogna
   nl: ooievaar
   pl: bocian
+  ro: barză
+  sk: bocian
+  sl: štorklja
   see: birds
 
 swan:
   de: Höckerschwan, Schwäne
   en: swan
   es: cisne
+  fi: joutsen
   fr: cygne
   it: cigno
   nl: zwaan, zwanen
@@ -746,6 +842,7 @@ goose:
   en: goose, geese
   es: ganso, ánsar
   fr: oie
+  hu: liba
   it: oche
   nl: ganzen
   pl: gęś, gęsi
@@ -756,6 +853,7 @@ duck:
   en: duck
   es: pato
   fr: canard
+  hu: kacsa
   it: anatra
   nl: eend
   pl: kaczka
@@ -768,6 +866,7 @@ eagle:
   it: aquile
   nl: arend
   pl: orzeł, orły
+  sv: örn
 
 owl:
   de: Eule
@@ -851,13 +950,16 @@ seabird:
   pl: ptaki morskie
 
 breeding bird:
+  da: ynglefugle
   de: Brutvogel, Brutvögel
   en: breeding bird
   es: aves nidificantes
+  fi: pesivät linnut
   fr: oiseaux nicheurs
   it: uccelli nidificanti
-  nl: broedvogel
+  nl: broedvogel, broedvogels
   pl: ptaki lęgowe
+  sv: häckande fåglar
   see: birds
 
 migratory bird:
@@ -890,14 +992,16 @@ nest box:
   pl: budka lęgowa
 
 toad:
+  da: tudser
   de: Kröte
   en: toad
   es: sapo común
   fr: crapaud
   it: rospo
-  nl: gewone pad
+  nl: gewone pad, padden
   pl: ropucha
-  see: amphibians and reptiles
+  sv: paddor
+  see: amphibians
 
 newt:
   de: Molch
@@ -907,7 +1011,7 @@ newt:
   it: tritone
   nl: watersalamander
   pl: traszka
-  see: crested newt
+  see: crested newt, amphibians
 
 crested newt:
   de: Kammmolch
@@ -920,13 +1024,30 @@ crested newt:
   see: newt
 
 butterfly:
-  de: Schmetterling, Tagfalter
-  en: butterfly
-  es: mariposa
-  fr: papillon
-  it: farfalla
-  nl: vlinder
-  pl: motyl
+  bg: пеперуди
+  cs: motýli
+  da: sommerfugle
+  de: Schmetterling, Tagfalter, Schmetterlinge
+  el: πεταλούδες
+  en: butterfly, butterflies
+  es: mariposa, mariposas
+  et: liblikad
+  fi: perhoset, perhonen
+  fr: papillon, papillons
+  ga: féileacáin
+  hr: leptiri
+  hu: lepkék, pillangó, lepke
+  it: farfalla, farfalle
+  lt: drugeliai
+  lv: tauriņi
+  mt: friefet, farfett
+  nl: vlinder, vlinders
+  pl: motyl, motyle
+  pt: borboletas
+  ro: fluturi
+  sk: motýle
+  sl: metulji
+  sv: fjärilar
 
 dragonfly:
   de: Libelle
@@ -938,13 +1059,16 @@ dragonfly:
   pl: ważki różnoskrzydłe
 
 beetle:
+  cs: brouci
   de: Käfer
   en: beetle
   es: escarabajo, coleópteros
   fr: coléoptère
   it: coleottero
-  nl: kever
+  nl: kever, kevers
   pl: chrząszcz
+  sk: chrobáky
+  sv: skalbaggar
   see: insects
 
 processionary moth:
@@ -960,8 +1084,8 @@ hornet:
   de: Hornisse
   en: hornet
   es: avispón
-  fr: frelon
-  it: calabrone
+  fr: frelon, frelons
+  it: calabrone, calabroni
   nl: hoornaar
   pl: szerszeń
   see: Asian hornet
@@ -974,6 +1098,7 @@ Asian hornet:
   it: vespa velutina
   nl: Aziatische hoornaar
   pl: szerszeń azjatycki
+  pt: vespa asiática
   see: hornet
 
 bumblebee:
@@ -986,13 +1111,20 @@ bumblebee:
   pl: trzmiel
 
 ants:
-  de: Ameise
+  bg: мравки
+  cs: mravenci
+  de: Ameise, Ameisen
   en: ants
   es: hormiga
+  fi: muurahainen
   fr: fourmi
+  hr: mravi
+  hu: hangya
   it: formiche
   nl: mieren
-  pl: mrówka
+  pl: mrówka, mrówki, mrówek
+  sk: mravce
+  sl: mravlje
 
 spiders:
   de: Spinnentiere
@@ -1387,6 +1519,7 @@ jackal:
   pl: szakal
 
 porpoise:
+  da: marsvin
   de: Schweinswal
   en: porpoise
   es: marsopa
@@ -1394,6 +1527,7 @@ porpoise:
   it: focena
   nl: bruinvis
   pl: morświn
+  sv: tumlare
   see: marine mammals
 
 falcon:
@@ -1543,7 +1677,7 @@ salamander:
   it: salamandra
   nl: salamander
   pl: salamandra
-  see: fire salamander
+  see: fire salamander, amphibians
 
 fire salamander:
   de: Feuersalamander
@@ -1556,13 +1690,26 @@ fire salamander:
   see: salamander
 
 bedbug:
-  de: Bettwanze
-  en: bedbug
-  es: chinche
-  fr: punaise de lit
-  it: cimice dei letti
+  bg: дървеници
+  cs: štěnice
+  da: væggelus
+  de: Bettwanze, Bettwanzen
+  en: bedbug, bed bugs
+  es: chinche, chinches
+  et: lutikad
+  fi: lutikat
+  fr: punaise de lit, punaises de lit
+  hr: stjenice
+  it: cimice dei letti, cimici dei letti
+  lt: blakės
+  lv: blaktis
   nl: bedwants
-  pl: pluskwa
+  pl: pluskwa, pluskwy
+  pt: percevejos
+  ro: ploșnițe
+  sk: ploštice
+  sl: stenice
+  sv: vägglöss
 
 aphid:
   de: Blattlaus, Blattläuse

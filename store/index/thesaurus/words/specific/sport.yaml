@@ -9,6 +9,7 @@ table tennis:
   it: tennistavolo
   nl: tafeltennis
   pl: tenis stołowy
+  ro: ping-pong
   see: table tennis table
 
 table tennis table:
@@ -86,10 +87,13 @@ judo:
   pl: judo
 
 gymnastics:
+  bg: гимнастика
   de: Gymnastik
   en: gymnastics
   es: gimnasia artística
+  et: võimlemine, võimlemise
   fr: gymnastique
+  hr: gimnastika
   it: ginnastica
   nl: gymnastiek
   pl: gimnastyka
@@ -109,6 +113,7 @@ ice hockey:
   es: hockey sobre hielo
   fr: hockey sur glace
   it: hockey su ghiaccio
+  lv: hokejs
   nl: ijshockey
   pl: hokej na lodzie
 
@@ -131,13 +136,21 @@ beach volleyball:
   pl: siatkówka plażowa
 
 padel:
+  da: padel
   de: Padel
   en: padel
   es: pádel
+  et: padel
+  fi: padel
   fr: padel
+  hu: padel
   it: padel
+  lt: padelis
+  mt: padel
   nl: padel
   pl: padel
+  pt: padel
+  sv: padel
   see: padel court
 
 padel court:
@@ -229,9 +242,11 @@ cross-country ski trail:
   de: Loipe
   en: cross-country ski trail
   es: pista de esquí de fondo
+  fi: latu, ladut
   fr: piste de ski de fond
   it: pista di fondo
   nl: langlaufloipe
+  sv: skidspår
   see: cross-country skiing
 
 sledging:
@@ -305,6 +320,7 @@ sports federation:
   it: federazione sportiva
   nl: sportbond, sportfederatie
   pl: związek sportowy
+  sk: športový zväz
 
 sporting event:
   de: Sportveranstaltung
@@ -381,13 +397,22 @@ nature trail:
   pl: ścieżka przyrodnicza, ścieżka dydaktyczna
 
 excursion:
+  bg: екскурзии
+  cs: výlety
+  da: udflugt
   de: Ausflug, Tagesausflug
+  el: εκδρομή
   en: excursion, day trip
   es: excursión de un día
   fr: excursion
+  hr: izlet
+  hu: kirándulás
   it: gita di un giorno
-  nl: daguitstap
+  nl: daguitstap, uitstapje
   pl: wycieczka
+  sk: výlet
+  sl: izlet
+  sv: utflykt
 
 boat trip:
   de: Bootsfahrt, Schiffsrundfahrt
@@ -498,6 +523,7 @@ water polo:
   es: waterpolo
   fr: water-polo
   it: pallanuoto
+  mt: waterpolo
   nl: waterpolo
   pl: piłka wodna
 
@@ -538,6 +564,7 @@ ski jump:
   pl: skocznia narciarska
 
 via ferrata:
+  cs: ferrata
   de: Klettersteig
   en: via ferrata
   es: vía ferrata
@@ -545,13 +572,17 @@ via ferrata:
   it: via ferrata
   nl: via ferrata
   pl: via ferrata
+  sk: ferrata
 
 sports coach:
   de: Übungsleiter
   en: sports coach
   es: entrenador deportivo
+  et: treener
   fr: entraîneur sportif
   it: allenatore
+  lt: treneris
+  lv: treneris
   nl: sporttrainer
   pl: trener sportowy
 

@@ -1,13 +1,27 @@
 # Streets, public space and transport: narrow subjects of open data portals. See ../../compile.c.
 
 house number:
+  bg: номер на къща
+  cs: čísla domů
+  da: husnummer, husnumre
   de: Hausnummer
   en: house number
-  es: número de portal, número de policía, números de portal, portales números, numeración de calles
-  fr: numéro de voirie
+  es: número de portal, número de policía, números de portal, portales números, numeración de calles, número de calle
+  et: majanumber, majanumbri
+  fi: talonumero
+  fr: numéro de voirie, numéro de rue, numéros de rue
+  ga: uimhir tí
+  hr: kućni broj
+  hu: házszám, házszámok
   it: numero civico, numeri civici, ?civici, numerazione civica
+  lt: namo numeris
+  lv: mājas numurs
   nl: huisnummer
-  pl: numer domu, numery domów
+  pl: numer domu, numery domów, numeracja domów
+  pt: número de porta
+  sk: číslo domu, orientačné číslo
+  sl: hišna številka
+  sv: husnummer, husnumret
   see: address, address point
 
 address point:
@@ -21,16 +35,27 @@ address point:
   see: house number
 
 street directory:
-  de: Straßenverzeichnis, Straßenliste
-  en: street directory, street list
-  es: callejero
+  bg: списък на улиците, списък улици
+  cs: seznam ulic
+  da: vejnavneliste
+  de: Straßenverzeichnis, Straßenliste, Straßennamenverzeichnis
+  en: street directory, street list, street index, list of streets
+  es: callejero, callejero municipal
   fr: liste des rues
+  hr: popis ulica
+  hu: utcajegyzék, utcajegyzékek
   it: stradario, viario, toponimi stradali, aree di circolazione, elenco vie, elenco delle vie, elenco strade, odonimi
+  lt: gatvių sąrašas
+  lv: ielu saraksts
   nl: stratenlijst, straatnamen, stratenregister, straatnamenlijst, straatnaamregister
   pl: wykaz ulic, spis ulic, rejestr ulic
+  ro: nomenclator stradal, nomenclator străzi
+  sk: zoznam ulíc
+  sl: seznam ulic
   see: street name, road network
 
 pedestrian zone:
+  da: gågade
   de: Fußgängerzone, Fußgängerbereich
   en: pedestrian zone, pedestrian area
   es: zona peatonal, calle peatonal, área peatonal
@@ -38,6 +63,7 @@ pedestrian zone:
   it: area pedonale, aree pedonali, zona pedonale, isole pedonali, zone pedonali, pedonalizzazioni
   nl: voetgangerszone, voetgangersgebied, voetgangersstraat, wandelzone, autovrij gebied
   pl: strefa piesza, deptak
+  ro: zonă pietonală
   see: pedestrian, car-free, pedestrian traffic, restricted traffic zone
 
 car-free:
@@ -50,27 +76,8 @@ car-free:
   pl: bez samochodów
   see: pedestrian zone
 
-pavement:
-  de: Gehweg, Bürgersteig, Gehsteig, Trottoir
-  en: pavement, sidewalk
-  es: acera
-  fr: trottoir
-  it: marciapiede
-  nl: voetpad, stoep, trottoir, voetpaden
-  pl: chodnik, chodniki
-  see: pedestrian
-
-pedestrian crossing:
-  de: Zebrastreifen, Fußgängerüberweg
-  en: pedestrian crossing, crosswalk
-  es: paso de peatones, paso de cebra, pasos de peatones
-  fr: passage piéton
-  it: attraversamento pedonale, strisce pedonali, passaggi pedonali
-  nl: zebrapad, oversteekplaats, voetgangersoversteek, zebrapaden
-  pl: przejście dla pieszych
-  see: pedestrian
-
 road marking:
+  bg: пътна маркировка
   de: Fahrbahnmarkierung, Straßenmarkierung
   en: road marking
   es: marcas viales, señalización horizontal
@@ -78,17 +85,8 @@ road marking:
   it: segnaletica orizzontale
   nl: wegmarkering
   pl: oznakowanie poziome
+  ro: marcaje rutiere
   see: traffic sign
-
-speed camera:
-  de: Blitzer, Radarfalle
-  en: speed camera
-  es: radar de velocidad, radares fijos, cinemómetro
-  fr: radar automatique
-  it: autovelox, velox, rilevatori di velocità, misuratori di velocità
-  nl: flitspaal, flitspalen, flitser, snelheidscamera, flitslocatie
-  pl: fotoradar
-  see: speed limit, speed check, average speed check
 
 speed check:
   de: Geschwindigkeitsmessung
@@ -119,26 +117,6 @@ one-way street:
   pl: ulica jednokierunkowa
   see: direction of travel
 
-road closure:
-  de: Straßensperrung, ?Sperrung
-  en: road closure
-  es: corte de tráfico, cortes de calles, calles cortadas, carreteras cortadas
-  fr: route barrée
-  it: chiusura strade, strade chiuse, chiusure stradali, chiusura al traffico, interruzioni stradali
-  nl: wegafsluiting, afgesloten straten, stremming
-  pl: zamknięcie drogi, zamknięte ulice, zamknięcia dróg, zamknięcia ulic
-  see: road works, detour, traffic information
-
-detour:
-  de: Umleitung
-  en: detour, ?diversion
-  es: ?desvío
-  fr: déviation
-  it: ?deviazione
-  nl: omleiding
-  pl: objazd
-  see: road closure
-
 restricted traffic zone:
   de: Zufahrtsbeschränkung, Zufahrtskontrolle
   en: restricted traffic zone
@@ -149,17 +127,8 @@ restricted traffic zone:
   pl: strefa ograniczonego ruchu
   see: low-emission zone, pedestrian zone
 
-bench:
-  de: Sitzbank, Sitzbänke, Parkbank, Parkbänke, ?Bänke, Ruhebank
-  en: bench, benches
-  es: bancos públicos, ?bancos, bancos para sentarse, bancos de la calle
-  fr: banc public, bancs
-  it: panchina, panchine
-  nl: zitbank, zitmeubilair, bankjes, ?banken, rustbank, straatbank
-  pl: ławka, ławki, ławek, ławeczki
-  see: street furniture
-
 litter bin:
+  da: papirkurv
   de: Papierkorb, Papierkörbe, Mülleimer, Abfalleimer, Abfallbehälter
   en: litter bin, trash can
   es: papelera
@@ -167,9 +136,12 @@ litter bin:
   it: cestino, cestini, cestini portarifiuti, cestini stradali, gettacarte
   nl: papiermand, vuilnisbak, afvalbak, prullenbak, straatvuilbak, afvalkorf, afvalkorven, vuilbak
   pl: kosz na śmieci, kosze na śmieci, kosze uliczne
+  pt: papeleira
+  sv: papperskorg
   see: waste container
 
 bottle bank:
+  da: glascontainer
   de: Glascontainer, Altglascontainer
   en: bottle bank, glass container
   es: contenedor de vidrio
@@ -177,6 +149,7 @@ bottle bank:
   it: campana del vetro
   nl: glascontainer, glasbol, glasbak
   pl: pojemnik na szkło
+  pt: vidrão
   see: waste container, recycling, waste glass
 
 waste glass:
@@ -188,16 +161,6 @@ waste glass:
   nl: glasafval
   pl: odpady szklane
   see: bottle bank
-
-fountain:
-  de: Brunnen, Springbrunnen, Zierbrunnen
-  en: fountain
-  es: fuente ornamental
-  fr: fontaine
-  it: fontana
-  nl: fontein, sierfontein
-  pl: fontanna
-  see: drinking fountain
 
 billboard:
   de: Werbetafel, Plakatwand, Werbetafeln, Plakattafeln
@@ -227,54 +190,70 @@ advertising column:
   pl: słup ogłoszeniowy
   see: billboard
 
-town square:
-  de: Stadtplatz, Stadtplätze, ?Platz, ?Plätze
-  en: town square, ?square
-  es: plaza pública, ?plaza
-  fr: place publique
-  it: piazza, piazze
-  nl: plein, pleinen
-  pl: plac miejski, ?plac
-  see: public space
-
 street art:
   de: Straßenkunst
   en: street art
   es: arte urbano
-  fr: art urbain
-  it: arte urbana
+  fr: art urbain, street art
+  it: arte urbana, street art
   nl: straatkunst, kunst op straat
   pl: sztuka uliczna
+  pt: arte urbana
+  ro: arta stradală, street art
   see: public art, mural
 
 mural:
+  bg: стенопис
+  cs: mural
+  da: vægmaleri
   de: Wandbild, Wandmalerei
+  el: τοιχογραφία
   en: mural
   es: mural
-  fr: peinture murale
-  it: murales
+  et: seinamaaling
+  fi: muraali
+  fr: peinture murale, fresque murale, fresques
+  ga: múrmhaisiú, múrmhaisithe
+  hr: mural
+  hu: falfestmény
+  it: murales, murale
+  lv: sienas gleznojums
   nl: muurschildering
   pl: mural
+  pt: mural, murais
+  ro: murală
+  sk: nástenná maľba, nástenných malieb
+  sl: stenska poslikava, mural
+  sv: muralmålning
   see: street art, fresco
 
 disabled parking:
   de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
   en: disabled parking, accessible parking
   es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos, plazas PMR, plazas minusválidos, aparcamiento movilidad reducida
-  fr: stationnement handicapé, stationnement PMR
+  fr: stationnement handicapé, stationnement PMR, place handicapé
   it: parcheggio disabili, sosta disabili, stalli disabili, stalli per disabili, posti auto disabili, parcheggi per disabili, stalli invalidi, parcheggi invalidi, sosta invalidi, parcheggi riservati ai disabili
   nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats, parkeerplaatsen mindervaliden, mindervalidenparkeerplaats, andersvalidenparking, parkeerplaatsen voor gehandicapten, parkeerplaatsen handicap
   pl: parking dla niepełnosprawnych, miejsca dla niepełnosprawnych, koperty dla niepełnosprawnych, miejsca parkingowe dla niepełnosprawnych
   see: parking, accessibility
 
 parking meter:
+  bg: паркометър
+  cs: parkovací automat
   de: Parkscheinautomat, Parkuhr, Parkautomat
   en: parking meter
   es: parquímetro
   fr: horodateur, parcmètre
+  hr: parkirni sat
+  hu: parkolóóra, parkolóórák
   it: parcometro, parchimetro, parcometri
+  lt: parkomatas
   nl: parkeerautomaat, parkeerautomaten, parkeermeter, ticketautomaat parkeren
   pl: parkomat, parkometr
+  pt: parquímetro
+  ro: parcometru
+  sk: parkovací automat
+  sl: parkomat
   see: parking fee
 
 parking ban:
@@ -299,22 +278,32 @@ loading zone:
 
 taxi rank:
   de: Taxistand, Taxistände
+  el: πιάτσα ταξί
   en: taxi rank, taxi stand
   es: parada de taxi
-  fr: station de taxi
+  et: taksopeatus
+  fi: taksitolppa
+  fr: station de taxi, station de taxis
+  hr: taksi stajalište
+  hu: taxiállomás
   it: posteggio taxi, stazi taxi, stalli taxi, aree sosta taxi, parcheggi taxi, stazionamento taxi
+  lt: taksi aikštelė
   nl: taxistandplaats, standplaatsen taxi, taxistandplaatsen, taxistaanplaats
   pl: postój taksówek, postoje taksówek
+  pt: praça de táxis
   see: taxi
 
 bus shelter:
+  da: læskur
   de: Wartehäuschen, Fahrgastunterstand
   en: bus shelter
   es: marquesina
-  fr: abribus
+  fr: abribus, abri de bus
   it: pensilina
   nl: wachthuisje, schuilhuisje, abri, bushokje
   pl: wiata przystankowa
+  pt: abrigo de passageiros
+  sv: busskur
   see: bus stop
 
 bicycle counter:
@@ -328,23 +317,37 @@ bicycle counter:
   see: traffic count, bicycle, bicycle traffic
 
 mooring:
-  de: Liegeplatz, Liegeplätze
-  en: mooring, berth
+  de: Liegeplatz, Liegeplätze, Bootsliegeplatz
+  en: mooring, berth, boat berth
   es: amarre, atraque
-  fr: amarrage
-  it: ormeggio, posti barca, approdi
+  et: sadamakoht, sadamakohti
+  fi: laituripaikka
+  fr: amarrage, place de port
+  hr: vez za brod, nautički vez
+  it: ormeggio, posti barca, approdi, posto barca
+  mt: ormeġġ
   nl: ligplaats, aanlegplaats, afmeerplaats, aanmeerplaats
   pl: miejsce cumowania, przystań
+  pt: amarração
+  sl: privez za plovila
+  sv: båtplatser, båtplats
   see: marina, seaport, jetty
 
 tram line:
+  bg: трамвайна линия
+  cs: tramvajové linky
   de: Straßenbahnlinie, Tramlinie
   en: tram line
   es: línea de tranvía, líneas de tranvía
+  fi: ratikkalinja
   fr: ligne de tramway
+  hr: tramvajska linija
+  hu: villamosvonal
   it: linea tranviaria
   nl: tramlijn
   pl: linia tramwajowa, linie tramwajowe, trasy tramwajów, trasy tramwajowe
+  sk: električková linka
+  sv: spårvagnslinje
   see: transit route, tram, tram network
 
 tram network:
@@ -356,16 +359,6 @@ tram network:
   nl: tramnet
   pl: sieć tramwajowa
   see: tram line
-
-parking zone:
-  de: Parkzone, Parkraumbewirtschaftung, Parkgebührenzone
-  en: parking zone
-  es: zona azul, estacionamiento regulado, zona ORA
-  fr: stationnement payant
-  it: strisce blu, sosta a pagamento, sosta tariffata, sosta regolamentata, zone di sosta, ambiti di sosta, parcheggi a pagamento
-  nl: parkeerzone, parkeertariefzone, betaald parkeren, tariefzone parkeren, parkeerregime, parkeergebied
-  pl: strefa płatnego parkowania, strefa parkowania, płatne parkingi
-  see: parking permit, parking fee, parking, disc parking zone
 
 disc parking zone:
   de: Parkscheibe, Parkscheibenzone
@@ -430,30 +423,11 @@ motorhome site:
   en: motorhome site
   es: área de autocaravanas, aparcamiento autocaravanas
   fr: aire de camping-car
-  it: aree camper, sosta camper
+  it: aree camper, sosta camper, area sosta camper, area camper
   nl: camperplaats, kampeerautoterrein
   pl: miejsca dla kamperów
+  sv: ställplats
   see: camping, campervan
-
-campervan:
-  de: Wohnmobil
-  en: campervan, motorhome
-  es: autocaravana
-  fr: camping-car
-  it: camper
-  nl: kampeerauto, camper, mobilhome
-  pl: kamper, kampery
-  see: motorhome site
-
-carpooling:
-  de: Fahrgemeinschaft
-  en: carpooling
-  es: viaje compartido
-  fr: covoiturage
-  it: carpooling, car pooling
-  nl: carpool
-  pl: wspólne przejazdy, carpooling
-  see: car sharing, carpool car park
 
 carpool car park:
   de: Mitfahrparkplatz, Pendlerparkplatz
@@ -473,31 +447,43 @@ parking guidance:
   see: parking occupancy
 
 vehicle towing:
-  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt, abgeschleppte
-  en: vehicle towing
+  bg: принудително преместване, вдигнат автомобил
+  cs: odtah vozidel, odtažené auto, odtah
+  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt, abgeschleppte, abgeschlepptes Fahrzeug
+  en: vehicle towing, towed car, towed away
   es: grúa municipal, coches retirados grúa, coches retirados, vehículos retirados, retirada de vehículos
-  fr: fourrière
+  et: teisaldatud sõiduk
+  fr: fourrière, mise en fourrière
+  hr: odvoz vozila, odvoz auta
+  hu: elszállított jármű
   it: rimozione veicoli, veicoli rimossi, rimozioni forzate, rimozione forzata
-  nl: takelen, weggesleepte voertuigen, wegslepen, takeling, getakelde voertuigen
-  pl: odholowanie, holowanie
+  nl: takelen, weggesleepte voertuigen, wegslepen, takeling, getakelde voertuigen, weggesleepte auto
+  pl: odholowanie, holowanie, odholowany pojazd, odholowanie auta
+  pt: reboque de veículos
+  ro: ridicare mașini
+  sk: odťah vozidiel, odtiahnuté auto, odťah
+  sl: odvoz vozil, odvoz avta
+  sv: fordonsflytt
   see: abandoned vehicle, vehicle pound
 
 vehicle pound:
   de: Verwahrplatz
   en: vehicle pound
-  es: depósito de vehículos
+  es: depósito de vehículos, depósito municipal de vehículos
   it: depositeria
   pl: parking depozytowy
   see: vehicle towing
 
 30 km/h zone:
   de: Tempo 30, Tempo-30-Zone
-  en: 30 km/h zone
+  en: 30 km/h zone, 30 zone
   es: zona 30
   fr: zone 30
   it: zona 30, zone 30
   nl: zone 30, 30 km-zone, 30 km zones, zone30
   pl: strefa tempo 30, strefa 30
+  pt: zona 30
+  sv: 30-zon
   see: speed limit
 
 home zone:
@@ -529,16 +515,6 @@ speed bump:
   pl: próg zwalniający, progi zwalniające
   see: road safety, traffic calming
 
-roundabout:
-  de: Kreisverkehr
-  en: roundabout
-  es: rotonda, glorieta
-  fr: rond-point, giratoire
-  it: rotatoria, rotatorie
-  nl: rotonde
-  pl: rondo, ?ronda
-  see: intersection
-
 bollard:
   de: Poller, Sperrpfosten
   en: bollard
@@ -559,33 +535,13 @@ mooring bollard:
   pl: poler
   see: bollard
 
-pothole:
-  de: Schlagloch, Schlaglöcher
-  en: pothole
-  es: bache, baches
-  fr: nid-de-poule
-  it: buche stradali, buche
-  nl: putten in de weg, gaten in de weg
-  pl: dziury w jezdni, ubytki nawierzchni
-  see: road condition, sinkhole
-
-winter road service:
-  de: Winterdienst, Streudienst, Schneeräumung
-  en: winter road service, gritting
-  es: vialidad invernal
-  fr: déneigement, salage
-  it: piano neve, sgombero neve, spargimento sale
-  nl: gladheidsbestrijding, winterdienst, strooien
-  pl: odśnieżanie, zimowe utrzymanie dróg, odśnieżanie ulic, odśnieżanie dróg
-  see: road maintenance, snow plough, gritting route
-
 gritting route:
   de: Streuroute, Streuplan, Räumplan
   en: gritting route
   fr: circuit de salage
   nl: strooiroute, strooiplan
   pl: trasy odśnieżania
-  see: winter road service
+  see: winter maintenance
 
 cycle street:
   de: Fahrradstraße
@@ -628,13 +584,18 @@ bicycle workshop:
   see: bicycle pump
 
 footpath:
+  da: gangsti
   de: Fußweg
-  en: footpath
+  en: footpath, walkway
   es: camino peatonal
+  et: jalgtee
+  fi: kävelytie
   fr: chemin piéton
+  hu: gyalogút, gyalogutak
   it: percorso pedonale
   nl: voetweg, voetwegen
   pl: ciąg pieszy, ?ścieżka, ścieżka piesza
+  sv: gångväg
   see: pedestrian, hiking, farm track, drove road
 
 farm track:
@@ -648,13 +609,28 @@ farm track:
   see: footpath
 
 road network:
+  bg: пътна мрежа
+  cs: silniční síť
+  da: vejnet
   de: Straßennetz, Wegenetz
+  el: οδικό δίκτυο
   en: road network
   es: red viaria, red de carreteras
+  et: teedevõrk, teedevõrgu
+  fi: tieverkko
   fr: réseau routier
+  hr: cestovna mreža
+  hu: úthálózat, úthálózatok
   it: rete stradale, grafo stradale, ?viabilità, grafo viario
+  lt: kelių tinklas
+  lv: ceļu tīkls
   nl: wegennet, wegenregister, NWB
   pl: sieć drogowa, sieć dróg, sieć ulic
+  pt: rede viária
+  ro: rețea rutieră
+  sk: cestná sieť
+  sl: cestno omrežje
+  sv: vägnät
   see: road, street directory, road section, road centreline
 
 road centreline:
@@ -694,12 +670,14 @@ ring road:
   it: tangenziale, circonvallazione
   nl: ringweg, rondweg
   pl: obwodnica
+  ro: centură
   see: motorway, bypass road
 
 bypass road:
   de: Umgehungsstraße, Ortsumgehung
-  en: bypass road
+  en: bypass road, bypass
   es: variante de población
+  fi: ohitustie
   fr: contournement routier
   it: variante stradale
   nl: omleidingsweg
@@ -778,6 +756,7 @@ vehicle stock:
   de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand, Autobestand
   en: vehicle stock
   es: parque de vehículos, parque móvil, parque automovilístico, censo de vehículos, padrón de vehículos
+  fi: ajoneuvokanta, autokanta
   fr: parc automobile
   it: parco circolante, parco veicolare, parco veicoli, veicoli circolanti, autovetture circolanti, parco auto, parco autovetture
   nl: voertuigenpark, wagenpark, motorvoertuigenpark
@@ -788,10 +767,13 @@ quay:
   de: ?Kai, Kaimauer
   en: quay
   es: muelle
-  fr: quai portuaire
+  fr: quai portuaire, ?quai
   it: banchina
+  lt: krantinė
   nl: kaai, kade
   pl: nabrzeże
+  pt: cais
+  ro: cheu
   see: port call, seaport, harbour basin
 
 harbour basin:
@@ -815,23 +797,20 @@ jetty:
   see: mooring
 
 canal lock:
+  da: sluse
   de: Schleuse
   en: canal lock
   es: esclusa
+  fi: sulku, sulun
   fr: écluse
+  hu: zsilip
   it: conca di navigazione
   nl: sluis, sluizen
   pl: śluza
+  pt: eclusa
+  ro: ecluză
+  sv: sluss
   see: inland waterway
-
-lighthouse:
-  de: Leuchtturm
-  en: lighthouse
-  es: ?faro
-  fr: phare
-  nl: vuurtoren
-  pl: latarnia morska
-  see: nautical chart
 
 fence:
   de: Zaun, Zäune
@@ -853,18 +832,22 @@ construction fence:
   see: fence
 
 lamp post:
+  da: lygtepæl
   de: Laternenmast, Lichtmast, Straßenlaterne
   en: lamp post, streetlight
   es: farola, punto de luz
   fr: lampadaire, candélabre
+  hu: lámpaoszlop
   it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi
   nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal, straatlantaarn
   pl: latarnia uliczna, latarnie, słup oświetleniowy
+  pt: poste de luz
+  ro: stâlpi de iluminat
   see: street lighting, light fixture
 
 electrical cabinet:
   de: Schaltschrank, Verteilerkasten, Stromkasten
-  en: electrical cabinet
+  en: electrical cabinet, street cabinet
   es: cuadro eléctrico, cuadro de mando eléctrico, cuadros de alumbrado
   fr: armoire électrique
   it: quadro elettrico, quadri elettrici
@@ -877,6 +860,7 @@ manhole:
   en: manhole
   es: pozo de registro
   fr: regard d'égout
+  hr: šaht
   it: tombino, pozzetti
   nl: rioolput, inspectieput
   pl: studzienka, studzienki kanalizacyjne
@@ -900,4 +884,5 @@ storm drain:
   it: caditoie
   nl: straatkolk, kolken, rioolkolk
   pl: wpust uliczny, wpusty uliczne
+  pt: sarjeta
   see: manhole

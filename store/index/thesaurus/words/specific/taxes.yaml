@@ -27,6 +27,7 @@ property transfer tax:
   it: imposta di registro
   nl: overdrachtsbelasting, registratiebelasting, verkooprecht
   pl: podatek od czynności cywilnoprawnych
+  pt: IMT
 
 stamp duty:
   de: Stempelsteuer
@@ -34,8 +35,10 @@ stamp duty:
   es: impuesto del timbre
   fr: droit de timbre
   it: imposta di bollo
+  mt: taxxa tal-boll, stamp duty
   nl: zegelrecht
   pl: opłata skarbowa
+  pt: imposto do selo
 
 entertainment tax:
   de: Vergnügungssteuer
@@ -56,13 +59,18 @@ advertising tax:
   pl: opłata reklamowa
 
 tax rate:
+  da: skatteprocent
   de: Steuersatz, Hebesatz
   en: tax rate
   es: tipo impositivo
+  et: maksumäär
+  fi: veroprosentti
   fr: taux d'imposition
+  hu: adókulcs
   it: aliquota
   nl: belastingtarief, aanslagvoet
   pl: stawka podatku, stawki podatkowe
+  sv: skattesats
 
 taxpayer:
   de: Steuerzahler, Steuerpflichtige
@@ -72,6 +80,8 @@ taxpayer:
   it: contribuente
   nl: belastingbetaler, belastingplichtige
   pl: podatnik, podatnicy
+  pt: contribuinte
+  sl: davkoplačevalec
 
 taxable income:
   de: zu versteuerndes Einkommen
@@ -93,10 +103,17 @@ tax arrears:
 
 tax refund:
   de: Steuererstattung
+  el: επιστροφή φόρου
   en: tax refund
   es: devolución de impuestos
+  et: maksutagastus, maksutagastused
+  fi: veronpalautus
   fr: remboursement d'impôt
+  ga: aisíocaíocht cánach
+  hr: povrat poreza
   it: rimborso fiscale
+  lv: nodokļu atmaksa
+  mt: refund tat-taxxa
   nl: belastingteruggave
   pl: zwrot podatku
 
@@ -191,6 +208,7 @@ fiscal equalisation:
   it: perequazione
   nl: financiële verevening
   pl: subwencja wyrównawcza
+  sv: skatteutjämning
 
 depreciation:
   de: Abschreibung
@@ -202,13 +220,17 @@ depreciation:
   pl: amortyzacja
 
 fixed assets:
+  cs: dlouhodobý majetek
   de: Anlagevermögen
   en: fixed assets
   es: inmovilizado
   fr: actifs immobilisés
+  hr: osnovna sredstva, dugotrajna imovina
   it: immobilizzazioni
   nl: vaste activa
   pl: środki trwałe
+  sk: dlhodobý majetok
+  sl: osnovna sredstva
 
 creditor:
   de: Gläubiger
@@ -219,21 +241,23 @@ creditor:
   nl: schuldeiser
   pl: wierzyciel
 
-debtor:
-  de: Schuldner
-  en: debtor
-  es: deudor
-  fr: débiteur
-  it: debitore
-  nl: schuldenaar
-  pl: dłużnik
-
 shareholder:
+  bg: акционер
+  cs: akcionář
   de: Aktionär
   en: shareholder
   fr: actionnaire
+  ga: scairshealbhóir, scairshealbhóirí, scairshealbhóra
+  hr: dioničar
+  lt: akcininkas
+  lv: akcionārs
+  mt: azzjonist
   nl: aandeelhouder
   pl: akcjonariusz
+  pt: acionista
+  ro: acționar
+  sk: akcionár
+  sl: delničar
 
 remittances:
   de: Rücküberweisungen
@@ -275,15 +299,19 @@ contracting authority:
   de: Vergabestelle, öffentlicher Auftraggeber
   en: contracting authority
   es: órgano de contratación
+  et: hankija
   fr: pouvoir adjudicateur
   it: stazione appaltante
   nl: aanbestedende dienst
   pl: zamawiający
+  sk: obstarávateľ
 
 contract register:
+  bg: регистър на договорите
   de: Vertragsregister
   en: contract register
   es: registro de contratos
+  et: lepingute register
   fr: registre des contrats
   it: registro dei contratti
   nl: contractenregister
@@ -322,15 +350,18 @@ withholding tax:
   de: Quellensteuer
   en: withholding tax
   es: retención fiscal
-  fr: retenue à la source
+  fr: retenue à la source, prélèvement à la source
   it: ritenuta d'acconto
   nl: bronbelasting
   pl: podatek u źródła
+  pt: retenção na fonte
+  sv: källskatt
 
 capital gains tax:
   de: Kapitalertragsteuer
   en: capital gains tax
   es: impuesto sobre plusvalías
+  fi: pääomatulovero
   fr: impôt sur les plus-values
   it: imposta sulle plusvalenze
   nl: meerwaardebelasting

@@ -10,13 +10,18 @@ kerb:
   pl: krawężnik
 
 stairs:
+  bg: стълби
+  cs: schody
   de: Treppe
   en: stairs, staircase, stairway
   es: escalera, escalinata
   fr: escalier
+  hr: stepenice
   it: scalinata, ?scale
   nl: ?trap, buitentrap, trappen
   pl: schody
+  sk: schody
+  sl: stopnice
 
 underpass:
   de: Unterführung
@@ -28,13 +33,16 @@ underpass:
   pl: przejście podziemne
 
 footbridge:
+  cs: lávka, lávek
   de: Fußgängerbrücke
   en: footbridge, pedestrian bridge
   es: pasarela peatonal, puente peatonal, pasarelas
   fr: passerelle piétonne
   it: ponte pedonale, passerella pedonale
   nl: voetgangersbrug
-  pl: kładka
+  pl: kładka, kładek
+  sk: lávka, lávok
+  sl: brv
   see: bridge
 
 drawbridge:
@@ -113,13 +121,17 @@ cul-de-sac:
   pl: ślepa ulica
 
 carriageway:
+  da: kørebane
   de: Fahrbahn
   en: carriageway, roadway
   es: calzada
+  fi: ajorata
   fr: chaussée
   it: carreggiata
   nl: rijbaan
   pl: jezdnia
+  ro: carosabil
+  sv: körbana
   see: road width
 
 roadside verge:
@@ -232,13 +244,21 @@ grit bin:
   pl: skrzynia na piasek
 
 parcel locker:
+  bg: автомат за пратки
   de: Packstation, Paketstation, Paketautomat
   en: parcel locker
   es: taquilla de paquetería
+  et: pakiautomaat
+  fi: pakettiautomaatti
   fr: consigne à colis
+  hr: paketomat
+  hu: csomagautomata
   it: locker per pacchi
+  lt: paštomatas
+  lv: pakomāts
   nl: pakketautomaat, pakketkluis
   pl: paczkomat
+  sl: paketnik
   see: parcel
 
 public shower:
@@ -288,13 +308,18 @@ street sweeper:
   see: street cleaning
 
 trolleybus:
+  bg: тролей
+  cs: trolejbus
   de: Oberleitungsbus, Trolleybus
   en: trolleybus
   es: trolebús
   fr: trolleybus
   it: filobus
+  lt: troleibusas
+  lv: trolejbuss
   nl: trolleybus
   pl: trolejbus
+  sk: trolejbus
 
 night bus:
   de: Nachtbus
@@ -324,15 +349,21 @@ night train:
   pl: pociąg nocny
 
 commuter train:
+  da: S-tog
   de: S-Bahn
+  el: προαστιακός
   en: commuter train, suburban railway
   es: tren de cercanías, cercanías
+  fi: lähijuna
   fr: train de banlieue
   it: ferrovia suburbana
   nl: voorstadstrein
   pl: kolej podmiejska, kolej aglomeracyjna
+  pt: comboio urbano
+  sv: pendeltåg
 
 railway platform:
+  da: perron
   de: Bahnsteig
   en: railway platform, station platform
   es: andén
@@ -340,6 +371,7 @@ railway platform:
   it: banchina ferroviaria
   nl: perron, treinperron
   pl: peron
+  sv: perrong
   see: railway station
 
 overhead contact line:
@@ -464,11 +496,15 @@ classic car:
   pl: pojazd zabytkowy
 
 hybrid car:
+  da: hybridbil
   de: Hybridfahrzeug, Hybridauto
   en: hybrid car, hybrid vehicle
   es: vehículo híbrido
   fr: véhicule hybride
+  hu: hibrid autó
   it: auto ibrida
+  lt: hibridinis automobilis
+  lv: hibrīdauto
   nl: hybride auto
   pl: samochód hybrydowy, auta hybrydowe
 
@@ -482,13 +518,27 @@ seat belt:
   pl: pasy bezpieczeństwa
 
 helmet:
+  cs: helma
+  da: hjelm
   de: Helm, Schutzhelm
+  el: κράνος
   en: helmet
   es: casco de protección, ?casco
+  et: kiiver
+  fi: kypärä
   fr: casque
+  ga: clogad
+  hr: kaciga
+  hu: sisak
   it: casco protettivo, ?casco
+  lt: šalmas
+  lv: ķivere
+  mt: elmu
   nl: helm
   pl: kask
+  sk: prilba
+  sl: čelada
+  sv: hjälm
   see: bicycle helmet
 
 bicycle helmet:
@@ -522,13 +572,21 @@ breath test:
   see: drink driving
 
 penalty points:
+  bg: контролни точки
+  cs: bodový systém
+  da: klip i kørekortet
   de: Punkte in Flensburg
   en: penalty points
-  es: carné por puntos
-  fr: permis à points
+  es: carné por puntos, puntos del carnet
+  fr: permis à points, points du permis
+  ga: pointí pionóis
+  hr: negativni bodovi
   it: punti patente
   nl: strafpunten
   pl: punkty karne
+  pt: pontos da carta
+  ro: puncte penalizare
+  sl: kazenske točke
 
 roadkill:
   de: Wildunfall, Wildunfälle
@@ -568,6 +626,7 @@ mountain bike:
   see: bicycle
 
 cycle highway:
+  da: supercykelsti
   de: Radschnellweg
   en: cycle highway
   es: autopista ciclista
@@ -641,6 +700,7 @@ slipway:
   pl: pochylnia dla łodzi
 
 anchorage:
+  bg: котвена стоянка
   de: Ankerplatz
   en: anchorage
   es: fondeadero
@@ -648,6 +708,7 @@ anchorage:
   it: zona di ancoraggio
   nl: ankerplaats
   pl: kotwicowisko
+  pt: ancoradouro
 
 breakwater:
   de: Wellenbrecher
@@ -711,6 +772,7 @@ wheelchair ramp:
   it: rampa per disabili
   nl: rolstoelhelling
   pl: podjazd dla wózków
+  sv: rullstolsramp
   see: accessibility
 
 hard shoulder:
@@ -740,6 +802,7 @@ slip road:
   it: svincolo
   nl: afrit
   pl: zjazdy z autostrady
+  sv: motorvägsavfart
   see: motorway
 
 variable message sign:
@@ -764,7 +827,7 @@ emergency telephone:
 road salt:
   de: Streusalz
   en: road salt
-  es: sal de deshielo
+  es: sal de deshielo, sal para nieve
   fr: sel de déneigement
   it: sale antighiaccio
   nl: strooizout
@@ -864,13 +927,16 @@ low-floor vehicle:
   pl: pojazd niskopodłogowy
 
 replacement bus:
+  da: togbus
   de: Schienenersatzverkehr
   en: replacement bus
   es: autobús sustitutorio
   fr: bus de substitution
+  hu: pótlóbusz, vonatpótló busz
   it: autobus sostitutivo
   nl: vervangend vervoer
   pl: komunikacja zastępcza
+  sv: ersättningsbuss
   see: public transport disruption
 
 narrow-gauge railway:
@@ -884,6 +950,7 @@ narrow-gauge railway:
 
 rack railway:
   de: Zahnradbahn
+  el: οδοντωτός
   en: rack railway, cog railway
   es: tren cremallera
   fr: train à crémaillère
@@ -938,12 +1005,14 @@ vehicle breakdown:
   see: car repair, roadside assistance
 
 roadside assistance:
+  da: vejhjælp
   de: Pannenhilfe
-  en: roadside assistance
+  en: roadside assistance, breakdown service
   es: asistencia en carretera
+  fi: tiepalvelu
   fr: dépannage automobile
   it: soccorso stradale
-  nl: pechhulp
+  nl: pechhulp, wegenwacht
   pl: pomoc drogowa
   see: vehicle breakdown
 

@@ -2,6 +2,7 @@
 
 oil refinery:
   de: Raffinerie
+  el: διυλιστήριο
   en: oil refinery, refinery
   es: refinería
   fr: raffinerie
@@ -57,7 +58,7 @@ underground cable:
   pl: kabel podziemny
 
 pumped storage:
-  de: Pumpspeicher, Pumpspeicherwerk
+  de: Pumpspeicher, Pumpspeicherwerk, Pumpspeicherkraftwerk
   en: pumped storage
   es: central de bombeo
   fr: pompage-turbinage
@@ -106,12 +107,15 @@ scrap metal:
   de: Schrott, Altmetall
   en: scrap metal
   es: chatarra
+  et: vanametall, vanametalli
   fr: ferraille
   it: rottami metallici
+  lv: metāllūžņi
   nl: schroot
   pl: złom
 
 medical waste:
+  bg: болнични отпадъци
   de: medizinische Abfälle
   en: medical waste, clinical waste
   es: residuos sanitarios
@@ -158,13 +162,20 @@ bin bag:
   see: waste container
 
 garbage truck:
+  da: skraldebil
   de: Müllwagen, Müllfahrzeug
+  el: απορριμματοφόρο
   en: garbage truck, bin lorry
   es: camión de basura
+  et: prügiauto
+  fi: roska-auto
   fr: camion poubelle
   it: camion della spazzatura
+  lt: šiukšliavežė
   nl: vuilniswagen
-  pl: śmieciarka
+  pl: śmieciarka, śmieciarek
+  pt: camião do lixo
+  sv: sopbil
   see: waste collection
 
 bottle deposit:
@@ -178,12 +189,12 @@ bottle deposit:
   see: packaging waste
 
 repair cafe:
-  de: Reparaturcafé
+  de: Reparaturcafé, Repair-Café
   en: repair cafe
   es: café de reparaciones
-  fr: café réparation
+  fr: café réparation, Repair Café
   it: repair café
-  nl: repaircafé
+  nl: repaircafé, repair café
   pl: kawiarenka naprawcza
 
 leachate:
@@ -304,13 +315,18 @@ quiet area:
   pl: obszar cichy
 
 fire engine:
+  da: brandbil
   de: Löschfahrzeug, Feuerwehrfahrzeug
   en: fire engine, fire truck
   es: camión de bomberos
+  fi: paloautot
   fr: camion de pompiers
+  hu: tűzoltóautó
   it: autopompa
+  mt: vetturi tat-tifi
   nl: brandweerwagen
   pl: wóz strażacki
+  sv: brandbil
   see: fire brigade
 
 firebreak:
@@ -324,6 +340,7 @@ firebreak:
 
 arson:
   de: Brandstiftung
+  el: εμπρησμός
   en: arson
   es: incendio provocado
   fr: incendie criminel
@@ -340,24 +357,18 @@ false alarm:
   nl: loos alarm
   pl: fałszywy alarm
 
-warning siren:
-  de: Sirene, Warnsirenen
-  en: warning siren, siren
-  es: sirena de alerta, sirenas de aviso
-  fr: sirène d'alerte
-  it: sirena di allarme
-  nl: sirene
-  pl: syrena alarmowa
-  see: public warning
-
 assembly point:
-  de: Notfalltreffpunkt, Sammelplätze Notfall
-  en: assembly point
+  da: samlingssted
+  de: Notfalltreffpunkt, Sammelplätze Notfall, Sammelplatz
+  el: χώρος συγκέντρωσης
+  en: assembly point, muster point
   es: punto de reunión, puntos de encuentro emergencia
+  fi: kokoontumispaikka
   fr: point de rassemblement
-  it: area di attesa, punto di raccolta emergenza, aree di attesa
+  it: area di attesa, punto di raccolta emergenza, aree di attesa, punto di raccolta
   nl: verzamelplaats
   pl: miejsce zbiórki
+  sv: återsamlingsplats
   see: evacuation
 
 rescue point:
@@ -380,13 +391,19 @@ sea rescue:
   see: search and rescue
 
 coastguard:
+  bg: брегова охрана
   de: Küstenwache
+  el: ακτοφυλακή
   en: coastguard, coast guard
   es: guardacostas
+  fi: merivartiosto
   fr: garde-côtes
+  ga: garda cósta
+  hr: obalna straža
   it: guardia costiera
   nl: kustwacht
   pl: straż przybrzeżna
+  pt: guarda costeira
 
 explosion:
   de: Explosion
@@ -436,13 +453,26 @@ utility pole:
   see: power line
 
 light bulb:
+  bg: крушка
+  cs: žárovka
   de: Glühbirne, Leuchtmittel
+  el: λαμπτήρες
   en: light bulb
   es: bombilla
-  fr: ampoule électrique
-  it: lampadina
+  fr: ampoule électrique, ampoule
+  ga: bolgáin
+  hr: žarulja
+  hu: izzó
+  it: lampadina, lampadine
+  lt: lemputės, lempučių
+  lv: spuldzes
+  mt: bozoz, bozza
   nl: gloeilamp
-  pl: żarówka
+  pl: żarówka, żarówek
+  pt: lâmpada
+  ro: becuri, bec
+  sk: žiarovka
+  sl: žarnica
   see: lighting
 
 shore power:
@@ -514,10 +544,13 @@ firefighting water:
   de: Löschwasser
   en: firefighting water
   es: agua contra incendios
+  fi: sammutusvesi, sammutusveden
   fr: défense extérieure contre l'incendie
+  hu: oltóvíz
   it: acqua antincendio
   nl: bluswater
   pl: woda gaśnicza
+  sv: släckvatten
   see: fire hydrant
 
 fire lookout tower:
@@ -540,10 +573,14 @@ life jacket:
 
 landmine:
   de: Landmine
+  el: νάρκες
   en: landmine
   es: mina terrestre
+  et: miinid
   fr: mine terrestre
   it: mina terrestre
+  lt: minos
+  lv: mīnas
   nl: landmijn
   pl: mina lądowa
   see: unexploded ordnance, demining
@@ -552,8 +589,14 @@ demining:
   de: Minenräumung
   en: demining
   es: desminado
+  et: demineerimine, demineerimise
   fr: déminage
+  hr: razminiranje
   it: sminamento
+  lt: išminavimas
+  lv: atmīnēšana
   nl: ontmijning
   pl: rozminowanie
+  ro: deminare
+  sl: razminiranje
   see: landmine

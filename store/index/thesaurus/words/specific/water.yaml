@@ -91,6 +91,7 @@ salt marsh:
   it: barena, palude salmastra
   nl: kwelder, schorren
   pl: słonawy, solnisko
+  pt: sapal
   see: wetland
 
 tributary:
@@ -112,13 +113,25 @@ oxbow lake:
   pl: starorzecze
 
 river discharge:
-  de: Abflussmenge, Durchfluss
-  en: river discharge, streamflow
+  cs: průtok
+  da: vandføring
+  de: Abflussmenge, Durchfluss, Abfluss
+  en: river discharge, streamflow, river flow
   es: caudal, aforos de ríos
+  et: vooluhulk
+  fi: virtaama
   fr: débit des cours d'eau
-  it: portata fluviale
+  hr: protok
+  hu: vízhozam, vízhozamok
+  it: portata fluviale, portata dei fiumi
+  lt: debitas
+  lv: caurplūdums
   nl: rivierafvoer, debiet
-  pl: przepływ rzeki
+  pl: przepływ rzeki, przepływ wody
+  pt: caudal, caudais
+  sk: prietok
+  sl: pretok
+  sv: vattenföring, vattenflöde
   see: water level, gauging station
 
 gauging station:
@@ -141,6 +154,7 @@ low water:
   pl: niżówka
 
 storm surge:
+  da: stormflod
   de: Sturmflut
   en: storm surge
   es: marejada ciclónica
@@ -187,13 +201,17 @@ turbidity:
   pl: mętność
 
 water hardness:
+  da: vandets hårdhed
   de: Wasserhärte
   en: water hardness
   es: dureza del agua
+  fi: veden kovuus
   fr: dureté de l'eau
+  hu: vízkeménység
   it: durezza dell'acqua
   nl: waterhardheid
   pl: twardość wody
+  sv: vattenhårdhet
   see: drinking water
 
 dissolved oxygen:
@@ -251,6 +269,8 @@ pumping station:
   pl: przepompownia
 
 retention basin:
+  cs: retenční nádrž
+  da: regnvandsbassin
   de: Rückhaltebecken, Regenrückhaltebecken
   en: retention basin
   es: tanque de tormentas
@@ -307,6 +327,7 @@ water leak:
   it: perdita d'acqua
   nl: waterlek
   pl: wyciek wody
+  sv: vattenläcka
   see: water supply, burst pipe, water loss
 
 water loss:
@@ -359,13 +380,17 @@ evapotranspiration:
   see: evaporation
 
 wind direction:
+  da: vindretning
   de: Windrichtung
   en: wind direction
   es: dirección del viento
+  fi: tuulen suunta
   fr: direction du vent
+  hu: szélirány
   it: direzione del vento
   nl: windrichting
   pl: kierunek wiatru
+  sv: vindriktning
   see: wind
 
 snowmelt:
@@ -378,6 +403,7 @@ snowmelt:
   pl: roztopy
 
 heavy rain:
+  da: skybrud
   de: Starkregen
   en: heavy rain, cloudburst
   es: lluvia torrencial
@@ -385,6 +411,7 @@ heavy rain:
   it: nubifragio
   nl: wolkbreuk, hevige regen
   pl: ulewa, deszcz nawalny
+  sv: skyfall
   see: precipitation, heavy rain hazard map
 
 heavy rain hazard map:
@@ -403,13 +430,29 @@ rain gauge:
   pl: deszczomierz
 
 lightning strike:
-  de: Blitzeinschlag, Blitzschlag
-  en: lightning strike
-  es: caída de rayos
+  bg: мълния
+  cs: blesk
+  da: lyn
+  de: Blitzeinschlag, Blitzschlag, ?Blitz
+  el: κεραυνός
+  en: lightning strike, lightning
+  es: caída de rayos, ?rayos
+  et: välk
+  fi: salama
   fr: foudre
-  it: fulmine
+  ga: tintreach
+  hu: villámlás, villám, villámok
+  it: fulmine, fulmini
+  lt: žaibas
+  lv: zibens
+  mt: sajjetti
   nl: bliksem, blikseminslag
   pl: piorun, wyładowania atmosferyczne
+  pt: relâmpago, ?raios
+  ro: fulger, fulgere
+  sk: blesk
+  sl: strela
+  sv: blixt
   see: storm
 
 cold wave:
@@ -443,10 +486,21 @@ growing season:
   de: Vegetationsperiode
   en: growing season
   es: periodo vegetativo
+  et: vegetatsiooniperiood
+  fi: kasvukausi, kasvukauden
   fr: saison de végétation
+  ga: séasúr fáis
+  hr: vegetacijsko razdoblje
+  hu: vegetációs időszak
   it: stagione vegetativa
+  lt: vegetacijos laikotarpis
+  lv: veģetācijas periods
   nl: groeiseizoen
   pl: okres wegetacyjny
+  ro: perioadă de vegetație
+  sk: vegetačné obdobie
+  sl: rastna doba
+  sv: växtsäsong
 
 sunrise:
   de: Sonnenaufgang
@@ -454,6 +508,8 @@ sunrise:
   es: amanecer
   fr: lever du soleil
   it: sorgere del sole
+  lt: saulėtekis
+  lv: saullēkts
   nl: zonsopgang
   pl: wschód słońca
 
@@ -604,7 +660,8 @@ rain garden:
 
 hot spring:
   de: Thermalquelle
-  en: hot spring
+  el: θερμές πηγές, ιαματικές πηγές
+  en: hot spring, hot springs
   es: manantial termal
   fr: source thermale
   it: sorgente termale
@@ -612,13 +669,28 @@ hot spring:
   pl: gorące źródła
 
 black ice:
-  de: Blitzeis, Glatteis
+  bg: поледица
+  cs: ledovka, náledí, ledovek
+  da: isglat
+  de: Blitzeis, Glatteis, Eisglätte
+  el: πάγος στο οδόστρωμα
   en: black ice
-  es: placas de hielo
+  es: placas de hielo, hielo en la calzada
+  et: jäide, kiilasjää
   fr: verglas
+  ga: oighear dubh
+  hr: poledica, led na cesti
+  hu: jeges út
   it: ghiaccio nero
+  lt: plikledis, plikledžio
+  lv: apledojis ceļš
   nl: ijzel
   pl: gołoledź
+  pt: gelo na estrada
+  ro: polei
+  sk: poľadovica
+  sl: poledica
+  sv: isgata, ishalka
   see: frost, freezing rain
 
 freezing rain:
@@ -626,12 +698,15 @@ freezing rain:
   en: freezing rain
   es: lluvia engelante
   fr: pluie verglaçante
+  hu: ónos eső
   it: gelicidio
+  lt: lijundra
   nl: ijsregen
   pl: marznący deszcz
   see: black ice
 
 sleet:
+  da: slud
   de: Schneeregen
   en: sleet
   es: aguanieve
@@ -646,6 +721,7 @@ blizzard:
   es: ventisca
   fr: tempête de neige
   it: bufera di neve
+  lv: sniegputenis
   nl: sneeuwstorm
   pl: śnieżyca
 

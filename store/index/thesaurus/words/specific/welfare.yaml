@@ -1,34 +1,31 @@
 # Benefits and social services: narrow subjects of open data portals.
 # See ../../compile.c.
 
-minimum income:
-  de: Grundsicherung, Mindestsicherung, Bürgergeld, Bürgergeldempfänger, Hartz IV
-  en: minimum income, basic income support
-  es: ingreso mínimo vital, renta mínima, renta garantizada
-  fr: revenu minimum, minima sociaux, RSA
-  it: reddito minimo, reddito di cittadinanza, assegno di inclusione, reddito di inclusione, RdC
-  nl: leefloon, bijstandsuitkering, leefloners
-  pl: dochód minimalny, dochód gwarantowany
-  see: social benefits
-
 care allowance:
+  cs: příspěvek na péči
   de: Pflegegeld
   en: care allowance
   es: prestación por dependencia, ayudas dependencia, prestaciones por dependencia
   fr: allocation personnalisée d'autonomie
+  hu: ápolási díj
   it: indennità di accompagnamento
   nl: zorgtegemoetkoming, zorgbudget
   pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
+  sk: príspevok na opatrovanie
   see: people needing care
 
 birth grant:
   de: Geburtenbeihilfe, Babybonus
+  el: επίδομα γέννησης
   en: birth grant, baby bonus
   es: cheque bebé
   fr: prime de naissance
   it: bonus bebè, assegno di natalità, premio alla nascita
+  lv: bērna piedzimšanas pabalsts
+  mt: bonus tat-twelid
   nl: geboortepremie, startbedrag, kraamgeld
   pl: becikowe
+  sk: príspevok pri narodení
   see: family benefits
 
 survivor's pension:
@@ -42,6 +39,7 @@ survivor's pension:
   see: pension
 
 early retirement:
+  da: efterløn
   de: Vorruhestand, Frührente, Frührentner
   en: early retirement
   es: jubilación anticipada, prejubilación
@@ -52,13 +50,17 @@ early retirement:
   see: pension
 
 child poverty:
+  da: børnefattigdom
   de: Kinderarmut
   en: child poverty
   es: pobreza infantil
+  fi: lapsiperheköyhyys
   fr: pauvreté infantile
+  hu: gyermekszegénység
   it: povertà infantile, povertà minorile
   nl: kinderarmoede, kinderkansarmoede
   pl: ubóstwo dzieci
+  sv: barnfattigdom
   see: poverty
 
 overindebtedness:
@@ -118,17 +120,25 @@ occupational centre:
   see: sheltered workshop
 
 children's home:
+  bg: дом за деца
+  cs: dětský domov
   de: Kinderheim, Waisenhaus, Heimerziehung
   en: children's home, orphanage
   es: orfanato, centros de menores, centros de protección de menores, acogimiento residencial
   fr: orphelinat
+  hr: dječji dom
+  hu: gyermekotthon
   it: orfanotrofio, comunità per minori, strutture per minori, comunità educative
   nl: weeshuis, kindertehuis
   pl: dom dziecka, domy dziecka, placówka opiekuńczo-wychowawcza
+  ro: orfelinat
+  sk: detský domov
+  sl: dom za otroke
   see: children in care, foster care
 
 child abuse:
   de: Kindesmisshandlung
+  el: κακοποίηση παιδιών
   en: child abuse
   es: maltrato infantil
   fr: maltraitance infantile
@@ -216,8 +226,9 @@ social cooperative:
 
 social inclusion:
   de: soziale Teilhabe
+  el: κοινωνική ένταξη
   en: social inclusion
-  es: inclusión social
+  es: inclusión social, integración social
   fr: inclusion sociale
   it: inclusione sociale
   nl: sociale inclusie
@@ -279,12 +290,16 @@ baby changing table:
 
 heating allowance:
   de: Heizkostenzuschuss
+  el: επίδομα θέρμανσης
   en: heating allowance
   es: ayuda para calefacción
   fr: aide au chauffage
   it: bonus riscaldamento
+  lt: kompensacija šildymui
+  lv: pabalsts apkurei
   nl: verwarmingstoelage
   pl: dopłata do ogrzewania
+  ro: ajutor pentru încălzire
 
 social tariff:
   de: Sozialtarif
@@ -294,6 +309,7 @@ social tariff:
   it: tariffa sociale
   nl: sociaal tarief
   pl: taryfa socjalna
+  pt: tarifa social
 
 basic income:
   de: Grundeinkommen
@@ -306,9 +322,11 @@ basic income:
 
 social grocery:
   de: Sozialmarkt
+  el: κοινωνικό παντοπωλείο
   en: social grocery
   es: economato social
   fr: épicerie solidaire
+  hr: socijalna samoposluga
   it: emporio solidale
   nl: sociale kruidenier
   pl: sklep socjalny
@@ -341,31 +359,48 @@ care insurance:
   pl: ubezpieczenie pielęgnacyjne
 
 personal assistance:
+  bg: личен асистент
+  cs: osobní asistent
   de: persönliche Assistenz
-  en: personal assistance
-  es: asistencia personal
+  el: προσωπικός βοηθός, προσωπικός βοηθός ΑμεΑ
+  en: personal assistance, personal assistant
+  es: asistencia personal, asistente personal
+  et: isiklik abistaja
+  fi: henkilökohtainen apu
   fr: auxiliaire de vie
+  hr: osobni asistent
   it: assistenza personale
+  lt: asmeninis asistentas
+  lv: asistents personai ar invaliditāti
   nl: persoonlijke assistentie
   pl: asystent osobisty
+  pt: assistente pessoal
+  ro: asistent personal
+  sk: osobný asistent
+  sl: osebna asistenca
+  sv: personlig assistans
 
 disability card:
   de: Behindertenausweis, Schwerbehindertenausweis
   en: disability card
-  es: tarjeta de discapacidad
+  es: tarjeta de discapacidad, certificado de discapacidad
   fr: carte d'invalidité
   it: carta della disabilità
   nl: gehandicaptenkaart
   pl: orzeczenie o niepełnosprawności
+  ro: certificat de handicap
 
 reduced mobility:
   de: mobilitätseingeschränkt
   en: reduced mobility
   es: movilidad reducida
-  fr: mobilité réduite
+  fi: liikuntarajoitteinen
+  fr: mobilité réduite, PMR
+  hu: mozgássérült
   it: mobilità ridotta
   nl: beperkte mobiliteit
   pl: ograniczona mobilność
+  pt: mobilidade reduzida
 
 Braille:
   de: Blindenschrift, Braille
@@ -386,6 +421,7 @@ active ageing:
   pl: aktywne starzenie
 
 university of the third age:
+  cs: univerzita třetího věku
   de: Seniorenstudium
   en: university of the third age
   es: universidad de mayores
@@ -393,6 +429,7 @@ university of the third age:
   it: università della terza età
   nl: seniorenuniversiteit
   pl: uniwersytet trzeciego wieku
+  sk: univerzita tretieho veku
 
 voluntary service:
   de: Freiwilligendienst

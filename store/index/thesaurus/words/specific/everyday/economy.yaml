@@ -1,15 +1,5 @@
 # Business, shops, money and work: everyday words. See ../../../compile.c.
 
-insurer:
-  de: Versicherer, Versicherungsunternehmen, Versicherungsgesellschaft
-  en: insurer, insurance company
-  es: aseguradora, entidad aseguradora, compañía de seguros
-  fr: assureur, compagnie d'assurance
-  it: compagnia assicurativa, imprese di assicurazione, assicuratore
-  nl: verzekeraar, verzekeringsmaatschappij, verzekeringsonderneming
-  pl: ubezpieczyciel, zakład ubezpieczeń
-  see: insurance
-
 insurance broker:
   de: Versicherungsmakler, Versicherungsvermittler
   en: insurance broker
@@ -18,6 +8,8 @@ insurance broker:
   it: intermediario assicurativo
   nl: verzekeringsmakelaar
   pl: broker ubezpieczeniowy
+  pt: corretor de seguros
+  ro: broker de asigurări
   see: insurance, insurance agent
 
 insurance agent:
@@ -28,6 +20,7 @@ insurance agent:
   it: agente assicurativo
   nl: verzekeringsagent
   pl: agent ubezpieczeniowy
+  pt: mediador de seguros
   see: insurance broker
 
 insurance premium:
@@ -44,6 +37,7 @@ insured persons:
   de: Versicherte
   en: insured persons
   es: ?asegurados
+  fi: vakuutettu
   fr: ?assurés
   it: ?assicurati
   nl: verzekerden
@@ -58,16 +52,6 @@ accident insurance:
   it: assicurazione infortuni
   nl: ongevallenverzekering
   pl: ubezpieczenie wypadkowe
-  see: insurance
-
-reinsurance:
-  de: Rückversicherung
-  en: reinsurance
-  es: reaseguro
-  fr: réassurance
-  it: riassicurazione
-  nl: herverzekering
-  pl: reasekuracja
   see: insurance
 
 bank branch:
@@ -90,15 +74,6 @@ bank deposit:
   pl: depozyt bankowy, lokata
   see: savings
 
-cash:
-  de: Bargeld
-  en: cash
-  es: dinero en efectivo, ?efectivo
-  fr: argent liquide
-  it: contante
-  nl: contant geld, cash
-  pl: gotówka
-
 bureau de change:
   de: Wechselstube
   en: bureau de change
@@ -107,16 +82,6 @@ bureau de change:
   it: cambiavalute
   nl: wisselkantoor
   pl: kantor
-  see: currency
-
-exchange rate:
-  de: Wechselkurs, Devisenkurs
-  en: exchange rate
-  es: tipo de cambio
-  fr: taux de change
-  it: tasso di cambio
-  nl: wisselkoers
-  pl: kurs walut, kurs wymiany
   see: currency
 
 microcredit:
@@ -131,6 +96,7 @@ microcredit:
 
 bad loans:
   de: notleidende Kredite, faule Kredite
+  el: κόκκινα δάνεια
   en: bad loans, non-performing loans
   es: créditos dudosos
   fr: créances douteuses
@@ -147,16 +113,6 @@ protested bills:
   it: ?protesti, protesti cambiari, cambiali protestate
   nl: geprotesteerde wissels
   pl: protest weksla
-
-dividend:
-  de: Dividende
-  en: dividend
-  es: dividendo
-  fr: dividende
-  it: dividendo
-  nl: dividend
-  pl: dywidenda
-  see: share
 
 share capital:
   de: Stammkapital, Grundkapital
@@ -187,70 +143,30 @@ liabilities:
   see: debt
 
 receivables:
+  cs: pohledávka
   de: Forderungen
   en: receivables
   es: cuentas a cobrar
+  fi: saatavat
   fr: créances
   it: crediti commerciali
   nl: vorderingen
   pl: należności, wierzytelności
-
-liquidity:
-  de: Liquidität
-  en: liquidity
-  es: liquidez
-  fr: liquidité
-  it: liquidità
-  nl: liquiditeit
-  pl: płynność finansowa
-
-cash flow:
-  de: Cashflow
-  en: cash flow
-  es: flujo de caja
-  fr: flux de trésorerie
-  it: flusso di cassa
-  nl: kasstroom
-  pl: przepływy pieniężne
-
-business turnover:
-  de: Umsatz, Umsätze
-  en: business turnover, turnover
-  es: cifra de negocios, volumen de negocio
-  fr: chiffre d'affaires
-  it: fatturato, volume d'affari
-  nl: omzet
-  pl: obroty, przychody ze sprzedaży
-  see: sales
+  ro: creanțe
+  sk: pohľadávka
+  sl: terjatve
+  sv: fordringar
 
 value added:
   de: Wertschöpfung, Bruttowertschöpfung
-  en: value added
-  es: valor añadido, VAB
-  fr: valeur ajoutée
-  it: valore aggiunto
+  en: value added, gross value added
+  es: valor añadido, VAB, valor añadido bruto
+  fr: valeur ajoutée, valeur ajoutée brute
+  it: valore aggiunto, valore aggiunto lordo
   nl: toegevoegde waarde
-  pl: wartość dodana
+  pl: wartość dodana, wartość dodana brutto
+  pt: valor acrescentado bruto
   see: gross domestic product
-
-productivity:
-  de: Produktivität
-  en: productivity
-  es: productividad
-  fr: productivité
-  it: produttività
-  nl: productiviteit
-  pl: produktywność
-
-purchasing power:
-  de: Kaufkraft
-  en: purchasing power
-  es: poder adquisitivo
-  fr: pouvoir d'achat
-  it: potere d'acquisto
-  nl: koopkracht
-  pl: siła nabywcza
-  see: income
 
 foreign investment:
   de: Direktinvestitionen, Auslandsinvestitionen
@@ -262,34 +178,6 @@ foreign investment:
   pl: inwestycje zagraniczne
   see: investment
 
-balance of payments:
-  de: Zahlungsbilanz
-  en: balance of payments
-  es: balanza de pagos
-  fr: balance des paiements
-  it: bilancia dei pagamenti
-  nl: betalingsbalans
-  pl: bilans płatniczy
-
-consumer confidence:
-  de: Verbrauchervertrauen, Konsumklima
-  en: consumer confidence
-  es: confianza del consumidor
-  fr: confiance des ménages
-  it: fiducia dei consumatori
-  nl: consumentenvertrouwen
-  pl: koniunktura konsumencka, nastroje konsumentów
-
-business confidence:
-  de: Geschäftsklima
-  en: business confidence, business climate
-  es: confianza empresarial
-  fr: climat des affaires
-  it: fiducia delle imprese
-  nl: ondernemersvertrouwen
-  pl: klimat koniunktury
-  see: business tendency survey
-
 business tendency survey:
   de: Konjunkturumfrage
   en: business tendency survey
@@ -298,16 +186,7 @@ business tendency survey:
   it: indagine congiunturale
   nl: conjunctuurenquête
   pl: badanie koniunktury
-  see: business confidence
-
-reimbursement:
-  de: Erstattung, Rückerstattung
-  en: reimbursement, refund
-  es: reembolso
-  fr: remboursement
-  it: rimborso
-  nl: terugbetaling
-  pl: refundacja, zwrot kosztów
+  see: business climate
 
 voucher:
   de: Gutschein, Einkaufsgutschein
@@ -326,6 +205,7 @@ sponsorship:
   it: sponsorizzazione
   nl: sponsoring
   pl: sponsoring
+  ro: sponsorizare
 
 accountant:
   de: Buchhalter
@@ -337,15 +217,6 @@ accountant:
   pl: księgowy
   see: accounting
 
-tax adviser:
-  de: Steuerberater
-  en: tax adviser
-  es: asesor fiscal
-  fr: conseiller fiscal
-  it: commercialista
-  nl: belastingadviseur, belastingconsulent
-  pl: doradca podatkowy
-
 new businesses:
   de: Unternehmensgründungen, Gewerbeanmeldungen, Neugründungen, Firmengründungen, Existenzgründungen, neue Firmen
   en: new businesses, business creation, business births
@@ -354,6 +225,7 @@ new businesses:
   it: nuove imprese, imprese iscritte, natalità delle imprese, iscrizioni imprese, imprese nate
   nl: oprichtingen, startende ondernemingen, starters, nieuwe bedrijven, opgerichte ondernemingen
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
+  sv: nystartade företag
   see: startup, business demography, business closure
 
 business demography:
@@ -380,6 +252,7 @@ local unit:
   de: Betriebsstätte, örtliche Einheit
   en: local unit, business establishment
   es: unidad local, establecimientos
+  fi: toimipaikat
   fr: unité locale
   it: unità locali
   nl: vestiging, bedrijfsvestiging, bedrijfsvestigingen
@@ -406,23 +279,26 @@ migrant entrepreneurs:
   pl: przedsiębiorcy cudzoziemcy
   see: foreign-owned business
 
-multinational:
-  de: multinationale Unternehmen
-  en: multinational
-  es: multinacional
-  fr: multinationale
-  it: multinazionale
-  nl: multinational
-  pl: korporacja międzynarodowa
-
 limited company:
+  cs: s.r.o, společnost s ručením omezeným
+  da: ApS
   de: GmbH
-  en: limited company
-  es: sociedad limitada
+  el: ΕΠΕ
+  en: limited company, Ltd
+  es: sociedad limitada, SL
+  et: OÜ, osaühing
   fr: SARL
+  hr: d.o.o, društvo s ograničenom odgovornošću
+  hu: kft
   it: srl
-  nl: besloten vennootschap
+  lt: UAB
+  lv: SIA, sabiedrība ar ierobežotu atbildību
+  nl: besloten vennootschap, bv
   pl: spółka z ograniczoną odpowiedzialnością
+  pt: sociedade por quotas, Lda
+  ro: SRL
+  sk: s.r.o, spoločnosť s ručením obmedzeným
+  sl: d.o.o, družba z omejeno odgovornostjo
   see: joint-stock company, incorporated company
 
 incorporated company:
@@ -436,23 +312,33 @@ incorporated company:
   see: limited company
 
 joint-stock company:
+  bg: акционерно дружество
+  da: aktieselskab
   de: Aktiengesellschaft
+  el: ΑΕ
   en: joint-stock company
-  es: sociedad anónima
+  es: sociedad anónima, SA
+  et: aktsiaselts, aktsiaseltsi
   fr: société anonyme
-  it: società per azioni
+  it: società per azioni, SPA
+  lt: akcinė bendrovė
+  lv: akciju sabiedrība
   nl: naamloze vennootschap
   pl: spółka akcyjna
   see: limited company
 
 sole proprietorship:
+  bg: ЕТ
+  da: enkeltmandsvirksomhed
   de: Einzelunternehmen
   en: sole proprietorship, sole trader
   es: empresario individual
+  fi: toiminimi
   fr: entreprise individuelle
   it: impresa individuale, ditta individuale
   nl: eenmanszaak, eenmanszaken
-  pl: jednoosobowa działalność
+  pl: jednoosobowa działalność, JDG
+  sl: s.p
   see: self-employment
 
 listed company:
@@ -465,53 +351,38 @@ listed company:
   pl: spółka giełdowa
   see: stock exchange
 
-trade fair:
-  de: ?Messe, Fachmesse
-  en: trade fair, trade show
-  es: feria comercial, feria de muestras
-  fr: foire, salon professionnel
-  it: fiera, fiere, manifestazioni fieristiche
-  nl: vakbeurs, handelsbeurs
-  pl: targi
-
 exporter:
+  bg: износител
   de: Exporteur, Exportfirmen
   en: exporter
   es: empresas exportadoras, exportador
   fr: exportateur
+  hr: izvoznik
   it: esportatore
+  lv: eksportētājs
+  mt: esportatur
   nl: exporteur
   pl: eksporter
+  sl: izvoznik
   see: exports
 
 importer:
+  bg: вносител
   de: Importeur
+  el: εισαγωγέας
   en: importer
   es: importador
+  et: importija
+  fi: maahantuoja
   fr: importateur
+  hr: uvoznik
   it: importatore
+  lv: importētājs
+  mt: importatur
   nl: importeur, invoerder
   pl: importer
+  sl: uvoznik
   see: imports
-
-consumer:
-  de: Verbraucher, Konsument
-  en: consumer
-  es: consumidor
-  fr: consommateur
-  it: consumatore
-  nl: consument
-  pl: konsument, konsumenci
-
-advertising:
-  de: Werbung, Reklame
-  en: advertising, advertisement
-  es: publicidad, publicitario
-  fr: publicité, publicitaire
-  it: pubblicità, pubblicitario
-  nl: reclame, advertentie
-  pl: reklama
-  see: marketing
 
 shop sign:
   de: Ladenschild
@@ -523,49 +394,69 @@ shop sign:
   pl: szyld
 
 vending machine:
+  bg: вендинг машина, вендинг автомат
+  cs: prodejní automat
+  da: salgsautomat
   de: Verkaufsautomat, Warenautomat
+  el: αυτόματος πωλητής
   en: vending machine
   es: máquina expendedora
+  et: müügiautomaat, müügiautomaadi
+  fi: myyntiautomaatti
   fr: distributeur automatique
+  ga: meaisín díola
+  hr: prodajni automat
+  hu: árusító automata
   it: distributore automatico
+  lt: prekybos automatas
+  lv: tirdzniecības automāts
+  mt: magna tal-bejgħ
   nl: verkoopautomaat
   pl: automat sprzedający
-
-grocery shop:
-  de: Lebensmittelgeschäft, Lebensmittelladen
-  en: grocery shop, grocer, grocery store
-  es: tienda de alimentación, ultramarinos
-  fr: épicerie, commerce alimentaire
-  it: negozio di alimentari
-  nl: kruidenier, voedingswinkel
-  pl: sklep spożywczy
-  see: supermarket
+  pt: máquina de venda automática, máquinas de venda
+  ro: automat de vânzare
+  sk: predajný automat
+  sl: prodajni avtomat
+  sv: varuautomat
 
 convenience store:
+  da: nærbutik
   de: Nahversorger, Dorfladen, kleine Läden, Tante-Emma-Laden
-  en: convenience store, corner shop
+  el: μίνι μάρκετ
+  en: convenience store, corner shop, corner store
   es: comercio de proximidad, tiendas de barrio, comercio de barrio
+  fi: lähikauppa
   fr: commerce de proximité, supérette
   it: esercizi di vicinato, negozio di vicinato, esercizio di vicinato, commercio di vicinato, negozi di vicinato
   nl: buurtwinkel, buurtwinkels, buurtsupermarkt
   pl: sklep osiedlowy, małe sklepy
+  sv: närbutik
   see: shop
 
 chain store:
+  bg: търговска верига
+  da: detailkæde, butikskæde
   de: Filialist, Handelskette
   en: chain store
   es: cadena de tiendas
+  fi: kauppaketju
   fr: chaîne de magasins
+  hr: trgovački lanac
+  hu: bolthálózat, üzletlánc, bolthálózatok
   it: catena di negozi
   nl: winkelketen
   pl: sieć sklepów, sieć handlowa
+  sv: butikskedja, handelskedja
   see: retail
 
 clothes shop:
+  da: tøjbutik
   de: Bekleidungsgeschäft, Modegeschäft
   en: clothes shop, clothing store
   es: tienda de ropa
+  et: rõivapood
   fr: magasin de vêtements
+  hu: ruhabolt
   it: negozio di abbigliamento
   nl: kledingwinkel
   pl: sklep odzieżowy
@@ -575,47 +466,85 @@ furniture shop:
   de: Möbelhaus, Möbelgeschäft
   en: furniture shop
   es: tienda de muebles
+  et: mööblipood
   fr: magasin de meubles
+  hr: salon namještaja
   it: negozio di mobili
   nl: meubelwinkel
   pl: sklep meblowy
   see: furniture
 
 florist:
+  bg: цветарски магазин
+  cs: květinářství
+  da: blomsterhandler
   de: Blumenladen, Florist
+  el: ανθοπωλείο
   en: florist, flower shop
   es: floristería
+  et: lillepood, lillepoe, lillepoodi
+  fi: kukkakauppa
   fr: fleuriste
+  ga: bláthadóir
+  hr: cvjećarnica
+  hu: virágbolt, virágboltok
   it: fioraio, fiorista
+  lt: floristas
+  lv: florists
+  mt: fjurist
   nl: bloemist, bloemenwinkel
   pl: kwiaciarnia
+  pt: florista
+  ro: florărie
+  sk: kvetinárstvo
+  sl: cvetličarna
+  sv: blomsterhandel, florist
 
 garden centre:
+  da: havecenter, havecentre
   de: Gartencenter
-  en: garden centre
+  en: garden centre, garden center
   es: centro de jardinería
+  et: aiakeskus
+  fi: puutarhamyymälä
   fr: jardinerie
+  ga: ionad garraíodóireachta
+  hu: kertészeti áruház
   it: garden center
   nl: tuincentrum, tuincentra
   pl: centrum ogrodnicze
+  pt: centro de jardinagem
+  sv: trädgårdscenter, trädgårdscentrum
 
 pet shop:
   de: Zoohandlung
+  el: pet shop
   en: pet shop
   es: tienda de animales
+  et: lemmikloomapood, loomapood, lemmikloomapoe, lemmikloomapoodi
   fr: animalerie
   it: negozio di animali
+  lv: zooveikals
+  mt: pet shop
   nl: dierenwinkel
   pl: sklep zoologiczny
 
 toy shop:
+  da: legetøjsbutik
   de: Spielwarengeschäft
+  el: παιχνιδάδικο
   en: toy shop
   es: juguetería
+  et: mänguasjapood, mänguasjapoe, mänguasjapoodi
+  fi: lelukauppa
   fr: magasin de jouets
+  hu: játékbolt, játékboltok
   it: negozio di giocattoli
   nl: speelgoedwinkel
   pl: sklep z zabawkami
+  pt: loja de brinquedos
+  ro: magazin de jucării
+  sv: leksaksaffär
   see: toy
 
 drugstore:
@@ -631,27 +560,24 @@ charity shop:
   en: charity shop
   es: tienda solidaria
   fr: boutique solidaire
+  ga: siopa carthanachta
   pl: sklep charytatywny
   see: second-hand goods, second-hand shop
 
 second-hand shop:
+  cs: sekáč
+  da: genbrugsbutik
   de: Secondhandladen, Gebrauchtwarenladen, Gebrauchtwarenläden
   en: second-hand shop, thrift shop
   es: tienda de segunda mano
+  et: taaskasutuspood, kaltsukas
   fr: friperie, ressourcerie
+  hu: turkáló
   it: negozio dell'usato
-  nl: kringloopwinkel, kringwinkel
+  lv: lietotu preču veikals
+  nl: kringloopwinkel, kringwinkel, tweedehandswinkel, rommelwinkel
   pl: lumpeks
   see: charity shop
-
-car dealer:
-  de: Autohaus, Autohändler
-  en: car dealer
-  es: concesionario de coches
-  fr: concessionnaire automobile
-  it: concessionaria auto, autosalone
-  nl: autodealer
-  pl: salon samochodowy
 
 copy shop:
   de: Copyshop
@@ -663,23 +589,30 @@ copy shop:
   pl: punkt ksero
 
 dry cleaner:
+  bg: химическо чистене
+  cs: čistírna oděvů
   de: chemische Reinigung
   en: dry cleaner
   es: tintorería
   fr: pressing
+  hr: kemijska čistionica
   it: tintoria, lavasecco
   nl: stomerij, droogkuis
   pl: pralnia chemiczna
+  sk: čistiareň odevov
+  sl: kemična čistilnica
   see: laundry
 
 nail salon:
   de: Nagelstudio
   en: nail salon
   es: salón de uñas
+  fi: kynsistudio
   fr: onglerie
   it: centro unghie
   nl: nagelstudio
   pl: salon paznokci
+  sv: nagelsalong
   see: beauty salon
 
 betting shop:
@@ -692,23 +625,18 @@ betting shop:
   pl: zakład bukmacherski, bukmacher
   see: gambling, betting
 
-estate agent:
-  de: Immobilienmakler, Makler
-  en: estate agent, real estate agency
-  es: agencia inmobiliaria
-  fr: agence immobilière
-  it: agenzia immobiliare
-  nl: makelaar, vastgoedmakelaar
-  pl: biuro nieruchomości, pośrednicy nieruchomości
-
 pastry shop:
   de: Konditorei
+  el: ζαχαροπλαστείο
   en: pastry shop, confectioner
   es: pastelería, confitería
   fr: pâtisserie
   it: pasticceria
+  lv: konditoreja
   nl: banketbakker
   pl: cukiernia
+  pt: pastelaria
+  ro: patiserie, cofetărie
   see: bakery
 
 snack bar:
@@ -744,6 +672,7 @@ takeaway:
   es: comida para llevar
   fr: vente à emporter
   it: asporto
+  mt: take away
   nl: afhaalmaaltijd, afhaalrestaurant
   pl: na wynos
 
@@ -751,24 +680,32 @@ food delivery:
   de: Essenslieferung
   en: food delivery
   es: reparto de comida
+  et: toidukuller
   fr: livraison de repas
   it: consegna di cibo
   nl: maaltijdbezorging
   pl: dowóz jedzenia
 
 canteen:
+  bg: столова
+  cs: jídelna
   de: Kantine
   en: canteen
   es: comedor, cantina
+  fi: ruokala
   fr: cantine
   it: mensa
   nl: kantine
-  pl: stołówka
+  pl: stołówka, stołówek
+  pt: ?cantina, refeitório
+  ro: ?cantină
+  sk: jedáleň, jedálne, kantína
 
 caterer:
   de: Catering, Partyservice
   en: caterer, catering
   es: catering
+  et: catering, toitlustaja
   fr: traiteur
   it: catering
   nl: catering, traiteur
@@ -804,13 +741,17 @@ menu:
   pl: jadłospis
 
 alcohol licence:
+  bg: лиценз за алкохол
+  da: alkoholbevilling, bevilling til servering, spiritusbevilling
   de: Schankerlaubnis, Gaststättenerlaubnis, Alkohollizenz, Alkohollizenzen
   en: alcohol licence
   es: licencia de alcohol
-  fr: licence de débit de boissons
+  fi: anniskelulupa, anniskeluluvan
+  fr: licence de débit de boissons, licence IV
   it: licenza alcolici
   nl: drankvergunning, alcoholvergunning, drank- en horecavergunning
-  pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu
+  pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu, koncesja na alkohol, koncesja alkoholowa
+  sv: serveringstillstånd, alkoholtillstånd
   see: trade licence
 
 closing time:
@@ -824,13 +765,26 @@ closing time:
   see: opening hours
 
 producers' market:
+  bg: фермерски пазар
+  cs: farmářské trhy
   de: Bauernmarkt
   en: producers' market, farmers' market
-  es: mercado de productores
+  es: mercado de productores, mercado de agricultores
+  et: taluturud, taluturg
   fr: marché de producteurs
+  ga: margadh feirmeoirí
+  hu: őstermelői piac, termelői piac
   it: mercato contadino
+  lt: ūkininkų turgelis, ūkininkų turgus
+  lv: zemnieku tirgus
+  mt: suq tal-bdiewa
   nl: boerenmarkt
   pl: targ rolny
+  pt: mercado de produtores
+  ro: piața țărănească
+  sk: farmárske trhy
+  sl: kmečka tržnica
+  sv: bondens marknad
   see: street market
 
 market trader:
@@ -853,33 +807,41 @@ showman:
   see: market trader
 
 clearance sale:
+  bg: разпродажба
+  cs: výprodej
+  da: udsalg
   de: Schlussverkauf, Ausverkauf
   en: clearance sale
   es: rebajas
   fr: ?soldes
+  hr: rasprodaja
   it: ?saldi
+  lt: išpardavimas
+  lv: izpārdošana
   nl: uitverkoop, solden
   pl: wyprzedaż
+  pt: saldos
+  sk: výpredaj
+  sl: razprodaja
 
 shopping basket:
+  bg: потребителска кошница
+  cs: spotřební koš
   de: Warenkorb
+  el: καλάθι καταναλωτή
   en: shopping basket, basket of goods
   es: cesta de la compra
+  et: ostukorv
   fr: panier de consommation
-  it: paniere
+  hr: potrošačka košarica
+  hu: fogyasztói kosár
+  it: paniere, carrello della spesa
   nl: boodschappenmand
   pl: koszyk zakupów
+  pt: cabaz de compras
+  ro: coș de consum
+  sk: spotrebný kôš
   see: price index
-
-consumer prices:
-  de: Verbraucherpreise
-  en: consumer prices
-  es: precios de consumo
-  fr: prix à la consommation
-  it: prezzi al consumo
-  nl: consumentenprijzen, consumptieprijzen
-  pl: ceny konsumpcyjne, ceny detaliczne
-  see: price index, inflation
 
 selling price:
   de: Verkaufspreis
@@ -902,115 +864,227 @@ construction costs:
   see: price list
 
 gold:
+  bg: злато
+  cs: zlato
+  da: guld
   de: Gold
+  el: χρυσός
   en: gold
   es: oro
+  fi: kulta
   fr: ?or
+  ga: ór
+  hr: zlato
   it: oro
+  lt: auksas
+  lv: zelts
+  mt: deheb
   nl: goud
   pl: ?złoto
+  sk: zlato
+  sl: zlato
+  sv: guld
 
 silver:
+  bg: сребро
+  cs: stříbro
+  da: sølv
   de: Silber
   en: silver
   es: plata
+  et: hõbe
+  fi: hopea
   fr: ?argent
+  hr: srebro
+  hu: ezüst
   it: argento
+  lt: sidabras
+  lv: sudrabs
+  mt: fidda
   nl: zilver
   pl: srebro
+  sk: striebro
+  sl: srebro
+  sv: silver
 
 ceramics:
+  bg: керамика
+  cs: keramika
+  da: keramik
   de: Keramik
+  el: κεραμικά
   en: ceramics, pottery
   es: cerámica, alfarería
+  et: keraamika
+  fi: keramiikka
   fr: céramique, poterie
+  ga: ceirmeach
+  hr: keramika
+  hu: kerámia
   it: ceramica
+  lt: keramika
+  lv: keramika
+  mt: ċeramika
   nl: keramiek, aardewerk
   pl: ceramika
-
-footwear:
-  de: Schuhe
-  en: footwear, shoes
-  es: calzado, zapatos
-  fr: chaussures
-  it: calzature, scarpe
-  nl: schoenen, schoeisel
-  pl: obuwie, buty
-
-fashion:
-  de: ?Mode
-  en: fashion
-  es: moda
-  fr: ?mode
-  it: moda
-  nl: ?mode
-  pl: moda
-  see: clothing
+  pt: cerâmica
+  ro: ceramică
+  sk: keramika
+  sl: keramika
+  sv: keramik
 
 rubber:
   de: Gummi, Kautschuk
   en: rubber
-  es: caucho
+  es: caucho, goma
   fr: caoutchouc
   it: gomma
   nl: rubber
   pl: guma, kauczuk
+  pt: borracha
+  ro: cauciuc
 
 sawmill:
+  cs: pila na dřevo
+  da: savværk
   de: Sägewerk
+  el: πριστήριο
   en: sawmill
   es: aserradero
+  et: saeveski
+  fi: saha
   fr: scierie
+  ga: muileann sábhadóireachta
+  hr: pilana
+  hu: fűrészüzem
   it: segheria
-  nl: zagerij
+  lt: lentpjūvė
+  lv: kokzāģētava
+  nl: zagerij, houtzagerij
   pl: tartak
+  pt: serração
+  sk: píla
+  sl: žaga
+  sv: sågverk
 
 foundry:
+  cs: slévárna
+  da: støberi
   de: Gießerei
+  el: χυτήριο
   en: foundry
   es: fundición
+  fi: valimo
   fr: fonderie
+  hr: ljevaonica
+  hu: öntöde
   it: fonderia
+  lt: liejykla
+  lv: lietuve
   nl: gieterij
   pl: odlewnia
+  pt: fundição
+  ro: turnătorie
+  sk: zlievareň
+  sl: livarna
+  sv: gjuteri
 
 washing machine:
+  cs: pračka
+  da: vaskemaskine
   de: Waschmaschine
+  el: πλυντήριο
   en: washing machine
   es: lavadora
+  et: pesumasin
+  fi: pesukone
   fr: machine à laver, lave-linge
+  ga: meaisín níocháin
+  hr: perilica
+  hu: mosógép
   it: lavatrice
+  lt: skalbimo mašina
+  lv: veļas mašīna
+  mt: washing machine, magna tal-ħasil
   nl: wasmachine
   pl: pralka
+  pt: máquina de lavar
+  ro: mașină de spălat
+  sk: práčka
+  sl: pralni stroj
+  sv: tvättmaskin
   see: household appliance
 
 refrigerator:
+  bg: хладилник
+  cs: lednička
+  da: køleskab
   de: Kühlschrank
+  el: ψυγείο
   en: refrigerator, fridge
   es: frigorífico, nevera
+  et: külmkapp
+  fi: jääkaappi
   fr: réfrigérateur, frigo
-  it: frigorifero
+  ga: cuisneoir, cuisneoirí, cuisneora
+  hr: hladnjak, hladnjaci
+  hu: hűtőszekrény, hűtő
+  it: frigorifero, frigo
+  lt: šaldytuvas
+  lv: ledusskapis
+  mt: friġġ, fridge
   nl: koelkast
   pl: lodówka
+  pt: frigorífico, geladeira
+  ro: frigider
+  sk: chladnička
+  sl: hladilnik
+  sv: kylskåp
   see: household appliance
 
 pump:
+  bg: помпа
+  cs: čerpadlo, pumpa, čerpadel
+  da: pumpe
   de: Pumpe
+  el: αντλία, αντλίες
   en: pump
   es: ?bomba
+  et: pump, pumbad
+  fi: pumppu
   fr: pompe
+  ga: caidéal, caidéil
+  hr: pumpa
+  hu: szivattyú, szivattyúk
   it: pompa
+  lt: siurblys
+  lv: sūknis
+  mt: pompa
   nl: pomp
   pl: pompa
+  pt: ?bomba
+  ro: pompă
+  sk: čerpadlo, pumpa, čerpadiel
+  sl: črpalka
+  sv: pump
 
 employer:
+  bg: работодател
+  cs: zaměstnavatel
+  da: arbejdsgiver
   de: Arbeitgeber
   en: employer
   es: empleador
+  fi: työnantaja
   fr: employeur
+  hr: poslodavac
+  hu: munkáltató
   it: datore di lavoro, datori di lavoro
   nl: werkgever
   pl: pracodawca
+  sk: zamestnávateľ
+  sl: delodajalec
+  sv: arbetsgivare
 
 jobseeker:
   de: Arbeitsuchende, Arbeitssuchende
@@ -1021,36 +1095,6 @@ jobseeker:
   nl: werkzoekende, werkzoekenden, NWWZ
   pl: poszukujący pracy
   see: unemployment
-
-unemployment benefit:
-  de: Arbeitslosengeld
-  en: unemployment benefit
-  es: prestación por desempleo, subsidio de desempleo, cobrar el paro
-  fr: allocation chômage, assurance chômage
-  it: indennità di disoccupazione, NASPI, ASpI
-  nl: werkloosheidsuitkering, WW-uitkering, WW
-  pl: zasiłek dla bezrobotnych
-  see: unemployment
-
-labour force:
-  de: Erwerbspersonen, Erwerbsbevölkerung
-  en: labour force, active population
-  es: población activa
-  fr: population active
-  it: forze di lavoro, forza lavoro, popolazione attiva
-  nl: beroepsbevolking
-  pl: aktywni zawodowo, siła robocza
-  see: labour market
-
-employment contract:
-  de: Arbeitsvertrag, Arbeitsverträge
-  en: employment contract
-  es: contrato de trabajo
-  fr: contrat de travail
-  it: contratto di lavoro, rapporti di lavoro
-  nl: arbeidsovereenkomst, arbeidscontract
-  pl: umowa o pracę
-  see: new hires
 
 fixed-term contract:
   de: befristeter Vertrag
@@ -1063,60 +1107,49 @@ fixed-term contract:
   see: temporary work
 
 agency work:
+  da: vikararbejde
   de: Leiharbeit, Zeitarbeit, Arbeitnehmerüberlassung, Zeitarbeitsfirmen
   en: agency work, temp agency
   es: empresa de trabajo temporal, ETT
+  fi: henkilöstövuokraus, vuokratyö, vuokratyöntekijä
   fr: intérim, intérimaire
+  hu: kölcsönzött munkaerő
   it: lavoro interinale, lavoro somministrato, somministrazione di lavoro
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
   pl: agencja pracy tymczasowej, pracownicy tymczasowi
   see: temporary work, employment agency
 
 employment agency:
+  da: vikarbureau
   de: private Arbeitsvermittler
   en: employment agency
   es: agencia de colocación
+  fi: henkilöstövuokrausyritys
   fr: agence de placement
-  it: agenzie per il lavoro
+  hu: munkaerő-közvetítő
+  it: agenzie per il lavoro, agenzia interinale
   nl: bemiddelingsbureau
   pl: agencje pracy, agencje zatrudnienia
+  pt: empresa de trabalho temporário
+  sv: bemanningsföretag
   see: agency work
 
-seasonal work:
-  de: Saisonarbeit, Saisonarbeiter
-  en: seasonal work, seasonal worker
-  es: trabajo de temporada, temporero
-  fr: travail saisonnier
-  it: lavoro stagionale
-  nl: seizoenswerk, seizoenarbeid
-  pl: praca sezonowa
-
-part-time:
-  de: Teilzeit, Teilzeitbeschäftigte
-  en: part-time, part-time work
-  es: tiempo parcial, jornada parcial, media jornada
-  fr: temps partiel
-  it: part time, tempo parziale
-  nl: deeltijd, deeltijds, deeltijdwerk, parttime
-  pl: niepełny etat, niepełnozatrudnieni
-
 full-time:
+  bg: пълен работен ден
+  da: fuldtid
   de: Vollzeit, Vollzeitbeschäftigte
   en: full-time
   es: tiempo completo, jornada completa
+  fi: kokoaikatyö
   fr: temps plein, temps complet
+  hr: puno radno vrijeme
+  hu: teljes munkaidő
   it: tempo pieno, full time
   nl: voltijd, voltijds, fulltime
   pl: pełny etat, pełnozatrudnieni
-
-overtime:
-  de: Überstunden, Mehrarbeit
-  en: overtime
-  es: horas extraordinarias, horas extra
-  fr: heures supplémentaires
-  it: lavoro straordinario
-  nl: overwerk, overuren
-  pl: nadgodziny, godziny nadliczbowe
+  pt: full-time
+  sl: polni delovni čas
+  sv: heltid
 
 night work:
   de: Nachtarbeit
@@ -1138,61 +1171,76 @@ flexible working hours:
   pl: elastyczny czas pracy
 
 student job:
-  de: Studentenjob, Ferienjob
+  da: studiejob
+  de: Studentenjob, Ferienjob, Werkstudent
   en: student job
   es: trabajo para estudiantes
   fr: job étudiant
+  hr: studentski posao
+  hu: diákmunka, diákmunkák
   it: lavoro per studenti
   nl: studentenjob, jobstudent, studentenarbeid
   pl: praca studencka
-
-minimum wage:
-  de: Mindestlohn
-  en: minimum wage
-  es: salario mínimo, SMI
-  fr: salaire minimum, SMIC
-  it: salario minimo
-  nl: minimumloon
-  pl: płaca minimalna, minimalne wynagrodzenie
-
-collective agreement:
-  de: Tarifvertrag, Tarifverträge
-  en: collective agreement
-  es: convenio colectivo
-  fr: convention collective
-  it: contratto collettivo, CCNL, contratti integrativi
-  nl: cao, collectieve arbeidsovereenkomst
-  pl: układ zbiorowy
-  see: pay negotiations
+  sl: študentsko delo
 
 pay negotiations:
+  bg: колективно трудово договаряне
+  cs: kolektivní vyjednávání
+  da: overenskomstforhandlinger
   de: Tarifverhandlungen
+  el: συλλογικές διαπραγματεύσεις
   en: pay negotiations, collective bargaining
   es: negociación colectiva
+  et: kollektiivläbirääkimised
+  fi: työehtosopimusneuvottelut
   fr: négociation collective
+  ga: cómhargáil
+  hr: kolektivno pregovaranje
+  hu: kollektív tárgyalás
   it: contrattazione collettiva, contrattazione integrativa
+  lt: kolektyvinės derybos
+  lv: kolektīvās sarunas
+  mt: negozjar kollettiv
   nl: cao-onderhandelingen
   pl: rokowania zbiorowe
+  pt: negociação coletiva
+  ro: negociere colectivă
+  sk: kolektívne vyjednávanie
+  sl: kolektivna pogajanja
+  sv: kollektivförhandlingar
   see: collective agreement
 
 social contributions:
+  bg: осигуровки
   de: Sozialbeiträge, Sozialabgaben
+  el: ασφαλιστικές εισφορές
   en: social contributions
-  es: cotizaciones sociales
+  es: cotizaciones sociales, cotización social
   fr: cotisations sociales
   it: contributi previdenziali
+  lv: sociālās iemaksas
+  mt: kontribuzzjonijiet soċjali
   nl: sociale bijdragen, sociale premies
   pl: składki ZUS
+  pt: contribuições sociais
+  ro: contribuții sociale
   see: social security
 
 work permit:
+  da: arbejdstilladelse
   de: Arbeitserlaubnis, Arbeitsgenehmigung
   en: work permit
   es: permiso de trabajo, autorización de trabajo
+  fi: työlupa, työluvan
   fr: permis de travail
+  ga: cead oibre
+  hu: munkavállalási engedély
   it: permesso di lavoro
+  mt: permess tax-xogħol
   nl: werkvergunning, tewerkstellingsvergunning, arbeidskaart
   pl: zezwolenie na pracę, pozwolenia na pracę
+  ro: permis de muncă
+  sv: arbetstillstånd
 
 resignation:
   de: Eigenkündigung, Rücktritt
@@ -1202,6 +1250,7 @@ resignation:
   it: ?dimissioni
   nl: vrijwillig ontslag
   pl: rezygnacja
+  ro: demisie
 
 termination of employment:
   de: Beendigung des Arbeitsverhältnisses
@@ -1217,7 +1266,8 @@ career:
   de: Karriere
   en: career
   es: carrera profesional
-  fr: ?carrière
+  fi: ?ura
+  fr: ?carrière, carrière professionnelle
   it: carriera
   nl: loopbaan, carrière
   pl: kariera
@@ -1239,7 +1289,7 @@ job placement:
   it: collocamento
   nl: arbeidsbemiddeling
   pl: pośrednictwo pracy
-  see: job centre
+  see: employment office
 
 labour market integration:
   de: berufliche Eingliederung
@@ -1254,8 +1304,10 @@ labour dispute:
   de: Arbeitskampf
   en: labour dispute
   es: conflicto laboral
+  et: töövaidlus
   fr: conflit du travail
   it: controversie di lavoro
+  lt: darbo ginčai
   nl: arbeidsconflict
   pl: spór zbiorowy
   see: strike
@@ -1307,106 +1359,224 @@ consultant:
   see: consulting
 
 subcontractor:
+  bg: подизпълнител
   de: Subunternehmer, Nachunternehmer
+  el: υπεργολάβος, υπεργολαβία
   en: subcontractor, subcontracting
   es: subcontratista, subcontratación
-  fr: sous-traitant, sous-traitance
+  et: allhankija, alltöövõtt
+  fi: alihankkija
+  fr: sous-traitant, sous-traitance, sous-traitants
+  hr: podizvođač
+  hu: alvállalkozó
   it: subappalto
+  lt: subrangovas
+  lv: apakšuzņēmējs
+  mt: sottokuntrattur
   nl: onderaannemer
-  pl: podwykonawca
-
-building contractor:
-  de: Bauunternehmen, Baufirma, Baufirmen
-  en: building contractor
-  es: empresa constructora
-  fr: entreprise du bâtiment
-  it: impresa edile
-  nl: aannemer, bouwbedrijf
-  pl: firma budowlana
-  see: construction
+  pl: podwykonawca, podwykonawstwo
+  pt: subcontratado, subempreiteiro
+  ro: subcontractant, subcontractor
+  sl: podizvajalec, podizvajalca
 
 plumber:
+  bg: водопроводчик
+  cs: instalatér
+  da: blikkenslager
   de: Klempner, Installateur
+  el: υδραυλικός
   en: plumber
   es: fontanero
-  fr: plombier
+  et: torulukksepp, torumees
+  fi: putkimies, putkiasentaja
+  fr: plombier, plomberie
+  ga: pluiméir, pluiméirí
+  hr: vodoinstalater
+  hu: vízvezeték-szerelő
   it: ?idraulico
+  lt: santechnikas
+  lv: santehniķis
+  mt: plamer, plumber
   nl: loodgieter
   pl: hydraulik
+  pt: canalizador, encanador
+  ro: instalator sanitar
+  sk: inštalatér
+  sl: vodovodar
+  sv: rörmokare, rörläggare
 
 electrician:
-  de: Elektriker
+  bg: електротехник
+  cs: elektrikář
+  da: elektriker
+  de: Elektriker, Elektroinstallateur
+  el: ηλεκτρολόγος
   en: electrician
   es: electricista
+  et: elektrik
+  fi: sähköasentaja
   fr: électricien
+  ga: leictreoirí, leictreoir
+  hr: električar
+  hu: villanyszerelő
   it: elettricista
+  lt: elektrikas
+  lv: elektriķis
+  mt: elettrixin, electrician
   nl: elektricien
   pl: elektryk
+  pt: eletricista
+  ro: electrician
+  sk: elektrikár
+  sl: električar
+  sv: elektriker
 
 carpenter:
+  bg: дърводелец
+  da: tømrer
   de: Zimmermann
-  en: carpenter
-  es: carpintero
+  el: ξυλουργός, μαραγκός
+  en: carpenter, carpentry
+  es: carpintero, carpintería
   fr: charpentier
   it: carpentiere
+  mt: mastrudaxxa, carpenter
   nl: timmerman
   pl: cieśla
+  pt: carpintaria, carpinteiro
   see: joiner
 
 joiner:
+  cs: truhlář
+  da: snedker
   de: Tischler, Schreiner
-  en: joiner, cabinetmaker
+  en: joiner, cabinetmaker, joinery
   es: ebanista
-  fr: menuisier
-  it: falegname
+  et: tisler
+  fi: puuseppä
+  fr: menuisier, menuiserie
+  ga: siúinéir
+  hr: stolar
+  hu: asztalos
+  it: falegname, falegnameria
+  lt: stalius
+  lv: galdnieks
   nl: schrijnwerker
   pl: stolarz
+  pt: marceneiro
+  ro: tâmplărie
+  sk: stolár, truhlár
+  sl: mizar
   see: carpenter
 
 roofer:
+  bg: майстор покриви
+  cs: pokrývač
+  da: tagdækker, taglægger
   de: Dachdecker
   en: roofer
   es: techador
   fr: couvreur
+  ga: díonadóir, díonadóirí
+  hr: krovopokrivač
+  hu: tetőfedő
   it: copritetto
+  lt: stogdengys
+  lv: jumiķis
   nl: dakdekker, dakwerker
   pl: dekarz
+  sk: pokrývač
+  sl: krovec, krovca
+  sv: takläggare
 
 house painter:
-  de: Anstreicher
-  en: house painter
+  cs: malíř pokojů
+  de: Anstreicher, Maler
+  el: μπογιατζής, ελαιοχρωματιστής
+  en: house painter, painter and decorator
   es: pintor de edificios
+  et: maaler
+  fi: maalari
   fr: peintre en bâtiment
+  hu: szobafestő
   it: imbianchino
-  nl: huisschilder
+  lv: krāsotājs
+  mt: bajjad, pittur tad-dar
+  nl: huisschilder, schilder
   pl: malarz pokojowy
+  ro: zugrav
+  sk: maliar izieb
+  sl: pleskar
 
 welder:
+  bg: заварчик
+  cs: svářeč
   de: Schweißer
   en: welder
   es: soldador
+  et: keevitaja
+  fi: hitsaaja
   fr: soudeur
+  ga: táthaire
+  hr: zavarivač
+  hu: hegesztő
   it: saldatore
+  lt: suvirintojas
+  lv: metinātājs
+  mt: welder
   nl: lasser
   pl: spawacz
+  pt: soldador
+  ro: sudor
+  sk: zvárač
+  sl: varilec
 
 blacksmith:
+  bg: ковач
+  cs: kovář
+  da: smed
   de: Schmied
   en: blacksmith
   es: herrero
+  et: sepp
+  fi: seppä
   fr: forgeron
+  ga: gabha
+  hr: kovač
+  hu: kovács
   it: fabbro ferraio
+  lt: kalvis
+  lv: kalējs
+  mt: ħaddied
   nl: smid
   pl: kowal
+  ro: fierar
+  sk: kováč
+  sl: kovač
 
 gardener:
+  bg: градинар
+  cs: zahradník
   de: ?Gärtner
+  el: κηπουρός
   en: gardener
   es: jardinero
+  et: aednik
+  fi: puutarhuri
   fr: jardinier
+  hr: vrtlar
+  hu: kertész
   it: giardiniere
+  lt: sodininkas
+  lv: dārznieks
+  mt: ġardinar
   nl: tuinman, hovenier
   pl: ogrodnik
+  pt: jardineiro
+  ro: grădinar
+  sk: záhradník
+  sl: vrtnar
+  sv: trädgårdsmästare
 
 chef:
   de: Koch, Köche
@@ -1418,32 +1588,72 @@ chef:
   pl: kucharz
 
 cleaner:
-  de: Reinigungskraft, Reinigungskräfte
+  bg: чистачка
+  cs: uklízečka
+  da: rengøringsassistent
+  de: Reinigungskraft, Reinigungskräfte, Putzfrau
+  el: καθαρίστρια
   en: cleaner
-  es: personal de limpieza, limpiador
-  fr: agent d'entretien
-  it: addetto alle pulizie
+  es: personal de limpieza, limpiador, limpiadora
+  et: koristaja
+  fi: siivooja
+  fr: agent d'entretien, femme de ménage
+  ga: glantóir, glantóirí, glantóra
+  hr: čistačica
+  hu: takarítónő, takarítók
+  it: addetto alle pulizie, donna delle pulizie
+  lt: valytoja
+  lv: apkopēja
+  mt: cleaner
   nl: schoonmaker, poetshulp
   pl: sprzątaczka
+  pt: empregada de limpeza
+  ro: femeie de serviciu
+  sk: upratovačka
+  sl: čistilka
+  sv: städare
   see: cleaning service
 
 caretaker:
-  de: Hausmeister
+  da: vicevært, pedel
+  de: Hausmeister, Hauswart
   en: caretaker, janitor
   es: conserje
+  et: kojamees, kojamehe
+  fi: talonmies, kiinteistönhoitaja
   fr: concierge
+  hu: gondnok, házmester
   it: custode
-  nl: conciërge
+  nl: conciërge, huismeester
   pl: dozorca, woźny
+  sl: hišnik
+  sv: vaktmästare, fastighetsskötare
 
 engineer:
+  bg: инженер
+  cs: inženýr
+  da: ingeniør
   de: Ingenieur
-  en: engineer
+  el: μηχανικός
+  en: engineer, engineers
   es: ingeniero
+  et: insener
+  fi: insinööri
   fr: ingénieur
+  ga: innealtóir, innealtóirí, innealtóra
+  hr: inženjer
+  hu: mérnök, mérnökök
   it: ingegnere
+  lt: inžinierius, inžinieriai
+  lv: inženieris
+  mt: inġinier, engineer
   nl: ingenieur
-  pl: inżynier
+  pl: inżynier, inżynierowie
+  pt: engenheiro
+  ro: inginer
+  sk: inžinier
+  sl: inženir, inženirji
+  sv: ingenjör, ingenjörer
   see: engineering
 
 journalist:
@@ -1456,41 +1666,62 @@ journalist:
   pl: dziennikarz
 
 miner:
+  bg: миньор
+  cs: horník
   de: Bergmann, Bergleute
   en: miner
   es: ?minero
   fr: ?mineur
+  hr: rudar
   it: minatore
   nl: mijnwerker
   pl: górnik
+  pt: mineiro
+  sk: baník
+  sl: rudar
   see: mining
 
 seafarer:
   de: Seeleute, Seemann
+  el: ναυτικός
   en: seafarer, sailor
   es: marinero
+  et: meremees, meremehe
   fr: gens de mer
   it: marinaio
+  lt: jūreivis, jūrininkas
+  lv: jūrnieks
+  mt: baħri, baħħara
   nl: zeeman, zeevarenden
   pl: marynarz
 
 sales representative:
+  bg: търговски представител
+  cs: obchodní zástupce
   de: Handelsvertreter
-  en: sales representative
+  en: sales representative, sales rep
   es: agente comercial
   fr: agent commercial
-  it: agente di commercio
+  hr: komercijalist
+  it: agente di commercio, ?rappresentante
   nl: handelsvertegenwoordiger
-  pl: przedstawiciel handlowy
+  pl: przedstawiciel handlowy, handlowiec
+  ro: agent de vânzări
+  sk: obchodný zástupca
+  sl: komercialist
 
 savings bank:
+  cs: spořitelna
+  da: sparekasse
   de: Sparkasse
   en: savings bank
   es: caja de ahorros
+  fi: säästöpankki
   fr: caisse d'épargne
   it: cassa di risparmio
   nl: spaarbank
   pl: kasa oszczędnościowa
+  sv: sparbank
   see: bank
 
 cooperative bank:
@@ -1512,25 +1743,6 @@ cheque:
   nl: cheque
   pl: czek
 
-direct debit:
-  de: Lastschrift
-  en: direct debit
-  es: domiciliación bancaria
-  fr: prélèvement automatique
-  it: addebito diretto
-  nl: automatische incasso
-  pl: polecenie zapłaty
-
-debt collection:
-  de: Inkasso
-  en: debt collection
-  es: cobro de deudas
-  fr: recouvrement de créances
-  it: recupero crediti
-  nl: incassobureau
-  pl: windykacja
-  see: debt
-
 instalment:
   de: Ratenzahlung, Ratenzahlung Steuern
   en: instalment, instalments
@@ -1551,13 +1763,24 @@ advance payment:
   pl: zaliczka
 
 security deposit:
+  da: depositum
   de: Kaution
   en: security deposit
-  es: fianza
-  fr: ?dépôt de garantie
-  it: ?deposito cauzionale
-  nl: waarborgsom
+  es: fianza, fianza de alquiler
+  et: tagatisraha
+  fi: takuuvuokra, vuokravakuus, vuokravakuuden
+  fr: ?dépôt de garantie, caution
+  hr: polog, kaucija
+  hu: kaució
+  it: ?deposito cauzionale, cauzione
+  lt: užstatas
+  lv: drošības nauda
+  nl: waarborgsom, borg
   pl: kaucja
+  pt: caução de arrendamento, caução
+  ro: garanție chirie, cauțiune
+  sl: varščina, kavcija
+  sv: deposition
 
 usury:
   de: Wucher
@@ -1596,24 +1819,19 @@ household debt:
   pl: zadłużenie gospodarstw domowych, zadłużenie gospodarstw
   see: debt
 
-profitability:
-  de: Rentabilität
-  en: profitability
-  es: rentabilidad
-  fr: rentabilité
-  it: redditività
-  nl: winstgevendheid, rendabiliteit
-  pl: rentowność
-  see: profit
-
 profit and loss account:
-  de: Gewinn- und Verlustrechnung
-  en: profit and loss account, income statement
+  da: resultatopgørelse
+  de: Gewinn- und Verlustrechnung, Gewinn und Verlust
+  en: profit and loss account, income statement, profit and loss
   es: cuenta de resultados
+  fi: tuloslaskelma
   fr: compte de résultat
+  hu: eredménykimutatás
   it: conto economico
-  nl: resultatenrekening
+  nl: resultatenrekening, winst en verlies
   pl: rachunek zysków i strat
+  ro: cont de profit
+  sv: resultaträkning
   see: annual accounts
 
 production costs:
@@ -1630,10 +1848,13 @@ price increase:
   de: Preissteigerung, Preiserhöhung
   en: price increase
   es: subida de precios
+  fi: hinnankorotus, hinnankorotuksen
   fr: hausse des prix
+  hu: áremelés
   it: rincaro, aumento dei prezzi
   nl: prijsstijging
   pl: podwyżka cen, wzrost cen
+  sv: prishöjning
   see: inflation
 
 pay rise:
@@ -1774,6 +1995,7 @@ employers' association:
   it: associazione datoriale, associazione di categoria
   nl: werkgeversorganisatie
   pl: organizacja pracodawców
+  ro: asociație patronală, patronat
 
 traders' association:
   de: Werbegemeinschaft, Gewerbeverein
@@ -1786,22 +2008,13 @@ traders' association:
 
 consumer organisation:
   de: Verbraucherzentrale
-  en: consumer organisation
+  en: consumer organisation, consumers association
   es: asociación de consumidores
   fr: association de consommateurs
-  it: associazione dei consumatori
+  it: associazione dei consumatori, associazione consumatori
   nl: consumentenorganisatie
   pl: organizacja konsumencka
   see: consumer protection
-
-business group:
-  de: Konzern, Unternehmensgruppe
-  en: business group, corporate group
-  es: grupo empresarial
-  fr: groupe d'entreprises
-  it: gruppo di imprese
-  nl: concern
-  pl: grupa kapitałowa
 
 consortium:
   de: Konsortium
@@ -1826,7 +2039,7 @@ innovative companies:
   en: innovative companies
   es: empresas innovadoras
   fr: entreprises innovantes
-  it: imprese innovative
+  it: imprese innovative, impresa innovativa
   nl: innovatieve bedrijven
   pl: przedsiębiorstwa innowacyjne
   see: startup
@@ -1835,7 +2048,7 @@ offshoring:
   de: Standortverlagerung
   en: offshoring
   es: deslocalización
-  fr: délocalisation
+  fr: délocalisation, offshoring
   it: delocalizzazione
   nl: delokalisatie
   pl: delokalizacja
@@ -1855,17 +2068,9 @@ restructuring:
   es: reestructuración
   fr: restructuration
   it: ristrutturazione aziendale
+  lt: restruktūrizavimas
   nl: herstructurering
   pl: restrukturyzacja
-
-monopoly:
-  de: Monopol
-  en: monopoly
-  es: monopolio
-  fr: monopole
-  it: monopolio
-  nl: monopolie
-  pl: monopol
 
 primary sector:
   de: Primärsektor
@@ -2031,16 +2236,6 @@ haberdashery:
   nl: fournituren
   pl: pasmanteria
 
-internet cafe:
-  de: Internetcafé
-  en: internet cafe
-  es: cibercafé
-  fr: cybercafé
-  it: internet point
-  nl: internetcafé
-  pl: kafejka internetowa
-  see: call shop
-
 call shop:
   de: Callshop
   en: call shop
@@ -2079,13 +2274,20 @@ goldsmith:
   see: jeweller
 
 glazier:
+  bg: стъклар
+  cs: sklenář
   de: ?Glaser, Glaserei
   en: glazier
   es: cristalero
   fr: vitrier
+  hr: staklar
+  hu: üveges
   it: vetraio
   nl: glazenmaker
   pl: szklarz
+  pt: vidraceiro
+  sk: sklenár
+  sl: steklar
 
 upholsterer:
   de: Polsterer
@@ -2185,6 +2387,7 @@ electronics shop:
   de: Elektrogeschäft, Elektrogeschäfte, Elektronikmarkt
   en: electronics shop
   es: tienda de electrónica
+  et: elektroonikapood, elektroonikapoe, elektroonikapoodi
   fr: magasin d'électronique
   it: negozio di elettronica
   nl: elektronicawinkel, elektrozaak
@@ -2209,13 +2412,22 @@ business relocation:
   pl: przeniesienie firmy
 
 consumer complaint:
-  de: Verbraucherbeschwerde, Verbraucherbeschwerden
-  en: consumer complaint
-  es: reclamaciones de consumo
+  bg: рекламация
+  cs: reklamace
+  da: reklamation, forbrugerklage
+  de: Verbraucherbeschwerde, Verbraucherbeschwerden, Reklamation
+  en: consumer complaint, consumer complaints
+  es: reclamaciones de consumo, hoja de reclamaciones
+  fi: reklamaatio
   fr: réclamations des consommateurs
+  hr: reklamacija, prigovor potrošača
+  hu: reklamáció
   it: reclami dei consumatori
   nl: consumentenklachten
-  pl: skargi konsumentów
+  pl: skargi konsumentów, reklamacja
+  sk: reklamácia
+  sl: reklamacija
+  sv: reklamation
   see: consumer protection, complaint
 
 business grants:
@@ -2237,13 +2449,3 @@ top earners:
   nl: hoge inkomens, topinkomens
   pl: najlepiej zarabiający
   see: income bracket, remuneration of officials
-
-business takeover:
-  de: Unternehmensnachfolge, Geschäftsübernahme
-  en: business succession
-  es: traspaso de negocios, relevo empresarial
-  fr: reprise d'entreprise
-  it: subingresso, subingressi
-  nl: bedrijfsopvolging
-  pl: sukcesja firm
-  see: merger

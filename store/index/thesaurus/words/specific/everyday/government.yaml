@@ -14,6 +14,7 @@ organisational unit:
   de: Organisationseinheit, Dezernat, Fachämter
   en: organisational unit
   es: unidad orgánica, unidades administrativas, concejalías, áreas municipales
+  et: struktuuriüksus
   fr: unité organisationnelle
   it: unità organizzativa, articolazione degli uffici
   nl: organisatie-eenheid, stadsdiensten
@@ -97,16 +98,6 @@ prefect:
   pl: wojewoda
   see: governor
 
-prime minister:
-  de: Ministerpräsident, Bundeskanzler, Premierminister
-  en: prime minister
-  es: primer ministro, presidente del gobierno
-  fr: premier ministre
-  it: primo ministro, presidente del consiglio
-  nl: minister-president, eerste minister
-  pl: premier, prezes rady ministrów
-  see: government
-
 state secretary:
   de: Staatssekretär
   en: state secretary
@@ -117,24 +108,18 @@ state secretary:
   pl: sekretarz stanu, wiceminister
   see: ministry
 
-member of parliament:
-  de: Abgeordnete, Parlamentarier
-  en: member of parliament, MP
-  es: diputado
-  fr: député
-  it: deputato
-  nl: Kamerlid, Kamerleden, parlementslid, parlementsleden, volksvertegenwoordiger
-  pl: poseł, posłowie, posłów
-  see: parliament
-
 senate:
   de: ?Senat
+  el: γερουσία
   en: senate
   es: senado
   fr: sénat
+  ga: Seanad
   it: senato
   nl: Eerste Kamer, senaat
   pl: senat
+  pt: senado
+  ro: senat
   see: parliament, senator
 
 senator:
@@ -151,8 +136,11 @@ European Parliament:
   de: Europäisches Parlament
   en: European Parliament
   es: Parlamento Europeo
+  et: Euroopa Parlament
   fr: Parlement européen
   it: Parlamento europeo
+  lt: Europos Parlamentas
+  lv: Eiropas Parlaments
   nl: Europees Parlement
   pl: Parlament Europejski
   see: European Union, MEP
@@ -173,7 +161,7 @@ member state:
   es: Estado miembro
   fr: État membre
   it: Stato membro
-  nl: lidstaat, lidstaten
+  nl: lidstaat, lidstaten, EU-lidstaten
   pl: państwo członkowskie
   see: European Union
 
@@ -300,16 +288,6 @@ meeting:
   pl: posiedzenie, zebranie
   see: council meeting
 
-meeting agenda:
-  de: Tagesordnung, Tagesordnungspunkt
-  en: meeting agenda
-  es: orden del día
-  fr: ordre du jour
-  it: ordine del giorno
-  nl: agendapunt, dagorde
-  pl: porządek obrad
-  see: council meeting
-
 council information system:
   de: Ratsinformationssystem
   en: council information system
@@ -320,6 +298,7 @@ council papers:
   de: Beschlussvorlage
   en: council papers
   es: documentación del pleno
+  fi: kokousasiakirjat
   fr: documents du conseil
   it: atti del consiglio
   nl: raadsstukken, raadsvoorstel
@@ -513,36 +492,6 @@ state visit:
   nl: staatsbezoek
   pl: wizyta państwowa
 
-consulate:
-  de: Konsulat
-  en: consulate
-  es: consulado, consular
-  fr: consulat, consulaire
-  it: consolato, consolare
-  nl: consulaat, consulaten
-  pl: konsulat, konsularny
-  see: embassy
-
-humanitarian aid:
-  de: humanitäre Hilfe
-  en: humanitarian aid
-  es: ayuda humanitaria
-  fr: aide humanitaire
-  it: aiuti umanitari
-  nl: humanitaire hulp, noodhulp
-  pl: pomoc humanitarna
-  see: development aid
-
-treaty:
-  de: Staatsvertrag, Abkommen
-  en: treaty
-  es: tratado internacional
-  fr: traité international
-  it: trattato internazionale
-  nl: verdrag
-  pl: traktat, umowa międzynarodowa
-  see: international law
-
 cooperation agreement:
   de: Kooperationsvereinbarung, Kooperationsvertrag
   en: cooperation agreement
@@ -553,6 +502,8 @@ cooperation agreement:
   pl: porozumienie
 
 United Nations:
+  bg: ООН
+  cs: OSN
   de: Vereinte Nationen, UNO
   en: United Nations
   es: Naciones Unidas, ONU
@@ -560,6 +511,10 @@ United Nations:
   it: Nazioni Unite, ONU
   nl: Verenigde Naties
   pl: ONZ
+  pt: ONU, Nações Unidas
+  ro: ONU
+  sk: OSN
+  sl: OZN
 
 NATO:
   de: NATO
@@ -572,23 +527,40 @@ NATO:
   see: armed forces
 
 soldier:
-  de: Soldat
+  bg: войник
+  cs: voják
+  da: soldat
+  de: Soldat, Soldaten
   en: soldier
   es: soldado
+  et: sõdur, kaitseväelane, kaitseväelase
+  fi: sotilas, sotilaat
   fr: soldat
-  it: soldato
+  ga: saighdiúir, saighdiúirí
+  hr: vojnik, vojnici
+  hu: katona, katonák
+  it: soldato, soldati
+  lv: karavīrs
+  mt: suldat, suldati
   nl: soldaat, soldaten, militairen
   pl: żołnierz
+  pt: soldado
+  ro: soldat
+  sk: vojak
+  sl: vojak
+  sv: soldater
   see: armed forces
 
 navy:
   de: Kriegsmarine, Bundesmarine
+  el: ναυτικό
   en: navy
   es: ?armada
   fr: marine nationale
   it: marina militare
   nl: Koninklijke Marine, zeemacht
   pl: marynarka wojenna
+  sv: marinen
   see: armed forces
 
 air force:
@@ -596,6 +568,7 @@ air force:
   en: air force
   es: ejército del aire
   fr: armée de l'air
+  ga: aerchór
   it: aeronautica militare
   nl: luchtmacht
   pl: siły powietrzne
@@ -622,6 +595,7 @@ official certificate:
 
 self-declaration:
   de: Eigenerklärung, eidesstattliche Erklärung
+  el: υπεύθυνη δήλωση
   en: self-declaration
   es: declaración responsable, declaración jurada
   fr: déclaration sur l'honneur
@@ -698,16 +672,6 @@ citizen suggestions:
   nl: suggesties
   see: complaint, defect report
 
-public consultation:
-  de: Konsultation
-  en: public consultation
-  es: consulta pública
-  fr: consultation publique, enquête publique
-  it: consultazione pubblica
-  nl: inspraak, openbaar onderzoek, internetconsultatie
-  pl: konsultacje społeczne
-  see: citizen participation
-
 citizens' assembly:
   de: Bürgerrat
   en: citizens' assembly
@@ -719,10 +683,13 @@ citizens' assembly:
   see: citizen participation, residents' meeting
 
 residents' meeting:
+  da: borgermøde
   de: Bürgerversammlung
   en: residents' meeting
   es: asamblea vecinal
+  fi: asukasilta
   fr: réunion publique
+  hu: lakossági fórum
   it: assemblea pubblica
   nl: bewonersavond
   pl: zebranie mieszkańców
@@ -747,15 +714,6 @@ transparency portal:
   nl: transparantieportaal
   pl: Biuletyn Informacji Publicznej, BIP
   see: transparency
-
-conflict of interest:
-  de: Interessenkonflikt
-  en: conflict of interest
-  es: conflicto de intereses, incompatibilidades
-  fr: conflit d'intérêts
-  it: conflitto di interessi
-  nl: belangenconflict, belangenverstrengeling
-  pl: konflikt interesów
 
 gifts register:
   de: Geschenkeregister, Geschenke Politiker
@@ -786,16 +744,6 @@ anti-corruption:
   pl: antykorupcyjny
   see: bribery
 
-corruption:
-  de: Korruption, Korruptionsfälle
-  en: corruption
-  es: corrupción
-  fr: corruption
-  it: corruzione
-  nl: corruptie
-  pl: korupcja
-  see: bribery
-
 external consultants:
   de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten
   en: external consultants
@@ -805,15 +753,6 @@ external consultants:
   nl: externe inhuur, inhuur derden
   pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
-
-curriculum vitae:
-  de: Lebenslauf
-  en: curriculum vitae, CV
-  es: currículum
-  fr: curriculum vitae
-  it: curriculum vitae
-  nl: curriculum vitae
-  pl: życiorys
 
 remuneration of officials:
   de: Amtsbezüge, Aufwandsentschädigung, Politikergehälter
@@ -872,16 +811,6 @@ activity report:
   it: relazione sulle attività
   nl: activiteitenverslag
   pl: sprawozdanie z działalności
-
-internal audit:
-  de: Innenrevision
-  en: internal audit
-  es: auditoría interna
-  fr: audit interne
-  it: audit interno
-  nl: interne audit
-  pl: audyt wewnętrzny
-  see: internal control
 
 supervisory board:
   de: Aufsichtsrat
@@ -950,26 +879,6 @@ reserve list:
   nl: wervingsreserve
   pl: lista rezerwowa
   see: civil service exam
-
-voter:
-  de: Wähler
-  en: voter
-  es: votante
-  fr: votant
-  it: votanti
-  nl: kiezer
-  pl: wyborców
-  see: vote, electoral roll
-
-election results:
-  de: Wahlergebnis, Wahlergebnisse
-  en: election results
-  es: resultados electorales
-  fr: résultats électoraux, résultats des élections
-  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni
-  nl: verkiezingsuitslag, stemuitslag, uitslagen, verkiezingsresultaten
-  pl: wyniki wyborów
-  see: election, vote count
 
 vote count:
   de: Stimmenauszählung, Auszählung
@@ -1077,15 +986,7 @@ polling card:
   it: tessera elettorale
   nl: stempas
   pl: zawiadomienie o wyborach
-
-election campaign:
-  de: Wahlkampf
-  en: election campaign
-  es: campaña electoral
-  fr: campagne électorale
-  it: campagna elettorale
-  nl: verkiezingscampagne
-  pl: kampania wyborcza
+  sv: röstkort
 
 campaign spending:
   de: Wahlkampfkosten
@@ -1107,16 +1008,6 @@ first-time voters:
   pl: młodzi wyborcy
   see: electoral roll
 
-voting intention:
-  de: Wahlumfrage, Sonntagsfrage
-  en: voting intention
-  es: intención de voto
-  fr: intentions de vote
-  it: intenzioni di voto
-  nl: verkiezingspeiling
-  pl: sondaż wyborczy
-  see: opinion poll
-
 budget estimate:
   de: Haushaltsansatz, Voranschlag
   en: budget estimate, budget plan
@@ -1126,26 +1017,6 @@ budget estimate:
   nl: programmabegroting
   pl: plan budżetu, uchwała budżetowa
   see: public budget
-
-state budget:
-  de: Staatshaushalt, Bundeshaushalt
-  en: state budget
-  es: presupuestos generales del Estado
-  fr: budget de l'État, loi de finances
-  it: bilancio dello Stato, legge di bilancio
-  nl: rijksbegroting, miljoenennota
-  pl: budżet państwa, ustawa budżetowa
-  see: public budget
-
-budget deficit:
-  de: Haushaltsdefizit, Fehlbetrag
-  en: budget deficit
-  es: déficit público, déficit presupuestario
-  fr: déficit budgétaire, déficit public
-  it: disavanzo
-  nl: begrotingstekort, overheidstekort
-  pl: deficyt budżetowy, deficyt
-  see: public debt
 
 consolidated accounts:
   de: Gesamtabschluss, Konzernabschluss
@@ -1283,16 +1154,6 @@ government transfers:
   pl: subwencja ogólna
   see: fiscal equalisation
 
-government bond:
-  de: Staatsanleihe
-  en: government bond
-  es: bonos del Estado
-  fr: obligations d'État
-  it: titoli di Stato
-  nl: staatsobligatie, staatslening
-  pl: obligacje skarbowe
-  see: bond, public debt
-
 gender budgeting:
   de: Gender Budgeting
   en: gender budgeting
@@ -1321,15 +1182,6 @@ rental income:
   nl: huurinkomsten
   pl: dochody z najmu
 
-compensation for damage:
-  de: Entschädigung, Schadensersatz, Schadenersatzforderungen
-  en: compensation for damage
-  es: indemnización, responsabilidad patrimonial
-  fr: indemnisation
-  it: risarcimento, indennizzo
-  nl: schadevergoeding
-  pl: odszkodowanie
-
 tax revenue:
   de: Steueraufkommen, Steuereinnahmen
   en: tax revenue
@@ -1340,38 +1192,21 @@ tax revenue:
   pl: dochody podatkowe, wpływy podatkowe
   see: revenue, tax
 
-corporation tax:
-  de: Körperschaftsteuer
-  en: corporation tax, corporate tax
-  es: impuesto de sociedades
-  fr: impôt sur les sociétés
-  it: IRES, imposta sulle società
-  nl: vennootschapsbelasting
-  pl: CIT, podatek od osób prawnych
-
 wealth tax:
   de: Vermögensteuer
   en: wealth tax
   es: impuesto sobre el patrimonio
-  fr: impôt sur la fortune
+  fr: impôt sur la fortune, ISF
   it: imposta patrimoniale
   nl: vermogensbelasting
   pl: podatek majątkowy
-
-gift tax:
-  de: Schenkungsteuer
-  en: gift tax
-  es: impuesto de donaciones
-  fr: droits de donation
-  it: imposta sulle donazioni
-  nl: schenkbelasting
-  pl: podatek od darowizn
-  see: inheritance tax
+  sv: förmögenhetsskatt
 
 wage tax:
   de: Lohnsteuer
   en: wage tax
   es: retenciones del trabajo
+  hr: porez na plaću
   it: ritenute sul lavoro
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
   pl: podatek od wynagrodzeń
@@ -1418,24 +1253,44 @@ vacancy tax:
   pl: podatek od pustostanów
 
 environmental tax:
+  bg: екологична такса
+  cs: ekologická daň
   de: Umweltsteuer, Ökosteuer
   en: environmental tax
-  es: impuestos ambientales, ecotasa
+  es: impuestos ambientales, ecotasa, impuesto ambiental
   fr: taxe environnementale, écotaxe
   it: imposte ambientali
   nl: milieubelasting, milieuheffing
   pl: podatki środowiskowe, opłata środowiskowa
 
 carbon tax:
+  bg: въглероден данък
+  cs: uhlíková daň
+  da: CO2-afgift
   de: CO2-Steuer, CO2-Abgabe
+  el: φόρος άνθρακα
   en: carbon tax
   es: impuesto al carbono
+  et: süsinikumaks, süsinikumaksu
+  fi: hiilivero
   fr: taxe carbone
+  ga: cáin charbóin
+  hr: porez na ugljik
+  hu: karbonadó
   it: tassa sul carbonio
+  lt: anglies mokestis
+  lv: oglekļa nodoklis
+  mt: taxxa fuq il-karbonju
   nl: CO2-heffing
   pl: podatek węglowy
+  pt: taxa de carbono
+  ro: taxă pe carbon
+  sk: uhlíková daň
+  sl: ogljični davek
+  sv: koldioxidskatt
 
 energy tax:
+  da: energiafgift
   de: Energiesteuer
   en: energy tax
   es: impuestos energéticos
@@ -1443,6 +1298,7 @@ energy tax:
   it: imposte sull'energia
   nl: energiebelasting
   pl: podatek energetyczny
+  sv: energiskatt
   see: excise duty, electricity tax
 
 electricity tax:
@@ -1458,9 +1314,10 @@ electricity tax:
 fuel tax:
   de: Mineralölsteuer
   en: fuel tax
-  es: impuesto sobre hidrocarburos
-  fr: taxe sur les carburants, TICPE
-  it: accise carburanti
+  es: impuesto sobre hidrocarburos, impuesto de hidrocarburos
+  fi: polttoainevero
+  fr: taxe sur les carburants, TICPE, taxe sur carburants
+  it: accise carburanti, accisa benzina
   nl: brandstofaccijns
   pl: opłata paliwowa
   see: excise duty
@@ -1469,7 +1326,7 @@ tobacco tax:
   de: Tabaksteuer
   en: tobacco tax
   es: impuesto sobre el tabaco
-  fr: taxe sur le tabac
+  fr: taxe sur le tabac, taxe tabac
   it: accisa sui tabacchi
   nl: tabaksaccijns
   pl: akcyza tytoniowa
@@ -1523,15 +1380,6 @@ administrative fee:
   pl: opłata administracyjna
   see: fee
 
-customs duty:
-  de: Einfuhrzoll, Zölle
-  en: customs duty
-  es: arancel
-  fr: droits de douane
-  it: dazio, dazi
-  nl: invoerrechten, douanerechten
-  see: customs
-
 direct taxes:
   de: direkte Steuern
   en: direct taxes
@@ -1553,13 +1401,16 @@ indirect taxes:
   see: tax
 
 tax assessment:
+  da: årsopgørelse
   de: Steuerbescheid, Veranlagung
   en: tax assessment
   es: liquidación tributaria
+  fi: verotuspäätös, verotuspäätöksen
   fr: avis d'imposition
   it: avviso di accertamento
   nl: belastingaanslag, aanslagbiljet
   pl: decyzja podatkowa
+  sv: skattebesked
 
 tax collection:
   de: Steuererhebung
@@ -1614,19 +1465,13 @@ tax credit:
   de: Steuergutschrift
   en: tax credit
   es: crédito fiscal
+  fr: crédit d'impôt, crédits d'impôt
+  ga: creidmheas cánach
+  it: credito d'imposta
+  mt: kreditu ta' taxxa, tax credit
   nl: heffingskorting, belastingkrediet
   pl: kredyt podatkowy
   see: tax relief
-
-tax haven:
-  de: Steueroase
-  en: tax haven
-  es: paraíso fiscal
-  fr: paradis fiscal
-  it: paradiso fiscale
-  nl: belastingparadijs
-  pl: raj podatkowy
-  see: tax evasion
 
 tax calendar:
   de: Steuertermine
@@ -1658,13 +1503,19 @@ bidder:
   see: call for tenders
 
 contractor:
+  cs: vítězný dodavatel
   de: Auftragnehmer
-  en: contractor
+  en: contractor, winning bidder
   es: contratista, adjudicatario, empresas adjudicatarias
   fr: titulaire du marché, attributaire
+  hu: nyertes ajánlattevő
   it: aggiudicatario, appaltatore, ditte aggiudicatarie, affidatari
+  lt: pirkimo laimėtojas
   nl: opdrachtnemer
   pl: wykonawca, zwycięzcy przetargów
+  pt: adjudicatário
+  sk: úspešný uchádzač
+  sl: izbrani ponudnik
   see: contract award
 
 open procedure:
@@ -1688,12 +1539,15 @@ restricted procedure:
   see: call for tenders
 
 tender documents:
+  da: udbudsmateriale
   de: Vergabeunterlagen
   en: tender documents
-  es: pliegos, pliego de condiciones
+  es: pliegos, pliego de condiciones, ?pliego
   it: capitolato
   nl: aanbestedingsdocumenten, ?bestek
   pl: SWZ, SIWZ
+  pt: caderno de encargos
+  sl: razpisna dokumentacija
   see: call for tenders
 
 award criteria:
@@ -1767,11 +1621,12 @@ e-procurement:
 central purchasing body:
   de: zentrale Beschaffungsstelle
   en: central purchasing body
-  es: central de contratación
+  es: central de contratación, central de compras
   fr: centrale d'achat
   it: centrale di committenza
   nl: aankoopcentrale
   pl: centralny zamawiający
+  pt: central de compras
 
 supplier register:
   de: Lieferantenverzeichnis, Lieferantenliste
@@ -1801,16 +1656,6 @@ unfinished public works:
   nl: onvoltooide werken
   pl: niedokończone inwestycje
   see: public works
-
-call for proposals:
-  de: Förderaufruf, Projektaufruf
-  en: call for proposals
-  es: convocatoria de ayudas, convocatoria de subvenciones
-  fr: appel à projets
-  it: invito a presentare proposte, bando contributi
-  nl: projectoproep, subsidieoproep
-  pl: nabór wniosków, konkurs ofert
-  see: grant application
 
 funding programme:
   de: Förderprogramm, Förderrichtlinie
@@ -1846,10 +1691,12 @@ ERDF:
   de: EFRE
   en: ERDF, European Regional Development Fund
   es: FEDER, fondos FEDER
+  fi: EAKR
   fr: FEDER
   it: FESR
   nl: EFRO
   pl: EFRR
+  pt: FEDER
   see: EU funds
 
 EAFRD:
@@ -1897,9 +1744,13 @@ Interreg:
   en: Interreg
   es: Interreg
   fr: Interreg
+  hr: Interreg
   it: Interreg
   nl: Interreg
   pl: Interreg
+  pt: Interreg
+  sl: Interreg
+  sv: Interreg
   see: EU funds
 
 Just Transition Fund:
@@ -1917,39 +1768,41 @@ local action group:
   en: local action group
   es: grupo de acción local
   fr: groupe d'action locale
-  it: gruppo di azione locale
+  it: gruppo di azione locale, GAL
+  lt: VVG
   nl: plaatselijke actiegroep
   pl: lokalna grupa działania
+  ro: GAL
   see: rural development
 
-de minimis aid:
-  de: De-minimis-Beihilfe
-  en: de minimis aid
-  es: ayudas de minimis
-  fr: aides de minimis
-  it: aiuti de minimis
-  nl: de-minimissteun
-  pl: pomoc de minimis
-  see: state aid
-
 environmental permit:
+  da: miljøgodkendelse
   de: Umweltgenehmigung, immissionsschutzrechtliche Genehmigung
+  el: περιβαλλοντική αδειοδότηση
   en: environmental permit
   es: autorización ambiental, licencia ambiental
+  et: keskkonnaluba, keskkonnaloa
+  fi: ympäristölupa, ympäristöluvan
   fr: autorisation environnementale
   it: autorizzazione ambientale, autorizzazione integrata ambientale, AUA, autorizzazione unica ambientale
-  nl: milieuvergunning
+  nl: milieuvergunning, omgevingsvergunning milieu
   pl: pozwolenie zintegrowane, decyzja środowiskowa, pozwolenia środowiskowe
+  pt: licenciamento ambiental, licença ambiental
+  ro: autorizație de mediu
+  sl: okoljevarstveno dovoljenje
+  sv: miljötillstånd
   see: permit
 
 demolition permit:
   de: Abbruchgenehmigung, Abrissgenehmigung
   en: demolition permit
   es: licencia de derribo, licencia de demolición
+  fi: purkulupa, purkuluvan
   fr: permis de démolir
   it: permesso di demolizione
   nl: sloopvergunning
   pl: pozwolenie na rozbiórkę
+  sv: rivningslov
   see: demolition
 
 felling permit:
@@ -1957,30 +1810,38 @@ felling permit:
   en: felling permit
   es: autorización de tala
   fr: autorisation d'abattage
+  hu: fakivágási engedély
   it: autorizzazione abbattimento alberi
   nl: kapvergunning, kapmachtiging
   pl: zezwolenie na wycinkę
   see: tree felling
 
 firearms licence:
+  bg: разрешително за оръжие
+  cs: zbrojní průkaz
+  da: våbentilladelse
   de: Waffenschein, Waffenbesitzkarte
-  en: firearms licence
+  el: άδεια οπλοφορίας
+  en: firearms licence, gun licence
   es: licencia de armas
+  et: relvaluba, relvaloa
+  fi: aselupa, aseluvan
   fr: permis de port d'arme
+  ga: ceadúnas arm tine
+  hr: oružni list
+  hu: fegyvertartási engedély
   it: porto d'armi
+  lt: leidimas ginklui
+  lv: ieroča atļauja
+  mt: liċenzja tal-armi
   nl: wapenvergunning
   pl: pozwolenie na broń
+  pt: licença de arma
+  ro: permis de armă
+  sk: zbrojný preukaz
+  sl: orožni list
+  sv: vapenlicens, vapenlicenser
   see: weapon
-
-decree:
-  de: Erlass, Dekret
-  en: decree
-  es: decreto
-  fr: décret
-  it: decreto
-  nl: decreet, koninklijk besluit
-  pl: dekret
-  see: regulation
 
 circular letter:
   de: Rundschreiben, Runderlass
@@ -2044,6 +1905,7 @@ courthouse:
   de: Gerichtsgebäude, Justizzentrum
   en: courthouse
   es: sede judicial, palacio de justicia
+  et: kohtumaja
   fr: palais de justice
   it: palazzo di giustizia
   nl: gerechtsgebouw, justitiepaleis
@@ -2058,36 +1920,27 @@ judicial district:
   it: circondario giudiziario
   nl: gerechtelijk arrondissement
   pl: okręg sądowy
+  pt: comarca
   see: court
 
 district court:
+  bg: районен съд
+  cs: okresní soud
+  da: byret
   de: Amtsgericht, Bezirksgericht
+  el: πρωτοδικείο
   en: district court
   es: juzgado de primera instancia
+  et: maakohus
+  fi: käräjäoikeus
   fr: tribunal judiciaire, tribunal d'instance
+  hr: općinski sud
+  hu: járásbíróság
   it: tribunale ordinario
   nl: kantongerecht, rechtbank van eerste aanleg
   pl: sąd rejonowy
-  see: court
-
-supreme court:
-  de: Bundesgerichtshof, Oberster Gerichtshof
-  en: supreme court
-  es: Tribunal Supremo
-  fr: Cour de cassation
-  it: Corte di cassazione
-  nl: Hoge Raad, Hof van Cassatie
-  pl: Sąd Najwyższy
-  see: court
-
-constitutional court:
-  de: Verfassungsgericht, Bundesverfassungsgericht
-  en: constitutional court
-  es: Tribunal Constitucional
-  fr: Conseil constitutionnel
-  it: Corte costituzionale
-  nl: Grondwettelijk Hof
-  pl: Trybunał Konstytucyjny
+  sk: okresný súd
+  sv: tingsrätt
   see: court
 
 Council of State:
@@ -2138,61 +1991,22 @@ tax litigation:
   pl: spory podatkowe
   see: tax court
 
-public prosecutor:
-  de: Staatsanwalt, Staatsanwaltschaft
-  en: public prosecutor
-  es: fiscalía, ministerio fiscal
-  fr: procureur
-  it: procura della Repubblica, pubblico ministero
-  nl: openbaar ministerie, officier van justitie
-  pl: prokuratura, prokurator
-
-bailiff:
-  de: Gerichtsvollzieher
-  en: bailiff
-  es: agente judicial
-  fr: commissaire de justice
-  it: ufficiale giudiziario
-  nl: gerechtsdeurwaarder
-  pl: komornik
-  see: debt enforcement
-
-legal aid:
-  de: Prozesskostenhilfe, Beratungshilfe
-  en: legal aid
-  es: justicia gratuita, asistencia jurídica gratuita
-  fr: aide juridictionnelle
-  it: gratuito patrocinio
-  nl: gesubsidieerde rechtsbijstand, pro deo
-  pl: nieodpłatna pomoc prawna
-  see: legal advice
-
-court expert:
-  de: Gerichtssachverständige, Gerichtsgutachter
-  en: court expert
-  es: perito judicial
-  fr: expert judiciaire
-  it: consulente tecnico d'ufficio
-  nl: gerechtsdeskundige
-  pl: biegły sądowy, biegli
-
 sworn translator:
+  bg: заклет преводач
+  cs: soudní překladatel
+  da: translatør
   de: vereidigte Übersetzer
   en: sworn translator
   es: traductor jurado
   fr: traducteur assermenté
+  hr: sudski tumač
   it: traduttore giurato
   nl: beëdigd vertaler
   pl: tłumacz przysięgły
-
-witness:
-  de: Zeuge
-  en: witness
-  es: testigo
-  fr: témoin
-  it: testimone
-  nl: getuige
-  pl: świadek
+  pt: tradutor ajuramentado
+  ro: traducător autorizat
+  sk: súdny prekladateľ
+  sl: sodni tolmač
 
 defendant:
   de: Angeklagte, Beklagte
@@ -2213,26 +2027,40 @@ plaintiff:
   pl: strona powodowa
 
 court hearing:
+  da: retsmøde
   de: Gerichtsverhandlung
   en: court hearing
   es: vista judicial, señalamientos
   fr: audience judiciaire
+  ga: éisteacht cúirte
+  hr: sudska rasprava
+  hu: tárgyalás bíróságon
   it: udienza
   nl: rechtszitting, terechtzitting
   pl: rozprawa sądowa, wokanda
+  sl: sodna obravnava
   see: legal proceedings
 
 criminal proceedings:
+  da: straffesag
   de: Strafverfahren
   en: criminal proceedings
   es: proceso penal, asuntos penales
+  et: kriminaalmenetlus
+  fi: rikosjuttu
   fr: procédure pénale, affaires pénales
+  hu: büntetőeljárás, büntetőper
   it: procedimenti penali, processo penale
+  lt: baudžiamoji byla
+  lv: krimināllieta
   nl: strafzaak, strafzaken
   pl: postępowanie karne, sprawy karne
+  pt: processo penal
+  ro: dosar penal
   see: legal proceedings
 
 civil proceedings:
+  bg: граждански процес
   de: Zivilverfahren, Zivilsachen
   en: civil proceedings
   es: proceso civil, asuntos civiles
@@ -2252,50 +2080,24 @@ length of proceedings:
   pl: czas trwania postępowań
   see: legal proceedings
 
-arbitration:
-  de: Schiedsverfahren, Schiedsgericht
-  en: arbitration
-  es: arbitraje, junta arbitral
-  fr: arbitrage
-  it: arbitrato
-  nl: arbitrage
-  pl: arbitraż, sąd polubowny
-  see: mediation
-
 foreclosure:
+  da: tvangsauktion
   de: Hypothekenvollstreckung, Zwangsversteigerung
   en: foreclosure
   es: ejecución hipotecaria
+  fi: pakkohuutokauppa
   fr: saisie immobilière
   it: esecuzioni immobiliari
   nl: executieverkoop
-  pl: egzekucja z nieruchomości
+  pl: egzekucja z nieruchomości, licytacja komornicza
+  sv: exekutiv auktion, exekutiv försäljning
   see: debt enforcement, property auction
-
-last will:
-  de: Testament
-  en: last will
-  es: testamento
-  fr: testament
-  it: testamento
-  nl: testament
-  pl: testament
-  see: inheritance
-
-prisoner:
-  de: Gefangene, Häftling, Strafgefangene
-  en: prisoner, inmate
-  es: recluso, población reclusa, presos
-  fr: détenu, population carcérale
-  it: detenuto
-  nl: gedetineerde, gevangenen
-  pl: więzień, więźniowie, osadzeni
-  see: prison
 
 prison sentence:
   de: Freiheitsstrafe, Haftstrafe
   en: prison sentence, imprisonment
   es: pena de prisión
+  fi: linnatuomio, vankeus, vankeuden
   fr: peine de prison, emprisonnement
   it: pena detentiva, reclusione
   nl: gevangenisstraf
@@ -2351,43 +2153,39 @@ young offender institution:
   pl: zakład poprawczy
   see: juvenile justice
 
-arrest:
-  de: Festnahme, Verhaftung
-  en: arrest, arrested
-  es: detenciones, detenidos
-  fr: arrestation
-  it: arresti, arrestati
-  nl: arrestatie, aanhouding
-  pl: aresztowanie, zatrzymani
-
 offender:
+  bg: престъпник
+  cs: zločinec, zločinci
   de: Täter, Straftäter
   en: offender, perpetrator
   es: delincuente, infractor
+  et: kurjategija
   fr: délinquant
+  ga: coirpeach
+  hr: zločinac, zločinca
+  hu: bűnöző
   it: autori di reato
+  lt: nusikaltėlis
+  lv: noziedznieks
   nl: dader
   pl: sprawca, przestępca
+  pt: criminoso
+  ro: infractor
+  sk: zločinec, zločinci
+  sv: brottsling, förbrytare
   see: crime suspect
 
-crime victim:
-  de: Kriminalitätsopfer, Viktimisierung
-  en: crime victim, victimisation
-  es: víctimas de delitos, victimización
-  fr: victimation
-  it: vittime di reato
-  nl: slachtofferschap
-  pl: ofiary przestępstw, pokrzywdzeni
-  see: victim support
-
 crime report:
+  da: politianmeldelse
   de: Strafanzeige
   en: crime report
   es: denuncias
+  fi: rikosilmoitus, rikosilmoituksen
   fr: dépôt de plainte
   it: querela
   nl: aangifte politie
   pl: zawiadomienie o przestępstwie
+  sv: polisanmälan
   see: crime, reported crime
 
 reported crime:
@@ -2401,53 +2199,38 @@ reported crime:
   see: crime report
 
 wanted person:
+  cs: hledané osoby
+  da: eftersøgt
   de: Fahndung
+  el: καταζητούμενος
   en: wanted person
-  es: fugitivos
+  es: fugitivos, persona buscada
+  et: tagaotsitav
   fr: personnes recherchées
-  it: latitanti
+  hu: körözött személy
+  it: latitanti, ricercati
+  lt: ieškomas asmuo, ieškomi asmenys
+  lv: meklēšanā izsludināta persona
   nl: opsporingsbericht
-  pl: osoby poszukiwane, list gończy
-
-murder:
-  de: Mord
-  en: murder
-  es: asesinato
-  fr: meurtre
-  it: assassinio
-  nl: moord
-  pl: morderstwo
-  see: violent crime
+  pl: osoby poszukiwane, list gończy, poszukiwani
+  ro: persoană urmărită, persoane căutate
+  sk: hľadaná osoba
+  sl: iskana oseba
 
 violence:
+  bg: насилие
   de: Gewalt
   en: violence
   es: violencia
   fr: violence
+  hr: nasilje
   it: violenza
+  lt: smurtas
+  lv: vardarbība
   nl: geweld
   pl: przemoc
+  sl: nasilje
   see: violent crime
-
-gender violence:
-  de: Gewalt gegen Frauen, geschlechtsspezifische Gewalt
-  en: gender violence, violence against women
-  es: violencia machista
-  fr: violences faites aux femmes
-  it: violenza di genere, violenza sulle donne
-  nl: geweld tegen vrouwen, gendergerelateerd geweld
-  pl: przemoc wobec kobiet
-  see: domestic violence
-
-theft:
-  de: Diebstahl, Diebstähle
-  en: theft
-  es: hurto
-  fr: ?vol
-  it: furti
-  nl: diefstal
-  pl: kradzież
-  see: crime
 
 property crime:
   de: Eigentumsdelikt, Vermögensdelikt
@@ -2463,16 +2246,19 @@ economic crime:
   de: Wirtschaftskriminalität
   en: economic crime
   es: delitos económicos
+  fi: talousrikos
   fr: délinquance économique
   it: criminalità economica
   nl: economische criminaliteit
   pl: przestępstwa gospodarcze
+  sv: ekonomisk brottslighet
   see: fraud
 
 embezzlement:
   de: Veruntreuung, Unterschlagung
   en: embezzlement
   es: malversación
+  fi: kavallus
   fr: détournement de fonds
   it: peculato, appropriazione indebita
   nl: verduistering
@@ -2496,35 +2282,6 @@ stalking:
   nl: stalking, belaging
   pl: stalking, nękanie
 
-defamation:
-  de: Verleumdung, üble Nachrede
-  en: defamation, libel
-  es: difamación, calumnia
-  fr: diffamation
-  it: diffamazione
-  nl: smaad, laster
-  pl: zniesławienie
-
-human trafficking:
-  de: Menschenhandel
-  en: human trafficking
-  es: trata de personas, trata de seres humanos
-  fr: traite des êtres humains
-  it: tratta di esseri umani
-  nl: mensenhandel
-  pl: handel ludźmi
-  see: organised crime
-
-drug trafficking:
-  de: Drogenhandel
-  en: drug trafficking
-  es: tráfico de drogas, narcotráfico
-  fr: trafic de stupéfiants
-  it: spaccio, narcotraffico
-  nl: drugshandel
-  pl: handel narkotykami
-  see: drug offence
-
 antisocial behaviour:
   de: Ordnungsstörung
   en: antisocial behaviour, public nuisance
@@ -2539,8 +2296,8 @@ disturbance of the peace:
   de: Ruhestörung
   en: disturbance of the peace
   es: molestias vecinales
-  fr: tapage
-  it: disturbo della quiete
+  fr: tapage, tapage nocturne
+  it: disturbo della quiete, schiamazzi
   nl: burengerucht
   pl: zakłócanie ciszy
   see: antisocial behaviour
@@ -2556,6 +2313,7 @@ riot:
   see: public order
 
 shooting incident:
+  da: skyderi
   de: Schießerei, Schusswaffengebrauch
   en: shooting incident
   es: tiroteo
@@ -2563,16 +2321,7 @@ shooting incident:
   it: sparatoria
   nl: schietpartij, schietincident
   pl: strzelanina
-
-racism:
-  de: Rassismus
-  en: racism
-  es: racismo
-  fr: racisme
-  it: razzismo
-  nl: racisme
-  pl: rasizm
-  see: discrimination, xenophobia
+  sv: skjutningar
 
 xenophobia:
   de: Fremdenfeindlichkeit
@@ -2582,6 +2331,7 @@ xenophobia:
   it: xenofobia
   nl: xenofobie
   pl: ksenofobia
+  pt: xenofobia
   see: racism
 
 antisemitism:
@@ -2594,16 +2344,6 @@ antisemitism:
   pl: antysemityzm
   see: hate crime
 
-extremism:
-  de: Extremismus
-  en: extremism
-  es: extremismo
-  fr: extrémisme
-  it: estremismo
-  nl: extremisme
-  pl: ekstremizm
-  see: terrorism, right-wing extremism
-
 right-wing extremism:
   de: Rechtsextremismus
   en: right-wing extremism
@@ -2613,16 +2353,6 @@ right-wing extremism:
   nl: rechts-extremisme
   pl: skrajna prawica
   see: extremism
-
-press freedom:
-  de: Pressefreiheit
-  en: press freedom
-  es: libertad de prensa
-  fr: liberté de la presse
-  it: libertà di stampa
-  nl: persvrijheid
-  pl: wolność prasy
-  see: freedom of expression
 
 police officer:
   de: Polizist, Polizeibeamte
@@ -2658,10 +2388,11 @@ gendarmerie:
   de: Gendarmerie
   en: gendarmerie
   es: Guardia Civil
-  fr: gendarmerie
+  fr: gendarmerie, gendarme
   it: carabinieri
   nl: marechaussee
   pl: żandarmeria
+  ro: jandarmerie, jandarmi
   see: police
 
 traffic police:
@@ -2684,16 +2415,6 @@ border guard:
   pl: straż graniczna
   see: border control
 
-border crossing:
-  de: Grenzübergang, Grenzübergänge
-  en: border crossing
-  es: paso fronterizo
-  fr: poste-frontière
-  it: valico di frontiera
-  nl: grensovergang
-  pl: przejście graniczne
-  see: border control
-
 patrol:
   de: Polizeistreife
   en: patrol
@@ -2704,22 +2425,40 @@ patrol:
   pl: patrol
 
 intelligence service:
-  de: Geheimdienst
-  en: intelligence service
-  es: servicio de inteligencia
-  fr: services de renseignement
-  it: servizi segreti
-  nl: inlichtingendienst
+  cs: zpravodajská služba, tajná služba, rozvědka, zpravodajských služeb
+  da: efterretningstjeneste
+  de: Geheimdienst, Nachrichtendienst
+  el: μυστικές υπηρεσίες
+  en: intelligence service, secret service
+  es: servicio de inteligencia, servicios secretos
+  et: luureteenistus
+  fi: tiedustelupalvelu
+  fr: services de renseignement, service de renseignement, services secrets
+  hr: obavještajna služba
+  hu: titkosszolgálat, titkosszolgálatok
+  it: servizi segreti, servizi di intelligence
+  lt: žvalgybos tarnyba
+  lv: izlūkdienests
+  nl: inlichtingendienst, geheime dienst
   pl: służby specjalne
+  pt: serviços secretos
+  ro: servicii secrete, servicii de informații
+  sk: spravodajská služba, tajná služba, rozviedka, spravodajských služieb
+  sl: obveščevalna služba
+  sv: underrättelsetjänst
 
 neighbourhood watch:
   de: Nachbarschaftswache
   en: neighbourhood watch
   es: vigilancia vecinal
+  et: naabrivalve
   fr: voisins vigilants
-  it: controllo del vicinato
+  ga: faire comharsanachta
+  it: controllo del vicinato, controllo di vicinato
+  lt: saugi kaimynystė
   nl: buurtpreventie, buurtinformatienetwerk
   pl: straż sąsiedzka
+  sv: grannsamverkan
   see: crime prevention
 
 alcohol ban:
@@ -2751,15 +2490,6 @@ fire brigade callout:
   pl: interwencje straży pożarnej, wyjazdy straży pożarnej
   see: fire brigade
 
-fire extinguisher:
-  de: Feuerlöscher
-  en: fire extinguisher
-  es: extintor
-  fr: extincteur
-  it: estintore
-  nl: brandblusser
-  pl: gaśnica
-
 emergency call:
   de: Notruf
   en: emergency call
@@ -2771,13 +2501,18 @@ emergency call:
   see: emergency services
 
 dispatch centre:
+  da: alarmcentral
   de: Leitstelle, Rettungsleitstelle
   en: dispatch centre
   es: centro coordinador de emergencias
+  et: häirekeskus
+  fi: hätäkeskus, hätäkeskuksen
   fr: centre de traitement des alertes
   it: centrale operativa
+  lt: bendrasis pagalbos centras
   nl: meldkamer, noodcentrale
   pl: centrum powiadamiania ratunkowego
+  sv: larmcentral
   see: emergency services
 
 state of emergency:
@@ -2871,6 +2606,7 @@ registry office:
   see: civil registry
 
 customs office:
+  cs: celnice
   de: Zollamt, Zollämter
   en: customs office
   es: oficina de aduanas
@@ -2878,6 +2614,7 @@ customs office:
   it: ufficio doganale
   nl: douanekantoor
   pl: urząd celny
+  sk: colnica
   see: customs
 
 business one-stop shop:
@@ -3041,10 +2778,13 @@ early voting:
   de: vorzeitige Stimmabgabe
   en: early voting
   es: voto anticipado
+  fi: ennakkoäänestys, ennakkoäänestyksen
   fr: vote anticipé
   it: voto anticipato
   nl: vervroegd stemmen
   pl: wcześniejsze głosowanie
+  pt: voto antecipado
+  sv: förtidsröstning
   see: postal vote
 
 voters abroad:
@@ -3155,23 +2895,18 @@ reservist:
   see: armed forces
 
 ammunition:
+  bg: муниции
+  cs: střelivo, munice
   de: Munition
   en: ammunition
   es: munición
   fr: munitions
+  hr: streljivo
   it: munizioni
   nl: munitie
   pl: amunicja
-  see: weapon
-
-firearm:
-  de: Schusswaffe
-  en: firearm
-  es: arma de fuego
-  fr: arme à feu
-  it: arma da fuoco
-  nl: vuurwapen
-  pl: broń palna
+  sk: strelivo, munícia
+  sl: strelivo
   see: weapon
 
 knife crime:
@@ -3185,13 +2920,18 @@ knife crime:
   see: violent crime
 
 criminal gang:
+  bg: банда
+  cs: gang
   de: Bandenkriminalität
   en: criminal gang
   es: pandillas
   fr: bandes criminelles
+  hr: banda
   it: bande criminali
   nl: bende
-  pl: gangi
+  pl: gangi, gang
+  sk: gang
+  sl: tolpa
   see: organised crime, youth gang
 
 youth gang:
@@ -3293,16 +3033,6 @@ counterfeit money:
   pl: fałszywe pieniądze
   see: counterfeit
 
-hate speech:
-  de: Hassrede, Volksverhetzung
-  en: hate speech
-  es: discurso de odio
-  fr: discours de haine
-  it: incitamento all'odio
-  nl: haatzaaien, haatspraak
-  pl: mowa nienawiści
-  see: hate crime
-
 police violence:
   de: Polizeigewalt
   en: police violence
@@ -3388,13 +3118,16 @@ police academy:
   pl: szkoła policji
 
 criminal police:
+  da: kriminalpoliti
   de: Kriminalpolizei, Kripo
   en: criminal police
   es: policía judicial
+  fi: rikospoliisi
   fr: police judiciaire
   it: polizia giudiziaria
-  nl: gerechtelijke politie
+  nl: gerechtelijke politie, recherche
   pl: policja kryminalna
+  pt: polícia judiciária
   see: criminal investigation
 
 body camera:
@@ -3417,6 +3150,7 @@ house search:
   see: police raid
 
 police raid:
+  da: razzia
   de: Razzia
   en: police raid
   es: redada
@@ -3481,24 +3215,16 @@ offender reintegration:
   pl: resocjalizacja
   see: probation
 
-extradition:
-  de: Auslieferungsersuchen
-  en: extradition
-  es: extradición
-  fr: extradition
-  it: estradizione
-  nl: uitlevering
-  pl: ekstradycja
-  see: judicial cooperation
-
 indictment:
   de: Anklage
   en: indictment
   es: acusación
+  fi: syyte
   fr: mise en accusation
   it: rinvio a giudizio
   nl: tenlastelegging
   pl: akt oskarżenia
+  sv: åtal
 
 case dismissal:
   de: Verfahrenseinstellung
@@ -3536,6 +3262,7 @@ payment order:
   it: decreto ingiuntivo
   nl: betalingsbevel
   pl: nakaz zapłaty
+  pt: injunção
 
 case law:
   de: Rechtsprechung
@@ -3599,6 +3326,7 @@ bar association:
   de: Rechtsanwaltskammer
   en: bar association
   es: colegio de abogados
+  et: advokatuur
   fr: ordre des avocats
   it: ordine degli avvocati
   nl: orde van advocaten
@@ -3616,13 +3344,17 @@ law firm:
   see: lawyer
 
 notarial deed:
+  bg: нотариален акт
   de: notarielle Urkunde
   en: notarial deed
   es: escritura pública
   fr: acte notarié
   it: atto notarile
+  mt: att notarili
   nl: notariële akte
   pl: akt notarialny
+  pt: escritura pública
+  ro: act notarial, acte notariale
   see: notary
 
 legalisation of documents:
@@ -3638,6 +3370,7 @@ insolvency administrator:
   de: Insolvenzverwalter
   en: insolvency administrator
   es: administrador concursal
+  et: pankrotihaldur
   fr: mandataire judiciaire
   it: curatore fallimentare
   nl: faillissementscurator
@@ -3664,9 +3397,11 @@ religious freedom:
   see: fundamental rights
 
 building fire:
+  da: bygningsbrand
   de: Gebäudebrand
   en: building fire
   es: incendio de edificio
+  fi: rakennuspalo
   fr: incendie de bâtiment
   it: incendio di edificio
   nl: gebouwbrand
@@ -3678,9 +3413,12 @@ dwelling fire:
   en: dwelling fire, house fire
   es: incendio en vivienda
   fr: incendie d'habitation
+  hu: lakástűz
   it: incendio in abitazione
   nl: woningbrand
   pl: pożar mieszkania
+  ro: foc în casă
+  sv: villabrand
   see: building fire
 
 fire inspection:
@@ -3691,6 +3429,7 @@ fire inspection:
   it: controlli antincendio
   nl: brandveiligheidscontrole
   pl: kontrola przeciwpożarowa
+  sv: brandskyddskontroll
   see: fire protection
 
 youth fire brigade:
@@ -3725,7 +3464,7 @@ emergency drill:
 
 disaster aid:
   de: Katastrophenhilfe
-  en: disaster aid
+  en: disaster aid, disaster relief
   es: ayudas por catástrofes
   fr: aide aux sinistrés
   it: contributi calamità
@@ -3843,22 +3582,32 @@ tax capacity:
 
 tax bracket:
   de: Tarifstufe
+  el: φορολογική κλίμακα
   en: tax bracket
   es: tramos del IRPF
   fr: tranche d'imposition
   it: scaglioni IRPEF
-  nl: belastingschijf
+  nl: belastingschijf, belastingschijven
   pl: próg podatkowy
+  pt: escalões de IRS
   see: income tax
 
 tax exemption:
   de: Steuerbefreiung
+  el: φοροαπαλλαγή
   en: tax exemption
   es: exención fiscal
+  et: maksuvabastus
   fr: exonération fiscale
+  hr: porezno oslobođenje
+  hu: adómentesség
   it: esenzione fiscale
+  mt: eżenzjoni mit-taxxa
   nl: belastingvrijstelling
   pl: zwolnienia podatkowe
+  pt: isenção fiscal
+  ro: scutire de impozit, scutiri de taxe, scutiri de impozit
+  sl: davčna oprostitev, davčne oprostitve
   see: tax relief
 
 tax roll:
@@ -3912,10 +3661,12 @@ alcohol duty:
   de: Alkoholsteuer
   en: alcohol duty
   es: impuesto sobre el alcohol
+  fi: alkoholivero
   fr: droits sur les alcools
   it: accisa sugli alcolici
   nl: alcoholaccijns
   pl: akcyza na alkohol
+  sv: alkoholskatt
   see: excise duty
 
 broadcasting fee:
@@ -4162,7 +3913,7 @@ union leave:
   en: union leave
   es: liberados sindicales, horas sindicales, crédito horario
   fr: décharge syndicale
-  it: permessi sindacali, distacchi sindacali
+  it: permessi sindacali, distacchi sindacali, permessi sindicali
   nl: vakbondsverlof
   pl: zwolnienia związkowe
   see: trade union

@@ -2,12 +2,14 @@
 
 avenue:
   de: Allee, Boulevard
+  el: λεωφόρος
   en: avenue, boulevard
   es: avenida, bulevar
   fr: avenue, boulevard
   it: viale
   nl: laan, lanen, dreef
   pl: aleja, bulwar
+  pt: avenida
   see: road
 
 alley:
@@ -48,6 +50,7 @@ national road:
   it: strada statale
   nl: rijksweg
   pl: droga krajowa
+  sv: riksväg
   see: road
 
 main road:
@@ -55,6 +58,7 @@ main road:
   en: main road, major road, arterial road
   es: vía principal, carretera principal
   fr: route principale, grands axes routiers
+  hu: főút, főutak
   it: strada principale
   nl: hoofdweg, invalsweg, hoofdwegennet
   pl: droga główna, główne ulice
@@ -140,13 +144,21 @@ road width:
   see: carriageway
 
 road surface:
+  da: vejbelægning
   de: Straßenbelag, Fahrbahnbelag, Straßenoberfläche
+  el: οδόστρωμα
   en: road surface, paving, surfacing
   es: pavimento, pavimentación
+  fi: päällyste
   fr: revêtement de chaussée, revêtement de voirie
+  hu: útburkolat
   it: pavimentazione, manto stradale
-  nl: wegverharding, bestrating
+  lt: kelio danga
+  lv: ceļa segums
+  nl: wegverharding, bestrating, wegdek
   pl: nawierzchnia
+  pt: pavimento rodoviário, piso da estrada
+  sv: vägbeläggning
   see: road condition
 
 asphalt:
@@ -157,6 +169,8 @@ asphalt:
   it: asfalto
   nl: asfalt
   pl: asfalt
+  pt: asfalto
+  ro: asfalt
   see: road surface
 
 resurfacing:
@@ -190,30 +204,52 @@ street excavation:
   see: road works
 
 traffic lane:
+  da: vejbane
   de: Fahrspur, Fahrstreifen
+  el: λωρίδα κυκλοφορίας
   en: traffic lane, lane
   es: carril
+  et: sõidurada
+  fi: ajokaista
   fr: voie de circulation
+  hr: prometna traka
+  hu: forgalmi sáv
   it: corsia
+  lt: eismo juosta
+  lv: satiksmes josla
   nl: rijstrook, rijstroken, rijvak
   pl: pas ruchu, pasy ruchu
+  sl: vozni pas
+  sv: körfält
   see: carriageway
 
 viaduct:
+  da: viadukt
   de: Viadukt, Talbrücke
   en: viaduct
   es: viaducto
+  et: viadukt, viadukti
   fr: viaduc
+  hr: vijadukt
+  hu: viadukt, viaduktok
   it: viadotto
+  lt: viadukas
+  lv: viadukts
   nl: viaduct
   pl: wiadukt
+  pt: viaduto
+  ro: viaduct
+  sl: viadukt
+  sv: viadukt
   see: bridge, overpass
 
 overpass:
   de: Überführung
   en: overpass, flyover
   es: paso elevado
+  fi: ylikulkusilta, ylikulkusillan
   fr: passage supérieur
+  hu: felüljáró
   it: cavalcavia, sovrappasso
   pl: estakada
   see: viaduct
@@ -229,6 +265,7 @@ railway bridge:
   see: bridge
 
 bridge opening:
+  da: broåbning
   de: Brückenöffnung
   en: bridge opening
   es: apertura de puente
@@ -236,6 +273,7 @@ bridge opening:
   it: apertura del ponte
   nl: brugopening
   pl: otwarcie mostu
+  sv: broöppning
   see: drawbridge
 
 engineering structure:
@@ -264,7 +302,7 @@ motorway junction:
   fr: échangeur
   it: nodo autostradale
   nl: verkeersknooppunt, verkeerswisselaar
-  pl: węzeł autostradowy
+  pl: węzeł autostradowy, węzeł drogowy
   see: slip road
 
 toll booth:
@@ -272,19 +310,23 @@ toll booth:
   en: toll booth, toll plaza
   es: estación de peaje
   fr: gare de péage
+  hr: naplatna kućica
   it: casello
   nl: tolpoort, tolplein
   pl: punkt poboru opłat
+  sl: cestninska postaja
   see: toll
 
 congestion charge:
   de: Citymaut
   en: congestion charge
   es: peaje urbano
+  fi: ruuhkamaksu
   fr: péage urbain
   it: pedaggio urbano
   nl: stadstol, congestieheffing
   pl: opłata za wjazd
+  sv: trängselskatt
   see: toll
 
 driving ban:
@@ -324,6 +366,7 @@ right of way:
   it: dare precedenza
   nl: ?voorrang, voorrangsweg
   pl: pierwszeństwo przejazdu
+  sv: väjningsplikt
 
 overtaking:
   de: Überholen
@@ -418,20 +461,10 @@ induction loop:
   en: induction loop, loop detector
   es: espira
   fr: boucle de comptage
-  it: ?spire, spira induttiva
-  nl: detectielus, meetlus, tellus
+  it: ?spire, spira induttiva, spira di traffico
+  nl: detectielus, meetlus, tellus, verkeerslus
   pl: pętla indukcyjna
   see: traffic sensor
-
-traffic camera:
-  de: Verkehrskamera
-  en: traffic camera, traffic webcam
-  es: cámara de tráfico
-  fr: caméra de trafic
-  it: telecamera traffico
-  nl: verkeerscamera
-  pl: kamera drogowa
-  see: webcam
 
 number plate camera:
   de: Kennzeichenerfassung
@@ -453,6 +486,7 @@ red light camera:
   see: speed camera
 
 driving speed:
+  da: fart
   de: Fahrgeschwindigkeit
   en: driving speed, vehicle speed, traffic speed
   es: velocidad de circulación
@@ -460,6 +494,7 @@ driving speed:
   it: velocità di percorrenza
   nl: rijsnelheid, gereden snelheid
   pl: prędkość jazdy, prędkość pojazdów
+  sv: fart
 
 speed display:
   de: Geschwindigkeitsanzeige, Dialogdisplay
@@ -474,10 +509,16 @@ speeding:
   de: Geschwindigkeitsüberschreitung, Geschwindigkeitsverstoß, Raser
   en: speeding
   es: exceso de velocidad
+  fi: ylinopeus, ylinopeuden
   fr: excès de vitesse
+  hu: gyorshajtás
   it: eccesso di velocità
+  lv: ātruma pārsniegšana
   nl: snelheidsovertreding
   pl: przekroczenie prędkości
+  pt: excesso de velocidade
+  ro: depășirea vitezei
+  sv: fortkörning
   see: traffic offence
 
 traffic check:
@@ -490,13 +531,18 @@ traffic check:
   pl: kontrola drogowa
 
 traffic information:
+  da: trafikinfo, trafikinformation
   de: Verkehrsmeldung, Verkehrsinformation, Verkehrslage
   en: traffic information, traffic news, live traffic
   es: estado del tráfico, incidencias de tráfico
+  et: liiklusinfo
   fr: info trafic, état du trafic
+  hu: közlekedési hírek
   it: infomobilità, eventi di traffico
   nl: verkeersinformatie, verkeershinder
   pl: utrudnienia drogowe, utrudnienia w ruchu
+  sl: prometne informacije
+  sv: trafikinformation
   see: traffic, road closure
 
 road death:
@@ -605,14 +651,20 @@ signboard:
   see: traffic sign
 
 snow plough:
+  bg: снегорин
+  cs: pluh
   de: Schneepflug
   en: snow plough, snowplow
   es: máquina quitanieves, quitanieves
   fr: chasse-neige
+  hr: ralica
+  hu: hókotró
   it: spazzaneve
   nl: sneeuwploeg
-  pl: pług śnieżny, pługopiaskarka
-  see: winter road service, gritter
+  pl: pług śnieżny, pługopiaskarka, ?pług
+  pt: limpa-neves
+  sk: pluh
+  see: winter maintenance, gritter
 
 gritter:
   de: Streufahrzeug
@@ -660,7 +712,7 @@ cycle junction:
   es: nodo ciclista
   fr: points-nœuds vélo
   it: nodo ciclabile
-  nl: fietsknooppunt
+  nl: fietsknooppunt, fietsknooppunten
   pl: węzeł rowerowy
   see: cycle route
 
@@ -805,6 +857,7 @@ greenway:
   en: greenway, rail trail
   es: vía verde
   fr: voie verte
+  ga: glasbhealach
   it: greenway
   nl: groene fietsroute
   pl: zielony szlak rowerowy
@@ -830,13 +883,16 @@ mobility hub:
   pl: hub mobilności
 
 scooter sharing:
+  da: udlejningsløbehjul
   de: Rollersharing, E-Scooter-Verleih, Rollerverleih, Leihroller
   en: scooter sharing, scooter hire
-  es: patinetes compartidos
+  es: patinetes compartidos, alquiler de patinetes
+  fi: vuokrapotkulauta
   fr: trottinettes en libre-service
   it: monopattini in sharing
   nl: deelstep
   pl: hulajnogi na minuty
+  sv: hyrsparkcykel
   see: electric scooter, moped sharing
 
 moped sharing:
@@ -908,16 +964,6 @@ motorcycle parking:
   pl: parking dla motocykli
   see: parking
 
-lorry parking:
-  de: Lkw-Parkplatz, Lkw-Parkplätze, Autohof
-  en: lorry parking, truck parking
-  es: aparcamiento de camiones
-  fr: parking poids lourds
-  it: parcheggio camion, autoporto
-  nl: vrachtwagenparking, truckparking, vrachtwagenparkeerplaats
-  pl: parking dla ciężarówek
-  see: rest area
-
 parking pressure:
   de: Parkdruck
   en: parking pressure, parking demand
@@ -968,6 +1014,8 @@ parking enforcement:
   see: parking warden
 
 wheel clamp:
+  bg: скоба
+  cs: botička, botiček
   de: Parkkralle
   en: wheel clamp
   es: cepo
@@ -975,25 +1023,48 @@ wheel clamp:
   it: ganasce
   nl: wielklem
   pl: blokada na koło
+  sk: papuča
 
 garage:
+  bg: гараж
+  cs: garáž
+  da: garage
   de: Garage
   en: garage, lock-up garage
   es: garaje, cochera
   fr: ?garage, box de garage
+  hr: garaža
+  hu: garázs
   it: garage, box auto
   nl: garage, garagebox
   pl: garaż
+  pt: garagem, garagens
+  ro: garaj
+  sk: garáž
+  sl: garaža
+  sv: garage
   see: parking
 
 van:
+  cs: dodávka
+  da: varevogn, varebil
   de: Lieferwagen, Kleintransporter, leichte Nutzfahrzeuge
   en: van, delivery van, light commercial vehicle
   es: furgoneta, furgón
-  fr: camionnette, fourgon, utilitaire léger
+  et: kaubik
+  fi: pakettiauto, paku
+  fr: camionnette, fourgon, utilitaire léger, ?utilitaire
+  ga: veain
+  hu: furgon, kisteherautó
   it: furgone, veicoli commerciali leggeri
+  mt: vann, van
   nl: bestelwagen, bestelauto, bestelbus, lichte vracht
-  pl: samochód dostawczy, furgonetka
+  pl: samochód dostawczy, furgonetka, dostawczak
+  pt: carrinha
+  ro: autoutilitară, dubă
+  sk: dodávka, dodávok
+  sl: kombi
+  sv: skåpbil
   see: truck
 
 commercial vehicle:
@@ -1027,33 +1098,52 @@ semi-trailer:
   see: vehicle trailer
 
 touring caravan:
+  bg: каравана
+  cs: karavan
+  da: campingvogn
   de: Wohnwagen
+  el: τροχόσπιτο
   en: touring caravan, caravan
   es: caravana
+  et: haagissuvila, karavan
+  fi: asuntovaunu
   fr: caravane
+  ga: carbhán
+  hr: kamp kućica
+  hu: lakókocsi
   it: roulotte
+  mt: karavan
   nl: caravan
   pl: przyczepa kempingowa
+  pt: caravana
+  ro: rulotă
+  sk: karavan
+  sv: husvagn
   see: camping
 
-moped:
-  de: Moped, Mofa, Kleinkraftrad
-  en: moped
-  es: ciclomotor
-  fr: cyclomoteur, mobylette
-  it: ciclomotore, motorino
-  nl: bromfiets, brommer, snorfiets
-  pl: motorower
-  see: motorcycle, motor scooter
-
 motor scooter:
+  bg: скутер
+  cs: skútr
+  da: scooter
   de: Motorroller
+  el: σκούτερ
   en: motor scooter
-  es: escúter
+  es: escúter, scooter
+  et: roller
+  fi: skootteri
   fr: ?scooter
+  hr: skuter
+  hu: robogó
   it: ?scooter
-  nl: motorscooter
+  lt: motoroleris
+  lv: motorollers
+  nl: motorscooter, scooter
   pl: skuter
+  pt: scooter
+  ro: scuter
+  sk: skúter, skútru
+  sl: skuter
+  sv: skoter
   see: moped
 
 quad bike:
@@ -1076,22 +1166,31 @@ mobility scooter:
 
 coach:
   de: Reisebus
+  el: πούλμαν
   en: coach, tour bus
-  es: autocar
+  es: autocar, autocares
   fr: autocar
   it: pullman
+  mt: coach
   nl: touringcar, autocar
   pl: autokar
+  ro: autocar, autocare
   see: bus
 
 long-distance bus:
+  da: fjernbus
   de: Fernbus
+  el: υπεραστικά λεωφορεία
   en: long-distance bus, intercity bus
   es: autobús de largo recorrido
+  et: kaugbuss, kaugbussi
+  fi: kaukobussi
   fr: autocar longue distance
+  hu: távolsági busz
   it: autobus a lunga percorrenza
   nl: langeafstandsbus
   pl: autobus dalekobieżny, autobus międzymiastowy
+  sv: långfärdsbuss
   see: bus, regional bus
 
 regional bus:
@@ -1105,13 +1204,16 @@ regional bus:
   see: long-distance bus
 
 city bus:
+  bg: градски автобус
   de: Stadtbus
   en: city bus, urban bus
   es: autobús urbano
   fr: bus urbain
+  hr: gradski autobus
   it: autobus urbano
   nl: stadsbus
   pl: autobus miejski
+  sl: mestni avtobus
   see: bus
 
 minibus:
@@ -1120,8 +1222,12 @@ minibus:
   es: microbús
   fr: minibus
   it: minibus, pulmino
+  lt: mikroautobusas
+  lv: mikroautobuss, busiņš
+  mt: minibus
   nl: minibus
   pl: mikrobus
+  ro: microbuz
   see: bus
 
 express bus:
@@ -1176,16 +1282,6 @@ new registrations:
   pl: pierwsze rejestracje, nowe samochody
   see: vehicle registration
 
-number plate:
-  de: Kfz-Kennzeichen, Nummernschild, Autokennzeichen
-  en: number plate, licence plate, license plate
-  es: placa de matrícula
-  fr: plaque d'immatriculation
-  it: targa, targhe
-  nl: kenteken, nummerplaat
-  pl: tablica rejestracyjna, numer rejestracyjny
-  see: vehicle registration
-
 car ownership:
   de: Motorisierungsgrad, Pkw-Dichte, Autobesitz
   en: car ownership, motorisation rate
@@ -1213,6 +1309,7 @@ vehicle type:
   it: tipo di veicolo, categoria veicolo
   nl: voertuigtype, voertuigsoort
   pl: rodzaj pojazdu
+  sv: fordonsslag
   see: vehicle
 
 vehicle age:
@@ -1235,42 +1332,52 @@ engine capacity:
   pl: pojemność silnika
 
 emission standard:
+  bg: екокатегория на автомобил
+  cs: emisní třída
+  da: euronorm
   de: Abgasnorm, Schadstoffklasse, Euronorm
-  en: emission standard, Euro standard
+  en: emission standard, Euro standard, emission class
   es: norma Euro
+  et: heitenorm
+  fi: päästöluokka
   fr: norme Euro
-  it: classe Euro
+  hr: emisijski razred
+  hu: környezetvédelmi osztály
+  it: classe Euro, classe ambientale veicolo
+  lt: taršos klasė
+  lv: emisiju klase
   nl: euronorm, emissieklasse
   pl: norma Euro, norma emisji spalin, norma spalin, normy emisji spalin
+  pt: norma Euro
+  ro: normă de poluare, normă Euro
+  sk: emisná trieda
+  sl: emisijski razred
+  sv: utsläppsklass
   see: vehicle emissions, emissions sticker
 
 emissions sticker:
   de: Umweltplakette
   en: emissions sticker
-  es: distintivo ambiental, etiqueta ambiental coches
-  fr: Crit'Air
+  es: distintivo ambiental, etiqueta ambiental coches, etiqueta ambiental
+  fr: Crit'Air, vignette Crit'Air, vignette Critair
   it: bollino ambientale
   nl: milieusticker
   pl: nalepka ekologiczna
   see: emission standard
 
-fuel consumption:
-  de: Kraftstoffverbrauch, Spritverbrauch
-  en: fuel consumption
-  es: consumo de combustible, consumo de carburantes
-  fr: consommation de carburant
-  it: consumo di carburante
-  nl: brandstofverbruik
-  pl: zużycie paliwa
-
 exhaust gas:
-  de: Abgas
+  da: udstødningsgas
+  de: Abgas, Abgase
+  el: καυσαέριο
   en: exhaust gas, exhaust fumes
   es: gases de escape
+  fi: pakokaasut
   fr: gaz d'échappement
+  hu: kipufogógáz
   it: gas di scarico
-  nl: uitlaatgas
+  nl: uitlaatgas, uitlaatgassen
   pl: spaliny
+  sv: avgaser
   see: vehicle emissions
 
 car scrapping:
@@ -1293,26 +1400,6 @@ scrapyard:
   pl: stacja demontażu pojazdów
   see: car scrapping
 
-end-of-life vehicle:
-  de: Altfahrzeug
-  en: end-of-life vehicle
-  es: vehículos fuera de uso
-  fr: véhicule hors d'usage, VHU
-  it: veicoli fuori uso
-  nl: sloopauto, afgedankte voertuigen
-  pl: pojazdy wycofane z eksploatacji
-  see: car scrapping
-
-car parts:
-  de: Autoteile, Kfz-Teile
-  en: car parts, auto parts
-  es: recambios de coche
-  fr: pièces automobiles
-  it: ricambi auto
-  nl: auto-onderdelen
-  pl: części samochodowe
-  see: car repair
-
 brake:
   de: Bremse
   en: brake
@@ -1331,16 +1418,6 @@ axle load:
   nl: aslast
   pl: nacisk na oś
   see: weight restriction
-
-driving test:
-  de: Fahrprüfung, Führerscheinprüfung, Fahrerlaubnisprüfung
-  en: driving test, driving exam
-  es: examen de conducir
-  fr: examen du permis
-  it: esame di guida, esame patente
-  nl: rijexamen
-  pl: egzamin na prawo jazdy
-  see: driving school
 
 licence withdrawal:
   de: Führerscheinentzug
@@ -1363,13 +1440,18 @@ motorist:
   see: driver
 
 bus driver:
+  da: buschauffør
   de: Busfahrer
   en: bus driver
   es: conductor de autobús
+  et: bussijuht
+  fi: bussikuski
   fr: conducteur de bus
+  hu: buszvezető
   it: autista di autobus
   nl: buschauffeur
   pl: kierowca autobusu
+  sv: busschaufför
   see: driver
 
 taxi licence:
@@ -1384,12 +1466,13 @@ taxi licence:
 
 private hire:
   de: Mietwagen mit Fahrer
-  en: private hire, minicab
+  en: private hire, minicab, ride hailing
   es: VTC, licencias VTC
   fr: VTC
   it: NCC, noleggio con conducente
   nl: verhuur met chauffeur
   pl: przewóz okazjonalny
+  pt: TVDE
   see: taxi
 
 fast charger:
@@ -1417,29 +1500,41 @@ tram stop:
   en: tram stop
   es: parada de tranvía
   fr: arrêt de tram, station de tramway
+  hu: villamosmegálló
   it: fermata del tram
-  nl: tramhalte
+  nl: tramhalte, tramhaltes
   pl: przystanek tramwajowy, przystanki tramwajowe
+  ro: stație de tramvai
+  sv: spårvagnshållplats
   see: bus stop, tram
 
 metro station:
+  da: metrostation
   de: U-Bahnhof, U-Bahnhöfe, U-Bahn-Station
   en: metro station, subway station, underground station
   es: estación de metro, boca de metro
+  fi: metroasema
   fr: station de métro
+  hu: metróállomás
   it: stazione della metropolitana, fermate metro
   nl: metrostation, metrohalte
   pl: stacja metra
+  pt: estação de metro
+  ro: stație de metrou
+  sv: tunnelbanestation
   see: metro
 
 metro line:
   de: U-Bahn-Linie
   en: metro line, subway line
-  es: línea de metro
+  es: línea de metro, líneas de metro
+  fi: metrolinja
   fr: ligne de métro
   it: linea metropolitana, linea metro
   nl: metrolijn
   pl: linia metra
+  pt: linha de metro
+  ro: linii de metrou
   see: metro, metro network
 
 metro network:
@@ -1472,13 +1567,18 @@ terminus:
   pl: przystanek końcowy
 
 transport interchange:
+  cs: přestupní uzel
   de: Umsteigeknoten, Umsteigepunkt, Verknüpfungspunkt
-  en: transport interchange, transfer hub
-  es: intercambiador
+  en: transport interchange, transfer hub, interchange
+  es: intercambiador, intercambiadores
+  fi: matkakeskus, matkakeskuksen
   fr: pôle d'échanges
   it: nodo di interscambio
   nl: overstappunt, ov-knooppunt
   pl: węzeł przesiadkowy, centrum przesiadkowe, węzły przesiadkowe
+  pt: interface de transportes
+  sk: prestupný uzol
+  sv: resecentrum
   see: bus station
 
 changing trains:
@@ -1553,10 +1653,15 @@ punctuality:
   de: Pünktlichkeit, pünktlich
   en: punctuality, on-time performance
   es: puntualidad
+  fi: täsmällisyys, täsmällisyyden
   fr: ponctualité
+  ga: poncúlacht
   it: puntualità
   nl: stiptheid, punctualiteit
   pl: punktualność
+  pt: pontualidade
+  ro: punctualitate
+  sv: punktlighet
   see: delay
 
 journey:
@@ -1569,8 +1674,9 @@ journey:
   pl: przejazd, przejazdy
 
 origin-destination:
+  bg: матрица на пътуванията
   de: Quelle-Ziel-Matrix, Verkehrsverflechtung
-  en: origin-destination, OD matrix
+  en: origin-destination, OD matrix, origin-destination matrix
   es: origen-destino
   fr: origine-destination
   it: origine destinazione, matrice OD
@@ -1579,33 +1685,41 @@ origin-destination:
   see: travel behaviour
 
 means of transport:
+  da: transportmiddel, transportmidler
   de: Verkehrsmittel, Transportmittel, Verkehrsträger
+  el: μεταφορικά μέσα
   en: means of transport, mode of transport
-  es: medio de transporte, modo de transporte
+  es: medio de transporte, modo de transporte, medios de transporte
+  fi: kulkuväline
   fr: mode de transport, moyen de transport
-  it: mezzo di trasporto
+  hu: közlekedési eszköz
+  it: mezzo di trasporto, mezzi di trasporto
   nl: vervoermiddel, vervoerswijze, vervoermiddelen
   pl: środek transportu, środki transportu
+  pt: meios de transporte
+  ro: mijloace de transport
+  sv: transportmedel
   see: transport
 
-modal split:
-  de: Modal Split, Verkehrsmittelwahl
-  en: modal split, modal share
-  es: reparto modal
-  fr: part modale
-  it: ripartizione modale
-  nl: modal split, modale verdeling
-  pl: podział modalny
-  see: travel behaviour
-
 travel survey:
+  da: transportvaneundersøgelse
   de: Mobilitätsbefragung, Mobilitätserhebung, Verkehrsbefragung
+  el: έρευνα μετακινήσεων
   en: travel survey, mobility survey
   es: encuesta de movilidad
+  et: liikumisuuring
+  fi: henkilöliikennetutkimus, henkilöliikennetutkimuksen
   fr: enquête déplacements, enquête mobilité
+  ga: suirbhé taistil
   it: indagine sulla mobilità
+  lt: kelionių tyrimas
+  lv: mobilitātes aptauja
+  mt: stħarriġ dwar l-ivvjaġġar
   nl: verplaatsingsonderzoek, mobiliteitsonderzoek
   pl: badanie ruchu, badanie mobilności
+  pt: inquérito à mobilidade
+  sl: anketa o mobilnosti
+  sv: resvaneundersökning
   see: travel behaviour
 
 passenger transport:
@@ -1648,24 +1762,27 @@ tonne-kilometres:
   pl: tonokilometry
   see: freight transport
 
-fare:
-  de: Fahrpreis, Beförderungstarif, Ticketpreise, Fahrkartenpreise
-  en: fare, ticket price
-  es: precio del billete, tarifa de transporte
-  fr: prix du billet, tarif des transports
-  it: prezzo del biglietto, tariffe trasporto
-  nl: ritprijs, vervoertarief
-  pl: cena biletu, opłata za przejazd
-  see: travel ticket
-
 fare zone:
+  bg: тарифна зона
+  cs: tarifní zóna
+  da: takstzone
   de: Tarifzone, Tarifgebiet
+  el: ζώνη τιμολόγησης
   en: fare zone
   es: zona tarifaria
+  et: piletitsoon
+  fi: maksuvyöhyke
   fr: zone tarifaire
+  hr: tarifna zona
+  hu: díjzóna
   it: zona tariffaria
   nl: tariefzone
   pl: strefa biletowa, strefa taryfowa
+  pt: zona tarifária
+  ro: zonă tarifară
+  sk: tarifná zóna
+  sl: tarifno območje
+  sv: taxezon
 
 ticket validation:
   de: Fahrscheinentwertung
@@ -1698,13 +1815,16 @@ ticket inspection:
   see: fare evasion
 
 turnstile:
+  cs: turniket
   de: Drehkreuz
   en: turnstile, ticket gate
-  es: torniquete
+  es: torniquete, torno de acceso
   fr: tourniquet, portillon
   it: tornello
   nl: tourniquet, toegangspoortje
   pl: kołowrotek wejściowy
+  pt: torniquete
+  ro: turnichet
 
 waiting room:
   de: Warteraum, Wartesaal
@@ -1716,13 +1836,30 @@ waiting room:
   pl: poczekalnia
 
 escalator:
+  bg: ескалатор
+  cs: eskalátor
+  da: rulletrappe
   de: Rolltreppe, Fahrtreppe
+  el: κυλιόμενες σκάλες
   en: escalator
   es: escalera mecánica
+  et: eskalaator
+  fi: liukuportaat, rullaportaat
   fr: escalier mécanique, escalator
+  ga: staighre beo
+  hr: pokretne stepenice
+  hu: mozgólépcső
   it: scala mobile, scale mobili
-  nl: roltrap
+  lt: eskalatorius
+  lv: eskalators
+  mt: eskalejter
+  nl: roltrap, roltrappen
   pl: schody ruchome
+  pt: escada rolante
+  ro: scară rulantă
+  sk: eskalátor
+  sl: tekoče stopnice
+  sv: rulltrappa
   see: lift
 
 railway track:
@@ -1784,6 +1921,7 @@ electrification:
   pl: elektryfikacja
 
 regional train:
+  da: regionaltog
   de: Regionalzug, Regionalbahn, Regionalverkehr, SPNV
   en: regional train, local train
   es: tren regional, media distancia
@@ -1797,6 +1935,7 @@ long-distance train:
   de: Fernzug, Fernverkehr
   en: long-distance train, intercity train
   es: tren de larga distancia
+  fi: kaukojuna
   fr: Intercités, grandes lignes
   it: treni a lunga percorrenza
   nl: intercity
@@ -1804,23 +1943,56 @@ long-distance train:
   see: train
 
 locomotive:
+  bg: локомотив
+  cs: lokomotiva
+  da: lokomotiv
   de: Lokomotive, Lok
+  el: μηχανή τρένου
   en: locomotive
   es: locomotora
+  et: vedur
+  fi: veturi
   fr: locomotive
+  ga: inneall traenach
+  hr: lokomotiva
+  hu: mozdony
   it: locomotiva
+  lt: lokomotyvas
+  lv: lokomotīve
+  mt: lokomotiva
   nl: locomotief, locomotieven
   pl: lokomotywa
+  pt: locomotiva
+  ro: locomotivă
+  sk: lokomotíva, rušeň
+  sl: lokomotiva
+  sv: lok
   see: rolling stock
 
 railway wagon:
+  bg: вагон
+  cs: železniční vůz, vagon
+  da: togvogn
   de: Waggon
-  en: railway wagon, railway carriage
+  el: βαγόνι
+  en: railway wagon, railway carriage, train carriages
   es: vagón
+  et: vagun
+  fi: junavaunu
   fr: wagon
+  hr: vagon
+  hu: vasúti kocsi
   it: vagone
-  nl: wagon
+  lt: vagonas
+  lv: vagons
+  mt: vagun
+  nl: wagon, treinwagon
   pl: wagon
+  pt: vagão, carruagens, vagões
+  ro: vagon, vagoane
+  sk: železničný vozeň, vagón
+  sl: vagon
+  sv: järnvägsvagn
   see: rolling stock, freight wagon
 
 freight wagon:
@@ -1845,11 +2017,20 @@ heritage railway:
 funicular:
   de: Standseilbahn
   en: funicular
-  es: funicular
+  es: funicular, funiculares
+  fi: funikulaari
   fr: funiculaire
+  hr: uspinjača
+  hu: sikló
   it: funicolare
+  lt: funikulierius
+  lv: funikulieris
+  mt: funikular
   nl: kabelspoorweg
   pl: kolej linowo-terenowa
+  pt: funicular
+  ro: funicular
+  sl: vzpenjača
   see: cable car
 
 freight terminal:
@@ -1866,10 +2047,12 @@ road haulage:
   de: Straßengüterverkehr, Güterkraftverkehr
   en: road haulage, road freight
   es: mercancías por carretera
-  fr: transport routier de marchandises
+  fr: transport routier de marchandises, transport routier
+  hr: prijevoz tereta kamionom
   it: autotrasporto, trasporto su gomma
   nl: goederenwegvervoer, wegtransport
   pl: drogowy transport towarów
+  sv: lastbilstransport
   see: freight transport
 
 cargo handling:
@@ -1903,16 +2086,21 @@ container terminal:
   see: seaport
 
 cargo ship:
+  da: fragtskib
   de: Frachtschiff, Frachter
   en: cargo ship, freighter
   es: buque de carga, buque mercante
+  fi: rahtilaiva
   fr: navire de commerce
+  hu: teherhajó
   it: nave mercantile
   nl: vrachtschip, vrachtschepen
   pl: statek towarowy
+  sv: lastfartyg
   see: ship, container ship
 
 container ship:
+  da: containerskib
   de: Containerschiff
   en: container ship
   es: portacontenedores
@@ -1937,9 +2125,11 @@ cruise:
   en: cruise
   es: viaje en crucero
   fr: croisière
-  it: crociera
+  it: crociera, crociere
   nl: cruise
   pl: rejs wycieczkowcem
+  pt: cruzeiro
+  ro: croazieră
   see: cruise ship
 
 barge:
@@ -1953,12 +2143,23 @@ barge:
   see: inland waterway
 
 motorboat:
+  bg: моторница
+  cs: motorový člun
+  da: motorbåd
   de: Motorboot
   en: motorboat, speedboat
+  et: mootorpaat
+  fi: moottorivene
   fr: bateau à moteur
+  hr: gliser
+  hu: motorcsónak
   it: motoscafo
+  lv: motorlaiva
   nl: motorboot
   pl: motorówka
+  sk: motorový čln
+  sl: motorni čoln
+  sv: motorbåt
   see: boat
 
 recreational boating:
@@ -1999,6 +2200,8 @@ boat licence:
   it: patente nautica
   nl: vaarbewijs
   pl: patent żeglarski
+  pt: carta de marinheiro
+  ro: permis ambarcațiune
 
 ship register:
   de: Schiffsregister
@@ -2024,6 +2227,7 @@ ship traffic:
   de: Schiffsverkehr, Schiffsbewegungen
   en: ship traffic, vessel traffic
   es: tráfico marítimo, tráfico de buques
+  fi: laivaliikenne, laivaliikenteen
   fr: trafic maritime
   it: traffico marittimo, traffico navale
   nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
@@ -2032,8 +2236,10 @@ ship traffic:
 
 shipping company:
   de: Reederei
+  el: ναυτιλιακή εταιρεία
   en: shipping company, shipowner
   es: naviera, armador
+  et: laevafirma
   fr: armateur, compagnie maritime
   it: armatore, compagnia di navigazione
   nl: rederij
@@ -2066,12 +2272,14 @@ port authority:
   es: autoridad portuaria
   fr: autorité portuaire
   it: autorità portuale
-  nl: havenbedrijf
+  nl: havenbedrijf, havenbedrijven
   pl: zarząd portu
+  pt: administração portuária
   see: seaport, harbour master
 
 harbour master:
   de: Hafenmeister
+  el: λιμεναρχείο
   en: harbour master
   es: capitanía marítima
   fr: capitainerie
@@ -2099,6 +2307,7 @@ pilotage:
   pl: pilotaż morski
 
 buoy:
+  da: bøje
   de: Boje
   en: buoy, navigation buoy
   es: boya, baliza
@@ -2106,6 +2315,7 @@ buoy:
   it: boa, boe
   nl: boei, betonning
   pl: boja, pława
+  pt: boia
   see: nautical chart
 
 dry dock:
@@ -2135,26 +2345,6 @@ ship draught:
   it: pescaggio
   nl: diepgang
   pl: zanurzenie statku
-
-aircraft:
-  de: Flugzeug, Luftfahrzeug
-  en: aircraft, airplane, aeroplane, ?plane
-  es: avión, aeronave
-  fr: avion, aéronef
-  it: aeromobile, aeroplano, ?aereo
-  nl: vliegtuig, luchtvaartuig
-  pl: samolot, statek powietrzny
-  see: aviation
-
-airline:
-  de: Fluggesellschaft, Airline
-  en: airline, air carrier
-  es: aerolínea, compañía aérea
-  fr: compagnie aérienne
-  it: compagnia aerea, vettore aereo
-  nl: luchtvaartmaatschappij
-  pl: linie lotnicze, przewoźnik lotniczy
-  see: aviation
 
 air traffic:
   de: Flugverkehr, Luftverkehr, Flugbewegungen
@@ -2255,16 +2445,21 @@ dog toilet:
   see: dog waste bin
 
 letter box:
+  da: postkasse
   de: Briefkasten
   en: letter box, postbox, mailbox
   es: buzón
+  fi: postilaatikko
   fr: boîte aux lettres
+  hu: postaláda
   it: cassetta postale, buca delle lettere
   nl: brievenbus
   pl: skrzynka pocztowa
+  sv: brevlåda
   see: postal service
 
 parcel shop:
+  da: pakkeshop
   de: Paketshop
   en: parcel shop, parcel pick-up point
   es: punto de recogida de paquetes
@@ -2272,6 +2467,7 @@ parcel shop:
   it: punto di ritiro pacchi
   nl: pakketpunt
   pl: punkt odbioru paczek
+  sv: paketombud
   see: parcel locker
 
 boom barrier:
@@ -2314,13 +2510,24 @@ pole:
   pl: słup, maszt
 
 ramp:
+  bg: рампа
   de: Rampe
+  el: ράμπα
   en: ramp
   es: rampa
+  et: kaldtee
+  fi: luiska
   fr: rampe
+  ga: rampa
+  hr: rampa
+  hu: rámpa
   it: rampa
+  lt: pandusas
+  lv: panduss
+  mt: rampa
   nl: hellingbaan
   pl: rampa, pochylnia
+  ro: ?rampă
 
 pergola:
   de: Pergola
@@ -2399,13 +2606,24 @@ outdoor advertising:
   see: billboard
 
 light fixture:
-  de: Leuchte, Lampe
+  bg: осветително тяло
+  cs: svítidlo
+  de: Leuchte, Lampe, Leuchten
+  el: φωτιστικά
   en: light fixture, luminaire, lamp
-  es: luminaria, lámpara
-  fr: luminaire, lampe, point lumineux
+  es: luminaria, lámpara, luminarias
+  fi: valaisin, valaisimet
+  fr: luminaire, lampe, point lumineux, luminaires
+  hr: svjetiljka
   it: lampada, corpo illuminante, corpi illuminanti
+  lt: šviestuvai
+  lv: gaismekļi
   nl: armatuur, armaturen, lamp, lichtpunt
   pl: oprawa oświetleniowa, lampa
+  pt: luminária
+  ro: corpuri de iluminat
+  sk: svietidlo
+  sl: svetilka
   see: lamp post, street lighting
 
 gas lamp:
@@ -2429,13 +2647,29 @@ floodlight:
   see: lighting
 
 LED lighting:
+  bg: ?LED
+  cs: ?LED
+  da: ?LED
   de: LED, LED-Beleuchtung
+  el: ?LED
   en: LED lighting, LED
   es: LED
+  et: ?LED
+  fi: ?LED
   fr: LED
-  it: LED
+  ga: ?LED
+  hr: ?LED
+  hu: ?LED
+  it: LED, illuminazione LED
+  lt: ?LED
+  lv: ?LED
+  mt: ?LED
   nl: ledverlichting, ?led
   pl: LED
+  pt: ?LED
+  ro: ?LED
+  sk: ?LED
+  sl: ?LED
   see: lighting
 
 public utilities:
@@ -2446,6 +2680,8 @@ public utilities:
   it: servizi di pubblica utilità, multiutility
   nl: nutsvoorzieningen, nutsbedrijf
   pl: przedsiębiorstwo komunalne
+  ro: ?utilități
+  sl: komunalne storitve
   see: energy company
 
 pipeline:
@@ -2469,16 +2705,34 @@ pipe:
   see: pipeline
 
 gas pipeline:
+  bg: газопровод
+  cs: plynovod
+  da: gasledning
   de: Gasleitung, Gaspipeline, Erdgasleitung
+  el: αγωγός αερίου, αγωγός φυσικού αερίου
   en: gas pipeline, gas main
   es: gasoducto
+  et: gaasitoru
+  fi: kaasuputki
   fr: gazoduc, canalisation de gaz
+  ga: píblíne gáis
+  hr: plinovod
+  hu: gázvezeték
   it: gasdotto, metanodotto
+  lt: dujotiekis
+  lv: gāzesvads
+  mt: pipeline tal-gass
   nl: gasleiding, aardgasleiding
   pl: gazociąg
+  pt: gasoduto
+  ro: conductă de gaz
+  sk: plynovod
+  sl: plinovod
+  sv: gasledning
   see: gas network
 
 oil pipeline:
+  cs: ropovod
   de: Ölpipeline, Erdölleitung
   en: oil pipeline
   es: oleoducto
@@ -2486,6 +2740,7 @@ oil pipeline:
   it: oleodotto
   nl: oliepijpleiding
   pl: ropociąg
+  sk: ropovod
   see: pipeline
 
 cable:
@@ -2496,25 +2751,6 @@ cable:
   it: cavo, cavi
   nl: kabel
   pl: kabel, kable
-
-submarine cable:
-  de: Seekabel, Unterseekabel
-  en: submarine cable, undersea cable
-  es: cable submarino
-  fr: câble sous-marin
-  it: cavo sottomarino
-  nl: zeekabel
-  pl: kabel podmorski
-
-cable duct:
-  de: Leerrohr, Kabelkanal
-  en: cable duct, conduit
-  es: canalización de telecomunicaciones
-  fr: fourreau
-  it: cavidotto
-  nl: mantelbuis, wachtbuis
-  pl: kanalizacja kablowa, kanał technologiczny
-  see: telecom infrastructure
 
 valve:
   de: Ventil, Absperrschieber
@@ -2539,14 +2775,18 @@ gas connection:
   de: Gasanschlüsse
   en: gas connection
   es: acometida de gas
+  et: gaasiühendus
   fr: raccordement au gaz
   it: allaccio gas
   nl: gasaansluiting
   pl: przyłącze gazowe
+  ro: racordare gaze
   see: service connection
 
 pylon:
+  da: højspændingsmast, elmaster
   de: Strommast, Hochspannungsmast
+  el: πυλώνες ΔΕΗ
   en: pylon, electricity pylon, transmission tower
   es: torre eléctrica, torre de alta tensión
   fr: pylône électrique
@@ -2556,13 +2796,22 @@ pylon:
   see: power line
 
 high voltage:
+  bg: високо напрежение
+  da: højspænding
   de: Hochspannung
   en: high voltage
   es: alta tensión
+  et: kõrgepinge
   fr: haute tension, HTB
+  hr: visoki napon
+  hu: nagyfeszültség
   it: alta tensione
+  lt: aukšta įtampa
   nl: hoogspanning
   pl: wysokie napięcie
+  pt: alta tensão
+  ro: înaltă tensiune
+  sk: vysoké napätie
   see: power line
 
 medium voltage:
@@ -2586,13 +2835,16 @@ low voltage:
   see: electricity grid
 
 grid operator:
+  da: netselskab
   de: Netzbetreiber
   en: grid operator, network operator
   es: gestor de la red
+  fi: verkkoyhtiö, sähköverkkoyhtiö
   fr: gestionnaire de réseau
   it: gestore di rete
-  nl: netbeheerder
-  pl: operator sieci
+  nl: netbeheerder, netwerkbedrijf
+  pl: operator sieci, operator sieci energetycznej
+  sv: nätägare, elnätsbolag, elnätsföretag
   see: electricity grid, distribution system operator
 
 distribution system operator:
@@ -2615,12 +2867,14 @@ grid losses:
   pl: straty sieciowe
 
 grid feed-in:
+  cs: přetoky do sítě
   de: Einspeisung, Stromeinspeisung
   en: grid feed-in, feed-in
   es: energía vertida
   fr: injection réseau
+  hu: visszatáplálás
   it: energia immessa
-  nl: teruglevering, invoeding
+  nl: teruglevering, invoeding, terugleveren
   pl: energia wprowadzona do sieci
   see: electricity generation
 
@@ -2628,8 +2882,11 @@ feed-in tariff:
   de: Einspeisevergütung
   en: feed-in tariff
   es: prima a las renovables
+  fi: syöttötariffi
   fr: tarif d'achat, obligation d'achat
+  ga: taraif fothaithe
   it: conto energia, tariffa incentivante
+  mt: feed-in tariff
   nl: terugleververgoeding
   pl: taryfa gwarantowana
 
@@ -2663,13 +2920,23 @@ load profile:
   see: electricity consumption
 
 kilowatt-hour:
+  da: kWh
   de: Kilowattstunde, kWh
+  el: κιλοβατώρες, kWh
   en: kilowatt-hour, kWh
   es: kilovatio hora, kWh
+  et: kilovatt-tund
+  fi: kWh
   fr: kilowattheure, kWh
+  hu: kWh
   it: chilowattora, kWh
+  lt: kilovatvalandės, kWh, kilovatvalandžių
+  lv: kilovatstundas, kWh
   nl: kilowattuur, kWh
   pl: kilowatogodzina, kWh
+  pt: kWh
+  ro: kWh
+  sv: kWh
   general: true
   see: megawatt-hour
 
@@ -2684,33 +2951,66 @@ megawatt-hour:
   see: kilowatt-hour
 
 meter reading:
+  da: måleraflæsning, målerstand
   de: Zählerstand, Zählerstände, Ablesung
   en: meter reading
   es: lectura de contador
+  fi: mittarilukema
   fr: relevé de compteur
+  hu: óraállás, mérőállás
   it: lettura contatore, autolettura
+  lv: skaitītāja rādījumi
+  mt: qari tal-miter
   nl: meterstand
   pl: odczyt licznika
+  ro: citire contor
+  sv: mätarställning, mätaravläsning
   see: smart meter
 
 electricity meter:
+  bg: електромер
+  cs: elektroměr
+  da: elmåler, strømmåler
   de: Stromzähler
+  el: μετρητής ρεύματος, ρολόι ρεύματος
   en: electricity meter
   es: contador de luz, contador eléctrico
-  fr: compteur électrique
-  it: contatore elettrico
+  et: elektriarvesti, elektrimõõtja
+  fi: sähkömittari
+  fr: compteur électrique, compteur d'électricité
+  ga: méadar leictreachais
+  hr: brojilo struje, električno brojilo
+  hu: villanyóra, villanymérő
+  it: contatore elettrico, contatore luce
+  lt: elektros skaitiklis
+  lv: elektrības skaitītājs
+  mt: miter tad-dawl
   nl: elektriciteitsmeter, stroommeter
-  pl: licznik prądu
+  pl: licznik prądu, licznik energii
+  pt: contador de eletricidade, contador da luz
+  ro: contor electric, contor de curent
+  sk: elektromer
+  sl: števec električne energije, števec elektrike, električni števec
+  sv: elmätare
   see: smart meter
 
 gas meter:
+  bg: газомер
+  cs: plynoměr
   de: Gaszähler
   en: gas meter
   es: contador de gas
+  fi: kaasumittari
   fr: compteur de gaz
+  hr: plinsko brojilo, plinomjer
+  hu: gázóra, gázórák
   it: contatore gas
   nl: gasmeter
-  pl: gazomierz
+  pl: gazomierz, licznik gazu
+  pt: contador de gás
+  ro: contor de gaz
+  sk: plynomer
+  sl: plinomer, števec plina
   see: gas consumption
 
 prepayment meter:
@@ -2728,19 +3028,37 @@ energy bill:
   en: energy bill, utility bill
   es: factura energética, gasto energético
   fr: facture d'énergie
-  it: bolletta
+  it: bolletta, bollette luce e gas
   nl: energierekening, energiefactuur
   pl: rachunki za energię
+  ro: factura la energie
   see: energy price, electricity bill, gas bill
 
 electricity bill:
+  bg: сметка за ток
+  cs: vyúčtování elektřiny, faktura za elektřinu
+  da: elregning
   de: Stromrechnung
+  el: λογαριασμός ρεύματος
   en: electricity bill
   es: factura de la luz
+  et: elektriarve
+  fi: sähkölasku
   fr: facture d'électricité
-  it: bolletta della luce
+  ga: bille leictreachais, billí leictreachais
+  hr: račun za struju
+  hu: villanyszámla
+  it: bolletta della luce, bolletta luce
+  lt: elektros sąskaita
+  lv: elektrības rēķins
+  mt: kont tad-dawl
   nl: elektriciteitsrekening
   pl: rachunek za prąd, rachunki za prąd
+  pt: fatura da luz, conta da luz, fatura de eletricidade
+  ro: factură la curent, factură electrică
+  sk: vyúčtovanie elektriny
+  sl: račun za elektriko, položnica za elektriko
+  sv: elräkning
   see: energy bill
 
 gas bill:
@@ -2748,89 +3066,152 @@ gas bill:
   en: gas bill
   es: factura del gas
   fr: facture de gaz
+  hu: gázszámla
   it: bolletta del gas
   nl: gasrekening
   pl: rachunki za gaz
   see: energy bill
 
 energy supplier:
+  cs: dodavatel energie
   de: Energielieferant
   en: energy supplier
   es: comercializadora
   fr: fournisseur d'énergie
+  ga: soláthraí fuinnimh
+  hu: energiaszolgáltató
   it: fornitore di energia
   nl: energieleverancier
   pl: sprzedawca energii
+  pt: comercializador de energia
+  ro: furnizor de energie
+  sk: dodávateľ energie
   see: energy company, electricity supplier, gas supplier
 
 electricity supplier:
+  bg: доставчик на ток
+  cs: dodavatel elektřiny
+  da: elselskab, elleverandør
   de: Stromanbieter, Stromversorger
+  el: πάροχος ρεύματος
   en: electricity supplier
-  es: comercializadora de electricidad
+  es: comercializadora de electricidad, compañía de luz
+  et: elektrimüüja
+  fi: sähkönmyyjä
   fr: fournisseur d'électricité
+  ga: soláthróir leictreachais
+  hr: opskrbljivač električnom energijom
+  hu: áramszolgáltató
   it: fornitore di elettricità
+  lt: elektros tiekėjai
+  lv: elektroenerģijas tirgotājs
   nl: stroomleverancier
   pl: dostawca prądu
+  sk: dodávateľ elektriny
+  sl: dobavitelj elektrike
+  sv: elhandelsbolag, elleverantör, elhandlare
   see: energy supplier
 
 gas supplier:
+  da: gasselskab
   de: Gasanbieter
   en: gas supplier
   es: comercializadora de gas
   fr: fournisseur de gaz
+  hu: gázszolgáltató
   it: fornitore di gas
   nl: gasleverancier
   pl: dostawca gazu
+  sv: gasleverantör
   see: energy supplier
 
 gas price:
+  bg: цена на газа
+  cs: cena plynu
+  da: gaspris
   de: Gaspreis, Erdgaspreis
+  el: τιμή φυσικού αερίου
   en: gas price
   es: precio del gas
+  et: gaasihind, gaasi hind, gaasihinna, gaasihindu
+  fi: kaasun hinta
   fr: prix du gaz
+  ga: praghas gáis, praghsanna gáis
+  hr: cijena plina
+  hu: gázár
   it: prezzo del gas
+  lt: dujų kaina
+  lv: gāzes cena
+  mt: prezz tal-gass
   nl: gasprijs, gasprijzen, aardgasprijs
   pl: cena gazu
+  pt: preço do gás
+  ro: prețul gazelor
+  sk: cena plynu
+  sl: cena plina
+  sv: gaspris
   see: energy price
 
 oil price:
+  da: oliepris
   de: Ölpreis, Rohölpreis
+  el: τιμή πετρελαίου
   en: oil price
   es: precio del petróleo
-  fr: prix du pétrole
+  fi: öljyn hinta
+  fr: prix du pétrole, cours du pétrole
+  hr: cijena nafte
+  hu: olajár
   it: prezzo del petrolio
   nl: olieprijs, olieprijzen
   pl: cena ropy
+  pt: preço do petróleo
+  ro: preț petrol
+  sv: oljepris
   see: oil
 
 heating costs:
   de: Heizkosten
   en: heating costs, heating bill
   es: gastos de calefacción
+  et: kütmiskulud
+  fi: lämmityskustannukset
   fr: frais de chauffage
   it: spese di riscaldamento
   nl: stookkosten, verwarmingskosten
   pl: koszty ogrzewania
+  sv: uppvärmningskostnad, värmekostnad
   see: energy price
 
 energy source:
+  da: energikilde
   de: Energieträger, Energiequelle
   en: energy source, energy carrier
   es: fuente de energía
+  fi: energialähde, energialähteen
   fr: source d'énergie
+  hu: energiaforrás
   it: fonte energetica, vettore energetico
   nl: energiebron, energiedrager
   pl: nośnik energii, źródło energii
+  sv: energikälla
   see: energy
 
 energy mix:
+  bg: енергиен микс
+  cs: energetický mix
   de: Energiemix
+  el: ενεργειακό μείγμα
   en: energy mix
   es: mix energético
   fr: mix énergétique
+  hu: energiamix
   it: mix energetico
   nl: energiemix, brandstofmix
   pl: miks energetyczny
+  pt: mix energético
+  ro: mix energetic
+  sk: energetický mix
   see: electricity generation, electricity mix
 
 electricity mix:
@@ -2840,6 +3221,7 @@ electricity mix:
   fr: mix électrique
   it: mix elettrico
   nl: stroommix
+  sv: elmix
   see: energy mix
 
 energy production:
@@ -2853,23 +3235,51 @@ energy production:
   see: electricity generation
 
 energy saving:
-  de: Energieeinsparung, Energiesparen
-  en: energy saving, energy savings
-  es: ahorro energético
-  fr: économies d'énergie
-  it: risparmio energetico
-  nl: energiebesparing
-  pl: oszczędność energii, oszczędzanie energii
+  bg: енергоспестяване, пестене на енергия
+  cs: úspory energie, šetření energií
+  da: spare strøm, energibesparelse, spare på energien
+  de: Energieeinsparung, Energiesparen, Strom sparen, Energie sparen
+  el: εξοικονόμηση ενέργειας, εξοικονομώ ενέργεια
+  en: energy saving, energy savings, save energy
+  es: ahorro energético, ahorrar energía
+  et: energiasääst, energia säästmine, energia kokkuhoid
+  fi: energiansäästö, säästää energiaa
+  fr: économies d'énergie, économiser l'énergie
+  ga: coigilt fuinnimh, fuinneamh a shábháil
+  hr: ušteda energije, štednja energije, štedjeti energiju
+  hu: energiamegtakarítás, energiát spórolni
+  it: risparmio energetico, risparmiare energia
+  lt: energijos taupymas, taupyti energiją
+  lv: enerģijas taupīšana, taupīt enerģiju
+  mt: iffrankar tal-enerġija
+  nl: energiebesparing, stroom besparen, energie besparen
+  pl: oszczędność energii, oszczędzanie energii, oszczędzanie prądu
+  pt: poupança de energia, poupar energia, economia de energia
+  ro: economie de energie, economisire energie
+  sk: úspora energie, šetrenie energiou
+  sl: varčevanje z energijo
+  sv: spara el, energibesparing, spara energi, energisparande
   see: energy efficiency
 
 energy renovation:
   de: energetische Sanierung
+  el: ενεργειακή αναβάθμιση
   en: energy renovation, retrofit
-  es: rehabilitación energética
-  fr: rénovation énergétique
+  es: rehabilitación energética, rehabilitación térmica
+  et: energiatõhus renoveerimine
+  fi: energiaremontti
+  fr: rénovation énergétique, rénovation thermique
+  ga: iarfheistiú fuinnimh
+  hr: energetska obnova
+  hu: energetikai korszerűsítés
   it: riqualificazione energetica, efficientamento energetico
+  lt: energinis atnaujinimas
   nl: energierenovatie, energetische renovatie
   pl: termomodernizacja
+  pt: reabilitação energética
+  ro: reabilitare termică
+  sl: energetska prenova, energetska sanacija
+  sv: energirenovering
   see: insulation
 
 energy dependence:
@@ -2893,73 +3303,131 @@ energy imports:
   see: energy dependence
 
 fuel:
+  bg: гориво
+  cs: pohonné hmoty
   de: Kraftstoff, Treibstoff, Brennstoff, Sprit
   en: fuel, motor fuel
   es: combustible, carburante
+  fi: polttoaineet
   fr: carburant, combustible
+  hr: gorivo
   it: carburante, combustibile
+  lt: degalai
+  lv: degviela
+  mt: fuel
   nl: brandstof, brandstoffen
   pl: paliwo, paliw
+  sk: pohonné hmoty
+  sl: gorivo
   see: fuel price
 
 petrol:
+  da: benzin
   de: Benzin, Ottokraftstoff
+  el: βενζίνη
   en: petrol, gasoline
   es: gasolina
+  et: bensiin
+  fi: bensa
   fr: ?essence, sans plomb
+  ga: peitreal
+  hu: benzin
   it: benzina
+  lt: benzinas
+  lv: benzīns
+  mt: petrol
   nl: benzine
   pl: benzyna
+  sv: bensin
   see: fuel
 
 diesel:
+  cs: nafta
+  da: diesel
   de: Diesel, Dieselkraftstoff
   en: diesel
   es: diésel, gasóleo, gasoil
   fr: gazole, diesel
+  ga: díosal
   it: gasolio, diesel
+  lt: dyzelinas
+  lv: dīzeļdegviela
+  mt: diżil, diesel
   nl: diesel
   pl: olej napędowy, diesel
+  pt: gasóleo
+  sk: nafta
+  sv: diesel
   see: fuel
 
 heating oil:
+  da: fyringsolie
   de: Heizöl
+  el: πετρέλαιο θέρμανσης
   en: heating oil
   es: gasóleo de calefacción
+  et: kütteõli
+  fi: lämmitysöljy
   fr: fioul, mazout
+  ga: ola téimh
+  hr: lož ulje
+  hu: fűtőolaj, háztartási tüzelőolaj
   it: gasolio da riscaldamento
   nl: stookolie, huisbrandolie, mazout
   pl: olej opałowy
+  pt: gasóleo de aquecimento
+  ro: motorină de încălzire
+  sl: kurilno olje
+  sv: eldningsolja
   see: oil, fuel oil
 
 fuel oil:
   de: Schweröl
   en: fuel oil
   es: fuelóleo
+  fi: polttoöljy
   fr: fioul lourd
   it: olio combustibile
+  lt: mazutas
+  lv: mazuts
   nl: zware stookolie
   pl: mazut
+  ro: păcură
   see: heating oil
 
 petroleum products:
+  cs: ropné produkty
   de: Mineralölprodukte, Mineralöl
+  el: πετρελαϊκά προϊόντα, πετρελαιοειδή
   en: petroleum products, oil products
   es: productos petrolíferos
   fr: produits pétroliers
   it: prodotti petroliferi, oli minerali
+  lt: naftos produktai
+  lv: naftas produkti
   nl: aardolieproducten
   pl: produkty naftowe
+  sk: ropné produkty
   see: oil
 
 liquefied natural gas:
+  da: LNG
   de: LNG, Flüssigerdgas
+  el: LNG
   en: liquefied natural gas, LNG
   es: GNL, gas natural licuado
+  et: LNG
+  fi: LNG
   fr: GNL, gaz naturel liquéfié
+  hu: LNG
   it: GNL, gas naturale liquefatto
+  lt: SGD
+  lv: LNG
+  mt: LNG
   nl: LNG, vloeibaar aardgas
   pl: LNG, skroplony gaz ziemny
+  pt: GNL
+  sv: LNG
   see: natural gas
 
 compressed natural gas:
@@ -2973,72 +3441,146 @@ compressed natural gas:
   see: natural gas
 
 coal:
+  bg: въглища
+  cs: uhlí
+  da: kul
   de: Kohle
+  el: άνθρακας
   en: coal
   es: carbón
+  et: süsi
   fr: charbon
+  ga: gual
+  hr: ugljen
+  hu: szén
   it: carbone
+  lt: anglis
+  lv: ogles
+  mt: faħam
   nl: steenkool, kolen
   pl: węgiel, węgla
+  pt: carvão
+  ro: cărbune
+  sk: uhlie
+  sl: premog
+  sv: ?kol
   see: fossil fuels, hard coal
 
 hard coal:
   de: Steinkohle
   en: hard coal
   es: hulla
+  et: kivisüsi
+  fi: kivihiili
   fr: houille
   it: carbon fossile
+  lt: akmens anglis
+  lv: akmeņogles
   pl: węgiel kamienny
+  sv: stenkol
   see: coal
 
 lignite:
+  cs: uhlí hnědé
+  da: brunkul
   de: Braunkohle
+  el: λιγνίτης
   en: lignite, brown coal
   es: lignito
   fr: lignite
+  hu: lignit
   it: lignite
   nl: bruinkool
   pl: węgiel brunatny
+  sv: brunkol
   see: coal
 
 biogas:
+  bg: биогаз
+  cs: bioplyn
+  da: biogas
   de: Biogas
+  el: βιοαέριο
   en: biogas
   es: biogás
+  et: biogaas, biogaasi
+  fi: biokaasu
   fr: biogaz
+  ga: bithghás
+  hr: bioplin
+  hu: biogáz
   it: biogas
+  lt: biodujos
+  lv: biogāze
+  mt: bijogass
   nl: biogas
   pl: biogaz
+  pt: biogás
+  ro: biogaz
+  sk: bioplyn
+  sl: bioplin
+  sv: biogas
   see: bioenergy, biogas plant
 
 biogas plant:
+  bg: биогаз инсталация
+  cs: bioplynka, bioplynová stanice
   de: Biogasanlage
   en: biogas plant
   es: planta de biogás
-  fr: méthaniseur
+  fr: méthaniseur, usine de méthanisation, méthanisation
+  hr: bioplinsko postrojenje
   it: impianto a biogas
   nl: vergister
   pl: biogazownia
+  pt: biodigestor
+  ro: stație de biogaz
+  sk: bioplynová stanica
+  sl: bioplinarna
   see: biogas
 
 wood pellets:
+  bg: пелети
+  cs: pelety, peletky
+  da: træpiller
   de: Holzpellets, Pellets
+  el: πέλετ, πέλλετ
   en: wood pellets, pellets
-  es: pellets
+  es: pellets, pellet
+  et: pelletid, pellet
+  fi: puupelletti
   fr: granulés de bois
-  it: pellet
+  hr: peleti
+  hu: pellet, pelletek
+  it: pellet, pellet di legna
+  lt: medžio granulės
+  lv: kokskaidu granulas
   nl: houtpellets, pellets
   pl: pelet, pellet
+  pt: péletes, pellets, pellet, pellets de madeira
+  ro: peleți, peleți lemn
+  sk: pelety, peletky
+  sl: peleti
+  sv: träpellets
   see: firewood
 
 gas storage:
+  cs: zásobník plynu
+  da: gaslagre
   de: Gasspeicher, Erdgasspeicher
   en: gas storage
   es: almacenamiento de gas
+  et: gaasihoidla
   fr: stockage de gaz
+  hr: skladište plina
+  hu: gáztároló
   it: stoccaggio gas
+  lt: dujų saugykla
+  lv: gāzes krātuve
   nl: gasopslag
   pl: magazyn gazu
+  sk: zásobník plynu
+  sv: gaslager
   see: gas network
 
 gas extraction:
@@ -3072,9 +3614,11 @@ storage tank:
   see: oil tank
 
 oil tank:
+  da: olietank
   de: Öltank
   en: oil tank, fuel tank
   es: depósito de combustible
+  fi: öljysäiliö
   fr: cuve à fioul
   it: serbatoio carburante
   nl: stookolietank, olietank
@@ -3092,63 +3636,135 @@ gas-free:
   see: heat planning
 
 wind farm:
+  bg: вятърен парк
+  cs: větrný park
+  da: vindmøllepark
   de: Windpark
+  el: αιολικό πάρκο
   en: wind farm
   es: parque eólico
+  et: tuulepark, tuulepargid
+  fi: tuulipuisto
   fr: parc éolien
+  ga: feirm ghaoithe, feirmeacha gaoithe
+  hr: vjetroelektrana, vjetropark
   it: parco eolico
+  lt: vėjo parkas
+  lv: vēja parks
+  mt: wind farm
   nl: windpark, windmolenpark
   pl: farma wiatrowa
+  pt: parque eólico
+  ro: parc eolian
+  sk: veterný park
+  sv: vindkraftspark, vindkraftpark
   see: wind power, wind turbine
 
 solar panel:
+  bg: соларни панели, слънчеви панели
+  cs: solární panely, fotovoltaické panely
+  da: solpanel
   de: Solaranlage, Photovoltaikanlage, PV-Anlage, Solarmodul, Solarpanel, Solardächer
-  en: solar panel, photovoltaic installation, PV system
-  es: placas solares, paneles solares, instalación fotovoltaica, paneles fotovoltaicos, instalaciones solares
-  fr: panneau solaire, installation photovoltaïque, panneaux photovoltaïques
-  it: impianto fotovoltaico, pannelli solari, pannelli fotovoltaici
-  nl: zonnepanelen, zonnepaneel, PV-installatie
+  el: ηλιακά πάνελ
+  en: solar panel, photovoltaic installation, PV system, solar panels, solar module
+  es: placas solares, paneles solares, instalación fotovoltaica, paneles fotovoltaicos, instalaciones solares, placa solar, módulo fotovoltaico
+  et: päikesepaneelid, päikesepaneel
+  fi: aurinkopaneelit
+  fr: panneau solaire, installation photovoltaïque, panneaux photovoltaïques, panneaux solaires, module photovoltaïque
+  ga: painéil ghréine, painéal gréine, grianphainéil
+  hr: solarni paneli, solarne ploče
+  hu: napelem modul
+  it: impianto fotovoltaico, pannelli solari, pannelli fotovoltaici, pannello solare, modulo fotovoltaico
+  lt: saulės baterijos, saulės panelės, saulės modulis
+  lv: saules paneļi, saules baterijas
+  mt: pannelli solari, pannelli fotovoltajċi, PV panels, panel solari
+  nl: zonnepanelen, zonnepaneel, PV-installatie, zonnepaneelmodule
   pl: panele fotowoltaiczne, instalacja fotowoltaiczna, panele słoneczne
+  pt: painéis solares, painel solar, painéis fotovoltaicos, placas solares, painel fotovoltaico, módulo fotovoltaico
+  ro: panouri solare, panou solar, panouri fotovoltaice
+  sk: solárne panely, fotovoltické panely, slnečné panely
+  sl: sončni paneli, solarni paneli
+  sv: solpaneler, solcellsmodul
   see: solar power
 
 balcony solar:
-  de: Balkonkraftwerk, Steckersolar
+  da: altansolceller
+  de: Balkonkraftwerk, Steckersolar, Balkonsolar
   en: balcony solar, plug-in solar
   es: kit solar de balcón
+  fi: parvekepaneeli
   fr: kit solaire de balcon
+  hu: erkélynapelem
   it: fotovoltaico da balcone
   nl: stekkerzonnepaneel
   pl: fotowoltaika balkonowa
+  sv: balkongsolceller
   see: solar panel
 
 hydroelectric plant:
+  bg: водноелектрическа централа, ВЕЦ, хидроцентрала
+  cs: vodní elektrárna, vodních elektráren
+  da: vandkraftværk
   de: Wasserkraftwerk, Wasserkraftanlage
+  el: υδροηλεκτρικός σταθμός
   en: hydroelectric plant, hydropower plant
-  es: central hidroeléctrica
-  fr: centrale hydroélectrique
+  es: central hidroeléctrica, central hidráulica
+  et: hüdroelektrijaam
+  fi: vesivoimalaitos, vesivoimala, vesivoimalaitoksen
+  fr: centrale hydroélectrique, barrage hydroélectrique
+  hr: hidroelektrana
+  hu: vízerőmű, vízerőművek
   it: centrale idroelettrica, impianto idroelettrico
+  lt: hidroelektrinė
+  lv: hidroelektrostacija, HES
   nl: waterkrachtcentrale
   pl: elektrownia wodna
+  pt: central hidroelétrica, centrais hidroelétricas
+  ro: hidrocentrală
+  sk: vodná elektráreň
+  sl: hidroelektrarna
+  sv: vattenkraftverk, vattenkraftstation
   see: hydropower
 
 nuclear power plant:
+  bg: атомна електроцентрала, АЕЦ
+  cs: jaderná elektrárna, atomová elektrárna, jaderných elektráren
+  da: kernekraftværk, atomkraftværk
   de: Kernkraftwerk, Atomkraftwerk, AKW
+  el: πυρηνικός σταθμός, πυρηνικό εργοστάσιο
   en: nuclear power plant
-  es: central nuclear
+  es: central nuclear, centrales nucleares
+  et: tuumajaam, tuumaelektrijaam
+  fi: ydinvoimala, ydinvoimalaitos, atomivoimala
   fr: centrale nucléaire
-  it: centrale nucleare
-  nl: kerncentrale
+  ga: stáisiún núicléach
+  hr: nuklearna elektrana, nuklearka
+  hu: atomerőmű, atomerőművek
+  it: centrale nucleare, centrali nucleari
+  lt: atominė elektrinė
+  lv: atomelektrostacija, AES
+  mt: impjant nukleari
+  nl: kerncentrale, kerncentrales
   pl: elektrownia jądrowa, elektrownia atomowa
+  pt: central nuclear, centrais nucleares
+  ro: centrală nucleară, centrală atomică
+  sk: jadrová elektráreň, atómová elektráreň
+  sl: jedrska elektrarna, nuklearka
+  sv: kärnkraftverk
   see: nuclear energy
 
 coal power plant:
+  da: kulkraftværk
   de: Kohlekraftwerk
   en: coal power plant, coal-fired plant
   es: central de carbón
+  fi: hiilivoimala
   fr: centrale à charbon
+  hu: szénerőmű, szénerőművek
   it: centrale a carbone
   nl: kolencentrale
   pl: elektrownia węglowa
+  sv: kolkraftverk
   see: power plant
 
 thermal power plant:
@@ -3159,6 +3775,8 @@ thermal power plant:
   it: centrale termoelettrica
   nl: thermische centrale
   pl: elektrownia cieplna
+  pt: central térmica
+  ro: termocentrală
   see: power plant, gas power plant
 
 gas power plant:
@@ -3166,19 +3784,25 @@ gas power plant:
   en: gas power plant
   es: ciclo combinado
   fr: centrale à gaz
+  hu: gázerőmű, gázerőművek
   it: centrale a gas
   nl: gascentrale
   pl: elektrownia gazowa
   see: thermal power plant
 
 heating plant:
+  cs: teplárna, tepláren
+  da: fjernvarmeværk
   de: Heizwerk, Heizzentrale
   en: heating plant
   es: central de calor
   fr: chaufferie
+  hr: toplana
   it: centrale termica
   nl: warmtecentrale
   pl: ciepłownia
+  sk: tepláreň, teplárne
+  sl: toplarna
   see: district heating, boiler room
 
 boiler room:
@@ -3195,7 +3819,7 @@ heating system:
   en: heating system
   es: sistema de calefacción
   fr: mode de chauffage
-  it: impianto termico, impianto di riscaldamento
+  it: impianto termico, impianto di riscaldamento, impianti termici
   nl: verwarmingsinstallatie
   pl: źródło ciepła, system grzewczy
   see: heating, boiler, central heating
@@ -3214,69 +3838,137 @@ heat demand:
   de: Wärmebedarf
   en: heat demand
   es: demanda térmica
+  et: soojusvajadus
+  fi: lämmöntarve, lämmöntarpeen
   fr: besoins de chaleur
+  ga: éileamh teasa
+  hr: potrebe za toplinom
+  hu: hőigény
   it: fabbisogno termico
+  lt: šilumos poreikis
+  lv: siltuma pieprasījums
+  mt: domanda għas-sħana
   nl: warmtevraag
   pl: zapotrzebowanie na ciepło
+  pt: necessidades de aquecimento
+  ro: necesar de căldură
+  sk: potreba tepla
+  sl: potreba po toploti
+  sv: värmebehov
   see: heat planning
 
 wood stove:
+  bg: печка на дърва
+  da: brændeovn
   de: Kaminofen, Holzofen
+  el: ξυλόσομπα
   en: wood stove, stove
   es: estufa de leña, estufa
   fr: poêle à bois, poêle
+  hr: peć na drva
   it: stufa
   nl: houtkachel, kachel
   pl: piec na drewno
+  pt: fogão a lenha
+  sl: peč na drva
+  sv: braskamin
   see: boiler, fireplace
 
-fireplace:
-  de: Kamin
-  en: fireplace
-  es: chimenea de leña
-  fr: foyer ouvert
-  it: caminetto
-  nl: open haard
-  pl: kominek
-  see: wood stove
-
 radiator:
+  bg: радиатор
+  cs: radiátor
+  da: radiator
   de: Heizkörper
-  en: radiator
-  es: radiador
+  el: θερμαντικά σώματα, καλοριφέρ
+  en: radiator, radiators
+  es: radiador, radiadores
+  et: radiaator
+  fi: lämpöpatteri
   fr: radiateur
+  ga: radaitheoirí
+  hr: radijator
+  hu: radiátor
   it: termosifone, calorifero
+  lt: radiatoriai
+  lv: radiatori
   nl: radiator
   pl: grzejnik, kaloryfer
+  pt: radiador
+  ro: calorifer, calorifere
+  sk: radiátor
+  sl: radiator
   see: heating
 
 chimney:
+  bg: комин
+  cs: komín
+  da: skorsten
   de: Schornstein
+  el: καμινάδα
   en: chimney, smokestack
   es: chimenea
+  et: korsten
+  fi: savupiippu
   fr: cheminée
+  hr: dimnjak, dimnjaci
+  hu: ?kémény
   it: ciminiera, canna fumaria
+  lt: kaminas
+  lv: skurstenis
   nl: schoorsteen, schoorstenen
   pl: komin
+  pt: chaminé
+  ro: coș de fum
+  sk: komín
+  sl: dimnik
+  sv: skorsten
 
 ventilation:
-  de: Lüftung, Belüftung
+  bg: вентилация
+  cs: větrání, ventilace
+  da: ventilation
+  de: Lüftung, Belüftung, Lüftungsanlage
+  el: αερισμός, εξαερισμός
   en: ventilation
   es: ventilación
+  et: ventilatsioon, ventilatsioonisüsteem
+  fi: ilmanvaihto
   fr: ventilation, aération
+  ga: aeráil, aerála
+  hr: ventilacija
+  hu: szellőzés
   it: ventilazione
+  lt: vėdinimas, ventiliacija
+  lv: ventilācija
+  mt: ventilazzjoni
   nl: ventilatie
   pl: wentylacja
+  pt: ventilação
+  ro: ventilație
+  sk: vetranie, ventilácia
+  sl: prezračevanje, ventilacija
+  sv: ventilation
   see: air conditioning
 
 power socket:
+  bg: контакт за ток
+  cs: zásuvka, zásuvek
+  da: stikkontakt
   de: Steckdose
-  en: power socket, electrical outlet
+  en: power socket, electrical outlet, sockets
   es: enchufe, toma de corriente
-  fr: prise électrique
+  fi: pistorasia
+  fr: prise électrique, prises électriques
+  hr: utičnica
+  hu: konnektor
   it: presa di corrente
   nl: stopcontact
-  pl: gniazdko
+  pl: gniazdko, gniazdek
+  pt: tomadas elétricas
+  ro: ?prize
+  sk: zásuvka, zásuviek
+  sl: vtičnica
+  sv: eluttag
 
 motorised:
   de: motorisiert
@@ -3288,44 +3980,31 @@ motorised:
   pl: zmotoryzowany
   general: true
 
-landline:
-  de: Festnetz, Festnetzanschluss
-  en: landline, fixed line
-  es: telefonía fija, teléfono fijo
-  fr: téléphonie fixe, téléphone fixe
-  it: telefonia fissa, rete fissa
-  nl: vaste telefonie, vaste lijn
-  pl: telefon stacjonarny, telefonia stacjonarna
-  see: telephone
-
-area code:
-  de: Vorwahl, Ortsnetzkennzahl
-  en: area code, dialling code
-  es: prefijo telefónico
-  fr: indicatif téléphonique
-  it: prefisso telefonico
-  nl: netnummer, zonenummer
-  pl: numer kierunkowy
-  see: telephone number
-
 dead zone:
-  de: Funkloch, Funklöcher, weiße Flecken
+  da: ingen dækning
+  de: Funkloch, Funklöcher, weiße Flecken, kein Netz
   en: dead zone, not-spot
-  es: zonas sin cobertura, zonas blancas
+  es: zonas sin cobertura, zonas blancas, zona sin cobertura
+  fi: katvealue
   fr: zone blanche
-  it: aree bianche
-  nl: witte zones, witte gebieden
-  pl: białe plamy
+  hu: nincs térerő
+  it: aree bianche, assenza di segnale
+  nl: witte zones, witte gebieden, geen bereik
+  pl: białe plamy, brak zasięgu
+  pt: zonas sem cobertura
+  sv: ingen täckning
   see: mobile coverage, broadband coverage
 
 broadcast transmitter:
+  da: sendemast
   de: Rundfunksender, Sendeanlage
-  en: broadcast transmitter, TV transmitter, radio transmitter
+  en: broadcast transmitter, TV transmitter, radio transmitter, broadcast tower
   es: repetidor de televisión, centro emisor
   fr: émetteur TNT, émetteur radio
   it: impianti radiotelevisivi, ripetitore TV
   nl: omroepzender, zendstation
   pl: nadajnik, stacja nadawcza
+  sv: sändarmast
   see: antenna, television tower
 
 television tower:
@@ -3358,23 +4037,16 @@ amateur radio:
   pl: krótkofalarstwo, radioamator
 
 cable television:
+  bg: кабеларка
+  cs: kabelovka
   de: Kabelfernsehen
   en: cable television, cable TV
   es: televisión por cable
   fr: télévision par câble
   it: TV via cavo
   nl: kabeltelevisie
-  pl: telewizja kablowa
-
-phone call:
-  de: Anruf, Telefonat
-  en: phone call, telephone call
-  es: llamada
-  fr: appel téléphonique
-  it: chiamata, telefonata
-  nl: telefoongesprek, telefoonoproep
-  pl: połączenie telefoniczne, rozmowa telefoniczna
-  see: telephone
+  pl: telewizja kablowa, kablówka
+  sk: káblovka
 
 road section:
   de: Streckenabschnitt, Straßenstück, Straßenabschnitt
@@ -3653,7 +4325,7 @@ transport authority:
   de: Verkehrsverbund
   en: transport authority, transit authority
   es: consorcio de transportes
-  fr: autorité organisatrice de la mobilité, AOM
+  fr: autorité organisatrice de la mobilité, AOM, autorité organisatrice
   it: agenzia della mobilità
   nl: vervoerregio, ov-autoriteit
   pl: organizator transportu
@@ -3689,23 +4361,41 @@ train driver:
   pl: maszynista
 
 lorry driver:
+  da: lastbilchauffør
   de: Lkw-Fahrer, Berufskraftfahrer
-  en: lorry driver, truck driver
+  el: οδηγοί φορτηγών
+  en: lorry driver, truck driver, trucker, HGV driver
   es: camionero
+  et: rekkajuht
+  fi: rekkakuski
   fr: chauffeur routier
-  it: camionista
+  hu: kamionsofőr
+  it: camionista, autista di camion
   nl: vrachtwagenchauffeur
   pl: kierowca ciężarówki
+  pt: camionista
+  ro: șofer de tir
+  sv: lastbilschaufför
   see: driver
 
 taxi driver:
+  bg: таксиметров шофьор
+  cs: taxikář
   de: Taxifahrer
+  el: ταξιτζής
   en: taxi driver
   es: taxista
   fr: chauffeur de taxi
+  hr: taksist
   it: tassista
+  lt: taksistas
+  lv: taksists
   nl: taxichauffeur
   pl: taksówkarz
+  pt: taxista
+  ro: taximetrist
+  sk: taxikár
+  sl: taksist
   see: taxi
 
 taxi fare:
@@ -3722,10 +4412,22 @@ tachograph:
   de: Fahrtenschreiber, Tachograph
   en: tachograph
   es: tacógrafo
+  et: sõidumeerik
+  fi: ajopiirturi
   fr: tachygraphe
+  hr: tahograf
+  hu: tachográf
   it: tachigrafo
+  lt: tachografas
+  lv: tahogrāfs
+  mt: takografu
   nl: tachograaf
   pl: tachograf
+  pt: tacógrafo
+  ro: tahograf
+  sk: tachograf
+  sl: tahograf
+  sv: färdskrivare
 
 railway company:
   de: Eisenbahnunternehmen, Eisenbahnverkehrsunternehmen
@@ -3907,21 +4609,30 @@ lock passage:
 airport terminal:
   de: Flughafenterminal
   en: airport terminal
-  es: terminal aeroportuaria
+  es: terminal aeroportuaria, terminal de aeropuerto
   fr: aérogare
-  it: aerostazione
+  it: aerostazione, terminal aeroporto
   nl: luchthaventerminal
-  pl: terminal lotniczy
+  pl: terminal lotniczy, terminal lotniskowy
   see: airport
 
 flight delay:
+  bg: закъснял полет
+  cs: zpožděný let
   de: Flugverspätung
-  en: flight delay, delayed flight
-  es: retraso de vuelos
+  en: flight delay, delayed flight, flight delayed
+  es: retraso de vuelos, vuelo retrasado
   fr: retard de vol
-  it: ritardo dei voli
+  hr: kašnjenje leta
+  hu: késett járat
+  it: ritardo dei voli, ritardo volo
   nl: vluchtvertraging
-  pl: opóźnienia lotów
+  pl: opóźnienia lotów, opóźniony lot
+  pt: voo atrasado
+  ro: zbor întârziat
+  sk: meškajúci let
+  sl: zamuda leta
+  sv: försenat flyg
   see: delay
 
 domestic flight:
@@ -3964,24 +4675,19 @@ parklet:
   pl: parklet
   see: street furniture
 
-information kiosk:
-  de: Infosäule, Infostele, Infoterminal
-  en: information kiosk
-  es: tótem informativo
-  fr: borne d'information
-  it: totem informativo
-  nl: infozuil, informatiezuil
-  pl: infokiosk
-  see: information board
-
 light failure:
+  da: defekt gadelampe
   de: defekte Straßenlampe, Beleuchtungsstörung, defekte Laternen
-  en: light failure, broken streetlight
+  en: light failure, broken streetlight, broken street light
   es: avería de alumbrado, farola fundida, farolas averiadas
-  fr: panne d'éclairage
-  it: guasto illuminazione
-  nl: defecte straatverlichting
+  fi: rikkinäinen katuvalo
+  fr: panne d'éclairage, lampadaire en panne
+  it: guasto illuminazione, lampione spento
+  nl: defecte straatverlichting, kapotte lantaarnpaal
   pl: awaria oświetlenia, zepsute latarnie
+  pt: candeeiro avariado
+  ro: bec ars stradă
+  sv: trasig gatlampa
   see: street lighting
 
 overhead power line:
@@ -4034,19 +4740,37 @@ energy intensity:
   see: energy efficiency
 
 energy audit:
+  bg: енергиен одит
+  cs: energetický audit
+  da: energisyn
   de: Energieaudit
+  el: ενεργειακός έλεγχος
   en: energy audit
   es: auditoría energética
+  et: energiaaudit, energiaauditi
+  fi: energiakatselmus, energiakatselmuksen
   fr: audit énergétique
+  ga: iniúchadh fuinnimh
+  hr: energetski pregled
+  hu: energetikai audit
   it: diagnosi energetica, audit energetico
+  lt: energijos vartojimo auditas, energetinis auditas
+  lv: energoaudits
+  mt: awditu tal-enerġija
   nl: energieaudit, energiescan
   pl: audyt energetyczny
+  pt: auditoria energética
+  ro: audit energetic
+  sk: energetický audit
+  sl: energetski pregled
+  sv: energikartläggning
   see: energy management
 
 ground source heat:
   de: Erdwärmesonde
   en: ground source heat, borehole heat exchanger
   es: sonda geotérmica
+  fi: maalämpöpumppu, lämpökaivo
   fr: sonde géothermique
   it: sonda geotermica
   nl: bodemenergiesysteem, bodemenergie
@@ -4058,25 +4782,17 @@ gas heating:
   en: gas heating
   es: calefacción de gas
   fr: chauffage au gaz
+  hu: gázfűtés
   it: riscaldamento a gas
   nl: gasverwarming
   pl: ogrzewanie gazowe
   see: boiler, gas boiler
 
-gas boiler:
-  de: Gastherme
-  en: gas boiler
-  es: caldera de gas
-  fr: chaudière gaz
-  it: caldaia a gas
-  nl: gasketel
-  pl: kocioł gazowy
-  see: gas heating
-
 oil heating:
   de: Ölheizung
   en: oil heating, oil boiler
   es: caldera de gasóleo
+  fi: öljylämmitys
   fr: chauffage au fioul
   it: caldaia a gasolio
   nl: stookolieketel
@@ -4130,6 +4846,8 @@ turbine:
   it: turbina
   nl: turbine
   pl: turbina
+  pt: turbina
+  ro: turbină
 
 hub height:
   de: Nabenhöhe
@@ -4152,32 +4870,37 @@ wind priority area:
   see: wind power
 
 voltage:
+  cs: elektrické napětí
   de: Netzspannung, elektrische Spannung
+  el: ηλεκτρική τάση
   en: voltage
   es: voltaje, tensión eléctrica
+  fi: jännite
   fr: tension électrique
+  ga: voltas, voltais
+  hr: električni napon
   it: tensione elettrica, voltaggio
+  lt: elektros įtampa
+  lv: spriegums elektrotīklā
+  mt: vultaġġ
   nl: netspanning, voltage
   pl: napięcie elektryczne
+  pt: tensão elétrica, voltagem
+  ro: tensiune electrică
+  sk: elektrické napätie
+  sl: električna napetost
 
 mobile internet:
+  da: mobilt bredbånd
   de: mobiles Internet, mobile Daten
   en: mobile internet, mobile broadband, mobile data
   es: internet móvil, banda ancha móvil
+  fi: mobiililaajakaista
   fr: internet mobile
   it: internet mobile, banda larga mobile
   nl: mobiel internet
   pl: internet mobilny
-  see: mobile network
-
-4G:
-  de: 4G, LTE
-  en: 4G, LTE
-  es: 4G, LTE
-  fr: 4G, LTE
-  it: 4G, LTE
-  nl: 4G, LTE
-  pl: 4G, LTE
+  sv: mobilt bredband
   see: mobile network
 
 digital radio:
@@ -4200,13 +4923,21 @@ terrestrial television:
   see: broadcast transmitter
 
 satellite dish:
+  bg: сателитна антена
+  cs: satelitní anténa
+  da: parabol
   de: Satellitenschüssel
   en: satellite dish
   es: antena parabólica
+  fi: lautasantenni
   fr: antenne parabolique
+  hr: satelitska antena
+  hu: parabolaantenna, parabolaantennák
   it: antenna parabolica
   nl: schotelantenne
   pl: antena satelitarna
+  sl: satelitska antena
+  sv: parabol
 
 illegal parking:
   de: Falschparker, Falschparken, Parkverstoß, Parkverstöße

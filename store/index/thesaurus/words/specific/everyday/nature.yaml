@@ -1,62 +1,114 @@
 # Nature, environment, farming, food and maps: everyday words. See ../../../compile.c.
 
 air:
+  bg: въздух
+  cs: ovzduší
   de: Luft
   en: air
   es: aire
   fr: air
+  hr: zrak
+  hu: levegő
   it: aria
   nl: lucht
   pl: powietrze
+  sk: ovzdušie
+  sl: zrak
   see: air quality
 
 emission:
-  de: Emission, Ausstoß
+  bg: емисии
+  cs: emise
+  de: Emission, Ausstoß, Emissionen
+  el: εκπομπές ρύπων
   en: emission
   es: emisión, emisiones
+  et: heitkogus, heitkogused
+  fi: päästöt
   fr: émission
+  hr: emisije
   it: emissione, emissioni
   nl: uitstoot, emissie
-  pl: emisja
+  pl: emisja, ?emisje
+  ro: emisii
+  sk: emisie
+  sl: emisije
   see: greenhouse gas, industrial emissions
 
 dust:
+  bg: прах
+  cs: prach
   de: Staub
   en: dust
   es: polvo
   fr: poussière
+  hr: prašina
   it: polveri
   nl: ?stof
   pl: pył, kurz
+  sk: prach
+  sl: prah
   see: particulate matter
 
 ammonia:
+  bg: амоняк
+  cs: amoniak, čpavek, čpavku
+  da: ammoniak
   de: Ammoniak, NH3
+  el: αμμωνία
   en: ammonia
   es: amoníaco, NH3
+  et: ammoniaak
+  fi: ammoniakki, ammoniakin
   fr: ammoniac, NH3
+  ga: amóinia
+  hr: amonijak
+  hu: ammónia, ammóniák
   it: ammoniaca, NH3
+  lt: amoniakas
+  lv: amonjaks
+  mt: ammonijaka
   nl: ammoniak, NH3
   pl: amoniak, NH3
+  pt: amoníaco, amónia
+  ro: amoniac
+  sk: amoniak, čpavok, čpavku
+  sl: amonijak
+  sv: ammoniak
 
 nitrogen:
+  da: kvælstof
   de: Stickstoff
   en: nitrogen
   es: nitrógeno
+  et: lämmastik
+  fi: typpi
   fr: azote
+  ga: nítrigin
+  hr: dušik
+  hu: nitrogén
   it: azoto
+  lt: azotas
+  lv: slāpeklis
   nl: stikstof
   pl: azot
+  pt: azoto, nitrogénio
+  ro: azot
+  sk: dusík
+  sl: dušik
+  sv: kväve
   see: nitrate
 
 phosphorus:
   de: Phosphor
   en: phosphorus
   es: fósforo
+  fi: fosfori
   fr: phosphore
   it: fosforo
   nl: fosfor
   pl: fosfor
+  sv: fosfor
   see: phosphate
 
 phosphate:
@@ -70,23 +122,56 @@ phosphate:
   see: phosphorus
 
 mercury:
+  bg: живак
+  cs: rtuť
+  da: kviksølv
   de: Quecksilber
+  el: υδράργυρος
   en: mercury
   es: mercurio
+  et: elavhõbe
+  fi: elohopea
   fr: mercure
+  hr: ?živa
+  hu: higany
   it: mercurio
+  lt: gyvsidabris
+  lv: dzīvsudrabs
+  mt: merkurju
   nl: kwik
   pl: rtęć
+  pt: mercúrio
+  ro: mercur
+  sk: ortuť
+  sl: živo srebro
+  sv: kvicksilver
   see: heavy metals
 
 lead metal:
+  bg: олово
+  cs: olovo
+  da: bly
   de: Blei
+  el: μόλυβδος
   en: lead metal, ?lead
   es: plomo
+  et: plii
+  fi: lyijy
   fr: plomb
+  ga: luaidhe
+  hr: olovo
+  hu: ólom
   it: piombo
+  lt: švinas
+  lv: svins
+  mt: ċomb
   nl: lood
   pl: ołów, ołowiu
+  pt: chumbo
+  ro: plumb
+  sk: olovo
+  sl: svinec, svinca
+  sv: bly
   see: heavy metals
 
 arsenic:
@@ -97,6 +182,8 @@ arsenic:
   it: arsenico
   nl: arseen
   pl: arsen
+  pt: arsénio
+  ro: arsen
   see: heavy metals
 
 cadmium:
@@ -107,16 +194,36 @@ cadmium:
   it: cadmio
   nl: cadmium
   pl: kadm
+  pt: cádmio
+  ro: cadmiu
+  sv: kadmium
   see: heavy metals
 
 radon:
+  bg: радон
+  cs: radon
+  da: radon
   de: Radon
+  el: ραδόνιο
   en: radon
   es: radón
+  et: radoon
+  fi: radon
   fr: radon
+  ga: radón
+  hr: radon
+  hu: radon
   it: radon
+  lt: radonas
+  lv: radons
+  mt: radon
   nl: radon
   pl: radon
+  pt: radão
+  ro: radon
+  sk: radón
+  sl: radon
+  sv: radon
   see: radiation
 
 oxygen:
@@ -139,33 +246,57 @@ acidity:
   pl: kwasowość, odczyn, pH
 
 glyphosate:
+  da: glyphosat
   de: Glyphosat
   en: glyphosate
   es: glifosato
+  fi: glyfosaatti
   fr: glyphosate
+  hu: glifozát
   it: glifosato
   nl: glyfosaat
   pl: glifosat
+  pt: glifosato
+  ro: glifosat
+  sv: glyfosat
   see: pesticide
 
 herbicide:
-  de: Herbizid
+  bg: хербициди
+  cs: herbicidy
+  da: ukrudtsmiddel
+  de: Herbizid, Herbizide, Unkrautvernichter
   en: herbicide, weedkiller
-  es: herbicida
+  es: herbicida, herbicidas
+  et: herbitsiid
   fr: herbicide, désherbant
+  ga: fiailnimh
+  hr: herbicidi
+  hu: gyomirtó
   it: erbicidi, diserbanti
+  lt: herbicidai
+  lv: herbicīdi
   nl: herbicide, onkruidverdelger
   pl: herbicydy
+  pt: herbicidas
+  ro: erbicide
+  sk: herbicídy
+  sl: herbicidi
+  sv: ogräsmedel
   see: pesticide
 
 insecticide:
-  de: Insektizid
+  de: Insektizid, Insektizide
+  el: εντομοκτόνα
   en: insecticide
   es: insecticida
   fr: insecticide
-  it: insetticidi
+  hu: rovarirtó
+  it: insetticidi, insetticida
   nl: insecticide
   pl: insektycydy
+  pt: inseticida
+  ro: insecticid
   see: pesticide
 
 fungicide:
@@ -176,16 +307,34 @@ fungicide:
   it: fungicidi
   nl: fungicide
   pl: fungicydy
+  ro: fungicid
   see: pesticide
 
 microplastics:
+  bg: микропластмаси
+  cs: mikroplasty
+  da: mikroplast
   de: Mikroplastik
+  el: μικροπλαστικά
   en: microplastics
   es: microplásticos
+  et: mikroplast, mikroplasti
+  fi: mikromuovi
   fr: microplastiques
+  ga: micreaphlaistigh
+  hr: mikroplastika
+  hu: mikroműanyag
   it: microplastiche
+  lt: mikroplastikas
+  lv: mikroplastmasa
+  mt: mikroplastik
   nl: microplastics
   pl: mikroplastik
+  pt: microplásticos
+  ro: microplastice
+  sk: mikroplasty
+  sl: mikroplastika
+  sv: mikroplast
   see: plastic waste
 
 coliform bacteria:
@@ -209,26 +358,58 @@ E. coli:
   see: coliform bacteria
 
 blue-green algae:
+  cs: sinice
+  da: blågrønalger
   de: Blaualgen, Cyanobakterien
+  el: κυανοβακτήρια
   en: blue-green algae, cyanobacteria
   es: cianobacterias
+  et: sinivetikad
+  fi: sinilevä
   fr: cyanobactéries
+  hr: cijanobakterije
+  hu: kékalga
   it: cianobatteri
+  lt: melsvabakterės
+  lv: zilaļģes
   nl: blauwalg, cyanobacteriën
   pl: sinice
+  pt: cianobactérias
+  ro: cianobacterii
+  sk: sinice
+  sl: modrozelene alge
+  sv: cyanobakterier
   see: algae
 
 monitoring station:
+  bg: измервателна станция
+  cs: měřicí stanice
+  da: målestation
   de: Messstation, Messstelle, Messpunkt
+  el: σταθμός μέτρησης
   en: monitoring station, measuring station
   es: estación de medición, estación de control, punto de muestreo
+  et: seirejaam, mõõtejaam
+  fi: mittausasema
   fr: station de mesure, point de mesure
-  it: stazione di monitoraggio, centralina, stazione di misura, stazione di rilevamento
+  ga: stáisiún tomhais
+  hr: mjerna postaja
+  hu: mérőállomás
+  it: stazione di monitoraggio, centralina, stazione di misura, stazione di rilevamento, centralina di monitoraggio
+  lt: matavimo stotis, matavimo stočių
+  lv: novērojumu stacija, mērstacija
+  mt: stazzjon tal-kejl
   nl: meetstation, meetpunt, meetlocatie, meetplaats
   pl: stacja pomiarowa, punkt pomiarowy
+  pt: estação de medição, estações de medição
+  ro: stație de măsurare
+  sk: meracia stanica
+  sl: merilna postaja
+  sv: mätstation
   see: environmental monitoring
 
 water sample:
+  da: vandprøve
   de: Wasserprobe
   en: water sample
   es: muestra de agua
@@ -236,6 +417,7 @@ water sample:
   it: campione d'acqua
   nl: watermonster, waterstaal
   pl: próbka wody
+  sv: vattenprov
   see: water quality
 
 water pollution:
@@ -259,91 +441,185 @@ effluent discharge:
   see: wastewater
 
 air pressure:
+  bg: атмосферно налягане
+  cs: tlak vzduchu
+  da: lufttryk
   de: Luftdruck
+  el: ατμοσφαιρική πίεση
   en: air pressure, atmospheric pressure
   es: presión atmosférica
+  et: õhurõhk, õhurõhu
+  fi: ilmanpaine
   fr: pression atmosphérique
+  ga: brú an aeir
+  hr: tlak zraka
+  hu: légnyomás
   it: pressione atmosferica
+  lt: atmosferos slėgis
+  lv: atmosfēras spiediens
+  mt: pressjoni atmosferika
   nl: luchtdruk
   pl: ciśnienie atmosferyczne
+  pt: pressão atmosférica
+  ro: presiune atmosferică
+  sk: tlak vzduchu
+  sl: zračni tlak
+  sv: lufttryck
 
 thunderstorm:
+  bg: гръмотевична буря
+  cs: bouřka
+  da: tordenvejr
   de: Gewitter
   en: thunderstorm
   es: tormenta eléctrica, tormenta
+  et: äike, äikesetorm
+  fi: ukkonen, ukonilma, ukkosen
   fr: orage
+  ga: stoirm thoirní
+  hr: grmljavina, grmljavinsko nevrijeme
+  hu: zivatar
   it: ?temporale
+  lt: perkūnija
+  lv: negaiss
   nl: onweer
   pl: burza
+  pt: trovoada
+  sk: búrka
+  sl: nevihta
+  sv: åska, åskväder
   see: lightning strike, storm
 
 tornado:
   de: Tornado, Windhose
+  el: ανεμοστρόβιλος
   en: tornado
   es: tornado
   fr: tornade
   it: tromba d'aria, tornado
   nl: windhoos, tornado
   pl: trąba powietrzna, tornado
+  ro: tornadă
   see: storm
 
 hurricane:
+  bg: ураган
+  da: orkan
   de: Orkan, Hurrikan
   en: hurricane
   es: huracán
+  fi: hirmumyrsky
   fr: ouragan
   it: uragano
+  lt: uraganas
   nl: orkaan
   pl: huragan, orkan
+  pt: furacão
+  ro: uragan
+  sv: orkan
   see: storm
 
 wind speed:
+  bg: скорост на вятъра, сила на вятъра
+  cs: rychlost větru, síla větru
+  da: vindhastighed, vindstyrke
   de: Windgeschwindigkeit, Windstärke
+  el: ταχύτητα ανέμου
   en: wind speed
   es: velocidad del viento
+  et: tuulekiirus
+  fi: tuulennopeus, tuulennopeuden
   fr: vitesse du vent
+  ga: luas gaoithe
+  hr: brzina vjetra, jačina vjetra
+  hu: szélsebesség, szélerősség
   it: velocità del vento
+  lt: vėjo greitis
+  lv: vēja ātrums
+  mt: veloċità tar-riħ
   nl: windsnelheid, windkracht
   pl: prędkość wiatru, siła wiatru
+  pt: velocidade do vento
+  ro: viteza vântului
+  sk: rýchlosť vetra, sila vetra
+  sl: hitrost vetra, moč vetra
+  sv: vindhastighet, vindstyrka
   see: wind
 
 wind gust:
   de: Windböe, Böen
-  en: wind gust, gust
-  es: racha de viento, ráfaga
-  fr: rafale
+  en: wind gust, gust, gusts
+  es: racha de viento, ráfaga, rachas de viento
+  fr: rafale, rafales
+  hu: széllökés
   it: raffica, raffiche
   nl: windstoot, windstoten
   pl: porywy wiatru
+  pt: rajadas
+  ro: rafale
   see: wind
 
 sunshine duration:
+  bg: слънчево греене
+  cs: sluneční svit
+  da: solskinstimer
   de: Sonnenstunden, Sonnenscheindauer, Sonnenschein
+  el: ηλιοφάνεια
   en: sunshine duration, sunshine hours, sunshine
   es: horas de sol, insolación
+  et: päikesepaiste
+  fi: auringonpaiste
   fr: ensoleillement
+  hr: osunčanost
+  hu: napsütés
   it: ore di sole, eliofania, soleggiamento
+  lt: saulės spindėjimas
   nl: zonuren, zonneschijnduur, zonneschijn
   pl: usłonecznienie
+  pt: insolação, horas de sol
+  ro: ore de soare
+  sk: slnečný svit
+  sv: soltimmar
   see: solar radiation
 
 ultraviolet:
+  bg: UV лъчение
+  cs: záření UV
   de: UV-Strahlung
   en: ultraviolet, UV
-  es: radiación ultravioleta
-  fr: ultraviolet
+  es: radiación ultravioleta, rayos UV, ultravioleta
+  et: UV kiirgus
+  fr: ultraviolet, UV
+  hr: UV zračenje
   it: raggi UV, ultravioletta
   nl: uv-straling
   pl: promieniowanie UV
+  pt: raios UV, ultravioleta
+  ro: raze UV
+  sk: UV žiarenie
+  sl: UV sevanje
+  sv: UV-strålning
 
 sun:
+  bg: слънце
+  cs: slunce
   de: Sonne
+  el: ήλιος
   en: sun
   es: sol
   fr: soleil
+  ga: grian
+  hr: sunce
   it: ?sole
+  lt: saulė
+  lv: saule
+  mt: xemx
   nl: zon
   pl: słońce
+  pt: ?sol
+  ro: ?soare
+  sk: slnko
+  sl: sonce
   see: solar radiation
 
 moon:
@@ -368,8 +644,11 @@ cold weather:
   de: Kälte, kalt
   en: cold weather, ?cold
   es: frío
+  et: külm
   fr: froid
+  ga: fuacht, fuachta
   it: freddo
+  mt: kesħa
   nl: kou, koude
   pl: zimno, chłód
   see: cold wave, frost
@@ -422,51 +701,102 @@ atmosphere:
   pl: atmosfera
 
 permafrost:
+  bg: вечна замръзналост
+  cs: permafrost
+  da: permafrost
   de: Permafrost
   en: permafrost
   es: permafrost
+  et: igikelts
+  fi: ikirouta
   fr: pergélisol
+  hr: permafrost
+  hu: permafroszt, permafrosztok
   it: permafrost
+  lt: amžinasis įšalas
+  lv: mūžīgais sasalums
   nl: permafrost
   pl: wieczna zmarzlina
+  pt: permafrost
+  ro: permafrost
+  sk: permafrost
+  sl: permafrost
+  sv: permafrost
 
 sea ice:
   de: Meereis
   en: sea ice
   es: hielo marino
+  et: merejää
+  fi: merijää
   fr: banquise
   it: ghiaccio marino
   nl: zee-ijs
   pl: lód morski
+  pt: gelo marinho
+  sv: havsis
 
 tide:
-  de: Gezeiten, Tide, Ebbe und Flut
+  bg: приливи
+  cs: příliv a odliv
+  da: tidevand, ebbe og flod
+  de: Gezeiten, Tide, Ebbe und Flut, Gezeitenkalender
+  el: παλίρροια
   en: tide, tides
-  es: marea
+  es: marea, mareas
+  et: looded
+  fi: vuorovesi, vuoroveden
   fr: marée
+  ga: taoide, taoidí
+  hr: plima i oseka
+  hu: árapály
   it: marea, maree
+  lt: potvyniai ir atoslūgiai
+  lv: paisums un bēgums
+  mt: marea
   nl: getij, getijden, eb en vloed
-  pl: pływy
+  pl: pływy, pływy morskie
+  pt: maré, marés
+  ro: maree
+  sk: príliv a odliv
+  sl: plimovanje
+  sv: tidvatten, ebb och flod
   see: tide gauge, sea level
 
 sea wave:
   de: Seegang, Wellen
+  el: κύματα
   en: sea wave, ?waves
   es: oleaje, olas
+  et: lained
   fr: houle, ?vagues
   it: moto ondoso, ?onde, ondametrico
+  mt: mewġ
   nl: golven
-  pl: falowanie, ?fale
+  pl: falowanie, ?fale, falowanie morza
+  pt: agitação marítima, ondas
+  ro: valuri
   see: wave height
 
 wave height:
+  bg: височина на вълните
+  cs: výška vln
+  da: bølgehøjde
   de: Wellenhöhe
+  el: ύψος κύματος
   en: wave height
   es: altura de ola
+  et: lainekõrgus
+  fi: aallonkorkeus
   fr: hauteur des vagues
+  hr: visina valova
+  hu: hullámmagasság
   it: altezza d'onda
+  lt: bangų aukštis, bangų aukščio
+  lv: viļņu augstums
   nl: golfhoogte
   pl: wysokość fal
+  sv: våghöjd
   see: sea wave
 
 bay:
@@ -479,6 +809,7 @@ bay:
   pl: zatoka
 
 North Sea:
+  da: Nordsøen, Vesterhavet
   de: Nordsee
   en: North Sea
   es: mar del Norte
@@ -488,13 +819,16 @@ North Sea:
   pl: Morze Północne
 
 Baltic Sea:
+  da: Østersøen
   de: Ostsee
   en: Baltic Sea
   es: mar Báltico
+  fi: Itämeri
   fr: mer Baltique
   it: Mar Baltico
   nl: Oostzee
   pl: Bałtyk, Morze Bałtyckie
+  sv: Östersjön
 
 Mediterranean:
   de: Mittelmeer
@@ -519,9 +853,11 @@ Adriatic:
   en: Adriatic
   es: Adriático
   fr: Adriatique
+  hr: Jadran
   it: Adriatico
   nl: Adriatische Zee
   pl: Adriatyk
+  sl: Jadran
 
 Alps:
   de: Alpen
@@ -552,13 +888,17 @@ Rhine:
   pl: ?Ren
 
 Danube:
+  bg: Дунав
   de: Donau
   en: Danube
   es: Danubio
   fr: Danube
+  hu: Duna
   it: Danubio
   nl: Donau
   pl: Dunaj
+  ro: Dunăre
+  sk: Dunaj
 
 Vistula:
   de: Weichsel
@@ -588,42 +928,86 @@ Meuse:
   pl: Moza
 
 brook:
+  cs: potok
+  da: bæk
   de: Bach, Bäche
+  el: ρέμα
   en: brook, creek, ?stream
   es: arroyo
+  et: oja
+  fi: puro
   fr: ruisseau
+  ga: ?sruth, sruthán
+  hr: potok
+  hu: patakok, patak
   it: torrente, ruscello
+  lt: upelis
+  lv: strauts
   nl: beek, beken
   pl: potok, strumień
+  pt: ribeira, riacho
+  sk: potok
+  sl: potok
+  sv: bäck
   see: watercourse, river
 
 watercourse:
+  cs: vodní tok
+  da: vandløb
   de: Fließgewässer, Wasserlauf, Wasserläufe
   en: watercourse
   es: curso de agua
+  et: vooluveekogu
   fr: cours d'eau
+  hr: vodotok
+  hu: vízfolyás
   it: corso d'acqua, corsi d'acqua
+  lv: ūdenstece
   nl: waterloop, waterlopen, watergang
   pl: ciek, ciek wodny
+  pt: curso de água
+  ro: curs de apă
+  sk: vodný tok
+  sl: vodotok
+  sv: vattendrag
   see: river, hydrography
 
 catchment:
-  de: Flusseinzugsgebiet, Einzugsgebiet
+  bg: воден басейн
+  cs: povodí
+  de: Flusseinzugsgebiet, Einzugsgebiet, Flussgebiet
+  el: λεκάνη απορροής
   en: catchment, river basin, watershed
   es: cuenca hidrográfica, cuenca
+  et: vesikond, vesikonna, valgala
+  fi: valuma-alue
   fr: bassin versant
+  ga: abhantrach
+  hr: slivno područje, sliv
+  hu: vízgyűjtő
   it: bacino idrografico, bacini idrografici
+  lt: upės baseinas, upių baseinas
+  lv: sateces baseins
+  mt: baċir tax-xmara
   nl: stroomgebied, ?bekken
   pl: zlewnia, dorzecze
+  pt: bacia hidrográfica
+  ro: bazin hidrografic
+  sk: povodie
+  sl: povodje, porečje
+  sv: avrinningsområde
 
 floodplain:
   de: Überschwemmungsgebiet, Aue, Überflutungsfläche
   en: floodplain, flood zone
   es: zona inundable, llanura de inundación
   fr: zone inondable
+  hr: poplavno područje
   it: aree inondabili, aree allagabili, golena, fasce fluviali, aree esondabili
   nl: overstromingsgebied, uiterwaard, overstromingsgevoelig, overstroombaar
   pl: teren zalewowy, obszar zalewowy
+  ro: zone inundabile
+  sl: poplavno območje
   see: flood, flooded areas
 
 flooded areas:
@@ -641,6 +1025,7 @@ flood protection:
   en: flood protection, flood defence
   es: protección contra inundaciones
   fr: protection contre les crues
+  hu: árvízvédelem, árvízvédelmi
   it: difesa idraulica
   nl: waterkering, waterveiligheid
   pl: ochrona przeciwpowodziowa
@@ -656,31 +1041,39 @@ water board:
   pl: spółka wodna, Wody Polskie
 
 fresh water:
+  da: ferskvand
   de: Süßwasser
   en: fresh water, freshwater
   es: agua dulce
+  fi: makea vesi
   fr: eau douce
+  hu: édesvíz
   it: acqua dolce, acque dolci
   nl: zoetwater, zoet water
   pl: woda słodka, słodkowodny
+  sv: sötvatten
 
 seawater:
   de: Meerwasser
   en: seawater
   es: agua de mar
+  fi: merivesi
   fr: eau de mer
   it: acqua di mare, acque marine
   nl: zeewater
   pl: woda morska
 
 groundwater level:
+  da: grundvandsstand
   de: Grundwasserstand, Grundwasserspiegel
   en: groundwater level, water table
   es: nivel freático, nivel piezométrico
   fr: niveau piézométrique
+  hu: talajvízszint, talajvízszintek
   it: livello di falda, soggiacenza
   nl: grondwaterstand, grondwaterpeil
   pl: poziom wód gruntowych
+  sv: grundvattennivå, grundvattennivåer
   see: groundwater, piezometer
 
 mud:
@@ -704,51 +1097,109 @@ silt:
   see: mud
 
 septic tank:
+  bg: септична яма
+  cs: septik
+  da: septiktank
   de: Klärgrube
+  el: βόθρος
   en: septic tank
   es: fosa séptica
+  et: septik
   fr: fosse septique
+  ga: umar seipteach
+  hr: septička jama
   it: fossa settica, fossa biologica
+  lt: septikas
+  lv: septiķis
   nl: septische put, septic tank
   pl: szambo, zbiornik bezodpływowy
+  pt: fossa séptica, fossas
+  ro: fosă septică
+  sk: septik
+  sl: greznica
 
 marsh:
+  bg: блато
   de: Sumpf, Sümpfe
+  el: έλος
   en: marsh, swamp
   es: ciénaga, marjal
   fr: marais
+  hu: mocsár
   it: palude
-  nl: moeras
+  nl: moeras, moerassen
   pl: bagno, bagien
+  pt: pântano
+  ro: mlaștină
+  sl: močvirje
+  sv: kärr, sumpmark
   see: wetland
 
 bog:
+  bg: торфище
+  cs: rašeliniště
+  da: mose
   de: Moor, Hochmoor
   en: bog, peatland
   es: turbera
+  et: turbamaa, raba
+  fi: turvemaa, räme
   fr: tourbière
+  ga: portach, portaigh, móinteach
+  hu: láp
   it: torbiera
-  nl: veengebied, hoogveen
+  lt: durpynas
+  lv: kūdrājs
+  nl: veengebied, hoogveen, veen
   pl: torfowisko
+  pt: turfeira
+  ro: turbărie
+  sk: rašelinisko
+  sl: barje
+  sv: torvmark, mossar
   see: peat, wetland
 
 hill:
+  bg: хълм
+  cs: kopec
+  da: ?bakke
   de: Hügel
   en: hill
   es: colina, cerro
+  fi: mäki, mäen
   fr: colline
+  ga: cnoc, cnoic
+  hr: brdo
+  hu: dombok
   it: collina
+  mt: għolja
   nl: heuvel
   pl: wzgórze, pagórek
+  sk: kopec
+  sl: hrib
+  sv: kullar
 
 mountain peak:
+  bg: ?връх
+  cs: vrchol
+  da: bjergtop
   de: Berggipfel, Gipfel
+  el: κορυφή, βουνοκορφή
   en: mountain peak, ?summit
   es: cima, ?cumbre, ?pico
   fr: ?sommet
+  ga: beann
+  hr: ?vrh
+  hu: hegycsúcs
   it: vetta, vette
+  lt: viršukalnė
+  lv: virsotne
   nl: bergtop
   pl: szczyt górski, ?szczyt
+  pt: cume
+  ro: vârf montan, ?vârf
+  sl: ?vrh
+  sv: bergstopp
   see: mountain
 
 lowland:
@@ -779,13 +1230,28 @@ desert:
   pl: pustynia
 
 desertification:
+  bg: опустиняване
   de: Wüstenbildung
+  el: ερημοποίηση
   en: desertification
   es: desertificación
+  et: kõrbestumine, kõrbestumise
+  fi: aavikoituminen, aavikoitumisen
   fr: désertification
+  ga: gaineamhlú, gaineamhlaithe
+  hr: dezertifikacija
+  hu: elsivatagosodás
   it: desertificazione
+  lt: dykumėjimas
+  lv: pārtuksnešošanās
+  mt: deżertifikazzjoni
   nl: woestijnvorming
   pl: pustynnienie
+  pt: desertificação
+  ro: deșertificare
+  sk: dezertifikácia
+  sl: dezertifikacija
+  sv: ökenspridning
 
 terrain:
   de: Gelände
@@ -802,21 +1268,34 @@ sand:
   en: sand
   es: arena
   fr: sable
+  hu: homok
   it: sabbia
   nl: zand
   pl: piasek, piasku
 
 rock:
+  cs: horniny
+  da: bjergart
   de: Gestein, Fels, ?Stein
-  en: rock, stone
+  el: πετρώματα
+  en: rock, stone, rocks
   es: roca, piedra
+  et: kivimid
+  fi: kivilaji
   fr: roche, ?pierre
+  ga: carraigeacha
+  hu: kőzet, kőzetek
   it: roccia, rocce, pietra
+  lt: uolienos
+  lv: ieži
   nl: gesteente, rots, ?steen
   pl: skała, kamień
+  sk: hornina
+  sv: bergart
   see: lithology
 
 subsoil:
+  da: undergrund
   de: Untergrund
   en: subsoil, subsurface
   es: subsuelo
@@ -827,29 +1306,60 @@ subsoil:
   see: geology
 
 borehole:
+  bg: сондаж
+  cs: vrty
+  da: boringer
   de: Bohrung, Bohrloch, Bohrungen
-  en: borehole, drilling
-  es: sondeo, perforación
-  fr: forage
-  it: perforazione, sondaggi geognostici
-  nl: boring, boorgat
-  pl: odwiert, otwór wiertniczy
+  en: borehole, drilling, boreholes
+  es: sondeo, perforación, sondeos geológicos
+  et: puuraugud, puurauk
+  fr: forage, forages
+  hr: bušotine
+  hu: fúrások
+  it: perforazione, sondaggi geognostici, sondaggi geologici
+  lt: gręžiniai
+  lv: urbumi
+  nl: boring, boorgat, boringen
+  pl: odwiert, otwór wiertniczy, otwory wiertnicze
+  pt: furos de sondagem
+  ro: foraje
+  sk: vrty
+  sl: vrtine
+  sv: borrhål
 
 geological map:
+  bg: геоложка карта
+  cs: geologická mapa
+  da: geologisk kort
   de: geologische Karte
+  el: γεωλογικός χάρτης
   en: geological map
   es: mapa geológico
+  et: geoloogiline kaart
+  fi: geologinen kartta
   fr: carte géologique
+  ga: léarscáil gheolaíoch
+  hr: geološka karta
+  hu: földtani térkép
   it: carta geologica
+  lt: geologinis žemėlapis
+  lv: ģeoloģiskā karte
+  mt: mappa ġeoloġika
   nl: geologische kaart
   pl: mapa geologiczna
+  pt: carta geológica
+  ro: hartă geologică
+  sk: geologická mapa
+  sl: geološka karta
+  sv: geologisk karta
   see: geology
 
 rockfall:
   de: Steinschlag, Felssturz
-  en: rockfall
-  es: desprendimiento de rocas
+  en: rockfall, rock fall
+  es: desprendimiento de rocas, desprendimientos
   fr: chute de pierres, éboulement
+  hr: odron
   it: caduta massi
   nl: steenslag
   pl: obryw skalny
@@ -881,6 +1391,7 @@ seismic hazard:
   it: pericolosità sismica
   nl: aardbevingsgevaar
   pl: zagrożenie sejsmiczne
+  ro: risc seismic
   see: seismic zone
 
 natural hazard:
@@ -894,13 +1405,30 @@ natural hazard:
   see: disaster
 
 hazard map:
+  bg: карта на риска
+  cs: mapa rizik
+  da: risikokort
   de: Gefahrenkarte, Risikokarte
+  el: χάρτης επικινδυνότητας
   en: hazard map, risk map
-  es: mapa de riesgo, mapa de peligrosidad
-  fr: carte des aléas, carte des risques
-  it: mappa di pericolosità, carta del rischio
+  es: mapa de riesgo, mapa de peligrosidad, mapa de riesgos
+  et: riskikaart, ohukaart, riskikaardi, ohukaardi
+  fi: riskikartta, vaarakartta
+  fr: carte des aléas, carte des risques, carte d'aléas
+  ga: léarscáil riosca
+  hr: karta rizika, karta opasnosti
+  hu: veszélytérkép, kockázati térkép
+  it: mappa di pericolosità, carta del rischio, mappa del rischio, carta della pericolosità
+  lt: rizikos žemėlapis, pavojų žemėlapis
+  lv: riska karte, apdraudējuma karte
+  mt: mappa tar-riskju
   nl: risicokaart, gevarenkaart
   pl: mapa zagrożenia, mapa ryzyka
+  pt: cartografia de risco, mapa de risco
+  ro: hartă de risc, hartă de hazard
+  sk: mapa rizík, mapa ohrozenia
+  sl: karta tveganja, karta nevarnosti
+  sv: riskkarta, farokarta
 
 burnt area:
   de: Brandfläche, Waldbrandfläche
@@ -923,6 +1451,7 @@ storm damage:
   see: storm
 
 household waste:
+  bg: битови отпадъци
   de: Hausmüll, Haushaltsabfälle
   en: household waste
   es: residuos domésticos
@@ -936,6 +1465,7 @@ municipal waste:
   de: Siedlungsabfälle
   en: municipal waste
   es: residuos urbanos, residuos municipales
+  et: olmejäätmed
   fr: déchets municipaux
   it: rifiuti urbani
   nl: stedelijk afval
@@ -953,23 +1483,20 @@ residual waste:
   see: waste
 
 garden waste:
+  da: haveaffald, grønt affald
   de: Grünschnitt, Grünabfall, Gartenabfälle, Grüngut
   en: garden waste, green waste
   es: restos de poda
+  fi: puutarhajäte
   fr: déchets verts
+  hu: zöldhulladék, kerti hulladék
   it: sfalci, rifiuti verdi
+  lt: žaliosios atliekos
+  lv: zaļie atkritumi
   nl: groenafval, tuinafval, snoeiafval
   pl: odpady zielone
+  sv: trädgårdsavfall
   see: biowaste
-
-construction waste:
-  de: Bauschutt, Bauabfälle
-  en: construction waste, rubble
-  es: escombros, residuos de construcción
-  fr: gravats, déchets de chantier
-  it: macerie, rifiuti inerti
-  nl: bouwafval, sloopafval, puin
-  pl: gruz, odpady budowlane
 
 industrial waste:
   de: Industrieabfälle
@@ -1004,30 +1531,29 @@ litter:
   de: Vermüllung, Littering
   en: litter, littering
   es: basura abandonada
+  et: prügistamine, prügistamise
+  fi: roskaaminen, roskaantuminen, roskaamisen, roskaantumisen
   fr: déchets sauvages
+  hu: szemetelés
   it: rifiuti abbandonati
+  lt: šiukšlinimas
   nl: zwerfvuil, zwerfafval
   pl: zaśmiecanie
+  sv: nedskräpning
   see: illegal dumping
 
-separate collection:
-  de: Mülltrennung, Abfalltrennung, Getrenntsammlung
-  en: separate collection, waste sorting
-  es: recogida selectiva
-  fr: tri sélectif, collecte sélective
-  it: raccolta differenziata, differenziata
-  nl: afvalscheiding, gescheiden inzameling, selectieve inzameling
-  pl: segregacja odpadów, selektywna zbiórka, segregacja śmieci
-  see: recycling
-
 used batteries:
+  da: gamle batterier
   de: Altbatterien
   en: used batteries
   es: pilas usadas
+  fi: vanhat akut
   fr: piles usagées
+  hu: használt elem
   it: pile esauste
   nl: lege batterijen
   pl: zużyte baterie
+  sv: gamla batterier
   see: battery bank
 
 battery bank:
@@ -1038,6 +1564,7 @@ battery bank:
   it: contenitori pile
   nl: batterijeninzameling
   pl: pojemniki na baterie
+  sv: batteriholk
   see: used batteries
 
 waste tyres:
@@ -1049,18 +1576,9 @@ waste tyres:
   nl: afvalbanden
   pl: zużyte opony
 
-cardboard:
-  de: Pappe, Karton
-  en: cardboard
-  es: cartón
-  fr: carton
-  it: cartone
-  nl: karton
-  pl: tektura, karton
-  see: waste paper
-
 decibel:
   de: Dezibel
+  el: ντεσιμπέλ
   en: decibel
   es: decibelios
   fr: décibel
@@ -1109,13 +1627,23 @@ vibration:
   pl: drgania, wibracje
 
 nature park:
+  bg: природен парк
+  cs: přírodní park
+  da: naturpark
   de: Naturpark
   en: nature park
   es: parque natural
-  fr: parc naturel
+  et: looduspark, looduspargi
+  fr: parc naturel, parc naturel régional, parcs naturels
+  hr: park prirode
+  hu: natúrpark
   it: parco naturale, parco regionale
+  lv: dabas parks
+  mt: park naturali
   nl: natuurpark, landschapspark
   pl: park krajobrazowy
+  pt: parque natural, parques naturais
+  ro: parc natural, parcuri naturale
   see: protected area
 
 biosphere reserve:
@@ -1126,16 +1654,34 @@ biosphere reserve:
   it: riserva della biosfera
   nl: biosfeerreservaat
   pl: rezerwat biosfery
+  sv: biosfärområde
   see: protected area
 
 Natura 2000:
+  bg: Натура 2000
+  cs: Natura 2000
+  da: Natura 2000
   de: Natura 2000
+  el: Natura 2000
   en: Natura 2000
   es: Natura 2000
+  et: Natura 2000
+  fi: Natura 2000
   fr: Natura 2000
+  ga: Natura 2000
+  hr: Natura 2000
+  hu: Natura 2000
   it: Natura 2000
+  lt: Natura 2000
+  lv: Natura 2000
+  mt: Natura 2000
   nl: Natura 2000
   pl: Natura 2000
+  pt: Rede Natura 2000, Natura 2000
+  ro: Natura 2000, sit Natura 2000
+  sk: Natura 2000
+  sl: Natura 2000
+  sv: Natura 2000
   see: protected area, special area of conservation
 
 special area of conservation:
@@ -1169,23 +1715,56 @@ marine protected area:
   see: protected area
 
 endangered species:
+  bg: застрашени видове
+  cs: ohrožené druhy
+  da: truede arter
   de: bedrohte Arten, gefährdete Arten
+  el: απειλούμενα είδη
   en: endangered species, threatened species
   es: especies amenazadas
+  et: ohustatud liigid
+  fi: uhanalaiset lajit
   fr: espèces menacées
-  it: specie minacciate
+  ga: speicis faoi bhagairt
+  hr: ugrožene vrste
+  hu: veszélyeztetett fajok
+  it: specie minacciate, specie in pericolo
+  lv: apdraudētas sugas
+  mt: speċi mhedda
   nl: bedreigde soorten
   pl: gatunki zagrożone
+  pt: espécies ameaçadas, espécies em extinção
+  ro: specii amenințate, specii pe cale de dispariție
+  sk: ohrozené druhy
+  sl: ogrožene vrste
+  sv: hotade arter
   see: species
 
 animal:
+  bg: животни
+  cs: zvířata, zvíře
+  da: dyr
   de: Tier, Tiere
-  en: animal
+  el: ζώα
+  en: animal, animals
   es: animal, animales
+  et: loomad
+  fi: eläimet, eläin
   fr: animal, animaux
+  ga: ainmhithe, ainmhí
+  hr: životinje
+  hu: állatok, állat
   it: animale, animali
+  lt: gyvūnai
+  lv: dzīvnieki
+  mt: annimali
   nl: dier, dieren
   pl: zwierzę, zwierzęta, zwierząt
+  pt: animais, ?animal
+  ro: animale
+  sk: zvieratá, zviera
+  sl: živali
+  sv: djur
   see: wildlife
 
 nest:
@@ -1200,12 +1779,18 @@ nest:
 
 birdwatching:
   de: Vogelbeobachtung
-  en: birdwatching
-  es: observación de aves
+  en: birdwatching, bird watching
+  es: observación de aves, avistamiento de aves
+  et: linnuvaatlus
+  fi: lintuharrastus
   fr: observation des oiseaux
+  hu: madármegfigyelés
   it: birdwatching
   nl: vogels kijken
   pl: obserwacja ptaków
+  pt: observação de aves
+  ro: observarea păsărilor
+  sv: fågelskådning
   see: birds, bird hide
 
 bird hide:
@@ -1219,23 +1804,43 @@ bird hide:
   see: birdwatching
 
 hunting licence:
+  da: jagttegn
   de: Jagdschein
+  el: άδεια κυνηγιού
   en: hunting licence
   es: licencia de caza
-  fr: permis de chasser
+  fr: permis de chasser, permis de chasse
   it: licenza di caccia, tesserino venatorio
   nl: jachtakte, jachtverlof
   pl: pozwolenie na polowanie
+  pt: carta de caçador
+  ro: permis de vânătoare
+  sv: jaktlicens
   see: hunting
 
 fishing licence:
+  bg: билет за риболов
+  cs: rybářský lístek
+  da: fisketegn
   de: Angelschein, Fischereischein
-  en: fishing licence
+  el: άδεια αλιείας
+  en: fishing licence, fishing permit
   es: licencia de pesca
+  et: kalastuskaart, kalastuskaardi
+  fi: kalastuslupa, kalastuskortti
   fr: carte de pêche, permis de pêche
+  hr: ribolovna dozvola, ribička dozvola
+  hu: horgászengedély
   it: licenza di pesca
+  lt: žvejo mėgėjo bilietas, žvejo bilietas
+  lv: makšķerēšanas karte
   nl: visvergunning, visverlof, vispas
   pl: karta wędkarska
+  pt: licença de pesca
+  ro: permis de pescuit
+  sk: rybársky lístok
+  sl: ribolovna dovolilnica, ribiška dovolilnica, ribiška karta
+  sv: fiskekort
   see: angling
 
 game animals:
@@ -1259,13 +1864,19 @@ grass:
   see: lawn
 
 shrub:
+  da: buske
   de: Strauch, Sträucher
-  en: shrub, bush
-  es: arbusto
+  en: shrub, bush, shrubs
+  es: arbusto, arbustos
+  fi: pensas, pensaan
   fr: arbuste, buisson
+  hu: bokor, cserje
   it: arbusto, cespuglio
-  nl: struik, heester
+  nl: struik, heester, struiken
   pl: krzew, krzak
+  pt: arbustos
+  ro: arbuști
+  sv: buskar
 
 tree species:
   de: Baumart
@@ -1273,38 +1884,53 @@ tree species:
   es: especie arbórea
   fr: essence d'arbre
   it: specie arborea
-  nl: boomsoort
+  nl: boomsoort, boomsoorten
   pl: gatunek drzewa, gatunki drzew
   see: tree
 
 tree inventory:
+  bg: кадастър на дърветата
   de: Baumkataster, Baumbestand, Baumstandorte
   en: tree inventory, tree register
   es: inventario de arbolado
+  et: puude register
+  fi: puurekisteri
   fr: inventaire des arbres, patrimoine arboré
+  hu: fakataszter
   it: censimento alberi, censimento arboreo, patrimonio arboreo
+  lv: koku inventarizācija
   nl: bomenbestand, bomeninventaris, bomenkaart
   pl: inwentaryzacja drzew
+  sl: kataster dreves
+  sv: trädinventering
   see: tree, urban trees
 
 urban trees:
+  bg: градски дървета
+  da: træ i byen, bytræer
   de: Stadtbäume
   en: urban trees
   es: arbolado urbano
   fr: arbres urbains
+  hr: stablo u gradu
   it: alberi urbani
   nl: stadsbomen
-  pl: drzewa miejskie
+  pl: drzewa miejskie, drzewostan miejski
+  pt: arvoredo urbano
+  sv: stadsträd
   see: tree inventory
 
 street tree:
+  da: gadetræer
   de: Straßenbaum, Straßenbäume
-  en: street tree
+  en: street tree, street trees
   es: arbolado viario
+  fi: katupuut
   fr: arbres d'alignement
   it: alberature stradali, alberate
   nl: straatbomen, laanbomen
   pl: drzewa przyuliczne
+  sv: gatuträd
   see: tree
 
 tree trunk:
@@ -1330,57 +1956,130 @@ deforestation:
   de: Entwaldung, Abholzung, Rodung
   en: deforestation
   es: deforestación
+  fi: metsäkato, metsäkadon
   fr: déforestation, déboisement
+  ga: dífhoraoisiú, dífhoraoisithe
+  hr: krčenje šuma
+  hu: erdőirtás
   it: deforestazione, disboscamento
+  lv: atmežošana
+  mt: deforestazzjoni
   nl: ontbossing
   pl: wylesianie
+  pt: desflorestação, desmatamento
+  ro: defrișare, defrișări, despădurire
+  sk: odlesňovanie
+  sl: krčenje gozdov
+  sv: avskogning
 
 bark beetle:
+  bg: корояд
+  cs: kůrovec, kůrovci
+  da: barkbille
   de: Borkenkäfer
+  el: φλοιοφάγα έντομα
   en: bark beetle
   es: escolítidos
+  et: kooreürask
+  fi: kirjanpainaja
   fr: scolyte
+  hr: potkornjak, potkornjaci
+  hu: szúbogár
   it: bostrico
+  lt: žievėgraužis tipografas
+  lv: mizgrauži
   nl: letterzetter, schorskever
   pl: kornik
+  ro: gândaci de scoarță
+  sk: lykožrút
+  sl: lubadar
+  sv: granbarkborre
   see: forest damage
 
 ragweed:
+  bg: амброзия
   de: Ambrosia
   en: ragweed
   es: ambrosía
   fr: ambroisie
+  hr: ambrozija
+  hu: parlagfű
   it: ambrosia
   nl: ambrosia
   pl: ambrozja
+  ro: ambrozie
+  sl: ambrozija
 
 lynx:
-  de: Luchs
+  de: Luchs, Luchse
   en: lynx
   es: lince
+  et: ilves
+  fi: ilves
   fr: lynx
+  hr: ris
+  hu: hiúz
   it: lince
+  lt: lūšis
+  lv: lūsis
   nl: lynx
   pl: ryś
+  pt: lince
+  ro: râs
+  sk: rys
+  sl: ris
+  sv: lodjur, lo
 
 whale:
+  bg: кит
+  cs: velryba
+  da: hval
   de: Wal, Wale
+  el: φάλαινα
   en: whale
   es: ballena
+  et: vaal
+  fi: valas, valaat
   fr: baleine
+  ga: míol mór, míolta móra
+  hr: kit
+  hu: bálna, bálnák
   it: balena
-  nl: walvis
+  lt: banginis
+  lv: valis
+  mt: baliena
+  nl: walvis, walvissen
   pl: wieloryb
+  pt: baleia
+  ro: balenă
+  sk: veľryba
+  sl: kit
   see: marine mammals
 
 dolphin:
+  bg: делфин
+  cs: delfín
+  da: delfin
   de: Delfin
+  el: δελφίνι
   en: dolphin
   es: delfín
+  fi: delfiini
   fr: dauphin
+  ga: deilf, deilfeanna
+  hr: dupin
+  hu: delfin
   it: delfino
+  lt: delfinas
+  lv: delfīns
+  mt: delfin, delfini
   nl: dolfijn
   pl: delfin
+  pt: golfinho
+  ro: delfin
+  sk: delfín
+  sl: delfin
+  sv: delfin
   see: marine mammals
 
 harbour seal:
@@ -1394,96 +2093,204 @@ harbour seal:
   see: marine mammals, pinniped
 
 pinniped:
+  da: sæl
   de: Robbe
-  en: pinniped, ?seals
+  el: φώκια
+  en: pinniped, ?seals, seal
   es: foca
+  et: hüljes, hülged
+  fi: hylje, hylkeet
   fr: phoque
+  ga: rón, rónta
+  hu: fóka
   it: foca
+  lt: ruonis
+  lv: ronis
   nl: zeehond
   pl: foka
+  pt: foca
+  sv: säl
   see: harbour seal
 
 frog:
+  bg: жаба
+  cs: žáby
+  da: frøer
   de: Frosch, Frösche
-  en: frog
-  es: rana
-  fr: grenouille
-  it: rana
+  el: βάτραχοι
+  en: frog, frogs
+  es: rana, ranas
+  et: konnad
+  fi: sammakot
+  fr: grenouille, grenouilles
+  ga: froganna, frog
+  hr: žabe
+  hu: békák
+  it: rana, rane
+  lt: varlės
+  lv: ?vardes, ?varžu
+  mt: żrinġijiet
   nl: kikker
-  pl: żaba
-  see: amphibians and reptiles
+  pl: żaba, żaby
+  pt: rãs
+  ro: broaște, broască
+  sk: žaby
+  sl: žabe
+  sv: grodor
+  see: amphibians
 
 snake:
-  de: Schlange
-  en: snake
-  es: serpiente, culebra
-  fr: serpent
-  it: serpente
+  bg: змии
+  cs: hadi
+  da: slange
+  de: Schlange, Schlangen
+  el: φίδια, φίδι
+  en: snake, snakes
+  es: serpiente, culebra, serpientes
+  fi: käärme
+  fr: serpent, serpents
+  hr: zmije
+  hu: kígyók
+  it: serpente, serpenti
+  lt: gyvatė, gyvačių
+  lv: čūska
+  mt: serp, sriep
   nl: ?slangen
-  pl: wąż, węże
-  see: amphibians and reptiles
+  pl: wąż, węże, węży
+  pt: cobras, cobra
+  ro: șerpi, șarpe
+  sk: had
+  sl: kače
+  sv: ormar
+  see: reptiles
 
 lizard:
   de: Eidechse
+  el: σαύρες
   en: lizard
   es: lagarto, lagartija
   fr: lézard
+  ga: earc
   it: lucertola
+  mt: gremxul
   nl: hagedis
   pl: jaszczurka
-  see: amphibians and reptiles
+  see: reptiles
 
 turtle:
+  bg: костенурка
+  cs: želva
   de: Schildkröte
   en: turtle, tortoise
-  es: tortuga
+  es: tortuga, tortugas
   fr: tortue
-  it: tartaruga
+  hr: kornjača
+  hu: teknős
+  it: tartaruga, tartarughe
+  mt: fekruna, fkieren
   nl: schildpad
   pl: żółw
+  pt: tartaruga
+  sk: korytnačka, korytnačiek
+  sl: želva
+  see: reptiles
 
 rat:
-  de: Ratte
-  en: rat
-  es: rata
-  fr: rat
+  bg: плъхове
+  cs: potkani
+  da: rotter
+  de: Ratte, Ratten
+  en: rat, rats
+  es: rata, ratas
+  et: rotid
+  fi: rotat, rotta
+  fr: rat, rats
+  ga: francaigh
+  hr: štakori
+  hu: patkány
   it: ratto, ratti
+  lt: žiurkės
+  lv: žurkas
+  mt: firien
   nl: rat, ratten
-  pl: szczur
+  pl: szczur, szczury
+  pt: ratazanas
+  ro: șobolani
+  sk: potkany
+  sl: podgane
+  sv: råttor
   see: pest control
 
 cockroach:
+  bg: хлебарки
+  cs: švábi
   de: Kakerlake
-  en: cockroach
-  es: cucaracha
-  fr: cafard, blatte
-  it: scarafaggio, blatte
-  nl: kakkerlak
-  pl: karaluch
+  el: κατσαρίδες
+  en: cockroach, cockroaches
+  es: cucaracha, cucarachas
+  et: prussakad
+  fr: cafard, blatte, cafards
+  hr: žohari
+  it: scarafaggio, blatte, scarafaggi
+  lt: tarakonai
+  lv: prusaki
+  mt: wirdien
+  nl: kakkerlak, kakkerlakken
+  pl: karaluch, karaluchy
+  sk: šváby
+  sl: ščurki
   see: pest control
 
 wasp:
+  bg: оси
+  cs: vosy
+  da: hvepse
   de: Wespe
-  en: wasp
-  es: avispa
+  en: wasp, wasps
+  es: avispa, avispas
+  fi: ampiaiset
   fr: guêpe
+  hr: ose
+  hu: darázs
   it: vespa, vespe
-  nl: wesp
+  nl: wesp, wespen
   pl: osa, osy
+  pt: vespas
+  ro: viespi
+  sk: osy
+  sl: ose
+  sv: getingar
   see: hornet
 
 bee:
-  de: Biene
-  en: bee
-  es: abeja
-  fr: abeille
+  bg: пчели
+  cs: včely
+  da: bier
+  de: Biene, Bienen
+  el: μέλισσες
+  en: bee, bees
+  es: abeja, abejas
+  et: mesilased, mesilane
+  fi: mehiläiset, mehiläinen
+  fr: abeille, abeilles
+  ga: beacha, beach
+  hr: pčele
+  hu: méhek
   it: ?ape, ?api
+  lt: bitės, bičių
+  lv: bites
+  mt: naħal, naħla
   nl: bijen
-  pl: pszczoła, pszczół
+  pl: pszczoła, pszczół, pszczoły
+  pt: abelhas
+  ro: albine
+  sk: včely
+  sl: čebele
+  sv: honungsbin, bin
   see: beekeeping, wild bee
 
 wild bee:
-  de: Wildbiene
+  de: Wildbiene, Wildbienen
   en: wild bee
   es: abejas silvestres
   fr: abeilles sauvages
@@ -1493,26 +2300,51 @@ wild bee:
   see: bee
 
 pollinator:
+  da: bestøvere
   de: Bestäuber
-  en: pollinator
-  es: polinizador
-  fr: pollinisateur
+  en: pollinator, pollinators
+  es: polinizador, polinizadores
+  et: tolmeldajad
+  fi: pölyttäjät
+  fr: pollinisateur, pollinisateurs
+  ga: pailneoirí
+  hr: oprašivači
+  hu: beporzók
   it: impollinatori
+  lv: apputeksnētāji
   nl: bestuivers
   pl: zapylacze
+  pt: polinizadores
+  ro: polenizatori
+  sk: opeľovače
+  sl: opraševalci
+  sv: pollinatörer
   see: bee
 
 beehive:
+  bg: кошер
+  da: bistade
   de: Bienenstock
-  en: beehive
+  en: beehive, hives
   es: colmena
+  fi: mehiläispesä
   fr: ruche
-  it: alveare, arnia
+  ga: coirceog, coirceoige
+  hr: košnice
+  hu: kaptár
+  it: alveare, arnia, alveari
+  lt: avilys
+  lv: strops
   nl: bijenkast
   pl: ule
+  pt: colmeia
+  ro: stup
+  sl: panj
+  sv: bikupa
   see: beekeeping, apiary, bee colony
 
 bee colony:
+  da: bifamilie
   de: Bienenvolk, Bienenvölker
   en: bee colony
   es: colonia de abejas
@@ -1526,10 +2358,12 @@ apiary:
   de: Bienenstand
   en: apiary
   es: colmenar
-  fr: rucher
+  et: mesila
+  fr: rucher, ruchers
   it: apiari
   nl: bijenstand
   pl: pasieka
+  ro: stupină
   see: beehive
 
 insect hotel:
@@ -1560,26 +2394,61 @@ crane bird:
   pl: ?żuraw
 
 sheep:
+  bg: овце
+  cs: ovce
+  da: ?får
   de: Schaf, Schafe
+  el: πρόβατα
   en: sheep
-  es: oveja, ovino
-  fr: mouton, ovin, brebis
-  it: pecora, ovini
+  es: oveja, ovino, ovejas
+  et: lambad, lammas
+  fi: lampaat, lammas
+  fr: mouton, ovin, brebis, ovins, moutons
+  ga: caoirigh
+  hr: ovce
+  hu: juh, birka, birkák
+  it: pecora, ovini, pecore
+  lt: avys
+  lv: aitas
+  mt: nagħaġ, nagħġa
   nl: schaap, schapen
   pl: owca, owce, owiec
+  pt: ovinos, ovelhas
+  ro: ovine, oi, oaie
+  sk: ovce
+  sl: ovce
+  sv: ?får
   see: sheep and goats
 
 goat:
-  de: Ziege
-  en: goat
-  es: cabra, caprino
-  fr: chèvre, caprin
-  it: capra, caprini
-  nl: geit
-  pl: koza, kóz
+  bg: кози
+  cs: kozy
+  da: geder
+  de: Ziege, Ziegen
+  el: αίγες, κατσίκες
+  en: goat, goats
+  es: cabra, caprino, cabras
+  et: kitsed, kits
+  fi: vuohet, vuohi
+  fr: chèvre, caprin, caprins, chèvres
+  ga: gabhair, gabhar
+  hr: koze
+  hu: kecske, kecskék
+  it: capra, caprini, capre
+  lt: ožkos
+  lv: ?kazas
+  mt: mogħoż, mogħża
+  nl: geit, geiten
+  pl: koza, kóz, kozy
+  pt: caprinos, cabras
+  ro: caprine, capre
+  sk: kozy
+  sl: koze
+  sv: getter, get
   see: sheep and goats
 
 dairy cow:
+  da: malkekøer
   de: Milchkuh, Milchkühe, Milchvieh
   en: dairy cow
   es: vaca lechera
@@ -1587,6 +2456,7 @@ dairy cow:
   it: vacche da latte
   nl: melkkoeien, melkvee
   pl: krowy mleczne
+  sv: mjölkkor
   see: cattle, dairy farm
 
 dairy farm:
@@ -1594,29 +2464,59 @@ dairy farm:
   en: dairy farm
   es: explotación lechera
   fr: exploitation laitière
+  hu: tehenészet
   it: allevamento da latte
   nl: melkveebedrijf
   pl: gospodarstwo mleczne
   see: dairy cow
 
 calf:
+  bg: телета
+  cs: tele, telata
+  da: kalve
   de: Kalb, Kälber
+  el: μοσχάρι
   en: calf, calves
-  es: ternero
+  es: ternero, terneros
+  fi: vasikka
   fr: veau
+  hr: tele
+  hu: borjú
   it: vitello
   nl: kalf, kalveren
   pl: cielę, cielęta
+  pt: vitelo
+  ro: vițel
+  sk: teľa
+  sl: tele
+  sv: kalvar
   see: cattle
 
 chicken:
+  bg: кокошки, пилета
+  cs: slepice, kuřata, kuře
+  da: høns, kylling
   de: Huhn, Hühner, Hähnchen
-  en: chicken, hen
-  es: pollo, gallina
-  fr: poulet, poule
-  it: pollo, galline
+  el: κοτόπουλα, κότες
+  en: chicken, hen, hens
+  es: pollo, gallina, pollos, gallinas
+  et: kanad
+  fi: kanat
+  fr: poulet, poule, poulets
+  ga: sicíní, sicín, cearc, cearca
+  hr: kokoši, pilići
+  hu: csirke, tyúk
+  it: pollo, galline, polli
+  lt: vištos
+  lv: vistas
+  mt: tiġieġ
   nl: kip, kippen
-  pl: kura, kurczak
+  pl: kura, kurczak, kury, kurczaki
+  pt: frangos, galinhas
+  ro: găini, ?pui
+  sk: sliepky, kurčatá
+  sl: kokoši, piščanci
+  sv: höns, kyckling
   see: poultry, laying hens, broiler
 
 laying hens:
@@ -1625,7 +2525,7 @@ laying hens:
   es: gallinas ponedoras
   fr: poules pondeuses
   it: galline ovaiole
-  nl: leghennen
+  nl: leghennen, legkippen
   pl: kury nioski
   see: chicken
 
@@ -1633,6 +2533,7 @@ broiler:
   de: Masthähnchen
   en: broiler
   es: pollos de engorde
+  fi: broileri
   fr: poulets de chair
   it: polli da carne
   nl: vleeskuikens
@@ -1644,88 +2545,178 @@ turkey bird:
   en: turkeys
   es: pavo
   fr: dinde
+  hu: pulyka
   it: tacchino
   nl: kalkoen
   pl: indyk
+  ro: curcan
   see: poultry
 
 egg:
+  bg: яйца
+  cs: vejce, vajíčka
+  da: æg
   de: Eier, ?Ei
-  en: egg
-  es: huevo
-  fr: œuf, oeuf
+  el: αυγά
+  en: egg, eggs
+  es: huevo, huevos
+  et: munad
+  fi: kananmunat, muna
+  fr: œuf, oeuf, œufs, oeufs
+  ga: uibheacha, ubh
+  hr: jaja
+  hu: tojás
   it: uovo, uova
+  lt: kiaušiniai
+  lv: olas
+  mt: bajd
   nl: eieren, ?ei
   pl: jaja, jajka
+  pt: ovos, ovo
+  ro: ouă
+  sk: vajcia, vajíčka
+  sl: jajca
+  sv: ägg
   see: poultry
 
 wool:
+  da: uld
   de: Wolle
   en: wool
   es: lana
+  fi: villa
   fr: laine
+  ga: olann
+  hu: gyapjú
   it: lana
   nl: wol
   pl: wełna
+  pt: ?lã
+  sv: ull
 
 bird flu:
+  bg: птичи грип
+  cs: ptačí chřipka
+  da: fugleinfluenza
   de: Vogelgrippe, Geflügelpest
+  el: γρίπη των πτηνών
   en: bird flu, avian influenza
   es: gripe aviar
+  et: linnugripp
+  fi: lintuinfluenssa
   fr: grippe aviaire, influenza aviaire
+  ga: fliú éanúil
+  hr: ptičja gripa
+  hu: madárinfluenza
   it: influenza aviaria
+  lt: paukščių gripas
+  lv: putnu gripa
+  mt: influwenza tat-tjur
   nl: vogelgriep
   pl: ptasia grypa, grypa ptaków
+  pt: gripe aviária
+  ro: gripă aviară
+  sk: vtáčia chrípka
+  sl: ptičja gripa
+  sv: fågelinfluensa
   see: animal disease
 
 swine fever:
+  da: svinepest
   de: Schweinepest
+  el: πανώλη των χοίρων
   en: swine fever
   es: peste porcina
+  et: seakatk
+  fi: sikarutto
   fr: peste porcine
+  hu: sertéspestis
   it: peste suina
   nl: varkenspest
   pl: pomór świń
+  ro: pestă porcină
+  sv: svinpest
   see: animal disease, African swine fever
 
 African swine fever:
+  bg: африканска чума по свинете
+  cs: africký mor prasat
+  da: afrikansk svinepest
   de: Afrikanische Schweinepest
   en: African swine fever
   es: peste porcina africana
+  et: sigade Aafrika katk
+  fi: afrikkalainen sikarutto
   fr: peste porcine africaine
+  hr: afrička svinjska kuga
+  hu: afrikai sertéspestis
   it: peste suina africana
+  lt: afrikinis kiaulių maras
+  lv: Āfrikas cūku mēris
   nl: Afrikaanse varkenspest
   pl: ASF, afrykański pomór świń
+  pt: peste suína africana
+  ro: pesta porcină africană
+  sk: africký mor ošípaných
+  sl: afriška prašičja kuga
+  sv: afrikansk svinpest
   see: swine fever
 
 grazing:
+  bg: паша
   de: Beweidung
   en: grazing
   es: pastoreo
   fr: pâturage
+  hr: ispaša
   it: pascolamento
   nl: begrazing, beweiding
   pl: wypas
+  sl: paša
   see: pasture
 
 manure:
+  bg: оборски тор
+  cs: hnůj
+  da: husdyrgødning, møg
   de: Wirtschaftsdünger, ?Mist
+  el: κοπριά
   en: manure
   es: estiércol
+  et: sõnnik
+  fi: lanta
   fr: fumier
+  ga: aoileach
+  hr: stajski gnoj
   it: letame, effluenti zootecnici, effluenti di allevamento, reflui zootecnici
+  lt: mėšlas
+  lv: kūtsmēsli
+  mt: demel
   nl: mest
   pl: obornik
+  pt: estrume
+  ro: gunoi de grajd
+  sk: maštaľný hnoj, hnoj
+  sl: gnoj
+  sv: stallgödsel
   see: fertiliser, slurry, manure spreading
 
 slurry:
+  cs: kejda
+  da: gylle
   de: Gülle
   en: slurry
   es: purines
+  et: läga
+  fi: lietelanta
   fr: lisier
+  ga: sciodar
   it: liquami
+  lt: srutos
   nl: drijfmest
   pl: gnojowica
+  pt: chorume
+  sl: gnojevka
   see: manure
 
 manure spreading:
@@ -1738,31 +2729,64 @@ manure spreading:
   see: manure
 
 straw:
+  bg: слама
+  cs: sláma
+  da: halm
   de: Stroh
+  el: άχυρο
   en: straw
   es: paja
+  et: põhk, põhu
+  fi: olki, oljen
   fr: paille
+  ga: tuí
+  hr: slama
+  hu: szalma
   it: paglia
+  lt: šiaudai
+  lv: salmi
+  mt: tiben
   nl: stro
   pl: słoma
+  pt: palha
+  ro: paie
+  sk: slama
+  sl: slama
+  sv: halm
 
 silage:
   de: Silage
   en: silage
   es: ensilado
+  et: silo
   fr: ensilage
+  ga: sadhlas, sadhlais
+  hr: silaža
   it: insilato
   nl: kuilvoer
   pl: kiszonka
+  pt: silagem
+  ro: siloz furajer
 
 sowing:
-  de: Aussaat
+  bg: сеитба
+  cs: setí
+  de: Aussaat, säen
   en: sowing
-  es: siembra
+  es: siembra, sembrar
+  et: külv
+  fi: kylvää
   fr: semis
+  hr: sijanje
+  hu: vetés, vetni
   it: semina
+  lt: sėja
+  lv: sēja
   nl: zaaien, inzaai
   pl: siew, zasiewy
+  pt: semear, sementeira
+  ro: semănat
+  sl: sejanje
 
 horticulture:
   de: Gartenbau
@@ -1774,228 +2798,549 @@ horticulture:
   pl: ogrodnictwo
 
 winery:
+  bg: винарна
   de: Weingut, Kellerei
+  el: οινοποιείο
   en: winery
   es: bodega
+  fi: viinitila
   fr: domaine viticole
+  hr: vinarija
   it: azienda vinicola, cantina
+  lv: vīna darītava
   nl: wijnmakerij, wijndomein
   pl: winiarnia
+  pt: adega
   see: wine
 
 grape:
+  bg: грозде
+  cs: hrozny
   de: Weintraube, Traube
-  en: grape
+  en: grape, grapes
   es: uva
+  et: viinamari
   fr: raisin
+  hr: grožđe
+  hu: szőlő
   it: uva, uve
+  lt: vynuogės
+  lv: vīnogas
+  mt: għeneb, għenba
   nl: druif, druiven
   pl: winogrona
+  pt: uva, uvas
+  ro: struguri
+  sk: hrozno
+  sl: grozdje
 
 brewery:
+  bg: пивоварна
+  cs: pivovar
+  da: bryggeri
   de: Brauerei
+  el: ζυθοποιία
   en: brewery
   es: cervecera, fábrica de cerveza
+  et: õlletehas, pruulikoda
+  fi: panimo
   fr: ?brasserie
-  it: birrificio
+  ga: grúdlann, grúdlainne
+  hr: pivovara
+  hu: sörfőzde, sörgyár
+  it: birrificio, birrifici
+  lt: alaus darykla
+  lv: alus darītava
+  mt: birrerija
   nl: brouwerij
   pl: browar
+  ro: fabrică de bere
+  sk: pivovar
+  sl: pivovarna
+  sv: bryggeri, ölbryggeri
   see: beer
 
 hops:
+  bg: хмел
+  cs: chmel
+  da: humle
   de: Hopfen
+  el: λυκίσκος
   en: hops
   es: lúpulo
+  et: humal, humala
+  fi: humala
   fr: houblon
+  hr: hmelj
+  hu: komló
   it: luppolo
+  lt: apyniai
+  lv: apiņi
   nl: ?hop
   pl: chmiel
+  pt: lúpulo
+  ro: hamei
+  sk: chmeľ
+  sl: hmelj
+  sv: humle
 
 olive oil:
+  bg: зехтин, маслиново масло
+  cs: olivový olej
+  da: olivenolie
   de: Olivenöl
+  el: ελαιόλαδο
   en: olive oil
   es: aceite de oliva
+  et: oliiviõli
+  fi: oliiviöljy
   fr: huile d'olive
+  ga: ola olóige
+  hr: maslinovo ulje
+  hu: olívaolaj
   it: olio d'oliva, olio di oliva
+  lt: alyvuogių aliejus
+  lv: olīveļļa
+  mt: żejt taż-żebbuġa
   nl: olijfolie
-  pl: oliwa
+  pl: oliwa, oliwa z oliwek
+  pt: azeite
+  ro: ulei de măsline
+  sk: olivový olej
+  sl: oljčno olje
+  sv: olivolja
   see: olive
 
 wheat:
+  bg: пшеница, жито
+  cs: pšenice
+  da: hvede
   de: Weizen
+  el: σιτάρι
   en: wheat
   es: trigo
+  et: nisu
+  fi: vehnä
   fr: blé, froment
+  ga: cruithneacht, cruithneachta
+  hr: pšenica
+  hu: búza
   it: frumento, grano
+  lt: kviečiai, kvietys
+  lv: kvieši
+  mt: qamħ
   nl: tarwe
   pl: pszenica
+  pt: trigo
+  ro: grâu
+  sk: pšenica
+  sl: pšenica
+  sv: vete
   see: cereals
 
 barley:
+  bg: ечемик
+  cs: ječmen
+  da: byg
   de: Gerste
+  el: κριθάρι
   en: barley
   es: cebada
+  et: oder
+  fi: ohra
   fr: orge
+  ga: eorna
+  hr: ječam
+  hu: árpa
   it: orzo
+  lt: miežiai
+  lv: mieži
+  mt: xgħir
   nl: gerst
   pl: jęczmień
+  pt: cevada
+  ro: orz
+  sk: jačmeň
+  sl: ječmen
   see: cereals
 
 rye:
+  bg: ръж
+  cs: žito
+  da: rug
   de: Roggen
   en: rye
   es: centeno
+  et: rukis
+  fi: ruis, rukiin
   fr: seigle
+  hr: raž
+  hu: rozs
   it: segale
+  lt: rugiai
+  lv: rudzi
   nl: rogge
   pl: żyto
+  pt: centeio
+  ro: secară
+  sk: raž
+  sl: rž
   see: cereals
 
 oats:
+  cs: oves
+  da: havre
   de: Hafer
   en: oats
   es: avena
+  et: kaer
+  fi: kaura
   fr: avoine
+  ga: coirce
+  hr: zob
+  hu: zab
   it: avena
+  lv: auzas
   nl: haver
   pl: owies, owsa
+  pt: aveia
+  ro: ovăz
+  sl: oves
+  sv: havre
   see: cereals
 
 maize:
+  bg: царевица
+  cs: kukuřice
+  da: majs
   de: Mais
+  el: καλαμπόκι
   en: maize, corn
   es: maíz
+  et: ?mais
   fr: maïs
+  hr: kukuruz
+  hu: kukorica
   it: mais, granturco
+  lt: kukurūzai
+  lv: kukurūza
+  mt: qamħirrum
   nl: maïs
   pl: kukurydza
+  pt: milho
+  ro: porumb
+  sk: kukurica
+  sl: koruza
   see: cereals
 
 sunflower:
-  de: Sonnenblume
+  bg: слънчоглед
+  cs: slunečnice
+  da: solsikke
+  de: Sonnenblume, Sonnenblumen
+  el: ηλίανθος
   en: sunflower
   es: girasol
+  et: päevalill
   fr: tournesol
+  hr: suncokret
+  hu: napraforgó
   it: girasole
+  lt: saulėgrąžos
+  lv: saulespuķes
+  mt: ġirasol
   nl: zonnebloem
   pl: słonecznik
+  pt: girassol
+  ro: floarea-soarelui
+  sk: slnečnica
+  sl: sončnice
+  sv: solros
   see: oilseeds
 
 soybean:
-  de: Soja, Sojabohne
+  bg: соя
+  cs: sója
+  da: soja, sojabønner
+  de: Soja, Sojabohne, Sojabohnen
+  el: σόγια
   en: soybean, soya
   es: soja
+  et: soja
+  fi: soija, soijapavut
   fr: soja
+  ga: soighe
+  hr: soja
+  hu: szója, szóják
   it: soia
-  nl: soja
+  lt: soja
+  lv: soja
+  mt: sojja
+  nl: soja, sojabonen
   pl: soja
+  pt: soja
+  ro: soia
+  sk: sója
+  sl: soja
+  sv: soja
   see: oilseeds
 
 sugar beet:
+  bg: захарно цвекло
+  cs: cukrová řepa
+  da: sukkerroer
   de: Zuckerrübe
+  el: ζαχαρότευτλα, τεύτλα
   en: sugar beet
-  es: remolacha azucarera
-  fr: betterave sucrière
-  it: barbabietola da zucchero
+  es: remolacha azucarera, remolacha
+  et: suhkrupeet, suhkrupeedi
+  fi: sokerijuurikas, sokerijuurikkaan
+  fr: betterave sucrière, betterave
+  ga: biatas siúcra
+  hr: šećerna repa
+  hu: cukorrépa
+  it: barbabietola da zucchero, barbabietole
+  lt: cukriniai runkeliai
+  lv: cukurbietes, cukurbiešu
   nl: suikerbiet
   pl: burak cukrowy
+  pt: beterraba sacarina
+  ro: sfeclă de zahăr
+  sk: cukrová repa
+  sl: sladkorna pesa
+  sv: sockerbetor
   see: sugar
 
 flax:
+  bg: лен
+  cs: len
+  da: hør
   de: Flachs
+  el: λινάρι
   en: flax
   es: lino
-  fr: lin
+  et: lina
+  fi: pellava
+  fr: lin, lin textile
+  ga: líon planda
+  hu: len
   it: lino
+  lt: linai
+  lv: lini
+  mt: kittien
   nl: vlas
   pl: ?len, lnu
+  pt: linho
+  ro: in textil
+  sk: ľan
+  sl: lan
+  sv: lin
 
 hemp:
+  bg: коноп за влакно
+  cs: technické konopí, konopí seté
+  da: industrihamp, hamp
   de: Hanf, Nutzhanf
+  el: βιομηχανική κάνναβη
   en: hemp
-  es: cáñamo
+  es: cáñamo, cáñamo industrial
+  et: kiukanep
+  fi: kuituhamppu, hamppu
   fr: chanvre
-  it: canapa
-  nl: hennep
-  pl: konopie
+  ga: cnáib
+  hr: industrijska konoplja
+  hu: ipari kender, kender
+  it: canapa, canapa industriale
+  lt: pluoštinės kanapės
+  lv: rūpnieciskās kaņepes
+  mt: qanneb industrijali
+  nl: hennep, vezelhennep
+  pl: konopie, konopie włókniste
+  pt: cânhamo
+  ro: cânepă industrială, cânepă
+  sk: technické konope, konope siate
+  sl: industrijska konoplja, konoplja za vlakna
+  sv: industrihampa, hampa
 
 cotton:
+  bg: памук
+  cs: bavlna
+  da: bomuld
   de: Baumwolle
+  el: βαμβάκι
   en: cotton
   es: algodón
+  et: puuvill
+  fi: puuvilla
   fr: coton
+  ga: cadás
+  hr: pamuk
+  hu: gyapot
   it: cotone
+  lt: medvilnė
+  lv: kokvilna
+  mt: qoton
   nl: katoen
-  pl: bawełna
+  pl: bawełna, bawełen
+  pt: algodão
+  ro: bumbac
+  sk: bavlna
+  sl: bombaž
+  sv: bomull
 
 beans:
+  bg: фасул, боб
+  cs: fazole
+  da: bønner
   de: Bohnen
+  el: φασόλια
   en: beans
-  es: judías, alubias
-  fr: haricots
+  es: judías, alubias, frijoles
+  et: oad, uba
+  fi: papu, pavut
+  fr: haricots, haricots secs
+  ga: pónairí
+  hr: grah
+  hu: bab
   it: fagioli
+  lt: pupos, pupelės
+  lv: pupas
+  mt: fażola
   nl: bonen
   pl: fasola
+  pt: feijão, feijões
+  ro: fasole
+  sk: fazuľa
+  sl: fižol
+  sv: bönor
   see: legumes
 
 peas:
+  bg: грах
+  cs: hrách
+  da: ærter
   de: Erbsen
   en: peas
   es: guisantes
-  fr: pois
+  et: herned
+  fi: herne
+  fr: pois, petits pois
+  ga: piseanna, pis
+  hr: grašak
+  hu: borsó
   it: piselli
+  lt: žirniai
+  lv: zirņi
+  mt: piżelli
   nl: erwten
   pl: groch, groszek
+  pt: ervilhas
+  ro: mazăre
+  sk: hrach
+  sl: grah
+  sv: ärtor
   see: legumes
 
 lentils:
+  bg: леща
+  cs: čočka, čoček
   de: ?Linsen
+  el: φακές
   en: lentils
   es: lentejas
+  fi: linssit
   fr: lentilles
+  hr: leća
+  hu: lencse
   it: lenticchie
+  mt: għads
   nl: linzen
   pl: soczewica
+  pt: lentilhas
+  ro: linte
+  sk: šošovica
+  sl: leča
+  sv: linser
   see: legumes
 
 chickpeas:
+  da: kikærter
   de: Kichererbsen
+  el: ρεβίθια
   en: chickpeas
   es: garbanzos
   fr: pois chiches
+  hu: csicseriborsó
   it: ceci
+  mt: ċiċri
   nl: kikkererwten
   pl: ciecierzyca
+  pt: grão de bico
+  ro: năut
+  sv: kikärtor
   see: legumes
 
 tomato:
-  de: Tomate
-  en: tomato
-  es: tomate
-  fr: tomate
-  it: pomodoro
+  bg: домати
+  cs: rajčata, rajče
+  da: tomater
+  de: Tomate, Tomaten
+  el: ντομάτες, ντομάτα
+  en: tomato, tomatoes
+  es: tomate, tomates
+  et: tomatid, tomat
+  fi: tomaatti
+  fr: tomate, tomates
+  ga: trátaí, tráta
+  hr: rajčice, paradajz
+  hu: paradicsom
+  it: pomodoro, pomodori
+  lt: pomidorai
+  lv: tomāti
+  mt: tadam
   nl: tomaat, tomaten
-  pl: pomidor
+  pl: pomidor, pomidory
+  pt: tomate
+  ro: roșii, tomate
+  sk: paradajky
+  sl: paradižnik
+  sv: tomater
   see: vegetables
 
 carrot:
-  de: Karotte, Möhre
-  en: carrot
+  bg: моркови
+  cs: mrkev, mrkve
+  da: gulerødder
+  de: Karotte, Möhre, Karotten
+  en: carrot, carrots
   es: zanahoria
-  fr: carotte
+  fi: porkkana
+  fr: carotte, carottes
+  ga: cairéid
+  hr: mrkva
   it: carota
   nl: wortelen, peen
   pl: marchew, marchwi
+  pt: cenoura
+  ro: morcovi
+  sk: mrkva
+  sl: korenje
+  sv: morötter
   see: vegetables
 
 lettuce:
+  da: salat
   de: Kopfsalat, Salat
   en: lettuce
   es: lechuga
+  fi: salaatti
   fr: laitue
   it: lattuga
   nl: sla
   pl: sałata
+  pt: alface
+  sl: solata
+  sv: sallad
   see: vegetables
 
 garlic:
@@ -2012,43 +3357,81 @@ bell pepper:
   en: bell pepper
   es: pimiento
   fr: poivron
+  hu: paprika
   it: peperone
   nl: paprika
   pl: papryka
+  ro: ardei
 
 apple:
+  bg: ябълки
+  cs: jablka
+  da: æbler
   de: Apfel, Äpfel
-  en: apple
-  es: manzana
-  fr: pomme
+  el: μήλα
+  en: apple, apples
+  es: manzana, manzanas
+  et: õunad
+  fi: omenat, omena
+  fr: pomme, pommes
+  ga: úlla, úll
+  hr: jabuke
+  hu: alma
   it: mela, mele
-  nl: appel
-  pl: jabłko, jabłek
+  lt: obuoliai
+  lv: āboli
+  mt: tuffieħ
+  nl: appel, appels
+  pl: jabłko, jabłek, jabłka
+  pt: maçãs
+  ro: măr, mere
+  sk: jablká
+  sl: jabolka
+  sv: äpplen
   see: fruit
 
 pear:
-  de: Birne
-  en: pear
-  es: pera
-  fr: poire
+  bg: круши
+  cs: hrušky
+  da: pærer
+  de: Birne, Birnen
+  en: pear, pears
+  es: pera, peras
+  fi: päärynä
+  fr: poire, poires
+  ga: piorraí
+  hr: kruške
+  hu: körte
   it: pera, pere
+  lt: kriaušės
+  lv: bumbieri
+  mt: lanġas
   nl: peer, peren
-  pl: gruszka, grusza
+  pl: gruszka, grusza, ?gruszki
+  pt: pera
+  ro: pere
+  sk: hrušky
+  sl: hruške
+  sv: päron
   see: fruit
 
 cherry:
-  de: Kirsche
-  en: cherry
+  da: kirsebær
+  de: Kirsche, Kirschen
+  en: cherry, cherries
   es: cereza
   fr: cerise
+  hu: cseresznye
   it: ciliegia, ciliegie
   nl: kers, kersen
   pl: wiśnia, czereśnia
+  sv: körsbär
   see: fruit
 
 peach:
   de: Pfirsich
-  en: peach
+  el: ροδάκινα
+  en: peach, peaches
   es: melocotón
   fr: ?pêches
   it: ?pesche, ?pesco
@@ -2057,274 +3440,619 @@ peach:
   see: fruit
 
 strawberry:
-  de: Erdbeere
-  en: strawberry
-  es: fresa
-  fr: fraise
-  it: fragola
-  nl: aardbei
-  pl: truskawka, truskawek
+  bg: ягоди
+  cs: jahody
+  da: jordbær
+  de: Erdbeere, Erdbeeren
+  el: φράουλες
+  en: strawberry, strawberries
+  es: fresa, fresas
+  et: maasikad
+  fi: mansikka
+  fr: fraise, fraises
+  ga: sútha talún, sú talún
+  hr: jagode
+  hu: eper, szamóca
+  it: fragola, fragole
+  lt: braškės
+  lv: zemenes
+  mt: frawli
+  nl: aardbei, aardbeien
+  pl: truskawka, truskawek, truskawki
+  pt: morangos
+  ro: căpșuni
+  sk: jahody
+  sl: jagode
+  sv: jordgubbar
   see: berries
 
 raspberry:
-  de: Himbeere
-  en: raspberry
-  es: frambuesa
-  fr: framboise
-  it: lampone
+  bg: малини
+  cs: maliny
+  da: hindbær
+  de: Himbeere, Himbeeren
+  en: raspberry, raspberries
+  es: frambuesa, frambuesas
+  fi: vadelma
+  fr: framboise, framboises
+  hr: maline
+  hu: málna, málnák
+  it: lampone, lamponi
   nl: framboos, frambozen
-  pl: malina
+  pl: malina, maliny
+  pt: framboesas
+  ro: zmeură
+  sk: maliny
+  sl: maline
+  sv: hallon
   see: berries
 
 blueberry:
-  de: Heidelbeere, Blaubeere
-  en: blueberry
-  es: arándano
-  fr: myrtille
-  it: mirtillo
-  nl: blauwe bes, bosbes
-  pl: borówka
+  bg: боровинки
+  cs: borůvky
+  da: blåbær
+  de: Heidelbeere, Blaubeere, Heidelbeeren
+  en: blueberry, blueberries
+  es: arándano, arándanos
+  et: mustikad
+  fi: mustikka
+  fr: myrtille, myrtilles
+  hr: borovnice
+  hu: áfonya
+  it: mirtillo, mirtilli
+  lt: mėlynės, šilauogės
+  lv: mellenes
+  nl: blauwe bes, bosbes, blauwe bessen
+  pl: borówka, borówki
+  pt: mirtilos
+  ro: afine
+  sk: čučoriedky
+  sl: borovnice
+  sv: blåbär
   see: berries
 
 oranges:
+  bg: портокали
+  cs: pomeranče
+  da: appelsiner
   de: Orangen, Apfelsine
+  el: πορτοκάλια
   en: oranges
-  es: naranja
-  fr: ?orange
+  es: naranja, naranjas
+  et: apelsinid
+  fi: appelsiini
+  fr: ?orange, oranges
+  ga: oráistí, oráiste
+  hr: naranče
+  hu: narancs
   it: arancia, arance
-  nl: sinaasappel
-  pl: pomarańcza
+  lt: apelsinai
+  lv: apelsīni
+  mt: larinġ
+  nl: sinaasappel, sinaasappelen
+  pl: pomarańcza, pomarańcze
+  pt: laranjas
+  ro: portocale
+  sk: pomaranče
+  sl: pomaranče
+  sv: apelsiner
   see: citrus fruit
 
 lemon:
-  de: Zitrone
-  en: lemon
-  es: limón
-  fr: citron
-  it: limone
-  nl: citroen
+  bg: лимони
+  cs: citron
+  da: citroner
+  de: Zitrone, Zitronen
+  el: λεμόνια
+  en: lemon, lemons
+  es: limón, limones
+  et: sidrun
+  fi: sitruuna
+  fr: citron, citrons
+  ga: líomóid
+  hr: limun
+  hu: citrom, citromok
+  it: limone, limoni
+  lt: citrina
+  lv: citrons
+  mt: lumi, lumija
+  nl: citroen, citroenen
   pl: cytryna
+  pt: limões, limão
+  ro: lămâi, lămâie
+  sk: citrón
+  sl: limona
+  sv: citroner
   see: citrus fruit
 
 almond:
-  de: Mandel
-  en: almond
-  es: almendra, almendro
-  fr: amande
-  it: mandorla
-  nl: amandel
-  pl: migdał
+  bg: бадеми
+  cs: mandle
+  da: mandler
+  de: Mandel, Mandeln
+  el: αμύγδαλα
+  en: almond, almonds
+  es: almendra, almendro, almendras
+  et: mandlid
+  fi: mantelit
+  fr: amande, amandes
+  ga: almóinní
+  hr: bademi
+  hu: mandula
+  it: mandorla, mandorle
+  lt: migdolai
+  lv: mandeles
+  mt: lewż
+  nl: amandel, amandelen
+  pl: migdał, migdały
+  pt: amêndoas
+  ro: migdale
+  sk: mandle
+  sl: mandlji
+  sv: mandlar
   see: nuts
 
 hazelnut:
-  de: Haselnuss
-  en: hazelnut
-  es: avellana
-  fr: noisette
-  it: nocciola
-  nl: hazelnoot
+  bg: лешници
+  da: hasselnødder
+  de: Haselnuss, Haselnüsse
+  en: hazelnut, hazelnuts
+  es: avellana, avellanas
+  fr: noisette, noisettes
+  hr: lješnjaci
+  hu: mogyoró
+  it: nocciola, nocciole
+  nl: hazelnoot, hazelnoten
   pl: orzech laskowy
+  pt: avelãs
+  ro: alune
+  sl: lešniki
+  sv: hasselnötter
   see: nuts
 
 walnut:
-  de: Walnuss
-  en: walnut
-  es: nuez, nogal
+  bg: орехи
+  cs: vlašské ořechy
+  da: valnødder
+  de: Walnuss, Walnüsse
+  el: καρύδια
+  en: walnut, walnuts
+  es: nuez, nogal, nueces
+  fi: saksanpähkinä
   fr: noix
+  hr: orasi, orah
+  hu: dió
   it: noce, noci
   nl: walnoot, walnoten
-  pl: orzech włoski
+  pl: orzech włoski, orzechy włoskie
+  pt: nozes
+  sk: vlašské orechy
+  sl: orehi
+  sv: valnötter
   see: nuts
 
 chestnut:
   de: Kastanie
-  en: chestnut
+  en: chestnut, chestnuts
   es: castaña, castaño
   fr: châtaigne, châtaignier
-  it: castagna, castagno
+  it: castagna, castagno, castagne
   nl: kastanje
   pl: kasztan
+  pt: castanhas
 
 truffle:
   de: Trüffel
-  en: truffle
+  en: truffle, truffles
   es: trufa
   fr: truffe
-  it: tartufo
+  it: tartufo, tartufi
   nl: truffel
   pl: trufla
+  pt: trufas
+  ro: trufe
 
 honey:
+  bg: ?мед, пчелен мед
+  cs: včelí med
+  da: honning
   de: Honig
+  el: μέλι
   en: honey
   es: miel
+  et: mesi
+  fi: hunaja
   fr: miel
+  ga: mil
+  hr: pčelinji med, ?med
+  hu: méz
   it: miele
+  lt: medus
+  lv: medus
+  mt: għasel
   nl: honing
   pl: miód, miodu
+  pt: mel
+  ro: miere
+  sk: včelí med
+  sl: čebelji med, ?med
+  sv: honung
   see: beekeeping
 
 cheese:
+  bg: сирене
+  cs: sýr
+  da: ost
   de: Käse
+  el: τυρί
   en: cheese
   es: queso
+  et: juust
+  fi: juusto
   fr: fromage
+  ga: cáis
+  hr: sir
+  hu: sajt
   it: formaggio, formaggi
+  lt: sūris
+  lv: siers
+  mt: ġobon, ġobna
   nl: kaas
   pl: ?ser, sery
+  pt: queijo
+  ro: brânză, brânzeturi
+  sk: syr
+  sl: sir
+  sv: ost
   see: milk
 
 butter:
+  cs: ?máslo
+  da: smør
   de: Butter
   en: butter
   es: mantequilla
+  fi: voi
   fr: beurre
+  ga: im
+  hr: ?maslac
+  hu: vaj
   it: burro
+  mt: butir
   nl: boter
   pl: masło
+  pt: manteiga
+  ro: ?unt
+  sk: ?maslo
+  sl: ?maslo
+  sv: smör
   see: milk
 
 yoghurt:
+  cs: jogurt
+  da: yoghurt
   de: Joghurt
+  el: γιαούρτι
   en: yoghurt, yogurt
   es: yogur
+  et: jogurt
+  fi: jogurtti
   fr: yaourt
+  ga: iógart
+  hr: jogurt
+  hu: joghurt
   it: yogurt
+  lt: jogurtas
+  lv: jogurts
+  mt: jogurt
   nl: yoghurt
   pl: jogurt
+  pt: iogurte
+  ro: iaurt
+  sl: jogurt
+  sv: yoghurt
   see: milk
 
 beef:
+  bg: телешко
+  cs: hovězí
   de: Rindfleisch
   en: beef
   es: carne de vacuno
   fr: viande bovine
+  ga: mairteoil
+  hr: govedina
   it: carne bovina
+  lt: jautiena
+  mt: ċanga
   nl: rundvlees
   pl: wołowina
+  sk: hovädzie
+  sl: govedina
   see: meat
 
 pork:
+  bg: свинско, свинско месо
+  cs: vepřové
   de: Schweinefleisch
+  el: χοιρινό
   en: pork
   es: carne de cerdo
+  et: sealiha
   fr: viande de porc
+  ga: muiceoil
+  hr: svinjetina
   it: carne suina
+  lt: kiauliena
+  lv: cūkgaļa
   nl: varkensvlees
   pl: wieprzowina
+  sk: bravčové
+  sl: svinjina
   see: meat
 
 sausage:
+  da: pølser
   de: Wurst
-  en: sausage
+  en: sausage, sausages
   es: embutido, salchicha
+  et: vorst
+  fi: makkara
   fr: saucisse
+  ga: ispíní
+  hr: kobasice
+  hu: kolbász
   it: salsiccia
+  lt: dešra
+  lv: desa
+  mt: zalzett
   nl: worst
   pl: kiełbasa
+  ro: cârnați
+  sv: korv
   see: meat, cured meats
 
 cured meats:
+  bg: колбаси
   de: Wurstwaren
+  el: αλλαντικά
   en: cured meats, cold cuts
-  es: charcutería
+  es: charcutería, embutidos
   fr: charcuterie
   it: salumi
   nl: vleeswaren
   pl: wędliny
+  pt: enchidos
+  ro: mezeluri
+  sv: charkuterier
   see: sausage
 
 ham:
+  da: skinke
   de: Schinken
   en: ham
   es: jamón
+  fi: kinkku
   fr: jambon
+  hu: sonka
   it: prosciutto
   nl: ham
   pl: szynka
+  pt: presunto
+  ro: șuncă
+  sv: skinka
   see: meat
 
 flour:
+  bg: брашно
+  cs: mouka
+  da: mel
   de: Mehl
+  el: αλεύρι
   en: flour
   es: harina
+  et: jahu
+  fi: jauho
   fr: farine
+  ga: plúr, plúir
+  hr: brašno
+  hu: liszt
   it: farina
+  lt: miltai
+  lv: milti
+  mt: dqiq
   nl: meel
   pl: mąka
+  pt: farinha
+  ro: făină
+  sk: múka
+  sl: moka
+  sv: mjöl
 
 salt:
+  da: salt
   de: Salz
+  el: αλάτι
   en: salt
   es: sal
+  fi: suola
   fr: sel
+  ga: salann, salainn
+  hu: só
   it: ?sale
+  lt: druska
+  mt: melħ
   nl: zout
   pl: sól, soli
+  sv: salt
 
 coffee:
+  bg: кафе
+  cs: káva, kafe
+  da: kaffe
   de: Kaffee
+  el: ?καφές
   en: coffee
-  es: café molido, café en grano
-  fr: café moulu, café en grains
+  es: café molido, café en grano, café
+  et: kohv
+  fi: kahvi
+  fr: café moulu, café en grains, café
+  ga: caife
+  hr: kava
+  hu: kávé
   it: caffè
+  lt: kava
+  lv: kafija
+  mt: kafè
   nl: koffie
   pl: kawa
+  pt: café
+  ro: cafea
+  sk: káva
+  sl: kava
+  sv: kaffe
 
 tea:
+  bg: чай
+  cs: čaj
+  da: ?te
   de: Tee
+  el: τσάι
   en: tea
   es: ?té
+  fi: tee
   fr: ?thé
+  ga: tae
+  hr: čaj
+  hu: tea
   it: ?tè
+  lt: arbata
+  lv: tēja
+  mt: ?te
   nl: thee
   pl: herbata
+  pt: chá
+  ro: ceai
+  sk: čaj
+  sl: čaj
+  sv: ?te
 
 juice:
+  bg: сок
+  cs: džus
+  da: juice
   de: Saft, Fruchtsaft
+  el: χυμός
   en: juice
   es: zumo
-  fr: jus
-  it: succo, succhi
+  et: mahl
+  fi: mehu
+  fr: jus, jus de fruits
+  ga: sú torthaí
+  hr: sok
+  hu: gyümölcslé
+  it: succo, succhi, succhi di frutta
+  lt: sultys, sulčių
+  lv: sula
+  mt: meraq
   nl: sap, vruchtensap
   pl: sok
+  pt: sumo, suco
+  ro: suc, sucuri
+  sk: džús
+  sl: sok
+  sv: juice
 
 soft drink:
+  bg: безалкохолно
+  cs: limonáda
+  da: sodavand
   de: Limonade, Erfrischungsgetränk
-  en: soft drink
-  es: refresco
-  fr: soda
+  el: αναψυκτικά
+  en: soft drink, soft drinks
+  es: refresco, refrescos
+  et: karastusjook
+  fi: limsa, virvoitusjuoma
+  fr: soda, sodas
+  hr: bezalkoholna pića
+  hu: üdítő
   it: bibita, bibite
+  mt: luminata
   nl: frisdrank
-  pl: napoje gazowane
+  pl: napoje gazowane, napoje bezalkoholowe
+  pt: refrigerantes
+  sk: limonáda
+  sl: brezalkoholne pijače
+  sv: läsk
   see: beverages
 
 mineral water:
+  bg: минерална вода
+  cs: minerálka
   de: Mineralwasser
   en: mineral water
   es: agua mineral
+  et: mineraalvesi
   fr: eau minérale
+  hr: mineralna voda
+  hu: ásványvíz
   it: acqua minerale, acque minerali
+  lt: mineralinis vanduo
+  lv: minerālūdens
   nl: mineraalwater
   pl: woda mineralna
+  pt: água mineral
+  ro: apă minerală
+  sk: minerálka
+  sl: mineralna voda
 
 chocolate:
+  bg: шоколад
+  cs: čokoláda
+  da: chokolade
   de: Schokolade
+  el: σοκολάτα
   en: chocolate
   es: chocolate
+  et: šokolaad
+  fi: suklaa
   fr: chocolat
+  ga: seacláid
+  hr: čokolada
+  hu: csokoládé, csoki
   it: cioccolato
+  lt: šokoladas
+  lv: šokolāde
+  mt: ċikkulata
   nl: chocolade
   pl: czekolada
+  pt: chocolate
+  ro: ciocolată
+  sk: čokoláda
+  sl: čokolada
+  sv: choklad
 
 salmon:
+  bg: сьомга
+  cs: losos
   de: Lachs
   en: salmon
   es: salmón
+  et: lõhe
+  fi: lohi
   fr: saumon
+  ga: bradán, bradáin
+  hr: losos
+  hu: lazac
   it: salmone
+  lt: lašiša
+  lv: lasis
   nl: zalm
   pl: łosoś
+  ro: somon
+  sk: losos
+  sl: losos
+  sv: lax
   see: fish
 
 tuna:
@@ -2339,48 +4067,90 @@ tuna:
 
 mussel:
   de: Miesmuschel
-  en: mussel
-  es: mejillón
+  en: mussel, mussels
+  es: mejillón, mejillones
   fr: moule
   it: cozze, mitili
-  nl: mossel
+  nl: mossel, mosselen
   pl: omułek
+  pt: mexilhão
 
 seafood:
+  bg: морски дарове
+  cs: mořské plody
   de: Meeresfrüchte
+  el: θαλασσινά
   en: seafood
-  es: marisco
+  es: marisco, mariscos
+  et: mereannid
   fr: fruits de mer
+  ga: bia mara
+  hr: plodovi mora
+  hu: tenger gyümölcsei
   it: frutti di mare
+  lt: jūros gėrybės
+  lv: jūras veltes, jūras velšu
+  mt: frott tal-baħar
   nl: zeevruchten
   pl: owoce morza
+  pt: marisco
+  ro: fructe de mare
+  sk: morské plody
+  sl: morski sadeži
   see: shellfish
 
 shellfish:
+  da: skaldyr
   de: Schalentiere
+  el: οστρακοειδή
   en: shellfish
   fr: coquillages
+  ga: sliogéisc
+  hr: školjke
   nl: schelpdieren
+  pl: małże
+  sv: skaldjur
   see: seafood
 
 fishing vessel:
+  bg: риболовен кораб
+  cs: rybářská loď
+  da: fiskefartøj
   de: Fischkutter, Fischereifahrzeug
-  en: fishing vessel
-  es: buque pesquero
-  fr: navire de pêche
+  el: αλιευτικό σκάφος
+  en: fishing vessel, fishing boat
+  es: buque pesquero, barco pesquero
+  et: kalalaev
+  fi: kalastusalus, kalastusaluksen
+  fr: navire de pêche, bateau de pêche
+  ga: soitheach iascaireachta
+  hr: ribarski brod
+  hu: halászhajó
   it: peschereccio
-  nl: vissersvaartuig
-  pl: statek rybacki
+  lt: žvejybos laivas
+  lv: zvejas kuģis
+  mt: bastiment tas-sajd
+  nl: vissersvaartuig, vissersboot
+  pl: statek rybacki, kuter rybacki, ?kuter
+  pt: navio de pesca, barco de pesca
+  ro: navă de pescuit
+  sk: rybárska loď
+  sl: ribiško plovilo
+  sv: fiskefartyg
   see: fishery, fishing fleet
 
 fishing fleet:
   de: Fischereiflotte
+  el: αλιευτικός στόλος
   en: fishing fleet
   es: flota pesquera
   fr: flotte de pêche
+  hr: ribarska flota
   it: flotta peschereccia
   nl: vissersvloot
   pl: flota rybacka
+  pt: frota pesqueira
+  sv: fiskeflotta
   see: fishing vessel
 
 fish landings:
@@ -2413,32 +4183,71 @@ fish auction:
   pl: aukcja rybna
 
 food additive:
-  de: Zusatzstoff
-  en: food additive
-  es: aditivo alimentario
-  fr: additif alimentaire
+  bg: хранителни добавки Е
+  cs: přídatné látky, éčka v potravinách, přídatných látek
+  da: tilsætningsstoffer
+  de: Zusatzstoff, Zusatzstoffe
+  en: food additive, food additives
+  es: aditivo alimentario, aditivos alimentarios
+  et: lisaained
+  fi: lisäaineet
+  fr: additif alimentaire, additifs alimentaires
+  hr: prehrambeni aditivi
+  hu: adalékanyag
   it: additivi alimentari
+  lt: maisto priedai
+  lv: pārtikas piedevas
   nl: E-nummers, voedseladditieven
   pl: dodatki do żywności
+  pt: aditivos alimentares
+  ro: aditivi alimentari
+  sk: prídavné látky, éčka, prídavných látok, éčok
+  sv: livsmedelstillsatser
 
 hectare:
+  bg: хектар
+  cs: hektar
+  da: hektar
   de: Hektar
-  en: hectare
-  es: hectárea
-  fr: hectare
+  el: εκτάρια
+  en: hectare, hectares
+  es: hectárea, hectáreas
+  et: hektar
+  fi: hehtaari
+  fr: hectare, hectares, ha
+  ga: heicteár, heicteáir
+  hr: hektar
+  hu: hektár
   it: ettaro, ettari
+  lt: hektarai
+  lv: hektāri
+  mt: ettari
   nl: hectare
-  pl: hektar
+  pl: hektar, hektary
+  pt: hectares
+  ro: hectare, hectar
+  sk: hektár
+  sl: hektar
+  sv: hektar
   see: surface area
 
 city map:
+  bg: карта на града
+  cs: plán města
+  da: bykort
   de: Stadtplan, Stadtkarte
-  en: city map
+  en: city map, street map
   es: plano de la ciudad
+  fi: opaskartta
   fr: plan de ville
+  hr: plan grada, mapa grada
   it: mappa della città, pianta della città
   nl: stadsplattegrond, stadskaart, stratenplan
   pl: plan miasta
+  pt: mapa da cidade, planta da cidade
+  ro: hartă oraș
+  sk: plán mesta
+  sl: karta mesta
   see: map
 
 map scale:
@@ -2452,7 +4261,7 @@ map scale:
 
 building footprint:
   de: Hausumringe, Gebäudeumriss, Gebäudegrundriss
-  en: building footprint
+  en: building footprint, building footprints
   es: huella de edificios
   fr: emprise des bâtiments
   it: sagome edifici
@@ -2461,13 +4270,29 @@ building footprint:
   see: building
 
 suburb:
+  cs: předměstí
+  da: forstad
   de: Vorort, Stadtrand, Vorstadt
+  el: προάστιο, προάστια
   en: suburb, outskirts
   es: periferia, afueras, extrarradio
+  et: eeslinn, äärelinn
+  fi: esikaupunki
   fr: banlieue
+  ga: bruachbhaile
+  hr: predgrađe
+  hu: külváros
   it: periferia, sobborgo
-  nl: voorstad, buitenwijk, stadsrand
+  lt: priemiestis, priemiesčiai
+  lv: priekšpilsēta
+  mt: subborg
+  nl: voorstad, buitenwijk, stadsrand, voorsteden
   pl: przedmieście, peryferie
+  pt: subúrbio
+  ro: suburbie
+  sk: predmestie
+  sl: predmestje, predmestij
+  sv: förort, förstad
 
 air temperature:
   de: Lufttemperatur
@@ -2520,7 +4345,7 @@ surface temperature:
   see: temperature
 
 hot day:
-  de: Hitzetag
+  de: Hitzetag, Hitzetage
   en: hot day
   es: días de calor
   fr: jours de chaleur
@@ -2530,18 +4355,22 @@ hot day:
   see: heatwave
 
 snow depth:
+  da: snedybde
   de: Schneehöhe
   en: snow depth
   es: espesor de nieve
+  fi: lumensyvyys, lumensyvyyden
   fr: hauteur de neige
+  hu: hóvastagság
   it: altezza neve, altezza della neve
   nl: sneeuwhoogte, sneeuwdikte
   pl: grubość pokrywy śnieżnej
+  sv: snödjup, snödjupet
   see: snow
 
 extreme weather:
   de: Extremwetter
-  en: extreme weather
+  en: extreme weather, severe weather
   es: fenómenos meteorológicos extremos
   fr: phénomènes météorologiques extrêmes
   it: eventi meteo estremi
@@ -2581,16 +4410,20 @@ carbon sink:
   de: Kohlenstoffsenke, Kohlenstoffspeicher
   en: carbon sink, carbon sequestration
   es: sumidero de carbono
+  fi: hiilinielu
   fr: puits de carbone
   it: assorbimento di carbonio
   nl: koolstofvastlegging
   pl: pochłanianie CO2
+  pt: sumidouro de carbono
+  sv: kolsänka
 
 smoke:
   de: Rauch
   en: smoke
   es: humo
   fr: fumée
+  hu: füst
   it: ?fumo
   nl: ?rook
   pl: dym
@@ -2635,13 +4468,15 @@ emission inventory:
   see: emission
 
 soil remediation:
+  da: jordrensning
   de: Bodensanierung, Altlastensanierung
-  en: soil remediation
+  en: soil remediation, land remediation
   es: descontaminación de suelos
   fr: dépollution des sols
-  it: bonifica dei siti
+  it: bonifica dei siti, bonifica ambientale
   nl: bodemsanering
   pl: remediacja, rekultywacja
+  sv: marksanering, sanera mark
   see: contaminated site
 
 soil quality:
@@ -2649,6 +4484,7 @@ soil quality:
   en: soil quality
   es: calidad del suelo
   fr: qualité des sols
+  hu: talajminőség
   it: qualità del suolo
   nl: bodemkwaliteit
   pl: jakość gleby, bonitacja
@@ -2662,6 +4498,7 @@ organic matter:
   it: sostanza organica
   nl: organische stof
   pl: materia organiczna
+  pt: matéria orgânica
   see: humus
 
 permeability:
@@ -2778,12 +4615,15 @@ surface runoff:
 
 aquifer:
   de: Grundwasserleiter
+  el: υπόγειος υδροφορέας
   en: aquifer
   es: acuífero
   fr: aquifère
-  it: acquifero, falda acquifera
+  ga: uiscíoch
+  it: acquifero, falda acquifera, falde acquifere
   nl: watervoerende laag, aquifer
   pl: warstwa wodonośna
+  pt: aquífero
   see: groundwater
 
 flash flood:
@@ -2797,43 +4637,61 @@ flash flood:
   see: flood, heavy rain
 
 flood risk:
+  da: oversvømmelsesrisiko, oversvømmelsesrisici
   de: Hochwasserrisiko, Hochwassergefahr
+  el: πλημμυρικός κίνδυνος
   en: flood risk
   es: riesgo de inundación
+  fi: tulvariski
   fr: risque d'inondation
+  hu: árvízveszély
   it: rischio idraulico, rischio alluvioni, pericolosità idraulica
   nl: overstromingsrisico, overstromingsgevaar
   pl: ryzyko powodziowe, zagrożenie powodziowe
+  ro: risc de inundații
+  sl: poplavna nevarnost
+  sv: översvämningsrisk
   see: flood
 
 fire danger:
-  de: Waldbrandgefahr, Brandgefahr
+  de: Waldbrandgefahr, Brandgefahr, Waldbrandgefahrenstufe
   en: fire danger
   es: riesgo de incendio
+  et: tuleoht
   fr: risque d'incendie
   it: rischio incendi
   nl: brandgevaar, natuurbrandrisico
-  pl: zagrożenie pożarowe
+  pl: zagrożenie pożarowe, zagrożenie pożarowe lasu
+  sv: brandrisk
   see: wildfire
 
 sea level rise:
   de: Meeresspiegelanstieg
   en: sea level rise
   es: subida del nivel del mar
+  fi: merenpinnan nousu
   fr: élévation du niveau marin
   it: innalzamento del mare
   nl: zeespiegelstijging
   pl: wzrost poziomu morza
+  sv: havsnivåhöjning
   see: sea level
 
 volcanic eruption:
+  bg: вулканично изригване
+  da: vulkanudbrud
   de: Vulkanausbruch
   en: volcanic eruption
   es: erupción volcánica
+  fi: tulivuorenpurkaus, tulivuorenpurkauksen
   fr: éruption volcanique
-  it: eruzione
+  hr: erupcija vulkana
+  it: eruzione, eruzione vulcanica
   nl: vulkaanuitbarsting
   pl: erupcja wulkanu
+  pt: erupção vulcânica
+  ro: erupție vulcanică
+  sv: vulkanutbrott
   see: volcano
 
 epicentre:
@@ -2859,10 +4717,13 @@ archipelago:
   de: Inselgruppe, Archipel
   en: archipelago
   es: archipiélago
+  fi: saaristo
   fr: archipel
   it: arcipelago
   nl: archipel, eilandengroep
   pl: archipelag
+  pt: arquipélago
+  sv: skärgård
   see: island
 
 river delta:
@@ -2886,6 +4747,7 @@ inland waters:
   see: hydrography
 
 Black Sea:
+  bg: Черно море
   de: Schwarzes Meer
   en: Black Sea
   es: mar Negro
@@ -2893,6 +4755,7 @@ Black Sea:
   it: Mar Nero
   nl: Zwarte Zee
   pl: Morze Czarne
+  ro: Marea Neagră
 
 Arctic:
   de: Arktis
@@ -2944,7 +4807,7 @@ Apennines:
   en: Apennines
   es: Apeninos
   fr: Apennins
-  it: Appennino
+  it: Appennino, Appennini
   nl: Apennijnen
   pl: Apeniny
 
@@ -2965,6 +4828,7 @@ Carpathians:
   it: Carpazi
   nl: Karpaten
   pl: Karpaty
+  ro: Carpați
 
 Lake Garda:
   de: Gardasee
@@ -3072,13 +4936,20 @@ forest type:
   see: forest inventory
 
 forest ranger:
+  bg: лесничей
+  cs: lesník, lesníci
+  da: skovfoged
   de: Förster
   en: forest ranger, forester
   es: agente forestal, guardabosques
   fr: garde forestier
+  hr: šumar
   it: guardia forestale
-  nl: boswachter
+  lt: miškininkas
+  nl: boswachter, houtvester
   pl: leśniczy, leśnik
+  sk: lesník, lesníci
+  sl: gozdar
 
 tree height:
   de: Baumhöhe
@@ -3135,6 +5006,7 @@ tree row:
   en: tree row
   es: hilera de árboles
   fr: alignement d'arbres
+  hu: fasor
   it: filare, filari
   nl: bomenrij
   pl: szpaler drzew
@@ -3159,13 +5031,21 @@ bark:
   pl: kora
 
 seedling:
+  bg: разсад
+  cs: sazenice
   de: Setzling
-  en: seedling
+  en: seedling, seedlings
   es: plántula, plantón
   fr: jeune plant
+  hr: sadnice
+  hu: palánta
   it: piantine
+  lt: sodinukai
   nl: zaailing, plantgoed
-  pl: sadzonka
+  pl: sadzonka, sadzonki
+  ro: răsaduri
+  sk: sadenice
+  sl: sadike
 
 flowering:
   de: Blüte, Blütezeit
@@ -3178,13 +5058,17 @@ flowering:
   see: plant phenology
 
 rose:
+  bg: рози
+  cs: růže
   de: Rose, Rosen
   en: rose
   es: rosal
   fr: rosier
+  hr: ruže
   it: ?rose
   nl: roos, rozen
-  pl: róża
+  pl: róża, róże
+  sk: ruže
 
 flower bulb:
   de: Blumenzwiebel
@@ -3281,6 +5165,7 @@ seaweed:
   en: seaweed
   es: macroalgas
   fr: goémon, macroalgues
+  ga: feamainn
   it: macroalghe
   nl: zeewier
   pl: wodorosty
@@ -3297,13 +5182,28 @@ native species:
   see: species
 
 protected species:
+  bg: защитени видове
+  cs: chráněné druhy
+  da: fredede arter
   de: geschützte Arten
+  el: προστατευόμενα είδη
   en: protected species
-  es: especies protegidas
-  fr: espèces protégées
+  es: especies protegidas, especie protegida
+  fi: rauhoitetut lajit
+  fr: espèces protégées, espèce protégée
+  hr: zaštićene vrste
+  hu: védett faj
   it: specie protette
+  lt: saugomos rūšys
+  lv: aizsargājamas sugas
+  mt: speċi protetti
   nl: beschermde soorten
   pl: gatunki chronione
+  pt: espécies protegidas
+  ro: specii protejate
+  sk: chránené druhy
+  sl: zavarovane vrste
+  sv: fridlysta arter
   see: species
 
 endemic:
@@ -3334,6 +5234,7 @@ sighting:
   pl: obserwacje przyrodnicze
 
 bird count:
+  da: fugletælling
   de: Vogelzählung
   en: bird count
   es: censo de aves
@@ -3494,12 +5395,19 @@ vole:
 
 mice:
   de: Mäuse
+  el: ποντίκια
   en: mice
   es: ratones
+  et: hiired
+  fi: hiiret
   fr: ?souris
+  ga: luchóga
   it: ?topi
+  lv: peles
+  mt: ġrieden
   nl: muizen
   pl: myszy
+  sl: miši
   see: rodent
 
 coypu:
@@ -3659,13 +5567,16 @@ larva:
   pl: larwa
 
 tiger mosquito:
+  bg: тигров комар
   de: Tigermücke
   en: tiger mosquito
   es: mosquito tigre
   fr: moustique tigre
+  hr: tigrasti komarac
   it: zanzara tigre
   nl: tijgermug
   pl: komar tygrysi
+  sl: tigrasti komar
   see: mosquito
 
 crab:
@@ -3681,6 +5592,7 @@ crustacean:
   de: Krebstiere
   en: crustacean
   es: crustáceos
+  fi: äyriäiset
   fr: crustacés
   it: crostacei
   nl: schaaldieren, kreeftachtigen
@@ -3745,6 +5657,7 @@ catfish:
   en: catfish
   es: siluro
   fr: silure
+  hu: harcsa
   it: pesce siluro
   nl: meerval
   pl: ?sum
@@ -3795,13 +5708,20 @@ lamprey:
   pl: minóg
 
 fish stock:
+  bg: рибни ресурси
   de: Fischbestand, Fischbestände
-  en: fish stock
+  el: ιχθυαποθέματα
+  en: fish stock, fish stocks
   es: poblaciones de peces
-  fr: stock halieutique
+  et: kalavarud
+  fi: kalakannat
+  fr: stock halieutique, stocks halieutiques
   it: stock ittici
+  lv: zivju krājumi
   nl: visbestand, visstand
   pl: zasoby ryb
+  sl: staleži rib
+  sv: fiskbestånd
   see: fish, fish fauna
 
 fish fauna:
@@ -3849,6 +5769,7 @@ herd:
   es: rebaño
   fr: troupeau, cheptel
   it: gregge, mandria
+  mt: merħla
   nl: kudde
   pl: stado
   see: livestock
@@ -3873,33 +5794,52 @@ livestock unit:
   pl: duża jednostka przeliczeniowa, DJP
 
 lamb:
+  bg: агнета
+  da: lam
   de: Lamm, Lämmer
+  el: αρνί
   en: lamb
   es: cordero
+  fi: karitsa
   fr: agneau
+  ga: uain
+  hr: janjci
+  hu: bárány
   it: agnello
   nl: lammeren
   pl: jagnię
+  pt: borrego, cordeiro
+  ro: miel, miei
+  sv: lamm
   see: sheep, lamb meat
 
 lamb meat:
+  da: lammekød
   de: Lammfleisch
   en: lamb meat
   es: carne de cordero
   fr: viande d'agneau
+  ga: uaineoil
   it: carne di agnello
   nl: lamsvlees
   pl: jagnięcina
   see: lamb
 
 piglet:
+  da: smågrise
   de: Ferkel
-  en: piglet
+  en: piglet, piglets
   es: lechón
+  fi: porsas
   fr: porcelet
+  hr: odojak
+  hu: malac
   it: suinetti
   nl: biggen
   pl: prosięta
+  pt: leitão
+  ro: purcel, purcei
+  sv: smågrisar
   see: pigs
 
 bull:
@@ -3907,9 +5847,12 @@ bull:
   en: bull
   es: toro
   fr: taureau
+  hr: bik
   it: toro
   nl: stier
   pl: byk, buhaj
+  ro: taur
+  sl: bik
   see: cattle
 
 factory farming:
@@ -3939,26 +5882,51 @@ bluetongue:
   it: blue tongue
   nl: blauwtong
   pl: choroba niebieskiego języka
+  pt: língua azul
+  ro: bluetongue
   see: animal disease
 
 foot-and-mouth disease:
+  bg: шап
+  cs: slintavka, slintavek
+  da: mund- og klovesyge
   de: Maul- und Klauenseuche
-  en: foot-and-mouth disease
+  el: αφθώδης πυρετός
+  en: foot-and-mouth disease, foot and mouth
   es: fiebre aftosa
+  fi: suu- ja sorkkatauti
   fr: fièvre aphteuse
+  hr: slinavka
+  hu: száj- és körömfájás
   it: afta epizootica
   nl: mond-en-klauwzeer
   pl: pryszczyca
+  pt: febre aftosa
+  ro: febră aftoasă
+  sk: slintačka
+  sl: slinavka
+  sv: mul- och klövsjuka
   see: animal disease
 
 dairy plant:
+  bg: мандра
+  cs: mlékárna, mlékáren
+  da: mejeri
   de: Molkerei
+  el: γαλακτοκομείο
   en: dairy plant, creamery
   es: industria láctea
+  fi: meijeri
   fr: laiterie
+  hr: mljekara
+  hu: tejüzem
   it: latteria
+  lt: pieninė
   nl: zuivelfabriek
   pl: mleczarnia
+  sk: mliekareň, mliekarne
+  sl: mlekarna
+  sv: mejeri
   see: milk, cheese dairy
 
 cheese dairy:
@@ -3966,9 +5934,11 @@ cheese dairy:
   en: cheese dairy
   es: fábrica de quesos
   fr: fabrique de fromage
+  hr: sirana
   it: caseificio
   nl: kaasmakerij
   pl: serowarnia
+  sl: sirarna
   see: dairy plant
 
 oil mill:
@@ -3983,6 +5953,7 @@ oil mill:
 
 olive mill:
   de: Olivenölmühle
+  el: ελαιοτριβείο
   en: olive mill
   es: almazara
   it: frantoio, frantoi
@@ -3990,12 +5961,14 @@ olive mill:
 
 olive grove:
   de: Olivenhain
+  el: ελαιώνας
   en: olive grove
-  es: olivar
+  es: olivar, olivares
   fr: oliveraie
   it: oliveto, uliveto
   nl: olijfgaard
   pl: gaj oliwny
+  pt: olival
   see: olive
 
 grape variety:
@@ -4009,13 +5982,18 @@ grape variety:
   see: wine
 
 grape harvest:
+  bg: гроздобер
   de: Weinlese
+  el: τρύγος
   en: grape harvest
   es: vendimia
-  fr: vendange
+  fr: vendange, vendanges
+  hr: berba grožđa
   it: vendemmia
   nl: druivenoogst
   pl: winobranie
+  pt: vindima
+  sl: trgatev, trgatve
   see: wine
 
 sparkling wine:
@@ -4029,13 +6007,26 @@ sparkling wine:
   see: wine
 
 crop yield:
+  bg: добиви, добив от декар
+  cs: výnosy plodin
+  da: høstudbytte
   de: Hektarertrag, Ernteertrag
   en: crop yield
   es: rendimiento de cultivos
-  fr: rendement agricole
+  et: saagikus
+  fi: satotaso
+  fr: rendement agricole, rendement des cultures
+  hr: prinos usjeva
+  hu: terméshozam, termésátlag, terméshozamok
   it: resa agricola, resa per ettaro
-  nl: gewasopbrengst, hectareopbrengst
+  lt: derlingumas
+  lv: ražība
+  nl: gewasopbrengst, hectareopbrengst, oogstopbrengst, opbrengst gewassen
   pl: plony
+  pt: produtividade agrícola
+  ro: randament agricol
+  sk: hektárový výnos
+  sv: hektarskörd
   see: harvest, crop production
 
 crop production:
@@ -4137,13 +6128,27 @@ food consumption:
   see: food
 
 ingredient:
-  de: Zutat
-  en: ingredient
-  es: ingrediente
-  fr: ingrédient
-  it: ingrediente
-  nl: ingrediënt
-  pl: ?składnik
+  da: ingredienser
+  de: Zutat, Zutaten
+  el: συστατικά τροφίμων
+  en: ingredient, ingredients
+  es: ingrediente, ingredientes
+  et: koostisosad
+  fi: ainesosat
+  fr: ingrédient, ingrédients
+  ga: comhábhair
+  hr: sastojci, sastojak
+  hu: összetevők
+  it: ingrediente, ingredienti
+  lt: sudedamosios dalys
+  lv: sastāvdaļas pārtikā
+  mt: ingredjenti
+  nl: ingrediënt, ingrediënten
+  pl: ?składnik, ?składniki
+  pt: ingredientes
+  ro: ingrediente
+  sl: sestavine živil, sestavine
+  sv: ingredienser
 
 canned food:
   de: Konserven
@@ -4159,6 +6164,7 @@ cream:
   en: cream
   es: nata
   fr: crème
+  ga: uachtar
   it: panna
   nl: slagroom
   pl: śmietana
@@ -4171,6 +6177,8 @@ milk powder:
   it: latte in polvere
   nl: melkpoeder
   pl: mleko w proszku
+  pt: leite em pó
+  ro: lapte praf
   see: milk
 
 margarine:
@@ -4183,13 +6191,24 @@ margarine:
   pl: margaryna
 
 cake:
+  da: kager
   de: Kuchen
   en: cake
   es: pastel, tarta
-  fr: gâteau
+  et: koogid
+  fr: gâteau, gâteaux
+  ga: císte, cácaí
+  hr: kolači, torta
   it: ?torta
+  lt: tortai
+  lv: kūkas, tortes
+  mt: kejkijiet
   nl: gebak, taart
   pl: ciasto
+  pt: bolos
+  ro: prăjituri, tort
+  sk: koláč
+  sl: torta
   see: pastry
 
 pastry:
@@ -4202,13 +6221,19 @@ pastry:
   see: cake
 
 biscuit:
+  bg: бисквити
   de: Keks
-  en: biscuit
-  es: galleta
-  fr: biscuit
+  el: μπισκότα
+  en: biscuit, biscuits
+  es: galleta, galletas
+  fr: biscuit, biscuits
+  hr: keksi
   it: biscotti
   nl: koekjes
-  pl: herbatniki
+  pl: herbatniki, ciastka
+  pt: bolachas
+  ro: biscuiți
+  sl: piškoti
 
 soup:
   de: Suppe
@@ -4335,6 +6360,7 @@ sweet potato:
   it: patata dolce
   nl: zoete aardappel
   pl: batat
+  pt: batata-doce
 
 rhubarb:
   de: Rhabarber
@@ -4365,19 +6391,23 @@ kiwi:
 
 mandarin orange:
   de: Mandarine
-  en: mandarin orange, tangerine
-  es: mandarina
+  en: mandarin orange, tangerine, mandarins
+  es: mandarina, mandarinas
   fr: mandarine
-  it: mandarino
+  hr: mandarine
+  hu: mandarin, mandarinok
+  it: mandarino, mandarini
   nl: mandarijn
   pl: mandarynka
+  pt: tangerinas
+  ro: mandarine
   see: citrus fruit, clementine
 
 clementine:
   de: Clementine
   en: clementine
   es: clementina
-  fr: clémentine
+  fr: clémentine, clémentines
   it: clementine
   nl: clementine
   pl: klementynka
@@ -4394,32 +6424,37 @@ pineapple:
 
 blackberry:
   de: Brombeere
+  el: βατόμουρα
   en: blackberry
   es: zarzamora
   fr: ?mûre
+  ga: sméara dubha
   it: mora di rovo
   nl: braam, bramen
   pl: jeżyna
+  ro: mure
   see: berries
 
 pistachio:
   de: Pistazie
   en: pistachio
-  es: pistacho
-  fr: pistache
-  it: pistacchio
+  es: pistacho, pistachos
+  fr: pistache, pistaches
+  it: pistacchio, pistacchi
   nl: pistache
   pl: pistacja
+  ro: fistic
   see: nuts
 
 peanut:
   de: Erdnuss, Erdnüsse
-  en: peanut
-  es: cacahuete
-  fr: arachide, cacahuète
+  en: peanut, peanuts
+  es: cacahuete, cacahuetes
+  fr: arachide, cacahuète, cacahuètes
   it: arachide
   nl: pinda
   pl: orzeszki ziemne
+  ro: arahide
 
 palm oil:
   de: Palmöl
@@ -4475,6 +6510,7 @@ plastic bag:
   de: Plastiktüte
   en: plastic bag
   es: bolsa de plástico
+  et: kilekott
   fr: sac plastique
   it: sacchetti di plastica
   nl: plastic tas, plastic zak
@@ -4494,10 +6530,13 @@ litter pick:
   de: Müllsammelaktion
   en: litter pick, clean-up day
   es: jornada de limpieza
+  fi: roskien keruu
   fr: opération de nettoyage
+  hu: szemétszedés
   it: giornata ecologica
   nl: opruimactie, zwerfvuilactie
   pl: akcja sprzątania
+  sv: skräpplockning
   see: litter
 
 noise exposure:
@@ -4533,10 +6572,12 @@ ore:
   de: Erz
   en: ore
   es: ?mena
+  fi: malmi
   fr: minerai
   it: minerali metalliferi
   nl: erts
   pl: ruda
+  sv: malm
 
 amber:
   de: Bernstein
@@ -4573,6 +6614,7 @@ lava:
   it: lava
   nl: lava
   pl: ?lawa
+  pt: lava
   see: volcano
 
 Quaternary:
@@ -4642,16 +6684,6 @@ levelling:
   pl: niwelacja
   see: surveying
 
-surface model:
-  de: Oberflächenmodell
-  en: surface model
-  es: modelo digital de superficies
-  fr: modèle numérique de surface
-  it: modello digitale di superficie, DSM
-  nl: oppervlaktemodel, DSM
-  pl: model pokrycia terenu
-  see: digital terrain model
-
 road map:
   de: Straßenkarte
   en: road map
@@ -4672,13 +6704,19 @@ map legend:
   pl: legenda mapy
 
 national border:
+  bg: държавна граница
+  cs: hranice státu
   de: Staatsgrenze
   en: national border
   es: frontera nacional
   fr: frontière nationale
+  hr: državna granica
   it: confine di stato
+  lt: valstybės siena
   nl: landsgrens, rijksgrens
-  pl: granica państwa
+  pl: granica państwa, granica kraju
+  sk: hranice štátu
+  sl: državna meja
   see: boundary
 
 infrared:
@@ -4720,24 +6758,19 @@ terrestrial:
   pl: lądowy
   general: true
 
-cat animal:
-  de: Katze, Katzen
-  en: cat, cats
-  es: gato, gatos, felino
-  fr: chats
-  it: gatto, gatti, felino, feline
-  nl: katten, kat
-  pl: koty, kotów
-  see: pet, stray animals
-
 dog register:
+  cs: evidence psů
+  da: hunderegister, hunderegistre
   de: Hunderegister, registrierte Hunde, gemeldete Hunde
   en: dog register, registered dogs
   es: censo canino, censo de perros, perros censados
   fr: chiens identifiés
+  hu: ebnyilvántartás
   it: anagrafe canina, cani registrati, cani iscritti
   nl: geregistreerde honden, hondenregistratie
   pl: rejestr psów, zarejestrowane psy
+  pt: registo de cães
+  sk: evidencia psov
   see: dog, pet, pet register, dog population
 
 dog population:
@@ -4763,21 +6796,26 @@ pet register:
 animal breed:
   de: Rasse
   en: breed
-  es: raza, razas
-  fr: race animale
-  it: razza, razze
+  es: raza, razas, razas ganaderas
+  fr: race animale, races animales
+  it: razza, razze, razze animali
   nl: rassen
   pl: rasa, rasy
+  ro: rase de animale
   see: dog breed
 
 dog breed:
+  da: hunderace
   de: Hunderasse
   en: dog breed
   es: raza de perro
+  fi: koirarotu, koirarodun
   fr: race de chien
+  hu: kutyafajta
   it: razza canina
   nl: hondenras
   pl: rasa psa
+  sv: hundras
   see: animal breed
 
 dangerous dog:
@@ -4812,22 +6850,31 @@ cat neutering:
 
 pet adoption:
   de: Tiervermittlung
-  en: pet adoption
+  en: pet adoption, animal adoption, adopt a pet
   es: adopción de animales, animales adoptados
-  fr: adoption d'animaux
+  fr: adoption d'animaux, adopter un animal
   it: adozione animali
   nl: dierenadoptie
   pl: adopcja zwierząt
+  pt: adoção de animais
+  ro: adopție animale
   see: animal shelter, dog adoption
 
 dog adoption:
+  bg: осиновяване на куче
+  cs: adopce psa
   de: Hundevermittlung
-  en: dog adoption
-  es: adopción de perros
+  en: dog adoption, adopt a dog
+  es: adopción de perros, adoptar perro
   fr: adoption de chiens
-  it: adozioni cani, cani adottati
+  hr: udomljavanje pasa
+  it: adozioni cani, cani adottati, adottare un cane
   nl: hond adopteren
-  pl: adopcje psów
+  pl: adopcje psów, adopcja psa
+  pt: adotar cão
+  ro: adopție câini
+  sk: adopcia psa
+  sl: posvojitev psa
   see: pet adoption
 
 pet cemetery:
@@ -4872,9 +6919,11 @@ waste collection point:
   en: waste collection point
   es: puntos de recogida, áreas de aportación
   fr: point d'apport volontaire
+  hu: szelektív gyűjtősziget
   it: punti di raccolta, punti di conferimento, ecopunti
   nl: inzamelpunt, aanbiedplaats, clusterplaats, aanbiedlocatie, inzamellocatie, containerlocatie
   pl: punkty zbiórki
+  sl: ekološki otok
   see: waste container, recycling centre
 
 paper bank:
@@ -4896,16 +6945,6 @@ waste medicines:
   nl: oude medicijnen, vervallen geneesmiddelen
   pl: przeterminowane leki
   see: hazardous waste
-
-dam structure:
-  de: Staudamm, Staudämme, Staumauer
-  en: dam
-  es: presas, represa
-  fr: barrage
-  it: diga, dighe
-  nl: stuwdam
-  pl: zapora, zapory
-  see: reservoir, weir
 
 waste operator:
   de: Abfallbetrieb, Entsorgungsbetrieb, Entsorger

@@ -1,53 +1,92 @@
 # People, welfare, health and education: everyday words. See ../../../compile.c.
 
 boys:
+  bg: момчета
+  cs: chlapci, kluk, kluci
+  da: drenge
   de: Jungen, Buben
+  el: αγόρια
   en: boys, boy
   es: chicos
+  et: poisid
+  fi: pojat, poika
   fr: garçons
-  it: ragazzi maschi
-  nl: jongens
-  pl: chłopcy, chłopiec
+  ga: buachaillí, buachaill
+  hr: dječaci, dečko
+  hu: fiúk, fiú
+  it: ragazzi maschi, ragazzi, ragazzo
+  lt: berniukai
+  lv: zēni
+  nl: jongens, jongen
+  pl: chłopcy, chłopiec, chłopak
+  pt: rapazes
+  ro: băieți, băiat
+  sk: chlapci, chlapec
+  sl: fantje, fant
+  sv: pojkar, killar
   see: child
 
 girls:
+  bg: момичета
+  cs: dívky, holka, holek
+  da: piger
   de: Mädchen
+  el: κορίτσια
   en: girls, girl
   es: niñas, chicas
+  et: tüdrukud
+  fi: tytöt
   fr: ?filles
-  it: bambine, ragazze
-  nl: meisjes
-  pl: dziewczęta, dziewczynki, dziewcząt
+  ga: cailíní, cailín
+  hr: djevojčice, djevojka, cura, djevojaka
+  hu: lányok
+  it: bambine, ragazze, ragazza
+  lt: mergaitės, mergina, mergaičių
+  lv: meitenes
+  mt: tfajliet
+  nl: meisjes, meisje
+  pl: dziewczęta, dziewczynki, dziewcząt, dziewczyna
+  pt: raparigas, moças
+  ro: fete, fată
+  sk: dievčatá, dievča
+  sl: dekleta, dekle, punca
+  sv: flickor, tjejer
   see: child
 
 newborn:
+  bg: новородени
+  cs: novorozenec, novorozenci
+  da: nyfødte
   de: Neugeborene
-  en: newborn, neonatal
+  en: newborn, neonatal, newborns
   es: recién nacido, neonatal
+  fi: vastasyntynyt
   fr: nouveau-né, néonatal
+  hr: novorođenče
+  hu: újszülött
   it: neonati, nuovi nati, neonatale
+  lt: naujagimiai
+  lv: jaundzimušie
   nl: pasgeborenen
   pl: noworodek, noworodki
+  ro: nou-născuți
+  sk: novorodenec, novorodenci
+  sl: novorojenček, novorojenčka
+  sv: nyfödda
   see: birth
 
-infant:
-  de: Säugling, Baby
-  en: infant, baby, babies
-  es: bebé, lactante
-  fr: nourrisson, bébé
-  it: lattanti, bebè
-  nl: zuigeling, baby
-  pl: niemowlę, niemowlęta, niemowląt
-  see: child
-
 toddler:
+  da: småbørn
   de: Kleinkind, Kleinkinder
   en: toddler
   es: niños pequeños
+  fi: taapero
   fr: tout-petits
   it: bambini piccoli
   nl: peuter, jonge kinderen
   pl: małe dzieci
+  sl: malček, malčka
+  sv: småbarn
   see: child, early childhood
 
 early childhood:
@@ -62,41 +101,56 @@ early childhood:
 
 minors:
   de: Minderjährige, minderjährig
+  el: ανήλικος
   en: minors, underage
-  es: menores de edad, ?menores
+  es: menores de edad, ?menores, menor de edad
   fr: ?mineurs
   it: minorenni, minori
   nl: minderjarigen
   pl: nieletni, małoletni, niepełnoletni
+  pt: menores
+  ro: minori
   see: child
 
 mother:
+  bg: майка
+  cs: matka, matek
+  da: mor
   de: Mutter, Mütter
   en: mother, mum, maternal
   es: madre, materno
+  fi: äiti, äidin
   fr: mère, maman
+  hr: mama
+  hu: anya
   it: madre, madri, mamma
+  mt: omm
   nl: moeder
   pl: matka, matek
+  pt: mãe
+  ro: mamă
+  sk: matka, matiek
+  sl: mama
+  sv: mamma
 
 father:
+  bg: баща
+  cs: otec
   de: Vater, Väter
   en: father, dad, paternal
   es: ?padre, paterno
+  fi: isä
   fr: père
+  hr: tata
+  hu: apa
   it: padre, papà
+  mt: missier
   nl: vader
   pl: ojciec, ojcowie, ojców
-
-parents:
-  de: Eltern, Elternteil
-  en: parents, parent, parental
-  es: padres, progenitores
-  fr: parents, parental
-  it: genitori
-  nl: ouders
-  pl: rodzice, rodzic
-  see: family
+  pt: pai
+  ro: tată
+  sk: otec
+  sl: oče
 
 couple:
   de: Paare, ?Paar
@@ -129,13 +183,19 @@ married:
   see: marital status
 
 divorced:
+  da: ?skilt
   de: geschieden, Geschiedene
   en: divorced
   es: divorciado, divorciados, divorciadas
+  fi: eronnut
   fr: personnes divorcées
+  ga: colscartha
+  hu: elvált
   it: divorziati
   nl: ?gescheiden, gescheiden personen
   pl: rozwiedzeni, rozwiedziony
+  pt: divorciados
+  sv: skild
   see: divorce, marital status
 
 civil wedding:
@@ -158,13 +218,20 @@ church wedding:
   see: marriages, civil wedding
 
 wedding venue:
+  bg: ритуална зала
+  cs: oddací místo
   de: Trauort, Trauzimmer, Trausaal
   en: wedding venue, wedding location
   es: sala de bodas
-  fr: salle des mariages
+  fi: hääpaikka
+  fr: salle des mariages, salle de mariage
+  hu: esküvői helyszín
   it: sala matrimoni
   nl: trouwlocatie, trouwzaal
-  pl: sala ślubów
+  pl: sala ślubów, sala weselna
+  ro: sală de nunți
+  sk: sobášna sieň
+  sv: bröllopslokal
   see: wedding
 
 mixed marriage:
@@ -233,17 +300,8 @@ births outside marriage:
   nl: buitenechtelijke geboorten
   pl: urodzenia pozamałżeńskie
 
-birth certificate:
-  de: Geburtsurkunde
-  en: birth certificate, birth record
-  es: certificado de nacimiento, partida de nacimiento
-  fr: acte de naissance
-  it: certificato di nascita, atti di nascita
-  nl: geboorteakte
-  pl: akt urodzenia
-  see: civil registry
-
 death certificate:
+  da: dødsattest
   de: Sterbeurkunde, Totenschein
   en: death certificate, death record
   es: certificado de defunción
@@ -251,9 +309,13 @@ death certificate:
   it: certificato di morte, atti di morte
   nl: overlijdensakte
   pl: akt zgonu
+  pt: certidão de óbito
+  ro: certificat de deces, certificat constatator al decesului
+  sv: dödsbevis
   see: civil registry
 
 marriage certificate:
+  cs: oddací list
   de: Heiratsurkunde, Eheurkunde
   en: marriage certificate, marriage record
   es: certificado de matrimonio
@@ -261,9 +323,13 @@ marriage certificate:
   it: certificato di matrimonio, atti di matrimonio
   nl: trouwakte, huwelijksakte
   pl: akt małżeństwa
+  pt: certidão de casamento
+  ro: certificat de căsătorie
+  sk: sobášny list
   see: civil registry, marriages
 
 residence certificate:
+  da: bopælsattest
   de: Meldebescheinigung, Meldebestätigung
   en: residence certificate, proof of residence
   es: certificado de empadronamiento, volante de empadronamiento
@@ -272,26 +338,6 @@ residence certificate:
   nl: attest van woonst, uittreksel BRP
   pl: zaświadczenie o zameldowaniu
   see: civil registry
-
-population register:
-  de: Melderegister, Einwohnerregister, Bevölkerungsregister
-  en: population register, residents register
-  es: padrón municipal, padrón de habitantes, ?padrón
-  fr: registre de la population
-  it: anagrafe della popolazione, ?anagrafe, ANPR
-  nl: bevolkingsregister, rijksregister, basisregistratie personen
-  pl: ewidencja ludności, rejestr mieszkańców
-  see: population, civil registry
-
-residence registration:
-  de: Wohnsitzanmeldung, Ummeldung
-  en: residence registration, registered residents
-  es: empadronamiento, empadronados, altas padrón, altas padronales, altas en el padrón
-  fr: déclaration de domicile
-  it: iscrizioni anagrafiche, iscritti in anagrafe
-  nl: domiciliëring
-  pl: zameldowanie, meldunek, zameldowani, meldunki
-  see: change of residence, moving house
 
 deregistration of residence:
   de: Wohnsitzabmeldung
@@ -304,43 +350,53 @@ deregistration of residence:
   see: emigrants, change of residence
 
 moving house:
-  de: Umzug, Umzüge
-  en: moving house, house moves, residential mobility
-  es: movilidad residencial
+  bg: премествам се
+  cs: stěhovat
+  da: flytning, flytte
+  de: Umzug, Umzüge, ?umziehen
+  en: moving house, house moves, residential mobility, house move
+  es: movilidad residencial, mudarse
+  et: kolimine, kolima, kolimise
+  fi: muutto, muuttaa
   fr: mobilité résidentielle
+  ga: aistriú tí
+  hr: preseliti
+  hu: költözés, költözni
   it: trasferimenti di residenza, cambi di indirizzo, cambi di abitazione
+  lt: kraustymasis
+  lv: pārvākšanās
   nl: verhuizing, verhuisde personen, adreswijziging
-  pl: przeprowadzki
+  pl: przeprowadzki, przeprowadzić się
+  pt: mudar de casa
+  ro: mutare apartament
+  sv: flytt
   see: change of residence, residence registration
 
 immigrants:
   de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
   en: immigrants, immigrant, immigration
-  es: inmigrantes, inmigración
-  fr: immigrés, immigration
-  it: immigrati, immigrazione
+  es: inmigrantes, inmigración, población inmigrante
+  et: immigrandid
+  fr: immigrés, immigration, population immigrée
+  ga: inimircigh
+  it: immigrati, immigrazione, popolazione immigrata
+  lv: imigranti
   nl: immigranten, immigratie, inwijking
   pl: imigranci, imigracja
+  pt: população imigrante
   see: migration, foreign population
-
-passport:
-  de: Reisepass, Reisepässe
-  en: passport, passports
-  es: pasaporte
-  fr: passeport
-  it: passaporto
-  nl: paspoort, reispas
-  pl: paszport
-  see: identity card
 
 dual citizenship:
   de: doppelte Staatsbürgerschaft, Doppelstaatler
   en: dual citizenship, dual nationality
   es: doble nacionalidad
   fr: double nationalité
+  hu: kettős állampolgárság
   it: doppia cittadinanza
   nl: dubbele nationaliteit
   pl: podwójne obywatelstwo
+  pt: dupla nacionalidade
+  ro: dublă cetățenie
   see: nationality
 
 EU citizens:
@@ -383,16 +439,6 @@ international protection:
   pl: ochrona międzynarodowa
   see: asylum application
 
-asylum seeker:
-  de: Asylbewerber, Asylsuchende, Asylwerber
-  en: asylum seeker
-  es: solicitante de asilo
-  fr: demandeur d'asile
-  it: richiedenti asilo
-  nl: asielzoeker
-  pl: osoby ubiegające się o azyl
-  see: refugee, asylum application
-
 temporary protection:
   de: vorübergehender Schutz
   en: temporary protection
@@ -409,17 +455,21 @@ irregular migration:
   es: inmigración irregular
   fr: immigration irrégulière, sans-papiers
   it: immigrazione irregolare
+  mt: migranti irregolari
   nl: ongedocumenteerden, illegale migratie
   pl: nielegalna migracja
 
 permanent residence:
+  bg: постоянно пребиваване
   de: Daueraufenthalt, Niederlassungserlaubnis
   en: permanent residence, long-term residents
   es: residencia permanente
   fr: séjour permanent
+  hr: stalni boravak
   it: soggiornanti di lungo periodo
   nl: duurzaam verblijf
   pl: pobyt stały
+  sk: trvalý pobyt cudzincov
   see: residence permit
 
 temporary residence:
@@ -430,6 +480,7 @@ temporary residence:
   it: soggiorno temporaneo
   nl: tijdelijk verblijf
   pl: pobyt czasowy
+  sl: začasno prebivanje
   see: residence permit
 
 ethnic minority:
@@ -453,13 +504,23 @@ ethnicity:
   see: ethnic minority
 
 Roma people:
+  bg: роми
+  cs: romové
   de: Sinti und Roma
+  el: ρομά
   en: Roma people, Romani people
-  es: gitanos, población gitana
+  es: gitanos, población gitana, pueblo gitano
+  fi: romanit
   fr: Roms
+  hr: romi
+  hu: romák
   it: rom e sinti
   nl: Roma en Sinti
   pl: Romowie
+  pt: ciganos, comunidade cigana
+  ro: romi, rromi
+  sk: rómovia
+  sl: romi
   see: itinerant communities
 
 itinerant communities:
@@ -488,6 +549,7 @@ life table:
   it: tavole di mortalità
   nl: sterftetafel, overlevingstafel
   pl: tablice trwania życia
+  pt: tábuas de mortalidade
   see: life expectancy
 
 median age:
@@ -504,10 +566,12 @@ dependency ratio:
   de: Abhängigkeitsquotient, Gesamtquotient
   en: dependency ratio
   es: tasa de dependencia, índice de dependencia
+  fi: huoltosuhde, huoltosuhteen
   fr: rapport de dépendance
   it: indice di dipendenza
   nl: demografische druk, afhankelijkheidsratio
   pl: obciążenie demograficzne
+  sv: försörjningskvot
   see: population ageing
 
 ageing index:
@@ -515,9 +579,14 @@ ageing index:
   en: ageing index, aging index
   es: índice de envejecimiento
   fr: indice de vieillissement
+  hr: indeks starenja
+  hu: öregedési index
   it: indice di vecchiaia
   nl: vergrijzingsgraad, grijze druk
   pl: indeks starości
+  pt: índice de envelhecimento
+  sk: index starnutia
+  sl: indeks staranja
   see: population ageing
 
 very old people:
@@ -596,16 +665,6 @@ family support:
   pl: wspieranie rodziny
   see: parenting support
 
-child custody:
-  de: Sorgerecht
-  en: child custody, custody of children
-  es: custodia de hijos
-  fr: autorité parentale
-  it: affidamento dei figli
-  nl: ouderlijk gezag
-  pl: władza rodzicielska
-  see: family law, shared custody
-
 shared custody:
   de: Wechselmodell
   en: shared custody
@@ -614,36 +673,21 @@ shared custody:
   it: affido condiviso
   nl: co-ouderschap
   pl: opieka naprzemienna
+  pt: guarda partilhada
+  ro: custodie comună
   see: child custody
 
-foster care:
-  de: Pflegefamilie, Pflegekinder, Pflegeeltern, Vollzeitpflege
-  en: foster care, foster family, foster children, foster parents
-  es: acogimiento familiar, familia de acogida
-  fr: famille d'accueil, placement familial
-  it: affido, affidamento familiare
-  nl: pleegzorg, pleeggezin, pleegkinderen
-  pl: rodzina zastępcza, rodziny zastępcze, piecza zastępcza
-  see: youth welfare
-
 childminder:
+  da: dagpleje
   de: Tagesmutter, Kindertagespflege, Tagesmütter, Tageseltern
-  en: childminder, childminding
+  en: childminder, childminding, child minder
   es: madre de día
+  fi: perhepäivähoitaja, perhepäivähoito
   fr: assistante maternelle
   it: nido familiare, tagesmutter, nidi famiglia
   nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang
-  pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie
-  see: kindergarten
-
-crèche:
-  de: Kinderkrippe, Krippe, Krabbelstube, Kinderkrippen
-  en: crèche, day nursery
-  es: escuela infantil, guarderías
-  fr: crèche, halte-garderie, multi-accueil
-  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi, micronidi, servizi prima infanzia
-  nl: kinderdagverblijf, kinderdagverblijven, crèche, groepsopvang
-  pl: żłobek, żłobki, klub dziecięcy
+  pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie, opiekun dzienny
+  sv: dagmamma
   see: kindergarten
 
 childcare places:
@@ -679,39 +723,26 @@ baby clinic:
   de: Mütterberatung
   en: baby clinic, child health clinic
   es: consulta del niño sano
+  fi: lastenneuvola
   fr: protection maternelle et infantile
   it: consultorio pediatrico
   nl: consultatiebureau, consultatiebureaus
   pl: poradnia dziecięca, poradnie dla niemowląt
-
-parental leave:
-  de: Elternzeit, Elternkarenz, Elternurlaub
-  en: parental leave
-  es: permiso parental
-  fr: congé parental
-  it: congedo parentale
-  nl: ouderschapsverlof
-  pl: urlop rodzicielski, urlop wychowawczy
-  see: family benefits
-
-maternity leave:
-  de: Mutterschutz, Mutterschaftsurlaub
-  en: maternity leave
-  es: permiso de maternidad, baja maternal, baja por maternidad, bajas por maternidad
-  fr: congé de maternité
-  it: congedo di maternità
-  nl: zwangerschapsverlof, moederschapsverlof
-  pl: urlop macierzyński
-  see: parental leave
+  sv: BVC
 
 paternity leave:
   de: Vaterschaftsurlaub
   en: paternity leave
   es: permiso de paternidad, baja por paternidad, bajas por paternidad
+  fi: isyysvapaa
   fr: congé de paternité
+  ga: saoire atharthachta
   it: congedo di paternità
+  lt: tėvystės atostogos
   nl: vaderschapsverlof, geboorteverlof
   pl: urlop ojcowski
+  pt: licença de paternidade
+  sv: pappaledig
   see: parental leave
 
 maternity benefit:
@@ -719,7 +750,11 @@ maternity benefit:
   en: maternity benefit, maternity pay
   es: prestación por maternidad
   fr: indemnité de maternité
+  ga: sochar máithreachais
+  hu: csed
   it: assegno di maternità
+  lt: motinystės išmoka
+  lv: maternitātes pabalsts
   nl: moederschapsuitkering
   pl: zasiłek macierzyński
   see: family benefits
@@ -733,16 +768,6 @@ family card:
   nl: gezinskaart
   pl: Karta Dużej Rodziny
   see: large family
-
-pensioner:
-  de: Rentner, Rentnerin, Pensionisten, Rentenempfänger, Rentnerzahl
-  en: pensioner, retiree, retired people
-  es: pensionista, jubilado
-  fr: retraités
-  it: pensionati
-  nl: gepensioneerden
-  pl: emeryt, emeryci
-  see: pension, disability pension
 
 old-age pension:
   de: Altersrente, Alterspension
@@ -801,6 +826,7 @@ benefit recipients:
   it: percettori
   nl: uitkeringsontvangers, uitkeringsgerechtigden
   pl: świadczeniobiorcy, pobierający zasiłki
+  sv: bidragstagare
   see: social benefits
 
 funeral grant:
@@ -813,13 +839,23 @@ funeral grant:
   pl: zasiłek pogrzebowy
 
 sickness benefit:
+  da: sygedagpenge
   de: Krankengeld
   en: sickness benefit, sick pay
   es: subsidio por incapacidad temporal
+  et: haigushüvitis
+  fi: sairauspäiväraha
   fr: indemnités journalières
+  ga: sochar breoiteachta
+  hr: naknada za bolovanje
   it: indennità di malattia
+  lt: ligos išmoka
+  lv: slimības nauda, slimības pabalsts
   nl: ziekte-uitkering, ziektewet
   pl: zasiłek chorobowy
+  sk: nemocenské
+  sl: nadomestilo za bolniško
+  sv: sjukpenning
   see: sick leave
 
 emergency financial aid:
@@ -833,13 +869,24 @@ emergency financial aid:
   see: social benefits
 
 food aid:
+  bg: хранителна помощ
+  cs: potravinová pomoc
   de: Lebensmittelhilfe
   en: food aid
-  es: ayuda alimentaria
+  es: ayuda alimentaria, reparto de alimentos
+  et: toiduabi, toidujagamine, toidujagamise
+  fi: ruoka-apu, ruoka-avun
   fr: aide alimentaire
+  hr: pomoć u hrani
+  hu: élelmiszersegély
   it: aiuti alimentari, solidarietà alimentare, pacchi alimentari
+  lt: parama maistu
   nl: voedselhulp
   pl: pomoc żywnościowa, dożywianie
+  pt: ajuda alimentar, distribuição de alimentos
+  ro: ajutor alimentar
+  sk: potravinová pomoc
+  sl: pomoč v hrani
   see: food vouchers
 
 food vouchers:
@@ -873,12 +920,15 @@ poverty risk:
 
 poverty line:
   de: Armutsgrenze
+  el: όριο φτώχειας
   en: poverty line, poverty threshold
   es: umbral de pobreza
   fr: seuil de pauvreté
   it: soglia di povertà
   nl: armoedegrens
   pl: granica ubóstwa
+  pt: limiar de pobreza
+  ro: pragul sărăciei
   see: poverty
 
 old-age poverty:
@@ -901,16 +951,6 @@ material deprivation:
   pl: deprywacja materialna
   see: poverty
 
-social exclusion:
-  de: soziale Ausgrenzung
-  en: social exclusion
-  es: exclusión social
-  fr: exclusion sociale
-  it: esclusione sociale, emarginazione
-  nl: sociale uitsluiting
-  pl: wykluczenie społeczne
-  see: poverty, social inclusion
-
 vulnerable people:
   de: vulnerable Gruppen, Bedürftige
   en: vulnerable people, vulnerable groups
@@ -921,23 +961,45 @@ vulnerable people:
   pl: osoby potrzebujące
 
 debt counselling:
+  cs: dluhové poradenství
+  da: gældsrådgivning
   de: Schuldnerberatung, Schuldenberatung
   en: debt counselling, debt advice
   es: asesoramiento sobre deudas
-  fr: médiation de dettes
+  et: võlanõustamine, võlanõustamise
+  fi: velkaneuvonta
+  fr: médiation de dettes, conseil en surendettement
+  hu: adósságkezelési tanácsadás
   it: consulenza sul debito
   nl: schuldhulpverlening, schuldbemiddeling
   pl: doradztwo dla zadłużonych
+  sk: dlhové poradenstvo
+  sv: skuldrådgivning, budget- och skuldrådgivning
   see: overindebtedness
 
 social worker:
+  bg: социален работник
+  cs: sociální pracovník
+  da: socialrådgiver
   de: Sozialarbeiter, Sozialpädagoge
+  el: κοινωνικός λειτουργός
   en: social worker
-  es: trabajador social
+  es: trabajador social, asistente social
+  et: sotsiaaltöötaja
+  fi: sosiaalityöntekijä
   fr: travailleur social, assistante sociale
+  ga: oibrí sóisialta, oibrithe sóisialta
+  hr: socijalni radnik
+  hu: szociális munkás
   it: assistente sociale
+  lv: sociālais darbinieks
+  mt: ħaddiem soċjali, social worker
   nl: maatschappelijk werker
   pl: pracownik socjalny
+  pt: assistente social, assistentes sociais
+  sk: sociálny pracovník
+  sl: socialni delavec
+  sv: socialsekreterare
   see: social services
 
 helpline:
@@ -952,6 +1014,7 @@ crisis intervention:
   de: Krisenintervention, Krisendienst
   en: crisis intervention
   es: intervención en crisis
+  et: kriisiabi
   fr: intervention de crise
   it: pronto intervento sociale
   nl: crisishulp
@@ -961,6 +1024,7 @@ women's shelter:
   de: Frauenhaus, Frauenhäuser
   en: women's shelter, women's refuge
   es: casa de acogida
+  fi: turvakoti
   fr: refuge pour femmes
   it: casa rifugio
   nl: vrouwenopvang, vluchthuis
@@ -970,18 +1034,8 @@ women's shelter:
 anti-violence centre:
   de: Gewaltschutzzentrum
   en: anti-violence centre
-  it: centri antiviolenza
+  it: centri antiviolenza, centro antiviolenza
   see: women's shelter
-
-homeless shelter:
-  de: Obdachlosenunterkunft, Obdachlosenheim
-  en: homeless shelter
-  es: albergue para personas sin hogar, albergues sin techo
-  fr: centre d'hébergement
-  it: accoglienza senza dimora, strutture senza dimora
-  nl: daklozenopvang, maatschappelijke opvang
-  pl: schronisko dla bezdomnych
-  see: night shelter, homelessness
 
 social spending:
   de: Sozialausgaben
@@ -1013,13 +1067,18 @@ care home places:
   see: nursing home
 
 care assistant:
+  cs: ošetřovatel
+  da: social- og sundhedsassistent
   de: Pflegehelfer, Pflegeassistent
   en: care assistant, nursing assistant
   es: auxiliar de enfermería, gerocultor
+  et: hooldustöötaja
+  fi: lähihoitaja
   fr: aide-soignant
   it: operatore socio sanitario
   nl: zorgkundige, verzorgende
   pl: opiekun medyczny
+  sv: undersköterska
   see: nurse
 
 degree of disability:
@@ -1063,22 +1122,42 @@ hard of hearing:
   see: deaf
 
 wheelchair:
+  bg: инвалидна количка
+  cs: invalidní vozík
+  da: kørestol
   de: Rollstuhl
+  el: αναπηρικό αμαξίδιο, αναπηρικό καροτσάκι
   en: wheelchair
   es: silla de ruedas
+  et: ratastool, ratastoolid
+  fi: pyörätuoli
   fr: fauteuil roulant
+  ga: cathaoir rothaí
+  hr: invalidska kolica
+  hu: kerekesszék, kerekesszékek, tolószék
   it: sedia a rotelle, carrozzina
+  lt: neįgaliojo vežimėlis
+  lv: ratiņkrēsls
+  mt: siġġu tar-roti, wheelchair
   nl: rolstoel
   pl: wózek inwalidzki, wózki inwalidzkie
+  pt: cadeira de rodas
+  ro: scaun rulant, scaun cu rotile
+  sk: invalidný vozík
+  sl: invalidski voziček
+  sv: rullstol
   see: reduced mobility, wheelchair user
 
 wheelchair user:
+  cs: vozíčkář
   de: Rollstuhlfahrer
   en: wheelchair user
   es: usuario de silla de ruedas
   fr: usager en fauteuil roulant
+  hu: kerekesszékes
   nl: rolstoelgebruiker
   pl: osoby na wózkach
+  sk: vozičkár
   see: wheelchair
 
 seniors' council:
@@ -1091,13 +1170,27 @@ seniors' council:
   pl: rada seniorów
 
 NEET:
+  cs: NEET
+  da: NEET
   de: NEET
   en: NEET
   es: ninis
+  et: NEET-noored
+  fi: NEET-nuoret
   fr: NEET
+  hr: NEET
+  hu: NEET
   it: NEET
+  lt: NEET
+  lv: NEET
+  mt: NEET
   nl: NEET
   pl: NEET
+  pt: jovens NEET
+  ro: tineri NEET
+  sk: NEET
+  sl: NEET
+  sv: NEET
   see: youth unemployment
 
 hospital admission:
@@ -1153,20 +1246,27 @@ university hospital:
   de: Universitätsklinikum, Uniklinik
   en: university hospital, teaching hospital
   es: hospital universitario
+  fi: yliopistosairaala
   fr: CHU, hôpital universitaire
   it: policlinico universitario
-  nl: universitair ziekenhuis, academisch ziekenhuis, UMC
+  nl: universitair ziekenhuis, academisch ziekenhuis, UMC, universitair medisch centrum
   pl: szpital kliniczny, szpital uniwersytecki
+  pt: hospital universitário
+  sv: universitetssjukhus
   see: hospital
 
 children's hospital:
   de: Kinderklinik, Kinderkrankenhaus
   en: children's hospital
   es: hospital infantil
+  fi: lastensairaala
   fr: hôpital pédiatrique
+  hu: gyermekkórház
   it: ospedale pediatrico
-  nl: kinderziekenhuis
+  lv: bērnu slimnīca
+  nl: kinderziekenhuis, kinderziekenhuizen
   pl: szpital dziecięcy
+  sv: barnsjukhus
   see: paediatrics
 
 psychiatric hospital:
@@ -1180,6 +1280,7 @@ psychiatric hospital:
   see: mental health
 
 health facility:
+  cs: zdravotnické zařízení
   de: Gesundheitseinrichtung, medizinische Einrichtung
   en: health facility, medical facility, care provider
   es: centro sanitario, establecimiento sanitario
@@ -1197,17 +1298,8 @@ doctor's practice:
   it: studio medico
   nl: artsenpraktijk, dokterspraktijk
   pl: gabinet lekarski, praktyka lekarska
+  ro: cabinet medical
   see: doctor, general practitioner
-
-medical specialist:
-  de: Facharzt, Fachärzte
-  en: medical specialist, specialist doctor
-  es: médico especialista, ?especialista
-  fr: médecin spécialiste
-  it: medico specialista
-  nl: medisch specialist, arts-specialist
-  pl: lekarz specjalista
-  see: doctor
 
 medical specialty:
   de: medizinisches Fachgebiet
@@ -1235,6 +1327,8 @@ primary care:
   it: cure primarie, assistenza primaria
   nl: eerstelijnszorg
   pl: podstawowa opieka zdrowotna, POZ
+  pt: cuidados primários
+  sv: primärvård
   see: general practitioner, health centre
 
 doctor shortage:
@@ -1276,7 +1370,7 @@ triage:
 
 medical error:
   de: Behandlungsfehler
-  en: medical error, malpractice
+  en: medical error, malpractice, medical malpractice
   es: negligencia médica
   fr: erreur médicale
   it: malasanità, errore medico, malpractice
@@ -1296,20 +1390,12 @@ living will:
   de: Patientenverfügung
   en: living will, advance directive
   es: testamento vital, voluntades anticipadas
+  fi: hoitotahto, hoitotahdon
   fr: directives anticipées
-  it: testamento biologico
+  it: testamento biologico, biotestamento
   nl: wilsverklaring
   pl: testament życia
-
-health status:
-  de: Gesundheitszustand
-  en: health status
-  es: estado de salud
-  fr: état de santé
-  it: stato di salute
-  nl: gezondheidstoestand
-  pl: stan zdrowia
-  see: health, self-rated health
+  pt: testamento vital
 
 self-rated health:
   de: subjektive Gesundheit
@@ -1344,6 +1430,7 @@ health behaviour:
   de: Gesundheitsverhalten
   en: health behaviour
   es: conductas de salud
+  et: tervisekäitumine, tervisekäitumise
   fr: comportements de santé
   it: comportamenti di salute
   nl: gezondheidsgedrag
@@ -1389,43 +1476,42 @@ underweight:
   pl: niedowaga
 
 breastfeeding:
+  da: amning
   de: ?Stillen
+  el: θηλασμός
   en: breastfeeding
-  es: lactancia materna, lactancia
+  es: lactancia materna, lactancia, dar el pecho
+  et: rinnaga toitmine
+  fi: imetys
   fr: allaitement
+  ga: beathú cíche
+  hr: dojenje
+  hu: szoptatás
   it: allattamento
+  lt: žindymas
+  lv: zīdīšana
+  mt: treddigħ
   nl: borstvoeding
   pl: karmienie piersią
+  pt: amamentação, amamentar
+  ro: alăptare
+  sk: dojčenie
+  sl: dojenje
+  sv: amning, amma
   see: breast milk
 
 breast milk:
   de: Muttermilch
   en: breast milk
   es: leche materna
+  et: rinnapiim
+  fi: äidinmaito
   fr: lait maternel
+  hu: anyatej
   it: latte materno
   nl: moedermelk
   pl: mleko matki
   see: breastfeeding
-
-abortion:
-  de: Schwangerschaftsabbruch, Schwangerschaftsabbrüche, Abtreibung
-  en: abortion, termination of pregnancy
-  es: aborto, interrupción voluntaria del embarazo
-  fr: avortement, IVG
-  it: interruzione volontaria di gravidanza, aborto, IVG
-  nl: abortus, zwangerschapsafbreking
-  pl: aborcja, przerywanie ciąży
-
-contraception:
-  de: Verhütung, Verhütungsmittel
-  en: contraception, contraceptive, birth control
-  es: anticoncepción, anticonceptivos
-  fr: contraception, contraceptif
-  it: contraccezione, contraccettivi
-  nl: anticonceptie, voorbehoedsmiddel
-  pl: antykoncepcja
-  see: family planning
 
 home birth:
   de: Hausgeburt
@@ -1437,24 +1523,16 @@ home birth:
   pl: poród domowy
   see: childbirth
 
-maternity ward:
-  de: Geburtsklinik, Entbindungsstation
-  en: maternity ward, maternity hospital
-  es: unidad de maternidad
-  fr: ?maternité
-  it: punto nascita
-  nl: kraamafdeling, materniteit
-  pl: porodówka, oddział położniczy
-  see: childbirth, delivery room
-
 delivery room:
   de: Kreißsaal, Kreißsäle
   en: delivery room
   es: paritorio, sala de partos
   fr: salle d'accouchement
+  hu: szülőszoba, szülőszobák
   it: sala parto
   nl: verloskamer
   pl: sala porodowa
+  pt: sala de partos
   see: maternity ward
 
 perinatal mortality:
@@ -1487,16 +1565,6 @@ premature mortality:
   pl: przedwczesne zgony
   see: avoidable mortality
 
-sexually transmitted infection:
-  de: Geschlechtskrankheit, sexuell übertragbare Infektion
-  en: sexually transmitted infection, STI, STD
-  es: infección de transmisión sexual, enfermedad de transmisión sexual
-  fr: infection sexuellement transmissible, IST
-  it: malattie sessualmente trasmissibili
-  nl: soa, geslachtsziekte
-  pl: choroby weneryczne
-  see: HIV
-
 notifiable disease:
   de: meldepflichtige Krankheit
   en: notifiable disease
@@ -1516,24 +1584,26 @@ hospital infection:
   nl: ziekenhuisinfectie, zorginfectie
   pl: zakażenia szpitalne
 
-antibiotic resistance:
-  de: Antibiotikaresistenz
-  en: antibiotic resistance, antimicrobial resistance
-  es: resistencia a los antibióticos
-  fr: antibiorésistance
-  it: antibiotico resistenza
-  nl: antibioticaresistentie
-  pl: antybiotykooporność
-  see: antibiotics
-
 food poisoning:
+  bg: хранително отравяне
+  da: fødevareforgiftning, madforgiftning
   de: Lebensmittelvergiftung
   en: food poisoning, foodborne illness
   es: intoxicación alimentaria
+  et: toidumürgistus
+  fi: ruokamyrkytys, ruokamyrkytyksen
   fr: intoxication alimentaire
+  ga: nimhiú bia
+  hr: trovanje hranom
+  hu: ételmérgezés
   it: intossicazione alimentare
+  lt: maisto apsinuodijimas
   nl: voedselvergiftiging, voedselinfectie
   pl: zatrucie pokarmowe
+  pt: intoxicação alimentar
+  sk: otrava jedlom
+  sl: zastrupitev s hrano
+  sv: matförgiftning
 
 confirmed cases:
   de: bestätigte Fälle, Neuinfektionen, Infizierte
@@ -1558,8 +1628,8 @@ booster dose:
   de: Auffrischungsimpfung
   en: booster dose, booster jab
   es: dosis de refuerzo
-  fr: dose de rappel
-  it: dose di richiamo
+  fr: dose de rappel, rappel de vaccin
+  it: dose di richiamo, richiamo vaccino
   nl: boosterprik, herhaalprik
   pl: dawka przypominająca
   see: vaccination
@@ -1575,13 +1645,23 @@ vaccine doses:
   see: vaccination
 
 flu vaccination:
+  bg: противогрипна ваксина
+  cs: očkování proti chřipce
+  da: influenzavaccine
   de: Grippeimpfung, Grippeschutzimpfung
   en: flu vaccination, flu jab, flu vaccine
   es: vacuna de la gripe, vacunación antigripal
-  fr: vaccination antigrippale
-  it: vaccinazione antinfluenzale
+  fi: influenssarokotus, influenssarokotuksen
+  fr: vaccination antigrippale, vaccin grippe
+  hr: cijepljenje protiv gripe
+  hu: influenzaoltás
+  it: vaccinazione antinfluenzale, vaccino antinfluenzale
   nl: griepprik, griepvaccinatie
   pl: szczepienie na grypę
+  pt: vacina da gripe
+  ro: vaccin antigripal
+  sl: cepljenje proti gripi
+  sv: influensavaccin
   see: influenza
 
 testing centre:
@@ -1595,23 +1675,32 @@ testing centre:
   see: rapid test
 
 breast cancer:
+  da: brystkræft
   de: Brustkrebs, Mammakarzinom
   en: breast cancer
   es: cáncer de mama
+  fi: rintasyöpä, rintasyövän
   fr: cancer du sein
+  hr: rak dojke
+  hu: mellrák
   it: tumore al seno, tumore della mammella
   nl: borstkanker
   pl: rak piersi
+  sv: bröstcancer
   see: cancer
 
 skin cancer:
+  da: hudkræft
   de: Hautkrebs
   en: skin cancer
   es: cáncer de piel
+  fi: ihosyöpä
   fr: cancer de la peau
+  hu: bőrrák
   it: tumore della pelle
   nl: huidkanker
   pl: rak skóry
+  sv: hudcancer
   see: cancer, melanoma
 
 melanoma:
@@ -1623,16 +1712,6 @@ melanoma:
   nl: melanoom
   pl: czerniak
   see: skin cancer
-
-mammography:
-  de: Mammographie, Mammografie
-  en: mammography, mammogram
-  es: mamografía
-  fr: mammographie
-  it: mammografia
-  nl: mammografie
-  pl: mammografia
-  see: screening, breast cancer screening
 
 breast cancer screening:
   de: Brustkrebsvorsorge
@@ -1653,119 +1732,159 @@ HPV:
   nl: HPV
   pl: HPV
 
-heart attack:
-  de: Herzinfarkt, Myokardinfarkt
-  en: heart attack, myocardial infarction
-  es: infarto de miocardio, infarto
-  fr: infarctus, crise cardiaque
-  it: infarto, infarto miocardico
-  nl: hartinfarct, hartaanval
-  pl: zawał serca, zawał
-  see: cardiovascular disease
-
-hypertension:
-  de: Bluthochdruck, Hypertonie
-  en: hypertension, high blood pressure
-  es: hipertensión
-  fr: hypertension
-  it: ipertensione
-  nl: hoge bloeddruk, hypertensie
-  pl: nadciśnienie
-  see: blood pressure
-
-cholesterol:
-  de: Cholesterin
-  en: cholesterol
-  es: colesterol
-  fr: cholestérol
-  it: colesterolo
-  nl: cholesterol
-  pl: cholesterol
-
-asthma:
-  de: Asthma
-  en: asthma
-  es: asma
-  fr: asthme
-  it: asma
-  nl: astma
-  pl: astma
-  see: respiratory disease
-
 COPD:
+  cs: CHOPN
+  da: KOL
   de: COPD
+  el: ΧΑΠ
   en: COPD
   es: EPOC
+  fi: keuhkoahtaumatauti
   fr: BPCO
+  hr: KOPB
+  hu: COPD
   it: BPCO
   nl: COPD
   pl: POChP
+  pt: DPOC
+  ro: BPOC
+  sl: KOPB
+  sv: ?KOL
   see: respiratory disease
 
 common cold:
+  bg: настинка
+  cs: nachlazení
+  da: forkølelse
   de: Erkältung
   en: common cold
   es: resfriado
+  fi: flunssa, nuhakuume
   fr: rhume
+  hr: prehlada
+  hu: megfázás, nátha
   it: raffreddore
   nl: verkoudheid
   pl: przeziębienie
+  sk: nachladnutie
+  sl: prehlad
+  sv: förkylning
   see: influenza
 
 hay fever:
+  bg: алергия към полени
+  da: høfeber
   de: Heuschnupfen, Pollenallergie
   en: hay fever, pollen allergy
   es: alergia al polen
+  fi: heinänuha
   fr: rhume des foins
+  hr: alergija na pelud
+  hu: pollenallergia, szénanátha, pollenallergiák
   it: allergia ai pollini
   nl: hooikoorts
   pl: katar sienny
+  sl: alergija na pelod
+  sv: hösnuva
   see: allergy, pollen
 
 fever:
+  da: feber
   de: Fieber
+  el: πυρετός
   en: fever
   es: fiebre
+  et: palavik
+  fi: kuume
   fr: fièvre
+  ga: fiabhras, fiabhrais
+  hu: láz
   it: febbre
+  lt: karščiavimas
+  lv: drudzis
+  mt: deni
   nl: koorts
   pl: gorączka
+  pt: febre
+  ro: febră
+  sv: feber
 
 cough:
+  da: hoste
   de: Husten
+  el: βήχας
   en: cough
   es: tos
+  fi: yskä
   fr: toux
+  hu: köhögés
   it: tosse
-  nl: hoest
+  lt: kosulys
+  lv: klepus
+  mt: sogħla
+  nl: hoest, hoesten
   pl: kaszel
+  pt: tosse
+  ro: tuse
 
 headache:
+  bg: главоболие
+  cs: bolest hlavy
+  da: hovedpine
   de: Kopfschmerzen
+  el: πονοκέφαλος
   en: headache
   es: dolor de cabeza, cefalea
+  et: peavalu
+  fi: päänsärky
   fr: mal de tête
+  hr: glavobolja
+  hu: fejfájás
   it: mal di testa, cefalea
+  lt: galvos skausmas
+  lv: galvassāpes
   nl: hoofdpijn
   pl: ból głowy
+  pt: dor de cabeça, cefaleia
+  ro: durere de cap
+  sk: bolesť hlavy
+  sl: glavobol
+  sv: huvudvärk
 
 back pain:
+  bg: болка в гърба
+  cs: bolest zad
+  da: rygsmerter, ondt i ryggen
   de: Rückenschmerzen
   en: back pain
   es: dolor de espalda, lumbalgia
+  et: seljavalu
+  fi: selkäkipu
   fr: mal de dos, lombalgie
+  hr: bol u leđima
+  hu: hátfájás
   it: mal di schiena, lombalgia
+  lt: nugaros skausmas
+  lv: muguras sāpes
+  mt: uġigħ fid-dahar
   nl: rugpijn, rugklachten
   pl: ból pleców
+  pt: dor de costas
+  ro: dureri de spate
+  sk: bolesť chrbta
+  sl: bolečine v hrbtu
+  sv: ryggont, ryggvärk
 
 arthritis:
   de: Arthritis
+  el: αρθρίτιδα
   en: arthritis
   es: artritis
   fr: arthrite
   it: artrite
   nl: artritis
   pl: zapalenie stawów
+  pt: artrite
   see: osteoarthritis, rheumatism
 
 osteoarthritis:
@@ -1776,63 +1895,51 @@ osteoarthritis:
   it: artrosi
   nl: artrose
   pl: choroba zwyrodnieniowa stawów
+  pt: artrose
   see: arthritis
-
-rheumatism:
-  de: Rheuma
-  en: rheumatism
-  es: reuma
-  fr: rhumatisme
-  it: reumatismi
-  nl: reuma
-  pl: reumatyzm
-  see: arthritis
-
-epilepsy:
-  de: Epilepsie
-  en: epilepsy
-  es: epilepsia
-  fr: épilepsie
-  it: epilessia
-  nl: epilepsie
-  pl: padaczka, epilepsja
 
 Parkinson's disease:
+  bg: паркинсон
+  cs: Parkinson
+  da: Parkinson
   de: Parkinson
+  el: πάρκινσον
   en: Parkinson's disease, Parkinson
   es: párkinson
+  fi: Parkinson
   fr: Parkinson
+  hr: Parkinson
   it: Parkinson
   nl: Parkinson
   pl: choroba Parkinsona, Parkinson
-
-ADHD:
-  de: ADHS
-  en: ADHD
-  es: TDAH
-  fr: TDAH
-  it: ADHD
-  nl: ADHD
-  pl: ADHD
-
-anxiety:
-  de: Angststörung, ?Angst
-  en: anxiety, anxiety disorder
-  es: ansiedad
-  fr: anxiété
-  it: ansia
-  nl: angststoornis, ?angst
-  pl: zaburzenia lękowe, ?lęk
-  see: mental health
+  pt: Parkinson
+  ro: Parkinson
+  sk: Parkinson
+  sl: Parkinson
+  sv: Parkinson
 
 burnout:
+  bg: бърнаут
+  cs: vyhoření
+  da: udbrændt
   de: Burnout
   en: burnout
   es: desgaste profesional
-  fr: burn-out, épuisement professionnel
+  et: läbipõlemine, läbipõlemise
+  fi: burnout
+  fr: burn-out, épuisement professionnel, burnout
+  hr: izgaranje na poslu
+  hu: kiégés
   it: burnout
+  lt: perdegimas
+  lv: izdegšana
   nl: burn-out
   pl: wypalenie zawodowe
+  pt: burnout
+  ro: burnout
+  sk: vyhorenie
+  sl: izgorelost
+  sv: utmattningssyndrom, utbränd
 
 self-harm:
   de: Selbstverletzung
@@ -1843,25 +1950,6 @@ self-harm:
   nl: zelfbeschadiging
   pl: samookaleczenie
   see: suicide
-
-rubella:
-  de: Röteln
-  en: rubella
-  es: rubéola
-  fr: rubéole
-  it: rosolia
-  nl: rodehond, rubella
-  pl: różyczka
-
-Lyme disease:
-  de: Borreliose
-  en: Lyme disease, borreliosis
-  es: enfermedad de Lyme
-  fr: maladie de Lyme
-  it: malattia di Lyme
-  nl: ziekte van Lyme
-  pl: borelioza
-  see: tick-borne disease
 
 cataract:
   de: grauer Star, Katarakt
@@ -1883,13 +1971,30 @@ burn injury:
   see: injury
 
 drowning:
+  bg: удавяне
+  cs: utonutí, tonutí
+  da: drukneulykke
   de: Ertrinken, Ertrunkene
+  el: πνιγμός
   en: drowning
   es: ahogamiento
+  et: uppumine, uppumised
+  fi: hukkuminen, hukkumisen
   fr: noyade
+  ga: bá daoine
+  hr: utapanje, utopiti se
+  hu: vízbefulladás
   it: annegamento
+  lt: skendimas
+  lv: slīkšana, noslīkt
+  mt: għarqa fil-baħar
   nl: verdrinking
-  pl: utonięcia
+  pl: utonięcia, utonięcie
+  pt: afogamento
+  ro: înec
+  sk: utopenie, topenie
+  sl: utopitev, utopitve
+  sv: drunkning
 
 home accident:
   de: Haushaltsunfall, Haushaltsunfälle
@@ -1921,53 +2026,78 @@ fall prevention:
   pl: zapobieganie upadkom
   see: accidental falls
 
-dialysis:
-  de: Dialyse, Dialysepatienten
-  en: dialysis, haemodialysis
-  es: diálisis, hemodiálisis
-  fr: dialyse
-  it: dialisi, emodialisi
-  nl: dialyse
-  pl: dializa, dializy
-  see: kidney disease
-
 kidney:
+  bg: бъбреци
+  cs: ledviny
   de: Niere
-  en: kidney, renal
+  el: νεφρά
+  en: kidney, renal, kidneys
   es: riñón, renal
-  fr: ?rein, rénal
-  it: rene, renale
+  et: neerud
+  fr: ?rein, rénal, ?reins
+  hr: bubrezi
+  it: rene, renale, reni
+  lt: inkstai
+  lv: nieres
   nl: nier
-  pl: nerka, nerek
+  pl: nerka, nerek, nerki
+  pt: rim, rins
+  ro: rinichi
+  sk: obličky
+  sl: ledvice
   see: kidney disease
 
 liver:
+  bg: черен дроб
+  cs: játra
   de: Leber
   en: liver
   es: hígado, hepático
   fr: foie
+  hr: jetra
   it: fegato
   nl: ?lever
   pl: wątroba
+  sk: pečeň
+  sl: jetra, jeter
 
 lung:
+  bg: бял дроб, бели дробове
+  cs: plíce
+  da: lunger
   de: Lunge
-  en: lung, pulmonary
+  en: lung, pulmonary, lungs
   es: pulmón, pulmonar
-  fr: poumon, pulmonaire
-  it: polmone, polmonare
+  fi: keuhkot
+  fr: poumon, pulmonaire, poumons
+  hr: pluća
+  hu: tüdő
+  it: polmone, polmonare, polmoni
+  lv: plaušas
+  mt: pulmun
   nl: ?long, longen
   pl: płuca
+  pt: pulmões, pulmão
+  ro: plămâni
+  sk: pľúca
+  sl: pljuča
+  sv: lungor
   see: respiratory disease
 
 blood:
+  bg: кръв
+  cs: krev, krve
   de: Blut
+  el: αίμα
   en: blood
   es: sangre
   fr: sang
+  hr: krv
   it: sangue
   nl: bloed
   pl: krew, krwi
+  sk: krv
+  sl: kri
 
 digestive disease:
   de: Krankheiten des Verdauungssystems
@@ -2007,6 +2137,7 @@ blood transfusion:
   it: trasfusione
   nl: bloedtransfusie
   pl: transfuzja
+  sl: transfuzija
   see: blood donation
 
 organ donor:
@@ -2019,43 +2150,28 @@ organ donor:
   pl: dawca narządów, dawstwo narządów
   see: organ transplant
 
-radiotherapy:
-  de: Strahlentherapie
-  en: radiotherapy, radiation therapy
-  es: radioterapia
-  fr: radiothérapie
-  it: radioterapia
-  nl: radiotherapie
-  pl: radioterapia
-
-MRI:
-  de: MRT, Kernspintomographie
-  en: MRI, MRI scan
-  es: resonancia magnética, resonancias
-  fr: IRM
-  it: risonanza magnetica
-  nl: MRI, MRI-scan
-  pl: rezonans magnetyczny
-  see: medical imaging
-
 CT scan:
-  de: Computertomographie
+  cs: CT
+  da: CT-scanning
+  de: Computertomographie, ?CT
+  el: αξονική
   en: CT scan
   es: tomografía computarizada
+  et: kompuutertomograafia
+  fi: tietokonetomografia
   fr: tomodensitométrie
+  hr: CT
+  hu: CT
   it: tomografia computerizzata, TAC
+  lt: kompiuterinė tomografija
+  lv: datortomogrāfija
   nl: CT-scan
-  pl: tomografia komputerowa
-  see: medical imaging
-
-ultrasound scan:
-  de: Ultraschalluntersuchung, Sonographie
-  en: ultrasound scan
-  es: ecografía
-  fr: échographie
-  it: ecografia
-  nl: echografie
-  pl: USG
+  pl: tomografia komputerowa, tomografia
+  pt: TAC
+  ro: tomografie, ?CT
+  sk: CT
+  sl: CT
+  sv: datortomografi
   see: medical imaging
 
 psychologist:
@@ -2089,33 +2205,54 @@ paediatrician:
   see: paediatrics
 
 optician:
+  cs: optik
+  da: optiker
   de: Optiker, Augenoptiker
   en: optician
   es: ?óptica
+  fi: optikko
   fr: opticien
+  ga: radharceolaí
+  hr: optičar
+  hu: látszerész
   it: ?ottico
+  mt: optician
   nl: opticien
   pl: optyk
+  pt: ótica
+  ro: optician, optică medicală
+  sk: optik
+  sl: optik
+  sv: optiker
   see: eye care, optometrist
 
 optometrist:
   de: Optometrist
   en: optometrist
   es: optometrista
+  et: optometrist
   fr: optométriste
   it: optometrista
+  lv: optometrists
   nl: optometrist
   pl: optometrysta
   see: optician
 
 orthodontist:
+  bg: ортодонт
   de: Kieferorthopäde, Kieferorthopädie
   en: orthodontist, orthodontics
   es: ortodoncia
+  fi: oikomishoito
   fr: orthodontiste, orthodontie
+  hr: ortodont
+  hu: fogszabályozás
   it: ortodonzia
   nl: orthodontist
   pl: ortodonta
+  pt: ortodontia
+  sl: ortodont
+  sv: tandreglering
   see: dentist
 
 oral health:
@@ -2129,13 +2266,19 @@ oral health:
   see: dentist
 
 paramedic:
+  bg: парамедик
+  cs: záchranář
+  da: paramediciner
   de: Sanitäter, Notfallsanitäter
   en: paramedic
   es: técnico de emergencias sanitarias
+  fi: ensihoitaja
   fr: ambulancier
   it: soccorritore
   nl: ambulancier
   pl: ratownik medyczny, ratownicy medyczni
+  sk: záchranár
+  sl: reševalec
   see: emergency medical service
 
 ambulance station:
@@ -2143,6 +2286,7 @@ ambulance station:
   en: ambulance station
   es: base de ambulancias
   fr: poste d'ambulance
+  hu: mentőállomás
   it: postazione 118
   nl: ambulancepost
   pl: stacja pogotowia
@@ -2195,6 +2339,7 @@ reimbursed medicines:
   it: farmaci rimborsabili
   nl: terugbetaalde geneesmiddelen
   pl: leki refundowane, refundacja leków
+  ro: medicamente compensate
   see: medicine
 
 over-the-counter medicine:
@@ -2215,15 +2360,6 @@ antidepressant:
   it: antidepressivi
   nl: antidepressiva
   pl: leki przeciwdepresyjne
-
-painkiller:
-  de: Schmerzmittel
-  en: painkiller, analgesic
-  es: analgésico
-  fr: antalgique, antidouleur
-  it: antidolorifico, analgesico
-  nl: pijnstiller
-  pl: lek przeciwbólowy
 
 opioid:
   de: Opioide, Opiate
@@ -2255,13 +2391,19 @@ methadone:
   see: drug addict
 
 addiction treatment:
+  da: afvænning
   de: Suchthilfe
+  el: απεξάρτηση
   en: addiction treatment, addiction services
   es: tratamiento de adicciones
+  et: võõrutusravi
+  fi: päihdehoito
   fr: addictologie
   it: servizi per le dipendenze, SERT, SerD
+  lv: atkarību ārstēšana
   nl: verslavingszorg, drughulpverlening
   pl: leczenie uzależnień, odwyk
+  sv: beroendevård
   see: addiction, addiction counselling
 
 addiction counselling:
@@ -2331,9 +2473,11 @@ foreign pupils:
   see: newcomer class
 
 school starters:
+  bg: първокласник, първокласници
   de: Schulanfänger, Einschulung, Erstklässler
   en: school starters, first graders
   es: alumnos de primero de primaria
+  fi: ekaluokka
   fr: élèves de CP
   it: alunni di prima elementare
   nl: eersteklassers
@@ -2349,13 +2493,18 @@ year group:
   pl: poziom klasy, rok studiów
 
 grammar school:
+  cs: gymnázium, gympl
   de: Gymnasium, Gymnasien, Gymnasiasten
   en: grammar school, academic secondary school
   es: bachillerato
   fr: lycée général
+  hr: gimnazija
+  hu: gimnázium, gimnáziumok
   it: liceo, licei
-  nl: vwo, atheneum, algemeen secundair onderwijs
+  nl: vwo, atheneum, algemeen secundair onderwijs, gymnasium
   pl: liceum, licea, liceum ogólnokształcące, licealiści, liceów
+  sk: gymnázium, gympel, gymnázií
+  sl: gimnazija
   see: secondary school
 
 upper secondary:
@@ -2378,16 +2527,6 @@ comprehensive school:
   pl: szkoła zintegrowana
   see: secondary school
 
-vocational school:
-  de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
-  en: vocational school, trade school
-  es: centro de formación profesional
-  fr: lycée professionnel
-  it: istituto professionale
-  nl: beroepsschool, beroepssecundair onderwijs
-  pl: szkoła zawodowa, szkoła branżowa
-  see: vocational training
-
 technical school:
   de: Fachoberschule, technische Schule
   en: technical school
@@ -2399,13 +2538,24 @@ technical school:
   see: vocational school
 
 special school:
+  bg: помощно училище
+  cs: speciální škola
+  da: specialskole
   de: Förderschule, Sonderschule
+  el: ειδικό σχολείο
   en: special school
   es: centro de educación especial
+  et: erikool, erikooli
+  fi: erityiskoulu
   fr: établissement d'enseignement spécialisé
+  ga: scoil speisialta
   it: scuola speciale
+  lv: speciālā skola
   nl: buitengewoon onderwijs
   pl: szkoła specjalna
+  sk: špeciálna škola
+  sl: šola s prilagojenim programom, posebna šola
+  sv: anpassad grundskola, särskola
   see: special needs education
 
 international school:
@@ -2438,13 +2588,16 @@ Catholic school:
   see: faith school
 
 evening school:
+  bg: вечерно училище
   de: Abendschule
   en: evening school, night school
   es: enseñanza nocturna
   fr: cours du soir
+  hu: esti iskola
   it: scuola serale, corsi serali
   nl: avondschool, avondonderwijs
   pl: szkoła wieczorowa
+  pt: ensino noturno
   see: adult education
 
 rural school:
@@ -2504,16 +2657,21 @@ pupil-teacher ratio:
   see: class size
 
 teacher shortage:
+  da: lærermangel
   de: Lehrermangel, Lehrkräftemangel
   en: teacher shortage
   es: falta de profesores
+  fi: opettajapula
   fr: pénurie d'enseignants
+  hu: tanárhiány
   it: carenza di insegnanti
   nl: lerarentekort
   pl: brak nauczycieli
+  sv: lärarbrist
   see: teacher
 
 support teacher:
+  bg: ресурсен учител
   de: Förderlehrer
   en: support teacher
   es: profesor de apoyo
@@ -2528,6 +2686,7 @@ teaching assistant:
   en: teaching assistant
   es: auxiliar educativo
   fr: accompagnant d'élèves
+  hr: asistent u nastavi
   it: assistente educativo
   nl: onderwijsassistent
   pl: asystent nauczyciela
@@ -2543,10 +2702,13 @@ lesson:
   pl: lekcja, godziny lekcyjne
 
 homework:
+  da: lektier
   de: Hausaufgaben
   en: homework
   es: deberes escolares
+  fi: läksyt
   fr: devoirs scolaires
+  hu: házi feladat
   it: compiti a casa
   nl: huiswerk
   pl: praca domowa
@@ -2562,16 +2724,6 @@ homework help:
   pl: pomoc w lekcjach
   see: homework
 
-school marks:
-  de: Schulnoten, ?Noten, Notenverteilung
-  en: school marks, grades
-  es: calificaciones
-  fr: notes scolaires
-  it: voti scolastici
-  nl: schoolcijfers, examencijfers
-  pl: oceny szkolne
-  see: exam results, grade point average
-
 grade point average:
   de: Notendurchschnitt
   en: grade point average
@@ -2580,16 +2732,19 @@ grade point average:
   it: media voti
   nl: gemiddeld cijfer
   pl: średnia ocen
-  see: school marks
+  see: school grades
 
 exam results:
-  de: Prüfungsergebnisse
+  de: Prüfungsergebnisse, Abiturergebnisse
   en: exam results, test scores
   es: resultados de exámenes
-  fr: résultats aux examens
+  fr: résultats aux examens, résultats d'examens
+  ga: torthaí scrúduithe
   it: esiti esami, risultati esami
+  mt: riżultati tal-eżamijiet
   nl: examenresultaten, examenuitslag
   pl: wyniki egzaminów
+  ro: note la examen
   see: exam
 
 exam dates:
@@ -2606,14 +2761,18 @@ standardised test:
   de: Vergleichsarbeiten, Schulleistungstest
   en: standardised test, national assessment
   es: evaluación de diagnóstico
+  et: tasemetöö
   fr: évaluations nationales
   it: prove INVALSI, INVALSI
   nl: eindtoets, doorstroomtoets
   pl: egzamin ósmoklasisty
+  pt: provas de aferição
+  sv: nationella prov, nationellt prov
   see: exam results
 
 learning difficulties:
   de: Lernschwierigkeiten, Lernbehinderung
+  el: μαθησιακές δυσκολίες
   en: learning difficulties
   es: dificultades de aprendizaje
   fr: troubles de l'apprentissage
@@ -2649,13 +2808,30 @@ enrolment rate:
   pl: współczynnik skolaryzacji, skolaryzacja
 
 foreign language:
+  bg: чужд език
+  cs: cizí jazyk
+  da: fremmedsprog
   de: Fremdsprache
+  el: ξένη γλώσσα
   en: foreign language
   es: lengua extranjera, idioma extranjero
+  et: võõrkeel
+  fi: vieras kieli
   fr: langue étrangère, langue vivante
+  ga: teanga iasachta
+  hr: strani jezik
+  hu: idegen nyelv
   it: lingua straniera, lingue straniere
+  lt: užsienio kalba
+  lv: svešvaloda
+  mt: lingwa barranija
   nl: vreemde taal, vreemde talen
   pl: język obcy, języki obce
+  pt: língua estrangeira
+  ro: limbă străină
+  sk: cudzí jazyk
+  sl: tuji jezik
+  sv: främmande språk
   see: language skills
 
 language of instruction:
@@ -2668,6 +2844,8 @@ language of instruction:
   pl: język wykładowy
 
 sex education:
+  bg: сексуално образование
+  cs: sexuální výchova
   de: Sexualerziehung, Sexualkunde
   en: sex education
   es: educación sexual
@@ -2675,6 +2853,7 @@ sex education:
   it: educazione sessuale
   nl: seksuele voorlichting
   pl: edukacja seksualna
+  sk: sexuálna výchova
 
 civic education:
   de: politische Bildung
@@ -2696,10 +2875,12 @@ distance learning:
 
 apprentice:
   de: Auszubildende, Azubi, Lehrling
+  el: μαθητευόμενος
   en: apprentice, apprenticeship
   es: aprendiz
   fr: apprenti
   it: apprendista, apprendistato
+  mt: apprentice
   nl: leerjongen, leercontract
   pl: praktyczna nauka zawodu
   see: vocational training
@@ -2754,13 +2935,18 @@ low-skilled:
   see: education level
 
 university of applied sciences:
+  da: professionshøjskole
   de: Fachhochschule, FH
   en: university of applied sciences
   es: universidad de ciencias aplicadas
+  et: rakenduskõrgkool
+  fi: ammattikorkeakoulu, AMK
   fr: haute école
+  hr: veleučilište
   it: università di scienze applicate
   nl: hogeschool, hogescholen, hbo
   pl: uczelnia zawodowa
+  pt: politécnico
   see: university
 
 private university:
@@ -3057,8 +3243,12 @@ master's thesis:
   de: Masterarbeit
   en: master's thesis
   es: trabajo fin de máster, TFM
+  et: magistritöö
+  fi: gradu
   fr: mémoire de master
   it: tesi magistrale
+  lt: magistro darbas
+  lv: maģistra darbs
   nl: masterproef
   pl: praca magisterska
   see: final project
@@ -3123,13 +3313,18 @@ student survey:
   see: student satisfaction
 
 student loan:
+  da: studielån
   de: Studienkredit, Studiendarlehen
   en: student loan
   es: préstamo estudiantil
+  fi: opintolaina
   fr: prêt étudiant
+  hu: diákhitel
   it: prestito d'onore
+  lv: studiju kredīts
   nl: studielening
   pl: kredyt studencki
+  sv: studielån
   see: scholarship, student debt
 
 student debt:
@@ -3188,6 +3383,8 @@ student card:
   it: carta dello studente
   nl: studentenkaart
   pl: legitymacja studencka
+  pt: cartão de estudante
+  ro: card de student
 
 student counselling:
   de: Studienberatung
@@ -3235,13 +3432,30 @@ semester break:
   see: academic calendar
 
 plagiarism:
+  bg: плагиатство, плагиат
+  cs: plagiát, plagiátorství, plagiátu
+  da: plagiat
   de: Plagiat
+  el: λογοκλοπή
   en: plagiarism
   es: plagio
+  et: plagiaat, plagiaadi
+  fi: plagiointi, plagioinnin
   fr: plagiat
+  ga: bradaíl liteartha
+  hr: plagijat
+  hu: plágium, plágiumok
   it: plagio
+  lt: plagiatas
+  lv: plaģiāts
+  mt: plaġjariżmu
   nl: plagiaat
   pl: plagiat
+  pt: plágio
+  ro: plagiat
+  sk: plagiát, plagiátorstvo
+  sl: plagiat, plagiatorstvo
+  sv: plagiering, plagiat
 
 research output:
   de: Forschungsleistung, Forschungsoutput
@@ -3291,6 +3505,8 @@ research evaluation:
   pl: ewaluacja działalności naukowej
 
 academic journal:
+  bg: научно списание
+  cs: vědecký časopis
   de: Fachzeitschrift
   en: academic journal, scientific journal
   es: revista científica
@@ -3298,6 +3514,8 @@ academic journal:
   it: rivista scientifica
   nl: wetenschappelijk tijdschrift
   pl: czasopismo naukowe
+  pt: revista científica
+  ro: revistă științifică
   see: scientific publication
 
 citations:
@@ -3319,15 +3537,6 @@ publication fees:
   nl: publicatiekosten
   pl: opłaty publikacyjne
   see: open science
-
-institutional repository:
-  de: Hochschulschriftenserver, Publikationsserver
-  en: institutional repository
-  es: repositorio institucional
-  fr: archive ouverte
-  it: archivio istituzionale
-  nl: institutionele repository
-  pl: repozytorium instytucjonalne
 
 science communication:
   de: Wissenschaftskommunikation
@@ -3366,13 +3575,20 @@ health sciences:
   pl: nauki o zdrowiu
 
 political science:
+  bg: политология
+  cs: politologie
   de: Politikwissenschaft
   en: political science
   es: ciencias políticas
-  fr: science politique
+  fr: science politique, sciences politiques
+  hr: politologija
   it: scienze politiche
   nl: politicologie
   pl: politologia
+  pt: ciências políticas
+  ro: științe politice
+  sk: politológia, politológií
+  sl: politologija
 
 daughter:
   de: Tochter, Töchter
@@ -3417,6 +3633,7 @@ birthday:
   de: Geburtstag
   en: birthday
   es: cumpleaños
+  fi: syntymäpäivä
   fr: anniversaire de naissance
   it: compleanno
   nl: verjaardag
@@ -3531,6 +3748,7 @@ native population:
   pl: ludność rodzima
 
 second generation:
+  da: efterkommere
   de: zweite Generation
   en: second generation
   es: segunda generación
@@ -3551,22 +3769,55 @@ new residents:
   see: change of residence
 
 rural population:
+  bg: селско население
+  cs: venkovské obyvatelstvo
+  da: landbefolkning
   de: Landbevölkerung
+  el: αγροτικός πληθυσμός
   en: rural population
   es: población rural
+  et: maarahvastik
+  fi: maaseutuväestö
   fr: population rurale
+  ga: daonra tuaithe
+  hr: ruralno stanovništvo
+  hu: vidéki népesség
   it: popolazione rurale
+  lt: kaimo gyventojai
+  lv: lauku iedzīvotāji
   nl: plattelandsbevolking
   pl: ludność wiejska
+  pt: população rural
+  ro: populație rurală
+  sk: vidiecke obyvateľstvo
+  sl: podeželsko prebivalstvo
+  sv: landsbygdsbefolkning
 
 urban population:
+  bg: градско население
+  cs: městské obyvatelstvo
+  da: bybefolkning
   de: Stadtbevölkerung
+  el: αστικός πληθυσμός
   en: urban population
   es: población urbana
+  et: linnarahvastik
+  fi: kaupunkiväestö
   fr: population urbaine
+  ga: daonra uirbeach
+  hr: gradsko stanovništvo
+  hu: városi népesség
   it: popolazione urbana
+  lt: miesto gyventojai
+  lv: pilsētu iedzīvotāji
+  mt: popolazzjoni urbana
   nl: stedelijke bevolking
   pl: ludność miejska
+  pt: população urbana
+  ro: populație urbană
+  sk: mestské obyvateľstvo
+  sl: mestno prebivalstvo
+  sv: tätortsbefolkning
   see: urbanisation
 
 rural exodus:
@@ -3772,7 +4023,7 @@ marriage counselling:
   pl: poradnictwo małżeńskie
 
 pregnancy counselling:
-  de: Schwangerschaftsberatung
+  de: Schwangerschaftsberatung, Schwangerenberatung
   en: pregnancy counselling
   es: asesoramiento en el embarazo
   fr: accompagnement de la grossesse
@@ -3792,6 +4043,7 @@ intercountry adoption:
   see: adoption of children
 
 children in care:
+  da: anbragte børn
   de: Inobhutnahme, Fremdunterbringung
   en: children in care, looked-after children
   es: menores tutelados
@@ -3905,9 +4157,11 @@ personal care budget:
 
 disability benefit:
   de: Behindertenbeihilfe
+  el: επίδομα αναπηρίας
   en: disability benefit, disability allowance
   es: prestación por discapacidad
   fr: allocation adultes handicapés, AAH
+  hr: osobna invalidnina
   it: assegno di invalidità
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
@@ -4095,16 +4349,28 @@ patient mobility:
   pl: migracje pacjentów
 
 diagnosis-related group:
-  de: Fallpauschale, DRG
+  cs: DRG
+  da: DRG
+  de: Fallpauschale, DRG, Fallpauschalen
+  el: ΚΕΝ
   en: diagnosis-related group, DRG
   es: GRD
+  et: DRG
+  fi: DRG
   fr: GHM
+  hr: DTS
+  hu: HBCs
   it: DRG
   nl: DBC
   pl: JGP
+  pt: GDH
+  ro: DRG
+  sk: DRG
+  sv: DRG
   see: hospital discharge
 
 bed occupancy:
+  de: Bettenbelegung
   en: bed occupancy
   es: ocupación de camas
   fr: occupation des lits
@@ -4158,6 +4424,7 @@ neurosurgery:
   en: neurosurgery
   es: neurocirugía
   fr: neurochirurgie
+  hu: idegsebész
   it: neurochirurgia
   nl: neurochirurgie
   pl: neurochirurgia
@@ -4191,13 +4458,25 @@ haematology:
   pl: hematologia
 
 ear nose throat:
-  de: HNO, HNO-Arzt
+  bg: УНГ
+  cs: ORL
+  da: øre-næse-hals-læge, ørelæge
+  de: HNO, HNO-Arzt, Ohrenarzt
+  el: ωτορινολαρυγγολόγος, ΩΡΛ
   en: ear nose throat, otolaryngology
   es: otorrinolaringología, otorrino
+  et: kõrvaarst
+  fi: korvalääkäri
   fr: ORL
-  it: otorinolaringoiatria
+  hu: fül-orr-gégészet, fülész
+  it: otorinolaringoiatria, otorino
+  lt: LOR gydytojas
+  lv: LOR ārsts
   nl: kno-arts
   pl: laryngolog, laryngologia
+  pt: otorrino
+  ro: ORL
+  sk: ORL
 
 child psychiatry:
   de: Kinderpsychiatrie, Jugendpsychiatrie
@@ -4227,6 +4506,7 @@ nuclear medicine:
   it: medicina nucleare
   nl: nucleaire geneeskunde
   pl: medycyna nuklearna
+  pt: medicina nuclear
 
 osteopath:
   de: Osteopath, Osteopathie
@@ -4236,25 +4516,31 @@ osteopath:
   it: osteopata
   nl: osteopaat
   pl: osteopata
+  pt: osteopata
 
 acupuncture:
+  bg: акупунктура
+  cs: akupunktura
+  da: akupunktur
   de: Akupunktur
+  el: βελονισμός
   en: acupuncture
   es: acupuntura
+  et: nõelravi
+  fi: akupunktio
   fr: acupuncture
+  hr: akupunktura
+  hu: akupunktúra
   it: agopuntura
+  lt: akupunktūra
+  lv: akupunktūra
   nl: acupunctuur
   pl: akupunktura
-  see: alternative medicine
-
-homeopathy:
-  de: Homöopathie
-  en: homeopathy
-  es: homeopatía
-  fr: homéopathie
-  it: omeopatia
-  nl: homeopathie
-  pl: homeopatia
+  pt: acupuntura
+  ro: acupunctură
+  sk: akupunktúra
+  sl: akupunktura
+  sv: akupunktur
   see: alternative medicine
 
 dentures:
@@ -4268,13 +4554,30 @@ dentures:
   see: dentist
 
 prosthesis:
+  bg: протеза
+  cs: protéza
+  da: protese
   de: Prothese
+  el: τεχνητό μέλος
   en: prosthesis, prosthetics
   es: ?prótesis
+  et: protees
+  fi: proteesi
   fr: ?prothèse
+  ga: próistéis
+  hr: proteza
+  hu: művégtag
   it: ?protesi
+  lt: protezas
+  lv: protēze
+  mt: prosteżi
   nl: prothese
   pl: ?proteza
+  pt: prótese
+  ro: proteză, proteze
+  sk: protéza
+  sl: proteza
+  sv: protes
   see: assistive device
 
 ventilator:
@@ -4368,13 +4671,25 @@ sleeping pills:
   see: sedatives
 
 insulin:
+  bg: инсулин
+  cs: inzulin
+  da: insulin
   de: Insulin
+  el: ινσουλίνη
   en: insulin
   es: insulina
+  fi: insuliini
   fr: insuline
+  hr: inzulin
+  hu: inzulin
   it: insulina
   nl: insuline
   pl: insulina
+  pt: insulina
+  ro: insulină
+  sk: inzulín
+  sl: inzulin
+  sv: insulin
   see: diabetes
 
 antibodies:
@@ -4429,6 +4744,7 @@ long COVID:
 
 zoonosis:
   de: Zoonose
+  el: ζωονόσοι
   en: zoonosis
   es: zoonosis
   fr: zoonose
@@ -4458,10 +4774,12 @@ chlamydia:
   de: Chlamydien
   en: chlamydia
   es: clamidia
+  fi: klamydia
   fr: chlamydia
   it: clamidia
   nl: chlamydia
   pl: chlamydia
+  sv: klamydia
   see: sexually transmitted infection
 
 listeriosis:
@@ -4669,13 +4987,16 @@ newborn screening:
   see: screening
 
 prenatal care:
+  da: svangreomsorg
   de: Schwangerenvorsorge
   en: prenatal care, antenatal care
   es: atención prenatal
   fr: suivi prénatal
+  hu: terhesgondozás
   it: assistenza prenatale
   nl: prenatale zorg
   pl: opieka prenatalna
+  sv: mödravård
   see: pregnancy, prenatal diagnosis
 
 prenatal diagnosis:
@@ -5169,6 +5490,7 @@ bowel cancer screening:
   see: bowel cancer, screening
 
 medicine prices:
+  da: medicinpriser
   de: Arzneimittelpreise, Medikamentenpreise
   en: drug prices, medicine prices
   es: precio de medicamentos, precios de los medicamentos

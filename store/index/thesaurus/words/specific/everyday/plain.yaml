@@ -205,13 +205,17 @@ traditional:
   pl: tradycyjny
 
 closed:
+  da: lukket
   de: geschlossen, Schließung
   en: closed, closure
   es: cerrado, cierre
+  fi: suljettu
   fr: fermé, fermeture
+  hu: zárva
   it: chiuso, chiusura
   nl: gesloten, sluiting
   pl: zamknięty, zamknięcie
+  sv: stängt
 
 opened:
   general: true
@@ -254,14 +258,26 @@ definitive:
   pl: ostateczny
 
 new:
-  general: true
+  bg: ?нов
+  cs: ?nový
+  da: ?ny
   de: neu, neue
   en: new
   es: nuevo, nueva
+  fi: ?uusi
   fr: nouveau, nouvelle
+  ga: nua
+  hr: ?nov
+  hu: ?új
   it: nuovo, nuove
+  lv: jauns
+  mt: ġdid
   nl: nieuw, nieuwe
   pl: nowy, nowe
+  sk: ?nový
+  sl: ?nov
+  sv: ?ny
+  general: true
 
 old:
   de: ?alt, ?alte
@@ -293,14 +309,28 @@ existing:
   pl: istniejący
 
 future:
-  general: true
+  bg: бъдещ
+  cs: budoucí
+  da: fremtidig
   de: Zukunft, zukünftig, künftig
+  el: μελλοντικός
   en: future
   es: futuro
   fr: futur, avenir
+  ga: todhchaí
+  hr: budući
+  hu: jövőbeli
   it: futuro
+  lv: nākotnes
+  mt: futur
   nl: toekomst, toekomstig
   pl: przyszłość, przyszły
+  pt: futuro
+  ro: viitor, viitoare
+  sk: budúci
+  sl: prihodnji
+  sv: framtida
+  general: true
 
 large:
   general: true
@@ -408,14 +438,16 @@ allowed:
   pl: dozwolony, dopuszczalny
 
 mandatory:
-  general: true
   de: verpflichtend, obligatorisch
-  en: mandatory, compulsory
+  en: mandatory, compulsory, obligatory
   es: obligatorio
   fr: obligatoire
   it: obbligatorio
   nl: verplicht
   pl: obowiązkowy
+  pt: obrigatório
+  ro: obligatoriu
+  general: true
 
 illegal:
   de: illegal, rechtswidrig
@@ -1027,31 +1059,79 @@ exit:
   pl: wyjście
 
 door:
+  bg: врати
+  cs: dveře
+  da: døre
   de: Tür, Türen
   en: door
   es: ?puerta
+  et: uksed
+  fi: ovet
   fr: ?porte
+  ga: doirse
+  hr: vrata
+  hu: ajtó
   it: ?porta
+  lt: durys
+  lv: durvis
+  mt: bibien
   nl: deur, deuren
   pl: drzwi
+  sk: dvere
+  sl: vrata
+  sv: dörrar
 
 window:
+  bg: прозорци
+  cs: okna
+  da: vinduer
   de: Fenster
+  el: παράθυρα
   en: window
-  es: ventana
-  fr: fenêtre
-  it: finestra, infissi
+  es: ventana, ?ventanas
+  et: aknad, aken
+  fi: ikkunat, ikkuna
+  fr: fenêtre, ?fenêtres
+  ga: fuinneoga
+  hr: prozori
+  hu: ablak, ablakok
+  it: finestra, infissi, ?finestre
+  lt: langai
+  lv: ?logi
+  mt: twieqi
   nl: ?raam, ?ramen, venster
   pl: okno, okna, okien
+  pt: ?janelas
+  ro: ?ferestre
+  sk: okná
+  sl: okna
+  sv: fönster
 
 facade:
+  bg: фасада
+  cs: fasáda
+  da: facade
   de: Fassade
+  el: πρόσοψη κτιρίου
   en: facade
   es: fachada
+  et: fassaad
+  fi: julkisivu
   fr: façade
+  ga: aghaidh foirgnimh
+  hr: fasada
+  hu: homlokzat
   it: facciata
+  lt: fasadas
+  lv: fasāde
+  mt: faċċata
   nl: gevel
   pl: elewacja, fasada
+  pt: fachada
+  ro: fațadă
+  sk: fasáda
+  sl: fasada
+  sv: fasad
 
 wall:
   de: Mauer, ?Wand
@@ -1249,14 +1329,18 @@ change:
   pl: zmiana
 
 difference:
-  general: true
+  da: forskel
   de: Unterschied, Differenz
   en: difference
   es: diferencia
+  fi: ?ero
   fr: différence, écart
+  hu: különbség
   it: differenza
   nl: verschil
   pl: różnica
+  sv: skillnad
+  general: true
 
 distribution:
   general: true
@@ -1376,14 +1460,19 @@ production:
   pl: ?produkcja
 
 measurement:
-  general: true
+  bg: измерване
+  cs: měření
   de: Messung, Messungen
   en: measurement
   es: medición
+  fi: mittaus
   fr: ?mesure
+  hu: mérés
   it: misurazione
   nl: meting
   pl: pomiar
+  sv: mätningar
+  general: true
 
 damage:
   de: Schaden, Schäden
@@ -1602,7 +1691,6 @@ activity:
   pl: aktywność, działalność
 
 initiative:
-  general: true
   de: Initiative
   en: initiative
   es: iniciativa
@@ -1610,6 +1698,11 @@ initiative:
   it: iniziativa
   nl: initiatief, initiatieven
   pl: inicjatywa
+  pt: iniciativa
+  ro: inițiativă
+  sl: iniciativa
+  sv: initiativ
+  general: true
 
 campaign:
   general: true
@@ -1649,22 +1742,38 @@ perception:
   pl: postrzeganie
 
 summer:
+  bg: лято
   de: Sommer
   en: summer
   es: verano
+  et: suvi
   fr: ?été, estival
+  hr: ljeto
   it: ?estate, estivo
+  lt: vasara
+  lv: vasara
+  mt: sajf
   nl: zomer
   pl: ?lato, letni
+  sl: poletje
 
 winter:
+  bg: зима
+  cs: zima
   de: Winter
   en: winter
   es: invierno, invernal
+  et: talv
   fr: hiver, hivernal
+  hr: zima
   it: inverno, invernale
+  lt: žiema
+  lv: ziema
+  mt: xitwa
   nl: winter
   pl: zima, zimowy
+  sk: zima
+  sl: zima
 
 autumn:
   de: Herbst
@@ -1704,6 +1813,7 @@ afternoon:
 
 evening:
   de: Abend, abends
+  el: βράδυ
   en: evening
   es: vespertino
   fr: soir, soirée
@@ -1721,31 +1831,74 @@ working day:
   pl: dzień roboczy
 
 Saturday:
+  bg: събота
+  cs: sobota
   de: Samstag, Sonnabend
+  el: Σάββατο
   en: Saturday
   es: sábado
+  et: laupäev
+  fi: lauantai
   fr: samedi
+  ga: satharn
+  hr: subota
+  hu: szombat, szombatok
   it: sabato
+  lt: šeštadienis
+  lv: sestdiena
+  mt: is-sibt
   nl: zaterdag
   pl: sobota
+  pt: sábado
+  ro: sâmbătă
+  sk: sobota
+  sl: sobota
+  sv: lördag
 
 Sunday:
+  bg: неделя
+  cs: neděle
   de: Sonntag
+  el: Κυριακή
   en: Sunday
   es: domingo
+  et: pühapäev
+  fi: sunnuntai
   fr: dimanche
+  ga: domhnach
+  hr: nedjelja
+  hu: vasárnap
   it: domenica
+  lt: sekmadienis
+  lv: svētdiena
+  mt: il-ħadd
   nl: zondag
   pl: niedziela
+  pt: domingo
+  ro: duminică
+  sk: nedeľa
+  sl: nedelja
+  sv: söndag
 
 abroad:
+  bg: в чужбина
+  cs: v zahraničí
+  da: udlandet
   de: ?Ausland
-  en: abroad
+  en: abroad, overseas
   es: en el extranjero
+  fi: ulkomaat
   fr: à l'étranger
+  hr: u inozemstvu
+  hu: külföld
   it: estero
+  mt: barra minn Malta
   nl: buitenland
   pl: zagranica, za granicą
+  ro: ?străinătate
+  sk: v zahraničí
+  sl: v tujini
+  sv: utlandet, utomlands
 
 shape:
   general: true
@@ -2377,15 +2530,6 @@ point of contact:
   it: referente
   nl: contactpersoon, aanspreekpunt
   pl: osoba kontaktowa
-
-contact details:
-  de: Kontaktdaten
-  en: contact details
-  es: datos de contacto
-  fr: coordonnées de contact
-  it: recapiti, contatti
-  nl: contactgegevens
-  pl: dane kontaktowe, dane teleadresowe
 
 holder:
   general: true

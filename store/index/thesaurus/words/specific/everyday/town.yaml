@@ -46,13 +46,26 @@ shed:
   pl: szopa, ?altana
 
 barn:
+  bg: плевня
+  cs: stodola
+  da: lade
   de: Scheune
+  el: αχυρώνας
   en: barn
   es: granero, pajar
+  fi: lato
   fr: grange
+  ga: scioból
+  hr: sjenik, sjenici
+  hu: pajta
   it: fienile
-  nl: schuur, schuren
+  nl: schuur, schuren, boerenschuur
   pl: stodoła
+  pt: celeiro
+  ro: hambar
+  sk: stodola
+  sl: skedenj
+  sv: lada
 
 farmhouse:
   de: Bauernhaus, Bauernhäuser
@@ -116,6 +129,7 @@ residential building:
   es: edificio residencial, edificios de viviendas
   fr: bâtiment résidentiel, immeuble d'habitation
   it: edificio residenziale, fabbricati residenziali
+  mt: bini residenzjali
   nl: woongebouw
   pl: budynek mieszkalny, budynki mieszkalne, budynków mieszkalnych
   see: housing stock
@@ -131,13 +145,17 @@ non-residential building:
   see: building use
 
 new build:
+  da: nybyggeri
   de: Neubau, Neubauten, Neubauwohnung
   en: new build, new housing
   es: obra nueva, vivienda nueva
-  fr: logement neuf, construction neuve
+  fi: uudisrakentaminen
+  fr: logement neuf, construction neuve, constructions neuves
   it: nuova costruzione, nuove abitazioni
+  mt: bini ġdid
   nl: nieuwbouw, nieuwbouwwoning
   pl: nowe budynki, nowe mieszkania
+  sv: nybyggnation
   see: housing completions, construction
 
 old building:
@@ -164,7 +182,9 @@ semi-detached house:
   de: Doppelhaus, Doppelhaushälfte
   en: semi-detached house
   es: vivienda pareada
+  fi: paritalo
   fr: maison jumelée
+  hu: ikerház
   it: casa bifamiliare
   nl: twee-onder-een-kap, halfopen bebouwing
   pl: dom bliźniaczy
@@ -234,6 +254,7 @@ building inspection:
   de: Bauaufsicht, Baupolizei
   en: building inspection
   es: inspección técnica de edificios
+  fi: rakennusvalvonta
   fr: contrôle des constructions
   it: vigilanza edilizia
   nl: bouwtoezicht
@@ -251,13 +272,18 @@ building application:
   see: building permit, minor building works
 
 building project:
+  da: byggeprojekt
   de: Bauprojekt, Bauvorhaben
-  en: building project
+  en: building project, construction project
   es: proyecto de construcción
+  fi: rakennushanke
   fr: projet de construction
+  hu: építési projekt
   it: intervento edilizio
   nl: bouwproject, bouwplan
   pl: inwestycja budowlana
+  pt: projeto de construção
+  sv: byggprojekt
   see: construction
 
 property developer:
@@ -269,34 +295,22 @@ property developer:
   nl: projectontwikkelaar, bouwpromotor
   pl: deweloper
 
-tenant:
-  de: Mieterhaushalt, Mietpartei
-  en: tenant
-  es: inquilino, arrendatario
-  fr: locataire
-  it: inquilino, locatario
-  nl: huurder
-  pl: najemca, lokator
-  see: rent
-
 landlord:
+  bg: наемодател
+  da: udlejer
   de: Vermieter
   en: landlord
   es: arrendador
+  et: üürileandja
+  fi: vuokranantaja
   fr: bailleur
+  ga: tiarna talún
+  hu: főbérlő
   it: locatore
   nl: verhuurder
   pl: wynajmujący
-  see: rent
-
-tenancy agreement:
-  de: Mietvertrag, Mietverträge
-  en: tenancy agreement, rental contract
-  es: contrato de alquiler, contrato de arrendamiento
-  fr: contrat de location, bail
-  it: contratto di locazione, contratto di affitto
-  nl: huurcontract, huurovereenkomst
-  pl: umowa najmu
+  pt: senhorio
+  sv: hyresvärd
   see: rent
 
 rent arrears:
@@ -332,7 +346,9 @@ housing costs:
   de: Wohnkosten
   en: housing costs
   es: gastos de vivienda
+  fi: asumiskulut
   fr: coût du logement
+  hr: troškovi stanovanja
   it: spese per l'abitazione
   nl: ?woonlasten, woonkosten
   pl: koszty mieszkaniowe
@@ -409,13 +425,16 @@ occupied dwellings:
   see: housing stock, main residence
 
 senior housing:
+  da: ældrebolig
   de: Seniorenwohnung, Altenwohnung
   en: senior housing
   es: viviendas para mayores
-  fr: résidence senior
+  fi: senioritalo
+  fr: résidence senior, résidence seniors
   it: alloggi per anziani
   nl: seniorenwoning, ouderenwoning
   pl: mieszkania dla seniorów
+  sv: seniorboende
   see: assisted living
 
 price per square metre:
@@ -430,22 +449,28 @@ price per square metre:
 
 cadastral value:
   de: Einheitswert, Grundsteuerwert
+  el: αντικειμενική αξία, αντικειμενικές αξίες
   en: cadastral value
   es: valor catastral
   fr: valeur locative cadastrale
   it: rendita catastale
+  lv: kadastrālā vērtība
   nl: kadastraal inkomen, WOZ-waarde
   pl: wartość katastralna
+  pt: valor patrimonial
   see: property price
 
 property valuation:
+  da: ejendomsvurdering
   de: Immobilienbewertung, Wertermittlung
   en: property valuation
   es: tasación
   fr: expertise immobilière
+  ga: luacháil maoine
   it: stima immobiliare
   nl: taxatie
   pl: wycena nieruchomości
+  pt: avaliação de casas
   see: property price, market value
 
 market value:
@@ -469,18 +494,33 @@ landowner:
   see: land registry
 
 land lease:
-  de: Pacht, Verpachtung, Pachtvertrag, Pachtverträge
+  bg: аренда, наем на земя
+  cs: pacht, pronájem půdy
+  da: forpagtning, jordforpagtning, forpagte
+  de: Pacht, Verpachtung, Pachtvertrag, Pachtverträge, verpachten
   en: land lease
   es: arrendamiento rústico
+  et: põllumaa rent
+  fi: pellon vuokra, maanvuokra, vuokrapelto, vuokrapellon
   fr: fermage
-  it: affitto terreni
+  hr: zakup poljoprivrednog zemljišta, zakup zemljišta, najam zemljišta
+  hu: földbérlet, földhaszonbérlet, haszonbérlet
+  it: affitto terreni, affitto terreni agricoli
+  lt: žemės nuoma
+  lv: lauksaimniecības zemes noma
   nl: pacht, verpachting
-  pl: dzierżawa
+  pl: dzierżawa, dzierżawa gruntów rolnych, dzierżawa ziemi
+  pt: arrendamento rural
+  ro: arendă
+  sk: nájom pôdy, prenájom pôdy
+  sl: zakup kmetijskih zemljišč, najem kmetijske zemlje
+  sv: jordbruksarrende, arrende, arrendera
 
 land subdivision:
   de: Grundstücksteilung, Parzellierung
   en: land subdivision
   es: parcelación
+  fi: lohkominen
   fr: lotissement
   it: lottizzazione
   nl: verkaveling
@@ -508,22 +548,29 @@ cadastral district:
 
 undeveloped land:
   de: unbebaut, unbebaute Grundstücke
-  en: undeveloped land
+  en: undeveloped land, vacant land
   es: sin edificar, suelo vacante, solares vacíos
   fr: non bâti
+  ga: láithreán folamh
+  hu: beépítetlen terület
   it: inedificato
   nl: onbebouwd, onbebouwde percelen, braakliggend terrein
   pl: niezabudowany
+  pt: terreno devoluto
+  ro: teren viran
   see: building land, brownfield
 
 residential area:
+  da: boligområde
   de: Wohngebiet, Wohnbaufläche
   en: residential area
   es: zona residencial, suelo residencial
+  fi: asuinalue
   fr: zone résidentielle
   it: aree residenziali
   nl: woongebied, woonzone
   pl: tereny mieszkaniowe
+  sv: bostadsområde
   see: zoning plan
 
 mixed-use area:
@@ -547,9 +594,12 @@ development area:
   see: building land, zoning plan
 
 regional plan:
+  da: regionalplan
   de: Regionalplan, Regionalplanung, Raumordnungsplan
   en: regional plan
   es: plan territorial
+  et: maakonnaplaneering
+  fi: maakuntakaava
   fr: SCoT, SRADDET
   it: piano territoriale, PTCP
   nl: gewestplan, streekplan
@@ -602,6 +652,7 @@ planning certificate:
   it: certificato di destinazione urbanistica
   nl: stedenbouwkundig attest
   pl: warunki zabudowy
+  ro: certificat de urbanism
   see: building permit
 
 development charge:
@@ -651,16 +702,24 @@ temporary use:
   pl: tymczasowe zagospodarowanie
 
 city centre:
+  da: bymidte
   de: Innenstadt, Stadtzentrum, Stadtmitte, Ortskern
   en: city centre, town centre, downtown
   es: centro urbano, centro ciudad
+  fi: ?keskusta, kaupunkikeskusta
   fr: centre-ville, centre-bourg
+  ga: lár baile
+  hu: belváros, városközpont, városközpontok
   it: centro città, centro cittadino
   nl: binnenstad, stadscentrum, stadskern
   pl: śródmieście, centrum miasta
+  pt: centro da cidade
+  ro: centrul orașului
+  sv: innerstad
   see: historic centre
 
 hamlet:
+  cs: osada
   de: Weiler
   en: hamlet
   es: aldea, pedanía
@@ -668,9 +727,12 @@ hamlet:
   it: ?frazione, borgata
   nl: gehucht, buurtschap
   pl: przysiółek, osada
+  pt: lugarejo
+  sk: osada
   see: village
 
 small town:
+  da: lille by, småby
   de: Kleinstadt, Kleinstädte
   en: small town
   es: pequeña ciudad
@@ -691,13 +753,29 @@ small municipalities:
   see: small town
 
 capital city:
+  bg: столица
+  cs: hlavní město
+  da: hovedstad
   de: Hauptstadt
+  el: πρωτεύουσα
   en: capital city
-  es: ciudad capital
+  es: ciudad capital, capitales
+  et: pealinn
+  fi: pääkaupunki, pääkaupungin
   fr: ?capitale
+  hr: glavni grad
+  hu: főváros
   it: ?capitale
+  lt: sostinė
+  lv: galvaspilsēta
+  mt: kapitali
   nl: hoofdstad, hoofdsteden
   pl: stolica
+  pt: capital do país, capitais
+  ro: capitală
+  sk: hlavné mesto, hlavných miest
+  sl: glavno mesto
+  sv: huvudstad
   see: regional capital
 
 regional capital:
@@ -727,6 +805,7 @@ neighbourhood association:
   it: comitato di quartiere
   nl: buurtvereniging, buurtcomité, wijkcomité
   pl: stowarzyszenie mieszkańców
+  pt: associação de moradores
   see: association
 
 neighbourhood management:
@@ -778,41 +857,72 @@ street naming:
   see: street renaming
 
 palace:
+  bg: дворец, дворци
   de: Palast, Palais, ?Schloss, Schlösser
+  el: παλάτι
   en: palace
   es: palacio
   fr: palais
+  ga: pálás
+  hr: palača
+  hu: palota
   it: reggia
+  mt: palazz
   nl: paleis, paleizen
   pl: pałac
+  pt: palácio
+  ro: palat
   see: castle
 
 manor house:
+  da: herregård
   de: Gutshaus, Rittergut, Herrenhaus
   en: manor house, stately home, country estate
   es: pazo, casa señorial
+  et: mõis, mõisad
+  fi: kartano
   fr: manoir
   it: villa padronale
+  lt: ?dvaras
+  lv: muiža
   nl: landgoed, buitenplaats, landhuis
   pl: dworek, ?dwór, dworki
+  ro: conac
+  sk: kaštieľ
+  sl: dvorec, dvorca
+  sv: herrgård
   see: historic house
 
 bunker:
-  de: Bunker
+  bg: бункер
+  cs: bunkr
+  da: bunker
+  de: Bunker, Bunkeranlage
   en: bunker
   es: búnker
   fr: blockhaus, bunker
+  hr: bunker
+  hu: bunker
   it: bunker
   nl: bunker
-  pl: bunkier
+  pl: bunkier, bunkry
+  pt: bunker
+  ro: buncăr, buncăre
+  sk: bunker, bunkru
+  sl: bunker, bunkerji
+  sv: bunker, bunkrar
   see: air-raid shelter
 
 air-raid shelter:
   de: Luftschutzbunker
   en: air-raid shelter
   es: ?refugio antiaéreo
+  et: varjend, varjendid
+  fi: väestönsuoja
   fr: abri antiaérien
   it: ?rifugio antiaereo
+  lt: priedanga
+  lv: patvertne
   nl: ?schuilkelder
   pl: ?schron
   see: bunker
@@ -852,11 +962,14 @@ hillfort:
   es: ?castro
   fr: oppidum
   it: castelliere
+  lt: piliakalnis
+  lv: pilskalns
   nl: walburg
   pl: grodzisko
   see: archaeology
 
 archaeological find:
+  da: arkæologiske fund
   de: Bodenfund, archäologische Funde
   en: archaeological find
   es: hallazgo arqueológico
@@ -962,16 +1075,6 @@ fallen soldiers:
   pl: polegli
   see: war victims
 
-coat of arms:
-  de: Wappen
-  en: coat of arms
-  es: escudo heráldico
-  fr: blason, armoiries
-  it: stemma
-  nl: wapenschild, gemeentewapen
-  pl: herb
-  see: heraldry
-
 heraldry:
   de: Heraldik
   en: heraldry
@@ -981,15 +1084,6 @@ heraldry:
   nl: heraldiek
   pl: heraldyka
   see: coat of arms
-
-flag:
-  de: Flagge, Fahne
-  en: flag
-  es: bandera
-  fr: drapeau
-  it: bandiera
-  nl: vlag
-  pl: flaga
 
 inscription:
   de: Inschrift
@@ -1040,23 +1134,28 @@ historical photos:
   see: photo, photo archive
 
 photo archive:
+  da: billedarkiv
   de: Bildarchiv, Fotoarchiv
   en: photo archive
   es: fototeca, archivo fotográfico
+  fi: kuva-arkisto
   fr: photothèque
   it: archivio fotografico, fototeca
-  nl: beeldbank, fotoarchief
+  nl: beeldbank, fotoarchief, fotoarchieven
   pl: archiwum fotograficzne
+  sv: bildarkiv
   see: historical photos
 
 parish register:
+  da: kirkebøger
   de: Kirchenbuch, Kirchenbücher
   en: parish register
   es: libros parroquiales
   fr: registres paroissiaux
   it: registri parrocchiali
   nl: parochieregister
-  pl: księgi metrykalne
+  pl: księgi metrykalne, ksiąg metrykalnych
+  sv: kyrkböcker
   see: genealogy
 
 finding aid:
@@ -1289,16 +1388,6 @@ art collection:
   pl: kolekcja sztuki
   see: art, museum
 
-art gallery:
-  de: Kunstgalerie, Galerie, Kunsthalle
-  en: art gallery
-  es: galería de arte
-  fr: galerie d'art
-  it: galleria d'arte
-  nl: kunstgalerie, galerie
-  pl: galeria sztuki
-  see: exhibition, exhibition space
-
 exhibition space:
   de: Ausstellungsraum, Ausstellungsräume
   en: exhibition space
@@ -1309,34 +1398,52 @@ exhibition space:
   pl: sala wystawowa
   see: art gallery
 
-artist:
-  de: Künstler, Künstlerin
-  en: artist
-  es: artista
-  fr: artiste
-  it: artista
-  nl: kunstenaar, artiest
-  pl: artysta, artyści
-  see: art
-
 painting:
+  bg: картина, живопис
+  da: maleri
   de: Gemälde, Malerei
-  en: painting
-  es: pintura, ?cuadro
+  el: ζωγραφική
+  en: painting, paintings
+  es: pintura, ?cuadro, ?cuadros
+  et: maal, maalid
+  fi: maalaus, taulu
   fr: peinture, ?tableau
-  it: dipinto, pittura
+  hu: festmény
+  it: dipinto, pittura, ?quadro
+  lt: ?paveikslas, tapyba
+  lv: glezna, glezniecība
+  mt: pittura, kwadri
   nl: schilderij, schilderkunst
   pl: malarstwo, ?obraz
+  pt: pintura, ?quadro
+  ro: pictură, tablou, tablouri
+  sk: maľba
+  sl: slikarstvo, slike na platnu
+  sv: målning, tavlor, måleri
   see: art
 
 drawing:
+  bg: рисунка
+  cs: kresba, kreseb
+  da: tegning
   de: Zeichnung
   en: drawing
   es: dibujo
+  fi: piirros, piirroksen
   fr: dessin
+  hr: crtež
+  hu: rajz
   it: ?disegno
+  lt: piešinys
+  lv: zīmējums
+  mt: tpinġija
   nl: ?tekening
-  pl: rysunek
+  pl: rysunek, rysunki
+  pt: ?desenho
+  ro: ?desen
+  sk: kresba, kresieb
+  sl: risba
+  sv: teckning
 
 engraving:
   de: Druckgrafik, Kupferstich
@@ -1356,21 +1463,13 @@ portrait:
   nl: portret
   pl: portret
 
-poster:
-  de: Plakat
-  en: poster
-  es: cartel
-  fr: ?affiche
-  it: locandina, ?manifesto
-  nl: affiche, poster
-  pl: plakat, afisz
-
 fresco:
   de: Fresko
   en: fresco
   es: pintura al fresco
   fr: fresque
   it: affresco, affreschi
+  lt: freska
   nl: fresco
   pl: fresk
   see: mural
@@ -1394,13 +1493,21 @@ tapestry:
   pl: gobelin, arras
 
 folk costume:
+  bg: носия
+  cs: kroj
   de: Tracht
   en: folk costume
   es: traje tradicional
+  et: rahvarõivas
   fr: costume traditionnel
+  hr: narodna nošnja
   it: costume tradizionale
+  lv: tautastērps
   nl: klederdracht
   pl: strój ludowy
+  ro: port popular
+  sk: kroj
+  sl: narodna noša
   see: tradition
 
 ethnography:
@@ -1408,39 +1515,28 @@ ethnography:
   en: ethnography
   es: etnografía, etnológico
   fr: ethnographie
+  hu: néprajz
   it: etnografia, etnografico
   nl: volkskunde, etnografie
   pl: etnografia
   see: tradition
 
-writer:
-  de: Schriftsteller, ?Autor
-  en: writer
-  es: escritor, ?autor
-  fr: écrivain, ?auteur
-  it: scrittore, ?autore
-  nl: schrijver, ?auteur
-  pl: pisarz, ?autor
-  see: literature
-
-poetry:
-  de: Lyrik, Gedicht
-  en: poetry, poem
-  es: poesía, poema
-  fr: poésie, poème
-  it: poesia
-  nl: poëzie, gedicht
-  pl: poezja, ?wiersz
-  see: literature, poet
-
 poet:
+  bg: поет
   de: Dichter
   en: poet
   es: poeta
   fr: poète
+  ga: filí
+  hr: pjesnik
+  hu: költő
   it: poeta
+  mt: poeta
   nl: ?dichter
   pl: poeta
+  pt: poeta
+  ro: poet
+  sl: pesnik
   see: poetry
 
 fiction:
@@ -1454,13 +1550,30 @@ fiction:
   see: book, novel
 
 novel:
+  bg: роман
+  cs: román
+  da: roman
   de: Roman
+  el: μυθιστόρημα
   en: ?novel
   es: novela
+  et: romaan
+  fi: romaani
   fr: ?roman
+  ga: úrscéal
+  hr: roman
+  hu: regény
   it: romanzo
+  lt: romanas
+  lv: romāns
+  mt: rumanz
   nl: roman
   pl: powieść
+  pt: romance
+  ro: ?roman, ?romane
+  sk: román
+  sl: roman
+  sv: roman
   see: fiction
 
 non-fiction:
@@ -1472,35 +1585,6 @@ non-fiction:
   nl: non-fictie
   pl: literatura faktu
   see: book
-
-publishing house:
-  de: Verlag
-  en: publishing house
-  es: ?editorial
-  fr: maison d'édition
-  it: casa editrice
-  nl: uitgeverij
-  pl: wydawnictwo
-  see: book
-
-magazine:
-  de: Zeitschrift
-  en: magazine, periodical
-  es: revista
-  fr: magazine, revue
-  it: rivista, periodici
-  nl: tijdschrift
-  pl: czasopismo
-
-newspaper:
-  de: Zeitung, Tageszeitung
-  en: newspaper
-  es: periódico
-  fr: ?journal, presse quotidienne
-  it: giornale, quotidiani
-  nl: krant, dagblad
-  pl: gazeta
-  see: news, newspaper library
 
 newspaper library:
   de: Zeitungsarchiv
@@ -1530,15 +1614,6 @@ audience ratings:
   it: ascolti televisivi
   nl: kijkcijfers
   pl: oglądalność
-
-audiobook:
-  de: Hörbuch, Hörbücher
-  en: audiobook
-  es: audiolibro
-  fr: livre audio
-  it: audiolibro
-  nl: luisterboek
-  pl: audiobook
 
 reading habits:
   de: Leseverhalten, Lesegewohnheiten
@@ -1594,7 +1669,9 @@ singing:
   en: singing
   es: canto
   fr: chant
+  hu: énekelni
   it: canto
+  mt: kant
   nl: zang
   pl: śpiew
   see: music, singer
@@ -1610,13 +1687,23 @@ singer:
   see: singing
 
 musician:
+  bg: музикант
+  cs: hudebník
   de: Musiker
   en: musician
   es: músicos
+  fi: muusikko
   fr: musicien
+  ga: ceoltóir, ceoltóirí
+  hr: glazbenik
+  hu: zenész
   it: musicista
+  mt: mużiċist
   nl: muzikant, musicus
   pl: muzycy
+  ro: muzician
+  sk: hudobník
+  sl: glasbenik
   see: music
 
 musical instrument:
@@ -1627,6 +1714,8 @@ musical instrument:
   it: strumento musicale
   nl: muziekinstrument
   pl: instrument muzyczny
+  pt: instrumento musical
+  ro: instrument muzical
 
 folk music:
   de: Volksmusik, Volkslied
@@ -1659,7 +1748,9 @@ rock music:
   see: pop music
 
 music festival:
+  da: musikfestival
   de: Musikfestival
+  el: φεστιβάλ μουσικής
   en: music festival
   es: festival de música
   fr: festival de musique
@@ -1668,44 +1759,59 @@ music festival:
   pl: festiwal muzyczny
   see: festival
 
-dance:
-  de: Tanz, Tanzen
-  en: dance, dancing
-  es: danza, baile
-  fr: danse
-  it: danza, ?ballo
-  nl: dans, dansen
-  pl: taniec, tańca, taneczny
-  see: opera and ballet
-
 dance school:
+  da: danseskole
   de: Tanzschule
   en: dance school
   es: escuela de danza
+  et: tantsukool
+  fi: tanssikoulu
   fr: école de danse
+  hu: tánciskola
   it: scuola di danza
   nl: dansschool
   pl: szkoła tańca
+  sv: dansskola
   see: dance, dance class
 
 dance class:
+  bg: уроци по танци
+  cs: kurz tance
   de: Tanzkurs
-  en: dance class
+  en: dance class, dance classes
   es: clases de baile
+  fi: tanssitunti, tanssitunnin
   fr: cours de danse
+  hr: tečaj plesa
+  hu: táncórák
   it: corso di danza
   nl: dansles
   pl: kurs tańca
+  pt: aulas de dança
+  ro: cursuri de dans
+  sk: kurz tanca
+  sl: plesni tečaj
+  sv: danskurs
   see: dance school
 
 actor:
+  bg: актьор
+  cs: herec
   de: Schauspieler
   en: actor, actress
   es: actor, actriz
+  fi: näyttelijä
   fr: comédien, ?acteur
+  hr: glumac, glumca
+  hu: színész
   it: attore, attrice
   nl: acteur, actrice
   pl: aktor
+  pt: ator
+  ro: actor
+  sk: herec, herci
+  sl: igralec, igralca
+  sv: skådespelare
 
 film director:
   de: Regisseur
@@ -1737,9 +1843,11 @@ cabaret:
   see: theatre, stand-up comedy
 
 stand-up comedy:
+  da: standup
   de: Stand-up-Comedy
   en: stand-up comedy
   es: monólogos de humor
+  fi: stand up
   fr: stand-up
   it: stand-up comedy
   nl: stand-upcomedy
@@ -1760,10 +1868,11 @@ film screening:
   de: Filmvorführung
   en: film screening
   es: proyección de películas
-  fr: séance de cinéma
+  fr: séance de cinéma, séances de cinéma
   it: proiezioni cinematografiche
   nl: filmvertoning
   pl: seans
+  pt: sessões de cinema
   see: cinema
 
 cinema admissions:
@@ -1801,29 +1910,39 @@ cultural association:
   en: cultural association
   es: asociación cultural
   fr: association culturelle
+  hr: kulturno društvo
   it: associazione culturale
   nl: culturele vereniging, cultuurvereniging
   pl: stowarzyszenie kulturalne
+  sl: kulturno društvo
   see: association
 
 cultural event:
+  bg: културно събитие
+  cs: kulturní akce
   de: Kulturveranstaltung
   en: cultural event
   es: evento cultural, actividades culturales
+  et: kultuuriüritus, kultuuriüritused
   fr: événement culturel
+  hr: kulturno događanje
   it: eventi culturali, manifestazioni culturali
   nl: cultureel evenement
   pl: wydarzenie kulturalne, impreza kulturalna
+  ro: evenimente culturale
+  sk: kultúrna akcia
+  sl: kulturna prireditev, kulturne prireditve
   see: event, cultural calendar
 
 cultural calendar:
   de: Kulturprogramm, Kulturkalender
   en: cultural calendar
-  es: agenda cultural
+  es: agenda cultural, agenda de cultura
   fr: agenda culturel
   it: agenda culturale
   nl: cultuuragenda, uitagenda
   pl: kalendarz kulturalny
+  pt: agenda de cultura
   see: cultural event
 
 arts education:
@@ -1864,6 +1983,7 @@ exhibitor:
   see: trade fair
 
 convention centre:
+  bg: конгресен център
   de: Kongresszentrum
   en: convention centre
   es: palacio de congresos
@@ -1875,6 +1995,7 @@ convention centre:
 
 exhibition centre:
   de: Messegelände
+  el: εκθεσιακό κέντρο
   en: exhibition centre
   es: recinto ferial
   fr: parc des expositions
@@ -2059,6 +2180,8 @@ religious community:
   it: comunità religiosa
   nl: geloofsgemeenschap, kerkgenootschap
   pl: związek wyznaniowy, związki wyznaniowe
+  sl: verska skupnost
+  sv: trossamfund
   see: religion, church service
 
 shrine:
@@ -2177,42 +2300,25 @@ prayer:
   nl: gebed
   pl: modlitwa
 
-volleyball:
-  de: Volleyball
-  en: volleyball
-  es: voleibol
-  fr: volley-ball, volley
-  it: pallavolo, volley
-  nl: volleybal
-  pl: siatkówka
-
-handball:
-  de: Handball
-  en: handball
-  es: balonmano
-  fr: handball
-  it: pallamano
-  nl: handbal
-  pl: piłka ręczna
-
-tennis:
-  de: Tennis
-  en: tennis
-  es: tenis
-  fr: tennis
-  it: tennis
-  nl: tennis
-  pl: tenis
-  see: tennis court
-
 badminton:
+  bg: бадминтон
+  cs: badminton
+  da: badminton
   de: Badminton, Federball
   en: badminton
   es: bádminton
+  et: sulgpall
+  fi: sulkapallo
   fr: badminton
+  hr: badminton
+  hu: tollaslabda
   it: badminton
+  lt: badmintonas
+  lv: badmintons
   nl: badminton
   pl: badminton
+  sk: bedminton
+  sl: badminton
 
 squash:
   de: Squash
@@ -2228,9 +2334,11 @@ rugby:
   en: rugby
   es: rugby
   fr: rugby
+  ga: rugbaí
   it: rugby
   nl: rugby
   pl: rugby
+  ro: rugby
 
 field hockey:
   de: Hockey, Feldhockey
@@ -2290,26 +2398,6 @@ sport fencing:
   nl: schermsport
   pl: szermierka
 
-athletics:
-  de: Leichtathletik
-  en: athletics, track and field
-  es: atletismo
-  fr: athlétisme
-  it: atletica leggera, atletica
-  nl: atletiek
-  pl: lekkoatletyka, lekkoatletyczny
-  see: running route
-
-marathon:
-  de: Marathon
-  en: marathon
-  es: maratón
-  fr: marathon
-  it: maratona
-  nl: marathon
-  pl: maraton
-  see: running, half marathon, road race
-
 half marathon:
   de: Halbmarathon
   en: half marathon
@@ -2318,6 +2406,8 @@ half marathon:
   it: mezza maratona
   nl: halve marathon
   pl: półmaraton
+  pt: meia maratona
+  ro: semimaraton
   see: marathon
 
 road race:
@@ -2340,13 +2430,29 @@ cycle racing:
   pl: kolarstwo
 
 horse riding:
+  bg: езда, конна езда
+  cs: jezdectví, jízda na koni
+  da: ridning, ride
   de: Reiten, Reitsport, Pferdesport
-  en: horse riding, equestrian
+  el: ιππασία
+  en: horse riding, equestrian, riding
   es: equitación, hípica
+  et: ratsutamine, ratsutamise
+  fi: ratsastus, ratsastuksen
   fr: équitation, équestre
+  ga: marcaíocht, marcaíochta
+  hr: jahanje, jahati
+  hu: lovaglás, lovagolni
   it: equitazione
+  lt: jojimas
+  lv: jāšana
   nl: paardrijden, paardensport, ruitersport
   pl: jazda konna, jeździectwo
+  pt: equitação
+  ro: echitație, călărie
+  sk: jazdectvo, jazda na koni
+  sl: jahanje, jahati
+  sv: ridning, rida
   see: riding school
 
 bridleway:
@@ -2359,35 +2465,23 @@ bridleway:
   pl: szlak konny
   see: horse riding
 
-sailing:
-  de: Segeln, Segelsport
-  en: sailing
-  es: vela deportiva, ?vela
-  fr: ?voile
-  it: ?vela
-  nl: zeilen, zeilsport
-  pl: żeglarstwo
-  see: water sports
-
 rowing:
   de: Rudern
   en: rowing
   es: ?remo
+  et: sõudmine
+  fi: soutu
   fr: aviron
+  hu: evezés
   it: canottaggio
+  lt: irklavimas
+  lv: airēšana
   nl: roeien
   pl: wioślarstwo
+  pt: ?remo
+  ro: canotaj, vâslit
+  sl: veslanje
   see: water sports
-
-canoeing:
-  de: Kanu, Kajak, Paddeln
-  en: canoeing, kayak, canoe
-  es: piragüismo, kayak
-  fr: canoë, kayak
-  it: canoa, kayak
-  nl: kano, kajak, kanoën
-  pl: kajakarstwo, kajak, spływ kajakowy
-  see: water sports, canoe route
 
 canoe route:
   de: Wasserwanderweg
@@ -2399,13 +2493,22 @@ canoe route:
   see: canoeing
 
 surfing:
+  bg: сърф
+  da: surfing
   de: Surfen
+  el: σερφ
   en: surfing
-  es: surf
+  es: surf, surfing
+  fi: surffaus
   fr: surf
+  ga: surfáil
+  hr: surfanje
   it: surf
   nl: surfen
   pl: surfing
+  pt: surf
+  ro: surf
+  sv: surfa
   see: water sports, windsurfing, kitesurfing
 
 windsurfing:
@@ -2414,6 +2517,7 @@ windsurfing:
   es: windsurf
   fr: planche à voile
   it: windsurf
+  lt: burlentė
   nl: windsurfen
   pl: windsurfing
   see: surfing
@@ -2429,83 +2533,100 @@ kitesurfing:
   see: surfing
 
 scuba diving:
+  da: dykning
   de: Tauchen, Tauchsport
+  el: καταδύσεις
   en: scuba diving, diving
   es: buceo, submarinismo
+  fi: sukellus
   fr: plongée
+  hr: ronjenje
+  hu: búvárkodás
   it: immersioni, subacquea
+  mt: għadis, diving
   nl: duiken, duiksport
   pl: nurkowanie
+  pt: mergulho
+  ro: scufundări
   see: water sports
 
 ice skating:
   de: Eislaufen, Schlittschuhlaufen
   en: ice skating
   es: patinaje sobre hielo
+  et: uisutamine
   fr: patinage sur glace
+  ga: scátáil, scátála
+  hr: klizanje
+  hu: korcsolyázás
   it: pattinaggio su ghiaccio
+  lv: slidošana
   nl: schaatsen
   pl: łyżwiarstwo, łyżwy
+  pt: patinagem no gelo
+  sl: drsanje
   see: ice rink
 
 roller skating:
+  bg: ролкови кънки
+  cs: inline brusle
+  da: rulleskøjter
   de: Inlineskaten, Rollschuh
   en: roller skating
   es: patinaje sobre ruedas
+  et: rulluisutamine, rulluisud, rulluisutamise
   fr: roller
+  hr: rolanje
+  hu: görkorcsolya
   it: pattinaggio a rotelle
+  lt: riedučiai
+  lv: skrituļslidas
   nl: skeeleren, rolschaatsen
   pl: wrotkarstwo, ?rolki
+  ro: patine cu rotile
+  sl: rolanje
+  sv: rullskridskor
   see: skate park
 
 ski resort:
+  bg: ски курорт
   de: Skigebiet
+  el: χιονοδρομικό κέντρο, χιονοδρομικό
   en: ski resort
   es: estación de esquí
   fr: station de ski, domaine skiable
   it: comprensorio sciistico
   nl: skigebied
   pl: ośrodek narciarski
+  pt: estância de esqui
   see: winter sports, ski slope
-
-ski slope:
-  de: Skipiste
-  en: ski slope
-  es: pista de esquí
-  fr: piste de ski
-  it: pista da sci
-  nl: skipiste
-  pl: stok narciarski
-  see: ski resort
-
-ski lift:
-  de: Skilift
-  en: ski lift
-  es: remonte
-  fr: remontées mécaniques
-  it: impianti di risalita
-  nl: skilift
-  pl: wyciąg narciarski
-  see: winter sports, chairlift
 
 chairlift:
   de: Sessellift
   en: chairlift
   es: telesilla
   fr: télésiège
+  hu: libegő
   it: seggiovia
   nl: stoeltjeslift
   pl: wyciąg krzesełkowy
+  pt: telecadeira
+  ro: telescaun
   see: ski lift
 
 football pitch:
+  da: fodboldbane
   de: Fußballplatz, Fußballplätze, Fußballfeld
   en: football pitch, soccer field
   es: campo de fútbol
+  fi: jalkapallokenttä
   fr: terrain de football
+  hu: focipálya
   it: campo da calcio, campo di calcio
   nl: voetbalveld
   pl: boisko piłkarskie, boiska do piłki, boisko do piłki nożnej
+  pt: campo de futebol
+  sv: fotbollsplan
   see: sports ground
 
 multi-use games area:
@@ -2529,23 +2650,41 @@ outdoor pool:
   see: swimming pool
 
 water park:
+  bg: аквапарк
+  cs: aquapark
   de: Erlebnisbad, Spaßbad
+  el: υδροπάρκο
   en: water park
   es: parque acuático
   fr: parc aquatique
+  hr: vodeni park
   it: parco acquatico
   nl: subtropisch zwembad, waterpark
   pl: aquapark, park wodny
+  pt: parque aquático
+  ro: parc acvatic, aquapark
+  sk: aquapark
+  sl: vodni park
   see: swimming pool
 
 swimming lessons:
+  bg: уроци по плуване
+  da: svømmeundervisning
   de: Schwimmkurs, Schwimmunterricht
   en: swimming lessons
   es: cursos de natación, clases de natación
+  fi: uimakoulu
   fr: cours de natation
+  ga: ceachtanna snámha
+  hr: škola plivanja
+  hu: úszásoktatás
   it: corso di nuoto
+  lv: peldētapmācība
   nl: zwemles
   pl: nauka pływania
+  pt: aulas de natação
+  ro: cursuri de înot
+  sv: simskola
   see: swimming pool
 
 beach club:
@@ -2584,17 +2723,8 @@ blue flag:
   it: bandiera blu
   nl: blauwe vlag
   pl: błękitna flaga
+  pt: bandeira azul
   see: bathing place
-
-sauna:
-  de: Sauna, Saunen
-  en: sauna
-  es: sauna
-  fr: sauna
-  it: sauna
-  nl: sauna
-  pl: sauna
-  see: spa
 
 grandstand:
   de: Tribüne
@@ -2606,13 +2736,28 @@ grandstand:
   pl: trybuna
 
 athlete:
+  bg: спортист
+  cs: sportovec, sportovci
   de: Sportler, Athlet
-  en: athlete, sportsperson
+  el: αθλητής
+  en: athlete, sportsperson, athletes
   es: deportista, atleta
+  et: sportlane, sportlased
+  fi: urheilija
   fr: athlète, sportifs
+  ga: lúthchleasaí
+  hr: sportaš, sportašica
+  hu: sportoló
   it: atleta, atleti
+  lt: sportininkas
+  lv: sportists
+  mt: atleti
   nl: sporter, atleet
   pl: sportowiec, sportowcy, zawodnik
+  pt: desportista
+  sk: športovec, športovci
+  sl: športnik
+  sv: idrottare
   see: sport
 
 elite sport:
@@ -2704,15 +2849,6 @@ tournament:
   pl: turniej
   see: sporting event
 
-Olympic Games:
-  de: Olympische Spiele, Olympia, olympisch
-  en: Olympic Games, Olympics
-  es: juegos olímpicos, olímpico
-  fr: jeux olympiques, olympique
-  it: giochi olimpici, olimpiadi
-  nl: Olympische Spelen, olympisch
-  pl: igrzyska olimpijskie, olimpijski
-
 football fans:
   de: Fußballfans
   en: football fans, ?supporters
@@ -2723,13 +2859,18 @@ football fans:
   pl: kibice
 
 football club:
+  da: fodboldklub
   de: Fußballverein
   en: football club
   es: club de fútbol
+  et: jalgpalliklubi
+  fi: jalkapalloseura
   fr: club de football
   it: società di calcio
   nl: voetbalclub, voetbalvereniging
   pl: klub piłkarski
+  pt: clube de futebol
+  sv: fotbollsklubb
   see: sports club, football
 
 clubhouse:
@@ -2745,7 +2886,9 @@ membership fee:
   de: Mitgliedsbeitrag, Mitgliedsbeiträge
   en: membership fee
   es: cuota de socio
+  et: liikmemaks
   fr: cotisation d'adhésion
+  hr: članarina
   it: quota associativa
   nl: lidgeld, contributie
   pl: składka członkowska
@@ -2761,23 +2904,47 @@ youth organisation:
   see: youth work
 
 playground swing:
+  bg: люлка
+  cs: houpačky
+  da: gynger
   de: Schaukel
+  el: κούνιες
   en: playground swing, swings
-  es: columpio
+  es: columpio, columpios
+  et: kiiged
+  fi: keinu
   fr: balançoire
+  ga: luascáin
+  hr: ljuljačka
+  hu: hinta
   it: altalena
+  lt: sūpynės
+  lv: šūpoles
   nl: ?schommel
   pl: huśtawka, huśtawek
+  pt: baloiços
+  ro: leagăne
+  sk: hojdačky
+  sl: gugalnica
+  sv: gungor
   see: play equipment
 
 playground slide:
+  bg: пързалка за деца
   de: Rutsche
+  el: τσουλήθρα
   en: playground slide
-  es: tobogán
+  es: tobogán, toboganes
+  et: liumägi, liumäe
   fr: toboggan
+  hr: tobogan
   it: scivolo
+  lv: slidkalniņš
   nl: glijbaan
   pl: zjeżdżalnia
+  pt: escorrega
+  ro: tobogan
+  sl: tobogan
   see: play equipment
 
 seesaw:
@@ -2791,6 +2958,7 @@ seesaw:
   see: play equipment
 
 climbing frame:
+  cs: prolézačky
   de: Klettergerüst
   en: climbing frame
   es: trepador
@@ -2798,6 +2966,7 @@ climbing frame:
   it: struttura per arrampicata
   nl: klimrek, klimtoestel
   pl: drabinki
+  sk: preliezky
   see: play equipment
 
 trampoline:
@@ -2847,6 +3016,7 @@ indoor playground:
   see: playground
 
 ropes course:
+  cs: lanové centrum
   de: Kletterwald, Hochseilgarten
   en: ropes course
   es: parque de tirolinas
@@ -2854,65 +3024,49 @@ ropes course:
   it: parco avventura
   nl: klimbos, klimpark
   pl: park linowy
+  sk: lanové centrum
 
 merry-go-round:
+  bg: въртележка
+  cs: kolotoč
   de: Karussell
   en: merry-go-round, carousel
   es: tiovivo, carrusel
-  fr: carrousel
+  fr: carrousel, manège
+  hr: vrtuljak
   it: giostra
   nl: draaimolen
   pl: karuzela
+  pt: carrossel
+  sk: kolotoč
+  sl: vrtiljak
   see: funfair
 
-board game:
-  de: Brettspiel, Gesellschaftsspiel
-  en: board game
-  es: juego de mesa
-  fr: jeu de société
-  it: gioco da tavolo
-  nl: bordspel, gezelschapsspel
-  pl: gra planszowa
-
-lottery:
-  de: Lotterie, Lotto
-  en: lottery
-  es: lotería
-  fr: loterie, loto
-  it: lotteria, ?lotto
-  nl: loterij, lotto
-  pl: loteria, lotto
-  see: gambling
-
 casino:
+  bg: казино
+  cs: kasino
+  da: kasino
   de: Spielbank, Kasino, Casino
+  el: καζίνο
   en: casino
   es: casino
-  fr: casino
+  et: kasiino
+  fi: kasino
+  fr: casino, casinos
+  hr: casino
+  hu: kaszinó
   it: casinò
+  lt: kazino
+  lv: kazino
+  mt: kasinò
   nl: casino
   pl: kasyno
+  pt: casino, cassino
+  ro: cazinou, cazinouri
+  sk: kasíno
+  sl: igralnica, casino, kazino
+  sv: kasino
   see: gambling
-
-betting:
-  de: Sportwetten
-  en: betting
-  es: apuestas
-  fr: paris sportifs
-  it: scommesse
-  nl: weddenschap
-  pl: zakłady bukmacherskie
-  see: gambling, betting shop
-
-aquarium:
-  de: Aquarium
-  en: aquarium
-  es: acuario
-  fr: aquarium
-  it: acquario
-  nl: aquarium
-  pl: akwarium, oceanarium
-  see: zoo
 
 wildlife park:
   de: Wildpark, Wildgehege
@@ -2975,13 +3129,29 @@ city walk:
   see: guided tour
 
 tour guide:
+  bg: екскурзовод, туристически гид
+  da: turistguide
   de: Gästeführer, Stadtführer, Fremdenführer
+  el: ξεναγός
   en: tour guide
   es: guía turístico, guías de turismo
+  et: giid, giidid
+  fi: matkaopas
   fr: guide-conférencier, guide touristique
-  it: guida turistica
+  ga: treoraí turas
+  hr: turistički vodič
+  hu: idegenvezető
+  it: guida turistica, accompagnatore turistico
+  lt: gidas
+  lv: gids
+  mt: gwida turistika, gwidi turistiċi
   nl: stadsgids, toeristische gids
   pl: przewodnik turystyczny
+  pt: guia turístico
+  ro: ghid turistic, ghizi turistici
+  sk: turistický sprievodca
+  sl: turistični vodnik
+  sv: turistguide
   see: guided tour
 
 tourist accommodation:
@@ -3002,13 +3172,24 @@ non-hotel accommodation:
   see: tourist accommodation
 
 rural tourism:
+  bg: селски туризъм
+  cs: venkovská turistika
   de: Landtourismus
   en: rural tourism
   es: turismo rural
+  fi: maaseutumatkailu
   fr: tourisme rural
+  ga: turasóireacht tuaithe
+  hr: seoski turizam
+  hu: falusi turizmus
   it: turismo rurale
+  lv: lauku tūrisms
   nl: ?plattelandstoerisme
   pl: turystyka wiejska
+  pt: turismo rural
+  ro: turism rural
+  sk: vidiecky turizmus
+  sv: landsbygdsturism
   see: holiday home
 
 hotel occupancy:
@@ -3019,16 +3200,21 @@ hotel occupancy:
   it: occupazione alberghiera
   nl: bezettingsgraad hotels, hotelbezetting
   pl: obłożenie hoteli
+  pt: taxa de ocupação hoteleira, ocupação hoteleira
+  ro: grad de ocupare hoteluri
   see: overnight stays
 
 hotel rooms:
+  da: hotelværelse
   de: Hotelzimmer
   en: hotel rooms
   es: habitaciones de hotel
+  fi: hotellihuone
   fr: chambres d'hôtel
   it: camere d'albergo
   nl: hotelkamers
   pl: pokoje hotelowe
+  sv: hotellrum
   see: hotel beds
 
 hotel rating:
@@ -3049,6 +3235,7 @@ guests:
   it: ospiti
   nl: gasten
   pl: goście
+  pt: hóspedes
 
 domestic tourism:
   de: Inlandstourismus, inländische Gäste
@@ -3070,16 +3257,6 @@ outbound tourism:
   pl: turystyka wyjazdowa
   see: tourism
 
-holiday trip:
-  de: Urlaubsreise, Urlaub
-  en: holiday trip, vacation
-  es: vacaciones
-  fr: vacances
-  it: vacanza
-  nl: vakantie, vakantiereis
-  pl: wakacje, wczasy
-  see: tourism
-
 day visitors:
   de: Tagesgäste, Tagestourismus
   en: day visitors
@@ -3091,6 +3268,7 @@ day visitors:
   see: excursion
 
 tourist destination:
+  da: turistmål
   de: Reiseziel, Urlaubsziel
   en: tourist destination
   es: destino turístico
@@ -3268,13 +3446,16 @@ front garden:
   see: garden
 
 roof tile:
+  bg: керемиди
+  da: tagsten
   de: Dachziegel
   en: roof tile
   es: teja
-  fr: ?tuile
-  it: tegola
+  fr: ?tuile, ?tuiles
+  it: tegola, tegole
   nl: dakpan
   pl: dachówka
+  ro: țiglă
   see: roof
 
 thatched roof:
@@ -3325,22 +3506,38 @@ pavilion:
   pl: pawilon
 
 timber building:
+  cs: dřevostavba, dřevostaveb
   de: Holzbau, Holzhaus
   en: timber building
   es: construcción en madera
   fr: construction bois
   it: edifici in legno
+  lv: koka mājas
   nl: houtbouw
   pl: budownictwo drewniane, architektura drewniana
 
 passive house:
+  cs: pasivní dům
   de: Passivhaus
+  el: παθητικό κτίριο
   en: passive house
   es: casa pasiva
-  fr: maison passive
+  et: passiivmaja
+  fi: passiivitalo
+  fr: maison passive, bâtiment passif
+  ga: teach éighníomhach
+  hr: pasivna kuća
+  hu: passzívház
   it: casa passiva
-  nl: passiefhuis
+  lt: pasyvus namas
+  lv: pasīvā māja
+  nl: passiefhuis, passiefhuizen
   pl: dom pasywny
+  pt: casa passiva
+  ro: casă pasivă
+  sk: pasívny dom
+  sl: pasivna hiša
+  sv: passivhus
   see: low-energy house
 
 low-energy house:
@@ -3392,17 +3589,19 @@ upward extension:
 
 industrial building:
   de: Industriegebäude, Industriebau
-  en: industrial building
+  en: industrial building, industrial unit
   es: nave industrial, naves
   fr: bâtiment industriel
   it: capannone
   nl: bedrijfsgebouw
   pl: budynek przemysłowy
+  pt: pavilhão industrial
+  ro: hală industrială
   see: non-residential building
 
 floor space:
   de: Nutzfläche, Geschossfläche
-  en: floor space
+  en: floor space, floor area
   es: superficie construida
   fr: surface de plancher
   it: superficie utile
@@ -3424,10 +3623,13 @@ property boundary:
   de: Grundstücksgrenze, Flurstücksgrenze
   en: property boundary
   es: lindero, linde
+  fi: kiinteistöraja, tontin rajat, kiinteistön rajat
   fr: limite de propriété
+  hu: telekhatár
   it: confine di proprietà
   nl: perceelgrens, erfgrens
-  pl: granice działek
+  pl: granice działek, granice działki
+  sv: fastighetsgräns, fastighetsgränser
   see: land parcel
 
 building volume:
@@ -3440,13 +3642,17 @@ building volume:
   pl: kubatura
 
 building register:
+  da: BBR, bygningsregister, bygningsregistre
   de: Gebäuderegister
   en: building register
   es: censo de edificios
+  et: ehitisregister
+  fi: rakennusrekisteri
   fr: référentiel des bâtiments
   it: catasto fabbricati
   nl: gebouwenregister
   pl: ewidencja budynków
+  sl: kataster stavb
   see: building footprint
 
 housing census:
@@ -3460,6 +3666,9 @@ housing census:
   see: housing stock
 
 housing policy:
+  bg: жилищна политика
+  cs: bytová politika
+  da: boligpolitik
   de: Wohnungspolitik
   en: housing policy
   es: política de vivienda, plan de vivienda
@@ -3467,6 +3676,8 @@ housing policy:
   it: politiche abitative
   nl: woonbeleid, woonvisie
   pl: polityka mieszkaniowa
+  sk: bytová politika
+  sl: stanovanjska politika
   see: housing
 
 housing demand:
@@ -3480,13 +3691,15 @@ housing demand:
   see: housing shortage
 
 housing association:
+  da: boligselskab
   de: Wohnungsunternehmen, Wohnungsbaugesellschaft
   en: housing association, housing company
   es: empresa municipal de vivienda
   fr: bailleur social, organisme HLM
   it: azienda casa, IACP
-  nl: woningcorporatie, huisvestingsmaatschappij, woonmaatschappij
+  nl: woningcorporatie, huisvestingsmaatschappij, woonmaatschappij, woningcorporaties
   pl: towarzystwo budownictwa społecznego
+  sv: kommunalt bostadsbolag
   see: social housing
 
 temporary housing:
@@ -3585,13 +3798,15 @@ usufruct:
   pl: prawo użytkowania
 
 title deed:
+  da: skøde
   de: Eigentumsurkunde
-  en: title deed
+  en: title deed, land title
   es: escritura de propiedad
   fr: titre de propriété
   it: atto di proprietà, rogito
   nl: eigendomsakte
   pl: akt własności
+  ro: titlu de proprietate, acte de proprietate, titluri de proprietate
   see: land registry
 
 site plan:
@@ -3607,7 +3822,7 @@ field name:
   de: Flurname, Flurnamen
   en: field name
   es: microtoponimia
-  fr: microtoponymie
+  fr: microtoponymie, lieux-dits
   it: microtoponimi
   nl: veldnaam
   pl: nazwy terenowe
@@ -3619,7 +3834,7 @@ district boundary:
   es: límites de barrios, límites de distritos
   fr: limites des quartiers
   it: confini dei quartieri
-  nl: wijkgrens, buurtgrens, wijkindeling
+  nl: wijkgrens, buurtgrens, wijkindeling, buurtgrenzen
   pl: granice dzielnic, granice osiedli
   see: city district
 
@@ -3654,7 +3869,7 @@ eco-district:
   de: Ökosiedlung
   en: eco-district
   es: ecobarrio
-  fr: écoquartier
+  fr: écoquartier, éco-quartier
   it: ecoquartiere
   nl: ecowijk
   pl: ekoosiedle
@@ -3713,6 +3928,7 @@ cultural landscape:
   it: paesaggio culturale
   nl: cultuurlandschap, cultuurhistorisch landschap
   pl: krajobraz kulturowy
+  sv: kulturlandskap
   see: landscape
 
 local amenities:
@@ -4021,23 +4237,36 @@ watercolour:
   see: painting
 
 fine art painter:
+  cs: malíř
   de: Kunstmaler
-  en: fine art painter
+  el: ζωγράφος
+  en: fine art painter, painter
   es: pintores
   fr: artiste peintre
+  hr: slikar
+  hu: festő
   it: pittore
+  lv: gleznotājs
   nl: kunstschilder
   pl: artysta malarz
+  sk: maliar
+  sl: slikar
   see: artist
 
 sculptor:
+  bg: скулптор
+  cs: sochař
   de: Bildhauer
   en: sculptor
   es: escultor
   fr: sculpteur
+  hr: kipar
+  hu: szobrász
   it: scultore
   nl: beeldhouwer
   pl: rzeźbiarz
+  sk: sochár
+  sl: kipar
   see: sculpture
 
 visual arts:
@@ -4079,13 +4308,18 @@ embroidery:
   pl: haft
 
 porcelain:
+  bg: порцелан
+  da: porcelæn
   de: Porzellan
   en: porcelain
   es: porcelana
+  fi: posliini
   fr: porcelaine
+  hu: porcelán
   it: porcellana
   nl: porselein
   pl: porcelana
+  sv: porslin
 
 museum object:
   de: Exponat, Museumsobjekt
@@ -4146,22 +4380,32 @@ interpretation centre:
   pl: centrum dla zwiedzających
 
 audio guide:
+  bg: аудиогид
   de: Audioguide
   en: audio guide
   es: audioguía
   fr: audioguide
   it: audioguida
+  lt: audiogidas
+  lv: audiogids
   nl: audiotour, audiogids
   pl: audioprzewodnik
+  pt: audioguia
+  ro: audioghid
 
 virtual tour:
+  bg: виртуална разходка
+  cs: virtuální prohlídka, virtuálních prohlídek
   de: virtueller Rundgang
   en: virtual tour
   es: visita virtual
   fr: visite virtuelle
+  hr: virtualna šetnja
   it: visita virtuale
   nl: virtuele rondleiding
   pl: wirtualny spacer
+  sk: virtuálna prehliadka, virtuálnych prehliadok
+  sl: navidezni sprehod
 
 artist residency:
   de: Künstlerresidenz
@@ -4214,10 +4458,11 @@ opera house:
   en: opera house
   es: teatro de ópera
   fr: maison d'opéra
+  hu: operaház
   it: teatro lirico
   nl: operahuis, operagebouw
   pl: teatr operowy
-  see: opera and ballet
+  see: opera
 
 open-air theatre:
   de: Freilichtbühne
@@ -4341,13 +4586,18 @@ film archive:
   pl: filmoteka
 
 TV series:
+  bg: сериали
+  cs: seriály
   de: Fernsehserie
   en: TV series
   es: serie de televisión
   fr: série télévisée
-  it: serie televisiva
+  hr: serije
+  it: serie televisiva, serie TV
   nl: televisieserie
-  pl: serial
+  pl: serial, seriale
+  sk: seriály
+  sl: serije
 
 crime fiction:
   de: Krimi, Kriminalroman
@@ -4576,6 +4826,7 @@ BMX:
   see: skate park
 
 pump track:
+  cs: pumptrack
   de: Pumptrack
   en: pump track
   es: pumptrack
@@ -4644,13 +4895,18 @@ canyoning:
   pl: kanioning
 
 rafting:
+  bg: рафтинг
+  cs: raft
   de: Rafting
   en: rafting
   es: rafting
   fr: rafting
+  hr: rafting
   it: rafting
   nl: raften
   pl: rafting
+  sk: raft
+  sl: rafting
   see: whitewater
 
 whitewater:
@@ -4663,23 +4919,25 @@ whitewater:
   see: rafting
 
 climbing wall:
+  bg: стена за катерене
+  cs: lezecká stěna
+  da: klatrevæg
   de: Kletterwand, Kletterhalle
   en: climbing wall
   es: rocódromo
+  et: ronimissein
   fr: mur d'escalade
+  hu: mászófal
   it: palestra di arrampicata
+  lt: laipiojimo siena
+  lv: kāpšanas siena
   nl: klimmuur, klimhal
-  pl: ścianka wspinaczkowa
-  see: climbing
-
-mountaineering:
-  de: Bergsteigen
-  en: mountaineering
-  es: montañismo, alpinismo
-  fr: alpinisme
-  it: alpinismo
-  nl: alpinisme, bergbeklimmen
-  pl: alpinizm
+  pl: ścianka wspinaczkowa, ścianek wspinaczkowych
+  pt: parede de escalada
+  ro: panou de escaladă
+  sk: lezecká stena
+  sl: plezalna stena
+  sv: klättervägg
   see: climbing
 
 Nordic walking:
@@ -4692,11 +4950,15 @@ Nordic walking:
   pl: nordic walking
 
 snowboarding:
+  bg: сноуборд
   de: Snowboard
   en: snowboarding
   es: snowboard
   fr: snowboard
+  ga: clárscátáil sneachta
   it: snowboard
+  lt: snieglentė
+  lv: snovbords
   nl: snowboarden
   pl: snowboard
   see: winter sports
@@ -4705,7 +4967,7 @@ snowshoeing:
   de: Schneeschuhwandern
   en: snowshoeing
   es: raquetas de nieve
-  fr: raquettes à neige
+  fr: raquettes à neige, raquettes
   it: ciaspole
   nl: sneeuwschoenwandelen
   pl: rakiety śnieżne
@@ -4742,12 +5004,17 @@ regatta:
 
 boat hire:
   de: Bootsverleih
+  el: ενοικίαση σκάφους
   en: boat hire
-  es: alquiler de embarcaciones
-  fr: location de bateaux
+  es: alquiler de embarcaciones, alquiler de barcos
+  et: paadirent, paadirendi
+  fr: location de bateaux, louer un bateau
   it: noleggio barche
+  lt: laivelio nuoma
+  lv: laivu noma
   nl: bootverhuur
   pl: wypożyczalnia łodzi
+  pt: alugar barco
 
 e-sports:
   de: E-Sport
@@ -4889,13 +5156,23 @@ model making:
   pl: modelarstwo
 
 mushroom picking:
-  de: Pilzesammeln
+  cs: houbaření, sbírání hub
+  da: svampetur
+  de: Pilzesammeln, Pilze sammeln
   en: mushroom picking
-  es: recolección de setas
+  es: recolección de setas, recoger setas
+  et: seenel käimine, seenelkäik
+  fi: sienestys, sienestää, sienestyksen
   fr: cueillette de champignons
+  hu: gombászat, gombászni, gombászati
   it: raccolta funghi
+  lt: grybavimas
+  lv: sēņošana
   nl: paddenstoelen plukken
   pl: grzybobranie
+  sk: hubárčenie
+  sl: gobarjenje
+  sv: svampplockning
 
 dog beach:
   de: Hundestrand
@@ -4946,23 +5223,41 @@ sightseeing bus:
   see: guided tour
 
 tour operator:
+  bg: туроператор
+  da: rejsearrangør
   de: Reiseveranstalter
   en: tour operator
   es: turoperador
+  et: reisikorraldaja
   fr: voyagiste, tour-opérateur
+  hu: utazásszervező
   it: tour operator
+  lt: kelionių organizatorius
+  lv: tūroperators
   nl: reisorganisatie, touroperator
   pl: organizator turystyki
+  pt: operador turístico
+  sv: researrangör
   see: travel agency
 
 package holiday:
+  cs: zájezd
+  da: pakkerejse
   de: Pauschalreise
-  en: package holiday
-  es: viaje combinado, paquete turístico
+  el: οργανωμένο ταξίδι, πακέτο διακοπών
+  en: package holiday, holiday package
+  es: viaje combinado, paquete turístico, viaje organizado, paquete vacacional
+  et: pakettreis
+  fi: valmismatka, pakettimatka
   fr: voyage à forfait
-  it: pacchetto turistico
+  hr: paket aranžman
+  it: pacchetto turistico, pacchetti vacanze
   nl: pakketreis
   pl: impreza turystyczna
+  pt: pacotes de férias
+  ro: pachete turistice
+  sk: zájazd
+  sv: paketresa
   see: travel agency
 
 tourist card:
@@ -5033,6 +5328,7 @@ motel:
   see: hotel
 
 inn:
+  da: kro
   de: Gasthof, Gasthaus
   en: inn
   es: posada, fonda
@@ -5061,16 +5357,6 @@ building amnesty:
   pl: legalizacja samowoli
   see: illegal building
 
-hall hire:
-  de: Saalvermietung, Raumvermietung, Saal mieten, Räume mieten
-  en: hall hire, room hire
-  es: cesión de locales, cesión de espacios, alquiler de salas
-  fr: location de salles
-  it: concessione sale, affitto sale
-  nl: zaalverhuur, zalenverhuur, zaal huren, zaalhuur
-  pl: wynajem sal, wynajem sali
-  see: meeting room, party venue, municipal hall
-
 municipal hall:
   de: Gemeindesaal, Gemeindesäle
   en: municipal hall
@@ -5095,7 +5381,9 @@ renovation grant:
   de: Sanierungszuschuss, Sanierungszuschüsse, Sanierungsförderung, Renovierungszuschuss
   en: renovation grant
   es: ayudas a la rehabilitación, subvenciones rehabilitación
+  et: renoveerimistoetus, renoveerimistoetused
   fr: aide à la rénovation
+  hu: otthonfelújítási támogatás
   it: contributi ristrutturazione, bonus ristrutturazione
   nl: renovatiepremie, verbouwpremie, renovatiesubsidie
   pl: dotacje na remont, premia remontowa

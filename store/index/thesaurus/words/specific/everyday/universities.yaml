@@ -1,15 +1,5 @@
 # Universities and schools: admission, progress, staff and services. See ../../../compile.c.
 
-university admission:
-  de: Hochschulzulassung, Studienzulassung, Zulassung zum Studium, Hochschulzugang, zugelassene Studenten, Studienplatzvergabe
-  en: university admission, admitted students
-  es: admisión universitaria, acceso a la universidad, estudiantes admitidos, admisión a grado
-  fr: admission à l'université
-  it: ammissione all'università, studenti ammessi, ammissione ai corsi
-  nl: toelating hoger onderwijs, toegelaten studenten
-  pl: przyjęci na studia, przyjęcia na studia
-  see: university applicants, first-year student
-
 entry route:
   de: Zugangsweg
   en: entry route
@@ -173,6 +163,7 @@ specialist training:
   it: scuole di specializzazione, formazione specialistica
   nl: specialistenopleiding, medische vervolgopleiding
   pl: specjalizacje lekarskie, rezydentura
+  ro: rezidențiat
   see: junior doctor
 
 full professor:
@@ -349,7 +340,7 @@ before-school care:
   en: before-school care, breakfast club
   es: aula matinal, acogida matinal
   fr: garderie du matin
-  it: prescuola, pre scuola
+  it: prescuola, pre scuola, pre-scuola
   nl: voorschoolse opvang
   pl: świetlica poranna
   see: after-school care
@@ -367,7 +358,7 @@ textbook grant:
 school meal grant:
   de: Essenszuschuss
   en: school meal grant
-  es: beca de comedor, ayudas de comedor
+  es: beca de comedor, ayudas de comedor, beca comedor
   fr: aide à la cantine
   it: agevolazioni mensa, esenzione mensa
   nl: tussenkomst schoolmaaltijden
@@ -407,9 +398,10 @@ higher vocational education:
   en: higher vocational education
   es: grado superior
   fr: BTS
-  it: istituti tecnici superiori, ITS Academy
+  it: istituti tecnici superiori, ITS Academy, ITS
   nl: graduaatsopleiding, associate degree
   pl: szkoła policealna
+  sv: yrkeshögskola, YH
   see: vocational school
 
 medical students:
@@ -451,16 +443,6 @@ electronic journals:
   nl: elektronische tijdschriften
   pl: czasopisma elektroniczne
   see: electronic resources
-
-research institute:
-  de: Forschungsinstitut, Forschungszentrum, Forschungseinrichtung
-  en: research institute, research centre
-  es: instituto de investigación, centro de investigación, institutos universitarios
-  fr: institut de recherche
-  it: istituto di ricerca, centro di ricerca, enti di ricerca
-  nl: onderzoeksinstituut, onderzoekscentrum
-  pl: instytut badawczy, instytuty naukowe, ośrodek badawczy
-  see: research group
 
 university building:
   de: Universitätsgebäude, Hochschulgebäude, Unigebäude, Uni Gebäude
