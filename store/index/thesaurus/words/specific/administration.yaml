@@ -11,94 +11,98 @@ voter turnout:
   see: election, vote
 
 electoral roll:
-  de: Wahlberechtigte, Wählerverzeichnis
-  en: electoral roll, electorate
-  es: censo electoral, electores
+  de: Wählerverzeichnis
+  en: electoral roll
+  es: censo electoral
   fr: liste électorale
-  it: elettori, corpo elettorale, liste elettorali
-  nl: kiezerslijst, kiesgerechtigden
-  pl: spis wyborców, wyborcy
-  see: election
-
-electoral district:
-  de: Wahlbezirk, Wahlkreis, Stimmbezirk
-  en: electoral district, constituency
-  es: sección electoral, distrito electoral
-  fr: circonscription électorale
-  it: sezione elettorale, collegio elettorale
-  nl: kiesdistrict, kieskring, stemdistrict, kieskanton
-  pl: okręg wyborczy, obwód głosowania, obwody wyborcze
-  see: polling station
-
-council resolution:
-  de: Ratsbeschluss, Ratsbeschlüsse, Beschluss, Beschlüsse
-  en: council resolution, council decision
-  es: acuerdos del pleno, resolución municipal, acuerdos junta de gobierno
-  fr: délibération
-  it: delibera, deliberazione, ?determina, ?provvedimenti, delibere, deliberazioni
-  nl: raadsbesluit, collegebesluit, besluitenlijst, gemeenteraadsbesluit
-  pl: uchwała, uchwał, uchwały rady, uchwały rady miasta, uchwały rady gminy
-  see: city council
+  ga: clár toghthóirí
+  it: liste elettorali
+  nl: kiezerslijst
+  pl: spis wyborców
+  pt: recenseamento eleitoral
+  see: election, eligible voters
 
 staff:
-  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand, Gemeindeangestellte, Gemeindebedienstete
+  da: personale
+  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand
+  el: προσωπικό
   en: staff, personnel, employees
-  es: plantilla, empleados, ?personal, personal municipal, personal del ayuntamiento
+  es: plantilla, empleados, ?personal
+  et: personal
+  fi: henkilöstö
   fr: personnel, ?effectifs
+  ga: foireann
   it: personale, dipendenti, personale in servizio, organico
+  lt: personalas
+  lv: personāls
   nl: personeel, medewerkers, personeelsbestand, personeelsleden, personeelsbezetting
-  pl: pracownicy, personel, kadra, pracowników, pracownicy urzędu, pracownicy samorządowi
-  see: civil servant
+  pl: pracownicy, personel, kadra, pracowników
+  sl: kadri
+  sv: personal
+  see: civil servant, municipal staff
+
+municipal staff:
+  de: Gemeindeangestellte, Gemeindebedienstete
+  en: municipal staff
+  es: personal municipal, personal del ayuntamiento
+  fr: personnel communal
+  it: dipendenti comunali
+  nl: gemeentepersoneel
+  pl: pracownicy urzędu, pracownicy samorządowi
+  see: staff
 
 absenteeism:
-  de: Fehlzeiten, Abwesenheitsquote, Krankheitstage, Fehltage
+  de: Fehlzeiten, Abwesenheitsquote, Fehltage
   en: absenteeism, absence rate
   es: absentismo, absentismo del personal, absentismo laboral
   fr: absentéisme
-  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, assenze e presenze, giorni di assenza
-  nl: verzuim, ?afwezigheid, ziekteverzuim, absenteïsme
+  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, giorni di assenza
+  nl: verzuim, ?afwezigheid, absenteïsme
   pl: absencja, nieobecności, absencja pracowników
-  see: sick leave
+  see: sick leave, sick days
 
-traffic fine:
-  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Bußgeldeinnahmen, Parkverstöße, Verkehrsbußgelder
-  en: traffic fine, parking fine
-  es: multa, multa de tráfico, sanciones de tráfico
-  fr: amende, contravention, amendes routières
-  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada, infrazioni codice della strada, violazioni CdS
-  nl: boete, bekeuring, verkeersboete, parkeerboete, naheffingsaanslagen
-  pl: mandat, mandaty, mandaty drogowe, wystawione mandaty
-  see: traffic offence
+sick days:
+  de: Krankheitstage
+  en: sick days
+  es: días de baja
+  fr: jours de maladie
+  it: giorni di malattia
+  nl: ziektedagen
+  pl: dni chorobowe
+  see: absenteeism
 
-police station:
-  de: Polizeiwache, Polizeirevier, Polizeistation, Polizeidienststelle, Polizeiinspektion, Polizeiposten
-  en: police station
-  es: comisaría
-  fr: commissariat, poste de police
-  it: commissariato, stazione di polizia, questura, caserma dei carabinieri
-  nl: politiekantoor, politiebureau, politiepost, politiekantoren
-  pl: posterunek policji, komisariat, komenda policji, komisariaty
-  see: police
+parking fine:
+  bg: фиш за паркиране
+  cs: pokuta za parkování
+  da: parkeringsbøde, parkeringsafgift, p-bøde, p-afgift
+  de: Knöllchen, Parkstrafe
+  en: parking fine, parking ticket
+  es: multa de aparcamiento, multas de aparcamiento, multa por aparcar
+  et: parkimistrahv, viivistasu, parkimise trahv
+  fi: pysäköintivirhemaksu, parkkisakko
+  fr: amende de stationnement, PV de stationnement, amende stationnement
+  ga: fíneáil pháirceála
+  hr: kazna za parkiranje
+  hu: parkolási bírság, parkolási büntetés, mikuláscsomag
+  it: multa per divieto di sosta, multa per divieto
+  lt: bauda už parkavimą, parkavimo bauda
+  lv: stāvvietas sods, sods par stāvvietu
+  mt: multa tal-parkeġġ
+  nl: parkeerboete, naheffingsaanslagen, naheffingsaanslag parkeren, parkeerretributie, parkeerboetes
+  pl: mandat za parkowanie
+  pt: multa de estacionamento
+  ro: amendă de parcare
+  sk: pokuta za parkovanie
+  sl: kazen za parkiranje
+  sv: parkeringsbot, p-bot
+  see: traffic fine, illegal parking
 
-fire station:
-  de: Feuerwache, Feuerwehrwache, Feuerwehrhaus, Feuerwehrgerätehaus, Feuerwehrhäuser, Feuerwehrstandort
-  en: fire station
-  es: parque de bomberos, estación de bomberos
-  fr: caserne de pompiers, centre de secours
-  it: caserma dei pompieri, caserma vigili del fuoco
-  nl: brandweerkazerne, brandweerpost
-  pl: remiza, remiza strażacka, strażnica
-  see: fire brigade
-
-post office:
-  de: Postamt, Postämter, Postfiliale
-  en: post office
-  es: oficina de correos
-  fr: bureau de poste
-  it: ufficio postale
-  nl: postkantoor, postpunt
-  pl: urząd pocztowy, urzędy pocztowe, placówka pocztowa
-  see: postal service
+highway code violation:
+  de: Verstoß gegen die Straßenverkehrsordnung
+  en: highway code violation
+  fr: infraction au code de la route
+  it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
+  see: traffic fine
 
 security camera:
   de: Überwachungskamera, Videoüberwachung
@@ -110,26 +114,6 @@ security camera:
   pl: monitoring wizyjny, monitoring miejski
   see: police
 
-European Commission:
-  de: Europäische Kommission, EU-Kommission
-  en: European Commission
-  es: Comisión Europea
-  fr: Commission européenne
-  it: Commissione europea
-  nl: Europese Commissie
-  pl: Komisja Europejska
-  see: European Union
-
-municipal election:
-  de: Kommunalwahl, Gemeinderatswahl, Stadtratswahl
-  en: municipal election, local election
-  es: elecciones municipales, elecciones locales
-  fr: élections municipales
-  it: elezioni comunali, elezioni amministrative, elezioni consiglio comunale, elezione sindaco
-  nl: gemeenteraadsverkiezing, lokale verkiezingen, verkiezingen gemeenteraad
-  pl: wybory samorządowe, wybory lokalne
-  see: election
-
 regional election:
   de: Landtagswahl, Regionalwahl
   en: regional election
@@ -140,17 +124,8 @@ regional election:
   pl: wybory do sejmiku, wybory regionalne
   see: election
 
-general election:
-  de: Bundestagswahl, Parlamentswahl, Nationalratswahl
-  en: general election, parliamentary election
-  es: elecciones generales
-  fr: élections législatives
-  it: elezioni politiche, elezioni Camera
-  nl: Tweede Kamerverkiezing, federale verkiezingen, parlementsverkiezing, verkiezingen Tweede Kamer, Tweede Kamer verkiezing
-  pl: wybory parlamentarne, wybory do sejmu
-  see: election
-
 European election:
+  da: EU-valg
   de: Europawahl
   en: European election
   es: elecciones europeas
@@ -158,77 +133,119 @@ European election:
   it: elezioni europee, elezioni Parlamento europeo
   nl: Europese verkiezingen, verkiezingen Europees Parlement
   pl: wybory europejskie, eurowybory, wybory do parlamentu europejskiego
+  sv: EU-val
   see: election
 
 election candidate:
-  de: Wahlkandidat, Wahlbewerber, Kandidatenliste
+  de: Wahlkandidat, Wahlbewerber
+  el: υποψήφιος, υποψήφιοι
   en: election candidate
-  es: candidaturas electorales, candidaturas
+  es: candidaturas electorales, candidaturas, ?candidatos
   fr: candidats aux élections
-  it: ?candidati, voti di preferenza, candidature, liste e candidati
-  nl: kandidatenlijst, voorkeurstemmen, kandidaten
+  it: ?candidati, candidature
+  nl: kandidaten
   pl: kandydaci w wyborach, kandydatów
-  see: election
+  pt: candidatos
+  ro: candidați
+  see: election, preference votes, candidate list
 
-postal vote:
-  de: Briefwahl
-  en: postal vote
-  es: voto por correo
-  fr: vote par correspondance
-  it: voto per corrispondenza
-  nl: briefstem, stemmen per brief
-  pl: głosowanie korespondencyjne
-  see: electronic voting, vote
-
-councillor:
-  de: Ratsmitglied, Stadtverordnete, Gemeinderatsmitglied, Stadträte
-  en: councillor, council member
-  es: concejal, concejales
-  fr: conseiller municipal
-  it: consigliere, consiglieri, incarichi politici, composizione consiglio
-  nl: raadslid, raadsleden, gemeenteraadsleden
-  pl: radny, radni, radnych, skład rady
-  see: city council
+candidate list:
+  de: Kandidatenliste
+  en: candidate list
+  es: lista de candidatos
+  fr: liste de candidats
+  hu: pártlista
+  it: liste e candidati
+  nl: kandidatenlijst
+  pl: lista kandydatów
+  see: election candidate
 
 alderman:
-  de: Beigeordnete, Dezernent, Gemeindevorstand
+  de: Beigeordnete, Dezernent
   en: alderman, deputy mayor
-  es: teniente de alcalde, junta de gobierno, equipo de gobierno
-  fr: adjoint au maire, échevin
-  it: assessore, giunta comunale, assessori
-  nl: wethouder, schepencollege, ?schepen
-  pl: wiceburmistrz, zastępca prezydenta, zarząd miasta
-  see: mayor
+  es: teniente de alcalde
+  fr: adjoint au maire, échevin, maire adjoint
+  it: assessore, assessori
+  nl: wethouder, ?schepen
+  pl: wiceburmistrz, zastępca prezydenta
+  see: mayor, municipal executive
 
-council meeting:
-  de: Ratssitzung, Gemeinderatssitzung, Ratsprotokolle
-  en: council meeting, council minutes
-  es: pleno municipal, actas del pleno, plenos
-  fr: séance du conseil
-  it: sedute del consiglio, sedute consiliari, verbali consiglio
-  nl: raadsvergadering, notulen gemeenteraad
-  pl: sesja rady, protokół z sesji
-  see: city council
+municipal executive:
+  cs: rada města
+  de: Gemeindevorstand
+  en: municipal executive
+  es: junta de gobierno, equipo de gobierno
+  fi: kunnanhallitus, kaupunginhallitus, kunnanhallituksen
+  fr: exécutif municipal
+  it: giunta comunale, ?giunta
+  nl: schepencollege
+  pl: zarząd miasta
+  sv: kommunstyrelse
+  see: alderman
+
+council minutes:
+  de: Ratsprotokolle
+  en: council minutes
+  es: actas del pleno
+  fr: procès-verbal du conseil
+  it: verbali consiglio
+  nl: notulen gemeenteraad
+  pl: protokół z sesji
+  see: council meeting
 
 administrative procedure:
-  de: Verwaltungsverfahren, Dienstleistungskatalog
+  cs: správní řízení
+  de: Verwaltungsverfahren
   en: administrative procedure
-  es: procedimiento administrativo, trámites, catálogo de procedimientos, catálogo de trámites
+  es: procedimiento administrativo, trámites, trámite
+  et: haldusmenetlus
   fr: procédure administrative
+  hr: upravni postupak
+  hu: közigazgatási eljárás
   it: procedimento, procedimenti, procedimenti amministrativi
-  nl: administratieve procedure, productencatalogus
+  nl: administratieve procedure
   pl: postępowanie administracyjne, procedury urzędowe
-  see: administrative law, public service
+  sk: správne konanie
+  sl: upravni postopek
+  see: administrative law, public service, catalogue of procedures
+
+catalogue of procedures:
+  de: Dienstleistungskatalog
+  en: catalogue of procedures
+  es: catálogo de procedimientos, catálogo de trámites
+  fr: catalogue des démarches
+  it: elenco dei procedimenti
+  nl: productencatalogus
+  pl: katalog spraw
+  see: administrative procedure
 
 administrative act:
-  de: Verwaltungsakt, Verwaltungsentscheidungen, Verordnungen Bürgermeister, Allgemeinverfügung
-  en: administrative act
-  es: acto administrativo, decretos de alcaldía, resoluciones de alcaldía, bandos, resoluciones administrativas
-  fr: acte administratif, arrêté municipal
-  it: atti amministrativi, ?ordinanze, determinazioni dirigenziali, determine, determinazioni, ordinanze sindacali, decreti sindacali, provvedimenti dirigenti
-  nl: bestuursbesluit, burgemeestersbesluit
-  pl: decyzja administracyjna, zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta, wydane decyzje
-  see: administrative law, council resolution
+  bg: административен акт
+  de: Verwaltungsakt, Verwaltungsentscheidungen, Allgemeinverfügung
+  el: διοικητική πράξη
+  en: administrative act, administrative decision
+  es: acto administrativo, resoluciones administrativas
+  fi: hallintopäätös, hallintopäätöksen
+  fr: acte administratif
+  ga: cinneadh riaracháin
+  it: atti amministrativi, determinazioni dirigenziali, determine, determinazioni, provvedimenti dirigenti, ?determina, ?provvedimenti, atto amministrativo
+  lt: administracinis sprendimas
+  lv: administratīvais akts
+  nl: bestuursbesluit
+  pl: decyzja administracyjna, wydane decyzje
+  pt: ato administrativo
+  ro: act administrativ
+  see: administrative law, council resolution, mayoral order
+
+mayoral order:
+  de: Verordnungen Bürgermeister
+  en: mayoral order
+  es: decretos de alcaldía, resoluciones de alcaldía, bandos
+  fr: arrêté municipal
+  it: ?ordinanze, ordinanze sindacali, decreti sindacali
+  nl: burgemeestersbesluit
+  pl: zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta
+  see: administrative act
 
 official notice board:
   de: amtliche Bekanntmachung, Amtstafel
@@ -247,17 +264,19 @@ mail register:
   fr: registre du courrier
   it: ?protocolli, registro di protocollo, documenti protocollati, protocollo generale
   nl: postregistratie
-  pl: dziennik podawczy, korespondencja przychodząca, korespondencja
+  pl: dziennik podawczy, korespondencja przychodząca
   see: archive
 
 civil service exam:
   de: Auswahlverfahren
   en: civil service exam
-  es: oposiciones, oferta de empleo público, procesos selectivos
+  es: oposiciones, procesos selectivos
   fr: concours administratif
-  it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali
+  it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali, concorsi pubblici
   nl: selectieprocedure, aanwervingsexamen
   pl: nabór na stanowisko
+  pt: concurso para função pública
+  ro: concurs funcție publică
   see: recruitment, civil servant
 
 personnel costs:
@@ -265,7 +284,7 @@ personnel costs:
   en: personnel costs, staff costs
   es: gastos de personal, coste de personal
   fr: dépenses de personnel
-  it: costo del personale, spese di personale, conto annuale, spesa per il personale
+  it: costo del personale, spese di personale, spesa per il personale
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
   see: labour costs, staff
@@ -291,7 +310,7 @@ administrative staff:
   see: staff
 
 staff training:
-  de: Mitarbeiterschulung, Personalentwicklung
+  de: Mitarbeiterschulung
   en: staff training
   es: formación del personal
   fr: formation du personnel
@@ -301,14 +320,24 @@ staff training:
   see: course, staff
 
 official travel:
-  de: Dienstreise, Reisekosten
+  de: Dienstreise
   en: official travel
   es: viajes oficiales
-  fr: frais de déplacement
-  it: spese di missione, spese di viaggio, missioni, trasferte, viaggi di servizio
-  nl: dienstreis, reiskosten
+  fr: déplacement professionnel
+  it: missioni, trasferte, viaggi di servizio
+  nl: dienstreis
   pl: podróże służbowe, delegacje służbowe, delegacje
-  see: expenditure
+  see: expenditure, travel expenses
+
+travel expenses:
+  de: Reisekosten, Fahrtkosten
+  en: travel expenses
+  es: gastos de viaje
+  fr: frais de déplacement
+  it: spese di missione, spese di viaggio
+  nl: reiskosten
+  pl: koszty podróży
+  see: official travel, transport costs
 
 official car:
   de: Dienstwagen, Dienstfahrzeug, Fuhrpark Stadt
@@ -325,7 +354,7 @@ declaration of assets:
   en: declaration of assets
   es: declaración de bienes, patrimonio de concejales
   fr: déclaration de patrimoine
-  it: dichiarazione patrimoniale, situazione patrimoniale, redditi amministratori
+  it: dichiarazione patrimoniale, situazione patrimoniale
   nl: vermogensaangifte
   pl: oświadczenie majątkowe
   see: transparency
@@ -340,65 +369,68 @@ patronage:
   pl: patronat
   see: subsidy
 
-petition:
-  de: Petition, Bürgerantrag
-  en: petition
-  es: recogida de firmas
-  fr: pétition
-  it: petizione
-  nl: petitie, verzoekschrift
-  pl: petycja
-  see: citizen participation
-
-participatory budget:
-  de: Bürgerhaushalt, Bürgerbudget
-  en: participatory budget
-  es: presupuestos participativos
-  fr: budget participatif
-  it: bilancio partecipativo
-  nl: burgerbudget, burgerbegroting, wijkbudget
-  pl: budżet obywatelski, budżet partycypacyjny
-  see: citizen participation
-
-ombudsman:
-  de: Bürgerbeauftragter, Ombudsmann
-  en: ombudsman
-  es: defensor del pueblo
-  fr: médiateur de la République
-  it: difensore civico
-  nl: ombudsman, ombudsdienst
-  pl: rzecznik praw obywatelskich
-  see: complaint
-
 useful phone numbers:
-  de: wichtige Telefonnummern, Telefonverzeichnis, Rufnummern
+  de: wichtige Telefonnummern
   en: useful phone numbers
   es: teléfonos de interés, teléfonos útiles
   fr: numéros utiles
   it: numeri utili
-  nl: nuttige nummers, telefoongids
+  nl: nuttige nummers
   pl: ważne telefony
   see: public service
 
 website visits:
-  de: Seitenaufrufe, Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
-  en: website visits, web statistics
-  es: visitas a la web, visitas al portal
+  bg: посещения на сайта
+  cs: návštěvnost webu
+  de: Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
+  el: επισκέψεις ιστοσελίδας
+  en: website visits, web statistics, web traffic, website visitors
+  es: visitas a la web, visitas al portal, tráfico web
   fr: fréquentation du site
-  it: accessi portale, accessi al sito, visite sito, statistiche sito, pagine visitate
-  nl: websitebezoek, paginaweergaven
-  pl: odsłony strony, statystyki odwiedzin, odwiedziny strony
-  see: web analytics, visitor numbers
+  hr: posjećenost web-stranica
+  it: accessi portale, accessi al sito, visite sito, statistiche sito, traffico web, visite al sito
+  lt: svetainės lankomumas
+  lv: vietnes apmeklējums
+  nl: websitebezoek
+  pl: statystyki odwiedzin, odwiedziny strony, ruch na stronie
+  pt: tráfego web, visitas ao site
+  ro: trafic web, vizite pe site
+  sk: návštevnosť webu
+  sl: obiskanost spletne strani
+  see: web analytics, visitor numbers, page views
+
+page views:
+  da: sidevisninger
+  de: Seitenaufrufe
+  en: page views
+  es: páginas vistas
+  fr: pages vues
+  hu: oldalletöltések
+  it: pagine visitate
+  nl: paginaweergaven
+  pl: odsłony strony
+  sv: sidvisningar
+  see: website visits
 
 satisfaction:
-  de: Zufriedenheit, Bürgerzufriedenheit, Zufriedenheit Bürger
+  de: Zufriedenheit
   en: satisfaction
   es: satisfacción
   fr: satisfaction
   it: soddisfazione, gradimento
   nl: tevredenheid
   pl: zadowolenie, satysfakcja
-  see: customer satisfaction, survey
+  see: customer satisfaction, survey, citizen satisfaction
+
+citizen satisfaction:
+  de: Bürgerzufriedenheit, Zufriedenheit Bürger
+  en: citizen satisfaction
+  es: satisfacción ciudadana
+  fr: satisfaction des citoyens
+  it: soddisfazione dei cittadini
+  nl: burgertevredenheid
+  pl: zadowolenie mieszkańców
+  see: satisfaction
 
 municipal police:
   de: Ordnungsamt, Stadtpolizei, Gemeindepolizei
@@ -406,56 +438,72 @@ municipal police:
   es: policía local, policía municipal, guardia urbana
   fr: police municipale
   it: polizia municipale, polizia locale, vigili urbani
-  nl: lokale politie, gemeenschapswacht
+  nl: lokale politie
   pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
+  pt: polícia municipal
+  ro: poliția locală
   see: police
-
-legal appeal:
-  de: Rechtsbehelf, Widerspruchsverfahren, Widersprüche, Einsprüche
-  en: legal appeal
-  es: recurso administrativo, recursos judiciales
-  fr: ?recours
-  it: ricorso, ricorsi
-  nl: bezwaarschrift, beroepsprocedure
-  pl: odwołanie od decyzji, ?odwołania
-  see: complaint, legal proceedings
 
 administrative court:
   de: Verwaltungsgericht
   en: administrative court
   es: juzgado contencioso
+  et: halduskohus
   fr: tribunal administratif
   it: tribunale amministrativo, ?TAR
   nl: bestuursrechter
   pl: sąd administracyjny
   see: court
 
-emergency route:
-  de: Rettungsweg, Fluchtweg, Evakuierungsroute, Evakuierungswege
-  en: emergency route, evacuation route
-  es: ruta de evacuación
-  fr: itinéraire d'évacuation
-  it: vie di fuga
-  nl: urgentieroute, evacuatieroute
-  pl: droga ewakuacyjna
-  see: evacuation, civil protection
-
 life-saving equipment:
-  de: Rettungsring, Rettungsmittel
-  en: life-saving equipment, lifebuoy
+  de: Rettungsmittel
+  en: life-saving equipment
+  es: material de salvamento
+  fr: matériel de sauvetage
+  it: mezzi di salvataggio
+  nl: reddingsmiddelen
+  pl: sprzęt ratunkowy
+  see: lifeguard, search and rescue, lifebuoy
+
+lifebuoy:
+  da: redningskrans
+  de: Rettungsring
+  en: lifebuoy
   es: salvavidas
+  et: päästerõngas
+  fi: pelastusrengas, pelastusrenkaan
   fr: bouée de sauvetage
+  ga: fáinne tarrthála
+  hr: pojas za spašavanje
+  hu: mentőöv
   it: salvagente
-  nl: reddingsmiddelen, reddingsboei
-  pl: koło ratunkowe, sprzęt ratunkowy
-  see: lifeguard, search and rescue
+  lt: gelbėjimosi ratas
+  lv: glābšanas riņķis
+  nl: reddingsboei
+  pl: koło ratunkowe
+  pt: boia de salvação
+  ro: colac de salvare
+  sl: rešilni obroč
+  sv: livboj
+  see: life-saving equipment
 
 Seveso site:
-  de: Störfallbetrieb, Seveso
+  de: Störfallbetrieb, Seveso, Seveso-Betrieb
   en: Seveso site
-  es: Seveso, accidentes graves
-  fr: Seveso
-  it: Seveso, incidente rilevante
-  nl: Seveso
-  pl: Seveso, zakład dużego ryzyka
+  es: Seveso, establecimiento Seveso
+  et: suurõnnetuse ohuga ettevõte
+  fi: Seveso-laitos
+  fr: Seveso, site Seveso
+  ga: suíomh Seveso
+  hu: veszélyes üzem
+  it: Seveso, stabilimento Seveso
+  lt: Seveso objektas
+  lv: Seveso objekts
+  mt: sit Seveso
+  nl: Seveso, Seveso-bedrijf, Seveso-bedrijven
+  pl: Seveso, zakład dużego ryzyka, zakład Seveso
+  pt: estabelecimento Seveso
+  ro: obiectiv Seveso
+  sl: obrat Seveso
+  sv: Sevesoanläggning
   see: hazardous substances

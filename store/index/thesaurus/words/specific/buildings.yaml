@@ -65,7 +65,7 @@ year of construction:
 
 living space:
   de: Wohnfläche, Wohnungsgröße, Wohnungsgrößen
-  en: living space, floor area
+  en: living space
   es: superficie útil
   fr: surface habitable
   it: superficie abitabile
@@ -82,34 +82,49 @@ bedroom:
   pl: sypialnia
 
 terraced house:
+  da: rækkehus
   de: Reihenhaus, Reihenhäuser
   en: terraced house, row house
-  es: vivienda adosada
+  es: vivienda adosada, chalet adosado, adosado
+  et: ridaelamu
+  fi: rivitalo
   fr: maison mitoyenne
-  it: casa a schiera
+  hu: sorház
+  it: casa a schiera, villetta a schiera
+  mt: terraced house
   nl: rijtjeshuis, rijwoning, tussenwoning
   pl: dom szeregowy
   see: house
 
 apartment building:
   de: Mehrfamilienhaus, Wohnblock, Mehrfamilienhäuser
+  el: πολυκατοικία
   en: apartment building, block of flats
-  es: bloque de viviendas
+  es: bloque de viviendas, bloque de pisos
   fr: immeuble collectif
   it: edificio plurifamiliare
+  lt: daugiabutis namas
+  lv: daudzdzīvokļu māja
   nl: flatgebouw, meergezinswoning, appartementsgebouw
   pl: budynek wielorodzinny
+  ro: bloc de apartamente
 
 housing estate:
+  bg: жилищен комплекс
+  cs: sídliště
   de: Wohnsiedlung, Großsiedlung
   en: housing estate
   es: polígono residencial
   fr: ensemble résidentiel
+  hu: lakótelep
   it: complesso residenziale
   nl: woonwijk
   pl: osiedle mieszkaniowe
+  sk: sídlisko
 
 housing cooperative:
+  cs: družstvo bytové, bytové družstvo, bytových družstev
+  da: andelsboligforening
   de: Wohnungsgenossenschaft
   en: housing cooperative
   es: cooperativa de viviendas
@@ -117,6 +132,7 @@ housing cooperative:
   it: cooperativa edilizia
   nl: wooncoöperatie
   pl: spółdzielnia mieszkaniowa
+  sk: bytové družstvo
 
 housing completions:
   de: Baufertigstellungen
@@ -135,6 +151,7 @@ home ownership:
   it: abitazione di proprietà
   nl: eigenwoningbezit, koopwoning
   pl: własność mieszkań
+  see: detached house
 
 overcrowding:
   de: Überbelegung
@@ -176,10 +193,12 @@ densification:
   de: Nachverdichtung
   en: densification, infill development
   es: densificación
+  fi: täydennysrakentaminen, täydennysrakentamisen
   fr: densification
   it: densificazione
   nl: inbreiding
   pl: dogęszczanie zabudowy
+  sv: förtätning
 
 scaffolding:
   de: Baugerüst, Gerüste
@@ -189,6 +208,8 @@ scaffolding:
   it: ponteggio, impalcatura
   nl: bouwsteiger
   pl: rusztowanie
+  pt: andaimes
+  ro: schelă
 
 tower crane:
   de: Baukran
@@ -227,13 +248,24 @@ green belt:
   pl: zielony pierścień
 
 office building:
-  de: Bürogebäude, Bürofläche
-  en: office building, office space
+  de: Bürogebäude
+  en: office building
   es: edificio de oficinas
   fr: immeuble de bureaux
   it: edificio per uffici
-  nl: kantoorgebouw, kantoorruimte
+  nl: kantoorgebouw
   pl: biurowiec
+  see: office space
+
+office space:
+  de: Bürofläche
+  en: office space
+  es: superficie de oficinas
+  fr: surface de bureaux
+  it: spazi per uffici
+  nl: kantoorruimte
+  pl: powierzchnia biurowa
+  see: office building
 
 barracks:
   de: Kaserne
@@ -245,19 +277,30 @@ barracks:
   pl: koszary
 
 military area:
-  de: Truppenübungsplatz, Militärgelände
-  en: military area, military training area
+  de: Militärgelände
+  en: military area
   es: zona militar
   fr: terrain militaire
   it: zona militare
   nl: militair terrein
   pl: teren wojskowy
+  see: military training area
+
+military training area:
+  de: Truppenübungsplatz
+  en: military training area
+  es: campo de maniobras
+  fr: camp d'entraînement militaire
+  it: poligono militare
+  nl: militair oefenterrein
+  pl: poligon wojskowy
+  see: military area
 
 bell tower:
   de: Glockenturm, Kirchturm
   en: bell tower, belfry
   es: campanario
-  fr: clocher, beffroi
+  fr: clocher
   it: campanile
   nl: klokkentoren, kerktoren
   pl: dzwonnica
@@ -272,13 +315,28 @@ ruins:
   pl: ruiny
 
 bricks:
+  bg: тухли
+  cs: cihly
   de: Ziegel, Backstein
+  el: τούβλα
   en: bricks
-  es: ladrillo
-  fr: brique
+  es: ladrillo, ladrillos
+  et: tellis
+  fi: tiili
+  fr: brique, briques
+  ga: brící
+  hr: cigla
+  hu: tégla
   it: mattoni, laterizi
-  nl: baksteen
-  pl: cegła
+  lt: plytos
+  lv: ķieģeļi
+  mt: bricks
+  nl: baksteen, bakstenen
+  pl: cegła, cegieł
+  pt: tijolos
+  ro: cărămizi, cărămidă
+  sk: tehla
+  sl: opeka
   see: building material
 
 housing stock:
@@ -292,13 +350,17 @@ housing stock:
   see: housing
 
 housing shortage:
+  da: boligmangel
   de: Wohnungsnot, Wohnungsmangel
   en: housing shortage
   es: escasez de vivienda
+  fi: asuntopula
   fr: pénurie de logements
+  hu: lakáshiány
   it: emergenza abitativa
   nl: woningtekort, woningnood
   pl: deficyt mieszkaniowy
+  sv: bostadsbrist
   see: housing
 
 number of rooms:
@@ -334,7 +396,7 @@ squatting:
   es: okupa, okupación
   fr: squat
   it: occupazione abusiva
-  nl: kraakpand
+  nl: kraakpand, ?kraken
   pl: squat
 
 mobile home:
@@ -356,13 +418,15 @@ half-timbered house:
   pl: dom szachulcowy, mur pruski
 
 green wall:
+  bg: зелена фасада
   de: Fassadenbegrünung
-  en: green wall, green facade
+  en: green wall, green facade, living wall
   es: jardín vertical
   fr: mur végétalisé
   it: parete verde
   nl: gevelgroen, groene gevel
   pl: zielona ściana
+  pt: jardim vertical
 
 double glazing:
   de: Doppelverglasung, Isolierglas
@@ -385,6 +449,7 @@ change of use:
 
 floor area ratio:
   de: Geschossflächenzahl
+  el: συντελεστής δόμησης
   en: floor area ratio
   es: coeficiente de edificabilidad
   fr: coefficient d'occupation des sols
@@ -400,6 +465,7 @@ occupancy permit:
   it: agibilità
   nl: gebruiksvergunning
   pl: pozwolenie na użytkowanie
+  pt: licença de habitação
 
 building collapse:
   de: Gebäudeeinsturz
@@ -408,7 +474,7 @@ building collapse:
   fr: effondrement d'immeuble
   it: crollo di edifici
   nl: instorting
-  pl: katastrofa budowlana
+  pl: zawalenie budynku
 
 Roman aqueduct:
   de: Aquädukt

@@ -30,12 +30,24 @@ diocese:
 
 priest:
   de: Priester, Pfarrer
-  en: priest, clergy
+  en: priest
   es: sacerdote
-  fr: prêtre, clergé
-  it: sacerdote, clero
+  fr: prêtre
+  it: sacerdote
   nl: priester
   pl: ksiądz, księża
+  ro: preot
+  see: clergy
+
+clergy:
+  de: Klerus
+  en: clergy
+  es: clero
+  fr: clergé
+  it: clero
+  nl: geestelijkheid
+  pl: duchowieństwo
+  see: priest
 
 Catholic:
   de: katholisch, Katholiken
@@ -47,22 +59,44 @@ Catholic:
   pl: katolicki, katolicy
 
 Muslim:
-  de: Muslime, Islam
-  en: Muslim, Islam
-  es: musulmán, islam
-  fr: musulman, islam
-  it: musulmano, islam
-  nl: moslim, islam
-  pl: muzułmanie, islam
+  de: Muslime
+  en: Muslim
+  es: musulmán
+  fr: musulman
+  it: musulmano
+  nl: moslim
+  pl: muzułmanie
+  see: Islam
+
+Islam:
+  de: Islam
+  en: Islam
+  es: islam
+  fr: islam
+  it: islam
+  nl: islam
+  pl: islam
+  see: Muslim
 
 Jewish:
-  de: jüdisch, Juden, Judentum
-  en: Jewish, Jews, Judaism
-  es: judaísmo
-  fr: juif, judaïsme
+  de: jüdisch, Juden
+  en: Jewish, Jews
+  es: judíos
+  fr: juif
   it: ebraico, ebrei
   nl: joods, joden
-  pl: żydowski, Żydzi, judaizm
+  pl: żydowski, Żydzi
+  see: Judaism
+
+Judaism:
+  de: Judentum
+  en: Judaism
+  es: judaísmo
+  fr: judaïsme
+  it: ebraismo
+  nl: jodendom
+  pl: judaizm
+  see: Jewish
 
 Buddhism:
   de: Buddhismus
@@ -92,31 +126,63 @@ baptism:
   pl: chrzest, chrzty
 
 church service:
+  bg: литургия
+  cs: mše, bohoslužba
+  da: gudstjeneste
   de: Gottesdienst
   en: church service
   es: servicio religioso
-  fr: office religieux
+  et: jumalateenistus
+  fi: jumalanpalvelus
+  fr: office religieux, ?messe
+  ga: aifreann
+  hu: mise, istentisztelet
   it: funzione religiosa
-  nl: kerkdienst
+  lt: pamaldos
+  lv: dievkalpojums
+  mt: quddies
+  nl: kerkdienst, erediensten, eredienst
   pl: nabożeństwo
+  pt: missa
+  sk: omša, bohoslužba
+  sl: maša
+  sv: gudstjänst
+  see: religious community
 
 Christmas:
+  da: jul
   de: Weihnachten
+  el: Χριστούγεννα
   en: Christmas
   es: Navidad
+  et: jõulud
+  fi: joulu
   fr: Noël
+  ga: Nollaig
+  hu: karácsony
   it: feste natalizie, ?Natale
+  lt: Kalėdos
+  lv: Ziemassvētki
+  mt: Milied
   nl: Kerstmis, kerst
   pl: Boże Narodzenie
+  sv: jul
 
 Easter:
+  da: påske
   de: Osterfest, Ostern
+  el: Πάσχα
   en: Easter
   es: Semana Santa, Pascua
+  fi: pääsiäinen
   fr: Pâques
+  ga: Cáisc
+  hu: húsvét
   it: Pasqua
+  lv: Lieldienas
   nl: paasfeest, ?Pasen
   pl: Wielkanoc
+  sv: påsk
 
 New Year's Eve:
   de: Silvester
@@ -227,13 +293,19 @@ postcard:
   pl: pocztówka
 
 postage stamp:
+  da: frimærke
   de: Briefmarke
-  en: postage stamp
-  es: sello postal
-  fr: timbre-poste
+  en: postage stamp, ?stamps
+  es: sello postal, sello de correos
+  fi: postimerkki
+  fr: timbre-poste, timbre
+  hu: bélyeg
   it: francobollo
   nl: postzegel
   pl: znaczek pocztowy
+  pt: selos
+  ro: timbre
+  sv: frimärke
 
 numismatics:
   de: Numismatik
@@ -255,7 +327,7 @@ comic book:
 
 children's book:
   de: Kinderbuch
-  en: children's book
+  en: children's book, children's literature
   es: literatura infantil
   fr: littérature jeunesse
   it: libri per bambini
@@ -290,22 +362,31 @@ biography:
   pl: biografia
 
 choir:
+  da: kor
   de: Chor, Chöre
   en: choir
   es: agrupación coral
+  et: koor
+  fi: kuoro
   fr: chorale
+  hu: kórus
   it: coro musicale, coro
+  lt: choras
+  lv: koris
   nl: zangkoor, koor
   pl: zespół chóralny, ?chór
 
 orchestra:
+  da: orkester
   de: Orchester
   en: orchestra
   es: orquesta
+  fi: orkesteri
   fr: orchestre
   it: orchestra
   nl: orkest
   pl: orkiestra
+  sv: orkester
 
 brass band:
   de: Blaskapelle, Blasmusik
@@ -313,6 +394,7 @@ brass band:
   es: banda de música
   fr: fanfare
   it: banda musicale
+  mt: banda, baned
   nl: fanfare
   pl: orkiestra dęta
 
@@ -353,13 +435,24 @@ puppet theatre:
   pl: teatr lalek
 
 busker:
-  de: Straßenmusiker, Straßenkünstler
+  de: Straßenkünstler
   en: busker, street performer
   es: artista callejero
   fr: artiste de rue
   it: artista di strada
-  nl: straatmuzikant, straatartiest
+  nl: straatartiest
   pl: artysta uliczny
+  see: street musician
+
+street musician:
+  de: Straßenmusiker
+  en: street musician
+  es: músico callejero
+  fr: musicien de rue
+  it: musicista di strada
+  nl: straatmuzikant
+  pl: muzyk uliczny
+  see: busker
 
 film festival:
   de: Filmfestival
@@ -398,16 +491,20 @@ open-air museum:
   pl: skansen
 
 planetarium:
+  bg: планетариум
+  cs: planetárium
   de: Planetarium
   en: planetarium
-  es: planetario astronómico
+  es: planetario astronómico, planetario
   fr: planétarium
   it: planetario astronomico
   nl: planetarium
   pl: planetarium
+  pt: planetário
+  sk: planetárium
 
 spectators:
-  de: Zuschauer, Theaterbesucher
+  de: Zuschauer
   en: spectators
   es: espectadores
   fr: spectateurs
@@ -479,13 +576,24 @@ amphitheatre:
   pl: amfiteatr
 
 megalith:
-  de: Hünengrab, Megalith
-  en: megalith, dolmen
-  es: dolmen, megalito
-  fr: dolmen, mégalithe
-  it: dolmen, megalite
-  nl: hunebed
+  de: Megalith
+  en: megalith
+  es: megalito
+  fr: mégalithe
+  it: megalite
+  nl: megaliet
   pl: megalit
+  see: dolmen
+
+dolmen:
+  de: Hünengrab, Dolmen
+  en: dolmen
+  es: dolmen
+  fr: dolmen
+  it: dolmen
+  nl: hunebed
+  pl: dolmen
+  see: megalith
 
 concentration camp:
   de: Konzentrationslager
@@ -536,17 +644,21 @@ library card:
   de: Bibliotheksausweis
   en: library card
   es: carné de biblioteca
+  fi: kirjastokortti
   fr: carte de bibliothèque
   it: tessera della biblioteca
   nl: bibliotheekpas
   pl: karta biblioteczna
 
 reading room:
+  de: Lesesaal, Lesesäle, Leseplätze
   en: reading room
-  es: sala de lectura
+  es: sala de lectura, puestos de lectura
   fr: salle de lecture
-  it: sala di lettura
+  it: sala di lettura, posti lettura
   nl: leeszaal
+  pl: czytelnia
+  see: study room
 
 book club:
   de: Lesekreis

@@ -9,8 +9,10 @@ heart failure:
   it: scompenso cardiaco
   nl: hartfalen
   pl: niewydolność serca
+  sv: hjärtsvikt
 
 cardiac arrest:
+  da: hjertestop
   de: Herzstillstand
   en: cardiac arrest
   es: parada cardíaca
@@ -63,24 +65,38 @@ leukaemia:
   it: leucemia
   nl: leukemie
   pl: białaczka
+  pt: leucemia
+  ro: leucemie
 
 pneumonia:
+  da: lungebetændelse
   de: Lungenentzündung
+  el: πνευμονία
   en: pneumonia
   es: neumonía
+  et: kopsupõletik
+  fi: keuhkokuume
   fr: pneumonie
+  hu: tüdőgyulladás
   it: polmonite
+  lt: plaučių uždegimas
+  lv: pneimonija
+  mt: pnewmonja
   nl: longontsteking
   pl: zapalenie płuc
+  sv: lunginflammation
 
 bronchitis:
   de: Bronchitis
+  el: βρογχίτιδα
   en: bronchitis
   es: bronquitis
   fr: bronchite
   it: bronchite
   nl: bronchitis
   pl: zapalenie oskrzeli
+  pt: bronquite
+  ro: bronșită
 
 chickenpox:
   de: Windpocken
@@ -153,22 +169,37 @@ cholera:
   pl: cholera
 
 rabies:
+  bg: бяс
+  cs: vzteklina
   de: Tollwut
   en: rabies
   es: virus de la rabia
+  et: marutaud
   fr: virus de la rage
+  hr: bjesnoća
   it: virus della rabbia
   nl: hondsdolheid
   pl: wścieklizna
+  sk: besnota
+  sl: steklina
 
 salmonella:
+  bg: салмонела
+  cs: salmonela
+  da: salmonella
   de: Salmonellen
   en: salmonella, salmonellosis
   es: salmonelosis
+  fi: salmonella
   fr: salmonellose
+  hr: salmonela
+  hu: szalmonella
   it: salmonellosi
   nl: salmonella
-  pl: salmonelloza
+  pl: salmonelloza, salmonella
+  sk: salmonela
+  sl: salmonela
+  sv: salmonella
 
 legionella:
   de: Legionellen
@@ -178,6 +209,8 @@ legionella:
   it: legionella, legionellosi
   nl: legionella
   pl: legionella, legionelloza
+  pt: legionela
+  ro: legionella
 
 mpox:
   de: Affenpocken
@@ -223,6 +256,8 @@ multiple sclerosis:
   it: sclerosi multipla
   nl: multiple sclerose
   pl: stwardnienie rozsiane
+  pt: esclerose múltipla
+  ro: scleroză multiplă
 
 schizophrenia:
   de: Schizophrenie
@@ -234,16 +269,28 @@ schizophrenia:
   pl: schizofrenia
 
 eating disorder:
-  de: Essstörung, Magersucht
-  en: eating disorder, anorexia
-  es: trastorno alimentario, anorexia
-  fr: anorexie
-  it: disturbi alimentari, anoressia
+  de: Essstörung
+  en: eating disorder
+  es: trastorno alimentario
+  fr: trouble alimentaire
+  it: disturbi alimentari
   nl: eetstoornis
-  pl: zaburzenia odżywiania, anoreksja
+  pl: zaburzenia odżywiania
+  see: anorexia
+
+anorexia:
+  de: Magersucht
+  en: anorexia
+  es: anorexia
+  fr: anorexie
+  it: anoressia
+  nl: anorexia
+  pl: anoreksja
+  see: eating disorder
 
 osteoporosis:
   de: Osteoporose
+  el: οστεοπόρωση
   en: osteoporosis
   es: osteoporosis
   fr: ostéoporose
@@ -252,13 +299,27 @@ osteoporosis:
   pl: osteoporoza
 
 bone fracture:
+  cs: zlomenina
+  da: knoglebrud
   de: Knochenbruch
-  en: bone fracture
-  es: fractura ósea
-  fr: fracture osseuse
-  it: frattura ossea
+  el: κάταγμα
+  en: bone fracture, fracture, broken bone
+  es: fractura ósea, fractura
+  et: luumurd
+  fi: luunmurtuma, murtunut jalka
+  fr: fracture osseuse, fracture, os cassé
+  hr: prijelom kosti
+  hu: csonttörés
+  it: frattura ossea, frattura
+  lt: kaulo lūžis
+  lv: kaula lūzums
   nl: botbreuk
-  pl: złamanie kości
+  pl: złamanie kości, złamanie
+  pt: fratura, osso partido
+  ro: fractură, os rupt
+  sk: zlomenina
+  sl: zlom kosti
+  sv: benbrott
 
 coeliac disease:
   de: Zöliakie
@@ -307,15 +368,27 @@ birth defect:
   pl: wady wrodzone
 
 overdose:
-  de: Überdosis, Drogentote
+  de: Überdosis
   en: overdose
   es: sobredosis
   fr: surdose
   it: overdose
   nl: overdosis
   pl: przedawkowanie
+  see: drug deaths
+
+drug deaths:
+  de: Drogentote
+  en: drug deaths
+  es: muertes por drogas
+  fr: décès liés aux drogues
+  it: morti per droga
+  nl: drugsdoden
+  pl: zgony narkotykowe
+  see: overdose
 
 heatstroke:
+  da: hedeslag
   de: Hitzschlag
   en: heatstroke
   es: golpe de calor
@@ -325,13 +398,18 @@ heatstroke:
   pl: udar cieplny
 
 caesarean:
+  da: kejsersnit
   de: Kaiserschnitt
   en: caesarean, cesarean
   es: cesárea, cesáreas
+  fi: keisarileikkaus, keisarileikkauksen
   fr: césarienne
+  hu: császármetszés
   it: parto cesareo, parti cesarei, tagli cesarei
   nl: keizersnede
   pl: cesarskie cięcie
+  ro: cezariană
+  sv: kejsarsnitt
   see: childbirth
 
 miscarriage:
@@ -344,13 +422,21 @@ miscarriage:
   pl: poronienie
 
 infertility:
+  bg: безплодие
+  cs: neplodnost
   de: Unfruchtbarkeit
+  el: υπογονιμότητα
   en: infertility
   es: infertilidad
+  et: viljatus
   fr: infertilité
+  hr: neplodnost
   it: infertilità
+  lt: nevaisingumas
+  lv: neauglība
   nl: onvruchtbaarheid
   pl: niepłodność
+  sl: neplodnost
 
 quarantine:
   de: Quarantäne
@@ -380,14 +466,25 @@ curfew:
   pl: godzina policyjna
 
 rapid test:
-  de: Schnelltest, Antigentest
-  en: rapid test, antigen test
+  de: Schnelltest
+  el: rapid test
+  en: rapid test
+  es: test rápido
+  fr: test rapide
+  it: tampone rapido, tamponi rapidi
+  nl: sneltest
+  pl: szybki test
+  see: COVID-19, antigen test
+
+antigen test:
+  de: Antigentest
+  en: antigen test
   es: test de antígenos
   fr: test antigénique
-  it: test antigenico, tampone rapido, tamponi rapidi
-  nl: sneltest
+  it: test antigenico
+  nl: antigeentest
   pl: test antygenowy
-  see: COVID-19
+  see: rapid test
 
 vaccination centre:
   de: Impfzentrum, Impfzentren
@@ -431,7 +528,7 @@ length of stay:
   en: length of stay
   es: estancia media
   fr: durée de séjour
-  it: permanenza media, degenza media, giornate di degenza
+  it: permanenza media, degenza media
   nl: verblijfsduur
   pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
 
@@ -443,16 +540,8 @@ operating theatre:
   it: sala operatoria
   nl: operatiekamer
   pl: sala operacyjna
-
-duty pharmacy:
-  de: Notdienstapotheke, Apothekennotdienst
-  en: duty pharmacy, night pharmacy
-  es: farmacia de guardia
-  fr: pharmacie de garde
-  it: farmacia di turno, turni farmacie
-  nl: apotheek van wacht, dienstapotheek, wachtapotheek
-  pl: apteka dyżurna, dyżury aptek
-  see: pharmacy
+  pt: bloco operatório
+  ro: sală de operație
 
 generic drug:
   de: Generika, Generikum
@@ -482,7 +571,7 @@ geriatrics:
   pl: geriatria
 
 podiatrist:
-  de: Podologe, Fußpflege
+  de: Podologe
   en: podiatrist, chiropodist
   es: podólogo
   fr: podologue
@@ -500,13 +589,30 @@ occupational therapy:
   pl: terapia zajęciowa
 
 dietitian:
+  bg: диетолог
+  cs: nutriční poradce
+  da: diætist
   de: Ernährungsberater
+  el: διατροφολόγος, διαιτολόγος
   en: dietitian, nutritionist
   es: dietista
-  fr: diététicien
-  it: dietista
+  et: toitumisnõustaja
+  fi: ravitsemusterapeutti
+  fr: diététicien, nutritionniste
+  ga: cothaitheoir
+  hr: nutricionist
+  hu: dietetikus
+  it: dietista, dietologo
+  lt: dietologas
+  lv: dietologs
+  mt: dietista, nutrizzjonist
   nl: diëtist
-  pl: dietetyk
+  pl: dietetyk, dietetycy
+  pt: nutricionista
+  ro: nutriționist
+  sk: výživový poradca
+  sl: dietetik
+  sv: dietist
 
 autopsy:
   de: Obduktion, Autopsie
@@ -521,10 +627,11 @@ health resort:
   de: Kurort, Heilbad
   en: health resort, spa town
   es: estación termal
+  et: sanatoorium
   fr: station thermale
   it: località termale
   nl: kuuroord
-  pl: uzdrowisko
+  pl: uzdrowisko, sanatorium, sanatoria
 
 pacemaker:
   de: Herzschrittmacher
@@ -536,13 +643,24 @@ pacemaker:
   pl: rozrusznik serca
 
 school health:
-  de: Schularzt, Schulgesundheit
-  en: school health, school doctor
+  de: Schulgesundheit
+  en: school health
   es: salud escolar
   fr: santé scolaire
   it: medicina scolastica
-  nl: schoolarts
+  nl: schoolgezondheidszorg
   pl: medycyna szkolna
+  see: school doctor
+
+school doctor:
+  de: Schularzt
+  en: school doctor
+  es: médico escolar
+  fr: médecin scolaire
+  it: medico scolastico
+  nl: schoolarts
+  pl: lekarz szkolny
+  see: school health
 
 anaemia:
   de: Anämie, Blutarmut
@@ -651,6 +769,7 @@ dengue:
   it: dengue
   nl: knokkelkoorts
   pl: gorączka denga
+  pt: dengue
 
 gonorrhoea:
   de: Gonorrhö
@@ -688,14 +807,15 @@ menopause:
   nl: menopauze
   pl: menopauza
 
-fertility treatment:
-  de: künstliche Befruchtung
-  en: fertility treatment, IVF
-  es: reproducción asistida
-  fr: procréation assistée
-  it: procreazione assistita
-  nl: vruchtbaarheidsbehandeling
+IVF:
+  de: In-vitro-Fertilisation, IVF
+  en: IVF, in vitro fertilisation
+  es: fecundación in vitro
+  fr: fécondation in vitro, FIV
+  it: fecondazione in vitro
+  nl: ivf
   pl: zapłodnienie in vitro
+  see: assisted reproduction
 
 euthanasia:
   de: Sterbehilfe
@@ -705,15 +825,21 @@ euthanasia:
   it: eutanasia
   nl: euthanasie
   pl: eutanazja
+  pt: eutanásia
 
 colonoscopy:
+  bg: колоноскопия
+  cs: kolonoskopie
   de: Darmspiegelung
   en: colonoscopy
   es: colonoscopia
   fr: coloscopie
+  hr: kolonoskopija
   it: colonscopia
   nl: coloscopie
   pl: kolonoskopia
+  sk: kolonoskopia
+  sl: kolonoskopija
 
 hip replacement:
   de: Hüftprothese
@@ -725,6 +851,7 @@ hip replacement:
   pl: endoproteza biodra
 
 bone marrow:
+  cs: kostní dřeň
   de: Knochenmark
   en: bone marrow
   es: médula ósea
@@ -741,6 +868,8 @@ blood group:
   it: gruppo sanguigno
   nl: bloedgroep
   pl: grupa krwi
+  pt: grupo sanguíneo
+  ro: grupă de sânge, grupe sanguine
 
 cocaine:
   de: Kokain
@@ -752,12 +881,18 @@ cocaine:
   pl: kokaina
 
 e-cigarette:
+  da: vape
   de: E-Zigarette
+  el: ηλεκτρονικό τσιγάρο
   en: e-cigarette, vaping
   es: cigarrillo electrónico
+  fi: sähkötupakka
   fr: vapotage
+  ga: vapáil
+  hu: e-cigaretta
   it: sigaretta elettronica
-  nl: e-sigaret
+  mt: vaping
+  nl: e-sigaret, vapen
   pl: e-papieros
 
 gambling addiction:
@@ -771,13 +906,17 @@ gambling addiction:
   see: addiction
 
 condom:
+  da: kondom
   de: Kondom
   en: condom
   es: condón
+  fi: kondomi
   fr: préservatif masculin
+  hu: óvszer
   it: profilattico
   nl: condoom
   pl: prezerwatywa
+  sv: kondom
 
 day hospital:
   de: Tagesklinik
@@ -793,16 +932,19 @@ private hospital:
   en: private hospital
   es: hospital privado, clínicas concertadas, hospitales concertados
   fr: clinique privée
-  it: clinica privata, case di cura, casa di cura, strutture private accreditate
+  it: clinica privata, case di cura, casa di cura
   nl: privékliniek
   pl: szpital prywatny, prywatne kliniki, prywatne szpitale
   see: hospital
 
 health card:
+  da: sygesikringskort, gult kort, sygesikringsbevis
   de: Gesundheitskarte
   en: health card
   es: tarjeta sanitaria
+  fi: Kela-kortti
   fr: carte vitale
+  hu: TAJ-kártya
   it: tessera sanitaria
   nl: zorgpas
   pl: karta ubezpieczenia zdrowotnego
@@ -810,20 +952,30 @@ health card:
 health district:
   de: Gesundheitsregion
   en: health district
-  es: zona básica de salud, área sanitaria
+  es: zona básica de salud, área sanitaria, área de salud
   fr: territoire de santé
   it: distretto sanitario
   nl: zorgregio
   pl: okręg zdrowotny
+  see: health authority
 
 co-payment:
-  de: Zuzahlung, Zuzahlungsbefreiung
+  de: Zuzahlung
   en: co-payment
   es: copago
   fr: ticket modérateur
-  it: ticket sanitario, esenzioni ticket, esenzione per patologia, compartecipazione spesa sanitaria
+  it: ticket sanitario, compartecipazione spesa sanitaria
   nl: remgeld
   pl: dopłata pacjenta
+  see: co-payment exemption
+
+co-payment exemption:
+  de: Zuzahlungsbefreiung
+  en: co-payment exemption
+  es: exención de copago
+  fr: exonération du ticket modérateur
+  it: esenzioni ticket, esenzione per patologia
+  see: co-payment
 
 air ambulance:
   de: Rettungshubschrauber, Luftrettung
@@ -842,6 +994,8 @@ patient transport:
   it: trasporto sanitario
   nl: ziekenvervoer
   pl: transport sanitarny
+  pt: transporte de doentes
+  sv: sjuktransport
 
 contact tracing:
   de: Kontaktnachverfolgung

@@ -49,13 +49,28 @@ birth weight:
   pl: masa urodzeniowa
 
 date of birth:
-  de: Geburtsdatum, Geburtsjahr, Geburtsjahrgang
-  en: date of birth, year of birth
-  es: fecha de nacimiento, año de nacimiento
-  fr: date de naissance, année de naissance
-  it: data di nascita, anno di nascita
-  nl: geboortedatum, geboortejaar
-  pl: data urodzenia, rok urodzenia
+  da: fødselsdato
+  de: Geburtsdatum
+  en: date of birth
+  es: fecha de nacimiento
+  fr: date de naissance
+  hu: születési dátum
+  it: data di nascita
+  nl: geboortedatum
+  pl: data urodzenia
+  sv: födelsedatum
+  see: year of birth
+
+year of birth:
+  de: Geburtsjahr, Geburtsjahrgang
+  en: year of birth
+  es: año de nacimiento
+  et: sünniaasta
+  fr: année de naissance
+  it: anno di nascita
+  nl: geboortejaar
+  pl: rok urodzenia
+  see: date of birth
 
 siblings:
   de: Geschwister
@@ -85,13 +100,25 @@ grandchild:
   pl: wnuk, wnuki
 
 spouse:
-  de: Ehepartner, Ehegatte, Ehepaar
-  en: spouse, married couple
+  de: Ehepartner, Ehegatte
+  en: spouse
   es: cónyuge
-  fr: époux, couple marié
+  fr: époux
+  hr: supružnik, supružnici
   it: coniuge, coniugi
-  nl: echtgenoot, echtpaar
+  nl: echtgenoot
   pl: małżonek, małżonkowie
+  sl: zakonec
+  see: married couple
+
+married couple:
+  de: Ehepaar
+  en: married couple
+  fr: couple marié
+  it: coppia sposata
+  nl: echtpaar
+  pl: para małżeńska
+  see: spouse
 
 unmarried:
   de: Ledige, unverheiratet
@@ -108,9 +135,11 @@ cohabitation:
   en: cohabitation, unmarried couple
   es: pareja no casada
   fr: concubinage, union libre
-  it: coppia convivente, conviventi
+  it: coppia convivente, conviventi, convivenze di fatto, coppie di fatto
   nl: samenwonen, samenwonenden
   pl: konkubinat, związek nieformalny
+  pt: uniões de facto
+  sv: sambo
   see: civil partnership
 
 same-sex marriage:
@@ -133,6 +162,7 @@ childless:
 
 large family:
   de: kinderreiche Familie, Mehrkindfamilie, kinderreich, Kinderreiche
+  el: πολύτεκνοι
   en: large family
   es: familia numerosa
   fr: famille nombreuse
@@ -142,22 +172,32 @@ large family:
   see: household size
 
 child maintenance:
-  de: Kindesunterhalt, Unterhaltsvorschuss
-  en: child maintenance, alimony
+  de: Kindesunterhalt
+  en: child maintenance
   es: pensión alimenticia, pensión de alimentos
   fr: pension alimentaire
   it: assegno di mantenimento
   nl: alimentatie
-  pl: alimenty, fundusz alimentacyjny
+  pl: alimenty
+  see: maintenance advance
+
+maintenance advance:
+  de: Unterhaltsvorschuss
+  en: maintenance advance
+  es: anticipo de alimentos
+  fr: allocation de soutien familial
+  pl: fundusz alimentacyjny
+  see: child maintenance
 
 household type:
   de: Haushaltstyp, Haushaltsstruktur
   en: household type, household composition
   es: tipo de hogar, composición del hogar
   fr: type de ménage, composition des ménages
-  it: tipologia familiare
+  it: tipologia familiare, composizione famiglie
   nl: huishoudenstype, huishoudsamenstelling
   pl: typ gospodarstwa domowego
+  sv: hushållstyp
   see: household size
 
 head of household:
@@ -198,13 +238,24 @@ working age:
   pl: wiek produkcyjny, wieku produkcyjnym
 
 retirement age:
+  bg: пенсионна възраст
+  cs: důchodový věk
+  da: pensionsalder
   de: Rentenalter, Renteneintrittsalter
   en: retirement age
   es: edad de jubilación
-  fr: âge de la retraite
+  et: pensioniiga
+  fi: eläkeikä, eläkeiän
+  fr: âge de la retraite, âge de retraite
+  hu: nyugdíjkorhatár
   it: età pensionabile
+  lt: pensinis amžius
   nl: pensioenleeftijd
-  pl: wiek emerytalny, wiek poprodukcyjny
+  pl: wiek emerytalny
+  pt: idade da reforma
+  ro: vârstă de pensionare
+  sk: dôchodkový vek
+  sv: pensionsålder
 
 natural increase:
   de: Geburtenüberschuss, Geburtensaldo
@@ -213,6 +264,7 @@ natural increase:
   fr: solde naturel, accroissement naturel
   it: saldo naturale
   nl: geboorteoverschot, natuurlijke aangroei
+  pl: przyrost naturalny, ruch naturalny
   see: population change
 
 internal migration:
@@ -233,34 +285,44 @@ depopulation:
   it: spopolamento
   nl: ontvolking, bevolkingskrimp
   pl: wyludnianie, depopulacja
+  pt: despovoamento
 
 migration background:
-  de: Migrationshintergrund, Migrantenanteil
+  de: Migrationshintergrund
   en: migration background
   es: origen inmigrante
+  et: välispäritolu rahvastik
+  fi: ulkomaalaistaustaiset
   fr: origine immigrée
   it: background migratorio
   nl: migratieachtergrond
   pl: pochodzenie migracyjne
+  sv: utländsk bakgrund
   see: foreign population, place of birth
 
 main residence:
   de: Hauptwohnsitz, Hauptwohnung
   en: main residence
-  es: residencia habitual, vivienda principal
+  es: residencia habitual, vivienda principal, viviendas principales
   fr: résidence principale
   it: abitazione principale
   nl: hoofdverblijfplaats
   pl: miejsce stałego pobytu
+  see: occupied dwellings
 
 place of residence:
   de: Wohnort, Wohnsitz
   en: place of residence
   es: lugar de residencia
+  et: elukoht
   fr: lieu de résidence
-  it: luogo di residenza
+  hr: prebivalište
+  it: luogo di residenza, ?residenza
+  lt: gyvenamoji vieta
+  lv: dzīvesvieta
   nl: ?woonplaats
   pl: miejsce zamieszkania
+  ro: domiciliu
 
 length of residence:
   de: Wohndauer
@@ -318,13 +380,17 @@ unaccompanied minor:
   see: asylum seeker
 
 refugee shelter:
+  da: asylcenter, asylcentre
   de: Flüchtlingsunterkunft, Asylunterkunft, Flüchtlingsheim, Asylbewerberheime, Asylheime
   en: refugee shelter, refugee accommodation
   es: centro de refugiados, centros de acogida, acogida de refugiados
+  fi: vastaanottokeskus, vastaanottokeskuksen
   fr: centre pour réfugiés
-  it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, SPRAR, SIPROIMI, accoglienza migranti, accoglienza richiedenti asilo
-  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang
+  hu: menekülttábor
+  it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, accoglienza migranti, accoglienza richiedenti asilo
+  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang, asielzoekerscentra
   pl: ośrodek dla uchodźców, ośrodki dla uchodźców, ośrodek dla cudzoziemców
+  sv: asylboende
   see: asylum seeker, refugee
 
 loneliness:
@@ -404,7 +470,8 @@ legal separation:
   en: legal separation
   es: separación matrimonial, separaciones matrimoniales
   fr: séparation de corps
-  it: separazione legale, separazioni, separazioni consensuali
+  it: separazione legale, separazioni, separazioni consensuali, ?separazione
+  mt: separazzjoni
   nl: scheiding van tafel en bed
   pl: separacja prawna
   see: divorce
@@ -493,29 +560,49 @@ social mobility:
   pl: mobilność społeczna
 
 columbarium:
-  de: Kolumbarium, Urnenwand, Urnengräber, Urnengrab
+  de: Kolumbarium, Urnenwand
   en: columbarium
   es: columbario
   fr: columbarium
-  it: colombario, ossari
+  it: colombario
   nl: columbarium, urnenmuur
   pl: kolumbarium
-  see: cemetery
+  see: cemetery, urn grave
+
+urn grave:
+  de: Urnengräber, Urnengrab
+  en: urn grave
+  fr: tombe cinéraire
+  nl: urnengraf
+  pl: grób urnowy
+  see: columbarium
 
 mortuary:
   de: Leichenhalle
   en: mortuary, morgue
-  fr: morgue, funérarium
+  es: depósito de cadáveres
+  fr: morgue
   it: obitorio
   nl: mortuarium
   pl: kostnica
+  see: funeral, funeral home
+
+funeral home:
+  de: Trauerhalle
+  en: funeral home
+  es: tanatorio
+  fr: funérarium
+  it: casa funeraria
+  nl: rouwcentrum
+  pl: dom pogrzebowy
+  see: mortuary
 
 exhumation:
   de: Exhumierung
   en: exhumation
   es: exhumación
   fr: exhumation
-  it: esumazione, estumulazioni
+  it: esumazione
   nl: ontgraving
   pl: ekshumacja
   see: cemetery

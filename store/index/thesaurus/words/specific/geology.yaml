@@ -3,11 +3,12 @@
 gravel:
   de: Kies
   en: gravel
-  es: gravera
-  fr: gravier, gravière
+  es: grava
+  fr: gravier
   it: ghiaia
   nl: grind
   pl: żwir
+  see: gravel pit
 
 clay soil:
   de: Tonboden, Lehm
@@ -76,8 +77,15 @@ peat:
   de: Torf
   en: peat
   es: turba
+  et: turvas
+  fi: turve
   fr: tourbe
+  ga: móin
+  hr: treset
+  hu: tőzeg
   it: torba
+  lt: durpės
+  lv: kūdra
   nl: veengrond
   pl: torf
   see: wetland
@@ -95,10 +103,12 @@ bedrock:
   de: Festgestein, Grundgebirge
   en: bedrock
   es: roca madre
+  fi: kallioperä
   fr: substratum rocheux
   it: substrato roccioso
   nl: vast gesteente
   pl: podłoże skalne
+  sv: berggrund
 
 lithology:
   de: Lithologie
@@ -166,12 +176,12 @@ karst:
 sinkhole:
   de: Erdfall, Doline
   en: sinkhole
-  es: socavón
+  es: socavón, socavones
   fr: doline
   it: voragine
   nl: zinkgat
   pl: zapadlisko
-  see: ground motion
+  see: ground motion, pothole
 
 palaeontology:
   de: Paläontologie
@@ -180,7 +190,18 @@ palaeontology:
   fr: paléontologie
   it: paleontologia
   nl: paleontologie
-  pl: paleontologia, skamieniałości
+  pl: paleontologia
+  see: fossils
+
+fossils:
+  de: Fossilien
+  en: fossils
+  es: fósiles
+  fr: fossiles
+  it: fossili
+  nl: fossielen
+  pl: skamieniałości
+  see: palaeontology
 
 mineral deposit:
   de: Lagerstätte
@@ -210,13 +231,30 @@ spoil heap:
   pl: hałda
 
 copper:
+  bg: ?мед
+  cs: měď
+  da: kobber
   de: Kupfer
+  el: χαλκός
   en: copper
-  es: mineral de cobre
+  es: mineral de cobre, cobre
+  et: vask
+  fi: kupari
   fr: cuivre
-  it: minerale di rame
-  nl: kopererts
-  pl: ruda miedzi
+  ga: copar
+  hr: bakar
+  hu: réz
+  it: minerale di rame, rame
+  lt: varis
+  lv: varš
+  mt: ram
+  nl: kopererts, koper
+  pl: ruda miedzi, miedź
+  pt: cobre
+  ro: cupru
+  sk: meď
+  sl: baker
+  sv: koppar
   see: metal
 
 iron ore:
@@ -310,13 +348,26 @@ polder:
   pl: polder
 
 humus:
+  bg: хумус
+  cs: humus
+  da: humus
   de: Humus
   en: humus, soil organic matter
   es: humus
+  et: huumus
+  fi: humus, humuksen
   fr: humus
+  hr: humus
+  hu: humusz
   it: humus
+  lt: humusas
+  lv: humuss
   nl: humus
-  pl: próchnica gleby
+  pl: próchnica gleby, próchnica
+  ro: humus
+  sk: humus
+  sl: humus
+  sv: mull
   see: soil analysis
 
 soil compaction:
@@ -347,14 +398,31 @@ hillshade:
   pl: cieniowanie rzeźby
 
 survey marker:
+  da: fikspunkt
   de: Festpunkt, Höhenfestpunkt, Vermessungspunkt
-  en: survey marker, geodetic control point
-  es: vértice geodésico
+  en: survey marker, geodetic control point, geodetic control points
+  es: vértice geodésico, vértices geodésicos
+  fi: kiintopiste
   fr: repère de nivellement, point géodésique
-  it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, rete geodetica, vertici geodetici
-  nl: peilmerk, meetbouten, grondslagpunten
-  pl: osnowa geodezyjna, reper
-  see: surveying
+  hu: alappontok
+  it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, vertici geodetici
+  nl: peilmerk, grondslagpunten
+  pl: reper
+  pt: vértices geodésicos
+  sv: stompunkt
+  see: surveying, geodetic network
+
+geodetic network:
+  bg: геодезическа мрежа
+  de: Festpunktfeld
+  en: geodetic network
+  es: red geodésica
+  et: geodeetiline võrk
+  fr: réseau géodésique
+  it: rete geodetica
+  nl: geodetisch net
+  pl: osnowa geodezyjna
+  see: survey marker
 
 boundary stone:
   de: Grenzstein
@@ -420,13 +488,24 @@ photogrammetry:
   pl: fotogrametria
 
 floor plan:
-  de: Grundriss
+  bg: план на сградата
+  de: Grundriss, Gebäudeplan
   en: floor plan
   es: plano de planta
+  fi: pohjapiirros, pohjapiirroksen
   fr: plan d'étage
-  it: planimetria dei locali
+  ga: plean urláir
+  hu: alaprajz
+  it: planimetria dei locali, planimetria
+  lt: patalpų planas
+  lv: telpu plāns
+  mt: pjanta tas-sulari
   nl: plattegrond gebouw
-  pl: rzut kondygnacji
+  pl: rzut kondygnacji, plan piętra
+  pt: planta de piso
+  ro: plan de etaj
+  sl: tloris
+  sv: planritning
 
 biogeographical region:
   de: biogeografische Region
@@ -452,8 +531,9 @@ piezometer:
   es: piezómetro
   fr: piézomètre
   it: piezometro
-  nl: peilbuis
+  nl: peilbuis, peilput
   pl: piezometr
+  see: water well
 
 tide gauge:
   de: Küstenpegel
@@ -520,13 +600,24 @@ chalk:
   pl: kreda pisząca
 
 rock salt:
-  de: Steinsalz, Salzbergwerk
-  en: rock salt, salt mine
-  es: sal gema, mina de sal
-  fr: sel gemme, mine de sel
+  de: Steinsalz
+  en: rock salt
+  es: sal gema
+  fr: sel gemme
   it: salgemma
-  nl: steenzout, zoutwinning
-  pl: sól kamienna, kopalnia soli
+  nl: steenzout
+  pl: sól kamienna
+  see: salt mine
+
+salt mine:
+  de: Salzbergwerk
+  en: salt mine
+  es: mina de sal
+  fr: mine de sel
+  it: miniera di sale
+  nl: zoutmijn, zoutwinning
+  pl: kopalnia soli
+  see: rock salt
 
 salt pan:
   de: Salzgarten
@@ -549,11 +640,13 @@ sand extraction:
 zinc:
   de: Zink
   en: zinc
-  es: zinc
+  es: zinc, cinc
   fr: zinc
   it: zinco
   nl: zink
   pl: cynk
+  pt: zinco
+  ro: zinc
   see: metal
 
 nickel:
@@ -580,7 +673,7 @@ moraine:
   es: morrena
   fr: moraine
   it: morena
-  nl: morene, stuwwal
+  nl: morene
   pl: morena
 
 erratic boulder:
@@ -629,16 +722,17 @@ alluvium:
   pl: aluwia
 
 debris flow:
-  de: Murgang
-  en: debris flow
+  de: Murgang, Mure, Schlammlawine
+  en: debris flow, mudslide
   es: flujo de detritos
   fr: lave torrentielle
   it: colata detritica
-  nl: puinstroom
+  nl: puinstroom, modderstroom
   pl: spływ gruzowy
+  sv: slamström
 
 geotechnics:
-  de: Geotechnik, Baugrund
+  de: Geotechnik
   en: geotechnics, geotechnical
   es: geotecnia, geotécnico
   fr: géotechnique

@@ -5,10 +5,12 @@ presidential election:
   de: Präsidentschaftswahl, Bundespräsidentenwahl
   en: presidential election
   es: elecciones presidenciales
+  fi: presidentinvaalit
   fr: élection présidentielle
   it: elezioni presidenziali
   nl: presidentsverkiezing
   pl: wybory prezydenckie
+  ro: alegeri prezidențiale
 
 mayoral election:
   de: Bürgermeisterwahl, Oberbürgermeisterwahl
@@ -29,10 +31,12 @@ runoff election:
   pl: druga tura, druga tura wyborów
 
 ballot paper:
+  da: stemmeseddel, stemmesedler
   de: Stimmzettel
   en: ballot paper
   es: papeleta electoral
   fr: bulletin de vote
+  hu: szavazólap
   it: scheda elettorale
   nl: stembiljet
   pl: karta do głosowania
@@ -47,12 +51,11 @@ invalid votes:
   pl: głosy nieważne
 
 abstention:
-  de: Stimmenthaltung, Nichtwähler
+  de: Nichtwähler
   en: abstention
   es: abstención
   fr: abstention
   it: astensione
-  nl: stemonthouding
   pl: absencja wyborcza
 
 preference votes:
@@ -60,9 +63,10 @@ preference votes:
   en: preference votes
   es: voto preferente, votos por candidato
   fr: votes préférentiels
+  it: preferenze, voti ai candidati, voti di preferenza
+  nl: naamstemmen, voorkeurstemmen
   pl: głosy preferencyjne, głosy na kandydatów
-  it: preferenze, voti ai candidati
-  nl: naamstemmen
+  see: election candidate
 
 distribution of seats:
   de: Sitzverteilung
@@ -83,6 +87,7 @@ poll worker:
   pl: członek komisji wyborczej, członkowie komisji wyborczych
 
 electoral commission:
+  cs: volební komise
   de: Wahlausschuss, Wahlkommission
   en: electoral commission
   es: junta electoral
@@ -90,11 +95,13 @@ electoral commission:
   it: commissione elettorale
   nl: kiesraad
   pl: komisja wyborcza
+  sk: volebná komisia
 
 parliamentary group:
   de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
   en: parliamentary group
   es: grupo parlamentario, grupo municipal, grupos políticos, grupos municipales
+  fi: eduskuntaryhmä
   fr: groupe parlementaire
   it: gruppo consiliare, gruppo parlamentare, gruppi consiliari
   nl: raadsfractie, kamerfractie, ?fractie
@@ -109,15 +116,6 @@ parliamentary question:
   nl: kamervraag, parlementaire vraag, raadsvragen, schriftelijke vragen
   pl: interpelacja
 
-draft law:
-  de: Gesetzentwurf
-  en: draft law
-  es: proyecto de ley
-  fr: projet de loi
-  it: disegno di legge
-  nl: wetsvoorstel, wetsontwerp
-  pl: projekt ustawy
-
 term of office:
   de: Amtszeit, Wahlperiode
   en: term of office
@@ -128,7 +126,7 @@ term of office:
   pl: kadencja
 
 plenary session:
-  de: Plenarsitzung
+  de: Plenarsitzung, Plenum
   en: plenary session
   es: sesión plenaria
   fr: séance plénière
@@ -200,31 +198,66 @@ processing time:
   pl: czas załatwienia sprawy
 
 conscription:
+  da: værnepligt
   de: Wehrpflicht, Wehrdienst
+  el: στρατιωτική θητεία
   en: conscription, military service
   es: servicio militar
+  et: ajateenistus
+  fi: asevelvollisuus
   fr: service militaire
   it: servizio militare
+  lv: valsts aizsardzības dienests
   nl: dienstplicht
   pl: służba wojskowa
+  sv: värnplikt
 
 volunteer fire brigade:
+  cs: SDH
   de: Freiwillige Feuerwehr
   en: volunteer fire brigade
   es: bomberos voluntarios
+  fi: VPK
   fr: pompiers volontaires
+  hr: DVD vatrogasci
   it: vigili del fuoco volontari
   nl: vrijwillige brandweer
   pl: ochotnicza straż pożarna, OSP
+  pt: bombeiros voluntários
+  sl: PGD
 
 robbery:
+  bg: обир
+  cs: loupež
+  da: røveri
   de: Raubüberfall, Raub, Raubdelikt
-  en: robbery, mugging
+  el: ληστεία
+  en: robbery
   es: atraco, robo con violencia
+  et: röövimine, röövimised
+  fi: ryöstö
   fr: braquage
+  ga: robáil
+  hr: razbojništvo
+  hu: rablás
   it: rapina
-  nl: beroving, overval, straatroof
+  lt: plėšimas
+  lv: laupīšana
+  nl: beroving, overval
   pl: rozbój
+  pt: assalto
+  ro: tâlhărie
+  sk: lúpež
+  sl: rop
+  sv: rån
+  see: mugging
+
+mugging:
+  de: Straßenraub
+  en: mugging
+  es: atraco callejero
+  nl: straatroof
+  see: robbery
 
 pickpocketing:
   de: Taschendiebstahl
@@ -245,22 +278,36 @@ shoplifting:
   pl: kradzież sklepowa
 
 bodily harm:
+  bg: побой
   de: Körperverletzung
-  en: bodily harm
+  en: bodily harm, assault
   es: delito de lesiones
+  fi: pahoinpitely
   fr: coups et blessures
   it: lesioni personali
   nl: slagen en verwondingen, mishandeling
-  pl: uszkodzenie ciała
+  pl: uszkodzenie ciała, pobicie
+  sv: misshandel
 
 sexual assault:
-  de: Vergewaltigung, sexuelle Gewalt, Sexualdelikt
-  en: sexual assault, sexual violence, ?rape
+  de: sexuelle Gewalt, Sexualdelikt
+  en: sexual assault, sexual violence
   es: agresión sexual, violencia sexual
   fr: agression sexuelle, violences sexuelles
-  it: violenza sessuale, stupro
-  nl: verkrachting, seksueel geweld, zedendelict, aanranding
-  pl: zgwałcenie, przemoc seksualna, gwałt
+  it: violenza sessuale
+  nl: seksueel geweld, zedendelict, aanranding
+  pl: przemoc seksualna
+  see: rape
+
+rape:
+  de: Vergewaltigung
+  en: ?rape
+  es: violación sexual
+  fr: viol
+  it: stupro
+  nl: verkrachting
+  pl: zgwałcenie, gwałt
+  see: sexual assault
 
 sexual harassment:
   de: sexuelle Belästigung
@@ -300,7 +347,7 @@ kidnapping:
 
 extortion:
   de: Erpressung
-  en: extortion, blackmail
+  en: extortion
   es: extorsión
   fr: extorsion
   it: estorsione
@@ -326,10 +373,12 @@ crime suspect:
   pl: podejrzani
 
 convicted:
+  da: dømt
   de: Verurteilte, Verurteilung
   en: convicted, criminal conviction
   es: condenados
   fr: condamnés, condamnation
+  hu: elítélt
   it: condannati
   nl: veroordeelden, veroordeling
   pl: skazani
@@ -359,7 +408,7 @@ pre-trial detention:
   fr: détention provisoire
   it: custodia cautelare
   nl: voorlopige hechtenis
-  pl: tymczasowe aresztowanie
+  pl: tymczasowe aresztowanie, areszt tymczasowy
 
 clear-up rate:
   de: Aufklärungsquote
@@ -408,12 +457,16 @@ labour court:
 
 court of appeal:
   de: Berufungsgericht, Oberlandesgericht
+  el: εφετείο
   en: court of appeal
   es: tribunal de apelación
+  fi: hovioikeus
   fr: cour d'appel
   it: corte d'appello
   nl: hof van beroep, gerechtshof
   pl: sąd apelacyjny
+  ro: curte de apel
+  sv: hovrätt
 
 administrative offence:
   de: Ordnungswidrigkeit
@@ -423,6 +476,7 @@ administrative offence:
   it: illecito amministrativo
   nl: bestuurlijke overtreding
   pl: wykroczenie
+  ro: contravenție
 
 feeling of safety:
   de: Sicherheitsgefühl
@@ -434,11 +488,14 @@ feeling of safety:
   pl: poczucie bezpieczeństwa
 
 eligible voters:
-  en: eligible voters
-  es: personas con derecho a voto
+  de: Wahlberechtigte
+  en: eligible voters, electorate
+  es: personas con derecho a voto, electores
   fr: électeurs inscrits
-  it: aventi diritto al voto
-  pl: uprawnieni do głosowania
+  it: aventi diritto al voto, elettori, corpo elettorale
+  nl: kiesgerechtigden
+  pl: uprawnieni do głosowania, wyborcy
+  see: electoral roll
 
 valid votes:
   de: gültige Stimmen
@@ -468,13 +525,18 @@ roll-call vote:
   pl: głosowanie imienne
 
 citizens' initiative:
+  da: borgerforslag
   de: Bürgerbegehren, Volksbegehren
   en: citizens' initiative
-  es: iniciativa popular
+  es: iniciativa popular, iniciativa ciudadana
+  et: rahvaalgatus
+  fi: kansalaisaloite
   fr: initiative citoyenne
+  hu: népi kezdeményezés
   it: iniziativa popolare
   nl: burgerinitiatief
   pl: inicjatywa obywatelska
+  sv: medborgarförslag
 
 election manifesto:
   de: Wahlprogramm
@@ -490,7 +552,7 @@ election poster:
   en: election poster
   es: cartel electoral
   fr: affichage électoral
-  it: manifesto elettorale, propaganda elettorale, tabelloni elettorali
+  it: manifesto elettorale, tabelloni elettorali
   nl: verkiezingsaffiche, verkiezingsborden, aanplakborden
   pl: plakat wyborczy
 
@@ -504,13 +566,24 @@ head of state:
   pl: głowa państwa
 
 monarchy:
-  de: Monarchie, Königshaus
-  en: monarchy, royal family
+  de: Monarchie
+  en: monarchy
   es: monarquía
   fr: monarchie
   it: monarchia
-  nl: monarchie, koningshuis
+  nl: monarchie
   pl: monarchia
+  see: royal family
+
+royal family:
+  de: Königshaus
+  en: royal family
+  es: casa real
+  fr: famille royale
+  it: famiglia reale
+  nl: koningshuis
+  pl: rodzina królewska
+  see: monarchy
 
 regional parliament:
   de: Landtag
@@ -544,6 +617,7 @@ public hearing:
   en: public hearing
   es: audiencia pública
   fr: audition publique
+  hu: közmeghallgatás
   it: audizione pubblica
   nl: hoorzitting
   pl: wysłuchanie publiczne
@@ -572,8 +646,9 @@ bureaucracy:
   es: burocracia
   fr: bureaucratie
   it: burocrazia
-  nl: bureaucratie
+  nl: bureaucratie, regeldruk
   pl: biurokracja
+  see: administrative simplification
 
 disciplinary proceedings:
   de: Disziplinarverfahren
@@ -585,13 +660,29 @@ disciplinary proceedings:
   pl: postępowanie dyscyplinarne
 
 public order:
+  bg: обществен ред
+  cs: veřejný pořádek
+  da: offentlig orden
   de: öffentliche Ordnung
+  el: δημόσια τάξη
   en: public order
   es: orden público
+  et: avalik kord
+  fi: yleinen järjestys
   fr: ordre public
+  hr: javni red
+  hu: közrend
   it: ordine pubblico
+  lt: viešoji tvarka
+  lv: sabiedriskā kārtība
+  mt: ordni pubbliku
   nl: openbare orde
   pl: porządek publiczny
+  pt: ordem pública
+  ro: ordine publică
+  sk: verejný poriadok
+  sl: javni red
+  sv: allmän ordning
 
 police operation:
   de: Polizeieinsatz
@@ -612,13 +703,23 @@ drug offence:
   pl: przestępstwa narkotykowe
 
 restraining order:
-  de: Kontaktverbot, Platzverweise
+  de: Kontaktverbot
   en: restraining order
   es: orden de alejamiento
   fr: ordonnance de protection
-  it: divieto di avvicinamento, daspo
-  nl: contactverbod, gebiedsverbod
+  it: divieto di avvicinamento
+  nl: contactverbod
   pl: zakaz zbliżania
+  ro: ordin de protecție
+  see: exclusion order
+
+exclusion order:
+  de: Platzverweise
+  en: exclusion order
+  fr: interdiction de paraître
+  it: daspo
+  nl: gebiedsverbod
+  see: restraining order
 
 community service order:
   de: gemeinnützige Arbeit
@@ -639,13 +740,24 @@ death penalty:
   pl: kara śmierci
 
 amnesty:
-  de: Amnestie, Begnadigung
+  de: Amnestie
   en: amnesty
-  es: amnistía, indulto
+  es: amnistía
   fr: amnistie
-  it: amnistia, indulto
+  it: amnistia
   nl: amnestie
-  pl: amnestia, ułaskawienie
+  pl: amnestia
+  see: pardon
+
+pardon:
+  de: Begnadigung
+  en: pardon
+  es: indulto
+  fr: grâce présidentielle
+  it: indulto
+  nl: gratieverlening
+  pl: ułaskawienie
+  see: amnesty
 
 torture:
   de: Folter

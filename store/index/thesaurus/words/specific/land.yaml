@@ -4,6 +4,7 @@ building block:
   de: Baublock, Häuserblock, Häuserblöcke
   en: building block, city block
   es: manzana urbana, manzanas catastrales
+  fi: kortteli
   fr: îlot urbain
   it: ?isolato, ?isolati
   nl: bouwblok
@@ -21,14 +22,24 @@ built-up area:
   see: building footprint
 
 high-rise building:
-  de: Hochhaus, Hochhäuser, Wolkenkratzer
+  de: Hochhaus, Hochhäuser
   en: high-rise building
-  es: rascacielos, edificios en altura
-  fr: gratte-ciel
-  it: grattacielo
+  es: edificios en altura
+  fr: immeuble de grande hauteur
+  it: edificio alto
   nl: hoogbouw
   pl: wieżowiec, wysokościowiec
-  see: building height
+  see: building height, skyscraper
+
+skyscraper:
+  de: Wolkenkratzer
+  en: skyscraper
+  es: rascacielos
+  fr: gratte-ciel
+  it: grattacielo
+  nl: wolkenkrabber
+  pl: drapacz chmur
+  see: high-rise building
 
 historic centre:
   de: Altstadt
@@ -38,26 +49,43 @@ historic centre:
   it: centro storico
   nl: historisch centrum, historische binnenstad
   pl: stare miasto, starówka
+  ro: ?centru vechi
   see: city district
 
 administrative boundary:
-  de: Verwaltungsgrenze, Gemeindegrenze, Stadtgrenze
+  de: Verwaltungsgrenze
   en: administrative boundary
-  es: límites administrativos, límites municipales, término municipal
-  fr: limites administratives, limites communales
-  it: limiti amministrativi, confini comunali, confini amministrativi
-  nl: gemeentegrens, bestuurlijke grenzen, stadsgrens, gemeentegrenzen
-  pl: granice administracyjne, granice gmin, granice miasta
-  see: boundary
+  es: límites administrativos
+  fr: limites administratives
+  it: limiti amministrativi, confini amministrativi
+  nl: bestuurlijke grenzen
+  pl: granice administracyjne
+  see: boundary, municipal boundary
 
 cadastral map:
-  de: Katasterkarte, Liegenschaftskarte
+  bg: кадастрална карта
+  cs: katastrální mapa
+  da: matrikelkort
+  de: Katasterkarte, Liegenschaftskarte, Katasterplan, Flurkarte
+  el: κτηματολογικό διάγραμμα
   en: cadastral map
   es: mapa catastral, cartografía catastral
+  et: katastrikaart, katastrikaardi
+  fi: kiinteistörekisterikartta
   fr: plan cadastral
+  ga: léarscáil chadastrach
+  hr: katastarski plan
+  hu: kataszteri térkép, ingatlan-nyilvántartási térkép
   it: carta catastale, mappa catastale
+  lt: kadastro žemėlapis
+  lv: kadastra karte
+  mt: mappa katastali
   nl: kadastrale kaart, kadasterkaart
   pl: mapa katastralna, mapa ewidencyjna
+  pt: carta cadastral
+  ro: plan cadastral
+  sk: katastrálna mapa
+  sv: fastighetskarta
   see: cadastre
 
 landscape plan:
@@ -67,7 +95,7 @@ landscape plan:
   fr: plan de paysage
   it: piano paesaggistico, piano territoriale paesistico, PTPR
   nl: landschapsplan
-  pl: plan krajobrazowy, audyt krajobrazowy
+  pl: plan krajobrazowy
   see: landscape, spatial planning
 
 right of first refusal:
@@ -81,7 +109,7 @@ right of first refusal:
   see: real estate
 
 easement:
-  de: Dienstbarkeit, Wegerecht
+  de: Dienstbarkeit
   en: easement
   es: servidumbre
   fr: servitude
@@ -91,51 +119,51 @@ easement:
   see: land registry
 
 brownfield:
+  cs: brownfield
   de: Brachfläche, Industriebrache
   en: brownfield
-  es: solares vacíos, terrenos abandonados
-  fr: friche
-  it: aree dismesse, siti dismessi
-  nl: braakliggend terrein, brownfield
-  pl: tereny poprzemysłowe
-  see: contaminated site, vacant property
+  es: terrenos abandonados
+  fr: friche, friche industrielle
+  ga: láithreán athfhorbraíochta
+  hr: brownfield
+  hu: barnamező
+  it: aree dismesse, siti dismessi, area dismessa
+  lv: degradētā teritorija
+  nl: brownfield
+  pl: tereny poprzemysłowe, teren poprzemysłowy
+  sk: brownfield
+  sl: degradirano območje
+  see: contaminated site, vacant property, undeveloped land
 
 derelict building:
   de: Schrottimmobilie, verwahrloste Gebäude, baufällig
-  en: derelict building
-  es: edificios en ruina, infravivienda
-  fr: immeuble insalubre
-  it: edifici degradati, edifici abbandonati
+  en: derelict building, abandoned house
+  es: edificios en ruina, edificio abandonado, casa abandonada
+  fr: immeuble délabré
+  it: edifici degradati, edifici abbandonati, case abbandonate
   nl: verwaarloosde, krot, verkrotting
   pl: zaniedbane budynki, rudera
-  see: vacant property
+  pt: casa abandonada
+  ro: case părăsite, case abandonate, clădire abandonată, clădiri abandonate
+  see: vacant property, unfit housing
 
 illegal building:
   de: Schwarzbau, Schwarzbauten, Bauverstoß, Bauverstöße, illegale Bauten
+  el: αυθαίρετα
   en: illegal building
-  es: construcción ilegal, disciplina urbanística, obras ilegales, construcciones ilegales, infracciones urbanísticas
+  es: construcción ilegal, obras ilegales, construcciones ilegales, infracciones urbanísticas
   fr: construction illégale
   it: abusi edilizi, abusivismo, abuso edilizio, opere abusive, violazioni edilizie
   nl: bouwovertreding, bouwmisdrijf, stedenbouwkundige inbreuk, illegale bouw
   pl: samowola budowlana
   see: building regulations
 
-eviction:
-  de: Zwangsräumung
-  en: eviction
-  es: desahucio
-  fr: expulsion locative
-  it: sfratto, sfratti
-  nl: uithuiszetting
-  pl: eksmisja
-  see: tenancy law
-
 second home:
   de: Zweitwohnung, Zweitwohnsitz
   en: second home
   es: segunda residencia
   fr: résidence secondaire
-  it: seconde case
+  it: seconde case, seconda casa
   nl: tweede verblijf, tweede woning, tweede verblijven
   pl: drugi dom
   see: holiday home

@@ -1,35 +1,5 @@
 # Sport, tourism and culture: narrow subjects of open data portals. See ../../compile.c.
 
-dog park:
-  de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf, Hundeauslauffläche, Hundeauslaufflächen, Hundefreilauffläche
-  en: dog park, off-leash area
-  es: área canina, parque para perros, pipicán, pipicanes
-  fr: parc canin, caniparc
-  it: area cani, area sgambamento, sgambamento, sgambatura, aree per cani
-  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide, uitlaatplaats, uitrengebied
-  pl: wybieg dla psów, psie parki, psi park
-  see: dog, park
-
-sports hall:
-  de: Sporthalle, Turnhalle
-  en: sports hall
-  es: pabellón deportivo, polideportivo, pabellones deportivos
-  fr: gymnase, salle de sport
-  it: palazzetto dello sport, palestra comunale
-  nl: sporthal, sportzaal, gymzaal, sporthallen
-  pl: hala sportowa, sala gimnastyczna, sale gimnastyczne, sal gimnastycznych
-  see: sports facility
-
-youth centre:
-  de: Jugendzentrum, Jugendzentren, Jugendhaus, Jugendclub, Jugendtreff
-  en: youth centre, youth club
-  es: centro juvenil, casa de la juventud
-  fr: maison des jeunes
-  it: centro giovanile
-  nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
-  pl: klub młodzieżowy, świetlica
-  see: young people
-
 place of worship:
   de: Gotteshaus, Gotteshäuser, Gebetshaus
   en: place of worship
@@ -38,86 +8,125 @@ place of worship:
   it: luogo di culto
   nl: gebedshuis, gebedshuizen
   pl: miejsce kultu, świątynia
+  pt: local de culto
+  ro: lăcaș de cult
   see: religion
 
-church:
-  de: Kirche, Pfarrei, Kirchengemeinde, Kirchengemeinden
-  en: church, parish
-  es: iglesia, parroquia
-  fr: église, paroisse
-  it: chiesa, chiese, parrocchia, parrocchie
-  nl: kerk, parochie
-  pl: kościół, kościoły, parafia
-  see: religion
+parish:
+  cs: farnost
+  da: sogn
+  de: Pfarrei, Kirchengemeinde, Kirchengemeinden
+  en: parish
+  es: parroquia
+  et: kogudus
+  fi: seurakunta
+  fr: paroisse
+  hr: župa
+  it: parrocchia, parrocchie
+  lt: parapija
+  lv: draudze
+  mt: parroċċa
+  nl: parochie
+  pl: parafia
+  sk: farnosť
+  sl: župnija
+  see: church
 
 mosque:
+  da: moské
   de: Moschee
   en: mosque
   es: mezquita
+  fi: moskeija
   fr: mosquée
   it: moschea
   nl: moskee
   pl: meczet
+  pt: mesquita
+  ro: moschee
+  sv: moské
   see: religion
 
-concert hall:
-  de: Konzertsaal, Konzerthaus, Konzertsäle
-  en: concert hall
-  es: sala de conciertos, auditorio
-  fr: salle de concert
-  it: sala concerti, auditorium
-  nl: concertzaal
-  pl: sala koncertowa, filharmonia
-  see: concert, music
-
 funfair:
-  de: Kirmes, Jahrmarkt, Volksfest, Rummel
+  de: Kirmes, Jahrmarkt, Rummel
   en: funfair
-  es: feria de atracciones, casetas de feria
+  es: feria de atracciones
   fr: fête foraine
   it: luna park
   nl: kermis, foor
-  pl: wesołe miasteczko, jarmarki, jarmark
+  pl: wesołe miasteczko
   see: festival
 
 street market:
   de: Wochenmarkt, Wochenmärkte, Straßenmarkt, Markttage
-  en: street market, weekly market, farmers' market
+  en: street market, weekly market
   es: mercadillo, mercado semanal, días de mercado
   fr: marché hebdomadaire, marché de plein air
   it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali, mercati su aree pubbliche, mercati comunali
-  nl: weekmarkt, openbare markt, ambulante handel, marktdagen, warenmarkt
+  nl: weekmarkt, openbare markt, marktdagen, warenmarkt
   pl: targowisko, bazar, dni targowe
-  see: market
+  see: market, producers' market, street vendor
 
 bakery:
+  bg: пекарна, хлебар, хлебарница
+  cs: pekárna, pekař, pekařství
+  da: bageri, bager
   de: Bäckerei, Bäcker
-  en: bakery
-  es: panadería
-  fr: boulangerie
-  it: panificio, panetteria
+  el: αρτοποιείο, φούρνος
+  en: bakery, baker
+  es: panadería, panadero
+  et: pagar, pagariäri
+  fi: leipomo, leipuri
+  fr: boulangerie, boulanger
+  ga: bácús, báicéir
+  hr: pekarnica, pekara
+  hu: pékség, pék
+  it: panificio, panetteria, fornaio, panifici
+  lt: kepykla, kepėjas
+  lv: maiznīca, maiznieks
+  mt: furnar
   nl: bakker, bakkerij
-  pl: piekarnia
+  pl: piekarnia, piekarz
+  pt: padaria, padeiro
+  ro: brutărie
+  sk: pekáreň, pekár, pekárstvo
+  sl: pekarna, pek
+  sv: bageri, bagare
   see: bread, shop
 
 butcher:
+  cs: řeznictví
+  da: slagter
   de: Metzgerei, Fleischerei, Metzger
+  el: κρεοπωλείο, χασάπικο
   en: butcher
   es: carnicería
-  fr: boucherie
-  it: macelleria
+  et: lihapood, lihapoe
+  fi: lihakauppa
+  fr: boucherie, boucher
+  ga: búistéir, búistéirí
+  hr: mesnica
+  hu: hentes, húsbolt
+  it: macelleria, macellaio
+  lt: mėsinė
+  mt: biċċier
   nl: slager, slagerij
   pl: sklep mięsny, rzeźnik
+  pt: talho, açougue
+  ro: măcelărie
+  sk: mäsiarstvo
+  sl: mesnica
+  sv: köttbutik, slaktare
   see: meat, shop
 
 pub:
-  de: Kneipe, Café, Cafés, Kneipen
-  en: pub, café
-  es: cafetería, bares
-  fr: café, bistrot
-  it: caffetteria, bar
+  de: Kneipe, Kneipen
+  en: pub
+  es: bares
+  fr: bistrot
+  it: bar
   nl: café, cafés, kroeg
-  pl: kawiarnia, pub, knajpa, knajpy
+  pl: pub, knajpa, knajpy
   see: restaurant, nightlife
 
 shopping street:
@@ -125,9 +134,10 @@ shopping street:
   en: shopping street, high street
   es: calle comercial
   fr: rue commerçante
-  it: via commerciale
+  it: via commerciale, via dello shopping
   nl: winkelstraat
   pl: ulica handlowa
+  pt: rua comercial
   see: shop, retail
 
 sandpit:
@@ -137,7 +147,7 @@ sandpit:
   fr: ?bac à sable
   it: sabbiera
   nl: zandbak
-  pl: ?piaskownica, piaskownice
+  pl: ?piaskownica, piaskownice, piaskownica dla dzieci
   see: playground
 
 play equipment:
@@ -148,66 +158,100 @@ play equipment:
   it: attrezzature ludiche
   nl: speeltoestel, speelobject
   pl: urządzenia zabawowe
+  sl: igrala
   see: playground
 
-sports ground:
-  de: Sportplatz, Sportplätze, Bolzplatz
-  en: sports ground, playing field
-  es: campo de deportes, pista deportiva, cancha
-  fr: terrain de sport
-  it: campo sportivo, campi sportivi, campi da gioco, campetti
-  nl: sportterrein, sportveld, buurtsport, buurtsportterrein, trapveld, trapveldjes, sportveldjes
-  pl: boisko, boiska, orlik
-  see: sports facility
-
-stadium:
-  de: Stadion, Stadien
-  en: stadium
-  es: estadio
-  fr: ?stade
-  it: ?stadio
-  nl: stadion
-  pl: stadion
-  see: sports facility
+kickabout area:
+  de: Bolzplatz
+  en: kickabout area
+  nl: trapveld, trapveldjes
+  see: sports ground
 
 outdoor gym:
-  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours, Calisthenics, Fitnessgeräte, Trimmgeräte
-  en: outdoor gym, fitness trail
-  es: circuito biosaludable, calistenia, aparatos biosaludables, biosaludables, circuitos biosaludables
+  bg: фитнес на открито
+  cs: venkovní posilovna
+  da: udendørs fitness
+  de: Outdoor-Fitness, Trimmgeräte
+  el: υπαίθριο γυμναστήριο
+  en: outdoor gym
+  es: circuito biosaludable, aparatos biosaludables, biosaludables, circuitos biosaludables
+  et: välijõusaal, välijõusaali
+  fi: ulkokuntosali
+  fr: aire de fitness
+  hr: vanjska teretana
+  hu: szabadtéri fitneszpark
+  it: palestra all'aperto, aree fitness
+  lt: lauko treniruokliai
+  lv: āra trenažieri
+  nl: buitenfitness, fitnesstoestellen, beweegtuin
+  pl: siłownia plenerowa, siłownia zewnętrzna
+  sk: vonkajšia posilňovňa
+  sl: zunanji fitnes
+  sv: utegym
+  see: gym, fitness trail, calisthenics
+
+calisthenics:
+  de: Calisthenics
+  en: calisthenics
+  es: calistenia
+  fr: callisthénie
+  it: calisthenics
+  nl: calisthenics
+  pl: kalistenika
+  see: outdoor gym
+
+fitness trail:
+  de: Trimm-dich-Pfad, Fitnessparcours
+  en: fitness trail
   fr: parcours de santé
-  it: percorso vita, palestra all'aperto, aree fitness
-  nl: trimpiste, fitometer, buitenfitness, fitnesstoestellen
-  pl: siłownia plenerowa, siłownia zewnętrzna, ścieżka zdrowia
-  see: gym
+  it: percorso vita
+  nl: trimpiste, fitometer
+  pl: ścieżka zdrowia
+  see: outdoor gym
 
 running route:
-  de: Laufstrecke, Joggingstrecke, Laufbahn
-  en: running route, running track
-  es: circuito de running, pista de atletismo
+  cs: běžecká trasa
+  da: løberute
+  de: Laufstrecke, Joggingstrecke
+  en: running route
+  es: circuito de running
+  et: jooksurada
   fr: parcours de course
-  it: pista di atletica, percorsi running
-  nl: loopparcours, looproute, looppiste, loopfaciliteiten
-  pl: trasa biegowa, bieżnia, ścieżki biegowe, trasy biegowe
-  see: running
+  hu: futópálya
+  it: percorsi running
+  nl: loopparcours, looproute, looppiste, hardlooproute
+  pl: trasa biegowa, ścieżki biegowe, trasy biegowe
+  sk: bežecká trať
+  sl: tekaška pot
+  sv: motionsspår
+  see: running, running track
 
-ice rink:
-  de: Eisbahn, Eishalle
-  en: ice rink
-  es: pista de hielo
-  fr: patinoire
-  it: pista di pattinaggio
-  nl: ijsbaan, schaatsbaan
-  pl: lodowisko
-  see: winter sports
+running track:
+  de: Laufbahn
+  en: running track, athletics track
+  es: pista de atletismo
+  fr: piste d'athlétisme
+  it: pista di atletica
+  nl: atletiekbaan
+  pl: bieżnia
+  see: running route
 
 tennis court:
+  bg: тенис корт
+  cs: tenisový kurt
+  da: tennisbane
   de: Tennisplatz, Tennisplätze
   en: tennis court
   es: pista de tenis
-  fr: court de tennis
+  fr: court de tennis, terrain de tennis
+  hr: teniski teren
+  hu: teniszpálya
   it: campo da tennis
   nl: tennisveld, tennisbaan
   pl: kort tenisowy, korty, kort
+  ro: teren de tenis
+  sk: tenisový kurt
+  sl: tenis igrišče
   see: ball sports
 
 golf course:
@@ -221,34 +265,39 @@ golf course:
   see: sports facility
 
 riding school:
+  cs: jízdárna, jízdáren
+  da: rideskole, ridecenter, ridecentre
   de: Reitschule
   en: riding school
   es: centro ecuestre, escuela de equitación, picadero
+  fi: ratsastuskoulu
   fr: centre équestre
+  hu: lovarda
   it: maneggio
   nl: manege
   pl: stadnina
+  sv: ridskola
   see: horse
 
-picnic area:
-  de: Picknickplatz
-  en: picnic area
-  es: merendero, área de picnic
-  fr: aire de pique-nique
-  it: area picnic
-  nl: picknickplaats, picknicktafel, picknickbank
-  pl: miejsce piknikowe
-  see: barbecue area
-
 viewpoint:
-  de: Aussichtspunkt, Aussichtsturm
+  de: Aussichtspunkt
   en: viewpoint
   es: mirador
   fr: belvédère
   it: punto panoramico, belvedere
-  nl: uitkijkpunt, uitkijktoren
+  nl: uitkijkpunt
   pl: punkt widokowy
-  see: sights
+  see: sights, observation tower
+
+observation tower:
+  de: Aussichtsturm
+  en: observation tower
+  es: torre mirador
+  fr: tour d'observation
+  it: torre panoramica
+  nl: uitkijktoren
+  pl: wieża widokowa
+  see: viewpoint
 
 mountain hut:
   de: Berghütte
@@ -258,6 +307,8 @@ mountain hut:
   it: rifugio alpino, rifugi
   nl: berghut
   pl: schronisko górskie
+  pt: refúgio de montanha
+  ro: cabană montană
   see: mountain, hiking
 
 youth hostel:
@@ -271,44 +322,76 @@ youth hostel:
   see: hotel
 
 guest house:
+  bg: къща за гости
+  cs: penzion
+  da: bed and breakfast
   de: Gästezimmer, Gästehaus, Privatzimmer
-  en: guest house, bed and breakfast
+  el: ξενώνας
+  en: guest house, bed and breakfast, B&B
   es: casa de huéspedes, hostal
+  fi: aamiaismajoitus
   fr: chambre d'hôtes
-  it: affittacamere, extra alberghiere, bed and breakfast
-  nl: gastenkamer, bed and breakfast
+  ga: leaba agus bricfeasta
+  hr: pansion
+  hu: panzió, vendégház
+  it: affittacamere, bed and breakfast, B&B
+  lt: svečių namai
+  lv: viesu nams, viesu māja
+  mt: guest house
+  nl: gastenkamer, bed and breakfast, ?pension
   pl: pensjonat, pokoje gościnne, kwatery prywatne
-  see: hotel
+  pt: ?pensão
+  ro: pensiune turistică, pensiuni
+  sk: penzión
+  sl: penzion
+  sv: bed and breakfast
+  see: hotel, tourist accommodation
 
 tourist arrivals:
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
+  el: αφίξεις τουριστών
   en: tourist arrivals
-  es: llegadas de turistas, número de turistas
-  fr: fréquentation touristique
+  es: llegadas de turistas, número de turistas, viajeros alojados
+  fr: fréquentation touristique, arrivées touristiques
+  hr: dolasci turista
   it: movimenti turistici, flussi turistici, arrivi turistici
+  lt: apgyvendinti turistai
+  mt: wasliet ta' turisti
   nl: toeristische aankomsten
   pl: ruch turystyczny, liczba turystów
+  ro: sosiri turiști
+  sl: prihodi turistov
   see: overnight stays
 
-cultural centre:
-  de: Kulturzentrum, Kulturzentren, Kulturhaus, Kulturstätten
-  en: cultural centre
-  es: centro cultural, casa de cultura
-  fr: centre culturel
-  it: centro culturale, luoghi della cultura
-  nl: cultuurcentrum, cultuurlocatie, cultureel centrum
-  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury, instytucje kultury
-  see: community centre
+cultural venue:
+  de: Kulturstätten, Kultureinrichtung
+  en: cultural venue, cultural institution
+  es: equipamientos culturales
+  fr: équipement culturel
+  it: luoghi della cultura
+  nl: cultuurlocatie
+  pl: instytucje kultury
+  see: cultural centre
 
 party venue:
-  de: Festsaal, Partyraum, Veranstaltungsraum, Veranstaltungsort, Festsäle
+  de: Festsaal, Partyraum, Festsäle
   en: party venue, function room
-  es: sala de fiestas, salón de actos, espacios para eventos
+  es: sala de fiestas
   fr: salle des fêtes
-  it: luoghi per eventi, sala feste
+  it: sala feste
   nl: feestzaal, feestruimte, fuifruimte, fuifzaal
   pl: sala bankietowa, sala imprezowa
-  see: hall hire, meeting room
+  see: hall hire, meeting room, event venue
+
+event venue:
+  de: Veranstaltungsort, Veranstaltungsraum, Stadthalle
+  en: event venue
+  es: espacios para eventos, salón de actos
+  fr: lieu événementiel
+  it: luoghi per eventi
+  nl: evenementenzaal, evenementenhal
+  pl: miejsce wydarzeń
+  see: party venue, convention centre
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -316,68 +399,115 @@ rehearsal room:
   es: sala de ensayo, local de ensayo
   fr: salle de répétition
   it: sala prove
-  nl: repetitieruimte, repetitie
+  nl: repetitieruimte
   pl: sala prób
   see: music
 
-sculpture:
-  de: Skulptur, Statue, Standbild
-  en: sculpture, statue
-  es: escultura, estatua
-  fr: sculpture, statue
-  it: scultura, statua
-  nl: standbeeld, beeldhouwwerk, sculptuur
-  pl: rzeźba, posąg
-  see: public art
-
 war memorial:
-  de: Gedenkstätte, Gedenktafel, Kriegerdenkmal, Mahnmal, Gedenktafeln
-  en: war memorial, commemorative plaque
-  es: placa conmemorativa, ?memorial
-  fr: monument aux morts, plaque commémorative
-  it: monumento ai caduti, ?lapidi
-  nl: oorlogsmonument, gedenkplaat, gedenkteken
-  pl: miejsce pamięci, tablica pamiątkowa
-  see: monument
+  de: Kriegerdenkmal
+  en: war memorial
+  es: monumento a los caídos
+  fr: monument aux morts
+  it: monumento ai caduti
+  nl: oorlogsmonument
+  pl: pomnik poległych
+  see: monument, commemorative plaque, memorial
+
+commemorative plaque:
+  de: Gedenktafel, Gedenktafeln
+  en: commemorative plaque
+  es: placa conmemorativa
+  fr: plaque commémorative
+  it: ?lapidi
+  nl: gedenkplaat
+  pl: tablica pamiątkowa
+  see: war memorial
 
 historic house:
-  de: historische Häuser, historische Gebäude, Herrenhaus
+  de: historische Häuser, historische Gebäude
   en: historic house
-  es: edificios históricos, casa señorial
+  es: edificios históricos
   fr: demeure historique
-  it: dimore storiche, ville storiche, edifici storici
-  nl: historische huizen, herenhuis, bouwkundig erfgoed
+  it: dimore storiche, edifici storici
+  nl: historische huizen
   pl: zabytkowe budynki
-  see: monument
+  see: monument, manor house
 
 windmill:
-  de: Windmühle, Wassermühle, Mühle
-  en: windmill, watermill
+  de: Windmühle
+  en: windmill
+  es: molino de viento
+  fr: moulin à vent
+  it: mulino a vento
+  nl: ?windmolen
+  pl: ?wiatrak
+  see: monument, watermill, mill
+
+watermill:
+  de: Wassermühle
+  en: watermill
+  es: molino de agua
+  fr: moulin à eau
+  it: mulino ad acqua
+  nl: watermolen
+  pl: młyn wodny
+  see: windmill
+
+mill:
+  de: Mühle
+  en: mill
   es: molino
   fr: moulin
   it: mulino
-  nl: watermolen, molen
+  nl: molen
   pl: młyn
-  see: monument
+  see: windmill
 
 city wall:
-  de: Stadtmauer, Festung
-  en: city wall, fortification
-  es: muralla, fortificación
-  fr: remparts, fortification
-  it: ?mura, fortificazioni
-  nl: stadsmuur, vesting
-  pl: mury miejskie, fortyfikacje, twierdza
-  see: castle
+  de: Stadtmauer
+  en: city wall
+  es: muralla
+  fr: remparts
+  it: ?mura
+  nl: stadsmuur
+  pl: mury miejskie
+  see: castle, fortification
+
+fortification:
+  de: Festung
+  en: fortification, fortress
+  es: fortificación
+  fr: fortification
+  it: fortificazioni
+  nl: vesting
+  pl: fortyfikacje, twierdza
+  see: city wall
 
 monastery:
+  bg: манастир
+  cs: klášter
+  da: kloster
   de: Kloster, Abtei, Klöster
+  el: μοναστήρι, μονή
   en: monastery, abbey
   es: monasterio, convento, abadía
+  et: klooster
+  fi: luostari
   fr: monastère, abbaye
+  ga: mainistir
+  hr: samostan
+  hu: kolostor
   it: monastero, abbazia, convento
+  lt: vienuolynas
+  lv: klosteris
+  mt: monasteru
   nl: klooster, abdij
   pl: klasztor, opactwo
+  pt: mosteiro
+  ro: mănăstire, mănăstiri
+  sk: kláštor
+  sl: samostan
+  sv: kloster
   see: religion, place of worship
 
 synagogue:
@@ -396,29 +526,10 @@ chapel:
   es: capilla, ermita
   fr: chapelle
   it: cappella
+  mt: kappella
   nl: kapel
-  pl: kaplica, kapliczka
-  see: church
-
-circus:
-  de: Zirkus
-  en: circus
-  es: circo
-  fr: cirque
-  it: circo
-  nl: circus
-  pl: cyrk
-  see: funfair
-
-carnival:
-  de: Karneval, Fasching
-  en: carnival
-  es: carnaval
-  fr: carnaval
-  it: carnevale
-  nl: carnaval
-  pl: karnawał
-  see: festival
+  pl: kaplica
+  see: church, wayside cross
 
 fireworks:
   de: Feuerwerk
@@ -450,11 +561,20 @@ toy library:
   see: toy
 
 petting zoo:
-  de: Streichelzoo, Kinderbauernhof, Lehrbauernhof, Lehrbauernhöfe
+  de: Streichelzoo, Kinderbauernhof
   en: petting zoo, city farm
+  fr: mini-ferme
+  nl: kinderboerderij
+  pl: mini zoo
+  see: zoo, educational farm
+
+educational farm:
+  de: Lehrbauernhof, Lehrbauernhöfe
+  en: educational farm
   es: granja escuela
   fr: ferme pédagogique
   it: fattoria didattica, fattorie didattiche
-  nl: kinderboerderij
-  pl: mini zoo, zagroda edukacyjna
-  see: zoo
+  nl: educatieve boerderij
+  pl: zagroda edukacyjna
+  pt: quinta pedagógica
+  see: petting zoo

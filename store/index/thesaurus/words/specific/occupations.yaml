@@ -57,12 +57,16 @@ permanent contract:
 
 shift work:
   de: Schichtarbeit
-  en: shift work
-  es: trabajo a turnos
+  el: βάρδιες
+  en: shift work, ?shifts
+  es: trabajo a turnos, ?turnos, turnos de trabajo
   fr: travail posté
-  it: lavoro a turni
+  hr: smjene
+  it: lavoro a turni, ?turni
+  lt: pamainos
   nl: ploegenarbeid, ploegendienst
   pl: praca zmianowa
+  pt: ?turnos
 
 annual leave:
   de: Jahresurlaub, Urlaubstage
@@ -70,8 +74,9 @@ annual leave:
   es: vacaciones pagadas
   fr: congés payés
   it: ferie retribuite
+  lv: atvaļinājums
   nl: vakantiedagen
-  pl: urlop wypoczynkowy, urlopy
+  pl: urlop wypoczynkowy
 
 length of service:
   de: Dienstalter, Betriebszugehörigkeit
@@ -110,13 +115,14 @@ staffing plan:
   pl: plan etatów, etaty, etaty w urzędzie
 
 pay scale:
-  de: Gehaltstabelle, Entgeltgruppe
+  de: Gehaltstabelle
   en: pay scale
-  es: tabla salarial
-  fr: grille salariale
-  it: tabella stipendiale
-  nl: salarisschaal
+  es: tabla salarial, tablas salariales
+  fr: grille salariale, grille indiciaire
+  it: tabella stipendiale, stipendi tabellari
+  nl: salarisschaal, weddeschaal
   pl: tabela wynagrodzeń
+  see: pay grade
 
 severance pay:
   de: Abfindung
@@ -159,7 +165,7 @@ cross-border worker:
   en: cross-border worker
   es: trabajador transfronterizo
   fr: travailleur frontalier
-  it: frontalieri
+  it: frontalieri, frontaliero
   nl: grensarbeider
   pl: pracownik przygraniczny
 
@@ -182,13 +188,20 @@ domestic worker:
   pl: pomoc domowa
 
 retraining:
+  bg: преквалификация
+  cs: rekvalifikace
+  da: omskoling
   de: Umschulung
   en: retraining
-  es: recualificación
-  fr: reconversion professionnelle
+  es: recualificación, reciclaje profesional
+  fr: reconversion professionnelle, reconversion
+  hr: prekvalifikacija
+  hu: átképzés
   it: riqualificazione professionale
   nl: omscholing
   pl: przekwalifikowanie
+  ro: reconversie profesională
+  sk: rekvalifikácia, rekvalifikácií
 
 work-life balance:
   de: Vereinbarkeit von Familie und Beruf
@@ -209,22 +222,39 @@ liberal professions:
   pl: wolne zawody
 
 bricklayer:
+  bg: зидар
+  cs: zedník
+  da: murer
   de: Maurer
   en: bricklayer
   es: albañil
   fr: maçon
+  hr: zidar
+  hu: kőműves
   it: muratore
   nl: metselaar
   pl: murarz
+  ro: zidar
+  sk: murár
+  sl: zidar
+  sv: murare
 
 locksmith:
-  de: Schlüsseldienst
+  bg: шлосер
+  cs: zámečník
+  de: Schlüsseldienst, Schlosser
   en: locksmith
   es: cerrajero
   fr: serrurier
+  hr: bravar
+  hu: lakatos
   it: fabbro
   nl: slotenmaker
   pl: ślusarz
+  pt: serralheiro
+  ro: lăcătuș
+  sk: zámočník
+  sl: ključavničar
 
 waiter:
   de: Kellner
@@ -241,6 +271,9 @@ dressmaker:
   es: sastre
   fr: couturière
   it: sartoria
+  lt: siuvėja
+  lv: šuvējs
+  mt: ħajjata
   nl: kleermaker
   pl: krawiec, krawcowa
 
@@ -263,13 +296,19 @@ watchmaker:
   pl: zegarmistrz
 
 postman:
+  bg: пощальон
+  cs: pošťák
+  da: postbud
   de: Briefträger
   en: postman
   es: repartidor de correos
   fr: facteur postal
+  hr: poštar
   it: portalettere
   nl: postbode
   pl: listonosz
+  sk: poštár
+  sl: poštar
 
 cashier:
   de: Kassierer
@@ -281,13 +320,17 @@ cashier:
   pl: kasjer
 
 shop assistant:
+  bg: продавач
   de: Verkaufspersonal, Verkäuferinnen
   en: shop assistant
   es: dependiente de comercio
+  et: müüja
   fr: vendeur en magasin
+  hr: prodavač
   it: addetto alle vendite
   nl: winkelbediende
   pl: ekspedient
+  sl: prodajalec
 
 blue-collar worker:
   de: Arbeiterschaft
@@ -299,10 +342,11 @@ blue-collar worker:
   pl: robotnicy
 
 skilled worker:
-  de: Facharbeiter
+  de: Facharbeiter, Fachkräfte
   en: skilled worker
   es: trabajador cualificado
   fr: ouvrier qualifié
+  hu: szakmunkás
   it: operaio specializzato
   nl: geschoolde arbeider
   pl: pracownik wykwalifikowany
@@ -317,13 +361,18 @@ low pay:
   pl: niskie płace
 
 hourly wage:
+  da: timeløn
   de: Stundenlohn
   en: hourly wage
   es: salario por hora
+  fi: tuntipalkka
   fr: salaire horaire
-  it: retribuzione oraria
+  hu: órabér
+  it: retribuzione oraria, paga oraria
+  lt: valandinis atlygis
   nl: uurloon
   pl: płaca godzinowa
+  sv: timlön
 
 gross pay:
   de: Bruttolohn, Bruttoverdienst
@@ -358,6 +407,7 @@ working conditions:
   es: condiciones de trabajo
   fr: conditions de travail
   it: condizioni di lavoro
+  mt: kundizzjonijiet tax-xogħol
   nl: arbeidsomstandigheden
   pl: warunki pracy
 
@@ -396,6 +446,8 @@ mass redundancy:
   fr: licenciement collectif
   it: licenziamento collettivo
   nl: collectief ontslag
+  pl: zwolnienia grupowe
+  see: dismissal
 
 wage subsidy:
   de: Lohnkostenzuschuss
@@ -425,13 +477,24 @@ child labour:
   pl: praca dzieci
 
 housework:
-  de: unbezahlte Arbeit
-  en: housework, unpaid work
+  de: Hausarbeit
+  en: housework
   es: tareas domésticas
   fr: tâches ménagères
   it: lavori domestici
   nl: huishoudelijk werk
   pl: prace domowe
+  see: unpaid work
+
+unpaid work:
+  de: unbezahlte Arbeit
+  en: unpaid work
+  es: trabajo no remunerado
+  fr: travail non rémunéré
+  it: lavoro non retribuito
+  nl: onbetaald werk
+  pl: praca nieodpłatna
+  see: housework
 
 housewife:
   de: Hausfrau
@@ -444,9 +507,10 @@ housewife:
 
 security guard:
   de: Wachmann, Wachdienst
-  en: security guard
+  en: security guard, watchman, ?guards
   es: vigilante de seguridad
   fr: agent de sécurité
+  hu: őr
   it: guardia giurata
   nl: bewakingsagent
   pl: ochroniarz
@@ -456,6 +520,6 @@ professional association:
   en: professional association, professional body
   es: colegio profesional
   fr: ordre professionnel
-  it: ordine professionale, albo professionale
+  it: ordine professionale
   nl: beroepsvereniging
   pl: samorząd zawodowy

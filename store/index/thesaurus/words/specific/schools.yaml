@@ -2,13 +2,27 @@
 # See ../../compile.c.
 
 private school:
+  da: privatskole
   de: Privatschule
   en: private school
-  es: colegio privado, centro privado, colegio concertado, centros concertados, enseñanza concertada
+  es: colegio privado, centro privado
+  fi: yksityiskoulu
   fr: école privée
-  it: scuola privata, scuola paritaria, scuole paritarie, scuole non statali
+  hu: magániskola
+  it: scuola privata, scuole non statali
   nl: privéschool, particuliere school
   pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
+  see: charter school
+
+charter school:
+  da: friskole
+  de: Ersatzschule
+  en: charter school, state-subsidised private school
+  es: colegio concertado, centros concertados, enseñanza concertada
+  fr: école sous contrat
+  it: scuola paritaria, scuole paritarie
+  sv: friskola
+  see: private school
 
 state school:
   de: öffentliche Schule
@@ -65,13 +79,14 @@ head teacher:
   pl: dyrektor szkoły
 
 school leaver:
-  de: Schulabgänger, Schulabschlüsse, Schulabsolventen
+  de: Schulabgänger, Schulabsolventen
   en: school leaver
   es: egresados escolares
   fr: sortants du système scolaire
-  it: studenti diplomati
-  nl: schoolverlater
+  it: studenti diplomati, diplomati
+  nl: schoolverlater, schoolverlaters
   pl: absolwenci szkół
+  see: graduate, dropout
 
 grade repetition:
   de: Klassenwiederholung, Sitzenbleiber, Klassenwiederholer, Wiederholer
@@ -79,7 +94,7 @@ grade repetition:
   es: repetición de curso, alumnos repetidores, alumnado repetidor
   fr: redoublement
   it: ripetenti, ripetenze
-  nl: zittenblijven, zittenblijvers, schoolse vertraging, schoolse achterstand, doubleren
+  nl: zittenblijven, zittenblijvers, schoolse vertraging, doubleren
   pl: drugoroczność, drugoroczni, powtarzanie klasy
 
 truancy:
@@ -101,13 +116,17 @@ compulsory education:
   pl: obowiązek szkolny
 
 bullying:
+  da: mobning
   de: Mobbing
+  el: σχολικός εκφοβισμός
   en: bullying
   es: acoso escolar
+  fi: kiusaaminen, kiusaamisen
   fr: harcèlement scolaire
   it: bullismo
   nl: pestgedrag, ?pesten
   pl: nękanie w szkole
+  sv: mobbning
 
 schoolyard:
   de: Schulhof
@@ -135,6 +154,8 @@ school supplies:
   it: materiale scolastico
   nl: schoolbenodigdheden
   pl: przybory szkolne, wyprawka szkolna
+  pt: material escolar
+  ro: rechizite
 
 school inspection:
   de: Schulaufsicht, Schulinspektion
@@ -168,6 +189,7 @@ physical education:
   en: physical education
   es: educación física
   fr: éducation physique
+  ga: corpoideachas, corpoideachais
   it: educazione fisica
   nl: lichamelijke opvoeding
   pl: wychowanie fizyczne
@@ -194,6 +216,7 @@ teacher training:
   de: Lehrerbildung, Lehramt
   en: teacher training
   es: formación del profesorado
+  et: õpetajakoolitus, õpetajakoolitused
   fr: formation des enseignants
   it: formazione dei docenti
   nl: lerarenopleiding
@@ -209,16 +232,18 @@ education spending:
   pl: wydatki na oświatę
 
 entrance exam:
+  cs: přijímací zkoušky, přijímačky
   de: Aufnahmeprüfung
   en: entrance exam
-  es: prueba de acceso
-  fr: examen d'entrée
-  it: test di ammissione
+  es: prueba de acceso, pruebas de acceso
+  fr: examen d'entrée, concours d'entrée
+  it: test di ammissione, test d'ingresso
   nl: toelatingsexamen
   pl: egzamin wstępny
+  sk: prijímačky
 
 semester:
-  de: Semester, Wintersemester, Sommersemester
+  de: Semester
   en: semester
   es: semestre, cuatrimestre
   fr: semestre
@@ -236,9 +261,9 @@ academic credits:
   pl: punkty ECTS, ECTS
 
 university rector:
-  de: Rektor, Rektorat
+  de: Rektor
   en: university rector, vice-chancellor
-  es: rectorado, rector, rectora
+  es: rector, rectora
   fr: président d'université
   it: rettore
   nl: rector magnificus
@@ -299,6 +324,7 @@ science park:
   pl: park technologiczny
 
 citizen science:
+  bg: гражданска наука
   de: Bürgerwissenschaft
   en: citizen science
   es: ciencia ciudadana
@@ -307,23 +333,16 @@ citizen science:
   nl: burgerwetenschap
   pl: nauka obywatelska
 
-animal testing:
-  de: Tierversuch
-  en: animal testing
-  es: experimentación animal
-  fr: expérimentation animale
-  it: sperimentazione animale
-  nl: dierproeven
-  pl: doświadczenia na zwierzętach
-
 linguistics:
   de: Sprachwissenschaft, Linguistik
+  el: γλωσσολογία
   en: linguistics
   es: lingüística
   fr: sciences du langage
   it: glottologia
   nl: taalkunde
   pl: językoznawstwo
+  sv: språkvetenskap
 
 philology:
   de: Philologie
@@ -333,6 +352,7 @@ philology:
   it: filologia
   nl: filologie
   pl: filologia
+  ro: filologie
 
 theology:
   de: Theologie
@@ -360,6 +380,7 @@ pedagogy:
   it: pedagogia
   nl: pedagogiek
   pl: pedagogika
+  ro: pedagogie
 
 dialect:
   de: Dialekt, Mundart
@@ -378,6 +399,7 @@ middle school:
   it: scuola media, secondaria di primo grado
   nl: middenschool
   pl: gimnazjum
+  ro: școală gimnazială, școli gimnaziale, gimnaziu
 
 school class:
   de: Schulklasse
@@ -416,16 +438,25 @@ university library:
   pl: biblioteka uniwersytecka, biblioteka uczelniana, biblioteka akademicka
 
 parents' association:
-  de: Elternverein, Elternbeirat
+  de: Elternverein
   en: parents' association
   es: asociación de padres, AMPA, AMPAS
   fr: parents d'élèves
+  it: associazione genitori
+  nl: oudervereniging
+  see: parents' council
+
+parents' council:
+  de: Elternbeirat
+  en: parents' council
+  fr: conseil des parents
   it: comitato genitori
-  nl: ouderraad, oudercomité, oudervereniging
+  nl: ouderraad, oudercomité
   pl: rada rodziców
+  see: parents' association
 
 school psychologist:
-  de: Schulpsychologe
+  de: Schulpsychologe, schulpsychologischer Dienst
   en: school psychologist
   es: psicólogo escolar
   fr: psychologue scolaire
@@ -436,7 +467,7 @@ school psychologist:
 extracurricular activities:
   de: außerschulische Angebote
   en: extracurricular activities
-  es: actividades extraescolares
+  es: actividades extraescolares, extraescolares
   fr: activités extrascolaires
   it: attività extrascolastiche
   nl: buitenschoolse activiteiten
@@ -462,6 +493,7 @@ gifted pupils:
 
 substitute teacher:
   de: Vertretungslehrer
+  el: αναπληρωτές
   en: substitute teacher, supply teacher
   es: profesor sustituto
   fr: enseignant remplaçant
@@ -508,7 +540,7 @@ teaching load:
 teaching evaluation:
   de: Lehrevaluation, Lehrveranstaltungsevaluation, Dozentenbewertung
   en: teaching evaluation
-  es: evaluación docente, DOCENTIA, encuestas docentes, evaluación del profesorado
+  es: evaluación docente, encuestas docentes, evaluación del profesorado
   fr: évaluation des enseignements
   it: valutazione della didattica, opinioni degli studenti
   nl: onderwijsevaluatie

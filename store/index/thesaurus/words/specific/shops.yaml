@@ -2,40 +2,98 @@
 # See ../../compile.c.
 
 jeweller:
-  de: Juwelier, Schmuck
-  en: jeweller, jewellery
+  de: Juwelier
+  en: jeweller
   es: joyería
   fr: bijouterie
   it: gioielleria
-  nl: juwelier, sieraden
-  pl: jubiler, biżuteria
+  nl: juwelier
+  pl: jubiler
+  see: jewellery
+
+jewellery:
+  de: Schmuck
+  en: jewellery
+  es: joyas
+  fr: bijoux
+  it: gioielli
+  nl: sieraden
+  pl: biżuteria
+  see: jeweller
 
 greengrocer:
   de: Gemüseladen, Obstladen
   en: greengrocer
-  es: verdulería
+  es: verdulería, frutería
   fr: marchand de primeurs
+  hu: zöldséges
   it: fruttivendolo
   nl: groenteboer
   pl: warzywniak
 
 pizzeria:
-  de: Pizzeria, Pizza
-  en: pizzeria, pizza
-  es: pizzería, pizza
-  fr: pizzeria, pizza
-  it: pizzeria, pizza
-  nl: pizzeria, pizza
-  pl: pizzeria, pizza
+  bg: пицария
+  cs: pizzerie
+  da: pizzeria
+  de: Pizzeria
+  en: pizzeria
+  es: pizzería
+  fi: pizzeria
+  fr: pizzeria
+  hr: pizzeria
+  hu: pizzéria
+  it: pizzeria
+  lt: picerija
+  lv: picērija
+  nl: pizzeria
+  pl: pizzeria
+  ro: pizzerie
+  sk: pizzeria
+  sl: picerija
+  sv: pizzeria
+  see: pizza
+
+pizza:
+  de: Pizza
+  en: pizza
+  es: pizza
+  fr: pizza
+  it: pizza
+  nl: pizza
+  pl: pizza
+  see: pizzeria
 
 liquor store:
-  de: Spirituosengeschäft, Getränkemarkt, Getränkemärkte, Weinhandlung, Weinhandlungen
+  de: Spirituosengeschäft
   en: liquor store, off-licence
   es: licorería
-  fr: caviste
+  fr: magasin de spiritueux
   it: negozio di liquori
   nl: slijterij
   pl: sklep monopolowy
+  see: wine shop, drinks shop
+
+wine shop:
+  de: Weinhandlung, Weinhandlungen
+  en: wine shop
+  es: tienda de vinos
+  et: veinipood, veinipoe, veinipoodi
+  fr: caviste
+  ga: siopa fíona
+  it: negozio di vini
+  nl: wijnhandel
+  pl: sklep z winem
+  see: liquor store
+
+drinks shop:
+  de: Getränkemarkt, Getränkemärkte
+  en: drinks shop
+  es: tienda de bebidas
+  fr: magasin de boissons
+  it: negozio di bevande
+  nl: drankenhandel
+  pl: sklep z napojami
+  see: liquor store
 
 perfumery:
   de: Parfümerie
@@ -54,6 +112,7 @@ stationery:
   it: cartoleria
   nl: kantoorboekhandel
   pl: artykuły papiernicze
+  ro: papetărie
 
 shoe shop:
   de: Schuhgeschäft
@@ -74,13 +133,16 @@ antique shop:
   pl: antyki
 
 department store:
+  cs: obchodní dům
   de: Kaufhaus, Warenhaus, Kaufhäuser
   en: department store
   es: grandes almacenes
+  et: kaubamaja
   fr: grand magasin
   it: grandi magazzini
   nl: warenhuis, warenhuizen
   pl: dom towarowy
+  sk: obchodný dom
 
 night shop:
   de: Spätkauf, Spätverkauf, Späti, Spätis
@@ -113,10 +175,14 @@ market hall:
   de: Markthalle
   en: market hall, covered market
   es: mercado de abastos
-  fr: marché couvert
+  fi: kauppahalli
+  fr: marché couvert, ?halle
+  hu: vásárcsarnok
   it: mercato coperto
   nl: markthal
   pl: hala targowa
+  sk: tržnica
+  sv: saluhall
 
 market stall:
   de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
@@ -147,9 +213,9 @@ sales area:
   pl: powierzchnia sprzedaży, powierzchnia handlowa
 
 commercial premises:
-  de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale, Gewerbemieten
+  de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale
   en: commercial premises
-  es: local comercial, censo de locales
+  es: local comercial
   fr: local commercial, locaux commerciaux
   it: locale commerciale, locali commerciali
   nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
@@ -162,17 +228,17 @@ Sunday shopping:
   fr: ouverture dominicale
   it: apertura domenicale
   nl: koopzondag
-  pl: niedziela handlowa
+  pl: niedziela handlowa, niedziele handlowe
 
 business closure:
   de: Gewerbeabmeldung, Betriebsschließung, Firmenschließungen, Geschäftsaufgaben, geschlossene Geschäfte
   en: business closure
   es: cierre de empresas, sociedades disueltas, negocios cerrados
   fr: cessation d'activité
-  it: imprese cessate, cessazioni imprese, cessazioni di attività, mortalità delle imprese, ?nati-mortalità, ?iscrizioni e cessazioni
+  it: imprese cessate, cessazioni imprese, cessazioni di attività, mortalità delle imprese
   nl: bedrijfsbeëindiging, stopzettingen, opheffingen, stopgezette ondernemingen
   pl: likwidacja działalności, wykreślone firmy, zamknięte firmy, zamknięte sklepy
-  see: insolvency
+  see: insolvency, new businesses
 
 family business:
   de: Familienunternehmen
@@ -182,15 +248,6 @@ family business:
   it: impresa familiare
   nl: familiebedrijf
   pl: firma rodzinna
-
-microenterprise:
-  de: Kleinstunternehmen, Kleingewerbe
-  en: microenterprise
-  es: microempresa
-  fr: microentreprise
-  it: microimpresa
-  nl: micro-onderneming
-  pl: mikroprzedsiębiorstwo
 
 company size:
   de: Unternehmensgröße, Betriebsgröße
@@ -211,13 +268,25 @@ headquarters:
   pl: siedziba firmy
 
 cooperative society:
+  bg: кооперация
+  cs: družstvo, družstev
+  da: andelsselskab
   de: Genossenschaft
+  el: συνεταιρισμός
   en: cooperative society
   es: sociedad cooperativa
+  et: ühistu
   fr: société coopérative
+  ga: comharchumann, comharchumainn
+  hr: zadruga
   it: società cooperativa
+  lt: kooperatyvas
+  lv: kooperatīvs
+  mt: koperattiva
   nl: coöperatie
   pl: spółdzielnia
+  sk: družstvo
+  sl: zadruga
 
 service sector:
   de: Dienstleistungssektor
@@ -226,7 +295,7 @@ service sector:
   fr: secteur tertiaire
   it: settore terziario
   nl: dienstensector
-  pl: sektor usług, punkty usługowe, zakłady usługowe
+  pl: sektor usług
 
 trade balance:
   de: Handelsbilanz
@@ -261,25 +330,38 @@ free zone:
   es: zona franca
   fr: zone franche
   it: zona franca
+  lt: laisvoji ekonominė zona
   nl: vrijhandelszone
   pl: specjalna strefa ekonomiczna
 
 leather:
+  de: Leder
+  en: leather
+  es: cuero
+  fr: cuir
+  it: cuoio
+  nl: leder
+  pl: skóra wyprawiona
+  see: tannery
+
+tannery:
   de: Gerberei
-  en: leather, tannery
-  es: cuero, curtiduría
-  fr: tannerie, maroquinerie
-  it: conceria, cuoio
+  en: tannery
+  es: curtiduría
+  fr: tannerie
+  it: conceria
   nl: leerlooierij
   pl: garbarnia
+  see: leather
 
 slot machine:
   de: Spielautomat
   en: slot machine
   es: tragaperras
   fr: machine à sous
+  hu: nyerőgép
   it: slot machine
-  nl: gokautomaat, speelautomaat
+  nl: gokautomaat, speelautomaat, gokkast
   pl: automat do gier
 
 amusement arcade:
@@ -328,13 +410,33 @@ souvenir shop:
   pl: sklep z pamiątkami
 
 health food shop:
-  de: Reformhaus, Bioladen
+  de: Reformhaus
   en: health food shop
-  es: herbolario
-  fr: magasin bio
-  it: erboristeria
+  es: tienda de dietética
+  fr: magasin diététique
   nl: natuurvoedingswinkel
+  pl: sklep ze zdrową żywnością
+  see: organic shop, herbalist
+
+organic shop:
+  de: Bioladen
+  en: organic shop
+  es: tienda ecológica
+  fr: magasin bio
+  it: negozio biologico
+  nl: biowinkel
+  pl: sklep ekologiczny
+  see: health food shop
+
+herbalist:
+  de: Kräuterladen
+  en: herbalist
+  es: herbolario
+  fr: herboristerie
+  it: erboristeria
+  nl: kruidenwinkel
   pl: sklep zielarski
+  see: health food shop
 
 discount store:
   de: Discounter
@@ -346,13 +448,17 @@ discount store:
   pl: dyskont spożywczy, dyskonty
 
 hypermarket:
+  cs: hypermarket
   de: Verbrauchermarkt
   en: hypermarket
   es: hipermercado
   fr: hypermarché
+  hu: hipermarket
   it: ipermercato
   nl: hypermarkt
   pl: hipermarket
+  pt: hipermercado
+  ro: hipermarket
 
 franchise:
   de: Franchise

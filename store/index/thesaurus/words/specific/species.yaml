@@ -10,22 +10,54 @@ oak:
   pl: dąb szypułkowy, dęby
 
 beech:
-  de: Rotbuche, Buchenwald
+  de: Rotbuche
   en: beech
+  es: haya común
+  fr: hêtre commun
+  it: faggio
+  nl: beuk
+  pl: buk zwyczajny
+  see: beech forest
+
+beech forest:
+  de: Buchenwald
+  en: beech forest
   es: hayedo
-  fr: hêtraie, hêtre commun
-  it: faggio, faggeta
-  nl: beuk, beukenbos
-  pl: buczyna, buk zwyczajny
+  fr: hêtraie
+  it: faggeta
+  nl: beukenbos
+  pl: buczyna
+  see: beech
 
 pine tree:
-  de: Kiefernwald, Waldkiefer
-  en: pine tree, pine forest
-  es: pino silvestre, pinar
-  fr: pinède, pin sylvestre
-  it: pino, pineta
-  nl: dennenbos, grove den
+  de: Kiefernbaum
+  en: pine tree
+  es: pinos
+  fr: ?pins
+  it: pino
+  nl: dennenboom
   pl: sosna
+  see: pine forest, Scots pine
+
+Scots pine:
+  de: Waldkiefer
+  en: Scots pine
+  es: pino silvestre
+  fr: pin sylvestre
+  it: pino silvestre
+  nl: grove den
+  pl: sosna zwyczajna
+  see: pine tree
+
+pine forest:
+  de: Kiefernwald
+  en: pine forest
+  es: pinar
+  fr: pinède
+  it: pineta
+  nl: dennenbos
+  pl: bór sosnowy
+  see: pine tree
 
 spruce:
   de: Fichte
@@ -37,13 +69,23 @@ spruce:
   pl: świerk
 
 fir tree:
-  de: Tanne, Weißtanne
-  en: fir tree, silver fir
+  de: Tanne
+  en: fir tree
   es: abeto
   fr: sapin
+  it: abeti
+  pl: jodła
+  see: silver fir
+
+silver fir:
+  de: Weißtanne
+  en: silver fir
+  es: abeto blanco
+  fr: sapin pectiné
   it: abete bianco
   nl: zilverspar
-  pl: jodła
+  pl: jodła pospolita
+  see: fir tree
 
 birch:
   de: Birke
@@ -59,7 +101,7 @@ maple:
   en: maple
   es: arce
   fr: érable
-  it: acero campestre
+  it: acero
   nl: esdoorn
   pl: klon zwyczajny
 
@@ -82,12 +124,12 @@ poplar:
   pl: topola
 
 willow:
-  de: Weidenbaum, Kopfweide
+  de: Weidenbaum
   en: willow
-  es: sauce llorón, sauceda
+  es: sauceda, sauces
   fr: saule
   it: salice
-  nl: wilg, knotwilg
+  nl: wilg
   pl: wierzba
 
 elm:
@@ -163,50 +205,98 @@ eucalyptus:
   pl: eukaliptus
 
 conifer:
-  de: Nadelbaum, Nadelwald
-  en: conifer, coniferous forest
+  de: Nadelbaum
+  en: conifer
   es: conífera
   fr: conifère, résineux
   it: conifere
-  nl: naaldboom, naaldbos
-  pl: las iglasty, drzewa iglaste
+  nl: naaldboom
+  pl: drzewa iglaste
+  see: coniferous forest
+
+coniferous forest:
+  de: Nadelwald
+  en: coniferous forest
+  es: bosque de coníferas
+  fr: forêt de conifères
+  it: bosco di conifere
+  nl: naaldbos
+  pl: las iglasty
+  see: conifer
 
 broadleaved forest:
-  de: Laubbaum, Laubwald
-  en: broadleaved forest, deciduous tree
+  de: Laubwald
+  en: broadleaved forest
+  es: bosque de frondosas
+  fr: forêt de feuillus
+  it: bosco di latifoglie
+  nl: loofbos
+  pl: las liściasty
+  see: deciduous tree
+
+deciduous tree:
+  de: Laubbaum
+  en: deciduous tree, broadleaved tree
   es: frondosas
   fr: feuillus
   it: latifoglie
-  nl: loofboom, loofbos
-  pl: las liściasty, drzewa liściaste
+  nl: loofboom
+  pl: drzewa liściaste
+  see: broadleaved forest
 
 fruit tree:
+  da: frugttræer
   de: Obstbaum, Obstbäume
+  el: οπωροφόρα
   en: fruit tree
-  es: árbol frutal, frutales
+  es: árbol frutal, frutales, árboles frutales
+  fi: hedelmäpuut
   fr: arbre fruitier
+  hu: gyümölcsfa
   it: albero da frutto
-  nl: fruitboom
+  nl: fruitboom, fruitbomen
   pl: drzewa owocowe
+  pt: árvores de fruto
+  sv: fruktträd
   see: fruit
 
 tree canopy:
   de: Baumkrone
-  en: tree canopy, canopy cover
-  es: cobertura arbórea, copas de los árboles
+  en: tree canopy
+  es: copas de los árboles
   fr: canopée
-  it: copertura arborea
+  it: chioma
   nl: boomkroon
   pl: korony drzew
+  see: canopy cover
+
+canopy cover:
+  de: Baumkronenbedeckung
+  en: canopy cover, tree cover
+  es: cobertura arbórea
+  fr: couvert arboré
+  it: copertura arborea
+  nl: kroonbedekking
+  pl: pokrycie koronami drzew
+  see: tree canopy
 
 tree planting:
-  de: Baumpflanzung, Neupflanzung, Nachpflanzung
-  en: tree planting
-  es: plantación de árboles
+  bg: засаждане на дървета
+  cs: výsadba stromů
+  de: Baumpflanzung, Neupflanzung, Nachpflanzung, Bäume pflanzen
+  el: δεντροφύτευση
+  en: tree planting, plant a tree
+  es: plantación de árboles, plantar árboles
   fr: plantation d'arbres
-  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora, bilancio arboreo
+  hr: sadnja stabala
+  hu: faültetés
+  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora, piantare alberi
   nl: boomaanplant, aanplant, herplant, nieuwe bomen, geplante bomen
-  pl: nasadzenia drzew
+  pl: nasadzenia drzew, sadzenie drzew
+  pt: plantar árvores
+  ro: plantare copaci
+  sk: výsadba stromov
+  sl: sajenje dreves
   see: tree
 
 tree nursery:
@@ -220,22 +310,37 @@ tree nursery:
 
 pruning:
   de: Baumschnitt, Gehölzschnitt
+  el: κλάδεμα δέντρων
   en: pruning
-  es: poda de árboles, podas
+  es: poda de árboles, podas, poda
   fr: élagage
   it: potatura, potature
   nl: snoeien
   pl: przycinanie drzew
+  pt: poda
+  ro: toaletare copaci
   see: tree
 
 afforestation:
+  bg: залесяване
   de: Aufforstung
-  en: afforestation, reforestation
+  en: afforestation
+  es: forestación
+  fr: boisement
+  it: rimboschimento
+  nl: bebossing
+  pl: zalesianie
+  see: reforestation
+
+reforestation:
+  de: Wiederaufforstung
+  en: reforestation
   es: reforestación, repoblación forestal
   fr: reboisement
-  it: rimboschimento
-  nl: bebossing, herbebossing
-  pl: zalesianie
+  it: riforestazione
+  nl: herbebossing
+  pl: odnowienie lasu
+  see: afforestation
 
 deadwood:
   de: Totholz
@@ -265,23 +370,31 @@ riparian forest:
   pl: las łęgowy
 
 lawn:
+  cs: trávník
   de: Rasenfläche
   en: lawn
   es: césped
+  fi: nurmikko
   fr: pelouse, gazon
+  hr: travnjaci
   it: tappeto erboso
   nl: gazon, grasveld
   pl: trawnik
+  sk: trávnik
   see: green space
 
 mowing:
+  bg: косене на трева
+  cs: sečení trávy
   de: Mahd, Mähplan, Mähflächen
   en: mowing
   es: siega
   fr: fauchage
+  hr: košnja trave
   it: sfalcio, sfalci, taglio erba
   nl: maaien, maaibeheer, maaiplan, maaikaart, maaischema
   pl: koszenie
+  sk: kosenie
 
 moss:
   de: Moose
@@ -324,6 +437,7 @@ reed bed:
   en: reed bed, reeds
   es: carrizal
   fr: roselière
+  hu: nádas
   it: canneto
   nl: rietland
   pl: trzcinowisko, szuwary
@@ -331,20 +445,35 @@ reed bed:
 seagrass:
   de: Seegras
   en: seagrass
-  es: pradera marina, posidonia
-  fr: herbier marin, posidonie
-  it: posidonia
+  es: pradera marina
+  fr: herbier marin
+  it: fanerogame marine
   nl: zeegras
   pl: trawa morska
+  see: Posidonia
+
+Posidonia:
+  de: Neptungras
+  en: Posidonia, Neptune grass
+  es: posidonia
+  fr: posidonie
+  it: posidonia
+  see: seagrass
 
 giant hogweed:
+  da: kæmpebjørneklo
   de: Riesenbärenklau, Herkulesstaude
   en: giant hogweed
   es: perejil gigante
+  et: karuputk
+  fi: jättiputki
   fr: berce du Caucase
   it: panace di Mantegazza
+  lt: Sosnovskio barštis, Sosnovskio barščio
+  lv: latvānis
   nl: reuzenberenklauw
   pl: barszcz Sosnowskiego
+  sv: jätteloka
 
 knotweed:
   de: Staudenknöterich
@@ -352,17 +481,21 @@ knotweed:
   es: hierba nudosa
   fr: renouée du Japon
   it: poligono del Giappone
-  nl: duizendknoop
+  nl: duizendknoop, Japanse duizendknoop
   pl: rdestowiec
+  sv: parkslide
 
 tulip:
+  da: tulipaner
   de: Tulpe
   en: tulip
   es: tulipán
   fr: tulipe
+  hu: tulipán
   it: tulipano
-  nl: tulp
+  nl: tulp, tulpen
   pl: tulipan
+  sv: tulpaner
 
 lavender:
   de: Lavendel
@@ -374,19 +507,30 @@ lavender:
   pl: lawenda
 
 medicinal plant:
+  bg: лечебни растения
+  cs: léčivé rostliny, léčivé byliny
   de: Heilpflanze, Arzneipflanze
   en: medicinal plant
-  es: planta medicinal
-  fr: plante médicinale
+  es: planta medicinal, plantas medicinales
+  et: ravimtaimed
+  fr: plante médicinale, plantes médicinales
+  hr: ljekovito bilje
+  hu: gyógynövény
   it: piante officinali
-  nl: geneeskrachtige plant
-  pl: rośliny lecznicze
+  lt: vaistažolės
+  lv: ārstniecības augi
+  nl: geneeskrachtige plant, geneeskrachtige kruiden
+  pl: rośliny lecznicze, zioła lecznicze
+  pt: plantas medicinais
+  ro: plante medicinale
+  sk: liečivé rastliny
+  sl: zdravilne rastline
 
 herbarium:
   de: Herbarium
   en: herbarium
   es: herbario
-  fr: herbier botanique
+  fr: herbier botanique, herbier
   it: erbario
   nl: herbarium
   pl: zielnik
@@ -437,44 +581,67 @@ fox:
   pl: lis rudy, lisy
 
 badger:
-  de: Dachsbau
+  de: Dachse
   en: badger
   es: tejón
   fr: blaireau
   it: tasso europeo
-  nl: dassenburcht
   pl: borsuk
 
 deer:
-  de: Hirsch, Rotwild
+  da: hjorte
+  de: Hirsch
   en: deer
   es: ciervo
-  fr: cerf élaphe, cervidés
+  fr: cervidés
+  hu: szarvas
   it: cervo
-  nl: hert, edelhert
+  nl: hert, herten
   pl: jeleń
+  see: red deer
+
+red deer:
+  de: Rotwild, Rothirsch
+  en: red deer
+  es: ciervo rojo
+  fr: cerf élaphe
+  it: cervo nobile
+  nl: edelhert
+  pl: jeleń szlachetny
+  see: deer
 
 roe deer:
-  de: Reh, Rehwild
+  bg: сърна
+  cs: srnec
+  da: rådyr
+  de: Reh, Rehwild, Rehe
   en: roe deer
   es: corzo
   fr: chevreuil
+  hr: srna
   it: capriolo
   nl: reeën
   pl: sarna
+  sk: srnec
+  sl: srna
+  sv: rådjur
   see: wildlife
 
 moose:
   de: Elch
   en: moose
   es: alce
+  et: põder
+  fi: hirvi
   fr: élan d'Europe
   it: alce
+  lv: alnis
   nl: eland
   pl: łoś euroazjatycki
+  sv: älg
 
 reindeer:
-  de: Rentierzucht
+  de: Rentiere
   en: reindeer
   es: renos
   fr: renne sauvage
@@ -505,18 +672,27 @@ hare:
   en: hare
   es: liebre
   fr: lièvre
+  hr: zec
   it: lepre
   nl: haas
   pl: zając szarak
+  sl: zajec, zajca
 
 rabbit:
+  bg: заек
+  cs: králík
+  da: kanin
   de: Kaninchen
   en: rabbit
   es: conejo
+  fi: kani
   fr: lapin
   it: coniglio, conigli
+  mt: fniek, fenek
   nl: konijn
   pl: królik
+  sk: králik
+  sv: kanin
 
 hedgehog:
   de: Igel
@@ -537,7 +713,7 @@ squirrel:
   pl: wiewiórka
 
 hamster:
-  de: Feldhamster, Hamster
+  de: Hamster
   en: hamster
   es: hámster
   fr: hamster
@@ -564,13 +740,30 @@ wildcat:
   pl: żbik
 
 brown bear:
-  de: Braunbär
-  en: brown bear
-  es: oso pardo
-  fr: ours brun
-  it: orso, orso bruno
-  nl: bruine beer
+  bg: мечка
+  cs: medvěd
+  da: bjørn
+  de: Braunbär, Bär
+  el: αρκούδα
+  en: brown bear, bear
+  es: oso pardo, oso, osos
+  et: karu
+  fi: karhu
+  fr: ours brun, ours
+  ga: béar
+  hr: medvjed
+  hu: medve
+  it: orso, orso bruno, orsi
+  lt: lokys
+  lv: lācis
+  mt: ors
+  nl: bruine beer, ?beer
   pl: niedźwiedź
+  pt: urso
+  ro: urs, urși
+  sk: medveď
+  sl: medved, medvedje
+  sv: björn
 
 rodent:
   de: Nagetier
@@ -618,19 +811,27 @@ gull:
   pl: mewa
 
 stork:
+  bg: щъркел
+  cs: čáp
   de: Storch, Störche, Weißstorch
   en: stork
   es: cigüeña
   fr: cigogne
+  hr: roda
+  hu: gólya
   it: cicogna
   nl: ooievaar
   pl: bocian
+  ro: barză
+  sk: bocian
+  sl: štorklja
   see: birds
 
 swan:
   de: Höckerschwan, Schwäne
   en: swan
   es: cisne
+  fi: joutsen
   fr: cygne
   it: cigno
   nl: zwaan, zwanen
@@ -641,6 +842,7 @@ goose:
   en: goose, geese
   es: ganso, ánsar
   fr: oie
+  hu: liba
   it: oche
   nl: ganzen
   pl: gęś, gęsi
@@ -651,6 +853,7 @@ duck:
   en: duck
   es: pato
   fr: canard
+  hu: kacsa
   it: anatra
   nl: eend
   pl: kaczka
@@ -660,14 +863,15 @@ eagle:
   en: eagle
   es: águila
   fr: aigle
-  it: aquila reale
+  it: aquile
   nl: arend
   pl: orzeł, orły
+  sv: örn
 
 owl:
   de: Eule
   en: owl
-  es: búho, lechuza
+  es: búho
   fr: hibou, hiboux
   it: gufo
   nl: uil
@@ -679,8 +883,8 @@ vulture:
   es: buitre
   fr: vautour
   it: avvoltoio
-  nl: vale gier
-  pl: sęp płowy
+  nl: gieren
+  pl: sępy
 
 bird of prey:
   de: Greifvogel, Greifvögel
@@ -695,8 +899,8 @@ woodpecker:
   de: Specht
   en: woodpecker
   es: pájaro carpintero
-  fr: pic épeiche, picidés
-  it: picchio rosso
+  fr: picidés
+  it: picchi
   nl: specht
   pl: dzięcioł
 
@@ -746,24 +950,37 @@ seabird:
   pl: ptaki morskie
 
 breeding bird:
+  da: ynglefugle
   de: Brutvogel, Brutvögel
   en: breeding bird
   es: aves nidificantes
+  fi: pesivät linnut
   fr: oiseaux nicheurs
   it: uccelli nidificanti
-  nl: broedvogel
+  nl: broedvogel, broedvogels
   pl: ptaki lęgowe
+  sv: häckande fåglar
   see: birds
 
 migratory bird:
-  de: Zugvogel, Vogelzug
-  en: migratory bird, bird migration
+  de: Zugvogel
+  en: migratory bird
   es: aves migratorias
   fr: oiseaux migrateurs
   it: uccelli migratori
-  nl: trekvogel, vogeltrek
+  nl: trekvogel
   pl: ptaki wędrowne
-  see: birds
+  see: birds, bird migration
+
+bird migration:
+  de: Vogelzug
+  en: bird migration
+  es: migración de aves
+  fr: migration des oiseaux
+  it: migrazione degli uccelli
+  nl: vogeltrek
+  pl: migracja ptaków
+  see: migratory bird
 
 nest box:
   de: Nistkasten
@@ -775,32 +992,62 @@ nest box:
   pl: budka lęgowa
 
 toad:
+  da: tudser
   de: Kröte
   en: toad
   es: sapo común
   fr: crapaud
   it: rospo
-  nl: paddentrek, gewone pad
+  nl: gewone pad, padden
   pl: ropucha
-  see: amphibians and reptiles
+  sv: paddor
+  see: amphibians
 
 newt:
-  de: Molch, Kammmolch
+  de: Molch
   en: newt
   es: tritón
   fr: triton
   it: tritone
-  nl: watersalamander, kamsalamander
+  nl: watersalamander
   pl: traszka
+  see: crested newt, amphibians
+
+crested newt:
+  de: Kammmolch
+  en: crested newt
+  es: tritón crestado
+  fr: triton crêté
+  it: tritone crestato
+  nl: kamsalamander
+  pl: traszka grzebieniasta
+  see: newt
 
 butterfly:
-  de: Schmetterling, Tagfalter
-  en: butterfly
-  es: mariposa
-  fr: papillon
-  it: farfalla
-  nl: vlinder
-  pl: motyl
+  bg: пеперуди
+  cs: motýli
+  da: sommerfugle
+  de: Schmetterling, Tagfalter, Schmetterlinge
+  el: πεταλούδες
+  en: butterfly, butterflies
+  es: mariposa, mariposas
+  et: liblikad
+  fi: perhoset, perhonen
+  fr: papillon, papillons
+  ga: féileacáin
+  hr: leptiri
+  hu: lepkék, pillangó, lepke
+  it: farfalla, farfalle
+  lt: drugeliai
+  lv: tauriņi
+  mt: friefet, farfett
+  nl: vlinder, vlinders
+  pl: motyl, motyle
+  pt: borboletas
+  ro: fluturi
+  sk: motýle
+  sl: metulji
+  sv: fjärilar
 
 dragonfly:
   de: Libelle
@@ -812,13 +1059,16 @@ dragonfly:
   pl: ważki różnoskrzydłe
 
 beetle:
+  cs: brouci
   de: Käfer
   en: beetle
   es: escarabajo, coleópteros
   fr: coléoptère
   it: coleottero
-  nl: kever
+  nl: kever, kevers
   pl: chrząszcz
+  sk: chrobáky
+  sv: skalbaggar
   see: insects
 
 processionary moth:
@@ -833,11 +1083,23 @@ processionary moth:
 hornet:
   de: Hornisse
   en: hornet
-  es: avispón, avispa asiática
-  fr: frelon
-  it: calabrone, vespa velutina
+  es: avispón
+  fr: frelon, frelons
+  it: calabrone, calabroni
   nl: hoornaar
   pl: szerszeń
+  see: Asian hornet
+
+Asian hornet:
+  de: Asiatische Hornisse
+  en: Asian hornet
+  es: avispa asiática
+  fr: frelon asiatique
+  it: vespa velutina
+  nl: Aziatische hoornaar
+  pl: szerszeń azjatycki
+  pt: vespa asiática
+  see: hornet
 
 bumblebee:
   de: Hummel
@@ -849,13 +1111,20 @@ bumblebee:
   pl: trzmiel
 
 ants:
-  de: Ameise
+  bg: мравки
+  cs: mravenci
+  de: Ameise, Ameisen
   en: ants
   es: hormiga
+  fi: muurahainen
   fr: fourmi
+  hr: mravi
+  hu: hangya
   it: formiche
   nl: mieren
-  pl: mrówka
+  pl: mrówka, mrówki, mrówek
+  sk: mravce
+  sl: mravlje
 
 spiders:
   de: Spinnentiere
@@ -868,12 +1137,23 @@ spiders:
 
 grasshopper:
   de: Heuschrecke
-  en: grasshopper, locust
+  en: grasshopper
   es: saltamontes
   fr: sauterelle, criquet
   it: cavalletta
   nl: sprinkhaan
-  pl: szarańcza, pasikonik
+  pl: pasikonik
+  see: locust
+
+locust:
+  de: Wanderheuschrecke
+  en: locust
+  es: langosta migratoria
+  fr: criquet migrateur
+  it: locusta
+  nl: treksprinkhaan
+  pl: szarańcza
+  see: grasshopper
 
 snail:
   de: Schnecke
@@ -912,22 +1192,44 @@ jellyfish:
   pl: meduza
 
 plankton:
-  de: Plankton, Phytoplankton
-  en: plankton, phytoplankton
-  es: plancton, fitoplancton
-  fr: plancton, phytoplancton
-  it: plancton, fitoplancton
-  nl: plankton, fytoplankton
-  pl: plankton, fitoplankton
+  de: Plankton
+  en: plankton
+  es: plancton
+  fr: plancton
+  it: plancton
+  nl: plankton
+  pl: plankton
+  see: phytoplankton
+
+phytoplankton:
+  de: Phytoplankton
+  en: phytoplankton
+  es: fitoplancton
+  fr: phytoplancton
+  it: fitoplancton
+  nl: fytoplankton
+  pl: fitoplankton
+  see: plankton
 
 coral:
   de: Koralle
   en: coral
-  es: arrecife de coral
+  es: corales
   fr: corail, coraux
   it: corallo
   nl: koraal
   pl: koralowiec
+  see: coral reef
+
+coral reef:
+  de: Korallenriff
+  en: coral reef
+  es: arrecife de coral
+  fr: récif corallien
+  it: barriera corallina
+  nl: koraalrif
+  pl: rafa koralowa
+  see: coral, reef
 
 shark:
   de: Haifisch
@@ -1056,13 +1358,24 @@ aquatic plant:
   pl: rośliny wodne, makrofity
 
 wildflower:
-  de: Wildblume, Blühwiese, Blumenwiese
+  de: Wildblume
   en: wildflower
   es: flores silvestres
   fr: fleurs sauvages
-  it: fiori selvatici, prati fioriti
-  nl: wilde bloemen, bloemenweide, bloemrijk grasland
+  it: fiori selvatici
+  nl: wilde bloemen
+  pl: dzikie kwiaty
+  see: wildflower meadow
+
+wildflower meadow:
+  de: Blühwiese, Blumenwiese
+  en: wildflower meadow
+  es: pradera florida
+  fr: prairie fleurie
+  it: prati fioriti
+  nl: bloemenweide, bloemrijk grasland
   pl: łąka kwietna
+  see: wildflower
 
 tree stump:
   de: Baumstumpf
@@ -1083,13 +1396,24 @@ tree pit:
   pl: misa drzewa
 
 fallen leaves:
-  de: Herbstlaub, Laubsammlung, Laubkorb, Laubkörbe
+  de: Herbstlaub
   en: fallen leaves, leaf litter
   es: hojarasca
   fr: feuilles mortes
   it: foglie secche
-  nl: bladafval, bladkorf
+  nl: bladafval
   pl: opadłe liście
+  see: leaf collection
+
+leaf collection:
+  de: Laubsammlung, Laubkorb, Laubkörbe
+  en: leaf collection
+  es: recogida de hojas
+  fr: ramassage des feuilles
+  it: raccolta foglie
+  nl: bladkorf
+  pl: zbiórka liści
+  see: fallen leaves
 
 rose garden:
   de: Rosengarten
@@ -1101,13 +1425,24 @@ rose garden:
   pl: ogród różany
 
 marten:
-  de: Steinmarder, Marder
+  de: Marder
   en: marten
+  es: ?marta
+  fr: martre
+  it: martora
+  nl: marter
+  pl: kuna
+  see: stone marten
+
+stone marten:
+  de: Steinmarder
+  en: stone marten
   es: garduña
-  fr: fouine, martre
-  it: martora, faina
-  nl: marter, steenmarter
-  pl: kuna domowa, kuna leśna
+  fr: fouine
+  it: faina
+  nl: steenmarter
+  pl: kuna domowa
+  see: marten
 
 mink:
   de: Nerz
@@ -1137,18 +1472,29 @@ marmot:
   pl: świstak
 
 dormouse:
-  de: Haselmaus, Siebenschläfer
+  de: Bilch
   en: dormouse
   es: lirón
-  fr: muscardin
+  fr: loir
   it: ghiro
-  nl: hazelmuis, slaapmuis
+  nl: slaapmuis
   pl: popielica
+  see: hazel dormouse
+
+hazel dormouse:
+  de: Haselmaus
+  en: hazel dormouse
+  es: muscardino
+  fr: muscardin
+  it: moscardino
+  nl: hazelmuis
+  pl: orzesznica
+  see: dormouse
 
 Alpine ibex:
   de: Alpensteinbock
   en: Alpine ibex
-  es: cabra montés
+  es: íbice
   fr: bouquetin
   it: stambecco
   nl: alpensteenbok
@@ -1173,6 +1519,7 @@ jackal:
   pl: szakal
 
 porpoise:
+  da: marsvin
   de: Schweinswal
   en: porpoise
   es: marsopa
@@ -1180,16 +1527,38 @@ porpoise:
   it: focena
   nl: bruinvis
   pl: morświn
+  sv: tumlare
   see: marine mammals
 
 falcon:
-  de: Wanderfalke, Turmfalke
+  de: Falke
   en: falcon
   es: halcón
   fr: faucon
   it: falco
-  nl: slechtvalk, torenvalk
+  nl: valk
   pl: sokół
+  see: peregrine falcon, kestrel
+
+peregrine falcon:
+  de: Wanderfalke
+  en: peregrine falcon
+  es: halcón peregrino
+  fr: faucon pèlerin
+  it: falco pellegrino
+  nl: slechtvalk
+  pl: sokół wędrowny
+  see: falcon
+
+kestrel:
+  de: Turmfalke
+  en: kestrel
+  es: cernícalo
+  fr: faucon crécerelle
+  it: gheppio
+  nl: torenvalk
+  pl: pustułka
+  see: falcon
 
 red kite:
   de: Rotmilan
@@ -1264,13 +1633,23 @@ barn swallow:
   pl: jaskółka
 
 parakeet:
-  de: Papagei, Halsbandsittich
-  en: parakeet, parrot
+  de: Sittich
+  en: parakeet
   es: cotorra
-  fr: perruche, perroquet
-  it: pappagallo, parrocchetto
-  nl: parkiet, papegaai
+  fr: perruche
+  it: parrocchetto
+  nl: parkiet
+  see: parrot
+
+parrot:
+  de: Papagei
+  en: parrot
+  es: loro
+  fr: perroquet
+  it: pappagallo
+  nl: papegaai
   pl: papuga
+  see: parakeet
 
 flamingo:
   de: Flamingo
@@ -1291,22 +1670,46 @@ bird ringing:
   pl: obrączkowanie ptaków
 
 salamander:
-  de: Feuersalamander, Salamander
+  de: Salamander
   en: salamander
   es: salamandra
   fr: salamandre
   it: salamandra
-  nl: vuursalamander
+  nl: salamander
   pl: salamandra
+  see: fire salamander, amphibians
+
+fire salamander:
+  de: Feuersalamander
+  en: fire salamander
+  es: salamandra común
+  fr: salamandre tachetée
+  it: salamandra pezzata
+  nl: vuursalamander
+  pl: salamandra plamista
+  see: salamander
 
 bedbug:
-  de: Bettwanze
-  en: bedbug
-  es: chinche
-  fr: punaise de lit
-  it: cimice dei letti
+  bg: дървеници
+  cs: štěnice
+  da: væggelus
+  de: Bettwanze, Bettwanzen
+  en: bedbug, bed bugs
+  es: chinche, chinches
+  et: lutikad
+  fi: lutikat
+  fr: punaise de lit, punaises de lit
+  hr: stjenice
+  it: cimice dei letti, cimici dei letti
+  lt: blakės
+  lv: blaktis
   nl: bedwants
-  pl: pluskwa
+  pl: pluskwa, pluskwy
+  pt: percevejos
+  ro: ploșnițe
+  sk: ploštice
+  sl: stenice
+  sv: vägglöss
 
 aphid:
   de: Blattlaus, Blattläuse

@@ -1,56 +1,83 @@
 # Streets, public space and transport: narrow subjects of open data portals. See ../../compile.c.
 
 house number:
+  bg: номер на къща
+  cs: čísla domů
+  da: husnummer, husnumre
   de: Hausnummer
   en: house number
-  es: número de portal, número de policía, números de portal, portales números, numeración de calles
-  fr: numéro de voirie
-  it: numero civico, numeri civici, ?civici, numerazione civica, accessi esterni
-  nl: huisnummer, adrespunt, adrespunten, adresposities
-  pl: numer domu, numery domów, punkty adresowe
-  see: address
+  es: número de portal, número de policía, números de portal, portales números, numeración de calles, número de calle
+  et: majanumber, majanumbri
+  fi: talonumero
+  fr: numéro de voirie, numéro de rue, numéros de rue
+  ga: uimhir tí
+  hr: kućni broj
+  hu: házszám, házszámok
+  it: numero civico, numeri civici, ?civici, numerazione civica
+  lt: namo numeris
+  lv: mājas numurs
+  nl: huisnummer
+  pl: numer domu, numery domów, numeracja domów
+  pt: número de porta
+  sk: číslo domu, orientačné číslo
+  sl: hišna številka
+  sv: husnummer, husnumret
+  see: address, address point
+
+address point:
+  de: Adresspunkt, Hauskoordinaten
+  en: address point
+  es: puntos de dirección
+  fr: point adresse
+  it: accessi esterni
+  nl: adrespunt, adrespunten, adresposities
+  pl: punkty adresowe
+  see: house number
 
 street directory:
-  de: Straßenverzeichnis, Straßenliste
-  en: street directory, street list
-  es: callejero
-  fr: filaire de voies, liste des rues
-  it: stradario, viario, toponimi stradali, aree di circolazione, elenco vie, elenco delle vie, elenco strade, odonimi, toponomastica
+  bg: списък на улиците, списък улици
+  cs: seznam ulic
+  da: vejnavneliste
+  de: Straßenverzeichnis, Straßenliste, Straßennamenverzeichnis
+  en: street directory, street list, street index, list of streets
+  es: callejero, callejero municipal
+  fr: liste des rues
+  hr: popis ulica
+  hu: utcajegyzék, utcajegyzékek
+  it: stradario, viario, toponimi stradali, aree di circolazione, elenco vie, elenco delle vie, elenco strade, odonimi
+  lt: gatvių sąrašas
+  lv: ielu saraksts
   nl: stratenlijst, straatnamen, stratenregister, straatnamenlijst, straatnaamregister
   pl: wykaz ulic, spis ulic, rejestr ulic
+  ro: nomenclator stradal, nomenclator străzi
+  sk: zoznam ulíc
+  sl: seznam ulic
   see: street name, road network
 
 pedestrian zone:
-  de: Fußgängerzone, Fußgängerbereich, autofrei
-  en: pedestrian zone, pedestrian area, car-free
+  da: gågade
+  de: Fußgängerzone, Fußgängerbereich
+  en: pedestrian zone, pedestrian area
   es: zona peatonal, calle peatonal, área peatonal
   fr: zone piétonne, aire piétonne
-  it: area pedonale, aree pedonali, zona pedonale, circolazione pedonale, isole pedonali, zone pedonali, pedonalizzazioni
-  nl: voetgangerszone, voetgangersgebied, voetgangersstraat, autovrij, wandelzone
+  it: area pedonale, aree pedonali, zona pedonale, isole pedonali, zone pedonali, pedonalizzazioni
+  nl: voetgangerszone, voetgangersgebied, voetgangersstraat, wandelzone, autovrij gebied
   pl: strefa piesza, deptak
-  see: pedestrian
+  ro: zonă pietonală
+  see: pedestrian, car-free, pedestrian traffic, restricted traffic zone
 
-pavement:
-  de: Gehweg, Bürgersteig, Gehsteig, Trottoir, Gehwegbreite
-  en: pavement, sidewalk
-  es: acera
-  fr: trottoir
-  it: marciapiede
-  nl: voetpad, stoep, trottoir, voetpaden
-  pl: chodnik, chodniki
-  see: pedestrian
-
-pedestrian crossing:
-  de: Zebrastreifen, Fußgängerüberweg
-  en: pedestrian crossing, crosswalk
-  es: paso de peatones, paso de cebra, pasos de peatones
-  fr: passage piéton
-  it: attraversamento pedonale, strisce pedonali, passaggi pedonali
-  nl: zebrapad, oversteekplaats, voetgangersoversteek, zebrapaden
-  pl: przejście dla pieszych
-  see: pedestrian
+car-free:
+  de: autofrei
+  en: car-free
+  es: sin coches
+  fr: sans voiture
+  it: senza auto
+  nl: autovrij
+  pl: bez samochodów
+  see: pedestrian zone
 
 road marking:
+  bg: пътна маркировка
   de: Fahrbahnmarkierung, Straßenmarkierung
   en: road marking
   es: marcas viales, señalización horizontal
@@ -58,17 +85,27 @@ road marking:
   it: segnaletica orizzontale
   nl: wegmarkering
   pl: oznakowanie poziome
+  ro: marcaje rutiere
   see: traffic sign
 
-speed camera:
-  de: Blitzer, Radarfalle, Geschwindigkeitsmessung
-  en: speed camera
-  es: radar de velocidad, radares fijos, cinemómetro
-  fr: radar automatique
-  it: autovelox, velox, rilevatori di velocità, controllo velocità, misuratori di velocità
-  nl: flitspaal, trajectcontrole, flitspalen, flitser, snelheidscamera, snelheidscontrole, flitslocatie
-  pl: fotoradar
-  see: speed limit
+speed check:
+  de: Geschwindigkeitsmessung
+  en: speed check, speed enforcement
+  es: control de velocidad
+  fr: contrôle de vitesse
+  it: controllo velocità
+  nl: snelheidscontrole
+  pl: kontrola prędkości
+  see: speed camera
+
+average speed check:
+  de: Abschnittskontrolle
+  en: average speed check
+  es: radar de tramo
+  fr: radar tronçon
+  nl: trajectcontrole
+  pl: odcinkowy pomiar prędkości
+  see: speed camera
 
 one-way street:
   de: Einbahnstraße
@@ -76,19 +113,9 @@ one-way street:
   es: sentido único
   fr: sens unique
   it: senso unico
-  nl: eenrichtingsverkeer, ?rijrichting, eenrichtingsstraat
+  nl: eenrichtingsverkeer, eenrichtingsstraat
   pl: ulica jednokierunkowa
   see: direction of travel
-
-road closure:
-  de: Straßensperrung, Umleitung, ?Sperrung
-  en: road closure, detour
-  es: corte de tráfico, cortes de calles, ?desvío, calles cortadas, carreteras cortadas
-  fr: déviation, route barrée
-  it: chiusura strade, ?deviazione, strade chiuse, chiusure stradali, chiusura al traffico, modifiche alla viabilità, interruzioni stradali
-  nl: omleiding, wegafsluiting, afgesloten straten, stremming
-  pl: objazd, zamknięcie drogi, zamknięte ulice, zamknięcia dróg, zamknięcia ulic, utrudnienia w ruchu
-  see: road works
 
 restricted traffic zone:
   de: Zufahrtsbeschränkung, Zufahrtskontrolle
@@ -96,21 +123,12 @@ restricted traffic zone:
   es: zona de tráfico restringido, zonas de acceso restringido, áreas de prioridad residencial
   fr: zone à trafic limité
   it: ZTL, zona a traffico limitato, zone a traffico limitato
-  nl: autoluw, toegangsbeperking, autovrij gebied, autoluwe zone
+  nl: autoluw, toegangsbeperking, autoluwe zone
   pl: strefa ograniczonego ruchu
-  see: low-emission zone
-
-bench:
-  de: Sitzbank, Sitzbänke, Parkbank, Parkbänke, ?Bänke, Ruhebank
-  en: bench, benches
-  es: bancos públicos, ?bancos, bancos para sentarse, bancos de la calle
-  fr: banc public, bancs
-  it: panchina, panchine
-  nl: zitbank, zitmeubilair, bankjes, ?banken, rustbank, straatbank
-  pl: ławka, ławki, ławek, ławeczki
-  see: street furniture
+  see: low-emission zone, pedestrian zone
 
 litter bin:
+  da: papirkurv
   de: Papierkorb, Papierkörbe, Mülleimer, Abfalleimer, Abfallbehälter
   en: litter bin, trash can
   es: papelera
@@ -118,76 +136,124 @@ litter bin:
   it: cestino, cestini, cestini portarifiuti, cestini stradali, gettacarte
   nl: papiermand, vuilnisbak, afvalbak, prullenbak, straatvuilbak, afvalkorf, afvalkorven, vuilbak
   pl: kosz na śmieci, kosze na śmieci, kosze uliczne
+  pt: papeleira
+  sv: papperskorg
   see: waste container
 
 bottle bank:
-  de: Glascontainer, Altglas, Altglascontainer
+  da: glascontainer
+  de: Glascontainer, Altglascontainer
   en: bottle bank, glass container
   es: contenedor de vidrio
   fr: colonne à verre, conteneur à verre
   it: campana del vetro
   nl: glascontainer, glasbol, glasbak
   pl: pojemnik na szkło
-  see: waste container, recycling
+  pt: vidrão
+  see: waste container, recycling, waste glass
 
-fountain:
-  de: Brunnen, Springbrunnen, Zierbrunnen
-  en: fountain
-  es: fuente ornamental
-  fr: fontaine
-  it: fontana
-  nl: fontein, sierfontein
-  pl: fontanna
-  see: drinking fountain
+waste glass:
+  de: Altglas
+  en: waste glass
+  es: vidrio usado
+  fr: verre usagé
+  it: vetro usato
+  nl: glasafval
+  pl: odpady szklane
+  see: bottle bank
 
 billboard:
-  de: Werbetafel, Plakatwand, Litfaßsäule, Werbetafeln, Plakattafeln
-  en: billboard, notice board
+  de: Werbetafel, Plakatwand, Werbetafeln, Plakattafeln
+  en: billboard
   es: valla publicitaria, soportes publicitarios
-  fr: panneau d'affichage, panneau publicitaire
+  fr: panneau publicitaire
   it: impianti pubblicitari, postazioni pubblicitarie, affissioni, cartelloni pubblicitari, spazi pubblicitari
-  nl: aanplakbord, reclamebord, aanplakzuil, reclamezuil, reclamepaneel, plakzuil, reclameobject, vrije plakplaats
-  pl: tablica ogłoszeń, billboard, słup ogłoszeniowy, tablice reklamowe
-  see: street furniture
+  nl: reclamebord, reclamepaneel
+  pl: billboard, tablice reklamowe
+  see: street furniture, notice board, advertising column, outdoor advertising
 
-town square:
-  de: Stadtplatz, Stadtplätze, ?Platz, ?Plätze
-  en: town square, ?square
-  es: plaza pública, ?plaza
-  fr: place publique
-  it: piazza, piazze
-  nl: plein, pleinen
-  pl: plac miejski, ?plac
-  see: public space
+notice board:
+  de: Anschlagtafel
+  en: notice board
+  fr: panneau d'affichage
+  it: bacheca
+  nl: aanplakbord, vrije plakplaats
+  pl: tablica ogłoszeń
+  see: billboard
+
+advertising column:
+  de: Litfaßsäule
+  en: advertising column
+  es: columna publicitaria
+  fr: colonne Morris
+  nl: aanplakzuil, reclamezuil, plakzuil
+  pl: słup ogłoszeniowy
+  see: billboard
 
 street art:
-  de: Straßenkunst, Graffiti, Wandbild
-  en: street art, graffiti, mural
-  es: arte urbano, grafiti
-  fr: art urbain, graffiti
-  it: arte urbana, murales
-  nl: straatkunst, kunst op straat, graffiti
-  pl: sztuka uliczna, mural, graffiti
-  see: public art
+  de: Straßenkunst
+  en: street art
+  es: arte urbano
+  fr: art urbain, street art
+  it: arte urbana, street art
+  nl: straatkunst, kunst op straat
+  pl: sztuka uliczna
+  pt: arte urbana
+  ro: arta stradală, street art
+  see: public art, mural
+
+mural:
+  bg: стенопис
+  cs: mural
+  da: vægmaleri
+  de: Wandbild, Wandmalerei
+  el: τοιχογραφία
+  en: mural
+  es: mural
+  et: seinamaaling
+  fi: muraali
+  fr: peinture murale, fresque murale, fresques
+  ga: múrmhaisiú, múrmhaisithe
+  hr: mural
+  hu: falfestmény
+  it: murales, murale
+  lv: sienas gleznojums
+  nl: muurschildering
+  pl: mural
+  pt: mural, murais
+  ro: murală
+  sk: nástenná maľba, nástenných malieb
+  sl: stenska poslikava, mural
+  sv: muralmålning
+  see: street art, fresco
 
 disabled parking:
   de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
   en: disabled parking, accessible parking
   es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos, plazas PMR, plazas minusválidos, aparcamiento movilidad reducida
-  fr: stationnement handicapé, stationnement PMR
+  fr: stationnement handicapé, stationnement PMR, place handicapé
   it: parcheggio disabili, sosta disabili, stalli disabili, stalli per disabili, posti auto disabili, parcheggi per disabili, stalli invalidi, parcheggi invalidi, sosta invalidi, parcheggi riservati ai disabili
   nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats, parkeerplaatsen mindervaliden, mindervalidenparkeerplaats, andersvalidenparking, parkeerplaatsen voor gehandicapten, parkeerplaatsen handicap
   pl: parking dla niepełnosprawnych, miejsca dla niepełnosprawnych, koperty dla niepełnosprawnych, miejsca parkingowe dla niepełnosprawnych
   see: parking, accessibility
 
 parking meter:
+  bg: паркометър
+  cs: parkovací automat
   de: Parkscheinautomat, Parkuhr, Parkautomat
   en: parking meter
   es: parquímetro
   fr: horodateur, parcmètre
+  hr: parkirni sat
+  hu: parkolóóra, parkolóórák
   it: parcometro, parchimetro, parcometri
+  lt: parkomatas
   nl: parkeerautomaat, parkeerautomaten, parkeermeter, ticketautomaat parkeren
   pl: parkomat, parkometr
+  pt: parquímetro
+  ro: parcometru
+  sk: parkovací automat
+  sl: parkomat
   see: parking fee
 
 parking ban:
@@ -212,22 +278,32 @@ loading zone:
 
 taxi rank:
   de: Taxistand, Taxistände
+  el: πιάτσα ταξί
   en: taxi rank, taxi stand
   es: parada de taxi
-  fr: station de taxi
+  et: taksopeatus
+  fi: taksitolppa
+  fr: station de taxi, station de taxis
+  hr: taksi stajalište
+  hu: taxiállomás
   it: posteggio taxi, stazi taxi, stalli taxi, aree sosta taxi, parcheggi taxi, stazionamento taxi
+  lt: taksi aikštelė
   nl: taxistandplaats, standplaatsen taxi, taxistandplaatsen, taxistaanplaats
   pl: postój taksówek, postoje taksówek
+  pt: praça de táxis
   see: taxi
 
 bus shelter:
+  da: læskur
   de: Wartehäuschen, Fahrgastunterstand
   en: bus shelter
   es: marquesina
-  fr: abribus
+  fr: abribus, abri de bus
   it: pensilina
   nl: wachthuisje, schuilhuisje, abri, bushokje
   pl: wiata przystankowa
+  pt: abrigo de passageiros
+  sv: busskur
   see: bus stop
 
 bicycle counter:
@@ -235,60 +311,102 @@ bicycle counter:
   en: bicycle counter, bike counter, cycle count
   es: aforo de bicicletas, contador de bicicletas, contadores de bicis, contadores de bicicletas
   fr: compteur vélo, comptage vélo
-  it: contabici, conteggio biciclette, passaggi biciclette, conta bici, flussi ciclabili, passaggi bici
-  nl: fietstelpaal, fietstelpalen, fietstelling, fietsteller, fietsintensiteit
+  it: contabici, conteggio biciclette, passaggi biciclette, conta bici, passaggi bici
+  nl: fietstelpaal, fietstelpalen, fietstelling, fietsteller
   pl: licznik rowerów, liczniki rowerowe, liczniki rowerzystów, liczniki rowerów
-  see: traffic count, bicycle
+  see: traffic count, bicycle, bicycle traffic
 
 mooring:
-  de: Liegeplatz, Liegeplätze, Anlegestelle
-  en: mooring, berth
+  de: Liegeplatz, Liegeplätze, Bootsliegeplatz
+  en: mooring, berth, boat berth
   es: amarre, atraque
-  fr: amarrage
-  it: ormeggio, posti barca, approdi
-  nl: ligplaats, meerpaal, steiger, aanlegplaats, afmeerplaats, aanmeerplaats
+  et: sadamakoht, sadamakohti
+  fi: laituripaikka
+  fr: amarrage, place de port
+  hr: vez za brod, nautički vez
+  it: ormeggio, posti barca, approdi, posto barca
+  mt: ormeġġ
+  nl: ligplaats, aanlegplaats, afmeerplaats, aanmeerplaats
   pl: miejsce cumowania, przystań
-  see: marina, seaport
+  pt: amarração
+  sl: privez za plovila
+  sv: båtplatser, båtplats
+  see: marina, seaport, jetty
 
 tram line:
-  de: Straßenbahnlinie, Tramlinie, Straßenbahnnetz
-  en: tram line, tram network
-  es: línea de tranvía, líneas de tranvía, red de tranvía
+  bg: трамвайна линия
+  cs: tramvajové linky
+  de: Straßenbahnlinie, Tramlinie
+  en: tram line
+  es: línea de tranvía, líneas de tranvía
+  fi: ratikkalinja
   fr: ligne de tramway
-  it: linea tranviaria, rete tranviaria
-  nl: tramlijn, tramnet
+  hr: tramvajska linija
+  hu: villamosvonal
+  it: linea tranviaria
+  nl: tramlijn
   pl: linia tramwajowa, linie tramwajowe, trasy tramwajów, trasy tramwajowe
-  see: transit route, tram
+  sk: električková linka
+  sv: spårvagnslinje
+  see: transit route, tram, tram network
 
-parking zone:
-  de: Parkzone, Parkraumbewirtschaftung, Parkgebührenzone, Parkscheibe, Parkscheibenzone
-  en: parking zone
-  es: zona azul, estacionamiento regulado, zona ORA
-  fr: stationnement payant, zone bleue
-  it: strisce blu, sosta a pagamento, sosta tariffata, sosta regolamentata, zone di sosta, ambiti di sosta, parcheggi a pagamento
-  nl: parkeerzone, parkeertariefzone, betaald parkeren, blauwe zone, tariefzone parkeren, parkeerregime, parkeergebied
-  pl: strefa płatnego parkowania, strefa parkowania, płatne parkingi
-  see: parking permit, parking fee, parking
+tram network:
+  de: Straßenbahnnetz
+  en: tram network
+  es: red de tranvía
+  fr: réseau de tramway
+  it: rete tranviaria
+  nl: tramnet
+  pl: sieć tramwajowa
+  see: tram line
+
+disc parking zone:
+  de: Parkscheibe, Parkscheibenzone
+  en: disc parking zone
+  fr: zone bleue
+  it: zona disco, disco orario
+  nl: blauwe zone
+  see: parking zone, short-stay parking
 
 residents' parking:
-  de: Anwohnerparken, Bewohnerparken, Bewohnerparkzone, Anwohnerparkplatz, Anwohnerparkausweis, Bewohnerparkausweis
+  de: Anwohnerparken, Bewohnerparken, Bewohnerparkzone, Anwohnerparkplatz
   en: residents' parking
-  es: aparcamiento de residentes, zona de residentes, tarjetas de residente aparcamiento, aparcamiento residentes
+  es: aparcamiento de residentes, zona de residentes, aparcamiento residentes
   fr: stationnement résidentiel
-  it: sosta residenti, pass residenti, permessi residenti, contrassegni residenti, parcheggi residenti, strisce gialle
-  nl: bewonersparkeren, bewonerskaart, bewonerszone, bewonerskaartzone, bewonersvergunning, parkeervergunning, vergunningsgebied
-  pl: abonament mieszkańca, parkowanie dla mieszkańców, karty parkingowe mieszkańców, parkowanie mieszkańców
-  see: parking permit
+  it: sosta residenti, parcheggi residenti, strisce gialle
+  nl: bewonersparkeren, bewonerszone, bewonerskaartzone, vergunningsgebied
+  pl: parkowanie dla mieszkańców, parkowanie mieszkańców
+  see: parking permit, resident parking permit
+
+resident parking permit:
+  de: Anwohnerparkausweis, Bewohnerparkausweis
+  en: resident parking permit
+  es: tarjetas de residente aparcamiento
+  fr: carte de stationnement résident
+  it: pass residenti, permessi residenti, contrassegni residenti
+  nl: bewonerskaart, bewonersvergunning
+  pl: abonament mieszkańca, karty parkingowe mieszkańców
+  see: residents' parking
 
 multi-storey car park:
-  de: Parkhaus, Parkhäuser, Tiefgarage
-  en: multi-storey car park, parking garage, underground car park
+  de: Parkhaus, Parkhäuser
+  en: multi-storey car park, parking garage
+  es: edificio de aparcamiento
+  fr: parking couvert, parking en ouvrage
+  it: autorimessa, parcheggio multipiano, parcheggi in struttura, autosilo
+  nl: parkeergarage, parkeergebouw
+  pl: parking wielopoziomowy
+  see: parking, underground car park
+
+underground car park:
+  de: Tiefgarage
+  en: underground car park
   es: aparcamiento subterráneo, parking subterráneo, parkings subterráneos, aparcamientos subterráneos
-  fr: parking souterrain, parking couvert, parking en ouvrage
-  it: autorimessa, parcheggio multipiano, parcheggi in struttura, parcheggi interrati, parcheggi sotterranei, autosilo
-  nl: parkeergarage, parkeergebouw, rotatieparking, ondergrondse parking, buurtparking
-  pl: parking podziemny, parking wielopoziomowy
-  see: parking
+  fr: parking souterrain
+  it: parcheggi interrati, parcheggi sotterranei
+  nl: ondergrondse parking
+  pl: parking podziemny
+  see: multi-storey car park
 
 coach parking:
   de: Busparkplatz, Reisebusparkplatz
@@ -296,29 +414,27 @@ coach parking:
   es: aparcamiento de autocares
   fr: parking autocars
   it: parcheggio bus turistici, sosta bus turistici, stalli bus, parcheggi pullman
-  nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats, touringcarhalte
+  nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats
   pl: parking dla autokarów
   see: parking
 
 motorhome site:
-  de: Wohnmobilstellplatz, Wohnmobil, Wohnmobilstellplätze
-  en: motorhome site, motorhome, campervan
-  es: autocaravana, área de autocaravanas, aparcamiento autocaravanas
-  fr: camping-car
-  it: aree camper, camper, sosta camper
-  nl: camperplaats, kampeerauto, camper, mobilhome, kampeerautoterrein
-  pl: kamper, kampery
-  see: camping
+  de: Wohnmobilstellplatz, Wohnmobilstellplätze
+  en: motorhome site
+  es: área de autocaravanas, aparcamiento autocaravanas
+  fr: aire de camping-car
+  it: aree camper, sosta camper, area sosta camper, area camper
+  nl: camperplaats, kampeerautoterrein
+  pl: miejsca dla kamperów
+  sv: ställplats
+  see: camping, campervan
 
-carpooling:
-  de: Fahrgemeinschaft, Mitfahrparkplatz, Pendlerparkplatz
-  en: carpooling
-  es: viaje compartido
-  fr: covoiturage
-  it: carpooling, car pooling
-  nl: carpool, carpoolparking, carpoolplaats
-  pl: wspólne przejazdy, carpooling
-  see: car sharing
+carpool car park:
+  de: Mitfahrparkplatz, Pendlerparkplatz
+  en: carpool car park
+  fr: aire de covoiturage
+  nl: carpoolparking, carpoolplaats
+  see: carpooling
 
 parking guidance:
   de: Parkleitroute, Parkleitsystem
@@ -331,23 +447,43 @@ parking guidance:
   see: parking occupancy
 
 vehicle towing:
-  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt, abgeschleppte
-  en: vehicle towing
-  es: grúa municipal, coches retirados grúa, coches retirados, vehículos retirados, depósito de vehículos, retirada de vehículos
-  fr: fourrière
-  it: rimozione veicoli, veicoli rimossi, rimozioni forzate, rimozione forzata, carro attrezzi, depositeria
-  nl: takelen, weggesleepte voertuigen, wegslepen, takeling, getakelde voertuigen
-  pl: odholowanie, holowanie
-  see: abandoned vehicle
+  bg: принудително преместване, вдигнат автомобил
+  cs: odtah vozidel, odtažené auto, odtah
+  de: Abschleppen, abgeschleppte Fahrzeuge, abgeschleppte Autos, abgeschleppt, abgeschleppte, abgeschlepptes Fahrzeug
+  en: vehicle towing, towed car, towed away
+  es: grúa municipal, coches retirados grúa, coches retirados, vehículos retirados, retirada de vehículos
+  et: teisaldatud sõiduk
+  fr: fourrière, mise en fourrière
+  hr: odvoz vozila, odvoz auta
+  hu: elszállított jármű
+  it: rimozione veicoli, veicoli rimossi, rimozioni forzate, rimozione forzata
+  nl: takelen, weggesleepte voertuigen, wegslepen, takeling, getakelde voertuigen, weggesleepte auto
+  pl: odholowanie, holowanie, odholowany pojazd, odholowanie auta
+  pt: reboque de veículos
+  ro: ridicare mașini
+  sk: odťah vozidiel, odtiahnuté auto, odťah
+  sl: odvoz vozil, odvoz avta
+  sv: fordonsflytt
+  see: abandoned vehicle, vehicle pound
+
+vehicle pound:
+  de: Verwahrplatz
+  en: vehicle pound
+  es: depósito de vehículos, depósito municipal de vehículos
+  it: depositeria
+  pl: parking depozytowy
+  see: vehicle towing
 
 30 km/h zone:
   de: Tempo 30, Tempo-30-Zone
-  en: 30 km/h zone
+  en: 30 km/h zone, 30 zone
   es: zona 30
   fr: zone 30
-  it: zona 30, zone 30, isole ambientali
+  it: zona 30, zone 30
   nl: zone 30, 30 km-zone, 30 km zones, zone30
   pl: strefa tempo 30, strefa 30
+  pt: zona 30
+  sv: 30-zon
   see: speed limit
 
 home zone:
@@ -356,9 +492,18 @@ home zone:
   es: calle residencial, calles de plataforma única, plataforma única
   fr: zone de rencontre
   it: zona residenziale
-  nl: woonerf, woonerven, speelstraat
-  pl: strefa zamieszkania, ulice do zabawy
-  see: speed limit
+  nl: woonerf, woonerven
+  pl: strefa zamieszkania
+  see: speed limit, play street
+
+play street:
+  de: temporäre Spielstraße
+  en: play street
+  es: calle de juego
+  fr: rue aux enfants
+  nl: speelstraat
+  pl: ulice do zabawy
+  see: home zone
 
 speed bump:
   de: Bremsschwelle, Bodenschwelle
@@ -366,49 +511,37 @@ speed bump:
   es: badén, reductor de velocidad, resalto, badenes, resaltos
   fr: ralentisseur
   it: dossi, ?dosso, dossi artificiali, rallentatori
-  nl: verkeersdrempel, ?drempel, verkeersplateau, snelheidsremmer, verkeerskussen
+  nl: verkeersdrempel, ?drempel, verkeerskussen
   pl: próg zwalniający, progi zwalniające
-  see: road safety
-
-roundabout:
-  de: Kreisverkehr
-  en: roundabout
-  es: rotonda, glorieta
-  fr: rond-point, giratoire
-  it: rotatoria, rotatorie
-  nl: rotonde
-  pl: rondo, ?ronda
-  see: intersection
+  see: road safety, traffic calming
 
 bollard:
   de: Poller, Sperrpfosten
   en: bollard
-  es: bolardo, noray
+  es: bolardo
   fr: potelet, bollard
-  it: dissuasori, bitta, paletti, dissuasori di sosta
-  nl: bolder, paaltjes, antiparkeerpaal, afsluitpaal
+  it: dissuasori, paletti, dissuasori di sosta
+  nl: paaltjes, antiparkeerpaal, afsluitpaal
   pl: słupek, słupki, pachołek
-  see: street furniture
+  see: street furniture, mooring bollard
 
-pothole:
-  de: Schlagloch, Schlaglöcher
-  en: pothole
-  es: bache, baches, socavones
-  fr: nid-de-poule
-  it: buche stradali, buche
-  nl: putten in de weg, gaten in de weg
-  pl: dziury w jezdni, ubytki nawierzchni
-  see: road condition
+mooring bollard:
+  de: Festmacherpoller
+  en: mooring bollard
+  es: noray
+  fr: bitte d'amarrage
+  it: bitta
+  nl: bolder
+  pl: poler
+  see: bollard
 
-winter road service:
-  de: Winterdienst, Streudienst, Schneeräumung, Streuroute, Streuplan, Räumplan
-  en: winter road service, gritting
-  es: vialidad invernal, quitanieves
-  fr: déneigement, salage
-  it: piano neve, sgombero neve, spargimento sale
-  nl: strooiroute, gladheidsbestrijding, strooiplan, winterdienst, strooien
-  pl: odśnieżanie, zimowe utrzymanie dróg, odśnieżanie ulic, odśnieżanie dróg
-  see: road maintenance
+gritting route:
+  de: Streuroute, Streuplan, Räumplan
+  en: gritting route
+  fr: circuit de salage
+  nl: strooiroute, strooiplan
+  pl: trasy odśnieżania
+  see: winter maintenance
 
 cycle street:
   de: Fahrradstraße
@@ -421,54 +554,134 @@ cycle street:
   see: cycle path
 
 bicycle pump:
-  de: Fahrradpumpe, Fahrradreparaturstation, Fahrradwerkstatt
-  en: bicycle pump, bicycle repair station
-  es: taller de bicicletas
+  de: Fahrradpumpe
+  en: bicycle pump
+  es: inflador de bicicletas
   fr: pompe à vélo
-  it: ciclofficina, colonnine manutenzione bici, pompe bici
-  nl: fietspomp, fietsherstel, fietsreparatiezuil, fietsherstelpunt
+  it: pompe bici
+  nl: fietspomp
+  pl: pompka rowerowa
+  see: bicycle, bicycle repair station, bicycle workshop
+
+bicycle repair station:
+  de: Fahrradreparaturstation
+  en: bicycle repair station
+  es: punto de reparación de bicicletas
+  fr: station de réparation vélo
+  it: colonnine manutenzione bici
+  nl: fietsreparatiezuil, fietsherstelpunt
   pl: stacja naprawy rowerów
-  see: bicycle
+  see: bicycle pump
+
+bicycle workshop:
+  de: Fahrradwerkstatt
+  en: bicycle workshop, bicycle repair
+  es: taller de bicicletas
+  fr: atelier vélo
+  it: ciclofficina
+  nl: fietsherstel
+  pl: serwis rowerowy
+  see: bicycle pump
 
 footpath:
-  de: Fußweg, Feldweg, Wirtschaftsweg
-  en: footpath
-  es: camino peatonal, camino rural, vía pecuaria
-  fr: chemin rural, chemin piéton
-  it: percorso pedonale, strada vicinale, strade rurali, strade poderali
-  nl: voetweg, trage weg, trageweg, buurtweg, trage wegen, buurtwegen, voetwegen
-  pl: ciąg pieszy, ?ścieżka, ścieżka piesza, droga polna
-  see: pedestrian, hiking
+  da: gangsti
+  de: Fußweg
+  en: footpath, walkway
+  es: camino peatonal
+  et: jalgtee
+  fi: kävelytie
+  fr: chemin piéton
+  hu: gyalogút, gyalogutak
+  it: percorso pedonale
+  nl: voetweg, voetwegen
+  pl: ciąg pieszy, ?ścieżka, ścieżka piesza
+  sv: gångväg
+  see: pedestrian, hiking, farm track, drove road
+
+farm track:
+  de: Feldweg, Wirtschaftsweg
+  en: farm track, rural track
+  es: camino rural
+  fr: chemin rural
+  it: strada vicinale, strade rurali, strade poderali
+  nl: landweg, buurtweg, buurtwegen
+  pl: droga polna
+  see: footpath
 
 road network:
-  de: Straßennetz, Wegenetz, Straßenachse, Straßenabschnitt
+  bg: пътна мрежа
+  cs: silniční síť
+  da: vejnet
+  de: Straßennetz, Wegenetz
+  el: οδικό δίκτυο
   en: road network
-  es: red viaria, red de carreteras, ejes viarios, tramos de calle
-  fr: réseau routier, filaire de voirie
-  it: rete stradale, grafo stradale, archi stradali, ?viabilità, grafo viario, assi stradali, elementi stradali
-  nl: wegennet, wegenregister, wegsegment, straatas, wegvak, wegassen, wegvakken, NWB
+  es: red viaria, red de carreteras
+  et: teedevõrk, teedevõrgu
+  fi: tieverkko
+  fr: réseau routier
+  hr: cestovna mreža
+  hu: úthálózat, úthálózatok
+  it: rete stradale, grafo stradale, ?viabilità, grafo viario
+  lt: kelių tinklas
+  lv: ceļu tīkls
+  nl: wegennet, wegenregister, NWB
   pl: sieć drogowa, sieć dróg, sieć ulic
-  see: road
+  pt: rede viária
+  ro: rețea rutieră
+  sk: cestná sieť
+  sl: cestno omrežje
+  sv: vägnät
+  see: road, street directory, road section, road centreline
+
+road centreline:
+  de: Straßenachse
+  en: road centreline
+  es: ejes viarios
+  fr: filaire de voirie, filaire de voies
+  it: assi stradali
+  nl: straatas, wegassen
+  pl: oś drogi
+  see: road network
 
 regional road:
-  de: Landesstraße, Kreisstraße, Landstraße
+  de: Landesstraße, Landstraße
   en: regional road
-  es: carretera autonómica, carretera provincial
-  fr: route départementale
-  it: strada provinciale, strade provinciali, strada regionale, viabilità provinciale
+  es: carretera autonómica
+  fr: route régionale
+  it: strada regionale
   nl: gewestweg, provinciale weg, gewestwegen, provinciale wegen
-  pl: droga wojewódzka, droga powiatowa
-  see: road
+  pl: droga wojewódzka
+  see: road, county road
+
+county road:
+  de: Kreisstraße
+  en: county road
+  es: carretera provincial
+  fr: route départementale
+  it: strada provinciale, strade provinciali, viabilità provinciale
+  pl: droga powiatowa
+  see: regional road
 
 ring road:
-  de: Ringstraße, Umgehungsstraße, Ortsumgehung
+  de: Ringstraße
   en: ring road
   es: circunvalación
   fr: rocade, périphérique
   it: tangenziale, circonvallazione
   nl: ringweg, rondweg
   pl: obwodnica
-  see: motorway
+  ro: centură
+  see: motorway, bypass road
+
+bypass road:
+  de: Umgehungsstraße, Ortsumgehung
+  en: bypass road, bypass
+  es: variante de población
+  fi: ohitustie
+  fr: contournement routier
+  it: variante stradale
+  nl: omleidingsweg
+  see: ring road
 
 kilometre post:
   de: Kilometerstein, Kilometrierung
@@ -491,14 +704,23 @@ signpost:
   see: traffic sign
 
 information board:
-  de: Infotafel, Informationstafel, Anzeigetafel, Infotafeln, Informationstafeln, Schaukasten, Schaukästen
+  de: Infotafel, Informationstafel, Infotafeln, Informationstafeln
   en: information board, information display
   es: panel informativo
   fr: panneau d'information
-  it: pannello informativo, pannelli a messaggio variabile
-  nl: infobord, digitale borden
-  pl: tablica informacyjna, gabloty
-  see: billboard
+  it: pannello informativo
+  nl: infobord
+  pl: tablica informacyjna
+  see: billboard, variable message sign, display case
+
+display case:
+  de: Schaukasten, Schaukästen
+  en: display case
+  es: vitrina
+  fr: vitrine d'affichage
+  nl: infokast
+  pl: gabloty
+  see: information board
 
 direction of travel:
   de: Fahrtrichtung
@@ -526,7 +748,7 @@ occupation of public space:
   es: ocupación de la vía pública
   fr: occupation du domaine public
   it: occupazione suolo pubblico, occupazione di suolo pubblico, occupazioni del suolo pubblico, concessioni suolo pubblico
-  nl: inname openbaar domein, innames openbare weg, inname van het openbaar domein, GIPOD
+  nl: inname openbaar domein, innames openbare weg, inname van het openbaar domein
   pl: zajęcie pasa drogowego
   see: event permit, public space, permit
 
@@ -534,74 +756,98 @@ vehicle stock:
   de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand, Autobestand
   en: vehicle stock
   es: parque de vehículos, parque móvil, parque automovilístico, censo de vehículos, padrón de vehículos
+  fi: ajoneuvokanta, autokanta
   fr: parc automobile
   it: parco circolante, parco veicolare, parco veicoli, veicoli circolanti, autovetture circolanti, parco auto, parco autovetture
-  nl: voertuigenpark, autobezit, wagenpark, motorvoertuigenpark
-  pl: liczba pojazdów, zarejestrowane pojazdy
-  see: vehicle registration, vehicle
+  nl: voertuigenpark, wagenpark, motorvoertuigenpark
+  pl: liczba pojazdów, zarejestrowane pojazdy, liczba aut, liczba samochodów
+  see: vehicle registration, vehicle, car ownership
 
 quay:
-  de: ?Kai, Kaimauer, Hafenbecken
-  en: quay, ?dock
-  es: muelle, dársena
-  fr: quai portuaire
-  it: banchina, darsena
-  nl: kaai, kade, ?dokken, kaainummer
-  pl: nabrzeże, basen portowy
-  see: port call, seaport
+  de: ?Kai, Kaimauer
+  en: quay
+  es: muelle
+  fr: quai portuaire, ?quai
+  it: banchina
+  lt: krantinė
+  nl: kaai, kade
+  pl: nabrzeże
+  pt: cais
+  ro: cheu
+  see: port call, seaport, harbour basin
+
+harbour basin:
+  de: Hafenbecken
+  en: harbour basin, ?dock
+  es: dársena
+  fr: bassin portuaire
+  it: darsena
+  nl: ?dokken
+  pl: basen portowy
+  see: quay
 
 jetty:
-  de: ?Steg, ?Anleger, Bootssteg
+  de: ?Steg, ?Anleger, Bootssteg, Anlegestelle
   en: jetty, landing stage
   es: embarcadero, pantalán, pantalanes
   fr: ponton, embarcadère
   it: pontile
-  nl: aanlegsteiger
+  nl: aanlegsteiger, steiger
   pl: pomost, molo
   see: mooring
 
 canal lock:
+  da: sluse
   de: Schleuse
   en: canal lock
   es: esclusa
+  fi: sulku, sulun
   fr: écluse
+  hu: zsilip
   it: conca di navigazione
   nl: sluis, sluizen
   pl: śluza
+  pt: eclusa
+  ro: ecluză
+  sv: sluss
   see: inland waterway
 
-lighthouse:
-  de: Leuchtturm
-  en: lighthouse
-  es: ?faro
-  fr: phare
-  nl: vuurtoren
-  pl: latarnia morska
-  see: nautical chart
-
 fence:
-  de: Zaun, Zäune, Bauzaun, Bauzäune
+  de: Zaun, Zäune
   en: fence
   es: ?valla, vallado
   fr: clôture
   it: recinzione
   nl: hekwerk, omheining, ?hek
   pl: ogrodzenie, płot
-  see: street furniture
+  see: street furniture, construction fence
+
+construction fence:
+  de: Bauzaun, Bauzäune
+  en: construction fence
+  es: valla de obra
+  fr: clôture de chantier
+  it: recinzione di cantiere
+  nl: bouwhek
+  see: fence
 
 lamp post:
+  da: lygtepæl
   de: Laternenmast, Lichtmast, Straßenlaterne
   en: lamp post, streetlight
   es: farola, punto de luz
   fr: lampadaire, candélabre
-  it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi, corpi illuminanti
-  nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal, straatlantaarn, openbare verlichting
+  hu: lámpaoszlop
+  it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi
+  nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal, straatlantaarn
   pl: latarnia uliczna, latarnie, słup oświetleniowy
-  see: street lighting
+  pt: poste de luz
+  ro: stâlpi de iluminat
+  see: street lighting, light fixture
 
 electrical cabinet:
   de: Schaltschrank, Verteilerkasten, Stromkasten
-  en: electrical cabinet
+  en: electrical cabinet, street cabinet
   es: cuadro eléctrico, cuadro de mando eléctrico, cuadros de alumbrado
   fr: armoire électrique
   it: quadro elettrico, quadri elettrici
@@ -610,11 +856,33 @@ electrical cabinet:
   see: electrical installation
 
 manhole:
-  de: Gully, Kanaldeckel, Kanalschacht, Straßenablauf, Sinkkasten, Gullys, Gullis, Straßenabläufe
-  en: manhole, storm drain
-  es: imbornal, pozo de registro, sumidero
+  de: Kanalschacht
+  en: manhole
+  es: pozo de registro
+  fr: regard d'égout
+  hr: šaht
+  it: tombino, pozzetti
+  nl: rioolput, inspectieput
+  pl: studzienka, studzienki kanalizacyjne
+  see: sewerage, storm drain, manhole cover
+
+manhole cover:
+  de: Kanaldeckel
+  en: manhole cover
+  es: tapa de alcantarilla
+  fr: plaque d'égout
+  it: chiusino
+  nl: putdeksel
+  pl: właz kanałowy
+  see: manhole
+
+storm drain:
+  de: Gully, Straßenablauf, Sinkkasten, Gullys, Gullis, Straßenabläufe
+  en: storm drain, gully
+  es: imbornal, sumidero
   fr: bouche d'égout, avaloir
-  it: tombino, caditoie, chiusino, pozzetti
-  nl: straatkolk, putdeksel, rioolput, kolken, inspectieput, rioolkolk
-  pl: studzienka, wpust uliczny, studzienki kanalizacyjne, wpusty uliczne
-  see: sewerage
+  it: caditoie
+  nl: straatkolk, kolken, rioolkolk
+  pl: wpust uliczny, wpusty uliczne
+  pt: sarjeta
+  see: manhole

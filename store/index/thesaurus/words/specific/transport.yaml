@@ -10,13 +10,18 @@ kerb:
   pl: krawężnik
 
 stairs:
+  bg: стълби
+  cs: schody
   de: Treppe
   en: stairs, staircase, stairway
   es: escalera, escalinata
   fr: escalier
+  hr: stepenice
   it: scalinata, ?scale
-  nl: ?trap, buitentrap, trappenhuis, trappen
+  nl: ?trap, buitentrap, trappen
   pl: schody
+  sk: schody
+  sl: stopnice
 
 underpass:
   de: Unterführung
@@ -28,17 +33,20 @@ underpass:
   pl: przejście podziemne
 
 footbridge:
+  cs: lávka, lávek
   de: Fußgängerbrücke
   en: footbridge, pedestrian bridge
   es: pasarela peatonal, puente peatonal, pasarelas
   fr: passerelle piétonne
   it: ponte pedonale, passerella pedonale
   nl: voetgangersbrug
-  pl: kładka
+  pl: kładka, kładek
+  sk: lávka, lávok
+  sl: brv
   see: bridge
 
 drawbridge:
-  de: Klappbrücke, Zugbrücke
+  de: Klappbrücke
   en: drawbridge, movable bridge
   es: puente levadizo
   fr: pont mobile, pont levant
@@ -56,13 +64,24 @@ guardrail:
   pl: bariera drogowa, bariery ochronne, barierki
 
 handrail:
-  de: Handlauf, Geländer
+  de: Handlauf
   en: handrail
-  es: barandilla, pasamanos
-  fr: garde-corps
-  it: corrimano, ringhiera
+  es: pasamanos
+  fr: main courante
+  it: corrimano
   nl: trapleuning, leuning
-  pl: poręcz, balustrada
+  pl: poręcz
+  see: railing
+
+railing:
+  de: Geländer
+  en: railing
+  es: barandilla
+  fr: garde-corps
+  it: ringhiera
+  nl: balustrade
+  pl: balustrada
+  see: handrail
 
 retaining wall:
   de: Stützmauer, Stützwand
@@ -79,8 +98,9 @@ cobblestones:
   es: adoquín, adoquines
   fr: rue pavée, pavés
   it: acciottolato, sampietrini
-  nl: kasseien, kinderkopjes, klinkers
+  nl: kasseien, kinderkopjes
   pl: kostka brukowa
+  see: paving stone
 
 traffic island:
   de: Verkehrsinsel, Mittelinsel, Verkehrsinseln, Mittelinseln
@@ -101,22 +121,28 @@ cul-de-sac:
   pl: ślepa ulica
 
 carriageway:
+  da: kørebane
   de: Fahrbahn
   en: carriageway, roadway
-  es: calzada, ancho de calzada
+  es: calzada
+  fi: ajorata
   fr: chaussée
   it: carreggiata
   nl: rijbaan
   pl: jezdnia
+  ro: carosabil
+  sv: körbana
+  see: road width
 
 roadside verge:
   de: Straßenbegleitgrün, Straßenrand, Grünstreifen
   en: roadside verge, road verge
-  es: arcén
+  es: margen de carretera
   fr: accotement
   it: banchina stradale
   nl: wegberm, berm
   pl: pobocze
+  see: hard shoulder
 
 forest road:
   de: Waldweg, Forstweg, Forststraße
@@ -218,13 +244,21 @@ grit bin:
   pl: skrzynia na piasek
 
 parcel locker:
+  bg: автомат за пратки
   de: Packstation, Paketstation, Paketautomat
   en: parcel locker
   es: taquilla de paquetería
+  et: pakiautomaat
+  fi: pakettiautomaatti
   fr: consigne à colis
+  hr: paketomat
+  hu: csomagautomata
   it: locker per pacchi
+  lt: paštomatas
+  lv: pakomāts
   nl: pakketautomaat, pakketkluis
   pl: paczkomat
+  sl: paketnik
   see: parcel
 
 public shower:
@@ -274,13 +308,18 @@ street sweeper:
   see: street cleaning
 
 trolleybus:
+  bg: тролей
+  cs: trolejbus
   de: Oberleitungsbus, Trolleybus
   en: trolleybus
   es: trolebús
   fr: trolleybus
-  it: filobus, filovia
+  it: filobus
+  lt: troleibusas
+  lv: trolejbuss
   nl: trolleybus
   pl: trolejbus
+  sk: trolejbus
 
 night bus:
   de: Nachtbus
@@ -310,15 +349,21 @@ night train:
   pl: pociąg nocny
 
 commuter train:
+  da: S-tog
   de: S-Bahn
+  el: προαστιακός
   en: commuter train, suburban railway
   es: tren de cercanías, cercanías
+  fi: lähijuna
   fr: train de banlieue
   it: ferrovia suburbana
   nl: voorstadstrein
   pl: kolej podmiejska, kolej aglomeracyjna
+  pt: comboio urbano
+  sv: pendeltåg
 
 railway platform:
+  da: perron
   de: Bahnsteig
   en: railway platform, station platform
   es: andén
@@ -326,6 +371,7 @@ railway platform:
   it: banchina ferroviaria
   nl: perron, treinperron
   pl: peron
+  sv: perrong
   see: railway station
 
 overhead contact line:
@@ -338,7 +384,7 @@ overhead contact line:
   pl: sieć trakcyjna
 
 railway siding:
-  de: Gleisanschluss, Abstellgleis
+  de: Abstellgleis
   en: railway siding
   es: apartadero
   fr: voie de garage
@@ -365,13 +411,24 @@ disused railway:
   pl: nieczynna linia kolejowa
 
 bus depot:
-  de: Busdepot, Straßenbahndepot, Betriebshof
-  en: bus depot, tram depot
+  de: Busdepot
+  en: bus depot
   es: cocheras de autobuses
   fr: dépôt de bus
   it: deposito autobus
-  nl: busremise, tramremise
+  nl: busremise
   pl: zajezdnia
+  see: tram depot
+
+tram depot:
+  de: Straßenbahndepot
+  en: tram depot
+  es: cocheras de tranvías
+  fr: dépôt de tramway
+  it: deposito tranviario
+  nl: tramremise
+  pl: zajezdnia tramwajowa
+  see: bus depot
 
 ticket machine:
   de: Fahrkartenautomat, Fahrscheinautomat
@@ -401,13 +458,24 @@ luggage:
   pl: bagaż
 
 mileage:
-  de: Fahrleistung, Kilometerstand
+  de: Fahrleistung
   en: mileage, vehicle kilometres
   es: kilometraje
   fr: kilométrage
   it: chilometraggio
-  nl: kilometerstand, voertuigkilometers
+  nl: voertuigkilometers
   pl: przebieg pojazdu
+  see: odometer reading
+
+odometer reading:
+  de: Kilometerstand
+  en: odometer reading
+  es: lectura del cuentakilómetros
+  fr: relevé kilométrique
+  it: lettura contachilometri
+  nl: kilometerstand
+  pl: stan licznika
+  see: mileage
 
 car wash:
   de: Waschanlage, Autowäsche, Autowaschanlagen
@@ -428,11 +496,15 @@ classic car:
   pl: pojazd zabytkowy
 
 hybrid car:
+  da: hybridbil
   de: Hybridfahrzeug, Hybridauto
   en: hybrid car, hybrid vehicle
   es: vehículo híbrido
   fr: véhicule hybride
+  hu: hibrid autó
   it: auto ibrida
+  lt: hibridinis automobilis
+  lv: hibrīdauto
   nl: hybride auto
   pl: samochód hybrydowy, auta hybrydowe
 
@@ -446,31 +518,75 @@ seat belt:
   pl: pasy bezpieczeństwa
 
 helmet:
-  de: Helm, Schutzhelm, Fahrradhelm
+  cs: helma
+  da: hjelm
+  de: Helm, Schutzhelm
+  el: κράνος
   en: helmet
   es: casco de protección, ?casco
-  fr: casque, casque de vélo
+  et: kiiver
+  fi: kypärä
+  fr: casque
+  ga: clogad
+  hr: kaciga
+  hu: sisak
   it: casco protettivo, ?casco
-  nl: helm, fietshelm
+  lt: šalmas
+  lv: ķivere
+  mt: elmu
+  nl: helm
   pl: kask
+  sk: prilba
+  sl: čelada
+  sv: hjälm
+  see: bicycle helmet
+
+bicycle helmet:
+  de: Fahrradhelm
+  en: bicycle helmet
+  es: casco de bicicleta
+  fr: casque de vélo
+  it: casco da bici
+  nl: fietshelm
+  pl: kask rowerowy
+  see: helmet
 
 drink driving:
-  de: Trunkenheit am Steuer, Alkoholunfall, Alkoholkontrollen
+  de: Trunkenheit am Steuer
   en: drink driving, drunk driving
-  es: alcoholemia, controles de alcoholemia
+  es: alcoholemia
   fr: alcool au volant
   it: guida in stato di ebbrezza
   nl: rijden onder invloed
   pl: nietrzeźwi kierujący, pijani kierowcy
+  see: breath test
+
+breath test:
+  de: Alkoholkontrollen
+  en: breath test
+  es: controles de alcoholemia
+  fr: contrôle d'alcoolémie
+  it: alcoltest
+  nl: alcoholcontrole
+  pl: kontrola trzeźwości
+  see: drink driving
 
 penalty points:
+  bg: контролни точки
+  cs: bodový systém
+  da: klip i kørekortet
   de: Punkte in Flensburg
   en: penalty points
-  es: carné por puntos
-  fr: permis à points
+  es: carné por puntos, puntos del carnet
+  fr: permis à points, points du permis
+  ga: pointí pionóis
+  hr: negativni bodovi
   it: punti patente
   nl: strafpunten
   pl: punkty karne
+  pt: pontos da carta
+  ro: puncte penalizare
+  sl: kazenske točke
 
 roadkill:
   de: Wildunfall, Wildunfälle
@@ -510,6 +626,7 @@ mountain bike:
   see: bicycle
 
 cycle highway:
+  da: supercykelsti
   de: Radschnellweg
   en: cycle highway
   es: autopista ciclista
@@ -583,6 +700,7 @@ slipway:
   pl: pochylnia dla łodzi
 
 anchorage:
+  bg: котвена стоянка
   de: Ankerplatz
   en: anchorage
   es: fondeadero
@@ -590,6 +708,7 @@ anchorage:
   it: zona di ancoraggio
   nl: ankerplaats
   pl: kotwicowisko
+  pt: ancoradouro
 
 breakwater:
   de: Wellenbrecher
@@ -619,7 +738,7 @@ tugboat:
   pl: holownik
 
 dredging:
-  de: Nassbaggerung, Baggergut
+  de: Nassbaggerung
   en: dredging
   es: dragado
   fr: dragage
@@ -653,16 +772,18 @@ wheelchair ramp:
   it: rampa per disabili
   nl: rolstoelhelling
   pl: podjazd dla wózków
+  sv: rullstolsramp
   see: accessibility
 
 hard shoulder:
   de: Standstreifen, Seitenstreifen
   en: hard shoulder, emergency lane
-  es: carril de emergencia
+  es: carril de emergencia, arcén
   fr: bande d'arrêt d'urgence
   it: corsia di emergenza
   nl: vluchtstrook, pechstrook
   pl: pas awaryjny
+  see: roadside verge
 
 central reservation:
   de: Mittelstreifen
@@ -680,7 +801,8 @@ slip road:
   fr: bretelle d'autoroute
   it: svincolo
   nl: afrit
-  pl: węzeł drogowy, zjazdy z autostrady
+  pl: zjazdy z autostrady
+  sv: motorvägsavfart
   see: motorway
 
 variable message sign:
@@ -688,9 +810,10 @@ variable message sign:
   en: variable message sign
   es: panel de mensaje variable
   fr: panneau à message variable
-  it: pannello a messaggio variabile
+  it: pannello a messaggio variabile, pannelli a messaggio variabile
   nl: matrixbord
   pl: znak zmiennej treści
+  see: information board
 
 emergency telephone:
   de: Notrufsäule
@@ -704,7 +827,7 @@ emergency telephone:
 road salt:
   de: Streusalz
   en: road salt
-  es: sal de deshielo
+  es: sal de deshielo, sal para nieve
   fr: sel de déneigement
   it: sale antighiaccio
   nl: strooizout
@@ -739,13 +862,24 @@ seafront promenade:
   pl: promenada
 
 wayside cross:
-  de: Wegkreuz, Bildstock
-  en: wayside cross, wayside shrine
+  de: Wegkreuz
+  en: wayside cross
   es: cruz de término
   fr: croix de chemin
-  it: edicola votiva
+  it: croce viaria
   nl: wegkruis
   pl: krzyż przydrożny
+  see: chapel, wayside shrine
+
+wayside shrine:
+  de: Bildstock
+  en: wayside shrine
+  es: humilladero
+  fr: oratoire
+  it: edicola votiva
+  nl: veldkapel
+  pl: kapliczka
+  see: wayside cross
 
 sundial:
   de: Sonnenuhr
@@ -793,13 +927,16 @@ low-floor vehicle:
   pl: pojazd niskopodłogowy
 
 replacement bus:
+  da: togbus
   de: Schienenersatzverkehr
   en: replacement bus
   es: autobús sustitutorio
   fr: bus de substitution
+  hu: pótlóbusz, vonatpótló busz
   it: autobus sostitutivo
   nl: vervangend vervoer
   pl: komunikacja zastępcza
+  sv: ersättningsbuss
   see: public transport disruption
 
 narrow-gauge railway:
@@ -813,6 +950,7 @@ narrow-gauge railway:
 
 rack railway:
   de: Zahnradbahn
+  el: οδοντωτός
   en: rack railway, cog railway
   es: tren cremallera
   fr: train à crémaillère
@@ -857,14 +995,26 @@ accident black spot:
   pl: czarny punkt
 
 vehicle breakdown:
-  de: Pannenhilfe, Autopanne
-  en: vehicle breakdown, roadside assistance
+  de: Autopanne
+  en: vehicle breakdown
+  es: avería de vehículo
+  fr: panne de voiture
+  it: guasto al veicolo
+  nl: autopech
+  pl: awaria pojazdu
+  see: car repair, roadside assistance
+
+roadside assistance:
+  da: vejhjælp
+  de: Pannenhilfe
+  en: roadside assistance, breakdown service
   es: asistencia en carretera
+  fi: tiepalvelu
   fr: dépannage automobile
   it: soccorso stradale
-  nl: pechhulp
+  nl: pechhulp, wegenwacht
   pl: pomoc drogowa
-  see: car repair
+  see: vehicle breakdown
 
 child car seat:
   de: Kindersitz
@@ -943,7 +1093,7 @@ oil tanker:
   en: oil tanker
   es: buque petrolero
   fr: navire pétrolier
-  it: nave cisterna
+  it: petroliera
   nl: olietanker
   pl: tankowiec
 

@@ -59,18 +59,29 @@ reef:
   en: reef
   es: arrecife
   fr: récif
-  it: barriera corallina
-  nl: koraalrif
+  nl: rif
   pl: rafa
+  see: coral reef
 
 mudflat:
-  de: Wattfläche, Wattenmeer
+  de: Wattfläche
   en: mudflat, tidal flat
   es: llanura mareal
   fr: vasière, estran
   it: piana di marea
   nl: wadplaat, slikken
   pl: równia pływowa
+  see: Wadden Sea
+
+Wadden Sea:
+  de: Wattenmeer
+  en: Wadden Sea
+  es: mar de Frisia
+  fr: mer des Wadden
+  it: mare dei Wadden
+  nl: Waddenzee
+  pl: Morze Wattowe
+  see: mudflat
 
 salt marsh:
   de: Salzwiese
@@ -80,6 +91,7 @@ salt marsh:
   it: barena, palude salmastra
   nl: kwelder, schorren
   pl: słonawy, solnisko
+  pt: sapal
   see: wetland
 
 tributary:
@@ -101,14 +113,36 @@ oxbow lake:
   pl: starorzecze
 
 river discharge:
-  de: Abflussmenge, Durchfluss
-  en: river discharge, streamflow
-  es: caudal, aforos de ríos, estaciones de aforo
+  cs: průtok
+  da: vandføring
+  de: Abflussmenge, Durchfluss, Abfluss
+  en: river discharge, streamflow, river flow
+  es: caudal, aforos de ríos
+  et: vooluhulk
+  fi: virtaama
   fr: débit des cours d'eau
-  it: portata fluviale
+  hr: protok
+  hu: vízhozam, vízhozamok
+  it: portata fluviale, portata dei fiumi
+  lt: debitas
+  lv: caurplūdums
   nl: rivierafvoer, debiet
-  pl: przepływ rzeki
-  see: water level
+  pl: przepływ rzeki, przepływ wody
+  pt: caudal, caudais
+  sk: prietok
+  sl: pretok
+  sv: vattenföring, vattenflöde
+  see: water level, gauging station
+
+gauging station:
+  de: Abflussmessstelle
+  en: gauging station
+  es: estaciones de aforo
+  fr: station hydrométrique
+  it: stazione idrometrica
+  nl: debietmeetstation
+  pl: stacja wodowskazowa
+  see: river discharge
 
 low water:
   de: Niedrigwasser
@@ -120,6 +154,7 @@ low water:
   pl: niżówka
 
 storm surge:
+  da: stormflod
   de: Sturmflut
   en: storm surge
   es: marejada ciclónica
@@ -143,8 +178,18 @@ salinity:
   es: salinidad
   fr: salinité
   it: salinità
-  nl: zoutgehalte, verzilting
+  nl: zoutgehalte
   pl: zasolenie
+  see: salinisation
+
+salinisation:
+  de: Versalzung
+  en: salinisation
+  es: salinización
+  fr: salinisation
+  it: salinizzazione
+  nl: verzilting
+  see: salinity
 
 turbidity:
   de: Trübung
@@ -156,13 +201,17 @@ turbidity:
   pl: mętność
 
 water hardness:
+  da: vandets hårdhed
   de: Wasserhärte
   en: water hardness
   es: dureza del agua
+  fi: veden kovuus
   fr: dureté de l'eau
+  hu: vízkeménység
   it: durezza dell'acqua
   nl: waterhardheid
   pl: twardość wody
+  sv: vattenhårdhet
   see: drinking water
 
 dissolved oxygen:
@@ -220,12 +269,14 @@ pumping station:
   pl: przepompownia
 
 retention basin:
+  cs: retenční nádrž
+  da: regnvandsbassin
   de: Rückhaltebecken, Regenrückhaltebecken
   en: retention basin
   es: tanque de tormentas
   fr: bassin de rétention
   it: vasca di laminazione, casse di espansione
-  nl: retentiebekken, wachtbekken, bufferbekken, waterberging, bergbezinkbassin
+  nl: retentiebekken, wachtbekken, bufferbekken, waterberging
   pl: zbiornik retencyjny
   see: stormwater
 
@@ -263,20 +314,41 @@ water abstraction:
   en: water abstraction
   es: captación de agua
   fr: prélèvement d'eau
-  it: prelievo idrico, derivazioni, captazioni, concessioni idriche
-  nl: wateronttrekking, grondwaterwinning, onttrekking
+  it: prelievo idrico, derivazioni, captazioni
+  nl: wateronttrekking, onttrekking
   pl: pobór wody, ujęcia wody
   see: water consumption
 
 water leak:
-  de: Wasserverlust, Rohrbruch
-  en: water leak, water loss, burst pipe
+  de: Wasserleck
+  en: water leak
   es: fuga de agua
   fr: fuite d'eau
-  it: perdite idriche
+  it: perdita d'acqua
   nl: waterlek
-  pl: straty wody, awaria wodociągowa
-  see: water supply
+  pl: wyciek wody
+  sv: vattenläcka
+  see: water supply, burst pipe, water loss
+
+water loss:
+  de: Wasserverlust
+  en: water loss
+  es: pérdidas de agua
+  fr: pertes d'eau
+  it: perdite idriche
+  nl: waterverlies
+  pl: straty wody
+  see: water leak
+
+burst pipe:
+  de: Rohrbruch
+  en: burst pipe
+  es: rotura de tubería
+  fr: rupture de canalisation
+  it: rottura tubazione
+  nl: leidingbreuk
+  pl: awaria wodociągowa
+  see: water leak
 
 dew point:
   de: Taupunkt
@@ -289,21 +361,36 @@ dew point:
 
 evaporation:
   de: Verdunstung
-  en: evaporation, evapotranspiration
-  es: evaporación, evapotranspiración
-  fr: évaporation, évapotranspiration
-  it: evaporazione, evapotraspirazione
+  en: evaporation
+  es: evaporación
+  fr: évaporation
+  it: evaporazione
   nl: verdamping
-  pl: ewapotranspiracja, parowanie
+  pl: parowanie
+  see: evapotranspiration
+
+evapotranspiration:
+  de: Evapotranspiration
+  en: evapotranspiration
+  es: evapotranspiración
+  fr: évapotranspiration
+  it: evapotraspirazione
+  nl: evapotranspiratie
+  pl: ewapotranspiracja
+  see: evaporation
 
 wind direction:
+  da: vindretning
   de: Windrichtung
   en: wind direction
   es: dirección del viento
+  fi: tuulen suunta
   fr: direction du vent
+  hu: szélirány
   it: direzione del vento
   nl: windrichting
   pl: kierunek wiatru
+  sv: vindriktning
   see: wind
 
 snowmelt:
@@ -316,14 +403,22 @@ snowmelt:
   pl: roztopy
 
 heavy rain:
-  de: Starkregen, Starkregengefahr, Starkregenkarte, Starkregengefahrenkarte
+  da: skybrud
+  de: Starkregen
   en: heavy rain, cloudburst
   es: lluvia torrencial
   fr: pluie intense
   it: nubifragio
   nl: wolkbreuk, hevige regen
   pl: ulewa, deszcz nawalny
-  see: precipitation
+  sv: skyfall
+  see: precipitation, heavy rain hazard map
+
+heavy rain hazard map:
+  de: Starkregenkarte, Starkregengefahrenkarte, Starkregengefahr
+  en: heavy rain hazard map
+  nl: wateroverlastkaart
+  see: heavy rain
 
 rain gauge:
   de: Regenmesser, Niederschlagsmesser
@@ -335,13 +430,29 @@ rain gauge:
   pl: deszczomierz
 
 lightning strike:
-  de: Blitzeinschlag, Blitzschlag
-  en: lightning strike
-  es: caída de rayos
+  bg: мълния
+  cs: blesk
+  da: lyn
+  de: Blitzeinschlag, Blitzschlag, ?Blitz
+  el: κεραυνός
+  en: lightning strike, lightning
+  es: caída de rayos, ?rayos
+  et: välk
+  fi: salama
   fr: foudre
-  it: fulmine
+  ga: tintreach
+  hu: villámlás, villám, villámok
+  it: fulmine, fulmini
+  lt: žaibas
+  lv: zibens
+  mt: sajjetti
   nl: bliksem, blikseminslag
   pl: piorun, wyładowania atmosferyczne
+  pt: relâmpago, ?raios
+  ro: fulger, fulgere
+  sk: blesk
+  sl: strela
+  sv: blixt
   see: storm
 
 cold wave:
@@ -375,10 +486,21 @@ growing season:
   de: Vegetationsperiode
   en: growing season
   es: periodo vegetativo
+  et: vegetatsiooniperiood
+  fi: kasvukausi, kasvukauden
   fr: saison de végétation
+  ga: séasúr fáis
+  hr: vegetacijsko razdoblje
+  hu: vegetációs időszak
   it: stagione vegetativa
+  lt: vegetacijos laikotarpis
+  lv: veģetācijas periods
   nl: groeiseizoen
   pl: okres wegetacyjny
+  ro: perioadă de vegetație
+  sk: vegetačné obdobie
+  sl: rastna doba
+  sv: växtsäsong
 
 sunrise:
   de: Sonnenaufgang
@@ -386,6 +508,8 @@ sunrise:
   es: amanecer
   fr: lever du soleil
   it: sorgere del sole
+  lt: saulėtekis
+  lv: saullēkts
   nl: zonsopgang
   pl: wschód słońca
 
@@ -526,7 +650,7 @@ sewer overflow:
   pl: przelew burzowy
 
 rain garden:
-  de: Regengarten, Versickerungsmulde
+  de: Regengarten
   en: rain garden
   es: jardín de lluvia
   fr: jardin de pluie
@@ -536,7 +660,8 @@ rain garden:
 
 hot spring:
   de: Thermalquelle
-  en: hot spring
+  el: θερμές πηγές, ιαματικές πηγές
+  en: hot spring, hot springs
   es: manantial termal
   fr: source thermale
   it: sorgente termale
@@ -544,16 +669,44 @@ hot spring:
   pl: gorące źródła
 
 black ice:
-  de: Eisregen, Blitzeis
-  en: black ice, freezing rain
-  es: lluvia engelante
-  fr: pluie verglaçante
-  it: gelicidio
+  bg: поледица
+  cs: ledovka, náledí, ledovek
+  da: isglat
+  de: Blitzeis, Glatteis, Eisglätte
+  el: πάγος στο οδόστρωμα
+  en: black ice
+  es: placas de hielo, hielo en la calzada
+  et: jäide, kiilasjää
+  fr: verglas
+  ga: oighear dubh
+  hr: poledica, led na cesti
+  hu: jeges út
+  it: ghiaccio nero
+  lt: plikledis, plikledžio
+  lv: apledojis ceļš
   nl: ijzel
   pl: gołoledź
-  see: frost
+  pt: gelo na estrada
+  ro: polei
+  sk: poľadovica
+  sl: poledica
+  sv: isgata, ishalka
+  see: frost, freezing rain
+
+freezing rain:
+  de: Eisregen
+  en: freezing rain
+  es: lluvia engelante
+  fr: pluie verglaçante
+  hu: ónos eső
+  it: gelicidio
+  lt: lijundra
+  nl: ijsregen
+  pl: marznący deszcz
+  see: black ice
 
 sleet:
+  da: slud
   de: Schneeregen
   en: sleet
   es: aguanieve
@@ -568,6 +721,7 @@ blizzard:
   es: ventisca
   fr: tempête de neige
   it: bufera di neve
+  lv: sniegputenis
   nl: sneeuwstorm
   pl: śnieżyca
 

@@ -14,8 +14,9 @@ organisational unit:
   de: Organisationseinheit, Dezernat, Fachämter
   en: organisational unit
   es: unidad orgánica, unidades administrativas, concejalías, áreas municipales
+  et: struktuuriüksus
   fr: unité organisationnelle
-  it: unità organizzativa, articolazione degli uffici, elenco uffici
+  it: unità organizzativa, articolazione degli uffici
   nl: organisatie-eenheid, stadsdiensten
   pl: jednostka organizacyjna, komórka organizacyjna, wydziały urzędu
   see: organisation chart
@@ -78,23 +79,24 @@ prefecture:
   pl: urząd wojewódzki
 
 governor:
-  de: Gouverneur, Regierungspräsident
-  en: governor, prefect
+  de: Gouverneur
+  en: governor
   es: gobernador
-  fr: préfet, gouverneur
-  it: prefetto, governatore
+  fr: gouverneur
+  it: governatore
   nl: gouverneur
-  pl: wojewoda, gubernator
+  pl: gubernator
+  see: prefect
 
-prime minister:
-  de: Ministerpräsident, Bundeskanzler, Premierminister
-  en: prime minister
-  es: primer ministro, presidente del gobierno
-  fr: premier ministre
-  it: primo ministro, presidente del consiglio
-  nl: minister-president, eerste minister
-  pl: premier, prezes rady ministrów
-  see: government
+prefect:
+  de: Regierungspräsident, Präfekt
+  en: prefect
+  es: delegado del gobierno
+  fr: préfet
+  it: prefetto
+  nl: prefect
+  pl: wojewoda
+  see: governor
 
 state secretary:
   de: Staatssekretär
@@ -106,35 +108,52 @@ state secretary:
   pl: sekretarz stanu, wiceminister
   see: ministry
 
-member of parliament:
-  de: Abgeordnete, Parlamentarier
-  en: member of parliament, MP
-  es: diputado
-  fr: député
-  it: deputato
-  nl: Kamerlid, Kamerleden, parlementslid, parlementsleden, volksvertegenwoordiger
-  pl: poseł, posłowie, posłów
-  see: parliament
-
 senate:
-  de: Senator, ?Senat
-  en: senate, senator
-  es: senado, senador
-  fr: sénat, sénateur
-  it: senato, senatore
-  nl: Eerste Kamer, senaat, senator
-  pl: senat, senator
-  see: parliament
+  de: ?Senat
+  el: γερουσία
+  en: senate
+  es: senado
+  fr: sénat
+  ga: Seanad
+  it: senato
+  nl: Eerste Kamer, senaat
+  pl: senat
+  pt: senado
+  ro: senat
+  see: parliament, senator
+
+senator:
+  de: Senator
+  en: senator
+  es: senador
+  fr: sénateur
+  it: senatore
+  nl: senator
+  pl: senator
+  see: senate
 
 European Parliament:
-  de: Europäisches Parlament, Europaabgeordnete
-  en: European Parliament, MEP
-  es: Parlamento Europeo, eurodiputado
-  fr: Parlement européen, eurodéputé
-  it: Parlamento europeo, eurodeputato
-  nl: Europees Parlement, Europarlementariër
-  pl: Parlament Europejski, europoseł
-  see: European Union
+  de: Europäisches Parlament
+  en: European Parliament
+  es: Parlamento Europeo
+  et: Euroopa Parlament
+  fr: Parlement européen
+  it: Parlamento europeo
+  lt: Europos Parlamentas
+  lv: Eiropas Parlaments
+  nl: Europees Parlement
+  pl: Parlament Europejski
+  see: European Union, MEP
+
+MEP:
+  de: Europaabgeordnete
+  en: MEP, member of the European Parliament
+  es: eurodiputado
+  fr: eurodéputé
+  it: eurodeputato
+  nl: Europarlementariër
+  pl: europoseł
+  see: European Parliament
 
 member state:
   de: Mitgliedstaat
@@ -142,7 +161,7 @@ member state:
   es: Estado miembro
   fr: État membre
   it: Stato membro
-  nl: lidstaat, lidstaten
+  nl: lidstaat, lidstaten, EU-lidstaten
   pl: państwo członkowskie
   see: European Union
 
@@ -161,7 +180,7 @@ elected official:
   en: elected official, office holder
   es: cargos electos, cargo público, corporación municipal
   fr: élus
-  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico, anagrafe degli amministratori
+  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico
   nl: mandataris, mandatarissen, ambtsdrager
   pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
@@ -230,7 +249,6 @@ political adviser:
   fr: collaborateur de cabinet
   it: uffici di diretta collaborazione
   nl: kabinetsmedewerker
-  pl: gabinet polityczny
 
 committee:
   de: Ausschuss, Ausschüsse, Gremium, Gremien
@@ -270,25 +288,27 @@ meeting:
   pl: posiedzenie, zebranie
   see: council meeting
 
-meeting agenda:
-  de: Tagesordnung, Tagesordnungspunkt
-  en: meeting agenda
-  es: orden del día
-  fr: ordre du jour
-  it: ordine del giorno
-  nl: agendapunt, dagorde
-  pl: porządek obrad
-  see: council meeting
-
 council information system:
-  de: Ratsinformationssystem, Beschlussvorlage, OParl
-  en: council information system, council papers
+  de: Ratsinformationssystem
+  en: council information system
+  nl: raadsinformatie
+  see: council resolution, council papers, OParl
+
+council papers:
+  de: Beschlussvorlage
+  en: council papers
   es: documentación del pleno
+  fi: kokousasiakirjat
   fr: documents du conseil
   it: atti del consiglio
-  nl: raadsinformatie, raadsstukken, raadsvoorstel
+  nl: raadsstukken, raadsvoorstel
   pl: projekty uchwał
-  see: council resolution
+  see: council information system
+
+OParl:
+  de: OParl
+  en: OParl
+  see: council information system
 
 council motion:
   de: Fraktionsantrag, Ratsantrag
@@ -301,14 +321,24 @@ council motion:
   see: city council
 
 legislative amendment:
-  de: Änderungsantrag, Gesetzesänderung
+  de: Änderungsantrag
   en: legislative amendment
   es: enmienda
   fr: ?amendement
   it: emendamento
-  nl: amendement, wetswijziging
-  pl: nowelizacja, poprawka
-  see: draft law
+  nl: amendement
+  pl: poprawka
+  see: draft law, amendment of a law
+
+amendment of a law:
+  de: Gesetzesänderung
+  en: amendment of a law
+  es: modificación legislativa
+  fr: modification législative
+  it: modifica legislativa
+  nl: wetswijziging
+  pl: nowelizacja
+  see: legislative amendment
 
 coalition:
   de: Koalition
@@ -320,13 +350,24 @@ coalition:
   pl: koalicja
 
 coalition agreement:
-  de: Koalitionsvertrag, Regierungsprogramm
+  de: Koalitionsvertrag
   en: coalition agreement
-  es: programa de gobierno, plan de gobierno
+  es: acuerdo de coalición
   fr: accord de gouvernement
-  it: programma di mandato, programma di governo
+  it: accordo di coalizione
   nl: coalitieakkoord, regeerakkoord, bestuursakkoord
   pl: umowa koalicyjna
+  see: government programme
+
+government programme:
+  de: Regierungsprogramm
+  en: government programme
+  es: programa de gobierno, plan de gobierno
+  fr: programme de gouvernement
+  it: programma di mandato, programma di governo
+  nl: regeringsprogramma
+  pl: program rządu
+  see: coalition agreement
 
 opposition party:
   de: Opposition
@@ -339,13 +380,24 @@ opposition party:
   see: political party
 
 official diary:
-  de: Terminkalender des Bürgermeisters, Lobbytreffen
+  de: Terminkalender des Bürgermeisters
   en: official diary
   es: agenda institucional, agenda pública, agenda del alcalde
   fr: agenda des élus
   it: agenda degli incontri, agenda del sindaco
   nl: openbare agenda
   pl: kalendarz spotkań, kalendarz burmistrza
+  see: lobby meetings
+
+lobby meetings:
+  de: Lobbytreffen
+  en: lobby meetings
+  es: reuniones con lobbies
+  fr: rencontres avec les lobbyistes
+  it: incontri con i lobbisti
+  nl: lobbygesprekken
+  pl: spotkania z lobbystami
+  see: official diary
 
 public speech:
   de: Redebeitrag, Ansprache
@@ -359,12 +411,22 @@ public speech:
 parliamentary debate:
   de: Debatte, Plenardebatte
   en: parliamentary debate
-  es: debate parlamentario, diario de sesiones
+  es: debate parlamentario
   fr: débat parlementaire
   it: dibattito parlamentare
   nl: debat, Kamerdebat
-  pl: debata, stenogram
-  see: parliament
+  pl: debata
+  see: parliament, verbatim report
+
+verbatim report:
+  de: Plenarprotokoll
+  en: verbatim report, Hansard
+  es: diario de sesiones
+  fr: compte rendu intégral
+  it: resoconto stenografico
+  nl: woordelijk verslag
+  pl: stenogram
+  see: parliamentary debate
 
 appointment to office:
   de: Ernennung
@@ -430,36 +492,6 @@ state visit:
   nl: staatsbezoek
   pl: wizyta państwowa
 
-consulate:
-  de: Konsulat
-  en: consulate
-  es: consulado, consular
-  fr: consulat, consulaire
-  it: consolato, consolare
-  nl: consulaat, consulaten
-  pl: konsulat, konsularny
-  see: embassy
-
-humanitarian aid:
-  de: humanitäre Hilfe
-  en: humanitarian aid
-  es: ayuda humanitaria
-  fr: aide humanitaire
-  it: aiuti umanitari
-  nl: humanitaire hulp, noodhulp
-  pl: pomoc humanitarna
-  see: development aid
-
-treaty:
-  de: Staatsvertrag, Abkommen
-  en: treaty
-  es: tratado internacional
-  fr: traité international
-  it: trattato internazionale
-  nl: verdrag
-  pl: traktat, umowa międzynarodowa
-  see: international law
-
 cooperation agreement:
   de: Kooperationsvereinbarung, Kooperationsvertrag
   en: cooperation agreement
@@ -470,6 +502,8 @@ cooperation agreement:
   pl: porozumienie
 
 United Nations:
+  bg: ООН
+  cs: OSN
   de: Vereinte Nationen, UNO
   en: United Nations
   es: Naciones Unidas, ONU
@@ -477,6 +511,10 @@ United Nations:
   it: Nazioni Unite, ONU
   nl: Verenigde Naties
   pl: ONZ
+  pt: ONU, Nações Unidas
+  ro: ONU
+  sk: OSN
+  sl: OZN
 
 NATO:
   de: NATO
@@ -489,23 +527,40 @@ NATO:
   see: armed forces
 
 soldier:
-  de: Soldat
+  bg: войник
+  cs: voják
+  da: soldat
+  de: Soldat, Soldaten
   en: soldier
   es: soldado
+  et: sõdur, kaitseväelane, kaitseväelase
+  fi: sotilas, sotilaat
   fr: soldat
-  it: soldato
+  ga: saighdiúir, saighdiúirí
+  hr: vojnik, vojnici
+  hu: katona, katonák
+  it: soldato, soldati
+  lv: karavīrs
+  mt: suldat, suldati
   nl: soldaat, soldaten, militairen
   pl: żołnierz
+  pt: soldado
+  ro: soldat
+  sk: vojak
+  sl: vojak
+  sv: soldater
   see: armed forces
 
 navy:
   de: Kriegsmarine, Bundesmarine
+  el: ναυτικό
   en: navy
   es: ?armada
   fr: marine nationale
   it: marina militare
   nl: Koninklijke Marine, zeemacht
   pl: marynarka wojenna
+  sv: marinen
   see: armed forces
 
 air force:
@@ -513,6 +568,7 @@ air force:
   en: air force
   es: ejército del aire
   fr: armée de l'air
+  ga: aerchór
   it: aeronautica militare
   nl: luchtmacht
   pl: siły powietrzne
@@ -539,6 +595,7 @@ official certificate:
 
 self-declaration:
   de: Eigenerklärung, eidesstattliche Erklärung
+  el: υπεύθυνη δήλωση
   en: self-declaration
   es: declaración responsable, declaración jurada
   fr: déclaration sur l'honneur
@@ -613,57 +670,50 @@ citizen suggestions:
   fr: suggestions des citoyens
   it: suggerimenti, reclami e suggerimenti
   nl: suggesties
-  pl: skargi i wnioski
   see: complaint, defect report
 
-public consultation:
-  de: Öffentlichkeitsbeteiligung, Konsultation
-  en: public consultation
-  es: consulta pública
-  fr: consultation publique, enquête publique
-  it: consultazione pubblica
-  nl: inspraak, openbaar onderzoek, internetconsultatie
-  pl: konsultacje społeczne
-  see: citizen participation
-
 citizens' assembly:
-  de: Bürgerversammlung, Bürgerrat
+  de: Bürgerrat
   en: citizens' assembly
   es: asamblea ciudadana
   fr: convention citoyenne
   it: assemblea dei cittadini
-  nl: burgerberaad, burgerpanel
+  nl: burgerberaad
   pl: panel obywatelski
-  see: citizen participation
+  see: citizen participation, residents' meeting
+
+residents' meeting:
+  da: borgermøde
+  de: Bürgerversammlung
+  en: residents' meeting
+  es: asamblea vecinal
+  fi: asukasilta
+  fr: réunion publique
+  hu: lakossági fórum
+  it: assemblea pubblica
+  nl: bewonersavond
+  pl: zebranie mieszkańców
+  see: citizens' assembly
 
 freedom of information request:
   de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht, Auskunftsanträge, Informationsanfragen
   en: freedom of information request, FOI request
   es: acceso a la información pública, solicitudes de acceso, solicitudes de información, derecho de acceso a la información
   fr: accès aux documents administratifs
-  it: accesso civico, accesso agli atti, registro degli accessi, FOIA, richieste di accesso
+  it: accesso civico, accesso agli atti, FOIA, richieste di accesso
   nl: Woo-verzoek, Wob-verzoek, openbaarheid van bestuur
-  pl: wniosek o informację publiczną, informacja publiczna, wnioski o informację publiczną
+  pl: wniosek o informację publiczną, wnioski o informację publiczną
   see: transparency
 
 transparency portal:
   de: Transparenzportal
   en: transparency portal
-  es: portal de transparencia, publicidad activa
+  es: portal de transparencia
   fr: portail de la transparence
   it: amministrazione trasparente
   nl: transparantieportaal
   pl: Biuletyn Informacji Publicznej, BIP
   see: transparency
-
-conflict of interest:
-  de: Interessenkonflikt
-  en: conflict of interest
-  es: conflicto de intereses, incompatibilidades
-  fr: conflit d'intérêts
-  it: conflitto di interessi, inconferibilità
-  nl: belangenconflict, belangenverstrengeling
-  pl: konflikt interesów
 
 gifts register:
   de: Geschenkeregister, Geschenke Politiker
@@ -687,58 +737,59 @@ outside activities:
 anti-corruption:
   de: Korruptionsbekämpfung, Korruptionsprävention
   en: anti-corruption
-  es: anticorrupción, antifraude
+  es: anticorrupción
   fr: anticorruption
   it: anticorruzione, prevenzione della corruzione
   nl: corruptiebestrijding
   pl: antykorupcyjny
   see: bribery
 
-corruption:
-  de: Korruption, Korruptionsfälle
-  en: corruption
-  es: corrupción
-  fr: corruption
-  it: corruzione
-  nl: corruptie
-  pl: korupcja
-  see: bribery
-
 external consultants:
-  de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten, Beratungsleistungen
+  de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten
   en: external consultants
   es: asesores externos
   fr: consultants externes
-  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali, incarichi conferiti
-  nl: externe inhuur, inhuur, inhuur derden
-  pl: doradcy zewnętrzni, zewnętrzni doradcy, usługi doradcze
+  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali
+  nl: externe inhuur, inhuur derden
+  pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
 
-curriculum vitae:
-  de: Lebenslauf
-  en: curriculum vitae, CV
-  es: currículum
-  fr: curriculum vitae
-  it: curriculum vitae
-  nl: curriculum vitae
-  pl: życiorys
-
 remuneration of officials:
-  de: Amtsbezüge, Aufwandsentschädigung, Bürgermeistergehalt, Politikergehälter
+  de: Amtsbezüge, Aufwandsentschädigung, Politikergehälter
   en: remuneration of officials
-  es: retribuciones de altos cargos, sueldo del alcalde, salarios concejales, sueldos concejales
+  es: retribuciones de altos cargos
   fr: indemnités des élus
-  it: compensi amministratori, indennità di carica, compensi sindaco, indennità amministratori, indennità di funzione, compensi consiglieri
-  nl: bezoldiging, topinkomens
-  pl: uposażenie, pensja burmistrza, wynagrodzenie burmistrza, zarobki radnych
-  see: attendance allowance
+  it: compensi amministratori, indennità di carica, indennità amministratori, indennità di funzione
+  nl: bezoldiging
+  pl: uposażenie
+  see: attendance allowance, mayor's salary, councillors' pay, top earners
+
+mayor's salary:
+  de: Bürgermeistergehalt
+  en: mayor's salary
+  es: sueldo del alcalde
+  fr: indemnité du maire
+  it: compensi sindaco
+  nl: salaris burgemeester
+  pl: pensja burmistrza, wynagrodzenie burmistrza
+  see: remuneration of officials
+
+councillors' pay:
+  de: Vergütung Ratsmitglieder
+  en: councillors' pay
+  es: salarios concejales, sueldos concejales
+  fr: indemnités des conseillers
+  it: compensi consiglieri
+  nl: raadsvergoeding
+  pl: zarobki radnych
+  see: remuneration of officials
 
 performance plan:
   de: Zielvereinbarung
   en: performance plan
   es: plan de objetivos
   fr: contrat d'objectifs
-  it: piano della performance, PIAO
+  it: piano della performance
   nl: prestatieplan
   pl: plan działalności
 
@@ -761,16 +812,6 @@ activity report:
   nl: activiteitenverslag
   pl: sprawozdanie z działalności
 
-internal audit:
-  de: Innenrevision
-  en: internal audit
-  es: auditoría interna, auditorías
-  fr: audit interne
-  it: audit interno
-  nl: interne audit
-  pl: audyt wewnętrzny
-  see: internal control
-
 supervisory board:
   de: Aufsichtsrat
   en: supervisory board
@@ -783,12 +824,21 @@ supervisory board:
 public shareholdings:
   de: Beteiligungsbericht, städtische Beteiligungen
   en: public shareholdings
-  es: sociedades participadas, entes dependientes, empresas participadas, empresas municipales
+  es: sociedades participadas, entes dependientes, empresas participadas
   fr: participations publiques
-  it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati, enti vigilati
+  it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati
   nl: verbonden partijen, deelnemingen
+  see: public enterprise, municipal company
+
+municipal company:
+  de: kommunale Unternehmen
+  en: municipal company
+  es: empresas municipales
+  fr: entreprise publique locale
+  it: aziende municipalizzate
+  nl: gemeentebedrijf
   pl: spółki komunalne, spółki miejskie
-  see: public enterprise
+  see: public shareholdings
 
 contract staff:
   de: Tarifbeschäftigte, Vertragsbedienstete
@@ -830,30 +880,10 @@ reserve list:
   pl: lista rezerwowa
   see: civil service exam
 
-voter:
-  de: Wähler
-  en: voter
-  es: votante
-  fr: votant
-  it: votanti
-  nl: kiezer
-  pl: wyborców
-  see: vote, electoral roll
-
-election results:
-  de: Wahlergebnis, Wahlergebnisse
-  en: election results
-  es: resultados electorales, escrutinio
-  fr: résultats électoraux, résultats des élections
-  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni, risultati referendum
-  nl: verkiezingsuitslag, stemuitslag, uitslagen, verkiezingsresultaten
-  pl: wyniki wyborów
-  see: election
-
 vote count:
   de: Stimmenauszählung, Auszählung
   en: vote count
-  es: recuento de votos
+  es: recuento de votos, escrutinio
   fr: dépouillement
   it: spoglio, scrutinio
   nl: stemmentelling
@@ -956,15 +986,7 @@ polling card:
   it: tessera elettorale
   nl: stempas
   pl: zawiadomienie o wyborach
-
-election campaign:
-  de: Wahlkampf
-  en: election campaign
-  es: campaña electoral
-  fr: campagne électorale
-  it: campagna elettorale
-  nl: verkiezingscampagne
-  pl: kampania wyborcza
+  sv: röstkort
 
 campaign spending:
   de: Wahlkampfkosten
@@ -986,16 +1008,6 @@ first-time voters:
   pl: młodzi wyborcy
   see: electoral roll
 
-voting intention:
-  de: Wahlumfrage, Sonntagsfrage
-  en: voting intention
-  es: intención de voto
-  fr: intentions de vote
-  it: intenzioni di voto
-  nl: verkiezingspeiling
-  pl: sondaż wyborczy
-  see: opinion poll
-
 budget estimate:
   de: Haushaltsansatz, Voranschlag
   en: budget estimate, budget plan
@@ -1005,26 +1017,6 @@ budget estimate:
   nl: programmabegroting
   pl: plan budżetu, uchwała budżetowa
   see: public budget
-
-state budget:
-  de: Staatshaushalt, Bundeshaushalt
-  en: state budget
-  es: presupuestos generales del Estado
-  fr: budget de l'État, loi de finances
-  it: bilancio dello Stato, legge di bilancio
-  nl: rijksbegroting, miljoenennota
-  pl: budżet państwa, ustawa budżetowa
-  see: public budget
-
-budget deficit:
-  de: Haushaltsdefizit, Fehlbetrag
-  en: budget deficit
-  es: déficit público, déficit presupuestario
-  fr: déficit budgétaire, déficit public
-  it: disavanzo
-  nl: begrotingstekort, overheidstekort
-  pl: deficyt budżetowy, deficyt
-  see: public debt
 
 consolidated accounts:
   de: Gesamtabschluss, Konzernabschluss
@@ -1037,18 +1029,28 @@ consolidated accounts:
   see: annual accounts
 
 treasury:
-  de: Stadtkasse, Kämmerei, Staatskasse, Kassenbestand
+  de: Stadtkasse, Staatskasse
   en: treasury
   es: tesorería
   fr: trésor public
-  it: tesoreria, fondo cassa
+  it: tesoreria
   nl: schatkist, thesaurie
-  pl: skarb państwa
+  see: cash balance
+
+cash balance:
+  de: Kassenbestand
+  en: cash balance
+  es: saldo de caja
+  fr: solde de trésorerie
+  it: fondo cassa
+  nl: kassaldo
+  pl: stan kasy
+  see: treasury
 
 financial reserves:
   de: Rücklage
   en: financial reserves
-  es: remanente de tesorería, fondo de contingencia
+  es: fondo de contingencia
   fr: réserves financières
   it: fondo di riserva
   nl: financiële reserves
@@ -1076,9 +1078,9 @@ carry-over:
 supplier payments:
   de: Lieferantenzahlungen, bezahlte Rechnungen
   en: supplier payments
-  es: pagos a proveedores, facturas pagadas, registro de facturas
+  es: pagos a proveedores, facturas pagadas
   fr: paiements aux fournisseurs
-  it: pagamenti ai fornitori, mandati di pagamento, dati sui pagamenti, fatture pagate, fatture liquidate, SIOPE
+  it: pagamenti ai fornitori, mandati di pagamento, dati sui pagamenti, fatture pagate, fatture liquidate
   nl: betalingen aan leveranciers, inkoopuitgaven, spenddata
   pl: płatności dla dostawców, faktury zapłacone, zapłacone faktury
   see: expenditure, invoice
@@ -1094,21 +1096,43 @@ petty cash:
 
 budget cuts:
   de: Haushaltskürzung, Sparmaßnahmen
-  en: budget cuts, austerity
-  es: recortes presupuestarios, austeridad
-  fr: coupes budgétaires, austérité
-  it: tagli alla spesa, austerità
+  en: budget cuts
+  es: recortes presupuestarios
+  fr: coupes budgétaires
+  it: tagli alla spesa
   nl: bezuiniging
   pl: cięcia budżetowe
+  see: austerity
+
+austerity:
+  de: Sparpolitik
+  en: austerity
+  es: austeridad
+  fr: austérité
+  it: austerità
+  nl: bezuinigingsbeleid
+  pl: polityka oszczędnościowa
+  see: budget cuts
 
 spending limit:
-  de: Schuldenbremse, Ausgabenobergrenze
+  de: Ausgabenobergrenze
   en: spending limit
   es: techo de gasto, regla de gasto
   fr: plafond de dépenses
   it: tetto di spesa
   nl: uitgavenplafond
   pl: reguła wydatkowa
+  see: debt brake
+
+debt brake:
+  de: Schuldenbremse
+  en: debt brake
+  es: freno de la deuda
+  fr: frein à l'endettement
+  it: freno al debito
+  nl: schuldenrem
+  pl: hamulec zadłużenia
+  see: spending limit
 
 investment programme:
   de: Investitionsprogramm, Investitionsplan
@@ -1129,15 +1153,6 @@ government transfers:
   nl: gemeentefonds, dotaties
   pl: subwencja ogólna
   see: fiscal equalisation
-
-government bond:
-  de: Staatsanleihe
-  es: bonos del Estado, letras del Tesoro
-  fr: obligations d'État
-  it: titoli di Stato
-  nl: staatsobligatie, staatslening
-  pl: obligacje skarbowe
-  see: bond, public debt
 
 gender budgeting:
   de: Gender Budgeting
@@ -1167,17 +1182,8 @@ rental income:
   nl: huurinkomsten
   pl: dochody z najmu
 
-compensation for damage:
-  de: Entschädigung, Schadensersatz, Schadenersatzforderungen
-  en: compensation for damage
-  es: indemnización, responsabilidad patrimonial
-  fr: indemnisation
-  it: risarcimento, indennizzo
-  nl: schadevergoeding
-  pl: odszkodowanie
-
 tax revenue:
-  de: Steueraufkommen
+  de: Steueraufkommen, Steuereinnahmen
   en: tax revenue
   es: ingresos tributarios, recaudación tributaria
   fr: recettes fiscales
@@ -1186,53 +1192,47 @@ tax revenue:
   pl: dochody podatkowe, wpływy podatkowe
   see: revenue, tax
 
-corporation tax:
-  de: Körperschaftsteuer
-  en: corporation tax, corporate tax
-  es: impuesto de sociedades
-  fr: impôt sur les sociétés
-  it: IRES, imposta sulle società
-  nl: vennootschapsbelasting
-  pl: CIT, podatek od osób prawnych
-
 wealth tax:
   de: Vermögensteuer
   en: wealth tax
   es: impuesto sobre el patrimonio
-  fr: impôt sur la fortune
+  fr: impôt sur la fortune, ISF
   it: imposta patrimoniale
   nl: vermogensbelasting
   pl: podatek majątkowy
-
-gift tax:
-  de: Schenkungsteuer
-  en: gift tax
-  es: impuesto de donaciones
-  fr: droits de donation
-  it: imposta sulle donazioni
-  nl: schenkbelasting
-  pl: podatek od darowizn
-  see: inheritance tax
+  sv: förmögenhetsskatt
 
 wage tax:
   de: Lohnsteuer
-  en: wage tax, payroll tax
+  en: wage tax
   es: retenciones del trabajo
-  fr: taxe sur les salaires
+  hr: porez na plaću
   it: ritenute sul lavoro
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
   pl: podatek od wynagrodzeń
-  see: income tax
+  see: income tax, payroll tax
+
+payroll tax:
+  de: Lohnsummensteuer
+  en: payroll tax
+  es: impuesto sobre nóminas
+  fr: taxe sur les salaires
+  see: wage tax
 
 tax surcharge:
-  de: Steuerzuschlag, Solidaritätszuschlag, Einkommensteuerzuschlag
+  de: Steuerzuschlag, Einkommensteuerzuschlag
   en: tax surcharge
-  es: recargo tributario
   fr: centimes additionnels
   it: addizionale IRPEF, addizionale comunale
   nl: opcentiemen, opcenten, aanvullende personenbelasting
+  see: local tax, solidarity surcharge
+
+solidarity surcharge:
+  de: Solidaritätszuschlag
+  en: solidarity surcharge
+  it: contributo di solidarietà
   pl: danina solidarnościowa
-  see: local tax
+  see: tax surcharge
 
 second home tax:
   de: Zweitwohnungsteuer, Zweitwohnsitzsteuer
@@ -1253,39 +1253,71 @@ vacancy tax:
   pl: podatek od pustostanów
 
 environmental tax:
+  bg: екологична такса
+  cs: ekologická daň
   de: Umweltsteuer, Ökosteuer
   en: environmental tax
-  es: impuestos ambientales, ecotasa
+  es: impuestos ambientales, ecotasa, impuesto ambiental
   fr: taxe environnementale, écotaxe
   it: imposte ambientali
   nl: milieubelasting, milieuheffing
   pl: podatki środowiskowe, opłata środowiskowa
 
 carbon tax:
+  bg: въглероден данък
+  cs: uhlíková daň
+  da: CO2-afgift
   de: CO2-Steuer, CO2-Abgabe
+  el: φόρος άνθρακα
   en: carbon tax
   es: impuesto al carbono
+  et: süsinikumaks, süsinikumaksu
+  fi: hiilivero
   fr: taxe carbone
+  ga: cáin charbóin
+  hr: porez na ugljik
+  hu: karbonadó
   it: tassa sul carbonio
+  lt: anglies mokestis
+  lv: oglekļa nodoklis
+  mt: taxxa fuq il-karbonju
   nl: CO2-heffing
   pl: podatek węglowy
+  pt: taxa de carbono
+  ro: taxă pe carbon
+  sk: uhlíková daň
+  sl: ogljični davek
+  sv: koldioxidskatt
 
 energy tax:
-  de: Energiesteuer, Stromsteuer
+  da: energiafgift
+  de: Energiesteuer
   en: energy tax
-  es: impuesto sobre la electricidad
+  es: impuestos energéticos
   fr: taxe sur l'énergie
   it: imposte sull'energia
   nl: energiebelasting
   pl: podatek energetyczny
-  see: excise duty
+  sv: energiskatt
+  see: excise duty, electricity tax
+
+electricity tax:
+  de: Stromsteuer
+  en: electricity tax
+  es: impuesto sobre la electricidad
+  fr: taxe sur l'électricité
+  it: accisa sull'energia elettrica
+  nl: elektriciteitsbelasting
+  pl: akcyza na prąd
+  see: energy tax
 
 fuel tax:
   de: Mineralölsteuer
   en: fuel tax
-  es: impuesto sobre hidrocarburos
-  fr: taxe sur les carburants, TICPE
-  it: accise carburanti
+  es: impuesto sobre hidrocarburos, impuesto de hidrocarburos
+  fi: polttoainevero
+  fr: taxe sur les carburants, TICPE, taxe sur carburants
+  it: accise carburanti, accisa benzina
   nl: brandstofaccijns
   pl: opłata paliwowa
   see: excise duty
@@ -1294,14 +1326,14 @@ tobacco tax:
   de: Tabaksteuer
   en: tobacco tax
   es: impuesto sobre el tabaco
-  fr: taxe sur le tabac
+  fr: taxe sur le tabac, taxe tabac
   it: accisa sui tabacchi
   nl: tabaksaccijns
   pl: akcyza tytoniowa
   see: excise duty
 
 gambling tax:
-  de: Glücksspielabgabe, Wettsteuer
+  de: Glücksspielabgabe
   en: gambling tax
   es: impuesto sobre el juego
   fr: taxe sur les jeux
@@ -1348,15 +1380,6 @@ administrative fee:
   pl: opłata administracyjna
   see: fee
 
-customs duty:
-  de: Einfuhrzoll, Zölle
-  en: customs duty
-  es: arancel
-  fr: droits de douane
-  it: dazio, dazi
-  nl: invoerrechten, douanerechten
-  see: customs
-
 direct taxes:
   de: direkte Steuern
   en: direct taxes
@@ -1378,22 +1401,36 @@ indirect taxes:
   see: tax
 
 tax assessment:
+  da: årsopgørelse
   de: Steuerbescheid, Veranlagung
   en: tax assessment
   es: liquidación tributaria
+  fi: verotuspäätös, verotuspäätöksen
   fr: avis d'imposition
   it: avviso di accertamento
   nl: belastingaanslag, aanslagbiljet
   pl: decyzja podatkowa
+  sv: skattebesked
 
 tax collection:
   de: Steuererhebung
   en: tax collection
-  es: recaudación ejecutiva, gestión tributaria, vía ejecutiva
+  es: recaudación de impuestos
   fr: recouvrement de l'impôt
-  it: riscossione tributi, riscossione coattiva
+  it: riscossione tributi
   nl: belastinginning, invordering
   pl: pobór podatków
+  see: enforced collection
+
+enforced collection:
+  de: Steuervollstreckung
+  en: enforced collection
+  es: recaudación ejecutiva, vía ejecutiva
+  fr: recouvrement forcé
+  it: riscossione coattiva
+  nl: dwanginvordering
+  pl: egzekucja podatkowa
+  see: tax collection
 
 tax remission:
   de: Steuererlass
@@ -1406,32 +1443,35 @@ tax remission:
   see: tax relief
 
 tax deduction:
-  de: Steuerabzug, Freibetrag
+  de: Steuerabzug
   en: tax deduction
   es: desgravación
   fr: déduction fiscale
   it: detrazioni, deduzioni
   nl: aftrekpost, belastingaftrek
   pl: odliczenia podatkowe
-  see: tax relief
+  see: tax relief, tax-free allowance
+
+tax-free allowance:
+  de: Freibetrag
+  en: tax-free allowance
+  es: mínimo exento
+  fr: abattement fiscal
+  nl: belastingvrije som
+  pl: kwota wolna
+  see: tax deduction
 
 tax credit:
   de: Steuergutschrift
   en: tax credit
   es: crédito fiscal
+  fr: crédit d'impôt, crédits d'impôt
+  ga: creidmheas cánach
+  it: credito d'imposta
+  mt: kreditu ta' taxxa, tax credit
   nl: heffingskorting, belastingkrediet
   pl: kredyt podatkowy
   see: tax relief
-
-tax haven:
-  de: Steueroase
-  en: tax haven
-  es: paraíso fiscal
-  fr: paradis fiscal
-  it: paradiso fiscale
-  nl: belastingparadijs
-  pl: raj podatkowy
-  see: tax evasion
 
 tax calendar:
   de: Steuertermine
@@ -1443,7 +1483,7 @@ tax calendar:
   pl: terminy podatkowe
 
 tax bylaw:
-  de: Steuersatzung, Gebührensatzung
+  de: Steuersatzung
   en: tax bylaw
   es: ordenanzas fiscales
   fr: règlement-taxe
@@ -1463,13 +1503,19 @@ bidder:
   see: call for tenders
 
 contractor:
+  cs: vítězný dodavatel
   de: Auftragnehmer
-  en: contractor
+  en: contractor, winning bidder
   es: contratista, adjudicatario, empresas adjudicatarias
   fr: titulaire du marché, attributaire
+  hu: nyertes ajánlattevő
   it: aggiudicatario, appaltatore, ditte aggiudicatarie, affidatari
+  lt: pirkimo laimėtojas
   nl: opdrachtnemer
   pl: wykonawca, zwycięzcy przetargów
+  pt: adjudicatário
+  sk: úspešný uchádzač
+  sl: izbrani ponudnik
   see: contract award
 
 open procedure:
@@ -1493,12 +1539,15 @@ restricted procedure:
   see: call for tenders
 
 tender documents:
-  de: Vergabeunterlagen, Leistungsverzeichnis
+  da: udbudsmateriale
+  de: Vergabeunterlagen
   en: tender documents
-  es: pliegos, pliego de condiciones
+  es: pliegos, pliego de condiciones, ?pliego
   it: capitolato
   nl: aanbestedingsdocumenten, ?bestek
   pl: SWZ, SIWZ
+  pt: caderno de encargos
+  sl: razpisna dokumentacija
   see: call for tenders
 
 award criteria:
@@ -1564,8 +1613,7 @@ e-procurement:
   de: E-Vergabe, Vergabeplattform
   en: e-procurement
   es: licitación electrónica
-  fr: profil d'acheteur
-  it: mercato elettronico, MEPA
+  it: mercato elettronico
   nl: elektronisch aanbesteden
   pl: e-zamówienia
   see: public procurement
@@ -1573,11 +1621,12 @@ e-procurement:
 central purchasing body:
   de: zentrale Beschaffungsstelle
   en: central purchasing body
-  es: central de contratación
+  es: central de contratación, central de compras
   fr: centrale d'achat
   it: centrale di committenza
   nl: aankoopcentrale
   pl: centralny zamawiający
+  pt: central de compras
 
 supplier register:
   de: Lieferantenverzeichnis, Lieferantenliste
@@ -1607,16 +1656,6 @@ unfinished public works:
   nl: onvoltooide werken
   pl: niedokończone inwestycje
   see: public works
-
-call for proposals:
-  de: Förderaufruf, Projektaufruf
-  en: call for proposals
-  es: convocatoria de ayudas, convocatoria de subvenciones
-  fr: appel à projets
-  it: invito a presentare proposte, bando contributi
-  nl: projectoproep, subsidieoproep
-  pl: nabór wniosków, konkurs ofert
-  see: grant application
 
 funding programme:
   de: Förderprogramm, Förderrichtlinie
@@ -1652,10 +1691,12 @@ ERDF:
   de: EFRE
   en: ERDF, European Regional Development Fund
   es: FEDER, fondos FEDER
+  fi: EAKR
   fr: FEDER
   it: FESR
   nl: EFRO
   pl: EFRR
+  pt: FEDER
   see: EU funds
 
 EAFRD:
@@ -1669,14 +1710,24 @@ EAFRD:
   see: EU funds, rural development
 
 cohesion policy:
-  de: Kohäsionspolitik, Kohäsionsfonds
-  en: cohesion policy, Cohesion Fund
-  es: política de cohesión, Fondo de Cohesión
+  de: Kohäsionspolitik
+  en: cohesion policy
+  es: política de cohesión
   fr: politique de cohésion
-  it: politiche di coesione, fondo di coesione
-  nl: cohesiebeleid, Cohesiefonds
-  pl: polityka spójności, Fundusz Spójności
-  see: EU funds
+  it: politiche di coesione
+  nl: cohesiebeleid
+  pl: polityka spójności
+  see: EU funds, Cohesion Fund
+
+Cohesion Fund:
+  de: Kohäsionsfonds
+  en: Cohesion Fund
+  es: Fondo de Cohesión
+  fr: Fonds de cohésion
+  it: fondo di coesione
+  nl: Cohesiefonds
+  pl: Fundusz Spójności
+  see: cohesion policy
 
 operational programme:
   de: operationelles Programm
@@ -1693,9 +1744,13 @@ Interreg:
   en: Interreg
   es: Interreg
   fr: Interreg
+  hr: Interreg
   it: Interreg
   nl: Interreg
   pl: Interreg
+  pt: Interreg
+  sl: Interreg
+  sv: Interreg
   see: EU funds
 
 Just Transition Fund:
@@ -1713,39 +1768,41 @@ local action group:
   en: local action group
   es: grupo de acción local
   fr: groupe d'action locale
-  it: gruppo di azione locale
+  it: gruppo di azione locale, GAL
+  lt: VVG
   nl: plaatselijke actiegroep
   pl: lokalna grupa działania
+  ro: GAL
   see: rural development
 
-de minimis aid:
-  de: De-minimis-Beihilfe
-  en: de minimis aid
-  es: ayudas de minimis
-  fr: aides de minimis
-  it: aiuti de minimis
-  nl: de-minimissteun
-  pl: pomoc de minimis
-  see: state aid
-
 environmental permit:
+  da: miljøgodkendelse
   de: Umweltgenehmigung, immissionsschutzrechtliche Genehmigung
+  el: περιβαλλοντική αδειοδότηση
   en: environmental permit
   es: autorización ambiental, licencia ambiental
+  et: keskkonnaluba, keskkonnaloa
+  fi: ympäristölupa, ympäristöluvan
   fr: autorisation environnementale
   it: autorizzazione ambientale, autorizzazione integrata ambientale, AUA, autorizzazione unica ambientale
-  nl: milieuvergunning
+  nl: milieuvergunning, omgevingsvergunning milieu
   pl: pozwolenie zintegrowane, decyzja środowiskowa, pozwolenia środowiskowe
+  pt: licenciamento ambiental, licença ambiental
+  ro: autorizație de mediu
+  sl: okoljevarstveno dovoljenje
+  sv: miljötillstånd
   see: permit
 
 demolition permit:
   de: Abbruchgenehmigung, Abrissgenehmigung
   en: demolition permit
   es: licencia de derribo, licencia de demolición
+  fi: purkulupa, purkuluvan
   fr: permis de démolir
   it: permesso di demolizione
-  nl: sloopvergunning, sloopmelding
+  nl: sloopvergunning
   pl: pozwolenie na rozbiórkę
+  sv: rivningslov
   see: demolition
 
 felling permit:
@@ -1753,28 +1810,38 @@ felling permit:
   en: felling permit
   es: autorización de tala
   fr: autorisation d'abattage
+  hu: fakivágási engedély
   it: autorizzazione abbattimento alberi
+  nl: kapvergunning, kapmachtiging
   pl: zezwolenie na wycinkę
+  see: tree felling
 
 firearms licence:
+  bg: разрешително за оръжие
+  cs: zbrojní průkaz
+  da: våbentilladelse
   de: Waffenschein, Waffenbesitzkarte
-  en: firearms licence
+  el: άδεια οπλοφορίας
+  en: firearms licence, gun licence
   es: licencia de armas
+  et: relvaluba, relvaloa
+  fi: aselupa, aseluvan
   fr: permis de port d'arme
+  ga: ceadúnas arm tine
+  hr: oružni list
+  hu: fegyvertartási engedély
   it: porto d'armi
+  lt: leidimas ginklui
+  lv: ieroča atļauja
+  mt: liċenzja tal-armi
   nl: wapenvergunning
   pl: pozwolenie na broń
+  pt: licença de arma
+  ro: permis de armă
+  sk: zbrojný preukaz
+  sl: orožni list
+  sv: vapenlicens, vapenlicenser
   see: weapon
-
-decree:
-  de: Erlass, Dekret
-  en: decree
-  es: decreto
-  fr: décret
-  it: decreto
-  nl: decreet, koninklijk besluit
-  pl: dekret
-  see: regulation
 
 circular letter:
   de: Rundschreiben, Runderlass
@@ -1838,6 +1905,7 @@ courthouse:
   de: Gerichtsgebäude, Justizzentrum
   en: courthouse
   es: sede judicial, palacio de justicia
+  et: kohtumaja
   fr: palais de justice
   it: palazzo di giustizia
   nl: gerechtsgebouw, justitiepaleis
@@ -1852,36 +1920,27 @@ judicial district:
   it: circondario giudiziario
   nl: gerechtelijk arrondissement
   pl: okręg sądowy
+  pt: comarca
   see: court
 
 district court:
+  bg: районен съд
+  cs: okresní soud
+  da: byret
   de: Amtsgericht, Bezirksgericht
+  el: πρωτοδικείο
   en: district court
   es: juzgado de primera instancia
+  et: maakohus
+  fi: käräjäoikeus
   fr: tribunal judiciaire, tribunal d'instance
+  hr: općinski sud
+  hu: járásbíróság
   it: tribunale ordinario
   nl: kantongerecht, rechtbank van eerste aanleg
   pl: sąd rejonowy
-  see: court
-
-supreme court:
-  de: Bundesgerichtshof, Oberster Gerichtshof
-  en: supreme court
-  es: Tribunal Supremo
-  fr: Cour de cassation
-  it: Corte di cassazione
-  nl: Hoge Raad, Hof van Cassatie
-  pl: Sąd Najwyższy
-  see: court
-
-constitutional court:
-  de: Verfassungsgericht, Bundesverfassungsgericht
-  en: constitutional court
-  es: Tribunal Constitucional
-  fr: Conseil constitutionnel
-  it: Corte costituzionale
-  nl: Grondwettelijk Hof
-  pl: Trybunał Konstytucyjny
+  sk: okresný súd
+  sv: tingsrätt
   see: court
 
 Council of State:
@@ -1917,67 +1976,37 @@ tax court:
   de: Finanzgericht
   en: tax court
   es: tribunal económico-administrativo
-  fr: contentieux fiscal
-  it: commissione tributaria, contenzioso tributario
+  fr: juridiction fiscale
+  it: commissione tributaria
   nl: belastingrechter
+  see: court, tax litigation
+
+tax litigation:
+  de: Steuerstreit
+  en: tax litigation
+  es: litigios tributarios
+  fr: contentieux fiscal
+  it: contenzioso tributario
+  nl: belastinggeschil
   pl: spory podatkowe
-  see: court
-
-public prosecutor:
-  de: Staatsanwalt, Staatsanwaltschaft
-  en: public prosecutor
-  es: fiscalía, ministerio fiscal
-  fr: procureur
-  it: procura della Repubblica, pubblico ministero
-  nl: openbaar ministerie, officier van justitie
-  pl: prokuratura, prokurator
-
-bailiff:
-  de: Gerichtsvollzieher
-  en: bailiff
-  es: agente judicial
-  fr: commissaire de justice
-  it: ufficiale giudiziario
-  nl: gerechtsdeurwaarder
-  pl: komornik
-  see: debt enforcement
-
-legal aid:
-  de: Prozesskostenhilfe, Beratungshilfe
-  en: legal aid
-  es: justicia gratuita, asistencia jurídica gratuita, turno de oficio
-  fr: aide juridictionnelle
-  it: gratuito patrocinio
-  nl: gesubsidieerde rechtsbijstand, pro deo
-  pl: nieodpłatna pomoc prawna
-  see: legal advice
-
-court expert:
-  de: Gerichtssachverständige, Gerichtsgutachter
-  en: court expert
-  es: perito judicial
-  fr: expert judiciaire
-  it: consulente tecnico d'ufficio
-  nl: gerechtsdeskundige
-  pl: biegły sądowy, biegli
+  see: tax court
 
 sworn translator:
+  bg: заклет преводач
+  cs: soudní překladatel
+  da: translatør
   de: vereidigte Übersetzer
   en: sworn translator
   es: traductor jurado
   fr: traducteur assermenté
+  hr: sudski tumač
   it: traduttore giurato
   nl: beëdigd vertaler
   pl: tłumacz przysięgły
-
-witness:
-  de: Zeuge
-  en: witness
-  es: testigo
-  fr: témoin
-  it: testimone
-  nl: getuige
-  pl: świadek
+  pt: tradutor ajuramentado
+  ro: traducător autorizat
+  sk: súdny prekladateľ
+  sl: sodni tolmač
 
 defendant:
   de: Angeklagte, Beklagte
@@ -1998,26 +2027,40 @@ plaintiff:
   pl: strona powodowa
 
 court hearing:
+  da: retsmøde
   de: Gerichtsverhandlung
   en: court hearing
   es: vista judicial, señalamientos
   fr: audience judiciaire
+  ga: éisteacht cúirte
+  hr: sudska rasprava
+  hu: tárgyalás bíróságon
   it: udienza
   nl: rechtszitting, terechtzitting
   pl: rozprawa sądowa, wokanda
+  sl: sodna obravnava
   see: legal proceedings
 
 criminal proceedings:
+  da: straffesag
   de: Strafverfahren
   en: criminal proceedings
   es: proceso penal, asuntos penales
+  et: kriminaalmenetlus
+  fi: rikosjuttu
   fr: procédure pénale, affaires pénales
+  hu: büntetőeljárás, büntetőper
   it: procedimenti penali, processo penale
+  lt: baudžiamoji byla
+  lv: krimināllieta
   nl: strafzaak, strafzaken
   pl: postępowanie karne, sprawy karne
+  pt: processo penal
+  ro: dosar penal
   see: legal proceedings
 
 civil proceedings:
+  bg: граждански процес
   de: Zivilverfahren, Zivilsachen
   en: civil proceedings
   es: proceso civil, asuntos civiles
@@ -2037,50 +2080,24 @@ length of proceedings:
   pl: czas trwania postępowań
   see: legal proceedings
 
-arbitration:
-  de: Schiedsverfahren, Schiedsgericht
-  en: arbitration
-  es: arbitraje, junta arbitral
-  fr: arbitrage
-  it: arbitrato
-  nl: arbitrage
-  pl: arbitraż, sąd polubowny
-  see: mediation
-
 foreclosure:
-  de: Hypothekenvollstreckung
+  da: tvangsauktion
+  de: Hypothekenvollstreckung, Zwangsversteigerung
   en: foreclosure
   es: ejecución hipotecaria
+  fi: pakkohuutokauppa
   fr: saisie immobilière
   it: esecuzioni immobiliari
   nl: executieverkoop
-  pl: egzekucja z nieruchomości
-  see: debt enforcement
-
-last will:
-  de: Testament
-  en: last will
-  es: testamento
-  fr: testament
-  it: testamento
-  nl: testament
-  pl: testament
-  see: inheritance
-
-prisoner:
-  de: Gefangene, Häftling, Strafgefangene
-  en: prisoner, inmate
-  es: recluso, población reclusa, presos
-  fr: détenu, population carcérale
-  it: detenuto
-  nl: gedetineerde, gevangenen
-  pl: więzień, więźniowie, osadzeni
-  see: prison
+  pl: egzekucja z nieruchomości, licytacja komornicza
+  sv: exekutiv auktion, exekutiv försäljning
+  see: debt enforcement, property auction
 
 prison sentence:
   de: Freiheitsstrafe, Haftstrafe
   en: prison sentence, imprisonment
   es: pena de prisión
+  fi: linnatuomio, vankeus, vankeuden
   fr: peine de prison, emprisonnement
   it: pena detentiva, reclusione
   nl: gevangenisstraf
@@ -2090,11 +2107,22 @@ prison sentence:
 probation:
   de: Bewährungshilfe, Bewährung
   en: probation
-  es: libertad condicional, libertad vigilada
-  fr: probation, libération conditionnelle
+  es: libertad vigilada
+  fr: probation
   it: messa alla prova, libertà vigilata
   nl: reclassering, probatie
   pl: kurator sądowy, dozór kuratora
+  see: parole
+
+parole:
+  de: bedingte Entlassung
+  en: parole, conditional release
+  es: libertad condicional
+  fr: libération conditionnelle
+  it: liberazione condizionale
+  nl: voorwaardelijke invrijheidstelling
+  pl: warunkowe zwolnienie
+  see: probation
 
 electronic tagging:
   de: elektronische Fußfessel
@@ -2125,93 +2153,84 @@ young offender institution:
   pl: zakład poprawczy
   see: juvenile justice
 
-arrest:
-  de: Festnahme, Verhaftung
-  en: arrest, arrested
-  es: detenciones, detenidos
-  fr: arrestation, garde à vue
-  it: arresti, arrestati
-  nl: arrestatie, aanhouding
-  pl: aresztowanie, zatrzymani
-
 offender:
+  bg: престъпник
+  cs: zločinec, zločinci
   de: Täter, Straftäter
   en: offender, perpetrator
   es: delincuente, infractor
+  et: kurjategija
   fr: délinquant
+  ga: coirpeach
+  hr: zločinac, zločinca
+  hu: bűnöző
   it: autori di reato
+  lt: nusikaltėlis
+  lv: noziedznieks
   nl: dader
   pl: sprawca, przestępca
+  pt: criminoso
+  ro: infractor
+  sk: zločinec, zločinci
+  sv: brottsling, förbrytare
   see: crime suspect
 
-crime victim:
-  de: Kriminalitätsopfer, Viktimisierung
-  en: crime victim, victimisation
-  es: víctimas de delitos, victimización
-  fr: victimation
-  it: vittime di reato
-  nl: slachtofferschap
-  pl: ofiary przestępstw, pokrzywdzeni
-  see: victim support
-
 crime report:
+  da: politianmeldelse
   de: Strafanzeige
-  en: crime report, reported crime
+  en: crime report
   es: denuncias
+  fi: rikosilmoitus, rikosilmoituksen
   fr: dépôt de plainte
-  it: delitti denunciati, querela
-  nl: aangifte politie, geregistreerde misdrijven
+  it: querela
+  nl: aangifte politie
+  pl: zawiadomienie o przestępstwie
+  sv: polisanmälan
+  see: crime, reported crime
+
+reported crime:
+  de: erfasste Straftaten
+  en: reported crime, recorded crime
+  es: delitos conocidos
+  fr: faits constatés
+  it: delitti denunciati
+  nl: geregistreerde misdrijven
   pl: przestępstwa stwierdzone
-  see: crime
+  see: crime report
 
 wanted person:
+  cs: hledané osoby
+  da: eftersøgt
   de: Fahndung
+  el: καταζητούμενος
   en: wanted person
-  es: fugitivos
+  es: fugitivos, persona buscada
+  et: tagaotsitav
   fr: personnes recherchées
-  it: latitanti
+  hu: körözött személy
+  it: latitanti, ricercati
+  lt: ieškomas asmuo, ieškomi asmenys
+  lv: meklēšanā izsludināta persona
   nl: opsporingsbericht
-  pl: osoby poszukiwane, list gończy
-
-murder:
-  de: Mord, Tötungsdelikt, Totschlag
-  en: murder, homicide
-  es: homicidio, asesinato
-  fr: homicide, meurtre
-  it: omicidio
-  nl: moord, doodslag
-  pl: zabójstwo, morderstwo
-  see: violent crime
+  pl: osoby poszukiwane, list gończy, poszukiwani
+  ro: persoană urmărită, persoane căutate
+  sk: hľadaná osoba
+  sl: iskana oseba
 
 violence:
+  bg: насилие
   de: Gewalt
   en: violence
   es: violencia
   fr: violence
+  hr: nasilje
   it: violenza
+  lt: smurtas
+  lv: vardarbība
   nl: geweld
   pl: przemoc
+  sl: nasilje
   see: violent crime
-
-gender violence:
-  de: Gewalt gegen Frauen, geschlechtsspezifische Gewalt
-  en: gender violence, violence against women
-  es: violencia machista
-  fr: violences faites aux femmes
-  it: violenza di genere, violenza sulle donne
-  nl: geweld tegen vrouwen, gendergerelateerd geweld
-  pl: przemoc wobec kobiet
-  see: domestic violence
-
-theft:
-  de: Diebstahl, Diebstähle
-  en: theft
-  es: hurto
-  fr: ?vol
-  it: furti
-  nl: diefstal
-  pl: kradzież
-  see: crime
 
 property crime:
   de: Eigentumsdelikt, Vermögensdelikt
@@ -2227,16 +2246,19 @@ economic crime:
   de: Wirtschaftskriminalität
   en: economic crime
   es: delitos económicos
+  fi: talousrikos
   fr: délinquance économique
   it: criminalità economica
   nl: economische criminaliteit
   pl: przestępstwa gospodarcze
+  sv: ekonomisk brottslighet
   see: fraud
 
 embezzlement:
   de: Veruntreuung, Unterschlagung
   en: embezzlement
   es: malversación
+  fi: kavallus
   fr: détournement de fonds
   it: peculato, appropriazione indebita
   nl: verduistering
@@ -2260,44 +2282,25 @@ stalking:
   nl: stalking, belaging
   pl: stalking, nękanie
 
-defamation:
-  de: Verleumdung, üble Nachrede
-  en: defamation, libel
-  es: difamación, calumnia
-  fr: diffamation
-  it: diffamazione
-  nl: smaad, laster
-  pl: zniesławienie
-
-human trafficking:
-  de: Menschenhandel
-  en: human trafficking
-  es: trata de personas, trata de seres humanos
-  fr: traite des êtres humains
-  it: tratta di esseri umani
-  nl: mensenhandel
-  pl: handel ludźmi
-  see: organised crime
-
-drug trafficking:
-  de: Drogenhandel
-  en: drug trafficking
-  es: tráfico de drogas, narcotráfico
-  fr: trafic de stupéfiants
-  it: spaccio, narcotraffico
-  nl: drugshandel
-  pl: handel narkotykami
-  see: drug offence
-
 antisocial behaviour:
-  de: Ruhestörung, Ordnungsstörung
+  de: Ordnungsstörung
   en: antisocial behaviour, public nuisance
-  es: incivismo, molestias vecinales
+  es: incivismo
   fr: incivilités
-  it: disturbo della quiete
+  it: comportamenti antisociali
   nl: overlast
   pl: zakłócanie porządku
-  see: public order
+  see: public order, disturbance of the peace
+
+disturbance of the peace:
+  de: Ruhestörung
+  en: disturbance of the peace
+  es: molestias vecinales
+  fr: tapage, tapage nocturne
+  it: disturbo della quiete, schiamazzi
+  nl: burengerucht
+  pl: zakłócanie ciszy
+  see: antisocial behaviour
 
 riot:
   de: Krawall, Ausschreitungen
@@ -2310,6 +2313,7 @@ riot:
   see: public order
 
 shooting incident:
+  da: skyderi
   de: Schießerei, Schusswaffengebrauch
   en: shooting incident
   es: tiroteo
@@ -2317,16 +2321,18 @@ shooting incident:
   it: sparatoria
   nl: schietpartij, schietincident
   pl: strzelanina
+  sv: skjutningar
 
-racism:
-  de: Rassismus
-  en: racism
-  es: racismo, xenofobia
-  fr: racisme
-  it: razzismo
-  nl: racisme
-  pl: rasizm
-  see: discrimination
+xenophobia:
+  de: Fremdenfeindlichkeit
+  en: xenophobia
+  es: xenofobia
+  fr: xénophobie
+  it: xenofobia
+  nl: xenofobie
+  pl: ksenofobia
+  pt: xenofobia
+  see: racism
 
 antisemitism:
   de: Antisemitismus
@@ -2338,25 +2344,15 @@ antisemitism:
   pl: antysemityzm
   see: hate crime
 
-extremism:
-  de: Extremismus, Radikalisierung, Rechtsextremismus
-  en: extremism, radicalisation
-  es: extremismo, radicalización
-  fr: extrémisme, radicalisation
-  it: estremismo, radicalizzazione
-  nl: extremisme, radicalisering
-  pl: ekstremizm, radykalizacja
-  see: terrorism
-
-press freedom:
-  de: Pressefreiheit
-  en: press freedom
-  es: libertad de prensa
-  fr: liberté de la presse
-  it: libertà di stampa
-  nl: persvrijheid
-  pl: wolność prasy
-  see: freedom of expression
+right-wing extremism:
+  de: Rechtsextremismus
+  en: right-wing extremism
+  es: extrema derecha
+  fr: extrême droite
+  it: estrema destra
+  nl: rechts-extremisme
+  pl: skrajna prawica
+  see: extremism
 
 police officer:
   de: Polizist, Polizeibeamte
@@ -2392,10 +2388,11 @@ gendarmerie:
   de: Gendarmerie
   en: gendarmerie
   es: Guardia Civil
-  fr: gendarmerie
+  fr: gendarmerie, gendarme
   it: carabinieri
   nl: marechaussee
   pl: żandarmeria
+  ro: jandarmerie, jandarmi
   see: police
 
 traffic police:
@@ -2418,16 +2415,6 @@ border guard:
   pl: straż graniczna
   see: border control
 
-border crossing:
-  de: Grenzübergang, Grenzübergänge
-  en: border crossing
-  es: paso fronterizo
-  fr: poste-frontière
-  it: valico di frontiera
-  nl: grensovergang
-  pl: przejście graniczne
-  see: border control
-
 patrol:
   de: Polizeistreife
   en: patrol
@@ -2438,28 +2425,46 @@ patrol:
   pl: patrol
 
 intelligence service:
-  de: Geheimdienst, Verfassungsschutz
-  en: intelligence service
-  es: servicio de inteligencia
-  fr: services de renseignement
-  it: servizi segreti
-  nl: inlichtingendienst
+  cs: zpravodajská služba, tajná služba, rozvědka, zpravodajských služeb
+  da: efterretningstjeneste
+  de: Geheimdienst, Nachrichtendienst
+  el: μυστικές υπηρεσίες
+  en: intelligence service, secret service
+  es: servicio de inteligencia, servicios secretos
+  et: luureteenistus
+  fi: tiedustelupalvelu
+  fr: services de renseignement, service de renseignement, services secrets
+  hr: obavještajna služba
+  hu: titkosszolgálat, titkosszolgálatok
+  it: servizi segreti, servizi di intelligence
+  lt: žvalgybos tarnyba
+  lv: izlūkdienests
+  nl: inlichtingendienst, geheime dienst
   pl: służby specjalne
+  pt: serviços secretos
+  ro: servicii secrete, servicii de informații
+  sk: spravodajská služba, tajná služba, rozviedka, spravodajských služieb
+  sl: obveščevalna služba
+  sv: underrättelsetjänst
 
 neighbourhood watch:
   de: Nachbarschaftswache
   en: neighbourhood watch
   es: vigilancia vecinal
+  et: naabrivalve
   fr: voisins vigilants
-  it: controllo del vicinato
+  ga: faire comharsanachta
+  it: controllo del vicinato, controllo di vicinato
+  lt: saugi kaimynystė
   nl: buurtpreventie, buurtinformatienetwerk
   pl: straż sąsiedzka
+  sv: grannsamverkan
   see: crime prevention
 
 alcohol ban:
   de: Alkoholverbot, Alkoholverbotszonen
   en: alcohol ban
-  es: prohibición de alcohol, botellón
+  es: prohibición de alcohol
   fr: interdiction d'alcool
   it: divieto di alcol
   nl: alcoholverbod, alcoholverbodsgebied
@@ -2485,15 +2490,6 @@ fire brigade callout:
   pl: interwencje straży pożarnej, wyjazdy straży pożarnej
   see: fire brigade
 
-fire extinguisher:
-  de: Feuerlöscher
-  en: fire extinguisher
-  es: extintor
-  fr: extincteur
-  it: estintore
-  nl: brandblusser
-  pl: gaśnica
-
 emergency call:
   de: Notruf
   en: emergency call
@@ -2505,30 +2501,46 @@ emergency call:
   see: emergency services
 
 dispatch centre:
+  da: alarmcentral
   de: Leitstelle, Rettungsleitstelle
   en: dispatch centre
   es: centro coordinador de emergencias
+  et: häirekeskus
+  fi: hätäkeskus, hätäkeskuksen
   fr: centre de traitement des alertes
   it: centrale operativa
+  lt: bendrasis pagalbos centras
   nl: meldkamer, noodcentrale
   pl: centrum powiadamiania ratunkowego
+  sv: larmcentral
   see: emergency services
 
 state of emergency:
-  de: Ausnahmezustand, Katastrophenfall
+  de: Ausnahmezustand
   en: state of emergency
   es: estado de alarma, estado de emergencia
   fr: état d'urgence
   it: stato di emergenza
   nl: noodtoestand
-  pl: stan wyjątkowy, stan klęski żywiołowej
+  pl: stan wyjątkowy
+  see: state of disaster
+
+state of disaster:
+  de: Katastrophenfall
+  en: state of disaster
+  es: zona catastrófica
+  fr: état de catastrophe naturelle
+  it: stato di calamità
+  nl: ramptoestand
+  pl: stan klęski żywiołowej
+  see: state of emergency
 
 head of department:
   de: Abteilungsleiter, Fachbereichsleiter
   en: head of department
   es: jefe de servicio
   fr: chef de service
-  it: responsabile del servizio, posizioni organizzative
+  it: responsabile del servizio
   nl: afdelingshoofd, diensthoofd
   pl: naczelnik wydziału
   see: senior official
@@ -2564,7 +2576,7 @@ directory of authorities:
   see: public administration
 
 equal opportunities plan:
-  de: Gleichstellungsplan, Frauenförderplan
+  de: Gleichstellungsplan
   en: equal opportunities plan
   es: plan de igualdad
   fr: plan égalité
@@ -2594,6 +2606,7 @@ registry office:
   see: civil registry
 
 customs office:
+  cs: celnice
   de: Zollamt, Zollämter
   en: customs office
   es: oficina de aduanas
@@ -2601,10 +2614,11 @@ customs office:
   it: ufficio doganale
   nl: douanekantoor
   pl: urząd celny
+  sk: colnica
   see: customs
 
 business one-stop shop:
-  de: einheitlicher Ansprechpartner, Gewerbeanträge
+  de: einheitlicher Ansprechpartner
   en: business one-stop shop
   es: ventanilla única empresarial
   fr: guichet entreprises
@@ -2619,7 +2633,7 @@ administrative simplification:
   es: simplificación administrativa
   fr: simplification administrative
   it: semplificazione amministrativa
-  nl: administratieve vereenvoudiging, regeldruk
+  nl: administratieve vereenvoudiging
   pl: deregulacja
   see: bureaucracy
 
@@ -2649,7 +2663,7 @@ regional law:
   fr: législation régionale
   it: legge regionale, leggi regionali
   nl: Vlaamse codex, provinciale verordening
-  pl: prawo miejscowe
+  pl: prawo regionalne
   see: legislation
 
 legislative process:
@@ -2732,14 +2746,24 @@ no-confidence vote:
   pl: wotum nieufności
 
 council seats:
-  de: Ratssitze, Parlamentssitze
+  de: Ratssitze
   en: council seats
-  es: escaños
+  es: concejales electos
   fr: sièges au conseil
   it: seggi assegnati
-  nl: raadszetels, Kamerzetels
+  nl: raadszetels
   pl: mandaty radnych
-  see: distribution of seats
+  see: distribution of seats, parliamentary seats
+
+parliamentary seats:
+  de: Parlamentssitze
+  en: parliamentary seats
+  es: escaños
+  fr: sièges parlementaires
+  it: seggi parlamentari
+  nl: Kamerzetels
+  pl: mandaty poselskie
+  see: council seats
 
 electoral threshold:
   de: Sperrklausel
@@ -2754,10 +2778,13 @@ early voting:
   de: vorzeitige Stimmabgabe
   en: early voting
   es: voto anticipado
+  fi: ennakkoäänestys, ennakkoäänestyksen
   fr: vote anticipé
   it: voto anticipato
   nl: vervroegd stemmen
   pl: wcześniejsze głosowanie
+  pt: voto antecipado
+  sv: förtidsröstning
   see: postal vote
 
 voters abroad:
@@ -2838,7 +2865,7 @@ international organisation:
   pl: organizacja międzynarodowa
 
 peacekeeping:
-  de: Friedensmission, Auslandseinsatz
+  de: Friedensmission
   en: peacekeeping
   es: misiones de paz
   fr: maintien de la paix
@@ -2868,23 +2895,18 @@ reservist:
   see: armed forces
 
 ammunition:
+  bg: муниции
+  cs: střelivo, munice
   de: Munition
   en: ammunition
   es: munición
   fr: munitions
+  hr: streljivo
   it: munizioni
   nl: munitie
   pl: amunicja
-  see: weapon
-
-firearm:
-  de: Schusswaffe
-  en: firearm
-  es: arma de fuego
-  fr: arme à feu
-  it: arma da fuoco
-  nl: vuurwapen
-  pl: broń palna
+  sk: strelivo, munícia
+  sl: strelivo
   see: weapon
 
 knife crime:
@@ -2898,21 +2920,36 @@ knife crime:
   see: violent crime
 
 criminal gang:
-  de: Jugendbande, Bandenkriminalität
+  bg: банда
+  cs: gang
+  de: Bandenkriminalität
   en: criminal gang
-  es: bandas juveniles, pandillas
+  es: pandillas
   fr: bandes criminelles
-  it: baby gang, bande criminali
-  nl: bende, jeugdbende
-  pl: gangi
-  see: organised crime
+  hr: banda
+  it: bande criminali
+  nl: bende
+  pl: gangi, gang
+  sk: gang
+  sl: tolpa
+  see: organised crime, youth gang
+
+youth gang:
+  de: Jugendbande
+  en: youth gang
+  es: bandas juveniles
+  fr: bandes de jeunes
+  it: baby gang
+  nl: jeugdbende
+  pl: gangi młodzieżowe
+  see: criminal gang
 
 mafia:
   de: Mafia
   en: mafia
   es: mafia
   fr: mafia
-  it: mafia, antimafia
+  it: mafia
   nl: maffia
   pl: mafia
   see: organised crime
@@ -2928,13 +2965,23 @@ terrorist attack:
   see: terrorism
 
 criminal threats:
-  de: Nötigung
+  de: Bedrohungsdelikt
   en: criminal threats
-  es: coacciones
+  es: delito de amenazas
   fr: menaces de mort
   it: minacce e intimidazioni
   nl: doodsbedreiging
   pl: groźby karalne
+  see: coercion
+
+coercion:
+  de: Nötigung
+  en: coercion
+  es: coacciones
+  fr: coercition
+  it: violenza privata
+  pl: zmuszanie
+  see: criminal threats
 
 handling stolen goods:
   de: Hehlerei
@@ -2986,16 +3033,6 @@ counterfeit money:
   pl: fałszywe pieniądze
   see: counterfeit
 
-hate speech:
-  de: Hassrede, Volksverhetzung
-  en: hate speech
-  es: discurso de odio
-  fr: discours de haine
-  it: incitamento all'odio
-  nl: haatzaaien, haatspraak
-  pl: mowa nienawiści
-  see: hate crime
-
 police violence:
   de: Polizeigewalt
   en: police violence
@@ -3016,24 +3053,41 @@ crime rate:
   see: crime
 
 crime hotspot:
-  de: Kriminalitätsschwerpunkt, Kriminalitätsatlas
+  de: Kriminalitätsschwerpunkt
   en: crime hotspot
+  es: puntos calientes de delincuencia
+  fr: points chauds de délinquance
+  nl: veiligheidsrisicogebied
+  see: crime, crime map
+
+crime map:
+  de: Kriminalitätsatlas
+  en: crime map
   es: mapa de delitos
   fr: carte de la délinquance
   it: mappa dei reati
-  nl: veiligheidsrisicogebied
+  nl: misdaadkaart
   pl: mapa zagrożeń
-  see: crime
+  see: crime hotspot
 
 police report:
-  de: Polizeibericht, Polizeimeldung
+  de: Polizeibericht
   en: police report
   es: atestado, parte policial
   fr: rapport de police
   it: rapporto di polizia
   nl: proces-verbaal, politierapport
+  see: police, police news
+
+police news:
+  de: Polizeimeldung
+  en: police news
+  es: sucesos policiales
+  fr: faits divers
+  it: cronaca nera
+  nl: politiebericht
   pl: kronika policyjna
-  see: police
+  see: police report
 
 police car:
   de: Streifenwagen, Polizeifahrzeug
@@ -3064,13 +3118,16 @@ police academy:
   pl: szkoła policji
 
 criminal police:
+  da: kriminalpoliti
   de: Kriminalpolizei, Kripo
   en: criminal police
   es: policía judicial
+  fi: rikospoliisi
   fr: police judiciaire
   it: polizia giudiziaria
-  nl: gerechtelijke politie
+  nl: gerechtelijke politie, recherche
   pl: policja kryminalna
+  pt: polícia judiciária
   see: criminal investigation
 
 body camera:
@@ -3083,13 +3140,25 @@ body camera:
   pl: kamera nasobna
 
 house search:
-  de: Hausdurchsuchung, Razzia
+  de: Hausdurchsuchung
   en: house search
   es: registro domiciliario
   fr: perquisition
   it: perquisizione
   nl: huiszoeking
   pl: przeszukanie
+  see: police raid
+
+police raid:
+  da: razzia
+  de: Razzia
+  en: police raid
+  es: redada
+  fr: descente de police
+  it: retata
+  nl: politie-inval
+  pl: nalot policji
+  see: house search
 
 identity check:
   de: Personenkontrolle
@@ -3146,24 +3215,16 @@ offender reintegration:
   pl: resocjalizacja
   see: probation
 
-extradition:
-  de: Auslieferungsersuchen
-  en: extradition
-  es: extradición
-  fr: extradition
-  it: estradizione
-  nl: uitlevering
-  pl: ekstradycja
-  see: judicial cooperation
-
 indictment:
   de: Anklage
   en: indictment
   es: acusación
+  fi: syyte
   fr: mise en accusation
   it: rinvio a giudizio
   nl: tenlastelegging
   pl: akt oskarżenia
+  sv: åtal
 
 case dismissal:
   de: Verfahrenseinstellung
@@ -3177,7 +3238,7 @@ case dismissal:
 lawsuit:
   de: Rechtsstreit, Klage, Rechtsstreitigkeiten, Klagen
   en: lawsuit, litigation
-  es: litigio, litigiosidad, demandas judiciales, demandas contra ayuntamiento
+  es: litigio, litigiosidad, demandas judiciales
   fr: litige, contentieux
   it: contenzioso, controversie
   nl: rechtszaak, rechtszaken, geschil
@@ -3201,6 +3262,7 @@ payment order:
   it: decreto ingiuntivo
   nl: betalingsbevel
   pl: nakaz zapłaty
+  pt: injunção
 
 case law:
   de: Rechtsprechung
@@ -3243,19 +3305,28 @@ juvenile court:
   see: juvenile justice
 
 criminal court:
-  de: Strafgericht, Schwurgericht
+  de: Strafgericht
   en: criminal court
   es: juzgado de lo penal
-  fr: tribunal correctionnel, cour d'assises
-  it: tribunale penale, corte d'assise
+  fr: tribunal correctionnel
+  it: tribunale penale
   nl: strafrechter, correctionele rechtbank
   pl: sąd karny
-  see: court
+  see: court, assize court
+
+assize court:
+  de: Schwurgericht
+  en: assize court, jury court
+  fr: cour d'assises
+  it: corte d'assise
+  nl: hof van assisen
+  see: criminal court
 
 bar association:
   de: Rechtsanwaltskammer
   en: bar association
   es: colegio de abogados
+  et: advokatuur
   fr: ordre des avocats
   it: ordine degli avvocati
   nl: orde van advocaten
@@ -3273,28 +3344,33 @@ law firm:
   see: lawyer
 
 notarial deed:
+  bg: нотариален акт
   de: notarielle Urkunde
   en: notarial deed
   es: escritura pública
   fr: acte notarié
   it: atto notarile
+  mt: att notarili
   nl: notariële akte
   pl: akt notarialny
+  pt: escritura pública
+  ro: act notarial, acte notariale
   see: notary
 
 legalisation of documents:
-  de: Beglaubigung, Apostille
-  en: legalisation of documents, apostille
-  es: compulsa, apostilla
-  fr: légalisation de signature, apostille
-  it: autenticazione di firma, apostille
-  nl: legalisatie, apostille
-  pl: poświadczenie podpisu, apostille
+  de: Beglaubigung
+  en: legalisation of documents
+  es: compulsa
+  fr: légalisation de signature
+  it: autenticazione di firma
+  nl: legalisatie
+  pl: poświadczenie podpisu
 
 insolvency administrator:
   de: Insolvenzverwalter
   en: insolvency administrator
   es: administrador concursal
+  et: pankrotihaldur
   fr: mandataire judiciaire
   it: curatore fallimentare
   nl: faillissementscurator
@@ -3321,23 +3397,39 @@ religious freedom:
   see: fundamental rights
 
 building fire:
-  de: Gebäudebrand, Wohnungsbrand
+  da: bygningsbrand
+  de: Gebäudebrand
   en: building fire
-  es: incendio en vivienda, incendios urbanos
-  fr: incendie d'habitation
-  it: incendio in abitazione
-  nl: woningbrand, gebouwbrand
+  es: incendio de edificio
+  fi: rakennuspalo
+  fr: incendie de bâtiment
+  it: incendio di edificio
+  nl: gebouwbrand
   pl: pożar budynku
-  see: fire
+  see: fire, dwelling fire
+
+dwelling fire:
+  de: Wohnungsbrand
+  en: dwelling fire, house fire
+  es: incendio en vivienda
+  fr: incendie d'habitation
+  hu: lakástűz
+  it: incendio in abitazione
+  nl: woningbrand
+  pl: pożar mieszkania
+  ro: foc în casă
+  sv: villabrand
+  see: building fire
 
 fire inspection:
   de: Brandschau, Feuerbeschau
   en: fire inspection
   es: inspección contra incendios
   fr: commission de sécurité
-  it: certificato prevenzione incendi
+  it: controlli antincendio
   nl: brandveiligheidscontrole
   pl: kontrola przeciwpożarowa
+  sv: brandskyddskontroll
   see: fire protection
 
 youth fire brigade:
@@ -3371,21 +3463,30 @@ emergency drill:
   see: civil protection
 
 disaster aid:
-  de: Katastrophenhilfe, Fluthilfe
-  en: disaster aid
+  de: Katastrophenhilfe
+  en: disaster aid, disaster relief
   es: ayudas por catástrofes
   fr: aide aux sinistrés
   it: contributi calamità
   nl: rampenfonds
   pl: pomoc poszkodowanym
-  see: disaster
+  see: disaster, flood relief
+
+flood relief:
+  de: Fluthilfe
+  en: flood relief
+  es: ayudas por inundaciones
+  fr: aide aux inondés
+  it: contributi alluvione
+  pl: pomoc powodzianom
+  see: disaster aid
 
 municipal debt:
-  de: Kommunalschulden, Schuldenstand, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
+  de: Kommunalschulden, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
   en: municipal debt
   es: deuda viva, deuda municipal, préstamos ayuntamiento
-  fr: encours de dette
-  it: indebitamento degli enti, indebitamento, debito residuo
+  fr: dette communale
+  it: indebitamento degli enti
   nl: gemeenteschuld, gemeentelijke schuld
   pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
@@ -3431,13 +3532,24 @@ budget indicators:
   see: municipal finances
 
 balanced budget:
-  de: Haushaltsausgleich, Haushaltskonsolidierung
+  de: Haushaltsausgleich
   en: balanced budget
   es: estabilidad presupuestaria
   fr: équilibre budgétaire
   it: pareggio di bilancio
   nl: begrotingsevenwicht
   pl: równowaga budżetowa
+  see: fiscal consolidation
+
+fiscal consolidation:
+  de: Haushaltskonsolidierung
+  en: fiscal consolidation
+  es: consolidación fiscal
+  fr: assainissement budgétaire
+  it: risanamento di bilancio
+  nl: begrotingsconsolidatie
+  pl: konsolidacja fiskalna
+  see: balanced budget
 
 own revenue:
   de: eigene Einnahmen
@@ -3469,23 +3581,33 @@ tax capacity:
   pl: potencjał podatkowy
 
 tax bracket:
-  de: Steuerklasse, Tarifstufe
+  de: Tarifstufe
+  el: φορολογική κλίμακα
   en: tax bracket
   es: tramos del IRPF
   fr: tranche d'imposition
   it: scaglioni IRPEF
-  nl: belastingschijf
+  nl: belastingschijf, belastingschijven
   pl: próg podatkowy
+  pt: escalões de IRS
   see: income tax
 
 tax exemption:
   de: Steuerbefreiung
+  el: φοροαπαλλαγή
   en: tax exemption
-  es: exención fiscal, bonificaciones fiscales
+  es: exención fiscal
+  et: maksuvabastus
   fr: exonération fiscale
+  hr: porezno oslobođenje
+  hu: adómentesség
   it: esenzione fiscale
+  mt: eżenzjoni mit-taxxa
   nl: belastingvrijstelling
   pl: zwolnienia podatkowe
+  pt: isenção fiscal
+  ro: scutire de impozit, scutiri de taxe, scutiri de impozit
+  sl: davčna oprostitev, davčne oprostitve
   see: tax relief
 
 tax roll:
@@ -3507,13 +3629,24 @@ double taxation:
   pl: podwójne opodatkowanie
 
 flat tax:
-  de: Pauschalsteuer
+  de: Einheitssteuer
   en: flat tax
+  es: impuesto plano
+  fr: impôt à taux unique
+  it: flat tax
+  nl: vlaktaks
+  pl: podatek liniowy
+  see: lump-sum taxation
+
+lump-sum taxation:
+  de: Pauschalsteuer
+  en: lump-sum taxation
   es: estimación objetiva
   fr: imposition forfaitaire
   it: regime forfettario
-  nl: vlaktaks
-  pl: podatek liniowy, ryczałt
+  nl: forfaitaire belasting
+  pl: ryczałt
+  see: flat tax
 
 sugar tax:
   de: Zuckersteuer
@@ -3525,13 +3658,15 @@ sugar tax:
   pl: opłata cukrowa
 
 alcohol duty:
-  de: Alkoholsteuer, Biersteuer
+  de: Alkoholsteuer
   en: alcohol duty
   es: impuesto sobre el alcohol
+  fi: alkoholivero
   fr: droits sur les alcools
   it: accisa sugli alcolici
   nl: alcoholaccijns
   pl: akcyza na alkohol
+  sv: alkoholskatt
   see: excise duty
 
 broadcasting fee:
@@ -3631,7 +3766,7 @@ association grants:
   see: subsidy
 
 confiscated property:
-  de: beschlagnahmte Güter, Mafiagüter, beschlagnahmte Immobilien
+  de: beschlagnahmte Güter, beschlagnahmte Immobilien
   en: confiscated property
   es: bienes incautados, bienes decomisados, bienes confiscados
   fr: biens confisqués
@@ -3645,7 +3780,7 @@ unpaid invoices:
   en: unpaid invoices
   es: facturas pendientes, deuda comercial
   fr: factures impayées
-  it: ammontare complessivo dei debiti, debiti commerciali, stock del debito, imprese creditrici
+  it: ammontare complessivo dei debiti, debiti commerciali, stock del debito
   nl: openstaande facturen
   pl: niezapłacone faktury, niezapłacone zobowiązania, zobowiązania wymagalne
   see: payment times
@@ -3665,8 +3800,14 @@ tax designation:
   en: tax designation
   es: asignación tributaria
   fr: affectation de l'impôt
-  it: cinque per mille, 5 per mille, 5x1000, otto per mille, 8 per mille
+  it: cinque per mille, 5 per mille, 5x1000
   pl: odpis podatku, procent podatku
+  see: eight per thousand
+
+eight per thousand:
+  en: eight per thousand
+  it: otto per mille, 8 per mille
+  see: tax designation
 
 land value increase tax:
   de: Wertzuwachssteuer
@@ -3679,13 +3820,14 @@ land value increase tax:
   see: local tax
 
 payment deferral:
-  de: Stundung, Ratenzahlung Steuern
+  de: Stundung
   en: payment deferral
-  es: aplazamientos, fraccionamientos
+  es: aplazamientos
   fr: report de paiement
-  it: rateizzazioni, rateazioni, dilazioni
-  nl: betalingsregeling, afbetalingsplan
-  pl: rozłożenie na raty, odroczenie płatności
+  it: dilazioni
+  nl: betalingsregeling
+  pl: odroczenie płatności
+  see: instalment
 
 in-house contract:
   de: Inhouse-Vergabe
@@ -3722,27 +3864,36 @@ legal costs:
   en: legal costs
   es: gastos jurídicos, gastos de abogados
   fr: frais d'avocat
-  it: spese legali, incarichi legali
+  it: spese legali
   nl: advocatenkosten, juridische kosten
   pl: koszty prawników, obsługa prawna
   see: lawsuit
 
 citizen enquiries:
-  de: Bürgeranfragen, Bürgertelefon
+  de: Bürgeranfragen
   en: citizen enquiries
-  es: llamadas 010, atención telefónica
+  es: consultas ciudadanas
   fr: demandes des usagers
-  it: contact center, richieste dei cittadini, contatti URP
-  nl: klantcontacten, klantcontactcentrum
+  it: richieste dei cittadini, contatti URP
+  nl: klantcontacten
   pl: zapytania mieszkańców
-  see: citizen service office
+  see: citizen service office, citizen helpline
+
+citizen helpline:
+  de: Bürgertelefon
+  en: citizen helpline
+  es: llamadas 010, atención telefónica
+  it: contact center
+  nl: klantcontactcentrum
+  pl: infolinia miejska
+  see: citizen enquiries
 
 resident survey:
   de: Bürgerumfrage, Bürgerbefragung
   en: resident survey
   es: encuesta ciudadana, barómetro municipal
   fr: enquête auprès des habitants
-  it: indagine sui cittadini, customer satisfaction
+  it: indagine sui cittadini
   nl: burgerpeiling, inwonersenquête, stadsmonitor, omnibusenquête
   pl: ankieta mieszkańców, badanie opinii mieszkańców
   see: satisfaction
@@ -3762,20 +3913,19 @@ union leave:
   en: union leave
   es: liberados sindicales, horas sindicales, crédito horario
   fr: décharge syndicale
-  it: permessi sindacali, distacchi sindacali
+  it: permessi sindacali, distacchi sindacali, permessi sindicali
   nl: vakbondsverlof
   pl: zwolnienia związkowe
   see: trade union
 
 pay grade:
-  de: Besoldungsgruppen, Entgeltgruppen
+  de: Besoldungsgruppen, Entgeltgruppen, Entgeltgruppe
   en: pay grade
-  es: grupos retributivos, tablas salariales
-  fr: grille indiciaire
-  it: categoria economica, posizione economica, stipendi tabellari
-  nl: weddeschaal
+  es: grupos retributivos
+  fr: échelon de rémunération
+  it: categoria economica, posizione economica
   pl: kategoria zaszeregowania
-  see: personnel costs
+  see: personnel costs, pay scale
 
 telephone costs:
   de: Telefonkosten
@@ -3800,8 +3950,8 @@ criminal offences:
   en: criminal offences
   es: infracciones penales, hechos delictivos
   fr: infractions pénales
-  it: reati, delitti, criminalità, delittuosità
-  nl: misdrijven, criminaliteit, delicten, strafbare feiten
+  it: reati, delitti, delittuosità
+  nl: misdrijven, delicten, strafbare feiten
   pl: czyny karalne
   see: crime
 
@@ -3837,7 +3987,7 @@ weapons ban zone:
 online applications:
   de: Onlineanträge
   en: online applications
-  es: solicitudes telemáticas, registro electrónico
+  es: solicitudes telemáticas
   fr: demandes en ligne
   it: istanze online, pratiche online, domande online
   nl: online aanvragen, digitale aanvragen

@@ -1,92 +1,156 @@
 # People, welfare, health and education: everyday words. See ../../../compile.c.
 
 boys:
+  bg: момчета
+  cs: chlapci, kluk, kluci
+  da: drenge
   de: Jungen, Buben
+  el: αγόρια
   en: boys, boy
   es: chicos
+  et: poisid
+  fi: pojat, poika
   fr: garçons
-  it: ragazzi maschi
-  nl: jongens
-  pl: chłopcy, chłopiec
+  ga: buachaillí, buachaill
+  hr: dječaci, dečko
+  hu: fiúk, fiú
+  it: ragazzi maschi, ragazzi, ragazzo
+  lt: berniukai
+  lv: zēni
+  nl: jongens, jongen
+  pl: chłopcy, chłopiec, chłopak
+  pt: rapazes
+  ro: băieți, băiat
+  sk: chlapci, chlapec
+  sl: fantje, fant
+  sv: pojkar, killar
   see: child
 
 girls:
+  bg: момичета
+  cs: dívky, holka, holek
+  da: piger
   de: Mädchen
+  el: κορίτσια
   en: girls, girl
   es: niñas, chicas
+  et: tüdrukud
+  fi: tytöt
   fr: ?filles
-  it: bambine, ragazze
-  nl: meisjes
-  pl: dziewczęta, dziewczynki, dziewcząt
+  ga: cailíní, cailín
+  hr: djevojčice, djevojka, cura, djevojaka
+  hu: lányok
+  it: bambine, ragazze, ragazza
+  lt: mergaitės, mergina, mergaičių
+  lv: meitenes
+  mt: tfajliet
+  nl: meisjes, meisje
+  pl: dziewczęta, dziewczynki, dziewcząt, dziewczyna
+  pt: raparigas, moças
+  ro: fete, fată
+  sk: dievčatá, dievča
+  sl: dekleta, dekle, punca
+  sv: flickor, tjejer
   see: child
 
 newborn:
+  bg: новородени
+  cs: novorozenec, novorozenci
+  da: nyfødte
   de: Neugeborene
-  en: newborn, neonatal
+  en: newborn, neonatal, newborns
   es: recién nacido, neonatal
+  fi: vastasyntynyt
   fr: nouveau-né, néonatal
+  hr: novorođenče
+  hu: újszülött
   it: neonati, nuovi nati, neonatale
+  lt: naujagimiai
+  lv: jaundzimušie
   nl: pasgeborenen
   pl: noworodek, noworodki
+  ro: nou-născuți
+  sk: novorodenec, novorodenci
+  sl: novorojenček, novorojenčka
+  sv: nyfödda
   see: birth
 
-infant:
-  de: Säugling, Baby
-  en: infant, baby, babies
-  es: bebé, lactante
-  fr: nourrisson, bébé
-  it: lattanti, bebè
-  nl: zuigeling, baby
-  pl: niemowlę, niemowlęta, niemowląt
-  see: child
-
 toddler:
+  da: småbørn
   de: Kleinkind, Kleinkinder
-  en: toddler, early childhood
+  en: toddler
+  es: niños pequeños
+  fi: taapero
+  fr: tout-petits
+  it: bambini piccoli
+  nl: peuter, jonge kinderen
+  pl: małe dzieci
+  sl: malček, malčka
+  sv: småbarn
+  see: child, early childhood
+
+early childhood:
+  de: frühe Kindheit
+  en: early childhood
   es: primera infancia
   fr: petite enfance
   it: prima infanzia
-  nl: peuter, jonge kinderen
-  pl: małe dzieci
-  see: child
+  nl: vroege kindertijd
+  pl: wczesne dzieciństwo
+  see: toddler
 
 minors:
   de: Minderjährige, minderjährig
+  el: ανήλικος
   en: minors, underage
-  es: menores de edad, ?menores
+  es: menores de edad, ?menores, menor de edad
   fr: ?mineurs
   it: minorenni, minori
   nl: minderjarigen
   pl: nieletni, małoletni, niepełnoletni
+  pt: menores
+  ro: minori
   see: child
 
 mother:
+  bg: майка
+  cs: matka, matek
+  da: mor
   de: Mutter, Mütter
   en: mother, mum, maternal
   es: madre, materno
+  fi: äiti, äidin
   fr: mère, maman
+  hr: mama
+  hu: anya
   it: madre, madri, mamma
+  mt: omm
   nl: moeder
   pl: matka, matek
+  pt: mãe
+  ro: mamă
+  sk: matka, matiek
+  sl: mama
+  sv: mamma
 
 father:
+  bg: баща
+  cs: otec
   de: Vater, Väter
   en: father, dad, paternal
   es: ?padre, paterno
+  fi: isä
   fr: père
+  hr: tata
+  hu: apa
   it: padre, papà
+  mt: missier
   nl: vader
   pl: ojciec, ojcowie, ojców
-
-parents:
-  de: Eltern, Elternteil
-  en: parents, parent, parental
-  es: padres, progenitores
-  fr: parents, parental
-  it: genitori
-  nl: ouders
-  pl: rodzice, rodzic
-  see: family
+  pt: pai
+  ro: tată
+  sk: otec
+  sl: oče
 
 couple:
   de: Paare, ?Paar
@@ -119,20 +183,26 @@ married:
   see: marital status
 
 divorced:
+  da: ?skilt
   de: geschieden, Geschiedene
   en: divorced
   es: divorciado, divorciados, divorciadas
+  fi: eronnut
   fr: personnes divorcées
+  ga: colscartha
+  hu: elvált
   it: divorziati
   nl: ?gescheiden, gescheiden personen
   pl: rozwiedzeni, rozwiedziony
+  pt: divorciados
+  sv: skild
   see: divorce, marital status
 
 civil wedding:
   de: standesamtliche Trauung, Ziviltrauung
   en: civil wedding, civil marriage
   es: matrimonio civil, boda civil
-  it: rito civile, matrimoni per rito
+  it: rito civile
   nl: burgerlijk huwelijk
   pl: ślub cywilny
   see: marriages
@@ -148,13 +218,20 @@ church wedding:
   see: marriages, civil wedding
 
 wedding venue:
+  bg: ритуална зала
+  cs: oddací místo
   de: Trauort, Trauzimmer, Trausaal
   en: wedding venue, wedding location
   es: sala de bodas
-  fr: salle des mariages
+  fi: hääpaikka
+  fr: salle des mariages, salle de mariage
+  hu: esküvői helyszín
   it: sala matrimoni
   nl: trouwlocatie, trouwzaal
-  pl: sala ślubów
+  pl: sala ślubów, sala weselna
+  ro: sală de nunți
+  sk: sobášna sieň
+  sv: bröllopslokal
   see: wedding
 
 mixed marriage:
@@ -223,17 +300,8 @@ births outside marriage:
   nl: buitenechtelijke geboorten
   pl: urodzenia pozamałżeńskie
 
-birth certificate:
-  de: Geburtsurkunde
-  en: birth certificate, birth record
-  es: certificado de nacimiento, partida de nacimiento
-  fr: acte de naissance
-  it: certificato di nascita, atti di nascita
-  nl: geboorteakte
-  pl: akt urodzenia
-  see: civil registry
-
 death certificate:
+  da: dødsattest
   de: Sterbeurkunde, Totenschein
   en: death certificate, death record
   es: certificado de defunción
@@ -241,47 +309,35 @@ death certificate:
   it: certificato di morte, atti di morte
   nl: overlijdensakte
   pl: akt zgonu
+  pt: certidão de óbito
+  ro: certificat de deces, certificat constatator al decesului
+  sv: dödsbevis
   see: civil registry
 
 marriage certificate:
+  cs: oddací list
   de: Heiratsurkunde, Eheurkunde
   en: marriage certificate, marriage record
   es: certificado de matrimonio
   fr: acte de mariage
   it: certificato di matrimonio, atti di matrimonio
-  nl: trouwakte
+  nl: trouwakte, huwelijksakte
   pl: akt małżeństwa
-  see: civil registry
+  pt: certidão de casamento
+  ro: certificat de căsătorie
+  sk: sobášny list
+  see: civil registry, marriages
 
 residence certificate:
+  da: bopælsattest
   de: Meldebescheinigung, Meldebestätigung
   en: residence certificate, proof of residence
   es: certificado de empadronamiento, volante de empadronamiento
   fr: certificat de résidence
-  it: certificato di residenza, certificati anagrafici
+  it: certificato di residenza
   nl: attest van woonst, uittreksel BRP
   pl: zaświadczenie o zameldowaniu
   see: civil registry
-
-population register:
-  de: Melderegister, Einwohnerregister, Bevölkerungsregister
-  en: population register, residents register
-  es: padrón municipal, padrón de habitantes, ?padrón
-  fr: registre de la population
-  it: anagrafe della popolazione, ?anagrafe, ANPR
-  nl: bevolkingsregister, rijksregister, basisregistratie personen
-  pl: ewidencja ludności, rejestr mieszkańców, PESEL
-  see: population, civil registry
-
-residence registration:
-  de: Wohnsitzanmeldung, Ummeldung
-  en: residence registration, registered residents
-  es: empadronamiento, empadronados, altas padrón, altas padronales, altas en el padrón
-  fr: déclaration de domicile
-  it: iscrizioni anagrafiche, iscritti in anagrafe
-  nl: adreswijziging, domiciliëring
-  pl: zameldowanie, meldunek, zameldowani, meldunki
-  see: change of residence
 
 deregistration of residence:
   de: Wohnsitzabmeldung
@@ -290,46 +346,57 @@ deregistration of residence:
   fr: radiation du registre
   it: cancellazioni anagrafiche, cancellati dall'anagrafe
   nl: ambtshalve schrapping
-  see: emigrants
+  pl: wymeldowania
+  see: emigrants, change of residence
 
 moving house:
-  de: Umzug, Umzüge
-  en: moving house, house moves, residential mobility
-  es: movilidad residencial
+  bg: премествам се
+  cs: stěhovat
+  da: flytning, flytte
+  de: Umzug, Umzüge, ?umziehen
+  en: moving house, house moves, residential mobility, house move
+  es: movilidad residencial, mudarse
+  et: kolimine, kolima, kolimise
+  fi: muutto, muuttaa
   fr: mobilité résidentielle
+  ga: aistriú tí
+  hr: preseliti
+  hu: költözés, költözni
   it: trasferimenti di residenza, cambi di indirizzo, cambi di abitazione
-  nl: verhuizing, verhuisde personen
-  pl: przeprowadzki
-  see: change of residence
+  lt: kraustymasis
+  lv: pārvākšanās
+  nl: verhuizing, verhuisde personen, adreswijziging
+  pl: przeprowadzki, przeprowadzić się
+  pt: mudar de casa
+  ro: mutare apartament
+  sv: flytt
+  see: change of residence, residence registration
 
 immigrants:
   de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
   en: immigrants, immigrant, immigration
-  es: inmigrantes, inmigración
-  fr: immigrés, immigration
-  it: immigrati, immigrazione
+  es: inmigrantes, inmigración, población inmigrante
+  et: immigrandid
+  fr: immigrés, immigration, population immigrée
+  ga: inimircigh
+  it: immigrati, immigrazione, popolazione immigrata
+  lv: imigranti
   nl: immigranten, immigratie, inwijking
   pl: imigranci, imigracja
+  pt: população imigrante
   see: migration, foreign population
-
-passport:
-  de: Reisepass, Reisepässe
-  en: passport, passports
-  es: pasaporte
-  fr: passeport
-  it: passaporto
-  nl: paspoort, reispas
-  pl: paszport
-  see: identity card
 
 dual citizenship:
   de: doppelte Staatsbürgerschaft, Doppelstaatler
   en: dual citizenship, dual nationality
   es: doble nacionalidad
   fr: double nationalité
+  hu: kettős állampolgárság
   it: doppia cittadinanza
   nl: dubbele nationaliteit
   pl: podwójne obywatelstwo
+  pt: dupla nacionalidade
+  ro: dublă cetățenie
   see: nationality
 
 EU citizens:
@@ -353,24 +420,24 @@ third-country nationals:
   see: foreign population
 
 asylum application:
-  de: Asylantrag, Asylanträge, Asylverfahren
-  en: asylum application, asylum claim, international protection
-  es: solicitud de asilo, protección internacional
-  fr: demande d'asile, protection internationale
-  it: richieste di asilo, protezione internazionale
+  de: Asylantrag, Asylanträge
+  en: asylum application, asylum claim
+  es: solicitud de asilo
+  fr: demande d'asile
+  it: richieste di asilo
   nl: asielaanvraag, asielaanvragen, asielverzoek
-  pl: wniosek o azyl, ochrona międzynarodowa, wnioski o azyl
-  see: refugee
+  pl: wniosek o azyl, wnioski o azyl
+  see: refugee, international protection
 
-asylum seeker:
-  de: Asylbewerber, Asylsuchende, Asylwerber
-  en: asylum seeker
-  es: solicitante de asilo
-  fr: demandeur d'asile
-  it: richiedenti asilo
-  nl: asielzoeker
-  pl: osoby ubiegające się o azyl
-  see: refugee, asylum application
+international protection:
+  de: internationaler Schutz
+  en: international protection
+  es: protección internacional
+  fr: protection internationale
+  it: protezione internazionale
+  nl: internationale bescherming
+  pl: ochrona międzynarodowa
+  see: asylum application
 
 temporary protection:
   de: vorübergehender Schutz
@@ -388,17 +455,21 @@ irregular migration:
   es: inmigración irregular
   fr: immigration irrégulière, sans-papiers
   it: immigrazione irregolare
+  mt: migranti irregolari
   nl: ongedocumenteerden, illegale migratie
   pl: nielegalna migracja
 
 permanent residence:
+  bg: постоянно пребиваване
   de: Daueraufenthalt, Niederlassungserlaubnis
   en: permanent residence, long-term residents
   es: residencia permanente
   fr: séjour permanent
+  hr: stalni boravak
   it: soggiornanti di lungo periodo
   nl: duurzaam verblijf
   pl: pobyt stały
+  sk: trvalý pobyt cudzincov
   see: residence permit
 
 temporary residence:
@@ -409,25 +480,56 @@ temporary residence:
   it: soggiorno temporaneo
   nl: tijdelijk verblijf
   pl: pobyt czasowy
+  sl: začasno prebivanje
   see: residence permit
 
 ethnic minority:
-  de: ethnische Minderheit, Minderheiten
-  en: ethnic minority, minorities, ethnicity
-  es: minoría étnica, etnia
+  de: ethnische Minderheit
+  en: ethnic minority
+  es: minoría étnica
   fr: minorité ethnique
-  it: minoranze, etnia
-  nl: etnische minderheid, minderheden, etniciteit
+  it: minoranza etnica
+  nl: etnische minderheid
   pl: mniejszości narodowe, mniejszość etniczna
+  see: ethnicity, minority
+
+ethnicity:
+  de: Ethnie
+  en: ethnicity
+  es: etnia
+  fr: ethnie
+  it: etnia
+  nl: etniciteit
+  pl: etniczność
+  see: ethnic minority
 
 Roma people:
+  bg: роми
+  cs: romové
   de: Sinti und Roma
+  el: ρομά
   en: Roma people, Romani people
-  es: gitanos, población gitana
-  fr: gens du voyage
-  it: rom e sinti, nomadi
-  nl: woonwagenbewoners
+  es: gitanos, población gitana, pueblo gitano
+  fi: romanit
+  fr: Roms
+  hr: romi
+  hu: romák
+  it: rom e sinti
+  nl: Roma en Sinti
   pl: Romowie
+  pt: ciganos, comunidade cigana
+  ro: romi, rromi
+  sk: rómovia
+  sl: romi
+  see: itinerant communities
+
+itinerant communities:
+  de: Fahrende
+  en: itinerant communities
+  fr: gens du voyage
+  it: nomadi
+  nl: woonwagenbewoners
+  see: Roma people
 
 age at death:
   de: Sterbealter
@@ -447,6 +549,7 @@ life table:
   it: tavole di mortalità
   nl: sterftetafel, overlevingstafel
   pl: tablice trwania życia
+  pt: tábuas de mortalidade
   see: life expectancy
 
 median age:
@@ -463,10 +566,12 @@ dependency ratio:
   de: Abhängigkeitsquotient, Gesamtquotient
   en: dependency ratio
   es: tasa de dependencia, índice de dependencia
+  fi: huoltosuhde, huoltosuhteen
   fr: rapport de dépendance
   it: indice di dipendenza
   nl: demografische druk, afhankelijkheidsratio
   pl: obciążenie demograficzne
+  sv: försörjningskvot
   see: population ageing
 
 ageing index:
@@ -474,9 +579,14 @@ ageing index:
   en: ageing index, aging index
   es: índice de envejecimiento
   fr: indice de vieillissement
+  hr: indeks starenja
+  hu: öregedési index
   it: indice di vecchiaia
   nl: vergrijzingsgraad, grijze druk
   pl: indeks starości
+  pt: índice de envelhecimento
+  sk: index starnutia
+  sl: indeks staranja
   see: population ageing
 
 very old people:
@@ -536,53 +646,48 @@ parenting:
   pl: rodzicielstwo
 
 parenting support:
-  de: Erziehungsberatung, Familienhilfe
-  en: parenting support, family support
-  es: apoyo familiar
+  de: Erziehungsberatung
+  en: parenting support
+  es: apoyo a la crianza
   fr: soutien à la parentalité
   it: sostegno alla genitorialità
-  nl: opvoedingsondersteuning, gezinsondersteuning
-  pl: wspieranie rodziny, asystent rodziny
-  see: family centre
+  nl: opvoedingsondersteuning
+  pl: wsparcie rodzicielskie
+  see: family centre, family support
 
-child custody:
-  de: Sorgerecht
-  en: child custody, custody of children
-  es: custodia de hijos, custodia compartida
-  fr: garde alternée, autorité parentale
-  it: affidamento dei figli
-  nl: ouderlijk gezag, co-ouderschap
-  pl: władza rodzicielska
-  see: family law
+family support:
+  de: Familienhilfe
+  en: family support
+  es: apoyo familiar
+  fr: aide aux familles
+  it: sostegno alle famiglie
+  nl: gezinsondersteuning
+  pl: wspieranie rodziny
+  see: parenting support
 
-foster care:
-  de: Pflegefamilie, Pflegekinder, Pflegeeltern, Vollzeitpflege
-  en: foster care, foster family, foster children, foster parents
-  es: acogimiento familiar, familia de acogida
-  fr: famille d'accueil, placement familial
-  it: affido, affidamento familiare
-  nl: pleegzorg, pleeggezin, pleegkinderen
-  pl: rodzina zastępcza, rodziny zastępcze
-  see: youth welfare
+shared custody:
+  de: Wechselmodell
+  en: shared custody
+  es: custodia compartida
+  fr: garde alternée
+  it: affido condiviso
+  nl: co-ouderschap
+  pl: opieka naprzemienna
+  pt: guarda partilhada
+  ro: custodie comună
+  see: child custody
 
 childminder:
+  da: dagpleje
   de: Tagesmutter, Kindertagespflege, Tagesmütter, Tageseltern
-  en: childminder, childminding
+  en: childminder, childminding, child minder
   es: madre de día
+  fi: perhepäivähoitaja, perhepäivähoito
   fr: assistante maternelle
   it: nido familiare, tagesmutter, nidi famiglia
   nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang
-  pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie
-  see: kindergarten
-
-crèche:
-  de: Kinderkrippe, Krippe, Krabbelstube, Kinderkrippen
-  en: crèche, day nursery
-  es: escuela infantil, guarderías
-  fr: crèche, halte-garderie, multi-accueil
-  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi, micronidi, servizi prima infanzia, sezioni primavera
-  nl: kinderdagverblijf, kinderdagverblijven, crèche, groepsopvang, kinderopvang
-  pl: żłobek, żłobki, klub dziecięcy
+  pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie, opiekun dzienny
+  sv: dagmamma
   see: kindergarten
 
 childcare places:
@@ -618,39 +723,26 @@ baby clinic:
   de: Mütterberatung
   en: baby clinic, child health clinic
   es: consulta del niño sano
+  fi: lastenneuvola
   fr: protection maternelle et infantile
   it: consultorio pediatrico
   nl: consultatiebureau, consultatiebureaus
   pl: poradnia dziecięca, poradnie dla niemowląt
-
-parental leave:
-  de: Elternzeit, Elternkarenz, Elternurlaub
-  en: parental leave
-  es: permiso parental, excedencia por cuidado
-  fr: congé parental
-  it: congedo parentale
-  nl: ouderschapsverlof
-  pl: urlop rodzicielski, urlop wychowawczy
-  see: family benefits
-
-maternity leave:
-  de: Mutterschutz, Mutterschaftsurlaub
-  en: maternity leave
-  es: permiso de maternidad, baja maternal, baja por maternidad, bajas por maternidad
-  fr: congé de maternité
-  it: congedo di maternità
-  nl: zwangerschapsverlof, moederschapsverlof
-  pl: urlop macierzyński
-  see: parental leave
+  sv: BVC
 
 paternity leave:
   de: Vaterschaftsurlaub
   en: paternity leave
   es: permiso de paternidad, baja por paternidad, bajas por paternidad
+  fi: isyysvapaa
   fr: congé de paternité
+  ga: saoire atharthachta
   it: congedo di paternità
+  lt: tėvystės atostogos
   nl: vaderschapsverlof, geboorteverlof
   pl: urlop ojcowski
+  pt: licença de paternidade
+  sv: pappaledig
   see: parental leave
 
 maternity benefit:
@@ -658,7 +750,11 @@ maternity benefit:
   en: maternity benefit, maternity pay
   es: prestación por maternidad
   fr: indemnité de maternité
+  ga: sochar máithreachais
+  hu: csed
   it: assegno di maternità
+  lt: motinystės išmoka
+  lv: maternitātes pabalsts
   nl: moederschapsuitkering
   pl: zasiłek macierzyński
   see: family benefits
@@ -673,16 +769,6 @@ family card:
   pl: Karta Dużej Rodziny
   see: large family
 
-pensioner:
-  de: Rentner, Rentnerin, Pensionisten, Rentenempfänger, Rentnerzahl
-  en: pensioner, retiree, retired people
-  es: pensionista, jubilado
-  fr: retraités
-  it: pensionati
-  nl: gepensioneerden
-  pl: emeryt, emeryci, renciści
-  see: pension
-
 old-age pension:
   de: Altersrente, Alterspension
   en: old-age pension, state pension
@@ -694,21 +780,30 @@ old-age pension:
   see: pension
 
 minimum pension:
-  de: Mindestrente, Grundrente, Grundsicherung im Alter
-  en: minimum pension, social pension
-  es: pensión mínima, pensión no contributiva
+  de: Mindestrente, Grundrente
+  en: minimum pension
+  es: pensión mínima
+  fr: pension minimale
+  it: pensione minima
+  nl: minimumpensioen
+  pl: emerytura minimalna
+  see: pension, social pension
+
+social pension:
+  de: Grundsicherung im Alter
+  en: social pension
+  es: pensión no contributiva
   fr: minimum vieillesse
-  it: pensione minima, assegno sociale, pensione sociale
-  nl: minimumpensioen, inkomensgarantie voor ouderen
-  pl: emerytura minimalna, renta socjalna
-  see: pension
+  it: assegno sociale, pensione sociale
+  nl: inkomensgarantie voor ouderen
+  see: minimum pension
 
 pension amount:
   de: Rentenhöhe, Durchschnittsrente
   en: pension amount, average pension
   es: pensión media, importe de las pensiones, cuantía de pensiones, importe de pensiones
   fr: montant des pensions
-  it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni, reddito pensionistico, classi di importo
+  it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
   see: pension
@@ -731,6 +826,7 @@ benefit recipients:
   it: percettori
   nl: uitkeringsontvangers, uitkeringsgerechtigden
   pl: świadczeniobiorcy, pobierający zasiłki
+  sv: bidragstagare
   see: social benefits
 
 funeral grant:
@@ -743,13 +839,23 @@ funeral grant:
   pl: zasiłek pogrzebowy
 
 sickness benefit:
+  da: sygedagpenge
   de: Krankengeld
   en: sickness benefit, sick pay
   es: subsidio por incapacidad temporal
+  et: haigushüvitis
+  fi: sairauspäiväraha
   fr: indemnités journalières
+  ga: sochar breoiteachta
+  hr: naknada za bolovanje
   it: indennità di malattia
+  lt: ligos išmoka
+  lv: slimības nauda, slimības pabalsts
   nl: ziekte-uitkering, ziektewet
   pl: zasiłek chorobowy
+  sk: nemocenské
+  sl: nadomestilo za bolniško
+  sv: sjukpenning
   see: sick leave
 
 emergency financial aid:
@@ -763,13 +869,35 @@ emergency financial aid:
   see: social benefits
 
 food aid:
-  de: Lebensmittelhilfe, Lebensmittelgutschein
-  en: food aid, food vouchers
-  es: ayuda alimentaria
+  bg: хранителна помощ
+  cs: potravinová pomoc
+  de: Lebensmittelhilfe
+  en: food aid
+  es: ayuda alimentaria, reparto de alimentos
+  et: toiduabi, toidujagamine, toidujagamise
+  fi: ruoka-apu, ruoka-avun
   fr: aide alimentaire
-  it: buoni spesa, aiuti alimentari, buono spesa, solidarietà alimentare, pacchi alimentari
+  hr: pomoć u hrani
+  hu: élelmiszersegély
+  it: aiuti alimentari, solidarietà alimentare, pacchi alimentari
+  lt: parama maistu
   nl: voedselhulp
-  pl: pomoc żywnościowa, dożywianie, bony żywnościowe
+  pl: pomoc żywnościowa, dożywianie
+  pt: ajuda alimentar, distribuição de alimentos
+  ro: ajutor alimentar
+  sk: potravinová pomoc
+  sl: pomoč v hrani
+  see: food vouchers
+
+food vouchers:
+  de: Lebensmittelgutschein
+  en: food vouchers
+  es: vales de alimentos
+  fr: chèque alimentaire
+  it: buoni spesa, buono spesa
+  nl: voedselbonnen
+  pl: bony żywnościowe
+  see: food aid
 
 means test:
   de: Bedürftigkeitsprüfung
@@ -783,7 +911,7 @@ means test:
 poverty risk:
   de: Armutsgefährdung, Armutsrisiko, Armutsgefährdungsquote, Armutsquote
   en: poverty risk, at risk of poverty
-  es: riesgo de pobreza, AROPE
+  es: riesgo de pobreza
   fr: risque de pauvreté
   it: rischio di povertà
   nl: armoederisico
@@ -792,12 +920,15 @@ poverty risk:
 
 poverty line:
   de: Armutsgrenze
+  el: όριο φτώχειας
   en: poverty line, poverty threshold
   es: umbral de pobreza
   fr: seuil de pauvreté
   it: soglia di povertà
   nl: armoedegrens
   pl: granica ubóstwa
+  pt: limiar de pobreza
+  ro: pragul sărăciei
   see: poverty
 
 old-age poverty:
@@ -820,16 +951,6 @@ material deprivation:
   pl: deprywacja materialna
   see: poverty
 
-social exclusion:
-  de: soziale Ausgrenzung
-  en: social exclusion
-  es: exclusión social
-  fr: exclusion sociale
-  it: esclusione sociale, emarginazione
-  nl: sociale uitsluiting
-  pl: wykluczenie społeczne
-  see: poverty, social inclusion
-
 vulnerable people:
   de: vulnerable Gruppen, Bedürftige
   en: vulnerable people, vulnerable groups
@@ -840,23 +961,45 @@ vulnerable people:
   pl: osoby potrzebujące
 
 debt counselling:
+  cs: dluhové poradenství
+  da: gældsrådgivning
   de: Schuldnerberatung, Schuldenberatung
   en: debt counselling, debt advice
   es: asesoramiento sobre deudas
-  fr: médiation de dettes
+  et: võlanõustamine, võlanõustamise
+  fi: velkaneuvonta
+  fr: médiation de dettes, conseil en surendettement
+  hu: adósságkezelési tanácsadás
   it: consulenza sul debito
   nl: schuldhulpverlening, schuldbemiddeling
   pl: doradztwo dla zadłużonych
+  sk: dlhové poradenstvo
+  sv: skuldrådgivning, budget- och skuldrådgivning
   see: overindebtedness
 
 social worker:
+  bg: социален работник
+  cs: sociální pracovník
+  da: socialrådgiver
   de: Sozialarbeiter, Sozialpädagoge
+  el: κοινωνικός λειτουργός
   en: social worker
-  es: trabajador social
+  es: trabajador social, asistente social
+  et: sotsiaaltöötaja
+  fi: sosiaalityöntekijä
   fr: travailleur social, assistante sociale
+  ga: oibrí sóisialta, oibrithe sóisialta
+  hr: socijalni radnik
+  hu: szociális munkás
   it: assistente sociale
+  lv: sociālais darbinieks
+  mt: ħaddiem soċjali, social worker
   nl: maatschappelijk werker
   pl: pracownik socjalny
+  pt: assistente social, assistentes sociais
+  sk: sociálny pracovník
+  sl: socialni delavec
+  sv: socialsekreterare
   see: social services
 
 helpline:
@@ -871,29 +1014,28 @@ crisis intervention:
   de: Krisenintervention, Krisendienst
   en: crisis intervention
   es: intervención en crisis
+  et: kriisiabi
   fr: intervention de crise
   it: pronto intervento sociale
-  nl: crisishulp, crisisopvang
+  nl: crisishulp
   pl: interwencja kryzysowa
 
 women's shelter:
   de: Frauenhaus, Frauenhäuser
   en: women's shelter, women's refuge
   es: casa de acogida
+  fi: turvakoti
   fr: refuge pour femmes
-  it: casa rifugio, centri antiviolenza
+  it: casa rifugio
   nl: vrouwenopvang, vluchthuis
   pl: schronisko dla kobiet
+  see: anti-violence centre
 
-homeless shelter:
-  de: Obdachlosenunterkunft, Obdachlosenheim
-  en: homeless shelter
-  es: albergue para personas sin hogar
-  fr: centre d'hébergement
-  it: accoglienza senza dimora, strutture senza dimora
-  nl: daklozenopvang, maatschappelijke opvang
-  pl: schronisko dla bezdomnych
-  see: night shelter, homelessness
+anti-violence centre:
+  de: Gewaltschutzzentrum
+  en: anti-violence centre
+  it: centri antiviolenza, centro antiviolenza
+  see: women's shelter
 
 social spending:
   de: Sozialausgaben
@@ -925,13 +1067,18 @@ care home places:
   see: nursing home
 
 care assistant:
+  cs: ošetřovatel
+  da: social- og sundhedsassistent
   de: Pflegehelfer, Pflegeassistent
   en: care assistant, nursing assistant
   es: auxiliar de enfermería, gerocultor
+  et: hooldustöötaja
+  fi: lähihoitaja
   fr: aide-soignant
   it: operatore socio sanitario
   nl: zorgkundige, verzorgende
   pl: opiekun medyczny
+  sv: undersköterska
   see: nurse
 
 degree of disability:
@@ -955,24 +1102,63 @@ physical disability:
   see: disability
 
 deaf:
-  de: Gehörlose, gehörlos, Schwerhörige, Hörbehinderung
-  en: deaf, deafness, hard of hearing
-  es: sordos, sordera, discapacidad auditiva
-  fr: sourds, malentendants, surdité
+  de: Gehörlose, gehörlos
+  en: deaf, deafness
+  es: sordos, sordera
+  fr: sourds, surdité
   it: sordi, non udenti, sordità
-  nl: doven, slechthorenden
+  nl: doven
   pl: głusi, niesłyszący
-  see: hearing
+  see: hearing, hard of hearing
+
+hard of hearing:
+  de: Schwerhörige, Hörbehinderung
+  en: hard of hearing, hearing impairment
+  es: discapacidad auditiva
+  fr: malentendants
+  it: ipoudenti
+  nl: slechthorenden
+  pl: niedosłyszący
+  see: deaf
 
 wheelchair:
-  de: Rollstuhl, Rollstuhlfahrer
-  en: wheelchair, wheelchair user
+  bg: инвалидна количка
+  cs: invalidní vozík
+  da: kørestol
+  de: Rollstuhl
+  el: αναπηρικό αμαξίδιο, αναπηρικό καροτσάκι
+  en: wheelchair
   es: silla de ruedas
+  et: ratastool, ratastoolid
+  fi: pyörätuoli
   fr: fauteuil roulant
+  ga: cathaoir rothaí
+  hr: invalidska kolica
+  hu: kerekesszék, kerekesszékek, tolószék
   it: sedia a rotelle, carrozzina
+  lt: neįgaliojo vežimėlis
+  lv: ratiņkrēsls
+  mt: siġġu tar-roti, wheelchair
   nl: rolstoel
   pl: wózek inwalidzki, wózki inwalidzkie
-  see: reduced mobility
+  pt: cadeira de rodas
+  ro: scaun rulant, scaun cu rotile
+  sk: invalidný vozík
+  sl: invalidski voziček
+  sv: rullstol
+  see: reduced mobility, wheelchair user
+
+wheelchair user:
+  cs: vozíčkář
+  de: Rollstuhlfahrer
+  en: wheelchair user
+  es: usuario de silla de ruedas
+  fr: usager en fauteuil roulant
+  hu: kerekesszékes
+  nl: rolstoelgebruiker
+  pl: osoby na wózkach
+  sk: vozičkár
+  see: wheelchair
 
 seniors' council:
   de: Seniorenbeirat, Seniorenvertretung
@@ -984,13 +1170,27 @@ seniors' council:
   pl: rada seniorów
 
 NEET:
+  cs: NEET
+  da: NEET
   de: NEET
   en: NEET
   es: ninis
+  et: NEET-noored
+  fi: NEET-nuoret
   fr: NEET
+  hr: NEET
+  hu: NEET
   it: NEET
+  lt: NEET
+  lv: NEET
+  mt: NEET
   nl: NEET
   pl: NEET
+  pt: jovens NEET
+  ro: tineri NEET
+  sk: NEET
+  sl: NEET
+  sv: NEET
   see: youth unemployment
 
 hospital admission:
@@ -1046,20 +1246,27 @@ university hospital:
   de: Universitätsklinikum, Uniklinik
   en: university hospital, teaching hospital
   es: hospital universitario
+  fi: yliopistosairaala
   fr: CHU, hôpital universitaire
   it: policlinico universitario
-  nl: universitair ziekenhuis, academisch ziekenhuis, UMC
+  nl: universitair ziekenhuis, academisch ziekenhuis, UMC, universitair medisch centrum
   pl: szpital kliniczny, szpital uniwersytecki
+  pt: hospital universitário
+  sv: universitetssjukhus
   see: hospital
 
 children's hospital:
   de: Kinderklinik, Kinderkrankenhaus
   en: children's hospital
   es: hospital infantil
+  fi: lastensairaala
   fr: hôpital pédiatrique
+  hu: gyermekkórház
   it: ospedale pediatrico
-  nl: kinderziekenhuis
+  lv: bērnu slimnīca
+  nl: kinderziekenhuis, kinderziekenhuizen
   pl: szpital dziecięcy
+  sv: barnsjukhus
   see: paediatrics
 
 psychiatric hospital:
@@ -1073,6 +1280,7 @@ psychiatric hospital:
   see: mental health
 
 health facility:
+  cs: zdravotnické zařízení
   de: Gesundheitseinrichtung, medizinische Einrichtung
   en: health facility, medical facility, care provider
   es: centro sanitario, establecimiento sanitario
@@ -1090,17 +1298,8 @@ doctor's practice:
   it: studio medico
   nl: artsenpraktijk, dokterspraktijk
   pl: gabinet lekarski, praktyka lekarska
+  ro: cabinet medical
   see: doctor, general practitioner
-
-medical specialist:
-  de: Facharzt, Fachärzte
-  en: medical specialist, specialist doctor
-  es: médico especialista, ?especialista
-  fr: médecin spécialiste
-  it: medico specialista
-  nl: medisch specialist, arts-specialist
-  pl: lekarz specjalista
-  see: doctor
 
 medical specialty:
   de: medizinisches Fachgebiet
@@ -1116,8 +1315,8 @@ doctor's visit:
   en: doctor's visit, medical consultation
   es: consulta médica
   fr: consultation médicale
-  it: visita medica, visite specialistiche
-  nl: doktersbezoek, huisartsbezoek
+  it: visita medica
+  nl: doktersbezoek
   pl: porada lekarska, wizyta lekarska
 
 primary care:
@@ -1128,6 +1327,8 @@ primary care:
   it: cure primarie, assistenza primaria
   nl: eerstelijnszorg
   pl: podstawowa opieka zdrowotna, POZ
+  pt: cuidados primários
+  sv: primärvård
   see: general practitioner, health centre
 
 doctor shortage:
@@ -1136,7 +1337,7 @@ doctor shortage:
   es: falta de médicos
   fr: désert médical
   it: carenza di medici
-  nl: artsentekort, huisartsentekort
+  nl: artsentekort
   pl: niedobór lekarzy
 
 junior doctor:
@@ -1169,10 +1370,10 @@ triage:
 
 medical error:
   de: Behandlungsfehler
-  en: medical error, malpractice
+  en: medical error, malpractice, medical malpractice
   es: negligencia médica
   fr: erreur médicale
-  it: malasanità, errore medico, sinistri sanitari, malpractice, responsabilità sanitaria
+  it: malasanità, errore medico, malpractice
   nl: medische fout
   pl: błąd medyczny, błędy medyczne
 
@@ -1189,20 +1390,22 @@ living will:
   de: Patientenverfügung
   en: living will, advance directive
   es: testamento vital, voluntades anticipadas
+  fi: hoitotahto, hoitotahdon
   fr: directives anticipées
-  it: testamento biologico
+  it: testamento biologico, biotestamento
   nl: wilsverklaring
   pl: testament życia
+  pt: testamento vital
 
-health status:
-  de: Gesundheitszustand
-  en: health status, self-rated health
-  es: estado de salud, salud percibida
-  fr: état de santé
-  it: stato di salute
-  nl: gezondheidstoestand, ervaren gezondheid
-  pl: stan zdrowia
-  see: health
+self-rated health:
+  de: subjektive Gesundheit
+  en: self-rated health
+  es: salud percibida
+  fr: santé perçue
+  it: salute percepita
+  nl: ervaren gezondheid
+  pl: samoocena zdrowia
+  see: health status
 
 healthy life years:
   de: gesunde Lebensjahre
@@ -1214,13 +1417,25 @@ healthy life years:
   see: life expectancy
 
 lifestyle:
-  de: Lebensstil, Gesundheitsverhalten
+  de: Lebensstil
   en: lifestyle
   es: estilo de vida, hábitos de vida
   fr: mode de vie
   it: stili di vita
   nl: leefstijl, levensstijl
   pl: styl życia
+  see: health behaviour
+
+health behaviour:
+  de: Gesundheitsverhalten
+  en: health behaviour
+  es: conductas de salud
+  et: tervisekäitumine, tervisekäitumise
+  fr: comportements de santé
+  it: comportamenti di salute
+  nl: gezondheidsgedrag
+  pl: zachowania zdrowotne
+  see: lifestyle
 
 sedentary lifestyle:
   de: Bewegungsmangel
@@ -1261,32 +1476,42 @@ underweight:
   pl: niedowaga
 
 breastfeeding:
-  de: ?Stillen, Muttermilch
-  en: breastfeeding, breast milk
-  es: lactancia materna, lactancia
+  da: amning
+  de: ?Stillen
+  el: θηλασμός
+  en: breastfeeding
+  es: lactancia materna, lactancia, dar el pecho
+  et: rinnaga toitmine
+  fi: imetys
   fr: allaitement
+  ga: beathú cíche
+  hr: dojenje
+  hu: szoptatás
   it: allattamento
+  lt: žindymas
+  lv: zīdīšana
+  mt: treddigħ
   nl: borstvoeding
   pl: karmienie piersią
+  pt: amamentação, amamentar
+  ro: alăptare
+  sk: dojčenie
+  sl: dojenje
+  sv: amning, amma
+  see: breast milk
 
-abortion:
-  de: Schwangerschaftsabbruch, Schwangerschaftsabbrüche, Abtreibung
-  en: abortion, termination of pregnancy
-  es: aborto, interrupción voluntaria del embarazo
-  fr: avortement, IVG
-  it: interruzione volontaria di gravidanza, aborto, IVG
-  nl: abortus, zwangerschapsafbreking
-  pl: aborcja, przerywanie ciąży
-
-contraception:
-  de: Verhütung, Verhütungsmittel
-  en: contraception, contraceptive, birth control
-  es: anticoncepción, anticonceptivos
-  fr: contraception, contraceptif
-  it: contraccezione, contraccettivi
-  nl: anticonceptie, voorbehoedsmiddel
-  pl: antykoncepcja
-  see: family planning
+breast milk:
+  de: Muttermilch
+  en: breast milk
+  es: leche materna
+  et: rinnapiim
+  fi: äidinmaito
+  fr: lait maternel
+  hu: anyatej
+  it: latte materno
+  nl: moedermelk
+  pl: mleko matki
+  see: breastfeeding
 
 home birth:
   de: Hausgeburt
@@ -1298,25 +1523,37 @@ home birth:
   pl: poród domowy
   see: childbirth
 
-maternity ward:
-  de: Geburtsklinik, Kreißsaal, Entbindungsstation, Kreißsäle
-  en: maternity ward, maternity hospital
+delivery room:
+  de: Kreißsaal, Kreißsäle
+  en: delivery room
   es: paritorio, sala de partos
-  fr: ?maternité
-  it: punto nascita
-  nl: kraamafdeling, materniteit
-  pl: porodówka, oddział położniczy
-  see: childbirth
+  fr: salle d'accouchement
+  hu: szülőszoba, szülőszobák
+  it: sala parto
+  nl: verloskamer
+  pl: sala porodowa
+  pt: sala de partos
+  see: maternity ward
 
 perinatal mortality:
   de: perinatale Sterblichkeit
-  en: perinatal mortality, neonatal mortality
+  en: perinatal mortality
   es: mortalidad perinatal
   fr: mortalité périnatale
   it: mortalità perinatale
   nl: perinatale sterfte
   pl: umieralność okołoporodowa
-  see: infant mortality
+  see: infant mortality, neonatal mortality
+
+neonatal mortality:
+  de: Neugeborenensterblichkeit
+  en: neonatal mortality
+  es: mortalidad neonatal
+  fr: mortalité néonatale
+  it: mortalità neonatale
+  nl: neonatale sterfte
+  pl: umieralność noworodków
+  see: perinatal mortality
 
 premature mortality:
   de: vorzeitige Sterblichkeit
@@ -1327,16 +1564,6 @@ premature mortality:
   nl: vroegtijdige sterfte
   pl: przedwczesne zgony
   see: avoidable mortality
-
-sexually transmitted infection:
-  de: Geschlechtskrankheit, sexuell übertragbare Infektion
-  en: sexually transmitted infection, STI, STD
-  es: infección de transmisión sexual, enfermedad de transmisión sexual
-  fr: infection sexuellement transmissible, IST
-  it: malattie sessualmente trasmissibili
-  nl: soa, geslachtsziekte
-  pl: choroby weneryczne
-  see: HIV
 
 notifiable disease:
   de: meldepflichtige Krankheit
@@ -1357,24 +1584,26 @@ hospital infection:
   nl: ziekenhuisinfectie, zorginfectie
   pl: zakażenia szpitalne
 
-antibiotic resistance:
-  de: Antibiotikaresistenz
-  en: antibiotic resistance, antimicrobial resistance
-  es: resistencia a los antibióticos
-  fr: antibiorésistance
-  it: antibiotico resistenza
-  nl: antibioticaresistentie
-  pl: antybiotykooporność
-  see: antibiotics
-
 food poisoning:
+  bg: хранително отравяне
+  da: fødevareforgiftning, madforgiftning
   de: Lebensmittelvergiftung
   en: food poisoning, foodborne illness
   es: intoxicación alimentaria
+  et: toidumürgistus
+  fi: ruokamyrkytys, ruokamyrkytyksen
   fr: intoxication alimentaire
+  ga: nimhiú bia
+  hr: trovanje hranom
+  hu: ételmérgezés
   it: intossicazione alimentare
+  lt: maisto apsinuodijimas
   nl: voedselvergiftiging, voedselinfectie
   pl: zatrucie pokarmowe
+  pt: intoxicação alimentar
+  sk: otrava jedlom
+  sl: zastrupitev s hrano
+  sv: matförgiftning
 
 confirmed cases:
   de: bestätigte Fälle, Neuinfektionen, Infizierte
@@ -1399,8 +1628,8 @@ booster dose:
   de: Auffrischungsimpfung
   en: booster dose, booster jab
   es: dosis de refuerzo
-  fr: dose de rappel
-  it: dose di richiamo
+  fr: dose de rappel, rappel de vaccin
+  it: dose di richiamo, richiamo vaccino
   nl: boosterprik, herhaalprik
   pl: dawka przypominająca
   see: vaccination
@@ -1416,13 +1645,23 @@ vaccine doses:
   see: vaccination
 
 flu vaccination:
+  bg: противогрипна ваксина
+  cs: očkování proti chřipce
+  da: influenzavaccine
   de: Grippeimpfung, Grippeschutzimpfung
   en: flu vaccination, flu jab, flu vaccine
   es: vacuna de la gripe, vacunación antigripal
-  fr: vaccination antigrippale
-  it: vaccinazione antinfluenzale
+  fi: influenssarokotus, influenssarokotuksen
+  fr: vaccination antigrippale, vaccin grippe
+  hr: cijepljenje protiv gripe
+  hu: influenzaoltás
+  it: vaccinazione antinfluenzale, vaccino antinfluenzale
   nl: griepprik, griepvaccinatie
   pl: szczepienie na grypę
+  pt: vacina da gripe
+  ro: vaccin antigripal
+  sl: cepljenje proti gripi
+  sv: influensavaccin
   see: influenza
 
 testing centre:
@@ -1436,34 +1675,53 @@ testing centre:
   see: rapid test
 
 breast cancer:
+  da: brystkræft
   de: Brustkrebs, Mammakarzinom
   en: breast cancer
   es: cáncer de mama
+  fi: rintasyöpä, rintasyövän
   fr: cancer du sein
+  hr: rak dojke
+  hu: mellrák
   it: tumore al seno, tumore della mammella
   nl: borstkanker
   pl: rak piersi
+  sv: bröstcancer
   see: cancer
 
 skin cancer:
-  de: Hautkrebs, Melanom
-  en: skin cancer, melanoma
-  es: cáncer de piel, melanoma
-  fr: cancer de la peau, mélanome
-  it: melanoma, tumore della pelle
-  nl: huidkanker, melanoom
-  pl: czerniak, rak skóry
-  see: cancer
+  da: hudkræft
+  de: Hautkrebs
+  en: skin cancer
+  es: cáncer de piel
+  fi: ihosyöpä
+  fr: cancer de la peau
+  hu: bőrrák
+  it: tumore della pelle
+  nl: huidkanker
+  pl: rak skóry
+  sv: hudcancer
+  see: cancer, melanoma
 
-mammography:
-  de: Mammographie, Mammografie, Brustkrebsvorsorge
-  en: mammography, mammogram, breast screening
-  es: mamografía
-  fr: mammographie
-  it: mammografia, screening mammografico
-  nl: mammografie, borstkankerscreening
-  pl: mammografia
-  see: screening
+melanoma:
+  de: Melanom
+  en: melanoma
+  es: melanoma
+  fr: mélanome
+  it: melanoma
+  nl: melanoom
+  pl: czerniak
+  see: skin cancer
+
+breast cancer screening:
+  de: Brustkrebsvorsorge
+  en: breast cancer screening, breast screening
+  es: cribado de cáncer de mama
+  fr: dépistage du cancer du sein
+  it: screening mammografico
+  nl: borstkankerscreening
+  pl: profilaktyka raka piersi
+  see: mammography
 
 HPV:
   de: HPV, Papillomaviren
@@ -1474,165 +1732,214 @@ HPV:
   nl: HPV
   pl: HPV
 
-heart attack:
-  de: Herzinfarkt, Myokardinfarkt
-  en: heart attack, myocardial infarction
-  es: infarto de miocardio, infarto
-  fr: infarctus, crise cardiaque
-  it: infarto, infarto miocardico
-  nl: hartinfarct, hartaanval
-  pl: zawał serca, zawał
-  see: cardiovascular disease
-
-hypertension:
-  de: Bluthochdruck, Hypertonie
-  en: hypertension, high blood pressure
-  es: hipertensión
-  fr: hypertension
-  it: ipertensione
-  nl: hoge bloeddruk, hypertensie
-  pl: nadciśnienie
-  see: blood pressure
-
-cholesterol:
-  de: Cholesterin
-  en: cholesterol
-  es: colesterol
-  fr: cholestérol
-  it: colesterolo
-  nl: cholesterol
-  pl: cholesterol
-
-asthma:
-  de: Asthma
-  en: asthma
-  es: asma
-  fr: asthme
-  it: asma
-  nl: astma
-  pl: astma
-  see: respiratory disease
-
 COPD:
+  cs: CHOPN
+  da: KOL
   de: COPD
+  el: ΧΑΠ
   en: COPD
   es: EPOC
+  fi: keuhkoahtaumatauti
   fr: BPCO
+  hr: KOPB
+  hu: COPD
   it: BPCO
   nl: COPD
   pl: POChP
+  pt: DPOC
+  ro: BPOC
+  sl: KOPB
+  sv: ?KOL
   see: respiratory disease
 
 common cold:
+  bg: настинка
+  cs: nachlazení
+  da: forkølelse
   de: Erkältung
   en: common cold
   es: resfriado
+  fi: flunssa, nuhakuume
   fr: rhume
+  hr: prehlada
+  hu: megfázás, nátha
   it: raffreddore
   nl: verkoudheid
   pl: przeziębienie
+  sk: nachladnutie
+  sl: prehlad
+  sv: förkylning
   see: influenza
 
 hay fever:
+  bg: алергия към полени
+  da: høfeber
   de: Heuschnupfen, Pollenallergie
   en: hay fever, pollen allergy
   es: alergia al polen
+  fi: heinänuha
   fr: rhume des foins
+  hr: alergija na pelud
+  hu: pollenallergia, szénanátha, pollenallergiák
   it: allergia ai pollini
   nl: hooikoorts
   pl: katar sienny
+  sl: alergija na pelod
+  sv: hösnuva
   see: allergy, pollen
 
 fever:
+  da: feber
   de: Fieber
+  el: πυρετός
   en: fever
   es: fiebre
+  et: palavik
+  fi: kuume
   fr: fièvre
+  ga: fiabhras, fiabhrais
+  hu: láz
   it: febbre
+  lt: karščiavimas
+  lv: drudzis
+  mt: deni
   nl: koorts
   pl: gorączka
+  pt: febre
+  ro: febră
+  sv: feber
 
 cough:
+  da: hoste
   de: Husten
+  el: βήχας
   en: cough
   es: tos
+  fi: yskä
   fr: toux
+  hu: köhögés
   it: tosse
-  nl: hoest
+  lt: kosulys
+  lv: klepus
+  mt: sogħla
+  nl: hoest, hoesten
   pl: kaszel
+  pt: tosse
+  ro: tuse
 
 headache:
-  de: Kopfschmerzen, Migräne
-  en: headache, migraine
-  es: dolor de cabeza, migraña, cefalea
-  fr: mal de tête, migraine
-  it: mal di testa, emicrania, cefalea
-  nl: hoofdpijn, migraine
-  pl: ból głowy, migrena
+  bg: главоболие
+  cs: bolest hlavy
+  da: hovedpine
+  de: Kopfschmerzen
+  el: πονοκέφαλος
+  en: headache
+  es: dolor de cabeza, cefalea
+  et: peavalu
+  fi: päänsärky
+  fr: mal de tête
+  hr: glavobolja
+  hu: fejfájás
+  it: mal di testa, cefalea
+  lt: galvos skausmas
+  lv: galvassāpes
+  nl: hoofdpijn
+  pl: ból głowy
+  pt: dor de cabeça, cefaleia
+  ro: durere de cap
+  sk: bolesť hlavy
+  sl: glavobol
+  sv: huvudvärk
 
 back pain:
+  bg: болка в гърба
+  cs: bolest zad
+  da: rygsmerter, ondt i ryggen
   de: Rückenschmerzen
   en: back pain
   es: dolor de espalda, lumbalgia
+  et: seljavalu
+  fi: selkäkipu
   fr: mal de dos, lombalgie
+  hr: bol u leđima
+  hu: hátfájás
   it: mal di schiena, lombalgia
+  lt: nugaros skausmas
+  lv: muguras sāpes
+  mt: uġigħ fid-dahar
   nl: rugpijn, rugklachten
   pl: ból pleców
+  pt: dor de costas
+  ro: dureri de spate
+  sk: bolesť chrbta
+  sl: bolečine v hrbtu
+  sv: ryggont, ryggvärk
 
 arthritis:
-  de: Arthritis, Arthrose, Rheuma
-  en: arthritis, osteoarthritis, rheumatism
-  es: artritis, artrosis, reuma
-  fr: arthrite, arthrose, rhumatisme
-  it: artrite, artrosi
-  nl: artrose, artritis, reuma
-  pl: zapalenie stawów, reumatyzm
+  de: Arthritis
+  el: αρθρίτιδα
+  en: arthritis
+  es: artritis
+  fr: arthrite
+  it: artrite
+  nl: artritis
+  pl: zapalenie stawów
+  pt: artrite
+  see: osteoarthritis, rheumatism
 
-epilepsy:
-  de: Epilepsie
-  en: epilepsy
-  es: epilepsia
-  fr: épilepsie
-  it: epilessia
-  nl: epilepsie
-  pl: padaczka, epilepsja
+osteoarthritis:
+  de: Arthrose
+  en: osteoarthritis
+  es: artrosis
+  fr: arthrose
+  it: artrosi
+  nl: artrose
+  pl: choroba zwyrodnieniowa stawów
+  pt: artrose
+  see: arthritis
 
 Parkinson's disease:
+  bg: паркинсон
+  cs: Parkinson
+  da: Parkinson
   de: Parkinson
+  el: πάρκινσον
   en: Parkinson's disease, Parkinson
   es: párkinson
+  fi: Parkinson
   fr: Parkinson
+  hr: Parkinson
   it: Parkinson
   nl: Parkinson
   pl: choroba Parkinsona, Parkinson
-
-ADHD:
-  de: ADHS
-  en: ADHD
-  es: TDAH
-  fr: TDAH
-  it: ADHD
-  nl: ADHD
-  pl: ADHD
-
-anxiety:
-  de: Angststörung, ?Angst
-  en: anxiety, anxiety disorder
-  es: ansiedad
-  fr: anxiété
-  it: ansia
-  nl: angststoornis, ?angst
-  pl: zaburzenia lękowe, ?lęk
-  see: mental health
+  pt: Parkinson
+  ro: Parkinson
+  sk: Parkinson
+  sl: Parkinson
+  sv: Parkinson
 
 burnout:
+  bg: бърнаут
+  cs: vyhoření
+  da: udbrændt
   de: Burnout
   en: burnout
   es: desgaste profesional
-  fr: burn-out, épuisement professionnel
+  et: läbipõlemine, läbipõlemise
+  fi: burnout
+  fr: burn-out, épuisement professionnel, burnout
+  hr: izgaranje na poslu
+  hu: kiégés
   it: burnout
+  lt: perdegimas
+  lv: izdegšana
   nl: burn-out
   pl: wypalenie zawodowe
+  pt: burnout
+  ro: burnout
+  sk: vyhorenie
+  sl: izgorelost
+  sv: utmattningssyndrom, utbränd
 
 self-harm:
   de: Selbstverletzung
@@ -1643,25 +1950,6 @@ self-harm:
   nl: zelfbeschadiging
   pl: samookaleczenie
   see: suicide
-
-rubella:
-  de: Röteln
-  en: rubella
-  es: rubéola
-  fr: rubéole
-  it: rosolia
-  nl: rodehond, rubella
-  pl: różyczka
-
-Lyme disease:
-  de: Borreliose
-  en: Lyme disease, borreliosis
-  es: enfermedad de Lyme
-  fr: maladie de Lyme
-  it: malattia di Lyme
-  nl: ziekte van Lyme
-  pl: borelioza
-  see: tick-borne disease
 
 cataract:
   de: grauer Star, Katarakt
@@ -1683,13 +1971,30 @@ burn injury:
   see: injury
 
 drowning:
+  bg: удавяне
+  cs: utonutí, tonutí
+  da: drukneulykke
   de: Ertrinken, Ertrunkene
+  el: πνιγμός
   en: drowning
   es: ahogamiento
+  et: uppumine, uppumised
+  fi: hukkuminen, hukkumisen
   fr: noyade
+  ga: bá daoine
+  hr: utapanje, utopiti se
+  hu: vízbefulladás
   it: annegamento
+  lt: skendimas
+  lv: slīkšana, noslīkt
+  mt: għarqa fil-baħar
   nl: verdrinking
-  pl: utonięcia
+  pl: utonięcia, utonięcie
+  pt: afogamento
+  ro: înec
+  sk: utopenie, topenie
+  sl: utopitev, utopitve
+  sv: drunkning
 
 home accident:
   de: Haushaltsunfall, Haushaltsunfälle
@@ -1702,70 +2007,127 @@ home accident:
   see: injury
 
 accidental falls:
-  de: Stürze, Sturzprävention
-  en: accidental falls, fall prevention
+  de: Stürze
+  en: accidental falls
   es: caídas accidentales
   fr: chutes accidentelles
   it: cadute accidentali
-  nl: valongeval, valpreventie
+  nl: valongeval
   pl: upadki
+  see: fall prevention
 
-dialysis:
-  de: Dialyse, Dialysepatienten
-  en: dialysis, haemodialysis
-  es: diálisis, hemodiálisis
-  fr: dialyse
-  it: dialisi, emodialisi
-  nl: dialyse
-  pl: dializa, dializy
-  see: kidney disease
+fall prevention:
+  de: Sturzprävention
+  en: fall prevention
+  es: prevención de caídas
+  fr: prévention des chutes
+  it: prevenzione delle cadute
+  nl: valpreventie
+  pl: zapobieganie upadkom
+  see: accidental falls
 
 kidney:
+  bg: бъбреци
+  cs: ledviny
   de: Niere
-  en: kidney, renal
+  el: νεφρά
+  en: kidney, renal, kidneys
   es: riñón, renal
-  fr: ?rein, rénal
-  it: rene, renale
+  et: neerud
+  fr: ?rein, rénal, ?reins
+  hr: bubrezi
+  it: rene, renale, reni
+  lt: inkstai
+  lv: nieres
   nl: nier
-  pl: nerka, nerek
+  pl: nerka, nerek, nerki
+  pt: rim, rins
+  ro: rinichi
+  sk: obličky
+  sl: ledvice
   see: kidney disease
 
 liver:
+  bg: черен дроб
+  cs: játra
   de: Leber
   en: liver
   es: hígado, hepático
   fr: foie
+  hr: jetra
   it: fegato
   nl: ?lever
   pl: wątroba
+  sk: pečeň
+  sl: jetra, jeter
 
 lung:
+  bg: бял дроб, бели дробове
+  cs: plíce
+  da: lunger
   de: Lunge
-  en: lung, pulmonary
+  en: lung, pulmonary, lungs
   es: pulmón, pulmonar
-  fr: poumon, pulmonaire
-  it: polmone, polmonare
+  fi: keuhkot
+  fr: poumon, pulmonaire, poumons
+  hr: pluća
+  hu: tüdő
+  it: polmone, polmonare, polmoni
+  lv: plaušas
+  mt: pulmun
   nl: ?long, longen
   pl: płuca
+  pt: pulmões, pulmão
+  ro: plămâni
+  sk: pľúca
+  sl: pljuča
+  sv: lungor
   see: respiratory disease
 
 blood:
+  bg: кръв
+  cs: krev, krve
   de: Blut
+  el: αίμα
   en: blood
   es: sangre
   fr: sang
+  hr: krv
   it: sangue
   nl: bloed
   pl: krew, krwi
+  sk: krv
+  sl: kri
 
 digestive disease:
-  de: Krankheiten des Verdauungssystems, Gastroenterologie
-  en: digestive disease, gastroenterology
-  es: aparato digestivo, gastroenterología
-  fr: appareil digestif, gastro-entérologie
-  it: apparato digerente, gastroenterologia
+  de: Krankheiten des Verdauungssystems
+  en: digestive disease
+  es: enfermedades digestivas
+  fr: maladies digestives
+  it: malattie dell'apparato digerente
+  nl: spijsverteringsziekten
+  pl: choroby układu pokarmowego
+  see: gastroenterology, digestive system
+
+gastroenterology:
+  de: Gastroenterologie
+  en: gastroenterology
+  es: gastroenterología
+  fr: gastro-entérologie
+  it: gastroenterologia
+  nl: gastro-enterologie
+  pl: gastroenterologia
+  see: digestive disease
+
+digestive system:
+  de: Verdauungssystem
+  en: digestive system
+  es: aparato digestivo
+  fr: appareil digestif
+  it: apparato digerente
   nl: spijsverteringsstelsel
-  pl: układ pokarmowy, gastroenterologia
+  pl: układ pokarmowy
+  see: digestive disease
 
 blood transfusion:
   de: Bluttransfusion
@@ -1775,6 +2137,7 @@ blood transfusion:
   it: trasfusione
   nl: bloedtransfusie
   pl: transfuzja
+  sl: transfuzija
   see: blood donation
 
 organ donor:
@@ -1787,43 +2150,28 @@ organ donor:
   pl: dawca narządów, dawstwo narządów
   see: organ transplant
 
-radiotherapy:
-  de: Strahlentherapie
-  en: radiotherapy, radiation therapy
-  es: radioterapia
-  fr: radiothérapie
-  it: radioterapia
-  nl: radiotherapie
-  pl: radioterapia
-
-MRI:
-  de: MRT, Kernspintomographie, MRT Geräte
-  en: MRI, MRI scan
-  es: resonancia magnética, resonancias
-  fr: IRM
-  it: risonanza magnetica
-  nl: MRI, MRI-scan
-  pl: rezonans magnetyczny
-  see: medical imaging
-
 CT scan:
-  de: Computertomographie
+  cs: CT
+  da: CT-scanning
+  de: Computertomographie, ?CT
+  el: αξονική
   en: CT scan
   es: tomografía computarizada
+  et: kompuutertomograafia
+  fi: tietokonetomografia
   fr: tomodensitométrie
+  hr: CT
+  hu: CT
   it: tomografia computerizzata, TAC
+  lt: kompiuterinė tomografija
+  lv: datortomogrāfija
   nl: CT-scan
-  pl: tomografia komputerowa
-  see: medical imaging
-
-ultrasound scan:
-  de: Ultraschalluntersuchung, Sonographie
-  en: ultrasound scan
-  es: ecografía
-  fr: échographie
-  it: ecografia
-  nl: echografie
-  pl: USG
+  pl: tomografia komputerowa, tomografia
+  pt: TAC
+  ro: tomografie, ?CT
+  sk: CT
+  sl: CT
+  sv: datortomografi
   see: medical imaging
 
 psychologist:
@@ -1857,23 +2205,54 @@ paediatrician:
   see: paediatrics
 
 optician:
+  cs: optik
+  da: optiker
   de: Optiker, Augenoptiker
-  en: optician, optometrist
-  es: ?óptica, optometrista
+  en: optician
+  es: ?óptica
+  fi: optikko
   fr: opticien
-  it: ?ottico, optometrista
+  ga: radharceolaí
+  hr: optičar
+  hu: látszerész
+  it: ?ottico
+  mt: optician
   nl: opticien
   pl: optyk
-  see: eye care
+  pt: ótica
+  ro: optician, optică medicală
+  sk: optik
+  sl: optik
+  sv: optiker
+  see: eye care, optometrist
+
+optometrist:
+  de: Optometrist
+  en: optometrist
+  es: optometrista
+  et: optometrist
+  fr: optométriste
+  it: optometrista
+  lv: optometrists
+  nl: optometrist
+  pl: optometrysta
+  see: optician
 
 orthodontist:
+  bg: ортодонт
   de: Kieferorthopäde, Kieferorthopädie
   en: orthodontist, orthodontics
   es: ortodoncia
+  fi: oikomishoito
   fr: orthodontiste, orthodontie
+  hr: ortodont
+  hu: fogszabályozás
   it: ortodonzia
   nl: orthodontist
   pl: ortodonta
+  pt: ortodontia
+  sl: ortodont
+  sv: tandreglering
   see: dentist
 
 oral health:
@@ -1882,18 +2261,24 @@ oral health:
   es: salud bucodental
   fr: santé bucco-dentaire
   it: salute orale
-  nl: mondgezondheid, mondzorg
+  nl: mondgezondheid
   pl: zdrowie jamy ustnej
   see: dentist
 
 paramedic:
+  bg: парамедик
+  cs: záchranář
+  da: paramediciner
   de: Sanitäter, Notfallsanitäter
   en: paramedic
   es: técnico de emergencias sanitarias
+  fi: ensihoitaja
   fr: ambulancier
   it: soccorritore
   nl: ambulancier
   pl: ratownik medyczny, ratownicy medyczni
+  sk: záchranár
+  sl: reševalec
   see: emergency medical service
 
 ambulance station:
@@ -1901,6 +2286,7 @@ ambulance station:
   en: ambulance station
   es: base de ambulancias
   fr: poste d'ambulance
+  hu: mentőállomás
   it: postazione 118
   nl: ambulancepost
   pl: stacja pogotowia
@@ -1953,6 +2339,7 @@ reimbursed medicines:
   it: farmaci rimborsabili
   nl: terugbetaalde geneesmiddelen
   pl: leki refundowane, refundacja leków
+  ro: medicamente compensate
   see: medicine
 
 over-the-counter medicine:
@@ -1973,15 +2360,6 @@ antidepressant:
   it: antidepressivi
   nl: antidepressiva
   pl: leki przeciwdepresyjne
-
-painkiller:
-  de: Schmerzmittel
-  en: painkiller, analgesic
-  es: analgésico
-  fr: antalgique, antidouleur
-  it: antidolorifico, analgesico
-  nl: pijnstiller
-  pl: lek przeciwbólowy
 
 opioid:
   de: Opioide, Opiate
@@ -2013,14 +2391,26 @@ methadone:
   see: drug addict
 
 addiction treatment:
-  de: Suchtberatung, Suchthilfe, Drogenberatung
+  da: afvænning
+  de: Suchthilfe
+  el: απεξάρτηση
   en: addiction treatment, addiction services
   es: tratamiento de adicciones
+  et: võõrutusravi
+  fi: päihdehoito
   fr: addictologie
-  it: servizi per le dipendenze, SERT, SerD, dipendenze patologiche
+  it: servizi per le dipendenze, SERT, SerD
+  lv: atkarību ārstēšana
   nl: verslavingszorg, drughulpverlening
   pl: leczenie uzależnień, odwyk
-  see: addiction
+  sv: beroendevård
+  see: addiction, addiction counselling
+
+addiction counselling:
+  de: Suchtberatung, Drogenberatung
+  en: addiction counselling
+  pl: poradnia uzależnień
+  see: addiction treatment
 
 smoking ban:
   de: Rauchverbot, rauchfrei
@@ -2078,15 +2468,18 @@ foreign pupils:
   es: alumnos extranjeros
   fr: élèves étrangers
   it: alunni stranieri
-  nl: anderstalige nieuwkomers, buitenlandse leerlingen
+  nl: buitenlandse leerlingen
   pl: uczniowie cudzoziemcy
+  see: newcomer class
 
 school starters:
+  bg: първокласник, първокласници
   de: Schulanfänger, Einschulung, Erstklässler
   en: school starters, first graders
   es: alumnos de primero de primaria
+  fi: ekaluokka
   fr: élèves de CP
-  it: iscritti alla prima classe
+  it: alunni di prima elementare
   nl: eersteklassers
   pl: pierwszoklasiści
 
@@ -2100,13 +2493,18 @@ year group:
   pl: poziom klasy, rok studiów
 
 grammar school:
+  cs: gymnázium, gympl
   de: Gymnasium, Gymnasien, Gymnasiasten
   en: grammar school, academic secondary school
   es: bachillerato
   fr: lycée général
+  hr: gimnazija
+  hu: gimnázium, gimnáziumok
   it: liceo, licei
-  nl: vwo, atheneum, algemeen secundair onderwijs
+  nl: vwo, atheneum, algemeen secundair onderwijs, gymnasium
   pl: liceum, licea, liceum ogólnokształcące, licealiści, liceów
+  sk: gymnázium, gympel, gymnázií
+  sl: gimnazija
   see: secondary school
 
 upper secondary:
@@ -2129,16 +2527,6 @@ comprehensive school:
   pl: szkoła zintegrowana
   see: secondary school
 
-vocational school:
-  de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
-  en: vocational school, trade school
-  es: centro de formación profesional, ciclos formativos, grado medio
-  fr: lycée professionnel
-  it: istituto professionale
-  nl: beroepsschool, mbo, beroepssecundair onderwijs
-  pl: szkoła zawodowa, szkoła branżowa
-  see: vocational training
-
 technical school:
   de: Fachoberschule, technische Schule
   en: technical school
@@ -2150,13 +2538,24 @@ technical school:
   see: vocational school
 
 special school:
+  bg: помощно училище
+  cs: speciální škola
+  da: specialskole
   de: Förderschule, Sonderschule
+  el: ειδικό σχολείο
   en: special school
   es: centro de educación especial
+  et: erikool, erikooli
+  fi: erityiskoulu
   fr: établissement d'enseignement spécialisé
+  ga: scoil speisialta
   it: scuola speciale
+  lv: speciālā skola
   nl: buitengewoon onderwijs
   pl: szkoła specjalna
+  sk: špeciálna škola
+  sl: šola s prilagojenim programom, posebna šola
+  sv: anpassad grundskola, särskola
   see: special needs education
 
 international school:
@@ -2170,21 +2569,35 @@ international school:
 
 faith school:
   de: Bekenntnisschule, kirchliche Schule
-  en: faith school, Catholic school
+  en: faith school
   es: colegio religioso
   fr: école confessionnelle
+  it: scuola confessionale
+  nl: bijzonder onderwijs
+  pl: szkoła wyznaniowa
+  see: Catholic school
+
+Catholic school:
+  de: katholische Schule
+  en: Catholic school
+  es: colegio católico
+  fr: école catholique
   it: scuola cattolica
-  nl: katholieke school, bijzonder onderwijs
+  nl: katholieke school
   pl: szkoła katolicka
+  see: faith school
 
 evening school:
+  bg: вечерно училище
   de: Abendschule
   en: evening school, night school
   es: enseñanza nocturna
   fr: cours du soir
+  hu: esti iskola
   it: scuola serale, corsi serali
   nl: avondschool, avondonderwijs
   pl: szkoła wieczorowa
+  pt: ensino noturno
   see: adult education
 
 rural school:
@@ -2207,13 +2620,22 @@ language school:
   see: language course
 
 school authority:
-  de: Schulträger, Schulamt
+  de: Schulträger
   en: school authority, school board
   es: titularidad del centro
   fr: pouvoir organisateur
-  it: ufficio scolastico
   nl: schoolbestuur, inrichtende macht
-  pl: organ prowadzący, kuratorium oświaty
+  pl: organ prowadzący
+  see: education office
+
+education office:
+  de: Schulamt
+  en: education office
+  es: delegación de educación
+  fr: rectorat
+  it: ufficio scolastico
+  pl: kuratorium oświaty
+  see: school authority
 
 school closure:
   de: Schulschließung
@@ -2235,24 +2657,40 @@ pupil-teacher ratio:
   see: class size
 
 teacher shortage:
+  da: lærermangel
   de: Lehrermangel, Lehrkräftemangel
   en: teacher shortage
   es: falta de profesores
+  fi: opettajapula
   fr: pénurie d'enseignants
+  hu: tanárhiány
   it: carenza di insegnanti
   nl: lerarentekort
   pl: brak nauczycieli
+  sv: lärarbrist
   see: teacher
 
 support teacher:
-  de: Förderlehrer, Schulbegleiter
-  en: support teacher, teaching assistant
+  bg: ресурсен учител
+  de: Förderlehrer
+  en: support teacher
   es: profesor de apoyo
-  fr: accompagnant d'élèves
+  fr: enseignant spécialisé
   it: insegnante di sostegno
-  nl: onderwijsassistent, zorgleerkracht
+  nl: zorgleerkracht
   pl: nauczyciel wspomagający
-  see: special needs education
+  see: special needs education, teaching assistant
+
+teaching assistant:
+  de: Schulbegleiter
+  en: teaching assistant
+  es: auxiliar educativo
+  fr: accompagnant d'élèves
+  hr: asistent u nastavi
+  it: assistente educativo
+  nl: onderwijsassistent
+  pl: asystent nauczyciela
+  see: support teacher
 
 lesson:
   de: Unterrichtsstunde, Schulstunde
@@ -2264,32 +2702,49 @@ lesson:
   pl: lekcja, godziny lekcyjne
 
 homework:
-  de: Hausaufgaben, Hausaufgabenhilfe
+  da: lektier
+  de: Hausaufgaben
   en: homework
   es: deberes escolares
-  fr: aide aux devoirs
+  fi: läksyt
+  fr: devoirs scolaires
+  hu: házi feladat
   it: compiti a casa
-  nl: huiswerk, huiswerkbegeleiding
+  nl: huiswerk
   pl: praca domowa
+  see: homework help
 
-school marks:
-  de: Schulnoten, Notendurchschnitt, ?Noten, Notenverteilung
-  en: school marks, grades, grade point average
-  es: calificaciones, nota media
-  fr: notes scolaires
-  it: voti scolastici, media voti
-  nl: schoolcijfers, examencijfers
-  pl: oceny szkolne, średnia ocen
-  see: exam results
+homework help:
+  de: Hausaufgabenhilfe
+  en: homework help
+  es: ayuda con los deberes
+  fr: aide aux devoirs
+  it: aiuto compiti
+  nl: huiswerkbegeleiding
+  pl: pomoc w lekcjach
+  see: homework
+
+grade point average:
+  de: Notendurchschnitt
+  en: grade point average
+  es: nota media
+  fr: moyenne générale
+  it: media voti
+  nl: gemiddeld cijfer
+  pl: średnia ocen
+  see: school grades
 
 exam results:
-  de: Prüfungsergebnisse
+  de: Prüfungsergebnisse, Abiturergebnisse
   en: exam results, test scores
   es: resultados de exámenes
-  fr: résultats aux examens
+  fr: résultats aux examens, résultats d'examens
+  ga: torthaí scrúduithe
   it: esiti esami, risultati esami
+  mt: riżultati tal-eżamijiet
   nl: examenresultaten, examenuitslag
   pl: wyniki egzaminów
+  ro: note la examen
   see: exam
 
 exam dates:
@@ -2299,21 +2754,25 @@ exam dates:
   fr: calendrier des examens
   it: appelli d'esame, calendario esami
   nl: examenrooster
-  pl: terminy egzaminów, sesja egzaminacyjna
+  pl: terminy egzaminów
   see: exam
 
 standardised test:
   de: Vergleichsarbeiten, Schulleistungstest
   en: standardised test, national assessment
   es: evaluación de diagnóstico
+  et: tasemetöö
   fr: évaluations nationales
   it: prove INVALSI, INVALSI
   nl: eindtoets, doorstroomtoets
   pl: egzamin ósmoklasisty
+  pt: provas de aferição
+  sv: nationella prov, nationellt prov
   see: exam results
 
 learning difficulties:
   de: Lernschwierigkeiten, Lernbehinderung
+  el: μαθησιακές δυσκολίες
   en: learning difficulties
   es: dificultades de aprendizaje
   fr: troubles de l'apprentissage
@@ -2325,11 +2784,19 @@ learning difficulties:
 educational disadvantage:
   de: Bildungsbenachteiligung
   en: educational disadvantage
-  es: educación compensatoria
-  fr: éducation prioritaire
+  es: desventaja educativa
+  fr: désavantage scolaire
   it: povertà educativa
   nl: onderwijsachterstand, onderwijskansarmoede, indicatorleerlingen, achterstandsleerlingen
   pl: nierówności edukacyjne
+  see: compensatory education
+
+compensatory education:
+  de: kompensatorische Erziehung
+  en: compensatory education
+  es: educación compensatoria
+  fr: éducation prioritaire
+  see: educational disadvantage
 
 enrolment rate:
   de: Bildungsbeteiligung, Schulbesuchsquote
@@ -2341,13 +2808,30 @@ enrolment rate:
   pl: współczynnik skolaryzacji, skolaryzacja
 
 foreign language:
+  bg: чужд език
+  cs: cizí jazyk
+  da: fremmedsprog
   de: Fremdsprache
+  el: ξένη γλώσσα
   en: foreign language
   es: lengua extranjera, idioma extranjero
+  et: võõrkeel
+  fi: vieras kieli
   fr: langue étrangère, langue vivante
+  ga: teanga iasachta
+  hr: strani jezik
+  hu: idegen nyelv
   it: lingua straniera, lingue straniere
+  lt: užsienio kalba
+  lv: svešvaloda
+  mt: lingwa barranija
   nl: vreemde taal, vreemde talen
   pl: język obcy, języki obce
+  pt: língua estrangeira
+  ro: limbă străină
+  sk: cudzí jazyk
+  sl: tuji jezik
+  sv: främmande språk
   see: language skills
 
 language of instruction:
@@ -2360,6 +2844,8 @@ language of instruction:
   pl: język wykładowy
 
 sex education:
+  bg: сексуално образование
+  cs: sexuální výchova
   de: Sexualerziehung, Sexualkunde
   en: sex education
   es: educación sexual
@@ -2367,6 +2853,7 @@ sex education:
   it: educazione sessuale
   nl: seksuele voorlichting
   pl: edukacja seksualna
+  sk: sexuálna výchova
 
 civic education:
   de: politische Bildung
@@ -2388,12 +2875,14 @@ distance learning:
 
 apprentice:
   de: Auszubildende, Azubi, Lehrling
+  el: μαθητευόμενος
   en: apprentice, apprenticeship
-  es: aprendiz, FP dual
+  es: aprendiz
   fr: apprenti
   it: apprendista, apprendistato
-  nl: leerjongen, leercontract, duaal leren
-  pl: młodociany pracownik, praktyczna nauka zawodu
+  mt: apprentice
+  nl: leerjongen, leercontract
+  pl: praktyczna nauka zawodu
   see: vocational training
 
 training place:
@@ -2446,13 +2935,18 @@ low-skilled:
   see: education level
 
 university of applied sciences:
+  da: professionshøjskole
   de: Fachhochschule, FH
   en: university of applied sciences
   es: universidad de ciencias aplicadas
+  et: rakenduskõrgkool
+  fi: ammattikorkeakoulu, AMK
   fr: haute école
+  hr: veleučilište
   it: università di scienze applicate
   nl: hogeschool, hogescholen, hbo
   pl: uczelnia zawodowa
+  pt: politécnico
   see: university
 
 private university:
@@ -2495,23 +2989,34 @@ business school:
   pl: szkoła biznesu
 
 university department:
-  de: Hochschulinstitut, Lehrstuhl
+  de: Hochschulinstitut
   en: university department, academic department
   es: departamento universitario
   fr: département universitaire
-  it: dipartimenti universitari
+  it: dipartimenti universitari, ?dipartimento
   nl: vakgroep
   pl: ?katedra, katedry uczelni
   see: faculty
 
 dean:
-  de: Dekan, Dekanat
+  de: Dekan
   en: dean
-  es: decano, decanato
+  es: decano
   fr: doyen
   it: preside di facoltà
   nl: decaan
-  pl: dziekan, dziekanat
+  pl: dziekan
+  see: dean's office
+
+dean's office:
+  de: Dekanat
+  en: dean's office
+  es: decanato
+  fr: décanat
+  it: presidenza di facoltà
+  nl: decanaat
+  pl: dziekanat
+  see: dean
 
 academic senate:
   de: akademischer Senat
@@ -2553,13 +3058,23 @@ associate professor:
   see: academic staff
 
 visiting professor:
-  de: Gastprofessor, Gastwissenschaftler
-  en: visiting professor, visiting researcher
+  de: Gastprofessor
+  en: visiting professor
   es: profesor visitante
   fr: professeur invité
   it: visiting professor
   nl: gasthoogleraar, gastdocent
   pl: profesor wizytujący
+  see: visiting researcher
+
+visiting researcher:
+  de: Gastwissenschaftler
+  en: visiting researcher
+  es: investigador visitante
+  fr: chercheur invité
+  it: ricercatore ospite
+  nl: gastonderzoeker
+  see: visiting professor
 
 adjunct lecturer:
   de: Lehrbeauftragte
@@ -2592,12 +3107,12 @@ habilitation:
 research fellowship:
   de: Forschungsstipendium
   en: research fellowship, research fellow
-  es: beca de investigación, contrato predoctoral, personal investigador en formación
+  es: beca de investigación
   fr: bourse de recherche
   it: assegni di ricerca, assegnisti
   nl: onderzoeksbeurs
   pl: stypendium naukowe
-  see: research funding
+  see: research funding, doctoral student
 
 staff mobility:
   de: Dozentenmobilität, Personalmobilität
@@ -2641,12 +3156,12 @@ partner university:
 university applicants:
   de: Studienbewerber, Studienbewerbungen, Studienplatzbewerber, Bewerber Uni
   en: university applicants, university applications
-  es: preinscripción, demanda universitaria, preinscritos, solicitudes de preinscripción
-  fr: candidatures étudiantes, Parcoursup
+  es: preinscripción, demanda universitaria, preinscritos, solicitudes de preinscripción, solicitudes de admisión, preinscripción universitaria
+  fr: candidatures étudiantes
   it: preiscrizioni, domande di ammissione
   nl: studieaanmeldingen
   pl: kandydaci na studia, rekrutacja na studia, kandydatów na studia, chętni na studia
-  see: school enrolment
+  see: school enrolment, university admission
 
 part-time study:
   de: Teilzeitstudium, berufsbegleitendes Studium
@@ -2677,13 +3192,23 @@ long-term students:
   see: length of studies
 
 change of course:
-  de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Hochschulwechsel, Studienwechsel
+  de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Studienwechsel
   en: change of course
-  es: cambio de estudio, traslado de expediente
+  es: cambio de estudio
   fr: réorientation
   it: passaggi di corso
   nl: studieswitch
   pl: zmiana kierunku studiów, zmiana kierunku
+  see: university transfer
+
+university transfer:
+  de: Hochschulwechsel
+  en: university transfer
+  es: traslado de expediente
+  fr: transfert universitaire
+  it: trasferimento di ateneo
+  pl: zmiana uczelni
+  see: change of course
 
 elective course:
   de: Wahlfach, Wahlpflichtfach
@@ -2696,14 +3221,37 @@ elective course:
   see: taught subject
 
 final project:
-  de: Bachelorarbeit, Masterarbeit
-  en: final project, bachelor's thesis, master's thesis
-  es: trabajo fin de grado, trabajo fin de máster, TFG, TFM
+  de: Studienabschlussarbeit
+  en: final project
+  es: trabajo fin de estudios
   fr: mémoire de fin d'études
   it: tesi di laurea
-  nl: masterproef, bachelorproef
-  pl: praca magisterska, praca licencjacka
-  see: thesis
+  nl: afstudeerscriptie
+  see: thesis, bachelor's thesis, master's thesis
+
+bachelor's thesis:
+  de: Bachelorarbeit
+  en: bachelor's thesis
+  es: trabajo fin de grado, TFG
+  fr: mémoire de licence
+  it: tesi triennale
+  nl: bachelorproef
+  pl: praca licencjacka
+  see: final project
+
+master's thesis:
+  de: Masterarbeit
+  en: master's thesis
+  es: trabajo fin de máster, TFM
+  et: magistritöö
+  fi: gradu
+  fr: mémoire de master
+  it: tesi magistrale
+  lt: magistro darbas
+  lv: maģistra darbs
+  nl: masterproef
+  pl: praca magisterska
+  see: final project
 
 thesis supervisor:
   de: Doktorvater
@@ -2745,24 +3293,48 @@ alumni:
   see: graduate
 
 student satisfaction:
-  de: Studierendenzufriedenheit, Studierendenbefragung, Studentenzufriedenheit, Studentenbefragung
-  en: student satisfaction, student survey
+  de: Studierendenzufriedenheit, Studentenzufriedenheit
+  en: student satisfaction
   es: satisfacción del alumnado, satisfacción de los estudiantes
   fr: satisfaction des étudiants
   it: opinione degli studenti, soddisfazione studenti
-  nl: studenttevredenheid, studentenenquête
+  nl: studenttevredenheid
   pl: satysfakcja studentów, zadowolenie studentów
-  see: teaching evaluation
+  see: teaching evaluation, student survey
+
+student survey:
+  de: Studierendenbefragung, Studentenbefragung
+  en: student survey
+  es: encuesta a estudiantes
+  fr: enquête étudiante
+  it: questionari studenti
+  nl: studentenenquête
+  pl: ankieta studencka
+  see: student satisfaction
 
 student loan:
+  da: studielån
   de: Studienkredit, Studiendarlehen
-  en: student loan, student debt
+  en: student loan
   es: préstamo estudiantil
+  fi: opintolaina
   fr: prêt étudiant
+  hu: diákhitel
   it: prestito d'onore
-  nl: studielening, studieschuld
+  lv: studiju kredīts
+  nl: studielening
   pl: kredyt studencki
-  see: scholarship
+  sv: studielån
+  see: scholarship, student debt
+
+student debt:
+  de: Studienschulden
+  en: student debt
+  es: deuda estudiantil
+  fr: dette étudiante
+  it: debito studentesco
+  nl: studieschuld
+  see: student loan
 
 scholarship holder:
   de: Stipendiat
@@ -2801,7 +3373,7 @@ student association:
   fr: association étudiante
   it: associazioni studentesche
   nl: studentenvereniging
-  pl: organizacja studencka, koło naukowe
+  pl: organizacja studencka
 
 student card:
   de: Studierendenausweis, Studentenausweis
@@ -2811,6 +3383,8 @@ student card:
   it: carta dello studente
   nl: studentenkaart
   pl: legitymacja studencka
+  pt: cartão de estudante
+  ro: card de student
 
 student counselling:
   de: Studienberatung
@@ -2840,22 +3414,48 @@ university ranking:
   pl: ranking uczelni
 
 academic calendar:
-  de: Semestertermine, Semesterferien, Vorlesungszeit
+  de: Semestertermine, Vorlesungszeit
   en: academic calendar
   es: calendario académico
   fr: calendrier universitaire
   it: calendario accademico
   nl: academische kalender
   pl: kalendarz akademicki
+  see: semester break
+
+semester break:
+  de: Semesterferien
+  en: semester break
+  es: vacaciones universitarias
+  fr: vacances universitaires
+  pl: przerwa semestralna
+  see: academic calendar
 
 plagiarism:
+  bg: плагиатство, плагиат
+  cs: plagiát, plagiátorství, plagiátu
+  da: plagiat
   de: Plagiat
+  el: λογοκλοπή
   en: plagiarism
   es: plagio
+  et: plagiaat, plagiaadi
+  fi: plagiointi, plagioinnin
   fr: plagiat
+  ga: bradaíl liteartha
+  hr: plagijat
+  hu: plágium, plágiumok
   it: plagio
+  lt: plagiatas
+  lv: plaģiāts
+  mt: plaġjariżmu
   nl: plagiaat
   pl: plagiat
+  pt: plágio
+  ro: plagiat
+  sk: plagiát, plagiátorstvo
+  sl: plagiat, plagiatorstvo
+  sv: plagiering, plagiat
 
 research output:
   de: Forschungsleistung, Forschungsoutput
@@ -2898,13 +3498,15 @@ research contract:
 research evaluation:
   de: Forschungsevaluation
   en: research evaluation, research assessment
-  es: evaluación de la investigación, sexenios
+  es: evaluación de la investigación
   fr: évaluation de la recherche
   it: valutazione della ricerca, VQR
   nl: onderzoeksevaluatie
   pl: ewaluacja działalności naukowej
 
 academic journal:
+  bg: научно списание
+  cs: vědecký časopis
   de: Fachzeitschrift
   en: academic journal, scientific journal
   es: revista científica
@@ -2912,6 +3514,8 @@ academic journal:
   it: rivista scientifica
   nl: wetenschappelijk tijdschrift
   pl: czasopismo naukowe
+  pt: revista científica
+  ro: revistă științifică
   see: scientific publication
 
 citations:
@@ -2933,15 +3537,6 @@ publication fees:
   nl: publicatiekosten
   pl: opłaty publikacyjne
   see: open science
-
-institutional repository:
-  de: Hochschulschriftenserver, Publikationsserver
-  en: institutional repository
-  es: repositorio institucional
-  fr: archive ouverte
-  it: archivio istituzionale
-  nl: institutionele repository
-  pl: repozytorium instytucjonalne
 
 science communication:
   de: Wissenschaftskommunikation
@@ -2975,18 +3570,25 @@ health sciences:
   en: health sciences
   es: ciencias de la salud
   fr: sciences de la santé
-  it: professioni sanitarie
+  it: scienze della salute
   nl: gezondheidswetenschappen
   pl: nauki o zdrowiu
 
 political science:
+  bg: политология
+  cs: politologie
   de: Politikwissenschaft
   en: political science
   es: ciencias políticas
-  fr: science politique
+  fr: science politique, sciences politiques
+  hr: politologija
   it: scienze politiche
   nl: politicologie
   pl: politologia
+  pt: ciências políticas
+  ro: științe politice
+  sk: politológia, politológií
+  sl: politologija
 
 daughter:
   de: Tochter, Töchter
@@ -3031,6 +3633,7 @@ birthday:
   de: Geburtstag
   en: birthday
   es: cumpleaños
+  fi: syntymäpäivä
   fr: anniversaire de naissance
   it: compleanno
   nl: verjaardag
@@ -3039,12 +3642,23 @@ birthday:
 
 wedding anniversary:
   de: Ehejubiläum, Ehejubiläen
-  en: wedding anniversary, golden wedding
+  en: wedding anniversary
+  es: aniversario de boda
+  fr: anniversaire de mariage
+  it: anniversario di matrimonio
+  nl: huwelijksjubileum
+  pl: jubileusz małżeński
+  see: golden wedding
+
+golden wedding:
+  de: goldene Hochzeit
+  en: golden wedding
   es: bodas de oro
   fr: noces d'or
   it: nozze d'oro
-  nl: huwelijksjubileum
-  pl: jubileusz małżeński
+  nl: gouden bruiloft
+  pl: złote gody
+  see: wedding anniversary
 
 remarriage:
   de: Wiederheirat
@@ -3066,13 +3680,24 @@ forced marriage:
   pl: przymusowe małżeństwo
 
 marital property regime:
-  de: Güterstand, Ehevertrag
-  en: marital property regime, prenuptial agreement
+  de: Güterstand
+  en: marital property regime
   es: régimen económico matrimonial
   fr: régime matrimonial
   it: regime patrimoniale
-  nl: huwelijksvermogensstelsel, huwelijkscontract
+  nl: huwelijksvermogensstelsel
+  pl: ustrój majątkowy małżeński
+  see: prenuptial agreement
+
+prenuptial agreement:
+  de: Ehevertrag
+  en: prenuptial agreement
+  es: capitulaciones matrimoniales
+  fr: contrat de mariage
+  it: convenzione matrimoniale
+  nl: huwelijkscontract
   pl: intercyza
+  see: marital property regime
 
 same-sex couple:
   de: gleichgeschlechtliche Paare
@@ -3123,6 +3748,7 @@ native population:
   pl: ludność rodzima
 
 second generation:
+  da: efterkommere
   de: zweite Generation
   en: second generation
   es: segunda generación
@@ -3133,7 +3759,7 @@ second generation:
   see: migration background
 
 new residents:
-  de: Neubürger
+  de: Neubürger, Zuzüge, Zugezogene
   en: new residents
   es: nuevos residentes
   fr: nouveaux arrivants
@@ -3143,22 +3769,55 @@ new residents:
   see: change of residence
 
 rural population:
+  bg: селско население
+  cs: venkovské obyvatelstvo
+  da: landbefolkning
   de: Landbevölkerung
+  el: αγροτικός πληθυσμός
   en: rural population
   es: población rural
+  et: maarahvastik
+  fi: maaseutuväestö
   fr: population rurale
+  ga: daonra tuaithe
+  hr: ruralno stanovništvo
+  hu: vidéki népesség
   it: popolazione rurale
+  lt: kaimo gyventojai
+  lv: lauku iedzīvotāji
   nl: plattelandsbevolking
   pl: ludność wiejska
+  pt: população rural
+  ro: populație rurală
+  sk: vidiecke obyvateľstvo
+  sl: podeželsko prebivalstvo
+  sv: landsbygdsbefolkning
 
 urban population:
+  bg: градско население
+  cs: městské obyvatelstvo
+  da: bybefolkning
   de: Stadtbevölkerung
+  el: αστικός πληθυσμός
   en: urban population
   es: población urbana
+  et: linnarahvastik
+  fi: kaupunkiväestö
   fr: population urbaine
+  ga: daonra uirbeach
+  hr: gradsko stanovništvo
+  hu: városi népesség
   it: popolazione urbana
+  lt: miesto gyventojai
+  lv: pilsētu iedzīvotāji
+  mt: popolazzjoni urbana
   nl: stedelijke bevolking
   pl: ludność miejska
+  pt: população urbana
+  ro: populație urbană
+  sk: mestské obyvateľstvo
+  sl: mestno prebivalstvo
+  sv: tätortsbefolkning
   see: urbanisation
 
 rural exodus:
@@ -3327,7 +3986,7 @@ cot death:
   see: infant mortality
 
 bereavement:
-  de: Trauerbegleitung, Trauer
+  de: Trauer
   en: bereavement, grief
   es: ?duelo
   fr: deuil
@@ -3338,11 +3997,21 @@ bereavement:
 family mediation:
   de: Familienmediation
   en: family mediation
-  es: mediación familiar, punto de encuentro familiar, puntos de encuentro familiar
+  es: mediación familiar
   fr: médiation familiale
   it: mediazione familiare
   nl: familiebemiddeling
   pl: mediacja rodzinna
+  see: child contact centre
+
+child contact centre:
+  de: begleiteter Umgang
+  en: child contact centre
+  es: punto de encuentro familiar, puntos de encuentro familiar
+  fr: espace de rencontre
+  it: spazio neutro
+  nl: omgangshuis
+  see: family mediation
 
 marriage counselling:
   de: Eheberatung, Paarberatung
@@ -3354,7 +4023,7 @@ marriage counselling:
   pl: poradnictwo małżeńskie
 
 pregnancy counselling:
-  de: Schwangerschaftsberatung
+  de: Schwangerschaftsberatung, Schwangerenberatung
   en: pregnancy counselling
   es: asesoramiento en el embarazo
   fr: accompagnement de la grossesse
@@ -3374,9 +4043,10 @@ intercountry adoption:
   see: adoption of children
 
 children in care:
+  da: anbragte børn
   de: Inobhutnahme, Fremdunterbringung
   en: children in care, looked-after children
-  es: menores tutelados, acogimiento residencial
+  es: menores tutelados
   fr: enfants placés
   it: minori fuori famiglia
   nl: uithuisplaatsing
@@ -3450,13 +4120,21 @@ frailty:
   pl: zespół kruchości
 
 intergenerational:
-  de: generationenübergreifend, Mehrgenerationenhaus
+  de: generationenübergreifend
   en: intergenerational
   es: intergeneracional
   fr: intergénérationnel
   it: intergenerazionale
   nl: intergenerationeel
   pl: międzypokoleniowy
+  see: multigenerational centre
+
+multigenerational centre:
+  de: Mehrgenerationenhaus
+  en: multigenerational centre
+  es: centro intergeneracional
+  fr: maison intergénérationnelle
+  see: intergenerational
 
 care advice:
   de: Pflegeberatung, Pflegestützpunkt
@@ -3479,10 +4157,12 @@ personal care budget:
 
 disability benefit:
   de: Behindertenbeihilfe
+  el: επίδομα αναπηρίας
   en: disability benefit, disability allowance
   es: prestación por discapacidad
   fr: allocation adultes handicapés, AAH
-  it: assegno di invalidità, invalidi civili, invalidità civile
+  hr: osobna invalidnina
+  it: assegno di invalidità
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
   see: disability
@@ -3576,8 +4256,8 @@ deprivation index:
 
 food insecurity:
   de: Ernährungsarmut
-  en: food insecurity, hunger
-  es: inseguridad alimentaria, hambre
+  en: food insecurity
+  es: inseguridad alimentaria
   fr: précarité alimentaire
   it: povertà alimentare
   nl: voedselonzekerheid
@@ -3669,16 +4349,28 @@ patient mobility:
   pl: migracje pacjentów
 
 diagnosis-related group:
-  de: Fallpauschale, DRG
+  cs: DRG
+  da: DRG
+  de: Fallpauschale, DRG, Fallpauschalen
+  el: ΚΕΝ
   en: diagnosis-related group, DRG
   es: GRD
+  et: DRG
+  fi: DRG
   fr: GHM
+  hr: DTS
+  hu: HBCs
   it: DRG
   nl: DBC
   pl: JGP
+  pt: GDH
+  ro: DRG
+  sk: DRG
+  sv: DRG
   see: hospital discharge
 
 bed occupancy:
+  de: Bettenbelegung
   en: bed occupancy
   es: ocupación de camas
   fr: occupation des lits
@@ -3708,20 +4400,31 @@ heart surgery:
   see: surgery
 
 plastic surgery:
-  de: plastische Chirurgie, Schönheitsoperation
-  en: plastic surgery, cosmetic surgery
-  es: cirugía plástica, cirugía estética
-  fr: chirurgie esthétique
+  de: plastische Chirurgie
+  en: plastic surgery
+  es: cirugía plástica
+  fr: chirurgie plastique
   it: chirurgia plastica
   nl: plastische chirurgie
   pl: chirurgia plastyczna
-  see: surgery
+  see: surgery, cosmetic surgery
+
+cosmetic surgery:
+  de: Schönheitsoperation
+  en: cosmetic surgery
+  es: cirugía estética
+  fr: chirurgie esthétique
+  it: chirurgia estetica
+  nl: cosmetische chirurgie
+  pl: chirurgia estetyczna
+  see: plastic surgery
 
 neurosurgery:
   de: Neurochirurgie
   en: neurosurgery
   es: neurocirugía
   fr: neurochirurgie
+  hu: idegsebész
   it: neurochirurgia
   nl: neurochirurgie
   pl: neurochirurgia
@@ -3755,13 +4458,25 @@ haematology:
   pl: hematologia
 
 ear nose throat:
-  de: HNO, HNO-Arzt
+  bg: УНГ
+  cs: ORL
+  da: øre-næse-hals-læge, ørelæge
+  de: HNO, HNO-Arzt, Ohrenarzt
+  el: ωτορινολαρυγγολόγος, ΩΡΛ
   en: ear nose throat, otolaryngology
   es: otorrinolaringología, otorrino
+  et: kõrvaarst
+  fi: korvalääkäri
   fr: ORL
-  it: otorinolaringoiatria
+  hu: fül-orr-gégészet, fülész
+  it: otorinolaringoiatria, otorino
+  lt: LOR gydytojas
+  lv: LOR ārsts
   nl: kno-arts
   pl: laryngolog, laryngologia
+  pt: otorrino
+  ro: ORL
+  sk: ORL
 
 child psychiatry:
   de: Kinderpsychiatrie, Jugendpsychiatrie
@@ -3791,6 +4506,7 @@ nuclear medicine:
   it: medicina nucleare
   nl: nucleaire geneeskunde
   pl: medycyna nuklearna
+  pt: medicina nuclear
 
 osteopath:
   de: Osteopath, Osteopathie
@@ -3800,25 +4516,31 @@ osteopath:
   it: osteopata
   nl: osteopaat
   pl: osteopata
+  pt: osteopata
 
 acupuncture:
+  bg: акупунктура
+  cs: akupunktura
+  da: akupunktur
   de: Akupunktur
+  el: βελονισμός
   en: acupuncture
   es: acupuntura
+  et: nõelravi
+  fi: akupunktio
   fr: acupuncture
+  hr: akupunktura
+  hu: akupunktúra
   it: agopuntura
+  lt: akupunktūra
+  lv: akupunktūra
   nl: acupunctuur
   pl: akupunktura
-  see: alternative medicine
-
-homeopathy:
-  de: Homöopathie
-  en: homeopathy
-  es: homeopatía
-  fr: homéopathie
-  it: omeopatia
-  nl: homeopathie
-  pl: homeopatia
+  pt: acupuntura
+  ro: acupunctură
+  sk: akupunktúra
+  sl: akupunktura
+  sv: akupunktur
   see: alternative medicine
 
 dentures:
@@ -3832,33 +4554,71 @@ dentures:
   see: dentist
 
 prosthesis:
+  bg: протеза
+  cs: protéza
+  da: protese
   de: Prothese
+  el: τεχνητό μέλος
   en: prosthesis, prosthetics
   es: ?prótesis
+  et: protees
+  fi: proteesi
   fr: ?prothèse
+  ga: próistéis
+  hr: proteza
+  hu: művégtag
   it: ?protesi
+  lt: protezas
+  lv: protēze
+  mt: prosteżi
   nl: prothese
   pl: ?proteza
+  pt: prótese
+  ro: proteză, proteze
+  sk: protéza
+  sl: proteza
+  sv: protes
   see: assistive device
 
 ventilator:
-  de: Beatmungsgerät, Beatmung
-  en: ventilator, mechanical ventilation
-  es: respirador, ventilación mecánica
+  de: Beatmungsgerät
+  en: ventilator
+  es: respirador
   fr: respirateur
   it: ventilatore polmonare
-  nl: beademing
+  nl: beademingsapparaat
   pl: respirator
-  see: intensive care
+  see: intensive care, mechanical ventilation
+
+mechanical ventilation:
+  de: Beatmung
+  en: mechanical ventilation
+  es: ventilación mecánica
+  fr: ventilation mécanique
+  it: ventilazione meccanica
+  nl: beademing
+  pl: wentylacja mechaniczna
+  see: ventilator
 
 syringe:
-  de: Spritze, Spritzentausch
-  en: syringe, needle exchange
+  de: Spritze
+  en: syringe
   es: jeringuilla
   fr: seringue
   it: siringa, siringhe
-  nl: injectiespuit, spuitenruil
+  nl: injectiespuit
   pl: strzykawka
+  see: needle exchange
+
+needle exchange:
+  de: Spritzentausch
+  en: needle exchange
+  es: intercambio de jeringuillas
+  fr: échange de seringues
+  it: scambio siringhe
+  nl: spuitenruil
+  pl: wymiana igieł
+  see: syringe
 
 drug consumption room:
   de: Drogenkonsumraum
@@ -3872,40 +4632,85 @@ drug consumption room:
 
 amphetamine:
   de: Amphetamin
-  en: amphetamine, ecstasy
+  en: amphetamine
   es: anfetamina
   fr: amphétamine
   it: anfetamina
-  nl: amfetamine, xtc
+  nl: amfetamine
   pl: amfetamina
+  see: ecstasy
+
+ecstasy:
+  de: Ecstasy
+  en: ecstasy, MDMA
+  es: éxtasis
+  fr: ecstasy
+  it: ecstasy
+  nl: xtc
+  pl: ecstasy
+  see: amphetamine
 
 sedatives:
-  de: Beruhigungsmittel, Schlafmittel
-  en: sedatives, sleeping pills
-  es: hipnosedantes, somníferos
-  fr: somnifères, anxiolytiques
-  it: sedativi, sonniferi
-  nl: slaapmiddelen, kalmeermiddelen
+  de: Beruhigungsmittel
+  en: sedatives
+  es: hipnosedantes
+  fr: anxiolytiques
+  it: sedativi
+  nl: kalmeermiddelen
+  pl: leki uspokajające
+  see: sleeping pills
+
+sleeping pills:
+  de: Schlafmittel
+  en: sleeping pills
+  es: somníferos
+  fr: somnifères
+  it: sonniferi
+  nl: slaapmiddelen
   pl: leki nasenne
+  see: sedatives
 
 insulin:
+  bg: инсулин
+  cs: inzulin
+  da: insulin
   de: Insulin
+  el: ινσουλίνη
   en: insulin
   es: insulina
+  fi: insuliini
   fr: insuline
+  hr: inzulin
+  hu: inzulin
   it: insulina
   nl: insuline
   pl: insulina
+  pt: insulina
+  ro: insulină
+  sk: inzulín
+  sl: inzulin
+  sv: insulin
   see: diabetes
 
 antibodies:
   de: Antikörper
-  en: antibodies, seroprevalence
-  es: anticuerpos, seroprevalencia
+  en: antibodies
+  es: anticuerpos
   fr: anticorps
   it: anticorpi
   nl: antistoffen, antilichamen
   pl: przeciwciała
+  see: seroprevalence
+
+seroprevalence:
+  de: Seroprävalenz
+  en: seroprevalence
+  es: seroprevalencia
+  fr: séroprévalence
+  it: sieroprevalenza
+  nl: seroprevalentie
+  pl: seroprewalencja
+  see: antibodies
 
 virus variant:
   de: Virusvariante
@@ -3939,6 +4744,7 @@ long COVID:
 
 zoonosis:
   de: Zoonose
+  el: ζωονόσοι
   en: zoonosis
   es: zoonosis
   fr: zoonose
@@ -3968,10 +4774,12 @@ chlamydia:
   de: Chlamydien
   en: chlamydia
   es: clamidia
+  fi: klamydia
   fr: chlamydia
   it: clamidia
   nl: chlamydia
   pl: chlamydia
+  sv: klamydia
   see: sexually transmitted infection
 
 listeriosis:
@@ -4130,13 +4938,23 @@ amputation:
 
 head injury:
   de: Schädel-Hirn-Trauma
-  en: head injury, brain injury
-  es: traumatismo craneal, daño cerebral
+  en: head injury
+  es: traumatismo craneal
   fr: traumatisme crânien
   it: trauma cranico
-  nl: hersenletsel
+  nl: hoofdletsel
   pl: uraz głowy
-  see: injury
+  see: injury, brain injury
+
+brain injury:
+  de: Hirnschädigung
+  en: brain injury
+  es: daño cerebral
+  fr: lésion cérébrale
+  it: lesione cerebrale
+  nl: hersenletsel
+  pl: uszkodzenie mózgu
+  see: head injury
 
 lead poisoning:
   de: Bleivergiftung
@@ -4169,24 +4987,47 @@ newborn screening:
   see: screening
 
 prenatal care:
-  de: Schwangerenvorsorge, Pränataldiagnostik
+  da: svangreomsorg
+  de: Schwangerenvorsorge
   en: prenatal care, antenatal care
   es: atención prenatal
   fr: suivi prénatal
-  it: diagnosi prenatale
+  hu: terhesgondozás
+  it: assistenza prenatale
   nl: prenatale zorg
+  pl: opieka prenatalna
+  sv: mödravård
+  see: pregnancy, prenatal diagnosis
+
+prenatal diagnosis:
+  de: Pränataldiagnostik
+  en: prenatal diagnosis
+  es: diagnóstico prenatal
+  fr: diagnostic prénatal
+  it: diagnosi prenatale
+  nl: prenatale diagnostiek
   pl: badania prenatalne
-  see: pregnancy
+  see: prenatal care
 
 health education:
-  de: Gesundheitserziehung, Gesundheitskompetenz
-  en: health education, health literacy
+  de: Gesundheitserziehung
+  en: health education
   es: educación para la salud
   fr: éducation à la santé
   it: educazione alla salute
   nl: gezondheidsvoorlichting
   pl: edukacja zdrowotna
-  see: prevention
+  see: prevention, health literacy
+
+health literacy:
+  de: Gesundheitskompetenz
+  en: health literacy
+  es: alfabetización en salud
+  fr: littératie en santé
+  it: alfabetizzazione sanitaria
+  nl: gezondheidsvaardigheden
+  pl: kompetencje zdrowotne
+  see: health education
 
 screen time:
   de: Bildschirmzeit
@@ -4231,7 +5072,7 @@ school social work:
   es: trabajo social escolar
   fr: service social scolaire
   it: servizio sociale scolastico
-  nl: schoolmaatschappelijk werk, leerlingenbegeleiding
+  nl: schoolmaatschappelijk werk
   pl: pedagog szkolny
 
 school garden:
@@ -4253,13 +5094,24 @@ school uniform:
   pl: mundurek szkolny
 
 school milk:
-  de: Schulmilch, Schulobst
-  en: school milk, school fruit
-  es: leche escolar, fruta escolar
+  de: Schulmilch
+  en: school milk
+  es: leche escolar
   fr: lait à l'école
-  it: frutta nelle scuole
-  nl: schoolmelk, schoolfruit
+  it: latte nelle scuole
+  nl: schoolmelk
   pl: mleko w szkole
+  see: school fruit
+
+school fruit:
+  de: Schulobst
+  en: school fruit
+  es: fruta escolar
+  fr: fruits à l'école
+  it: frutta nelle scuole
+  nl: schoolfruit
+  pl: owoce w szkole
+  see: school milk
 
 school fees:
   de: Schulgeld
@@ -4300,7 +5152,7 @@ school choice:
   see: school enrolment
 
 school recommendation:
-  de: Schullaufbahnempfehlung, Übergangsquote, Schulempfehlung, Grundschulempfehlung
+  de: Schullaufbahnempfehlung, Schulempfehlung, Grundschulempfehlung
   en: school recommendation
   es: consejo orientador
   fr: avis d'orientation
@@ -4420,7 +5272,7 @@ preparatory course:
   de: Vorkurs, Studienkolleg
   en: preparatory course, foundation year
   es: curso preparatorio
-  fr: classe préparatoire, CPGE
+  fr: classe préparatoire
   it: corso propedeutico
   nl: schakeljaar, voorbereidend jaar
   pl: kurs przygotowawczy
@@ -4511,14 +5363,24 @@ impact factor:
   see: bibliometrics
 
 conference paper:
-  de: Konferenzbeitrag, Tagungsband
-  en: conference paper, conference proceedings
-  es: actas de congresos, ponencia
+  de: Konferenzbeitrag
+  en: conference paper
+  es: ponencia
+  fr: communication scientifique
+  it: contributo a convegno
+  nl: congresbijdrage
+  pl: referat konferencyjny
+  see: scientific publication, conference proceedings
+
+conference proceedings:
+  de: Tagungsband
+  en: conference proceedings
+  es: actas de congresos
   fr: actes de colloque
   it: atti di convegno
-  nl: congresbijdrage
+  nl: congresbundel
   pl: materiały konferencyjne
-  see: scientific publication
+  see: conference paper
 
 university press:
   de: Universitätsverlag
@@ -4591,19 +5453,28 @@ compulsory treatment:
 private medical practice:
   de: Privatbehandlung, Privatpatienten
   en: private patients
-  es: consultas privadas, sanidad privada
+  es: consultas privadas
   fr: activité libérale à l'hôpital
   it: intramoenia, libera professione intramuraria
-  nl: particuliere zorg
   pl: prywatne wizyty lekarskie
-  see: private hospital
+  see: private hospital, private healthcare
+
+private healthcare:
+  de: private Gesundheitsversorgung
+  en: private healthcare
+  es: sanidad privada
+  fr: santé privée
+  it: sanità privata
+  nl: particuliere zorg
+  pl: prywatna opieka zdrowotna
+  see: private medical practice
 
 medical appointment:
   de: Arzttermin, Arzttermine
   en: doctor's appointment
   es: cita médica, citas médicas
   fr: rendez-vous médical
-  it: prenotazione visite, centro unico di prenotazione, sportelli CUP, prenotazioni CUP
+  it: prenotazione visite, prenotazioni CUP
   nl: doktersafspraak
   pl: rejestracja do lekarza
   see: waiting list
@@ -4619,11 +5490,12 @@ bowel cancer screening:
   see: bowel cancer, screening
 
 medicine prices:
+  da: medicinpriser
   de: Arzneimittelpreise, Medikamentenpreise
   en: drug prices, medicine prices
   es: precio de medicamentos, precios de los medicamentos
   fr: prix des médicaments
-  it: prezzi dei farmaci, prezzo farmaci, liste di trasparenza
+  it: prezzi dei farmaci, prezzo farmaci
   nl: geneesmiddelenprijzen, medicijnprijzen
   pl: ceny leków
   see: pharmaceutical spending, reimbursed medicines

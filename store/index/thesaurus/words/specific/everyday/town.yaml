@@ -46,18 +46,31 @@ shed:
   pl: szopa, ?altana
 
 barn:
+  bg: плевня
+  cs: stodola
+  da: lade
   de: Scheune
+  el: αχυρώνας
   en: barn
   es: granero, pajar
+  fi: lato
   fr: grange
+  ga: scioból
+  hr: sjenik, sjenici
+  hu: pajta
   it: fienile
-  nl: schuur, schuren
+  nl: schuur, schuren, boerenschuur
   pl: stodoła
+  pt: celeiro
+  ro: hambar
+  sk: stodola
+  sl: skedenj
+  sv: lada
 
 farmhouse:
   de: Bauernhaus, Bauernhäuser
   en: farmhouse
-  es: masía, caserío, cortijo
+  es: masía, cortijo
   fr: corps de ferme
   it: cascina, masseria, casale
   nl: hoeve, woonboerderij
@@ -116,6 +129,7 @@ residential building:
   es: edificio residencial, edificios de viviendas
   fr: bâtiment résidentiel, immeuble d'habitation
   it: edificio residenziale, fabbricati residenziali
+  mt: bini residenzjali
   nl: woongebouw
   pl: budynek mieszkalny, budynki mieszkalne, budynków mieszkalnych
   see: housing stock
@@ -131,13 +145,17 @@ non-residential building:
   see: building use
 
 new build:
+  da: nybyggeri
   de: Neubau, Neubauten, Neubauwohnung
   en: new build, new housing
   es: obra nueva, vivienda nueva
-  fr: logement neuf, construction neuve
+  fi: uudisrakentaminen
+  fr: logement neuf, construction neuve, constructions neuves
   it: nuova costruzione, nuove abitazioni
+  mt: bini ġdid
   nl: nieuwbouw, nieuwbouwwoning
   pl: nowe budynki, nowe mieszkania
+  sv: nybyggnation
   see: housing completions, construction
 
 old building:
@@ -161,24 +179,26 @@ housing starts:
   see: housing completions
 
 semi-detached house:
-  de: Doppelhaus, Doppelhaushälfte, Zweifamilienhaus
+  de: Doppelhaus, Doppelhaushälfte
   en: semi-detached house
   es: vivienda pareada
+  fi: paritalo
   fr: maison jumelée
+  hu: ikerház
   it: casa bifamiliare
   nl: twee-onder-een-kap, halfopen bebouwing
   pl: dom bliźniaczy
   see: house
 
 detached house:
-  de: Einfamilienhaus, Einfamilienhäuser, Eigenheim
+  de: Einfamilienhaus, Einfamilienhäuser
   en: detached house, single-family house
-  es: vivienda unifamiliar, chalet
+  es: vivienda unifamiliar
   fr: maison individuelle
   it: casa unifamiliare, villetta
   nl: eengezinswoning, vrijstaande woning
   pl: dom jednorodzinny
-  see: house
+  see: house, home ownership
 
 tenement:
   de: Mietshaus, Mietshäuser, Zinshaus
@@ -234,6 +254,7 @@ building inspection:
   de: Bauaufsicht, Baupolizei
   en: building inspection
   es: inspección técnica de edificios
+  fi: rakennusvalvonta
   fr: contrôle des constructions
   it: vigilanza edilizia
   nl: bouwtoezicht
@@ -241,23 +262,28 @@ building inspection:
   see: building permit
 
 building application:
-  de: Bauantrag, Bauanträge, Baugesuch, Bauanzeige, Bauanzeigen
+  de: Bauantrag, Bauanträge, Baugesuch
   en: building application, planning application
   es: solicitud de licencia de obras
   fr: demande de permis de construire
-  it: pratiche edilizie, istanze edilizie, titoli abilitativi, titoli edilizi
+  it: pratiche edilizie, istanze edilizie
   nl: bouwaanvraag, bouwaanvragen
   pl: wniosek o pozwolenie na budowę
-  see: building permit
+  see: building permit, minor building works
 
 building project:
+  da: byggeprojekt
   de: Bauprojekt, Bauvorhaben
-  en: building project
+  en: building project, construction project
   es: proyecto de construcción
+  fi: rakennushanke
   fr: projet de construction
+  hu: építési projekt
   it: intervento edilizio
   nl: bouwproject, bouwplan
   pl: inwestycja budowlana
+  pt: projeto de construção
+  sv: byggprojekt
   see: construction
 
 property developer:
@@ -269,34 +295,22 @@ property developer:
   nl: projectontwikkelaar, bouwpromotor
   pl: deweloper
 
-tenant:
-  de: Mieterhaushalt, Mietpartei
-  en: tenant
-  es: inquilino, arrendatario
-  fr: locataire
-  it: inquilino, locatario
-  nl: huurder
-  pl: najemca, lokator
-  see: rent
-
 landlord:
+  bg: наемодател
+  da: udlejer
   de: Vermieter
   en: landlord
   es: arrendador
+  et: üürileandja
+  fi: vuokranantaja
   fr: bailleur
+  ga: tiarna talún
+  hu: főbérlő
   it: locatore
   nl: verhuurder
   pl: wynajmujący
-  see: rent
-
-tenancy agreement:
-  de: Mietvertrag, Mietverträge
-  en: tenancy agreement, rental contract
-  es: contrato de alquiler, contrato de arrendamiento
-  fr: contrat de location, bail
-  it: contratto di locazione, contratto di affitto
-  nl: huurcontract, huurovereenkomst
-  pl: umowa najmu
+  pt: senhorio
+  sv: hyresvärd
   see: rent
 
 rent arrears:
@@ -311,7 +325,7 @@ rent arrears:
 rent control:
   de: Mietpreisbremse, Mietendeckel
   en: rent control
-  es: límite de alquiler, zona tensionada
+  es: límite de alquiler
   fr: encadrement des loyers
   it: canone concordato
   nl: huurregulering
@@ -332,7 +346,9 @@ housing costs:
   de: Wohnkosten
   en: housing costs
   es: gastos de vivienda
+  fi: asumiskulut
   fr: coût du logement
+  hr: troškovi stanovanja
   it: spese per l'abitazione
   nl: ?woonlasten, woonkosten
   pl: koszty mieszkaniowe
@@ -389,9 +405,10 @@ housing tenure:
   see: home ownership
 
 unfit housing:
-  de: unbewohnbar
+  de: unbewohnbar, unbewohnbare Wohnung
   en: unfit housing, substandard housing
-  fr: habitat indigne, logement insalubre
+  es: infravivienda
+  fr: habitat indigne, logement insalubre, immeuble insalubre
   it: inagibile, inagibilità
   nl: onbewoonbaar
   pl: mieszkania substandardowe
@@ -400,21 +417,24 @@ unfit housing:
 occupied dwellings:
   de: bewohnte Wohnungen
   en: occupied dwellings
-  es: viviendas ocupadas, viviendas principales
+  es: viviendas ocupadas
   fr: logements occupés
   it: abitazioni occupate
   nl: bewoonde woningen
   pl: mieszkania zamieszkane
-  see: housing stock
+  see: housing stock, main residence
 
 senior housing:
+  da: ældrebolig
   de: Seniorenwohnung, Altenwohnung
   en: senior housing
   es: viviendas para mayores
-  fr: résidence senior
+  fi: senioritalo
+  fr: résidence senior, résidence seniors
   it: alloggi per anziani
   nl: seniorenwoning, ouderenwoning
   pl: mieszkania dla seniorów
+  sv: seniorboende
   see: assisted living
 
 price per square metre:
@@ -429,23 +449,39 @@ price per square metre:
 
 cadastral value:
   de: Einheitswert, Grundsteuerwert
+  el: αντικειμενική αξία, αντικειμενικές αξίες
   en: cadastral value
   es: valor catastral
   fr: valeur locative cadastrale
   it: rendita catastale
-  nl: kadastraal inkomen, WOZ-waarde, WOZ
+  lv: kadastrālā vērtība
+  nl: kadastraal inkomen, WOZ-waarde
   pl: wartość katastralna
+  pt: valor patrimonial
   see: property price
 
 property valuation:
-  de: Immobilienbewertung, Wertermittlung, Verkehrswert
+  da: ejendomsvurdering
+  de: Immobilienbewertung, Wertermittlung
   en: property valuation
   es: tasación
   fr: expertise immobilière
+  ga: luacháil maoine
   it: stima immobiliare
   nl: taxatie
   pl: wycena nieruchomości
-  see: property price
+  pt: avaliação de casas
+  see: property price, market value
+
+market value:
+  de: Verkehrswert
+  en: market value
+  es: valor de mercado
+  fr: valeur vénale
+  it: valore di mercato
+  nl: marktwaarde
+  pl: wartość rynkowa
+  see: property valuation
 
 landowner:
   de: Grundeigentümer, Grundbesitzer, Grundstückseigentümer
@@ -453,23 +489,38 @@ landowner:
   es: propietario del suelo
   fr: propriétaire foncier
   it: proprietario terriero
-  nl: grondeigenaar, grondbezit
+  nl: grondeigenaar
   pl: właściciel gruntu
   see: land registry
 
 land lease:
-  de: Pacht, Verpachtung, Pachtvertrag, Pachtverträge
+  bg: аренда, наем на земя
+  cs: pacht, pronájem půdy
+  da: forpagtning, jordforpagtning, forpagte
+  de: Pacht, Verpachtung, Pachtvertrag, Pachtverträge, verpachten
   en: land lease
   es: arrendamiento rústico
+  et: põllumaa rent
+  fi: pellon vuokra, maanvuokra, vuokrapelto, vuokrapellon
   fr: fermage
-  it: affitto terreni
+  hr: zakup poljoprivrednog zemljišta, zakup zemljišta, najam zemljišta
+  hu: földbérlet, földhaszonbérlet, haszonbérlet
+  it: affitto terreni, affitto terreni agricoli
+  lt: žemės nuoma
+  lv: lauksaimniecības zemes noma
   nl: pacht, verpachting
-  pl: dzierżawa
+  pl: dzierżawa, dzierżawa gruntów rolnych, dzierżawa ziemi
+  pt: arrendamento rural
+  ro: arendă
+  sk: nájom pôdy, prenájom pôdy
+  sl: zakup kmetijskih zemljišč, najem kmetijske zemlje
+  sv: jordbruksarrende, arrende, arrendera
 
 land subdivision:
   de: Grundstücksteilung, Parzellierung
   en: land subdivision
   es: parcelación
+  fi: lohkominen
   fr: lotissement
   it: lottizzazione
   nl: verkaveling
@@ -497,22 +548,29 @@ cadastral district:
 
 undeveloped land:
   de: unbebaut, unbebaute Grundstücke
-  en: undeveloped land
-  es: sin edificar, suelo vacante
+  en: undeveloped land, vacant land
+  es: sin edificar, suelo vacante, solares vacíos
   fr: non bâti
+  ga: láithreán folamh
+  hu: beépítetlen terület
   it: inedificato
-  nl: onbebouwd, onbebouwde percelen
+  nl: onbebouwd, onbebouwde percelen, braakliggend terrein
   pl: niezabudowany
-  see: building land
+  pt: terreno devoluto
+  ro: teren viran
+  see: building land, brownfield
 
 residential area:
+  da: boligområde
   de: Wohngebiet, Wohnbaufläche
   en: residential area
   es: zona residencial, suelo residencial
+  fi: asuinalue
   fr: zone résidentielle
   it: aree residenziali
   nl: woongebied, woonzone
   pl: tereny mieszkaniowe
+  sv: bostadsområde
   see: zoning plan
 
 mixed-use area:
@@ -536,9 +594,12 @@ development area:
   see: building land, zoning plan
 
 regional plan:
+  da: regionalplan
   de: Regionalplan, Regionalplanung, Raumordnungsplan
   en: regional plan
   es: plan territorial
+  et: maakonnaplaneering
+  fi: maakuntakaava
   fr: SCoT, SRADDET
   it: piano territoriale, PTCP
   nl: gewestplan, streekplan
@@ -551,7 +612,7 @@ master plan:
   es: plan director
   fr: schéma directeur, plan guide
   it: masterplan, piano strutturale
-  nl: masterplan, structuurvisie, structuurplan, omgevingsvisie
+  nl: masterplan, structuurvisie, structuurplan
   pl: studium uwarunkowań
   see: urban planning
 
@@ -591,6 +652,7 @@ planning certificate:
   it: certificato di destinazione urbanistica
   nl: stedenbouwkundig attest
   pl: warunki zabudowy
+  ro: certificat de urbanism
   see: building permit
 
 development charge:
@@ -617,7 +679,7 @@ townscape:
   es: paisaje urbano
   fr: paysage urbain
   it: paesaggio urbano
-  nl: stadsbeeld, beeldkwaliteit, welstandsnota, welstandsgebied
+  nl: stadsbeeld, beeldkwaliteit
   pl: krajobraz miejski
 
 conservation area:
@@ -640,16 +702,24 @@ temporary use:
   pl: tymczasowe zagospodarowanie
 
 city centre:
+  da: bymidte
   de: Innenstadt, Stadtzentrum, Stadtmitte, Ortskern
   en: city centre, town centre, downtown
   es: centro urbano, centro ciudad
+  fi: ?keskusta, kaupunkikeskusta
   fr: centre-ville, centre-bourg
+  ga: lár baile
+  hu: belváros, városközpont, városközpontok
   it: centro città, centro cittadino
   nl: binnenstad, stadscentrum, stadskern
   pl: śródmieście, centrum miasta
+  pt: centro da cidade
+  ro: centrul orașului
+  sv: innerstad
   see: historic centre
 
 hamlet:
+  cs: osada
   de: Weiler
   en: hamlet
   es: aldea, pedanía
@@ -657,25 +727,66 @@ hamlet:
   it: ?frazione, borgata
   nl: gehucht, buurtschap
   pl: przysiółek, osada
+  pt: lugarejo
+  sk: osada
   see: village
 
 small town:
+  da: lille by, småby
   de: Kleinstadt, Kleinstädte
   en: small town
   es: pequeña ciudad
   fr: petite ville
-  it: cittadina, piccoli comuni
+  it: cittadina
   nl: kleine stad
   pl: miasteczko, małe miasta
+  see: small municipalities
+
+small municipalities:
+  de: kleine Gemeinden
+  en: small municipalities
+  es: municipios pequeños
+  fr: petites communes
+  it: piccoli comuni
+  nl: kleine gemeenten
+  pl: małe gminy
+  see: small town
 
 capital city:
-  de: Hauptstadt, Landeshauptstadt
+  bg: столица
+  cs: hlavní město
+  da: hovedstad
+  de: Hauptstadt
+  el: πρωτεύουσα
   en: capital city
-  es: capital de provincia
-  fr: chef-lieu, ?capitale
-  it: capoluogo, ?capitale
+  es: ciudad capital, capitales
+  et: pealinn
+  fi: pääkaupunki, pääkaupungin
+  fr: ?capitale
+  hr: glavni grad
+  hu: főváros
+  it: ?capitale
+  lt: sostinė
+  lv: galvaspilsēta
+  mt: kapitali
   nl: hoofdstad, hoofdsteden
   pl: stolica
+  pt: capital do país, capitais
+  ro: capitală
+  sk: hlavné mesto, hlavných miest
+  sl: glavno mesto
+  sv: huvudstad
+  see: regional capital
+
+regional capital:
+  de: Landeshauptstadt
+  en: regional capital
+  es: capital de provincia
+  fr: chef-lieu
+  it: capoluogo
+  nl: provinciehoofdstad
+  pl: miasto wojewódzkie
+  see: capital city
 
 neighbours:
   de: Nachbarn, Nachbarschaft
@@ -694,6 +805,7 @@ neighbourhood association:
   it: comitato di quartiere
   nl: buurtvereniging, buurtcomité, wijkcomité
   pl: stowarzyszenie mieszkańców
+  pt: associação de moradores
   see: association
 
 neighbourhood management:
@@ -706,52 +818,114 @@ neighbourhood management:
   pl: zarządzanie dzielnicą
 
 liveability:
-  de: Wohnumfeld
   en: liveability, livability
   es: habitabilidad urbana
-  fr: cadre de vie
+  fr: vivabilité
   it: vivibilità
-  nl: leefbaarheid, woonomgeving
+  nl: leefbaarheid
   pl: warunki zamieszkania
+  see: living environment
+
+living environment:
+  de: Wohnumfeld
+  en: living environment
+  es: entorno residencial
+  fr: cadre de vie
+  it: ambiente di vita
+  nl: woonomgeving
+  pl: otoczenie mieszkaniowe
+  see: liveability
 
 street renaming:
-  de: Straßenumbenennung, Straßenbenennung
+  de: Straßenumbenennung
   en: street renaming
   es: cambio de nombre de calles
-  fr: dénomination des voies
-  it: intitolazione strade
+  fr: changement de nom de rue
+  it: ridenominazione strade
   nl: straatnaamwijziging
   pl: zmiana nazwy ulicy
-  see: street name
+  see: street name, street naming
+
+street naming:
+  de: Straßenbenennung
+  en: street naming
+  es: denominación de calles
+  fr: dénomination des voies
+  it: intitolazione strade
+  nl: straatnaamgeving
+  pl: nadawanie nazw ulicom
+  see: street renaming
 
 palace:
+  bg: дворец, дворци
   de: Palast, Palais, ?Schloss, Schlösser
+  el: παλάτι
   en: palace
   es: palacio
   fr: palais
-  it: reggia, palazzo storico
+  ga: pálás
+  hr: palača
+  hu: palota
+  it: reggia
+  mt: palazz
   nl: paleis, paleizen
   pl: pałac
+  pt: palácio
+  ro: palat
   see: castle
 
 manor house:
-  de: Gutshaus, Gutshof, Rittergut
+  da: herregård
+  de: Gutshaus, Rittergut, Herrenhaus
   en: manor house, stately home, country estate
-  es: pazo
+  es: pazo, casa señorial
+  et: mõis, mõisad
+  fi: kartano
   fr: manoir
   it: villa padronale
+  lt: ?dvaras
+  lv: muiža
   nl: landgoed, buitenplaats, landhuis
   pl: dworek, ?dwór, dworki
+  ro: conac
+  sk: kaštieľ
+  sl: dvorec, dvorca
+  sv: herrgård
   see: historic house
 
 bunker:
-  de: Bunker, Luftschutzbunker
-  en: bunker, air-raid shelter
-  es: búnker, ?refugio antiaéreo
+  bg: бункер
+  cs: bunkr
+  da: bunker
+  de: Bunker, Bunkeranlage
+  en: bunker
+  es: búnker
   fr: blockhaus, bunker
-  it: bunker, ?rifugio antiaereo
-  nl: bunker, ?schuilkelder
-  pl: ?schron, bunkier
+  hr: bunker
+  hu: bunker
+  it: bunker
+  nl: bunker
+  pl: bunkier, bunkry
+  pt: bunker
+  ro: buncăr, buncăre
+  sk: bunker, bunkru
+  sl: bunker, bunkerji
+  sv: bunker, bunkrar
+  see: air-raid shelter
+
+air-raid shelter:
+  de: Luftschutzbunker
+  en: air-raid shelter
+  es: ?refugio antiaéreo
+  et: varjend, varjendid
+  fi: väestönsuoja
+  fr: abri antiaérien
+  it: ?rifugio antiaereo
+  lt: priedanga
+  lv: patvertne
+  nl: ?schuilkelder
+  pl: ?schron
+  see: bunker
 
 moat:
   de: Burggraben, Stadtgraben
@@ -788,11 +962,14 @@ hillfort:
   es: ?castro
   fr: oppidum
   it: castelliere
+  lt: piliakalnis
+  lv: pilskalns
   nl: walburg
   pl: grodzisko
   see: archaeology
 
 archaeological find:
+  da: arkæologiske fund
   de: Bodenfund, archäologische Funde
   en: archaeological find
   es: hallazgo arqueológico
@@ -859,40 +1036,54 @@ stumbling stones:
   see: war memorial
 
 commemoration:
-  de: Gedenken, Erinnerungskultur
+  de: Gedenken
   en: commemoration, remembrance
-  es: conmemoración, memoria histórica, memoria democrática
+  es: conmemoración
   fr: commémoration
   it: commemorazione
   nl: herdenking
   pl: upamiętnienie
+  see: historical memory
+
+historical memory:
+  de: Erinnerungskultur
+  en: historical memory
+  es: memoria histórica, memoria democrática
+  fr: mémoire historique
+  it: memoria storica
+  nl: herinneringscultuur
+  pl: pamięć historyczna
+  see: commemoration
 
 war victims:
   de: Kriegsopfer, Kriegstote
   en: war victims
   es: víctimas de guerra
-  fr: victimes de guerre, morts pour la France
+  fr: victimes de guerre
+  it: vittime di guerra
+  nl: oorlogsslachtoffers
+  pl: ofiary wojny
+  see: fallen soldiers
+
+fallen soldiers:
+  de: Gefallene
+  en: fallen soldiers, war dead
+  es: caídos en guerra
+  fr: morts pour la France
   it: caduti in guerra
-  nl: oorlogsslachtoffers, gesneuvelden
-  pl: ofiary wojny, polegli
+  nl: gesneuvelden
+  pl: polegli
+  see: war victims
 
-coat of arms:
-  de: Wappen, Heraldik
-  en: coat of arms, heraldry
-  es: escudo heráldico, heráldica
-  fr: blason, armoiries
-  it: stemma, araldica
-  nl: wapenschild, heraldiek, gemeentewapen
-  pl: herb, heraldyka
-
-flag:
-  de: Flagge, Fahne
-  en: flag
-  es: bandera
-  fr: drapeau
-  it: bandiera
-  nl: vlag
-  pl: flaga
+heraldry:
+  de: Heraldik
+  en: heraldry
+  es: heráldica
+  fr: héraldique
+  it: araldica
+  nl: heraldiek
+  pl: heraldyka
+  see: coat of arms
 
 inscription:
   de: Inschrift
@@ -933,23 +1124,38 @@ oral history:
   pl: historia mówiona
 
 historical photos:
-  de: historische Fotos, Bildarchiv, Fotoarchiv
+  de: historische Fotos
   en: historical photos, old photographs
-  es: fotografías antiguas, fototeca, archivo fotográfico
-  fr: photothèque, photographies anciennes
-  it: foto storiche, archivio fotografico, fototeca
-  nl: beeldbank, oude foto's, fotoarchief
+  es: fotografías antiguas
+  fr: photographies anciennes
+  it: foto storiche
+  nl: oude foto's
   pl: stare zdjęcia, fotografie archiwalne
-  see: photo
+  see: photo, photo archive
+
+photo archive:
+  da: billedarkiv
+  de: Bildarchiv, Fotoarchiv
+  en: photo archive
+  es: fototeca, archivo fotográfico
+  fi: kuva-arkisto
+  fr: photothèque
+  it: archivio fotografico, fototeca
+  nl: beeldbank, fotoarchief, fotoarchieven
+  pl: archiwum fotograficzne
+  sv: bildarkiv
+  see: historical photos
 
 parish register:
+  da: kirkebøger
   de: Kirchenbuch, Kirchenbücher
   en: parish register
   es: libros parroquiales
   fr: registres paroissiaux
   it: registri parrocchiali
-  nl: parochieregister, doopboek
-  pl: księgi metrykalne
+  nl: parochieregister
+  pl: księgi metrykalne, ksiąg metrykalnych
+  sv: kyrkböcker
   see: genealogy
 
 finding aid:
@@ -1019,14 +1225,34 @@ antiquity:
   pl: starożytność
 
 Stone Age:
-  de: Steinzeit, Neolithikum
+  de: Steinzeit
   en: Stone Age
-  es: neolítico, paleolítico
-  fr: néolithique, paléolithique
-  it: neolitico, paleolitico
+  es: edad de piedra
+  fr: âge de pierre
+  it: età della pietra
   nl: steentijd
-  pl: epoka kamienia, neolit
-  see: prehistory
+  pl: epoka kamienia
+  see: prehistory, Neolithic, Palaeolithic
+
+Neolithic:
+  de: Neolithikum, Jungsteinzeit
+  en: Neolithic
+  es: neolítico
+  fr: néolithique
+  it: neolitico
+  nl: neolithicum
+  pl: neolit
+  see: Stone Age
+
+Palaeolithic:
+  de: Altsteinzeit
+  en: Palaeolithic
+  es: paleolítico
+  fr: paléolithique
+  it: paleolitico
+  nl: paleolithicum
+  pl: paleolit
+  see: Stone Age
 
 Bronze Age:
   de: Bronzezeit
@@ -1162,44 +1388,62 @@ art collection:
   pl: kolekcja sztuki
   see: art, museum
 
-art gallery:
-  de: Kunstgalerie, Galerie, Kunsthalle, Ausstellungsraum, Ausstellungsräume
-  en: art gallery
-  es: galería de arte, sala de exposiciones
-  fr: galerie d'art
-  it: galleria d'arte
-  nl: kunstgalerie, galerie
-  pl: galeria sztuki
-  see: exhibition
-
-artist:
-  de: Künstler, Künstlerin
-  en: artist
-  es: artista
-  fr: artiste
-  it: artista
-  nl: kunstenaar, artiest
-  pl: artysta, artyści
-  see: art
+exhibition space:
+  de: Ausstellungsraum, Ausstellungsräume
+  en: exhibition space
+  es: sala de exposiciones
+  fr: salle d'exposition
+  it: spazio espositivo
+  nl: tentoonstellingsruimte
+  pl: sala wystawowa
+  see: art gallery
 
 painting:
+  bg: картина, живопис
+  da: maleri
   de: Gemälde, Malerei
-  en: painting
-  es: pintura, ?cuadro
+  el: ζωγραφική
+  en: painting, paintings
+  es: pintura, ?cuadro, ?cuadros
+  et: maal, maalid
+  fi: maalaus, taulu
   fr: peinture, ?tableau
-  it: dipinto, pittura
+  hu: festmény
+  it: dipinto, pittura, ?quadro
+  lt: ?paveikslas, tapyba
+  lv: glezna, glezniecība
+  mt: pittura, kwadri
   nl: schilderij, schilderkunst
   pl: malarstwo, ?obraz
+  pt: pintura, ?quadro
+  ro: pictură, tablou, tablouri
+  sk: maľba
+  sl: slikarstvo, slike na platnu
+  sv: målning, tavlor, måleri
   see: art
 
 drawing:
+  bg: рисунка
+  cs: kresba, kreseb
+  da: tegning
   de: Zeichnung
   en: drawing
   es: dibujo
+  fi: piirros, piirroksen
   fr: dessin
+  hr: crtež
+  hu: rajz
   it: ?disegno
+  lt: piešinys
+  lv: zīmējums
+  mt: tpinġija
   nl: ?tekening
-  pl: rysunek
+  pl: rysunek, rysunki
+  pt: ?desenho
+  ro: ?desen
+  sk: kresba, kresieb
+  sl: risba
+  sv: teckning
 
 engraving:
   de: Druckgrafik, Kupferstich
@@ -1219,23 +1463,16 @@ portrait:
   nl: portret
   pl: portret
 
-poster:
-  de: Plakat
-  en: poster
-  es: cartel
-  fr: ?affiche
-  it: locandina, ?manifesto
-  nl: affiche, poster
-  pl: plakat, afisz
-
 fresco:
-  de: Fresko, Wandmalerei
+  de: Fresko
   en: fresco
   es: pintura al fresco
   fr: fresque
   it: affresco, affreschi
+  lt: freska
   nl: fresco
-  pl: fresk, polichromia
+  pl: fresk
+  see: mural
 
 mosaic art:
   de: ?Mosaik
@@ -1256,13 +1493,21 @@ tapestry:
   pl: gobelin, arras
 
 folk costume:
+  bg: носия
+  cs: kroj
   de: Tracht
   en: folk costume
   es: traje tradicional
+  et: rahvarõivas
   fr: costume traditionnel
+  hr: narodna nošnja
   it: costume tradizionale
+  lv: tautastērps
   nl: klederdracht
   pl: strój ludowy
+  ro: port popular
+  sk: kroj
+  sl: narodna noša
   see: tradition
 
 ethnography:
@@ -1270,40 +1515,66 @@ ethnography:
   en: ethnography
   es: etnografía, etnológico
   fr: ethnographie
+  hu: néprajz
   it: etnografia, etnografico
   nl: volkskunde, etnografie
   pl: etnografia
   see: tradition
 
-writer:
-  de: Schriftsteller, ?Autor
-  en: writer
-  es: escritor, ?autor
-  fr: écrivain, ?auteur
-  it: scrittore, ?autore
-  nl: schrijver, ?auteur
-  pl: pisarz, ?autor
-  see: literature
-
-poetry:
-  de: Lyrik, Gedicht, Dichter
-  en: poetry, poem, poet
-  es: poesía, poema, poeta
-  fr: poésie, poème, poète
-  it: poesia, poeta
-  nl: poëzie, gedicht, ?dichter
-  pl: poezja, ?wiersz, poeta
-  see: literature
+poet:
+  bg: поет
+  de: Dichter
+  en: poet
+  es: poeta
+  fr: poète
+  ga: filí
+  hr: pjesnik
+  hu: költő
+  it: poeta
+  mt: poeta
+  nl: ?dichter
+  pl: poeta
+  pt: poeta
+  ro: poet
+  sl: pesnik
+  see: poetry
 
 fiction:
-  de: Belletristik, Roman
-  en: fiction, ?novel
-  es: novela, narrativa
-  fr: ?roman, fiction
-  it: romanzo, narrativa
-  nl: roman, fictie
-  pl: powieść, beletrystyka
-  see: book
+  de: Belletristik
+  en: fiction
+  es: narrativa
+  fr: fiction
+  it: narrativa
+  nl: fictie
+  pl: beletrystyka
+  see: book, novel
+
+novel:
+  bg: роман
+  cs: román
+  da: roman
+  de: Roman
+  el: μυθιστόρημα
+  en: ?novel
+  es: novela
+  et: romaan
+  fi: romaani
+  fr: ?roman
+  ga: úrscéal
+  hr: roman
+  hu: regény
+  it: romanzo
+  lt: romanas
+  lv: romāns
+  mt: rumanz
+  nl: roman
+  pl: powieść
+  pt: romance
+  ro: ?roman, ?romane
+  sk: román
+  sl: roman
+  sv: roman
+  see: fiction
 
 non-fiction:
   de: Sachbuch, Sachbücher
@@ -1315,34 +1586,15 @@ non-fiction:
   pl: literatura faktu
   see: book
 
-publishing house:
-  de: Verlag
-  en: publishing house
-  es: ?editorial
-  fr: maison d'édition
-  it: casa editrice, editoria
-  nl: uitgeverij
-  pl: wydawnictwo
-  see: book
-
-magazine:
-  de: Zeitschrift
-  en: magazine, periodical
-  es: revista
-  fr: magazine, revue
-  it: rivista, periodici
-  nl: tijdschrift
-  pl: czasopismo
-
-newspaper:
-  de: Zeitung, Tageszeitung
-  en: newspaper
-  es: periódico, hemeroteca
-  fr: ?journal, presse quotidienne
-  it: giornale, quotidiani, emeroteca
-  nl: krant, dagblad
-  pl: gazeta
-  see: news
+newspaper library:
+  de: Zeitungsarchiv
+  en: newspaper library
+  es: hemeroteca
+  fr: hémérothèque
+  it: emeroteca
+  nl: krantenarchief
+  pl: archiwum prasy
+  see: newspaper
 
 radio station:
   de: Radiosender, Hörfunk, Radio
@@ -1363,15 +1615,6 @@ audience ratings:
   nl: kijkcijfers
   pl: oglądalność
 
-audiobook:
-  de: Hörbuch, Hörbücher
-  en: audiobook
-  es: audiolibro
-  fr: livre audio
-  it: audiolibro
-  nl: luisterboek
-  pl: audiobook
-
 reading habits:
   de: Leseverhalten, Lesegewohnheiten
   en: reading habits
@@ -1382,7 +1625,7 @@ reading habits:
   pl: czytelnictwo
 
 library users:
-  de: Bibliotheksnutzer, Bibliotheksbesucher
+  de: Bibliotheksnutzer
   en: library users
   es: usuarios de bibliotecas, socios biblioteca, socios de bibliotecas
   fr: usagers des bibliothèques
@@ -1402,32 +1645,65 @@ library holdings:
   see: library
 
 rare books:
-  de: alte Drucke, Inkunabeln
+  de: alte Drucke
   en: rare books, early printed books
-  es: fondo antiguo, incunables
-  fr: livres anciens, incunables
-  it: libri antichi, incunaboli
+  es: fondo antiguo
+  fr: livres anciens
+  it: libri antichi
   nl: oude drukken
   pl: starodruki
+  see: incunabula
+
+incunabula:
+  de: Inkunabeln
+  en: incunabula
+  es: incunables
+  fr: incunables
+  it: incunaboli
+  nl: incunabelen
+  pl: inkunabuły
+  see: rare books
 
 singing:
-  de: Gesang, Sänger
-  en: singing, singer
-  es: canto, cantante
-  fr: chant, chanteur
-  it: canto, cantante
-  nl: zang, zanger
-  pl: śpiew, wokalista
-  see: music
+  de: Gesang
+  en: singing
+  es: canto
+  fr: chant
+  hu: énekelni
+  it: canto
+  mt: kant
+  nl: zang
+  pl: śpiew
+  see: music, singer
+
+singer:
+  de: Sänger
+  en: singer
+  es: cantante
+  fr: chanteur
+  it: cantante
+  nl: zanger
+  pl: wokalista
+  see: singing
 
 musician:
+  bg: музикант
+  cs: hudebník
   de: Musiker
   en: musician
   es: músicos
+  fi: muusikko
   fr: musicien
+  ga: ceoltóir, ceoltóirí
+  hr: glazbenik
+  hu: zenész
   it: musicista
+  mt: mużiċist
   nl: muzikant, musicus
   pl: muzycy
+  ro: muzician
+  sk: hudobník
+  sl: glasbenik
   see: music
 
 musical instrument:
@@ -1438,6 +1714,8 @@ musical instrument:
   it: strumento musicale
   nl: muziekinstrument
   pl: instrument muzyczny
+  pt: instrumento musical
+  ro: instrument muzical
 
 folk music:
   de: Volksmusik, Volkslied
@@ -1450,17 +1728,29 @@ folk music:
   see: music
 
 pop music:
-  de: Popmusik, Rockmusik
-  en: pop music, rock music
+  de: Popmusik
+  en: pop music
   es: música pop
-  fr: musiques actuelles
+  fr: musique pop
   it: musica leggera
   nl: popmuziek
   pl: muzyka rozrywkowa
-  see: music
+  see: music, rock music
+
+rock music:
+  de: Rockmusik
+  en: rock music
+  es: música rock
+  fr: musique rock
+  it: musica rock
+  nl: rockmuziek
+  pl: muzyka rockowa
+  see: pop music
 
 music festival:
+  da: musikfestival
   de: Musikfestival
+  el: φεστιβάλ μουσικής
   en: music festival
   es: festival de música
   fr: festival de musique
@@ -1469,34 +1759,59 @@ music festival:
   pl: festiwal muzyczny
   see: festival
 
-dance:
-  de: Tanz, Tanzen
-  en: dance, dancing
-  es: danza, baile
-  fr: danse
-  it: danza, ?ballo
-  nl: dans, dansen
-  pl: taniec, tańca, taneczny
-  see: opera and ballet
-
 dance school:
-  de: Tanzschule, Tanzkurs
+  da: danseskole
+  de: Tanzschule
   en: dance school
   es: escuela de danza
+  et: tantsukool
+  fi: tanssikoulu
   fr: école de danse
+  hu: tánciskola
   it: scuola di danza
-  nl: dansschool, dansles
+  nl: dansschool
   pl: szkoła tańca
-  see: dance
+  sv: dansskola
+  see: dance, dance class
+
+dance class:
+  bg: уроци по танци
+  cs: kurz tance
+  de: Tanzkurs
+  en: dance class, dance classes
+  es: clases de baile
+  fi: tanssitunti, tanssitunnin
+  fr: cours de danse
+  hr: tečaj plesa
+  hu: táncórák
+  it: corso di danza
+  nl: dansles
+  pl: kurs tańca
+  pt: aulas de dança
+  ro: cursuri de dans
+  sk: kurz tanca
+  sl: plesni tečaj
+  sv: danskurs
+  see: dance school
 
 actor:
+  bg: актьор
+  cs: herec
   de: Schauspieler
   en: actor, actress
   es: actor, actriz
+  fi: näyttelijä
   fr: comédien, ?acteur
+  hr: glumac, glumca
+  hu: színész
   it: attore, attrice
   nl: acteur, actrice
   pl: aktor
+  pt: ator
+  ro: actor
+  sk: herec, herci
+  sl: igralec, igralca
+  sv: skådespelare
 
 film director:
   de: Regisseur
@@ -1519,13 +1834,25 @@ theatre company:
 
 cabaret:
   de: Kabarett, Kleinkunst
-  en: cabaret, stand-up comedy
+  en: cabaret
   es: cabaret
   fr: cabaret
   it: cabaret
   nl: cabaret, kleinkunst
   pl: kabaret
-  see: theatre
+  see: theatre, stand-up comedy
+
+stand-up comedy:
+  da: standup
+  de: Stand-up-Comedy
+  en: stand-up comedy
+  es: monólogos de humor
+  fi: stand up
+  fr: stand-up
+  it: stand-up comedy
+  nl: stand-upcomedy
+  pl: stand-up
+  see: cabaret
 
 live performance:
   de: Aufführung
@@ -1541,10 +1868,11 @@ film screening:
   de: Filmvorführung
   en: film screening
   es: proyección de películas
-  fr: séance de cinéma
+  fr: séance de cinéma, séances de cinéma
   it: proiezioni cinematografiche
   nl: filmvertoning
   pl: seans
+  pt: sessões de cinema
   see: cinema
 
 cinema admissions:
@@ -1582,20 +1910,40 @@ cultural association:
   en: cultural association
   es: asociación cultural
   fr: association culturelle
+  hr: kulturno društvo
   it: associazione culturale
   nl: culturele vereniging, cultuurvereniging
   pl: stowarzyszenie kulturalne
+  sl: kulturno društvo
   see: association
 
 cultural event:
-  de: Kulturveranstaltung, Kulturprogramm
+  bg: културно събитие
+  cs: kulturní akce
+  de: Kulturveranstaltung
   en: cultural event
-  es: evento cultural, actividades culturales, agenda cultural
-  fr: événement culturel, agenda culturel
+  es: evento cultural, actividades culturales
+  et: kultuuriüritus, kultuuriüritused
+  fr: événement culturel
+  hr: kulturno događanje
   it: eventi culturali, manifestazioni culturali
-  nl: cultureel evenement, cultuuragenda, uitagenda
+  nl: cultureel evenement
   pl: wydarzenie kulturalne, impreza kulturalna
-  see: event
+  ro: evenimente culturale
+  sk: kultúrna akcia
+  sl: kulturna prireditev, kulturne prireditve
+  see: event, cultural calendar
+
+cultural calendar:
+  de: Kulturprogramm, Kulturkalender
+  en: cultural calendar
+  es: agenda cultural, agenda de cultura
+  fr: agenda culturel
+  it: agenda culturale
+  nl: cultuuragenda, uitagenda
+  pl: kalendarz kulturalny
+  pt: agenda de cultura
+  see: cultural event
 
 arts education:
   de: kulturelle Bildung
@@ -1635,14 +1983,26 @@ exhibitor:
   see: trade fair
 
 convention centre:
-  de: Kongresszentrum, Messegelände, Stadthalle
-  en: convention centre, exhibition centre
-  es: palacio de congresos, recinto ferial
-  fr: palais des congrès, parc des expositions
-  it: centro congressi, quartiere fieristico
-  nl: congrescentrum, evenementenhal
+  bg: конгресен център
+  de: Kongresszentrum
+  en: convention centre
+  es: palacio de congresos
+  fr: palais des congrès
+  it: centro congressi
+  nl: congrescentrum
   pl: centrum kongresowe
-  see: conference
+  see: conference, exhibition centre, event venue
+
+exhibition centre:
+  de: Messegelände
+  el: εκθεσιακό κέντρο
+  en: exhibition centre
+  es: recinto ferial
+  fr: parc des expositions
+  it: quartiere fieristico
+  nl: beursgebouw
+  pl: tereny targowe
+  see: convention centre
 
 event site:
   de: Festplatz, Veranstaltungsfläche
@@ -1739,13 +2099,29 @@ organiser:
   pl: organizator
 
 bonfire:
-  de: Osterfeuer, Lagerfeuer
+  de: Freudenfeuer
   en: bonfire
   es: hoguera
   fr: feu de joie
   it: falò
-  nl: vreugdevuur, kampvuur, paasvuur
+  nl: vreugdevuur
   pl: ?ognisko
+  see: campfire, Easter bonfire
+
+campfire:
+  de: Lagerfeuer
+  en: campfire
+  es: fogata
+  fr: feu de camp
+  it: fuoco da campo
+  nl: kampvuur
+  see: bonfire
+
+Easter bonfire:
+  de: Osterfeuer
+  en: Easter bonfire
+  nl: paasvuur
+  see: bonfire
 
 free admission:
   de: freier Eintritt
@@ -1777,14 +2153,24 @@ Hinduism:
   pl: hinduizm
 
 atheism:
-  de: konfessionslos, Atheismus
-  en: atheism, non-religious
+  de: Atheismus
+  en: atheism
   es: ateo, ateísmo
-  fr: athée, sans religion
+  fr: athée
   it: ateismo
-  nl: onkerkelijk, atheïsme
+  nl: atheïsme
   pl: ateizm, niewierzący
-  see: religious affiliation
+  see: religious affiliation, non-religious
+
+non-religious:
+  de: konfessionslos
+  en: non-religious
+  es: sin religión
+  fr: sans religion
+  it: senza religione
+  nl: onkerkelijk
+  pl: bezwyznaniowy
+  see: atheism
 
 religious community:
   de: Religionsgemeinschaft, Glaubensgemeinschaft
@@ -1792,9 +2178,11 @@ religious community:
   es: entidad religiosa
   fr: association cultuelle
   it: comunità religiosa
-  nl: geloofsgemeenschap, kerkgenootschap, erediensten, eredienst
+  nl: geloofsgemeenschap, kerkgenootschap
   pl: związek wyznaniowy, związki wyznaniowe
-  see: religion
+  sl: verska skupnost
+  sv: trossamfund
+  see: religion, church service
 
 shrine:
   de: Wallfahrtskirche, Wallfahrtsort
@@ -1808,21 +2196,43 @@ shrine:
 
 altar:
   de: Altar
-  en: altar, altarpiece
-  es: retablo, altar
-  fr: retable, autel
+  en: altar
+  es: altar
+  fr: autel
   it: altare
-  nl: altaar, retabel
+  nl: altaar
   pl: ołtarz
+  see: altarpiece
+
+altarpiece:
+  de: Altarbild
+  en: altarpiece
+  es: retablo
+  fr: retable
+  it: pala d'altare
+  nl: retabel
+  pl: retabulum
+  see: altar
 
 church bell:
-  de: Glocke, Glockenspiel
-  en: church bell, carillon
-  es: campanas, carillón
-  fr: cloche, carillon
-  it: ?campane, carillon
-  nl: kerkklok, beiaard, carillon
-  pl: dzwon, carillon
+  de: Glocke
+  en: church bell
+  es: campanas
+  fr: cloche
+  it: ?campane
+  nl: kerkklok
+  pl: dzwon
+  see: carillon
+
+carillon:
+  de: Glockenspiel
+  en: carillon
+  es: carillón
+  fr: carillon
+  it: carillon
+  nl: beiaard, carillon
+  pl: carillon
+  see: church bell
 
 bishop:
   de: Bischof
@@ -1835,13 +2245,24 @@ bishop:
   see: diocese
 
 monk:
-  de: Mönch, Nonne
-  en: monk, nun
-  es: monje, monja
+  de: Mönch
+  en: monk
+  es: monje
   fr: moine
-  it: monaci, suore
+  it: monaci
   nl: monnik, kloosterling
-  pl: zakonnik, zakonnica
+  pl: zakonnik
+  see: nun
+
+nun:
+  de: Nonne
+  en: nun
+  es: monja
+  fr: moniale
+  it: suore
+  nl: kloosterzuster
+  pl: zakonnica
+  see: monk
 
 rectory:
   de: Pfarrhaus
@@ -1879,42 +2300,25 @@ prayer:
   nl: gebed
   pl: modlitwa
 
-volleyball:
-  de: Volleyball
-  en: volleyball
-  es: voleibol
-  fr: volley-ball, volley
-  it: pallavolo, volley
-  nl: volleybal
-  pl: siatkówka
-
-handball:
-  de: Handball
-  en: handball
-  es: balonmano
-  fr: handball
-  it: pallamano
-  nl: handbal
-  pl: piłka ręczna
-
-tennis:
-  de: Tennis
-  en: tennis
-  es: tenis
-  fr: tennis
-  it: tennis
-  nl: tennis
-  pl: tenis
-  see: tennis court
-
 badminton:
+  bg: бадминтон
+  cs: badminton
+  da: badminton
   de: Badminton, Federball
   en: badminton
   es: bádminton
+  et: sulgpall
+  fi: sulkapallo
   fr: badminton
+  hr: badminton
+  hu: tollaslabda
   it: badminton
+  lt: badmintonas
+  lv: badmintons
   nl: badminton
   pl: badminton
+  sk: bedminton
+  sl: badminton
 
 squash:
   de: Squash
@@ -1930,9 +2334,11 @@ rugby:
   en: rugby
   es: rugby
   fr: rugby
+  ga: rugbaí
   it: rugby
   nl: rugby
   pl: rugby
+  ro: rugby
 
 field hockey:
   de: Hockey, Feldhockey
@@ -1992,25 +2398,27 @@ sport fencing:
   nl: schermsport
   pl: szermierka
 
-athletics:
-  de: Leichtathletik
-  en: athletics, track and field
-  es: atletismo
-  fr: athlétisme
-  it: atletica leggera, atletica
-  nl: atletiek
-  pl: lekkoatletyka, lekkoatletyczny
-  see: running route
+half marathon:
+  de: Halbmarathon
+  en: half marathon
+  es: media maratón
+  fr: semi-marathon
+  it: mezza maratona
+  nl: halve marathon
+  pl: półmaraton
+  pt: meia maratona
+  ro: semimaraton
+  see: marathon
 
-marathon:
-  de: Marathon, Halbmarathon, Stadtlauf
-  en: marathon
-  es: maratón, carrera popular
-  fr: marathon, semi-marathon
-  it: maratona
-  nl: marathon, stratenloop
-  pl: maraton, półmaraton
-  see: running
+road race:
+  de: Stadtlauf, Volkslauf
+  en: road race, fun run
+  es: carrera popular
+  fr: course sur route
+  it: corsa podistica
+  nl: stratenloop
+  pl: bieg uliczny
+  see: marathon
 
 cycle racing:
   de: Radsport, Radrennen
@@ -2022,13 +2430,29 @@ cycle racing:
   pl: kolarstwo
 
 horse riding:
+  bg: езда, конна езда
+  cs: jezdectví, jízda na koni
+  da: ridning, ride
   de: Reiten, Reitsport, Pferdesport
-  en: horse riding, equestrian
+  el: ιππασία
+  en: horse riding, equestrian, riding
   es: equitación, hípica
+  et: ratsutamine, ratsutamise
+  fi: ratsastus, ratsastuksen
   fr: équitation, équestre
+  ga: marcaíocht, marcaíochta
+  hr: jahanje, jahati
+  hu: lovaglás, lovagolni
   it: equitazione
+  lt: jojimas
+  lv: jāšana
   nl: paardrijden, paardensport, ruitersport
   pl: jazda konna, jeździectwo
+  pt: equitação
+  ro: echitație, călărie
+  sk: jazdectvo, jazda na koni
+  sl: jahanje, jahati
+  sv: ridning, rida
   see: riding school
 
 bridleway:
@@ -2041,104 +2465,168 @@ bridleway:
   pl: szlak konny
   see: horse riding
 
-sailing:
-  de: Segeln, Segelsport
-  en: sailing
-  es: vela deportiva, ?vela
-  fr: ?voile
-  it: ?vela
-  nl: zeilen, zeilsport
-  pl: żeglarstwo
-  see: water sports
-
 rowing:
   de: Rudern
   en: rowing
   es: ?remo
+  et: sõudmine
+  fi: soutu
   fr: aviron
+  hu: evezés
   it: canottaggio
+  lt: irklavimas
+  lv: airēšana
   nl: roeien
   pl: wioślarstwo
+  pt: ?remo
+  ro: canotaj, vâslit
+  sl: veslanje
   see: water sports
 
-canoeing:
-  de: Kanu, Kajak, Paddeln
-  en: canoeing, kayak, canoe
-  es: piragüismo, kayak
-  fr: canoë, kayak
-  it: canoa, kayak
-  nl: kano, kajak, kanoën
-  pl: kajakarstwo, kajak, spływ kajakowy, szlak kajakowy
-  see: water sports
+canoe route:
+  de: Wasserwanderweg
+  en: canoe route
+  es: ruta en kayak
+  fr: parcours canoë
+  nl: kanoroute
+  pl: szlak kajakowy
+  see: canoeing
 
 surfing:
-  de: Surfen, Windsurfen, Kitesurfen
+  bg: сърф
+  da: surfing
+  de: Surfen
+  el: σερφ
   en: surfing
-  es: surf, windsurf
-  fr: surf, planche à voile
-  it: surf, windsurf
-  nl: surfen, kitesurfen
-  pl: surfing, windsurfing
-  see: water sports
+  es: surf, surfing
+  fi: surffaus
+  fr: surf
+  ga: surfáil
+  hr: surfanje
+  it: surf
+  nl: surfen
+  pl: surfing
+  pt: surf
+  ro: surf
+  sv: surfa
+  see: water sports, windsurfing, kitesurfing
+
+windsurfing:
+  de: Windsurfen
+  en: windsurfing
+  es: windsurf
+  fr: planche à voile
+  it: windsurf
+  lt: burlentė
+  nl: windsurfen
+  pl: windsurfing
+  see: surfing
+
+kitesurfing:
+  de: Kitesurfen
+  en: kitesurfing
+  es: kitesurf
+  fr: kitesurf
+  it: kitesurf
+  nl: kitesurfen
+  pl: kitesurfing
+  see: surfing
 
 scuba diving:
+  da: dykning
   de: Tauchen, Tauchsport
+  el: καταδύσεις
   en: scuba diving, diving
   es: buceo, submarinismo
+  fi: sukellus
   fr: plongée
+  hr: ronjenje
+  hu: búvárkodás
   it: immersioni, subacquea
+  mt: għadis, diving
   nl: duiken, duiksport
   pl: nurkowanie
+  pt: mergulho
+  ro: scufundări
   see: water sports
 
 ice skating:
   de: Eislaufen, Schlittschuhlaufen
   en: ice skating
   es: patinaje sobre hielo
+  et: uisutamine
   fr: patinage sur glace
+  ga: scátáil, scátála
+  hr: klizanje
+  hu: korcsolyázás
   it: pattinaggio su ghiaccio
+  lv: slidošana
   nl: schaatsen
   pl: łyżwiarstwo, łyżwy
+  pt: patinagem no gelo
+  sl: drsanje
   see: ice rink
 
 roller skating:
+  bg: ролкови кънки
+  cs: inline brusle
+  da: rulleskøjter
   de: Inlineskaten, Rollschuh
   en: roller skating
   es: patinaje sobre ruedas
+  et: rulluisutamine, rulluisud, rulluisutamise
   fr: roller
+  hr: rolanje
+  hu: görkorcsolya
   it: pattinaggio a rotelle
+  lt: riedučiai
+  lv: skrituļslidas
   nl: skeeleren, rolschaatsen
   pl: wrotkarstwo, ?rolki
+  ro: patine cu rotile
+  sl: rolanje
+  sv: rullskridskor
   see: skate park
 
 ski resort:
-  de: Skigebiet, Skipiste, Skifahren, Ski
-  en: ski resort, ski slope, skiing
-  es: estación de esquí, pista de esquí, esquí
-  fr: station de ski, domaine skiable, piste de ski, ski
-  it: pista da sci, comprensorio sciistico, sci
-  nl: skigebied, skipiste, skiën
-  pl: stok narciarski, ośrodek narciarski, narciarstwo, narty
-  see: winter sports
+  bg: ски курорт
+  de: Skigebiet
+  el: χιονοδρομικό κέντρο, χιονοδρομικό
+  en: ski resort
+  es: estación de esquí
+  fr: station de ski, domaine skiable
+  it: comprensorio sciistico
+  nl: skigebied
+  pl: ośrodek narciarski
+  pt: estância de esqui
+  see: winter sports, ski slope
 
-ski lift:
-  de: Skilift, Sessellift
-  en: ski lift
-  es: telesilla, remonte
-  fr: remontées mécaniques, télésiège
-  it: impianti di risalita, seggiovia
-  nl: skilift
-  pl: wyciąg narciarski
-  see: winter sports
+chairlift:
+  de: Sessellift
+  en: chairlift
+  es: telesilla
+  fr: télésiège
+  hu: libegő
+  it: seggiovia
+  nl: stoeltjeslift
+  pl: wyciąg krzesełkowy
+  pt: telecadeira
+  ro: telescaun
+  see: ski lift
 
 football pitch:
+  da: fodboldbane
   de: Fußballplatz, Fußballplätze, Fußballfeld
   en: football pitch, soccer field
   es: campo de fútbol
+  fi: jalkapallokenttä
   fr: terrain de football
+  hu: focipálya
   it: campo da calcio, campo di calcio
   nl: voetbalveld
   pl: boisko piłkarskie, boiska do piłki, boisko do piłki nożnej
+  pt: campo de futebol
+  sv: fotbollsplan
   see: sports ground
 
 multi-use games area:
@@ -2162,34 +2650,70 @@ outdoor pool:
   see: swimming pool
 
 water park:
+  bg: аквапарк
+  cs: aquapark
   de: Erlebnisbad, Spaßbad
+  el: υδροπάρκο
   en: water park
   es: parque acuático
   fr: parc aquatique
+  hr: vodeni park
   it: parco acquatico
   nl: subtropisch zwembad, waterpark
   pl: aquapark, park wodny
+  pt: parque aquático
+  ro: parc acvatic, aquapark
+  sk: aquapark
+  sl: vodni park
   see: swimming pool
 
 swimming lessons:
+  bg: уроци по плуване
+  da: svømmeundervisning
   de: Schwimmkurs, Schwimmunterricht
   en: swimming lessons
   es: cursos de natación, clases de natación
+  fi: uimakoulu
   fr: cours de natation
+  ga: ceachtanna snámha
+  hr: škola plivanja
+  hu: úszásoktatás
   it: corso di nuoto
+  lv: peldētapmācība
   nl: zwemles
   pl: nauka pływania
+  pt: aulas de natação
+  ro: cursuri de înot
+  sv: simskola
   see: swimming pool
 
 beach club:
-  de: Strandbad, Strandkonzession
+  de: Strandbad
   en: beach club
-  es: chiringuito, concesiones de playa
+  es: club de playa
+  fr: club de plage
+  it: stabilimento balneare
+  nl: strandclub
+  see: bathing place, beach concession, beach bar, state land
+
+beach concession:
+  de: Strandkonzession
+  en: beach concession
+  es: concesiones de playa
   fr: concession de plage
-  it: stabilimento balneare, concessioni demaniali marittime, concessioni balneari, demanio marittimo
+  it: concessioni demaniali marittime, concessioni balneari
+  nl: strandconcessie
+  see: beach club
+
+beach bar:
+  de: Strandbar
+  en: beach bar
+  es: chiringuito
+  fr: bar de plage
+  it: bar sulla spiaggia
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
-  see: bathing place
+  see: beach club
 
 blue flag:
   de: Blaue Flagge
@@ -2199,17 +2723,8 @@ blue flag:
   it: bandiera blu
   nl: blauwe vlag
   pl: błękitna flaga
+  pt: bandeira azul
   see: bathing place
-
-sauna:
-  de: Sauna, Saunen
-  en: sauna
-  es: sauna
-  fr: sauna
-  it: sauna
-  nl: sauna
-  pl: sauna
-  see: spa
 
 grandstand:
   de: Tribüne
@@ -2221,13 +2736,28 @@ grandstand:
   pl: trybuna
 
 athlete:
+  bg: спортист
+  cs: sportovec, sportovci
   de: Sportler, Athlet
-  en: athlete, sportsperson
+  el: αθλητής
+  en: athlete, sportsperson, athletes
   es: deportista, atleta
+  et: sportlane, sportlased
+  fi: urheilija
   fr: athlète, sportifs
+  ga: lúthchleasaí
+  hr: sportaš, sportašica
+  hu: sportoló
   it: atleta, atleti
+  lt: sportininkas
+  lv: sportists
+  mt: atleti
   nl: sporter, atleet
   pl: sportowiec, sportowcy, zawodnik
+  pt: desportista
+  sk: športovec, športovci
+  sl: športnik
+  sv: idrottare
   see: sport
 
 elite sport:
@@ -2260,18 +2790,29 @@ sports licence:
   see: club members
 
 sports funding:
-  de: Sportförderung, Sportgutschein, Sportgutscheine
+  de: Sportförderung
   en: sports funding
   es: ayudas al deporte, subvenciones deportivas
   fr: subventions sportives
-  it: contributi allo sport, voucher sport, dote sport
+  it: contributi allo sport
   nl: sportsubsidie
   pl: dotacje na sport
+  see: sports voucher
+
+sports voucher:
+  de: Sportgutschein, Sportgutscheine
+  en: sports voucher
+  es: bono deporte
+  fr: coupon sport
+  it: voucher sport, dote sport
+  nl: sportcheque
+  pl: bon sportowy
+  see: sports funding
 
 sports courses:
   de: Sportkurse, Sportangebot
   en: sports courses
-  es: actividades deportivas, escuelas deportivas
+  es: actividades deportivas
   fr: activités sportives
   it: corsi sportivi
   nl: sportaanbod, sportlessen
@@ -2308,15 +2849,6 @@ tournament:
   pl: turniej
   see: sporting event
 
-Olympic Games:
-  de: Olympische Spiele, Olympia, olympisch
-  en: Olympic Games, Olympics
-  es: juegos olímpicos, olímpico
-  fr: jeux olympiques, olympique
-  it: giochi olimpici, olimpiadi
-  nl: Olympische Spelen, olympisch
-  pl: igrzyska olimpijskie, olimpijski
-
 football fans:
   de: Fußballfans
   en: football fans, ?supporters
@@ -2327,13 +2859,18 @@ football fans:
   pl: kibice
 
 football club:
+  da: fodboldklub
   de: Fußballverein
   en: football club
   es: club de fútbol
+  et: jalgpalliklubi
+  fi: jalkapalloseura
   fr: club de football
   it: società di calcio
   nl: voetbalclub, voetbalvereniging
   pl: klub piłkarski
+  pt: clube de futebol
+  sv: fotbollsklubb
   see: sports club, football
 
 clubhouse:
@@ -2349,39 +2886,65 @@ membership fee:
   de: Mitgliedsbeitrag, Mitgliedsbeiträge
   en: membership fee
   es: cuota de socio
+  et: liikmemaks
   fr: cotisation d'adhésion
+  hr: članarina
   it: quota associativa
   nl: lidgeld, contributie
   pl: składka członkowska
 
 youth organisation:
-  de: Jugendorganisation
+  de: Jugendorganisation, Jugendverband
   en: youth organisation
-  es: asociación juvenil
+  es: asociación juvenil, asociaciones juveniles
   fr: association de jeunesse, mouvement de jeunesse
   it: associazione giovanile
-  nl: jeugdvereniging
-  pl: organizacja młodzieżowa
+  nl: jeugdvereniging, jeugdbeweging
+  pl: organizacja młodzieżowa, organizacje młodzieżowe
   see: youth work
 
 playground swing:
+  bg: люлка
+  cs: houpačky
+  da: gynger
   de: Schaukel
+  el: κούνιες
   en: playground swing, swings
-  es: columpio
+  es: columpio, columpios
+  et: kiiged
+  fi: keinu
   fr: balançoire
+  ga: luascáin
+  hr: ljuljačka
+  hu: hinta
   it: altalena
+  lt: sūpynės
+  lv: šūpoles
   nl: ?schommel
   pl: huśtawka, huśtawek
+  pt: baloiços
+  ro: leagăne
+  sk: hojdačky
+  sl: gugalnica
+  sv: gungor
   see: play equipment
 
 playground slide:
+  bg: пързалка за деца
   de: Rutsche
+  el: τσουλήθρα
   en: playground slide
-  es: tobogán
+  es: tobogán, toboganes
+  et: liumägi, liumäe
   fr: toboggan
+  hr: tobogan
   it: scivolo
+  lv: slidkalniņš
   nl: glijbaan
   pl: zjeżdżalnia
+  pt: escorrega
+  ro: tobogan
+  sl: tobogan
   see: play equipment
 
 seesaw:
@@ -2395,6 +2958,7 @@ seesaw:
   see: play equipment
 
 climbing frame:
+  cs: prolézačky
   de: Klettergerüst
   en: climbing frame
   es: trepador
@@ -2402,6 +2966,7 @@ climbing frame:
   it: struttura per arrampicata
   nl: klimrek, klimtoestel
   pl: drabinki
+  sk: preliezky
   see: play equipment
 
 trampoline:
@@ -2424,14 +2989,21 @@ water playground:
   see: playground
 
 adventure playground:
-  de: Abenteuerspielplatz, Naturspielplatz, Spielwald, Spielwälder
+  de: Abenteuerspielplatz
   en: adventure playground
   es: parque de aventuras
   fr: terrain d'aventure
   it: parco giochi avventura
+  nl: avonturenspeeltuin
+  see: playground, nature playground
+
+nature playground:
+  de: Naturspielplatz, Spielwald, Spielwälder
+  en: nature playground
+  fr: aire de jeux naturelle
   nl: natuurspeeltuin, speelbos, speelbossen
   pl: naturalny plac zabaw
-  see: playground
+  see: adventure playground
 
 indoor playground:
   de: Indoorspielplatz
@@ -2444,6 +3016,7 @@ indoor playground:
   see: playground
 
 ropes course:
+  cs: lanové centrum
   de: Kletterwald, Hochseilgarten
   en: ropes course
   es: parque de tirolinas
@@ -2451,65 +3024,49 @@ ropes course:
   it: parco avventura
   nl: klimbos, klimpark
   pl: park linowy
+  sk: lanové centrum
 
 merry-go-round:
+  bg: въртележка
+  cs: kolotoč
   de: Karussell
   en: merry-go-round, carousel
   es: tiovivo, carrusel
-  fr: carrousel
+  fr: carrousel, manège
+  hr: vrtuljak
   it: giostra
   nl: draaimolen
   pl: karuzela
+  pt: carrossel
+  sk: kolotoč
+  sl: vrtiljak
   see: funfair
 
-board game:
-  de: Brettspiel, Gesellschaftsspiel
-  en: board game
-  es: juego de mesa
-  fr: jeu de société
-  it: gioco da tavolo
-  nl: bordspel, gezelschapsspel
-  pl: gra planszowa
-
-lottery:
-  de: Lotterie, Lotto
-  en: lottery
-  es: lotería
-  fr: loterie, loto
-  it: lotteria, ?lotto
-  nl: loterij, lotto
-  pl: loteria, lotto
-  see: gambling
-
 casino:
+  bg: казино
+  cs: kasino
+  da: kasino
   de: Spielbank, Kasino, Casino
+  el: καζίνο
   en: casino
   es: casino
-  fr: casino
+  et: kasiino
+  fi: kasino
+  fr: casino, casinos
+  hr: casino
+  hu: kaszinó
   it: casinò
+  lt: kazino
+  lv: kazino
+  mt: kasinò
   nl: casino
   pl: kasyno
+  pt: casino, cassino
+  ro: cazinou, cazinouri
+  sk: kasíno
+  sl: igralnica, casino, kazino
+  sv: kasino
   see: gambling
-
-betting:
-  de: Sportwetten
-  en: betting, bookmaker
-  es: apuestas, casas de apuestas
-  fr: paris sportifs
-  it: scommesse
-  nl: weddenschap
-  pl: zakłady bukmacherskie, bukmacher
-  see: gambling
-
-aquarium:
-  de: Aquarium
-  en: aquarium
-  es: acuario
-  fr: aquarium
-  it: acquario
-  nl: aquarium
-  pl: akwarium, oceanarium
-  see: zoo
 
 wildlife park:
   de: Wildpark, Wildgehege
@@ -2572,13 +3129,29 @@ city walk:
   see: guided tour
 
 tour guide:
+  bg: екскурзовод, туристически гид
+  da: turistguide
   de: Gästeführer, Stadtführer, Fremdenführer
+  el: ξεναγός
   en: tour guide
   es: guía turístico, guías de turismo
+  et: giid, giidid
+  fi: matkaopas
   fr: guide-conférencier, guide touristique
+  ga: treoraí turas
+  hr: turistički vodič
+  hu: idegenvezető
   it: guida turistica, accompagnatore turistico
+  lt: gidas
+  lv: gids
+  mt: gwida turistika, gwidi turistiċi
   nl: stadsgids, toeristische gids
   pl: przewodnik turystyczny
+  pt: guia turístico
+  ro: ghid turistic, ghizi turistici
+  sk: turistický sprievodca
+  sl: turistični vodnik
+  sv: turistguide
   see: guided tour
 
 tourist accommodation:
@@ -2586,19 +3159,38 @@ tourist accommodation:
   en: tourist accommodation
   es: alojamiento turístico, alojamientos
   fr: hébergement touristique
-  it: strutture ricettive, esercizi ricettivi, ricettività, extralberghiere, extralberghieri, capacità ricettiva
+  it: strutture ricettive, esercizi ricettivi, ricettività
   nl: logies, logiesaccommodatie, toeristische accommodatie
   pl: obiekty noclegowe, baza noclegowa, nocleg
-  see: hotel, guest house
+  see: hotel, guest house, non-hotel accommodation, hotel beds
+
+non-hotel accommodation:
+  de: Parahotellerie
+  en: non-hotel accommodation
+  es: alojamientos extrahoteleros
+  it: extralberghiere, extralberghieri, extra alberghiere
+  see: tourist accommodation
 
 rural tourism:
+  bg: селски туризъм
+  cs: venkovská turistika
   de: Landtourismus
   en: rural tourism
-  es: turismo rural, casa rural
+  es: turismo rural
+  fi: maaseutumatkailu
   fr: tourisme rural
+  ga: turasóireacht tuaithe
+  hr: seoski turizam
+  hu: falusi turizmus
   it: turismo rurale
+  lv: lauku tūrisms
   nl: ?plattelandstoerisme
   pl: turystyka wiejska
+  pt: turismo rural
+  ro: turism rural
+  sk: vidiecky turizmus
+  sv: landsbygdsturism
+  see: holiday home
 
 hotel occupancy:
   de: Bettenauslastung, Hotelauslastung
@@ -2608,16 +3200,21 @@ hotel occupancy:
   it: occupazione alberghiera
   nl: bezettingsgraad hotels, hotelbezetting
   pl: obłożenie hoteli
+  pt: taxa de ocupação hoteleira, ocupação hoteleira
+  ro: grad de ocupare hoteluri
   see: overnight stays
 
 hotel rooms:
+  da: hotelværelse
   de: Hotelzimmer
   en: hotel rooms
   es: habitaciones de hotel
+  fi: hotellihuone
   fr: chambres d'hôtel
   it: camere d'albergo
   nl: hotelkamers
   pl: pokoje hotelowe
+  sv: hotellrum
   see: hotel beds
 
 hotel rating:
@@ -2638,6 +3235,7 @@ guests:
   it: ospiti
   nl: gasten
   pl: goście
+  pt: hóspedes
 
 domestic tourism:
   de: Inlandstourismus, inländische Gäste
@@ -2659,16 +3257,6 @@ outbound tourism:
   pl: turystyka wyjazdowa
   see: tourism
 
-holiday trip:
-  de: Urlaubsreise, Urlaub
-  en: holiday trip, vacation
-  es: vacaciones
-  fr: vacances
-  it: vacanza
-  nl: vakantie, vakantiereis
-  pl: wakacje, wczasy
-  see: tourism
-
 day visitors:
   de: Tagesgäste, Tagestourismus
   en: day visitors
@@ -2680,6 +3268,7 @@ day visitors:
   see: excursion
 
 tourist destination:
+  da: turistmål
   de: Reiseziel, Urlaubsziel
   en: tourist destination
   es: destino turístico
@@ -2719,23 +3308,44 @@ active tourism:
   see: tourism
 
 overtourism:
-  de: Massentourismus
-  en: overtourism, mass tourism
+  de: Übertourismus
+  en: overtourism
   es: masificación turística
   fr: surtourisme
+  it: sovraffollamento turistico
+  nl: overtoerisme
+  pl: nadmierna turystyka
+  see: mass tourism
+
+mass tourism:
+  de: Massentourismus
+  en: mass tourism
+  es: turismo de masas
+  fr: tourisme de masse
   it: turismo di massa
   nl: massatoerisme
   pl: turystyka masowa
+  see: overtourism
 
 tourism promotion:
-  de: Tourismusmarketing, Tourismusförderung, Stadtmarketing
+  de: Tourismusmarketing, Tourismusförderung
   en: tourism promotion
   es: promoción turística
   fr: promotion touristique
   it: promozione turistica
-  nl: citymarketing, toeristische promotie
+  nl: toeristische promotie
   pl: promocja turystyki
-  see: tourism
+  see: tourism, city marketing
+
+city marketing:
+  de: Stadtmarketing
+  en: city marketing
+  es: marketing urbano
+  fr: marketing territorial
+  it: marketing territoriale
+  nl: citymarketing
+  pl: marketing miejski
+  see: tourism promotion
 
 amateur:
   de: Amateur
@@ -2831,18 +3441,21 @@ front garden:
   es: jardín delantero
   fr: jardin de devant
   it: giardino anteriore
-  nl: voortuin, geveltuin
+  nl: voortuin
   pl: przedogródek
   see: garden
 
 roof tile:
+  bg: керемиди
+  da: tagsten
   de: Dachziegel
   en: roof tile
   es: teja
-  fr: ?tuile
-  it: tegola
+  fr: ?tuile, ?tuiles
+  it: tegola, tegole
   nl: dakpan
   pl: dachówka
+  ro: țiglă
   see: roof
 
 thatched roof:
@@ -2893,22 +3506,49 @@ pavilion:
   pl: pawilon
 
 timber building:
+  cs: dřevostavba, dřevostaveb
   de: Holzbau, Holzhaus
   en: timber building
   es: construcción en madera
   fr: construction bois
   it: edifici in legno
+  lv: koka mājas
   nl: houtbouw
   pl: budownictwo drewniane, architektura drewniana
 
 passive house:
-  de: Passivhaus, Niedrigenergiehaus
+  cs: pasivní dům
+  de: Passivhaus
+  el: παθητικό κτίριο
   en: passive house
   es: casa pasiva
-  fr: maison passive
+  et: passiivmaja
+  fi: passiivitalo
+  fr: maison passive, bâtiment passif
+  ga: teach éighníomhach
+  hr: pasivna kuća
+  hu: passzívház
   it: casa passiva
-  nl: passiefhuis
+  lt: pasyvus namas
+  lv: pasīvā māja
+  nl: passiefhuis, passiefhuizen
   pl: dom pasywny
+  pt: casa passiva
+  ro: casă pasivă
+  sk: pasívny dom
+  sl: pasivna hiša
+  sv: passivhus
+  see: low-energy house
+
+low-energy house:
+  de: Niedrigenergiehaus
+  en: low-energy house
+  es: casa de bajo consumo
+  fr: maison basse consommation
+  it: casa a basso consumo
+  nl: lage-energiewoning
+  pl: dom energooszczędny
+  see: passive house
 
 tiny house:
   de: Minihaus, Tiny House
@@ -2920,7 +3560,7 @@ tiny house:
   pl: mikrodom
 
 self-build:
-  de: Selbstbau, Baugemeinschaft
+  de: Selbstbau
   en: self-build
   es: autoconstrucción
   fr: autoconstruction
@@ -2929,27 +3569,39 @@ self-build:
   pl: budownictwo indywidualne
 
 building extension:
-  de: Gebäudeerweiterung, Aufstockung
+  de: Gebäudeerweiterung
   en: building extension
   es: ampliación de edificio
-  fr: surélévation
+  fr: extension de bâtiment
   it: ampliamento edilizio
   nl: bijbouwen
-  pl: rozbudowa budynku, nadbudowa
+  pl: rozbudowa budynku
+  see: upward extension
+
+upward extension:
+  de: Aufstockung
+  en: upward extension
+  fr: surélévation
+  it: sopraelevazione
+  nl: optoppen
+  pl: nadbudowa
+  see: building extension
 
 industrial building:
   de: Industriegebäude, Industriebau
-  en: industrial building
+  en: industrial building, industrial unit
   es: nave industrial, naves
   fr: bâtiment industriel
   it: capannone
   nl: bedrijfsgebouw
   pl: budynek przemysłowy
+  pt: pavilhão industrial
+  ro: hală industrială
   see: non-residential building
 
 floor space:
   de: Nutzfläche, Geschossfläche
-  en: floor space
+  en: floor space, floor area
   es: superficie construida
   fr: surface de plancher
   it: superficie utile
@@ -2971,10 +3623,13 @@ property boundary:
   de: Grundstücksgrenze, Flurstücksgrenze
   en: property boundary
   es: lindero, linde
+  fi: kiinteistöraja, tontin rajat, kiinteistön rajat
   fr: limite de propriété
+  hu: telekhatár
   it: confine di proprietà
   nl: perceelgrens, erfgrens
-  pl: granice działek
+  pl: granice działek, granice działki
+  sv: fastighetsgräns, fastighetsgränser
   see: land parcel
 
 building volume:
@@ -2987,17 +3642,21 @@ building volume:
   pl: kubatura
 
 building register:
+  da: BBR, bygningsregister, bygningsregistre
   de: Gebäuderegister
   en: building register
   es: censo de edificios
+  et: ehitisregister
+  fi: rakennusrekisteri
   fr: référentiel des bâtiments
   it: catasto fabbricati
   nl: gebouwenregister
   pl: ewidencja budynków
+  sl: kataster stavb
   see: building footprint
 
 housing census:
-  de: Wohnungszählung, Gebäudezählung
+  de: Wohnungszählung
   en: housing census
   es: censo de viviendas
   fr: recensement des logements
@@ -3007,6 +3666,9 @@ housing census:
   see: housing stock
 
 housing policy:
+  bg: жилищна политика
+  cs: bytová politika
+  da: boligpolitik
   de: Wohnungspolitik
   en: housing policy
   es: política de vivienda, plan de vivienda
@@ -3014,6 +3676,8 @@ housing policy:
   it: politiche abitative
   nl: woonbeleid, woonvisie
   pl: polityka mieszkaniowa
+  sk: bytová politika
+  sl: stanovanjska politika
   see: housing
 
 housing demand:
@@ -3027,13 +3691,15 @@ housing demand:
   see: housing shortage
 
 housing association:
+  da: boligselskab
   de: Wohnungsunternehmen, Wohnungsbaugesellschaft
   en: housing association, housing company
   es: empresa municipal de vivienda
   fr: bailleur social, organisme HLM
   it: azienda casa, IACP
-  nl: woningcorporatie, huisvestingsmaatschappij, woonmaatschappij
+  nl: woningcorporatie, huisvestingsmaatschappij, woonmaatschappij, woningcorporaties
   pl: towarzystwo budownictwa społecznego
+  sv: kommunalt bostadsbolag
   see: social housing
 
 temporary housing:
@@ -3103,23 +3769,24 @@ commercial property:
   see: commercial premises
 
 land sale:
-  de: Grundstücksverkäufe
+  de: Grundstücksverkäufe, Grundstücksverkauf
   en: land sale
   es: venta de suelo, venta de parcelas
   fr: vente de terrains
   it: vendita terreni
   nl: gronduitgifte, grondverkoop
   pl: sprzedaż gruntów, sprzedaż działek
-  see: property sales
+  see: property sales, property auction
 
 state land:
   de: Staatsland
   en: state land
   es: ?dominio público
   fr: domaine public
-  it: demanio, demaniale
+  it: demanio, demaniale, demanio marittimo
   nl: staatsgrond
   pl: grunty Skarbu Państwa
+  see: beach club
 
 usufruct:
   de: Nießbrauch
@@ -3131,13 +3798,15 @@ usufruct:
   pl: prawo użytkowania
 
 title deed:
+  da: skøde
   de: Eigentumsurkunde
-  en: title deed
+  en: title deed, land title
   es: escritura de propiedad
   fr: titre de propriété
   it: atto di proprietà, rogito
   nl: eigendomsakte
   pl: akt własności
+  ro: titlu de proprietate, acte de proprietate, titluri de proprietate
   see: land registry
 
 site plan:
@@ -3153,7 +3822,7 @@ field name:
   de: Flurname, Flurnamen
   en: field name
   es: microtoponimia
-  fr: microtoponymie
+  fr: microtoponymie, lieux-dits
   it: microtoponimi
   nl: veldnaam
   pl: nazwy terenowe
@@ -3165,7 +3834,7 @@ district boundary:
   es: límites de barrios, límites de distritos
   fr: limites des quartiers
   it: confini dei quartieri
-  nl: wijkgrens, buurtgrens, wijkindeling
+  nl: wijkgrens, buurtgrens, wijkindeling, buurtgrenzen
   pl: granice dzielnic, granice osiedli
   see: city district
 
@@ -3200,7 +3869,7 @@ eco-district:
   de: Ökosiedlung
   en: eco-district
   es: ecobarrio
-  fr: écoquartier
+  fr: écoquartier, éco-quartier
   it: ecoquartiere
   nl: ecowijk
   pl: ekoosiedle
@@ -3259,6 +3928,7 @@ cultural landscape:
   it: paesaggio culturale
   nl: cultuurlandschap, cultuurhistorisch landschap
   pl: krajobraz kulturowy
+  sv: kulturlandskap
   see: landscape
 
 local amenities:
@@ -3519,13 +4189,24 @@ diary:
   pl: pamiętnik
 
 legend:
-  de: Mythos, ?Sagen
-  en: legend, myth
-  es: ?leyenda, mito
-  fr: ?légende, mythe
-  it: ?leggenda, mito
-  nl: volksverhaal, mythe
-  pl: mit, podania ludowe
+  de: ?Sagen
+  en: legend
+  es: ?leyenda
+  fr: ?légende
+  it: ?leggenda
+  nl: volksverhaal
+  pl: podania ludowe
+  see: myth
+
+myth:
+  de: Mythos
+  en: myth
+  es: mito
+  fr: mythe
+  it: mito
+  nl: mythe
+  pl: mit
+  see: legend
 
 proverb:
   de: Sprichwort
@@ -3556,23 +4237,36 @@ watercolour:
   see: painting
 
 fine art painter:
+  cs: malíř
   de: Kunstmaler
-  en: fine art painter
+  el: ζωγράφος
+  en: fine art painter, painter
   es: pintores
   fr: artiste peintre
+  hr: slikar
+  hu: festő
   it: pittore
+  lv: gleznotājs
   nl: kunstschilder
   pl: artysta malarz
+  sk: maliar
+  sl: slikar
   see: artist
 
 sculptor:
+  bg: скулптор
+  cs: sochař
   de: Bildhauer
   en: sculptor
   es: escultor
   fr: sculpteur
+  hr: kipar
+  hu: szobrász
   it: scultore
   nl: beeldhouwer
   pl: rzeźbiarz
+  sk: sochár
+  sl: kipar
   see: sculpture
 
 visual arts:
@@ -3589,10 +4283,11 @@ decorative arts:
   de: Kunstgewerbe
   en: decorative arts
   es: artes decorativas
-  fr: métiers d'art, arts décoratifs
-  it: artigianato artistico
+  fr: arts décoratifs
+  it: arti decorative
   nl: toegepaste kunst
-  pl: rękodzieło, rzemiosło artystyczne
+  pl: sztuka użytkowa
+  see: handicrafts
 
 lacemaking:
   de: Klöppeln
@@ -3613,13 +4308,18 @@ embroidery:
   pl: haft
 
 porcelain:
+  bg: порцелан
+  da: porcelæn
   de: Porzellan
   en: porcelain
   es: porcelana
+  fi: posliini
   fr: porcelaine
+  hu: porcelán
   it: porcellana
   nl: porselein
   pl: porcelana
+  sv: porslin
 
 museum object:
   de: Exponat, Museumsobjekt
@@ -3641,14 +4341,24 @@ museum night:
   pl: noc muzeów
 
 science museum:
-  de: Technikmuseum, Wissenschaftsmuseum
+  de: Wissenschaftsmuseum
   en: science museum
   es: museo de la ciencia
   fr: musée des sciences
   it: museo della scienza
   nl: wetenschapsmuseum
-  pl: centrum nauki, muzeum techniki
-  see: museum
+  pl: centrum nauki
+  see: museum, technology museum
+
+technology museum:
+  de: Technikmuseum
+  en: technology museum
+  es: museo de la técnica
+  fr: musée des techniques
+  it: museo della tecnica
+  nl: techniekmuseum
+  pl: muzeum techniki
+  see: science museum
 
 archaeological museum:
   de: archäologisches Museum
@@ -3670,22 +4380,32 @@ interpretation centre:
   pl: centrum dla zwiedzających
 
 audio guide:
+  bg: аудиогид
   de: Audioguide
   en: audio guide
   es: audioguía
   fr: audioguide
   it: audioguida
+  lt: audiogidas
+  lv: audiogids
   nl: audiotour, audiogids
   pl: audioprzewodnik
+  pt: audioguia
+  ro: audioghid
 
 virtual tour:
+  bg: виртуална разходка
+  cs: virtuální prohlídka, virtuálních prohlídek
   de: virtueller Rundgang
   en: virtual tour
   es: visita virtual
   fr: visite virtuelle
+  hr: virtualna šetnja
   it: visita virtuale
   nl: virtuele rondleiding
   pl: wirtualny spacer
+  sk: virtuálna prehliadka, virtuálnych prehliadok
+  sl: navidezni sprehod
 
 artist residency:
   de: Künstlerresidenz
@@ -3716,23 +4436,33 @@ cultural policy:
   see: culture
 
 amateur arts:
-  de: Laienkunst, Amateurtheater
+  de: Laienkunst
   en: amateur arts
-  es: teatro aficionado
   fr: pratiques amateurs
-  it: teatro amatoriale
   nl: amateurkunst
   pl: amatorski ruch artystyczny
+  see: amateur theatre
+
+amateur theatre:
+  de: Amateurtheater
+  en: amateur theatre
+  es: teatro aficionado
+  fr: théâtre amateur
+  it: teatro amatoriale
+  nl: amateurtoneel
+  pl: teatr amatorski
+  see: amateur arts
 
 opera house:
   de: Opernhaus
   en: opera house
   es: teatro de ópera
   fr: maison d'opéra
+  hu: operaház
   it: teatro lirico
   nl: operahuis, operagebouw
   pl: teatr operowy
-  see: opera and ballet
+  see: opera
 
 open-air theatre:
   de: Freilichtbühne
@@ -3856,13 +4586,18 @@ film archive:
   pl: filmoteka
 
 TV series:
+  bg: сериали
+  cs: seriály
   de: Fernsehserie
   en: TV series
   es: serie de televisión
   fr: série télévisée
-  it: serie televisiva
+  hr: serije
+  it: serie televisiva, serie TV
   nl: televisieserie
-  pl: serial
+  pl: serial, seriale
+  sk: seriály
+  sl: serije
 
 crime fiction:
   de: Krimi, Kriminalroman
@@ -3948,13 +4683,24 @@ nativity scene:
   pl: szopka bożonarodzeniowa
 
 Santa Claus:
-  de: Weihnachtsmann, Nikolaus
+  de: Weihnachtsmann
   en: Santa Claus
   es: Papá Noel
   fr: père Noël
   it: Babbo Natale
-  nl: Sinterklaas, kerstman
+  nl: kerstman
   pl: Święty Mikołaj
+  see: Saint Nicholas
+
+Saint Nicholas:
+  de: Nikolaus
+  en: Saint Nicholas
+  es: San Nicolás
+  fr: Saint-Nicolas
+  it: San Nicola
+  nl: Sinterklaas
+  pl: mikołajki
+  see: Santa Claus
 
 harvest festival:
   de: Erntedankfest, Erntefest
@@ -3977,13 +4723,24 @@ wine festival:
   see: festival
 
 historical reenactment:
-  de: Mittelaltermarkt
+  de: Reenactment
   en: historical reenactment
   es: recreación histórica
   fr: reconstitution historique
   it: rievocazione storica
   nl: historische stoet
   pl: rekonstrukcja historyczna
+  see: medieval market
+
+medieval market:
+  de: Mittelaltermarkt
+  en: medieval market
+  es: mercado medieval
+  fr: marché médiéval
+  it: mercato medievale
+  nl: middeleeuwse markt
+  pl: jarmark średniowieczny
+  see: historical reenactment
 
 first communion:
   de: Erstkommunion
@@ -4043,7 +4800,7 @@ darts:
 pelota:
   de: Pelota
   en: pelota
-  es: frontón, pelota vasca
+  es: pelota vasca
   fr: pelote basque
   it: pelota basca
   nl: pelota
@@ -4059,7 +4816,7 @@ parkour:
   pl: parkour
 
 BMX:
-  de: BMX, Dirtpark
+  de: BMX
   en: BMX
   es: BMX
   fr: BMX
@@ -4069,6 +4826,7 @@ BMX:
   see: skate park
 
 pump track:
+  cs: pumptrack
   de: Pumptrack
   en: pump track
   es: pumptrack
@@ -4137,32 +4895,49 @@ canyoning:
   pl: kanioning
 
 rafting:
-  de: Rafting, Wildwasser
+  bg: рафтинг
+  cs: raft
+  de: Rafting
   en: rafting
-  es: rafting, aguas bravas
-  fr: rafting, eaux vives
+  es: rafting
+  fr: rafting
+  hr: rafting
   it: rafting
   nl: raften
   pl: rafting
+  sk: raft
+  sl: rafting
+  see: whitewater
+
+whitewater:
+  de: Wildwasser
+  en: whitewater
+  es: aguas bravas
+  fr: eaux vives
+  it: acque bianche
+  nl: wildwater
+  see: rafting
 
 climbing wall:
-  de: Kletterwand, Kletterhalle, Boulderhalle
+  bg: стена за катерене
+  cs: lezecká stěna
+  da: klatrevæg
+  de: Kletterwand, Kletterhalle
   en: climbing wall
   es: rocódromo
+  et: ronimissein
   fr: mur d'escalade
+  hu: mászófal
   it: palestra di arrampicata
+  lt: laipiojimo siena
+  lv: kāpšanas siena
   nl: klimmuur, klimhal
-  pl: ścianka wspinaczkowa
-  see: climbing
-
-mountaineering:
-  de: Bergsteigen
-  en: mountaineering
-  es: montañismo, alpinismo
-  fr: alpinisme
-  it: alpinismo
-  nl: alpinisme, bergbeklimmen
-  pl: alpinizm
+  pl: ścianka wspinaczkowa, ścianek wspinaczkowych
+  pt: parede de escalada
+  ro: panou de escaladă
+  sk: lezecká stena
+  sl: plezalna stena
+  sv: klättervägg
   see: climbing
 
 Nordic walking:
@@ -4175,11 +4950,15 @@ Nordic walking:
   pl: nordic walking
 
 snowboarding:
+  bg: сноуборд
   de: Snowboard
   en: snowboarding
   es: snowboard
   fr: snowboard
+  ga: clárscátáil sneachta
   it: snowboard
+  lt: snieglentė
+  lv: snovbords
   nl: snowboarden
   pl: snowboard
   see: winter sports
@@ -4188,7 +4967,7 @@ snowshoeing:
   de: Schneeschuhwandern
   en: snowshoeing
   es: raquetas de nieve
-  fr: raquettes à neige
+  fr: raquettes à neige, raquettes
   it: ciaspole
   nl: sneeuwschoenwandelen
   pl: rakiety śnieżne
@@ -4225,12 +5004,17 @@ regatta:
 
 boat hire:
   de: Bootsverleih
+  el: ενοικίαση σκάφους
   en: boat hire
-  es: alquiler de embarcaciones
-  fr: location de bateaux
+  es: alquiler de embarcaciones, alquiler de barcos
+  et: paadirent, paadirendi
+  fr: location de bateaux, louer un bateau
   it: noleggio barche
+  lt: laivelio nuoma
+  lv: laivu noma
   nl: bootverhuur
   pl: wypożyczalnia łodzi
+  pt: alugar barco
 
 e-sports:
   de: E-Sport
@@ -4372,13 +5156,23 @@ model making:
   pl: modelarstwo
 
 mushroom picking:
-  de: Pilzesammeln
+  cs: houbaření, sbírání hub
+  da: svampetur
+  de: Pilzesammeln, Pilze sammeln
   en: mushroom picking
-  es: recolección de setas
+  es: recolección de setas, recoger setas
+  et: seenel käimine, seenelkäik
+  fi: sienestys, sienestää, sienestyksen
   fr: cueillette de champignons
+  hu: gombászat, gombászni, gombászati
   it: raccolta funghi
+  lt: grybavimas
+  lv: sēņošana
   nl: paddenstoelen plukken
   pl: grzybobranie
+  sk: hubárčenie
+  sl: gobarjenje
+  sv: svampplockning
 
 dog beach:
   de: Hundestrand
@@ -4429,23 +5223,41 @@ sightseeing bus:
   see: guided tour
 
 tour operator:
+  bg: туроператор
+  da: rejsearrangør
   de: Reiseveranstalter
   en: tour operator
   es: turoperador
+  et: reisikorraldaja
   fr: voyagiste, tour-opérateur
+  hu: utazásszervező
   it: tour operator
+  lt: kelionių organizatorius
+  lv: tūroperators
   nl: reisorganisatie, touroperator
   pl: organizator turystyki
+  pt: operador turístico
+  sv: researrangör
   see: travel agency
 
 package holiday:
+  cs: zájezd
+  da: pakkerejse
   de: Pauschalreise
-  en: package holiday
-  es: viaje combinado, paquete turístico
+  el: οργανωμένο ταξίδι, πακέτο διακοπών
+  en: package holiday, holiday package
+  es: viaje combinado, paquete turístico, viaje organizado, paquete vacacional
+  et: pakettreis
+  fi: valmismatka, pakettimatka
   fr: voyage à forfait
-  it: pacchetto turistico
+  hr: paket aranžman
+  it: pacchetto turistico, pacchetti vacanze
   nl: pakketreis
   pl: impreza turystyczna
+  pt: pacotes de férias
+  ro: pachete turistice
+  sk: zájazd
+  sv: paketresa
   see: travel agency
 
 tourist card:
@@ -4462,9 +5274,20 @@ health tourism:
   en: health tourism
   es: turismo de salud
   fr: tourisme de santé
-  it: turismo termale
+  it: turismo della salute
   nl: gezondheidstoerisme
   pl: turystyka zdrowotna
+  see: spa tourism
+
+spa tourism:
+  de: Kurtourismus
+  en: spa tourism
+  es: turismo termal
+  fr: thermalisme
+  it: turismo termale
+  nl: kuurtoerisme
+  pl: turystyka uzdrowiskowa
+  see: health tourism
 
 food tourism:
   de: kulinarischer Tourismus
@@ -4505,6 +5328,7 @@ motel:
   see: hotel
 
 inn:
+  da: kro
   de: Gasthof, Gasthaus
   en: inn
   es: posada, fonda
@@ -4533,18 +5357,18 @@ building amnesty:
   pl: legalizacja samowoli
   see: illegal building
 
-hall hire:
-  de: Saalvermietung, Raumvermietung, Gemeindesaal, Gemeindesäle, Saal mieten, Räume mieten
-  en: hall hire, room hire
-  es: cesión de locales, cesión de espacios, alquiler de salas
-  fr: location de salles, salle municipale
-  it: sale civiche, sale comunali, concessione sale, affitto sale
-  nl: zaalverhuur, zalenverhuur, zaal huren, zaalhuur
-  pl: wynajem sal, wynajem sali
-  see: meeting room, party venue
+municipal hall:
+  de: Gemeindesaal, Gemeindesäle
+  en: municipal hall
+  es: sala municipal
+  fr: salle municipale
+  it: sale civiche, sale comunali
+  nl: gemeentezaal
+  pl: sala gminna
+  see: hall hire
 
 minor building works:
-  de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben
+  de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben, Bauanzeige, Bauanzeigen
   en: minor building works
   es: obra menor, obras menores
   fr: déclaration préalable de travaux
@@ -4557,21 +5381,33 @@ renovation grant:
   de: Sanierungszuschuss, Sanierungszuschüsse, Sanierungsförderung, Renovierungszuschuss
   en: renovation grant
   es: ayudas a la rehabilitación, subvenciones rehabilitación
+  et: renoveerimistoetus, renoveerimistoetused
   fr: aide à la rénovation
+  hu: otthonfelújítási támogatás
   it: contributi ristrutturazione, bonus ristrutturazione
   nl: renovatiepremie, verbouwpremie, renovatiesubsidie
   pl: dotacje na remont, premia remontowa
   see: renovation, housing subsidy
 
 rent paid:
-  de: Mietausgaben, angemietete, Anmietungen, Mietaufwand, gezahlte Mieten
-  en: rent paid, leased premises
-  es: inmuebles arrendados, gastos de alquiler, alquileres pagados
+  de: Mietausgaben, Mietaufwand, gezahlte Mieten
+  en: rent paid
+  es: gastos de alquiler, alquileres pagados
   fr: loyers versés
-  it: fitti passivi, locazioni passive, canoni passivi, canoni versati, canoni di locazione
-  nl: huuruitgaven, gehuurde panden
+  it: fitti passivi, locazioni passive, canoni passivi, canoni versati
+  nl: huuruitgaven
   pl: wydatki na najem, czynsze płacone
-  see: rent
+  see: rent, leased premises
+
+leased premises:
+  de: angemietete, Anmietungen
+  en: leased premises
+  es: inmuebles arrendados
+  fr: locaux pris en location
+  it: immobili in locazione
+  nl: gehuurde panden
+  pl: wynajmowane lokale
+  see: rent paid
 
 origin of tourists:
   de: Herkunft Touristen, Herkunft der Gäste, Gästeherkunft
@@ -4588,20 +5424,30 @@ sports facility booking:
   en: court booking, sports facility booking
   es: reservas de pistas, reserva de instalaciones deportivas
   fr: réservation des équipements sportifs
-  it: prenotazione impianti sportivi, utilizzo impianti sportivi, assegnazione palestre
+  it: prenotazione impianti sportivi, utilizzo impianti sportivi
   nl: bezetting sporthallen, verhuur sportaccommodaties
   pl: rezerwacja boisk
   see: sports facility
 
 heritage register:
-  de: Denkmalliste, Denkmalverzeichnis, denkmalgeschützte Gebäude
-  en: heritage register, listed buildings
-  es: edificios protegidos, edificios catalogados, catálogo de edificios, bienes catalogados
+  de: Denkmalliste, Denkmalverzeichnis
+  en: heritage register
+  es: catálogo de edificios
+  fr: liste des monuments historiques
+  it: elenco dei beni vincolati
+  nl: monumentenlijst
+  pl: rejestr zabytków, ewidencja zabytków
+  see: monument, historic house, listed buildings
+
+listed buildings:
+  de: denkmalgeschützte Gebäude
+  en: listed buildings
+  es: edificios protegidos, edificios catalogados, bienes catalogados
   fr: monuments classés, immeubles protégés
-  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni architettonici, beni tutelati
-  nl: monumentenlijst, monumenten, rijksmonument, onroerend erfgoed
-  pl: rejestr zabytków, ewidencja zabytków, obiekty zabytkowe, zabytków
-  see: monument, historic house
+  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni tutelati
+  nl: rijksmonument
+  pl: obiekty zabytkowe
+  see: heritage register
 
 grave:
   de: Gräber, Grabstätte, Grabstätten
@@ -4609,16 +5455,35 @@ grave:
   es: tumbas, sepulturas
   fr: tombes, sépultures
   it: tombe, sepolture, loculi
-  nl: grafconcessie, begraafplaats graven
+  nl: begraafplaats graven
   pl: groby, grobów
-  see: cemetery
+  see: cemetery, burial plot concession
+
+burial plot concession:
+  de: Grabnutzungsrecht
+  en: burial plot concession
+  es: concesión funeraria
+  fr: concession funéraire
+  it: concessione cimiteriale
+  nl: grafconcessie
+  see: grave
 
 basketball court:
-  de: Basketballplatz, Basketballplätze, Basketballkorb, Basketballkörbe
+  de: Basketballplatz, Basketballplätze
   en: basketball court
-  es: cancha de baloncesto, pistas de baloncesto, canastas
+  es: cancha de baloncesto, pistas de baloncesto
   fr: terrain de basket
-  it: campo da basket, campi da basket, pallacanestro
-  nl: basketbalveld, basketbalplein, basketbal
+  it: campo da basket, campi da basket
+  nl: basketbalveld, basketbalplein
   pl: boisko do koszykówki, boiska do koszykówki
-  see: sports ground
+  see: sports ground, basketball hoop
+
+basketball hoop:
+  de: Basketballkorb, Basketballkörbe
+  en: basketball hoop
+  es: canastas
+  fr: panier de basket
+  it: canestro
+  nl: basketbalring
+  pl: kosz do koszykówki
+  see: basketball court
