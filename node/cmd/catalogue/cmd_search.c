@@ -214,9 +214,9 @@ static void put(const char *before, struct fc_span text)
 static void search_print_reasons(const struct fc_query_hit *hit)
 {
     static const char *const vias[] = {
-        [FC_VIA_PART] = " (compound, for ",   [FC_VIA_SPELLING] = " (spelling, for ",
-        [FC_VIA_SYNONYM] = " (synonym of ",   [FC_VIA_RELATED] = " (related to ",
-        [FC_VIA_PROPERTY] = " (filter, for ",
+        [FC_VIA_PART] = " (compound, for ", [FC_VIA_SPELLING] = " (spelling, for ",
+        [FC_VIA_NARROWER] = " (a kind of ", [FC_VIA_SYNONYM] = " (synonym of ",
+        [FC_VIA_RELATED] = " (related to ", [FC_VIA_PROPERTY] = " (filter, for ",
     };
     for (uint32_t i = 0; i < hit->reason_count; i++) {
         const struct fc_query_reason *reason = &hit->reasons[i];

@@ -5,9 +5,10 @@
  *
  * The first file lists stop words, which are ignored in phrases. Each other file is a subject
  * field, with unindented "concept:" lines and, indented, "xx: a word, another" for each language;
- * "see: concept, concept" lists related concepts. `?` before a word marks it as ambiguous. Any
- * error is reported with its line and fails the build. "general: true" marks a concept that usually
- * only qualifies the subject of a query, such as "monthly" or "map".
+ * all these words must mean the same. "see: concept, concept" lists related concepts, and
+ * "broader: concept" names the one of which it is a kind. `?` marks a word as ambiguous. Any error
+ * is reported with its line and fails the build. "general: true" marks a concept that usually only
+ * qualifies the subject of a query, such as "monthly" or "map".
  *
  * Concepts in specific/ need not cover all languages and may repeat words of the other files. */
 #include <inttypes.h>
@@ -43,7 +44,7 @@ struct concept
 {
     uint32_t name, first, count, file, line;
     uint32_t languages;
-    char *see;
+    char *see, *broader;
     bool specific, general;
 };
 struct word {
@@ -223,8 +224,8 @@ static int official_language(const char *code)
 static void read_value(struct table *table, struct concept *concept, const char *name, char *value)
 {
     int language = official_language(name);
-    if (strcmp(name, "see") == 0) {
-        need(concept->see = strdup(value));
+    if (strcmp(name, "see") == 0 || strcmp(name, "broader") == 0) {
+        need(*(name[0] == 's' ? &concept->see : &concept->broader) = strdup(value));
         return;
     }
     if (strcmp(name, "general") == 0 && strcmp(value, "true") == 0) {
@@ -352,7 +353,7 @@ static uint16_t find_concept(struct table *table, const struct concept *from, co
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
             return (uint16_t)i;
-    fault(table, from->file, from->line, "see refers to an unknown concept: ", name);
+    fault(table, from->file, from->line, "a link refers to an unknown concept: ", name);
     return FC_CONCEPT_NONE;
 }
 
@@ -365,18 +366,27 @@ static void put(struct fc_buf *out, uint32_t value, size_t size)
     fc_buf_append(out, bytes + 4 - size, size);
 }
 
+static void put_links(struct table *table, const struct concept *concept, char *names, size_t most,
+                      struct fc_buf *out)
+{
+    size_t count = 0;
+    for (char *name; (name = strsep(&names, ","));)
+        if (count++ < most)
+            put(out, find_concept(table, concept, trim(name)), 2);
+        else
+            fault(table, concept->file, concept->line, "too many links: ", name);
+    for (; count < most; count++)
+        put(out, FC_CONCEPT_NONE, 2);
+}
+
 static void put_concept(struct table *table, const struct concept *concept, struct fc_buf *out)
 {
-    size_t near = 0;
     put(out, concept->name, 3);
     put(out, concept->first, 3);
     put(out, concept->count, 1);
     put(out, concept->file | (concept->general ? 0x40u : 0) | (concept->specific ? 0x80u : 0), 1);
-    for (char *rest = concept->see, *name; rest && (name = strsep(&rest, ","));)
-        if (near < FC_CONCEPT_NEAR_MAX && ++near)
-            put(out, find_concept(table, concept, trim(name)), 2);
-    for (; near < FC_CONCEPT_NEAR_MAX; near++)
-        put(out, FC_CONCEPT_NONE, 2);
+    put_links(table, concept, concept->see, FC_CONCEPT_NEAR_MAX, out);
+    put_links(table, concept, concept->broader, 1, out);
 }
 
 static uint32_t languages_of(const struct form *form, bool small)
@@ -553,8 +563,10 @@ static bool write_header(const char *table, struct fc_span bytes, uint32_t stemm
 
 static void finish(struct table *table)
 {
-    for (uint32_t i = 0; i < table->concept_count; i++)
+    for (uint32_t i = 0; i < table->concept_count; i++) {
         free(table->concepts[i].see);
+        free(table->concepts[i].broader);
+    }
     fc_stemmer_destroy(table->stemmer);
     fc_buf_finish(&table->texts);
     free(table->concepts);

@@ -167,6 +167,14 @@ static bool leads_to(const struct fc_concept *from, uint16_t to)
     return false;
 }
 
+bool fc_concept_kind(uint16_t concept, uint16_t *at)
+{
+    enum { BROADER = 8 + 2 * FC_CONCEPT_NEAR_MAX };
+    while (*at < fc_concept_count() && number16(row_of(FC_CONCEPTS_ROWS, *at) + BROADER) != concept)
+        (*at)++;
+    return *at < fc_concept_count();
+}
+
 bool fc_concept_narrower(uint16_t concept, uint16_t *at)
 {
     for (uint32_t i = *at; i < count_of(FC_CONCEPTS_ROWS); i++) {

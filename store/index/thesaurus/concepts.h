@@ -12,7 +12,7 @@
 
 enum {
     FC_CONCEPT_WORDS_MAX = 5, /* in a phrase */
-    FC_CONCEPT_NEAR_MAX = 4,
+    FC_CONCEPT_NEAR_MAX = 8,
     FC_CONCEPT_NONE = 0xffff,
 };
 
@@ -57,6 +57,8 @@ struct fc_concept_phrase {
 void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool small);
 /* Fast filter: whether the key may be in the table. Most are not, and a full lookup is slower. */
 bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language);
+/* Advances `*at` to the next concept that is a kind of `concept`, if any. */
+bool fc_concept_kind(uint16_t concept, uint16_t *at);
 /* Advances `*at` to the next specific concept whose first related one is `concept`, if any. */
 bool fc_concept_narrower(uint16_t concept, uint16_t *at);
 /* Whether one is related to the other, or both to a third. */

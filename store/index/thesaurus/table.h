@@ -11,7 +11,7 @@
 
 enum fc_concepts_part {
     FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field and, in the highest bits,
-                          specific and general (1), near (4 times 2) */
+                          specific and general (1), near (8 times 2), broader (2) */
     FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bits, loose and
                           variant (1) */
     FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
@@ -21,7 +21,7 @@ enum fc_concepts_part {
     FC_CONCEPTS_PAIRS, /* the Bloom filters of store/index/thesaurus/pairs.h (1) */
     FC_CONCEPTS_TEXTS,
 };
-#define FC_CONCEPTS_SIZES {16, 6, 4, 8, 8, 4, 1, 1}
+#define FC_CONCEPTS_SIZES {26, 6, 4, 8, 8, 4, 1, 1}
 
 /* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as
  * a fingerprint: together they give a false match once in a billion, where one half alone would

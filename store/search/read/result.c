@@ -97,8 +97,8 @@ const char *fc_query_source_name(enum fc_query_source source)
 
 const char *fc_query_via_name(enum fc_query_via via)
 {
-    static const char *const names[] = {"word",    "part",    "spelling",
-                                        "synonym", "related", "property"};
+    static const char *const names[] = {"word",    "part",     "spelling", "synonym",
+                                        "related", "property", "narrower"};
     return names[via];
 }
 

@@ -31,6 +31,7 @@ enum fc_query_via {                  /* how a query word led to a word of a hit 
                     FC_VIA_SYNONYM,  /* or a translation */
                     FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
                     FC_VIA_PROPERTY, /* it names a value of a filter */
+                    FC_VIA_NARROWER, /* a kind of it */
 };
 const char *fc_query_via_name(enum fc_query_via via);
 enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };

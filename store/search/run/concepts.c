@@ -3,6 +3,7 @@
 
 enum side {
     ITSELF,
+    KIND,   /* the same for a kind of the concept that was asked for */
     AROUND, /* matches of the concept's ambiguous words */
 };
 
@@ -60,7 +61,7 @@ static enum fc_err docs_of(struct fc_search_run *run, uint16_t concept, enum sid
                            struct fc_cached_postings *own, const struct fc_cached_postings **docs)
 {
     struct fc_cache *cache = &run->memory->concepts;
-    const uint16_t key[2] = {concept, side};
+    const uint16_t key[2] = {concept, side == AROUND};
     bool apart = run->query->declined_count > 0;
     if (!apart && !run->has_concepts) {
         fc_cache_enter(cache, run->number);
@@ -93,13 +94,17 @@ static void mark(struct fc_search_run *run, const struct fc_concept_word *word,
 }
 
 /* Without `typed` the words are only related, and the result does not list them. */
-static void tell_words(struct fc_search_run *run, uint16_t concept, const struct fc_span *typed,
-                       struct fc_span words)
+static void tell_words(struct fc_search_run *run, uint16_t concept, enum side side,
+                       const struct fc_span *typed, struct fc_span words)
 {
     struct fc_concept_word word;
     while (words.len > 0 && fc_concept_word(concept, words.data[0], &word)) {
         struct fc_span terms = fc_span(words.data + 2, words.data[1]);
-        mark(run, &word, typed ? FC_VIA_SYNONYM : FC_VIA_RELATED, terms);
+        mark(run, &word,
+             side == KIND ? FC_VIA_NARROWER
+             : typed      ? FC_VIA_SYNONYM
+                          : FC_VIA_RELATED,
+             terms);
         if (typed)
             fc_run_also(run, *typed, word.text, fc_stem_language_code(word.language));
         words = fc_span(terms.data + terms.len, words.len - 2 - terms.len);
@@ -144,7 +149,7 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
         if (err == FC_OK && fc_run_is_joint(run))
             err = join_words(&words, fc_buf_span(&docs->words));
         if (err == FC_OK && i + 1 == run->part_count)
-            tell_words(run, concept, typed, fc_buf_span(i > 0 ? &words : &docs->words));
+            tell_words(run, concept, side, typed, fc_buf_span(i > 0 ? &words : &docs->words));
         fc_cached_postings_finish(&own);
     }
     fc_buf_finish(&words);
@@ -154,7 +159,10 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
 enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct fc_span typed,
                            struct fc_unit *unit)
 {
-    return add_concept(run, concept, ITSELF, &typed, unit);
+    enum fc_err err = add_concept(run, concept, ITSELF, &typed, unit);
+    for (uint16_t at = 0; err == FC_OK && fc_concept_kind(concept, &at); at++)
+        err = add_concept(run, at, KIND, &typed, unit);
+    return err;
 }
 
 enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_word *word,

@@ -66,7 +66,8 @@ static void explain(const struct search *search, const struct fc_origin *origin,
 static bool is_wanted(const struct search *search, const struct fc_origin *origin)
 {
     return origin->group == search->unit->group &&
-           (origin->via != FC_VIA_SYNONYM || !search->literal) &&
+           ((origin->via != FC_VIA_SYNONYM && origin->via != FC_VIA_NARROWER) ||
+            !search->literal) &&
            (origin->via != FC_VIA_RELATED || search->related);
 }
 

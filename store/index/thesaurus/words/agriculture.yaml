@@ -25,7 +25,7 @@ agriculture:
   sk: poľnohospodárstvo, poľnohospodársky, agro, roľnícky
   sl: kmetijstvo, kmetijski, agro, kmetovanje
   sv: jordbruk, lantbruk, jordbruksnäring
-  see: farm, crop, livestock
+  see: farm, crop, livestock, farmer, agricultural land
 
 farm:
   bg: земеделско стопанство, ферма
@@ -106,7 +106,7 @@ agricultural land:
   sk: poľnohospodárska pôda, pole s plodinami
   sl: kmetijsko zemljišče, kmetijska zemlja, ?polje
   sv: jordbruksmark
-  see: farm, soil, agricultural subsidies, agricultural parcel
+  see: farm, soil, agricultural subsidies, agricultural parcel, agriculture, arable land
 
 arable land:
   bg: обработваема земя, орна земя, ниви
@@ -160,7 +160,7 @@ farmland prices:
   sk: ceny poľnohospodárskej pôdy
   sl: cene kmetijskih zemljišč
   sv: priser på jordbruksmark
-  see: agricultural land, land value, land lease
+  see: agricultural land, land value, land lease, land consolidation
 
 agricultural parcel:
   bg: земеделски парцел
@@ -322,7 +322,7 @@ crop:
   sk: poľnohospodárske plodiny, rastlinná výroba, plodiny, pestovanie
   sl: poljščine, poljedelstvo, kmetijske rastline, pridelava
   sv: gröda, växtodling, odling, odla
-  see: agriculture, harvest, cereals, crop rotation
+  see: agriculture, harvest, cereals, crop rotation, sowing
 
 cereals:
   bg: зърнени култури, зърно
@@ -349,7 +349,7 @@ cereals:
   sk: obilniny, obilie, obilný
   sl: žita
   sv: spannmål, korn, säd
-  see: crop, wheat, maize, barley
+  see: crop, wheat, maize, barley, harvest, bread, rye, oats
 
 rice:
   bg: ориз, оризище
@@ -430,7 +430,7 @@ sugar:
   sk: cukor, cukru
   sl: sladkor, sladkorja
   sv: socker
-  see: food, sugar beet, sugar cane
+  see: food, sugar beet, sugar cane, crop
 
 oilseeds:
   bg: маслодайни култури
@@ -457,7 +457,7 @@ oilseeds:
   sk: olejniny
   sl: oljnice
   sv: oljeväxter, oljefrön
-  see: edible oil, rapeseed, sunflower, soybean
+  see: edible oil, rapeseed, sunflower, soybean, crop
 
 rapeseed:
   bg: рапица
@@ -511,7 +511,7 @@ legumes:
   sk: strukoviny
   sl: stročnice
   sv: baljväxter
-  see: crop, beans, peas, lentils
+  see: crop, beans, peas, lentils, vegetables, chickpeas
 
 vegetables:
   bg: зеленчуци, зеленчук
@@ -538,7 +538,7 @@ vegetables:
   sk: zelenina
   sl: zelenjava
   sv: grönsaker, grönsaksodling
-  see: fruit, greenhouse, food, tomato
+  see: fruit, greenhouse, food, tomato, carrot, cucumber, lettuce, onion
 
 fruit:
   bg: плодове, овощарство
@@ -565,7 +565,7 @@ fruit:
   sk: ovocie
   sl: sadje, sadjarstvo
   sv: frukt, fruktodling
-  see: vegetables, food, orchard, apple
+  see: vegetables, food, orchard, apple, pear, fruit tree, cherry, plum
 
 berries:
   bg: горски плодове
@@ -592,7 +592,7 @@ berries:
   sk: bobuľoviny, lesné plody
   sl: jagodičevje
   sv: bär
-  see: fruit, strawberry, raspberry, blueberry
+  see: fruit, strawberry, raspberry, blueberry, mushrooms, blackberry
 
 citrus fruit:
   bg: цитрусови плодове
@@ -646,7 +646,7 @@ olive:
   sk: olivy
   sl: oljke, oljka
   sv: oliver
-  see: olive oil, olive grove, fruit
+  see: olive oil, olive grove, fruit, edible oil, olive mill
 
 edible oil:
   bg: олио, растително масло, олио за готвене
@@ -700,7 +700,7 @@ wine:
   sk: víno
   sl: vino
   sv: vin
-  see: viticulture, vineyard, winery, alcohol
+  see: viticulture, vineyard, winery, alcohol, protected designation of origin, beverages, grape, winemaker
 
 winemaker:
   bg: винар
@@ -808,7 +808,7 @@ beverages:
   sk: nápoje
   sl: pijače
   sv: drycker
-  see: food, soft drink, coffee, juice
+  see: food, soft drink, coffee, juice, wine, beer, tea, mineral water
 
 flowers:
   bg: цветя, цветарство, цвете
@@ -835,7 +835,7 @@ flowers:
   sk: kvety, kvetina
   sl: cvetje, rože
   sv: blommor
-  see: ornamental plants, florist, horticulture, plant
+  see: ornamental plants, florist, horticulture, plant, garden, greenhouse, plant nursery, rose
 
 plant nursery:
   bg: разсадник
@@ -943,7 +943,7 @@ harvest:
   sk: úroda, zber úrody, žatva, žať
   sl: žetev, letina, pridelek, žetve, pridelka
   sv: skörd
-  see: crop, cereals, crop yield, grape harvest
+  see: crop, cereals, crop yield, grape harvest, yield forecast
 
 seed:
   bg: семена, посевен материал, семе
@@ -970,7 +970,7 @@ seed:
   sk: osivo, semená
   sl: semena, seme
   sv: utsäde, frön, ?frö, fröer
-  see: crop, plant variety, plant breeding, sowing
+  see: crop, plant variety, plant breeding, sowing, genetically modified organism, seedling
 
 plant variety:
   bg: сортове растения
@@ -1078,7 +1078,7 @@ fertiliser:
   sk: hnojivo, hnojivá, hnojenie, hnojiť
   sl: gnojilo, gnojila, gnojenje, gnojiti
   sv: gödsel, gödselmedel, konstgödsel, gödsla, gödsling, gödselspridning
-  see: soil, nitrate, manure
+  see: soil, nitrate, manure, slurry
 
 nitrate:
   bg: нитрати
@@ -1105,7 +1105,7 @@ nitrate:
   sk: dusičnany
   sl: nitrati
   sv: nitrat
-  see: fertiliser, nitrogen, water quality, nitrate vulnerable zone
+  see: fertiliser, nitrogen, water quality, nitrate vulnerable zone, groundwater, phosphate, phosphorus
 
 nitrate vulnerable zone:
   bg: нитратно уязвими зони
@@ -1159,7 +1159,7 @@ pesticide:
   sk: pesticídy, prípravky na ochranu rastlín
   sl: pesticidi, fitofarmacevtska sredstva, FFS, škropivo
   sv: bekämpningsmedel, växtskyddsmedel, pesticider
-  see: plant disease, herbicide, insecticide, glyphosate
+  see: plant disease, herbicide, insecticide, glyphosate, hazardous substances, plant health, fungicide
 
 plant disease:
   bg: болести по растенията
@@ -1321,7 +1321,7 @@ soil analysis:
   sk: rozbor pôdy, vzorky pôdy
   sl: analiza tal, vzorci tal
   sv: jordprov, jordanalys
-  see: soil, soil fertility, soil quality, fertiliser
+  see: soil, soil fertility, soil quality, fertiliser, humus, organic matter
 
 soil fertility:
   bg: плодородие на почвата
@@ -1402,7 +1402,7 @@ soil erosion:
   sk: erózia pôdy, erózia, erózií
   sl: erozija tal, erozija
   sv: jorderosion, markerosion, erosion
-  see: soil, desertification
+  see: soil, desertification, drought
 
 precision farming:
   bg: прецизно земеделие, дигитално земеделие
@@ -1483,7 +1483,7 @@ agricultural machinery:
   sk: poľnohospodárske stroje, poľnohospodárska technika
   sl: kmetijska mehanizacija, kmetijski stroji
   sv: lantbruksmaskiner, jordbruksmaskiner
-  see: farm, precision farming, tractor, combine harvester
+  see: farm, precision farming, tractor, combine harvester, ISOBUS
 
 ISOBUS:
   bg: ISOBUS
@@ -1618,7 +1618,7 @@ cattle:
   sk: hovädzí dobytok, kravy
   sl: govedo, krave
   sv: nötkreatur, kor, ko, nöt
-  see: livestock, dairy cow, calf, beef
+  see: livestock, dairy cow, calf, beef, milk, meat, bull
 
 milk:
   bg: мляко, прясно мляко
@@ -1645,7 +1645,7 @@ milk:
   sk: mlieko
   sl: mleko
   sv: mjölk
-  see: dairy products, dairy cow, dairy plant, cattle
+  see: dairy products, dairy cow, dairy plant, cattle, food, cheese, yoghurt, butter
 
 dairy products:
   bg: млечни продукти, млечен
@@ -1699,7 +1699,7 @@ pigs:
   sk: ošípané, chov ošípaných, prasatá, prasa, bravčové farmy
   sl: prašiči, prašičereja, pujsi, svinja
   sv: grisar, svin, svinuppfödning
-  see: livestock, pork, piglet, swine fever
+  see: livestock, pork, piglet, swine fever, meat, animal disease
 
 poultry:
   bg: птици за угояване, птицевъдство, домашни птици
@@ -1726,7 +1726,7 @@ poultry:
   sk: hydina
   sl: perutnina
   sv: fjäderfä
-  see: livestock, chicken, egg, meat
+  see: livestock, chicken, egg, meat, turkey bird, rabbit
 
 sheep and goats:
   bg: овце и кози
@@ -1753,7 +1753,7 @@ sheep and goats:
   sk: ovce a kozy
   sl: drobnica
   sv: får och getter
-  see: livestock, sheep, goat, lamb
+  see: livestock, sheep, goat, lamb, pasture, lamb meat
 
 horse:
   bg: кон, коне, конен, конни
@@ -1780,7 +1780,7 @@ horse:
   sk: kôň, kone, konský
   sl: konj, konji
   sv: häst, hästar
-  see: livestock, horse riding, riding school
+  see: livestock, horse riding, riding school, sport
 
 beekeeping:
   bg: пчеларство, пчелар
@@ -1807,7 +1807,7 @@ beekeeping:
   sk: včelárstvo, včelár
   sl: čebelarstvo, čebelar
   sv: biodling, biodlare
-  see: bee, honey, beehive, agriculture
+  see: bee, honey, beehive, agriculture, insects, apiary, bee colony
 
 animal feed:
   bg: фураж, храна за животни
@@ -1834,7 +1834,7 @@ animal feed:
   sk: krmivo, krmivá, kŕmenie
   sl: krma, krmila, krmila za živali, hrana za živali
   sv: foder, djurfoder, fodermedel
-  see: livestock, hay, silage, fodder crops
+  see: livestock, hay, silage, fodder crops, pet food
 
 pet food:
   bg: храна за домашни любимци
@@ -1888,7 +1888,7 @@ pasture:
   sk: pasienky, pasienok, pastva
   sl: pašnik
   sv: betesmark, bete
-  see: livestock, grassland, meadow, grazing
+  see: livestock, grassland, meadow, grazing, agricultural land, hay, alpine pasture
 
 grassland:
   bg: тревни площи
@@ -1942,7 +1942,7 @@ animal disease:
   sk: choroby zvierat
   sl: bolezni živali
   sv: djursjukdomar
-  see: livestock, veterinary medicine, bird flu, swine fever
+  see: livestock, veterinary medicine, bird flu, swine fever, African swine fever, foot-and-mouth disease, rabies, bluetongue
 
 animal identification:
   bg: идентификация на животните, регистър на животните
@@ -2023,7 +2023,7 @@ meat:
   sk: mäso, mäsové výrobky
   sl: meso, mesni izdelki
   sv: kött
-  see: food, slaughterhouse, butcher, sausage
+  see: food, slaughterhouse, butcher, sausage, livestock, ham, cured meats, pork
 
 food:
   bg: храна, храни, хранителни продукти, хранителен, ядене, хранителни стоки, хранителни
@@ -2077,7 +2077,7 @@ food safety:
   sk: bezpečnosť potravín
   sl: varnost živil, varnost hrane
   sv: livsmedelssäkerhet, säker mat
-  see: food, food inspection, food recall, food poisoning
+  see: food, food inspection, food recall, food poisoning, product safety, salmonella
 
 food recall:
   bg: изтегляне на храни
@@ -2158,7 +2158,7 @@ food labelling:
   sk: označovanie potravín
   sl: označevanje živil
   sv: livsmedelsmärkning
-  see: nutrition, ingredient, food additive, Nutri-Score
+  see: nutrition, ingredient, food additive, Nutri-Score, food, allergy, nutritional value
 
 Nutri-Score:
   bg: Nutri-Score
@@ -2239,7 +2239,7 @@ food bank:
   sk: potravinová banka
   sl: banka hrane
   sv: matbank, matutdelning
-  see: food aid, soup kitchen, social grocery, social services
+  see: food aid, soup kitchen, social grocery, social services, food
 
 food security:
   bg: продоволствена сигурност
@@ -2401,7 +2401,7 @@ bread:
   sk: chlieb
   sl: kruh
   sv: bröd
-  see: food, bakery, flour, cereals
+  see: food, bakery, flour, cereals, pastry shop, cake, pastry
 
 recipe:
   bg: рецепти за готвене, кулинарни рецепти, ?рецепта, готварски рецепти, рецепти за ядене
@@ -2536,7 +2536,7 @@ protected designation of origin:
   sk: chránené označenie pôvodu
   sl: zaščitena označba porekla
   sv: skyddad ursprungsbeteckning
-  see: geographical indication, local produce, wine, trademark
+  see: geographical indication, local produce, wine, trademark, food
 
 geographical indication:
   bg: географски указания
@@ -2644,7 +2644,7 @@ fish:
   sk: ryby
   sl: ribe, riba
   sv: fisk
-  see: fishery, seafood, fish stock, salmon
+  see: fishery, seafood, fish stock, salmon, food, wildlife, shellfish, herring
 
 aquaculture:
   bg: аквакултура, рибовъдство, рибарник, развъждане на риба, рибарници
@@ -2671,7 +2671,7 @@ aquaculture:
   sk: akvakultúra, chov rýb, rybníky na chov
   sl: akvakultura, ribogojstvo, gojenje rib, ribogojnica
   sv: vattenbruk, fiskodling
-  see: fishery, fish
+  see: fishery, fish, mussel
 
 forest:
   bg: гора, гори, горски
@@ -2725,7 +2725,7 @@ forestry:
   sk: lesníctvo, lesné hospodárstvo
   sl: gozdarstvo, gospodarjenje z gozdovi
   sv: skogsbruk, skogsvård
-  see: forest, wood, timber harvest, forest ranger
+  see: forest, wood, timber harvest, forest ranger, agriculture, tree felling
 
 timber harvest:
   bg: дърводобив, сеч
@@ -2833,7 +2833,7 @@ forest damage:
   sk: poškodenie lesa
   sl: poškodovanost gozdov
   sv: skogsskador
-  see: forest, bark beetle, deforestation, storm damage
+  see: forest, bark beetle, deforestation, storm damage, wildfire, plant disease
 
 mushrooms:
   bg: гъби
@@ -2887,7 +2887,7 @@ rural development:
   sk: rozvoj vidieka
   sl: razvoj podeželja
   sv: landsbygdsutveckling
-  see: rural area, agricultural subsidies, local action group, village renewal
+  see: rural area, agricultural subsidies, local action group, village renewal, agriculture, rural
 
 rural area:
   bg: селски райони, селски, селски район
@@ -3130,7 +3130,7 @@ land consolidation:
   sk: pozemkové úpravy, komasácia
   sl: komasacija
   sv: omarrondering
-  see: agricultural land, land registry, land lease
+  see: agricultural land, land registry, land lease, farmland prices
 
 plant phenology:
   bg: фенология, фенологични наблюдения
@@ -3157,7 +3157,7 @@ plant phenology:
   sk: fenológia
   sl: fenologija
   sv: fenologi
-  see: plant, crop, growing season, flowering
+  see: plant, crop, growing season, flowering, climate
 
 agroforestry:
   bg: агролесовъдство
@@ -3184,7 +3184,7 @@ agroforestry:
   sk: agrolesníctvo
   sl: kmetijsko-gozdarski sistemi
   sv: agroforestry, skogsjordbruk
-  see: agriculture, regenerative agriculture, agroecology, hedge
+  see: agriculture, regenerative agriculture, agroecology, hedge, soil, organic farming, carbon farming, permaculture
 
 permaculture:
   bg: пермакултура
@@ -3319,7 +3319,7 @@ vertical farming:
   sk: vertikálne poľnohospodárstvo
   sl: vertikalno kmetijstvo
   sv: vertikal odling
-  see: greenhouse, vegetables, hydroponics, urban farming
+  see: greenhouse, vegetables, hydroponics, urban farming, aquaponics
 
 aquaponics:
   bg: аквапоника
@@ -3427,7 +3427,7 @@ nuts:
   sk: orechy
   sl: oreščki
   sv: nötter
-  see: fruit, almond, walnut, hazelnut
+  see: fruit, almond, walnut, hazelnut, food, peanut, pistachio, chestnut
 
 spices:
   bg: подправки
@@ -3481,7 +3481,7 @@ herbs:
   sk: bylinky, bylina
   sl: zelišča
   sv: örter
-  see: spices, medicinal plant, plant
+  see: spices, medicinal plant, plant, food, salt, saffron
 
 fibre crops:
   bg: влакнодайни култури
@@ -3508,7 +3508,7 @@ fibre crops:
   sk: priadne rastliny
   sl: predivnice
   sv: spånadsväxter
-  see: flax, hemp, cotton, textile
+  see: flax, hemp, cotton, textile, crop, wool
 
 biomass:
   bg: биомаса
@@ -3535,7 +3535,7 @@ biomass:
   sk: biomasa
   sl: biomasa
   sv: biomassa
-  see: bioenergy, bioeconomy, straw, energy crops
+  see: bioenergy, bioeconomy, straw, energy crops, crop
 
 bioeconomy:
   bg: биоикономика
@@ -3670,7 +3670,7 @@ farm shop:
   sk: predaj z dvora, z dvora, farmársky obchod
   sl: prodaja na kmetiji, kmetija prodaja
   sv: gårdsbutik, gårdsförsäljning
-  see: farm, local produce, short supply chain, producers' market
+  see: farm, local produce, short supply chain, producers' market, food
 
 short supply chain:
   bg: къса верига на доставки
@@ -3724,7 +3724,7 @@ fishing quota:
   sk: rybolovná kvóta
   sl: ribolovna kvota
   sv: fiskekvot
-  see: fishery, fishing vessel
+  see: fishery, fishing vessel, ship, fishing fleet
 
 crop monitoring:
   bg: мониторинг на посевите
@@ -3751,7 +3751,7 @@ crop monitoring:
   sk: monitoring plodín
   sl: spremljanje posevkov
   sv: grödövervakning
-  see: precision farming, satellite image, vegetation index, normalised difference vegetation index
+  see: precision farming, satellite image, vegetation index, normalised difference vegetation index, crop, yield forecast
 
 yield forecast:
   bg: прогноза за реколтата
@@ -3778,7 +3778,7 @@ yield forecast:
   sk: odhad úrody
   sl: napoved pridelka
   sv: skördeprognos, skördeuppskattning
-  see: crop monitoring, crop yield
+  see: crop monitoring, crop yield, harvest
 
 normalised difference vegetation index:
   bg: NDVI
@@ -3832,7 +3832,7 @@ sweets:
   sk: sladkosti, cukrovinky, cukríky
   sl: slaščice, sladkarije, bonboni
   sv: godis, konfektyr, lösgodis
-  see: sugar, chocolate, cake, biscuit
+  see: sugar, chocolate, cake, biscuit, food, ice cream, pastry shop
 
 animal breeding:
   bg: развъждане
@@ -3859,7 +3859,7 @@ animal breeding:
   sk: plemenárstvo
   sl: selekcija živali
   sv: djuravel, uppfödning, avel
-  see: livestock, animal breed, herd book, artificial insemination
+  see: livestock, animal breed, herd book, artificial insemination, genetics
 
 herd book:
   bg: племенна книга
@@ -3994,7 +3994,7 @@ agritourism:
   sk: agroturistika, dovolenka na gazdovstve
   sl: turistična kmetija, turizem na kmetiji, počitnice na kmetiji
   sv: bo på lantgård, bondgårdssemester
-  see: tourism, farm, rural tourism
+  see: tourism, farm, rural tourism, educational farm
 
 animal transport:
   bg: транспорт на животни
@@ -4048,7 +4048,7 @@ weed control:
   sk: ničenie buriny
   sl: zatiranje plevela
   sv: ogräsbekämpning, rensa ogräs
-  see: weeds, herbicide, crop
+  see: weeds, herbicide, crop, pesticide, ragweed, giant hogweed
 
 weeds:
   bg: плевели
@@ -4102,7 +4102,7 @@ farm building:
   sk: hospodárska budova
   sl: gospodarsko poslopje
   sv: ekonomibyggnad
-  see: farm, animal shed, barn
+  see: farm, animal shed, barn, livestock
 
 animal shed:
   bg: обор
@@ -4210,7 +4210,7 @@ baby food:
   sk: dojčenská výživa, detská výživa
   sl: hrana za dojenčke
   sv: barnmat
-  see: food, nutrition, infant formula, breastfeeding
+  see: food, nutrition, infant formula, breastfeeding, paediatrics, breast milk, milk powder
 
 infant formula:
   bg: адаптирано мляко, мляко за бебета

@@ -25,7 +25,7 @@ artificial intelligence:
   sk: umelá inteligencia, AI, UI, artificial intelligence
   sl: umetna inteligenca, AI, ?UI, artificial intelligence
   sv: artificiell intelligens, AI, AI-system, AI-teknik
-  see: machine learning, generative AI, language model
+  see: machine learning, generative AI, language model, AI service, AI tool
 
 machine learning:
   bg: машинно обучение, машинно самообучение, machine learning
@@ -133,7 +133,7 @@ language model:
   sk: jazykový model, veľký jazykový model, LLM
   sl: jezikovni model, velik jezikovni model, LLM
   sv: språkmodell, stor språkmodell, LLM
-  see: generative AI, natural language processing, chatbot, AI model
+  see: generative AI, natural language processing, chatbot, AI model, GPT, ChatGPT, Mistral AI
 
 ChatGPT:
   bg: ChatGPT
@@ -187,7 +187,7 @@ GPT:
   sk: GPT
   sl: GPT
   sv: GPT
-  see: language model, ChatGPT
+  see: language model, ChatGPT, generative AI
 
 Mistral AI:
   bg: Mistral AI
@@ -241,7 +241,7 @@ generative AI:
   sk: generatívna umelá inteligencia, generatívna AI, GenAI
   sl: generativna umetna inteligenca, generativna UI, GenAI, generativni AI
   sv: generativ AI, generativ artificiell intelligens, genAI, AI-generering
-  see: artificial intelligence, language model, image generation
+  see: artificial intelligence, language model, image generation, ChatGPT, GPT
 
 chatbot:
   bg: чатбот, чат бот, ?бот
@@ -970,7 +970,7 @@ image processing:
   sk: spracovanie obrazu
   sl: obdelava slik
   sv: bildbehandling
-  see: computer vision, image recognition, graphic design, image analysis
+  see: computer vision, image recognition, graphic design, image analysis, photo editing
 
 image analysis:
   bg: анализ на изображения
@@ -1213,7 +1213,7 @@ text summary:
   sk: zhrnutie
   sl: povzetek, povzetki
   sv: sammanfattning
-  see: automatic summarisation
+  see: automatic summarisation, overview
 
 text mining:
   bg: анализ на текст
@@ -2806,7 +2806,7 @@ virtual reality:
   sk: virtuálna realita, VR
   sl: virtualna resničnost, navidezna resničnost, VR
   sv: virtuell verklighet, virtual reality, VR
-  see: augmented reality, digital twin, metaverse, VR headset
+  see: augmented reality, digital twin, metaverse, VR headset, virtual tour
 
 metaverse:
   bg: метавселена
@@ -3157,7 +3157,7 @@ web analytics:
   sk: webová analytika, štatistiky webu
   sl: spletna analitika, statistika obiska
   sv: webbanalys, webbstatistik, besöksstatistik
-  see: data analysis, website visits, Google Analytics, Matomo
+  see: data analysis, website visits, Google Analytics, Matomo, cookie, page views
 
 Google Analytics:
   bg: Google Analytics
@@ -3535,7 +3535,7 @@ photo:
   sk: fotografia, snímka, fotka, foto, snímok, fotografií
   sl: fotografija, foto, posnetek
   sv: foto, fotografi, fotografera
-  see: image processing, video, picture
+  see: image processing, video, picture, photo archive
 
 picture:
   bg: изображение, картинка, изображения
@@ -3589,7 +3589,7 @@ video:
   sk: video, videozáznam, klip, videozáznamu
   sl: video, videoposnetek, film s telefona, posnetki, videoposnetka
   sv: video, videoinspelning, videoklipp, filmklipp
-  see: video analysis, photo
+  see: video analysis, photo, film
 
 audio:
   bg: звук, аудио, звукозапис, аудиозапис, запис на звук
@@ -3616,7 +3616,7 @@ audio:
   sk: zvuk, zvuková nahrávka, audio, nahrávka, zvukový záznam, zvukových nahrávok, nahrávok
   sl: zvok, zvočni posnetek, avdio, avdio posnetek, snemanje zvoka, audio
   sv: ljud, ljudinspelning, ljudupptagning, inspelning
-  see: speech recognition, video
+  see: speech recognition, video, audio file
 
 coding assistant:
   bg: асистент за програмиране
@@ -3643,7 +3643,7 @@ coding assistant:
   sk: asistent programovania
   sl: pomočnik za programiranje
   sv: kodassistent, AI-kodning
-  see: generative AI, AI agent, GitHub Copilot, code generation
+  see: generative AI, AI agent, GitHub Copilot, code generation, Copilot
 
 GitHub Copilot:
   bg: GitHub Copilot

@@ -295,7 +295,7 @@ cloud security certification:
   sk: certifikácia cloudových služieb
   sl: certificiranje storitev v oblaku
   sv: certifiering av molntjänster
-  see: ISO 27001, C5, SecNumCloud, EUCS
+  see: ISO 27001, C5, SecNumCloud, EUCS, cloud security, Gaia-X label, CSA STAR, Esquema Nacional de Seguridad
 
 EUCS:
   bg: EUCS
@@ -619,7 +619,7 @@ product certification:
   sk: certifikácia výrobkov
   sl: certificiranje proizvodov
   sv: produktcertifiering
-  see: common criteria, certification, conformity assessment
+  see: common criteria, certification, conformity assessment, quality label
 
 payment card security:
   bg: сигурност на картови плащания
@@ -1186,7 +1186,7 @@ data governance:
   sk: správa údajov, riadenie údajov, správa dát, data governance
   sl: upravljanje podatkov, upravljanje s podatki, data governance
   sv: datastyrning, dataförvaltning, data governance
-  see: data quality, governance, data management, data strategy
+  see: data quality, governance, data management, data strategy, Data Governance Act
 
 quality label:
   bg: знак за качество, маркировка за качество
@@ -1213,7 +1213,7 @@ quality label:
   sk: značka kvality, pečať kvality
   sl: znak kakovosti, oznaka kakovosti
   sv: kvalitetsmärkning, kvalitetsmärke, kvalitetsstämpel, ?märkning, ?sigill
-  see: certification, eco-label, quality control
+  see: certification, eco-label, quality control, product certification
 
 data quality:
   bg: качество на данните
@@ -1996,7 +1996,7 @@ data centre certification:
   sk: certifikácia dátových centier
   sl: certificiranje podatkovnih centrov
   sv: certifiering av datacenter
-  see: data centre, certification, EN 50600, Tier III
+  see: data centre, certification, EN 50600, Tier III, Tier IV
 
 EN 50600:
   bg: EN 50600
@@ -2455,7 +2455,7 @@ award:
   sk: ocenenie, vyznamenanie
   sl: nagrada, priznanje
   sv: utmärkelse
-  see: quality label
+  see: quality label, winner, medal
 
 maturity model:
   bg: модел на зрялост
@@ -2671,7 +2671,7 @@ green building certification:
   sk: certifikácia budov
   sl: certificiranje stavb
   sv: miljöcertifierad byggnad
-  see: sustainable building, eco-label, LEED, BREEAM
+  see: sustainable building, eco-label, LEED, BREEAM, construction
 
 sustainable building:
   bg: зелена сграда
@@ -2806,7 +2806,7 @@ IT service management:
   sk: riadenie IT služieb, ITSM
   sl: upravljanje storitev IT, ITSM
   sv: IT-tjänstehantering, ITSM
-  see: IT operations, service level agreement, ITIL, ISO 20000
+  see: IT operations, service level agreement, ITIL, ISO 20000, ticket system
 
 ITIL:
   bg: ITIL
@@ -3022,7 +3022,7 @@ certificate of origin:
   sk: osvedčenie o pôvode
   sl: potrdilo o poreklu
   sv: ursprungsintyg
-  see: customs, traceability, product origin
+  see: customs, traceability, product origin, country of origin
 
 product origin:
   bg: страна на произход, произход на продукта
@@ -3049,7 +3049,7 @@ product origin:
   sk: krajina pôvodu, pôvod výrobku
   sl: država porekla, poreklo izdelka
   sv: ursprungsland, produktursprung
-  see: certificate of origin, traceability
+  see: certificate of origin, traceability, place of birth
 
 internal control:
   bg: вътрешен контрол
@@ -3103,7 +3103,7 @@ compliance software:
   sk: softvér pre compliance
   sl: programska oprema za skladnost
   sv: complianceverktyg
-  see: compliance, risk management, compliance management
+  see: compliance, risk management, compliance management, GRC
 
 compliance management:
   bg: управление на съответствието
@@ -3697,7 +3697,7 @@ forest certification:
   sk: certifikácia lesov
   sl: certificiranje gozdov
   sv: skogscertifiering
-  see: forestry, eco-label, FSC, PEFC
+  see: forestry, eco-label, FSC, PEFC, wood
 
 FSC:
   bg: FSC

@@ -565,7 +565,7 @@ virtualization:
   sk: virtualizácia
   sl: virtualizacija
   sv: virtualisering, virtualisera
-  see: virtual machine, hypervisor, VMware, Proxmox
+  see: virtual machine, hypervisor, VMware, Proxmox, server
 
 hypervisor:
   bg: хипервайзор
@@ -889,7 +889,7 @@ colocation:
   sk: kolokácia, serverhousing, umiestnenie servera
   sl: kolokacija, gostovanje strežnikov
   sv: samlokalisering, colocation, rackplats, hyra rack, serverplats
-  see: data centre, dedicated server
+  see: data centre, dedicated server, server rack
 
 on premises:
   bg: локална инсталация, на място при клиента, собствен сървър, сървър във фирмата, on-premise
@@ -1024,7 +1024,7 @@ graphics processor:
   sk: grafický procesor, grafická karta, GPU, grafika GPU
   sl: grafični procesor, grafična kartica, GPU
   sv: grafikprocessor, grafikkort, GPU, grafikkortet
-  see: GPU server, high-performance computing, processor, artificial intelligence
+  see: GPU server, high-performance computing, processor, artificial intelligence, Nvidia
 
 GPU server:
   bg: GPU сървър
@@ -1213,7 +1213,7 @@ operating system:
   sk: operačný systém, OS
   sl: operacijski sistem, OS
   sv: operativsystem
-  see: Linux, Microsoft Windows, software, server
+  see: Linux, Microsoft Windows, software, server, Ubuntu, macOS
 
 Linux:
   bg: Linux
@@ -1456,7 +1456,7 @@ Android:
   sk: Android
   sl: Android
   sv: Android
-  see: mobile app
+  see: mobile app, smartphone
 
 iOS:
   bg: iOS
@@ -1591,7 +1591,7 @@ code repository:
   sk: repozitár kódu, ?repozitár
   sl: repozitorij kode, ?repozitorij
   sv: kodförråd, repo
-  see: version control, Git, GitLab, source code
+  see: version control, Git, GitLab, source code, software development, GitHub
 
 version control:
   bg: контрол на версиите
@@ -1726,7 +1726,7 @@ programming:
   sk: programovanie, programovať, kódovanie
   sl: programiranje, programirati, kodiranje
   sv: programmering, kodning, koda, programmera
-  see: software development, source code, programming language, Python
+  see: software development, source code, programming language, Python, Java
 
 programming language:
   bg: език за програмиране
@@ -1834,7 +1834,7 @@ software development:
   sk: vývoj softvéru, vývoj aplikácií, programovanie aplikácií
   sl: razvoj programske opreme, razvoj aplikacij, izdelava programov
   sv: programvaruutveckling, systemutveckling, mjukvaruutveckling, utveckla system
-  see: programming, DevOps, software, custom software
+  see: programming, DevOps, software, custom software, software vendor, software developer
 
 custom software:
   bg: софтуер по поръчка
@@ -2212,7 +2212,7 @@ container registry:
   sk: container registry
   sl: container registry
   sv: container registry
-  see: software container, package registry
+  see: software container, package registry, software package
 
 package registry:
   bg: регистър на пакети
@@ -2860,7 +2860,7 @@ IT operations:
   sk: prevádzka IT, správa systémov, správa serverov
   sl: sistemska administracija, upravljanje sistemov, delovanje IT
   sv: it-drift, systemadministration, systemdrift, serveradministration, ?drift, serverhantering
-  see: managed service, IT monitoring, IT maintenance
+  see: managed service, IT monitoring, IT maintenance, system administrator
 
 IT maintenance:
   bg: поддръжка на софтуер, техническо обслужване на ИТ
@@ -2914,7 +2914,7 @@ technical support:
   sk: technická podpora, helpdesk, používateľská podpora, ?podpora, support, pomoc s počítačom, zákaznícka podpora
   sl: tehnična podpora, tehnična pomoč, podpora uporabnikom, ?podpora, helpdesk, ?pomoč, support
   sv: teknisk support, it-support, helpdesk, kundsupport, support, it-hjälp, ?hjälp
-  see: ticket system, IT maintenance, technical documentation
+  see: ticket system, IT maintenance, technical documentation, customer service
 
 ticket system:
   bg: система за заявки, тикет система, тикет, заявка за поддръжка
@@ -3049,7 +3049,7 @@ IT monitoring:
   sk: monitorovanie systémov, monitoring serverov, ?monitoring
   sl: nadzor sistemov, spremljanje strežnikov, ?monitoring
   sv: systemövervakning, serverövervakning, it-övervakning, övervaka servrar, ?övervakning, ?monitorering
-  see: IT operations, logging, availability, Grafana
+  see: IT operations, logging, availability, Grafana, Zabbix
 
 Grafana:
   bg: Grafana
@@ -3265,7 +3265,7 @@ IT automation:
   sk: automatizácia IT
   sl: avtomatizacija IT
   sv: it-automatisering
-  see: DevOps, workflow, IT operations, infrastructure as code
+  see: DevOps, workflow, IT operations, infrastructure as code, Terraform, Ansible
 
 infrastructure as code:
   bg: инфраструктура като код
@@ -3373,7 +3373,7 @@ booking system:
   sk: rezervačný systém, online rezervácia, ?rezervácia, ?rezervovať, ?rezervácií
   sl: rezervacijski sistem, spletna rezervacija, ?rezervacija, ?rezervirati
   sv: bokningssystem, onlinebokning, ?bokning, ?reservation, ?reservera, ?boka
-  see: digital calendar, online form
+  see: digital calendar, online form, appointment
 
 system integration:
   bg: системна интеграция, интеграция на системи, ?интеграция, свързване на системи
@@ -3940,7 +3940,7 @@ digital workplace:
   sk: digitálne pracovisko, digitálne pracovné prostredie
   sl: digitalno delovno mesto, digitalno delovno okolje
   sv: digital arbetsplats, digital arbetsmiljö
-  see: collaboration software, office software, virtual desktop
+  see: collaboration software, office software, virtual desktop, Microsoft 365
 
 business software:
   bg: бизнес софтуер, софтуер за фирми, корпоративен софтуер, програма за фирми
@@ -3994,7 +3994,7 @@ enterprise resource planning:
   sk: ERP, ERP systém, plánovanie podnikových zdrojov
   sl: ERP, sistem ERP, celovita programska rešitev, ERP sistem, poslovni informacijski sistem
   sv: ERP, ERP-system, resursplaneringssystem, affärssystemet
-  see: business software, accounting software, inventory, SAP
+  see: business software, accounting software, inventory, SAP, Odoo, inventory software
 
 SAP:
   bg: ?SAP
@@ -4183,7 +4183,7 @@ human resources software:
   sk: personálny softvér, HR systém
   sl: kadrovski program, kadrovski sistem
   sv: HR-system, personalsystem, HR-program
-  see: business software, time tracking, payroll software
+  see: business software, time tracking, payroll software, human resources, payroll
 
 payroll software:
   bg: програма за заплати, софтуер ТРЗ
@@ -4291,7 +4291,7 @@ project management:
   sk: projektové riadenie, riadenie projektov
   sl: projektno vodenje, upravljanje projektov
   sv: projektledning, projekthantering, projektplanering, projektverktyg
-  see: collaboration software, time tracking, task management
+  see: collaboration software, time tracking, task management, Jira
 
 task management:
   bg: управление на задачи
@@ -4345,7 +4345,7 @@ collaboration software:
   sk: softvér na spoluprácu, groupware, spolupráca online
   sl: programska oprema za sodelovanje, orodje za sodelovanje, sodelovanje online
   sv: samarbetsverktyg, samarbetsprogram, grupprogramvara, samarbetsyta, samarbetsplattform
-  see: digital workplace, video conferencing, file sharing, Microsoft Teams
+  see: digital workplace, video conferencing, file sharing, Microsoft Teams, Slack
 
 Microsoft Teams:
   bg: Microsoft Teams, ?Teams
@@ -4426,7 +4426,7 @@ office software:
   sk: kancelársky balík, kancelársky softvér, ?Office
   sl: pisarniški paket, pisarniška programska oprema, ?Office
   sv: kontorsprogram, kontorspaket, ?Office
-  see: word processor, spreadsheet, Microsoft Office, collaboration software
+  see: word processor, spreadsheet, Microsoft Office, collaboration software, document management, LibreOffice, Microsoft 365
 
 word processor:
   bg: текстообработка
@@ -4561,7 +4561,7 @@ content management system:
   sk: systém na správu obsahu, redakčný systém, CMS
   sl: sistem za upravljanje vsebin, upravljanje vsebin, CMS, CMS sistem
   sv: innehållshanteringssystem, publiceringssystem, CMS
-  see: website, document management, WordPress, Drupal
+  see: website, document management, WordPress, Drupal, Joomla, TYPO3
 
 WordPress:
   bg: WordPress
@@ -4831,7 +4831,7 @@ marketing software:
   sk: marketingový softvér
   sl: trženjska programska oprema
   sv: marknadsföringsprogram
-  see: customer relationship management, newsletter, marketing, search engine optimisation
+  see: customer relationship management, newsletter, marketing, search engine optimisation, online marketing, email marketing
 
 search engine optimisation:
   bg: SEO, оптимизация за търсачки
@@ -4912,7 +4912,7 @@ workflow:
   sk: pracovný postup, workflow
   sl: delovni tok, potek dela, workflow
   sv: arbetsflöde
-  see: business process, document management, IT automation, robotic process automation
+  see: business process, document management, IT automation, robotic process automation, process automation
 
 robotic process automation:
   bg: RPA
@@ -5398,7 +5398,7 @@ computer-aided design:
   sk: CAD, počítačom podporované navrhovanie
   sl: CAD, računalniško podprto načrtovanje, risanje načrtov
   sv: CAD, datorstödd konstruktion, CAD-program
-  see: simulation, image processing, 3D modelling, AutoCAD
+  see: simulation, image processing, 3D modelling, AutoCAD, 3D model
 
 3D modelling:
   bg: 3D моделиране
@@ -5911,7 +5911,7 @@ printing service:
   sk: tlačové služby, správa tlače, tlač dokumentov, tlačiť
   sl: storitve tiskanja, natisniti
   sv: utskriftstjänst, skriva ut, utskrift
-  see: printer, photocopier, office software
+  see: printer, photocopier, office software, computer hardware
 
 printer:
   bg: принтер
@@ -6424,7 +6424,7 @@ digital accessibility:
   sk: digitálna prístupnosť, prístupnosť webu, web pre nevidiacich
   sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
   sv: digital tillgänglighet, tillgänglig webbplats, webbtillgänglighet
-  see: user interface, website, WCAG
+  see: user interface, website, WCAG, accessibility
 
 WCAG:
   bg: WCAG
@@ -6883,7 +6883,7 @@ computer accessories:
   sk: počítačové príslušenstvo, periférie
   sl: računalniški dodatki, periferne naprave
   sv: datortillbehör
-  see: computer hardware, computer monitor, computer keyboard, computer mouse
+  see: computer hardware, computer monitor, computer keyboard, computer mouse, computer
 
 computer keyboard:
   bg: клавиатура
@@ -7045,7 +7045,7 @@ scripting:
   sk: skript, skriptovanie
   sl: skript, skriptni jezik
   sv: skript, script
-  see: programming, IT automation, PowerShell, Bash
+  see: programming, IT automation, PowerShell, Bash, command line
 
 PowerShell:
   bg: PowerShell
@@ -7504,7 +7504,7 @@ presentation software:
   sk: prezentačný softvér
   sl: programska oprema za predstavitve
   sv: presentationsprogram
-  see: office software, collaboration software, online whiteboard, PowerPoint
+  see: office software, collaboration software, online whiteboard, PowerPoint, slide presentation
 
 online whiteboard:
   bg: онлайн дъска
@@ -7774,7 +7774,7 @@ product information management:
   sk: správa produktových informácií, PIM
   sl: upravljanje informacij o izdelkih, PIM
   sv: produktinformationshantering, PIM
-  see: product catalogue, master data
+  see: product catalogue, master data, product data
 
 scientific software:
   bg: научен софтуер, софтуер за изчисления
@@ -7963,7 +7963,7 @@ software vendor:
   sk: dodávateľ softvéru, softvérová firma
   sl: ponudnik programske opreme, programerska hiša
   sv: programvaruleverantör, programvaruföretag, mjukvaruföretag, mjukvaruleverantör, mjukvarubolag
-  see: software, IT service provider
+  see: software, IT service provider, software development
 
 IT specialist:
   bg: ИТ специалист, айтист, компютърджия, IT специалист
@@ -8125,7 +8125,7 @@ cloud application:
   sk: cloudová aplikácia
   sl: aplikacija v oblaku
   sv: molnapplikation, molnbaserad applikation
-  see: cloud computing, software as a service, cloud native
+  see: cloud computing, software as a service, cloud native, microservice, software container
 
 cloud native:
   bg: cloud native
@@ -8206,7 +8206,7 @@ workforce scheduling:
   sk: plánovanie zmien, rozpis služieb, rozvrh zmien
   sl: razpored dela, načrtovanje izmen, urnik dela, ?urniki
   sv: schemaläggning av personal, bemanningsplanering, ?schema, schemaläggning, arbetsschema, schemaprogram
-  see: human resources software, time tracking
+  see: human resources software, time tracking, shift work
 
 medical practice software:
   bg: софтуер за лекарски практики
@@ -8341,7 +8341,7 @@ front-end:
   sk: frontend
   sl: frontend
   sv: frontend, front-end
-  see: web development, back-end, JavaScript, user interface
+  see: web development, back-end, JavaScript, user interface, web design, software development, PHP
 
 back-end:
   bg: бекенд
@@ -8422,7 +8422,7 @@ PHP:
   sk: PHP
   sl: PHP
   sv: PHP
-  see: programming language, web development
+  see: programming language, web development, front-end
 
 instance type:
   bg: тип инстанция, размер на виртуална машина
@@ -8476,7 +8476,7 @@ public computer:
   sk: verejný počítač
   sl: javni računalnik, e-točka
   sv: allmän dator, publik dator, låna dator
-  see: public wifi, library, digital divide, internet cafe
+  see: public wifi, library, digital divide, internet cafe, computer room
 
 internet cafe:
   bg: интернет клуб
@@ -8530,4 +8530,4 @@ website builder:
   sk: editor webových stránok
   sl: orodje za izdelavo spletnih strani
   sv: hemsideverktyg, bygga egen hemsida
-  see: web hosting, content management system, website, web development
+  see: web hosting, content management system, website, web development, WordPress

@@ -25,7 +25,7 @@ energy:
   sk: energia, energetika, energetický, energií
   sl: energija, energetika, energetski
   sv: energi
-  see: electricity, natural gas, renewable energy, energy supply
+  see: electricity, natural gas, renewable energy, energy supply, energy source, electricity supply
 
 energy supply:
   bg: енергоснабдяване
@@ -106,7 +106,7 @@ electricity supply:
   sk: dodávka elektriny
   sl: oskrba z elektriko
   sv: elförsörjning
-  see: electricity, electricity grid, energy supply
+  see: electricity, electricity grid, energy supply, energy
 
 electricity consumption:
   bg: потребление на електроенергия, разход на ток, консумация на ток, потребление на ток
@@ -133,7 +133,7 @@ electricity consumption:
   sk: spotreba elektriny, spotreba elektrickej energie, spotreba prúdu
   sl: poraba električne energije, poraba elektrike, poraba toka
   sv: elförbrukning, elanvändning, strömförbrukning
-  see: energy consumption, electricity, load profile, kilowatt-hour
+  see: energy consumption, electricity, load profile, kilowatt-hour, smart meter, energy saving
 
 energy consumption:
   bg: потребление на енергия, енергопотребление
@@ -187,7 +187,7 @@ electricity generation:
   sk: výroba elektriny
   sl: proizvodnja električne energije
   sv: elproduktion, kraftproduktion, producera el, elgenerering
-  see: power plant, renewable energy, electricity, energy mix
+  see: power plant, renewable energy, electricity, energy mix, electricity mix
 
 power plant:
   bg: електроцентрала, електрическа централа
@@ -214,7 +214,7 @@ power plant:
   sk: elektráreň, elektrárne
   sl: elektrarna
   sv: kraftverk, elverk, kraftstation
-  see: electricity generation, thermal power plant, nuclear power plant, hydroelectric plant
+  see: electricity generation, thermal power plant, nuclear power plant, hydroelectric plant, nuclear energy, hydropower, coal power plant, gas power plant
 
 renewable energy:
   bg: възобновяема енергия, ВЕИ, зелена енергия, възобновяеми източници
@@ -295,7 +295,7 @@ solar power:
   sk: slnečná energia, fotovoltika, soláry, FVE
   sl: sončna energija, fotovoltaika, sončna elektrarna, solarna energija, fotovoltaični
   sv: solenergi, solceller, solel, solkraft, solcellsanläggning
-  see: renewable energy, solar panel, solar park, solar potential
+  see: renewable energy, solar panel, solar park, solar potential, solar radiation
 
 solar potential:
   bg: соларен потенциал, соларен кадастър
@@ -376,7 +376,7 @@ wind power:
   sk: veterná energia
   sl: vetrna energija
   sv: vindkraft, vindenergi
-  see: renewable energy, wind turbine, wind farm, offshore wind
+  see: renewable energy, wind turbine, wind farm, offshore wind, wind, windmill
 
 hydropower:
   bg: водна енергия, хидроенергия
@@ -457,7 +457,7 @@ bioenergy:
   sk: bioenergia, bioenergií
   sl: bioenergija
   sv: bioenergi
-  see: biomass, biofuel, biogas, wood pellets
+  see: biomass, biofuel, biogas, wood pellets, renewable energy, biogas plant, upgraded biogas
 
 upgraded biogas:
   bg: биометан
@@ -511,7 +511,7 @@ nuclear energy:
   sk: jadrová energia
   sl: jedrska energija, atomska energija
   sv: kärnkraft, kärnenergi, atomkraft, nukleär, atomenergi
-  see: nuclear power plant, atomic reactor, radioactive waste, radiation
+  see: nuclear power plant, atomic reactor, radioactive waste, radiation, power plant
 
 atomic reactor:
   bg: ядрен реактор
@@ -619,7 +619,7 @@ natural gas:
   sk: zemný plyn, plyn
   sl: zemeljski plin, plin
   sv: naturgas, gas
-  see: gas network, gas consumption, gas supply, liquefied natural gas
+  see: gas network, gas consumption, gas supply, liquefied natural gas, energy, gas supplier
 
 gas supply:
   bg: газоснабдяване
@@ -673,7 +673,7 @@ gas network:
   sk: plynárenská sieť
   sl: plinovodno omrežje, plinsko omrežje
   sv: gasnät
-  see: natural gas, gas pipeline, gas storage, electricity grid
+  see: natural gas, gas pipeline, gas storage, electricity grid, gas connection
 
 gas consumption:
   bg: потребление на газ
@@ -727,7 +727,7 @@ oil:
   sk: ropa
   sl: nafta, surova nafta
   sv: råolja, petroleum, ?olja, bergolja
-  see: fossil fuels, heating oil, petroleum products, oil price
+  see: fossil fuels, heating oil, petroleum products, oil price, energy, diesel, fuel oil, oil tank
 
 fossil fuels:
   bg: изкопаеми горива
@@ -754,7 +754,7 @@ fossil fuels:
   sk: fosílne palivá
   sl: fosilna goriva
   sv: fossila bränslen
-  see: coal, oil, natural gas, lignite
+  see: coal, oil, natural gas, lignite, energy, hard coal, peat
 
 hydrogen:
   bg: водород, водороден, водородни
@@ -781,7 +781,7 @@ hydrogen:
   sk: vodík, vodíkový
   sl: vodik
   sv: vätgas, väte
-  see: energy, energy storage, green hydrogen
+  see: energy, energy storage, green hydrogen, electrolyser
 
 green hydrogen:
   bg: зелен водород
@@ -835,7 +835,7 @@ electricity grid:
   sk: elektrická sieť, elektrizačná sústava
   sl: električno omrežje, elektroenergetsko omrežje, omrežje elektrike
   sv: elnät
-  see: transmission grid, distribution grid, power line, grid operator
+  see: transmission grid, distribution grid, power line, grid operator, electricity, smart grid, grid expansion
 
 grid expansion:
   bg: разширяване на електрическата мрежа
@@ -970,7 +970,7 @@ grid connection:
   sk: pripojenie do siete
   sl: priključitev na omrežje
   sv: nätanslutning, elanslutning
-  see: grid congestion, electricity grid, service connection
+  see: grid congestion, electricity grid, service connection, electrical installation
 
 grid capacity:
   bg: капацитет на мрежата
@@ -1024,7 +1024,7 @@ smart grid:
   sk: inteligentná sieť, smart grid
   sl: pametno omrežje, pametna omrežja
   sv: smart elnät, smarta elnät
-  see: electricity grid, smart meter, demand response, virtual power plant
+  see: electricity grid, smart meter, demand response, virtual power plant, energy management
 
 demand response:
   bg: оптимизация на потреблението
@@ -1105,7 +1105,7 @@ power line:
   sk: elektrické vedenie
   sl: daljnovod, električni vod
   sv: kraftledning, högspänningsledning, elledning
-  see: electricity grid, substation, pylon, high voltage
+  see: electricity grid, substation, pylon, high voltage, transformer station, transformer
 
 transformer:
   bg: трансформатор
@@ -1348,7 +1348,7 @@ energy management:
   sk: energetický manažment
   sl: upravljanje z energijo
   sv: energiledning
-  see: energy monitoring, energy efficiency, energy audit, ISO 50001
+  see: energy monitoring, energy efficiency, energy audit, ISO 50001, energy consumption, smart meter
 
 ISO 50001:
   bg: ISO 50001
@@ -1429,7 +1429,7 @@ heating:
   sk: vykurovanie, kúrenie, kúriť, vykurovací
   sl: ogrevanje, ogrevati, gretje
   sv: uppvärmning, värme, värmesystem, uppvärma
-  see: district heating, heat pump, boiler, radiator
+  see: district heating, heat pump, boiler, radiator, heating system
 
 district heating:
   bg: топлофикация, централно топлоснабдяване, топлофикационен
@@ -1510,7 +1510,7 @@ boiler:
   sk: kotol, kotly
   sl: kotel, kotli
   sv: värmepanna, panna
-  see: heating, gas boiler, oil heating, wood stove
+  see: heating, gas boiler, oil heating, wood stove, natural gas, fireplace, gas heating, chimney
 
 gas boiler:
   bg: газов котел
@@ -1645,7 +1645,7 @@ air conditioning:
   sk: klimatizácia, klíma do bytu, klimatizačný
   sl: klimatizacija, klimatska naprava, klima
   sv: luftkonditionering, AC, luftkonditioneringsanläggning
-  see: cooling, ventilation, heating, indoor air
+  see: cooling, ventilation, heating, indoor air, heatwave, heat recovery
 
 cooling:
   bg: охлаждане
@@ -1753,7 +1753,7 @@ heat recovery:
   sk: rekuperácia
   sl: rekuperacija
   sv: värmeåtervinning
-  see: waste heat, energy efficiency
+  see: waste heat, energy efficiency, air conditioning
 
 heat planning:
   bg: планиране на отоплението
@@ -1807,7 +1807,7 @@ insulation:
   sk: zatepľovanie, tepelná izolácia, zateplenie, izolácia, zatepliť, izolácií
   sl: toplotna izolacija, izolacija, izolacija hiše
   sv: isolering, tilläggsisolering, isolera, värmeisolering
-  see: energy efficiency, energy renovation, double glazing, energy performance certificate
+  see: energy efficiency, energy renovation, double glazing, energy performance certificate, renovation
 
 energy performance certificate:
   bg: енергиен сертификат, енергиен паспорт
@@ -1861,7 +1861,7 @@ building energy:
   sk: energetická spotreba budov
   sl: raba energije v stavbah
   sv: byggnaders energianvändning
-  see: energy consumption, energy performance certificate, passive house, zero-energy building
+  see: energy consumption, energy performance certificate, passive house, zero-energy building, facility management
 
 zero-energy building:
   bg: сграда с почти нулево потребление
@@ -1996,7 +1996,7 @@ lighting:
   sk: osvetlenie, svetlo, svetiel
   sl: razsvetljava, luč
   sv: belysning, ljus
-  see: street lighting, light fixture, light bulb, LED lighting
+  see: street lighting, light fixture, light bulb, LED lighting, energy efficiency
 
 street lighting:
   bg: улично осветление, улични лампи
@@ -2023,7 +2023,7 @@ street lighting:
   sk: verejné osvetlenie, pouličné osvetlenie, pouličná lampa
   sl: javna razsvetljava, ulična razsvetljava, ulične svetilke, ulična luč
   sv: gatubelysning, gatlykta, gatlampor, gatljus
-  see: lighting, lamp post, light failure, light pollution
+  see: lighting, lamp post, light failure, light pollution, road
 
 electricity price:
   bg: цена на електроенергията, цена на тока, цена на киловатчас, цена ток
@@ -2104,7 +2104,7 @@ energy price:
   sk: ceny energií, zdražovanie energií
   sl: cene energije, podražitev energije
   sv: energipriser, energikostnad
-  see: electricity price, gas price, heating costs, fuel price
+  see: electricity price, gas price, heating costs, fuel price, energy
 
 energy tariff:
   bg: тарифа за ток, тарифа на тока
@@ -2131,7 +2131,7 @@ energy tariff:
   sk: tarifa elektriny
   sl: tarifa za elektriko
   sv: elavtal
-  see: electricity price, energy supplier, energy bill, price comparison
+  see: electricity price, energy supplier, energy bill, price comparison, energy price, electricity bill, electricity supplier
 
 electricity market:
   bg: пазар на електроенергия, енергийна борса
@@ -2212,7 +2212,7 @@ balancing energy:
   sk: regulačná energia
   sl: izravnalna energija
   sv: balanskraft, reglerkraft
-  see: electricity market, electricity grid, smart grid, ancillary services
+  see: electricity market, electricity grid, smart grid, ancillary services, grid frequency
 
 ancillary services:
   bg: допълнителни услуги в енергетиката
@@ -2293,7 +2293,7 @@ energy forecast:
   sk: energetická prognóza
   sl: energetska napoved
   sv: elprognos
-  see: load forecast, generation forecast, weather forecast, electricity consumption
+  see: load forecast, generation forecast, weather forecast, electricity consumption, electricity generation
 
 load forecast:
   bg: прогноза за потребление на енергия
@@ -2428,7 +2428,7 @@ emissions trading:
   sk: obchodovanie s emisiami, emisné kvóty, ETS
   sl: trgovanje z emisijami, emisijski kuponi, ETS
   sv: utsläppshandel, utsläppsrätter, ETS
-  see: greenhouse gas, carbon price, carbon offset, carbon tax
+  see: greenhouse gas, carbon price, carbon offset, carbon tax, industrial emissions, climate neutrality
 
 carbon price:
   bg: цена на въглерода
@@ -2482,7 +2482,7 @@ carbon offset:
   sk: uhlíkové kredity
   sl: ogljični krediti
   sv: klimatkompensation
-  see: emissions trading, climate neutrality
+  see: emissions trading, climate neutrality, carbon capture
 
 carbon intensity:
   bg: емисии от електроенергия
@@ -2590,7 +2590,7 @@ energy transition:
   sk: energetická transformácia
   sl: energetski prehod
   sv: energiomställning
-  see: renewable energy, climate neutrality, green transition
+  see: renewable energy, climate neutrality, green transition, European Green Deal
 
 green transition:
   bg: зелен преход
@@ -2698,7 +2698,7 @@ self-consumption:
   sk: samospotreba
   sl: samooskrba z elektriko, lastna raba, samooskrba
   sv: egenanvändning, egenproducerad el
-  see: solar power, prosumer, feed-in tariff, balcony solar
+  see: solar power, prosumer, feed-in tariff, balcony solar, energy community, smart meter, net metering, grid feed-in
 
 prosumer:
   bg: просюмър
@@ -2806,7 +2806,7 @@ energy balance:
   sk: energetická bilancia
   sl: energetska bilanca
   sv: energibalans
-  see: energy, energy statistics, energy consumption, primary energy
+  see: energy, energy statistics, energy consumption, primary energy, statistics
 
 energy statistics:
   bg: енергийна статистика
@@ -2887,7 +2887,7 @@ energy subsidy:
   sk: energetické dotácie
   sl: subvencije za energetsko prenovo
   sv: energibidrag
-  see: subsidy, solar subsidy, renovation grant, energy efficiency
+  see: subsidy, solar subsidy, renovation grant, energy efficiency, solar power, heating grant, heating allowance, white certificates
 
 heating grant:
   bg: субсидия за смяна на отоплението
@@ -2968,7 +2968,7 @@ energy company:
   sk: energetická spoločnosť, energetický podnik
   sl: energetsko podjetje, elektropodjetje, elektropodjetij
   sv: energibolag, elbolag, elbolaget, energiföretag
-  see: energy supplier, public utilities, energy tariff, grid operator
+  see: energy supplier, public utilities, energy tariff, grid operator, electricity grid
 
 cross-border electricity:
   bg: трансграничен обмен на електроенергия
@@ -2995,7 +2995,7 @@ cross-border electricity:
   sk: cezhraničná výmena elektriny
   sl: čezmejna izmenjava elektrike
   sv: gränsöverskridande elhandel
-  see: electricity market, interconnector, electricity import, electricity export
+  see: electricity market, interconnector, electricity import, electricity export, electricity grid
 
 interconnector:
   bg: междусистемен електропровод
@@ -3157,7 +3157,7 @@ energy data:
   sk: energetické dáta
   sl: energetski podatki
   sv: energidata
-  see: energy, smart meter, energy consumption, data space
+  see: energy, smart meter, energy consumption, data space, electricity consumption, energy data space
 
 energy data space:
   bg: пространство за енергийни данни
@@ -3319,7 +3319,7 @@ biofuel:
   sk: biopalivo
   sl: biogorivo
   sv: biodrivmedel
-  see: bioenergy, petrol station, biodiesel, bioethanol
+  see: bioenergy, petrol station, biodiesel, bioethanol, synthetic fuel
 
 biodiesel:
   bg: биодизел
@@ -3427,7 +3427,7 @@ firewood:
   sk: palivové drevo, drevo na kúrenie
   sl: drva za kurjavo, drva
   sv: brännved, ?ved, köpa ved
-  see: bioenergy, wood chips, wood pellets, wood stove
+  see: bioenergy, wood chips, wood pellets, wood stove, heating, forest
 
 wood chips:
   bg: дървесен чипс
@@ -3508,7 +3508,7 @@ uninterruptible power supply:
   sk: záložný zdroj, UPS
   sl: neprekinjeno napajanje, UPS
   sv: avbrottsfri kraft, UPS
-  see: backup power, power outage, battery, data centre
+  see: backup power, power outage, battery, data centre, power generator
 
 power generator:
   bg: генератор за ток, генератор, агрегат
@@ -3724,7 +3724,7 @@ electrical installation:
   sk: elektroinštalácia, elektroinštalácií
   sl: električna napeljava, elektroinštalacije, elektrika v hiši
   sv: elinstallation, eljobb
-  see: electricity, electrician, power socket, service connection
+  see: electricity, electrician, power socket, service connection, craftsman, grid connection, electrical cabinet
 
 inverter:
   bg: инвертор
@@ -3832,7 +3832,7 @@ energy performance contracting:
   sk: garantovaná energetická služba, GES
   sl: energetsko pogodbeništvo
   sv: EPC-projekt
-  see: energy efficiency, energy management, white certificates, energy services company
+  see: energy efficiency, energy management, white certificates, energy services company, ESCO
 
 white certificates:
   bg: бели сертификати
@@ -3859,7 +3859,7 @@ white certificates:
   sk: biele certifikáty
   sl: beli certifikati
   sv: vita certifikat
-  see: energy performance contracting, energy efficiency
+  see: energy performance contracting, energy efficiency, energy subsidy
 
 energy services company:
   bg: ЕСКО
@@ -3967,7 +3967,7 @@ heating cost billing:
   sk: rozpočítanie tepla
   sl: delitev stroškov ogrevanja
   sv: individuell mätning och debitering
-  see: heating, heating costs, heat meter
+  see: heating, heating costs, heat meter, energy price, smart meter
 
 heat meter:
   bg: топломер
@@ -4075,7 +4075,7 @@ chimney sweep:
   sk: kominár, čistenie komína
   sl: dimnikar, dimnikarska služba
   sv: skorstensfejare, sotare, sotning
-  see: boiler, chimney, heating inspection
+  see: boiler, chimney, heating inspection, firewood
 
 thermography:
   bg: термография, термовизионно заснемане

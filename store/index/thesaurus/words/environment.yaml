@@ -25,7 +25,7 @@ environment:
   sk: životné prostredie, ekologický, environmentálny
   sl: okolje, okoljski, ekološki
   sv: miljö, miljön, miljödata
-  see: nature, climate
+  see: nature, climate, environment agency
 
 environmental protection:
   bg: опазване на околната среда, екозащита
@@ -52,7 +52,7 @@ environmental protection:
   sk: ochrana životného prostredia
   sl: varstvo okolja, okoljevarstvo
   sv: miljöskydd, miljövård, miljöarbete
-  see: environment, nature conservation, sustainability, environment agency
+  see: environment, nature conservation, sustainability, environment agency, eco-friendly
 
 environment agency:
   bg: агенция по околна среда
@@ -79,7 +79,7 @@ environment agency:
   sk: agentúra životného prostredia
   sl: agencija za okolje, ARSO
   sv: miljömyndighet, Naturvårdsverket
-  see: environmental protection
+  see: environmental protection, environment, weather
 
 climate:
   bg: климат, климатични данни, климатичен, климата, климатични
@@ -268,7 +268,7 @@ European Green Deal:
   sk: zelená dohoda, Green Deal
   sl: zeleni dogovor
   sv: gröna given
-  see: climate neutrality
+  see: climate neutrality, energy transition
 
 greenhouse gas:
   bg: парникови газове
@@ -295,7 +295,7 @@ greenhouse gas:
   sk: skleníkové plyny, skleníkový plyn
   sl: toplogredni plini
   sv: växthusgas, växthusgaser, utsläpp av växthusgaser, klimatutsläpp
-  see: carbon dioxide, climate change, carbon footprint, emission
+  see: carbon dioxide, climate change, carbon footprint, emission, emissions trading
 
 carbon dioxide:
   bg: въглероден диоксид, CO2, емисии на CO2
@@ -457,7 +457,7 @@ weather:
   sk: počasie, meteorológia, meteorológií
   sl: meteorologija, vremenski podatki, ?vreme, vremenski
   sv: väder, meteorologi, väderdata, vädret, ?väderlek
-  see: weather forecast, climate, temperature, weather service
+  see: weather forecast, climate, temperature, weather service, environment agency
 
 weather service:
   bg: метеорологична служба, НИМХ
@@ -619,7 +619,7 @@ temperature:
   sk: teplota, teplota vzduchu
   sl: temperatura, temperatura zraka
   sv: temperatur, lufttemperatur, utetemperatur
-  see: weather, heatwave, air temperature
+  see: weather, heatwave, air temperature, thermometer, cold weather
 
 precipitation:
   bg: валежи, дъжд, дъждовен, дъждовни
@@ -700,7 +700,7 @@ wind:
   sk: vietor, vetra
   sl: veter, vetra
   sv: vind, blåst, blåsigt
-  see: wind speed, wind direction, storm, wind power
+  see: wind speed, wind direction, storm, wind power, weather, wind gust
 
 storm:
   bg: буря
@@ -727,7 +727,7 @@ storm:
   sk: víchrica, víchor
   sl: neurje, vihar
   sv: storm, oväder
-  see: weather warning, thunderstorm, hail, hurricane
+  see: weather warning, thunderstorm, hail, hurricane, wind, disaster, lightning strike, tornado
 
 fog:
   bg: мъгла
@@ -862,7 +862,7 @@ solar radiation:
   sk: slnečné žiarenie
   sl: sončno sevanje, sončno obsevanje
   sv: solinstrålning, solstrålning
-  see: weather, solar power, sunshine duration, ultraviolet
+  see: weather, solar power, sunshine duration, ultraviolet, UV index, sun, sunrise
 
 UV index:
   bg: UV индекс
@@ -916,7 +916,7 @@ frost:
   sk: mráz, mrazík
   sl: pozeba, zmrzal, mraz, slana
   sv: frost, frysa, minusgrader
-  see: weather, snow, black ice, frost day
+  see: weather, snow, black ice, frost day, freezing rain
 
 heatwave:
   bg: гореща вълна, горещина, жега
@@ -943,7 +943,7 @@ heatwave:
   sk: vlna horúčav, horúčavy
   sl: vročinski val, vročina, vročinski valovi
   sv: värmebölja, hetta
-  see: temperature, urban heat island, drought, hot day
+  see: temperature, urban heat island, drought, hot day, heatstroke
 
 urban heat island:
   bg: градски топлинен остров
@@ -970,7 +970,7 @@ urban heat island:
   sk: mestský tepelný ostrov
   sl: mestni toplotni otok
   sv: urban värmeö, värmeö
-  see: heatwave, urban climate, heat stress, cooling spot
+  see: heatwave, urban climate, heat stress, cooling spot, climate adaptation
 
 urban climate:
   bg: градски климат
@@ -1024,7 +1024,7 @@ heat stress:
   sk: tepelný stres
   sl: toplotna obremenitev
   sv: värmestress
-  see: urban heat island, heatwave
+  see: urban heat island, heatwave, heat map
 
 drought:
   bg: суша, засушаване
@@ -1105,7 +1105,7 @@ flood:
   sk: povodeň, záplava, povodne
   sl: poplava
   sv: översvämning, högt vatten
-  see: flood risk, floodplain, flood protection, water level
+  see: flood risk, floodplain, flood protection, water level, disaster, precipitation, river, flood mapping
 
 flood mapping:
   bg: карта на наводненията
@@ -1240,7 +1240,7 @@ volcano:
   sk: sopka, vulkán, sopiek
   sl: vulkan, ognjenik
   sv: vulkan
-  see: earthquake, volcanic eruption, lava
+  see: earthquake, volcanic eruption, lava, disaster
 
 landslide:
   bg: свлачище, свлачища
@@ -1375,7 +1375,7 @@ air pollution:
   sk: znečistenie ovzdušia
   sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
   sv: luftförorening, luftföroreningar, smutsig luft
-  see: air quality, nitrogen dioxide, pollution, smog
+  see: air quality, nitrogen dioxide, pollution, smog, exhaust gas
 
 smog:
   bg: смог
@@ -1429,7 +1429,7 @@ particulate matter:
   sk: prachové častice, polietavý prach, PM10
   sl: trdni delci, prašni delci, PM10, delci
   sv: partiklar i luft, luftburna partiklar, PM10, partikelhalt
-  see: air quality, air pollution, PM2.5
+  see: air quality, air pollution, PM2.5, dust
 
 PM2.5:
   bg: PM2.5
@@ -1645,7 +1645,7 @@ industrial emissions:
   sk: priemyselné emisie
   sl: industrijske emisije
   sv: industriutsläpp
-  see: pollution, emission, environmental permit, pollutant release register
+  see: pollution, emission, environmental permit, pollutant release register, greenhouse gas
 
 pollutant release register:
   bg: регистър на замърсителите, PRTR
@@ -1699,7 +1699,7 @@ water:
   sk: voda, vodný
   sl: voda, vodni
   sv: vatten, vattnet
-  see: drinking water, water management, water resources, water body
+  see: drinking water, water management, water resources, water body, water supply, water quality, fresh water, surface water
 
 water management:
   bg: управление на водите
@@ -1834,7 +1834,7 @@ drinking water:
   sk: pitná voda, voda z vodovodu, voda z kohútika
   sl: pitna voda, voda iz pipe, kakovost pitne vode
   sv: dricksvatten, kranvatten, kommunalt vatten
-  see: water quality, water supply, water hardness
+  see: water quality, water supply, water hardness, waterworks
 
 water supply:
   bg: водоснабдяване, водопровод, водоснабдителен
@@ -1861,7 +1861,7 @@ water supply:
   sk: vodovod, zásobovanie vodou, vodovodný, vodárenský
   sl: vodovod, oskrba z vodo, vodooskrba, vodovodni
   sv: vattenförsörjning
-  see: drinking water, water mains, water utility, waterworks
+  see: drinking water, water mains, water utility, waterworks, water, sewerage
 
 water utility:
   bg: ВиК, ВиК оператор
@@ -2023,7 +2023,7 @@ groundwater:
   sk: podzemná voda
   sl: podzemna voda, podtalnica
   sv: grundvatten
-  see: water, groundwater level, aquifer, water well
+  see: water, groundwater level, aquifer, water well, water level
 
 water level:
   bg: ниво на водата, нива на реките
@@ -2104,7 +2104,7 @@ wastewater:
   sk: odpadová voda
   sl: odpadna voda, odplake
   sv: avloppsvatten, spillvatten
-  see: sewerage, wastewater treatment, sewage treatment plant, septic tank
+  see: sewerage, wastewater treatment, sewage treatment plant, septic tank, water
 
 wastewater treatment:
   bg: пречистване на отпадъчни води
@@ -2158,7 +2158,7 @@ sewerage:
   sk: kanalizácia, stoková sieť, kanalizačný, kanalizácií
   sl: kanalizacija, kanalizacijski
   sv: avlopp, avloppsnät, avloppsledning, VA-nät, avloppsrör, kloak
-  see: wastewater, stormwater, manhole
+  see: wastewater, stormwater, manhole, septic tank
 
 stormwater:
   bg: дъждовна вода
@@ -2185,7 +2185,7 @@ stormwater:
   sk: dažďová voda, zrážková voda, dažďovka
   sl: padavinska voda, meteorna voda, deževnica
   sv: dagvatten, regnvatten
-  see: sewerage, precipitation, surface runoff, rainwater harvesting
+  see: sewerage, precipitation, surface runoff, rainwater harvesting, flood, retention basin, cistern
 
 rainwater harvesting:
   bg: събиране на дъждовна вода
@@ -2239,7 +2239,7 @@ bathing water:
   sk: voda na kúpanie
   sl: kopalne vode, kopalna voda
   sv: badvatten, badvattenkvalitet, badvattenprov
-  see: water quality, bathing place, blue flag
+  see: water quality, bathing place, blue flag, water
 
 reservoir:
   bg: язовир, водохранилище
@@ -2320,7 +2320,7 @@ marine environment:
   sk: morské prostredie
   sl: morsko okolje
   sv: havsmiljö
-  see: sea, oceanography, sea level, fishery
+  see: sea, oceanography, sea level, fishery, bathing water
 
 oceanography:
   bg: океанография
@@ -2374,7 +2374,7 @@ sea level:
   sk: hladina mora
   sl: gladina morja, morska gladina
   sv: havsnivå, havsvattenstånd, vattennivå i havet
-  see: water level, sea level rise, tide, sea wave
+  see: water level, sea level rise, tide, sea wave, marine environment, wave height
 
 coastal erosion:
   bg: брегова ерозия, ерозия на брега
@@ -2401,7 +2401,7 @@ coastal erosion:
   sk: erózia pobrežia
   sl: obalna erozija
   sv: kusterosion, stranderosion
-  see: sea level, marine environment, coast, coastal protection
+  see: sea level, marine environment, coast, coastal protection, dyke, flood protection
 
 coastal protection:
   bg: брегозащита
@@ -2536,7 +2536,7 @@ waste collection:
   sk: vývoz odpadu, zber odpadu, vývoz smetí, odvoz odpadu
   sl: odvoz odpadkov, zbiranje odpadkov, odvoz smeti
   sv: sophämtning, avfallsinsamling, hämtning av sopor
-  see: waste, waste container, waste collection calendar, bulky waste
+  see: waste, waste container, waste collection calendar, bulky waste, garbage truck, waste sorting
 
 waste container:
   bg: контейнер за отпадъци, кош за боклук, кофа за боклук, контейнер за боклук, кошче
@@ -2563,7 +2563,7 @@ waste container:
   sk: kontajner na odpad, smetný kôš, smetná nádoba, smetiak, kôš, popolnica
   sl: zabojnik za odpadke, koš za smeti, smetnjak, smeti koš, zabojniki, koš
   sv: soptunna, avfallskärl, avfallsbehållare, sopkärl
-  see: waste collection, litter bin, bottle bank, underground container
+  see: waste collection, litter bin, bottle bank, underground container, recycling, waste collection point
 
 recycling:
   bg: рециклиране, рециклирам
@@ -2590,7 +2590,7 @@ recycling:
   sk: recyklácia, recyklovať, recyklácií
   sl: recikliranje, reciklaža, reciklirati
   sv: återvinning, återvinna
-  see: waste, circular economy, recycling centre, waste sorting
+  see: waste, circular economy, recycling centre, waste sorting, waste paper
 
 waste sorting:
   bg: сортиране на отпадъци, разделно събиране
@@ -2617,7 +2617,7 @@ waste sorting:
   sk: triedenie odpadu, triedený zber, triediť odpad, triedenie
   sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti, ločevanje
   sv: källsortering, sopsortering, sortera sopor
-  see: recycling
+  see: recycling, waste collection
 
 recycling centre:
   bg: пункт за рециклиране, депо за рециклиране
@@ -2644,7 +2644,7 @@ recycling centre:
   sk: zberný dvor
   sl: zbirni center, zbirni centri, smetarski center
   sv: återvinningscentral, tippen, ÅVC
-  see: recycling, waste
+  see: recycling, waste, bulky waste
 
 hazardous waste:
   bg: опасни отпадъци
@@ -2725,7 +2725,7 @@ plastic waste:
   sk: plastový odpad
   sl: plastični odpadki
   sv: plastavfall, plastskräp
-  see: plastic, packaging waste, microplastics, marine litter
+  see: plastic, packaging waste, microplastics, marine litter, recycling
 
 packaging waste:
   bg: отпадъци от опаковки
@@ -2752,7 +2752,7 @@ packaging waste:
   sk: obalový odpad
   sl: odpadna embalaža, embalaža odpadki
   sv: förpackningsavfall
-  see: packaging, plastic waste, recycling, bottle deposit
+  see: packaging, plastic waste, recycling, bottle deposit, deposit return
 
 deposit return:
   bg: депозитна система
@@ -2806,7 +2806,7 @@ biowaste:
   sk: bioodpad
   sl: biološki odpadki, biološke smeti
   sv: matavfall, bioavfall, biologiskt avfall
-  see: waste, composting, garden waste, food waste
+  see: waste, composting, garden waste, food waste, recycling, compost, compost bin
 
 landfill:
   bg: депо за отпадъци, сметище
@@ -2941,7 +2941,7 @@ illegal dumping:
   sk: čierna skládka, nelegálna skládka, čiernych skládok
   sl: divje odlagališče, črno odlagališče
   sv: olaglig dumpning, dumpade sopor
-  see: waste, defect report, litter
+  see: waste, defect report, litter, litter pick
 
 hazardous substances:
   bg: опасни вещества, опасни химикали
@@ -3049,7 +3049,7 @@ heavy metals:
   sk: ťažké kovy
   sl: težke kovine
   sv: tungmetaller
-  see: pollution, lead metal, mercury, cadmium
+  see: pollution, lead metal, mercury, cadmium, contaminated site, arsenic
 
 contaminated site:
   bg: замърсени терени, замърсена почва
@@ -3238,7 +3238,7 @@ noise:
   sk: hluk, hlučnosť, hlukový
   sl: hrup, hrupnost
   sv: buller, oljud, ljudnivå
-  see: noise map, road noise, noise measurement, noise protection
+  see: noise map, road noise, noise measurement, noise protection, decibel, environment, pollution, noise complaint
 
 noise measurement:
   bg: измерване на шума
@@ -3454,7 +3454,7 @@ protected area:
   sk: chránené územie, chránená oblasť
   sl: zavarovano območje
   sv: skyddat område, naturskyddsområde, skyddad natur
-  see: nature reserve, national park, Natura 2000, nature conservation
+  see: nature reserve, national park, Natura 2000, nature conservation, habitat, protected landscape
 
 protected landscape:
   bg: защитена местност
@@ -3481,7 +3481,7 @@ protected landscape:
   sk: chránená krajinná oblasť, CHKO
   sl: krajinski park
   sv: landskapsskyddsområde
-  see: protected area, landscape, nature park
+  see: protected area, landscape, nature park, national park
 
 nature reserve:
   bg: резерват
@@ -3535,7 +3535,7 @@ national park:
   sk: národný park
   sl: narodni park
   sv: nationalpark
-  see: protected area, nature, nature park, biosphere reserve
+  see: protected area, nature, nature park, biosphere reserve, protected landscape, nature reserve
 
 biodiversity:
   bg: биологично разнообразие, биоразнообразие
@@ -3589,7 +3589,7 @@ species:
   sk: ?druh, živočíšne druhy, druhy rastlín
   sl: ?vrsta, živalske vrste, rastlinske vrste
   sv: djurarter, arter
-  see: biodiversity, endangered species, protected species, species occurrence
+  see: biodiversity, endangered species, protected species, species occurrence, wildlife, plant, red list, species protection
 
 species protection:
   bg: опазване на видовете
@@ -3697,7 +3697,7 @@ invasive species:
   sk: invázne druhy, invázny druh
   sl: invazivne vrste, tujerodne vrste
   sv: invasiva arter, främmande arter, invasiv
-  see: species, biodiversity, giant hogweed, knotweed
+  see: species, biodiversity, giant hogweed, knotweed, Asian hornet
 
 habitat:
   bg: местообитание, биотоп
@@ -3859,7 +3859,7 @@ wetland:
   sk: mokraď
   sl: mokrišče
   sv: våtmark
-  see: habitat, nature, bog, marsh
+  see: habitat, nature, bog, marsh, peat, salt marsh
 
 wildlife:
   bg: диви животни, фауна
@@ -3886,7 +3886,7 @@ wildlife:
   sk: živočíchy, fauna, zver
   sl: divje živali, favna, divjad
   sv: vilda djur, fauna, vilt
-  see: animal, species, birds, wild boar
+  see: animal, species, birds, wild boar, nature, roe deer, moose, deer
 
 birds:
   bg: птици, птичи
@@ -3913,7 +3913,7 @@ birds:
   sk: vtáky, vtáctvo, vtáčí
   sl: ptice, ptiči
   sv: fåglar, fågel, fågelarter
-  see: wildlife, ornithology, breeding bird, birdwatching
+  see: wildlife, ornithology, breeding bird, birdwatching, species, stork, bird migration
 
 ornithology:
   bg: орнитология
@@ -3967,7 +3967,7 @@ insects:
   sk: hmyz
   sl: žuželke
   sv: insekter
-  see: wildlife, butterfly, pollinator, mosquito
+  see: wildlife, butterfly, pollinator, mosquito, beekeeping, wasp, ants, beetle
 
 mosquito:
   bg: комар
@@ -3994,7 +3994,7 @@ mosquito:
   sk: komár, komáre
   sl: komar, komarji
   sv: mygga, myggor, stickmyggor
-  see: insects, pest control, infectious disease, tiger mosquito
+  see: insects, pest control, infectious disease, tiger mosquito, dengue
 
 wolf:
   bg: вълк, вълци
@@ -4021,7 +4021,7 @@ wolf:
   sk: vlk
   sl: volk, volkovi
   sv: varg
-  see: wildlife, large carnivores, brown bear, lynx
+  see: wildlife, large carnivores, brown bear, lynx, angling
 
 large carnivores:
   bg: едри хищници
@@ -4075,7 +4075,7 @@ marine mammals:
   sk: morské cicavce
   sl: morski sesalci
   sv: marina däggdjur
-  see: marine environment, whale, dolphin, harbour seal
+  see: marine environment, whale, dolphin, harbour seal, wildlife, pinniped, porpoise, turtle
 
 amphibians:
   bg: земноводни
@@ -4102,7 +4102,7 @@ amphibians:
   sk: obojživelníky
   sl: dvoživke
   sv: groddjur
-  see: wildlife, reptiles, frog, toad
+  see: wildlife, reptiles, frog, toad, snake
 
 reptiles:
   bg: влечуги
@@ -4210,7 +4210,7 @@ tree:
   sk: strom, stromy
   sl: drevo, drevesa
   sv: träd
-  see: tree inventory, street tree, green space, forest
+  see: tree inventory, street tree, green space, forest, plant, tree planting, tree felling, urban trees
 
 green space:
   bg: зелени площи, озеленяване, зеленина
@@ -4237,7 +4237,7 @@ green space:
   sk: mestská zeleň, verejná zeleň, zeleň
   sl: zelena površina, zelene površine, zelenica
   sv: grönområde, grönyta, grönområden, parkmark
-  see: park, tree, garden, public space
+  see: park, tree, garden, public space, lawn, mowing
 
 animal shelter:
   bg: приют за животни, приют
@@ -4264,7 +4264,7 @@ animal shelter:
   sk: útulok pre zvieratá, útulok, útulku
   sl: zavetišče za živali, zavetišče
   sv: djurhem, katthem
-  see: pet, animal welfare, stray animals, pet adoption
+  see: pet, animal welfare, stray animals, pet adoption, stray dogs, dog adoption, stray cats
 
 animal welfare:
   bg: хуманно отношение към животните, защита на животните, права на животните
@@ -4372,7 +4372,7 @@ pest control:
   sk: ničenie škodcov
   sl: zatiranje škodljivcev
   sv: skadedjursbekämpning
-  see: hygiene, mosquito, rodent control, vermin
+  see: hygiene, mosquito, rodent control, vermin, rat, bedbug, cockroach, mice
 
 rodent control:
   bg: дератизация
@@ -4453,7 +4453,7 @@ algae:
   sk: riasy
   sl: alge
   sv: alger
-  see: water quality, blue-green algae, seaweed, algal bloom
+  see: water quality, blue-green algae, seaweed, algal bloom, bathing water
 
 algal bloom:
   bg: цъфтеж на водата
@@ -4534,7 +4534,7 @@ environmental monitoring:
   sk: monitorovanie životného prostredia
   sl: monitoring okolja
   sv: miljöövervakning, miljömätning
-  see: environment, air quality, monitoring station, sensor
+  see: environment, air quality, monitoring station, sensor, weather station
 
 environmental impact assessment:
   bg: оценка на въздействието върху околната среда, ОВОС
@@ -4642,7 +4642,7 @@ eco-label:
   sk: environmentálna značka, ekoznačka, environmentálnych značiek
   sl: znak za okolje, ekološki znak
   sv: miljömärkning
-  see: sustainability, carbon footprint
+  see: sustainability, carbon footprint, green products
 
 environmental education:
   bg: екологично образование, екологично възпитание
@@ -4696,7 +4696,7 @@ green roof:
   sk: zelená strecha
   sl: zelena streha
   sv: grönt tak, gröna tak
-  see: green infrastructure, green wall, climate adaptation, stormwater
+  see: green infrastructure, green wall, climate adaptation, stormwater, green space
 
 green infrastructure:
   bg: зелена инфраструктура
@@ -4750,7 +4750,7 @@ indoor air:
   sk: kvalita vnútorného vzduchu
   sl: kakovost notranjega zraka
   sv: inomhusmiljö, inomhusluft, inneklimat
-  see: air quality, air conditioning, mould, ventilation
+  see: air quality, air conditioning, mould, ventilation, air purifier
 
 air purifier:
   bg: пречиствател на въздух
@@ -4939,7 +4939,7 @@ river basin management:
   sk: plán manažmentu povodí
   sl: načrt upravljanja voda
   sv: åtgärdsprogram för vatten
-  see: water management, catchment, water quality, Water Framework Directive
+  see: water management, catchment, water quality, Water Framework Directive, water, river
 
 Water Framework Directive:
   bg: Рамкова директива за водите
@@ -4993,7 +4993,7 @@ methane:
   sk: metán
   sl: metan
   sv: metan
-  see: greenhouse gas, natural gas, ammonia, nitrous oxide
+  see: greenhouse gas, natural gas, ammonia, nitrous oxide, livestock
 
 environmental crime:
   bg: екологични престъпления, екологични нарушения
@@ -5101,7 +5101,7 @@ sustainable consumption:
   sk: udržateľná spotreba
   sl: trajnostna potrošnja
   sv: hållbar konsumtion
-  see: sustainability, eco-label, green products, eco-friendly
+  see: sustainability, eco-label, green products, eco-friendly, zero waste
 
 green products:
   bg: екологични продукти, еко продукти

@@ -25,7 +25,7 @@ finance:
   sk: financie, finančné služby, finančný, finančných služieb
   sl: finance, finančne storitve, finančni
   sv: finans, finansiella tjänster, ekonomi och finans
-  see: bank, payment, insurance, investment
+  see: bank, payment, insurance, investment, money
 
 money:
   bg: пари
@@ -79,7 +79,7 @@ bank:
   sk: banka, bankovníctvo, bankový
   sl: banka, bančništvo, bančni
   sv: bank, kreditinstitut, bankkontor
-  see: finance, bank account, loan, cash machine
+  see: finance, bank account, loan, cash machine, savings bank
 
 bank account:
   bg: банкова сметка, сметка в банка, разплащателна сметка, откриване на сметка
@@ -187,7 +187,7 @@ online payment:
   sk: online platba, platobná brána, platba kartou online
   sl: spletno plačilo, elektronsko plačilo, plačilo prek spleta
   sv: onlinebetalning, e-betalning, betala på nätet
-  see: payment, payment card, mobile payment, digital wallet
+  see: payment, payment card, mobile payment, digital wallet, online shop, PayPal
 
 mobile payment:
   bg: мобилно плащане, плащане с телефон
@@ -268,7 +268,7 @@ payment card:
   sk: platobná karta, ?karta
   sl: plačilna kartica, bančna kartica, ?kartica
   sv: betalkort, bankkort, kontokort
-  see: payment, online payment, cash machine, credit card
+  see: payment, online payment, cash machine, credit card, debit card
 
 credit card:
   bg: кредитна карта, кредитни карти
@@ -349,7 +349,7 @@ bank transfer:
   sk: bankový prevod, prevod peňazí, poslať peniaze
   sl: bančno nakazilo, nakazilo, nakazati denar
   sv: banköverföring, överföring av pengar, föra över pengar, girering
-  see: payment, bank account, direct debit, instant payment
+  see: payment, bank account, direct debit, instant payment, SEPA, standing order
 
 standing order:
   bg: периодичен превод
@@ -484,7 +484,7 @@ open banking:
   sk: otvorené bankovníctvo
   sl: odprto bančništvo
   sv: öppen bankverksamhet
-  see: online banking, PSD2, bank account, fintech
+  see: online banking, PSD2, bank account, fintech, bank
 
 online banking:
   bg: онлайн банкиране, интернет банкиране, мобилно банкиране
@@ -619,7 +619,7 @@ currency:
   sk: mena
   sl: valuta
   sv: valuta
-  see: central bank, financial market data, exchange rate, currency exchange
+  see: central bank, financial market data, exchange rate, currency exchange, euro currency
 
 euro currency:
   bg: евро
@@ -835,7 +835,7 @@ central bank:
   sk: centrálna banka
   sl: centralna banka
   sv: centralbank, riksbank
-  see: interest rate, currency, financial supervision, monetary policy
+  see: interest rate, currency, financial supervision, monetary policy, European Central Bank
 
 monetary policy:
   bg: парична политика
@@ -997,7 +997,7 @@ loan:
   sk: úver, pôžička, požičať si peniaze, úverový, pôžičiek
   sl: posojilo, kredit, izposoja denarja
   sv: kredit, banklån, ?lån, låna pengar
-  see: mortgage, interest rate, credit rating, debt
+  see: mortgage, interest rate, credit rating, debt, consumer credit, payday loan, microfinance
 
 mortgage:
   bg: ипотека, жилищен кредит, ипотечен кредит, кредит за жилище, ипотечни кредити
@@ -1051,7 +1051,7 @@ credit rating:
   sk: úverový rating, bonita, úverové hodnotenie
   sl: bonitetna ocena, kreditna sposobnost, bonitetno poročilo
   sv: kreditbetyg, kreditvärdighet, kreditupplysning, kreditprövning
-  see: loan, company, debt, financial risk
+  see: loan, company, debt, financial risk, credit risk
 
 debt:
   bg: задължения, дълг, задлъжнялост
@@ -1078,7 +1078,7 @@ debt:
   sk: dlh, zadlženie
   sl: dolg, dolgovi, zadolženost
   sv: skuld, skuldsatt
-  see: loan, public debt, insolvency, debt collection
+  see: loan, public debt, insolvency, debt collection, debtor, receivables, debt enforcement, overindebtedness
 
 debt collection:
   bg: събиране на вземания
@@ -1105,7 +1105,7 @@ debt collection:
   sk: vymáhanie pohľadávok
   sl: izterjava dolgov, izterjava
   sv: inkasso, inkassobolag
-  see: debt
+  see: debt, debt enforcement
 
 debtor:
   bg: длъжник, длъжници
@@ -1186,7 +1186,7 @@ leasing:
   sk: lízing, leasing, operatívny lízing
   sl: lizing, finančni najem, leasing
   sv: leasing, leasa, leasingavtal
-  see: loan, to rent, factoring
+  see: loan, to rent, factoring, instalment payment
 
 factoring:
   bg: факторинг
@@ -1321,7 +1321,7 @@ share:
   sk: akcie, akcia firmy
   sl: delnica
   sv: aktie
-  see: stock exchange, securities, dividend, shareholder
+  see: stock exchange, securities, dividend, shareholder, investment, financial market data
 
 securities:
   bg: ценни книжа
@@ -1402,7 +1402,7 @@ bond:
   sk: dlhopis
   sl: obveznica
   sv: obligation, ränteobligation
-  see: government bond, corporate bond, green bond, securities
+  see: government bond, corporate bond, green bond, securities, share, public debt, investment
 
 corporate bond:
   bg: корпоративни облигации
@@ -1591,7 +1591,7 @@ venture capital:
   sk: rizikový kapitál, venture capital
   sl: tvegani kapital, venture capital
   sv: riskkapital, riskkapitalbolag, VC
-  see: startup, investment, private equity, business angel
+  see: startup, investment, private equity, business angel, crowdfunding
 
 private equity:
   bg: дялов капитал
@@ -1672,7 +1672,7 @@ crowdfunding:
   sk: crowdfunding, hromadné financovanie
   sl: množično financiranje, crowdfunding
   sv: gräsrotsfinansiering, crowdfunding
-  see: venture capital, loan, donation, microfinance
+  see: venture capital, loan, donation, microfinance, microcredit
 
 microfinance:
   bg: микрофинансиране
@@ -1699,7 +1699,7 @@ microfinance:
   sk: mikrofinancovanie
   sl: mikrokredit
   sv: mikrolån
-  see: crowdfunding
+  see: crowdfunding, loan
 
 sustainable finance:
   bg: устойчиво финансиране, зелено финансиране
@@ -1780,7 +1780,7 @@ EU taxonomy:
   sk: taxonómia EÚ
   sl: taksonomija EU
   sv: EU-taxonomi
-  see: sustainable finance
+  see: sustainable finance, sustainability reporting
 
 sustainability reporting:
   bg: отчитане за устойчивост, доклад за устойчивост, ESG доклад
@@ -1807,7 +1807,7 @@ sustainability reporting:
   sk: správa o udržateľnosti, vykazovanie udržateľnosti, ESG report
   sl: trajnostno poročilo, ESG poročilo, poročanje o trajnostnosti
   sv: hållbarhetsrapportering, hållbarhetsredovisning
-  see: sustainable finance, annual accounts, carbon footprint, CSRD
+  see: sustainable finance, annual accounts, carbon footprint, CSRD, EU taxonomy
 
 CSRD:
   bg: CSRD
@@ -1888,7 +1888,7 @@ commodity price:
   sk: ceny komodít
   sl: cene surovin
   sv: råvarupriser
-  see: raw material, price, gold price, commodity exchange
+  see: raw material, price, gold price, commodity exchange, oil price, gold
 
 gold price:
   bg: цена на златото
@@ -1969,7 +1969,7 @@ insurance:
   sk: poistenie, poistka, poistiť, poistný, poistiek
   sl: zavarovanje, polica, zavarovati, zavarovalni
   sv: försäkring, försäkra
-  see: insurer, health insurance, car insurance, insurance claim
+  see: insurer, health insurance, car insurance, insurance claim, insurance broker
 
 insurer:
   bg: застраховател
@@ -2266,7 +2266,7 @@ tax:
   sk: daň, dane, daňový
   sl: davek, davki, obdavčitev, davčni, obdavčitve
   sv: skatt, skatter, beskattning, beskatta
-  see: value added tax, income tax, tax return, tax office
+  see: value added tax, income tax, tax return, tax office, tax rate, taxpayer
 
 value added tax:
   bg: ДДС, данък върху добавената стойност, ставка на ДДС
@@ -2293,7 +2293,7 @@ value added tax:
   sk: DPH, daň z pridanej hodnoty, sadzba DPH
   sl: DDV, davek na dodano vrednost, stopnja DDV, davek DDV
   sv: moms, mervärdesskatt, momssats
-  see: tax, invoice, tax number
+  see: tax, invoice, tax number, VAT number
 
 income tax:
   bg: данък върху доходите, подоходен данък, ДОД
@@ -2320,7 +2320,7 @@ income tax:
   sk: daň z príjmov, zdanenie príjmu
   sl: dohodnina, davek od dohodkov, dohodninski
   sv: inkomstskatt
-  see: tax, tax return, income, corporation tax
+  see: tax, tax return, income, corporation tax, wage tax, tax bracket, withholding tax
 
 corporation tax:
   bg: корпоративен данък, данък печалба
@@ -2374,7 +2374,7 @@ property tax:
   sk: daň z nehnuteľností
   sl: davek na nepremičnine, NUSZ
   sv: fastighetsskatt, fastighetsavgift
-  see: tax, real estate, property transfer tax, local tax
+  see: tax, real estate, property transfer tax, local tax, cadastral value, stamp duty, vehicle tax
 
 local tax:
   bg: местни данъци
@@ -2428,7 +2428,7 @@ excise duty:
   sk: spotrebná daň
   sl: trošarina, trošarine
   sv: punktskatt, accis
-  see: tax, customs, environmental tax, vehicle tax
+  see: tax, customs, environmental tax, vehicle tax, fuel tax, energy tax, tobacco tax, alcohol duty
 
 vehicle tax:
   bg: данък за кола, данък МПС
@@ -2455,7 +2455,7 @@ vehicle tax:
   sk: daň z motorových vozidiel
   sl: davek na motorna vozila
   sv: fordonsskatt, bilskatt
-  see: excise duty, tax
+  see: excise duty, tax, property tax
 
 tax return:
   bg: данъчна декларация, подаване на декларация, годишна данъчна декларация
@@ -2482,7 +2482,7 @@ tax return:
   sk: daňové priznanie, podať daňové, podanie daní
   sl: davčna napoved, davčni obračun, napoved za odmero dohodnine, napoved dohodnine
   sv: inkomstdeklaration, skattedeklaration, deklaration, deklarera
-  see: tax, income tax, tax adviser, tax refund
+  see: tax, income tax, tax adviser, tax refund, accounting, tax assessment
 
 tax adviser:
   bg: данъчен консултант
@@ -2563,7 +2563,7 @@ tax evasion:
   sk: daňový únik, daňový podvod
   sl: davčna utaja, davčna goljufija
   sv: skatteflykt, skattefusk, skattebrott, skattesmitning
-  see: tax, tax avoidance, tax haven, fraud
+  see: tax, tax avoidance, tax haven, fraud, money laundering
 
 tax avoidance:
   bg: избягване на данъци
@@ -2671,7 +2671,7 @@ invoice:
   sk: faktúra, fakturácia, fakturovať, účet za služby, fakturácií
   sl: fakturiranje, ?račun, faktura, izdati račun
   sv: faktura, fakturering, fakturera kund, räkningar
-  see: e-invoicing, payment, accounting, receipt
+  see: e-invoicing, payment, accounting, receipt, value added tax, Peppol, XRechnung
 
 e-invoicing:
   bg: електронна фактура
@@ -2725,7 +2725,7 @@ XRechnung:
   sk: XRechnung
   sl: XRechnung
   sv: XRechnung
-  see: e-invoicing
+  see: e-invoicing, invoice
 
 Peppol:
   bg: Peppol
@@ -2752,7 +2752,7 @@ Peppol:
   sk: Peppol
   sl: Peppol
   sv: Peppol
-  see: e-invoicing
+  see: e-invoicing, invoice
 
 receipt:
   bg: касова бележка, разписка, касов бон
@@ -2779,7 +2779,7 @@ receipt:
   sk: pokladničný blok, potvrdenka, bloček, pokladničný doklad, potvrdeniek
   sl: potrdilo o plačilu, blagajniški račun, paragon
   sv: kvitto, kvitton
-  see: invoice, accounting, point of sale, expense claim
+  see: invoice, accounting, point of sale, expense claim, travel expenses
 
 expense claim:
   bg: разходи за командировка, командировъчни
@@ -2833,7 +2833,7 @@ annual accounts:
   sk: účtovná závierka, účtovných závierok
   sl: letni računovodski izkazi
   sv: årsredovisning, bokslut, årsbokslut
-  see: accounting, financial audit, annual report, balance sheet
+  see: accounting, financial audit, annual report, balance sheet, company register, profit and loss account
 
 balance sheet:
   bg: счетоводен баланс
@@ -2968,7 +2968,7 @@ profit:
   sk: zisk
   sl: dobiček, dobička
   sv: vinst
-  see: business revenue, profitability, cost, annual accounts
+  see: business revenue, profitability, cost, annual accounts, sales, profit and loss account, rate of return
 
 business revenue:
   bg: приходи
@@ -3049,7 +3049,7 @@ rate of return:
   sk: výnosnosť
   sl: donos naložbe
   sv: avkastning
-  see: profitability
+  see: profitability, profit
 
 payroll:
   bg: ведомост за заплати, ТРЗ
@@ -3076,7 +3076,7 @@ payroll:
   sk: mzdové účtovníctvo
   sl: obračun plač
   sv: löneadministration, lönehantering
-  see: accounting, employment, payslip, salary
+  see: accounting, employment, payslip, salary, human resources software
 
 payslip:
   bg: фиш за заплата
@@ -3211,7 +3211,7 @@ public budget:
   sk: rozpočet, rozpočtový
   sl: proračun, proračunski
   sv: budget, offentliga finanser
-  see: municipal budget, state budget, public spending, public debt
+  see: municipal budget, state budget, public spending, public debt, tax, municipal finances
 
 state budget:
   bg: държавен бюджет
@@ -3373,7 +3373,7 @@ subsidy:
   sk: dotácia, grant, finančná podpora, príspevok, dotácií, príspevku
   sl: subvencija, nepovratna sredstva, sofinanciranje, finančna pomoč, dotacija
   sv: bidrag, finansieringsstöd, statsbidrag, subvention, ?stöd, stöd och bidrag
-  see: state aid, EU funds, public spending, grant application
+  see: state aid, EU funds, public spending, grant application, call for proposals, de minimis aid
 
 state aid:
   bg: държавна помощ
@@ -3427,7 +3427,7 @@ de minimis aid:
   sk: pomoc de minimis, de minimis
   sl: pomoč de minimis, de minimis
   sv: stöd av mindre betydelse
-  see: state aid
+  see: state aid, subsidy
 
 EU funds:
   bg: европейски фондове, еврофондове, европейски пари, европроекти, европари
@@ -3454,7 +3454,7 @@ EU funds:
   sk: eurofondy, fondy EÚ, európske fondy
   sl: evropska sredstva, evropski skladi, evropski denar, EU sredstva
   sv: EU-fonder, EU-medel, EU-bidrag, EU-stöd
-  see: subsidy, structural funds, ERDF, recovery and resilience plan
+  see: subsidy, structural funds, ERDF, recovery and resilience plan, European Union, European Social Fund, Horizon Europe
 
 structural funds:
   bg: структурни фондове
@@ -3535,7 +3535,7 @@ donation:
   sk: finančný dar, dar, darovať
   sl: donacija, donirati
   sv: donation, gåva, skänka, skänka pengar, donera
-  see: crowdfunding, association, fundraising, philanthropy
+  see: crowdfunding, association, fundraising, philanthropy, tax designation
 
 fundraising:
   bg: набиране на средства, кампания за дарения
@@ -3589,7 +3589,7 @@ philanthropy:
   sk: charita
   sl: dobrodelnost, dobrodelni
   sv: välgörenhet
-  see: donation
+  see: donation, association
 
 money laundering:
   bg: изпиране на пари, мерки срещу изпирането на пари, AML, мръсни пари
@@ -3697,7 +3697,7 @@ fraud:
   sk: podvod, finančný podvod, podvodník
   sl: goljufija, finančna goljufija, prevara, prevarant, goljuf
   sv: bedrägeri, bedragare, lura, svindel, bluff
-  see: fraud detection, money laundering, crime, corruption
+  see: fraud detection, money laundering, crime, corruption, embezzlement, economic crime
 
 beneficial owner:
   bg: действителен собственик, действителни собственици
@@ -3805,7 +3805,7 @@ income:
   sk: príjem, príjmy domácností, príjmy, zárobok, zárobku
   sl: dohodek, dohodek gospodinjstev, dohodki, zaslužki
   sv: inkomst, hushållsinkomst, disponibel inkomst
-  see: salary, poverty, income tax, purchasing power
+  see: salary, poverty, income tax, purchasing power, payroll
 
 purchasing power:
   bg: покупателна способност
@@ -3913,7 +3913,7 @@ financial planning:
   sk: finančné plánovanie
   sl: finančno načrtovanje
   sv: finansiell planering, budgetering, ekonomisk planering, budgetplanering
-  see: cost, cash flow, liquidity, business plan
+  see: cost, cash flow, liquidity, business plan, accounting, public budget, treasury
 
 cash flow:
   bg: паричен поток, кеш флоу
@@ -4021,7 +4021,7 @@ savings:
   sk: úspory, sporenie, sporiť
   sl: varčevanje, prihranki, varčevati
   sv: sparande, spara pengar, sparpengar
-  see: bank, investment, interest rate, savings account
+  see: bank, investment, interest rate, savings account, bank deposit
 
 savings account:
   bg: спестовна сметка, депозит, влог
@@ -4075,7 +4075,7 @@ financial advice:
   sk: finančné poradenstvo, finančný poradca
   sl: finančno svetovanje, finančni svetovalec
   sv: finansiell rådgivning, budgetrådgivning, ekonomisk rådgivare
-  see: debt counselling, financial literacy, savings, investment
+  see: debt counselling, financial literacy, savings, investment, debt
 
 financial literacy:
   bg: финансова грамотност
@@ -4183,7 +4183,7 @@ financial risk:
   sk: finančné riziko
   sl: finančno tveganje
   sv: finansiell risk
-  see: credit risk, market risk, risk management, insurance
+  see: credit risk, market risk, risk management, insurance, credit rating
 
 credit risk:
   bg: кредитен риск
@@ -4210,7 +4210,7 @@ credit risk:
   sk: úverové riziko
   sl: kreditno tveganje
   sv: kreditrisk
-  see: financial risk
+  see: financial risk, credit rating
 
 market risk:
   bg: пазарен риск
@@ -4372,7 +4372,7 @@ consumer credit:
   sk: spotrebiteľský úver
   sl: potrošniški kredit
   sv: konsumentkredit, privatlån
-  see: loan, debt, credit rating, instalment payment
+  see: loan, debt, credit rating, instalment payment, payday loan, instalment
 
 instalment payment:
   bg: на изплащане, вноски
@@ -4399,7 +4399,7 @@ instalment payment:
   sk: nákup na splátky, splátky, na splátky
   sl: obročno plačilo, na obroke, obroki
   sv: delbetalning, köpa på avbetalning, avbetalning
-  see: consumer credit
+  see: consumer credit, leasing
 
 payday loan:
   bg: бърз кредит
@@ -4426,7 +4426,7 @@ payday loan:
   sk: rýchla pôžička
   sl: hitri kredit
   sv: snabblån, sms-lån
-  see: consumer credit
+  see: consumer credit, loan
 
 bank statement:
   bg: банково извлечение, извлечение, извлечения
@@ -4588,7 +4588,7 @@ tax relief:
   sk: daňová úľava, daňový bonus, odpočet dane, zľava na dani, nezdaniteľná časť
   sl: davčna olajšava, olajšava
   sv: skatteavdrag, skattelättnad, skattereduktion
-  see: tax, tax credit, tax exemption, subsidy
+  see: tax, tax credit, tax exemption, subsidy, tax return
 
 public-private partnership:
   bg: публично-частно партньорство
@@ -4669,7 +4669,7 @@ late payment:
   sk: oneskorená platba, nezaplatená faktúra, neuhradená faktúra, oneskorených platieb
   sl: zamuda pri plačilu, neplačan račun, zapadli računi
   sv: sen betalning, obetald faktura, förfallen faktura
-  see: invoice, debt, payment terms, payment reminder
+  see: invoice, debt, payment terms, payment reminder, payment times
 
 payment terms:
   bg: срок на плащане
@@ -4723,7 +4723,7 @@ payment reminder:
   sk: upomienka
   sl: opomin za plačilo
   sv: betalningspåminnelse, påminnelse
-  see: late payment
+  see: late payment, debt
 
 economic crisis:
   bg: финансова криза, икономическа криза
@@ -4912,7 +4912,7 @@ VAT number:
   sk: IČ DPH
   sl: ID za DDV
   sv: VAT-nummer, momsregistreringsnummer, momsnummer
-  see: tax number
+  see: tax number, value added tax
 
 regulatory reporting:
   bg: надзорна отчетност
@@ -4939,7 +4939,7 @@ regulatory reporting:
   sk: regulačné výkazníctvo
   sl: regulatorno poročanje
   sv: myndighetsrapportering
-  see: financial reporting, XBRL, financial supervision, reporting obligation
+  see: financial reporting, XBRL, financial supervision, reporting obligation, annual accounts
 
 financial reporting:
   bg: финансова отчетност
@@ -5020,7 +5020,7 @@ business financing:
   sk: financovanie podniku
   sl: financiranje podjetij
   sv: företagsfinansiering
-  see: business loan, subsidy, venture capital, startup
+  see: business loan, subsidy, venture capital, startup, loan, working capital
 
 working capital:
   bg: оборотен капитал
@@ -5101,7 +5101,7 @@ digital assets:
   sk: digitálne aktíva
   sl: digitalna sredstva
   sv: digitala tillgångar
-  see: cryptocurrency, blockchain, asset tokenisation, NFT
+  see: cryptocurrency, blockchain, asset tokenisation, NFT, investment
 
 asset tokenisation:
   bg: токенизация на активи
@@ -5209,7 +5209,7 @@ call for proposals:
   sk: výzva na predkladanie projektov, výzva na dotáciu
   sl: poziv za predložitev predlogov, razpisi za sredstva
   sv: utlysning, ansökningsomgång
-  see: grant application
+  see: grant application, subsidy
 
 municipal finances:
   bg: общински финанси
@@ -5236,7 +5236,7 @@ municipal finances:
   sk: hospodárenie obcí
   sl: finance občin
   sv: kommunal ekonomi, kommunalekonomi
-  see: municipal budget, public budget, local government revenue, fiscal equalisation
+  see: municipal budget, public budget, local government revenue, fiscal equalisation, municipality, tax
 
 local government revenue:
   bg: местни приходи

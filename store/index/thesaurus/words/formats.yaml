@@ -268,7 +268,7 @@ publication:
   sk: publikácia, publikácií
   sl: publikacija
   sv: publikation, ?skrift, publicera
-  see: reporting, scientific publication, book, brochure
+  see: reporting, scientific publication, book, brochure, magazine
 
 brochure:
   bg: брошура, листовка
@@ -376,7 +376,7 @@ minutes of meeting:
   sk: zápisnica
   sl: zapisnik, zapisnik seje
   sv: mötesprotokoll, protokoll, mötesanteckningar, nämndprotokoll
-  see: city council, parliament, document, meeting agenda
+  see: city council, parliament, document, meeting agenda, council resolution, meeting
 
 meeting agenda:
   bg: дневен ред
@@ -430,7 +430,7 @@ council resolution:
   sk: uznesenie, uznesenie zastupiteľstva
   sl: sklep seje, ?sklepi
   sv: fullmäktigebeslut
-  see: minutes of meeting, city council, administrative act
+  see: minutes of meeting, city council, administrative act, local bylaw
 
 illustration:
   bg: илюстрация
@@ -457,7 +457,7 @@ illustration:
   sk: ilustrácia, ilustrácií
   sl: ilustracija
   sv: illustration
-  see: chart, visualisation, poster
+  see: chart, visualisation, poster, drawing, pictogram
 
 poster:
   bg: плакат
@@ -592,7 +592,7 @@ pictogram:
   sk: piktogram
   sl: piktogram
   sv: ikon, piktogram
-  see: logo
+  see: logo, illustration
 
 image file:
   bg: графичен файл
@@ -619,7 +619,7 @@ image file:
   sk: obrazový súbor
   sl: slikovna datoteka
   sv: bildfil
-  see: photo, JPEG, PNG, TIFF
+  see: photo, JPEG, PNG, TIFF, vector graphics, GIF
 
 JPEG:
   bg: JPEG, JPG
@@ -727,7 +727,7 @@ GIF:
   sk: GIF
   sl: GIF
   sv: GIF
-  see: image file
+  see: image file, animation
 
 vector graphics:
   bg: векторна графика
@@ -808,7 +808,7 @@ technical drawing:
   sk: technický výkres, výkres
   sl: tehnična risba
   sv: teknisk ritning, ritningar, CAD-ritning
-  see: computer-aided design, building information modelling, DWG, DXF
+  see: computer-aided design, building information modelling, DWG, DXF, building plan
 
 DWG:
   bg: DWG
@@ -916,7 +916,7 @@ animation:
   sk: animácia, animovaný film, kreslený film, animácií
   sl: animacija, animirani film, risanka, animiran
   sv: animering, animerad film, tecknad film, animationer
-  see: video, cinema
+  see: video, cinema, GIF
 
 e-book:
   bg: електронна книга, ebook, е-книга
@@ -1024,7 +1024,7 @@ language:
   sk: jazyk, jazyky, jazykový
   sl: jezik, jeziki, jezikovni
   sv: språk
-  see: translation, multilingual, language course, official language
+  see: translation, multilingual, language course, official language, linguistics
 
 official language:
   bg: официален език
@@ -1078,7 +1078,7 @@ character encoding:
   sk: kódovanie znakov, znaková sada
   sl: kodiranje znakov, nabor znakov
   sv: teckenkodning, teckenuppsättning
-  see: file format, language, UTF-8, Unicode
+  see: file format, language, UTF-8, Unicode, typeface
 
 UTF-8:
   bg: UTF-8
@@ -1213,7 +1213,7 @@ calendar:
   sk: kalendár
   sl: koledar, koledarji
   sv: kalender, almanacka
-  see: event, public holiday, digital calendar, iCalendar
+  see: event, public holiday, digital calendar, iCalendar, calendar date
 
 iCalendar:
   bg: iCalendar, iCal, ?ICS, календарен файл
@@ -1348,7 +1348,7 @@ linked data:
   sk: prepojené údaje
   sl: povezani podatki
   sv: länkade data
-  see: knowledge graph, ontology, graph database, RDF
+  see: knowledge graph, ontology, graph database, RDF, semantic web
 
 RDF:
   bg: RDF
@@ -1429,7 +1429,7 @@ scientific data format:
   sk: vedecký dátový formát
   sl: znanstveni podatkovni format
   sv: vetenskapligt dataformat
-  see: file format, NetCDF, HDF5, GRIB
+  see: file format, NetCDF, HDF5, GRIB, climate model
 
 NetCDF:
   bg: NetCDF
@@ -2158,7 +2158,7 @@ MP3:
   sk: MP3
   sl: MP3
   sv: MP3
-  see: audio file, audio, music
+  see: audio file, audio, music, WAV
 
 WAV:
   bg: WAV
@@ -2185,7 +2185,7 @@ WAV:
   sk: WAV
   sl: WAV
   sv: WAV
-  see: audio file
+  see: audio file, MP3
 
 audio file:
   bg: аудио файл, звуков файл

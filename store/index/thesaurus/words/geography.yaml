@@ -80,7 +80,7 @@ map:
   sk: mapa, mapy, mapový
   sl: zemljevid, ?karta
   sv: karta, kartor, kartbild, kartan
-  see: geodata, interactive map, cartography, city map
+  see: geodata, interactive map, cartography, city map, topographic map, Google Maps
 
 cartography:
   bg: картография, картографски
@@ -377,7 +377,7 @@ geographic information system:
   sk: geografický informačný systém, GIS
   sl: geografski informacijski sistem, GIS
   sv: geografiskt informationssystem, GIS, GIS-program
-  see: geodata, spatial analysis, QGIS, ArcGIS
+  see: geodata, spatial analysis, QGIS, ArcGIS, map, geoinformatics
 
 QGIS:
   bg: QGIS
@@ -485,7 +485,7 @@ geoportal:
   sk: geoportál
   sl: geoportal
   sv: geodataportal
-  see: geodata, interactive map, spatial data infrastructure, data portal
+  see: geodata, interactive map, spatial data infrastructure, data portal, INSPIRE
 
 spatial data infrastructure:
   bg: инфраструктура за пространствена информация
@@ -728,7 +728,7 @@ address:
   sk: adresa, adresy, register adries, adresný, adries
   sl: ?naslov, ?naslovi, register naslovov, hišni naslov
   sv: adress, adresser, adressregister, hemadress, adresslista, adressdata
-  see: postcode, street name, geocoding, house number
+  see: postcode, street name, geocoding, house number, street directory
 
 postcode:
   bg: пощенски код
@@ -863,7 +863,7 @@ coordinates:
   sk: súradnice, zemepisné súradnice, GPS súradnice
   sl: koordinate, GPS koordinate
   sv: koordinater, GPS-koordinater, koordinat, longitud och latitud
-  see: coordinate reference system, place, latitude, longitude
+  see: coordinate reference system, place, latitude, longitude, satellite navigation
 
 latitude:
   bg: географска ширина
@@ -944,7 +944,7 @@ coordinate reference system:
   sk: súradnicový systém
   sl: koordinatni sistem
   sv: koordinatsystem, referenssystem, koordinatsystemet
-  see: coordinates, map projection, ETRS89, WGS84
+  see: coordinates, map projection, ETRS89, WGS84, surveying, Universal Transverse Mercator, EPSG
 
 Universal Transverse Mercator:
   bg: UTM
@@ -1160,7 +1160,7 @@ land registry:
   sk: list vlastníctva, pozemková kniha, výpis z katastra
   sl: zemljiška knjiga, zemljiškoknjižni izpisek, ZK izpisek
   sv: lagfart, inskrivningsregister
-  see: cadastre, land ownership, title deed, land parcel
+  see: cadastre, land ownership, title deed, land parcel, real estate
 
 land ownership:
   bg: собственост върху земята, собственост на имот
@@ -1214,7 +1214,7 @@ boundary:
   sk: ?hranica, správne hranice
   sl: ?meja, upravne meje
   sv: ?gräns, administrativa gränser, gränser
-  see: municipal boundary, administrative division, national border, region
+  see: municipal boundary, administrative division, national border, region, municipality
 
 administrative division:
   bg: административно деление
@@ -1295,7 +1295,7 @@ region:
   sk: región, ?kraj, regionálny, VÚC, krajský
   sl: regija, statistična regija, regionalni
   sv: region, regional, ?landskap, ?område, ?områden
-  see: province, county, federal state, boundary
+  see: province, county, federal state, boundary, country
 
 federal state:
   bg: федерална провинция
@@ -1349,7 +1349,7 @@ province:
   sk: provincia, provincií
   sl: pokrajina, provinca
   sv: provins, provinser
-  see: region, county, district, municipality
+  see: region, county, district, municipality, boundary, federal state, metropolitan area
 
 county:
   bg: окръг
@@ -1512,7 +1512,7 @@ city:
   sk: mesto, mestá, mestský, mestečko, veľkomesto
   sl: mesto, mesta, mestni, mestece, velemesto
   sv: stad, tätort, storstad, storstäder
-  see: municipality, city district, city centre, capital city
+  see: municipality, city district, city centre, capital city, metropolitan area, regional capital
 
 city district:
   bg: квартал, градски район, квартали, микрорайон
@@ -1539,7 +1539,7 @@ city district:
   sk: mestská časť, štvrť, mestské časti
   sl: mestna četrt, četrtna skupnost, soseska, krajevna skupnost, četrt, naselje v mestu
   sv: stadsdel, stadsdelar, ?kvarter, stadsområde
-  see: city, municipality, district boundary, residential area
+  see: city, municipality, district boundary, residential area, housing estate
 
 village:
   bg: село, села, селце
@@ -1566,7 +1566,7 @@ village:
   sk: dedina, dediny, dedinský
   sl: ?vas, vasi, vaški, vasica
   sv: ?by, byar, småort, samhälle på landet, landsbygdsort
-  see: rural area, hamlet, settlement, municipality
+  see: rural area, hamlet, settlement, municipality, rural development, city, small town
 
 settlement:
   bg: населено място
@@ -1620,7 +1620,7 @@ metropolitan area:
   sk: aglomerácia, metropolitná oblasť, aglomerácií
   sl: metropolitansko območje, mestno območje
   sv: storstadsområde, storstadsregion
-  see: city, region, suburb
+  see: city, region, suburb, province, municipal association
 
 place:
   general: true
@@ -1648,7 +1648,7 @@ place:
   sk: ?miesto, lokalita, ?poloha, ?kde, lokácia
   sl: ?kraj, lokacija, ?lega, kje je
   sv: ?plats, ?läge, lokalisering, platser, ?ort
-  see: coordinates, address, point of interest
+  see: coordinates, address, point of interest, positioning
 
 point of interest:
   bg: точка на интерес, обекти от интерес
@@ -1702,7 +1702,7 @@ distance:
   sk: vzdialenosť, dĺžka trasy
   sl: razdalja, oddaljenost, daljava
   sv: avstånd
-  see: place, route planning, proximity
+  see: place, route planning, proximity, nearby, mileage
 
 proximity:
   bg: близост, ?близо
@@ -1756,7 +1756,7 @@ surface area:
   sk: rozloha, výmera, ?plocha
   sl: ?površina, površina ozemlja, kvadratura
   sv: areal, landareal, ytareal, ?yta
-  see: land parcel, land use, square metre, hectare
+  see: land parcel, land use, square metre, hectare, square kilometre
 
 square kilometre:
   bg: квадратни километри
@@ -1837,7 +1837,7 @@ elevation:
   sk: nadmorská výška, výškopis, nadmorských výšok
   sl: nadmorska višina, višina terena
   sv: höjd över havet, höjddata, ?höjd, meter över havet
-  see: digital terrain model, terrain, topographic map, mountain
+  see: digital terrain model, terrain, topographic map, mountain, landform
 
 landform:
   bg: релеф
@@ -2026,7 +2026,7 @@ point cloud:
   sk: 3D model mesta
   sl: 3D model mesta
   sv: 3D-stadsmodell, stadsmodell
-  see: building, digital twin, laser scanning, 3D model
+  see: building, digital twin, laser scanning, 3D model, CityGML
 
 CityGML:
   bg: CityGML
@@ -2080,7 +2080,7 @@ CityGML:
   sk: trojrozmerný model, 3D model
   sl: trirazsežni model, 3D model
   sv: 3D-modell
-  see: 3D city model
+  see: 3D city model, computer-aided design
 
 building:
   bg: сграда, сгради, сграден фонд, ?обект, постройка
@@ -2107,7 +2107,7 @@ building:
   sk: budova, budovy
   sl: stavba, stavbe, zgradba, objekt
   sv: byggnad, byggnader, byggnadsdata, bebyggelse, byggnadsverk
-  see: house, building footprint, building register, public building
+  see: house, building footprint, building register, public building, construction, apartment building
 
 aerial photo:
   bg: въздушна снимка, аерофотоснимка, снимки от въздуха, аерофото
@@ -2134,7 +2134,7 @@ aerial photo:
   sk: letecká snímka, letecké fotky, leteckých snímok, leteckých fotiek
   sl: letalski posnetek, aeroposnetek, letalski posnetki, posnetki iz zraka, aeroposnetka
   sv: flygfoto, flygbild, flygbilder, flygfoton
-  see: satellite image, orthophoto, drone image, map
+  see: satellite image, orthophoto, drone image, map, drone
 
 drone image:
   bg: снимки от дрон
@@ -2269,7 +2269,7 @@ satellite image:
   sk: satelitná snímka, družicová snímka, satelitné snímky, satelitných snímok, družicových snímok
   sl: satelitski posnetek, satelitski posnetki, satelitski podatki
   sv: satellitbild, satellitbilder, satellitdata, satellitfoto
-  see: earth observation, satellite, aerial photo
+  see: earth observation, satellite, aerial photo, Sentinel
 
 satellite:
   bg: сателит, спътник, спътници
@@ -2323,7 +2323,7 @@ earth observation:
   sk: pozorovanie zeme
   sl: opazovanje zemlje
   sv: jordobservation
-  see: satellite image, remote sensing, Copernicus, Sentinel
+  see: satellite image, remote sensing, Copernicus, Sentinel, environmental monitoring
 
 Copernicus:
   bg: Коперник, Copernicus
@@ -2431,7 +2431,7 @@ satellite navigation:
   sk: satelitná navigácia, GPS, GNSS
   sl: satelitska navigacija, GPS, GNSS, GPS navigacija
   sv: satellitnavigering, satellitpositionering, GPS, GNSS
-  see: positioning, Galileo, coordinates, navigation system
+  see: positioning, Galileo, coordinates, navigation system, satellite
 
 Galileo:
   bg: Галилео, Galileo
@@ -2485,7 +2485,7 @@ positioning:
   sk: určovanie polohy
   sl: določanje položaja
   sv: positionering
-  see: satellite navigation, geolocation, indoor positioning
+  see: satellite navigation, geolocation, indoor positioning, place
 
 indoor positioning:
   bg: позициониране на закрито
@@ -2512,7 +2512,7 @@ indoor positioning:
   sk: lokalizácia v interiéri, vnútorná navigácia
   sl: notranje pozicioniranje, notranja navigacija
   sv: inomhuspositionering, inomhusnavigering
-  see: positioning, building, floor plan
+  see: positioning, building, floor plan, satellite navigation
 
 surveying:
   bg: геодезия, геодезически измервания, геодезически
@@ -2539,7 +2539,7 @@ surveying:
   sk: geodézia, geodetické merania, zememeračstvo, geodézií
   sl: geodezija, geodetska izmera, geodetski, meritev parcele
   sv: lantmäteri, geodesi, inmätning
-  see: cadastre, coordinate reference system, land surveyor, survey marker
+  see: cadastre, coordinate reference system, land surveyor, survey marker, geodetic network
 
 land surveyor:
   bg: геодезист
@@ -2593,7 +2593,7 @@ land cover:
   sk: krajinná pokrývka, pokrytie územia, krajinných pokrývok
   sl: pokrovnost tal
   sv: marktäcke
-  see: land use, earth observation, CORINE, soil sealing
+  see: land use, earth observation, CORINE, soil sealing, land take
 
 CORINE:
   bg: CORINE
@@ -2647,7 +2647,7 @@ land use:
   sk: využitie územia, využívanie pôdy
   sl: raba zemljišč, raba tal, dejanska raba
   sv: markanvändning
-  see: land cover, zoning plan
+  see: land cover, zoning plan, spatial planning
 
 urban planning:
   bg: градоустройство, градско планиране, устройство на територията, градоустройствен, урбанизъм
@@ -2674,7 +2674,7 @@ urban planning:
   sk: urbanizmus, mestské plánovanie
   sl: urbanizem, urbanistično načrtovanje, mestno načrtovanje
   sv: stadsplanering, samhällsplanering, stadsbyggnad, stadsplan
-  see: zoning plan, spatial planning, building permit, urban development
+  see: zoning plan, spatial planning, building permit, urban development, planning certificate
 
 urban development:
   bg: градско развитие
@@ -2728,7 +2728,7 @@ zoning plan:
   sk: územný plán
   sl: podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN
   sv: detaljplan, detaljplaner
-  see: urban planning, land-use plan, land use, building permit
+  see: urban planning, land-use plan, land use, building permit, building regulations, building land
 
 land-use plan:
   bg: общ устройствен план, ОУП
@@ -2782,7 +2782,7 @@ spatial planning:
   sk: územné plánovanie, priestorové plánovanie
   sl: prostorsko načrtovanje, prostorsko planiranje
   sv: fysisk planering, regionplanering
-  see: urban planning, region, regional development, regional plan
+  see: urban planning, region, regional development, regional plan, land use
 
 regional development:
   bg: регионално развитие
@@ -2863,7 +2863,7 @@ geology:
   sk: geológia, geológií
   sl: geologija
   sv: geologi
-  see: geological map, borehole, rock, soil
+  see: geological map, borehole, rock, soil, mining, groundwater, geologist, subsoil
 
 geologist:
   bg: геолог
@@ -2917,7 +2917,7 @@ mountain:
   sk: hora, hory, pohorie, vrch, horský
   sl: gora, gore, gorovje
   sv: berg, fjäll, bergskedja
-  see: elevation, mountain peak, hill, Alps
+  see: elevation, mountain peak, hill, Alps, hiking, winter sports, mountain hut, Pyrenees
 
 river:
   bg: река, реки, речен
@@ -2944,7 +2944,7 @@ river:
   sk: rieka, rieky, riečny
   sl: reka, reke, rečni
   sv: älv, flod, ?å
-  see: watercourse, brook, catchment, water level
+  see: watercourse, brook, catchment, water level, lake, flood, Danube, hydrography
 
 lake:
   bg: езеро, езера, езерен, езерни
@@ -2971,7 +2971,7 @@ lake:
   sk: jazero, jazerá, jazier, pleso, plies
   sl: jezero, jezera, jezerski
   sv: sjö, sjöar, insjö
-  see: river, pond, water body, bathing place
+  see: river, pond, water body, bathing place, water quality
 
 sea:
   bg: море, морета, океан, морски
@@ -2998,7 +2998,7 @@ sea:
   sk: more, oceán, morský
   sl: morje, ocean, morski
   sv: hav, havsområde
-  see: marine environment, coast, maritime transport
+  see: marine environment, coast, maritime transport, Baltic Sea, North Sea, Black Sea, Adriatic
 
 coast:
   bg: крайбрежие, бряг, брегова линия, морски бряг, морско крайбрежие
@@ -3025,7 +3025,7 @@ coast:
   sk: pobrežie, morské pobrežie
   sl: obala, obalna črta, obalni, morska obala
   sv: kust, kustlinje, strandlinje, kustområde
-  see: sea, bathing place, coastal erosion
+  see: sea, bathing place, coastal erosion, river bank
 
 island:
   bg: остров, острови
@@ -3079,7 +3079,7 @@ seabed:
   sk: morské dno
   sl: morsko dno
   sv: havsbotten
-  see: sea, bathymetry, nautical chart
+  see: sea, bathymetry, nautical chart, elevation
 
 landscape:
   bg: ландшафт, пейзаж
@@ -3133,7 +3133,7 @@ building land:
   sk: stavebný pozemok, rozvojové územie, stavebná parcela, stavebné pozemky, stavebných parciel
   sl: zazidljivo zemljišče, stavbno zemljišče, gradbena parcela, zazidljiva parcela
   sv: tomtmark, byggklar mark, byggtomt, villatomt, lediga tomter, byggnadstomt
-  see: land parcel, zoning plan, undeveloped land, brownfield
+  see: land parcel, zoning plan, undeveloped land, brownfield, industrial estate, land for sale
 
 land for sale:
   bg: парцел за продажба
@@ -3187,7 +3187,7 @@ urban regeneration:
   sk: obnova mesta, revitalizácia sídlisk
   sl: urbana prenova, prenova mesta
   sv: stadsförnyelse, områdesutveckling
-  see: urban planning, renovation
+  see: urban planning, renovation, eco-district, densification
 
 border region:
   bg: граничен регион
@@ -3214,7 +3214,7 @@ border region:
   sk: prihraničná oblasť
   sl: obmejno območje
   sv: gränstrakt, gränsregion
-  see: boundary, region, cross-border cooperation
+  see: boundary, region, cross-border cooperation, cross-border, Interreg, cross-border worker
 
 cross-border cooperation:
   bg: трансгранично сътрудничество
@@ -3376,7 +3376,7 @@ ground motion:
   sk: pohyby zemského povrchu
   sl: premiki tal
   sv: markrörelser
-  see: landslide, earthquake, earth observation, land subsidence
+  see: landslide, earthquake, earth observation, land subsidence, InSAR
 
 InSAR:
   bg: InSAR
@@ -3457,7 +3457,7 @@ emergency mapping:
   sk: krízové mapovanie
   sl: krizno kartiranje
   sv: kriskartering
-  see: civil protection, hazard map, map
+  see: civil protection, hazard map, map, flood
 
 location-based service:
   bg: услуги по местоположение
@@ -3835,7 +3835,7 @@ Belgium:
   sk: Belgicko
   sl: Belgija
   sv: Belgien
-  see: country, Europe
+  see: country, Europe, Flanders, Wallonia
 
 Flanders:
   bg: Фландрия
@@ -4510,7 +4510,7 @@ United Kingdom:
   sk: Spojené kráľovstvo, Veľká Británia, Británia
   sl: Združeno kraljestvo, Velika Britanija, Britanija
   sv: Storbritannien, Förenade kungariket, UK
-  see: country, Europe
+  see: country, Europe, England, Scotland
 
 England:
   bg: Англия

@@ -53,7 +53,7 @@ government:
   sk: vláda, vládny
   sl: vlada, vladni
   sv: regering, ministrar
-  see: public administration, ministry, parliament, head of government
+  see: public administration, ministry, parliament, head of government, regional government, decree
 
 head of government:
   bg: премиер
@@ -189,7 +189,7 @@ city council:
   sk: mestské zastupiteľstvo, obecné zastupiteľstvo, zastupiteľstvo
   sl: občinski svet, mestni svet
   sv: kommunfullmäktige, stadsfullmäktige, fullmäktige
-  see: municipality, mayor, councillor, council meeting
+  see: municipality, mayor, councillor, council meeting, municipal executive
 
 councillor:
   bg: общински съветник, общински съветници
@@ -297,7 +297,7 @@ parliament:
   sk: parlament, národná rada, NR SR, parlamentný
   sl: parlament, državni zbor, parlamentarni
   sv: parlament, riksdag
-  see: member of parliament, government, senate, regional parliament
+  see: member of parliament, government, senate, regional parliament, election, political party, senator
 
 member of parliament:
   bg: народен представител, депутат
@@ -351,7 +351,7 @@ election:
   sk: voľby, volebný, volieb
   sl: volitve, volilni, volitev
   sv: ?val, valet
-  see: election results, general election, municipal election, vote
+  see: election results, general election, municipal election, vote, polling station, political party, election candidate, European election
 
 election results:
   bg: изборен резултат
@@ -459,7 +459,7 @@ vote:
   sk: hlasovanie, hlasovať, ?hlas
   sl: glasovanje, glasovati, ?glas, glasovi
   sv: ?röst, rösta, omröstning, röstning
-  see: election, referendum, electoral roll, voter
+  see: election, referendum, electoral roll, voter, ballot paper, polling card
 
 voter:
   bg: гласоподавател
@@ -513,7 +513,7 @@ polling station:
   sk: volebná miestnosť, kde voliť
   sl: volišče, kje volim
   sv: vallokal, röstningslokal, röstlokal
-  see: election, vote, electoral district, polling district
+  see: election, vote, electoral district, polling district, electoral commission, early voting
 
 electoral district:
   bg: избирателен район
@@ -540,7 +540,7 @@ electoral district:
   sk: volebný obvod
   sl: volilni okraj, volilna enota
   sv: valkrets
-  see: polling station
+  see: polling station, polling district
 
 polling district:
   bg: избирателен участък
@@ -567,7 +567,7 @@ polling district:
   sk: volebný okrsok
   sl: območje volišča
   sv: valdistrikt
-  see: polling station
+  see: polling station, electoral district
 
 political party:
   bg: политическа партия, партии
@@ -648,7 +648,7 @@ public procurement:
   sk: verejné obstarávanie, verejná zákazka, obstarávanie, zákazky, verejných zákaziek
   sl: javno naročilo, javna naročila, javno naročanje
   sv: offentlig upphandling, upphandling, upphandla
-  see: call for tenders, contract award, procurement law
+  see: call for tenders, contract award, procurement law, contracting authority
 
 procurement law:
   bg: ЗОП, закон за обществените поръчки
@@ -729,7 +729,7 @@ contract award:
   sk: zadanie zákazky
   sl: oddaja naročila
   sv: tilldelning av kontrakt, tilldelningsbeslut
-  see: public procurement, call for tenders, contractor, minor contract
+  see: public procurement, call for tenders, contractor, minor contract, direct award
 
 public service:
   bg: обществена услуга, административна услуга
@@ -945,7 +945,7 @@ building permit:
   sk: stavebné povolenie
   sl: gradbeno dovoljenje
   sv: bygglov, bygglovsansökan, söka bygglov
-  see: permit, urban planning, building
+  see: permit, urban planning, building, minor building works
 
 identity card:
   bg: лична карта, документ за самоличност, лични карти, личен документ, нова лична карта
@@ -1026,7 +1026,7 @@ civil registry:
   sk: matrika, matričný úrad
   sl: matični register
   sv: civilståndsregister
-  see: population register, birth certificate, residence registration, identity card
+  see: population register, birth certificate, residence registration, identity card, population, marriage certificate, residence certificate, death certificate
 
 population register:
   bg: регистър на населението, ЕСГРАОН
@@ -1080,7 +1080,7 @@ birth certificate:
   sk: rodný list
   sl: rojstni list
   sv: födelseattest
-  see: civil registry
+  see: civil registry, birth
 
 residence registration:
   bg: адресна регистрация
@@ -1134,7 +1134,7 @@ citizenship:
   sk: štátne občianstvo
   sl: državljanstvo
   sv: medborgarskap, nationalitet
-  see: citizen, naturalisation, dual citizenship, migration
+  see: citizen, naturalisation, dual citizenship, migration, civil registry
 
 citizen:
   bg: гражданин, граждани
@@ -1188,7 +1188,7 @@ citizen participation:
   sk: účasť občanov, zapojenie občanov
   sl: sodelovanje javnosti
   sv: medborgardialog, medborgarinflytande, delaktighet
-  see: petition, participatory budget, public consultation, municipality
+  see: petition, participatory budget, public consultation, municipality, vote, citizens' initiative, residents' meeting
 
 petition:
   bg: петиция
@@ -1296,7 +1296,7 @@ defect report:
   sk: podnet občana, hlásenie porúch, nahlásiť poruchu, podnety
   sl: prijava napake, pobuda občana, prijaviti napako, javi napako
   sv: felanmälan, anmäla fel, rapportera fel
-  see: municipality, citizen participation, complaint
+  see: municipality, citizen participation, complaint, light failure, pothole
 
 transparency:
   bg: прозрачност, прозрачен, прозрачни
@@ -1323,7 +1323,7 @@ transparency:
   sk: transparentnosť, transparentný
   sl: transparentnost, pregledno
   sv: öppenhet, insyn, öppenhet och insyn, transparens
-  see: open data, public administration, open government, freedom of information
+  see: open data, public administration, open government, freedom of information, freedom of information request
 
 open government:
   bg: открито управление
@@ -1432,7 +1432,7 @@ police:
   sk: polícia, policajný, policajti, polícií
   sl: policija, policist, policijski
   sv: polis
-  see: crime, police station, municipal police, gendarmerie
+  see: crime, police station, municipal police, gendarmerie, civil protection, crime report
 
 police station:
   bg: полицейско управление, участък
@@ -1486,7 +1486,7 @@ crime:
   sk: kriminalita, trestný čin, zločin, kriminálny
   sl: kriminaliteta, kaznivo dejanje, kriminal, kriminalni, zločin
   sv: brottslighet, brott, kriminalitet, brottsstatistik, kriminell
-  see: police, offender
+  see: police, offender, criminal offences
 
 fire brigade:
   bg: пожарна, пожарникар, огнеборци, пожарна команда
@@ -1513,7 +1513,7 @@ fire brigade:
   sk: hasiči, hasičský zbor, hasičský, požiarnici, HaZZ
   sl: gasilci, gasilska brigada, gasilec, gasilski
   sv: brandkår, brandman, räddningstjänst
-  see: fire station, civil protection, volunteer fire brigade, fire protection
+  see: fire station, civil protection, volunteer fire brigade, fire protection, police, fire engine
 
 fire station:
   bg: пожарна станция
@@ -1567,7 +1567,7 @@ civil protection:
   sk: civilná ochrana
   sl: civilna zaščita
   sv: civilförsvar, krisberedskap, civilt försvar
-  see: fire brigade, police, emergency shelter, crisis management
+  see: fire brigade, police, emergency shelter, crisis management, air-raid shelter
 
 crisis management:
   bg: управление на кризи
@@ -1621,7 +1621,7 @@ armed forces:
   sk: ozbrojené sily, armáda, vojsko, vojenský
   sl: oborožene sile, slovenska vojska, vojska, vojaški
   sv: försvarsmakten, militär, armé
-  see: government, conscription, soldier, national defence
+  see: government, conscription, soldier, national defence, navy
 
 national defence:
   bg: отбрана
@@ -2026,7 +2026,7 @@ street cleaning:
   sk: čistenie ulíc, upratovanie ulíc, zametanie ulíc
   sl: čiščenje ulic, javna snaga, pometanje ulic
   sv: gatusopning, gaturenhållning, gatustädning, sandupptagning, sopa gator, sopning
-  see: municipality
+  see: municipality, street sweeper
 
 public toilet:
   bg: обществена тоалетна, тоалетна, WC, градска тоалетна
@@ -2053,7 +2053,7 @@ public toilet:
   sk: verejné toalety, verejné WC, toaleta, záchod, WC, verejných toaliet, toaliet
   sl: javno stranišče, javne sanitarije, WC, stranišče, toaleta, sanitarije
   sv: offentlig toalett, toalett, WC, dass
-  see: public space
+  see: public space, urinal
 
 drinking fountain:
   bg: чешма, питейна чешма
@@ -2134,7 +2134,7 @@ cemetery:
   sk: cintorín, pohrebisko
   sl: pokopališče
   sv: kyrkogård, begravningsplats
-  see: burial, burial plot, undertaker, cremation
+  see: burial, burial plot, undertaker, cremation, death, municipality, funeral, crematorium
 
 burial:
   bg: погребение
@@ -2188,7 +2188,7 @@ undertaker:
   sk: pohrebná služba, pohrebných služieb
   sl: pogrebna služba
   sv: begravningsbyrå
-  see: cemetery
+  see: cemetery, funeral
 
 burial plot:
   bg: гроб
@@ -2269,7 +2269,7 @@ appointment:
   sk: objednanie termínu, rezervácia termínu, objednať sa, objednanie na úrad
   sl: naročanje, rezervacija termina, naročiti se, termin, rezervirati termin, naročanje na termin
   sv: tidsbokning, boka tid, boka möte, tidsbeställning
-  see: citizen service office
+  see: citizen service office, booking system
 
 public space:
   bg: обществено пространство
@@ -2296,7 +2296,7 @@ public space:
   sk: verejné priestranstvo, verejný priestor
   sl: javni prostor, javna površina
   sv: offentlig plats, allmän plats, allmänna platser
-  see: urban planning, street furniture, public square
+  see: urban planning, street furniture, public square, street occupation permit
 
 public square:
   bg: площад
@@ -2350,7 +2350,7 @@ street furniture:
   sk: mestský mobiliár
   sl: urbana oprema
   sv: gatumöbler
-  see: public space, bench
+  see: public space, bench, bus shelter
 
 bench:
   bg: пейка
@@ -2404,7 +2404,7 @@ public building:
   sk: verejná budova
   sl: javna stavba, javna zgradba
   sv: offentlig byggnad, offentliga lokaler
-  see: building, municipality, public property
+  see: building, municipality, public property, municipal property
 
 public property:
   bg: държавна собственост
@@ -2485,7 +2485,7 @@ border control:
   sk: hraničná kontrola
   sl: mejna kontrola
   sv: gränskontroll
-  see: migration, visa, border crossing, Schengen
+  see: migration, visa, border crossing, Schengen, national border, customs office
 
 border crossing:
   bg: гранично преминаване, граничен пункт, КПП
@@ -2566,7 +2566,7 @@ visa:
   sk: vízum, víza
   sl: vizum, vize
   sv: visum, ?visa, inresetillstånd
-  see: migration, border control, work permit, residence permit
+  see: migration, border control, work permit, residence permit, permanent residence, temporary residence
 
 residence permit:
   bg: разрешение за пребиваване
@@ -2620,7 +2620,7 @@ refugee:
   sk: utečenec, utečenci, azylant
   sl: begunec, begunci
   sv: flykting
-  see: migration, integration of immigrants, refugee shelter, asylum
+  see: migration, integration of immigrants, refugee shelter, asylum, asylum seeker, asylum application
 
 asylum:
   bg: убежище
@@ -2701,7 +2701,7 @@ integration of immigrants:
   sk: integrácia cudzincov, integrácia migrantov
   sl: vključevanje priseljencev, integracija tujcev
   sv: integration av nyanlända, etablering av nyanlända
-  see: migration, refugee, integration course
+  see: migration, refugee, integration course, social inclusion
 
 integration course:
   bg: интеграционен курс
@@ -2755,7 +2755,7 @@ education:
   sk: vzdelávanie, vzdelanie, školstvo, výučba, vzdelávací, učiť sa
   sl: izobraževanje, šolstvo, vzgoja, učenje, izobraževalni, poučevanje, šolanje
   sv: utbildning, undervisning, undervisa, lära
-  see: school, university, vocational training
+  see: school, university, vocational training, pedagogy
 
 school:
   bg: училище, училищен, училища, учебно заведение, училищни
@@ -2782,7 +2782,7 @@ school:
   sk: škola, školský
   sl: šola, šolski
   sv: skola, skolor, skolenhet, skolan, skolregister
-  see: education, primary school, secondary school
+  see: education, primary school, secondary school, private school, charter school
 
 primary school:
   bg: основно училище, начално училище, начален курс, основни училища, ОУ
@@ -2809,7 +2809,7 @@ primary school:
   sk: základná škola, ZŠ, základka
   sl: osnovna šola, osnovnošolski
   sv: grundskola, lågstadium, mellanstadium, lågstadieskola
-  see: school, kindergarten
+  see: school, kindergarten, middle school
 
 secondary school:
   bg: гимназия, средно училище, СУ, средни училища
@@ -2863,7 +2863,7 @@ pupil:
   sk: žiak, žiaci, školák, žiačka, školáci, žiačok
   sl: učenec, dijak, učenci, učenka
   sv: elev, skolelev, elever, skolbarn, elevantal
-  see: school, student
+  see: school, student, school starters
 
 teacher:
   bg: учител, преподавател, учителка, даскал
@@ -2917,7 +2917,7 @@ vocational training:
   sk: odborné vzdelávanie, odborná príprava
   sl: poklicno izobraževanje
   sv: yrkesutbildning, yrkesprogram
-  see: apprenticeship, vocational school, skills, adult education
+  see: apprenticeship, vocational school, skills, adult education, education, apprentice, higher vocational education
 
 apprenticeship:
   bg: чиракуване, чирак
@@ -2998,7 +2998,7 @@ adult education:
   sk: vzdelávanie dospelých, celoživotné vzdelávanie, kurzy pre dospelých
   sl: izobraževanje odraslih, vseživljenjsko učenje, tečaji za odrasle
   sv: vuxenutbildning, fortbildning, livslångt lärande, komvux, vuxenstudier
-  see: education, vocational training, retraining, adult education centre
+  see: education, vocational training, retraining, adult education centre, evening school, university of the third age
 
 adult education centre:
   bg: център за обучение на възрастни
@@ -3052,7 +3052,7 @@ university:
   sk: univerzita, vysoká škola, VŠ, výška
   sl: univerza, fakulteta, visoko šolstvo
   sv: universitet, högskola, högre utbildning, lärosäte
-  see: education, student, faculty, university of applied sciences
+  see: education, student, faculty, university of applied sciences, research, campus, technical university
 
 student:
   bg: студент, студентски, студентка
@@ -3106,7 +3106,7 @@ degree programme:
   sk: študijný program, študijný odbor, štúdium, študovať, štúdia
   sl: študijski program, študij, študirati, bolonjski študij
   sv: utbildningsprogram, program på högskola, studera
-  see: university, bachelor's degree, master's degree, academic degree
+  see: university, bachelor's degree, master's degree, academic degree, exam, doctorate
 
 bachelor's degree:
   bg: бакалавър, бакалаври
@@ -3214,7 +3214,7 @@ exam:
   sk: skúška, testovanie žiakov, písomka, skúšok, písomiek
   sl: izpit, preizkus znanja, testi v šoli
   sv: ?prov, tentamen, tentor
-  see: school-leaving exam, school grades, exam results, entrance exam
+  see: school-leaving exam, school grades, exam results, entrance exam, school, pupil, standardised test
 
 school-leaving exam:
   bg: матура
@@ -3295,7 +3295,7 @@ scholarship:
   sk: štipendium, štipendiá, štipendií
   sl: štipendija
   sv: stipendium, stipendier
-  see: student, subsidy, student loan, Erasmus
+  see: student, subsidy, student loan, Erasmus, student financial aid
 
 student financial aid:
   bg: финансова помощ за студенти
@@ -3349,7 +3349,7 @@ Erasmus:
   sk: Erasmus
   sl: Erasmus
   sv: Erasmus
-  see: scholarship
+  see: scholarship, student exchange
 
 learning materials:
   bg: учебни материали, учебно помагало
@@ -3376,7 +3376,7 @@ learning materials:
   sk: učebné materiály
   sl: učno gradivo
   sv: läromedel
-  see: education, e-learning, schoolbook, school curriculum
+  see: education, e-learning, schoolbook, school curriculum, worksheet, textbook, school supplies, curriculum
 
 worksheet:
   bg: работни листове
@@ -3484,7 +3484,7 @@ e-learning:
   sk: e-learning, dištančné vzdelávanie, online kurz, online výučba, elearning, kurzy online
   sl: e-učenje, učenje na daljavo, spletni tečaj, e-izobraževanje, online tečaj
   sv: e-lärande, distansutbildning, distansundervisning, onlinekurs, e-learning
-  see: education, learning materials, learning platform
+  see: education, learning materials, learning platform, Moodle
 
 learning platform:
   bg: платформа за обучение
@@ -3538,7 +3538,7 @@ Moodle:
   sk: Moodle
   sl: Moodle
   sv: Moodle
-  see: learning platform
+  see: learning platform, e-learning
 
 course:
   bg: курс, семинар, квалификационен курс, обучения, уъркшоп
@@ -3565,7 +3565,7 @@ course:
   sk: kurz, školenie, seminár, workshop, školiť
   sl: tečaj, usposabljanje, seminar, delavnica, seminarji
   sv: ?kurs, utbildningstillfälle, seminarium, kurser, workshop
-  see: adult education, e-learning
+  see: adult education, e-learning, university lecture
 
 school holidays:
   bg: училищна ваканция, ?ваканция
@@ -3646,7 +3646,7 @@ school meals:
   sk: školská jedáleň, školské stravovanie, školské obedy
   sl: šolska prehrana, šolska kuhinja, malica, kosilo v šoli, šolska malica
   sv: skolmat, skollunch, skolmåltid, skolmatsal, bamba, skolmatsedel
-  see: school, food
+  see: school, food, canteen
 
 special needs education:
   bg: специално образование, специални образователни потребности, СОП
@@ -3673,7 +3673,7 @@ special needs education:
   sk: špeciálne vzdelávanie
   sl: ?posebne potrebe, OPP
   sv: specialpedagogik
-  see: school, disability, special school, inclusive education
+  see: school, disability, special school, inclusive education, support teacher
 
 inclusive education:
   bg: приобщаващо образование
@@ -3916,7 +3916,7 @@ scientific publication:
   sk: vedecká publikácia, vedecký článok, vedecké články
   sl: znanstvena objava, znanstveni članek
   sv: vetenskaplig publikation, vetenskaplig artikel, artikel i tidskrift
-  see: research, open science, academic journal, dissertation
+  see: research, open science, academic journal, dissertation, thesis, doctoral thesis, doctorate, master's thesis
 
 dissertation:
   bg: дисертация
@@ -3943,7 +3943,7 @@ dissertation:
   sk: dizertačná práca
   sl: doktorska disertacija
   sv: avhandling, doktorsavhandling
-  see: scientific publication
+  see: scientific publication, thesis
 
 research data:
   bg: изследователски данни, научни данни
@@ -4024,7 +4024,7 @@ open science:
   sk: otvorená veda, otvorených vied
   sl: odprta znanost
   sv: öppen vetenskap
-  see: research data, open access, FAIR data, open data
+  see: research data, open access, FAIR data, open data, scientific publication
 
 open access:
   bg: отворен достъп
@@ -4267,7 +4267,7 @@ astronomy:
   sk: astronómia, astronómií
   sl: astronomija
   sv: astronomi
-  see: space, star, planet, telescope
+  see: space, star, planet, telescope, science, physics, astronomical observatory, planetarium
 
 star:
   bg: ?звезда
@@ -4402,7 +4402,7 @@ social sciences:
   sk: spoločenské vedy, spoločenských vied
   sl: družbene vede, družboslovje
   sv: samhällsvetenskap
-  see: science, sociology, political science, humanities
+  see: science, sociology, political science, humanities, survey
 
 sociology:
   bg: социология
@@ -4456,7 +4456,7 @@ humanities:
   sk: humanitné vedy, humanitných vied
   sl: humanistika
   sv: humaniora
-  see: social sciences, history, philosophy, digital humanities
+  see: social sciences, history, philosophy, digital humanities, science, philology
 
 philosophy:
   bg: философия
@@ -4564,7 +4564,7 @@ social benefits:
   sk: sociálne dávky, sociálna pomoc, dávky, sociálna podpora, sociálnych dávok
   sl: socialni prejemki, socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
   sv: socialbidrag, bidrag från kommunen, soc-bidrag
-  see: social services, social security, poverty, minimum income
+  see: social services, social security, poverty, minimum income, care allowance, employment office
 
 minimum income:
   bg: гарантиран минимален доход
@@ -4672,7 +4672,7 @@ pensioner:
   sk: dôchodca, dôchodcovia
   sl: upokojenec, upokojenci
   sv: pensionär, pensionärer
-  see: pension, disability pension
+  see: pension, disability pension, older people
 
 disability:
   bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, инвалиден
@@ -4699,7 +4699,7 @@ disability:
   sk: zdravotné postihnutie, osoby so zdravotným postihnutím, invalidita, postihnutie, invalid, ZŤP
   sl: invalidnost, invalidi, osebe z invalidnostjo, hendikep
   sv: funktionsnedsättning, funktionshinder, handikapp, funktionshindrad, funktionsvariation
-  see: accessibility, severe disability, disability card, disability benefit
+  see: accessibility, severe disability, disability card, disability benefit, social services, disability pension, reduced mobility
 
 accessibility:
   bg: достъпност, достъпна среда, достъп за инвалиди, достъпен, достъпни
@@ -4726,7 +4726,7 @@ accessibility:
   sk: bezbariérovosť, bezbariérový prístup, prístupnosť, bezbariérový
   sl: dostopnost, dostop za invalide, dostop za vozičke, brez ovir
   sv: tillgänglighetsanpassning, rullstolsanpassad, tillgänglig för rullstol, handikappanpassad
-  see: disability, wheelchair, reduced mobility, digital accessibility
+  see: disability, wheelchair, reduced mobility, digital accessibility, ramp, wheelchair user, wheelchair ramp
 
 older people:
   bg: възрастни хора, стари хора, стари, трета възраст
@@ -4753,7 +4753,7 @@ older people:
   sk: seniori, starší ľudia, starí ľudia
   sl: starejši, starostniki, seniorji, starejši ljudje
   sv: äldre, seniorer, gamla, äldre personer
-  see: nursing care, pension
+  see: nursing care, pension, pensioner
 
 homelessness:
   bg: бездомност, бездомни хора, бездомник, бездомни
@@ -4780,7 +4780,7 @@ homelessness:
   sk: bezdomovectvo, ľudia bez domova, bezdomovec, bezdomovci
   sl: brezdomstvo, brezdomci, brezdomec
   sv: hemlöshet, hemlösa, hemlös, uteliggare, bostadslösa
-  see: poverty, social housing, homeless shelter
+  see: poverty, social housing, homeless shelter, night shelter
 
 homeless shelter:
   bg: приют за бездомни
@@ -4834,7 +4834,7 @@ child protection:
   sk: ochrana detí
   sl: zaščita otrok
   sv: barnskydd
-  see: social services, foster care, child adoption, children's home
+  see: social services, foster care, child adoption, children's home, child, children in care, orphan
 
 foster care:
   bg: приемна грижа, приемно семейство
@@ -4888,7 +4888,7 @@ child adoption:
   sk: adopcia, adoptovať, adopcií
   sl: posvojitev, posvojitve
   sv: adoption, adoptera
-  see: child protection
+  see: child protection, family law
 
 volunteering:
   bg: доброволчество, доброволец, доброволци, доброволен, доброволческа кауза, доброволни
@@ -4915,7 +4915,7 @@ volunteering:
   sk: dobrovoľníctvo, dobrovoľník, dobrovoľníci, dobrovoľný
   sl: prostovoljstvo, prostovoljec, prostovoljci, prostovoljno
   sv: volontärarbete, ideellt arbete, volontär, frivilligarbete, frivilliga, volontärer
-  see: association
+  see: association, voluntary service
 
 association:
   bg: сдружение, асоциация, сдружения
@@ -4942,7 +4942,7 @@ association:
   sk: občianske združenie, združenie
   sl: društvo, društev
   sv: förening, ideell organisation, ideella föreningar
-  see: volunteering, NGO, foundation, non-profit
+  see: volunteering, NGO, foundation, non-profit, philanthropy
 
 NGO:
   bg: неправителствена организация, НПО
@@ -5023,7 +5023,7 @@ gender equality:
   sk: rodová rovnosť, rovnoprávnosť
   sl: enakost spolov, enakopravnost
   sv: jämställdhet
-  see: discrimination, equal opportunities, feminism
+  see: discrimination, equal opportunities, feminism, sex
 
 equal opportunities:
   bg: равни възможности
@@ -5104,7 +5104,7 @@ discrimination:
   sk: diskriminácia, diskriminačný, diskriminácií
   sl: diskriminacija, diskriminirati
   sv: diskriminering, diskriminera
-  see: gender equality, minority, racism
+  see: gender equality, minority, racism, antisemitism, xenophobia
 
 racism:
   bg: расизъм, расист
@@ -5158,7 +5158,7 @@ minority:
   sk: národnostná menšina, menšina, národnostný
   sl: manjšina, narodna manjšina
   sv: minoritet, nationell minoritet
-  see: discrimination, population, Roma people, ethnic group
+  see: discrimination, population, Roma people, ethnic group, ethnic minority, ethnicity
 
 ethnic group:
   bg: етническа група, етнически
@@ -5185,7 +5185,7 @@ ethnic group:
   sk: národnosť
   sl: narodnost
   sv: etnisk grupp
-  see: minority
+  see: minority, ethnic minority
 
 domestic violence:
   bg: домашно насилие, насилие в семейството
@@ -5212,7 +5212,7 @@ domestic violence:
   sk: domáce násilie, násilie v rodine
   sl: nasilje v družini, družinsko nasilje
   sv: våld i nära relationer, partnervåld
-  see: crime, social services, women's shelter, violence against women
+  see: crime, social services, women's shelter, violence against women, violence
 
 violence against women:
   bg: насилие над жени
@@ -5590,7 +5590,7 @@ life sciences:
   sk: vedy o živote
   sl: vede o življenju
   sv: livsvetenskap
-  see: biology
+  see: biology, biotechnology
 
 counselling:
   bg: консултиране, социална консултация, консултативен център
@@ -5617,7 +5617,7 @@ counselling:
   sk: poradňa, občianska poradňa
   sl: svetovalnica, svetovanje v stiski
   sv: rådgivningscentrum
-  see: social services, crisis line, psychological support, debt counselling
+  see: social services, crisis line, psychological support, debt counselling, mental health, helpline
 
 crisis line:
   bg: телефон на доверието
@@ -5806,7 +5806,7 @@ extremism:
   sk: extrémizmus
   sl: ekstremizem
   sv: extremism
-  see: terrorism, right-wing extremism
+  see: terrorism, right-wing extremism, radicalisation
 
 radicalisation:
   bg: радикализация
@@ -5833,7 +5833,7 @@ radicalisation:
   sk: radikalizácia
   sl: radikalizacija
   sv: radikalisering
-  see: terrorism
+  see: terrorism, extremism
 
 war:
   bg: война, въоръжен конфликт, военен конфликт
@@ -5995,7 +5995,7 @@ space:
   sk: vesmír, vesmírny, kozmický
   sl: vesolje, vesoljski
   sv: rymden, universum
-  see: astronomy, satellite, space exploration
+  see: astronomy, satellite, space exploration, rocket
 
 space exploration:
   bg: космически изследвания
@@ -6130,7 +6130,7 @@ event permit:
   sk: povolenie podujatia
   sl: dovoljenje za prireditev
   sv: evenemangstillstånd
-  see: permit, event, public space, street occupation permit
+  see: permit, event, public space, street occupation permit, occupation of public space
 
 street occupation permit:
   bg: ползване на тротоар
@@ -6157,7 +6157,7 @@ street occupation permit:
   sk: záber verejného priestranstva
   sl: uporaba javne površine
   sv: polistillstånd för offentlig plats
-  see: event permit
+  see: event permit, public space
 
 school enrolment:
   bg: записване в първи клас, прием на ученици, кандидатстване след седми

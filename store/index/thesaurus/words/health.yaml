@@ -79,7 +79,7 @@ health:
   sk: zdravie
   sl: zdravje, zdrav
   sv: hälsa, hälsosam, frisk, hälsan
-  see: health care, public health
+  see: health care, public health, health status
 
 public health:
   bg: обществено здраве, обществено здравеопазване
@@ -349,7 +349,7 @@ medicine:
   sk: liek, liečivo, tabletky, medikament
   sl: zdravilo, tablete
   sv: läkemedel, medicin, tabletter, läkemedlet, medicinering
-  see: pharmacy, prescription, active substance
+  see: pharmacy, prescription, active substance, painkiller
 
 active substance:
   bg: активно вещество
@@ -484,7 +484,7 @@ vaccination:
   sk: očkovanie, vakcína, očkovať, vakcinácia, vakcinácií
   sl: cepljenje, cepivo, cepiti, vakcina
   sv: vaccination, vaccin, vaccinera, vaccinera sig
-  see: infectious disease, COVID-19, vaccination coverage
+  see: infectious disease, COVID-19, vaccination coverage, booster dose
 
 disease:
   bg: болест, заболяване
@@ -511,7 +511,7 @@ disease:
   sk: choroba, ochorenie, chorý
   sl: bolezen, bolezni, obolenje, bolan
   sv: sjukdom, sjuk, sjukdomstillstånd, åkomma
-  see: health, diagnosis
+  see: health, diagnosis, chronic disease
 
 infectious disease:
   bg: инфекциозна болест, заразна болест, инфекция, зараза
@@ -673,7 +673,7 @@ cancer:
   sk: nádorové ochorenie, rakovina, nádor, onkologický
   sl: rak, rakava bolezen, tumor, onkološki
   sv: cancer, tumör, cancersjukdom, tumörer
-  see: disease, oncology, breast cancer, leukaemia
+  see: disease, oncology, breast cancer, leukaemia, screening, cancer registry
 
 oncology:
   bg: онкология
@@ -754,7 +754,7 @@ cardiovascular disease:
   sk: kardiovaskulárne ochorenie, choroba srdca
   sl: bolezen srca in ožilja, srčno-žilna bolezen
   sv: hjärt-kärlsjukdom, hjärtsjukdom
-  see: disease, cardiology, heart attack, heart
+  see: disease, cardiology, heart attack, heart, stroke, heart failure
 
 cardiology:
   bg: кардиология
@@ -889,7 +889,7 @@ mental health:
   sk: duševné zdravie, psychické zdravie
   sl: duševno zdravje
   sv: psykisk hälsa
-  see: health, psychotherapy, psychiatry, mental illness
+  see: health, psychotherapy, psychiatry, mental illness, psychiatrist
 
 psychiatry:
   bg: психиатрия, психиатър
@@ -970,7 +970,7 @@ psychotherapy:
   sk: psychoterapia, psychoterapeut, terapeut, psychoterapií
   sl: psihoterapija, psihoterapevt, terapevt
   sv: psykoterapi, terapeut, samtalsterapi
-  see: mental health, therapy, psychology
+  see: mental health, therapy, psychology, psychologist
 
 psychology:
   bg: психолог, психолози
@@ -1078,7 +1078,7 @@ emergency medical service:
   sk: záchranná služba, sanitka, záchranka, rýchla zdravotná pomoc, záchranných služieb, sanitiek
   sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, urgentni prevoz, rešilca
   sv: ambulans, ambulanssjukvård, ambulanser
-  see: emergency services, emergency department, paramedic
+  see: emergency services, emergency department, paramedic, emergency number, patient transport
 
 emergency services:
   bg: служби за спешно реагиране, спасителни служби
@@ -1105,7 +1105,7 @@ emergency services:
   sk: záchranné zložky
   sl: službe za nujne primere
   sv: blåljus, utryckning, blåljusmyndigheter
-  see: fire brigade, emergency medical service, dispatch centre, emergency number
+  see: fire brigade, emergency medical service, dispatch centre, emergency number, civil protection, emergency call
 
 emergency number:
   bg: телефон 112, 112
@@ -1132,7 +1132,7 @@ emergency number:
   sk: tiesňová linka, 112, tiesňové volanie
   sl: klic v sili, 112
   sv: nödnummer, 112, ringa 112
-  see: emergency services
+  see: emergency services, emergency medical service
 
 emergency department:
   bg: спешно отделение, спешен кабинет, спешен център
@@ -1267,7 +1267,7 @@ dentist:
   sk: zubný lekár, zubár, stomatológia, stomatológií
   sl: zobozdravnik, zobozdravstvo, zobar
   sv: tandläkare, tandvård, folktandvården
-  see: doctor, oral health, teeth, orthodontist
+  see: doctor, oral health, teeth, orthodontist, health care
 
 teeth:
   bg: зъб
@@ -1375,7 +1375,7 @@ electronic health record:
   sk: elektronická zdravotná dokumentácia, elektronická zdravotná knižka, zdravotná karta, chorobopis
   sl: elektronski zdravstveni zapis, zdravstveni karton, karton, zVEM
   sv: patientjournal, elektronisk hälsojournal, journal, 1177 journalen, patientjournaler
-  see: health data, patient, telemedicine
+  see: health data, patient, telemedicine, eHealth
 
 health data:
   bg: здравни данни, медицински данни
@@ -1483,7 +1483,7 @@ medical imaging:
   sk: medicínske zobrazovanie, rádiológia
   sl: medicinsko slikanje, radiologija
   sv: bilddiagnostik, radiologi
-  see: diagnosis, X-ray, MRI, ultrasound scan
+  see: diagnosis, X-ray, MRI, ultrasound scan, hospital, CT scan
 
 X-ray:
   bg: рентген, рентгенова снимка
@@ -1699,7 +1699,7 @@ blood donation:
   sk: darovanie krvi, darca krvi, darovať krv
   sl: krvodajalstvo, krvodajalec, darovati kri, krvodajalska akcija, krvodajalca
   sv: blodgivning, blodgivare, ge blod, donera blod
-  see: hospital, organ transplant, blood bank, blood group
+  see: hospital, organ transplant, blood bank, blood group, blood, blood transfusion
 
 blood bank:
   bg: кръвен център
@@ -1753,7 +1753,7 @@ organ transplant:
   sk: transplantácia, transplantácií
   sl: presaditev organov, transplantacija, presaditev, presaditve
   sv: organtransplantation, transplantation
-  see: surgery, blood donation, organ donation
+  see: surgery, blood donation, organ donation, organ donor
 
 organ donation:
   bg: донорство на органи, донор
@@ -1942,7 +1942,7 @@ nursing care:
   sk: ošetrovateľstvo, opatera
   sl: zdravstvena nega
   sv: omvårdnad, omsorg
-  see: nursing home, long-term care, elderly care, care level
+  see: nursing home, long-term care, elderly care, care level, home care, nurse, care assistant
 
 long-term care:
   bg: дългосрочни грижи
@@ -2023,7 +2023,7 @@ nursing home:
   sk: domov dôchodcov, domov seniorov, zariadenie pre seniorov, DSS pre seniorov, starobinec, domovy dôchodcov, starobinci
   sl: dom za starejše, dom starejših občanov, dom upokojencev, domovi za starejše, dom za ostarele, DSO
   sv: äldreboende, vårdhem, särskilt boende, ålderdomshem
-  see: nursing care, home care, assisted living
+  see: nursing care, home care, assisted living, senior housing
 
 home care:
   bg: домашни грижи, домашен патронаж, гледачка, гледане на възрастни
@@ -2131,7 +2131,7 @@ physiotherapy:
   sk: fyzioterapia, fyzioterapeut
   sl: fizioterapija, fizioterapevt
   sv: fysioterapi, fysioterapeut, sjukgymnast, sjukgymnastik, fysio
-  see: rehabilitation, massage, occupational therapy, osteopath
+  see: rehabilitation, massage, occupational therapy, osteopath, therapy
 
 massage:
   bg: масаж
@@ -2239,7 +2239,7 @@ childbirth:
   sk: pôrod, rodiť, pôrodný
   sl: porod, roditi, porodni
   sv: förlossning, barnafödande, föda barn
-  see: pregnancy, maternity ward, obstetrics, caesarean
+  see: pregnancy, maternity ward, obstetrics, caesarean, midwife, delivery room
 
 maternity ward:
   bg: родилно отделение, родилен дом
@@ -2347,7 +2347,7 @@ paediatrics:
   sk: pediatria, detský lekár, pediater, detská lekárka, pediatrií, detských lekárok
   sl: pediatrija, pediater, otroški zdravnik, pediatri, pediatrinja
   sv: pediatrik, barnläkare, barndoktor
-  see: doctor, vaccination, child health, children's hospital
+  see: doctor, vaccination, child health, children's hospital, baby clinic
 
 child health:
   bg: детско здраве
@@ -2428,7 +2428,7 @@ reproductive health:
   sk: reprodukčné zdravie
   sl: reproduktivno zdravje
   sv: reproduktiv hälsa
-  see: infertility, contraception, abortion, assisted reproduction
+  see: infertility, contraception, abortion, assisted reproduction, gynaecology, pregnancy, condom, sex education
 
 contraception:
   bg: контрацепция
@@ -2536,7 +2536,7 @@ obesity:
   sk: obezita, nadváha, obézny
   sl: debelost, prekomerna telesna teža, debel
   sv: fetma, övervikt, obesitas, överviktig
-  see: nutrition, body weight, weight loss, body mass index
+  see: nutrition, body weight, weight loss, body mass index, diabetes
 
 weight loss:
   bg: отслабване
@@ -2617,7 +2617,7 @@ nutrition:
   sk: výživa
   sl: prehrana, prehranjevanje, dieta
   sv: ?kost, nutrition, näringslära, näring
-  see: food, nutritional value, calories, dietitian
+  see: food, nutritional value, calories, dietitian, obesity
 
 nutritional value:
   bg: хранителни стойности
@@ -2779,7 +2779,7 @@ addiction:
   sk: drogová závislosť, ?závislosť, narkoman
   sl: zasvojenost, ?odvisnost, zasvojen, narkoman
   sv: missbruk, ?beroende, drogberoende
-  see: alcohol, smoking, addiction treatment, illegal drugs
+  see: alcohol, smoking, addiction treatment, illegal drugs, mental health, drug use
 
 illegal drugs:
   bg: наркотици, дрога, наркотичен, наркотични
@@ -2914,7 +2914,7 @@ respiratory disease:
   sk: respiračné ochorenie, pľúcna choroba
   sl: bolezen dihal, pljučna bolezen
   sv: luftvägssjukdom, lungsjukdom
-  see: disease, asthma, COPD, lung
+  see: disease, asthma, COPD, lung, air quality, allergy, pneumonia, cough
 
 asthma:
   bg: астма
@@ -2968,7 +2968,7 @@ HIV:
   sk: HIV, AIDS
   sl: HIV, AIDS
   sv: hiv, aids
-  see: infectious disease, reproductive health, sexually transmitted infection
+  see: infectious disease, reproductive health, sexually transmitted infection, chlamydia
 
 sexually transmitted infection:
   bg: полово предавани инфекции, венерически болести
@@ -3400,7 +3400,7 @@ screening:
   sk: skríning, preventívna prehliadka, preventívnych prehliadok
   sl: presejalni program, preventivni pregled, presejanje
   sv: hälsokontroll, ?screening, hälsoundersökning
-  see: cancer, diagnosis, mammography
+  see: cancer, diagnosis, mammography, colonoscopy
 
 mammography:
   bg: мамография
@@ -3562,7 +3562,7 @@ poisoning:
   sk: otrava
   sl: zastrupitev, zastrupitve
   sv: förgiftning
-  see: hazardous substances, emergency department, toxicology, poison
+  see: hazardous substances, emergency department, toxicology, poison, toxic
 
 toxicology:
   bg: токсикология
@@ -3670,7 +3670,7 @@ occupational health:
   sk: bezpečnosť a ochrana zdravia pri práci, BOZP, bezpečnosť práce
   sl: varnost in zdravje pri delu, varstvo pri delu, VZD
   sv: arbetsmiljö
-  see: health, labour inspection, accident at work, occupational medicine
+  see: health, labour inspection, accident at work, occupational medicine, injury
 
 accident at work:
   bg: трудова злополука
@@ -3778,7 +3778,7 @@ health centre:
   sk: zdravotné stredisko, poliklinika, ambulancia, ambulancií
   sl: zdravstveni dom, ambulanta, poliklinika, zdravstveni domovi, ZD
   sv: vårdcentral, hälsocentral, ?mottagning, läkarstation
-  see: health care, general practitioner
+  see: health care, general practitioner, doctor's practice
 
 prevention:
   bg: профилактика, здравна профилактика, профилактичен, превенция на болести, профилактични
@@ -3859,7 +3859,7 @@ kidney disease:
   sk: ochorenie obličiek
   sl: ledvična bolezen
   sv: njursjukdom
-  see: disease, organ transplant, dialysis
+  see: disease, organ transplant, dialysis, kidney
 
 dialysis:
   bg: диализа
@@ -3940,7 +3940,7 @@ tick-borne disease:
   sk: choroby prenášané kliešťami
   sl: klopne bolezni
   sv: fästingburna sjukdomar
-  see: infectious disease, Lyme disease, tick-borne encephalitis, ticks
+  see: infectious disease, Lyme disease, tick-borne encephalitis, ticks, disease
 
 Lyme disease:
   bg: лаймска болест
@@ -4048,7 +4048,7 @@ eye care:
   sk: očný lekár, oftalmológia
   sl: oftalmologija, okulist
   sv: ögonläkare, ögonsjukvård
-  see: doctor, health care, spectacles, optician
+  see: doctor, health care, spectacles, optician, optometrist
 
 spectacles:
   bg: очила
@@ -4156,7 +4156,7 @@ orthopaedics:
   sk: ortopédia, ortopédií
   sl: ortopedija, ortoped
   sv: ortopedi, ortoped
-  see: surgery, rheumatology, bone fracture, back pain
+  see: surgery, rheumatology, bone fracture, back pain, physiotherapy, rheumatism, osteoarthritis, arthritis
 
 rheumatology:
   bg: ревматология, ревматолог
@@ -4210,7 +4210,7 @@ rheumatism:
   sk: reuma
   sl: revma
   sv: reumatism
-  see: rheumatology, arthritis
+  see: rheumatology, arthritis, orthopaedics
 
 dermatology:
   bg: дерматология
@@ -4291,7 +4291,7 @@ neurology:
   sk: neurológia, neurológií
   sl: nevrologija, nevrolog
   sv: neurologi, neurolog
-  see: disease, brain, epilepsy, Parkinson's disease
+  see: disease, brain, epilepsy, Parkinson's disease, dementia, stroke, migraine headache, multiple sclerosis
 
 brain:
   bg: мозък, мозъци
@@ -4372,7 +4372,7 @@ depression:
   sk: depresia, depresií
   sl: depresija
   sv: depression, deprimerad, nedstämd
-  see: mental health, anxiety, stress, burnout
+  see: mental health, anxiety, stress, burnout, psychotherapy
 
 anxiety:
   bg: тревожност
@@ -4561,7 +4561,7 @@ pain:
   sk: bolesť, bolí
   sl: bolečina, boli
   sv: smärta, värk, ?ont
-  see: therapy, painkiller, migraine headache, headache
+  see: therapy, painkiller, migraine headache, headache, anaesthesia, back pain
 
 painkiller:
   bg: обезболяващо
@@ -4588,7 +4588,7 @@ painkiller:
   sk: analgetikum, analgetiku
   sl: protibolečinsko zdravilo
   sv: smärtstillande
-  see: pain
+  see: pain, medicine
 
 migraine headache:
   bg: мигрена
@@ -4723,7 +4723,7 @@ protective equipment:
   sk: ochranné pomôcky, ochranných pomôcok
   sl: osebna varovalna oprema
   sv: skyddsutrustning, skyddskläder
-  see: hygiene, occupational health, face mask
+  see: hygiene, occupational health, face mask, helmet
 
 face mask:
   bg: маска, предпазна маска
@@ -4885,7 +4885,7 @@ alternative medicine:
   sk: alternatívna medicína
   sl: alternativna medicina, naravno zdravljenje
   sv: alternativmedicin
-  see: therapy, medicinal plant, homeopathy, acupuncture
+  see: therapy, medicinal plant, homeopathy, acupuncture, health
 
 homeopathy:
   bg: хомеопатия
@@ -4993,7 +4993,7 @@ assistive device:
   sk: kompenzačná pomôcka, kompenzačných pomôcok
   sl: ortopedski pripomoček
   sv: hjälpmedel
-  see: medical device, disability, wheelchair, prosthesis
+  see: medical device, disability, wheelchair, prosthesis, rehabilitation
 
 speech therapy:
   bg: логопед, логопедия
@@ -5182,7 +5182,7 @@ FHIR:
   sk: FHIR
   sl: FHIR
   sv: FHIR
-  see: health data, HL7, DICOM, openEHR
+  see: health data, HL7, DICOM, openEHR, electronic health record, medical terminology
 
 HL7:
   bg: HL7
@@ -5290,7 +5290,7 @@ medical terminology:
   sk: medicínska terminológia
   sl: medicinska terminologija
   sv: medicinsk terminologi
-  see: FHIR, ICD-10, SNOMED CT, LOINC
+  see: FHIR, ICD-10, SNOMED CT, LOINC, diagnosis
 
 SNOMED CT:
   bg: SNOMED CT
@@ -5371,7 +5371,7 @@ wearable:
   sk: nositeľná elektronika
   sl: nosljiva naprava
   sv: kroppsnära teknik
-  see: telemedicine, smartwatch, fitness tracker, health app
+  see: telemedicine, smartwatch, fitness tracker, health app, health data
 
 smartwatch:
   bg: смарт часовник
@@ -5479,7 +5479,7 @@ search and rescue:
   sk: pátranie a záchrana
   sl: iskanje in reševanje
   sv: räddningsinsats, efterforskning och räddning
-  see: emergency services, mountain rescue, water rescue, coastguard
+  see: emergency services, mountain rescue, water rescue, coastguard, civil protection, sea rescue
 
 mountain rescue:
   bg: планинско спасяване
@@ -5587,7 +5587,7 @@ physical activity:
   sk: pohybová aktivita, fyzická aktivita, cvičenie, cvičiť, pohyb
   sl: telesna dejavnost, telesna vadba, gibanje za zdravje, vadba, telovadba, telovaditi
   sv: fysisk aktivitet, träning, ?motion, träna, motionera, rörelse
-  see: health, obesity
+  see: health, obesity, gymnastics, physical education
 
 medical education:
   bg: медицинско образование, медицински университет
@@ -5857,7 +5857,7 @@ biotechnology:
   sk: biotechnológia, biotechnológií
   sl: biotehnologija
   sv: bioteknik, bioteknologi
-  see: genetics, pharmaceutical industry
+  see: genetics, pharmaceutical industry, life sciences
 
 pharmaceutical industry:
   bg: фармацевтична промишленост, фармацевтичен, фармацевтични
@@ -6073,7 +6073,7 @@ health survey:
   sk: zisťovanie o zdraví
   sl: anketa o zdravju
   sv: folkhälsoenkät, hälsoenkät
-  see: public health, survey, health status
+  see: public health, survey, health status, health behaviour
 
 health status:
   bg: здравен статус на населението

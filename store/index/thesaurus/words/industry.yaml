@@ -133,7 +133,7 @@ industrial data:
   sk: priemyselné dáta, výrobné údaje
   sl: industrijski podatki, proizvodni podatki
   sv: industridata, produktionsdata
-  see: industry 4.0, manufacturing, machine data, Catena-X
+  see: industry 4.0, manufacturing, machine data, Catena-X, Manufacturing-X
 
 Catena-X:
   bg: Catena-X
@@ -295,7 +295,7 @@ machine tool:
   sk: obrábací stroj
   sl: obdelovalni stroj
   sv: verktygsmaskin
-  see: machine, metalworking, machining, CNC
+  see: machine, metalworking, machining, CNC, tool, milling, lathe
 
 machining:
   bg: механична обработка
@@ -511,7 +511,7 @@ industrial control system:
   sk: priemyselný riadiaci systém
   sl: industrijski krmilni sistem
   sv: industriellt styrsystem, styrsystem
-  see: industrial automation, programmable logic controller, SCADA, industry 4.0
+  see: industrial automation, programmable logic controller, SCADA, industry 4.0, automation, machine
 
 industrial automation:
   bg: промишлена автоматизация
@@ -619,7 +619,7 @@ industrial robot:
   sk: priemyselný robot
   sl: industrijski robot
   sv: industrirobot
-  see: robot, automation, machine, robot arm
+  see: robot, automation, machine, robot arm, cobot
 
 robot arm:
   bg: роботизирана ръка
@@ -997,7 +997,7 @@ quality control:
   sk: kontrola kvality
   sl: nadzor kakovosti, kontrola kakovosti
   sv: kvalitetskontroll
-  see: quality management, quality assurance, manufacturing, product safety
+  see: quality management, quality assurance, manufacturing, product safety, certification
 
 quality management:
   bg: управление на качеството
@@ -1240,7 +1240,7 @@ supply chain:
   sk: dodávateľský reťazec
   sl: dobavna veriga, oskrbovalna veriga
   sv: leveranskedja, försörjningskedja, supply chain
-  see: supplier, logistics, traceability, supply chain due diligence
+  see: supplier, logistics, traceability, supply chain due diligence, value chain
 
 value chain:
   bg: верига на стойността
@@ -1348,7 +1348,7 @@ purchasing:
   sk: podnikový nákup, zásobovanie
   sl: nabava, nabavni
   sv: företagsinköp, inköpsavdelning, köpa in
-  see: supplier, public procurement, to buy, purchase order
+  see: supplier, public procurement, to buy, purchase order, central purchasing body
 
 purchase order:
   bg: поръчка за покупка
@@ -1402,7 +1402,7 @@ inventory:
   sk: zásoby, skladové zásoby
   sl: zaloge, stanje zalog
   sv: lagersaldo, lagerstatus, lagerartiklar, ?lager
-  see: warehouse, inventory software, stocktaking, purchasing
+  see: warehouse, inventory software, stocktaking, purchasing, product
 
 stocktaking:
   bg: инвентаризация, ревизия на склад
@@ -1456,7 +1456,7 @@ asset management:
   sk: správa majetku
   sl: upravljanje sredstev
   sv: anläggningsförvaltning
-  see: maintenance, facility management, asset tracking
+  see: maintenance, facility management, asset tracking, fixed assets
 
 engineering:
   bg: инженерство, инженерингови услуги, инженерен, инженерни
@@ -1483,7 +1483,7 @@ engineering:
   sk: inžinierstvo
   sl: inženiring, inženirstvo
   sv: ingenjörskonst
-  see: product development, engineer, civil engineering, engineering office
+  see: product development, engineer, civil engineering, engineering office, computer-aided design
 
 engineering office:
   bg: инженерно бюро
@@ -1537,7 +1537,7 @@ product development:
   sk: vývoj výrobkov, vývoj produktu
   sl: razvoj izdelkov
   sv: produktutveckling
-  see: innovation, engineering, product design, prototype
+  see: innovation, engineering, product design, prototype, product, product lifecycle management
 
 product design:
   bg: продуктов дизайн, дизайн на продукт
@@ -1753,7 +1753,7 @@ raw material:
   sk: surovina, suroviny, surovinový
   sl: surovina, surovine
   sv: råvara, råmaterial
-  see: mining, material, metal, critical raw materials
+  see: mining, material, metal, critical raw materials, rare earths, lithium
 
 critical raw materials:
   bg: критични суровини
@@ -1861,7 +1861,7 @@ metal:
   sk: kov, kovový
   sl: kovina, kovinski
   sv: metall
-  see: steel, metalworking, aluminium, copper
+  see: steel, metalworking, aluminium, copper, raw material, silver, gold, zinc
 
 aluminium:
   bg: алуминий
@@ -1996,7 +1996,7 @@ metalworking:
   sk: kovospracovanie
   sl: kovinarstvo
   sv: metallbearbetning
-  see: metal, steel, machine tool, welding
+  see: metal, steel, machine tool, welding, welder, foundry, blacksmith, locksmith
 
 metallurgy:
   bg: металургия
@@ -2077,7 +2077,7 @@ plastic:
   sk: plast, plasty, plastový, umelá hmota
   sl: plastika, plastična masa, plastičen, umetna masa
   sv: plast, plastdetaljer
-  see: material, packaging, chemical industry, polymer
+  see: material, packaging, chemical industry, polymer, injection moulding, rubber
 
 polymer:
   bg: полимер
@@ -2158,7 +2158,7 @@ wood:
   sk: drevo, rezivo, drevený
   sl: les, lesen, mizarski les
   sv: trävara, virke, trä, timmer
-  see: forestry, furniture, building material, wood industry
+  see: forestry, furniture, building material, wood industry, sawmill, joiner, carpenter
 
 wood industry:
   bg: дървообработване
@@ -2212,7 +2212,7 @@ paper:
   sk: papier, papierový
   sl: papir, papirnat
   sv: papper
-  see: paper industry, cardboard, pulp, printing
+  see: paper industry, cardboard, pulp, printing, wood, packaging, stationery
 
 paper industry:
   bg: хартиена промишленост
@@ -2320,7 +2320,7 @@ glass:
   sk: sklo, sklenený
   sl: steklo, steklen, stekel
   sv: glas
-  see: material, building material, ceramics, glazier
+  see: material, building material, ceramics, glazier, porcelain
 
 textile:
   bg: текстил, плат, текстилен, тъкани, текстилни
@@ -2347,7 +2347,7 @@ textile:
   sk: textil, tkanina, látka na šitie, textilný, látky
   sl: tekstil, tkanina, blago za šivanje, tekstilni
   sv: textil, tyg
-  see: clothing, material, textile industry
+  see: clothing, material, textile industry, wool, dressmaker
 
 textile industry:
   bg: текстилна промишленост
@@ -2401,7 +2401,7 @@ clothing:
   sk: oblečenie, odevy
   sl: oblačila, obleka, oblačilni
   sv: kläder, klädesplagg
-  see: textile, shop, footwear, fashion
+  see: textile, shop, footwear, fashion, clothes shop
 
 footwear:
   bg: обувки
@@ -2563,7 +2563,7 @@ electronics:
   sk: elektronika, elektronický
   sl: elektronika, elektronski
   sv: elektronik, elektronisk, elektronikprodukter
-  see: semiconductor, sensor, electronic components, circuit board
+  see: semiconductor, sensor, electronic components, circuit board, component, electronics shop
 
 electronic components:
   bg: електронни компоненти, електронни части
@@ -2725,7 +2725,7 @@ mining:
   sk: baníctvo, baňa, ťažba nerastov, ťažba
   sl: rudarstvo, rudnik
   sv: gruvdrift, gruva, gruvindustri
-  see: raw material, geology, quarry, miner
+  see: raw material, geology, quarry, miner, gravel pit, ore
 
 construction:
   bg: строителство, строеж, строителен, строя, строителни
@@ -2752,7 +2752,7 @@ construction:
   sk: stavebníctvo, ?stavba, stavebný, stavať
   sl: gradbeništvo, gradnja, graditi, gradbeni
   sv: byggande, byggbransch, byggnation
-  see: construction site, building material, construction company, building permit
+  see: construction site, building material, construction company, building permit, civil engineering, new build
 
 construction company:
   bg: строителна фирма
@@ -2833,7 +2833,7 @@ building material:
   sk: stavebný materiál
   sl: gradbeni material
   sv: byggmaterial, byggprodukt
-  see: construction, concrete, cement, bricks
+  see: construction, concrete, cement, bricks, wood, glass, sand
 
 concrete:
   bg: бетон
@@ -2941,7 +2941,7 @@ civil engineering:
   sk: inžinierske stavby, stavebné inžinierstvo, inžinierskych stavieb
   sl: gradbeni inženiring, nizke gradnje, inženirski objekti
   sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, väg- och vattenbyggnad
-  see: construction, bridge, engineering
+  see: construction, bridge, engineering, public works
 
 architect:
   bg: архитект
@@ -3103,7 +3103,7 @@ construction machinery:
   sk: stavebný stroj
   sl: gradbena mehanizacija
   sv: entreprenadmaskin
-  see: construction site, machine, excavator, crane
+  see: construction site, machine, excavator, crane, forklift, scaffolding
 
 excavator:
   bg: багер
@@ -3211,7 +3211,7 @@ craftsman:
   sk: remeselník, remeslo, remeselníci
   sl: obrtnik, obrt
   sv: hantverkare
-  see: construction, repair, small business, craft business
+  see: construction, repair, small business, craft business, plumber, electrician, bricklayer, handicrafts
 
 facility management:
   bg: управление на сгради, фасилити мениджмънт
@@ -3265,7 +3265,7 @@ cleaning service:
   sk: upratovanie, upratovacie služby, upratovať
   sl: čiščenje prostorov, čistilni servis, čistiti, čiščenje
   sv: städning, städfirma, städhjälp, städa
-  see: facility management, cleaner, laundry
+  see: facility management, cleaner, laundry, dry cleaner, domestic worker
 
 lift:
   bg: асансьор
@@ -3292,7 +3292,7 @@ lift:
   sk: výťah
   sl: dvigalo, lift
   sv: hiss
-  see: accessibility, building, escalator
+  see: accessibility, building, escalator, stairs
 
 industrial estate:
   bg: индустриална зона, бизнес парк, промишлена зона
@@ -3319,7 +3319,7 @@ industrial estate:
   sk: priemyselná zóna, priemyselný park
   sl: industrijska cona, poslovna cona, obrtna cona
   sv: industriområde, företagspark, verksamhetsområde, industrimark, industriområden, företagsområde
-  see: factory, company, land use
+  see: factory, company, land use, industrial building, brownfield, business incubator
 
 packaging:
   bg: опаковка, опаковки
@@ -3346,7 +3346,7 @@ packaging:
   sk: obal, balenie výrobkov, obalový
   sl: embalaža, pakiranje
   sv: förpackning, emballage, packa
-  see: product, recycling, barcode, product label
+  see: product, recycling, barcode, product label, pallet
 
 product label:
   bg: етикет
@@ -3454,7 +3454,7 @@ barcode:
   sk: čiarový kód
   sl: črtna koda
   sv: streckkod, barcode
-  see: product, QR code, RFID, GTIN
+  see: product, QR code, RFID, GTIN, traceability, inventory
 
 QR code:
   bg: QR код, QR
@@ -3508,7 +3508,7 @@ GTIN:
   sk: GTIN, EAN
   sl: GTIN, EAN
   sv: GTIN, EAN
-  see: barcode, product data
+  see: barcode, product data, product classification
 
 product safety:
   bg: безопасност на продуктите
@@ -3643,7 +3643,7 @@ foreign trade:
   sk: zahraničný obchod
   sl: zunanja trgovina
   sv: utrikeshandel, utlandshandel
-  see: trade, customs, exports, imports
+  see: trade, customs, exports, imports, importer, exporter
 
 exports:
   bg: износ, експорт
@@ -3724,7 +3724,7 @@ customs:
   sk: colná správa, colný, preclenie
   sl: carina, carinski, carinjenje
   sv: tull, förtulla, tullverket
-  see: foreign trade, tax, border control, customs declaration
+  see: foreign trade, tax, border control, customs declaration, customs duty, commodity code
 
 customs declaration:
   bg: митническа декларация
@@ -3886,7 +3886,7 @@ supermarket:
   sk: supermarket
   sl: supermarket
   sv: stormarknad
-  see: shop, grocery store, hypermarket, discount store
+  see: shop, grocery store, hypermarket, discount store, food, convenience store
 
 grocery store:
   bg: хранителен магазин
@@ -3994,7 +3994,7 @@ sales:
   sk: predaj, odbyt
   sl: prodaja, prodajni
   sv: försäljning, försäljningssiffror, säljstatistik, sälj
-  see: retail, marketing, turnover, sales representative
+  see: retail, marketing, turnover, sales representative, customer, shop assistant
 
 turnover:
   bg: оборот, оборот на предприятията
@@ -4021,7 +4021,7 @@ turnover:
   sk: tržby, obrat
   sl: prihodki od prodaje, promet podjetja
   sv: omsättning
-  see: sales, profit
+  see: sales, profit, business statistics
 
 marketing:
   bg: маркетинг
@@ -4129,7 +4129,7 @@ company:
   sk: firma, podnik, obchodná spoločnosť, ?spoločnosť, firemný
   sl: podjetje, gospodarska družba, firma, podjetij
   sv: företag, bolag, firma
-  see: company register, small business, startup, limited company
+  see: company register, small business, startup, limited company, entrepreneur
 
 startup:
   bg: стартъп, стартираща фирма, startup
@@ -4156,7 +4156,7 @@ startup:
   sk: startup, začínajúca firma, nová firma
   sl: startup, zagonsko podjetje, start-up
   sv: startup, nystartat företag, start-up
-  see: business incubator, entrepreneurship, starting a business, venture capital
+  see: business incubator, entrepreneurship, starting a business, venture capital, company, innovation, entrepreneur
 
 business incubator:
   bg: бизнес инкубатор, инкубатор
@@ -4183,7 +4183,7 @@ business incubator:
   sk: podnikateľský inkubátor, inkubátor
   sl: podjetniški inkubator, inkubator
   sv: företagsinkubator
-  see: startup, innovation, business centre
+  see: startup, innovation, business centre, industrial estate
 
 entrepreneurship:
   bg: предприемачество
@@ -4291,7 +4291,7 @@ chamber of commerce:
   sk: obchodná komora, priemyselná komora
   sl: gospodarska zbornica, trgovinska zbornica
   sv: handelskammare
-  see: company, trade, business association
+  see: company, trade, business association, employers' association
 
 business association:
   bg: бизнес асоциация
@@ -4507,7 +4507,7 @@ engine:
   sk: motor
   sl: ?motor, motorji
   sv: motor, motorer
-  see: machine, component, vehicle, electric motor
+  see: machine, component, vehicle, electric motor, pump, turbine
 
 electric motor:
   bg: електродвигател, електромотор
@@ -4561,7 +4561,7 @@ measuring instrument:
   sk: merací prístroj, meradlo, merač, meradiel
   sl: merilni instrument, merilna naprava, merilnik
   sv: mätinstrument, mätare
-  see: sensor, quality control, calibration, metrology
+  see: sensor, quality control, calibration, metrology, measurement
 
 calibration:
   bg: калибриране
@@ -4723,7 +4723,7 @@ household appliance:
   sk: domáci spotrebič, elektrospotrebič, biela technika
   sl: gospodinjski aparat, bela tehnika
   sv: hushållsapparat, vitvaror
-  see: electronics, energy label, product, washing machine
+  see: electronics, energy label, product, washing machine, refrigerator
 
 toy:
   bg: играчки
@@ -4804,7 +4804,7 @@ second-hand goods:
   sk: použitý tovar, second hand, z druhej ruky, použité
   sl: rabljeno blago, rabljeni izdelki, rabljeno, iz druge roke, second hand
   sv: begagnade varor, second hand, begagnat, secondhand
-  see: used car, repair, circular economy, charity shop
+  see: used car, repair, circular economy, charity shop, second-hand shop, flea market, product reuse
 
 trademark:
   bg: търговска марка, защита на марка
@@ -4993,7 +4993,7 @@ returns:
   sk: vrátenie tovaru, vrátiť tovar
   sl: vračilo blaga, vračila, vrniti blago
   sv: produktretur, retur av varor, returnera, retur, lämna tillbaka
-  see: online shop, guarantee, complaint
+  see: online shop, guarantee, complaint, consumer complaint
 
 order:
   bg: поръчка, поръчки, поръчвам, поръчай
@@ -5074,7 +5074,7 @@ competitiveness:
   sk: konkurencieschopnosť
   sl: konkurenčnost, konkurenčen
   sv: konkurrenskraft
-  see: economy, company, productivity
+  see: economy, company, productivity, labour productivity
 
 productivity:
   bg: производителност
@@ -5101,7 +5101,7 @@ productivity:
   sk: produktivita
   sl: produktivnost
   sv: produktivitet
-  see: competitiveness, efficiency
+  see: competitiveness, efficiency, labour productivity
 
 industrial internet of things:
   bg: промишлен интернет на нещата
@@ -5155,7 +5155,7 @@ production downtime:
   sk: prestoj výroby
   sl: zastoj proizvodnje
   sv: produktionsstopp
-  see: maintenance, machine failure, predictive maintenance, overall equipment effectiveness
+  see: maintenance, machine failure, predictive maintenance, overall equipment effectiveness, machine data
 
 machine failure:
   bg: авария на машина
@@ -5344,7 +5344,7 @@ product classification:
   sk: klasifikácia výrobkov
   sl: klasifikacija blaga
   sv: produktklassificering
-  see: product, customs, statistical classification, commodity code
+  see: product, customs, statistical classification, commodity code, GTIN
 
 commodity code:
   bg: код по комбинираната номенклатура
@@ -5371,7 +5371,7 @@ commodity code:
   sk: colný kód, kombinovaná nomenklatúra
   sl: tarifna oznaka, kombinirana nomenklatura
   sv: varukod, kombinerade nomenklaturen
-  see: product classification, customs duty
+  see: product classification, customs duty, customs
 
 safety data sheet:
   bg: информационен лист за безопасност, MSDS
@@ -5506,7 +5506,7 @@ kiosk:
   sk: stánok, trafika, stánky
   sl: kiosk, trafika
   sv: kiosk
-  see: shop, vending machine, convenience store, tobacconist
+  see: shop, vending machine, convenience store, tobacconist, retail, night shop
 
 prefabricated building:
   bg: сглобяема къща, модулно строителство
@@ -5533,7 +5533,7 @@ prefabricated building:
   sk: montovaný dom, modulárna stavba, modulárnych stavieb
   sl: montažna hiša, modularna gradnja
   sv: prefabricerat hus, modulbygge, monteringsfärdigt hus
-  see: construction, house
+  see: construction, house, timber building
 
 roof:
   bg: покрив
@@ -5560,7 +5560,7 @@ roof:
   sk: strecha
   sl: streha
   sv: yttertak, tak
-  see: construction, roofer, facade, window
+  see: construction, roofer, facade, window, renovation, door, roof tile
 
 paint:
   bg: бои и лакове, боя, бои
@@ -5587,7 +5587,7 @@ paint:
   sk: farby a laky, náter, farba
   sl: barve in laki, barva
   sv: målarfärg, färg
-  see: adhesive, coating, building material, house painter
+  see: adhesive, coating, building material, house painter, chemical industry
 
 adhesive:
   bg: лепило
@@ -5722,4 +5722,4 @@ market:
   sk: trhovisko, trh
   sl: tržnica
   sv: torghandel, marknad
-  see: shop, flea market, Christmas market, market hall
+  see: shop, flea market, Christmas market, market hall, food, event, producers' market

@@ -25,7 +25,7 @@ data protection:
   sk: ochrana údajov, ochrana osobných údajov, ochrana dát, ochrana osobných dát
   sl: varstvo podatkov, varstvo osebnih podatkov, varovanje podatkov, varstvo zasebnih podatkov
   sv: dataskydd, skydd av personuppgifter, skydda personuppgifter
-  see: GDPR, personal data, privacy, privacy policy
+  see: GDPR, personal data, privacy, privacy policy, data security
 
 privacy policy:
   bg: политика за поверителност
@@ -52,7 +52,7 @@ privacy policy:
   sk: zásady ochrany osobných údajov
   sl: politika zasebnosti
   sv: integritetspolicy
-  see: data protection
+  see: data protection, privacy
 
 GDPR:
   bg: ОРЗД, Общ регламент относно защитата на данните, GDPR, GDPR съответствие
@@ -133,7 +133,7 @@ privacy:
   sk: súkromie, ochrana súkromia, súkromný
   sl: zasebnost, zasebnost podatkov, zaseben, varovanje zasebnosti
   sv: personlig integritet, privatliv, integritetsskydd, integritet, ?privat
-  see: data protection, fundamental rights
+  see: data protection, fundamental rights, privacy policy
 
 anonymisation:
   bg: анонимизиране, анонимни данни, анонимизация
@@ -268,7 +268,7 @@ cookie:
   sk: súbory cookie, cookies
   sl: piškotki, piškotek, cookie
   sv: ?kakor, cookies, webbkakor
-  see: consent, cookie banner, online tracking, privacy
+  see: consent, cookie banner, online tracking, privacy, web analytics
 
 cookie banner:
   bg: банер за бисквитки
@@ -754,7 +754,7 @@ Data Governance Act:
   sk: akt o správe údajov
   sl: akt o upravljanju podatkov
   sv: dataförvaltningsakten
-  see: Data Act, data intermediary, data altruism, data governance
+  see: Data Act, data intermediary, data altruism, data governance, data sharing
 
 Data Act:
   bg: Акт за данните
@@ -1024,7 +1024,7 @@ damages:
   sk: náhrada škody, odškodnenie
   sl: odškodnina
   sv: skadestånd
-  see: liability
+  see: liability, insurance claim
 
 confidentiality:
   bg: поверителност
@@ -1348,7 +1348,7 @@ counterfeit:
   sk: falzifikát, falšovanie, falošný tovar, napodobenina
   sl: ponaredek, ponarejanje, ponaredki, lažen izdelek
   sv: varumärkesförfalskning, förfalskning, falsk, falska varor
-  see: intellectual property, trademark, crime, copyright piracy
+  see: intellectual property, trademark, crime, copyright piracy, plagiarism
 
 copyright piracy:
   bg: пиратство, пиратски
@@ -1429,7 +1429,7 @@ legislation:
   sk: legislatíva, právny predpis, právne predpisy
   sl: zakonodaja, predpis, pravni akt
   sv: lagstiftning, författning, rättsakt
-  see: law, parliament, regulation, official gazette
+  see: law, parliament, regulation, official gazette, draft law
 
 draft law:
   bg: законопроект
@@ -1510,7 +1510,7 @@ decree:
   sk: dekrét
   sl: dekret
   sv: dekret
-  see: regulation
+  see: regulation, government
 
 EU law:
   bg: право на ЕС, европейско законодателство
@@ -1699,7 +1699,7 @@ court:
   sk: súd, súdy, súdny
   sl: sodišče, sodišča, sodni
   sv: domstol
-  see: judiciary, court decision, judge, legal proceedings
+  see: judiciary, court decision, judge, legal proceedings, district court, court of appeal, courthouse
 
 judiciary:
   bg: съдебна система
@@ -1915,7 +1915,7 @@ notary:
   sk: notár, notársky
   sl: notar, notarji, notarski
   sv: notarius publicus, notarie
-  see: lawyer, notarial deed, notarisation, apostille
+  see: lawyer, notarial deed, notarisation, apostille, power of attorney
 
 notarisation:
   bg: нотариална заверка, заверка на подпис
@@ -1969,7 +1969,7 @@ apostille:
   sk: apostila
   sl: apostille
   sv: apostille
-  see: notary
+  see: notary, legalisation of documents
 
 power of attorney:
   bg: пълномощно, упълномощаване, пълномощник, пълномощници
@@ -2131,7 +2131,7 @@ complaint:
   sk: sťažovať sa, sťažnosť
   sl: pritožba, pritožiti se
   sv: klaga, reklamera, klagomål
-  see: appeal, ombudsman, consumer protection, defect report
+  see: appeal, ombudsman, consumer protection, defect report, mediation
 
 ombudsman:
   bg: омбудсман
@@ -2212,7 +2212,7 @@ consumer protection:
   sk: ochrana spotrebiteľa, práva spotrebiteľov
   sl: varstvo potrošnikov, pravice potrošnikov
   sv: konsumentskydd, konsumenträttigheter
-  see: complaint, product safety, cancellation, consumer organisation
+  see: complaint, product safety, cancellation, consumer organisation, consumer complaint
 
 competition law:
   bg: конкурентно право, защита на конкуренцията
@@ -2239,7 +2239,7 @@ competition law:
   sk: súťažné právo, ochrana hospodárskej súťaže
   sl: konkurenčno pravo, varstvo konkurence
   sv: konkurrensrätt, konkurrenslagstiftning
-  see: cartel, monopoly, Digital Markets Act, state aid
+  see: cartel, monopoly, Digital Markets Act, state aid, market research, Digital Services Act, unfair competition
 
 unfair competition:
   bg: нелоялна конкуренция
@@ -2347,7 +2347,7 @@ labour law:
   sk: pracovné právo, zákonník práce
   sl: delovno pravo, ZDR
   sv: arbetsrätt
-  see: employment, trade union, employment contract, dismissal
+  see: employment, trade union, employment contract, dismissal, collective agreement, notice period, labour dispute
 
 employment contract:
   bg: трудов договор
@@ -2428,7 +2428,7 @@ tenancy law:
   sk: nájomné právo, práva nájomcu
   sl: najemno pravo, pravice najemnika
   sv: hyreslagen
-  see: rent, housing, tenancy agreement, eviction
+  see: rent, housing, tenancy agreement, eviction, security deposit
 
 tenancy agreement:
   bg: договор за наем
@@ -2509,7 +2509,7 @@ family law:
   sk: rodinné právo
   sl: družinsko pravo
   sv: familjerätt
-  see: divorce, alimony, child custody, guardianship
+  see: divorce, alimony, child custody, guardianship, marriage, child protection, child adoption, child maintenance
 
 alimony:
   bg: издръжка, алименти
@@ -2590,7 +2590,7 @@ inheritance:
   sk: dedičstvo, dedenie, dediť, dedičský
   sl: dedovanje, zapuščina, dediščina po starših, dedovati, zapuščinski
   sv: arv, arvsrätt
-  see: family law, inheritance tax, notary, testament
+  see: family law, inheritance tax, notary, testament, heir
 
 heir:
   bg: наследник
@@ -2671,7 +2671,7 @@ criminal law:
   sk: trestné právo, trestný zákon, trestný
   sl: kazensko pravo, kazenski zakonik, kazenski
   sv: straffrätt, brottsbalken
-  see: crime, public prosecutor, criminal proceedings, punishment
+  see: crime, public prosecutor, criminal proceedings, punishment, court
 
 public prosecutor:
   bg: прокуратура, прокурор
@@ -2698,7 +2698,7 @@ public prosecutor:
   sk: prokuratúra, prokurátor
   sl: državno tožilstvo, tožilstvo, tožilec, tožilca
   sv: åklagare
-  see: criminal law
+  see: criminal law, criminal investigation
 
 civil law:
   bg: гражданско право
@@ -2779,7 +2779,7 @@ punishment:
   sk: trest
   sl: kazen, kazni
   sv: straff, bestraffning
-  see: criminal law, traffic offence, prison, monetary fine
+  see: criminal law, traffic offence, prison, monetary fine, prison sentence
 
 monetary fine:
   bg: глоба за нарушение
@@ -2806,7 +2806,7 @@ monetary fine:
   sk: pokuta
   sl: globa
   sv: böter, bötesbelopp, sanktionsavgift
-  see: punishment
+  see: punishment, traffic fine
 
 criminal record:
   bg: свидетелство за съдимост, съдимост, съдебно минало
@@ -2887,7 +2887,7 @@ freedom of expression:
   sk: sloboda prejavu
   sl: svoboda izražanja
   sv: yttrandefrihet
-  see: fundamental rights, content moderation, press freedom, censorship
+  see: fundamental rights, content moderation, press freedom, censorship, freedom of assembly
 
 press freedom:
   bg: свобода на печата
@@ -3022,7 +3022,7 @@ bribery:
   sk: úplatok, úplatkárstvo, úplatky
   sl: podkupnina, podkupovanje
   sv: mutor, muta tjänsteman
-  see: corruption, conflict of interest, anti-corruption, whistleblowing
+  see: corruption, conflict of interest, anti-corruption, whistleblowing, fraud, transparency
 
 conflict of interest:
   bg: конфликт на интереси
@@ -3103,7 +3103,7 @@ legal obligation:
   sk: zákonná povinnosť, právne požiadavky, právnych požiadaviek
   sl: zakonska obveznost, pravna obveznost, zakonske zahteve
   sv: rättslig förpliktelse, lagkrav, lagstadgad skyldighet
-  see: compliance, law, reporting obligation
+  see: compliance, law, reporting obligation, mandatory
 
 reporting obligation:
   bg: задължение за докладване, задължение за уведомяване
@@ -3346,7 +3346,7 @@ legal form:
   sk: právna forma
   sl: pravna oblika
   sv: företagsform
-  see: company register, company law, legal entity, limited company
+  see: company register, company law, legal entity, limited company, company, company registration, joint-stock company
 
 company law:
   bg: дружествено право
@@ -3454,7 +3454,7 @@ debt enforcement:
   sk: exekučný, exekúcia, exekúcií
   sl: izvršba, rubež
   sv: utmätning, löneutmätning
-  see: debt, bailiff, foreclosure, debt collection
+  see: debt, bailiff, foreclosure, debt collection, insolvency, court
 
 bailiff:
   bg: съдебен изпълнител, ЧСИ, съдебни изпълнители
@@ -3643,7 +3643,7 @@ criminal investigation:
   sk: vyšetrovanie
   sl: kriminalistična preiskava, preiskava
   sv: brottsutredning, förundersökning, utreda brott, spaning
-  see: police, law enforcement, criminal police, arrest
+  see: police, law enforcement, criminal police, arrest, crime, criminal law, public prosecutor
 
 arrest:
   bg: арест, арестуван
@@ -3724,7 +3724,7 @@ organised crime:
   sk: organizovaný zločin, mafia, mafií
   sl: organizirani kriminal, mafija
   sv: organiserad brottslighet
-  see: crime, money laundering, drug trafficking, human trafficking
+  see: crime, money laundering, drug trafficking, human trafficking, criminal gang
 
 drug trafficking:
   bg: трафик на наркотици
@@ -3805,7 +3805,7 @@ violent crime:
   sk: násilná trestná činnosť
   sl: nasilna kriminaliteta
   sv: våldsbrott, ?våld
-  see: crime, homicide, sexual violence, bodily harm
+  see: crime, homicide, sexual violence, bodily harm, domestic violence, rape, sexual assault, shooting incident
 
 homicide:
   bg: убийство
@@ -3859,7 +3859,7 @@ sexual violence:
   sk: sexuálne násilie, znásilnenie
   sl: spolno nasilje, posilstvo
   sv: sexualbrott
-  see: violent crime
+  see: violent crime, sexual assault
 
 vandalism:
   bg: вандализъм, вандал
@@ -3913,7 +3913,7 @@ graffiti:
   sk: graffiti
   sl: grafiti
   sv: klotter
-  see: vandalism
+  see: vandalism, street art
 
 juvenile justice:
   bg: детско правосъдие
@@ -3940,7 +3940,7 @@ juvenile justice:
   sk: súdnictvo pre mladistvých
   sl: mladoletniško pravosodje
   sv: ungdomsstraffrätt
-  see: crime, young people, youth crime
+  see: crime, young people, youth crime, juvenile court
 
 youth crime:
   bg: престъпност на непълнолетни, детска престъпност
@@ -4507,7 +4507,7 @@ building regulations:
   sk: stavebný zákon, stavebné predpisy
   sl: gradbeni predpisi, gradbeni zakon
   sv: byggregler, byggnormer, plan- och bygglagen, BBR, Boverkets byggregler, PBL
-  see: building permit, construction
+  see: building permit, construction, zoning plan
 
 road traffic law:
   bg: закон за движението по пътищата, правила за движение, ЗДвП, правилник за движение
@@ -4534,7 +4534,7 @@ road traffic law:
   sk: pravidlá cestnej premávky, zákon o cestnej premávke, dopravné predpisy
   sl: cestnoprometni predpisi, zakon o pravilih cestnega prometa, CPP, prometni predpisi
   sv: trafikregler, trafikförordningen, trafikregel
-  see: traffic offence, road safety, driving licence
+  see: traffic offence, road safety, driving licence, penalty points
 
 patient rights:
   bg: права на пациента
@@ -4561,7 +4561,7 @@ patient rights:
   sk: práva pacienta
   sl: pacientove pravice, pravice pacientov
   sv: patienträttigheter, patientlagen
-  see: patient, consumer protection, living will, informed consent
+  see: patient, consumer protection, living will, informed consent, medical error
 
 informed consent:
   bg: информирано съгласие
@@ -4912,7 +4912,7 @@ telecommunications law:
   sk: telekomunikačné právo
   sl: zakon o elektronskih komunikacijah
   sv: telekommunikationsrätt
-  see: telecom regulator, media law, IT law, ePrivacy
+  see: telecom regulator, media law, IT law, ePrivacy, law
 
 media law:
   bg: медийно право
@@ -5047,7 +5047,7 @@ open source licence:
   sk: licencia open source
   sl: odprtokodna licenca
   sv: öppen källkodslicens
-  see: open source software, software licence, GPL, EUPL
+  see: open source software, software licence, GPL, EUPL, open licence
 
 GPL:
   bg: GPL
@@ -5209,7 +5209,7 @@ freedom of assembly:
   sk: sloboda zhromažďovania
   sl: svoboda zbiranja
   sv: mötesfrihet
-  see: public demonstration
+  see: public demonstration, freedom of expression
 
 European Court of Justice:
   bg: Съд на Европейския съюз, СЕС
@@ -5236,7 +5236,7 @@ European Court of Justice:
   sk: Súdny dvor EÚ
   sl: Sodišče EU
   sv: EU-domstolen
-  see: court, EU law, supreme court, constitutional court
+  see: court, EU law, supreme court, constitutional court, European Court of Human Rights
 
 supreme court:
   bg: Върховен касационен съд

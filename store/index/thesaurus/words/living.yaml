@@ -25,7 +25,7 @@ housing:
   sk: bývanie, bytový fond, bytový, bývať
   sl: bivanje, stanovanjski sklad, stanovanjski, bivalni, stanovati
   sv: boende, bostad, bostadsbestånd, bostäder
-  see: apartment, housing shortage, housing market, house building
+  see: apartment, housing shortage, housing market, house building, rent, social housing, housing policy, place of residence
 
 housing market:
   bg: жилищен пазар
@@ -133,7 +133,7 @@ house:
   sk: dom, rodinný dom, domček, domov na bývanie
   sl: hiša, enodružinska hiša, hišica
   sv: hus, småhus, villa
-  see: housing, building, apartment, terraced house
+  see: housing, building, apartment, terraced house, detached house, semi-detached house
 
 rent:
   bg: наем, наеми, под наем апартамент, квартира под наем
@@ -160,7 +160,7 @@ rent:
   sk: nájom, nájomné, prenájom bytu, byt na prenájom, prenájom domu
   sl: najemnina, najem stanovanja, oddaja stanovanja, stanovanje za najem
   sv: hyra, hyresrätt, hyreslägenhet, hyran, hyresnivå
-  see: housing, tenant, rent index, landlord
+  see: housing, tenant, rent index, landlord, property price
 
 tenant:
   bg: наемател
@@ -268,7 +268,7 @@ real estate:
   sk: nehnuteľnosť, nehnuteľnosti, ?reality, realitný
   sl: nepremičnina, nepremičnine, nepremičninski
   sv: fastighet, fastighetsmarknad
-  see: property price, cadastre, housing, real estate agency
+  see: property price, cadastre, housing, real estate agency, property listing
 
 real estate agency:
   bg: агенция за имоти, брокер, агенция недвижими
@@ -322,7 +322,7 @@ property price:
   sk: ceny nehnuteľností, ceny bytov, cena domu, cena pozemku
   sl: cene nepremičnin, cene stanovanj, cena hiše, cena parcele, cena na kvadrat
   sv: bostadspriser, fastighetspriser, huspriser, lägenhetspriser, villapriser
-  see: real estate, cadastral value, land value, property valuation
+  see: real estate, cadastral value, land value, property valuation, rent
 
 household:
   bg: домакинство, домакинства
@@ -430,7 +430,7 @@ culture:
   sk: kultúra, kultúrny
   sl: kultura, kulturni
   sv: kultur, kulturell, kulturliv
-  see: cultural heritage, cultural event, cultural centre, cultural institution
+  see: cultural heritage, cultural event, cultural centre, cultural institution, museum, event, cultural venue, cultural calendar
 
 cultural institution:
   bg: културна институция
@@ -511,7 +511,7 @@ monument:
   sk: pamiatka, kultúrna pamiatka, pamiatok, kultúrnych pamiatok
   sl: spomenik, kulturni spomenik
   sv: byggnadsminne, kulturminne, monument, K-märkt
-  see: cultural heritage, castle, sights, memorial
+  see: cultural heritage, castle, sights, memorial, heritage register
 
 memorial:
   bg: паметник, монумент
@@ -565,7 +565,7 @@ museum:
   sk: múzeum, múzeá, múzejný
   sl: muzej, muzejski
   sv: museum, museer, museet
-  see: exhibition, cultural heritage, museum object, museum collection
+  see: exhibition, cultural heritage, museum object, museum collection, art
 
 museum collection:
   bg: музейна колекция
@@ -619,7 +619,7 @@ exhibition:
   sk: výstava, expozícia, expozícií
   sl: razstava
   sv: utställning, ställa ut
-  see: museum, art, event, art gallery
+  see: museum, art, event, art gallery, exhibition space
 
 art gallery:
   bg: художествена галерия, галерия
@@ -646,7 +646,7 @@ art gallery:
   sk: galéria, galérií
   sl: galerija
   sv: galleri, konsthall
-  see: exhibition, exhibition space
+  see: exhibition, exhibition space, art
 
 art:
   bg: изкуство, художествен
@@ -673,7 +673,7 @@ art:
   sk: umenie, umelecké dielo, umelecký
   sl: umetnost, umetniško delo, umetniški
   sv: konst, konstverk
-  see: museum, exhibition, artist, painting
+  see: museum, exhibition, artist, painting, public art, fine art painter, art gallery
 
 artist:
   bg: художник, художници
@@ -727,7 +727,7 @@ public art:
   sk: umenie vo verejnom priestore
   sl: javna plastika
   sv: offentlig konst
-  see: art, monument, street art, sculpture
+  see: art, monument, street art, sculpture, mural, sculptor
 
 sculpture:
   bg: скулптура, статуя
@@ -808,7 +808,7 @@ book:
   sk: kniha, knihy, knižka, knižiek
   sl: knjiga, knjige, knjižni
   sv: bok, böcker
-  see: library, publishing house, bookshop, fiction
+  see: library, publishing house, bookshop, fiction, literature, bibliographic data, novel
 
 publishing house:
   bg: издателство
@@ -889,7 +889,7 @@ literature:
   sk: literatúra, literárny
   sl: književnost, literaren
   sv: litteratur
-  see: book, fiction, writer, poetry
+  see: book, fiction, writer, poetry, library, poet, novel
 
 writer:
   bg: писател
@@ -1186,7 +1186,7 @@ theatre:
   sk: divadlo, divadelné predstavenie, divadelný, divadiel
   sl: gledališče, gledališka predstava, gledališki
   sv: teater, teaterföreställning, teatrar, pjäs, föreställning
-  see: event, actor, performing arts, cabaret
+  see: event, actor, performing arts, cabaret, dance, concert, stand-up comedy
 
 performing arts:
   bg: сценични изкуства
@@ -1240,7 +1240,7 @@ opera:
   sk: opera
   sl: opera
   sv: opera
-  see: theatre, opera house, ballet
+  see: theatre, opera house, ballet, dance
 
 ballet:
   bg: балет
@@ -1294,7 +1294,7 @@ dance:
   sk: tanec, tanečný, tancovať
   sl: ples, plesni, plesati
   sv: dans, dansa
-  see: ballet, dance school
+  see: ballet, dance school, theatre, music, opera, dance class, opera house
 
 concert:
   bg: концерт, концертен, концертни
@@ -1321,7 +1321,7 @@ concert:
   sk: koncert, koncertný
   sl: koncert, koncertni
   sv: konsert, livemusik, spelning
-  see: music, event, concert hall
+  see: music, event, concert hall, music festival
 
 concert hall:
   bg: концертна зала
@@ -1375,7 +1375,7 @@ music:
   sk: hudba
   sl: glasba, glasbeni
   sv: musik
-  see: concert, song, music school, choir
+  see: concert, song, music school, choir, culture, musician, musical instrument, orchestra
 
 song:
   bg: песен, песни
@@ -1456,7 +1456,7 @@ cinema:
   sk: kino
   sl: kino, kinematograf
   sv: biograf, ?bio, se på bio
-  see: culture, event, film
+  see: culture, event, film, feature film, film screening
 
 film:
   bg: филм, филми, филмов
@@ -1483,7 +1483,7 @@ film:
   sk: film, kinematografia, filmový, kinematografií
   sl: film, filmski
   sv: film, spelfilm
-  see: cinema
+  see: cinema, video
 
 television:
   bg: телевизия, телевизионна програма, ТВ, телевизионен, ТВ програма
@@ -1537,7 +1537,7 @@ radio:
   sk: rozhlas, rádio, rozhlasový
   sl: radio, radijski
   sv: radio, radiokanal
-  see: television, radio station
+  see: television, radio station, radio and television
 
 radio and television:
   bg: радио и телевизия
@@ -1564,7 +1564,7 @@ radio and television:
   sk: vysielanie
   sl: radiodifuzija
   sv: rundradio
-  see: television
+  see: television, news, cinema, radio, radio station
 
 news:
   bg: новини, актуално
@@ -1591,7 +1591,7 @@ news:
   sk: ?správy, spravodajstvo, novinky
   sl: novice, aktualno
   sv: nyheter
-  see: television, newspaper, mass media, journalism
+  see: television, newspaper, mass media, journalism, radio and television, social media, journalist
 
 newspaper:
   bg: вестник, ?преса, вестници
@@ -1807,7 +1807,7 @@ religion:
   sk: náboženstvo
   sl: religija
   sv: religion, tro
-  see: monastery, mosque, place of worship, church
+  see: monastery, mosque, place of worship, church, monument, cultural heritage, church service, parish
 
 church:
   bg: църква, храм, църковен
@@ -1861,7 +1861,7 @@ castle:
   sk: ?hrad, ?zámok, ?zámky
   sl: ?grad, gradovi, grajski
   sv: ?slott, borg, slottet, slottsruin
-  see: monument, palace, manor house, fortress
+  see: monument, palace, manor house, fortress, sights, cultural heritage, fortification
 
 fortress:
   bg: крепост
@@ -1888,7 +1888,7 @@ fortress:
   sk: pevnosť
   sl: trdnjava
   sv: fästning
-  see: castle
+  see: castle, city wall
 
 sights:
   bg: забележителност, туристически обект, атракция, какво да видя, разглеждане
@@ -1942,7 +1942,7 @@ tourism:
   sk: cestovný ruch, turizmus, turista, cestovanie, turistický, cestovať
   sl: turizem, turist, turistični, potovanje, potovati
   sv: turism, turist, besöksnäring, resa, turistnäring
-  see: hotel, sights, overnight stays
+  see: hotel, sights, overnight stays, travel agency, vacation
 
 tourist information:
   bg: туристически информационен център, туристическа информация, туристически център, инфо център
@@ -1996,7 +1996,7 @@ hotel:
   sk: hotel
   sl: hotel
   sv: hotell
-  see: tourism, guest house, lodging, hostel
+  see: tourism, guest house, lodging, hostel, holiday home, camping, overnight stays, tourist accommodation
 
 lodging:
   bg: място за настаняване, настаняване
@@ -2077,7 +2077,7 @@ holiday home:
   sk: chata, chalupa, apartmán
   sl: počitniška hiša, počitniško stanovanje, apartma, apartmaji, vikend hiša
   sv: fritidshus, sommarstuga, stuga, sommarhus, hyra stuga
-  see: hotel, short-term rental, Airbnb, second home
+  see: hotel, short-term rental, Airbnb, second home, tourism, rent, guest house
 
 short-term rental:
   bg: краткосрочен наем
@@ -2158,7 +2158,7 @@ camping:
   sk: kemping, táborisko, kempy, stanovanie
   sl: kamp, kampiranje, kampirati
   sv: campingplats, camping, campingplatser
-  see: hotel, motorhome site, touring caravan, campervan
+  see: hotel, motorhome site, touring caravan, campervan, tourism, hiking
 
 campervan:
   bg: кемпер
@@ -2212,7 +2212,7 @@ overnight stays:
   sk: prenocovania, počet prenocovaní
   sl: prenočitve
   sv: övernattningar, gästnätter
-  see: tourism, hotel occupancy, tourist arrivals, occupancy
+  see: tourism, hotel occupancy, tourist arrivals, occupancy, hotel
 
 travel agency:
   bg: туристическа агенция, турагенция
@@ -2239,7 +2239,7 @@ travel agency:
   sk: cestovná kancelária, cestovná agentúra, cestovka, CK
   sl: potovalna agencija, turistična agencija
   sv: resebyrå, resebyråer
-  see: tourism, vacation, tour operator, package holiday
+  see: tourism, vacation, tour operator, package holiday, hotel, excursion
 
 vacation:
   bg: почивка
@@ -2320,7 +2320,7 @@ restaurant:
   sk: reštaurácia, pohostinstvo
   sl: restavracija, gostilna, gostinstvo
   sv: restaurang, krog, äta ute
-  see: food, café, bar, caterer
+  see: food, café, bar, caterer, hospitality industry, tourism, pizzeria, takeaway
 
 café:
   bg: кафене
@@ -2347,7 +2347,7 @@ café:
   sk: kaviareň, kaviarne
   sl: kavarna
   sv: kafé, café
-  see: restaurant
+  see: restaurant, pub
 
 bar:
   bg: бар
@@ -2401,7 +2401,7 @@ nightlife:
   sk: nočný život
   sl: nočno življenje, zabava ponoči
   sv: nattliv, uteliv
-  see: restaurant, concert, bar, nightclub
+  see: restaurant, concert, bar, nightclub, pub
 
 nightclub:
   bg: нощен клуб, дискотека, клубове
@@ -2455,7 +2455,7 @@ sport:
   sk: šport, športový, športovať
   sl: šport, športni, športen, športati
   sv: idrott, sport
-  see: sports facility, football, sports club, athlete
+  see: sports facility, football, sports club, athlete, sports coach
 
 sports facility:
   bg: спортно съоръжение
@@ -2482,7 +2482,7 @@ sports facility:
   sk: športovisko
   sl: športni objekt
   sv: idrottsanläggning
-  see: sports ground, stadium, sports hall
+  see: sports ground, stadium, sports hall, sport, swimming pool, football pitch
 
 stadium:
   bg: стадион
@@ -2590,7 +2590,7 @@ sports club:
   sk: športový klub, športové kluby, oddiel
   sl: športni klub, športno društvo, klubi športni
   sv: idrottsförening, idrottsklubb, sportklubb
-  see: sport, association, football club
+  see: sport, association, football club, sports federation
 
 football:
   bg: футбол, футболен мач, футболен, футболни
@@ -2644,7 +2644,7 @@ sports results:
   sk: športové výsledky
   sl: športni rezultati
   sv: sportresultat, matchresultat
-  see: sport, football, Olympic Games, sports competition
+  see: sport, football, Olympic Games, sports competition, tournament, championship
 
 Olympic Games:
   bg: олимпийски игри, олимпиада
@@ -2725,7 +2725,7 @@ swimming pool:
   sk: plaváreň, kúpalisko, bazén, krytá plaváreň
   sl: bazen, kopališče, pokriti bazen
   sv: simhall, badhus, utomhusbad, simbassäng
-  see: bathing place, sports facility, swimming, swimming lessons
+  see: bathing place, sports facility, swimming, swimming lessons, water park
 
 swimming:
   bg: плуване, плувам
@@ -2860,7 +2860,7 @@ winter sports:
   sk: zimné športy
   sl: zimski športi
   sv: vintersport
-  see: sport, skiing, ice rink, ice skating
+  see: sport, skiing, ice rink, ice skating, mountain, ski slope, ski resort, snowboarding
 
 skiing:
   bg: ски
@@ -2914,7 +2914,7 @@ ski slope:
   sk: zjazdovka
   sl: smučišče
   sv: skidbacke
-  see: skiing, ski resort
+  see: skiing, ski resort, winter sports
 
 ice rink:
   bg: пързалка
@@ -2968,7 +2968,7 @@ gym:
   sk: posilňovňa, fitnescentrum, fitko, fitness
   sl: fitnes center, fitnes, telovadnica za fitnes
   sv: gym, styrketräning, fitness, träningslokal
-  see: sport, health, outdoor gym
+  see: sport, health, outdoor gym, fitness trail
 
 leisure:
   bg: свободно време, отдих, хоби
@@ -3103,7 +3103,7 @@ gambling:
   sk: hazardné hry, hazard
   sl: igre na srečo
   sv: spel om pengar
-  see: leisure, casino, lottery, betting
+  see: leisure, casino, lottery, betting, addiction, slot machine, betting shop
 
 lottery:
   bg: лотария, тото
@@ -3184,7 +3184,7 @@ event:
   sk: podujatie, kalendár podujatí, ?udalosť, akcie cez víkend, program podujatí, čo robiť
   sl: dogodek, prireditev, koledar dogodkov, dogodki, prireditve, kaj početi, dogajanje
   sv: evenemang, evenemangskalender, ?händelse, arrangemang, aktiviteter, vad händer
-  see: festival, concert, conference
+  see: festival, concert, conference, cultural event
 
 festival:
   bg: фестивал, празненство, събор, празник на града
@@ -3211,7 +3211,7 @@ festival:
   sk: festival, slávnosti, hody
   sl: festival, ljudska veselica, veselica
   sv: festival, stadsfest, fest
-  see: event, concert, funfair, carnival
+  see: event, concert, funfair, carnival, music festival, harvest festival
 
 carnival:
   bg: карнавал
@@ -3265,7 +3265,7 @@ conference:
   sk: konferencia, kongres, konferenčný, zjazd, konferencií
   sl: konferenca, kongres, konferenčni
   sv: konferens, kongress, konferenser, symposium
-  see: event, meeting room, convention centre, trade fair
+  see: event, meeting room, convention centre, trade fair, exhibition centre
 
 trade fair:
   bg: панаир, изложение, изложения
@@ -3319,7 +3319,7 @@ meeting room:
   sk: zasadacia miestnosť, zasadačka, zasadačiek
   sl: sejna soba, konferenčna dvorana
   sv: möteslokal, mötesrum, konferensrum
-  see: conference, community centre, hall hire
+  see: conference, community centre, hall hire, function room, event venue, party venue
 
 hall hire:
   bg: зала под наем, наем на зала
@@ -3373,7 +3373,7 @@ function room:
   sk: kultúrna sála
   sl: prireditveni prostor
   sv: samlingslokal
-  see: hall hire, meeting room
+  see: hall hire, meeting room, party venue
 
 community centre:
   bg: читалище, обществен център, читалища
@@ -3400,7 +3400,7 @@ community centre:
   sk: komunitné centrum
   sl: dom krajanov
   sv: medborgarhus, allaktivitetshus, bygdegård, folkets hus, samlingspunkt
-  see: meeting room, culture, cultural centre, youth centre
+  see: meeting room, culture, cultural centre, youth centre, neighbourhood association, cultural association
 
 cultural centre:
   bg: културен дом
@@ -3535,7 +3535,7 @@ opening hours:
   sk: otváracie hodiny, úradné hodiny, otvorené, kedy majú otvorené, otváracia doba, prevádzková doba
   sl: delovni čas, odpiralni čas, uradne ure, odprto, kdaj je odprto, odprto v nedeljo
   sv: öppettider, öppettid, öppet, öppetider, öppet idag
-  see: point of interest
+  see: point of interest, closed
 
 public holiday:
   bg: официален празник, почивни дни, национален празник, почивен ден, празници, празник, официални празници
@@ -3616,7 +3616,7 @@ job search:
   sk: hľadanie práce, hľadám prácu, hľadať prácu
   sl: iskanje zaposlitve, iščem delo, iskanje dela
   sv: arbetssökande, söka jobb, söka arbete, jobbsökare
-  see: job vacancy, unemployment, employment office, curriculum vitae
+  see: job vacancy, unemployment, employment office, curriculum vitae, job placement
 
 employment office:
   bg: бюро по труда, бюро труда
@@ -3643,7 +3643,7 @@ employment office:
   sk: úrad práce
   sl: zavod za zaposlovanje, zavod
   sv: arbetsförmedling
-  see: job search
+  see: job search, social benefits
 
 curriculum vitae:
   bg: CV, автобиография
@@ -3697,7 +3697,7 @@ recruitment:
   sk: nábor zamestnancov, nábor
   sl: kadrovanje, zaposlovanje
   sv: rekrytering, rekrytera
-  see: job vacancy, human resources, agency work, staff
+  see: job vacancy, human resources, agency work, staff, payroll, employment agency
 
 human resources:
   bg: човешки ресурси, HR
@@ -3724,7 +3724,7 @@ human resources:
   sk: ľudské zdroje, personalistika, ?HR, personalista, personálny
   sl: človeški viri, kadrovska služba, ?HR, kadrovik
   sv: personalfrågor, HR
-  see: recruitment, payroll, staff
+  see: recruitment, payroll, staff, human resources software
 
 profession:
   bg: професия, професионален, професионални
@@ -3751,7 +3751,7 @@ profession:
   sk: povolanie, profesia, zamestnanie ako profesia, profesií
   sl: poklic, poklicni
   sv: yrke, yrken, yrkesgrupp, yrkeskategori
-  see: employment, skills, classification of occupations, career
+  see: employment, skills, classification of occupations, career, vocational training
 
 classification of occupations:
   bg: класификация на професиите
@@ -3859,7 +3859,7 @@ ESCO:
   sk: klasifikácia ESCO, ?ESCO
   sl: klasifikacija ESCO, ?ESCO
   sv: ESCO-klassificering, ESCO
-  see: skills, classification of occupations
+  see: skills, classification of occupations, energy performance contracting
 
 internship:
   bg: стаж, стажант, стажантска програма, практика за студенти
@@ -3886,7 +3886,7 @@ internship:
   sk: stáž, odborná prax, prax, praktikant
   sl: praksa, pripravništvo, pripravnik
   sv: praktikplats, praktikant, praktik, praktikplatser
-  see: job vacancy, student, student job
+  see: job vacancy, student, student job, apprentice
 
 trade union:
   bg: профсъюз, синдикат
@@ -3913,7 +3913,7 @@ trade union:
   sk: odbory, odborová organizácia, odborár
   sl: sindikat
   sv: fackförening, fackförbund, facket, ?fack
-  see: employment, working time, strike, collective agreement
+  see: employment, working time, strike, collective agreement, union leave
 
 strike:
   bg: стачка
@@ -3967,7 +3967,7 @@ collective agreement:
   sk: kolektívna zmluva
   sl: kolektivna pogodba
   sv: kollektivavtal
-  see: trade union, pay negotiations
+  see: trade union, pay negotiations, labour law
 
 family:
   bg: семейство, семеен, семейни
@@ -3994,7 +3994,7 @@ family:
   sk: rodina, rodinný
   sl: družina, družinski
   sv: familj, barnfamilj
-  see: child, parents, mother, father
+  see: child, parents, mother, father, household, family benefits, single parent, large family
 
 parents:
   bg: родители
@@ -4048,7 +4048,7 @@ child:
   sk: dieťa, deti, detský, dieťaťa
   sl: otrok, otroci, otroški
   sv: barn, barnen, barnet
-  see: family, baby, toddler, minors
+  see: family, baby, toddler, minors, kindergarten, young people
 
 baby:
   bg: бебе
@@ -4102,7 +4102,7 @@ young people:
   sk: mládež, mladí ľudia, tínedžer, mladí, dospievajúci, tínedžra
   sl: mladi, mladina, mladostnik, najstnik, mladinski
   sv: ungdomar, unga, ungdom, tonåring
-  see: child, school, youth centre
+  see: child, school, youth centre, youth work
 
 youth centre:
   bg: младежки център, младежки дом
@@ -4129,7 +4129,7 @@ youth centre:
   sk: centrum mládeže
   sl: mladinski center
   sv: fritidsgård, ungdomsgård
-  see: young people
+  see: young people, community centre
 
 kindergarten:
   bg: детска градина, забавачка
@@ -4156,7 +4156,7 @@ kindergarten:
   sk: materská škola, škôlka, MŠ, škôlok
   sl: vrtec, otroški vrtec, predšolska vzgoja, vrtci, varstvo v vrtcu
   sv: förskola, dagis, barnomsorg, förskolor, förskoleplats, daghem, barndaghem, förskoleplatser
-  see: child, primary school, crèche
+  see: child, primary school, crèche, family
 
 crèche:
   bg: ясла, детски ясли
@@ -4237,7 +4237,7 @@ family benefits:
   sk: prídavok na dieťa, prídavky
   sl: otroški dodatek, družinski prejemki, otroški dodatki
   sv: barnbidrag, barnbidraget
-  see: family, social benefits, parental leave
+  see: family, social benefits, parental leave, maternity leave, parental allowance, birth grant, paternity leave, maternity benefit
 
 parental leave:
   bg: родителски отпуск
@@ -4318,7 +4318,7 @@ maternity leave:
   sk: materská dovolenka, materská
   sl: porodniška, materinski dopust, porodniški dopust
   sv: mammaledig
-  see: parental leave, paternity leave
+  see: parental leave, paternity leave, family benefits
 
 playground:
   bg: детска площадка, площадка за игра
@@ -4345,7 +4345,7 @@ playground:
   sk: detské ihrisko, detské ihriská
   sl: otroško igrišče
   sv: lekplats, lekpark, lekplatser
-  see: child, play equipment, sports ground, playground swing
+  see: child, play equipment, sports ground, playground swing, park, sports facility, playground slide, climbing frame
 
 holiday camp:
   bg: детски лагер, летен лагер, лагер, летни лагери
@@ -4372,7 +4372,7 @@ holiday camp:
   sk: letný tábor, detský tábor, denný tábor, tábor
   sl: letovanje otrok, poletni tabor, tabor, počitniško varstvo, kolonija
   sv: sommarläger, kollo, lovaktiviteter
-  see: school holidays, child, after-school care
+  see: school holidays, child, after-school care, extracurricular activities
 
 wedding:
   bg: сватба, граждански брак, сватбен, женитба
@@ -4480,7 +4480,7 @@ pet:
   sk: domáce zviera, domáci miláčik, domáce zvieratá, miláčikovia
   sl: hišni ljubljenček, domača žival, ljubljenčki
   sv: sällskapsdjur, husdjur
-  see: dog, cat, hamster, pet shop
+  see: dog, cat, hamster, pet shop, animal shelter, veterinary medicine, rabbit, hare
 
 cat:
   bg: котка, котешки
@@ -4534,7 +4534,7 @@ dog:
   sk: pes, psy, psa, psov, šteňa
   sl: pes, psi, psa, psov, kuža
   sv: hund, hundar, valp
-  see: pet, dog tax, dog register, dog park
+  see: pet, dog tax, dog register, dog park, animal shelter, dog breed, dog waste
 
 dog park:
   bg: площадка за кучета
@@ -4669,7 +4669,7 @@ garden:
   sk: záhrada, záhradka
   sl: vrt, vrtovi
   sv: trädgård
-  see: park, plant, botanical garden, allotment
+  see: park, plant, botanical garden, allotment, gardener, community garden
 
 botanical garden:
   bg: ботаническа градина
@@ -4804,7 +4804,7 @@ amusement park:
   sk: zábavný park, lunapark
   sl: zabaviščni park, tematski park
   sv: nöjespark, temapark, tivoli
-  see: leisure, sights, circus, water park
+  see: leisure, sights, circus, water park, merry-go-round, ropes course
 
 circus:
   bg: цирк
@@ -4858,7 +4858,7 @@ spa:
   sk: kúpele, wellness, termálne kúpalisko, kúpeľný, termál
   sl: toplice, zdravilišče, termalno kopališče, terme, wellness
   sv: spa, kurort, varmbad
-  see: swimming pool, tourism, sauna
+  see: swimming pool, tourism, sauna, massage, hot spring
 
 sauna:
   bg: сауна
@@ -4912,7 +4912,7 @@ running:
   sk: beh, behať, bežec, jogging
   sl: ?tek, tekači, teči, jogging
   sv: löpning, löpa, springa, jogga
-  see: sport, running route, marathon, athletics
+  see: sport, running route, marathon, athletics, hiking, half marathon
 
 marathon:
   bg: маратон
@@ -4993,7 +4993,7 @@ basketball game:
   sk: basketbal, basket
   sl: košarka, košarkarski
   sv: basket, basketboll
-  see: tennis, volleyball, handball, ball sports
+  see: tennis, volleyball, handball, ball sports, basketball court, sport, football, sports facility
 
 tennis:
   bg: тенис
@@ -5128,7 +5128,7 @@ water sports:
   sk: vodné športy
   sl: vodni športi
   sv: vattensport
-  see: surfing, rowing, canoeing, sailing
+  see: surfing, rowing, canoeing, sailing, sport, marina, bathing place, scuba diving
 
 canoeing:
   bg: каяк, каяци
@@ -5209,7 +5209,7 @@ climbing:
   sk: lezenie, liezť
   sl: plezanje, plezati, plezalec
   sv: klättring, bergsklättring
-  see: sport, hiking, mountaineering, climbing wall
+  see: sport, hiking, mountaineering, climbing wall, mountain, via ferrata
 
 mountaineering:
   bg: алпинизъм, алпинист
@@ -5290,7 +5290,7 @@ angling:
   sk: rybárstvo
   sl: športni ribolov
   sv: sportfiske
-  see: leisure, fishery, fishing licence, fishing spot
+  see: leisure, fishery, fishing licence, fishing spot, hunting, hunter, hunting ground, hunting licence
 
 hunting:
   bg: лов, ловен
@@ -5317,7 +5317,7 @@ hunting:
   sk: poľovníctvo, lov
   sl: lov
   sv: jakt, jaga
-  see: leisure, hunting licence, hunting ground, hunter
+  see: leisure, hunting licence, hunting ground, hunter, angling
 
 world heritage:
   bg: световно наследство
@@ -5641,7 +5641,7 @@ homeowners association:
   sk: spoločenstvo vlastníkov bytov, SVB
   sl: etažni lastniki, lastniki stanovanj
   sv: bostadsrättsförening, BRF, samfällighet, samfällighetsförening
-  see: real estate, building, housing cooperative, property management
+  see: real estate, building, housing cooperative, property management, apartment building
 
 property management:
   bg: домоуправител, управа на вход
@@ -5722,7 +5722,7 @@ discount card:
   sk: zľavová karta, mestská karta, kultúrny poukaz
   sl: kartica ugodnosti, mestna kartica
   sv: rabattkort, fritidskort, kulturpass
-  see: ticket sales, social benefits, loyalty card
+  see: ticket sales, social benefits, loyalty card, student card
 
 tutoring:
   bg: частни уроци, занимания за ученици, частен учител, частни учители
@@ -5830,7 +5830,7 @@ pilgrimage:
   sk: púť, pútnická cesta, pútnické miesto, pútnických ciest
   sl: romanje, romarska pot
   sv: pilgrimsvandring, pilgrimsled, pilgrimsväg
-  see: hiking, religion, Way of St James, cultural route
+  see: hiking, religion, Way of St James, cultural route, tourism
 
 Way of St James:
   bg: Камино де Сантяго
@@ -5911,7 +5911,7 @@ streaming service:
   sk: streamovacia služba, video na požiadanie, filmy online
   sl: storitev pretakanja, video na zahtevo, filmi na spletu
   sv: strömningstjänst, playtjänst, streama, streamingtjänst
-  see: television, cinema, Netflix, Spotify
+  see: television, cinema, Netflix, Spotify, radio and television, video, TV series
 
 Netflix:
   bg: Netflix
@@ -6073,7 +6073,7 @@ LGBTI people:
   sk: LGBT, LGBTI
   sl: LGBT, LGBTI
   sv: hbtq, hbtqi, LGBT, queer
-  see: gender equality, discrimination, homosexuality, transgender
+  see: gender equality, discrimination, homosexuality, transgender, civil partnership
 
 homosexuality:
   bg: хомосексуалност, гей, лесбийка

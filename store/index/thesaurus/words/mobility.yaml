@@ -52,7 +52,7 @@ transport:
   sk: doprava, preprava, dopravný, prepraviť, prepravný
   sl: prevoz, transport, prevažati, transportni
   sv: transport, transporter, transportera, frakta
-  see: mobility, public transport, freight transport, means of transport
+  see: mobility, public transport, freight transport, means of transport, traffic
 
 public transport:
   bg: обществен транспорт, градски транспорт
@@ -79,7 +79,7 @@ public transport:
   sk: verejná doprava, MHD, hromadná doprava, mestská doprava, prímestská doprava
   sl: javni prevoz, javni potniški promet, mestni promet, javni promet
   sv: kollektivtrafik, lokaltrafik, buss och tåg
-  see: bus, train, tram, timetable
+  see: bus, train, tram, timetable, city bus
 
 traffic:
   bg: трафик, пътно движение, движение по пътищата, движение, пътен трафик, трафици, движения
@@ -106,7 +106,7 @@ traffic:
   sk: cestná premávka, dopravná premávka, ?premávka, doprava v meste
   sl: promet, cestni promet, promet na cestah
   sv: trafik, vägtrafik, trafikläge, trafikläget
-  see: traffic jam, traffic count, road, traffic information
+  see: traffic jam, traffic count, road, traffic information, transport
 
 traffic jam:
   bg: задръстване, тапа
@@ -241,7 +241,7 @@ road:
   sk: ?cesta, ulica, cestný
   sl: cesta, ulica, cestni
   sv: väg, gata, gator och vägar
-  see: motorway, road network, regional road, national road
+  see: motorway, road network, regional road, national road, traffic, road works, avenue, carriageway
 
 motorway:
   bg: магистрала, автомагистрала, АМ
@@ -268,7 +268,7 @@ motorway:
   sk: diaľnica, rýchlostná cesta, diaľničný, rýchlostných ciest
   sl: avtocesta, hitra cesta, ?AC, avtocestni
   sv: motorväg
-  see: road, toll, ring road, slip road
+  see: road, toll, ring road, slip road, bypass road
 
 road works:
   bg: пътни ремонти, ремонт на пътя, ремонт на улица
@@ -295,7 +295,7 @@ road works:
   sk: práce na ceste, oprava cesty
   sl: delo na cesti
   sv: vägarbete, gatuarbete
-  see: road, road closure, detour
+  see: road, road closure, detour, traffic jam
 
 road closure:
   bg: затворен път, затворена улица
@@ -349,7 +349,7 @@ detour:
   sk: obchádzka, obchádzok
   sl: obvoz
   sv: omledning
-  see: road works, road closure
+  see: road works, road closure, public transport disruption
 
 parking:
   bg: паркиране, паркинг, паркомясто, паркирам, места за паркиране, паркоместа
@@ -376,7 +376,7 @@ parking:
   sk: parkovanie, parkovisko, parkovacie miesto, parkovať, parkovací
   sl: parkiranje, parkirišče, parkirno mesto, parkirati, parkirni
   sv: parkering, parkeringsplats, parkera, parkeringsplatser
-  see: traffic, car, garage, parking garage
+  see: traffic, car, garage, parking garage, multi-storey car park
 
 parking garage:
   bg: многоетажен паркинг
@@ -403,7 +403,7 @@ parking garage:
   sk: parkovací dom
   sl: garažna hiša
   sv: p-hus, parkeringshus
-  see: parking
+  see: parking, multi-storey car park
 
 car:
   bg: кола, автомобил, лек автомобил, автомобилен, автомобилни
@@ -565,7 +565,7 @@ bus:
   sk: autobus, autobusový
   sl: avtobus, avtobusni
   sv: buss, lokalbuss
-  see: public transport, trolleybus, coach, minibus
+  see: public transport, trolleybus, coach, minibus, bus stop, long-distance bus
 
 tram:
   bg: трамвай, трамваи, трамваен, трамвайни
@@ -619,7 +619,7 @@ metro:
   sk: metro
   sl: podzemna železnica, metro
   sv: tunnelbana, T-bana
-  see: public transport, tram, metro station, commuter train
+  see: public transport, tram, metro station, commuter train, metro line
 
 train:
   bg: влак
@@ -646,7 +646,7 @@ train:
   sk: vlak, vlakový
   sl: vlak, vlakovni
   sv: tåg, tågtrafik, tåget, tågresa
-  see: railway, railway station, public transport, regional train
+  see: railway, railway station, public transport, regional train, commuter train
 
 railway:
   bg: железница, железопътен транспорт, жп линия, железопътен, релси, жп, железопътни
@@ -673,7 +673,7 @@ railway:
   sk: železnica, železničná trať, železničný, trate
   sl: železnica, železniška proga, železniški, proge
   sv: järnväg, spårtrafik, räls, järnvägsspår, tågspår
-  see: train, railway station
+  see: train, railway station, railway line
 
 railway station:
   bg: гара, железопътна гара, централна гара, жп гара
@@ -727,7 +727,7 @@ bus stop:
   sk: zastávka, autobusová zastávka, zastávok, autobusových zastávok
   sl: postajališče, avtobusna postaja, ?postaja
   sv: hållplats, busshållplats, busshållplatser, hållplatser
-  see: bus, public transport, bus shelter, tram stop
+  see: bus, public transport, bus shelter, tram stop, timetable
 
 timetable:
   bg: разписание, разписания, разписание на автобусите, разписание на влаковете, ?часове
@@ -916,7 +916,7 @@ bicycle:
   sk: bicykel, bicykle, cyklo
   sl: kolo, kolesa, bicikel, kolesarski
   sv: cykel, cyklar
-  see: cycle path, bike sharing, mountain bike, cycling
+  see: cycle path, bike sharing, mountain bike, cycling, cyclist, bicycle traffic
 
 cycling:
   bg: колоездене, колоездач, велосипедист
@@ -970,7 +970,7 @@ cycle path:
   sk: cyklotrasa, cyklochodník, cyklistická trasa, cyklocesta
   sl: kolesarska steza, kolesarska pot
   sv: cykelväg, cykelbana, cykelled, cykelnät
-  see: bicycle, road, greenway
+  see: bicycle, road, greenway, cycle highway
 
 bike sharing:
   bg: споделени велосипеди
@@ -1186,7 +1186,7 @@ petrol station:
   sk: čerpacia stanica, benzínka, benzínová pumpa, tankovanie, benzínok
   sl: bencinska črpalka, bencinski servis, bencinska, tankanje
   sv: bensinstation, tankstation, mack, tanka, bensinmack
-  see: charging station, vehicle, fuel
+  see: charging station, vehicle, fuel, petrol, diesel
 
 freight transport:
   bg: товарен превоз, превоз на товари, товарен, товари, товарни
@@ -1213,7 +1213,7 @@ freight transport:
   sk: nákladná doprava, preprava tovaru, nákladný
   sl: tovorni promet, prevoz blaga, tovor, tovorni, prevoz tovora
   sv: godstransport, gods, frakt, godstrafik
-  see: logistics, truck, transport, road haulage
+  see: logistics, truck, transport, road haulage, freight forwarding
 
 truck:
   bg: камион, товарен автомобил, тир
@@ -1240,7 +1240,7 @@ truck:
   sk: kamión, nákladné auto, nákladné vozidlo, ťahač, nákladných vozidiel
   sl: tovornjak, tovorno vozilo, kamion, vlačilec, vlačilca
   sv: lastbil, långtradare
-  see: freight transport, van, lorry driver, heavy traffic
+  see: freight transport, van, lorry driver, heavy traffic, vehicle
 
 logistics:
   bg: логистика, логистичен
@@ -1267,7 +1267,7 @@ logistics:
   sk: logistika, logistický
   sl: logistika, logistični
   sv: logistik, logistikföretag
-  see: freight transport, warehouse, delivery, freight forwarding
+  see: freight transport, warehouse, delivery, freight forwarding, supply chain
 
 freight forwarding:
   bg: спедитор, спедиция
@@ -1294,7 +1294,7 @@ freight forwarding:
   sk: špedícia, zasielateľstvo, špedícií
   sl: špedicija, špediter
   sv: spedition, speditör
-  see: logistics
+  see: logistics, freight transport
 
 delivery:
   bg: доставка, доставки, доставям, доставка до дома
@@ -1348,7 +1348,7 @@ parcel:
   sk: balík, zásielka, balíček, zásielok
   sl: paket, pošiljka, dostava paketov
   sv: paket, försändelse, skicka paket
-  see: delivery, postal service, parcel locker, courier
+  see: delivery, postal service, parcel locker, courier, parcel shop
 
 courier:
   bg: куриер, куриерски
@@ -1402,7 +1402,7 @@ postal service:
   sk: pošta, poštové služby, poštový, poštových služieb
   sl: poštne storitve, pošta, poštni
   sv: posttjänst, post
-  see: parcel, letter box, post office, postage stamp
+  see: parcel, letter box, post office, postage stamp, delivery, postman
 
 post office:
   bg: пощенски клон
@@ -1510,7 +1510,7 @@ ship:
   sk: loď, plavidlo, lodný, plavidiel
   sl: ladja, plovilo, ladijski
   sv: fartyg, skepp
-  see: maritime transport, cargo ship, cruise ship, ship traffic
+  see: maritime transport, cargo ship, cruise ship, ship traffic, seaport, boat, cruise
 
 boat:
   bg: лодка
@@ -1537,7 +1537,7 @@ boat:
   sk: čln, loďka, lodiek
   sl: čoln
   sv: båt, fritidsbåt
-  see: ship, yacht, motorboat, boat hire
+  see: ship, yacht, motorboat, boat hire, marina, boat licence
 
 yacht:
   bg: яхта, платноходка
@@ -1618,7 +1618,7 @@ seaport:
   sk: námorný prístav, prístav, prístavný
   sl: pristanišče, luka, luški
   sv: hamn, sjöhamn
-  see: ship, maritime transport, port authority, inland port
+  see: ship, maritime transport, port authority, inland port, marina
 
 maritime transport:
   bg: морски транспорт, корабоплаване, мореплаване
@@ -1645,7 +1645,7 @@ maritime transport:
   sk: námorná doprava, lodná doprava
   sl: pomorski promet, pomorski prevoz, ladijski promet
   sv: sjöfart, sjötransport
-  see: ship, seaport, ferry, shipping company
+  see: ship, seaport, ferry, shipping company, seafarer
 
 inland waterway:
   bg: вътрешни водни пътища
@@ -1672,7 +1672,7 @@ inland waterway:
   sk: vnútrozemská vodná cesta, vodná cesta, vodných ciest
   sl: celinske plovne poti
   sv: inre vattenvägar, farled
-  see: ship, inland shipping, canal lock, barge
+  see: ship, inland shipping, canal lock, barge, maritime transport
 
 inland shipping:
   bg: речен транспорт
@@ -1834,7 +1834,7 @@ aviation:
   sk: letectvo, letecká doprava, letecký
   sl: letalstvo, zračni promet, letalski
   sv: luftfart, flygtrafik, flygindustri
-  see: airport, flight, aircraft, airline
+  see: airport, flight, aircraft, airline, airspace
 
 aircraft:
   bg: самолет
@@ -1996,7 +1996,7 @@ taxi:
   sk: taxi, taxislužba, taxík, taxislužieb
   sl: taksi, taksiji
   sv: taxi, taxibil, taxiresa
-  see: taxi rank, taxi driver, private hire, Uber
+  see: taxi rank, taxi driver, private hire, Uber, car, public transport
 
 Uber:
   bg: Uber
@@ -2104,7 +2104,7 @@ speed limit:
   sk: rýchlostný limit, obmedzenie rýchlosti, rýchlosť na ceste
   sl: omejitev hitrosti, hitrost na cesti, omejitve
   sv: hastighetsgräns, hastighetsbegränsning
-  see: road safety, traffic sign, 30 km/h zone, speed camera
+  see: road safety, traffic sign, 30 km/h zone, speed camera, driving speed
 
 speed camera:
   bg: камера за скорост, радар
@@ -2320,7 +2320,7 @@ fleet management:
   sk: správa vozového parku
   sl: upravljanje voznega parka
   sv: vagnparkshantering, fleet management
-  see: vehicle, vehicle tracking, official car, vehicle fleet
+  see: vehicle, vehicle tracking, official car, vehicle fleet, logistics, vehicle stock
 
 vehicle fleet:
   bg: автопарк
@@ -2401,7 +2401,7 @@ bridge:
   sk: most
   sl: most, mostovi
   sv: bro, vägbro, broar
-  see: road, tunnel, viaduct, footbridge
+  see: road, tunnel, viaduct, footbridge, overpass, bridge opening
 
 tunnel:
   bg: тунел
@@ -2455,7 +2455,7 @@ pedestrian:
   sk: chodec, chodci
   sl: pešec, pešci
   sv: fotgängare, gående, gångtrafikant
-  see: road, pedestrian zone, pavement, pedestrian crossing
+  see: road, pedestrian zone, pavement, pedestrian crossing, road safety, footpath
 
 pavement:
   bg: тротоар
@@ -2536,7 +2536,7 @@ motorcycle:
   sk: motocykel, motorka, motoriek
   sl: motorno kolo, motocikel, ?motor
   sv: motorcykel, motorcyklar, MC
-  see: vehicle, electric scooter, moped
+  see: vehicle, electric scooter, moped, motor scooter
 
 moped:
   bg: мотопед
@@ -2725,7 +2725,7 @@ mobility as a service:
   sk: mobilita ako služba
   sl: mobilnost kot storitev
   sv: mobilitet som tjänst, kombinerad mobilitet
-  see: mobility, public transport, multimodal travel, mobility hub
+  see: mobility, public transport, multimodal travel, mobility hub, car sharing
 
 multimodal travel:
   bg: мултимодално пътуване
@@ -2806,7 +2806,7 @@ travel behaviour:
   sk: dopravné správanie
   sl: potovalne navade
   sv: resvanor
-  see: commuting, mobility, modal split, travel survey
+  see: commuting, mobility, modal split, travel survey, traffic count, origin-destination
 
 modal split:
   bg: модално разпределение
@@ -2914,7 +2914,7 @@ low-emission zone:
   sk: nízkoemisná zóna
   sl: nizkoemisijsko območje, okoljska cona
   sv: miljözon, lågutsläppszon
-  see: traffic, car, restricted traffic zone, congestion charge
+  see: traffic, car, restricted traffic zone, congestion charge, emissions sticker
 
 rail freight:
   bg: железопътен товарен превоз, товарен влак
@@ -3103,7 +3103,7 @@ road condition:
   sk: stav vozovky, zjazdnosť ciest
   sl: stanje cest, stanje vozišča
   sv: väglag, vägens skick
-  see: road, road surface, pothole, carriageway
+  see: road, road surface, pothole, carriageway, road maintenance, asphalt
 
 pothole:
   bg: дупки по пътя, дупка, дупка на пътя
@@ -3130,7 +3130,7 @@ pothole:
   sk: výtlk, diera na ceste
   sl: udarna jama, luknja na cesti
   sv: potthål, potthål i gatan, gropar i vägen
-  see: road condition, sinkhole
+  see: road condition, sinkhole, defect report
 
 road maintenance:
   bg: поддръжка на пътищата
@@ -3157,7 +3157,7 @@ road maintenance:
   sk: údržba ciest
   sl: vzdrževanje cest
   sv: vägunderhåll
-  see: road condition, winter maintenance, snow plough, road salt
+  see: road condition, winter maintenance, snow plough, road salt, road works, gritter
 
 winter maintenance:
   bg: зимно поддържане, снегопочистване, почистване на сняг, опесъчаване
@@ -3211,7 +3211,7 @@ traffic offence:
   sk: dopravný priestupok, priestupky
   sl: prometni prekršek, prekrški, prometni prekrški
   sv: trafikförseelse
-  see: parking, speeding, traffic fine, penalty points
+  see: parking, speeding, traffic fine, penalty points, speed limit, road safety, parking fine, wheel clamp
 
 traffic fine:
   bg: глоба, фиш, глоба за скорост
@@ -3238,7 +3238,7 @@ traffic fine:
   sk: pokuta za rýchlosť, dopravná pokuta
   sl: kazen za hitrost, prometna kazen
   sv: fortkörningsböter, trafikböter
-  see: traffic offence, parking fine, highway code violation, illegal parking
+  see: traffic offence, parking fine, highway code violation, illegal parking, monetary fine
 
 parking permit:
   bg: абонамент за паркиране
@@ -3265,7 +3265,7 @@ parking permit:
   sk: parkovacia karta, rezidentské parkovanie, rezident
   sl: parkirna dovolilnica, abonma za parkiranje
   sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
-  see: parking, parking meter, parking zone
+  see: parking, parking meter, parking zone, residents' parking, disc parking zone
 
 parking zone:
   bg: синя зона, зона за платено паркиране, зелена зона, платено паркиране
@@ -3346,7 +3346,7 @@ bicycle parking:
   sk: parkovanie bicyklov, stojan na bicykle
   sl: parkirišče za kolesa, kolesarnica, stojalo za kolesa
   sv: cykelparkering, cykelställ, cykelgarage
-  see: bicycle, parking
+  see: bicycle, parking, bicycle locker
 
 cargo bike:
   bg: товарен велосипед, карго велосипед
@@ -3589,7 +3589,7 @@ car repair:
   sk: autoservis, oprava áut, automechanik, servis áut
   sl: avtoservis, avtomehanična delavnica, avtomehanik, servis avtomobila
   sv: bilverkstad, bilreparation, bilverkstäder, bilmekaniker, verkstad, laga bilen
-  see: car, vehicle inspection, vehicle breakdown, car parts
+  see: car, vehicle inspection, vehicle breakdown, car parts, tyre, roadside assistance
 
 car parts:
   bg: авточасти, части за кола
@@ -3670,7 +3670,7 @@ driver:
   sk: vodič, šofér
   sl: voznik, šofer, šoferji
   sv: förare, chaufför, bilförare
-  see: driving licence, tachograph, lorry driver, bus driver
+  see: driving licence, tachograph, lorry driver, bus driver, driving school, truck
 
 driving school:
   bg: автошкола, шофьорски курс
@@ -3778,7 +3778,7 @@ transit route:
   sk: linka MHD, autobusová linka, sieť liniek, ?linka, autobusové linky, autobusových liniek
   sl: avtobusna linija, linije javnega prevoza, ?linija
   sv: busslinje, linjenät, ?linje
-  see: public transport, tram line, metro line, transit map
+  see: public transport, tram line, metro line, transit map, bus, timetable
 
 transit map:
   bg: схема на градския транспорт
@@ -3832,7 +3832,7 @@ public transport disruption:
   sk: výluka, mimoriadnosť v doprave, obchádzka MHD
   sl: motnje v prometu
   sv: trafikstörning, inställda tåg, inställt
-  see: delay, public transport, replacement bus, traffic information
+  see: delay, public transport, replacement bus, traffic information, road works, detour
 
 demand-responsive transport:
   bg: транспорт по заявка, транспорт при поискване
@@ -3886,7 +3886,7 @@ school transport:
   sk: školský autobus, doprava do školy
   sl: šolski prevoz, šolski avtobus
   sv: skolskjuts, skolbuss
-  see: bus, public transport, school street
+  see: bus, public transport, school street, route to school
 
 high-speed train:
   bg: високоскоростен влак, високоскоростна железница
@@ -3940,7 +3940,7 @@ cable car:
   sk: lanovka, lanová dráha, lanoviek
   sl: žičnica, gondolska žičnica, gondola
   sv: linbana, kabinbana, gondol
-  see: public transport, funicular, ski lift
+  see: public transport, funicular, ski lift, chairlift
 
 ski lift:
   bg: ски влек
@@ -4048,7 +4048,7 @@ port call:
   sk: príchod lode
   sl: prihod ladje, privez ladje
   sv: hamnanlöp, fartygsanlöp
-  see: seaport, mooring, cargo handling, quay
+  see: seaport, mooring, cargo handling, quay, ship
 
 transport infrastructure:
   bg: транспортна инфраструктура
@@ -4183,7 +4183,7 @@ rocket:
   sk: raketa, rakiet
   sl: raketa
   sv: bärraket
-  see: space industry
+  see: space industry, space
 
 hydrogen vehicle:
   bg: водороден автомобил
@@ -4426,7 +4426,7 @@ sustainable mobility:
   sk: udržateľná mobilita
   sl: trajnostna mobilnost
   sv: hållbar mobilitet, hållbart resande
-  see: mobility, bicycle, public transport, active travel
+  see: mobility, bicycle, public transport, active travel, electric vehicle
 
 active travel:
   bg: активна мобилност
@@ -4534,7 +4534,7 @@ mobility data:
   sk: dopravné údaje, údaje o mobilite
   sl: podatki o mobilnosti, prometni podatki
   sv: mobilitetsdata, trafikdata
-  see: mobility, timetable, national access point, Mobilithek
+  see: mobility, timetable, national access point, Mobilithek, traffic
 
 national access point:
   bg: национална точка за достъп
@@ -4723,7 +4723,7 @@ vehicle emissions:
   sk: emisie vozidiel, výfuk
   sl: emisije vozil, izpuh
   sv: fordonsutsläpp, bilutsläpp
-  see: car, low-emission zone, emission standard, fuel consumption
+  see: car, low-emission zone, emission standard, fuel consumption, air pollution
 
 fuel consumption:
   bg: разход на гориво, разход на кола
@@ -4804,7 +4804,7 @@ abandoned vehicle:
   sk: opustené vozidlo, opustených vozidiel
   sl: zapuščeno vozilo
   sv: övergivet fordon
-  see: vehicle, vehicle towing, end-of-life vehicle, car scrapping
+  see: vehicle, vehicle towing, end-of-life vehicle, car scrapping, recycling, scrapyard
 
 end-of-life vehicle:
   bg: излязло от употреба превозно средство

@@ -25,7 +25,7 @@ telecommunications:
   sk: telekomunikácie, elektronické komunikácie, telekomunikačný
   sl: telekomunikacije, elektronske komunikacije, telekom, telekomunikacijski
   sv: telekommunikation, elektronisk kommunikation, telekom, tele, telekombransch
-  see: internet, mobile network, telephone
+  see: internet, mobile network, telephone, telecom operator
 
 telecom operator:
   bg: телекомуникационен оператор, ?оператор
@@ -214,7 +214,7 @@ broadband coverage:
   sk: pokrytie internetom, pokrytie širokopásmovým internetom
   sl: pokritost s širokopasovnim internetom
   sv: bredbandstäckning, bredbandskarta, bredbandskartläggning
-  see: broadband, mobile coverage, fibre optic
+  see: broadband, mobile coverage, fibre optic, dead zone
 
 fibre optic:
   bg: оптичен интернет, оптични влакна, оптична мрежа, оптика до дома, оптичен кабел, фибър, фибри
@@ -268,7 +268,7 @@ DSL:
   sk: DSL, ADSL
   sl: DSL, ADSL
   sv: DSL, ADSL
-  see: broadband, internet access, cable internet
+  see: broadband, internet access, cable internet, cable television
 
 cable internet:
   bg: кабелен интернет
@@ -376,7 +376,7 @@ Starlink:
   sk: Starlink
   sl: Starlink
   sv: Starlink
-  see: satellite internet
+  see: satellite internet, satellite communication
 
 internet speed:
   bg: скорост на интернет, бързина на интернет
@@ -646,7 +646,7 @@ mobile coverage:
   sk: pokrytie mobilným signálom, mobilný signál, ?signál, mapa pokrytia, ?pokrytie
   sl: pokritost z mobilnim signalom, mobilni signal, ?signal, karta pokritosti, pokritost s signalom
   sv: mobiltäckning, täckningskarta, nättäckning, ?täckning
-  see: mobile network, mobile mast, broadband coverage
+  see: mobile network, mobile mast, broadband coverage, dead zone
 
 mobile mast:
   bg: базова станция, мобилна антена, клетъчна кула, антени на оператори
@@ -754,7 +754,7 @@ SIM card:
   sk: SIM karta, SIMka, SIM
   sl: kartica SIM, SIM, SIM kartica
   sv: SIM-kort, simkort, sim
-  see: mobile tariff, smartphone, eSIM
+  see: mobile tariff, smartphone, eSIM, prepaid mobile
 
 eSIM:
   bg: eSIM
@@ -808,7 +808,7 @@ mobile tariff:
   sk: mobilný paušál, dátový balík, paušál na mobil, mobilná tarifa
   sl: mobilni paket, naročnina za telefon, paket za telefon
   sv: mobilabonnemang, surfpott
-  see: mobile network, SIM card, price comparison, mobile data
+  see: mobile network, SIM card, price comparison, mobile data, prepaid mobile, mobile internet
 
 mobile data:
   bg: мобилни данни
@@ -889,7 +889,7 @@ smartphone:
   sk: smartfón, mobilný telefón, mobil, smartphone
   sl: pametni telefon, mobilni telefon, mobitel, smartphone
   sv: smartphone, mobiltelefon, smarttelefon, mobil
-  see: mobile app, mobile device management, telephone, iPhone
+  see: mobile app, mobile device management, telephone, iPhone, tablet computer, Android
 
 iPhone:
   bg: iPhone
@@ -970,7 +970,7 @@ telephone:
   sk: telefón, telefónia, telefónny
   sl: telefon, telefonija, telefonski
   sv: telefon, telefoni
-  see: internet telephony, telephone number, smartphone, landline
+  see: internet telephony, telephone number, smartphone, landline, phone call
 
 landline:
   bg: стационарен телефон
@@ -1051,7 +1051,7 @@ telephone number:
   sk: telefónne číslo, číslo telefónu, telefónny kontakt, telefónnych čísiel
   sl: telefonska številka, številka telefona
   sv: telefonnummer, telefonnumret, mobilnummer, ?nummer
-  see: telephone, telephone directory, area code
+  see: telephone, telephone directory, area code, number portability
 
 telephone directory:
   bg: телефонен указател
@@ -1078,7 +1078,7 @@ telephone directory:
   sk: telefónny zoznam
   sl: telefonski imenik
   sv: telefonkatalog, nummerupplysning
-  see: telephone number
+  see: telephone number, useful phone numbers
 
 area code:
   bg: код за избиране, телефонни кодове
@@ -1267,7 +1267,7 @@ video conferencing:
   sk: videokonferencia, online stretnutie, videohovor, online porada
   sl: videokonferenca, spletni sestanek, videoklic, sestanek na daljavo
   sv: videokonferens, videomöte, digitalt möte, webbmöte, videosamtal, onlinemöte
-  see: webinar, collaboration software, Zoom, Microsoft Teams
+  see: webinar, collaboration software, Zoom, Microsoft Teams, instant messaging, Jitsi
 
 Zoom:
   bg: ?Zoom
@@ -1510,7 +1510,7 @@ email:
   sk: e-mail, elektronická pošta, mail, email, mejl, emailový
   sl: e-pošta, elektronska pošta, mail, email, e-mail, mejl
   sv: e-post, mejl, elektronisk post, mail, epost, e-mail
-  see: email hosting, newsletter, email security
+  see: email hosting, newsletter, email security, email address
 
 email hosting:
   bg: хостинг на електронна поща, фирмена поща, поща за фирма
@@ -1537,7 +1537,7 @@ email hosting:
   sk: mailhosting, firemný e-mail
   sl: gostovanje e-pošte, e-pošta za podjetje, službeni mail
   sv: e-posttjänst
-  see: email, web hosting, collaboration software, mail server
+  see: email, web hosting, collaboration software, mail server, email account
 
 mail server:
   bg: мейл сървър
@@ -1672,7 +1672,7 @@ email marketing:
   sk: email marketing, hromadné e-maily
   sl: email marketing
   sv: e-postmarknadsföring, e-postutskick, mailutskick
-  see: newsletter, online marketing
+  see: newsletter, online marketing, marketing software
 
 domain name:
   bg: домейн, име на домейн
@@ -2158,7 +2158,7 @@ wide area network:
   sk: rozsiahla sieť, WAN
   sl: prostrano omrežje, WAN
   sv: fjärrnät, WAN
-  see: leased line, virtual private network, computer network, SD-WAN
+  see: leased line, virtual private network, computer network, SD-WAN, corporate network
 
 SD-WAN:
   bg: SD-WAN
@@ -2887,7 +2887,7 @@ digital divide:
   sk: digitálna priepasť
   sl: digitalni razkorak
   sv: digital klyfta, digitalt utanförskap
-  see: internet access, digital skills, broadband coverage, digital inclusion
+  see: internet access, digital skills, broadband coverage, digital inclusion, digital economy, internet usage
 
 digital inclusion:
   bg: цифрово приобщаване
@@ -3400,7 +3400,7 @@ LoRaWAN:
   sk: LoRaWAN
   sl: LoRaWAN
   sv: LoRaWAN
-  see: LPWAN, sensor network, Internet of Things, IoT gateway
+  see: LPWAN, sensor network, Internet of Things, IoT gateway, NB-IoT
 
 NB-IoT:
   bg: NB-IoT
@@ -3427,7 +3427,7 @@ NB-IoT:
   sk: NB-IoT
   sl: NB-IoT
   sv: NB-IoT
-  see: LPWAN, Internet of Things
+  see: LPWAN, Internet of Things, LoRaWAN
 
 LPWAN:
   bg: LPWAN
@@ -3508,7 +3508,7 @@ NFC:
   sk: NFC
   sl: NFC
   sv: NFC, närfältskommunikation
-  see: RFID, Bluetooth
+  see: RFID, Bluetooth, wireless internet, IoT device, Zigbee
 
 Zigbee:
   bg: Zigbee
@@ -3535,7 +3535,7 @@ Zigbee:
   sk: Zigbee
   sl: Zigbee
   sv: Zigbee
-  see: smart home, IoT protocol
+  see: smart home, IoT protocol, NFC
 
 RFID:
   bg: RFID, RFID етикет, радиочестотна идентификация
@@ -3562,7 +3562,7 @@ RFID:
   sk: rádiofrekvenčná identifikácia, RFID čip, RFID
   sl: radiofrekvenčna identifikacija, oznaka RFID, RFID
   sv: radiofrekvensidentifiering, RFID-tagg, RFID
-  see: barcode, asset tracking, Bluetooth
+  see: barcode, asset tracking, Bluetooth, NFC
 
 MQTT:
   bg: MQTT
@@ -3589,7 +3589,7 @@ MQTT:
   sk: MQTT
   sl: MQTT
   sv: MQTT
-  see: message broker, Internet of Things, network protocol, OPC UA
+  see: message broker, Internet of Things, network protocol, OPC UA, IoT protocol
 
 OPC UA:
   bg: OPC UA
@@ -3616,7 +3616,7 @@ OPC UA:
   sk: OPC UA
   sl: OPC UA
   sv: OPC UA
-  see: IoT protocol, industrial control system, machine data
+  see: IoT protocol, industrial control system, machine data, MQTT
 
 IoT protocol:
   bg: протокол за IoT
@@ -3751,7 +3751,7 @@ microcontroller:
   sk: mikrokontrolér
   sl: mikrokrmilnik
   sv: mikrokontroller
-  see: embedded system, electronics, sensor, Arduino
+  see: embedded system, electronics, sensor, Arduino, Raspberry Pi
 
 Arduino:
   bg: Arduino
@@ -3859,7 +3859,7 @@ data logger:
   sk: záznamník údajov, datalogger
   sl: zapisovalnik podatkov
   sv: datalogger
-  see: sensor, telemetry, environmental monitoring
+  see: sensor, telemetry, environmental monitoring, monitoring station
 
 telemetry:
   bg: телеметрия
@@ -3886,7 +3886,7 @@ telemetry:
   sk: telemetria, telemetrií
   sl: telemetrija
   sv: telemetri
-  see: sensor data, smart meter, condition monitoring, remote meter reading
+  see: sensor data, smart meter, condition monitoring, remote meter reading, remote monitoring
 
 remote meter reading:
   bg: дистанционно отчитане
@@ -4048,7 +4048,7 @@ asset tracking:
   sk: sledovanie majetku
   sl: sledenje sredstvom
   sv: spårning av tillgångar
-  see: vehicle tracking, RFID, satellite navigation, GPS tracker
+  see: vehicle tracking, RFID, satellite navigation, GPS tracker, asset management
 
 GPS tracker:
   bg: GPS тракер, тракер, локатор
@@ -4156,7 +4156,7 @@ audiovisual equipment:
   sk: audiovizuálna technika
   sl: avdiovizualna oprema
   sv: av-utrustning
-  see: projector, loudspeaker, microphone, video conferencing
+  see: projector, loudspeaker, microphone, video conferencing, meeting room, computer accessories, headphones
 
 projector:
   bg: проектор
@@ -4318,7 +4318,7 @@ antenna:
   sk: anténa
   sl: antena
   sv: antenn
-  see: mobile mast, radio spectrum, radio and television, radio transmitter
+  see: mobile mast, radio spectrum, radio and television, radio transmitter, satellite dish, broadcast transmitter
 
 radio transmitter:
   bg: радиопредавател
@@ -5263,7 +5263,7 @@ quantum key distribution:
   sk: QKD, kvantová kryptografia
   sl: QKD, kvantna kriptografija
   sv: QKD
-  see: quantum communication, encryption
+  see: quantum communication, encryption, post-quantum cryptography
 
 public telephone:
   bg: телефонна кабина, уличен телефон
@@ -5560,7 +5560,7 @@ Bluetooth beacon:
   sk: Bluetooth maják, iBeacon
   sl: oddajnik Bluetooth, iBeacon
   sv: Bluetooth-fyr, iBeacon
-  see: indoor positioning, Bluetooth
+  see: indoor positioning, Bluetooth, NFC
 
 smart lock:
   bg: умна брава, интелигентна ключалка
@@ -5668,7 +5668,7 @@ contact form:
   sk: kontaktný formulár
   sl: kontaktni obrazec
   sv: kontaktformulär
-  see: online form, website
+  see: online form, website, contact details
 
 phone repair:
   bg: ремонт на телефони, сервиз за телефони, сервиз GSM
@@ -5803,7 +5803,7 @@ mobile router:
   sk: mobilný router, mobilný hotspot
   sl: prenosni usmerjevalnik, mobilna dostopna točka
   sv: mobil router
-  see: mobile tariff, router, 5G
+  see: mobile tariff, router, 5G, mobile internet
 
 quality of service:
   bg: качество на мрежата, качество на обслужване в мрежата

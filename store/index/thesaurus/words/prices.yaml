@@ -106,7 +106,7 @@ discount:
   sk: zľava, akciová ponuka
   sl: popust, znižanje, akcijska ponudba, akcija, znižano
   sv: rabatt, specialerbjudande, nedsatt pris, rea, erbjudande
-  see: cheap, coupon, clearance sale, discount card
+  see: cheap, coupon, clearance sale, discount card, price, voucher
 
 coupon:
   bg: ваучер, купон
@@ -241,7 +241,7 @@ data monetisation:
   sk: predaj dát, monetizácia dát, obchod s dátami
   sl: prodaja podatkov, monetizacija podatkov
   sv: dataförsäljning, datahandel, sälja data
-  see: digital marketplace, to sell, licence
+  see: digital marketplace, to sell, licence, data economy
 
 subscription:
   bg: абонамент, абонаментен план, месечна такса, абонирам се
@@ -268,7 +268,7 @@ subscription:
   sk: predplatné, mesačný paušál, abonmán
   sl: naročnina, mesečna naročnina, abonma
   sv: abonnemang, prenumeration, månadsabonnemang, abonnera, prenumerera
-  see: pricing model, contract, software licence
+  see: pricing model, contract, software licence, membership fee
 
 pricing model:
   bg: ценови модел, тарифа
@@ -295,7 +295,7 @@ pricing model:
   sk: cenový model, tarifa
   sl: cenovni model, tarifa
   sv: prismodell, prissättningsmodell
-  see: price, pay per use, flat rate, subscription
+  see: price, pay per use, flat rate, subscription, cloud cost management
 
 pay per use:
   bg: плащане според потреблението, такса според ползване
@@ -376,7 +376,7 @@ fee:
   sk: poplatok, poplatky, sadzobník
   sl: pristojbina, taksa, nadomestilo
   sv: avgift, avgifter, taxa, avgiftsbelagd
-  see: price, tax, cost, tuition fee
+  see: price, tax, cost, tuition fee, sales commission
 
 sales commission:
   bg: комисиона, комисионна
@@ -565,7 +565,7 @@ open licence:
   sk: otvorená licencia, slobodná licencia
   sl: odprta licenca, prosta licenca
   sv: öppen licens, fri licens, öppna licenser
-  see: Creative Commons, CC BY, licence, open data
+  see: Creative Commons, CC BY, licence, open data, commercial use, attribution
 
 Creative Commons:
   bg: Creative Commons, Криейтив Комънс
@@ -673,7 +673,7 @@ contract:
   sk: zmluva, zmluvy, zmluvný, kontrakt
   sl: pogodba, pogodbeni
   sv: avtal, kontrakt
-  see: terms of use, service level agreement, cancellation, framework agreement
+  see: terms of use, service level agreement, cancellation, framework agreement, contract term
 
 framework agreement:
   bg: рамков договор
@@ -808,7 +808,7 @@ cancellation:
   sk: výpoveď zmluvy, storno, výpoveď, zrušiť, vypovedať, zrušenie
   sl: odpoved pogodbe, preklic, odpoved, odpovedati, preklicati
   sv: uppsägning, avbeställning, säga upp, avboka, säga upp avtal
-  see: contract, notice period, refund, right of withdrawal
+  see: contract, notice period, refund, right of withdrawal, returns
 
 notice period:
   bg: срок на предизвестие, предизвестие
@@ -835,7 +835,7 @@ notice period:
   sk: výpovedná lehota
   sl: odpovedni rok
   sv: uppsägningstid
-  see: cancellation
+  see: cancellation, labour law
 
 refund:
   bg: връщане на пари
@@ -998,7 +998,7 @@ up to date:
   sk: aktuálny, najnovší, aktualizovaný
   sl: ažuren, aktualen, najnovejši, aktualno stanje
   sv: aktuell, uppdaterad, senaste, nyaste, färsk, senaste versionen
-  see: real-time, update frequency
+  see: real-time, update frequency, new
 
 update frequency:
   bg: честота на обновяване
@@ -1192,7 +1192,7 @@ small business:
   sk: malá firma, malé a stredné podniky, MSP, drobný podnikateľ, malý podnikateľ
   sl: malo podjetje, mala in srednja podjetja, MSP, mali podjetnik
   sv: småföretag, små och medelstora företag, litet företag, små företag, SMF, mindre företag
-  see: company, startup, craftsman, microenterprise
+  see: company, startup, craftsman, microenterprise, sole proprietorship, self-employment
 
 microenterprise:
   bg: микропредприятие
@@ -1625,7 +1625,7 @@ local:
   sk: miestny, lokálny
   sl: lokalni, krajevni
   sv: lokalt, lokal, på plats
-  see: region, municipality, near me
+  see: region, municipality, near me, nearby
 
 near me:
   bg: близо до мен, наблизо
@@ -1869,7 +1869,7 @@ alternative:
   sk: alternatíva, náhrada za, alternatívny, náhrada
   sl: alternativa, nadomestek, alternativni, namesto, nadomestka
   sv: alternativ, ersättare
-  see: European provider, vendor lock-in
+  see: European provider, vendor lock-in, European alternative
 
 easy to use:
   bg: лесен за употреба, удобен, прост, лесно, лесен, просто, удобни
@@ -2085,7 +2085,7 @@ deadline:
   sk: lehota, termín odovzdania, uzávierka, termín, dokedy, deadline, uzávierok
   sl: rok, končni rok, do kdaj, deadline, rok za oddajo
   sv: tidsfrist, sista dag, slutdatum, deadline, sista ansökningsdag
-  see: fast, call for tenders, digital calendar
+  see: fast, call for tenders, digital calendar, delivery time
 
 delivery time:
   bg: срок на доставка
@@ -2112,7 +2112,7 @@ delivery time:
   sk: dodacia lehota, dodacia doba
   sl: dobavni rok, rok dobave
   sv: leveranstid
-  see: delivery, inventory, in stock
+  see: delivery, inventory, in stock, deadline
 
 in stock:
   bg: в наличност, налично веднага
@@ -2193,7 +2193,7 @@ partner:
   sk: partner
   sl: partner, partnerji
   sv: partner, samarbetspartner, partners
-  see: project, supplier, partnership
+  see: project, supplier, partnership, cooperation
 
 partnership:
   bg: партньорство, сътрудничество, сътруднича
@@ -2274,7 +2274,7 @@ private individual:
   sk: súkromná osoba, súkromník, pre súkromné osoby, súkromníci
   sl: fizična oseba, zasebnik
   sv: privatperson, privatkund
-  see: consumer protection, customer, consumer
+  see: consumer protection, customer, consumer, personal use
 
 consumer:
   bg: потребител
@@ -2328,7 +2328,7 @@ cost of living:
   sk: životné náklady, drahota
   sl: življenjski stroški, draginja
   sv: levnadskostnader, levnadskostnad, dyrt att leva
-  see: inflation, consumer prices, household spending, shopping basket
+  see: inflation, consumer prices, household spending, shopping basket, price
 
 consumer prices:
   bg: потребителски цени
@@ -2382,7 +2382,7 @@ consumer price index:
   sk: index spotrebiteľských cien
   sl: indeks cen življenjskih potrebščin
   sv: konsumentprisindex
-  see: consumer prices
+  see: consumer prices, inflation
 
 fuel price:
   bg: цена на горивата
@@ -2409,7 +2409,7 @@ fuel price:
   sk: ceny pohonných látok, cena paliva
   sl: cene goriv
   sv: bränslepris, drivmedelspris
-  see: petrol station, price, petrol price, diesel price
+  see: petrol station, price, petrol price, diesel price, fuel, petrol, diesel, oil price
 
 petrol price:
   bg: цени на бензина
@@ -2679,7 +2679,7 @@ prepaid:
   sk: predplatený, platba vopred
   sl: predplačilo, predplačniški
   sv: förskottsbetalning, förbetald
-  see: payment, subscription, security deposit, down payment
+  see: payment, subscription, security deposit, down payment, advance payment
 
 down payment:
   bg: капаро, аванс
@@ -2923,7 +2923,7 @@ long-term:
   sk: dlhodobý
   sl: dolgoročen, dolgoročno
   sv: långsiktig, varaktig
-  see: duration, temporary, historical data, permanently
+  see: duration, temporary, historical data, permanently, permanent
 
 permanently:
   bg: постоянен, постоянно
@@ -2977,7 +2977,7 @@ duration:
   sk: trvanie, dĺžka trvania, ako dlho
   sl: trajanje, koliko časa, kako dolgo
   sv: varaktighet, löptid, hur länge, tidslängd
-  see: deadline, time series, time period
+  see: deadline, time series, time period, period
 
 time period:
   bg: период
@@ -3301,7 +3301,7 @@ emergency:
   sk: núdzový, núdza
   sl: nujen primer, nujni primeri
   sv: nödsituation, nödläge, nödfall, krissituation
-  see: emergency services, round-the-clock service, urgently
+  see: emergency services, round-the-clock service, urgently, urgent
 
 urgently:
   bg: спешно, неотложен, спешен, неотложни
@@ -3355,7 +3355,7 @@ comparison:
   sk: porovnanie, porovnať, benchmarking, porovnávať, zrovnať
   sl: primerjava, primerjati, primerjalna analiza
   sv: jämförelse, jämföra, benchmarking, jämför
-  see: price comparison, ranking, indicator
+  see: price comparison, ranking, indicator, difference
 
 hourly rate:
   bg: почасова ставка, цена на час, колко на час
@@ -3382,7 +3382,7 @@ hourly rate:
   sk: hodinová sadzba, hodinovka, koľko za hodinu, hodinových sadzieb
   sl: urna postavka, urna cena, koliko na uro
   sv: timpris, timarvode, timtaxa
-  see: day rate, professional fee, hourly wage, price
+  see: day rate, professional fee, hourly wage, price, consulting, pricing model
 
 day rate:
   bg: дневна ставка
@@ -3517,7 +3517,7 @@ bulk order:
   sk: hromadná objednávka, veľkoodber, hromadných objednávok
   sl: količinsko naročilo, nakup na veliko
   sv: storbeställning
-  see: wholesale, order, discount, volume discount
+  see: wholesale, order, discount, volume discount, minimum order
 
 volume discount:
   bg: отстъпка за количество
@@ -3733,7 +3733,7 @@ personal use:
   sk: na osobné použitie
   sl: osebna uporaba
   sv: privat bruk
-  see: non-commercial use
+  see: non-commercial use, private individual
 
 attribution:
   bg: посочване на източника, признание на авторството
@@ -3841,7 +3841,7 @@ household bills:
   sk: poplatky za bývanie, inkaso za byt, poplatky za byt
   sl: položnice
   sv: hushållsräkningar
-  see: cost of living, electricity price, water price, waste charge
+  see: cost of living, electricity price, water price, waste charge, rent, housing costs
 
 water price:
   bg: цена на водата
@@ -4030,4 +4030,4 @@ inflation:
   sk: inflácia, miera inflácie, zdražovanie, inflácií
   sl: inflacija, stopnja inflacije, podražitve, draženje
   sv: inflation, inflationstakt, prisökning
-  see: price index, cost of living, economy, consumer prices
+  see: price index, cost of living, economy, consumer prices, price increase, consumer price index

@@ -322,7 +322,7 @@ post-quantum cryptography:
   sk: postkvantová kryptografia
   sl: postkvantna kriptografija
   sv: postkvantkryptografi, kvantsäker kryptering
-  see: encryption, quantum communication
+  see: encryption, quantum communication, quantum key distribution
 
 electronic signature:
   bg: електронен подпис, цифров подпис, ?подпис, е-подпис, ?подписвам
@@ -457,7 +457,7 @@ digital certificate:
   sk: digitálny certifikát
   sl: digitalno potrdilo, spletno potrdilo
   sv: digitalt certifikat
-  see: electronic signature, TLS certificate, public key infrastructure, certificate authority
+  see: electronic signature, TLS certificate, public key infrastructure, certificate authority, secure connection, trust service, Let's Encrypt, TLS
 
 public key infrastructure:
   bg: PKI
@@ -592,7 +592,7 @@ secure connection:
   sk: zabezpečené pripojenie, šifrované pripojenie
   sl: varna povezava, šifrirana povezava
   sv: säker anslutning, krypterad anslutning
-  see: encryption, digital certificate, TLS, HTTPS
+  see: encryption, digital certificate, TLS, HTTPS, TLS certificate
 
 TLS:
   bg: TLS, SSL
@@ -619,7 +619,7 @@ TLS:
   sk: TLS, SSL
   sl: TLS, SSL
   sv: TLS, SSL
-  see: secure connection, TLS certificate, encryption, HTTPS
+  see: secure connection, TLS certificate, encryption, HTTPS, digital certificate
 
 HTTPS:
   bg: HTTPS
@@ -673,7 +673,7 @@ password:
   sk: heslo, hesiel
   sl: geslo, gesel
   sv: lösenord, kodord
-  see: authentication, two-factor authentication, password manager
+  see: authentication, two-factor authentication, password manager, passkey
 
 password manager:
   bg: управление на пароли
@@ -754,7 +754,7 @@ OAuth:
   sk: OAuth
   sl: OAuth
   sv: OAuth
-  see: authentication, single sign-on, access token
+  see: authentication, single sign-on, access token, API key
 
 two-factor authentication:
   bg: двуфакторно удостоверяване, многофакторно удостоверяване, 2FA, MFA, двустепенна проверка, двуфакторна автентикация
@@ -835,7 +835,7 @@ security token:
   sk: bezpečnostný kľúč, ?token
   sl: varnostni ključ, ?žeton
   sv: säkerhetsnyckel, säkerhetsdosa, bankdosa, ?token
-  see: two-factor authentication, identity card, smart card, passkey
+  see: two-factor authentication, identity card, smart card, passkey, YubiKey
 
 smart card:
   bg: смарт карта
@@ -943,7 +943,7 @@ single sign-on:
   sk: jednotné prihlásenie, SSO
   sl: enotna prijava, SSO
   sv: enkel inloggning, samlad inloggning, SSO
-  see: authentication, identity management, login, SAML
+  see: authentication, identity management, login, SAML, OpenID Connect, Keycloak
 
 SAML:
   bg: SAML
@@ -1078,7 +1078,7 @@ identity management:
   sk: správa identít, IAM
   sl: upravljanje identitet, IAM
   sv: identitetshantering, IAM, identity management
-  see: access control, user management, single sign-on, directory service
+  see: access control, user management, single sign-on, directory service, Keycloak
 
 user management:
   bg: управление на потребители
@@ -1240,7 +1240,7 @@ digital identity:
   sk: digitálna identita, elektronická identifikácia, eID
   sl: digitalna identiteta, elektronska identifikacija, eID
   sv: digital identitet, e-legitimation, e-leg, elektronisk identifiering
-  see: identity management, identity wallet, identity card, eIDAS
+  see: identity management, identity wallet, identity card, eIDAS, digital wallet, Smart-ID, BankID, MitID
 
 BankID:
   bg: BankID
@@ -2023,7 +2023,7 @@ endpoint detection and response:
   sk: endpoint detection and response, ?EDR
   sl: endpoint detection and response, ?EDR
   sv: endpoint detection and response, ?EDR
-  see: endpoint security, intrusion detection
+  see: endpoint security, intrusion detection, emergency radio
 
 antivirus:
   bg: антивирус, антивирусна програма, антивирусна защита, антивирусен, антивирусни
@@ -2077,7 +2077,7 @@ malware:
   sk: škodlivý softvér, malvér, malware
   sl: zlonamerna programska oprema, zlonamerna koda, malware
   sv: skadlig programvara, skadlig kod, sabotageprogram, malware
-  see: ransomware, antivirus, cyberattack, computer virus
+  see: ransomware, antivirus, cyberattack, computer virus, trojan
 
 computer virus:
   bg: компютърен вирус, вирус в компютъра
@@ -2239,7 +2239,7 @@ cyberattack:
   sk: kybernetický útok, kyberútok, hackerský útok, útok hackerov
   sl: kibernetski napad, hekerski napad, napad hekerjev
   sv: cyberattack, cyberangrepp, dataintrång, hackerattack, it-attack
-  see: cybersecurity, malware, denial-of-service attack, cybercrime
+  see: cybersecurity, malware, denial-of-service attack, cybercrime, hacker, cyber threat
 
 hacker:
   bg: хакер, хакерски
@@ -2617,7 +2617,7 @@ vulnerability:
   sk: zraniteľnosť, bezpečnostná chyba, diera v zabezpečení, slabina
   sl: ranljivost, varnostna luknja, varnostna ranljivost
   sv: sårbarhet, säkerhetshål, säkerhetsbrist, säkerhetsluckor
-  see: security update, vulnerability scan, cyberattack, CVE
+  see: security update, vulnerability scan, cyberattack, CVE, penetration test
 
 CVE:
   bg: CVE
@@ -2806,7 +2806,7 @@ security operations centre:
   sk: bezpečnostné operačné centrum, SOC
   sl: varnostno-operativni center, varnostno operativni center, SOC
   sv: säkerhetscentral, SOC
-  see: security incident, intrusion detection, SIEM, security monitoring
+  see: security incident, intrusion detection, SIEM, security monitoring, threat intelligence
 
 SIEM:
   bg: SIEM
@@ -2995,7 +2995,7 @@ CERT:
   sk: jednotka pre riešenie incidentov, CERT, CSIRT
   sl: odzivni center, skupina za odzivanje na incidente, CERT, CSIRT
   sv: incidenthanteringsteam, CERT, CSIRT
-  see: security incident, cybersecurity
+  see: security incident, cybersecurity, cybersecurity agency
 
 digital forensics:
   bg: компютърна криминалистика, цифрова криминалистика
@@ -3481,7 +3481,7 @@ cyber exercise:
   sk: kybernetické cvičenie
   sl: kibernetska vaja
   sv: cyberövning
-  see: crisis exercise, security incident, security awareness training
+  see: crisis exercise, security incident, security awareness training, civil protection, emergency drill
 
 crisis exercise:
   bg: учение за бедствия
@@ -3697,7 +3697,7 @@ privacy-enhancing technology:
   sk: technológia na ochranu súkromia
   sl: tehnologija za večjo zasebnost
   sv: integritetshöjande teknik
-  see: anonymisation, data protection, confidential computing, differential privacy
+  see: anonymisation, data protection, confidential computing, differential privacy, homomorphic encryption
 
 differential privacy:
   bg: диференциална поверителност
@@ -3994,7 +3994,7 @@ child protection online:
   sk: bezpečnosť detí na internete
   sl: varnost otrok na spletu
   sv: barns säkerhet på nätet
-  see: age verification, parental control, cyberbullying, child protection
+  see: age verification, parental control, cyberbullying, child protection, content moderation, bullying
 
 parental control:
   bg: родителски контрол
@@ -4156,7 +4156,7 @@ building security:
   sk: ochrana objektov
   sl: varovanje objektov, fizično varovanje
   sv: fastighetssäkerhet, fysisk säkerhet
-  see: video surveillance, alarm system, door access system, security service
+  see: video surveillance, alarm system, door access system, security service, security guard
 
 security service:
   bg: охранителна фирма, охранител, пазач
@@ -4210,7 +4210,7 @@ burglary:
   sk: vlámanie, vlámať
   sl: vlom, vlomilec, vlomilca
   sv: inbrott, inbrottstjuv
-  see: crime, alarm system, theft, robbery
+  see: crime, alarm system, theft, robbery, stolen
 
 theft:
   bg: кражба, крадец, крада, крадци
@@ -4291,7 +4291,7 @@ fire:
   sk: požiar, požiare, oheň
   sl: požar, požari, ogenj
   sv: brand, eldsvåda, bränder, eld, brinner
-  see: fire brigade, fire protection, wildfire, building fire
+  see: fire brigade, fire protection, wildfire, building fire, dwelling fire
 
 fire protection:
   bg: противопожарна защита, противопожарен, противопожарни, пожарна безопасност
@@ -4318,7 +4318,7 @@ fire protection:
   sk: požiarna ochrana, ochrana pred požiarmi, požiarny
   sl: požarna varnost, varstvo pred požarom, požarni
   sv: brandskydd, brandsäkerhet
-  see: fire, fire alarm, fire hydrant, fire extinguisher
+  see: fire, fire alarm, fire hydrant, fire extinguisher, fire brigade
 
 fire extinguisher:
   bg: пожарогасител
@@ -4453,7 +4453,7 @@ disaster:
   sk: katastrofa, pohroma
   sl: katastrofa
   sv: katastrof
-  see: civil protection, natural disaster, flood, earthquake
+  see: civil protection, natural disaster, flood, earthquake, evacuation
 
 natural disaster:
   bg: природно бедствие, природни бедствия
@@ -4507,7 +4507,7 @@ emergency plan:
   sk: havarijný plán, krízový plán, núdzový plán
   sl: načrt zaščite in reševanja, krizni načrt
   sv: beredskapsplan, krisplan
-  see: civil protection, evacuation, emergency preparedness
+  see: civil protection, evacuation, emergency preparedness, business continuity
 
 emergency preparedness:
   bg: готовност при бедствия
@@ -4561,7 +4561,7 @@ evacuation:
   sk: evakuácia, evakuovať, evakuačný, evakuácií
   sl: evakuacija, evakuirati, evakuacijski
   sv: evakuering, utrymning, evakuera, utrymma
-  see: disaster, emergency shelter, emergency plan, evacuation route
+  see: disaster, emergency shelter, emergency plan, evacuation route, assembly point, emergency exit
 
 evacuation route:
   bg: евакуационен маршрут
@@ -4669,7 +4669,7 @@ emergency radio:
   sk: rádiová sieť záchranných zložiek
   sl: radijske zveze reševalnih služb
   sv: blåljusradio
-  see: emergency services, civil protection, TETRA
+  see: emergency services, civil protection, TETRA, endpoint detection and response
 
 TETRA:
   bg: TETRA
@@ -4723,7 +4723,7 @@ weapon:
   sk: zbraň
   sl: orožje
   sv: vapen
-  see: crime, armed forces, firearm, firearms licence
+  see: crime, armed forces, firearm, firearms licence, ammunition
 
 firearm:
   bg: огнестрелно оръжие
@@ -4777,7 +4777,7 @@ unexploded ordnance:
   sk: nevybuchnutá munícia
   sl: neeksplodirana ubojna sredstva
   sv: oexploderad ammunition
-  see: war, public safety, explosives, landmine
+  see: war, public safety, explosives, landmine, demining, ammunition
 
 explosives:
   bg: взривни вещества, експлозив
@@ -4993,7 +4993,7 @@ integrity check:
   sk: kontrola integrity
   sl: preverjanje celovitosti
   sv: integritetskontroll
-  see: electronic signature, data security, data integrity, checksum
+  see: electronic signature, data security, data integrity, checksum, hash function
 
 data integrity:
   bg: цялост на данните
@@ -5101,7 +5101,7 @@ API key:
   sk: kľúč API
   sl: ključ API
   sv: API-nyckel, API-nycklar
-  see: authentication, application programming interface, access token
+  see: authentication, application programming interface, access token, OAuth
 
 access token:
   bg: токен за достъп
@@ -5695,7 +5695,7 @@ lifeguard:
   sk: vodný záchranár, plavčík, plavčíci
   sl: reševalec iz vode, reševalci iz vode
   sv: badvakt
-  see: search and rescue, bathing place, drowning, life-saving equipment
+  see: search and rescue, bathing place, drowning, life-saving equipment, lifebuoy
 
 cybersecurity agency:
   bg: агенция за киберсигурност
@@ -5722,7 +5722,7 @@ cybersecurity agency:
   sk: Národné centrum kybernetickej bezpečnosti
   sl: urad za informacijsko varnost
   sv: Nationellt cybersäkerhetscenter
-  see: CERT, cybersecurity, ENISA, BSI
+  see: CERT, cybersecurity, ENISA, BSI, ANSSI
 
 ENISA:
   bg: ENISA

@@ -269,7 +269,7 @@ age:
   sk: vek, veková skupina, veková štruktúra, koľko rokov, vekový
   sl: ?starost, starostna skupina, starostna struktura, koliko let, starostni, leta starosti
   sv: ålder, åldersgrupp, åldersfördelning, ?gammal
-  see: population, older people, age structure, average age
+  see: population, older people, age structure, average age, child
 
 birth:
   bg: раждания, раждаемост, раждане на дете
@@ -296,7 +296,7 @@ birth:
   sk: narodenia, pôrodnosť, živonarodení, narodené deti
   sl: rojstva, rodnost, rojeni, nataliteta, rojstev
   sv: födslar, födda, nativitet, födelsetal
-  see: demography, fertility, newborn, birth certificate
+  see: demography, fertility, newborn, birth certificate, childbirth, given name, date of birth
 
 death:
   bg: смъртност, умирания, починали, умрели, смърт
@@ -377,7 +377,7 @@ marriage:
   sk: sobáše, manželstvo
   sl: sklenitve zakonskih zvez, zakonska zveza
   sv: äktenskap, giftermål
-  see: wedding, demography, marital status, divorce
+  see: wedding, demography, marital status, divorce, family, divorced, spouse, divorce rate
 
 divorce:
   bg: разводи, развод
@@ -404,7 +404,7 @@ divorce:
   sk: rozvod, rozvod manželstva
   sl: razveza, ločitve, razveza zakonske zveze, ločitev, ločiti se
   sv: skilsmässa
-  see: marriage, divorce rate
+  see: marriage, divorce rate, family law
 
 migration:
   bg: миграция, мигранти
@@ -431,7 +431,7 @@ migration:
   sk: migrácia, migrant
   sl: migracije, migrant
   sv: migration, flyttningar, migranter
-  see: refugee, population, immigration, emigration
+  see: refugee, population, immigration, emigration, integration of immigrants, immigrants, emigrants
 
 immigration:
   bg: имиграция, имигрант
@@ -512,7 +512,7 @@ foreign population:
   sk: cudzí štátni príslušníci, zahraniční obyvatelia, cudzinci, cudzinec
   sl: tujci, tuji državljani, tujec, tujka
   sv: utländska medborgare, utlänningar, utländsk
-  see: migration, citizenship, migration background, immigration
+  see: migration, citizenship, migration background, immigration, population, immigrants
 
 economy:
   bg: икономика, икономически, стопанство, стопански
@@ -539,7 +539,7 @@ economy:
   sk: ekonomika, hospodárstvo, ekonomický, hospodársky
   sl: gospodarstvo, ekonomija, gospodarski, ekonomski
   sv: ekonomi, ekonomisk, näringsliv, ekonomin, ekonomiskt läge
-  see: gross domestic product, economic indicator, company
+  see: gross domestic product, economic indicator, company, business cycle
 
 gross domestic product:
   bg: брутен вътрешен продукт, БВП, БВП на човек, БВП на глава
@@ -782,7 +782,7 @@ average wage:
   sk: priemerná mzda, priemerný plat
   sl: povprečna plača
   sv: medellön, lönestatistik, genomsnittslön, snittlön
-  see: income, employment, minimum wage, median wage
+  see: income, employment, minimum wage, median wage, payroll
 
 minimum wage:
   bg: минимална заплата, минималка, МРЗ
@@ -890,7 +890,7 @@ poverty:
   sk: chudoba, riziko chudoby, chudobný, bieda
   sl: revščina, tveganje revščine, reven, revni, revež
   sv: fattigdom, ekonomisk utsatthet, fattig
-  see: income, child poverty, social exclusion, poverty line
+  see: income, child poverty, social exclusion, poverty line, inequality, social benefits
 
 social exclusion:
   bg: социално изключване
@@ -1052,7 +1052,7 @@ labour market:
   sk: trh práce
   sl: trg dela
   sv: arbetsmarknad
-  see: employment, unemployment, labour force, employment rate
+  see: employment, unemployment, labour force, employment rate, job vacancy
 
 labour force:
   bg: работна сила
@@ -1106,7 +1106,7 @@ employment:
   sk: zamestnanosť, zamestnanie, zamestnať
   sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni
   sv: sysselsättning, sysselsatta, anställning, arbetsplatser
-  see: labour market, unemployment, employer, employee
+  see: labour market, unemployment, employer, employee, average wage, staff
 
 employee:
   bg: наети лица, служител, работник
@@ -1214,7 +1214,7 @@ working time:
   sk: pracovný čas, úväzok, úväzku
   sl: delovne ure, opravljene ure
   sv: arbetstid, arbetade timmar
-  see: employment, part-time, overtime, full-time
+  see: employment, part-time, overtime, full-time, average wage
 
 part-time:
   bg: непълно работно време, половин работен ден
@@ -1295,7 +1295,7 @@ self-employment:
   sk: samostatne zárobkovo činná osoba, SZČO, živnostník, živnostníci, freelancer, na voľnej nohe
   sl: samozaposleni, samostojni podjetnik, samozaposlitev, espe, freelancer, samostojno podjetništvo, samozaposlitve
   sv: egenföretagare, frilansare, egenanställning, frilans, enskild firma
-  see: employment, company
+  see: employment, company, small business
 
 labour shortage:
   bg: недостиг на работна ръка, недостиг на кадри, липса на кадри, липса на работници
@@ -1376,7 +1376,7 @@ labour productivity:
   sk: produktivita práce
   sl: produktivnost dela
   sv: arbetsproduktivitet
-  see: labour costs
+  see: labour costs, competitiveness, productivity
 
 business statistics:
   bg: бизнес статистика, брой предприятия
@@ -1403,7 +1403,7 @@ business statistics:
   sk: podniková štatistika, počet podnikov, demografia podnikov
   sl: poslovna statistika, število podjetij, demografija podjetij
   sv: företagsstatistik, antal företag
-  see: company, statistics, economic activity, new businesses
+  see: company, statistics, economic activity, new businesses, turnover
 
 economic activity:
   bg: икономическа дейност, отрасъл, бранш, отрасли
@@ -1728,7 +1728,7 @@ quality of life:
   sk: kvalita života
   sl: kakovost življenja, blaginja
   sv: livskvalitet, välbefinnande
-  see: income, health, standard of living, life satisfaction
+  see: income, health, standard of living, life satisfaction, survey
 
 standard of living:
   bg: жизнен стандарт
@@ -1809,7 +1809,7 @@ education level:
   sk: úroveň vzdelania, najvyššie dosiahnuté vzdelanie
   sl: stopnja izobrazbe, izobrazba, dosežena izobrazba
   sv: utbildningsnivå, utbildningsbakgrund
-  see: education, population, dropout
+  see: education, population, dropout, school dropout
 
 time use:
   bg: използване на времето
@@ -1863,7 +1863,7 @@ microdata:
   sk: mikroúdaje, individuálne údaje
   sl: mikropodatki, individualni podatki
   sv: mikrodata, individdata
-  see: statistics, survey, anonymisation
+  see: statistics, survey, anonymisation, administrative data
 
 data table:
   general: true
@@ -2275,7 +2275,7 @@ statistical analysis:
   sk: štatistická analýza
   sl: statistična analiza
   sv: statistisk analys
-  see: statistics, data analysis, statistical software, econometrics
+  see: statistics, data analysis, statistical software, econometrics, correlation
 
 statistical software:
   bg: статистически софтуер
@@ -2437,7 +2437,7 @@ digital economy:
   sk: digitálna ekonomika
   sl: digitalno gospodarstvo
   sv: digital ekonomi
-  see: economy, digital skills, internet usage, DESI
+  see: economy, digital skills, internet usage, DESI, digital divide
 
 internet usage:
   bg: използване на интернет
@@ -2464,7 +2464,7 @@ internet usage:
   sk: využívanie internetu, používanie internetu
   sl: uporaba interneta
   sv: internetanvändning
-  see: digital economy
+  see: digital economy, digital divide
 
 DESI:
   bg: DESI, ДЕСИ
@@ -2518,7 +2518,7 @@ urbanisation:
   sk: urbanizácia, urbanizácií
   sl: urbanizacija
   sv: urbanisering
-  see: population, depopulation, urban population, rural population
+  see: population, depopulation, urban population, rural population, city, rural development
 
 population ageing:
   bg: застаряване на населението
@@ -2545,7 +2545,7 @@ population ageing:
   sk: starnutie obyvateľstva
   sl: staranje prebivalstva
   sv: åldrande befolkning
-  see: demography, older people, ageing index, dependency ratio
+  see: demography, older people, ageing index, dependency ratio, age
 
 infant mortality:
   bg: детска смъртност
@@ -2626,7 +2626,7 @@ temporary work:
   sk: dočasná práca
   sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
   sv: tidsbegränsad anställning, visstidsanställning, vikariat
-  see: employment, agency work, seasonal work, Minijob
+  see: employment, agency work, seasonal work, Minijob, working time
 
 seasonal work:
   bg: сезонна работа

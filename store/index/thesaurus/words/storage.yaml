@@ -79,7 +79,7 @@ Dropbox:
   sk: Dropbox
   sl: Dropbox
   sv: Dropbox
-  see: cloud drive, file sharing
+  see: cloud drive, file sharing, object storage
 
 Google Drive:
   bg: Google Drive
@@ -106,7 +106,7 @@ Google Drive:
   sk: Google Drive
   sl: Google Drive
   sv: Google Drive
-  see: cloud drive, file sharing
+  see: cloud drive, file sharing, object storage
 
 OneDrive:
   bg: OneDrive
@@ -133,7 +133,7 @@ OneDrive:
   sk: OneDrive
   sl: OneDrive
   sv: OneDrive
-  see: cloud drive, file sharing
+  see: cloud drive, file sharing, object storage
 
 Nextcloud:
   bg: Nextcloud
@@ -160,7 +160,7 @@ Nextcloud:
   sk: Nextcloud
   sl: Nextcloud
   sv: Nextcloud
-  see: cloud drive, file sharing
+  see: cloud drive, file sharing, object storage
 
 object storage:
   bg: обектно хранилище, обектно съхранение, S3, облачно хранилище, съхранение в облак, облачно съхранение, cloud storage
@@ -187,7 +187,7 @@ object storage:
   sk: objektové úložisko, S3, cloudové úložisko, online úložisko, cloud storage
   sl: objektna shramba, shramba objektov, S3, shramba v oblaku, shranjevanje v oblaku, cloud storage
   sv: objektlagring, objektlager, S3, S3-lagring, bucket, object storage, molnlagring, lagring i molnet, lagra i molnet, spara i molnet, cloud storage
-  see: data storage, cloud drive, block storage
+  see: data storage, cloud drive, block storage, file sharing, Dropbox, Google Drive, OneDrive, Nextcloud
 
 block storage:
   bg: блоково хранилище, блоково съхранение
@@ -295,7 +295,7 @@ hard disk:
   sk: pevný disk, ?disk, HDD
   sl: trdi disk, ?disk, HDD
   sv: hårddisk, HDD
-  see: data storage, computer hardware, external drive, SSD
+  see: data storage, computer hardware, external drive, SSD, USB stick
 
 SSD:
   bg: SSD
@@ -376,7 +376,7 @@ USB stick:
   sk: USB kľúč, pendrive
   sl: USB ključ, pendrive
   sv: USB-minne, USB-sticka
-  see: external drive
+  see: external drive, hard disk, data storage, memory card
 
 memory card:
   bg: карта памет, SD карта
@@ -403,7 +403,7 @@ memory card:
   sk: pamäťová karta, SD karta
   sl: pomnilniška kartica, SD kartica
   sv: minneskort, SD-kort
-  see: external drive
+  see: external drive, USB stick
 
 tape storage:
   bg: лентово устройство, магнитна лента, лентова библиотека
@@ -700,7 +700,7 @@ document digitisation:
   sk: digitalizácia dokumentov, skenovanie dokumentov, skenovať, naskenovať
   sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva, digitalizacija dokumentov
   sv: dokumentdigitalisering, skanning av dokument, scanna, skanna dokument, digitalisera arkiv
-  see: document management, text recognition, document scanner
+  see: document management, text recognition, document scanner, document processing
 
 document scanner:
   bg: скенер
@@ -1105,7 +1105,7 @@ relational database:
   sk: relačná databáza, SQL databáza
   sl: relacijska podatkovna baza, baza SQL
   sv: relationsdatabas
-  see: database, PostgreSQL, MySQL, SQL
+  see: database, PostgreSQL, MySQL, SQL, managed database, MariaDB
 
 PostgreSQL:
   bg: PostgreSQL, Postgres
@@ -1835,7 +1835,7 @@ data steward:
   sk: dátový kurátor, správca dát, data steward
   sl: skrbnik podatkov, podatkovni skrbnik
   sv: dataförvaltare, datasteward
-  see: data governance, data management
+  see: data governance, data management, data holder
 
 data model:
   bg: модел на данни, модел на данните, схема на данните
@@ -2213,7 +2213,7 @@ data migration:
   sk: migrácia dát, migrácia údajov
   sl: migracija podatkov, selitev podatkov
   sv: datamigrering, datamigration
-  see: cloud migration, data transfer, legacy system
+  see: cloud migration, data transfer, legacy system, data conversion
 
 data transfer:
   bg: пренос на данни, прехвърляне на данни, изпращане на данни, трансфер на данни
@@ -2402,7 +2402,7 @@ data intermediary:
   sk: sprostredkovateľ údajov, sprostredkovanie údajov
   sl: podatkovni posrednik, storitev podatkovnega posredovanja, podatkovno posredovanje
   sv: dataförmedlare, dataförmedlingstjänst
-  see: data sharing, data marketplace
+  see: data sharing, data marketplace, Data Governance Act
 
 data marketplace:
   bg: пазар на данни, борса за данни
@@ -2591,7 +2591,7 @@ data altruism:
   sk: dátový altruizmus, darovanie údajov
   sl: podatkovni altruizem, darovanje podatkov
   sv: dataaltruism, datadonation
-  see: data sharing, data intermediary
+  see: data sharing, data intermediary, Data Governance Act
 
 data access:
   bg: достъп до данни
@@ -2915,7 +2915,7 @@ record linkage:
   sk: prepájanie údajov, párovanie záznamov, prepájanie záznamov
   sl: povezovanje podatkovnih zbirk, povezovanje zapisov
   sv: datalänkning, registerlänkning, samkörning av register, datamatchning
-  see: data integration, data deduplication
+  see: data integration, data deduplication, data enrichment
 
 data compression:
   bg: компресиране на данни, компресия, компресиране
@@ -3401,7 +3401,7 @@ data holder:
   sk: držiteľ údajov
   sl: imetnik podatkov
   sv: datainnehavare
-  see: data ownership, Data Act
+  see: data ownership, Data Act, data steward
 
 data literacy:
   bg: грамотност за данни, умения за работа с данни
@@ -3482,7 +3482,7 @@ digital asset management:
   sk: správa digitálnych aktív, DAM
   sl: upravljanje digitalnih sredstev, DAM
   sv: digital tillgångshantering, mediebank, ?DAM
-  see: document management, photo, content management system, image bank
+  see: document management, photo, content management system, image bank, photo archive
 
 image bank:
   bg: банка за изображения
@@ -3509,7 +3509,7 @@ image bank:
   sk: banka obrázkov
   sl: banka slik
   sv: bildbank
-  see: digital asset management, photo
+  see: digital asset management, photo, historical photos
 
 personal data store:
   bg: лично хранилище за данни
@@ -3644,7 +3644,7 @@ digital safe:
   sk: digitálny trezor, digitálny sejf
   sl: digitalni sef, digitalni trezor
   sv: digitalt bankfack, digitalt valv
-  see: document management, encryption
+  see: document management, encryption, secure data exchange
 
 immutable storage:
   bg: непроменимо хранилище, WORM
@@ -3725,7 +3725,7 @@ software-defined storage:
   sk: softvérovo definované úložisko
   sl: programsko določena shramba
   sv: programvarudefinierad lagring
-  see: data storage, object storage, block storage, Ceph
+  see: data storage, object storage, block storage, Ceph, distributed file system
 
 Ceph:
   bg: Ceph
@@ -4022,7 +4022,7 @@ contract management:
   sk: správa zmlúv, evidencia zmlúv
   sl: upravljanje pogodb, evidenca pogodb
   sv: avtalshantering, kontraktshantering
-  see: document management, contract
+  see: document management, contract, contract register
 
 high-value dataset:
   bg: набори от данни с висока стойност
@@ -5237,7 +5237,7 @@ administrative data:
   sk: administratívne údaje, údaje z registrov
   sl: administrativni podatki, registrski podatki
   sv: administrativa data, registerdata
-  see: base register, public administration, statistics
+  see: base register, public administration, statistics, microdata
 
 open science cloud:
   bg: европейски облак за отворена наука, EOSC

@@ -20,7 +20,7 @@ electoral roll:
   nl: kiezerslijst
   pl: spis wyborców
   pt: recenseamento eleitoral
-  see: election, eligible voters
+  see: election, eligible voters, vote
 
 staff:
   da: personale
@@ -39,7 +39,7 @@ staff:
   pl: pracownicy, personel, kadra, pracowników
   sl: kadri
   sv: personal
-  see: civil servant, municipal staff
+  see: civil servant, municipal staff, recruitment, employment
 
 municipal staff:
   de: Gemeindeangestellte, Gemeindebedienstete
@@ -95,7 +95,7 @@ parking fine:
   sk: pokuta za parkovanie
   sl: kazen za parkiranje
   sv: parkeringsbot, p-bot
-  see: traffic fine, illegal parking
+  see: traffic fine, illegal parking, traffic offence
 
 highway code violation:
   de: Verstoß gegen die Straßenverkehrsordnung
@@ -181,7 +181,7 @@ municipal executive:
   nl: schepencollege
   pl: zarząd miasta
   sv: kommunstyrelse
-  see: alderman
+  see: alderman, city council
 
 council minutes:
   de: Ratsprotokolle
@@ -337,7 +337,7 @@ travel expenses:
   it: spese di missione, spese di viaggio
   nl: reiskosten
   pl: koszty podróży
-  see: official travel, transport costs
+  see: official travel, transport costs, receipt
 
 official car:
   de: Dienstwagen, Dienstfahrzeug, Fuhrpark Stadt
@@ -377,7 +377,7 @@ useful phone numbers:
   it: numeri utili
   nl: nuttige nummers
   pl: ważne telefony
-  see: public service
+  see: public service, telephone directory
 
 website visits:
   bg: посещения на сайта
@@ -410,7 +410,7 @@ page views:
   nl: paginaweergaven
   pl: odsłony strony
   sv: sidvisningar
-  see: website visits
+  see: website visits, web analytics
 
 satisfaction:
   de: Zufriedenheit
@@ -485,7 +485,7 @@ lifebuoy:
   ro: colac de salvare
   sl: rešilni obroč
   sv: livboj
-  see: life-saving equipment
+  see: life-saving equipment, lifeguard
 
 Seveso site:
   de: Störfallbetrieb, Seveso, Seveso-Betrieb
@@ -506,4 +506,4 @@ Seveso site:
   ro: obiectiv Seveso
   sl: obrat Seveso
   sv: Sevesoanläggning
-  see: hazardous substances
+  see: hazardous substances, industrial accident

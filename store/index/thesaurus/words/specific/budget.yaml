@@ -169,7 +169,7 @@ direct award:
   pl: zamówienie z wolnej ręki
   pt: ajuste direto
   ro: achiziție directă
-  see: minor contract
+  see: minor contract, contract award
 
 public works:
   de: öffentliche Bauvorhaben, öffentliche Bauarbeiten
@@ -201,7 +201,7 @@ property auction:
   it: aste di vendita, aste immobiliari
   nl: openbare verkoop
   pl: licytacja nieruchomości, przetargi na nieruchomości
-  see: auction, municipal property, foreclosure, land sale
+  see: auction, municipal property, foreclosure, land sale, sale of public property
 
 sale of public property:
   de: Verkauf städtischer Immobilien

@@ -108,6 +108,7 @@ apartment building:
   nl: flatgebouw, meergezinswoning, appartementsgebouw
   pl: budynek wielorodzinny
   ro: bloc de apartamente
+  see: homeowners association, building
 
 housing estate:
   bg: жилищен комплекс
@@ -121,6 +122,7 @@ housing estate:
   nl: woonwijk
   pl: osiedle mieszkaniowe
   sk: sídlisko
+  see: city district
 
 housing cooperative:
   cs: družstvo bytové, bytové družstvo, bytových družstev
@@ -133,6 +135,7 @@ housing cooperative:
   nl: wooncoöperatie
   pl: spółdzielnia mieszkaniowa
   sk: bytové družstvo
+  see: homeowners association
 
 housing completions:
   de: Baufertigstellungen
@@ -199,6 +202,7 @@ densification:
   nl: inbreiding
   pl: dogęszczanie zabudowy
   sv: förtätning
+  see: urban regeneration
 
 scaffolding:
   de: Baugerüst, Gerüste
@@ -210,6 +214,7 @@ scaffolding:
   pl: rusztowanie
   pt: andaimes
   ro: schelă
+  see: construction machinery
 
 tower crane:
   de: Baukran
@@ -427,6 +432,7 @@ green wall:
   nl: gevelgroen, groene gevel
   pl: zielona ściana
   pt: jardim vertical
+  see: green roof
 
 double glazing:
   de: Doppelverglasung, Isolierglas

@@ -37,7 +37,7 @@ priest:
   nl: priester
   pl: ksiądz, księża
   ro: preot
-  see: clergy
+  see: clergy, religion
 
 clergy:
   de: Klerus
@@ -147,7 +147,7 @@ church service:
   sk: omša, bohoslužba
   sl: maša
   sv: gudstjänst
-  see: religious community
+  see: religious community, religion
 
 Christmas:
   da: jul
@@ -167,6 +167,7 @@ Christmas:
   nl: Kerstmis, kerst
   pl: Boże Narodzenie
   sv: jul
+  see: public holiday
 
 Easter:
   da: påske
@@ -183,6 +184,7 @@ Easter:
   nl: paasfeest, ?Pasen
   pl: Wielkanoc
   sv: påsk
+  see: public holiday
 
 New Year's Eve:
   de: Silvester
@@ -306,6 +308,7 @@ postage stamp:
   pt: selos
   ro: timbre
   sv: frimärke
+  see: postal service
 
 numismatics:
   de: Numismatik
@@ -375,6 +378,7 @@ choir:
   lv: koris
   nl: zangkoor, koor
   pl: zespół chóralny, ?chór
+  see: music
 
 orchestra:
   da: orkester
@@ -387,6 +391,7 @@ orchestra:
   nl: orkest
   pl: orkiestra
   sv: orkester
+  see: music
 
 brass band:
   de: Blaskapelle, Blasmusik
@@ -397,6 +402,7 @@ brass band:
   mt: banda, baned
   nl: fanfare
   pl: orkiestra dęta
+  see: music
 
 music composer:
   de: Komponist
@@ -502,6 +508,7 @@ planetarium:
   pl: planetarium
   pt: planetário
   sk: planetárium
+  see: astronomy
 
 spectators:
   de: Zuschauer

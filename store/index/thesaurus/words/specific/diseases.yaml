@@ -10,6 +10,7 @@ heart failure:
   nl: hartfalen
   pl: niewydolność serca
   sv: hjärtsvikt
+  see: cardiovascular disease
 
 cardiac arrest:
   da: hjertestop
@@ -67,6 +68,7 @@ leukaemia:
   pl: białaczka
   pt: leucemia
   ro: leucemie
+  see: cancer
 
 pneumonia:
   da: lungebetændelse
@@ -85,6 +87,7 @@ pneumonia:
   nl: longontsteking
   pl: zapalenie płuc
   sv: lunginflammation
+  see: respiratory disease
 
 bronchitis:
   de: Bronchitis
@@ -97,6 +100,7 @@ bronchitis:
   pl: zapalenie oskrzeli
   pt: bronquite
   ro: bronșită
+  see: respiratory disease
 
 chickenpox:
   de: Windpocken
@@ -182,6 +186,7 @@ rabies:
   pl: wścieklizna
   sk: besnota
   sl: steklina
+  see: animal disease
 
 salmonella:
   bg: салмонела
@@ -200,6 +205,7 @@ salmonella:
   sk: salmonela
   sl: salmonela
   sv: salmonella
+  see: food safety
 
 legionella:
   de: Legionellen
@@ -211,6 +217,7 @@ legionella:
   pl: legionella, legionelloza
   pt: legionela
   ro: legionella
+  see: bacteria
 
 mpox:
   de: Affenpocken
@@ -258,6 +265,7 @@ multiple sclerosis:
   pl: stwardnienie rozsiane
   pt: esclerose múltipla
   ro: scleroză multiplă
+  see: neurology
 
 schizophrenia:
   de: Schizophrenie
@@ -320,6 +328,7 @@ bone fracture:
   sk: zlomenina
   sl: zlom kosti
   sv: benbrott
+  see: orthopaedics
 
 coeliac disease:
   de: Zöliakie
@@ -396,6 +405,7 @@ heatstroke:
   it: colpo di calore
   nl: hitteberoerte
   pl: udar cieplny
+  see: heatwave
 
 caesarean:
   da: kejsersnit
@@ -437,6 +447,7 @@ infertility:
   nl: onvruchtbaarheid
   pl: niepłodność
   sl: neplodnost
+  see: reproductive health
 
 quarantine:
   de: Quarantäne
@@ -504,6 +515,7 @@ vaccination coverage:
   it: copertura vaccinale
   nl: vaccinatiegraad
   pl: wyszczepialność
+  see: vaccination
 
 morbidity:
   de: Morbidität
@@ -522,6 +534,7 @@ hospital discharge:
   it: dimissioni ospedaliere, SDO, dimessi
   nl: ziekenhuisontslag
   pl: wypis ze szpitala
+  see: hospital stays
 
 length of stay:
   de: Verweildauer, Aufenthaltsdauer
@@ -542,6 +555,7 @@ operating theatre:
   pl: sala operacyjna
   pt: bloco operatório
   ro: sală de operație
+  see: surgery
 
 generic drug:
   de: Generika, Generikum
@@ -613,6 +627,7 @@ dietitian:
   sk: výživový poradca
   sl: dietetik
   sv: dietist
+  see: nutrition
 
 autopsy:
   de: Obduktion, Autopsie
@@ -632,6 +647,7 @@ health resort:
   it: località termale
   nl: kuuroord
   pl: uzdrowisko, sanatorium, sanatoria
+  see: rehabilitation
 
 pacemaker:
   de: Herzschrittmacher
@@ -770,6 +786,7 @@ dengue:
   nl: knokkelkoorts
   pl: gorączka denga
   pt: dengue
+  see: mosquito
 
 gonorrhoea:
   de: Gonorrhö
@@ -815,7 +832,7 @@ IVF:
   it: fecondazione in vitro
   nl: ivf
   pl: zapłodnienie in vitro
-  see: assisted reproduction
+  see: assisted reproduction, reproductive health
 
 euthanasia:
   de: Sterbehilfe
@@ -826,6 +843,7 @@ euthanasia:
   nl: euthanasie
   pl: eutanazja
   pt: eutanásia
+  see: palliative care
 
 colonoscopy:
   bg: колоноскопия
@@ -840,6 +858,7 @@ colonoscopy:
   pl: kolonoskopia
   sk: kolonoskopia
   sl: kolonoskopija
+  see: screening
 
 hip replacement:
   de: Hüftprothese
@@ -870,6 +889,7 @@ blood group:
   pl: grupa krwi
   pt: grupo sanguíneo
   ro: grupă de sânge, grupe sanguine
+  see: blood donation
 
 cocaine:
   de: Kokain
@@ -894,6 +914,7 @@ e-cigarette:
   mt: vaping
   nl: e-sigaret, vapen
   pl: e-papieros
+  see: smoking
 
 gambling addiction:
   de: Spielsucht
@@ -917,6 +938,7 @@ condom:
   nl: condoom
   pl: prezerwatywa
   sv: kondom
+  see: reproductive health
 
 day hospital:
   de: Tagesklinik
@@ -948,6 +970,7 @@ health card:
   it: tessera sanitaria
   nl: zorgpas
   pl: karta ubezpieczenia zdrowotnego
+  see: health insurance
 
 health district:
   de: Gesundheitsregion
@@ -996,6 +1019,7 @@ patient transport:
   pl: transport sanitarny
   pt: transporte de doentes
   sv: sjuktransport
+  see: emergency medical service
 
 contact tracing:
   de: Kontaktnachverfolgung

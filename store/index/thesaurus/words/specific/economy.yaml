@@ -33,7 +33,7 @@ handicrafts:
   mt: artiġjanat
   pl: rękodzieło, rzemiosło artystyczne
   pt: artesanato
-  see: craft business, decorative arts
+  see: craft business, decorative arts, craftsman
 
 entrepreneur:
   da: iværksætter
@@ -51,7 +51,7 @@ entrepreneur:
   nl: ondernemer
   pl: przedsiębiorca, przedsiębiorcy
   sv: entreprenör
-  see: startup, self-employment
+  see: startup, self-employment, company
 
 women-owned business:
   de: Unternehmerinnen, frauengeführte Unternehmen, von Frauen geführte Unternehmen
@@ -91,7 +91,7 @@ merchant:
   pl: kupcy, sklepikarze
   pt: comerciante
   ro: comerciant
-  see: retail
+  see: retail, trade
 
 street vendor:
   de: Straßenhändler, Reisegewerbe
@@ -358,7 +358,7 @@ local produce:
   sk: regionálne potraviny, lokálne potraviny
   sl: lokalna hrana
   sv: närproducerad mat, lokalproducerat
-  see: protected designation of origin, food
+  see: protected designation of origin, food, farm shop
 
 quarry:
   bg: каменоломна
@@ -397,7 +397,7 @@ gravel pit:
   nl: grindgroeve
   pl: żwirownia
   ro: balastieră
-  see: quarry, gravel
+  see: quarry, gravel, mining
 
 land value:
   de: Bodenrichtwert, Grundstückspreis, Bodenpreis

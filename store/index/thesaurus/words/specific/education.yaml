@@ -27,7 +27,7 @@ doctorate:
   pt: doutoramento
   ro: doctorat
   sl: doktorat
-  see: research, student, doctoral student, doctorates awarded
+  see: research, student, doctoral student, doctorates awarded, degree programme, scientific publication
 
 doctoral student:
   de: Doktorand, Promovierende, Doktorandinnen, Promotionsstudenten
@@ -54,7 +54,7 @@ thesis:
   pl: praca dyplomowa
   sk: diplomovka, diplomová práca, diplomoviek
   sl: diplomsko delo
-  see: scientific publication, doctoral thesis, final project
+  see: scientific publication, doctoral thesis, final project, dissertation
 
 doctoral thesis:
   de: Dissertation, Doktorarbeit
@@ -64,7 +64,7 @@ doctoral thesis:
   it: tesi di dottorato
   nl: proefschrift, proefschriften
   pl: rozprawa doktorska, praca doktorska
-  see: thesis, doctorates awarded
+  see: thesis, doctorates awarded, scientific publication
 
 master's students:
   de: Masterstudenten, Masterstudierende
@@ -125,7 +125,7 @@ student exchange:
   it: mobilità studentesca, mobilità internazionale, mobilità studenti
   nl: uitwisselingsstudent, studentenmobiliteit
   pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą
-  see: student
+  see: student, Erasmus
 
 academic staff:
   de: Dozent, Hochschullehrer, Lehrpersonal, Dozentinnen, Lehrende, Hochschuldozenten
@@ -185,7 +185,7 @@ school dropout:
   pl: przedwczesne kończenie nauki
   pt: abandono escolar
   ro: abandon școlar
-  see: dropout
+  see: dropout, education level
 
 university dropout:
   de: Studienabbruch, Studienabbrecher, Studienabbrüche
@@ -206,7 +206,7 @@ tuition fee:
   nl: collegegeld, studiegeld, inschrijvingsgeld
   pl: czesne, opłaty za studia, koszt studiów
   pt: propinas
-  see: student
+  see: student, fee
 
 conservatory:
   de: Konservatorium, Musikhochschule
@@ -284,7 +284,7 @@ university lecture:
   sk: prednáška, prednášok
   sl: predavanje
   sv: föreläsning
-  see: taught subject
+  see: taught subject, course
 
 course catalogue:
   de: Vorlesungsverzeichnis, Modulhandbuch, Lehrangebot
@@ -433,7 +433,7 @@ computer room:
   it: aula informatica
   nl: computerruimte, computerlokaal
   pl: pracownia komputerowa
-  see: library
+  see: library, public computer
 
 campus:
   de: Campus, Studienstandorte, Hochschulstandorte
@@ -528,7 +528,7 @@ route to school:
   it: percorso casa-scuola
   nl: schoolroute
   pl: droga do szkoły
-  see: school street
+  see: school street, school transport
 
 school building:
   de: Schulgebäude, Schulbau

@@ -32,7 +32,7 @@ heat map:
   it: mappa del calore
   nl: hittekaart
   pl: mapa ciepła
-  see: urban heat island
+  see: urban heat island, heat stress
 
 sewage treatment plant:
   bg: пречиствателна станция
@@ -117,7 +117,7 @@ compost:
   sk: kompost
   sl: kompost
   sv: kompost
-  see: composting
+  see: composting, biowaste
 
 compost bin:
   bg: компостер
@@ -138,7 +138,7 @@ compost bin:
   ro: compostor
   sk: kompostér
   sl: kompostnik
-  see: composting
+  see: composting, biowaste
 
 community garden:
   cs: komunitní zahrada
@@ -158,7 +158,7 @@ community garden:
   ro: grădină comunitară
   sk: komunitná záhrada
   sl: skupnostni vrt
-  see: allotment
+  see: allotment, garden
 
 soil sealing:
   de: Bodenversiegelung, Versiegelung
@@ -169,7 +169,7 @@ soil sealing:
   nl: verharding
   pl: uszczelnienie gleby
   pt: impermeabilização do solo
-  see: land use, land take
+  see: land use, land take, land cover
 
 land take:
   de: Flächenverbrauch
@@ -179,7 +179,7 @@ land take:
   it: consumo di suolo, consumo del suolo
   nl: ruimtebeslag
   pl: zajmowanie gruntów
-  see: soil sealing
+  see: soil sealing, land cover
 
 hail:
   bg: градушка
@@ -284,7 +284,7 @@ bulky waste:
   pl: odpady wielkogabarytowe, gabaryty
   pt: recolha de monos, recolha de monstros
   sv: grovsopor
-  see: waste collection
+  see: waste collection, recycling centre
 
 waste paper:
   de: Altpapier
@@ -464,7 +464,7 @@ hydrography:
   it: idrografia, reticolo idrografico
   nl: hydrografie
   pl: hydrografia
-  see: river, lake, surface water
+  see: river, lake, surface water, water body
 
 surface water:
   de: Gewässer, Oberflächengewässer, Wasserfläche
@@ -474,7 +474,7 @@ surface water:
   it: acque superficiali
   nl: oppervlaktewater, wateroppervlakte
   pl: wody powierzchniowe
-  see: hydrography
+  see: hydrography, water
 
 pond:
   cs: rybník
@@ -570,7 +570,7 @@ river bank:
   it: sponde, fascia ripariale
   nl: oever, oeverzone, waterrand
   pl: brzeg rzeki
-  see: river
+  see: river, coast
 
 ecological status:
   de: ökologischer Zustand
@@ -658,7 +658,7 @@ hedge:
   nl: ?hagen, heg, heggen
   pl: żywopłot
   pt: ?sebes
-  see: green space
+  see: green space, agroforestry
 
 meadow:
   bg: ливади
@@ -722,7 +722,7 @@ tree felling:
   sk: výrub stromov
   sl: posek dreves
   sv: trädfällning, fälla träd
-  see: tree, felling permit
+  see: tree, felling permit, forestry
 
 green corridor:
   de: Grünzug, Grünkorridor
@@ -765,7 +765,7 @@ vegetation index:
   sk: vegetačný index
   sl: vegetacijski indeks
   sv: vegetationsindex
-  see: crop monitoring, remote sensing, plant
+  see: crop monitoring, remote sensing, plant, normalised difference vegetation index
 
 wild boar:
   bg: глиган, дива свиня
@@ -815,7 +815,7 @@ stray cats:
   mt: qtates tat-triq
   nl: zwerfkatten, zwerfkattenbeleid, zwerfkat
   pl: bezdomne koty, koty wolno żyjące
-  see: stray animals
+  see: stray animals, animal shelter
 
 stray dogs:
   bg: бездомни кучета, улични кучета
@@ -836,7 +836,7 @@ stray dogs:
   ro: câini fără stăpân, câini comunitari
   sk: túlavé psy
   sl: potepuški psi
-  see: stray animals
+  see: stray animals, animal shelter
 
 hunter:
   bg: ловец
@@ -858,7 +858,7 @@ hunter:
   pt: caçador
   sk: poľovník
   sl: lovec
-  see: hunting
+  see: hunting, angling
 
 hunting ground:
   cs: honitba
@@ -874,7 +874,7 @@ hunting ground:
   pt: zona de caça
   sk: poľovný revír
   sl: lovišče
-  see: hunting
+  see: hunting, angling
 
 fishing spot:
   cs: rybářský revír
@@ -931,4 +931,4 @@ transformer station:
   sk: trafostanica
   sl: transformatorska postaja
   sv: transformatorstation
-  see: substation
+  see: substation, power line

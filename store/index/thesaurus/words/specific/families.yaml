@@ -59,7 +59,7 @@ date of birth:
   nl: geboortedatum
   pl: data urodzenia
   sv: födelsedatum
-  see: year of birth
+  see: year of birth, birth
 
 year of birth:
   de: Geburtsjahr, Geburtsjahrgang
@@ -109,7 +109,7 @@ spouse:
   nl: echtgenoot
   pl: małżonek, małżonkowie
   sl: zakonec
-  see: married couple
+  see: married couple, marriage
 
 married couple:
   de: Ehepaar
@@ -140,7 +140,7 @@ cohabitation:
   pl: konkubinat, związek nieformalny
   pt: uniões de facto
   sv: sambo
-  see: civil partnership
+  see: civil partnership, marriage
 
 same-sex marriage:
   de: gleichgeschlechtliche Ehe
@@ -169,7 +169,7 @@ large family:
   it: famiglia numerosa, tre figli
   nl: kroostrijk gezin, grote gezinnen
   pl: rodzina wielodzietna, rodziny wielodzietne
-  see: household size
+  see: household size, family
 
 child maintenance:
   de: Kindesunterhalt
@@ -179,7 +179,7 @@ child maintenance:
   it: assegno di mantenimento
   nl: alimentatie
   pl: alimenty
-  see: maintenance advance
+  see: maintenance advance, family law
 
 maintenance advance:
   de: Unterhaltsvorschuss
@@ -256,6 +256,7 @@ retirement age:
   ro: vârstă de pensionare
   sk: dôchodkový vek
   sv: pensionsålder
+  see: pension
 
 natural increase:
   de: Geburtenüberschuss, Geburtensaldo
@@ -286,6 +287,7 @@ depopulation:
   nl: ontvolking, bevolkingskrimp
   pl: wyludnianie, depopulacja
   pt: despovoamento
+  see: urbanisation
 
 migration background:
   de: Migrationshintergrund
@@ -323,6 +325,7 @@ place of residence:
   nl: ?woonplaats
   pl: miejsce zamieszkania
   ro: domiciliu
+  see: housing
 
 length of residence:
   de: Wohndauer

@@ -56,7 +56,7 @@ hay:
   ro: ?fân
   sk: seno
   sl: seno
-  see: animal feed
+  see: animal feed, pasture
 
 fallow land:
   de: Brachland, Ackerbrache
@@ -161,6 +161,7 @@ alpine pasture:
   it: alpeggio, malga
   nl: alpenweide
   pl: pastwisko górskie
+  see: pasture
 
 shepherd:
   de: Schäferei
@@ -201,6 +202,7 @@ cod:
   pl: dorsz
   pt: bacalhau
   sv: torsk
+  see: fish
 
 herring:
   da: sild
@@ -235,6 +237,7 @@ sardine:
   nl: sardine
   pl: sardynka
   pt: sardinha
+  see: fish
 
 anchovy:
   de: Sardelle
@@ -265,6 +268,7 @@ trout:
   nl: forel
   pl: pstrąg
   ro: păstrăv
+  see: fish
 
 carp:
   bg: шаран
@@ -280,6 +284,7 @@ carp:
   ro: ?crap
   sk: kapor
   sl: krap
+  see: fish
 
 eel:
   de: Aal
@@ -319,6 +324,7 @@ shrimp:
   nl: garnaal, garnalen
   pl: krewetka
   sv: räkor
+  see: fish
 
 lobster:
   de: Hummer
@@ -425,6 +431,7 @@ cabbage:
   it: cavolo
   nl: sluitkool, witte kool
   pl: kapusta
+  see: vegetables
 
 cauliflower:
   de: Blumenkohl
@@ -543,6 +550,7 @@ plum:
   pl: śliwka
   sk: slivky
   sl: slive
+  see: fruit
 
 apricot:
   de: Aprikose, Marille
@@ -637,7 +645,7 @@ ice cream:
   sk: zmrzlina
   sl: sladoled
   sv: glass
-  see: ice cream parlour
+  see: ice cream parlour, sweets
 
 ice cream parlour:
   de: Eisdiele
@@ -758,7 +766,7 @@ saffron:
   it: zafferano
   nl: saffraan
   pl: szafran
-  see: spices
+  see: spices, herbs
 
 sugar cane:
   de: Zuckerrohr

@@ -88,7 +88,7 @@ peat:
   lv: kūdra
   nl: veengrond
   pl: torf
-  see: wetland
+  see: wetland, fossil fuels
 
 sediment:
   de: Sediment
@@ -109,6 +109,7 @@ bedrock:
   nl: vast gesteente
   pl: podłoże skalne
   sv: berggrund
+  see: geology
 
 lithology:
   de: Lithologie
@@ -422,7 +423,7 @@ geodetic network:
   it: rete geodetica
   nl: geodetisch net
   pl: osnowa geodezyjna
-  see: survey marker
+  see: survey marker, surveying
 
 boundary stone:
   de: Grenzstein
@@ -506,6 +507,7 @@ floor plan:
   ro: plan de etaj
   sl: tloris
   sv: planritning
+  see: indoor positioning
 
 biogeographical region:
   de: biogeografische Region
@@ -730,6 +732,7 @@ debris flow:
   nl: puinstroom, modderstroom
   pl: spływ gruzowy
   sv: slamström
+  see: landslide
 
 geotechnics:
   de: Geotechnik

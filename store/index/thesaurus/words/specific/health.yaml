@@ -20,7 +20,7 @@ out-of-hours doctor:
   nl: huisartsenwachtpost, huisartsenpost, ?wachtpost
   pl: nocna pomoc lekarska, dyżur lekarski
   sl: dežurni zdravnik
-  see: general practitioner
+  see: general practitioner, emergency department
 
 adult day care:
   bg: дневен център за възрастни
@@ -34,7 +34,7 @@ adult day care:
   pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu
   pt: centro de dia
   sv: dagverksamhet
-  see: nursing care
+  see: nursing care, seniors' centre
 
 respite care:
   de: Kurzzeitpflege
@@ -81,7 +81,7 @@ youth work:
   it: animazione giovanile
   nl: jeugdwerk, jeugdwerking, jongerenwerk
   pl: praca z młodzieżą
-  see: youth centre, youth organisation, youth policy
+  see: youth centre, youth organisation, youth policy, young people
 
 youth policy:
   de: Jugendpolitik
@@ -154,7 +154,7 @@ drug use:
   it: consumo di droga
   nl: drugsgebruik
   pl: używanie narkotyków
-  see: drug addict
+  see: drug addict, addiction
 
 mask mandate:
   de: Maskenpflicht
@@ -260,4 +260,4 @@ cooling spot:
   it: rifugio climatico
   nl: koelteplek, koele plekken
   pl: miejsca ochłody
-  see: heatwave
+  see: heatwave, urban heat island

@@ -11,6 +11,7 @@ presidential election:
   nl: presidentsverkiezing
   pl: wybory prezydenckie
   ro: alegeri prezidențiale
+  see: election
 
 mayoral election:
   de: Bürgermeisterwahl, Oberbürgermeisterwahl
@@ -40,6 +41,7 @@ ballot paper:
   it: scheda elettorale
   nl: stembiljet
   pl: karta do głosowania
+  see: vote
 
 invalid votes:
   de: ungültige Stimmen
@@ -96,6 +98,7 @@ electoral commission:
   nl: kiesraad
   pl: komisja wyborcza
   sk: volebná komisia
+  see: polling station
 
 parliamentary group:
   de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
@@ -211,6 +214,7 @@ conscription:
   nl: dienstplicht
   pl: służba wojskowa
   sv: värnplikt
+  see: armed forces
 
 volunteer fire brigade:
   cs: SDH
@@ -225,6 +229,7 @@ volunteer fire brigade:
   pl: ochotnicza straż pożarna, OSP
   pt: bombeiros voluntários
   sl: PGD
+  see: fire brigade
 
 robbery:
   bg: обир
@@ -250,7 +255,7 @@ robbery:
   sk: lúpež
   sl: rop
   sv: rån
-  see: mugging
+  see: mugging, burglary
 
 mugging:
   de: Straßenraub
@@ -288,6 +293,7 @@ bodily harm:
   nl: slagen en verwondingen, mishandeling
   pl: uszkodzenie ciała, pobicie
   sv: misshandel
+  see: violent crime
 
 sexual assault:
   de: sexuelle Gewalt, Sexualdelikt
@@ -297,7 +303,7 @@ sexual assault:
   it: violenza sessuale
   nl: seksueel geweld, zedendelict, aanranding
   pl: przemoc seksualna
-  see: rape
+  see: rape, violent crime, sexual violence
 
 rape:
   de: Vergewaltigung
@@ -307,7 +313,7 @@ rape:
   it: stupro
   nl: verkrachting
   pl: zgwałcenie, gwałt
-  see: sexual assault
+  see: sexual assault, violent crime
 
 sexual harassment:
   de: sexuelle Belästigung
@@ -467,6 +473,7 @@ court of appeal:
   pl: sąd apelacyjny
   ro: curte de apel
   sv: hovrätt
+  see: court
 
 administrative offence:
   de: Ordnungswidrigkeit
@@ -537,6 +544,7 @@ citizens' initiative:
   nl: burgerinitiatief
   pl: inicjatywa obywatelska
   sv: medborgarförslag
+  see: citizen participation
 
 election manifesto:
   de: Wahlprogramm
@@ -630,6 +638,7 @@ municipal association:
   it: unione di comuni
   nl: intercommunale, gemeenschappelijke regeling
   pl: związek gmin
+  see: metropolitan area
 
 decentralisation:
   de: Dezentralisierung
@@ -683,6 +692,7 @@ public order:
   sk: verejný poriadok
   sl: javni red
   sv: allmän ordning
+  see: public safety
 
 police operation:
   de: Polizeieinsatz

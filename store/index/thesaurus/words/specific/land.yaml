@@ -133,7 +133,7 @@ brownfield:
   pl: tereny poprzemysłowe, teren poprzemysłowy
   sk: brownfield
   sl: degradirano območje
-  see: contaminated site, vacant property, undeveloped land
+  see: contaminated site, vacant property, undeveloped land, building land, industrial estate
 
 derelict building:
   de: Schrottimmobilie, verwahrloste Gebäude, baufällig

@@ -30,7 +30,7 @@ parish:
   pl: parafia
   sk: farnosť
   sl: župnija
-  see: church
+  see: church, religion
 
 mosque:
   da: moské
@@ -127,7 +127,7 @@ pub:
   it: bar
   nl: café, cafés, kroeg
   pl: pub, knajpa, knajpy
-  see: restaurant, nightlife
+  see: restaurant, nightlife, café
 
 shopping street:
   de: Einkaufsstraße, Geschäftsstraßen
@@ -138,7 +138,7 @@ shopping street:
   nl: winkelstraat
   pl: ulica handlowa
   pt: rua comercial
-  see: shop, retail
+  see: shop, retail, shopping centre
 
 sandpit:
   de: Sandkasten, Sandkiste, Sandkästen
@@ -207,7 +207,7 @@ fitness trail:
   it: percorso vita
   nl: trimpiste, fitometer
   pl: ścieżka zdrowia
-  see: outdoor gym
+  see: outdoor gym, gym
 
 running route:
   cs: běžecká trasa
@@ -252,7 +252,7 @@ tennis court:
   ro: teren de tenis
   sk: tenisový kurt
   sl: tenis igrišče
-  see: ball sports
+  see: ball sports, basketball game
 
 golf course:
   de: Golfplatz, Golfplätze
@@ -345,7 +345,7 @@ guest house:
   sk: penzión
   sl: penzion
   sv: bed and breakfast
-  see: hotel, tourist accommodation
+  see: hotel, tourist accommodation, holiday home
 
 tourist arrivals:
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
@@ -371,7 +371,7 @@ cultural venue:
   it: luoghi della cultura
   nl: cultuurlocatie
   pl: instytucje kultury
-  see: cultural centre
+  see: cultural centre, culture
 
 party venue:
   de: Festsaal, Partyraum, Festsäle
@@ -381,7 +381,7 @@ party venue:
   it: sala feste
   nl: feestzaal, feestruimte, fuifruimte, fuifzaal
   pl: sala bankietowa, sala imprezowa
-  see: hall hire, meeting room, event venue
+  see: hall hire, meeting room, event venue, function room
 
 event venue:
   de: Veranstaltungsort, Veranstaltungsraum, Stadthalle
@@ -391,7 +391,7 @@ event venue:
   it: luoghi per eventi
   nl: evenementenzaal, evenementenhal
   pl: miejsce wydarzeń
-  see: party venue, convention centre
+  see: party venue, convention centre, meeting room
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -441,7 +441,7 @@ windmill:
   it: mulino a vento
   nl: ?windmolen
   pl: ?wiatrak
-  see: monument, watermill, mill
+  see: monument, watermill, mill, wind power
 
 watermill:
   de: Wassermühle
@@ -471,7 +471,7 @@ city wall:
   it: ?mura
   nl: stadsmuur
   pl: mury miejskie
-  see: castle, fortification
+  see: castle, fortification, fortress
 
 fortification:
   de: Festung
@@ -481,7 +481,7 @@ fortification:
   it: fortificazioni
   nl: vesting
   pl: fortyfikacje, twierdza
-  see: city wall
+  see: city wall, castle
 
 monastery:
   bg: манастир
@@ -577,4 +577,4 @@ educational farm:
   nl: educatieve boerderij
   pl: zagroda edukacyjna
   pt: quinta pedagógica
-  see: petting zoo
+  see: petting zoo, agritourism

@@ -67,6 +67,7 @@ shift work:
   nl: ploegenarbeid, ploegendienst
   pl: praca zmianowa
   pt: ?turnos
+  see: workforce scheduling
 
 annual leave:
   de: Jahresurlaub, Urlaubstage
@@ -168,6 +169,7 @@ cross-border worker:
   it: frontalieri, frontaliero
   nl: grensarbeider
   pl: pracownik przygraniczny
+  see: border region
 
 foreign worker:
   de: ausländische Arbeitnehmer
@@ -186,6 +188,7 @@ domestic worker:
   it: lavoratori domestici, colf
   nl: huishoudhulp
   pl: pomoc domowa
+  see: cleaning service
 
 retraining:
   bg: преквалификация
@@ -202,6 +205,7 @@ retraining:
   pl: przekwalifikowanie
   ro: reconversie profesională
   sk: rekvalifikácia, rekvalifikácií
+  see: adult education
 
 work-life balance:
   de: Vereinbarkeit von Familie und Beruf
@@ -238,6 +242,7 @@ bricklayer:
   sk: murár
   sl: zidar
   sv: murare
+  see: craftsman
 
 locksmith:
   bg: шлосер
@@ -255,6 +260,7 @@ locksmith:
   ro: lăcătuș
   sk: zámočník
   sl: ključavničar
+  see: metalworking
 
 waiter:
   de: Kellner
@@ -276,6 +282,7 @@ dressmaker:
   mt: ħajjata
   nl: kleermaker
   pl: krawiec, krawcowa
+  see: textile
 
 shoemaker:
   de: Schuhmacher
@@ -309,6 +316,7 @@ postman:
   pl: listonosz
   sk: poštár
   sl: poštar
+  see: postal service
 
 cashier:
   de: Kassierer
@@ -331,6 +339,7 @@ shop assistant:
   nl: winkelbediende
   pl: ekspedient
   sl: prodajalec
+  see: sales
 
 blue-collar worker:
   de: Arbeiterschaft
@@ -373,6 +382,7 @@ hourly wage:
   nl: uurloon
   pl: płaca godzinowa
   sv: timlön
+  see: hourly rate
 
 gross pay:
   de: Bruttolohn, Bruttoverdienst
@@ -514,6 +524,7 @@ security guard:
   it: guardia giurata
   nl: bewakingsagent
   pl: ochroniarz
+  see: building security
 
 professional association:
   de: Berufsverband, Berufskammer

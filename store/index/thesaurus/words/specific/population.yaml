@@ -10,7 +10,7 @@ divorce rate:
   nl: echtscheidingscijfer
   pl: współczynnik rozwodów
   sk: rozvodovosť
-  see: divorce
+  see: divorce, marriage
 
 marriages:
   de: Eheschließung, Heirat, Ehe, Ehen, Hochzeiten, Trauungen
@@ -56,7 +56,7 @@ sex:
   it: sesso, ?genere
   nl: geslacht
   pl: płeć, płci
-  see: women, men
+  see: women, men, gender equality
 
 marital status:
   da: civilstand
@@ -85,7 +85,7 @@ civil partnership:
   it: unione civile, unioni civili
   nl: wettelijke samenwoning, geregistreerd partnerschap
   pl: związek partnerski, związki partnerskie, związków partnerskich
-  see: marriage, cohabitation
+  see: marriage, cohabitation, LGBTI people
 
 widow:
   de: Witwe, Witwer, verwitwet
@@ -287,7 +287,7 @@ place of birth:
   it: luogo di nascita
   nl: geboorteplaats
   pl: miejsce urodzenia
-  see: certificate of origin, nationality, country of origin, country of birth
+  see: certificate of origin, nationality, country of origin, country of birth, product origin
 
 country of origin:
   de: Herkunftsland, ?Herkunft
@@ -297,7 +297,7 @@ country of origin:
   it: provenienza
   nl: ?herkomst
   pl: kraj pochodzenia, ?pochodzenie
-  see: place of birth
+  see: place of birth, certificate of origin
 
 country of birth:
   de: Geburtsland
@@ -337,7 +337,7 @@ orphan:
   it: orfani
   nl: weeskind
   pl: sierota
-  see: foundling
+  see: foundling, child protection
 
 cremation:
   de: Einäscherung, Feuerbestattung
@@ -363,7 +363,7 @@ crematorium:
   nl: crematorium
   pl: krematorium
   sk: krematórium
-  see: cremation
+  see: cremation, cemetery
 
 funeral:
   de: Bestattung, Beerdigung
@@ -373,4 +373,4 @@ funeral:
   it: funerali, sepoltura, inumazioni
   nl: begrafenis, uitvaart
   pl: pogrzeb, pochówek
-  see: cemetery, mortuary
+  see: cemetery, mortuary, undertaker

@@ -12,7 +12,7 @@ private school:
   it: scuola privata, scuole non statali
   nl: privéschool, particuliere school
   pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
-  see: charter school
+  see: charter school, school
 
 charter school:
   da: friskole
@@ -22,7 +22,7 @@ charter school:
   fr: école sous contrat
   it: scuola paritaria, scuole paritarie
   sv: friskola
-  see: private school
+  see: private school, school
 
 state school:
   de: öffentliche Schule
@@ -127,6 +127,7 @@ bullying:
   nl: pestgedrag, ?pesten
   pl: nękanie w szkole
   sv: mobbning
+  see: child protection online
 
 schoolyard:
   de: Schulhof
@@ -156,6 +157,7 @@ school supplies:
   pl: przybory szkolne, wyprawka szkolna
   pt: material escolar
   ro: rechizite
+  see: learning materials
 
 school inspection:
   de: Schulaufsicht, Schulinspektion
@@ -183,6 +185,7 @@ bilingual:
   it: bilingue
   nl: tweetalig
   pl: dwujęzyczny
+  see: multilingual
 
 physical education:
   de: Sportunterricht, Schulsport
@@ -193,6 +196,7 @@ physical education:
   it: educazione fisica
   nl: lichamelijke opvoeding
   pl: wychowanie fizyczne
+  see: physical activity
 
 religious education:
   de: Religionsunterricht
@@ -221,6 +225,7 @@ teacher training:
   it: formazione dei docenti
   nl: lerarenopleiding
   pl: kształcenie nauczycieli
+  see: teacher
 
 education spending:
   de: Bildungsausgaben
@@ -241,6 +246,7 @@ entrance exam:
   nl: toelatingsexamen
   pl: egzamin wstępny
   sk: prijímačky
+  see: exam
 
 semester:
   de: Semester
@@ -295,6 +301,7 @@ technical university:
   it: politecnico
   nl: technische universiteit
   pl: politechnika
+  see: university
 
 student union:
   de: Studierendenvertretung, Studentenvertretung, Fachschaft, AStA, Studierendenparlament
@@ -343,6 +350,7 @@ linguistics:
   nl: taalkunde
   pl: językoznawstwo
   sv: språkvetenskap
+  see: language
 
 philology:
   de: Philologie
@@ -353,6 +361,7 @@ philology:
   nl: filologie
   pl: filologia
   ro: filologie
+  see: humanities
 
 theology:
   de: Theologie
@@ -381,6 +390,7 @@ pedagogy:
   nl: pedagogiek
   pl: pedagogika
   ro: pedagogie
+  see: education
 
 dialect:
   de: Dialekt, Mundart
@@ -400,6 +410,7 @@ middle school:
   nl: middenschool
   pl: gimnazjum
   ro: școală gimnazială, școli gimnaziale, gimnaziu
+  see: primary school
 
 school class:
   de: Schulklasse
@@ -472,6 +483,7 @@ extracurricular activities:
   it: attività extrascolastiche
   nl: buitenschoolse activiteiten
   pl: zajęcia pozalekcyjne
+  see: holiday camp
 
 road safety education:
   de: Verkehrserziehung

@@ -51,7 +51,7 @@ pizzeria:
   sk: pizzeria
   sl: picerija
   sv: pizzeria
-  see: pizza
+  see: pizza, restaurant
 
 pizza:
   de: Pizza
@@ -83,7 +83,7 @@ wine shop:
   it: negozio di vini
   nl: wijnhandel
   pl: sklep z winem
-  see: liquor store
+  see: liquor store, wine
 
 drinks shop:
   de: Getränkemarkt, Getränkemärkte
@@ -113,6 +113,7 @@ stationery:
   nl: kantoorboekhandel
   pl: artykuły papiernicze
   ro: papetărie
+  see: paper
 
 shoe shop:
   de: Schuhgeschäft
@@ -143,6 +144,7 @@ department store:
   nl: warenhuis, warenhuizen
   pl: dom towarowy
   sk: obchodný dom
+  see: shopping centre
 
 night shop:
   de: Spätkauf, Spätverkauf, Späti, Spätis
@@ -152,6 +154,7 @@ night shop:
   it: negozio notturno
   nl: nachtwinkel, avondwinkel
   pl: sklep nocny
+  see: kiosk
 
 pawnshop:
   de: Pfandhaus, Pfandleihe
@@ -183,6 +186,7 @@ market hall:
   pl: hala targowa
   sk: tržnica
   sv: saluhall
+  see: market
 
 market stall:
   de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
@@ -287,6 +291,7 @@ cooperative society:
   pl: spółdzielnia
   sk: družstvo
   sl: zadruga
+  see: agricultural cooperative
 
 service sector:
   de: Dienstleistungssektor
@@ -363,6 +368,7 @@ slot machine:
   it: slot machine
   nl: gokautomaat, speelautomaat, gokkast
   pl: automat do gier
+  see: gambling
 
 amusement arcade:
   de: Spielhalle
@@ -459,6 +465,7 @@ hypermarket:
   pl: hipermarket
   pt: hipermercado
   ro: hipermarket
+  see: supermarket
 
 franchise:
   de: Franchise

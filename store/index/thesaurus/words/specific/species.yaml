@@ -395,6 +395,7 @@ mowing:
   nl: maaien, maaibeheer, maaiplan, maaikaart, maaischema
   pl: koszenie
   sk: kosenie
+  see: green space
 
 moss:
   de: Moose
@@ -474,6 +475,7 @@ giant hogweed:
   nl: reuzenberenklauw
   pl: barszcz Sosnowskiego
   sv: jätteloka
+  see: invasive species, weed control
 
 knotweed:
   de: Staudenknöterich
@@ -484,6 +486,7 @@ knotweed:
   nl: duizendknoop, Japanse duizendknoop
   pl: rdestowiec
   sv: parkslide
+  see: invasive species
 
 tulip:
   da: tulipaner
@@ -496,6 +499,7 @@ tulip:
   nl: tulp, tulpen
   pl: tulipan
   sv: tulpaner
+  see: flowers
 
 lavender:
   de: Lavendel
@@ -525,6 +529,7 @@ medicinal plant:
   ro: plante medicinale
   sk: liečivé rastliny
   sl: zdravilne rastline
+  see: alternative medicine, herbs
 
 herbarium:
   de: Herbarium
@@ -598,7 +603,7 @@ deer:
   it: cervo
   nl: hert, herten
   pl: jeleń
-  see: red deer
+  see: red deer, wildlife
 
 red deer:
   de: Rotwild, Rothirsch
@@ -639,6 +644,7 @@ moose:
   nl: eland
   pl: łoś euroazjatycki
   sv: älg
+  see: wildlife
 
 reindeer:
   de: Rentiere
@@ -677,6 +683,7 @@ hare:
   nl: haas
   pl: zając szarak
   sl: zajec, zajca
+  see: pet
 
 rabbit:
   bg: заек
@@ -693,6 +700,7 @@ rabbit:
   pl: królik
   sk: králik
   sv: kanin
+  see: pet, poultry
 
 hedgehog:
   de: Igel
@@ -720,6 +728,7 @@ hamster:
   it: criceto
   nl: hamster
   pl: chomik
+  see: pet
 
 raccoon:
   de: Waschbär
@@ -764,6 +773,7 @@ brown bear:
   sk: medveď
   sl: medved, medvedje
   sv: björn
+  see: wolf
 
 rodent:
   de: Nagetier
@@ -980,7 +990,7 @@ bird migration:
   it: migrazione degli uccelli
   nl: vogeltrek
   pl: migracja ptaków
-  see: migratory bird
+  see: migratory bird, birds
 
 nest box:
   de: Nistkasten
@@ -1001,7 +1011,7 @@ toad:
   nl: gewone pad, padden
   pl: ropucha
   sv: paddor
-  see: amphibians
+  see: amphibians, snake
 
 newt:
   de: Molch
@@ -1048,6 +1058,7 @@ butterfly:
   sk: motýle
   sl: metulji
   sv: fjärilar
+  see: insects
 
 dragonfly:
   de: Libelle
@@ -1088,7 +1099,7 @@ hornet:
   it: calabrone, calabroni
   nl: hoornaar
   pl: szerszeń
-  see: Asian hornet
+  see: Asian hornet, insects
 
 Asian hornet:
   de: Asiatische Hornisse
@@ -1099,7 +1110,7 @@ Asian hornet:
   nl: Aziatische hoornaar
   pl: szerszeń azjatycki
   pt: vespa asiática
-  see: hornet
+  see: hornet, invasive species
 
 bumblebee:
   de: Hummel
@@ -1125,6 +1136,7 @@ ants:
   pl: mrówka, mrówki, mrówek
   sk: mravce
   sl: mravlje
+  see: insects
 
 spiders:
   de: Spinnentiere
@@ -1710,6 +1722,7 @@ bedbug:
   sk: ploštice
   sl: stenice
   sv: vägglöss
+  see: pest control
 
 aphid:
   de: Blattlaus, Blattläuse

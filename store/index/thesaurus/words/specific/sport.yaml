@@ -97,6 +97,7 @@ gymnastics:
   it: ginnastica
   nl: gymnastiek
   pl: gimnastyka
+  see: physical activity
 
 yoga:
   de: Yoga
@@ -151,7 +152,7 @@ padel:
   pl: padel
   pt: padel
   sv: padel
-  see: padel court
+  see: padel court, basketball game
 
 padel court:
   de: Padelplatz
@@ -247,7 +248,7 @@ cross-country ski trail:
   it: pista di fondo
   nl: langlaufloipe
   sv: skidspår
-  see: cross-country skiing
+  see: cross-country skiing, winter sports
 
 sledging:
   de: Rodeln, Rodelbahn
@@ -321,6 +322,7 @@ sports federation:
   nl: sportbond, sportfederatie
   pl: związek sportowy
   sk: športový zväz
+  see: sports club
 
 sporting event:
   de: Sportveranstaltung
@@ -348,6 +350,7 @@ medal:
   it: medaglia
   nl: medaille
   pl: medal
+  see: award
 
 doping:
   de: Doping
@@ -413,6 +416,7 @@ excursion:
   sk: výlet
   sl: izlet
   sv: utflykt
+  see: sights, travel agency
 
 boat trip:
   de: Bootsfahrt, Schiffsrundfahrt
@@ -573,6 +577,7 @@ via ferrata:
   nl: via ferrata
   pl: via ferrata
   sk: ferrata
+  see: climbing
 
 sports coach:
   de: Übungsleiter
@@ -585,6 +590,7 @@ sports coach:
   lv: treneris
   nl: sporttrainer
   pl: trener sportowy
+  see: sport
 
 club members:
   de: Vereinsmitglieder

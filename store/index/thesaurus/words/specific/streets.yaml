@@ -22,7 +22,7 @@ house number:
   sk: číslo domu, orientačné číslo
   sl: hišna številka
   sv: husnummer, husnumret
-  see: address, address point
+  see: address, address point, street name
 
 address point:
   de: Adresspunkt, Hauskoordinaten
@@ -52,7 +52,7 @@ street directory:
   ro: nomenclator stradal, nomenclator străzi
   sk: zoznam ulíc
   sl: seznam ulic
-  see: street name, road network
+  see: street name, road network, address, road centreline
 
 pedestrian zone:
   da: gågade
@@ -200,7 +200,7 @@ street art:
   pl: sztuka uliczna
   pt: arte urbana
   ro: arta stradală, street art
-  see: public art, mural
+  see: public art, mural, graffiti
 
 mural:
   bg: стенопис
@@ -225,7 +225,7 @@ mural:
   sk: nástenná maľba, nástenných malieb
   sl: stenska poslikava, mural
   sv: muralmålning
-  see: street art, fresco
+  see: street art, fresco, public art
 
 disabled parking:
   de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
@@ -254,7 +254,7 @@ parking meter:
   ro: parcometru
   sk: parkovací automat
   sl: parkomat
-  see: parking fee
+  see: parking fee, parking permit
 
 parking ban:
   de: Parkverbot, Halteverbot, Parkverbotszone, Halteverbotszone
@@ -304,7 +304,7 @@ bus shelter:
   pl: wiata przystankowa
   pt: abrigo de passageiros
   sv: busskur
-  see: bus stop
+  see: bus stop, street furniture
 
 bicycle counter:
   de: Fahrradzählstelle, Radzählstelle, Fahrradzähler, Radverkehrszählung
@@ -331,7 +331,7 @@ mooring:
   pt: amarração
   sl: privez za plovila
   sv: båtplatser, båtplats
-  see: marina, seaport, jetty
+  see: marina, seaport, jetty, port call
 
 tram line:
   bg: трамвайна линия
@@ -366,7 +366,7 @@ disc parking zone:
   fr: zone bleue
   it: zona disco, disco orario
   nl: blauwe zone
-  see: parking zone, short-stay parking
+  see: parking zone, short-stay parking, parking permit
 
 residents' parking:
   de: Anwohnerparken, Bewohnerparken, Bewohnerparkzone, Anwohnerparkplatz
@@ -396,7 +396,7 @@ multi-storey car park:
   it: autorimessa, parcheggio multipiano, parcheggi in struttura, autosilo
   nl: parkeergarage, parkeergebouw
   pl: parking wielopoziomowy
-  see: parking, underground car park
+  see: parking, underground car park, parking garage
 
 underground car park:
   de: Tiefgarage
@@ -641,7 +641,7 @@ road centreline:
   it: assi stradali
   nl: straatas, wegassen
   pl: oś drogi
-  see: road network
+  see: road network, street directory
 
 regional road:
   de: Landesstraße, Landstraße
@@ -681,7 +681,7 @@ bypass road:
   fr: contournement routier
   it: variante stradale
   nl: omleidingsweg
-  see: ring road
+  see: ring road, motorway
 
 kilometre post:
   de: Kilometerstein, Kilometrierung
@@ -761,7 +761,7 @@ vehicle stock:
   it: parco circolante, parco veicolare, parco veicoli, veicoli circolanti, autovetture circolanti, parco auto, parco autovetture
   nl: voertuigenpark, wagenpark, motorvoertuigenpark
   pl: liczba pojazdów, zarejestrowane pojazdy, liczba aut, liczba samochodów
-  see: vehicle registration, vehicle, car ownership
+  see: vehicle registration, vehicle, car ownership, fleet management
 
 quay:
   de: ?Kai, Kaimauer

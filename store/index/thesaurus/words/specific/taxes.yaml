@@ -9,6 +9,7 @@ dog tax:
   it: tassa sui cani
   nl: hondenbelasting
   pl: opłata od posiadania psów
+  see: dog
 
 business tax:
   de: Gewerbesteuer
@@ -28,6 +29,7 @@ property transfer tax:
   nl: overdrachtsbelasting, registratiebelasting, verkooprecht
   pl: podatek od czynności cywilnoprawnych
   pt: IMT
+  see: property tax
 
 stamp duty:
   de: Stempelsteuer
@@ -39,6 +41,7 @@ stamp duty:
   nl: zegelrecht
   pl: opłata skarbowa
   pt: imposto do selo
+  see: property tax
 
 entertainment tax:
   de: Vergnügungssteuer
@@ -71,6 +74,7 @@ tax rate:
   nl: belastingtarief, aanslagvoet
   pl: stawka podatku, stawki podatkowe
   sv: skattesats
+  see: tax
 
 taxpayer:
   de: Steuerzahler, Steuerpflichtige
@@ -82,6 +86,7 @@ taxpayer:
   pl: podatnik, podatnicy
   pt: contribuinte
   sl: davkoplačevalec
+  see: tax
 
 taxable income:
   de: zu versteuerndes Einkommen
@@ -116,6 +121,7 @@ tax refund:
   mt: refund tat-taxxa
   nl: belastingteruggave
   pl: zwrot podatku
+  see: tax return
 
 tax burden:
   de: Steuerlast, Steuerquote
@@ -209,6 +215,7 @@ fiscal equalisation:
   nl: financiële verevening
   pl: subwencja wyrównawcza
   sv: skatteutjämning
+  see: municipal finances
 
 depreciation:
   de: Abschreibung
@@ -231,6 +238,7 @@ fixed assets:
   pl: środki trwałe
   sk: dlhodobý majetok
   sl: osnovna sredstva
+  see: asset management
 
 creditor:
   de: Gläubiger
@@ -258,6 +266,7 @@ shareholder:
   ro: acționar
   sk: akcionár
   sl: delničar
+  see: share
 
 remittances:
   de: Rücküberweisungen
@@ -305,6 +314,7 @@ contracting authority:
   nl: aanbestedende dienst
   pl: zamawiający
   sk: obstarávateľ
+  see: public procurement
 
 contract register:
   bg: регистър на договорите
@@ -316,6 +326,7 @@ contract register:
   it: registro dei contratti
   nl: contractenregister
   pl: rejestr umów, wykaz umów
+  see: contract management
 
 privatisation:
   de: Privatisierung
@@ -356,6 +367,7 @@ withholding tax:
   pl: podatek u źródła
   pt: retenção na fonte
   sv: källskatt
+  see: income tax
 
 capital gains tax:
   de: Kapitalertragsteuer

@@ -22,6 +22,7 @@ stairs:
   pl: schody
   sk: schody
   sl: stopnice
+  see: lift
 
 underpass:
   de: Unterführung
@@ -132,7 +133,7 @@ carriageway:
   pl: jezdnia
   ro: carosabil
   sv: körbana
-  see: road width
+  see: road width, road, road condition
 
 roadside verge:
   de: Straßenbegleitgrün, Straßenrand, Grünstreifen
@@ -278,6 +279,7 @@ urinal:
   it: orinatoio
   nl: urinoir
   pl: pisuar
+  see: public toilet
 
 bandstand:
   de: Musikpavillon
@@ -320,6 +322,7 @@ trolleybus:
   nl: trolleybus
   pl: trolejbus
   sk: trolejbus
+  see: bus
 
 night bus:
   de: Nachtbus
@@ -361,6 +364,7 @@ commuter train:
   pl: kolej podmiejska, kolej aglomeracyjna
   pt: comboio urbano
   sv: pendeltåg
+  see: train
 
 railway platform:
   da: perron
@@ -465,7 +469,7 @@ mileage:
   it: chilometraggio
   nl: voertuigkilometers
   pl: przebieg pojazdu
-  see: odometer reading
+  see: odometer reading, distance
 
 odometer reading:
   de: Kilometerstand
@@ -507,6 +511,7 @@ hybrid car:
   lv: hibrīdauto
   nl: hybride auto
   pl: samochód hybrydowy, auta hybrydowe
+  see: electric vehicle
 
 seat belt:
   de: Sicherheitsgurt
@@ -539,7 +544,7 @@ helmet:
   sk: prilba
   sl: čelada
   sv: hjälm
-  see: bicycle helmet
+  see: bicycle helmet, protective equipment
 
 bicycle helmet:
   de: Fahrradhelm
@@ -587,6 +592,7 @@ penalty points:
   pt: pontos da carta
   ro: puncte penalizare
   sl: kazenske točke
+  see: road traffic law, driving licence, traffic offence
 
 roadkill:
   de: Wildunfall, Wildunfälle
@@ -644,6 +650,7 @@ rush hour:
   it: ora di punta
   nl: spitsuur, ?spits
   pl: godziny szczytu
+  see: traffic jam
 
 helicopter:
   de: Hubschrauber, Helikopter
@@ -1014,7 +1021,7 @@ roadside assistance:
   it: soccorso stradale
   nl: pechhulp, wegenwacht
   pl: pomoc drogowa
-  see: vehicle breakdown
+  see: vehicle breakdown, car repair
 
 child car seat:
   de: Kindersitz

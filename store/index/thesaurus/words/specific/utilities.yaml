@@ -113,6 +113,7 @@ scrap metal:
   lv: metāllūžņi
   nl: schroot
   pl: złom
+  see: metal
 
 medical waste:
   bg: болнични отпадъци
@@ -196,6 +197,7 @@ repair cafe:
   it: repair café
   nl: repaircafé, repair café
   pl: kawiarenka naprawcza
+  see: repair
 
 leachate:
   de: Deponiesickerwasser
@@ -277,6 +279,7 @@ nitrous oxide:
   it: protossido di azoto
   nl: lachgas
   pl: podtlenek azotu
+  see: methane
 
 chlorine:
   de: Chlor
@@ -404,6 +407,7 @@ coastguard:
   nl: kustwacht
   pl: straż przybrzeżna
   pt: guarda costeira
+  see: search and rescue
 
 explosion:
   de: Explosion
@@ -599,4 +603,4 @@ demining:
   pl: rozminowanie
   ro: deminare
   sl: razminiranje
-  see: landmine
+  see: landmine, unexploded ordnance

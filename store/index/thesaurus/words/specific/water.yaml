@@ -152,6 +152,7 @@ low water:
   it: portata di magra
   nl: laagwater
   pl: niżówka
+  see: drought
 
 storm surge:
   da: stormflod
@@ -501,6 +502,7 @@ growing season:
   sk: vegetačné obdobie
   sl: rastna doba
   sv: växtsäsong
+  see: plant phenology
 
 sunrise:
   de: Sonnenaufgang
@@ -512,6 +514,7 @@ sunrise:
   lv: saullēkts
   nl: zonsopgang
   pl: wschód słońca
+  see: solar radiation
 
 sunset:
   de: Sonnenuntergang
@@ -667,6 +670,7 @@ hot spring:
   it: sorgente termale
   nl: warmwaterbron
   pl: gorące źródła
+  see: spa
 
 black ice:
   bg: поледица
@@ -703,7 +707,7 @@ freezing rain:
   lt: lijundra
   nl: ijsregen
   pl: marznący deszcz
-  see: black ice
+  see: black ice, frost
 
 sleet:
   da: slud

@@ -12,7 +12,7 @@ care allowance:
   nl: zorgtegemoetkoming, zorgbudget
   pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
   sk: príspevok na opatrovanie
-  see: people needing care
+  see: people needing care, social benefits
 
 birth grant:
   de: Geburtenbeihilfe, Babybonus
@@ -71,7 +71,7 @@ overindebtedness:
   it: sovraindebitamento
   nl: overmatige schuldenlast, problematische schulden
   pl: nadmierne zadłużenie
-  see: debt counselling
+  see: debt counselling, debt
 
 night shelter:
   de: Notschlafstelle, Notübernachtung
@@ -81,7 +81,7 @@ night shelter:
   it: dormitorio pubblico, dormitori
   nl: nachtopvang
   pl: noclegownia
-  see: homeless shelter
+  see: homeless shelter, homelessness
 
 meals on wheels:
   de: Essen auf Rädern, Mahlzeitendienst
@@ -134,7 +134,7 @@ children's home:
   ro: orfelinat
   sk: detský domov
   sl: dom za otroke
-  see: children in care, foster care
+  see: children in care, foster care, child protection
 
 child abuse:
   de: Kindesmisshandlung
@@ -233,6 +233,7 @@ social inclusion:
   it: inclusione sociale
   nl: sociale inclusie
   pl: włączenie społeczne
+  see: integration of immigrants
 
 Red Cross:
   de: Rotes Kreuz
@@ -300,6 +301,7 @@ heating allowance:
   nl: verwarmingstoelage
   pl: dopłata do ogrzewania
   ro: ajutor pentru încălzire
+  see: energy subsidy
 
 social tariff:
   de: Sozialtarif
@@ -310,6 +312,7 @@ social tariff:
   nl: sociaal tarief
   pl: taryfa socjalna
   pt: tarifa social
+  see: energy poverty
 
 basic income:
   de: Grundeinkommen
@@ -330,6 +333,7 @@ social grocery:
   it: emporio solidale
   nl: sociale kruidenier
   pl: sklep socjalny
+  see: food bank
 
 street outreach:
   de: Straßensozialarbeit, Streetwork
@@ -379,6 +383,7 @@ personal assistance:
   sk: osobný asistent
   sl: osebna asistenca
   sv: personlig assistans
+  see: informal carer
 
 disability card:
   de: Behindertenausweis, Schwerbehindertenausweis
@@ -389,6 +394,7 @@ disability card:
   nl: gehandicaptenkaart
   pl: orzeczenie o niepełnosprawności
   ro: certificat de handicap
+  see: disability
 
 reduced mobility:
   de: mobilitätseingeschränkt
@@ -401,6 +407,7 @@ reduced mobility:
   nl: beperkte mobiliteit
   pl: ograniczona mobilność
   pt: mobilidade reduzida
+  see: accessibility, disability
 
 Braille:
   de: Blindenschrift, Braille
@@ -430,6 +437,7 @@ university of the third age:
   nl: seniorenuniversiteit
   pl: uniwersytet trzeciego wieku
   sk: univerzita tretieho veku
+  see: adult education
 
 voluntary service:
   de: Freiwilligendienst
@@ -439,6 +447,7 @@ voluntary service:
   it: servizio civile
   nl: vrijwilligersdienst
   pl: służba wolontariacka
+  see: volunteering
 
 social cohesion:
   de: sozialer Zusammenhalt

@@ -92,7 +92,7 @@ microcredit:
   it: microcredito
   nl: microkrediet
   pl: mikrokredyt, mikropożyczka
-  see: loan
+  see: loan, crowdfunding
 
 bad loans:
   de: notleidende Kredite, faule Kredite
@@ -156,6 +156,7 @@ receivables:
   sk: pohľadávka
   sl: terjatve
   sv: fordringar
+  see: debt
 
 value added:
   de: Wertschöpfung, Bruttowertschöpfung
@@ -196,6 +197,7 @@ voucher:
   it: voucher
   nl: waardebon, cadeaubon
   pl: ?bon, voucher
+  see: discount
 
 sponsorship:
   de: Sponsoring, Sponsor
@@ -226,7 +228,7 @@ new businesses:
   nl: oprichtingen, startende ondernemingen, starters, nieuwe bedrijven, opgerichte ondernemingen
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
   sv: nystartade företag
-  see: startup, business demography, business closure
+  see: startup, business demography, business closure, business statistics
 
 business demography:
   de: Unternehmensdemografie
@@ -299,7 +301,7 @@ limited company:
   ro: SRL
   sk: s.r.o, spoločnosť s ručením obmedzeným
   sl: d.o.o, družba z omejeno odgovornostjo
-  see: joint-stock company, incorporated company
+  see: joint-stock company, incorporated company, company, legal form
 
 incorporated company:
   de: Kapitalgesellschaft
@@ -325,7 +327,7 @@ joint-stock company:
   lv: akciju sabiedrība
   nl: naamloze vennootschap
   pl: spółka akcyjna
-  see: limited company
+  see: limited company, legal form
 
 sole proprietorship:
   bg: ЕТ
@@ -339,7 +341,7 @@ sole proprietorship:
   nl: eenmanszaak, eenmanszaken
   pl: jednoosobowa działalność, JDG
   sl: s.p
-  see: self-employment
+  see: self-employment, small business
 
 listed company:
   de: börsennotierte Unternehmen
@@ -364,7 +366,7 @@ exporter:
   nl: exporteur
   pl: eksporter
   sl: izvoznik
-  see: exports
+  see: exports, foreign trade
 
 importer:
   bg: вносител
@@ -382,7 +384,7 @@ importer:
   nl: importeur, invoerder
   pl: importer
   sl: uvoznik
-  see: imports
+  see: imports, foreign trade
 
 shop sign:
   de: Ladenschild
@@ -418,6 +420,7 @@ vending machine:
   sk: predajný automat
   sl: prodajni avtomat
   sv: varuautomat
+  see: kiosk
 
 convenience store:
   da: nærbutik
@@ -431,7 +434,7 @@ convenience store:
   nl: buurtwinkel, buurtwinkels, buurtsupermarkt
   pl: sklep osiedlowy, małe sklepy
   sv: närbutik
-  see: shop
+  see: shop, kiosk, supermarket
 
 chain store:
   bg: търговска верига
@@ -499,6 +502,7 @@ florist:
   sk: kvetinárstvo
   sl: cvetličarna
   sv: blomsterhandel, florist
+  see: flowers
 
 garden centre:
   da: havecenter, havecentre
@@ -515,6 +519,7 @@ garden centre:
   pl: centrum ogrodnicze
   pt: centro de jardinagem
   sv: trädgårdscenter, trädgårdscentrum
+  see: hardware store
 
 pet shop:
   de: Zoohandlung
@@ -528,6 +533,7 @@ pet shop:
   mt: pet shop
   nl: dierenwinkel
   pl: sklep zoologiczny
+  see: pet
 
 toy shop:
   da: legetøjsbutik
@@ -577,7 +583,7 @@ second-hand shop:
   lv: lietotu preču veikals
   nl: kringloopwinkel, kringwinkel, tweedehandswinkel, rommelwinkel
   pl: lumpeks
-  see: charity shop
+  see: charity shop, second-hand goods
 
 copy shop:
   de: Copyshop
@@ -601,7 +607,7 @@ dry cleaner:
   pl: pralnia chemiczna
   sk: čistiareň odevov
   sl: kemična čistilnica
-  see: laundry
+  see: laundry, cleaning service
 
 nail salon:
   de: Nagelstudio
@@ -613,7 +619,7 @@ nail salon:
   nl: nagelstudio
   pl: salon paznokci
   sv: nagelsalong
-  see: beauty salon
+  see: beauty salon, hairdresser
 
 betting shop:
   de: Wettbüro
@@ -637,7 +643,7 @@ pastry shop:
   pl: cukiernia
   pt: pastelaria
   ro: patiserie, cofetărie
-  see: bakery
+  see: bakery, bread, sweets
 
 snack bar:
   de: Imbissbude, Imbissstand, Imbiss
@@ -675,6 +681,7 @@ takeaway:
   mt: take away
   nl: afhaalmaaltijd, afhaalrestaurant
   pl: na wynos
+  see: restaurant
 
 food delivery:
   de: Essenslieferung
@@ -700,6 +707,7 @@ canteen:
   pt: ?cantina, refeitório
   ro: ?cantină
   sk: jedáleň, jedálne, kantína
+  see: school meals
 
 caterer:
   de: Catering, Partyservice
@@ -710,6 +718,7 @@ caterer:
   it: catering
   nl: catering, traiteur
   pl: catering
+  see: restaurant
 
 hospitality industry:
   de: Gastgewerbe, Gastwirte
@@ -785,7 +794,7 @@ producers' market:
   sk: farmárske trhy
   sl: kmečka tržnica
   sv: bondens marknad
-  see: street market
+  see: street market, farm shop, market
 
 market trader:
   de: Marktbeschicker, Markthändler
@@ -823,6 +832,7 @@ clearance sale:
   pt: saldos
   sk: výpredaj
   sl: razprodaja
+  see: discount
 
 shopping basket:
   bg: потребителска кошница
@@ -841,7 +851,7 @@ shopping basket:
   pt: cabaz de compras
   ro: coș de consum
   sk: spotrebný kôš
-  see: price index
+  see: price index, cost of living
 
 selling price:
   de: Verkaufspreis
@@ -884,6 +894,7 @@ gold:
   sk: zlato
   sl: zlato
   sv: guld
+  see: metal, commodity price
 
 silver:
   bg: сребро
@@ -906,6 +917,7 @@ silver:
   sk: striebro
   sl: srebro
   sv: silver
+  see: metal
 
 ceramics:
   bg: керамика
@@ -932,6 +944,7 @@ ceramics:
   sk: keramika
   sl: keramika
   sv: keramik
+  see: glass
 
 rubber:
   de: Gummi, Kautschuk
@@ -943,6 +956,7 @@ rubber:
   pl: guma, kauczuk
   pt: borracha
   ro: cauciuc
+  see: plastic
 
 sawmill:
   cs: pila na dřevo
@@ -966,6 +980,7 @@ sawmill:
   sk: píla
   sl: žaga
   sv: sågverk
+  see: wood
 
 foundry:
   cs: slévárna
@@ -988,6 +1003,7 @@ foundry:
   sk: zlievareň
   sl: livarna
   sv: gjuteri
+  see: metalworking
 
 washing machine:
   cs: pračka
@@ -1067,6 +1083,7 @@ pump:
   sk: čerpadlo, pumpa, čerpadiel
   sl: črpalka
   sv: pump
+  see: engine
 
 employer:
   bg: работодател
@@ -1085,6 +1102,7 @@ employer:
   sk: zamestnávateľ
   sl: delodajalec
   sv: arbetsgivare
+  see: employment
 
 jobseeker:
   de: Arbeitsuchende, Arbeitssuchende
@@ -1117,7 +1135,7 @@ agency work:
   it: lavoro interinale, lavoro somministrato, somministrazione di lavoro
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
   pl: agencja pracy tymczasowej, pracownicy tymczasowi
-  see: temporary work, employment agency
+  see: temporary work, employment agency, recruitment
 
 employment agency:
   da: vikarbureau
@@ -1132,7 +1150,7 @@ employment agency:
   pl: agencje pracy, agencje zatrudnienia
   pt: empresa de trabalho temporário
   sv: bemanningsföretag
-  see: agency work
+  see: agency work, recruitment
 
 full-time:
   bg: пълен работен ден
@@ -1150,6 +1168,7 @@ full-time:
   pt: full-time
   sl: polni delovni čas
   sv: heltid
+  see: working time
 
 night work:
   de: Nachtarbeit
@@ -1182,6 +1201,7 @@ student job:
   nl: studentenjob, jobstudent, studentenarbeid
   pl: praca studencka
   sl: študentsko delo
+  see: internship
 
 pay negotiations:
   bg: колективно трудово договаряне
@@ -1241,6 +1261,7 @@ work permit:
   pl: zezwolenie na pracę, pozwolenia na pracę
   ro: permis de muncă
   sv: arbetstillstånd
+  see: visa
 
 resignation:
   de: Eigenkündigung, Rücktritt
@@ -1271,6 +1292,7 @@ career:
   it: carriera
   nl: loopbaan, carrière
   pl: kariera
+  see: profession
 
 career break:
   de: Sabbatical
@@ -1289,7 +1311,7 @@ job placement:
   it: collocamento
   nl: arbeidsbemiddeling
   pl: pośrednictwo pracy
-  see: employment office
+  see: employment office, job search
 
 labour market integration:
   de: berufliche Eingliederung
@@ -1310,7 +1332,7 @@ labour dispute:
   lt: darbo ginčai
   nl: arbeidsconflict
   pl: spór zbiorowy
-  see: strike
+  see: strike, labour law
 
 posted worker:
   de: entsandte Arbeitnehmer
@@ -1378,6 +1400,7 @@ subcontractor:
   pt: subcontratado, subempreiteiro
   ro: subcontractant, subcontractor
   sl: podizvajalec, podizvajalca
+  see: supplier, outsourcing
 
 plumber:
   bg: водопроводчик
@@ -1404,6 +1427,7 @@ plumber:
   sk: inštalatér
   sl: vodovodar
   sv: rörmokare, rörläggare
+  see: craftsman
 
 electrician:
   bg: електротехник
@@ -1430,6 +1454,7 @@ electrician:
   sk: elektrikár
   sl: električar
   sv: elektriker
+  see: craftsman, electrical installation
 
 carpenter:
   bg: дърводелец
@@ -1444,7 +1469,7 @@ carpenter:
   nl: timmerman
   pl: cieśla
   pt: carpintaria, carpinteiro
-  see: joiner
+  see: joiner, wood, craftsman
 
 joiner:
   cs: truhlář
@@ -1467,7 +1492,7 @@ joiner:
   ro: tâmplărie
   sk: stolár, truhlár
   sl: mizar
-  see: carpenter
+  see: carpenter, wood, craftsman
 
 roofer:
   bg: майстор покриви
@@ -1488,6 +1513,7 @@ roofer:
   sk: pokrývač
   sl: krovec, krovca
   sv: takläggare
+  see: roof
 
 house painter:
   cs: malíř pokojů
@@ -1507,6 +1533,7 @@ house painter:
   ro: zugrav
   sk: maliar izieb
   sl: pleskar
+  see: paint, craftsman
 
 welder:
   bg: заварчик
@@ -1530,6 +1557,7 @@ welder:
   ro: sudor
   sk: zvárač
   sl: varilec
+  see: metalworking
 
 blacksmith:
   bg: ковач
@@ -1553,6 +1581,7 @@ blacksmith:
   ro: fierar
   sk: kováč
   sl: kovač
+  see: metalworking
 
 gardener:
   bg: градинар
@@ -1577,6 +1606,7 @@ gardener:
   sk: záhradník
   sl: vrtnar
   sv: trädgårdsmästare
+  see: garden
 
 chef:
   de: Koch, Köche
@@ -1628,6 +1658,7 @@ caretaker:
   pl: dozorca, woźny
   sl: hišnik
   sv: vaktmästare, fastighetsskötare
+  see: facility management
 
 engineer:
   bg: инженер
@@ -1664,6 +1695,7 @@ journalist:
   it: giornalista
   nl: journalist
   pl: dziennikarz
+  see: news
 
 miner:
   bg: миньор
@@ -1694,6 +1726,7 @@ seafarer:
   mt: baħri, baħħara
   nl: zeeman, zeevarenden
   pl: marynarz
+  see: maritime transport
 
 sales representative:
   bg: търговски представител
@@ -1709,6 +1742,7 @@ sales representative:
   ro: agent de vânzări
   sk: obchodný zástupca
   sl: komercialist
+  see: sales
 
 savings bank:
   cs: spořitelna
@@ -1751,7 +1785,7 @@ instalment:
   it: rateizzazione, rateizzazioni, rateazioni
   nl: afbetaling, afbetalingsplan
   pl: raty, rozłożenie na raty
-  see: payment deferral
+  see: payment deferral, consumer credit
 
 advance payment:
   de: Vorauszahlung, Vorschuss
@@ -1761,6 +1795,7 @@ advance payment:
   it: acconto
   nl: voorschot
   pl: zaliczka
+  see: prepaid
 
 security deposit:
   da: depositum
@@ -1781,6 +1816,7 @@ security deposit:
   ro: garanție chirie, cauțiune
   sl: varščina, kavcija
   sv: deposition
+  see: prepaid, tenancy law
 
 usury:
   de: Wucher
@@ -1832,7 +1868,7 @@ profit and loss account:
   pl: rachunek zysków i strat
   ro: cont de profit
   sv: resultaträkning
-  see: annual accounts
+  see: annual accounts, profit
 
 production costs:
   de: Produktionskosten
@@ -1996,6 +2032,7 @@ employers' association:
   nl: werkgeversorganisatie
   pl: organizacja pracodawców
   ro: asociație patronală, patronat
+  see: chamber of commerce
 
 traders' association:
   de: Werbegemeinschaft, Gewerbeverein
@@ -2288,6 +2325,7 @@ glazier:
   pt: vidraceiro
   sk: sklenár
   sl: steklar
+  see: glass
 
 upholsterer:
   de: Polsterer
@@ -2392,6 +2430,7 @@ electronics shop:
   it: negozio di elettronica
   nl: elektronicawinkel, elektrozaak
   pl: sklep elektroniczny
+  see: electronics
 
 phone shop:
   de: Handyladen, Handyläden
@@ -2428,7 +2467,7 @@ consumer complaint:
   sk: reklamácia
   sl: reklamacija
   sv: reklamation
-  see: consumer protection, complaint
+  see: consumer protection, complaint, returns
 
 business grants:
   de: Unternehmensförderung, Zuschüsse für Firmen

@@ -130,7 +130,7 @@ senator:
   it: senatore
   nl: senator
   pl: senator
-  see: senate
+  see: senate, parliament
 
 European Parliament:
   de: Europäisches Parlament
@@ -286,7 +286,7 @@ meeting:
   it: riunione, seduta
   nl: vergadering, zitting
   pl: posiedzenie, zebranie
-  see: council meeting
+  see: council meeting, minutes of meeting
 
 council information system:
   de: Ratsinformationssystem
@@ -515,6 +515,7 @@ United Nations:
   ro: ONU
   sk: OSN
   sl: OZN
+  see: international law
 
 NATO:
   de: NATO
@@ -693,7 +694,7 @@ residents' meeting:
   it: assemblea pubblica
   nl: bewonersavond
   pl: zebranie mieszkańców
-  see: citizens' assembly
+  see: citizens' assembly, citizen participation
 
 freedom of information request:
   de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht, Auskunftsanträge, Informationsanfragen
@@ -987,6 +988,7 @@ polling card:
   nl: stempas
   pl: zawiadomienie o wyborach
   sv: röstkort
+  see: vote
 
 campaign spending:
   de: Wahlkampfkosten
@@ -1035,7 +1037,7 @@ treasury:
   fr: trésor public
   it: tesoreria
   nl: schatkist, thesaurie
-  see: cash balance
+  see: cash balance, financial planning
 
 cash balance:
   de: Kassenbestand
@@ -1201,6 +1203,7 @@ wealth tax:
   nl: vermogensbelasting
   pl: podatek majątkowy
   sv: förmögenhetsskatt
+  see: inheritance tax
 
 wage tax:
   de: Lohnsteuer
@@ -1262,6 +1265,7 @@ environmental tax:
   it: imposte ambientali
   nl: milieubelasting, milieuheffing
   pl: podatki środowiskowe, opłata środowiskowa
+  see: excise duty
 
 carbon tax:
   bg: въглероден данък
@@ -1288,6 +1292,7 @@ carbon tax:
   sk: uhlíková daň
   sl: ogljični davek
   sv: koldioxidskatt
+  see: emissions trading
 
 energy tax:
   da: energiafgift
@@ -1411,6 +1416,7 @@ tax assessment:
   nl: belastingaanslag, aanslagbiljet
   pl: decyzja podatkowa
   sv: skattebesked
+  see: tax return
 
 tax collection:
   de: Steuererhebung
@@ -1627,6 +1633,7 @@ central purchasing body:
   nl: aankoopcentrale
   pl: centralny zamawiający
   pt: central de compras
+  see: purchasing
 
 supplier register:
   de: Lieferantenverzeichnis, Lieferantenliste
@@ -1751,7 +1758,7 @@ Interreg:
   pt: Interreg
   sl: Interreg
   sv: Interreg
-  see: EU funds
+  see: EU funds, border region
 
 Just Transition Fund:
   de: Fonds für gerechten Übergang
@@ -1791,7 +1798,7 @@ environmental permit:
   ro: autorizație de mediu
   sl: okoljevarstveno dovoljenje
   sv: miljötillstånd
-  see: permit
+  see: permit, industrial emissions
 
 demolition permit:
   de: Abbruchgenehmigung, Abrissgenehmigung
@@ -1814,7 +1821,7 @@ felling permit:
   it: autorizzazione abbattimento alberi
   nl: kapvergunning, kapmachtiging
   pl: zezwolenie na wycinkę
-  see: tree felling
+  see: tree felling, tree
 
 firearms licence:
   bg: разрешително за оръжие
@@ -2007,6 +2014,7 @@ sworn translator:
   ro: traducător autorizat
   sk: súdny prekladateľ
   sl: sodni tolmač
+  see: translation
 
 defendant:
   de: Angeklagte, Beklagte
@@ -2057,7 +2065,7 @@ criminal proceedings:
   pl: postępowanie karne, sprawy karne
   pt: processo penal
   ro: dosar penal
-  see: legal proceedings
+  see: legal proceedings, criminal law
 
 civil proceedings:
   bg: граждански процес
@@ -2173,7 +2181,7 @@ offender:
   ro: infractor
   sk: zločinec, zločinci
   sv: brottsling, förbrytare
-  see: crime suspect
+  see: crime suspect, crime
 
 crime report:
   da: politianmeldelse
@@ -2186,7 +2194,7 @@ crime report:
   nl: aangifte politie
   pl: zawiadomienie o przestępstwie
   sv: polisanmälan
-  see: crime, reported crime
+  see: crime, reported crime, police
 
 reported crime:
   de: erfasste Straftaten
@@ -2216,6 +2224,7 @@ wanted person:
   ro: persoană urmărită, persoane căutate
   sk: hľadaná osoba
   sl: iskana oseba
+  see: missing person
 
 violence:
   bg: насилие
@@ -2230,7 +2239,7 @@ violence:
   nl: geweld
   pl: przemoc
   sl: nasilje
-  see: violent crime
+  see: violent crime, domestic violence
 
 property crime:
   de: Eigentumsdelikt, Vermögensdelikt
@@ -2263,6 +2272,7 @@ embezzlement:
   it: peculato, appropriazione indebita
   nl: verduistering
   pl: sprzeniewierzenie
+  see: fraud
 
 forgery:
   de: Urkundenfälschung
@@ -2300,7 +2310,7 @@ disturbance of the peace:
   it: disturbo della quiete, schiamazzi
   nl: burengerucht
   pl: zakłócanie ciszy
-  see: antisocial behaviour
+  see: antisocial behaviour, noise
 
 riot:
   de: Krawall, Ausschreitungen
@@ -2322,6 +2332,7 @@ shooting incident:
   nl: schietpartij, schietincident
   pl: strzelanina
   sv: skjutningar
+  see: violent crime
 
 xenophobia:
   de: Fremdenfeindlichkeit
@@ -2332,7 +2343,7 @@ xenophobia:
   nl: xenofobie
   pl: ksenofobia
   pt: xenofobia
-  see: racism
+  see: racism, discrimination
 
 antisemitism:
   de: Antisemitismus
@@ -2342,7 +2353,7 @@ antisemitism:
   it: antisemitismo
   nl: antisemitisme
   pl: antysemityzm
-  see: hate crime
+  see: hate crime, discrimination
 
 right-wing extremism:
   de: Rechtsextremismus
@@ -2446,6 +2457,7 @@ intelligence service:
   sk: spravodajská služba, tajná služba, rozviedka, spravodajských služieb
   sl: obveščevalna služba
   sv: underrättelsetjänst
+  see: espionage
 
 neighbourhood watch:
   de: Nachbarschaftswache
@@ -2573,7 +2585,7 @@ directory of authorities:
   it: indice delle pubbliche amministrazioni
   nl: overheidsalmanak
   pl: wykaz urzędów
-  see: public administration
+  see: public administration, organisation chart
 
 equal opportunities plan:
   de: Gleichstellungsplan
@@ -2615,7 +2627,7 @@ customs office:
   nl: douanekantoor
   pl: urząd celny
   sk: colnica
-  see: customs
+  see: customs, border control
 
 business one-stop shop:
   de: einheitlicher Ansprechpartner
@@ -2785,7 +2797,7 @@ early voting:
   pl: wcześniejsze głosowanie
   pt: voto antecipado
   sv: förtidsröstning
-  see: postal vote
+  see: postal vote, polling station
 
 voters abroad:
   de: Auslandswähler
@@ -2907,7 +2919,7 @@ ammunition:
   pl: amunicja
   sk: strelivo, munícia
   sl: strelivo
-  see: weapon
+  see: weapon, unexploded ordnance
 
 knife crime:
   de: Messerangriff
@@ -3365,6 +3377,7 @@ legalisation of documents:
   it: autenticazione di firma
   nl: legalisatie
   pl: poświadczenie podpisu
+  see: apostille
 
 insolvency administrator:
   de: Insolvenzverwalter
@@ -3419,7 +3432,7 @@ dwelling fire:
   pl: pożar mieszkania
   ro: foc în casă
   sv: villabrand
-  see: building fire
+  see: building fire, fire
 
 fire inspection:
   de: Brandschau, Feuerbeschau
@@ -3460,7 +3473,7 @@ emergency drill:
   it: esercitazione protezione civile
   nl: rampenoefening
   pl: ćwiczenia ratownicze
-  see: civil protection
+  see: civil protection, cyber exercise
 
 disaster aid:
   de: Katastrophenhilfe
@@ -3802,7 +3815,7 @@ tax designation:
   fr: affectation de l'impôt
   it: cinque per mille, 5 per mille, 5x1000
   pl: odpis podatku, procent podatku
-  see: eight per thousand
+  see: eight per thousand, donation
 
 eight per thousand:
   en: eight per thousand

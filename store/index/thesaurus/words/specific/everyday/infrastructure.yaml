@@ -171,7 +171,7 @@ asphalt:
   pl: asfalt
   pt: asfalto
   ro: asfalt
-  see: road surface
+  see: road surface, road condition
 
 resurfacing:
   de: Straßensanierung, Deckenerneuerung, Asphaltierung
@@ -221,7 +221,7 @@ traffic lane:
   pl: pas ruchu, pasy ruchu
   sl: vozni pas
   sv: körfält
-  see: carriageway
+  see: carriageway, bus lane
 
 viaduct:
   da: viadukt
@@ -252,7 +252,7 @@ overpass:
   hu: felüljáró
   it: cavalcavia, sovrappasso
   pl: estakada
-  see: viaduct
+  see: viaduct, bridge
 
 railway bridge:
   de: Eisenbahnbrücke
@@ -274,7 +274,7 @@ bridge opening:
   nl: brugopening
   pl: otwarcie mostu
   sv: broöppning
-  see: drawbridge
+  see: drawbridge, bridge
 
 engineering structure:
   de: Ingenieurbauwerk
@@ -495,6 +495,7 @@ driving speed:
   nl: rijsnelheid, gereden snelheid
   pl: prędkość jazdy, prędkość pojazdów
   sv: fart
+  see: speed limit
 
 speed display:
   de: Geschwindigkeitsanzeige, Dialogdisplay
@@ -543,7 +544,7 @@ traffic information:
   pl: utrudnienia drogowe, utrudnienia w ruchu
   sl: prometne informacije
   sv: trafikinformation
-  see: traffic, road closure
+  see: traffic, road closure, public transport disruption
 
 road death:
   de: Verkehrstote, Unfalltote
@@ -638,7 +639,7 @@ street name sign:
   it: targa toponomastica
   nl: straatnaambord
   pl: tablica z nazwą ulicy
-  see: street name
+  see: street name, traffic sign
 
 signboard:
   de: Schild, Schilder
@@ -664,7 +665,7 @@ snow plough:
   pl: pług śnieżny, pługopiaskarka, ?pług
   pt: limpa-neves
   sk: pluh
-  see: winter maintenance, gritter
+  see: winter maintenance, gritter, road maintenance
 
 gritter:
   de: Streufahrzeug
@@ -674,7 +675,7 @@ gritter:
   it: spargisale
   nl: strooiwagen
   pl: piaskarka
-  see: snow plough
+  see: snow plough, road maintenance
 
 cycle route:
   de: Radroute, Fahrradroute, Radwanderweg, Radfernweg
@@ -861,7 +862,7 @@ greenway:
   it: greenway
   nl: groene fietsroute
   pl: zielony szlak rowerowy
-  see: cycle route
+  see: cycle route, cycle path
 
 shared mobility:
   de: geteilte Mobilität, Sharing-Angebote
@@ -881,6 +882,7 @@ mobility hub:
   it: hub di mobilità
   nl: mobiliteitshub, mobipunt, Hoppinpunt
   pl: hub mobilności
+  see: mobility as a service
 
 scooter sharing:
   da: udlejningsløbehjul
@@ -1024,6 +1026,7 @@ wheel clamp:
   nl: wielklem
   pl: blokada na koło
   sk: papuča
+  see: traffic offence
 
 garage:
   bg: гараж
@@ -1065,7 +1068,7 @@ van:
   sk: dodávka, dodávok
   sl: kombi
   sv: skåpbil
-  see: truck
+  see: truck, vehicle
 
 commercial vehicle:
   de: Nutzfahrzeug
@@ -1144,7 +1147,7 @@ motor scooter:
   sk: skúter, skútru
   sl: skuter
   sv: skoter
-  see: moped
+  see: moped, motorcycle
 
 quad bike:
   de: Quad
@@ -1214,7 +1217,7 @@ city bus:
   nl: stadsbus
   pl: autobus miejski
   sl: mestni avtobus
-  see: bus
+  see: bus, public transport
 
 minibus:
   de: Kleinbus
@@ -1363,7 +1366,7 @@ emissions sticker:
   it: bollino ambientale
   nl: milieusticker
   pl: nalepka ekologiczna
-  see: emission standard
+  see: emission standard, low-emission zone
 
 exhaust gas:
   da: udstødningsgas
@@ -1378,7 +1381,7 @@ exhaust gas:
   nl: uitlaatgas, uitlaatgassen
   pl: spaliny
   sv: avgaser
-  see: vehicle emissions
+  see: vehicle emissions, air pollution
 
 car scrapping:
   de: Autoverwertung, verschrottete Autos, verschrottet
@@ -1398,7 +1401,7 @@ scrapyard:
   it: autodemolitori
   nl: autosloperij
   pl: stacja demontażu pojazdów
-  see: car scrapping
+  see: car scrapping, abandoned vehicle
 
 brake:
   de: Bremse
@@ -1535,7 +1538,7 @@ metro line:
   pl: linia metra
   pt: linha de metro
   ro: linii de metrou
-  see: metro, metro network
+  see: metro, metro network, transit route
 
 metro network:
   de: U-Bahn-Netz
@@ -1783,6 +1786,7 @@ fare zone:
   sk: tarifná zóna
   sl: tarifno območje
   sv: taxezon
+  see: season ticket
 
 ticket validation:
   de: Fahrscheinentwertung
@@ -1825,6 +1829,7 @@ turnstile:
   pl: kołowrotek wejściowy
   pt: torniquete
   ro: turnichet
+  see: door access system
 
 waiting room:
   de: Warteraum, Wartesaal
@@ -1940,7 +1945,7 @@ long-distance train:
   it: treni a lunga percorrenza
   nl: intercity
   pl: pociąg dalekobieżny
-  see: train
+  see: train, high-speed train
 
 locomotive:
   bg: локомотив
@@ -2041,7 +2046,7 @@ freight terminal:
   it: interporto, scalo merci
   nl: goederenterminal, overslagterminal
   pl: terminal intermodalny, terminal towarowy
-  see: logistics
+  see: logistics, rail freight
 
 road haulage:
   de: Straßengüterverkehr, Güterkraftverkehr
@@ -2063,7 +2068,7 @@ cargo handling:
   it: movimentazione merci, traffico portuale, merci movimentate, merci imbarcate
   nl: overslag, goederenoverslag
   pl: przeładunek, przeładunki, obroty ładunkowe, przeładunki w portach
-  see: seaport
+  see: seaport, port call
 
 bulk cargo:
   de: Massengut, Schüttgut
@@ -2130,7 +2135,7 @@ cruise:
   pl: rejs wycieczkowcem
   pt: cruzeiro
   ro: croazieră
-  see: cruise ship
+  see: cruise ship, ship
 
 barge:
   de: Binnenschiff, Lastkahn
@@ -2202,6 +2207,7 @@ boat licence:
   pl: patent żeglarski
   pt: carta de marinheiro
   ro: permis ambarcațiune
+  see: boat
 
 ship register:
   de: Schiffsregister
@@ -2232,7 +2238,7 @@ ship traffic:
   it: traffico marittimo, traffico navale
   nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
   pl: ruch statków
-  see: maritime transport, port call
+  see: maritime transport, port call, ship
 
 shipping company:
   de: Reederei
@@ -2468,7 +2474,7 @@ parcel shop:
   nl: pakketpunt
   pl: punkt odbioru paczek
   sv: paketombud
-  see: parcel locker
+  see: parcel locker, parcel
 
 boom barrier:
   de: Schranke
@@ -2528,6 +2534,7 @@ ramp:
   nl: hellingbaan
   pl: rampa, pochylnia
   ro: ?rampă
+  see: accessibility
 
 pergola:
   de: Pergola
@@ -2624,7 +2631,7 @@ light fixture:
   ro: corpuri de iluminat
   sk: svietidlo
   sl: svetilka
-  see: lamp post, street lighting
+  see: lamp post, street lighting, lighting
 
 gas lamp:
   de: Gaslaterne, Gasbeleuchtung
@@ -2741,7 +2748,7 @@ oil pipeline:
   nl: oliepijpleiding
   pl: ropociąg
   sk: ropovod
-  see: pipeline
+  see: pipeline, oil
 
 cable:
   de: Kabel
@@ -2769,7 +2776,7 @@ service connection:
   it: allacciamento, allaccio
   nl: huisaansluiting
   pl: przyłącze
-  see: gas connection
+  see: gas connection, electrical installation, grid connection
 
 gas connection:
   de: Gasanschlüsse
@@ -2781,7 +2788,7 @@ gas connection:
   nl: gasaansluiting
   pl: przyłącze gazowe
   ro: racordare gaze
-  see: service connection
+  see: service connection, gas network
 
 pylon:
   da: højspændingsmast, elmaster
@@ -2876,7 +2883,7 @@ grid feed-in:
   it: energia immessa
   nl: teruglevering, invoeding, terugleveren
   pl: energia wprowadzona do sieci
-  see: electricity generation
+  see: electricity generation, self-consumption
 
 feed-in tariff:
   de: Einspeisevergütung
@@ -2889,6 +2896,7 @@ feed-in tariff:
   mt: feed-in tariff
   nl: terugleververgoeding
   pl: taryfa gwarantowana
+  see: self-consumption
 
 installed capacity:
   de: installierte Leistung, Nennleistung
@@ -2938,7 +2946,7 @@ kilowatt-hour:
   ro: kWh
   sv: kWh
   general: true
-  see: megawatt-hour
+  see: megawatt-hour, electricity consumption
 
 megawatt-hour:
   de: Megawattstunde, MWh
@@ -3032,7 +3040,7 @@ energy bill:
   nl: energierekening, energiefactuur
   pl: rachunki za energię
   ro: factura la energie
-  see: energy price, electricity bill, gas bill
+  see: energy price, electricity bill, gas bill, energy tariff
 
 electricity bill:
   bg: сметка за ток
@@ -3059,7 +3067,7 @@ electricity bill:
   sk: vyúčtovanie elektriny
   sl: račun za elektriko, položnica za elektriko
   sv: elräkning
-  see: energy bill
+  see: energy bill, energy tariff
 
 gas bill:
   de: Gasrechnung
@@ -3086,7 +3094,7 @@ energy supplier:
   pt: comercializador de energia
   ro: furnizor de energie
   sk: dodávateľ energie
-  see: energy company, electricity supplier, gas supplier
+  see: energy company, electricity supplier, gas supplier, energy tariff
 
 electricity supplier:
   bg: доставчик на ток
@@ -3110,7 +3118,7 @@ electricity supplier:
   sk: dodávateľ elektriny
   sl: dobavitelj elektrike
   sv: elhandelsbolag, elleverantör, elhandlare
-  see: energy supplier
+  see: energy supplier, energy tariff
 
 gas supplier:
   da: gasselskab
@@ -3123,7 +3131,7 @@ gas supplier:
   nl: gasleverancier
   pl: dostawca gazu
   sv: gasleverantör
-  see: energy supplier
+  see: energy supplier, natural gas
 
 gas price:
   bg: цена на газа
@@ -3168,7 +3176,7 @@ oil price:
   pt: preço do petróleo
   ro: preț petrol
   sv: oljepris
-  see: oil
+  see: oil, commodity price, fuel price
 
 heating costs:
   de: Heizkosten
@@ -3222,7 +3230,7 @@ electricity mix:
   it: mix elettrico
   nl: stroommix
   sv: elmix
-  see: energy mix
+  see: energy mix, electricity generation
 
 energy production:
   de: Energieerzeugung, Energieproduktion
@@ -3259,7 +3267,7 @@ energy saving:
   sk: úspora energie, šetrenie energiou
   sl: varčevanje z energijo
   sv: spara el, energibesparing, spara energi, energisparande
-  see: energy efficiency
+  see: energy efficiency, electricity consumption
 
 energy renovation:
   de: energetische Sanierung
@@ -3319,7 +3327,7 @@ fuel:
   pl: paliwo, paliw
   sk: pohonné hmoty
   sl: gorivo
-  see: fuel price
+  see: fuel price, petrol station
 
 petrol:
   da: benzin
@@ -3339,7 +3347,7 @@ petrol:
   nl: benzine
   pl: benzyna
   sv: bensin
-  see: fuel
+  see: fuel, petrol station, fuel price
 
 diesel:
   cs: nafta
@@ -3358,7 +3366,7 @@ diesel:
   pt: gasóleo
   sk: nafta
   sv: diesel
-  see: fuel
+  see: fuel, oil, petrol station, fuel price
 
 heating oil:
   da: fyringsolie
@@ -3393,7 +3401,7 @@ fuel oil:
   nl: zware stookolie
   pl: mazut
   ro: păcură
-  see: heating oil
+  see: heating oil, oil
 
 petroleum products:
   cs: ropné produkty
@@ -3478,7 +3486,7 @@ hard coal:
   lv: akmeņogles
   pl: węgiel kamienny
   sv: stenkol
-  see: coal
+  see: coal, fossil fuels
 
 lignite:
   cs: uhlí hnědé
@@ -3493,7 +3501,7 @@ lignite:
   nl: bruinkool
   pl: węgiel brunatny
   sv: brunkol
-  see: coal
+  see: coal, fossil fuels
 
 biogas:
   bg: биогаз
@@ -3520,7 +3528,7 @@ biogas:
   sk: bioplyn
   sl: bioplin
   sv: biogas
-  see: bioenergy, biogas plant
+  see: bioenergy, biogas plant, upgraded biogas
 
 biogas plant:
   bg: биогаз инсталация
@@ -3537,7 +3545,7 @@ biogas plant:
   ro: stație de biogaz
   sk: bioplynová stanica
   sl: bioplinarna
-  see: biogas
+  see: biogas, bioenergy
 
 wood pellets:
   bg: пелети
@@ -3562,7 +3570,7 @@ wood pellets:
   sk: pelety, peletky
   sl: peleti
   sv: träpellets
-  see: firewood
+  see: firewood, bioenergy
 
 gas storage:
   cs: zásobník plynu
@@ -3623,7 +3631,7 @@ oil tank:
   it: serbatoio carburante
   nl: stookolietank, olietank
   pl: zbiornik paliwa
-  see: storage tank
+  see: storage tank, oil
 
 gas-free:
   de: gasfrei
@@ -3685,7 +3693,7 @@ solar panel:
   sk: solárne panely, fotovoltické panely, slnečné panely
   sl: sončni paneli, solarni paneli
   sv: solpaneler, solcellsmodul
-  see: solar power
+  see: solar power, inverter
 
 balcony solar:
   da: altansolceller
@@ -3699,7 +3707,7 @@ balcony solar:
   nl: stekkerzonnepaneel
   pl: fotowoltaika balkonowa
   sv: balkongsolceller
-  see: solar panel
+  see: solar panel, self-consumption
 
 hydroelectric plant:
   bg: водноелектрическа централа, ВЕЦ, хидроцентрала
@@ -3751,7 +3759,7 @@ nuclear power plant:
   sk: jadrová elektráreň, atómová elektráreň
   sl: jedrska elektrarna, nuklearka
   sv: kärnkraftverk
-  see: nuclear energy
+  see: nuclear energy, atomic reactor
 
 coal power plant:
   da: kulkraftværk
@@ -3788,7 +3796,7 @@ gas power plant:
   it: centrale a gas
   nl: gascentrale
   pl: elektrownia gazowa
-  see: thermal power plant
+  see: thermal power plant, power plant
 
 heating plant:
   cs: teplárna, tepláren
@@ -3922,6 +3930,7 @@ chimney:
   sk: komín
   sl: dimnik
   sv: skorsten
+  see: chimney sweep, boiler
 
 ventilation:
   bg: вентилация
@@ -3969,6 +3978,7 @@ power socket:
   sk: zásuvka, zásuviek
   sl: vtičnica
   sv: eluttag
+  see: electrical installation
 
 motorised:
   de: motorisiert
@@ -4047,6 +4057,7 @@ cable television:
   nl: kabeltelevisie
   pl: telewizja kablowa, kablówka
   sk: káblovka
+  see: DSL
 
 road section:
   de: Streckenabschnitt, Straßenstück, Straßenabschnitt
@@ -4376,7 +4387,7 @@ lorry driver:
   pt: camionista
   ro: șofer de tir
   sv: lastbilschaufför
-  see: driver
+  see: driver, truck
 
 taxi driver:
   bg: таксиметров шофьор
@@ -4428,6 +4439,7 @@ tachograph:
   sk: tachograf
   sl: tahograf
   sv: färdskrivare
+  see: driver
 
 railway company:
   de: Eisenbahnunternehmen, Eisenbahnverkehrsunternehmen
@@ -4633,7 +4645,7 @@ flight delay:
   sk: meškajúci let
   sl: zamuda leta
   sv: försenat flyg
-  see: delay
+  see: delay, passenger rights, flight
 
 domestic flight:
   de: Inlandsflug, Inlandsflüge
@@ -4688,7 +4700,7 @@ light failure:
   pt: candeeiro avariado
   ro: bec ars stradă
   sv: trasig gatlampa
-  see: street lighting
+  see: street lighting, defect report
 
 overhead power line:
   de: Freileitung
@@ -4848,6 +4860,7 @@ turbine:
   pl: turbina
   pt: turbina
   ro: turbină
+  see: engine
 
 hub height:
   de: Nabenhöhe
@@ -4889,6 +4902,7 @@ voltage:
   ro: tensiune electrică
   sk: elektrické napätie
   sl: električna napetost
+  see: power quality
 
 mobile internet:
   da: mobilt bredbånd
@@ -4901,7 +4915,7 @@ mobile internet:
   nl: mobiel internet
   pl: internet mobilny
   sv: mobilt bredband
-  see: mobile network
+  see: mobile network, mobile tariff, mobile router
 
 digital radio:
   de: Digitalradio, DAB
@@ -4938,6 +4952,7 @@ satellite dish:
   pl: antena satelitarna
   sl: satelitska antena
   sv: parabol
+  see: antenna
 
 illegal parking:
   de: Falschparker, Falschparken, Parkverstoß, Parkverstöße

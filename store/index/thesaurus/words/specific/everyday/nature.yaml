@@ -75,6 +75,7 @@ ammonia:
   sk: amoniak, čpavok, čpavku
   sl: amonijak
   sv: ammoniak
+  see: methane
 
 nitrogen:
   da: kvælstof
@@ -109,7 +110,7 @@ phosphorus:
   nl: fosfor
   pl: fosfor
   sv: fosfor
-  see: phosphate
+  see: phosphate, nitrate
 
 phosphate:
   de: Phosphat
@@ -119,7 +120,7 @@ phosphate:
   it: fosfati
   nl: fosfaat
   pl: fosforany
-  see: phosphorus
+  see: phosphorus, nitrate
 
 mercury:
   bg: живак
@@ -406,7 +407,7 @@ monitoring station:
   sk: meracia stanica
   sl: merilna postaja
   sv: mätstation
-  see: environmental monitoring
+  see: environmental monitoring, data logger
 
 water sample:
   da: vandprøve
@@ -465,6 +466,7 @@ air pressure:
   sk: tlak vzduchu
   sl: zračni tlak
   sv: lufttryck
+  see: humidity
 
 thunderstorm:
   bg: гръмотевична буря
@@ -599,6 +601,7 @@ ultraviolet:
   sk: UV žiarenie
   sl: UV sevanje
   sv: UV-strålning
+  see: solar radiation, UV index
 
 sun:
   bg: слънце
@@ -651,7 +654,7 @@ cold weather:
   mt: kesħa
   nl: kou, koude
   pl: zimno, chłód
-  see: cold wave, frost
+  see: cold wave, frost, temperature
 
 frost day:
   de: Frosttag
@@ -722,6 +725,7 @@ permafrost:
   sk: permafrost
   sl: permafrost
   sv: permafrost
+  see: glacier
 
 sea ice:
   de: Meereis
@@ -735,6 +739,7 @@ sea ice:
   pl: lód morski
   pt: gelo marinho
   sv: havsis
+  see: glacier
 
 tide:
   bg: приливи
@@ -776,7 +781,7 @@ sea wave:
   pl: falowanie, ?fale, falowanie morza
   pt: agitação marítima, ondas
   ro: valuri
-  see: wave height
+  see: wave height, sea level
 
 wave height:
   bg: височина на вълните
@@ -797,7 +802,7 @@ wave height:
   nl: golfhoogte
   pl: wysokość fal
   sv: våghöjd
-  see: sea wave
+  see: sea wave, sea level
 
 bay:
   de: Bucht
@@ -817,6 +822,7 @@ North Sea:
   it: Mare del Nord
   nl: Noordzee
   pl: Morze Północne
+  see: sea
 
 Baltic Sea:
   da: Østersøen
@@ -829,6 +835,7 @@ Baltic Sea:
   nl: Oostzee
   pl: Bałtyk, Morze Bałtyckie
   sv: Östersjön
+  see: sea
 
 Mediterranean:
   de: Mittelmeer
@@ -858,6 +865,7 @@ Adriatic:
   nl: Adriatische Zee
   pl: Adriatyk
   sl: Jadran
+  see: sea
 
 Alps:
   de: Alpen
@@ -877,6 +885,7 @@ Pyrenees:
   it: Pirenei
   nl: Pyreneeën
   pl: Pireneje
+  see: mountain
 
 Rhine:
   de: Rhein
@@ -886,6 +895,7 @@ Rhine:
   it: Reno
   nl: Rijn
   pl: ?Ren
+  see: river
 
 Danube:
   bg: Дунав
@@ -899,6 +909,7 @@ Danube:
   pl: Dunaj
   ro: Dunăre
   sk: Dunaj
+  see: river
 
 Vistula:
   de: Weichsel
@@ -996,6 +1007,7 @@ catchment:
   sk: povodie
   sl: povodje, porečje
   sv: avrinningsområde
+  see: river, river basin management
 
 floodplain:
   de: Überschwemmungsgebiet, Aue, Überflutungsfläche
@@ -1029,7 +1041,7 @@ flood protection:
   it: difesa idraulica
   nl: waterkering, waterveiligheid
   pl: ochrona przeciwpowodziowa
-  see: dyke, flood
+  see: dyke, flood, coastal erosion
 
 water board:
   de: Wasserverband
@@ -1039,6 +1051,7 @@ water board:
   it: autorità di bacino
   nl: waterschap, hoogheemraadschap
   pl: spółka wodna, Wody Polskie
+  see: water
 
 fresh water:
   da: ferskvand
@@ -1052,6 +1065,7 @@ fresh water:
   nl: zoetwater, zoet water
   pl: woda słodka, słodkowodny
   sv: sötvatten
+  see: water
 
 seawater:
   de: Meerwasser
@@ -1117,6 +1131,7 @@ septic tank:
   ro: fosă septică
   sk: septik
   sl: greznica
+  see: wastewater, sewerage
 
 marsh:
   bg: блато
@@ -1178,6 +1193,7 @@ hill:
   sk: kopec
   sl: hrib
   sv: kullar
+  see: mountain
 
 mountain peak:
   bg: ?връх
@@ -1252,6 +1268,7 @@ desertification:
   sk: dezertifikácia
   sl: dezertifikacija
   sv: ökenspridning
+  see: soil erosion
 
 terrain:
   de: Gelände
@@ -1272,6 +1289,7 @@ sand:
   it: sabbia
   nl: zand
   pl: piasek, piasku
+  see: building material
 
 rock:
   cs: horniny
@@ -1292,7 +1310,7 @@ rock:
   pl: skała, kamień
   sk: hornina
   sv: bergart
-  see: lithology
+  see: lithology, geology
 
 subsoil:
   da: undergrund
@@ -1326,6 +1344,7 @@ borehole:
   sk: vrty
   sl: vrtine
   sv: borrhål
+  see: geology
 
 geological map:
   bg: геоложка карта
@@ -1429,6 +1448,7 @@ hazard map:
   sk: mapa rizík, mapa ohrozenia
   sl: karta tveganja, karta nevarnosti
   sv: riskkarta, farokarta
+  see: emergency mapping
 
 burnt area:
   de: Brandfläche, Waldbrandfläche
@@ -1554,7 +1574,7 @@ used batteries:
   nl: lege batterijen
   pl: zużyte baterie
   sv: gamla batterier
-  see: battery bank
+  see: battery bank, electronic waste
 
 battery bank:
   de: Batteriesammelstelle
@@ -1644,7 +1664,7 @@ nature park:
   pl: park krajobrazowy
   pt: parque natural, parques naturais
   ro: parc natural, parcuri naturale
-  see: protected area
+  see: protected area, national park
 
 biosphere reserve:
   de: Biosphärenreservat
@@ -1655,7 +1675,7 @@ biosphere reserve:
   nl: biosfeerreservaat
   pl: rezerwat biosfery
   sv: biosfärområde
-  see: protected area
+  see: protected area, national park
 
 Natura 2000:
   bg: Натура 2000
@@ -1738,7 +1758,7 @@ endangered species:
   sk: ohrozené druhy
   sl: ogrožene vrste
   sv: hotade arter
-  see: species
+  see: species, red list
 
 animal:
   bg: животни
@@ -1816,7 +1836,7 @@ hunting licence:
   pt: carta de caçador
   ro: permis de vânătoare
   sv: jaktlicens
-  see: hunting
+  see: hunting, angling
 
 fishing licence:
   bg: билет за риболов
@@ -1877,6 +1897,7 @@ shrub:
   pt: arbustos
   ro: arbuști
   sv: buskar
+  see: plant
 
 tree species:
   de: Baumart
@@ -1918,7 +1939,7 @@ urban trees:
   pl: drzewa miejskie, drzewostan miejski
   pt: arvoredo urbano
   sv: stadsträd
-  see: tree inventory
+  see: tree inventory, tree
 
 street tree:
   da: gadetræer
@@ -1971,6 +1992,7 @@ deforestation:
   sk: odlesňovanie
   sl: krčenje gozdov
   sv: avskogning
+  see: forest damage
 
 bark beetle:
   bg: корояд
@@ -2009,6 +2031,7 @@ ragweed:
   pl: ambrozja
   ro: ambrozie
   sl: ambrozija
+  see: weed control
 
 lynx:
   de: Luchs, Luchse
@@ -2029,6 +2052,7 @@ lynx:
   sk: rys
   sl: ris
   sv: lodjur, lo
+  see: wolf
 
 whale:
   bg: кит
@@ -2110,7 +2134,7 @@ pinniped:
   pl: foka
   pt: foca
   sv: säl
-  see: harbour seal
+  see: harbour seal, marine mammals
 
 frog:
   bg: жаба
@@ -2137,7 +2161,7 @@ frog:
   sk: žaby
   sl: žabe
   sv: grodor
-  see: amphibians
+  see: amphibians, snake
 
 snake:
   bg: змии
@@ -2162,7 +2186,7 @@ snake:
   sk: had
   sl: kače
   sv: ormar
-  see: reptiles
+  see: reptiles, wildlife, species, frog, amphibians, turtle, lizard, toad
 
 lizard:
   de: Eidechse
@@ -2175,7 +2199,7 @@ lizard:
   mt: gremxul
   nl: hagedis
   pl: jaszczurka
-  see: reptiles
+  see: reptiles, snake
 
 turtle:
   bg: костенурка
@@ -2193,7 +2217,7 @@ turtle:
   pt: tartaruga
   sk: korytnačka, korytnačiek
   sl: želva
-  see: reptiles
+  see: reptiles, snake, marine mammals
 
 rat:
   bg: плъхове
@@ -2260,7 +2284,7 @@ wasp:
   sk: osy
   sl: ose
   sv: getingar
-  see: hornet
+  see: hornet, insects
 
 bee:
   bg: пчели
@@ -2319,7 +2343,7 @@ pollinator:
   sk: opeľovače
   sl: opraševalci
   sv: pollinatörer
-  see: bee
+  see: bee, insects
 
 beehive:
   bg: кошер
@@ -2352,7 +2376,7 @@ bee colony:
   it: colonia di api
   nl: bijenvolk
   pl: rodziny pszczele
-  see: beehive
+  see: beehive, beekeeping
 
 apiary:
   de: Bienenstand
@@ -2364,7 +2388,7 @@ apiary:
   nl: bijenstand
   pl: pasieka
   ro: stupină
-  see: beehive
+  see: beehive, beekeeping
 
 insect hotel:
   de: Insektenhotel
@@ -2593,6 +2617,7 @@ wool:
   pl: wełna
   pt: ?lã
   sv: ull
+  see: textile, fibre crops
 
 bird flu:
   bg: птичи грип
@@ -2660,7 +2685,7 @@ African swine fever:
   sk: africký mor ošípaných
   sl: afriška prašičja kuga
   sv: afrikansk svinpest
-  see: swine fever
+  see: swine fever, animal disease
 
 grazing:
   bg: паша
@@ -2717,7 +2742,7 @@ slurry:
   pl: gnojowica
   pt: chorume
   sl: gnojevka
-  see: manure
+  see: manure, fertiliser
 
 manure spreading:
   de: Gülleausbringung
@@ -2753,6 +2778,7 @@ straw:
   sk: slama
   sl: slama
   sv: halm
+  see: biomass
 
 silage:
   de: Silage
@@ -2767,6 +2793,7 @@ silage:
   pl: kiszonka
   pt: silagem
   ro: siloz furajer
+  see: animal feed
 
 sowing:
   bg: сеитба
@@ -2787,6 +2814,7 @@ sowing:
   pt: semear, sementeira
   ro: semănat
   sl: sejanje
+  see: seed, crop
 
 horticulture:
   de: Gartenbau
@@ -2796,6 +2824,7 @@ horticulture:
   it: orticoltura
   nl: tuinbouw
   pl: ogrodnictwo
+  see: flowers
 
 winery:
   bg: винарна
@@ -2833,6 +2862,7 @@ grape:
   ro: struguri
   sk: hrozno
   sl: grozdje
+  see: wine
 
 brewery:
   bg: пивоварна
@@ -2883,6 +2913,7 @@ hops:
   sk: chmeľ
   sl: hmelj
   sv: humle
+  see: beer
 
 olive oil:
   bg: зехтин, маслиново масло
@@ -3135,6 +3166,7 @@ flax:
   sk: ľan
   sl: lan
   sv: lin
+  see: fibre crops
 
 hemp:
   bg: коноп за влакно
@@ -3161,6 +3193,7 @@ hemp:
   sk: technické konope, konope siate
   sl: industrijska konoplja, konoplja za vlakna
   sv: industrihampa, hampa
+  see: fibre crops
 
 cotton:
   bg: памук
@@ -3187,6 +3220,7 @@ cotton:
   sk: bavlna
   sl: bombaž
   sv: bomull
+  see: fibre crops
 
 beans:
   bg: фасул, боб
@@ -3362,6 +3396,7 @@ bell pepper:
   nl: paprika
   pl: papryka
   ro: ardei
+  see: vegetables
 
 apple:
   bg: ябълки
@@ -3640,6 +3675,7 @@ chestnut:
   nl: kastanje
   pl: kasztan
   pt: castanhas
+  see: nuts
 
 truffle:
   de: Trüffel
@@ -3651,6 +3687,7 @@ truffle:
   pl: trufla
   pt: trufas
   ro: trufe
+  see: mushrooms
 
 honey:
   bg: ?мед, пчелен мед
@@ -3769,7 +3806,7 @@ beef:
   pl: wołowina
   sk: hovädzie
   sl: govedina
-  see: meat
+  see: meat, cattle
 
 pork:
   bg: свинско, свинско месо
@@ -3789,7 +3826,7 @@ pork:
   pl: wieprzowina
   sk: bravčové
   sl: svinjina
-  see: meat
+  see: meat, pigs
 
 sausage:
   da: pølser
@@ -3825,7 +3862,7 @@ cured meats:
   pt: enchidos
   ro: mezeluri
   sv: charkuterier
-  see: sausage
+  see: sausage, meat
 
 ham:
   da: skinke
@@ -3868,6 +3905,7 @@ flour:
   sk: múka
   sl: moka
   sv: mjöl
+  see: bread
 
 salt:
   da: salt
@@ -3885,6 +3923,7 @@ salt:
   nl: zout
   pl: sól, soli
   sv: salt
+  see: herbs
 
 coffee:
   bg: кафе
@@ -3911,6 +3950,7 @@ coffee:
   sk: káva
   sl: kava
   sv: kaffe
+  see: beverages
 
 tea:
   bg: чай
@@ -3936,6 +3976,7 @@ tea:
   sk: čaj
   sl: čaj
   sv: ?te
+  see: beverages
 
 juice:
   bg: сок
@@ -3962,6 +4003,7 @@ juice:
   sk: džús
   sl: sok
   sv: juice
+  see: beverages
 
 soft drink:
   bg: безалкохолно
@@ -4005,6 +4047,7 @@ mineral water:
   ro: apă minerală
   sk: minerálka
   sl: mineralna voda
+  see: beverages
 
 chocolate:
   bg: шоколад
@@ -4031,6 +4074,7 @@ chocolate:
   sk: čokoláda
   sl: čokolada
   sv: choklad
+  see: sweets
 
 salmon:
   bg: сьомга
@@ -4074,6 +4118,7 @@ mussel:
   nl: mossel, mosselen
   pl: omułek
   pt: mexilhão
+  see: aquaculture, shellfish
 
 seafood:
   bg: морски дарове
@@ -4097,7 +4142,7 @@ seafood:
   ro: fructe de mare
   sk: morské plody
   sl: morski sadeži
-  see: shellfish
+  see: shellfish, fish
 
 shellfish:
   da: skaldyr
@@ -4110,7 +4155,7 @@ shellfish:
   nl: schelpdieren
   pl: małże
   sv: skaldjur
-  see: seafood
+  see: seafood, fish, mussel
 
 fishing vessel:
   bg: риболовен кораб
@@ -4137,7 +4182,7 @@ fishing vessel:
   sk: rybárska loď
   sl: ribiško plovilo
   sv: fiskefartyg
-  see: fishery, fishing fleet
+  see: fishery, fishing fleet, fishing quota
 
 fishing fleet:
   de: Fischereiflotte
@@ -4151,7 +4196,7 @@ fishing fleet:
   pl: flota rybacka
   pt: frota pesqueira
   sv: fiskeflotta
-  see: fishing vessel
+  see: fishing vessel, fishing quota
 
 fish landings:
   de: Anlandungen
@@ -4203,6 +4248,7 @@ food additive:
   ro: aditivi alimentari
   sk: prídavné látky, éčka, prídavných látok, éčok
   sv: livsmedelstillsatser
+  see: food labelling
 
 hectare:
   bg: хектар
@@ -4293,6 +4339,7 @@ suburb:
   sk: predmestie
   sl: predmestje, predmestij
   sv: förort, förstad
+  see: metropolitan area
 
 air temperature:
   de: Lufttemperatur
@@ -4417,6 +4464,7 @@ carbon sink:
   pl: pochłanianie CO2
   pt: sumidouro de carbono
   sv: kolsänka
+  see: carbon capture
 
 smoke:
   de: Rauch
@@ -4499,7 +4547,7 @@ organic matter:
   nl: organische stof
   pl: materia organiczna
   pt: matéria orgânica
-  see: humus
+  see: humus, soil analysis
 
 permeability:
   de: Durchlässigkeit
@@ -4519,6 +4567,7 @@ toxic:
   it: tossico, velenoso
   nl: giftig, toxisch
   pl: toksyczny, trujący
+  see: poisoning
 
 pesticide residues:
   de: Pestizidrückstände
@@ -4756,6 +4805,7 @@ Black Sea:
   nl: Zwarte Zee
   pl: Morze Czarne
   ro: Marea Neagră
+  see: sea
 
 Arctic:
   de: Arktis
@@ -4829,6 +4879,7 @@ Carpathians:
   nl: Karpaten
   pl: Karpaty
   ro: Carpați
+  see: mountain
 
 Lake Garda:
   de: Gardasee
@@ -4950,6 +5001,7 @@ forest ranger:
   pl: leśniczy, leśnik
   sk: lesník, lesníci
   sl: gozdar
+  see: forestry
 
 tree height:
   de: Baumhöhe
@@ -5046,6 +5098,7 @@ seedling:
   ro: răsaduri
   sk: sadenice
   sl: sadike
+  see: seed
 
 flowering:
   de: Blüte, Blütezeit
@@ -5069,6 +5122,7 @@ rose:
   nl: roos, rozen
   pl: róża, róże
   sk: ruže
+  see: flowers
 
 flower bulb:
   de: Blumenzwiebel
@@ -5408,7 +5462,7 @@ mice:
   nl: muizen
   pl: myszy
   sl: miši
-  see: rodent
+  see: rodent, pest control
 
 coypu:
   de: Nutria
@@ -5597,6 +5651,7 @@ crustacean:
   it: crostacei
   nl: schaaldieren, kreeftachtigen
   pl: skorupiaki
+  see: fish
 
 mollusc:
   de: Weichtiere
@@ -5811,7 +5866,7 @@ lamb:
   pt: borrego, cordeiro
   ro: miel, miei
   sv: lamm
-  see: sheep, lamb meat
+  see: sheep, lamb meat, sheep and goats
 
 lamb meat:
   da: lammekød
@@ -5823,7 +5878,7 @@ lamb meat:
   it: carne di agnello
   nl: lamsvlees
   pl: jagnięcina
-  see: lamb
+  see: lamb, sheep and goats
 
 piglet:
   da: smågrise
@@ -5939,7 +5994,7 @@ cheese dairy:
   nl: kaasmakerij
   pl: serowarnia
   sl: sirarna
-  see: dairy plant
+  see: dairy plant, milk
 
 oil mill:
   de: Ölmühle
@@ -5957,7 +6012,7 @@ olive mill:
   en: olive mill
   es: almazara
   it: frantoio, frantoi
-  see: oil mill
+  see: oil mill, olive
 
 olive grove:
   de: Olivenhain
@@ -5994,7 +6049,7 @@ grape harvest:
   pl: winobranie
   pt: vindima
   sl: trgatev, trgatve
-  see: wine
+  see: wine, harvest
 
 sparkling wine:
   de: Sekt, Schaumwein
@@ -6149,6 +6204,7 @@ ingredient:
   ro: ingrediente
   sl: sestavine živil, sestavine
   sv: ingredienser
+  see: food labelling
 
 canned food:
   de: Konserven
@@ -6179,7 +6235,7 @@ milk powder:
   pl: mleko w proszku
   pt: leite em pó
   ro: lapte praf
-  see: milk
+  see: milk, baby food
 
 margarine:
   de: Margarine
@@ -6209,7 +6265,7 @@ cake:
   ro: prăjituri, tort
   sk: koláč
   sl: torta
-  see: pastry
+  see: pastry, sweets, bread
 
 pastry:
   de: Gebäck
@@ -6218,7 +6274,7 @@ pastry:
   fr: viennoiserie
   it: pasticcini
   pl: wypieki
-  see: cake
+  see: cake, bread
 
 biscuit:
   bg: бисквити
@@ -6234,6 +6290,7 @@ biscuit:
   pt: bolachas
   ro: biscuiți
   sl: piškoti
+  see: sweets
 
 soup:
   de: Suppe
@@ -6455,6 +6512,7 @@ peanut:
   nl: pinda
   pl: orzeszki ziemne
   ro: arahide
+  see: nuts
 
 palm oil:
   de: Palmöl
@@ -6537,7 +6595,7 @@ litter pick:
   nl: opruimactie, zwerfvuilactie
   pl: akcja sprzątania
   sv: skräpplockning
-  see: litter
+  see: litter, illegal dumping
 
 noise exposure:
   de: Lärmbelastung
@@ -6578,6 +6636,7 @@ ore:
   nl: erts
   pl: ruda
   sv: malm
+  see: mining
 
 amber:
   de: Bernstein
@@ -6717,7 +6776,7 @@ national border:
   pl: granica państwa, granica kraju
   sk: hranice štátu
   sl: državna meja
-  see: boundary
+  see: boundary, border control
 
 infrared:
   de: Infrarot
@@ -6802,7 +6861,7 @@ animal breed:
   nl: rassen
   pl: rasa, rasy
   ro: rase de animale
-  see: dog breed
+  see: dog breed, animal breeding
 
 dog breed:
   da: hunderace
@@ -6816,7 +6875,7 @@ dog breed:
   nl: hondenras
   pl: rasa psa
   sv: hundras
-  see: animal breed
+  see: animal breed, dog
 
 dangerous dog:
   de: Kampfhund, Listenhund, gefährliche Hunde
@@ -6875,7 +6934,7 @@ dog adoption:
   ro: adopție câini
   sk: adopcia psa
   sl: posvojitev psa
-  see: pet adoption
+  see: pet adoption, animal shelter
 
 pet cemetery:
   de: Tierfriedhof, Tierfriedhöfe

@@ -24,7 +24,7 @@ boys:
   sk: chlapci, chlapec
   sl: fantje, fant
   sv: pojkar, killar
-  see: child
+  see: child, men
 
 girls:
   bg: момичета
@@ -51,7 +51,7 @@ girls:
   sk: dievčatá, dievča
   sl: dekleta, dekle, punca
   sv: flickor, tjejer
-  see: child
+  see: child, women
 
 newborn:
   bg: новородени
@@ -132,6 +132,7 @@ mother:
   sk: matka, matiek
   sl: mama
   sv: mamma
+  see: family
 
 father:
   bg: баща
@@ -151,6 +152,7 @@ father:
   ro: tată
   sk: otec
   sl: oče
+  see: family
 
 couple:
   de: Paare, ?Paar
@@ -196,7 +198,7 @@ divorced:
   pl: rozwiedzeni, rozwiedziony
   pt: divorciados
   sv: skild
-  see: divorce, marital status
+  see: divorce, marital status, marriage
 
 civil wedding:
   de: standesamtliche Trauung, Ziviltrauung
@@ -312,7 +314,7 @@ death certificate:
   pt: certidão de óbito
   ro: certificat de deces, certificat constatator al decesului
   sv: dödsbevis
-  see: civil registry
+  see: civil registry, cause of death, death
 
 marriage certificate:
   cs: oddací list
@@ -370,7 +372,7 @@ moving house:
   pt: mudar de casa
   ro: mutare apartament
   sv: flytt
-  see: change of residence, residence registration
+  see: change of residence, residence registration, moving company
 
 immigrants:
   de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
@@ -397,7 +399,7 @@ dual citizenship:
   pl: podwójne obywatelstwo
   pt: dupla nacionalidade
   ro: dublă cetățenie
-  see: nationality
+  see: nationality, citizenship
 
 EU citizens:
   de: EU-Bürger, Unionsbürger
@@ -470,7 +472,7 @@ permanent residence:
   nl: duurzaam verblijf
   pl: pobyt stały
   sk: trvalý pobyt cudzincov
-  see: residence permit
+  see: residence permit, visa
 
 temporary residence:
   de: befristeter Aufenthalt
@@ -481,7 +483,7 @@ temporary residence:
   nl: tijdelijk verblijf
   pl: pobyt czasowy
   sl: začasno prebivanje
-  see: residence permit
+  see: residence permit, visa
 
 ethnic minority:
   de: ethnische Minderheit
@@ -491,7 +493,7 @@ ethnic minority:
   it: minoranza etnica
   nl: etnische minderheid
   pl: mniejszości narodowe, mniejszość etniczna
-  see: ethnicity, minority
+  see: ethnicity, minority, ethnic group
 
 ethnicity:
   de: Ethnie
@@ -501,7 +503,7 @@ ethnicity:
   it: etnia
   nl: etniciteit
   pl: etniczność
-  see: ethnic minority
+  see: ethnic minority, minority
 
 Roma people:
   bg: роми
@@ -521,7 +523,7 @@ Roma people:
   ro: romi, rromi
   sk: rómovia
   sl: romi
-  see: itinerant communities
+  see: itinerant communities, minority
 
 itinerant communities:
   de: Fahrende
@@ -675,7 +677,7 @@ shared custody:
   pl: opieka naprzemienna
   pt: guarda partilhada
   ro: custodie comună
-  see: child custody
+  see: child custody, family law
 
 childminder:
   da: dagpleje
@@ -688,7 +690,7 @@ childminder:
   nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang
   pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie, opiekun dzienny
   sv: dagmamma
-  see: kindergarten
+  see: kindergarten, babysitting
 
 childcare places:
   de: Betreuungsplätze, Kitaplätze, Kitaplatz, Krippenplätze, Krippenplatz, Kindergartenplätze
@@ -729,6 +731,7 @@ baby clinic:
   nl: consultatiebureau, consultatiebureaus
   pl: poradnia dziecięca, poradnie dla niemowląt
   sv: BVC
+  see: paediatrics
 
 paternity leave:
   de: Vaterschaftsurlaub
@@ -743,7 +746,7 @@ paternity leave:
   pl: urlop ojcowski
   pt: licença de paternidade
   sv: pappaledig
-  see: parental leave
+  see: parental leave, family benefits
 
 maternity benefit:
   de: Mutterschaftsgeld
@@ -887,7 +890,7 @@ food aid:
   ro: ajutor alimentar
   sk: potravinová pomoc
   sl: pomoč v hrani
-  see: food vouchers
+  see: food vouchers, food bank
 
 food vouchers:
   de: Lebensmittelgutschein
@@ -975,7 +978,7 @@ debt counselling:
   pl: doradztwo dla zadłużonych
   sk: dlhové poradenstvo
   sv: skuldrådgivning, budget- och skuldrådgivning
-  see: overindebtedness
+  see: overindebtedness, financial advice, counselling
 
 social worker:
   bg: социален работник
@@ -1009,6 +1012,7 @@ helpline:
   fr: ligne d'écoute
   it: telefono amico
   pl: telefon zaufania
+  see: counselling
 
 crisis intervention:
   de: Krisenintervention, Krisendienst
@@ -1029,7 +1033,7 @@ women's shelter:
   it: casa rifugio
   nl: vrouwenopvang, vluchthuis
   pl: schronisko dla kobiet
-  see: anti-violence centre
+  see: anti-violence centre, domestic violence
 
 anti-violence centre:
   de: Gewaltschutzzentrum
@@ -1079,7 +1083,7 @@ care assistant:
   nl: zorgkundige, verzorgende
   pl: opiekun medyczny
   sv: undersköterska
-  see: nurse
+  see: nurse, nursing care
 
 degree of disability:
   de: Grad der Behinderung
@@ -1146,7 +1150,7 @@ wheelchair:
   sk: invalidný vozík
   sl: invalidski voziček
   sv: rullstol
-  see: reduced mobility, wheelchair user
+  see: reduced mobility, wheelchair user, assistive device, accessibility
 
 wheelchair user:
   cs: vozíčkář
@@ -1158,7 +1162,7 @@ wheelchair user:
   nl: rolstoelgebruiker
   pl: osoby na wózkach
   sk: vozičkár
-  see: wheelchair
+  see: wheelchair, accessibility
 
 seniors' council:
   de: Seniorenbeirat, Seniorenvertretung
@@ -1253,7 +1257,7 @@ university hospital:
   pl: szpital kliniczny, szpital uniwersytecki
   pt: hospital universitário
   sv: universitetssjukhus
-  see: hospital
+  see: hospital, medical education
 
 children's hospital:
   de: Kinderklinik, Kinderkrankenhaus
@@ -1299,7 +1303,7 @@ doctor's practice:
   nl: artsenpraktijk, dokterspraktijk
   pl: gabinet lekarski, praktyka lekarska
   ro: cabinet medical
-  see: doctor, general practitioner
+  see: doctor, general practitioner, health centre
 
 medical specialty:
   de: medizinisches Fachgebiet
@@ -1376,6 +1380,7 @@ medical error:
   it: malasanità, errore medico, malpractice
   nl: medische fout
   pl: błąd medyczny, błędy medyczne
+  see: patient rights
 
 patient satisfaction:
   de: Patientenzufriedenheit
@@ -1396,6 +1401,7 @@ living will:
   nl: wilsverklaring
   pl: testament życia
   pt: testamento vital
+  see: patient rights
 
 self-rated health:
   de: subjektive Gesundheit
@@ -1435,7 +1441,7 @@ health behaviour:
   it: comportamenti di salute
   nl: gezondheidsgedrag
   pl: zachowania zdrowotne
-  see: lifestyle
+  see: lifestyle, health survey
 
 sedentary lifestyle:
   de: Bewegungsmangel
@@ -1498,7 +1504,7 @@ breastfeeding:
   sk: dojčenie
   sl: dojenje
   sv: amning, amma
-  see: breast milk
+  see: breast milk, baby food
 
 breast milk:
   de: Muttermilch
@@ -1511,7 +1517,7 @@ breast milk:
   it: latte materno
   nl: moedermelk
   pl: mleko matki
-  see: breastfeeding
+  see: breastfeeding, baby food
 
 home birth:
   de: Hausgeburt
@@ -1533,7 +1539,7 @@ delivery room:
   nl: verloskamer
   pl: sala porodowa
   pt: sala de partos
-  see: maternity ward
+  see: maternity ward, childbirth
 
 perinatal mortality:
   de: perinatale Sterblichkeit
@@ -1583,6 +1589,7 @@ hospital infection:
   it: infezioni ospedaliere
   nl: ziekenhuisinfectie, zorginfectie
   pl: zakażenia szpitalne
+  see: hygiene
 
 food poisoning:
   bg: хранително отравяне
@@ -1604,6 +1611,7 @@ food poisoning:
   sk: otrava jedlom
   sl: zastrupitev s hrano
   sv: matförgiftning
+  see: food safety
 
 confirmed cases:
   de: bestätigte Fälle, Neuinfektionen, Infizierte
@@ -1701,7 +1709,7 @@ skin cancer:
   nl: huidkanker
   pl: rak skóry
   sv: hudcancer
-  see: cancer, melanoma
+  see: cancer, melanoma, dermatology
 
 melanoma:
   de: Melanom
@@ -1808,6 +1816,7 @@ fever:
   pt: febre
   ro: febră
   sv: feber
+  see: symptom
 
 cough:
   da: hoste
@@ -1826,6 +1835,7 @@ cough:
   pl: kaszel
   pt: tosse
   ro: tuse
+  see: respiratory disease, symptom
 
 headache:
   bg: главоболие
@@ -1850,6 +1860,7 @@ headache:
   sk: bolesť hlavy
   sl: glavobol
   sv: huvudvärk
+  see: pain, neurology, migraine headache
 
 back pain:
   bg: болка в гърба
@@ -1874,6 +1885,7 @@ back pain:
   sk: bolesť chrbta
   sl: bolečine v hrbtu
   sv: ryggont, ryggvärk
+  see: orthopaedics, pain
 
 arthritis:
   de: Arthritis
@@ -1885,7 +1897,7 @@ arthritis:
   nl: artritis
   pl: zapalenie stawów
   pt: artrite
-  see: osteoarthritis, rheumatism
+  see: osteoarthritis, rheumatism, orthopaedics
 
 osteoarthritis:
   de: Arthrose
@@ -1896,7 +1908,7 @@ osteoarthritis:
   nl: artrose
   pl: choroba zwyrodnieniowa stawów
   pt: artrose
-  see: arthritis
+  see: arthritis, orthopaedics
 
 Parkinson's disease:
   bg: паркинсон
@@ -1917,6 +1929,7 @@ Parkinson's disease:
   sk: Parkinson
   sl: Parkinson
   sv: Parkinson
+  see: neurology
 
 burnout:
   bg: бърнаут
@@ -1940,6 +1953,7 @@ burnout:
   sk: vyhorenie
   sl: izgorelost
   sv: utmattningssyndrom, utbränd
+  see: depression
 
 self-harm:
   de: Selbstverletzung
@@ -1995,6 +2009,7 @@ drowning:
   sk: utopenie, topenie
   sl: utopitev, utopitve
   sv: drunkning
+  see: lifeguard
 
 home accident:
   de: Haushaltsunfall, Haushaltsunfälle
@@ -2060,6 +2075,7 @@ liver:
   pl: wątroba
   sk: pečeň
   sl: jetra, jeter
+  see: hepatitis
 
 lung:
   bg: бял дроб, бели дробове
@@ -2098,6 +2114,7 @@ blood:
   pl: krew, krwi
   sk: krv
   sl: kri
+  see: blood donation
 
 digestive disease:
   de: Krankheiten des Verdauungssystems
@@ -2236,7 +2253,7 @@ optometrist:
   lv: optometrists
   nl: optometrist
   pl: optometrysta
-  see: optician
+  see: optician, eye care
 
 orthodontist:
   bg: ортодонт
@@ -2482,6 +2499,7 @@ school starters:
   it: alunni di prima elementare
   nl: eersteklassers
   pl: pierwszoklasiści
+  see: pupil
 
 year group:
   de: Klassenstufe, Jahrgangsstufe, Schulstufe
@@ -2712,7 +2730,7 @@ homework:
   it: compiti a casa
   nl: huiswerk
   pl: praca domowa
-  see: homework help
+  see: homework help, tutoring
 
 homework help:
   de: Hausaufgabenhilfe
@@ -2768,7 +2786,7 @@ standardised test:
   pl: egzamin ósmoklasisty
   pt: provas de aferição
   sv: nationella prov, nationellt prov
-  see: exam results
+  see: exam results, exam
 
 learning difficulties:
   de: Lernschwierigkeiten, Lernbehinderung
@@ -2832,7 +2850,7 @@ foreign language:
   sk: cudzí jazyk
   sl: tuji jezik
   sv: främmande språk
-  see: language skills
+  see: language skills, language course
 
 language of instruction:
   de: Unterrichtssprache
@@ -2854,6 +2872,7 @@ sex education:
   nl: seksuele voorlichting
   pl: edukacja seksualna
   sk: sexuálna výchova
+  see: reproductive health
 
 civic education:
   de: politische Bildung
@@ -2883,7 +2902,7 @@ apprentice:
   mt: apprentice
   nl: leerjongen, leercontract
   pl: praktyczna nauka zawodu
-  see: vocational training
+  see: vocational training, internship
 
 training place:
   de: Ausbildungsplatz, Ausbildungsplätze, Lehrstelle
@@ -3251,7 +3270,7 @@ master's thesis:
   lv: maģistra darbs
   nl: masterproef
   pl: praca magisterska
-  see: final project
+  see: final project, scientific publication
 
 thesis supervisor:
   de: Doktorvater
@@ -3385,6 +3404,7 @@ student card:
   pl: legitymacja studencka
   pt: cartão de estudante
   ro: card de student
+  see: discount card
 
 student counselling:
   de: Studienberatung
@@ -3456,6 +3476,7 @@ plagiarism:
   sk: plagiát, plagiátorstvo
   sl: plagiat, plagiatorstvo
   sv: plagiering, plagiat
+  see: plagiarism detection, counterfeit
 
 research output:
   de: Forschungsleistung, Forschungsoutput
@@ -3589,6 +3610,7 @@ political science:
   ro: științe politice
   sk: politológia, politológií
   sl: politologija
+  see: social sciences
 
 daughter:
   de: Tochter, Töchter
@@ -3792,6 +3814,7 @@ rural population:
   sk: vidiecke obyvateľstvo
   sl: podeželsko prebivalstvo
   sv: landsbygdsbefolkning
+  see: urbanisation
 
 urban population:
   bg: градско население
@@ -4051,7 +4074,7 @@ children in care:
   it: minori fuori famiglia
   nl: uithuisplaatsing
   pl: dzieci w pieczy zastępczej
-  see: foster care, children's home
+  see: foster care, children's home, child protection
 
 childcare subsidy:
   de: Kinderbetreuungszuschuss
@@ -4262,7 +4285,7 @@ food insecurity:
   it: povertà alimentare
   nl: voedselonzekerheid
   pl: ubóstwo żywnościowe
-  see: food aid
+  see: food aid, hunger
 
 benefit fraud:
   de: Sozialbetrug, Leistungsmissbrauch
@@ -4367,7 +4390,7 @@ diagnosis-related group:
   ro: DRG
   sk: DRG
   sv: DRG
-  see: hospital discharge
+  see: hospital discharge, hospital stays
 
 bed occupancy:
   de: Bettenbelegung
@@ -4477,6 +4500,7 @@ ear nose throat:
   pt: otorrino
   ro: ORL
   sk: ORL
+  see: hearing
 
 child psychiatry:
   de: Kinderpsychiatrie, Jugendpsychiatrie
@@ -4507,6 +4531,7 @@ nuclear medicine:
   nl: nucleaire geneeskunde
   pl: medycyna nuklearna
   pt: medicina nuclear
+  see: chemotherapy
 
 osteopath:
   de: Osteopath, Osteopathie
@@ -4517,6 +4542,7 @@ osteopath:
   nl: osteopaat
   pl: osteopata
   pt: osteopata
+  see: physiotherapy
 
 acupuncture:
   bg: акупунктура
@@ -4780,7 +4806,7 @@ chlamydia:
   nl: chlamydia
   pl: chlamydia
   sv: klamydia
-  see: sexually transmitted infection
+  see: sexually transmitted infection, HIV
 
 listeriosis:
   de: Listeriose, Listerien

@@ -216,6 +216,7 @@ closed:
   nl: gesloten, sluiting
   pl: zamknięty, zamknięcie
   sv: stängt
+  see: opening hours
 
 opened:
   general: true
@@ -236,6 +237,7 @@ permanent:
   it: permanente
   nl: permanent, blijvend
   pl: stały, trwały
+  see: long-term
 
 provisional:
   general: true
@@ -278,6 +280,7 @@ new:
   sl: ?nov
   sv: ?ny
   general: true
+  see: up to date
 
 old:
   de: ?alt, ?alte
@@ -331,6 +334,7 @@ future:
   sl: prihodnji
   sv: framtida
   general: true
+  see: planned
 
 large:
   general: true
@@ -448,6 +452,7 @@ mandatory:
   pt: obrigatório
   ro: obligatoriu
   general: true
+  see: legal obligation
 
 illegal:
   de: illegal, rechtswidrig
@@ -658,6 +663,7 @@ rural:
   it: rurale
   nl: ?landelijk, platteland
   pl: wiejski
+  see: rural development
 
 federal:
   general: true
@@ -1080,6 +1086,7 @@ door:
   sk: dvere
   sl: vrata
   sv: dörrar
+  see: roof
 
 window:
   bg: прозорци
@@ -1106,6 +1113,7 @@ window:
   sk: okná
   sl: okna
   sv: fönster
+  see: roof
 
 facade:
   bg: фасада
@@ -1132,6 +1140,7 @@ facade:
   sk: fasáda
   sl: fasada
   sv: fasad
+  see: roof
 
 wall:
   de: Mauer, ?Wand
@@ -1247,6 +1256,7 @@ winner:
   it: vincitore
   nl: winnaar
   pl: zwycięzca, laureat
+  see: award
 
 result:
   general: true
@@ -1341,6 +1351,7 @@ difference:
   pl: różnica
   sv: skillnad
   general: true
+  see: comparison
 
 distribution:
   general: true
@@ -1473,6 +1484,7 @@ measurement:
   pl: pomiar
   sv: mätningar
   general: true
+  see: measuring instrument
 
 damage:
   de: Schaden, Schäden
@@ -1588,7 +1600,7 @@ overview:
   it: panoramica
   nl: overzicht
   pl: zestawienie
-  see: summary
+  see: summary, text summary
 
 summary:
   de: Zusammenfassung
@@ -1649,6 +1661,7 @@ period:
   it: periodo
   nl: periode
   pl: okres
+  see: duration
 
 start:
   general: true
@@ -1703,6 +1716,7 @@ initiative:
   sl: iniciativa
   sv: initiativ
   general: true
+  see: project
 
 campaign:
   general: true
@@ -1756,6 +1770,7 @@ summer:
   nl: zomer
   pl: ?lato, letni
   sl: poletje
+  see: seasonal
 
 winter:
   bg: зима
@@ -1774,6 +1789,7 @@ winter:
   pl: zima, zimowy
   sk: zima
   sl: zima
+  see: seasonal
 
 autumn:
   de: Herbst
@@ -1854,6 +1870,7 @@ Saturday:
   sk: sobota
   sl: sobota
   sv: lördag
+  see: weekend
 
 Sunday:
   bg: неделя
@@ -1879,6 +1896,7 @@ Sunday:
   sk: nedeľa
   sl: nedelja
   sv: söndag
+  see: weekend
 
 abroad:
   bg: в чужбина
@@ -1899,6 +1917,7 @@ abroad:
   sk: v zahraničí
   sl: v tujini
   sv: utlandet, utomlands
+  see: international
 
 shape:
   general: true
@@ -2074,6 +2093,7 @@ nearby:
   it: vicino
   nl: nabij, dichtstbijzijnde
   pl: w pobliżu, najbliższy, pobliżu
+  see: distance, local
 
 additional:
   general: true
@@ -2234,6 +2254,7 @@ urgent:
   it: urgente
   nl: dringend
   pl: pilny
+  see: emergency
 
 strategic:
   general: true
@@ -2363,6 +2384,7 @@ stolen:
   it: rubato
   nl: gestolen
   pl: skradziony
+  see: burglary
 
 damaged:
   de: beschädigt, defekt
@@ -2819,6 +2841,7 @@ cooperation:
   it: collaborazione, cooperazione
   nl: samenwerking
   pl: współpraca
+  see: partner
 
 trust:
   de: Vertrauen

@@ -66,6 +66,7 @@ barn:
   sk: stodola
   sl: skedenj
   sv: lada
+  see: farm building
 
 farmhouse:
   de: Bauernhaus, Bauernhäuser
@@ -284,7 +285,7 @@ building project:
   pl: inwestycja budowlana
   pt: projeto de construção
   sv: byggprojekt
-  see: construction
+  see: construction, construction site
 
 property developer:
   de: Bauträger, Projektentwickler
@@ -352,7 +353,7 @@ housing costs:
   it: spese per l'abitazione
   nl: ?woonlasten, woonkosten
   pl: koszty mieszkaniowe
-  see: rent
+  see: rent, household bills
 
 housing conditions:
   de: Wohnverhältnisse, Wohnsituation, Wohnqualität
@@ -435,7 +436,7 @@ senior housing:
   nl: seniorenwoning, ouderenwoning
   pl: mieszkania dla seniorów
   sv: seniorboende
-  see: assisted living
+  see: assisted living, nursing home
 
 price per square metre:
   de: Quadratmeterpreis
@@ -458,7 +459,7 @@ cadastral value:
   nl: kadastraal inkomen, WOZ-waarde
   pl: wartość katastralna
   pt: valor patrimonial
-  see: property price
+  see: property price, property tax
 
 property valuation:
   da: ejendomsvurdering
@@ -515,6 +516,7 @@ land lease:
   sk: nájom pôdy, prenájom pôdy
   sl: zakup kmetijskih zemljišč, najem kmetijske zemlje
   sv: jordbruksarrende, arrende, arrendera
+  see: land consolidation
 
 land subdivision:
   de: Grundstücksteilung, Parzellierung
@@ -571,7 +573,7 @@ residential area:
   nl: woongebied, woonzone
   pl: tereny mieszkaniowe
   sv: bostadsområde
-  see: zoning plan
+  see: zoning plan, city district
 
 mixed-use area:
   de: Mischgebiet, Mischnutzung
@@ -653,7 +655,7 @@ planning certificate:
   nl: stedenbouwkundig attest
   pl: warunki zabudowy
   ro: certificat de urbanism
-  see: building permit
+  see: building permit, urban planning
 
 development charge:
   de: Erschließungsbeitrag
@@ -716,7 +718,7 @@ city centre:
   pt: centro da cidade
   ro: centrul orașului
   sv: innerstad
-  see: historic centre
+  see: historic centre, city
 
 hamlet:
   cs: osada
@@ -740,7 +742,7 @@ small town:
   it: cittadina
   nl: kleine stad
   pl: miasteczko, małe miasta
-  see: small municipalities
+  see: small municipalities, village
 
 small municipalities:
   de: kleine Gemeinden
@@ -776,7 +778,7 @@ capital city:
   sk: hlavné mesto, hlavných miest
   sl: glavno mesto
   sv: huvudstad
-  see: regional capital
+  see: regional capital, city
 
 regional capital:
   de: Landeshauptstadt
@@ -786,7 +788,7 @@ regional capital:
   it: capoluogo
   nl: provinciehoofdstad
   pl: miasto wojewódzkie
-  see: capital city
+  see: capital city, city
 
 neighbours:
   de: Nachbarn, Nachbarschaft
@@ -806,7 +808,7 @@ neighbourhood association:
   nl: buurtvereniging, buurtcomité, wijkcomité
   pl: stowarzyszenie mieszkańców
   pt: associação de moradores
-  see: association
+  see: association, community centre
 
 neighbourhood management:
   de: Quartiersmanagement
@@ -891,7 +893,7 @@ manor house:
   sk: kaštieľ
   sl: dvorec, dvorca
   sv: herrgård
-  see: historic house
+  see: historic house, castle
 
 bunker:
   bg: бункер
@@ -911,7 +913,7 @@ bunker:
   sk: bunker, bunkru
   sl: bunker, bunkerji
   sv: bunker, bunkrar
-  see: air-raid shelter
+  see: air-raid shelter, emergency shelter
 
 air-raid shelter:
   de: Luftschutzbunker
@@ -925,7 +927,7 @@ air-raid shelter:
   lv: patvertne
   nl: ?schuilkelder
   pl: ?schron
-  see: bunker
+  see: bunker, civil protection
 
 moat:
   de: Burggraben, Stadtgraben
@@ -966,7 +968,7 @@ hillfort:
   lv: pilskalns
   nl: walburg
   pl: grodzisko
-  see: archaeology
+  see: archaeology, mountain
 
 archaeological find:
   da: arkæologiske fund
@@ -1131,7 +1133,7 @@ historical photos:
   it: foto storiche
   nl: oude foto's
   pl: stare zdjęcia, fotografie archiwalne
-  see: photo, photo archive
+  see: photo, photo archive, image bank
 
 photo archive:
   da: billedarkiv
@@ -1144,7 +1146,7 @@ photo archive:
   nl: beeldbank, fotoarchief, fotoarchieven
   pl: archiwum fotograficzne
   sv: bildarkiv
-  see: historical photos
+  see: historical photos, photo, digital asset management
 
 parish register:
   da: kirkebøger
@@ -1396,7 +1398,7 @@ exhibition space:
   it: spazio espositivo
   nl: tentoonstellingsruimte
   pl: sala wystawowa
-  see: art gallery
+  see: art gallery, exhibition
 
 painting:
   bg: картина, живопис
@@ -1444,6 +1446,7 @@ drawing:
   sk: kresba, kresieb
   sl: risba
   sv: teckning
+  see: illustration
 
 engraving:
   de: Druckgrafik, Kupferstich
@@ -1537,7 +1540,7 @@ poet:
   pt: poeta
   ro: poet
   sl: pesnik
-  see: poetry
+  see: poetry, literature
 
 fiction:
   de: Belletristik
@@ -1574,7 +1577,7 @@ novel:
   sk: román
   sl: roman
   sv: roman
-  see: fiction
+  see: fiction, book, literature
 
 non-fiction:
   de: Sachbuch, Sachbücher
@@ -1716,6 +1719,7 @@ musical instrument:
   pl: instrument muzyczny
   pt: instrumento musical
   ro: instrument muzical
+  see: music
 
 folk music:
   de: Volksmusik, Volkslied
@@ -1757,7 +1761,7 @@ music festival:
   it: festival musicale
   nl: muziekfestival
   pl: festiwal muzyczny
-  see: festival
+  see: festival, concert
 
 dance school:
   da: danseskole
@@ -1792,7 +1796,7 @@ dance class:
   sk: kurz tanca
   sl: plesni tečaj
   sv: danskurs
-  see: dance school
+  see: dance school, dance
 
 actor:
   bg: актьор
@@ -1812,6 +1816,7 @@ actor:
   sk: herec, herci
   sl: igralec, igralca
   sv: skådespelare
+  see: theatre
 
 film director:
   de: Regisseur
@@ -1852,7 +1857,7 @@ stand-up comedy:
   it: stand-up comedy
   nl: stand-upcomedy
   pl: stand-up
-  see: cabaret
+  see: cabaret, theatre
 
 live performance:
   de: Aufführung
@@ -1915,7 +1920,7 @@ cultural association:
   nl: culturele vereniging, cultuurvereniging
   pl: stowarzyszenie kulturalne
   sl: kulturno društvo
-  see: association
+  see: association, community centre
 
 cultural event:
   bg: културно събитие
@@ -1932,7 +1937,7 @@ cultural event:
   ro: evenimente culturale
   sk: kultúrna akcia
   sl: kulturna prireditev, kulturne prireditve
-  see: event, cultural calendar
+  see: event, cultural calendar, culture
 
 cultural calendar:
   de: Kulturprogramm, Kulturkalender
@@ -1943,7 +1948,7 @@ cultural calendar:
   nl: cultuuragenda, uitagenda
   pl: kalendarz kulturalny
   pt: agenda de cultura
-  see: cultural event
+  see: cultural event, culture
 
 arts education:
   de: kulturelle Bildung
@@ -2002,7 +2007,7 @@ exhibition centre:
   it: quartiere fieristico
   nl: beursgebouw
   pl: tereny targowe
-  see: convention centre
+  see: convention centre, conference
 
 event site:
   de: Festplatz, Veranstaltungsfläche
@@ -2319,6 +2324,7 @@ badminton:
   pl: badminton
   sk: bedminton
   sl: badminton
+  see: basketball game
 
 squash:
   de: Squash
@@ -2339,6 +2345,7 @@ rugby:
   nl: rugby
   pl: rugby
   ro: rugby
+  see: basketball game
 
 field hockey:
   de: Hockey, Feldhockey
@@ -2408,7 +2415,7 @@ half marathon:
   pl: półmaraton
   pt: meia maratona
   ro: semimaraton
-  see: marathon
+  see: marathon, running
 
 road race:
   de: Stadtlauf, Volkslauf
@@ -2453,7 +2460,7 @@ horse riding:
   sk: jazdectvo, jazda na koni
   sl: jahanje, jahati
   sv: ridning, rida
-  see: riding school
+  see: riding school, horse
 
 bridleway:
   de: Reitweg
@@ -2520,7 +2527,7 @@ windsurfing:
   lt: burlentė
   nl: windsurfen
   pl: windsurfing
-  see: surfing
+  see: surfing, water sports
 
 kitesurfing:
   de: Kitesurfen
@@ -2565,7 +2572,7 @@ ice skating:
   pl: łyżwiarstwo, łyżwy
   pt: patinagem no gelo
   sl: drsanje
-  see: ice rink
+  see: ice rink, winter sports
 
 roller skating:
   bg: ролкови кънки
@@ -2599,7 +2606,7 @@ ski resort:
   nl: skigebied
   pl: ośrodek narciarski
   pt: estância de esqui
-  see: winter sports, ski slope
+  see: winter sports, ski slope, skiing
 
 chairlift:
   de: Sessellift
@@ -2612,7 +2619,7 @@ chairlift:
   pl: wyciąg krzesełkowy
   pt: telecadeira
   ro: telescaun
-  see: ski lift
+  see: ski lift, cable car
 
 football pitch:
   da: fodboldbane
@@ -2627,7 +2634,7 @@ football pitch:
   pl: boisko piłkarskie, boiska do piłki, boisko do piłki nożnej
   pt: campo de futebol
   sv: fotbollsplan
-  see: sports ground
+  see: sports ground, football, sports facility
 
 multi-use games area:
   de: Multifunktionsspielfeld, Kleinspielfeld
@@ -2665,7 +2672,7 @@ water park:
   ro: parc acvatic, aquapark
   sk: aquapark
   sl: vodni park
-  see: swimming pool
+  see: swimming pool, amusement park
 
 swimming lessons:
   bg: уроци по плуване
@@ -2724,7 +2731,7 @@ blue flag:
   nl: blauwe vlag
   pl: błękitna flaga
   pt: bandeira azul
-  see: bathing place
+  see: bathing place, bathing water
 
 grandstand:
   de: Tribüne
@@ -2847,7 +2854,7 @@ tournament:
   it: torneo
   nl: toernooi
   pl: turniej
-  see: sporting event
+  see: sporting event, sports results
 
 football fans:
   de: Fußballfans
@@ -2892,6 +2899,7 @@ membership fee:
   it: quota associativa
   nl: lidgeld, contributie
   pl: składka członkowska
+  see: subscription
 
 youth organisation:
   de: Jugendorganisation, Jugendverband
@@ -2927,7 +2935,7 @@ playground swing:
   sk: hojdačky
   sl: gugalnica
   sv: gungor
-  see: play equipment
+  see: play equipment, playground
 
 playground slide:
   bg: пързалка за деца
@@ -2945,7 +2953,7 @@ playground slide:
   pt: escorrega
   ro: tobogan
   sl: tobogan
-  see: play equipment
+  see: play equipment, playground
 
 seesaw:
   de: Wippe
@@ -2967,7 +2975,7 @@ climbing frame:
   nl: klimrek, klimtoestel
   pl: drabinki
   sk: preliezky
-  see: play equipment
+  see: play equipment, playground
 
 trampoline:
   de: Trampolin
@@ -3025,6 +3033,7 @@ ropes course:
   nl: klimbos, klimpark
   pl: park linowy
   sk: lanové centrum
+  see: amusement park
 
 merry-go-round:
   bg: въртележка
@@ -3040,7 +3049,7 @@ merry-go-round:
   pt: carrossel
   sk: kolotoč
   sl: vrtiljak
-  see: funfair
+  see: funfair, amusement park
 
 casino:
   bg: казино
@@ -3190,7 +3199,7 @@ rural tourism:
   ro: turism rural
   sk: vidiecky turizmus
   sv: landsbygdsturism
-  see: holiday home
+  see: holiday home, agritourism
 
 hotel occupancy:
   de: Bettenauslastung, Hotelauslastung
@@ -3215,7 +3224,7 @@ hotel rooms:
   nl: hotelkamers
   pl: pokoje hotelowe
   sv: hotellrum
-  see: hotel beds
+  see: hotel beds, hotel
 
 hotel rating:
   de: Hotelsterne, Hotelklassifizierung
@@ -3515,6 +3524,7 @@ timber building:
   lv: koka mājas
   nl: houtbouw
   pl: budownictwo drewniane, architektura drewniana
+  see: prefabricated building
 
 passive house:
   cs: pasivní dům
@@ -3538,7 +3548,7 @@ passive house:
   sk: pasívny dom
   sl: pasivna hiša
   sv: passivhus
-  see: low-energy house
+  see: low-energy house, building energy
 
 low-energy house:
   de: Niedrigenergiehaus
@@ -3597,7 +3607,7 @@ industrial building:
   pl: budynek przemysłowy
   pt: pavilhão industrial
   ro: hală industrială
-  see: non-residential building
+  see: non-residential building, industrial estate
 
 floor space:
   de: Nutzfläche, Geschossfläche
@@ -3653,7 +3663,7 @@ building register:
   nl: gebouwenregister
   pl: ewidencja budynków
   sl: kataster stavb
-  see: building footprint
+  see: building footprint, building
 
 housing census:
   de: Wohnungszählung
@@ -3807,7 +3817,7 @@ title deed:
   nl: eigendomsakte
   pl: akt własności
   ro: titlu de proprietate, acte de proprietate, titluri de proprietate
-  see: land registry
+  see: land registry, ownership
 
 site plan:
   de: Lageplan
@@ -3846,6 +3856,7 @@ village renewal:
   it: rigenerazione dei borghi
   nl: dorpsvernieuwing
   pl: odnowa wsi
+  see: rural development
 
 abandoned village:
   de: Wüstung
@@ -3873,6 +3884,7 @@ eco-district:
   it: ecoquartiere
   nl: ecowijk
   pl: ekoosiedle
+  see: urban regeneration
 
 urban design:
   de: Stadtgestaltung
@@ -4251,7 +4263,7 @@ fine art painter:
   pl: artysta malarz
   sk: maliar
   sl: slikar
-  see: artist
+  see: artist, art
 
 sculptor:
   bg: скулптор
@@ -4267,7 +4279,7 @@ sculptor:
   pl: rzeźbiarz
   sk: sochár
   sl: kipar
-  see: sculpture
+  see: sculpture, public art
 
 visual arts:
   de: bildende Kunst
@@ -4320,6 +4332,7 @@ porcelain:
   nl: porselein
   pl: porcelana
   sv: porslin
+  see: glass
 
 museum object:
   de: Exponat, Museumsobjekt
@@ -4392,6 +4405,7 @@ audio guide:
   pl: audioprzewodnik
   pt: audioguia
   ro: audioghid
+  see: guided tour
 
 virtual tour:
   bg: виртуална разходка
@@ -4406,6 +4420,7 @@ virtual tour:
   pl: wirtualny spacer
   sk: virtuálna prehliadka, virtuálnych prehliadok
   sl: navidezni sprehod
+  see: virtual reality
 
 artist residency:
   de: Künstlerresidenz
@@ -4462,7 +4477,7 @@ opera house:
   it: teatro lirico
   nl: operahuis, operagebouw
   pl: teatr operowy
-  see: opera
+  see: opera, dance
 
 open-air theatre:
   de: Freilichtbühne
@@ -4598,6 +4613,7 @@ TV series:
   pl: serial, seriale
   sk: seriály
   sl: serije
+  see: streaming service
 
 crime fiction:
   de: Krimi, Kriminalroman
@@ -4907,7 +4923,7 @@ rafting:
   pl: rafting
   sk: raft
   sl: rafting
-  see: whitewater
+  see: whitewater, water sports
 
 whitewater:
   de: Wildwasser
@@ -5015,6 +5031,7 @@ boat hire:
   nl: bootverhuur
   pl: wypożyczalnia łodzi
   pt: alugar barco
+  see: boat
 
 e-sports:
   de: E-Sport
@@ -5173,6 +5190,7 @@ mushroom picking:
   sk: hubárčenie
   sl: gobarjenje
   sv: svampplockning
+  see: mushrooms
 
 dog beach:
   de: Hundestrand
@@ -5387,7 +5405,7 @@ renovation grant:
   it: contributi ristrutturazione, bonus ristrutturazione
   nl: renovatiepremie, verbouwpremie, renovatiesubsidie
   pl: dotacje na remont, premia remontowa
-  see: renovation, housing subsidy
+  see: renovation, housing subsidy, energy subsidy
 
 rent paid:
   de: Mietausgaben, Mietaufwand, gezahlte Mieten
@@ -5476,7 +5494,7 @@ basketball court:
   it: campo da basket, campi da basket
   nl: basketbalveld, basketbalplein
   pl: boisko do koszykówki, boiska do koszykówki
-  see: sports ground, basketball hoop
+  see: sports ground, basketball hoop, basketball game
 
 basketball hoop:
   de: Basketballkorb, Basketballkörbe

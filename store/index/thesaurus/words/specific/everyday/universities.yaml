@@ -402,7 +402,7 @@ higher vocational education:
   nl: graduaatsopleiding, associate degree
   pl: szkoła policealna
   sv: yrkeshögskola, YH
-  see: vocational school
+  see: vocational school, vocational training
 
 medical students:
   de: Medizinstudenten, Medizinstudierende
