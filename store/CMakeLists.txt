@@ -62,7 +62,7 @@ fc_compile_tables(util/text/iso639.c iso639)
 fc_compile_tables(util/text/theme.c themes)
 fc_compile_tables(util/text/value_name.c language_names kind_names)
 fc_compile_tables(model/document/country.c countries)
-fc_compile_tables(model/codes/gazetteer.c places place_ranges)
+fc_compile_tables(model/codes/gazetteer.c places place_ranges regions)
 
 # The tables of model/vocabulary/ are compiled into one hash table.
 file(GLOB vocabularies CONFIGURE_DEPENDS model/vocabulary/*.c)

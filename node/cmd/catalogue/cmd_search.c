@@ -151,7 +151,7 @@ static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUER
 
 static struct fc_query_value get_value(struct fc_unpack *in)
 {
-    struct fc_query_value value;
+    struct fc_query_value value = {0};
     fc_unpack_array(in, 3, 3);
     value.value = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
     value.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);

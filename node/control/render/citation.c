@@ -99,7 +99,7 @@ void fc_citation_write(const struct fc_description *about, const char *reader, s
     const char *date = about->issued ? about->issued : about->modified;
     if (!title || !about->kind || strcmp(about->kind, "dataset") != 0)
         return;
-    if (!publisher)
+    if (!publisher || (about->several_providers && about->providers.items != about->creators.items))
         publisher = text_for(about, reader, about->provider.names);
     if (date && strspn(date, "0123456789") != 4)
         date = NULL;

@@ -57,6 +57,8 @@ static void put_values(const struct writer *to, const char *key, struct fc_desc_
         put_text(to, "name", fc_desc_value_name(value, NULL, to->language));
         put_text(to, "code", code ? code->code : NULL);
         put_text(to, "iri", value->iri || !code ? value->iri : code->iri);
+        if (strcmp(key, "themes") == 0)
+            put_text(to, "data_theme", fc_desc_data_theme(value));
         if (code && code->open)
             fc_json_bool(to->json, "open", true);
         put_texts(to, "labels", value->labels);
@@ -151,6 +153,8 @@ static void put_identity(const struct writer *to, const struct fc_description *a
     put_strings(to, "sources", about->sources);
     put_text(to, "version", about->version);
     put_agent(to, "provider", &about->provider);
+    if (about->several_providers)
+        put_agents(to, "providers", about->providers);
     put_agent(to, "publisher", &about->publisher);
     put_agents(to, "creators", about->creators);
     put_agents(to, "contacts", about->contacts);

@@ -8,6 +8,7 @@
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"
+#include "store/util/url.h"
 
 /* A value's string, or the id that it references. */
 static const char *text_of(const struct fc_json_value *value)
@@ -34,6 +35,18 @@ static const char *stated_participant(const struct fc_document *document)
     return fc_stmt_text(fc_stmt_values_named(document->about.node, "participantId"));
 }
 
+/* A credential's issuer may only vouch for the offer. It counts as the provider only if it is the
+ * did:web of the provider's whole domain. */
+static const char *issuing_provider(const struct fc_document *document)
+{
+    static const char method[] = "did:web:";
+    const char *issuer = document->issuer;
+    if (!issuer || !document->provider || strncmp(issuer, method, strlen(method)) != 0)
+        return NULL;
+    struct fc_span host = fc_url_host(fc_span_str(document->provider));
+    return fc_span_eq(host, fc_span_str(issuer + strlen(method))) ? issuer : NULL;
+}
+
 /* The participant id that the document gives for connectors, else its provider's. DIDs are
  * preferred, because connectors identify each other by them. */
 static struct fc_span participant_of(const struct fc_json_value *dataset,
@@ -42,7 +55,7 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
     const struct fc_json_value *offer = fc_dsp_item(fc_json_get(dataset, "hasPolicy"), 0);
     const char *said = stated_participant(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
-                           document->issuer};
+                           issuing_provider(document)};
     for (size_t i = 0; i < 3 && !said; i++)
         said = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
     for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++)

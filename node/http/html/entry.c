@@ -84,7 +84,7 @@ static void read_about(struct shown *shown)
     }
 }
 
-/* A provider's name may be in a separate entry, which the search resolves. */
+/* A provider's name may be in a separate entry, which the search resolves. Empty: none is named. */
 static struct fc_span provider_of(struct shown *shown)
 {
     struct fc_query query;
@@ -99,7 +99,8 @@ static struct fc_span provider_of(struct shown *shown)
     for (uint32_t i = 0; err == FC_OK && i < shown->result->hit_count; i++) {
         const struct fc_query_hit *hit = &shown->result->hits[i];
         if (fc_hash_eq(&hit->participant, &shown->participant))
-            return hit->provider;
+            return hit->provider.len ? fc_title_provider(hit->provider, shown->member)
+                                     : hit->provider;
     }
     return fc_span(NULL, 0);
 }
@@ -125,8 +126,7 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
 static struct fc_desc_text text_for(const struct shown *shown, struct fc_desc_texts texts)
 {
     const char *own = shown->document.about.language;
-    const struct fc_desc_text *text =
-        fc_desc_text_for(texts, fc_words_language(shown->page.words), own);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, shown->page.languages, own);
     return text ? (struct fc_desc_text){text->text, text->language ? text->language : own}
                 : (struct fc_desc_text){0};
 }
@@ -170,7 +170,7 @@ static void put_details(const struct fc_value_writer *to, const struct fc_desc_d
     fc_markup(to->out, to->words, "<p class=\"file-facts\">");
     if (file->formats.count > 0) {
         fc_markup(to->out, NULL, "<span class=\"format\">");
-        fc_html_values(to, file->formats, FC_VALUE_NAME, NULL);
+        fc_html_values(to, file->formats, FC_VALUE_FORMAT, NULL);
         fc_markup(to->out, NULL, "</span> ");
     }
     if (file->service)
@@ -197,9 +197,9 @@ static void put_details(const struct fc_value_writer *to, const struct fc_desc_d
 static void put_file(void *ctx, const struct fc_desc_distribution *file)
 {
     const struct fc_value_writer *to = ctx;
-    const char *reader = fc_words_language(to->words);
-    const struct fc_desc_text *title = fc_desc_text_for(file->titles, reader, to->language);
-    const struct fc_desc_text *text = fc_desc_text_for(file->descriptions, reader, to->language);
+    const struct fc_desc_text *title = fc_desc_text_for(file->titles, to->reader, to->language);
+    const struct fc_desc_text *text =
+        fc_desc_text_for(file->descriptions, to->reader, to->language);
     bool download, cut;
     const char *url = fc_files_url(file, &download);
     struct fc_span name = title ? fc_span_str(title->text)
@@ -218,10 +218,10 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     fc_markup(to->out, NULL, "</div>");
     if (url)
         fc_markup(to->out, NULL,
-                  "<a class=\"button\" rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s"
+                  "<a class=\"button%s\" rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s"
                   "<span class=\"unseen\">: %.*s</span></a>",
-                  url, fc_word(to->words, download ? "document.download" : "files.open"),
-                  TEXT(name));
+                  download ? " main" : "", url,
+                  fc_word(to->words, download ? "document.download" : "files.open"), TEXT(name));
     fc_markup(to->out, NULL, "</li>\n");
 }
 
@@ -231,7 +231,7 @@ static void page_file_list(struct fc_html_page *page, struct fc_files files)
 {
     char cursor[FC_FILES_CURSOR_BYTES];
     struct fc_buf items = {0}, *out = &page->main;
-    struct fc_value_writer to = {&items, page->words, files.about->language};
+    struct fc_value_writer to = {&items, page->words, page->languages, files.about->language};
     struct fc_span after;
     if (fc_http_query(page->call, "files", &after) && !fc_files_cursor_parse(after, &files.at))
         files.at = (struct fc_files_position){0};
@@ -289,8 +289,7 @@ static void put_negotiation(struct shown *shown)
 static void put_citation(struct shown *shown)
 {
     struct fc_buf text = {0};
-    fc_citation_write(&shown->document.about, fc_words_language(shown->page.words),
-                      shown->entry.key, &text);
+    fc_citation_write(&shown->document.about, shown->page.languages, shown->entry.key, &text);
     if (text.len > 0) {
         fc_markup(&shown->page.main, shown->page.words,
                   "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "
@@ -322,7 +321,7 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
         fc_page_key_facts(page, about);
     put_negotiation(shown);
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
-    fc_page_facts(page, about, provider);
+    fc_page_facts(page, about, provider, shown->member);
     put_citation(shown);
     fc_markup(&page->main, NULL, "</div></div>\n");
 }
@@ -364,6 +363,7 @@ static void put_entry(struct shown *shown, bool hidden)
         const struct fc_schema_org linked = {
             .about = &shown->document.about,
             .provider = provider.len ? provider : shown->member,
+            .by_member = about->provider.names.count == 0 && fc_span_eq(provider, shown->member),
             .catalogue = page->catalogue,
             .address = address,
             .key = key,

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/i18n/price.h"
@@ -21,7 +22,8 @@ static void begin_list(struct list *list, struct fc_html_page *page,
                        const struct fc_description *about)
 {
     *list = (struct list){.page = page, .about = about};
-    list->to = (struct fc_value_writer){&list->value, page->words, about->language};
+    list->to =
+        (struct fc_value_writer){&list->value, page->words, page->languages, about->language};
 }
 
 static void end_list(struct list *list)
@@ -92,7 +94,7 @@ static void day_row(struct list *list, const char *label, const char *date)
 static const char *text_for(const struct list *list, struct fc_desc_texts texts)
 {
     const struct fc_desc_text *text =
-        fc_desc_text_for(texts, fc_words_language(list->page->words), list->about->language);
+        fc_desc_text_for(texts, list->to.reader, list->about->language);
     return text ? text->text : NULL;
 }
 
@@ -100,7 +102,7 @@ static const char *text_for(const struct list *list, struct fc_desc_texts texts)
 static void texts_row(struct list *list, const char *label, struct fc_desc_texts texts)
 {
     const struct fc_desc_text *best =
-        fc_desc_text_for(texts, fc_words_language(list->page->words), list->about->language);
+        fc_desc_text_for(texts, list->to.reader, list->about->language);
     for (uint32_t i = 0; i < texts.count; i++) {
         const char *language = texts.items[i].language;
         if (!language || (best->language && strcmp(language, best->language) == 0))
@@ -134,6 +136,8 @@ static void frequency_row(struct list *list)
 static void data_rows(struct list *list)
 {
     const struct fc_description *about = list->about;
+    if (about->licenses.count == 0 && is_dataset(about))
+        fc_markup(&list->value, list->page->words, "{license.none}");
     values_row(list, "field.license", about->licenses, FC_VALUE_LINK, NULL);
     values_row(list, "field.access_rights", about->access_rights, FC_VALUE_NAME, "access");
     day_row(list, "field.modified", about->modified);
@@ -189,7 +193,7 @@ static void content_rows(struct list *list)
     const struct fc_description *about = list->about;
     const struct fc_bbox *box = about->bbox;
     char corners[96];
-    values_row(list, "field.formats", about->formats, FC_VALUE_NAME, NULL);
+    values_row(list, "field.formats", about->formats, FC_VALUE_FORMAT, NULL);
     values_row(list, "field.standards", about->standards, FC_VALUE_LINK, NULL);
     values_row(list, "field.languages", about->languages, FC_VALUE_TONGUE, NULL);
     if (box) {
@@ -200,21 +204,21 @@ static void content_rows(struct list *list)
     text_row(list, "provenance.version", about->version);
     texts_row(list, "field.alternative", about->alternative_titles);
     lines_row(list, "field.identifiers", about->identifiers);
-    values_row(list, "field.themes", about->themes, FC_VALUE_THEME, "theme");
+    values_row(list, "field.themes", about->themes, FC_VALUE_THEME, NULL);
     texts_row(list, "field.keywords", about->keywords);
 }
 
 /* The provider, with a link to all its offers; many documents have only a name. */
-static void provider_row(struct list *list, struct fc_span shown)
+static void provider_row(struct list *list, struct fc_span shown, struct fc_span member)
 {
     const struct fc_desc_agent *provider = &list->about->provider;
     const struct fc_desc_text *own = fc_desc_text_for(provider->names, NULL, list->about->language);
     const char *id = provider->iri ? provider->iri : own ? own->text : NULL;
     struct fc_buf encoded = {0};
-    if (!id)
+    if (own)
+        shown = fc_title_provider(fc_span_str(text_for(list, provider->names)), member);
+    if (!id || shown.len == 0)
         return;
-    if (own || shown.len == 0)
-        shown = fc_span_str(own ? text_for(list, provider->names) : id);
     fc_percent_encode(fc_span_str(id), &encoded);
     fc_markup(&list->value, NULL, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", list->page->root,
               TEXT(encoded), TEXT(shown));
@@ -238,15 +242,20 @@ static void add_contact(struct list *list, const char *scheme, const char *addre
     fc_markup(&list->value, NULL, "\">%s</a>", address);
 }
 
-static void agent_rows(struct list *list, struct fc_span provider)
+static void agent_rows(struct list *list, struct fc_span provider, struct fc_span member)
 {
     const struct fc_description *about = list->about;
     const char *publisher = text_for(list, about->publisher.names);
     const char *provider_name = text_for(list, about->provider.names);
     const char *country = about->country ? about->country : about->provider.country;
-    provider_row(list, provider);
-    if (publisher && !(provider_name && strcmp(publisher, provider_name) == 0))
-        text_row(list, "field.publisher", publisher);
+    provider_row(list, provider, member);
+    for (uint32_t i = 0; about->several_providers && i < about->providers.count; i++)
+        if (about->providers.items != about->creators.items)
+            add_line(list, text_for(list, about->providers.items[i].names));
+    if (!about->several_providers && publisher &&
+        !(provider_name && strcmp(publisher, provider_name) == 0))
+        add_line(list, publisher);
+    end_row(list, "field.publisher");
     for (uint32_t i = 0; i < about->creators.count; i++)
         add_line(list, text_for(list, about->creators.items[i].names));
     end_row(list, "field.creators");
@@ -278,11 +287,11 @@ void fc_page_key_facts(struct fc_html_page *page, const struct fc_description *a
 }
 
 void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
-                   struct fc_span provider)
+                   struct fc_span provider, struct fc_span member)
 {
     struct list list;
     begin_list(&list, page, about);
-    agent_rows(&list, provider);
+    agent_rows(&list, provider, member);
     if (about->distribution_count == 0 || !is_dataset(about))
         lines_row(&list, "field.endpoint", about->endpoints);
     lines_row(&list, "field.documentation", about->documentation);

@@ -9,9 +9,10 @@
 
 /* A dataset's licence, dates and coverage; else the price, certifications and location. */
 void fc_page_key_facts(struct fc_html_page *page, const struct fc_description *about);
-/* All other facts. `provider`: its name from its own entry; may be empty. */
+/* All other facts. `provider`: the name to show for it, which may be empty. `member`: the
+ * participant's name. */
 void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
-                   struct fc_span provider);
+                   struct fc_span provider, struct fc_span member);
 
 /* The values that the reader's connector needs. `negotiation`: from fc_dsp_negotiation; if NULL,
  * only mentions that there is a connector. */

@@ -30,7 +30,8 @@ void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
     *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
     page->catalogue = fc_page_catalogue(call, page->base);
     (void)fc_http_query(call, "lang", &asked);
-    page->words = fc_words_choose(asked, fc_http_header(call, "Accept-Language"));
+    fc_languages_read(asked, fc_http_header(call, "Accept-Language"), page->languages);
+    page->words = fc_words_choose(page->languages);
 }
 
 void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead)

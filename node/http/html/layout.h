@@ -8,9 +8,10 @@
 
 struct fc_html_page {
     struct fc_http_call *call;
-    const struct fc_words *words; /* the reader's language */
-    const char *root;             /* prefix of internal links (fc_http_root) */
-    const char *catalogue;        /* prefix of canonical links */
+    char languages[FC_LANGUAGE_LIST_BYTES]; /* all of the reader's, for the texts of entries */
+    const struct fc_words *words;           /* the first of them that the page is translated into */
+    const char *root;                       /* prefix of internal links (fc_http_root) */
+    const char *catalogue;                  /* prefix of canonical links */
     char base[FC_HTTP_BASE_BYTES];
     struct fc_buf title, about; /* plain text; about: a sentence or two */
     struct fc_buf path;         /* canonical, with the query: "/search?q=a" */

@@ -129,7 +129,7 @@ static void put_provider(struct fc_json *json, const struct fc_schema_org *linke
         return;
     begin_thing(json, "provider", "Organization");
     fc_json_span(json, "name", linked->provider);
-    put_link(json, "url", linked->about->provider.iri);
+    put_link(json, "url", linked->by_member ? NULL : linked->about->provider.iri);
     put_agents(json, "contactPoint", "ContactPoint", linked->about->contacts);
     fc_json_end(json);
 }
@@ -228,8 +228,14 @@ static void put_dataset(struct fc_json *json, const struct fc_schema_org *linked
     put_keywords(json, "keywords", about->keywords);
     put_languages(json, about);
     put_licenses(json, dataset_licenses(about));
-    put_agents(json, "publisher", "Organization",
-               (struct fc_desc_agents){&about->publisher, about->publisher.names.count > 0});
+    if (about->publisher.names.count > 0 && !about->several_providers) {
+        put_agents(json, "publisher", "Organization",
+                   (struct fc_desc_agents){&about->publisher, 1});
+    } else if (linked->provider.len > 0) {
+        begin_thing(json, "publisher", "Organization");
+        fc_json_span(json, "name", linked->provider);
+        fc_json_end(json);
+    }
     put_agents(json, "creator", "Organization", about->creators);
     put_text(json, "version", about->version);
     put_text(json, "datePublished", about->issued);

@@ -7,6 +7,7 @@
 struct fc_schema_org {
     const struct fc_description *about;
     struct fc_span provider; /* the provider's name; empty: unknown */
+    bool by_member;          /* that is the participant's name, for lack of the provider's */
     const char *catalogue;   /* the catalogue's base URL, without a trailing slash */
     const char *address;     /* this entry's URL */
     const char *key;

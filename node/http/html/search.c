@@ -125,14 +125,16 @@ static void put_card_facts(struct fc_html_page *page, struct fc_span card)
     put_names(page, card, FC_CARD_LICENSE, 2);
     const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
     if (modified)
-        fc_html_updated(&(struct fc_value_writer){&page->main, page->words, NULL}, modified);
+        fc_html_updated(&(struct fc_value_writer){&page->main, page->words, page->languages, NULL},
+                        modified);
     fc_markup(&page->main, NULL, "</p>");
 }
 
 static void put_hit(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
-    struct fc_span provider = fc_title_host(hit->provider.len ? hit->provider : hit->member);
-    const struct fc_title title = {hit->name.text, hit->kind, hit->provider, hit->key};
+    struct fc_span provider = fc_title_provider(hit->provider, hit->member);
+    const struct fc_title title = {hit->name.text, hit->kind,
+                                   hit->provider.len ? provider : hit->provider, hit->key};
     struct fc_buf name = {0};
     fc_title_put(&name, page->words, &title);
     char path[FC_API_PAGE_PATH_BYTES];
@@ -155,7 +157,7 @@ static void put_hit(struct fc_html_page *page, const struct fc_query_hit *hit)
     }
     fc_page_verdict_badge(page, hit->verdict);
     /* The publishing participant's country says nothing about another provider. */
-    bool foreign = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(hit->provider, hit->member);
+    bool foreign = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
     struct fc_span country = foreign ? fc_span_str("") : hit->country;
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
               provider.len && country.len ? " · " : "",
@@ -184,7 +186,7 @@ static void end_form(struct fc_html_page *page, const struct fc_query_result *re
     fc_markup(&page->main, NULL, "</form>\n");
 }
 
-/* Lists starting points: the themes that have a label in all languages. */
+/* Lists starting points: the EU data themes, whose codes have four letters. */
 static void put_themes(struct fc_html_page *page, const struct fc_query_facet *themes)
 {
     char key[64];
@@ -196,7 +198,7 @@ static void put_themes(struct fc_html_page *page, const struct fc_query_facet *t
             *at = (char)toupper((unsigned char)*at);
         const char *name = fc_word(page->words, key);
         fc_percent_encode(themes->values[i].value, &value);
-        if (name) {
+        if (name && themes->values[i].value.len == 4) {
             fc_markup(&page->main, NULL,
                       "<li><a class=\"chip\" href=\"%s/search?theme=%.*s\">%s</a></li>\n",
                       page->root, TEXT(value), name);
@@ -245,6 +247,7 @@ static void put_result(struct fc_html_page *page, const struct fc_query_result *
 static void speak(struct fc_query *query, const struct fc_html_page *page)
 {
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
+    memcpy(query->languages, page->languages, sizeof query->languages);
 }
 
 /* What the search page says about a result as a whole. */
@@ -410,7 +413,8 @@ void fc_page_provider(struct fc_http_call *call)
         fc_page_nowhere(call);
         return;
     }
-    struct fc_span name = result->hits[0].provider;
+    struct fc_span name = fc_title_provider(result->hits[0].provider,
+                                            fc_span_str(fc_word(page.words, "provider.title")));
     fc_buf_text(&page.path, "/provider?id=");
     fc_percent_encode(id, &page.path);
     fc_buf_text(&page.feed, "provider=");

@@ -6,6 +6,7 @@
 
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/search_form.h"
@@ -123,7 +124,7 @@ static struct fc_span title_of(const struct fc_query_hit *hit)
 
 static struct fc_span author_of(const struct fc_query_hit *hit)
 {
-    return hit->provider.len ? hit->provider : hit->member;
+    return fc_title_provider(hit->provider, hit->member);
 }
 
 /* -- Atom -------------------------------------------------------------------------------------- */

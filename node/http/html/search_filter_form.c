@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/i18n/locale.h"
+#include "node/http/html/values.h"
 #include "node/http/v1/search_filters.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
@@ -16,6 +16,15 @@ static struct fc_span given(const struct fc_html_page *page, const char *name)
     return fc_http_query(page->call, name, &value) ? value : fc_span_str("");
 }
 
+/* The filter has URLs without their scheme: "example.org/terms". */
+static bool is_address(struct fc_span name)
+{
+    const uint8_t *slash = memchr(name.data, '/', name.len);
+    size_t len = slash ? (size_t)(slash - name.data) : 0;
+    return memchr(name.data, '.', len) && !memchr(name.data, ' ', len);
+}
+
+/* Empty for a code or URL that has no name. */
 static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
@@ -30,20 +39,23 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
         facet == FC_FACET_OPEN || facet == FC_FACET_CONFORMS ? fc_word(page->words, key) : NULL;
     if (word)
         return fc_span_str(word);
-    return facet == FC_FACET_PLACE ? fc_name_of_country(page->words, value->name) : value->name;
+    if (facet == FC_FACET_LICENSE && is_address(value->name))
+        return fc_span_str("");
+    return facet == FC_FACET_PLACE ? fc_html_place_name(page->words, value->name) : value->name;
 }
 
 static void put_box(struct fc_html_page *page, enum fc_facet facet,
                     const struct fc_query_value *value, bool ticked)
 {
     char count[24] = "";
+    struct fc_span label = label_of(page, facet, value);
     if (value->count > 0)
         snprintf(count, sizeof count, "%" PRIu64, value->count);
     fc_markup(&page->main, NULL,
               "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
               "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
               fc_facet_name(facet), TEXT(value->value), ticked ? " checked" : "",
-              TEXT(label_of(page, facet, value)), count);
+              TEXT(label.len ? label : value->name), count);
 }
 
 static bool is_ticked(const struct fc_html_page *page, enum fc_facet facet, struct fc_span value)
@@ -63,15 +75,6 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
     return false;
 }
 
-/* "sws.geonames.org/2510769" tells the reader nothing. */
-static bool is_numbered(struct fc_span place)
-{
-    size_t len = place.len;
-    while (len > 0 && place.data[len - 1] >= '0' && place.data[len - 1] <= '9')
-        len--;
-    return len > 0 && len < place.len && place.data[len - 1] == '/';
-}
-
 /* The selected values that are not among the counted ones come first. */
 static void put_boxes(struct fc_html_page *page, const struct fc_query_facet *counts)
 {
@@ -79,12 +82,12 @@ static void put_boxes(struct fc_html_page *page, const struct fc_query_facet *co
     fc_markup(&page->main, NULL, "<ul>\n");
     for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(counts->facet), i, &value); i++)
         if (value.len > 0 && !is_listed(counts, value))
-            put_box(page, counts->facet, &(struct fc_query_value){value, value, 0}, true);
+            put_box(page, counts->facet, &(struct fc_query_value){.value = value, .name = value},
+                    true);
     for (uint32_t i = 0; i < counts->value_count; i++) {
         const struct fc_query_value *counted = &counts->values[i];
         bool ticked = is_ticked(page, counts->facet, counted->value);
-        bool is_number = counts->facet == FC_FACET_PLACE && is_numbered(counted->value);
-        if (ticked || !is_number)
+        if (ticked || label_of(page, counts->facet, counted).len > 0)
             put_box(page, counts->facet, counted, ticked);
     }
     fc_markup(&page->main, NULL, "</ul>");

@@ -4,12 +4,17 @@
 #include <string.h>
 
 #include "store/core/record/restricted.h"
-#include "store/util/url.h"
 
-struct fc_span fc_title_host(struct fc_span id)
+struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member)
 {
-    const struct fc_span host = fc_url_host(id);
-    return host.len > 0 ? host : id;
+    char text[256];
+    snprintf(text, sizeof text, "%.*s", (int)provider.len,
+             provider.len ? (const char *)provider.data : "");
+    const char *dot = strrchr(text, '.');
+    bool host =
+        dot && strlen(dot) > 2 && !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-")];
+    bool iri = text[0] >= 'a' && text[0] <= 'z' && strchr(text, ':') && !strchr(text, ' ');
+    return provider.len == 0 || host || iri ? member : provider;
 }
 
 const char *fc_title_restricted(const struct fc_words *words, struct fc_span key)
@@ -36,10 +41,9 @@ void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct
     } else if (title->name.len > 0) {
         fc_buf_append(out, title->name.data, title->name.len);
     } else if (kind && title->provider.len > 0) {
-        struct fc_span provider = fc_title_host(title->provider);
         fc_buf_append(out, kind, strlen(kind));
         fc_buf_append(out, between, sizeof between - 1);
-        fc_buf_append(out, provider.data, provider.len);
+        fc_buf_append(out, title->provider.data, title->provider.len);
     } else {
         fc_buf_append(out, title->key.data, title->key.len);
     }

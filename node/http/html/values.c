@@ -6,6 +6,8 @@
 
 #include "node/control/render/dataset_files.h"
 #include "node/http/i18n/locale.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
@@ -35,49 +37,95 @@ static const char *message_of(const struct fc_value_writer *to, const char *pref
     return fc_word(to->words, key);
 }
 
-/* Thesauri number their concepts: "c_b7f6a4f3" tells a reader nothing. */
-static bool is_opaque(const char *name)
+static bool is_code(struct fc_span text)
 {
-    bool hexadecimal = strncmp(name, "c_", 2) == 0;
-    name += hexadecimal ? 2 : 0;
-    return name[strspn(name, hexadecimal ? "0123456789abcdef" : "0123456789")] == '\0';
+    size_t capitals = 0, digits = 0, underscores = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] == ' ')
+            return false;
+        capitals += fc_ascii_upper(text.data[i]);
+        digits += fc_ascii_digit((char)text.data[i]) || text.data[i] == ':';
+        underscores += text.data[i] == '_';
+    }
+    return digits > 0 || (capitals + underscores == text.len && (text.len <= 3 || underscores > 0));
 }
 
-static const char *country_of(const struct fc_desc_value *place)
+struct fc_span fc_html_place_name(const struct fc_words *words, struct fc_span place)
 {
-    const char *label = place->labels.count > 0 ? place->labels.items[0].text : "";
-    bool code =
-        strlen(label) == 2 && isupper((unsigned char)label[0]) && isupper((unsigned char)label[1]);
-    return code ? label : NULL;
+    char key[64];
+    snprintf(key, sizeof key, "place.%.*s", TEXT(place));
+    const char *continent = fc_word(words, key);
+    struct fc_span name = continent ? fc_span_str(continent) : fc_name_of_country(words, place);
+    return is_code(name) ? fc_span_str("") : name;
+}
+
+/* Registers of places often end an IRI with the name: ".../Provincia/Alicante". */
+static struct fc_span place_of(const struct fc_value_writer *to, const struct fc_desc_value *place,
+                               const char *name)
+{
+    const char *first = place->labels.count > 0 ? place->labels.items[0].text : NULL;
+    if (first && strlen(first) == 2 && fc_ascii_upper(first[0]) && fc_ascii_upper(first[1]))
+        name = first;
+    else if (fc_files_is_link(name))
+        name = islower((unsigned char)*last_segment(name)) ? "" : last_segment(name);
+    return fc_html_place_name(to->words, fc_span_str(name));
+}
+
+static const char *theme_of(const struct fc_value_writer *to, const struct fc_desc_value *theme,
+                            const char *name)
+{
+    char key[16];
+    const char *message = message_of(to, "theme", theme, name), *code = fc_desc_data_theme(theme);
+    bool foreign = theme->iri && strlen(last_segment(theme->iri)) == 2 &&
+                   !strstr(theme->iri, "inspire"); /* only INSPIRE's "ad" means addresses */
+    if (!code)
+        return message && !foreign ? message : fc_iri_ok(name) ? "" : name;
+    snprintf(key, sizeof key, "theme.%c%c%c%c", toupper(code[0]), toupper(code[1]),
+             toupper(code[2]), toupper(code[3]));
+    return fc_word(to->words, key);
 }
 
 static void put_value(const struct fc_value_writer *to, const struct fc_desc_value *value,
                       enum fc_value_form form, const char *prefix)
 {
-    const char *name = fc_desc_value_name(value, fc_words_language(to->words), to->language);
+    const char *name = fc_desc_value_name(value, to->reader, to->language);
     const char *message = prefix ? message_of(to, prefix, value, name) : NULL;
     const char *iri = value->code && !fc_files_is_link(value->iri) ? value->code->iri : value->iri;
     struct fc_span known = {0};
-    if (form == FC_VALUE_PLACE && country_of(value))
-        known = fc_name_of_country(to->words, fc_span_str(country_of(value)));
-    else if (form == FC_VALUE_TONGUE && value->code)
+    if (form == FC_VALUE_TONGUE && value->code)
         known = fc_name_of_language(to->words, fc_span_str(value->code->code));
-    if (known.len > 3) /* not just the code again */
-        fc_markup(to->out, NULL, "%.*s", TEXT(known));
+    if (form == FC_VALUE_THEME)
+        message = theme_of(to, value, name);
+    if (form == FC_VALUE_PLACE)
+        fc_markup_text(to->out, place_of(to, value, name));
+    else if (known.len > 3) /* not just the code again */
+        fc_markup_text(to->out, known);
     else if (message)
         fc_markup(to->out, NULL, "%s", message);
-    else if (form == FC_VALUE_THEME)
-        fc_markup(to->out, NULL, "%s", is_opaque(last_segment(name)) ? "" : last_segment(name));
-    else
-        fc_html_link(to->out, form == FC_VALUE_LINK || name == value->iri ? iri : NULL, name);
+    else if (form == FC_VALUE_LINK)
+        fc_html_link(to->out, iri, name);
+    else if (form == FC_VALUE_FORMAT || !fc_files_is_link(name))
+        fc_markup(to->out, NULL, "%s", last_segment(name));
 }
 
-/* Moves `item`, unless it is empty, to the end of the list that began at `start`. */
+/* Only the beginning of the list is searched, so that a long list takes linear time. */
+static bool is_listed(const struct fc_buf *out, size_t start, const struct fc_buf *item)
+{
+    for (size_t at = start; at + item->len <= out->len && at < start + 1024; at++)
+        if ((at == start || (at > start + 1 && out->data[at - 2] == ',')) &&
+            (at + item->len == out->len || out->data[at + item->len] == ',') &&
+            memcmp(out->data + at, item->data, item->len) == 0)
+            return true;
+    return false;
+}
+
+/* Moves `item`, unless it is empty or a repeat, to the end of the list that began at `start`. */
 static void add_item(struct fc_buf *out, size_t start, struct fc_buf *item)
 {
-    if (item->len > 0 && out->len > start)
-        fc_markup(out, NULL, ", ");
-    fc_buf_append(out, item->data, item->len);
+    if (item->len > 0 && !is_listed(out, start, item)) {
+        fc_markup(out, NULL, "%s", out->len > start ? ", " : "");
+        fc_buf_append(out, item->data, item->len);
+    }
     out->failed |= item->failed;
     fc_buf_finish(item);
 }
@@ -88,8 +136,8 @@ void fc_html_values(const struct fc_value_writer *to, struct fc_desc_values valu
     size_t start = to->out->len;
     for (uint32_t i = 0; i < values.count; i++) {
         struct fc_buf item = {0};
-        put_value(&(struct fc_value_writer){&item, to->words, to->language}, &values.items[i], form,
-                  prefix);
+        put_value(&(struct fc_value_writer){&item, to->words, to->reader, to->language},
+                  &values.items[i], form, prefix);
         add_item(to->out, start, &item);
     }
 }
@@ -156,7 +204,7 @@ void fc_html_day(const struct fc_value_writer *to, const char *date)
     struct fc_buf day = {0};
     if (!date)
         return;
-    fc_name_day(to->words, fc_span_str(date), &day);
+    fc_name_day(to->words, to->reader, fc_span_str(date), &day);
     fc_markup(to->out, NULL, "%.*s", TEXT(day));
     fc_buf_finish(&day);
 }

@@ -1,8 +1,10 @@
 #include "node/http/i18n/locale.h"
 
+#include <ctype.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/http/i18n/files.h"
 #include "store/util/date.h"
@@ -71,10 +73,33 @@ const char *fc_name_and(const struct fc_words *words)
 
 /* -- dates ------------------------------------------------------------------------------------- */
 
-void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out)
+/* The date format for the reader's region: that of a tag in the page's language, else of any. */
+static const struct fc_json_value *date_names(const struct fc_words *words, const char *languages)
+{
+    const struct fc_json_value *names = names_in(words), *regional = fc_json_get(names, "regional");
+    char region[3] = "";
+    for (const char *tag = languages; *tag; tag += *tag == ',') {
+        bool own = strncasecmp(tag, fc_words_language(words), 2) == 0 && tag[2] == '-';
+        size_t len = strcspn(tag, ",");
+        tag += len;
+        if (len < 5 || tag[-3] != '-' || (region[0] && !own))
+            continue;
+        region[0] = (char)toupper((unsigned char)tag[-2]);
+        region[1] = (char)toupper((unsigned char)tag[-1]);
+        if (own)
+            break;
+    }
+    for (size_t i = 0; region[0] && i < fc_json_count(regional); i++)
+        if (strstr(fc_json_get_text(fc_json_at(regional, i), "regions"), region))
+            return fc_json_at(regional, i);
+    return names;
+}
+
+void fc_name_day(const struct fc_words *words, const char *languages, struct fc_span time,
+                 struct fc_buf *out)
 {
     struct fc_date date;
-    const struct fc_json_value *names = names_in(words);
+    const struct fc_json_value *names = date_names(words, languages);
     const char *form = fc_json_get_text(names, "date");
     if (!form || (time.len > 10 && time.data[10] != 'T') ||
         !fc_date_parse(time, FC_DATE_PREFIX, &date)) {

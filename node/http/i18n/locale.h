@@ -9,8 +9,9 @@
 struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code);
 struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code);
 /* Appends a timestamp such as "2026-11-03T10:00:00Z" as "3. November 2026"; anything else is
- * appended unchanged. */
-void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out);
+ * appended unchanged. The format follows the region in the reader's `languages` ("en-GB,en"). */
+void fc_name_day(const struct fc_words *words, const char *languages, struct fc_span time,
+                 struct fc_buf *out);
 /* Appends an amount below 10^15: 2.4 EUR as "2,40 €". Small amounts, such as prices per hour or
  * gigabyte, keep all their digits. Currencies other than the euro are shown by code; NULL: no
  * currency. */

@@ -1,11 +1,13 @@
 #include "node/http/i18n/messages.h"
 
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "node/http/i18n/files.h"
+#include "store/util/ascii.h"
 
 enum { LANGUAGES_MAX = 64 };
 struct fc_words {
@@ -67,25 +69,49 @@ static struct fc_span next_wanted(const char **rest, unsigned *weight)
     const char *tag = *rest + strspn(*rest, " \t,");
     size_t len = strcspn(tag, " \t;,"), end = strcspn(tag, ",");
     const char *mark = memmem(tag, end, "q=", 2);
-    *weight = mark ? (unsigned)(strtod(mark + 2, NULL) * 1000 + 0.5) : 1000;
+    double q = mark ? strtod(mark + 2, NULL) : 1;
+    *weight = q >= 1 ? 1000 : q > 0 ? (unsigned)(q * 1000 + 0.5) : 0;
     *rest = tag + end;
     return fc_span(tag, len);
 }
 
-const struct fc_words *fc_words_choose(struct fc_span asked, const char *accept_language)
+/* Leaves out what is not a language tag, such as "*". */
+static void add_tag(char out[FC_LANGUAGE_LIST_BYTES], struct fc_span tag)
 {
-    const struct fc_words *best = find(asked);
-    unsigned best_weight = 0, weight;
-    if (best)
-        return best;
-    for (const char *rest = accept_language; rest && *rest;) {
-        const struct fc_words *words = find(next_wanted(&rest, &weight));
-        if (words && weight > best_weight) {
-            best = words;
-            best_weight = weight;
+    size_t used = strlen(out), len = 0;
+    while (len < tag.len && (tag.data[len] == '-' || fc_ascii_letter((char)tag.data[len]) ||
+                             fc_ascii_digit((char)tag.data[len])))
+        len++;
+    if (len >= 2 && used + len + 2 <= FC_LANGUAGE_LIST_BYTES)
+        snprintf(out + used, len + 2, "%s%.*s", used ? "," : "", (int)len, (const char *)tag.data);
+}
+
+void fc_languages_read(struct fc_span asked, const char *accept_language,
+                       char out[FC_LANGUAGE_LIST_BYTES])
+{
+    unsigned weight, next = 1000;
+    out[0] = '\0';
+    add_tag(out, asked);
+    for (unsigned pass = 0; next > 0 && pass < FC_LANGUAGE_LIST_BYTES / 3; pass++) {
+        const unsigned current = next;
+        next = 0;
+        for (const char *rest = accept_language; rest && *rest;) {
+            struct fc_span tag = next_wanted(&rest, &weight);
+            if (weight == current)
+                add_tag(out, tag);
+            else if (weight < current && weight > next)
+                next = weight;
         }
     }
-    return best ? best : find(fc_span_str("en"));
+}
+
+const struct fc_words *fc_words_choose(const char *languages)
+{
+    const struct fc_words *words = NULL;
+    unsigned weight;
+    while (!words && *languages)
+        words = find(next_wanted(&languages, &weight));
+    return words ? words : find(fc_span_str("en"));
 }
 
 static const char *message(const struct fc_words *words, const char *key)

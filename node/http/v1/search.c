@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/control/rpc/signature.h"
+#include "node/http/i18n/messages.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/search_body.h"
 #include "node/http/v1/search_filters.h"
@@ -219,20 +220,15 @@ static void answer(struct fc_http_call *call, const struct fc_query *query,
     fc_query_result_destroy(result);
 }
 
-/* "lang=de"; else of "de-AT, de;q=0.9, en;q=0.8" the first: what a reader likes best is what he is
- * shown, and what his words are taken for. */
+/* The words of the query are taken to be in the reader's first language. */
 static void read_language(struct fc_http_call *call, struct fc_query *query)
 {
-    const char *accepted = fc_http_header(call, "Accept-Language");
-    struct fc_span wanted = fc_span(accepted, accepted ? strlen(accepted) : 0);
-    size_t len = 0;
-    (void)fc_http_query(call, "lang", &wanted);
-    while (len < wanted.len &&
-           (wanted.data[len] == '-' || (wanted.data[len] | 0x20) - 'a' + 0u < 26u)) {
-        len++;
-    }
+    struct fc_span asked = fc_span(NULL, 0);
+    (void)fc_http_query(call, "lang", &asked);
+    fc_languages_read(asked, fc_http_header(call, "Accept-Language"), query->languages);
+    size_t len = strcspn(query->languages, ",");
     if (len >= 2 && len < sizeof query->language) {
-        memcpy(query->language, wanted.data, len);
+        memcpy(query->language, query->languages, len);
         query->language[len] = '\0';
     }
 }

@@ -93,5 +93,7 @@ void fc_search_value_json(struct fc_json *json, const struct fc_query_value *val
     fc_json_span(json, "value", value->value);
     fc_json_span(json, "name", value->name);
     fc_json_uint(json, "count", value->count);
+    if (value->iri.len > 0)
+        fc_json_span(json, "iri", value->iri);
     fc_json_end(json);
 }

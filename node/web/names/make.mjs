@@ -35,6 +35,22 @@ function dayOf(language) {
 }
 
 /**
+ * The regions that write dates differently, such as "GB IE" for English, grouped by their format.
+ * @param {string} language
+ * @returns {{ regions: string, date: string }[]}
+ */
+function regionalOf(language) {
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const region of codes.filter((it) => !retired.includes(it))) {
+    const format = JSON.stringify(dayOf(`${language}-${region}`));
+    groups.set(format, [...groups.get(format) ?? [], region]);
+  }
+  groups.delete(JSON.stringify(dayOf(language)));
+  return [...groups].map(([format, regions]) => ({ regions: regions.join(" "), ...JSON.parse(format) }));
+}
+
+/**
  * @param {string} language
  * @returns {string}
  */
@@ -59,7 +75,7 @@ function moneyOf(language) {
 
 for (const language of official) {
   if (!Intl.DisplayNames.supportedLocalesOf([language]).length) throw new Error(`no names in ${language}: Node.js was built without them`);
-  const parts = { ...dayOf(language), and: andOf(language), money: moneyOf(language), countries: names(language, "region", codes.filter((it) => !retired.includes(it))), languages: names(language, "language", spoken) };
+  const parts = { ...dayOf(language), regional: regionalOf(language), and: andOf(language), money: moneyOf(language), countries: names(language, "region", codes.filter((it) => !retired.includes(it))), languages: names(language, "language", spoken) };
   const lines = Object.entries(parts).map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   writeFileSync(new URL(`${language}.json`, import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
 }

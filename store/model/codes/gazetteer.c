@@ -1,5 +1,6 @@
 #include "store/model/codes/gazetteer.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,6 +26,22 @@ static const struct block blocks[] = {
 #include "place_ranges.inc"
 };
 
+static const char *const regions[][2] = {
+#include "regions.inc"
+};
+
+static int compare_region(const void *code, const void *row)
+{
+    return strcmp(code, *(const char *const *)row);
+}
+
+static const char *region_name(const char *code)
+{
+    const char *const *row = bsearch(code, regions, sizeof regions / sizeof regions[0],
+                                     sizeof regions[0], compare_region);
+    return row ? row[1] : NULL;
+}
+
 static int compare_named(const void *id, const void *row)
 {
     unsigned long wanted = *(const unsigned long *)id;
@@ -42,7 +59,9 @@ static struct fc_gazetteer_place find_geoname(const char *path)
     for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++)
         if (id >= blocks[i].first && id <= blocks[i].last)
             return (struct fc_gazetteer_place){.country = blocks[i].country};
-    return (struct fc_gazetteer_place){0};
+    char code[24];
+    snprintf(code, sizeof code, "%lu", id);
+    return (struct fc_gazetteer_place){.name = id > 99 ? region_name(code) : NULL};
 }
 
 struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
@@ -52,6 +71,8 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
         const char *part, *country;
         size_t letters; /* without `country`: so many at the start of the last segment name it */
     } registers[] = {{"/nuts/", NULL, 2},
+                     {"/authority/continent/EUROPE", "EU", 0},
+                     {"/authority/continent/", NULL, 0},
                      {"/authority/place/", NULL, 3},
                      {"/authority/atu/", NULL, 3},
                      {"//dcat-ap.de/def/politicalGeocoding/", "DE", 0},
@@ -66,7 +87,7 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
         const char *country = registers[i].country;
         if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]))
             country = fc_country_find(fc_span(code, strnlen(code, registers[i].letters)));
-        return (struct fc_gazetteer_place){.country = country};
+        return (struct fc_gazetteer_place){.country = country, .name = region_name(code)};
     }
     return (struct fc_gazetteer_place){0};
 }

@@ -7,7 +7,7 @@
 
 struct fc_gazetteer_place { /* static strings; NULL: unknown */
     const char *country;    /* ISO 3166-1 alpha-2 */
-    const char *name;       /* of a city */
+    const char *name;       /* of a city, region or continent */
     bool is_country;        /* it is the whole of `country` */
 };
 

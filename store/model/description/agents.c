@@ -127,32 +127,27 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
     return agent;
 }
 
-static struct fc_desc_agent first_agent(struct fc_describer *d, enum fc_property property)
-{
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
-    struct fc_desc_agent agent = {0};
-    for (uint32_t i = 0; !is_known(&agent) && i < objects.count; i++)
-        agent = read_agent(d, &objects.items[i]);
-    return agent;
-}
-
-/* The party that offers it, among those of TM Forum and the attributions of GeoDCAT-AP. */
-static struct fc_desc_agent responsible_party(struct fc_describer *d)
+/* The parties that offer it, among those of TM Forum and the attributions of GeoDCAT-AP. */
+static struct fc_desc_agents responsible_parties(struct fc_describer *d)
 {
     static const char *const roles[] = {"seller",           "publisher",   "provider",
                                         "resourceProvider", "owner",       "supplier",
                                         "vendor",           "distributor", "custodian"};
     struct fc_desc_objects parties = fc_desc_all(d, d->main, FC_PROP_PARTY);
-    for (size_t k = 0; parties.count > 0 && k < sizeof roles / sizeof roles[0]; k++) {
+    struct fc_desc_list agents = {0};
+    for (size_t k = 0; agents.count == 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
             const char *role = fc_desc_first(d, parties.items[i].node, FC_PROP_ROLE);
-            if (role && strcasecmp(fc_iri_local(role), roles[k]) == 0) {
-                struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
-                return read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
-            }
+            if (!role || strcasecmp(fc_iri_local(role), roles[k]) != 0)
+                continue;
+            struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
+            struct fc_desc_agent agent =
+                read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
+            if (is_known(&agent))
+                fc_desc_append(d, &agents, &agent, sizeof agent);
         }
     }
-    return (struct fc_desc_agent){0};
+    return (struct fc_desc_agents){agents.items, agents.count};
 }
 
 static int compare_agents(const void *a, const void *b)
@@ -186,6 +181,52 @@ static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property
     return (struct fc_desc_agents){agents.items, agents.count};
 }
 
+static bool is_acronym(const char *name)
+{
+    return name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ.")] == '\0';
+}
+
+/* Whether the names are translations, spellings or abbreviations of one name. Portals often give
+ * all their departments the same IRI, so that one node has dozens of names. */
+static bool is_one_name(struct fc_desc_texts names)
+{
+    enum { COMPARED = 48 }; /* each is compared with all the others */
+    for (uint32_t i = 0; names.count <= COMPARED && i < names.count; i++) {
+        for (uint32_t k = 0; k < i; k++) {
+            const struct fc_desc_text *a = &names.items[i], *b = &names.items[k];
+            if (fc_desc_compare(a->language, b->language) == 0 &&
+                is_acronym(a->text) == is_acronym(b->text) && strcasecmp(a->text, b->text) != 0)
+                return false;
+        }
+    }
+    return names.count <= COMPARED;
+}
+
+/* Several values are one party if neither their IRIs nor their names tell them apart. */
+static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_agent chosen = agents.items[0];
+    struct fc_desc_list names = {0};
+    bool several = false;
+    for (uint32_t i = 0; i < agents.count && !several; i++) {
+        const struct fc_desc_agent *agent = &agents.items[i];
+        several = chosen.iri && agent->iri && strcmp(chosen.iri, agent->iri) != 0 &&
+                  !(chosen.names.count > 0 && agent->names.count > 0 &&
+                    strcmp(chosen.names.items[0].text, agent->names.items[0].text) == 0);
+        chosen.iri = chosen.iri ? chosen.iri : agent->iri;
+        chosen.names = chosen.names.count > 0 ? chosen.names : agent->names;
+        for (uint32_t k = 0; agents.count > 1 && k < agent->names.count; k++)
+            fc_desc_append(d, &names, &agent->names.items[k], sizeof agent->names.items[k]);
+    }
+    chosen.names = agents.count > 1 ? fc_desc_texts_of(d, &names) : chosen.names;
+    about->several_providers = several || !is_one_name(chosen.names);
+    if (!about->several_providers)
+        about->provider = chosen;
+    else if (agents.count == 1)
+        about->provider = (struct fc_desc_agent){.iri = chosen.iri, .country = chosen.country};
+}
+
 static const char *address_part(struct fc_describer *d, enum fc_property property)
 {
     struct fc_desc_objects addresses = fc_desc_all(d, d->main, FC_PROP_ADDRESS);
@@ -215,16 +256,20 @@ static void describe_participant(struct fc_describer *d)
 void fc_describe_agents(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
-    about->publisher = first_agent(d, FC_PROP_PUBLISHER);
+    struct fc_desc_agents publishers = all_agents(d, FC_PROP_PUBLISHER);
+    if (publishers.count > 0)
+        about->publisher = publishers.items[0];
     about->creators = all_agents(d, FC_PROP_CREATOR);
     about->contacts = all_agents(d, FC_PROP_CONTACT);
-    about->provider = first_agent(d, FC_PROP_PROVIDER);
-    if (!is_known(&about->provider))
-        about->provider = is_known(&about->publisher) ? about->publisher : responsible_party(d);
-    if (!is_known(&about->provider))
-        about->provider = first_agent(d, FC_PROP_OWNER);
-    if (!is_known(&about->provider) && about->creators.count > 0)
-        about->provider = about->creators.items[0];
+    about->providers = all_agents(d, FC_PROP_PROVIDER);
+    if (about->providers.count == 0)
+        about->providers = publishers.count > 0 ? publishers : responsible_parties(d);
+    if (about->providers.count == 0)
+        about->providers = all_agents(d, FC_PROP_OWNER);
+    if (about->providers.count == 0)
+        about->providers = about->creators;
+    if (about->providers.count > 0)
+        choose_provider(d, about->providers);
     about->country = fc_desc_country(d, d->main);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(d);

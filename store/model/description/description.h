@@ -84,8 +84,10 @@ struct fc_description {
     struct fc_desc_strings identifiers;
     struct fc_desc_strings sources; /* IRIs of what it was derived from */
 
-    struct fc_desc_agent provider; /* who offers it; the publisher unless it names another */
-    struct fc_desc_agent publisher;
+    struct fc_desc_agents providers; /* who offers it; the publishers unless it names others */
+    struct fc_desc_agent provider;   /* the same, if they are a single party */
+    bool several_providers;          /* they are not, so `provider` has no name */
+    struct fc_desc_agent publisher;  /* the first */
     struct fc_desc_agents creators, contacts;
 
     const struct fc_desc_distribution *distributions; /* files first, then services */
@@ -128,13 +130,19 @@ struct fc_description {
     struct fc_desc_strings warnings;  /* for the publisher: misspelt properties and the like */
 };
 
-/* The text in the reader's language, else in the document's own, else an untagged one, else an
- * English one, else the first. Either language may be NULL. Returns NULL if there are no texts. */
+/* How well a text in `language` suits a reader; lower is better. `reader` lists language tags, the
+ * preferred one first: "fr-CH,de". English follows them, then the document's `own` language, then
+ * untagged texts. Without a reader, English comes after those two. Any argument may be NULL. */
+unsigned fc_desc_language_rank(const char *language, const char *reader, const char *own);
+/* The first text of the best rank. Returns NULL if there are no texts. */
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
                                             const char *own);
 /* What to show for a value: the name of its code, else a label as above, else its IRI. */
 const char *fc_desc_value_name(const struct fc_desc_value *value, const char *reader,
                                const char *own);
+/* The EU data theme that a theme's IRI or label names, as "envi" for ".../sector/medio-ambiente";
+ * else NULL. */
+const char *fc_desc_data_theme(const struct fc_desc_value *theme);
 /* Where to get a distribution: its download URL, else its access URL, else its own IRI if that is
  * a web address. May be NULL. */
 const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution);

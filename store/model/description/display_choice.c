@@ -1,37 +1,49 @@
 /* Chooses which of a description's texts and URLs to show. */
+#include <limits.h>
 #include <string.h>
 #include <strings.h>
 
 #include "store/model/description/description.h"
+#include "store/model/document/text.h"
+#include "store/util/text/theme.h"
 #include "store/util/url.h"
 
-/* Whether two tags have the same primary language: "pt" and "pt-BR" do. */
+/* Whether two tags have the same primary language: "pt" and "pt-BR" do. A comma ends a tag. */
 static bool same_language(const char *a, const char *b)
 {
-    size_t len = a && b ? strcspn(a, "-") : 0;
-    return len > 0 && strcspn(b, "-") == len && strncasecmp(a, b, len) == 0;
+    size_t len = a && b ? strcspn(a, "-,") : 0;
+    return len > 0 && strcspn(b, "-,") == len && strncasecmp(a, b, len) == 0;
 }
 
-/* Lower is better. */
-static unsigned rank(const char *language, const char *reader, const char *own)
+unsigned fc_desc_language_rank(const char *language, const char *reader, const char *own)
 {
     const char *effective = language ? language : own;
-    if (same_language(effective, reader))
-        return strcasecmp(effective, reader) == 0 ? 0 : 1;
+    unsigned rank = 0;
+    for (const char *tag = reader; tag && *tag; rank += 2) {
+        size_t len = strcspn(tag, ",");
+        if (same_language(effective, tag))
+            return rank + (strncasecmp(effective, tag, len) != 0 || effective[len] != '\0');
+        tag += len + (tag[len] == ',');
+    }
+    if (rank > 0 && same_language(effective, "en"))
+        return rank;
     if (same_language(language, own))
-        return 2;
-    if (!language)
-        return 3;
-    return same_language(language, "en") ? 4 : 5;
+        return rank + 1;
+    return rank + (!language ? 2 : same_language(language, "en") ? 3 : 4);
 }
 
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
                                             const char *own)
 {
     const struct fc_desc_text *best = NULL;
-    for (uint32_t i = 0; i < texts.count; i++)
-        if (!best || rank(texts.items[i].language, reader, own) < rank(best->language, reader, own))
+    unsigned best_rank = UINT_MAX;
+    for (uint32_t i = 0; i < texts.count; i++) {
+        unsigned rank = fc_desc_language_rank(texts.items[i].language, reader, own);
+        if (rank < best_rank) {
             best = &texts.items[i];
+            best_rank = rank;
+        }
+    }
     return best;
 }
 
@@ -42,6 +54,13 @@ const char *fc_desc_value_name(const struct fc_desc_value *value, const char *re
         return value->code->name;
     const struct fc_desc_text *label = fc_desc_text_for(value->labels, reader, own);
     return label ? label->text : value->iri;
+}
+
+const char *fc_desc_data_theme(const struct fc_desc_value *theme)
+{
+    const char *code = theme->iri ? fc_theme_find(fc_span_str(fc_iri_local(theme->iri))) : NULL;
+    const struct fc_desc_text *label = fc_desc_text_for(theme->labels, "en", NULL);
+    return code || !label ? code : fc_theme_find(fc_span_str(label->text));
 }
 
 const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution)

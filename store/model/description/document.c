@@ -105,9 +105,11 @@ static void emit_agent(struct sink *sink, const struct fc_desc_agent *agent)
 
 static void emit_agents(struct sink *sink, const struct fc_description *about)
 {
-    emit_agent(sink, &about->provider);
-    if (about->publisher.names.items != about->provider.names.items ||
-        about->publisher.iri != about->provider.iri) {
+    struct fc_desc_agents providers = about->providers;
+    for (uint32_t i = 0; i < providers.count; i++)
+        emit_agent(sink, &providers.items[i]);
+    if (providers.count > 0 && (about->publisher.names.items != providers.items[0].names.items ||
+                                about->publisher.iri != providers.items[0].iri)) {
         emit_agent(sink, &about->publisher);
     }
     for (uint32_t i = 0; i < about->creators.count; i++)

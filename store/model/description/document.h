@@ -12,6 +12,7 @@
 enum {
     FC_DOCUMENT_SUBJECTS_MAX = 64,
     FC_DOCUMENT_LANGUAGE_BYTES = 12,
+    FC_LANGUAGE_LIST_BYTES = 128, /* for the tags of a reader's languages, with commas */
     FC_DOCUMENT_TEXT_BYTES_MAX = 1024 * 1024, /* of one document that are indexed */
 };
 

@@ -17,8 +17,10 @@ static const struct country countries[] = {
 };
 enum { COUNTRIES = sizeof countries / sizeof countries[0], NAME_BYTES_MAX = 120 };
 
-/* Codes in use besides the standard's: the EU's own, and informal ones. */
-static const char *const others[][2] = {{"EL", "GR"}, {"UK", "GB"}, {"ROM", "RO"}, {"KOS", "XK"}};
+/* Codes in use besides the standard's: the EU's own, informal ones, and those of
+ * metropolitan France. */
+static const char *const others[][2] = {{"EL", "GR"},  {"UK", "GB"}, {"ROM", "RO"}, {"KOS", "XK"},
+                                        {"FXX", "FR"}, {"FX", "FR"}, {"XKX", "XK"}};
 
 static const char *by_code(const char *code)
 {

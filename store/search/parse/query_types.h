@@ -108,8 +108,8 @@ struct fc_query {
     uint32_t offset;       /* hits to skip; not with a cursor */
     uint32_t facets;       /* 1 << enum fc_facet: those to count */
     uint32_t facet_values; /* values per facet; 0: 20 */
-    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's language, preferred for names and
-                                                  snippets; empty: any */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's, to stem and sort by; empty: any */
+    char languages[FC_LANGUAGE_LIST_BYTES]; /* of names and snippets: "fr-CH,de"; else `language` */
     bool loose;    /* match:all: keep loose matches, and fill the page with partial hits */
     bool snippets; /* read the documents of hits for names and snippets */
     bool together; /* merge entries that hold the same dataset into one hit that lists them all

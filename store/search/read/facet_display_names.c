@@ -25,7 +25,7 @@ struct votes {
     uint32_t count;
 };
 
-/* Adds the document's text that folds to `value`. */
+/* Adds the document's text that folds to `value`, or its IRI whose last segment does. */
 static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
                      struct votes *votes)
 {
@@ -33,10 +33,10 @@ static void add_vote(enum fc_facet facet, struct fc_span value, char *const *tex
     for (uint32_t i = 0; i < count; i++) {
         const char *text = fc_iri_ok(texts[i]) ? fc_iri_local(texts[i]) : texts[i];
         size_t len = fc_index_facet_value(facet, fc_span_str(text), counted);
-        size_t size = strlen(text) + 1;
+        size_t size = strlen(texts[i]) + 1;
         if (size > NAME_BYTES || !fc_span_eq(fc_span(counted, len), value))
             continue;
-        memcpy(votes->names[votes->count++], text, size);
+        memcpy(votes->names[votes->count++], texts[i], size);
         return;
     }
 }

@@ -178,6 +178,8 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
         .facts = facts,
         .fact_count = fact_count,
     };
+    if (document->language && strlen(document->language) < sizeof kept->tag)
+        memcpy(kept->tag, document->language, strlen(document->language));
     kept->card = fc_span(to, fc_card_pack(&document->about, to));
     return kept;
 }

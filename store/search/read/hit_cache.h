@@ -21,7 +21,8 @@ struct fc_cached_text {
 struct fc_cached_hit { /* spans with NULL data: absent from the document */
     struct fc_span name, kind, provider, provider_name, country; /* provider: its identifier */
     int language;                                                /* the document's */
-    uint64_t valid_until_ms;                                     /* 0: not specified */
+    char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* of that language; may be empty */
+    uint64_t valid_until_ms;              /* 0: not specified */
     const struct fc_cached_text *texts;
     uint32_t text_count;
     const struct fc_document_fact

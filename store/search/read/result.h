@@ -89,6 +89,7 @@ struct fc_query_value {
     struct fc_span value; /* the value for EQUAL */
     struct fc_span name;  /* for display; a participant's legal name */
     uint64_t count;
+    struct fc_span iri; /* of a theme or label that has no name: `name` is only its last segment */
 };
 struct fc_query_facet {
     enum fc_facet facet;

@@ -1,9 +1,11 @@
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/model/description/document.h"
+#include "store/model/document/text.h"
 #include "store/search/read/facet_cache.h"
 #include "store/search/read/facet_display_names.h"
 #include "store/search/read/facet_tally.h"
@@ -527,6 +529,21 @@ static void name_participant(struct fc_search_run *run, struct fc_span text,
         out->name = fc_run_keep(run, who.certificate->certificate.name);
 }
 
+static enum fc_err name_as_spelled(struct fc_search_run *run, enum fc_facet facet,
+                                   struct fc_query_value *out)
+{
+    char text[256];
+    enum fc_err err = fc_run_spelled(run, facet, out->value, &out->name);
+    if (err != FC_OK || out->name.len == 0)
+        return err;
+    snprintf(text, sizeof text, "%.*s", (int)out->name.len, (const char *)out->name.data);
+    if (fc_iri_ok(text)) {
+        out->iri = out->name;
+        out->name = fc_run_keep(run, fc_span_str(fc_iri_local(text)));
+    }
+    return run->err;
+}
+
 /* Of themes and labels the index has no more than is counted. */
 static enum fc_err name_text(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                              struct fc_query_value *out)
@@ -543,7 +560,7 @@ static enum fc_err name_text(struct fc_search_run *run, enum fc_facet facet, str
     else if (facet == FC_FACET_PROVIDER)
         return name_by_entry(run, out);
     else if (facet == FC_FACET_THEME || facet == FC_FACET_LABEL)
-        return fc_run_spelled(run, facet, out->value, &out->name);
+        return name_as_spelled(run, facet, out);
     return FC_OK;
 }
 

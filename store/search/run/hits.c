@@ -121,11 +121,12 @@ static bool is_described(const struct fc_cached_hit *cached)
     return false;
 }
 
-static bool is_read(const struct fc_search_run *run, const char *tag)
+/* Lower is better, and below 256. `tag` is empty for an untagged text. */
+static unsigned language_rank(const struct fc_search_run *run, const struct fc_cached_hit *cached,
+                              const char *tag)
 {
-    const char *wanted = run->query->language;
-    size_t len = strcspn(wanted, "-");
-    return len > 0 && strncasecmp(wanted, tag, len) == 0 && (tag[len] == '\0' || tag[len] == '-');
+    const char *reader = run->query->languages[0] ? run->query->languages : run->query->language;
+    return reader[0] ? fc_desc_language_rank(tag[0] ? tag : NULL, reader, cached->tag) : 0;
 }
 
 /* The text to show, and the best place in it; NULL: there is none. A description goes before
@@ -149,7 +150,8 @@ static const struct fc_cached_text *best_text(struct fc_search_run *run,
         struct piece piece = best_piece(run, text->language, text->text);
         if (!described && piece.hits == 0)
             continue;
-        uint32_t rank = 4 * piece.hits + 2 * described + is_read(run, text->tag);
+        uint32_t rank =
+            512 * piece.hits + 256 * described + 255 - language_rank(run, cached, text->tag);
         if (best && rank <= best_rank)
             continue;
         best = text;
@@ -163,14 +165,17 @@ static void put_name(struct fc_search_run *run, const struct fc_cached_hit *cach
                      struct fc_query_text *out)
 {
     const struct fc_document_fact *name = NULL;
+    for (uint32_t i = 0; !name && i < cached->fact_count; i++)
+        if (cached->facts[i].field == FC_FACT_NAMES &&
+            fc_span_eq(fc_span_str(cached->facts[i].text), cached->name))
+            name = &cached->facts[i];
+    unsigned best = language_rank(run, cached, name ? name->language : "");
     for (uint32_t i = 0; i < cached->fact_count; i++) {
         const struct fc_document_fact *fact = &cached->facts[i];
-        bool shown =
-            fact->field == FC_FACT_NAMES && fc_span_eq(fc_span_str(fact->text), cached->name);
-        if (shown || (fact->field == FC_FACT_NAMES && is_read(run, fact->language)))
+        if (fact->field == FC_FACT_NAMES && language_rank(run, cached, fact->language) < best) {
             name = fact;
-        if (name && is_read(run, name->language))
-            break;
+            best = language_rank(run, cached, fact->language);
+        }
     }
     out->text = fc_run_one_line(run, name ? fc_span_str(name->text) : cached->name);
     if (name)

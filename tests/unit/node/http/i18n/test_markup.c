@@ -36,6 +36,19 @@ static void text_is_only_text(void **state)
     assert_text(&out, "\xe2\x80");
 }
 
+static void languages_are_listed_by_weight(void **state)
+{
+    char languages[FC_LANGUAGE_LIST_BYTES], many[400] = "";
+    (void)state;
+    fc_languages_read(fc_span_str("it"), "en;q=0.5, *;q=0.1, et;q=0, es-419 ;q=0.8, fr-CH, ca",
+                      languages);
+    assert_string_equal(languages, "it,fr-CH,ca,es-419,en");
+    for (size_t i = 0; i + 3 < sizeof many; i += 3)
+        memcpy(many + i, "de,", 3);
+    fc_languages_read(fc_span(NULL, 0), many, languages);
+    assert_int_equal(strlen(languages), 42 * 3 - 1);
+}
+
 static void messages_are_in_the_readers_language(void **state)
 {
     static const struct {
@@ -48,11 +61,11 @@ static void messages_are_in_the_readers_language(void **state)
     struct fc_buf out = {0};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        const struct fc_words *words =
-            fc_words_choose(fc_span_str(cases[i].asked), cases[i].accepted);
-        assert_string_equal(fc_words_language(words), cases[i].wanted);
+        char languages[FC_LANGUAGE_LIST_BYTES];
+        fc_languages_read(fc_span_str(cases[i].asked), cases[i].accepted, languages);
+        assert_string_equal(fc_words_language(fc_words_choose(languages)), cases[i].wanted);
     }
-    const struct fc_words *german = fc_words_choose(fc_span_str("de"), NULL);
+    const struct fc_words *german = fc_words_choose("de");
     fc_markup(&out, german, "<h1>{nav.help}</h1>{no.such}");
     assert_text(&out, "<h1>Hilfe</h1>no.such");
     assert_null(fc_word(german, "no.such"));
@@ -64,12 +77,9 @@ static void an_entry_without_a_name_is_called_by_its_provider(void **state)
         const char *name, *kind, *provider, *wanted;
     } cases[] = {{"Cloud", "service", "Acme", "Cloud"},
                  {"", "data service", "Acme", "Datendienst · Acme"},
-                 {"", "service", "https://acme.example/participant#it", "Dienst · acme.example"},
-                 {"", "service", "did:web:acme.example:offers", "Dienst · acme.example"},
-                 {"", "service", "https://", "Dienst · https://"},
                  {"", "no such", "Acme", "urn:key"},
                  {"", "service", "", "urn:key"}};
-    const struct fc_words *german = fc_words_choose(fc_span_str("de"), NULL);
+    const struct fc_words *german = fc_words_choose("de");
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
@@ -114,6 +124,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(text_is_only_text),
+        cmocka_unit_test(languages_are_listed_by_weight),
         cmocka_unit_test(messages_are_in_the_readers_language),
         cmocka_unit_test(an_entry_without_a_name_is_called_by_its_provider),
         cmocka_unit_test(a_text_is_cut_between_words),

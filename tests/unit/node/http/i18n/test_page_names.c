@@ -9,13 +9,14 @@
 #include <stdio.h>
 
 #include "node/http/html/facts.h"
+#include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/i18n/price.h"
 
 static const struct fc_words *in(const char *language)
 {
-    return fc_words_choose(fc_span_str(language), NULL);
+    return fc_words_choose(language);
 }
 
 static void assert_text(struct fc_buf *out, const char *wanted)
@@ -49,6 +50,11 @@ static void days_are_told(void **state)
         const char *language, *time, *told;
     } cases[] = {{"de", "2026-11-03T10:00:00Z", "3. November 2026"},
                  {"en", "2026-01-31", "January 31, 2026"},
+                 {"en-US,en-GB", "2026-01-31", "January 31, 2026"},
+                 {"en,de-AT,en-gb", "2026-01-31", "31 January 2026"},
+                 {"nb-NO", "2026-01-31", "31 January 2026"},
+                 {"de-AT", "2026-01-31", "31. Jänner 2026"},
+                 {"de,fr-AT,de-CH", "2026-01-31", "31. Januar 2026"},
                  {"hu", "2026-12-05", "2026. december 5."},
                  {"lt", "2026-02-01", "2026 m. vasario 1 d."},
                  {"de", "2026-13-03", "2026-13-03"},
@@ -57,7 +63,7 @@ static void days_are_told(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
-        fc_name_day(in(cases[i].language), fc_span_str(cases[i].time), &out);
+        fc_name_day(in(cases[i].language), cases[i].language, fc_span_str(cases[i].time), &out);
         assert_text(&out, cases[i].told);
     }
 }
@@ -100,7 +106,7 @@ static void sizes_are_rounded(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
-        fc_html_size(&(struct fc_value_writer){&out, in("de"), NULL}, cases[i].bytes);
+        fc_html_size(&(struct fc_value_writer){&out, in("de"), "de", NULL}, cases[i].bytes);
         assert_text(&out, cases[i].told);
     }
 }
@@ -125,8 +131,10 @@ static void facts_are_told(void **state)
                                          .contacts = {&contact, 1}};
     struct fc_html_page page = {.words = in("de")};
     (void)state;
-    fc_page_key_facts(&page, &about); /* it has none */
-    fc_page_facts(&page, &about, fc_span(NULL, 0));
+    fc_page_key_facts(&page, &about);
+    assert_text(&page.main, "<dl class=\"facts card\">\n<dt>Lizenz</dt><dd>Keine Lizenz angegeben. "
+                            "Fragen Sie vor der Nutzung den Anbieter.</dd>\n</dl>\n");
+    fc_page_facts(&page, &about, fc_span(NULL, 0), fc_span(NULL, 0));
     assert_text(&page.main, "<dl class=\"facts card\">\n"
                             "<dt>Land</dt><dd>Frankreich</dd>\n"
                             "<dt>Kontakt</dt><dd>C<br><a href=\"mailto:c%3Fcc%3Dd@a.example\">"
@@ -140,12 +148,58 @@ static void facts_are_told(void **state)
                             "</dl>\n");
 }
 
+static void codes_have_names_or_are_left_out(void **state)
+{
+    static const struct fc_desc_text france = {"FR", NULL}, canton = {"ZG", NULL},
+                                     africa = {"Africa", NULL};
+    const struct fc_desc_value themes[] = {
+        {.iri = "http://inspire.ec.europa.eu/theme/cp"},
+        {.iri = "http://inspire.ec.europa.eu/metadata-codelist/TopicCategory/planningCadastre"},
+        {.iri = "http://datos.gob.es/kos/sector-publico/sector/medio-ambiente"},
+        {.iri = "http://publications.europa.eu/resource/authority/data-theme/ENVI"},
+        {.iri = "https://a.example/themes/ad"},
+        {.iri = "urn:theme:water"}};
+    const struct fc_desc_value places[] = {{.labels = {&france, 1}},
+                                           {.labels = {&canton, 1}},
+                                           {.labels = {&africa, 1}},
+                                           {.iri = "http://data.europa.eu/nuts/code/DE212"},
+                                           {.iri = "https://sws.geonames.org/1/"},
+                                           {.iri = "https://a.example/place/ITA_BLQ"},
+                                           {.iri = "https://a.example/Provincia/Alicante"}};
+    struct fc_buf out = {0};
+    const struct fc_value_writer to = {&out, in("fr"), "fr", NULL};
+    (void)state;
+    fc_html_values(&to, (struct fc_desc_values){themes, 6}, FC_VALUE_THEME, NULL);
+    assert_text(&out, "Parcelles cadastrales, Planification et cadastre, Environnement");
+    fc_html_values(&to, (struct fc_desc_values){places, 7}, FC_VALUE_PLACE, NULL);
+    assert_text(&out, "France, Afrique, Alicante");
+}
+
+static void an_identifier_is_not_a_providers_name(void **state)
+{
+    static const char *const cases[][2] = {{"https://ror.org/05x", "Member"},
+                                           {"did:web:a.example", "Member"},
+                                           {"datos.gob.es", "Member"},
+                                           {"", "Member"},
+                                           {"Booking.com", "Booking.com"},
+                                           {"msg systems AG", "msg systems AG"},
+                                           {"imec", "imec"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        assert_true(fc_span_eq(fc_title_provider(fc_span_str(cases[i][0]), fc_span_str("Member")),
+                               fc_span_str(cases[i][1])));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(countries_have_names), cmocka_unit_test(days_are_told),
-        cmocka_unit_test(prices_are_told),      cmocka_unit_test(sizes_are_rounded),
+        cmocka_unit_test(countries_have_names),
+        cmocka_unit_test(days_are_told),
+        cmocka_unit_test(prices_are_told),
+        cmocka_unit_test(sizes_are_rounded),
         cmocka_unit_test(facts_are_told),
+        cmocka_unit_test(codes_have_names_or_are_left_out),
+        cmocka_unit_test(an_identifier_is_not_a_providers_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -321,6 +321,46 @@ static void places_are_known_by_their_iris(void **state)
         fc_gazetteer_find("http://publications.europa.eu/resource/authority/place/AUT_VIE").country,
         "AT");
     assert_null(fc_gazetteer_find("https://sws.geonames.org/5128581/").country);
+    assert_string_equal(fc_gazetteer_find("http://data.europa.eu/nuts/code/DEA").name,
+                        "Nordrhein-Westfalen");
+    assert_string_equal(fc_gazetteer_find("https://sws.geonames.org/6255146/").name, "Africa");
+    about = describe(state, DATASET "'dct:spatial':'FXX'}");
+    assert_string_equal(about->places.items[0].labels.items[0].text, "FR");
+}
+
+static void texts_follow_all_of_the_readers_languages(void **state)
+{
+    static const struct fc_desc_text texts[] = {
+        {"et", NULL}, {"de", "de"}, {"en", "en"}, {"pt", "pt"}, {"pt-BR", "pt-BR"}};
+    static const char *const cases[][2] = {{"fr", "en"},       {"fr-CH,de-CH,en", "de"},
+                                           {"fr,et,en", "et"}, {"pt-BR,pt", "pt-BR"},
+                                           {"pt-PT,en", "pt"}, {NULL, "et"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        assert_string_equal(
+            fc_desc_text_for((struct fc_desc_texts){texts, 5}, cases[i][0], "et")->text,
+            cases[i][1]);
+}
+
+static void only_a_single_party_is_the_provider(void **state)
+{
+    static const char *const cases[][2] = {
+        {DATASET "'dct:publisher':['Roads','Taxes']}", NULL},
+        {DATASET "'dct:creator':['Ann','Bob']}", NULL},
+        {DATASET "'dct:publisher':{'@id':'urn:gov','rdfs:label':['Roads','Taxes']}}", NULL},
+        {DATASET "'dct:publisher':[{'@id':'urn:a','rdfs:label':'Roads'},{'@id':'urn:b'}]}", NULL},
+        {DATASET "'dct:publisher':[{'@id':'urn:a'},'Roads'],'dct:creator':['Ann','Bob']}", "Roads"},
+        {DATASET "'dct:publisher':{'rdfs:label':['City Roads','CR']}}", "CR"},
+        {DATASET "'dct:publisher':[{'@value':'Roads','@language':'en'},{'@value':'Wege','@language'"
+                 ":'de'}]}",
+         "Roads"}};
+    const struct fc_document *document = *state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct fc_description *about = describe(state, cases[i][0]);
+        assert_int_equal(about->several_providers, !cases[i][1]);
+        assert_string_equal(document->provider_name ? document->provider_name : "",
+                            cases[i][1] ? cases[i][1] : "");
+    }
 }
 
 static void a_free_offering_has_no_price(void **state)
@@ -374,6 +414,8 @@ int main(void)
         cmocka_unit_test(only_lists_and_plain_arrays_keep_their_order),
         cmocka_unit_test(a_document_without_an_id_gets_a_key),
         cmocka_unit_test(places_are_known_by_their_iris),
+        cmocka_unit_test(texts_follow_all_of_the_readers_languages),
+        cmocka_unit_test(only_a_single_party_is_the_provider),
         cmocka_unit_test(a_free_offering_has_no_price),
         cmocka_unit_test(untidy_datasets_are_shown_plainly),
         cmocka_unit_test(large_documents_are_read_whole),

@@ -38,7 +38,7 @@ static struct fc_query_result *search(struct world *world, const char *words, co
     struct fc_query query;
     struct fc_query_result *result;
     fc_query_init(&query);
-    strcpy(query.language, language);
+    strcpy(strchr(language, ',') ? query.languages : query.language, language);
     assert_ok(fc_query_parse(&query, fc_span_str(words), NULL));
     assert_ok(fc_query_run(world->node.replica, &query, &result));
     assert_int_equal(result->hit_count, 1);
@@ -56,11 +56,12 @@ static void names_are_in_the_readers_language(void **state)
     static const char *const cases[][4] = {
         {"de-AT", "Krankenhausdaten", "Betten & Dienste", "de"},
         {"en", "Hospital data", "Beds and shifts", "en"},
-        {"fr", "Hospital data", "Betten & Dienste", "de"}, /* as though nothing were said */
+        {"fr", "Hospital data", "Beds and shifts", "en"},
+        {"fr,de,en", "Krankenhausdaten", "Betten & Dienste", "de"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_query_result *result = search(*state, "kind:service", cases[i][0]);
-        expect(&result->hits[0].name, cases[i][1], i == 2 ? "en" : cases[i][3]);
+        expect(&result->hits[0].name, cases[i][1], cases[i][3]);
         expect(&result->hits[0].snippet, cases[i][2], cases[i][3]);
         fc_query_result_destroy(result);
     }
