@@ -45,9 +45,10 @@ test("a reader finds, reads and checks a restricted offer until the token is rev
   await f.axe(page, "restricted-search");
 
   await hit.locator("h2 a").click();
-  const proof = page.locator("section[aria-labelledby=proof]");
+  const proof = page.locator("[aria-labelledby=proof]");
+  await proof.locator("summary").first().click();
   await proof.getByText("The proof covers the encrypted entry").waitFor();
-  await proof.locator(".button.main").click();
+  await proof.getByRole("button", { name: "Check in this browser" }).click();
   await proof.locator(".notice.good").waitFor();
   await f.axe(page, "restricted-entry");
   await page.setViewportSize(phone);

@@ -51,6 +51,6 @@ async function buyer({ locale, words, offer }) {
 }
 
 export async function buying() {
-  await buyer({ locale: "de", words: "krankenhaus", offer: "Téléexpertise entre hôpitaux" });
+  await buyer({ locale: "de", words: "krankenhaus", offer: "Specialist advice between hospitals" });
   await buyer({ locale: "fr", words: "hôpital", offer: "Téléexpertise entre hôpitaux" });
 }

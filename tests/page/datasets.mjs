@@ -1,7 +1,8 @@
 /* A dataset's page and card, and the header and footer around them. */
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { placeOf, put } from "./entries.mjs";
-import { base, browser, ok, reader, sound } from "./reader.mjs";
+import { api, base, browser, entry, loaded, ok, reader, sound } from "./reader.mjs";
 
 const id = "https://hub-fr.example/trees";
 const trees = {
@@ -27,7 +28,7 @@ export async function datasets() {
   await page.locator(".files > li").nth(14).waitFor();
   ok(await page.getByRole("link", { name: /^Download ?: Sample/ }).getAttribute("href") === "https://hub-fr.example/sample.csv", "no download link");
   assert.match(await page.locator(".files > li", { hasText: "Sample" }).innerText(), /CSV\s+1\.5 kB\s+CC0/);
-  assert.deepEqual([/CC0/.test(await fact("Licence")), /BY-NC/.test(await fact("Licence")), await fact("Last changed"), await fact("Published")], [true, true, "March 1, 2024", "2019"]);
+  assert.deepEqual([/CC0/.test(await fact("Licence")), /BY-NC/.test(await fact("Licence")), await fact("Last changed"), await fact("Published")], [true, true, "1 March 2024", "2019"]);
   const links = await page.locator("main a").evaluateAll((all) => all.map((it) => it.href));
   assert.deepEqual(links.filter((it) => !it.startsWith("http")), ["mailto:trees@hub-fr.example"]);
   assert.doesNotMatch(await page.locator("main").innerText(), /named only by this document|not stated|Offered by/);
@@ -38,7 +39,91 @@ export async function datasets() {
   ok(await page.locator("h1").innerText() === "Straatbomen", "the title is not in the reader's language");
   await sound(page, "dataset-phone");
   await open("/search?q=straatbomen");
-  assert.match(await page.locator(".hit").first().innerText(), /CSV[^]*CC0[^]*Updated: March 1, 2024/);
+  assert.match(await page.locator(".hit").first().innerText(), /CSV[^]*CC0[^]*Updated: 1 March 2024/);
+  await close();
+}
+
+const reefs = {
+  "@context": trees["@context"], "@id": "https://hub-fr.example/reefs", "@type": "dcat:Dataset", "dct:language": "et", "dct:modified": "2024-01-31",
+  "dct:title": Object.entries({ et: "Mereriffid", en: "Fiji reefs", ca: "Esculls" }).map(([language, text]) => ({ "@value": text, "@language": language })),
+  "dct:publisher": { "@id": "https://ror.example/05x", "foaf:name": ["Ministry of Fish", "Tax Office"] },
+  "dcat:theme": ["http://inspire.ec.europa.eu/theme/cp", "http://inspire.ec.europa.eu/metadata-codelist/TopicCategory/planningCadastre", "https://ror.example/themes/xyz"].map((it) => ({ "@id": it })),
+  "dct:spatial": ["FXX", { "@id": "http://data.europa.eu/nuts/code/DE21" }, { "@id": "https://ror.example/places/Q42" }, { "dcat:bbox": "MULTIPOLYGON(((176 -21,179 -21,179 -12,176 -21)),((-179 -21,-176 -21,-176 -12,-179 -21)))" }],
+  "dcat:distribution": { "dct:format": "text/csv", "dcat:downloadURL": { "@id": "https://hub-fr.example/reefs.csv" } },
+};
+const published = (dataset) => {
+  put("fr", JSON.stringify(dataset));
+  return placeOf(dataset["@id"]);
+};
+
+/* Names instead of codes, in the reader's language, with and without JavaScript. */
+export async function inWords() {
+  const place = await published(reefs), codes = /\bcp\b|planningCadastre|xyz|FXX|DE21|Q42|ror\.example|Mereriffid/;
+  await published({ ...reefs, "@id": `${reefs["@id"]}/2`, "dct:title": "Other reefs", "dcat:theme": [], "dct:spatial": [], "dct:publisher": { "foaf:name": "Reef Watch" } });
+  const { page, open, close } = await reader({ locale: "fr-FR" });
+  const shown = async (at) => {
+    await open(at);
+    await loaded(page);
+    for (const group of await page.locator(".facet:not([open]) > summary").elementHandles()) await group.click();
+    return page.locator("main").innerText();
+  };
+  const plain = async (at, languages) => (await fetch(base + at, { headers: { "Accept-Language": languages } })).text();
+  const served = (await plain(place, "fr-FR")).replace(/^[^]*<main|<[^>]*>/g, ""), found = await shown("/search?q=reefs");
+  for (const text of [await shown(place), served, found]) {
+    assert.doesNotMatch(text, codes);
+    for (const name of ["Fiji reefs", "Hub Loire SAS", "Parcelles cadastrales", "Planification et cadastre", "France", "Oberbayern"]) ok(text.includes(name), `no ${name} in ${text}`);
+  }
+  assert.doesNotMatch(found, /Ministry/);
+  assert.match(await shown(`/compare?e=${place.slice(7).replace("/", ".")}`), /Fournisseur\s+Hub Loire SAS/);
+  assert.match(await plain("/v1/search.atom?q=mereriffid", "fr"), /<author><name>Hub Loire SAS</);
+  assert.match(await plain(place, "fr"), /"publisher":\{"@type":"Organization","name":"Hub Loire SAS"/);
+  ok((await api("/v1/search?q=provider:tax+reefs")).hits[0].key === reefs["@id"], "one of several publishers is not found");
+
+  assert.match(await plain(place, "en;q=0.2, ca;q=0.5, de-AT"), /<bdi>Esculls<[^]*31\. Jänner 2024/);
+  await page.addInitScript(() => Object.defineProperty(navigator, "languages", { value: ["de-AT", "ca", "en"] }));
+  for (const at of [place, "/search?q=mereriffid"]) assert.match(await shown(at), /Esculls[^]*31\. Jänner 2024/);
+  await close();
+}
+
+export async function datasetPage() {
+  const { page, open, close } = await reader({ colorScheme: "dark" });
+  await open(await published(reefs));
+  assert.deepEqual(await page.locator(".button.main").evaluateAll((all) => all.map((it) => [it.closest("header") !== null, it.href])), [[true, "https://hub-fr.example/reefs.csv"]]);
+  ok(await page.locator("pre:visible").count() === 0 && await page.getByRole("button", { name: "Check in this browser" }).count() === 0, "the source or the proof is not folded");
+  ok(await page.getByText("No licence stated").isVisible(), "a missing licence is not mentioned");
+  await sound(page, "dataset-map");
+  const map = page.getByRole("img", { name: /^Map of the area covered: .*Oberbayern/ });
+  const [west, east] = await map.locator("rect.area").evaluateAll((all) => all.map((it) => it.x.baseVal.value).sort((a, b) => a - b));
+  ok(west > 0 && east > west && east - west < 100 && await map.locator(".land path").count() > 100, "areas on both sides of the antimeridian are not drawn side by side");
+  await open(await published({ ...reefs, "dct:spatial": "FXX" }));
+  await page.locator(".area-map .covered").first().waitFor();
+
+  const sample = JSON.parse(readFileSync("node/samples/fr/sante-rivage/imagerie-poumon.json", "utf8").replaceAll("imagerie-poumon", "attested"));
+  put("fr", JSON.stringify({ ...sample, issuer: "did:web:notary.example" }));
+  await open(await placeOf(sample.id));
+  const getting = await page.locator("[aria-labelledby=getting]").innerText();
+  ok(getting.includes("participant ID") && !getting.includes("notary"), `the issuer is shown as the seller: ${getting}`);
+  await close();
+}
+
+export async function smallScreens() {
+  const { page, open, close } = await reader({ locale: "fr" });
+  await open("/");
+  await loaded(page);
+  ok(await page.evaluate(() => document.documentElement.scrollHeight) < 2600 && await page.locator(".facets fieldset:visible").count() <= 3, "the front page is too long");
+  await page.locator("[data-facet=license] summary").press("Enter");
+  await page.locator("[data-id=f-kind-dataset]").click();
+  await loaded(page);
+  ok(await page.locator("[data-facet=license] input").first().isVisible(), "a new result closes a group that the reader opened");
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const at of ["/", "/search?q=stockage"]) {
+    await open(at);
+    const { y } = await page.locator(".hit").first().boundingBox();
+    ok(y < 380, `the first hit of ${at} begins at ${y} pixels`);
+  }
+  await open(`/compare?${["/gpu-lyon", "/traduction", "/guichet"].map((it) => `e=${entry(it).slice(7).replace("/", ".")}`).join("&")}`);
+  const { x, width } = await page.locator("table.compare thead th").nth(2).boundingBox();
+  ok(x + width <= 390, "the third offer is off the screen");
   await close();
 }
 

@@ -11,6 +11,7 @@ import { api, entry, fc, loire, ok, proofFile, reader, scratch, sound, status, u
 export async function entryAndProof() {
   const { page, open, close } = await reader();
   await open(entry("/gpu-lyon"));
+  for (const name of ["#original", "#proof"]) await page.locator(name).click();
   const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download" }).click()]);
   ok(readFileSync(await saved.path()).equals(readFileSync("node/samples/fr/nimbus-cloud/gpu-lyon.json")), "not the bytes that were published");
   ok(await page.getByText("Nimbus Cloud SAS").first().isVisible() && await page.getByText("from the provider's own entry").isVisible(), "neither the provider's name nor its country");
@@ -33,6 +34,7 @@ export async function entryAndProof() {
   await page.getByLabel("Id of the federation you trust").fill(status.federation);
   await page.getByRole("button", { name: "Remember" }).click();
   await page.reload();
+  await page.locator("#proof").click();
   await page.getByText("asked this browser to remember").waitFor();
   await page.route("**/proof", async (route) => { /* someone on the way changes one byte */
     const answer = await route.fetch(), body = await answer.body();
@@ -222,7 +224,7 @@ export async function signatures() {
   await says(id("alone"), /^Valid signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);
   await sound(page, "signature-verified");
   put("fr", mine.sign({ ...subject("old"), validFrom: "2020-01-01T00:00:00Z", validUntil: "2021-01-01T00:00:00Z" }));
-  await says(id("old"), /^Valid/, /Expired on January 1, 2021\./);
+  await says(id("old"), /^Valid/, /Expired on 1 January 2021\./);
   const list = (first) => mine.sign({ id: id("list"), type: ["VerifiableCredential", "BitstringStatusListCredential"],
     credentialSubject: { id: `${id("list")}#it`, type: "BitstringStatusList", statusPurpose: "revocation", encodedList: `u${gzipSync(Buffer.concat([Buffer.of(first), Buffer.alloc(16383)])).toString("base64url")}` } });
   const listed = { type: "BitstringStatusListEntry", statusPurpose: "revocation", statusListIndex: "2", statusListCredential: id("list") };
@@ -258,6 +260,7 @@ export async function directions() {
     credentialSubject: { id: `${id}#it`, type: "gx:ServiceOffering", "gx:name": "Turned \u202eevil\u202c", "gx:description": "On \u2066its\u2069 side" } }));
   await open(await placeOf(id));
   ok(await page.locator("h1").innerText() === "Turned evil" && !turns.test(await page.title()), "a name turns its heading around");
+  await page.locator("#original").click();
   ok(!turns.test(await page.locator("main").innerText()), "something on the page turns text around");
   ok((await page.locator("pre").allInnerTexts()).some((it) => it.includes("Turned \\u202eevil\\u202c")), "the document does not show what it holds");
   await open("/search?q=turned");

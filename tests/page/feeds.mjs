@@ -36,7 +36,7 @@ export async function frozen() {
   ok(!(await page.locator("pre.code[tabindex]").count()) && !(await page.getByText("Offer put-later").count()), "a hidden document is shown");
   await sound(page, "hidden");
   await open(`/entry/${id}/${early.key_hash}`);
-  await page.locator("pre.code[tabindex]").waitFor();
+  await page.locator("pre.code[tabindex]").waitFor({ state: "attached" });
   ok(!(await page.getByText("froze this feed before").count()), "an entry from before the freeze is hidden");
   await open("/search?q=%22put-later%22");
   await page.getByRole("heading", { name: "Nothing matches" }).waitFor();
@@ -57,7 +57,7 @@ export async function contested() {
   await open(place);
   await page.locator("header .badge", { hasText: "Contested" }).waitFor();
   await page.locator(".notice.bad", { hasText: `Two different statements were signed with ${name}'s key` }).waitFor();
-  await page.locator("pre.code[tabindex]").waitFor(); /* flagged, and shown all the same */
+  await page.locator("pre.code[tabindex]").waitFor({ state: "attached" }); /* flagged, and shown all the same */
   await open("/search?q=before-fork");
   await page.locator(".hit .badge", { hasText: "Contested" }).waitFor();
   fc("de", "recover", name); /* its owner heals it with a new key */

@@ -1,6 +1,6 @@
 /* What the node says, through /v1. */
 import { root } from "./dom.js";
-import { current } from "./i18n.js";
+import { acceptLanguage } from "./i18n.js";
 
 export class Problem extends Error {
   /* status 0: the node could not be reached */
@@ -23,7 +23,7 @@ async function ask(path, { query, signal, accept } = {}) {
   for (const [name, value] of query ?? []) url.searchParams.append(name, value);
   let answer;
   try {
-    answer = await fetch(url, { signal, headers: { Accept: accept ?? "application/json", "Accept-Language": current() } });
+    answer = await fetch(url, { signal, headers: { Accept: accept ?? "application/json", "Accept-Language": acceptLanguage() } });
   } catch (error) {
     throw error.name === "AbortError" ? error : new Problem(0, "UNREACHABLE", "");
   }

@@ -1,40 +1,37 @@
 /* Formatting of an offer's facts from /v1, such as price, licence and policy. */
 import { h } from "./dom.js";
-import { country, currency, current, date, known, list, t } from "./i18n.js";
+import { country, currency, date, known, list, primary, readerLanguages, t } from "./i18n.js";
 /** @import { Content, Hit, Text, Value } from "../types.js" */
 
 /** @typedef {Hit["facts"]} Facts */
 
 /* -- texts in several languages ------------------------------------------------------------------ */
 
-/** @type {(a: string, b: string) => boolean} */
-const same = (a, b) => a.slice(0, 2).toLowerCase() === b.slice(0, 2).toLowerCase();
+/**
+ * The text in the first of the reader's languages that has one, else in English, else in the document's own,
+ * else an untagged one, else the first. The server's fc_desc_text_for does the same.
+ * @param {Text[]} [texts]
+ * @param {string} [own] the document's language
+ * @returns {{ text?: string, language?: string }}
+ */
+export function textFor(texts = [], own = undefined) {
+  /** @type {(tag: string) => Text | undefined} */
+  const written = (tag) => texts.find((it) => (it.language ?? own)?.toLowerCase() === tag.toLowerCase()) ?? texts.find((it) => primary(it.language ?? own ?? "") === primary(tag));
+  const best = [...readerLanguages(), "en"].map(written).find(Boolean) ?? texts.find((it) => own && primary(it.language ?? "") === primary(own))
+    ?? texts.find((it) => !it.language) ?? texts[0];
+  return best ? { text: best.text, language: best.language ?? own } : {};
+}
 
 /**
- * { text, language } in the reader's language if available, else the document's first.
+ * The same for an entry's summary, which has its main text and the translations by language.
  * @param {Record<string, string>} [texts]
  * @param {string} [plain]
  * @param {string} [language]
  * @returns {{ text?: string, language?: string }}
  */
 export function inLanguage(texts, plain, language) {
-  const all = Object.entries(texts ?? {}), mine = all.find(([tag]) => same(tag, current()));
-  if (mine) return { text: mine[1], language: mine[0] };
-  const shown = all.find(([, text]) => text === plain);
-  return { text: plain ?? all[0]?.[1], language: shown?.[0] ?? (plain === undefined ? all[0]?.[0] : all.length ? undefined : language) };
-}
-
-/**
- * The text in the reader's language, else in the document's own, else an untagged one, else the first.
- * @param {Text[]} [texts]
- * @param {string} [own] the document's language
- * @returns {{ text?: string, language?: string }}
- */
-export function textFor(texts = [], own = undefined) {
-  const primary = (/** @type {string | undefined} */ tag) => tag?.split("-")[0].toLowerCase();
-  const best = texts.find((it) => primary(it.language ?? own) === current()) ?? texts.find((it) => own && primary(it.language) === primary(own))
-    ?? texts.find((it) => !it.language) ?? texts[0];
-  return best ? { text: best.text, language: best.language ?? own } : {};
+  const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag })), own = all.find((it) => it.text === plain);
+  return textFor(plain === undefined || own ? all : [{ text: plain }, ...all], own?.language ?? language);
 }
 
 /**
@@ -71,12 +68,26 @@ export function priceOf({ price, currency: code, price_unit: unit, free }) {
 /* -- codes --------------------------------------------------------------------------------------- */
 
 /** @type {(iri: string) => string} */
-const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1) ?? "";
+export const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1) ?? "";
+/**
+ * A segment of a URL without its escapes.
+ * @param {string} segment
+ * @returns {string}
+ */
+export function decoded(segment) {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
 /** @type {(prefix: string, code: string) => string} */
 export const inWords = (prefix, code) => known(`${prefix}.${code}`) ? t(`${prefix}.${code}`) : code.replaceAll("_", " ");
 
 /** @type {(value: Value, own?: string) => string} */
 export const nameOf = (value, own) => (!value.code && textFor(value.labels, own).text) || value.name;
+/** @type {(value: Value, own?: string) => string} */
+export const formatName = (value, own) => isLink(nameOf(value, own)) ? lastOf(nameOf(value, own)) : nameOf(value, own);
 /**
  * Its name, as a link if it has a web address.
  * @type {(value: Value, own?: string) => Content}
@@ -84,7 +95,7 @@ export const nameOf = (value, own) => (!value.code && textFor(value.labels, own)
 export const linked = (value, own) => value.iri && isLink(value.iri) ? link(value.iri, shortUrl(nameOf(value, own))) : nameOf(value, own);
 
 /** @type {(codes: string[]) => string} */
-export const placesOf = (codes) => list(codes.map((it) => /^https?:/.test(it) ? lastOf(it) : country(it)));
+export const placesOf = (codes) => list(codes.map((it) => country(/^https?:/.test(it) ? lastOf(it) : it)));
 
 /**
  * A rule of a policy as a sentence; undefined if it is trivial or unknown.

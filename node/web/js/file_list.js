@@ -1,7 +1,7 @@
 /* The files and services of a dataset, a few at a time. */
 import { get } from "./api.js";
 import { h, icon, replace } from "./dom.js";
-import { day, isLink, linked, nameOf, ruleOf, textFor } from "./facts_text.js";
+import { day, decoded, formatName, isLink, linked, ruleOf, textFor } from "./facts_text.js";
 import { bytes, number, t } from "./i18n.js";
 import { fault } from "./states.js";
 /** @import { Content, DataFile, Description, Entry, FilePage, Problem } from "../types.js" */
@@ -10,16 +10,27 @@ const FIRST = 10, MORE = 100;
 
 /**
  * The last segment of the URL's path, else its host.
- * @param {string} url
- * @returns {string}
+ * @type {(url: string) => string}
  */
-function fileName(url) {
-  const name = url.replace(/[?#].*/, "").split("/").filter(Boolean).at(-1) ?? url;
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return name;
-  }
+const fileName = (url) => decoded(url.replace(/[?#].*/, "").split("/").filter(Boolean).at(-1) ?? url);
+
+/** @type {(url: string, look: string, ...words: Content[]) => HTMLElement} */
+const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
+
+/**
+ * A dataset's main button: its first download, else its first file or service that can be opened, else its web page.
+ * @param {Description} description
+ * @returns {Content}
+ */
+export function mainAction({ files, files_next: next, homepages, language }) {
+  const linkable = files.filter((it) => isLink(it.url ?? "")), file = linkable.find((it) => it.download) ?? linkable[0], page = homepages?.find(isLink);
+  if (!file?.url) return page && h("div", { class: "row actions" }, button(page, "button main", icon("away"), t("field.homepage")));
+  const title = textFor(file.titles, language), about = [file.formats && formatName(file.formats[0], language), file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
+  const several = files.length > 1 || Boolean(next);
+  return h("div", { class: "row actions" },
+    button(file.url, "button main", icon(file.download ? "down" : "away"), `${t(file.download ? "document.download" : "files.open")}${about && ` (${about})`}`),
+    several && h("bdi", { class: "small muted snippet", lang: title.language }, title.text ?? fileName(file.url)),
+    several && h("button", { class: "button quiet unfold", type: "button", on: { click: () => document.getElementById("files")?.focus() } }, `${t("files.all")} (${number(files.length)}${next ? "+" : ""})`));
 }
 
 /**
@@ -37,8 +48,8 @@ function item(file, own) {
     h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),
       text.text && text.text !== name && h("p", { class: "small muted snippet", lang: text.language }, text.text),
       elsewhere && h("p", { class: "hash" }, elsewhere),
-      h("p", { class: "file-facts" }, file.formats?.map((it) => h("span", { class: "format" }, nameOf(it, own))), facts.filter(Boolean).map((it) => h("span", {}, it)))),
-    file.url && isLink(file.url) && h("a", { class: "button", href: file.url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true },
+      h("p", { class: "file-facts" }, file.formats?.map((it) => h("span", { class: "format" }, formatName(it, own))), facts.filter(Boolean).map((it) => h("span", {}, it)))),
+    file.url && isLink(file.url) && button(file.url, "button",
       icon(file.download ? "down" : "away"), t(file.download ? "document.download" : "files.open"), h("span", { class: "unseen" }, `: ${name}`)));
 }
 
@@ -81,5 +92,5 @@ export function fileList(entry, description, signal) {
     loading = false;
   });
   show(waiting.length <= FIRST + 2 ? waiting.length : FIRST);
-  return h("section", { class: "card stack", "aria-labelledby": "files" }, h("h2", { id: "files" }, t("files.title"), " ", count), list, note, more);
+  return h("section", { class: "card stack", "aria-labelledby": "files" }, h("h2", { id: "files", tabindex: "-1" }, t("files.title"), " ", count), list, note, more);
 }

@@ -11,10 +11,23 @@ export const base = new URL("..", import.meta.url); /* of this version's files *
  * where English is spoken beside it (Chromium has neither Irish nor Maltese). */
 let language = "en", messages = {}, fallback = {}, plural, names, locale = "en";
 
+/** @type {string[]} the reader's language tags: the one chosen here, then all of the browser's */
+let wanted = [];
+
 function preferred() {
   const asked = new URLSearchParams(location.search).get("lang");
-  const wanted = [asked, kept.get("language"), ...(navigator.languages ?? [])].filter(Boolean);
-  return wanted.map((it) => it.slice(0, 2).toLowerCase()).find((it) => it in languages) ?? "en";
+  const tags = [asked, kept.get("language"), ...(navigator.languages ?? [])].filter((it) => /^[a-z]{2,3}(-[a-z\d]{1,8})*$/i.test(it ?? ""));
+  wanted = [...new Set(tags)].slice(0, 20);
+  return wanted.map(primary).find((it) => it in languages) ?? "en";
+}
+
+/** @type {(tag: string) => string} */
+export const primary = (tag) => tag.split("-")[0].toLowerCase();
+
+/* The page's language in the reader's region: that of a tag in this language, else of any. */
+function regional() {
+  const placed = wanted.filter((it) => /-[a-z]{2}$/i.test(it)), tag = placed.find((it) => primary(it) === language) ?? placed[0];
+  return tag ? `${language}-${tag.slice(-2)}` : language;
 }
 
 async function load(name) {
@@ -26,7 +39,7 @@ async function load(name) {
 export async function start() {
   language = preferred();
   const spoken = Intl.DateTimeFormat.supportedLocalesOf(language).length > 0;
-  locale = spoken ? language : "en-GB";
+  locale = spoken ? regional() : "en-GB";
   [messages, fallback, names] = await Promise.all([load(`i18n/${language}`), language === "en" ? {} : load("i18n/en"), spoken ? undefined : load(`names/${language}`)]);
   plural = new Intl.PluralRules(language);
   document.documentElement.lang = language;
@@ -49,6 +62,8 @@ export function addMessages(folder) {
 }
 
 export const current = () => language;
+export const readerLanguages = () => wanted;
+export const acceptLanguage = () => wanted.map((it, i) => i > 0 ? `${it};q=${(1 - i / 20).toFixed(2)}` : it).join(",") || language;
 export function choose(name) {
   kept.set("language", name);
   const url = new URL(location.href);

@@ -1,8 +1,9 @@
 /* Offer facts: the rows of the entry page and of the comparison table. */
 import { h, icon, say } from "./dom.js";
-import { day, inWords, isLink, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, shortUrl, textFor } from "./facts_text.js";
-import { country, known, list, t, tongue } from "./i18n.js";
-import { hostOf, isSaid, valueName } from "./search_facets.js";
+import { day, decoded, formatName, inWords, isLink, lastOf, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, shortUrl, textFor } from "./facts_text.js";
+import { country, known, list, number, t, tongue } from "./i18n.js";
+import { clearName, offeredBy } from "./same_party.js";
+import { placeWord, themeWord } from "./search_facets.js";
 /** @import { About, Agent, Content, Description, Hit, Negotiation, Row, Text, Value } from "../types.js" */
 
 /* The entry kinds that are offers, and so can be compared. */
@@ -28,10 +29,12 @@ const links = (urls) => lines(urls?.map((it) => link(it, shortUrl(it))));
 /** @type {(values: Value[] | undefined, it: Description) => Content} */
 const linkedValues = (values, it) => lines(values?.map((value) => linked(value, it.language)));
 /**
- * The names of values, translated where there is a message "prefix.code".
+ * The names of values, translated where there is a message "prefix.code". One with only an IRI is left out.
  * @type {(values: Value[] | undefined, it: Description, prefix?: string) => Content}
  */
-const names = (values, it, prefix) => commas(values?.map((value) => known(`${prefix}.${value.code ?? value.name}`) ? inWords(prefix ?? "", value.code ?? value.name) : link(nameOf(value, it.language))));
+const names = (values, it, prefix) => commas(values?.map((value) => known(`${prefix}.${value.code ?? value.name}`) ? inWords(prefix ?? "", value.code ?? value.name) : nameOf(value, it.language)).filter((name) => !isLink(name)));
+/** @type {(all?: (string | undefined)[]) => string[]} */
+const distinct = (all) => [...new Set(all)].flatMap((it) => it || []);
 /**
  * The untagged texts, and those in the language that suits the reader best.
  * @type {(texts: Text[] | undefined, it: Description) => string[]}
@@ -48,19 +51,42 @@ const priced = ({ price = {}, free }) => {
   return (amount || where) && [amount, amount && where && " · ", where];
 };
 
-/** @type {(value: Value, it: Description) => Content} */
+/**
+ * Registers of places often end an IRI with the name: ".../Provincia/Alicante".
+ * @type {(value: Value, it: Description) => string | undefined}
+ */
 const placeName = (value, it) => {
-  const label = value.labels?.[0].text, end = value.name.split("/").at(-1) ?? "";
-  if (label) return /^[A-Z]{2}$/.test(label) ? country(label) : nameOf(value, it.language);
-  return link(value.name, /^\p{L}[\p{L}_-]+$/u.test(end) ? end.replaceAll("_", " ") : shortUrl(value.name));
+  const first = value.labels?.[0].text ?? "", name = /^[A-Z]{2}$/.test(first) ? first : nameOf(value, it.language);
+  if (!isLink(name)) return placeWord(name);
+  return /^[a-z]/.test(lastOf(name)) ? undefined : placeWord(decoded(lastOf(name)))?.replaceAll("_", " ");
 };
-/** @type {(value: Value, it: Description) => string | false} */
-const themeName = (value, it) => {
-  const id = value.iri ?? value.name;
-  return value.labels && !known(`theme.${id.split("/").at(-1)}`) ? nameOf(value, it.language) : isSaid("theme", id) && valueName("theme", id);
-};
+/** @type {(it: Description) => string[]} */
+const placeNames = (it) => distinct(it.places?.map((value) => placeName(value, it)));
+/** @type {(value: Value, it: Description) => string | undefined} */
+const themeName = (value, it) => themeWord(value.data_theme ?? (value.iri ? lastOf(value.iri) : value.name), value.iri)
+  ?? [nameOf(value, it.language)].find((name) => name !== value.iri && !isLink(name));
+
+/** @type {(degrees: number, signs: string) => string} */
+const angle = (degrees, signs) => `${number(Math.abs(Math.round(degrees * 100) / 100))}°\u00a0${signs[degrees < 0 ? 1 : 0]}`;
+/** @type {(box: number[]) => string} */
+const corners = ([west, south, east, north]) => `${distinct([angle(south, "NS"), angle(north, "NS")]).join(" – ")}, ${distinct([angle(west, "EW"), angle(east, "EW")]).join(" – ")}`;
+/**
+ * The covered area as text, for those who cannot see its map.
+ * @type {(it: Description) => string}
+ */
+export const areaWords = (it) => placeNames(it).join(", ") || (it.bbox ? corners(it.bbox) : "");
+
 /** @type {(word: string) => HTMLElement} */
 const keyword = (word) => h("a", { class: "badge", href: `/search?q=${encodeURIComponent(`keyword:"${word.replaceAll('"', "")}"`)}` }, word);
+
+/**
+ * The publishers that the heading does not name: all of them if there are several.
+ * @type {(it: Description) => string[]}
+ */
+const publishers = (it) => {
+  const agents = it.providers && it.providers[0].name !== it.creators?.[0].name ? it.providers : it.publisher?.name === it.provider?.name ? [] : [it.publisher];
+  return distinct(agents.flatMap((agent) => textsFor(agent?.names, it)).map(clearName));
+};
 
 /**
  * The rows in display order.
@@ -70,10 +96,10 @@ const rows = [
   ["price", priced],
   ["labels", (it) => some(it.certifications?.map((value) => nameOf(value, it.language)), badges)],
   ["locations", (it) => some(it.hosting, placesOf)],
-  ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)), list)],
+  ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)).filter((name) => !isLink(name)), list)],
   ["terms", (it) => links(it.terms)],
   ["conditions", (it) => lines(it.conditions?.map(ruleOf))],
-  ["license", (it) => linkedValues(it.licenses, it)],
+  ["license", (it) => linkedValues(it.licenses, it) || (it.kind === "dataset" && h("span", { class: "no-license" }, t("license.none")))],
   ["access_rights", (it) => names(it.access_rights, it, "access")],
   ["rights", (it) => linkedValues(it.rights, it)],
   ["data_protection", (it) => names(it.data_protection, it, "regime")],
@@ -85,10 +111,10 @@ const rows = [
   ["valid_until", (it) => it.valid_until && day(it.valid_until)],
   ["frequency", (it) => names(it.frequencies?.filter(({ code }) => code !== "UNKNOWN"), it, "frequency")],
   ["period", (it) => lines(it.periods?.map(({ start = "…", end = "…" }) => start === end ? day(start) : `${day(start)} – ${day(end)}`))],
-  ["coverage", (it) => commas(it.places?.map((value) => placeName(value, it)))],
-  ["bbox", (it) => it.bbox?.map((degrees) => degrees.toFixed(3)).join(", ")],
-  ["formats", (it) => names(it.formats, it)],
-  ["languages", (it) => some(it.languages?.map((value) => value.code ? tongue(value.code) : nameOf(value, it.language)), list)],
+  ["coverage", (it) => commas(placeNames(it))],
+  ["bbox", (it) => it.bbox && corners(it.bbox)],
+  ["formats", (it) => commas(distinct(it.formats?.map((value) => formatName(value, it.language))))],
+  ["languages", (it) => some(it.languages?.map((value) => value.code ? tongue(value.code) : nameOf(value, it.language)).filter((name) => !isLink(name)), list)],
   ["standards", (it) => linkedValues(it.standards, it)],
   ["legislation", (it) => linkedValues(it.legislation, it)],
   ["hvd", (it) => names(it.hvd_categories, it, "hvd")],
@@ -98,12 +124,12 @@ const rows = [
  * @type {typeof rows}
  */
 const furtherRows = [
-  ["publisher", (it) => it.publisher?.name !== it.provider?.name && textFor(it.publisher?.names, it.language).text],
+  ["publisher", (it) => commas(publishers(it))],
   ["creators", (it) => commas(it.creators?.map((agent) => textFor(agent.names, it.language).text).filter(Boolean))],
   ["version", (it) => it.version],
   ["alternative", (it) => lines(textsFor(it.alternative_titles, it))],
   ["identifiers", (it) => lines(it.identifiers?.map((id) => link(id)))],
-  ["themes", (it) => some(it.themes?.map((value) => themeName(value, it) || "").filter(Boolean), badges)],
+  ["themes", (it) => some(distinct(it.themes?.map((value) => themeName(value, it))), badges)],
   ["keywords", (it) => some(textsFor(it.keywords, it), (all) => h("span", { class: "row tags" }, all.map(keyword)))],
 ];
 const keyRows = { dataset: ["license", "access_rights", "modified", "published", "frequency", "period", "coverage", "price"], service: ["price", "labels", "locations"] };
@@ -213,11 +239,15 @@ export function ways(description, provider, negotiation) {
  * A hit's country, unless that is only the country of a participant that published another's offer.
  * @type {(hit?: Hit) => string | undefined}
  */
-export const providerCountry = (hit) => hit?.country_from === "certificate" && hit.provider !== hit.participant_name ? undefined : hit?.country ?? undefined;
+export const providerCountry = (hit) => hit?.country_from === "certificate" && offeredBy(hit) !== hit.participant_name ? undefined : hit?.country ?? undefined;
 
 /** @type {(about: About) => string | undefined} */
-export const providerName = (about) => about.provider_name ?? (about.provider && hostOf(about.provider));
-/** @type {(about: About) => HTMLElement | undefined} */
-export const providerOf = (about) => about.provider || about.provider_name
-  ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, providerName(about))) : undefined;
+export const providerName = (about) => clearName(about.provider_name);
+/**
+ * A link to the provider, or to the participant if the document gives no clear name.
+ * @type {(about: About, participant: { participant?: string, name?: string | null }, description?: Description) => HTMLElement}
+ */
+export const providerOf = (about, { participant, name }, description) => providerName(about)
+  ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, clearName(textFor(description?.provider?.names, description?.language).text) ?? providerName(about)))
+  : h("a", { href: `/participants/${participant}` }, h("bdi", {}, name));
 export { located };

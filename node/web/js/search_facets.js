@@ -1,48 +1,67 @@
 /* Facets: each a list of values to tick, the most frequent first. */
 import { h, icon } from "./dom.js";
 import { country, known, number, t, tongue } from "./i18n.js";
+import { clearName } from "./same_party.js";
 import { dateForm, placeForm, rangeChip, rangeNames } from "./search_ranges.js";
 
-const SHOWN = 6;
+const SHOWN = 5;
 /* The order on the page. A facet that is not named here comes last. */
 const ORDER = ["kind", "restricted", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "label", "hosting", "country", "conforms"];
-const open = new Set(); /* lists that were unfolded */
+const expanded = new Set(["kind", "theme", "format"]); /* groups that are open; the reader opens the others */
+const open = new Set(); /* lists that show all their values */
 
 const inWords = (prefix) => (value) => {
   const key = `${prefix}.${value.replaceAll(" ", "_")}`;
   return known(key) ? t(key) : undefined;
 };
-/* "did:web:acme.example" and "https://acme.example/participant" are both acme.example's. */
-export function hostOf(iri) {
-  return /^(?:https?:\/\/|did:web:)([^/:#?]+)/.exec(iri)?.[1] ?? iri;
-}
 
-const themeWord = (value) => inWords("theme")(value.split("/").at(-1).toUpperCase());
+const dataTheme = (code) => code.length === 4 ? inWords("theme")(code.toUpperCase()) : undefined;
 /* Those that everybody calls the same stand for the whole; a catalogue without them has its own. */
 export function mainThemes(values) {
-  const common = values.filter((it) => themeWord(it.value));
-  return common.length > 3 ? common : values;
+  const common = values.filter((it) => dataTheme(it.value));
+  return common.length > 3 ? common : values.filter((it) => nameIn("theme", it));
 }
 
-const placeWord = (value) => /^[A-Z]{2}$/.test(value) ? country(value) : undefined;
+/**
+ * The translation of an EU data theme, an INSPIRE theme or an ISO topic category.
+ * @param {string} code
+ * @param {string} [iri] only INSPIRE's "ad" means addresses
+ * @returns {string | undefined}
+ */
+export const themeWord = (code, iri) => code.length === 2 && iri && !iri.includes("inspire") ? undefined : dataTheme(code) ?? inWords("theme")(code);
+
+/**
+ * What to call a place; undefined for a code that has no name, such as "DE212" or "sws.geonames.org/2510769".
+ * @param {string} place its label, or its value in the filter
+ * @returns {string | undefined}
+ */
+export function placeWord(place) {
+  const name = known(`place.${place}`) ? t(`place.${place}`) : /^[A-Z]{2}$/.test(place) ? country(place) : place;
+  return /^(?:[A-Z]{0,3}|[A-Z]*_[A-Z_]*|\S*[\d:]\S*)$/.test(name) ? undefined : name;
+}
+
 const orOther = (prefix) => (value) => value === "other" ? t("kind.other") : inWords(prefix)(value);
 
 const sayers = {
-  open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"), place: placeWord, hosting: placeWord,
+  open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"),
   restricted: (value) => t(value === "yes" ? "access.RESTRICTED" : "access.PUBLIC"),
-  license: (value) => value === "open" ? t("open.yes") : undefined,
   country: country, kind: inWords("kind"), state: inWords("state"), conforms: inWords("verdict"),
   language: (value) => /^[a-z]{2,3}(-|$)/i.test(value) ? tongue(value) : undefined,
-  provider: (value, name) => name && name !== value ? name : hostOf(value),
-  theme: (value) => themeWord(value) ?? (/^https?:/.test(value) ? value.split(/[/#]/).filter(Boolean).at(-1) : undefined),
+};
+/* The filters have URLs without their scheme: "example.org/terms". */
+const unlessAddress = (name) => /^(?:[a-z\d][\w-]*\.)+[a-z]{2,}(?:[/:]|$)/.test(name) ? undefined : name;
+/* Like the sayers, for facets whose values may be mere codes or IRIs, which have no name to fall back on. */
+const namers = {
+  place: ({ value }) => placeWord(value), hosting: ({ value }) => placeWord(value),
+  license: ({ value, name = value }) => value === "open" ? t("open.yes") : unlessAddress(name), legislation: ({ value, name = value }) => unlessAddress(name),
+  provider: ({ value, name }) => clearName(name ?? value),
+  theme: ({ value, name = value, iri }) => dataTheme(value) ?? themeWord(name, iri) ?? (iri || /^(?:c_[0-9a-f]+|\d+)$/.test(name) ? undefined : name),
 };
 
 const titleOf = (facet) => t(`facet.name.${facet}`);
-export const valueName = (facet, value, name) => sayers[facet]?.(value, name) || name || value;
-
-/* Vocabularies number their concepts: "c_b7f6a4f3" says nothing to anybody. */
-const numbered = { theme: /^(?:c_[0-9a-f]+|\d+)$/, place: /\/\d+$/ };
-export const isSaid = (facet, value, name) => !numbered[facet]?.test(valueName(facet, value, name));
+const nameIn = (facet, it) => facet in namers ? namers[facet](it) : sayers[facet]?.(it.value) || it.name || it.value;
+/* A value that the reader has asked for is shown even if it has no name. */
+export const valueName = (facet, value, name) => nameIn(facet, { value, name }) ?? name ?? value;
 
 function item(facet, { value, name, count }, on, toggle) {
   const id = `f-${facet}-${value}`;
@@ -56,11 +75,11 @@ function group(facet, { values, others }, chosen, toggle) {
   const ticked = chosen.get(facet) ?? [];
   const union = (facet === "country" || facet === "hosting") && values.length > 1 ? ["EU"] : []; /* any member state */
   const missing = [...new Set([...union, ...ticked])].filter((value) => !values.some((it) => it.value === value)).map((value) => ({ value }));
-  const all = [...missing, ...values].filter((it) => ticked.includes(it.value) || isSaid(facet, it.value, it.name)), unfolded = open.has(facet);
-  const visible = unfolded ? all : all.filter((it, i) => i < SHOWN || ticked.includes(it.value));
+  const all = [...missing, ...values].filter((it) => ticked.includes(it.value) || nameIn(facet, it)), unfolded = open.has(facet);
+  const visible = unfolded || all.length === SHOWN + 1 ? all : all.filter((it, i) => i < SHOWN || ticked.includes(it.value));
   if (all.length === 0) return undefined;
   const list = h("ul", {}, visible.map((it) => item(facet, it, ticked.includes(it.value), toggle)));
-  const fieldset = h("fieldset", { "data-facet": facet }, h("legend", {}, titleOf(facet)),
+  const fieldset = h("fieldset", { "aria-label": titleOf(facet) },
     facet === "country" && h("p", { class: "small muted" }, t("facet.country_note")), list);
   if (all.length > visible.length) fieldset.append(h("button", { type: "button", class: "button quiet small", on: { click: (event) => {
     open.add(facet);
@@ -89,21 +108,31 @@ export function chips(chosen, facets, toggle) {
 /* The forms of the filters that are typed; `apply` gets their parameters. */
 export const typedFilters = (apply) => ({ place: placeForm(apply), date: dateForm(apply) });
 
-const rankOf = (fieldset) => (ORDER.indexOf(fieldset.dataset.facet) + 1) || ORDER.length + 1;
-const titled = (facet, title) => h("fieldset", { "data-facet": facet }, h("legend", {}, title));
+const rankOf = (facet) => (ORDER.indexOf(facet) + 1) || ORDER.length + 1;
+/* The group that a URL parameter belongs to. */
+const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : "date";
+const closed = new Set(); /* groups with a choice that the reader has closed all the same */
+
+function folding(facet, fieldset) {
+  const details = h("details", { class: "facet", "data-facet": facet, open: expanded.has(facet) });
+  details.append(h("summary", { "data-id": `group-${facet}`, on: { click: () => {
+    (details.open ? closed : expanded).add(facet);
+    (details.open ? expanded : closed).delete(facet);
+  } } }, facet === "date" ? t("filter.date") : titleOf(facet)), fieldset);
+  return details;
+}
 
 /* The element with the focus comes back after counts have changed. */
 export function facetList({ facets, total }, chosen, toggle, typed) {
-  const focus = document.activeElement?.dataset?.id;
-  const elements = Object.entries(facets).map(([name, counts]) => parts(name, counts, total, chosen) && group(name, counts, chosen, toggle)).filter(Boolean);
-  const forms = { place: typed.place(chosen), date: typed.date(chosen) };
-  const ranged = rangeNames.some((name) => chosen.has(name));
+  const focus = document.activeElement?.dataset?.id, used = [...chosen.keys()].map(groupOf);
+  const groups = new Map(Object.entries(facets).map(([name, counts]) => [name, parts(name, counts, total, chosen) && group(name, counts, chosen, toggle)]).filter(([, it]) => it));
   const add = (facet, title) => {
-    if (!elements.some((it) => it.dataset.facet === facet)) elements.push(titled(facet, title));
-    elements.find((it) => it.dataset.facet === facet).append(forms[facet]);
+    if (!groups.has(facet)) groups.set(facet, h("fieldset", { "aria-label": title }));
+    groups.get(facet).append(typed[facet](chosen));
   };
   if (chosen.has("place_name") || (total > 1 && facets.place?.values.length > 0)) add("place", titleOf("place"));
-  if (ranged || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
+  if (used.includes("date") || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
+  for (const facet of used) if (!closed.has(facet)) expanded.add(facet);
   if (focus) queueMicrotask(() => document.querySelector(`[data-id="${CSS.escape(focus)}"]`)?.focus());
-  return elements.sort((a, b) => rankOf(a) - rankOf(b));
+  return [...groups].sort(([a], [b]) => rankOf(a) - rankOf(b)).map(([facet, fieldset]) => folding(facet, fieldset));
 }

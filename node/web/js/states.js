@@ -1,7 +1,6 @@
 /* States, empty places and faults, in words. */
 import { h, icon } from "./dom.js";
 import { date, known, rich, t } from "./i18n.js";
-import { hostOf } from "./search_facets.js";
 
 const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
@@ -44,7 +43,7 @@ export const isDecrypted = (it) => Boolean(it?.restricted && !it.restricted_kind
 export const restrictedBadge = (it) => isDecrypted(it) ? h("span", { class: "badge restricted" }, icon("lock"), t("state.restricted")) : undefined;
 
 /* What an entry without a name is called: an address says nothing to people. */
-export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${hostOf(provider)}` : restrictedLabel(key) ?? key;
+export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${provider}` : restrictedLabel(key) ?? key;
 
 const marks = { good: "check", warn: "warn", bad: "cross", info: "info" };
 export const notice = (tone, ...body) => h("div", { class: `notice ${tone}` }, icon(marks[tone] ?? "info"), h("div", { class: "body" }, body));

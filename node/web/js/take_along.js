@@ -3,6 +3,7 @@ import { entryLink } from "./api.js";
 import { h, icon, replace, rooted, save, say } from "./dom.js";
 import { placesOf, priceOf } from "./facts_text.js";
 import { country, number, t } from "./i18n.js";
+import { offeredBy } from "./same_party.js";
 import { calledBy, isDecrypted, told } from "./states.js";
 /** @import { Hit, Problem, SearchPage } from "../types.js" */
 
@@ -18,7 +19,7 @@ const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
 
 /** @type {() => [title: string, show: (hit: Hit) => string | null | undefined][]} */
 const columns = () => [
-  ["field.name", (it) => it.name?.text || calledBy(it.kind, it.provider, it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", (it) => it.provider], ["field.country", (it) => it.country && country(it.country)],
+  ["field.name", (it) => it.name?.text || calledBy(it.kind, offeredBy(it), it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", offeredBy], ["field.country", (it) => it.country && country(it.country)],
   ["field.price", (it) => priceOf(it.facts ?? {})], ["field.labels", (it) => it.facts?.labels?.join(", ")], ["field.locations", (it) => it.facts?.locations && placesOf(it.facts.locations)],
   ["field.license", (it) => it.licenses?.join(", ")], ["field.formats", (it) => it.formats?.join(", ")],
   ["participant.state", (it) => t(`state.${it.status}`) + (isDecrypted(it) ? `, ${t("state.restricted")}` : "")], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],

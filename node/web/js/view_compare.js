@@ -4,12 +4,12 @@ import { compareLink, forget, MOST } from "./comparing.js";
 import { h, icon, replace } from "./dom.js";
 import { textFor } from "./facts_text.js";
 import { t } from "./i18n.js";
-import { answers, contact, located, providerCountry, providerOf } from "./offer_facts.js";
+import { answers, contact, located, providerCountry, providerName, providerOf } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { calledBy, empty, kindBadge, restrictedBadge, stateBadges } from "./states.js";
 /** @import { About, Agent, Content, Description, Entry, Hit, View, ViewContext } from "../types.js" */
 
-/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, says?: Agent }} Offer */
+/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, says?: Agent, member?: string | null }} Offer */
 
 const asked = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, MOST);
 
@@ -25,7 +25,7 @@ async function read(id, signal) {
   /** @type {Hit | undefined} */
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
   const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, says = await providerSays(description, hit, signal);
-  return { id, participant, key, meta, description, says, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
+  return { id, participant, key, meta, description, says, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
 }
 
 /**
@@ -35,7 +35,7 @@ async function read(id, signal) {
  * @returns {HTMLElement}
  */
 function heading(it, ids, go) {
-  const { text, language } = textFor(it.description.titles, it.description.language), name = text ?? (it.meta ? calledBy(it.about.kind, it.about.provider_name ?? it.about.provider, it.meta.key) : t("compare.gone"));
+  const { text, language } = textFor(it.description.titles, it.description.language), name = text ?? (it.meta ? calledBy(it.about.kind, providerName(it.about) ?? it.member, it.meta.key) : t("compare.gone"));
   return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), restrictedBadge(it.meta), stateBadges(it.meta?.status ?? "")),
     it.meta ? h("a", { href: entryLink(it.participant, it.key), lang: language }, h("bdi", {}, name)) : name,
     h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { forget(it.id); go(compareLink(ids.filter((id) => id !== it.id))); } } }, icon("cross")));
@@ -51,7 +51,7 @@ const said = (value) => Array.isArray(value) ? value.some(Boolean) : Boolean(val
  */
 function lines(offers) {
   /** @type {Map<string, Content>[]} */
-  const columns = offers.map(({ about, description, says }) => new Map([["provider", providerOf(about)], ["country", about.country && located(about)], ...answers(description), ["contact", contact(description, says)]]));
+  const columns = offers.map(({ about, description, says, participant, member }) => new Map([["provider", (providerName(about) ?? member) && providerOf(about, { participant, name: member }, description)], ["country", about.country && located(about)], ...answers(description), ["contact", contact(description, says)]]));
   return [...columns[0].keys()].filter((name) => columns.some((column) => said(column.get(name)))).map((name) => [name, columns.map((column) => column.get(name))]);
 }
 

@@ -1,15 +1,16 @@
 /* One entry: what it says, who says so, and whether that is so. */
 import { entryLink, entryPath, get, getBytes, Problem } from "./api.js";
+import { areaMap } from "./area_map.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
 import { compareButton } from "./comparing.js";
 import { decidingList, providerLink, textFor } from "./facts_text.js";
-import { fileList } from "./file_list.js";
+import { fileList, mainAction } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
-import { copied, factList, glance, keyFacts, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
+import { areaWords, copied, factList, glance, keyFacts, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
-import { isProvider } from "./same_party.js";
+import { isProvider, offeredBy } from "./same_party.js";
 import { calledBy, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
 import { verdictBadge, verdictSection } from "./verdict_view.js";
 
@@ -87,15 +88,18 @@ function provenance(meta, participant, about) {
     ["member_in", country(participant.country)],
     meta.signed && ["signed", [h("time", { datetime: meta.signed }, meta.signed_exact ? time(meta.signed) : t("provenance.before", { time: time(meta.signed) })), h("div", { class: "small muted" }, t("signed_ago", { ago: ago(meta.signed) }))]],
     ["as_of", [h("time", { datetime: participant.signed }, time(participant.signed)), h("div", { class: "small muted" }, t("as_of", { ago: ago(participant.signed) }))]],
+    about.issuer && ["issuer", h("span", { class: "hash" }, about.issuer)],
+    meta.description?.other_issuers && ["other_issuers", meta.description.other_issuers.map((it) => h("div", { class: "hash" }, it))],
     ["credential", h("div", { id: "document-signature" }, signatureText(meta, about))],
   ].filter(Boolean);
   const more = [
     ["key", copied(meta.key)],
+    about.provider && ["provider", h("a", { class: "hash", href: providerLink(about.provider) }, about.provider)],
     meta.accepted && ["accepted", h("time", { datetime: meta.accepted }, time(meta.accepted))],
     ["version", h("span", { class: "number" }, meta.version)],
     ["commitment", h("span", { class: "hash" }, meta.commitment)],
   ].filter(Boolean);
-  const told = (all) => h("dl", { class: "facts tight" }, all.map(([name, value]) => [h("dt", {}, t(`provenance.${name}`)), h("dd", {}, value)]));
+  const told = (all) => h("dl", { class: "facts tight" }, all.map(([name, value]) => [h("dt", {}, t(["issuer", "provider"].includes(name) ? `field.${name}` : `provenance.${name}`)), h("dd", {}, value)]));
   return h("section", { class: "card stack", "aria-labelledby": "provenance" }, h("h2", { id: "provenance" }, t("provenance.title")),
     told(rows), h("details", {}, h("summary", {}, t("provenance.more")), told(more)));
 }
@@ -117,6 +121,10 @@ function copyButton(source, label) {
   return button;
 }
 
+/* A card for specialists, which is closed until they open it. */
+const foldedCard = (id, title, note, ...body) => h("details", { class: "card folding", "aria-labelledby": id },
+  h("summary", {}, h("h2", { id }, t(title)), note && h("span", { class: "small muted" }, note)), h("div", { class: "stack" }, body));
+
 /* -- the proof ----------------------------------------------------------------------------------- */
 
 function proofSection(meta, about, path, status, signal) {
@@ -131,14 +139,13 @@ function proofSection(meta, about, path, status, signal) {
       if (problem.name !== "AbortError") replace(place, fault(problem));
     }
   };
-  const check = h("button", { class: "button main", type: "button", on: { click: async () => {
+  const check = h("button", { class: "button", type: "button", on: { click: async () => {
     check.disabled = true;
     await fetchProof((proof) => runCheck(place, proof, trust.input.value, { participant: meta.participant, key: proved.key, provider: meta.about && !meta.encrypted ? { id: about.provider, name: about.provider_name } : undefined }));
     check.disabled = false;
   } } }, icon("shield"), t("proof.check"));
   const download = h("button", { class: "button", type: "button", on: { click: () => fetchProof((proof) => save(proof, name, "application/vnd.fedcat.proof")) } }, icon("down"), t("proof.download"));
-  return h("section", { class: "card stack", "aria-labelledby": "proof" },
-    h("h2", { id: "proof" }, t("proof.title")), h("p", { class: "muted" }, t("proof.lead")),
+  return foldedCard("proof", "proof.title", undefined, h("p", { class: "muted" }, t("proof.lead")),
     meta.encrypted && notice("info", h("p", {}, t("restricted.proof"))),
     h("div", { class: "row" }, check, download), place,
     h("details", { open: Boolean(trustedId()) }, h("summary", {}, t("trust.label")), trust.element),
@@ -149,13 +156,14 @@ function proofSection(meta, about, path, status, signal) {
 
 function original(meta, content) {
   if (content.fault?.status === 451) return undefined; /* which is told above */
-  const body = content.fault
-    ? notice("warn", h("p", {}, t({ CONTENT_MISSING: "document.missing", HIDDEN: "flag.hidden" }[content.fault.code] ?? "document.unread")), !["CONTENT_MISSING", "HIDDEN"].includes(content.fault.code) && h("p", { class: "small" }, told(content.fault).text))
-    : documentView(read(content.bytes, content.type));
-  return h("section", { class: "card stack", "aria-labelledby": "original" },
-    h("div", { class: "row" }, h("h2", { id: "original" }, t("document.title")), h("span", { class: "small muted" }, `${meta.media_type} · ${size(meta.size)}`),
-      !content.fault && h("button", { class: "button end", type: "button", on: { click: () => save(content.bytes, `${fileName(meta)}${/json/.test(meta.media_type) ? ".json" : ""}`, "application/octet-stream") } }, icon("down"), t("document.download"))),
-    !content.fault && h("p", { class: "small muted" }, t("document.about")), body);
+  if (content.fault) {
+    return factCard("original", "document.title", notice("warn", h("p", {}, t({ CONTENT_MISSING: "document.missing", HIDDEN: "flag.hidden" }[content.fault.code] ?? "document.unread")),
+      !["CONTENT_MISSING", "HIDDEN"].includes(content.fault.code) && h("p", { class: "small" }, told(content.fault).text)));
+  }
+  const download = () => save(content.bytes, `${fileName(meta)}${/json/.test(meta.media_type) ? ".json" : ""}`, "application/octet-stream");
+  return foldedCard("original", "document.title", size(meta.size),
+    h("div", { class: "row" }, h("p", { class: "small muted" }, `${meta.media_type} · ${t("document.about")}`), h("button", { class: "button end", type: "button", on: { click: download } }, icon("down"), t("document.download"))),
+    documentView(read(content.bytes, content.type)));
 }
 
 /* What search knows beside the document: its provider's name, country and own entry may stand elsewhere. */
@@ -179,7 +187,7 @@ function prose(text) {
 function descriptionOf(description) {
   const { text, language } = textFor(description.descriptions, description.language);
   if (!text || text === textFor(description.titles, description.language).text) return undefined;
-  const long = description.files.length > 0 && (text.length > 1000 || text.split("\n").length > 16);
+  const long = (description.kind === "dataset" || description.files.length > 0) && (text.length > (matchMedia("(max-width: 36rem)").matches ? 500 : 1000) || text.split("\n").length > 16);
   const section = h("section", { class: long ? "prose folded" : "prose", lang: language, tabindex: "-1", "aria-label": t("field.description") }, prose(text));
   const more = h("button", { class: "button quiet unfold", type: "button", on: { click: () => {
     section.classList.remove("folded");
@@ -210,14 +218,13 @@ function getting(description, about, negotiation) {
 const publishesItself = (about, participant) => isProvider(participant, { id: about.provider, name: about.provider_name });
 
 /* Who is said to provide, and what vouches for that. */
-function answering(about, meta, participant) {
+function answering(about, meta, participant, description) {
   const address = [about.street, [about.postcode, about.locality].filter(Boolean).join(" ")].filter(Boolean);
   const rows = [
-    providerName(about) && ["provider", [providerOf(about), about.provider && about.provider !== providerName(about) && h("div", { class: "hash muted" }, about.provider)]],
+    (providerName(about) || offers.includes(about.kind)) && ["provider", providerOf(about, participant, description)],
     about.country && ["country", located(about)],
     address.length > 0 && ["address", address.map((it) => h("div", {}, it))],
     about.registration?.length > 0 && ["registration", about.registration.map((it) => h("div", { class: "hash" }, it))],
-    about.issuer && ["issuer", h("span", { class: "hash" }, about.issuer)],
   ].filter(Boolean);
   const own = providerName(about) && !publishesItself(about, participant) && t(about.own ? "offer.own_word" : "offer.no_own_word", { name: providerName(about), participant: participant.name });
   return rows.length > 0 && h("section", { class: "card stack", "aria-labelledby": "answering" }, h("h2", { id: "answering" }, t(about.kind === "participant" ? "entry.who" : "offer.who")),
@@ -226,7 +233,7 @@ function answering(about, meta, participant) {
 
 /* Others of this provider, as a search would show them. */
 async function othersOf(about, meta, signal) {
-  const id = about.provider ?? about.provider_name, none = { hits: [], total: 0 };
+  const id = providerName(about) && (about.provider ?? about.provider_name), none = { hits: [], total: 0 };
   if (!id || !offers.includes(about.kind)) return none;
   const query = [["provider", id], ["state", "active"], ["sort", "newest"], ["limit", "4"], ...offers.map((it) => ["kind", it])];
   const page = await get("/v1/search", { query, signal }).catch(() => none);
@@ -236,7 +243,7 @@ async function othersOf(about, meta, signal) {
 function othersSection(about, { hits, total }) {
   return hits.length > 0 && h("section", { class: "card stack", "aria-labelledby": "others" }, h("h2", { id: "others" }, t("offer.others", { name: providerName(about) })),
     h("ul", { class: "lines" }, hits.map((it) => {
-      const name = it.name?.text || calledBy(it.kind, it.provider, it.key);
+      const name = it.name?.text || calledBy(it.kind, offeredBy(it), it.key);
       return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), compareButton(it, name)), decidingList(it));
     })),
     total > hits.length + 1 && h("p", {}, h("a", { href: providerLink(about.provider ?? about.provider_name) }, t("offer.all_of_provider", { n: total }))));
@@ -255,12 +262,13 @@ async function contentOf(path, meta, signal) {
 /* The three blocks of the page: what is read first, what stands beside it, and the rest. */
 function blocks(meta, description, about, participant, signal) {
   const { first, rest } = glance(description), files = fileList(meta, description, signal), text = descriptionOf(description);
-  const who = answering(about, meta, participant), way = getting(description, about, meta.negotiation), more = rest.length > 0 && factList(rest);
+  const who = answering(about, meta, participant, description), way = getting(description, about, meta.negotiation), more = rest.length > 0 && factList(rest);
+  const map = areaMap(description, areaWords(description));
   if (about.kind === "dataset") {
     const details = [factCard("details", "provenance.more", more), citation(description)];
-    return [[text, files], [factCard("said-facts", "entry.says", first.length > 0 && factList(first)), way, who], details];
+    return [[text, files], [factCard("said-facts", "entry.says", map, first.length > 0 && factList(first)), way, who], details];
   }
-  const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first), more);
+  const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first), more, description.bbox && map);
   return offers.includes(about.kind) ? [[text, facts, files], [way, who], []] : [[text, who, way, facts, files], [], []];
 }
 
@@ -288,20 +296,21 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
   const judged = meta.conforms && meta.conforms !== "no_rule" ? get(`${path}/verdict`, { signal }).catch(() => undefined) : undefined;
   const [content, about, verdict] = await Promise.all([contentOf(path, meta, signal), aboutOf(meta, signal), judged]);
   const description = meta.description ?? { files: [] }, others = await othersOf(about, meta, signal);
-  const { text, language } = textFor(description.titles, description.language), title = text || calledBy(about.kind, providerName(about), meta.key);
+  const { text, language } = textFor(description.titles, description.language), title = text || calledBy(about.kind, providerName(about) ?? ((about.provider || offers.includes(about.kind)) && participant.name), meta.key);
   const offered = offers.includes(about.kind), [first, beside, rest] = blocks(meta, description, about, participant, signal);
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
       h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
         verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
-      h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
-        : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) }))),
+      h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about, participant, description), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
+        : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) })),
+      about.kind === "dataset" && mainAction(description)),
     h("div", { class: "stack" }, flags(meta, participant)),
     h("div", { class: "split" },
       h("div", { class: "stack loose" }, first),
       h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about)),
-      h("div", { class: "stack loose" }, rest, verdictSection(verdict), othersSection(about, others), proofSection(meta, about, path, status, signal), original(meta, content)))));
+      h("div", { class: "stack loose" }, rest, verdictSection(verdict), othersSection(about, others), h("div", { class: "stack" }, proofSection(meta, about, path, status, signal), original(meta, content))))));
   /* Browsers keep titles in their history, and put them into shared links. */
   return { title: isDecrypted(meta) ? t("restricted.offer") : title };
 }

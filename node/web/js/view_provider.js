@@ -4,9 +4,8 @@ import { h, replace } from "./dom.js";
 import { inLanguage, link } from "./facts_text.js";
 import { country, date, t } from "./i18n.js";
 import { factList, mailto, offers } from "./offer_facts.js";
-import { isProvider } from "./same_party.js";
+import { clearName, isProvider } from "./same_party.js";
 import { card } from "./search_card.js";
-import { hostOf } from "./search_facets.js";
 import { empty, notice, revokedNotice, stateBadges } from "./states.js";
 /** @import { Entry, Hit, Participant, Row, SearchPage, View, ViewContext } from "../types.js" */
 
@@ -99,8 +98,8 @@ export async function open({ place, signal }) {
   const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await offered(id, signal) : { hits: [], total: 0 };
   const { entry, participant } = await ownWord(id, page.hits, signal), about = entry?.about ?? {};
   const isMember = participant && (!entry || isProvider(participant, { id, name: about.name }));
-  const found = page.hits.find((it) => it.provider)?.provider, shown = inLanguage(about.names, about.name);
-  const title = shown.text ?? (isMember ? participant.name : undefined) ?? (found && !/^(https?|did):/.test(found) ? found : hostOf(id));
+  const found = page.hits.map((it) => clearName(it.provider)).find(Boolean), shown = inLanguage(about.names, about.name);
+  const title = shown.text ?? (isMember ? participant.name : undefined) ?? found ?? clearName(id);
   const list = h("ul", { class: "results" }), foot = h("div", { class: "more" });
   /** @type {(next: Offers) => void} */
   const add = (next) => {
@@ -109,8 +108,8 @@ export async function open({ place, signal }) {
   };
   add(page);
   replace(place, h("div", { class: "stack loose" },
-    h("header", { class: "stack" }, h("h1", { lang: shown.language }, h("bdi", {}, title || t("provider.title"))), /^(https?|did):/.test(id) && h("p", { class: "hash muted" }, id)),
-    !entry && !isMember && notice("warn", h("p", {}, t("provider.unknown", { name: title }))),
+    h("header", { class: "stack" }, h("h1", { lang: shown.language }, h("bdi", {}, title || t("provider.title"))), id && !clearName(id) && h("p", { class: "hash muted" }, id)),
+    !entry && !isMember && notice("warn", h("p", {}, t("provider.unknown", { name: title ?? id }))),
     isMember && participant.revoked && revokedNotice(participant),
     h("div", { class: "split" },
       h("section", { class: "stack", "aria-labelledby": "offers" }, h("h2", { id: "offers" }, t("provider.offers", { n: page.total })), list, foot,

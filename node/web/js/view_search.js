@@ -18,7 +18,7 @@ const TYPING_MS = 160; /* of silence before a letter is searched with */
 const QUIET_MS = 600; /* without a new result until it is read out */
 const SETTLED_MS = 2500; /* after which the next letter is a step to come back from */
 const RETRY_MS = 5000; /* while the node makes its index, how often it is asked */
-const NEW_SHOWN = 12;
+const NEW_SHOWN = 6;
 const remembered = new Map(); /* what was found, for the way back */
 
 function remember(address, page) {

@@ -1,0 +1,89 @@
+/* A small map of the area that a dataset covers: its boxes, else its countries. */
+import { h, s } from "./dom.js";
+import { base, t } from "./i18n.js";
+/** @import { Content, Description } from "../types.js" */
+
+/** @typedef {number[]} Box left, top, right and bottom, in the units of map/world.json */
+/** @typedef {Record<string, [Box, string]>} World */
+
+const UNITS = 20, TURN = 360 * UNITS, WIDTH = 320, HEIGHT = 200;
+const SPAN = 9 * UNITS; /* the least height of the view, so that a town is shown with some coast or border */
+const DOT = 8; /* an area of fewer pixels is marked with a dot */
+const EU = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK".split(" ");
+
+/** @type {Promise<World> | undefined} */
+let world;
+
+/** @type {(area: number[]) => Box} */
+const boxOf = ([west, south, east, north]) => [west, -north, east < west ? east + 360 : east, -south].map((it) => it * UNITS);
+
+/**
+ * Moves boxes east by a full turn, so that the map is cut at the widest gap between them.
+ * @param {Box[]} boxes
+ * @returns {Box[]}
+ */
+function together(boxes) {
+  const sorted = [...boxes].sort((a, b) => a[0] - b[0]);
+  let right = sorted.reduce((most, it) => Math.max(most, it[2]), -Infinity) - TURN, gap = 0, cut = 0;
+  for (const [i, box] of sorted.entries()) {
+    if (box[0] - right > gap) [gap, cut] = [box[0] - right, i];
+    right = Math.max(right, box[2]);
+  }
+  return sorted.map((box, i) => i < cut ? [box[0] + TURN, box[1], box[2] + TURN, box[3]] : box);
+}
+
+/**
+ * An equirectangular view around the boxes: a point is drawn at (x * across + left, y * down + top).
+ * @param {Box[]} boxes
+ */
+function viewOf(boxes) {
+  const [west, north, east, south] = boxes.reduce((a, b) => [Math.min(a[0], b[0]), Math.min(a[1], b[1]), Math.max(a[2], b[2]), Math.max(a[3], b[3])]);
+  const middle = (north + south) / 2, squeeze = Math.max(Math.cos(middle / UNITS * Math.PI / 180), 0.4);
+  const height = Math.min(Math.max(SPAN, 1.5 * (south - north), 1.3 * (east - west) * squeeze * HEIGHT / WIDTH), TURN * squeeze * HEIGHT / WIDTH);
+  const down = HEIGHT / Math.max(height, south - north), across = down * squeeze;
+  const free = Math.max(TURN / 4 - HEIGHT / down / 2, 0); /* how far the view can move before it passes a pole */
+  return { across, down, left: WIDTH / 2 - (west + east) / 2 * across, top: HEIGHT / 2 - Math.max(-free, Math.min(free, middle)) * down };
+}
+
+/**
+ * @param {World} land
+ * @param {number[][]} areas
+ * @param {string[]} countries
+ * @returns {Element[]}
+ */
+function draw(land, areas, countries) {
+  const boxes = together(areas.length > 0 ? areas.map(boxOf) : countries.map((code) => land[code][0])), { across, down, left, top } = viewOf(boxes);
+  const outlines = Object.entries(land).map(([code, [, d]]) => s("path", { d, class: countries.includes(code) && "covered" }));
+  const marks = boxes.map(([west, north, east, south]) => {
+    const x = west * across + left, y = north * down + top, width = (east - west) * across, height = (south - north) * down;
+    if (Math.max(width, height) < DOT) return s("circle", { class: "area", cx: x + width / 2, cy: y + height / 2, r: DOT / 2 });
+    return areas.length > 0 && s("rect", { class: "area", x, y, width: Math.max(width, 1), height: Math.max(height, 1) });
+  });
+  const copies = [-TURN, 0, TURN, 2 * TURN].filter((shift) => (shift - 0.55 * TURN) * across + left < WIDTH && (shift + 0.55 * TURN) * across + left > 0);
+  return [...copies.map((shift) => s("g", { class: "land", transform: `matrix(${across} 0 0 ${down} ${left + shift * across} ${top})` }, outlines.map((it) => it.cloneNode()))), s("g", {}, marks)];
+}
+
+/**
+ * The outlines load after the page is shown. If they fail to, the map is left out.
+ * @param {Description} description
+ * @param {string} words the same area as text
+ * @returns {Content}
+ */
+export function areaMap({ bbox, areas = bbox ? [bbox] : [], places = [] }, words) {
+  const codes = areas.length > 0 ? [] : places.map((it) => it.labels?.[0].text ?? "");
+  /* With a region beside it, a country only says where that region is. */
+  if (areas.length === 0 && (codes.length === 0 || !codes.every((it) => /^[A-Z]{2}$/.test(it)))) return undefined;
+  const picture = s("svg", { class: "map", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": `${t("map.area")}: ${words}` });
+  const figure = h("figure", { class: "area-map", "aria-busy": "true" }, picture);
+  world ??= fetch(new URL("map/world.json", base)).then((answer) => answer.json());
+  world.then((land) => {
+    const countries = codes.flatMap((it) => it === "EU" ? EU : it).filter((it) => it in land);
+    if (areas.length + countries.length === 0) figure.remove();
+    else picture.append(...draw(land, areas, countries));
+    figure.removeAttribute("aria-busy");
+  }, () => {
+    world = undefined;
+    figure.remove();
+  });
+  return figure;
+}
